@@ -13,6 +13,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
@@ -31,9 +32,7 @@ func TestScriptsParse(t *testing.T) {
 	var scripts []string
 	for _, pattern := range []string{"*.sh", "tiny-guest/*", "debian-guest/hotplugged-interface", "debian/p*", "../.ci/run"} {
 		found, err := filepath.Glob(pattern)
-		if err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, err)
 		scripts = append(scripts, found...)
 	}
 	if len(scripts) < 15 {
@@ -41,9 +40,7 @@ func TestScriptsParse(t *testing.T) {
 	}
 	for _, s := range scripts {
 		b, err := os.ReadFile(s)
-		if err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, err)
 		line, _, _ := bytes.Cut(b, []byte("\n"))
 		shell := "sh"
 		if bytes.Contains(line, []byte("bash")) || s == "demo-env.sh" {
@@ -73,9 +70,7 @@ func TestNothingIsMissing(t *testing.T) {
 func TestAFreshMachineMissesEverything(t *testing.T) {
 	dir := t.TempDir()
 	stub := "#!/bin/sh\nexit 0\n"
-	if err := os.WriteFile(filepath.Join(dir, "dpkg-query"), []byte(stub), 0o700); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, os.WriteFile(filepath.Join(dir, "dpkg-query"), []byte(stub), 0o700))
 	cmd := exec.Command("./install-packages.sh", "-n")
 	cmd.Env = append(os.Environ(), "PATH="+dir+":"+os.Getenv("PATH"))
 	out, err := cmd.Output()
@@ -88,9 +83,7 @@ func TestAFreshMachineMissesEverything(t *testing.T) {
 // The demo installs nothing that only tests use, and a misspelt list is an error.
 func TestPackageLists(t *testing.T) {
 	dir := t.TempDir()
-	if err := os.WriteFile(filepath.Join(dir, "dpkg-query"), []byte("#!/bin/sh\n"), 0o700); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, os.WriteFile(filepath.Join(dir, "dpkg-query"), []byte("#!/bin/sh\n"), 0o700))
 	t.Setenv("PATH", dir+":"+os.Getenv("PATH"))
 	demo := strings.Fields(run(t, "./install-packages.sh", "-n", "run", "demo"))
 	for name, want := range map[string]bool{"libvirt-daemon": true, "awscli": true, "chromium": false, "ceph-common": false, "strace": false} {
@@ -106,9 +99,7 @@ func TestPackageLists(t *testing.T) {
 func TestPackagesOfAnARM64Machine(t *testing.T) {
 	dir := t.TempDir()
 	for name, script := range map[string]string{"dpkg-query": "", "dpkg": "echo arm64"} {
-		if err := os.WriteFile(filepath.Join(dir, name), []byte("#!/bin/sh\n"+script+"\n"), 0o700); err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, os.WriteFile(filepath.Join(dir, name), []byte("#!/bin/sh\n"+script+"\n"), 0o700))
 	}
 	t.Setenv("PATH", dir+":"+os.Getenv("PATH"))
 	names := strings.Fields(run(t, "./install-packages.sh", "-n", "run"))
@@ -127,13 +118,9 @@ func TestPackageForARM64(t *testing.T) {
 
 	// Changing e_machine in the ELF header is much cheaper than compiling Go's runtime for arm64.
 	elf, err := os.ReadFile(binary)
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	copy(elf[18:], "\xb7\x00")
-	if err := os.WriteFile(binary, elf, 0o755); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, os.WriteFile(binary, elf, 0o755))
 
 	run(t, "./build-deb.sh", binary, dir, "1.0", "/bin/true")
 	fields := run(t, "dpkg-deb", "-f", filepath.Join(dir, "mica_1.0_arm64.deb"), "Architecture", "Depends", "Recommends")
@@ -161,9 +148,7 @@ func TestPackage(t *testing.T) {
 		}
 		run(t, "dpkg", "--validate-version", want)
 		first, err := os.ReadFile(debs[0])
-		if err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, err)
 		run(t, "./build-deb.sh", binary, out, version)
 		if second, err := os.ReadFile(debs[0]); err != nil || !bytes.Equal(first, second) {
 			t.Errorf("the same source gives another package, %v", err)
@@ -182,9 +167,7 @@ func TestVersionsGrow(t *testing.T) {
 	testkit.NeedProgram(t, "dpkg")
 	dir := t.TempDir()
 	source := filepath.Join(dir, "source")
-	if err := os.MkdirAll(filepath.Join(source, "deploy"), 0o755); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, os.MkdirAll(filepath.Join(source, "deploy"), 0o755))
 	run(t, "cp", "version.sh", filepath.Join(source, "deploy"))
 	git := func(date string, args ...string) {
 		t.Setenv("GIT_COMMITTER_DATE", date+" +0000")
@@ -199,9 +182,7 @@ func TestVersionsGrow(t *testing.T) {
 	version := func(of string) string {
 		cmd := exec.Command(filepath.Join(of, "deploy", "version.sh"))
 		out, err := cmd.Output()
-		if err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, err)
 		return strings.ReplaceAll(strings.TrimPrefix(strings.TrimSpace(string(out)), "v"), "-", "+") // as build-deb.sh does
 	}
 	git("2026-01-01 00:00:00", "init", "-q")
@@ -237,19 +218,13 @@ func TestHostUpStartsItsOwnLibvirtd(t *testing.T) {
 		"bin/virtlogd": "echo $$ > /run/virtlogd.pid",
 	} {
 		path := filepath.Join(dir, name)
-		if err := os.MkdirAll(filepath.Dir(path), 0o755); err != nil {
-			t.Fatal(err)
-		}
-		if err := os.WriteFile(path, []byte("#!/bin/sh\n"+script+"\n"), 0o755); err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, os.MkdirAll(filepath.Dir(path), 0o755))
+		require.NoError(t, os.WriteFile(path, []byte("#!/bin/sh\n"+script+"\n"), 0o755))
 	}
 	other := filepath.Join(dir, "libvirtd") // its name is all that it has of one
 	run(t, "cp", "/bin/sleep", other)
 	lab := exec.Command(other, "600")
-	if err := lab.Start(); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, lab.Start())
 	t.Cleanup(func() { _, _ = lab.Process.Kill(), lab.Wait() })
 	// Its process is in a pid file that was left behind, too.
 	run(t, "unshare", "-m", "sh", "-ec", fmt.Sprintf(`mount -t tmpfs none /run
@@ -307,13 +282,9 @@ func TestUnits(t *testing.T) {
 	dir, args := t.TempDir(), []string{"verify"}
 	for _, source := range sources {
 		b, err := os.ReadFile(source)
-		if err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, err)
 		unit := filepath.Join(dir, filepath.Base(source)) // the binary need not be installed here
-		if err := os.WriteFile(unit, bytes.ReplaceAll(b, []byte("/usr/bin/mica"), []byte("/bin/true")), 0o644); err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, os.WriteFile(unit, bytes.ReplaceAll(b, []byte("/usr/bin/mica"), []byte("/bin/true")), 0o644))
 		args = append(args, unit)
 	}
 

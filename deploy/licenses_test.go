@@ -9,6 +9,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
@@ -37,17 +38,13 @@ func standIn(t *testing.T, files map[string]string) string {
 		if err == nil {
 			_, err = f.Write([]byte(text))
 		}
-		if err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, err)
 	}
 	add("library.go", `package library; const Text = "completion for "`)
 	for name, text := range files {
 		add(name, text)
 	}
-	if err := w.Close(); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, w.Close())
 
 	dir := t.TempDir()
 	for name, text := range map[string]string{
@@ -60,12 +57,8 @@ func standIn(t *testing.T, files map[string]string) string {
 			func main() { os.Stdout.WriteString(library.Text + os.Args[2]) }`,
 	} {
 		path := filepath.Join(dir, name)
-		if err := os.MkdirAll(filepath.Dir(path), 0o755); err != nil {
-			t.Fatal(err)
-		}
-		if err := os.WriteFile(path, []byte(text), 0o644); err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, os.MkdirAll(filepath.Dir(path), 0o755))
+		require.NoError(t, os.WriteFile(path, []byte(text), 0o644))
 	}
 
 	// go test puts its own toolchain first in PATH, so the empty module cache does not need to supply one.

@@ -16,6 +16,7 @@ import (
 
 	"golang.org/x/crypto/ssh"
 
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
@@ -50,9 +51,7 @@ func runPasswordScript(t *testing.T, program, publicKey string) (string, error) 
 	defer metadata.Close()
 	dir := t.TempDir()
 	for name, text := range map[string]string{"script.ps1": PasswordScript, "test.ps1": withoutWindows} {
-		if err := os.WriteFile(filepath.Join(dir, name), []byte(text), 0o600); err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, os.WriteFile(filepath.Join(dir, name), []byte(text), 0o600))
 	}
 	pwsh := exec.CommandContext(t.Context(), program, "-NoProfile", "-File", filepath.Join(dir, "test.ps1"), filepath.Join(dir, "script.ps1"), metadata.URL)
 	pwsh.Env = append(os.Environ(), "HOME="+dir, "POWERSHELL_TELEMETRY_OPTOUT=1", "POWERSHELL_UPDATECHECK=Off", "no_proxy=127.0.0.1")
@@ -69,9 +68,7 @@ func TestThePasswordScriptEncryptsToTheKeyPair(t *testing.T) {
 	}
 	pwsh := strings.TrimSpace(string(path))
 	key, err := rsa.GenerateKey(rand.Reader, 2048)
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	public, _ := ssh.NewPublicKey(&key.PublicKey)
 	out, err := runPasswordScript(t, pwsh, strings.TrimSpace(string(ssh.MarshalAuthorizedKey(public))))
 	found := regexp.MustCompile(`set (\S{24})\nUsername: Administrator\r\nPassword: <Password>\r\n(\S+)\r\n</Password>`).FindAllStringSubmatch(out, -1)

@@ -11,6 +11,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
@@ -22,9 +23,7 @@ func pulls(t *testing.T, path, socket string) {
 		"--blockdev", "driver=raw,node-name=source,read-only=on,file.driver=nbd,file.export=snap,file.server.type=unix,file.server.path="+socket,
 		"--blockdev", "driver=qcow2,node-name=volume,backing=source,file.driver=file,file.filename="+path)
 	daemon.Stderr = os.Stderr
-	if err := daemon.Start(); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, daemon.Start())
 	defer func() { _ = daemon.Process.Kill(); _ = daemon.Wait() }()
 	var c net.Conn
 	testkit.Wait(t, time.Minute, "QEMU to listen", func() (ok bool) {
@@ -67,40 +66,30 @@ func TestKilledAfterAllWasBroughtOver(t *testing.T) {
 	run(t, "qemu-img", "create", "-q", "-f", "raw", disk, "1G")
 	run(t, "qemu-io", "-f", "raw", "-c", "write -P 7 0 4k", "-c", "write -P 8 1048572k 4k", disk)
 	server := exec.Command("qemu-nbd", "--read-only", "--persistent", "--shared=8", "-f", "raw", "-x", "snap", "-k", socket, disk)
-	if err := server.Start(); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, server.Start())
 	end := func() { _ = server.Process.Kill(); _ = server.Wait() }
 	t.Cleanup(end)
 	testkit.Wait(t, time.Minute, "qemu-nbd", func() bool { _, err := os.Stat(socket); return err == nil })
 	const id = "vol-00000000000000001"
-	if err := s.CreateBacked(t.Context(), id, "nbd+unix:///snap?socket="+socket, 2); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, s.CreateBacked(t.Context(), id, "nbd+unix:///snap?socket="+socket, 2))
 	if err := s.Settle(id); err == nil {
 		t.Error("it lacks all, and is settled")
 	}
-	if err := s.KeepSource(id); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, s.KeepSource(id))
 	path := filepath.Join(s.volumeDir(), id+extension)
 	run(t, "qemu-io", "-f", "qcow2", "-c", "write -P 9 512M 4k", path) // by its guest
 	pulls(t, path, socket)
 	if v, err := s.Volume(id); err != nil || v.Source == "" || !v.Loose {
 		t.Fatalf("%+v, %v", v, err)
 	}
-	if err := s.Rejoin(t.Context(), id); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, s.Rejoin(t.Context(), id))
 	if v, err := s.Volume(id); err != nil || v.Source == "" || v.Loose {
 		t.Fatalf("%+v, %v", v, err)
 	}
 	whole := []string{"-f", "qcow2", "-c", "read -P 7 0 4k", "-c", "read -P 9 512M 4k", "-c", "read -P 8 1048572k 4k", "-c", "read -P 0 1G 1G", path}
 	run(t, "qemu-io", whole...)
 	pulls(t, path, socket)
-	if err := s.Complete(t.Context(), id); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, s.Complete(t.Context(), id))
 	end()
 	if v, err := s.Volume(id); err != nil || v.Source != "" || v.Loose {
 		t.Errorf("%+v, %v", v, err)

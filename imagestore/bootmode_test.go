@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
@@ -33,19 +34,13 @@ func TestBootMode(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			raw := filepath.Join(t.TempDir(), "raw")
-			if err := os.WriteFile(raw, []byte(c.code), 0o600); err != nil {
-				t.Fatal(err)
-			}
-			if err := os.Truncate(raw, 8<<20); err != nil {
-				t.Fatal(err)
-			}
+			require.NoError(t, os.WriteFile(raw, []byte(c.code), 0o600))
+			require.NoError(t, os.Truncate(raw, 8<<20))
 			if c.table != "" {
 				run(t, "sh", "-c", `printf '%s\n' "$1" | sfdisk -q "$0"`, raw, c.table)
 			}
 			disk, err := os.ReadFile(raw)
-			if err != nil {
-				t.Fatal(err)
-			}
+			require.NoError(t, err)
 			if got := bootMode(disk[:contentSize]); got != c.want {
 				t.Errorf("got %s, want %s", got, c.want)
 			}

@@ -7,6 +7,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
@@ -32,13 +33,9 @@ func TestOnlyDisksAreImages(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			raw := filepath.Join(dir, strings.ReplaceAll(name, " ", "-")+".raw")
-			if err := os.WriteFile(raw, []byte(c.content), 0o600); err != nil {
-				t.Fatal(err)
-			}
+			require.NoError(t, os.WriteFile(raw, []byte(c.content), 0o600))
 			if c.size > 0 {
-				if err := os.Truncate(raw, c.size); err != nil {
-					t.Fatal(err)
-				}
+				require.NoError(t, os.Truncate(raw, c.size))
 			}
 			if c.make != nil {
 				run(t, c.make[0], append(c.make[1:], raw)...)

@@ -12,6 +12,7 @@ import (
 	"syscall"
 	"testing"
 
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
@@ -100,13 +101,9 @@ func TestCrashAtEveryStep(t *testing.T) {
 	src := qcow2(t, "compat=1.1")
 	digest := sum(t, src)
 	raw := filepath.Join(t.TempDir(), "raw")
-	if err := os.WriteFile(raw, bytes.Repeat([]byte("mica"), 1<<18), 0o600); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, os.WriteFile(raw, bytes.Repeat([]byte("mica"), 1<<18), 0o600))
 	packed := raw + ".gz"
-	if err := os.WriteFile(packed, gzipped(t, bytes.Repeat([]byte("mica"), 1<<18)), 0o600); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, os.WriteFile(packed, gzipped(t, bytes.Repeat([]byte("mica"), 1<<18)), 0o600))
 	for _, c := range []struct {
 		op, arg         string
 		before          []string // operations that come first, whole
@@ -133,9 +130,7 @@ func TestCrashAtEveryStep(t *testing.T) {
 					if op == "import" {
 						arg = src
 					}
-					if err := operate(op, dir, arg); err != nil {
-						t.Fatal(err)
-					}
+					require.NoError(t, operate(op, dir, arg))
 				}
 				died = crash(t, c.op, dir, c.arg, k)
 				checkSound(t, dir)
@@ -158,9 +153,7 @@ func TestCrashAtEveryStep(t *testing.T) {
 func checkSound(t *testing.T, dir string) (images, volumes int) {
 	t.Helper()
 	s, err := Open(dir)
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	defer s.Close()
 	if odd := leftovers(t, s); odd != nil {
 		t.Errorf("left behind: %v", odd)
@@ -188,14 +181,10 @@ func checkSound(t *testing.T, dir string) (images, volumes int) {
 func TestDiskFull(t *testing.T) {
 	testkit.NeedRoot(t)
 	mount := t.TempDir()
-	if err := syscall.Mount("mica-test", mount, "tmpfs", 0, "size=1m"); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, syscall.Mount("mica-test", mount, "tmpfs", 0, "size=1m"))
 	t.Cleanup(func() { syscall.Unmount(mount, syscall.MNT_DETACH) })
 	s, err := Open(mount)
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	t.Cleanup(func() { s.Close() })
 	check := func(what string, err error, images int) {
 		t.Helper()
@@ -219,21 +208,15 @@ func TestDiskFull(t *testing.T) {
 	small := filepath.Join(t.TempDir(), "small.qcow2")
 	run(t, "qemu-img", "create", "-q", "-f", "qcow2", "-o", "cluster_size=4k", small, "8M")
 	image, err := s.ImportFile(t.Context(), small, Options{})
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	// Leave less than an overlay takes.
-	if err := os.WriteFile(filepath.Join(mount, "filler"), make([]byte, 850<<10), 0o600); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, os.WriteFile(filepath.Join(mount, "filler"), make([]byte, 850<<10), 0o600))
 	_, err = s.CreateRoot(t.Context(), vol1, image.Digest, 1)
 	check("creating a volume", err, 1)
 	if _, err := s.Volume(vol1); !errors.Is(err, ErrNotFound) {
 		t.Errorf("half a volume: %v", err)
 	}
-	if err := os.Remove(filepath.Join(mount, "filler")); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, os.Remove(filepath.Join(mount, "filler")))
 	if _, err := s.CreateRoot(t.Context(), vol1, image.Digest, 1); err != nil {
 		t.Errorf("with space again: %v", err)
 	}

@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"github.com/micacloud/mica/internal/aws/ids"
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
@@ -19,9 +20,7 @@ func sharedStore(t *testing.T, dir, host string, c Ceph) *Store {
 		t.Cleanup(func() { s.Close() })
 		err = s.UseCeph(c)
 	}
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	return s
 }
 
@@ -37,9 +36,7 @@ func TestCephDriver(t *testing.T) {
 	start()
 	dir, c := t.TempDir(), Ceph{Pool: "volumes", Prefix: "test", User: "mica", Config: config}
 	before, old := sharedStore(t, dir, "before", Ceph{}), Spec{ID: ids.New(ids.Volume), SizeGiB: 1}
-	if err := before.Files().Create(t.Context(), old); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, before.Files().Create(t.Context(), old))
 	one := sharedStore(t, dir, "one", c)
 	conformance(t, one, sharedStore(t, dir, "two", c))
 	if left, err := one.ceph.rbd(t.Context(), "ls", c.Pool); err != nil || len(left) > 0 {
@@ -60,13 +57,9 @@ func TestCephDriver(t *testing.T) {
 // conformance is what agents rely on, with two hosts that share a storage.
 func conformance(t *testing.T, one, two *Store) {
 	raw := filepath.Join(t.TempDir(), "disk")
-	if err := os.WriteFile(raw, []byte(strings.Repeat("\x07", 1<<20)), 0o644); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, os.WriteFile(raw, []byte(strings.Repeat("\x07", 1<<20)), 0o644))
 	image, err := one.ImportFile(t.Context(), raw, Options{})
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	for name, v := range map[string]Spec{
 		"empty":                    {},
 		"of an image":              {Image: image.Digest},
@@ -81,9 +74,7 @@ func conformance(t *testing.T, one, two *Store) {
 			}
 			ok := func(err error) {
 				t.Helper()
-				if err != nil {
-					t.Fatal(err)
-				}
+				require.NoError(t, err)
 			}
 			v.ID, v.SizeGiB = ids.New(ids.Volume), 1
 			a, b := one.Driver(v.ID), two.Driver(v.ID)
@@ -145,9 +136,7 @@ func useVolume(t *testing.T, d Driver, v Spec, commands ...string) error {
 		object, opts := have.EncryptedOpts()
 		c = exec.Command("qemu-io", "--object", object, "--image-opts", opts)
 		done, err := Pipe(c, v.Passphrase)
-		if err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, err)
 		defer done()
 	}
 	for _, command := range commands {

@@ -8,6 +8,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
@@ -16,9 +17,7 @@ func (e *Encrypted) run(t *testing.T, program string, args ...string) string {
 	t.Helper()
 	c := exec.Command(program, args...)
 	done, err := Pipe(c, e.passphrase)
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	defer done()
 	out, err := c.CombinedOutput()
 	if err != nil {
@@ -31,9 +30,7 @@ func (e *Encrypted) run(t *testing.T, program string, args ...string) string {
 func TestEncryptedVolumes(t *testing.T) {
 	testkit.NeedProgram(t, "qemu-img", "qemu-io")
 	s, err := Open(t.TempDir())
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	defer s.Close()
 	const empty, filled = "vol-0123456789abcdef0", "vol-0123456789abcdef1"
 	e, other := s.Encrypted("0123456789abcdef"), s.Encrypted("another")
@@ -47,15 +44,9 @@ func TestEncryptedVolumes(t *testing.T) {
 	}
 	words := []byte("words that nobody is to read")
 	source := filepath.Join(t.TempDir(), "source")
-	if err := os.WriteFile(source, append(make([]byte, 1<<20), append(words, make([]byte, 1<<20-len(words))...)...), 0o600); err != nil {
-		t.Fatal(err)
-	}
-	if err := e.Fill(t.Context(), filled, source, 1); err != nil {
-		t.Fatal(err)
-	}
-	if err := e.Grow(t.Context(), filled, 2); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, os.WriteFile(source, append(make([]byte, 1<<20), append(words, make([]byte, 1<<20-len(words))...)...), 0o600))
+	require.NoError(t, e.Fill(t.Context(), filled, source, 1))
+	require.NoError(t, e.Grow(t.Context(), filled, 2))
 	if err := other.Grow(t.Context(), filled, 3); err == nil {
 		t.Error("it opens with another passphrase")
 	}

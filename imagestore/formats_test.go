@@ -15,6 +15,7 @@ import (
 	"testing"
 
 	"github.com/micacloud/mica/internal/test/diskfile"
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
@@ -30,9 +31,7 @@ func written(t testing.TB, packer func(io.Writer) io.WriteCloser, b []byte) []by
 	if _, err := w.Write(b); err != nil {
 		t.Fatal(err)
 	}
-	if err := w.Close(); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, w.Close())
 	return out.Bytes()
 }
 
@@ -61,13 +60,9 @@ func zipped(t testing.TB, members ...member) []byte {
 		if err == nil {
 			_, err = w.Write(m.content)
 		}
-		if err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, err)
 	}
-	if err := z.Close(); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, z.Close())
 	return out.Bytes()
 }
 
@@ -80,13 +75,9 @@ func tarred(t testing.TB, members ...member) []byte {
 		if err == nil {
 			_, err = w.Write(m.content)
 		}
-		if err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, err)
 	}
-	if err := w.Close(); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, w.Close())
 	return out.Bytes()
 }
 
@@ -101,9 +92,7 @@ func disk(t testing.TB, size int64) string {
 	copy(b[size-512:], "the last sector")
 	copy(b[510:], "\x55\xaa")
 	path := filepath.Join(t.TempDir(), "disk.raw")
-	if err := os.WriteFile(path, b, 0o600); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, os.WriteFile(path, b, 0o600))
 	return path
 }
 
@@ -114,20 +103,14 @@ func TestEveryFormatInEveryPacking(t *testing.T) {
 	s := open(t)
 	for _, f := range diskfile.Formats {
 		file, err := f.Make(raw, "raw", t.TempDir())
-		if err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, err)
 		stored := map[string]bool{}
 		for _, p := range diskfile.Packings {
 			t.Run(f.Name+string(p), func(t *testing.T) {
 				packed, err := p.Pack(file)
-				if err != nil {
-					t.Fatal(err)
-				}
+				require.NoError(t, err)
 				info, err := s.ImportFile(t.Context(), packed, Options{Bootable: true})
-				if err != nil {
-					t.Fatal(err)
-				}
+				require.NoError(t, err)
 				if !stored[info.Digest] {
 					run(t, "qemu-img", "compare", "-f", "raw", "-F", "qcow2", raw, info.Path)
 				}
@@ -149,22 +132,16 @@ func TestStreamOptimizedWithAFooter(t *testing.T) {
 	raw, file := disk(t, 1<<20), filepath.Join(t.TempDir(), "disk")
 	run(t, "qemu-img", "convert", "-f", "raw", "-O", "vmdk", "-o", "subformat=streamOptimized", raw, file)
 	b, err := os.ReadFile(file)
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	info, err := open(t).Import(t.Context(), bytes.NewReader(withFooter(b)), Options{})
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	run(t, "qemu-img", "compare", "-f", "raw", "-F", "qcow2", raw, info.Path)
 }
 
 // What is packed in ways that we do not take, or is not one disk, is refused with a way out.
 func TestPackedFilesThatAreNoDisk(t *testing.T) {
 	raw, err := os.ReadFile(disk(t, 1<<20))
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	gz := func(b []byte) []byte { return gzipped(t, b) }
 	kernel := bytes.Clone(raw)
 	copy(kernel[0x202:], "HdrS")
@@ -211,9 +188,7 @@ func TestPackedFilesThatAreNoDisk(t *testing.T) {
 // What is unpacked is bounded as what is sent.
 func TestUnpackedSizeIsBounded(t *testing.T) {
 	raw, err := os.ReadFile(disk(t, 1<<20))
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	bomb := gzipped(t, append(raw, make([]byte, 64<<20)...))
 	if _, err := open(t).Import(t.Context(), bytes.NewReader(bomb), Options{MaxFile: 32 << 20, Bootable: true}); err == nil || !strings.Contains(err.Error(), "exceeds the limit") {
 		t.Errorf("%d bytes of gz: %v", len(bomb), err)
@@ -223,9 +198,7 @@ func TestUnpackedSizeIsBounded(t *testing.T) {
 // A source that breaks is no image, also without a digest.
 func TestABrokenSourceIsNoImage(t *testing.T) {
 	raw, err := os.ReadFile(disk(t, 1<<20))
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	broken := io.MultiReader(bytes.NewReader(raw), readerFunc(func([]byte) (int, error) { return 0, io.ErrUnexpectedEOF }))
 	if _, err := open(t).Import(t.Context(), broken, Options{}); err == nil || !strings.Contains(err.Error(), "truncated") {
 		t.Errorf("got %v", err)

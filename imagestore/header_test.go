@@ -9,6 +9,8 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 // patch puts v, of type uint32 or uint64, at offset.
@@ -128,9 +130,7 @@ var hostile = []struct {
 // tell: a hostile file must not reach another program.
 func TestHostileQcow2(t *testing.T) {
 	sound, err := os.ReadFile(qcow2(t, "compat=1.1"))
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	for _, c := range hostile {
 		t.Run(c.name, func(t *testing.T) {
 			s := open(t)
@@ -168,9 +168,7 @@ func TestRawThatIsSomethingElse(t *testing.T) {
 		path := filepath.Join(t.TempDir(), format)
 		run(t, "qemu-img", "create", "-q", "-f", format, path, "8M")
 		b, err := os.ReadFile(path)
-		if err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, err)
 		foreign["real "+format] = b
 	}
 	for name, content := range foreign {
@@ -215,9 +213,7 @@ func refused(err error) bool {
 func TestQemuImgIsBounded(t *testing.T) {
 	s := open(t)
 	f, err := os.CreateTemp(t.TempDir(), "")
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	defer f.Close()
 	s.qemu = "sh"
 	out, err := s.qemuImg(t.Context(), budget{wall: 1e9, cpu: 60e9}, nil, "-c", "while :; do :; done")
@@ -232,9 +228,7 @@ func TestQemuImgIsBounded(t *testing.T) {
 	}
 	if os.Geteuid() == 0 {
 		here, err := os.Readlink("/proc/self/ns/net")
-		if err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, err)
 		out, err := s.qemuImg(t.Context(), checkBudget, nil, "-c", "id -u; readlink /proc/self/ns/net")
 		user, network, _ := strings.Cut(strings.TrimSpace(out), "\n")
 		if err != nil || user != "65534" || network == here || !strings.HasPrefix(network, "net:") {

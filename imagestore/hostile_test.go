@@ -21,6 +21,7 @@ import (
 	"testing"
 
 	"github.com/micacloud/mica/internal/test/diskfile"
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
@@ -78,24 +79,18 @@ func hostileFiles(t *testing.T, l lure) []hostileFile {
 		out := filepath.Join(t.TempDir(), "disk")
 		run(t, "qemu-img", append(append([]string{"convert", "-f", "raw", "-O", format}, options...), raw, out)...)
 		b, err := os.ReadFile(out)
-		if err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, err)
 		return b
 	}
 	over := func(format, parent string) []byte { // QEMU's own file over another one
 		out := filepath.Join(t.TempDir(), "disk")
 		run(t, "qemu-img", "create", "-q", "-u", "-f", format, "-b", parent, "-F", "raw", out, "1M")
 		b, err := os.ReadFile(out)
-		if err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, err)
 		return b
 	}
 	rawBytes, err := os.ReadFile(raw)
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	qcow, vmdk, stream := made("qcow2"), made("vmdk"), made("vmdk", "-o", "subformat=streamOptimized")
 	vhd, vhdx, vdi := made("vpc", "-o", "subformat=dynamic"), made("vhdx"), made("vdi")
 	fixed := made("vpc", "-o", "subformat=fixed")
@@ -110,17 +105,13 @@ func hostileFiles(t *testing.T, l lure) []hostileFile {
 	zipOf := func(h func(*zip.Writer) error) []byte {
 		var out bytes.Buffer
 		z := zip.NewWriter(&out)
-		if err := errors.Join(h(z), z.Close()); err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, errors.Join(h(z), z.Close()))
 		return out.Bytes()
 	}
 	linked := func(kind byte) []byte {
 		var out bytes.Buffer
 		w := tar.NewWriter(&out)
-		if err := errors.Join(w.WriteHeader(&tar.Header{Name: "disk.qcow2", Typeflag: kind, Linkname: l.file}), w.Close()); err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, errors.Join(w.WriteHeader(&tar.Header{Name: "disk.qcow2", Typeflag: kind, Linkname: l.file}), w.Close()))
 		return out.Bytes()
 	}
 	return []hostileFile{
@@ -228,29 +219,21 @@ func importAll(dir, files string) error {
 func TestHostileFilesReadNothingElse(t *testing.T) {
 	testkit.NeedProgram(t, "qemu-img", "strace", "xz")
 	base, err := filepath.EvalSymlinks(t.TempDir())
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	at := func(name string) string { return filepath.Join(base, name) }
 	calls := 0
 	l, err := net.Listen("tcp", "127.0.0.1:0")
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	web := &http.Server{Handler: http.HandlerFunc(func(http.ResponseWriter, *http.Request) { calls++ })}
 	go web.Serve(l)
 	defer web.Close()
 	bait := lure{file: at("secret"), server: "http://" + l.Addr().String()}
-	if err := errors.Join(os.WriteFile(bait.file, make([]byte, 1<<20), 0o644), os.Mkdir(at("files"), 0o755), os.Mkdir(at("trace"), 0o755)); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, errors.Join(os.WriteFile(bait.file, make([]byte, 1<<20), 0o644), os.Mkdir(at("files"), 0o755), os.Mkdir(at("trace"), 0o755)))
 	want := map[string]string{}
 	for i, f := range hostileFiles(t, bait) {
 		name := fmt.Sprintf("%02d %s", i, f.name)
 		want[name] = f.rule
-		if err := os.WriteFile(at("files/"+name), f.b, 0o600); err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, os.WriteFile(at("files/"+name), f.b, 0o600))
 	}
 	// Sound ones are among them, so that the trace sees the programs at work.
 	for _, f := range diskfile.Formats {
@@ -258,9 +241,7 @@ func TestHostileFilesReadNothingElse(t *testing.T) {
 		if err == nil {
 			err = os.Rename(file, at("files/sound "+f.Name))
 		}
-		if err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, err)
 		want["sound "+f.Name] = "imported"
 	}
 
@@ -310,15 +291,11 @@ var (
 func openedFiles(t *testing.T, dir string) []string {
 	t.Helper()
 	names, err := os.ReadDir(dir)
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	seen := map[string]bool{}
 	for _, n := range names {
 		b, err := os.ReadFile(filepath.Join(dir, n.Name()))
-		if err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, err)
 		for _, line := range strings.Split(string(b), "\n") {
 			call := openCall.FindStringSubmatch(line)
 			if call == nil {

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
@@ -14,9 +15,7 @@ func TestISOsAreRecognized(t *testing.T) {
 	testkit.NeedProgram(t, "qemu-img", "xorriso", "gzip")
 	s, dir, tree := open(t), t.TempDir(), t.TempDir()
 	for _, name := range []string{"bios.img", "efi.img"} {
-		if err := os.WriteFile(filepath.Join(tree, name), []byte(strings.Repeat(name, 1024)), 0o600); err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, os.WriteFile(filepath.Join(tree, name), []byte(strings.Repeat(name, 1024)), 0o600))
 	}
 	const bios, uefi = " -b bios.img -no-emul-boot", " -e efi.img -no-emul-boot"
 	for name, options := range map[string]string{

@@ -13,6 +13,7 @@ import (
 
 	"github.com/micacloud/mica/internal/aws/ids"
 	"github.com/micacloud/mica/internal/test/guestimg"
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
@@ -47,39 +48,27 @@ func TestLibvirtBootsAnOverlay(t *testing.T) {
 	name := "mt-imagestore-" + ids.New(ids.Instance)
 	dir := testkit.DomainDir(t, "mt-imagestore", name)
 	s, err := Open(filepath.Join(dir, "data"))
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	t.Cleanup(func() { s.Close() })
 	image, err := s.ImportFile(t.Context(), guestimg.Tiny(t), Options{Format: FormatQcow2})
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	volume, err := s.CreateRoot(t.Context(), vol1, image.Digest, 1)
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	user := regexp.MustCompile(`<baselabel type='qemu'>\+\d+:\+(\d+)<`).FindStringSubmatch(run(t, "virsh", "-q", "-c", "qemu:///system", "capabilities"))
 	if user == nil {
 		t.Fatal("libvirt does not say as whom it runs QEMU")
 	}
 	gid, _ := strconv.Atoi(user[1]) // digits
-	if err := s.AdmitReaders(gid); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, s.AdmitReaders(gid))
 
 	console := filepath.Join(dir, "console.log")
 	xml := filepath.Join(dir, "domain.xml")
-	if err := os.WriteFile(xml, fmt.Appendf(nil, domain, name, volume, image.Path, console, domainType), 0o600); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, os.WriteFile(xml, fmt.Appendf(nil, domain, name, volume, image.Path, console, domainType), 0o600))
 	virsh := func(args ...string) string {
 		return run(t, "virsh", append([]string{"-q", "-c", "qemu:///system"}, args...)...)
 	}
 	for boots := 1; boots <= 2; boots++ {
-		if err := os.RemoveAll(console); err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, os.RemoveAll(console))
 		virsh("create", xml)
 		t.Cleanup(func() { exec.Command("virsh", "-q", "-c", "qemu:///system", "destroy", name).Run() }) // gone already if all went well
 		said := func() string { b, _ := os.ReadFile(console); return string(b) }

@@ -7,6 +7,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
@@ -14,9 +15,7 @@ import (
 func descriptorText(t *testing.T, name string, pairs ...string) []byte {
 	t.Helper()
 	b, err := os.ReadFile("testdata/" + name + ".ovf")
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	for n := 0; n < len(pairs); n += 2 {
 		if !bytes.Contains(b, []byte(pairs[n])) {
 			t.Fatalf("%s does not contain %q", name, pairs[n])
@@ -73,9 +72,7 @@ func TestAnOVAWithSeveralDisks(t *testing.T) {
 		member{"file server-disk2.vmdk.gz", gzipped(t, bootableRaw(1<<20))},
 		member{"tools.iso", iso}, member{"file server-file1.nvram", []byte("variables")},
 	)), Options{Bootable: true, AllDisks: true})
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	if info.VirtualSize != 1<<20 || info.BootMode != BootUEFI || !info.Appliance.Windows || len(info.Appliance.Data) != 2 {
 		t.Fatalf("the root disk: %+v, %+v", info, info.Appliance)
 	}

@@ -10,19 +10,16 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
 func TestAnExportedOVAHasItsDisk(t *testing.T) {
 	testkit.NeedProgram(t, "qemu-img")
 	s, raw := sharedStore(t, t.TempDir(), "one", Ceph{}), filepath.Join(t.TempDir(), "disk")
-	if err := os.WriteFile(raw, []byte(strings.Repeat("data", 1<<18)), 0o644); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, os.WriteFile(raw, []byte(strings.Repeat("data", 1<<18)), 0o644))
 	ova, err := s.Export(t.Context(), raw, FormatRaw, FormatOVA)
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	defer ova.Close()
 	var descriptor struct {
 		Disk struct {
@@ -34,9 +31,7 @@ func TestAnExportedOVAHasItsDisk(t *testing.T) {
 		t.Errorf("its first file describes %+v (%v)", descriptor, err)
 	}
 	image, err := s.Import(t.Context(), ova, Options{})
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	if out, err := exec.Command("qemu-img", "compare", "-f", "raw", "-F", "qcow2", raw, image.Path).CombinedOutput(); err != nil {
 		t.Errorf("%v: %s", err, out)
 	}

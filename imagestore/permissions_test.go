@@ -8,6 +8,7 @@ import (
 	"syscall"
 	"testing"
 
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
@@ -37,29 +38,19 @@ func TestImagesAreForQEMUAlone(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			dir, err := os.MkdirTemp("/var/tmp", "mt-readers-") // whose parents all may pass
-			if err != nil {
-				t.Fatal(err)
-			}
+			require.NoError(t, err)
 			t.Cleanup(func() { os.RemoveAll(dir) })
 			images := filepath.Join(dir, "images")
 			if c.before != nil {
-				if err := errors.Join(os.Mkdir(images, 0o710), c.before(images)); err != nil {
-					t.Fatal(err)
-				}
+				require.NoError(t, errors.Join(os.Mkdir(images, 0o710), c.before(images)))
 			}
 			s, err := c.open(dir)
-			if err != nil {
-				t.Fatal(err)
-			}
+			require.NoError(t, err)
 			t.Cleanup(func() { s.Close() })
 			image := filepath.Join(images, "digest"+extension)
-			if err := os.WriteFile(image, nil, 0o444); err != nil {
-				t.Fatal(err)
-			}
+			require.NoError(t, os.WriteFile(image, nil, 0o444))
 			for range 2 { // each start says it again
-				if err := s.AdmitReaders(qemu); err != nil {
-					t.Fatal(err)
-				}
+				require.NoError(t, s.AdmitReaders(qemu))
 			}
 			if !reads(image, qemu) {
 				t.Error("QEMU cannot read the image")

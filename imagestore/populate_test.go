@@ -8,6 +8,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
@@ -19,17 +20,13 @@ func TestBackedVolumes(t *testing.T) {
 	run(t, "qemu-img", "create", "-q", "-f", "raw", disk, "64M")
 	run(t, "qemu-io", "-f", "raw", "-c", "write -P 7 1M 1M", disk)
 	server := exec.Command("qemu-nbd", "--read-only", "--persistent", "--shared=8", "-f", "raw", "-x", "snap", "-k", socket, disk)
-	if err := server.Start(); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, server.Start())
 	end := func() { _ = server.Process.Kill(); _ = server.Wait() }
 	t.Cleanup(end)
 	testkit.Wait(t, time.Minute, "qemu-nbd", func() bool { _, err := os.Stat(socket); return err == nil })
 	const plain, secret = "vol-00000000000000001", "vol-00000000000000002"
 	url, sealed := "nbd+unix:///snap?socket="+socket, s.Encrypted("passphrase")
-	if err := errors.Join(s.CreateBacked(t.Context(), plain, url, 1), sealed.CreateBacked(t.Context(), secret, url, 1)); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, errors.Join(s.CreateBacked(t.Context(), plain, url, 1), sealed.CreateBacked(t.Context(), secret, url, 1)))
 	for _, id := range []string{plain, secret} {
 		v, err := s.Volume(id)
 		if err != nil || v.Source != url || v.VirtualSize != 1<<30 || v.Image != "" {
@@ -38,9 +35,7 @@ func TestBackedVolumes(t *testing.T) {
 	}
 	path := filepath.Join(s.volumeDir(), plain+extension)
 	run(t, "qemu-io", "-f", "qcow2", "-c", "read -P 7 1M 1M", "-c", "write -P 8 1M 4k", "-c", "read -P 0 512M 1M", path)
-	if err := errors.Join(s.Complete(t.Context(), plain), sealed.Complete(t.Context(), secret), s.Complete(t.Context(), plain)); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, errors.Join(s.Complete(t.Context(), plain), sealed.Complete(t.Context(), secret), s.Complete(t.Context(), plain)))
 	end()
 	for _, id := range []string{plain, secret} {
 		if v, err := s.Volume(id); err != nil || v.Source != "" {
@@ -59,9 +54,7 @@ mkdir "$0.ran" || exec qemu-img "$@"
 echo "qemu-img: Unable to get accurate CPU usage"
 exit 1
 `
-	if err := os.WriteFile(s.qemu, []byte(failsOnce), 0o700); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, os.WriteFile(s.qemu, []byte(failsOnce), 0o700))
 	if _, err := s.Encrypted("passphrase").Create(t.Context(), "vol-00000000000000001", "", 1); err != nil {
 		t.Fatal(err)
 	}

@@ -6,6 +6,8 @@ import (
 	"path/filepath"
 	"testing"
 	"time"
+
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 func TestASurvivingVolumeIsSetAsideWithItsFiles(t *testing.T) {
@@ -14,9 +16,7 @@ func TestASurvivingVolumeIsSetAsideWithItsFiles(t *testing.T) {
 	if _, err := s.CreateEmpty(ctx, volume, 1); err != nil {
 		t.Fatal(err)
 	}
-	if err := s.RestoreFirmware(volume, map[string][]byte{FileVariables: []byte("variables"), FileTPM: []byte("tpm"), "../other": nil}); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, s.RestoreFirmware(volume, map[string][]byte{FileVariables: []byte("variables"), FileTPM: []byte("tpm"), "../other": nil}))
 	if _, size, err := s.Variables(volume); err != nil || size != int64(len("variables")) {
 		t.Fatalf("the variables have %d bytes, %v", size, err)
 	}

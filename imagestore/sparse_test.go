@@ -5,6 +5,8 @@ import (
 	"os"
 	"syscall"
 	"testing"
+
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 func TestLargeVariablesAreSparse(t *testing.T) {
@@ -13,13 +15,9 @@ func TestLargeVariablesAreSparse(t *testing.T) {
 	flash := make([]byte, 64<<20)
 	copy(flash[100:], "variables")
 	copy(flash[9<<20-3:], "across two blocks")
-	if err := s.RestoreFirmware(volume, map[string][]byte{FileVariables: flash}); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, s.RestoreFirmware(volume, map[string][]byte{FileVariables: flash}))
 	path, _, err := s.Variables(volume)
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	if got, err := os.ReadFile(path); err != nil || !bytes.Equal(got, flash) {
 		t.Errorf("read back %d bytes that differ: %v", len(got), err)
 	}

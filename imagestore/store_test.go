@@ -14,6 +14,7 @@ import (
 	"sync"
 	"testing"
 
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
@@ -25,9 +26,7 @@ const (
 func open(t testing.TB) *Store {
 	t.Helper()
 	s, err := Open(t.TempDir())
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	t.Cleanup(func() { s.Close() })
 	return s
 }
@@ -55,9 +54,7 @@ func qcow2(t testing.TB, options string) string {
 func sum(t testing.TB, path string) string {
 	t.Helper()
 	b, err := os.ReadFile(path)
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	s := sha256.Sum256(b)
 	return hex.EncodeToString(s[:])
 }
@@ -68,9 +65,7 @@ func leftovers(t testing.TB, s *Store) []string {
 	var odd []string
 	for _, d := range []string{s.imageDir(), s.volumeDir()} {
 		entries, err := os.ReadDir(d)
-		if err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, err)
 		for _, e := range entries {
 			if of := filepath.Ext(e.Name()); of == variablesExtension || of == tpmExtension || of == moveExtension {
 				if _, err := s.Volume(strings.TrimSuffix(e.Name(), of)); err == nil {
@@ -91,9 +86,7 @@ func TestImportKeepsAQcow2AsItIs(t *testing.T) {
 			s, src := open(t), qcow2(t, options)
 			digest := sum(t, src)
 			info, err := s.ImportFile(t.Context(), src, Options{SHA256: strings.ToUpper(digest), Format: FormatQcow2})
-			if err != nil {
-				t.Fatal(err)
-			}
+			require.NoError(t, err)
 			if info.Digest != digest || info.Source != digest || info.VirtualSize != 64<<20 || sum(t, info.Path) != digest {
 				t.Errorf("imported %+v of %s", info, digest)
 			}
@@ -117,17 +110,13 @@ func TestImportConvertsARawImage(t *testing.T) {
 	raw := make([]byte, 5<<20)
 	copy(raw[1<<20:], bytes.Repeat([]byte("mica"), 1000))
 	info, err := s.Import(t.Context(), bytes.NewReader(raw), Options{Format: FormatRaw})
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	want := sha256.Sum256(raw)
 	if info.Source != hex.EncodeToString(want[:]) || info.Digest != sum(t, info.Path) || info.VirtualSize != 5<<20 {
 		t.Errorf("imported %+v", info)
 	}
 	src := filepath.Join(t.TempDir(), "raw")
-	if err := os.WriteFile(src, raw, 0o600); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, os.WriteFile(src, raw, 0o600))
 	run(t, "qemu-img", "compare", "-f", "raw", "-F", "qcow2", src, info.Path)
 	again, err := s.ImportFile(t.Context(), src, Options{})
 	if err != nil || again != info {
@@ -176,13 +165,9 @@ func (f readerFunc) Read(p []byte) (int, error) { return f(p) }
 func TestImagesOutliveTheProcess(t *testing.T) {
 	dir := t.TempDir()
 	s, err := Open(dir)
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	info, err := s.ImportFile(t.Context(), qcow2(t, "compat=1.1"), Options{})
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	if _, err := Open(dir); !errors.Is(err, ErrLocked) {
 		t.Errorf("a second process opened the store: %v", err)
 	}
@@ -198,13 +183,9 @@ func TestImagesOutliveTheProcess(t *testing.T) {
 	if err := s.Verify(t.Context(), info.Digest); err != nil {
 		t.Error(err)
 	}
-	if err := os.Chmod(info.Path, 0o600); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, os.Chmod(info.Path, 0o600))
 	f, err := os.OpenFile(info.Path, os.O_WRONLY, 0)
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	defer f.Close()
 	if _, err := f.WriteAt([]byte{1}, 4<<20); err != nil {
 		t.Fatal(err)

@@ -7,14 +7,14 @@ import (
 	"os"
 	"path/filepath"
 	"testing"
+
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 func imported(t testing.TB, s *Store) Info {
 	t.Helper()
 	info, err := s.ImportFile(t.Context(), qcow2(t, "compat=1.1"), Options{})
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	return info
 }
 
@@ -25,9 +25,7 @@ func TestRootVolumeIsAnOverlayThatQEMUTakes(t *testing.T) {
 		t.Run(fmt.Sprintf("%d GiB", size), func(t *testing.T) {
 			id := fmt.Sprintf("vol-%017x", size)
 			path, err := s.CreateRoot(t.Context(), id, image.Digest, size)
-			if err != nil {
-				t.Fatal(err)
-			}
+			require.NoError(t, err)
 			run(t, "qemu-img", "check", "-q", "-f", "qcow2", path)
 			var seen struct {
 				VirtualSize   int64  `json:"virtual-size"`
@@ -35,9 +33,7 @@ func TestRootVolumeIsAnOverlayThatQEMUTakes(t *testing.T) {
 				BackingFormat string `json:"backing-filename-format"`
 				ActualSize    int64  `json:"actual-size"`
 			}
-			if err := json.Unmarshal([]byte(run(t, "qemu-img", "info", "--output=json", "-f", "qcow2", path)), &seen); err != nil {
-				t.Fatal(err)
-			}
+			require.NoError(t, json.Unmarshal([]byte(run(t, "qemu-img", "info", "--output=json", "-f", "qcow2", path)), &seen))
 			if seen.VirtualSize != want || seen.Backing != image.Path || seen.BackingFormat != "qcow2" || seen.ActualSize > 1<<20 {
 				t.Errorf("QEMU sees %+v, want %d bytes over %s", seen, want, image.Path)
 			}
@@ -63,9 +59,7 @@ func TestCreateRootAgainLeavesTheVolumeAlone(t *testing.T) {
 	s := open(t)
 	image := imported(t, s)
 	path, err := s.CreateRoot(t.Context(), vol1, image.Digest, 1)
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	run(t, "qemu-io", "-f", "qcow2", "-c", "write -P 0x11 0 64k", path)
 	if again, err := s.CreateRoot(t.Context(), vol1, image.Digest, 1); err != nil || again != path {
 		t.Fatalf("%s, %v", again, err)
@@ -73,9 +67,7 @@ func TestCreateRootAgainLeavesTheVolumeAlone(t *testing.T) {
 	run(t, "qemu-io", "-f", "qcow2", "-c", "read -P 0x11 0 64k", path)
 
 	other, err := s.ImportFile(t.Context(), qcow2(t, "compat=0.10"), Options{})
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	if _, err := s.CreateRoot(t.Context(), vol1, other.Digest, 1); !errors.Is(err, ErrConflict) {
 		t.Errorf("another image: %v", err)
 	}
@@ -86,9 +78,7 @@ func TestCreateRootRefuses(t *testing.T) {
 	big := filepath.Join(t.TempDir(), "big.qcow2")
 	run(t, "qemu-img", "create", "-q", "-f", "qcow2", big, "3G")
 	image, err := s.ImportFile(t.Context(), big, Options{})
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	if _, err := s.CreateRoot(t.Context(), vol1, image.Digest, 2); !errors.Is(err, ErrTooSmall) {
 		t.Errorf("smaller than the image: %v", err)
 	}
@@ -113,15 +103,11 @@ func TestAnImageInUseStays(t *testing.T) {
 			t.Fatalf("deleted under %s: %v", id, err)
 		}
 		for range 2 { // the second time there is nothing to do
-			if err := s.DeleteVolume(id); err != nil {
-				t.Fatal(err)
-			}
+			require.NoError(t, s.DeleteVolume(id))
 		}
 	}
 	for range 2 {
-		if err := s.Delete(image.Digest); err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, s.Delete(image.Digest))
 	}
 	if _, err := s.Get(image.Digest); !errors.Is(err, ErrNotFound) {
 		t.Errorf("still there: %v", err)
@@ -136,9 +122,7 @@ func BenchmarkCreateRoot(b *testing.B) {
 			src := filepath.Join(b.TempDir(), "image.qcow2")
 			run(b, "qemu-img", "create", "-q", "-f", "qcow2", src, fmt.Sprintf("%dG", gib))
 			image, err := s.ImportFile(b.Context(), src, Options{})
-			if err != nil {
-				b.Fatal(err)
-			}
+			require.NoError(b, err)
 			for i := 0; b.Loop(); i++ {
 				if _, err := s.CreateRoot(b.Context(), fmt.Sprintf("vol-%017x", i), image.Digest, 0); err != nil {
 					b.Fatal(err)
@@ -155,9 +139,7 @@ func TestASlowHostDoesNotReplaceAVolume(t *testing.T) {
 	hosts := map[string]*Store{}
 	for _, name := range []string{"h1", "h2"} {
 		s, err := OpenShared(dir, name)
-		if err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, err)
 		t.Cleanup(func() { s.Close() })
 		hosts[name] = s
 	}
@@ -173,15 +155,11 @@ func TestASlowHostDoesNotReplaceAVolume(t *testing.T) {
 				}
 				crashpoint = old
 				path, err := hosts["h2"].CreateRoot(t.Context(), id, image.Digest, 1)
-				if err != nil {
-					t.Fatal(err)
-				}
+				require.NoError(t, err)
 				run(t, "qemu-io", "-f", "qcow2", "-c", "write -P 0xcd 1M 64k", path)
 			}
 			path, err := hosts["h1"].CreateRoot(t.Context(), id, image.Digest, 1)
-			if err != nil {
-				t.Fatal(err)
-			}
+			require.NoError(t, err)
 			run(t, "qemu-io", "-f", "qcow2", "-c", "read -P 0xcd 1M 64k", path)
 			for name, s := range hosts {
 				if left, _ := filepath.Glob(filepath.Join(dir, "volumes", s.temp+"*")); left != nil {
@@ -199,9 +177,7 @@ func TestDeleteEmpty(t *testing.T) {
 	for size, write := range map[int]bool{1: false, 2: true, 16384: false} {
 		id := fmt.Sprintf("vol-%017x", size)
 		path, err := s.CreateRoot(t.Context(), id, image.Digest, size)
-		if err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, err)
 		if write {
 			run(t, "qemu-io", "-f", "qcow2", "-c", "write -P 0xcd 1M 512", path)
 		} else { // a guest that was started, and never ran, has had it open
@@ -221,14 +197,10 @@ func TestDeleteEmpty(t *testing.T) {
 func TestAnEmptyVolumeGrows(t *testing.T) {
 	s := open(t)
 	path, err := s.CreateEmpty(t.Context(), vol1, 1)
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	run(t, "qemu-io", "-f", "qcow2", "-c", "read -P 0 0 1M", "-c", "write -P 0x11 1023M 1M", path)
 	for _, size := range []int{3, 2, 700} { // never smaller; the last needs a larger L1 table
-		if err := s.Grow(t.Context(), vol1, size); err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, s.Grow(t.Context(), vol1, size))
 		if again, err := s.CreateEmpty(t.Context(), vol1, 1); err != nil || again != path {
 			t.Fatalf("%s, %v", again, err)
 		}

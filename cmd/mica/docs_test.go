@@ -24,6 +24,7 @@ import (
 
 	"github.com/micacloud/mica/hostagent/agent/metrics"
 	"github.com/micacloud/mica/internal/cli/lab"
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
@@ -37,13 +38,9 @@ func userDocs(t *testing.T) (code []snippet, text map[string]string) {
 	text = map[string]string{}
 	read := func(path string) {
 		b, err := os.ReadFile(path)
-		if err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, err)
 		name, err := filepath.Rel(top, path)
-		if err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, err)
 		text[name] = string(b)
 		code = append(code, snippets(name, string(b))...)
 	}
@@ -56,9 +53,7 @@ func userDocs(t *testing.T) (code []snippet, text map[string]string) {
 		}
 		return err
 	})
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	return code, text
 }
 
@@ -343,9 +338,7 @@ func hostMetrics(t *testing.T) []string {
 	s.DNS("NOERROR", true)
 	s.NTP(true)
 	families, err := reg.Gather()
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	var names []string
 	for _, f := range families {
 		names = append(names, f.GetName())

@@ -11,6 +11,8 @@ import (
 
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
+
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 const generatedNotice = "`make docs` generates this page from the program's help texts. Do not edit it.\n\n"
@@ -25,9 +27,7 @@ func TestReferencePages(t *testing.T) {
 	} {
 		file := filepath.Join("..", "..", "docs", "reference", name)
 		if os.Getenv("MICA_UPDATE") == "1" {
-			if err := os.WriteFile(file, []byte(want), 0o644); err != nil {
-				t.Fatal(err)
-			}
+			require.NoError(t, os.WriteFile(file, []byte(want), 0o644))
 		}
 		if got, err := os.ReadFile(file); err != nil || string(got) != want {
 			t.Errorf("%s is out of date; run make docs (%v)", file, err)
@@ -108,9 +108,7 @@ func settingsPage(t *testing.T, r *cobra.Command) string {
 	usedBy := map[[2]string][]string{} // a setting has a row for each default or description that it has
 	for _, daemon := range daemons {
 		c, _, err := r.Find([]string{daemon})
-		if err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, err)
 		for _, flags := range []*pflag.FlagSet{c.LocalFlags(), c.InheritedFlags()} {
 			flags.VisitAll(func(f *pflag.Flag) {
 				if !f.Hidden {

@@ -11,6 +11,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/auth"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 // bench is the operator's API over a state of its own.
@@ -52,9 +53,7 @@ func TestAccounts(t *testing.T) {
 	err = db.Update(t.Context(), store.Meta{}, func(tx *store.Tx) error {
 		return store.Accounts.Put(tx, &model.Account{ID: made.ID, Name: made.Name, Alias: "north"})
 	})
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	for _, taken := range []string{made.ID, "north"} {
 		if _, body := call("POST", "/v1/accounts", `{"name":"`+taken+`"}`); !strings.Contains(body, "is the ID or alias of account") {
 			t.Errorf("an account named %s: %s", taken, body)

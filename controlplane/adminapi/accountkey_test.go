@@ -12,6 +12,7 @@ import (
 	"github.com/micacloud/mica/controlplane/compute/control"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 // TestReplaceKey: a new root key takes the place of the old ones, at once or after a while, and the
@@ -28,13 +29,9 @@ func TestReplaceKey(t *testing.T) {
 	call := bench(t, &API{DB: db, Access: Access{Account: me, AccessKey: "AKIAOLD", SecretKey: "old secret"}})
 	good := func(id string) bool {
 		t.Helper()
-		if err := db.Update(t.Context(), store.Meta{}, ensure); err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, db.Update(t.Context(), store.Meta{}, ensure))
 		k, err := auth.FromStore(db)(t.Context(), id)
-		if err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, err)
 		return k != nil && (k.Until.IsZero() || time.Now().Before(k.Until))
 	}
 	replace := func(path string) (out NewKey) {

@@ -7,6 +7,7 @@ import (
 
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 func TestFleet(t *testing.T) {
@@ -19,9 +20,7 @@ func TestFleet(t *testing.T) {
 			}
 			return store.Instances.Put(tx, &model.Instance{ID: id, Owned: model.Owned{Account: "2"}, Desired: want})
 		})
-		if err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, err)
 	}
 	list := func(tag string) (out Fleet) {
 		_, body := call("GET", "/v1/fleet?tag="+tag, "")

@@ -10,6 +10,7 @@ import (
 
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 func TestImageAliases(t *testing.T) {
@@ -20,9 +21,7 @@ func TestImageAliases(t *testing.T) {
 	err := a.DB.Update(t.Context(), store.Meta{}, func(tx *store.Tx) error {
 		return errors.Join(store.Images.Put(tx, image("ami-1", "operator", "base")), store.Images.Put(tx, image("ami-2", "tenant", "theirs")))
 	})
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	add := func(body string) error {
 		_, err := a.addImageAlias(httptest.NewRequestWithContext(t.Context(), http.MethodPost, PathImageAliases, strings.NewReader(body)))
 		return err
@@ -46,9 +45,7 @@ func TestImageAliases(t *testing.T) {
 	wantList := func(want ...string) {
 		t.Helper()
 		rows, err := a.imageAliases(httptest.NewRequestWithContext(t.Context(), http.MethodGet, PathImageAliases, nil))
-		if err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, err)
 		var got []string
 		for _, i := range rows.([]PublishedImage) {
 			got = append(got, strings.Join([]string{i.Region, i.Alias, i.User, store.Images.Get(a.DB.Stale(), i.ID).RootDevice}, " "))
@@ -58,14 +55,10 @@ func TestImageAliases(t *testing.T) {
 		}
 	}
 	for range 2 {
-		if err := add(`{"Image":"ami-1","As":"ubuntu-24.04","AllRegions":true}`); err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, add(`{"Image":"ami-1","As":"ubuntu-24.04","AllRegions":true}`))
 	}
 	wantList("east ubuntu/24.04 ubuntu /dev/sda1", "west ubuntu/24.04 ubuntu /dev/sda1")
-	if err := add(`{"Image":"base","Owner":"amazon","Name":"web-{arch}","User":"admin","RootDevice":"/dev/xvda"}`); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, add(`{"Image":"base","Owner":"amazon","Name":"web-{arch}","User":"admin","RootDevice":"/dev/xvda"}`))
 	remove := httptest.NewRequestWithContext(t.Context(), http.MethodDelete, PathImageAliases+"?image=base&key=ubuntu/24.04", nil)
 	if _, err := a.removeImageAliases(remove); err != nil {
 		t.Fatal(err)

@@ -10,6 +10,7 @@ import (
 
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 // Two guests on a home's LAN have delegated prefixes. Only the first also has an address.
@@ -40,9 +41,7 @@ func TestPathsOfDelegatedPrefixesOnALAN(t *testing.T) {
 			store.SecurityRules.Put(tx, &model.SecurityRule{ID: "sgr-2", Group: "sg-1", Protocol: "-1", IPv6CIDR: prefix("::/0")}),
 			guest("a", "10.0.0.4", "fd12::a:0:0:0/80", model.IPv6Address{IP: addr("fd12::a1")}), guest("b", "10.0.0.5", "fd12::b:0:0:0/80"))
 	})
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	for _, c := range []struct {
 		from, to string
 		found    bool

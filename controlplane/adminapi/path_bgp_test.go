@@ -10,6 +10,7 @@ import (
 
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 func TestPathsThroughAGatewayNameTheBGPSessions(t *testing.T) {
@@ -37,9 +38,7 @@ func TestPathsThroughAGatewayNameTheBGPSessions(t *testing.T) {
 			guest("a", "4", model.BGPSession{Peer: "192.168.1.1", State: model.BGPEstablished}, model.BGPSession{Peer: "2001:db8::1", State: "Down"}),
 			guest("b", "5", model.BGPSession{Peer: "192.168.1.1", State: "Down"}))
 	})
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	for _, c := range []struct{ from, to, want string }{
 		{"i-a", "198.51.100.7", "Host a announces its public addresses to 192.168.1.1 by BGP."},
 		{gateway, "i-b", "The BGP session of host b with 192.168.1.1 is down, so that router learns no route to the host."},

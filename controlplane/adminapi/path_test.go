@@ -10,6 +10,7 @@ import (
 
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 // Two interfaces of a subnet, one of which lets in HTTPS alone.
@@ -28,9 +29,7 @@ func TestPath(t *testing.T) {
 			store.SecurityRules.Put(tx, &model.SecurityRule{ID: "sgr-2", Group: "sg-b", Protocol: "tcp", FromPort: 443, ToPort: 443, Source: "sg-a"}),
 			eni("eni-a", "10.0.0.4", "sg-a", "i-a"), eni("eni-b", "10.0.0.5", "sg-b", "i-b"))
 	})
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	mux := http.NewServeMux()
 	(&API{DB: db}).Register(func(pattern string, h http.HandlerFunc) { mux.HandleFunc(pattern, h) })
 	for query, want := range map[string]int{

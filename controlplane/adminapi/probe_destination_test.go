@@ -12,6 +12,7 @@ import (
 
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
@@ -125,13 +126,9 @@ func TestStations(t *testing.T) {
 			store.Interfaces.Put(tx, &model.Interface{ID: "eni-nat", VPC: "vpc-1", Subnet: "subnet-1", Kind: "nat_gateway", PrivateIP: netip.MustParseAddr("10.0.0.9")}),
 			store.NATGateways.Put(tx, &model.NetworkNode{ID: "nat-1", VPC: "vpc-1", Interface: "eni-nat", Host: "h3", State: model.NATAvailable}))
 	})
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	v, err := db.Read(t.Context())
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	eni := func(id string) *model.Interface { return store.Interfaces.Get(v, id) }
 	hop := func(kind, id string) model.Hop { return model.Hop{Kind: kind, ID: id} }
 	for name, tt := range map[string]struct {

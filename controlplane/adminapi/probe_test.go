@@ -14,6 +14,7 @@ import (
 
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
@@ -91,9 +92,7 @@ func probeWorld(t *testing.T) store.DB {
 			store.SecurityRules.Put(tx, &model.SecurityRule{ID: "sgr-2", Group: "sg-b", Protocol: "tcp", FromPort: 443, ToPort: 443, Source: "sg-a"}),
 			eni("a", "10.0.0.4", "sg-a", "h1"), eni("b", "10.0.0.5", "sg-b", "h1"), eni("c", "10.0.0.6", "sg-b", "h2"), eni("d", "10.0.0.7", "sg-a", ""))
 	})
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	return db
 }
 

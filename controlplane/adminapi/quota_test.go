@@ -9,6 +9,7 @@ import (
 	"github.com/micacloud/mica/controlplane/compute/quota"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 func TestQuotas(t *testing.T) {
@@ -68,9 +69,7 @@ func TestQuotas(t *testing.T) {
 		}
 		return nil
 	})
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	if _, body := call("GET", "/v1/quotas/requests", ""); strings.Count(body, `"PENDING"`) != 3 {
 		t.Errorf("requests: %s", body)
 	}

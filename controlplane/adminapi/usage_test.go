@@ -9,6 +9,7 @@ import (
 	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 func TestUsageAndBudgets(t *testing.T) {
@@ -23,9 +24,7 @@ func TestUsageAndBudgets(t *testing.T) {
 			return errors.Join(err, store.Classes.Put(tx, &model.Class{Name: "net"}),
 				store.ClassMembers.Put(tx, &model.ClassMember{Account: "1", Class: "net"}))
 		})
-		if err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, err)
 		call := bench(t, &API{DB: db, Services: &kit.Env{}, Quotas: Quotas{Regions: []string{"us-east-1"}}})
 		const budget = "/v1/accounts/team/budget"
 		for _, step := range [][4]string{

@@ -32,6 +32,7 @@ import (
 	"github.com/micacloud/mica/internal/aws/ids"
 	"github.com/micacloud/mica/internal/crypto/backupkey"
 	"github.com/micacloud/mica/internal/crypto/seal"
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
@@ -147,9 +148,7 @@ func (c *cloud) during(call func() error) error {
 
 func (c *cloud) must(err error) {
 	c.t.Helper()
-	if err != nil {
-		c.t.Fatal(err)
-	}
+	require.NoError(c.t, err)
 }
 
 func (c *cloud) change(fn func(*store.Tx) error) {

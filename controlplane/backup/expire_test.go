@@ -8,6 +8,7 @@ import (
 
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 func TestBackupsExpireWhenTheNextIsAlwaysDue(t *testing.T) {
@@ -49,9 +50,7 @@ func TestTheLastCopyDoesNotExpire(t *testing.T) {
 		}
 		return err
 	})
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 
 	var gone []string
 	for _, b := range expired(db.Stale(), plan) {

@@ -6,6 +6,7 @@ import (
 
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 func TestARestoreCancelsUnfinishedCommands(t *testing.T) {
@@ -19,9 +20,7 @@ func TestARestoreCancelsUnfinishedCommands(t *testing.T) {
 		}
 		return err
 	})
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	for status, canceled := range want {
 		if got := store.Invocations.Get(db.Stale(), string(status)).Cancel; got != canceled {
 			t.Errorf("%s: Cancel is %v", status, got)

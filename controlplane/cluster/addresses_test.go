@@ -11,6 +11,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/crypto/pki"
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 func TestTheLeaderWritesItsIPv6Addresses(t *testing.T) {
@@ -28,9 +29,7 @@ func TestTheLeaderWritesItsIPv6Addresses(t *testing.T) {
 	}
 	db := store.NewMemory()
 	err := db.Update(t.Context(), store.Meta{}, func(tx *store.Tx) error { return putServer(tx, model.Server{ID: c.ID(), Address: "a:1"}) })
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	for _, step := range []struct {
 		machine []string
 		want    string
@@ -40,9 +39,7 @@ func TestTheLeaderWritesItsIPv6Addresses(t *testing.T) {
 		{[]string{"2001:db8:2::9/64"}, "[2001:db8:2::9]"},
 	} {
 		machine, c.addresses.read = step.machine, time.Time{}
-		if err := c.writeLocalFacts(t.Context(), db); err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, c.writeLocalFacts(t.Context(), db))
 		if got := fmt.Sprint(store.Servers.Get(db.Stale(), c.ID()).IPv6); got != step.want {
 			t.Errorf("with %v, the row has %s, want %s", machine, got, step.want)
 		}

@@ -10,6 +10,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/internal/crypto/pki"
 	"github.com/micacloud/mica/internal/test/bench/raftbench"
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 // TestReplayedReplacementsChangeNothing: a server that starts sees every replacement of the authority
@@ -25,9 +26,7 @@ func TestReplayedReplacementsChangeNothing(t *testing.T) {
 		begun := model.Authority{ID: ca.Next(), Old: ca.Digest()}
 		ended := begun
 		ended.Dropped = time.Now()
-		if err := c.succeedOnce(t.Context(), &ended); err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, c.succeedOnce(t.Context(), &ended))
 		log = append(log, begun, ended)
 	}
 	newest := log[len(log)-1].ID
@@ -43,9 +42,7 @@ func TestReplayedReplacementsChangeNothing(t *testing.T) {
 // answer that no replacement is under way, or the host stays missing for good.
 func TestOnlyACurrentServerHearsOfAnAdoption(t *testing.T) {
 	n, err := raftbench.OpenNode(t.TempDir())
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	c := new(Cluster)
 	c.Attach(n)
 	heard := func() bool {

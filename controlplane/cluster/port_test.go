@@ -17,15 +17,14 @@ import (
 	"github.com/micacloud/mica/controlplane/state/consensus"
 	"github.com/micacloud/mica/internal/crypto/join"
 	"github.com/micacloud/mica/internal/crypto/pki"
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
 func authority(t *testing.T) *pki.Authority {
 	t.Helper()
 	a, err := pki.Open(t.TempDir())
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	return a
 }
 
@@ -36,9 +35,7 @@ func memberOf(t *testing.T, a *pki.Authority, role pki.Role, id string) *pki.Mem
 		block, _ := pem.Decode(a.PEM())
 		return leaf, block.Bytes, err
 	})
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	return m
 }
 
@@ -57,9 +54,7 @@ func (o *outcasts) Admit(who pki.Identity) error {
 func testPort(t *testing.T, m *pki.Member, gate Gate) *Port {
 	t.Helper()
 	p, err := OpenPort("127.0.0.1:0", "server.example:7443", m, gate, slog.New(slog.DiscardHandler))
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	t.Cleanup(func() { _ = p.Close() })
 	// Whatever comes in is answered with one byte, and kept.
 	for _, proto := range []string{join.ProtoRaft, join.ProtoGRPC, join.ProtoHTTP} {
@@ -126,14 +121,10 @@ func TestRemovedMemberLosesOpenConnections(t *testing.T) {
 	p := testPort(t, memberOf(t, a, pki.RoleServer, "server-1"), &out)
 	gone, stays := memberOf(t, a, pki.RoleHost, "host-1"), memberOf(t, a, pki.RoleHost, "host-2")
 	first, err := call(p, gone, join.ProtoGRPC)
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	defer first.Close()
 	other, err := call(p, stays, join.ProtoGRPC)
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	defer other.Close()
 	out.Store("host-1", true)
 	p.spare("host-1") // for an answer that is on its way
@@ -181,9 +172,7 @@ func TestPathsSayWhoMay(t *testing.T) {
 		{nil, "/members", 403}, {&pki.Identity{Role: pki.RoleHost, ID: "h"}, "/members", 204}, {&pki.Identity{Role: pki.RoleServer, ID: "s"}, "/members", 204},
 	} {
 		r, err := http.NewRequestWithContext(context.WithValue(t.Context(), callerKey{}, q.who), http.MethodGet, q.path, nil)
-		if err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, err)
 		w := &answer{}
 		c.mux.ServeHTTP(w, r)
 		if w.status != q.want {

@@ -9,6 +9,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/crypto/join"
 	"github.com/micacloud/mica/internal/crypto/pki"
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 // TestWhoIsListed: what a server makes of each kind of caller whose certificate is the authority's.
@@ -30,9 +31,7 @@ func TestWhoIsListed(t *testing.T) {
 		}
 		return store.Hosts.Put(tx, &model.Host{ID: "host-beside", Name: "h"})
 	})
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	for _, c := range []struct {
 		role    pki.Role
 		id, key string
@@ -113,9 +112,7 @@ func TestAServerWithoutAStateKnowsTheOthers(t *testing.T) {
 			t.Errorf("%v: %d, not %d", who, got, want)
 		}
 	}
-	if err := WriteRoster(dir, nil); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, WriteRoster(dir, nil))
 	if kept, err := readRoster(dir); err != nil || kept != nil {
 		t.Errorf("forgotten: %+v, %v", kept, err)
 	}

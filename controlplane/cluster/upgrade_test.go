@@ -5,6 +5,8 @@ import (
 	"path/filepath"
 	"testing"
 	"time"
+
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 // The time of the first start counts, until a program comes that knows more.
@@ -20,9 +22,7 @@ func TestUsedSince(t *testing.T) {
 		{now: first.Add(3 * time.Hour), want: first.Add(3 * time.Hour), write: "schema"},
 	} {
 		if c.write != "" {
-			if err := os.WriteFile(filepath.Join(dir, sinceFile), []byte(c.write), 0o600); err != nil {
-				t.Fatal(err)
-			}
+			require.NoError(t, os.WriteFile(filepath.Join(dir, sinceFile), []byte(c.write), 0o600))
 		}
 		if got, err := UsedSince(dir, c.now); err != nil || !got.Equal(c.want) {
 			t.Errorf("after %q, at %v: %v, %v", c.write, c.now, got, err)

@@ -18,6 +18,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/auth"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 // Browsers that want a page get the console, and clients of the API the API, at the same addresses.
@@ -100,9 +101,7 @@ func TestNewsOfAnAccount(t *testing.T) {
 			}
 			return nil
 		})
-		if err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, err)
 	}
 	hear := func() News {
 		wrote, known := follow.Next()
@@ -166,9 +165,7 @@ func TestSessionsEnd(t *testing.T) {
 		key, err = auth.NewSession(tx, "000000000001", "amy", action.Session{Ends: time.Now().Add(time.Hour)})
 		return err
 	})
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	keep := func(s model.ConsoleSession) int {
 		body, _ := json.Marshal(s)
 		w := httptest.NewRecorder()
@@ -201,9 +198,7 @@ func TestLiveIsForWhoMayLook(t *testing.T) {
 		key, err = auth.NewSession(tx, "000000000001", "amy", action.Session{Ends: time.Now().Add(time.Hour)})
 		return err
 	})
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	text, _ := json.Marshal(key)
 	for status, want := range map[int]int{http.StatusForbidden: http.StatusForbidden, http.StatusOK: http.StatusOK} {
 		until, end := context.WithCancel(t.Context())
@@ -218,9 +213,7 @@ func TestLiveIsForWhoMayLook(t *testing.T) {
 		r, _ := http.NewRequestWithContext(t.Context(), http.MethodGet, web.URL+"/console/live", nil)
 		r.AddCookie(&http.Cookie{Name: cookieName, Value: base64.RawURLEncoding.EncodeToString(text)})
 		resp, err := http.DefaultClient.Do(r)
-		if err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, err)
 		resp.Body.Close()
 		web.Close()
 		if resp.StatusCode != want {

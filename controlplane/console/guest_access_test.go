@@ -18,6 +18,7 @@ import (
 	"github.com/micacloud/mica/controlplane/services/servicetest"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 func TestGuestAccessFollowsPolicy(t *testing.T) {
@@ -45,9 +46,7 @@ func TestGuestAccessFollowsPolicy(t *testing.T) {
 		return store.AccessKeys.Put(tx, &model.AccessKey{ID: "AKUSER", Secret: "secret", Account: account, User: "user0"})
 	})
 	api, err := url.Parse(cloud.URL)
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	c := New(Config{API: httputil.NewSingleHostReverseProxy(api), DB: cloud.DB, Regions: []string{servicetest.Region}, Log: slog.New(slog.DiscardHandler)})
 	check := func(account, key, id, refusal string) {
 		t.Helper()

@@ -13,6 +13,8 @@ import (
 
 	"go.yaml.in/yaml/v3"
 	"golang.org/x/crypto/bcrypt"
+
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 // partsOf returns the decoded leaves of user data, in order.
@@ -22,9 +24,7 @@ func partsOf(t *testing.T, data string) []string {
 		return []string{data}
 	}
 	message, err := mail.ReadMessage(strings.NewReader(data))
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	return leaves(t, textproto.MIMEHeader(message.Header), message.Body)
 }
 
@@ -43,18 +43,14 @@ func leaves(t *testing.T, header textproto.MIMEHeader, body io.Reader) (out []st
 		body = base64.NewDecoder(base64.StdEncoding, body)
 	}
 	text, err := io.ReadAll(body)
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	return []string{string(text)}
 }
 
 func TestPasswordJoinsUserData(t *testing.T) {
 	const password, script = ` it's "$1": geheim ü `, "#!/bin/sh\necho 100%\n"
 	earlier, err := withPassword(script, "an earlier password")
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	unicodeScript, users := script+strings.Repeat("# Grüße\n", 20), "#cloud-config\nusers: [{name: amy}, default]"
 	for own, want := range map[string][]string{
 		" \n": {}, script: {script}, unicodeScript: {unicodeScript}, users: {users}, earlier: {script},

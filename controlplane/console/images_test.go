@@ -20,6 +20,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/net/upload"
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 // A file is stored only for a request that ImportImage accepts, and only if all of it arrives.
@@ -35,9 +36,7 @@ func TestUploadImage(t *testing.T) {
 			store.Identities.Put(tx, &model.Identity{ID: "AIDAGUEST", Account: servicetest.Account, Kind: model.IAMUser, Name: "guest"}),
 			store.AccessKeys.Put(tx, &model.AccessKey{ID: "AKGUEST", Secret: "secret", Account: servicetest.Account, User: "guest"}))
 	}))
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	c := New(Config{API: httputil.NewSingleHostReverseProxy(api), DB: cloud.DB, Uploads: spool, Log: slog.New(slog.DiscardHandler)})
 	const root = "AK" + servicetest.Account
 	for _, step := range []struct {

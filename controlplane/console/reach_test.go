@@ -7,6 +7,7 @@ import (
 
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 // Instances that no rule tells apart share a line; one that a rule names has its own.
@@ -34,9 +35,7 @@ func TestWhoReachesWhom(t *testing.T) {
 		}
 		return nil
 	})
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	got := reachesIn(db.Stale(), own.Account, own.Region, model.Header{Protocol: "tcp", ToPort: 5432})
 	arrives := map[string]bool{}
 	for n, from := range got.Ends {

@@ -15,14 +15,13 @@ import (
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/client"
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 func TestPagesGetAnImagesLoginUser(t *testing.T) {
 	cloud := servicetest.New(t, nil)
 	api, err := url.Parse(cloud.URL)
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	c := New(Config{API: httputil.NewSingleHostReverseProxy(api), DB: cloud.DB, Log: slog.New(slog.DiscardHandler)})
 	r := httptest.NewRequest(http.MethodPost, cloud.URL, nil)
 	r.Header.Set("User-Agent", "Mozilla/5.0")
@@ -40,9 +39,7 @@ func TestSingleSignOnTakesTheAccountsName(t *testing.T) {
 		return errors.Join(store.Accounts.Put(tx, &model.Account{ID: account, Name: "Team A", Alias: "north"}),
 			store.Identities.Put(tx, &model.Identity{ID: "role", Account: account, Kind: model.IAMRole, Name: "staff"}))
 	})
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	for typed, want := range map[string]bool{account: true, "north": true, "Team A": true, "Team B": false, "": false} {
 		if role, _ := roleNamed(db.Stale(), typed, "staff"); (role != nil) != want {
 			t.Errorf("%q: %v", typed, role)

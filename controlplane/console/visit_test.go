@@ -17,6 +17,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/auth"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 // school is a console with the accounts "teacher" (the operator's), "student" and "outsider".
@@ -36,9 +37,7 @@ func newSchool(t *testing.T) *school {
 		}
 		return errors.Join(err, auth.EnsureSeal(tx), store.ClassMembers.Put(tx, &model.ClassMember{Account: "student", Class: "c"}))
 	})
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	s := &school{t: t, now: time.Now()}
 	s.Console = New(Config{
 		DB: db, Regions: []string{"r"}, Account: "teacher", Until: t.Context(), Log: slog.New(slog.DiscardHandler),
@@ -55,9 +54,7 @@ func newSchool(t *testing.T) *school {
 
 func (s *school) cookieOf(account, user string) *http.Cookie {
 	t, err := auth.SealSession(s.cfg.DB.Stale(), account, user, action.Session{Issued: s.now, Ends: s.now.Add(sessionLife)})
-	if err != nil {
-		s.t.Fatal(err)
-	}
+	require.NoError(s.t, err)
 	text, _ := json.Marshal(t)
 	return &http.Cookie{Name: cookieName, Value: base64.RawURLEncoding.EncodeToString(text)}
 }

@@ -7,15 +7,15 @@ import (
 	"os"
 	"strings"
 	"testing"
+
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 func TestAReplacedFileIsNotRead(t *testing.T) {
 	t.Chdir(t.TempDir())
 	err := errors.Join(os.WriteFile("key", []byte("file"), 0o600), os.WriteFile("next", []byte("next"), 0o600))
 	info, statErr := os.Stat("key")
-	if err := errors.Join(err, statErr); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, errors.Join(err, statErr))
 	read := func() string {
 		resp := &http.Response{Header: http.Header{HeaderFile: {DescribeFile("key", info)}}, ContentLength: 4, Body: io.NopCloser(strings.NewReader("sent"))}
 		readFromFile(".", resp)

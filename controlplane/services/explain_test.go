@@ -10,6 +10,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/aws/apierr"
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 // TestExplain: the answer names the statement that decided, by what the resource is now and what the request would say.
@@ -25,9 +26,7 @@ func TestExplain(t *testing.T) {
 				{"Effect":"Allow","Action":"ec2:*","Resource":"*","Condition":{"IpAddress":{"aws:SourceIp":"192.0.2.0/24"}}},
 				{"Sid":"Hands","Effect":"Deny","Action":"ec2:DeleteVolume","Resource":"*","Condition":{"StringEquals":{"aws:ResourceTag/env":"prod"}}}]}`}}}))
 	})
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	near := map[string][]string{"aws:SourceIp": {"192.0.2.7"}}
 	for _, c := range []struct {
 		q         Question

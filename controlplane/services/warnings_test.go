@@ -6,6 +6,7 @@ import (
 
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 func TestKeysThatAreNeverSetGetAWarning(t *testing.T) {
@@ -27,13 +28,9 @@ func TestKeysThatAreNeverSetGetAWarning(t *testing.T) {
 		amy := &model.Identity{ID: "AIDAAMY", Account: "111111111111", Kind: model.IAMUser, Name: "amy", Path: "/",
 			Inline: []model.InlinePolicy{{Name: "guard", Document: document}}}
 		db := store.NewMemory()
-		if err := db.Update(t.Context(), store.Meta{}, func(tx *store.Tx) error { return store.Identities.Put(tx, amy) }); err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, db.Update(t.Context(), store.Meta{}, func(tx *store.Tx) error { return store.Identities.Put(tx, amy) }))
 		e, err := Explain(env, db.Stale(), []string{"north-1"}, Question{Who: "amy", Action: "ec2:RunInstances"})
-		if err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, err)
 		findings := Findings(t.Context(), env, db.Stale())
 		switch {
 		case want == "" && len(findings)+len(e.Warnings) == 0:

@@ -13,9 +13,9 @@ import (
 	"testing"
 	"time"
 
-	"github.com/micacloud/mica/internal/test/harness"
-
 	"github.com/micacloud/mica/internal/test/guestimg"
+	"github.com/micacloud/mica/internal/test/harness"
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
@@ -24,9 +24,7 @@ const patience = 5 * time.Minute
 
 func TestAddresses(t *testing.T) {
 	s := Spec{Name: "lab", Servers: 3, Hosts: 2, Range: netip.MustParsePrefix("10.213.0.0/23")}
-	if err := s.check("/var/lib/mica-lab"); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, s.check("/var/lib/mica-lab"))
 	var got []string
 	for _, n := range s.Nodes() {
 		got = append(got, n.Name+" "+n.Address.String())
@@ -70,9 +68,7 @@ func raise(t *testing.T, s Spec) *Lab {
 	testkit.NeedRoot(t)
 	testkit.NeedProgram(t, "ip", "tc", "ebtables", "nsenter", "mkfs.ext4", "libvirtd", "virtlogd")
 	dir, err := os.MkdirTemp("", "mtlab")
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	if err := os.Chmod(dir, 0o711); err != nil { // QEMU's user goes through it
 		t.Fatal(err)
 	}
@@ -81,13 +77,9 @@ func raise(t *testing.T, s Spec) *Lab {
 	s.Name, s.Region, s.Accel = "mt"+strconv.FormatInt(int64(pid), 36), "eu-central-1", guestimg.Accel(t)
 	s.Range = netip.MustParsePrefix(fmt.Sprintf("10.%d.%d.0/23", 128+pid%100, pid/100%128*2))
 	s.Binary = filepath.Join(dir, "mica")
-	if err := harness.Install(t.Context(), s.Binary); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, harness.Install(t.Context(), s.Binary))
 	l, err := Create(filepath.Join(dir, "lab"), s, nil)
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	var held *os.File
 	if l.Leash, held, err = os.Pipe(); err != nil {
 		t.Fatal(err)
@@ -105,9 +97,7 @@ func raise(t *testing.T, s Spec) *Lab {
 			t.Error(err)
 		}
 	})
-	if err := l.Up(t.Context()); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, l.Up(t.Context()))
 	return l
 }
 
@@ -115,16 +105,12 @@ func raise(t *testing.T, s Spec) *Lab {
 func (l *Lab) sends(t *testing.T, from, to string) bool {
 	t.Helper()
 	n, err := l.node(to)
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	// The neighbour is asked again each time: ARP is cut where all else is.
 	_ = l.enter(from, "ip", "neigh", "flush", "dev", "eth0").Run()
 	_ = l.enter(from, "timeout", "0.3", "bash", "-c", "echo x > /dev/udp/"+n.Address.String()+"/9").Run()
 	out, err := l.enter(from, "ip", "neigh", "show", n.Address.String()).Output()
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	return strings.Contains(string(out), "lladdr")
 }
 
@@ -148,15 +134,11 @@ func TestNodes(t *testing.T) {
 	if mib, _ := strconv.Atoi(strings.Fields(string(out))[1]); err != nil || mib > 192 {
 		t.Errorf("the disk of s1: %q, %v", out, err)
 	}
-	if err := os.WriteFile(filepath.Join(l.dir("h1"), "data", "kept"), nil, 0o600); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, os.WriteFile(filepath.Join(l.dir("h1"), "data", "kept"), nil, 0o600))
 
 	// The wires.
 	l.waitSends(t, "h1", "h2", true)
-	if err := l.Partition([]string{"h1"}, []string{"h2", "s1"}, false); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, l.Partition([]string{"h1"}, []string{"h2", "s1"}, false))
 	if err := l.Partition([]string{"h1"}, []string{"h2"}, true); err != nil { // again: changes nothing
 		t.Fatal(err)
 	}
@@ -165,15 +147,11 @@ func TestNodes(t *testing.T) {
 	if cuts, err := l.Cuts(); err != nil || len(cuts) != 4 {
 		t.Errorf("cuts: %v, %v", cuts, err)
 	}
-	if err := l.Slow("h2", "1mbit"); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, l.Slow("h2", "1mbit"))
 	if got := l.slowness("h2"); got != "1Mbit" {
 		t.Errorf("h2 is bound to %q", got)
 	}
-	if err := l.Heal(); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, l.Heal())
 	l.waitSends(t, "h1", "h2", true)
 	if got := l.slowness("h2"); got != "" {
 		t.Errorf("after heal h2 is bound to %q", got)
@@ -183,16 +161,12 @@ func TestNodes(t *testing.T) {
 	}
 
 	// Power.
-	if err := l.PowerOff(t.Context(), "h1"); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, l.PowerOff(t.Context(), "h1"))
 	if all, _ := l.Processes("h1"); len(all) != 0 {
 		t.Errorf("h1 is off and has %v", all)
 	}
 	l.waitSends(t, "h2", "h1", false)
-	if err := l.PowerOn(t.Context(), "h1"); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, l.PowerOn(t.Context(), "h1"))
 	l.waitSends(t, "h2", "h1", true)
 	if _, err := os.Stat(filepath.Join(l.dir("h1"), "data", "kept")); err != nil {
 		t.Error(err)
@@ -203,9 +177,7 @@ func TestUnits(t *testing.T) {
 	l := raise(t, Spec{Servers: 1, Hosts: 1})
 	pid := func() int {
 		nodes, err := l.Status()
-		if err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, err)
 		for _, n := range nodes {
 			if i := slices.IndexFunc(n.Units, func(u UnitStatus) bool { return u.Name == "libvirtd" }); i >= 0 && n.Units[i].What == "running" {
 				return n.Units[i].Pid
@@ -215,32 +187,20 @@ func TestUnits(t *testing.T) {
 	}
 	testkit.Wait(t, patience, "libvirtd", func() bool { return pid() != 0 })
 	first := pid()
-	if err := l.Pause("h1", "libvirtd"); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, l.Pause("h1", "libvirtd"))
 	testkit.Wait(t, patience, "libvirtd to stop", func() bool { return pid() == 0 })
-	if err := l.Resume("h1", "all"); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, l.Resume("h1", "all"))
 	testkit.Wait(t, patience, "libvirtd to go on", func() bool { return pid() == first })
-	if err := l.Kill("h1", "libvirtd"); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, l.Kill("h1", "libvirtd"))
 	testkit.Wait(t, patience, "libvirtd to be started again", func() bool { return pid() != first && pid() != 0 })
 	second := pid()
-	if err := l.Restart(t.Context(), "h1", "libvirtd"); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, l.Restart(t.Context(), "h1", "libvirtd"))
 	testkit.Wait(t, patience, "libvirtd to be restarted", func() bool { return pid() != second && pid() != 0 })
 	if err := l.Restart(t.Context(), "h1", "all"); err == nil {
 		t.Error("what is no unit was restarted")
 	}
-	if err := l.Hold("h1", "libvirtd"); err != nil {
-		t.Fatal(err)
-	}
-	if err := l.Kill("h1", "libvirtd"); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, l.Hold("h1", "libvirtd"))
+	require.NoError(t, l.Kill("h1", "libvirtd"))
 	testkit.Wait(t, patience, "libvirtd to stay down", func() bool {
 		nodes, err := l.Status()
 		return err == nil && slices.ContainsFunc(nodes[1].Units, func(u UnitStatus) bool { return u.What == "held" })
@@ -248,9 +208,7 @@ func TestUnits(t *testing.T) {
 	if err := l.Kill("h1", "libvirtd"); err == nil || !strings.Contains(err.Error(), "virtlogd") {
 		t.Errorf("killing what is not there: %v", err)
 	}
-	if err := l.Release("h1", ""); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, l.Release("h1", ""))
 	testkit.Wait(t, patience, "libvirtd to be back", func() bool { return pid() != 0 })
 }
 
@@ -266,9 +224,7 @@ func TestDownLeavesNothing(t *testing.T) {
 	for _, node := range []string{Switch, "s1", "h1"} {
 		for _, kind := range []string{"mnt", "net", "pid", "uts", "ipc"} {
 			ns, err := os.Readlink(fmt.Sprintf("/proc/%d/ns/%s", l.init(node), kind))
-			if err != nil {
-				t.Fatal(err)
-			}
+			require.NoError(t, err)
 			if own, _ := os.Readlink("/proc/self/ns/" + kind); own == ns {
 				t.Fatalf("%s shares %s with the machine", node, kind)
 			}
@@ -278,9 +234,7 @@ func TestDownLeavesNothing(t *testing.T) {
 	if left := traces(t, l, namespaces); len(left) < 5 {
 		t.Fatalf("this test is blind: it sees only %v of a lab that is up", left)
 	}
-	if err := l.Down(t.Context()); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, l.Down(t.Context()))
 	if left := traces(t, l, namespaces); len(left) > 0 {
 		t.Errorf("left behind:\n%s", strings.Join(left, "\n"))
 	}
@@ -293,9 +247,7 @@ func TestDownLeavesNothing(t *testing.T) {
 func traces(t *testing.T, l *Lab, namespaces map[string]bool) (out []string) {
 	t.Helper()
 	links, err := filepath.Glob("/proc/[0-9]*/ns/*")
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	for _, link := range links {
 		if ns, _ := os.Readlink(link); namespaces[ns] {
 			out = append(out, "process in its namespaces: "+link)
@@ -303,9 +255,7 @@ func traces(t *testing.T, l *Lab, namespaces map[string]bool) (out []string) {
 	}
 	for _, file := range []string{"/proc/[0-9]*/mountinfo", "/proc/[0-9]*/cmdline", "/sys/block/loop*/loop/backing_file"} {
 		files, err := filepath.Glob(file)
-		if err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, err)
 		for _, f := range files {
 			if b, _ := os.ReadFile(f); strings.Contains(string(b), l.Dir) {
 				out = append(out, f+" speaks of it")
@@ -314,9 +264,7 @@ func traces(t *testing.T, l *Lab, namespaces map[string]bool) (out []string) {
 	}
 	for _, c := range [][]string{{"ip", "-br", "link"}, {"ip", "route", "show", "table", "all"}, {"ip", "neigh"}} {
 		b, err := exec.Command(c[0], c[1:]...).Output()
-		if err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, err)
 		network := l.Spec.Range.Addr().String()
 		network = network[:strings.LastIndex(network, ".")]
 		for line := range strings.Lines(string(b)) {
@@ -336,16 +284,10 @@ func TestLeash(t *testing.T) {
 	l := raise(t, Spec{Servers: 1})
 	held := l.Leash
 	r, w, err := os.Pipe()
-	if err != nil {
-		t.Fatal(err)
-	}
-	if err := l.PowerOff(t.Context(), "s1"); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
+	require.NoError(t, l.PowerOff(t.Context(), "s1"))
 	l.Leash = r
-	if err := l.PowerOn(t.Context(), "s1"); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, l.PowerOn(t.Context(), "s1"))
 	l.Leash = held
 	w.Close()
 	testkit.Wait(t, patience, "the node to end", func() bool { return l.init("s1") == 0 })

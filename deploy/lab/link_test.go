@@ -11,6 +11,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
@@ -28,13 +29,9 @@ func TestALabOfAnOlderReleaseGoesDown(t *testing.T) {
 	testkit.NeedProgram(t, "ip")
 	s := Spec{Name: "mo" + strconv.FormatInt(int64(os.Getpid()), 36), Servers: 1, Range: netip.MustParsePrefix("198.18.250.0/24")}
 	l, err := Create(filepath.Join(t.TempDir(), "lab"), s, nil)
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	old := "mica-" + s.Name
-	if err := l.run("ip", "link", "add", old, "type", "bridge"); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, l.run("ip", "link", "add", old, "type", "bridge"))
 	t.Cleanup(func() { _ = l.run("ip", "link", "del", old) })
 	if _, err := Create(t.TempDir(), s, nil); err == nil || !strings.Contains(err.Error(), old) {
 		t.Errorf("a second lab of the same name: %v", err)
@@ -54,9 +51,7 @@ func TestANodeIsWiredOnlyAfterItsInitHasStarted(t *testing.T) {
 		t.Fatal(err)
 	}
 	t.Cleanup(func() { _ = c.Wait() })
-	if err := os.WriteFile(filepath.Join(l.dir(Switch), "init.pid"), []byte(strconv.Itoa(c.Process.Pid)), 0o600); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, os.WriteFile(filepath.Join(l.dir(Switch), "init.pid"), []byte(strconv.Itoa(c.Process.Pid)), 0o600))
 	over, cancel := context.WithCancel(t.Context())
 	cancel()
 	if err := l.awaitInit(over, Switch); !errors.Is(err, context.Canceled) {

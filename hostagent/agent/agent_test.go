@@ -18,6 +18,7 @@ import (
 	"github.com/micacloud/mica/hostagent/guest/boot"
 	"github.com/micacloud/mica/hostagent/hypervisor/sim"
 	"github.com/micacloud/mica/hostagent/storage/simdisk"
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 	"github.com/micacloud/mica/proto/agentpb"
 )
@@ -89,9 +90,7 @@ func (s *servers) send(t *testing.T, seq uint64, complete bool, del []string, it
 	})
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if err := s.stream.Send(&agentpb.ToAgent{Kind: &agentpb.ToAgent_Update{Update: &agentpb.Update{Complete: complete, Seq: seq, Put: items, Del: del}}}); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, s.stream.Send(&agentpb.ToAgent{Kind: &agentpb.ToAgent_Update{Update: &agentpb.Update{Complete: complete, Seq: seq, Put: items, Del: del}}}))
 }
 
 // forget drops what was heard.
@@ -105,9 +104,7 @@ func (s *servers) command(t *testing.T, c *agentpb.Command) {
 	t.Helper()
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if err := s.stream.Send(&agentpb.ToAgent{Kind: &agentpb.ToAgent_Command{Command: c}}); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, s.stream.Send(&agentpb.ToAgent{Kind: &agentpb.ToAgent_Command{Command: c}}))
 }
 
 func (s *servers) waitPhase(t *testing.T, epoch int64, phase int32) {
@@ -135,18 +132,12 @@ func newWorld(t *testing.T) *world {
 	t.Helper()
 	dir := t.TempDir()
 	disk, err := simdisk.OpenHost(dir)
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	h, err := sim.New(sim.Options{Disk: disk})
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	w := &world{t: t, dir: dir, disk: disk, hyper: h, servers: &servers{boots: map[int64]*agentpb.BootStatus{}, volumes: map[string]agentpb.VolumeStatus_State{}}, socket: filepath.Join(dir, "s")}
 	l, err := net.Listen("unix", w.socket)
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	g := grpc.NewServer()
 	agentpb.RegisterControlServer(g, w.servers)
 	go g.Serve(l)
@@ -160,9 +151,7 @@ func newWorld(t *testing.T) *world {
 func (w *world) volumes(t *testing.T) []string {
 	t.Helper()
 	disk, err := simdisk.Open(filepath.Join(w.dir, "disk"))
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	return disk.Names(simdisk.Volumes)
 }
 
@@ -175,9 +164,7 @@ func (w *world) start() {
 			return grpc.NewClient("unix:"+w.socket, grpc.WithTransportCredentials(insecure.NewCredentials()))
 		},
 	})
-	if err != nil {
-		w.t.Fatal(err)
-	}
+	require.NoError(w.t, err)
 	if w.prepare != nil {
 		w.prepare(a)
 	}
@@ -261,9 +248,7 @@ func TestAHostThatCannotWriteRefuses(t *testing.T) {
 	w.servers.waitPhase(t, 1, boot.PhaseRunning)
 	// What stands where the file is to be renamed to stops every save, even root's.
 	path := filepath.Join(w.dir, "agent", "assignments")
-	if err := errors.Join(os.Remove(path), os.MkdirAll(filepath.Join(path, "in the way"), 0o700)); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, errors.Join(os.Remove(path), os.MkdirAll(filepath.Join(path, "in the way"), 0o700)))
 	other := bootItem(1, agentpb.Boot_WANT_RUNNING)
 	other.Key, other.GetBoot().InstanceId, other.GetBoot().Epoch = "boot/i-00000000000000002", "i-00000000000000002", 7
 	w.servers.send(t, 2, false, nil, other)

@@ -12,6 +12,7 @@ import (
 	"github.com/micacloud/mica/hostagent/guest/boot"
 	"github.com/micacloud/mica/hostagent/hypervisor/sim"
 	"github.com/micacloud/mica/imagestore"
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 	"github.com/micacloud/mica/proto/agentpb"
 )
@@ -30,21 +31,15 @@ func newStorageHost(t *testing.T, host string, network map[string]chan net.Conn)
 	testkit.NeedProgram(t, "qemu-img", "qemu-io")
 	dir := t.TempDir()
 	store, err := imagestore.Open(dir)
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	t.Cleanup(func() { _ = store.Close() })
 	guests, err := sim.New(sim.Options{})
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	a, err := New(Config{
 		HostID: host, DataDir: dir, RunDir: t.TempDir(), Images: store, Hypervisor: guests, Repository: t.TempDir(),
 		Peers: &pipes{host: host, all: network}, Migration: "here:1", Log: slog.New(slog.DiscardHandler),
 	})
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	a.fetches.begin(t.Context())
 	return &storageHost{Agent: a, t: t}
 }
@@ -64,9 +59,7 @@ func (h *storageHost) assign(v *agentpb.Volume, more ...*agentpb.Item) {
 func (h *storageHost) qemuIO(ctx context.Context, command string) {
 	h.t.Helper()
 	disk, err := h.exec.Volumes.Volume(ctx, testVolume)
-	if err != nil {
-		h.t.Fatal(err)
-	}
+	require.NoError(h.t, err)
 	out, err := exec.CommandContext(ctx, "qemu-io", "-f", "qcow2", "-c", command, disk.Path).CombinedOutput()
 	if err != nil || strings.Contains(string(out), "failed") {
 		h.t.Fatalf("%s: %v: %s", command, err, out)
@@ -101,9 +94,7 @@ func TestARootVolumeWithoutAnImage(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			h := newStorageHost(t, "host-a", nil)
 			h.assign(v)
-			if err := h.exec.Volumes.Image(t.Context(), testVolume); err != nil {
-				t.Fatal(err)
-			}
+			require.NoError(t, h.exec.Volumes.Image(t.Context(), testVolume))
 			h.qemuIO(t.Context(), "read -P 0 0 1M")
 		})
 	}

@@ -16,6 +16,7 @@ import (
 
 	"github.com/micacloud/mica/hostagent/guest/guardian"
 	"github.com/micacloud/mica/hostagent/hypervisor/sim"
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 	"github.com/micacloud/mica/proto/agentpb"
 )
@@ -123,18 +124,14 @@ func elect(t *testing.T, leader string, mute ...string) *voters {
 	c.set(leader, mute...)
 	for _, name := range names {
 		l, err := net.Listen("unix", filepath.Join(dir, name))
-		if err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, err)
 		g := grpc.NewServer()
 		agentpb.RegisterControlServer(g, &voter{c: c, name: name})
 		go g.Serve(l)
 		t.Cleanup(g.Stop)
 	}
 	hyper, err := sim.New(sim.Options{})
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	a, err := New(Config{
 		HostID: "host-0123456789abcdef0", Name: "h", Zone: "z", Region: "r", VCPUs: 4, MemoryMiB: 1024, DataDir: dir, RunDir: dir, Prefix: "t",
 		HypervisorName: "sim", Hypervisor: hyper, Accel: "sim", Storage: "shared", Guardian: guardian.Folder(filepath.Join(dir, "guardian")),
@@ -144,9 +141,7 @@ func elect(t *testing.T, leader string, mute ...string) *voters {
 			return grpc.NewClient("unix:"+filepath.Join(dir, server), grpc.WithTransportCredentials(insecure.NewCredentials()))
 		},
 	})
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	done := make(chan struct{})
 	go func() { defer close(done); a.Run(t.Context()) }()
 	t.Cleanup(func() { <-done })

@@ -14,6 +14,7 @@ import (
 	"github.com/micacloud/mica/hostagent/host/firmware"
 	"github.com/micacloud/mica/imagestore"
 	"github.com/micacloud/mica/internal/guest/uefivars"
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 	"github.com/micacloud/mica/proto/agentpb"
 )
@@ -24,36 +25,26 @@ func TestVariablesStay(t *testing.T) {
 	testkit.NeedProgram(t, "qemu-img")
 	dir := t.TempDir()
 	images, err := imagestore.Open(dir)
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	defer images.Close()
 	source := filepath.Join(dir, "source.qcow2")
 	if out, err := exec.Command("qemu-img", "create", "-q", "-f", "qcow2", source, "64M").CombinedOutput(); err != nil {
 		t.Fatalf("%v: %s", err, out)
 	}
 	image, err := images.ImportFile(t.Context(), source, imagestore.Options{})
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	const id = "vol-0123456789abcdef0"
 	if _, err := images.CreateRoot(t.Context(), id, image.Digest, 1); err != nil {
 		t.Fatal(err)
 	}
 	a, err := New(Config{DataDir: dir, RunDir: t.TempDir(), Images: images})
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	a.builds = firmware.Host{Root: t.TempDir()}
 	put := func(name, content string) {
 		t.Helper()
 		path := filepath.Join(a.builds.Root, name)
-		if err := os.MkdirAll(filepath.Dir(path), 0o755); err != nil {
-			t.Fatal(err)
-		}
-		if err := os.WriteFile(path, []byte(content), 0o644); err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, os.MkdirAll(filepath.Dir(path), 0o755))
+		require.NoError(t, os.WriteFile(path, []byte(content), 0o644))
 	}
 	install := func(name, variables string) {
 		t.Helper()
@@ -80,9 +71,7 @@ func TestVariablesStay(t *testing.T) {
 	if got, err := os.ReadFile(f.Variables); string(got) != "template" || filepath.Dir(f.Variables) != filepath.Join(dir, "volumes") {
 		t.Errorf("%s has %q, %v", f.Variables, got, err)
 	}
-	if err := os.WriteFile(f.Variables, []byte("written!"), 0o600); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, os.WriteFile(f.Variables, []byte("written!"), 0o600))
 	install("40-larger", "a larger template")
 	if again, err := a.exec.Volumes.UEFI(t.Context(), b); err != nil || *again != *f {
 		t.Errorf("then %+v, %v", again, err)
@@ -90,15 +79,11 @@ func TestVariablesStay(t *testing.T) {
 	if got, _ := os.ReadFile(f.Variables); string(got) != "written!" {
 		t.Errorf("what the guest wrote is %q", got)
 	}
-	if err := os.Remove(filepath.Join(a.builds.Root, "usr/share/qemu/firmware/50-first.json")); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, os.Remove(filepath.Join(a.builds.Root, "usr/share/qemu/firmware/50-first.json")))
 	if _, err := a.exec.Volumes.UEFI(t.Context(), b); err == nil {
 		t.Error("variables of one size were given to firmware of another")
 	}
-	if err := a.deleteVolume(id); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, a.deleteVolume(id))
 	if _, err := os.Stat(f.Variables); err == nil {
 		t.Error("they are left behind")
 	}
@@ -113,28 +98,20 @@ func TestVariablesOfTheImage(t *testing.T) {
 	}
 	dir := t.TempDir()
 	images, err := imagestore.Open(dir)
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	t.Cleanup(func() { images.Close() })
 	const id = "vol-0123456789abcdef0"
 	if _, err := images.CreateEmpty(t.Context(), id, 1); err != nil {
 		t.Fatal(err)
 	}
 	a, err := New(Config{DataDir: dir, RunDir: t.TempDir(), Images: images})
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	want := []uefivars.Variable{{Name: uefivars.PlatformKey, Attributes: 0x27, Data: []byte("key")}}
 	data, err := uefivars.Pack(want)
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	b := &agentpb.Boot{InstanceId: instance, Epoch: 1, RootVolume: id, Firmware: []string{firmware.UEFI, firmware.Variables}, UefiData: data}
 	f, err := a.exec.Volumes.UEFI(t.Context(), b)
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	if !slices.ContainsFunc(builds, func(b firmware.Build) bool { return b.Secure && b.Code == f.Code && b.SMM == f.SMM }) {
 		t.Errorf("%+v does not look at keys", f)
 	}
@@ -143,9 +120,7 @@ func TestVariablesOfTheImage(t *testing.T) {
 		t.Errorf("then %+v, %v", again, err)
 	}
 	now, err := a.variablesBeside(id)
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	if got, err := uefivars.Unpack(now); err != nil || len(got) != 1 || got[0].Name != uefivars.PlatformKey || string(got[0].Data) != "key" {
 		t.Errorf("now it has %+v, %v", got, err)
 	}

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/micacloud/mica/hostagent/guest/boot"
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 	"github.com/micacloud/mica/netplane/plan"
 	"github.com/micacloud/mica/proto/agentpb"
@@ -55,9 +56,7 @@ func TestAGuestIsImpairedUntilItUsesAReplacedInterface(t *testing.T) {
 	await("a guest that never lost a tap to be healthy", healthy)
 	for range 2 {
 		configured.Store(false)
-		if err := agent.net.RemoveTap(t.Context(), boot.NIC{Tap: plan.TapName("t", item.GetBoot().Interfaces[0].Id)}); err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, agent.net.RemoveTap(t.Context(), boot.NIC{Tap: plan.TapName("t", item.GetBoot().Interfaces[0].Id)}))
 		await("the guest to be impaired with its new interface", unconfigured)
 		restart()
 		await("a restarted agent to report the same", unconfigured)

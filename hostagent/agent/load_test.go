@@ -12,6 +12,7 @@ import (
 
 	"github.com/micacloud/mica/hostagent/hypervisor"
 	"github.com/micacloud/mica/hostagent/hypervisor/libvirt"
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 func TestLoadHistory(t *testing.T) {
@@ -58,9 +59,7 @@ func TestLoadOfThisMachine(t *testing.T) {
 	}
 	spent := func() time.Duration {
 		var u syscall.Rusage
-		if err := syscall.Getrusage(syscall.RUSAGE_SELF, &u); err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, syscall.Getrusage(syscall.RUSAGE_SELF, &u))
 		return time.Duration(u.Utime.Nano() + u.Stime.Nano())
 	}
 	read()
@@ -77,9 +76,7 @@ func TestLoadOfThisMachine(t *testing.T) {
 		t.Errorf("the host was busy for %.2f s, although this process alone was busy for 1 s", seconds)
 	}
 	meminfo, err := os.ReadFile("/proc/meminfo") // it begins with MemTotal, MemFree and MemAvailable
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	total, _ := strconv.ParseInt(strings.Fields(string(meminfo))[1], 10, 64)
 	if got.MemoryMib != total>>10 || s.MemoryPercent <= 0 || s.MemoryPercent >= 100 {
 		t.Errorf("%d MiB, %.1f%% in use; /proc/meminfo has %d KiB", got.MemoryMib, s.MemoryPercent, total)

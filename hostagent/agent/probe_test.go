@@ -18,6 +18,7 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	"github.com/micacloud/mica/hostagent/network/hostnet"
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/netplane/kernel/probe"
 	"github.com/micacloud/mica/proto/agentpb"
 )
@@ -211,9 +212,7 @@ func TestUnknownCommand(t *testing.T) {
 	newer := protowire.AppendVarint(protowire.AppendTag(nil, 1, protowire.VarintType), 7)
 	newer = protowire.AppendBytes(protowire.AppendTag(newer, 1000, protowire.BytesType), nil)
 	c := new(agentpb.Command)
-	if err := proto.Unmarshal(newer, c); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, proto.Unmarshal(newer, c))
 	a.command(t.Context(), nil, c)
 	if r := <-a.replies; r.Id != 7 || !strings.Contains(r.Error, "older than the server") {
 		t.Errorf("the reply is %v", r)

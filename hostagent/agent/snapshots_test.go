@@ -8,6 +8,7 @@ import (
 	"github.com/micacloud/mica/hostagent/hypervisor/sim"
 	"github.com/micacloud/mica/hostagent/storage/snapshot"
 	"github.com/micacloud/mica/imagestore"
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 	"github.com/micacloud/mica/proto/agentpb"
 )
@@ -18,18 +19,12 @@ func TestSnapshotsWithoutAGuest(t *testing.T) {
 	testkit.NeedProgram(t, "qemu-img", "qemu-nbd")
 	dir := t.TempDir()
 	store, err := imagestore.Open(dir)
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	defer store.Close()
 	none, err := sim.New(sim.Options{})
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	a, err := New(Config{DataDir: dir, RunDir: t.TempDir(), Images: store, Hypervisor: none, Log: slog.New(slog.DiscardHandler), Repository: t.TempDir()})
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	volume := func(id string, exists bool) *agentpb.Item {
 		return &agentpb.Item{Key: "volume/" + id, Value: &agentpb.Item_Volume{Volume: &agentpb.Volume{Id: id, SizeGib: 1, InstanceId: instance, Exists: exists}}}
 	}

@@ -13,6 +13,7 @@ import (
 
 	"github.com/micacloud/mica/hostagent/hypervisor/sim"
 	"github.com/micacloud/mica/imagestore"
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 	"github.com/micacloud/mica/proto/agentpb"
 )
@@ -38,18 +39,12 @@ func TestTheDisksOfAnOVAAreImportedOneByOne(t *testing.T) {
 	testkit.NeedProgram(t, "qemu-img", "qemu-nbd")
 	dir := t.TempDir()
 	images, err := imagestore.Open(dir)
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	defer images.Close()
 	none, err := sim.New(sim.Options{})
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	a, err := New(Config{DataDir: dir, RunDir: t.TempDir(), Images: images, Hypervisor: none, Log: slog.New(slog.DiscardHandler), Repository: t.TempDir()})
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	file, reads, seq := threeDisks(strings.Repeat("a", 4096)), 0, uint64(0)
 	a.cfg.OpenUpload = func(context.Context, string) (io.ReadCloser, error) {
 		reads++

@@ -17,6 +17,7 @@ import (
 
 	"github.com/micacloud/mica/hostagent/hypervisor/sim"
 	"github.com/micacloud/mica/imagestore"
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 	"github.com/micacloud/mica/proto/agentpb"
 )
@@ -27,32 +28,22 @@ func TestTransfers(t *testing.T) {
 	testkit.NeedProgram(t, "qemu-img", "qemu-nbd")
 	dir, bucket := t.TempDir(), t.TempDir()
 	images, err := imagestore.Open(dir)
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	defer images.Close()
 	none, err := sim.New(sim.Options{})
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	a, err := New(Config{DataDir: dir, RunDir: t.TempDir(), Images: images, Hypervisor: none, Log: slog.New(slog.DiscardHandler), Repository: t.TempDir()})
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	disk := make([]byte, 3<<20)
 	copy(disk[510:], "\x55\xaa") // something may boot from it
 	copy(disk[2<<20:], "the content")
-	if err := os.WriteFile(filepath.Join(bucket, "disk.raw"), disk, 0o600); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, os.WriteFile(filepath.Join(bucket, "disk.raw"), disk, 0o600))
 	checksum := fmt.Sprintf("%x", sha256.Sum256(disk))
 	for name, content := range map[string]string{
 		"SUMS": checksum + "  disk.raw\n", "WRONG": strings.Repeat("0", 64) + "  disk.raw\n",
 		"page": "<html>Please sign in</html>", "cd": strings.Repeat("\x00", 32768) + "\x01CD001",
 	} {
-		if err := os.WriteFile(filepath.Join(bucket, name), []byte(content), 0o600); err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, os.WriteFile(filepath.Join(bucket, name), []byte(content), 0o600))
 	}
 	a.cfg.OpenUpload = func(_ context.Context, id string) (io.ReadCloser, error) { return os.Open(filepath.Join(bucket, id)) }
 	web := httptest.NewServer(http.FileServer(http.Dir(bucket)))
@@ -124,9 +115,7 @@ func TestTransfers(t *testing.T) {
 			continue
 		}
 		f, err := os.Open(back)
-		if err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, err)
 		begins := make([]byte, len(disk))
 		if _, err := f.ReadAt(begins, 0); err != nil || !bytes.Equal(begins, disk) {
 			t.Errorf("%s: another disk, %v", id, err)

@@ -9,6 +9,7 @@ import (
 	"github.com/micacloud/mica/hostagent/agent/assigned"
 	"github.com/micacloud/mica/hostagent/guest/boot"
 	"github.com/micacloud/mica/hostagent/network/hostnet"
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 	"github.com/micacloud/mica/proto/agentpb"
 )
@@ -33,9 +34,7 @@ func inGroup() *agentpb.Item {
 func (w *world) assigned() *assigned.Set {
 	w.t.Helper()
 	a, err := assigned.Open(assigned.Options{Path: assigned.File(w.dir)})
-	if err != nil {
-		w.t.Fatal(err)
-	}
+	require.NoError(w.t, err)
 	return a
 }
 
@@ -91,9 +90,7 @@ func TestAServerThatForgotTakesNothing(t *testing.T) {
 func TestWhatIsKept(t *testing.T) {
 	runs := true
 	a, err := assigned.Open(assigned.Options{Path: assigned.File(t.TempDir()), Runs: func(*agentpb.Boot) bool { return runs }})
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	seq := uint64(0)
 	apply := func(complete bool, del []string, put ...*agentpb.Item) {
 		t.Helper()
@@ -166,9 +163,7 @@ func TestWhoIsFollowed(t *testing.T) {
 			t.Errorf("%s: %v", c.who, err)
 		}
 	}
-	if err := Follow(w.dir); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, Follow(w.dir))
 	if err := a.trusts(at("b", 1, 1)); err != nil {
 		t.Errorf("what the operator said does not count: %v", err)
 	}

@@ -12,6 +12,7 @@ import (
 
 	"github.com/micacloud/mica/hostagent/hypervisor/sim"
 	"github.com/micacloud/mica/imagestore"
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 	"github.com/micacloud/mica/proto/agentpb"
 )
@@ -64,19 +65,13 @@ func TestAVolumesFileGoesToAnotherHost(t *testing.T) {
 	open := func(host string) (*Agent, *pipes) {
 		dir := t.TempDir()
 		store, err := imagestore.Open(dir)
-		if err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, err)
 		t.Cleanup(func() { _ = store.Close() })
 		h, err := sim.New(sim.Options{})
-		if err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, err)
 		p := &pipes{host: host, all: all}
 		a, err := New(Config{HostID: host, DataDir: dir, RunDir: t.TempDir(), Images: store, Hypervisor: h, Peers: p, Migration: "here:1", Log: slog.New(slog.DiscardHandler)})
-		if err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, err)
 		a.fetches.begin(t.Context())
 		return a, p
 	}
@@ -95,9 +90,7 @@ func TestAVolumesFileGoesToAnotherHost(t *testing.T) {
 	io := func(of *Agent, command string) string {
 		t.Helper()
 		have, err := of.cfg.Images.Volume(id)
-		if err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, err)
 		out, err := exec.Command("qemu-io", "-f", "qcow2", "-c", command, have.Path).CombinedOutput()
 		if err != nil {
 			t.Fatalf("%v: %s", err, out)
@@ -154,9 +147,7 @@ func TestAVolumesFileGoesToAnotherHost(t *testing.T) {
 	}
 	assign(b, &agentpb.Volume{Exists: true})
 	disk, err := b.exec.Volumes.Volume(t.Context(), id)
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	assign(b, &agentpb.Volume{Deleted: true})
 	if _, err := b.volume(t.Context(), id); err != nil {
 		t.Fatal(err)

@@ -10,6 +10,7 @@ import (
 
 	"github.com/micacloud/mica/hostagent/guest/boot"
 	"github.com/micacloud/mica/imagestore"
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 	"github.com/micacloud/mica/proto/agentpb"
 )
@@ -20,23 +21,17 @@ func TestALostVolumeIsNotMadeAnew(t *testing.T) {
 	testkit.NeedProgram(t, "qemu-img")
 	dir := t.TempDir()
 	store, err := imagestore.Open(dir)
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	defer store.Close()
 	source := filepath.Join(dir, "source.qcow2")
 	if out, err := exec.Command("qemu-img", "create", "-q", "-f", "qcow2", source, "64M").CombinedOutput(); err != nil {
 		t.Fatalf("%v: %s", err, out)
 	}
 	image, err := store.ImportFile(t.Context(), source, imagestore.Options{})
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	const id = "vol-0123456789abcdef0"
 	a, err := New(Config{DataDir: dir, RunDir: t.TempDir(), Images: store})
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	seq := uint64(0)
 	volume := func(exists, incoming bool) (string, error) {
 		t.Helper()
@@ -51,15 +46,11 @@ func TestALostVolumeIsNotMadeAnew(t *testing.T) {
 		return disk.Path, err
 	}
 	path, err := volume(false, false)
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	if again, err := volume(true, false); err != nil || again != path {
 		t.Errorf("a volume that is there: %q, %v", again, err)
 	}
-	if err := os.Remove(path); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, os.Remove(path))
 	_, err = volume(true, false)
 	if failure, ok := errors.AsType[*boot.Failure](err); !ok || failure.Code != "Server.InternalError" || !strings.Contains(failure.Message, id) {
 		t.Errorf("a volume whose file is gone: %v", err)

@@ -15,6 +15,7 @@ import (
 	"time"
 
 	"github.com/micacloud/mica/imagestore/repository"
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
@@ -41,9 +42,7 @@ func served(t *testing.T, file, bitmap string, args ...string) (n *Client, end f
 	socket := filepath.Join(t.TempDir(), "nbd")
 	c := exec.CommandContext(t.Context(), "qemu-nbd", append([]string{"--read-only", "--persistent", "--shared=8", "-f", "qcow2", "-x", "disk", "-k", socket, file}, args...)...)
 	c.Stderr = os.Stderr
-	if err := c.Start(); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, c.Start())
 	for {
 		n, err := Dial(t.Context(), socket, "disk", bitmap)
 		if err == nil {
@@ -70,21 +69,15 @@ func TestFromQEMUAndBack(t *testing.T) {
 	}
 	run(t, "qemu-io", append(writes, file)...)
 	r, err := repository.Open(t.Context(), repository.Folder(filepath.Join(dir, "repository")), "")
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	line, err := r.Line(make([]byte, 32))
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	take := func(snapshot, parent, bitmap string, args ...string) *repository.Manifest {
 		t.Helper()
 		c, end := served(t, file, bitmap, args...)
 		defer end()
 		m, err := line.Write(t.Context(), repository.New{Snapshot: snapshot, Parent: parent, Size: c.Size()}, c)
-		if err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, err)
 		return m
 	}
 	take("first", "", "")
@@ -96,9 +89,7 @@ func TestFromQEMUAndBack(t *testing.T) {
 	}
 	socket := filepath.Join(dir, "server")
 	l, err := Listen(socket)
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	cache := repository.NewCache(8 << 20)
 	s := &Server{Log: slog.New(slog.DiscardHandler), Open: func(ctx context.Context, name string) (Disk, error) {
 		return line.Disk(ctx, name, cache)
@@ -142,9 +133,7 @@ func (b broken) Extents(off, length int64) ([]repository.Extent, error) {
 func TestErrors(t *testing.T) {
 	socket := filepath.Join(t.TempDir(), "s")
 	l, err := Listen(socket)
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	var log bytes.Buffer
 	s := &Server{Log: slog.New(slog.NewTextHandler(&log, nil)), Open: func(_ context.Context, name string) (Disk, error) {
 		if name != "disk" {
@@ -162,9 +151,7 @@ func TestErrors(t *testing.T) {
 		t.Error("it has a bitmap")
 	}
 	c, err := Dial(t.Context(), socket, "disk", "")
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	if ext, err := c.Changes(t.Context(), 0, 1<<20); err != nil || len(ext) != 1 || ext[0].Len != 1<<20 {
 		t.Errorf("%v %v", ext, err)
 	}
@@ -173,9 +160,7 @@ func TestErrors(t *testing.T) {
 	}
 	// What is no NBD ends the connection, and no other.
 	raw, err := net.Dial("unix", socket)
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	_, _ = raw.Write(bytes.Repeat([]byte("no NBD"), 10))
 	_ = raw.SetReadDeadline(time.Now().Add(time.Minute))
 	for b := make([]byte, 100); err == nil; {

@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"github.com/micacloud/mica/imagestore/repository"
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 func TestRestoreCopiesADiskOrNamesTheDamage(t *testing.T) {
@@ -18,13 +19,9 @@ func TestRestoreCopiesADiskOrNamesTheDamage(t *testing.T) {
 	run(t, "qemu-img", "create", "-q", "-f", "qcow2", file, "20G")
 	run(t, "qemu-io", "-t", "unsafe", "-c", "write -P 1 100k 5M", "-c", "write -P 2 3M 64k", "-c", "write -P 3 17G 1M", file)
 	r, err := repository.Open(t.Context(), repository.Folder(folder), "")
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	line, err := r.Line(make([]byte, 32))
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	from, end := served(t, file, "")
 	_, err = line.Write(t.Context(), repository.New{Snapshot: "a", Size: from.Size()}, from)
 	if end(); err != nil {
@@ -35,13 +32,9 @@ func TestRestoreCopiesADiskOrNamesTheDamage(t *testing.T) {
 			return exec.CommandContext(t.Context(), "qemu-img", "convert", "-f", "raw", "-O", "qcow2", url, restored).Run()
 		})
 	}
-	if err := restore(); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, restore())
 	run(t, "qemu-img", "compare", file, restored)
-	if err := os.Remove(filepath.Join(folder, "a/b/0000/0007")); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, os.Remove(filepath.Join(folder, "a/b/0000/0007")))
 	if damaged, ok := errors.AsType[*repository.DamagedError](restore()); !ok || damaged.Name != "a/b/0000/0007" {
 		t.Errorf("the damage is %v", damaged)
 	}

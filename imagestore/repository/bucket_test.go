@@ -23,6 +23,7 @@ import (
 	"github.com/johannesboyne/gofakes3/backend/s3mem"
 	"github.com/minio/minio-go/v7"
 
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
@@ -46,7 +47,7 @@ func newTestStore(t *testing.T) *testStore {
 	t.Setenv("AWS_ACCESS_KEY_ID", "someone")
 	t.Setenv("AWS_SECRET_ACCESS_KEY", "secret")
 	s := &testStore{backend: s3mem.New(), served: map[string]int{}}
-	must(t, s.backend.CreateBucket("snapshots"))
+	require.NoError(t, s.backend.CreateBucket("snapshots"))
 	store := gofakes3.New(s.backend).Server()
 	next := http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		s.mu.Lock()
@@ -58,13 +59,6 @@ func newTestStore(t *testing.T) *testStore {
 	s.Server = httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) { (*s.fault.Load())(w, r, next) }))
 	t.Cleanup(s.Close)
 	return s
-}
-
-func must(t *testing.T, err error) {
-	t.Helper()
-	if err != nil {
-		t.Fatal(err)
-	}
 }
 
 func (s *testStore) set(f fault) { s.fault.Store(&f) }
@@ -92,7 +86,7 @@ func (s *testStore) fill(t *testing.T, folder string, n int) (names []string) {
 	for i := range n {
 		names = append(names, fmt.Sprintf("%s/b/%04x", folder, i))
 		_, err := s.backend.PutObject("snapshots", "mica/"+names[i], nil, strings.NewReader("x"), 1, nil)
-		must(t, err)
+		require.NoError(t, err)
 	}
 	return names
 }
@@ -162,13 +156,13 @@ func write(t *testing.T, l *Line, n New, data []byte, changed ...Extent) {
 	t.Helper()
 	n.Size = int64(len(data))
 	_, err := l.Write(t.Context(), n, disk(data, changed...))
-	must(t, err)
+	require.NoError(t, err)
 }
 
 func listed(t *testing.T, b Blobs, folder string) (names []string) {
 	t.Helper()
 	for name, err := range b.List(t.Context(), folder) {
-		must(t, err)
+		require.NoError(t, err)
 		names = append(names, name)
 	}
 	slices.Sort(names)
@@ -206,9 +200,9 @@ func TestBucketOutlastsTrouble(t *testing.T) {
 				t.Errorf("the store received %d writes for %d blobs", got, blobs)
 			}
 			_, err := l.Check(t.Context(), Check{Snapshot: "a", Quick: true})
-			must(t, err)
+			require.NoError(t, err)
 			wantDisk(t, l, "a", data)
-			must(t, l.Remove(t.Context(), "a"))
+			require.NoError(t, l.Remove(t.Context(), "a"))
 			if left, err := l.Snapshots(t.Context()); len(left) != 0 || err != nil {
 				t.Errorf("left: %v, %v", left, err)
 			}
@@ -223,7 +217,7 @@ func TestListingResumesAtTheFailedPage(t *testing.T) {
 	s.set(when(firstAttempts(2), halfAnswer(hangUp)))
 	var got []string
 	for name, err := range b.list(t.Context(), "a/", "", 10) {
-		must(t, err)
+		require.NoError(t, err)
 		got = append(got, name)
 	}
 	if !slices.Equal(got, want) {
@@ -257,7 +251,7 @@ func TestPermanentErrorsAreNotRetried(t *testing.T) {
 	} {
 		s.set(c.fault)
 		b, err := NewBucket(c.location)
-		must(t, err)
+		require.NoError(t, err)
 		b.timing = timing{time.Hour, time.Hour, time.Hour, time.Hour, time.Hour}
 		ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
 		if _, err := Open(ctx, b, ""); err == nil || !strings.Contains(err.Error(), c.want) || ctx.Err() != nil {
@@ -328,9 +322,9 @@ func TestCreateWithAndWithoutConditions(t *testing.T) {
 	}
 	// Another writer comes between the read and the write.
 	s.set(when(method("GET"), refuse(404, "NoSuchKey")))
-	must(t, b.Create(t.Context(), marker, []byte("second")))
+	require.NoError(t, b.Create(t.Context(), marker, []byte("second")))
 	s.set(pass)
-	must(t, l.Reach(t.Context()))
+	require.NoError(t, l.Reach(t.Context()))
 }
 
 func TestRemoveDeletesInBatches(t *testing.T) {
@@ -338,7 +332,7 @@ func TestRemoveDeletesInBatches(t *testing.T) {
 	l, b := s.line(t)
 	s.fill(t, "a", 2100)
 	kept := s.fill(t, "ab", 1)
-	must(t, l.Remove(t.Context(), "a"))
+	require.NoError(t, l.Remove(t.Context(), "a"))
 	if batches, singles := s.count("POST"), s.count("DELETE"); batches != 3 || singles != 1 {
 		t.Errorf("%d batches and %d single deletes", batches, singles)
 	}
@@ -394,21 +388,21 @@ func TestRequestsAreParallel(t *testing.T) {
 	write(t, l, New{Snapshot: "a"}, data)
 
 	r, err := Open(t.Context(), ReadOnly(b), l.ID)
-	must(t, err)
+	require.NoError(t, err)
 	viewer, err := r.Line(make([]byte, 32))
-	must(t, err)
+	require.NoError(t, err)
 	s.set(together(t, defaultRequests+1, blocks))
 	_, err = viewer.Check(t.Context(), Check{Snapshot: "a"})
-	must(t, err)
+	require.NoError(t, err)
 
 	s.set(together(t, defaultRequests+1, blocks))
-	must(t, r.CopyTo(t.Context(), small(t, t.TempDir()).Repository))
+	require.NoError(t, r.CopyTo(t.Context(), small(t, t.TempDir()).Repository))
 
 	singles := together(t, bucketRequests/deleteBatches, blocks)
 	s.set(func(w http.ResponseWriter, r *http.Request, next http.Handler) {
 		when(method("POST"), refuse(501, ""))(w, r, http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) { singles(w, r, next) }))
 	})
-	must(t, l.Remove(t.Context(), "a"))
+	require.NoError(t, l.Remove(t.Context(), "a"))
 }
 
 // A store completes a write that it has received, so a canceled Write waits for it. Remove would miss it otherwise.
@@ -441,7 +435,7 @@ func TestWindowFollowsTheSpeedOfRequests(t *testing.T) {
 	finish := func(n int, took time.Duration) {
 		for range n {
 			_, err := w.acquire(t.Context())
-			must(t, err)
+			require.NoError(t, err)
 			w.release(took)
 		}
 	}
@@ -453,7 +447,7 @@ func TestWindowFollowsTheSpeedOfRequests(t *testing.T) {
 	}
 	for range fewestRequests {
 		_, err := w.acquire(t.Context())
-		must(t, err)
+		require.NoError(t, err)
 	}
 	ctx, cancel := context.WithCancel(t.Context())
 	refused := make(chan error)

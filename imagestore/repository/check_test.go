@@ -13,6 +13,8 @@ import (
 	"sync/atomic"
 	"syscall"
 	"testing"
+
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 var testFiles = map[string][]byte{"nvram": []byte("variables"), "tpm": {}}
@@ -49,9 +51,9 @@ func TestCheckFindsEachKindOfDamage(t *testing.T) {
 			{name: "b/b/0000/0001", block: true}, {name: "a/b/0001/0003", block: true, shared: true},
 		} {
 			whole, err := l.blobs.Get(t.Context(), part.name)
-			must(t, err)
+			require.NoError(t, err)
 			other, err := l.blobs.Get(t.Context(), "a/b/0000/0000")
-			must(t, err)
+			require.NoError(t, err)
 			flipped := bytes.Clone(whole)
 			flipped[len(flipped)/2] ^= 1
 			for how, content := range map[string][]byte{
@@ -61,9 +63,9 @@ func TestCheckFindsEachKindOfDamage(t *testing.T) {
 					continue
 				}
 				if content == nil {
-					must(t, l.blobs.Delete(t.Context(), part.name))
+					require.NoError(t, l.blobs.Delete(t.Context(), part.name))
 				} else {
-					must(t, l.blobs.Put(t.Context(), part.name, content))
+					require.NoError(t, l.blobs.Put(t.Context(), part.name, content))
 				}
 				for c, reads := range map[Check]bool{{Snapshot: "b"}: true, {Snapshot: "b", Base: "a"}: !part.shared, {Snapshot: "b", Quick: true}: !part.block} {
 					want := ""
@@ -74,14 +76,14 @@ func TestCheckFindsEachKindOfDamage(t *testing.T) {
 					wantDamage(t, place+": "+part.name+" "+how, err, want)
 				}
 			}
-			must(t, l.blobs.Put(t.Context(), part.name, whole))
+			require.NoError(t, l.blobs.Put(t.Context(), part.name, whole))
 		}
 		// A restore needs none of these.
 		for _, name := range []string{"a/manifest", "a/b/0000/0001", "a/h/0000", "b/h/0000"} {
-			must(t, l.blobs.Delete(t.Context(), name))
+			require.NoError(t, l.blobs.Delete(t.Context(), name))
 		}
 		_, err := l.Check(t.Context(), Check{Snapshot: "b"})
-		must(t, err)
+		require.NoError(t, err)
 		wantDisk(t, l, "b", data)
 	}
 }
@@ -155,7 +157,7 @@ func TestUnmountedFolderIsNotDamage(t *testing.T) {
 		}
 	}
 	l.blobs = folder
-	must(t, os.Rename(dir, dir+"-away"))
+	require.NoError(t, os.Rename(dir, dir+"-away"))
 	if _, err := l.Check(t.Context(), Check{Snapshot: "b"}); !errors.Is(err, ErrAbsent) || is[*DamagedError](err) {
 		t.Errorf("without the directory: %v", err)
 	}
@@ -207,14 +209,14 @@ func TestUnreadableFileIsDamageButADeadDiskIsNot(t *testing.T) {
 // The files were just written and are in the page cache, so a cached read would cause no input.
 func TestCheckReadsFromTheDisk(t *testing.T) {
 	dir, err := os.MkdirTemp(".", "disk") // not in /tmp, which may be a tmpfs
-	must(t, err)
+	require.NoError(t, err)
 	t.Cleanup(func() { _ = os.RemoveAll(dir) })
 	dir, err = filepath.Abs(dir)
-	must(t, err)
+	require.NoError(t, err)
 	l, _ := twoSnapshots(t, dir)
 	input := func() int64 {
 		var u syscall.Rusage
-		must(t, syscall.Getrusage(syscall.RUSAGE_SELF, &u))
+		require.NoError(t, syscall.Getrusage(syscall.RUSAGE_SELF, &u))
 		return u.Inblock * 512
 	}
 	for name, blobs := range map[string]Blobs{"folder": l.blobs, "read-only": ReadOnly(l.blobs)} {
@@ -251,7 +253,7 @@ func TestFilesLiveAndDieWithTheirSnapshot(t *testing.T) {
 			t.Errorf("%s: %q, %v", place, got, err)
 		}
 		wantDisk(t, l, "b", data)
-		must(t, l.blobs.Delete(t.Context(), "b/f/tpm"))
+		require.NoError(t, l.blobs.Delete(t.Context(), "b/f/tpm"))
 		_, err := l.Files(t.Context(), "b")
 		wantDamage(t, place, err, "b/f/tpm")
 		if _, err := l.Write(t.Context(), New{Snapshot: "c", Size: 4096, Files: map[string][]byte{"../../b/manifest": nil}}, disk(data)); err == nil {
@@ -267,7 +269,7 @@ func TestFileOf64MiB(t *testing.T) {
 		files := map[string][]byte{"uefi-variables": make([]byte, 64<<20)}
 		copy(files["uefi-variables"], "variables")
 		_, err := l.Write(t.Context(), New{Snapshot: "c", Size: 4096, Files: files}, disk(data[:4096]))
-		must(t, err)
+		require.NoError(t, err)
 		if got, err := l.Files(t.Context(), "c"); err != nil || !maps.EqualFunc(got, files, bytes.Equal) {
 			t.Errorf("%s: the file was not read back: %v", place, err)
 		}

@@ -7,6 +7,8 @@ import (
 	"math/rand/v2"
 	"sync"
 	"testing"
+
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 // lineage is the table that hosts share, as the log has it: a snapshot that is being made pins its parent.
@@ -131,9 +133,7 @@ func TestCollectWhileOthersWrite(t *testing.T) {
 	}
 	for name, x := range g.rows {
 		d, err := l.Disk(t.Context(), name, NewCache(1<<20))
-		if err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, err)
 		got := make([]byte, lineageDisk)
 		if _, err := d.ReadAt(got, 0); err != nil || !bytes.Equal(got, x.data) {
 			t.Errorf("%s: %v, the same: %v", name, err, bytes.Equal(got, x.data))

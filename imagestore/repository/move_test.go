@@ -11,6 +11,7 @@ import (
 	"syscall"
 	"testing"
 
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
@@ -31,21 +32,21 @@ func TestCopySyncsAllBlocksBeforeAnyManifest(t *testing.T) {
 		}
 		return nil
 	}}
-	must(t, from.CopyTo(t.Context(), to.Repository))
+	require.NoError(t, from.CopyTo(t.Context(), to.Repository))
 	if got := slices.Compact(steps); !slices.Equal(got, []string{"put", "sync", "manifest", "sync"}) {
 		t.Errorf("the order was %v", got)
 	}
 	wantDisk(t, to, "b", data)
 
 	steps = nil
-	must(t, from.CopyTo(t.Context(), to.Repository))
+	require.NoError(t, from.CopyTo(t.Context(), to.Repository))
 	if !slices.Equal(steps, []string{"sync"}) {
 		t.Errorf("the second copy did %v", steps)
 	}
 
 	to.blobs = folder
-	must(t, os.Truncate(filepath.Join(dir, "a/b/0000/0002"), 0)) // as after a power cut
-	must(t, from.CopyTo(t.Context(), to.Repository))
+	require.NoError(t, os.Truncate(filepath.Join(dir, "a/b/0000/0002"), 0)) // as after a power cut
+	require.NoError(t, from.CopyTo(t.Context(), to.Repository))
 	wantDisk(t, to, "b", data)
 }
 
@@ -92,9 +93,9 @@ func TestReadOnlyChangesNothing(t *testing.T) {
 func TestRemoveTakesTheLeftoversOfADeadWriter(t *testing.T) {
 	dir := t.TempDir()
 	l := small(t, dir)
-	must(t, errors.Join(os.MkdirAll(filepath.Join(dir, "a/b/0000"), 0o700), os.MkdirAll(filepath.Join(dir, "a/b/0001"), 0o700)))
-	must(t, os.WriteFile(filepath.Join(dir, "a/b/0000", temporary+"1"), []byte("half"), 0o600))
-	must(t, l.Remove(t.Context(), "a"))
+	require.NoError(t, errors.Join(os.MkdirAll(filepath.Join(dir, "a/b/0000"), 0o700), os.MkdirAll(filepath.Join(dir, "a/b/0001"), 0o700)))
+	require.NoError(t, os.WriteFile(filepath.Join(dir, "a/b/0000", temporary+"1"), []byte("half"), 0o600))
+	require.NoError(t, l.Remove(t.Context(), "a"))
 	if left, err := os.ReadDir(dir); len(left) != 1 || err != nil {
 		t.Errorf("left: %v, %v", left, err)
 	}
@@ -135,7 +136,7 @@ func TestRemoveOnAFullDisk(t *testing.T) {
 		}
 		filler := filepath.Join(dir, "filler") // takes the rest, if there is any
 		_ = os.WriteFile(filler, make([]byte, 64<<10), 0o600)
-		must(t, l.Remove(t.Context(), "a"))
+		require.NoError(t, l.Remove(t.Context(), "a"))
 		_ = os.Remove(filler)
 		if left, err := os.ReadDir(dir); len(left) != 1 || err != nil {
 			t.Errorf("%s: left: %v, %v", options, left, err)

@@ -7,6 +7,8 @@ import (
 	"path/filepath"
 	"sync"
 	"testing"
+
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 func TestOneOfSeveralCloudsBecomesTheOwner(t *testing.T) {
@@ -30,9 +32,7 @@ func TestOneOfSeveralCloudsBecomesTheOwner(t *testing.T) {
 	if err := errors.Join(r.SetOwner(ctx, "heir", owner), r.OwnedBy(ctx, "heir")); err != nil {
 		t.Error(err)
 	}
-	if err := os.WriteFile(filepath.Join(dir, ownerFile), []byte(`{"own`), 0o600); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, os.WriteFile(filepath.Join(dir, ownerFile), []byte(`{"own`), 0o600))
 	if r.OwnedBy(ctx, "heir") == nil || r.SetOwner(ctx, "heir", "") != nil {
 		t.Error("a damaged owner file must name nobody, and be replaceable")
 	}

@@ -8,6 +8,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
@@ -26,7 +27,7 @@ func countedDisk(t *testing.T, data []byte, cache *Cache) (d *Disk, reads func()
 		return nil
 	}}
 	d, err := l.Disk(t.Context(), "a", cache)
-	must(t, err)
+	require.NoError(t, err)
 	return d, func() int { mu.Lock(); defer mu.Unlock(); return n }
 }
 
@@ -80,7 +81,7 @@ func TestParallelReadsWithASmallCache(t *testing.T) {
 	write(t, l, New{Snapshot: "a"}, data)
 	for _, cache := range []*Cache{NewCache(0), NewCache(6 * BlockSize), NewReadOnceCache(4 * BlockSize)} {
 		d, err := l.Disk(t.Context(), "a", cache)
-		must(t, err)
+		require.NoError(t, err)
 		var wg sync.WaitGroup
 		for range 6 {
 			wg.Go(func() {

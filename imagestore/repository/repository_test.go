@@ -18,6 +18,8 @@ import (
 
 	"github.com/johannesboyne/gofakes3"
 	"github.com/johannesboyne/gofakes3/backend/s3mem"
+
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 // places returns a folder, and a bucket of an S3 server in memory.
@@ -27,9 +29,7 @@ func places(t *testing.T) map[string]string {
 		return map[string]string{"bucket": fmt.Sprintf("s3://snapshots/%d?region=us-east-1&endpoint=%s", time.Now().UnixNano(), at)}
 	}
 	store := s3mem.New()
-	if err := store.CreateBucket("snapshots"); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, store.CreateBucket("snapshots"))
 	srv := httptest.NewServer(gofakes3.New(store).Server())
 	t.Cleanup(srv.Close)
 	t.Setenv("AWS_ACCESS_KEY_ID", "someone")
@@ -40,13 +40,9 @@ func places(t *testing.T) map[string]string {
 func open(t *testing.T, location, known string) *Repository {
 	t.Helper()
 	b, err := At(location)
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	r, err := Open(t.Context(), b, known)
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	return r
 }
 
@@ -59,9 +55,7 @@ func small(t *testing.T, location string) *Line {
 		r.blobs = unsyncedFolder{f}
 	}
 	l, err := r.Line(make([]byte, 32))
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	return l
 }
 
@@ -96,9 +90,7 @@ func randomBytes(n int) []byte {
 func wantDisk(t *testing.T, l *Line, snapshot string, want []byte) {
 	t.Helper()
 	d, err := l.Disk(t.Context(), snapshot, NewCache(1<<20))
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	if d.Size() != int64(len(want)) {
 		t.Fatalf("%s has %d bytes, want %d", snapshot, d.Size(), len(want))
 	}
@@ -107,9 +99,7 @@ func wantDisk(t *testing.T, l *Line, snapshot string, want []byte) {
 		t.Fatalf("%s: %v, the same: %v", snapshot, err, bytes.Equal(got, want))
 	}
 	ext, err := d.Extents(0, d.Size())
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	at := int64(0)
 	for _, e := range ext {
 		if e.Off != at || e.Zero && !isZero(want[e.Off:e.Off+e.Len]) {
@@ -138,9 +128,7 @@ func TestSnapshots(t *testing.T) {
 			b := append(bytes.Clone(data), make([]byte, 30*4096)...)
 			m, err := l.Write(t.Context(), New{Snapshot: "b", Parent: "a", Size: int64(len(b))},
 				disk(b, Extent{5000, 15000, true}, Extent{Off: 30 * 4096, Len: 7}))
-			if err != nil {
-				t.Fatal(err)
-			}
+			require.NoError(t, err)
 			if m.Stored > 4*4400 {
 				t.Errorf("the second stored %d bytes", m.Stored)
 			}
@@ -148,9 +136,7 @@ func TestSnapshots(t *testing.T) {
 			c := bytes.Clone(b)
 			copy(c[35*4096:], "changed, too")
 			m, err = l.Write(t.Context(), New{Snapshot: "c", Parent: "b", Size: int64(len(c)), Compare: true}, disk(c))
-			if err != nil {
-				t.Fatal(err)
-			}
+			require.NoError(t, err)
 			if m.Stored == 0 || m.Stored > 4400 {
 				t.Errorf("the third stored %d bytes", m.Stored)
 			}
@@ -199,13 +185,9 @@ func TestDamaged(t *testing.T) {
 	}
 	name := "a/b/0001/0002"
 	whole, err := os.ReadFile(filepath.Join(dir, name))
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	other, err := os.ReadFile(filepath.Join(dir, "a/b/0001/0001"))
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	flipped := bytes.Clone(whole)
 	flipped[len(flipped)/2] ^= 1
 	for what, b := range map[string][]byte{"a flipped bit": flipped, "cut": whole[:100], "empty": {}, "another block": other, "gone": nil} {
@@ -214,13 +196,9 @@ func TestDamaged(t *testing.T) {
 		} else {
 			err = os.WriteFile(filepath.Join(dir, name), b, 0o600)
 		}
-		if err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, err)
 		d, err := l.Disk(t.Context(), "a", NewCache(1<<20))
-		if err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, err)
 		got := make([]byte, 4096)
 		_, err = d.ReadAt(got, 18*4096)
 		var damaged *DamagedError
@@ -276,9 +254,7 @@ func TestWriterDies(t *testing.T) {
 			t.Fatalf("after %d there is a snapshot: %v", after, err)
 		}
 		wantDisk(t, l, "a", data)
-		if err := l.Remove(t.Context(), "b"); err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, l.Remove(t.Context(), "b"))
 		if all, err := l.Snapshots(t.Context()); len(all) != 1 || err != nil {
 			t.Fatalf("after %d: %v %v", after, all, err)
 		}
@@ -293,9 +269,7 @@ func TestAway(t *testing.T) {
 	if _, err := l.Write(t.Context(), New{Snapshot: "a", Size: 4096}, disk(data)); err != nil {
 		t.Fatal(err)
 	}
-	if err := os.Rename(dir, dir+"-away"); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, os.Rename(dir, dir+"-away"))
 	for _, what := range []string{"no folder", "an empty one", "another repository"} {
 		if _, err := Open(t.Context(), Folder(dir), l.ID); !errors.Is(err, ErrAbsent) {
 			t.Errorf("%s: open: %v", what, err)
@@ -308,9 +282,7 @@ func TestAway(t *testing.T) {
 		}
 		switch what {
 		case "no folder":
-			if err := os.Mkdir(dir, 0o700); err != nil {
-				t.Fatal(err)
-			}
+			require.NoError(t, os.Mkdir(dir, 0o700))
 		case "an empty one":
 			if left, _ := os.ReadDir(dir); len(left) != 0 {
 				t.Errorf("written where nothing is mounted: %v", left)
@@ -318,9 +290,7 @@ func TestAway(t *testing.T) {
 			open(t, dir, "")
 		}
 	}
-	if err := errors.Join(os.RemoveAll(dir), os.Rename(dir+"-away", dir)); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, errors.Join(os.RemoveAll(dir), os.Rename(dir+"-away", dir)))
 	wantDisk(t, l, "a", data)
 	if again := open(t, dir, l.ID); again.ID != l.ID {
 		t.Error("it is another one")
@@ -357,9 +327,7 @@ func (s sparse) Changes(_ context.Context, off, length int64) (out []Extent, _ e
 // TestLarge: the memory that a disk of 16 TiB takes does not grow with its size.
 func TestLarge(t *testing.T) {
 	l, err := open(t, t.TempDir(), "").Line(make([]byte, 32))
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	big := sparse{16 << 40, 64 << 30}
 	var peak uint64
 	_, err = l.Write(t.Context(), New{Snapshot: "a", Size: big.size, Progress: func(int64) {
@@ -367,16 +335,12 @@ func TestLarge(t *testing.T) {
 		runtime.ReadMemStats(&m)
 		peak = max(peak, m.HeapInuse) // a race would lose a sample
 	}}, big)
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	if peak == 0 || peak > 128<<20 {
 		t.Errorf("%d MiB were in use", peak>>20)
 	}
 	d, err := l.Disk(t.Context(), "a", NewCache(8<<20))
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	b := make([]byte, 32)
 	if _, err := d.ReadAt(b, 15<<40); err != nil || !strings.HasPrefix(string(b), fmt.Sprint("block at ", int64(15)<<40)) {
 		t.Errorf("%q %v", b, err)

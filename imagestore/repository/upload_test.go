@@ -7,6 +7,8 @@ import (
 	"fmt"
 	"slices"
 	"testing"
+
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 // A snapshot that is put block by block reads as what was put over its parent, and a wrong sum makes none.
@@ -20,9 +22,7 @@ func TestUpload(t *testing.T) {
 				u, sums := Upload{Snapshot: snapshot, Size: 40 * 4096, Blocks: int64(len(blocks))}, sha256.New()
 				for i := range int64(64) {
 					if b, ok := blocks[i]; ok {
-						if err := l.PutBlock(t.Context(), snapshot, i, block(b)); err != nil {
-							t.Fatal(err)
-						}
+						require.NoError(t, l.PutBlock(t.Context(), snapshot, i, block(b)))
 						d := sha256.Sum256(block(b))
 						sums.Write(d[:])
 					}
@@ -47,16 +47,12 @@ func TestUpload(t *testing.T) {
 				t.Errorf("another checksum: %v", err)
 			}
 			m, err := l.Finish(t.Context(), second, nil)
-			if err != nil {
-				t.Fatal(err)
-			}
+			require.NoError(t, err)
 			if m.Stored == 0 {
 				t.Error("nothing is stored")
 			}
 			disk, err := l.Disk(t.Context(), "second", NewCache(1<<20))
-			if err != nil {
-				t.Fatal(err)
-			}
+			require.NoError(t, err)
 			got := make([]byte, 40*4096)
 			if _, err := disk.ReadAt(got, 0); err != nil {
 				t.Fatal(err)
@@ -72,9 +68,7 @@ func TestUpload(t *testing.T) {
 				t.Helper()
 				for next := int64(0); next >= 0; {
 					some, more, err := Compare(t.Context(), Side{l, a}, Side{l, "second"}, next, limit)
-					if err != nil {
-						t.Fatal(err)
-					}
+					require.NoError(t, err)
 					out, next = append(out, some...), more
 				}
 				return out

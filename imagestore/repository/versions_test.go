@@ -10,6 +10,8 @@ import (
 	"strings"
 	"sync"
 	"testing"
+
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 // versions is a versioned bucket, as far as deletes and listings need one. It lists pages of 700 versions.
@@ -118,8 +120,8 @@ func TestDeletesFreeTheSpaceOfAVersionedBucket(t *testing.T) {
 			v.add(key, false)
 		}
 		s.set(v.serve)
-		must(t, l.Remove(t.Context(), "a"))
-		must(t, b.Delete(t.Context(), "state/1"))
+		require.NoError(t, l.Remove(t.Context(), "a"))
+		require.NoError(t, b.Delete(t.Context(), "state/1"))
 		v.mu.Lock()
 		if got := v.current(""); !slices.Equal(got, []string{"mica/ab/manifest", "mica/state/10"}) {
 			t.Errorf("locked %t: the current objects are %v", locked, got)
@@ -135,10 +137,10 @@ func TestOldVersionsStayUnlessTheURLSaysOtherwise(t *testing.T) {
 	for option, left := range map[string]int{"": 2, "&versions=keep": 2, "&versions=delete": 0} {
 		s, v := newTestStore(t), &versions{keys: map[string][]version{}}
 		b, err := NewBucket(s.location() + option)
-		must(t, err)
+		require.NoError(t, err)
 		v.add("mica/state/1", false)
 		s.set(v.serve)
-		must(t, b.Delete(t.Context(), "state/1"))
+		require.NoError(t, b.Delete(t.Context(), "state/1"))
 		v.mu.Lock()
 		if got := v.keys["mica/state/1"]; len(got) != left {
 			t.Errorf("%q: the versions are %v, want %d", option, got, left)

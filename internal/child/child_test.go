@@ -9,6 +9,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
@@ -16,9 +17,7 @@ import (
 func start(t *testing.T, dir string) Daemon {
 	t.Helper()
 	d := Daemon{Description: "test daemon", Dir: dir}
-	if err := os.MkdirAll(dir, 0o700); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, os.MkdirAll(dir, 0o700))
 
 	c := exec.Command("sh", "-c", `trap "" TERM; env; echo $$ > pid; exec sleep 600`)
 	if _, err := d.Start(c); err != nil {
@@ -40,13 +39,9 @@ func TestSweepStopsOnlyItsOwnDaemons(t *testing.T) {
 
 	// This directory's process has ended, and its ID has gone to another process.
 	stale := Daemon{Dir: filepath.Join(dir, "stale")}
-	if err := errors.Join(os.Mkdir(stale.Dir, 0o700), os.WriteFile(stale.Path(PIDFile), []byte(kept.Read(PIDFile)), 0o600)); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, errors.Join(os.Mkdir(stale.Dir, 0o700), os.WriteFile(stale.Path(PIDFile), []byte(kept.Read(PIDFile)), 0o600)))
 
-	if err := Sweep(dir, 10*time.Millisecond, func(name string) bool { return name == "kept" }); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, Sweep(dir, 10*time.Millisecond, func(name string) bool { return name == "kept" }))
 	left, _ := os.ReadDir(dir)
 	if _, err := os.Stat(workingDir(pid)); err == nil || kept.PID() == 0 || len(left) != 1 {
 		t.Errorf("the swept process: %v; the kept process: %d; directories: %v", err, kept.PID(), left)
@@ -62,9 +57,7 @@ func TestWorkersGetNoSecrets(t *testing.T) {
 
 	c := exec.Command("sh", "-c", `test -z "$MICA_ROOT_SECRET_KEY"`)
 	w, err := StartWorker(c, c.Wait)
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	if <-w.Exited; w.Err != nil || w.Running() {
 		t.Errorf("the worker ended with %v", w.Err)
 	}

@@ -10,6 +10,7 @@ import (
 	"github.com/micacloud/mica/hostagent/hypervisor"
 	"github.com/micacloud/mica/hostagent/hypervisor/cores"
 	"github.com/micacloud/mica/internal/guest/cpuarch"
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 func TestGuestsOfAnotherArchitecture(t *testing.T) {
@@ -18,13 +19,9 @@ func TestGuestsOfAnotherArchitecture(t *testing.T) {
 		foreign = cpuarch.X86
 	}
 	dir := t.TempDir()
-	if err := os.Mkdir(filepath.Join(dir, "agent"), 0o700); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, os.Mkdir(filepath.Join(dir, "agent"), 0o700))
 	cfg, err := load(t, "--data-dir", dir, "--guest-arch", foreign.QEMU())
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	mode, host, err := guestHost(t.Context(), cfg, slog.New(slog.DiscardHandler))
 	if err != nil || mode != hypervisor.TCG || host.Arch != foreign {
 		t.Errorf("guests run with %q on %+v: %v", mode, host, err)

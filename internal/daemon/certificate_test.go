@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/micacloud/mica/hostagent/host/doctor"
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
@@ -26,16 +27,12 @@ func TestCertificateFilesAreReloaded(t *testing.T) {
 	nextCert, nextKey := certificatePair(t, "next.example")
 	link := func(target string) {
 		_ = os.Remove(cfg.TLSCert)
-		if err := os.Symlink(target, cfg.TLSCert); err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, os.Symlink(target, cfg.TLSCert))
 	}
 	link(writeSettings(t, filepath.Join(dir, "1.pem"), "\ufeff"+strings.ReplaceAll(firstCert, "\n", "\r\n")))
 	writeSettings(t, cfg.TLSKey, firstKey)
 	certs, err := cfg.openCertificates(slog.New(slog.NewTextHandler(log, nil)))
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	for _, bad := range []struct{ text, reason string }{{nextCert[:200], "cert.pem"}, {"", "no certificate"}, {nextCert, "does not match"}} {
 		log.Reset()
 		link(writeSettings(t, filepath.Join(dir, "2.pem"), bad.text))
@@ -69,9 +66,7 @@ func TestRemoteSettingsAreChecked(t *testing.T) {
 		"--trusted-proxy=nginx":                                     "trusted-proxy",
 	} {
 		command, err := parseCommand(t, append([]string{"up"}, strings.Fields(flags)...)...)
-		if err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, err)
 		cfg, err := Load(command)
 		if err == nil {
 			err = cfg.Validate()

@@ -6,22 +6,19 @@ import (
 	"testing"
 
 	"github.com/micacloud/mica/controlplane/compute/scheduler"
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 func TestOrdinarySettings(t *testing.T) {
 	file := writeSettings(t, filepath.Join(t.TempDir(), "mica.yaml"),
 		"cpu-overcommit: 2.5\naccount-id: 000000000001\nthrottle: no\nzones: a,b\nquota:\n  vpcs-per-region: 7\n")
 	command, err := parseCommand(t, "up", "--config", file)
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	c, err := Load(command)
 	if err == nil {
 		err = c.Check()
 	}
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	vcpus := c.policy().VCPUs(&scheduler.Host{VCPUs: 4})
 	if vcpus != 10 || c.AccountID != "000000000001" || c.Throttle || len(c.regions[0].Zones) != 2 || c.quotas["vpcs-per-region"] != 7 {
 		t.Errorf("4 CPUs provide %d vCPUs with %+v", vcpus, c)
@@ -32,9 +29,7 @@ func TestQuotedNumbersInTypesFile(t *testing.T) {
 	file := writeSettings(t, filepath.Join(t.TempDir(), "types.yaml"),
 		`types: [{name: x1.big, vcpus: "4", memory_mib: ' 512', clock_ghz: "3.5", network: "10", ebs: {baseline_mbps: "8"}}]`)
 	types, err := instanceTypes(file)
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	if it := types.Get("x1.big"); it.VCPUs != 4 || it.MemoryMiB != 512 || it.ClockGHz != 3.5 || it.Network != "10" || it.EBS.BaselineMbps != 8 {
 		t.Errorf("got %+v", it)
 	}

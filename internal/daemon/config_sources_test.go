@@ -11,15 +11,14 @@ import (
 
 	"github.com/micacloud/mica/internal/base/units"
 	"github.com/micacloud/mica/internal/crypto/pki"
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 // load runs `mica up`'s configuration with flags, as main would, up to the check.
 func load(t *testing.T, args ...string) (*Config, error) {
 	t.Helper()
 	up := commandFlags("up")
-	if err := up.Parse(args); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, up.Parse(args))
 	cfg, err := Load(up)
 	if err != nil {
 		return nil, err
@@ -30,16 +29,12 @@ func load(t *testing.T, args ...string) (*Config, error) {
 // TestConfigSources: flags win over the environment, and that over the file.
 func TestConfigSources(t *testing.T) {
 	file := filepath.Join(t.TempDir(), "mica.yaml")
-	if err := os.WriteFile(file, []byte("account-id: \"111111111111\"\nlisten: 127.0.0.1:1\nlisten-http: 127.0.0.1:1\nregion: [eu-west-1, us-east-1=a+b]\n"), 0o600); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, os.WriteFile(file, []byte("account-id: \"111111111111\"\nlisten: 127.0.0.1:1\nlisten-http: 127.0.0.1:1\nregion: [eu-west-1, us-east-1=a+b]\n"), 0o600))
 	t.Setenv("MICA_LISTEN", "127.0.0.1:2")
 	t.Setenv("MICA_LISTEN_HTTP", "127.0.0.1:2")
 	t.Setenv("MICA_ZONES", "a,c")
 	cfg, err := load(t, "--config", file, "--listen-http", "127.0.0.1:3", "--quota", "vpcs-per-region=50,elastic-ips-per-region=0", "--guest-resolvers", "192.0.2.53,[2001:db8::53]:5353")
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	if cfg.AccountID != "111111111111" || cfg.Listen != "127.0.0.1:2" || cfg.ListenHTTP != "127.0.0.1:3" {
 		t.Errorf("account %s, https %s, http %s", cfg.AccountID, cfg.Listen, cfg.ListenHTTP)
 	}
@@ -74,22 +69,16 @@ func TestPoolOfAnInstallation(t *testing.T) {
 			dir := t.TempDir()
 			for name, text := range c.have {
 				path := filepath.Join(dir, name)
-				if err := errors.Join(os.MkdirAll(filepath.Dir(path), 0o700), os.WriteFile(path, []byte(text), 0o600)); err != nil {
-					t.Fatal(err)
-				}
+				require.NoError(t, errors.Join(os.MkdirAll(filepath.Dir(path), 0o700), os.WriteFile(path, []byte(text), 0o600)))
 			}
 			args := append([]string{"--data-dir", dir}, c.args...)
 			for range 2 { // and so it stays after the first start
 				cfg, err := load(t, args...)
-				if err != nil {
-					t.Fatal(err)
-				}
+				require.NoError(t, err)
 				if cfg.PublicPool != c.want {
 					t.Errorf("%s, want %s", cfg.PublicPool, c.want)
 				}
-				if err := errors.Join(cfg.keepDefaults(), os.MkdirAll(cfg.raftDir(), 0o700)); err != nil {
-					t.Fatal(err)
-				}
+				require.NoError(t, errors.Join(cfg.keepDefaults(), os.MkdirAll(cfg.raftDir(), 0o700)))
 			}
 		})
 	}
@@ -126,23 +115,17 @@ func TestConfigRefuses(t *testing.T) {
 		}
 	}
 	file := filepath.Join(t.TempDir(), "mica.yaml")
-	if err := os.WriteFile(file, []byte("lisen: x\n"), 0o600); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, os.WriteFile(file, []byte("lisen: x\n"), 0o600))
 	if _, err := load(t, "--config", file); err == nil || !strings.Contains(err.Error(), `"lisen"`) {
 		t.Errorf("a misspelled setting: %v", err)
 	}
 	for _, line := range []string{"throttle: maybe", "placement: maybe", "zones: [aa]"} {
-		if err := os.WriteFile(file, []byte(line+"\n"), 0o600); err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, os.WriteFile(file, []byte(line+"\n"), 0o600))
 		if _, err := load(t, "--config", file); err == nil || !strings.HasPrefix(err.Error(), file+": ") {
 			t.Errorf("%s in a file: %v", line, err)
 		}
 	}
-	if err := os.WriteFile(file, []byte("placement: pack\n"), 0o600); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, os.WriteFile(file, []byte("placement: pack\n"), 0o600))
 	if _, err := load(t, "--config", file, "--placement", "maybe"); err == nil || strings.Contains(err.Error(), file) {
 		t.Errorf("a flag's value is not the file's fault: %v", err)
 	}
@@ -165,9 +148,7 @@ func TestSize(t *testing.T) {
 func TestSecretsByFile(t *testing.T) {
 	dir := t.TempDir()
 	full, empty := filepath.Join(dir, "full"), filepath.Join(dir, "empty")
-	if err := errors.Join(os.WriteFile(full, []byte("s3cret/+\n"), 0o600), os.WriteFile(empty, []byte("\n"), 0o600)); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, errors.Join(os.WriteFile(full, []byte("s3cret/+\n"), 0o600), os.WriteFile(empty, []byte("\n"), 0o600)))
 	for value, want := range map[string]string{"s3cret/+": "s3cret/+", "@" + full: "s3cret/+", "": ""} {
 		c := &Config{RootKey: "AKIA", RootPass: value}
 		if _, got, err := c.rootKey(); got != want || err != nil {
@@ -186,19 +167,13 @@ func TestSecretsByFile(t *testing.T) {
 func TestJoiningServersReceiveTheReach(t *testing.T) {
 	const networks = "10.0.0.5,2001:db8::/64"
 	first, err := load(t, "--data-dir", t.TempDir(), "--event-reach", networks, "--image-reach", networks, "--issuer-reach", networks)
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	shared, err := first.settings(pki.RoleServer)
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	dir := t.TempDir()
 	writeSettings(t, filepath.Join(dir, "settings.json"), string(shared))
 	second, err := load(t, "--data-dir", dir)
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	for name, got := range map[string][]netip.Prefix{"event": second.eventReach, "image": second.imageReach, "issuer": second.issuerReach} {
 		if fmt.Sprint(got) != "[10.0.0.5/32 2001:db8::/64]" {
 			t.Errorf("%s-reach is %v", name, got)

@@ -17,13 +17,12 @@ import (
 
 	"github.com/micacloud/mica/internal/base/units/unitflag"
 	"github.com/micacloud/mica/internal/crypto/pki"
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 func writeSettings(t *testing.T, path, text string) string {
 	t.Helper()
-	if err := os.WriteFile(path, []byte(text), 0o600); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, os.WriteFile(path, []byte(text), 0o600))
 	return path
 }
 
@@ -44,9 +43,7 @@ func commandFlags(command string) *pflag.FlagSet {
 func parseCommand(t *testing.T, args ...string) (*pflag.FlagSet, error) {
 	t.Helper()
 	f := commandFlags(args[0])
-	if err := f.Lookup("data-dir").Value.Set("/nonexistent/mica"); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, f.Lookup("data-dir").Value.Set("/nonexistent/mica"))
 	return f, f.Parse(args[1:])
 }
 
@@ -163,9 +160,7 @@ func TestOrdinaryYAML(t *testing.T) {
 		"<<: {mtu: 1400, placement: spread}\nplacement: pack\n": "--mtu=1400 --placement=pack",
 	} {
 		want, err := settingsOf(t, append([]string{"up"}, strings.Fields(flags)...)...)
-		if err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, err)
 		got, err := settingsOf(t, "up", "--config", writeSettings(t, file, text))
 		if err != nil {
 			t.Errorf("%q: %v", text, err)
@@ -221,9 +216,7 @@ func TestOneFileForAllCommands(t *testing.T) {
 	file := writeSettings(t, filepath.Join(t.TempDir(), "mica.yaml"), text)
 	for _, command := range []string{"up", "server", "agent", "doctor"} {
 		c, err := parseCommand(t, command, "--config", file)
-		if err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, err)
 		cfg, err := Load(c)
 		if err != nil {
 			t.Fatalf("%s: %v", command, err)
@@ -246,9 +239,7 @@ func TestStoredSettings(t *testing.T) {
 	dir := t.TempDir()
 	path := writeSettings(t, filepath.Join(dir, "settings.json"), storedByEarlierRelease)
 	cfg, err := load(t, "--data-dir", dir)
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	if again, err := cfg.settings(pki.RoleServer); err != nil || string(again) != storedByEarlierRelease {
 		t.Errorf("the settings changed when they were read and written:\n%s, %v", again, err)
 	}

@@ -11,6 +11,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/imagestore"
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
@@ -19,9 +20,7 @@ import (
 func TestFilesOfDeregisteredImages(t *testing.T) {
 	testkit.NeedProgram(t, "qemu-img")
 	images, err := imagestore.Open(t.TempDir())
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	defer images.Close()
 	digest := map[string]string{}
 	for n, name := range []string{"launched", "binned", "of a volume", "of a stray", "gone", "new"} {
@@ -30,14 +29,10 @@ func TestFilesOfDeregisteredImages(t *testing.T) {
 			t.Fatalf("%v %s", err, out)
 		}
 		info, err := images.ImportFile(t.Context(), path, imagestore.Options{})
-		if err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, err)
 		digest[name] = info.Digest
 		if name != "new" {
-			if err := os.Chtimes(info.Path, time.Time{}, time.Now().Add(-2*sweepAfter)); err != nil {
-				t.Fatal(err)
-			}
+			require.NoError(t, os.Chtimes(info.Path, time.Time{}, time.Now().Add(-2*sweepAfter)))
 		}
 	}
 	if _, err := images.CreateRoot(t.Context(), "vol-0123456789abcdef0", digest["of a stray"], 1); err != nil {
@@ -56,9 +51,7 @@ func TestFilesOfDeregisteredImages(t *testing.T) {
 		}
 		return store.Volumes.Put(tx, &model.Volume{ID: "vol-1", ImageDigest: digest["of a volume"]})
 	})
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	gone, err := sweepFiles(images, db.Stale(), time.Now())
 	if err != nil || !slices.Equal(gone, []string{digest["gone"]}) {
 		t.Errorf("gone are %v, %v; want %s alone", gone, err, digest["gone"])

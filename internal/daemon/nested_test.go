@@ -6,6 +6,8 @@ import (
 	"os"
 	"path/filepath"
 	"testing"
+
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 func TestNestedVirtualizationOfAnInstallation(t *testing.T) {
@@ -25,18 +27,12 @@ func TestNestedVirtualizationOfAnInstallation(t *testing.T) {
 			dir := t.TempDir()
 			for name, text := range c.files {
 				path := filepath.Join(dir, name)
-				if err := errors.Join(os.MkdirAll(filepath.Dir(path), 0o700), os.WriteFile(path, []byte(text), 0o600)); err != nil {
-					t.Fatal(err)
-				}
+				require.NoError(t, errors.Join(os.MkdirAll(filepath.Dir(path), 0o700), os.WriteFile(path, []byte(text), 0o600)))
 			}
 			for start := range 2 {
 				cfg, err := load(t, append([]string{"--data-dir", dir, "--accel", "tcg", "--emulator", "sh"}, c.args...)...)
-				if err != nil {
-					t.Fatal(err)
-				}
-				if err := errors.Join(cfg.keepDefaults(), os.MkdirAll(cfg.raftDir(), 0o700), os.MkdirAll(cfg.agentDir(), 0o700)); err != nil {
-					t.Fatal(err)
-				}
+				require.NoError(t, err)
+				require.NoError(t, errors.Join(cfg.keepDefaults(), os.MkdirAll(cfg.raftDir(), 0o700), os.MkdirAll(cfg.agentDir(), 0o700)))
 				_, host, err := guestHost(t.Context(), cfg, slog.New(slog.DiscardHandler))
 				if err != nil || host.Nested != c.want || !filepath.IsAbs(host.Emulator) {
 					t.Errorf("start %d: %+v, %v; want nested: %t, and the emulator's absolute path", start+1, host, err, c.want)

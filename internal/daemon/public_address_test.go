@@ -7,14 +7,13 @@ import (
 	"testing"
 
 	"github.com/micacloud/mica/internal/crypto/pki"
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
 func TestConsoleAddress(t *testing.T) {
 	ca, err := pki.Open(t.TempDir())
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	file := writeSettings(t, filepath.Join(t.TempDir(), "cert.pem"), string(testkit.Certificate(t, "cloud.example")))
 	for _, c := range []struct {
 		cfg  Config

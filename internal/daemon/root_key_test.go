@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 // The operator's account gets a key when it is made, and never another by itself; what an earlier program kept in a file goes on.
@@ -17,16 +18,12 @@ func TestRootKeyIsMadeOnce(t *testing.T) {
 	}
 	db := store.NewMemory()
 	for range 2 {
-		if err := db.Update(context.Background(), store.Meta{}, func(tx *store.Tx) error { return ensureRoot(tx, "000000000001", "", "") }); err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, db.Update(context.Background(), store.Meta{}, func(tx *store.Tx) error { return ensureRoot(tx, "000000000001", "", "") }))
 	}
 	if keys := slices.Collect(store.AccessKeysByAccount.All(db.Stale(), "000000000001")); len(keys) != 1 || len(keys[0].ID) != 20 || len(keys[0].Secret) != 40 {
 		t.Errorf("the account's keys are %v", keys)
 	}
-	if err := os.WriteFile(c.rootKeyFile(), []byte("AKIAOLD old\n"), 0o600); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, os.WriteFile(c.rootKeyFile(), []byte("AKIAOLD old\n"), 0o600))
 	if id, secret, err := c.rootKey(); id != "AKIAOLD" || secret != "old" || err != nil {
 		t.Errorf("of an earlier program: %q %q %v", id, secret, err)
 	}

@@ -9,23 +9,18 @@ import (
 
 	"github.com/micacloud/mica/controlplane/monitor/telemetry"
 	"github.com/micacloud/mica/hostagent/host/doctor"
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 func TestDoctorReportsDamagedTelemetry(t *testing.T) {
 	data := t.TempDir()
 	dir := filepath.Join(data, metricsDir)
-	if err := os.Mkdir(dir, 0o700); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, os.Mkdir(dir, 0o700))
 	if checks := TelemetryChecks(data); len(checks) != 1 || checks[0].Status != doctor.Pass {
 		t.Fatalf("an empty store: %+v", checks)
 	}
-	if err := os.WriteFile(filepath.Join(dir, "marks.json"), []byte("{"), 0o600); err != nil {
-		t.Fatal(err)
-	}
-	if err := telemetry.OpenMetrics(dir, slog.New(slog.DiscardHandler)).Close(); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, os.WriteFile(filepath.Join(dir, "marks.json"), []byte("{"), 0o600))
+	require.NoError(t, telemetry.OpenMetrics(dir, slog.New(slog.DiscardHandler)).Close())
 	c := TelemetryChecks(data)[0]
 	if c.Status != doctor.Warn || !strings.Contains(c.Detail, "marks.json") || !strings.Contains(c.Fix, filepath.Join(dir, "damaged")) {
 		t.Errorf("a damaged store: %+v", c)

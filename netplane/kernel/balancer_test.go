@@ -19,6 +19,7 @@ import (
 	"golang.org/x/sys/unix"
 
 	"github.com/micacloud/mica/hostagent/network/balancer"
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 	"github.com/micacloud/mica/netplane/kernel/conntrack"
 	"github.com/micacloud/mica/netplane/plan"
@@ -90,14 +91,14 @@ func (s *balancedSite) start() {
 			if !i.Boxed() {
 				w := s.hosts[s.at[i.ID]]
 				w.onHost(func() { s.guests[i.ID] = w.addGuest(v.ID, i) })
-				s.guests[i.ID].in(func() { must(s.t, run("ip", "link", "set", "eth0", "mtu", "1450")) })
+				s.guests[i.ID].in(func() { require.NoError(s.t, run("ip", "link", "set", "eth0", "mtu", "1450")) })
 				s.guests[i.ID].tellPeers()
 			}
 		}
 	}
 	s.t.Cleanup(func() {
 		s.stopNode()
-		must(s.t, balancer.Sweep(s.runDir, func(string) bool { return false }))
+		require.NoError(s.t, balancer.Sweep(s.runDir, func(string) bool { return false }))
 	})
 	s.runNode(true)
 }
@@ -140,9 +141,9 @@ func (g *guest) tellPeers() {
 	g.in(func() {
 		var err error
 		l, err = net.Listen("tcp4", ":7")
-		must(g.w.t, err)
+		require.NoError(g.w.t, err)
 		u, err = net.ListenPacket("udp4", ":7")
-		must(g.w.t, err)
+		require.NoError(g.w.t, err)
 	})
 	g.w.t.Cleanup(func() { l.Close(); u.Close() })
 	host := func(a net.Addr) netip.Addr { return netip.MustParseAddrPort(a.String()).Addr() }
@@ -313,7 +314,7 @@ func TestAClientCannotUseTheNodesConnection(t *testing.T) {
 	target, client := s.guest(farTarget), s.guest(neighbour)
 	s.expect("through the node", client, nodeIP+":80", "10.7.1.22")
 	flows, err := s.hosts[1].k.Flows(t.Context(), vpcID(7), []netip.Addr{target.iface.PrivateIP})
-	must(t, err)
+	require.NoError(t, err)
 	received := func() (text string) {
 		target.in(func() { text = udpReceived(t) })
 		return text
@@ -325,7 +326,7 @@ func TestAClientCannotUseTheNodesConnection(t *testing.T) {
 		}
 		client.in(func() {
 			c, err := net.DialUDP("udp4", net.UDPAddrFromAddrPort(f.From), net.UDPAddrFromAddrPort(f.To))
-			must(t, err)
+			require.NoError(t, err)
 			defer c.Close()
 			tried = seenAs(c, brief) == ""
 		})
@@ -357,7 +358,7 @@ func TestGuestsGainNothingFromAForwarder(t *testing.T) {
 		}
 	}
 	flows, err := s.hosts[1].k.Flows(t.Context(), vpcID(7), []netip.Addr{far.iface.PrivateIP})
-	must(t, err)
+	require.NoError(t, err)
 	at := slices.IndexFunc(flows, func(f conntrack.Carried) bool { return f.Protocol == plan.ProtocolUDP && f.Mark != 0 })
 	if at < 0 {
 		t.Fatalf("no flow is marked: %v", flows)
@@ -385,7 +386,7 @@ func TestGuestsGainNothingFromAForwarder(t *testing.T) {
 // udpReceived returns how many datagrams the calling thread's namespace has delivered.
 func udpReceived(t *testing.T) string {
 	text, err := os.ReadFile("/proc/thread-self/net/snmp")
-	must(t, err)
+	require.NoError(t, err)
 	return strings.Fields(string(text[strings.LastIndex(string(text), "\nUdp: "):]))[1]
 }
 
@@ -415,19 +416,19 @@ func TestForwardedConnectionsSurviveRestartAndMigration(t *testing.T) {
 	g, from, to := s.guest(nearTarget), s.hosts[0], s.hosts[1]
 	of := []netip.Addr{g.iface.PrivateIP}
 	flows, err := from.k.Flows(t.Context(), g.vpc, of)
-	must(t, err)
+	require.NoError(t, err)
 	// Deleting the veth pair removes the guest's address, but not its sockets.
-	g.in(func() { must(t, run("ip", "link", "del", "eth0")) })
+	g.in(func() { require.NoError(t, run("ip", "link", "del", "eth0")) })
 	s.at[g.iface.ID] = 1
 	s.apply()
-	must(t, to.k.Carry(t.Context(), g.vpc, of, flows))
+	require.NoError(t, to.k.Carry(t.Context(), g.vpc, of, flows))
 	tap := plan.TapName(to.host.Prefix, g.iface.ID)
 	to.onHost(func() {
-		must(t, run("ip", "link", "add", tap, "type", "veth", "peer", "name", "eth0", "address", g.iface.MAC.String(), "mtu", "1450", "netns", g.name))
-		must(t, to.k.MoveTap(t.Context(), tap, g.vpc))
+		require.NoError(t, run("ip", "link", "add", tap, "type", "veth", "peer", "name", "eth0", "address", g.iface.MAC.String(), "mtu", "1450", "netns", g.name))
+		require.NoError(t, to.k.MoveTap(t.Context(), tap, g.vpc))
 	})
 	g.in(func() {
-		must(t, run("ip", "link", "set", "eth0", "up"))
+		require.NoError(t, run("ip", "link", "set", "eth0", "up"))
 		g.setAddress(g.iface.PrivateIP)
 	})
 	testkit.Wait(t, patient, "the new tap's carrier", func() bool { return seenAs(conns[0], brief) != "" })
@@ -465,7 +466,7 @@ func TestPrivateLink(t *testing.T) {
 	s.expect("the target's own address", first, farTargetIP+":7", "")
 
 	// Even a routing rule in the node's namespace does not get a connection into the consumer's VPC.
-	must(t, s.hosts[0].k.AtEndpoint(eniID(theNode), func() error {
+	require.NoError(t, s.hosts[0].k.AtEndpoint(eniID(theNode), func() error {
 		if err := run("ip", "rule", "add", "pref", "10", "dport", "7", "to", "10.7.0.10", "lookup", "257"); err != nil {
 			return err
 		}

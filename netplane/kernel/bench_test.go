@@ -4,6 +4,7 @@ import (
 	"net/netip"
 	"testing"
 
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/netplane/plan"
 )
 
@@ -27,8 +28,8 @@ func BenchmarkApplyAtRest(b *testing.B) {
 	w.apply()
 	for _, i := range v.Interfaces {
 		tap := plan.TapName(w.host.Prefix, i.ID)
-		must(b, w.k.CreateTap(b.Context(), tap))
-		must(b, w.k.MoveTap(b.Context(), tap, v.ID))
+		require.NoError(b, w.k.CreateTap(b.Context(), tap))
+		require.NoError(b, w.k.MoveTap(b.Context(), tap, v.ID))
 	}
 	for b.Loop() {
 		w.apply()
@@ -53,7 +54,7 @@ func BenchmarkLaunch(b *testing.B) {
 		b.StartTimer()
 		v.Interfaces = all
 		w.apply()
-		must(b, w.k.CreateTap(b.Context(), tap))
-		must(b, w.k.MoveTap(b.Context(), tap, v.ID))
+		require.NoError(b, w.k.CreateTap(b.Context(), tap))
+		require.NoError(b, w.k.MoveTap(b.Context(), tap, v.ID))
 	}
 }

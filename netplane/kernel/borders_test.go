@@ -13,6 +13,7 @@ import (
 	"github.com/vishvananda/netns"
 	"golang.org/x/sys/unix"
 
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/netplane/plan"
 )
 
@@ -43,7 +44,7 @@ func (s *site) by(vpc int, ip string) *guest {
 func (g *guest) open(to string) net.Conn {
 	g.w.t.Helper()
 	c, err := g.dial(to)
-	must(g.w.t, err)
+	require.NoError(g.w.t, err)
 	g.w.t.Cleanup(func() { c.Close() })
 	if !talks(c) {
 		g.w.t.Fatalf("%s does not talk to %s", g.name, to)
@@ -90,7 +91,7 @@ func TestNATGatewayKeepsConnections(t *testing.T) {
 	nat := s.public(7)
 	s.outside.in(func() {
 		fd, err := unix.Socket(unix.AF_INET, unix.SOCK_RAW, unix.IPPROTO_RAW)
-		must(t, err)
+		require.NoError(t, err)
 		defer unix.Close(fd)
 		for _, dst := range []netip.Addr{nat, addr("10.1.2.10"), addr("10.1.1.99")} {
 			for _, port := range []uint16{7, 22, 53, 40000} {
@@ -188,7 +189,7 @@ func TestMovedElasticIPEndsConnections(t *testing.T) {
 	s.boot()
 	one, other := s.by(vpcA, "10.1.1.10"), s.by(vpcA, "10.1.1.11")
 	s.vpc(vpcID(vpcA)).Groups[0].Ingress = []plan.Rule{tcp(7, everywhere), tcp(22, everywhere)}
-	one.in(func() { must(t, run("ip", "addr", "add", "10.1.1.110/32", "dev", "lo")) }) // it has it on eth0 already
+	one.in(func() { require.NoError(t, run("ip", "addr", "add", "10.1.1.110/32", "dev", "lo")) }) // it has it on eth0 already
 	i := s.iface(one.iface.ID)
 	eip := i.PublicIP
 	i.PublicIP, i.Secondary = s.public(8), []plan.PrivateAddress{{IP: addr("10.1.1.110"), Public: eip}}
@@ -283,7 +284,7 @@ func TestForgeriesAcrossPeeringAndNAT(t *testing.T) {
 	ears := map[string]*wire{"a1": a1g.listenRaw(), "a2": a2g.listenRaw(), "a3": a3g.listenRaw(), "b": b.listenRaw(), "outside": s.outside.listenOn("eth0")}
 	router := func(g *guest) (mac net.HardwareAddr) {
 		mac, err := net.ParseMAC(s.hosts[0].routerMAC(g.vpc, g.iface.SubnetID))
-		must(t, err)
+		require.NoError(t, err)
 		return mac
 	}
 	send := func(g *guest, dstMAC net.HardwareAddr, src, dst string, frag uint16, mark string) {
@@ -342,7 +343,7 @@ func TestLargestPacket(t *testing.T) {
 	v.Groups[1].Ingress = []plan.Rule{allowAll()}
 	s.boot()
 	g := s.by(vpcA, "10.1.2.10")
-	g.in(func() { must(t, run("ip", "link", "set", "eth0", "mtu", "1500")) }) // it tries more than DHCP gave it
+	g.in(func() { require.NoError(t, run("ip", "link", "set", "eth0", "mtu", "1500")) }) // it tries more than DHCP gave it
 	for _, far := range []string{"10.1.2.11", "10.11.3.11"} {
 		v.Subnets[2].ACL = ""
 		s.apply()
@@ -351,7 +352,7 @@ func TestLargestPacket(t *testing.T) {
 		if !v.Subnets[1].CIDR.Contains(addr(far)) {
 			var err error
 			dst, err = net.ParseMAC(s.hosts[0].routerMAC(vpcID(vpcA), subnetID(a2)))
-			must(t, err)
+			require.NoError(t, err)
 		}
 		packet := func(size int, mark string) []byte {
 			return frame(dst, g.iface.MAC, 0x800, ipv4(17, g.iface.PrivateIP, addr(far), 0x4000, udp(9, 9, mark+strings.Repeat("x", size-28-len(mark)))))
@@ -402,7 +403,7 @@ func TestDeletedByHand(t *testing.T) {
 			if c.in != "" {
 				cmd = "ip netns exec " + c.in + " sh -c '" + cmd + "'"
 			}
-			must(t, run("sh", "-c", cmd))
+			require.NoError(t, run("sh", "-c", cmd))
 			s.hosts[1].apply()
 			if len(s.hosts[1].k.LastSteps()) == 0 {
 				t.Errorf("%s: nothing was put back", c.cmd)
@@ -422,7 +423,7 @@ func TestDeletedByHand(t *testing.T) {
 // enter opens a namespace that somebody else made.
 func (g *guest) enter() {
 	ns, err := netns.GetFromName(g.name)
-	must(g.w.t, err)
+	require.NoError(g.w.t, err)
 	g.ns = ns
 	g.w.t.Cleanup(func() { ns.Close() })
 }

@@ -10,6 +10,7 @@ import (
 
 	"github.com/vishvananda/netlink"
 
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/netplane/plan"
 )
 
@@ -34,7 +35,7 @@ func TestLaunchWithKnownGroupsRunsNoProcess(t *testing.T) {
 	// Membership too is a matter of sets alone: e leaves web for db.
 	before = w.k.Counts()
 	c, err := e.dial("10.7.1.6:80")
-	must(t, err)
+	require.NoError(t, err)
 	defer c.Close()
 	v.Interfaces[len(v.Interfaces)-1].Groups = []string{sgID(2)}
 	w.apply()
@@ -65,7 +66,7 @@ func TestRevokedRuleEndsOpenConnections(t *testing.T) {
 	for _, ip := range []string{"10.7.1.6", "10.7.2.5"} {
 		for port, list := range map[string]*[]net.Conn{"80": &ended, "81": &kept} {
 			c, err := a.dial(ip + ":" + port)
-			must(t, err)
+			require.NoError(t, err)
 			defer c.Close()
 			if !talks(c) {
 				t.Fatalf("%s:%s does not talk", ip, port)
@@ -136,7 +137,7 @@ func TestGoneInterfaceLeavesNoOpenDoor(t *testing.T) {
 	b := w.guests[eniID(0xb)]
 	b.listen(80)
 	c, err := w.guests[eniID(0xa)].dial("10.7.1.6:80")
-	must(t, err)
+	require.NoError(t, err)
 	defer c.Close()
 	if !talks(c) {
 		t.Fatal("does not talk")
@@ -171,7 +172,7 @@ func TestAddressIsReused(t *testing.T) {
 	}
 	g := w.addGuest(v.ID, heir)
 	g.listen(80)
-	a.in(func() { must(t, run("ip", "neigh", "flush", "dev", "eth0")) })
+	a.in(func() { require.NoError(t, run("ip", "neigh", "flush", "dev", "eth0")) })
 	if !a.reaches("10.7.1.6:80") {
 		t.Error("the heir of the address cannot be reached")
 	}
@@ -290,21 +291,21 @@ func TestCleanupLeavesNothing(t *testing.T) {
 	v.Interfaces[0].PublicIP = w.host.PublicPool.Addr().Next()
 	w.boot()
 	tap := plan.TapName(w.host.Prefix, eniID(0xff))
-	must(t, w.k.CreateTap(t.Context(), tap)) // which nobody moves
+	require.NoError(t, w.k.CreateTap(t.Context(), tap)) // which nobody moves
 	if during := hostState(t, own) + hostState(t, gw); during == before {
 		t.Fatal("nothing of ours to be seen while it runs")
 	}
 	for _, g := range w.guests {
 		g.remove()
 	}
-	must(t, w.k.Cleanup(t.Context()))
+	require.NoError(t, w.k.Cleanup(t.Context()))
 	if after := hostState(t, own) + hostState(t, gw); after != before {
 		t.Errorf("before:\n%s\nafter:\n%s", before, after)
 	}
 	if _, err := netlink.LinkByName(tap); err == nil {
 		t.Errorf("%s is still there", tap)
 	}
-	must(t, w.k.Cleanup(t.Context()))
+	require.NoError(t, w.k.Cleanup(t.Context()))
 	if steps := w.k.LastSteps(); len(steps) > 0 {
 		t.Errorf("a second Cleanup did %q", steps)
 	}
@@ -326,7 +327,7 @@ func TestTwoMicasOnOneHost(t *testing.T) {
 			t.Errorf("they undo each other's work: %q", steps)
 		}
 	}
-	must(t, two.k.Cleanup(t.Context()))
+	require.NoError(t, two.k.Cleanup(t.Context()))
 	one.apply()
 	if steps := one.k.LastSteps(); len(steps) > 0 {
 		t.Errorf("the other's cleanup took something of ours: %q", steps)
@@ -349,7 +350,7 @@ func TestOrphansOfAnEarlierRunAreRemoved(t *testing.T) {
 	w.host.VPCs = w.host.VPCs[:1]
 	w.apply()
 	out, err := exec.Command("ip", "netns").Output()
-	must(t, err)
+	require.NoError(t, err)
 	if strings.Contains(string(out), second) {
 		t.Errorf("%s is still there", second)
 	}

@@ -5,8 +5,10 @@ import (
 	"net/netip"
 	"testing"
 
-	"github.com/micacloud/mica/netplane/kernel"
 	"golang.org/x/sys/unix"
+
+	"github.com/micacloud/mica/internal/test/require"
+	"github.com/micacloud/mica/netplane/kernel"
 )
 
 // TestCarriedConnectionsGoOn: connections of a guest that the host's tracking has never
@@ -16,7 +18,7 @@ func TestCarriedConnectionsGoOn(t *testing.T) {
 	w := newWorld(t)
 	w.twins()
 	_, source, err := kernel.Uplinks()
-	must(t, err)
+	require.NoError(t, err)
 	w.host.Address = source
 	w.boot()
 	a, b := w.guests[eniID(0x1a)], w.guests[eniID(0x1b)]
@@ -28,11 +30,11 @@ func TestCarriedConnectionsGoOn(t *testing.T) {
 	other.listen(22)
 	dial := func() map[string]net.Conn {
 		in, err := dialHere(w.pool(1).String() + ":22")
-		must(t, err)
+		require.NoError(t, err)
 		out, err := a.dial(w.pool(2).String() + ":22")
-		must(t, err)
+		require.NoError(t, err)
 		near, err := b.dial("10.9.0.10:22")
-		must(t, err)
+		require.NoError(t, err)
 		all := map[string]net.Conn{"from outside": in, "to the outside": out, "from a neighbour": near}
 		for name, c := range all {
 			t.Cleanup(func() { c.Close() })
@@ -58,7 +60,7 @@ func TestCarriedConnectionsGoOn(t *testing.T) {
 		defer alien.Close()
 	}
 	flows, err := w.k.Flows(t.Context(), vpcID(1), of)
-	must(t, err)
+	require.NoError(t, err)
 	if len(flows) != 3 {
 		t.Fatalf("carried: %+v", flows)
 	}
@@ -66,7 +68,7 @@ func TestCarriedConnectionsGoOn(t *testing.T) {
 	stranger := flows[0]
 	stranger.From = netip.MustParseAddrPort("192.0.2.1:1000")
 	stranger.To, stranger.ReplyFrom, stranger.ReplyTo = netip.MustParseAddrPort("192.0.2.2:1"), netip.MustParseAddrPort("192.0.2.2:1"), stranger.From
-	must(t, w.k.Carry(t.Context(), vpcID(1), of, append(flows, stranger)))
+	require.NoError(t, w.k.Carry(t.Context(), vpcID(1), of, append(flows, stranger)))
 	for name, c := range kept {
 		if !talks(c) {
 			t.Errorf("%s: it was carried and does not pass:\n%s", name, w.sh(vpcID(1), "conntrack", "-L"))
@@ -76,7 +78,7 @@ func TestCarriedConnectionsGoOn(t *testing.T) {
 	if err != nil || len(again) != 0 {
 		t.Errorf("a connection of others was taken: %+v, %v", again, err)
 	}
-	must(t, w.k.Carry(t.Context(), vpcID(1), of, flows)) // known already: nothing happens
+	require.NoError(t, w.k.Carry(t.Context(), vpcID(1), of, flows)) // known already: nothing happens
 	w.apply()
 	for name, c := range kept {
 		if !talks(c) {

@@ -7,6 +7,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/netplane/kernel"
 	"github.com/micacloud/mica/netplane/plan"
 )
@@ -20,19 +21,19 @@ func TestCrashAfterAnyStep(t *testing.T) {
 	v.Subnets, v.Interfaces = v.Subnets[:1], v.Interfaces[:1]
 	v.Interfaces[0].PublicIP = w.pool(1)
 	full, err := plan.Build(w.host)
-	must(t, err)
+	require.NoError(t, err)
 	v.Interfaces[0].PublicIP, v.InternetGateway = plan.Host{}.Address, false
 	v.Subnets[0].Routes = nil
 	v.Groups = v.Groups[:1]
 	v.Groups[0].Egress = nil
 	small, err := plan.Build(w.host)
-	must(t, err)
+	require.NoError(t, err)
 	empty, err := plan.Build(plan.Host{Prefix: w.host.Prefix})
-	must(t, err)
+	require.NoError(t, err)
 
-	must(t, w.k.Apply(t.Context(), full))
+	require.NoError(t, w.k.Apply(t.Context(), full))
 	want := w.snapshot(vpcID(1))
-	must(t, w.k.Apply(t.Context(), small))
+	require.NoError(t, w.k.Apply(t.Context(), small))
 	wantSmall := w.snapshot(vpcID(1))
 	for _, way := range []struct {
 		name     string
@@ -45,7 +46,7 @@ func TestCrashAfterAnyStep(t *testing.T) {
 	} {
 		for n := 0; ; n++ {
 			w.again()
-			must(t, w.k.Apply(t.Context(), way.from))
+			require.NoError(t, w.k.Apply(t.Context(), way.from))
 			w.again()
 			w.k.CrashAfter(n)
 			err := w.k.Apply(t.Context(), way.to)
@@ -66,7 +67,7 @@ func TestCrashAfterAnyStep(t *testing.T) {
 					t.Fatalf("%s, after a crash after %d steps: got\n%s\nwant\n%s", way.name, n, got, way.want)
 				}
 			}
-			if must(t, w.k.Apply(t.Context(), way.to)); len(w.k.LastSteps()) > 0 {
+			if require.NoError(t, w.k.Apply(t.Context(), way.to)); len(w.k.LastSteps()) > 0 {
 				t.Fatalf("%s, after a crash after %d steps: not at rest: %q", way.name, n, w.k.LastSteps())
 			}
 		}
@@ -83,7 +84,7 @@ func TestUplink(t *testing.T) {
 	host, world, box := &guest{w: w, name: w.host.Prefix + "-host"}, &guest{w: w, name: w.host.Prefix + "-world"}, &guest{w: w, name: w.host.Prefix + "-box"}
 	for _, g := range []*guest{host, world, box} {
 		g.create()
-		g.in(func() { must(t, run("ip", "link", "set", "lo", "up")) })
+		g.in(func() { require.NoError(t, run("ip", "link", "set", "lo", "up")) })
 	}
 	w.settle(host.ns)
 	w.onHost(func() {
@@ -94,14 +95,14 @@ func TestUplink(t *testing.T) {
 			"ip addr add 172.17.0.1/16 dev docker0", "ip link set docker0 up",
 			"iptables -P FORWARD DROP", "sysctl -qw net.ipv4.ip_forward=0",
 		} {
-			must(t, run("sh", "-c", c))
+			require.NoError(t, run("sh", "-c", c))
 		}
 	})
 	world.in(func() {
-		must(t, run("sh", "-c", "ip addr add 192.0.2.1/24 dev eth0; ip link set eth0 up; ip route add "+w.host.PublicPool.String()+" via 192.0.2.10"))
+		require.NoError(t, run("sh", "-c", "ip addr add 192.0.2.1/24 dev eth0; ip link set eth0 up; ip route add "+w.host.PublicPool.String()+" via 192.0.2.10"))
 	})
 	box.in(func() {
-		must(t, run("sh", "-c", "ip addr add 172.17.0.2/16 dev eth0; ip link set eth0 up; ip route add default via 172.17.0.1"))
+		require.NoError(t, run("sh", "-c", "ip addr add 172.17.0.2/16 dev eth0; ip link set eth0 up; ip route add default via 172.17.0.1"))
 	})
 	world.listen(80)
 	box.listen(80)
@@ -109,7 +110,7 @@ func TestUplink(t *testing.T) {
 		w.onHost(func() {
 			for _, c := range []string{"iptables-save | grep -v '^#' | sed 's/\\[.*\\]//'", "ip -o link | sed -e 's/state.*//' -e 's/NO-CARRIER,//' -e s/,LOWER_UP//", "ip route | sed 's/ linkdown//'", "sysctl net.ipv4.ip_forward"} {
 				out, err := exec.Command("sh", "-c", c).Output()
-				must(t, err)
+				require.NoError(t, err)
 				s += string(out)
 			}
 		})
@@ -148,7 +149,7 @@ func TestUplink(t *testing.T) {
 	}
 	// Docker or firewalld puts its chains first; Apply puts ours back there.
 	w.onHost(func() {
-		must(t, run("sh", "-c", "iptables -N DOCKER-FORWARD; iptables -I FORWARD -j DOCKER-FORWARD; iptables -A DOCKER-FORWARD -j DROP"))
+		require.NoError(t, run("sh", "-c", "iptables -N DOCKER-FORWARD; iptables -I FORWARD -j DOCKER-FORWARD; iptables -A DOCKER-FORWARD -j DROP"))
 	})
 	if a.reaches("192.0.2.1:80") {
 		t.Fatal("the chain that drops everything does not come first")
@@ -158,11 +159,11 @@ func TestUplink(t *testing.T) {
 		t.Errorf("our chain is not the first again: %q", w.k.LastSteps())
 	}
 	w.onHost(func() {
-		must(t, run("sh", "-c", "iptables -D FORWARD -j DOCKER-FORWARD; iptables -F DOCKER-FORWARD; iptables -X DOCKER-FORWARD"))
+		require.NoError(t, run("sh", "-c", "iptables -D FORWARD -j DOCKER-FORWARD; iptables -F DOCKER-FORWARD; iptables -X DOCKER-FORWARD"))
 	})
 	a.remove()
 	b.remove()
-	w.onHost(func() { must(t, w.k.Cleanup(t.Context())) })
+	w.onHost(func() { require.NoError(t, w.k.Cleanup(t.Context())) })
 	if after := withoutEmptyNAT(hostState()); after != withoutEmptyNAT(before) {
 		t.Errorf("before:\n%s\nafter:\n%s", before, after)
 	}

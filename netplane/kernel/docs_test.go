@@ -7,6 +7,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/netplane/plan"
 )
 
@@ -14,7 +15,7 @@ import (
 // they speak of: each must print something.
 func TestPacketWalks(t *testing.T) {
 	page, err := os.ReadFile("../../docs/concepts/networking.md")
-	must(t, err)
+	require.NoError(t, err)
 	_, walks, ok := strings.Cut(string(page), "\n## The walk of a packet\n")
 	if !ok {
 		t.Fatal("docs/concepts/networking.md has no walks")

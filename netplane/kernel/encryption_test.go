@@ -13,6 +13,7 @@ import (
 
 	"golang.org/x/sys/unix"
 
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 	"github.com/micacloud/mica/netplane/plan"
 )
@@ -35,11 +36,11 @@ func (l *encryptedLab) input(w *world, e plan.Encryption) plan.Encryption {
 // take applies a step on one host, and returns the peers that it has not heard from.
 func (l *encryptedLab) take(w *world, e plan.Encryption) (silent []string) {
 	w.onHost(func() {
-		must(l.t, w.k.ApplyEncryption(l.t.Context(), l.input(w, e)))
+		require.NoError(l.t, w.k.ApplyEncryption(l.t.Context(), l.input(w, e)))
 		w.host.Admission = e.Admission()
 		w.update()
 		state, err := w.k.EncryptionState(l.input(w, e))
-		must(l.t, err)
+		require.NoError(l.t, err)
 		l.keys[w], silent = state.Keys, state.Silent
 	})
 	return silent
@@ -63,8 +64,8 @@ func (l *encryptedLab) onTheWire(text string, fn func()) bool {
 		const all = unix.ETH_P_ALL << 8 // in network order
 		var err error
 		fd, err = unix.Socket(unix.AF_PACKET, unix.SOCK_RAW|unix.SOCK_NONBLOCK|unix.SOCK_CLOEXEC, 0)
-		must(l.t, err)
-		must(l.t, unix.Bind(fd, &unix.SockaddrLinklayer{Protocol: all, Ifindex: link(l.t, "eth0").Attrs().Index}))
+		require.NoError(l.t, err)
+		require.NoError(l.t, unix.Bind(fd, &unix.SockaddrLinklayer{Protocol: all, Ifindex: link(l.t, "eth0").Attrs().Index}))
 	})
 	defer unix.Close(fd)
 	fn()
@@ -82,7 +83,7 @@ func (l *encryptedLab) onTheWire(text string, fn func()) bool {
 // echoed sends a text over a connection and reads it back.
 func echoed(t testing.TB, c net.Conn, text string) {
 	t.Helper()
-	must(t, c.SetDeadline(time.Now().Add(time.Minute)))
+	require.NoError(t, c.SetDeadline(time.Now().Add(time.Minute)))
 	var sending sync.WaitGroup
 	sending.Go(func() { _, _ = io.WriteString(c, text) }) // a failure shows in the read
 	defer sending.Wait()
@@ -98,7 +99,7 @@ func TestEncryptedTunnels(t *testing.T) {
 	l := &encryptedLab{newLab(t), map[*world]map[int64]plan.PeerKey{}}
 	ia, ib := l.put(l.a, 10, 0, client), l.put(l.b, 20, 0, server)
 	for _, w := range []*world{l.a, l.b} {
-		w.onHost(func() { must(t, run("sysctl", "-w", "net.ipv4.conf.all.rp_filter=1")) })
+		w.onHost(func() { require.NoError(t, run("sysctl", "-w", "net.ipv4.conf.all.rp_filter=1")) })
 		for g := range w.host.VPCs[0].Groups {
 			w.host.VPCs[0].Groups[g].Ingress = append(w.host.VPCs[0].Groups[g].Ingress, udpRule(81))
 		}
@@ -107,7 +108,7 @@ func TestEncryptedTunnels(t *testing.T) {
 	c, s := l.guest(l.a, ia), l.guest(l.b, ib)
 	s.listen(22)
 	conn, err := c.dial("10.7.0.20:22")
-	must(t, err)
+	require.NoError(t, err)
 	defer conn.Close()
 	const secret = "the guest's own words"
 	speak := func() { echoed(t, conn, secret) }
@@ -136,7 +137,7 @@ func TestEncryptedTunnels(t *testing.T) {
 	first := l.keys[l.a][1]
 	l.a.again() // a restarted agent finds its key and has nothing to do
 	on := plan.Encryption{Send: 1, Accept: []int64{1}}
-	l.a.onHost(func() { must(t, l.a.k.ApplyEncryption(t.Context(), l.input(l.a, on))) })
+	l.a.onHost(func() { require.NoError(t, l.a.k.ApplyEncryption(t.Context(), l.input(l.a, on))) })
 	if steps := l.a.k.LastSteps(); len(steps) > 0 {
 		t.Errorf("a restarted agent did %q", steps)
 	}
@@ -158,7 +159,7 @@ func TestEncryptedTunnels(t *testing.T) {
 	l.take(l.a, on)
 
 	t.Log("a host that has lost its device sends nothing")
-	l.a.onHost(func() { must(t, run("ip", "link", "del", plan.WireGuardName(l.a.host.Prefix, 2))) })
+	l.a.onHost(func() { require.NoError(t, run("ip", "link", "del", plan.WireGuardName(l.a.host.Prefix, 2))) })
 	if l.onTheWire(datagramText, func() { l.datagramArrives(c, s) }) {
 		t.Error("without its device the host sent in the clear")
 	}
@@ -174,7 +175,7 @@ func TestEncryptedTunnels(t *testing.T) {
 	}
 	l.a.onHost(func() {
 		out, err := exec.Command("sh", "-c", "ip rule; ip route show table all; ip link").Output()
-		must(t, err)
+		require.NoError(t, err)
 		if text := string(out); slices.ContainsFunc([]string{"dport", "unreachable 192.168.7.2", "wg"}, func(s string) bool { return strings.Contains(text, s) }) {
 			t.Errorf("something is left:\n%s", text)
 		}
@@ -195,12 +196,12 @@ exec /lib/systemd/systemd-networkd`
 func (l *encryptedLab) startNetworkd(t *testing.T) {
 	testkit.NeedProgram(t, "unshare", "/lib/systemd/systemd-networkd")
 	l.a.onHost(func() {
-		must(t, run("sh", "-ec", "ip rule add priority 91 table 91; ip route add unreachable 192.168.91.0/24 table 91"))
+		require.NoError(t, run("sh", "-ec", "ip rule add priority 91 table 91; ip route add unreachable 192.168.91.0/24 table 91"))
 		networkd := exec.Command("unshare", "--mount", "sh", "-c", runNetworkd)
-		must(t, networkd.Start())
+		require.NoError(t, networkd.Start())
 		t.Cleanup(func() { _, _ = networkd.Process.Kill(), networkd.Wait() }) // it reports the signal
 		testkit.Wait(t, time.Minute, "systemd-networkd to delete a foreign rule and route", func() bool {
-			must(t, run("sh", "-c", "ip link del spare; ip link add spare type bridge; sleep 2"))
+			require.NoError(t, run("sh", "-c", "ip link del spare; ip link add spare type bridge; sleep 2"))
 			return run("sh", "-c", `test -z "$(ip rule show priority 91; ip route show table 91)"`) == nil
 		})
 	})
@@ -217,14 +218,14 @@ func (l *encryptedLab) datagramArrives(from, to *guest) bool {
 	var in, out *net.UDPConn
 	var err error
 	to.in(func() { in, err = net.ListenUDP("udp4", address) })
-	must(l.t, err)
+	require.NoError(l.t, err)
 	defer in.Close()
 	from.in(func() { out, err = net.DialUDP("udp4", nil, address) })
-	must(l.t, err)
+	require.NoError(l.t, err)
 	defer out.Close()
 	_, err = out.Write([]byte(datagramText))
-	must(l.t, err)
-	must(l.t, in.SetDeadline(time.Now().Add(3*time.Second)))
+	require.NoError(l.t, err)
+	require.NoError(l.t, in.SetDeadline(time.Now().Add(3*time.Second)))
 	_, err = in.Read(make([]byte, 64))
 	return err == nil
 }

@@ -7,6 +7,7 @@ import (
 	"github.com/google/nftables/expr"
 	"golang.org/x/sys/unix"
 
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 	"github.com/micacloud/mica/netplane/kernel"
 )
@@ -35,9 +36,9 @@ func TestFilterChains(t *testing.T) {
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			onThread(t, func() {
-				must(t, unix.Unshare(unix.CLONE_NEWNET))
+				require.NoError(t, unix.Unshare(unix.CLONE_NEWNET))
 				n, err := nftables.New()
-				must(t, err)
+				require.NoError(t, err)
 				table := n.AddTable(&nftables.Table{Name: "mine", Family: nftables.TableFamilyINet})
 				chain := n.AddChain(&nftables.Chain{Name: "fwd", Table: table, Type: nftables.ChainTypeFilter, Hooknum: nftables.ChainHookForward, Priority: nftables.ChainPriorityFilter, Policy: c.policy})
 				called := n.AddChain(&nftables.Chain{Name: "zone", Table: table})
@@ -47,9 +48,9 @@ func TestFilterChains(t *testing.T) {
 				for _, e := range c.called {
 					n.AddRule(&nftables.Rule{Table: table, Chain: called, Exprs: e})
 				}
-				must(t, n.Flush())
+				require.NoError(t, n.Flush())
 				got, err := kernel.FilterChains("mica")
-				must(t, err)
+				require.NoError(t, err)
 				c.want.Family, c.want.Table, c.want.Name, c.want.Hook = "inet", "mine", "fwd", "forward"
 				if len(got) != 1 || got[0] != c.want {
 					t.Errorf("%+v, want %+v", got, c.want)

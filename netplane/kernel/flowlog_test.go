@@ -11,6 +11,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 	"github.com/micacloud/mica/netplane/kernel/conntrack"
 	"github.com/micacloud/mica/netplane/plan"
@@ -79,18 +80,18 @@ func TestFlowsAreSeen(t *testing.T) {
 	a.in(func() {
 		var err error
 		c, err = net.Dial("tcp4", netip.AddrPortFrom(b.iface.PrivateIP, 7).String())
-		must(t, err)
+		require.NoError(t, err)
 	})
 	talk := func() {
 		_, err := c.Write(make([]byte, 1000))
-		must(t, err)
+		require.NoError(t, err)
 		_, err = io.ReadFull(c, make([]byte, 1000))
-		must(t, err)
+		require.NoError(t, err)
 	}
 	flow := func() conntrack.Flow {
 		t.Helper()
 		all, err := w.k.FlowTable(v.ID)
-		must(t, err)
+		require.NoError(t, err)
 		i := slices.IndexFunc(all, func(f conntrack.Flow) bool { return f.B == netip.AddrPortFrom(b.iface.PrivateIP, 7) })
 		if i < 0 {
 			t.Fatalf("the connection is not among %v", all)
@@ -111,11 +112,11 @@ func TestFlowsAreSeen(t *testing.T) {
 	// What no rule lets pass is shown, packet by packet, with what it is.
 	a.in(func() {
 		u, err := net.Dial("udp4", netip.AddrPortFrom(b.iface.PrivateIP, 53).String())
-		must(t, err)
+		require.NoError(t, err)
 		defer u.Close()
 		for range 40 {
 			_, err := u.Write(make([]byte, 72))
-			must(t, err)
+			require.NoError(t, err)
 		}
 		d := net.Dialer{Timeout: short}
 		if c, err := d.DialContext(t.Context(), "tcp4", netip.AddrPortFrom(b.iface.PrivateIP, 8).String()); err == nil {
@@ -151,7 +152,7 @@ func TestFlowsAreSeen(t *testing.T) {
 	v.LogFlows = false
 	w.apply()
 	d, err := plan.Build(w.host)
-	must(t, err)
+	require.NoError(t, err)
 	if strings.Contains(d.String(), "NFLOG") {
 		t.Error("rules for NFLOG where no flow is logged")
 	}

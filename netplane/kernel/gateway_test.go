@@ -11,6 +11,7 @@ import (
 	"github.com/vishvananda/netlink"
 	"golang.org/x/sys/unix"
 
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 	"github.com/micacloud/mica/netplane/kernel"
 	"github.com/micacloud/mica/netplane/plan"
@@ -57,7 +58,7 @@ func hostReaches(to string) bool {
 // listenOnHost echoes on all addresses of the host.
 func listenOnHost(t *testing.T) (port int) {
 	l, err := net.Listen("tcp4", "0.0.0.0:0")
-	must(t, err)
+	require.NoError(t, err)
 	echoAll(t, l)
 	return l.Addr().(*net.TCPAddr).Port
 }
@@ -66,7 +67,7 @@ func TestPublicAddresses(t *testing.T) {
 	w := newWorld(t)
 	w.twins()
 	_, source, err := kernel.Uplinks()
-	must(t, err)
+	require.NoError(t, err)
 	w.host.Address = source
 	w.boot()
 	a1, b1, a2, b2 := w.guests[eniID(0x1a)], w.guests[eniID(0x1b)], w.guests[eniID(0x2a)], w.guests[eniID(0x2b)]
@@ -103,7 +104,7 @@ func TestPublicAddresses(t *testing.T) {
 	// Each side's own addresses mean its own neighbour, though the numbers are equal.
 	for _, from := range []*guest{a1, a2} {
 		c, err := from.dial("10.9.0.11:22")
-		must(t, err)
+		require.NoError(t, err)
 		c.Close()
 	}
 	out := w.sh(vpcID(1), "conntrack", "-L") + w.sh(vpcID(2), "conntrack", "-L")
@@ -113,7 +114,7 @@ func TestPublicAddresses(t *testing.T) {
 
 	// Taken away, the address is nobody's, and who was connected by it no longer is.
 	c, err := dialHere(pub1 + ":22")
-	must(t, err)
+	require.NoError(t, err)
 	defer c.Close()
 	if !talks(c) {
 		t.Fatal("does not talk")
@@ -132,7 +133,7 @@ func TestSourceOfTheHostIsItsAddress(t *testing.T) {
 	w := newWorld(t)
 	w.twins()
 	_, source, err := kernel.Uplinks()
-	must(t, err)
+	require.NoError(t, err)
 	if !source.IsValid() {
 		source = addr("127.0.0.1")
 		t.Log("no default route: the host's choice of address stands")
@@ -166,18 +167,18 @@ func TestOutsideCannotPoseAsInside(t *testing.T) {
 	// A host that lies, in a namespace of its own: its only way is our link.
 	liar := &guest{w: w, name: w.host.Prefix + "-liar"}
 	liar.create()
-	must(t, netlink.LinkSetNsFd(gw, int(liar.ns)))
+	require.NoError(t, netlink.LinkSetNsFd(gw, int(liar.ns)))
 	liar.in(func() {
 		gw := link(t, gw.Attrs().Name)
-		must(t, netlink.LinkSetUp(link(t, "lo")))
-		must(t, netlink.LinkSetUp(gw))
+		require.NoError(t, netlink.LinkSetUp(link(t, "lo")))
+		require.NoError(t, netlink.LinkSetUp(gw))
 		d, err := plan.Build(w.host)
-		must(t, err)
-		must(t, netlink.NeighSet(&netlink.Neigh{LinkIndex: gw.Attrs().Index, Family: netlink.FAMILY_V4,
+		require.NoError(t, err)
+		require.NoError(t, netlink.NeighSet(&netlink.Neigh{LinkIndex: gw.Attrs().Index, Family: netlink.FAMILY_V4,
 			State: netlink.NUD_PERMANENT, IP: net.IPv4(169, 254, 0, 2), HardwareAddr: d.Host.Links[0].PeerMAC}))
-		must(t, run("ip", "addr", "add", "203.0.113.5/32", "dev", "lo"))
-		must(t, run("ip", "addr", "add", "10.9.0.11/32", "dev", "lo"))
-		must(t, run("ip", "route", "add", "default", "via", "169.254.0.2", "dev", gw.Attrs().Name, "onlink", "src", "203.0.113.5"))
+		require.NoError(t, run("ip", "addr", "add", "203.0.113.5/32", "dev", "lo"))
+		require.NoError(t, run("ip", "addr", "add", "10.9.0.11/32", "dev", "lo"))
+		require.NoError(t, run("ip", "route", "add", "default", "via", "169.254.0.2", "dev", gw.Attrs().Name, "onlink", "src", "203.0.113.5"))
 	})
 	testkit.Wait(t, 5*time.Second, "the link to work", func() bool { return liar.reaches(w.pool(1).String() + ":22") })
 	if liar.reaches("10.9.0.10:22") {
@@ -189,7 +190,7 @@ func TestOutsideCannotPoseAsInside(t *testing.T) {
 	wire := a.listenRaw()
 	liar.in(func() {
 		fd, err := unix.Socket(unix.AF_INET, unix.SOCK_RAW, unix.IPPROTO_RAW)
-		must(t, err)
+		require.NoError(t, err)
 		defer unix.Close(fd)
 		to := &unix.SockaddrInet4{Addr: w.pool(1).As4()}
 		syn := func(src netip.Addr, port uint16, mark string) []byte {
@@ -201,8 +202,8 @@ func TestOutsideCannotPoseAsInside(t *testing.T) {
 			h[16], h[17] = byte(c>>8), byte(c)
 			return ipv4(6, src, w.pool(1), 0, h)
 		}
-		must(t, unix.Sendto(fd, syn(addr("10.9.0.11"), 23, "as-a-member!"), 0, to))
-		must(t, unix.Sendto(fd, syn(addr("203.0.113.5"), 22, "as-a-strange"), 0, to))
+		require.NoError(t, unix.Sendto(fd, syn(addr("10.9.0.11"), 23, "as-a-member!"), 0, to))
+		require.NoError(t, unix.Sendto(fd, syn(addr("203.0.113.5"), 22, "as-a-strange"), 0, to))
 	})
 	wire.await("as-a-strange")
 	if wire.with("as-a-member!") > 0 {
@@ -238,20 +239,20 @@ func TestRevokedConnectionStaysEnded(t *testing.T) {
 	w.guests[eniID(0x1a)].in(func() {
 		var err error
 		l, err = net.Listen("tcp4", ":22")
-		must(t, err)
+		require.NoError(t, err)
 	})
 	defer l.Close()
 	client, err := dialHere(w.pool(1).String() + ":22")
-	must(t, err)
+	require.NoError(t, err)
 	defer client.Close()
 	server, err := l.Accept()
-	must(t, err)
+	require.NoError(t, err)
 	defer server.Close()
 	hears := func(word string) bool {
 		_, err := server.Write([]byte(word))
-		must(t, err)
+		require.NoError(t, err)
 		buf := make([]byte, 20)
-		must(t, client.SetReadDeadline(time.Now().Add(short)))
+		require.NoError(t, client.SetReadDeadline(time.Now().Add(short)))
 		n, _ := client.Read(buf)
 		return n > 0
 	}
@@ -272,7 +273,7 @@ func TestHostServicesAreOutOfReach(t *testing.T) {
 	a := w.guests[eniID(0x1a)]
 	port := listenOnHost(t)
 	addrs, err := net.InterfaceAddrs()
-	must(t, err)
+	require.NoError(t, err)
 	targets := []string{"169.254.0.1", "169.254.0.2", "169.254.169.254", "10.9.0.1", "127.0.0.1"}
 	for _, a := range addrs {
 		if ip := a.(*net.IPNet).IP; ip.To4() != nil && !ip.IsLoopback() {
@@ -292,7 +293,7 @@ func TestServicesOfTheNamespace(t *testing.T) {
 	w.boot()
 	a, b, c := w.guests[eniID(0xa)], w.guests[eniID(0xb)], w.guests[eniID(0xc)]
 	for _, at := range []string{"169.254.169.254:80", "169.254.169.254:22", "169.254.169.253:53", "10.7.0.2:53", "10.7.0.1:80", "10.7.0.2:80"} {
-		must(t, w.k.InNamespace(vpcID(1), func() error {
+		require.NoError(t, w.k.InNamespace(vpcID(1), func() error {
 			l, err := net.Listen("tcp4", at)
 			if err == nil {
 				echoAll(t, l)
@@ -311,12 +312,12 @@ func TestServicesOfTheNamespace(t *testing.T) {
 		}
 	}
 	// An on-link route for link-local addresses, as zeroconf makes, works as well.
-	a.in(func() { must(t, run("ip", "route", "add", "169.254.0.0/16", "dev", "eth0")) })
+	a.in(func() { require.NoError(t, run("ip", "route", "add", "169.254.0.0/16", "dev", "eth0")) })
 	if !a.reaches("169.254.169.254:80") {
 		t.Error("metadata cannot be reached by an on-link route")
 	}
 	// Nobody's link-local address leads to a neighbour.
-	b.in(func() { must(t, run("ip", "addr", "add", "169.254.7.7/16", "dev", "eth0")) })
+	b.in(func() { require.NoError(t, run("ip", "addr", "add", "169.254.7.7/16", "dev", "eth0")) })
 	b.listen(24)
 	if a.reaches("169.254.7.7:24") {
 		t.Error("a link-local address of a neighbour answers")
@@ -330,7 +331,7 @@ func TestNamespaceConnectsToAGuest(t *testing.T) {
 	w.boot()
 	w.guests[eniID(0xc)].listen(22)
 	var c net.Conn
-	must(t, w.k.InNamespace(vpcID(1), func() (err error) {
+	require.NoError(t, w.k.InNamespace(vpcID(1), func() (err error) {
 		c, err = net.DialTimeout("tcp4", "10.7.2.12:22", 20*time.Second)
 		return err
 	}))
@@ -343,7 +344,7 @@ func TestNamespaceConnectsToAGuest(t *testing.T) {
 // dhcpServer hears DHCP requests in the VPC's namespace.
 func (w *world) dhcpServer(vpc string) *net.UDPConn {
 	var c *net.UDPConn
-	must(w.t, w.k.InNamespace(vpc, func() error {
+	require.NoError(w.t, w.k.InNamespace(vpc, func() error {
 		var err error
 		c, err = net.ListenUDP("udp4", &net.UDPAddr{Port: 67})
 		return err
@@ -363,15 +364,15 @@ func TestDHCPReachesTheNamespaceOnly(t *testing.T) {
 	}
 	a.send(discover(mac(0xd), "forged"), discover(a.iface.MAC, "discover"))
 	buf := make([]byte, 1500)
-	must(t, server.SetReadDeadline(time.Now().Add(5*time.Second)))
+	require.NoError(t, server.SetReadDeadline(time.Now().Add(5*time.Second)))
 	n, _, err := server.ReadFrom(buf)
-	must(t, err)
+	require.NoError(t, err)
 	if string(buf[:n]) != "discover" {
 		t.Errorf("the server heard %q, want only what came with the guest's own MAC", buf[:n])
 	}
 	b.send(discover(b.iface.MAC, "fence"))
 	n, _, err = server.ReadFrom(buf)
-	must(t, err)
+	require.NoError(t, err)
 	if string(buf[:n]) != "fence" || wire.with("discover") > 0 {
 		t.Errorf("the server heard %q; the neighbour heard %d discovers", buf[:n], wire.with("discover"))
 	}
@@ -402,7 +403,7 @@ func TestSourceDestCheckLiftsTheAddressAlone(t *testing.T) {
 	// The namespace's services know their caller by the address: they take none but its own.
 	server := w.dhcpServer(vpcID(1))
 	var dns *net.UDPConn
-	must(t, w.k.InNamespace(vpcID(1), func() (err error) {
+	require.NoError(t, w.k.InNamespace(vpcID(1), func() (err error) {
 		dns, err = net.ListenUDP("udp4", &net.UDPAddr{IP: net.IPv4(169, 254, 169, 253), Port: 53})
 		return err
 	}))
@@ -413,9 +414,9 @@ func TestSourceDestCheckLiftsTheAddressAlone(t *testing.T) {
 	}
 	a.send(ask(b.iface.PrivateIP, "as-b"), ask(foreign, "as-foreign"), ask(a.iface.PrivateIP, "as-a"))
 	buf := make([]byte, 100)
-	must(t, dns.SetReadDeadline(time.Now().Add(5*time.Second)))
+	require.NoError(t, dns.SetReadDeadline(time.Now().Add(5*time.Second)))
 	n, err := dns.Read(buf)
-	must(t, err)
+	require.NoError(t, err)
 	if string(buf[:n]) != "as-a" {
 		t.Errorf("the resolver heard %q", buf[:n])
 	}

@@ -15,6 +15,7 @@ import (
 
 	"golang.org/x/sys/unix"
 
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 	"github.com/micacloud/mica/netplane/kernel"
 )
@@ -44,7 +45,7 @@ func held(t *testing.T, prefix string) *kernel.InUseError {
 	cancel() // one look, no waiting
 	l, err := kernel.LockHost(ctx, prefix)
 	if err == nil {
-		must(t, l.Close())
+		require.NoError(t, l.Close())
 		return nil
 	}
 	inUse, ok := errors.AsType[*kernel.InUseError](err)
@@ -61,10 +62,10 @@ func holdLock(t *testing.T, prefix string, uid uint32) *exec.Cmd {
 	other.Dir, other.Env = "/", append(os.Environ(), lockPrefixEnv+"="+prefix)
 	other.SysProcAttr = &syscall.SysProcAttr{Credential: &syscall.Credential{Uid: uid, Gid: uid}}
 	_, err := other.StdinPipe()
-	must(t, err)
+	require.NoError(t, err)
 	out, err := other.StdoutPipe()
-	must(t, err)
-	must(t, other.Start())
+	require.NoError(t, err)
+	require.NoError(t, other.Start())
 	t.Cleanup(func() { _ = other.Process.Kill(); _ = other.Wait() })
 	if line, err := bufio.NewReader(out).ReadString('\n'); line != "locked\n" {
 		t.Fatalf("%q, %v", line, err)
@@ -87,13 +88,13 @@ func TestHostLock(t *testing.T) {
 		t.Errorf("another prefix: %v", inUse)
 	}
 	onThread(t, func() {
-		must(t, unix.Unshare(unix.CLONE_NEWNET))
+		require.NoError(t, unix.Unshare(unix.CLONE_NEWNET))
 		if inUse := held(t, prefix); inUse != nil {
 			t.Errorf("in another network namespace: %v", inUse)
 		}
 	})
 
-	must(t, other.Process.Kill())
+	require.NoError(t, other.Process.Kill())
 	l, err := kernel.LockHost(t.Context(), prefix) // while the kernel is still at it
 	if err != nil {
 		t.Fatalf("after the owner was killed: %v", err)
@@ -101,7 +102,7 @@ func TestHostLock(t *testing.T) {
 	if inUse := held(t, prefix); inUse == nil || inUse.Owner.PID != os.Getpid() {
 		t.Errorf("the lock is ours: %v", inUse)
 	}
-	must(t, l.Close())
+	require.NoError(t, l.Close())
 	if inUse := held(t, prefix); inUse != nil {
 		t.Errorf("after it was given back: %v", inUse)
 	}
@@ -126,14 +127,14 @@ func TestHostLockSeesWhoServesGuests(t *testing.T) {
 		t.Fatalf("networks that nobody serves: %v", inUse)
 	}
 	var l net.Listener
-	must(t, w.k.InNamespace(vpcID(1), func() (err error) {
+	require.NoError(t, w.k.InNamespace(vpcID(1), func() (err error) {
 		l, err = net.Listen("tcp4", "169.254.169.254:80")
 		return err
 	}))
 	if inUse := held(t, w.host.Prefix); inUse == nil || inUse.Owner.PID != os.Getpid() {
 		t.Errorf("while a process serves guests: %v", inUse)
 	}
-	must(t, l.Close())
+	require.NoError(t, l.Close())
 	if inUse := held(t, w.host.Prefix); inUse != nil {
 		t.Errorf("after it: %v", inUse)
 	}

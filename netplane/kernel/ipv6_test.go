@@ -14,6 +14,7 @@ import (
 
 	"github.com/vishvananda/netns"
 
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 	"github.com/micacloud/mica/netplane/kernel"
 	"github.com/micacloud/mica/netplane/kernel/conntrack"
@@ -61,14 +62,14 @@ func (w *world) atRest(when string) {
 // namespace stands for a namespace of Mica's as a guest, so that a test can listen and connect in it.
 func (w *world) namespace(name string, i plan.Interface) *guest {
 	ns, err := netns.GetFromName(name)
-	must(w.t, err)
+	require.NoError(w.t, err)
 	w.t.Cleanup(func() { ns.Close() })
 	return &guest{w: w, name: name, ns: ns, iface: i}
 }
 
 func TestKernelSupportsIPv6(t *testing.T) {
 	testkit.NeedRoot(t)
-	must(t, kernel.SupportsIPv6())
+	require.NoError(t, kernel.SupportsIPv6())
 }
 
 func TestIPv6BetweenGuests(t *testing.T) {
@@ -121,7 +122,7 @@ func TestIPv6BetweenGuests(t *testing.T) {
 	w.sh(v.ID, "ip6tables", "-I", "FORWARD", "-j", "ACCEPT")
 	w.sh(v.ID, "ip", "link", "del", plan.BridgeName(subnetID(1)))
 	w.apply()
-	a.in(func() { must(t, run("ip", "neigh", "flush", "dev", "eth0")) })
+	a.in(func() { require.NoError(t, run("ip", "neigh", "flush", "dev", "eth0")) })
 	if a.connected(hostPort(b.ip6(), 22)); a.reaches(hostPort(b.ip6(), 80)) {
 		t.Error("a foreign rule is still in force")
 	}
@@ -149,7 +150,7 @@ func TestIPv6BlockComesAndGoes(t *testing.T) {
 	heard := b.listenRaw()
 	b.in(func() {
 		l, err := net.Listen("tcp6", ":22")
-		must(t, err)
+		require.NoError(t, err)
 		echoAll(t, l)
 	})
 	current := a.connected(hostPort(b.ip6(), 22))
@@ -157,7 +158,7 @@ func TestIPv6BlockComesAndGoes(t *testing.T) {
 
 	*v = without
 	d, err := plan.Build(w.host)
-	must(t, err)
+	require.NoError(t, err)
 	for err = kernel.ErrCrash; errors.Is(err, kernel.ErrCrash); {
 		w.again()
 		w.k.CrashAfter(1)
@@ -166,7 +167,7 @@ func TestIPv6BlockComesAndGoes(t *testing.T) {
 			a.send(frame(to, a.iface.MAC, etherIPv6, ipv6(17, a.ip6(), b.ip6(), udp6(a.ip6(), b.ip6(), 9, 9, "not allowed"))))
 		}
 	}
-	must(t, err)
+	require.NoError(t, err)
 	w.atRest("without a block")
 	if !talks(old) || talks(current) || heard.with("not allowed") > 0 {
 		t.Errorf("IPv4 works: %v; IPv6 works: %v; %d forbidden packets arrived", talks(old), talks(current), heard.with("not allowed"))
@@ -199,9 +200,9 @@ func TestIPv6ConnectionsAreCarriedAndRevoked(t *testing.T) {
 		}
 	}
 	flows, err := w.k.Flows(t.Context(), v.ID, b.iface.IPv6, block)
-	must(t, err)
+	require.NoError(t, err)
 	w.sh(v.ID, "conntrack", "-F")
-	must(t, w.k.Carry(t.Context(), v.ID, b.iface.IPv6, flows, block))
+	require.NoError(t, w.k.Carry(t.Context(), v.ID, b.iface.IPv6, flows, block))
 	expect("after a migration", true, true, true)
 
 	v.Groups[0].Ingress = nil
@@ -211,7 +212,7 @@ func TestIPv6ConnectionsAreCarriedAndRevoked(t *testing.T) {
 	w.update()
 	_ = fromAnywhere.SetDeadline(time.Now().Add(10 * time.Second))
 	_, err = io.ReadFull(fromAnywhere, make([]byte, len("hello"))) // the word that was held up
-	must(t, err)
+	require.NoError(t, err)
 	expect("with the rule restored", true, true, true)
 	v.Interfaces[0].Groups = []string{sgID(2)}
 	w.update()
@@ -229,7 +230,7 @@ func TestIPv6FlowsAreSeen(t *testing.T) {
 	watch := s.watch()
 	watch.Ready = func() { close(ready) }
 	go func() { done <- w.k.WatchFlows(ctx, v.ID, watch) }()
-	defer func() { cancel(); must(t, <-done) }()
+	defer func() { cancel(); require.NoError(t, <-done) }()
 	testkit.Wait(t, 10*time.Second, "the watch", func() bool {
 		select {
 		case <-ready:
@@ -241,7 +242,7 @@ func TestIPv6FlowsAreSeen(t *testing.T) {
 	b.listen(7)
 	a.connected(hostPort(b.ip6(), 7))
 	flows, err := w.k.FlowTable(v.ID)
-	must(t, err)
+	require.NoError(t, err)
 	if !slices.ContainsFunc(flows, func(f conntrack.Flow) bool { return f.B == netip.AddrPortFrom(b.ip6(), 7) && f.BA.Bytes > 0 }) {
 		t.Errorf("the connection is not counted: %+v", flows)
 	}
@@ -276,7 +277,7 @@ func TestIPv6Boxes(t *testing.T) {
 	v.Subnets[0].Routes = []plan.SubnetRoute{{To: everywhere6, Target: a.iface.ID}}
 	w.update()
 	a.in(func() {
-		must(t, run("sh", "-ec", "ip addr add 2001:db8:ff::1 dev eth0 nodad; ip route add "+node.ip6().String()+" dev eth0 src 2001:db8:ff::1"))
+		require.NoError(t, run("sh", "-ec", "ip addr add 2001:db8:ff::1 dev eth0 nodad; ip route add "+node.ip6().String()+" dev eth0 src 2001:db8:ff::1"))
 	})
 	if a.reaches(hostPort(node.ip6(), 80)) {
 		t.Error("the node accepts a client from outside the VPC")
@@ -310,11 +311,11 @@ func TestIPv6ThroughARouterInstance(t *testing.T) {
 	beyond := &guest{w: l.a, name: l.a.host.Prefix + "-beyond", iface: router.iface}
 	beyond.create()
 	router.in(func() {
-		must(t, run("sh", "-ec", "sysctl -qw net.ipv6.conf.all.forwarding=1; ip link add out mtu 1300 up type veth peer name eth0 netns "+beyond.name+
+		require.NoError(t, run("sh", "-ec", "sysctl -qw net.ipv6.conf.all.forwarding=1; ip link add out mtu 1300 up type veth peer name eth0 netns "+beyond.name+
 			"; ip addr add 2001:db8:ff::1/64 dev out nodad"))
 	})
 	beyond.in(func() {
-		must(t, run("sh", "-ec", "ip link set eth0 up; ip addr add 2001:db8:ff::2/64 dev eth0 nodad; ip -6 route add default via 2001:db8:ff::1"))
+		require.NoError(t, run("sh", "-ec", "ip link set eth0 up; ip addr add 2001:db8:ff::2/64 dev eth0 nodad; ip -6 route add default via 2001:db8:ff::1"))
 	})
 	beyond.listen(22)
 	beyond.listen(23)
@@ -326,15 +327,15 @@ func TestIPv6ThroughARouterInstance(t *testing.T) {
 		_ = c.SetDeadline(time.Now().Add(20 * time.Second))
 		large := make([]byte, 1400) // needs the router's Packet Too Big
 		_, err := c.Write(large[:1370])
-		must(t, err)
+		require.NoError(t, err)
 		_, err = io.ReadFull(c, large[:1370])
-		must(t, err)
+		require.NoError(t, err)
 	}
 
 	// Fragments cross the tunnel, and the VPC's router reports an exceeded hop limit.
 	l.a.host.VPCs[0].Groups[client-1].Ingress = []plan.Rule{sixRule(ping())}
 	l.apply()
-	clients[1].in(func() { must(t, run("busybox", "ping", "-c1", "-W5", "-s4000", clients[0].ip6().String())) })
+	clients[1].in(func() { require.NoError(t, run("busybox", "ping", "-c1", "-W5", "-s4000", clients[0].ip6().String())) })
 	g, heard := clients[1], clients[1].listenRaw()
 	last := ipv6(17, g.ip6(), router.ip6(), udp6(g.ip6(), router.ip6(), 9, 9, "last hop"))
 	last[7] = 1
@@ -348,11 +349,11 @@ func TestIPv6ThroughARouterInstance(t *testing.T) {
 		watch, err := l.a.k.Watch(t.Context(), probe.Watch{
 			VPC: g.vpc, ENI: near.ID, Sources: g.iface.IPv6, Destinations: clients[0].iface.IPv6, Protocol: tt.protocol, Port: tt.port,
 		})
-		must(t, err)
+		require.NoError(t, err)
 		sent, err := l.b.k.Probe(t.Context(), probe.Packet{VPC: g.vpc, ENI: far.ID, Source: g.ip6(), Destination: clients[0].ip6(), Protocol: tt.protocol, Port: tt.port})
-		must(t, err)
+		require.NoError(t, err)
 		got, err := watch.End(t.Context(), sent.SourcePort)
-		must(t, err)
+		require.NoError(t, err)
 		if len(sent.Passed) != 1 || sent.Answered != tt.passes || !moved(sent, "remote-v6 dst -j ACCEPT") || got.Arrived == "" || got.Delivered != tt.passes {
 			t.Errorf("probe of protocol %d: sent %+v, watched %+v", tt.protocol, sent, got)
 		}
@@ -369,12 +370,12 @@ func TestIPv6CountsAgainstTheRate(t *testing.T) {
 	a, b, _, _ := w.abcd()
 	b.listen(22)
 	c := a.connected(hostPort(b.ip6(), 22))
-	must(t, c.SetDeadline(time.Now().Add(20*time.Second)))
+	require.NoError(t, c.SetDeadline(time.Now().Add(20*time.Second)))
 	data := make([]byte, 32<<10)
 	_, err := c.Write(data)
-	must(t, err)
+	require.NoError(t, err)
 	_, err = io.ReadFull(c, data)
-	must(t, err)
+	require.NoError(t, err)
 	for _, device := range []string{plan.TapName(w.host.Prefix, a.iface.ID), plan.RateName(a.iface.ID)} {
 		var sent int
 		_, stats, _ := strings.Cut(w.sh(v.ID, "tc", "-s", "qdisc", "show", "dev", device, "root"), "Sent ")

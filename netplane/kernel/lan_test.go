@@ -7,6 +7,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 	"github.com/micacloud/mica/netplane/kernel"
 )
@@ -28,15 +29,15 @@ func TestPoolOnTheLAN(t *testing.T) {
 	host, neighbour := &guest{w: w, name: w.host.Prefix + "-host"}, &guest{w: w, name: w.host.Prefix + "-lan"}
 	for _, g := range []*guest{host, neighbour} {
 		g.create()
-		g.in(func() { must(t, run("ip", "link", "set", "lo", "up")) })
+		g.in(func() { require.NoError(t, run("ip", "link", "set", "lo", "up")) })
 	}
 	w.settle(host.ns)
 	w.onHost(func() {
-		must(t, run("sh", "-c", "ip link add uplink type veth peer name eth0 netns "+neighbour.name+
+		require.NoError(t, run("sh", "-c", "ip link add uplink type veth peer name eth0 netns "+neighbour.name+
 			"; ip addr add "+netip.PrefixFrom(mine, lan.Bits()).String()+" dev uplink; ip link set uplink up"))
 	})
 	neighbour.in(func() {
-		must(t, run("sh", "-c", "ip addr add "+netip.PrefixFrom(other, lan.Bits()).String()+" dev eth0; ip link set eth0 up"))
+		require.NoError(t, run("sh", "-c", "ip addr add "+netip.PrefixFrom(other, lan.Bits()).String()+" dev eth0; ip link set eth0 up"))
 	})
 	neighbour.listen(80)
 	var a *guest
@@ -82,7 +83,7 @@ func TestPoolOnTheLANOfTwoHosts(t *testing.T) {
 	wire := &guest{w: one, name: one.host.Prefix + "-lan"}
 	wire.create()
 	wire.in(func() {
-		must(t, run("sh", "-c", "ip link add lan0 type bridge; ip link set lan0 up; ip addr add "+netip.PrefixFrom(at(3), lan.Bits()).String()+" dev lan0"))
+		require.NoError(t, run("sh", "-c", "ip link add lan0 type bridge; ip link set lan0 up; ip addr add "+netip.PrefixFrom(at(3), lan.Bits()).String()+" dev lan0"))
 	})
 	for n, w := range []*world{one, two} {
 		w.host.Uplinks, w.host.Address, w.host.PoolLink = []string{"uplink"}, at(byte(n+1)), "uplink"
@@ -90,10 +91,10 @@ func TestPoolOnTheLANOfTwoHosts(t *testing.T) {
 		host.create()
 		w.settle(host.ns)
 		w.onHost(func() {
-			must(t, run("sh", "-c", "ip link set lo up; ip link add uplink type veth peer name h"+strconv.Itoa(n)+" netns "+wire.name+
+			require.NoError(t, run("sh", "-c", "ip link set lo up; ip link add uplink type veth peer name h"+strconv.Itoa(n)+" netns "+wire.name+
 				"; ip addr add "+netip.PrefixFrom(at(byte(n+1)), lan.Bits()).String()+" dev uplink; ip link set uplink up"))
 		})
-		wire.in(func() { must(t, run("sh", "-c", "ip link set h"+strconv.Itoa(n)+" master lan0 up")) })
+		wire.in(func() { require.NoError(t, run("sh", "-c", "ip link set h"+strconv.Itoa(n)+" master lan0 up")) })
 		w.onHost(w.boot)
 	}
 	a, b := one.guests[eniID(0x1a)], two.guests[eniID(0x2a)]
@@ -119,7 +120,7 @@ func TestPoolOnTheLANOfTwoHosts(t *testing.T) {
 	one.onHost(one.update)
 	two.onHost(func() {
 		two.update()
-		must(t, kernel.Announce("uplink", []netip.Addr{one.pool(1)}))
+		require.NoError(t, kernel.Announce("uplink", []netip.Addr{one.pool(1)}))
 	})
 	if !wire.reaches(one.pool(1).String() + ":22") {
 		t.Error("an address that moved to the other host cannot be reached")

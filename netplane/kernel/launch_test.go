@@ -10,6 +10,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/netplane/kernel"
 	"github.com/micacloud/mica/netplane/plan"
 )
@@ -67,12 +68,12 @@ func TestFloodThroughAKilledLaunch(t *testing.T) {
 	b := w.addGuest(v.ID, all[1])
 	wire := b.listenRaw()
 	var services, host *net.UDPConn
-	must(t, w.k.InNamespace(v.ID, func() (err error) {
+	require.NoError(t, w.k.InNamespace(v.ID, func() (err error) {
 		services, err = net.ListenUDP("udp4", &net.UDPAddr{IP: plan.DNSAddress.AsSlice(), Port: 53})
 		return err
 	}))
 	host, err := net.ListenUDP("udp4", &net.UDPAddr{})
-	must(t, err)
+	require.NoError(t, err)
 	hostPort := uint16(host.LocalAddr().(*net.UDPAddr).Port)
 	atServices, atHost := heard(t, services), heard(t, host)
 
@@ -100,14 +101,14 @@ func TestFloodThroughAKilledLaunch(t *testing.T) {
 	tap := plan.TapName(w.host.Prefix, mine.ID)
 	launch := func() error {
 		d, err := plan.Build(w.host)
-		must(t, err)
+		require.NoError(t, err)
 		if err := w.k.Apply(t.Context(), d); err != nil {
 			return err
 		}
 		return w.k.MoveTap(t.Context(), tap, v.ID)
 	}
 	for steps, over := 0, false; !over; steps++ {
-		must(t, w.k.CreateTap(t.Context(), tap))
+		require.NoError(t, w.k.CreateTap(t.Context(), tap))
 		f := openTap(t, tap)
 		stop := flood(f, frames)
 		with()
@@ -118,7 +119,7 @@ func TestFloodThroughAKilledLaunch(t *testing.T) {
 			t.Fatalf("after %d steps: %v", steps, err)
 		}
 		w.again()
-		must(t, launch())
+		require.NoError(t, launch())
 		fence := fmt.Sprintf("fence%03d", steps)
 		good := frame(b.iface.MAC, mine.MAC, 0x800, ipv4(17, mine.PrivateIP, bIP, 0, udp(9, 10, fence)))
 		heardIt := make(chan struct{})
@@ -137,7 +138,7 @@ func TestFloodThroughAKilledLaunch(t *testing.T) {
 		f.Close()
 		without()
 		w.apply()
-		must(t, w.k.DeleteTap(t.Context(), tap))
+		require.NoError(t, w.k.DeleteTap(t.Context(), tap))
 		if n := wire.with("flood"); n > 0 {
 			t.Fatalf("killed after %d steps: %d frames passed that must not", steps, n)
 		}

@@ -8,6 +8,7 @@ import (
 
 	"pgregory.net/rapid"
 
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/netplane/plan"
 )
 
@@ -51,9 +52,7 @@ func TestEveryRuleSetLoads(t *testing.T) {
 			})
 		}
 		d, err := plan.Build(w.host)
-		if err != nil {
-			rt.Fatal(err)
-		}
+		require.NoError(rt, err)
 		if err := w.k.Apply(t.Context(), d); err != nil {
 			rt.Fatalf("%v\n%s", err, d)
 		}
@@ -96,8 +95,8 @@ func TestBrokenVPCDoesNotKeepOthers(t *testing.T) {
 	w.host.VPCs[0].Subnets[0].CIDR = netip.Prefix{}
 	w.host.VPCs[1].Groups[0].Ingress = nil
 	d, err := plan.Build(w.host)
-	must(t, err)
-	must(t, w.k.Apply(t.Context(), d))
+	require.NoError(t, err)
+	require.NoError(t, w.k.Apply(t.Context(), d))
 	if !hostReaches(w.pool(1).String() + ":22") {
 		t.Error("the broken VPC went down")
 	}
@@ -112,7 +111,7 @@ func TestObserve(t *testing.T) {
 	w.boot()
 	for _, eni := range []string{eniID(0x1a), ""} {
 		list, err := w.k.Observe(t.Context(), vpcID(1), eni)
-		must(t, err)
+		require.NoError(t, err)
 		if len(list) < 15 {
 			t.Errorf("only %d objects", len(list))
 		}
@@ -124,7 +123,7 @@ func TestObserve(t *testing.T) {
 	}
 	w.guests[eniID(0x1a)].remove()
 	list, err := w.k.Observe(t.Context(), vpcID(1), eniID(0x1a))
-	must(t, err)
+	require.NoError(t, err)
 	for _, o := range list {
 		if want := o.Kind != "tap" && o.Kind != "fdb"; o.Present != want {
 			t.Errorf("without its tap: %s %s present is %v, want %v", o.Kind, o.Name, o.Present, want)

@@ -10,6 +10,7 @@ import (
 
 	"github.com/vishvananda/netlink"
 
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 	"github.com/micacloud/mica/netplane/kernel"
 	"github.com/micacloud/mica/netplane/plan"
@@ -54,9 +55,9 @@ func (h *homeLAN) configure(g *guest, last string) {
 func (h *homeLAN) applyLANs() {
 	h.t.Helper()
 	h.onHost(func() {
-		must(h.t, h.k.ApplyLANs(h.t.Context(), h.local))
+		require.NoError(h.t, h.k.ApplyLANs(h.t.Context(), h.local))
 		before := len(h.k.LastSteps())
-		must(h.t, h.k.ApplyLANs(h.t.Context(), h.local))
+		require.NoError(h.t, h.k.ApplyLANs(h.t.Context(), h.local))
 		if again := h.k.LastSteps()[before:]; len(again) > 0 {
 			h.t.Errorf("applying the same interfaces again did %q", again)
 		}
@@ -70,10 +71,10 @@ func (h *homeLAN) join(n int, last, device string) *guest {
 	g, tap := &guest{w: h.world, name: h.host.Prefix + "-g" + last}, plan.TapName(h.host.Prefix, eniID(n))
 	g.create()
 	h.onHost(func() {
-		must(h.t, netlink.LinkAdd(&netlink.Veth{
+		require.NoError(h.t, netlink.LinkAdd(&netlink.Veth{
 			LinkAttrs: netlink.LinkAttrs{Name: tap}, PeerName: "eth0", PeerHardwareAddr: mac(n), PeerNamespace: netlink.NsFd(g.ns),
 		}))
-		must(h.t, h.k.MoveTap(h.t.Context(), tap, vpcID(1)))
+		require.NoError(h.t, h.k.MoveTap(h.t.Context(), tap, vpcID(1)))
 		if state, err := h.k.TapState(h.t.Context(), tap, vpcID(1)); state != kernel.TapAttached {
 			h.t.Errorf("the tap's state is %v, %v", state, err)
 		}
@@ -104,20 +105,20 @@ func (h *homeLAN) mdns(from, to *guest, group string) {
 	var listener, sender *net.UDPConn
 	to.in(func() {
 		eth0, err := net.InterfaceByName("eth0")
-		must(h.t, err)
+		require.NoError(h.t, err)
 		listener, err = net.ListenMulticastUDP(network, eth0, address)
-		must(h.t, err)
+		require.NoError(h.t, err)
 	})
 	defer listener.Close()
 	from.in(func() {
 		var err error
 		sender, err = net.ListenUDP(network, nil)
-		must(h.t, err)
+		require.NoError(h.t, err)
 	})
 	defer sender.Close()
 	testkit.Wait(h.t, time.Minute, group+" from "+from.name+" to arrive", func() bool {
 		_, _ = sender.WriteToUDP([]byte("query"), address) // it fails until the link-local address is usable
-		must(h.t, listener.SetReadDeadline(time.Now().Add(short)))
+		require.NoError(h.t, listener.SetReadDeadline(time.Now().Add(short)))
 		_, err := listener.Read(make([]byte, 16))
 		return err == nil
 	})
@@ -162,7 +163,7 @@ func TestLocalInterfaces(t *testing.T) {
 	}
 
 	at := h.router.listenRaw()
-	must(t, h.k.AnnounceOnLAN(eniID(2)))
+	require.NoError(t, h.k.AnnounceOnLAN(eniID(2)))
 	testkit.Wait(t, time.Minute, "the announcement", func() bool { return len(at.ofType(0x8035)) > 0 })
 	if source := net.HardwareAddr(at.ofType(0x8035)[0][6:12]); source.String() != mac(2).String() {
 		t.Errorf("the announcement is from %s", source)
@@ -243,8 +244,8 @@ func TestLocalInterfaceInAVLAN(t *testing.T) {
 	var problem error
 	h.onHost(func() {
 		links, err := kernel.HostLinks()
-		must(t, err)
-		must(t, kernel.CheckLAN(plan.LAN{Device: "lan0"}, links))
+		require.NoError(t, err)
+		require.NoError(t, kernel.CheckLAN(plan.LAN{Device: "lan0"}, links))
 		problem = kernel.CheckLAN(lan, links)
 	})
 	if exec.Command("ip", "-n", h.router.name, "link", "add", "link", "eth0", "name", "v20", "up", "type", "vlan", "id", "20").Run() != nil {
@@ -253,7 +254,7 @@ func TestLocalInterfaceInAVLAN(t *testing.T) {
 		}
 		return
 	}
-	must(t, problem)
+	require.NoError(t, problem)
 	h.sh(h.router, "ip addr del 203.0.113.1/24 dev eth0", "ip addr add 203.0.113.1/24 dev v20")
 	g := h.join(1, "11", "lan0")
 	if h.pings(g, "203.0.113.1") {
@@ -275,7 +276,7 @@ func TestLANWarningFollowsTheHostsRPFilter(t *testing.T) {
 		h.sh(h.machine, "sysctl -qw net.ipv4.conf.all.rp_filter="+c.all+" net.ipv4.conf.lan0.rp_filter="+c.device)
 		h.onHost(func() {
 			links, err := kernel.HostLinks()
-			must(t, err)
+			require.NoError(t, err)
 			if got := (plan.LAN{Device: "lan0"}).Exposure(links, netip.MustParseAddr("198.51.100.5")); strings.Contains(got, "rp_filter") != c.warns {
 				t.Errorf("%+v: got the warning %q", c, got)
 			}

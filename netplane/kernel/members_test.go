@@ -7,6 +7,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 	"github.com/micacloud/mica/netplane/kernel"
 	"github.com/micacloud/mica/netplane/plan"
@@ -25,7 +26,7 @@ func TestGuestsDoNotPassForTheirHost(t *testing.T) {
 	}}
 	const second = "192.168.7.77" // of the other host's
 	a, b := s.hosts[0], &guest{w: s.hosts[1], name: "", ns: *s.hosts[1].home}
-	b.in(func() { must(t, run("ip", "addr", "add", second+"/24", "dev", "eth0")) })
+	b.in(func() { require.NoError(t, run("ip", "addr", "add", second+"/24", "dev", "eth0")) })
 	a.host.Members = []netip.Addr{addr(hostA), addr(hostB), addr(second)}
 	s.apply()
 	var g *guest
@@ -50,12 +51,12 @@ func TestGuestsDoNotPassForTheirHost(t *testing.T) {
 	b.in(func() {
 		var err error
 		tunnels, err = net.ListenUDP("udp4", &net.UDPAddr{Port: plan.TunnelPort})
-		must(t, err)
+		require.NoError(t, err)
 	})
 	into := heard(t, tunnels)
 	g.in(func() {
 		c, err := net.Dial("udp4", fmt.Sprint(second, ":", plan.TunnelPort))
-		must(t, err)
+		require.NoError(t, err)
 		fmt.Fprint(c, "a packet of a tunnel")
 		c.Close()
 	})
@@ -111,10 +112,10 @@ func TestTunnelsOfOthers(t *testing.T) {
 	}
 	l := newLab(t)
 	l.stranger.in(func() {
-		must(t, run("sh", "-ec", "ip link add swarm type vxlan id 4096 remote "+hostA+" dstport 4789; ip addr add 10.99.0.3/24 dev swarm; ip link set swarm up"))
+		require.NoError(t, run("sh", "-ec", "ip link add swarm type vxlan id 4096 remote "+hostA+" dstport 4789; ip addr add 10.99.0.3/24 dev swarm; ip link set swarm up"))
 	})
 	l.a.onHost(func() {
-		must(t, run("sh", "-ec", "ip link add swarm type vxlan id 4096 remote "+strangerIP+" dstport 4789; ip addr add 10.99.0.1/24 dev swarm; ip link set swarm up"))
+		require.NoError(t, run("sh", "-ec", "ip link add swarm type vxlan id 4096 remote "+strangerIP+" dstport 4789; ip addr add 10.99.0.1/24 dev swarm; ip link set swarm up"))
 	})
 	reaches := func(when string) {
 		t.Helper()
@@ -136,7 +137,7 @@ func TestTunnelsOfOthers(t *testing.T) {
 	a.listen(80)
 	reaches("with a VPC on two hosts")
 	l.stranger.in(func() {
-		must(t, run("sh", "-ec", fmt.Sprintf("ip link add vx type vxlan id 7001 remote %s dstport 4789 nolearning; ip link set vx mtu 1450 up; ip addr add 10.7.0.20/24 dev vx; ip neigh replace 10.7.0.10 lladdr %s dev vx nud permanent", hostA, mine.MAC)))
+		require.NoError(t, run("sh", "-ec", fmt.Sprintf("ip link add vx type vxlan id 7001 remote %s dstport 4789 nolearning; ip link set vx mtu 1450 up; ip addr add 10.7.0.20/24 dev vx; ip neigh replace 10.7.0.10 lladdr %s dev vx nud permanent", hostA, mine.MAC)))
 	})
 	if l.stranger.reaches("10.7.0.10:80") {
 		t.Error("a stranger got into a tunnel of ours")

@@ -10,6 +10,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 	"github.com/micacloud/mica/netplane/kernel/netns"
 	"github.com/micacloud/mica/netplane/plan"
@@ -26,8 +27,8 @@ func newMonitor(t *testing.T, g *guest, source string) *monitor {
 	var c *net.UDPConn
 	var err error
 	g.in(func() { c, err = net.ListenUDP("udp4", &net.UDPAddr{Port: plan.MirrorPort}) })
-	must(t, err)
-	must(t, c.SetReadBuffer(1<<20))
+	require.NoError(t, err)
+	require.NoError(t, c.SetReadBuffer(1<<20))
 	var reading sync.WaitGroup
 	t.Cleanup(func() { c.Close(); reading.Wait() })
 	reading.Go(func() {
@@ -107,7 +108,7 @@ func TestMirroring(t *testing.T) {
 	say := func(port, text string) {
 		t.Helper()
 		conn, err := c.dial("10.7.0.11:" + port)
-		must(t, err)
+		require.NoError(t, err)
 		defer conn.Close()
 		echoed(t, conn, text)
 	}

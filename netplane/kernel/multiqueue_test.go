@@ -7,6 +7,7 @@ import (
 
 	"golang.org/x/sys/unix"
 
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/netplane/kernel"
 	"github.com/micacloud/mica/netplane/plan"
 )
@@ -15,9 +16,9 @@ import (
 func queueIoctl(t *testing.T, f *os.File, request uint, tap string, flags uint16) {
 	t.Helper()
 	ifr, err := unix.NewIfreq(tap)
-	must(t, err)
+	require.NoError(t, err)
 	ifr.SetUint16(flags)
-	must(t, unix.IoctlIfreq(int(f.Fd()), request, ifr))
+	require.NoError(t, unix.IoctlIfreq(int(f.Fd()), request, ifr))
 }
 
 func TestMultiqueueTap(t *testing.T) {
@@ -25,12 +26,12 @@ func TestMultiqueueTap(t *testing.T) {
 	v := w.open()
 	w.apply()
 	tap := plan.TapName(w.host.Prefix, eniID(0xa))
-	must(t, w.k.CreateTap(t.Context(), tap))
-	must(t, w.k.CreateMultiqueueTap(t.Context(), tap)) // replaces an idle tap of the other kind
+	require.NoError(t, w.k.CreateTap(t.Context(), tap))
+	require.NoError(t, w.k.CreateMultiqueueTap(t.Context(), tap)) // replaces an idle tap of the other kind
 	var queues [2]*os.File
 	for n := range queues {
 		f, err := os.OpenFile("/dev/net/tun", os.O_RDWR, 0)
-		must(t, err)
+		require.NoError(t, err)
 		defer f.Close()
 		queueIoctl(t, f, unix.TUNSETIFF, tap, unix.IFF_TAP|unix.IFF_NO_PI|unix.IFF_VNET_HDR|unix.IFF_MULTI_QUEUE)
 		queues[n] = f
@@ -48,7 +49,7 @@ func TestMultiqueueTap(t *testing.T) {
 	busy("with disabled queues")
 
 	// The guest enables its queues after the tap has moved. The port's rules hold for all of them.
-	must(t, w.k.MoveTap(t.Context(), tap, v.ID))
+	require.NoError(t, w.k.MoveTap(t.Context(), tap, v.ID))
 	a, b := v.Interfaces[0], w.addGuest(v.ID, v.Interfaces[1])
 	wire := b.listenRaw()
 	for n, text := range []string{"first-queue", "second-queue"} {
@@ -58,7 +59,7 @@ func TestMultiqueueTap(t *testing.T) {
 			frame(b.iface.MAC, a.MAC, 0x800, ipv4(17, a.PrivateIP, b.iface.PrivateIP, 0, udp(9, 9, text))),
 		} {
 			_, err := queues[n].Write(append(make([]byte, 10), f...)) // after a virtio-net header
-			must(t, err)
+			require.NoError(t, err)
 		}
 		wire.await(text)
 	}
@@ -66,6 +67,6 @@ func TestMultiqueueTap(t *testing.T) {
 		t.Error("a foreign MAC passed the tap")
 	}
 	busy("in its VPC")
-	must(t, errors.Join(queues[0].Close(), queues[1].Close()))
-	must(t, w.k.CreateTap(t.Context(), tap))
+	require.NoError(t, errors.Join(queues[0].Close(), queues[1].Close()))
+	require.NoError(t, w.k.CreateTap(t.Context(), tap))
 }

@@ -15,6 +15,7 @@ import (
 
 	"golang.org/x/sys/unix"
 
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 	"github.com/micacloud/mica/netplane/kernel"
 	"github.com/micacloud/mica/netplane/plan"
@@ -97,9 +98,9 @@ func (h *home) advertise(p netip.Prefix) {
 	testkit.Wait(h.t, time.Minute, "the hosts to have "+p.String(), func() bool {
 		h.router.in(func() {
 			fd, err := unix.Socket(unix.AF_INET6, unix.SOCK_RAW|unix.SOCK_CLOEXEC, unix.IPPROTO_ICMPV6)
-			must(h.t, err)
+			require.NoError(h.t, err)
 			defer unix.Close(fd)
-			must(h.t, unix.SetsockoptInt(fd, unix.IPPROTO_IPV6, unix.IPV6_MULTICAST_HOPS, 255))
+			require.NoError(h.t, unix.SetsockoptInt(fd, unix.IPPROTO_IPV6, unix.IPV6_MULTICAST_HOPS, 255))
 			to := &unix.SockaddrInet6{Addr: netip.IPv6LinkLocalAllNodes().As16(), ZoneId: uint32(link(h.t, "lan").Attrs().Index)}
 			_ = unix.Sendto(fd, message, 0, to) // it fails until the bridge has a carrier
 		})
@@ -111,7 +112,7 @@ func (h *homeHost) uplink() (up kernel.Uplink6) {
 	h.onHost(func() {
 		var err error
 		up, err = kernel.Uplinks6(nil)
-		must(h.t, err)
+		require.NoError(h.t, err)
 	})
 	return up
 }
@@ -150,7 +151,7 @@ func (g *guest) tellsPeers(port int) {
 	g.in(func() {
 		var err error
 		l, err = net.Listen("tcp6", fmt.Sprint("[::]:", port))
-		must(g.w.t, err)
+		require.NoError(g.w.t, err)
 	})
 	echoAll(g.w.t, tellingListener{l})
 }
@@ -184,9 +185,9 @@ func (g *guest) arrives(to, as netip.Addr) net.Conn {
 	}
 	t.Cleanup(func() { c.Close() })
 	var seen [16]byte
-	must(t, c.SetDeadline(time.Now().Add(20*time.Second)))
+	require.NoError(t, c.SetDeadline(time.Now().Add(20*time.Second)))
 	_, err = io.ReadFull(c, seen[:])
-	must(t, err)
+	require.NoError(t, err)
 	if got := netip.AddrFrom16(seen); got != as {
 		t.Errorf("%s arrives at %s as %s, want %s", g.name, to, got, as)
 	}
@@ -205,10 +206,10 @@ func (g *guest) isRefused(to netip.Addr, port uint16, why string) {
 func carriesFullPackets(t *testing.T, c net.Conn) {
 	t.Helper()
 	data := make([]byte, 8000)
-	must(t, c.SetDeadline(time.Now().Add(20*time.Second)))
+	require.NoError(t, c.SetDeadline(time.Now().Add(20*time.Second)))
 	_, writeErr := c.Write(data)
 	_, readErr := io.ReadFull(c, data)
-	must(t, errors.Join(writeErr, readErr))
+	require.NoError(t, errors.Join(writeErr, readErr))
 }
 
 // outwardVPC has a subnet with one interface for each target of ::/0. Its group admits port 80 from everywhere, and port 81 from itself.
@@ -330,7 +331,7 @@ func TestIPv6OutsideRouted(t *testing.T) {
 	t.Log("the host keeps following advertisements, and gets everything back")
 	h.advertise(prefix("2001:db8:2::/64"))
 	a.ns.script("ip addr flush dev eth0 to 2001:db8:2::/64; ip -6 route flush 2001:db8:2::/64")
-	a.onHost(func() { must(t, a.k.Cleanup(t.Context())) })
+	a.onHost(func() { require.NoError(t, a.k.Cleanup(t.Context())) })
 	if now := a.ipv6State(); now != before {
 		t.Errorf("the host's IPv6 was\n%s\nand after the cleanup is\n%s", before, now)
 	}
@@ -420,7 +421,7 @@ func TestIPv6OutsideOnALAN(t *testing.T) {
 
 	a.ns.script("ip addr flush dev eth0 to 2001:db8:2::/64; ip -6 route flush 2001:db8:2::/64")
 	a.again()
-	a.onHost(func() { must(t, a.k.Cleanup(t.Context())) })
+	a.onHost(func() { require.NoError(t, a.k.Cleanup(t.Context())) })
 	if now := a.ipv6State(); now != before {
 		t.Errorf("the host's IPv6 was\n%s\nand after the cleanup is\n%s", before, now)
 	}
@@ -441,7 +442,7 @@ func TestIPv6OutsideKeepsTheHostsRoute(t *testing.T) {
 		host.look()
 		host.host.VPCs = []plan.VPC{outwardVPC(1, "2001:db8:100:1", "eigw")}
 		d, err := plan.Build(host.host)
-		must(t, err)
+		require.NoError(t, err)
 		for err := kernel.ErrCrash; err != nil; {
 			host.k.CrashAfter(1)
 			host.onHost(func() { err = host.k.Apply(t.Context(), d) })

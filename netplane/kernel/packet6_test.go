@@ -9,6 +9,7 @@ import (
 	"github.com/vishvananda/netlink"
 	"golang.org/x/sys/unix"
 
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/netplane/plan"
 )
 
@@ -119,11 +120,11 @@ func (g *guest) setIPv6() {
 	t := g.w.t
 	eth0 := link(t, "eth0")
 	own := &net.IPNet{IP: g.iface.IPv6[0].AsSlice(), Mask: net.CIDRMask(64, 128)}
-	must(t, netlink.AddrAdd(eth0, &netlink.Addr{IPNet: own, Flags: unix.IFA_F_NODAD}))
+	require.NoError(t, netlink.AddrAdd(eth0, &netlink.Addr{IPNet: own, Flags: unix.IFA_F_NODAD}))
 	_, inside := delegatedTo(g.iface)
 	deprecated := &netlink.Addr{IPNet: &net.IPNet{IP: inside.AsSlice(), Mask: net.CIDRMask(128, 128)}, Flags: unix.IFA_F_NODAD, ValidLft: 1 << 30}
-	must(t, netlink.AddrAdd(eth0, deprecated))
-	must(t, netlink.RouteReplace(&netlink.Route{LinkIndex: eth0.Attrs().Index, Gw: plan.RouterLinkLocal.AsSlice()}))
+	require.NoError(t, netlink.AddrAdd(eth0, deprecated))
+	require.NoError(t, netlink.RouteReplace(&netlink.Route{LinkIndex: eth0.Attrs().Index, Gw: plan.RouterLinkLocal.AsSlice()}))
 }
 
 // tcp is the network on which the guest listens.

@@ -11,6 +11,7 @@ import (
 
 	"golang.org/x/sys/unix"
 
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
@@ -82,11 +83,11 @@ func (g *guest) send(frames ...[]byte) {
 	g.w.t.Helper()
 	g.in(func() {
 		fd, err := unix.Socket(unix.AF_PACKET, unix.SOCK_RAW|unix.SOCK_CLOEXEC, 0)
-		must(g.w.t, err)
+		require.NoError(g.w.t, err)
 		defer unix.Close(fd)
 		to := &unix.SockaddrLinklayer{Ifindex: link(g.w.t, "eth0").Attrs().Index}
 		for _, f := range frames {
-			must(g.w.t, unix.Sendto(fd, f, 0, to))
+			require.NoError(g.w.t, unix.Sendto(fd, f, 0, to))
 		}
 	})
 }
@@ -108,8 +109,8 @@ func (g *guest) listenOn(device string) *wire {
 	g.in(func() {
 		var err error
 		fd, err = unix.Socket(unix.AF_PACKET, unix.SOCK_RAW|unix.SOCK_CLOEXEC, int(htons(unix.ETH_P_ALL)))
-		must(g.w.t, err)
-		must(g.w.t, unix.Bind(fd, &unix.SockaddrLinklayer{Protocol: htons(unix.ETH_P_ALL), Ifindex: link(g.w.t, device).Attrs().Index}))
+		require.NoError(g.w.t, err)
+		require.NoError(g.w.t, unix.Bind(fd, &unix.SockaddrLinklayer{Protocol: htons(unix.ETH_P_ALL), Ifindex: link(g.w.t, device).Attrs().Index}))
 	})
 	w := &wire{t: g.w.t}
 	stop := make(chan struct{})

@@ -9,6 +9,7 @@ import (
 	"sync"
 	"testing"
 
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/netplane/kernel/probe"
 	"github.com/micacloud/mica/netplane/plan"
 )
@@ -18,11 +19,11 @@ func (g *guest) watched(far *world, vpc, eni string, protocol int, to netip.Addr
 	t := g.w.t
 	t.Helper()
 	w, err := far.k.Watch(t.Context(), probe.Watch{VPC: vpc, ENI: eni, Sources: []netip.Addr{g.iface.PrivateIP}, Destinations: []netip.Addr{to}, Protocol: protocol, Port: port})
-	must(t, err)
+	require.NoError(t, err)
 	defer w.Close()
 	did := g.probe(protocol, to.String(), port)
 	saw, err := w.End(t.Context(), did.SourcePort)
-	must(t, err)
+	require.NoError(t, err)
 	return did, saw
 }
 
@@ -152,11 +153,11 @@ func TestProbeWatchedAtGatewayAndPeer(t *testing.T) {
 	public := two.iface.PublicIP
 	for port, open := range map[int]bool{22: true, 81: false} {
 		w, err := far.k.Watch(t.Context(), probe.Watch{VPC: vpcID(vpcA), ENI: two.iface.ID, Destinations: []netip.Addr{public, two.iface.PrivateIP}, Protocol: plan.ProtocolTCP, Port: port})
-		must(t, err)
+		require.NoError(t, err)
 		defer w.Close()
 		did := one.probe(plan.ProtocolTCP, public.String(), port)
 		saw, err := w.End(t.Context(), did.SourcePort)
-		must(t, err)
+		require.NoError(t, err)
 		if saw.Arrived != "gw" || saw.Delivered != open || did.Answered != open {
 			t.Errorf("by a public address to port %d: %+v, %+v", port, did, saw)
 		}
@@ -173,7 +174,7 @@ func TestProbeWatchedAtGatewayAndPeer(t *testing.T) {
 		t.Errorf("with a rule behind the NAT gateway: %+v, %+v", did, saw)
 	}
 	box := plan.NATName(far.host.Prefix, nat.ID)
-	must(t, run("ip", "netns", "exec", box, "iptables", "-I", "FORWARD", "-j", "DROP"))
+	require.NoError(t, run("ip", "netns", "exec", box, "iptables", "-I", "FORWARD", "-j", "DROP"))
 	if _, saw := a.watched(far, vpcID(vpcA), nat.ID, plan.ProtocolTCP, addr(outsideIP), 82); !saw.Delivered || saw.Translated.IsValid() || !slices.Contains(saw.Moved, probe.Counter{VPC: nat.ID, Table: "filter", Rule: "-A FORWARD -j DROP"}) {
 		t.Errorf("with a rule in the NAT gateway: %+v", saw)
 	}

@@ -11,6 +11,7 @@ import (
 
 	"github.com/vishvananda/netlink"
 
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 	"github.com/micacloud/mica/netplane/kernel/probe"
 	"github.com/micacloud/mica/netplane/plan"
@@ -22,7 +23,7 @@ func (g *guest) probe(protocol int, to string, port int) probe.Result {
 	r, err := g.w.k.Probe(g.w.t.Context(), probe.Packet{
 		VPC: g.vpc, ENI: g.iface.ID, Source: g.iface.PrivateIP, Destination: addr(to), Protocol: protocol, SourcePort: 49152, Port: port,
 	})
-	must(g.w.t, err)
+	require.NoError(g.w.t, err)
 	return r
 }
 
@@ -65,7 +66,7 @@ func TestProbe(t *testing.T) {
 		w.guests[id].listen(82)
 	}
 	own, err := w.guests[eniID(0xb)].dial("10.7.2.5:82") // a guest's connection goes on
-	must(t, err)
+	require.NoError(t, err)
 	defer own.Close()
 	before := w.snapshot(vpcID(1))
 	for _, tt := range []struct {
@@ -133,18 +134,18 @@ func TestProbeBesideOthers(t *testing.T) {
 	a, b := w.guests[eniID(0xa)], w.guests[eniID(0xb)]
 	b.listen(80)
 	c, err := a.dial("10.7.1.6:80")
-	must(t, err)
+	require.NoError(t, err)
 	defer c.Close()
 	taken := int(netip.MustParseAddrPort(c.LocalAddr().String()).Port())
 	left := func() {
-		must(t, w.k.InNamespace(vpcID(1), func() error {
+		require.NoError(t, w.k.InNamespace(vpcID(1), func() error {
 			return netlink.LinkAdd(&netlink.Veth{LinkAttrs: netlink.LinkAttrs{Name: "probe"}, PeerName: "probe-guest"})
 		}))
 	}
 	left()
 	ask := probe.Packet{VPC: vpcID(1), ENI: eniID(0xa), Source: a.iface.PrivateIP, Destination: b.iface.PrivateIP, Protocol: plan.ProtocolTCP, SourcePort: taken, Port: 80}
 	r, err := w.k.Probe(t.Context(), ask)
-	must(t, err)
+	require.NoError(t, err)
 	if r.SourcePort == taken || !r.Answered || !slices.Contains(r.Passed, vpcID(1)) {
 		t.Errorf("the guest has port %d: %+v", taken, r)
 	}
@@ -210,13 +211,13 @@ func TestProbeByPeering(t *testing.T) {
 	w.boot()
 	ask := probe.Packet{VPC: vpcID(1), ENI: eniID(1), Source: addr("10.1.1.5"), Destination: addr("10.2.1.5"), Protocol: plan.ProtocolTCP, SourcePort: 49152, Port: 80, Others: []string{vpcID(2)}}
 	r, err := w.k.Probe(t.Context(), ask)
-	must(t, err)
+	require.NoError(t, err)
 	if !slices.Contains(r.Passed, vpcID(1)) || !slices.Contains(r.Passed, vpcID(2)) || !r.Answered {
 		t.Errorf("let in: %+v", r)
 	}
 	ask.Port = 81
 	r, err = w.k.Probe(t.Context(), ask)
-	must(t, err)
+	require.NoError(t, err)
 	dropped := probe.Counter{VPC: vpcID(2), Table: "filter", Rule: "-A ingress -j DROP"}
 	if !slices.Equal(r.Passed, []string{vpcID(1)}) || r.Answered || !slices.Contains(r.Moved, dropped) {
 		t.Errorf("not let in: %+v", r)

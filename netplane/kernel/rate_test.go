@@ -15,6 +15,7 @@ import (
 
 	"github.com/vishvananda/netlink"
 
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/netplane/kernel"
 	"github.com/micacloud/mica/netplane/plan"
 )
@@ -25,7 +26,7 @@ func (g *guest) sink(port int) {
 	g.in(func() {
 		var err error
 		l, err = net.Listen("tcp4", fmt.Sprint(":", port))
-		must(g.w.t, err)
+		require.NoError(g.w.t, err)
 	})
 	g.w.t.Cleanup(func() { l.Close() })
 	go func() {
@@ -50,19 +51,19 @@ func (g *guest) transfer(to *guest, port, n int) float64 {
 	g.in(func() {
 		var err error
 		c, err = net.Dial("tcp4", netip.AddrPortFrom(to.iface.PrivateIP, uint16(port)).String())
-		must(g.w.t, err)
+		require.NoError(g.w.t, err)
 	})
 	defer c.Close()
-	must(g.w.t, c.SetDeadline(time.Now().Add(time.Minute)))
+	require.NoError(g.w.t, c.SetDeadline(time.Now().Add(time.Minute)))
 	began := time.Now()
 	buf := make([]byte, 64<<10)
 	for sent := 0; sent < n; sent += len(buf) {
 		_, err := c.Write(buf)
-		must(g.w.t, err)
+		require.NoError(g.w.t, err)
 	}
-	must(g.w.t, c.(*net.TCPConn).CloseWrite())
+	require.NoError(g.w.t, c.(*net.TCPConn).CloseWrite())
 	_, err := io.ReadAll(c)
-	must(g.w.t, err)
+	require.NoError(g.w.t, err)
 	return float64(n) / time.Since(began).Seconds()
 }
 
@@ -180,7 +181,7 @@ func TestRatesAreKept(t *testing.T) {
 	if show := tc("filter", "show", "dev", tap, "ingress"); !strings.Contains(show, plan.RateName(a.iface.ID)) {
 		t.Errorf("the filter was not put back: %s", show)
 	}
-	must(t, w.k.InNamespace(v.ID, func() error { return netlink.LinkDel(link(t, plan.RateName(a.iface.ID))) }))
+	require.NoError(t, w.k.InNamespace(v.ID, func() error { return netlink.LinkDel(link(t, plan.RateName(a.iface.ID))) }))
 	w.apply()
 	if show := tc("filter", "show", "dev", tap, "ingress"); !strings.Contains(show, plan.RateName(a.iface.ID)) {
 		t.Errorf("the device was put back, and nothing leads through it: %s", show)
@@ -200,7 +201,7 @@ func TestRatesAreKept(t *testing.T) {
 func ipLink(t *testing.T, ns string) string {
 	t.Helper()
 	out, err := exec.Command("ip", "-n", ns, "link").CombinedOutput()
-	must(t, err)
+	require.NoError(t, err)
 	return string(out)
 }
 

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/netplane/kernel"
 	"github.com/micacloud/mica/netplane/plan"
 )
@@ -43,7 +44,7 @@ func TestARefusedRuleKeepsNoOther(t *testing.T) {
 	build := func() plan.Desired {
 		t.Helper()
 		d, err := plan.Build(w.host)
-		must(t, err)
+		require.NoError(t, err)
 		return d
 	}
 	fails := func(err error, rule string) {
@@ -106,11 +107,11 @@ func TestARefusedRuleIsTriedAgain(t *testing.T) {
 	w.pair()
 	w.apply()
 	d, err := plan.Build(w.host)
-	must(t, err)
+	require.NoError(t, err)
 	spoil(t, d, sgID(2)+"-in", 0)
 	var log strings.Builder
 	k, err := kernel.New(kernel.Config{Prefix: w.host.Prefix, StateDir: w.state, Logger: slog.New(slog.NewTextHandler(&log, nil))})
-	must(t, err)
+	require.NoError(t, err)
 	for range 40 {
 		if err := k.Update(t.Context(), d); err == nil {
 			t.Fatal("it is not told of any more")

@@ -12,6 +12,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 	"github.com/micacloud/mica/netplane/kernel"
 	"github.com/micacloud/mica/netplane/plan"
@@ -39,13 +40,13 @@ func newStream(t *testing.T, name string, from *guest, to netip.AddrPort, at *gu
 	at.in(func() {
 		var err error
 		s.in, err = net.ListenUDP("udp4", &net.UDPAddr{IP: local.AsSlice(), Port: int(to.Port())})
-		must(t, err)
-		must(t, s.in.SetReadBuffer(4<<20)) // what waits for a busy processor is not lost
+		require.NoError(t, err)
+		require.NoError(t, s.in.SetReadBuffer(4<<20)) // what waits for a busy processor is not lost
 	})
 	from.in(func() {
 		var err error
 		s.out, err = net.DialUDP("udp4", nil, net.UDPAddrFromAddrPort(to))
-		must(t, err)
+		require.NoError(t, err)
 	})
 	s.wg.Go(func() {
 		tick := time.NewTicker(streamPace)
@@ -241,7 +242,7 @@ func TestRestartKeepsPacketsFlowing(t *testing.T) {
 		for n, w := range s.hosts {
 			w.host.VPCs = s.view(n)
 			d, err := plan.Build(w.host)
-			must(t, err)
+			require.NoError(t, err)
 			for step := 0; ; step++ {
 				w.again()
 				w.k.CrashAfter(1) // so that each process does one more step, and dies

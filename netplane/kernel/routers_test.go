@@ -8,6 +8,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/netplane/plan"
 )
 
@@ -69,7 +70,7 @@ func (s *site) routers() {
 // what goes to the world.
 func (g *guest) forward(beyond string) {
 	g.in(func() {
-		must(g.w.t, run("sh", "-c", "set -e; sysctl -qw net.ipv4.ip_forward=1; ip addr add "+beyond+"/32 dev lo; "+
+		require.NoError(g.w.t, run("sh", "-c", "set -e; sysctl -qw net.ipv4.ip_forward=1; ip addr add "+beyond+"/32 dev lo; "+
 			"iptables -t nat -A POSTROUTING -s 10.1.1.0/24 -d 192.168.7.0/24 -j MASQUERADE"))
 	})
 }
@@ -80,7 +81,7 @@ func (g *guest) mirror(port string) {
 	g.in(func() {
 		var err error
 		l, err = net.Listen("tcp4", ":"+port)
-		must(g.w.t, err)
+		require.NoError(g.w.t, err)
 	})
 	done := make(chan struct{})
 	go func() {
@@ -225,7 +226,7 @@ func TestRoutersAndGateways(t *testing.T) {
 // peerRouter is the MAC that a guest on host 0 sends to its router.
 func peerRouter(s *site, g *guest) net.HardwareAddr {
 	mac, err := net.ParseMAC(s.hosts[s.at[g.iface.ID]].routerMAC(g.vpc, g.iface.SubnetID))
-	must(s.t, err)
+	require.NoError(s.t, err)
 	return mac
 }
 
@@ -250,7 +251,7 @@ func TestFragmentsAndTagsAcrossAPeering(t *testing.T) {
 			peer.in(func() {
 				var err error
 				ears[port], err = net.ListenUDP("udp4", &net.UDPAddr{Port: port})
-				must(t, err)
+				require.NoError(t, err)
 			})
 			defer ears[port].Close()
 		}
@@ -267,7 +268,7 @@ func TestFragmentsAndTagsAcrossAPeering(t *testing.T) {
 		}
 		hears := func(port int, mark string) bool {
 			buf := make([]byte, 4000)
-			must(t, ears[port].SetReadDeadline(time.Now().Add(short)))
+			require.NoError(t, ears[port].SetReadDeadline(time.Now().Add(short)))
 			n, err := ears[port].Read(buf)
 			return err == nil && n == 3000+2*len(mark) && strings.HasPrefix(string(buf[:n]), mark) && strings.HasSuffix(string(buf[:n]), mark)
 		}

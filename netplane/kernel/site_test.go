@@ -17,6 +17,7 @@ import (
 	"github.com/vishvananda/netlink"
 	"golang.org/x/sys/unix"
 
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/netplane/plan"
 )
 
@@ -153,7 +154,7 @@ func (s *site) routePublic() {
 				a := s.public(n)
 				_ = netlink.RouteDel(&netlink.Route{Dst: host32(a), LinkIndex: eth0, Priority: 7})
 				if h, ok := owner[a]; ok && h != g.host {
-					must(s.t, netlink.RouteReplace(&netlink.Route{Dst: host32(a), LinkIndex: eth0, Priority: 7, Gw: s.hosts[h].host.Underlay.AsSlice()}))
+					require.NoError(s.t, netlink.RouteReplace(&netlink.Route{Dst: host32(a), LinkIndex: eth0, Priority: 7, Gw: s.hosts[h].host.Underlay.AsSlice()}))
 				}
 			}
 		})
@@ -182,7 +183,7 @@ func (s *site) boot() {
 			w := s.hosts[s.at[i.ID]]
 			var g *guest
 			w.onHost(func() { g = w.addGuest(v.ID, i) })
-			g.in(func() { must(s.t, run("ip", "link", "set", "eth0", "mtu", "1450")) })
+			g.in(func() { require.NoError(s.t, run("ip", "link", "set", "eth0", "mtu", "1450")) })
 			s.guests[i.ID] = g
 			g.serve(i.ID)
 		}
@@ -211,7 +212,7 @@ func (g *guest) serve(name string) {
 	g.in(func() {
 		for _, port := range tcpPorts {
 			l, err := net.Listen(g.tcp(), fmt.Sprint(":", port))
-			must(g.w.t, err)
+			require.NoError(g.w.t, err)
 			open = append(open, l)
 			wg.Go(func() {
 				for {
@@ -227,7 +228,7 @@ func (g *guest) serve(name string) {
 		ips := []netip.Addr{{}}
 		if g.iface.PrivateIP.IsValid() { // answers by UDP bear the address that was asked
 			ips = []netip.Addr{g.iface.PrivateIP, secondary(g.iface)}
-			must(g.w.t, run("ip", "addr", "add", ips[1].String()+"/32", "dev", "eth0"))
+			require.NoError(g.w.t, run("ip", "addr", "add", ips[1].String()+"/32", "dev", "eth0"))
 		}
 		if len(g.iface.IPv6) > 0 {
 			_, inPrefix := delegatedTo(g.iface)
@@ -235,7 +236,7 @@ func (g *guest) serve(name string) {
 		}
 		for _, ip := range ips {
 			u, err := net.ListenUDP([...]string{"udp4", "udp6"}[plan.FamilyOf(ip)], &net.UDPAddr{IP: ip.AsSlice(), Port: udpPort})
-			must(g.w.t, err)
+			require.NoError(g.w.t, err)
 			open = append(open, u)
 			wg.Go(func() {
 				buf := make([]byte, 64)

@@ -14,6 +14,7 @@ import (
 
 	"golang.org/x/sys/unix"
 
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 	"github.com/micacloud/mica/netplane/plan"
 )
@@ -187,13 +188,13 @@ func forgedIPv6ReachesNobody(t *testing.T, w *world, sourceCheck bool) {
 	services.in(func() {
 		var err error
 		clock, err = net.ListenPacket("udp6", hostPort(plan.TimeAddress6, 123))
-		must(t, err)
+		require.NoError(t, err)
 	})
 	defer clock.Close()
 	for _, src := range []netip.Addr{b.ip6(), ownLinkLocal, a.ip6()} {
 		a.send(frame(router, a.iface.MAC, etherIPv6, ipv6(17, src, plan.TimeAddress6, udp6(src, plan.TimeAddress6, 9, 123, "time"))))
 	}
-	must(t, clock.SetDeadline(time.Now().Add(5*time.Second)))
+	require.NoError(t, clock.SetDeadline(time.Now().Add(5*time.Second)))
 	if _, from, err := clock.ReadFrom(make([]byte, 16)); err != nil || from.String() != hostPort(a.ip6(), 9) {
 		t.Errorf("the first request is from %v (%v), want the guest's own address", from, err)
 	}
@@ -231,7 +232,7 @@ func TestNeighbourDiscovery(t *testing.T) {
 
 	// The agent's packet socket on the bridge receives router solicitations and DHCPv6 requests.
 	var fd int
-	must(t, w.k.InNamespace(v.ID, func() (err error) {
+	require.NoError(t, w.k.InNamespace(v.ID, func() (err error) {
 		if fd, err = unix.Socket(unix.AF_PACKET, unix.SOCK_RAW|unix.SOCK_NONBLOCK|unix.SOCK_CLOEXEC, 0); err != nil {
 			return err
 		}

@@ -8,6 +8,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 	"github.com/micacloud/mica/netplane/kernel"
 	"github.com/micacloud/mica/netplane/plan"
@@ -37,7 +38,7 @@ func (w *world) open() *plan.VPC {
 // router is the MAC that a guest learns for its gateway.
 func (g *guest) router() net.HardwareAddr {
 	d, err := plan.Build(g.w.host)
-	must(g.w.t, err)
+	require.NoError(g.w.t, err)
 	for _, n := range d.Namespaces {
 		for _, l := range n.Links {
 			if n.VPCID == g.vpc && l.Kind == plan.KindBridge {
@@ -179,12 +180,12 @@ func TestNoPortWithoutItsGuard(t *testing.T) {
 	v := w.open()
 	w.apply()
 	tap := plan.TapName(w.host.Prefix, v.Interfaces[0].ID)
-	must(t, w.k.CreateTap(t.Context(), tap))
+	require.NoError(t, w.k.CreateTap(t.Context(), tap))
 	w.k.Old()
 	if err := w.k.MoveTap(t.Context(), tap, v.ID); !errors.Is(err, kernel.ErrUnlocked) {
 		t.Errorf("the tap was taken: %v", err)
 	}
-	must(t, w.k.InNamespace(v.ID, func() error {
+	require.NoError(t, w.k.InNamespace(v.ID, func() error {
 		if link(t, tap).Attrs().Flags&net.FlagUp != 0 {
 			t.Error("a port without its guard is up")
 		}
@@ -192,7 +193,7 @@ func TestNoPortWithoutItsGuard(t *testing.T) {
 	}))
 	w.host.Unlocked = true
 	w.apply()
-	must(t, w.k.MoveTap(t.Context(), tap, v.ID))
+	require.NoError(t, w.k.MoveTap(t.Context(), tap, v.ID))
 }
 
 func forgedFramesReachNobody(t *testing.T, w *world) {

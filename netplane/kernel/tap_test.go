@@ -9,6 +9,7 @@ import (
 
 	"golang.org/x/sys/unix"
 
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/netplane/kernel"
 	"github.com/micacloud/mica/netplane/plan"
 )
@@ -25,8 +26,8 @@ func TestRealTap(t *testing.T) {
 		}
 	}
 	is(kernel.TapAbsent)
-	must(t, w.k.CreateTap(t.Context(), tap))
-	must(t, w.k.CreateTap(t.Context(), tap)) // an idle one is made again
+	require.NoError(t, w.k.CreateTap(t.Context(), tap))
+	require.NoError(t, w.k.CreateTap(t.Context(), tap)) // an idle one is made again
 	is(kernel.TapInHost)
 	if err := w.k.MoveTap(t.Context(), tap, vpcID(7)); !errors.Is(err, kernel.ErrNotPlanned) {
 		t.Errorf("moved to a VPC of no plan: %v", err)
@@ -39,9 +40,9 @@ func TestRealTap(t *testing.T) {
 	if steps := w.k.LastSteps(); len(steps) > 0 {
 		t.Errorf("a tap that waits to be moved is no orphan: %q", steps)
 	}
-	must(t, w.k.MoveTap(t.Context(), tap, v.ID))
+	require.NoError(t, w.k.MoveTap(t.Context(), tap, v.ID))
 	is(kernel.TapAttached)
-	must(t, w.k.MoveTap(t.Context(), tap, v.ID)) // again is fine
+	require.NoError(t, w.k.MoveTap(t.Context(), tap, v.ID)) // again is fine
 	if steps := w.k.LastSteps(); len(steps) > 0 {
 		t.Errorf("moving it again did %q", steps)
 	}
@@ -66,12 +67,12 @@ func TestRealTap(t *testing.T) {
 		t.Errorf("a tap in use in the VPC was made again: %v", err)
 	}
 	f.Close()
-	must(t, w.k.CreateTap(t.Context(), tap)) // the guest stopped and starts again
+	require.NoError(t, w.k.CreateTap(t.Context(), tap)) // the guest stopped and starts again
 	f = openTap(t, tap)
 	defer f.Close()
-	must(t, w.k.MoveTap(t.Context(), tap, v.ID))
-	must(t, w.k.DeleteTap(t.Context(), tap))
-	must(t, w.k.DeleteTap(t.Context(), tap))
+	require.NoError(t, w.k.MoveTap(t.Context(), tap, v.ID))
+	require.NoError(t, w.k.DeleteTap(t.Context(), tap))
+	require.NoError(t, w.k.DeleteTap(t.Context(), tap))
 	is(kernel.TapAbsent)
 	if err := w.k.CreateTap(t.Context(), "eth0"); err == nil {
 		t.Error("took a name that is not ours")
@@ -85,10 +86,10 @@ func TestATapInUseIsCutOffFirst(t *testing.T) {
 	v := w.open()
 	w.apply()
 	tap := plan.TapName(w.host.Prefix, eniID(0xa))
-	must(t, w.k.CreateTap(t.Context(), tap))
+	require.NoError(t, w.k.CreateTap(t.Context(), tap))
 	f := openTap(t, tap)
 	defer f.Close()
-	must(t, w.k.MoveTap(t.Context(), tap, v.ID))
+	require.NoError(t, w.k.MoveTap(t.Context(), tap, v.ID))
 	b := w.addGuest(v.ID, v.Interfaces[1])
 	wire := b.listenRaw()
 	a := v.Interfaces[0]
@@ -97,7 +98,7 @@ func TestATapInUseIsCutOffFirst(t *testing.T) {
 		_, err := f.Write(append(make([]byte, 10), fr...))
 		return err
 	}
-	must(t, send("before"))
+	require.NoError(t, send("before"))
 	wire.await("before")
 	v.Interfaces = v.Interfaces[1:]
 	w.apply()
@@ -111,7 +112,7 @@ func TestATapInUseIsCutOffFirst(t *testing.T) {
 	if got, err := w.k.TapState(t.Context(), tap, v.ID); err != nil || got != kernel.TapAttached {
 		t.Fatalf("the tap is %v (%v)", got, err)
 	}
-	must(t, w.k.DeleteTap(t.Context(), tap)) // as the boot does, when the guest let go
+	require.NoError(t, w.k.DeleteTap(t.Context(), tap)) // as the boot does, when the guest let go
 	if got, err := w.k.TapState(t.Context(), tap, v.ID); err != nil || got != kernel.TapAbsent {
 		t.Fatalf("the tap is %v (%v)", got, err)
 	}
@@ -123,11 +124,11 @@ func TestATapInUseIsCutOffFirst(t *testing.T) {
 func openTap(t *testing.T, name string) *os.File {
 	t.Helper()
 	f, err := os.OpenFile("/dev/net/tun", os.O_RDWR, 0)
-	must(t, err)
+	require.NoError(t, err)
 	ifr, err := unix.NewIfreq(name)
-	must(t, err)
+	require.NoError(t, err)
 	ifr.SetUint16(unix.IFF_TAP | unix.IFF_NO_PI | unix.IFF_VNET_HDR)
-	must(t, unix.IoctlIfreq(int(f.Fd()), unix.TUNSETIFF, ifr))
+	require.NoError(t, unix.IoctlIfreq(int(f.Fd()), unix.TUNSETIFF, ifr))
 	return f
 }
 
@@ -141,7 +142,7 @@ func TestNoOpenWindow(t *testing.T) {
 	wire := b.listenRaw()
 	for round := range 3 {
 		tap := plan.TapName(w.host.Prefix, eniID(0xa))
-		must(t, w.k.CreateTap(t.Context(), tap))
+		require.NoError(t, w.k.CreateTap(t.Context(), tap))
 		f := openTap(t, tap)
 		a := v.Interfaces[0]
 		frames := [][]byte{
@@ -160,7 +161,7 @@ func TestNoOpenWindow(t *testing.T) {
 				}
 			}
 		}()
-		must(t, w.k.MoveTap(t.Context(), tap, v.ID))
+		require.NoError(t, w.k.MoveTap(t.Context(), tap, v.ID))
 		fence := fmt.Sprint("fence", round)
 		good := frame(b.iface.MAC, a.MAC, 0x800, ipv4(17, a.PrivateIP, b.iface.PrivateIP, 0, udp(9, 10, fence)))
 		for range 50 {

@@ -11,6 +11,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 	"github.com/micacloud/mica/netplane/plan"
 )
@@ -34,13 +35,13 @@ func newLab(t *testing.T) *lab {
 	wire := &guest{w: base, name: base.host.Prefix + "-wire"}
 	hosts := []*guest{{w: base, name: base.host.Prefix + "-hosta"}, {w: l.b, name: base.host.Prefix + "-hostb"}, l.stranger}
 	wire.create()
-	wire.in(func() { must(t, run("sh", "-c", "ip link add wire type bridge; ip link set wire up")) })
+	wire.in(func() { require.NoError(t, run("sh", "-c", "ip link add wire type bridge; ip link set wire up")) })
 	for i, h := range hosts {
 		h.create()
 		h.in(func() {
-			must(t, run("sh", "-c", fmt.Sprintf("set -e; ip link set lo up; ip link add eth0 type veth peer name p%d netns %s; ip addr add 192.168.7.%d/24 dev eth0; ip link set eth0 up", i, wire.name, i+1)))
+			require.NoError(t, run("sh", "-c", fmt.Sprintf("set -e; ip link set lo up; ip link add eth0 type veth peer name p%d netns %s; ip addr add 192.168.7.%d/24 dev eth0; ip link set eth0 up", i, wire.name, i+1)))
 		})
-		wire.in(func() { must(t, run("sh", "-c", fmt.Sprintf("ip link set p%d master wire up", i))) })
+		wire.in(func() { require.NoError(t, run("sh", "-c", fmt.Sprintf("ip link set p%d master wire up", i))) })
 	}
 	l.a.settle(hosts[0].ns)
 	l.b.settle(hosts[1].ns)
@@ -84,7 +85,7 @@ func (l *lab) apply() {
 
 func (l *lab) guest(w *world, i plan.Interface) (g *guest) {
 	w.onHost(func() { g = w.addGuest(vpcID(7), i) })
-	g.in(func() { must(l.t, run("ip", "link", "set", "eth0", "mtu", "1450")) })
+	g.in(func() { require.NoError(l.t, run("ip", "link", "set", "eth0", "mtu", "1450")) })
 	return g
 }
 
@@ -123,7 +124,7 @@ func TestTwoHosts(t *testing.T) {
 
 	// A rule that goes ends what it allowed, on the host of the destination.
 	conn, err := c.dial("10.7.0.20:22")
-	must(t, err)
+	require.NoError(t, err)
 	defer conn.Close()
 	if !talks(conn) {
 		t.Fatal("no connection to begin with")
@@ -150,10 +151,10 @@ func TestTwoHosts(t *testing.T) {
 // stream sends more than fits a packet and wants it back whole.
 func (l *lab) stream(g *guest, to string) {
 	conn, err := g.dial(to)
-	must(l.t, err)
+	require.NoError(l.t, err)
 	defer conn.Close()
 	sent := bytes.Repeat([]byte("0123456789abcdef"), 1<<14)
-	must(l.t, conn.SetDeadline(time.Now().Add(20*time.Second)))
+	require.NoError(l.t, conn.SetDeadline(time.Now().Add(20*time.Second)))
 	go func() { _, _ = conn.Write(sent) }()
 	got := make([]byte, len(sent))
 	if _, err := io.ReadFull(conn, got); err != nil || !bytes.Equal(got, sent) {
@@ -175,7 +176,7 @@ func TestTunnelsTrustMembersAlone(t *testing.T) {
 	pose := func(ip netip.Addr, hw string) {
 		t.Helper()
 		l.stranger.in(func() {
-			must(t, run("sh", "-c", fmt.Sprintf(`ip link del vx 2>/dev/null; set -e
+			require.NoError(t, run("sh", "-c", fmt.Sprintf(`ip link del vx 2>/dev/null; set -e
 ip link add vx address %s type vxlan id 7001 remote %s dstport 4789 nolearning
 ip link set vx mtu 1450 up; ip addr add %s/24 dev vx
 ip neigh replace 10.7.0.10 lladdr %s dev vx nud permanent`, hw, hostA, ip, victim.MAC)))
@@ -187,17 +188,17 @@ ip neigh replace 10.7.0.10 lladdr %s dev vx nud permanent`, hw, hostA, ip, victi
 		g.in(func() {
 			var err error
 			ear, err = net.ListenUDP("udp4", &net.UDPAddr{Port: 81})
-			must(t, err)
+			require.NoError(t, err)
 		})
 		defer ear.Close()
 		l.stranger.in(func() {
 			mouth, err := net.DialUDP("udp4", nil, &net.UDPAddr{IP: victim.PrivateIP.AsSlice(), Port: 81})
-			must(t, err)
+			require.NoError(t, err)
 			defer mouth.Close()
 			_, err = mouth.Write([]byte("hello"))
-			must(t, err)
+			require.NoError(t, err)
 		})
-		must(t, ear.SetReadDeadline(time.Now().Add(short)))
+		require.NoError(t, ear.SetReadDeadline(time.Now().Add(short)))
 		_, err := ear.Read(make([]byte, 16))
 		return err == nil
 	}
@@ -220,9 +221,9 @@ ip neigh replace 10.7.0.10 lladdr %s dev vx nud permanent`, hw, hostA, ip, victi
 	// The host's services are not for other hosts' guests: each asks its own.
 	pose(far.PrivateIP, far.MAC.String())
 	l.stranger.in(func() {
-		must(t, run("sh", "-c", "ip route replace 169.254.169.254 via 10.7.0.1 dev vx; ip neigh replace 10.7.0.1 lladdr "+router+" dev vx nud permanent"))
+		require.NoError(t, run("sh", "-c", "ip route replace 169.254.169.254 via 10.7.0.1 dev vx; ip neigh replace 10.7.0.1 lladdr "+router+" dev vx nud permanent"))
 	})
-	must(t, l.a.k.InNamespace(vpcID(7), func() error { return run("sh", "-c", "ip addr show dev lo | grep -q 169.254.169.254") }))
+	require.NoError(t, l.a.k.InNamespace(vpcID(7), func() error { return run("sh", "-c", "ip addr show dev lo | grep -q 169.254.169.254") }))
 	if _, err := l.stranger.dial("169.254.169.254:80"); err == nil || !strings.Contains(err.Error(), "timed out") {
 		t.Errorf("the metadata address answered another host: %v", err)
 	}
@@ -230,7 +231,7 @@ ip neigh replace 10.7.0.10 lladdr %s dev vx nud permanent`, hw, hostA, ip, victi
 
 // routerMAC is the MAC that a subnet's bridge has.
 func (w *world) routerMAC(vpc, subnet string) (mac string) {
-	must(w.t, w.k.InNamespace(vpc, func() error {
+	require.NoError(w.t, w.k.InNamespace(vpc, func() error {
 		mac = link(w.t, plan.BridgeName(subnet)).Attrs().HardwareAddr.String()
 		return nil
 	}))

@@ -8,6 +8,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 	"github.com/micacloud/mica/netplane/plan"
 )
@@ -126,7 +127,7 @@ func TestUpdateLeavesNothingForApply(t *testing.T) {
 			what += ", " + draw(&w.host.VPCs[0], r, w.pool)
 		}
 		d, err := plan.Build(w.host)
-		must(t, err)
+		require.NoError(t, err)
 		if r.IntN(5) == 0 {
 			w.k.CrashAfter(r.IntN(4))
 			err := w.k.Update(t.Context(), d)

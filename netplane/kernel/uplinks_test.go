@@ -5,6 +5,7 @@ import (
 	"slices"
 	"testing"
 
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/netplane/kernel"
 )
 
@@ -15,7 +16,7 @@ func TestUplinks(t *testing.T) {
 	host := &guest{w: w, name: w.host.Prefix + "-host"}
 	host.create()
 	host.in(func() {
-		must(t, run("sh", "-ec", `ip link set lo up
+		require.NoError(t, run("sh", "-ec", `ip link set lo up
 ip link add lan type veth peer name lanp; ip link set lanp up; ip addr add 192.168.7.5/24 dev lan; ip link set lan up
 ip link add other type veth peer name otherp; ip link set otherp up; ip addr add 10.66.0.1/24 dev other; ip link set other up
 ip tuntap add vpn mode tun; ip addr add 10.99.0.2/24 dev vpn; ip link set vpn up`))
@@ -35,9 +36,9 @@ ip tuntap add vpn mode tun; ip addr add 10.99.0.2/24 dev vpn; ip link set vpn up
 		{"the VPN alone", "ip route del default; ip route add default dev vpn", "true", []string{"vpn"}, "10.99.0.2"},
 	} {
 		host.in(func() {
-			must(t, run("sh", "-ec", tt.do))
+			require.NoError(t, run("sh", "-ec", tt.do))
 			devices, source, err := kernel.Uplinks()
-			must(t, err)
+			require.NoError(t, err)
 			want := netip.Addr{}
 			if tt.source != "" {
 				want = addr(tt.source)
@@ -45,7 +46,7 @@ ip tuntap add vpn mode tun; ip addr add 10.99.0.2/24 dev vpn; ip link set vpn up
 			if !slices.Equal(devices, tt.want) || source != want {
 				t.Errorf("%s: %q from %v, want %q from %v", tt.name, devices, source, tt.want, want)
 			}
-			must(t, run("sh", "-ec", tt.undo))
+			require.NoError(t, run("sh", "-ec", tt.undo))
 		})
 	}
 	host.in(func() {
@@ -67,15 +68,15 @@ func TestOtherNetworksOfTheHost(t *testing.T) {
 	host, side := &guest{w: w, name: w.host.Prefix + "-host"}, &guest{w: w, name: w.host.Prefix + "-side"}
 	for _, g := range []*guest{host, side} {
 		g.create()
-		g.in(func() { must(t, run("ip", "link", "set", "lo", "up")) })
+		g.in(func() { require.NoError(t, run("ip", "link", "set", "lo", "up")) })
 	}
 	w.settle(host.ns)
 	w.onHost(func() {
-		must(t, run("sh", "-ec", "ip link add side type veth peer name eth0 netns "+side.name+"; ip addr add 172.20.0.1/24 dev side; ip link set side up"+
+		require.NoError(t, run("sh", "-ec", "ip link add side type veth peer name eth0 netns "+side.name+"; ip addr add 172.20.0.1/24 dev side; ip link set side up"+
 			"; ip tuntap add vpn mode tun; ip addr add 10.99.0.2/24 dev vpn; ip link set vpn up"))
 	})
 	side.in(func() {
-		must(t, run("sh", "-ec", "ip addr add 172.20.0.2/24 dev eth0; ip link set eth0 up; ip route add default via 172.20.0.1"))
+		require.NoError(t, run("sh", "-ec", "ip addr add 172.20.0.2/24 dev eth0; ip link set eth0 up; ip route add default via 172.20.0.1"))
 	})
 	side.listen(80)
 	var a *guest

@@ -21,6 +21,7 @@ import (
 	"github.com/vishvananda/netns"
 	"golang.org/x/sys/unix"
 
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 	"github.com/micacloud/mica/netplane/kernel"
 	"github.com/micacloud/mica/netplane/plan"
@@ -81,7 +82,7 @@ func newWorldOf(t testing.TB, prefix string) *world {
 // the world can be cleaned up in it.
 func (w *world) settle(ns netns.NsHandle) {
 	fd, err := unix.FcntlInt(uintptr(ns), unix.F_DUPFD_CLOEXEC, 0)
-	must(w.t, err)
+	require.NoError(w.t, err)
 	w.home = new(netns.NsHandle(fd))
 }
 
@@ -97,7 +98,7 @@ func (w *world) onHost(fn func()) {
 // again makes a Kernel that knows nothing, as a restarted agent does.
 func (w *world) again() {
 	k, err := kernel.New(kernel.Config{Prefix: w.host.Prefix, StateDir: w.state, EndRevoked: w.strict})
-	must(w.t, err)
+	require.NoError(w.t, err)
 	w.k = k
 }
 
@@ -110,9 +111,7 @@ func (w *world) endRevoked() {
 func (w *world) apply() {
 	w.t.Helper()
 	d, err := plan.Build(w.host)
-	if err != nil {
-		w.t.Fatal(err)
-	}
+	require.NoError(w.t, err)
 	if len(d.Warnings) > 0 {
 		w.t.Fatalf("the plan warns: %q", d.Warnings)
 	}
@@ -125,7 +124,7 @@ func (w *world) apply() {
 func (w *world) update() {
 	w.t.Helper()
 	d, err := plan.Build(w.host)
-	must(w.t, err)
+	require.NoError(w.t, err)
 	if err := errors.Join(w.k.Update(w.t.Context(), d), w.k.EndRevoked()); err != nil {
 		w.t.Fatalf("update: %v\nsteps so far:\n%s", err, strings.Join(w.k.LastSteps(), "\n"))
 	}
@@ -169,24 +168,24 @@ func (w *world) addGuest(vpc string, i plan.Interface) *guest {
 	g.create()
 	w.guests[i.ID] = g
 	tap := plan.TapName(w.host.Prefix, i.ID)
-	must(w.t, netlink.LinkAdd(&netlink.Veth{
+	require.NoError(w.t, netlink.LinkAdd(&netlink.Veth{
 		LinkAttrs: netlink.LinkAttrs{Name: tap, TxQLen: 1000}, PeerName: "eth0",
 		PeerHardwareAddr: i.MAC, PeerNamespace: netlink.NsFd(g.ns),
 	}))
 	g.in(func() {
-		must(w.t, os.WriteFile("/proc/sys/net/ipv6/conf/all/disable_ipv6", []byte("0"), 0))
+		require.NoError(w.t, os.WriteFile("/proc/sys/net/ipv6/conf/all/disable_ipv6", []byte("0"), 0))
 		eth0 := link(w.t, "eth0")
-		must(w.t, netlink.LinkSetUp(link(w.t, "lo")))
+		require.NoError(w.t, netlink.LinkSetUp(link(w.t, "lo")))
 		// Without checksums a reader of raw packets could not tell right from wrong.
-		must(w.t, netlink.LinkSetUp(eth0))
+		require.NoError(w.t, netlink.LinkSetUp(eth0))
 		g.setAddress(i.PrivateIP)
 		g.setIPv6()
 	})
-	must(w.t, w.k.MoveTap(w.t.Context(), tap, vpc))
+	require.NoError(w.t, w.k.MoveTap(w.t.Context(), tap, vpc))
 	// The kernel looks at carriers once a second, and drops what is sent before.
 	bridge := plan.BridgeName(i.SubnetID)
 	testkit.Wait(w.t, 5*time.Second, "carrier of "+tap, func() (up bool) {
-		must(w.t, w.k.InNamespace(vpc, func() error {
+		require.NoError(w.t, w.k.InNamespace(vpc, func() error {
 			up = link(w.t, tap).Attrs().OperState == netlink.OperUp && link(w.t, bridge).Attrs().OperState == netlink.OperUp
 			return nil
 		}))
@@ -212,15 +211,15 @@ func (g *guest) subnet() plan.Subnet {
 func (g *guest) setAddress(a netip.Addr) {
 	s := g.subnet()
 	eth0 := link(g.w.t, "eth0")
-	must(g.w.t, netlink.AddrAdd(eth0, &netlink.Addr{IPNet: &net.IPNet{IP: a.AsSlice(), Mask: net.CIDRMask(s.CIDR.Bits(), 32)}}))
+	require.NoError(g.w.t, netlink.AddrAdd(eth0, &netlink.Addr{IPNet: &net.IPNet{IP: a.AsSlice(), Mask: net.CIDRMask(s.CIDR.Bits(), 32)}}))
 	router := s.CIDR.Masked().Addr().Next()
-	must(g.w.t, netlink.RouteReplace(&netlink.Route{LinkIndex: eth0.Attrs().Index, Gw: router.AsSlice()}))
+	require.NoError(g.w.t, netlink.RouteReplace(&netlink.Route{LinkIndex: eth0.Attrs().Index, Gw: router.AsSlice()}))
 }
 
 func (g *guest) create() {
 	onThread(g.w.t, func() {
 		ns, err := netns.NewNamed(g.name)
-		must(g.w.t, err)
+		require.NoError(g.w.t, err)
 		g.ns = ns
 	})
 	g.w.t.Cleanup(g.remove)
@@ -246,7 +245,7 @@ func (g *guest) in(fn func()) { inside(g.w.t, g.ns, fn) }
 
 func inside(t testing.TB, ns netns.NsHandle, fn func()) {
 	onThread(t, func() {
-		must(t, netns.Set(ns))
+		require.NoError(t, netns.Set(ns))
 		fn()
 	})
 }
@@ -256,7 +255,7 @@ func onThread(t testing.TB, fn func()) {
 	t.Helper()
 	runtime.LockOSThread()
 	home, err := netns.Get()
-	must(t, err)
+	require.NoError(t, err)
 	defer func() {
 		if netns.Set(home) == nil {
 			runtime.UnlockOSThread()
@@ -269,15 +268,8 @@ func onThread(t testing.TB, fn func()) {
 func link(t testing.TB, name string) netlink.Link {
 	t.Helper()
 	l, err := netlink.LinkByName(name)
-	must(t, err)
+	require.NoError(t, err)
 	return l
-}
-
-func must(t testing.TB, err error) {
-	t.Helper()
-	if err != nil {
-		t.Fatal(err)
-	}
 }
 
 // listen echoes what it hears on a TCP port, until the test ends.
@@ -287,7 +279,7 @@ func (g *guest) listen(port int) {
 	g.in(func() {
 		var err error
 		l, err = net.Listen(g.tcp(), fmt.Sprint(":", port))
-		must(g.w.t, err)
+		require.NoError(g.w.t, err)
 	})
 	echoAll(g.w.t, l)
 }
@@ -409,7 +401,7 @@ func hostState(t testing.TB, own string) string {
 	var b strings.Builder
 	for _, c := range [][]string{{"ip", "netns"}, {"ip", "-o", "link"}, {"ip", "route"}, {"iptables-save"}, {"ipset", "list", "-n"}} {
 		out, err := exec.Command(c[0], c[1:]...).Output()
-		must(t, err)
+		require.NoError(t, err)
 		for line := range strings.Lines(string(out)) {
 			// Only what can be ours: other tests change the host at the same time.
 			if strings.Contains(strings.ToLower(line), own) {
@@ -418,6 +410,6 @@ func hostState(t testing.TB, own string) string {
 		}
 	}
 	fwd, err := os.ReadFile(filepath.Join("/proc/sys/net/ipv4/ip_forward"))
-	must(t, err)
+	require.NoError(t, err)
 	return b.String() + "ip_forward " + string(fwd)
 }

@@ -7,6 +7,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/netplane/plan"
 )
 
@@ -54,9 +55,7 @@ func dualJoined() plan.Host {
 func mustBuild(t *testing.T, h plan.Host) plan.Desired {
 	t.Helper()
 	d, err := plan.Build(h)
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	return d
 }
 

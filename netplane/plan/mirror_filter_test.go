@@ -7,6 +7,8 @@ import (
 	"testing"
 
 	"golang.org/x/net/bpf"
+
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 // udpFrame is an Ethernet frame with an empty datagram.
@@ -51,9 +53,7 @@ func TestMirrorFilter(t *testing.T) {
 		var got []int
 		for session := range m.Copies {
 			vm, err := bpf.NewVM(m.Filter(session, true))
-			if err != nil {
-				t.Fatal(err)
-			}
+			require.NoError(t, err)
 			if n, err := vm.Run(c.frame); err != nil {
 				t.Fatal(err)
 			} else if n != 0 {

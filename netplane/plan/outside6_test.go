@@ -9,6 +9,7 @@ import (
 
 	"pgregory.net/rapid"
 
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/netplane/plan"
 )
 
@@ -87,9 +88,7 @@ func TestIPv6OutsideChainsAndModelAgree(t *testing.T) {
 		h := host(v)
 		h.Outside6 = genOutside6(t, v)
 		d, err := plan.Build(h)
-		if err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, err)
 		for range 40 {
 			f, inbound := genFlow6(t, v), rapid.Bool().Draw(t, "inbound")
 			own := rapid.SampledFrom(v.Interfaces).Draw(t, "interface").PrivateIP

@@ -9,6 +9,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/netplane/plan"
 )
 
@@ -87,19 +88,13 @@ func TestGolden(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			d, err := plan.Build(h)
-			if err != nil {
-				t.Fatal(err)
-			}
+			require.NoError(t, err)
 			file := filepath.Join("testdata", name+".golden")
 			if os.Getenv("MICA_UPDATE") != "" {
-				if err := os.WriteFile(file, []byte(d.String()), 0o644); err != nil {
-					t.Fatal(err)
-				}
+				require.NoError(t, os.WriteFile(file, []byte(d.String()), 0o644))
 			}
 			want, err := os.ReadFile(file)
-			if err != nil {
-				t.Fatal(err)
-			}
+			require.NoError(t, err)
 			if diff := cmp.Diff(string(want), d.String()); diff != "" {
 				t.Errorf("-want +got (MICA_UPDATE=1 writes it again):\n%s", diff)
 			}
@@ -143,9 +138,7 @@ func TestRefusedInput(t *testing.T) {
 			h := shop()
 			tt.damage(&h.VPCs[0])
 			d, err := plan.Build(h)
-			if err != nil {
-				t.Fatal(err)
-			}
+			require.NoError(t, err)
 			if len(d.Namespaces) != 0 || len(d.Keep) != 1 || len(d.Host.KeepLinks) != 1 {
 				t.Errorf("want the VPC kept as it is, got\n%s", d)
 			}
@@ -170,9 +163,7 @@ func TestMembersAreOfTheVPC(t *testing.T) {
 	h.VPCs[0].Groups[0].Members = []netip.Addr{{}, addr("0.0.0.0"), addr("8.8.8.8"), addr("fd00::1"), addr("172.31.7.7"), addr("172.31.7.7")}
 	h.VPCs[0].Interfaces[1].Groups = []string{"sg-0ddddddddddddddd1"}
 	d, err := plan.Build(h)
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	for _, s := range d.Namespaces[0].Sets {
 		if s.Name == "sg-0ccccccccccccccc1" && len(s.Members) != 2 {
 			t.Errorf("members %v, want the interface here and 172.31.7.7", s.Members)
@@ -189,9 +180,7 @@ func TestNamesFit(t *testing.T) {
 		h := shop()
 		h.Prefix = p
 		d, err := plan.Build(h)
-		if err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, err)
 		n := d.Namespaces[0]
 		for _, l := range append(n.Links, d.Host.Links...) {
 			if len(l.Name) > 15 {

@@ -10,6 +10,7 @@ import (
 
 	"pgregory.net/rapid"
 
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/netplane/plan"
 )
 
@@ -298,9 +299,7 @@ func TestOrderOfInputDoesNotMatter(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		v := genVPC(t)
 		one, err := plan.Build(host(v))
-		if err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, err)
 		slices.Reverse(v.Subnets)
 		slices.Reverse(v.Interfaces)
 		slices.Reverse(v.Groups)
@@ -309,9 +308,7 @@ func TestOrderOfInputDoesNotMatter(t *testing.T) {
 			slices.Reverse(v.Groups[i].Egress)
 		}
 		two, err := plan.Build(host(v))
-		if err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, err)
 		one.Warnings, two.Warnings = nil, nil
 		if one.String() != two.String() {
 			t.Fatalf("first:\n%s\nsecond:\n%s", one, two)
@@ -325,9 +322,7 @@ func TestLaunchAddsNoRule(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		v := genVPC(t)
 		before, err := plan.Build(host(v))
-		if err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, err)
 		v.Interfaces = append(v.Interfaces, plan.Interface{
 			ID: "eni-000000000000000ff", SubnetID: v.Subnets[0].ID, MAC: []byte{2, 0, 0, 0, 0, 0xff},
 			PrivateIP: netip.MustParseAddr("10.0.0.200"), Groups: []string{v.Groups[0].ID}, SourceDestCheck: true,
@@ -336,9 +331,7 @@ func TestLaunchAddsNoRule(t *testing.T) {
 			v.Interfaces[len(v.Interfaces)-1].IPv6 = []netip.Addr{six(netip.MustParseAddr("10.0.0.200"))}
 		}
 		after, err := plan.Build(host(v))
-		if err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, err)
 		a, b := before.Namespaces[0], after.Namespaces[0]
 		if fmt.Sprint(a.Tables, a.Bridge, before.Host.Tables) != fmt.Sprint(b.Tables, b.Bridge, after.Host.Tables) {
 			t.Fatalf("before:\n%s\nafter:\n%s", before, after)

@@ -5,6 +5,8 @@ import (
 	"reflect"
 	"strings"
 	"testing"
+
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 func TestCell(t *testing.T) {
@@ -21,9 +23,7 @@ func TestCell(t *testing.T) {
 
 func TestWriteCanBeReadBack(t *testing.T) {
 	var file strings.Builder
-	if err := Write(&file, [][]string{{"name", "note"}, {"数学, \"A\"", "=1"}}); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, Write(&file, [][]string{{"name", "note"}, {"数学, \"A\"", "=1"}}))
 	text, marked := strings.CutPrefix(file.String(), "\ufeff")
 	got, err := csv.NewReader(strings.NewReader(text)).ReadAll()
 	if want := [][]string{{"name", "note"}, {"数学, \"A\"", "'=1"}}; err != nil || !marked || !reflect.DeepEqual(got, want) {

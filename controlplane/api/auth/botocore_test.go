@@ -14,6 +14,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
@@ -51,16 +52,10 @@ func startBotocore(t testing.TB) *botocore {
 		var errs bytes.Buffer
 		cmd.Stderr = &errs
 		in, err := cmd.StdinPipe()
-		if err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, err)
 		out, err := cmd.StdoutPipe()
-		if err != nil {
-			t.Fatal(err)
-		}
-		if err := cmd.Start(); err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, err)
+		require.NoError(t, cmd.Start())
 		t.Cleanup(func() {
 			in.Close()
 			if err := cmd.Wait(); err != nil {
@@ -75,17 +70,11 @@ func startBotocore(t testing.TB) *botocore {
 
 func (b *botocore) sign(t testing.TB, q botoRequest) botoAnswer {
 	t.Helper()
-	if err := json.NewEncoder(b.in).Encode(q); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, json.NewEncoder(b.in).Encode(q))
 	line, err := b.out.ReadBytes('\n')
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	var a botoAnswer
-	if err := json.Unmarshal(line, &a); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, json.Unmarshal(line, &a))
 	return a
 }
 
@@ -93,9 +82,7 @@ func (b *botocore) sign(t testing.TB, q botoRequest) botoAnswer {
 func received(t testing.TB, method string, a botoAnswer, body string) *http.Request {
 	t.Helper()
 	u, err := url.Parse(a.URL)
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	r := httptest.NewRequest(method, u.RequestURI(), strings.NewReader(body))
 	r.Host = u.Host
 	for k, v := range a.Headers {
@@ -159,9 +146,7 @@ func TestBotocoreSignaturesAreTaken(t *testing.T) {
 		}
 		s := signer
 		s.Service = q.Service
-		if err := s.Sign(ours, []byte(q.Body), noon); err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, s.Sign(ours, []byte(q.Body), noon))
 		if got := ours.Header.Get("Authorization"); got != want {
 			t.Fatalf("%+v\nours     %s\nbotocore %s", q, got, want)
 		}

@@ -6,6 +6,7 @@ import (
 
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 // A message is opened by the account that it was sealed for, and is no token, nor a token a message.
@@ -20,9 +21,7 @@ func TestMessagesAndTokensAreApart(t *testing.T) {
 		session, err = NewSession(tx, account, "root", action.Session{})
 		return err
 	})
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	sealed := SealMessage(db.Stale(), account, []byte("why"))
 	if plain, ok := OpenMessage(db.Stale(), account, sealed); !ok || string(plain) != "why" {
 		t.Errorf("its own account reads %q, %v", plain, ok)

@@ -16,6 +16,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/aws/apierr"
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 var (
@@ -48,9 +49,7 @@ func post(body string) *http.Request {
 
 func signed(t *testing.T, s Signer, at time.Time, r *http.Request, body string) *http.Request {
 	t.Helper()
-	if err := s.Sign(r, []byte(body), at); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, s.Sign(r, []byte(body), at))
 	return r
 }
 
@@ -58,9 +57,7 @@ func presigned(t *testing.T, at time.Time, life time.Duration) *http.Request {
 	t.Helper()
 	r := httptest.NewRequest("GET", "/?"+form, nil)
 	r.Host = "mica.test"
-	if err := signer.Presign(r, at, life); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, signer.Presign(r, at, life))
 	r.RequestURI = "/?" + r.URL.RawQuery
 	return r
 }
@@ -272,9 +269,7 @@ func TestWhatMustBeSigned(t *testing.T) {
 			r.Header.Set("X-Amz-Target", "Service.Action")
 		}
 		signature, err := signer.signature(r, "", c.signed, []byte(form), date)
-		if err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, err)
 		r.Header.Set("Authorization", algorithm+" Credential="+signer.AccessKey+"/"+signer.scope(date).String()+", SignedHeaders="+strings.Join(c.signed, ";")+", Signature="+signature)
 		if _, err := verifier().Verify(r, []byte(form)); (err == nil) != c.good || err != nil && !apierr.Is(err, "AuthFailure") {
 			t.Errorf("%v: %v", c.signed, err)
@@ -366,9 +361,7 @@ func TestFromStore(t *testing.T) {
 
 func BenchmarkVerify(b *testing.B) {
 	v, r := verifier(), post(form)
-	if err := signer.Sign(r, []byte(form), noon); err != nil {
-		b.Fatal(err)
-	}
+	require.NoError(b, signer.Sign(r, []byte(form), noon))
 	b.ReportAllocs()
 	for b.Loop() {
 		if _, err := v.Verify(r, []byte(form)); err != nil {

@@ -15,6 +15,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/auth"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
@@ -25,9 +26,7 @@ func signing(t *testing.T, cfg Config) (*fixture, auth.Signer) {
 	err := f.db.Update(t.Context(), store.Meta{}, func(tx *store.Tx) error {
 		return store.AccessKeys.Put(tx, &model.AccessKey{ID: "AKIAEXAMPLE", Secret: "secret", Account: account, User: "root"})
 	})
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	f.Server.auth = Signed(&auth.Verifier{Lookup: auth.FromStore(f.db)})
 	return f, auth.Signer{AccessKey: "AKIAEXAMPLE", Secret: "secret", Region: "eu-central-1", Service: "ec2"}
 }
@@ -36,9 +35,7 @@ func signing(t *testing.T, cfg Config) (*fixture, auth.Signer) {
 func begin(t *testing.T, to string, head http.Header, size int, body []byte) net.Conn {
 	t.Helper()
 	c, err := net.Dial("tcp", to)
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	t.Cleanup(func() { _ = c.Close() })
 	var b bytes.Buffer
 	fmt.Fprintf(&b, "POST / HTTP/1.1\r\nHost: %s\r\nContent-Length: %d\r\n", to, size)
@@ -57,15 +54,11 @@ func TestHeadIsCheckedFirst(t *testing.T) {
 	l := listenLocal(t)
 	serving(t, f.Server, l)
 	old := httptest.NewRequest(http.MethodPost, "http://"+l.Addr().String(), nil)
-	if err := key.Sign(old, nil, time.Now().Add(-time.Hour)); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, key.Sign(old, nil, time.Now().Add(-time.Hour)))
 	for want, head := range map[string]http.Header{"MissingAuthenticationToken": {}, "RequestExpired": old.Header} {
 		c := begin(t, l.Addr().String(), head, 1<<20, nil)
 		resp, err := http.ReadResponse(bufio.NewReader(c), nil)
-		if err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, err)
 		if text, _ := io.ReadAll(resp.Body); !strings.Contains(string(text), want) {
 			t.Errorf("%s, want %s: %s", resp.Status, want, text)
 		}
@@ -83,9 +76,7 @@ func TestFloodBesideAUser(t *testing.T) {
 	nobody := key
 	nobody.AccessKey = "AKIANOBODY"
 	head := httptest.NewRequest(http.MethodPost, "http://"+to, nil)
-	if err := nobody.Sign(head, nil, time.Now()); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, nobody.Sign(head, nil, time.Now()))
 	refused := make(chan struct{}, flood)
 	for range flood {
 		c := begin(t, to, head.Header, size, make([]byte, size-1))
@@ -103,19 +94,13 @@ func TestFloodBesideAUser(t *testing.T) {
 	for _, length := range []int64{0, -1} { // announced, and chunked
 		const body = "Action=DescribeKeyPairs&Version=2016-11-15"
 		r, err := http.NewRequest(http.MethodPost, "http://"+to, strings.NewReader(body))
-		if err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, err)
 		if length < 0 {
 			r.ContentLength = length
 		}
-		if err := key.Sign(r, []byte(body), time.Now()); err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, key.Sign(r, []byte(body), time.Now()))
 		resp, err := http.DefaultClient.Do(r)
-		if err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, err)
 		_ = resp.Body.Close()
 		if resp.StatusCode != http.StatusOK {
 			t.Errorf("the user beside the flood got %s", resp.Status)

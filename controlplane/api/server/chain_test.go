@@ -11,6 +11,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/auth"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 // BenchmarkMutation is what a signed mutation costs without a network and a log.
@@ -19,9 +20,7 @@ func BenchmarkMutation(b *testing.B) {
 	err := f.db.Update(b.Context(), store.Meta{}, func(tx *store.Tx) error {
 		return store.AccessKeys.Put(tx, &model.AccessKey{ID: "AKIA", Secret: "secret", Account: account, User: "root"})
 	})
-	if err != nil {
-		b.Fatal(err)
-	}
+	require.NoError(b, err)
 	f.Server.auth = Signed(&auth.Verifier{Lookup: auth.FromStore(f.db)})
 	signer := auth.Signer{AccessKey: "AKIA", Secret: "secret", Region: "eu-central-1", Service: "ec2"}
 	target, _ := url.Parse("/")
@@ -33,9 +32,7 @@ func BenchmarkMutation(b *testing.B) {
 		body := fmt.Sprintf("Action=ImportKeyPair&Version=2016-11-15&KeyName=k%d&PublicKeyMaterial=aGk%%3D", i)
 		r := &http.Request{Method: http.MethodPost, URL: target, Host: "mica.example", Header: http.Header{"Content-Type": {"application/x-www-form-urlencoded; charset=utf-8"}},
 			Body: http.NoBody, ContentLength: int64(len(body))}
-		if err := signer.Sign(r, []byte(body), time.Now()); err != nil {
-			b.Fatal(err)
-		}
+		require.NoError(b, signer.Sign(r, []byte(body), time.Now()))
 		r.Body = nopCloser{strings.NewReader(body)}
 		b.StartTimer()
 		if f.ServeHTTP(w, r); w.status != 200 {

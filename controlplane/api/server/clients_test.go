@@ -12,6 +12,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/crypto/pki"
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
@@ -19,22 +20,16 @@ import (
 func endpoints(t *testing.T) (plain, secure, bundle string) {
 	t.Helper()
 	ca, err := pki.Open(t.TempDir())
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	cert, err := ca.Server("127.0.0.1", "localhost")
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	f := newFixture(t, Config{})
 	err = f.db.Update(t.Context(), store.Meta{}, func(tx *store.Tx) error {
 		return errors.Join(
 			store.AccessKeys.Put(tx, &model.AccessKey{ID: "AKIAEXAMPLE", Secret: "secret", Account: account, User: "root"}),
 			store.AccessKeys.Put(tx, &model.AccessKey{ID: "AKIAUSER", Secret: "hers", Account: account, User: "ada"}))
 	})
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	f.Server.auth = Signed(&auth.Verifier{Lookup: auth.FromStore(f.db)})
 	h, s := listenLocal(t), listenLocal(t)
 	serving(t, f.Server, h, TLS(s, cert.GetCertificate))
@@ -132,9 +127,7 @@ print("fine with", botocore.__version__)
 
 func TestBoto3(t *testing.T) {
 	script := filepath.Join(t.TempDir(), "client.py")
-	if err := os.WriteFile(script, []byte(boto), 0o600); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, os.WriteFile(script, []byte(boto), 0o600))
 	ran := false
 	for _, python := range []string{"python3", "/usr/bin/python3"} {
 		if exec.Command(python, "-c", "import boto3").Run() != nil {

@@ -8,6 +8,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 func TestResolveEndpoint(t *testing.T) {
@@ -24,9 +25,7 @@ func TestResolveEndpoint(t *testing.T) {
 			store.RouteTables.Put(tx, &model.RouteTable{ID: "rtb-b", VPC: "vpc-1", Subnets: map[string]string{"subnet-b": "rtbassoc-b"}}),
 		)
 	})
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	for _, c := range []struct{ remote, service, region, want string }{
 		{"10.0.1.5:1", "kms", "here", ""},
 		{"10.0.1.5%vpc-1:1", "kms", "here", "vpce-g"},

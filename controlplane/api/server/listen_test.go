@@ -15,15 +15,14 @@ import (
 	"time"
 
 	"github.com/micacloud/mica/internal/crypto/pki"
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
 func listenLocal(t *testing.T) net.Listener {
 	t.Helper()
 	l, err := net.Listen("tcp", "127.0.0.1:0")
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	return l
 }
 
@@ -49,13 +48,9 @@ func serving(t *testing.T, s *Server, listeners ...net.Listener) (stop func() er
 
 func TestServeHTTPS(t *testing.T) {
 	ca, err := pki.Open(t.TempDir())
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	cert, err := ca.Server("127.0.0.1")
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	f := newFixture(t, Config{})
 	plain, secure := listenLocal(t), listenLocal(t)
 	stop := serving(t, f.Server, plain, TLS(secure, cert.GetCertificate))
@@ -65,9 +60,7 @@ func TestServeHTTPS(t *testing.T) {
 		r, _ := http.NewRequest(http.MethodPost, url, strings.NewReader("Action=DescribeKeyPairs"))
 		r.Header.Set("Authorization", account+" eu-central-1 ec2")
 		resp, err := client.Do(r)
-		if err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, err)
 		body, _ := io.ReadAll(resp.Body)
 		_ = resp.Body.Close()
 		if resp.StatusCode != 200 || resp.Proto != proto || !strings.Contains(string(body), "DescribeKeyPairsResponse") {
@@ -132,9 +125,7 @@ func TestServeFailsWithItsListener(t *testing.T) {
 func TestAdmin(t *testing.T) {
 	path := filepath.Join(t.TempDir(), "run", "mica.sock")
 	l, err := Listen(path)
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	if info, err := os.Stat(path); err != nil || info.Mode().Perm() != 0o600 {
 		t.Errorf("%v, %v", info.Mode(), err)
 	}
@@ -152,9 +143,7 @@ func TestAdmin(t *testing.T) {
 		text   string
 	}{"/hello": {200, "hello"}, "/healthz": {200, "ok\n"}, "/panic": {500, "internal error: oh\n"}, "/nothing": {404, "404 page not found\n"}} {
 		resp, err := client.Get("http://mica" + path)
-		if err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, err)
 		text, _ := io.ReadAll(resp.Body)
 		_ = resp.Body.Close()
 		if resp.StatusCode != want.status || string(text) != want.text {
@@ -170,13 +159,9 @@ func TestAdmin(t *testing.T) {
 	}
 	// The socket of a server that was killed is still there; the next one takes its place.
 	l, err = Listen(path)
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	_ = l.Close()
-	if err := os.WriteFile(path+".not", []byte("precious"), 0o600); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, os.WriteFile(path+".not", []byte("precious"), 0o600))
 	if _, err := Listen(path + ".not"); err == nil {
 		t.Error("a file that is no socket was replaced")
 	}

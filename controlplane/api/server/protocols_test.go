@@ -13,6 +13,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/api/wire/gen/ebs"
 	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 // scoped believes the scope of a signature.
@@ -34,13 +35,9 @@ func (follower) Settled(context.Context) error { return nil }
 
 func (f follower) Forward(ctx context.Context, call Forwarded) ([]byte, error) {
 	text, err := json.Marshal(call)
-	if err != nil {
-		f.t.Fatal(err)
-	}
+	require.NoError(f.t, err)
 	var there Forwarded
-	if err := json.Unmarshal(text, &there); err != nil {
-		f.t.Fatal(err)
-	}
+	require.NoError(f.t, json.Unmarshal(text, &there))
 	return f.leader.Run(ctx, there)
 }
 
@@ -61,9 +58,7 @@ func TestREST(t *testing.T) {
 	open := func(cfg Config) *Server {
 		cfg.Regions, cfg.Log = []string{"eu-central-1"}, slog.New(slog.DiscardHandler)
 		s, err := New(cfg, db, registry, scoped{})
-		if err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, err)
 		return s
 	}
 	s := open(Config{Cluster: follower{t, open(Config{})}})

@@ -11,6 +11,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/wire/gen/route53"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/aws/apierr"
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 // TestForwardedRESTXML: a follower gives the same status, headers and document as the leader.
@@ -34,9 +35,7 @@ func TestForwardedRESTXML(t *testing.T) {
 	open := func(cfg Config) *Server {
 		cfg.Regions, cfg.Log = []string{"eu-central-1"}, slog.New(slog.DiscardHandler)
 		s, err := New(cfg, db, registry, scoped{})
-		if err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, err)
 		return s
 	}
 	leader := open(Config{})

@@ -30,6 +30,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/reconcile"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/aws/apierr"
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
@@ -607,9 +608,7 @@ func TestKeysAfterARestart(t *testing.T) {
 	err := f.db.Update(t.Context(), store.Meta{}, func(tx *store.Tx) error {
 		return store.AccessKeys.Put(tx, &model.AccessKey{ID: "AKIA", Secret: "secret", Account: account, User: "root"})
 	})
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	db := &lagging{DB: store.NewMemory(), full: f.db, err: store.ErrNotLeader}
 	f.Server.db = db
 	f.Server.auth = Signed(&auth.Verifier{Lookup: func(ctx context.Context, key string) (*auth.Key, error) { return auth.FromStore(db.DB)(ctx, key) }})
@@ -619,9 +618,7 @@ func TestKeysAfterARestart(t *testing.T) {
 		r := httptest.NewRequestWithContext(t.Context(), http.MethodPost, "/", strings.NewReader(body))
 		r.Header.Set("Content-Type", "application/x-www-form-urlencoded; charset=utf-8")
 		signer := auth.Signer{AccessKey: key, Secret: "secret", Region: "eu-central-1", Service: "ec2"}
-		if err := signer.Sign(r, []byte(body), time.Now()); err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, signer.Sign(r, []byte(body), time.Now()))
 		w := httptest.NewRecorder()
 		f.ServeHTTP(w, r)
 		return w.Code

@@ -5,6 +5,8 @@ import (
 	"testing"
 	"testing/synctest"
 	"time"
+
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 func TestWorkIsSharedOnlyUnderContention(t *testing.T) {
@@ -16,9 +18,7 @@ func TestWorkIsSharedOnlyUnderContention(t *testing.T) {
 			for range 10 {
 				w.saw(account, time.Now())
 				done, err := w.wait(t.Context(), account)
-				if err != nil {
-					t.Fatal(err)
-				}
+				require.NoError(t, err)
 				w.charge(account, 300*time.Millisecond, w.share.Writer)
 				done()
 			}

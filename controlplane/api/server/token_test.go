@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 // Rows that older servers left have no service's name in their keys. They count for as long as
@@ -22,9 +23,7 @@ func TestTokensThatOlderServersKept(t *testing.T) {
 		row.ID = key + "RunInstances/t"
 		return store.ClientTokens.Put(tx, &row)
 	})
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	if a := f.post(run); !strings.Contains(a.text, ">again<") || f.ran != 1 {
 		t.Errorf("it ran %d times: %s", f.ran, a.text)
 	}

@@ -21,6 +21,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/wire/protocol"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 var begin = time.Date(2026, 3, 1, 23, 59, 0, 0, time.UTC)
@@ -58,9 +59,7 @@ func TestPages(t *testing.T) {
 	q, seen, pages := Query{Account: "1", Max: 50}, n-1, 0
 	for {
 		found, err := j.Lookup(t.Context(), q)
-		if err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, err)
 		for _, e := range found.Entries {
 			if want := fmt.Sprintf(`"imageId":"ami-%d"`, seen); !strings.Contains(string(e.Event), want) {
 				t.Fatalf("%s is not the next: %.300s", want, e.Event)
@@ -93,9 +92,7 @@ func TestAttributesAndSecrets(t *testing.T) {
 	j.settle()
 	file := filepath.Join(j.Dir, "2026-03-01", "1.json")
 	f, err := os.OpenFile(file, os.O_APPEND|os.O_WRONLY, 0)
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	if _, err := f.WriteString(`{"at":17,"event":{"cut`); err != nil {
 		t.Fatal(err)
 	}
@@ -167,9 +164,7 @@ func TestTrailsAreDelivered(t *testing.T) {
 	c, db := &clock{begin}, store.NewMemory()
 	j := newJournal(t, c, 0)
 	row := &model.Trail{ID: "t", LogGroup: "arn:aws:logs:us-east-1:1:log-group:calls:*", Owned: model.Owned{Account: "1", Region: "us-east-1"}, Name: "all", Bucket: "b", Prefix: "p", Logging: true, Started: begin}
-	if err := db.Update(t.Context(), store.Meta{}, func(tx *store.Tx) error { return store.Trails.Put(tx, row) }); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, db.Update(t.Context(), store.Meta{}, func(tx *store.Tx) error { return store.Trails.Put(tx, row) }))
 	objects, full, logged := map[string][]byte{}, false, ""
 	courier := &Deliverer{DB: db, Log: slog.New(slog.DiscardHandler), Now: c.now, Servers: func() map[string]LookupFunc { return map[string]LookupFunc{"server-1": j.Lookup} },
 		Lines: func(_ context.Context, _ store.DB, _ model.Owned, group, _ string, lines []model.LogEvent) error {
@@ -204,13 +199,9 @@ func TestTrailsAreDelivered(t *testing.T) {
 			t.Errorf("an object is called %s", name)
 		}
 		z, err := gzip.NewReader(bytes.NewReader(b))
-		if err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, err)
 		var all struct{ Records []Record }
-		if err := json.NewDecoder(z).Decode(&all); err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, json.NewDecoder(z).Decode(&all))
 		for _, r := range all.Records {
 			text += r.Name + " "
 		}

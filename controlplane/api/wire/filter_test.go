@@ -11,6 +11,7 @@ import (
 
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
 	"github.com/micacloud/mica/internal/aws/apierr"
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 type fruit struct {
@@ -180,9 +181,7 @@ func BenchmarkFilter5000Rows(b *testing.B) {
 	}
 	for b.Loop() {
 		match, err := fruitFilters.Compile([]*gen.Filter{filter("name", ids...), filter("tag:Name", "n1*")})
-		if err != nil {
-			b.Fatal(err)
-		}
+		require.NoError(b, err)
 		rows, _ := Take(Page{}, slices.Values(rows), func(f *fruit) string { return f.name }, match)
 		if len(rows) == 0 {
 			b.Fatal("nothing found")

@@ -10,6 +10,7 @@ import (
 	"pgregory.net/rapid"
 
 	"github.com/micacloud/mica/internal/aws/apierr"
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 var testLimits = PageLimits{Min: 5, Max: 1000, NotWithIDs: "instancesSet"}
@@ -74,17 +75,13 @@ func TestPageEndsWithoutToken(t *testing.T) {
 		all = append(all, fmt.Sprintf("i-%02d", i))
 	}
 	page, err := testLimits.Page("s", 0, new(int64(5)), nil)
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	rows, next := Take(page, slices.Values(all), self, every)
 	if strings.Join(rows, " ") != "i-00 i-01 i-02 i-03 i-04" || next == nil {
 		t.Fatalf("first page %v, next %v", rows, next)
 	}
 	page, err = testLimits.Page("s", 0, new(int64(5)), next)
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	rows, next = Take(page, slices.Values(all), self, every)
 	if strings.Join(rows, " ") != "i-05 i-06 i-07 i-08 i-09" || next != nil {
 		t.Fatalf("a full last page has no token: %v, next %v", rows, next)
@@ -113,9 +110,7 @@ func TestPagesWhileRowsChange(t *testing.T) {
 				t.Fatal("the pages do not end")
 			}
 			page, err := testLimits.Page("s", 0, new(rapid.Int64Range(5, 9).Draw(t, "max")), token)
-			if err != nil {
-				t.Fatal(err)
-			}
+			require.NoError(t, err)
 			got, next := Take(page, slices.Values(slices.Sorted(maps.Keys(rows))), self, every)
 			for _, s := range got {
 				seen[s]++

@@ -12,6 +12,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/wire/gen/sts"
 	"github.com/micacloud/mica/controlplane/api/wire/protocol"
 	"github.com/micacloud/mica/internal/aws/apierr"
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 // call is what handlers of these tests are called with.
@@ -99,9 +100,7 @@ func TestAction(t *testing.T) {
 		return nil
 	})
 	a, err := r.Find(EC2, "CreateKeyPair")
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	if !a.HasDryRun() || a.HasToken() {
 		t.Error("CreateKeyPair has DryRun and no ClientToken")
 	}
@@ -109,9 +108,7 @@ func TestAction(t *testing.T) {
 		t.Errorf("the check did not run: %v", err)
 	}
 	in, err := a.Decode(url.Values{"KeyName": {"k"}, "DryRun": {"true"}})
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	if asked, _ := in.AsksDryRun(); !asked {
 		t.Error("the dry run is lost")
 	}
@@ -119,9 +116,7 @@ func TestAction(t *testing.T) {
 		t.Errorf("prepared %v, %v", p, err)
 	}
 	out, err := a.Call(&call{"123456789012"}, in)
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	if got := string(protocol.EC2Query.AppendMembers(nil, out)); got != "<keyPairId>123456789012</keyPairId><keyName>k</keyName>" {
 		t.Error(got)
 	}
@@ -166,9 +161,7 @@ func TestTokens(t *testing.T) {
 	r := NewRegistry[*call](EC2)
 	Handle(r, Spec{Name: "RunInstances", Mutates: true}, func(*call, *gen.RunInstancesRequest) (*gen.Reservation, error) { return nil, nil })
 	a, err := r.Find(EC2, "RunInstances")
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	for token, ok := range map[string]bool{"": true, strings.Repeat("x", 64): true, strings.Repeat("x", 65): false, "ä": false, "a b": true, "a\nb": false} {
 		_, err := a.Decode(url.Values{"MinCount": {"1"}, "MaxCount": {"1"}, "ClientToken": {token}})
 		if ok != (err == nil) {

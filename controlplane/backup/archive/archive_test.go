@@ -17,6 +17,7 @@ import (
 	"github.com/micacloud/mica/controlplane/objects"
 	"github.com/micacloud/mica/controlplane/objects/objectstest"
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 func TestMain(m *testing.M) {
@@ -65,19 +66,12 @@ type bucket struct {
 	t *testing.T
 }
 
-func must(t *testing.T, err error) {
-	t.Helper()
-	if err != nil {
-		t.Fatal(err)
-	}
-}
-
 func newBucket(t *testing.T, versioning string) bucket {
 	stores := objectstest.New(t, objects.Location{})
 	id, err := stores.NewStore()
-	must(t, err)
+	require.NoError(t, err)
 	b := objects.Bucket{Stores: stores, Bucket: &model.Bucket{Name: "data", Store: id, ID: objects.NewBucketID(id, "1"), Versioning: versioning}}
-	must(t, b.Create(t.Context()))
+	require.NoError(t, b.Create(t.Context()))
 	return bucket{Target{Bucket: b}, t}
 }
 
@@ -86,7 +80,7 @@ func (b bucket) do(operation, method, key, body string, header http.Header) {
 	r := objects.ForVersion(operation, method, key, "")
 	r.Header, r.Body, r.Length = header, strings.NewReader(body), int64(len(body))
 	_, err := b.Call(b.t.Context(), r, nil)
-	must(b.t, err)
+	require.NoError(b.t, err)
 }
 
 func (b bucket) put(key, body string) { b.do("PutObject", "PUT", key, body, nil) }
@@ -95,7 +89,7 @@ func (b bucket) delete(key string)    { b.do("DeleteObject", "DELETE", key, "", 
 func (b bucket) save(to memory, base string) (name string, shares bool) {
 	b.t.Helper()
 	name, shares, err := Save(b.t.Context(), b.Bucket, to, base)
-	must(b.t, err)
+	require.NoError(b.t, err)
 	return name, shares
 }
 
@@ -109,7 +103,7 @@ func (b bucket) restore(from memory, name string, wantLost int) {
 // dump describes each version in a line. With exact, that includes its identity and all headers.
 func (b bucket) dump(exact bool) (out string) {
 	for versions, err := range b.Histories(b.t.Context(), "") {
-		must(b.t, err)
+		require.NoError(b.t, err)
 		for _, v := range versions {
 			if out += "\n" + v.Key; exact && !strings.HasSuffix(v.Key, "/") {
 				out += fmt.Sprint(" ", v.ID, " ", v.ETag, " ", v.Modified)
@@ -120,12 +114,12 @@ func (b bucket) dump(exact bool) (out string) {
 			r := objects.ForVersion("GetObject", "GET", v.Key, v.ID)
 			r.Header.Set("X-Amz-Checksum-Mode", "ENABLED")
 			resp, err := b.Open(b.t.Context(), r)
-			must(b.t, err)
+			require.NoError(b.t, err)
 			content, err := io.ReadAll(resp.Body)
 			resp.Body.Close()
-			must(b.t, err)
+			require.NoError(b.t, err)
 			tags, err := b.ObjectTags(b.t.Context(), v.Key, v.ID)
-			must(b.t, err)
+			require.NoError(b.t, err)
 			for _, name := range []string{"Date", "Last-Modified", "X-Amz-Request-Id", "X-Amz-Id-2"} {
 				resp.Header.Del(name)
 			}
@@ -262,7 +256,7 @@ func TestSparseAndMissingPacksAreNotReused(t *testing.T) {
 		t.Error("a mostly unused pack is kept")
 	}
 	m, err := Open(t.Context(), blobs, name)
-	must(t, err)
+	require.NoError(t, err)
 	for pack := range m.Packs {
 		delete(blobs, pack)
 	}
@@ -277,12 +271,12 @@ func TestSparseAndMissingPacksAreNotReused(t *testing.T) {
 func TestAHistorySpansPages(t *testing.T) {
 	w := writer{to: memory{}, manifest: Manifest{Packs: map[string]pack{}}}
 	for _, key := range slices.Concat([]string{"a"}, slices.Repeat([]string{"b"}, pageEntries), []string{"c"}) {
-		must(t, w.add(t.Context(), key, version{Size: 1}, strings.NewReader(key)))
+		require.NoError(t, w.add(t.Context(), key, version{Size: 1}, strings.NewReader(key)))
 	}
-	must(t, w.flushPage(t.Context()))
+	require.NoError(t, w.flushPage(t.Context()))
 	got := fmt.Sprint(len(w.manifest.Pages), " pages:")
 	for h, err := range w.manifest.histories(t.Context(), w.to) {
-		must(t, err)
+		require.NoError(t, err)
 		got += fmt.Sprint(" ", h.Key, len(h.Versions))
 	}
 	equal(t, got, "3 pages: a1 b2000 c1")

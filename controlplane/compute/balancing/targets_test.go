@@ -7,6 +7,7 @@ import (
 	"github.com/micacloud/mica/controlplane/compute/balancing"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 func TestHealthOfATargetFromRegistrationToRemoval(t *testing.T) {
@@ -47,7 +48,5 @@ func TestHealthOfATargetFromRegistrationToRemoval(t *testing.T) {
 		after(errors.Join(store.Listeners.Delete(tx, "listener"), balancing.Deregister(tx, group, address)), "unused Target.NotRegistered")
 		return nil
 	})
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 }

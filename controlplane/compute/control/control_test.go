@@ -15,13 +15,12 @@ import (
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/reconcile"
 	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 func update(t *testing.T, db store.DB, fn func(*store.Tx) error) {
 	t.Helper()
-	if err := db.Update(context.Background(), store.Meta{Action: "test"}, fn); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, db.Update(context.Background(), store.Meta{Action: "test"}, fn))
 }
 
 // TestTimeAlone: what no call and no report brings about, time does: a launch that its

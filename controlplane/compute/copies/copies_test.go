@@ -8,13 +8,12 @@ import (
 
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 func stateWith(t *testing.T, rows func(*store.Tx) error) store.View {
 	db := store.NewMemory()
-	if err := db.Update(t.Context(), store.Meta{}, rows); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, db.Update(t.Context(), store.Meta{}, rows))
 	return db.Stale()
 }
 

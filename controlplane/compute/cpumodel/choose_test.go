@@ -13,6 +13,7 @@ import (
 
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
@@ -48,9 +49,7 @@ func hostsOf(kinds string) (out []*model.Host) {
 func storeOf(t *testing.T, hosts []*model.Host) *store.Memory {
 	db := store.NewMemory()
 	for _, h := range hosts {
-		if err := db.Update(t.Context(), store.Meta{}, func(tx *store.Tx) error { return store.Hosts.Put(tx, h) }); err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, db.Update(t.Context(), store.Meta{}, func(tx *store.Tx) error { return store.Hosts.Put(tx, h) }))
 	}
 	return db
 }

@@ -13,6 +13,7 @@ import (
 
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
@@ -181,9 +182,7 @@ func write[R any](tx *store.Tx, table *store.Table[*R], gone bool, id string, ro
 func TestSetsFollowTheState(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		db := store.NewMemory()
-		if err := db.Update(t.Context(), store.Meta{Action: "test"}, func(tx *store.Tx) error { return tx.Raise(store.Schema) }); err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, db.Update(t.Context(), store.Meta{Action: "test"}, func(tx *store.Tx) error { return tx.Raise(store.Schema) }))
 		change := func(most int) {
 			for range rapid.IntRange(1, most).Draw(t, "updates") {
 				err := db.Update(t.Context(), store.Meta{Action: "test"}, func(tx *store.Tx) error {
@@ -194,9 +193,7 @@ func TestSetsFollowTheState(t *testing.T) {
 					}
 					return nil
 				})
-				if err != nil {
-					t.Fatal(err)
-				}
+				require.NoError(t, err)
 			}
 		}
 		change(15)

@@ -11,6 +11,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/aws/ids"
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 // BenchmarkCommit is the processor time that a change takes of the leader: the update of the store,
@@ -114,9 +115,7 @@ func newBenchFleet(b *testing.B, hosts int) *benchFleet {
 }
 
 func (f *benchFleet) update(fn func(*store.Tx) error) {
-	if err := f.db.Update(f.b.Context(), store.Meta{Action: "bench"}, fn); err != nil {
-		f.b.Fatal(err)
-	}
+	require.NoError(f.b, f.db.Update(f.b.Context(), store.Meta{Action: "bench"}, fn))
 }
 
 // launch writes an instance with all that it has.

@@ -23,6 +23,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/reconcile"
 	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 	"github.com/micacloud/mica/proto/agentpb"
 )
@@ -72,9 +73,7 @@ func world(t *testing.T, db store.DB) {
 
 func update(t *testing.T, db store.DB, fn func(*store.Tx) error) {
 	t.Helper()
-	if err := db.Update(t.Context(), store.Meta{Action: "test"}, fn); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, db.Update(t.Context(), store.Meta{Action: "test"}, fn))
 }
 
 func TestAssignments(t *testing.T) {
@@ -177,17 +176,13 @@ func dial(t *testing.T, s *Server) agentpb.ControlClient {
 	t.Helper()
 	path := filepath.Join(t.TempDir(), "s")
 	l, err := net.Listen("unix", path)
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	g := grpc.NewServer()
 	agentpb.RegisterControlServer(g, s)
 	go g.Serve(l)
 	t.Cleanup(g.Stop)
 	conn, err := grpc.NewClient("unix:"+path, grpc.WithTransportCredentials(insecure.NewCredentials()))
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	t.Cleanup(func() { conn.Close() })
 	return agentpb.NewControlClient(conn)
 }
@@ -202,12 +197,8 @@ func openAs(t *testing.T, c agentpb.ControlClient, hello *agentpb.Hello) agentpb
 	ctx, cancel := context.WithCancel(t.Context())
 	t.Cleanup(cancel)
 	stream, err := c.Session(ctx)
-	if err != nil {
-		t.Fatal(err)
-	}
-	if err := stream.Send(&agentpb.FromAgent{Kind: &agentpb.FromAgent_Hello{Hello: hello}}); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
+	require.NoError(t, stream.Send(&agentpb.FromAgent{Kind: &agentpb.FromAgent_Hello{Hello: hello}}))
 	if m := recv(t, stream); m.GetWelcome() == nil {
 		t.Fatalf("first %v", m)
 	}
@@ -217,9 +208,7 @@ func openAs(t *testing.T, c agentpb.ControlClient, hello *agentpb.Hello) agentpb
 func recv(t *testing.T, s agentpb.Control_SessionClient) *agentpb.ToAgent {
 	t.Helper()
 	m, err := s.Recv()
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	return m
 }
 
@@ -245,9 +234,7 @@ func TestSession(t *testing.T) {
 	})
 	recv(t, stream)
 	second := &agentpb.BootStatus{InstanceId: "i-00000000000000002", Epoch: 1, Phase: int32(model.PhaseRunning)}
-	if err := stream.Send(&agentpb.FromAgent{Kind: &agentpb.FromAgent_Report{Report: &agentpb.Report{Boots: []*agentpb.BootStatus{second}}}}); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, stream.Send(&agentpb.FromAgent{Kind: &agentpb.FromAgent_Report{Report: &agentpb.Report{Boots: []*agentpb.BootStatus{second}}}}))
 	testkit.Wait(t, 5*time.Second, "the step committed", func() bool {
 		b := store.Boots.Get(db.Stale(), model.BootID(second.InstanceId, 1))
 		return slices.ContainsFunc(b.Steps, func(s model.BootEvent) bool { return s.Name == "committed" && !s.At.Before(b.Created) })
@@ -255,9 +242,7 @@ func TestSession(t *testing.T) {
 	report := func(epoch int64, phase model.Phase) {
 		t.Helper()
 		r := &agentpb.Report{Boots: []*agentpb.BootStatus{{InstanceId: instance, Epoch: epoch, Phase: int32(phase), Steps: []*agentpb.Step{{Name: fmt.Sprint("step-", phase), AtUnixNano: 1}}}}}
-		if err := stream.Send(&agentpb.FromAgent{Kind: &agentpb.FromAgent_Report{Report: r}}); err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, stream.Send(&agentpb.FromAgent{Kind: &agentpb.FromAgent_Report{Report: r}}))
 	}
 	state := func() string {
 		v := db.Stale()
@@ -304,9 +289,7 @@ func TestAnAttachmentEndsByTheHostsWord(t *testing.T) {
 	say := func(state agentpb.AttachmentStatus_State, want string) {
 		t.Helper()
 		b := &agentpb.BootStatus{InstanceId: instance, Epoch: 1, Phase: int32(model.PhasePreparing), Attachments: []*agentpb.AttachmentStatus{{Id: "eni-attach-1", State: state}}}
-		if err := stream.Send(&agentpb.FromAgent{Kind: &agentpb.FromAgent_Report{Report: &agentpb.Report{Boots: []*agentpb.BootStatus{b}}}}); err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, stream.Send(&agentpb.FromAgent{Kind: &agentpb.FromAgent_Report{Report: &agentpb.Report{Boots: []*agentpb.BootStatus{b}}}}))
 		testkit.Wait(t, 5*time.Second, "it to be "+want, func() bool { return store.Interfaces.Get(db.Stale(), "eni-1").AttachmentState() == want })
 	}
 	sent := change(func(i *model.Interface) { i.AttachmentID, i.Arriving = "eni-attach-1", true })
@@ -407,9 +390,7 @@ func TestLease(t *testing.T) {
 		t.Fatal("a host that registers is up")
 	}
 	testkit.Wait(t, 5*time.Second, "the host to be down", func() bool { return !up() })
-	if err := stream.Send(&agentpb.FromAgent{Kind: &agentpb.FromAgent_Heartbeat{Heartbeat: &agentpb.Heartbeat{}}}); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, stream.Send(&agentpb.FromAgent{Kind: &agentpb.FromAgent_Heartbeat{Heartbeat: &agentpb.Heartbeat{}}}))
 	testkit.Wait(t, 5*time.Second, "the host to be up", up)
 }
 
@@ -502,12 +483,8 @@ func TestLeadershipMovesBeforeTheWelcome(t *testing.T) {
 		}
 	}
 	stream, err := dial(t, s).Session(t.Context())
-	if err != nil {
-		t.Fatal(err)
-	}
-	if err := stream.Send(&agentpb.FromAgent{Kind: &agentpb.FromAgent_Hello{Hello: &agentpb.Hello{HostId: hostA}}}); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
+	require.NoError(t, stream.Send(&agentpb.FromAgent{Kind: &agentpb.FromAgent_Hello{Hello: &agentpb.Hello{HostId: hostA}}}))
 	if to := recv(t, stream).GetRedirect(); to.GetAddress() != "10.0.0.2:7443" {
 		t.Errorf("sent to %v", to)
 	}

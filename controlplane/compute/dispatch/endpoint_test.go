@@ -7,6 +7,7 @@ import (
 
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
@@ -18,9 +19,7 @@ func TestOnlyANodesHostReportsItsClients(t *testing.T) {
 			store.EndpointNodes.Put(tx, &model.NetworkNode{ID: "ending", Endpoint: "vpce-1", VPC: "vpc-1", Host: hostA, State: model.NATDeleting}),
 		)
 	})
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	for _, c := range []struct{ host, node, want string }{
 		{hostA, "up", "10.0.0.5%vpc-1+vpce-1:1000"}, {"host-b", "up", ""}, {hostA, "ending", ""}, {hostA, "unknown", ""},
 	} {
@@ -39,9 +38,7 @@ func TestIPv6PrefixListsDoNotReachHosts(t *testing.T) {
 			store.RouteTables.Put(tx, &model.RouteTable{ID: "rtb-1", VPC: "vpc-1", Main: true, Routes: []model.Route{{PrefixList: "pl-6", Target: "eni-1"}}}),
 		)
 	})
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	a := &assigner{r: db.Stale()}
 	if cidrs, routes := a.list("pl-6").GetPrefixList().GetCidrs(), a.routes(&model.Subnet{VPC: "vpc-1"}, nil, false); len(cidrs)+len(routes) > 0 {
 		t.Errorf("a host gets the entries %v and the routes %v", cidrs, routes)

@@ -13,6 +13,7 @@ import (
 	"google.golang.org/grpc/status"
 
 	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
@@ -31,12 +32,8 @@ func TestVisitorsAreTheHostsOwnGuests(t *testing.T) {
 	visit := func(says, instance, from string) agentpb.Control_VisitClient {
 		t.Helper()
 		stream, err := c.Visit(t.Context())
-		if err != nil {
-			t.Fatal(err)
-		}
-		if err := stream.Send(&agentpb.Chunk{Visitor: &agentpb.Visitor{HostId: says, InstanceId: instance, Address: from}}); err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, err)
+		require.NoError(t, stream.Send(&agentpb.Chunk{Visitor: &agentpb.Visitor{HostId: says, InstanceId: instance, Address: from}}))
 		return stream
 	}
 	refused := func(what string, stream agentpb.Control_VisitClient) {
@@ -55,9 +52,7 @@ func TestVisitorsAreTheHostsOwnGuests(t *testing.T) {
 
 	stream := visit(hostA, instance, at+":1000")
 	guest, err := s.Visitors.Accept()
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	if got, want := guest.RemoteAddr().String(), fmt.Sprintf("%s%%%s:1000", at, vpc); got != want {
 		t.Errorf("it comes from %s, want %s", got, want)
 	}
@@ -90,9 +85,7 @@ func TestVisitorsAreTheHostsOwnGuests(t *testing.T) {
 	if err == nil {
 		err = stream.Send(&agentpb.Chunk{Visitor: &agentpb.Visitor{HostId: hostA, InstanceId: instance, Address: at + ":1001"}})
 	}
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	if guest, err = s.Visitors.Accept(); err != nil {
 		t.Fatal(err)
 	}

@@ -9,6 +9,7 @@ import (
 
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 // A host would misread a rule, entry or route without an IPv4 range.
@@ -26,9 +27,7 @@ func TestAVPCWithoutABlockGetsNothingOfIPv6(t *testing.T) {
 			}}),
 		)
 	})
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	a := &assigner{r: db.Stale()}
 	item, needs, _ := a.group("sg-1", true)
 	if rules := item.GetGroup().Rules; len(rules) != 1 || rules[0].Id != "sgr-3" || len(needs) != 0 {
@@ -52,9 +51,7 @@ func TestDualStackAssignments(t *testing.T) {
 	subnet := &model.Subnet{ID: "subnet-1", Owned: owner, VPC: "vpc-1", CIDR: cidr("10.0.0.0/24"), IPv6: model.IPv6Block{CIDR: cidr("2001:db8::/64")}}
 	db := store.NewMemory()
 	update := func(change func(tx *store.Tx) error) *assigner {
-		if err := db.Update(t.Context(), store.Meta{Action: "test"}, change); err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, db.Update(t.Context(), store.Meta{Action: "test"}, change))
 		return &assigner{r: db.Stale()}
 	}
 	a := update(func(tx *store.Tx) error {

@@ -7,6 +7,7 @@ import (
 
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
@@ -21,9 +22,7 @@ func TestMembers(t *testing.T) {
 	peered(t, db)
 	s := &Server{DB: db}
 	hello := &agentpb.Hello{HostId: hostB, Region: owner.Region, Zone: "eu-central-1a", Name: "b", Underlay: "192.168.7.2", TunnelPort: 8472, Addresses: []string{"10.0.0.2", "192.168.7.2", "no address"}}
-	if err := s.register(t.Context(), hello); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, s.register(t.Context(), hello))
 	update(t, db, func(tx *store.Tx) error {
 		return store.Servers.Put(tx, &model.Server{ID: "server-1", Address: "192.168.7.9:7443", IPv6: []netip.Addr{netip.MustParseAddr("2001:db8::9")}})
 	})

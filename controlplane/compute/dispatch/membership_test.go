@@ -7,6 +7,7 @@ import (
 
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 // TestWhatHostsAreToldOfMembers: who serves, by which keys, who was removed, and which authorities
@@ -15,9 +16,7 @@ func TestWhatHostsAreToldOfMembers(t *testing.T) {
 	db, s := store.NewMemory(), new(Server)
 	write := func(fn func(tx *store.Tx) error) {
 		t.Helper()
-		if err := db.Update(t.Context(), store.Meta{}, fn); err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, db.Update(t.Context(), store.Meta{}, fn))
 	}
 	write(func(tx *store.Tx) error {
 		for _, m := range []*model.Membership{

@@ -6,6 +6,7 @@ import (
 
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
@@ -23,9 +24,7 @@ func TestAReportIsOneUpdate(t *testing.T) {
 			r.Boots = append(r.Boots, &agentpb.BootStatus{InstanceId: "i-0000000000000dead", Epoch: 1})
 		}
 		before := db.Stale().Version().Rev
-		if err := s.report(t.Context(), newSession(hostA, nil), r); err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, s.report(t.Context(), newSession(hostA, nil), r))
 		v := db.Stale()
 		if b, vol := store.Boots.Get(v, model.BootID(instance, 1)), store.Volumes.Get(v, "vol-1"); b.Phase != model.PhaseRunning-1 || vol.State == model.VolumeCreating {
 			t.Errorf("with a refused status %t: the boot is in phase %v, the volume %s", refused, b.Phase, vol.State)

@@ -9,6 +9,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/aws/apierr"
 	"github.com/micacloud/mica/internal/crypto/seal"
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 type world struct {
@@ -43,9 +44,7 @@ func TestWhatIsEncryptedOpensWithItsContextAlone(t *testing.T) {
 	if of := Of(w.Stale(), blob); of == nil || of.ID != k.ID {
 		t.Errorf("it names %+v", of)
 	}
-	if err := Rotate(w.keys, k, k.Created, true); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, Rotate(w.keys, k, k.Created, true))
 	if plain, err := Decrypt(w.keys, k, blob, map[string]string{"a": "1", "b": "2"}); err != nil || string(plain) != "secret" {
 		t.Errorf("after a rotation: %q, %v", plain, err)
 	}
@@ -76,9 +75,7 @@ func TestTend(t *testing.T) {
 		return store.KMSAliases.Put(tx, &model.KMSAlias{ID: "alias", Key: gone.ID})
 	})
 	blob, err := Encrypt(w.keys, stays, []byte("x"), nil)
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	if _, err := w.keys.Make(); err != nil {
 		t.Fatal(err)
 	}

@@ -7,6 +7,7 @@ import (
 
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 // plugged makes a second interface, attached to a guest that may run.
@@ -47,9 +48,7 @@ func TestAttachmentsFollowTheHostsWord(t *testing.T) {
 	running := func(w *w) { w.reported("i", 1, model.PhaseRunning, "") }
 	says := func(attachments ...string) func(*w) {
 		return func(w *w) {
-			if err := w.says("host-1", "i", 1, model.PhaseRunning, "", attachments...); err != nil {
-				t.Fatal(err)
-			}
+			require.NoError(t, w.says("host-1", "i", 1, model.PhaseRunning, "", attachments...))
 		}
 	}
 	ends := func(cause model.EndCause) func(*w) {

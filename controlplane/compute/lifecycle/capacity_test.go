@@ -6,10 +6,12 @@ import (
 	"slices"
 	"testing"
 
+	"pgregory.net/rapid"
+
 	"github.com/micacloud/mica/controlplane/compute/scheduler"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
-	"pgregory.net/rapid"
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 // fleet is a store with hosts of two zones, indexed.
@@ -144,9 +146,7 @@ func TestSlots(t *testing.T) {
 	ctx := context.Background()
 	update := func(fn func(*store.Tx) error) {
 		t.Helper()
-		if err := db.Update(ctx, store.Meta{}, fn); err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, db.Update(ctx, store.Meta{}, fn))
 	}
 	row := func() *model.CapacityReservation { return store.CapacityReservations.Get(db.Stale(), "cr-1") }
 	total := func() (n int) {

@@ -7,6 +7,7 @@ import (
 
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 // TestWhatAHostMaySayOfItself: what the operator fixed stays until the host's word is approved.
@@ -47,9 +48,7 @@ func TestWhatAHostMaySayOfItself(t *testing.T) {
 			}
 			return Approve(tx, h.ID)
 		})
-		if err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, err)
 		approved := *store.Hosts.Get(db.Stale(), h.ID)
 		Claim(&approved, store.Memberships.Get(db.Stale(), h.ID).Fixed, said, now)
 		if Waits(&approved) != "" || approved.Zone != said.Zone || approved.Storage != said.Storage || approved.VCPUs != said.VCPUs {

@@ -8,6 +8,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/aws/apierr"
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 func (w *world) host() model.Host { return *store.Hosts.Get(w.view(), "host-1") }
@@ -104,9 +105,7 @@ func TestGiveUp(t *testing.T) {
 		}
 		return Allocate(tx, "host-1", "h-1", "1")
 	})
-	if err := give(); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, give())
 	for _, id := range []string{"i", "off"} {
 		w.wantState(id, "terminated")
 		if r := model.StateReasonOf(w.instance(id)); r.Code != "Server.HostLost" {

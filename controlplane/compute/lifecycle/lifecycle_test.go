@@ -12,10 +12,12 @@ import (
 	"testing/synctest"
 	"time"
 
+	"pgregory.net/rapid"
+
 	"github.com/micacloud/mica/controlplane/compute/scheduler"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
-	"pgregory.net/rapid"
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 var pool = netip.MustParsePrefix("100.127.0.0/24")
@@ -509,9 +511,7 @@ func TestPublicAddresses(t *testing.T) {
 		})
 	}
 	for n := range 5 {
-		if err := eni(n); err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, eni(n))
 		a := store.Interfaces.Get(w.view(), fmt.Sprint("eni-", n)).PublicIP
 		if seen[a] || !small.Contains(a) || a == netip.MustParseAddr("100.127.0.0") || a == netip.MustParseAddr("100.127.0.1") || a == netip.MustParseAddr("100.127.0.7") {
 			t.Errorf("gave out %v", a)

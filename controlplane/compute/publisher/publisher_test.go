@@ -6,13 +6,12 @@ import (
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/guest/catalog"
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 func TestEveryCatalogImageHasAPublisher(t *testing.T) {
 	images, err := catalog.Load()
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	for _, i := range images {
 		name := imageName(i.Name) + "-0a1b2c3d"
 		if e, ok := ByName(name); !ok || len(e.Owner) != 12 || len(e.Names) == 0 || e.RootDevice == "" || CatalogUser(name) != i.User {
@@ -38,9 +37,7 @@ func TestUser(t *testing.T) {
 		}
 		return store.Images.Put(tx, &model.Image{ID: "ami-1", Owned: operator, Name: "alpine-3.24"})
 	})
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	for name, want := range map[string]string{"rocky-9": "rocky", "base": "ec2-user", "custom": "ubuntu", "debian-12": "admin", "web": ""} {
 		if got := User(db.Stale(), "operator", &model.Image{Owned: operator, Name: name}); got != want {
 			t.Errorf("%s has the user %q, want %q", name, got, want)

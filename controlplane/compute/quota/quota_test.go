@@ -10,6 +10,7 @@ import (
 	"github.com/micacloud/mica/controlplane/compute/quota"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 const limited, unlimited, region = "111111111111", "222222222222", "eu-central-1"
@@ -23,19 +24,12 @@ var (
 // inTx runs a test in a transaction of a state with two accounts.
 func inTx(t *testing.T, test func(tx *store.Tx)) {
 	t.Helper()
-	must(t, store.NewMemory().Update(t.Context(), store.Meta{}, func(tx *store.Tx) error {
-		must(t, errors.Join(store.Accounts.Put(tx, &model.Account{ID: limited, Name: "a", Limited: true}),
+	require.NoError(t, store.NewMemory().Update(t.Context(), store.Meta{}, func(tx *store.Tx) error {
+		require.NoError(t, errors.Join(store.Accounts.Put(tx, &model.Account{ID: limited, Name: "a", Limited: true}),
 			store.Accounts.Put(tx, &model.Account{ID: unlimited, Name: "b"})))
 		test(tx)
 		return nil
 	}))
-}
-
-func must(t *testing.T, err error) {
-	t.Helper()
-	if err != nil {
-		t.Fatal(err)
-	}
 }
 
 func request(id, name string, wanted int) *model.QuotaRequest {
@@ -44,7 +38,7 @@ func request(id, name string, wanted int) *model.QuotaRequest {
 
 func TestWhichLimitApplies(t *testing.T) {
 	inTx(t, func(tx *store.Tx) {
-		must(t, errors.Join(quota.Grant(tx, limited, "granted", &vpcs, 0), quota.Grant(tx, unlimited, "granted", &disks, 10),
+		require.NoError(t, errors.Join(quota.Grant(tx, limited, "granted", &vpcs, 0), quota.Grant(tx, unlimited, "granted", &disks, 10),
 			quota.Change(tx, limited, "tagged", &vpcs, func(row *model.Quota) { row.Tags = model.Tags{"a": ""} })))
 		for _, x := range []struct {
 			reason, account, region string
@@ -63,7 +57,7 @@ func TestWhichLimitApplies(t *testing.T) {
 				t.Errorf("%s: got %d, want %d", x.reason, got, x.want)
 			}
 		}
-		must(t, quota.Change(tx, limited, "tagged", &vpcs, func(row *model.Quota) { row.Tags = nil }))
+		require.NoError(t, quota.Change(tx, limited, "tagged", &vpcs, func(row *model.Quota) { row.Tags = nil }))
 		if row := quota.Row(tx, limited, "tagged", &vpcs); row != nil {
 			t.Errorf("an empty row remains: %+v", row)
 		}
@@ -86,17 +80,17 @@ func TestAnswer(t *testing.T) {
 			status string
 			limit  int
 		}{{"denied", 50, false, quota.Denied, 7}, {"granted", 20, true, quota.Approved, 20}, {"lower", 10, true, quota.Approved, 20}} {
-			must(t, quota.Ask(tx, request(x.id, "vpcs", x.wanted)))
+			require.NoError(t, quota.Ask(tx, request(x.id, "vpcs", x.wanted)))
 			if open := quota.Open(tx, limited, region, "vpcs"); open == nil || open.ID != x.id {
 				t.Errorf("%s: the open request is %+v", x.id, open)
 			}
 			row, err := limits.Answer(tx, x.id, x.grant)
-			must(t, err)
+			require.NoError(t, err)
 			if got := limits.Of(tx, limited, region, &vpcs); row.Status != x.status || got != x.limit {
 				t.Errorf("%s: %s with a limit of %d, want %s and %d", x.id, row.Status, got, x.status, x.limit)
 			}
 		}
-		must(t, quota.Ask(tx, request("obsolete", "removed-quota", 1)))
+		require.NoError(t, quota.Ask(tx, request("obsolete", "removed-quota", 1)))
 		for id, want := range map[string]string{"missing": "mica quota requests", "denied": quota.Denied, "obsolete": "removed-quota"} {
 			if _, err := limits.Answer(tx, id, true); err == nil || !strings.Contains(err.Error(), want) {
 				t.Errorf("granting %s: got %v, want an error with %q", id, err, want)
@@ -107,11 +101,11 @@ func TestAnswer(t *testing.T) {
 
 func TestOnlyTheLatestRequestsAreKept(t *testing.T) {
 	inTx(t, func(tx *store.Tx) {
-		must(t, quota.Ask(tx, request("other", "disks", 1)))
+		require.NoError(t, quota.Ask(tx, request("other", "disks", 1)))
 		for i := range 21 {
 			row := request(fmt.Sprint(99-i), "vpcs", 10) // ids are not in the order of time
 			row.Created = time.Unix(int64(i), 0)
-			must(t, quota.Ask(tx, row))
+			require.NoError(t, quota.Ask(tx, row))
 		}
 		for id, want := range map[string]bool{"99": false, "98": true, "79": true, "other": true} {
 			if kept := store.QuotaRequests.Get(tx, id) != nil; kept != want {

@@ -9,6 +9,7 @@ import (
 	"github.com/micacloud/mica/controlplane/compute/reach"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 var (
@@ -30,9 +31,7 @@ type network struct {
 
 func put[R any](n network, table *store.Table[*R], row R) {
 	n.t.Helper()
-	if err := table.Put(n.Tx, &row); err != nil {
-		n.t.Fatal(err)
-	}
+	require.NoError(n.t, table.Put(n.Tx, &row))
 }
 
 type change func(network)
@@ -47,9 +46,7 @@ func edit[R any](table *store.Table[*R], id string, edit func(*R)) change {
 
 func remove[R any](table *store.Table[*R], id string) change {
 	return func(n network) {
-		if err := table.Delete(n.Tx, id); err != nil {
-			n.t.Fatal(err)
-		}
+		require.NoError(n.t, table.Delete(n.Tx, id))
 	}
 }
 
@@ -139,9 +136,7 @@ func inNetwork(t *testing.T, change change, test func(network)) {
 		test(n)
 		return nil
 	})
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 }
 
 // query reads "SOURCE DESTINATION [SOURCE-ADDRESS]" as a query for TCP port 22. The destination is an id or an address.

@@ -14,6 +14,7 @@ import (
 	"github.com/micacloud/mica/controlplane/compute/lifecycle"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
@@ -35,9 +36,7 @@ func (c *cloud) Command(_ context.Context, host string, _ *agentpb.Command) (*ag
 
 func (c *cloud) update(fn func(tx *store.Tx) error) {
 	c.t.Helper()
-	if err := c.db.Update(c.t.Context(), store.Meta{}, fn); err != nil {
-		c.t.Fatal(err)
-	}
+	require.NoError(c.t, c.db.Update(c.t.Context(), store.Meta{}, fn))
 }
 
 func edit[R any](c *cloud, table *store.Table[*R], id string, change func(*R)) {

@@ -12,6 +12,7 @@ import (
 
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 // cluster has the hosts a, b and c, which apply the settings only when a test tells them to.
@@ -40,9 +41,7 @@ func newCluster(t *testing.T, fail rapid.TB) *cluster {
 
 func (c *cluster) must(fn func(*store.Tx) error) {
 	c.t.Helper()
-	if err := c.update(fn); err != nil {
-		c.t.Fatal(err)
-	}
+	require.NoError(c.t, c.update(fn))
 }
 
 func (c *cluster) settings() model.TunnelEncryption { return Settings(c.db.Stale()) }

@@ -13,6 +13,7 @@ import (
 	"github.com/micacloud/mica/controlplane/monitor/metric"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 // points is a metric's last minutes, as in testdata/cases.tsv.
@@ -40,9 +41,7 @@ func newWorld(t *testing.T) *world {
 
 func (w *world) put(a model.Alarm) {
 	a.ID, a.Turned = ID(a.Owned, a.Name), time.Now()
-	if err := w.db.Update(w.t.Context(), store.Meta{}, func(tx *store.Tx) error { return store.Alarms.Put(tx, &a) }); err != nil {
-		w.t.Fatal(err)
-	}
+	require.NoError(w.t, w.db.Update(w.t.Context(), store.Meta{}, func(tx *store.Tx) error { return store.Alarms.Put(tx, &a) }))
 }
 
 func (w *world) evaluate() *model.Alarm {
@@ -54,9 +53,7 @@ func (w *world) evaluate() *model.Alarm {
 
 func TestDocumentedCases(t *testing.T) {
 	text, err := os.ReadFile("testdata/cases.tsv")
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	for _, line := range strings.Split(strings.TrimSpace(string(text)), "\n")[2:] {
 		c, w := strings.Split(line, "\t"), newWorld(t)
 		a := model.Alarm{Name: "it", State: c[3]}

@@ -19,6 +19,7 @@ import (
 
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 const operator = "000000000001"
@@ -27,9 +28,7 @@ var owned = model.Owned{Account: operator, Region: "us-east-1"}
 
 func put(t *testing.T, db store.DB, fn func(*store.Tx) error) {
 	t.Helper()
-	if err := db.Update(t.Context(), store.Meta{}, fn); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, db.Update(t.Context(), store.Meta{}, fn))
 }
 
 func rule(name, pattern string, targets ...string) *model.EventRule {
@@ -97,9 +96,7 @@ func TestAtLeastOnceOverLeaders(t *testing.T) {
 		db, dir := Wrap(store.NewMemory()), t.TempDir()
 		program := filepath.Join(dir, "fails-once")
 		script := "#!/bin/sh\nif [ -e " + dir + "/tried ]; then cat > " + dir + "/$MICA_EVENT_RULE; else touch " + dir + "/tried; exit 1; fi\n"
-		if err := os.WriteFile(program, []byte(script), 0o700); err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, os.WriteFile(program, []byte(script), 0o700))
 		put(t, db, func(tx *store.Tx) error {
 			return store.EventRules.Put(tx, rule("r", `{"detail": {"n": [1]}}`, fileARN+"out", commandARN+"once"))
 		})

@@ -24,6 +24,7 @@ import (
 	"time"
 
 	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 // relay is a mail server for one session. Like Google's relay, it hangs up after EHLO localhost.
@@ -92,13 +93,9 @@ func (r *relay) send(t *testing.T, url, subject, text string) error {
 	web := httptest.NewTLSServer(nil) // for its certificate
 	web.Close()
 	ca := filepath.Join(t.TempDir(), "ca.pem")
-	if err := os.WriteFile(ca, pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: web.Certificate().Raw}), 0o600); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, os.WriteFile(ca, pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: web.Certificate().Raw}), 0o600))
 	l, err := net.Listen("tcp", "127.0.0.1:0")
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	done := make(chan struct{})
 	defer func() { l.Close(); <-done }() // which also shows that the client closed its connection
 	go func() {
@@ -108,9 +105,7 @@ func (r *relay) send(t *testing.T, url, subject, text string) error {
 		}
 	}()
 	m, err := NewMailer(strings.NewReplacer("HOST", l.Addr().String(), "CA", ca).Replace(url), "Mica <mica@example.org>")
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	return m.Send(t.Context(), "amy@example.org", subject, text)
 }
 
@@ -176,13 +171,9 @@ func TestAPasswordForAnotherMachineNeedsTLS(t *testing.T) {
 func TestMailContent(t *testing.T) {
 	const subject = "ALARM: Größe"
 	r, text := new(relay), ".\nGröße "+strings.Repeat("x", 2000)+"\n"
-	if err := r.send(t, "smtp://HOST?helo=cloud.example.org", subject, text); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, r.send(t, "smtp://HOST?helo=cloud.example.org", subject, text))
 	m, err := mail.ReadMessage(strings.NewReader(r.session.data))
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	body, _ := io.ReadAll(quotedprintable.NewReader(m.Body))
 	gotSubject, _ := new(mime.WordDecoder).DecodeHeader(m.Header.Get("Subject"))
 	if _, err := m.Header.Date(); err != nil || string(body) != text || gotSubject != subject || r.session.helo != "cloud.example.org" ||
@@ -227,9 +218,7 @@ func TestWrongMailServerURLs(t *testing.T) {
 func TestLastError(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		db, obstacle := Wrap(store.NewMemory()), filepath.Join(t.TempDir(), "events")
-		if err := os.WriteFile(obstacle, nil, 0o600); err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, os.WriteFile(obstacle, nil, 0o600))
 		put(t, db, func(tx *store.Tx) error {
 			return errors.Join(store.EventRules.Put(tx, rule("r", `{"source": ["a"]}`, fileARN+"out")), Keep(tx, New(owned, tx.Now(), "a", "b", nil, 1)))
 		})
@@ -244,9 +233,7 @@ func TestLastError(t *testing.T) {
 			}
 			time.Sleep(time.Minute)
 		}
-		if err := os.Remove(obstacle); err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, os.Remove(obstacle))
 		if b.work(t.Context()); db.LastError(id) != "" {
 			t.Errorf("after the delivery: %q", db.LastError(id))
 		}

@@ -18,6 +18,7 @@ import (
 
 	"github.com/micacloud/mica/controlplane/monitor/metric"
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
@@ -36,7 +37,7 @@ var yesterday = time.Now().Add(-24 * time.Hour).Truncate(time.Hour)
 
 func openStore(t *testing.T, engine, dir string) testStore {
 	s := openUnmanaged(engine, dir, slog.New(slog.NewTextHandler(t.Output(), nil)))
-	t.Cleanup(func() { must(t, s.Close()) })
+	t.Cleanup(func() { require.NoError(t, s.Close()) })
 	return s
 }
 
@@ -85,7 +86,7 @@ func (s testStore) hasRounds(t *testing.T, rounds int) {
 func (s testStore) health(t *testing.T) Health {
 	t.Helper()
 	h, err := ReadHealth(s.dir)
-	must(t, err)
+	require.NoError(t, err)
 	return h
 }
 
@@ -109,15 +110,15 @@ func twoRounds(t *testing.T, engine string) string {
 	dir := t.TempDir()
 	for round := range 2 {
 		s := openStore(t, engine, dir)
-		must(t, s.put(round))
-		must(t, s.Close())
+		require.NoError(t, s.put(round))
+		require.NoError(t, s.Close())
 	}
 	return dir
 }
 
 func copyOf(t *testing.T, dir string) string {
 	to := t.TempDir()
-	must(t, os.CopyFS(to, os.DirFS(dir)))
+	require.NoError(t, os.CopyFS(to, os.DirFS(dir)))
 	return to
 }
 
@@ -182,11 +183,11 @@ func TestOnlyTheDamagedPieceIsSetAside(t *testing.T) {
 			engine, _, _ := strings.Cut(c.pattern, "/")
 			dir := copyOf(t, stores[engine])
 			path := first(t, dir, c.pattern)
-			must(t, c.damage(filepath.Join(dir, path)))
+			require.NoError(t, c.damage(filepath.Join(dir, path)))
 			_ = os.Chtimes(filepath.Join(dir, path), time.Time{}, time.Now().Add(time.Second)) // later than the copy, if it exists
 			s := openStore(t, engine, dir)
 			s.hasRounds(t, c.roundsLeft)
-			must(t, s.put(2))
+			require.NoError(t, s.put(2))
 			s.hasRounds(t, c.roundsLeft+1)
 			s.hasSetAside(t, filepath.Join(path, c.aside))
 			first(t, dir, damagedDir+"/*/"+filepath.Join(path, c.aside)) // it was not deleted
@@ -196,9 +197,9 @@ func TestOnlyTheDamagedPieceIsSetAside(t *testing.T) {
 
 func TestFilesBesideThePartitions(t *testing.T) {
 	dir := twoRounds(t, eventsName)
-	must(t, os.WriteFile(filepath.Join(dir, "events/delete_tasks.json"), []byte("[{"), 0o600))
-	must(t, os.Mkdir(filepath.Join(dir, "events/partitions/lost+found"), 0o700))
-	must(t, unix.Mkfifo(filepath.Join(dir, "events/pipe"), 0o600))
+	require.NoError(t, os.WriteFile(filepath.Join(dir, "events/delete_tasks.json"), []byte("[{"), 0o600))
+	require.NoError(t, os.Mkdir(filepath.Join(dir, "events/partitions/lost+found"), 0o700))
+	require.NoError(t, unix.Mkfifo(filepath.Join(dir, "events/pipe"), 0o600))
 	s := openStore(t, eventsName, dir)
 	s.hasRounds(t, 2)
 	s.hasSetAside(t, "events/delete_tasks.json", "events/partitions/lost+found", "events/pipe")
@@ -210,13 +211,13 @@ func TestDamageFoundByAMerge(t *testing.T) {
 	part := filepath.Dir(first(t, dir, "events/partitions/DATE/datadb/*/message_bloom.bin"))
 	data, _ := logsLayout.tables(yesterday.UTC().Format(dayFormat))
 	for i := range 13 {
-		must(t, os.CopyFS(filepath.Join(dir, eventsName, data[0], fmt.Sprintf("%016X", i)), os.DirFS(filepath.Join(dir, part))))
+		require.NoError(t, os.CopyFS(filepath.Join(dir, eventsName, data[0], fmt.Sprintf("%016X", i)), os.DirFS(filepath.Join(dir, part))))
 	}
 	parts, err := data.present(filepath.Join(dir, eventsName))
-	must(t, err)
-	must(t, data.writeList(filepath.Join(dir, eventsName), parts, os.WriteFile))
+	require.NoError(t, err)
+	require.NoError(t, data.writeList(filepath.Join(dir, eventsName), parts, os.WriteFile))
 	damaged := filepath.Join(eventsName, parts[0])
-	must(t, halve(filepath.Join(dir, damaged, "message_bloom.bin")))
+	require.NoError(t, halve(filepath.Join(dir, damaged, "message_bloom.bin")))
 	s := openStore(t, eventsName, dir)
 	s.engines[0].startReplay()
 	testkit.Wait(t, time.Minute, "the merge to find the damage", func() bool { return len(s.health(t).Damaged) > 0 })
@@ -227,10 +228,10 @@ func TestDamageFoundByAMerge(t *testing.T) {
 // TestTheWholeFolderIsTheLastResort uses a layout that overlooks a stray folder.
 func TestTheWholeFolderIsTheLastResort(t *testing.T) {
 	dir := twoRounds(t, "samples")
-	must(t, os.MkdirAll(filepath.Join(dir, "samples/data/small/stray/folder"), 0o700))
+	require.NoError(t, os.MkdirAll(filepath.Join(dir, "samples/data/small/stray/folder"), 0o700))
 	s, ignorant := openStore(t, "samples", dir), metricsLayout
 	ignorant.ignores, s.engines[0].layout = func(string, bool) bool { return true }, &ignorant
-	must(t, s.put(2))
+	require.NoError(t, s.put(2))
 	s.hasRounds(t, 1)
 	s.hasSetAside(t, "samples")
 }
@@ -238,30 +239,30 @@ func TestTheWholeFolderIsTheLastResort(t *testing.T) {
 func TestLostDataIsCopiedAgain(t *testing.T) {
 	for engine, pattern := range map[string]string{"samples": "samples/data/indexdb/DATE/*/metadata.json", eventsName: "events/partitions/DATE/datadb/*/metadata.json"} {
 		a, dir := openStore(t, engine, t.TempDir()), t.TempDir()
-		must(t, a.put(0))
+		require.NoError(t, a.put(0))
 		for w := range a.marks.Written {
 			a.marks.Written[w] -= 3600
 		}
 		b, q := openStore(t, engine, dir), new(Question)
-		must(t, b.copyFrom(t.Context(), "a", a.Answer, q))
-		must(t, b.Close())
-		must(t, empty(filepath.Join(dir, first(t, dir, pattern))))
+		require.NoError(t, b.copyFrom(t.Context(), "a", a.Answer, q))
+		require.NoError(t, b.Close())
+		require.NoError(t, empty(filepath.Join(dir, first(t, dir, pattern))))
 		b = openStore(t, engine, dir)
 		b.hasRounds(t, 0)
-		must(t, b.copyFrom(t.Context(), "a", a.Answer, q))
+		require.NoError(t, b.copyFrom(t.Context(), "a", a.Answer, q))
 		b.hasRounds(t, 1)
 	}
 }
 
 func TestDamagedMarksAndJournal(t *testing.T) {
 	before, dir := openStore(t, "samples", t.TempDir()), t.TempDir()
-	must(t, before.put(0))
-	must(t, before.put(1))
+	require.NoError(t, before.put(0))
+	require.NoError(t, before.put(1))
 	b, err := os.ReadFile(before.journal.recent[0])
-	must(t, err)
+	require.NoError(t, err)
 	b[20]++
-	must(t, os.WriteFile(filepath.Join(dir, "1.journal"), b, 0o600))
-	must(t, os.WriteFile(filepath.Join(dir, marksFile), []byte(`{"Written":null,"Copied":7}`), 0o600))
+	require.NoError(t, os.WriteFile(filepath.Join(dir, "1.journal"), b, 0o600))
+	require.NoError(t, os.WriteFile(filepath.Join(dir, marksFile), []byte(`{"Written":null,"Copied":7}`), 0o600))
 	s := openStore(t, "samples", dir)
 	s.hasRounds(t, 1)
 	s.hasSetAside(t, "1.journal", marksFile)
@@ -278,7 +279,7 @@ func TestEveryDamagedFile(t *testing.T) {
 	for _, engine := range bothEngines {
 		store := twoRounds(t, engine)
 		seen := map[string]bool{}
-		must(t, fs.WalkDir(os.DirFS(store), ".", func(path string, e fs.DirEntry, err error) error {
+		require.NoError(t, fs.WalkDir(os.DirFS(store), ".", func(path string, e fs.DirEntry, err error) error {
 			piece, kind := path, path
 			if folder := filepath.Dir(path); partName.MatchString(filepath.Base(folder)) {
 				piece, kind = folder, filepath.Join(filepath.Dir(folder), filepath.Base(path))
@@ -290,9 +291,9 @@ func TestEveryDamagedFile(t *testing.T) {
 			for name, damage := range damages {
 				t.Run(kind+"/"+name, func(t *testing.T) {
 					dir := copyOf(t, store)
-					must(t, damage(filepath.Join(dir, path)))
+					require.NoError(t, damage(filepath.Join(dir, path)))
 					s := openStore(t, engine, dir)
-					must(t, s.put(2))
+					require.NoError(t, s.put(2))
 					if n, err := s.count(); n < 2*roundSize || err != nil {
 						t.Errorf("%d values are left, error %v", n, err)
 					}
@@ -310,9 +311,9 @@ func TestEveryDamagedFile(t *testing.T) {
 func TestAnOddNameIsNotDamage(t *testing.T) {
 	m := metricsIn(t, t.TempDir())
 	odd := metric.Named("Lab", "heat", "room", "a"+separator+"b")
-	must(t, m.Put([]metric.Series{{Owner: owner, Metric: odd, Samples: []metric.Sample{metric.One(yesterday, 1)}}}))
+	require.NoError(t, m.Put([]metric.Series{{Owner: owner, Metric: odd, Samples: []metric.Sample{metric.One(yesterday, 1)}}}))
 	put(t, m, "", metric.One(yesterday, 1))
-	must(t, m.Flush())
+	require.NoError(t, m.Flush())
 	if list, err := m.List(t.Context(), owner, "", "", yesterday); len(list) != 1 || err != nil {
 		t.Errorf("listed %v, error %v", list, err)
 	}

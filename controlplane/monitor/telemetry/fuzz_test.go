@@ -6,14 +6,13 @@ import (
 	"testing"
 
 	"github.com/micacloud/mica/internal/base/bounded/boundedtest"
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 func FuzzJournal(f *testing.F) {
 	name := filepath.Join(f.TempDir(), "journal")
 	boundedtest.Fuzz(f, func(t *testing.T, text string) {
-		if err := os.WriteFile(name, []byte(text), 0o600); err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, os.WriteFile(name, []byte(text), 0o600))
 		if _, _, err := readJournal(name); err != nil {
 			t.Error(err)
 		}

@@ -8,6 +8,7 @@ import (
 
 	"github.com/micacloud/mica/controlplane/monitor/metric"
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 func TestSweepErasesOneAccount(t *testing.T) {
@@ -16,19 +17,19 @@ func TestSweepErasesOneAccount(t *testing.T) {
 		return func(account string) int64 { return oldest[account] }, nil
 	}
 	other := model.Owned{Account: "10", Region: "r"}
-	must(t, m.Put([]metric.Series{{Owner: other, Metric: heat, Samples: []metric.Sample{metric.One(now.Add(-time.Hour), 9)}}}))
+	require.NoError(t, m.Put([]metric.Series{{Owner: other, Metric: heat, Samples: []metric.Sample{metric.One(now.Add(-time.Hour), 9)}}}))
 	put(t, m, "i-1", metric.One(now.Add(-time.Hour), 1), metric.One(now, 2))
-	must(t, m.Sweep(t.Context()))
+	require.NoError(t, m.Sweep(t.Context()))
 	has(t, m, "2 3 1 2")
 
 	oldest[owner.Account] = now.Add(-time.Minute).UnixMilli() // a reset
 	for range 2 {
-		must(t, m.Sweep(t.Context()))
+		require.NoError(t, m.Sweep(t.Context()))
 		has(t, m, "1 2 2 2")
 	}
 
 	oldest[owner.Account] = math.MaxInt64 // a deletion
-	must(t, m.Sweep(t.Context()))
+	require.NoError(t, m.Sweep(t.Context()))
 	has(t, m, "0 0 0 0")
 	for who, want := range map[model.Owned]int{owner: 0, other: 1} {
 		if list, err := m.List(t.Context(), who, "", "", now.Add(-2*time.Hour)); err != nil || len(list) != want {

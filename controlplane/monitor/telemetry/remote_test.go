@@ -14,6 +14,7 @@ import (
 	"github.com/klauspost/compress/snappy"
 
 	"github.com/micacloud/mica/controlplane/monitor/metric"
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 // TestRemoteWrite is read by another's decoder. Samples wait while the receiver is away, and go on after one that it refuses.
@@ -38,7 +39,7 @@ func TestRemoteWrite(t *testing.T) {
 	defer receiver.Close()
 	m := metricsIn(t, t.TempDir())
 	remote, err := NewRemote(strings.Replace(receiver.URL, "//", "//mica:secret@", 1), slog.New(slog.DiscardHandler))
-	must(t, err)
+	require.NoError(t, err)
 	m.Remote = remote
 	for n, code := range []int{http.StatusBadRequest, http.StatusServiceUnavailable, http.StatusOK} {
 		put(t, m, "i-1", metric.One(time.Now().Add(time.Duration(n)*time.Second), float64(n)))

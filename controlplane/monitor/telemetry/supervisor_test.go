@@ -16,6 +16,7 @@ import (
 
 	"golang.org/x/sys/unix"
 
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
@@ -38,24 +39,24 @@ func TestMain(m *testing.M) {
 func (s testStore) child(t *testing.T) *connection {
 	t.Helper()
 	c, err := s.engines[0].await(t.Context(), nil, false)
-	must(t, err)
+	require.NoError(t, err)
 	return c
 }
 
 func TestAKilledChildLosesNothing(t *testing.T) {
 	for _, engine := range bothEngines {
 		a, b, q := openStore(t, engine, t.TempDir()), openStore(t, engine, t.TempDir()), new(Question)
-		must(t, a.put(0))
+		require.NoError(t, a.put(0))
 		for w := range a.marks.Written {
 			a.marks.Written[w] -= 3600
 		}
-		must(t, b.copyFrom(t.Context(), "a", a.Answer, q))
+		require.NoError(t, b.copyFrom(t.Context(), "a", a.Answer, q))
 		for round := 1; round < 3; round++ {
-			must(t, b.put(round))
-			must(t, b.child(t).Kill())
+			require.NoError(t, b.put(round))
+			require.NoError(t, b.child(t).Kill())
 		}
-		must(t, b.put(3))
-		must(t, b.copyFrom(t.Context(), "a", a.Answer, q))
+		require.NoError(t, b.put(3))
+		require.NoError(t, b.copyFrom(t.Context(), "a", a.Answer, q))
 		b.hasRounds(t, 4)
 		b.hasSetAside(t)
 	}
@@ -63,11 +64,11 @@ func TestAKilledChildLosesNothing(t *testing.T) {
 
 func TestAHungChildIsReplaced(t *testing.T) {
 	s := openStore(t, eventsName, t.TempDir())
-	must(t, s.put(0))
+	require.NoError(t, s.put(0))
 	c := s.child(t)
-	must(t, c.Signal(syscall.SIGSTOP))
+	require.NoError(t, c.Signal(syscall.SIGSTOP))
 	var info unix.Siginfo
-	must(t, unix.Waitid(unix.P_PID, c.Pid, &info, unix.WSTOPPED|unix.WNOWAIT, nil))
+	require.NoError(t, unix.Waitid(unix.P_PID, c.Pid, &info, unix.WSTOPPED|unix.WNOWAIT, nil))
 	ctx, cancel := context.WithTimeout(t.Context(), time.Millisecond)
 	defer cancel()
 	if _, err := s.engines[0].read(ctx, request{Op: opExtents, Text: "*"}); !errors.Is(err, context.DeadlineExceeded) {
@@ -83,12 +84,12 @@ func TestAKilledServerLeavesNoChild(t *testing.T) {
 	server := exec.CommandContext(t.Context(), os.Args[0])
 	server.Env, server.Stderr = append(os.Environ(), "TELEMETRY_TEST_SERVER="+dir), t.Output()
 	_, err := server.StdinPipe()
-	must(t, err)
+	require.NoError(t, err)
 	out, err := server.StdoutPipe()
-	must(t, err)
-	must(t, server.Start())
+	require.NoError(t, err)
+	require.NoError(t, server.Start())
 	pid, err := bufio.NewReader(out).ReadString('\n')
-	must(t, errors.Join(err, server.Process.Kill()))
+	require.NoError(t, errors.Join(err, server.Process.Kill()))
 	_ = server.Wait() // it reports the signal
 	testkit.Wait(t, time.Minute, "the child to end", func() bool {
 		line, _ := os.ReadFile("/proc/" + strings.TrimSpace(pid) + "/cmdline")
@@ -104,9 +105,9 @@ func TestFailedWritesAreNotDamage(t *testing.T) {
 	for _, engine := range bothEngines {
 		dir := t.TempDir()
 		s := openUnmanaged(engine, dir, slog.New(slog.DiscardHandler))
-		must(t, s.put(0))
-		must(t, unix.Prlimit(s.child(t).Pid, unix.RLIMIT_FSIZE, &unix.Rlimit{}, nil))
-		must(t, s.put(1))
+		require.NoError(t, s.put(0))
+		require.NoError(t, unix.Prlimit(s.child(t).Pid, unix.RLIMIT_FSIZE, &unix.Rlimit{}, nil))
+		require.NoError(t, s.put(1))
 		err := s.Close()
 		if _, crashed := errors.AsType[*crash](err); crashed || err == nil {
 			t.Fatalf("closing gave %#v", err)
@@ -120,17 +121,17 @@ func TestFailedWritesAreNotDamage(t *testing.T) {
 // TestAnEngineThatCannotStartIsReported also checks that the journal is kept for as long as the engine is down.
 func TestAnEngineThatCannotStartIsReported(t *testing.T) {
 	s := openStore(t, eventsName, t.TempDir())
-	must(t, s.put(0))
+	require.NoError(t, s.put(0))
 	lock := filepath.Join(s.dir, eventsName, lockFile)
-	must(t, errors.Join(os.Remove(lock), os.Symlink(lockFile, lock), s.child(t).Kill()))
+	require.NoError(t, errors.Join(os.Remove(lock), os.Symlink(lockFile, lock), s.child(t).Kill()))
 	testkit.Wait(t, time.Minute, "the report", func() bool { return len(s.health(t).Failures) == 1 })
 	if err := s.put(1); err == nil || !strings.Contains(err.Error(), lockFile) {
 		t.Errorf("a write gave %v", err)
 	}
-	must(t, errors.Join(s.turn(), s.turn(), os.Remove(lock)))
+	require.NoError(t, errors.Join(s.turn(), s.turn(), os.Remove(lock)))
 	testkit.Wait(t, time.Minute, "the engine to start", func() bool { _, err := s.count(); return err == nil })
 	s.hasRounds(t, 1)
-	must(t, s.Close())
+	require.NoError(t, s.Close())
 	if h := s.health(t); len(h.Failures)+len(h.Damaged) > 0 {
 		t.Errorf("%+v", h)
 	}

@@ -12,6 +12,7 @@ import (
 
 	"github.com/micacloud/mica/controlplane/monitor/metric"
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
@@ -20,30 +21,23 @@ var (
 	heat  = metric.Named("Lab", "heat", "room", `a.*"b`)
 )
 
-func must(t *testing.T, err error) {
-	t.Helper()
-	if err != nil {
-		t.Fatal(err)
-	}
-}
-
 func metricsIn(t *testing.T, dir string) *Metrics {
 	m := OpenMetrics(dir, slog.New(slog.DiscardHandler))
-	t.Cleanup(func() { must(t, m.Close()) })
+	t.Cleanup(func() { require.NoError(t, m.Close()) })
 	return m
 }
 
 func put(t *testing.T, m *Metrics, source string, samples ...metric.Sample) {
 	t.Helper()
-	must(t, m.Put([]metric.Series{{Owner: owner, Metric: heat, Unit: "None", Source: source, Samples: samples}}))
+	require.NoError(t, m.Put([]metric.Series{{Owner: owner, Metric: heat, Unit: "None", Source: source, Samples: samples}}))
 }
 
 // has checks count, sum, minimum and maximum of all time.
 func has(t *testing.T, m *Metrics, want string) {
 	t.Helper()
-	must(t, m.Flush())
+	require.NoError(t, m.Flush())
 	all, err := m.Read(t.Context(), owner, heat, time.Unix(0, 0), m.now().Add(time.Hour))
-	must(t, err)
+	require.NoError(t, err)
 	s := metric.Periods(all, "", time.Unix(0, 0), 1<<40)[0].Total()
 	if got := fmt.Sprint(s.Count, s.Sum, s.Min, s.Max); got != want {
 		t.Errorf("got %s, want %s", got, want)
@@ -70,8 +64,8 @@ func TestPowerCut(t *testing.T) {
 	m, after := metricsIn(t, t.TempDir()), t.TempDir()
 	put(t, m, "", metric.One(time.Now(), 1), metric.One(time.Now(), 2))
 	b, err := os.ReadFile(m.journal.recent[0])
-	must(t, err)
-	must(t, os.WriteFile(filepath.Join(after, "1.journal"), slices.Concat(b, b, b[:len(b)/2]), 0o600))
+	require.NoError(t, err)
+	require.NoError(t, os.WriteFile(filepath.Join(after, "1.journal"), slices.Concat(b, b, b[:len(b)/2]), 0o600))
 	has(t, metricsIn(t, after), "2 3 1 2")
 }
 
@@ -80,16 +74,16 @@ func TestServersCopyFromEachOther(t *testing.T) {
 	a, b := metricsIn(t, t.TempDir()), metricsIn(t, dir)
 	var q Question
 	put(t, a, "", metric.One(now.Add(-48*time.Hour), 1))
-	must(t, b.copyFrom(t.Context(), "a", a.Answer, &q)) // as a new server
+	require.NoError(t, b.copyFrom(t.Context(), "a", a.Answer, &q)) // as a new server
 	put(t, a, "", metric.One(now, 2))
 	put(t, b, "", metric.One(now, 2))
-	must(t, b.copyFrom(t.Context(), "a", a.Answer, &q))
+	require.NoError(t, b.copyFrom(t.Context(), "a", a.Answer, &q))
 	has(t, b, "3 5 1 2")
-	must(t, b.Close())
+	require.NoError(t, b.Close())
 	put(t, a, "", metric.One(now.Add(-240*time.Hour), 4)) // dated back, while b is off
 	b = metricsIn(t, dir)
-	must(t, b.copyFrom(t.Context(), "a", a.Answer, new(Question)))
-	must(t, a.copyFrom(t.Context(), "b", b.Answer, new(Question)))
+	require.NoError(t, b.copyFrom(t.Context(), "a", a.Answer, new(Question)))
+	require.NoError(t, a.copyFrom(t.Context(), "b", b.Answer, new(Question)))
 	has(t, a, "4 9 1 4")
 	has(t, b, "4 9 1 4")
 }
@@ -101,7 +95,7 @@ func TestOldSamplesAreSummedUp(t *testing.T) {
 	}
 	for _, days := range []int{0, 15, 16, 63, 400} {
 		m.now = func() time.Time { return then.Add(time.Hour).AddDate(0, 0, days) }
-		must(t, m.maintain(t.Context()))
+		require.NoError(t, m.maintain(t.Context()))
 		has(t, m, "100 4950 0 99")
 	}
 	m.now = func() time.Time { return then.AddDate(0, 0, 456) }
@@ -114,7 +108,7 @@ func TestLogEventsAreCopiedOnceAndExpire(t *testing.T) {
 		l := OpenLogs(t.TempDir(), slog.New(slog.DiscardHandler), func(context.Context) (func(string) int64, error) {
 			return func(string) int64 { return first + 4000 }, nil
 		})
-		t.Cleanup(func() { must(t, l.Close()) })
+		t.Cleanup(func() { require.NoError(t, l.Close()) })
 		return l
 	}
 	a, b := open(), open()
@@ -122,15 +116,15 @@ func TestLogEventsAreCopiedOnceAndExpire(t *testing.T) {
 	for i := range int64(4500) {
 		events = append(events, model.LogEvent{ID: fmt.Sprintf("%013d%030d", first+i, 4500-i), Group: "g", Stream: "s", At: first + i, Ingested: first, Message: "x"})
 	}
-	must(t, a.Put(events))
+	require.NoError(t, a.Put(events))
 	for range 2 {
-		must(t, b.copyFrom(t.Context(), "a", a.Answer, new(Question)))
+		require.NoError(t, b.copyFrom(t.Context(), "a", a.Answer, new(Question)))
 	}
 	got, err := b.Read(t.Context(), model.LogQuery{Group: "g", To: 1 << 62, Limit: 4500})
 	if err != nil || !slices.Equal(got, events) {
 		t.Fatalf("%d events, %v", len(got), err)
 	}
-	must(t, b.maintain(t.Context()))
+	require.NoError(t, b.maintain(t.Context()))
 	testkit.Wait(t, time.Minute, "old events to go", func() bool {
 		left, err := b.Extents(t.Context(), "g")
 		return err == nil && left["s"] == model.LogExtent{Group: "g", First: first + 4000, Last: first + 4499, Ingested: first, Bytes: 500}

@@ -5,6 +5,8 @@ import (
 	"testing"
 
 	"github.com/versity/versitygw/backend"
+
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 func TestTheSizesOfManyPartsFitIntoAnAttribute(t *testing.T) {
@@ -14,9 +16,7 @@ func TestTheSizesOfManyPartsFitIntoAnAttribute(t *testing.T) {
 	}
 	parts.Parts[maxParts-1] -= 1000
 	want, _ := backend.MarshalMpUploadMetadata(parts, false)
-	if err := (attributes{}).StoreAttribute(nil, dir, "", attrParts, want); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, (attributes{}).StoreAttribute(nil, dir, "", attrParts, want))
 	if got, stored := attribute(dir, attrParts), attribute(dir, attrPartRuns); !bytes.Equal([]byte(got), want) || len(stored) > 100 {
 		t.Errorf("the parts changed, or take too much space: %s", stored)
 	}

@@ -13,6 +13,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/wire/protocol"
 	"github.com/micacloud/mica/controlplane/objects"
 	"github.com/micacloud/mica/controlplane/services/servicetest"
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 func TestEveryStreamedOperationIsDescribed(t *testing.T) {
@@ -149,7 +150,7 @@ func TestPresignedRequestsCannotBeChanged(t *testing.T) {
 	c.ok("PUT /data/secret", "s")
 	try := func(at time.Time, change func(*http.Request)) string {
 		r := c.anonymous().request("PUT /data/inbox", "")
-		must(t, c.signer.Presign(r, at, time.Minute))
+		require.NoError(t, c.signer.Presign(r, at, time.Minute))
 		change(r)
 		return send(r).code
 	}
@@ -219,7 +220,7 @@ func TestAFullAccountCanDeleteButAddsNoMoreMarkers(t *testing.T) {
 	b.Limit = new(int64(0))
 	for _, key := range []string{"key", "key", "absent"} {
 		_, err := b.Call(t.Context(), objects.ForVersion("DeleteObject", http.MethodDelete, key, ""), nil)
-		must(t, err)
+		require.NoError(t, err)
 	}
 	c.fails("NoSuchKey", "GET /data/key", "")
 	c.equal(fmt.Sprint(strings.Count(c.ok("GET /data?versions", "").body, "<DeleteMarker>")), "1")

@@ -19,6 +19,7 @@ import (
 	"github.com/micacloud/mica/controlplane/objects/objectstest"
 	"github.com/micacloud/mica/controlplane/services"
 	"github.com/micacloud/mica/controlplane/services/servicetest"
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 func TestMain(m *testing.M) {
@@ -44,20 +45,13 @@ func newCloudAt(t *testing.T, at objects.Location) client {
 	env := c.api.Env
 	cfg := server.Config{Regions: []string{servicetest.Region}, Access: env.Access, Objects: New(env), BucketDomains: []string{"cloud.test"}}
 	front, err := server.New(cfg, c.api.DB, env.Registry, server.Signed(&auth.Verifier{Lookup: auth.FromStore(c.api.DB)}))
-	must(t, err)
+	require.NoError(t, err)
 	web := httptest.NewServer(front)
 	t.Cleanup(web.Close)
 	c.url = web.URL
 	c = c.root(servicetest.Account)
 	c.ok("PUT /data", "")
 	return c
-}
-
-func must(t *testing.T, err error) {
-	t.Helper()
-	if err != nil {
-		t.Fatal(err)
-	}
 }
 
 func (c client) withKey(id, secret string) client {
@@ -106,7 +100,7 @@ func (r response) version() string { return r.Get("X-Amz-Version-Id") }
 func (c client) request(line, body string, headers ...string) *http.Request {
 	method, target, _ := strings.Cut(line, " ")
 	r, err := http.NewRequest(method, c.url+target, strings.NewReader(body))
-	must(c.t, err)
+	require.NoError(c.t, err)
 	for _, h := range headers {
 		name, value, _ := strings.Cut(h, ": ")
 		r.Header.Set(name, value)
@@ -115,7 +109,7 @@ func (c client) request(line, body string, headers ...string) *http.Request {
 		r.Host = host
 	}
 	if c.signer != nil {
-		must(c.t, c.signer.Sign(r, []byte(body), time.Now()))
+		require.NoError(c.t, c.signer.Sign(r, []byte(body), time.Now()))
 	}
 	return r
 }

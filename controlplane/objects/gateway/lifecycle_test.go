@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/micacloud/mica/controlplane/state/reconcile"
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 func (c client) expireAfter(days int) { c.runLoop("bucket-lifecycle", days) }
@@ -16,7 +17,7 @@ func (c client) runLoop(loopName string, days int) {
 	loop := loops[slices.IndexFunc(loops, func(l reconcile.Loop) bool { return l.Name == loopName })]
 	for name := range loop.Keys(c.api.DB.Stale()) {
 		_, err := loop.Do(c.t.Context(), c.api.DB, name, time.Now().UTC().AddDate(0, 0, days))
-		must(c.t, err)
+		require.NoError(c.t, err)
 	}
 }
 

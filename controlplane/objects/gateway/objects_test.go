@@ -16,6 +16,7 @@ import (
 
 	"github.com/micacloud/mica/controlplane/objects"
 	"github.com/micacloud/mica/internal/aws/apierr"
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 func TestKeysAreStoredExactlyOrRefused(t *testing.T) {
@@ -32,7 +33,7 @@ func TestKeysAreStoredExactlyOrRefused(t *testing.T) {
 	c.ok("DELETE /data/copy", "")
 	var listed []string
 	for history, err := range c.bucket().Histories(t.Context(), "") {
-		must(t, err)
+		require.NoError(t, err)
 		listed = append(listed, history[0].Key)
 	}
 	if !slices.Equal(listed, keys) {
@@ -109,13 +110,13 @@ func checkDamagedUploads(c client) {
 
 	var whole strings.Builder
 	r := c.request("PUT /data/key", strings.Repeat("n", 8<<20), "x-amz-content-sha256: UNSIGNED-PAYLOAD")
-	must(c.t, r.Write(&whole))
+	require.NoError(c.t, r.Write(&whole))
 	conn, err := net.Dial("tcp", r.URL.Host)
-	must(c.t, err)
+	require.NoError(c.t, err)
 	defer conn.Close()
 	_, err = io.WriteString(conn, whole.String()[:6<<20])
-	must(c.t, err)
-	must(c.t, conn.(*net.TCPConn).CloseWrite())
+	require.NoError(c.t, err)
+	require.NoError(c.t, conn.(*net.TCPConn).CloseWrite())
 	answer, _ := io.ReadAll(conn)
 	c.equal(response{body: string(answer)}.all("Code"), "IncompleteBody")
 	c.ok("PUT /data/later", whole.String()) // the engine has dealt with the shorter upload by then
@@ -229,7 +230,7 @@ func TestSlowCopiesBeginTheirResponse(t *testing.T) {
 		slow := slowStore{c.store, make(chan struct{})}
 		c.api.Env.Objects = slow
 		resp, err := http.DefaultClient.Do(c.request("PUT /data/copy", "", "x-amz-copy-source: data/"+source))
-		must(t, err)
+		require.NoError(t, err)
 		close(slow.release)
 		body, _ := io.ReadAll(resp.Body)
 		if _, rest, _ := strings.Cut(string(body), "?>"); !strings.HasPrefix(strings.TrimSpace(rest), root) {

@@ -16,6 +16,7 @@ import (
 	"golang.org/x/sys/unix"
 
 	"github.com/micacloud/mica/controlplane/objects"
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
@@ -48,16 +49,16 @@ func (d disk) mount() { d.run("mount", "-o", "loop,noauto_da_alloc,commit=600", 
 func (d disk) cutPower() {
 	const shutdown, noLogFlush = 0x8004587d, 2
 	f, err := os.Open(d.dir)
-	must(d.t, err)
+	require.NoError(d.t, err)
 	defer f.Close()
-	must(d.t, unix.IoctlSetPointerInt(int(f.Fd()), shutdown, noLogFlush))
+	require.NoError(d.t, unix.IoctlSetPointerInt(int(f.Fd()), shutdown, noLogFlush))
 }
 
 // restart mounts a copy of the disk. Another test's mount namespace may keep the old file system alive.
 func (d disk) restart() {
 	d.run("cp", "--sparse=always", d.image, d.image+".next")
 	d.run("umount", "-l", d.dir)
-	must(d.t, os.Rename(d.image+".next", d.image))
+	require.NoError(d.t, os.Rename(d.image+".next", d.image))
 	d.mount()
 }
 
@@ -98,7 +99,7 @@ func (w *keyWriter) step(c client, r *rand.Rand) bool {
 func (w *keyWriter) check(c client) {
 	var contents, ids []string
 	for history, err := range c.bucket().Histories(c.t.Context(), w.key) {
-		must(c.t, err)
+		require.NoError(c.t, err)
 		for _, v := range history {
 			content := ""
 			if !v.DeleteMarker {

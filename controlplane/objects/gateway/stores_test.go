@@ -8,6 +8,7 @@ import (
 
 	"github.com/micacloud/mica/controlplane/objects"
 	"github.com/micacloud/mica/controlplane/objects/objectstest"
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 type peer struct{ *httptest.Server }
@@ -55,7 +56,7 @@ func TestExternalStore(t *testing.T) {
 	t.Setenv("AWS_ACCESS_KEY_ID", inner.signer.AccessKey)
 	t.Setenv("AWS_SECRET_ACCESS_KEY", inner.signer.Secret)
 	at, err := objects.ParseLocation("s3://outer?endpoint=" + inner.url)
-	must(t, err)
+	require.NoError(t, err)
 	c := newCloudAt(t, at)
 	checkQuota(c)
 	checkDamagedUploads(c)

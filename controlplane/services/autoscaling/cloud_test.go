@@ -24,6 +24,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/crypto/seal"
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 const (
@@ -86,21 +87,15 @@ func (c *cloud) host(id, zone string, vcpus int) {
 
 func (c *cloud) update(fn func(tx *store.Tx) error) {
 	c.t.Helper()
-	if err := c.db.Update(context.Background(), store.Meta{}, fn); err != nil {
-		c.t.Fatal(err)
-	}
+	require.NoError(c.t, c.db.Update(context.Background(), store.Meta{}, fn))
 }
 
 func (c *cloud) call(service, name, form string) (out wire.Output, err error) {
 	c.t.Helper()
 	a, err := c.Registry.Find(c.Registry.Service(service), name)
-	if err != nil {
-		c.t.Fatal(err)
-	}
+	require.NoError(c.t, err)
 	values, err := url.ParseQuery(form)
-	if err != nil {
-		c.t.Fatal(err)
-	}
+	require.NoError(c.t, err)
 	in, err := a.Decode(values)
 	if err != nil {
 		return nil, err
@@ -143,9 +138,7 @@ func (c *cloud) settle() {
 		before := c.db.Stale().Version()
 		for id := range c.Keys(c.db.Stale()) {
 			again, err := c.Do(context.Background(), c.db, id, time.Now().Add(c.later))
-			if err != nil {
-				c.t.Fatal(err)
-			}
+			require.NoError(c.t, err)
 			if delete(c.due, id); again > 0 {
 				c.due[id] = time.Now().Add(again)
 			}

@@ -13,14 +13,13 @@ import (
 
 	"github.com/micacloud/mica/controlplane/compute/lifecycle"
 	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 // TestScenarios plays testdata/scenarios.txt in simulated time.
 func TestScenarios(t *testing.T) {
 	text, err := os.ReadFile("testdata/scenarios.txt")
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	for _, part := range strings.Split(string(text), "\n== ")[1:] {
 		lines := strings.Split(strings.TrimSpace(part), "\n")
 		t.Run(lines[0], func(t *testing.T) {

@@ -17,6 +17,7 @@ import (
 	"github.com/micacloud/mica/controlplane/services"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
@@ -28,13 +29,9 @@ func serve(t *testing.T) string {
 	err := db.Update(t.Context(), store.Meta{}, func(tx *store.Tx) error {
 		return store.AccessKeys.Put(tx, &model.AccessKey{ID: "AKIA", Secret: "secret", Account: account, User: "root"})
 	})
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	s, err := server.New(server.Config{Regions: []string{region}, Log: slog.New(slog.DiscardHandler)}, db, services.New(services.Config{}).Registry, server.Signed(&auth.Verifier{Lookup: auth.FromStore(db)}))
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	web := httptest.NewServer(s)
 	t.Cleanup(web.Close)
 	return web.URL
@@ -46,27 +43,19 @@ func TestDashboards(t *testing.T) {
 	at := serve(t)
 	send := func(target, body string) string {
 		r, err := http.NewRequestWithContext(t.Context(), http.MethodPost, at, strings.NewReader(body))
-		if err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, err)
 		r.Header.Set("Content-Type", "application/x-www-form-urlencoded")
 		if target != "" {
 			r.Header.Set("Content-Type", "application/x-amz-json-1.0")
 			r.Header.Set("X-Amz-Target", "GraniteServiceVersion20100801."+target)
 		}
 		signer := &auth.Signer{AccessKey: "AKIA", Secret: "secret", Region: region, Service: "monitoring"}
-		if err := signer.Sign(r, []byte(body), time.Now()); err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, signer.Sign(r, []byte(body), time.Now()))
 		answer, err := http.DefaultClient.Do(r)
-		if err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, err)
 		defer answer.Body.Close()
 		var text strings.Builder
-		if err := answer.Write(&text); err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, answer.Write(&text))
 		return text.String()
 	}
 	form := func(action string, more ...string) string {
@@ -121,9 +110,7 @@ func TestAmazonsClients(t *testing.T) { clients(t, boto, serve) }
 func clients(t *testing.T, text string, serve func(*testing.T) string) {
 	t.Helper()
 	script := filepath.Join(t.TempDir(), "client.py")
-	if err := os.WriteFile(script, []byte(text), 0o600); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, os.WriteFile(script, []byte(text), 0o600))
 	ran := false
 	for _, python := range []string{"python3", "/usr/bin/python3"} {
 		if exec.Command(python, "-c", "import boto3").Run() != nil {

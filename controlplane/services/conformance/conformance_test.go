@@ -26,6 +26,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/crypto/seal"
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
@@ -212,9 +213,7 @@ func foreign(t testing.TB, db store.DB, call func(string) func(string, url.Value
 		public.ID, public.Name, public.SnapshotID, public.Public = shared, "shared", "snap-00000000000000001", true
 		return errors.Join(store.Accounts.Put(tx, &model.Account{ID: other}), store.Images.Put(tx, &public), ec2.EnsureAccountNetwork(tx, other, region, []string{zone}))
 	})
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	w := World{
 		First: call(account), Second: call(other), Changes: func() string { return fmt.Sprint(db.Stale().Version()) },
 		Private: image, Shared: shared, KeyName: "admin", GroupName: "web",
@@ -405,9 +404,7 @@ func furnish(t testing.TB, db store.DB, vcpus int) {
 		}
 		return ec2.EnsureAccountNetwork(tx, account, region, []string{zone})
 	})
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 }
 
 // launch runs an instance with a key pair, and lets it come up.
@@ -434,18 +431,14 @@ func launch(t testing.TB, db store.DB) {
 		id = *out.(*gen.Reservation).Instances[0].InstanceId
 		return nil
 	})
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	err = db.Update(context.Background(), store.Meta{}, func(tx *store.Tx) error {
 		i := store.Instances.Get(tx, id)
 		host := store.Boots.Get(tx, model.BootID(id, i.Epoch)).Host
 		return errors.Join(lifecycle.ReportVolume(tx, host, lifecycle.VolumeReport{ID: i.RootVolume, State: "created"}),
 			lifecycle.ReportBoot(tx, host, lifecycle.BootReport{Instance: id, Epoch: i.Epoch, Phase: model.PhaseRunning}))
 	})
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 }
 
 // TestCoveragePage keeps docs/reference/api.md as the registry says; MICA_UPDATE=1 writes it.
@@ -453,9 +446,7 @@ func TestCoveragePage(t *testing.T) {
 	file := filepath.Join("..", "..", "..", "docs", "reference", "api.md")
 	want := wire.Coverage(registry())
 	if os.Getenv("MICA_UPDATE") != "" {
-		if err := os.WriteFile(file, want, 0o644); err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, os.WriteFile(file, want, 0o644))
 	}
 	if have, err := os.ReadFile(file); err != nil || !bytes.Equal(have, want) {
 		t.Errorf("docs/reference/api.md is not what is registered: run make docs (%v)", err)

@@ -10,6 +10,7 @@ import (
 
 	"github.com/micacloud/mica/controlplane/api/auth"
 	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 // largestBatches sends Route 53's largest batch: 1,000 record sets with the longest names and identifiers, and 32,000
@@ -19,9 +20,7 @@ func (c *cluster) largestBatches(t *testing.T) {
 	post := func(path, body string) *httptest.ResponseRecorder {
 		r, w := httptest.NewRequest(http.MethodPost, path, strings.NewReader(body)), httptest.NewRecorder()
 		signer := &auth.Signer{AccessKey: accessKey, Secret: secret, Region: region, Service: "route53"}
-		if err := signer.Sign(r, []byte(body), time.Now()); err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, signer.Sign(r, []byte(body), time.Now()))
 		c.front.ServeHTTP(w, r)
 		return w
 	}

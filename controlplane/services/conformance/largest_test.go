@@ -28,6 +28,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/consensus"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
@@ -424,9 +425,7 @@ func reported(phase model.Phase) func(testing.TB, store.DB) {
 				}
 				return lifecycle.ReportBoot(tx, b.Host, lifecycle.BootReport{Instance: i.ID, Epoch: i.Epoch, Phase: phase})
 			})
-			if err != nil {
-				t.Fatal(err)
-			}
+			require.NoError(t, err)
 		}
 	}
 }
@@ -446,9 +445,7 @@ func newCluster(t *testing.T, servers int) *cluster {
 	t.Cleanup(func() { c.stop(t) })
 	for i := range servers {
 		l, err := net.Listen("tcp", "127.0.0.1:0")
-		if err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, err)
 		c.streams = append(c.streams, streamOf(l))
 		c.open(t, i)
 		if i == 0 {
@@ -473,9 +470,7 @@ func (c *cluster) open(t *testing.T, i int) {
 		Heartbeat: 10 * time.Second, // a loaded machine is no reason for an election
 		Fatal:     func(err error) { t.Errorf("server %d cannot go on: %v", i, err) },
 	})
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	c.nodes = append(c.nodes, n)
 }
 
@@ -493,9 +488,7 @@ func (c *cluster) lead(t *testing.T) {
 	})
 	var err error
 	c.front, err = server.New(server.Config{Regions: []string{region}, Timeout: 10 * time.Minute, Log: slog.New(slog.DiscardHandler)}, c.leader, registry(), server.Signed(&auth.Verifier{Lookup: Subject{Account: account}.lookup}))
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 }
 
 func (c *cluster) stop(t *testing.T) {
@@ -513,9 +506,7 @@ func (c *cluster) restart(t *testing.T) {
 	c.stop(t)
 	for i, s := range c.streams {
 		l, err := net.Listen("tcp", s.Addr().String())
-		if err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, err)
 		c.streams[i] = streamOf(l)
 		c.open(t, i)
 	}
@@ -526,9 +517,7 @@ func (c *cluster) restart(t *testing.T) {
 func (c *cluster) digests(t *testing.T) (out [][sha256.Size]byte) {
 	t.Helper()
 	v, err := c.leader.Read(t.Context())
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	for _, n := range c.nodes {
 		testkit.Wait(t, 3*time.Minute, "all servers to have it all", func() bool { return n.Stale().Version().Rev >= v.Version().Rev })
 		r, w := io.Pipe()
@@ -558,9 +547,7 @@ var errorCode = regexp.MustCompile(`<Code>([^<]*)</Code><Message>([^<]*)`)
 func (c *cluster) grow(t *testing.T, name string, most int, form func(store.View, int) url.Values) {
 	t.Helper()
 	a, err := registry().Find(wire.EC2, name)
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	for n := most; n > 0; n = n * 9 / 10 {
 		begun := time.Now()
 		code, message := c.send(t, a, form(c.leader.Stale(), n))
@@ -584,9 +571,7 @@ func (c *cluster) send(t *testing.T, a *wire.Action[*action.Call], form url.Valu
 	r := httptest.NewRequest(http.MethodPost, "/?Action="+a.Name+"&Version="+a.Of.Version, strings.NewReader(body))
 	r.Header.Set("Content-Type", "application/x-www-form-urlencoded")
 	signer := &auth.Signer{AccessKey: accessKey, Secret: secret, Region: region, Service: a.Of.Name}
-	if err := signer.Sign(r, []byte(body), time.Now()); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, signer.Sign(r, []byte(body), time.Now()))
 	w := httptest.NewRecorder()
 	c.front.ServeHTTP(w, r)
 	if w.Code == http.StatusOK {
@@ -604,9 +589,7 @@ func (c *cluster) send(t *testing.T, a *wire.Action[*action.Call], form url.Valu
 func TestALaunchThatIsTooLargeIsRefusedAtOnce(t *testing.T) {
 	b := Subject{Registry: registry(), DB: newDB, Account: account, Region: region}.bench(t)
 	a, err := b.Registry.Find(wire.EC2, "RunInstances")
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	form := url.Values{"ImageId": {image}, "InstanceType": {"t3.nano"}, "MinCount": {"1000"}, "MaxCount": {"1000"}}
 	if got := b.signed(a, fullTags(form, "instance", "volume", "network-interface")); got.code != "InsufficientInstanceCapacity" {
 		t.Errorf("one that only finds no room: %d %s", got.status, got.text)

@@ -13,6 +13,7 @@ import (
 	"golang.org/x/tools/go/packages"
 
 	"github.com/micacloud/mica/controlplane/api/wire/gen/members"
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 const (
@@ -26,9 +27,7 @@ func TestEveryMemberIsClassified(t *testing.T) {
 	read, generated := loadHandlers(t)
 	for service := range registry().Services() {
 		list, err := members.Read(service.Name)
-		if err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, err)
 		c := &memberCheck{
 			t: t, service: service.Name, scope: generated[service.Name].Scope(), read: read[service.Name],
 			list: list, classes: list.Classes(), visited: map[string]bool{}, whole: map[string]bool{},

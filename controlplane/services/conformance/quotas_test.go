@@ -14,6 +14,7 @@ import (
 	"github.com/micacloud/mica/controlplane/compute/quota"
 	"github.com/micacloud/mica/controlplane/services"
 	"github.com/micacloud/mica/controlplane/services/ec2"
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 const allRegions = "For all regions; set it in the first one"
@@ -115,16 +116,12 @@ func TestQuotasPage(t *testing.T) {
 
 	file := filepath.Join("..", "..", "..", "docs", "reference", "quotas.md")
 	have, err := os.ReadFile(file)
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	want := withTable(t, string(have), "capacity quotas", quotaTable(capacity))
 	want = withTable(t, want, "other quotas", quotaTable(others))
 
 	if os.Getenv("MICA_UPDATE") != "" {
-		if err := os.WriteFile(file, []byte(want), 0o644); err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, os.WriteFile(file, []byte(want), 0o644))
 	} else if string(have) != want {
 		t.Error("docs/reference/quotas.md does not list the quotas that the services have: run make docs")
 	}

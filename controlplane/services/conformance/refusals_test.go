@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/micacloud/mica/controlplane/api/auth"
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 func plainBench(t *testing.T) (Subject, *bench) {
@@ -92,9 +93,7 @@ func TestUnimplementedMembers(t *testing.T) {
 		{"iam", "CreateLoginProfile", "", "ValidationError", "Password"},
 	} {
 		a, err := s.Registry.Find(s.Registry.Service(c.service), c.action)
-		if err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, err)
 		if got := b.ask(a, b.signer(a), written(a.Of, c.request)); got.code != c.code || !strings.Contains(got.text, c.says) {
 			t.Errorf("%s %s: got %s, want %q with %q", c.action, c.request, got.text, c.code, c.says)
 		}
@@ -108,9 +107,7 @@ func (b *bench) sendRaw(signs, method, target, body string, head ...string) *htt
 		r.Header.Set(head[i], head[i+1])
 	}
 	signer := auth.Signer{AccessKey: accessKey + account, Secret: secret, Region: region, Service: signs}
-	if err := signer.Sign(r, []byte(body), time.Now()); err != nil {
-		b.t.Fatal(err)
-	}
+	require.NoError(b.t, signer.Sign(r, []byte(body), time.Now()))
 	w := httptest.NewRecorder()
 	b.server.ServeHTTP(w, r)
 	return w

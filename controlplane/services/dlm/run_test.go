@@ -18,6 +18,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/aws/apierr"
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 const (
@@ -53,17 +54,13 @@ func newCloud(t *testing.T) *cloud {
 
 func (c *cloud) update(fn func(tx *store.Tx) error) {
 	c.t.Helper()
-	if err := c.db.Update(context.Background(), store.Meta{}, fn); err != nil {
-		c.t.Fatal(err)
-	}
+	require.NoError(c.t, c.db.Update(context.Background(), store.Meta{}, fn))
 }
 
 func (c *cloud) call(service string, r *wire.Request, name string) error {
 	c.t.Helper()
 	a, err := c.Registry.Find(c.Registry.Service(service), name)
-	if err != nil {
-		c.t.Fatal(err)
-	}
+	require.NoError(c.t, err)
 	in, err := a.Read(r)
 	if err != nil {
 		return err
@@ -80,18 +77,14 @@ func (c *cloud) iam(name, form string) {
 	if err == nil {
 		err = c.call("iam", &wire.Request{Protocol: c.Registry.Service("iam").Protocols[0], Form: values}, name)
 	}
-	if err != nil {
-		c.t.Fatal(err)
-	}
+	require.NoError(c.t, err)
 }
 
 // policy makes one of a schedule.
 func (c *cloud) policy(schedule string) string {
 	c.t.Helper()
 	body := `{"ExecutionRoleArn": "` + role + `", "Description": "nightly", "State": "ENABLED", "PolicyDetails": {"ResourceTypes": ["VOLUME"], "TargetTags": [{"Key": "team", "Value": "a"}], "Schedules": [` + schedule + `]}}`
-	if err := c.call("dlm", &wire.Request{Protocol: c.Registry.Service("dlm").Protocols[0], Document: []byte(body)}, "CreateLifecyclePolicy"); err != nil {
-		c.t.Fatal(err)
-	}
+	require.NoError(c.t, c.call("dlm", &wire.Request{Protocol: c.Registry.Service("dlm").Protocols[0], Document: []byte(body)}, "CreateLifecyclePolicy"))
 	for p := range store.LifecyclePolicies.List(c.db.Stale()) {
 		return p.ID
 	}
@@ -102,9 +95,7 @@ func (c *cloud) policy(schedule string) string {
 func (c *cloud) run(id string, now time.Time) time.Duration {
 	c.t.Helper()
 	wait, err := c.Do(context.Background(), c.db, id, now)
-	if err != nil {
-		c.t.Fatal(err)
-	}
+	require.NoError(c.t, err)
 	c.update(func(tx *store.Tx) error {
 		for _, s := range slices.Collect(store.SnapshotsByBusy.All(tx, host)) {
 			if s.State != model.SnapshotPending {

@@ -24,6 +24,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/hostagent/storage/snapshot"
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 	"github.com/micacloud/mica/proto/agentpb"
 )
@@ -93,16 +94,12 @@ func TestBlocksWithBoto3(t *testing.T) {
 		return errors.Join(store.AccessKeys.Put(tx, &model.AccessKey{ID: "AKME", Secret: "secret", Account: me, User: "root"}),
 			store.Hosts.Put(tx, &model.Host{ID: host, Region: region, Zone: region + "a", Up: true, Repository: "repo-1"}))
 	})
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	registry := services.New(services.Config{
 		EC2: ec2.Deps{Regions: []ec2.Region{{Name: region, Zones: []ec2.Zone{{Name: region + "a", ID: "euc1-az1"}}}}}, Env: kit.Env{Command: a.command},
 	}).Registry
 	s, err := server.New(server.Config{Regions: []string{region}, Log: slog.New(slog.DiscardHandler)}, db, registry, server.Signed(&auth.Verifier{Lookup: auth.FromStore(db)}))
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	web := httptest.NewServer(s)
 	defer web.Close()
 	ctx, stop := context.WithCancel(t.Context())
@@ -152,18 +149,14 @@ func TestAbandonedUploads(t *testing.T) {
 		report := lifecycle.SnapshotReport{ID: id, State: model.SnapshotPending, Written: tx.Now().Add(time.Minute)}
 		return errors.Join(lifecycle.ReportSnapshot(tx, host, report), lifecycle.AbandonUpload(tx, id, tx.Now().Add(59*time.Minute)))
 	})
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	if s := store.Snapshots.Get(db.Stale(), id); !s.Open() {
 		t.Errorf("it is given up too early: %+v", s)
 	}
 	err = db.Update(t.Context(), store.Meta{}, func(tx *store.Tx) error {
 		return lifecycle.AbandonUpload(tx, id, tx.Now().Add(2*time.Hour))
 	})
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	if s := store.Snapshots.Get(db.Stale(), id); s.State != model.SnapshotError || !strings.Contains(s.Message, "no blocks") {
 		t.Errorf("it is not given up: %+v", s)
 	}

@@ -9,15 +9,14 @@ import (
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 // about returns what a request is about, as policies see it.
 func (c *cloud) about(name string, params ...string) []wire.Resource {
 	c.t.Helper()
 	a, err := c.reg.Find(wire.EC2, name)
-	if err != nil {
-		c.t.Fatal(err)
-	}
+	require.NoError(c.t, err)
 	form, _ := url.ParseQuery(wire.EC2.Minimal[name])
 	for n := 0; n < len(params); n += 2 {
 		form.Set(params[n], params[n+1])

@@ -9,6 +9,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/aws/apierr"
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 // Images say how their guests start, and guests that need UEFI go where it is.
@@ -16,9 +17,7 @@ func TestBootMode(t *testing.T) {
 	c := newCloud(t)
 	image := func(mode string) string {
 		id, err := c.register(ec2.LocalImage{Owner: model.Owned{Account: me, Region: region}, Name: "boots by " + mode, Digest: strings.Repeat("c", 64), VirtualBytes: 1 << 30, BootMode: mode})
-		if err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, err)
 		return id
 	}
 	uefi, either := image("uefi"), image("uefi-preferred")
@@ -93,9 +92,7 @@ func TestTPMAndSecureBoot(t *testing.T) {
 	}
 	in.BootMode = "uefi"
 	id, err := c.register(in)
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	if i := ok[gen.DescribeImagesResult](c, "DescribeImages", "Filter.1.Name", "tpm-support", "Filter.1.Value.1", "v2.0").Images; len(i) != 1 || *i[0].TpmSupport != "v2.0" {
 		t.Errorf("%+v", i)
 	}

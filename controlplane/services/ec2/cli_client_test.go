@@ -14,6 +14,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/controlplane/tenancy/billing/commitment"
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
@@ -40,9 +41,7 @@ func TestEveryActionByCLI(t *testing.T) {
 	c.retains(model.RetainImages, "keep")
 	c.retains(model.RetainVolumes, "keep")
 	key := filepath.Join(t.TempDir(), "key.pub")
-	if err := os.WriteFile(key, []byte("ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIJ3o5c9QdVY0rVqGQ0yk1sW6a0h0o0cP1kXhXl4m7Z2b me@here"), 0o600); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, os.WriteFile(key, []byte("ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIJ3o5c9QdVY0rVqGQ0yk1sW6a0h0o0cP1kXhXl4m7Z2b me@here"), 0o600))
 	own := model.Owned{Account: me, Region: region}
 	balancer := &model.LoadBalancer{ID: own.ARNOf("elasticloadbalancing", "loadbalancer/net/offered/0123456789abcdef"), Owned: own, Type: model.BalancerNetwork}
 	c.update(func(tx *store.Tx) error { return store.LoadBalancers.Put(tx, balancer) })
@@ -80,8 +79,6 @@ func (c *cloud) scriptWithResources(t *testing.T) string {
 	if err == nil {
 		err = os.WriteFile(file, append(script, strings.Join(resources.Section("cli"), "\n")...), 0o600)
 	}
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	return file
 }

@@ -32,6 +32,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/aws/ids"
 	"github.com/micacloud/mica/internal/crypto/vpnca"
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
@@ -48,9 +49,7 @@ const (
 func succeeds[T any](t *testing.T) func(T, error) T {
 	return func(value T, err error) T {
 		t.Helper()
-		if err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, err)
 		return value
 	}
 }
@@ -317,9 +316,7 @@ func (c *cloud) clientVPNValues(t *testing.T) []string {
 		return errors.Join(store.Certificates.Put(tx, certificate), store.ClientVPNEndpoints.Put(tx, e), store.ClientVPNNodes.Put(tx, node))
 	})
 	list := filepath.Join(t.TempDir(), "crl.pem")
-	if err := os.WriteFile(list, []byte(succeeds[string](t)(ca.RevocationList("1f"))), 0o600); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, os.WriteFile(list, []byte(succeeds[string](t)(ca.RevocationList("1f"))), 0o600))
 	return []string{"vpn_certificate=" + certificate.ID, "running_vpn=" + e.ID, "crl_file=" + list}
 }
 

@@ -9,6 +9,7 @@ import (
 	"github.com/micacloud/mica/controlplane/services/ec2"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 // deviceMapping returns the parameters of the nth block device mapping. members are names and values in turn.
@@ -95,9 +96,7 @@ func TestDefaultRootSize(t *testing.T) {
 		name := "disk-" + strconv.FormatInt(x.diskGiB, 10)
 		owner := model.Owned{Account: me, Region: region}
 		id, err := c.register(ec2.LocalImage{Owner: owner, Name: name, Digest: name, VirtualBytes: x.diskGiB << 30, RootGiB: 8})
-		if err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, err)
 		if got := c.shown(c.running(append(x.params, "ImageId", id)...)); got != x.want {
 			t.Errorf("%s with %q gave %s, want %s", name, x.params, got, x.want)
 		}

@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"github.com/micacloud/mica/controlplane/services/servicetest/resources"
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 // TestDocumentedFilters: each filter that AWS documents for an action is known, with a value
@@ -17,9 +18,7 @@ func TestDocumentedFilters(t *testing.T) {
 	c.running()
 	c.askSpot()
 	file, err := os.ReadFile(filepath.Join("testdata", "filters.txt"))
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	documented := map[string][]string{}
 	for _, line := range append(strings.Split(string(file), "\n"), resources.Section("filters")...) {
 		if f := strings.Fields(line); len(f) > 0 && f[0] != "#" {

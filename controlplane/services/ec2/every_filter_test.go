@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"github.com/micacloud/mica/controlplane/services/ec2/vpc"
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 // TestEveryFilterWithBoto3 asks with Amazon's own client by every filter that a Describe of
@@ -15,9 +16,7 @@ import (
 // that the script has no value for fails it.
 func TestEveryFilterWithBoto3(t *testing.T) {
 	names, err := json.Marshal(vpc.FilterNames())
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	c, address := serveCloud(t)
 	cmd := exec.Command(python(t), filepath.Join("testdata", "every_filter.py"), address, c.image, string(names))
 	cmd.Env = append(clientEnv(t), "AWS_MAX_ATTEMPTS=1")

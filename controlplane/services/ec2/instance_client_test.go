@@ -19,6 +19,7 @@ import (
 	"github.com/micacloud/mica/controlplane/compute/lifecycle"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 // serveCloud answers the API of a cloud over HTTP, with hosts that do at once what they
@@ -35,9 +36,7 @@ func serveCloud(t *testing.T) (c *cloud, address string) {
 	})
 	cfg := server.Config{Regions: []string{region}, Log: slog.New(slog.NewTextHandler(io.Discard, nil))}
 	s, err := server.New(cfg, c.db, c.reg, server.Signed(&auth.Verifier{Lookup: auth.FromStore(c.db)}))
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	front := httptest.NewServer(s)
 	t.Cleanup(front.Close)
 	ctx, stop := context.WithCancel(context.Background())

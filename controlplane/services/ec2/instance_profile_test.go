@@ -8,6 +8,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 // profiles makes instance profiles, each with a role of its name; "bare" has none.
@@ -28,9 +29,7 @@ func (c *cloud) profiles(names ...string) {
 		}
 		return nil
 	})
-	if err != nil {
-		c.t.Fatal(err)
-	}
+	require.NoError(c.t, err)
 }
 
 func TestInstanceProfiles(t *testing.T) {

@@ -13,6 +13,7 @@ import (
 	"github.com/micacloud/mica/controlplane/compute/lifecycle"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 func mustPrefix(s string) netip.Prefix { return netip.MustParsePrefix(s) }
@@ -394,9 +395,7 @@ func BenchmarkDescribe1000Instances(b *testing.B) {
 	}
 	for b.Loop() {
 		out, _, err := c.raw("DescribeInstances", "MaxResults", "1000")
-		if err != nil {
-			b.Fatal(err)
-		}
+		require.NoError(b, err)
 		if page := out.AppendXML(nil); len(page) < 1_000_000 {
 			b.Fatalf("a page of %d bytes", len(page))
 		}

@@ -11,6 +11,7 @@ import (
 	"github.com/micacloud/mica/controlplane/services/ec2"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 const oddType = "custom.3cpu-1500mib"
@@ -112,9 +113,7 @@ func TestOperatorLimitsCustomTypes(t *testing.T) {
 	for rules, says := range map[string]string{"{enabled: false}": "turned custom types off", "{max_memory_mib_per_vcpu: 499}": "499 MiB"} {
 		file, types := filepath.Join(t.TempDir(), "types.yaml"), ec2.StandardTypes()
 		text := "custom_types: " + rules + "\ntypes: [{name: custom.1cpu-1gib, vcpus: 1, memory_mib: 1024}]"
-		if err := errors.Join(os.WriteFile(file, []byte(text), 0o600), types.AddFile(file)); err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, errors.Join(os.WriteFile(file, []byte(text), 0o600), types.AddFile(file)))
 		c := newCloudWith(t, types)
 		c.fails("InvalidParameterValue", says, "RunInstances", c.launch("InstanceType", oddType)...)
 		c.run("InstanceType", "custom.1cpu-1gib") // the operator's own types are exempt

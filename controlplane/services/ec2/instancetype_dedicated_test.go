@@ -12,6 +12,7 @@ import (
 	"github.com/micacloud/mica/controlplane/services/ec2"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 const pinnedType = "d1.large"
@@ -23,9 +24,7 @@ func dedicatedCloud(t *testing.T) *cloud {
 		{Name: "d1.xlarge", VCPUs: 4, MemoryMiB: 4096, Dedicated: true},
 		{Name: "d1.gpu", VCPUs: 2, MemoryMiB: 1024, Dedicated: true, Devices: map[string]int{"gpu": 1}},
 	} {
-		if err := types.Add(it); err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, types.Add(it))
 	}
 	return newCloudWith(t, types)
 }

@@ -13,6 +13,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
 	"github.com/micacloud/mica/controlplane/api/wire/gen/models"
 	"github.com/micacloud/mica/controlplane/services/ec2"
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 func TestStandardTypes(t *testing.T) {
@@ -41,9 +42,7 @@ func TestStandardFamiliesAreComplete(t *testing.T) {
 	if err == nil {
 		err = json.Unmarshal(text, &model)
 	}
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 
 	types, amazons, families := ec2.StandardTypes(), model.Shapes["InstanceType"].Enum, map[string]bool{}
 	for _, it := range types.All() {
@@ -66,18 +65,12 @@ func TestStandardFamiliesAreComplete(t *testing.T) {
 func TestTypesFile(t *testing.T) {
 	write := func(text string) string {
 		file := filepath.Join(t.TempDir(), "types.yaml")
-		if err := os.WriteFile(file, []byte(text), 0o600); err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, os.WriteFile(file, []byte(text), 0o600))
 		return file
 	}
 	types := ec2.StandardTypes()
-	if err := types.AddFile(write("types:\n- name: x1.tiny\n  vcpus: 1\n  memory_mib: 128\n- {name: t3.micro, vcpus: 1, memory_mib: 256, network: slow}\n")); err != nil {
-		t.Fatal(err)
-	}
-	if err := types.AddFile(write(`{"types": [{"name": "x1.json", "vcpus": 3, "memory_mib": 128, "ebs": {"baseline_mbps": 8}}]}`)); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, types.AddFile(write("types:\n- name: x1.tiny\n  vcpus: 1\n  memory_mib: 128\n- {name: t3.micro, vcpus: 1, memory_mib: 256, network: slow}\n")))
+	require.NoError(t, types.AddFile(write(`{"types": [{"name": "x1.json", "vcpus": 3, "memory_mib": 128, "ebs": {"baseline_mbps": 8}}]}`)))
 	if it := types.Get("x1.tiny"); it == nil || it.ThreadsPer != 1 || it.Arch != "x86_64" || it.Interfaces != 2 {
 		t.Errorf("x1.tiny: %+v", it)
 	}
@@ -205,9 +198,7 @@ func TestOfferings(t *testing.T) {
 // TestOperatorsTypeRuns launches a type that EC2 does not have.
 func TestOperatorsTypeRuns(t *testing.T) {
 	types := ec2.StandardTypes()
-	if err := types.Add(ec2.InstanceType{Name: "lab1.tiny", VCPUs: 1, MemoryMiB: 256}); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, types.Add(ec2.InstanceType{Name: "lab1.tiny", VCPUs: 1, MemoryMiB: 256}))
 	c := newCloudWith(t, types)
 	if i := c.describe(c.run("InstanceType", "lab1.tiny")); *i.InstanceType != "lab1.tiny" || *i.CpuOptions.CoreCount != 1 {
 		t.Errorf("%+v", i)

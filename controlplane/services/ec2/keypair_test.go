@@ -17,10 +17,12 @@ import (
 	"strings"
 	"testing"
 
+	"golang.org/x/crypto/ssh"
+
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
 	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
-	"golang.org/x/crypto/ssh"
 )
 
 func colons(sum []byte) string {
@@ -56,13 +58,9 @@ func TestCreateKeyPairPEM(t *testing.T) {
 				t.Errorf("PEM of type %s", block.Type)
 			}
 			key, err := x509.ParsePKCS1PrivateKey(block.Bytes)
-			if err != nil {
-				t.Fatal(err)
-			}
+			require.NoError(t, err)
 			der, err := x509.MarshalPKCS8PrivateKey(key)
-			if err != nil {
-				t.Fatal(err)
-			}
+			require.NoError(t, err)
 			sum := sha1.Sum(der)
 			want = colons(sum[:])
 		} else { // as "ssh-keygen -l", with padding and without its prefix
@@ -100,9 +98,7 @@ func ppkParts(t *testing.T, text string) (algorithm, comment string, public, pri
 			body += next("")
 		}
 		raw, err := base64.StdEncoding.DecodeString(body)
-		if err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, err)
 		return raw
 	}
 	algorithm = next("PuTTY-User-Key-File-3: ")
@@ -140,21 +136,15 @@ func TestPuTTYReadsPPK(t *testing.T) {
 	for _, kind := range []string{"rsa", "ed25519"} {
 		k := ok[gen.KeyPair](c, "CreateKeyPair", "KeyName", kind, "KeyType", kind, "KeyFormat", "ppk")
 		file := filepath.Join(t.TempDir(), "key.ppk")
-		if err := os.WriteFile(file, []byte(*k.KeyMaterial), 0o600); err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, os.WriteFile(file, []byte(*k.KeyMaterial), 0o600))
 		out, err := exec.Command("puttygen", file, "-O", "private-openssh", "-o", file+".pem").CombinedOutput()
 		if err != nil {
 			t.Fatalf("%s: %v %s", kind, err, out)
 		}
 		raw, err := os.ReadFile(file + ".pem")
-		if err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, err)
 		signer, err := ssh.ParsePrivateKey(raw)
-		if err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, err)
 		if _, pub := publicKey(c, kind); string(pub.Marshal()) != string(signer.PublicKey().Marshal()) {
 			t.Errorf("%s: PuTTY reads another key", kind)
 		}
@@ -168,14 +158,10 @@ func TestImportKeyPair(t *testing.T) {
 	c := newCloud(t)
 	made := ok[gen.KeyPair](c, "CreateKeyPair", "KeyName", "made")
 	signer, err := ssh.ParseRawPrivateKey([]byte(*made.KeyMaterial))
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	key := signer.(*rsa.PrivateKey)
 	der, err := x509.MarshalPKIXPublicKey(&key.PublicKey)
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	pub, _ := ssh.NewPublicKey(&key.PublicKey)
 	line := strings.TrimSpace(string(ssh.MarshalAuthorizedKey(pub)))
 	blob := base64.StdEncoding.EncodeToString(pub.Marshal())
@@ -232,13 +218,9 @@ func TestSSHKeygenAgrees(t *testing.T) {
 	for _, kind := range []string{"rsa", "ed25519"} {
 		k := ok[gen.KeyPair](c, "CreateKeyPair", "KeyName", kind, "KeyType", kind)
 		file := filepath.Join(t.TempDir(), "key")
-		if err := os.WriteFile(file, []byte(*k.KeyMaterial), 0o600); err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, os.WriteFile(file, []byte(*k.KeyMaterial), 0o600))
 		out, err := exec.Command("ssh-keygen", "-y", "-f", file).Output()
-		if err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, err)
 		info, _ := publicKey(c, kind)
 		if got := strings.Fields(string(out)); got[0]+" "+got[1] != strings.Join(strings.Fields(*info.PublicKey)[:2], " ") {
 			t.Errorf("%s: ssh-keygen has %q, we have %q", kind, out, *info.PublicKey)

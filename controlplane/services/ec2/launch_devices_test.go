@@ -15,13 +15,12 @@ import (
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/schema"
 	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 func typesFrom(t *testing.T, text string) (*ec2.TypeTable, error) {
 	file, types := filepath.Join(t.TempDir(), "types.yaml"), ec2.StandardTypes()
-	if err := os.WriteFile(file, []byte(text), 0o600); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, os.WriteFile(file, []byte(text), 0o600))
 	return types, types.AddFile(file)
 }
 
@@ -34,9 +33,7 @@ types:
 - {name: g4dn.metal, vcpus: 4, memory_mib: 8192, devices: {t4: 3}}
 - {name: z1.large, vcpus: 2, memory_mib: 4096, devices: {zigbee: 1}}
 - {name: f1.large, vcpus: 2, memory_mib: 4096, devices: {fpga: 1}}`)
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	c := newCloudWith(t, types)
 	c.host("host-a2", zoneA, 8, 16384)
 	c.update(func(tx *store.Tx) error {

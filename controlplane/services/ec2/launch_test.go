@@ -12,6 +12,7 @@ import (
 	"github.com/micacloud/mica/controlplane/services/ec2"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 func b64(s string) string { return base64.StdEncoding.EncodeToString([]byte(s)) }
@@ -34,9 +35,7 @@ func TestUsualType(t *testing.T) {
 	small := func(names ...string) *ec2.TypeTable {
 		types := &ec2.TypeTable{}
 		for _, n := range names {
-			if err := types.Add(ec2.InstanceType{Name: n, VCPUs: 1, MemoryMiB: 1740}); err != nil {
-				t.Fatal(err)
-			}
+			require.NoError(t, types.Add(ec2.InstanceType{Name: n, VCPUs: 1, MemoryMiB: 1740}))
 		}
 		return types
 	}
@@ -389,18 +388,14 @@ func TestNoDefaultVPC(t *testing.T) {
 func TestReplayShowsTheReservationAsItIs(t *testing.T) {
 	c := newCloud(t)
 	out, made, err := c.raw("RunInstances", c.launch("ClientToken", "tok", "MinCount", "2", "MaxCount", "2")...)
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	res := any(out).(*gen.Reservation)
 	if made != *res.ReservationId {
 		t.Fatalf("the handler left %q, made %s", made, *res.ReservationId)
 	}
 	c.report(*res.Instances[1].InstanceId, model.PhaseRunning, "")
 	a, err := c.reg.Find(wire.EC2, "RunInstances")
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	call := &action.Call{Context: t.Context(), Account: me, Region: region, Tx: c.db.Stale().ReadOnly()}
 	again, ok, err := a.Replay(call, made)
 	if !ok || err != nil {

@@ -20,6 +20,7 @@ import (
 	"github.com/micacloud/mica/controlplane/services/sts"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
@@ -40,18 +41,14 @@ func serve(t *testing.T) string {
 			store.AccessKeys.Put(tx, &model.AccessKey{ID: "AKIAEXAMPLE", Secret: "secret", Account: botoAccount, User: "root"}),
 			ec2.EnsureAccountNetwork(tx, botoAccount, botoRegion, []string{botoRegion + "a", botoRegion + "b"}))
 	})
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	r := kit.Install(kit.Env{}, iam.New, sts.New, ec2.With(ec2.Deps{
 		Regions:    []ec2.Region{{Name: botoRegion, Endpoint: "mica.example", Zones: []ec2.Zone{{Name: botoRegion + "a", ID: "euc1-az1"}, {Name: botoRegion + "b", ID: "euc1-az2"}}}},
 		PublicPool: netip.MustParsePrefix("100.127.0.0/24"),
 	})).Registry
 	cfg := server.Config{Regions: []string{botoRegion}, Log: slog.New(slog.NewTextHandler(io.Discard, nil))}
 	s, err := server.New(cfg, db, r, server.Signed(&auth.Verifier{Lookup: auth.FromStore(db)}))
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	front := httptest.NewServer(s)
 	t.Cleanup(front.Close)
 	return front.URL

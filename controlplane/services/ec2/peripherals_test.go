@@ -11,6 +11,7 @@ import (
 	"github.com/micacloud/mica/controlplane/services/ec2"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 // givesPeripherals upgrades all hosts.
@@ -32,9 +33,7 @@ func (c *cloud) iso() string {
 	id, err := c.register(ec2.LocalImage{
 		Owner: model.Owned{Account: me, Region: region}, Name: "installer", Digest: strings.Repeat("d", 64), VirtualBytes: 3 << 29, ISO: true, BootMode: "uefi-preferred",
 	})
-	if err != nil {
-		c.t.Fatal(err)
-	}
+	require.NoError(c.t, err)
 	return id
 }
 
@@ -212,9 +211,7 @@ func TestAHybridISOThatIsImportedAgain(t *testing.T) {
 	}
 	// The previous release imported it as a disk. That image stays a disk.
 	disk, err := again("live", false)
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	if id, err := again("live", true); id != disk || err != nil || c.layout(disk) != "/dev/xvda:2*" {
 		t.Errorf("importing it again returned %q, %v, and the image has %s", id, err, c.layout(disk))
 	}

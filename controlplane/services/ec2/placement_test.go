@@ -12,6 +12,7 @@ import (
 	"github.com/micacloud/mica/controlplane/services/ec2"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 // fleet adds hosts to zone a: host-a2 to host-aN, each in a rack of its own.
@@ -459,9 +460,7 @@ func TestStartWhereTheReservationIsNot(t *testing.T) {
 // reserved capacity too.
 func TestTypesMayNeedKVM(t *testing.T) {
 	types := ec2.StandardTypes()
-	if err := types.Add(ec2.InstanceType{Name: "fast.small", VCPUs: 1, MemoryMiB: 512, Accel: "kvm"}); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, types.Add(ec2.InstanceType{Name: "fast.small", VCPUs: 1, MemoryMiB: 512, Accel: "kvm"}))
 	if err := types.Add(ec2.InstanceType{Name: "odd.small", VCPUs: 1, MemoryMiB: 512, Accel: "magic"}); err == nil {
 		t.Error("any acceleration is taken")
 	}

@@ -8,6 +8,7 @@ import (
 	"github.com/micacloud/mica/controlplane/services/ec2"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 // What is counted by indexes is what one finds by looking at each row.
@@ -31,9 +32,7 @@ func TestUsageIsWhatThereIs(t *testing.T) {
 		}
 		return nil
 	})
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	v := db.Stale()
 	vcpus, gib := 0, 0
 	for i := range store.Instances.List(v) {

@@ -8,15 +8,14 @@ import (
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/guest/uefivars"
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 // An image says what its guests' UEFI variables begin as, and an instance's host what they are.
 func TestUefiData(t *testing.T) {
 	c := newCloud(t)
 	packed, err := uefivars.Pack([]uefivars.Variable{{Name: uefivars.PlatformKey, Attributes: 0x27, Data: []byte("key")}})
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	data := base64.StdEncoding.EncodeToString(packed)
 	snapshot := *ok[gen.DescribeImagesResult](c, "DescribeImages", "ImageId.1", c.image).Images[0].BlockDeviceMappings[0].Ebs.SnapshotId
 	with := func(name, mode, data string) []string {

@@ -12,6 +12,7 @@ import (
 	"github.com/micacloud/mica/controlplane/services/servicetest"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 //go:embed testdata/client.py
@@ -28,9 +29,7 @@ func newCloud(t *testing.T) *servicetest.Cloud {
 		h.ID, h.Name, h.Zone = "host-2", "host-2", servicetest.Region+"b"
 		return errors.Join(store.Hosts.Put(tx, &h), store.Accounts.Put(tx, &model.Account{ID: servicetest.Account}))
 	})
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	return c
 }
 

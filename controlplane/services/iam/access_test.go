@@ -14,6 +14,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/aws/apierr"
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 // may asks whether a caller may do something. Resources are ARNs, or other actions before them.
@@ -93,9 +94,7 @@ func TestEndedKeys(t *testing.T) {
 	} {
 		k := model.AccessKey{ID: key, Secret: "s", Account: me, User: "root"}
 		end(&k)
-		if err := w.db.Update(context.Background(), store.Meta{}, func(tx *store.Tx) error { return store.AccessKeys.Put(tx, &k) }); err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, w.db.Update(context.Background(), store.Meta{}, func(tx *store.Tx) error { return store.AccessKeys.Put(tx, &k) }))
 		good := k.Good(time.Now())
 		if err := may(w, a, root, "ec2:StopInstances"); (err == nil) != good || err != nil && !apierr.Is(err, "AuthFailure") {
 			t.Errorf("%+v: %v", k, err)
@@ -146,9 +145,7 @@ func TestEveryActionSaysWhatItIsAbout(t *testing.T) {
 	about := func(name string, params ...string) []wire.Resource {
 		t.Helper()
 		a, err := w.reg.Find(w.reg.Service("iam"), name)
-		if err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, err)
 		form, _ := url.ParseQuery(a.Of.Minimal[name])
 		for n := 0; n < len(params); n += 2 {
 			form.Set(params[n], params[n+1])
@@ -189,9 +186,7 @@ func TestLastUsed(t *testing.T) {
 	w, noon := newWorld(t), time.Date(2026, 11, 21, 12, 0, 0, 0, time.UTC)
 	use := func(who action.Identity, at time.Time) {
 		t.Helper()
-		if err := w.db.Update(context.Background(), store.Meta{}, func(tx *store.Tx) error { return iam.Used(tx, who, at) }); err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, w.db.Update(context.Background(), store.Meta{}, func(tx *store.Tx) error { return iam.Used(tx, who, at) }))
 	}
 	const key = "AKIA" + me
 	used := func() *gen.AccessKeyLastUsed {

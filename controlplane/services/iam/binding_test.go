@@ -8,6 +8,7 @@ import (
 
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 // Trust belongs to a user and not to a name: in a trust policy of another account, in a key policy and in a grant.
@@ -29,9 +30,7 @@ func TestTrustFollowsTheUser(t *testing.T) {
 					r.Role.Trust, k.Policy, g.Grantee = strings.ReplaceAll(trusting(amy), "/", `\/`), keyPolicy(me, amy), amy
 					return errors.Join(store.Identities.Put(call.Tx, &r), store.KMSKeys.Put(call.Tx, &k), store.KMSGrants.Put(call.Tx, &g))
 				})
-				if err != nil {
-					t.Fatal(err)
-				}
+				require.NoError(t, err)
 			}
 			uses := func(user, stsCode, kmsCode string) {
 				t.Helper()
@@ -73,9 +72,7 @@ func TestDeletedRoleLeavesItsID(t *testing.T) {
 		k.Policy = keyPolicy(myARN+"role/r", session)
 		return store.KMSKeys.Put(call.Tx, &k)
 	})
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	c.do("iam:DeleteRole", args{"RoleName": "r"})
 	c.do("iam:CreateRole", args{"RoleName": "r", "AssumeRolePolicyDocument": trust})
 	if got := c.do("kms:GetKeyPolicy", args{"KeyId": key}); !strings.Contains(got, toJSON(keyPolicy(id, id+":s1"))) {

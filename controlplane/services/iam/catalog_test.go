@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"github.com/micacloud/mica/controlplane/services/iam/policy"
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 // Identities in existing clouds have these policies attached. testdata/aws_managed.tsv has their ARNs, ids, descriptions
@@ -14,9 +15,7 @@ import (
 func TestAWSManagedPoliciesStayAsReleased(t *testing.T) {
 	c := newCloud(t)
 	golden, err := os.ReadFile("testdata/aws_managed.tsv")
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	line := func(arn string) string {
 		p := c.do("iam:GetPolicy", args{"PolicyArn": arn})
 		document, _ := url.QueryUnescape(member(c.do("iam:GetPolicyVersion", args{"PolicyArn": arn, "VersionId": "v1"}), "Document"))
@@ -32,9 +31,7 @@ func TestAWSManagedPoliciesStayAsReleased(t *testing.T) {
 			now = append(now, line(arn)...)
 		}
 		golden = now
-		if err := os.WriteFile("testdata/aws_managed.tsv", golden, 0o644); err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, os.WriteFile("testdata/aws_managed.tsv", golden, 0o644))
 	}
 	for want := range strings.Lines(string(golden)) {
 		if arn, _, _ := strings.Cut(want, "\t"); line(arn) != want {

@@ -12,6 +12,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/aws/apierr"
 	"github.com/micacloud/mica/internal/crypto/seal"
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 const (
@@ -52,13 +53,9 @@ func (c cloud) want(code, name string, members args) string {
 	c.t.Helper()
 	service, short, _ := strings.Cut(name, ":")
 	a, err := c.Registry.Find(c.Registry.Service(service), short)
-	if err != nil {
-		c.t.Fatal(err)
-	}
+	require.NoError(c.t, err)
 	in := a.NewInput()
-	if err := json.Unmarshal([]byte(toJSON(members)), in); err != nil {
-		c.t.Fatal(err)
-	}
+	require.NoError(c.t, json.Unmarshal([]byte(toJSON(members)), in))
 	var out any
 	err = c.update(func(call *action.Call) (err error) {
 		out, err = c.Run(call, name, in)

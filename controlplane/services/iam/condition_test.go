@@ -13,6 +13,7 @@ import (
 	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/internal/aws/apierr"
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 // Each case has a Deny on one condition key, a request that it stops, and one that it does not.
@@ -104,9 +105,7 @@ func TestDelegatedSessions(t *testing.T) {
 	try := func(call *action.Call, d model.Delegation) error {
 		d.Service = cmp.Or(d.Service, "ec2.amazonaws.com")
 		inner, err := c.ActFor(t.Context(), call.Tx, call.Owner(), d, "arn:aws:dlm:r:"+me+":policy/p")
-		if err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, err)
 		return c.Require(inner, wire.Resource{ARN: "*", Action: "ec2:StopInstances"})
 	}
 	for range 2 { // the second time from the cache
@@ -142,9 +141,7 @@ func TestDelegatedSessions(t *testing.T) {
 		}
 		return nil
 	})
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 }
 
 // A session's token has its user's name, which may be another user's by now.

@@ -15,6 +15,7 @@ import (
 	"github.com/micacloud/mica/controlplane/services/kit/authref"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 func TestCallerKeysAreTheKeysThatAreSet(t *testing.T) {
@@ -25,9 +26,7 @@ func TestCallerKeysAreTheKeysThatAreSet(t *testing.T) {
 		return errors.Join(store.VPCs.Put(tx, &model.VPC{ID: "vpc-1", Owned: owner}), store.Instances.Put(tx, instance), store.Identities.Put(tx, user),
 			store.Interfaces.Put(tx, &model.Interface{ID: "eni-1", Owned: owner, VPC: "vpc-1", PrivateIP: netip.MustParseAddr("10.0.0.4")}))
 	})
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	session := &action.Session{Name: "s", MFA: time.Now(), Provider: "p", Instance: instance.ARN(), Tags: map[string]string{"team": "a"}}
 	for _, key := range []string{"aws:SourceIdentity", "id.example:sub", "id.example:aud", "id.example:amr"} { // as sts does
 		iam.SetSessionKey(session, key, "x")
@@ -36,9 +35,7 @@ func TestCallerKeysAreTheKeysThatAreSet(t *testing.T) {
 	for _, from := range []action.Identity{{From: "198.51.100.1", Agent: "cli", Referer: "https://example.org/", Via: "dlm.amazonaws.com"}, {From: "10.0.0.4", Endpoint: "vpce-1", VPC: "vpc-1"}} {
 		from.Account, from.User, from.Session = owner.Account, user.Name, session
 		_, keys, err := iam.CallerContext(&action.Call{Tx: db.Stale().ReadOnly(), Identity: from})
-		if err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, err)
 		set = set.With(keys)
 	}
 	keys := slices.Collect(maps.Keys(set))

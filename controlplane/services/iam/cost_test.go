@@ -11,6 +11,7 @@ import (
 	"github.com/micacloud/mica/controlplane/services/iam"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 // crowded has the user amy with some policies of 20 statements each, and besides her others with as
@@ -39,18 +40,14 @@ func crowded(t testing.TB, own, others int) *world {
 		}
 		return nil
 	})
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	return w
 }
 
 // stop asks whether amy may stop an instance of hers.
 func stop(t testing.TB, w *world, a *iam.Access) {
 	err := may(w, a, action.Identity{User: "amy"}, "ec2:StopInstances", wire.Resource{ARN: "arn:aws:ec2:north-1:111111111111:instance/i-19f", Keys: map[string][]string{"aws:ResourceTag/owner": {"amy"}}})
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 }
 
 // What others have costs a caller nothing, nor does a change of theirs.
@@ -80,9 +77,7 @@ func BenchmarkAccess(b *testing.B) {
 	b.Run("root", func(b *testing.B) {
 		w, a := crowded(b, 1, 0), &iam.Access{}
 		for b.Loop() {
-			if err := may(w, a, action.Identity{User: "root"}, "ec2:StopInstances"); err != nil {
-				b.Fatal(err)
-			}
+			require.NoError(b, may(w, a, action.Identity{User: "root"}, "ec2:StopInstances"))
 		}
 	})
 	for _, c := range []struct{ policies, others int }{{1, 0}, {1, 2000}, {50, 0}, {50, 200}} {

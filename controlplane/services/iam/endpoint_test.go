@@ -7,15 +7,14 @@ import (
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 // through returns a caller whose requests come through a new endpoint with the given policy statements.
 func (c cloud) through(service, statements string) cloud {
 	c.t.Helper()
 	e := &model.VPCEndpoint{ID: "vpce-1", VPC: "vpc-1", Service: service, Policy: `{"Version":"2012-10-17","Statement":[` + statements + `]}`}
-	if err := c.update(func(call *action.Call) error { return store.VPCEndpoints.Put(call.Tx, e) }); err != nil {
-		c.t.Fatal(err)
-	}
+	require.NoError(c.t, c.update(func(call *action.Call) error { return store.VPCEndpoints.Put(call.Tx, e) }))
 	c.who.Endpoint, c.who.VPC, c.who.From = e.ID, e.VPC, "10.0.0.5"
 	return c
 }

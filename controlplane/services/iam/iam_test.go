@@ -11,6 +11,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/wire/gen/iam"
 	"github.com/micacloud/mica/controlplane/compute/control"
 	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 const (
@@ -198,9 +199,7 @@ func TestAccessKeys(t *testing.T) {
 	if l := ok[iam.ListAccessKeysResponse](w, "ListAccessKeys"); len(l.AccessKeyMetadata) != 1 {
 		t.Errorf("the account's own keys are %v", l.AccessKeyMetadata)
 	}
-	if err := w.db.Update(context.Background(), store.Meta{}, func(tx *store.Tx) error { return control.RootAccount(tx, me, old, "s") }); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, w.db.Update(context.Background(), store.Meta{}, func(tx *store.Tx) error { return control.RootAccount(tx, me, old, "s") }))
 	if k, err := auth.FromStore(w.db)(context.Background(), old); k != nil || err != nil {
 		t.Errorf("a server that starts brings a deleted key back: %v, %v", k, err)
 	}

@@ -11,6 +11,7 @@ import (
 	"github.com/micacloud/mica/controlplane/services/iam"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 func TestPoliciesAreListedWithTheirKeys(t *testing.T) {
@@ -24,9 +25,7 @@ func TestPoliciesAreListedWithTheirKeys(t *testing.T) {
 	w.does("AttachUserPolicy", "UserName", "amy", "PolicyArn", "arn:aws:iam::"+me+":policy/start")
 	w.does("CreateRole", "RoleName", "r", "AssumeRolePolicyDocument", document(`"Action":"sts:AssumeRole","Principal":"*"`, "a:Trust"))
 	key := &model.KMSKey{ID: "k", Owned: model.Owned{Account: me}, Policy: document(`"Action":"kms:*","Principal":"*","Resource":"*"`, "a:Key")}
-	if err := w.db.Update(context.Background(), store.Meta{}, func(tx *store.Tx) error { return store.KMSKeys.Put(tx, key) }); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, w.db.Update(context.Background(), store.Meta{}, func(tx *store.Tx) error { return store.KMSKeys.Put(tx, key) }))
 	all := []string{"the inline policy stop of the user amy [a:Stop]", "the trust policy of the role r [a:Trust]",
 		"the managed policy start [a:Start]", "the policy of the key k [a:Key]"}
 	for account, want := range map[string][]string{"": all, me: all, "222222222222": nil} {

@@ -16,6 +16,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/aws/apierr"
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 func TestPasswords(t *testing.T) {
@@ -187,9 +188,7 @@ func TestFirstSignInCanSealASession(t *testing.T) {
 	w := newWorld(t)
 	w.does("CreateLoginProfile", "UserName", "root", "Password", "First-word-1")
 	who, err := iam.EnterConsole(t.Context(), w.db, iam.SignIn{Account: me, User: "root", Password: "First-word-1"})
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	if _, err := auth.SealSession(w.db.Stale(), who.Account, who.User, *who.Session); err != nil {
 		t.Error(err)
 	}
@@ -204,9 +203,7 @@ func TestSignInByAccountName(t *testing.T) {
 			store.Accounts.Put(tx, &model.Account{ID: namedLikeAlias, Name: "north"}),
 			store.Accounts.Put(tx, &model.Account{ID: namedLikeID, Name: team}))
 	})
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	w.refuses("EntityAlreadyExists", "team-a", "CreateAccountAlias", "AccountAlias", "team-a")
 	w.refuses("EntityAlreadyExists", team, "CreateAccountAlias", "AccountAlias", team)
 	for _, w.account = range []string{me, namedLikeAlias, namedLikeID, team} {

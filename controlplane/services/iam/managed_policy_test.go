@@ -12,6 +12,7 @@ import (
 	"github.com/micacloud/mica/controlplane/services/iam/policy"
 	"github.com/micacloud/mica/controlplane/services/kit/authref"
 	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 const awsPolicyARN = "arn:aws:iam::aws:policy/"
@@ -19,9 +20,7 @@ const awsPolicyARN = "arn:aws:iam::aws:policy/"
 // awsPolicies returns the ARNs of all AWS managed policies.
 func (c cloud) awsPolicies() (out []string) {
 	var page struct{ Policies []struct{ Arn string } }
-	if err := json.Unmarshal([]byte(c.do("iam:ListPolicies", args{"Scope": "AWS", "MaxItems": 1000})), &page); err != nil {
-		c.t.Fatal(err)
-	}
+	require.NoError(c.t, json.Unmarshal([]byte(c.do("iam:ListPolicies", args{"Scope": "AWS", "MaxItems": 1000})), &page))
 	for _, p := range page.Policies {
 		out = append(out, p.Arn)
 	}
@@ -132,9 +131,7 @@ func TestNewPoliciesWaitForTheUpgrade(t *testing.T) {
 	} {
 		a, _ := c.Registry.Find(c.Registry.Service("iam"), strings.TrimPrefix(name, "iam:"))
 		in := a.NewInput()
-		if err := json.Unmarshal([]byte(toJSON(members)), in); err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, json.Unmarshal([]byte(toJSON(members)), in))
 		err := c.update(func(call *action.Call) error {
 			_, err := a.Call(call, in)
 			return err

@@ -17,6 +17,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/crypto/pki"
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
@@ -34,9 +35,7 @@ func running(t *testing.T, c *servicetest.Cloud) string {
 		return errors.Join(lifecycle.ReportVolume(tx, "host-1", lifecycle.VolumeReport{ID: i.RootVolume, State: "created"}),
 			lifecycle.ReportBoot(tx, "host-1", lifecycle.BootReport{Instance: id, Epoch: i.Epoch, Phase: model.PhaseRunning}))
 	})
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	return id
 }
 
@@ -52,9 +51,7 @@ func TestKeysReachTheGuest(t *testing.T) {
 		}
 	}
 	ca, err := pki.Open(t.TempDir())
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	s, v := &instanceconnect.Signer{Authority: ca, Domain: "amazonaws.com"}, c.DB.Stale()
 	got, err := s.ForGuest(v, store.Instances.Get(v, id), time.Now())
 	if err != nil || len(got.Keys) != 2 || len(got.Staples) != 1 {
@@ -62,9 +59,7 @@ func TestKeysReachTheGuest(t *testing.T) {
 	}
 	dir := t.TempDir()
 	write := func(name string, b []byte) {
-		if err := os.WriteFile(filepath.Join(dir, name), b, 0o600); err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, os.WriteFile(filepath.Join(dir, name), b, 0o600))
 	}
 	openssl := func(want string, args ...string) {
 		t.Helper()

@@ -22,6 +22,7 @@ import (
 	"github.com/micacloud/mica/controlplane/services/instanceconnect"
 	"github.com/micacloud/mica/controlplane/services/servicetest"
 	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 // echo is a guest that says all again.
@@ -49,23 +50,15 @@ func TestTunnel(t *testing.T) {
 	dial := func(account, service, query string) (*websocket.Conn, *http.Response, error) {
 		t.Helper()
 		r, err := http.NewRequestWithContext(t.Context(), http.MethodGet, c.URL+"/openTunnel?"+query, nil)
-		if err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, err)
 		signer := auth.Signer{AccessKey: "AK" + account, Secret: "secret", Region: servicetest.Region, Service: service}
-		if err := signer.Presign(r, time.Now(), time.Minute); err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, signer.Presign(r, time.Now(), time.Minute))
 		return websocket.Dial(t.Context(), strings.Replace(r.URL.String(), "http", "ws", 1), nil) //nolint:bodyclose // the library closes it
 	}
 	const signs, to = "ec2-instance-connect", "&remotePort=22&privateIpAddress=10.0.0.5"
 	ws, _, err := dial(servicetest.Account, signs, "instanceConnectEndpointId="+endpoint+to+"&maxTunnelDuration=60")
-	if err != nil {
-		t.Fatal(err)
-	}
-	if err := ws.Write(t.Context(), websocket.MessageBinary, []byte("SSH-2.0")); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
+	require.NoError(t, ws.Write(t.Context(), websocket.MessageBinary, []byte("SSH-2.0")))
 	if _, got, err := ws.Read(t.Context()); err != nil || string(got) != "SSH-2.0" || asked != endpoint+" 10.0.0.5:22" {
 		t.Errorf("%q, %v, asked for %s", got, err, asked)
 	}
@@ -93,9 +86,7 @@ func TestSerialConsole(t *testing.T) {
 	id := running(t, c)
 	keyOf := func(seed byte) ssh.Signer {
 		s, err := ssh.NewSignerFromKey(ed25519.NewKeyFromSeed(append(make([]byte, 31), seed)))
-		if err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, err)
 		return s
 	}
 	c.CLI(servicetest.Account, "ec2-instance-connect", "send-serial-console-ssh-public-key", "--instance-id", id, "--ssh-public-key", string(ssh.MarshalAuthorizedKey(keyOf(1).PublicKey())))
@@ -103,9 +94,7 @@ func TestSerialConsole(t *testing.T) {
 	serial := &instanceconnect.SerialConsole{DB: store.DB(c.DB), HostKey: keyOf(0), Now: func() time.Time { return now }, Log: slog.New(slog.DiscardHandler),
 		Open: func(context.Context, string) (io.ReadWriteCloser, error) { return echo(), nil }}
 	l, err := net.Listen("tcp", "127.0.0.1:0")
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	ctx, cancel := context.WithCancel(t.Context())
 	done := make(chan error, 1)
 	go func() { done <- serial.Serve(ctx, l) }()
@@ -119,19 +108,13 @@ func TestSerialConsole(t *testing.T) {
 		return ssh.Dial("tcp", l.Addr().String(), &ssh.ClientConfig{User: user, Auth: []ssh.AuthMethod{ssh.PublicKeys(key)}, HostKeyCallback: ssh.FixedHostKey(keyOf(0).PublicKey())})
 	}
 	client, err := dial(id+".port0", keyOf(1))
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	defer client.Close()
 	session, err := client.NewSession()
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	in, _ := session.StdinPipe()
 	out, _ := session.StdoutPipe()
-	if err := errors.Join(session.RequestPty("xterm", 24, 80, nil), session.Shell()); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, errors.Join(session.RequestPty("xterm", 24, 80, nil), session.Shell()))
 	got := make([]byte, 6)
 	if _, err := io.WriteString(in, "login:"); err != nil {
 		t.Fatal(err)
@@ -140,19 +123,13 @@ func TestSerialConsole(t *testing.T) {
 		t.Errorf("%q, %v", got, err)
 	}
 	second, err := dial(id+".port0", keyOf(1))
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	defer second.Close()
 	other, err := second.NewSession()
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	var says strings.Builder
 	other.Stderr = &says
-	if err := other.Shell(); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, other.Shell())
 	if _ = other.Wait(); !strings.Contains(says.String(), "another session") {
 		t.Errorf("a second visitor hears %q", says.String())
 	}

@@ -20,6 +20,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/crypto/seal"
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 const (
@@ -44,14 +45,10 @@ func newCloud(t *testing.T) *cloud {
 		}
 		return err
 	})
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	s, err := server.New(server.Config{Regions: []string{region}, Log: slog.New(slog.DiscardHandler)}, db, services.New(services.Config{Env: kit.Env{Keys: seal.New()}}).Registry,
 		server.Signed(&auth.Verifier{Lookup: auth.FromStore(db)}))
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	web := httptest.NewServer(s)
 	t.Cleanup(web.Close)
 	return &cloud{t, web.URL, me}

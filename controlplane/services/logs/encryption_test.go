@@ -15,6 +15,7 @@ import (
 	"github.com/micacloud/mica/controlplane/services/servicetest"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 // disk is a logs.Events in memory. It reads only forward.
@@ -87,9 +88,7 @@ func TestEventsAreEncryptedOnDisk(t *testing.T) {
 	write := func() {
 		owner := model.Owned{Account: servicetest.Account, Region: servicetest.Region}
 		lines := []model.LogEvent{{At: time.Now().UnixMilli(), Message: "secret two"}}
-		if err := c.writer.Write(t.Context(), c.DB, owner, "app", "s", lines); err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, c.writer.Write(t.Context(), c.DB, owner, "app", "s", lines))
 	}
 	write()
 	c.Do(getEvents).Want("Events.0.Message", "before").Want("Events.1.Message", "secret one").Want("Events.2.Message", "secret two")

@@ -13,6 +13,7 @@ import (
 
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 // kept counts events.
@@ -42,9 +43,7 @@ func TestASlowWebhook(t *testing.T) {
 			return nil
 		}}
 		for n, group := range []string{"web", "none", "web"} {
-			if err := w.Write(t.Context(), db, owner, group, "one", []model.LogEvent{{Message: fmt.Sprint("ERROR ", n)}, {Message: "fine"}}); err != nil {
-				t.Fatal(err)
-			}
+			require.NoError(t, w.Write(t.Context(), db, owner, group, "one", []model.LogEvent{{Message: fmt.Sprint("ERROR ", n)}, {Message: "fine"}}))
 		}
 		if events.n != 4 {
 			t.Errorf("%d events are kept", events.n)

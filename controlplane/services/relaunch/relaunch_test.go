@@ -11,6 +11,7 @@ import (
 
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 // notCopied has the fields that do not reach the request, by reason. A new field must be copied or listed here.
@@ -74,9 +75,7 @@ func checkFields(t *testing.T, path string, v reflect.Value, request func() any)
 
 func marshal(t *testing.T, v any) string {
 	text, err := json.Marshal(v)
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	return string(text)
 }
 
@@ -97,9 +96,7 @@ func TestEverySettingIsCopiedOrExcluded(t *testing.T) {
 			store.CapacityReservations.Put(tx, &model.CapacityReservation{ID: "x", State: model.ReservationActive, Total: 1, Slots: map[string]int{"h": 1}}),
 		)
 	})
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 
 	checkFields(t, "Instance", reflect.ValueOf(&i).Elem(), func() any { return Request(db.Stale(), &i) })
 	checkFields(t, "Interface", reflect.ValueOf(&n).Elem(), func() any { return Interface(&n) })

@@ -7,6 +7,7 @@ import (
 	"github.com/micacloud/mica/controlplane/services/ec2"
 	"github.com/micacloud/mica/controlplane/services/servicetest"
 	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 const boto = `
@@ -86,9 +87,7 @@ func TestQuotasByBoto(t *testing.T) {
 		}
 		return nil
 	})
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	c.Boto(servicetest.Account, boto, "after")
 	if got := c.CLI(servicetest.Operator, "service-quotas", "get-service-quota", "--service-code", "ec2", "--quota-code", "L-1216C47A", "--query", "Quota.Value", "--output", "text"); got != "1000000000.0" {
 		t.Errorf("the operator may have %s vCPUs", got)

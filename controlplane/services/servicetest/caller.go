@@ -19,6 +19,7 @@ import (
 	"github.com/micacloud/mica/controlplane/tenancy/billing/ledger"
 	"github.com/micacloud/mica/internal/aws/apierr"
 	"github.com/micacloud/mica/internal/crypto/seal"
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 // Caller runs actions in the test's process. It decodes, authorizes and runs a request as the front does, but without
@@ -97,9 +98,7 @@ func Tags(n int) string {
 // Update changes the state directly, for what no action can do.
 func (c *Caller) Update(change func(*store.Tx) error) {
 	c.t.Helper()
-	if err := ledger.Wrap(c.DB).Update(c.t.Context(), store.Meta{}, change); err != nil {
-		c.t.Fatal(err)
-	}
+	require.NoError(c.t, ledger.Wrap(c.DB).Update(c.t.Context(), store.Meta{}, change))
 }
 
 // Do runs a request, formatted as by fmt.Sprintf. An error ends the test.

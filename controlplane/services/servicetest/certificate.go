@@ -8,19 +8,17 @@ import (
 	"encoding/pem"
 	"errors"
 	"testing"
+
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 // Certificate returns a self-signed certificate and its new ECDSA key, in PEM format.
 func Certificate(t testing.TB, curve elliptic.Curve, template x509.Certificate) (certificate, privateKey []byte) {
 	t.Helper()
 	key, err := ecdsa.GenerateKey(curve, rand.Reader)
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	der, err := x509.CreateCertificate(rand.Reader, &template, &template, key.Public(), key)
 	keyDER, keyErr := x509.MarshalPKCS8PrivateKey(key)
-	if err := errors.Join(err, keyErr); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, errors.Join(err, keyErr))
 	return pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: der}), pem.EncodeToMemory(&pem.Block{Type: "PRIVATE KEY", Bytes: keyDER})
 }

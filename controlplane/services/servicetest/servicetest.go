@@ -20,6 +20,7 @@ import (
 	"github.com/micacloud/mica/controlplane/services/ec2"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
@@ -55,9 +56,7 @@ func NewDB(t testing.TB) *store.Memory {
 			store.Images.Put(tx, &model.Image{ID: Image, Owned: model.Owned{Account: Operator, Region: Region}, Name: "debian", Digest: "00", VirtualBytes: 1 << 30, Arch: "x86_64", RootDevice: "/dev/xvda", State: "available", BootMode: "legacy-bios", Public: true, SnapshotID: "snap-0123456789abcdef0"}),
 			store.Hosts.Put(tx, &model.Host{ID: "host-1", Name: "host-1", Region: Region, Zone: Zone, Arch: "x86_64", VCPUs: 256, MemoryMiB: 1 << 20, Disks: 26, Up: true, UpChanged: tx.Now()}))
 	})
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	return db
 }
 
@@ -76,9 +75,7 @@ func New(t testing.TB, change func(*services.Config, *server.Config), through ..
 		front = wrap(front)
 	}
 	s, err := server.New(cfg, front, services.New(deps).Registry, server.Signed(&auth.Verifier{Lookup: auth.FromStore(db)}))
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	web := httptest.NewServer(s)
 	t.Cleanup(web.Close)
 	return &Cloud{db, web.URL, t}
@@ -95,9 +92,7 @@ func (c *Cloud) Boto(account, program string, args ...string) {
 	c.t.Helper()
 	testkit.NeedProgram(c.t, "aws")
 	script := filepath.Join(c.t.TempDir(), "client.py")
-	if err := os.WriteFile(script, []byte(program), 0o600); err != nil {
-		c.t.Fatal(err)
-	}
+	require.NoError(c.t, os.WriteFile(script, []byte(program), 0o600))
 	cmd := exec.Command("python3", append([]string{script}, args...)...)
 	cmd.Env = c.env(account)
 	if out, err := cmd.CombinedOutput(); err != nil {

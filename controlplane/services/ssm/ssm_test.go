@@ -24,6 +24,7 @@ import (
 	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
@@ -60,16 +61,12 @@ func newCloud(t *testing.T) *cloud {
 		}
 		return errors.Join(err, ec2.EnsureAccountNetwork(tx, me, region, []string{zone}))
 	})
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	s, err := server.New(server.Config{Regions: []string{region}, Log: slog.New(slog.DiscardHandler)}, db,
 		services.New(services.Config{
 			Env: kit.Env{Operator: operator}, EC2: ec2.Deps{Regions: []ec2.Region{{Name: region, Zones: []ec2.Zone{{Name: zone, ID: "euc1-az1"}}}}},
 		}).Registry, server.Signed(&auth.Verifier{Lookup: auth.FromStore(db)}))
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	web := httptest.NewServer(s)
 	t.Cleanup(web.Close)
 	return &cloud{t, web.URL}
@@ -79,9 +76,7 @@ func newCloud(t *testing.T) *cloud {
 func (c *cloud) call(action, body string) string {
 	c.t.Helper()
 	r, err := http.NewRequestWithContext(context.Background(), http.MethodPost, c.url, strings.NewReader(body))
-	if err != nil {
-		c.t.Fatal(err)
-	}
+	require.NoError(c.t, err)
 	r.Header.Set("Content-Type", "application/x-amz-json-1.1")
 	r.Header.Set("X-Amz-Target", "AmazonSSM."+action)
 	text := c.send(r, "ssm", body)
@@ -94,13 +89,9 @@ func (c *cloud) call(action, body string) string {
 func (c *cloud) send(r *http.Request, service, body string) string {
 	c.t.Helper()
 	signer := &auth.Signer{AccessKey: "AK" + me, Secret: "secret", Region: region, Service: service}
-	if err := signer.Sign(r, []byte(body), time.Now()); err != nil {
-		c.t.Fatal(err)
-	}
+	require.NoError(c.t, signer.Sign(r, []byte(body), time.Now()))
 	answer, err := http.DefaultClient.Do(r)
-	if err != nil {
-		c.t.Fatal(err)
-	}
+	require.NoError(c.t, err)
 	defer answer.Body.Close()
 	var text bytes.Buffer
 	_, _ = text.ReadFrom(answer.Body)
@@ -119,9 +110,7 @@ func TestLaunchByParameter(t *testing.T) {
 	} {
 		body := url.Values{"Action": {"RunInstances"}, "ImageId": {"resolve:ssm:" + image}, "InstanceType": {"t3.nano"}, "MinCount": {"1"}, "MaxCount": {"1"}, "DryRun": {"true"}}.Encode()
 		r, err := http.NewRequestWithContext(t.Context(), http.MethodPost, c.url, strings.NewReader(body))
-		if err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, err)
 		r.Header.Set("Content-Type", "application/x-www-form-urlencoded")
 		if got := c.send(r, "ec2", body); !strings.Contains(got, says) {
 			t.Errorf("%s: %s", image, got)
@@ -250,9 +239,7 @@ func TestAmazonsClients(t *testing.T) {
 	testkit.NeedProgram(t, "aws")
 	c := newCloud(t)
 	script := filepath.Join(t.TempDir(), "client.py")
-	if err := os.WriteFile(script, []byte(boto), 0o600); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, os.WriteFile(script, []byte(boto), 0o600))
 	run := func(says, name string, args ...string) {
 		cmd := exec.Command(name, args...)
 		cmd.Env = append(os.Environ(), "AWS_ACCESS_KEY_ID=AK"+me, "AWS_SECRET_ACCESS_KEY=secret", "AWS_REGION="+region, "AWS_DEFAULT_REGION="+region, "AWS_PAGER=",

@@ -28,6 +28,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/aws/apierr"
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 // provider is an OpenID Connect issuer of the test's own.
@@ -79,13 +80,9 @@ func (p *provider) token(t *testing.T, alg jose.SignatureAlgorithm, id string, c
 		all[k] = v
 	}
 	signer, err := jose.NewSigner(jose.SigningKey{Algorithm: alg, Key: jose.JSONWebKey{Key: p.keys[id], KeyID: id}}, nil)
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	out, err := jwt.Signed(signer).Claims(all).Serialize()
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	return out
 }
 
@@ -103,9 +100,7 @@ func TestAssumeRoleWithWebIdentity(t *testing.T) {
 		}
 		return store.Identities.Put(tx, &model.Identity{ID: "AROACI", Account: account, Kind: model.IAMRole, Name: "ci", Path: "/", Role: model.RoleDescription{MaxSession: 3600, Trust: trust}})
 	})
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	assume := func(token string) (out *sts.AssumeRoleWithWebIdentityResponse, err error) {
 		in := &sts.AssumeRoleWithWebIdentityRequest{RoleArn: new("arn:aws:iam::" + account + ":role/ci"), RoleSessionName: new("build-1"), WebIdentityToken: &token}
 		call := &action.Call{Tx: db.Stale().ReadOnly(), Identity: action.Identity{User: action.Nobody}}

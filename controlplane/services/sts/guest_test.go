@@ -10,6 +10,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/wire/gen/sts"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 // What a guest is given is taken by the API, as its role's.
@@ -22,9 +23,7 @@ func TestForGuest(t *testing.T) {
 			g, err = ForGuest(tx, &model.Instance{ID: "i-1", Owned: model.Owned{Account: account, Region: "north-1"}, Profile: model.ProfileAssociation{ID: "iip-assoc-1", Profile: profile}})
 			return err
 		})
-		if err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, err)
 		return g
 	}
 	err := db.Update(context.Background(), store.Meta{}, func(tx *store.Tx) error {
@@ -35,9 +34,7 @@ func TestForGuest(t *testing.T) {
 		}
 		return store.Identities.Put(tx, &model.Identity{ID: "AROAWEB", Account: account, Kind: model.IAMRole, Name: "web", Path: "/", Role: model.RoleDescription{Trust: trust}})
 	})
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	for _, profile := range []string{"AIPABARE", "AIPAGONE"} {
 		if g := ask(profile); g.Role != "" || g.Temporary != nil {
 			t.Errorf("%s gives %v", profile, g)

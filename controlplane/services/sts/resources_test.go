@@ -13,6 +13,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/aws/apierr"
 	"github.com/micacloud/mica/internal/aws/arn"
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 // trusting returns a cloud with the issuer id.example, and with roles that trust everybody for some actions.
@@ -26,9 +27,7 @@ func trusting(t *testing.T, roles map[string]string) *store.Memory {
 		}
 		return err
 	})
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	return db
 }
 

@@ -9,6 +9,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/aws/apierr"
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 const account = "123456789012"
@@ -27,9 +28,7 @@ func cloud(t *testing.T) *store.Memory {
 		return store.Identities.Put(tx, &model.Identity{ID: "AROADEPLOY", Account: account, Kind: model.IAMRole, Name: "deploy", Path: "/", Role: model.RoleDescription{MaxSession: 7200,
 			Trust: `{"Version":"2012-10-17","Statement":{"Effect":"Allow","Principal":{"AWS":"arn:aws:iam::123456789012:user/ops/ada"},"Action":"sts:AssumeRole","Condition":{"StringEquals":{"sts:ExternalId":"x"}}}}`}})
 	})
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	return db
 }
 
@@ -55,9 +54,7 @@ func TestGetCallerIdentity(t *testing.T) {
 		{action.Identity{Session: &action.Session{Role: "AROADEPLOY", RoleName: "deploy", Name: "s1"}}, "arn:aws:sts::123456789012:assumed-role/deploy/s1", "AROADEPLOY:s1"},
 	} {
 		out, err := as(t, db, c.who, getCallerIdentity, sts.GetCallerIdentityRequest{})
-		if err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, err)
 		if *out.Account != account || *out.Arn != c.arn || *out.UserId != c.id {
 			t.Errorf("%s: %s %s %s", c.arn, *out.Account, *out.Arn, *out.UserId)
 		}

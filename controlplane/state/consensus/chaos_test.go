@@ -19,6 +19,7 @@ import (
 	"github.com/hashicorp/raft"
 
 	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 // seeds is how many random runs a test makes; MICA_SEEDS asks for more.
@@ -80,9 +81,7 @@ func chaosRun(t *testing.T, seed, workers int, cfg func(*Config), work func(c *c
 	close(stop)
 	trouble.Wait()
 	time.Sleep(20 * time.Second)
-	if err := c.anywhere(func(tx *store.Tx) error { add(tx, counters, "end", 1); return nil }); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, c.anywhere(func(tx *store.Tx) error { add(tx, counters, "end", 1); return nil }))
 	return c
 }
 
@@ -316,9 +315,7 @@ func TestReadIsNotFooledByOldHeartbeats(t *testing.T) {
 			a, old := c.leader()
 			b, third := (a+1)%3, (a+2)%3
 			next := c.nodes[b]
-			if err := old.Update(ctx, meta, func(tx *store.Tx) error { return counters.Put(tx, &row{ID: "x", N: 1}) }); err != nil {
-				t.Fatal(err)
-			}
+			require.NoError(t, old.Update(ctx, meta, func(tx *store.Tx) error { return counters.Put(tx, &row{ID: "x", N: 1}) }))
 			old.late.Store(c.nodes[third].tr.LocalAddr(), 300*time.Millisecond) // its way back is slow
 			next.tr.Disconnect(old.tr.LocalAddr())
 			time.Sleep(3 * time.Second)

@@ -16,6 +16,7 @@ import (
 	"github.com/hashicorp/raft"
 
 	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 // row is the type of the rows in the tests.
@@ -124,9 +125,7 @@ func (c *cluster) start(i int) {
 		c.cfg(&cfg)
 	}
 	node, err := Open(cfg)
-	if err != nil {
-		c.t.Fatal(err)
-	}
+	require.NoError(c.t, err)
 	c.mu.Lock()
 	n.Node, n.up = node, true
 	c.mu.Unlock()
@@ -157,9 +156,7 @@ func (c *cluster) stop(i int) {
 	n.up = false
 	c.mu.Unlock()
 	c.wire()
-	if err := n.Close(); err != nil {
-		c.t.Fatal(err)
-	}
+	require.NoError(c.t, n.Close())
 }
 
 func (c *cluster) close() {
@@ -286,7 +283,5 @@ func (c *cluster) grow(name string) {
 		return
 	}
 	_, leader := c.leader()
-	if err := leader.AddServer(Server{ID: name, Address: name, Voter: true}); err != nil {
-		c.t.Fatal(err)
-	}
+	require.NoError(c.t, leader.AddServer(Server{ID: name, Address: name, Voter: true}))
 }

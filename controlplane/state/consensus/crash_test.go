@@ -21,6 +21,7 @@ import (
 	"github.com/hashicorp/raft"
 
 	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
@@ -85,20 +86,14 @@ func writer(t *testing.T, dir string, enough int, under ...string) (acked []stri
 	var errs bytes.Buffer
 	cmd.Stderr = &errs
 	out, err := cmd.StdoutPipe()
-	if err != nil {
-		t.Fatal(err)
-	}
-	if err := cmd.Start(); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
+	require.NoError(t, cmd.Start())
 	timeout := time.AfterFunc(time.Minute, func() { cmd.Process.Kill() })
 	defer timeout.Stop()
 	for lines := bufio.NewScanner(out); lines.Scan(); {
 		acked = append(acked, lines.Text())
 		if enough > 0 && len(acked) == enough {
-			if err := cmd.Process.Kill(); err != nil {
-				t.Fatal(err)
-			}
+			require.NoError(t, cmd.Process.Kill())
 		}
 	}
 	err = cmd.Wait() // and only then is stderr whole
@@ -111,9 +106,7 @@ func expectThere(t *testing.T, dir string, acked []string) {
 	t.Helper()
 	n := openAlone(t, dir, nil)
 	v, err := n.Read(ctx)
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	lost := 0
 	for _, id := range acked {
 		if done.Get(v, id) == nil {
@@ -256,20 +249,14 @@ func TestFailedAppendStopsTheServer(t *testing.T) {
 		// No election comes before the end: Raft panics when it cannot write its term.
 		n, err := Open(Config{ID: "n1", Bootstrap: true, Heartbeat: time.Hour, Logger: slog.New(slog.DiscardHandler), Fatal: func(err error) { fatal <- err },
 			disk: &disk{logs: broken, stable: mem, snaps: raft.NewInmemSnapshotStore(), close: func() error { return nil }}})
-		if err != nil {
-			t.Fatal(err)
-		}
-		if err := n.AwaitLeader(ctx); err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, err)
+		require.NoError(t, n.AwaitLeader(ctx))
 		put := func(id string) error {
 			cx, cancel := context.WithTimeout(ctx, 20*time.Second)
 			defer cancel()
 			return n.Update(cx, meta, func(tx *store.Tx) error { return done.Put(tx, &row{ID: id}) })
 		}
-		if err := put("before"); err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, put("before"))
 		broken.mu.Lock()
 		broken.fail = true
 		broken.mu.Unlock()

@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 // openAlone opens a sole voter in dir and waits until it serves.
@@ -22,22 +23,16 @@ func openAlone(t testing.TB, dir string, change func(*Config)) *Node {
 		change(&cfg)
 	}
 	n, err := Open(cfg)
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	ctx, cancel := context.WithTimeout(context.Background(), 20*time.Second)
 	defer cancel()
-	if err := n.AwaitLeader(ctx); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, n.AwaitLeader(ctx))
 	return n
 }
 
 func closeNode(t testing.TB, n *Node) {
 	t.Helper()
-	if err := n.Close(); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, n.Close())
 }
 
 // count makes 1,000 updates of which each counts one and leaves a row.
@@ -62,9 +57,7 @@ func count(t *testing.T, n *Node) {
 func counted(t *testing.T, n *Node, want int64) {
 	t.Helper()
 	v, err := n.Read(ctx)
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	c := counters.Get(v, "a")
 	if c == nil || c.N != want || len(slices.Collect(names.List(v))) != int(want) || namesByName.First(v, fmt.Sprint("name-", want)) == nil {
 		t.Errorf("%+v, want %d", c, want)
@@ -86,9 +79,7 @@ func TestRestartFromDisk(t *testing.T) {
 	if rowsOf(before) != rowsOf(stateBytes(t, n)) {
 		t.Error("the log gave other rows than there were")
 	}
-	if err := n.Snapshot(); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, n.Snapshot())
 	first, _ := n.disk.logs.FirstIndex()
 	if first == 1 {
 		t.Error("the log was not cut")
@@ -119,9 +110,7 @@ func TestMakeRoom(t *testing.T) {
 	defer closeNode(t, n)
 	count(t, n)
 	for _, keep := range []uint64{1 << 20, 10} {
-		if err := n.makeRoom(keep); err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, n.makeRoom(keep))
 		first, err := n.disk.logs.FirstIndex()
 		if err != nil || (first > 1) != (keep == 10) {
 			t.Errorf("keeping %d: the log begins with %d, %v", keep, first, err)

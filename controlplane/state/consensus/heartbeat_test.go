@@ -16,6 +16,7 @@ import (
 
 	"github.com/micacloud/mica/controlplane/state/consensus"
 	"github.com/micacloud/mica/controlplane/state/consensus/simdisk"
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/simnet"
 )
 
@@ -47,9 +48,7 @@ func TestAHeartbeatTakesNoTermBack(t *testing.T) {
 		}}
 		listen := func(name string) net.Listener {
 			l, err := nw.Listen(name + ":raft")
-			if err != nil {
-				t.Fatal(err)
-			}
+			require.NoError(t, err)
 			return l
 		}
 		voter := stream{listen("s1"), nw, "s1"}
@@ -59,9 +58,7 @@ func TestAHeartbeatTakesNoTermBack(t *testing.T) {
 				return voter.Dial(raft.ServerAddress(a), limit)
 			}},
 		})
-		if err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, err)
 		rpc := func(name string) *raft.NetworkTransport {
 			return raft.NewNetworkTransportWithLogger(stream{listen(name), nw, name}, 1, 10*time.Second, hclog.NewNullLogger())
 		}

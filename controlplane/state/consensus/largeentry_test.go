@@ -10,6 +10,8 @@ import (
 	wal "github.com/hashicorp/raft-wal"
 	"github.com/hashicorp/raft-wal/metadb"
 	"github.com/hashicorp/raft-wal/segment"
+
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 // TestEntriesThatWereWrittenTooLargeAreRead: raft-wal writes an entry of any size, and its own
@@ -23,18 +25,14 @@ func TestEntriesThatWereWrittenTooLargeAreRead(t *testing.T) {
 			writePlain(t, dir+"/wal", size, entries)
 			for range 2 { // as it was found, and with what the first start has done
 				w, err := openWAL(dir, hclog.NewNullLogger(), func(err error) { t.Error(err) })
-				if err != nil {
-					t.Fatal(err)
-				}
+				require.NoError(t, err)
 				for i, want := range entries {
 					var l raft.Log
 					if err := w.GetLog(uint64(i+1), &l); err != nil || !bytes.Equal(l.Data, want) {
 						t.Errorf("entry %d has %d bytes, want %d: %v", i+1, len(l.Data), len(want), err)
 					}
 				}
-				if err := w.Close(); err != nil {
-					t.Fatal(err)
-				}
+				require.NoError(t, w.Close())
 			}
 		})
 	}
@@ -43,27 +41,17 @@ func TestEntriesThatWereWrittenTooLargeAreRead(t *testing.T) {
 // writePlain makes a log as raft-wal alone does.
 func writePlain(t *testing.T, path string, segmentSize int, entries [][]byte) {
 	t.Helper()
-	if err := os.MkdirAll(path, 0o700); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, os.MkdirAll(path, 0o700))
 	var meta metadb.BoltMetaDB
 	w, err := wal.Open(path, wal.WithSegmentSize(segmentSize), wal.WithMetaStore(&meta))
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	for i, data := range entries {
-		if err := w.StoreLog(&raft.Log{Index: uint64(i + 1), Data: data}); err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, w.StoreLog(&raft.Log{Index: uint64(i + 1), Data: data}))
 	}
 	var l raft.Log
 	if err := w.GetLog(2, &l); err == nil {
 		t.Fatal("raft-wal reads large entries by itself now: largeentry.go can go")
 	}
-	if err := w.Close(); err != nil {
-		t.Fatal(err)
-	}
-	if err := meta.Close(); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, w.Close())
+	require.NoError(t, meta.Close())
 }

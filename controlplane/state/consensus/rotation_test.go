@@ -12,6 +12,8 @@ import (
 	wal "github.com/hashicorp/raft-wal"
 	"github.com/hashicorp/raft-wal/metadb"
 	"github.com/hashicorp/raft-wal/types"
+
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 // brokenMeta cannot write the catalogue once it is to.
@@ -48,9 +50,7 @@ func TestALogWhoseSegmentFilledWithTheDiskGoesOn(t *testing.T) {
 				t.Fatalf("%q, %v", files, err)
 			}
 			b, err := os.ReadFile(files[0])
-			if err != nil {
-				t.Fatal(err)
-			}
+			require.NoError(t, err)
 			commit := len(b) - 8
 			for ; b[commit] == 0; commit -= 8 {
 			}
@@ -58,9 +58,7 @@ func TestALogWhoseSegmentFilledWithTheDiskGoesOn(t *testing.T) {
 				t.Fatalf("the last frame is %x", b[commit:commit+8])
 			}
 			tear(b, commit)
-			if err := os.WriteFile(files[0], b, 0o600); err != nil {
-				t.Fatal(err)
-			}
+			require.NoError(t, os.WriteFile(files[0], b, 0o600))
 			if name != "not noted" {
 				last-- // it was never acknowledged
 			}
@@ -73,22 +71,16 @@ func TestALogWhoseSegmentFilledWithTheDiskGoesOn(t *testing.T) {
 // returns its last entry.
 func fillSegment(t *testing.T, path string) uint64 {
 	t.Helper()
-	if err := os.MkdirAll(path, 0o700); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, os.MkdirAll(path, 0o700))
 	var meta metadb.BoltMetaDB
 	broken, asked := false, make(chan struct{})
 	w, err := wal.Open(path, wal.WithSegmentSize(16<<10), wal.WithMetaStore(brokenMeta{&meta, &broken, asked}))
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	broken = true
 	for last := uint64(0); ; last++ {
 		if w.StoreLog(&raft.Log{Index: last + 1, Data: bytes.Repeat([]byte("x"), 1000)}) != nil {
 			<-asked
-			if err := errors.Join(w.Close(), meta.Close()); err != nil {
-				t.Fatal(err)
-			}
+			require.NoError(t, errors.Join(w.Close(), meta.Close()))
 			return last
 		}
 	}
@@ -99,17 +91,13 @@ func goesOn(t *testing.T, dir string, last uint64) {
 	t.Helper()
 	for range 2 {
 		w, err := openWAL(dir, hclog.NewNullLogger(), func(err error) { t.Error(err) })
-		if err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, err)
 		if got, err := w.LastIndex(); err != nil || got != last {
 			t.Fatalf("the last entry is %d, %v, want %d", got, err, last)
 		}
 		for range 40 {
 			last++
-			if err := w.StoreLog(&raft.Log{Index: last, Data: bytes.Repeat([]byte("x"), 1000)}); err != nil {
-				t.Fatal(err)
-			}
+			require.NoError(t, w.StoreLog(&raft.Log{Index: last, Data: bytes.Repeat([]byte("x"), 1000)}))
 		}
 		for i := uint64(1); i <= last; i++ {
 			var l raft.Log
@@ -117,8 +105,6 @@ func goesOn(t *testing.T, dir string, last uint64) {
 				t.Fatalf("entry %d: %d with %d bytes, %v", i, l.Index, len(l.Data), err)
 			}
 		}
-		if err := w.Close(); err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, w.Close())
 	}
 }

@@ -6,6 +6,8 @@ import (
 
 	"github.com/hashicorp/go-hclog"
 	"github.com/hashicorp/raft"
+
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 // TestALogThatWasCutShortOpensAgain: an old leader gives up the entries that nobody else
@@ -15,31 +17,23 @@ func TestALogThatWasCutShortOpensAgain(t *testing.T) {
 	open := func() *walStore {
 		t.Helper()
 		w, err := openWAL(dir, hclog.NewNullLogger(), func(err error) { t.Error(err) })
-		if err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, err)
 		return w
 	}
 	store := func(w *walStore, from, to, term uint64) {
 		t.Helper()
 		for i := from; i <= to; i++ {
-			if err := w.StoreLog(&raft.Log{Index: i, Term: term, Data: fmt.Append(nil, term, "/", i)}); err != nil {
-				t.Fatal(err)
-			}
+			require.NoError(t, w.StoreLog(&raft.Log{Index: i, Term: term, Data: fmt.Append(nil, term, "/", i)}))
 		}
 	}
 	w := open()
 	store(w, 1, 10, 1)
 	for term := uint64(2); term < 5; term++ { // again and again, in one run and over restarts
 		for range 2 {
-			if err := w.DeleteRange(8, 10); err != nil {
-				t.Fatal(err)
-			}
+			require.NoError(t, w.DeleteRange(8, 10))
 			store(w, 8, 10, term)
 		}
-		if err := w.Close(); err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, w.Close())
 		w = open()
 		for i := uint64(1); i <= 10; i++ {
 			want := uint64(1)
@@ -55,7 +49,5 @@ func TestALogThatWasCutShortOpensAgain(t *testing.T) {
 			t.Fatalf("the last entry is %d, %v", last, err)
 		}
 	}
-	if err := w.Close(); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, w.Close())
 }

@@ -15,6 +15,7 @@ import (
 	"time"
 
 	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 // result is what one update saw; seq is its place among all, by its own reading.
@@ -63,9 +64,7 @@ func TestSerialEquivalence(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		c := newCluster(t, 3, nil)
 		_, n := c.leader()
-		if err := makeHosts(n); err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, makeHosts(n))
 		var mu sync.Mutex
 		var ok []result
 		failed := map[string]int{}
@@ -117,9 +116,7 @@ func TestSerialEquivalence(t *testing.T) {
 func replay(t *testing.T, ok []result) {
 	slices.SortFunc(ok, func(a, b result) int { return int(a.seq - b.seq) })
 	alone := store.NewMemory()
-	if err := makeHosts(alone); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, makeHosts(alone))
 	for i, r := range ok {
 		if r.seq != int64(i+1) {
 			t.Fatalf("place %d is taken by %+v", i+1, r)
@@ -257,9 +254,7 @@ func TestRefusedBatchesRunAgain(t *testing.T) {
 			})
 		}
 		for range 20 { // somebody else's epochs
-			if err := n.raft.Apply(store.OpenEntry(time.Now()), 0).Error(); err != nil {
-				t.Fatal(err)
-			}
+			require.NoError(t, n.raft.Apply(store.OpenEntry(time.Now()), 0).Error())
 		}
 		wg.Wait()
 		v := n.Stale()
@@ -340,9 +335,7 @@ func TestAloneGrowsToThree(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		c := newCluster(t, 1, nil)
 		alone := c.nodes[0]
-		if err := alone.Update(ctx, meta, func(tx *store.Tx) error { add(tx, counters, "a", 1); return nil }); err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, alone.Update(ctx, meta, func(tx *store.Tx) error { add(tx, counters, "a", 1); return nil }))
 		if !alone.soleVoter() {
 			t.Error("it is not alone")
 		}
@@ -351,12 +344,8 @@ func TestAloneGrowsToThree(t *testing.T) {
 		if alone.soleVoter() {
 			t.Error("it is alone with two others")
 		}
-		if err := alone.TransferLeadership(); err != nil {
-			t.Fatal(err)
-		}
-		if err := c.anywhere(func(tx *store.Tx) error { add(tx, counters, "a", 1); return nil }); err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, alone.TransferLeadership())
+		require.NoError(t, c.anywhere(func(tx *store.Tx) error { add(tx, counters, "a", 1); return nil }))
 		if alone.Leader() {
 			t.Error("leadership was not given away")
 		}
@@ -383,9 +372,7 @@ func TestNewerEntryStopsTheServer(t *testing.T) {
 		before := stateBytes(t, n.Node)
 		open := store.OpenEntry(time.Now())
 		newer := bytes.Replace(open, []byte{1, store.Schema}, []byte{1, store.Schema + 1}, 1) // key 1 is the schema
-		if err := n.raft.Apply(newer, 0).Error(); err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, n.raft.Apply(newer, 0).Error())
 		time.Sleep(time.Second)
 		synctest.Wait()
 		if len(stopped) != 3 {

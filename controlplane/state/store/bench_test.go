@@ -8,15 +8,14 @@ import (
 	"time"
 
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 // cpu reports CPU time: on a shared machine the clock says little.
 func cpu(b *testing.B) func() {
 	now := func() float64 {
 		var u syscall.Rusage
-		if err := syscall.Getrusage(syscall.RUSAGE_SELF, &u); err != nil {
-			b.Fatal(err)
-		}
+		require.NoError(b, syscall.Getrusage(syscall.RUSAGE_SELF, &u))
 		return float64(u.Utime.Nano() + u.Stime.Nano())
 	}
 	start := now()
@@ -56,9 +55,7 @@ func BenchmarkReplay(b *testing.B) {
 		}
 		if i%64 == 63 {
 			e, err := DecodeEntry(l.Cut().Data)
-			if err != nil {
-				b.Fatal(err)
-			}
+			require.NoError(b, err)
 			entries = append(entries, e)
 		}
 	}
@@ -66,9 +63,7 @@ func BenchmarkReplay(b *testing.B) {
 	b.ResetTimer()
 	defer cpu(b)()
 	for i, e := range entries {
-		if err := r.Apply(uint64(i), e, nil); err != nil {
-			b.Fatal(err)
-		}
+		require.NoError(b, r.Apply(uint64(i), e, nil))
 	}
 }
 
@@ -83,15 +78,11 @@ func BenchmarkRestore(b *testing.B) {
 		}
 	}
 	batch := l.Cut()
-	if err := r.Apply(1, &Entry{Schema: Schema}, batch); err != nil {
-		b.Fatal(err)
-	}
+	require.NoError(b, r.Apply(1, &Entry{Schema: Schema}, batch))
 	data := snapshotBytes(b, r)
 	b.SetBytes(int64(len(data)))
 	defer cpu(b)()
 	for b.Loop() {
-		if err := NewReplica().Restore(bytes.NewReader(data)); err != nil {
-			b.Fatal(err)
-		}
+		require.NoError(b, NewReplica().Restore(bytes.NewReader(data)))
 	}
 }

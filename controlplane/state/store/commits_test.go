@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 // TestCommits: a few commits are each seen at once, a flood in far fewer looks, and its last one is not missed.
@@ -20,9 +21,7 @@ func TestCommits(t *testing.T) {
 			}
 		}()
 		commit := func(n int) {
-			if err := db.Update(t.Context(), Meta{}, func(tx *Tx) error { return Hosts.Put(tx, &model.Host{ID: "host-1", VCPUs: n}) }); err != nil {
-				t.Fatal(err)
-			}
+			require.NoError(t, db.Update(t.Context(), Meta{}, func(tx *Tx) error { return Hosts.Put(tx, &model.Host{ID: "host-1", VCPUs: n}) }))
 			synctest.Wait()
 		}
 		for n := range commitBurst {

@@ -8,6 +8,8 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 // noise is text that cannot be compressed.
@@ -35,13 +37,9 @@ func putTexts(rows int, text func(i int) string) func(*Tx) error {
 func TestLargeUpdatesArePacked(t *testing.T) {
 	leader, follower := NewReplica(), NewReplica()
 	open, err := DecodeEntry(OpenEntry(time.Unix(1, 0)))
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	for _, r := range []*Replica{leader, follower} {
-		if err := r.Apply(1, open, nil); err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, r.Apply(1, open, nil))
 	}
 	shared := [3]string{noise(1, 90_000), noise(2, 90_000), noise(3, 90_000)} // as an instance, its volume and its interface have
 	const rows = 150
@@ -59,9 +57,7 @@ func TestLargeUpdatesArePacked(t *testing.T) {
 	if err == nil {
 		err = errors.Join(leader.Apply(2, e, b), follower.Apply(2, e, nil))
 	}
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	if got := things.Get(follower.View(), "149"); got == nil || got.Tags["text"] != shared[149%3] {
 		t.Error("a replica read something else than was written")
 	}
@@ -100,9 +96,7 @@ func TestUpdatesThatAreTooLargeAreRefused(t *testing.T) {
 			if err == nil {
 				err = r.Apply(1, e, nil)
 			}
-			if err != nil {
-				t.Fatal(err)
-			}
+			require.NoError(t, err)
 			l := r.NewLine()
 			if wrote, err := l.Exec(time.Unix(2, 0), meta, putTexts(1, func(int) string { return "before" })); !wrote || err != nil {
 				t.Fatal(err)
@@ -118,9 +112,7 @@ func TestUpdatesThatAreTooLargeAreRefused(t *testing.T) {
 			if e, err = DecodeEntry(b.Data); err == nil {
 				err = r.Apply(2, e, nil)
 			}
-			if err != nil {
-				t.Fatal(err)
-			}
+			require.NoError(t, err)
 			if got := things.Get(r.View(), "0").Tags["text"]; !c.ok && got != "before" {
 				t.Errorf("a refused update has left %q", strings.ToValidUTF8(got[:min(len(got), 20)], "?"))
 			}

@@ -9,6 +9,8 @@ import (
 	"testing"
 
 	"golang.org/x/tools/go/packages"
+
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 // replicated is what every replica runs on the log alone.
@@ -93,9 +95,7 @@ func f(m map[int]int) {
 	_ = rand.Int()
 }`
 	f, err := parser.ParseFile(token.NewFileSet(), "x.go", bad, 0)
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	if got := offences(f, func(x ast.Expr) bool { return true }); len(got) != 5 {
 		t.Error(got)
 	}

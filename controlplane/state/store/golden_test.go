@@ -13,6 +13,8 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 // Golden files are a log and a snapshot as a program of a schema wrote them, with a row in
@@ -98,9 +100,7 @@ func goldenEntries(t *testing.T) [][]byte {
 		if err == nil {
 			err = r.Apply(uint64(len(log)+1), e, nil)
 		}
-		if err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, err)
 		log = append(log, data)
 	}
 	row := func(name, id string) any {
@@ -146,13 +146,9 @@ func writeGolden(t *testing.T) {
 	if _, err := replayGolden(t, log).Snapshot().WriteTo(&snapshot); err != nil {
 		t.Fatal(err)
 	}
-	if err := os.MkdirAll("testdata", 0o755); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, os.MkdirAll("testdata", 0o755))
 	for kind, b := range map[string][]byte{"log": text.Bytes(), "snapshot": snapshot.Bytes()} {
-		if err := os.WriteFile(goldenFile(kind), b, 0o644); err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, os.WriteFile(goldenFile(kind), b, 0o644))
 	}
 }
 
@@ -187,9 +183,7 @@ func TestGoldenFilesLoad(t *testing.T) {
 	for _, file := range files {
 		t.Run(filepath.Base(file), func(t *testing.T) {
 			b, err := os.ReadFile(file)
-			if err != nil {
-				t.Fatal(err)
-			}
+			require.NoError(t, err)
 			var log [][]byte
 			for len(b) > 0 {
 				n, k := binary.Uvarint(b)
@@ -198,13 +192,9 @@ func TestGoldenFilesLoad(t *testing.T) {
 			}
 			fromLog, restored := replayGolden(t, log), NewReplica()
 			snapshot, err := os.Open(strings.TrimSuffix(file, "log") + "snapshot")
-			if err != nil {
-				t.Fatal(err)
-			}
+			require.NoError(t, err)
 			defer snapshot.Close()
-			if err := restored.Restore(snapshot); err != nil {
-				t.Fatal(err)
-			}
+			require.NoError(t, restored.Restore(snapshot))
 			if fromLog.Version() != restored.Version() || restored.Version().Rev != int64(len(log)) {
 				t.Errorf("the log makes %v, the snapshot %v", fromLog.Version(), restored.Version())
 			}

@@ -12,6 +12,8 @@ import (
 	"time"
 
 	"pgregory.net/rapid"
+
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 // plain is a table as anybody would write one: what the store must agree with.
@@ -148,17 +150,11 @@ func TestStoreAgreesWithAModel(t *testing.T) {
 					continue
 				}
 				e, err := DecodeEntry(b.Data)
-				if err != nil {
-					t.Fatal(err)
-				}
-				if err := r.Apply(uint64(i), e, own); err != nil {
-					t.Fatal(err)
-				}
+				require.NoError(t, err)
+				require.NoError(t, r.Apply(uint64(i), e, own))
 			}
 			if i == n/2-1 {
-				if err := late.Restore(bytes.NewReader(snapshotBytes(t, follower))); err != nil {
-					t.Fatal(err)
-				}
+				require.NoError(t, late.Restore(bytes.NewReader(snapshotBytes(t, follower))))
 			}
 			held = append(held, version{follower.View(), maps.Clone(model)})
 		}

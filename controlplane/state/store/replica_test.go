@@ -14,6 +14,8 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 	"pgregory.net/rapid"
+
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 // randomUpdate puts, changes, renames and deletes a few rows, and may fail.
@@ -70,9 +72,7 @@ func TestReplicasEndEqual(t *testing.T) {
 					continue
 				}
 				e, err := DecodeEntry(data)
-				if err != nil {
-					t.Fatal(err)
-				}
+				require.NoError(t, err)
 				answers = append(answers, r.Apply(index, e, own))
 			}
 			for _, err := range answers {
@@ -88,9 +88,7 @@ func TestReplicasEndEqual(t *testing.T) {
 		joins := rapid.IntRange(0, n).Draw(t, "joins")
 		for i := range n {
 			if i == joins {
-				if err := restored.Restore(bytes.NewReader(snapshotBytes(t, follower))); err != nil {
-					t.Fatal(err)
-				}
+				require.NoError(t, restored.Restore(bytes.NewReader(snapshotBytes(t, follower))))
 				away = false
 			}
 			clock = clock.Add(time.Duration(rapid.IntRange(-5, 10).Draw(t, "seconds")) * time.Second)
@@ -118,9 +116,7 @@ func TestReplicasEndEqual(t *testing.T) {
 			}
 		}
 		if away {
-			if err := restored.Restore(bytes.NewReader(snapshotBytes(t, leader))); err != nil {
-				t.Fatal(err)
-			}
+			require.NoError(t, restored.Restore(bytes.NewReader(snapshotBytes(t, leader))))
 		}
 		want := snapshotBytes(t, leader)
 		for name, r := range map[string]*Replica{"leader": leader, "follower": follower, "restored": restored} {
@@ -279,14 +275,10 @@ type newOp struct {
 func TestNewerAndDamagedDataIsRefused(t *testing.T) {
 	good := NewReplica()
 	apply := func(e *Entry) error { return good.Apply(1, e, nil) }
-	if err := apply(&Entry{Schema: Schema, Open: true}); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, apply(&Entry{Schema: Schema, Open: true}))
 	encode := func(v any) []byte {
 		var b bytes.Buffer
-		if err := encodeTo(&b, v); err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, encodeTo(&b, v))
 		return b.Bytes()
 	}
 	// The rows here are as a library encodes them, with zero fields.
@@ -397,21 +389,13 @@ func reframe(t *testing.T, snapshot []byte, change func(*header)) []byte {
 	t.Helper()
 	in := bufio.NewReaderSize(bytes.NewReader(snapshot), peeked)
 	head, err := readFrame(in)
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	var h header
-	if err := lenient.Unmarshal([]byte(head), &h); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, lenient.Unmarshal([]byte(head), &h))
 	change(&h)
 	var b, out bytes.Buffer
-	if err := encodeTo(&b, &h); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, encodeTo(&b, &h))
 	f := frames{w: bufio.NewWriter(&out)}
-	if err := errors.Join(f.write(b.String()), f.w.Flush()); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, errors.Join(f.write(b.String()), f.w.Flush()))
 	return append(out.Bytes(), snapshot[8+len(head):]...)
 }

@@ -11,6 +11,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 type word string
@@ -58,13 +59,9 @@ func TestEveryKindIsDecoded(t *testing.T) {
 		inner{7, []int32{8}}, Owned{"p", "q"}, "the end",
 	}
 	b, err := codecOf(reflect.TypeFor[kinds](), Schema).encode(nil, reflect.ValueOf(&want).Elem())
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	got, err := decoded[kinds](b, false)
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	if d := cmp.Diff(&want, got, cmp.AllowUnexported(kinds{}), cmp.Comparer(func(a, b netip.Addr) bool { return a == b }), cmp.Comparer(func(a, b netip.Prefix) bool { return a == b })); d != "" {
 		t.Error(d)
 	}
@@ -86,9 +83,7 @@ func TestFieldsOfOthers(t *testing.T) {
 	type large struct{ A, Zz int }
 	encode := func(v any) []byte {
 		b, err := codecOf(reflect.TypeOf(v), Schema).encode(nil, reflect.ValueOf(v))
-		if err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, err)
 		return b
 	}
 	if _, err := decoded[small](encode(large{A: 128}), false); err == nil {
@@ -113,9 +108,7 @@ func TestCacheAnswersForTheBytes(t *testing.T) {
 	c, tb := new(cache), Boots.table
 	row := func(host string) []byte {
 		b, err := tb.encodeRow(nil, &model.Boot{ID: "i-1/1", Host: host})
-		if err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, err)
 		return b
 	}
 	get := func(b []byte, asked bool) *model.Boot { return c.decode(tb, "i-1/1", b, asked).(*model.Boot) }
@@ -139,9 +132,7 @@ func BenchmarkDecodeRow(b *testing.B) {
 		boot.Steps = append(boot.Steps, model.BootEvent{Name: name, At: boot.Created})
 	}
 	enc, err := Boots.table.encodeRow(nil, boot)
-	if err != nil {
-		b.Fatal(err)
-	}
+	require.NoError(b, err)
 	b.ReportAllocs()
 	for b.Loop() {
 		if _, err := Boots.table.decodeRow(Schema, string(enc)); err != nil {

@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"github.com/micacloud/mica/controlplane/state/schema"
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 // grown is a row whose type got fields with schema 2.
@@ -47,9 +48,7 @@ func olderLog(t *testing.T) *Replica {
 	if err == nil {
 		err = r.Apply(1, e, nil)
 	}
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	return r
 }
 
@@ -64,9 +63,7 @@ func commit(t *testing.T, r *Replica, fn func(*Tx) error) *Entry {
 	if err == nil {
 		err = r.Apply(2, e, nil)
 	}
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	return e
 }
 

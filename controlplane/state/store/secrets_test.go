@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/micacloud/mica/internal/crypto/seal"
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 // safe is a row with secrets.
@@ -50,9 +51,7 @@ func (p *pair) apply(data []byte, own *Batch) {
 		if err == nil {
 			err = r.Apply(p.index, e, own)
 		}
-		if err != nil {
-			p.t.Fatal(err)
-		}
+		require.NoError(p.t, err)
 		own = nil
 	}
 }
@@ -102,9 +101,7 @@ func put1(rows ...*safe) func(*Tx) error {
 func TestSecretsAreSealed(t *testing.T) {
 	keys := seal.New()
 	p := newPair(t, keys, keys)
-	if err := p.commit(put1(newSafe("a", 1), newSafe("b", 1))); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, p.commit(put1(newSafe("a", 1), newSafe("b", 1))))
 	if _, err := keys.Make(); err != nil {
 		t.Fatal(err)
 	}
@@ -123,9 +120,7 @@ func TestSecretsAreSealed(t *testing.T) {
 	restored.SealWith(keys)
 	for r, wants := range map[*Replica]bool{p.leader: true, p.follower: true, restored: true, closed: false} {
 		if r == restored || r == closed {
-			if err := r.Restore(bytes.NewReader(snapshot)); err != nil {
-				t.Fatal(err)
-			}
+			require.NoError(t, r.Restore(bytes.NewReader(snapshot)))
 		}
 		for _, id := range []string{"a", "b", "c"} {
 			got := safes.Get(r.View(), id)
@@ -140,23 +135,17 @@ func TestSecretsAreSealed(t *testing.T) {
 func TestClosedSecretsStay(t *testing.T) {
 	keys := seal.New()
 	p := newPair(t, keys, nil)
-	if err := p.commit(put1(newSafe("a", 1))); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, p.commit(put1(newSafe("a", 1))))
 	other := seal.New()
 	poor := NewReplica()
 	poor.SealWith(other)
-	if err := poor.Restore(bytes.NewReader(snapshotOf(t, p.follower))); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, poor.Restore(bytes.NewReader(snapshotOf(t, p.follower))))
 	e := commitTo(t, poor, func(tx *Tx) error {
 		row := *safes.Get(tx, "a")
 		row.N = 2
 		return safes.Put(tx, &row)
 	})
-	if err := p.follower.Apply(p.index+1, e, nil); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, p.follower.Apply(p.index+1, e, nil))
 	p.follower.SealWith(keys) // it came
 	if got := safes.Get(p.follower.View(), "a"); got.N != 2 || got.Secret != "planted-one" || string(got.Data) != "planted-two" {
 		t.Errorf("after a change without the key: %+v", got)
@@ -174,9 +163,7 @@ func commitTo(t *testing.T, r *Replica, fn func(*Tx) error) *Entry {
 	if err == nil {
 		err = r.Apply(3, e, nil)
 	}
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	return e
 }
 
@@ -184,9 +171,7 @@ func commitTo(t *testing.T, r *Replica, fn func(*Tx) error) *Entry {
 // sealed.
 func TestReseal(t *testing.T) {
 	p := newPair(t, nil, nil)
-	if err := p.commit(put1(newSafe("a", 1), newSafe("b", 1))); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, p.commit(put1(newSafe("a", 1), newSafe("b", 1))))
 	none := new(seal.Keyring)
 	p.leader.SealWith(none)
 	if err := p.commit(put1(newSafe("a", 2), newSafe("c", 1))); err != nil {
@@ -195,9 +180,7 @@ func TestReseal(t *testing.T) {
 	keys := seal.New()
 	p.leader.SealWith(keys)
 	for _, step := range []string{"the first key", "another key"} {
-		if err := p.commit(func(tx *Tx) error { _, err := Reseal(tx, Place{}); return err }); err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, p.commit(func(tx *Tx) error { _, err := Reseal(tx, Place{}); return err }))
 		if readable(snapshotOf(t, p.leader)) || !bytes.Equal(snapshotOf(t, p.leader), snapshotOf(t, p.follower)) {
 			t.Errorf("%s: a secret can still be read, or the follower has other bytes", step)
 		}
@@ -216,14 +199,10 @@ func TestReseal(t *testing.T) {
 // What the first schema stored opens, and is sealed once all servers know how.
 func TestEarlierSecretsAreSealed(t *testing.T) {
 	b, err := os.ReadFile("testdata/schema-1.snapshot")
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	r := NewReplica()
 	r.SealWith(seal.New())
-	if err := r.Restore(bytes.NewReader(b)); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, r.Restore(bytes.NewReader(b)))
 	const secret, data = "a.Secret", "a.UserData" // as fillRow makes them
 	step := func(fn func(*Tx) error) []byte {
 		t.Helper()
@@ -235,9 +214,7 @@ func TestEarlierSecretsAreSealed(t *testing.T) {
 		if err == nil {
 			err = r.Apply(uint64(e.Version().Rev), e, nil)
 		}
-		if err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, err)
 		return snapshotOf(t, r)
 	}
 	keep := func(tx *Tx) error {

@@ -10,6 +10,7 @@ import (
 	"testing"
 
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 func TestCountedTablesHaveOwners(t *testing.T) {
@@ -49,9 +50,7 @@ func TestSizesFollowTheRows(t *testing.T) {
 			}
 			return nil
 		})
-		if err := db.Stale().CheckIndexes(); err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, db.Stale().CheckIndexes())
 	}
 
 	want := int64(0)
@@ -82,9 +81,7 @@ func TestCacheKeepsItsSize(t *testing.T) {
 			}
 			return err
 		})
-		if err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, err)
 	}
 	v := db.Stale()
 	for d := range Dashboards.List(v) {

@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"github.com/micacloud/mica/controlplane/state/store/tree"
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 // manyThings is a replica with rows that need several blocks.
@@ -36,9 +37,7 @@ func split(t *testing.T, snapshot []byte) (out []string) {
 			return out
 		}
 		f, err := readFrame(in)
-		if err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, err)
 		out = append(out, f)
 	}
 }
@@ -48,13 +47,9 @@ func glue(t *testing.T, list []string) []byte {
 	var out bytes.Buffer
 	f := frames{w: bufio.NewWriterSize(&out, 1<<20)}
 	for _, data := range list {
-		if err := f.write(data); err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, f.write(data))
 	}
-	if err := f.w.Flush(); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, f.w.Flush())
 	return out.Bytes()
 }
 
@@ -133,9 +128,7 @@ func TestStaleIndexesAreSeen(t *testing.T) {
 		t.Fatal(err)
 	}
 	r := NewReplica()
-	if err := r.Restore(&stale); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, r.Restore(&stale))
 	if err := r.View().CheckIndexes(); err != nil || !bytes.Equal(snapshotBytes(t, from), snapshotBytes(t, r)) {
 		t.Error(err)
 	}
@@ -178,9 +171,7 @@ func FuzzRestoreFrames(f *testing.F) {
 			h.Schema--
 		}
 		var head bytes.Buffer
-		if err := encodeTo(&head, &h); err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, encodeTo(&head, &h))
 		for _, n := range []string{"\x01", "\x02", "\x03"} {
 			r := NewReplica()
 			if err := r.Restore(bytes.NewReader(glue(t, []string{head.String(), rows, "", entries, "", "", "", n}))); err != nil && r.Version() != (Version{}) {

@@ -13,6 +13,7 @@ import (
 	"time"
 
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 // row is the type of the rows of the tests' own tables.
@@ -45,9 +46,7 @@ var (
 
 func update(t *testing.T, db DB, fn func(*Tx) error) {
 	t.Helper()
-	if err := db.Update(ctx, meta, fn); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, db.Update(ctx, meta, fn))
 }
 
 func ids[R any](rows []*R) string {
@@ -199,9 +198,7 @@ func TestManyWritesOfARowCountOnce(t *testing.T) {
 		t.Fatal(err)
 	}
 	e, err := DecodeEntry(l.Cut().Data)
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	sets, err := e.Sets()
 	if err != nil || len(sets) != 1 || len(sets[0].Ops) != 99 || sets[0].Action != "Test" || sets[0].Actor != "tester" || sets[0].RequestID != "r-1" {
 		t.Fatal(sets, err)
@@ -218,12 +215,8 @@ func TestTimeNeverGoesBack(t *testing.T) {
 	apply := func(index uint64, data []byte) {
 		t.Helper()
 		e, err := DecodeEntry(data)
-		if err != nil {
-			t.Fatal(err)
-		}
-		if err := r.Apply(index, e, nil); err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, err)
+		require.NoError(t, r.Apply(index, e, nil))
 	}
 	late, early := time.Unix(100, 0), time.Unix(50, 0)
 	apply(1, OpenEntry(late))
@@ -270,9 +263,7 @@ func TestTimeGoesOnAfterAWrongClock(t *testing.T) {
 	if err == nil {
 		err = r.Apply(1, e, nil)
 	}
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	l := r.NewLine()
 	for _, step := range []struct{ passed, ahead time.Duration }{
 		{0, 10 * time.Minute},

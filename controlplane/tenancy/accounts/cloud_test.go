@@ -24,6 +24,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/controlplane/tenancy/billing/ledger"
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 func TestMain(m *testing.M) {
@@ -72,9 +73,7 @@ func newCloud(t *testing.T) *cloud {
 
 func (c *cloud) must(err error) {
 	c.t.Helper()
-	if err != nil {
-		c.t.Fatal(err)
-	}
+	require.NoError(c.t, err)
 }
 
 func (c *cloud) try(fn func(*store.Tx) error) error {

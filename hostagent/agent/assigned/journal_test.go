@@ -11,6 +11,7 @@ import (
 	"google.golang.org/protobuf/proto"
 	"pgregory.net/rapid"
 
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
@@ -37,9 +38,7 @@ func TestUpdatesAddUp(t *testing.T) {
 		run++
 		path := filepath.Join(dir, fmt.Sprint(run), "assignments")
 		a := &Set{opts: Options{Path: path}}
-		if err := a.load(); err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, a.load())
 		defer a.Close()
 		want := map[string]*agentpb.Item{}
 		for seq := range uint64(rapid.IntRange(1, 12).Draw(t, "updates")) {
@@ -67,18 +66,14 @@ func TestUpdatesAddUp(t *testing.T) {
 				}
 			}
 			changed, err := a.Apply(u)
-			if err != nil {
-				t.Fatal(err)
-			}
+			require.NoError(t, err)
 			for key := range before {
 				if slices.Contains(changed, key) == proto.Equal(before[key], want[key]) {
 					t.Fatalf("%s was\n%v\nis\n%v\nand changed are %q", key, before[key], want[key], changed)
 				}
 			}
 			again := &Set{opts: Options{Path: path}}
-			if err := again.load(); err != nil {
-				t.Fatal(err)
-			}
+			require.NoError(t, again.load())
 			if !sameItems(a.All(), want) || !sameItems(again.All(), want) {
 				t.Fatalf("after update %d the host has\n%v\nits next agent\n%v\nand both should have\n%v", u.Seq, a.All(), again.All(), want)
 			}
@@ -95,9 +90,7 @@ func TestUpdatesAddUp(t *testing.T) {
 func TestOneMoreNeighbour(t *testing.T) {
 	path := filepath.Join(t.TempDir(), "assignments")
 	a := &Set{opts: Options{Path: path}}
-	if err := a.load(); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, a.load())
 	u := &agentpb.Update{Complete: true, Seq: 1, Put: []*agentpb.Item{flatVPC(true)}}
 	for n := range 5000 {
 		u.Put = append(u.Put, neighbour(fmt.Sprintf("eni-%05d", n), n%250))
@@ -106,9 +99,7 @@ func TestOneMoreNeighbour(t *testing.T) {
 		t.Fatal(err)
 	}
 	whole, err := os.ReadFile(path)
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	for seq := range uint64(3) {
 		if _, err := a.Apply(&agentpb.Update{Seq: seq + 2, Put: []*agentpb.Item{neighbour(fmt.Sprint("eni-more-", seq), 1)}}); err != nil {
 			t.Fatal(err)
@@ -130,9 +121,7 @@ func TestOneMoreNeighbour(t *testing.T) {
 		t.Fatalf("three neighbours took %d bytes, %v", len(log), err)
 	}
 	count := func(log []byte) (int, error) {
-		if err := os.WriteFile(journalOf(path), log, 0o600); err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, os.WriteFile(journalOf(path), log, 0o600))
 		next := &Set{opts: Options{Path: path}}
 		err := next.load()
 		return len(next.nics) - 5000, err

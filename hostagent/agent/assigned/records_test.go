@@ -5,6 +5,7 @@ import (
 	"path/filepath"
 	"testing"
 
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
@@ -16,9 +17,7 @@ func recordItem(name string, ttl uint32) *agentpb.Item {
 func TestRecords(t *testing.T) {
 	opts := Options{Path: filepath.Join(t.TempDir(), "assignments"), Runs: func(*agentpb.Boot) bool { return true }}
 	a, err := Open(opts)
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	apply := func(u *agentpb.Update) {
 		t.Helper()
 		if _, err := a.Apply(u); err != nil {
@@ -50,9 +49,7 @@ func TestRecords(t *testing.T) {
 	check("after a restart")
 	apply(&agentpb.Update{Complete: true, Seq: 1})
 	check("for a kept guest")
-	if err := a.Dismiss(instance); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, a.Dismiss(instance))
 	if _, exists := a.Records("Z", "z."); exists {
 		t.Error("the zone stays after its last guest has gone")
 	}

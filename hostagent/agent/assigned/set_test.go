@@ -8,6 +8,7 @@ import (
 
 	"google.golang.org/protobuf/proto"
 
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
@@ -28,9 +29,7 @@ func volumeItem(deleted bool) *agentpb.Item {
 // TestDamagedAssignments are never half believed.
 func TestDamagedAssignments(t *testing.T) {
 	a := &Set{opts: Options{Path: filepath.Join(t.TempDir(), "d", "assignments")}}
-	if err := a.load(); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, a.load())
 	if _, err := a.Apply(&agentpb.Update{Complete: true, Seq: 7, Put: []*agentpb.Item{bootItem(1, 0)}}); err != nil {
 		t.Fatal(err)
 	}
@@ -40,9 +39,7 @@ func TestDamagedAssignments(t *testing.T) {
 	}
 	whole, _ := os.ReadFile(a.opts.Path)
 	for _, bad := range [][]byte{whole[:len(whole)-1], whole[:10], append([]byte{1}, whole[1:]...), {}} {
-		if err := os.WriteFile(a.opts.Path, bad, 0o600); err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, os.WriteFile(a.opts.Path, bad, 0o600))
 		if err := (&Set{opts: Options{Path: a.opts.Path}}).load(); err == nil {
 			t.Errorf("%d of %d bytes were believed", len(bad), len(whole))
 		}
@@ -52,9 +49,7 @@ func TestDamagedAssignments(t *testing.T) {
 // TestApplySaysWhatChanged, keeps pointers of what did not, and refuses a gap.
 func TestApplySaysWhatChanged(t *testing.T) {
 	a := &Set{opts: Options{Path: filepath.Join(t.TempDir(), "assignments")}}
-	if err := a.load(); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, a.load())
 	if _, err := a.Apply(&agentpb.Update{Complete: true, Seq: 1, Put: []*agentpb.Item{bootItem(1, 0), volumeItem(false)}}); err != nil {
 		t.Fatal(err)
 	}

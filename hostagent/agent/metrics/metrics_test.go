@@ -5,6 +5,8 @@ import (
 	"testing"
 
 	"github.com/prometheus/client_golang/prometheus"
+
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 func TestServicesCount(t *testing.T) {
@@ -17,9 +19,7 @@ func TestServicesCount(t *testing.T) {
 	s.DNS("NXDOMAIN", true)
 	s.NTP(true)
 	families, err := reg.Gather()
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	got := map[string]float64{}
 	for _, f := range families {
 		for _, m := range f.GetMetric() {

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/micacloud/mica/internal/crypto/pki"
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
@@ -15,9 +16,7 @@ import (
 // says. What it has learned outlives its agent.
 func TestWhomAHostListensTo(t *testing.T) {
 	ca, err := pki.Open(t.TempDir())
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	dir := t.TempDir()
 	_, err = pki.Join(dir, func(csr []byte) (leaf, root []byte, err error) {
 		leaf, err = ca.Sign(csr, pki.Identity{Role: pki.RoleHost, ID: "host-1"}, time.Hour)
@@ -27,14 +26,10 @@ func TestWhomAHostListensTo(t *testing.T) {
 	if err == nil {
 		err = (&Link{dir: dir}).save()
 	}
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	log := slog.New(slog.DiscardHandler)
 	u, err := Open(dir, log)
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	servers := []*agentpb.Server{{Id: "server-1", Address: "a:1", Keys: []string{"k"}}, {Id: "server-2", Address: "b:1"}}
 	u.Found(&agentpb.Servers{Servers: servers, Removed: []string{"server-3", "host-3"}, Authorities: []string{ca.Digest()}})
 	u.Found(&agentpb.Servers{Servers: servers}) // a follower that says who leads
@@ -50,9 +45,7 @@ func TestWhomAHostListensTo(t *testing.T) {
 			t.Errorf("%v with the key %q: %v", who, who.Key, err)
 		}
 	}
-	if err := Forget(dir); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, Forget(dir))
 	if err := u.Accept(pki.Identity{Role: pki.RoleServer, ID: "server-1", Key: "new"}); err != nil {
 		t.Errorf("the operator's word: %v", err)
 	}

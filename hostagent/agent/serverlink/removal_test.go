@@ -11,23 +11,20 @@ import (
 	"google.golang.org/grpc/status"
 
 	"github.com/micacloud/mica/internal/crypto/pki"
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 // TestWhichErrorsSayRemoved: a certificate that has ended is refused too, and can be renewed.
 func TestWhichErrorsSayRemoved(t *testing.T) {
 	ca, err := pki.Open(t.TempDir())
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	with := func(life time.Duration) *Link {
 		m, err := pki.Join(t.TempDir(), func(csr []byte) (leaf, root []byte, err error) {
 			leaf, err = ca.Sign(csr, pki.Identity{Role: pki.RoleHost, ID: "host-0123456789abcdef0"}, life)
 			block, _ := pem.Decode(ca.PEM())
 			return leaf, block.Bytes, err
 		})
-		if err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, err)
 		return &Link{member: m, cluster: clusterInfo{Addresses: []string{"10.0.0.1:7443"}}}
 	}
 	good, ended, out := with(time.Hour), with(-time.Hour), with(-time.Hour)

@@ -5,6 +5,7 @@ import (
 
 	"github.com/micacloud/mica/hostagent/hypervisor"
 	"github.com/micacloud/mica/hostagent/hypervisor/sim"
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
@@ -46,16 +47,12 @@ func TestAGuestThatLetsNothingGo(t *testing.T) {
 		last := ""
 		for range steps {
 			s, next, err := w.step(b)
-			if err != nil {
-				t.Fatal(err)
-			}
+			require.NoError(t, err)
 			if next > Again {
 				w.now = w.now.Add(next)
 			}
 			last = attachments(s)
-			if err := w.falselyTold(b, s); err != nil {
-				t.Fatal(err)
-			}
+			require.NoError(t, w.falselyTold(b, s))
 		}
 		return last
 	}
@@ -92,12 +89,8 @@ func TestDisksAreToldAsTheGuestHasThem(t *testing.T) {
 		last := ""
 		for range 40 {
 			s, next, err := w.step(b)
-			if err != nil {
-				t.Fatal(err)
-			}
-			if err := w.falselyTold(b, s); err != nil {
-				t.Fatal(err)
-			}
+			require.NoError(t, err)
+			require.NoError(t, w.falselyTold(b, s))
 			if next > Again {
 				w.now = w.now.Add(next)
 			}

@@ -6,9 +6,11 @@ import (
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
-	"github.com/micacloud/mica/hostagent/hypervisor/sim"
-	"github.com/micacloud/mica/proto/agentpb"
 	"pgregory.net/rapid"
+
+	"github.com/micacloud/mica/hostagent/hypervisor/sim"
+	"github.com/micacloud/mica/internal/test/require"
+	"github.com/micacloud/mica/proto/agentpb"
 )
 
 // story is a life of an instance: each line is reconciled until it settles.
@@ -88,9 +90,7 @@ func TestACrashAtAnyPointEndsInTheSamePlace(t *testing.T) {
 func crashes(t *testing.T, story []*agentpb.Boot, least int, simulated bool) {
 	calm := newWorld(t.TempDir())
 	want, err := tell(calm, story)
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	for _, c := range []struct{ second, stride int }{{-1, 1}, {1, 4}} {
 		second, points := c.second, 0
 		for k := 0; ; k += c.stride {
@@ -157,9 +157,7 @@ func TestThePlanIsWhatHappens(t *testing.T) {
 	w := newWorld(t.TempDir())
 	for _, b := range []*agentpb.Boot{boot(1, running), boot(2, running), rewired(boot(2, running), 1, 2, 3), disked(rewired(boot(2, running), 1, 2, 3), 1, 2), boot(2, destroyed)} {
 		plan, err := w.exec.Plan(t.Context(), b, testInstance)
-		if err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, err)
 		if len(plan) == 0 {
 			t.Fatalf("nothing is planned for the change to %v", b)
 		}
@@ -168,9 +166,7 @@ func TestThePlanIsWhatHappens(t *testing.T) {
 				t.Fatal(err)
 			}
 			rest, err := w.exec.Plan(t.Context(), b, testInstance)
-			if err != nil {
-				t.Fatal(err)
-			}
+			require.NoError(t, err)
 			if diff := cmp.Diff(lines(plan[1:]), lines(rest)); diff != "" {
 				t.Fatalf("after %s (-announced +planned):\n%s", plan[0], diff)
 			}
@@ -214,9 +210,7 @@ func TestAnyLifeEndsClean(t *testing.T) {
 				s, next, err := w.step(want)
 				if err == nil {
 					see(s)
-					if err := w.falselyTold(want, s); err != nil {
-						t.Fatal(err)
-					}
+					require.NoError(t, w.falselyTold(want, s))
 				}
 				if next > Again {
 					w.now = w.now.Add(next)
@@ -280,15 +274,11 @@ func TestAnyLifeEndsClean(t *testing.T) {
 		w.crashIn, w.diskErrs = -1, nil
 		want.Want = destroyed
 		s, err := w.settle(want)
-		if err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, err)
 		see(s)
 		if s.GetPhase() != PhaseReleased {
 			t.Fatalf("in the end %v", s)
 		}
-		if err := w.leftovers(); err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, w.leftovers())
 	})
 }

@@ -10,6 +10,7 @@ import (
 
 	"github.com/micacloud/mica/hostagent/hypervisor"
 	"github.com/micacloud/mica/hostagent/hypervisor/sim"
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
@@ -22,9 +23,7 @@ const (
 func mustSettle(t *testing.T, w *world, want *agentpb.Boot) *agentpb.BootStatus {
 	t.Helper()
 	s, err := w.settle(want)
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	return s
 }
 
@@ -48,9 +47,7 @@ func TestABootFromAssignmentToRelease(t *testing.T) {
 	var phases []int32
 	for {
 		s, next, err := w.step(boot(1, running))
-		if err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, err)
 		w.now = w.now.Add(time.Second)
 		phases = append(phases, s.GetPhase())
 		if next == 0 {
@@ -69,9 +66,7 @@ func TestABootFromAssignmentToRelease(t *testing.T) {
 	}
 	s := mustSettle(t, w, boot(1, ended))
 	wantStatus(t, s, 1, PhaseReleased, CauseAsked)
-	if err := w.leftovers(); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, w.leftovers())
 	if !strings.HasSuffix(stepNames(s), " stopped") {
 		t.Fatalf("timeline %q", stepNames(s))
 	}
@@ -128,9 +123,7 @@ func TestAPoweroffThatRacesAStopHasOneCause(t *testing.T) {
 				w.hyp.PowerOff(testInstance)
 			}
 			s, next, err := w.step(boot(1, ended))
-			if err != nil {
-				t.Fatal(err)
-			}
+			require.NoError(t, err)
 			if s.GetPhase() >= PhaseEnded {
 				causes[s.GetCause()] = true
 			}
@@ -141,9 +134,7 @@ func TestAPoweroffThatRacesAStopHasOneCause(t *testing.T) {
 		if len(causes) != 1 || !causes[CauseAsked] {
 			t.Fatalf("after %d steps: causes %v", after, causes)
 		}
-		if err := w.leftovers(); err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, w.leftovers())
 	}
 }
 
@@ -235,9 +226,7 @@ func TestWhatKeepsABootFromRunning(t *testing.T) {
 			if took := w.now.Sub(began); took < c.took || took > c.took+2*time.Minute {
 				t.Fatalf("it took %v", took)
 			}
-			if err := w.leftovers(); err != nil {
-				t.Fatal(err)
-			}
+			require.NoError(t, w.leftovers())
 			if !w.abandoned {
 				t.Fatal("the volume, which may be made elsewhere now, stays")
 			}
@@ -267,9 +256,7 @@ func TestAHypervisorThatIsAwayFailsNothing(t *testing.T) {
 func TestABrokenRecordStopsTheBootAndTouchesNothing(t *testing.T) {
 	w := newWorld(t.TempDir())
 	mustSettle(t, w, boot(1, running))
-	if err := os.WriteFile(w.exec.Dir(testInstance)+"/boot.json", []byte("{"), 0o600); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, os.WriteFile(w.exec.Dir(testInstance)+"/boot.json", []byte("{"), 0o600))
 	for _, b := range []*agentpb.Boot{boot(1, running), boot(1, destroyed), nil} {
 		if _, _, err := w.step(b); err == nil || !strings.Contains(err.Error(), "boot.json") {
 			t.Fatalf("error %v", err)
@@ -283,16 +270,10 @@ func TestABrokenRecordStopsTheBootAndTouchesNothing(t *testing.T) {
 func TestInstancesAreThoseOfEitherSide(t *testing.T) {
 	w := newWorld(t.TempDir())
 	mustSettle(t, w, boot(1, running))
-	if err := os.MkdirAll(w.exec.Dir("i-only-a-directory"), 0o700); err != nil {
-		t.Fatal(err)
-	}
-	if err := w.hyp.Start(t.Context(), hypervisor.Spec{Instance: "i-only-a-guest", Epoch: 1, Disks: []hypervisor.Disk{{}}}); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, os.MkdirAll(w.exec.Dir("i-only-a-directory"), 0o700))
+	require.NoError(t, w.hyp.Start(t.Context(), hypervisor.Spec{Instance: "i-only-a-guest", Epoch: 1, Disks: []hypervisor.Disk{{}}}))
 	got, err := w.exec.Instances(t.Context())
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	if want := []string{testInstance, "i-only-a-directory", "i-only-a-guest"}; !slices.Equal(got, want) {
 		t.Fatalf("instances %v, want %v", got, want)
 	}

@@ -5,6 +5,8 @@ import (
 	"os"
 	"path/filepath"
 	"testing"
+
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 // A host whose guests all shut down at once can be too busy for systemctl. Its guests must still return after the reboot.
@@ -25,9 +27,7 @@ func TestAShutdownIsSeenWhenSystemdDoesNotAnswer(t *testing.T) {
 		if c.nologin {
 			err = errors.Join(err, os.WriteFile(filepath.Join(run, "nologin"), nil, 0o644))
 		}
-		if err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, err)
 		if got := goingDownIn(t.Context(), run); got != c.want {
 			t.Errorf("systemctl says %q, /run/nologin exists: %t: got %t, want %t", c.answer, c.nologin, got, c.want)
 		}

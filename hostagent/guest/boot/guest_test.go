@@ -14,6 +14,7 @@ import (
 	"github.com/micacloud/mica/hostagent/hypervisor/libvirt"
 	"github.com/micacloud/mica/internal/aws/ids"
 	"github.com/micacloud/mica/internal/test/guestimg"
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 	"github.com/micacloud/mica/proto/agentpb"
 )
@@ -41,9 +42,7 @@ func newHost(t *testing.T) *host {
 	if err == nil {
 		err = os.WriteFile(h.file("base"), image, 0o644)
 	}
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	h.sh("qemu-img", "create", "-q", "-f", "qcow2", "-b", h.file("base"), "-F", "qcow2", h.file("root"))
 	h.sh("ip", "netns", "add", h.ns)
 	t.Cleanup(func() { h.sh("ip", "netns", "del", h.ns) })
@@ -146,9 +145,7 @@ func (h *host) boot(epoch int64, want agentpb.Boot_Want) *agentpb.Boot {
 
 func (h *host) guest() *hypervisor.Guest {
 	g, err := h.hyp.Observe(context.Background(), h.instance)
-	if err != nil {
-		h.t.Fatal(err)
-	}
+	require.NoError(h.t, err)
 	if len(g) == 0 {
 		return nil
 	}
@@ -208,9 +205,7 @@ func TestARealGuestsLife(t *testing.T) {
 	h.reach(h.boot(2, running), PhaseRunning, true)
 	h.said("MICA-TINY: disk boots=2")
 	con, err := console.Attach(t.Context(), h.exec.ConsoleSocket(h.instance), h.exec.ConsoleLog(h.instance))
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	defer con.Close()
 	testkit.Wait(t, time.Minute, "the second boot's shell", func() bool {
 		out, _, err := console.Tail(h.exec.ConsoleLog(h.instance))

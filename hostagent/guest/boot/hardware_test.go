@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"github.com/micacloud/mica/hostagent/hypervisor"
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
@@ -68,9 +69,7 @@ func TestWhichHostsOfferNestedVirtualization(t *testing.T) {
 	} {
 		modules := t.TempDir()
 		dir := filepath.Join(modules, c.module, "parameters")
-		if err := errors.Join(os.MkdirAll(dir, 0o700), os.WriteFile(filepath.Join(dir, "nested"), []byte(c.nested), 0o600)); err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, errors.Join(os.MkdirAll(dir, 0o700), os.WriteFile(filepath.Join(dir, "nested"), []byte(c.nested), 0o600)))
 		if got := hardwareFeatures(modules, c.accel); slices.Contains(got, "nested-virtualization") != c.want {
 			t.Errorf("%+v: %v", c, got)
 		}

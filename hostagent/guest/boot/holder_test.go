@@ -3,6 +3,7 @@ package boot
 import (
 	"testing"
 
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
@@ -24,9 +25,7 @@ func TestHolder(t *testing.T) {
 	run := func() {
 		for {
 			if _, again, err := w.exec.Reconcile(t.Context(), want, testInstance); err != nil || again != Again {
-				if err != nil {
-					t.Fatal(err)
-				}
+				require.NoError(t, err)
 				return
 			}
 		}

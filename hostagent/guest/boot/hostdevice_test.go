@@ -8,6 +8,7 @@ import (
 
 	"github.com/micacloud/mica/hostagent/host/hostdev"
 	"github.com/micacloud/mica/hostagent/hypervisor"
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
@@ -44,9 +45,7 @@ func (w *deviceWorld) reach(t *testing.T, phase int32) *agentpb.BootStatus {
 func (w *deviceWorld) other(t *testing.T, device string) {
 	t.Helper()
 	spec := hypervisor.Spec{Instance: "i-other", Epoch: 1, Disks: []hypervisor.Disk{{}}, HostDevices: []hypervisor.HostDevice{{ID: device}}}
-	if err := w.hyp.Start(t.Context(), spec); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, w.hyp.Start(t.Context(), spec))
 }
 
 // expectUSB checks that the guest has the stick where the host has it, or not at all if the host does not.

@@ -10,6 +10,7 @@ import (
 	"github.com/micacloud/mica/hostagent/internal/nstest"
 	"github.com/micacloud/mica/hostagent/network/dhcp"
 	"github.com/micacloud/mica/internal/aws/ids"
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 	"github.com/micacloud/mica/proto/agentpb"
 )
@@ -129,9 +130,7 @@ func (h *host) rewired(b *agentpb.Boot, n int) {
 				h.restart()
 			}
 			_, next, err := h.exec.Reconcile(h.t.Context(), b, h.instance)
-			if err != nil {
-				h.t.Fatal(err)
-			}
+			require.NoError(h.t, err)
 			if next != Again {
 				return next == 0 && len(h.guest().NICs) == n
 			}

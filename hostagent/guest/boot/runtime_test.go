@@ -3,6 +3,8 @@ package boot
 import (
 	"testing"
 	"time"
+
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 func TestRunTime(t *testing.T) {
@@ -26,9 +28,7 @@ func TestRunTime(t *testing.T) {
 		r := &Record{Instance: "i-1", Epoch: 1, Stopwatch: e.startStopwatch()}
 		uptime += time.Hour
 		e.sight(r)
-		if err := e.saveSightings(); err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, e.saveSightings())
 		uptime += c.later
 		if e = agent(c.hostRun); c.running {
 			e.sight(r)

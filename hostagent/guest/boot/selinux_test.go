@@ -8,6 +8,7 @@ import (
 
 	"golang.org/x/sys/unix"
 
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
@@ -15,9 +16,7 @@ import (
 func TestAConsolesFolderIsLabelledForVirtlogd(t *testing.T) {
 	testkit.NeedRoot(t)
 	dir, err := os.MkdirTemp(".", "label") // not in a tmpfs, which has no such labels
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	t.Cleanup(func() { _ = os.RemoveAll(dir) })
 	if err := labelConsole(dir); errors.Is(err, unix.ENOTSUP) {
 		testkit.Skip(t, "needs a file system with security labels")

@@ -14,6 +14,7 @@ import (
 	"github.com/micacloud/mica/hostagent/hypervisor"
 	"github.com/micacloud/mica/hostagent/hypervisor/sim"
 	"github.com/micacloud/mica/hostagent/storage/simdisk"
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
@@ -431,11 +432,9 @@ func boot(epoch int64, want agentpb.Boot_Want) *agentpb.Boot {
 	}
 }
 
-func tempDir(t interface{ Fatal(...any) }) (string, func()) {
+func tempDir(t require.T) (string, func()) {
 	dir, err := os.MkdirTemp("", "mt-boot")
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	return dir, func() { _ = os.RemoveAll(dir) }
 }
 

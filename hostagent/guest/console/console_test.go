@@ -12,14 +12,13 @@ import (
 	"testing"
 	"time"
 
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
 func write(t *testing.T, path, text string) {
 	t.Helper()
-	if err := os.WriteFile(path, []byte(text), 0o600); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, os.WriteFile(path, []byte(text), 0o600))
 }
 
 func TestTail(t *testing.T) {
@@ -44,9 +43,7 @@ func TestTail(t *testing.T) {
 				write(t, path+suffix, text)
 			}
 			got, at, err := Tail(path)
-			if err != nil {
-				t.Fatal(err)
-			}
+			require.NoError(t, err)
 			if string(got) != c.want {
 				t.Errorf("%d bytes ending in %.40q, want %d ending in %.40q", len(got), tailEnd(got), len(c.want), tailEnd([]byte(c.want)))
 			}
@@ -64,9 +61,7 @@ func TestTailTellsWhenItWasSaid(t *testing.T) {
 	write(t, path, "")
 	write(t, path+".0", "long ago")
 	then := time.Unix(1e9, 0)
-	if err := os.Chtimes(path+".0", then, then); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, os.Chtimes(path+".0", then, then))
 	if _, at, err := Tail(path); err != nil || !at.Equal(then) {
 		t.Fatalf("said at %v, %v; want %v", at, err, then)
 	}
@@ -87,9 +82,7 @@ type port struct {
 func newPort(t *testing.T) *port {
 	t.Helper()
 	dir, err := os.MkdirTemp("", "mt-con") // short: a socket's path has at most 107 bytes
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	t.Cleanup(func() { _ = os.RemoveAll(dir) })
 	p := &port{socket: filepath.Join(dir, "s"), log: filepath.Join(dir, "console.log")}
 	if p.Listener, err = net.Listen("unix", p.socket); err != nil {
@@ -102,9 +95,7 @@ func newPort(t *testing.T) *port {
 func (p *port) attach(t *testing.T) *Session {
 	t.Helper()
 	s, err := Attach(t.Context(), p.socket, p.log)
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	t.Cleanup(func() { _ = s.Close() })
 	return s
 }
@@ -112,9 +103,7 @@ func (p *port) attach(t *testing.T) *Session {
 func (p *port) accept(t *testing.T) net.Conn {
 	t.Helper()
 	c, err := p.Accept()
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	t.Cleanup(func() { _ = c.Close() })
 	return c
 }
@@ -149,17 +138,13 @@ func TestSessionsShareOnePort(t *testing.T) {
 	say(t, b, "secret\n")
 	expect(t, guest, "root\nsecret\n")
 
-	if err := a.Close(); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, a.Close())
 	if _, err := a.Read(make([]byte, 1)); !errors.Is(err, net.ErrClosed) {
 		t.Fatalf("read after close: %v", err)
 	}
 	say(t, guest, "# ")
 	expect(t, b, "# ")
-	if err := b.Close(); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, b.Close())
 	if _, err := guest.Read(make([]byte, 1)); err != io.EOF {
 		t.Fatalf("the last session has left, and the port: %v", err)
 	}
@@ -275,9 +260,7 @@ func TestFollow(t *testing.T) {
 	want("")
 	write(t, path, first+"f\r\n")
 	want("\uFFFDhalf")
-	if err := os.Rename(path, path+".0"); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, os.Rename(path, path+".0"))
 	long := strings.Repeat("x", 2*len(first))
 	write(t, path, long+"\n")
 	want(long)

@@ -5,6 +5,8 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 func TestPassword(t *testing.T) {
@@ -30,9 +32,7 @@ func TestAPasswordIsFoundInRotatedLogs(t *testing.T) {
 	}
 	noise := strings.Repeat("x", 2*MaxTail)
 	for suffix, text := range map[string]string{".2": "<Password>AAAA</Password>", ".1": noise + "<Password>BB", ".0": "BB</Password>" + noise, "": noise} {
-		if err := os.WriteFile(log+suffix, []byte(text), 0o600); err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, os.WriteFile(log+suffix, []byte(text), 0o600))
 	}
 	if got, err := LoggedPassword(log); got != "BBBB" || err != nil {
 		t.Errorf("got %q (%v), want the block that spans a rotation", got, err)

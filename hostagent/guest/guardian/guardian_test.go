@@ -13,6 +13,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
@@ -23,9 +24,7 @@ func qemu(t *testing.T, domain string) *exec.Cmd {
 	if _, err := c.StdinPipe(); err != nil { // which nobody writes to
 		t.Fatal(err)
 	}
-	if err := c.Start(); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, c.Start())
 	done := make(chan struct{})
 	go func() { _ = c.Wait(); close(done) }()
 	t.Cleanup(func() { _ = c.Process.Kill(); <-done })
@@ -40,9 +39,7 @@ func runs(c *exec.Cmd) bool {
 func start(t *testing.T) Folder {
 	t.Helper()
 	f := Folder(t.TempDir())
-	if err := f.Make(); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, f.Make())
 	ctx, cancel := context.WithCancel(context.Background())
 	done := make(chan error, 1)
 	g := &Guardian{Folder: f, Log: slog.New(slog.DiscardHandler)}
@@ -61,13 +58,9 @@ func start(t *testing.T) Folder {
 func TestMarkedGuestsEndWithTheLease(t *testing.T) {
 	f := start(t)
 	until := Now() + 1500*time.Millisecond
-	if err := f.Extend(until); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, f.Extend(until))
 	marked, other := qemu(t, "mt-i-0aaaaaaaaaaaaaaaa"), qemu(t, "mt-i-0aaaaaaaaaaaaaaaab")
-	if err := f.Mark(Mark{Instance: "i-0aaaaaaaaaaaaaaaa", Epoch: 3, Domain: "mt-i-0aaaaaaaaaaaaaaaa"}); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, f.Mark(Mark{Instance: "i-0aaaaaaaaaaaaaaaa", Epoch: 3, Domain: "mt-i-0aaaaaaaaaaaaaaaa"}))
 	testkit.Wait(t, 20*time.Second, "the marked guest to end", func() bool { return !runs(marked) })
 	testkit.Wait(t, 10*time.Second, "the record of it", func() bool { _, err := f.EndedGuest("i-0aaaaaaaaaaaaaaaa"); return err == nil })
 	e, err := f.EndedGuest("i-0aaaaaaaaaaaaaaaa")
@@ -84,24 +77,16 @@ func TestMarkedGuestsEndWithTheLease(t *testing.T) {
 
 func TestALeaseThatIsExtendedEndsNothing(t *testing.T) {
 	f := start(t)
-	if err := f.Extend(Now() + time.Hour); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, f.Extend(Now()+time.Hour))
 	guest := qemu(t, "mt-i-0cccccccccccccccc")
-	if err := f.Mark(Mark{Instance: "i-0cccccccccccccccc", Epoch: 1, Domain: "mt-i-0cccccccccccccccc"}); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, f.Mark(Mark{Instance: "i-0cccccccccccccccc", Epoch: 1, Domain: "mt-i-0cccccccccccccccc"}))
 	seen := f.lastLook(t)
 	testkit.Wait(t, 10*time.Second, "five more looks", func() bool { return f.lastLook(t) > seen+5*Tick })
 	if !runs(guest) {
 		t.Error("a guest was ended under a lease that holds")
 	}
-	if err := f.Unmark("i-0cccccccccccccccc"); err != nil {
-		t.Fatal(err)
-	}
-	if err := f.Extend(Now() - 1); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, f.Unmark("i-0cccccccccccccccc"))
+	require.NoError(t, f.Extend(Now()-1))
 	seen = f.lastLook(t)
 	testkit.Wait(t, 10*time.Second, "five more looks", func() bool { return f.lastLook(t) > seen+5*Tick })
 	if !runs(guest) {
@@ -111,9 +96,7 @@ func TestALeaseThatIsExtendedEndsNothing(t *testing.T) {
 
 func (f Folder) lastLook(t *testing.T) (last time.Duration) {
 	t.Helper()
-	if err := f.read("alive", &last); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, f.read("alive", &last))
 	return last
 }
 
@@ -121,9 +104,7 @@ func (f Folder) lastLook(t *testing.T) (last time.Duration) {
 // machine, no marked guest begins to run.
 func TestMay(t *testing.T) {
 	f := Folder(t.TempDir())
-	if err := f.Make(); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, f.Make())
 	may := func(step string, wanted bool, about string) {
 		t.Helper()
 		err := f.May()
@@ -132,25 +113,17 @@ func TestMay(t *testing.T) {
 		}
 	}
 	may("nothing", false, "lease")
-	if err := f.Extend(Now() + time.Hour); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, f.Extend(Now()+time.Hour))
 	may("no guardian", false, "guardian")
-	if err := f.write("alive", Now()-time.Minute); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, f.write("alive", Now()-time.Minute))
 	may("a guardian that hangs", false, "guardian")
 	if err := f.write("alive", Now()+time.Minute); err != nil { // for as long as the test may take
 		t.Fatal(err)
 	}
 	may("both", true, "")
-	if err := f.write("lease", lease{Boot: "another", Until: Now() + time.Hour}); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, f.write("lease", lease{Boot: "another", Until: Now() + time.Hour}))
 	may("of another start of the machine", false, "lease")
-	if err := os.WriteFile(filepath.Join(string(f), "lease"), []byte("{"), 0o600); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, os.WriteFile(filepath.Join(string(f), "lease"), []byte("{"), 0o600))
 	may("damaged", false, "lease")
 	if _, err := f.EndedGuest("i-0"); !errors.Is(err, fs.ErrNotExist) {
 		t.Errorf("a guest that nobody ended: %v", err)

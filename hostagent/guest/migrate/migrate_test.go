@@ -18,6 +18,7 @@ import (
 	"github.com/micacloud/mica/hostagent/hypervisor"
 	"github.com/micacloud/mica/hostagent/hypervisor/sim"
 	"github.com/micacloud/mica/internal/crypto/pki"
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 	"github.com/micacloud/mica/proto/agentpb"
 )
@@ -115,9 +116,7 @@ func member(t *testing.T, ca *pki.Authority, role pki.Role, id string) *pki.Memb
 		block, _ := pem.Decode(ca.PEM())
 		return leaf, block.Bytes, err
 	})
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	return m
 }
 
@@ -131,9 +130,7 @@ func sockets(dir string) func(string, int64, string) string {
 func newPair(t *testing.T) *pair {
 	t.Helper()
 	ca, err := pki.Open(t.TempDir())
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	address := testkit.FreeAddress(t)
 	p := &pair{ca: ca, ha: carry(t), hb: carry(t)}
 	log := slog.New(slog.DiscardHandler)
@@ -151,18 +148,14 @@ func newPair(t *testing.T) *pair {
 		return err == nil
 	})
 	spec := hypervisor.Spec{Instance: guest, Epoch: 1, Disks: []hypervisor.Disk{{}}}
-	if err := errors.Join(p.ha.Start(t.Context(), spec), p.ha.Signal(t.Context(), guest, 1, hypervisor.Resume)); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, errors.Join(p.ha.Start(t.Context(), spec), p.ha.Signal(t.Context(), guest, 1, hypervisor.Resume)))
 	p.boot = &agentpb.Boot{InstanceId: guest, Epoch: 1, To: &agentpb.To{Epoch: 2, Host: hostB, Address: address}}
 	return p
 }
 
 func carry(t *testing.T) *carrier {
 	h, err := sim.New(sim.Options{})
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	return &carrier{Hypervisor: h, memory: bytes.Repeat([]byte("memory"), 1<<18), received: make(chan []byte, 2)}
 }
 
@@ -174,9 +167,7 @@ func (p *pair) expect(from string) {
 func state(t *testing.T, h *carrier) string {
 	t.Helper()
 	all, err := h.Observe(t.Context(), guest)
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	if len(all) == 0 {
 		return "none"
 	}
@@ -189,9 +180,7 @@ func TestGo(t *testing.T) {
 	p := newPair(t)
 	p.expect(hostA)
 	s, err := p.a.Go(t.Context(), p.boot)
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	for range 2 {
 		if got := <-p.hb.received; !bytes.Equal(got, p.ha.memory) {
 			t.Errorf("%d bytes came of %d", len(got), len(p.ha.memory))
@@ -200,9 +189,7 @@ func TestGo(t *testing.T) {
 	if a, b := state(t, p.ha), state(t, p.hb); a != "paused" || b != "paused" {
 		t.Errorf("at the source it is %s, at the destination %s", a, b)
 	}
-	if err := s.Release(t.Context()); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, s.Release(t.Context()))
 	if a, b := state(t, p.ha), state(t, p.hb); a != "ended" || b != "paused" {
 		t.Errorf("after it: at the source it is %s, at the destination %s", a, b)
 	}
@@ -229,9 +216,7 @@ func TestWhoMayBring(t *testing.T) {
 		"another cluster's host brings it": {func(p *pair) {
 			p.expect(hostA)
 			other, err := pki.Open(t.TempDir())
-			if err != nil {
-				t.Fatal(err)
-			}
+			require.NoError(t, err)
 			p.a.Peers = &TLS{Member: member(t, other, pki.RoleHost, hostA)}
 		}, "not issued by a cluster CA"},
 	} {

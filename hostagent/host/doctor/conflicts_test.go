@@ -14,6 +14,7 @@ import (
 	"testing"
 
 	"github.com/micacloud/mica/hostagent/internal/nstest"
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 	"github.com/micacloud/mica/netplane/kernel"
 )
@@ -79,17 +80,13 @@ func TestPoolTakenByAnotherTable(t *testing.T) {
 	cfg := Config{PublicPool: netip.MustParsePrefix("198.19.0.0/16"), Prefix: "mica"}
 	main := func() string {
 		out, err := ns.Command(t.Context(), "cat", "/proc/net/route").Output()
-		if err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, err)
 		return string(out)
 	}
 	look := func(want Status, detail string) {
 		t.Helper()
 		path := h.path("/proc/net/route")
-		if err := errors.Join(os.MkdirAll(filepath.Dir(path), 0o755), os.WriteFile(path, []byte(main()), 0o600)); err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, errors.Join(os.MkdirAll(filepath.Dir(path), 0o755), os.WriteFile(path, []byte(main()), 0o600)))
 		fix := ""
 		if want == Fail {
 			fix = "ip rule add pref 100 to 198.19.0.0/16 lookup main"
@@ -110,15 +107,11 @@ func TestTunnelPort(t *testing.T) {
 	ns, h := place(t)
 	look := func(want Status, detail, fix string) {
 		t.Helper()
-		if err := ns.Do(func() error { expect(t, h.tunnelPort(t.Context(), Config{}), want, detail, fix); return nil }); err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, ns.Do(func() error { expect(t, h.tunnelPort(t.Context(), Config{}), want, detail, fix); return nil }))
 	}
 	look(Pass, "UDP 4789 is free", "")
 	var conn net.PacketConn
-	if err := ns.Do(func() (err error) { conn, err = net.ListenPacket("udp4", ":4789"); return err }); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, ns.Do(func() (err error) { conn, err = net.ListenPacket("udp4", ":4789"); return err }))
 	look(Warn, fmt.Sprintf("(process %d)", os.Getpid()), "--tunnel-port")
 	conn.Close()
 	// As Calico's; Docker's end in namespaces of their own, and leave their socket.
@@ -128,9 +121,7 @@ func TestTunnelPort(t *testing.T) {
 	ns.MustIP(t, "link set vxlan.calico netns "+other.Name)
 	other.MustIP(t, "link set vxlan.calico up")
 	look(Pass, "in use by kernel tunnels", "")
-	if err := os.MkdirAll(h.path("/run/docker/netns"), 0o755); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, os.MkdirAll(h.path("/run/docker/netns"), 0o755))
 	look(Warn, "Docker", "--tunnel-port")
 }
 

@@ -6,6 +6,8 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 // twoCores is a host whose CPUs 0 and 2 are one core, and 1 and 3 the other.
@@ -45,16 +47,12 @@ func TestDedicatedCores(t *testing.T) {
 
 func TestDedicatedCoresOfTheAgent(t *testing.T) {
 	data := t.TempDir()
-	if err := os.Mkdir(filepath.Join(data, "agent"), 0o700); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, os.Mkdir(filepath.Join(data, "agent"), 0o700))
 	for _, c := range []struct {
 		list string
 		want Status
 	}{{"1", Fail}, {"", Pass}} {
-		if err := RecordDedicatedCPUs(data, c.list); err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, RecordDedicatedCPUs(data, c.list))
 		if got := twoCores(t, "0").dedicatedCores(t.Context(), Config{DataDir: data}); got.Status != c.want {
 			t.Errorf("the agent runs with %q: %+v", c.list, got)
 		}

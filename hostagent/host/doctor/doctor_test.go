@@ -14,6 +14,7 @@ import (
 	"testing"
 
 	"github.com/micacloud/mica/hostagent/hypervisor/accel"
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
@@ -29,12 +30,8 @@ func sick(t *testing.T, files map[string]string, commands map[string]answer) *ho
 	root := t.TempDir()
 	for path, content := range files {
 		full := filepath.Join(root, path)
-		if err := os.MkdirAll(filepath.Dir(full), 0o755); err != nil {
-			t.Fatal(err)
-		}
-		if err := os.WriteFile(full, []byte(content), 0o644); err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, os.MkdirAll(filepath.Dir(full), 0o755))
+		require.NoError(t, os.WriteFile(full, []byte(content), 0o644))
 	}
 	h := &host{root: root, run: func(_ context.Context, name string, args ...string) (string, error) {
 		line := strings.Join(append([]string{name}, args...), " ")
@@ -163,9 +160,7 @@ func TestKVMGroup(t *testing.T) {
 		if u, err := h.qemuUser(); err != nil || u.name != want {
 			t.Errorf("qemu.conf %q: %+v, %v", conf, u, err)
 		}
-		if err := os.Chmod(h.path("/dev/kvm"), 0o600); err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, os.Chmod(h.path("/dev/kvm"), 0o600))
 		c := h.kvmGroup(t.Context(), Config{})
 		if wantStatus := map[bool]Status{true: Pass, false: Fail}[want == "root"]; os.Geteuid() == 0 && (c.Status != wantStatus || (c.apply == nil) != (c.Status == Pass)) {
 			t.Errorf("qemu.conf %q: %+v", conf, c)
@@ -177,9 +172,7 @@ func TestDataDirMustBePassable(t *testing.T) {
 	testkit.NeedRoot(t)
 	h := replay(t, "debian13")
 	add(t, h, "/closed/x", "")
-	if err := os.Chmod(h.path("/closed"), 0o700); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, os.Chmod(h.path("/closed"), 0o700))
 	c := h.dataDirPath(t.Context(), Config{DataDir: "/closed/mica/data"})
 	if c.Status != Fail || !strings.Contains(c.Fix, "chmod o+x "+h.path("/closed")) {
 		t.Errorf("%+v", c)
@@ -205,9 +198,7 @@ func TestDisksThatWereSetAside(t *testing.T) {
 
 func TestPorts(t *testing.T) {
 	l, err := net.Listen("tcp", "127.0.0.1:0")
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	defer l.Close()
 	h := sick(t, map[string]string{"run/mica/x": ""}, nil)
 	cfg := Config{Listen: []string{"", "127.0.0.1:0", l.Addr().String()}, RunDir: "/run/mica"}
@@ -215,9 +206,7 @@ func TestPorts(t *testing.T) {
 		t.Errorf("taken: %+v", c)
 	}
 	s, err := net.Listen("unix", h.path("/run/mica/mica.sock"))
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	defer s.Close()
 	if c := h.ports(t.Context(), cfg); c.Status != Pass || !strings.Contains(c.Detail, "Mica listens on "+l.Addr().String()) {
 		t.Errorf("ours: %+v", c)

@@ -3,6 +3,8 @@ package doctor
 import (
 	"encoding/json"
 	"testing"
+
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 func TestUEFI(t *testing.T) {
@@ -19,9 +21,7 @@ func TestUEFI(t *testing.T) {
 			Variables  struct{ Filename string } `json:"nvram-template"`
 		}
 	}
-	if err := json.Unmarshal([]byte(h.read(description)), &d); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, json.Unmarshal([]byte(h.read(description)), &d))
 	install(t, h, d.Mapping.Executable.Filename, d.Mapping.Variables.Filename)
 	expect(t, h.uefi(t.Context(), Config{}), Pass, "can boot with UEFI", "")
 }

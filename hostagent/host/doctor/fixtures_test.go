@@ -10,6 +10,7 @@ import (
 	"testing"
 	"testing/synctest"
 
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
@@ -17,9 +18,7 @@ import (
 func captured(t *testing.T, file string) map[string]answer {
 	t.Helper()
 	text, err := os.ReadFile(filepath.Join("testdata", file+".txt"))
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	sections := map[string]answer{}
 	for _, section := range strings.Split("\n"+string(text), "\n== ")[1:] {
 		heading, out, _ := strings.Cut(section, "\n")
@@ -61,12 +60,8 @@ func install(t *testing.T, h *host, paths ...string) {
 func add(t *testing.T, h *host, path, text string) {
 	t.Helper()
 	old, _ := os.ReadFile(h.path(path))
-	if err := os.MkdirAll(filepath.Dir(h.path(path)), 0o755); err != nil {
-		t.Fatal(err)
-	}
-	if err := os.WriteFile(h.path(path), append(old, text...), 0o644); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, os.MkdirAll(filepath.Dir(h.path(path)), 0o755))
+	require.NoError(t, os.WriteFile(h.path(path), append(old, text...), 0o644))
 }
 
 func TestSupportedHostsPass(t *testing.T) {

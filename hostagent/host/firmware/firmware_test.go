@@ -11,6 +11,7 @@ import (
 
 	"github.com/micacloud/mica/internal/guest/cpuarch"
 	"github.com/micacloud/mica/internal/guest/uefivars"
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
@@ -18,12 +19,8 @@ import (
 func (h Host) put(t *testing.T, name, content string) {
 	t.Helper()
 	path := filepath.Join(h.Root, name)
-	if err := os.MkdirAll(filepath.Dir(path), 0o755); err != nil {
-		t.Fatal(err)
-	}
-	if err := os.WriteFile(path, []byte(content), 0o644); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, os.MkdirAll(filepath.Dir(path), 0o755))
+	require.NoError(t, os.WriteFile(path, []byte(content), 0o644))
 }
 
 func described(code, variables, format, machine, features string) string {
@@ -89,18 +86,14 @@ func TestARM64Firmware(t *testing.T) {
 		t.Errorf("%s is also offered to x86-64 guests", builds[0].Code)
 	}
 	flash, err := os.ReadFile(builds[0].Variables)
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	if all, err := uefivars.ReadFlash(flash); err != nil || len(all) > 0 {
 		t.Errorf("a new guest has the variables %v: %v", all, err)
 	}
 	if flash, err = os.ReadFile(h.Formatted(builds[0].Variables)); err == nil {
 		flash, err = uefivars.WriteFlash(flash, []uefivars.Variable{{Name: "Kept", Attributes: uefivars.NonVolatile, Data: []byte("x")}})
 	}
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	if all, err := uefivars.ReadFlash(flash); err != nil || len(all) != 1 || all[0].Name != "Kept" {
 		t.Errorf("read back %v: %v", all, err)
 	}

@@ -15,6 +15,7 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	"github.com/micacloud/mica/hostagent/hypervisor"
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
@@ -43,9 +44,7 @@ var directories = strings.NewReplacer(
 func capturedHost(t *testing.T, changes ...string) Linux {
 	t.Helper()
 	captured, err := os.ReadFile("testdata/debian13.txt")
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	l := Linux{Root: t.TempDir(), addresses: func(string) ([]net.Addr, error) { return nil, nil }}
 	for _, line := range append(strings.Split(string(captured), "\n"), changes...) {
 		if line == "" || line[0] == '#' {
@@ -76,9 +75,7 @@ func capturedHost(t *testing.T, changes ...string) Linux {
 func list(t *testing.T, l Linux) map[string]Device {
 	t.Helper()
 	all, err := l.List()
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	byID := map[string]Device{}
 	for _, d := range all {
 		if _, twice := byID[d.Report.Id]; twice {
@@ -94,9 +91,7 @@ func list(t *testing.T, l Linux) map[string]Device {
 
 func TestTheCapturedHost(t *testing.T) {
 	all, err := capturedHost(t).List()
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	var got []string
 	for _, r := range Reports(all) {
 		got = append(got, strings.TrimSpace(fmt.Sprintf("%s %s node=%d parents=%v %s", r.Kind, r.Id, r.NumaNode, r.Parents, r.Refusal)))
@@ -318,9 +313,7 @@ func TestAReconnectionWithTheSameNumberIsNoticed(t *testing.T) {
 	l := capturedHost(t)
 	dir := l.path(directories.Replace("$USB/1-1"))
 	before := list(t, l)[stick].Guest.USB
-	if err := errors.Join(os.Rename(dir, dir+".old"), os.CopyFS(dir, os.DirFS(dir+".old"))); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, errors.Join(os.Rename(dir, dir+".old"), os.CopyFS(dir, os.DirFS(dir+".old"))))
 	if after, err := l.USBAddresses(stick); err != nil || len(after) != 1 || after[0] == before || after[0].Device != before.Device {
 		t.Errorf("the address was %v and is %v (error: %v)", before, after, err)
 	}
@@ -330,9 +323,7 @@ func TestAReconnectionWithTheSameNumberIsNoticed(t *testing.T) {
 func TestAHungUSBDeviceHidesNoOtherDevice(t *testing.T) {
 	l := capturedHost(t, "-$USB/1-1/serial")
 	serial := l.path(directories.Replace("$USB/1-1/serial"))
-	if err := syscall.Mkfifo(serial, 0o600); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, syscall.Mkfifo(serial, 0o600))
 	defer func() { _ = os.WriteFile(serial, nil, 0o600) }() // ends the read
 	lookup := make(chan error, 1)
 	go func() {

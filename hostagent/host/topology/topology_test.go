@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"github.com/micacloud/mica/internal/guest/cpuset"
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 func sysfs(t *testing.T, files map[string]string) string {
@@ -16,12 +17,8 @@ func sysfs(t *testing.T, files map[string]string) string {
 	root := t.TempDir()
 	for name, content := range files {
 		file := filepath.Join(root, name)
-		if err := os.MkdirAll(filepath.Dir(file), 0o755); err != nil {
-			t.Fatal(err)
-		}
-		if err := os.WriteFile(file, []byte(content+"\n"), 0o644); err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, os.MkdirAll(filepath.Dir(file), 0o755))
+		require.NoError(t, os.WriteFile(file, []byte(content+"\n"), 0o644))
 	}
 	return root
 }
@@ -48,9 +45,7 @@ func twoSockets() map[string]string {
 func mustRead(t *testing.T, files map[string]string) Host {
 	t.Helper()
 	h, err := Read(sysfs(t, files))
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	return h
 }
 

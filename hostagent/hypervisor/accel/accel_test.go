@@ -10,6 +10,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
@@ -26,9 +27,7 @@ func TestBootSector(t *testing.T) {
 func TestProbeRunsUnderTCG(t *testing.T) {
 	testkit.NeedProgram(t, qemu)
 	took, err := Probe(t.Context(), qemu, TCG, time.Minute)
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	t.Logf("TCG took %v", took)
 }
 
@@ -60,9 +59,7 @@ func TestProbeSeesWhatDoesNotRun(t *testing.T) {
 func stub(t *testing.T, script string) string {
 	t.Helper()
 	path := filepath.Join(t.TempDir(), "qemu")
-	if err := os.WriteFile(path, []byte("#!/bin/sh\n"+script+"\n"), 0o700); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, os.WriteFile(path, []byte("#!/bin/sh\n"+script+"\n"), 0o700))
 	return path
 }
 
@@ -114,12 +111,8 @@ func TestSlowResultsAreRemembered(t *testing.T) {
 	now.QEMU = program + " " + identity(program)
 	save := func(c cache) {
 		b, err := json.Marshal(c)
-		if err != nil {
-			t.Fatal(err)
-		}
-		if err := os.WriteFile(file, b, 0o600); err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, err)
+		require.NoError(t, os.WriteFile(file, b, 0o600))
 	}
 	for name, change := range map[string]func(*cache){
 		"":        func(*cache) {},
@@ -137,9 +130,7 @@ func TestSlowResultsAreRemembered(t *testing.T) {
 		}
 	}
 	// A result that came quickly is not kept.
-	if err := os.Remove(file); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, os.Remove(file))
 	if _, err := Cached(t.Context(), file, program, Auto); err != nil {
 		t.Fatal(err)
 	}

@@ -6,6 +6,8 @@ import (
 	"path/filepath"
 	"testing"
 	"time"
+
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 // Stand-ins for QEMU that hang need not be waited for as long as a real one.
@@ -27,9 +29,7 @@ func newHost(t *testing.T) *host {
 // start is a start of Mica while QEMU behaves as script says.
 func (h *host) start(script string, want Mode, degraded bool) {
 	h.t.Helper()
-	if err := os.WriteFile(h.qemu+".script", []byte(script), 0o600); err != nil {
-		h.t.Fatal(err)
-	}
+	require.NoError(h.t, os.WriteFile(h.qemu+".script", []byte(script), 0o600))
 	r, err := Cached(h.t.Context(), h.cache, h.qemu, Auto)
 	if err != nil || r.Accel != want || r.Degraded != degraded {
 		h.t.Fatalf("with %q: %+v, %v; want %s, degraded: %t", script, r, err, want, degraded)

@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"github.com/micacloud/mica/hostagent/hypervisor"
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
@@ -25,9 +26,7 @@ func guestProfile(t *testing.T, definition string) map[*regexp.Regexp]string {
 		t.Fatalf("%v: %s", err, out)
 	}
 	abstraction, err := os.ReadFile("/etc/apparmor.d/abstractions/libvirt-qemu")
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	rules := map[*regexp.Regexp]string{}
 	for _, m := range regexp.MustCompile(`(?m)^\s*"?(/[^ "]*)"? ([rwkmlix]+),$`).FindAllStringSubmatch(string(out)+string(abstraction), -1) {
 		path := regexp.QuoteMeta(m[1])
@@ -56,9 +55,7 @@ func TestAppArmorLetsAGuestAtWhatItNeeds(t *testing.T) {
 	d := &Driver{opt: Options{}.withDefaults()}
 	s := goldenSpecs()["kvm-two-disks-two-nics-vnc"]
 	definition, err := DomainXML(d.opt.Prefix, s)
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	rules := guestProfile(t, definition)
 	for path, what := range map[string]string{
 		s.Disks[0].Path:         "rw",

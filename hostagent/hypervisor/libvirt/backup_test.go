@@ -8,6 +8,7 @@ import (
 
 	"github.com/micacloud/mica/hostagent/hypervisor"
 	"github.com/micacloud/mica/imagestore/blocks"
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
@@ -37,9 +38,7 @@ func (b *backupBench) disk(n int, since, moment string) hypervisor.BackupDisk {
 func (b *backupBench) begin(name string, disks ...hypervisor.BackupDisk) (string, []hypervisor.View) {
 	b.t.Helper()
 	name, views, err := b.BeginBackup(b.t.Context(), b.instance, b.spec.Epoch, hypervisor.Backup{Name: name, Disks: disks})
-	if err != nil {
-		b.t.Fatal(err)
-	}
+	require.NoError(b.t, err)
 	return name, views
 }
 
@@ -56,18 +55,14 @@ func (b *backupBench) end(name string, use bool, earlier ...string) string {
 func (b *backupBench) shows(v hypervisor.View, word string, mib, most int64) {
 	b.t.Helper()
 	c, err := blocks.Dial(b.t.Context(), v.Socket, v.Export, v.Bitmap)
-	if err != nil {
-		b.t.Fatal(err)
-	}
+	require.NoError(b.t, err)
 	defer func() { _ = c.Close() }()
 	got := make([]byte, len(word))
 	if _, err := c.ReadAt(got, mib<<20); err != nil || string(got) != word {
 		b.t.Errorf("%s has %q at %d MiB, want %q (%v)", v.Export, got, mib, word, err)
 	}
 	all, err := c.Changes(b.t.Context(), 0, c.Size())
-	if err != nil {
-		b.t.Fatal(err)
-	}
+	require.NoError(b.t, err)
 	changed := int64(0)
 	for _, e := range all {
 		changed += e.Len
@@ -84,12 +79,8 @@ func TestBackups(t *testing.T) {
 	b := &backupBench{rig: r, t: t, spec: r.spec(1)}
 	disks := r.newDisk()
 	b.spec.Disks = append(b.spec.Disks, disks(t), disks(t))
-	if err := r.Start(t.Context(), b.spec); err != nil {
-		t.Fatal(err)
-	}
-	if err := r.Signal(t.Context(), r.instance, 1, hypervisor.Resume); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, r.Start(t.Context(), b.spec))
+	require.NoError(t, r.Signal(t.Context(), r.instance, 1, hypervisor.Resume))
 	r.ready(t, b.spec)
 	b.write("first", "vdb", 0)
 	b.write("second", "vdc", 3)
@@ -113,9 +104,7 @@ func TestBackups(t *testing.T) {
 	two := b.end("two", true)
 
 	for _, sig := range []hypervisor.Signal{hypervisor.Destroy, hypervisor.Forget} {
-		if err := r.Signal(t.Context(), r.instance, 1, sig); err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, r.Signal(t.Context(), r.instance, 1, sig))
 	}
 	b.spec.Epoch = 2
 	if err := r.Start(t.Context(), b.spec); err != nil { // it is paused

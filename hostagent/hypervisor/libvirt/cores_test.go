@@ -14,6 +14,7 @@ import (
 	"github.com/micacloud/mica/hostagent/host/topology"
 	"github.com/micacloud/mica/hostagent/hypervisor"
 	"github.com/micacloud/mica/internal/guest/cpuset"
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 // driverOn has no connection. It knows which CPUs guests of an earlier setting hold.
@@ -89,9 +90,7 @@ func TestOnlyWholeDedicatedCoresAreGiven(t *testing.T) {
 			t.Errorf("%s: %v", name, err)
 		}
 	}
-	if err := d.cores.claim("i-1", cpuset.Of(2, 3)); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, d.cores.claim("i-1", cpuset.Of(2, 3)))
 	if err := d.cores.claim("i-2", cpuset.Of(2, 3)); !errors.Is(err, hypervisor.ErrPassing) {
 		t.Errorf("two guests start on one core at once: %v", err)
 	}
@@ -104,18 +103,14 @@ func TestPinsAfterAMigration(t *testing.T) {
 	spec.Pinning = &hypervisor.Pinning{Node: 1, VCPUs: []int{12, 14}, Idle: []int{13, 15}, PageKiB: 2048}
 	spec.Tuning.SharedCPUs = "8-9"
 	moved, err := rehome("mica", theirs, spec)
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	for text, want := range map[string][2]string{
 		moved:                                  {"12-15", "8-9,12-15"},
 		mustXML(t, goldenSpecs()["burstable"]): {"", "0-1,4-5"},
 		mustXML(t, goldenSpecs()["tcg"]):       {"", "0-15"},
 	} {
 		var d libvirtxml.Domain
-		if err := d.Unmarshal(text); err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, d.Unmarshal(text))
 		g, err := pinsOf(&d)
 		if got := [2]string{g.held(host).String(), g.reaches(host).String()}; err != nil || got != want {
 			t.Errorf("the guest holds and reaches %q, want %q: %v", got, want, err)

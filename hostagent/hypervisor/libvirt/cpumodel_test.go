@@ -15,6 +15,7 @@ import (
 	"libvirt.org/go/libvirtxml"
 
 	"github.com/micacloud/mica/hostagent/hypervisor"
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
@@ -47,9 +48,7 @@ func TestNamedCPU(t *testing.T) {
 func TestProcessorOfLibvirt(t *testing.T) {
 	r := newRig(t, Options{})
 	p, err := r.Processor(t.Context(), hypervisor.TCG)
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	t.Logf("%+v", p)
 	if p.Vendor != "AMD" || !slices.Contains(p.Models, "Westmere") || slices.Contains(p.Models, "pentium3") ||
 		slices.Index(p.Models, "Westmere") > slices.Index(p.Models, "Nehalem") || slices.Contains(p.Models, "Icelake-Server") {
@@ -62,9 +61,7 @@ func TestProcessorOfLibvirt(t *testing.T) {
 	compare := func(m hypervisor.CPUModel) error {
 		spec := hypervisor.Spec{Accel: hypervisor.TCG, CPUModel: m, Nesting: hypervisor.NestingOn}
 		text, err := forComparison(namedCPU(spec))
-		if err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, err)
 		return r.compareCPU(t.Context(), spec, text)
 	}
 	for _, name := range []string{"Westmere", "qemu64"} {
@@ -133,9 +130,7 @@ func TestWhatTheGuestGotIsCompared(t *testing.T) {
 	r.accel = hypervisor.TCG
 	s := r.spec(1)
 	s.CPUModel.Name = "core2duo"
-	if err := errors.Join(r.Start(t.Context(), s), r.Signal(t.Context(), s.Instance, 1, hypervisor.Resume)); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, errors.Join(r.Start(t.Context(), s), r.Signal(t.Context(), s.Instance, 1, hypervisor.Resume)))
 	if err := r.compareCPU(t.Context(), s, r.offer(t, s).CPU); err != nil {
 		t.Error(err)
 	}
@@ -150,9 +145,7 @@ func TestGuestWithCPUModel(t *testing.T) {
 	ctx := t.Context()
 	must := func(err error) {
 		t.Helper()
-		if err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, err)
 	}
 	s := r.spec(1)
 	s.CPUModel = hypervisor.CPUModel{Name: "Nehalem", Features: []string{"aes"}}
@@ -203,14 +196,10 @@ func TestGuestWithCommonModel(t *testing.T) {
 	testkit.Long(t, testkit.GroupHardware)
 	r := newRig(t, Options{})
 	p, err := r.Processor(t.Context(), r.accel)
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	s := r.spec(1)
 	s.CPUModel, s.Nesting = hypervisor.CPUModel{Name: p.Models[0], Features: slices.Concat(p.Features, p.NestedFeatures)}, hypervisor.NestingOn
-	if err := errors.Join(r.Start(t.Context(), s), r.Signal(t.Context(), s.Instance, 1, hypervisor.Resume)); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, errors.Join(r.Start(t.Context(), s), r.Signal(t.Context(), s.Instance, 1, hypervisor.Resume)))
 	r.ready(t, s)
 	if err := r.compareCPU(t.Context(), s, r.offer(t, s).CPU); err != nil {
 		t.Errorf("the host refuses its own guest: %v", err)

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/micacloud/mica/hostagent/hypervisor"
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
@@ -26,12 +27,8 @@ func options(d *testkit.Libvirtd, limit time.Duration) Options {
 func (r *rig) run(t *testing.T, epoch int64) hypervisor.Spec {
 	t.Helper()
 	s := r.spec(epoch)
-	if err := r.Start(t.Context(), s); err != nil {
-		t.Fatal(err)
-	}
-	if err := r.Signal(t.Context(), s.Instance, epoch, hypervisor.Resume); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, r.Start(t.Context(), s))
+	require.NoError(t, r.Signal(t.Context(), s.Instance, epoch, hypervisor.Resume))
 	return s
 }
 

@@ -7,6 +7,7 @@ import (
 
 	"github.com/micacloud/mica/hostagent/hypervisor"
 	"github.com/micacloud/mica/internal/aws/ids"
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
@@ -29,14 +30,10 @@ func TestATapCanBeMovedUnderAPausedGuest(t *testing.T) {
 
 	s := r.spec(1)
 	s.NICs = []hypervisor.NIC{{Tap: tap, MAC: "02:00:00:aa:bb:01", MTU: 1400}}
-	if err := r.Start(t.Context(), s); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, r.Start(t.Context(), s))
 	sh(t, "ip", "link", "set", tap, "netns", ns)
 	sh(t, "ip", "-n", ns, "link", "set", tap, "up")
-	if err := r.Signal(t.Context(), s.Instance, 1, hypervisor.Resume); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, r.Signal(t.Context(), s.Instance, 1, hypervisor.Resume))
 	received := func() bool { // the guest asks for an address by DHCP
 		out := sh(t, "ip", "netns", "exec", ns, "cat", "/sys/class/net/"+tap+"/statistics/rx_packets")
 		return strings.TrimSpace(out) != "0"
@@ -45,12 +42,8 @@ func TestATapCanBeMovedUnderAPausedGuest(t *testing.T) {
 	if !strings.Contains(r.log(t), "MICA-TINY: mac 02:00:00:aa:bb:01") {
 		t.Errorf("the guest's MAC is not ours:\n%s", r.log(t))
 	}
-	if err := r.Signal(t.Context(), s.Instance, 1, hypervisor.Destroy); err != nil {
-		t.Fatal(err)
-	}
-	if err := r.Signal(t.Context(), s.Instance, 1, hypervisor.Forget); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, r.Signal(t.Context(), s.Instance, 1, hypervisor.Destroy))
+	require.NoError(t, r.Signal(t.Context(), s.Instance, 1, hypervisor.Forget))
 	if out := sh(t, "ip", "-n", ns, "-br", "link"); !strings.Contains(out, tap) {
 		t.Errorf("libvirt removed a tap that is not its own:\n%s", out)
 	}
@@ -66,13 +59,9 @@ func TestADisplayIsOnASocketAlone(t *testing.T) {
 	r := newRig(t, Options{})
 	s := r.spec(1)
 	s.VNC = true
-	if err := r.Start(t.Context(), s); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, r.Start(t.Context(), s))
 	d, err := r.Describe(t.Context(), s.Instance)
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	if !strings.Contains(d.Definition, "<graphics type='vnc' socket=") || strings.Contains(d.Definition, "port='59") {
 		t.Errorf("display of\n%s", d.Definition)
 	}

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/micacloud/mica/hostagent/hypervisor"
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
@@ -17,20 +18,14 @@ func TestADiskUnderARunningGuest(t *testing.T) {
 	_, r := ownRig(t)
 	s := r.spec(1)
 	s.MaxDisks = 16
-	if err := r.Start(t.Context(), s); err != nil {
-		t.Fatal(err)
-	}
-	if err := r.Signal(t.Context(), s.Instance, 1, hypervisor.Resume); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, r.Start(t.Context(), s))
+	require.NoError(t, r.Signal(t.Context(), s.Instance, 1, hypervisor.Resume))
 	r.ready(t, s)
 	d := r.newDisk()(t)
 	d.Name, d.Shape = "vdf", hypervisor.Shape{SizeGiB: 1, IOPS: 3000, ThroughputMiB: 125}
 	plug := func(want hypervisor.DeviceState) {
 		t.Helper()
-		if err := r.Plug(t.Context(), s.Instance, 1, d, want); err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, r.Plug(t.Context(), s.Instance, 1, d, want))
 	}
 	says := func(line, want string) {
 		t.Helper()
@@ -43,9 +38,7 @@ func TestADiskUnderARunningGuest(t *testing.T) {
 	limits := func(wants ...string) {
 		t.Helper()
 		about, err := r.Describe(t.Context(), s.Instance)
-		if err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, err)
 		for _, want := range wants {
 			if !strings.Contains(about.Definition, want) {
 				t.Errorf("%s is missing in\n%s", want, about.Definition)
@@ -73,15 +66,11 @@ func TestADiskIsCutOffFromItsFile(t *testing.T) {
 	_, r := ownRig(t)
 	s := r.spec(1)
 	s.MaxDisks = 16
-	if err := r.Start(t.Context(), s); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, r.Start(t.Context(), s))
 	d := r.newDisk()(t)
 	plug := func(want hypervisor.DeviceState) {
 		t.Helper()
-		if err := r.Plug(t.Context(), s.Instance, 1, d, want); err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, r.Plug(t.Context(), s.Instance, 1, d, want))
 	}
 	inUse := func() bool {
 		_, err := exec.Command("qemu-io", "-f", "qcow2", "-c", "write 0 64k", d.Path).Output()
@@ -91,9 +80,7 @@ func TestADiskIsCutOffFromItsFile(t *testing.T) {
 	d.Shape = hypervisor.Shape{SizeGiB: 2, IOPS: 100, ThroughputMiB: 7}
 	plug(hypervisor.Up)
 	about, err := r.Describe(t.Context(), s.Instance)
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	if !strings.Contains(about.Definition, "<total_iops_sec>100<") || !strings.Contains(about.Definition, "<total_bytes_sec>7340032<") {
 		t.Errorf("no limits in\n%s", about.Definition)
 	}

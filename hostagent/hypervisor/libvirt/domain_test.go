@@ -15,6 +15,7 @@ import (
 
 	"github.com/micacloud/mica/hostagent/hypervisor"
 	"github.com/micacloud/mica/internal/guest/cpuarch"
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 func goldenSpecs() map[string]hypervisor.Spec {
@@ -65,21 +66,15 @@ func goldenSpecs() map[string]hypervisor.Spec {
 func TestEveryDeviceOnAPort(t *testing.T) {
 	for name, spec := range goldenSpecs() {
 		text, err := DomainXML("mica", spec)
-		if err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, err)
 		var d libvirtxml.Domain
-		if err := d.Unmarshal(text); err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, d.Unmarshal(text))
 		all := reflect.ValueOf(d.Devices).Elem()
 		for i := range all.NumField() {
 			var alone libvirtxml.DomainDeviceList
 			reflect.ValueOf(&alone).Elem().Field(i).Set(all.Field(i))
 			b, err := xml.Marshal(alone)
-			if err != nil {
-				t.Fatal(err)
-			}
+			require.NoError(t, err)
 			kind := all.Type().Field(i).Name
 			if !strings.Contains(string(b), `="virtio"`) {
 				continue
@@ -90,9 +85,7 @@ func TestEveryDeviceOnAPort(t *testing.T) {
 			slot := &libvirtxml.DomainAddress{PCI: &libvirtxml.DomainAddressPCI{Bus: new(uint(i))}}
 			addressOf(all.Field(i)).Set(reflect.ValueOf(slot))
 			moved, err := inherit("mica", &d, spec)
-			if err != nil {
-				t.Fatal(err)
-			}
+			require.NoError(t, err)
 			if addressOf(reflect.ValueOf(moved.Devices).Elem().Field(i)).Interface() != slot {
 				t.Errorf("%s: inherit does not keep the address of %s", name, kind)
 			}
@@ -112,19 +105,13 @@ func TestDomainXML(t *testing.T) {
 	for name, spec := range goldenSpecs() {
 		t.Run(name, func(t *testing.T) {
 			got, err := DomainXML("mica", spec)
-			if err != nil {
-				t.Fatal(err)
-			}
+			require.NoError(t, err)
 			file := filepath.Join("testdata", name+".xml")
 			if os.Getenv("MICA_UPDATE") != "" {
-				if err := os.WriteFile(file, []byte(got), 0o644); err != nil {
-					t.Fatal(err)
-				}
+				require.NoError(t, os.WriteFile(file, []byte(got), 0o644))
 			}
 			want, err := os.ReadFile(file)
-			if err != nil {
-				t.Fatal(err)
-			}
+			require.NoError(t, err)
 			if diff := cmp.Diff(string(want), got); diff != "" {
 				t.Errorf("domain XML (-golden +got; run with MICA_UPDATE=1 if it is meant):\n%s", diff)
 			}
@@ -143,9 +130,7 @@ func TestNoDiskIsProbed(t *testing.T) {
 	spec := goldenSpecs()["tcg"]
 	spec.Disks[0].Backing.Backing = &hypervisor.Disk{Path: "/deeper", Format: "raw"}
 	xml, err := DomainXML("mica", spec)
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	if got := strings.Count(xml, "<format type="); got != 2 {
 		t.Errorf("%d formats in the chain, want 2:\n%s", got, xml)
 	}
@@ -174,9 +159,7 @@ func TestDomainXMLRefusesWhatCannotBeNamed(t *testing.T) {
 
 func TestMetadataIsReadBack(t *testing.T) {
 	out, err := metadataXML("i-0123456789abcdef0", 42, "/volumes/a&b.tpm")
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	e, err := parseMetadata(out)
 	if err != nil || e.Instance != "i-0123456789abcdef0" || e.Epoch != 42 || e.TPM != "/volumes/a&b.tpm" {
 		t.Fatalf("read back %+v %v from %s", e, err, out)

@@ -11,6 +11,7 @@ import (
 	said "github.com/micacloud/mica/hostagent/guest/console"
 	"github.com/micacloud/mica/hostagent/host/firmware"
 	"github.com/micacloud/mica/hostagent/hypervisor"
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
@@ -22,13 +23,9 @@ func (r *rig) uefi(t *testing.T, secure bool) *hypervisor.UEFI {
 		testkit.Skip(t, "needs the package ovmf")
 	}
 	variables, err := os.ReadFile(builds[0].Variables)
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	u := &hypervisor.UEFI{Code: builds[0].Code, SMM: builds[0].SMM, Variables: filepath.Join(r.dir, "root.vars"), TPM: filepath.Join(r.dir, "root.tpm")}
-	if err := os.WriteFile(u.Variables, variables, 0o600); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, os.WriteFile(u.Variables, variables, 0o600))
 	return u
 }
 
@@ -41,14 +38,10 @@ func TestAGuestStartsByUEFI(t *testing.T) {
 	s := r.spec(1)
 	s.UEFI, s.MemoryMiB = r.uefi(t, false), 512 // GRUB takes more of it than for a BIOS
 	before, err := os.ReadFile(s.UEFI.Variables)
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	var kept []byte
 	for s.Epoch = 1; s.Epoch <= 2; s.Epoch++ {
-		if err := r.Start(t.Context(), s); err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, r.Start(t.Context(), s))
 		if now, err := os.ReadFile(filepath.Join(r.tpmFolder(s.Instance), "tpm2-00.permall")); kept != nil && !bytes.Equal(now, kept) {
 			t.Errorf("the second boot has another TPM: %v", err)
 		}
@@ -58,9 +51,7 @@ func TestAGuestStartsByUEFI(t *testing.T) {
 					return strings.Count(r.log(t), "MICA-TINY: ready") == int(s.Epoch)
 				})
 			}
-			if err := r.Signal(t.Context(), s.Instance, s.Epoch, signal); err != nil {
-				t.Fatal(err)
-			}
+			require.NoError(t, r.Signal(t.Context(), s.Instance, s.Epoch, signal))
 		}
 		after, err := os.ReadFile(s.UEFI.Variables)
 		if err != nil || bytes.Equal(before, after) {
@@ -83,12 +74,8 @@ func TestAnEmptyDiskIsSaidOnTheConsole(t *testing.T) {
 	sh(t, "qemu-img", "create", "-q", "-f", "qcow2", r.disk(), "64M")
 	s := r.spec(1)
 	s.Disks[0].Backing = nil
-	if err := r.Start(t.Context(), s); err != nil {
-		t.Fatal(err)
-	}
-	if err := r.Signal(t.Context(), s.Instance, 1, hypervisor.Resume); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, r.Start(t.Context(), s))
+	require.NoError(t, r.Signal(t.Context(), s.Instance, 1, hypervisor.Resume))
 	testkit.Wait(t, time.Minute, "the firmware to give up", func() bool {
 		return said.Unbootable([]byte(r.log(t))) != ""
 	})
@@ -100,12 +87,8 @@ func TestSecureBootStartsWhatIsSigned(t *testing.T) {
 	s := r.spec(1)
 	s.UEFI, s.MemoryMiB = r.uefi(t, true), 512
 	s.UEFI.TPM = ""
-	if err := r.Start(t.Context(), s); err != nil {
-		t.Fatal(err)
-	}
-	if err := r.Signal(t.Context(), s.Instance, 1, hypervisor.Resume); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, r.Start(t.Context(), s))
+	require.NoError(t, r.Signal(t.Context(), s.Instance, 1, hypervisor.Resume))
 	testkit.Wait(t, 3*time.Minute, "the firmware to give up", func() bool {
 		return said.Unbootable([]byte(r.log(t))) != ""
 	})

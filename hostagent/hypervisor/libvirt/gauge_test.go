@@ -8,6 +8,7 @@ import (
 	"testing/fstest"
 	"time"
 
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
@@ -37,9 +38,7 @@ func TestReadLoadOfFiles(t *testing.T) {
 func TestReadLoadOfRealGuest(t *testing.T) {
 	r := newRig(t, Options{})
 	before, err := r.ReadLoad()
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	s := r.run(t, 1)
 	var least time.Duration
 	testkit.Wait(t, 2*time.Minute, "the guest to use a second of CPU time", func() bool {
@@ -47,13 +46,9 @@ func TestReadLoadOfRealGuest(t *testing.T) {
 		return least > time.Second
 	})
 	after, err := r.ReadLoad()
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	most, err := r.CPUTime(t.Context(), s.Instance)
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	g := after.Guests[s.Instance]
 	t.Logf("before %+v\nafter %+v", before, after)
 	if g.Busy < least-2*tick || g.Busy > most+2*tick {

@@ -15,6 +15,7 @@ import (
 	"libvirt.org/go/libvirtxml"
 
 	"github.com/micacloud/mica/hostagent/hypervisor"
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
@@ -23,9 +24,7 @@ const amd, intel = "AuthenticAMD 25-1-1", "GenuineIntel 6-85-7"
 func mustXML(t *testing.T, spec hypervisor.Spec) string {
 	t.Helper()
 	text, err := DomainXML("mica", spec)
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	return text
 }
 
@@ -69,9 +68,7 @@ func TestAGuestKeepsItsHardwareOnAnotherHost(t *testing.T) {
 		from, to hypervisor.Spec
 	}{{"a guest of an earlier release", old, modern}, {"a new guest", modern, old}} {
 		got, err := rehome("mica", mustXML(t, c.from), c.to)
-		if err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, err)
 		for _, part := range []string{"<topology", "<iothreads>", `name="svm"`} {
 			if before := strings.Contains(mustXML(t, c.from), part); strings.Contains(got, part) != before {
 				t.Errorf("%s: %s was there: %t, and now the definition is\n%s", c.name, part, before, got)
@@ -102,9 +99,7 @@ func TestMemoryOfAnotherProcessorIsRefused(t *testing.T) {
 func TestTheOperatorsEmulatorIsUsed(t *testing.T) {
 	testkit.NeedProgram(t, "qemu-system-x86_64")
 	qemu, err := exec.LookPath("qemu-system-x86_64")
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	d := &Driver{opt: Options{Host: hypervisor.Host{Emulator: qemu}}} // not connected: libvirt only knows its default
 	if all, err := d.Machines(t.Context(), hypervisor.TCG); err != nil || !slices.Contains(all, "pc-q35-7.2") {
 		t.Errorf("machine types: %v, %v", all, err)
@@ -130,9 +125,7 @@ func TestAGuestWithQueuesAndIOThreads(t *testing.T) {
 	ctx, ns := t.Context(), "mt-hv-"+r.instance[len(r.instance)-7:]
 	must := func(err error) {
 		t.Helper()
-		if err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, err)
 	}
 	t.Cleanup(func() {
 		if t.Failed() {

@@ -11,6 +11,7 @@ import (
 	"libvirt.org/go/libvirtxml"
 
 	"github.com/micacloud/mica/hostagent/hypervisor"
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 const testStick = "10c4:ea60:ZIGBEE01"
@@ -31,13 +32,9 @@ func specWithHostDevices() hypervisor.Spec {
 func domainOf(t *testing.T, spec hypervisor.Spec) (string, *libvirtxml.Domain) {
 	t.Helper()
 	text, err := DomainXML("mica", spec)
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	var d libvirtxml.Domain
-	if err := d.Unmarshal(text); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, d.Unmarshal(text))
 	return text, &d
 }
 
@@ -45,14 +42,10 @@ func TestHostDevicesInTheDomain(t *testing.T) {
 	got, _ := domainOf(t, specWithHostDevices())
 	file := filepath.Join("testdata", "host-devices.xml")
 	if os.Getenv("MICA_UPDATE") != "" {
-		if err := os.WriteFile(file, []byte(got), 0o644); err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, os.WriteFile(file, []byte(got), 0o644))
 	}
 	want, err := os.ReadFile(file)
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	if diff := cmp.Diff(string(want), got); diff != "" {
 		t.Errorf("domain XML (-golden +got; run with MICA_UPDATE=1 if it is meant):\n%s", diff)
 	}
@@ -90,9 +83,7 @@ func TestHostDevicesAreReadBack(t *testing.T) {
 		t.Errorf("the metadata lists %q (%v), want %q", meta.Devices, err, want)
 	}
 	g := hypervisor.Guest{HostDevices: []hypervisor.HeldDevice{{ID: "0000:41:00.0"}, {ID: testStick}, {ID: "1a86:7523"}}}
-	if err := readParts(text, &g); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, readParts(text, &g))
 	want := []hypervisor.HeldDevice{{ID: "0000:41:00.0"}, {ID: testStick, USB: hypervisor.USBAddress{Bus: 3, Device: 17, Connection: 40213}}, {ID: "1a86:7523"}}
 	if diff := cmp.Diff(want, g.HostDevices); diff != "" {
 		t.Errorf("the guest's devices (-want +got):\n%s", diff)

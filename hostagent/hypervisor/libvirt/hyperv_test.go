@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"github.com/micacloud/mica/hostagent/hypervisor"
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 func TestEnlightenmentsNeedKVMAndLastForTheBoot(t *testing.T) {
@@ -16,9 +17,7 @@ func TestEnlightenmentsNeedKVMAndLastForTheBoot(t *testing.T) {
 	}
 	for _, c := range []struct{ from, to hypervisor.Spec }{{windows, linux}, {linux, windows}} {
 		got, err := rehome("mica", mustXML(t, c.from), c.to)
-		if err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, err)
 		for _, part := range []string{"<hyperv>", "<stimer", "hypervclock"} {
 			if strings.Contains(got, part) != c.from.HyperV {
 				t.Errorf("the guest booted with enlightenments: %t, but %s changed in a migration:\n%s", c.from.HyperV, part, got)

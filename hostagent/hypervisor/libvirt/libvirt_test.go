@@ -16,10 +16,12 @@ import (
 	"time"
 
 	golibvirt "github.com/digitalocean/go-libvirt"
+
 	"github.com/micacloud/mica/hostagent/hypervisor"
 	"github.com/micacloud/mica/hostagent/hypervisor/hypervisortest"
 	"github.com/micacloud/mica/internal/aws/ids"
 	"github.com/micacloud/mica/internal/test/guestimg"
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
@@ -50,12 +52,8 @@ func newRig(t *testing.T, opt Options) *rig {
 	dir := testkit.DomainDir(t, opt.Prefix, DomainName(opt.Prefix, instance))
 	r := &rig{accel: hypervisor.Accel(guestimg.Accel(t)), Driver: d, instance: instance, dir: dir, base: filepath.Join(dir, "base.qcow2")}
 	image, err := os.ReadFile(tiny)
-	if err != nil {
-		t.Fatal(err)
-	}
-	if err := os.WriteFile(r.base, image, 0o644); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
+	require.NoError(t, os.WriteFile(r.base, image, 0o644))
 	sh(t, "qemu-img", "create", "-q", "-f", "qcow2", "-b", r.base, "-F", "qcow2", r.disk())
 	t.Cleanup(func() { r.remove(t) })
 	return r
@@ -123,13 +121,9 @@ func (r *rig) ready(t *testing.T, s hypervisor.Spec) {
 func (r *rig) shell(t *testing.T, s hypervisor.Spec, line string) {
 	t.Helper()
 	c, err := net.Dial("unix", s.ConsoleSocket)
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	defer c.Close()
-	if err := c.SetDeadline(time.Now().Add(2 * time.Minute)); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, c.SetDeadline(time.Now().Add(2*time.Minute)))
 	if _, err := io.WriteString(c, "\x15"+line+"\n"); err != nil {
 		t.Fatal(err)
 	}
@@ -152,16 +146,12 @@ func (r *rig) pid(t *testing.T) int {
 func pidOf(t *testing.T, disk string) int {
 	t.Helper()
 	procs, err := filepath.Glob("/proc/[0-9]*/cmdline")
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	for _, p := range procs {
 		b, _ := os.ReadFile(p)
 		if strings.HasPrefix(string(b), "/usr/bin/qemu-system-x86_64\x00") && strings.Contains(string(b), disk) {
 			pid, err := strconv.Atoi(filepath.Base(filepath.Dir(p)))
-			if err != nil {
-				t.Fatal(err)
-			}
+			require.NoError(t, err)
 			return pid
 		}
 	}
@@ -171,9 +161,7 @@ func pidOf(t *testing.T, disk string) int {
 
 func (r *rig) kill(t *testing.T, _ hypervisor.Spec) {
 	t.Helper()
-	if err := syscall.Kill(r.pid(t), syscall.SIGKILL); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, syscall.Kill(r.pid(t), syscall.SIGKILL))
 }
 
 // shutDown is `virsh shutdown`.
@@ -186,9 +174,7 @@ func (r *rig) shutDown(t *testing.T, s hypervisor.Spec) {
 		}
 		return l.DomainShutdown(dom)
 	})
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 }
 
 func sh(t *testing.T, name string, args ...string) string {
@@ -245,9 +231,7 @@ func TestConformance(t *testing.T) {
 func TestAGuestWhoseProcessIsTerminatedDidNotPowerItselfOff(t *testing.T) {
 	r := newRig(t, Options{})
 	r.run(t, 1)
-	if err := syscall.Kill(r.pid(t), syscall.SIGTERM); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, syscall.Kill(r.pid(t), syscall.SIGTERM))
 	testkit.Wait(t, time.Minute, "the guest to end", func() bool { return r.guest(t).State == hypervisor.Ended })
 	if g := r.guest(t); g.End != hypervisor.EndOutside {
 		t.Fatalf("it ended as %q, want %q", g.End, hypervisor.EndOutside)
@@ -261,9 +245,7 @@ func TestGoldenDomainsPassLibvirtsSchema(t *testing.T) {
 	for name, spec := range goldenSpecs() {
 		spec.Instance, spec.Accel = r.instance, hypervisor.TCG // a KVM domain cannot be defined where there is none
 		xml, err := DomainXML(r.opt.Prefix, spec)
-		if err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, err)
 		err = r.conn.call(t.Context(), time.Minute, func(l *golibvirt.Libvirt) error {
 			_, err := l.DomainDefineXMLFlags(xml, golibvirt.DomainDefineValidate)
 			return err

@@ -15,6 +15,7 @@ import (
 	"github.com/micacloud/mica/hostagent/internal/socket"
 	"github.com/micacloud/mica/imagestore/blocks"
 	"github.com/micacloud/mica/imagestore/repository"
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
@@ -59,9 +60,7 @@ func serveLines(t *testing.T, path string, l lines) (end func()) {
 	if err == nil {
 		err = socket.Admit(path)
 	}
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	ctx, cancel := context.WithCancel(context.Background())
 	ended := make(chan struct{})
 	go func() {
@@ -93,9 +92,7 @@ func TestLoad(t *testing.T) {
 	r := newRig(t, Options{})
 	spec := r.spec(1)
 	path, err := r.DiskSocket(t.Context(), r.instance, "vol-00000000000000001")
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	t.Cleanup(func() { _ = os.Remove(path) })
 	disk := r.newDisk()(t)
 	sh(t, "qemu-img", "create", "-q", "-f", "qcow2", "-u", "-F", "raw", "-b", "nbd+unix:///x?socket="+path, disk.Path, "1G")
@@ -103,9 +100,7 @@ func TestLoad(t *testing.T) {
 	spec.Disks = append(spec.Disks, disk)
 	content := lines{gate: make(chan struct{}), slowFrom: linesSize / 2, delay: time.Second}
 	end := serveLines(t, path, content)
-	if err := errors.Join(r.Start(t.Context(), spec), r.Signal(t.Context(), r.instance, 1, hypervisor.Resume)); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, errors.Join(r.Start(t.Context(), spec), r.Signal(t.Context(), r.instance, 1, hypervisor.Resume)))
 	r.ready(t, spec)
 	ask := func(mib int) (said func() bool) {
 		r.shell(t, spec, fmt.Sprintf("dd if=/dev/vdb bs=1M skip=%d count=1|head -n1", mib)) // a line of the terminal's
@@ -115,9 +110,7 @@ func TestLoad(t *testing.T) {
 	load := func() (percent int, whole bool) {
 		t.Helper()
 		percent, whole, err := r.Load(t.Context(), r.instance, 1, disk.Serial)
-		if err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, err)
 		return percent, whole
 	}
 	load()
@@ -128,13 +121,9 @@ func TestLoad(t *testing.T) {
 	testkit.Wait(t, time.Minute, "the guest to write", func() bool { return strings.Contains(r.log(t), "ok-42") })
 	b := hypervisor.BackupDisk{Export: "snap-1", Path: disk.Path, Scratch: disk.Path + ".scratch"}
 	_, views, err := r.BeginBackup(t.Context(), r.instance, 1, hypervisor.Backup{Name: "one", Disks: []hypervisor.BackupDisk{b}})
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	c, err := blocks.Dial(t.Context(), views[0].Socket, views[0].Export, "")
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	for mib, want := range map[int64]string{3: "written\n", 20: lineAt(20)} {
 		got := make([]byte, len(want))
 		if _, err := c.ReadAt(got, mib<<20); err != nil && !errors.Is(err, io.EOF) || string(got) != want {
@@ -161,9 +150,7 @@ func TestLoad(t *testing.T) {
 	testkit.Wait(t, 2*time.Minute, "all to be here", func() bool { _, whole := load(); return whole })
 	end()
 	testkit.Wait(t, time.Minute, "the guest to read without a server", ask(60))
-	if err := errors.Join(r.Signal(t.Context(), r.instance, 1, hypervisor.Destroy), r.Signal(t.Context(), r.instance, 1, hypervisor.Forget)); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, errors.Join(r.Signal(t.Context(), r.instance, 1, hypervisor.Destroy), r.Signal(t.Context(), r.instance, 1, hypervisor.Forget)))
 	if out := sh(t, "qemu-img", "info", disk.Path); strings.Contains(out, "backing") {
 		t.Errorf("its file: %s", out)
 	}

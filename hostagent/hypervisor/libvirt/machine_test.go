@@ -6,6 +6,7 @@ import (
 
 	"github.com/micacloud/mica/hostagent/hypervisor"
 	"github.com/micacloud/mica/internal/guest/cpuarch"
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 func TestMachinesOf(t *testing.T) {
@@ -33,9 +34,7 @@ func TestMachineOfAGuest(t *testing.T) {
 	}
 	s := r.spec(1)
 	s.Machine = all[len(all)-2]
-	if err := r.Start(t.Context(), s); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, r.Start(t.Context(), s))
 	if g, err := r.Observe(t.Context(), s.Instance); err != nil || len(g) != 1 || g[0].Machine != s.Machine {
 		t.Errorf("%+v, %v; want %s", g, err, s.Machine)
 	}

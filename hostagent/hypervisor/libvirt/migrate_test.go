@@ -4,8 +4,10 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/micacloud/mica/hostagent/hypervisor"
 	"libvirt.org/go/libvirtxml"
+
+	"github.com/micacloud/mica/hostagent/hypervisor"
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 // TestRehome: of the other host's definition the guest keeps what it has seen, and nothing
@@ -24,13 +26,9 @@ func TestRehome(t *testing.T) {
 	ours.ConsoleSocket, ours.ConsoleLog = "/b/console.sock", "/b/console.log"
 
 	text, err := DomainXML("mica", theirs)
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	var d libvirtxml.Domain
-	if err := d.Unmarshal(text); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, d.Unmarshal(text))
 	slot := uint(5)
 	zero := uint(0)
 	at := &libvirtxml.DomainAddress{PCI: &libvirtxml.DomainAddressPCI{Domain: &zero, Bus: &zero, Slot: &slot, Function: &zero}}
@@ -41,13 +39,9 @@ func TestRehome(t *testing.T) {
 	d.OS.Kernel = "/evil/kernel"
 	d.Devices.Disks[0].Source.File.File = "/evil/disk"
 	offered, err := d.Marshal()
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	got, err := rehome("mica", offered, ours)
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	for _, wanted := range []string{"/b/volumes/vol-1.qcow2", "/b/images/x.qcow2", "btap", "/b/console.sock", "/b/console.log", `epoch="2"`, "pc-q35-7.2", `slot="0x05"`} {
 		if !strings.Contains(got, wanted) {
 			t.Errorf("%q is missing in\n%s", wanted, got)

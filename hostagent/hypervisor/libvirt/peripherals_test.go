@@ -10,6 +10,7 @@ import (
 
 	"github.com/micacloud/mica/hostagent/hypervisor"
 	"github.com/micacloud/mica/internal/guest/cpuarch"
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 // withPeripherals returns a spec with compatible hardware, a screen, some data disks and a CD in the second drive.
@@ -30,9 +31,7 @@ func parsedDomain(t *testing.T, s hypervisor.Spec) *libvirtxml.Domain {
 	if err == nil {
 		err = d.Unmarshal(text)
 	}
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	return &d
 }
 
@@ -73,9 +72,7 @@ func TestPeripheralsAreInherited(t *testing.T) {
 	theirs, other := parsedDomain(t, booted), booted
 	other.Peripherals = hypervisor.Peripherals{}
 	got, err := inherit("mica", theirs, other)
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	if diskLayout(got) != diskLayout(theirs) || len(got.Devices.Inputs) != 1 || got.Devices.Interfaces[0].Model.Type != "e1000e" {
 		t.Errorf("it has the disks %s and the devices %+v", diskLayout(got), got.Devices)
 	}
@@ -100,14 +97,10 @@ func TestQEMUTakesPeripherals(t *testing.T) {
 	for n := range s.Disks[1:] {
 		s.Disks[n+1].Path = newDisk(t).Path
 	}
-	if err := r.Start(t.Context(), s); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, r.Start(t.Context(), s))
 	cd := s.Disks[len(s.Disks)-1]
 	for _, want := range []hypervisor.DeviceState{hypervisor.Up, hypervisor.Gone, hypervisor.Gone, hypervisor.Up} {
-		if err := r.Plug(t.Context(), s.Instance, 1, cd, want); err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, r.Plug(t.Context(), s.Instance, 1, cd, want))
 		if disks := r.guest(t).Disks; disks[cd.Serial] != want || disks[hypervisor.CDSerials[0]] != hypervisor.Gone {
 			t.Fatalf("the CD should be %v, and the disks are %v", want, disks)
 		}

@@ -14,6 +14,7 @@ import (
 
 	"github.com/micacloud/mica/hostagent/hypervisor"
 	"github.com/micacloud/mica/internal/aws/ids"
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
@@ -38,9 +39,7 @@ func generatedProfile(t *testing.T, name string) (template, profile string) {
 func TestUnusedAppArmorProfilesAreDeleted(t *testing.T) {
 	dir := t.TempDir()
 	write := func(name, text string) {
-		if err := os.WriteFile(filepath.Join(dir, name), []byte(text), 0o600); err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, os.WriteFile(filepath.Join(dir, name), []byte(text), 0o600))
 	}
 	gone, defined, running, edited := profileName("i-1"), profileName("i-2"), profileName("i-3"), profileName("i-4")
 	const foreign = "libvirt-6f1c2b9e-5d0a-4c57-9d39-0c1f4a7e8b21"
@@ -55,9 +54,7 @@ func TestUnusedAppArmorProfilesAreDeleted(t *testing.T) {
 	write(running+".files", "")
 	uuid, _ := hex.DecodeString(strings.ReplaceAll(hypervisor.UUID("i-2"), "-", ""))
 	err := profiles(dir).sweep(func() ([]golibvirt.Domain, error) { return []golibvirt.Domain{{UUID: golibvirt.UUID(uuid)}}, nil })
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	for name, want := range map[string]bool{gone: false, defined: true, running: true, edited: true, foreign: true} {
 		if _, err := os.Stat(filepath.Join(dir, name)); (err == nil) != want {
 			t.Errorf("%s: should exist: %v; stat: %v", name, want, err)
@@ -83,15 +80,11 @@ func TestASlowAppArmorReloadIsNotBlamedOnStorage(t *testing.T) {
 
 func TestAForgottenGuestLeavesNoAppArmorProfile(t *testing.T) {
 	r := newRig(t, Options{})
-	if err := r.Start(t.Context(), r.spec(1)); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, r.Start(t.Context(), r.spec(1)))
 	path := filepath.Join(string(hostProfiles), profileName(r.instance))
 	if _, err := os.Stat(path); err != nil { // this kernel has no AppArmor, so libvirt wrote no profile
 		_, profile := generatedProfile(t, profileName(r.instance))
-		if err := os.WriteFile(path, []byte(profile), 0o600); err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, os.WriteFile(path, []byte(profile), 0o600))
 		t.Cleanup(func() { _ = os.Remove(path) })
 	}
 	r.remove(t)

@@ -17,6 +17,7 @@ import (
 	golibvirt "github.com/digitalocean/go-libvirt"
 
 	"github.com/micacloud/mica/hostagent/hypervisor"
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
@@ -34,13 +35,9 @@ type pullBench struct {
 func newPullBench(t *testing.T, r *rig, runDir string) *pullBench {
 	b := &pullBench{rig: r, t: t, nextDisk: r.newDisk(), spec: r.spec(1), gate: make(chan struct{})}
 	path, err := r.DiskSocket(t.Context(), r.instance, "vol-00000000000000001")
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	listen := strings.Replace(path, "/run/libvirt", runDir, 1)
-	if err := os.MkdirAll(filepath.Dir(listen), 0o711); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, os.MkdirAll(filepath.Dir(listen), 0o711))
 	t.Cleanup(func() { _ = os.Remove(listen) })
 	t.Cleanup(serveLines(t, listen, lines{gate: b.gate, delay: 20 * time.Millisecond}))
 	t.Cleanup(func() { r.remove(t) }) // before the server, which waits for its clients
@@ -51,9 +48,7 @@ func newPullBench(t *testing.T, r *rig, runDir string) *pullBench {
 		b.loading = append(b.loading, disk)
 	}
 	b.spec.Disks, b.spec.MemoryMiB = append(b.spec.Disks, b.loading...), 32
-	if err := r.Start(t.Context(), b.spec); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, r.Start(t.Context(), b.spec))
 	b.monitor("log trace:handle_qmp_command")
 	return b
 }
@@ -65,9 +60,7 @@ func (b *pullBench) call(do func(*golibvirt.Libvirt, golibvirt.Domain) error) {
 	if err == nil {
 		err = b.conn.call(b.t.Context(), time.Minute, func(l *golibvirt.Libvirt) error { return do(l, dom) })
 	}
-	if err != nil {
-		b.t.Fatal(err)
-	}
+	require.NoError(b.t, err)
 }
 
 // monitor runs a command of QEMU's human monitor.
@@ -86,9 +79,7 @@ func (b *pullBench) load() bool {
 		wg.Go(func() { _, whole[i], errs[i] = b.Load(b.t.Context(), b.instance, 1, disk.Serial) })
 	}
 	wg.Wait()
-	if err := errors.Join(errs...); err != nil {
-		b.t.Fatal(err)
-	}
+	require.NoError(b.t, errors.Join(errs...))
 	return !slices.Contains(whole, false)
 }
 
@@ -118,9 +109,7 @@ var (
 func (b *pullBench) checkCommands() (counts map[string]int) {
 	b.t.Helper()
 	log, err := os.ReadFile("/var/log/libvirt/qemu/" + DomainName(b.opt.Prefix, b.instance) + ".log")
-	if err != nil {
-		b.t.Fatal(err)
-	}
+	require.NoError(b.t, err)
 	counts, pulls := map[string]int{}, map[string]bool{}
 	for line := range strings.Lines(string(log)) {
 		match := tracedCommand.FindStringSubmatch(line)
@@ -208,9 +197,7 @@ func (b *pullBench) countsReads() error {
 	b.monitor(`qemu-io -d /machine/peripheral/virtio-disk1/virtio-backend "aio_read -q 0 4k"`)
 	testkit.Wait(b.t, time.Minute, "the read to be counted", func() bool {
 		usage, err := b.Usage(b.t.Context(), b.instance)
-		if err != nil {
-			b.t.Fatal(err)
-		}
+		require.NoError(b.t, err)
 		return len(usage.Disks) == len(b.spec.Disks) && usage.Disks[b.loading[0].Serial] == hypervisor.DiskUsage{Reads: 1, ReadBytes: 4096}
 	})
 	return nil

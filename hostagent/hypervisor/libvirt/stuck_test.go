@@ -11,6 +11,7 @@ import (
 
 	"github.com/micacloud/mica/hostagent/hypervisor"
 	"github.com/micacloud/mica/internal/aws/ids"
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
@@ -27,9 +28,7 @@ func (r *rig) others(t *testing.T, n int) []hypervisor.Spec {
 		other := *r
 		other.instance = s.Instance
 		t.Cleanup(func() { other.remove(t) })
-		if err := r.Start(t.Context(), s); err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, r.Start(t.Context(), s))
 		all = append(all, s)
 	}
 	return all
@@ -42,9 +41,7 @@ func TestGuestsThatStandStillHideNoOthers(t *testing.T) {
 	still := r.others(t, 5)
 	for _, s := range still {
 		pid := pidOf(t, s.Disks[0].Path)
-		if err := syscall.Kill(pid, syscall.SIGSTOP); err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, syscall.Kill(pid, syscall.SIGSTOP))
 		t.Cleanup(func() { _ = syscall.Kill(pid, syscall.SIGCONT) })
 	}
 	events := r.Events(t.Context())
@@ -76,9 +73,7 @@ func TestGuestsThatStandStillHideNoOthers(t *testing.T) {
 	if err := r.Signal(t.Context(), still[0].Instance, 1, hypervisor.Destroy); err != nil && !errors.Is(err, hypervisor.ErrUnavailable) {
 		t.Error(err)
 	}
-	if err := syscall.Kill(pidOf(t, still[1].Disks[0].Path), syscall.SIGCONT); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, syscall.Kill(pidOf(t, still[1].Disks[0].Path), syscall.SIGCONT))
 	testkit.Wait(t, time.Minute, "the guest whose storage is back to run", func() bool { return state(still[1]) == hypervisor.Running })
 	testkit.Wait(t, time.Minute, "the destroyed guest to end", func() bool { return state(still[0]) == hypervisor.Ended })
 	for {

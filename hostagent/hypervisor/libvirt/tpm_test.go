@@ -4,6 +4,8 @@ import (
 	"os"
 	"path/filepath"
 	"testing"
+
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 // The state of a TPM outlives the folder that libvirt has it in, and what an earlier guest left
@@ -17,20 +19,14 @@ func TestTPMIsKept(t *testing.T) {
 	}
 	write := func(folder, content string) {
 		t.Helper()
-		if err := os.MkdirAll(folder, 0o700); err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, os.MkdirAll(folder, 0o700))
 		for name, text := range map[string]string{"tpm2-00.permall": content, ".lock": ""} {
-			if err := os.WriteFile(filepath.Join(folder, name), []byte(text), 0o600); err != nil {
-				t.Fatal(err)
-			}
+			require.NoError(t, os.WriteFile(filepath.Join(folder, name), []byte(text), 0o600))
 		}
 	}
 	must := func(err error) {
 		t.Helper()
-		if err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, err)
 	}
 	must(saveTPM(here, kept, 1)) // it never started
 	write(here, "stale")

@@ -13,6 +13,7 @@ import (
 	"github.com/micacloud/mica/hostagent/hypervisor"
 	"github.com/micacloud/mica/hostagent/hypervisor/hypervisortest"
 	"github.com/micacloud/mica/hostagent/storage/simdisk"
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 func spec(dir string, epoch int64) hypervisor.Spec {
@@ -38,9 +39,7 @@ func newDisk(dir string) func(*testing.T) hypervisor.Disk {
 	return func(t *testing.T) hypervisor.Disk {
 		n++
 		path := filepath.Join(dir, fmt.Sprintf("disk%d", n))
-		if err := os.WriteFile(path, nil, 0o600); err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, os.WriteFile(path, nil, 0o600))
 		return hypervisor.Disk{Path: path, Format: "qcow2", Serial: fmt.Sprintf("vol%d", n)}
 	}
 }
@@ -54,13 +53,9 @@ func TestConformance(t *testing.T) {
 
 func bench(t *testing.T) *hypervisortest.Bench {
 	h, err := New(Options{Disk: disk(t, filepath.Join(t.TempDir(), "disk"))})
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	dir := t.TempDir()
-	if err := os.WriteFile(filepath.Join(dir, "root.qcow2"), nil, 0o600); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, os.WriteFile(filepath.Join(dir, "root.qcow2"), nil, 0o600))
 	must := func(do func(string) bool) func(*testing.T, hypervisor.Spec) {
 		return func(t *testing.T, s hypervisor.Spec) {
 			if !do(s.Instance) {
@@ -85,9 +80,7 @@ func bench(t *testing.T) *hypervisortest.Bench {
 func disk(t *testing.T, path string) *simdisk.Disk {
 	t.Helper()
 	d, err := simdisk.Open(path)
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	return d
 }
 
@@ -96,30 +89,18 @@ func TestGuestsOutliveTheProcess(t *testing.T) {
 	h, _ := New(Options{Disk: disk(t, path)})
 	s := spec(t.TempDir(), 7)
 	s.Disks[0].Path = ""
-	if err := h.Start(t.Context(), s); err != nil {
-		t.Fatal(err)
-	}
-	if err := h.Signal(t.Context(), s.Instance, 7, hypervisor.Resume); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, h.Start(t.Context(), s))
+	require.NoError(t, h.Signal(t.Context(), s.Instance, 7, hypervisor.Resume))
 	h.RebootItself(s.Instance)
 	again, err := New(Options{Disk: disk(t, path)})
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	got, err := again.Observe(t.Context(), s.Instance)
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	if want := (hypervisor.Guest{Instance: s.Instance, Epoch: 7, State: hypervisor.Running, NICs: map[string]hypervisor.DeviceState{}, Disks: map[string]hypervisor.DeviceState{"": hypervisor.Up}}); len(got) != 1 || !reflect.DeepEqual(got[0], want) {
 		t.Fatalf("after a restart: %+v, want %+v", got, want)
 	}
-	if err := again.Signal(t.Context(), s.Instance, 7, hypervisor.Destroy); err != nil {
-		t.Fatal(err)
-	}
-	if err := again.Signal(t.Context(), s.Instance, 7, hypervisor.Forget); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, again.Signal(t.Context(), s.Instance, 7, hypervisor.Destroy))
+	require.NoError(t, again.Signal(t.Context(), s.Instance, 7, hypervisor.Forget))
 	third, _ := New(Options{Disk: disk(t, path)})
 	if got, _ := third.Observe(t.Context(), ""); len(got) != 0 {
 		t.Fatalf("a forgotten guest came back: %+v", got)
@@ -138,14 +119,10 @@ func TestFaults(t *testing.T) {
 	if g, _ := h.Observe(t.Context(), s.Instance); len(g) != 1 || g[0].End != hypervisor.EndFailed {
 		t.Fatalf("after a failed start: %+v", g)
 	}
-	if err := h.Start(t.Context(), s); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, h.Start(t.Context(), s))
 	signal := func(sig hypervisor.Signal) {
 		t.Helper()
-		if err := h.Signal(t.Context(), s.Instance, 1, sig); err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, h.Signal(t.Context(), s.Instance, 1, sig))
 	}
 	signal(hypervisor.Resume)
 	signal(hypervisor.Shutdown)
@@ -172,16 +149,12 @@ func TestConsoleSaysWhatHappened(t *testing.T) {
 	h, _ := New(Options{BootText: "hello\n", Disk: disk})
 	s := spec(t.TempDir(), 1)
 	s.Disks[0].Path = ""
-	if err := h.Start(t.Context(), s); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, h.Start(t.Context(), s))
 	if f, ok := disk.Read(simdisk.Consoles + s.Instance); ok {
 		t.Errorf("a guest that was not resumed said %q", f.Content)
 	}
 	for _, sig := range []hypervisor.Signal{hypervisor.Resume, hypervisor.Reset, hypervisor.Shutdown} {
-		if err := h.Signal(t.Context(), s.Instance, 1, sig); err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, h.Signal(t.Context(), s.Instance, 1, sig))
 	}
 	f, _ := disk.Read(simdisk.Consoles + s.Instance)
 	if got := string(f.Content); strings.Count(got, "hello\n") != 2 || !strings.HasSuffix(got, "Power down\n") {

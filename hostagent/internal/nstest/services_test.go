@@ -24,6 +24,7 @@ import (
 	"github.com/micacloud/mica/hostagent/network/dns"
 	"github.com/micacloud/mica/hostagent/network/imds"
 	"github.com/micacloud/mica/hostagent/network/ntp"
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 	"github.com/micacloud/mica/netplane/kernel"
 	"github.com/micacloud/mica/netplane/plan"
@@ -93,9 +94,7 @@ func network(t *testing.T) (*kernel.Kernel, *nstest.NS) {
 	testkit.NeedRoot(t)
 	testkit.NeedProgram(t, "ip", "iptables-save", "ebtables-save", "ipset", "busybox")
 	mac, err := net.ParseMAC(guestMAC)
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	host := plan.Host{Prefix: fmt.Sprintf("mt-sv%x", os.Getpid()), VPCs: []plan.VPC{{
 		ID: vpcID, CIDRs: []netip.Prefix{netip.MustParsePrefix("172.31.0.0/16")}, DNS: true,
 		Subnets:    []plan.Subnet{{ID: subnetID, CIDR: netip.MustParsePrefix("172.31.0.0/20")}},
@@ -103,30 +102,22 @@ func network(t *testing.T) (*kernel.Kernel, *nstest.NS) {
 		Interfaces: []plan.Interface{{ID: eniID, SubnetID: subnetID, MAC: mac, PrivateIP: netip.MustParseAddr(guestIP), Groups: []string{"sg-00000000000005e17"}, SourceDestCheck: true}},
 	}}}
 	k, err := kernel.New(kernel.Config{Prefix: host.Prefix, StateDir: t.TempDir()})
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	t.Cleanup(func() {
 		if err := k.Cleanup(context.Background()); err != nil {
 			t.Error(err)
 		}
 	})
 	desired, err := plan.Build(host)
-	if err != nil {
-		t.Fatal(err)
-	}
-	if err := k.Apply(t.Context(), desired); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
+	require.NoError(t, k.Apply(t.Context(), desired))
 	guest := nstest.New(t, host.Prefix+"-guest")
 	tap := plan.TapName(host.Prefix, eniID)
 	if out, err := exec.CommandContext(t.Context(), "ip", "link", "add", tap, "type", "veth", "peer", "name", "eth0", "netns", guest.Name).CombinedOutput(); err != nil {
 		t.Fatalf("%v: %s", err, out)
 	}
 	guest.MustIP(t, "link set eth0 address "+guestMAC+" up")
-	if err := k.MoveTap(t.Context(), tap, vpcID); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, k.MoveTap(t.Context(), tap, vpcID))
 	return k, guest
 }
 
@@ -143,9 +134,7 @@ func TestServicesInAPlannedNetwork(t *testing.T) {
 		steps = append(steps, s)
 	}
 	md, err := imds.New(imds.Config{Guests: a, InNamespace: k.InNamespace, Dir: t.TempDir(), Step: step})
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	ctx, cancel := context.WithCancel(context.Background())
 	var wg sync.WaitGroup
 	t.Cleanup(func() { cancel(); wg.Wait() })
@@ -167,9 +156,7 @@ func TestServicesInAPlannedNetwork(t *testing.T) {
 
 	script := filepath.Join(t.TempDir(), "script")
 	err = os.WriteFile(script, []byte("#!/bin/sh\n[ $1 = bound ] || exit 0\nip addr add $ip/20 dev eth0\nip route add default via $router\necho dns=$dns host=$hostname\n"), 0o700) //nolint:gosec // it is run
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	out, err := guest.Command(t.Context(), "busybox", "udhcpc", "-q", "-n", "-f", "-t", "20", "-T", "1", "-i", "eth0", "-s", script, "-O", "hostname").CombinedOutput()
 	if err != nil || !bytes.Contains(out, []byte("dns=172.31.0.2 host=ip-172-31-0-5")) {
 		t.Fatalf("udhcpc: %v: %s", err, out)
@@ -196,14 +183,10 @@ func TestServicesInAPlannedNetwork(t *testing.T) {
 	ask := func(method, path, header, value string) string {
 		t.Helper()
 		req, err := http.NewRequestWithContext(t.Context(), method, "http://169.254.169.254"+path, nil)
-		if err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, err)
 		req.Header.Set(header, value)
 		r, err := c.Do(req)
-		if err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, err)
 		defer r.Body.Close()
 		b, err := io.ReadAll(r.Body)
 		if err != nil || r.StatusCode != 200 {

@@ -11,6 +11,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 	"github.com/micacloud/mica/proto/agentpb"
 )
@@ -135,9 +136,7 @@ func TestRenamedHeadersAndLogs(t *testing.T) {
 		r, _ := http.NewRequest("GET", "https://127.0.0.1"+path, nil)
 		r.Header.Set(header, value)
 		answer, err := s.client.Do(r)
-		if err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, err)
 		defer answer.Body.Close()
 		body, _ := io.ReadAll(answer.Body)
 		return string(body)

@@ -7,6 +7,7 @@ import (
 	"regexp"
 	"testing"
 
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
@@ -14,9 +15,7 @@ import (
 func TestDualStack(t *testing.T) {
 	s := newSite(t)
 	var l net.Listener
-	if err := s.ns.Do(func() (err error) { l, err = net.Listen("tcp6", "[::1]:0"); return err }); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, s.ns.Do(func() (err error) { l, err = net.Listen("tcp6", "[::1]:0"); return err }))
 	defer l.Close()
 	go http.Serve(l, http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) { io.WriteString(w, r.Header.Get("X-Forwarded-For")) }))
 	check := func(host, want string) {

@@ -30,6 +30,7 @@ import (
 
 	"github.com/micacloud/mica/hostagent/internal/nstest"
 	"github.com/micacloud/mica/internal/base/backoff"
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 	"github.com/micacloud/mica/netplane/plan"
 	"github.com/micacloud/mica/proto/agentpb"
@@ -296,9 +297,7 @@ func TestChangesLoseNothing(t *testing.T) {
 	s := newSite(t)
 	s.web("first")
 	socket, _, err := websocket.Dial(t.Context(), "ws://127.0.0.1/echo", &websocket.DialOptions{HTTPClient: s.client})
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	defer socket.CloseNow()
 	ctx, stop := context.WithCancel(t.Context())
 	var clients sync.WaitGroup
@@ -358,9 +357,7 @@ func TestTLSAndGRPC(t *testing.T) {
 				return s.ns.Dial(nil)(ctx, "tcp", "127.0.0.1:443")
 			}),
 			grpc.WithTransportCredentials(credentials.NewTLS(&tls.Config{InsecureSkipVerify: true, VerifyConnection: func(c tls.ConnectionState) error { return c.PeerCertificates[0].VerifyHostname(want) }})))
-		if err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, err)
 		if _, err := grpc_health_v1.NewHealthClient(conn).Check(t.Context(), &grpc_health_v1.HealthCheckRequest{}); err != nil {
 			t.Errorf("%s: %v", asked, err)
 		}
@@ -380,9 +377,7 @@ func TestResponseHeaders(t *testing.T) {
 	})
 	for _, path := range []string{"/", "/old"} {
 		answer, err := s.client.Get("http://127.0.0.1" + path)
-		if err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, err)
 		answer.Body.Close()
 		if got := answer.Header.Get("Content-Security-Policy"); got != policy || answer.Header.Get("Server") != "" {
 			t.Errorf("%s: %v", path, answer.Header)
@@ -459,14 +454,10 @@ func TestProxyProtocol(t *testing.T) {
 		b.Groups[0].Targets = []*agentpb.Balancer_Target{{Id: "a", Address: l.Addr().String()}}
 	})
 	client, err := s.ns.Dial(&net.TCPAddr{IP: net.IPv4(127, 0, 0, 9)})(t.Context(), "tcp", "127.0.0.1:25")
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	defer client.Close()
 	conn, err := l.Accept()
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	header := make([]byte, 28)
 	if _, err := io.ReadFull(conn, header); err != nil || net.IP(header[16:20]).String() != "127.0.0.9" {
 		t.Errorf("the target got %q, %v", header, err)

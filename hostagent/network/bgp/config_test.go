@@ -8,6 +8,8 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 func TestParsePeers(t *testing.T) {
@@ -33,9 +35,7 @@ func TestPasswordStaysText(t *testing.T) {
 	for content, want := range map[string]string{
 		"a b#;{}\n": "a b#;{}", "": "", `a"; include "x`: "", "a\nb": "", `a\`: "", strings.Repeat("a", 81): "",
 	} {
-		if err := os.WriteFile(s.PasswordFile, []byte(content), 0o600); err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, os.WriteFile(s.PasswordFile, []byte(content), 0o600))
 		if got, err := s.password(); got != want || (err == nil) != (want != "") {
 			t.Errorf("%q: got %q, %v", content, got, err)
 		}

@@ -14,17 +14,11 @@ import (
 
 	"github.com/micacloud/mica/hostagent/internal/nstest"
 	"github.com/micacloud/mica/internal/child/systemd"
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
 const patience = 2 * time.Minute
-
-func must(t *testing.T, err error) {
-	t.Helper()
-	if err != nil {
-		t.Fatal(err)
-	}
-}
 
 // machine is a namespace with an address of each family on the router's bridge.
 type machine struct {
@@ -37,11 +31,11 @@ type machine struct {
 
 func newMachine(t *testing.T, n byte, router *machine) *machine {
 	m := &machine{NS: nstest.New(t, fmt.Sprintf("mtbgp%d-%d", os.Getpid(), n)), t: t, runDir: t.TempDir(), n: n}
-	t.Cleanup(func() { must(t, Stop(m.runDir)) })
+	t.Cleanup(func() { require.NoError(t, Stop(m.runDir)) })
 	if router == nil {
 		m.MustIP(t, "link add eth0 type bridge", "link set eth0 up")
 	} else {
-		must(t, nstest.Join(router.NS, fmt.Sprint("port", n), m.NS, fmt.Sprintf("02:00:00:00:00:%02x", n)))
+		require.NoError(t, nstest.Join(router.NS, fmt.Sprint("port", n), m.NS, fmt.Sprintf("02:00:00:00:00:%02x", n)))
 		router.MustIP(t, fmt.Sprintf("link set port%d master eth0", n))
 	}
 	m.MustIP(t, fmt.Sprintf("addr add 198.51.100.%d/24 dev eth0", n), fmt.Sprintf("addr add 2001:db8::%d/64 dev eth0 nodad", n),
@@ -61,10 +55,10 @@ func (m *machine) has(routes ...string) {
 // runBIRD starts a BIRD that is not Mica's.
 func (m *machine) runBIRD(config string) bird {
 	runDir := m.t.TempDir()
-	m.t.Cleanup(func() { must(m.t, Stop(runDir)) })
+	m.t.Cleanup(func() { require.NoError(m.t, Stop(runDir)) })
 	b := birdOf(runDir)
-	must(m.t, b.write(fmt.Sprintf("router id 198.51.100.%d;\nprotocol device {}\n%s", m.n, config)))
-	must(m.t, m.Do(func() error { return b.start(m.t.Context(), systemd.Host{}) }))
+	require.NoError(m.t, b.write(fmt.Sprintf("router id 198.51.100.%d;\nprotocol device {}\n%s", m.n, config)))
+	require.NoError(m.t, m.Do(func() error { return b.start(m.t.Context(), systemd.Host{}) }))
 	return b
 }
 
@@ -73,10 +67,10 @@ func (m *machine) speak(password string, peers ...string) (s *Speaker, end func(
 	settings := Settings{AS: 64512, Port: DefaultPort}
 	var err error
 	settings.Peers, err = ParsePeers(peers, settings.AS)
-	must(m.t, err)
+	require.NoError(m.t, err)
 	if password != "" {
 		settings.PasswordFile = filepath.Join(m.runDir, "password")
-		must(m.t, os.WriteFile(settings.PasswordFile, []byte(password+"\n"), 0o600))
+		require.NoError(m.t, os.WriteFile(settings.PasswordFile, []byte(password+"\n"), 0o600))
 	}
 	s = New(Config{
 		Settings: settings, RunDir: m.runDir, InNamespace: m.Do, Changed: func() {}, Log: slog.New(slog.NewTextHandler(m.t.Output(), nil)),
@@ -93,14 +87,14 @@ func (m *machine) speak(password string, peers ...string) (s *Speaker, end func(
 
 func (m *machine) kernelRoutes() string {
 	out, err := m.Command(m.t.Context(), "sh", "-c", "ip -4 route show proto bird; ip -6 route show proto bird").Output()
-	must(m.t, err)
+	require.NoError(m.t, err)
 	return string(out)
 }
 
 // connectionFrom returns the other end of the BGP connection from an address, or "" if there is none.
 func (m *machine) connectionFrom(address string) string {
 	out, err := m.Command(m.t.Context(), "ss", "-Htn", "state", "established", "sport = :179 and dst "+address).Output()
-	must(m.t, err)
+	require.NoError(m.t, err)
 	if fields := strings.Fields(string(out)); len(fields) > 0 {
 		return fields[len(fields)-1]
 	}
@@ -115,7 +109,7 @@ func (m *machine) awaitRoute(route string, there bool) {
 func (b bird) show(t *testing.T, what string) string {
 	t.Helper()
 	lines, err := b.ask("show " + what)
-	must(t, err)
+	require.NoError(t, err)
 	return strings.Join(lines, "\n")
 }
 
@@ -181,7 +175,7 @@ func TestSpeaker(t *testing.T) {
 	}
 
 	t.Log("a killed BIRD is started again")
-	must(t, birdOf(a.runDir).Stop(0))
+	require.NoError(t, birdOf(a.runDir).Stop(0))
 	testkit.Wait(t, patience, "a new session", func() bool {
 		now := router.connectionFrom("198.51.100.2")
 		return now != first && now != "" && strings.Contains(peer.show(t, "protocols a4"), Established)

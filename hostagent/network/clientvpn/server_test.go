@@ -15,26 +15,20 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	"github.com/micacloud/mica/internal/crypto/vpnca"
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 	"github.com/micacloud/mica/netplane/kernel/netns"
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-func must(t *testing.T, err error) {
-	t.Helper()
-	if err != nil {
-		t.Fatal(err)
-	}
-}
-
 // described returns a server on the loopback address, and the profile of a client that configures no device.
 func described(t *testing.T) (*agentpb.ClientVPN, string) {
 	ca, err := vpnca.New("test")
-	must(t, err)
+	require.NoError(t, err)
 	server, err := ca.Server("server")
-	must(t, err)
+	require.NoError(t, err)
 	client, err := ca.Client("a\tlaptop")
-	must(t, err)
+	require.NoError(t, err)
 	return &agentpb.ClientVPN{
 		Id: "cvpn-endpoint-1", Address: "127.0.0.1", Protocol: "tcp", Port: 443, Clients: "10.240.0.0/12", DnsServers: []string{"10.0.0.2"},
 		Certificate: server.PEM, Key: server.Key, ClientAuthorities: ca.PEM,
@@ -45,7 +39,7 @@ func TestBannerStaysText(t *testing.T) {
 	v, _ := described(t)
 	v.Banner = "\"\nup /bin/sh\\\n,route 1.2.3.4 " + strings.Repeat("😀", 1300)
 	f, err := configure(v, account{"nobody", "nogroup"})
-	must(t, err)
+	require.NoError(t, err)
 	for line := range strings.Lines(string(f[configFile])) {
 		text, isBanner := strings.CutPrefix(line, `push "echo msg-n `)
 		if len(line) > 255 || strings.HasPrefix(line, "up") || isBanner && strings.ContainsAny(strings.TrimSuffix(text, "\"\n"), "\"\\, ") {
@@ -57,7 +51,7 @@ func TestBannerStaysText(t *testing.T) {
 func TestAuthorizationRulesRestartNothing(t *testing.T) {
 	v, _ := described(t)
 	before, err := configure(v, account{})
-	must(t, err)
+	require.NoError(t, err)
 	v.Authorized, v.LogConnections = []string{"10.0.0.0/8"}, true
 	if after, _ := configure(v, account{}); after.version() != before.version() {
 		t.Error("a rule changes OpenVPN's files")
@@ -85,9 +79,9 @@ func TestSessionOverTCP(t *testing.T) {
 	testkit.NeedRoot(t)
 	testkit.NeedProgram(t, "openvpn", "setpriv", "ip")
 	namespace, run := fmt.Sprint("mica-test-vpn-", os.Getpid()), t.TempDir()
-	must(t, netns.Create(namespace))
-	t.Cleanup(func() { must(t, netns.Delete(namespace)) })
-	must(t, exec.Command("ip", "netns", "exec", namespace, "sh", "-ec", "ip link set lo up; ip tuntap add tun0 mode tun user 0").Run())
+	require.NoError(t, netns.Create(namespace))
+	t.Cleanup(func() { require.NoError(t, netns.Delete(namespace)) })
+	require.NoError(t, exec.Command("ip", "netns", "exec", namespace, "sh", "-ec", "ip link set lo up; ip tuntap add tun0 mode tun user 0").Run())
 
 	v, profile := described(t)
 	v.SessionSeconds, v.DisconnectOnTimeout, v.Banner = 5, true, "Hello, "+strings.Repeat("ü", 1390)
@@ -104,15 +98,15 @@ func TestSessionOverTCP(t *testing.T) {
 	go func() { done <- s.Run(ctx) }()
 	t.Cleanup(func() {
 		cancel()
-		must(t, <-done)
-		must(t, Sweep(run, func(string) bool { return false }))
+		require.NoError(t, <-done)
+		require.NoError(t, Sweep(run, func(string) bool { return false }))
 	})
 	if failure := <-reports; failure != "" {
 		t.Fatal(failure)
 	}
 
 	file := filepath.Join(run, "client.ovpn")
-	must(t, os.WriteFile(file, []byte(profile), 0o600))
+	require.NoError(t, os.WriteFile(file, []byte(profile), 0o600))
 	out, _ := exec.CommandContext(ctx, "ip", "netns", "exec", namespace, "openvpn", "--config", file).CombinedOutput() // the log says why it ended
 	for _, want := range []string{"redirect-gateway def1", "dhcp-option DNS 10.0.0.2", "msg-n Hello%2C%20", "Initialization Sequence Completed", "server-pushed-halt"} {
 		if !strings.Contains(string(out), want) {

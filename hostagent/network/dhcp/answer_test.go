@@ -11,6 +11,7 @@ import (
 
 	"github.com/insomniacslk/dhcp/dhcpv4"
 
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
@@ -19,9 +20,7 @@ func request(t testing.TB, kind dhcpv4.MessageType, mods ...dhcpv4.Modifier) *dh
 	t.Helper()
 	mods = append([]dhcpv4.Modifier{dhcpv4.WithMessageType(kind), dhcpv4.WithHwAddr(mustMAC(t, macA))}, mods...)
 	m, err := dhcpv4.New(mods...)
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	return m
 }
 
@@ -103,9 +102,7 @@ func TestAnswerCarriesTheNetwork(t *testing.T) {
 		t.Errorf("%d bytes; old clients drop less than 300", len(wire))
 	}
 	rep, err := dhcpv4.FromBytes(wire)
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	for what, pair := range map[string][2]string{
 		"address":   {rep.YourIPAddr.String(), addrA},
 		"mask":      {net.IP(rep.SubnetMask()).String(), "255.255.240.0"},
@@ -194,9 +191,7 @@ func TestOptionsOfTheVPC(t *testing.T) {
 			t.Fatal("guest A is unknown")
 		}
 		rep, err := dhcpv4.FromBytes(answer(request(t, dhcpv4.MessageTypeRequest, having(addrA)), g).ToBytes())
-		if err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, err)
 		return rep
 	}
 	rep := renew(&agentpb.DHCPOptions{
@@ -272,9 +267,7 @@ func TestRefusedRequests(t *testing.T) {
 		"a long address":    func(m *dhcpv4.DHCPv4) { m.ClientHWAddr = make([]byte, 16) },
 	} {
 		m, err := dhcpv4.FromBytes(good.ToBytes())
-		if err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, err)
 		change(m)
 		f := frame{srcMAC: mustMAC(t, macA), payload: m.ToBytes()}
 		if _, ok := parseRequest(f); ok != (name == "") {

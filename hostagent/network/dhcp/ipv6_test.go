@@ -16,6 +16,7 @@ import (
 	"golang.org/x/sys/unix"
 	"google.golang.org/protobuf/proto"
 
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
@@ -80,9 +81,7 @@ func summary6(t testing.TB, f frame6, kind string) string {
 		return ""
 	}
 	m, err := dhcpv6.MessageFromBytes(f.body[udpLen:])
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	out := []string{m.MessageType.String()}
 	note := func(s *dhcpv6.OptStatusCode) {
 		if s != nil {
@@ -227,9 +226,7 @@ func checkAnswer6(t *testing.T, b []byte) {
 		return
 	}
 	vm, err := bpf.NewVM(filter6)
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	if n, err := vm.Run(b); n == 0 {
 		t.Errorf("the filter drops a frame that gets an answer: %v", err)
 	}

@@ -9,6 +9,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 	"github.com/micacloud/mica/proto/agentpb"
 )
@@ -63,9 +64,7 @@ func TestLinuxGetsIPv6(t *testing.T) {
 	dir := t.TempDir()
 	hook := filepath.Join(dir, "script")
 	text := fmt.Sprintf("#!/bin/sh\nenv > %[1]s/env.$$ && mv %[1]s/env.$$ %[1]s/x-$reason-$new_ip6_address\n", dir)
-	if err := os.WriteFile(hook, []byte(text), 0o700); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, os.WriteFile(hook, []byte(text), 0o700))
 	start(t, w.guest.Command(context.Background(), "dhclient", "-d", "-1", "-6", "-sf", hook, "-cf", "/dev/null",
 		"-lf", filepath.Join(dir, "leases"), "-pf", filepath.Join(dir, "pid"), "eth0"))
 	for _, a := range []string{first6, second6} {

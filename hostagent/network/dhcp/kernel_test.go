@@ -19,6 +19,7 @@ import (
 	"github.com/mdlayher/packet"
 
 	"github.com/micacloud/mica/hostagent/internal/nstest"
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
@@ -38,9 +39,7 @@ func newWorld(t *testing.T) *world {
 	name := func(s string) string { return fmt.Sprintf("mt-dhcp%d-%s", os.Getpid(), s) }
 	w := &world{vpc: nstest.New(t, name("v")), guest: nstest.New(t, name("g")), guests: newGuests()}
 	w.vpc.MustIP(t, "link add br0 type bridge", "addr add 172.31.16.1/20 dev br0", "link set br0 up")
-	if err := nstest.Join(w.vpc, "tapa", w.guest, macA); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, nstest.Join(w.vpc, "tapa", w.guest, macA))
 	w.vpc.MustIP(t, "link set tapa master br0")
 	return w
 }
@@ -91,9 +90,7 @@ func clientDir(t *testing.T) (dir, path string) {
 	t.Helper()
 	dir = t.TempDir()
 	path = filepath.Join(dir, "script")
-	if err := os.WriteFile(path, fmt.Appendf(nil, script, dir), 0o700); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, os.WriteFile(path, fmt.Appendf(nil, script, dir), 0o700))
 	return dir, path
 }
 
@@ -106,9 +103,7 @@ func noted(t *testing.T, dir, event string) map[string]string {
 		return len(found) > 0
 	})
 	b, err := os.ReadFile(found[0])
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	out := map[string]string{}
 	for l := range strings.Lines(string(b)) {
 		k, v, _ := strings.Cut(strings.TrimSpace(l), "=")
@@ -131,9 +126,7 @@ func start(t *testing.T, c *exec.Cmd) {
 	t.Helper()
 	out := &strings.Builder{}
 	c.Stdout, c.Stderr = out, out
-	if err := c.Start(); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, c.Start())
 	t.Cleanup(func() {
 		_ = c.Process.Signal(syscall.SIGTERM)
 		_ = c.Wait()
@@ -172,9 +165,7 @@ func TestDhclientGets(t *testing.T) {
 	w.serve(t)
 	dir, path := clientDir(t)
 	conf := filepath.Join(dir, "dhclient.conf")
-	if err := os.WriteFile(conf, []byte("request subnet-mask, routers, domain-name-servers, domain-name, host-name, interface-mtu, broadcast-address;\n"), 0o600); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, os.WriteFile(conf, []byte("request subnet-mask, routers, domain-name-servers, domain-name, host-name, interface-mtu, broadcast-address;\n"), 0o600))
 	start(t, w.guest.Command(context.Background(), "dhclient", "-d", "-1", "-4", "-sf", path, "-cf", conf,
 		"-lf", filepath.Join(dir, "leases"), "-pf", filepath.Join(dir, "pid"), "eth0"))
 	expect(t, noted(t, dir, "BOUND"), map[string]string{
@@ -192,9 +183,7 @@ func TestDhclientGets(t *testing.T) {
 	until := map[string]time.Duration{}
 	for _, m := range regexp.MustCompile(`(renew|rebind|expire) \d (\d+/\d+/\d+ \d+:\d+:\d+);`).FindAllStringSubmatch(string(lease), -1) {
 		at, err := time.Parse("2006/01/02 15:04:05", m[2])
-		if err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, err)
 		until[m[1]] = time.Until(at)
 	}
 	for what, most := range map[string]time.Duration{"renew": renewTime, "rebind": rebindTime, "expire": leaseTime} {
@@ -220,9 +209,7 @@ func (w *world) wire(t *testing.T) *wire {
 		}
 		return err
 	})
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	t.Cleanup(func() { _ = conn.Close() })
 	return &wire{conn, t}
 }

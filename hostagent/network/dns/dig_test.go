@@ -9,6 +9,7 @@ import (
 	"github.com/miekg/dns"
 
 	"github.com/micacloud/mica/internal/net/zone"
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 	"github.com/micacloud/mica/proto/agentpb"
 )
@@ -22,9 +23,7 @@ func TestDigInAVPC(t *testing.T) {
 		set := &zone.Set{Zone: "Z", Name: name + "corp.test.", Type: uint32(dns.StringToType[recordType]), Ttl: 60}
 		for _, value := range values {
 			data, err := zone.Pack(recordType, value)
-			if err != nil {
-				t.Fatal(err)
-			}
+			require.NoError(t, err)
 			set.Data = append(set.Data, data)
 		}
 		index.Replace(nil, set)

@@ -16,6 +16,7 @@ import (
 
 	"github.com/miekg/dns"
 
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 	"github.com/micacloud/mica/proto/agentpb"
 )
@@ -344,9 +345,7 @@ func TestOddQuestions(t *testing.T) {
 func TestResolvConfIsReadAgain(t *testing.T) {
 	p := filepath.Join(t.TempDir(), "resolv.conf")
 	write := func(s string, at time.Time) {
-		if err := errors.Join(os.WriteFile(p, []byte(s), 0o600), os.Chtimes(p, at, at)); err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, errors.Join(os.WriteFile(p, []byte(s), 0o600), os.Chtimes(p, at, at)))
 	}
 	u := newUpstream(nil, p)
 	at := time.Date(2026, 11, 20, 0, 0, 0, 0, time.UTC)

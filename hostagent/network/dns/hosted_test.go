@@ -9,6 +9,7 @@ import (
 	"github.com/miekg/dns"
 
 	"github.com/micacloud/mica/internal/net/zone"
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
@@ -30,9 +31,7 @@ func hostedHandler(t testing.TB, resolvers ...string) *handler {
 		for _, record := range append(records, name+" SOA ns.test. h.test. 1 2 3 4 5") {
 			fields := strings.SplitN(record, " ", 3)
 			data, err := zone.Pack(fields[1], fields[2])
-			if err != nil {
-				t.Fatal(err)
-			}
+			require.NoError(t, err)
 			index.Replace(nil, &zone.Set{Zone: z.Id, Name: fields[0], Type: uint32(dns.StringToType[fields[1]]), Ttl: 60, Data: [][]byte{data}})
 		}
 	}

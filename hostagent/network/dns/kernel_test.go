@@ -11,6 +11,7 @@ import (
 	"github.com/miekg/dns"
 
 	"github.com/micacloud/mica/hostagent/internal/nstest"
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
@@ -28,9 +29,7 @@ func newWorld(t *testing.T) *world {
 	w := &world{vpc: nstest.New(t, name("v")), twin: nstest.New(t, name("w")), guest: nstest.New(t, name("g"))}
 	w.vpc.MustIP(t, "link add br0 type bridge", "addr add 172.31.0.1/20 dev br0", "link set br0 up", "addr add 169.254.169.253/32 dev lo", "addr add 172.31.0.2/32 dev lo")
 	w.twin.MustIP(t, "addr add 169.254.169.253/32 dev lo", "addr add 172.31.0.2/32 dev lo")
-	if err := nstest.Join(w.vpc, "tapa", w.guest, "02:00:00:00:00:05"); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, nstest.Join(w.vpc, "tapa", w.guest, "02:00:00:00:00:05"))
 	w.vpc.MustIP(t, "link set tapa master br0")
 	w.guest.MustIP(t, "addr add 172.31.0.5/20 dev eth0", "route add default via 172.31.0.1")
 	return w
@@ -137,9 +136,7 @@ func TestTruncation(t *testing.T) {
 		cut     bool
 	}{{"udp4", 0, 512, true}, {"udp4", 100, 512, true}, {"udp4", 1232, 1232, true}, {"udp4", 65000, 1232, true}, {"tcp4", 0, 65535, false}} {
 		m, err := query(t, w.guest, c.network, "172.31.0.2", big(c.edns))
-		if err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, err)
 		m.Compress = true
 		if m.Truncated != c.cut || m.Len() > c.most || !c.cut && len(m.Answer) != 200 {
 			t.Errorf("%s, EDNS %d: truncated %v, %d bytes, %d answers", c.network, c.edns, m.Truncated, m.Len(), len(m.Answer))
@@ -172,9 +169,7 @@ func TestSupportOffNamesChangeRestart(t *testing.T) {
 		t.Errorf("at once after it is: %v %v", m, err)
 	}
 	held, err := w.guest.Dial(nil)(t.Context(), "tcp4", "172.31.0.2:53")
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	defer held.Close()
 	// The guest keeps its connection busy, so it never times out. Stopping must not wait for it.
 	busy, stopped := &dns.Conn{Conn: held}, make(chan struct{})

@@ -11,6 +11,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/netplane/kernel/conntrack"
 )
 
@@ -138,9 +139,7 @@ func TestFilesAreBounded(t *testing.T) {
 	dir := t.TempDir()
 	f := File{Folder: "123456789012/s3/bucket", Interface: "eni-1", Header: "version account-id", Lines: []string{"2 a", "2 b"}}
 	for range 2 {
-		if err := f.write(dir, 1000); err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, f.write(dir, 1000))
 	}
 	path := filepath.Join(dir, f.Folder, "eni-1.log")
 	got, err := os.ReadFile(path)
@@ -149,9 +148,7 @@ func TestFilesAreBounded(t *testing.T) {
 	}
 	for n := range 20 {
 		f.Lines = []string{fmt.Sprintf("2 %0100d", n)}
-		if err := f.write(dir, 300); err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, f.write(dir, 300))
 	}
 	all, err := filepath.Glob(path + "*")
 	if err != nil || len(all) != 1+oldOnes {

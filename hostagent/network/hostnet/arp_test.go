@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/micacloud/mica/hostagent/internal/nstest"
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 	"github.com/micacloud/mica/proto/agentpb"
 )
@@ -25,9 +26,7 @@ func TestOnlyAConfiguredGuestAnswersARP(t *testing.T) {
 	answers := func() (ok bool) {
 		ctx, cancel := context.WithTimeout(t.Context(), arpLimit)
 		defer cancel()
-		if err := vpc.Do(func() (err error) { ok, err = askARP(ctx, "br0", "tap0", nic); return err }); err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, vpc.Do(func() (err error) { ok, err = askARP(ctx, "br0", "tap0", nic); return err }))
 		return ok
 	}
 	if answers() {

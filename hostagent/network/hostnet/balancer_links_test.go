@@ -4,6 +4,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
@@ -16,9 +17,7 @@ func TestForwardersNeedTheKernel(t *testing.T) {
 		items[0].GetVpc().Forwarders = []*agentpb.Forwarder{{Id: "eni-00000000000000abc", SubnetId: shareSubnet, PrivateIp: "10.0.9.9"}}
 		update(t, a, &agentpb.Update{Complete: true, Put: items})
 		s, err := p.next(a.Look(true), surroundings{})
-		if err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, err)
 		if text := s.all.desired.String(); strings.Contains(text, "-j TEE") != capable {
 			t.Errorf("the kernel has TEE: %v, but the plan is:\n%s", capable, text)
 		}

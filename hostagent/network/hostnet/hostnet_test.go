@@ -11,6 +11,7 @@ import (
 	"testing"
 
 	"github.com/micacloud/mica/hostagent/agent/assigned"
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 	"github.com/micacloud/mica/netplane/kernel"
 	"github.com/micacloud/mica/proto/agentpb"
@@ -24,9 +25,7 @@ func inKernel(t testing.TB, members int) (*assigned.Set, *planner, *kernel.Kerne
 	p.cfg.Prefix = fmt.Sprintf("mt-ag-%x", os.Getpid()&0xffff)
 	p.cfg.Underlay, p.cfg.PublicPool = netip.MustParseAddr("127.9.1.1"), netip.MustParsePrefix("198.18.99.0/26")
 	k, err := kernel.New(kernel.Config{Prefix: p.cfg.Prefix, StateDir: t.TempDir()})
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	t.Cleanup(func() {
 		if err := k.Cleanup(context.Background()); err != nil {
 			t.Error(err)
@@ -34,12 +33,8 @@ func inKernel(t testing.TB, members int) (*assigned.Set, *planner, *kernel.Kerne
 	})
 	full(t, a, members)
 	s, err := p.next(a.Look(true), surroundings{})
-	if err != nil {
-		t.Fatal(err)
-	}
-	if err := k.Apply(t.Context(), s.all.desired); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
+	require.NoError(t, k.Apply(t.Context(), s.all.desired))
 	return a, p, k
 }
 
@@ -67,9 +62,7 @@ func TestDifferencesInTheKernel(t *testing.T) {
 		}
 		update(t, a, u)
 		s, err := p.next(a.Look(true), surroundings{})
-		if err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, err)
 		if s.is != nil {
 			err = k.Amend(t.Context(), s.was.desired, s.is.desired)
 		}
@@ -84,9 +77,7 @@ func TestDifferencesInTheKernel(t *testing.T) {
 				t.Errorf("%v: missed %q", u, missed)
 			}
 		}
-		if err := k.Apply(t.Context(), s.all.desired); err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, k.Apply(t.Context(), s.all.desired))
 		if left := k.LastSteps(); len(left) > 0 && !errors.Is(err, kernel.ErrWhole) {
 			t.Fatalf("%v:\n%s\nleft\n%s", u, strings.Join(steps, "\n"), strings.Join(left, "\n"))
 		}
@@ -110,9 +101,7 @@ func BenchmarkOneMoreMember(b *testing.B) {
 				if err != nil || s.all != nil {
 					b.Fatalf("the whole VPC was planned, %v", err)
 				}
-				if err := errors.Join(k.Amend(b.Context(), s.was.desired, s.is.desired), k.EndRevoked()); err != nil {
-					b.Fatal(err)
-				}
+				require.NoError(b, errors.Join(k.Amend(b.Context(), s.was.desired, s.is.desired), k.EndRevoked()))
 			}
 			b.ReportMetric(float64(appended(a)-size)/float64(b.N), "saved-B/op")
 		})

@@ -10,6 +10,7 @@ import (
 
 	"google.golang.org/protobuf/proto"
 
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/netplane/plan"
 	"github.com/micacloud/mica/proto/agentpb"
 )
@@ -90,9 +91,7 @@ func TestHostWithoutIPv6(t *testing.T) {
 		p.checkIPv6 = func() error { return c.check }
 		update(t, a, &agentpb.Update{Complete: true, Put: withIPv6(append(fabric(), member(0, 1, 0)), func() int { return 0 })})
 		s, err := p.next(a.Look(true), surroundings{})
-		if err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, err)
 		text := s.all.desired.String()
 		if got := strings.Contains(text, plan.DNSAddress6.String()); got != c.want || !strings.Contains(text, plan.DNSAddress.String()) {
 			t.Errorf("after the check said %v, IPv6 is planned: %v\n%s", c.check, got, text)

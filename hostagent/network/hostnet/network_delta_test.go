@@ -10,6 +10,7 @@ import (
 	"pgregory.net/rapid"
 
 	"github.com/micacloud/mica/hostagent/agent/assigned"
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/netplane/plan"
 	"github.com/micacloud/mica/proto/agentpb"
 )
@@ -68,9 +69,7 @@ func elsewhere(n, address, host int) *agentpb.Item {
 
 func newSet(t testing.TB) *assigned.Set {
 	a, err := assigned.Open(assigned.Options{Path: assigned.File(t.TempDir())})
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	t.Cleanup(a.Close)
 	return a
 }
@@ -154,9 +153,7 @@ func TestDifferencesAddUp(t *testing.T) {
 			update(t, a, &agentpb.Update{Complete: true, Put: withIPv6(slices.Collect(maps.Values(a.All())), func() int { return 0 })})
 		}
 		s, err := p.next(a.Look(true), surroundings{})
-		if err != nil {
-			rt.Fatal(err)
-		}
+		require.NoError(rt, err)
 		have := s.all.desired
 		for range rapid.IntRange(1, 8).Draw(rt, "updates") {
 			u := new(agentpb.Update)
@@ -198,9 +195,7 @@ func TestDifferencesAddUp(t *testing.T) {
 			})
 			update(t, a, u)
 			s, err := p.next(a.Look(true), surroundings{})
-			if err != nil {
-				rt.Fatal(err)
-			}
+			require.NoError(rt, err)
 			steps++
 			if s.is == nil || !plan.SameShape(s.was.desired, s.is.desired) {
 				have = s.all.desired

@@ -6,6 +6,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
@@ -121,9 +122,7 @@ func newServer(t testing.TB, change ...func(*Config)) (*Server, *fakeGuests) {
 		c(&cfg)
 	}
 	s, err := New(cfg)
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	return s, g
 }
 

@@ -18,6 +18,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
@@ -59,9 +60,7 @@ func (c imdsCase) tokensFor(t testing.TB, s *Server, id, other string) []string 
 		return []string{"not-a-token"}
 	case tokTampered:
 		b, err := base64.URLEncoding.DecodeString(own)
-		if err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, err)
 		b[nonceEnd+6]++
 		return []string{base64.URLEncoding.EncodeToString(b)}
 	case tokTruncated:
@@ -144,9 +143,7 @@ func TestCases(t *testing.T) {
 			s, g := newServer(t)
 			g.set(testVPC, bootA(c.mode))
 			r, err := http.ReadRequest(bufio.NewReader(strings.NewReader(c.rawRequest(c.tokensFor(t, s, testID, "i-0fedcba9876543210")))))
-			if err != nil {
-				t.Fatal(err)
-			}
+			require.NoError(t, err)
 			r.RemoteAddr = addrA + ":4711"
 			hops := &fakeHops{ttl: openTTL}
 			w := httptest.NewRecorder()
@@ -200,9 +197,7 @@ func TestKeysAreOnlyRoots(t *testing.T) {
 		t.Fatal(err)
 	}
 	files, err := os.ReadDir(s.cfg.Dir)
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	var names []string
 	for _, f := range files {
 		names = append(names, f.Name())
@@ -220,9 +215,7 @@ func TestKeysAreOnlyRoots(t *testing.T) {
 
 func TestDamagedKeyIsRefused(t *testing.T) {
 	dir := t.TempDir()
-	if err := os.WriteFile(filepath.Join(dir, "imds.key"), []byte("short"), 0o600); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, os.WriteFile(filepath.Join(dir, "imds.key"), []byte("short"), 0o600))
 	if _, err := New(Config{Guests: &fakeGuests{}, Dir: dir}); err == nil || !strings.Contains(err.Error(), "delete the file") {
 		t.Errorf("a key of 5 bytes: %v", err)
 	}
@@ -328,9 +321,7 @@ func TestSameAddressInTwoVPCs(t *testing.T) {
 
 func TestDocument(t *testing.T) {
 	var got map[string]any
-	if err := json.Unmarshal(document(bootA()), &got); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, json.Unmarshal(document(bootA()), &got))
 	for k, want := range map[string]any{
 		"accountId": "123456789012", "architecture": "x86_64", "availabilityZone": "eu-central-1a", "imageId": "ami-0123456789abcdef0",
 		"instanceId": testID, "instanceType": "t3.micro", "pendingTime": "2026-11-20T12:00:00Z", "privateIp": addrA,

@@ -8,6 +8,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
@@ -17,9 +18,7 @@ func TestIdentityVerifiesWithOpenSSL(t *testing.T) {
 	s, _ := newServer(t)
 	dir := t.TempDir()
 	cert, err := s.CertificatePEM("eu-central-1")
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	read := func(name string) string {
 		code, body := ask(s, addrA, "GET", "/latest/dynamic/instance-identity/"+name)
 		if code != 200 {
@@ -30,9 +29,7 @@ func TestIdentityVerifiesWithOpenSSL(t *testing.T) {
 	doc := read("document")
 	file := func(name, content string) string {
 		p := filepath.Join(dir, name)
-		if err := os.WriteFile(p, []byte(content), 0o600); err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, os.WriteFile(p, []byte(content), 0o600))
 		return p
 	}
 	openssl := func(args ...string) (string, error) {
@@ -54,13 +51,9 @@ func TestIdentityVerifiesWithOpenSSL(t *testing.T) {
 		}
 	}
 	pub, err := openssl("x509", "-in", certFile, "-pubkey", "-noout")
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	sig, err := base64.StdEncoding.DecodeString(strings.ReplaceAll(read("signature"), "\n", ""))
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	verify := func(document string) error {
 		_, err := openssl("dgst", "-sha256", "-verify", file("pub", pub), "-signature", file("sig", string(sig)), file("signed", document))
 		return err

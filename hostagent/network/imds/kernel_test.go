@@ -19,6 +19,7 @@ import (
 	"github.com/mdlayher/packet"
 
 	"github.com/micacloud/mica/hostagent/internal/nstest"
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 	"github.com/micacloud/mica/proto/agentpb"
 )
@@ -40,15 +41,11 @@ func newWorld(t *testing.T) *world {
 		ns      *nstest.NS
 		mac, ip string
 	}{"tapa": {w.a, strings.ToLower(macA), addrA}, "tapb": {w.b, "02:00:00:00:00:06", addrB}} {
-		if err := nstest.Join(w.vpc, port, g.ns, g.mac); err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, nstest.Join(w.vpc, port, g.ns, g.mac))
 		w.vpc.MustIP(t, "link set "+port+" master br0")
 		g.ns.MustIP(t, "addr add "+g.ip+"/20 dev eth0", "route add default via 172.31.0.1")
 	}
-	if err := nstest.Join(w.a, "docker0", w.container, "02:00:00:00:00:99"); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, nstest.Join(w.a, "docker0", w.container, "02:00:00:00:00:99"))
 	w.a.MustIP(t, "addr add 10.200.0.1/24 dev docker0")
 	w.container.MustIP(t, "addr add 10.200.0.2/24 dev eth0", "route add default via 10.200.0.1")
 	for _, c := range []string{"sh -c echo 1 >/proc/sys/net/ipv4/ip_forward", "iptables -t nat -A POSTROUTING -s 10.200.0.0/24 -o eth0 -j MASQUERADE"} {
@@ -130,9 +127,7 @@ func sniff(t *testing.T, ns *nstest.NS) *sniffer {
 		}
 		return err
 	})
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	t.Cleanup(func() { _ = conn.Close() })
 	s := &sniffer{synack: map[int]int{}, data: map[int]int{}}
 	go func() {
@@ -185,9 +180,7 @@ func TestCasesInNamespace(t *testing.T) {
 		t.Run(c.name, func(t *testing.T) {
 			g.set(testVPC, bootA(c.mode))
 			r, port, err := talk(w.a, c.rawRequest(c.tokensFor(t, s, testID, "i-0fedcba9876543210")), 10*time.Second)
-			if err != nil {
-				t.Fatal(err)
-			}
+			require.NoError(t, err)
 			if c.hops != 0 {
 				r.hops = sn.ttl(t, sn.data, port)
 			}
@@ -310,9 +303,7 @@ func TestRestart(t *testing.T) {
 			t.Fatalf("start %d: %+v %v", i, r, err)
 		}
 		idle, err := w.a.Dial(nil)(t.Context(), "tcp4", Address.String())
-		if err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, err)
 		defer idle.Close()
 		stop()
 	}
@@ -331,9 +322,7 @@ func TestConnectionsAreBounded(t *testing.T) {
 	})
 	for range maxConns + 20 {
 		c, err := w.a.Dial(nil)(t.Context(), "tcp4", Address.String())
-		if err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, err)
 		held = append(held, c)
 	}
 	closed := 0

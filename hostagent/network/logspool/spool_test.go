@@ -10,6 +10,7 @@ import (
 	"testing"
 	"testing/synctest"
 
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
@@ -48,9 +49,7 @@ func TestLinesSurviveFailuresAndRestarts(t *testing.T) {
 		}
 		s.Add(busy, []string{"3", "torn"})
 		last := s.queues[busy].batches[1]
-		if err := os.Truncate(s.path(last), int64(last.size-2)); err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, os.Truncate(s.path(last), int64(last.size-2)))
 
 		s = Open(dir, discard)
 		s.Add(busy, []string{"4"})

@@ -12,6 +12,7 @@ import (
 	"golang.org/x/sys/unix"
 
 	"github.com/micacloud/mica/hostagent/internal/nstest"
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
@@ -70,9 +71,7 @@ func TestGuestsAsk(t *testing.T) {
 	testkit.NeedProgram(t, "ip")
 	vpc := nstest.New(t, fmt.Sprintf("mt-ntp%d-v", os.Getpid()))
 	guest := nstest.New(t, fmt.Sprintf("mt-ntp%d-g", os.Getpid()))
-	if err := nstest.Join(vpc, "tapa", guest, "02:00:00:00:00:05"); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, nstest.Join(vpc, "tapa", guest, "02:00:00:00:00:05"))
 	vpc.MustIP(t, "addr add 172.31.0.1/20 dev tapa", "addr add 169.254.169.123/32 dev lo")
 	guest.MustIP(t, "addr add 172.31.0.5/20 dev eth0", "route add default via 172.31.0.1")
 

@@ -13,6 +13,7 @@ import (
 
 	"github.com/micacloud/mica/imagestore/blocks"
 	"github.com/micacloud/mica/imagestore/repository"
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
@@ -45,20 +46,14 @@ type bench struct {
 func newBench(t *testing.T, idle time.Duration) *bench {
 	t.Helper()
 	dir, err := os.MkdirTemp("", "mb") // sockets' paths are short
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	t.Cleanup(func() { _ = os.RemoveAll(dir) })
 	b := &bench{folder: filepath.Join(dir, "repository")}
 	r, err := repository.Open(t.Context(), repository.Folder(b.folder), "")
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	key := bytes.Repeat([]byte{7}, 32)
 	line, err := r.Line(key)
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	if _, err := line.Write(t.Context(), repository.New{Snapshot: "snap-1", Size: 16 * repository.BlockSize}, content{0: "first", 9: "ninth", 15: "last"}); err != nil {
 		t.Fatal(err)
 	}
@@ -84,9 +79,7 @@ func newBench(t *testing.T, idle time.Duration) *bench {
 func (b *bench) serve(t *testing.T) (problem string) {
 	t.Helper()
 	problem, err := b.Serve(t.Context(), b.disk)
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	return problem
 }
 
@@ -94,9 +87,7 @@ func (b *bench) serve(t *testing.T) (problem string) {
 func (b *bench) reads(t *testing.T, block int64) (string, error) {
 	t.Helper()
 	c, err := blocks.Dial(t.Context(), b.disk.Sockets[0], "vol-1", "")
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	defer func() { _ = c.Close() }()
 	p := make([]byte, 4096)
 	_, err = c.ReadAt(p, block*repository.BlockSize)
@@ -141,18 +132,14 @@ func TestRepositoryAwayAndDamaged(t *testing.T) {
 	b := newBench(t, time.Minute)
 	b.serve(t)
 	away := b.folder + "-away"
-	if err := os.Rename(b.folder, away); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, os.Rename(b.folder, away))
 	read := make(chan string, 1)
 	go func() {
 		got, err := b.reads(t, 0)
 		read <- got + errText(err)
 	}()
 	testkit.Wait(t, time.Minute, "the server to say that the repository is away", func() bool { return strings.Contains(b.serve(t), "snap-1 cannot be read") })
-	if err := os.Rename(away, b.folder); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, os.Rename(away, b.folder))
 	if got := <-read; got != "first" {
 		t.Errorf("when it was back: %q", got)
 	}
@@ -166,9 +153,7 @@ func TestRepositoryAwayAndDamaged(t *testing.T) {
 		}
 		return err
 	})
-	if err := os.WriteFile(block, []byte("something else, and long enough for a seal"), 0o600); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, os.WriteFile(block, []byte("something else, and long enough for a seal"), 0o600))
 	if got, err := b.reads(t, 15); err == nil {
 		t.Errorf("a damaged block was served: %q", got)
 	}

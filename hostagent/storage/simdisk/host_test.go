@@ -5,6 +5,8 @@ import (
 	"path/filepath"
 	"reflect"
 	"testing"
+
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 // TestEarlierVersionsFilesAreTakenOver, again after such a version was put back for a while.
@@ -16,27 +18,19 @@ func TestEarlierVersionsFilesAreTakenOver(t *testing.T) {
 			"agent/assignments": "theirs",
 		} {
 			path = filepath.Join(dir, path)
-			if err := os.MkdirAll(filepath.Dir(path), 0o700); err != nil {
-				t.Fatal(err)
-			}
-			if err := os.WriteFile(path, []byte(content), 0o600); err != nil {
-				t.Fatal(err)
-			}
+			require.NoError(t, os.MkdirAll(filepath.Dir(path), 0o700))
+			require.NoError(t, os.WriteFile(path, []byte(content), 0o600))
 		}
 		for range 2 {
 			d, err := OpenHost(dir)
-			if err != nil {
-				t.Fatal(err)
-			}
+			require.NoError(t, err)
 			if got := d.Names(""); !reflect.DeepEqual(got, []string{"boots/i-1", "consoles/i-1", "deleted/i-2", "guests/i-1", "taps/tap1"}) {
 				t.Fatalf("taken over: %v", got)
 			}
 			if f, _ := d.Read(Boots + "i-1"); string(f.Content) != boot {
 				t.Errorf("the record is the %s", f.Content)
 			}
-			if err := d.Close(); err != nil {
-				t.Fatal(err)
-			}
+			require.NoError(t, d.Close())
 		}
 		if left, _ := filepath.Glob(filepath.Join(dir, "*")); len(left) != 2 {
 			t.Errorf("left: %v", left)

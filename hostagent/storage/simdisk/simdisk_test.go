@@ -6,14 +6,14 @@ import (
 	"path/filepath"
 	"reflect"
 	"testing"
+
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 func open(t *testing.T, path string) *Disk {
 	t.Helper()
 	d, err := Open(path)
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	t.Cleanup(func() { d.Close() })
 	return d
 }
@@ -27,9 +27,7 @@ func TestTheNextProcessFindsAll(t *testing.T) {
 	}
 	must := func(err error) {
 		t.Helper()
-		if err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, err)
 	}
 	must(d.Write("guests/a", []byte("one")))
 	must(d.Write("guests/b", []byte("two")))
@@ -64,9 +62,7 @@ func TestTheFileStaysSmall(t *testing.T) {
 	path := filepath.Join(t.TempDir(), "disk")
 	d, content := open(t, path), make([]byte, 64<<10)
 	for n := range 100 {
-		if err := d.Write(fmt.Sprint("guests/", n%3), append(content, byte(n))); err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, d.Write(fmt.Sprint("guests/", n%3), append(content, byte(n))))
 	}
 	if info, err := os.Stat(path); err != nil || info.Size() > least+4*3*(64<<10) {
 		t.Errorf("%v, %v", info.Size(), err)
@@ -84,9 +80,7 @@ func TestHeldChangesAreOneWrite(t *testing.T) {
 	d := open(t, path)
 	must := func(err error) {
 		t.Helper()
-		if err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, err)
 	}
 	must(d.Write("a", []byte("before")))
 	first, second := d.Hold(), d.Hold()

@@ -14,6 +14,7 @@ import (
 	"github.com/micacloud/mica/hostagent/hypervisor"
 	"github.com/micacloud/mica/imagestore"
 	"github.com/micacloud/mica/imagestore/repository"
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 	"github.com/micacloud/mica/proto/agentpb"
 )
@@ -158,17 +159,11 @@ func (b *bench) made(id, parent string, g Guest, most int64) {
 func (b *bench) has(id string, at int64, want byte) {
 	b.t.Helper()
 	r, err := b.Place.Repository(b.t.Context())
-	if err != nil {
-		b.t.Fatal(err)
-	}
+	require.NoError(b.t, err)
 	line, err := r.Line(key)
-	if err != nil {
-		b.t.Fatal(err)
-	}
+	require.NoError(b.t, err)
 	d, err := line.Disk(b.t.Context(), id, repository.NewCache(1<<20))
-	if err != nil {
-		b.t.Fatal(err)
-	}
+	require.NoError(b.t, err)
 	got := make([]byte, 4096)
 	if _, err := d.ReadAt(got, at); err != nil || !bytes.Equal(got, bytes.Repeat([]byte{want}, 4096)) {
 		b.t.Errorf("%s has %d.. at %d, want %d (%v)", id, got[0], at, want, err)
@@ -291,9 +286,7 @@ func TestFinishedAtAnotherMoment(t *testing.T) {
 	b := newBench(t)
 	b.write("1", "0", "8M")
 	b.made("snap-1", "", running, 16)
-	if err := os.RemoveAll(b.Dir); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, os.RemoveAll(b.Dir))
 	b.write("2", "1M", "64k")
 	b.made("snap-1", "", running, 16)
 	b.made("snap-2", "snap-1", running, 1)
@@ -305,9 +298,7 @@ func TestDamagedParent(t *testing.T) {
 	b := newBench(t)
 	b.write("1", "0", "8M")
 	b.made("snap-1", "", running, 16)
-	if err := os.RemoveAll(filepath.Join(b.Place.Location, "snap-1")); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, os.RemoveAll(filepath.Join(b.Place.Location, "snap-1")))
 	b.write("2", "1M", "64k")
 	b.made("snap-2", "snap-1", running, 16)
 	b.has("snap-2", 0, 1)
@@ -339,9 +330,7 @@ func TestCollect(t *testing.T) {
 	collect := func(heirs []string, deleted ...string) []string {
 		t.Helper()
 		gone, err := b.Collect(t.Context(), &agentpb.Line{Id: "snap-1", Deleted: deleted, Heirs: heirs}, key)
-		if err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, err)
 		return gone
 	}
 	if gone := collect([]string{"snap-2"}, "snap-1"); len(gone) != 0 {

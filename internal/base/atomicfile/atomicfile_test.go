@@ -4,15 +4,15 @@ import (
 	"os"
 	"path/filepath"
 	"testing"
+
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 func TestWriteReplacesWhole(t *testing.T) {
 	dir := t.TempDir()
 	p := filepath.Join(dir, "a")
 	for _, s := range []string{"first, which is longer", "second"} {
-		if err := Write(p, []byte(s), 0o600); err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, Write(p, []byte(s), 0o600))
 		if b, _ := os.ReadFile(p); string(b) != s {
 			t.Errorf("%q, want %q", b, s)
 		}

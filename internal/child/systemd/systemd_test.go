@@ -12,6 +12,7 @@ import (
 
 	"github.com/micacloud/mica/internal/child/systemd"
 	"github.com/micacloud/mica/internal/child/systemd/systemdtest"
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
@@ -30,13 +31,9 @@ func TestUnitsStopAfterTheGuestsAndMica(t *testing.T) {
 	testkit.NeedProgram(t, "systemd-analyze", "libvirtd")
 	host, _ := systemdtest.New(t, "running", "")
 	command, err := host.Command(t.Context(), systemd.Unit{}, "/bin/true")
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	mica, err := os.ReadFile("../../../deploy/systemd/mica.service")
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	settings := "[Unit]\nWants=mica.service libvirt-guests.service libvirtd.service network.target remote-fs.target\n"
 	for _, arg := range command {
 		if property, ok := strings.CutPrefix(arg, "--property="); ok {
@@ -49,9 +46,7 @@ func TestUnitsStopAfterTheGuestsAndMica(t *testing.T) {
 		err := errors.Join(
 			os.WriteFile(filepath.Join(dir, "mica.service"), []byte(strings.ReplaceAll(string(mica), "/usr/bin/mica", "/bin/true")), 0o644),
 			os.WriteFile(unit, []byte(settings+opposite+"\n[Service]\nExecStart=/bin/true\n"), 0o644))
-		if err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, err)
 		out, _ := exec.Command("systemd-analyze", "verify", "--man=no", unit).CombinedOutput()
 		if cycle := strings.Contains(string(out), "ordering cycle"); cycle != (opposite != "") {
 			t.Errorf("with %q: cycle is %v:\n%s", opposite, cycle, out)
@@ -64,9 +59,7 @@ func TestUnitsStopAfterTheGuestsAndMica(t *testing.T) {
 //	systemctl show --property=Id,Description,Before 'run-*.service' 'run-*.scope' ssh.service
 func TestRunningUnitsOfAnOlderReleaseAreOrdered(t *testing.T) {
 	show, err := os.ReadFile("testdata/show.txt")
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	host, calls := systemdtest.New(t, "running", string(show))
 	if units, err := host.OrderRunning(t.Context()); err != nil || len(units) > 0 || strings.Contains(calls(), "daemon-reload") {
 		t.Errorf("units that have the order: changed %v, error %v, calls:\n%s", units, err, calls())

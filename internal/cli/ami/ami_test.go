@@ -23,6 +23,7 @@ import (
 	"github.com/micacloud/mica/internal/client"
 	"github.com/micacloud/mica/internal/client/operator"
 	"github.com/micacloud/mica/internal/guest/catalog"
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 // imageCloud returns a cloud whose catalog has demo/1, demo/2 and broken. The images are given oldest first.
@@ -51,9 +52,7 @@ func imageCloud(t *testing.T, images ...model.Image) *servicetest.Cloud {
 		}
 		return err
 	})
-	if err := errors.Join(err, os.WriteFile(file, []byte(text), 0o600)); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, errors.Join(err, os.WriteFile(file, []byte(text), 0o600)))
 	return cloud
 }
 
@@ -63,9 +62,7 @@ func clientOf(t *testing.T, cloud *servicetest.Cloud) *cli.API {
 		Endpoint: cloud.URL, Region: servicetest.Region, AccessKey: "AK" + servicetest.Account, SecretKey: "secret",
 	}
 	api, err := cli.Profile{Access: access}.Connect()
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	return api
 }
 
@@ -140,9 +137,7 @@ func TestResolveImageDoesNotTrustAStranger(t *testing.T) {
 		h.Up = false
 		return store.Hosts.Put(tx, &h)
 	})
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	api := clientOf(t, cloud)
 	cmd := &cobra.Command{}
 	cmd.SetContext(t.Context())
@@ -220,9 +215,7 @@ func TestLaunchChoosesTheArchitecture(t *testing.T) {
 		h.Arch = "arm64"
 		return store.Hosts.Put(tx, &h)
 	})
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	want(Query{Name: "demo/1"}, "arm64")
 	if got, err := TypeOfSize(t.Context(), api, 2, 1024, "arm64", "uefi"); err != nil || got != "t4g.micro" {
 		t.Errorf("the type is %q, %v", got, err)

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/micacloud/mica/controlplane/cluster"
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 // The leader is upgraded after the servers that follow it, and hosts after all servers.
@@ -52,9 +53,7 @@ func TestBackupFile(t *testing.T) {
 	for _, name := range []string{
 		"mica-20260102T030405Z.backup", "mica-20251231T235959Z.backup", "mica-20270101T000000Z.backup.part", "notes",
 	} {
-		if err := os.WriteFile(filepath.Join(dir, name), nil, 0o600); err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, os.WriteFile(filepath.Join(dir, name), nil, 0o600))
 	}
 	for _, path := range []string{dir, filepath.Join(dir, "mica-20260102T030405Z.backup")} {
 		if got, err := newestBackup(path); err != nil || got != filepath.Join(dir, "mica-20260102T030405Z.backup") {

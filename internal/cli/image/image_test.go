@@ -25,6 +25,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/internal/cli/local"
 	"github.com/micacloud/mica/internal/daemon"
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 const digest = "0123456789abcdef0123456789abcdef0123456789abcdef0123456789abcdef"
@@ -34,9 +35,7 @@ func admin(t *testing.T, h http.HandlerFunc) (runDir string) {
 	t.Helper()
 	runDir = t.TempDir()
 	l, err := net.Listen("unix", (&daemon.Config{RunDir: runDir}).AdminSocket())
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	mux := http.NewServeMux()
 	mux.Handle("/", h)
 	// Image commands take their default architecture from the hosts.
@@ -218,9 +217,7 @@ func TestImageGet(t *testing.T) {
 	entry := "replace: true\nimages:\n- {name: debian/12, title: Debian, user: debian, url: '" + web.URL +
 		"/bookworm/latest/debian-12-genericcloud-{arch}.qcow2', checksums: SHA512SUMS, arch: {x86_64: amd64}}\n" +
 		"- {name: gone, title: Gone, user: me, url: 'http://127.0.0.1:1/a', checksums: b}\n"
-	if err := os.WriteFile(catalog, []byte(entry), 0o600); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, os.WriteFile(catalog, []byte(entry), 0o600))
 	var images []*model.Image
 	run := admin(t, func(w http.ResponseWriter, r *http.Request) {
 		switch r.Method {
@@ -288,9 +285,7 @@ func TestImageGet(t *testing.T) {
 // An import whose image every account can launch says so, beside the id that scripts read.
 func TestImportSaysThatItIsPublic(t *testing.T) {
 	file := filepath.Join(t.TempDir(), "a.raw")
-	if err := os.WriteFile(file, nil, 0o600); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, os.WriteFile(file, nil, 0o600))
 	for _, public := range []bool{true, false} {
 		run := admin(t, func(w http.ResponseWriter, r *http.Request) {
 			if r.Method == http.MethodGet {

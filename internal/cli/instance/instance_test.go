@@ -19,6 +19,7 @@ import (
 
 	"github.com/micacloud/mica/internal/base/bounded/boundedtest"
 	"github.com/micacloud/mica/internal/cli"
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 func TestLaunchSizes(t *testing.T) {
@@ -77,9 +78,7 @@ func TestSSHWaitsOnlyForABoot(t *testing.T) {
 
 func TestKeyIsCreatedOnlyInTheUsersDirectory(t *testing.T) {
 	other, link := t.TempDir(), filepath.Join(t.TempDir(), ".ssh")
-	if err := os.Symlink(other, link); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, os.Symlink(other, link))
 	err := createKey(filepath.Join(link, "id_ed25519"),
 		&user.User{Username: "amy", Uid: strconv.Itoa(os.Geteuid() + 1), Gid: "1"})
 	if written, _ := os.ReadDir(other); err == nil || !strings.Contains(err.Error(), "does not belong to amy") ||

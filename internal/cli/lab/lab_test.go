@@ -4,14 +4,14 @@ import (
 	"os/exec"
 	"path/filepath"
 	"testing"
+
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 // TestLabShellStaysInItsFolder: relative paths mean in a node what they mean here.
 func TestLabShellStaysInItsFolder(t *testing.T) {
 	dir, err := filepath.EvalSymlinks(t.TempDir())
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	for in, want := range map[string]string{dir: dir + " a b|", filepath.Join(dir, "none"): "/ a b|"} {
 		argv := inFolder(in, []string{"sh", "-c", `printf '%s %s|' "$(pwd)" "$1"`, "x", "a b"})
 		cmd := exec.Command(argv[0], argv[1:]...)

@@ -7,21 +7,18 @@ import (
 	"testing"
 
 	"github.com/micacloud/mica/internal/client/operator"
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 // TestWriteProfile leaves other profiles alone, and replaces its own.
 func TestWriteProfile(t *testing.T) {
 	dir := t.TempDir()
 	old := "[default]\nregion = us-west-2\n\n[profile mica]\nregion = old\n\n[profile z]\nregion = z\n"
-	if err := os.WriteFile(filepath.Join(dir, "config"), []byte(old), 0o600); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, os.WriteFile(filepath.Join(dir, "config"), []byte(old), 0o600))
 	a := operator.Access{Region: "eu-central-1", Endpoint: "https://localhost:8443", CABundle: "/ca.pem",
 		AccessKey: "AKIA", SecretKey: "s"}
 	for range 2 {
-		if err := writeProfile(dir, "mica", a); err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, writeProfile(dir, "mica", a))
 	}
 	got, _ := os.ReadFile(filepath.Join(dir, "config"))
 	for _, want := range []string{

@@ -15,6 +15,7 @@ import (
 	"github.com/micacloud/mica/internal/cli/local"
 	"github.com/micacloud/mica/internal/crypto/pki"
 	"github.com/micacloud/mica/internal/daemon"
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
@@ -33,9 +34,7 @@ func newInitHost(t *testing.T, settings string) *initHost {
 
 func (h *initHost) write(name, text string) string {
 	path := filepath.Join(h.dir, name)
-	if err := os.WriteFile(path, []byte(text), 0o700); err != nil {
-		h.t.Fatal(err)
-	}
+	require.NoError(h.t, os.WriteFile(path, []byte(text), 0o700))
 	return path
 }
 
@@ -111,9 +110,7 @@ func TestInitWithFlags(t *testing.T) {
 		got != "data-dir: DIR/data\npublic-url: https://a.example\ntrusted-proxy: [127.0.0.1, \"::1\"]\n" {
 		t.Errorf("%v\n%s", err, got)
 	}
-	if err := os.MkdirAll(filepath.Join(h.dir, "data", "raft"), 0o700); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, os.MkdirAll(filepath.Join(h.dir, "data", "raft"), 0o700))
 	if _, err := h.init("", "--yes", "--data-dir", filepath.Join(h.dir, "other")); err == nil ||
 		!strings.Contains(err.Error(), "cannot change") {
 		t.Errorf("moving a cloud's data directory: %v", err)
@@ -135,9 +132,7 @@ func TestInitAcceptsCarriageReturns(t *testing.T) {
 func TestInitKeepsOwnerAndMode(t *testing.T) {
 	testkit.NeedRoot(t)
 	h := newInitHost(t, "data-dir: DIR/data\n")
-	if err := errors.Join(os.Chown(h.config, 1234, 5678), os.Chmod(h.config, 0o640)); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, errors.Join(os.Chown(h.config, 1234, 5678), os.Chmod(h.config, 0o640)))
 	_, err := h.init("", "--yes", "--listen", "127.0.0.1:2")
 	var stat syscall.Stat_t
 	if err := errors.Join(err, syscall.Stat(h.config, &stat)); err != nil || stat.Uid != 1234 || stat.Gid != 5678 ||
@@ -151,9 +146,7 @@ func TestInitJoins(t *testing.T) {
 	h.write("systemctl", "#!/bin/sh\necho \"$@\" >> \""+h.dir+"/calls\"\n")
 	t.Setenv("PATH", h.dir)
 	ca, err := pki.Open(t.TempDir())
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	token, flags := pki.NewToken(ca.Digest()).String(),
 		[]string{"--start", "--unit-dir", h.dir, "--join", "https://127.0.0.1:7443", "--token"}
 	if _, err := h.init("", append(flags, token[:20])...); err == nil || h.read("calls") != "" {
@@ -188,9 +181,7 @@ func TestLANRange(t *testing.T) {
 // TestOnlyAnUnusedServiceIsStarted: mica launch must not start a unit that the operator has changed or enabled.
 func TestOnlyAnUnusedServiceIsStarted(t *testing.T) {
 	unit, err := os.ReadFile("../../../deploy/systemd/mica.service")
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	fresh := string(unit) + "ActiveState=inactive\nUnitFileState=disabled\n"
 	if !isUnusedService(fresh) {
 		t.Error("the package's unit is not recognized")
@@ -206,9 +197,7 @@ func TestOnlyAnUnusedServiceIsStarted(t *testing.T) {
 
 func TestNoCloudIsStartedOnAClientOrAgent(t *testing.T) {
 	fresh, err := os.ReadFile("../../../deploy/debian/mica.yaml")
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	for settings, want := range map[string]bool{
 		string(fresh): true, string(fresh) + "join: [server:8444]\n": false, "data-dir: /srv/mica": false,
 	} {
@@ -229,9 +218,7 @@ func TestNoCloudIsStartedOnAClientOrAgent(t *testing.T) {
 	}
 	t.Setenv("AWS_CONFIG_FILE", filepath.Join(home, "config"))
 	const profile = "[profile mica]\nendpoint_url = https://127.0.0.1:1\nca_bundle = missing.pem\n"
-	if err := os.WriteFile(filepath.Join(home, "config"), []byte(profile), 0o600); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, os.WriteFile(filepath.Join(home, "config"), []byte(profile), 0o600))
 	if !hasOtherCloud(new(cobra.Command)) {
 		t.Error("a damaged profile would start a cloud")
 	}

@@ -22,6 +22,7 @@ import (
 	"github.com/micacloud/mica/internal/client/operator"
 	"github.com/micacloud/mica/internal/client/recipe"
 	"github.com/micacloud/mica/internal/crypto/seal"
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
@@ -66,9 +67,7 @@ func (c *vpnCloud) create() *vpn {
 
 func (c *vpnCloud) must(err error) {
 	c.t.Helper()
-	if err != nil {
-		c.t.Fatal(err)
-	}
+	require.NoError(c.t, err)
 }
 
 // RoundTrip starts the pending VPN servers before each request.

@@ -10,6 +10,7 @@ import (
 
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/aws/apierr"
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 func TestRefusalsKeepTheirTextAndHaveACode(t *testing.T) {
@@ -30,9 +31,7 @@ func TestRefusalsKeepTheirTextAndHaveACode(t *testing.T) {
 	})
 	mux.HandleFunc("/old", func(w http.ResponseWriter, _ *http.Request) { http.Error(w, "404: not the leader", 503) })
 	l, err := net.Listen("unix", c.Socket)
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	defer l.Close()
 	go http.Serve(l, mux)
 

@@ -23,6 +23,7 @@ import (
 	"github.com/micacloud/mica/internal/aws/apierr"
 	"github.com/micacloud/mica/internal/client"
 	"github.com/micacloud/mica/internal/crypto/seal"
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 // cloud is the API of all services. It also plays the hosts, which do at once what they are asked.
@@ -73,9 +74,7 @@ func (c *cloud) RoundTrip(r *http.Request) (*http.Response, error) {
 func describe[Out any](c *cloud, in client.Request[Out]) Out {
 	c.t.Helper()
 	out, err := client.Do(c.t.Context(), c.api, in)
-	if err != nil {
-		c.t.Fatal(err)
-	}
+	require.NoError(c.t, err)
 	return out
 }
 

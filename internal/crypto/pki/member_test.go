@@ -12,6 +12,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
@@ -23,9 +24,7 @@ func member(t *testing.T, a *Authority, who Identity, life time.Duration) *Membe
 		block, _ := pem.Decode(a.PEM())
 		return leaf, block.Bytes, err
 	})
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	return m
 }
 
@@ -33,9 +32,7 @@ func member(t *testing.T, a *Authority, who Identity, life time.Duration) *Membe
 func shake(t *testing.T, server, client *tls.Config) (atServer, atClient error) {
 	t.Helper()
 	l, err := net.Listen("tcp", "127.0.0.1:0")
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	defer l.Close()
 	done := make(chan error, 1)
 	go func() {
@@ -85,9 +82,7 @@ func TestMembersKnowEachOther(t *testing.T) {
 	}
 	// The API's certificate is the authority's too, and no member's.
 	api, err := a.Server("localhost")
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	if e1, e2 := shake(t, &tls.Config{GetCertificate: api.GetCertificate, NextProtos: []string{"p"}}, host.ClientConfig("p", accept)); e1 == nil && e2 == nil {
 		t.Error("the API's certificate passes for a server's")
 	}
@@ -190,9 +185,7 @@ func TestToken(t *testing.T) {
 func TestInstallRefusesAnotherCluster(t *testing.T) {
 	a, b := open(t, t.TempDir()), open(t, t.TempDir())
 	key, err := a.ExportKey()
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	dir := t.TempDir()
 	for range 2 {
 		if got, err := Install(dir, a.PEM(), key); err != nil || got.Digest() != a.Digest() {
@@ -241,13 +234,9 @@ func TestClockThatIsBehind(t *testing.T) {
 	leaf := *m.now.Load().cert.Leaf
 	leaf.NotBefore, leaf.NotAfter = time.Now().Add(time.Hour), time.Now().Add(2*time.Hour)
 	der, err := a.now.Load().sign(&leaf, leaf.PublicKey)
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	ahead, err := x509.ParseCertificate(der)
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	if who, err := m.verify([]*x509.Certificate{ahead}, x509.ExtKeyUsageClientAuth, false); err != nil || who != m.Identity() {
 		t.Errorf("%v: %v", who, err)
 	}

@@ -13,15 +13,14 @@ import (
 	"testing/synctest"
 	"time"
 
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
 func open(t *testing.T, dir string) *Authority {
 	t.Helper()
 	a, err := Open(dir)
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	return a
 }
 
@@ -54,9 +53,7 @@ func TestAuthorityIsWholeOrNot(t *testing.T) {
 		"an empty key":                              {func(t *testing.T, dir string) { write(t, dir, "ca.key", nil) }, false},
 		"another's key": {func(t *testing.T, dir string) {
 			text, err := os.ReadFile(filepath.Join(other, "ca.key"))
-			if err != nil {
-				t.Fatal(err)
-			}
+			require.NoError(t, err)
 			write(t, dir, "ca.key", text)
 		}, false},
 	} {
@@ -71,25 +68,19 @@ func TestAuthorityIsWholeOrNot(t *testing.T) {
 
 func remove(t *testing.T, dir, name string) {
 	t.Helper()
-	if err := os.Remove(filepath.Join(dir, name)); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, os.Remove(filepath.Join(dir, name)))
 }
 
 func write(t *testing.T, dir, name string, text []byte) {
 	t.Helper()
-	if err := os.WriteFile(filepath.Join(dir, name), text, 0o600); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, os.WriteFile(filepath.Join(dir, name), text, 0o600))
 }
 
 func TestServerCertificate(t *testing.T) {
 	dir := t.TempDir()
 	a := open(t, dir)
 	s, err := a.Server("mica.example", "127.0.0.1", "::1")
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	first := leaf(t, s)
 	for _, name := range []string{"mica.example", "127.0.0.1", "::1"} {
 		if _, err := first.Verify(x509.VerifyOptions{Roots: a.Pool(), DNSName: name}); err != nil {
@@ -116,9 +107,7 @@ func TestServerCertificate(t *testing.T) {
 		"another authority": {[]string{"mica.example"}, func() { remove(t, dir, "ca.pem"); a = open(t, dir) }, false},
 	} {
 		s, err := a.Server("mica.example", "127.0.0.1", "::1")
-		if err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, err)
 		before := leaf(t, s)
 		c.harm()
 		if s, err = a.Server(c.names...); err != nil {
@@ -133,9 +122,7 @@ func TestServerCertificate(t *testing.T) {
 func leaf(t *testing.T, s *Source) *x509.Certificate {
 	t.Helper()
 	c, err := s.GetCertificate(nil)
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	return c.Leaf
 }
 
@@ -145,9 +132,7 @@ func TestRenewal(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		a := open(t, dir)
 		s, err := a.Server("mica.example")
-		if err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, err)
 		first := leaf(t, s)
 		time.Sleep(leafLife / 2)
 		if !leaf(t, s).Equal(first) {
@@ -171,9 +156,7 @@ func TestRenewal(t *testing.T) {
 func TestIssueForClient(t *testing.T) {
 	a := open(t, t.TempDir())
 	c, err := a.Issue(pkix.Name{CommonName: "host-1"}, ForClient)
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	if _, err := c.Leaf.Verify(x509.VerifyOptions{Roots: a.Pool(), KeyUsages: []x509.ExtKeyUsage{x509.ExtKeyUsageClientAuth}}); err != nil {
 		t.Error(err)
 	}
@@ -201,9 +184,7 @@ func TestOpenSSLAgrees(t *testing.T) {
 func TestHandshake(t *testing.T) {
 	a := open(t, t.TempDir())
 	s, err := a.Server("mica.example")
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	client, server := net.Pipe()
 	go func() { _ = tls.Server(server, &tls.Config{GetCertificate: s.GetCertificate}).Handshake() }()
 	if err := tls.Client(client, &tls.Config{RootCAs: a.Pool(), ServerName: "mica.example"}).Handshake(); err != nil {

@@ -7,6 +7,8 @@ import (
 	"path/filepath"
 	"testing"
 	"time"
+
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 // TestAnAuthorityTakesAnothersPlace: members know each other at every moment, however far each has
@@ -16,9 +18,7 @@ func TestAnAuthorityTakesAnothersPlace(t *testing.T) {
 	a := open(t, dir)
 	old := a.Digest()
 	api, err := a.Server("mica.example")
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	server, host, late := member(t, a, Identity{Role: RoleServer, ID: "server-1"}, time.Hour), member(t, a, Identity{Role: RoleHost, ID: "host-1"}, time.Hour), member(t, a, Identity{Role: RoleHost, ID: "host-2"}, time.Hour)
 	accept := func(Identity) error { return nil }
 	meet := func(when string, hosts map[*Member]bool) {
@@ -35,9 +35,7 @@ func TestAnAuthorityTakesAnothersPlace(t *testing.T) {
 	}
 	adopt := func(m *Member) {
 		t.Helper()
-		if err := m.Adopt(func(csr []byte) (leaf, authority []byte, err error) { return a.SignNext(csr, m.Identity(), time.Hour) }); err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, m.Adopt(func(csr []byte) (leaf, authority []byte, err error) { return a.SignNext(csr, m.Identity(), time.Hour) }))
 		if again, err := OpenMember(filepath.Dir(m.file)); err != nil || len(again.Authorities()) != 2 || again.Identity() != m.Identity() {
 			t.Errorf("on disk: %v, %v", again, err)
 		}
@@ -53,23 +51,17 @@ func TestAnAuthorityTakesAnothersPlace(t *testing.T) {
 	adopt(server)
 	meet("the server has it, too", all)
 	text, err := os.ReadFile(a.File())
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	clients := x509.NewCertPool()
 	clients.AppendCertsFromPEM(text)
-	if err := a.Succeed(); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, a.Succeed())
 	if a.Digest() != next || next == old || a.Next() != "" || open(t, dir).Digest() != next {
 		t.Errorf("%s follows %s, not %s", a.Digest(), old, next)
 	}
 	if _, err := leaf(t, api).Verify(x509.VerifyOptions{Roots: clients, DNSName: "mica.example"}); err != nil || !a.now.Load().signed(leaf(t, api)) {
 		t.Errorf("the API's certificate: %v", err)
 	}
-	if err := server.Drop(next); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, server.Drop(next))
 	meet("the old one is dropped", map[*Member]bool{host: true, late: false})
 	if err := host.Drop(next); err != nil || host.Digest() != next || len(host.Authorities()) != 1 {
 		t.Errorf("%v, %v", host.Authorities(), err)
@@ -96,15 +88,11 @@ func TestSucceedingSurvivesACrash(t *testing.T) {
 	write(t, dir, "ca.pem", a.PEM()) // the clients' file was not written yet
 	open(t, dir)
 	text, err := os.ReadFile(a.File())
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	if _, rest := pem.Decode(text); len(rest) == 0 {
 		t.Error("clients do not trust the next one")
 	}
-	if err := os.Rename(filepath.Join(dir, "next-ca.key"), filepath.Join(dir, "ca.key")); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, os.Rename(filepath.Join(dir, "next-ca.key"), filepath.Join(dir, "ca.key")))
 	for range 2 {
 		if got := open(t, dir); got.Digest() != next || got.Next() != "" {
 			t.Errorf("after the crash %s is in force, %q next", got.Digest(), got.Next())

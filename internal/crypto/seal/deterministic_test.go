@@ -4,6 +4,8 @@ import (
 	"bytes"
 	"errors"
 	"testing"
+
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 // What is sealed the same opens like everything else, in its place alone, and is old once another key seals.
@@ -12,9 +14,7 @@ func TestSealSame(t *testing.T) {
 	seal := func(secret, place string) []byte {
 		t.Helper()
 		out, err := r.SealSame([]byte(secret), place)
-		if err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, err)
 		return out
 	}
 	a := seal("secret", "a")

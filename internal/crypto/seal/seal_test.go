@@ -7,14 +7,14 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 func TestSealedSecretsOpenInTheirPlaceAlone(t *testing.T) {
 	r := New()
 	sealed, err := r.Seal([]byte("hunter2"), "access-key/AKIA1")
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	if bytes.Contains(sealed, []byte("hunter2")) {
 		t.Error("the secret is readable")
 	}
@@ -44,25 +44,17 @@ func TestSealedSecretsOpenInTheirPlaceAlone(t *testing.T) {
 func TestKeysRotate(t *testing.T) {
 	path := filepath.Join(t.TempDir(), "keys", "mica.key")
 	r, err := Load(path)
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	if _, err := r.Seal(nil, "x"); !errors.Is(err, ErrNoKey) || !strings.Contains(err.Error(), path) {
 		t.Errorf("without a key: %v", err)
 	}
 	first, err := r.Make()
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	old, err := r.Seal([]byte("a"), "x")
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	r.Use(first)
 	second, err := r.Make()
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	if r.Old(old) {
 		t.Error("a key that is not in use yet makes older ones old")
 	}
@@ -73,18 +65,12 @@ func TestKeysRotate(t *testing.T) {
 
 	// Another server gets the keys, and so does this one when it starts again.
 	other, err := Load(filepath.Join(t.TempDir(), "other.key"))
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	for range 2 {
-		if err := other.Add(r.Text()); err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, other.Add(r.Text()))
 	}
 	again, err := Load(path)
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	for _, r := range []*Keyring{r, other, again} {
 		if got, err := r.Open(old, "x"); err != nil || string(got) != "a" {
 			t.Errorf("after the rotation: %q, %v", got, err)
@@ -112,9 +98,7 @@ func TestKeyFilesThatAreRefused(t *testing.T) {
 		{"no key at all", "hello", "line 1", 0o600},
 	} {
 		path := filepath.Join(t.TempDir(), "k")
-		if err := os.WriteFile(path, []byte(c.text), c.mode); err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, os.WriteFile(path, []byte(c.text), c.mode))
 		_, err := Load(path)
 		if err == nil || !strings.Contains(err.Error(), c.want) {
 			t.Errorf("%s: %v", c.name, err)

@@ -17,6 +17,7 @@ import (
 	"time"
 
 	"github.com/micacloud/mica/internal/net/download"
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 // site publishes files as the distributions do: each host has its own kind of list.
@@ -64,9 +65,7 @@ func TestCatalogOnTheSitesLayout(t *testing.T) {
 	get.Client = &http.Client{Transport: transport}
 
 	c, err := Load()
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	for _, i := range c {
 		for _, arch := range []string{"x86_64", "arm64"} {
 			s, err := i.For(arch)
@@ -81,18 +80,14 @@ func TestCatalogOnTheSitesLayout(t *testing.T) {
 			}
 			images[s.Checksums] = s.URL
 			list, err := get.Small(t.Context(), s.Checksums, time.Minute)
-			if err != nil {
-				t.Fatal(err)
-			}
+			require.NoError(t, err)
 			digest, err := s.Digest(list)
 			if err != nil {
 				t.Error(err)
 				continue
 			}
 			f, err := get.Open(t.Context(), s.URL)
-			if err != nil {
-				t.Fatal(err)
-			}
+			require.NoError(t, err)
 			if got, err := io.ReadAll(digest.Verify(f)); err != nil || string(got) != s.URL {
 				t.Errorf("%s: %q, %v", i.Name, got, err)
 			}
@@ -125,16 +120,12 @@ func TestOwnFiles(t *testing.T) {
 	dir := t.TempDir()
 	write := func(name, text string) string {
 		file := filepath.Join(dir, name)
-		if err := os.WriteFile(file, []byte(text), 0o600); err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, os.WriteFile(file, []byte(text), 0o600))
 		return file
 	}
 	const entry = "- {name: debian/12, title: ours, user: me, url: 'http://mirror.example/{arch}/d.qcow2', checksums: '{file}.sums'}\n"
 	c, err := Load(write("more", "images:\n"+entry))
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	i, err := c.Find("debian/12")
 	s, _ := i.For("arm64")
 	if err != nil || i.Title != "ours" || s.Checksums != "http://mirror.example/aarch64/d.qcow2.sums" || len(c) < 10 {
@@ -164,9 +155,7 @@ func TestOwnFiles(t *testing.T) {
 func TestEmptyFileIsExplained(t *testing.T) {
 	file := filepath.Join(t.TempDir(), "images.yaml")
 	for _, content := range []string{"", "\r\n", "# only a comment\n"} {
-		if err := os.WriteFile(file, []byte(content), 0o600); err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, os.WriteFile(file, []byte(content), 0o600))
 		if _, err := Open(file); err == nil || !strings.Contains(err.Error(), file+" is empty: list images") {
 			t.Errorf("%q: %v", content, err)
 		}

@@ -10,6 +10,7 @@ import (
 
 	"pgregory.net/rapid"
 
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
@@ -40,17 +41,11 @@ var (
 
 func TestBothFormsKeepVariables(t *testing.T) {
 	packed, err := Pack(some)
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	got, err := Unpack(packed)
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	flash, err := WriteFlash(emptyFlash(), got)
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	if got, err = ReadFlash(flash); err != nil || !reflect.DeepEqual(got, some) {
 		t.Errorf("%+v, %v", got, err)
 	}
@@ -65,9 +60,7 @@ func TestOlderContentsAreNotRead(t *testing.T) {
 	next := order
 	next.Data = []byte{2, 0}
 	flash, err := WriteFlash(emptyFlash(), []Variable{order, some[1], next})
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	state := &flash[72+storeHead+2]
 	for _, c := range []struct {
 		state byte
@@ -89,13 +82,9 @@ func TestNoRoom(t *testing.T) {
 // TestDamaged: whatever is sent is read or refused.
 func TestDamaged(t *testing.T) {
 	packed, err := Pack(some)
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	flash, err := WriteFlash(emptyFlash(), some)
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	rapid.Check(t, func(t *rapid.T) {
 		b := append([]byte{}, packed...)
 		for range rapid.IntRange(1, 4).Draw(t, "changes") {
@@ -130,16 +119,12 @@ func TestTheHostsFirmware(t *testing.T) {
 		t.Fatalf("%d variables, %v", len(have), err)
 	}
 	packed, err := Pack(have)
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	if len(packed) > maxPacked {
 		t.Errorf("it takes %d bytes", len(packed))
 	}
 	again, err := WriteFlash(flash, have)
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	if got, err := ReadFlash(again); err != nil || !reflect.DeepEqual(got, have) {
 		t.Errorf("written again it has %d variables, %v", len(got), err)
 	}

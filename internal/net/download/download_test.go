@@ -15,6 +15,8 @@ import (
 	"sync/atomic"
 	"testing"
 	"time"
+
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 func content(n int) []byte {
@@ -207,9 +209,7 @@ func TestVerify(t *testing.T) {
 	file := content(200_000)
 	sum := sha512.Sum512(file)
 	good, err := ParseDigest(strings.ToUpper(hex.EncodeToString(sum[:])))
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	if got, err := io.ReadAll(good.Verify(bytes.NewReader(file))); err != nil || !bytes.Equal(got, file) {
 		t.Errorf("%d bytes, %v", len(got), err)
 	}

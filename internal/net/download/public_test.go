@@ -7,14 +7,14 @@ import (
 	"net/http/httptest"
 	"net/netip"
 	"testing"
+
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 // An allowed server cannot redirect an import to an address that is not allowed.
 func TestPublicChecksRedirects(t *testing.T) {
 	l, err := net.Listen("tcp", "127.0.0.2:0")
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	inner := &httptest.Server{Listener: l, Config: &http.Server{Handler: http.HandlerFunc(func(http.ResponseWriter, *http.Request) {
 		t.Error("the server that is not allowed was reached")
 	})}}

@@ -8,15 +8,15 @@ import (
 	"net/netip"
 	"strings"
 	"testing"
+
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 func TestPermitted(t *testing.T) {
 	var interfaces []net.Addr
 	for _, text := range []string{"203.0.113.5/32", "198.51.100.7/24", "2001:db8:1::5/128"} {
 		ip, network, err := net.ParseCIDR(text)
-		if err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, err)
 		interfaces = append(interfaces, &net.IPNet{IP: ip, Mask: network.Mask})
 	}
 	allowed := []netip.Prefix{netip.MustParsePrefix("10.9.0.0/16"), netip.MustParsePrefix("198.51.100.9/32"), netip.MustParsePrefix("fd00:9::/64")}
@@ -61,9 +61,7 @@ func TestDialerChecksResolvedAddresses(t *testing.T) {
 
 	client := Dialer{Allow: []netip.Prefix{netip.MustParsePrefix("127.0.0.0/8")}}.Client()
 	resp, err := client.Get("http://localhost:" + port)
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	_ = resp.Body.Close()
 	if resp.StatusCode != http.StatusFound || client.Transport.(*http.Transport).Proxy != nil {
 		t.Errorf("the client follows redirects or uses a proxy: %s", resp.Status)

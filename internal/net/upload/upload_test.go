@@ -8,6 +8,8 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 const operator, alice, bob = "000000000000", "111111111111", "222222222222"
@@ -15,9 +17,7 @@ const operator, alice, bob = "000000000000", "111111111111", "222222222222"
 // newSpool returns a spool that has room for uploads of 3 GiB in total.
 func newSpool(t *testing.T) *Spool {
 	s, err := NewSpool(t.TempDir(), operator)
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	s.space = func() (int64, int64, error) { return 14 << 30, 100 << 30, nil }
 	return s
 }
@@ -51,9 +51,7 @@ func TestStoredFilesCount(t *testing.T) {
 	s := newSpool(t)
 	s.space = func() (int64, int64, error) { return 13 << 30, 100 << 30, nil }
 	stored := filepath.Join(s.dir, NewID(alice))
-	if err := errors.Join(os.WriteFile(stored, nil, 0o600), os.Truncate(stored, 1<<30)); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, errors.Join(os.WriteFile(stored, nil, 0o600), os.Truncate(stored, 1<<30)))
 	if _, err := s.Reserve(alice, 1<<30); err == nil || !strings.Contains(err.Error(), "room for only 512 MiB") {
 		t.Errorf("the same account: %v", err)
 	}
@@ -67,9 +65,7 @@ func TestOnlyNeededFilesStay(t *testing.T) {
 	files := map[string]*File{}
 	for name, content := range map[string]string{"interrupted": "ab", "held": "abc", "needed": "abc", "imported": "abc"} {
 		f, err := s.Reserve(fmt.Sprintf("%012d", len(files)), 3)
-		if err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, err)
 		if sum, err := f.Receive(strings.NewReader(content)); strings.HasPrefix(sum, "ba7816bf") != (name != "interrupted") {
 			t.Errorf("%s: %q, %v", name, sum, err)
 		}
@@ -80,9 +76,7 @@ func TestOnlyNeededFilesStay(t *testing.T) {
 	if err := s.Sweep(func() (map[string]bool, error) { return nil, errors.New("no leader") }); err == nil {
 		t.Error("the sweep hid an error")
 	}
-	if err := s.Sweep(func() (map[string]bool, error) { return map[string]bool{files["needed"].ID: true}, nil }); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, s.Sweep(func() (map[string]bool, error) { return map[string]bool{files["needed"].ID: true}, nil }))
 	for name, f := range files {
 		file, err := s.Open(f.ID)
 		if gone := errors.Is(err, fs.ErrNotExist); gone != (name == "interrupted" || name == "imported") {

@@ -17,6 +17,8 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 type pkg struct {
@@ -174,9 +176,7 @@ func TestDocs(t *testing.T) {
 func undocumented(t *testing.T, file string) (names []string) {
 	t.Helper()
 	f, err := parser.ParseFile(token.NewFileSet(), file, nil, parser.ParseComments)
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	for _, d := range f.Decls {
 		switch d := d.(type) {
 		case *ast.FuncDecl:
@@ -244,9 +244,7 @@ func TestNoSleepInTests(t *testing.T) {
 		}
 		return nil
 	})
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	for dir, files := range sleeps {
 		if !bubbles[dir] {
 			t.Errorf("%s: %v sleep and know no bubble: wait for a condition instead", dir, files)
@@ -257,9 +255,7 @@ func TestNoSleepInTests(t *testing.T) {
 func repo(t *testing.T) string {
 	t.Helper()
 	out, err := exec.Command("go", "env", "GOMOD").Output()
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	return filepath.Dir(strings.TrimSpace(string(out)))
 }
 
@@ -284,12 +280,8 @@ func TestRulesPage(t *testing.T) {
 	}
 	file := filepath.Join(repo(t), "docs", "development", "imports.md")
 	if os.Getenv("MICA_UPDATE") == "1" {
-		if err := os.MkdirAll(filepath.Dir(file), 0o755); err != nil {
-			t.Fatal(err)
-		}
-		if err := os.WriteFile(file, []byte(b.String()), 0o644); err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, os.MkdirAll(filepath.Dir(file), 0o755))
+		require.NoError(t, os.WriteFile(file, []byte(b.String()), 0o644))
 	}
 	got, err := os.ReadFile(file)
 	if err != nil || string(got) != b.String() {

@@ -9,6 +9,8 @@ import (
 	"regexp"
 	"strconv"
 	"testing"
+
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 // ownConnections lists the servers' files that may connect without internet.Dialer. Each entry says why no account
@@ -75,9 +77,7 @@ func TestOutboundConnections(t *testing.T) {
 		}
 		for _, base := range p.GoFiles {
 			file, err := parser.ParseFile(files, filepath.Join(p.Dir, base), nil, parser.SkipObjectResolution)
-			if err != nil {
-				t.Fatal(err)
-			}
+			require.NoError(t, err)
 			name := path.Join(Relative(p.ImportPath), base)
 			for _, use := range connections(file) {
 				if used[name] = true; ownConnections[name] == "" {
@@ -106,9 +106,7 @@ func TestConnectionsAreFound(t *testing.T) {
 	} {
 		source := `package p; import (network "net"; "net/http"); func f() { ` + body + ` }`
 		file, err := parser.ParseFile(token.NewFileSet(), "", source, 0)
-		if err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, err)
 		if got := len(connections(file)); got != want {
 			t.Errorf("%s: %d found, want %d", body, got, want)
 		}

@@ -32,11 +32,14 @@ var linuxCommands = []string{
 	"internal/cli/network", "internal/cli/setup",
 }
 
+// typeGenerator is a tool, and reads the types of all that the console receives as JSON.
+const typeGenerator = "controlplane/console/generate"
+
 // Rules is the import law.
 var Rules = []Rule{
 	{From: []string{"hostagent/...", "netplane/...", "imagestore/..."}, Deny: []string{"controlplane/..."},
 		Reason: "hosts depend only on the protocol, so hosts and servers can be upgraded or simulated separately"},
-	{From: []string{"controlplane/..."}, Deny: []string{"hostagent/...", "netplane/...", "imagestore/..."},
+	{From: []string{"controlplane/..."}, Except: []string{typeGenerator}, Deny: []string{"hostagent/...", "netplane/...", "imagestore/..."},
 		Reason: "a server may run on a machine without libvirt, bridges or disks for guests"},
 	{From: []string{"netplane/..."}, Deny: []string{"hostagent/...", "imagestore/...", "proto/..."},
 		Reason: "the network takes plain values, so that it can be tested and explained without an agent"},
@@ -75,7 +78,7 @@ var Rules = []Rule{
 		Reason: "a group's next step depends only on its state and the time, so tests can simulate a week in a second"},
 	{From: []string{"netplane/plan"}, Deny: []string{"os", "os/exec", "net/http", "syscall", "golang.org/x/sys/...", "math/rand", "math/rand/v2", "crypto/rand"},
 		Reason: "the network plan is a pure function of the desired state"},
-	{From: []string{"..."}, Except: []string{"cmd/mica", "internal/cli/..."}, Deny: []string{"internal/daemon"},
+	{From: []string{"..."}, Except: []string{"cmd/mica", "internal/cli/...", typeGenerator}, Deny: []string{"internal/daemon"},
 		Reason: "the daemon connects all subsystems, so a subsystem that imported it would depend on all the others"},
 	{From: []string{"internal/cli/...", "internal/client/..."}, Except: linuxCommands, Portable: true,
 		Deny: []string{

@@ -11,6 +11,8 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 // switchCall matches what tells a test which kind of run it is in.
@@ -64,9 +66,7 @@ func TestNoHiddenSkips(t *testing.T) {
 		}
 		return nil
 	})
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 }
 
 func TestHiddenSkipsAreFound(t *testing.T) {
@@ -79,9 +79,7 @@ func TestHiddenSkipsAreFound(t *testing.T) {
 		`if testing.Short() { rounds = 2 }`:                                 0,
 	} {
 		file, err := parser.ParseFile(token.NewFileSet(), "", "package p\nfunc f() { "+body+" }", 0)
-		if err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, err)
 		if got := len(hiddenSkips(file)); got != want {
 			t.Errorf("%s: %d found, want %d", body, got, want)
 		}

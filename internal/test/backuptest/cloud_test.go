@@ -16,6 +16,7 @@ import (
 	"github.com/micacloud/mica/internal/client"
 	"github.com/micacloud/mica/internal/test/guestimg"
 	"github.com/micacloud/mica/internal/test/harness"
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
@@ -61,7 +62,7 @@ func (m *machine) until(text, action string, params ...string) {
 func (m *machine) describe(instance string) harness.Instance {
 	m.t.Helper()
 	all, err := harness.Describe(m.t.Context(), m.client(), instance)
-	must(m.t, err)
+	require.NoError(m.t, err)
 	return all[0]
 }
 
@@ -124,7 +125,7 @@ func (m *machine) guest(instance, command string) string {
 		return c != nil
 	})
 	defer c.Close()
-	must(m.t, c.SetDeadline(time.Now().Add(patience)))
+	require.NoError(m.t, c.SetDeadline(time.Now().Add(patience)))
 	const disk = `disk() { until d=/dev/$(grep -l "^${1/-/}" /sys/block/*/serial | cut -d/ -f4); [ -b $d ]; do usleep 50000; done; echo $d; }`
 	fmt.Fprintf(c, "%s; { %s; } 2>&1; exit\n", disk, command)
 	out, err := io.ReadAll(c)

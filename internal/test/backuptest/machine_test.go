@@ -19,6 +19,7 @@ import (
 	"github.com/micacloud/mica/deploy/lab"
 	"github.com/micacloud/mica/internal/test/guestimg"
 	"github.com/micacloud/mica/internal/test/harness"
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
@@ -36,13 +37,6 @@ func TestMain(m *testing.M) {
 	code := m.Run()
 	harness.RemoveShared()
 	os.Exit(code)
-}
-
-func must(t *testing.T, err error) {
-	t.Helper()
-	if err != nil {
-		t.Fatal(err)
-	}
 }
 
 // site is a network with machines, and a backup disk that outlives them.
@@ -68,19 +62,19 @@ func newSite(t *testing.T) *site {
 	}
 	var err error
 	spec.Binary, err = harness.Shared()
-	must(t, err)
+	require.NoError(t, err)
 	dir, err := os.MkdirTemp("", "mtbak") // not t.TempDir: QEMU's user must be able to enter
-	must(t, err)
-	t.Cleanup(func() { must(t, os.RemoveAll(dir)) })
+	require.NoError(t, err)
+	t.Cleanup(func() { require.NoError(t, os.RemoveAll(dir)) })
 	s := &site{t: t, dir: dir, disk: filepath.Join(dir, "disk")}
-	must(t, errors.Join(os.Chmod(dir, 0o711), os.Mkdir(s.disk, 0o700)))
+	require.NoError(t, errors.Join(os.Chmod(dir, 0o711), os.Mkdir(s.disk, 0o700)))
 	s.Lab, err = lab.Create(filepath.Join(dir, "lab"), spec, nil)
-	must(t, err)
+	require.NoError(t, err)
 	var leash *os.File
 	s.Leash, leash, err = os.Pipe()
-	must(t, err)
-	t.Cleanup(func() { must(t, errors.Join(s.Down(context.Background()), leash.Close(), s.Leash.Close())) })
-	must(t, s.PowerOn(t.Context(), lab.Switch))
+	require.NoError(t, err)
+	t.Cleanup(func() { require.NoError(t, errors.Join(s.Down(context.Background()), leash.Close(), s.Leash.Close())) })
+	require.NoError(t, s.PowerOn(t.Context(), lab.Switch))
 	return s
 }
 
@@ -106,7 +100,7 @@ func (s *site) newMachine(flags ...string) *machine {
 	s.used++
 	node := s.Spec.Nodes()[s.used] // the first node is the lab's server, which stays off
 	m := &machine{site: s, name: node.Name, address: node.Address.String(), bin: s.Spec.Binary, flags: flags}
-	must(s.t, s.PowerOn(s.t.Context(), m.name))
+	require.NoError(s.t, s.PowerOn(s.t.Context(), m.name))
 	m.sh(`mkdir "$1" "$2" && mount --bind "$3" "$1"`, home, backupDisk, m.path())
 	m.mount()
 	testkit.Wait(s.t, patience, "libvirtd on "+m.name, func() bool {
@@ -126,15 +120,15 @@ func (m *machine) unmount() { m.sh(`umount --lazy "$1"`, backupDisk) }
 // destroy cuts the machine's power and deletes its disks, including the key file.
 func (m *machine) destroy() {
 	m.t.Helper()
-	must(m.t, m.PowerOff(m.t.Context(), m.name))
-	must(m.t, os.RemoveAll(m.path()))
+	require.NoError(m.t, m.PowerOff(m.t.Context(), m.name))
+	require.NoError(m.t, os.RemoveAll(m.path()))
 	m.destroyed = true
 }
 
 func (m *machine) command(ctx context.Context, argv ...string) *exec.Cmd {
 	m.t.Helper()
 	cmd, err := m.Command(ctx, m.name, argv...)
-	must(m.t, err)
+	require.NoError(m.t, err)
 	cmd.Env = slices.Concat(os.Environ(), []string{"HOME=" + home, "MICA_DATA_DIR=" + dataDir, "AWS_EC2_METADATA_DISABLED=true"}, m.env)
 	return cmd
 }
@@ -166,7 +160,7 @@ func (m *machine) try(args ...string) (string, error) {
 func (m *machine) mica(args ...string) string {
 	m.t.Helper()
 	out, err := m.try(args...)
-	must(m.t, err)
+	require.NoError(m.t, err)
 	return out
 }
 
@@ -188,7 +182,7 @@ func (m *machine) start(args ...string) *process {
 	argv := append([]string{"sh", "-c", `echo $$ >"$0.new" && mv "$0.new" "$0" && exec "$@"`, p.log + ".pid", m.bin}, args...)
 	var err error
 	p.Process, err = harness.Start(m.command(context.Background(), argv...), p.log)
-	must(m.t, err)
+	require.NoError(m.t, err)
 	m.last = p
 	m.t.Cleanup(func() {
 		if m.t.Failed() && !m.destroyed && (m.daemon == p || m.last == p) {
@@ -207,7 +201,7 @@ func (p *process) end(signal string) {
 	if !p.Exited() {
 		p.m.sh(`kill -s "$1" "$(cat "$2")" || true`, signal, p.log+".pid")
 	}
-	must(p.m.t, p.Wait(patience))
+	require.NoError(p.m.t, p.Wait(patience))
 }
 
 // succeeds waits until the process ends with status 0, and returns its output.
@@ -238,7 +232,7 @@ func (s *site) cloudFlags() []string {
 func (m *machine) up(flags ...string) {
 	m.t.Helper()
 	m.daemon = m.start(slices.Concat([]string{"up"}, m.serverFlags(), m.hostFlags(), flags)...)
-	must(m.t, m.daemon.Ready(m.api(), patience))
+	require.NoError(m.t, m.daemon.Ready(m.api(), patience))
 	testkit.Wait(m.t, patience, "the host of "+m.name, func() bool { return strings.Contains(m.daemon.output(), "mica is up") })
 	m.awaitStatus(m)
 }
@@ -247,7 +241,7 @@ func (m *machine) up(flags ...string) {
 func (m *machine) serve(flags ...string) {
 	m.t.Helper()
 	m.daemon = m.start(slices.Concat([]string{"server", "--cluster-listen", m.clusterAddress()}, m.serverFlags(), flags)...)
-	must(m.t, m.daemon.Ready(m.api(), patience))
+	require.NoError(m.t, m.daemon.Ready(m.api(), patience))
 }
 
 // join makes the machine a host of a server's cluster, with a new token.

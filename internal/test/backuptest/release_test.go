@@ -14,6 +14,7 @@ import (
 
 	"github.com/micacloud/mica/controlplane/backup"
 	"github.com/micacloud/mica/internal/test/harness"
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
@@ -24,7 +25,7 @@ func (s *site) oldMachine(commit string) *machine {
 	if errors.Is(err, harness.ErrNoHistory) {
 		testkit.Skip(s.t, err.Error())
 	}
-	must(s.t, err)
+	require.NoError(s.t, err)
 	m := s.newMachine("--volumes-at-once=false")
 	m.bin = bin
 	return m
@@ -58,14 +59,14 @@ func (m *machine) awaitOldBackup(all disks, after time.Time) string {
 			}
 			if begun, _ := time.Parse(time.RFC3339, member(item, "startTime")); !begun.Before(after.Truncate(time.Millisecond)) {
 				manifest, err := os.Stat(filepath.Join(m.disk, member("<snapshotId>"+item, "snapshotId"), "manifest"))
-				must(m.t, err)
+				require.NoError(m.t, err)
 				done[member(item, "volumeId")], last = true, slices.MaxFunc([]time.Time{last, manifest.ModTime()}, time.Time.Compare)
 			}
 		}
 		states, err := filepath.Glob(filepath.Join(m.disk, "mica-state", "[0-9]*Z"))
-		must(m.t, err)
+		require.NoError(m.t, err)
 		newest, err := os.Stat(states[len(states)-1])
-		must(m.t, err)
+		require.NoError(m.t, err)
 		name = newest.Name()
 		return len(done) == len(all) && newest.ModTime().After(last)
 	})
@@ -99,12 +100,12 @@ func makeGolden(t *testing.T, commit string) {
 	}
 	m.daemon.end("TERM")
 	keyFile, err := os.ReadFile(m.path("data.key"))
-	must(t, err)
+	require.NoError(t, err)
 	g.KeyFile = string(keyFile)
 	text, err := json.MarshalIndent(g, "", "  ")
-	must(t, err)
-	must(t, os.WriteFile("testdata/"+commit+".json", append(text, '\n'), 0o644))
-	must(t, exec.Command("tar", "-czf", "testdata/"+commit+".tar.gz", "--sort=name", "-C", m.disk, ".").Run())
+	require.NoError(t, err)
+	require.NoError(t, os.WriteFile("testdata/"+commit+".json", append(text, '\n'), 0o644))
+	require.NoError(t, exec.Command("tar", "-czf", "testdata/"+commit+".tar.gz", "--sort=name", "-C", m.disk, ".").Run())
 }
 
 // Both backups in a repository of release 01fc78b restore, and the restored cloud goes on making backups there.
@@ -115,13 +116,13 @@ func TestRestoreGoldenRepository(t *testing.T) {
 	}
 	var g golden
 	text, err := os.ReadFile("testdata/" + commit + ".json")
-	must(t, err)
-	must(t, json.Unmarshal(text, &g))
+	require.NoError(t, err)
+	require.NoError(t, json.Unmarshal(text, &g))
 	s := newSite(t)
-	must(t, exec.Command("tar", "-xzf", "testdata/"+commit+".tar.gz", "-C", s.disk).Run())
+	require.NoError(t, exec.Command("tar", "-xzf", "testdata/"+commit+".tar.gz", "-C", s.disk).Run())
 	restored := func(flags ...string) *machine {
 		m := s.newMachine()
-		must(t, os.WriteFile(m.path("data.key"), []byte(g.KeyFile), 0o600))
+		require.NoError(t, os.WriteFile(m.path("data.key"), []byte(g.KeyFile), 0o600))
 		m.find(`Restored 3 volumes, .* Missing: 0\.`, m.restore(backupDisk, g.Key, flags...).succeeds())
 		return m
 	}

@@ -15,6 +15,7 @@ import (
 	"github.com/johannesboyne/gofakes3"
 	"github.com/johannesboyne/gofakes3/backend/s3mem"
 
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
@@ -93,7 +94,7 @@ func (m *machine) attach(volume, instance string) {
 // onStorage returns a disaster whose machines have shared storage, and so a guardian.
 func (s *site) onStorage(flags ...string) (d disaster, storage string) {
 	storage = filepath.Join(s.dir, "storage")
-	must(s.t, os.Mkdir(storage, 0o711))
+	require.NoError(s.t, os.Mkdir(storage, 0o711))
 	flags = append(flags, "--storage-dir", storage, "--storage-name", "shared")
 	d = disaster{old: s.newMachine(flags...), new: s.newMachine(flags...), place: backupDisk}
 	d.loseRepository = d.new.unmount
@@ -111,11 +112,11 @@ func TestRestoreOnLocalDisks(t *testing.T) {
 func TestRestoreFromBucket(t *testing.T) {
 	testkit.Long(t, testkit.GroupBackup)
 	s, store := newSite(t), s3mem.New()
-	must(t, store.CreateBucket("backups"))
+	require.NoError(t, store.CreateBucket("backups"))
 	listener, err := net.Listen("tcp", s.outside()+":0")
-	must(t, err)
+	require.NoError(t, err)
 	server := httptest.NewUnstartedServer(gofakes3.New(store).Server())
-	must(t, server.Listener.Close())
+	require.NoError(t, server.Listener.Close())
 	server.Listener = listener
 	server.Start()
 	t.Cleanup(server.Close)
@@ -129,8 +130,8 @@ func TestRestoreOnNewSharedStorage(t *testing.T) {
 	testkit.Long(t, testkit.GroupBackup)
 	d, storage := newSite(t).onStorage()
 	d.loseStorage = func() {
-		must(t, os.RemoveAll(storage))
-		must(t, os.Mkdir(storage, 0o711))
+		require.NoError(t, os.RemoveAll(storage))
+		require.NoError(t, os.Mkdir(storage, 0o711))
 	}
 	for _, volume := range d.run(t) {
 		if _, err := os.Stat(filepath.Join(storage, "volumes", volume+".qcow2")); err != nil {
@@ -159,7 +160,7 @@ func TestRestoreOnCeph(t *testing.T) {
 	d, _ := s.onStorage("--ceph-pool", "volumes", "--ceph-config", config)
 	volumes := d.run(t)
 	images, err := exec.Command("rbd", "--conf", config, "ls", "volumes").Output()
-	must(t, err)
+	require.NoError(t, err)
 	for _, volume := range volumes {
 		if !bytes.Contains(images, []byte(volume+"\n")) || !bytes.Contains(images, []byte(volume+".before-restore-")) {
 			t.Errorf("want a new and an old image of %s; the pool has\n%s", volume, images)
@@ -223,7 +224,7 @@ func (m *machine) tpm(instance, command string) bool {
 func (m *machine) firmwareBoots(volume string) (boots uint32) {
 	m.t.Helper()
 	variables, err := os.ReadFile(m.path("data", "volumes", volume+".vars"))
-	must(m.t, err)
+	require.NoError(m.t, err)
 	for _, value := range bytes.Split(variables, []byte("M\x00T\x00C\x00\x00\x00"))[1:] {
 		boots = max(boots, binary.LittleEndian.Uint32(value))
 	}

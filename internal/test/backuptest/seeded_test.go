@@ -14,6 +14,7 @@ import (
 	"time"
 
 	"github.com/micacloud/mica/controlplane/backup"
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
@@ -158,7 +159,7 @@ func (c *chaos) settle() (s backup.Status) {
 
 func (c *chaos) backUpWith(fault string) {
 	if strings.HasPrefix(fault, "backup.") {
-		must(c.t, os.WriteFile(c.path("failpoint"), []byte(fault), 0o600))
+		require.NoError(c.t, os.WriteFile(c.path("failpoint"), []byte(fault), 0o600))
 	}
 	now := c.start("backup", "now")
 	switch fault {
@@ -182,7 +183,7 @@ func (c *chaos) backUpWith(fault string) {
 			return c.daemon.Exited()
 		})
 	}
-	must(c.t, now.Wait(2*patience))
+	require.NoError(c.t, now.Wait(2*patience))
 	c.t.Logf("mica backup now: %s", strings.TrimSpace(now.output()))
 	if c.daemon.Exited() {
 		c.up(c.cloudFlags()...)
@@ -230,11 +231,11 @@ func (c *chaos) damage(pattern string) (repair func()) {
 	if os.IsNotExist(err) {
 		return c.damage(pattern)
 	}
-	must(c.t, err)
+	require.NoError(c.t, err)
 	c.t.Logf("%s %s", how, strings.TrimPrefix(path, c.disk+"/"))
 	return func() {
 		if err := os.WriteFile(path, original, 0o600); !os.IsNotExist(err) { // its snapshot may have expired
-			must(c.t, err)
+			require.NoError(c.t, err)
 		}
 	}
 }
@@ -286,7 +287,7 @@ var complaint = regexp.MustCompile(`(?m)^mica: .*|^  .*(damaged|repository was n
 func (c *chaos) restoreWith(fault, id string) {
 	want, m := snapshotsOf(c.list(), id), c.newMachine()
 	m.env = []string{"MICA_FAILPOINT=@" + m.path("failpoint")}
-	must(c.t, os.WriteFile(m.path("failpoint"), []byte(fault), 0o600))
+	require.NoError(c.t, os.WriteFile(m.path("failpoint"), []byte(fault), 0o600))
 	restore := func() *process { return m.restore(backupDisk, c.key, "--from", id, "--trial") }
 	begun, p := time.Now(), restore()
 	c.disturbRestore(p, fault)
@@ -342,7 +343,7 @@ func (c *chaos) disturbRestore(p *process, fault string) {
 		await("to report the damage", "damaged", "repository was not found", "is not in this host's repository", "mica-repository.json")
 		repair()
 	}
-	must(c.t, p.Wait(patience))
+	require.NoError(c.t, p.Wait(patience))
 	if strings.HasPrefix(fault, "restore.") && p.ExitCode() != -1 {
 		c.t.Fatalf("the restore did not reach %s", fault)
 	}

@@ -16,6 +16,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/wire/gen/ebs"
 	"github.com/micacloud/mica/internal/client"
 	"github.com/micacloud/mica/internal/test/harness"
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 // These helpers fill and read volumes of 1 GiB without booting a guest.
@@ -53,7 +54,7 @@ func (m *machine) newVolume(d disk) string {
 		Body: fmt.Sprintf(`{"VolumeSize": 1, "Encrypted": %t}`, d.Encrypted)}
 	api, started := m.client(), new(ebs.StartSnapshotResponse)
 	response, err := start.Call(m.t.Context(), api)
-	must(m.t, cmp.Or(err, client.Decode(ebs.Service, "StartSnapshot", nil, []byte(response), started)))
+	require.NoError(m.t, cmp.Or(err, client.Decode(ebs.Service, "StartSnapshot", nil, []byte(response), started)))
 
 	upload := started.SnapshotId
 	for index, name := range d.Blocks {
@@ -89,7 +90,7 @@ func (m *machine) write(all disks, volume string, changes content) {
 	args, dir := []string{"qemu-io", "-f", "qcow2", m.volumeFile(volume)}, m.t.TempDir()
 	for index, name := range changes {
 		file := filepath.Join(dir, strconv.Itoa(index))
-		must(m.t, os.WriteFile(file, blockOf(name), 0o600))
+		require.NoError(m.t, os.WriteFile(file, blockOf(name), 0o600))
 		args = append(args, "-c", fmt.Sprintf("write -q -s %s %d %d", file, index*blockSize, blockSize))
 	}
 	m.sh(`exec "$@"`, args...)
@@ -108,14 +109,14 @@ func (m *machine) wantDisk(volume string, want disk) {
 		return
 	}
 	raw, err := os.CreateTemp(m.dir, "want")
-	must(m.t, err)
+	require.NoError(m.t, err)
 	defer os.Remove(raw.Name())
 	for index, name := range want.Blocks {
 		_, err := raw.WriteAt(blockOf(name), int64(index)*blockSize)
-		must(m.t, err)
+		require.NoError(m.t, err)
 	}
-	must(m.t, raw.Truncate(volumeBlocks*blockSize))
-	must(m.t, raw.Close())
+	require.NoError(m.t, raw.Truncate(volumeBlocks*blockSize))
+	require.NoError(m.t, raw.Close())
 	file := fmt.Sprintf(`json:{"driver": "qcow2", "backing": null, "file": {"driver": "file", "filename": %q}}`, m.volumeFile(volume))
 	if out, err := exec.Command("qemu-img", "compare", "-U", "-F", "raw", file, raw.Name()).CombinedOutput(); err != nil {
 		m.t.Fatalf("%s on %s has the wrong content: %v: %s", volume, m.name, err, out)
@@ -151,6 +152,6 @@ func (m *machine) importIdle() (image, file string) {
 	copy(data, "\xfa\xf4\xeb\xfd") // cli; hlt; jmp to the hlt
 	copy(data[510:], "\x55\xaa")
 	file = filepath.Join(m.dir, "idle.raw")
-	must(m.t, os.WriteFile(file, data, 0o600))
+	require.NoError(m.t, os.WriteFile(file, data, 0o600))
 	return m.mica("image", "import", file, "--name", "idle", "--root-size", "1"), file
 }

@@ -8,6 +8,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
@@ -33,9 +34,7 @@ func TestQuick(t *testing.T) {
 		got = append(got, r.Name)
 		return len(line), nil
 	}
-	if err := run(t.Context(), "", true, write); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, run(t.Context(), "", true, write))
 	if !slices.Equal(got, want) {
 		t.Errorf("measured %q, want %q", got, want)
 	}
@@ -135,9 +134,7 @@ func TestOneBenchAtATime(t *testing.T) {
 	lockFile = t.TempDir() + "/lock"
 	defer func() { lockFile = was }()
 	unlock, err := lock()
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	if _, err := lock(); err == nil {
 		t.Fatal("two benches hold the lock")
 	}

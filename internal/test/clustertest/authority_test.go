@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"github.com/micacloud/mica/controlplane/cluster"
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 // TestALostAuthorityIsNotReplaced: a server of a cluster whose pki folder is gone, or whose
@@ -21,9 +22,7 @@ func TestALostAuthorityIsNotReplaced(t *testing.T) {
 		t.Helper()
 		s.Stop()
 		for _, f := range files {
-			if err := os.RemoveAll(filepath.Join(own, f)); err != nil {
-				t.Fatal(err)
-			}
+			require.NoError(t, os.RemoveAll(filepath.Join(own, f)))
 		}
 		s.Up()
 		s.Ended()
@@ -36,9 +35,7 @@ func TestALostAuthorityIsNotReplaced(t *testing.T) {
 			if err == nil {
 				err = os.WriteFile(filepath.Join(own, f), b, 0o600)
 			}
-			if err != nil {
-				t.Fatal(err)
-			}
+			require.NoError(t, err)
 		}
 		s.Up()
 		s.Ready()

@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"github.com/micacloud/mica/controlplane/cluster"
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
@@ -29,9 +30,7 @@ func TestRestoreOntoNewServers(t *testing.T) {
 	fresh.hasKeysOf(t, c.Servers[0])
 	damaged, _ := os.ReadFile(file)
 	damaged[len(damaged)/2] ^= 1
-	if err := os.WriteFile(file+".damaged", damaged, 0o600); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, os.WriteFile(file+".damaged", damaged, 0o600))
 	if _, err := fresh.CLI("cluster", "restore", file+".damaged", "--cluster-listen", fresh.Address); err == nil || !strings.Contains(err.Error(), "not a complete backup") {
 		t.Errorf("a damaged backup: %v", err)
 	}
@@ -75,9 +74,7 @@ func (p *Process) hasKeysOf(t *testing.T, old *Process) {
 	if err == nil {
 		err = os.WriteFile(p.Data()+".key", keys, 0o600)
 	}
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 }
 
 // TestRecoverLostQuorum: with two of three servers lost for good, the third goes on alone,
@@ -117,9 +114,7 @@ func TestRestoreInPlace(t *testing.T) {
 	file := filepath.Join(c.dir, "backup")
 	s.MustCLI("cluster", "backup", file)
 	s.Kill()
-	if err := os.RemoveAll(filepath.Join(s.Data(), "raft")); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, os.RemoveAll(filepath.Join(s.Data(), "raft")))
 	if out := s.MustCLI("cluster", "restore", file, "--cluster-listen", s.Address); !strings.Contains(out, "yes, with its current certificate") {
 		t.Errorf("who will be let in is not said: %s", out)
 	}

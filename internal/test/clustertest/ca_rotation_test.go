@@ -10,6 +10,7 @@ import (
 
 	"github.com/micacloud/mica/controlplane/cluster"
 	"github.com/micacloud/mica/internal/crypto/pki"
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
@@ -139,9 +140,7 @@ func TestANewAuthorityUnderLoad(t *testing.T) {
 // kept is what a host knows of its cluster.
 func (p *Process) kept(t *testing.T) string {
 	b, err := os.ReadFile(filepath.Join(p.Data(), "agent", "cluster.json"))
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	return string(b)
 }
 

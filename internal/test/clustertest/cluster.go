@@ -17,9 +17,9 @@ import (
 	"testing"
 	"time"
 
-	"github.com/micacloud/mica/internal/test/harness"
-
 	"github.com/micacloud/mica/controlplane/cluster"
+	"github.com/micacloud/mica/internal/test/harness"
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
@@ -61,9 +61,7 @@ type Process struct {
 func Start(t testing.TB, servers, agents int, flags ...string) *Cluster {
 	t.Helper()
 	bin, err := harness.Shared()
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	return startWith(t, bin, servers, agents, flags...)
 }
 
@@ -71,9 +69,7 @@ func Start(t testing.TB, servers, agents int, flags ...string) *Cluster {
 func startWith(t testing.TB, bin string, servers, agents int, flags ...string) *Cluster {
 	t.Helper()
 	dir, err := os.MkdirTemp("", "mc") // not t.TempDir: socket paths are short
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	c := &Cluster{t: t, dir: dir, bin: bin}
 	t.Cleanup(c.end)
 	if servers == 0 {
@@ -153,14 +149,10 @@ func (p *Process) command(ctx context.Context, args ...string) *exec.Cmd {
 // Up starts the process.
 func (p *Process) Up(flags ...string) {
 	p.t.Helper()
-	if err := os.MkdirAll(filepath.Join(p.c.dir, p.Name), 0o755); err != nil {
-		p.t.Fatal(err)
-	}
+	require.NoError(p.t, os.MkdirAll(filepath.Join(p.c.dir, p.Name), 0o755))
 	var err error
 	p.running, err = harness.Start(p.command(context.Background(), slices.Concat(p.args, flags)...), p.log())
-	if err != nil {
-		p.t.Fatal(err)
-	}
+	require.NoError(p.t, err)
 }
 
 // Ready waits until a server takes calls.
@@ -227,9 +219,7 @@ func (p *Process) CLI(args ...string) (string, error) {
 func (p *Process) MustCLI(args ...string) string {
 	p.t.Helper()
 	out, err := p.CLI(args...)
-	if err != nil {
-		p.t.Fatal(err)
-	}
+	require.NoError(p.t, err)
 	return out
 }
 

@@ -21,6 +21,7 @@ import (
 	"github.com/micacloud/mica/controlplane/cluster"
 	"github.com/micacloud/mica/internal/crypto/pki"
 	"github.com/micacloud/mica/internal/test/harness"
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
@@ -441,12 +442,8 @@ func forge(token string) string {
 func lostCertificate(t *testing.T, of, to *Process) {
 	t.Helper()
 	dir := filepath.Join(to.Data(), "agent")
-	if err := os.MkdirAll(dir, 0o755); err != nil {
-		t.Fatal(err)
-	}
-	if err := os.WriteFile(filepath.Join(dir, "host-id"), []byte(of.ID()), 0o600); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, os.MkdirAll(dir, 0o755))
+	require.NoError(t, os.WriteFile(filepath.Join(dir, "host-id"), []byte(of.ID()), 0o600))
 }
 
 // TestRemovedMembersAreRefused: a removed host and a removed server are out at once, on

@@ -7,6 +7,8 @@ import (
 	"regexp"
 	"strings"
 	"testing"
+
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 // TestFailureTableNamesTests: every row of the table in DESIGN.md names a test, and
@@ -25,13 +27,9 @@ func TestFailureTableNamesTests(t *testing.T) {
 		}
 		return err
 	})
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	b, err := os.ReadFile("DESIGN.md")
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	_, table, found := strings.Cut(string(b), "| Failure | Expected behavior | Tests |\n|---|---|---|\n")
 	rows := 0
 	for line := range strings.Lines(table) {

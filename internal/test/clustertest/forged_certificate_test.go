@@ -12,6 +12,7 @@ import (
 	"github.com/micacloud/mica/internal/aws/ids"
 	"github.com/micacloud/mica/internal/crypto/join"
 	"github.com/micacloud/mica/internal/crypto/pki"
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 // forged makes a certificate as somebody can who took the authority's key along.
@@ -22,9 +23,7 @@ func forged(t *testing.T, ca *pki.Authority, role pki.Role, id string) *pki.Memb
 		block, _ := pem.Decode(ca.PEM())
 		return leaf, block.Bytes, err
 	})
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	return m
 }
 
@@ -47,13 +46,9 @@ func TestTheAuthoritysWordIsNotEnough(t *testing.T) {
 	c := Start(t, 3, 1)
 	s, other, host := c.Servers[0], c.Servers[1], c.Agents[0]
 	ca, err := s.ca(t)
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	own, err := pki.OpenMember(filepath.Join(other.Data(), "pki"))
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	if err := s.status(own); err != nil {
 		t.Errorf("a server that is listed: %v", err)
 	}

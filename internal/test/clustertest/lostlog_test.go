@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"github.com/micacloud/mica/controlplane/cluster"
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 // TestALostLogIsNoNewCloud: the only server still has --bootstrap, and its log is gone. It does
@@ -17,18 +18,14 @@ func TestALostLogIsNoNewCloud(t *testing.T) {
 	s := c.Servers[0]
 	s.Kill()
 	raft, away := filepath.Join(s.Data(), "raft"), filepath.Join(c.dir, "unmounted")
-	if err := os.Rename(raft, away); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, os.Rename(raft, away))
 	s.Up()
 	s.Ended()
 	s.Says("this server previously had one", "mount it", "mica cluster restore", "mica cluster begin-anew")
 	if _, err := os.Stat(filepath.Join(raft, "wal")); err == nil {
 		t.Error("a log was begun")
 	}
-	if err := os.Rename(away, raft); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, os.Rename(away, raft))
 	s.Up()
 	s.Ready()
 	c.running(id)
@@ -43,9 +40,7 @@ func TestAServerThatLostItsLogComesBack(t *testing.T) {
 	s := c.Servers[0]
 	was := s.ID()
 	s.Kill()
-	if err := os.RemoveAll(filepath.Join(s.Data(), "raft")); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, os.RemoveAll(filepath.Join(s.Data(), "raft")))
 	s.Up()
 	s.Ready()
 	if s.ID() == was {

@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"github.com/micacloud/mica/controlplane/cluster"
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
@@ -59,9 +60,7 @@ func TestAHostThatLostItsFolderComesBack(t *testing.T) {
 	token := func(p *Process, token string) { p.args[slices.Index(p.args, "--token")+1] = token }
 	host.Stop()
 	for _, dir := range []string{"agent", "sim/sim-001/agent"} {
-		if err := os.RemoveAll(filepath.Join(host.Data(), dir)); err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, os.RemoveAll(filepath.Join(host.Data(), dir)))
 	}
 	other := c.Token("agent")
 	token(host, other)

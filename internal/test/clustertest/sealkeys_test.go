@@ -8,6 +8,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
@@ -39,9 +40,7 @@ func TestServersShareTheKeyFile(t *testing.T) {
 	}
 
 	leader.Kill()
-	if err := os.Remove(leader.Data() + ".key"); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, os.Remove(leader.Data()+".key"))
 	second := volume(follower)
 	key := regexp.MustCompile(`<kmsKeyId>(.*)</kmsKeyId>`)
 	if key.FindString(second) == "" || key.FindString(second) != key.FindString(first) {

@@ -8,6 +8,7 @@ import (
 
 	"github.com/micacloud/mica/controlplane/cluster"
 	"github.com/micacloud/mica/hostagent/storage/simdisk"
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
@@ -72,9 +73,7 @@ func TestYoungerThanTheBackup(t *testing.T) {
 	c.running(other)
 	was := c.Servers[0]
 	was.Kill()
-	if err := os.RemoveAll(was.Data()); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, os.RemoveAll(was.Data()))
 	s := c.restoreElsewhere(t, was, file)
 	c.Wait("the host to be up", func(o *cluster.Overview) bool { return o.Up == 1 })
 	shown := func(ids ...string) func() bool {

@@ -8,10 +8,10 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/micacloud/mica/internal/test/harness"
-
 	"github.com/micacloud/mica/controlplane/cluster"
 	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/test/harness"
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
@@ -29,9 +29,7 @@ func released(t *testing.T, commit string) string {
 	if errors.Is(err, harness.ErrNoHistory) {
 		testkit.Skip(t, err.Error())
 	}
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	return bin
 }
 
@@ -52,9 +50,7 @@ func TestUpgradeFromSchema14(t *testing.T) { upgradeFrom(t, testkit.GroupUpgrade
 
 func TestEverySchemaHasAnUpgradeTest(t *testing.T) {
 	source, err := os.ReadFile("upgrade_test.go")
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	for schema := 1; schema < store.Schema; schema++ {
 		if schema > len(releases) || !strings.Contains(string(source), fmt.Sprintf("func TestUpgradeFromSchema%d(", schema)) {
 			t.Errorf("schema %d needs its last commit in releases, and a test", schema)
@@ -69,9 +65,7 @@ func upgradeFrom(t *testing.T, group testkit.Group, schema int) {
 	testkit.Long(t, group)
 	old := released(t, releases[schema-1])
 	today, err := harness.Shared()
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	c := startWith(t, old, 3, 2)
 	first := c.launch()
 	l := c.load(4)

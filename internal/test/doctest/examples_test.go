@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"github.com/micacloud/mica/internal/test/harness"
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
@@ -72,7 +73,7 @@ func TestTerraformExample(t *testing.T) {
 	for _, registry := range []string{"registry.terraform.io", "registry.opentofu.org"} {
 		addProgram(t, "providers/"+registry+"/hashicorp/aws/5.100.0/linux_"+runtime.GOARCH+"/terraform-provider-aws_v5.100.0", provider)
 	}
-	must(t, os.WriteFile(bin+"/terraformrc", []byte("provider_installation {\nfilesystem_mirror { path = \""+bin+"/providers\" }\n}\n"), 0o644))
+	require.NoError(t, os.WriteFile(bin+"/terraformrc", []byte("provider_installation {\nfilesystem_mirror { path = \""+bin+"/providers\" }\n}\n"), 0o644))
 	testPage(t, filepath.Join(top, "docs", "how-to", terraformPage))
 }
 
@@ -95,7 +96,7 @@ func testPage(t *testing.T, path string) {
 // runPage starts Mica, runs setup and then the examples, and returns the end of their output.
 func runPage(t *testing.T, setup, name, examples string) (string, error) {
 	server, err := testkit.DebianAWSServer()
-	must(t, err)
+	require.NoError(t, err)
 	env := []string{"PATH=" + bin + ":/usr/sbin:/usr/bin:/sbin:/bin", "HOME=" + home, "TMPDIR=/var/tmp", "LC_ALL=C.UTF-8",
 		"AWS_EC2_METADATA_DISABLED=true", "AWS_PAGER=", serverVariable + "=" + server,
 		"TF_CLI_CONFIG_FILE=" + bin + "/terraformrc", "CHECKPOINT_DISABLE=1"}
@@ -104,20 +105,20 @@ func runPage(t *testing.T, setup, name, examples string) (string, error) {
 		"--zones", "a,b", "--throttle=false", "--root-access-key", "AKIADOCTEST000000000", "--root-secret-key", "doctest-secret")
 	up.Env = env
 	mica, err := harness.Start(up, "/run/mica.log")
-	must(t, err)
+	require.NoError(t, err)
 	defer func() { _ = mica.End(syscall.SIGKILL, patience) }()
-	must(t, mica.Ready("127.0.0.1:8080", patience))
+	require.NoError(t, mica.Ready("127.0.0.1:8080", patience))
 
-	must(t, os.WriteFile("/run/"+name, []byte(examples), 0o600))
+	require.NoError(t, os.WriteFile("/run/"+name, []byte(examples), 0o600))
 	log, err := os.Create("/run/examples.log")
-	must(t, err)
+	require.NoError(t, err)
 	defer log.Close()
 	ctx, cancel := context.WithTimeout(t.Context(), patience)
 	defer cancel()
 	shell := exec.CommandContext(ctx, "bash", "-c", setup+"source /run/"+name)
 	shell.Env, shell.Dir, shell.Stdout, shell.Stderr = env, home, log, log
 	shell.SysProcAttr = &syscall.SysProcAttr{Setpgid: true}
-	must(t, shell.Start())
+	require.NoError(t, shell.Start())
 	err = shell.Wait()
 	_ = syscall.Kill(-shell.Process.Pid, syscall.SIGKILL) // what the examples left in the background
 	return harness.Tail(log.Name(), 2500), err

@@ -10,6 +10,8 @@ import (
 	"strings"
 	"testing"
 	"testing/fstest"
+
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 var (
@@ -103,9 +105,9 @@ func TestBrokenLinksAreFound(t *testing.T) {
 func TestIndexListsEveryPage(t *testing.T) {
 	root := os.DirFS(top)
 	index, err := fs.ReadFile(root, "docs/README.md")
-	must(t, err)
+	require.NoError(t, err)
 	listed := append(targets("docs/README.md", string(index)), "docs/README.md")
-	must(t, fs.WalkDir(root, "docs", func(name string, _ fs.DirEntry, err error) error {
+	require.NoError(t, fs.WalkDir(root, "docs", func(name string, _ fs.DirEntry, err error) error {
 		if filepath.Ext(name) == ".md" && filepath.Dir(name) != "docs/adr" && !slices.Contains(listed, name) {
 			t.Errorf("docs/README.md does not list %s", name)
 		}

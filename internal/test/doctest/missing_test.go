@@ -9,6 +9,8 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 // missingPage is the only page that lists the features of AWS's APIs that Mica lacks.
@@ -69,9 +71,9 @@ func TestMissingFeatures(t *testing.T) {
 
 	path := filepath.Join(top, missingPage)
 	page, err := os.ReadFile(path)
-	must(t, err)
+	require.NoError(t, err)
 	features, err := missingFeatures(string(page))
-	must(t, err)
+	require.NoError(t, err)
 
 	// The page's own examples create the resources that the requests name.
 	stderrFile := func(f missingFeature) string { return fmt.Sprintf("%s/stderr-%d", home, f.line) }
@@ -87,7 +89,7 @@ func TestMissingFeatures(t *testing.T) {
 		t.Logf("sent %d requests", len(features))
 		for _, f := range features {
 			stderr, err := os.ReadFile(stderrFile(f))
-			must(t, err)
+			require.NoError(t, err)
 			if err := f.check(string(stderr)); err != nil {
 				t.Errorf("%s:%d: %s: %v", missingPage, f.line, f.name, err)
 			}
@@ -159,14 +161,14 @@ func TestDenialsLinkToTheTable(t *testing.T) {
 
 	for _, pattern := range []string{"README.md", "docs/*.md", "docs/how-to/*.md", "docs/concepts/*.md", "docs/reference/*.md"} {
 		names, err := fs.Glob(root, pattern)
-		must(t, err)
+		require.NoError(t, err)
 
 		for _, name := range names {
 			if slices.Contains(exempt, name) {
 				continue
 			}
 			page, err := fs.ReadFile(root, name)
-			must(t, err)
+			require.NoError(t, err)
 			for _, passage := range untestedDenials(string(page)) {
 				t.Errorf("%s: add the feature to %s and link to it, or add the phrase to otherDenials: %s", name, missingPage, passage)
 			}

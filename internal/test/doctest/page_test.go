@@ -8,6 +8,8 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 // top is the repository's root directory.
@@ -87,9 +89,7 @@ func guides(t *testing.T) []string {
 func blocksOf(t *testing.T, path string) []block {
 	t.Helper()
 	text, err := os.ReadFile(path)
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	blocks, err := shellBlocks(string(text))
 	if err != nil {
 		t.Errorf("%s: %v", path, err)

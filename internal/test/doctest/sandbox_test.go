@@ -12,6 +12,7 @@ import (
 	"testing"
 
 	"github.com/micacloud/mica/internal/test/harness"
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
@@ -64,7 +65,7 @@ func inSandbox(t *testing.T) bool {
 		return true
 	}
 	mica := filepath.Join(t.TempDir(), "mica")
-	must(t, harness.Install(t.Context(), mica))
+	require.NoError(t, harness.Install(t.Context(), mica))
 	pattern := "^" + t.Name() + "$"
 	if _, subtests, ok := strings.Cut(flag.Lookup("test.run").Value.String(), "/"); ok {
 		pattern += "/" + subtests
@@ -88,43 +89,36 @@ func enterSandbox(t *testing.T) {
 	if os.Getpid() != 1 {
 		t.Fatalf("%s is set outside the sandbox", binaryVariable)
 	}
-	must(t, syscall.Mount("proc", "/proc", "proc", 0, ""))
-	must(t, exec.Command("ip", "link", "set", "lo", "up").Run())
+	require.NoError(t, syscall.Mount("proc", "/proc", "proc", 0, ""))
+	require.NoError(t, exec.Command("ip", "link", "set", "lo", "up").Run())
 	self, err := os.Executable()
-	must(t, err)
-	must(t, syscall.Mount("tmpfs", bin, "tmpfs", 0, ""))
+	require.NoError(t, err)
+	require.NoError(t, syscall.Mount("tmpfs", bin, "tmpfs", 0, ""))
 	addProgram(t, "mica", os.Getenv(binaryVariable))
 	addProgram(t, "aws", self)
-	must(t, syscall.Mount("", "/", "", syscall.MS_REMOUNT|syscall.MS_BIND|syscall.MS_RDONLY, ""))
+	require.NoError(t, syscall.Mount("", "/", "", syscall.MS_REMOUNT|syscall.MS_BIND|syscall.MS_RDONLY, ""))
 }
 
 // addProgram makes a file of the machine available below bin.
 func addProgram(t *testing.T, name, path string) {
 	file := filepath.Join(bin, name)
-	must(t, os.MkdirAll(filepath.Dir(file), 0o755))
-	must(t, os.WriteFile(file, nil, 0o755))
-	must(t, syscall.Mount(path, file, "", syscall.MS_BIND, ""))
+	require.NoError(t, os.MkdirAll(filepath.Dir(file), 0o755))
+	require.NoError(t, os.WriteFile(file, nil, 0o755))
+	require.NoError(t, syscall.Mount(path, file, "", syscall.MS_BIND, ""))
 }
 
 // freshMachine mounts empty scratch directories and a writable copy of /etc without Mica's files, until the test ends.
 func freshMachine(t *testing.T) {
 	mount := func(dir, kind, options string) {
-		must(t, syscall.Mount(kind, dir, kind, 0, options))
-		t.Cleanup(func() { must(t, syscall.Unmount(dir, syscall.MNT_DETACH)) })
+		require.NoError(t, syscall.Mount(kind, dir, kind, 0, options))
+		t.Cleanup(func() { require.NoError(t, syscall.Unmount(dir, syscall.MNT_DETACH)) })
 	}
 	for _, dir := range scratch {
 		mount(dir, "tmpfs", "")
 	}
 	for _, dir := range []string{"/run/etc", "/run/etc-work", home} {
-		must(t, os.Mkdir(dir, 0o755))
+		require.NoError(t, os.Mkdir(dir, 0o755))
 	}
 	mount("/etc", "overlay", "lowerdir=/etc,upperdir=/run/etc,workdir=/run/etc-work")
-	must(t, os.RemoveAll("/etc/mica"))
-}
-
-func must(t *testing.T, err error) {
-	t.Helper()
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, os.RemoveAll("/etc/mica"))
 }

@@ -8,6 +8,8 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 const ec2Trust = `{"Version":"2012-10-17","Statement":{"Effect":"Allow","Principal":{"Service":"ec2.amazonaws.com"},"Action":"sts:AssumeRole"}}`
@@ -69,9 +71,7 @@ echo PROBE $(timeout 20 wget -q -O - $at/info)
 echo PROBE $(timeout 20 wget -q -O - $at/security-credentials/$(timeout 20 wget -q -O - $at/security-credentials/)) END`
 	id := m.Run("--image-id", ami, "--instance-type", "t3.nano", "--iam-instance-profile", "Name=web", "--user-data", UserData(find))
 	var found struct{ AccessKeyId, SecretAccessKey, Token string } //nolint:revive // EC2's spelling
-	if err := json.Unmarshal([]byte(m.WaitConsole(id, `PROBE (\{ "Code": "Success", .*"AccessKeyId".*\}) END`, patience)[1]), &found); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, json.Unmarshal([]byte(m.WaitConsole(id, `PROBE (\{ "Code": "Success", .*"AccessKeyId".*\}) END`, patience)[1]), &found))
 	if !strings.Contains(m.Console(id), ":instance-profile/web") {
 		t.Error("the guest does not know its instance profile")
 	}
@@ -151,16 +151,10 @@ print(session.get_credentials().access_key != before)
 	var said bytes.Buffer
 	call.Stderr = &said
 	in, err := call.StdinPipe()
-	if err != nil {
-		m.t.Fatal(err)
-	}
+	require.NoError(m.t, err)
 	out, err := call.StdoutPipe()
-	if err != nil {
-		m.t.Fatal(err)
-	}
-	if err := call.Start(); err != nil {
-		m.t.Fatal(err)
-	}
+	require.NoError(m.t, err)
+	require.NoError(m.t, call.Start())
 	lines := bufio.NewScanner(out)
 	want := []string{":assumed-role/web/" + g.InstanceID, g.InstanceID, "UnauthorizedOperation", "again?", ":assumed-role/web/" + g.InstanceID, "True"}
 	for _, w := range want {

@@ -16,6 +16,7 @@ import (
 	"github.com/chromedp/chromedp"
 
 	"github.com/micacloud/mica/controlplane/adminapi"
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
@@ -33,17 +34,13 @@ session = boto3.client("sts", endpoint_url=os.environ["MICA_ENDPOINT"], aws_acce
 urls = {v + " URL": s3(v).generate_presigned_url("get_object", {"Bucket": "data", "Key": "report"}) for v in ("s3", "s3v4")}
 urls["session"] = session.generate_presigned_url("get_caller_identity", HttpMethod="GET")
 print(json.dumps(urls))`)), &urls)
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	jar, _ := cookiejar.New(nil)
 	works := func(method, url, body string) bool {
 		r, _ := http.NewRequestWithContext(t.Context(), method, url, strings.NewReader(body))
 		r.Header.Set("X-Mica-Console", "1")
 		resp, err := (&http.Client{Jar: jar}).Do(r)
-		if err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, err)
 		defer resp.Body.Close()
 		return resp.StatusCode == http.StatusOK
 	}
@@ -163,9 +160,7 @@ func (m *Mica) runsOpenVPN() bool {
 // console log, which the agent keeps for seven days after any termination.
 func (m *Mica) onHost(texts ...string) []string {
 	network, err := exec.Command("sh", "-ec", "ip netns; ip -br link; ip route show table all").Output()
-	if err != nil {
-		m.t.Fatal(err)
-	}
+	require.NoError(m.t, err)
 	all := strings.Split(string(network), "\n")
 	_ = filepath.WalkDir(m.Dir, func(path string, d fs.DirEntry, err error) error { // files vanish during the walk
 		if err == nil && !d.IsDir() && !strings.HasPrefix(d.Name(), "console.log") && d.Name() != "boot.json" && d.Name() != "disk-deleted" {

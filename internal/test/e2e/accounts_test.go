@@ -14,6 +14,7 @@ import (
 	"github.com/micacloud/mica/controlplane/services"
 	"github.com/micacloud/mica/controlplane/services/conformance"
 	"github.com/micacloud/mica/internal/test/guestimg"
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
@@ -77,9 +78,7 @@ func caller(t *testing.T, m *Mica, registry *wire.Registry[*action.Call]) func(s
 	code := regexp.MustCompile(`<Code>([^<]*)</Code>`)
 	return func(name string, form url.Values) conformance.Answer {
 		status, body, err := m.Post(services[name].Name, services[name].Version, name, form)
-		if err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, err)
 		out := conformance.Answer{Status: status, Text: string(body)}
 		if m := code.FindSubmatch(body); status != 200 && m != nil {
 			out.Code = string(m[1])

@@ -8,6 +8,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
@@ -20,9 +21,7 @@ func TestAnsible(t *testing.T) {
 	m := Start(t, Options{Sim: true})
 	ami, home := m.ImportTiny(), t.TempDir()
 	key := filepath.Join(home, "key.pub")
-	if err := os.WriteFile(key, []byte("ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIJ3o5c9QdVY0rVqGQ0yk1sW6a0h0o0cP1kXhXl4m7Z2b me@here"), 0o600); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, os.WriteFile(key, []byte("ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIJ3o5c9QdVY0rVqGQ0yk1sW6a0h0o0cP1kXhXl4m7Z2b me@here"), 0o600))
 	for _, want := range []string{"ok=8 +changed=8 .*failed=0", "ok=8 +changed=0 .*failed=0"} {
 		cmd := exec.Command("ansible-playbook", "-i", "localhost,", "testdata/ansible/play.yml", "-e", "endpoint=http://"+m.HTTP, "-e", "image="+ami, "-e", "key_file="+key)
 		cmd.Env = append(os.Environ(), "HOME="+home, "AWS_ACCESS_KEY_ID="+AccessKey, "AWS_SECRET_ACCESS_KEY="+SecretKey, "AWS_CONFIG_FILE="+filepath.Join(home, "none"),

@@ -19,6 +19,7 @@ import (
 
 	"github.com/miekg/dns"
 
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
@@ -88,9 +89,7 @@ until("the request is counted", lambda: stat("AWS/ApplicationELB", "RequestCount
 	for _, address := range addresses {
 		for _, scheme := range []string{"http://", "https://"} {
 			answer, err := client.Get(scheme + address)
-			if err != nil {
-				t.Fatal(err)
-			}
+			require.NoError(t, err)
 			if body, _ := io.ReadAll(answer.Body); strings.TrimSpace(string(body)) != id {
 				t.Errorf("%s%s answers %q", scheme, address, body)
 			}
@@ -121,9 +120,7 @@ func datagramsReturn(t *testing.T, namespace, address string) {
 	echo := exec.CommandContext(t.Context(), "ip", "netns", "exec", namespace, "/usr/bin/python3", "-c",
 		`import socket; s = socket.socket(type=socket.SOCK_DGRAM); s.bind(("", 5300)); s.sendto(*s.recvfrom(9))`)
 	conn, err := net.Dial("udp", address)
-	if err := errors.Join(err, echo.Start()); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, errors.Join(err, echo.Start()))
 	t.Cleanup(func() { conn.Close(); _ = echo.Wait() })
 	testkit.Wait(t, time.Minute, "a datagram to return", func() bool {
 		_ = conn.SetDeadline(time.Now().Add(time.Second))

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
@@ -23,9 +24,7 @@ func TestDebianGuestUsesBuckets(t *testing.T) {
 	testkit.Long(t, testkit.GroupDebian)
 	m := withSavedDebian(t, "s3g", "--guest-resolvers", testkit.FreeAddress(t))
 	script, err := os.ReadFile("testdata/bucket_guest.py")
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	m.webRole()
 	m.MustAWS(nil, "iam", "attach-role-policy", "--role-name", "web", "--policy-arn", "arn:aws:iam::aws:policy/AmazonS3FullAccess")
 	subnet := m.Python(usingBuckets + `

@@ -9,6 +9,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
@@ -80,12 +81,8 @@ func (m *Mica) runIn(dir string, args ...string) {
 func writeTree(t *testing.T, dir string, files int) {
 	for i := range files {
 		folder := filepath.Join(dir, "tree", fmt.Sprint("folder ", i%7))
-		if err := os.MkdirAll(folder, 0o700); err != nil {
-			t.Fatal(err)
-		}
-		if err := os.WriteFile(filepath.Join(folder, fmt.Sprint(i)), []byte(rand.Text()), 0o600); err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, os.MkdirAll(folder, 0o700))
+		require.NoError(t, os.WriteFile(filepath.Join(folder, fmt.Sprint(i)), []byte(rand.Text()), 0o600))
 	}
 }
 
@@ -119,14 +116,10 @@ terraform {
 resource "terraform_data" "slow" {
   provisioner "local-exec" { command = "touch running; while [ -e running ]; do sleep 0.1; done" }
 }`
-	if err := os.WriteFile(filepath.Join(dir, "main.tf"), []byte(configuration), 0o600); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, os.WriteFile(filepath.Join(dir, "main.tf"), []byte(configuration), 0o600))
 	m.runIn(dir, tofu, "init")
 	first := m.clientIn(dir, tofu, "apply", "-auto-approve")
-	if err := first.Start(); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, first.Start())
 	testkit.Wait(t, patience, "the first run to hold the lock", func() bool {
 		_, err := os.Stat(filepath.Join(dir, "running"))
 		return err == nil
@@ -135,9 +128,7 @@ resource "terraform_data" "slow" {
 		t.Errorf("the second run is not locked out: %v\n%s", err, out)
 	}
 	m.runIn(dir, "rm", "running")
-	if err := first.Wait(); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, first.Wait())
 	m.runIn(dir, tofu, "plan", "-detailed-exitcode")
 	m.runIn(dir, tofu, "destroy", "-auto-approve")
 }
@@ -152,9 +143,7 @@ func TestSyncInBoundedMemory(t *testing.T) {
 	}
 	m.runIn(dir, "diff", "-rq", "tree", "back")
 	engine, err := exec.Command("pgrep", "-P", fmt.Sprint(m.process.Pid()), "-f", "mica objects").Output()
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	for name, pid := range map[string]string{"server": fmt.Sprint(m.process.Pid()), "engine": strings.TrimSpace(string(engine))} {
 		status, _ := os.ReadFile("/proc/" + pid + "/status")
 		_, rest, _ := strings.Cut(string(status), "VmHWM:")

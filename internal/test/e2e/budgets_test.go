@@ -6,6 +6,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
@@ -13,9 +14,7 @@ import (
 func TestBudgetSurvivesACrash(t *testing.T) {
 	testkit.Long(t, testkit.GroupClients)
 	l, err := net.Listen("tcp", "127.0.0.1:0")
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	defer l.Close()
 	b := &inbox{away: true}
 	go b.serveMail(l)

@@ -10,6 +10,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
@@ -62,9 +63,7 @@ func (s *terminal) as(k Keys) *terminal {
 // withEchoSSH replaces ssh by a program that prints its arguments. Simulated instances have no network.
 func (s *terminal) withEchoSSH() *terminal {
 	dir := s.t.TempDir()
-	if err := os.WriteFile(filepath.Join(dir, "ssh"), []byte("#!/bin/sh\necho \"$@\"\n"), 0o755); err != nil {
-		s.t.Fatal(err)
-	}
+	require.NoError(s.t, os.WriteFile(filepath.Join(dir, "ssh"), []byte("#!/bin/sh\necho \"$@\"\n"), 0o755))
 	return s.with("PATH=" + dir)
 }
 

@@ -12,6 +12,7 @@ import (
 	"github.com/chromedp/chromedp"
 
 	"github.com/micacloud/mica/internal/test/harness"
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
@@ -53,9 +54,7 @@ func (m *Mica) startProgram(cmd *exec.Cmd) {
 	m.t.Helper()
 	log := filepath.Join(m.t.TempDir(), "log")
 	p, err := harness.Start(cmd, log)
-	if err != nil {
-		m.t.Fatal(err)
-	}
+	require.NoError(m.t, err)
 	m.t.Cleanup(func() {
 		if err := p.End(syscall.SIGTERM, patience); err != nil || m.t.Failed() {
 			m.t.Logf("%s: %v\n%s", cmd.Path, err, harness.Tail(log, 4000))
@@ -87,9 +86,7 @@ func TestTokenOpensTheClusterPort(t *testing.T) {
 
 	config := filepath.Join(m.Dir, "mica.yaml")
 	write := func(text string) {
-		if err := os.WriteFile(config, []byte(text), 0o600); err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, os.WriteFile(config, []byte(text), 0o600))
 	}
 	write("")
 	m.Stop()
@@ -104,9 +101,7 @@ func TestTokenOpensTheClusterPort(t *testing.T) {
 	certificate := writePrivateFile(t, filepath.Join(m.Dir, "data", "pki", "member.pem"), []byte("damaged"))
 	refused("has closed the port again", "--cluster-listen", address)
 	refused("add --cluster-listen") // the cloud is back
-	if err := os.Remove(certificate); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, os.Remove(certificate))
 
 	token := strings.TrimSpace(m.CLI("token", "create", "--role", "agent", "--cluster-listen", address))
 	refused("already open", "--cluster-listen", testkit.FreeAddress(t))

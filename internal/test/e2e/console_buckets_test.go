@@ -15,6 +15,7 @@ import (
 	"github.com/chromedp/chromedp"
 
 	"github.com/micacloud/mica/controlplane/api/auth"
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
@@ -105,9 +106,7 @@ func (o *owner) transferObjects() {
 	dir, saves := o.t.TempDir(), o.Saves()
 	files := map[string]string{"page.html": storedPage, "two-parts.bin": strings.Repeat("1234567", 5<<20)}
 	for name, content := range files {
-		if err := os.WriteFile(filepath.Join(dir, name), []byte(content), 0o600); err != nil {
-			o.t.Fatal(err)
-		}
+		require.NoError(o.t, os.WriteFile(filepath.Join(dir, name), []byte(content), 0o600))
 		o.Click("Upload…")
 		o.Submit("Files", filepath.Join(dir, name), "Folder", oddFolder)
 	}
@@ -157,19 +156,13 @@ func (o *owner) shareObject() (link string) {
 func (o *owner) fetch(method, address string, prepare func(*http.Request)) (status int, body string) {
 	o.t.Helper()
 	r, err := http.NewRequestWithContext(o.t.Context(), method, address, nil)
-	if err != nil {
-		o.t.Fatal(err)
-	}
+	require.NoError(o.t, err)
 	prepare(r)
 	resp, err := http.DefaultClient.Do(r)
-	if err != nil {
-		o.t.Fatal(err)
-	}
+	require.NoError(o.t, err)
 	defer resp.Body.Close()
 	content, err := io.ReadAll(resp.Body)
-	if err != nil {
-		o.t.Fatal(err)
-	}
+	require.NoError(o.t, err)
 	return resp.StatusCode, string(content)
 }
 

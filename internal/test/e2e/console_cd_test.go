@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
@@ -14,9 +15,7 @@ func TestConsoleHandlesCDs(t *testing.T) {
 	testkit.Long(t, testkit.GroupConsole)
 	testkit.NeedProgram(t, "qemu-img")
 	iso := filepath.Join(t.TempDir(), "installer.iso")
-	if err := os.WriteFile(iso, []byte(strings.Repeat("\x00", 32768)+"\x01CD001"), 0o600); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, os.WriteFile(iso, []byte(strings.Repeat("\x00", 32768)+"\x01CD001"), 0o600))
 	m := Start(t, Options{Sim: true})
 	o := newOwner(t, m)
 	o.open("Images")

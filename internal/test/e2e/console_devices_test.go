@@ -11,6 +11,7 @@ import (
 	"github.com/chromedp/chromedp"
 
 	"github.com/micacloud/mica/controlplane/adminapi"
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
@@ -18,9 +19,7 @@ import (
 func startWithDevices(t *testing.T) (m *Mica, host string) {
 	types := filepath.Join(t.TempDir(), "types.yaml")
 	const gpuType = "types: [{name: g4dn.nano, vcpus: 2, memory_mib: 512, devices: {gpu: 1}, gpu: {name: T4, manufacturer: NVIDIA, memory_mib: 16384}}]"
-	if err := os.WriteFile(types, []byte(gpuType), 0o644); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, os.WriteFile(types, []byte(gpuType), 0o644))
 	m = Start(t, Options{Sim: true, Flags: []string{"--sim-devices", "1", "--instance-types", types}})
 	testkit.Wait(t, patience, "a host to report its devices", func() bool { return len(m.hostDevices()) > 0 })
 	return m, m.hostDevices()[0].HostName
@@ -28,9 +27,7 @@ func startWithDevices(t *testing.T) (m *Mica, host string) {
 
 func (m *Mica) hostDevices() (all []adminapi.DeviceView) {
 	m.t.Helper()
-	if err := json.Unmarshal([]byte(m.CLI("host", "device", "ls", "--json")), &all); err != nil {
-		m.t.Fatal(err)
-	}
+	require.NoError(m.t, json.Unmarshal([]byte(m.CLI("host", "device", "ls", "--json")), &all))
 	return all
 }
 

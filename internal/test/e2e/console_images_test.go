@@ -17,6 +17,7 @@ import (
 	"github.com/chromedp/chromedp"
 
 	"github.com/micacloud/mica/internal/test/guestimg"
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
@@ -58,9 +59,7 @@ func newImageSite(t *testing.T) *imageSite {
 	for _, e := range [][3]string{{"demo/1", "Demo Linux 1", "SHA256SUMS"}, {"demo/2", "Demo Linux 2", "SHA256SUMS"}, {"damaged", "Damaged", "WRONG"}} {
 		text += fmt.Sprintf("- {name: %s, title: %s, user: demo, url: '%s/disk.raw.gz', checksums: %s}\n", e[0], e[1], s.URL, e[2])
 	}
-	if err := os.WriteFile(s.catalog, []byte(text), 0o600); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, os.WriteFile(s.catalog, []byte(text), 0o600))
 	return s
 }
 
@@ -150,9 +149,7 @@ func TestConsoleShowsFailedImports(t *testing.T) {
 	o.Sees("does not match the published checksum")
 
 	iso := filepath.Join(t.TempDir(), "Installér <b>.iso")
-	if err := os.WriteFile(iso, []byte(strings.Repeat("<p>Not found</p>", 100)), 0o600); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, os.WriteFile(iso, []byte(strings.Repeat("<p>Not found</p>", 100)), 0o600))
 	o.Click("Upload file…")
 	o.Refused("A login user has", "Disk file", iso, "Login user", "me; reboot")
 	o.Click("Upload file…")

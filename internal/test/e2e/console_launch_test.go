@@ -12,6 +12,7 @@ import (
 	"golang.org/x/crypto/bcrypt"
 	cryptossh "golang.org/x/crypto/ssh"
 
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
@@ -21,9 +22,7 @@ const consolePassword = "correct horse $1"
 func (o *owner) launch() {
 	o.t.Helper()
 	key, err := cryptossh.NewPublicKey(ed25519.NewKeyFromSeed(bytes.Repeat([]byte{1}, ed25519.SeedSize)).Public())
-	if err != nil {
-		o.t.Fatal(err)
-	}
+	require.NoError(o.t, err)
 	line := string(cryptossh.MarshalAuthorizedKey(key))
 	o.open("Instances")
 	o.Click("Launch instance")
@@ -106,9 +105,7 @@ func (o *owner) userDataOf(name string) string {
 	o.t.Helper()
 	answer := o.m.must("DescribeInstanceAttribute", "InstanceId", member(o.describeNamed(name), "instanceId"), "Attribute", "userData")
 	data, err := base64.StdEncoding.DecodeString(member(answer, "value"))
-	if err != nil {
-		o.t.Fatal(err)
-	}
+	require.NoError(o.t, err)
 	return string(data)
 }
 

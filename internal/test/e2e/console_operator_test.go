@@ -18,6 +18,7 @@ import (
 	"github.com/micacloud/mica/controlplane/adminapi"
 	"github.com/micacloud/mica/controlplane/backup"
 	"github.com/micacloud/mica/internal/test/harness"
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
@@ -28,9 +29,7 @@ func askAdmin[T any](o *owner, path string) (out T) {
 	if err == nil {
 		err = json.Unmarshal(body, &out)
 	}
-	if err != nil {
-		o.t.Fatal(err)
-	}
+	require.NoError(o.t, err)
 	return out
 }
 
@@ -176,14 +175,10 @@ func (o *owner) signInWithoutBrowser(account, user, password string) func(action
 	o.t.Cleanup(client.CloseIdleConnections)
 	post := func(path, kind, body string) string {
 		r, err := http.NewRequestWithContext(o.t.Context(), http.MethodPost, o.At("/console/"+path), strings.NewReader(body))
-		if err != nil {
-			o.t.Fatal(err)
-		}
+		require.NoError(o.t, err)
 		r.Header = http.Header{"X-Mica-Console": {"1"}, "Content-Type": {kind}}
 		resp, err := client.Do(r)
-		if err != nil {
-			o.t.Fatal(err)
-		}
+		require.NoError(o.t, err)
 		defer resp.Body.Close()
 		text, _ := io.ReadAll(resp.Body) // the caller checks the text
 		return string(text)

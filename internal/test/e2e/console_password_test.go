@@ -11,6 +11,7 @@ import (
 
 	"github.com/coder/websocket"
 
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
@@ -23,9 +24,7 @@ type webSession struct {
 func (m *Mica) webSession() *webSession {
 	m.t.Helper()
 	jar, err := cookiejar.New(nil)
-	if err != nil {
-		m.t.Fatal(err)
-	}
+	require.NoError(m.t, err)
 	s := &webSession{m: m, client: &http.Client{Jar: jar}}
 	s.post("session", "application/json", fmt.Sprintf(`{"AccessKey":%q,"Secret":%q}`, m.Keys.Access, m.Keys.Secret))
 	return s
@@ -35,15 +34,11 @@ func (s *webSession) post(path, contentType, body string) []byte {
 	t := s.m.t
 	t.Helper()
 	r, err := http.NewRequestWithContext(t.Context(), http.MethodPost, "http://"+s.m.HTTP+"/console/"+path, strings.NewReader(body))
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	r.Header.Set("Content-Type", contentType)
 	r.Header.Set("X-Mica-Console", "1")
 	resp, err := s.client.Do(r)
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	defer resp.Body.Close()
 	answer, err := io.ReadAll(resp.Body)
 	if err != nil || resp.StatusCode != http.StatusOK {
@@ -67,9 +62,7 @@ func (s *webSession) serialConsole(id string) (typeLine func(string)) {
 	t := s.m.t
 	t.Helper()
 	ws, _, err := websocket.Dial(t.Context(), "ws://"+s.m.HTTP+"/console/serial/"+id, &websocket.DialOptions{HTTPClient: s.client})
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	t.Cleanup(func() { _ = ws.CloseNow() })
 	conn := websocket.NetConn(t.Context(), ws, websocket.MessageBinary)
 	go func() { _, _ = io.Copy(io.Discard, conn) }() // a failure also fails the next write

@@ -9,6 +9,7 @@ import (
 
 	"github.com/chromedp/chromedp"
 
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
@@ -16,9 +17,7 @@ import (
 func TestConsoleShotsForReadme(t *testing.T) {
 	testkit.Long(t, testkit.GroupConsole)
 	dir := cmp.Or(os.Getenv("MICA_SHOTS"), t.TempDir())
-	if err := os.MkdirAll(dir, 0o755); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, os.MkdirAll(dir, 0o755))
 	m := Start(t, Options{Sim: true, Flags: []string{"--sim-hosts", "6"}})
 	ami := m.ImportTiny()
 	named := func(kind, name string) string {

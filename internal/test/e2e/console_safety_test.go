@@ -11,6 +11,7 @@ import (
 	"github.com/chromedp/chromedp"
 	cryptossh "golang.org/x/crypto/ssh"
 
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
@@ -99,9 +100,7 @@ func (b *Browser) launchWithPastedKey() string {
 	vpc := member(m.must("CreateVpc", "CidrBlock", "10.9.0.0/16"), "vpcId")
 	m.must("CreateSecurityGroup", "VpcId", vpc, "GroupName", "elsewhere", "GroupDescription", "in another VPC")
 	key, err := cryptossh.NewPublicKey(ed25519.NewKeyFromSeed(make([]byte, ed25519.SeedSize)).Public())
-	if err != nil {
-		m.t.Fatal(err)
-	}
+	require.NoError(m.t, err)
 	line := strings.TrimSpace(string(cryptossh.MarshalAuthorizedKey(key)))
 
 	b.Click("Launch instance")

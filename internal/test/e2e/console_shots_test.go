@@ -12,6 +12,7 @@ import (
 	"github.com/chromedp/cdproto/network"
 	"github.com/chromedp/chromedp"
 
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
@@ -20,9 +21,7 @@ import (
 func TestConsoleShots(t *testing.T) {
 	testkit.Long(t, testkit.GroupConsole)
 	dir := cmp.Or(os.Getenv("MICA_SHOTS"), t.TempDir())
-	if err := os.MkdirAll(dir, 0o755); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, os.MkdirAll(dir, 0o755))
 	m := Start(t, Options{Sim: true, Flags: []string{"--sim-hosts", "8", "--sim-vcpus", "4096", "--sim-memory", "2048G"}})
 	b := m.Browser()
 	settle := time.Second

@@ -20,6 +20,7 @@ import (
 
 	"github.com/micacloud/mica/controlplane/adminapi"
 	"github.com/micacloud/mica/controlplane/state/consensus"
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
@@ -71,9 +72,7 @@ func (s *schoolTerm) table(file string) [][]string {
 	s.t.Helper()
 	text := strings.TrimPrefix(s.downloaded(filepath.Join(s.downloads, file)), "\ufeff")
 	rows, err := csv.NewReader(strings.NewReader(text)).ReadAll()
-	if err != nil {
-		s.t.Fatal(err)
-	}
+	require.NoError(s.t, err)
 	return rows
 }
 
@@ -99,9 +98,7 @@ func (s *schoolTerm) importClass() string {
 	if err == nil {
 		err = os.WriteFile(file, data, 0o600)
 	}
-	if err != nil {
-		s.t.Fatal(err)
-	}
+	require.NoError(s.t, err)
 	s.open("Classes")
 	s.Click("Create class…")
 	lastDay := time.Now().AddDate(0, 4, 0).Format(time.DateOnly)
@@ -252,15 +249,11 @@ func (s *schoolTerm) resetStudent() {
 func (s *schoolTerm) rowsWith(texts ...string) []string {
 	s.t.Helper()
 	log, err := s.m.Admin("/v1/log")
-	if err != nil {
-		s.t.Fatal(err)
-	}
+	require.NoError(s.t, err)
 	found := map[string]bool{}
 	for in := json.NewDecoder(bytes.NewReader(log)); in.More(); {
 		var record consensus.LogRecord
-		if err := in.Decode(&record); err != nil {
-			s.t.Fatal(err)
-		}
+		require.NoError(s.t, in.Decode(&record))
 		for _, row := range record.Rows {
 			key, content := row.Table+" "+row.ID, fmt.Sprint(row)
 			delete(found, key)

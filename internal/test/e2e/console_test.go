@@ -13,6 +13,7 @@ import (
 	"github.com/chromedp/chromedp"
 	"github.com/chromedp/chromedp/kb"
 
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
@@ -115,9 +116,7 @@ func TestConsole(t *testing.T) {
 
 	// What another site's page could send is refused, with or without a session.
 	resp, err := http.Post("http://"+m.HTTP+"/console/api/"+Region+"/ec2/", "application/x-www-form-urlencoded", strings.NewReader("Action=DescribeVpcs&Version=2016-11-15"))
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	resp.Body.Close()
 	if resp.StatusCode != http.StatusForbidden {
 		t.Errorf("a call without the console's header: %s", resp.Status)
@@ -150,9 +149,7 @@ func (m *Mica) knowsKey(dir string) {
 		files, _ = filepath.Glob(filepath.Join(dir, "*.pem"))
 		return len(files) == 1
 	})
-	if err := os.Chmod(files[0], 0o600); err != nil {
-		m.t.Fatal(err)
-	}
+	require.NoError(m.t, os.Chmod(files[0], 0o600))
 	out, err := exec.Command("ssh-keygen", "-y", "-f", files[0]).CombinedOutput()
 	has := m.query("KeyPairs[0].PublicKey", "ec2", "describe-key-pairs", "--include-public-key")
 	if want := strings.Fields(string(out)); err != nil || len(want) < 2 || !strings.Contains(has, want[1]) {

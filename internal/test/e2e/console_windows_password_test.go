@@ -15,6 +15,7 @@ import (
 
 	"github.com/micacloud/mica/hostagent/storage/simdisk"
 	"github.com/micacloud/mica/internal/test/guestimg"
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
@@ -51,9 +52,7 @@ func TestConsoleDecryptsAWindowsPassword(t *testing.T) {
 	keyFile := filepath.Join(m.Dir, ".ssh", "id_rsa")
 	text, _ := os.ReadFile(keyFile)
 	parsed, err := gossh.ParseRawPrivateKey(text)
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	key := parsed.(*rsa.PrivateKey)
 	m.checkCommand(false, []string{"password", "desk"}, "has not printed a password yet")
 	o.openInstance("desk")
@@ -70,9 +69,7 @@ func TestConsoleDecryptsAWindowsPassword(t *testing.T) {
 	o.Inspect("windows instance")
 
 	other, err := rsa.GenerateKey(rand.Reader, key.N.BitLen())
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	locked, _ := gossh.MarshalPrivateKeyWithPassphrase(key, "", []byte("secret"))
 	for file, reason := range map[string]string{
 		writePEM(t, &pem.Block{Type: "RSA PRIVATE KEY", Bytes: x509.MarshalPKCS1PrivateKey(other)}): "cannot decrypt",

@@ -15,6 +15,7 @@ import (
 	"github.com/micacloud/mica/hostagent/host/topology"
 	"github.com/micacloud/mica/internal/guest/cpuset"
 	"github.com/micacloud/mica/internal/test/harness"
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
@@ -26,9 +27,7 @@ func dedicatedTypes(t *testing.T) []string {
   - {name: m1.tiny, vcpus: 1, memory_mib: 256}
   - {name: t1.tiny, vcpus: 1, memory_mib: 256, burstable: true}
 `
-	if err := os.WriteFile(file, []byte(types), 0o600); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, os.WriteFile(file, []byte(types), 0o600))
 	return []string{"--instance-types", file}
 }
 
@@ -98,9 +97,7 @@ func TestConsoleShowsDedicatedCores(t *testing.T) {
 func (m *Mica) qemuProc(id string) string {
 	m.t.Helper()
 	pid, err := os.ReadFile("/run/libvirt/qemu/" + m.opt.Prefix + "-" + id + ".pid")
-	if err != nil {
-		m.t.Fatal(err)
-	}
+	require.NoError(m.t, err)
 	return "/proc/" + strings.TrimSpace(string(pid))
 }
 

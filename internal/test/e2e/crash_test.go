@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"github.com/micacloud/mica/internal/test/harness"
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
@@ -160,18 +161,14 @@ func (m *Mica) arm(t *testing.T, point string) {
 	file := filepath.Join(m.Dir, "armed")
 	m.Extra["MICA_FAILPOINT"] = point + "@" + file
 	m.Up()
-	if err := os.WriteFile(file, nil, 0o600); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, os.WriteFile(file, nil, 0o600))
 }
 
 // disarm starts mica again as it should be.
 func (m *Mica) disarm(t *testing.T) {
 	t.Helper()
 	delete(m.Extra, "MICA_FAILPOINT")
-	if err := os.Remove(filepath.Join(m.Dir, "armed")); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, os.Remove(filepath.Join(m.Dir, "armed")))
 	m.Up()
 }
 
@@ -208,9 +205,7 @@ func (m *Mica) gone(t *testing.T, id string) {
 	m.waitState(t, id, "terminated")
 	testkit.Wait(t, patience, "the host to have nothing of "+id, func() bool {
 		domains, err := exec.Command("virsh", "-c", "qemu:///system", "list", "--all", "--name").Output()
-		if err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, err)
 		volumes, _ := filepath.Glob(filepath.Join(m.Dir, "data", "volumes", "vol-*"))
 		taps := 0
 		for _, line := range HostObjects(t) {
@@ -231,9 +226,7 @@ func (m *Mica) gone(t *testing.T, id string) {
 func (m *Mica) knows(t *testing.T, ip string) bool {
 	t.Helper()
 	spaces, err := os.ReadDir("/run/netns")
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	for _, ns := range spaces {
 		if strings.HasPrefix(ns.Name(), "kil-") {
 			out, err := exec.Command("ip", "netns", "exec", ns.Name(), "ipset", "save").Output()

@@ -23,6 +23,7 @@ import (
 	"github.com/micacloud/mica/internal/client"
 	"github.com/micacloud/mica/internal/test/guestimg"
 	"github.com/micacloud/mica/internal/test/harness"
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
@@ -71,9 +72,7 @@ type Keys struct {
 func (m *Mica) NewAccount(name string) *Mica {
 	m.t.Helper()
 	other := *m
-	if err := json.Unmarshal([]byte(m.CLI("account", "create", name, "--json")), &other.Keys); err != nil {
-		m.t.Fatal(err)
-	}
+	require.NoError(m.t, json.Unmarshal([]byte(m.CLI("account", "create", name, "--json")), &other.Keys))
 	return &other
 }
 
@@ -88,17 +87,11 @@ func Main(m *testing.M) {
 func Start(t testing.TB, opt Options) *Mica {
 	t.Helper()
 	bin, err := harness.Shared()
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	// Not t.TempDir: QEMU's user must be able to enter, and socket paths are short.
 	dir, err := os.MkdirTemp("", "me")
-	if err != nil {
-		t.Fatal(err)
-	}
-	if err := os.Chmod(dir, 0o711); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
+	require.NoError(t, os.Chmod(dir, 0o711))
 	m := &Mica{t: t, opt: opt, Dir: dir, Bin: bin, HTTP: testkit.FreeAddress(t), HTTPS: testkit.FreeAddress(t), Extra: map[string]string{}, Keys: Keys{Account, AccessKey, SecretKey}}
 	if !opt.Sim {
 		m.claimHost()
@@ -162,9 +155,7 @@ func (m *Mica) Up(flags ...string) {
 	if m.process, err = harness.Start(cmd, filepath.Join(m.Dir, "mica.log")); err != nil {
 		m.t.Fatal(err)
 	}
-	if err := m.process.Ready(m.HTTP, patience); err != nil {
-		m.t.Fatal(err)
-	}
+	require.NoError(m.t, m.process.Ready(m.HTTP, patience))
 }
 
 // Kill ends the process as a power cut would.
@@ -186,9 +177,7 @@ func (m *Mica) end(sig syscall.Signal) {
 // WaitDeath waits until the process has ended by itself.
 func (m *Mica) WaitDeath() {
 	m.t.Helper()
-	if err := m.process.Wait(patience); err != nil {
-		m.t.Fatal(err)
-	}
+	require.NoError(m.t, m.process.Wait(patience))
 	m.process = nil
 }
 
@@ -274,9 +263,7 @@ func (m *Mica) AWS(args ...string) (string, error) {
 func (m *Mica) MustAWS(out any, args ...string) string {
 	m.t.Helper()
 	s, err := m.AWS(args...)
-	if err != nil {
-		m.t.Fatal(err)
-	}
+	require.NoError(m.t, err)
 	if out != nil {
 		if err := json.Unmarshal([]byte(s), out); err != nil {
 			m.t.Fatalf("aws %s: %v\n%s", strings.Join(args, " "), err, s)

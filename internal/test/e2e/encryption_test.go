@@ -8,6 +8,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
@@ -66,9 +67,7 @@ func TestEncryptedVolumes(t *testing.T) {
 		}
 		for _, f := range files {
 			content, err := os.ReadFile(f)
-			if err != nil {
-				t.Fatal(err)
-			}
+			require.NoError(t, err)
 			if bytes.Contains(content, []byte(words)) {
 				return true
 			}

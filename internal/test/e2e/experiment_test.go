@@ -12,6 +12,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
@@ -110,9 +111,7 @@ func TestExperimentCommands(t *testing.T) {
 	file := filepath.Join(t.TempDir(), "exported.json")
 	const exported = `{"experimentTemplate": {"id": "EXT1", "creationTime": 1, "description": "wait", "stopConditions": [{"source": "none"}],
 		"actions": {"wait": {"actionId": "aws:fis:wait", "parameters": {"duration": "PT1M"}}}}}`
-	if err := os.WriteFile(file, []byte("\ufeff"+exported+"\r\n"), 0o600); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, os.WriteFile(file, []byte("\ufeff"+exported+"\r\n"), 0o600))
 	m.CLI("experiment", "create", "copy", "--file", file)
 	m.CLI("experiment", "create", "empty", "--fault", "reboot", "--tag", "app=none")
 	for command, want := range map[string]string{

@@ -13,6 +13,7 @@ import (
 	"testing"
 
 	"github.com/micacloud/mica/internal/test/harness"
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
@@ -23,12 +24,8 @@ func TestFullDisk(t *testing.T) {
 	m := real(t, "ful")
 	m.Stop()
 	data := filepath.Join(m.Dir, "data")
-	if err := os.RemoveAll(data); err != nil {
-		t.Fatal(err)
-	}
-	if err := os.Mkdir(data, 0o711); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, os.RemoveAll(data))
+	require.NoError(t, os.Mkdir(data, 0o711))
 	if out, err := exec.Command("mount", "-t", "tmpfs", "-o", "size=256m,mode=711", "none", data).CombinedOutput(); err != nil {
 		t.Fatalf("%v %s", err, out)
 	}
@@ -48,9 +45,7 @@ func TestFullDisk(t *testing.T) {
 	before := files(t, filepath.Join(data, "images"))
 	large, content := filepath.Join(t.TempDir(), "large.raw"), make([]byte, 128<<20)
 	_, _ = rand.NewChaCha8([32]byte{}).Read(content)
-	if err := os.WriteFile(large, content, 0o600); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, os.WriteFile(large, content, 0o600))
 	out, err := m.command(t.Context(), "image", "import", large, "--format", "raw", "--name", "too-large").CombinedOutput()
 	if err == nil || !strings.Contains(string(out), "space") {
 		t.Errorf("import onto a full disk: %v\n%s", err, out)
@@ -69,9 +64,7 @@ func TestFullDisk(t *testing.T) {
 		t.Logf("the launch was refused: %v", err) // the log's own disk is full: that is said at once
 	}
 
-	if err := os.Remove(fill); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, os.Remove(fill))
 	if m.process.Exited() {
 		m.Up()
 	}
@@ -95,9 +88,7 @@ func files(t *testing.T, dir string) string {
 		}
 		return err
 	})
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	return fmt.Sprint(out)
 }
 

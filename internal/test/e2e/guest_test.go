@@ -13,6 +13,7 @@ import (
 	"time"
 
 	"github.com/micacloud/mica/internal/test/guestimg"
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 	"github.com/micacloud/mica/netplane/plan"
 )
@@ -46,9 +47,7 @@ func TestDebianGuest(t *testing.T) {
 	key := filepath.Join(m.Dir, "key.pem")
 	var pair struct{ KeyMaterial string }
 	m.MustAWS(&pair, "ec2", "create-key-pair", "--key-name", "k", "--key-type", "ed25519")
-	if err := os.WriteFile(key, []byte(pair.KeyMaterial), 0o600); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, os.WriteFile(key, []byte(pair.KeyMaterial), 0o600))
 	group := m.Group("ssh", TCP(22))
 	m.webRole()
 	web := m.webSession()
@@ -92,12 +91,8 @@ func TestDebianGuest(t *testing.T) {
 	// A connection that is open when its rule goes ends; a new one is not let in.
 	open := ssh(key, g.PublicIP, "while echo tick; do sleep 1; done")
 	pipe, err := open.StdoutPipe()
-	if err != nil {
-		t.Fatal(err)
-	}
-	if err := open.Start(); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
+	require.NoError(t, open.Start())
 	ticks := make(chan struct{}, 1024)
 	go func() {
 		buf := make([]byte, 64)
@@ -243,9 +238,7 @@ func TestLifeOfAGuest(t *testing.T) {
 	// An echo session through the security group stays open over a kill -9 of mica and
 	// its restart.
 	conn, err := net.DialTimeout("tcp", again.PublicIP+":7", 5*time.Second)
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	defer conn.Close()
 	echo := func(s string) {
 		t.Helper()
@@ -324,16 +317,10 @@ func (m *Mica) console(t *testing.T, id, text string) {
 	t.Helper()
 	cmd := m.command(t.Context(), "console", id)
 	in, err := cmd.StdinPipe()
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	out, err := cmd.StdoutPipe()
-	if err != nil {
-		t.Fatal(err)
-	}
-	if err := cmd.Start(); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
+	require.NoError(t, cmd.Start())
 	buf := make([]byte, 1)
 	if _, err := io.ReadFull(out, buf); err != nil { // scrollback comes first: it is joined
 		t.Fatalf("console: %v", err)
@@ -351,9 +338,7 @@ func crash(t *testing.T, m *Mica, id string) {
 	t.Helper()
 	name := m.opt.Prefix + "-" + id
 	pid, err := os.ReadFile("/run/libvirt/qemu/" + name + ".pid")
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	if out, err := exec.Command("kill", "-9", strings.TrimSpace(string(pid))).CombinedOutput(); err != nil {
 		t.Fatalf("%v %s", err, out)
 	}

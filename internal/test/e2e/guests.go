@@ -14,6 +14,7 @@ import (
 	"time"
 
 	"github.com/micacloud/mica/internal/test/harness"
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
@@ -68,9 +69,7 @@ func (m *Mica) state(id string) string {
 func (m *Mica) describe(t testing.TB, ids ...string) []harness.Instance {
 	t.Helper()
 	all, err := harness.Describe(context.Background(), m.API(), ids...)
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	return all
 }
 

@@ -6,6 +6,8 @@ import (
 	"path/filepath"
 	"strings"
 	"syscall"
+
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 // Several tests, also of different processes, run real guests on this machine at once. Each locks its name prefix and its pool
@@ -18,9 +20,7 @@ const maxPools = 64
 // claimHost reserves the Mica's prefix and a pool until the test ends. It waits if another run uses the same prefix.
 func (m *Mica) claimHost() {
 	m.t.Helper()
-	if err := os.MkdirAll(lockDir, 0o700); err != nil {
-		m.t.Fatal(err)
-	}
+	require.NoError(m.t, os.MkdirAll(lockDir, 0o700))
 
 	// The lock's file names the Mica's directory until the test has cleaned up.
 	own := m.lock(m.opt.Prefix+".prefix", true)
@@ -60,9 +60,7 @@ func (m *Mica) claimPool() string {
 func (m *Mica) lock(name string, wait bool) *os.File {
 	m.t.Helper()
 	f, err := os.OpenFile(filepath.Join(lockDir, name), os.O_CREATE|os.O_RDWR, 0o600)
-	if err != nil {
-		m.t.Fatal(err)
-	}
+	require.NoError(m.t, err)
 
 	how := syscall.LOCK_EX
 	if !wait {

@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
@@ -33,13 +34,9 @@ type hostRow struct {
 func (m *Mica) hostRows() map[string]hostRow {
 	m.t.Helper()
 	b, err := m.Admin("/v1/hosts")
-	if err != nil {
-		m.t.Fatal(err)
-	}
+	require.NoError(m.t, err)
 	var all []hostRow
-	if err := json.Unmarshal(b, &all); err != nil {
-		m.t.Fatal(err)
-	}
+	require.NoError(m.t, json.Unmarshal(b, &all))
 	out := map[string]hostRow{}
 	for _, h := range all {
 		out[h.ID] = h

@@ -20,6 +20,7 @@ import (
 	"github.com/micacloud/mica/deploy"
 	"github.com/micacloud/mica/internal/test/diskfile"
 	"github.com/micacloud/mica/internal/test/guestimg"
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
@@ -40,9 +41,7 @@ func guestDisks(t *testing.T) (disks []guestDisk) {
 			continue
 		case !filepath.IsAbs(name):
 			path = filepath.Join(t.TempDir(), name+".qcow2")
-			if err := deploy.BuildImage(t.Context(), deploy.Image{Name: "debian", Suite: name}, path, os.Stderr); err != nil {
-				t.Fatal(err)
-			}
+			require.NoError(t, deploy.BuildImage(t.Context(), deploy.Image{Name: "debian", Suite: name}, path, os.Stderr))
 		}
 		name = strings.TrimSuffix(filepath.Base(name), ".qcow2")
 		disks = append(disks, guestDisk{name, path, `Cloud-init v\. .* finished`, "t3.small"})
@@ -79,9 +78,7 @@ func TestImageFormats(t *testing.T) {
 	m, _ := ownLibvirtd(t, "img")
 	disks, all := guestDisks(t), os.Getenv("MICA_IMAGE_ALL") != ""
 	dir, err := os.MkdirTemp("/var/tmp", "mt-images-") // gigabytes, with Debian
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	t.Cleanup(func() { os.RemoveAll(dir) })
 	site := &breaking{files: http.Dir(dir), broke: map[string]bool{}}
 	web := httptest.NewServer(site)
@@ -92,17 +89,13 @@ func TestImageFormats(t *testing.T) {
 		same := map[string]bool{} // digests of images that have the disk's content
 		for i, f := range diskfile.Formats {
 			file, err := f.Make(d.path, "qcow2", dir)
-			if err != nil {
-				t.Fatal(err)
-			}
+			require.NoError(t, err)
 			for j, p := range diskfile.Packings {
 				if !all && j != 0 && j != i+1 {
 					continue
 				}
 				packed, err := p.Pack(file)
-				if err != nil {
-					t.Fatal(err)
-				}
+				require.NoError(t, err)
 				name := strings.NewReplacer(",", "", " ", "-").Replace(d.name + "-" + f.Name + string(p))
 				byFile := strings.TrimSpace(m.CLI("image", "import", packed, "--name", name))
 				byURL := strings.TrimSpace(m.CLI("image", "import", web.URL+"/"+filepath.Base(packed), "--name", name+"-by-url", "--sha256", digestOf(t, packed)))
@@ -154,9 +147,7 @@ func (m *Mica) image(id string) model.Image {
 	if err == nil {
 		err = json.Unmarshal(b, &all)
 	}
-	if err != nil {
-		m.t.Fatal(err)
-	}
+	require.NoError(m.t, err)
 	for _, i := range all {
 		if i.ID == id {
 			return i
@@ -168,9 +159,7 @@ func (m *Mica) image(id string) model.Image {
 func digestOf(t *testing.T, file string) string {
 	t.Helper()
 	f, err := os.Open(file)
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	defer f.Close()
 	h := sha256.New()
 	if _, err := io.Copy(h, f); err != nil {
@@ -240,9 +229,7 @@ func TestImageGet(t *testing.T) {
 	defer web.Close()
 	catalog := filepath.Join(t.TempDir(), "images.yaml")
 	entry := "images:\n- {name: debian/12, title: Debian, user: debian, url: '" + web.URL + "/" + file + "', checksums: SHA512SUMS}\n"
-	if err := os.WriteFile(catalog, []byte(entry), 0o600); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, os.WriteFile(catalog, []byte(entry), 0o600))
 	ami := strings.TrimSpace(m.CLI("image", "get", "debian/12", "--catalog", catalog))
 	if again := strings.TrimSpace(m.CLI("image", "get", "debian/12", "--catalog", catalog)); again != ami || m.image(ami).Name != "debian-12" {
 		t.Errorf("got %s, then %s: %+v", ami, again, m.image(ami))
@@ -254,8 +241,6 @@ func TestImageGet(t *testing.T) {
 func modTime(t *testing.T, file string) time.Time {
 	t.Helper()
 	stat, err := os.Stat(file)
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	return stat.ModTime()
 }

@@ -11,6 +11,7 @@ import (
 	"github.com/chromedp/chromedp"
 
 	"github.com/micacloud/mica/internal/test/lantest"
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
@@ -222,9 +223,7 @@ func TestDebianGuestOnALAN(t *testing.T) {
 	script := filepath.Join(t.TempDir(), "user-data")
 	const report = "until ip -o -4 addr | grep -q 203.0.113; do sleep 1; done\n" +
 		"echo \"USER-DATA-RAN $(ip -o -4 addr | grep -o '203.0.113.[0-9]*/24') route=$(ip route get 169.254.169.254 | head -1)\" > /dev/console\n"
-	if err := os.WriteFile(script, []byte(UserData(report)), 0o600); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, os.WriteFile(script, []byte(UserData(report)), 0o600))
 	server.run("launch", "debian-12", "web", "--disk", "3G", "--lan", "home", "--user-data", script)
 	id := server.instances()["web"].ID
 	said := m.WaitConsole(id, `USER-DATA-RAN (`+lantest.Leased+`)/24 route=(.*)\n`, 3*patience)

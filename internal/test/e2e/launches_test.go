@@ -7,6 +7,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
@@ -35,9 +36,7 @@ func TestLaunchesWithFourVolumesCrashNoQEMU(t *testing.T) {
 	}
 
 	log, err := os.ReadFile(filepath.Join(m.Dir, "mica.log"))
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	// Mica restarts a guest that crashed, which adds a boot. One more boot is that of the image's source.
 	boots, crashes := strings.Count(string(log), "boot ended"), strings.Count(string(log), "cause=crashed")
 	if crashes > 0 || boots != launches+1 {
@@ -51,9 +50,7 @@ func (m *Mica) haltingImage(t *testing.T, volumes int) string {
 	disk, path := make([]byte, 1<<20), filepath.Join(t.TempDir(), "halt.raw")
 	copy(disk, "\xfa\xf4\xeb\xfd") // cli; hlt; jump back to hlt
 	copy(disk[510:], "\x55\xaa")
-	if err := os.WriteFile(path, disk, 0o644); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, os.WriteFile(path, disk, 0o644))
 	ami := strings.TrimSpace(m.CLI("image", "import", path, "--name", "halt", "--root-size", "1"))
 	var params []string
 	for i := range volumes {

@@ -15,6 +15,7 @@ import (
 
 	"github.com/micacloud/mica/internal/test/guestimg"
 	"github.com/micacloud/mica/internal/test/harness"
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
@@ -64,9 +65,7 @@ func (m *Mica) left(t *testing.T, id string) []string {
 		out = append(out, "domain "+name)
 	}
 	links, err := exec.Command("ip", "-br", "link").Output()
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	for line := range strings.Lines(string(links)) {
 		if strings.HasPrefix(line, m.opt.Prefix+"t") {
 			out = append(out, "tap "+line)

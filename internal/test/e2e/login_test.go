@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"github.com/micacloud/mica/controlplane/services/iam"
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 // codes gives Python the codes of an MFA device. The first two are of the past, so that the next ones need no waiting.
@@ -70,9 +71,7 @@ func TestReplacedKeys(t *testing.T) {
 		AccessKey string `json:"access_key"`
 		SecretKey string `json:"secret_key"`
 	}
-	if err := json.Unmarshal([]byte(m.CLI("account", "key", "team", "--json")), &key); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, json.Unmarshal([]byte(m.CLI("account", "key", "team", "--json")), &key))
 	if _, err := team.Call("DescribeVpcs"); err == nil || !strings.Contains(err.Error(), "AuthFailure") {
 		t.Errorf("the old key: %v", err)
 	}

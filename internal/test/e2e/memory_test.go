@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"github.com/micacloud/mica/hostagent/hypervisor"
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
@@ -59,9 +60,7 @@ func TestHibernation(t *testing.T) {
 	}
 
 	m.stopped(id, "Hibernate", "true")
-	if err := os.Truncate(files[0], 10<<20); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, os.Truncate(files[0], 10<<20))
 	m.must("StartInstances", "InstanceId.1", id)
 	remembers("with its memory damaged", "2")
 	if got := m.sh(t, id, "head -n 1 $(disk "+volume+")"); got != "attached-while-asleep" {
@@ -76,9 +75,7 @@ func TestHibernation(t *testing.T) {
 func TestInstanceStore(t *testing.T) {
 	testkit.Long(t, testkit.GroupGuests)
 	types := filepath.Join(t.TempDir(), "types.yaml")
-	if err := os.WriteFile(types, []byte("types: [{name: d1.tiny, vcpus: 1, memory_mib: 256, instance_store: {disks: 2, size_gb: 1}}]"), 0o600); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, os.WriteFile(types, []byte("types: [{name: d1.tiny, vcpus: 1, memory_mib: 256, instance_store: {disks: 2, size_gb: 1}}]"), 0o600))
 	m := real(t, "sto", "--instance-types", types)
 	id := m.launch(t, m.ImportTiny(), m.withShell("InstanceType", "d1.tiny")...)
 	if got := m.sh(t, id, "echo scratch | dd of=$(disk ephemeral1) conv=fsync; blockdev --getsize64 $(disk ephemeral0)"); got != "1000000000" {
@@ -107,9 +104,7 @@ func TestFastLaunch(t *testing.T) {
 	m.until("the image lacks the fast launch agent", "DescribeFastLaunchImages", "ImageId.1", tiny)
 	m.must("EnableFastLaunch", "ImageId", ami)
 	key, group := filepath.Join(m.Dir, "key.pem"), m.Group("ssh", TCP(22))
-	if err := os.WriteFile(key, []byte(m.made("KeyMaterial", "create-key-pair", "--key-name", "k", "--key-type", "ed25519")+"\n"), 0o600); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, os.WriteFile(key, []byte(m.made("KeyMaterial", "create-key-pair", "--key-name", "k", "--key-type", "ed25519")+"\n"), 0o600))
 	m.until("<state>enabled<", "DescribeFastLaunchImages", "ImageId.1", ami)
 
 	in := func(id, command string) (said string) {

@@ -15,6 +15,7 @@ import (
 	"github.com/miekg/dns"
 
 	"github.com/micacloud/mica/internal/daemon"
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
@@ -189,9 +190,7 @@ func TestTerraformRequestsCertificate(t *testing.T) {
 	testkit.Long(t, testkit.GroupClients)
 	flags, _, _ := nameFlags(t)
 	m, dir := Start(t, Options{Sim: true, Flags: flags}), t.TempDir()
-	if err := os.WriteFile(filepath.Join(dir, "main.tf"), fmt.Appendf(nil, requestedCertificate, "http://"+m.HTTP), 0o600); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, os.WriteFile(filepath.Join(dir, "main.tf"), fmt.Appendf(nil, requestedCertificate, "http://"+m.HTTP), 0o600))
 	tf := testkit.NewTerraform(t, dir, m.Env())
 	for _, command := range []string{"apply -auto-approve", "plan -detailed-exitcode", "destroy -auto-approve"} {
 		if out, err := tf.Run(strings.Fields(command)...); err != nil {

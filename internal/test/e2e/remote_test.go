@@ -25,6 +25,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
 	"github.com/micacloud/mica/internal/client"
 	"github.com/micacloud/mica/internal/test/harness"
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
@@ -33,9 +34,7 @@ const laptopAddress = "127.0.0.9"
 
 func writePrivateFile(t *testing.T, path string, content []byte) string {
 	t.Helper()
-	if err := os.WriteFile(path, content, 0o600); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, os.WriteFile(path, content, 0o600))
 	return path
 }
 
@@ -65,9 +64,7 @@ func (m *Mica) clientProfile() (a adminapi.Access) {
 	if err == nil {
 		err = json.Unmarshal(b, &a)
 	}
-	if err != nil {
-		m.t.Fatal(err)
-	}
+	require.NoError(m.t, err)
 	return a
 }
 
@@ -119,9 +116,7 @@ func TestOwnCertificate(t *testing.T) {
 // serveLoopbackNames starts a DNS server that resolves every name to 127.0.0.1.
 func serveLoopbackNames(t *testing.T) (address string) {
 	conn, err := net.ListenPacket("udp", "127.0.0.1:0")
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	t.Cleanup(func() { conn.Close() })
 	go func() {
 		_ = dns.ActivateAndServe(nil, conn, dns.HandlerFunc(func(w dns.ResponseWriter, query *dns.Msg) {
@@ -170,18 +165,14 @@ func TestCertificateByACME(t *testing.T) {
 	restart("is valid until")
 	m.checkProfiles(t, "https://cloud.test:"+portOf(m.HTTPS))
 
-	if err := pebble.Process.Kill(); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, pebble.Process.Kill())
 	restart("is valid until") // from the cache
 }
 
 // startNginx runs nginx with the server block of the manual. Only addresses and file names are replaced.
 func (m *Mica) startNginx(t *testing.T, address, certificate string) {
 	page, err := os.ReadFile("../../../docs/how-to/remote-access.md")
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	_, block, _ := strings.Cut(string(page), "```nginx\n")
 	block, _, _ = strings.Cut(block, "```")
 	block = strings.NewReplacer("listen 443", "listen "+address, "127.0.0.1:8080", m.HTTP,
@@ -281,9 +272,7 @@ func TestSignInThrottlingBehindAProxy(t *testing.T) {
 		r, _ := http.NewRequestWithContext(t.Context(), http.MethodPost, "http://"+m.HTTP+"/console/session", strings.NewReader(body))
 		r.Header = http.Header{"X-Mica-Console": {"1"}, "X-Forwarded-For": {fmt.Sprint("127.0.1.", client)}, "X-Forwarded-Proto": {"https"}}
 		resp, err := http.DefaultClient.Do(r)
-		if err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, err)
 		resp.Body.Close()
 		return resp.StatusCode
 	}

@@ -13,6 +13,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/test/guestimg"
 	"github.com/micacloud/mica/internal/test/harness"
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
@@ -88,9 +89,7 @@ func saveDebianCloud(t *testing.T, saved string) {
 	}
 	outdated, _ := filepath.Glob(filepath.Join(filepath.Dir(saved), "saved-debian-*"))
 	for _, dir := range outdated {
-		if err := os.RemoveAll(dir); err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, os.RemoveAll(dir))
 	}
 
 	m.must("CreateLaunchTemplate", "LaunchTemplateName", "saved", "LaunchTemplateData.InstanceType", savedType)
@@ -104,9 +103,7 @@ func saveDebianCloud(t *testing.T, saved string) {
 	runProgram(t, "mkdir", saved+".new")
 	runProgram(t, "cp", "-a", filepath.Join(m.Dir, "data"), filepath.Join(m.Dir, "data.key"), saved+".new")
 	runProgram(t, "sync", "--file-system", saved+".new")
-	if err := os.Rename(saved+".new", saved); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, os.Rename(saved+".new", saved))
 }
 
 func runProgram(t testing.TB, name string, args ...string) string {

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
@@ -14,9 +15,7 @@ func TestSDKs(t *testing.T) {
 	testkit.Long(t, testkit.GroupClients)
 	testkit.NeedProgram(t, "node", "npm")
 	m, dir := Start(t, Options{Sim: true}), t.TempDir()
-	if err := os.CopyFS(dir, os.DirFS("testdata/sdk")); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, os.CopyFS(dir, os.DirFS("testdata/sdk")))
 	image := m.ImportTiny()
 	const trust = `{"Version": "2012-10-17", "Statement": [{"Effect": "Allow", "Action": "sts:AssumeRole", "Principal": {"Service": "ec2.amazonaws.com"}}]}`
 	for _, run := range []string{"go run .", "npm install --silent --ignore-scripts --no-audit && node main.mjs"} {

@@ -15,6 +15,7 @@ import (
 	"time"
 
 	"github.com/micacloud/mica/controlplane/services"
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
@@ -26,15 +27,11 @@ func TestEveryServiceByCLI(t *testing.T) {
 	flags := []string{"--issuer-reach", "127.0.0.1", "--listen-dns", testkit.FreeAddress(t), "--acme-directory", ca, "--acme-accept-terms"}
 	m, dir := Start(t, Options{Sim: true, Flags: flags}), t.TempDir()
 	block := bytes.Repeat([]byte{7}, 512<<10)
-	if err := os.WriteFile(filepath.Join(dir, "block"), block, 0o600); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, os.WriteFile(filepath.Join(dir, "block"), block, 0o600))
 	saved := "\ufeff" + strings.ReplaceAll(string(testkit.Certificate(t, "web.test")), "\n", "\r\n") // as an editor on Windows does
 	public, _, _ := strings.Cut(saved, "-----BEGIN PRIVATE")
 	for name, text := range map[string]string{"web.pem": saved, "clients.pem": public} {
-		if err := os.WriteFile(filepath.Join(dir, name), []byte(text), 0o600); err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, os.WriteFile(filepath.Join(dir, name), []byte(text), 0o600))
 	}
 	checksum := sha256.Sum256(block)
 
@@ -43,9 +40,7 @@ func TestEveryServiceByCLI(t *testing.T) {
 	browser := site.Client()
 	browser.CheckRedirect = func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse }
 	signedIn, err := browser.Get(site.URL + "/sign-in?client_id=cli")
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	signedIn.Body.Close()
 	_, token, _ := strings.Cut(strings.TrimSuffix(signedIn.Header.Get("Location"), "&state="), "id_token=")
 	refusal := m.Python(codes + `print(fails("UnauthorizedOperation", as_(sts.get_federation_token(Name="nobody")["Credentials"], "ec2").describe_vpcs).split()[-1])`)

@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"github.com/micacloud/mica/internal/test/harness"
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
@@ -45,9 +46,7 @@ func (m *Mica) sh(t *testing.T, id, command string) string {
 func (m *Mica) must(action string, params ...string) string {
 	m.t.Helper()
 	out, err := m.Call(action, params...)
-	if err != nil {
-		m.t.Fatal(err)
-	}
+	require.NoError(m.t, err)
 	return string(out)
 }
 

@@ -16,6 +16,7 @@ import (
 	"github.com/micacloud/mica/internal/client"
 	"github.com/micacloud/mica/internal/client/instancesnapshot"
 	"github.com/micacloud/mica/internal/test/harness"
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
@@ -329,9 +330,7 @@ func TestOutdatedRollbackPlan(t *testing.T) {
 	web := m.launchWeb()
 	m.checkCommand(true, []string{"snapshot", "web", "saved"})
 	plan, err := m.jobs().PlanRollback(t.Context(), web, "")
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 
 	m.checkCommand(true, []string{"rollback", "web", "--yes"})
 	root := m.disksOf(web)["/dev/xvda"].ID

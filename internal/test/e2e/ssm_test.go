@@ -13,6 +13,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
@@ -134,9 +135,7 @@ func checkSessions(t *testing.T, m *Mica, id, plugin string) {
 	opened := forward.Expect(`Port (\d+) opened for sessionId (\S+)\.`)
 	for range 2 { // both connections are open at once
 		conn, err := net.Dial("tcp", "localhost:"+opened[1])
-		if err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, err)
 		defer conn.Close()
 		_ = conn.SetDeadline(time.Now().Add(patience))
 		fmt.Fprint(conn, "SSH-2.0-test\r\n")

@@ -8,6 +8,7 @@ import (
 
 	"github.com/micacloud/mica/internal/crypto/vpnca"
 	"github.com/micacloud/mica/internal/test/guestimg"
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
@@ -27,19 +28,13 @@ func TestTerraformConfigurations(t *testing.T) {
 			t.Parallel() // the provider mostly waits
 			m := Start(t, Options{Sim: true, Flags: []string{"--sim-hosts", "6", "--throttle=false"}})
 			dir := t.TempDir()
-			if err := os.CopyFS(dir, os.DirFS(filepath.Join("testdata/configurations", entry.Name()))); err != nil {
-				t.Fatal(err)
-			}
-			if err := os.WriteFile(filepath.Join(dir, "web.pem"), testkit.Certificate(t, "web.test"), 0o600); err != nil {
-				t.Fatal(err)
-			}
+			require.NoError(t, os.CopyFS(dir, os.DirFS(filepath.Join("testdata/configurations", entry.Name()))))
+			require.NoError(t, os.WriteFile(filepath.Join(dir, "web.pem"), testkit.Certificate(t, "web.test"), 0o600))
 			ca, err := vpnca.New("ca.test")
 			if err == nil {
 				err = os.WriteFile(filepath.Join(dir, "ca.pem"), []byte(ca.Text()), 0o600)
 			}
-			if err != nil {
-				t.Fatal(err)
-			}
+			require.NoError(t, err)
 			ami := m.ImportTiny()
 			commands, _ := os.ReadFile(filepath.Join(dir, "operator.txt"))
 			for line := range strings.Lines(string(commands)) {

@@ -8,6 +8,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
@@ -22,12 +23,8 @@ func TestTerraform(t *testing.T) {
 	m := Start(t, Options{Sim: true, Flags: []string{"--sim-hosts", "12"}})
 	ami := m.ImportTiny()
 	dir := t.TempDir()
-	if err := os.CopyFS(dir, os.DirFS("testdata/terraform")); err != nil {
-		t.Fatal(err)
-	}
-	if err := os.WriteFile(filepath.Join(dir, "web.pem"), testkit.Certificate(t, "web.test"), 0o600); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, os.CopyFS(dir, os.DirFS("testdata/terraform")))
+	require.NoError(t, os.WriteFile(filepath.Join(dir, "web.pem"), testkit.Certificate(t, "web.test"), 0o600))
 	tf := testkit.NewTerraform(t, dir, append(os.Environ(), "AWS_ACCESS_KEY_ID="+AccessKey, "AWS_SECRET_ACCESS_KEY="+SecretKey, "AWS_REGION="+Region,
 		"AWS_CONFIG_FILE="+filepath.Join(dir, "none"), "TF_VAR_endpoint=http://"+m.HTTP, "TF_VAR_image="+ami))
 	run := func(args ...string) string {

@@ -14,6 +14,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
@@ -80,9 +81,7 @@ func TestPeopleAreNotified(t *testing.T) {
 	site := httptest.NewServer(b)
 	defer site.Close()
 	l, err := net.Listen("tcp", "127.0.0.1:0")
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	defer l.Close()
 	go b.serveMail(l)
 	defer b.with(func() { t.Log(b.text) })

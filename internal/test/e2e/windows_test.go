@@ -16,6 +16,7 @@ import (
 	"testing"
 
 	"github.com/micacloud/mica/internal/test/guestimg"
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
@@ -48,9 +49,7 @@ func windowsOVA(t *testing.T, system string) string {
 	// One partition, because the guest waits for /dev/sda1, and Linux may name either disk sda.
 	copy(data[446:], "\x00\x00\x00\x00\x83\x00\x00\x00\x00\x08\x00\x00\x00\x08\x00\x00")
 	copy(data[510:], "\x55\xaa")
-	if err := os.WriteFile(filepath.Join(dir, "data.raw"), data, 0o600); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, os.WriteFile(filepath.Join(dir, "data.raw"), data, 0o600))
 	build := exec.Command("sh", "-ec", `printf %s "$1" > server.ovf
 		qemu-img convert -f raw -O vmdk -o subformat=streamOptimized data.raw data.vmdk
 		qemu-img convert -f qcow2 -O vmdk -o subformat=streamOptimized "$0" system.vmdk
@@ -67,18 +66,14 @@ func passwordBlock(t *testing.T, key *rsa.PublicKey, password string) string {
 	t.Helper()
 	//lint:ignore SA1019 EC2 defines the padding
 	encrypted, err := rsa.EncryptPKCS1v15(rand.Reader, key, []byte(password))
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	return "Password: <Password>\r\n" + base64.StdEncoding.EncodeToString(encrypted) + "\r\n</Password>\r\n"
 }
 
 func writePEM(t *testing.T, block *pem.Block) string {
 	t.Helper()
 	file := filepath.Join(t.TempDir(), "key.pem")
-	if err := os.WriteFile(file, pem.EncodeToMemory(block), 0o600); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, os.WriteFile(file, pem.EncodeToMemory(block), 0o600))
 	return file
 }
 
@@ -89,9 +84,7 @@ func (m *Mica) createRSAKey(t *testing.T) (*rsa.PrivateKey, string) {
 	m.MustAWS(&pair, "ec2", "create-key-pair", "--key-name", "windows")
 	block, _ := pem.Decode([]byte(pair.KeyMaterial))
 	key, err := x509.ParsePKCS1PrivateKey(block.Bytes)
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	return key, writePEM(t, block)
 }
 

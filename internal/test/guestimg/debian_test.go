@@ -7,6 +7,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
@@ -66,9 +67,7 @@ func TestDebianBootsAndUpgrades(t *testing.T) {
 			run("debugfs", "-R", "dump /boot/"+f[5]+" "+file(kind), root)
 		}
 	}
-	if err := os.WriteFile(file("script"), []byte(upgrade+strings.Repeat("\n", 4096-len(upgrade)%512)), 0o600); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, os.WriteFile(file("script"), []byte(upgrade+strings.Repeat("\n", 4096-len(upgrade)%512)), 0o600))
 	g := bootDisk(t, "raw", file("disk"), "-m", "512", "-kernel", file("vmlinuz"), "-initrd", file("initrd.img"),
 		"-append", `root=LABEL=rootfs ro console=ttyS0 net.ifnames=0 norandmaps systemd.run="/bin/sh /dev/disk/by-id/virtio-script" systemd.run_success_action=poweroff systemd.run_failure_action=poweroff`,
 		"-drive", "if=none,id=s,format=raw,readonly=on,file="+file("script"), "-device", "virtio-blk-pci,drive=s,serial=script",
@@ -76,9 +75,7 @@ func TestDebianBootsAndUpgrades(t *testing.T) {
 	g.waitFor("MICA-TEST: plug")
 	g.command("netdev_add", `{"type":"user","id":"second","net":"10.0.9.0/24"}`)
 	g.command("device_add", `{"driver":"virtio-net-pci","netdev":"second","bus":"slot9","id":"second"}`)
-	if err := <-g.ended; err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, <-g.ended)
 	g.ended <- nil
 	if !strings.Contains(g.said(), "MICA-TEST: upgraded") {
 		t.Fatal("the upgrade failed")

@@ -12,6 +12,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
@@ -48,9 +49,7 @@ func bootDisk(t *testing.T, format, disk string, more ...string) *guest {
 		"-object", "rng-random,id=r,filename=/dev/urandom", "-device", "virtio-rng-pci,rng=r",
 		"-serial", "file:" + g.console, "-qmp", "unix:" + g.monitor + ",server=on,wait=off"}, more...)...)
 	cmd.Stderr = os.Stderr
-	if err := cmd.Start(); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, cmd.Start())
 	exited := make(chan struct{})
 	go func() { g.ended <- cmd.Wait(); close(exited) }()
 	t.Cleanup(func() {
@@ -77,9 +76,7 @@ func (g *guest) waitFor(marker string) {
 func (g *guest) command(name string, arguments ...string) {
 	g.t.Helper()
 	conn, err := net.Dial("unix", g.monitor)
-	if err != nil {
-		g.t.Fatal(err)
-	}
+	require.NoError(g.t, err)
 	defer conn.Close()
 	answers := bufio.NewReader(conn)
 	for _, c := range []string{"", "qmp_capabilities", name} {
@@ -135,9 +132,7 @@ func TestTinyHasWrittenWhatItSays(t *testing.T) {
 	g := boot(t, Tiny(t), "-D", trace, "-trace", "virtio_blk_handle_write", "-trace", "qcow2_cache_flush")
 	g.waitFor("MICA-TINY: disk boots=1")
 	out, err := os.ReadFile(trace)
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	written, flushed := strings.LastIndex(string(out), "virtio_blk_handle_write"), strings.LastIndex(string(out), "qcow2_cache_flush")
 	if written < 0 || flushed < written {
 		t.Errorf("the guest counts, and its last write is not flushed:\n%s", out)

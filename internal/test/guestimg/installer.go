@@ -8,6 +8,7 @@ import (
 	"sync"
 	"testing"
 
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
@@ -33,9 +34,7 @@ func DataISO(t testing.TB, content string) string {
 	t.Helper()
 	testkit.NeedProgram(t, "xorriso")
 	dir, iso := t.TempDir(), filepath.Join(t.TempDir(), "drivers.iso")
-	if err := os.WriteFile(filepath.Join(dir, "hello"), []byte(content), 0o644); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, os.WriteFile(filepath.Join(dir, "hello"), []byte(content), 0o644))
 	if out, err := exec.Command("xorriso", "-as", "mkisofs", "-quiet", "-r", "-o", iso, dir).CombinedOutput(); err != nil {
 		t.Fatalf("xorriso: %v\n%s", err, out)
 	}

@@ -13,6 +13,7 @@ import (
 
 	"github.com/micacloud/mica/internal/aws/apierr"
 	"github.com/micacloud/mica/internal/client"
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 // Client returns a client that never repeats a request, so that a test sees every failure.
@@ -26,9 +27,7 @@ func Client(web *http.Client, endpoint, region, accessKey, secret string) *clien
 func Must[Out any](t testing.TB, c *client.Client, in client.Request[Out]) Out {
 	t.Helper()
 	out, err := client.Do(context.Background(), c, in)
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	return out
 }
 

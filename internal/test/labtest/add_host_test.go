@@ -12,6 +12,7 @@ import (
 	"github.com/micacloud/mica/deploy/lab"
 	"github.com/micacloud/mica/internal/test/guestimg"
 	"github.com/micacloud/mica/internal/test/harness"
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
@@ -21,15 +22,15 @@ func TestAddHostToASingleMachine(t *testing.T) {
 	testkit.Long(t, testkit.GroupLab)
 	need(t)
 	c := new(cluster)
-	t.Cleanup(func() { must(t, c.end()) })
-	must(t, c.raiseEmpty(t, 2, time.Minute, func(s *lab.Spec) { s.Servers, s.Shared = 1, false }))
+	t.Cleanup(func() { require.NoError(t, c.end()) })
+	require.NoError(t, c.raiseEmpty(t, 2, time.Minute, func(s *lab.Spec) { s.Servers, s.Shared = 1, false }))
 	address := c.Spec.Nodes()[1].Address.String() // of h1
 	c.replaceAgent(t, "h1", "up", "--region", region, "--zones", "a", "--public-pool", c.Spec.Pool().String(),
 		"--listen-http", address+":8080", "--root-access-key", accessKey, "--root-secret-key", secretKey)
 	mica := func(args ...string) string {
 		t.Helper()
 		out, err := c.Mica(t.Context(), "h1", append(args, c.ownDirs("h1")...)...)
-		must(t, err)
+		require.NoError(t, err)
 		return strings.TrimSpace(out)
 	}
 	c.awaitAnswer(t, "<vpcId>", "DescribeVpcs")
@@ -57,14 +58,14 @@ func (c *cluster) ownDirs(node string) []string {
 // replaceAgent stops a host's agent, and runs another mica command on that host until the test ends.
 func (c *cluster) replaceAgent(t *testing.T, node string, args ...string) {
 	t.Helper()
-	must(t, c.Hold(node, "agent"))
-	must(t, c.Kill(node, "agent"))
+	require.NoError(t, c.Hold(node, "agent"))
+	require.NoError(t, c.Kill(node, "agent"))
 	argv := append(append([]string{c.Spec.Binary}, args...), "--accel", c.Spec.Accel)
 	cmd, err := c.Command(context.Background(), node, append(argv, c.ownDirs(node)...)...)
-	must(t, err)
+	require.NoError(t, err)
 	log := filepath.Join(c.tmp, node+".log")
 	p, err := harness.Start(cmd, log)
-	must(t, err)
+	require.NoError(t, err)
 	t.Cleanup(func() {
 		_ = p.End(syscall.SIGKILL, deadline) // this ends only nsenter; the command ends with its node
 		if t.Failed() {

@@ -8,6 +8,7 @@ import (
 
 	"github.com/micacloud/mica/deploy/lab"
 	"github.com/micacloud/mica/internal/test/guestimg"
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
@@ -18,9 +19,9 @@ func TestARM64Guest(t *testing.T) {
 	testkit.NeedProgram(t, "qemu-system-aarch64")
 	armImage, x86Image := guestimg.TinyARM64(t), guestimg.Tiny(t)
 	c := new(cluster)
-	t.Cleanup(func() { must(t, c.end()) })
+	t.Cleanup(func() { require.NoError(t, c.end()) })
 	c.logsOf(t)
-	must(t, c.raiseEmpty(t, 3, time.Minute, func(s *lab.Spec) {
+	require.NoError(t, c.raiseEmpty(t, 3, time.Minute, func(s *lab.Spec) {
 		arm := []string{"--guest-arch", "arm64", "--accel", "auto"}
 		s.Servers, s.NodeFlags = 1, map[string][]string{"h2": arm, "h3": arm}
 	}))
@@ -53,9 +54,9 @@ func TestARM64Guest(t *testing.T) {
 	}
 	to := map[string]string{"h2": "h3", "h3": "h2"}[g.Host]
 	connection := echo(t, g.Address)
-	must(t, connection.say())
+	require.NoError(t, connection.say())
 	c.migrate(t, g.ID, to)
-	must(t, connection.say())
+	require.NoError(t, connection.say())
 	testkit.Wait(t, deadline, "the guest to be only on "+to, func() bool { return c.onlyOn(t, g.ID) == to })
 
 	t.Log("it hibernates and resumes")
@@ -67,7 +68,7 @@ func TestARM64Guest(t *testing.T) {
 	g.prints(t, "echo 3 > /proc/sys/vm/drop_caches; cat /run/memory /cd/hello", "remembered\non-the-cd")
 
 	t.Log("it stops at the power button, and starts with its volumes")
-	must(t, c.stopAndStart(t, g.ID))
+	require.NoError(t, c.stopAndStart(t, g.ID))
 	if said := c.consoleOf(g); !strings.Contains(said, "MICA-TINY: power button") {
 		t.Errorf("the guest did not notice the power button:\n%s", said)
 	}
@@ -106,7 +107,7 @@ func (c *cluster) awaitText(t *testing.T, want, action string, params ...string)
 func (c *cluster) importFile(t *testing.T, file string, flags ...string) string {
 	t.Helper()
 	ami, err := c.Mica(t.Context(), "s1", append([]string{"image", "import", file}, flags...)...)
-	must(t, err)
+	require.NoError(t, err)
 	return strings.TrimSpace(ami)
 }
 

@@ -12,6 +12,7 @@ import (
 
 	"github.com/micacloud/mica/deploy/lab"
 	"github.com/micacloud/mica/internal/test/guestimg"
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
@@ -39,11 +40,11 @@ func TestBGP(t *testing.T) {
 	t.Logf("the router had the new route %v after the new host had the address (the bar is 1s)", took)
 	l.answersTheRouter(t, g)
 
-	must(t, l.Hold(to, "agent"))
-	must(t, l.Kill(to, "agent"))
+	require.NoError(t, l.Hold(to, "agent"))
+	require.NoError(t, l.Kill(to, "agent"))
 	testkit.Wait(t, deadline, "the agent to end", func() bool { return l.pid(to, "agent") == 0 })
 	l.answersTheRouter(t, g)
-	must(t, l.Release(to, "agent"))
+	require.NoError(t, l.Release(to, "agent"))
 	testkit.Wait(t, deadline, "the new agent to find its BIRD", func() bool {
 		out, _ := l.Mica(t.Context(), "s1", "explain", "instance", g.ID) // it fails while the host is away
 		return strings.Contains(out, "namespace") && l.established(t, to)
@@ -72,15 +73,15 @@ func newBGPLab(t *testing.T) bgpLab {
 		s.NodeFlags = map[string][]string{"h1": flags, "h2": flags}
 	})
 	l.logsOf(t)
-	must(t, err)
+	require.NoError(t, err)
 	config := fmt.Sprintf("router id %s;\nprotocol device {}\nprotocol kernel { ipv4 { export all; }; }\n", l.router)
 	for _, h := range []string{"h1", "h2"} {
 		config += fmt.Sprintf("protocol bgp %s { local as 64513; neighbor %s as 64512; ipv4 { import all; export none; }; }\n", h, l.address(h))
 	}
-	must(t, os.WriteFile(filepath.Join(l.tmp, "router.conf"), []byte(config), 0o644))
+	require.NoError(t, os.WriteFile(filepath.Join(l.tmp, "router.conf"), []byte(config), 0o644))
 	l.shell(t, lab.Switch, fmt.Sprintf("ip addr add %s/24 dev br0 && bird -c %s/router.conf -s %[2]s/router.ctl", l.router, l.tmp))
 	ami, err := l.Mica(t.Context(), "s1", "image", "import", guestimg.Tiny(t), "--name", "tiny", "--root-size", "1")
-	must(t, err)
+	require.NoError(t, err)
 	l.ami = strings.TrimSpace(ami)
 	l.group = member(l.ask(t, "CreateSecurityGroup", "GroupName", "lab", "GroupDescription", "all"), "groupId")
 	l.ask(t, "AuthorizeSecurityGroupIngress", "GroupId", l.group, "IpProtocol", "-1", "CidrIp", "0.0.0.0/0")
@@ -126,7 +127,7 @@ func (l bgpLab) answersTheRouter(t *testing.T, g guest) {
 func (l bgpLab) leavesWithItsOwnAddress(t *testing.T, g guest) {
 	t.Helper()
 	machine, err := net.ListenTCP("tcp4", &net.TCPAddr{IP: l.router.Prev().AsSlice()})
-	must(t, err)
+	require.NoError(t, err)
 	defer machine.Close()
 	var sh net.Conn
 	testkit.Wait(t, deadline, "the guest's shell", func() bool {
@@ -135,10 +136,10 @@ func (l bgpLab) leavesWithItsOwnAddress(t *testing.T, g guest) {
 	})
 	defer sh.Close()
 	_, err = fmt.Fprintf(sh, "nc %s </dev/null\n", strings.Replace(machine.Addr().String(), ":", " ", 1))
-	must(t, err)
-	must(t, machine.SetDeadline(time.Now().Add(deadline)))
+	require.NoError(t, err)
+	require.NoError(t, machine.SetDeadline(time.Now().Add(deadline)))
 	c, err := machine.Accept()
-	must(t, err)
+	require.NoError(t, err)
 	defer c.Close()
 	if !strings.HasPrefix(c.RemoteAddr().String(), g.Address+":") {
 		t.Errorf("the guest with the address %s came from %s", g.Address, c.RemoteAddr())
@@ -156,7 +157,7 @@ func (l bgpLab) watchRoutes(t *testing.T, node string) func(route string) time.T
 				if stamp, change, _ := strings.Cut(line, "] "); strings.HasPrefix(change, route) {
 					var err error
 					at, err = time.Parse("[2006-01-02T15:04:05.999999", stamp)
-					must(t, err)
+					require.NoError(t, err)
 					return true
 				}
 			}

@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"github.com/micacloud/mica/internal/test/guestimg"
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
@@ -17,7 +18,7 @@ func TestMigrateWithACD(t *testing.T) {
 	c, _ := apart(t)
 	imported := func(args ...string) string {
 		out, err := c.Mica(t.Context(), "s1", append([]string{"image", "import"}, args...)...)
-		must(t, err)
+		require.NoError(t, err)
 		return strings.TrimSpace(out)
 	}
 	ami, cd := imported(disk, "--name", "generic", "--root-size", "1"), imported(iso)

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/micacloud/mica/deploy/lab"
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
@@ -17,14 +18,14 @@ func TestVolumesInCeph(t *testing.T) {
 	testkit.Long(t, testkit.GroupStorage)
 	need(t)
 	c, config := new(cluster), ""
-	t.Cleanup(func() { must(t, c.end()) })
+	t.Cleanup(func() { require.NoError(t, c.end()) })
 	err := c.raise(t, 2, 20*time.Second, func(s *lab.Spec) {
 		config, c.beforeGuests = testkit.Ceph(t, s.Underlay().Addr().Next().String()) // this machine, as the nodes reach it
 		flags := []string{"--ceph-pool", "volumes", "--ceph-config", config, "--snapshots", filepath.Join(c.tmp, "snapshots")}
 		s.NodeFlags = map[string][]string{"h1": flags, "h2": flags}
 	})
 	c.logsOf(t)
-	must(t, err)
+	require.NoError(t, err)
 	g, other := c.Guests[0], c.Guests[1]
 	zone := member(c.ask(t, "DescribeInstances", "InstanceId.1", g.ID), "availabilityZone")
 	var l *ledger
@@ -51,7 +52,7 @@ func TestVolumesInCeph(t *testing.T) {
 	l.attach(t, g)
 	l.whileWriting(g, func() { c.moves(t, g) })
 	l.put(g, l.some())
-	must(t, c.PowerOff(t.Context(), g.Host))
+	require.NoError(t, c.PowerOff(t.Context(), g.Host))
 	now := c.settled(t, g.ID)
 	if now.Host == g.Host {
 		t.Fatalf("the guest is on %s, which has no power", now.Host)

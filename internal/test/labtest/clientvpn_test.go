@@ -21,6 +21,7 @@ import (
 	"github.com/micacloud/mica/internal/crypto/vpnca"
 	"github.com/micacloud/mica/internal/test/guestimg"
 	"github.com/micacloud/mica/internal/test/harness"
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 	"github.com/micacloud/mica/netplane/kernel/netns"
 )
@@ -66,7 +67,7 @@ func TestClientVPN(t *testing.T) {
 		})
 	})
 	step("the host is lost", func() {
-		must(t, s.PowerOff(t.Context(), s.serverHost(t)))
+		require.NoError(t, s.PowerOff(t.Context(), s.serverHost(t)))
 		laptop.echo(t, s.guest)
 	})
 	step("the connection is terminated", func() {
@@ -93,9 +94,9 @@ const vpnVPC = "10.20.0.0/16"
 
 func newVPNSite(t *testing.T) *vpnSite {
 	s := &vpnSite{cluster: new(cluster)}
-	t.Cleanup(func() { must(t, s.end()) })
+	t.Cleanup(func() { require.NoError(t, s.end()) })
 	s.logsOf(t)
-	must(t, s.raiseEmpty(t, 2, 20*time.Second, func(spec *lab.Spec) { spec.Servers = 1 }))
+	require.NoError(t, s.raiseEmpty(t, 2, 20*time.Second, func(spec *lab.Spec) { spec.Servers = 1 }))
 	testkit.Wait(t, deadline, "both hosts", func() bool {
 		out, _ := s.Mica(t.Context(), "s1", "cluster", "status")
 		return strings.Contains(out, "2 of 2 hosts are up")
@@ -124,7 +125,7 @@ func newVPNSite(t *testing.T) *vpnSite {
 func (s *vpnSite) mica(t *testing.T, args ...string) string {
 	t.Helper()
 	out, err := s.Mica(t.Context(), "s1", args...)
-	must(t, err)
+	require.NoError(t, err)
 	return out
 }
 
@@ -137,7 +138,7 @@ func (s *vpnSite) change(t *testing.T, action string, params ...string) string {
 func (s *vpnSite) callJSON(t *testing.T, service, target, body string) string {
 	t.Helper()
 	response, err := harness.JSON(service, target, body).Call(t.Context(), s.api(s.Spec.Nodes()[0].Name))
-	must(t, err)
+	require.NoError(t, err)
 	return response
 }
 
@@ -175,7 +176,7 @@ func (s *vpnSite) groupsApply(t *testing.T, laptop *vpnDevice) {
 func (s *vpnSite) unprivileged(t *testing.T) {
 	_, pid := s.server(t)
 	status, err := os.ReadFile(fmt.Sprintf("/proc/%d/status", pid))
-	must(t, err)
+	require.NoError(t, err)
 	for _, want := range []string{`Uid:(\t[1-9]\d*){4}\n`, `CapPrm:\t0+\n`, `NoNewPrivs:\t1`} {
 		if !regexp.MustCompile(want).Match(status) {
 			t.Errorf("OpenVPN's status lacks %q:\n%s", want, status)
@@ -189,11 +190,11 @@ func (s *vpnSite) unprivileged(t *testing.T) {
 func (s *vpnSite) withoutAgent(t *testing.T, laptop *vpnDevice, open net.Conn) {
 	host, pid := s.server(t)
 	before := member(s.change(t, "DescribeClientVpnConnections"), "connectionId")
-	must(t, s.Hold(host, "agent"))
-	must(t, s.Kill(host, "agent"))
-	must(t, echoes(open, time.Minute))
+	require.NoError(t, s.Hold(host, "agent"))
+	require.NoError(t, s.Kill(host, "agent"))
+	require.NoError(t, echoes(open, time.Minute))
 	laptop.echo(t, s.guest).Close()
-	must(t, s.Release(host, "agent"))
+	require.NoError(t, s.Release(host, "agent"))
 	after := s.change(t, "DescribeClientVpnConnections") // it is repeated until the new agent answers
 	if !strings.Contains(after, before) || !strings.Contains(after, "<code>active</code>") || !strings.Contains(after, "<commonName>laptop<") {
 		t.Errorf("the connection %s after the agent's restart: %s", before, after)
@@ -201,18 +202,18 @@ func (s *vpnSite) withoutAgent(t *testing.T, laptop *vpnDevice, open net.Conn) {
 	if _, now := s.server(t); now != pid {
 		t.Errorf("OpenVPN was process %d, and is %d", pid, now)
 	}
-	must(t, echoes(open, time.Minute))
+	require.NoError(t, echoes(open, time.Minute))
 }
 
 func (s *vpnSite) keptApart(t *testing.T, laptop, phone *vpnDevice, profile string) {
 	phone.connect(t, profile, "Initialization Sequence Completed")
 	var clients []struct{ Addresses []string }
-	must(t, json.Unmarshal([]byte(s.mica(t, "vpn", "ls", "--json")), &clients))
+	require.NoError(t, json.Unmarshal([]byte(s.mica(t, "vpn", "ls", "--json")), &clients))
 	if len(clients) != 2 || len(clients[1].Addresses) != 1 {
 		t.Fatalf("mica vpn ls: %+v", clients)
 	}
 	var listener net.Listener
-	must(t, netns.In(phone.namespace, func() (err error) { listener, err = net.Listen("tcp4", ":2000"); return err }))
+	require.NoError(t, netns.In(phone.namespace, func() (err error) { listener, err = net.Listen("tcp4", ":2000"); return err }))
 	defer listener.Close()
 	phone.reach(t, clients[1].Addresses[0]+":2000").Close()
 	for _, to := range []string{clients[1].Addresses[0] + ":2000", "169.254.169.254:80"} {
@@ -221,7 +222,7 @@ func (s *vpnSite) keptApart(t *testing.T, laptop, phone *vpnDevice, profile stri
 }
 
 func (s *vpnSite) ruleRevoked(t *testing.T, laptop *vpnDevice, open net.Conn) {
-	must(t, echoes(open, time.Minute))
+	require.NoError(t, echoes(open, time.Minute))
 	s.change(t, "RevokeClientVpnIngress", "TargetNetworkCidr", vpnVPC, "RevokeAllGroups", "true")
 	testkit.Wait(t, deadline, "the open connection to stop", func() bool { return echoes(open, 3*time.Second) != nil })
 	laptop.cannotReach(t, s.guest+":7")
@@ -243,7 +244,7 @@ func (s *vpnSite) certificatesRefused(t *testing.T, laptop, phone *vpnDevice, pr
 	refused := func(reason string) {
 		testkit.Wait(t, deadline, "the server to say: "+reason, func() bool {
 			c, err := s.Command(t.Context(), s.serverHost(t), "sh", "-c", "cat /run/mica/vpns/*/messages")
-			must(t, err)
+			require.NoError(t, err)
 			out, _ := c.Output() // the file is replaced when OpenVPN restarts
 			return bytes.Contains(out, []byte(reason))
 		})
@@ -257,9 +258,9 @@ func (s *vpnSite) certificatesRefused(t *testing.T, laptop, phone *vpnDevice, pr
 	laptop.echo(t, s.guest).Close()
 
 	stranger, err := vpnca.New("another CA")
-	must(t, err)
+	require.NoError(t, err)
 	certificate, err := stranger.Client("laptop")
-	must(t, err)
+	require.NoError(t, err)
 	configuration, _, _ := strings.Cut(profile, "<cert>")
 	phone.connect(t, vpnca.Profile(configuration, certificate), "Initial packet from")
 	refused("unable to get local issuer certificate")
@@ -274,21 +275,21 @@ type vpnDevice struct {
 func (s *vpnSite) device(t *testing.T, n int) *vpnDevice {
 	port := "client" + strconv.Itoa(n)
 	d := &vpnDevice{namespace: s.Spec.Name + "-" + port, dir: t.TempDir(), stop: func() {}}
-	must(t, netns.Create(d.namespace))
+	require.NoError(t, netns.Create(d.namespace))
 	t.Cleanup(func() {
 		d.stop()
 		if t.Failed() {
 			t.Logf("%s:\n%s", port, d.log())
 		}
-		must(t, netns.Delete(d.namespace))
+		require.NoError(t, netns.Delete(d.namespace))
 	})
 	switchInit, err := os.ReadFile(filepath.Join(s.Dir, lab.Switch, "init.pid"))
-	must(t, err)
+	require.NoError(t, err)
 	pid := strings.TrimSpace(string(switchInit))
 	address := s.Spec.Range.Addr().As4()
 	address[3] += byte(2 + n) // between the machine and the servers
 	d.run(t, "ip", "link", "add", "eth0", "type", "veth", "peer", "name", port, "netns", pid)
-	must(t, exec.Command("nsenter", "--target", pid, "--net", "ip", "link", "set", port, "master", "br0", "up").Run())
+	require.NoError(t, exec.Command("nsenter", "--target", pid, "--net", "ip", "link", "set", port, "master", "br0", "up").Run())
 	d.run(t, "ip", "address", "add", fmt.Sprint(net.IP(address[:]), "/", s.Spec.Range.Bits()), "dev", "eth0")
 	d.run(t, "ip", "link", "set", "eth0", "up")
 	d.run(t, "ip", "link", "set", "lo", "up")
@@ -316,13 +317,13 @@ func (d *vpnDevice) await(t *testing.T, message string) {
 func (d *vpnDevice) connect(t *testing.T, profile, message string) {
 	t.Helper()
 	d.stop()
-	must(t, os.WriteFile(filepath.Join(d.dir, "client.ovpn"), []byte(profile), 0o600))
+	require.NoError(t, os.WriteFile(filepath.Join(d.dir, "client.ovpn"), []byte(profile), 0o600))
 	log, err := os.Create(filepath.Join(d.dir, "log"))
-	must(t, err)
+	require.NoError(t, err)
 	defer log.Close()
 	c := exec.Command("ip", "netns", "exec", d.namespace, "openvpn", "--config", filepath.Join(d.dir, "client.ovpn"))
 	c.Stdout, c.Stderr = log, log
-	must(t, c.Start())
+	require.NoError(t, c.Start())
 	d.stop = func() {
 		_ = c.Process.Signal(syscall.SIGTERM) // it may have ended
 		_ = c.Wait()
@@ -357,7 +358,7 @@ func (d *vpnDevice) cannotReach(t *testing.T, to string) {
 func (d *vpnDevice) echo(t *testing.T, guest string) net.Conn {
 	t.Helper()
 	conn := d.reach(t, guest+":7")
-	must(t, echoes(conn, time.Minute))
+	require.NoError(t, echoes(conn, time.Minute))
 	return conn
 }
 

@@ -7,6 +7,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
@@ -21,16 +22,12 @@ func TestWrongClock(t *testing.T) {
 	const wrong = "s2"
 	clock := func(offset string) {
 		t.Helper()
-		if err := c.PowerOff(t.Context(), wrong); err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, c.PowerOff(t.Context(), wrong))
 		c.Spec.NodeFlags = nil
 		if offset != "" {
 			c.Spec.NodeFlags = map[string][]string{wrong: {"--clock-offset", offset}}
 		}
-		if err := c.PowerOn(t.Context(), wrong); err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, c.PowerOn(t.Context(), wrong))
 	}
 	t.Cleanup(func() {
 		if c.Spec.NodeFlags != nil {

@@ -24,6 +24,7 @@ import (
 	"github.com/micacloud/mica/internal/client"
 	"github.com/micacloud/mica/internal/test/guestimg"
 	"github.com/micacloud/mica/internal/test/harness"
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
@@ -277,9 +278,7 @@ func (c *cluster) processes(t testing.TB, id string) map[string][]int {
 			continue
 		}
 		all, err := c.Processes(n.Name)
-		if err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, err)
 		for _, p := range all {
 			if p.Guest == id {
 				out[n.Name] = append(out[n.Name], p.Pid)

@@ -11,6 +11,7 @@ import (
 	"github.com/micacloud/mica/deploy/lab"
 	"github.com/micacloud/mica/hostagent/host/topology"
 	"github.com/micacloud/mica/internal/guest/cpuset"
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
@@ -35,22 +36,16 @@ func TestDedicatedGuestMigrates(t *testing.T) {
 		s.Servers, s.Shared = 1, false
 		s.NodeFlags = map[string][]string{"h1": {"--dedicated-cpus", cores["h1"].String()}, "h2": {"--dedicated-cpus", cores["h2"].String()}}
 		types := "types: [{name: d1.tiny, vcpus: 1, memory_mib: 128, dedicated: true}]\n"
-		if err := os.WriteFile(filepath.Join(c.tmp, "types.yaml"), []byte(types), 0o644); err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, os.WriteFile(filepath.Join(c.tmp, "types.yaml"), []byte(types), 0o644))
 	})
 	c.logsOf(t)
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	out := c.ask(t, "RunInstances", "ImageId", c.ami, "InstanceType", "d1.tiny", "MinCount", "1", "MaxCount", "1",
 		"SecurityGroupId.1", c.group, "ClientToken", t.Name())
 	g := c.settled(t, ids(out)[0])
 	wantPinned(t, g, cores[g.Host][0])
 	connection, there := echo(t, g.Address), c.other(g.Host)
-	if err := connection.say(); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, connection.say())
 	c.migrate(t, g.ID, there)
 	testkit.Wait(t, deadline, "the guest to be only on "+there, func() bool { return c.onlyOn(t, g.ID) == there })
 	if err := connection.say(); err != nil {

@@ -4,6 +4,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
@@ -15,7 +16,7 @@ func TestMigrateWithCPUModel(t *testing.T) {
 	set := func(args ...string) {
 		t.Helper()
 		out, err := c.Mica(t.Context(), c.lead(t), append([]string{"host", "cpu-model", "set", c.Spec.Region + "a"}, args...)...)
-		must(t, err)
+		require.NoError(t, err)
 		t.Log(out)
 	}
 	set("Nehalem", "--feature", "aes")

@@ -12,13 +12,14 @@ import (
 
 	"github.com/micacloud/mica/deploy/lab"
 	"github.com/micacloud/mica/internal/test/harness"
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
 // daemons returns the IDs of a host's HAProxy, OpenVPN and BIRD processes, by program.
 func (c *cluster) daemons(t *testing.T, host string) map[string][]int {
 	all, err := c.Processes(host)
-	must(t, err)
+	require.NoError(t, err)
 
 	out := map[string][]int{}
 	for _, p := range all {
@@ -36,14 +37,14 @@ func TestDaemonsAreAdoptedAfterAnUpgrade(t *testing.T) {
 	need(t)
 	testkit.NeedProgram(t, "haproxy", "openvpn", "setpriv", "bird")
 	old, err := harness.Released(t.Context(), "9240f03")
-	must(t, err)
+	require.NoError(t, err)
 	link := filepath.Join(t.TempDir(), "mica")
-	must(t, os.Symlink(old, link))
+	require.NoError(t, os.Symlink(old, link))
 
 	s := &vpnSite{cluster: new(cluster)}
-	t.Cleanup(func() { must(t, s.end()) })
+	t.Cleanup(func() { require.NoError(t, s.end()) })
 	s.logsOf(t)
-	must(t, s.raiseEmpty(t, 1, time.Minute, func(spec *lab.Spec) {
+	require.NoError(t, s.raiseEmpty(t, 1, time.Minute, func(spec *lab.Spec) {
 		spec.Servers, spec.Binary = 1, link
 		spec.NodeFlags = map[string][]string{"h1": {"--bgp-as", "64512", "--bgp-peer", spec.Range.Addr().Next().Next().String() + "=64513"}}
 	}))
@@ -60,30 +61,35 @@ func TestDaemonsAreAdoptedAfterAnUpgrade(t *testing.T) {
 	}
 	listen("80")
 	s.mica(t, "vpn", "add", "laptop", "--subnet", subnet, "--output", "-")
+
+	// The balancer has two nodes, each with a master and a worker.
 	var before map[string][]int
 	testkit.Wait(t, deadline, "the three daemons", func() bool {
+		active := member(s.ask(t, "elasticloadbalancing:DescribeLoadBalancers"), "Code") == "active"
 		before = s.daemons(t, "h1")
-		return len(before["haproxy"]) == 2 && len(before["openvpn"]) == 1 && len(before["bird"]) == 1 // HAProxy has a worker
+		return active && len(before["haproxy"]) == 4 && len(before["openvpn"]) == 1 && len(before["bird"]) == 1
 	})
 
 	today, err := harness.Shared()
-	must(t, errors.Join(err, os.Remove(link), os.Symlink(today, link), s.Restart(t.Context(), "s1", "server")))
-	must(t, s.Restart(t.Context(), "h1", "agent"))
+	require.NoError(t, errors.Join(err, os.Remove(link), os.Symlink(today, link), s.Restart(t.Context(), "s1", "server")))
+	require.NoError(t, s.Restart(t.Context(), "h1", "agent"))
 
-	// A new worker under the old master shows that the new agent controls it.
+	// New workers under the old masters show that the new agent controls them.
 	listen("81")
 	var after map[string][]int
+	kept := func() int {
+		return len(slices.DeleteFunc(slices.Clone(after["haproxy"]), func(pid int) bool { return !slices.Contains(before["haproxy"], pid) }))
+	}
 	testkit.Wait(t, deadline, "HAProxy to reload", func() bool {
 		after = s.daemons(t, "h1")
-		return len(after["haproxy"]) == 2 && !slices.Equal(after["haproxy"], before["haproxy"])
+		return len(after["haproxy"]) == 4 && kept() <= 2
 	})
 	testkit.Wait(t, deadline, "the new agent to report BIRD's session", func() bool {
 		out, _ := s.Mica(t.Context(), "s1", "host", "show", "h1") // it fails while the host is away
 		return strings.Contains(out, "(AS 64513) is")
 	})
 	after = s.daemons(t, "h1")
-	keptMaster := slices.ContainsFunc(after["haproxy"], func(pid int) bool { return slices.Contains(before["haproxy"], pid) })
-	if !keptMaster || !slices.Equal(after["openvpn"], before["openvpn"]) || !slices.Equal(after["bird"], before["bird"]) {
+	if kept() != 2 || !slices.Equal(after["openvpn"], before["openvpn"]) || !slices.Equal(after["bird"], before["bird"]) {
 		t.Errorf("the daemons were %v before the upgrade, and are now %v", before, after)
 	}
 

@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"github.com/micacloud/mica/internal/test/guestimg"
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
@@ -35,9 +36,7 @@ func (c *cluster) fill(t *testing.T, node string) (free func()) {
 func (c *cluster) fillUp(t *testing.T, node string) {
 	t.Helper()
 	f, err := os.OpenFile(filepath.Join(c.data(node), "fill"), os.O_CREATE|os.O_WRONLY|os.O_APPEND, 0o600)
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	defer f.Close()
 	for chunk := 1 << 20; chunk > 0; {
 		_, err := f.Write(make([]byte, chunk))
@@ -132,12 +131,8 @@ func TestFullImageStore(t *testing.T) {
 	server, before := "s2", store("s2")
 	image := filepath.Join(c.Dir, "other.qcow2") // of another digest than the one that is there
 	b, err := os.ReadFile(guestimg.Tiny(t))
-	if err != nil {
-		t.Fatal(err)
-	}
-	if err := os.WriteFile(image, append(b, make([]byte, 64<<10)...), 0o644); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
+	require.NoError(t, os.WriteFile(image, append(b, make([]byte, 64<<10)...), 0o644))
 	free := c.fill(t, server)
 	if out, err := c.Mica(t.Context(), server, "image", "import", image, "--name", "full"); err == nil || !strings.Contains(err.Error(), "no space") {
 		t.Errorf("an import onto a full disk: %q, %v", out, err)

@@ -15,6 +15,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
@@ -36,23 +37,23 @@ func TestKillItWhileItScales(t *testing.T) {
 	healthy(2)
 	l := newLoad(t, addresses)
 	l.during(t, "scaling out", 0, func() { healthy(4) })
-	l.during(t, "a killed leader", 0, func() { must(t, c.Kill(c.lead(t), "server")); c.whole(t) })
-	l.during(t, "a killed agent", 0, func() { must(t, c.Kill("h1", "agent")); c.whole(t) })
+	l.during(t, "a killed leader", 0, func() { require.NoError(t, c.Kill(c.lead(t), "server")); c.whole(t) })
+	l.during(t, "a killed agent", 0, func() { require.NoError(t, c.Kill("h1", "agent")); c.whole(t) })
 	l.during(t, "a killed guest", loadClients, func() {
 		id := healthy(4)[0]
 		host, _ := c.find(t, id)
-		must(t, c.Kill(host, id))
+		require.NoError(t, c.Kill(host, id))
 		l.goesOn(t)
 		healthy(4)
 	})
 	l.during(t, "a killed node", loadClients, func() {
 		kill, err := c.Command(t.Context(), "h1", "sh", "-c", "kill -9 $(cat /run/mica/balancers/*/pid)")
-		must(t, err)
-		must(t, kill.Run())
+		require.NoError(t, err)
+		require.NoError(t, kill.Run())
 	})
 	l.during(t, "a host without power", 3*loadClients, func() {
 		began := time.Now()
-		must(t, c.PowerOff(t.Context(), "h2"))
+		require.NoError(t, c.PowerOff(t.Context(), "h2"))
 		for _, a := range addresses {
 			testkit.Wait(t, deadline, a+" to answer", func() bool {
 				conn, err := net.DialTimeout("tcp", a+":80", 100*time.Millisecond)
@@ -61,7 +62,7 @@ func TestKillItWhileItScales(t *testing.T) {
 		}
 		t.Logf("both addresses answer %v after the cut", time.Since(began).Round(10*time.Millisecond))
 		l.goesOn(t)
-		must(t, c.PowerOn(t.Context(), "h2"))
+		require.NoError(t, c.PowerOn(t.Context(), "h2"))
 		c.whole(t)
 		healthy(4)
 		testkit.Wait(t, 2*deadline, "the node to go back", func() bool {

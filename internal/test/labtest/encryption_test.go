@@ -8,6 +8,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 	"github.com/micacloud/mica/netplane/plan"
 )
@@ -58,11 +59,11 @@ func TestEncryptionAndMirroring(t *testing.T) {
 	}
 	say("secret-with-new-keys")
 
-	must(t, c.Hold(a.Host, "agent"))
-	must(t, c.Kill(a.Host, "agent"))
+	require.NoError(t, c.Hold(a.Host, "agent"))
+	require.NoError(t, c.Kill(a.Host, "agent"))
 	testkit.Wait(t, deadline, "the agent to end", func() bool { return c.pid(a.Host, "agent") == 0 })
 	say("secret-without-an-agent")
-	must(t, c.Release(a.Host, "agent"))
+	require.NoError(t, c.Release(a.Host, "agent"))
 	c.whole(t)
 	mica("hosts: off.", "encryption", "off", wait)
 	say("plain-again")

@@ -8,6 +8,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
@@ -36,9 +37,7 @@ func TestKillTheLeader(t *testing.T) {
 	c.watchLeases(t)
 	r := c.record(t)
 	old := c.lead(t)
-	if err := c.Kill(old, "server"); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, c.Kill(old, "server"))
 	r.again(t)
 	r.stop(t)
 	c.untouched(t)
@@ -48,9 +47,7 @@ func TestKillAFollower(t *testing.T) {
 	testkit.Long(t, testkit.GroupLab)
 	c := shared(t)
 	r := c.record(t)
-	if err := c.Kill(c.follower(t), "server"); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, c.Kill(c.follower(t), "server"))
 	r.again(t)
 	r.stop(t)
 	c.untouched(t)
@@ -63,13 +60,9 @@ func TestPowerOfTheLeader(t *testing.T) {
 	c.watchLeases(t)
 	r := c.record(t)
 	old := c.lead(t)
-	if err := c.PowerOff(t.Context(), old); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, c.PowerOff(t.Context(), old))
 	r.again(t)
-	if err := c.PowerOn(t.Context(), old); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, c.PowerOn(t.Context(), old))
 	r.stop(t)
 	c.untouched(t)
 }
@@ -82,18 +75,14 @@ func TestPauseTheLeader(t *testing.T) {
 	c.watchLeases(t)
 	r := c.record(t)
 	old := c.lead(t)
-	if err := c.Pause(old, "server"); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, c.Pause(old, "server"))
 	t.Cleanup(func() { _ = c.Resume(old, "all") })
 	resume := time.Now().Add(10 * time.Second)
 	r.again(t)
 	name := fmt.Sprintf("during-%d", time.Now().UnixNano())
 	c.askOthers(t, old, "CreateKeyPair", "KeyName", name, "KeyType", "ed25519")
 	testkit.Wait(t, deadline, "ten seconds to pass", func() bool { return time.Now().After(resume) })
-	if err := c.Resume(old, "server"); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, c.Resume(old, "server"))
 	// Its first answers are right, or none.
 	for range 20 {
 		ctx, cancel := context.WithTimeout(t.Context(), 5*time.Second)
@@ -135,9 +124,7 @@ func TestPartitionTheLeader(t *testing.T) {
 			others = append(others, n.Name)
 		}
 	}
-	if err := c.Partition([]string{old}, others, false); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, c.Partition([]string{old}, others, false))
 	t.Cleanup(func() { _ = c.Heal() })
 	name := fmt.Sprintf("partition-%d", time.Now().UnixNano())
 	c.askOthers(t, old, "CreateKeyPair", "KeyName", name, "KeyType", "ed25519")
@@ -153,9 +140,7 @@ func TestPartitionTheLeader(t *testing.T) {
 	if err == nil {
 		t.Error("the leader that was cut off acknowledged a write")
 	}
-	if err := c.Heal(); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, c.Heal())
 	r.stop(t)
 	c.untouched(t)
 }
@@ -165,9 +150,7 @@ func TestKillTheAgentAndLibvirtd(t *testing.T) {
 	testkit.Long(t, testkit.GroupLab)
 	c := shared(t)
 	for _, unit := range []string{"agent", "libvirtd", "virtlogd", "guardian"} {
-		if err := c.Kill("h1", unit); err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, c.Kill("h1", unit))
 	}
 	c.untouched(t)
 	c.whole(t)
@@ -210,9 +193,7 @@ func TestKillQEMU(t *testing.T) {
 	id := ids(out)[0]
 	defer c.terminate(t, id)
 	g := c.settled(t, id)
-	if err := c.Kill(g.Host, id); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, c.Kill(g.Host, id))
 	c.runsAgain(t, g, 1)
 	c.untouched(t)
 }
@@ -224,7 +205,7 @@ func TestShortPartitionOfAHost(t *testing.T) {
 	c := shared(t)
 	c.watchLeases(t)
 	host := c.Guests[0].Host // of the guest that may be started elsewhere
-	must(t, c.Partition([]string{host}, c.servers(), false))
+	require.NoError(t, c.Partition([]string{host}, c.servers(), false))
 	t.Cleanup(func() { _ = c.Heal() })
 	cut := time.Now()
 	// The lease only gets this short if the partition works. A lease that was too short from the start ends the guest first.
@@ -236,7 +217,7 @@ func TestShortPartitionOfAHost(t *testing.T) {
 		}
 		return c.leaseLeft(t, host) < c.Spec.Lease/2 && time.Since(cut) > c.Spec.Lease/3
 	})
-	must(t, c.Heal())
+	require.NoError(t, c.Heal())
 	testkit.Wait(t, deadline, "a new lease", func() bool { return c.leaseLeft(t, host) > c.Spec.Lease/2 })
 	c.whole(t)
 	c.untouched(t)

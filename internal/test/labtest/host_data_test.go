@@ -8,6 +8,7 @@ import (
 	"github.com/micacloud/mica/controlplane/adminapi"
 	"github.com/micacloud/mica/internal/client"
 	"github.com/micacloud/mica/internal/test/harness"
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
@@ -36,7 +37,7 @@ func TestCommandsForAHostsData(t *testing.T) {
 	_, err := harness.Launch(t.Context(), &client.Client{Send: w.Send}, w.Image(false),
 		"TagSpecification.1.ResourceType", "instance",
 		"TagSpecification.1.Tag.1.Key", "Name", "TagSpecification.1.Tag.1.Value", "db")
-	must(t, err)
+	require.NoError(t, err)
 	w.awaitOutput(`db.*running.*h1`, "ls")
 	w.mica("host", "uncordon", "h2")
 	w.mica("stop", "db", "--force")
@@ -44,7 +45,7 @@ func TestCommandsForAHostsData(t *testing.T) {
 	volume := w.says(`vol-[0-9a-f]+`, "host", "show", "h1")
 
 	var drained adminapi.HostChange
-	if must(t, w.Admin(t.Context(), "POST /v1/hosts/h1/drain", nil, &drained)); len(drained.Stays) != 4 {
+	if require.NoError(t, w.Admin(t.Context(), "POST /v1/hosts/h1/drain", nil, &drained)); len(drained.Stays) != 4 {
 		t.Errorf("the drain leaves %+v, want the instance, its volume, the snapshot and its image", drained.Stays)
 	}
 	w.says("h1 is empty", "host", "retire", "h1")

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
@@ -18,7 +19,7 @@ func (c *cluster) aHostIsDestroyed(t *testing.T) {
 		t.Fatalf("writing to the root volume: %q, %v", out, err)
 	}
 	place := filepath.Join(c.Dir, "backups")
-	must(t, os.Mkdir(place, 0o700))
+	require.NoError(t, os.Mkdir(place, 0o700))
 	if out, err := c.Mica(t.Context(), "s1", "backup", "on", place); err != nil {
 		t.Fatalf("%v: %s", err, out)
 	}
@@ -31,8 +32,8 @@ func (c *cluster) aHostIsDestroyed(t *testing.T) {
 	v.written = kept
 
 	host := c.hostID(t, g.Host)
-	must(t, c.PowerOff(t.Context(), g.Host))
-	must(t, os.RemoveAll(filepath.Join(c.Dir, g.Host, "data")))
+	require.NoError(t, c.PowerOff(t.Context(), g.Host))
+	require.NoError(t, os.RemoveAll(filepath.Join(c.Dir, g.Host, "data")))
 	testkit.Wait(t, deadline, "the host to be given up", func() bool {
 		out, err := c.Mica(t.Context(), "s1", "host", "remove", host, "--lost", "--yes")
 		said = out

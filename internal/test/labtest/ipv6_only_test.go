@@ -11,13 +11,14 @@ import (
 	"time"
 
 	"github.com/micacloud/mica/internal/test/guestimg"
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
 // launchIPv6Only starts a guest in a new IPv6-only subnet, and returns a function that reads its console.
 func (l ipv6Lab) launchIPv6Only(t *testing.T, image, userData string) (id, ipv6 string, console func() string) {
 	ami, err := l.Mica(t.Context(), "s1", "image", "import", image, "--name", "guest")
-	must(t, err)
+	require.NoError(t, err)
 	block := member(l.ask(t, "DescribeVpcs"), "ipv6CidrBlock")
 	zone := member(l.ask(t, "DescribeSubnets", "SubnetId.1", l.subnet), "availabilityZone")
 	subnet := l.ask(t, "CreateSubnet", "VpcId", l.vpc, "AvailabilityZone", zone, "Ipv6Native", "true", "Ipv6CidrBlock", testkit.Subnet6(block, 2))

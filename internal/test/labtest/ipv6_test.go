@@ -20,6 +20,7 @@ import (
 
 	"github.com/micacloud/mica/deploy/lab"
 	"github.com/micacloud/mica/internal/test/guestimg"
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
@@ -47,7 +48,7 @@ func newIPv6Lab(t *testing.T) ipv6Lab {
 		s.NodeFlags = map[string][]string{"s1": {"--listen-dns", s.Nodes()[0].Address.String() + ":5353"}, "h1": noResolver, "h2": noResolver}
 	})
 	l.logsOf(t)
-	must(t, err)
+	require.NoError(t, err)
 	l.run(t, lab.Switch, "ip link set lo up && ip addr add "+outside6+"/128 dev lo && ip addr add "+lanPrefix6+"1/64 dev br0 nodad")
 	for n, host := range []string{"h1", "h2"} {
 		l.run(t, host, fmt.Sprintf("ip addr add %s2%d/64 dev eth0 nodad && ip -6 route add default via %[1]s1", lanPrefix6, n+1))
@@ -76,7 +77,7 @@ func (l ipv6Lab) allow(t *testing.T, port, kind, source string) {
 func (l ipv6Lab) run(t *testing.T, node, script string) {
 	t.Helper()
 	c, err := l.Command(t.Context(), node, "sh", "-c", script)
-	must(t, err)
+	require.NoError(t, err)
 	if out, err := c.CombinedOutput(); err != nil {
 		t.Fatalf("%s on %s: %v\n%s", script, node, err, out)
 	}
@@ -178,7 +179,7 @@ func TestDualStackBalancer(t *testing.T) {
 	testkit.Long(t, testkit.GroupNetwork)
 	l := newIPv6Lab(t)
 	ami, err := l.Mica(t.Context(), "s1", "image", "import", guestimg.Tiny(t), "--name", "tiny", "--root-size", "1")
-	must(t, err)
+	require.NoError(t, err)
 	l.ami = strings.TrimSpace(ami)
 	l.allow(t, "80", "Groups.1.GroupId", l.group)
 	id := l.launch(t, l.group, "")
@@ -233,9 +234,9 @@ type debianGuest struct {
 func (g *debianGuest) do(t *testing.T, command string) string {
 	t.Helper()
 	const end = "END-OF-OUTPUT\n"
-	must(t, g.shell.SetDeadline(time.Now().Add(deadline)))
+	require.NoError(t, g.shell.SetDeadline(time.Now().Add(deadline)))
 	_, err := fmt.Fprintf(g.shell, "{ %s; } 2>&1 </dev/null; echo; echo %s", command, end)
-	must(t, err)
+	require.NoError(t, err)
 	var out strings.Builder
 	for {
 		line, err := g.output.ReadString('\n')
@@ -260,7 +261,7 @@ func (g *debianGuest) expect(t *testing.T, command, want string) {
 // launchDebian starts two Debian guests on different hosts, and waits for their shells.
 func (l ipv6Lab) launchDebian(t *testing.T) (a, b *debianGuest) {
 	ami, err := l.Mica(t.Context(), "s1", "image", "import", guestimg.Debian(t), "--name", "debian")
-	must(t, err)
+	require.NoError(t, err)
 	a, b = new(debianGuest), new(debianGuest)
 	for n, g := range []*debianGuest{a, b} {
 		// One vCPU: an emulated guest with several can hang.
@@ -334,15 +335,15 @@ func TestDebianGuestWithIPv6(t *testing.T) {
 	}
 
 	for _, host := range []string{"h1", "h2"} {
-		must(t, l.Hold(host, "agent"))
-		must(t, l.Kill(host, "agent"))
+		require.NoError(t, l.Hold(host, "agent"))
+		require.NoError(t, l.Kill(host, "agent"))
 		testkit.Wait(t, deadline, "the agent to end", func() bool { return l.pid(host, "agent") == 0 })
 	}
 	a.do(t, "ip -6 neigh flush dev eth0") // the kernel must answer its solicitations
 	alive("without agents")
 	a.expect(t, "exec 6<>/dev/tcp/"+b.ipv6+"/7 && echo new >&6 && head -n1 <&6", "new")
-	must(t, l.Release("h1", "agent"))
-	must(t, l.Release("h2", "agent"))
+	require.NoError(t, l.Release("h1", "agent"))
+	require.NoError(t, l.Release("h2", "agent"))
 	testkit.Wait(t, deadline, "the metadata service to be back", func() bool { return a.do(t, "sleep 1; "+metadata) == a.ipv6 })
 	alive("with new agents")
 }
@@ -351,7 +352,7 @@ func TestDebianGuestWithIPv6(t *testing.T) {
 // function that checks them.
 func (l ipv6Lab) connect(t *testing.T, a, b *debianGuest) (alive func(when string)) {
 	var listener *net.TCPListener
-	must(t, l.outside(func() (err error) {
+	require.NoError(t, l.outside(func() (err error) {
 		listener, err = net.ListenTCP("tcp6", &net.TCPAddr{IP: net.ParseIP(outside6), Port: 7})
 		return err
 	}))
@@ -359,9 +360,9 @@ func (l ipv6Lab) connect(t *testing.T, a, b *debianGuest) (alive func(when strin
 	if out := a.do(t, "exec 4<>/dev/tcp/"+b.ipv6+"/7 5<>/dev/tcp/"+outside6+"/7"); out != "" {
 		t.Fatalf("the guest cannot connect: %s", out)
 	}
-	must(t, listener.SetDeadline(time.Now().Add(deadline)))
+	require.NoError(t, listener.SetDeadline(time.Now().Add(deadline)))
 	outbound, err := listener.Accept()
-	must(t, err)
+	require.NoError(t, err)
 	t.Cleanup(func() { outbound.Close() })
 	go func() { _, _ = io.Copy(outbound, outbound) }() // until it is closed
 	seen, _, _ := net.SplitHostPort(outbound.RemoteAddr().String())

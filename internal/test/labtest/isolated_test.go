@@ -14,6 +14,7 @@ import (
 	"time"
 
 	"github.com/micacloud/mica/hostagent/guest/guardian"
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
@@ -47,15 +48,11 @@ func TestHostIsolated(t *testing.T) {
 		}
 	})
 	c.logsOf(t)
-	if err := c.raise(t, 2, isolatedLease); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, c.raise(t, 2, isolatedLease))
 	var apart []time.Duration
 	wanted := runs(t)
 	for again := 0; len(apart) < wanted; {
-		if err := c.begin(t); err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, c.begin(t))
 		took, ok := c.isolate(t, c.Guests[0])
 		if t.Failed() {
 			t.Fatalf("in run %d of %d", len(apart)+1, wanted)
@@ -87,9 +84,7 @@ func (c *cluster) isolate(t *testing.T, old guest) (apart time.Duration, ok bool
 		return 0, false
 	}
 	begun := guardian.Now()
-	if err := c.Partition([]string{old.Host}, c.servers(), false); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, c.Partition([]string{old.Host}, c.servers(), false))
 	defer func() {
 		if err := c.Heal(); err != nil {
 			t.Error(err)
@@ -121,9 +116,7 @@ func (c *cluster) isolate(t *testing.T, old guest) (apart time.Duration, ok bool
 	if n := c.boots(g); n != boots+1 {
 		t.Errorf("the disk is not the old one: it counted %d boots, and now %d:\n%s", boots, n, c.console(t, id))
 	}
-	if err := c.Heal(); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, c.Heal())
 	c.whole(t)
 	// The host that is back has nothing of it any more.
 	testkit.Wait(t, deadline, "the old host to be clean", func() bool {
@@ -174,14 +167,10 @@ func (c *cluster) boots(g guest) (n int) {
 func startOf(t *testing.T, pid int) time.Duration {
 	t.Helper()
 	b, err := os.ReadFile(fmt.Sprintf("/proc/%d/stat", pid))
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	rest := string(b[strings.LastIndexByte(string(b), ')')+2:])
 	ticks, err := strconv.ParseInt(strings.Fields(rest)[19], 10, 64)
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	return time.Duration(ticks) * 10 * time.Millisecond // USER_HZ is 100
 }
 

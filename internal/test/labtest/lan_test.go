@@ -10,6 +10,7 @@ import (
 
 	"github.com/micacloud/mica/internal/test/guestimg"
 	"github.com/micacloud/mica/internal/test/lantest"
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
@@ -24,7 +25,7 @@ func TestGuestOnALAN(t *testing.T) {
 	testkit.Long(t, testkit.GroupHardware)
 	l := newLANLab(t)
 	script := filepath.Join(l.tmp, "user-data")
-	must(t, os.WriteFile(script, []byte("#!/bin/sh\necho 0 > /proc/sys/net/ipv4/icmp_echo_ignore_broadcasts\n"), 0o600))
+	require.NoError(t, os.WriteFile(script, []byte("#!/bin/sh\necho 0 > /proc/sys/net/ipv4/icmp_echo_ignore_broadcasts\n"), 0o600))
 	id := l.launchOnLAN(t, "web", "--user-data", script)
 	address := l.lease(t, id, "dev=eth1 ", 1)
 	l.awaitConsoleText(t, id, "MICA-TINY: listening tcp=7,80")
@@ -34,36 +35,36 @@ func TestGuestOnALAN(t *testing.T) {
 	}
 	hearsMulticast()
 	conn, err := l.lan.Dial(address + ":7") // the instance's security group allows only port 22
-	must(t, err)
+	require.NoError(t, err)
 	defer conn.Close()
 	s := &stream{c: conn}
-	must(t, s.say())
+	require.NoError(t, s.say())
 
 	from := l.onlyOn(t, id)
 	to := l.other(from)
 	l.refusesMigrationWithoutLAN(t, id, to)
 	l.migrate(t, id, to)
 	testkit.Wait(t, deadline, "the guest to be only on "+to, func() bool { return l.onlyOn(t, id) == to })
-	must(t, s.say())
+	require.NoError(t, s.say())
 	hearsMulticast()
 	l.awaitNoLANNamespace(t, from)
 
-	must(t, l.Hold(to, "agent"))
-	must(t, l.Kill(to, "agent"))
+	require.NoError(t, l.Hold(to, "agent"))
+	require.NoError(t, l.Kill(to, "agent"))
 	testkit.Wait(t, deadline, "the agent to end", func() bool { return l.pid(to, "agent") == 0 })
-	must(t, s.say())
-	must(t, l.Release(to, "agent"))
+	require.NoError(t, s.say())
+	require.NoError(t, l.Release(to, "agent"))
 	testkit.Wait(t, deadline, "the agent to explain the instance", func() bool {
 		out, _ := l.Mica(t.Context(), l.leader(""), "explain", "instance", id) // it fails while the host is away
 		return strings.Contains(out, "gets its address from the LAN home (macvlan")
 	})
-	must(t, s.say())
+	require.NoError(t, s.say())
 
 	account := member(l.ask(t, "DescribeLocalGateways"), "ownerId")
 	l.mica(t, "lan", "revoke", "home", account)
 	testkit.Wait(t, deadline, "the guest to lose the LAN", func() bool { return !l.lan.Reaches(address + ":7") })
 	l.mica(t, "lan", "grant", "home", account)
-	must(t, s.say())
+	require.NoError(t, s.say())
 
 	l.replug(t, id, address)
 	appliance := l.launchOnLAN(t, "appliance", "--lan-only")
@@ -86,7 +87,7 @@ func newLANLab(t *testing.T) lanLab {
 	})
 	err := l.raiseEmpty(t, 2, 5*time.Minute)
 	l.logsOf(t)
-	must(t, err)
+	require.NoError(t, err)
 	l.mica(t, "image", "import", guestimg.Tiny(t), "--name", "tiny", "--root-size", "1")
 	t.Setenv("HOME", t.TempDir()) // mica launch creates an SSH key there
 	l.lan.Plug(l.pid("h1", "agent"), "lan0")
@@ -100,7 +101,7 @@ func newLANLab(t *testing.T) lanLab {
 func (l lanLab) mica(t *testing.T, args ...string) string {
 	t.Helper()
 	out, err := l.Mica(t.Context(), "s1", args...)
-	must(t, err)
+	require.NoError(t, err)
 	return out
 }
 
@@ -134,8 +135,8 @@ func (l lanLab) refusesMigrationWithoutLAN(t *testing.T, id, to string) {
 	device := map[string]string{"h1": "lan0", "h2": "home0"}[to]
 	set := func(state, listed string) {
 		ip, err := l.Command(t.Context(), to, "ip", "link", "set", device, state)
-		must(t, err)
-		must(t, ip.Run())
+		require.NoError(t, err)
+		require.NoError(t, ip.Run())
 		testkit.Wait(t, deadline, "mica lan ls to say "+listed, func() bool { return strings.Contains(l.mica(t, "lan", "ls"), listed) })
 	}
 	set("down", "home on "+to+": "+device+" is down")
@@ -166,9 +167,9 @@ func (l lanLab) awaitNoLANNamespace(t *testing.T, host string) {
 	t.Helper()
 	testkit.Wait(t, deadline, host+" to remove its LAN namespace", func() bool {
 		list, err := l.Command(t.Context(), host, "ip", "netns")
-		must(t, err)
+		require.NoError(t, err)
 		out, err := list.Output()
-		must(t, err)
+		require.NoError(t, err)
 		return !strings.Contains(string(out), "mica-lan")
 	})
 }

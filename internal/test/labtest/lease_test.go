@@ -15,6 +15,7 @@ import (
 	"time"
 
 	"github.com/micacloud/mica/hostagent/guest/guardian"
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 // leases watches how long each host is without a new lease.
@@ -93,7 +94,7 @@ func leaseEnd(file string) (time.Duration, error) {
 func (c *cluster) leaseLeft(t *testing.T, host string) time.Duration {
 	t.Helper()
 	until, err := leaseEnd(c.guardianFile(host, "lease"))
-	must(t, err)
+	require.NoError(t, err)
 	return until - guardian.Now()
 }
 

@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"github.com/micacloud/mica/deploy/lab"
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
@@ -112,7 +113,7 @@ func TestVolumesLast(t *testing.T) {
 	testkit.Long(t, testkit.GroupStorage)
 	need(t)
 	snapshots := t.TempDir()
-	must(t, os.Chmod(snapshots, 0o755))
+	require.NoError(t, os.Chmod(snapshots, 0o755))
 	c := new(cluster)
 	t.Cleanup(func() {
 		if err := c.end(); err != nil {
@@ -125,7 +126,7 @@ func TestVolumesLast(t *testing.T) {
 		s.NodeFlags = map[string][]string{"h1": flags, "h2": flags}
 	})
 	c.logsOf(t)
-	must(t, err)
+	require.NoError(t, err)
 	for _, g := range c.Guests {
 		c.ask(t, "ModifyInstanceMaintenanceOptions", "InstanceId", g.ID, "AutoRecovery", "default")
 	}

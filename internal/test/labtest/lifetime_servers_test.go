@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/micacloud/mica/internal/test/harness"
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
@@ -61,9 +62,9 @@ func (u *upgradableLab) RollBackAsBefore(instance, snapshot string) (done bool, 
 // Upgrade implements lifetime.Upgradable.
 func (u *upgradableLab) Upgrade() {
 	today, err := harness.Shared()
-	must(u.t, errors.Join(err, os.Remove(u.Spec.Binary), os.Symlink(today, u.Spec.Binary), u.Restart(u.t.Context(), "s1", "server")))
+	require.NoError(u.t, errors.Join(err, os.Remove(u.Spec.Binary), os.Symlink(today, u.Spec.Binary), u.Restart(u.t.Context(), "s1", "server")))
 	for _, h := range u.hosts() {
-		must(u.t, u.Restart(u.t.Context(), h, "agent"))
+		require.NoError(u.t, u.Restart(u.t.Context(), h, "agent"))
 	}
 	connections := func() int {
 		log, _ := os.ReadFile(filepath.Join(u.Dir, "s1", "log", "server.log")) // the next look may find it

@@ -13,6 +13,7 @@ import (
 	"github.com/micacloud/mica/deploy/lab"
 	"github.com/micacloud/mica/internal/test/harness"
 	"github.com/micacloud/mica/internal/test/lifetime"
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
@@ -53,11 +54,11 @@ func TestLifetimeAcrossAnUpgrade(t *testing.T) {
 	testkit.Long(t, testkit.GroupUpgrade)
 	need(t)
 	old, err := harness.Released(t.Context(), "9240f03")
-	must(t, err)
+	require.NoError(t, err)
 	for _, name := range []string{"upgrade", "upgrade-with-backups"} {
 		t.Run(name, func(t *testing.T) {
 			link := filepath.Join(t.TempDir(), "mica")
-			must(t, os.Symlink(old, link))
+			require.NoError(t, os.Symlink(old, link))
 			w := &upgradableLab{labWorld: newLabWorld(t, func(s *lab.Spec) { s.Servers, s.Binary = 1, link })}
 			w.play(w, func(o *lifetime.Owner) error { return o.PlayWhole(readScript(t, "testdata/"+name+".txt")) })
 		})
@@ -66,9 +67,9 @@ func TestLifetimeAcrossAnUpgrade(t *testing.T) {
 
 func readScript(t *testing.T, file string) lifetime.Script {
 	text, err := os.ReadFile(file)
-	must(t, err)
+	require.NoError(t, err)
 	script, err := lifetime.Parse(string(text))
-	must(t, err)
+	require.NoError(t, err)
 	return script
 }
 

@@ -20,6 +20,7 @@ import (
 	"github.com/micacloud/mica/internal/test/guestimg"
 	"github.com/micacloud/mica/internal/test/harness"
 	"github.com/micacloud/mica/internal/test/lifetime"
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
@@ -39,22 +40,22 @@ type labWorld struct {
 
 func newLabWorld(t *testing.T, change func(*lab.Spec)) *labWorld {
 	w := &labWorld{cluster: new(cluster), t: t, images: map[bool]string{}, wipedIDs: map[string]string{}, logsRead: map[string]int64{}}
-	t.Cleanup(func() { must(t, w.end()) })
+	t.Cleanup(func() { require.NoError(t, w.end()) })
 	w.logsOf(t)
-	must(t, w.raiseEmpty(t, 2, 30*time.Second, func(s *lab.Spec) {
+	require.NoError(t, w.raiseEmpty(t, 2, 30*time.Second, func(s *lab.Spec) {
 		s.Shared, s.DiskMiB, s.HostDiskMiB, s.Addresses = false, 0, 100<<10, map[string]netip.Addr{}
 		change(s)
 		spare := []string{"--join", "https://" + otherAddress(s.Nodes()[0].Address).String() + ":7443"}
 		s.NodeFlags = map[string][]string{"h1": spare, "h2": spare}
 	}))
-	must(t, os.Mkdir(w.BackupPlace(), 0o700))
+	require.NoError(t, os.Mkdir(w.BackupPlace(), 0o700))
 
 	for uefi, flags := range map[bool][]string{false: nil, true: {"--boot-mode", "uefi", "--tpm", "v2.0"}} {
 		w.images[uefi] = w.mica(append([]string{"image", "import", guestimg.Tiny(t), "--name", fmt.Sprint("uefi-", uefi), "--root-size", "1"}, flags...)...)
 	}
 	_, err := harness.Call(t.Context(), &client.Client{Send: w.Send}, "AuthorizeSecurityGroupIngress",
 		"GroupName", "default", "IpProtocol", "-1", "CidrIp", "0.0.0.0/0")
-	must(t, err)
+	require.NoError(t, err)
 	return w
 }
 

@@ -5,6 +5,7 @@ import (
 	"path/filepath"
 	"testing"
 
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
@@ -14,10 +15,10 @@ func TestAServerLosesItsLog(t *testing.T) {
 	testkit.Long(t, testkit.GroupLab)
 	c := shared(t)
 	s := c.servers()[0]
-	must(t, c.Hold(s, "server"))
-	must(t, c.Kill(s, "server"))
-	must(t, os.RemoveAll(filepath.Join(c.data(s), "raft")))
-	must(t, c.Release(s, "server"))
+	require.NoError(t, c.Hold(s, "server"))
+	require.NoError(t, c.Kill(s, "server"))
+	require.NoError(t, os.RemoveAll(filepath.Join(c.data(s), "raft")))
+	require.NoError(t, c.Release(s, "server"))
 	c.whole(t)
 	for _, g := range c.Guests {
 		c.ask(t, "DescribeInstances", "InstanceId.1", g.ID)

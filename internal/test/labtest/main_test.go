@@ -8,6 +8,7 @@ import (
 
 	"github.com/micacloud/mica/internal/test/guestimg"
 	"github.com/micacloud/mica/internal/test/harness"
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
@@ -46,10 +47,10 @@ func shared(t *testing.T) *cluster {
 	})
 	one.logsOf(t)
 	if isNew {
-		must(t, one.raise(t, 2, time.Minute))
+		require.NoError(t, one.raise(t, 2, time.Minute))
 	}
 	one.whole(t)
-	must(t, one.begin(t))
+	require.NoError(t, one.begin(t))
 	return one
 }
 

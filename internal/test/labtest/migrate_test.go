@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"github.com/micacloud/mica/deploy/lab"
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
@@ -48,9 +49,7 @@ type stream struct {
 func echo(t testing.TB, address string) *stream {
 	t.Helper()
 	c, err := net.DialTimeout("tcp", address+":7", 10*time.Second)
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	t.Cleanup(func() { c.Close() })
 	return &stream{c: c}
 }
@@ -89,9 +88,7 @@ func TestMigrateOnSharedStorage(t *testing.T) {
 // moves moves a guest there and back.
 func (c *cluster) moves(t *testing.T, g guest) {
 	s := echo(t, g.Address)
-	if err := s.say(); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, s.say())
 	here := g.Host
 	for range 2 {
 		there := c.other(here)
@@ -129,9 +126,7 @@ func apart(t *testing.T) (c *cluster, point string) {
 	})
 	err := c.raise(t, 2, time.Minute, func(s *lab.Spec) { s.Shared = false })
 	c.logsOf(t)
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	return c, point
 }
 
@@ -162,13 +157,9 @@ func TestMigrateWithItsDisk(t *testing.T) {
 			here := c.onlyOn(t, g.ID)
 			there := c.other(here)
 			s := echo(t, g.Address)
-			if err := s.say(); err != nil {
-				t.Fatal(err)
-			}
+			require.NoError(t, s.say())
 			v.write(t, g)
-			if err := os.WriteFile(point, []byte(p.point), 0o600); err != nil {
-				t.Fatal(err)
-			}
+			require.NoError(t, os.WriteFile(point, []byte(p.point), 0o600))
 			out, err := c.tryMigrate(g.ID, there)
 			testkit.Wait(t, deadline, "an agent to end at "+p.point, func() bool { _, err := os.Stat(point); return err != nil })
 			want := here
@@ -188,9 +179,7 @@ func TestMigrateWithItsDisk(t *testing.T) {
 		})
 	}
 	v.changesHands(t, c.settled(t, g.ID), c.Guests[1], point)
-	if err := c.stopAndStart(t, g.ID); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, c.stopAndStart(t, g.ID))
 	// Its second boot finds the count of its first, which was on whichever host.
 	testkit.Wait(t, deadline, "the guest to have counted its boots", func() bool {
 		return strings.Contains(c.console(t, g.ID), "MICA-TINY: disk boots=2 ")

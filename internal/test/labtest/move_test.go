@@ -12,6 +12,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
@@ -23,19 +24,19 @@ type moveFault struct {
 }
 
 var moveFaults = []moveFault{
-	{"the guest of the destination is killed", func(t *testing.T, c *cluster, from, to, id string) { must(t, c.Kill(to, id)) }, "stays"},
+	{"the guest of the destination is killed", func(t *testing.T, c *cluster, from, to, id string) { require.NoError(t, c.Kill(to, id)) }, "stays"},
 	{"the hosts lose each other", func(t *testing.T, c *cluster, from, to, id string) {
-		must(t, c.Partition([]string{from}, []string{to}, false))
+		require.NoError(t, c.Partition([]string{from}, []string{to}, false))
 	}, "stays"},
 	{"the leader is killed", func(t *testing.T, c *cluster, from, to, id string) {
-		must(t, c.Kill(c.lead(t), "server"))
-		must(t, c.Slow(from, "off"))
+		require.NoError(t, c.Kill(c.lead(t), "server"))
+		require.NoError(t, c.Slow(from, "off"))
 	}, "moves"},
 	{"the leader stands still", func(t *testing.T, c *cluster, from, to, id string) {
 		leader := c.lead(t)
-		must(t, c.Pause(leader, "server"))
+		require.NoError(t, c.Pause(leader, "server"))
 		t.Cleanup(func() { _ = c.Resume(leader, "all") })
-		must(t, c.Slow(from, "off"))
+		require.NoError(t, c.Slow(from, "off"))
 		testkit.Wait(t, deadline, "another leader", func() bool {
 			for _, s := range c.servers() {
 				if s == leader {
@@ -48,20 +49,20 @@ var moveFaults = []moveFault{
 			return false
 		})
 		testkit.Wait(t, deadline, "the guest to have moved", func() bool { return c.onlyOn(t, id) == to })
-		must(t, c.Resume(leader, "server"))
+		require.NoError(t, c.Resume(leader, "server"))
 	}, "moves"},
-	{"the agent of the source is killed", func(t *testing.T, c *cluster, from, to, id string) { must(t, c.Kill(from, "agent")) }, "runs"},
-	{"the agent of the destination is killed", func(t *testing.T, c *cluster, from, to, id string) { must(t, c.Kill(to, "agent")) }, "runs"},
-	{"libvirtd of the source is killed", func(t *testing.T, c *cluster, from, to, id string) { must(t, c.Kill(from, "libvirtd")) }, "runs"},
-	{"libvirtd of the destination is killed", func(t *testing.T, c *cluster, from, to, id string) { must(t, c.Kill(to, "libvirtd")) }, "runs"},
+	{"the agent of the source is killed", func(t *testing.T, c *cluster, from, to, id string) { require.NoError(t, c.Kill(from, "agent")) }, "runs"},
+	{"the agent of the destination is killed", func(t *testing.T, c *cluster, from, to, id string) { require.NoError(t, c.Kill(to, "agent")) }, "runs"},
+	{"libvirtd of the source is killed", func(t *testing.T, c *cluster, from, to, id string) { require.NoError(t, c.Kill(from, "libvirtd")) }, "runs"},
+	{"libvirtd of the destination is killed", func(t *testing.T, c *cluster, from, to, id string) { require.NoError(t, c.Kill(to, "libvirtd")) }, "runs"},
 	{"the destination loses power", func(t *testing.T, c *cluster, from, to, id string) {
-		must(t, c.PowerOff(t.Context(), to))
+		require.NoError(t, c.PowerOff(t.Context(), to))
 		testkit.Wait(t, deadline, "the move to be given up", func() bool {
 			return !strings.Contains(c.jobOf(from, id), "Memory processed")
 		})
-		must(t, c.PowerOn(t.Context(), to))
+		require.NoError(t, c.PowerOn(t.Context(), to))
 	}, "stays"},
-	{"the guest of the source is killed", func(t *testing.T, c *cluster, from, to, id string) { must(t, c.Kill(from, id)) }, "ends"},
+	{"the guest of the source is killed", func(t *testing.T, c *cluster, from, to, id string) { require.NoError(t, c.Kill(from, id)) }, "ends"},
 }
 
 // TestMoveUnderFault: whatever goes while a guest's memory is on its way, at the end one
@@ -85,10 +86,10 @@ func (c *cluster) moveUnder(t *testing.T, g guest, f moveFault) guest {
 	t.Helper()
 	from, to := g.Host, c.other(g.Host)
 	s := echo(t, g.Address)
-	must(t, s.say())
+	require.NoError(t, s.say())
 	epoch := c.epochs(t, g.ID)
-	t.Cleanup(func() { must(t, c.Heal()); c.whole(t) })
-	must(t, c.Slow(from, slowly))
+	t.Cleanup(func() { require.NoError(t, c.Heal()); c.whole(t) })
+	require.NoError(t, c.Slow(from, slowly))
 	said := make(chan error, 1)
 	go func() {
 		out, err := c.tryMigrate(g.ID, to)
@@ -101,7 +102,7 @@ func (c *cluster) moveUnder(t *testing.T, g guest, f moveFault) guest {
 	case "ends":
 		testkit.Wait(t, deadline, "the instance to start again", func() bool { return c.epochs(t, g.ID) > epoch && c.onlyOn(t, g.ID) != "" })
 		once()
-		must(t, c.Heal())
+		require.NoError(t, c.Heal())
 		t.Logf("%v", <-said)
 		return c.settled(t, g.ID)
 	case "moves":
@@ -111,7 +112,7 @@ func (c *cluster) moveUnder(t *testing.T, g guest, f moveFault) guest {
 			return c.onlyOn(t, g.ID) != "" && !strings.Contains(c.jobOf(from, g.ID), "Memory processed")
 		})
 	}
-	must(t, c.Heal())
+	require.NoError(t, c.Heal())
 	var now guest
 	testkit.Wait(t, deadline, "one process of it", func() bool {
 		now = c.settled(t, g.ID)
@@ -146,12 +147,12 @@ func TestDrainMovesGuests(t *testing.T) {
 		if g.Host == here {
 			leaving = append(leaving, g)
 			streams[g.ID] = echo(t, g.Address)
-			must(t, streams[g.ID].say())
+			require.NoError(t, streams[g.ID].say())
 		}
 	}
-	must(t, c.Slow(here, slowly))
+	require.NoError(t, c.Slow(here, slowly))
 	t.Cleanup(func() {
-		must(t, c.Heal())
+		require.NoError(t, c.Heal())
 		c.whole(t)
 		if _, err := c.Mica(context.Background(), c.lead(t), "host", "uncordon", id); err != nil {
 			t.Error(err)
@@ -159,15 +160,15 @@ func TestDrainMovesGuests(t *testing.T) {
 		c.migrate(t, c.Guests[0].ID, here) // one on each host, as others want it
 	})
 	out, err := c.Mica(t.Context(), c.follower(t), "host", "drain", id)
-	must(t, err)
+	require.NoError(t, err)
 	t.Logf("%s", out)
 	var stops []func()
 	for _, g := range leaving {
 		arriving[g.ID] = c.underWay(t, g, there)
 		stops = append(stops, c.neverTwice(t, g.ID, here, there))
 	}
-	must(t, c.Kill(c.lead(t), "server"))
-	must(t, c.Heal())
+	require.NoError(t, c.Kill(c.lead(t), "server"))
+	require.NoError(t, c.Heal())
 	for _, g := range leaving {
 		testkit.Wait(t, deadline, g.ID+" to run on "+there+" alone", func() bool { return c.onlyOn(t, g.ID) == there })
 		if now := c.settled(t, g.ID); now.Pid != arriving[g.ID] {
@@ -189,13 +190,6 @@ func TestDrainMovesGuests(t *testing.T) {
 
 // slowly is a wire on which a tiny guest's memory takes half a minute.
 const slowly = "16mbit"
-
-func must(t *testing.T, err error) {
-	t.Helper()
-	if err != nil {
-		t.Fatal(err)
-	}
-}
 
 // underWay waits until some of a guest's memory has been sent, and returns the process that
 // it comes to.
@@ -291,7 +285,7 @@ func (c *cluster) epochs(t *testing.T, id string) (epoch int) {
 func (c *cluster) hostID(t *testing.T, node string) string {
 	t.Helper()
 	out, err := c.Mica(t.Context(), c.lead(t), "host", "list")
-	must(t, err)
+	require.NoError(t, err)
 	for line := range strings.Lines(out) {
 		if f := strings.Fields(strings.ReplaceAll(line, "│", " ")); slices.Contains(f, node) {
 			return regexp.MustCompile(`host-[0-9a-f]+`).FindString(line)

@@ -9,6 +9,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 	"github.com/micacloud/mica/netplane/plan"
 )
@@ -91,9 +92,7 @@ func (c *cluster) livePaths(t *testing.T, hidden string) {
 	var found error
 	testkit.Wait(t, deadline, "the kernel of the other host to disagree", func() bool {
 		cmd, err := c.Command(t.Context(), to.Host, "ip", "netns", "exec", plan.NamespaceName("", vpc), "iptables", "-I", "FORWARD", "-p", "tcp", "--dport", "7", "-j", "DROP")
-		if err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, err)
 		if said, err := cmd.CombinedOutput(); err != nil {
 			t.Fatalf("%v: %s", err, said)
 		}
@@ -141,7 +140,7 @@ func (c *cluster) console(t *testing.T, id string) string {
 func (c *cluster) shell(t *testing.T, node, script string) string {
 	t.Helper()
 	cmd, err := c.Command(t.Context(), node, "sh", "-c", script)
-	must(t, err)
+	require.NoError(t, err)
 	out, err := cmd.CombinedOutput()
 	if err != nil {
 		t.Fatalf("%s on %s: %v\n%s", script, node, err, out)

@@ -8,6 +8,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
@@ -35,7 +36,7 @@ func TestPowerCuts(t *testing.T) {
 			if cut.long {
 				testkit.Long(t, testkit.GroupLab)
 			}
-			must(t, c.begin(t))
+			require.NoError(t, c.begin(t))
 			before := slices.Clone(c.Guests)
 			boots := map[string]int{}
 			for _, g := range before {
@@ -58,7 +59,7 @@ func TestPowerCuts(t *testing.T) {
 			once()
 		})
 	}
-	must(t, c.begin(t))
+	require.NoError(t, c.begin(t))
 }
 
 // cut takes nodes' power away, all of them, and gives it back.

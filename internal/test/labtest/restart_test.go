@@ -13,6 +13,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
@@ -74,9 +75,7 @@ func (c *cluster) restartAll(t *testing.T, unit string, open, closed []guest, st
 	}
 	for _, n := range c.Spec.Nodes() {
 		if n.Host {
-			if err := c.Restart(t.Context(), n.Name, unit); err != nil {
-				t.Fatal(err)
-			}
+			require.NoError(t, c.Restart(t.Context(), n.Name, unit))
 		}
 	}
 	testkit.Wait(t, deadline, "guests to get metadata again", func() bool {

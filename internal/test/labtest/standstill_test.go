@@ -6,6 +6,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
@@ -22,9 +23,7 @@ func TestStandStill(t *testing.T) {
 	}
 	c.watchLeases(t)
 	for _, stop := range [][2]string{{other.Host, "agent"}, {paused.Host, "libvirtd"}, {paused.Host, paused.ID}} {
-		if err := c.Pause(stop[0], stop[1]); err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, c.Pause(stop[0], stop[1]))
 		t.Cleanup(func() { _ = c.Resume(stop[0], stop[1]) })
 	}
 	until := time.Now().Add(10 * time.Second)
@@ -43,9 +42,7 @@ func TestStandStill(t *testing.T) {
 		}
 	}
 	for _, stop := range [][2]string{{paused.Host, paused.ID}, {paused.Host, "libvirtd"}, {other.Host, "agent"}} {
-		if err := c.Resume(stop[0], stop[1]); err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, c.Resume(stop[0], stop[1]))
 	}
 	t.Logf("%s answered %d times meanwhile", other.ID, answered)
 	c.settled(t, launched)
@@ -61,9 +58,7 @@ func TestRollingRestartWithGuests(t *testing.T) {
 	c := shared(t)
 	r := c.record(t)
 	for _, s := range c.servers() {
-		if err := c.Restart(t.Context(), s, "server"); err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, c.Restart(t.Context(), s, "server"))
 		c.whole(t)
 		r.again(t)
 	}
@@ -72,9 +67,7 @@ func TestRollingRestartWithGuests(t *testing.T) {
 			continue
 		}
 		for _, unit := range []string{"guardian", "agent", "libvirtd", "virtlogd"} {
-			if err := c.Restart(t.Context(), n.Name, unit); err != nil {
-				t.Fatal(err)
-			}
+			require.NoError(t, c.Restart(t.Context(), n.Name, unit))
 		}
 	}
 	c.untouched(t)

@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"github.com/micacloud/mica/internal/test/guestimg"
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
@@ -19,9 +20,7 @@ func TestMigrateByUEFIOnSharedStorage(t *testing.T) {
 func (c *cluster) movesByUEFI(t *testing.T) {
 	testkit.NeedProgram(t, "swtpm", "swtpm_setup")
 	ami, err := c.Mica(t.Context(), "s1", "image", "import", guestimg.Tiny(t), "--name", "uefi", "--root-size", "1", "--boot-mode", "uefi", "--tpm", "v2.0")
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	byBIOS := c.ami
 	c.ami = strings.TrimSpace(ami)
 	id := c.launch(t, c.group, "")
@@ -29,9 +28,7 @@ func (c *cluster) movesByUEFI(t *testing.T) {
 	defer c.terminate(t, id)
 	g := c.settled(t, id)
 	c.moves(t, g)
-	if err := c.stopAndStart(t, id); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, c.stopAndStart(t, id))
 	if again := c.settled(t, id); again.Pid == g.Pid {
 		t.Errorf("it was not booted again: %+v", again)
 	}

@@ -11,6 +11,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
@@ -109,7 +110,7 @@ func (v *volume) changesHands(t *testing.T, from, to guest, point string) {
 		t.Run("volume changes hands "+p, func(t *testing.T) {
 			v.write(t, from)
 			if p != "" {
-				must(t, os.WriteFile(point, []byte(p), 0o600))
+				require.NoError(t, os.WriteFile(point, []byte(p), 0o600))
 			}
 			v.c.ask(t, "DetachVolume", "VolumeId", v.id)
 			v.attach(t, to)

@@ -16,6 +16,7 @@ import (
 
 	"github.com/vishvananda/netns"
 
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
@@ -58,13 +59,9 @@ func New(t testing.TB) *LAN {
 	l.ip("-n", l.namespace, "route", "add", "224.0.0.0/4", "dev", "switch")
 
 	config, leases := filepath.Join(t.TempDir(), "udhcpd.conf"), filepath.Join(t.TempDir(), "leases")
-	if err := os.WriteFile(config, fmt.Appendf(nil, dhcpConfig, leases), 0o600); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, os.WriteFile(config, fmt.Appendf(nil, dhcpConfig, leases), 0o600))
 	server := exec.CommandContext(t.Context(), "ip", "netns", "exec", l.namespace, "busybox", "udhcpd", "-f", "-a", "100", config)
-	if err := server.Start(); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, server.Start())
 	t.Cleanup(func() { _ = server.Wait() }) // it was killed
 	return l
 }

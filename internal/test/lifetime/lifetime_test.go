@@ -11,6 +11,7 @@ import (
 	"testing/synctest"
 
 	"github.com/micacloud/mica/controlplane/objects/objectstest"
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
@@ -50,9 +51,7 @@ func TestScripts(t *testing.T) {
 	}
 	for _, file := range files {
 		text, err := os.ReadFile(file)
-		if err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, err)
 		script, err := Parse(string(text))
 		if err != nil {
 			t.Fatalf("%s: %v", file, err)

@@ -15,6 +15,7 @@ import (
 	"testing"
 
 	"github.com/micacloud/mica/internal/test/harness"
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
@@ -37,13 +38,9 @@ func TestMutantsStillApply(t *testing.T) {
 func source(t *testing.T, file string) (path, text string) {
 	t.Helper()
 	path, err := testkit.RepositoryFile(file)
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	b, err := os.ReadFile(path)
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	return path, string(b)
 }
 
@@ -63,9 +60,7 @@ func (m mutant) branch(t *testing.T) branch {
 	}
 	files := token.NewFileSet()
 	file, err := parser.ParseFile(files, m.file, text, parser.SkipObjectResolution)
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	offset := func(p token.Pos) int { return files.Position(p).Offset }
 	textOf := func(n ast.Node) string { return text[offset(n.Pos()):offset(n.End())] }
 	for _, decl := range file.Decls {
@@ -94,9 +89,7 @@ func buildMutants(t *testing.T, pkg string) suite {
 			_, err = f.WriteString(content)
 			err = errors.Join(err, f.Close())
 		}
-		if err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, err)
 		return f.Name()
 	}
 	byFile := map[string][]branch{}
@@ -114,9 +107,7 @@ func buildMutants(t *testing.T, pkg string) suite {
 			"package " + branches[0].pkg + `; import "os"; var selectedMutant = os.Getenv("MICA_MUTANT")`)
 	}
 	overlay, err := json.Marshal(map[string]any{"Replace": replace})
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	binary := filepath.Join(dir, "mutants.test")
 	build := exec.Command("go", "test", "-c", "-vet=off", "-ldflags=-s -w", "-overlay", write(string(overlay)), "-o", binary, ".")
 	build.Dir, build.Env = filepath.Join("../../..", pkg), append(os.Environ(), harness.CompilerEnv...)

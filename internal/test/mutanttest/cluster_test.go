@@ -7,6 +7,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
@@ -90,9 +91,7 @@ func firstViolation(t *testing.T, s suite, selected string, seeds int) string {
 		cmd.Stderr = cmd.Stdout
 		err = cmd.Start()
 	}
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	found, lines := "", bufio.NewScanner(out)
 	lines.Buffer(nil, 1<<26)
 	for found == "" && lines.Scan() {

@@ -16,6 +16,7 @@ import (
 	"golang.org/x/tools/txtar"
 
 	"github.com/micacloud/mica/hostagent/hypervisor/sim"
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 // A scenario is a txtar file whose comment is the script: a command a line, # for words to
@@ -91,9 +92,7 @@ func TestScenarios(t *testing.T) {
 		t.Run(strings.TrimSuffix(filepath.Base(f), ".txtar"), func(t *testing.T) {
 			t.Parallel()
 			archive, err := txtar.ParseFile(f)
-			if err != nil {
-				t.Fatal(err)
-			}
+			require.NoError(t, err)
 			synctest.Test(t, func(t *testing.T) { play(t, string(archive.Comment)) })
 		})
 	}

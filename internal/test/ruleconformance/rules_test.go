@@ -28,6 +28,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/hostagent/network/hostnet"
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/netplane/kernel"
 	"github.com/micacloud/mica/netplane/plan"
 )
@@ -46,9 +47,7 @@ func newCloud(t *rapid.T) *cloud {
 	err := c.db.Update(context.Background(), store.Meta{}, func(tx *store.Tx) error {
 		return ec2.EnsureAccountNetwork(tx, account, region, []string{zone})
 	})
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	return c
 }
 
@@ -169,9 +168,7 @@ func accepted(l *loader, took *atomic.Int64) func(*rapid.T) {
 			}
 		}
 		d, err := plan.Build(c.host(t, l.prefix, group))
-		if err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, err)
 		if len(d.Warnings) > 0 {
 			t.Fatalf("the plan leaves something out: %v", d.Warnings)
 		}
@@ -220,9 +217,7 @@ func (c *cloud) host(t *rapid.T, prefix, group string) plan.Host {
 		}
 		return errors.New("the account has no subnet")
 	})
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	h, errs := hostnet.Input(dispatch.Assignments(c.db.Stale(), "host-1"), prefix, netip.Prefix{})
 	if len(errs) > 0 {
 		t.Fatalf("the agent cannot read what the server sends: %v", errs)

@@ -14,15 +14,15 @@ import (
 	"time"
 
 	"golang.org/x/net/nettest"
+
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 // pair is a connection between a and b.
 func pair(t testing.TB, n *Network) (a, b net.Conn) {
 	t.Helper()
 	l, err := n.Listen("b:1")
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	if a, err = n.Dial(context.Background(), "a", "b:1"); err != nil {
 		t.Fatal(err)
 	}
@@ -111,18 +111,14 @@ func TestHTTP(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		n := New(1)
 		l, err := n.Listen("b:http")
-		if err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, err)
 		s := &http.Server{Handler: http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) { _, _ = io.Copy(w, r.Body) })}
 		go s.Serve(l)
 		tr := &http.Transport{DialContext: func(ctx context.Context, _, _ string) (net.Conn, error) { return n.Dial(ctx, "a", "b:http") }}
 		c := &http.Client{Transport: tr}
 		for range 3 {
 			r, err := c.Post("http://b", "text/plain", strings.NewReader("hello"))
-			if err != nil {
-				t.Fatal(err)
-			}
+			require.NoError(t, err)
 			if b, err := io.ReadAll(r.Body); err != nil || string(b) != "hello" {
 				t.Errorf("%q %v", b, err)
 			}

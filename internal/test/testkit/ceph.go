@@ -9,6 +9,8 @@ import (
 	"syscall"
 	"testing"
 	"time"
+
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 // Ceph prepares a cluster of one monitor and one OSD at an address of this machine. It has the pool
@@ -18,15 +20,11 @@ func Ceph(t testing.TB, address string) (config string, start func()) {
 	NeedRoot(t)
 	NeedProgram(t, "ceph", "ceph-mon", "ceph-osd", "rbd")
 	dir, err := os.MkdirTemp("/var/tmp", "mt-ceph")
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	t.Cleanup(func() { _ = os.RemoveAll(dir) })
 	const fsid, osd = "7f1c6f0e-5b0a-4c57-9d3e-000000000001", "7f1c6f0e-5b0a-4c57-9d3e-000000000002"
 	config, monitor := filepath.Join(dir, "ceph.conf"), fmt.Sprintf("[v2:%s:%d]", address, FreePort(t))
-	if err := os.WriteFile(config, fmt.Appendf(nil, cephConf, dir, fsid, monitor, address), 0o644); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, os.WriteFile(config, fmt.Appendf(nil, cephConf, dir, fsid, monitor, address), 0o644))
 	sh := func(script string) {
 		t.Helper()
 		ctx, cancel := context.WithTimeout(t.Context(), 5*time.Minute)
@@ -40,9 +38,7 @@ func Ceph(t testing.TB, address string) (config string, start func()) {
 	daemon := func(name, id string) {
 		c := exec.Command(name, "-f", "-c", config, "-i", id)
 		c.SysProcAttr = &syscall.SysProcAttr{Pdeathsig: syscall.SIGKILL}
-		if err := c.Start(); err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, c.Start())
 		t.Cleanup(func() { end(c, syscall.SIGKILL) })
 	}
 	sh(`chmod 711 .; mkdir mon osd

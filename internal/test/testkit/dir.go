@@ -7,6 +7,8 @@ import (
 	"path/filepath"
 	"syscall"
 	"testing"
+
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 // GuestDir returns a temporary directory that QEMU's user can enter, and removes it when the test ends.
@@ -17,9 +19,7 @@ func GuestDir(t testing.TB, prefix string, stopGuests func(dir string)) string {
 	t.Helper()
 	// Without this lock, another process could find the new directory before it is locked.
 	parent, err := lockDir(os.TempDir(), 0)
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	defer parent.Close()
 
 	others, _ := filepath.Glob(filepath.Join(os.TempDir(), prefix+"[0-9]*"))
@@ -31,9 +31,7 @@ func GuestDir(t testing.TB, prefix string, stopGuests func(dir string)) string {
 	}
 
 	dir, err := os.MkdirTemp("", prefix)
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	lock, err := lockDir(dir, 0)
 	t.Cleanup(func() { _, _ = os.RemoveAll(dir), lock.Close() })
 	if err = errors.Join(err, os.Chmod(dir, 0o711)); err != nil {
@@ -64,8 +62,6 @@ func DomainDir(t testing.TB, prefix, domain string) string {
 			_ = exec.Command("virsh", "undefine", "--nvram", string(name)).Run()
 		}
 	})
-	if err := os.WriteFile(filepath.Join(dir, "domain"), []byte(domain), 0o600); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, os.WriteFile(filepath.Join(dir, "domain"), []byte(domain), 0o600))
 	return dir
 }

@@ -5,6 +5,8 @@ import (
 	"path/filepath"
 	"slices"
 	"testing"
+
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 func TestGuestDirCleansUpAfterInterruptedTests(t *testing.T) {
@@ -14,9 +16,7 @@ func TestGuestDirCleansUpAfterInterruptedTests(t *testing.T) {
 	used := GuestDir(t, "guests", stop)
 	abandoned, foreign := filepath.Join(os.TempDir(), "guests123"), filepath.Join(os.TempDir(), "guests-of-others")
 	for _, dir := range []string{abandoned, foreign} {
-		if err := os.Mkdir(dir, 0o700); err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, os.Mkdir(dir, 0o700))
 	}
 
 	GuestDir(t, "guests", stop)

@@ -7,6 +7,8 @@ import (
 	"strings"
 	"syscall"
 	"testing"
+
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 // ReserveHugePages adds pages of 2 MiB to a NUMA node until the test ends, or skips the test. Tests that call it run one at
@@ -20,9 +22,7 @@ func ReserveHugePages(t testing.TB, node, pages int) {
 		Skip(t, "needs huge pages: "+err.Error())
 	}
 	t.Cleanup(func() { _ = lock.Close() })
-	if err := syscall.Flock(int(lock.Fd()), syscall.LOCK_EX); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, syscall.Flock(int(lock.Fd()), syscall.LOCK_EX))
 	count := func() int {
 		text, _ := os.ReadFile(name)
 		n, _ := strconv.Atoi(strings.TrimSpace(string(text)))

@@ -9,6 +9,8 @@ import (
 	"syscall"
 	"testing"
 	"time"
+
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 // Libvirtd is a libvirtd of a test's own, to stop and start: it has a mount namespace
@@ -50,15 +52,11 @@ func (d *Libvirtd) spawn(name string, args ...string) *exec.Cmd {
 	d.t.Helper()
 	c := exec.Command(name, args...)
 	log, err := os.OpenFile(filepath.Join(d.dir, "daemons.log"), os.O_CREATE|os.O_APPEND|os.O_WRONLY, 0o600)
-	if err != nil {
-		d.t.Fatal(err)
-	}
+	require.NoError(d.t, err)
 	defer log.Close()
 	c.Stdout, c.Stderr = log, log
 	c.SysProcAttr = &syscall.SysProcAttr{Pdeathsig: syscall.SIGTERM} // a test that is killed leaves none
-	if err := c.Start(); err != nil {
-		d.t.Fatal(err)
-	}
+	require.NoError(d.t, c.Start())
 	return c
 }
 
@@ -77,9 +75,7 @@ func (d *Libvirtd) Kill() { end(d.libvirtd, syscall.SIGKILL) }
 // Signal sends libvirtd a signal that does not end it.
 func (d *Libvirtd) Signal(sig syscall.Signal) {
 	d.t.Helper()
-	if err := d.libvirtd.Process.Signal(sig); err != nil {
-		d.t.Fatal(err)
-	}
+	require.NoError(d.t, d.libvirtd.Process.Signal(sig))
 }
 
 // Socket is where it listens.

@@ -11,6 +11,8 @@ import (
 	"path/filepath"
 	"testing"
 	"time"
+
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 // Pebble is Let's Encrypt's ACME server for tests, on the loopback address.
@@ -31,15 +33,11 @@ func StartPebble(t testing.TB, dnsServer string) *Pebble {
 	config := fmt.Sprintf(`{"pebble": {"listenAddress": "127.0.0.1:%d", "managementListenAddress": "127.0.0.1:%d",
 		"certificate": %q, "privateKey": %[3]q, "domainBlocklist": ["blocked.test"]}}`, ports[0], ports[1], p.CAFile)
 	for name, content := range map[string][]byte{"pebble.pem": own, "pebble.json": []byte(config)} {
-		if err := os.WriteFile(filepath.Join(dir, name), content, 0o600); err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, os.WriteFile(filepath.Join(dir, name), content, 0o600))
 	}
 	server := exec.CommandContext(t.Context(), "pebble", "-config", filepath.Join(dir, "pebble.json"), "-dnsserver", dnsServer)
 	server.Env = append(os.Environ(), "PEBBLE_VA_NOSLEEP=1")
-	if err := server.Start(); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, server.Start())
 	t.Cleanup(func() { _ = server.Wait() }) // the end of the test's context has killed it
 	trusted := x509.NewCertPool()
 	trusted.AppendCertsFromPEM(own)

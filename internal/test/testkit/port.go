@@ -7,6 +7,8 @@ import (
 	"net"
 	"sync"
 	"testing"
+
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 // given has the ports that FindPort has returned. Their servers may not have started yet, or may be down for a while.
@@ -44,9 +46,7 @@ func tryPort(port int) error {
 func FreePort(t testing.TB) int {
 	t.Helper()
 	port, err := FindPort()
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	return port
 }
 

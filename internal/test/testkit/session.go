@@ -10,15 +10,15 @@ import (
 	"syscall"
 	"testing"
 	"time"
+
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 // SessionPlugin returns the path of Amazon's session-manager-plugin, or skips the test.
 func SessionPlugin(t testing.TB) string {
 	t.Helper()
 	install, err := RepositoryFile("deploy/install-session-plugin.sh")
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	path, err := exec.CommandContext(t.Context(), install, "-n").Output()
 	if err != nil {
 		Skip(t, "needs session-manager-plugin: deploy/install-session-plugin.sh")
@@ -40,9 +40,7 @@ func Interact(t testing.TB, cmd *exec.Cmd) *Interactive {
 	input, inputErr := cmd.StdinPipe()
 	output, w, err := os.Pipe()
 	cmd.Stdout, cmd.Stderr, cmd.SysProcAttr = w, w, &syscall.SysProcAttr{Setsid: true}
-	if err := errors.Join(inputErr, err, cmd.Start(), w.Close()); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, errors.Join(inputErr, err, cmd.Start(), w.Close()))
 	t.Cleanup(func() {
 		_ = syscall.Kill(-cmd.Process.Pid, syscall.SIGKILL)
 		_ = cmd.Wait()

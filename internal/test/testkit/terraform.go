@@ -8,6 +8,8 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 // Terraform is a folder with a configuration, and Terraform's AWS provider running for it.
@@ -21,9 +23,7 @@ type Terraform struct {
 func TerraformPrograms(t testing.TB) (terraform, provider string) {
 	t.Helper()
 	script, err := RepositoryFile("deploy/install-terraform.sh")
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	found, err := exec.Command(script, "-n").Output()
 	if err != nil {
 		Skip(t, "needs Terraform or OpenTofu, and the AWS provider: deploy/install-terraform.sh")
@@ -46,9 +46,7 @@ func NewTerraform(t testing.TB, dir string, env []string) *Terraform {
 	if err == nil {
 		err = provider.Start()
 	}
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	attach := make(chan string, 1)
 	t.Cleanup(func() {
 		_ = provider.Process.Kill()

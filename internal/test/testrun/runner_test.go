@@ -9,22 +9,16 @@ import (
 	"testing"
 	"time"
 
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
 const sample = "internal/test/testrun/testdata/sample"
 
-func must(t *testing.T, err error) {
-	t.Helper()
-	if err != nil {
-		t.Fatal(err)
-	}
-}
-
 func packagesOf(t *testing.T, pattern string) []goPackage {
 	t.Helper()
 	packages, err := listPackages("../../..", pattern)
-	must(t, err)
+	require.NoError(t, err)
 	return packages
 }
 
@@ -32,7 +26,7 @@ func packagesOf(t *testing.T, pattern string) []goPackage {
 func sampleRunner(t *testing.T, env ...string) (*runner, *strings.Builder) {
 	t.Helper()
 	tests, err := findLongTests("../../..", packagesOf(t, "./"+sample))
-	must(t, err)
+	require.NoError(t, err)
 	out, dir := new(strings.Builder), t.TempDir()
 	return &runner{
 		out: out, dir: "../../..", tempDir: dir, recordFile: filepath.Join(dir, "record"), commit: "abc", catalog: tests, parallel: 1,
@@ -62,8 +56,8 @@ func TestOutcomes(t *testing.T) {
 		t.Run(c.test, func(t *testing.T) {
 			r, out := sampleRunner(t, "MICA_TEST_GROUP="+c.group)
 			r.strict = !c.lenient
-			must(t, r.run(t.Context(), job{packages: []string{sample}, parallel: 1, flags: []string{"-count=1", "-run", "^" + c.test + "$"}}))
-			must(t, r.repeatFailures(t.Context()))
+			require.NoError(t, r.run(t.Context(), job{packages: []string{sample}, parallel: 1, flags: []string{"-count=1", "-run", "^" + c.test + "$"}}))
+			require.NoError(t, r.repeatFailures(t.Context()))
 			if err := r.report.print(out); (err == nil) != c.ok || !strings.Contains(out.String(), c.want) {
 				t.Errorf("error %v, want success %v and %q in:\n%s", err, c.ok, c.want, out.String())
 			}
@@ -84,7 +78,7 @@ func TestCacheAnswersOnlyForPureTests(t *testing.T) {
 		for range 2 {
 			r, out := sampleRunner(t, testkit.RunVariable+"="+rand.Text())
 			r.flags = []string{"-run", "^" + test + "$"}
-			must(t, r.test(t.Context(), packagesOf(t, "./"+sample)))
+			require.NoError(t, r.test(t.Context(), packagesOf(t, "./"+sample)))
 			last = out.String()
 		}
 		if strings.Contains(last, "(cached)") != want {
@@ -98,10 +92,10 @@ func TestCacheAnswersOnlyForPureTests(t *testing.T) {
 
 func TestLongTestsAreRecorded(t *testing.T) {
 	r, out := sampleRunner(t)
-	must(t, r.long(t.Context(), r.catalog.where(func(t longTest) bool { return t.group == "lab" }), 0))
+	require.NoError(t, r.long(t.Context(), r.catalog.where(func(t longTest) bool { return t.group == "lab" }), 0))
 
 	rec, err := readRecord(r.recordFile)
-	must(t, err)
+	require.NoError(t, err)
 	for name, want := range map[string]string{"TestLong": "fail", "TestLongPasses": "pass", "TestLongFlaky": "flaky", "TestLongInPart": "skip"} {
 		if got := rec[sample+" "+name]; got.Result != want || got.Commit != "abc" {
 			t.Errorf("%s: %+v, want %s\n%s", name, got, want, out)
@@ -124,7 +118,7 @@ func TestTestsThatDoNotFitAreReported(t *testing.T) {
 func TestAnInterruptedRunContinues(t *testing.T) {
 	r, _ := sampleRunner(t)
 	tests := r.catalog.where(func(t longTest) bool { return t.group == "guests" })
-	must(t, appendOutcome(r.recordFile, outcome{Test: "another"})) // an empty record would rotate the order
+	require.NoError(t, appendOutcome(r.recordFile, outcome{Test: "another"})) // an empty record would rotate the order
 	ctx, interrupt := context.WithCancel(t.Context())
 	done := make(chan error, 1)
 	go func() { done <- r.long(ctx, tests, 0) }()
@@ -134,10 +128,10 @@ func TestAnInterruptedRunContinues(t *testing.T) {
 		return len(rec) > 1
 	})
 	interrupt()
-	must(t, <-done)
+	require.NoError(t, <-done)
 
 	rec, err := readRecord(r.recordFile)
-	must(t, err)
+	require.NoError(t, err)
 	if got := names(rec.longestWaiting(tests, 0)); len(rec) != 2 || len(r.report.failed) > 0 || got != "TestHangs TestBeforeTheHang" {
 		t.Errorf("recorded %v, reported %v, and would continue with %s", rec, r.report.failed, got)
 	}

@@ -6,6 +6,8 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 func names(tests catalog) string {
@@ -122,13 +124,13 @@ func TestRotationReachesEveryTestWithoutARecord(t *testing.T) {
 
 func TestRecordSurvivesAnIncompleteLine(t *testing.T) {
 	file := filepath.Join(t.TempDir(), "record")
-	must(t, os.WriteFile(file, []byte(`{"test":"a a","result":"fail"}`+"\n"+`{"test":"b b","res`), 0o600))
-	must(t, appendOutcome(file, outcome{Test: "a a", Result: "pass", Commit: "abc"}))
+	require.NoError(t, os.WriteFile(file, []byte(`{"test":"a a","result":"fail"}`+"\n"+`{"test":"b b","res`), 0o600))
+	require.NoError(t, appendOutcome(file, outcome{Test: "a a", Result: "pass", Commit: "abc"}))
 	rec, err := readRecord(file)
-	must(t, err)
+	require.NoError(t, err)
 
 	var out strings.Builder
-	must(t, rec.printStatus(&out, lettered("ab")))
+	require.NoError(t, rec.printStatus(&out, lettered("ab")))
 	for _, want := range []string{"\npass    abc ", "\nnever ", "pass 1, flaky 0, fail 0, skip 0, never run 1"} {
 		if !strings.Contains(out.String(), want) {
 			t.Errorf("want %q in:\n%s", want, &out)

@@ -7,13 +7,15 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 func repository(t *testing.T) ([]goPackage, catalog) {
 	t.Helper()
 	packages := packagesOf(t, "./...")
 	tests, err := findLongTests("../../..", packages)
-	must(t, err)
+	require.NoError(t, err)
 	return packages, tests
 }
 

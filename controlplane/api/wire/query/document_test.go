@@ -8,6 +8,7 @@ import (
 
 	"github.com/micacloud/mica/controlplane/api/wire/gen/ssm"
 	"github.com/micacloud/mica/controlplane/api/wire/query"
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 // Documents are read as strictly as forms. What each refusal says names the place.
@@ -56,9 +57,7 @@ func TestCBOR(t *testing.T) {
 		"Colour is not recognized":       map[string]any{"Name": "n", "Value": "v", "Colour": 1},
 	} {
 		text, err := cbor.Marshal(v)
-		if err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, err)
 		tree, err := query.ParseCBOR(text)
 		if err == nil {
 			err = query.Decode(tree, new(ssm.PutParameterRequest))

@@ -14,14 +14,13 @@ import (
 	"github.com/micacloud/mica/controlplane/api/wire/gen/sts"
 	"github.com/micacloud/mica/controlplane/api/wire/query"
 	"github.com/micacloud/mica/internal/aws/apierr"
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 func decode(t testing.TB, in query.Decodable, text string) error {
 	t.Helper()
 	form, err := url.ParseQuery(text)
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	tree, err := query.Parse(form)
 	if err != nil {
 		return err
@@ -31,9 +30,7 @@ func decode(t testing.TB, in query.Decodable, text string) error {
 
 func TestDecode(t *testing.T) {
 	var got gen.DescribeInstancesRequest
-	if err := decode(t, &got, "Filter.10.Name=last&Filter.2.Name=tag%3Ak&Filter.2.Value.2=b&Filter.2.Value.1=a&Filter.2.Value.10=j&InstanceId.1=i-1&MaxResults=7&DryRun=True"); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, decode(t, &got, "Filter.10.Name=last&Filter.2.Name=tag%3Ak&Filter.2.Value.2=b&Filter.2.Value.1=a&Filter.2.Value.10=j&InstanceId.1=i-1&MaxResults=7&DryRun=True"))
 	want := gen.DescribeInstancesRequest{
 		Filters:     []*gen.Filter{{Name: new("tag:k"), Values: []string{"a", "b", "j"}}, {Name: new("last")}},
 		InstanceIds: []string{"i-1"}, MaxResults: new(int64(7)), DryRun: new(true),
@@ -171,9 +168,7 @@ func TestDecodeEmpty(t *testing.T) {
 func TestAWSQueryLists(t *testing.T) {
 	const need = "RoleArn=arn%3Aaws%3Aiam%3A%3A123456789012%3Arole%2Fx&RoleSessionName=me&"
 	var in sts.AssumeRoleRequest
-	if err := decode(t, &in, need+"PolicyArns.member.2.arn=arn%3Aaws%3Aiam%3A%3A1%3Apolicy%2Fb&PolicyArns.member.1.arn=arn%3Aaws%3Aiam%3A%3A1%3Apolicy%2Fa&Tags="); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, decode(t, &in, need+"PolicyArns.member.2.arn=arn%3Aaws%3Aiam%3A%3A1%3Apolicy%2Fb&PolicyArns.member.1.arn=arn%3Aaws%3Aiam%3A%3A1%3Apolicy%2Fa&Tags="))
 	if len(in.PolicyArns) != 2 || *in.PolicyArns[0].Arn != "arn:aws:iam::1:policy/a" || in.Tags == nil || len(in.Tags) != 0 {
 		t.Errorf("%+v", in)
 	}

@@ -6,6 +6,7 @@ import (
 
 	"github.com/micacloud/mica/controlplane/api/wire/gen/route53"
 	"github.com/micacloud/mica/controlplane/api/wire/query"
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 func decodeXML(body string, in query.Decodable) error {
@@ -28,9 +29,7 @@ func TestXMLAsPeopleWriteIt(t *testing.T) {
 			</AddTags>
 			<RemoveTagKeys><Key>1</Key> <Key>2</Key> <Key>3</Key></RemoveTagKeys>
 		</n:R>`, &in)
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	if tag := in.AddTags[0]; *tag.Key != " a&<b>" || *tag.Value != "" || strings.Join(in.RemoveTagKeys, "") != "123" {
 		t.Errorf("got %q=%q and %q", *tag.Key, *tag.Value, in.RemoveTagKeys)
 	}

@@ -6,6 +6,8 @@ import (
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
+
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 // The baseline must do the same work: the same elements with the same text. Only
@@ -14,9 +16,7 @@ func TestBaselineWritesTheSame(t *testing.T) {
 	page := Page(3)
 	ours := "<DescribeInstancesResult>" + string(page.AppendXML(nil)) + "</DescribeInstancesResult>"
 	theirs, err := xml.Marshal(page)
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	if ours = strings.ReplaceAll(ours, ".000Z<", "Z<"); ours != string(theirs) {
 		t.Error(cmp.Diff(ours, string(theirs)))
 	}

@@ -13,6 +13,7 @@ import (
 
 	"github.com/micacloud/mica/controlplane/api/auth"
 	"github.com/micacloud/mica/controlplane/services/servicetest"
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 // client sends signed Query requests to a cloud.
@@ -63,9 +64,7 @@ func (c *client) send(request string) response {
 		r.Header.Set("X-Amz-Security-Token", c.token)
 	}
 	signer := auth.Signer{AccessKey: c.key, Secret: c.secret, Region: servicetest.Region, Service: service.Signs}
-	if err := signer.Sign(r, []byte(body), time.Now()); err != nil {
-		c.t.Fatal(err)
-	}
+	require.NoError(c.t, signer.Sign(r, []byte(body), time.Now()))
 	w := httptest.NewRecorder()
 	c.server.ServeHTTP(w, r)
 	var root element

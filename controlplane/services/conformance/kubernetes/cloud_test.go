@@ -19,6 +19,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/crypto/seal"
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 // clusterTag marks the resources of the cluster "demo".
@@ -51,9 +52,7 @@ func newCloud(t *testing.T) *cloud {
 	var err error
 	c.server, err = server.New(server.Config{Regions: []string{region}, Access: c.env.Access, Log: log}, c.db, c.env.Registry,
 		server.Signed(&auth.Verifier{Lookup: auth.FromStore(c.db), Sessions: auth.SessionsFrom(c.db)}))
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	c.update(func(tx *store.Tx) error {
 		a := *store.Hosts.Get(tx, "host-1")
 		a.Repository, a.Features = "repository", []string{model.FeatureBalancer, model.FeatureBalancerRewrites}
@@ -118,9 +117,7 @@ func (c *cloud) roleWith(policies ...string) *client {
 
 func (c *cloud) update(change func(*store.Tx) error) {
 	c.t.Helper()
-	if err := c.db.Update(c.t.Context(), store.Meta{}, change); err != nil {
-		c.t.Fatal(err)
-	}
+	require.NoError(c.t, c.db.Update(c.t.Context(), store.Meta{}, change))
 }
 
 // settle runs the Auto Scaling groups and reports for the hosts until nothing changes. It replaces a controller's polling.

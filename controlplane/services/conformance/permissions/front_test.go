@@ -18,6 +18,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/base/bounded/boundedtest"
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 // front is the API server of a world, with an audit trail and a log. Its transactions are discarded, so every request finds
@@ -57,9 +58,7 @@ func newFront(t *testing.T, w *world, s kit.Service) *front {
 	f.trail = trail.New(&trail.Journal{Dir: t.TempDir(), What: trail.What{Changes: true, Refused: true, Reads: true}, Log: log})
 	cfg := server.Config{Regions: []string{region}, Access: w.Access, Audit: f.trail, Log: log}
 	f.server, err = server.New(cfg, discarding{w.db}, w.Registry, server.Signed(&auth.Verifier{Lookup: auth.FromStore(w.db)}))
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	return f
 }
 

@@ -20,6 +20,7 @@ import (
 	"github.com/micacloud/mica/controlplane/services/servicetest"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/crypto/seal"
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 const (
@@ -84,9 +85,7 @@ func (w *world) call(tx *store.Tx) *action.Call {
 // update changes the state directly, for what no action can do.
 func (w *world) update(change func(*store.Tx) error) {
 	w.t.Helper()
-	if err := w.db.Update(context.Background(), store.Meta{}, change); err != nil {
-		w.t.Fatal(err)
-	}
+	require.NoError(w.t, w.db.Update(context.Background(), store.Meta{}, change))
 }
 
 // do runs an action as the account's root.
@@ -94,9 +93,7 @@ func do[Out any](w *world, name string, in wire.Input) (out *Out) {
 	w.t.Helper()
 	service, short, _ := strings.Cut(name, ":")
 	a, err := w.Registry.Find(w.Registry.Service(service), short)
-	if err != nil {
-		w.t.Fatal(err)
-	}
+	require.NoError(w.t, err)
 	w.update(func(tx *store.Tx) (err error) {
 		c := w.call(tx)
 		if c.Prepared, err = a.Prepare(c.Within(c.Context), in); err == nil {

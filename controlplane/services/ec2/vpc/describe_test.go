@@ -13,6 +13,7 @@ import (
 	"github.com/micacloud/mica/controlplane/services/ec2/internal/resource"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 // lister calls a Describe and returns the ids that it shows and the next token.
@@ -140,9 +141,7 @@ func TestDescribePages(t *testing.T) {
 	})
 	for name, d := range describes {
 		all, _, err := d.list(w, nil, nil, nil, nil)
-		if err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, err)
 		var paged []string
 		var token *string
 		for {

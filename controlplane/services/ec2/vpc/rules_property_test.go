@@ -14,6 +14,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/aws/apierr"
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 // ruleMachine compares two groups' rules with a simple model: a set of texts for each
@@ -224,9 +225,7 @@ func (m *ruleMachine) describe(t *rapid.T) {
 // check compares both ways of looking at rules with the model.
 func (m *ruleMachine) check(t *rapid.T) {
 	out, err := ec2test.Look(m.w, m.w.api.describeSecurityGroups, &gen.DescribeSecurityGroupsRequest{GroupIds: m.groups})
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	for i, id := range m.groups {
 		shown := slices.IndexFunc(out.SecurityGroups, func(g *gen.SecurityGroup) bool { return *g.GroupId == id })
 		for _, egress := range []bool{false, true} {

@@ -7,6 +7,7 @@ import (
 	"unicode/utf8"
 
 	"github.com/micacloud/mica/internal/base/bounded/boundedtest"
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 // largest is a managed policy as large as IAM takes it, all of it one sort of pattern.
@@ -71,9 +72,7 @@ func BenchmarkDecide(b *testing.B) {
 		statements = append(statements, `{"Effect":"Allow","Action":["s3:Get*","ec2:Describe*"],"Resource":"arn:aws:ec2:*:*:volume/*","Condition":{"StringEquals":{"aws:ResourceTag/a":"${aws:username}"}}}`)
 	}
 	p, err := Parse(Identity, `{"Version":"2012-10-17","Statement":[`+strings.Join(statements, ",")+`]}`)
-	if err != nil {
-		b.Fatal(err)
-	}
+	require.NoError(b, err)
 	policies := make([]Attached, 50)
 	for i := range policies {
 		policies[i] = Attached{"p", p}

@@ -15,6 +15,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/aws/apierr"
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 // bench runs jobs with the steps a, b, c and final. Each step and undo adds its name to the job's result, and then returns
@@ -62,9 +63,7 @@ func (b *bench) begin(steps ...string) (id string, err error) {
 
 func (b *bench) start() string {
 	id, err := b.begin("a", "b", "c", "final")
-	if err != nil {
-		b.t.Fatal(err)
-	}
+	require.NoError(b.t, err)
 	return id
 }
 
@@ -152,9 +151,7 @@ func TestCancelUndoesAndThenSkips(t *testing.T) {
 func TestAStepOfALaterReleaseWaits(t *testing.T) {
 	b := newBench(t, nil)
 	id, err := b.begin("a", "later")
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	b.want(id, model.JobRunning, "a", "does not know the step later")
 }
 
@@ -193,9 +190,7 @@ func TestARequestIsDecodedAndPrepared(t *testing.T) {
 			},
 		})
 		id, err := b.begin("call")
-		if err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, err)
 		b.want(id, c.state, c.result, c.text)
 	}
 }

@@ -18,6 +18,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/guest/guestexec"
 	"github.com/micacloud/mica/internal/guest/guestexec/guestexectest"
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 	"github.com/micacloud/mica/proto/agentpb"
 )
@@ -40,9 +41,7 @@ type fleet struct {
 func newFleet(t *testing.T, changes ...func(*services.Config)) *fleet {
 	t.Parallel()
 	dir, err := os.MkdirTemp("", "ssm") // t.TempDir would fail if a finishing script still writes there
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	t.Cleanup(func() { _ = os.RemoveAll(dir) })
 	f := &fleet{t: t, dir: dir}
 	f.Caller = servicetest.NewCaller(t, "ssm", append(changes, func(c *services.Config) { c.Command = f.command })...)
@@ -63,9 +62,7 @@ func (f *fleet) write(name, text string) {
 	path := filepath.Join(f.dir, name)
 	syscall.ForkLock.RLock() // a parallel test's fork would keep the file open, so that it could not be executed
 	defer syscall.ForkLock.RUnlock()
-	if err := errors.Join(os.MkdirAll(filepath.Dir(path), 0o700), os.WriteFile(path, []byte(text), 0o700)); err != nil {
-		f.t.Fatal(err)
-	}
+	require.NoError(f.t, errors.Join(os.MkdirAll(filepath.Dir(path), 0o700), os.WriteFile(path, []byte(text), 0o700)))
 }
 
 func (f *fleet) read(name string) string {

@@ -26,6 +26,7 @@ import (
 	"github.com/micacloud/mica/controlplane/services/ssm/document"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/guest/guestexec"
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 	"github.com/micacloud/mica/proto/agentpb"
 )
@@ -56,9 +57,7 @@ func TestASessionTokenWorksOnce(t *testing.T) {
 	front := f.serveSessions()
 	opens := func(session servicetest.Answer, token string) bool {
 		ws, _, err := websocket.Dial(t.Context(), front+session.Get("StreamUrl"), nil)
-		if err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, err)
 		t.Cleanup(func() { _ = ws.CloseNow() })
 		_ = ws.Write(t.Context(), websocket.MessageText, fmt.Appendf(nil, `{"TokenValue":%q}`, token))
 		_, first, _ := ws.Read(t.Context())

@@ -13,14 +13,14 @@ import (
 	"strings"
 	"sync/atomic"
 	"testing"
+
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 // Neither an issuer's URL nor the URL of its keys leads to an address that the operator has not allowed.
 func TestIssuersOutsideTheReachAreRefused(t *testing.T) {
 	l, err := net.Listen("tcp", "127.0.0.2:0")
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	var reached atomic.Bool
 	inner := &httptest.Server{Listener: l, Config: &http.Server{ConnState: func(net.Conn, http.ConnState) { reached.Store(true) }}}
 	inner.StartTLS()

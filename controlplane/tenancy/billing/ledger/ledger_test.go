@@ -10,6 +10,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/controlplane/tenancy/billing/ledger"
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 func TestInstanceIsChargedByDayTagAndPrice(t *testing.T) {
@@ -112,9 +113,7 @@ func TestPowerCutOfTheWholeCloud(t *testing.T) {
 		loop := ledger.Loop(30 * time.Second)
 		turn := func() time.Duration {
 			again, err := loop.Do(c.t.Context(), c.DB, "", time.Now())
-			if err != nil {
-				c.t.Fatal(err)
-			}
+			require.NoError(c.t, err)
 			return again
 		}
 		id := c.run("t3.micro")
@@ -173,9 +172,7 @@ func TestTimeBeforeTheUpgradeIsFree(t *testing.T) {
 			b.RunTime = model.RunTime{}
 			return errors.Join(store.Boots.Put(tx, &b), store.UsageSettings.Delete(tx, store.UsageSettingsID))
 		})
-		if err != nil {
-			c.t.Fatal(err)
-		}
+		require.NoError(c.t, err)
 		c.closeHour()
 		c.pass(90 * time.Minute)
 		c.terminate(id)

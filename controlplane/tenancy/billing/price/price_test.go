@@ -9,6 +9,7 @@ import (
 
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 func set(t *testing.T, db store.DB, currency string, rates map[string]*float64) error {
@@ -38,9 +39,7 @@ func TestHistory(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		db, began := store.NewMemory(), time.Now()
 		for n := range 60 {
-			if err := set(t, db, "€", map[string]*float64{"volume": new(float64(n)), "volume:io2": new(0.0), "vcpu": nil}); err != nil {
-				t.Fatal(err)
-			}
+			require.NoError(t, set(t, db, "€", map[string]*float64{"volume": new(float64(n)), "volume:io2": new(0.0), "vcpu": nil}))
 			time.Sleep(time.Hour)
 		}
 		h := ReadHistory(db.Stale())

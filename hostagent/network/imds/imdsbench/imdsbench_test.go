@@ -4,6 +4,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
@@ -12,9 +13,7 @@ func TestRun(t *testing.T) {
 	testkit.NeedRoot(t)
 	testkit.NeedProgram(t, "ip")
 	r, err := Run(t.Context(), 2*time.Second)
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	t.Logf("ours %.0f/s, hello %.0f/s, ratio %.2f", r.Ours, r.Hello, r.Ours/r.Hello)
 	if r.Hello == 0 || r.Ours == 0 {
 		t.Errorf("ours %.0f/s, hello %.0f/s", r.Ours, r.Hello)

@@ -5,19 +5,16 @@ import (
 	"time"
 
 	"github.com/micacloud/mica/internal/test/bench/raftbench"
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 // The bars themselves are `make bench`'s; this shows that both sides can be measured.
 func TestMutations(t *testing.T) {
 	for _, clients := range []int{1, 256} {
 		raw, err := raftbench.RawApply(t.TempDir(), clients, 512, 300*time.Millisecond)
-		if err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, err)
 		ours, err := Mutations(t.TempDir(), clients, 20*clients)
-		if err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, err)
 		if ours.Clients != clients || ours.Rate <= 0 || ours.P50 <= 0 {
 			t.Errorf("%+v", ours)
 		}
@@ -28,8 +25,6 @@ func TestMutations(t *testing.T) {
 // BenchmarkMutations is for a profile of the whole chain: -benchtime 50000x -cpuprofile FILE.
 func BenchmarkMutations(b *testing.B) {
 	r, err := Mutations(b.TempDir(), 256, b.N)
-	if err != nil {
-		b.Fatal(err)
-	}
+	require.NoError(b, err)
 	b.ReportMetric(r.Rate, "calls/s")
 }

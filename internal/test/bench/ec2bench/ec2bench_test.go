@@ -4,6 +4,8 @@ import (
 	"os"
 	"strconv"
 	"testing"
+
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 // The bars themselves are `make bench`'s; this shows that all of it can be measured.
@@ -14,14 +16,10 @@ func TestMeasures(t *testing.T) {
 	}
 	before := Heap()
 	c, err := NewCloud(n)
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	t.Logf("%.2f KiB an instance", float64(Heap()-before)/1024/float64(n))
 	next, err := c.Pager(3)
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	for range 4 { // the last is the first again
 		took, err := next()
 		if err != nil || took <= 0 {

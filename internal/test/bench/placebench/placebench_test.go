@@ -4,15 +4,14 @@ import (
 	"testing"
 
 	"github.com/micacloud/mica/controlplane/compute/scheduler"
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 // The bars themselves are `make bench`'s; this shows that all of it can be measured.
 func TestMeasures(t *testing.T) {
 	for _, n := range []int{50, 500} {
 		c, err := NewCloud(n, 1, scheduler.Policy{})
-		if err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, err)
 		rate, err := c.Place(300)
 		if err != nil || rate <= 0 {
 			t.Fatal(rate, err)
@@ -35,16 +34,12 @@ func TestMeasuresWithDevices(t *testing.T) {
 	if err == nil {
 		_, err = c.Churn(30, 10, OneGPU)
 	}
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 }
 
 func BenchmarkPlace(b *testing.B) {
 	c, err := NewCloud(100_000, 1, scheduler.Policy{})
-	if err != nil {
-		b.Fatal(err)
-	}
+	require.NoError(b, err)
 	b.ResetTimer()
 	if _, err := c.Place(b.N); err != nil {
 		b.Fatal(err)

@@ -9,19 +9,16 @@ import (
 	"testing/fstest"
 
 	lists "github.com/micacloud/mica/controlplane/api/wire/gen/members"
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 // What is committed is what the generator writes.
 func TestCommittedCodeIsCurrent(t *testing.T) {
 	const committed = "../../gen"
 	out := t.TempDir()
-	if err := run(filepath.Join(committed, "services.txt"), out); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, run(filepath.Join(committed, "services.txt"), out))
 	services, err := readServices(filepath.Join(committed, "services.txt"))
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	files := map[string]int{testDir: 1} // at least
 	for _, s := range services {
 		files[s.dir()] = 4
@@ -48,9 +45,7 @@ func TestCommittedCodeIsCurrent(t *testing.T) {
 func generated(t *testing.T, folder string) map[string][]byte {
 	t.Helper()
 	names, err := filepath.Glob(filepath.Join(folder, "*_gen*.go"))
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	out := map[string][]byte{}
 	for _, name := range names {
 		if out[filepath.Base(name)], err = os.ReadFile(name); err != nil {
@@ -71,9 +66,7 @@ func TestListsAreChecked(t *testing.T) {
 	} {
 		dir := t.TempDir()
 		err := os.CopyFS(dir, fstest.MapFS{"services.txt": {Data: []byte(c.services)}, "members/ec2.txt": {Data: []byte(c.list)}})
-		if err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, err)
 
 		got, err := readServices(filepath.Join(dir, "services.txt"))
 		switch {
@@ -139,9 +132,7 @@ func TestRulesMustFitTheModel(t *testing.T) {
 		"rename Tag Credentials":                     "must not have",
 	} {
 		m, err := load("sts")
-		if err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, err)
 		list, err := lists.Parse("list", text)
 		if err == nil {
 			err = m.apply(list)

@@ -5,6 +5,8 @@ import (
 	"fmt"
 	"os"
 	"testing"
+
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 // After you change the golden file with MICA_UPDATE=1, check it with another program: duckdb -c "from 'testdata/sample.parquet'".
@@ -20,9 +22,7 @@ func TestEncode(t *testing.T) {
 	const golden = "testdata/sample.parquet"
 	got := Encode(columns)
 	if os.Getenv("MICA_UPDATE") != "" {
-		if err := os.WriteFile(golden, got, 0o644); err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, os.WriteFile(golden, got, 0o644))
 	}
 	if want, err := os.ReadFile(golden); err != nil || !bytes.Equal(got, want) {
 		t.Errorf("the file differs from %s (%v)", golden, err)
