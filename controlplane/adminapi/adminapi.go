@@ -201,6 +201,8 @@ func refuse(w http.ResponseWriter, err error) {
 	status := http.StatusInternalServerError
 	if e, ok := errors.AsType[*apierr.Error](err); ok {
 		status = e.Status
+	} else if agentpb.HasCode(err, agentpb.CodeNoSerialPort) {
+		err = &operator.Error{Code: operator.NoSerialPort, Status: status, Message: err.Error()}
 	}
 	operator.Refuse(w, status, err)
 }

@@ -8,7 +8,8 @@ import (
 
 	"github.com/coder/websocket"
 
-	"github.com/micacloud/mica/internal/net/guestconn"
+	"github.com/micacloud/mica/internal/aws/apierr"
+	"github.com/micacloud/mica/internal/client/operator"
 )
 
 // guestParts are the parts of a guest that a page can be joined to.
@@ -23,7 +24,7 @@ func (c *Console) openGuest(ctx context.Context, id, part string) (io.ReadWriteC
 	if err != nil {
 		return nil, err
 	}
-	return guestconn.Join(conn, "/v1/instances/"+id+"/"+part)
+	return operator.Join(conn, "/v1/instances/"+id+"/"+part)
 }
 
 // Close codes of a WebSocket to a guest.
@@ -32,6 +33,8 @@ const (
 	refused = websocket.StatusCode(4000)
 	// denied means that the API refused access. Its reason is too long for a close frame, so a text message precedes it.
 	denied = websocket.StatusCode(4001)
+	// noSerialPort is like refused, for a guest whose host finds no serial port.
+	noSerialPort = websocket.StatusCode(4002)
 )
 
 // join connects a page to a part of a guest, if the API allows the user to use the instance's serial console.
@@ -52,7 +55,11 @@ func (c *Console) join(part string) http.HandlerFunc {
 		defer cancel()
 		guest, err := c.openGuest(ctx, id, part)
 		if err != nil {
-			_ = ws.Close(refused, short(err.Error()))
+			code := refused
+			if apierr.Is(err, operator.NoSerialPort) {
+				code = noSerialPort
+			}
+			_ = ws.Close(code, short(err.Error()))
 			return
 		}
 		defer guest.Close()

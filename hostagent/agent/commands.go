@@ -269,6 +269,8 @@ func codeOf(err error) string {
 		return agentpb.CodeRepositoryFull
 	case errors.Is(err, repository.ErrForeign):
 		return agentpb.CodeRepositoryForeign
+	case errors.Is(err, console.ErrNotRunning):
+		return agentpb.CodeNoSerialPort
 	}
 	return ""
 }

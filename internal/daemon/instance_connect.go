@@ -19,7 +19,7 @@ import (
 
 	"github.com/micacloud/mica/controlplane/services/instanceconnect"
 	"github.com/micacloud/mica/internal/base/atomicfile"
-	"github.com/micacloud/mica/internal/net/guestconn"
+	"github.com/micacloud/mica/internal/client/operator"
 )
 
 // toGuest joins a path of the operator's socket, which finds the leader, and so the guest's host, from any server.
@@ -30,7 +30,7 @@ func (s *serverProcess) toGuest(ctx context.Context, path string) (io.ReadWriteC
 		return nil, err
 	}
 	defer context.AfterFunc(ctx, func() { _ = conn.Close() })()
-	return guestconn.Join(conn, path)
+	return operator.Join(conn, path)
 }
 
 // openTunnel connects to a guest from an instance connect endpoint.

@@ -14,6 +14,7 @@ const (
 	CodeRepositoryFull    = "RepositoryFull"
 	CodeRepositoryForeign = "RepositoryForeign" // another cloud owns the repository
 	CodeHostRemoved       = "HostRemoved"
+	CodeNoSerialPort      = "NoSerialPort" // no guest is connected to the console
 )
 
 // formerTexts recognize those errors where no code comes with them: from a release that sends none, and in the stored
@@ -22,6 +23,7 @@ var formerTexts = map[string]string{
 	CodeRepositoryFull:    "the repository is full",
 	CodeRepositoryForeign: "another cloud owns the repository",
 	CodeHostRemoved:       "removed from the cluster",
+	CodeNoSerialPort:      "because the guest is not running",
 }
 
 // Error is an error of the other side. Its Code may be empty.

@@ -11,8 +11,11 @@ import (
 	"github.com/micacloud/mica/controlplane/services/iam"
 	"github.com/micacloud/mica/controlplane/state/consensus"
 	"github.com/micacloud/mica/controlplane/tenancy/accounts"
+	"github.com/micacloud/mica/hostagent/agent"
+	"github.com/micacloud/mica/hostagent/host/doctor"
 	"github.com/micacloud/mica/internal/client/instancesnapshot"
 	"github.com/micacloud/mica/internal/client/recipe"
+	"github.com/micacloud/mica/internal/daemon"
 )
 
 // roots lists the types that the pages send or receive as JSON, each under its name in TypeScript.
@@ -32,6 +35,9 @@ type roots struct {
 	Cluster             cluster.Overview
 	Server              cluster.Seen
 	JoinToken           cluster.NewToken
+	Joining             daemon.Joining
+	HostCheck           doctor.Check
+	OnHost              agent.OnHost
 	LogRecord           consensus.LogRecord
 	Fleet               adminapi.Fleet
 	FleetInstance       adminapi.FleetInstance

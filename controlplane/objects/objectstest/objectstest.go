@@ -10,6 +10,7 @@ import (
 
 	"github.com/micacloud/mica/controlplane/objects"
 	"github.com/micacloud/mica/controlplane/objects/engine"
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 const engineArg = "object-engine"
@@ -33,9 +34,7 @@ func New(t testing.TB, at objects.Location) *objects.Router {
 		at.Dir = t.TempDir()
 	}
 	run, err := os.MkdirTemp("", "s3") // the path of a socket must be short
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	p := objects.NewProcess(at, filepath.Join(run, "s3.sock"), []string{engineArg}, slog.New(slog.NewTextHandler(t.Output(), nil)))
 	t.Cleanup(func() {
 		p.Close()

@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"github.com/micacloud/mica/hostagent/hypervisor"
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
@@ -98,15 +99,11 @@ func (p *Pair) are(t *testing.T, instance, from, to string) {
 func sent(t *testing.T, p *Pair) {
 	spec, to, route := p.begin(t)
 	s, err := p.send(t, spec, route, to)
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	p.are(t, spec.Instance, "paused", "paused")
 	to.guest.Close() // of what has finished it ends nothing
 	p.are(t, spec.Instance, "paused", "paused")
-	if err := s.Release(t.Context()); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, s.Release(t.Context()))
 	p.are(t, spec.Instance, "ended", "paused")
 	p.To.signal(t, to.spec, hypervisor.Resume)
 	p.are(t, spec.Instance, "ended", "running")

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/micacloud/mica/hostagent/hypervisor"
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
@@ -62,9 +63,7 @@ func Run(t *testing.T, open func(t *testing.T) *Bench) {
 
 func (b *Bench) start(t *testing.T, s hypervisor.Spec) {
 	t.Helper()
-	if err := b.Hypervisor.Start(t.Context(), s); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, b.Hypervisor.Start(t.Context(), s))
 }
 
 func (b *Bench) run(t *testing.T, s hypervisor.Spec) {
@@ -75,22 +74,16 @@ func (b *Bench) run(t *testing.T, s hypervisor.Spec) {
 
 func (b *Bench) signal(t *testing.T, s hypervisor.Spec, sig hypervisor.Signal) {
 	t.Helper()
-	if err := b.Hypervisor.Signal(t.Context(), s.Instance, s.Epoch, sig); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, b.Hypervisor.Signal(t.Context(), s.Instance, s.Epoch, sig))
 }
 
 // guest returns the instance's guest, or nil, and checks that the list of all agrees.
 func (b *Bench) guest(t *testing.T, instance string) *hypervisor.Guest {
 	t.Helper()
 	one, err := b.Hypervisor.Observe(t.Context(), instance)
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	all, err := b.Hypervisor.Observe(t.Context(), "")
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	listed := 0
 	for _, g := range all {
 		if g.Instance == instance {
@@ -359,9 +352,7 @@ func described(t *testing.T, b *Bench) {
 	}
 	b.start(t, s)
 	d, err := h.Describe(t.Context(), s.Instance)
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	if d.Definition == "" || len(d.Commands) == 0 {
 		t.Fatalf("description: %+v", d)
 	}
@@ -369,9 +360,7 @@ func described(t *testing.T, b *Bench) {
 
 func (b *Bench) plug(t *testing.T, s hypervisor.Spec, nic hypervisor.NIC, want hypervisor.DeviceState) {
 	t.Helper()
-	if err := b.Hypervisor.Plug(t.Context(), s.Instance, s.Epoch, nic, want); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, b.Hypervisor.Plug(t.Context(), s.Instance, s.Epoch, nic, want))
 }
 
 func (b *Bench) has(t *testing.T, s hypervisor.Spec, nic hypervisor.NIC, want hypervisor.DeviceState) {
@@ -436,9 +425,7 @@ func plugsDisks(t *testing.T, b *Bench) {
 	}
 	plug := func(d hypervisor.Disk, want hypervisor.DeviceState) {
 		t.Helper()
-		if err := b.Hypervisor.Plug(t.Context(), s.Instance, s.Epoch, d, want); err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, b.Hypervisor.Plug(t.Context(), s.Instance, s.Epoch, d, want))
 	}
 	has(first, hypervisor.Up)
 	for range 2 { // again, after it is let go

@@ -15,6 +15,8 @@ import (
 	"testing"
 
 	"golang.org/x/sys/unix"
+
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 // NS is a network namespace with a name.
@@ -36,9 +38,7 @@ func Open(name string) (*NS, error) {
 func New(t testing.TB, name string) *NS {
 	t.Helper()
 	n, err := Open(name)
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	t.Cleanup(func() {
 		if err := n.Close(); err != nil {
 			t.Error(err)
@@ -63,9 +63,7 @@ func (n *NS) IP(args ...string) error {
 // MustIP is IP for a test.
 func (n *NS) MustIP(t testing.TB, args ...string) {
 	t.Helper()
-	if err := n.IP(args...); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, n.IP(args...))
 }
 
 // Command is a program to be run inside.

@@ -14,8 +14,6 @@ import (
 	"strings"
 	"syscall"
 	"time"
-
-	"github.com/micacloud/mica/internal/net/guestconn"
 )
 
 // URL precedes the path of a request. The socket ignores its host.
@@ -80,7 +78,7 @@ func (c *Client) Join(path string) (net.Conn, error) {
 	if err != nil {
 		return nil, c.unreachable(err)
 	}
-	return guestconn.Join(conn, path)
+	return Join(conn, path)
 }
 
 // unreachable reports the system's own error, without what the HTTP client puts before it.

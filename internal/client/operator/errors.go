@@ -16,6 +16,7 @@ const CodeHeader = "X-Mica-Error-Code"
 const (
 	NotLeader    = "NotLeader"    // nothing was changed, and the next leader may accept the request
 	NotInCluster = "NotInCluster" // the server has no cluster port
+	NoSerialPort = "NoSerialPort" // the guest is not running, or was started without a serial port
 )
 
 // Error is a refusal. apierr.Is recognizes its code.

@@ -18,6 +18,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/wire/gen/members"
 	"github.com/micacloud/mica/controlplane/api/wire/gen/models"
 	"github.com/micacloud/mica/controlplane/api/wire/protocol"
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
@@ -54,18 +55,12 @@ var botocoreNames = map[protocol.Protocol]string{
 func writeInputs(t testing.TB, service string) (dir string) {
 	t.Helper()
 	model, err := models.Read(service)
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	list, err := members.Read(service)
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	dir = t.TempDir()
 	for name, text := range map[string][]byte{"sample.py": []byte(script), "model.json": model, "rules.json": mustJSON(t, list)} {
-		if err := os.WriteFile(filepath.Join(dir, name), text, 0o600); err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, os.WriteFile(filepath.Join(dir, name), text, 0o600))
 	}
 	return dir
 }
@@ -83,16 +78,10 @@ func Speaking(t testing.TB, service *wire.Service, p protocol.Protocol, seed str
 	cmd := exec.Command(python(t), filepath.Join(writeInputs(t, service.Name), "sample.py"), seed, botocoreNames[p])
 	cmd.Stderr = os.Stderr
 	in, err := cmd.StdinPipe()
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	out, err := cmd.StdoutPipe()
-	if err != nil {
-		t.Fatal(err)
-	}
-	if err := cmd.Start(); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
+	require.NoError(t, cmd.Start())
 	t.Cleanup(func() {
 		_ = in.Close()
 		_ = cmd.Wait()
@@ -119,9 +108,7 @@ func (b *Botocore) Parse(action string, status int, head http.Header, answer []b
 func (b *Botocore) ask(question map[string]any) Sample {
 	b.t.Helper()
 	line, err := json.Marshal(question)
-	if err != nil {
-		b.t.Fatal(err)
-	}
+	require.NoError(b.t, err)
 	if _, err := b.in.Write(append(line, '\n')); err != nil {
 		b.t.Fatal(err)
 	}

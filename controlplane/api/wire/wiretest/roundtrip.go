@@ -20,6 +20,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/wire/protocol"
 	"github.com/micacloud/mica/controlplane/api/wire/query"
 	"github.com/micacloud/mica/internal/client"
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 // Table makes an empty request and an empty answer of each action.
@@ -153,9 +154,7 @@ func answers(t *testing.T, service *wire.Service, p protocol.Protocol, table Tab
 func mustJSON(t testing.TB, v any) []byte {
 	t.Helper()
 	b, err := json.Marshal(v)
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	return b
 }
 
@@ -166,9 +165,7 @@ func read(t *testing.T, text []byte) any {
 	d := json.NewDecoder(bytes.NewReader(text))
 	d.UseNumber()
 	var v any
-	if err := d.Decode(&v); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, d.Decode(&v))
 	return normal(v)
 }
 

@@ -9,14 +9,13 @@ import (
 	"github.com/micacloud/mica/controlplane/compute/nameserver"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 // Update changes the state, and ends the test if that fails.
 func Update(t testing.TB, db store.DB, change func(*store.Tx) error) {
 	t.Helper()
-	if err := db.Update(context.Background(), store.Meta{}, change); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, db.Update(context.Background(), store.Meta{}, change))
 }
 
 // AddZone stores a zone with its SOA and NS records, and with the sets. Negative answers have a TTL of 300.
@@ -53,9 +52,7 @@ func Put(t testing.TB, db store.DB, zone string, sets ...model.RecordSet) {
 func Serve(t testing.TB, s *nameserver.Server) string {
 	t.Helper()
 	udp, tcp, err := nameserver.Listen("127.0.0.1:0")
-	if err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, err)
 	done := make(chan error)
 	go func() { done <- s.Serve(t.Context(), udp, tcp) }()
 	t.Cleanup(func() {

@@ -7,6 +7,8 @@ import (
 	"os"
 	"path/filepath"
 	"testing"
+
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 // Values of the register MIDR_EL1.
@@ -27,12 +29,8 @@ func Add(t testing.TB, root string, midr uint32, capacity int, cpus ...int) {
 		}
 		for name, text := range files {
 			path := filepath.Join(root, fmt.Sprint("sys/devices/system/cpu/cpu", cpu), name)
-			if err := os.MkdirAll(filepath.Dir(path), 0o755); err != nil {
-				t.Fatal(err)
-			}
-			if err := os.WriteFile(path, []byte(text), 0o644); err != nil {
-				t.Fatal(err)
-			}
+			require.NoError(t, os.MkdirAll(filepath.Dir(path), 0o755))
+			require.NoError(t, os.WriteFile(path, []byte(text), 0o644))
 		}
 	}
 }

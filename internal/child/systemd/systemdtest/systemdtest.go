@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"github.com/micacloud/mica/internal/child/systemd"
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 // program replaces systemctl and systemd-run. It logs its command line, and answers from files in its directory.
@@ -31,12 +32,8 @@ func New(t testing.TB, state, show string) (host systemd.Host, calls func() stri
 		"proc/self/cgroup":         "0::/system.slice/mica.service\n", // as on Debian 13
 	} {
 		path := filepath.Join(root, name)
-		if err := os.MkdirAll(filepath.Dir(path), 0o755); err != nil {
-			t.Fatal(err)
-		}
-		if err := os.WriteFile(path, []byte(text), 0o755); err != nil {
-			t.Fatal(err)
-		}
+		require.NoError(t, os.MkdirAll(filepath.Dir(path), 0o755))
+		require.NoError(t, os.WriteFile(path, []byte(text), 0o755))
 	}
 	t.Setenv("PATH", filepath.Join(root, "bin")+":"+os.Getenv("PATH"))
 	t.Setenv("INVOCATION_ID", strings.Repeat("0", 32))

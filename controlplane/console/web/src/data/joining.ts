@@ -1,19 +1,7 @@
 /** The operator's API for adding a host. */
 import { addHost as w } from "../words/add-host.ts";
 import { json, sleep } from "./api.ts";
-import type { JoinToken } from "./types.gen.ts";
-
-/** daemon.Joining. The import rules keep the generator from importing it. */
-export interface Joining {
-  /** Where other machines join. It is empty while the cluster port is closed. */
-  readonly Address: string;
-  readonly Choices: readonly { readonly Address: string; readonly Interface: string }[] | null;
-  readonly Version: string;
-  /** The ID of the host that joined with the token. */
-  readonly UsedBy: string;
-  /** Why the server could not start with the port, and closed it again. */
-  readonly Failure: string;
-}
+import type { JoinToken, Joining } from "./types.gen.ts";
 
 export const joining = (token = ""): Promise<Joining> => json(`operator/joining?token=${encodeURIComponent(token)}`);
 

@@ -483,6 +483,66 @@ export interface JoinToken {
   readonly "Expires": string;
 }
 
+export interface Joining {
+  readonly "Address": string;
+  readonly "Choices": ReadonlyArray<{
+    readonly "Address": string;
+    readonly "Network": string;
+    readonly "Interface": string;
+  }> | null;
+  readonly "Version": string;
+  readonly "UsedBy": string;
+  readonly "Failure": string;
+}
+
+export interface HostCheck {
+  readonly "name": string;
+  readonly "status": string;
+  readonly "detail": string;
+  readonly "fix"?: string;
+  readonly "fixable": boolean;
+}
+
+export interface OnHost {
+  readonly "host": string;
+  readonly "dir": string;
+  readonly "guest": ReadonlyArray<{
+    readonly "Instance": string;
+    readonly "Epoch": number;
+    readonly "State": number;
+    readonly "End": string;
+    readonly "Stalled": boolean;
+    readonly "Reboots": number;
+    readonly "LastReboot": string;
+    readonly "NICs": Readonly<Record<string, number>> | null;
+    readonly "Disks": Readonly<Record<string, number>> | null;
+    readonly "HostDevices": ReadonlyArray<{
+      readonly "ID": string;
+      readonly "USB": {
+        readonly "Bus": number;
+        readonly "Device": number;
+        readonly "Connection": number;
+      };
+    }> | null;
+    readonly "Machine": string;
+  }> | null;
+  readonly "domain": {
+    readonly "Definition": string;
+    readonly "Commands": ReadonlyArray<string> | null;
+    readonly "Screen": string;
+  };
+  readonly "network": ReadonlyArray<{
+    readonly "Kind": string;
+    readonly "Name": string;
+    readonly "Command": string;
+    readonly "Present": boolean;
+    readonly "Output"?: string;
+  }> | null;
+  readonly "leases"?: ReadonlyArray<string>;
+  readonly "next_steps": ReadonlyArray<string> | null;
+  readonly "problems"?: ReadonlyArray<string>;
+}
+
 export interface LogRecord {
   readonly "Index": number;
   readonly "Term": number;

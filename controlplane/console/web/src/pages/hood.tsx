@@ -3,7 +3,7 @@ import type { ComponentChildren, VNode } from "preact";
 import { json } from "../data/api.ts";
 import type { Instance } from "../data/cloud.ts";
 import { useLoaded } from "../data/hooks.ts";
-import type { InstanceExplanation } from "../data/types.gen.ts";
+import type { InstanceExplanation, OnHost } from "../data/types.gen.ts";
 import { Mark } from "../parts/mark.tsx";
 import { Command, ErrorMessage } from "../parts/parts.tsx";
 import { setQuery, useRoute } from "../parts/route.ts";
@@ -11,15 +11,6 @@ import { words } from "../words.ts";
 import { Log } from "./log.tsx";
 
 const w = words.hood;
-
-/** agent.OnHost, which the server passes on unread. The import rules keep the generator from importing it. */
-interface OnHost {
-  readonly domain: { readonly Definition: string; readonly Commands: readonly string[] | null };
-  readonly network: readonly { readonly Kind: string; readonly Name: string; readonly Command: string; readonly Present: boolean }[] | null;
-  readonly leases?: readonly string[];
-  readonly next_steps: readonly string[] | null;
-  readonly problems?: readonly string[];
-}
 
 /** A text with one name marked wherever it occurs. */
 function Thread({ text, name }: { text: string; name: string }): VNode {

@@ -4,7 +4,7 @@ import { json, quoted } from "../data/api.ts";
 import { useCluster } from "../data/cluster.ts";
 import { fleetLink, useFleet } from "../data/fleet.ts";
 import { useLoaded } from "../data/hooks.ts";
-import type { Host, HostDetail } from "../data/types.gen.ts";
+import type { Host, HostCheck, HostDetail } from "../data/types.gen.ts";
 import { changeHost, drainForm, drainedFrom, startDrainedForm } from "../forms/hosts.ts";
 import { Frame } from "../frame.tsx";
 import { openForm } from "../parts/form.ts";
@@ -50,10 +50,8 @@ export function Hosts(): VNode {
 }
 
 /** doctor.Check, which the server passes on unread. The import rules keep the generator from importing it. */
-interface Check { readonly name: string; readonly status: "PASS" | "WARN" | "FAIL"; readonly detail: string; readonly fix?: string }
-
 function Doctor({ h, close }: { h: Host; close: () => void }): VNode {
-  const [checks, error] = useLoaded(() => json<Check[]>(`operator/hosts/${h.ID}/doctor`), [h.ID]);
+  const [checks, error] = useLoaded(() => json<HostCheck[]>(`operator/hosts/${h.ID}/doctor`), [h.ID]);
   const found = checks?.filter((c) => c.status !== "PASS") ?? [];
   return (
     <Dialog label={h.Name} onClose={close}>

@@ -8,6 +8,7 @@ const w = words.instance;
 
 /** The code that the server closes a socket with when there is nothing behind it. */
 export const refused = 4000;
+const noSerialPort = 4002;
 
 /** Shows the read-only output in place of a guest's serial console or screen, with the reason. */
 export function ReadOnly({ why, output, children }: { why: string; output: VNode; children?: ComponentChildren }): VNode {
@@ -15,8 +16,8 @@ export function ReadOnly({ why, output, children }: { why: string; output: VNode
 }
 
 /** A host reports a guest without a serial port as not running, although the page shows a running instance. */
-function whyUnavailable(reason: string): string {
-  if (reason.includes("the guest is not running")) return settingWords.noSerialPort;
+function whyUnavailable({ code, reason }: CloseEvent): string {
+  if (code === noSerialPort) return settingWords.noSerialPort;
   return reason.replace(/^open the console of \S+: /, "") || settingWords.noConnection;
 }
 
@@ -111,8 +112,8 @@ export function Terminal({ id, otherwise }: Props): VNode {
         socket.onmessage = (e: MessageEvent<ArrayBuffer | string>) => (typeof e.data === "string" ? setDenial(e.data) : term.write(new Uint8Array(e.data)));
         socket.onclose = (e) => {
           if (ended) return;
-          opened &&= e.code !== refused;
-          if (!opened && !before) setUnavailable(whyUnavailable(e.reason));
+          opened &&= e.code !== refused && e.code !== noSerialPort;
+          if (!opened && !before) setUnavailable(whyUnavailable(e));
           before ||= opened;
           setState(w.ended);
         };

@@ -1,5 +1,4 @@
-// Package guestconn turns a request to the operator's socket into a connection to a guest: its serial console, or a port.
-package guestconn
+package operator
 
 import (
 	"bufio"
@@ -20,7 +19,7 @@ type joined struct {
 // Read implements io.Reader.
 func (j joined) Read(p []byte) (int, error) { return j.ahead.Read(p) }
 
-// Join asks for a path and returns what the server joins the connection to. The error is what the server says.
+// Join turns a connection to the operator's socket into one to a guest's console, screen or port, which the path names.
 func Join(conn net.Conn, path string) (net.Conn, error) {
 	if _, err := fmt.Fprintf(conn, "GET %s HTTP/1.1\r\nHost: mica\r\nConnection: Upgrade\r\nUpgrade: mica-console\r\n\r\n", path); err != nil {
 		return nil, errors.Join(err, conn.Close())
@@ -33,7 +32,7 @@ func Join(conn net.Conn, path string) (net.Conn, error) {
 	if resp.StatusCode != http.StatusSwitchingProtocols {
 		said, _ := io.ReadAll(io.LimitReader(resp.Body, 64<<10)) // for the message
 		_ = conn.Close()
-		return nil, errors.New(strings.TrimSpace(string(said)))
+		return nil, &Error{Code: resp.Header.Get(CodeHeader), Status: resp.StatusCode, Message: strings.TrimSpace(string(said))}
 	}
 	return joined{conn, ahead}, nil
 }
