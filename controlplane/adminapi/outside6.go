@@ -15,7 +15,6 @@ import (
 	"github.com/micacloud/mica/internal/aws/ids"
 )
 
-
 // outsideIPv6 answers GET /v1/instances/{id}/outside-ipv6.
 func (a *API) outsideIPv6(r *http.Request) (any, error) {
 	v, err := a.read(r)
@@ -42,7 +41,7 @@ func outsideAddresses(r store.Reader, i *model.Instance) (out []OutsideAddress) 
 		}
 		for _, a := range n.IPv6 {
 			if outside := h.Edge.IPv6.Outside(a); outside.IsValid() && outside != a.IP {
-				out = append(out, OutsideAddress{a.IP, outside})
+				out = append(out, OutsideAddress{Inside: a.IP, Outside: outside})
 			}
 		}
 	}

@@ -25,7 +25,6 @@ type Rebalancing struct {
 	Plan                      *rebalance.Plan `json:",omitempty"` // of a dry run
 }
 
-
 // RebalanceChange changes the settings. A nil field stays as it is.
 type RebalanceChange struct {
 	Enabled       *bool `json:"enabled,omitempty"`

@@ -11,7 +11,6 @@ import (
 	"github.com/micacloud/mica/internal/aws/apierr"
 )
 
-
 // Adopted is the answer to the adoption of a stray guest.
 type Adopted struct {
 	Instance string

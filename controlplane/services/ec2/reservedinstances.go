@@ -23,7 +23,6 @@ import (
 const standardOffering = "standard"
 
 func (a *API) registerReservedInstances(r *wire.Registry[*action.Call]) {
-	const kind = "reserved-instances"
 	wire.Handle(r, wire.Spec{Name: "DescribeReservedInstancesOfferings"}, describeReservedOfferings)
 	wire.Handle(r, wire.Spec{Name: "DescribeReservedInstances"}, describeReservedInstances)
 	wire.Handle(r, wire.Spec{Name: "PurchaseReservedInstancesOffering", Resource: "account", Mutates: true,

@@ -157,18 +157,10 @@ func (t *table) sample(d *db) error {
 		for i := range t.indexes {
 			for _, k := range t.indexes[i].keys(row) {
 				if !d.trees[t.indexes[i].slot].Has(entryKey(k, id)) {
-					return t.reindex(d, t.all())
+					return t.reindex(d, t.indexes)
 				}
 			}
 		}
 	}
 	return nil
-}
-
-// all returns all indexes of a table.
-func (t *table) all() (out []*index) {
-	for i := range t.indexes {
-		out = append(out, t.indexes[i])
-	}
-	return out
 }

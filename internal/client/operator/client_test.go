@@ -29,7 +29,9 @@ func TestRefusalsKeepTheirTextAndHaveACode(t *testing.T) {
 	mux.HandleFunc("/new/{code}", func(w http.ResponseWriter, r *http.Request) {
 		Refuse(w, http.StatusNotFound, refusals[r.PathValue("code")])
 	})
-	mux.HandleFunc("/old", func(w http.ResponseWriter, _ *http.Request) { http.Error(w, "404: not the leader", 503) })
+	mux.HandleFunc("/old", func(w http.ResponseWriter, _ *http.Request) {
+		http.Error(w, "404: not the leader", http.StatusServiceUnavailable)
+	})
 	l, err := net.Listen("unix", c.Socket)
 	require.NoError(t, err)
 	defer l.Close()

@@ -16,7 +16,6 @@ import (
 )
 
 func (a *API) registerCIDRReservations(r *wire.Registry[*action.Call]) {
-	const subnet = "subnet"
 	wire.Handle(r, wire.Spec{Name: "CreateSubnetCidrReservation", Resource: "+subnet-cidr-reservation subnet", Mutates: true,
 		Partial: "IPv4 prefixes cannot be assigned to network interfaces"}, a.createCIDRReservation)
 	wire.Check(r, "CreateSubnetCidrReservation", checkCreateCIDRReservation)

@@ -18,7 +18,6 @@ import (
 )
 
 func (a *API) registerConnectEndpoints(r *wire.Registry[*action.Call]) {
-	const endpoint = "instance-connect-endpoint"
 	wire.Handle(r, wire.Spec{Name: "CreateInstanceConnectEndpoint", Resource: "+instance-connect-endpoint subnet security-group", Mutates: true,
 		Partial: "instances see the endpoint's address, not the client's"}, a.createConnectEndpoint)
 	wire.Check(r, "CreateInstanceConnectEndpoint", checkCreateConnectEndpoint)

@@ -15,7 +15,6 @@ import (
 )
 
 func (a *API) registerEndpoints(r *wire.Registry[*action.Call]) {
-	const endpoint = "vpc-endpoint"
 	wire.Handle(r, wire.Spec{Name: "DescribeVpcEndpointServices"}, a.describeVpcEndpointServices)
 	wire.Handle(r, wire.Spec{Name: "DescribeVpcEndpoints"}, a.describeVpcEndpoints)
 	wire.Handle(r, wire.Spec{Name: "CreateVpcEndpoint", Resource: "+vpc-endpoint vpc route-table subnet security-group", Mutates: true,
