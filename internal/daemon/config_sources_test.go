@@ -9,7 +9,6 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/micacloud/mica/internal/base/units"
 	"github.com/micacloud/mica/internal/crypto/pki"
 	"github.com/micacloud/mica/internal/test/require"
 )
@@ -128,19 +127,6 @@ func TestConfigRefuses(t *testing.T) {
 	require.NoError(t, os.WriteFile(file, []byte("placement: pack\n"), 0o600))
 	if _, err := load(t, "--config", file, "--placement", "maybe"); err == nil || strings.Contains(err.Error(), file) {
 		t.Errorf("a flag's value is not the file's fault: %v", err)
-	}
-}
-
-func TestSize(t *testing.T) {
-	for in, want := range map[string]int64{"512M": 512, "256G": 262144, "2T": 2 << 20} {
-		if got, err := units.ParseMiB(in); err != nil || got != want {
-			t.Errorf("%s: %d %v", in, got, err)
-		}
-	}
-	for _, in := range []string{"", "G", "12", "-1G", "1.5G"} {
-		if _, err := units.ParseMiB(in); err == nil {
-			t.Errorf("%q was read", in)
-		}
 	}
 }
 

@@ -17,7 +17,9 @@ func ParseDuration(text string) (time.Duration, error) {
 
 	d, err := units.ParseDuration(text)
 	switch {
-	case err != nil, d < 0:
+	case err != nil:
+		return 0, err
+	case d < 0:
 		return 0, units.ErrDuration
 	case d > maxRunTime:
 		return 0, fmt.Errorf("expected a duration of at most %s", units.FormatDuration(maxRunTime))

@@ -31,7 +31,7 @@ func FromTags(tags model.Tags) (l Limits, err error) {
 		err = apierr.New("InvalidParameterValue", "Invalid value '%s' for the tag %s. Expecting %s.", apierr.Clip(tags[key]), key, expected)
 	}
 	duration := func(key string, least, most time.Duration) time.Duration {
-		d, invalid := ParseDuration(tags[key])
+		d, invalid := ParseDuration(strings.ToLower(tags[key])) // stored tags may have M for minutes
 		if invalid != nil || d != 0 && (d < least || d > most) {
 			refuse(key, "a duration from "+units.FormatDuration(least)+" to "+units.FormatDuration(most)+", such as 30m or 8h")
 			return 0

@@ -116,14 +116,16 @@ func (a *API) validateLaunch(c *action.Call, g *model.ScalingGroup, in gen.RunIn
 
 // launchError turns EC2's refusal of a group's launch into Auto Scaling's error. It returns other errors unchanged.
 func launchError(g *model.ScalingGroup, err error) error {
-	switch e, refused := errors.AsType[*apierr.Error](err); {
-	case !refused || e.Status == http.StatusForbidden:
+	e, refused := errors.AsType[*apierr.Error](err)
+	if !refused || e.Status == http.StatusForbidden {
 		return err
-	case g.Launch.Template != "":
-		return invalid("You must use a valid fully-formed launch template. %s", e.Message)
-	default:
-		return invalid("%s", e.Message)
 	}
+
+	out := apierr.From(invalid("%s", e.Message))
+	if out.Denied = e.Denied; g.Launch.Template != "" {
+		out.Message = "You must use a valid fully-formed launch template. " + e.Message
+	}
+	return out
 }
 
 // explainFailure returns why a launch failed, and what to do if it failed for lack of a permission.

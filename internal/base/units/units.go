@@ -18,6 +18,9 @@ var (
 	// ErrDuration is the error for a text that is not a duration.
 	ErrDuration = errors.New("expected a duration with a unit, such as 30m, 8h or 2d")
 
+	// monthLike matches a capital M as the last unit, unless hours precede it as in 1H30M.
+	monthLike = regexp.MustCompile(`^[^hH]*\d\s*M\s*$`)
+
 	durationPart  = regexp.MustCompile(`^(\d+(?:\.\d+)?)\s*([a-z]+)\s*`)
 	durationUnits = map[string]time.Duration{
 		"ms": time.Millisecond,
@@ -33,6 +36,10 @@ var (
 // ParseDuration reads a duration such as "90m", "1h30m", "1.5 hours" or "2d". It also reads all that time.ParseDuration
 // reads, such as "0" and "-5s". A duration beyond 292 years becomes the longest time.Duration.
 func ParseDuration(text string) (time.Duration, error) {
+	if monthLike.MatchString(text) {
+		return 0, errors.New("M could mean months or minutes; write days, such as 180d, or minutes, such as 6m")
+	}
+
 	rest := strings.ToLower(strings.TrimSpace(text))
 	if d, err := time.ParseDuration(rest); err == nil {
 		return d, nil

@@ -9,13 +9,13 @@ import (
 func TestParseDuration(t *testing.T) {
 	for text, want := range map[string]time.Duration{
 		"0": 0, "-5s": -5 * time.Second, "250ms": 250 * time.Millisecond, "1h30m": 90 * time.Minute, " 1.5 Hours ": 90 * time.Minute,
-		"2d": 48 * time.Hour, "1d 12h": 36 * time.Hour, "15w": 105 * Day, "1y": 365 * Day, "99999y": math.MaxInt64,
+		"1H30M": 90 * time.Minute, "2d": 48 * time.Hour, "1d 12h": 36 * time.Hour, "15w": 105 * Day, "1y": 365 * Day, "99999y": math.MaxInt64,
 	} {
 		if got, err := ParseDuration(text); got != want || err != nil {
 			t.Errorf("%q is %v, %v; want %v", text, got, err, want)
 		}
 	}
-	for _, text := range []string{"", "90", "d", "2 fortnights", "1,5h", "-2d"} {
+	for _, text := range []string{"", "90", "d", "2 fortnights", "1,5h", "-2d", "6M", "1y 6 M"} {
 		if got, err := ParseDuration(text); err == nil {
 			t.Errorf("%q is %v, want an error", text, got)
 		}
@@ -23,7 +23,7 @@ func TestParseDuration(t *testing.T) {
 }
 
 func TestParseSizesAndAmounts(t *testing.T) {
-	for text, want := range map[string]int64{"512M": 512, "1.5GiB": 1536, "6 gb": 6144, "2T": 2 << 20, "6": 0, "0G": 0, "-1G": 0} {
+	for text, want := range map[string]int64{"512M": 512, "1.5GiB": 1536, "6 gb": 6144, "2T": 2 << 20, "6": 0, "": 0, "G": 0, "0G": 0, "-1G": 0} {
 		if got, err := ParseMiB(text); got != want || (err == nil) != (want != 0) {
 			t.Errorf("%q is %d MiB, %v; want %d", text, got, err, want)
 		}

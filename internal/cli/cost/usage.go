@@ -128,7 +128,7 @@ func budgetSetCommand() *cobra.Command {
 		RunE: func(cmd *cobra.Command, args []string) error {
 			amount, err := units.ParseAmount(args[1])
 			if err != nil || math.IsNaN(amount) || math.IsInf(amount, 0) {
-				return fmt.Errorf("invalid amount %q: expected a number without a currency or commas, such as 12.50", args[1])
+				return fmt.Errorf("invalid amount %q: expected a number without a currency or thousands separator, such as 12.50", args[1])
 			}
 
 			in.Amount, in.Stops, in.Notify = &amount, cli.Given(cmd, "notify-only", !notifyOnly),

@@ -3,6 +3,7 @@ package vpc
 
 import (
 	"errors"
+	"strings"
 
 	"github.com/spf13/cobra"
 
@@ -40,9 +41,13 @@ func vpcCommand() *cobra.Command {
 }
 
 func createVPC(cmd *cobra.Command, api *cli.API, o recipe.VPCOptions, zones int) error {
-	if zones < 1 {
+	switch {
+	case strings.TrimSpace(o.Name) == "":
+		return errors.New("the VPC's name is empty")
+	case zones < 1:
 		return errors.New("--zones must be at least 1")
 	}
+
 	out, err := client.Do(cmd.Context(), api.Client, &gen.DescribeAvailabilityZonesRequest{})
 	if err != nil {
 		return err
