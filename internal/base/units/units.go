@@ -37,7 +37,7 @@ var (
 // reads, such as "0" and "-5s". A duration beyond 292 years becomes the longest time.Duration.
 func ParseDuration(text string) (time.Duration, error) {
 	if monthLike.MatchString(text) {
-		return 0, errors.New("M could mean months or minutes; write days, such as 180d, or minutes, such as 6m")
+		return 0, errors.New("the unit M could mean months or minutes; write days, such as 180d, or minutes, such as 6m")
 	}
 
 	rest := strings.ToLower(strings.TrimSpace(text))
