@@ -32,6 +32,19 @@ func TestMutantsStillApply(t *testing.T) {
 	for _, m := range mutants {
 		t.Run(m.name, func(t *testing.T) { m.branch(t) })
 	}
+	childrenInheritTheMutant(t)
+}
+
+// childrenInheritTheMutant returns the file that filters the environment of child processes, changed to pass MICA_MUTANT.
+// Some mutants are in code that only a child runs, such as the object engine.
+func childrenInheritTheMutant(t *testing.T) (path, text string) {
+	t.Helper()
+	const filter = "func environment(prefixes ...string) []string {"
+	path, text = source(t, "internal/child/child.go")
+	if !strings.Contains(text, filter) {
+		t.Fatalf("%s no longer has %q: update this function", path, filter)
+	}
+	return path, strings.Replace(text, filter, filter+` prefixes = append(prefixes, "MICA_MUTANT=");`, 1)
 }
 
 // source returns the path and the text of a file of the product.
@@ -106,6 +119,9 @@ func buildMutants(t *testing.T, pkg string) suite {
 		replace[filepath.Join(filepath.Dir(path), "selected_mutant.go")] = write(
 			"package " + branches[0].pkg + `; import "os"; var selectedMutant = os.Getenv("MICA_MUTANT")`)
 	}
+	path, text := childrenInheritTheMutant(t)
+	replace[path] = write(text)
+
 	overlay, err := json.Marshal(map[string]any{"Replace": replace})
 	require.NoError(t, err)
 	binary := filepath.Join(dir, "mutants.test")
