@@ -140,7 +140,7 @@ func (c *Control) instance(ctx context.Context, db store.DB, id string, now time
 	v := db.Stale()
 	due := lifecycle.DueAt(v, id, now)
 	if i := store.Instances.Get(v, id); i != nil && waits(v, i) && (due.IsZero() || due.Sub(now) > retryAfter) {
-		return retryAfter, nil // others go first: nothing of its own will tell when they have
+		return retryAfter, nil // it waits for other instances, and their progress does not change its row
 	}
 	if due.IsZero() {
 		return 0, nil

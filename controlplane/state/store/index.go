@@ -110,7 +110,7 @@ func (x *Index[R]) Has(r Reader, key string) bool { return x.index.firstID(r, ke
 //go:noinline
 func (x *Index[R]) Count(r Reader, prefix string) int { return x.index.count(r, prefix) }
 
-// All yields the rows with a key, in the order of their own keys.
+// All yields the rows with the given index key, in the order of their primary keys.
 //
 //go:noinline
 func (x *Index[R]) All(r Reader, key string) iter.Seq[R] { return x.From(r, key, "") }

@@ -25,7 +25,7 @@ var (
 
 	PatchStates = Define("patch_states", onePerResource, func(r *model.PatchState) string { return r.ID }).Since(11)
 
-	// Documents and their versions have an index of their own keys, because Count needs an index.
+	// Documents and their versions are also indexed by their primary keys, because Count needs an index.
 	SSMDocuments      = Define("ssm_documents", byQuota, func(r *model.SSMDocument) string { return r.ID }).Since(11)
 	SSMDocumentsByKey = by(SSMDocuments, "key", func(r *model.SSMDocument) string { return r.ID })
 
