@@ -6,7 +6,7 @@ package schema
 
 // Newest is the newest schema that this program knows. Raise it for a new table, a new field or a new meaning of a field,
 // unless the newest schema has not been released.
-const Newest = 15
+const Newest = 16
 
 // A Feature is something that a schema added.
 type Feature struct{ since int }
