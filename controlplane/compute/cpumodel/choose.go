@@ -140,7 +140,7 @@ func (g *Group) use(m model.CPUModel, kinds []kind) {
 func (g *Group) noteLimits(kinds []kind) {
 	best := slices.MaxFunc(kinds, func(a, b kind) int {
 		fa, fb := a.processor().Features, b.processor().Features
-		return cmp.Or(Level(fa)-Level(fb), len(fa.List())-len(fb.List()))
+		return cmp.Or(fa.X86Level()-fb.X86Level(), len(fa.List())-len(fb.List()))
 	})
 	top := best.processor().Features
 	for _, k := range kinds {
@@ -148,9 +148,9 @@ func (g *Group) noteLimits(kinds []kind) {
 		lacks := top.Without(has)
 		slices.SortStableFunc(lacks, func(a, b string) int { return levelOf(a) - levelOf(b) }) // the best known first
 		switch {
-		case Level(has) < Level(top):
+		case has.X86Level() < top.X86Level():
 			g.note(k, true, "limits guests to x86-64-v%d, while %s has x86-64-v%d. It lacks %s.",
-				Level(has), best[0].Name, Level(top), model.NameSome(lacks))
+				has.X86Level(), best[0].Name, top.X86Level(), model.NameSome(lacks))
 		case len(lacks) > 0:
 			g.note(k, false, "lacks %s, so guests on %s do not get them either.", model.NameSome(lacks), best[0].Name)
 		}
@@ -205,8 +205,8 @@ func kindsOf(hosts []*model.Host) (out []kind) {
 func (k kind) weakness() string {
 	p := k.processor()
 	switch {
-	case Level(p.Features) < 2:
-		return "lacks " + model.NameSome(levels[0].Without(p.Features)) + " of x86-64-v2"
+	case p.Features.X86Level() < 2:
+		return "lacks " + model.NameSome(model.X86Levels[0].Without(p.Features)) + " of x86-64-v2"
 	case len(p.Models.Without("qemu64 kvm64 qemu64-v1 kvm64-v1")) == 0:
 		return "runs only generic models such as qemu64"
 	}
@@ -237,26 +237,10 @@ func names(hosts []*model.Host) (out []string) {
 	return out
 }
 
-// levels are the features that the x86-64 psABI adds in the levels 2, 3 and 4, in libvirt's names.
-var levels = []model.Words{
-	"cx16 lahf_lm pni popcnt sse4.1 sse4.2 ssse3",
-	"abm avx avx2 bmi1 bmi2 f16c fma movbe xsave",
-	"avx512bw avx512cd avx512dq avx512f avx512vl",
-}
-
-// Level returns the x86-64 microarchitecture level, from 1 to 4, of a processor with some features.
-func Level(features model.Words) int {
-	level := 1
-	for level <= len(levels) && len(levels[level-1].Without(features)) == 0 {
-		level++
-	}
-	return level
-}
-
 // levelOf returns the level that adds a feature, or 5 if no level does.
 func levelOf(feature string) int {
-	if i := slices.IndexFunc(levels, func(w model.Words) bool { return w.Has(feature) }); i >= 0 {
+	if i := slices.IndexFunc(model.X86Levels, func(w model.Words) bool { return w.Has(feature) }); i >= 0 {
 		return i + 2
 	}
-	return len(levels) + 2
+	return len(model.X86Levels) + 2
 }

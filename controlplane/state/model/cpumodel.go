@@ -40,6 +40,22 @@ func (w Words) Without(others ...Words) []string {
 	return slices.DeleteFunc(w.List(), func(name string) bool { return drop[name] })
 }
 
+// X86Levels are the features that the x86-64 psABI adds in the levels 2, 3 and 4, in libvirt's names.
+var X86Levels = []Words{
+	"cx16 lahf_lm pni popcnt sse4.1 sse4.2 ssse3",
+	"abm avx avx2 bmi1 bmi2 f16c fma movbe xsave",
+	"avx512bw avx512cd avx512dq avx512f avx512vl",
+}
+
+// X86Level returns the x86-64 microarchitecture level, from 1 to 4, of a processor with these features.
+func (w Words) X86Level() int {
+	level := 1
+	for level <= len(X86Levels) && len(X86Levels[level-1].Without(w)) == 0 {
+		level++
+	}
+	return level
+}
+
 // NameSome lists the first few names for a message, and counts the rest.
 func NameSome(names []string) string {
 	const most = 8

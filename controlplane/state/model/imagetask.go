@@ -101,10 +101,15 @@ type ImportedImage struct {
 	LoginUser string
 	Public    bool
 	Root      VolumeShape // default root volume; a larger disk keeps its own size
+
+	Requirements string `since:"16,optional"` // as in Image
 }
 
 // TagLoginUser is the tag of an image that names the user to log in as.
 const TagLoginUser = "mica:login-user"
+
+// TagRequirements is the tag of an image or an instance that overrides some of the image's requirements.
+const TagRequirements = "mica:requirements"
 
 // Exports reports whether the task is an export that a host still has to perform.
 func (t *ImageTask) Exports() bool { return t.Object != "" && t.State == TaskActive }

@@ -112,6 +112,8 @@ type Instance struct {
 	CPU   CPUOptions `since:"6,optional"`
 	// ImageHardware is the hardware set that its image had at launch. See HardwareSet.
 	ImageHardware string `since:"10,optional"`
+	// ImageRequirements are the requirements that its image had at launch. TagRequirements overrides them.
+	ImageRequirements string `since:"16,optional"`
 	// CDDrives is set when the instance gets its first CD. From then on, all its guests have CD drives.
 	CDDrives bool `since:"10,optional"`
 

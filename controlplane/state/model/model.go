@@ -301,6 +301,8 @@ type Image struct {
 	// Root is the root volume's mapping from RegisterImage. If its Device is empty, the root volume is gp3, has the
 	// snapshot's size, and is deleted with its instance.
 	Root ImageDevice `since:"4,optional"`
+	// Requirements are what its system needs, in the text form of package requirements. TagRequirements overrides them.
+	Requirements string `since:"16,optional"`
 }
 
 // ImageDevice is a volume that the instances of an image get in addition to their root volume.

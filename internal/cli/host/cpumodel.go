@@ -91,7 +91,7 @@ func showHostCPU(cmd *cobra.Command, h *model.Host) {
 		return
 	}
 	w := cmd.OutOrStdout()
-	fmt.Fprintf(w, "  processor   %s, x86-64-v%d, runs %s\n", h.Processor.Vendor, cpumodel.Level(h.Processor.Features),
+	fmt.Fprintf(w, "  processor   %s, x86-64-v%d, runs %s\n", h.Processor.Vendor, h.Processor.Features.X86Level(),
 		strings.Join(h.Processor.Models.List(), ", "))
 	fmt.Fprintf(w, "  CPU model   new guests get %s\n", CPUModelText(h.CPUModel))
 	for _, g := range cpuModels(cmd) {
