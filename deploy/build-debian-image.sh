@@ -10,6 +10,9 @@
 # MICA_IMAGE_ARCH is amd64 or arm64, and defaults to the machine's own. Another architecture needs the packages qemu-user-static
 # and arch-test.
 #
+# MICA_IMAGE_PACKAGES replaces the list of packages, with commas between them, and leaves out Mica's own files. The list needs a
+# kernel and systemd-resolved. build-debian-official.sh uses it.
+#
 # No loop device or mount of the image is used. mmdebstrap wants root, or for another user the packages uidmap and
 # fakeroot, and a range of that user's in /etc/subuid and /etc/subgid.
 set -euo pipefail
@@ -71,6 +74,8 @@ case $arch in
 esac
 packages=linux-image-cloud-$arch,$grub,systemd-sysv,udev,dbus,libpam-systemd,cloud-init,openssh-server,sudo
 packages+=,ifupdown,isc-dhcp-client,iproute2,netbase,ca-certificates,curl,cloud-guest-utils,e2fsprogs,locales,qemu-guest-agent
+files=$here/debian-guest
+if [ -n "${MICA_IMAGE_PACKAGES:-}" ]; then packages=$grub,$MICA_IMAGE_PACKAGES files=; fi
 
 root_uuid=$(cat /proc/sys/kernel/random/uuid)
 cat > "$customize" <<'CUSTOMIZE'
@@ -166,14 +171,20 @@ root_uuid=$1 root_sectors=$2 suite=$3 files=$4 serial=$5
 mkdir tree
 tar -C tree --numeric-owner --exclude='./dev/*' -xf rootfs.tar
 rm rootfs.tar
-install -D -m 755 "$files/hotplugged-interface" tree/usr/local/lib/hotplugged-interface
-install -D -m 644 "$files/hotplugged-interface@.service" tree/etc/systemd/system/hotplugged-interface@.service
-install -D -m 644 "$files/70-hotplugged-interface.rules" tree/etc/udev/rules.d/70-hotplugged-interface.rules
-install -D -m 644 "$files/70-ebs-links.rules" tree/etc/udev/rules.d/70-ebs-links.rules
-install -D -m 755 "$files/mica-fast-launch" tree/usr/local/lib/mica-fast-launch
-install -D -m 644 "$files/mica-fast-launch.service" tree/etc/systemd/system/mica-fast-launch.service
-sed -i "s/ttyS0/$serial/" tree/usr/local/lib/mica-fast-launch tree/etc/systemd/system/mica-fast-launch.service
-ln -s ../mica-fast-launch.service tree/etc/systemd/system/multi-user.target.wants/
+if [ -n "$files" ]; then
+    install -D -m 755 "$files/hotplugged-interface" tree/usr/local/lib/hotplugged-interface
+    install -D -m 644 "$files/hotplugged-interface@.service" tree/etc/systemd/system/hotplugged-interface@.service
+    install -D -m 644 "$files/70-hotplugged-interface.rules" tree/etc/udev/rules.d/70-hotplugged-interface.rules
+    install -D -m 644 "$files/70-ebs-links.rules" tree/etc/udev/rules.d/70-ebs-links.rules
+    install -D -m 755 "$files/mica-fast-launch" tree/usr/local/lib/mica-fast-launch
+    install -D -m 644 "$files/mica-fast-launch.service" tree/etc/systemd/system/mica-fast-launch.service
+    sed -i "s/ttyS0/$serial/" tree/usr/local/lib/mica-fast-launch tree/etc/systemd/system/mica-fast-launch.service
+    ln -s ../mica-fast-launch.service tree/etc/systemd/system/multi-user.target.wants/
+else # as in Debian's own images: interfaces with predictable names, and systemd's resolver
+    sed -i 's/ net.ifnames=0//' tree/boot/grub/grub.cfg tree/etc/default/grub.d/50-mica.cfg
+    ln -sf ../run/systemd/resolve/stub-resolv.conf tree/etc/resolv.conf
+    systemctl --root=tree enable systemd-networkd
+fi
 printf 'LABEL=rootfs / ext4 defaults,errors=remount-ro 0 1\nLABEL=ESP /boot/efi vfat umask=0077,nofail,x-systemd.device-timeout=10min 0 0\n' > tree/etc/fstab
 printf '127.0.0.1 localhost\n::1 localhost ip6-localhost ip6-loopback\n' > tree/etc/hosts
 # An image holds no identity and no secret: each guest makes its own at first boot. Nor does it name the builder's mirror.
@@ -210,7 +221,7 @@ fi
 mke2fs -q -t ext4 -L rootfs -U "$root_uuid" -O none,has_journal,ext_attr,resize_inode,dir_index,filetype,extent,64bit,flex_bg,sparse_super,large_file,huge_file,dir_nlink,extra_isize,metadata_csum \
     -E offset=$((128 << 20)) -d tree disk.raw "$((root_sectors / 2))k"
 ASSEMBLE
-"${as_root[@]}" bash ./assemble "$root_uuid" "$root_sectors" "$suite" "$here/debian-guest" "$serial"
+"${as_root[@]}" bash ./assemble "$root_uuid" "$root_sectors" "$suite" "$files" "$serial"
 say "converting to qcow2"
 qemu-img convert -f raw -c -O qcow2 disk.raw disk.qcow2
 chmod 644 disk.qcow2

@@ -1,15 +1,15 @@
 #!/bin/bash
-# Copies the cached Debian image, and adds norandmaps to its kernel's command line. The copy is only for tests.
+# Copies a Debian image, by default the cached one, and adds norandmaps to its kernel's command line. The copy is only for tests.
 #
-#   deploy/build-debian-no-aslr.sh OUT.qcow2
+#   deploy/build-debian-no-aslr.sh OUT.qcow2 [SOURCE.qcow2]
 #
 # QEMU's emulator translates a shared library again for each address at which a process maps it. Without address space
 # randomization, the guest therefore boots much faster, but it is also easier to attack. It saves more time by doing without
 # other hardening, self-tests, services that no test uses, kernel messages on the screen, and RSA and DSA host keys.
 set -euo pipefail
 PATH=$PATH:/usr/sbin:/sbin
-out=$(readlink -f "${1:?usage: build-debian-no-aslr.sh OUT.qcow2}")
-source=$(readlink -f "$("$(dirname "$(readlink -f "$0")")/cached-guest.sh" debian)")
+out=$(readlink -f "${1:?usage: build-debian-no-aslr.sh OUT.qcow2 [SOURCE.qcow2]}")
+source=$(readlink -f "${2:-$("$(dirname "$(readlink -f "$0")")/cached-guest.sh" debian)}")
 work=$(mktemp -d "$out.build.XXXXXX")
 trap 'rm -rf "$work"' EXIT
 cd "$work"

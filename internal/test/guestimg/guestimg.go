@@ -15,10 +15,11 @@ import (
 )
 
 var (
-	tiny    = sync.OnceValues(func() (string, error) { return cached("tiny") })
-	tinySSH = sync.OnceValues(func() (string, error) { return cached("tiny-ssh") })
-	tinyARM = sync.OnceValues(func() (string, error) { return cached("tiny-arm64") })
-	debian  = sync.OnceValues(func() (string, error) { return cached("debian-no-aslr") })
+	tiny     = sync.OnceValues(func() (string, error) { return cached("tiny") })
+	tinySSH  = sync.OnceValues(func() (string, error) { return cached("tiny-ssh") })
+	tinyARM  = sync.OnceValues(func() (string, error) { return cached("tiny-arm64") })
+	debian   = sync.OnceValues(func() (string, error) { return cached("debian-no-aslr") })
+	official = sync.OnceValues(func() (string, error) { return cached("debian-official") })
 )
 
 // Tiny returns the path of the tiny guest's qcow2 image: Debian's cloud kernel and a
@@ -50,6 +51,13 @@ func TinyARM64(t testing.TB) string {
 func Debian(t testing.TB) string {
 	t.Helper()
 	return need(t, debian)
+}
+
+// OfficialDebian is like Debian, but has the packages of Debian's own generic cloud image: netplan, systemd-resolved and
+// the full kernel, without the guest agent or any file of Mica's. Its disk has 3 GiB.
+func OfficialDebian(t testing.TB) string {
+	t.Helper()
+	return need(t, official)
 }
 
 func need(t testing.TB, build func() (string, error)) string {
