@@ -47,6 +47,9 @@ func (o Options) checkContents(start []byte) error {
 	if hasMark(start, marks) || o.Blank && len(bytes.TrimRight(start, "\x00")) == 0 {
 		return nil
 	}
+	if bytes.Contains(start, []byte("Envelope")) && bytes.Contains(start, []byte("/ovf/")) {
+		return refuse("contents", "the file is an OVF descriptor without its disks: pack it and the disks with tar, and import that archive")
+	}
 	return refuse("contents", "the file is not a disk image: it has no partition table, boot code or file system, and %s", describe(start))
 }
 

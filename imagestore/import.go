@@ -12,7 +12,6 @@ import (
 	"os"
 	"slices"
 	"strings"
-	"syscall"
 
 	"golang.org/x/sys/unix"
 )
@@ -35,24 +34,19 @@ type Options struct {
 	Blank      bool   // with Bootable: take a disk of zeros all the same, for guests that are only simulated
 }
 
-// ImportFile imports the image in a file.
+// ImportFile imports the image in a file, or the machine in a folder with an OVF descriptor.
 func (s *Store) ImportFile(ctx context.Context, path string, opt Options) (Info, error) {
-	f, err := os.Open(path)
+	src, size, err := OpenSource(path)
 	if err != nil {
 		return Info{}, err
 	}
-	defer f.Close()
-	stat, err := f.Stat()
-	if err != nil {
-		return Info{}, err
+	defer src.Close()
+	if _, isFile := src.(*os.File); !isFile && opt.SHA256 != "" {
+		return Info{}, refuse("format", "an OVF machine has several files, so one checksum cannot verify it: omit the checksum")
 	}
-	if !stat.Mode().IsRegular() {
-		return Info{}, refuse("format", "%s is not a regular file", path)
-	}
-	if sys, ok := stat.Sys().(*syscall.Stat_t); ok && opt.Size == 0 {
-		opt.Size = min(stat.Size(), sys.Blocks*512) // holes stay holes
-	}
-	return s.Import(ctx, f, opt)
+
+	opt.Size = cmp.Or(opt.Size, size)
+	return s.Import(ctx, src, opt)
 }
 
 // Import copies an image from src into the store, after checking that it is harmless

@@ -3,6 +3,7 @@ package imagestore
 import (
 	"cmp"
 	"context"
+	"errors"
 	"io"
 	"slices"
 	"strings"
@@ -21,7 +22,7 @@ type archiveDisk struct {
 type unpacked struct {
 	root      *received
 	data      []*received // only with Options.AllDisks
-	appliance *Appliance  // nil without a usable descriptor
+	appliance *Appliance  // nil without a descriptor
 }
 
 func (u *unpacked) discard() {
@@ -30,21 +31,56 @@ func (u *unpacked) discard() {
 	}
 }
 
-// describe reads a member if it is the archive's first OVF descriptor. A descriptor that cannot be used matters only
-// if the archive has several disks.
+// isAppleDouble reports whether a file is one of the ._NAME files that macOS adds for each file.
+func isAppleDouble(name string) bool { return strings.HasPrefix(name, "._") }
+
+func isDescriptor(name string) bool {
+	return strings.HasSuffix(strings.ToLower(name), ".ovf") && !isAppleDouble(name)
+}
+
+// describe reads a member if it is an OVF descriptor.
 func (u *unpacker) describe(in io.Reader, name string) {
-	// macOS adds a ._NAME file for each member.
-	if u.ovf == nil && u.ovfErr == nil && strings.HasSuffix(strings.ToLower(name), ".ovf") && !strings.HasPrefix(name, "._") {
+	switch {
+	case !isDescriptor(name):
+	case u.ovf != nil || u.ovfErr != nil:
+		u.ovf, u.ovfErr = nil, errors.New("the archive has several descriptors; one of them can be imported with the disks beside it")
+	default:
 		u.ovf, u.ovfErr = parseDescriptor(in)
 	}
 }
 
-// describes reports whether the descriptor names a member as a disk.
-func (u *unpacker) describes(name string) bool {
-	return u.ovf != nil && slices.ContainsFunc(u.ovf.disks, func(d describedDisk) bool { return d.is(name) })
+func unusableDescriptor(reason error) error {
+	return refuse("contents", "the OVF descriptor cannot be used, because %v. To import a disk without the machine's settings, "+
+		"unpack the archive if there is one, and import the disk's file", reason)
 }
 
-// add unpacks one more disk. All disks together have the limit of one file.
+// described returns the disk whose file is a member, or nil.
+func (u *unpacker) described(name string) *describedDisk {
+	if u.ovf != nil {
+		if at := slices.IndexFunc(u.ovf.disks, func(d describedDisk) bool { return d.is(name) }); at >= 0 {
+			return &u.ovf.disks[at]
+		}
+	}
+	return nil
+}
+
+func (u *unpacker) describes(name string) bool { return u.described(name) != nil }
+
+// hasRoot reports whether the descriptor names a file for its machine to boot from.
+func (u *unpacker) hasRoot() bool {
+	return u.ovf != nil && len(u.ovf.disks) > 0 && u.ovf.disks[0].file != ""
+}
+
+// room returns how many more bytes of disks can be unpacked. All disks together have the limit of one file.
+func (u *unpacker) room() int64 {
+	limit := u.opt.MaxFile
+	for _, d := range u.disks {
+		limit -= d.size
+	}
+	return limit
+}
+
+// add unpacks one more disk.
 func (u *unpacker) add(in io.Reader, name string) error {
 	switch {
 	case len(u.disks) > 0 && !u.opt.AllDisks:
@@ -52,11 +88,7 @@ func (u *unpacker) add(in io.Reader, name string) error {
 	case len(u.disks) == MaxDisks:
 		return tooManyDisks()
 	}
-	limit := u.opt.MaxFile
-	for _, d := range u.disks {
-		limit -= d.size
-	}
-	disk, err := u.s.receive(u.ctx, in, limit)
+	disk, err := u.s.receive(u.ctx, in, u.room())
 	if err != nil {
 		return u.broken(err, name)
 	}
@@ -77,14 +109,17 @@ func tooManyDisks() error {
 func (u *unpacker) arrange() (_ *unpacked, err error) {
 	out := &unpacked{}
 	switch {
+	case u.ovfErr != nil && u.opt.AllDisks: // without AllDisks, the caller wants a disk and not a machine
+		return nil, unusableDescriptor(u.ovfErr)
+	case u.ovf == nil && len(u.disks) > 1:
+		return nil, severalDisks(u.disks[0].name, u.disks[1].name, " but no OVF descriptor")
+	case u.ovf != nil && len(u.disks) > 1 && !u.hasRoot():
+		return nil, severalDisks(u.disks[0].name, u.disks[1].name, ", and its OVF descriptor names none of them")
 	case u.ovf != nil:
 		out.appliance = &u.ovf.Appliance
-	case len(u.disks) > 1 && u.ovfErr != nil:
-		return nil, severalDisks(u.disks[0].name, u.disks[1].name, ", and its OVF descriptor cannot be used because "+u.ovfErr.Error())
-	case len(u.disks) > 1:
-		return nil, severalDisks(u.disks[0].name, u.disks[1].name, " but no OVF descriptor")
 	}
-	if len(u.disks) == 1 && (u.ovf == nil || len(u.ovf.disks) == 1 || !u.opt.AllDisks) { // whatever its name is
+
+	if len(u.disks) == 1 && (!u.hasRoot() || len(u.ovf.disks) == 1 || !u.opt.AllDisks) { // whatever its name is
 		out.root, u.disks = u.disks[0].received, nil
 		return out, nil
 	}

@@ -5,15 +5,8 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"math"
-	"net/url"
-	"path"
-	"regexp"
 	"slices"
-	"strconv"
 	"strings"
-
-	"github.com/micacloud/mica/internal/base/bounded"
 )
 
 // maxDescriptor is the size of the largest OVF descriptor that is read. License texts make some a few hundred KiB.
@@ -41,25 +34,34 @@ type descriptor struct {
 
 // describedDisk is a file in the archive, or an empty disk with a capacity.
 type describedDisk struct {
-	file     string
+	file     string // as the descriptor names it, relative to its own folder
+	chunks   int64  // how many chunks the file has; 0 if it is whole, or the number is unknown
 	capacity int64
 }
 
 // The types below name elements without their namespaces, which differ between OVF 1 and 2.
 
 type ovfEnvelope struct {
-	Files []struct {
-		ID        string `xml:"id,attr"`
-		Href      string `xml:"href,attr"`
-		ChunkSize string `xml:"chunkSize,attr"`
-	} `xml:"References>File"`
-	Disks []ovfDisk `xml:"DiskSection>Disk"`
+	Files   []ovfFile `xml:"References>File"`
+	Disks   []ovfDisk `xml:"DiskSection>Disk"`
+	Options []struct {
+		ID      string `xml:"id,attr"`
+		Default string `xml:"default,attr"`
+	} `xml:"DeploymentOptionSection>Configuration"`
 	ovfCollection
 }
 
 type ovfCollection struct {
 	Systems     []ovfSystem     `xml:"VirtualSystem"`
 	Collections []ovfCollection `xml:"VirtualSystemCollection"`
+	Properties  []ovfSetting    `xml:"ProductSection>Property"`
+}
+
+type ovfFile struct {
+	ID        string `xml:"id,attr"`
+	Href      string `xml:"href,attr"`
+	Size      string `xml:"size,attr"`
+	ChunkSize string `xml:"chunkSize,attr"`
 }
 
 type ovfDisk struct {
@@ -98,68 +100,115 @@ type ovfHardware struct {
 }
 
 type ovfItem struct {
+	Options                                      string `xml:"configuration,attr"` // that have the item; empty is all
 	InstanceID, Parent, Address, AddressOnParent string
 	ResourceType, ResourceSubType, HostResource  string
+	VirtualQuantity, AllocationUnits             string
 }
 
 type ovfSetting struct {
-	Key   string `xml:"key,attr"`
-	Value string `xml:"value,attr"`
+	Key    string `xml:"key,attr"`
+	Value  string `xml:"value,attr"`
+	Values []struct {
+		Options string `xml:"configuration,attr"`
+		Value   string `xml:"value,attr"`
+	} `xml:"Value"`
 }
 
 type ovfKind struct {
 	Type string `xml:"type,attr"`
 }
 
-// resourceDisk is CIM's ResourceType of a hard disk.
-const resourceDisk = "17"
-
-// parseDescriptor reads a descriptor with exactly one machine. encoding/xml expands no entities and opens nothing.
+// parseDescriptor reads a descriptor with exactly one machine, as it is in its default deployment option.
 func parseDescriptor(r io.Reader) (*descriptor, error) {
 	var e ovfEnvelope
-	text, err := io.ReadAll(io.LimitReader(r, maxDescriptor))
-	if err == nil {
-		err = bounded.UnmarshalXML(text, maxDescriptorElements, &e)
-	}
-	if err != nil {
+	if err := decodeOVF(r, &e); err != nil {
 		return nil, fmt.Errorf("it is not valid XML of at most %d MiB (%.100s)", maxDescriptor>>20, err)
 	}
 	systems := e.all()
 	switch {
 	case len(systems) > 1:
 		return nil, fmt.Errorf("it describes %d machines, and an image is one machine", len(systems))
-	case len(systems) == 0 || len(systems[0].Hardware) == 0:
+	case len(systems) == 0:
 		return nil, errors.New("it describes no machine")
 	}
+
 	s := &systems[0]
-	d := &descriptor{Appliance: s.appliance()}
-	disks, err := s.disks()
+	s.choose(e.defaultOption())
+	items, err := s.disks()
 	if err != nil {
 		return nil, err
 	}
-	var seen []string
-	for _, item := range disks {
-		id := path.Base(strings.TrimSpace(item.HostResource)) // ovf:/disk/ID, or /disk/ID
-		if slices.Contains(seen, id) {                        // listed for each of several deployment options
-			continue
-		}
-		disk, err := e.disk(id, s.Properties)
-		if err != nil {
-			return nil, err
-		}
-		seen, d.disks = append(seen, id), append(d.disks, disk)
+	d := &descriptor{Appliance: s.appliance()}
+	var root ovfItem
+	if d.disks, root, err = e.resolve(items, s.Properties); err != nil {
+		return nil, err
 	}
+
 	// Mica's exports name an IDE controller for other hypervisors, but their guests may have only virtio drivers.
-	d.Virtio = strings.Contains(strings.ToLower(s.item(disks[0].Parent).ResourceSubType), "virtio") || s.Info == exportedByMica
+	d.Virtio = strings.Contains(strings.ToLower(s.item(root.Parent).ResourceSubType), "virtio") || s.Info == exportedByMica
 	return d, nil
 }
 
+// all returns the machines of a collection, which also have its properties.
 func (c *ovfCollection) all() []ovfSystem {
 	out := slices.Clone(c.Systems)
 	for _, inner := range c.Collections {
 		out = append(out, inner.all()...)
 	}
+	if len(out) == 1 {
+		out[0].Properties = append(out[0].Properties, c.Properties...)
+	}
 	return out
+}
+
+// defaultOption returns the deployment option that is marked as the default, or else the first. It is empty if there
+// are no options.
+func (e *ovfEnvelope) defaultOption() string {
+	for _, o := range e.Options {
+		if o.Default == "true" || o.Default == "1" {
+			return o.ID
+		}
+	}
+	if len(e.Options) > 0 {
+		return e.Options[0].ID
+	}
+	return ""
+}
+
+// choose reduces a machine to one hardware section, with the items and the properties of a deployment option.
+func (s *ovfSystem) choose(option string) {
+	applies := func(options string) bool {
+		return options == "" || option == "" || slices.Contains(strings.Fields(options), option)
+	}
+	for n, p := range s.Properties {
+		for _, v := range p.Values {
+			if applies(v.Options) {
+				s.Properties[n].Value = v.Value
+			}
+		}
+	}
+
+	s.Hardware = append(s.Hardware, ovfHardware{})[:1]
+	h := &s.Hardware[0]
+	var items []ovfItem
+	for _, item := range slices.Concat(h.Items, h.Storage) {
+		if !applies(item.Options) {
+			continue
+		}
+
+		// An option can repeat an item to change some of its fields.
+		at := slices.IndexFunc(items, func(old ovfItem) bool { return old.InstanceID == item.InstanceID })
+		if at < 0 || item.InstanceID == "" || item.Options == "" && items[at].Options == "" {
+			items = append(items, item)
+			continue
+		}
+		old := &items[at]
+		old.Parent, old.AddressOnParent = cmp.Or(item.Parent, old.Parent), cmp.Or(item.AddressOnParent, old.AddressOnParent)
+		old.ResourceSubType, old.HostResource = cmp.Or(item.ResourceSubType, old.ResourceSubType), cmp.Or(item.HostResource, old.HostResource)
+		old.VirtualQuantity = cmp.Or(item.VirtualQuantity, old.VirtualQuantity)
+	}
+	h.Items, h.Storage = items, nil
 }
 
 // item returns the hardware item with an instance ID, or the zero value.
@@ -170,91 +219,6 @@ func (s *ovfSystem) item(id string) ovfItem {
 		}
 	}
 	return ovfItem{}
-}
-
-// disks returns the machine's disks: first those in its boot order, then the others by controller and port. Kinds of
-// controllers keep the order in which their disks are listed.
-func (s *ovfSystem) disks() ([]ovfItem, error) {
-	h := s.Hardware[0]
-	listed := slices.DeleteFunc(slices.Concat(h.Items, h.Storage), func(i ovfItem) bool { return strings.TrimSpace(i.ResourceType) != resourceDisk })
-	switch {
-	case len(listed) == 0:
-		return nil, errors.New("its machine has no disk")
-	case len(listed) > 4*MaxDisks: // deployment options repeat a disk
-		return nil, fmt.Errorf("its machine has more than %d disks", MaxDisks)
-	}
-	positions, kinds := map[ovfItem][]int{}, []string{}
-	for _, disk := range listed {
-		controller, boots := s.item(disk.Parent), len(s.BootOrder)
-		if !slices.Contains(kinds, controller.ResourceType) {
-			kinds = append(kinds, controller.ResourceType)
-		}
-		for n, entry := range s.BootOrder {
-			if entry.Item == disk.InstanceID {
-				boots = min(boots, n)
-			}
-		}
-		bus, _ := strconv.Atoi(controller.Address) // both are optional
-		port, _ := strconv.Atoi(disk.AddressOnParent)
-		positions[disk] = []int{boots, slices.Index(kinds, controller.ResourceType), bus, port}
-	}
-	slices.SortStableFunc(listed, func(a, b ovfItem) int { return slices.Compare(positions[a], positions[b]) })
-	return listed, nil
-}
-
-// disk resolves the ID of a disk to its file, or to the capacity of an empty disk.
-func (e *ovfEnvelope) disk(id string, properties []ovfSetting) (describedDisk, error) {
-	at := slices.IndexFunc(e.Disks, func(d ovfDisk) bool { return d.ID == id })
-	if at < 0 {
-		return describedDisk{}, fmt.Errorf("it does not define the disk %.80q", id)
-	}
-	d := e.Disks[at]
-	if d.Parent != "" {
-		return describedDisk{}, fmt.Errorf("the disk %.80q contains only the changes to another disk", id)
-	}
-	if d.File == "" {
-		capacity, ok := d.bytes(properties)
-		if !ok {
-			return describedDisk{}, fmt.Errorf("the empty disk %.80q has no valid capacity", id)
-		}
-		return describedDisk{capacity: capacity}, nil
-	}
-	for _, f := range e.Files {
-		switch {
-		case f.ID != d.File || f.Href == "":
-		case f.ChunkSize != "":
-			return describedDisk{}, fmt.Errorf("the file %.80q is split into chunks", f.Href)
-		default:
-			return describedDisk{file: path.Base(f.Href)}, nil
-		}
-	}
-	return describedDisk{}, fmt.Errorf("it does not name the file of the disk %.80q", id)
-}
-
-// byteUnits matches the units of a capacity, such as "byte * 2^30". The default is bytes.
-var byteUnits = regexp.MustCompile(`^(?:byte(?:\*2\^(\d\d?))?)?$`)
-
-// bytes returns the disk's capacity, which may be the default value of a property.
-func (d ovfDisk) bytes(properties []ovfSetting) (int64, bool) {
-	text := d.Capacity
-	for _, p := range properties {
-		if d.Capacity == "${"+p.Key+"}" {
-			text = p.Value
-		}
-	}
-	n, err := strconv.ParseInt(text, 10, 64)
-	units := byteUnits.FindStringSubmatch(strings.ReplaceAll(d.Units, " ", ""))
-	if err != nil || n <= 0 || units == nil {
-		return 0, false
-	}
-	shift, _ := strconv.Atoi(units[1])
-	return n << shift, n <= math.MaxInt64>>shift
-}
-
-// is reports whether a member of the archive is the disk's file. An href is a URL, but VirtualBox does not escape it.
-func (d describedDisk) is(member string) bool {
-	unescaped, err := url.PathUnescape(d.file)
-	return d.file != "" && (member == d.file || err == nil && member == unescaped)
 }
 
 // windowsIDs are the values of CIM_OperatingSystem.OSType from Windows 2000 to Windows 7. Descriptors of later versions

@@ -49,6 +49,9 @@ type unpacker struct {
 
 	ovf    *descriptor // of an OVA
 	ovfErr error       // why its descriptor cannot be used
+
+	chunks  map[string]map[int]*received // by the name of their file, and their number
+	joining bool                         // the archive has ended, and its chunks are being read
 }
 
 // unpack returns the disks that are packed in a file, or nil if the file is not packed.
@@ -60,16 +63,22 @@ func (s *Store) unpack(ctx context.Context, f *received, opt Options) (*unpacked
 	ctx, cancel := context.WithTimeoutCause(ctx, unpackTime,
 		refuse("time", "unpacking took more than %v: unpack it first, and import the disk", unpackTime))
 	defer cancel()
-	u := &unpacker{s: s, ctx: ctx, opt: opt}
+	u := &unpacker{s: s, ctx: ctx, opt: opt, chunks: map[string]map[int]*received{}}
 	defer func() {
 		for _, d := range u.disks {
 			d.discard()
+		}
+		for file := range u.chunks {
+			u.discardChunks(file)
 		}
 	}()
 	if packing(start) == packedZip { // its directory is at the end
 		err = u.zip(f, f.size)
 	} else {
 		err = u.open(io.NewSectionReader(f, 0, f.size), "", 0)
+	}
+	if err == nil {
+		err = u.joinChunks()
 	}
 	if err == nil && len(u.disks) == 0 {
 		err = refuse("contents", "the archive contains no disk image; it has %s", u.others())
@@ -106,6 +115,8 @@ func (u *unpacker) open(r io.Reader, name string, layer int) error {
 		return u.found(in, start, name)
 	case layer == maxLayers:
 		return refuse("packed", "the file has more than %d layers of compression or archiving: unpack it first", maxLayers)
+	case packed == packedTar && u.joining:
+		return refuse("packed", "the chunks of %.80q contain another archive: join them with cat, and import the result", name)
 	case packed == packedTar:
 		return u.tar(tar.NewReader(in), layer)
 	case packed == packedZip:
@@ -186,12 +197,15 @@ func (u *unpacker) member(r io.Reader, name string, layer int) error {
 	if u.all++; u.all > maxMembers {
 		return refuse("contents", "the archive has more than %d files, so it looks like a file system tree rather than a disk image", maxMembers)
 	}
+	if isChunk, err := u.keepChunk(r, path.Base(name)); isChunk {
+		return err
+	}
 	return u.open(r, path.Base(name), layer)
 }
 
 // found takes what in has for the disk, if it is one.
 func (u *unpacker) found(in io.Reader, start []byte, name string) error {
-	if u.ovf != nil && !u.describes(name) && hasMark(start, opticalMarks) { // a CD of the machine
+	if u.hasRoot() && !u.describes(name) && hasMark(start, opticalMarks) { // a CD of the machine
 		u.seen = append(u.seen, name)
 		return nil
 	}

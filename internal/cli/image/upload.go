@@ -136,7 +136,7 @@ func openDisk(
 	if err != nil {
 		return nil, nil, nil, err
 	}
-	file, err := os.Open(path)
+	file, _, err := imagestore.OpenSource(path)
 	if err != nil {
 		return nil, nil, nil, err
 	}

@@ -1,0 +1,76 @@
+package imagestore
+
+import (
+	"io"
+	"maps"
+	"regexp"
+	"slices"
+	"strconv"
+)
+
+// chunkName matches a part of a large file in an OVA. DSP0243 appends a number with nine digits to the file's name.
+var chunkName = regexp.MustCompile(`^(.+)\.(\d{9})$`)
+
+// keepChunk stores a member if it is a chunk. A file is compressed before it is split, and a zip file can have its chunks
+// in any order, so nothing is read from them until the archive has ended.
+func (u *unpacker) keepChunk(in io.Reader, name string) (isChunk bool, err error) {
+	m := chunkName.FindStringSubmatch(name)
+	if m == nil || u.describes(name) || isAppleDouble(name) {
+		return false, nil
+	}
+	file := m[1]
+	n, _ := strconv.Atoi(m[2]) // the pattern allows only digits
+	if u.chunks[file][n] != nil {
+		return true, refuse("contents", "the archive contains %.80q twice", name)
+	}
+
+	limit := u.room()
+	for _, parts := range u.chunks {
+		for _, chunk := range parts {
+			limit -= chunk.size
+		}
+	}
+	chunk, err := u.s.receive(u.ctx, in, limit)
+	if err != nil {
+		return true, u.broken(err, name)
+	}
+	if u.chunks[file] == nil {
+		u.chunks[file] = map[int]*received{}
+	}
+	u.chunks[file][n] = chunk
+	return true, nil
+}
+
+// joinChunks treats each file that came in chunks as a member of the archive.
+func (u *unpacker) joinChunks() error {
+	for _, file := range slices.Sorted(maps.Keys(u.chunks)) {
+		count := int64(len(u.chunks[file]))
+		if d := u.described(file); d != nil {
+			count = max(count, d.chunks)
+		}
+
+		var parts []io.Reader
+		for n := range count {
+			chunk := u.chunks[file][int(n)]
+			if chunk == nil {
+				return refuse("truncated", "the chunk %09d of %.80q is missing: export or copy the machine again", n, file)
+			}
+			parts = append(parts, io.NewSectionReader(chunk, 0, chunk.size))
+		}
+
+		// Only compression is undone, so that joining cannot find further chunks.
+		u.joining = true
+		if err := u.open(io.MultiReader(parts...), file, 1); err != nil {
+			return err
+		}
+		u.discardChunks(file)
+	}
+	return nil
+}
+
+func (u *unpacker) discardChunks(file string) {
+	for _, chunk := range u.chunks[file] {
+		chunk.discard()
+	}
+	delete(u.chunks, file)
+}

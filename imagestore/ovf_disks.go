@@ -1,0 +1,163 @@
+package imagestore
+
+import (
+	"fmt"
+	"math"
+	"net/url"
+	"path"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+)
+
+// resourceDisk is CIM's ResourceType of a hard disk.
+const resourceDisk = "17"
+
+// disks returns the machine's disks: first those in its boot order, then the others by controller and port. Kinds of
+// controllers keep the order in which their disks are listed.
+func (s *ovfSystem) disks() ([]ovfItem, error) {
+	listed := slices.DeleteFunc(slices.Clone(s.Hardware[0].Items), func(i ovfItem) bool { return strings.TrimSpace(i.ResourceType) != resourceDisk })
+	if len(listed) > 4*MaxDisks { // an import reports fewer, and this limits the work until then
+		return nil, fmt.Errorf("its machine has more than %d disks", MaxDisks)
+	}
+
+	positions, kinds := map[ovfItem][]int{}, []string{}
+	for _, disk := range listed {
+		controller, boots := s.item(disk.Parent), len(s.BootOrder)
+		if !slices.Contains(kinds, controller.ResourceType) {
+			kinds = append(kinds, controller.ResourceType)
+		}
+		for n, entry := range s.BootOrder {
+			if entry.Item == disk.InstanceID {
+				boots = min(boots, n)
+			}
+		}
+		bus, _ := strconv.Atoi(controller.Address) // both are optional
+		port, _ := strconv.Atoi(disk.AddressOnParent)
+		positions[disk] = []int{boots, slices.Index(kinds, controller.ResourceType), bus, port}
+	}
+	slices.SortStableFunc(listed, func(a, b ovfItem) int { return slices.Compare(positions[a], positions[b]) })
+	return listed, nil
+}
+
+// resolve returns the disks of a machine's hardware items, the root first, and the root's item.
+func (e *ovfEnvelope) resolve(items []ovfItem, properties []ovfSetting) (disks []describedDisk, root ovfItem, err error) {
+	// Some exporters list a disk without connecting it to an item, or write no item for it.
+	spare := slices.DeleteFunc(slices.Clone(e.Disks), func(d ovfDisk) bool {
+		return slices.ContainsFunc(items, func(i ovfItem) bool { return resourceID(i) == d.ID })
+	})
+	if len(items) == 0 {
+		items = make([]ovfItem, min(len(spare), MaxDisks+1))
+	}
+
+	var seen []string
+	hasRoot := false
+	for _, item := range items {
+		var d ovfDisk
+		id := resourceID(item)
+		at := slices.IndexFunc(e.Disks, func(d ovfDisk) bool { return d.ID == id })
+		switch {
+		case id == "" && item.VirtualQuantity != "":
+			d = ovfDisk{ID: item.InstanceID, Capacity: item.VirtualQuantity, Units: item.AllocationUnits}
+		case id == "" && len(spare) > 0:
+			d, spare = spare[0], spare[1:]
+		case id == "", slices.Contains(seen, id): // an empty slot, or a second path to a disk
+			continue
+		case strings.Contains(item.HostResource, "/file/"):
+			d = ovfDisk{ID: id, File: id}
+		case at < 0:
+			return nil, root, fmt.Errorf("it does not define the disk %.80q", id)
+		default:
+			d = e.Disks[at]
+		}
+
+		disk, err := e.describe(d, properties)
+		if err != nil {
+			return nil, root, err
+		}
+		if disk.file != "" && slices.ContainsFunc(disks, func(other describedDisk) bool { return other.file == disk.file }) {
+			return nil, root, fmt.Errorf("two of its disks have the same file %.80q", disk.file)
+		}
+		if disk.file != "" { // vCenter uses one empty disk as the pattern for several
+			seen = append(seen, id)
+		}
+
+		// An empty disk cannot boot, even if it has the first port.
+		if !hasRoot && disk.file != "" {
+			disks, root, hasRoot = slices.Insert(disks, 0, disk), item, true
+		} else {
+			disks = append(disks, disk)
+		}
+	}
+	return disks, root, nil
+}
+
+// resourceID returns the ID in an item's reference, which is ovf:/disk/ID or ovf:/file/ID. OVF 0.9 omits the scheme.
+func resourceID(item ovfItem) string {
+	reference := strings.TrimSpace(item.HostResource)
+	return reference[strings.LastIndex(reference, "/")+1:]
+}
+
+// describe finds the file of a disk, or the capacity of an empty disk.
+func (e *ovfEnvelope) describe(d ovfDisk, properties []ovfSetting) (describedDisk, error) {
+	if d.Parent != "" {
+		return describedDisk{}, fmt.Errorf("the disk %.80q contains only the changes to another disk", d.ID)
+	}
+	if d.File == "" {
+		capacity, ok := d.bytes(properties)
+		if !ok {
+			return describedDisk{}, fmt.Errorf("the empty disk %.80q has no valid capacity", d.ID)
+		}
+		return describedDisk{capacity: capacity}, nil
+	}
+
+	at := slices.IndexFunc(e.Files, func(f ovfFile) bool { return f.ID == d.File && f.Href != "" })
+	if at < 0 {
+		return describedDisk{}, fmt.Errorf("it does not name the file of the disk %.80q", d.ID)
+	}
+	disk := describedDisk{file: e.Files[at].Href}
+	size, _ := strconv.ParseInt(e.Files[at].Size, 10, 64) // both are optional
+	each, _ := strconv.ParseInt(e.Files[at].ChunkSize, 10, 64)
+	if size > 0 && each > 0 {
+		disk.chunks = (size-1)/each + 1
+	}
+	return disk, nil
+}
+
+// byteUnits matches the units of a capacity, such as "byte * 2^30" or "byte*1024*1024". The default is bytes.
+var byteUnits = regexp.MustCompile(`^(?:byte(?:\*2\^(\d\d?)|(?:\*1024){1,4})?)?$`)
+
+// bytes returns the disk's capacity, which may be the default value of a property.
+func (d ovfDisk) bytes(properties []ovfSetting) (int64, bool) {
+	text := d.Capacity
+	for _, p := range properties {
+		if d.Capacity == "${"+p.Key+"}" {
+			text = p.Value
+		}
+	}
+	n, err := strconv.ParseInt(text, 10, 64)
+	units := byteUnits.FindStringSubmatch(strings.ReplaceAll(d.Units, " ", ""))
+	if err != nil || n <= 0 || units == nil {
+		return 0, false
+	}
+	shift, _ := strconv.Atoi(units[1])
+	shift += 10 * strings.Count(d.Units, "1024")
+	return n << shift, n <= math.MaxInt64>>shift
+}
+
+// paths returns the spellings of the disk's file. An href is a URL, but VirtualBox does not escape it.
+func (d describedDisk) paths() []string {
+	if d.file == "" {
+		return nil
+	}
+	if unescaped, err := url.PathUnescape(d.file); err == nil && unescaped != d.file {
+		return []string{d.file, unescaped}
+	}
+	return []string{d.file}
+}
+
+// is reports whether a member of the archive, named without its folder, is the disk's file.
+func (d describedDisk) is(member string) bool {
+	return slices.ContainsFunc(d.paths(), func(p string) bool { return path.Base(p) == member })
+}

@@ -1,0 +1,147 @@
+package imagestore
+
+import (
+	"archive/tar"
+	"errors"
+	"fmt"
+	"io"
+	"io/fs"
+	"os"
+	"path"
+	"path/filepath"
+	"slices"
+	"syscall"
+)
+
+// OpenSource opens a file to import, and returns how many bytes of storage it takes. An OVF descriptor, or a folder with
+// one descriptor, is read together with its disks as an OVA.
+func OpenSource(name string) (_ io.ReadCloser, size int64, err error) {
+	stat, err := os.Stat(name)
+	switch {
+	case err != nil:
+		return nil, 0, err
+	case stat.IsDir():
+		return openFolder(name, "")
+	case !stat.Mode().IsRegular():
+		return nil, 0, refuse("format", "%s is not a regular file", name)
+	case isDescriptor(filepath.Base(name)):
+		return openFolder(filepath.Dir(name), filepath.Base(name))
+	}
+
+	f, err := os.Open(name)
+	return f, allocated(stat), err
+}
+
+// allocated returns the size of a file without its holes.
+func allocated(stat fs.FileInfo) int64 {
+	if sys, ok := stat.Sys().(*syscall.Stat_t); ok {
+		return min(stat.Size(), sys.Blocks*512)
+	}
+	return stat.Size()
+}
+
+// openFolder packs a descriptor and its disks. The descriptor is untrusted, so no name or link can lead out of the folder.
+func openFolder(dir, ovf string) (_ io.ReadCloser, size int64, err error) {
+	root, err := os.OpenRoot(dir)
+	if err != nil {
+		return nil, 0, err
+	}
+	members, err := folderMembers(root, ovf)
+	if err != nil {
+		root.Close()
+		return nil, 0, err
+	}
+	for _, name := range members {
+		if stat, err := root.Stat(name); err == nil { // packing reports the error
+			size += allocated(stat)
+		}
+	}
+
+	r, w := io.Pipe()
+	go func() {
+		defer root.Close()
+		w.CloseWithError(pack(w, root, members))
+	}()
+	return r, size, nil
+}
+
+// folderMembers returns the descriptor and the files of its disks. With an empty name, it finds the descriptor.
+func folderMembers(root *os.Root, ovf string) ([]string, error) {
+	if ovf == "" {
+		all, _ := fs.Glob(root.FS(), "*") // the pattern is valid
+		if all = slices.DeleteFunc(all, func(name string) bool { return !isDescriptor(name) }); len(all) != 1 {
+			return nil, refuse("format", "%s is not a regular file, and contains %d OVF descriptors: name the file to import", root.Name(), len(all))
+		}
+		ovf = all[0]
+	}
+	if !isFile(root, ovf) {
+		return nil, refuse("format", "%s is not a regular file in %s", ovf, root.Name())
+	}
+
+	text, err := root.Open(ovf)
+	if err != nil {
+		return nil, err
+	}
+	defer text.Close()
+	d, err := parseDescriptor(text)
+	if err != nil {
+		return nil, unusableDescriptor(err)
+	}
+
+	members := []string{ovf}
+	for _, disk := range d.disks {
+		files := filesOf(root, disk)
+		if disk.file != "" && len(files) == 0 {
+			return nil, refuse("contents", "the OVF descriptor names the disk %.80q, which is not in %s: copy all files of the machine into that folder",
+				disk.file, root.Name())
+		}
+		members = append(members, files...)
+	}
+	return members, nil
+}
+
+// filesOf returns a disk's file or its chunks. A file that the descriptor names by a URL must have been downloaded into
+// the folder.
+func filesOf(root *os.Root, disk describedDisk) (files []string) {
+	for _, href := range disk.paths() {
+		for _, name := range []string{path.Clean(href), path.Base(href)} {
+			if isFile(root, name) {
+				return []string{name}
+			}
+			for n := 0; n < maxMembers && isFile(root, fmt.Sprintf("%s.%09d", name, n)); n++ {
+				files = append(files, fmt.Sprintf("%s.%09d", name, n))
+			}
+			if len(files) > 0 {
+				return files
+			}
+		}
+	}
+	return nil
+}
+
+func isFile(root *os.Root, name string) bool {
+	stat, err := root.Stat(name)
+	return err == nil && stat.Mode().IsRegular()
+}
+
+// pack writes a tar file whose bytes depend only on the names and contents, so that a repeated import is recognized.
+func pack(w io.Writer, root *os.Root, members []string) error {
+	out := tar.NewWriter(w)
+	for _, name := range members {
+		f, err := root.Open(name)
+		if err != nil {
+			return err
+		}
+		stat, err := f.Stat()
+		if err == nil {
+			err = out.WriteHeader(&tar.Header{Name: path.Base(name), Size: stat.Size(), Mode: 0o444, Format: tar.FormatGNU})
+		}
+		if err == nil {
+			_, err = io.Copy(out, f)
+		}
+		if err = errors.Join(err, f.Close()); err != nil {
+			return err
+		}
+	}
+	return out.Close()
+}
