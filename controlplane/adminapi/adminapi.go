@@ -117,7 +117,8 @@ type Image struct {
 	TPM          string `json:"tpm_support,omitempty"` // v2.0
 	ISO          bool   `json:"iso,omitempty"`         // the file is a CD; 0 in RootGiB is then the default for ISOs
 	Public       bool   `json:"public"`
-	Platform     string `json:"platform,omitempty"` // linux or windows; empty: as an OVA says, or else linux
+	Platform     string `json:"platform,omitempty"`     // linux or windows; empty: as an OVA says, or else linux
+	Requirements string `json:"requirements,omitempty"` // in the text form of package requirements
 	OVA          *OVA   `json:"ova,omitempty"`
 	Note         string `json:"note,omitempty"`  // a warning about the file, for the user
 	Check        bool   `json:"check,omitempty"` // only say whether it could be registered: the file comes later

@@ -121,7 +121,7 @@ func imageFor(tx *store.Tx, src *source) *model.Image {
 		ID: ids.New(ids.Image), Owned: i.Owned, Arch: i.Arch, RootDevice: i.RootDevice, BootMode: "legacy-bios", ENASupport: true,
 		State: lifecycle.ImageAvailable, Created: tx.Now(), OfInstance: i.ID, Platform: i.Platform,
 	}
-	image.Hardware = model.StoredHardware(i.HardwareSet())
+	image.Hardware, image.Requirements = model.StoredHardware(i.HardwareSet()), lifecycle.Requirements(i).String()
 	image.Name, image.SecureBoot = "restore-"+image.ID, slices.Contains(i.Firmware, model.FirmwareSecureBoot)
 	if slices.Contains(i.Firmware, model.FirmwareUEFI) {
 		image.BootMode = "uefi"

@@ -17,6 +17,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/consensus"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/guest/requirements"
 )
 
 // newOperator builds the API of the operator's socket.
@@ -72,11 +73,15 @@ func (s *serverProcess) registerImage(tx *store.Tx, in adminapi.Image) (string, 
 	if !in.ISO {
 		in.RootGiB = cmp.Or(in.RootGiB, adminapi.DefaultRootGiB)
 	}
+	needs, err := requirements.Parse(in.Requirements)
+	if err != nil {
+		return "", err
+	}
 	image, err := ec2.RegisterLocalImage(tx, ec2.LocalImage{
 		Owner: model.Owned{Account: s.cfg.AccountID, Region: in.Region}, Name: in.Name, Description: in.Description, Arch: in.Arch,
 		Digest: in.Digest, Source: in.Source, SizeBytes: in.SizeBytes, VirtualBytes: in.VirtualBytes, BootMode: in.BootMode, SecureBoot: in.SecureBoot, TPM: in.TPM, Public: in.Public,
 		Platform: in.ImagePlatform(), Compatible: in.OVA != nil && !in.OVA.Virtio, Data: dataDisks(in.OVA),
-		RootDevice: publisher.RootDevice(tx, in.Name), RootGiB: in.RootGiB, ISO: in.ISO,
+		RootDevice: publisher.RootDevice(tx, in.Name), RootGiB: in.RootGiB, ISO: in.ISO, Requirements: needs,
 	})
 	if err != nil {
 		return "", err

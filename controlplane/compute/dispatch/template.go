@@ -19,6 +19,11 @@ func (a *assigner) templates(h *model.Host) {
 			store.Accounts.Get(a.r, f.Account).Locked() {
 			continue
 		}
+		level := lifecycle.ImageRequirements(image).CPULevel
+		if h.HasCPUModels() && h.Processor.Features.X86Level() < level {
+			continue
+		}
+
 		t := &agentpb.Template{
 			Id:    f.ID,
 			Guest: &agentpb.Boot{Vcpus: int32(f.VCPUs), MemoryMib: int64(f.MemoryMiB), MaxInterfaces: int32(f.Interfaces), Firmware: f.Firmware, UefiData: image.UefiData},
@@ -27,7 +32,7 @@ func (a *assigner) templates(h *model.Host) {
 		if a.r.Knows(schema.GuestHardware) && slices.Contains(h.Features, model.FeatureHardware) { // as for the boots that resume from it
 			threads := cmp.Or(f.Threads, model.DefaultThreads(f.VCPUs))
 			t.Guest.Hardware = toHardware(model.CPUOptions{Cores: f.VCPUs / threads, Threads: threads}.Hardware())
-			t.Guest.Hardware.CpuModel = toCPUModel(lifecycle.CPUModelOn(h, ""))
+			t.Guest.Hardware.CpuModel = toCPUModel(lifecycle.CPUModelFor(h, "", level))
 		}
 		if t.Guest.Hardware != nil && a.r.Knows(schema.Peripherals) && slices.Contains(h.Features, model.FeaturePeripherals) {
 			t.Guest.Hardware.Peripherals = toPeripherals((&model.Instance{Arch: image.Arch}).Peripherals())

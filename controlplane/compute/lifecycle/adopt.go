@@ -71,6 +71,7 @@ func Adopt(tx *store.Tx, s *model.Stray, a *Adoption) (notes []string, err error
 	b := a.Boot
 	b.LastChange = tx.Now()
 	i.Devices = needsOf(tx, &b)
+	i.ImageRequirements = ImageRequirements(store.Images.Get(tx, i.ImageID)).String()
 	if b.Phase < model.PhaseEnded {
 		if err := hold(tx, &b); err != nil {
 			return nil, err

@@ -33,7 +33,7 @@ func needsOwnProcessor(i *model.Instance, memoryMiB int) bool {
 }
 
 // unfitCPU says why a host cannot provide the processor of a guest that runs on another host, or returns "".
-func unfitCPU(b *model.Boot, was, h *model.Host) string {
+func unfitCPU(i *model.Instance, b *model.Boot, was, h *model.Host) string {
 	m := b.Hardware.CPUModel
 	switch {
 	case m.Name != "" && !slices.Contains(h.Features, model.FeatureCPUModel):
@@ -47,7 +47,7 @@ func unfitCPU(b *model.Boot, was, h *model.Host) string {
 		return ""
 	}
 	advice := ""
-	common := CPUModelOn(was, b.Hardware.Nested)
+	common := CPUModelFor(was, b.Hardware.Nested, Requirements(i).CPULevel)
 	if common.Name != "" && b.MemoryMiB <= maxModelMiB && h.HasCPUModels() && h.Processor.Lacks(common) == "" {
 		advice = fmt.Sprintf("; stop and start the instance to give it the zone's CPU model %s", common.Name)
 	}

@@ -129,3 +129,43 @@ func TestHibernationKeepsTheCPUModel(t *testing.T) {
 		t.Errorf("the guest resumes with %+v", got)
 	}
 }
+
+func TestAGuestKeepsItsCPULevel(t *testing.T) {
+	v2, v3 := model.X86Levels[0], model.X86Levels[0]+" "+model.X86Levels[1]
+	inOldZone := func(h *model.Host) { h.CPUModel = model.CPUModel{Vendor: "Intel", Name: "Nehalem", Features: v2} }
+	w := movers(t)
+	w.editHost("host-1", withProcessor("new", "Haswell Nehalem", v3), inOldZone)
+	w.editHost("host-2", withProcessor("old", "Nehalem", v2), inOldZone)
+	w.update(func(tx *store.Tx) error {
+		i := *store.Instances.Get(tx, "i")
+		i.ImageRequirements = "cpu=x86-64-v3"
+		return store.Instances.Put(tx, &i)
+	})
+	w.bootAgain()
+
+	if _, err := w.migrate("host-2"); err == nil || strings.Contains(err.Error(), "stop and start") {
+		t.Errorf("a migration to the old host must fail, and a restart would not help: %v", err)
+	}
+	w.update(func(tx *store.Tx) error {
+		i := store.Instances.Get(tx, "i")
+		request := requestOf(tx, i, Boot(tx, i)) // as for a recovery
+		request.Hosts = []string{"host-2"}
+		if _, why := scheduler.Place(View(tx, i.Region, scheduler.Policy{}), request); !why.NoCPULevel() {
+			t.Errorf("a recovery on the old host: %s", why)
+		}
+		return nil
+	})
+
+	w.editHost("host-2", withProcessor("new", "Haswell Nehalem", v3), inOldZone)
+	if _, err := w.migrate("host-2"); err != nil {
+		t.Errorf("a migration to an identical host: %v", err)
+	}
+}
+
+func TestLevelOfANamedModel(t *testing.T) {
+	for name, want := range map[string]int{"qemu64-v1": 1, "Opteron_G3": 1, "IvyBridge-IBRS": 2, "Opteron_G5": 2, "Haswell-noTSX": 3, "EPYC-Rome": 3} {
+		if got := levelOfModel(model.CPUModel{Name: name}); got != want {
+			t.Errorf("%s has the level %d, want %d", name, got, want)
+		}
+	}
+}

@@ -18,7 +18,7 @@ func hardwareOn(i *model.Instance, h *model.Host, memoryMiB int) model.Hardware 
 	}
 	hardware := WithPeripherals(i.CPU.Hardware(), i, h)
 	if !needsOwnProcessor(i, memoryMiB) {
-		hardware.CPUModel = CPUModelOn(h, i.CPU.Nested)
+		hardware.CPUModel = CPUModelFor(h, i.CPU.Nested, Requirements(i).CPULevel)
 	}
 	return hardware
 }

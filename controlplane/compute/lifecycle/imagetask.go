@@ -240,7 +240,7 @@ func finishImport(tx *store.Tx, t *model.ImageTask) error {
 // describeImported gives a new image what its task asked for. If another image has taken the name since the task began, the
 // name gets a suffix, as a later release of a catalog image does.
 func describeImported(r store.Reader, i *model.Image, want model.ImportedImage) {
-	i.Name, i.Public = cmp.Or(want.Name, i.Name), want.Public
+	i.Name, i.Public, i.Requirements = cmp.Or(want.Name, i.Name), want.Public, want.Requirements
 	for other := range store.ImagesByName.All(r, store.Key(i.Account, i.Region, i.Name)) {
 		if other.State != ImageDeregistered {
 			i.Name = i.Name[:min(len(i.Name), 119)] + "-" + i.ID[len(i.ID)-8:]

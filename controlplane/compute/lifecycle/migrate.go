@@ -42,7 +42,7 @@ func Migrate(tx *store.Tx, id, to, by string, policy scheduler.Policy) (*model.B
 		if to == old.Host {
 			return nil, apierr.New("InvalidParameterValue", "instance %s is already on host %s", id, to)
 		}
-		if why := unfit(old, was, store.Hosts.Get(tx, to)); why != "" {
+		if why := unfit(i, old, was, store.Hosts.Get(tx, to)); why != "" {
 			return nil, apierr.New("InvalidParameterValue", "instance %s cannot migrate to host %s: %s", id, to, why)
 		}
 		request.Hosts = []string{to}
@@ -134,7 +134,7 @@ func destinations(r store.Reader, i *model.Instance, b *model.Boot, was *model.H
 		if h.ID == was.ID {
 			continue
 		}
-		if why := unfit(b, was, h); why == "" {
+		if why := unfit(i, b, was, h); why == "" {
 			out = append(out, h.ID)
 		} else if others == "" {
 			others = fmt.Sprintf("; %s is not suitable because %s", h.ID, why)
@@ -144,7 +144,7 @@ func destinations(r store.Reader, i *model.Instance, b *model.Boot, was *model.H
 }
 
 // unfit returns the reason that a running guest cannot migrate from host was to host h, or "".
-func unfit(b *model.Boot, was, h *model.Host) string {
+func unfit(i *model.Instance, b *model.Boot, was, h *model.Host) string {
 	machine := cmp.Or(b.MachineSeen, b.Machine)
 	switch {
 	case h == nil:
@@ -170,8 +170,8 @@ func unfit(b *model.Boot, was, h *model.Host) string {
 		return "it runs an older release, which cannot provide the guest's CPU topology, network queues and I/O threads"
 	case b.Hardware.Peripherals != (model.Peripherals{}) && !slices.Contains(h.Features, model.FeaturePeripherals):
 		return "it runs an older release, which cannot provide the guest's USB tablet, CD drives or compatible hardware"
-	case unfitCPU(b, was, h) != "":
-		return unfitCPU(b, was, h)
+	case unfitCPU(i, b, was, h) != "":
+		return unfitCPU(i, b, was, h)
 	}
 	return ""
 }

@@ -104,7 +104,7 @@ func shelter(tx *store.Tx, i *model.Instance, old *model.Boot, was *model.Host) 
 // requestOf returns a scheduler request for a new boot with the same requirements as an instance's current boot.
 func requestOf(tx *store.Tx, i *model.Instance, old *model.Boot) scheduler.Request {
 	r := scheduler.Request{Account: i.Account, Zones: []string{i.Zone}, Arch: i.Arch, Accel: i.Placement.Accel, VCPUs: old.VCPUs, MemoryMiB: old.MemoryMiB, Min: 1, Max: 1, Firmware: i.Firmware, Features: i.Needs(), Disks: len(DataVolumes(tx, i))}
-	r.Processor = ProcessorToWake(tx, i)
+	r.Processor, r.CPULevel = ProcessorToWake(tx, i), Requirements(i).CPULevel
 	RequireLANs(tx, i, &r)
 	RequireIPv6(tx, i, &r)
 	RequireMirroring(tx, i, &r)

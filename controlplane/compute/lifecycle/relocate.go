@@ -21,6 +21,9 @@ func MoveStopped(tx *store.Tx, i *model.Instance, to string, policy scheduler.Po
 	root := store.Volumes.Get(tx, i.RootVolume)
 	hosts, err := destinationsFor(tx, volumes, to, func(h *model.Host) bool {
 		leaves := to != "" || root == nil || h.ID != root.Host
+		if h.HasCPUModels() && h.Processor.Features.X86Level() < Requirements(i).CPULevel {
+			return false
+		}
 		return leaves && h.Arch == i.Arch && !slices.ContainsFunc(i.Firmware, func(f string) bool { return !slices.Contains(h.Firmware, f) })
 	})
 	if err != nil {

@@ -83,6 +83,10 @@ func swapRoot(tx *store.Tx, t *model.RootTask) (bool, error) {
 	next.State, next.Instance, next.Device, next.DeleteOnTermination = model.VolumeInUse, i.ID, from.Device, from.DeleteOnTermination
 	next.Attachment, next.Attached, next.Fault = ids.New(ids.VolumeAttach), tx.Now(), ""
 	root.RootVolume = to.ID
+	if t.Image != "" { // after a failure, the instance returns to the system that it was launched with
+		image := map[string]string{t.New: t.Image, t.Old: i.ImageID}[to.ID]
+		root.ImageRequirements = ImageRequirements(store.Images.Get(tx, image)).String()
+	}
 	return true, errorsOf(store.Volumes.Put(tx, freeVolume(tx, from)), store.Volumes.Put(tx, &next), store.Instances.Put(tx, &root))
 }
 

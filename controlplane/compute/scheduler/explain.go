@@ -29,6 +29,7 @@ const (
 	noArch      = "with a different architecture"
 	noAccel     = "without the required acceleration"
 	noProcessor = "with a different processor than the hibernated guest"
+	noCPULevel  = "with an older processor than the image needs"
 	noFirmware  = "without the required UEFI firmware"
 	noLAN       = "without the required LAN"
 	noIPv6      = "without support for IPv6"
@@ -45,7 +46,7 @@ const (
 	noDisk      = "with insufficient disk space"
 )
 
-var reasonOrder = []string{noUp, noClosed, noAvoid, noReady, noTrust, noZone, noHost, noArch, noAccel, noProcessor, noFirmware, noDevices, noLAN, noDedicated, noCDDrives, noIPv6, noFeature, noDisks, noAllocated, noOwner, noEmpty, noGroup, noCPUs, noMemory, noVCPUs, noCores, noHugePages, noNodeDevices, noDisk}
+var reasonOrder = []string{noUp, noClosed, noAvoid, noReady, noTrust, noZone, noHost, noArch, noAccel, noProcessor, noCPULevel, noFirmware, noDevices, noLAN, noDedicated, noCDDrives, noIPv6, noFeature, noDisks, noAllocated, noOwner, noEmpty, noGroup, noCPUs, noMemory, noVCPUs, noCores, noHugePages, noNodeDevices, noDisk}
 
 // reject counts a host that is passed over.
 func (e *Explanation) reject(why string) {

@@ -263,6 +263,8 @@ func (p *placer) misplaced(h *Host) string {
 		return noAccel
 	case !p.r.Processor.matches(h):
 		return noProcessor
+	case h.below(p.r.CPULevel):
+		return noCPULevel
 	case lacks(h.Firmware, p.r.Firmware):
 		return noFirmware
 	case lacks(h.LANs, p.r.LANs):

@@ -22,3 +22,11 @@ func (p Processor) matches(h *Host) bool {
 // NoProcessor reports whether a request was refused because the available hosts have another processor, and not because
 // they are full.
 func (e Explanation) NoProcessor() bool { return e.refusedFor(noProcessor) }
+
+// below reports whether a host's processor is known to be below an x86-64 level.
+func (h *Host) below(level int) bool {
+	return level > 1 && h.Processor != nil && h.Processor.Features.X86Level() < level
+}
+
+// NoCPULevel reports whether a request was refused because the available hosts have processors that are too old.
+func (e Explanation) NoCPULevel() bool { return e.refusedFor(noCPULevel) }

@@ -222,6 +222,8 @@ type Request struct {
 	// they are to be taken. SlotsOnly leaves all other room alone.
 	Slots     []Slot
 	SlotsOnly bool
+	// CPULevel is the lowest x86-64 level that the host's processor may have. 0 is any.
+	CPULevel int
 	// Processor is set for a guest that continues from saved memory.
 	Processor Processor
 }

@@ -6,6 +6,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
+	"github.com/micacloud/mica/controlplane/compute/lifecycle"
 	"github.com/micacloud/mica/controlplane/services/ec2/internal/resource"
 	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
@@ -46,7 +47,8 @@ func (l *launch) template(c *action.Call) string {
 	f, root := fastLaunchOf(c, l.image.ID), &l.volumes[0]
 	if f == nil || f.State != model.FastLaunchEnabled || f.Type != l.instanceType.Name || f.RootGiB != root.shape.SizeGiB ||
 		!slices.Equal(f.Firmware, l.firmware) || root.encrypts(c) || len(l.nics) > 1 || l.metadata.HTTPEndpoint != "enabled" ||
-		len(l.devices) > 0 || !l.cpu.IsDefault() || l.needsPeripherals() || l.instanceType.Dedicated || l.nics[0].lan() != "" {
+		len(l.devices) > 0 || !l.cpu.IsDefault() || l.needsPeripherals() || l.instanceType.Dedicated || l.nics[0].lan() != "" ||
+		l.requirements().CPULevel != lifecycle.ImageRequirements(l.image).CPULevel {
 		return ""
 	}
 	return f.ID

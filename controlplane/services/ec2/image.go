@@ -21,6 +21,7 @@ import (
 	"github.com/micacloud/mica/internal/aws/apierr"
 	"github.com/micacloud/mica/internal/aws/ids"
 	"github.com/micacloud/mica/internal/base/ptr"
+	"github.com/micacloud/mica/internal/guest/requirements"
 )
 
 func (a *API) registerImages(r *wire.Registry[*action.Call]) {
@@ -66,6 +67,8 @@ type LocalImage struct {
 	Platform   string // model.PlatformWindows or empty
 	Compatible bool   // its instances get compatible hardware; Windows implies that
 	Data       []DataDisk
+
+	Requirements requirements.Set
 }
 
 // RegisterLocalImage makes an image of a file in the image store. The same file under
@@ -98,7 +101,7 @@ func RegisterLocalImage(tx *store.Tx, in LocalImage) (*model.Image, error) {
 		Digest: in.Digest, Source: in.Source, SizeBytes: in.SizeBytes, VirtualBytes: in.VirtualBytes,
 		Arch: cmp.Or(in.Arch, "x86_64"), RootDevice: cmp.Or(in.RootDevice, "/dev/xvda"), BootMode: in.BootMode, SecureBoot: in.SecureBoot, TPM: in.TPM,
 		SnapshotID: ids.New(ids.Snapshot), ENASupport: true, Public: in.Public, State: imageAvailable,
-		Created: tx.Now(), Tags: in.Tags.Clone(),
+		Created: tx.Now(), Tags: in.Tags.Clone(), Requirements: in.Requirements.String(),
 	}
 	if err := addMachine(tx, i, in); err != nil {
 		return nil, err
@@ -109,6 +112,7 @@ func RegisterLocalImage(tx *store.Tx, in LocalImage) (*model.Image, error) {
 		}
 		i.ISO, i.Hardware = true, model.HardwareCompatible
 	}
+	in.RootGiB = max(in.RootGiB, in.Requirements.DiskGiB)
 	if root := rootVolume(i); in.RootGiB > root.from.sizeGiB {
 		var err error
 		if root.shape, err = shapeOf(root.shape.Type, int64(in.RootGiB), shapeRequest{}); err != nil {
@@ -232,7 +236,7 @@ type imageRow struct {
 	account string
 	allowed *bool // by the account's criteria; nil without any
 
-	loginUser string // shown as model.TagLoginUser; empty if it is unknown, or the client is not one of Mica's own
+	derived model.Tags // the login user and the requirements, which only Mica's own clients see as tags
 
 	// These are set in a row that shows the image under a publisher's name.
 	publisher  string // the publisher's account ID
@@ -246,12 +250,12 @@ func (i *imageRow) tags() model.Tags {
 	if i.Account == i.account {
 		stored = i.Tags
 	}
-	if i.loginUser == "" {
+	if len(i.derived) == 0 {
 		return stored
 	}
 	out := model.Tags{}
 	maps.Copy(out, stored)
-	out[model.TagLoginUser] = i.loginUser
+	maps.Copy(out, i.derived)
 	return out
 }
 

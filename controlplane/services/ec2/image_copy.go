@@ -60,7 +60,8 @@ func (a *API) copyImage(c *action.Call, in *gen.CopyImageRequest) (*gen.CopyImag
 		next.Tags = userTagsOf(of.Tags)
 		maps.Copy(next.Tags, tags["image"])
 	}
-	next.Hardware = model.StoredHardware(of.HardwareSet()) // the copy may lack the tag
+	next.Hardware = model.StoredHardware(of.HardwareSet()) // the copy may lack the tags
+	next.Requirements = lifecycle.ImageRequirements(of).String()
 	if err := checkHardwareTags(c, next.Arch, tags["image"]); err != nil {
 		return nil, err
 	}

@@ -107,7 +107,7 @@ func imageOf(c *action.Call, i *model.Instance, v *model.Volume) *model.Image {
 	} else { // it was adopted, and the state does not know its image
 		out.BootMode, out.SecureBoot, out.TPM = currentBootMode(i), slices.Contains(i.Firmware, model.FirmwareSecureBoot), ptr.Val(tpmSupport(i))
 	}
-	out.Hardware = model.StoredHardware(i.HardwareSet())
+	out.Hardware, out.Requirements = model.StoredHardware(i.HardwareSet()), lifecycle.Requirements(i).String()
 	return out
 }
 

@@ -15,6 +15,7 @@ import (
 	"github.com/micacloud/mica/internal/aws/apierr"
 	"github.com/micacloud/mica/internal/base/ptr"
 	"github.com/micacloud/mica/internal/guest/catalog"
+	"github.com/micacloud/mica/internal/guest/requirements"
 	"github.com/micacloud/mica/internal/net/download"
 	"github.com/micacloud/mica/internal/net/upload"
 )
@@ -144,6 +145,11 @@ func (a *API) planCatalogImport(c *action.Call, o importOptions, t *model.ImageT
 	}
 	t.Description = cmp.Or(t.Description, entry.Description())
 	t.Result.Name, t.Result.LoginUser = cmp.Or(o.name, entry.ImageName()), cmp.Or(o.loginUser, entry.User)
+	needs := requirements.Merge(entry.Requirements)
+	t.Result.Requirements = needs.String()
+	if t.Result.Root, err = shapeOf(defaultVolumeType, int64(max(importedRootGiB, needs.DiskGiB)), shapeRequest{}); err != nil {
+		return plan, err
+	}
 	plan.disk = model.DiskImport{URL: source.URL, ChecksumList: source.Checksums, Reach: a.imageReach()}
 	return plan, nil
 }

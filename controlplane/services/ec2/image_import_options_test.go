@@ -19,7 +19,10 @@ import (
 func newImporter(t *testing.T, features ...string) *servicetest.Caller {
 	c := servicetest.NewCaller(t, "ec2", func(cfg *services.Config) {
 		cfg.EC2.Catalog = func() (catalog.Catalog, error) {
-			return catalog.Catalog{{Name: "demo/1", Title: "Demo", User: "demo", URL: "https://example.org/{arch}.img", Checksums: "SUMS"}}, nil
+			return catalog.Catalog{
+				{Name: "demo/1", Title: "Demo", User: "demo", URL: "https://example.org/{arch}.img", Checksums: "SUMS"},
+				{Name: "large", URL: "https://example.org/large.img", Checksums: "SUMS", Requirements: "cpu=x86-64-v3 disk=10G"},
+			}, nil
 		}
 	})
 	c.Update(func(tx *store.Tx) error {
@@ -141,4 +144,15 @@ func TestLaunchSaysThatFewHostsHaveTheImage(t *testing.T) {
 	const launch = `RunInstances {"ImageId":%q,"InstanceType":"t3.nano","MinCount":1,"MaxCount":1}`
 	c.Do(launch, servicetest.Image)
 	c.Refused("InsufficientInstanceCapacity: the host with these snapshots is down", launch, image.ID)
+}
+
+func TestCatalogImageKeepsItsRequirements(t *testing.T) {
+	c := newImporter(t, model.FeatureVerifiedImports)
+	_, image := completeImport(c, c.Do("%s", importWith("", "catalog", "large")).Get("ImportTaskId"))
+	const want = "cpu=x86-64-v3 disk=10G"
+	if image.Requirements != want || image.Root.Shape.SizeGiB != 10 {
+		t.Errorf("the image: %+v", image)
+	}
+	c.Do(`DescribeImages {"ImageId":[%q]}`, image.ID).Want("Images.0.Tags.0.Key", "")
+	c.WithAgent("mica-console").Do(`DescribeImages {"ImageId":[%q]}`, image.ID).Want("Images.0.Tags.0.Value", want)
 }

@@ -4,12 +4,14 @@ import (
 	"cmp"
 	"fmt"
 	"iter"
+	"maps"
 	"slices"
 	"strings"
 
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
+	"github.com/micacloud/mica/controlplane/compute/lifecycle"
 	"github.com/micacloud/mica/controlplane/compute/publisher"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/internal/aws/apierr"
@@ -38,9 +40,13 @@ func (l imageLookup) rows(c *action.Call) iter.Seq[*imageRow] {
 			if !l.lists(own) {
 				continue
 			}
-			// Only Mica's own clients get the login user as a tag. Terraform would report it as drift and try to delete it.
+			// Only Mica's own clients get these tags. Terraform would report them as drift and try to delete them.
 			if useragent.IsMica(c.Identity.Agent) {
-				own.loginUser = publisher.User(c, l.operator, own.Image)
+				own.derived = model.Tags{
+					model.TagLoginUser:    publisher.User(c, l.operator, own.Image),
+					model.TagRequirements: lifecycle.ImageRequirements(own.Image).String(),
+				}
+				maps.DeleteFunc(own.derived, func(_, value string) bool { return value == "" })
 			}
 			matched := l.selects(own)
 			if matched && !yield(own) {

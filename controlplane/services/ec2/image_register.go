@@ -7,6 +7,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
+	"github.com/micacloud/mica/controlplane/compute/lifecycle"
 	"github.com/micacloud/mica/controlplane/services/ec2/internal/resource"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
@@ -51,6 +52,7 @@ func (a *API) registerImage(c *action.Call, in *gen.RegisterImageRequest) (*gen.
 		Owner: c.Owner(), Name: ptr.Val(in.Name), Description: ptr.Val(in.Description), Digest: base.Digest, Source: base.Source,
 		SizeBytes: base.SizeBytes, VirtualBytes: base.VirtualBytes, Arch: base.Arch, RootDevice: ptr.Val(in.RootDeviceName),
 		BootMode: mode, TPM: ptr.Val(in.TpmSupport), Tags: tags["image"], Platform: platform,
+		Requirements: lifecycle.ImageRequirements(base),
 	})
 	if err != nil {
 		return nil, err

@@ -1,6 +1,7 @@
 package ec2
 
 import (
+	"cmp"
 	"encoding/base64"
 	"slices"
 	"strconv"
@@ -9,6 +10,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
+	"github.com/micacloud/mica/controlplane/compute/lifecycle"
 	"github.com/micacloud/mica/controlplane/services/ec2/internal/resource"
 	"github.com/micacloud/mica/controlplane/services/ec2/vpc"
 	"github.com/micacloud/mica/controlplane/services/kit"
@@ -231,7 +233,7 @@ func (a *API) setType(c *action.Call, i *instanceRow, name *string) error {
 	if err := resource.CheckNotHibernated(c, i.ID); err != nil {
 		return err
 	}
-	if err := checkFeatures(c, t, i.Hibernation); err != nil {
+	if err := cmp.Or(checkFeatures(c, t, i.Hibernation), checkMemory(lifecycle.Requirements(i.Instance), t)); err != nil {
 		return err
 	}
 	next := *i.Instance

@@ -119,6 +119,9 @@ func (a *API) start(c *action.Call, i *model.Instance) error {
 	if err := a.devicesToStart(c, &next, instanceType); err != nil {
 		return err
 	}
+	if err := checkDrivers(c, lifecycle.Requirements(i), instanceType, next.Devices); err != nil {
+		return err
+	}
 	if !i.HasSavedGuest() { // saved memory fits only the kind of pages that it was saved from
 		next.CPUClass = instanceType.cpuClass()
 	}
@@ -160,7 +163,7 @@ func (a *API) placeStart(c *action.Call, i *model.Instance, instanceType *Instan
 	if err != nil {
 		return scheduler.Assignment{}, err
 	}
-	request.Devices = i.Devices
+	request.Devices, request.CPULevel = i.Devices, lifecycle.Requirements(i).CPULevel
 	request.SlotsOnly, request.Firmware, request.Disks = false, i.Firmware, len(lifecycle.DataVolumes(c, i))
 	request.Features, request.DiskMiB, request.Processor = i.Needs(), i.Store.MiB(), lifecycle.ProcessorToWake(c, i)
 	if request.Cores = lifecycle.CoresOf(i); request.Cores.Count > 0 {
@@ -179,6 +182,8 @@ func (a *API) placeStart(c *action.Call, i *model.Instance, instanceType *Instan
 		return scheduler.Assignment{}, reservationExceeded(i.Placement.Target)
 	case len(place.Assignments) == 0 && why.NoLAN():
 		return scheduler.Assignment{}, noLAN(c, request)
+	case len(place.Assignments) == 0 && why.NoCPULevel():
+		return scheduler.Assignment{}, noCPULevel(request.CPULevel, zones)
 	case len(place.Assignments) == 0 && why.NoProcessor():
 		return scheduler.Assignment{}, noProcessor(i, request.Processor)
 	case len(place.Assignments) == 0 && i.Placement.Tenancy != resource.TenancyHost:

@@ -259,7 +259,10 @@ func (a *API) resolve(c *action.Call, in *gen.RunInstancesRequest) (*launch, err
 	if err := a.resolveMarket(c, l); err != nil {
 		return nil, err
 	}
-	return l, l.resolveDevices(c)
+	if err := l.resolveDevices(c); err != nil {
+		return nil, err
+	}
+	return l, l.checkRequirements(c)
 }
 
 // instanceType returns the type of a name, as RunInstances answers to wrong ones.
@@ -294,7 +297,7 @@ func (a *API) placeLaunch(c *action.Call, l *launch) (scheduler.Placement, error
 	if err := budget.Check(c.Tx, c.Account); err != nil { // the loops of Spot and fleets launch without an action
 		return scheduler.Placement{}, err
 	}
-	if err := cmp.Or(l.resolveDevices(c), checkRunLimitTags(c, l.tags["instance"])); err != nil { // a fleet may have added tags
+	if err := cmp.Or(l.resolveDevices(c), l.checkRequirements(c), checkRunLimitTags(c, l.tags["instance"])); err != nil { // a fleet may have added tags
 		return scheduler.Placement{}, err
 	}
 	least := int(*l.in.MinCount)
@@ -328,6 +331,7 @@ func (a *API) placeLaunch(c *action.Call, l *launch) (scheduler.Placement, error
 		request.Features = append(request.Features, model.FeatureHostDevices)
 	}
 	request.Cores = lifecycle.CoresOf(&model.Instance{CPUClass: l.instanceType.cpuClass(), CPU: l.cpu})
+	request.CPULevel = l.requirements().CPULevel
 	l.requireLANs(&request)
 	if subnet := l.nics[0].subnetIn(c, zones[0]); subnet != nil {
 		lifecycle.RequireZones(c, subnet.VPC, &request)
@@ -357,6 +361,9 @@ func (a *API) placeLaunch(c *action.Call, l *launch) (scheduler.Placement, error
 	}
 	if len(place.Assignments) == 0 && why.NoLAN() {
 		return place, noLAN(c, request)
+	}
+	if len(place.Assignments) == 0 && why.NoCPULevel() {
+		return place, noCPULevel(request.CPULevel, zones)
 	}
 	if len(place.Assignments) == 0 {
 		if err := a.checkOfferedIn(c, l.instanceType.Name, l.instanceType.Arch, zones); err != nil {
@@ -406,7 +413,7 @@ func (a *API) launchOne(c *action.Call, l *launch, reservation string, index int
 		Reason:    model.Reason{Code: "pending", Message: "pending"},
 		Placement: settled(c, l.place, l.instanceType, assignment), Firmware: l.firmware, Profile: withProfile(c, l.profile),
 		Hibernation: l.hibernation(), Store: l.instanceType.Store, Memory: l.template(c), CPU: l.cpu,
-		CPUClass: l.instanceType.cpuClass(),
+		CPUClass: l.instanceType.cpuClass(), ImageRequirements: lifecycle.ImageRequirements(l.image).String(),
 	}
 	l.withPeripherals(i)
 	if l.key != nil {

@@ -14,7 +14,7 @@ import (
 	"github.com/micacloud/mica/internal/base/ptr"
 )
 
-// checkHardwareTags validates the tags that choose the devices of an instance, or of an image's instances.
+// checkHardwareTags validates the tags that describe the hardware of an instance, or of an image's instances.
 func checkHardwareTags(c *action.Call, arch string, tags model.Tags) error {
 	set, hasSet := tags[model.TagHardware]
 	boot, hasBoot := tags[model.TagBoot]
@@ -28,7 +28,7 @@ func checkHardwareTags(c *action.Call, arch string, tags model.Tags) error {
 	case (set == model.HardwareCompatible || boot == model.BootCDROM) && !c.Knows(schema.Peripherals):
 		return store.ErrUpgrading
 	}
-	return nil
+	return checkRequirementsTag(tags)
 }
 
 // checkNewHardwareTags is checkHardwareTags for tags that are added to a resource of any type.

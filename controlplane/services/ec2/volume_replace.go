@@ -66,6 +66,13 @@ func (a *API) createReplaceRootVolumeTask(c *action.Call, in *gen.CreateReplaceR
 	if err != nil {
 		return nil, err
 	}
+	if t.Image != "" {
+		image := store.Images.Get(c, t.Image)
+		if err := a.checkNewRoot(c, i, image); err != nil {
+			return nil, err
+		}
+		from.sizeGiB = max(from.sizeGiB, lifecycle.ImageRequirements(image).DiskGiB)
+	}
 	v, err := a.rootLike(c, old, from)
 	if err != nil {
 		return nil, err

@@ -26,6 +26,7 @@ import (
 	"github.com/micacloud/mica/internal/cli/ami"
 	"github.com/micacloud/mica/internal/client/operator"
 	"github.com/micacloud/mica/internal/guest/catalog"
+	"github.com/micacloud/mica/internal/guest/requirements"
 	"github.com/micacloud/mica/internal/net/download"
 )
 
@@ -46,15 +47,28 @@ func imageCatalogCommand() *cobra.Command {
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			list, err := ami.LoadCatalog(cmd, file)
 			return cli.Result(cmd, list, err, func() {
-				header := cli.Row{"name", "system", "arch", "log in as", "from"}
+				header := cli.Row{"name", "system", "arch", "log in as", "needs", "from"}
 				cli.Table(cmd, list, header, func(i catalog.Image) cli.Row {
-					return cli.Row{i.Name, i.Title, strings.Join(i.Architectures(), ", "), i.User, i.Site()}
+					return cli.Row{i.Name, i.Title, strings.Join(i.Architectures(), ", "), i.User, minimums(i), i.Site()}
 				})
 			})
 		},
 	}
 	catalogFlag(c, &file)
 	return cli.WithJSON(c)
+}
+
+// minimums lists the memory and the CPU level that a catalog image needs.
+func minimums(i catalog.Image) string {
+	needs := requirements.Merge(i.Requirements)
+	var all []string
+	if needs.MemoryMiB > 0 {
+		all = append(all, fmt.Sprint(needs.MemoryMiB, " MiB"))
+	}
+	if needs.CPULevel > 1 {
+		all = append(all, requirements.LevelName(needs.CPULevel))
+	}
+	return strings.Join(all, ", ")
 }
 
 func imageGetCommand() *cobra.Command {
@@ -93,6 +107,7 @@ func getImage(cmd *cobra.Command, image catalog.Image, in adminapi.Image) error 
 	}
 	named := in.Name != ""
 	in.Name, in.Description = cmp.Or(in.Name, image.ImageName()), cmp.Or(in.Description, image.Description())
+	in.Requirements = strings.TrimSpace(image.Requirements + " " + in.Requirements)
 	check := in
 	if _, err := checkImage(cmd, &check); err != nil {
 		return err
@@ -174,7 +189,7 @@ func importURL(cmd *cobra.Command, source string, digest download.Digest, in adm
 	}
 	in.Source, in.Digest, in.SizeBytes, in.VirtualBytes = check.Source, stored.Digest, stored.SizeBytes,
 		stored.VirtualBytes
-	in.Note, in.ISO = stored.Note, stored.ISO
+	in.Note, in.ISO, in.Requirements = stored.Note, stored.ISO, check.Requirements
 	in.TakeOVA(stored.OVA)
 	in.BootMode = cmp.Or(in.BootMode, stored.BootMode)
 	return registerImage(cmd, source, in)

@@ -42,7 +42,7 @@ func imageImportCommand() *cobra.Command {
 		Long: "Validate a disk image, store it, and register it as an AMI. The supported formats are qcow2, raw, VMDK, VHD,\n" +
 			"VHDX, VDI and OVA, optionally compressed as .gz, .xz, .zst, .bz2, .zip or .tar.gz. The format is detected from\n" +
 			"the content, not from the file name. An OVA can have several disks, and its descriptor selects the boot mode,\n" +
-			"the platform and the hardware set.\n\n" +
+			"the platform and the hardware set. For a machine that was exported as a folder, name the folder or its .ovf file.\n\n" +
 			"An ISO becomes an AMI with an empty root volume and a CD. To use a hybrid ISO as a disk, add --format raw.",
 		Args: cobra.ExactArgs(1),
 		Example: "  mica image import disk.qcow2 --name web\n" +
@@ -114,6 +114,8 @@ func imageFlags(c *cobra.Command, in *adminapi.Image) {
 	c.Flags().BoolVar(&in.Public, "public", true, "let every account launch the AMI")
 	c.Flags().IntVar(&in.RootGiB, "root-size", 0,
 		"default size of the root volume in `GiB`; a larger disk keeps its size (default 8, or 20 for an ISO)")
+	c.Flags().StringVar(&in.Requirements, "requirements", "",
+		"`list` of what launches must provide, such as cpu=x86-64-v3,memory=2G,disk=20G")
 	importAliasFlags(c)
 }
 
@@ -142,6 +144,7 @@ func importImage(cmd *cobra.Command, path string, in adminapi.Image) (err error)
 	if _, err := checkImage(cmd, &check); err != nil {
 		return fmt.Errorf("import %s: %w", path, err)
 	}
+	in.Requirements = check.Requirements
 	return registerImage(cmd, path, in)
 }
 
@@ -154,6 +157,10 @@ func checkImage(cmd *cobra.Command, in *adminapi.Image) (ami string, err error) 
 	// Only servers of older releases lack these fields. They send no codes, so their texts are the fallback.
 	if operator.OlderServerSays(err, `unknown field "source"`) {
 		in.Source = ""
+		out, err = cli.Post[registeredImage](cmd, "/v1/images", in)
+	}
+	if operator.OlderServerSays(err, `unknown field "requirements"`) {
+		in.Requirements = ""
 		out, err = cli.Post[registeredImage](cmd, "/v1/images", in)
 	}
 	if operator.OlderServerSays(err, `unknown field "check"`) {
@@ -213,6 +220,9 @@ func imageListCommand() *cobra.Command {
 	})
 }
 
+// cloudKernel describes Debian's cloud kernel, which the built images have. It has neither USB nor DRM.
+const cloudKernel = "usb-drivers=none gpu-drivers=none"
+
 func imageBuildCommand() *cobra.Command {
 	var in adminapi.Image
 	var only, suite string
@@ -232,6 +242,7 @@ func imageBuildCommand() *cobra.Command {
 
 			in.Name = cmp.Or(in.Name, strings.TrimSuffix(args[0]+"-"+suite, "-"))
 			in.Format = "qcow2"
+			in.Requirements = strings.TrimSpace(cloudKernel + " " + in.Requirements)
 			completeArch(cmd, &in)
 			check := in
 			check.SHA256 = strings.Repeat("0", 64) // no file is built twice, so a name that is taken stays so

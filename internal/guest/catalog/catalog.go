@@ -19,6 +19,7 @@ import (
 
 	"go.yaml.in/yaml/v3"
 
+	"github.com/micacloud/mica/internal/guest/requirements"
 	"github.com/micacloud/mica/internal/net/download"
 )
 
@@ -34,6 +35,8 @@ type Image struct {
 	Checksums string            `yaml:"checksums" json:"checksums"`
 	Arch      map[string]string `yaml:"arch" json:"arch"` // the site's words for Mica's: x86_64, arm64
 	Note      string            `yaml:"note" json:"note"`
+	// Requirements are in the text form of package requirements.
+	Requirements string `yaml:"requirements" json:"requirements"`
 }
 
 // A Catalog lists images.
@@ -117,7 +120,8 @@ func (i Image) check() error {
 	case i.Checksums == "":
 		return errors.New("checksums are missing: they are required to verify the download")
 	}
-	return nil
+	_, err = requirements.Parse(i.Requirements)
+	return err
 }
 
 // Find returns the image of a name. A system alone is its first one.

@@ -16,6 +16,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/micacloud/mica/internal/guest/requirements"
 	"github.com/micacloud/mica/internal/net/download"
 	"github.com/micacloud/mica/internal/test/require"
 )
@@ -158,6 +159,25 @@ func TestEmptyFileIsExplained(t *testing.T) {
 		require.NoError(t, os.WriteFile(file, []byte(content), 0o600))
 		if _, err := Open(file); err == nil || !strings.Contains(err.Error(), file+" is empty: list images") {
 			t.Errorf("%q: %v", content, err)
+		}
+	}
+}
+
+func TestEveryImageHasAllRequirements(t *testing.T) {
+	c, err := Load()
+	require.NoError(t, err)
+	for _, i := range c {
+		needs := requirements.Merge(i.Requirements)
+		if needs.CPULevel == 0 || needs.MemoryMiB == 0 || needs.DiskGiB == 0 || needs.USB == "" || needs.GPU == "" {
+			t.Errorf("%s has only %q", i.Name, needs)
+		}
+		if strings.Contains(i.URL, "debian") && strings.Contains(i.URL, "genericcloud") {
+			t.Errorf("%s has Debian's cloud kernel, which cannot use USB devices or GPUs", i.Name)
+		}
+	}
+	for name, want := range map[string]int{"rocky/10": 3, "alma/10": 3, "centos/10": 3, "rocky/9": 2, "debian": 1} {
+		if i, _ := c.Find(name); requirements.Merge(i.Requirements).CPULevel != want {
+			t.Errorf("%s needs %q, want x86-64-v%d", name, i.Requirements, want)
 		}
 	}
 }

@@ -1,0 +1,68 @@
+package lifecycle
+
+import (
+	"cmp"
+	"strings"
+
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/internal/guest/requirements"
+)
+
+// earlierImports has the requirements of catalog images that were imported before schema 16, by the
+// description that those releases gave them. It has only requirements without which a guest cannot work, so that an
+// upgrade breaks no launch. Debian's images were its genericcloud images.
+var earlierImports = map[string]string{
+	"Debian 12 (bookworm) from cloud.debian.org": "usb-drivers=none gpu-drivers=optional",
+	"Debian 13 (trixie) from cloud.debian.org":   "usb-drivers=none gpu-drivers=optional",
+	"Rocky Linux 10 from dl.rockylinux.org":      "cpu=x86-64-v3",
+	"Rocky Linux 9 from dl.rockylinux.org":       "cpu=x86-64-v2",
+	"AlmaLinux 10 from repo.almalinux.org":       "cpu=x86-64-v3",
+	"AlmaLinux 9 from repo.almalinux.org":        "cpu=x86-64-v2",
+	"CentOS Stream 10 from cloud.centos.org":     "cpu=x86-64-v3",
+	"CentOS Stream 9 from cloud.centos.org":      "cpu=x86-64-v2",
+}
+
+// ImageRequirements returns what an image's instances need. The image may be nil.
+func ImageRequirements(i *model.Image) requirements.Set {
+	if i == nil {
+		return requirements.Set{}
+	}
+	return forArch(i.Arch, requirements.Merge(cmp.Or(i.Requirements, earlierImports[i.Description]), i.Tags[model.TagRequirements]))
+}
+
+// Requirements returns what an instance's system needs.
+func Requirements(i *model.Instance) requirements.Set {
+	return forArch(i.Arch, requirements.Merge(i.ImageRequirements, i.Tags[model.TagRequirements]))
+}
+
+func forArch(arch string, s requirements.Set) requirements.Set {
+	if arch == "arm64" {
+		s.CPULevel = 0
+	}
+	return s
+}
+
+// CPUModelFor is CPUModelOn for a guest that needs an x86-64 level. If the zone's model is below that level, the guest
+// gets its host's own processor, so that one old host does not keep an image out of the whole zone.
+func CPUModelFor(h *model.Host, nested string, level int) model.CPUModel {
+	if m := CPUModelOn(h, nested); level <= 1 || levelOfModel(m) >= level {
+		return m
+	}
+	return model.CPUModel{}
+}
+
+// oldModels has the levels of libvirt's 64-bit CPU models that are older than x86-64-v3, by their names up to the
+// first dash.
+var oldModels = map[string]int{
+	"qemu64": 1, "kvm64": 1, "cpu64": 1, "core2duo": 1, "Conroe": 1, "Penryn": 1, "athlon": 1, "phenom": 1,
+	"Opteron_G1": 1, "Opteron_G2": 1, "Opteron_G3": 1,
+	"Nehalem": 2, "Westmere": 2, "SandyBridge": 2, "IvyBridge": 2, "Opteron_G4": 2, "Opteron_G5": 2,
+	"Denverton": 2, "Snowridge": 2, "YongFeng": 2,
+}
+
+// levelOfModel returns the x86-64 level that a CPU model has at least. An automatic model lists all its features, but
+// a model that the operator has set may have only a name.
+func levelOfModel(m model.CPUModel) int {
+	family, _, _ := strings.Cut(m.Name, "-")
+	return max(m.Features.X86Level(), cmp.Or(oldModels[family], 3))
+}
