@@ -87,7 +87,7 @@ func SnapshotOf(m *gen.BlockDeviceMapping) string { return ptr.Val(ptr.Val(m.Ebs
 
 // imageEndings are what the names of files end in that people have disks in.
 var imageEndings = strings.Fields(".gz .xz .zst .bz2 .zip .tar .tgz .txz .qcow2 .img .raw .vmdk .vhd .vhdx .vdi " +
-	".ova .iso")
+	".ova .ovf .iso")
 
 // NameOfFile is what an image is called by its file: debian-12 for debian-12.qcow2.xz.
 func NameOfFile(file string) string {
@@ -137,9 +137,9 @@ func completeImages(name func(*gen.Image) string) cli.Names {
 // own.
 var plainType = regexp.MustCompile(`^[tmcr]\d[agi]?\.(nano|micro|small|medium|\d*x?large)$`)
 
-// TypeOfSize returns an offered EC2 type with exactly this size that can boot an image, or else the name of a custom
-// type.
-func TypeOfSize(ctx context.Context, c *cli.API, cpus, memoryMiB int, arch, bootMode string) (string, error) {
+// TypesOfSize returns at least one type with exactly this size that can boot an image, the best first: EC2's types
+// with fixed performance, then the custom type, and then the burstable types, whose bandwidth can drop to 32 Mbit/s.
+func TypesOfSize(ctx context.Context, c *cli.API, cpus, memoryMiB int, arch, bootMode string) ([]string, error) {
 	if bootMode != "uefi" {
 		bootMode = "*"
 	}
@@ -151,20 +151,27 @@ func TypeOfSize(ctx context.Context, c *cli.API, cpus, memoryMiB int, arch, boot
 		client.Filter("supported-boot-mode", bootMode),
 	}})
 	if err != nil && !apierr.Is(err, "UnauthorizedOperation") { // a custom type needs no list
-		return "", err
+		return nil, err
 	}
 
-	var names []string
+	var fixed, burstable []string
 	for _, t := range out.InstanceTypes {
-		if plainType.MatchString(*t.InstanceType) {
-			names = append(names, *t.InstanceType)
+		switch name := *t.InstanceType; {
+		case !plainType.MatchString(name):
+		case ptr.Val(t.BurstablePerformanceSupported):
+			burstable = append(burstable, name)
+		default:
+			fixed = append(fixed, name)
 		}
 	}
-	if len(names) == 0 {
-		return customtype.Size{VCPUs: cpus, MemoryMiB: memoryMiB, Arch: arch}.Name(), nil
+
+	// Prefer the newest generation, then the name without a processor suffix.
+	for _, names := range [][]string{fixed, burstable} {
+		slices.SortFunc(names, func(a, b string) int { return cmp.Or(cmp.Compare(b[:2], a[:2]), cmp.Compare(a, b)) })
 	}
-	// Prefer the burstable families, then the newest generation, then the name without a processor suffix.
-	return slices.MinFunc(names, func(a, b string) int {
-		return cmp.Or(cmp.Compare(b[:2], a[:2]), cmp.Compare(a, b))
-	}), nil
+	custom := customtype.Size{VCPUs: cpus, MemoryMiB: memoryMiB, Arch: arch}.Name()
+	if len(fixed)+len(burstable) > 0 && archOfType(ctx, c, custom) == "" { // the operator has turned custom types off
+		return slices.Concat(fixed, burstable), nil
+	}
+	return slices.Concat(fixed, []string{custom}, burstable), nil
 }

@@ -217,7 +217,7 @@ func TestLaunchChoosesTheArchitecture(t *testing.T) {
 	})
 	require.NoError(t, err)
 	want(Query{Name: "demo/1"}, "arm64")
-	if got, err := TypeOfSize(t.Context(), api, 2, 1024, "arm64", "uefi"); err != nil || got != "t4g.micro" {
-		t.Errorf("the type is %q, %v", got, err)
+	if got, err := TypesOfSize(t.Context(), api, 2, 1024, "arm64", "uefi"); err != nil || strings.Join(got, " ") != "customg.2cpu-1gib t4g.micro" {
+		t.Errorf("the types are %q, %v", got, err)
 	}
 }

@@ -39,7 +39,7 @@ func launchCommand(here Machine) *cobra.Command {
 		},
 	}
 	c.Flags().IntVarP(&f.cpus, "cpus", "c", 1, "`number` of vCPUs")
-	c.Flags().StringVarP(&f.memory, "memory", "m", "", "memory `size`, such as 512M or 6G (default: 1G for each vCPU)")
+	c.Flags().StringVarP(&f.memory, "memory", "m", "", "memory `size`, such as 512M or 6G (default: 1G for each vCPU, or the image's minimum)")
 	c.Flags().StringVarP(&f.disk, "disk", "d", "", "`size` of the root volume, such as 40G (default: the image's size)")
 	c.Flags().StringSliceVar(&f.devices, "device", nil,
 		"`name` of a host device that is granted to your account; can be repeated")
@@ -51,6 +51,10 @@ func launchCommand(here Machine) *cobra.Command {
 	c.Flags().StringVar(&f.userData, "user-data", "",
 		"`file` with a script or cloud-config for the first boot, or - for standard input; also --cloud-init")
 	c.Flags().StringVar(&f.sshKey, "ssh-key", "", "SSH key `file` (default: ~/.ssh/id_ed25519 or ~/.ssh/id_rsa)")
+	c.Flags().StringVar(&f.role, "role", "", "`name` of an IAM role or instance profile; "+recipe.ManagedRole+
+		" allows Run Command, and is created if it is missing")
+	c.Flags().StringVar(&f.requirements, "requirements", "",
+		"`list` that overrides the image's requirements, such as memory=512M,usb-drivers=included")
 	c.Flags().StringVar(&f.subnet, "subnet", "", "`ID` of the subnet (default: a subnet of the default VPC)")
 	c.Flags().StringVar(&f.lan, "lan", "", "`name` of a LAN on which the instance gets a second interface")
 	c.Flags().BoolVar(&f.lanOnly, "lan-only", false,
@@ -130,16 +134,12 @@ func (l *launch) prepare(ctx context.Context, image ami.Query) (err error) {
 	if err := l.prepareWindows(); err != nil {
 		return err
 	}
-	if l.instanceType == "" {
-		arch, bootMode := ptr.Val(l.image.Architecture), ptr.Val(l.image.BootMode)
-		if l.instanceType, err = ami.TypeOfSize(ctx, l.api, l.cpus, l.memoryMiB, arch, bootMode); err != nil {
+	if l.name == "" {
+		if l.name, err = unusedName(ctx, l.api, nameStem(ptr.Val(l.image.Name))); err != nil {
 			return err
 		}
 	}
-	if l.name == "" {
-		l.name, err = unusedName(ctx, l.api, nameStem(ptr.Val(l.image.Name)))
-	}
-	return err
+	return l.fitImage(ctx)
 }
 
 // unusedName returns stem, or else the first of stem-2, stem-3 and so on that no instance has.
@@ -175,13 +175,18 @@ func (l *launch) create(ctx context.Context) (*gen.Instance, error) {
 	return all[0], nil
 }
 
-func (l *launch) options() recipe.LaunchOptions {
+// tags returns the instance's tags. Those without a value are not sent.
+func (l *launch) tags() model.Tags {
 	tags := l.autoStop.Clone()
-	tags["Name"], tags[model.TagDevices] = l.name, strings.Join(l.devices, ",")
+	tags["Name"], tags[model.TagDevices], tags[model.TagRequirements] = l.name, strings.Join(l.devices, ","), l.requirements
+	return tags
+}
+
+func (l *launch) options() recipe.LaunchOptions {
 	request := &gen.RunInstancesRequest{
 		ImageId: l.image.ImageId, InstanceType: &l.instanceType, MinCount: new(int64(1)), MaxCount: new(int64(1)),
 		UserData:          ptr.NonZero(base64.StdEncoding.EncodeToString(l.userData)),
-		TagSpecifications: client.TagSpecs("instance", tags),
+		TagSpecifications: client.TagSpecs("instance", l.tags()),
 	}
 	l.addNetwork(request)
 	if l.diskGiB > 0 {
@@ -189,7 +194,7 @@ func (l *launch) options() recipe.LaunchOptions {
 		request.BlockDeviceMappings = []*gen.BlockDeviceMapping{{DeviceName: l.image.RootDeviceName, Ebs: root}}
 	}
 
-	o := recipe.LaunchOptions{Request: request, UniqueName: l.name, Wait: true}
+	o := recipe.LaunchOptions{Request: request, Role: l.role, UniqueName: l.name, Wait: true}
 	if !l.lan.only { // an instance that is only on a LAN has no use for a key pair or a security group
 		request.KeyName, o.Key = new(l.key.pairName()), &recipe.LaunchKey{Text: l.key.text(), Source: l.key.file}
 		o.Group = &recipe.LaunchGroup{

@@ -19,6 +19,7 @@ import (
 	"github.com/micacloud/mica/internal/base/units"
 	"github.com/micacloud/mica/internal/cli"
 	"github.com/micacloud/mica/internal/client/recipe"
+	"github.com/micacloud/mica/internal/guest/requirements"
 )
 
 // launchFlags are the flags of mica launch, as the user typed them.
@@ -28,7 +29,7 @@ type launchFlags struct {
 	memory, disk, open       string
 	instanceType, arch       string
 	userData, sshKey, subnet string
-	lan                      string
+	lan, role, requirements  string
 	lanOnly                  bool
 	autoStop                 autoStopFlags
 }
@@ -39,6 +40,9 @@ type launchSpec struct {
 	arch            string // empty if the user named none
 	instanceType    string // empty if the type follows from the size
 	cpus, memoryMiB int
+	memoryChosen    bool // by the user, and not by default
+	role            string
+	requirements    string   // overrides the image's
 	diskGiB         int      // 0 is the image's default
 	devices         []string // granted host devices
 	ports           []recipe.Ports
@@ -50,7 +54,7 @@ type launchSpec struct {
 
 func (f *launchFlags) parse(cmd *cobra.Command, name string) (s launchSpec, err error) {
 	s = launchSpec{name: strings.TrimSpace(name), arch: f.arch, instanceType: f.instanceType, cpus: f.cpus,
-		memoryMiB: f.cpus << 10, subnet: f.subnet}
+		memoryMiB: f.cpus << 10, memoryChosen: f.memory != "", subnet: f.subnet, role: f.role, requirements: f.requirements}
 	switch {
 	case cli.InstanceID.MatchString(s.name) || strings.HasPrefix(s.name, "-") ||
 		strings.ContainsFunc(s.name, unicode.IsControl):
@@ -70,6 +74,9 @@ func (f *launchFlags) parse(cmd *cobra.Command, name string) (s launchSpec, err 
 		if s.diskGiB, err = parseDiskGiB(f.disk); err != nil {
 			return s, fmt.Errorf("--disk: %w", err)
 		}
+	}
+	if _, err := requirements.Parse(f.requirements); err != nil {
+		return s, fmt.Errorf("--requirements: %w", err)
 	}
 	if s.lan, err = f.parseLAN(cmd.Flags().Changed); err != nil {
 		return s, err

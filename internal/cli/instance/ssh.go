@@ -26,6 +26,12 @@ type sshOptions struct {
 	wait           time.Duration
 }
 
+func (o *sshOptions) addLoginFlags(c *cobra.Command) {
+	c.Flags().StringVarP(&o.user, "login", "l", "", "`user` to log in as (default: the image's login user, or debian)")
+	c.Flags().StringVarP(&o.identity, "identity", "i", "",
+		"private key `file` (default: the key in ~/.ssh that mica launch used)")
+}
+
 func sshCommand() *cobra.Command {
 	var o sshOptions
 	c := &cobra.Command{
@@ -40,9 +46,7 @@ func sshCommand() *cobra.Command {
 			"  mica ssh web -l ubuntu -i key.pem -- uptime",
 		RunE: func(cmd *cobra.Command, args []string) error { return logIn(cmd, o, args[0], args[1:]) },
 	}
-	c.Flags().StringVarP(&o.user, "login", "l", "", "`user` to log in as (default: the image's login user, or debian)")
-	c.Flags().StringVarP(&o.identity, "identity", "i", "",
-		"private key `file` (default: the key in ~/.ssh that mica launch used)")
+	o.addLoginFlags(c)
 	c.Flags().BoolVar(&o.tunnel, "tunnel", false,
 		"connect through an Instance Connect Endpoint even if the instance has a public address")
 	c.Flags().DurationVar(&o.wait, "wait", 5*time.Minute,
@@ -52,24 +56,15 @@ func sshCommand() *cobra.Command {
 
 // logIn replaces this process with ssh. rest follows the destination on ssh's command line.
 func logIn(cmd *cobra.Command, o sshOptions, name string, rest []string) error {
-	if _, err := exec.LookPath("ssh"); err != nil {
-		return fmt.Errorf("%w: install openssh-client", err)
-	}
 	t, err := findSSHTarget(cmd, name, o.tunnel)
 	if err != nil {
 		return err
 	}
-
-	home, err := os.UserHomeDir()
+	argv, err := t.prepare(cmd, o)
 	if err != nil {
 		return err
 	}
-	known := filepath.Join(home, ".ssh", "known_hosts_mica")
-	if err := t.trustConsole(cmd, known); err != nil {
-		return err
-	}
 
-	argv := t.command(o, known)
 	path, err := exec.LookPath(argv[0])
 	if err != nil {
 		return fmt.Errorf("%w: install iproute2", err)
@@ -82,6 +77,20 @@ func logIn(cmd *cobra.Command, o sshOptions, name string, rest []string) error {
 		}
 	}
 	return replaceProcess(path, slices.Concat(argv, []string{t.address}, rest))
+}
+
+// prepare learns the instance's host keys, and returns ssh's command line up to the destination.
+func (t *sshTarget) prepare(cmd *cobra.Command, o sshOptions) ([]string, error) {
+	if _, err := exec.LookPath("ssh"); err != nil {
+		return nil, fmt.Errorf("%w: install openssh-client", err)
+	}
+	home, err := os.UserHomeDir()
+	if err != nil {
+		return nil, err
+	}
+
+	known := filepath.Join(home, ".ssh", "known_hosts_mica")
+	return t.command(o, known), t.trustConsole(cmd, known)
 }
 
 // command returns ssh's command line, up to the destination. Host keys are stored by instance ID, because addresses

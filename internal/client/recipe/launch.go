@@ -22,6 +22,8 @@ type LaunchOptions struct {
 	Key *LaunchKey `json:"key"`
 	// Group is created for the instances' primary interfaces. It may be nil.
 	Group *LaunchGroup `json:"group"`
+	// Role names the instances' role or instance profile. It may be empty. A profile that is created for it is kept.
+	Role string `json:"role"`
 	// UniqueName fails the launch if an older instance has this name. It may be empty.
 	UniqueName string `json:"unique_name"`
 	// Wait fails the launch unless the instances reach the state running.
@@ -72,6 +74,10 @@ func Launch(ctx context.Context, api *client.Client, o LaunchOptions, progress f
 
 func (o LaunchOptions) launch(r *run) []*gen.Instance {
 	request := *o.Request
+	if o.Role != "" {
+		r.part("cannot give the instance its role", func() { ensureProfile(r, o.Role) })
+		request.IamInstanceProfile = &gen.IamInstanceProfileSpecification{Name: &o.Role}
+	}
 	if o.Key != nil {
 		r.part("cannot import your SSH key", func() { o.Key.ensure(r, request.KeyName) })
 	}

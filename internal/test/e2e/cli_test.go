@@ -181,7 +181,7 @@ func launchFromServer(t *testing.T, m *Mica, server *terminal) {
 	server.prints("Port 22 is closed", "launch", "tiny", "--open", "none")
 	all := server.instances()
 	web := all["web"]
-	if len(all) != 3 || web.State != "running" || web.Type != "t3.medium" || all["tiny-2"].Type != "t2.micro" {
+	if len(all) != 3 || web.State != "running" || web.Type != "c5.large" || all["tiny-2"].Type != "custom.1cpu-1gib" {
 		t.Fatalf("the instances are %+v", all)
 	}
 	countIn(t, m, 1, "<keyName>", "DescribeKeyPairs")
@@ -317,8 +317,9 @@ func TestLaunchAndLogIn(t *testing.T) {
 		}
 		from.prints(want, append([]string{"ssh", "web", "--wait", "15m"}, args...)...)
 	}
-	server.run("launch", "debian-12", "web", "--disk", "3G")
+	server.run("launch", "debian-12", "web", "--disk", "3G", "--role", "mica-managed")
 	logIn(server, "debian\n", "--", "echo kept > note && sync && whoami")
+	checkConfinedAgent(t, m, server, "web")
 	subnet := m.Guest(server.instances()["web"].ID).Subnet
 	countIn(t, m, 1, "<instanceConnectEndpointId>", "CreateInstanceConnectEndpoint", "SubnetId", subnet)
 	server.run("stop", "web")

@@ -43,7 +43,7 @@ var groups = []group{
 	{
 		name: testkit.GroupDebian, about: "Debian guests: cloud-init, fast launch, kernel upgrades, IPv6, Run Command, the course",
 		typical: 6 * time.Minute,
-		prepare: []string{install + "long-network", "deploy/cached-guest.sh debian-no-aslr", "deploy/install-session-plugin.sh"},
+		prepare: []string{install + "long-network", "deploy/cached-guest.sh debian-no-aslr", "deploy/cached-guest.sh debian-official", "deploy/install-session-plugin.sh"},
 	},
 	{
 		name: testkit.GroupGuests, about: "one host: all kill points, libvirtd's failures, image formats, routed networks",

@@ -1,0 +1,96 @@
+//go:build linux
+
+package instance
+
+import (
+	"errors"
+	"fmt"
+	"net/http"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"github.com/micacloud/mica/internal/cli"
+	"github.com/micacloud/mica/internal/test/require"
+)
+
+// A localGuest is a guest whose ssh runs the remote command on this machine. The scripts and the shell are real.
+type localGuest struct {
+	t   *testing.T
+	dir string
+}
+
+// newLocalGuest installs an ssh that first runs some shell commands, in which $n counts the connections.
+func newLocalGuest(t *testing.T, before string) *localGuest {
+	g := &localGuest{t, t.TempDir()}
+	for name, script := range map[string]string{
+		"ssh": `cd "${0%/*}"; echo >>connections; n=$(wc -l <connections); for command; do :; done; echo 'Welcome!'; ` +
+			before + "\n" + `exec sh -c "$command"`,
+		"id":          "echo 1000",
+		"sudo":        `shift 2; exec "$@"`,
+		"systemd-run": "exit 1", // so that the test creates no units on this machine
+	} {
+		require.NoError(t, os.WriteFile(filepath.Join(g.dir, name), []byte("#!/bin/sh\n"+script+"\n"), 0o755))
+	}
+	t.Setenv("PATH", g.dir+":"+os.Getenv("PATH"))
+	t.Setenv("MICA_COMMAND_DIR", filepath.Join(g.dir, "commands"))
+	return g
+}
+
+// exec runs a command that counts its runs and exits with 7. If accepted is set, Run Command takes the command and
+// never starts it. Otherwise it refuses the command.
+func (g *localGuest) exec(accepted bool) error {
+	const instance = "<reservationSet><item><instancesSet><item><instanceId>i-0000000000000000a</instanceId><imageId>ami-1</imageId>" +
+		"<keyName>key</keyName><launchTime>2200-01-01T00:00:00Z</launchTime><ipAddress>127.0.0.1</ipAddress>" +
+		"<instanceState><name>running</name></instanceState></item></instancesSet></item></reservationSet>"
+	ec2 := &scriptedEC2{responses: map[string][]string{"DescribeInstances": {instance}}}
+	return runAgainst(g.t, http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		switch _, action, _ := strings.Cut(r.Header.Get("X-Amz-Target"), "."); {
+		case action == "":
+			ec2.ServeHTTP(w, r)
+		case accepted:
+			fmt.Fprint(w, `{"Command":{"CommandId":"delayed"},"StatusDetails":"Delayed"}`)
+		default:
+			http.Error(w, `{"__type":"InvalidInstanceId","message":"no role"}`, http.StatusBadRequest)
+		}
+	}), "exec", "i-0000000000000000a", "--", "echo ran >>"+g.dir+"/runs; exit 7")
+}
+
+func (g *localGuest) wantOneRun(err error) {
+	g.t.Helper()
+	runs, _ := os.ReadFile(filepath.Join(g.dir, "runs"))
+	if !errors.Is(err, cli.ExitStatus(7)) || string(runs) != "ran\n" {
+		g.t.Errorf("got %v and the runs %q, want the status 7 and one run", err, runs)
+	}
+}
+
+func TestExecOverSSH(t *testing.T) {
+	for reason, before := range map[string]string{
+		"no role":            "",
+		"the guest boots":    `[ $n -gt 1 ] || { echo 'Connection refused' >&2; exit 255; }`,
+		"the answer is lost": `[ $n -gt 1 ] || { sh -c "$command" | { read -r _; read -r ready; echo "$ready"; cat >/dev/null; }; exit 255; }`,
+	} {
+		t.Run(reason, func(t *testing.T) {
+			g := newLocalGuest(t, before)
+			g.wantOneRun(g.exec(false))
+		})
+	}
+}
+
+func TestExecTakesOverFromAConfinedAgent(t *testing.T) {
+	g := newLocalGuest(t, "")
+	g.wantOneRun(g.exec(true))
+
+	// The command has Run Command's ID, so whoever comes second finds the result instead of running it again.
+	g.wantOneRun(g.exec(true))
+}
+
+func TestExecSaysWhyBothWaysFailed(t *testing.T) {
+	err := newLocalGuest(t, "echo 'Permission denied (publickey).' >&2; exit 255").exec(false)
+	for _, want := range []string{"Permission denied", "no role", "mica launch --role mica-managed"} {
+		if err == nil || !strings.Contains(err.Error(), want) {
+			t.Errorf("got %v, want %q in it", err, want)
+		}
+	}
+}

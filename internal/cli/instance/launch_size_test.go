@@ -1,0 +1,43 @@
+package instance
+
+import (
+	"fmt"
+	"net/http"
+	"testing"
+)
+
+func TestDefaultType(t *testing.T) {
+	const burstable = "<instanceTypeSet><item><instanceType>t2.micro</instanceType><burstablePerformanceSupported>true" +
+		"</burstablePerformanceSupported></item></instanceTypeSet>"
+	const custom = "<instanceTypeSet><item><processorInfo><supportedArchitectures><item>x86_64</item>" +
+		"</supportedArchitectures></processorInfo></item></instanceTypeSet>"
+	const running = "<instancesSet><item><instanceId>i-0000000000000000a</instanceId><instanceState><name>running</name></instanceState></item></instancesSet>"
+	for _, c := range []struct {
+		reason, needs, denied string
+		types                 []string
+		want                  string
+	}{
+		{"t2.micro is limited to 64 Mbit/s", "", "", []string{burstable, custom}, "custom.1cpu-1gib"},
+		{"custom types are turned off", "", "", []string{burstable, ""}, "t2.micro"},
+		{"a policy allows only some types", "", "custom.1cpu-1gib", []string{burstable, custom}, "t2.micro"},
+		{"the image needs more memory", "memory=2G", "", nil, "custom.1cpu-2gib"},
+	} {
+		ec2 := &scriptedEC2{responses: map[string][]string{
+			"DescribeImages": {"<imagesSet><item><imageId>ami-1</imageId><architecture>x86_64</architecture><imageState>available</imageState>" +
+				"<tagSet><item><key>mica:requirements</key><value>" + c.needs + "</value></item></tagSet></item></imagesSet>"},
+			"DescribeInstanceTypes": c.types, "CreateSecurityGroup": {"<groupId>sg-1</groupId>"}, "RunInstances": {running},
+			"DescribeInstances": {"", "<reservationSet><item>" + running + "</item></reservationSet>"},
+		}}
+		err := runAgainst(t, http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+			if r.FormValue("Action") == "RunInstances" && r.FormValue("InstanceType") == c.denied {
+				w.WriteHeader(http.StatusForbidden)
+				fmt.Fprint(w, "<Response><Errors><Error><Code>UnauthorizedOperation</Code></Error></Errors></Response>")
+				return
+			}
+			ec2.ServeHTTP(w, r)
+		}), "launch", "ami-1", "web")
+		if got := ec2.launch.Get("InstanceType"); err != nil || got != c.want {
+			t.Errorf("%s: launched %q (%v), want %s", c.reason, got, err, c.want)
+		}
+	}
+}
