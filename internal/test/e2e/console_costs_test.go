@@ -17,7 +17,7 @@ func TestConsoleCosts(t *testing.T) {
 	m := Start(t, Options{Sim: true})
 	ami, o := m.ImportTiny(), newOwner(t, m)
 	o.Click("Launch")
-	o.Sees("12.49 USD per month") // 730 hours of a t3.micro at 0.012 and an address at 0.005, and 1 GiB at 0.08
+	o.Sees("12.49 USD per month") // 730 hours of 2 vCPUs and 1 GiB at 0.012 and an address at 0.005, and 1 GiB at 0.08
 	o.Inspect("launch price")
 
 	o.open("Costs")

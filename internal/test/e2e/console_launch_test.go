@@ -130,7 +130,7 @@ func (o *owner) launchNumbered(image string) {
 	o.Set("Name", "web-24")
 	o.Set("Key pair", "No key pair")
 	o.Set("Memory (GiB)", "512 MiB")
-	o.Sees("--instance-type t3.nano")
+	o.Sees("--instance-type custom.2cpu-512mib")
 	o.Set("More ports to open", "80, http")
 	o.Sees("“http” is not a port")
 	o.Set("More ports to open", "22 8000 - 8100, 53/UDP")
@@ -153,7 +153,7 @@ func (o *owner) launchNumbered(image string) {
 	o.Sees("3 matches")
 	o.describeNamed("web-25")
 	last := o.describeNamed("web-26")
-	o.wantMembers(last, "instanceType", "t3.nano", "arn", "arn:aws:iam::"+Account+":instance-profile/web")
+	o.wantMembers(last, "instanceType", "custom.2cpu-512mib", "arn", "arn:aws:iam::"+Account+":instance-profile/web")
 	o.wantMembers(o.m.must("DescribeSecurityGroups", "GroupId.1", member(last, "groupId")), "toPort", "22", "toPort", "8100", "ipProtocol", "udp")
 	if member(last, "groupId") == member(first, "groupId") || !strings.Contains(o.userDataOf("web-26"), "grün") {
 		o.t.Errorf("the copy shares the original's security group, or lacks its user data: %s", last)
@@ -167,7 +167,7 @@ func (o *owner) changeSettings() {
 	o.Refused("1 to 192 vCPUs", "vCPUs", "500")
 	o.Click("Change size…")
 	o.Refused("runs again with its previous setting", "Memory (GiB)", "1500")
-	o.wantMembers(o.describeNamed("web-24"), "name", "running", "instanceType", "t3.nano")
+	o.wantMembers(o.describeNamed("web-24"), "name", "running", "instanceType", "custom.2cpu-512mib")
 
 	o.Click("Change role…")
 	o.Submit("IAM role", "None")

@@ -19,10 +19,10 @@ func TestConsoleAndCommandChooseTheSameType(t *testing.T) {
 	o.Sees("--image-id " + image)
 	for _, s := range []struct{ name, cpus, memory, want string }{
 		{"odd", "3", "6G", "custom.3cpu-6gib"},
-		{"burstable", "1", "2G", "t2.small"},
+		{"burstable", "1", "2G", "custom.1cpu-2gib"},
 		{"fraction", "1", "1.5G", "custom.1cpu-1536mib"},
 		{"newest", "1", "4G", "m7a.medium"},
-		{"plain", "2", "512M", "t3.nano"},
+		{"plain", "2", "4G", "c5.large"},
 	} {
 		server.run("launch", image, s.name, "--cpus", s.cpus, "--memory", s.memory)
 		if got := server.instances()[s.name]; got.Type != s.want || got.State != "running" {
@@ -42,7 +42,7 @@ func TestConsoleAndCommandChooseTheSameType(t *testing.T) {
 	uefi := member(m.must("RegisterImage", "Name", "uefi", "Architecture", "x86_64", "BootMode", "uefi", "RootDeviceName", "/dev/xvda",
 		"BlockDeviceMapping.1.DeviceName", "/dev/xvda",
 		"BlockDeviceMapping.1.Ebs.SnapshotId", member(m.must("DescribeImages", "ImageId.1", image), "snapshotId")), "imageId")
-	server.prints("custom.1cpu-1gib", "launch", uefi, "uefi", "--json") // t2.micro has this size, but no UEFI
+	server.prints("custom.1cpu-1gib", "launch", uefi, "uefi", "--json")
 	o.Do(chromedp.Navigate(o.At("/launch?image=" + uefi)))
 	o.Sees("--image-id " + uefi)
 	o.Set("vCPUs", "1")

@@ -41,7 +41,7 @@ export interface Draft extends TypedSize {
 }
 
 export const emptyDraft: Draft = {
-  name: "", count: "1", image: "", key: "", publicKey: "", password: "", type: "t3.micro", vcpus: "2", memory: "1", disk: "",
+  name: "", count: "1", image: "", key: "", publicKey: "", password: "", type: "", vcpus: "2", memory: "1", disk: "",
   subnet: "", ipv6: null, lan: "", lanOnly: false, groups: [], devices: [], ownGroup: true, ssh: true, ports: "", profile: "", data: "",
   autoStop: noAutoStop,
 };

@@ -6,7 +6,7 @@ import { listProfiles, type Profile } from "./instance-settings.ts";
 import { mainBlockOf } from "./ipv6.ts";
 import { grantedLANs, type LAN } from "./lans.ts";
 import type { Ports } from "./ports.ts";
-import { listSizes, type Needs, type Size } from "./sizes.ts";
+import { hasCustomTypes, listSizes, type Needs, type Size } from "./sizes.ts";
 
 interface Image extends Needs {
   readonly id: string;
@@ -52,6 +52,7 @@ export interface Offer {
   /** The architectures that the region has hosts for. */
   readonly architectures: readonly string[];
   readonly sizes: readonly Size[];
+  readonly customTypes: boolean;
   readonly keys: readonly string[];
   readonly subnets: readonly Subnet[];
   readonly groups: readonly Group[];
@@ -91,13 +92,14 @@ const groupOf = (n: Node): Group => ({
 /** Loads a region's offer. Images that are snapshots of an instance are left out, except for the image `wanted`. */
 export async function offerOf(region: string, wanted: string): Promise<Offer> {
   const lans = grantedLANs(region).catch(() => []); // a policy need not allow this, and an older server does not know it
-  const [images, sizes, keys, subnets, groups, profiles, architectures] = await Promise.all([
+  const [images, sizes, keys, subnets, groups, profiles, architectures, customTypes] = await Promise.all([
     ec2(region, "DescribeImages"), listSizes(region), ec2(region, "DescribeKeyPairs"), ec2(region, "DescribeSubnets"),
     ec2(region, "DescribeSecurityGroups"), listProfiles(region).catch((e: unknown) => e as Error), offeredArchitectures(region),
+    hasCustomTypes(region),
   ]);
   const listed = (n: Node): boolean => n.text("imageState") === "available" && (n.text("imageId") === wanted || !("mica:snapshot-of" in n.tags()));
   return {
-    region, sizes, profiles, architectures,
+    region, sizes, profiles, architectures, customTypes,
     images: images.list("imagesSet").filter(listed).sort((a, b) => b.text("creationDate").localeCompare(a.text("creationDate"))).map(imageOf),
     lans: await lans,
     keys: keys.list("keySet").map((k) => k.text("keyName")),

@@ -48,7 +48,7 @@ export function resolve(d: Draft, offer: Offer, suffix: string): Resolved {
   const name = d.name.trim(), count = Math.min(100, Math.max(1, Math.floor(Number(d.count)) || 1));
   const slug = name.replace(/[^\w.-]+/g, "-").replace(/^-+|-+$/g, "").slice(0, 100) || "console";
   const vpc = subnetOf(d, offer)?.vpc ?? "", ipv6Only = subnetOf(d, offer)?.ipv6Only === true;
-  const size = sizeFor(d, offer.sizes, needsOf(d, offer));
+  const size = sizeFor(d, offer.sizes, needsOf(d, offer), offer.customTypes);
   const ports = d.ownGroup ? parsePorts(`${d.ssh ? portSpec(sshPort) : ""}, ${d.ports}`) : [];
   const addsKey = d.key === newKey || d.key === pastedKey;
   const lan = lanOrderOf(d, offer, subnetOf(d, offer));

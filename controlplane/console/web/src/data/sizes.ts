@@ -1,6 +1,6 @@
 /** Instance types, and the choice of a type for a number of vCPUs and a memory size. */
 import { sizeWords as w } from "../words/instance-settings.ts";
-import { ec2, type Params } from "./api.ts";
+import { ec2, filtered, type Params } from "./api.ts";
 
 export interface Size {
   readonly name: string;
@@ -64,16 +64,26 @@ const plainType = /^[tmcr]\d[agi]?\.(nano|micro|small|medium|\d*x?large)$/;
 
 const compare = (a: string, b: string): number => Number(a > b) - Number(a < b);
 
-/** Prefers the burstable families, then the newest generation, then the name without a processor suffix. */
-const preferred = (a: Size, b: Size): number => compare(b.name.slice(0, 2), a.name.slice(0, 2)) || compare(a.name, b.name);
+const isBurstable = (s: Size): boolean => s.name.startsWith("t");
 
-/** Returns an offered type of exactly the typed size, or else a custom type. It returns an error for invalid text. */
-export function sizeFor(typed: TypedSize, offered: readonly Size[], needs: Needs): Size | Error {
+/** Prefers fixed performance, then the newest generation, then the name without a processor suffix. */
+const preferred = (a: Size, b: Size): number =>
+  Number(isBurstable(a)) - Number(isBurstable(b)) || compare(b.name.slice(0, 2), a.name.slice(0, 2)) || compare(a.name, b.name);
+
+/** Reports whether the operator allows custom types. */
+export const hasCustomTypes = async (region: string): Promise<boolean> =>
+  (await listSizes(region, filtered({ "instance-type": ["x86_64", "arm64"].map((arch) => customName(1, 1024, arch)) }))).length > 0;
+
+/**
+ * Returns an offered type of exactly the typed size, or else a custom type. A burstable type has little bandwidth, so it is
+ * chosen only if custom types are turned off. It returns an error for invalid text.
+ */
+export function sizeFor(typed: TypedSize, offered: readonly Size[], needs: Needs, customTypes: boolean): Size | Error {
   const vcpus = Number(typed.vcpus), memory = parseMemory(typed.memory);
   if (!Number.isInteger(vcpus) || vcpus < 1) return new Error(w.badVCPUs);
   if (memory < 1) return new Error(w.badMemory);
   const exact = suitable(offered, needs).filter((s) => s.vcpus === vcpus && s.memory === memory);
-  const plainest = exact.filter((s) => !s.store && plainType.test(s.name)).sort(preferred)[0];
+  const plainest = exact.filter((s) => !s.store && plainType.test(s.name) && !(customTypes && isBurstable(s))).sort(preferred)[0];
   const custom = { name: customName(vcpus, memory, needs.arch), arch: needs.arch, vcpus, memory, uefi: true, store: false };
   return exact.find((s) => s.name === typed.type) ?? plainest ?? exact.find((s) => s.name === custom.name) ?? custom;
 }

@@ -705,6 +705,7 @@ export interface InstanceExplanation {
       readonly "Nested": string;
     };
     readonly "ImageHardware": string;
+    readonly "ImageRequirements": string;
     readonly "CDDrives": boolean;
     readonly "Desired": string;
     readonly "DesiredAt": string;
@@ -1622,6 +1623,7 @@ export interface Recipes {
       readonly "ipv6": boolean;
       readonly "advice": string;
     } | null;
+    readonly "role": string;
     readonly "unique_name": string;
     readonly "wait": boolean;
     readonly "names": ReadonlyArray<string> | null;

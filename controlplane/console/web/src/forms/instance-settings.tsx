@@ -3,7 +3,7 @@ import type { VNode } from "preact";
 import type { Instance } from "../data/cloud.ts";
 import { toBase64 } from "../data/encoding.ts";
 import { describeInstance, listProfiles, modifyStopped, setProfile, userDataOf } from "../data/instance-settings.ts";
-import { listSizes, memoryText, sizeFor, sizeLabel, suitable, type Size } from "../data/sizes.ts";
+import { hasCustomTypes, listSizes, memoryText, sizeFor, sizeLabel, suitable, type Size } from "../data/sizes.ts";
 import { Findings } from "../pages/plan.tsx";
 import type { Form, Values } from "../parts/form.ts";
 import { words } from "../words.ts";
@@ -27,12 +27,12 @@ function RestartWarning({ i, size }: { i: Instance; size: Size | undefined }): V
 }
 
 export async function sizeForm(i: Instance): Promise<Form> {
-  const [all, described] = await Promise.all([listSizes(i.region), describeInstance(i)]);
+  const [all, described, customTypes] = await Promise.all([listSizes(i.region), describeInstance(i), hasCustomTypes(i.region)]);
   const needs = { arch: described.text("architecture"), uefi: described.text("currentInstanceBootMode") === "uefi" };
   const sizes = suitable(all, needs), current = all.find((s) => s.name === i.type);
   const byNumbers = (v: Values): boolean => v.text("type") === "";
   const chosen = (v: Values): Size | Error =>
-    sizes.find((s) => s.name === v.text("type")) ?? sizeFor({ type: i.type, vcpus: v.text("vcpus"), memory: v.text("memory") }, sizes, needs);
+    sizes.find((s) => s.name === v.text("type")) ?? sizeFor({ type: i.type, vcpus: v.text("vcpus"), memory: v.text("memory") }, sizes, needs, customTypes);
   const choices = [{ value: "", label: w.size.byNumbers }, ...sizes.map((s) => ({ value: s.name, label: sizeLabel(s) }))];
   return {
     ...titleOf(i, w.size.action),
