@@ -181,7 +181,7 @@ func launchFromServer(t *testing.T, m *Mica, server *terminal) {
 	server.prints("Port 22 is closed", "launch", "tiny", "--open", "none")
 	all := server.instances()
 	web := all["web"]
-	if len(all) != 3 || web.State != "running" || web.Type != "c5.large" || all["tiny-2"].Type != "custom.1cpu-1gib" {
+	if len(all) != 3 || web.State != "running" || web.Type != "c7a.large" || all["tiny-2"].Type != "custom.1cpu-1gib" {
 		t.Fatalf("the instances are %+v", all)
 	}
 	countIn(t, m, 1, "<keyName>", "DescribeKeyPairs")

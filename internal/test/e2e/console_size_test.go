@@ -19,10 +19,10 @@ func TestConsoleAndCommandChooseTheSameType(t *testing.T) {
 	o.Sees("--image-id " + image)
 	for _, s := range []struct{ name, cpus, memory, want string }{
 		{"odd", "3", "6G", "custom.3cpu-6gib"},
-		{"burstable", "1", "2G", "custom.1cpu-2gib"},
+		{"not-burstable", "1", "512M", "custom.1cpu-512mib"},
 		{"fraction", "1", "1.5G", "custom.1cpu-1536mib"},
 		{"newest", "1", "4G", "m7a.medium"},
-		{"plain", "2", "4G", "c5.large"},
+		{"plain", "2", "4G", "c7a.large"},
 	} {
 		server.run("launch", image, s.name, "--cpus", s.cpus, "--memory", s.memory)
 		if got := server.instances()[s.name]; got.Type != s.want || got.State != "running" {
