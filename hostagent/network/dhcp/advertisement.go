@@ -32,7 +32,7 @@ func advertisement(g guest6, routerMAC net.HardwareAddr) []byte {
 		route = lease
 	}
 	var preference byte
-	if !g.primary {
+	if !g.primary && g.routed { // RFC 4191, section 2.2, requires the medium preference with a lifetime of zero
 		preference = preferenceLow
 	}
 	be := binary.BigEndian

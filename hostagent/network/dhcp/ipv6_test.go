@@ -263,3 +263,17 @@ func FuzzRouterSolicitation(f *testing.F) {
 	}
 	f.Fuzz(checkAnswer6)
 }
+
+// RFC 4191, section 2.2: a router whose lifetime is zero must send the medium preference.
+func TestRouterPreference(t *testing.T) {
+	const preferenceBits = 0x18
+	for _, c := range []struct {
+		primary, routed bool
+		want            byte
+	}{{true, true, 0}, {false, true, preferenceLow}, {false, false, 0}} {
+		g := guest6{primary: c.primary, routed: c.routed, subnet: netip.MustParsePrefix("2001:db8::/64")}
+		if got := advertisement(g, routerMAC)[5] & preferenceBits; got != c.want {
+			t.Errorf("%+v: the preference is %#x", c, got)
+		}
+	}
+}

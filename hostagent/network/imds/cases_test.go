@@ -206,6 +206,9 @@ func treeCases() []imdsCase {
 	is(required, "/2009-04-04/user-data", string(userData))
 	is(optional, "/latest/user-data/", string(userData))
 	is(optional, "/2021-03-23/meta-data/instance-id", testID)
+	is(optional, "/2021-07-15/meta-data/instance-id", testID) // Bottlerocket's version
+	is(optional, "/2022-09-24/meta-data/instance-id", testID)
+	is(optional, "/2024-04-11/meta-data/instance-id", testID)
 	is(optional, "/1.0/meta-data/instance-id", testID)
 	is(optional, "//latest//meta-data/instance-id", testID)
 	is(optional, "/latest/meta-data/instance-id/", testID)
