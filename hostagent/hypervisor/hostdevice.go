@@ -15,6 +15,8 @@ type HostDevice struct {
 	LogicalBlock, PhysicalBlock int
 	// MMIOMiB is the size of the device's memory regions together. The guest's firmware must find addresses for them.
 	MMIOMiB int64
+	// AddressBits is the width of the addresses that the device's IOMMU can translate, or 0 if that is no limit.
+	AddressBits int
 	// NUMANode is the host's node that the device is connected to, or -1 if that is not known.
 	NUMANode int
 }

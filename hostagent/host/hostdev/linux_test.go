@@ -127,7 +127,7 @@ func TestFind(t *testing.T) {
 		want     hypervisor.HostDevice
 		overlaps []string
 	}{
-		{hypervisor.HostDevice{ID: card, PCI: []string{card, "0000:81:00.1"}, MMIOMiB: 1, NUMANode: 1}, []string{card, sataDisk}},
+		{hypervisor.HostDevice{ID: card, PCI: []string{card, "0000:81:00.1"}, MMIOMiB: 1, AddressBits: 39, NUMANode: 1}, []string{card, sataDisk}},
 		{hypervisor.HostDevice{ID: stick, USB: hypervisor.USBAddress{Bus: 1, Device: 2}, NUMANode: -1}, []string{stick, xhci}},
 		{hypervisor.HostDevice{ID: nvmeDisk, Disk: nvmeDisk, Serial: "SPAREDISK", LogicalBlock: 512, PhysicalBlock: 512, NUMANode: -1},
 			[]string{nvmeDisk, nvme}},

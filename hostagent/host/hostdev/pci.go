@@ -6,6 +6,7 @@ import (
 	"maps"
 	"path/filepath"
 	"slices"
+	"strconv"
 	"strings"
 
 	"github.com/micacloud/mica/hostagent/hypervisor"
@@ -73,6 +74,16 @@ func (f function) memoryMiB() int64 {
 	return int64(size >> 20)
 }
 
+// addressBits returns the width of the addresses that an Intel IOMMU translates for the function: the field MGAW of its
+// capability register (VT-d specification, 11.4.2). Other IOMMUs do not publish a width, and the result is 0.
+func (f function) addressBits() int {
+	capability, err := strconv.ParseUint(read(f.dir, "iommu", "intel-iommu", "cap"), 16, 64)
+	if err != nil {
+		return 0
+	}
+	return int(capability>>16&0x3f) + 1
+}
+
 func (l Linux) describe(f function) string {
 	known := l.udev("+pci:" + f.address)
 	return text(known["ID_VENDOR_FROM_DATABASE"],
@@ -123,6 +134,7 @@ func (l Linux) pciUnit(members []function, main function) *unit {
 	slices.Sort(r.Aliases)
 	r.Aliases = slices.DeleteFunc(slices.Compact(r.Aliases), func(name string) bool { return name == r.Id })
 	r.Identity, u.Guest.PCI = strings.Join(identities, ","), r.Members
+	u.Guest.AddressBits = main.addressBits() // a group has one IOMMU
 	return u
 }
 
@@ -154,7 +166,8 @@ func (l Linux) mdevUnits() ([]*unit, error) {
 				Description: text(cmp.Or(read(e.dir, "mdev_type", "name"), kind), "on", parent.address),
 				NumaNode:    int32(readInt(-1, parent.dir, "numa_node")), Gpu: parent.gpu(),
 			},
-			Guest: hypervisor.HostDevice{MDev: e.name, MMIOMiB: parent.memoryMiB()}, // a part is no larger than its card
+			// A part is no larger than its card.
+			Guest: hypervisor.HostDevice{MDev: e.name, MMIOMiB: parent.memoryMiB(), AddressBits: parent.addressBits()},
 		}}
 		if api := text(read(e.dir, "mdev_type", "device_api")); api != "vfio-pci" {
 			u.refuse("its device API is %q, and Mica supports only vfio-pci", api)

@@ -138,7 +138,6 @@ func vfio(d *libvirtxml.Domain, spec hypervisor.Spec) error {
 		}
 	}
 	last := max(have, onPorts(d.Devices))
-	var mmioMiB int64
 	for _, dev := range spec.HostDevices {
 		slots, err := vfioSlots(dev)
 		if err != nil {
@@ -156,12 +155,11 @@ func vfio(d *libvirtxml.Domain, spec hypervisor.Spec) error {
 				d.Devices.Hostdevs = append(d.Devices.Hostdevs, h)
 			}
 		}
-		mmioMiB += dev.MMIOMiB
 	}
 	for n := have + 1; n <= last; n++ {
 		d.Devices.Controllers = append(d.Devices.Controllers, libvirtxml.DomainController{Type: "pci", Index: new(uint(n)), Model: "pcie-root-port"})
 	}
-	addressSpace(d, spec, mmioMiB)
+	addressSpace(d, spec)
 	return nil
 }
 
@@ -195,17 +193,41 @@ func vfioSlots(dev hypervisor.HostDevice) (slots [][]libvirtxml.DomainHostdev, e
 // ovmfWindowMiB is the default size of the 64-bit window in which OVMF places the memory regions of PCI devices.
 const ovmfWindowMiB = 32 << 10
 
-// addressSpace makes room for the memory regions of large GPUs. A region is aligned to its size, so the window is at
-// least twice as large as the regions. SeaBIOS, and the firmware of arm64, size their windows themselves.
-func addressSpace(d *libvirtxml.Domain, spec hypervisor.Spec, mmioMiB int64) {
-	if spec.ARM64() || 2*mmioMiB <= ovmfWindowMiB {
+// namedModelBits is the width of the physical addresses of a named processor model.
+const namedModelBits = 40
+
+// addressSpace makes room for the memory regions of large GPUs, and keeps all regions within reach of the IOMMU.
+//
+// A region is aligned to its size, so the window is at least twice as large as the regions. SeaBIOS, and the firmware of
+// arm64, size their windows themselves. Firmware puts the window near the top of the processor's addresses, and many of
+// Intel's IOMMUs translate fewer bits than their processors have. VFIO then fails to map the regions.
+func addressSpace(d *libvirtxml.Domain, spec hypervisor.Spec) {
+	if spec.ARM64() {
 		return
 	}
-	if spec.UEFI != nil { // libvirt's own element for fw_cfg refuses OVMF's names
+	var mmioMiB int64
+	var widths []int
+	for _, dev := range spec.HostDevices {
+		mmioMiB += dev.MMIOMiB
+		if dev.AddressBits > 0 {
+			widths = append(widths, dev.AddressBits)
+		}
+	}
+
+	large := 2*mmioMiB > ovmfWindowMiB
+	if large && spec.UEFI != nil { // libvirt's own element for fw_cfg refuses OVMF's names
 		window := uint64(1) << bits.Len64(uint64(2*mmioMiB-1))
 		addQEMUArgs(d, "-fw_cfg", fmt.Sprintf("name=opt/ovmf/X-PciMmio64Mb,string=%d", window))
 	}
-	if spec.Accel == hypervisor.KVM { // a named processor model has 40 address bits
+	if spec.Accel != hypervisor.KVM {
+		return
+	}
+
+	// The limit applies only to a guest that has the host's width, which a named model does not have by default.
+	if large || len(widths) > 0 && slices.Min(widths) < namedModelBits {
 		addQEMUArgs(d, "-global", "x86_64-cpu.host-phys-bits=on")
+	}
+	if len(widths) > 0 { // libvirt has an attribute for this only since 9.3
+		addQEMUArgs(d, "-global", fmt.Sprintf("x86_64-cpu.host-phys-bits-limit=%d", slices.Min(widths)))
 	}
 }

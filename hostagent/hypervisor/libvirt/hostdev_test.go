@@ -4,6 +4,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"regexp"
 	"strings"
 	"testing"
 
@@ -87,5 +88,24 @@ func TestHostDevicesAreReadBack(t *testing.T) {
 	want := []hypervisor.HeldDevice{{ID: "0000:41:00.0"}, {ID: testStick, USB: hypervisor.USBAddress{Bus: 3, Device: 17, Connection: 40213}}, {ID: "1a86:7523"}}
 	if diff := cmp.Diff(want, g.HostDevices); diff != "" {
 		t.Errorf("the guest's devices (-want +got):\n%s", diff)
+	}
+}
+
+func TestGuestAddressesFitTheIOMMU(t *testing.T) {
+	for _, c := range []struct {
+		first, second int
+		want          string
+	}{
+		{0, 0, ""},
+		{39, 0, "host-phys-bits=on host-phys-bits-limit=39"},
+		{48, 39, "host-phys-bits=on host-phys-bits-limit=39"},
+		{48, 57, "host-phys-bits-limit=48"},
+	} {
+		spec := specWithHostDevices()
+		spec.HostDevices[0].MMIOMiB, spec.HostDevices[0].AddressBits, spec.HostDevices[1].AddressBits = 256, c.first, c.second
+		text, _ := domainOf(t, spec)
+		if got := strings.Join(regexp.MustCompile(`host-phys-bits[\w=-]+`).FindAllString(text, -1), " "); got != c.want {
+			t.Errorf("IOMMUs of %d and %d bits: QEMU gets %q, want %q", c.first, c.second, got, c.want)
+		}
 	}
 }

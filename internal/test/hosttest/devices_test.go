@@ -42,7 +42,7 @@ func (m *machine) createSpareDisks(t *testing.T) {
 // The IOMMU must precede all other devices. The addresses are fixed, so the machine's own devices stay where they were.
 func (m *machine) spareHardware() []string {
 	return []string{
-		"-device", "intel-iommu,intremap=on,caching-mode=on",
+		"-device", "intel-iommu,intremap=on,caching-mode=on,aw-bits=39",
 		"-object", "memory-backend-ram,id=node0,size=2G", "-numa", "node,nodeid=0,memdev=node0",
 		"-object", "memory-backend-ram,id=node1,size=1G", "-numa", "node,nodeid=1,memdev=node1",
 		// A card with two functions, on the second node: a SATA controller with a disk, and QEMU's educational device.
@@ -124,6 +124,9 @@ func (h *host) deviceLaunch(t *testing.T) {
 func (h *host) devices(t *testing.T) {
 	h.useDeviceInstance(t)
 	h.expectDevices(t)
+
+	// The machine's processor has 40 or more address bits, and its IOMMU has 39.
+	expect(t, "the guest's physical address bits", h.guest(t, `awk '/^address sizes/ { print $4; exit }' /proc/cpuinfo`), "39")
 
 	// The write to the card's disk needs DMA and interrupts through the IOMMU.
 	h.guest(t, "echo on-the-card | dd of=/dev/sda conv=sync,fsync; echo on-the-disk | dd of=/dev/vdb conv=sync,fsync")
