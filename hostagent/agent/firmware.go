@@ -65,7 +65,8 @@ func (v localVolumes) UEFI(ctx context.Context, b *agentpb.Boot) (*hypervisor.UE
 }
 
 // variables creates a guest's initial UEFI variable store from the variables in its snapshot, the image's variables, or
-// the firmware's defaults.
+// the firmware's defaults. Only the defaults get new CAs: a TPM measures db and KEK, so a change to a guest's own variables
+// would lock its encrypted disks.
 func (v localVolumes) variables(ctx context.Context, b *agentpb.Boot, builds []firmware.Build) (path string, size int64, err error) {
 	if found, err := v.a.snapshots.takeVariables(ctx, v.a.set.Volume(b.GetRootVolume())); err != nil {
 		return "", 0, err
@@ -83,6 +84,11 @@ func (v localVolumes) variables(ctx context.Context, b *agentpb.Boot, builds []f
 		}
 		if template, err = begin(v.a.builds.Formatted(template), all); err != nil {
 			return "", 0, noFirmware(fmt.Sprintf("the image's UefiData cannot be used: %v", err))
+		}
+		defer os.Remove(template)
+	} else if all, differ := builds[0].Defaults(); differ {
+		if template, err = begin(template, all); err != nil {
+			return "", 0, fmt.Errorf("add Microsoft's CAs to the UEFI variables: %w", err)
 		}
 		defer os.Remove(template)
 	}

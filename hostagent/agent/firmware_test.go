@@ -128,3 +128,51 @@ func TestVariablesOfTheImage(t *testing.T) {
 		t.Errorf("of a guest without: %v", err)
 	}
 }
+
+// Only a new guest with the default keys gets Microsoft's CAs of 2023. A TPM measures the keys of all others.
+func TestSecureBootTrustsTheCAsOf2023(t *testing.T) {
+	builds := firmware.Host{}.Builds(true)
+	if len(builds) == 0 {
+		testkit.Skip(t, "needs UEFI firmware with Microsoft's keys (ovmf)")
+	}
+	template, err := os.ReadFile(builds[0].Variables)
+	require.NoError(t, err)
+	imported, err := packVariables(template)
+	require.NoError(t, err)
+	const ca = "Windows UEFI CA 2023"
+	inTemplate := strings.Contains(string(template), ca)
+
+	dir := t.TempDir()
+	images, err := imagestore.Open(dir)
+	require.NoError(t, err)
+	t.Cleanup(func() { images.Close() })
+	a, err := New(Config{DataDir: dir, RunDir: t.TempDir(), Images: images})
+	require.NoError(t, err)
+
+	for n, c := range []struct {
+		name, feature string
+		booted, want  bool
+	}{
+		{"a new guest", firmware.SecureBoot, false, true},
+		{"a guest that has booted", firmware.SecureBoot, true, inTemplate},
+		{"a guest with its image's variables", firmware.Variables, false, inTemplate},
+	} {
+		volume := fmt.Sprintf("vol-%017x", n)
+		_, err := images.CreateEmpty(t.Context(), volume, 1)
+		require.NoError(t, err)
+		if c.booted {
+			_, err = images.CreateVariables(t.Context(), volume, builds[0].Variables)
+			require.NoError(t, err)
+		}
+
+		f, err := a.exec.Volumes.UEFI(t.Context(), &agentpb.Boot{
+			InstanceId: instance, Epoch: 1, RootVolume: volume, Firmware: []string{firmware.UEFI, c.feature}, UefiData: imported,
+		})
+		require.NoError(t, err)
+		flash, err := os.ReadFile(f.Variables)
+		require.NoError(t, err)
+		if got := strings.Contains(string(flash), ca); got != c.want || !hasPlatformKey(f.Variables) {
+			t.Errorf("%s trusts the %s: %t, want %t; it has a platform key: %t", c.name, ca, got, c.want, hasPlatformKey(f.Variables))
+		}
+	}
+}

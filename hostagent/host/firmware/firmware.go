@@ -36,6 +36,14 @@ type Build struct {
 	Secure    bool   // it starts only what is signed, once it has a platform key
 }
 
+// Defaults returns the variables with which a new guest starts, if they differ from the template's. The distributions'
+// templates for Secure Boot lack Microsoft's CAs of 2023, under which current boot loaders are signed.
+func (b Build) Defaults() (all []uefivars.Variable, differ bool) {
+	flash, _ := os.ReadFile(b.Variables) // a template that Mica cannot read is used as it is
+	all, _ = uefivars.ReadFlash(flash)
+	return uefivars.AddMicrosoft2023(all)
+}
+
 // Host is where to look.
 type Host struct {
 	Root string       // of the file system; empty is the real one

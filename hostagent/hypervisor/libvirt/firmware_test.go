@@ -11,6 +11,7 @@ import (
 	said "github.com/micacloud/mica/hostagent/guest/console"
 	"github.com/micacloud/mica/hostagent/host/firmware"
 	"github.com/micacloud/mica/hostagent/hypervisor"
+	"github.com/micacloud/mica/internal/guest/uefivars"
 	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
@@ -24,6 +25,10 @@ func (r *rig) uefi(t *testing.T, secure bool) *hypervisor.UEFI {
 	}
 	variables, err := os.ReadFile(builds[0].Variables)
 	require.NoError(t, err)
+	if all, differ := builds[0].Defaults(); differ { // as the agent does
+		variables, err = uefivars.WriteFlash(variables, all)
+		require.NoError(t, err)
+	}
 	u := &hypervisor.UEFI{Code: builds[0].Code, SMM: builds[0].SMM, Variables: filepath.Join(r.dir, "root.vars"), TPM: filepath.Join(r.dir, "root.tpm")}
 	require.NoError(t, os.WriteFile(u.Variables, variables, 0o600))
 	return u
