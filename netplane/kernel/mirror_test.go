@@ -26,7 +26,11 @@ func newMonitor(t *testing.T, g *guest, source string) *monitor {
 	m := &monitor{frames: map[int][][]byte{}}
 	var c *net.UDPConn
 	var err error
-	g.in(func() { c, err = net.ListenUDP("udp4", &net.UDPAddr{Port: plan.MirrorPort}) })
+	g.in(func() {
+		// The copy of a full frame has 1500 bytes. A network card receives that with a lower MTU too, but a veth does not.
+		require.NoError(t, run("ip", "link", "set", "eth0", "mtu", "1500"))
+		c, err = net.ListenUDP("udp4", &net.UDPAddr{Port: plan.MirrorPort})
+	})
 	require.NoError(t, err)
 	require.NoError(t, c.SetReadBuffer(1<<20))
 	var reading sync.WaitGroup

@@ -44,7 +44,7 @@ type Host struct {
 	// reach them but by GuestReach: they would pass for this host, whose address they are
 	// masqueraded with.
 	Members []netip.Addr
-	MTU     int // of bridges and taps; 0 means 1500
+	MTU     int // of guests, gateways and peerings; 0 means 1500
 	// Unlocked says that the kernel's bridges (before Linux 5.18) do not hold a port to its MAC:
 	// rules do then, one a port.
 	Unlocked bool

@@ -76,6 +76,7 @@ func (n *nsBuilder) buildIPv6(root *HostNamespace) {
 		filter = logRejects(filter)
 	}
 	six.out.Tables = append(six.out.Tables, filter, six.rawTable6())
+	six.clampMSS()
 	six.out.Guard6 = six.guard6()
 	six.buildAddresses6()
 	six.buildPeerings()

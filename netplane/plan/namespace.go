@@ -29,6 +29,7 @@ func (n *nsBuilder) build(root *HostNamespace) {
 		Bridge:  n.bridgeTables(),
 	}
 	n.buildForwarders()
+	n.clampMSS()
 	if n.vpc.LogFlows {
 		n.out.Tables[0] = logRejects(n.out.Tables[0])
 		n.out.Sysctls = append(n.out.Sysctls, Sysctl{Path: "net/netfilter/nf_conntrack_acct", Value: "1"})
@@ -39,7 +40,7 @@ func (n *nsBuilder) build(root *HostNamespace) {
 	}
 	for _, s := range n.vpc.Subnets {
 		br := BridgeName(s.ID)
-		n.out.Links = append(n.out.Links, Link{Name: br, Kind: KindBridge, MAC: n.routerMAC(), MTU: n.host.MTU})
+		n.out.Links = append(n.out.Links, Link{Name: br, Kind: KindBridge, MAC: n.routerMAC(), MTU: n.host.subnetMTU()})
 		n.out.Addresses = append(n.out.Addresses, Address{br, s.routerAddress()})
 	}
 	for _, i := range n.vpc.Interfaces {
@@ -48,7 +49,7 @@ func (n *nsBuilder) build(root *HostNamespace) {
 		}
 		br := BridgeName(i.SubnetID)
 		n.out.Ports = append(n.out.Ports, Port{
-			Name: n.tap(i), Bridge: br, MAC: i.MAC, MTU: n.host.MTU, ENI: i.ID, Rate: i.Rate,
+			Name: n.tap(i), Bridge: br, MAC: i.MAC, MTU: n.host.subnetMTU(), ENI: i.ID, Rate: i.Rate,
 			Shaper: cmp.Or(i.Instance, i.ID), Ruled: n.host.Unlocked, Mirror: n.mirror(i),
 		})
 		for _, a := range i.Addresses() {
@@ -83,7 +84,7 @@ func (n *nsBuilder) buildTunnels() {
 		if !n.joined(s) || !n.spans {
 			continue
 		}
-		t := Tunnel{Name: TunnelName(s.ID), Bridge: BridgeName(s.ID), VNI: s.VNI, Local: n.host.Underlay, Port: n.host.TunnelPort, MTU: n.host.MTU}
+		t := Tunnel{Name: TunnelName(s.ID), Bridge: BridgeName(s.ID), VNI: s.VNI, Local: n.host.Underlay, Port: n.host.TunnelPort, MTU: n.host.subnetMTU()}
 		for _, r := range n.vpc.Remotes {
 			if r.SubnetID == s.ID {
 				t.Entries = append(t.Entries, FDBEntry{r.MAC, r.Host, cmp.Or(r.Port, TunnelPort)})

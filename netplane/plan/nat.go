@@ -40,10 +40,10 @@ func NATName(prefix, eniID string) string { return orDefault(prefix) + "-" + eni
 func (n *nsBuilder) natBox(i Interface) NATBox {
 	s, _ := n.vpc.subnet(i.SubnetID)
 	return NATBox{
-		Name: NATName(n.host.Prefix, i.ID), VPC: n.out.Name, Port: n.tap(i), ENI: i.ID, MTU: n.host.MTU,
+		Name: NATName(n.host.Prefix, i.ID), VPC: n.out.Name, Port: n.tap(i), ENI: i.ID, MTU: n.host.subnetMTU(),
 		Sysctls: natSysctls(),
 		Tables:  boxTables(i),
-		Link:    Link{Name: "eth0", Kind: KindVeth, MAC: i.MAC, MTU: n.host.MTU},
+		Link:    Link{Name: "eth0", Kind: KindVeth, MAC: i.MAC, MTU: n.host.subnetMTU()},
 		Address: host32(i.PrivateIP),
 		Route:   Route{To: netip.PrefixFrom(netip.IPv4Unspecified(), 0), Via: s.Router, Link: "eth0"},
 		Router:  Neighbour{"eth0", s.Router, n.routerMAC()},

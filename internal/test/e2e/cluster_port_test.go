@@ -23,13 +23,14 @@ func addUnderlay(t *testing.T, bridge, address string) {
 }
 
 // launchEchoClient launches a guest that sends 100 KiB at a time through one TCP connection to an echo server, and reads it back.
-// After each round, it prints its MTU and whether a ping of that size is answered. It never connects again.
+// After each round, it prints its MTU and whether a ping of that size is answered. A second ping needs fragments, which
+// come back with the server's MTU, even if that is larger. The guest never connects again.
 func (m *Mica) launchEchoClient(t *testing.T, ami, server string, more ...string) string {
 	t.Helper()
 	script := `cat > /tmp/rounds <<'END'
 while head -c 102400 /dev/zero && [ "$(head -c 102400 | wc -c)" = 102400 ]; do
 	mtu=$(cat /sys/class/net/eth0/mtu)
-	ping -c1 -W60 -s $((mtu - 28)) ` + server + ` >/dev/null && ping=ok || ping=lost
+	ping -c1 -W60 -s $((mtu - 28)) ` + server + ` >/dev/null && ping -c1 -W60 -s 4000 ` + server + ` >/dev/null && ping=ok || ping=lost
 	echo "round mtu=$mtu ping=$ping" > /dev/console
 	sleep 1
 done

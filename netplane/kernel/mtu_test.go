@@ -1,0 +1,124 @@
+package kernel_test
+
+import (
+	"bytes"
+	"cmp"
+	"io"
+	"net"
+	"net/netip"
+	"testing"
+	"time"
+
+	"github.com/micacloud/mica/internal/test/require"
+	"github.com/micacloud/mica/netplane/plan"
+)
+
+// lostAfter only bounds the wait for a transfer that hangs.
+const lostAfter = 30 * time.Second
+
+// TestGuestsThatIgnoreTheMTU gives guests Ethernet's MTU in a cluster whose MTU is 1450, as Windows has.
+func TestGuestsThatIgnoreTheMTU(t *testing.T) {
+	s := newSite(t)
+	s.threeVPCs()
+	for v := range s.vpcs {
+		for g := range s.vpcs[v].Groups {
+			if group := &s.vpcs[v].Groups[g]; group.VPC == "" {
+				group.Ingress = []plan.Rule{allowAll()}
+			}
+		}
+	}
+	s.addIPv6()
+	s.boot()
+
+	// Without offloads, a veth carries the frames that a real card would. No path MTU discovery helps: nobody hears ICMP errors.
+	for _, g := range s.guests {
+		g.in(func() {
+			require.NoError(t, run("sh", "-ec", `ip link set eth0 mtu 1500 gso_max_segs 1
+				iptables -A INPUT -p icmp --icmp-type fragmentation-needed -j DROP
+				ip6tables -A INPUT -p icmpv6 --icmpv6-type packet-too-big -j DROP`))
+		})
+		g.echoInBulk()
+	}
+
+	private, neighbour, public := s.by(vpcA, "10.1.2.10"), s.by(vpcA, "10.1.2.11"), s.by(vpcA, "10.1.1.10")
+	for name, c := range map[string]struct {
+		from *guest
+		to   netip.Addr
+	}{
+		"in a subnet, across hosts":     {private, neighbour.iface.PrivateIP},
+		"over IPv6":                     {private, neighbour.iface.IPv6[0]},
+		"to another subnet":             {private, addr("10.1.1.11")},
+		"to another subnet on its host": {private, public.iface.PrivateIP},
+		"across a peering":              {private, addr("10.2.2.11")},
+		"through a NAT gateway":         {private, addr(outsideIP)},
+		"to the outside":                {public, addr(outsideIP)},
+		"from the outside":              {s.outside, public.iface.PublicIP},
+	} {
+		if err := echoesInBulk(c.from.open(netip.AddrPortFrom(c.to, 7).String())); err != nil {
+			t.Errorf("TCP %s: %v", name, err)
+		}
+	}
+
+	// UDP has no MSS. The first size fills a frame, and the second needs fragments of that size.
+	for _, size := range []int{1472, 4000} {
+		for _, to := range []*guest{neighbour, s.by(vpcA, "10.1.1.11"), s.by(vpcA, "10.1.1.10"), s.outside} {
+			if err := sendsDatagram(private, to, size); err != nil {
+				t.Errorf("UDP of %d bytes to %s: %v", size, to.name, err)
+			}
+		}
+	}
+}
+
+// echoInBulk answers on port 7. Unlike the server of listen, it sends full segments.
+func (g *guest) echoInBulk() {
+	var l net.Listener
+	g.in(func() {
+		var err error
+		l, err = net.Listen(g.tcp(), ":7")
+		require.NoError(g.w.t, err)
+	})
+	g.w.t.Cleanup(func() { l.Close() })
+
+	go func() {
+		for c, err := l.Accept(); err == nil; c, err = l.Accept() {
+			g.w.t.Cleanup(func() { c.Close() })
+			go func() { _, _ = io.Copy(c, c) }() // the client reports a failure
+		}
+	}()
+}
+
+// echoesInBulk sends many full segments to an echo server, and reads them back.
+func echoesInBulk(c net.Conn) error {
+	sent := bytes.Repeat([]byte("full segments "), 20000)
+	if err := c.SetDeadline(time.Now().Add(lostAfter)); err != nil {
+		return err
+	}
+	go func() { _, _ = c.Write(sent) }() // a failure shows in the read
+	_, err := io.ReadFull(c, make([]byte, len(sent)))
+	return err
+}
+
+// sendsDatagram sends without the DF bit, as Windows does.
+func sendsDatagram(from, to *guest, size int) (err error) {
+	var receiver net.PacketConn
+	to.in(func() { receiver, err = net.ListenPacket("udp4", ":0") })
+	if err != nil {
+		return err
+	}
+	defer receiver.Close()
+
+	from.in(func() {
+		require.NoError(from.w.t, run("sysctl", "-qw", "net.ipv4.ip_no_pmtu_disc=1"))
+		sender, err := net.DialUDP("udp4", nil, &net.UDPAddr{IP: cmp.Or(to.iface.PrivateIP, addr(outsideIP)).AsSlice(), Port: receiver.LocalAddr().(*net.UDPAddr).Port})
+		require.NoError(from.w.t, err)
+		defer sender.Close()
+		_, err = sender.Write(make([]byte, size))
+		require.NoError(from.w.t, err)
+	})
+
+	if err := receiver.SetDeadline(time.Now().Add(lostAfter)); err != nil {
+		return err
+	}
+	_, _, err = receiver.ReadFrom(make([]byte, size))
+	return err
+}
