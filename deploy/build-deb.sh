@@ -55,7 +55,7 @@ for shell in bash zsh fish; do
     "$native" completion "$shell" > "$tree/$to"
 done
 install -d "$tree/DEBIAN"
-install -m 755 "$here/debian/postinst" "$here/debian/prerm" "$here/debian/postrm" "$tree/DEBIAN/"
+install -m 755 "$here"/debian/{preinst,postinst,prerm,postrm} "$tree/DEBIAN/"
 printf '%s\n' /etc/mica/mica.yaml "$apparmor" > "$tree/DEBIAN/conffiles"
 (cd "$tree" && find usr lib -type f -print0 | sort -z | xargs -0 md5sum > DEBIAN/md5sums)
 cat > "$tree/DEBIAN/control" <<CONTROL

@@ -246,13 +246,14 @@ func checkContents(t *testing.T, deb string) {
 		"usr/share/doc/mica/licenses.txt":            licensed["LICENSE.md"],
 		"etc/mica/mica.yaml":                         "data-dir: /var/lib/mica",
 		"usr/share/doc/mica/copyright":               "Apache License",
-		"usr/lib/modules-load.d/mica.conf":           "br_netfilter",
+		"usr/lib/modules-load.d/mica.conf":           "vxlan",
 		"usr/lib/sysctl.d/60-mica.conf":              "net.ipv4.ip_forward",
 		"usr/share/bash-completion/completions/mica": "completion for bash",
 
 		"etc/apparmor.d/abstractions/libvirt-qemu.d/mica": "max_segments",
 
 		"DEBIAN/conffiles": "/etc/mica/mica.yaml",
+		"DEBIAN/preinst":   "br_netfilter",
 		"DEBIAN/md5sums":   "usr/bin/mica",
 	} {
 		b, err := os.ReadFile(filepath.Join(tree, path))

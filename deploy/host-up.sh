@@ -9,9 +9,13 @@ exec 9> "$notes/lock"
 flock 9
 
 # What a kernel has built in, modprobe does not find and we do not miss; mica doctor looks at what works in the end.
-for m in tun br_netfilter bridge vxlan veth ip_set ip_set_hash_ip ip_set_hash_net xt_set nf_conntrack nf_nat ebtables arp_tables; do
+for m in tun bridge vxlan veth ip_set ip_set_hash_ip ip_set_hash_net xt_set nf_conntrack nf_nat ebtables arp_tables; do
     modprobe -q "$m" 2>/dev/null || true
 done
+# By default, br_netfilter sends the frames of the host's own bridges through its firewall. Mica needs that only in its namespaces.
+if ! [ -d /proc/sys/net/bridge ] && modprobe -q br_netfilter 2>/dev/null; then
+    for setting in /proc/sys/net/bridge/bridge-nf-call-*; do echo 0 > "$setting"; done
+fi
 if [ -e /proc/sys/net/ipv4/ip_forward ] && [ "$(cat /proc/sys/net/ipv4/ip_forward)" = 0 ]; then
     echo 1 > /proc/sys/net/ipv4/ip_forward
     echo 0 > "$notes/ip_forward"

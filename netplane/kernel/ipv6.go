@@ -93,6 +93,9 @@ func testIPv6() error {
 			return fmt.Errorf("%w: install the iptables package", err)
 		}
 	}
+	if err := LoadBridgeNetfilter(); err != nil {
+		return err
+	}
 	d, err := plan.Build(sampleHost())
 	if err != nil {
 		return err

@@ -122,13 +122,14 @@ func New(cfg Config) (*Kernel, error) {
 		loadModule(m)
 	}
 	loadModule("ifb", "numifbs=0") // the module would make two for nobody
-	return k, loadBridgeNetfilter()
+	return k, LoadBridgeNetfilter()
 }
 
-// loadBridgeNetfilter has iptables see bridged packets in namespaces of ours. In the
-// host's own, where it would meet other people's bridges, it is turned off if it was
-// not there before.
-func loadBridgeNetfilter() error {
+// LoadBridgeNetfilter loads the module that lets iptables see bridged packets in Mica's namespaces. If the module was not
+// loaded before, it is turned off in the caller's namespace, so that the host's own bridges behave as they did.
+//
+// Call it before adding any rule with the physdev match, for which the kernel loads the module and leaves it on.
+func LoadBridgeNetfilter() error {
 	const dir = "/proc/sys/net/bridge/"
 	if _, err := os.Stat(dir); err == nil {
 		return nil
