@@ -15,6 +15,7 @@ import (
 	"strings"
 
 	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/hostagent/host/doctor"
 	"github.com/micacloud/mica/internal/base/atomicfile"
 	"github.com/micacloud/mica/internal/client/operator"
 	"github.com/micacloud/mica/internal/crypto/join"
@@ -41,6 +42,8 @@ type Joining struct {
 	UsedBy string
 	// Failure says why the server could not start with the port that was last opened, and closed it again.
 	Failure string
+	// Firewall is doctor's finding about this machine's incoming ports. It is set only with the parameter "firewall".
+	Firewall *doctor.Check `json:",omitempty"`
 }
 
 // OpenPort asks a server to open its cluster port.
@@ -63,6 +66,9 @@ func (s *serverProcess) describeJoining(w http.ResponseWriter, r *http.Request) 
 	}
 	if token := store.JoinTokens.Get(s.node.Stale(), r.URL.Query().Get("token")); token != nil {
 		out.UsedBy = token.UsedBy
+	}
+	if r.URL.Query().Has("firewall") {
+		out.Firewall = new(doctor.IncomingPorts(r.Context(), doctorConfig(s.cfg)))
 	}
 	writeJSON(w, out)
 }

@@ -1,11 +1,16 @@
 package daemon
 
 import (
+	"cmp"
 	"context"
+	"net"
 	"net/netip"
 	"path/filepath"
+	"strconv"
 
 	"github.com/micacloud/mica/hostagent/host/doctor"
+	"github.com/micacloud/mica/internal/crypto/join"
+	"github.com/micacloud/mica/netplane/plan"
 )
 
 // serverAlone reports whether this machine's data folder is that of `mica server`.
@@ -19,7 +24,7 @@ func doctorConfig(cfg *Config) doctor.Config {
 		Arch: cfg.guestArch(), Cores: cfg.GuestCores,
 		AccelCache: filepath.Join(cfg.DataDir, "agent", "accel"), Listen: []string{cfg.Listen, cfg.ListenHTTP}, PublicPool: cfg.pool, PoolOnLAN: cfg.PoolOnLAN,
 		StorageDir: cfg.StorageDir, TunnelPort: cfg.TunnelPort, Server: cfg.serverAlone(), DedicatedCPUs: cfg.DedicatedCPUs,
-		BGP: len(cfg.bgp.Peers) > 0, Outside6: cfg.outside6().Way,
+		BGP: len(cfg.bgp.Peers) > 0, Outside6: cfg.outside6().Way, Incoming: cfg.incomingPorts(),
 		VPCs: []netip.Prefix{netip.MustParsePrefix("172.31.0.0/16")},
 	}
 }
@@ -27,4 +32,37 @@ func doctorConfig(cfg *Config) doctor.Config {
 // HostChecks returns doctor's findings about this machine. The settings must have passed Check.
 func HostChecks(ctx context.Context, cfg *Config) []doctor.Check {
 	return doctor.Run(ctx, doctorConfig(cfg))
+}
+
+// incomingPorts lists the ports that other machines must reach with these settings.
+func (c *Config) incomingPorts() []doctor.Port {
+	clusterListen := c.ClusterListen
+	if c.serverAlone() { // doctor has the flags of `mica up`, whose default is no port
+		clusterListen = cmp.Or(clusterListen, ":"+join.DefaultPort)
+	}
+	ports := []doctor.Port{
+		{Protocol: "tcp", Address: c.Listen, Purpose: "the API"},
+		{Protocol: "tcp", Address: c.ListenHTTP, Purpose: "the API over HTTP"},
+		{Protocol: "tcp", Address: c.ListenDNS, Purpose: "DNS"},
+		{Protocol: "udp", Address: c.ListenDNS, Purpose: "DNS"},
+		{Protocol: "tcp", Address: c.SerialListen, Purpose: "serial consoles"},
+		{Protocol: "tcp", Address: c.ListenMetrics, Purpose: "metrics"},
+		{Protocol: "tcp", Address: clusterListen, Purpose: "the cluster port"},
+	}
+
+	agentAlone := exists(filepath.Join(c.agentDir(), hostIDFile)) && !exists(filepath.Join(c.DataDir, "server-id"))
+	inCluster := clusterListen != "" || c.Underlay != "" || len(c.Join) > 0 || agentAlone
+	if !inCluster || c.serverAlone() || c.Hypervisor == "sim" {
+		return ports
+	}
+
+	// Without an address, doctor tests the interface of the default route.
+	clusterHost, _, _ := net.SplitHostPort(clusterListen)
+	underlay := func(port int) string { return net.JoinHostPort(cmp.Or(c.Underlay, clusterHost), strconv.Itoa(port)) }
+	encryption := plan.Encryption{Port: c.WGPort}
+	return append(ports,
+		doctor.Port{Protocol: "tcp", Address: underlay(c.MovePort), Purpose: "live migration"},
+		doctor.Port{Protocol: "udp", Address: underlay(cmp.Or(c.TunnelPort, plan.TunnelPort)), Purpose: "tunnels between hosts"},
+		doctor.Port{Protocol: "udp", Address: underlay(encryption.PortOf(0)), Purpose: "encrypted tunnels", WireGuard: true},
+		doctor.Port{Protocol: "udp", Address: underlay(encryption.PortOf(1)), Purpose: "encrypted tunnels", WireGuard: true})
 }

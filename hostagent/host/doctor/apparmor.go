@@ -5,6 +5,8 @@ import (
 	"path/filepath"
 	"regexp"
 	"strings"
+
+	"github.com/micacloud/mica/hostagent/network/clientvpn"
 )
 
 // sharedPolicy are the patterns of the files whose rules apply to every guest.
@@ -40,7 +42,31 @@ func (h *host) appArmor(context.Context, Config) Check {
 	c.Status = Warn
 	c.Detail = "a rule for tunnelmigrate.dest in " + strings.Join(files, " and ") + " lets every guest's QEMU open the memory and " +
 		"disk sockets of all other guests. An older mica doctor advised this rule by mistake; migration works without it"
-	c.Fix = `sed -i '/tunnelmigrate\.dest\.\*/d' ` + strings.Join(files, " ") +
-		"   (running guests keep the rule until they are stopped and started)"
+	for _, file := range files {
+		c.suggest(deleteSharedRule(file), "running guests keep the rule until they are stopped and started")
+	}
+	return c
+}
+
+// openVPNRules is the file in which Ubuntu's profile for OpenVPN takes a site's own rules.
+const openVPNRules = "/etc/apparmor.d/local/openvpn"
+
+var openVPNEnforced = regexp.MustCompile(`(?m)^openvpn \(enforce\)$`)
+
+// openVPN checks that AppArmor lets OpenVPN serve a Client VPN. Ubuntu 25.04 and later confine it to its usual directories.
+func (h *host) openVPN(_ context.Context, cfg Config) Check {
+	c := Check{Name: "OpenVPN", Status: Pass}
+	dir := clientvpn.Dir(cfg.RunDir, "")
+	switch {
+	case !h.exists("/usr/sbin/openvpn"):
+		c.Detail = "not installed; only a Client VPN needs it"
+	case !openVPNEnforced.MatchString(h.read("/sys/kernel/security/apparmor/profiles")):
+		c.Detail = "installed, and not confined by AppArmor"
+	case strings.Contains(h.read(openVPNRules), dir+"/**"):
+		c.Detail = "its AppArmor profile allows " + dir
+	default:
+		c.Status, c.Detail = Warn, "AppArmor's profile for OpenVPN does not allow "+dir+", so Client VPN endpoints cannot run on this host"
+		c.suggest(allowOpenVPN(dir))
+	}
 	return c
 }

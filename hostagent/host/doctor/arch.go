@@ -32,5 +32,5 @@ func loadKVM(arch cpuarch.Arch) string {
 	if arch == cpuarch.ARM64 {
 		return "boot a kernel with CONFIG_KVM at exception level 2 (`dmesg | grep -i kvm` shows why KVM is off)"
 	}
-	return "modprobe kvm_intel or kvm_amd"
+	return "load the kernel module kvm_intel or kvm_amd"
 }

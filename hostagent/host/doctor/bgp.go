@@ -21,7 +21,8 @@ func (h *host) bgpSessions(_ context.Context, cfg Config) Check {
 	case err != nil && !cfg.BGP:
 		return c
 	case err != nil && !bgp.Installed():
-		c.Status, c.Detail, c.Fix = Fail, "bgp-peer is set, but BIRD is not installed", "apt-get install bird2"
+		c.Status, c.Detail = Fail, "bgp-peer is set, but BIRD is not installed"
+		c.suggest(h.install(birdPackages))
 		return c
 	case errors.Is(err, bgp.ErrNotRunning):
 		c.Status, c.Detail = Warn, "Mica's BIRD is not running, so no addresses are announced"

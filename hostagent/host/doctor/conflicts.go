@@ -28,51 +28,47 @@ func (h *host) owner(_ context.Context, cfg Config) Check {
 // accept in one of nftables' tables says nothing in another: every one has to let a packet pass.
 func (h *host) otherFirewalls(_ context.Context, cfg Config) Check {
 	c := Check{Name: "other firewalls", Status: Pass, Detail: "no chain outside iptables drops forwarded guest traffic"}
-	names, fixes, err := h.closedChains(cfg.Prefix, func(f kernel.FilterChain) bool {
+	names, err := h.closedChains(&c, cfg.Prefix, func(f kernel.FilterChain) bool {
 		return f.Family == "inet" || f.Family == "ip" && f.Table != "filter" // forwardPolicy checks iptables, and ipv6Outside ip6
 	})
-	if err != nil {
+	switch {
+	case err != nil:
 		c.Status, c.Detail, c.Fix = Warn, err.Error(), "run as root; on a kernel without nf_tables there is nothing to fix"
-		return c
-	}
-	if len(names) > 0 {
+	case len(names) > 0:
 		c.Status = Fail
 		c.Detail = fmt.Sprintf("%s drops packets by default and has no rule for guests: "+
 			"traffic between guests and other networks is blocked, even if iptables and security groups allow it", strings.Join(names, " and "))
-		c.Fix = strings.Join(fixes, "; ")
+	case strings.Contains(h.read("/etc/firewalld/policies/to-guests.xml"), `<egress-zone name="trusted"/>`):
+		c.Status = Warn
+		c.Detail = "firewalld's policy to-guests lets every zone reach all networks in the zone trusted, not only guests. " +
+			"An older mica doctor advised this policy by mistake"
+		c.suggest(closeTrusted(cfg.Prefix))
+		c.suggest(forwardInFirewalld(cfg.Prefix), reloadNote)
 	}
 	return c
 }
 
-// closedChains names the selected chains that drop what is forwarded for guests, and returns the commands that open them.
-func (h *host) closedChains(prefix string, selected func(kernel.FilterChain) bool) (names, fixes []string, err error) {
+// closedChains names the selected chains that drop what is forwarded for guests, and suggests the commands that open them.
+func (h *host) closedChains(c *Check, prefix string, selected func(kernel.FilterChain) bool) (names []string, err error) {
 	list := h.chains
 	if list == nil {
 		list = kernel.FilterChains
 	}
 	chains, err := list(prefix)
+
+	const groupsNote = "security groups still apply"
 	for _, f := range chains {
 		if !f.Closed || f.Ours || f.Hook != "forward" || !selected(f) {
 			continue
 		}
 		names = append(names, f.String())
 		if f.Table == "firewalld" {
-			fixes = append(fixes, firewalldFix(prefix))
-			continue
+			c.suggest(forwardInFirewalld(prefix), reloadNote, groupsNote)
+		} else {
+			c.suggest(forwardInChain(f.String(), prefix), nftNote, groupsNote)
 		}
-		links := plan.GatewayPattern(prefix) + "*"
-		fixes = append(fixes, fmt.Sprintf("nft insert rule %[1]s iifname \"%[2]s\" accept; "+
-			"nft insert rule %[1]s oifname \"%[2]s\" accept   (also add the rules to the file that defines the table, such as /etc/nftables.conf; "+
-			"security groups still apply)", f, links))
 	}
-	return names, fixes, err
-}
-
-// firewalldFix lets guests out, and others reach them.
-func firewalldFix(prefix string) string {
-	return fmt.Sprintf("firewall-cmd --permanent --zone=trusted --add-interface=%s+; firewall-cmd --permanent --new-policy=to-guests; "+
-		"firewall-cmd --permanent --policy=to-guests --add-ingress-zone=ANY; firewall-cmd --permanent --policy=to-guests --add-egress-zone=trusted; "+
-		"firewall-cmd --permanent --policy=to-guests --set-target=ACCEPT; firewall-cmd --reload   (security groups still apply)", plan.GatewayPattern(prefix))
+	return names, err
 }
 
 // carrierGrade is the range that Tailscale has for its machines.
@@ -108,7 +104,7 @@ func (h *host) wayOut(ctx context.Context, _ Config) Check {
 	device := h.deviceTo(ctx, somewhere)
 	if device == "" {
 		c.Status, c.Detail = Warn, "this host has no default route: guests can only reach the host's own networks"
-		c.Fix = "ip route add default via ROUTER   (add it to the network configuration to make it permanent)"
+		c.Fix = "add a default route through your router to the host's network configuration"
 		return c
 	}
 	c.Detail = "via " + device
@@ -176,7 +172,7 @@ func (h *host) seLinux(ctx context.Context, cfg Config) Check {
 	if err != nil || !strings.Contains(label, ":virt_log_t") {
 		c.Status = Warn
 		c.Detail += ": virtlogd is not allowed to write console logs there, so they stay empty"
-		c.Fix = fmt.Sprintf("mkdir -p %[1]s; semanage fcontext -a -t virt_log_t '%[1]s(/.*)?'; restorecon -R %[1]s", dir)
+		c.suggest(labelConsoleLogs(dir))
 	}
 	return c
 }
@@ -230,7 +226,7 @@ func (h *host) clock(_ context.Context, _ Config) Check {
 	if synchronized, err := ask(); err != nil || !synchronized {
 		c.Status = Warn
 		c.Detail = "this host's clock is not synchronized: the time service at 169.254.169.123 reports this, so guests do not use it"
-		c.Fix = "apt-get install chrony   (or systemctl enable --now systemd-timesyncd)"
+		c.Fix = "run a time service, such as chrony or systemd-timesyncd, with a time server that this host can reach"
 	}
 	return c
 }

@@ -66,8 +66,8 @@ func TestTailscaleIsNamed(t *testing.T) {
 
 func TestWayOut(t *testing.T) {
 	ns, h := place(t)
-	expect(t, h.wayOut(t.Context(), Config{}), Warn, "no default route", "ip route add default")
-	ns.MustIP(t, "link add eth0 type veth peer name far", "link set far up", "addr add 192.0.2.2/24 dev eth0", "link set eth0 up", "route add default via 192.0.2.1")
+	expect(t, h.wayOut(t.Context(), Config{}), Warn, "no default route", "add a default route")
+	ns.MustIP(t, "link add eth0 type veth peer name far", "link set far up", "addr add 198.51.100.2/24 dev eth0", "link set eth0 up", "route add default via 198.51.100.1")
 	expect(t, h.wayOut(t.Context(), Config{}), Pass, "via eth0", "")
 	// As OpenVPN does: two halves that win over the default route.
 	ns.MustIP(t, "tuntap add tun7 mode tun", "addr add 10.8.0.2/24 dev tun7", "link set tun7 up", "route add 0.0.0.0/1 dev tun7", "route add 128.0.0.0/1 dev tun7")
@@ -93,7 +93,7 @@ func TestPoolTakenByAnotherTable(t *testing.T) {
 		}
 		expect(t, h.publicPool(t.Context(), cfg), want, detail, fix)
 	}
-	ns.MustIP(t, "link add eth0 type veth peer name far", "link set far up", "addr add 192.0.2.2/24 dev eth0", "link set eth0 up", "route add default via 192.0.2.1")
+	ns.MustIP(t, "link add eth0 type veth peer name far", "link set far up", "addr add 198.51.100.2/24 dev eth0", "link set eth0 up", "route add default via 198.51.100.1")
 	look(Pass, "is free")
 	ns.MustIP(t, "route add unreachable 198.19.0.0/16") // Mica runs
 	look(Pass, "is free")
@@ -127,14 +127,14 @@ func TestTunnelPort(t *testing.T) {
 
 func TestOtherFirewalls(t *testing.T) {
 	chain := func(c kernel.FilterChain) *host {
-		return &host{chains: func(string) ([]kernel.FilterChain, error) { return []kernel.FilterChain{c}, nil }}
+		return &host{root: t.TempDir(), chains: func(string) ([]kernel.FilterChain, error) { return []kernel.FilterChain{c}, nil }}
 	}
 	cfg := Config{Prefix: "mica"}
 	closed := kernel.FilterChain{Family: "inet", Table: "filter", Name: "forward", Hook: "forward", Closed: true}
-	expect(t, chain(closed).otherFirewalls(t.Context(), cfg), Fail, "inet filter forward drops", `nft insert rule inet filter forward iifname "mica-*" accept`)
+	expect(t, chain(closed).otherFirewalls(t.Context(), cfg), Fail, "inet filter forward drops", `nft insert rule inet filter forward iifname 'mica-*' accept`)
 	firewalld := closed
 	firewalld.Table, firewalld.Name = "firewalld", "filter_FORWARD"
-	expect(t, chain(firewalld).otherFirewalls(t.Context(), cfg), Fail, "inet firewalld filter_FORWARD", "--add-interface=mica-+")
+	expect(t, chain(firewalld).otherFirewalls(t.Context(), cfg), Fail, "inet firewalld filter_FORWARD", "--zone=mica --add-interface=mica-+")
 	for name, change := range map[string]func(*kernel.FilterChain){
 		"open":                        func(c *kernel.FilterChain) { c.Closed = false },
 		"with a rule for guests":      func(c *kernel.FilterChain) { c.Ours = true },

@@ -69,16 +69,20 @@ func (h *host) dedicatedCores(_ context.Context, cfg Config) Check {
 				c.Status = Worst([]Check{c, {Status: Warn}})
 				detail += fmt.Sprintf(", which is less than %d MiB for each CPU", hugeMiBPerCPU)
 			}
-			fixes = append(fixes, fmt.Sprintf("reserve as much as the guests need, such as %d MiB: "+
-				"echo %d > /sys/devices/system/node/node%d/hugepages/hugepages-2048kB/nr_hugepages", least, least/2, n.ID))
+			c.suggest(reserveHugePages(n.ID, least), fmt.Sprintf("that is %d MiB; reserve as much as the guests need", least))
 		}
 		details = append(details, detail)
 	}
 	if len(host.Dedicated) > 0 {
 		details = append(details, fmt.Sprintf("the shared CPUs are %v", host.Shared(nil)))
 	}
-	if c.Detail = strings.Join(details, "; "); len(fixes) > 0 {
-		c.Fix = strings.Join(fixes, "; ") + "; then restart Mica on this host"
+	c.Detail = strings.Join(details, "; ")
+
+	const restart = "then restart Mica on this host"
+	if len(c.Commands) > 0 {
+		c.suggest(c.Commands[0], append(fixes, restart)...)
+	} else if len(fixes) > 0 {
+		c.Fix = strings.Join(append(fixes, restart), "; ")
 	}
 	return c
 }

@@ -39,7 +39,8 @@ func (h *host) dataDirPath(_ context.Context, cfg Config) Check {
 	c := Check{Name: "data directory", Status: Pass, Detail: cfg.DataDir + " is accessible to the QEMU user"}
 	u, err := h.qemuUser()
 	if err != nil {
-		c.Status, c.Detail, c.Fix = Warn, err.Error(), "apt-get install libvirt-daemon-system"
+		c.Status, c.Detail = Warn, err.Error()
+		c.suggest(h.install(libvirtPackages))
 		return c
 	}
 	for dir := existing(h.path(cfg.DataDir)); dir != "/"; dir = filepath.Dir(dir) {
@@ -53,8 +54,7 @@ func (h *host) dataDirPath(_ context.Context, cfg Config) Check {
 			c.Status = Fail
 			c.Detail = fmt.Sprintf("the QEMU user %s has no search permission on %s (%v), so guests cannot open their volumes",
 				u.name, dir, info.Mode().Perm())
-			c.Fix = "chmod o+x " + dir + ", or choose another directory with --data-dir"
-			return c
+			c.suggest(allowSearch(dir), "or choose another directory with --data-dir")
 		}
 	}
 	return c

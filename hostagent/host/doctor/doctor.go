@@ -1,5 +1,5 @@
 // Package doctor finds out whether a host can run guests well, and says what to do
-// where it can't. It changes nothing unless a check's Apply is called.
+// where it can't. Apart from loading kernel modules, it changes nothing unless a check's Apply is called.
 package doctor
 
 import (
@@ -31,11 +31,22 @@ type Check struct {
 	Name   string `json:"name"` // a few stable words, such as "libvirt socket"
 	Status Status `json:"status"`
 	Detail string `json:"detail"`        // what was found
-	Fix    string `json:"fix,omitempty"` // what the operator does about it; shell commands where there are any
+	Fix    string `json:"fix,omitempty"` // what the operator does about it
+	// Commands are the shell commands in Fix. A fix without any is advice.
+	Commands []Command `json:"commands,omitempty"`
 	// Fixable says that Apply may do it: it is harmless, and takes no decision away from the operator.
 	Fixable bool `json:"fixable"`
 
+	notes []string // of the commands
 	apply func(context.Context) error
+}
+
+// FixKind returns the word that introduces Fix: "fix" for commands, and "advice" for all else.
+func (c Check) FixKind() string {
+	if len(c.Commands) > 0 {
+		return "fix"
+	}
+	return "advice"
 }
 
 // Apply does what Fix says. Only a Fixable check may be applied.
@@ -57,6 +68,7 @@ type Config struct {
 	DedicatedCPUs string
 
 	Listen     []string     // addresses that Mica will listen on; empty ones are left out
+	Incoming   []Port       // ports that other machines must reach
 	PublicPool netip.Prefix // routed by this host; zero for none
 	PoolOnLAN  bool         // it is a range of a network of this host
 	BGP        bool         // the host has BGP peers
@@ -87,13 +99,13 @@ func run(ctx context.Context, cfg Config, h *host) []Check {
 		h.dedicatedCores, h.cpuWeight,
 		h.bridges, h.portLock, h.tunnels, h.taps, h.sets, h.bridgeFilter, h.forwarding,
 		h.iptables, h.layer2Filters, h.ipv6Filters, h.forwardPolicy, h.otherFirewalls,
-		h.ports, h.tunnelPort, h.publicPool, h.tailscale, h.vpcOverlap, h.wayOut,
-		h.mirroring, h.bgpSessions, h.ipv6Outside,
+		h.ports, h.incomingPorts, h.tunnelPort, h.publicPool, h.tailscale, h.vpcOverlap, h.wayOut,
+		h.mirroring, h.bgpSessions, h.openVPN, h.ipv6Outside,
 		h.hostDevices,
 		h.dataDirPath, h.freeDisk, h.setAside, h.fsyncTime, h.clock,
 	}
 	if cfg.Server {
-		checks = []func(context.Context, Config) Check{h.server, h.privileges, h.qemuImg, h.ports, h.freeDisk, h.fsyncTime, h.clock}
+		checks = []func(context.Context, Config) Check{h.server, h.privileges, h.qemuImg, h.ports, h.incomingPorts, h.freeDisk, h.fsyncTime, h.clock}
 	}
 	results := make([]Check, len(checks))
 	for i, check := range checks {
@@ -109,7 +121,7 @@ func runCheck(ctx context.Context, cfg Config, check func(context.Context, Confi
 	defer cancel()
 	c := check(ctx, cfg)
 	if errors.Is(ctx.Err(), context.DeadlineExceeded) {
-		c.Status, c.Detail, c.apply = Warn, "the check timed out, so the result is unknown", nil
+		c = Check{Name: c.Name, Status: Warn, Detail: "the check timed out, so the result is unknown"}
 		c.Fix = "run mica doctor again when the host is less busy"
 		if strings.HasPrefix(c.Name, "libvirt ") || c.Name == "confinement" {
 			c.Detail += ": after it starts, libvirt can take minutes to respond while it probes QEMU"

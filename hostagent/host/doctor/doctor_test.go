@@ -48,6 +48,7 @@ func sick(t *testing.T, files map[string]string, commands map[string]answer) *ho
 		return strings.Split(out, "\n"), err
 	}
 	h.supportsIPv6 = func() error { return nil }
+	h.loadBridgeFilter = func() error { return nil }
 	h.setMatch = func(ctx context.Context) error {
 		_, err := h.run(ctx, "iptables", "-A")
 		return err
@@ -59,7 +60,7 @@ var errExit = errors.New("exit status 1")
 
 func TestSickHosts(t *testing.T) {
 	faults, docker, debian := captured(t, "faults"), captured(t, "docker"), captured(t, "debian12")
-	routes := faults["routes"].out
+	routes, rocky := faults["routes"].out, map[string]string{"usr/bin/dnf": ""}
 	for _, c := range []struct {
 		name     string
 		check    func(*host) func(context.Context, Config) Check
@@ -90,7 +91,15 @@ func TestSickHosts(t *testing.T) {
 			files:    map[string]string{"proc/net/ip_tables_names": faults["legacy tables"].out},
 			commands: debian, want: Warn, detail: "nat, filter"},
 		{name: "Docker", check: func(h *host) func(context.Context, Config) Check { return h.forwardPolicy },
-			commands: docker, want: Warn, detail: "Docker", fix: "iptables -I FORWARD -i mica-+"},
+			commands: docker, want: Pass, detail: "DROP"},
+		{name: "qemu missing on Rocky", check: func(h *host) func(context.Context, Config) Check { return h.qemu },
+			files: rocky, want: Fail, fix: "dnf install qemu-kvm"},
+		{name: "no module on Rocky", check: func(h *host) func(context.Context, Config) Check { return h.sets },
+			files: rocky, commands: map[string]answer{"unshare": faults["no kernel module"]}, want: Fail, fix: "kernel-modules-extra"},
+		{name: "dnf on Debian", check: func(h *host) func(context.Context, Config) Check { return h.qemu },
+			files: map[string]string{"usr/bin/dnf": "", "usr/bin/apt-get": ""}, want: Fail, fix: "apt-get install"},
+		{name: "libvirt's modular daemons", check: func(h *host) func(context.Context, Config) Check { return h.libvirtSocket },
+			files: map[string]string{"run/systemd/system/x": "", "usr/lib/systemd/system/virtqemud.socket": ""}, want: Fail, fix: "--now virtqemud.socket"},
 		{name: "Docker, and our rules before it", check: func(h *host) func(context.Context, Config) Check { return h.forwardPolicy },
 			commands: map[string]answer{"iptables": docker["with Mica's chain"]}, want: Pass},
 		{name: "public pool taken", check: func(h *host) func(context.Context, Config) Check { return h.publicPool },

@@ -88,8 +88,8 @@ func TestOldProgramsAreNamed(t *testing.T) {
 	t.Cleanup(func() { wantQEMU, wantLibvirt = qemu, libvirt })
 	wantQEMU, wantLibvirt = version{10, 0}, version{11, 3}
 	h := replay(t, "debian12")
-	expect(t, h.qemu(t.Context(), Config{QEMU: "qemu-system-x86_64"}), Warn, "older", "apt-get install")
-	expect(t, h.libvirtVersion(t.Context(), Config{}), Warn, "9.0.0: older", "apt-get install")
+	expect(t, h.qemu(t.Context(), Config{QEMU: "qemu-system-x86_64"}), Warn, "older", "upgrade the host")
+	expect(t, h.libvirtVersion(t.Context(), Config{}), Warn, "9.0.0: older", "upgrade the host")
 }
 
 func TestAppArmor(t *testing.T) {
@@ -110,7 +110,7 @@ func TestAppArmor(t *testing.T) {
 		add(t, h, file, advised)
 		c := h.appArmor(t.Context(), Config{})
 		expect(t, c, Warn, "all other guests", file)
-		fix, _, _ := strings.Cut(c.Fix, "   (")
+		fix := c.Commands[0].Script
 		if out, err := exec.Command("sh", "-c", fix).CombinedOutput(); err != nil {
 			t.Fatalf("%s: %v: %s", fix, err, out)
 		}

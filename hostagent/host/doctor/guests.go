@@ -66,7 +66,8 @@ func (h *host) kvmGroup(context.Context, Config) Check {
 	}
 	u, err := h.qemuUser()
 	if err != nil {
-		c.Status, c.Detail, c.Fix = Warn, err.Error(), "apt-get install libvirt-daemon-system"
+		c.Status, c.Detail = Warn, err.Error()
+		c.suggest(h.install(libvirtPackages))
 		return c
 	}
 	st := info.Sys().(*syscall.Stat_t)
@@ -77,8 +78,7 @@ func (h *host) kvmGroup(context.Context, Config) Check {
 	c.Status = Fail
 	c.Detail = fmt.Sprintf("the QEMU user %s cannot open /dev/kvm (group %d, %v), so libvirt probes QEMU's capabilities again at every start, "+
 		"which takes about a minute", u.name, st.Gid, info.Mode().Perm())
-	c.Fix = "chgrp kvm /dev/kvm; chmod 660 /dev/kvm"
-	c.apply = h.sh("chgrp kvm /dev/kvm && chmod 660 /dev/kvm")
+	h.automate(&c, shareKVM)
 	return c
 }
 
@@ -114,28 +114,32 @@ var (
 	wantLibvirt = version{9, 0}
 )
 
+// upgradeAdvice is for a program that is too old. The distribution's own package is no newer.
+const upgradeAdvice = "upgrade the host to a newer release of its distribution"
+
 func (h *host) qemu(ctx context.Context, cfg Config) Check {
-	c := Check{Name: "qemu", Fix: "apt-get install " + cfg.arch().EmulatorPackage()}
-	return h.program(ctx, c, wantQEMU, accel.Program(cfg.arch(), cfg.QEMU), "--version")
+	return h.program(ctx, "qemu", qemuPackages(cfg.arch()), wantQEMU, accel.Program(cfg.arch(), cfg.QEMU))
 }
 
 func (h *host) qemuImg(ctx context.Context, _ Config) Check {
-	return h.program(ctx, Check{Name: "qemu-img", Fix: "apt-get install qemu-utils"}, wantQEMU, "qemu-img", "--version")
+	return h.program(ctx, "qemu-img", qemuImgPackages, wantQEMU, "qemu-img")
 }
 
-// program checks that a program is there, and new enough when want says so.
-func (h *host) program(ctx context.Context, c Check, want version, name string, args ...string) Check {
-	out, err := h.run(ctx, name, args...)
+// program checks that a program is installed and new enough.
+func (h *host) program(ctx context.Context, check string, packages software, want version, name string) Check {
+	c := Check{Name: check, Status: Fail}
+	out, err := h.run(ctx, name, "--version")
 	first, _, _ := strings.Cut(out, "\n")
 	switch {
 	case missing(err):
-		c.Status, c.Detail = Fail, name+" is not installed"
+		c.Detail = name + " is not installed"
+		c.suggest(h.install(packages))
 	case err != nil:
-		c.Status, c.Detail = Fail, fmt.Sprintf("%s: %v: %s", name, err, out)
+		c.Detail, c.Fix = fmt.Sprintf("%s: %v: %s", name, err, out), "repair or reinstall "+name
 	case slices.Compare(parseVersion(first), want) < 0:
-		c.Status, c.Detail = Warn, fmt.Sprintf("%s: older than the versions that Mica is tested with", first)
+		c.Status, c.Detail, c.Fix = Warn, first+": older than the versions that Mica is tested with", upgradeAdvice
 	default:
-		c.Status, c.Detail, c.Fix = Pass, first, ""
+		c.Status, c.Detail = Pass, first
 	}
 	return c
 }
@@ -144,12 +148,15 @@ var libvirtSockets = []string{"/run/libvirt/libvirt-sock", "/run/libvirt/virtqem
 
 func (h *host) libvirtSocket(ctx context.Context, _ Config) Check {
 	c := Check{Name: "libvirt socket", Status: Fail, Detail: "libvirt is not listening on " + strings.Join(libvirtSockets, " or ")}
-	if h.exists("/run/systemd/system") {
-		c.Fix = "systemctl enable --now libvirtd.socket"
-	} else {
-		c.Fix = "virtlogd -d; libvirtd -d"
+	switch {
+	case !h.exists("/run/systemd/system"):
+		h.automate(&c, startLibvirt)
+	case h.exists("/usr/lib/systemd/system/virtqemud.socket"): // distributions that ship the modular daemons use them
+		h.automate(&c, enableSocket("virtqemud"))
+	default:
+		h.automate(&c, enableSocket("libvirtd"))
 	}
-	c.apply = h.sh(c.Fix)
+
 	for _, path := range libvirtSockets {
 		var d net.Dialer
 		conn, err := d.DialContext(ctx, "unix", h.path(path))
@@ -165,7 +172,7 @@ func (h *host) libvirtSocket(ctx context.Context, _ Config) Check {
 }
 
 func (h *host) libvirtVersion(ctx context.Context, _ Config) Check {
-	c := Check{Name: "libvirt version", Fix: "apt-get install libvirt-daemon-system libvirt-daemon-driver-qemu libvirt-clients"}
+	c := Check{Name: "libvirt version"}
 	out, err := h.run(ctx, "virsh", "-c", "qemu:///system", "version", "--daemon")
 	var daemon string
 	for line := range strings.Lines(out) {
@@ -176,12 +183,13 @@ func (h *host) libvirtVersion(ctx context.Context, _ Config) Check {
 	switch {
 	case missing(err):
 		c.Status, c.Detail = Fail, "virsh is not installed"
+		c.suggest(h.install(libvirtPackages))
 	case err != nil:
-		c.Status, c.Detail = Fail, "libvirt is not responding: "+out
+		c.Status, c.Detail, c.Fix = Fail, "libvirt is not responding: "+out, "fix the libvirt socket first, or see libvirt's log"
 	case slices.Compare(parseVersion(daemon), wantLibvirt) < 0:
-		c.Status, c.Detail = Warn, fmt.Sprintf("%s: older than the versions that Mica is tested with", daemon)
+		c.Status, c.Detail, c.Fix = Warn, daemon+": older than the versions that Mica is tested with", upgradeAdvice
 	default:
-		c.Status, c.Detail, c.Fix = Pass, daemon, ""
+		c.Status, c.Detail = Pass, daemon
 	}
 	return c
 }

@@ -27,6 +27,8 @@ type host struct {
 	rules func(ctx context.Context, table, chain string) ([]string, error)
 	// setMatch tries a rule that matches on an ipset; nil asks this kernel.
 	setMatch func(ctx context.Context) error
+	// loadBridgeFilter loads br_netfilter; nil loads it into this kernel.
+	loadBridgeFilter func() error
 	// supportsIPv6 tries the filters of a dual-stack VPC; nil asks this kernel.
 	supportsIPv6 func() error
 	// uplink6 is what the host has of IPv6; nil asks this kernel.
@@ -74,17 +76,11 @@ func (h *host) exists(p string) bool {
 	return err == nil
 }
 
-// sh returns a fix that runs a shell command.
-func (h *host) sh(script string) func(context.Context) error {
-	return func(ctx context.Context) error {
-		if out, err := h.run(ctx, "sh", "-c", script); err != nil {
-			return fmt.Errorf("%s: %w: %s", script, err, out)
-		}
-		return nil
-	}
+// missing reports whether a program is not installed. A shell reports that with the exit status 127.
+func missing(err error) bool {
+	exit, exited := errors.AsType[*exec.ExitError](err)
+	return errors.Is(err, exec.ErrNotFound) || exited && exit.ExitCode() == 127
 }
-
-func missing(err error) bool { return errors.Is(err, exec.ErrNotFound) }
 
 // user is whom QEMU runs as under libvirt.
 type user struct {

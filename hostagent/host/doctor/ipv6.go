@@ -13,13 +13,13 @@ func (h *host) ipv6Filters(context.Context, Config) Check {
 	if try == nil {
 		try = kernel.SupportsIPv6
 	}
-	c := h.probeResult("IPv6 in VPCs", try(), "iptables", "nf_tables", "nft_compat", "nft_dup_netdev", "ip_set_hash_net", "xt_mark")
+	c := h.probeResult("IPv6 in VPCs", try(), iptablesPackages, ipv6Modules)
 	if c.Status == Fail {
 		c.Status = Warn
 		c.Detail += "; instances with IPv6 addresses cannot run on this host"
-		c.Fix += "   (then restart Mica)"
+		c.suggest(c.Commands[0], "then restart Mica")
 		if strings.Contains(h.read("/proc/cmdline"), "ipv6.disable=1") {
-			c.Fix, c.apply = "remove ipv6.disable=1 from the kernel's command line, and reboot", nil
+			c.Fix, c.Commands, c.apply = "remove ipv6.disable=1 from the kernel's command line, and reboot", nil, nil
 		}
 	}
 	return c

@@ -35,24 +35,22 @@ func (h *host) ipv6Outside(_ context.Context, cfg Config) Check {
 	default:
 		return c
 	}
-	var fixes []string
 	for _, device := range up.Devices {
 		conf := "/proc/sys/net/ipv6/conf/" + device
 		if h.read(conf+"/forwarding") == "1" && h.read(conf+"/accept_ra") == "1" {
 			c.Detail += "; another program has switched IPv6 forwarding on, so " + device + " ignores router advertisements"
-			fixes = append(fixes, fmt.Sprintf("sysctl -w net/ipv6/conf/%s/accept_ra=2   (unless its address and default route are static; "+
-				"add it to /etc/sysctl.d to make it permanent)", device))
+			c.suggest(acceptAdvertisements(device), "unless its address and default route are static", "add it to /etc/sysctl.d to make it permanent")
 		}
 	}
 	// Mica's rules come first in ip6tables' own chain. otherFirewalls reports the tables of both families, and errors.
-	closed, open, _ := h.closedChains(cfg.Prefix, func(f kernel.FilterChain) bool {
+	closed, _ := h.closedChains(&c, cfg.Prefix, func(f kernel.FilterChain) bool {
 		return f.Family == "ip6" && (f.Table != "filter" || f.Name != "FORWARD")
 	})
 	for _, chain := range closed {
 		c.Detail += "; the nftables chain " + chain + " drops packets by default and has no rule for guests, so their IPv6 is blocked"
 	}
-	if fixes = append(fixes, open...); len(fixes) > 0 {
-		c.Status, c.Fix = Warn, strings.Join(fixes, "; ")
+	if len(c.Commands) > 0 {
+		c.Status = Warn
 	}
 	return c
 }

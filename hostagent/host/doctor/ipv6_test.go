@@ -80,8 +80,7 @@ func TestIPv6OutsideFindsFirewalls(t *testing.T) {
 		c := h.ipv6Outside(t.Context(), cfg)
 		expect(t, c, Warn, "ip6 "+table+" routed drops packets", "nft insert rule ip6 "+table+" routed")
 		expect(t, h.otherFirewalls(t.Context(), cfg), Pass, "", "")
-		commands, _, _ := strings.Cut(c.Fix, "   (")
-		sh(t, ns, commands)
+		sh(t, ns, c.Commands[0].Script)
 		expect(t, h.ipv6Outside(t.Context(), cfg), Pass, "guests appear", "")
 	}
 }

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"net"
 	"net/netip"
+	"os"
 	"path/filepath"
 	"regexp"
 	"slices"
@@ -19,35 +20,40 @@ import (
 // probe tries something in a network namespace of its own, which is gone when the
 // command ends: whether a kernel can do a thing is best asked by doing it. Modules
 // may be built in, or loaded by the attempt itself.
-func (h *host) probe(ctx context.Context, name, script, packages string, modules ...string) Check {
+func (h *host) probe(ctx context.Context, name, script string, programs software, needed modules) Check {
 	out, err := h.run(ctx, "unshare", "--net", "sh", "-ec", script)
 	if err != nil {
 		err = fmt.Errorf("%w: %s", err, out)
 	}
-	return h.probeResult(name, err, packages, modules...)
+	return h.probeResult(name, err, programs, needed)
 }
 
-// probeResult turns the outcome of a probe into a check. The fix installs the packages and loads the modules.
-func (h *host) probeResult(name string, err error, packages string, modules ...string) Check {
+// probeResult turns the outcome of a probe into a check. The fix installs a missing program, or else loads the modules.
+func (h *host) probeResult(name string, err error, programs software, needed modules) Check {
 	if err == nil {
 		return Check{Name: name, Status: Pass, Detail: "works in a test namespace"}
 	}
+
 	c := Check{Name: name, Status: Fail, Detail: "failed in a test namespace: " + strings.TrimSpace(err.Error())}
-	c.Fix = "modprobe -a " + strings.Join(modules, " ")
-	c.apply = h.sh(c.Fix)
-	if packages != "" {
-		c.Fix = "apt-get install " + packages + "; " + c.Fix
+	switch {
+	case missing(err):
+		c.suggest(h.install(programs))
+	case h.usesDNF():
+		h.automate(&c, needed.load(), "if a module is not found, "+extraModules)
+	default:
+		h.automate(&c, needed.load())
 	}
 	return c
 }
 
 func (h *host) bridges(ctx context.Context, _ Config) Check {
-	return h.probe(ctx, "bridges and veth", "ip link add br0 type bridge; ip link add veth0 type veth peer name veth1; ip link set veth0 master br0; bridge link set dev veth0 learning off",
-		"iproute2", "bridge", "veth")
+	const script = "ip link add br0 type bridge; ip link add veth0 type veth peer name veth1; ip link set veth0 master br0; " +
+		"bridge link set dev veth0 learning off"
+	return h.probe(ctx, "bridges and veth", script, iproutePackages, bridgeModules)
 }
 
 func (h *host) tunnels(ctx context.Context, _ Config) Check {
-	c := h.probe(ctx, "vxlan", "ip link add vxlan0 type vxlan id 7 dstport 4789 nolearning", "iproute2", "vxlan")
+	c := h.probe(ctx, "vxlan", "ip link add vxlan0 type vxlan id 7 dstport 4789 nolearning", iproutePackages, vxlanModules)
 	if c.Status == Fail {
 		c.Status = Warn // one host alone needs none
 		c.Detail += "; only clusters with more than one host need VXLAN"
@@ -57,7 +63,7 @@ func (h *host) tunnels(ctx context.Context, _ Config) Check {
 
 func (h *host) mirroring(ctx context.Context, _ Config) Check {
 	const script = "tc qdisc add dev lo clsact; tc filter add dev lo ingress bpf bytecode '1,6 0 0 0' action mirred egress mirror dev lo"
-	c := h.probe(ctx, "traffic mirroring", script, "iproute2", "sch_ingress", "cls_bpf", "act_mirred")
+	c := h.probe(ctx, "traffic mirroring", script, iproutePackages, mirrorModules)
 	if c.Status == Fail {
 		c.Status = Warn
 		c.Detail += "; mirror sessions copy nothing on this host"
@@ -66,27 +72,40 @@ func (h *host) mirroring(ctx context.Context, _ Config) Check {
 }
 
 func (h *host) taps(ctx context.Context, _ Config) Check {
-	return h.probe(ctx, "taps", "ip tuntap add tap0 mode tap", "iproute2", "tun")
+	return h.probe(ctx, "taps", "ip tuntap add tap0 mode tap", iproutePackages, tapModules)
 }
 
 func (h *host) sets(ctx context.Context, _ Config) Check {
-	const (
-		script   = "ipset create a hash:ip; ipset create n hash:net; ipset create m bitmap:ip,mac range 10.0.0.0/24"
-		packages = "ipset iptables"
-	)
-	modules := []string{"ip_set", "ip_set_hash_ip", "ip_set_hash_net", "ip_set_bitmap_ipmac", "xt_set", "nf_conntrack"}
-	if c := h.probe(ctx, "ipset", script, packages, modules...); c.Status != Pass {
+	const script = "ipset create a hash:ip; ipset create n hash:net; ipset create m bitmap:ip,mac range 10.0.0.0/24"
+	if c := h.probe(ctx, "ipset", script, ipsetPackages, ipsetModules); c.Status != Pass {
 		return c
 	}
 	match := h.setMatch
 	if match == nil {
 		match = kernel.TrySetMatch
 	}
-	return h.probeResult("ipset", match(ctx), packages, modules...)
+	return h.probeResult("ipset", match(ctx), ipsetPackages, ipsetModules)
 }
 
-func (h *host) bridgeFilter(ctx context.Context, _ Config) Check {
-	return h.probe(ctx, "br_netfilter", "echo 1 > /proc/sys/net/bridge/bridge-nf-call-iptables", "", "br_netfilter")
+// bridgeFilter loads br_netfilter as the agent does. It suggests no modprobe, which would cut off the host's own bridges.
+func (h *host) bridgeFilter(context.Context, Config) Check {
+	c := Check{Name: "br_netfilter", Status: Pass, Detail: "loaded; it does not filter the host's own bridges"}
+	load := h.loadBridgeFilter
+	if load == nil {
+		load = kernel.LoadBridgeNetfilter
+	}
+
+	switch err := load(); {
+	case err != nil && os.Geteuid() != 0:
+		c.Status, c.Detail, c.Fix = Warn, "not loaded, and only root can load it", "run mica doctor as root"
+	case err != nil && h.usesDNF():
+		c.Status, c.Detail, c.Fix = Fail, err.Error(), extraModules
+	case err != nil:
+		c.Status, c.Detail, c.Fix = Fail, err.Error(), "boot a kernel that has the module, such as the distribution's standard kernel"
+	case h.read("/proc/sys/net/bridge/bridge-nf-call-iptables") == "1":
+		c.Detail = "loaded; the host's firewall also filters the host's own bridges, which Mica does not need"
+	}
+	return c
 }
 
 func (h *host) forwarding(_ context.Context, _ Config) Check {
@@ -94,14 +113,13 @@ func (h *host) forwarding(_ context.Context, _ Config) Check {
 	c := Check{Name: "forwarding", Status: Pass, Detail: "net.ipv4.ip_forward is 1"}
 	if h.read(key) != "1" {
 		c.Status, c.Detail = Warn, "net.ipv4.ip_forward is not 1: guests cannot reach other networks, and their public addresses are unreachable"
-		c.Fix = "sysctl -w net.ipv4.ip_forward=1   (add it to /etc/sysctl.d to make it permanent)"
-		c.apply = h.sh("sysctl -q -w net.ipv4.ip_forward=1")
+		h.automate(&c, enableForwarding, "add it to /etc/sysctl.d to make it permanent")
 	}
 	return c
 }
 
 func (h *host) iptables(ctx context.Context, _ Config) Check {
-	c := h.program(ctx, Check{Name: "iptables flavour", Fix: "apt-get install iptables"}, version{1, 8}, "iptables", "--version")
+	c := h.program(ctx, "iptables flavour", iptablesPackages, version{1, 8}, "iptables")
 	if c.Status == Fail {
 		return c
 	}
@@ -115,35 +133,22 @@ func (h *host) iptables(ctx context.Context, _ Config) Check {
 }
 
 func (h *host) layer2Filters(ctx context.Context, _ Config) Check {
-	return h.probe(ctx, "ebtables and arptables", "ebtables -L >/dev/null; arptables -L >/dev/null", "ebtables arptables", "nf_tables", "ebtables", "arp_tables")
+	return h.probe(ctx, "ebtables and arptables", "ebtables -L >/dev/null; arptables -L >/dev/null", layer2Packages, layer2Modules)
 }
 
-// forwardPolicy looks for a filter of somebody else's that drops what the host
-// forwards for guests: Docker sets the policy of FORWARD to DROP.
-func (h *host) forwardPolicy(ctx context.Context, cfg Config) Check {
+// forwardPolicy reports the policy of iptables' FORWARD chain. Docker and ufw set it to DROP, which needs no fix, because the
+// agent keeps its own rules at the front of that chain.
+func (h *host) forwardPolicy(ctx context.Context, _ Config) Check {
 	c := Check{Name: "FORWARD policy", Status: Pass, Detail: "ACCEPT"}
-	out, err := h.filterRules(ctx, "FORWARD")
-	switch {
+	switch out, err := h.filterRules(ctx, "FORWARD"); {
+	case missing(err):
+		c.Status, c.Detail = Fail, "iptables is not installed"
+		c.suggest(h.install(iptablesPackages))
 	case err != nil:
-		c.Status, c.Detail, c.Fix = Fail, "iptables -S FORWARD: "+strings.TrimSpace(err.Error()), "run as root; apt-get install iptables"
-		return c
-	case !strings.Contains(out, "-P FORWARD DROP"):
-		return c
+		c.Status, c.Detail, c.Fix = Fail, "iptables -S FORWARD: "+strings.TrimSpace(err.Error()), "run mica doctor as root, and see the checks above"
+	case strings.Contains(out, "-P FORWARD DROP"):
+		c.Detail = "DROP, which does not affect guests: Mica puts its own rules first"
 	}
-	for line := range strings.Lines(out) {
-		f := strings.Fields(line)
-		if slices.ContainsFunc(f, func(w string) bool { return strings.HasPrefix(strings.ToLower(w), cfg.Prefix) }) {
-			c.Detail = "DROP, but the chain has a rule for Mica"
-			return c
-		}
-	}
-	who := "another program"
-	if strings.Contains(out, "DOCKER") {
-		who = "Docker"
-	}
-	c.Status = Warn
-	c.Detail = who + " has set the policy to DROP, which can block guests' outbound traffic and traffic to their public addresses"
-	c.Fix = fmt.Sprintf("iptables -I FORWARD -i %[1]s+ -j ACCEPT; iptables -I FORWARD -o %[1]s+ -j ACCEPT   (security groups still apply)", plan.GatewayPattern(cfg.Prefix))
 	return c
 }
 
@@ -168,7 +173,7 @@ func (h *host) ports(ctx context.Context, cfg Config) Check {
 	switch {
 	case len(taken) > 0:
 		c.Status, c.Detail = Fail, strings.Join(taken, "; ")
-		c.Fix = "find the process with ss -ltnp and stop it, or choose other ports with --listen and --listen-http"
+		c.Fix = "find the process with `ss -ltnp` and stop it, or choose other ports with --listen and --listen-http"
 	case len(ours) > 0:
 		c.Detail = "Mica listens on " + strings.Join(ours, ", ")
 	default:
@@ -268,8 +273,7 @@ func (h *host) publicPool(ctx context.Context, cfg Config) Check {
 		c.Status = Fail
 		c.Detail = fmt.Sprintf("%v is routed to %s by another routing table (see ip rule; ip route show table all): "+
 			"this host cannot reach its guests", cfg.PublicPool, to)
-		c.Fix = fmt.Sprintf("ip rule add pref 100 to %v lookup main   (repeat after each boot), or choose another range with --public-pool",
-			cfg.PublicPool)
+		c.suggest(routePool(cfg.PublicPool), "repeat after each boot, or choose another range with --public-pool")
 	}
 	return c
 }

@@ -23,7 +23,7 @@ func (h *host) peripherals(ctx context.Context, cfg Config) Check {
 	}
 	if lacks := slices.DeleteFunc(devices, func(name string) bool { return strings.Contains(out, `name "`+name+`"`) }); len(lacks) > 0 {
 		c.Status, c.Detail = Warn, "QEMU was built without "+strings.Join(lacks, ", ")+": guests that have these devices cannot start"
-		c.Fix = "apt-get install " + cfg.arch().EmulatorPackage()
+		c.Fix = "use a full build of QEMU, such as Debian's package " + cfg.arch().EmulatorPackage()
 	}
 	return c
 }

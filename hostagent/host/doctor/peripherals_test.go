@@ -18,5 +18,5 @@ func TestPeripherals(t *testing.T) {
 		out, err := command(ctx, name, args...)
 		return strings.ReplaceAll(out, `"e1000e"`, ""), err
 	}
-	expect(t, h.peripherals(t.Context(), cfg), Warn, "without e1000e:", "apt-get install")
+	expect(t, h.peripherals(t.Context(), cfg), Warn, "without e1000e:", "a full build of QEMU")
 }

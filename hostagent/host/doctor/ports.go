@@ -24,6 +24,6 @@ func (h *host) portLock(_ context.Context, _ Config) Check {
 	default:
 		return c
 	}
-	c.Fix = "run Linux 5.18 or newer (on Ubuntu 22.04: apt-get install linux-generic-hwe-22.04)"
+	c.Fix = "run Linux 5.18 or newer (on Ubuntu 22.04, the package linux-generic-hwe-22.04)"
 	return c
 }

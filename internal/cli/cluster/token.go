@@ -10,6 +10,7 @@ import (
 
 	"github.com/micacloud/mica/controlplane/cluster"
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/hostagent/host/doctor"
 	"github.com/micacloud/mica/internal/base/units"
 	"github.com/micacloud/mica/internal/cli"
 	"github.com/micacloud/mica/internal/daemon"
@@ -63,6 +64,7 @@ func tokenCreateCommand() *cobra.Command {
 			if address != "" && in.Role != "server" {
 				cmd.PrintErrf("on the new host, run: mica init --start --join https://%s --token TOKEN\n", address)
 			}
+			warnOfClosedPorts(cmd)
 			return nil
 		},
 	}
@@ -111,6 +113,14 @@ func printTokens(cmd *cobra.Command, all []model.JoinToken) {
 	})
 }
 
+// warnOfClosedPorts tells the operator if the server's firewall would keep the new member out.
+func warnOfClosedPorts(cmd *cobra.Command) {
+	now, _ := cli.Get[daemon.Joining](cmd, daemon.PathJoining+"?firewall") // an earlier release does not answer this
+	if c := now.Firewall; c != nil && c.Status != doctor.Pass {
+		cmd.PrintErrf("warning: on the server, %s\n%s: %s\n", c.Detail, c.FixKind(), c.Fix)
+	}
+}
+
 // ensureClusterPort returns the address at which other machines join. If the cluster port is closed, it opens the port
 // on the address in --cluster-listen, or asks on a terminal.
 func ensureClusterPort(cmd *cobra.Command, role string) (string, error) {
@@ -155,6 +165,6 @@ func ensureClusterPort(cmd *cobra.Command, role string) (string, error) {
 	} else if now.Address == "" {
 		return "", errors.New(now.Failure)
 	}
-	cmd.PrintErrf("the cluster port is open on %s\n", opened.Address)
+	cmd.PrintErrf("Mica now listens for other machines on %s\n", opened.Address)
 	return now.Address, nil
 }

@@ -23,6 +23,8 @@ func Command() *cobra.Command {
 		Use: "doctor", Short: "Check this host for problems and suggest fixes", Args: cobra.NoArgs,
 		Long: "Check that this machine can run Mica, and suggest a fix for each problem. If a server is running here, also\n" +
 			"check the cluster's hosts, clocks, backups and permissions. Pass the same settings as to `mica up`.\n\n" +
+			"A line that starts with \"fix\" has commands that root can run as they are, followed by notes in brackets. A line\n" +
+			"that starts with \"advice\" needs your decision, or a change that no command makes.\n\n" +
 			"The command fails if any check fails, except with --json.",
 		Example: "  mica doctor\n" +
 			"  mica doctor --config /etc/mica/mica.yaml --fix",
@@ -58,7 +60,7 @@ func diagnose(cmd *cobra.Command, cfg *daemon.Config) error {
 	for _, c := range checks {
 		cli.Printf(cmd, "%-4s  %-18s %s\n", c.Status, c.Name, c.Detail)
 		if c.Status != doctor.Pass && c.Fix != "" {
-			cli.Printf(cmd, "      fix: %s\n", c.Fix)
+			cli.Printf(cmd, "      %s: %s\n", c.FixKind(), c.Fix)
 		}
 		if c.Status == doctor.Fail {
 			failed++

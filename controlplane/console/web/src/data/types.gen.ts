@@ -493,6 +493,7 @@ export interface Joining {
   readonly "Version": string;
   readonly "UsedBy": string;
   readonly "Failure": string;
+  readonly "Firewall"?: HostCheck;
 }
 
 export interface HostCheck {
@@ -500,6 +501,10 @@ export interface HostCheck {
   readonly "status": string;
   readonly "detail": string;
   readonly "fix"?: string;
+  readonly "commands"?: ReadonlyArray<{
+    readonly "remedy": string;
+    readonly "script": string;
+  }>;
   readonly "fixable": boolean;
 }
 

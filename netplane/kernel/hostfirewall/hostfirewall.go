@@ -1,0 +1,149 @@
+// Package hostfirewall finds the ports that the owner's firewalls close to other machines.
+//
+// It does not interpret rules. It copies each firewall into a temporary network namespace that has a device with the host's
+// name and address, and sends real packets to it from a second namespace. The host's own rules are only read, and no packet
+// leaves the two namespaces. Only IPv4 is tested.
+package hostfirewall
+
+import (
+	"bytes"
+	"context"
+	"errors"
+	"fmt"
+	"os"
+	"os/exec"
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/micacloud/mica/netplane/kernel"
+)
+
+// Manager is the program with which the owner changes a firewall.
+type Manager string
+
+// The managers that can be recognized from their rules.
+const (
+	UFW            Manager = "ufw"
+	Firewalld      Manager = "firewalld"
+	NFT            Manager = "nft"
+	IPTables       Manager = "iptables"
+	IPTablesLegacy Manager = "iptables-legacy"
+)
+
+// Firewall is one set of rules for incoming packets. A packet must pass all of a host's firewalls.
+type Firewall struct {
+	Manager Manager
+	// Chains are the input chains of a table of nftables, as nft names them. A firewall of iptables has none.
+	Chains []string
+
+	copies []input // recreate the firewall, in this order
+}
+
+// input is a command with its standard input.
+type input struct {
+	command []string
+	text    string
+}
+
+// List returns the firewalls of the calling thread's network namespace that could refuse an incoming packet. Mica's own
+// chains, which have the prefix, are left out. The error wraps exec.ErrNotFound if nft is needed and missing.
+func List(ctx context.Context, prefix string) ([]Firewall, error) {
+	all, err := iptablesFirewalls(ctx, prefix)
+	if err != nil {
+		return nil, err
+	}
+	chains, err := kernel.FilterChains(prefix)
+	if err != nil {
+		return nil, err
+	}
+
+	tables := map[string][]string{}
+	var order []string
+	for _, c := range chains {
+		ofIPTables := c.Family == "ip" && c.Name == "INPUT" && slices.Contains([]string{"filter", "mangle", "security"}, c.Table)
+		if c.Hook != "input" || c.Family == "ip6" || ofIPTables {
+			continue
+		}
+		table := c.Family + " " + c.Table
+		if tables[table] == nil {
+			order = append(order, table)
+		}
+		tables[table] = append(tables[table], c.String())
+	}
+
+	for _, table := range order {
+		text, err := run(ctx, input{command: []string{"nft", "list table " + table}})
+		if err != nil {
+			return nil, err
+		}
+		f := Firewall{Manager: NFT, Chains: tables[table]}
+		if strings.HasSuffix(table, " firewalld") {
+			f.Manager = Firewalld
+		}
+		f.copies = []input{{[]string{"nft", "-f", "-"}, ownerFlag.ReplaceAllString(text, "")}}
+		all = append(all, f)
+	}
+	return all, nil
+}
+
+// ownerFlag ties a table to the process that created it. firewalld sets it, and a copy with it would end with nft.
+var ownerFlag = regexp.MustCompile(`(?m)^\s*flags owner.*$`)
+
+// filtersInput matches a saved table in which INPUT has a rule or drops by default.
+var filtersInput = regexp.MustCompile(`(?m)^(:INPUT DROP|-A INPUT) `)
+
+// iptablesFirewalls returns the filter table of iptables, and that of iptables-legacy if it is in use as well.
+func iptablesFirewalls(ctx context.Context, prefix string) (all []Firewall, err error) {
+	managers := []Manager{IPTables}
+	legacyTables, _ := os.ReadFile("/proc/thread-self/net/ip_tables_names") // missing until the legacy module is loaded
+	if bytes.Contains(legacyTables, []byte("filter")) {
+		managers = append(managers, IPTablesLegacy)
+	}
+
+	for _, program := range managers {
+		saved, err := run(ctx, input{command: []string{string(program) + "-save", "-t", "filter"}})
+		if err != nil {
+			return nil, err
+		}
+		if strings.Contains(saved, "is incompatible") {
+			return nil, errors.New("iptables cannot read its table filter, because it has rules that nft wrote")
+		}
+		rules := slices.DeleteFunc(strings.SplitAfter(saved, "\n"), func(line string) bool {
+			return strings.HasPrefix(line, "#") || strings.Contains(line, strings.ToUpper(prefix)+"-")
+		})
+		text := strings.Join(rules, "")
+
+		if filtersInput.MatchString(text) {
+			f := Firewall{Manager: program, copies: []input{{[]string{string(program) + "-restore"}, text}}}
+			if strings.Contains(text, "-j ufw-user-input") {
+				f.Manager = UFW
+			}
+			if strings.Contains(text, "--match-set") {
+				sets, err := run(ctx, input{command: []string{"ipset", "save"}})
+				if err != nil {
+					return nil, err
+				}
+				f.copies = slices.Insert(f.copies, 0, input{[]string{"ipset", "restore"}, sets})
+			}
+			all = append(all, f)
+		}
+
+		if strings.Contains(saved, "*filter") && !strings.Contains(saved, "(nf_tables)") {
+			break // iptables is the legacy program itself
+		}
+	}
+	return all, nil
+}
+
+// run starts a program in the calling thread's namespace, and returns its standard output.
+func run(ctx context.Context, in input) (string, error) {
+	cmd := exec.CommandContext(ctx, in.command[0], in.command[1:]...)
+	var stderr bytes.Buffer
+	cmd.Stdin, cmd.Stderr = strings.NewReader(in.text), &stderr
+	out, err := cmd.Output()
+	if err != nil {
+		return "", fmt.Errorf("%s: %w: %s", strings.Join(in.command, " "), err, bytes.TrimSpace(stderr.Bytes()))
+	}
+	return string(out), nil
+}
