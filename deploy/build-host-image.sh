@@ -2,14 +2,18 @@
 # Builds the disk of a Debian 13 host for internal/test/hosttest: systemd, AppArmor, the distribution's kernel, sshd, and the
 # packages that Mica's package depends on and recommends. Mica itself is not installed.
 #
-#   deploy/build-host-image.sh OUT.qcow2       as root on Debian; needs mmdebstrap, e2fsprogs and qemu-utils
+#   deploy/build-host-image.sh OUT.qcow2 [used]      as root on Debian; needs mmdebstrap, e2fsprogs and qemu-utils
+#
+# With "used", the disk also has what an owner may already run: ufw, firewalld, Docker, NetworkManager and SELinux's policy.
+# Their services are disabled, so that the test can configure them first.
 #
 # The disk has no boot loader. QEMU starts it with OUT.vmlinuz and OUT.initrd, which are written beside it. The disk has no
 # login either: pass a public key as the systemd credential ssh.authorized_keys.root.
 #
 # The packages come from the Debian mirror that this machine uses. No loop device or mount of the image is used.
 set -euo pipefail
-out=${1:?usage: build-host-image.sh OUT.qcow2}
+out=${1:?usage: build-host-image.sh OUT.qcow2 [used]}
+variant=${2:-}
 suite=trixie
 say() { echo "build-host-image: $*" >&2; }
 if [ "$(id -u)" -ne 0 ]; then say "run it as root"; exit 1; fi
@@ -40,6 +44,10 @@ mapfile -t options < <(apt-config dump --no-empty --format '%F "%v";%n' Acquire 
 # The list comes from Mica's package, so the tests fail if the package omits a program that Mica needs.
 packages=$(sed -n 's/^\(Depends\|Recommends\): //p' "$here/build-deb.sh" | tr -d ' ' | paste -sd,)
 packages+=,linux-image-amd64,systemd-sysv,udev,dbus,apparmor,openssh-server,procps,netbase
+if [ "$variant" = used ]; then
+    packages+=,ufw,firewalld,nftables,docker.io,docker-cli,network-manager,busybox-static,openvpn
+    packages+=,selinux-policy-default,policycoreutils,policycoreutils-python-utils
+fi
 
 # The initramfs has only the modules of the root disk. It is built once and unpacked quickly.
 mmdebstrap --variant=minbase "${options[@]}" --aptopt='Acquire::Languages "none"' --dpkgopt=force-unsafe-io \
@@ -70,6 +78,9 @@ NET
 rm -f tree/etc/resolv.conf
 echo 'nameserver 127.0.0.1' > tree/etc/resolv.conf
 chroot tree systemctl enable systemd-networkd
+if [ "$variant" = used ]; then
+    chroot tree systemctl disable ufw firewalld docker docker.socket containerd NetworkManager openvpn
+fi
 
 # Under emulation, each of the following costs seconds at every boot. The removed AppArmor profiles are placeholders for
 # desktop programs and confine nothing.

@@ -40,14 +40,8 @@ type host struct {
 // TestHost follows one host from the installation of Mica's package to its removal.
 func TestHost(t *testing.T) {
 	testkit.Long(t, testkit.GroupHost)
-	testkit.NeedRoot(t)
-	testkit.NeedProgram(t, qemu, "qemu-img", "mmdebstrap", "mke2fs", "dpkg-deb")
-	guestimg.Accel(t) // marks it as a real-guest test
-	h := openHost(t)
-	for _, step := range []struct {
-		name string
-		run  func(*testing.T)
-	}{
+	h := openHost(t, "host")
+	h.runSteps(t, []step{
 		{"boot", h.boot},
 		{"install", h.install},
 		{"doctor", h.doctor},
@@ -75,7 +69,18 @@ func TestHost(t *testing.T) {
 		{"terminate", h.terminate},
 		{"purge", h.purge},
 		{"kernel_network", h.kernelNetwork},
-	} {
+	})
+}
+
+// step is a subtest that needs the results of the steps before it.
+type step struct {
+	name string
+	run  func(*testing.T)
+}
+
+func (h *host) runSteps(t *testing.T, steps []step) {
+	t.Helper()
+	for _, step := range steps {
 		// A run is expensive, so a step that reports errors but reaches its end does not stop the later steps.
 		aborted := false
 		t.Run(step.name, func(t *testing.T) {
@@ -92,10 +97,15 @@ func TestHost(t *testing.T) {
 
 const stateFile = "state.json"
 
-// openHost returns a new host, or the host that an earlier run kept in the directory MICA_HOST_DIR.
-func openHost(t *testing.T) *host {
+// openHost returns a new host, or the host that an earlier run kept in the directory MICA_HOST_DIR. disk is a name
+// that deploy/cached-guest.sh knows.
+func openHost(t *testing.T, disk string) *host {
 	t.Helper()
-	h := &host{}
+	testkit.NeedRoot(t)
+	testkit.NeedProgram(t, qemu, "qemu-img", "mmdebstrap", "mke2fs", "dpkg-deb")
+	guestimg.Accel(t) // marks it as a real-guest test
+
+	h := &host{machine: machine{disk: disk}}
 	t.Cleanup(h.disconnect)
 	dir := os.Getenv("MICA_HOST_DIR")
 	if dir == "" {

@@ -46,6 +46,10 @@ type machine struct {
 	PID       int  // of its QEMU
 	BootStart int  // the offset of the current boot in the console log
 
+	disk    string // the name of the cached image
+	seLinux bool   // it boots with SELinux, in permissive mode, instead of AppArmor
+	twoCPUs bool   // it has two CPUs also under emulation
+
 	dir  string
 	keep bool // QEMU outlives the test
 	ssh  *ssh.Client
@@ -56,7 +60,7 @@ func (m *machine) path(name ...string) string { return filepath.Join(m.dir, file
 // create prepares the disks and the login of a new machine.
 func (m *machine) create(t *testing.T) {
 	t.Helper()
-	m.Image = local(t, exec.Command("../../../deploy/cached-guest.sh", "host"))
+	m.Image = local(t, exec.Command("../../../deploy/cached-guest.sh", m.disk))
 	local(t, exec.Command("qemu-img", "create", "-q", "-f", "qcow2", "-F", "qcow2", "-b", m.Image, m.path(rootDisk)))
 	local(t, exec.Command("mke2fs", "-q", "-F", "-t", "ext4", "-E", "lazy_itable_init=0", m.path(snapshotDisk), "4G"))
 	m.createSpareDisks(t)
@@ -110,6 +114,9 @@ func (m *machine) arguments(t *testing.T) []string {
 	t.Helper()
 	// QEMU's emulation includes AMD's virtualization. It gets one vCPU, because emulation with several threads can hang.
 	cpu := []string{"-accel", "tcg,tb-size=1024", "-cpu", "EPYC,+svm,+npt", "-smp", "1"}
+	if m.twoCPUs {
+		cpu = []string{"-accel", "tcg,tb-size=1024,thread=single", "-cpu", "EPYC,+svm,+npt", "-smp", "2"}
+	}
 	if m.Nested {
 		cpu = []string{"-accel", "kvm,kernel-irqchip=split", "-cpu", "host", "-smp", strconv.Itoa(min(runtime.NumCPU(), 4))}
 	}
@@ -126,6 +133,9 @@ func (m *machine) arguments(t *testing.T) []string {
 		// These only save time.
 		"no_timer_check mitigations=off tsc=reliable cryptomgr.notests rodata=off init_on_alloc=0 fsck.mode=skip",
 		"systemd.mask=user@0.service norandmaps",
+	}
+	if m.seLinux {
+		kernel = append(kernel, "security=selinux audit=0") // the files have no labels, so nearly every access would be logged
 	}
 	image := strings.TrimSuffix(m.Image, ".qcow2")
 	return append(append(cpu, m.spareHardware()...),

@@ -1,7 +1,6 @@
 package hosttest
 
 import (
-	"encoding/json"
 	"os"
 	"os/exec"
 	"slices"
@@ -24,6 +23,8 @@ const (
 	haproxyCommand     = "'^[a-z/]*haproxy -W -D'"
 )
 
+const packagedDoctor = "mica doctor --json --config /etc/mica/mica.yaml"
+
 const mountShared = "mountpoint -q /mnt || mount -t 9p -o ro,trans=virtio,msize=512000 shared /mnt"
 
 // boot starts a new machine and builds Mica while it boots.
@@ -36,7 +37,9 @@ func (h *host) boot(t *testing.T) {
 	t.Logf("the host runs under hardware KVM: %t", h.Nested)
 	local(t, exec.Command("cp", local(t, exec.Command("../../../deploy/cached-guest.sh", "tiny")), h.path(sharedDir, "tiny.qcow2")))
 	h.awaitBoot(t)
-	h.provokeDenial(t)
+	if !h.seLinux {
+		h.provokeDenial(t)
+	}
 	// libvirt inspects QEMU at its first use. Under emulation that takes longer than Mica waits for an answer.
 	t.Log(h.run(t, "test -c /dev/kvm; cat /etc/debian_version; uname -r; virsh version"))
 }
@@ -73,13 +76,8 @@ func (h *host) unitProperty(t *testing.T, name string) string {
 func (h *host) doctor(t *testing.T) {
 	// These warnings are true of the test's machine: it can be slow, and it reaches no time server.
 	mayWarn := []string{"acceleration", "fsync time", "clock"}
-	var checks []doctor.Check
-	out := h.run(t, "mica doctor --json --config /etc/mica/mica.yaml")
-	if err := json.Unmarshal([]byte(out), &checks); err != nil {
-		t.Fatalf("%v:\n%s", err, out)
-	}
 	details := map[string]string{}
-	for _, c := range checks {
+	for _, c := range diagnose(t, h, packagedDoctor) {
 		details[c.Name] = c.Detail
 		t.Logf("%s %s: %s", c.Status, c.Name, c.Detail)
 		if c.Status == doctor.Fail || c.Status == doctor.Warn && !slices.Contains(mayWarn, c.Name) {
@@ -132,10 +130,18 @@ func (h *host) replaceService(t *testing.T, marker string, replace func()) {
 
 // purge follows "Remove Mica" in docs/install.md, while the load balancer still exists.
 func (h *host) purge(t *testing.T) {
+	h.removeMica(t)
+	expect(t, "domains after the purge", h.run(t, "virsh list --all --name"), "")
+	h.run(t, "ls /var/lib/mica/volumes/%s.qcow2", h.Data) // a purge keeps the data
+	h.provokeDenial(t)
+}
+
+// removeMica purges the package, and checks that nothing of Mica remains in the kernel or among the system's files.
+func (h *host) removeMica(t *testing.T) {
+	t.Helper()
 	h.run(t, "systemctl disable --now mica; mica down; dpkg --purge mica")
 	for what, command := range map[string]string{
-		"domains":            "virsh list --all --name",
-		"network namespaces": "ip netns list",
+		"network namespaces": "ip netns list | sed -n /^mica/p",
 		"links":              "ls /sys/class/net | sed -n /^mica/p",
 		"firewall rules":     "iptables-save | sed -n /mica/Ip",
 		"IP sets":            "ipset list -name",
@@ -145,6 +151,4 @@ func (h *host) purge(t *testing.T) {
 		expect(t, what+" after the purge", h.run(t, "shopt -s nullglob; %s", command), "")
 	}
 	wait(t, "Mica's processes to end", func() bool { return h.run(t, "pgrep -x mica || test $? = 1") == "" })
-	h.run(t, "ls /var/lib/mica/volumes/%s.qcow2", h.Data) // a purge keeps the data
-	h.provokeDenial(t)
 }

@@ -56,7 +56,7 @@ var groups = []group{
 		prepare: []string{install + "long-hardware"},
 	},
 	{
-		name: testkit.GroupHost, about: "the package on Debian 13 with systemd, AppArmor and KVM, in a virtual machine",
+		name: testkit.GroupHost, about: "the package on Debian 13 in a virtual machine, also beside firewalls and Docker; doctor's fixes",
 		typical: 30 * time.Minute,
 	},
 	{
@@ -101,7 +101,7 @@ var groups = []group{
 	},
 }
 
-// slowTests has the estimates of tests that take much longer than is typical of their group, on two cores without KVM.
+// slowTests has the estimates of tests that take much more or less time than is typical of their group, on two cores without KVM.
 var slowTests = map[string]time.Duration{
 	"TestMutantsOfTheCluster":                9 * time.Minute,
 	"TestCourseWithDebian":                   14 * time.Minute,
@@ -110,6 +110,10 @@ var slowTests = map[string]time.Duration{
 	"TestFastLaunch":                         11 * time.Minute,
 	"TestDaemonsAreAdoptedAfterAnUpgrade":    6 * time.Minute, // it may have to build the release
 	"TestFaultsInBackupAndRestore":           6 * time.Minute,
+	"TestFixes":                              5 * time.Minute,
+	"TestFixesOnAMachine":                    6 * time.Minute,
+	"TestHostInUseWithFirewalldAndDocker":    20 * time.Minute,
+	"TestHostInUseWithUFW":                   15 * time.Minute,
 	"TestInstallFromISOByBIOS":               5 * time.Minute,
 	"TestInstallFromISOByUEFI":               5 * time.Minute,
 	"TestKillItWhileItScales":                13 * time.Minute,
