@@ -32,6 +32,7 @@ import (
 	"github.com/micacloud/mica/controlplane/services/secretsmanager"
 	"github.com/micacloud/mica/controlplane/services/servicequotas"
 	"github.com/micacloud/mica/controlplane/services/sns"
+	"github.com/micacloud/mica/controlplane/services/sqs"
 	"github.com/micacloud/mica/controlplane/services/ssm"
 	"github.com/micacloud/mica/controlplane/services/sts"
 	"github.com/micacloud/mica/controlplane/services/tagging"
@@ -65,6 +66,7 @@ func New(c Config) *kit.Env {
 		ebsdirect.With(c.EC2.Quotas),
 		ec2.With(c.EC2),
 		elbv2.With(c.EC2.Regions, c.EC2.PublicPool),
+		elbv2.Classic,
 		eventbridge.New,
 		fis.With(c.EC2.Quotas, c.Logs),
 		iam.New,
@@ -80,6 +82,7 @@ func New(c Config) *kit.Env {
 		secretsmanager.With(c.EC2.Quotas),
 		servicequotas.With(regions, c.EC2.Quotas),
 		sns.New,
+		sqs.New,
 		ssm.With(c.EC2.Quotas, c.Logs),
 		sts.New,
 		tagging.New,

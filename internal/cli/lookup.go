@@ -64,7 +64,7 @@ func (c *API) FindVPC(ctx context.Context, id, advice string) (*gen.Vpc, error) 
 // BlocksOf returns the IPv4 blocks of a VPC.
 func BlocksOf(vpc *gen.Vpc) (blocks []netip.Prefix) {
 	for _, a := range vpc.CidrBlockAssociationSet {
-		if block, err := netip.ParsePrefix(ptr.Val(a.CidrBlock)); err == nil {
+		if block, err := netip.ParsePrefix(ptr.Val(a.CidrBlock)); err == nil && ptr.Val(ptr.Val(a.CidrBlockState).State) != "disassociated" {
 			blocks = append(blocks, block)
 		}
 	}

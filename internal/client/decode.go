@@ -147,6 +147,14 @@ func (e *element) child(name string) *element {
 	return nil
 }
 
+// gather returns an element around all children with a name, or nil. A flattened list or map lacks that element.
+func (e *element) gather(name string) *element {
+	if e.child(name) == nil {
+		return nil
+	}
+	return &element{Children: slices.DeleteFunc(slices.Clone(e.Children), func(c *element) bool { return c.XMLName.Local != name })}
+}
+
 // fill reads the element. Unlike encoding/xml, it reads maps and blobs, and tells an empty list from an absent one.
 func (e *element) fill(v reflect.Value) (err error) {
 	if e == nil {
@@ -173,7 +181,11 @@ func (e *element) fill(v reflect.Value) (err error) {
 	default:
 		for f, value := range v.Fields() {
 			name, _, _ := strings.Cut(f.Tag.Get("xml"), ">")
-			err = cmp.Or(err, e.child(name).fill(value))
+			if name, flattened := strings.CutSuffix(name, ",flattened"); flattened {
+				err = cmp.Or(err, e.gather(name).fill(value))
+			} else {
+				err = cmp.Or(err, e.child(name).fill(value))
+			}
 		}
 	}
 	return err

@@ -160,7 +160,12 @@ func (s *serverProcess) consoleAddress() ConsoleAddress {
 // clientProfile returns an endpoint and the CA file that verifies it. An empty file name means the client's default CAs.
 // If the owner's certificate cannot be verified, or is not issued yet, it returns the local endpoint, which has Mica's certificate.
 func (s *serverProcess) clientProfile() (endpoint, caBundle string) {
+	// Terraform puts the account in front of the host for S3 Control, which only works with a name.
 	endpoint = s.endpoint()
+	if s.cfg.PublicURL == "" && endpoint == s.cfg.urlFor("127.0.0.1") && s.certs.forName("127.0.0.1") == nil {
+		endpoint = s.cfg.urlFor("localhost")
+	}
+
 	u, err := url.Parse(endpoint)
 	switch {
 	case err != nil || u.Scheme == "http":

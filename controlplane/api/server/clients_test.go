@@ -109,7 +109,7 @@ ec2.import_key_pair(KeyName="k \u00e4 <&>", PublicKeyMaterial=b"hello")
 r = ec2.describe_key_pairs(Filters=[{"Name": "key-name", "Values": ["a", "b"]}])
 assert [k["KeyName"] for k in r["KeyPairs"]] == ["k \u00e4 <&>"], r
 try:
-    ec2.describe_transit_gateways()
+    ec2.create_transit_gateway()
     raise SystemExit("an action that is not there was answered")
 except ClientError as e:
     assert e.response["Error"]["Code"] == "UnsupportedOperation", e

@@ -92,10 +92,10 @@ func (c *exchange) receive(ctx context.Context) (body []byte, err error) {
 	return c.readBody(claimed, c.maxBody())
 }
 
-// maxBody returns the limit of the request's body. Clients of CloudWatch Logs fill a batch to 1 MiB of messages, and JSON
-// makes it larger.
+// maxBody returns the limit of the request's body. Clients of CloudWatch Logs and SQS fill a batch to 1 MiB of messages, and
+// its encoding makes it larger.
 func (c *exchange) maxBody() int64 {
-	if claimedService(c.r) == "logs" && strings.HasSuffix(c.r.Header.Get("X-Amz-Target"), ".PutLogEvents") {
+	if signs := claimedService(c.r); signs == "sqs" || signs == "logs" && strings.HasSuffix(c.r.Header.Get("X-Amz-Target"), ".PutLogEvents") {
 		return 3 * c.s.cfg.MaxBody
 	}
 	return c.s.cfg.MaxBody
@@ -161,7 +161,9 @@ func receiving(size int) time.Duration { return 50*time.Microsecond + 5*time.Dur
 func (c *exchange) rateClass(services []*wire.Service, body []byte) rateClass {
 	name := c.service.ActionOf(c.speaks, c.r, body)
 	for _, service := range services {
-		if a, err := c.s.registry.Find(service, name); err == nil && !a.Mutates {
+		if a, err := c.s.registry.Find(service, name); err == nil && a.Data {
+			return dataRate
+		} else if err == nil && !a.Mutates {
 			return readRate
 		}
 	}

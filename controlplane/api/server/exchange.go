@@ -78,6 +78,14 @@ func (c *exchange) do(ctx context.Context) (wire.Output, error) {
 	if !c.action.Mutates && !c.action.Hosts {
 		return c.read(ctx, in)
 	}
+	if c.action.IsPoll() {
+		return c.poll(ctx, in)
+	}
+	return c.carryOut(ctx, in)
+}
+
+// carryOut has the leader run the action.
+func (c *exchange) carryOut(ctx context.Context, in wire.Input) (wire.Output, error) {
 	carry := c.lead
 	if c.s.cfg.Cluster != nil {
 		carry = c.change
@@ -215,7 +223,10 @@ func (c *exchange) mutate(ctx context.Context, authorized store.View, in wire.In
 		}
 		call := c.call(ctx, tx, prepared)
 		defer func() { made = call.Made }()
-		out, err = c.apply(call, in)
+		before := tx.Savepoint()
+		if out, err = c.apply(call, in); err == nil && c.action.IsPoll() && len(tx.ChangesSince(before)) == 0 {
+			return errNothing
+		}
 		return err
 	})
 	failpoint.Hit("server.committed." + c.name)

@@ -41,6 +41,7 @@ func (s *Server) Serve(ctx context.Context, listeners ...net.Listener) error {
 		MaxHeaderBytes:    maxHeaders,
 		ErrorLog:          slog.NewLogLogger(s.log.Handler(), slog.LevelDebug), // clients' broken handshakes
 	}
+	web.RegisterOnShutdown(func() { s.stopping.Store(true) })
 	return serve(ctx, web, s.cfg.Drain, listeners...)
 }
 

@@ -89,6 +89,7 @@ type Server struct {
 	handler  http.Handler // s itself, or what it was wrapped in
 	uses     uses
 	tunnels  tunnels
+	stopping atomic.Bool // long polls end early
 	caughtUp atomic.Bool // the state here has been as new as the cluster's once
 }
 

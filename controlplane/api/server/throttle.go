@@ -27,12 +27,13 @@ type rateClass int
 const (
 	readRate rateClass = iota
 	mutateRate
+	dataRate
 	consoleRate // the console's own paths, of which most make a call that is counted too
 	noRate      // requests for objects, as at S3, and the channels of sessions
 )
 
 func (t *Throttle) of(class rateClass) Limit {
-	return [...]Limit{t.Read, t.Mutate, {2 * t.Read.PerSecond, 2 * t.Read.Burst}, {}}[class]
+	return [...]Limit{t.Read, t.Mutate, t.Read, {2 * t.Read.PerSecond, 2 * t.Read.Burst}, {}}[class]
 }
 
 // throttle holds the buckets of accounts. Their number is bounded by that of

@@ -15,12 +15,13 @@ func Coverage[C any](r *Registry[C]) []byte {
 		"- *implemented*: the action works as in AWS and returns the same errors, as far as it applies to Mica.\n" +
 		"- *partial*: the action works, with the limits that are listed.\n" +
 		"- *stores only*: the value is stored and returned, but has no effect.\n" +
+		"- *always empty*: the action lists things that cannot be created in Mica, so it returns an empty list.\n" +
 		"- *unsupported*: the action is [refused](missing.md), as are all actions of services that are not listed here.\n\n" +
 		"If Mica does not implement a request parameter, it returns an error that names the parameter, " +
 		"unless the parameter is only descriptive or has its default value.\n" +
 		"The files in [controlplane/api/wire/gen/members](../../controlplane/api/wire/gen/members) list these parameters for each service.\n" +
 		"The table counts actions that only store a value as partial.\n\n" +
-		"| service | implemented | partial | unsupported | total |\n|---|---|---|---|---|\n")
+		"| service | implemented | partial | always empty | unsupported | total |\n|---|---|---|---|---|---|\n")
 	for s := range r.Services() {
 		full, partial := 0, 0
 		for _, name := range s.Operations {
@@ -30,7 +31,8 @@ func Coverage[C any](r *Registry[C]) []byte {
 				full++
 			}
 		}
-		fmt.Fprintf(&b, "| %s | %d | %d | %d | %d |\n", s.Name, full, partial, len(s.Operations)-full-partial, len(s.Operations))
+		empty, all := len(s.Empty), len(s.Operations)
+		fmt.Fprintf(&b, "| %s | %d | %d | %d | %d | %d |\n", s.Name, full, partial, empty, all-full-partial-empty, all)
 	}
 	for s := range r.Services() {
 		fmt.Fprintf(&b, "\n## %s\n\nVersion %s.\n\n| action | state |\n|---|---|\n", s.Name, s.Version)
@@ -42,6 +44,8 @@ func Coverage[C any](r *Registry[C]) []byte {
 				state = "partial: " + a.Partial
 			} else if a != nil || s.Streams(name) {
 				state = "implemented"
+			} else if s.Empty[name] != nil {
+				state = "always empty"
 			}
 			fmt.Fprintf(&b, "| %s | %s |\n", name, state)
 		}

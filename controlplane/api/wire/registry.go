@@ -10,6 +10,7 @@ import (
 	"reflect"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/micacloud/mica/controlplane/api/wire/protocol"
 	"github.com/micacloud/mica/controlplane/api/wire/query"
@@ -27,6 +28,9 @@ type Spec struct {
 	// Hosts says that the handler, which does not write, needs the hosts: they are connected to the
 	// leader, so it runs there.
 	Hosts bool
+	// Data says that the action moves an application's data, as sending a message does. Such actions have their own rate
+	// limit, and the audit trail records only their refusals.
+	Data bool
 	// Resource is the type of resource that the action concerns, such as "role". EC2's actions list all types that they
 	// are authorized on; see authorizedOn in package ec2.
 	Resource string
@@ -64,6 +68,7 @@ type Action[C any] struct {
 	scope    func(C, Input) string
 	try      func(C, Input) error
 	awaits   func(C, string) bool
+	poll     func(C, Input) (Poll, error)
 
 	resources func(C, Input) []Resource
 	registry  *Registry[C]
@@ -233,8 +238,7 @@ func (r *Registry[C]) Route(of []*Service, m *http.Request, body []byte) (*Servi
 	if err != nil {
 		return nil, nil, err
 	}
-	service := protocol.Choose(of, in)
-	return service, in, service.CheckVersion(in.Version)
+	return protocol.Choose(of, in), in, nil
 }
 
 // Services yields the services in the order of their names.
@@ -271,12 +275,15 @@ func (r *Registry[C]) Find(service *Service, name string) (*Action[C], error) {
 	if a := r.actions[key(service.Name, name)]; a != nil {
 		return a, nil
 	}
+	if service.Empty[name] != nil {
+		return r.emptyList(service, name), nil
+	}
 	if service.Knows(name) && strings.Contains(name, "ClassicLink") {
 		// It is gone everywhere. Clients know this message, as some regions never had it.
 		return nil, apierr.New("UnsupportedOperation", "The functionality you requested is not available in this region.")
 	}
 	if service.Knows(name) {
-		return nil, apierr.New("UnsupportedOperation", "The operation %s is not supported.", name)
+		return nil, apierr.New("UnsupportedOperation", "%s", strings.TrimSpace("The operation "+name+" is not supported. "+service.Instead))
 	}
 	return nil, apierr.New("InvalidAction", "The action %s is not valid for this web service.", apierr.Clip(name))
 }
@@ -326,6 +333,28 @@ func Awaits[C any](r *Registry[C], name string, arrived func(C, string) bool) {
 func (a *Action[C]) Arrived(c C, made string) bool {
 	return a.awaits == nil || made == "" || a.awaits(c, made)
 }
+
+// Poll says whether a request that waits for something to arrive should run now.
+type Poll struct {
+	Ready bool
+	// Wait is how long the request may wait in all.
+	Wait time.Duration
+}
+
+// Polls makes a registered action that mutates a long poll. The server calls look again and again on its own copy of the
+// state, and runs the handler only when look reports that there is work. If the handler then writes nothing, because another
+// request was faster, the wait goes on. At its end, the response is empty.
+//
+//go:noinline
+func Polls[C any, In Input](r *Registry[C], name string, look func(C, In) (Poll, error)) {
+	r.must(name).poll = func(c C, in Input) (Poll, error) { return look(c, in.(In)) }
+}
+
+// IsPoll reports whether Polls was called for the action.
+func (a *Action[C]) IsPoll() bool { return a.poll != nil }
+
+// Poll calls the function that was given to Polls.
+func (a *Action[C]) Poll(c C, in Input) (Poll, error) { return a.poll(c, in) }
 
 // Prepare runs what the action does ahead of the transaction.
 func (a *Action[C]) Prepare(ctx context.Context, in Input) (any, error) {

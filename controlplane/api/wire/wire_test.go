@@ -175,7 +175,8 @@ func TestCoverage(t *testing.T) {
 	ec2, sts := len(EC2.Operations), len(STS.Operations)
 	for _, row := range []string{
 		"| RebootInstances | implemented |", "| CreateKeyPair | partial: ppk |", "| CreateVpnConnection | unsupported |", "| GetCallerIdentity | implemented |",
-		fmt.Sprintf("| ec2 | 1 | 1 | %d | %d |", ec2-2, ec2), fmt.Sprintf("| sts | 1 | 0 | %d | %d |", sts-1, sts),
+		fmt.Sprintf("| ec2 | 1 | 1 | %d | %d | %d |", len(EC2.Empty), ec2-2-len(EC2.Empty), ec2), "| DescribeIpams | always empty |",
+		fmt.Sprintf("| sts | 1 | 0 | 0 | %d | %d |", sts-1, sts),
 	} {
 		if strings.Count(page, row+"\n") != 1 {
 			t.Errorf("not one row %q", row)

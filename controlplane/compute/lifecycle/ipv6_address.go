@@ -118,8 +118,8 @@ func checkIPv6Prefix(r store.Reader, s *model.Subnet, eni *model.Interface, p ne
 func reservedIPv6(s *model.Subnet) []netip.Addr {
 	first := s.IPv6.CIDR.Addr()
 	last := first.As16()
-	for i := model.IPv6SubnetBits / 8; i < len(last); i++ {
-		last[i] = 0xff
+	for bit := max(s.IPv6.CIDR.Bits(), 0); bit < 128; bit++ {
+		last[bit/8] |= 0x80 >> (bit % 8)
 	}
 	return []netip.Addr{first, first.Next(), first.Next().Next(), first.Next().Next().Next(), netip.AddrFrom16(last)}
 }

@@ -15,6 +15,7 @@ import (
 	"github.com/micacloud/mica/controlplane/compute/balancing"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/base/ptr"
 	"github.com/micacloud/mica/internal/net/zone"
 	"github.com/micacloud/mica/proto/agentpb"
 )
@@ -43,7 +44,15 @@ func Resolve(r store.Reader, row *model.RecordSet) *zone.Set {
 	if row.Location.Country == model.AnyCountry {
 		set.Policy = agentpb.RecordSet_DEFAULT_LOCATION
 	}
-	switch row.Alias.Zone {
+
+	alias := row.Alias
+	if row.IsOutsideAlias() {
+		if b := AliasedBalancer(r, alias); b != nil && b.Account == ptr.Val(store.HostedZones.Get(r, row.Zone)).Account {
+			alias.Zone = model.BalancerHostedZone
+		}
+	}
+
+	switch alias.Zone {
 	case "":
 		for _, value := range row.Values {
 			if data, err := zone.Pack(row.Type, value); err == nil { // the API has checked the value
@@ -52,7 +61,7 @@ func Resolve(r store.Reader, row *model.RecordSet) *zone.Set {
 		}
 	case model.BalancerHostedZone:
 		set.Ttl = addressTTL
-		b := Balancer(r, row.Alias.Target())
+		b := AliasedBalancer(r, alias)
 		if b != nil {
 			z := store.HostedZones.Get(r, row.Zone)
 			set.Data = addressData(balancerAddresses(r, b, z != nil && z.Private), uint16(set.Type))
@@ -66,6 +75,12 @@ func Resolve(r store.Reader, row *model.RecordSet) *zone.Set {
 		set.OutsideAlias = row.Alias.Target()
 	}
 	return set
+}
+
+// AliasedBalancer returns the load balancer that an alias names, or nil. It ignores the alias's zone ID, because tools such as
+// external-dns take that from AWS's published table instead of asking for it.
+func AliasedBalancer(r store.Reader, alias model.RecordAlias) *model.LoadBalancer {
+	return Balancer(r, strings.TrimPrefix(alias.Name, "dualstack."))
 }
 
 // Balancer returns the load balancer with a DNS name in any of the cloud's domains, or nil. The name is in lower case, and

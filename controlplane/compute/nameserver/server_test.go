@@ -71,6 +71,7 @@ func cloud(t testing.TB) (*store.Memory, *nameserver.Server) {
 		ns.Set("shop.example.test.", "CNAME", "vendor.test."), ns.Set("team.example.test.", "CNAME", "given.example.test."),
 		ns.Set("few.example.test.", "A", many[:20]...),
 		alias("example.test.", "A", "Z1", "www.example.test.", false), alias("broken.example.test.", "A", "Z1", "none.example.test.", false),
+		alias("k8s.example.test.", "A", "Z26RNL4JYFTOTI", balancerName+"amazonaws.com.", false),
 		alias("lb.example.test.", "A", model.BalancerHostedZone, "dualstack."+balancerName+"amazonaws.com.", false),
 		alias("lb.example.test.", "AAAA", model.BalancerHostedZone, balancerName+"cloud.test.", false))
 	later := began.Add(time.Hour)
@@ -120,6 +121,7 @@ var answers = []struct{ question, want string }{
 	{"sub.example.test DS", "NOERROR aa DS 1 13 1 0123456789012345678901234567890123456789"},
 	{"example.test A", "NOERROR aa A 10.0.0.1, A 10.0.0.2"},
 	{"broken.example.test A", "NOERROR aa; SOA example.test. 300"},
+	{"k8s.example.test A", "NOERROR aa A 198.19.0.9"},
 	{"lb.example.test A", "NOERROR aa A 198.19.0.9"},
 	{"lb.example.test AAAA", "NOERROR aa AAAA 2001:db8::9"},
 	{"app.example.test A", "NOERROR aa A 198.19.0.9, CNAME " + balancerName + "cloud.test."},

@@ -1,6 +1,7 @@
 package eventbus
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"iter"
@@ -99,10 +100,25 @@ func (p *dispatch) forgetEnded() {
 
 // deliver tries a delivery once, and stores the outcome.
 func (b *Bus) deliver(ctx context.Context, v store.View, d *model.Delivery) {
-	failed := b.try(ctx, v, d)
+	message, failed := forQueue(v, d)
+	switch {
+	case failed != nil:
+		failed = final(failed)
+	case message != nil:
+		failed = message.authorize(v, d.Account)
+	default:
+		failed = b.try(ctx, v, d)
+	}
+
 	err := ctx.Err()
 	if err == nil {
-		err = b.DB.Update(ctx, store.Meta{Action: "DeliverEvents"}, func(tx *store.Tx) error { return b.settle(tx, d, failed) })
+		err = b.DB.Update(ctx, store.Meta{Action: "DeliverEvents"}, func(tx *store.Tx) (err error) {
+			outcome := failed
+			if message != nil && failed == nil && store.Deliveries.Get(tx, d.ID) != nil {
+				outcome, err = message.add(tx)
+			}
+			return cmp.Or(err, b.settle(tx, d, outcome))
+		})
 	}
 
 	b.dispatch.mu.Lock()

@@ -17,6 +17,7 @@ import (
 	"sync"
 	"time"
 
+	"github.com/micacloud/mica/controlplane/monitor/queue"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/internal/aws/arn"
 	"github.com/micacloud/mica/internal/net/internet"
@@ -84,7 +85,13 @@ func (t *Targets) Check(account, target string) error {
 		}
 		return nil
 	}
-	return CheckWebhook(target)
+	if queue.IsARN(target) {
+		return nil // its policy decides at each delivery
+	}
+	if err := CheckWebhook(target); err != nil {
+		return errors.New("the target must be an SNS topic, an SQS queue, a URL (https://HOST/PATH), " + commandARN + "NAME or " + fileARN + "NAME")
+	}
+	return nil
 }
 
 // CheckWebhook reports why a text is neither a webhook's URL nor its ARN.

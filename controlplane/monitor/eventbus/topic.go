@@ -10,6 +10,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/micacloud/mica/controlplane/monitor/queue"
 	"github.com/micacloud/mica/controlplane/services/iam/policy"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
@@ -35,27 +36,26 @@ type Message struct {
 // Sender is a service, such as cloudwatch, and the ARN of the resource for which it publishes.
 type Sender struct{ Service, Source string }
 
-// isDenied reports whether a topic's policy has a Deny for a service. Within an account, services need no Allow.
-func (s Sender) isDenied(t *model.Topic) bool {
-	document := t.Attributes["Policy"]
+// decide returns what a resource's policy says about an action of the service.
+func (s Sender) decide(document, action, resource string) policy.Effect {
 	if s.Service == "" || document == "" {
-		return false
+		return policy.ImplicitDeny
 	}
-	parsed, err := topicPolicies.Get(func() (*policy.Policy, error) { return policy.Parse(policy.Resource, document) }, document)
-	if err != nil { // earlier releases stored any JSON
-		return false
+	parsed, err := resourcePolicies.Get(func() (*policy.Policy, error) { return policy.Parse(policy.Resource, document) }, document)
+	if err != nil { // earlier releases stored any JSON for topics
+		return policy.ImplicitDeny
 	}
 
 	service := s.Service + ".amazonaws.com"
 	source, _ := arn.Parse(s.Source)
 	request := &policy.Request{
-		Principal: policy.Principal{Kind: policy.Service, Name: service}, Action: "sns:Publish", Resource: t.ID,
+		Principal: policy.Principal{Kind: policy.Service, Name: service}, Action: action, Resource: resource,
 		Context: policy.ServiceContext(service, source.Account, s.Source),
 	}
-	return policy.Decide(request, &policy.Policies{Resource: &policy.Attached{Policy: parsed}}).Effect == policy.ExplicitDeny
+	return policy.Decide(request, &policy.Policies{Resource: &policy.Attached{Policy: parsed}}).Effect
 }
 
-var topicPolicies = bounded.Memo[*policy.Policy]{Size: 64}
+var resourcePolicies = bounded.Memo[*policy.Policy]{Size: 64}
 
 // Attribute is something that the publisher says about a message.
 type Attribute struct{ Type, Value string }
@@ -100,8 +100,8 @@ func parseTopic(text string) (arn.ARN, bool) {
 func Publish(tx *store.Tx, owner model.Owned, m Message, texts map[string]string) (id string, err error) {
 	if t := store.Topics.Get(tx, m.TopicARN); t == nil || t.Owned != owner {
 		return "", ErrNoTopic
-	} else if m.From.isDenied(t) {
-		return "", ErrDenied
+	} else if m.From.decide(t.Attributes["Policy"], "sns:Publish", t.ID) == policy.ExplicitDeny {
+		return "", ErrDenied // within an account, services need no Allow
 	}
 	if hasBacklog(tx, owner.Account) {
 		return "", ErrBacklog
@@ -119,11 +119,14 @@ func Publish(tx *store.Tx, owner model.Owned, m Message, texts map[string]string
 	return m.MessageID, err
 }
 
-// Notify publishes a value as JSON. It is for what a service reports by itself, which a missing topic or a backlog must not stop.
-func Notify(tx *store.Tx, owner model.Owned, from Sender, topic, subject string, value any) error {
+// Notify sends a value as JSON to a topic or a queue. It is for what a service reports by itself, which a missing topic or a
+// backlog must not stop.
+func Notify(tx *store.Tx, owner model.Owned, from Sender, to, subject string, value any) error {
 	text, err := json.Marshal(value)
-	if err == nil {
-		_, err = Publish(tx, owner, Message{TopicARN: topic, Subject: subject, Message: string(text), From: from}, nil)
+	if err == nil && queue.IsARN(to) {
+		err = Post(tx, owner, to, text)
+	} else if err == nil {
+		_, err = Publish(tx, owner, Message{TopicARN: to, Subject: subject, Message: string(text), From: from}, nil)
 	}
 	if errors.Is(err, ErrNoTopic) || errors.Is(err, ErrBacklog) {
 		return nil
@@ -148,7 +151,7 @@ func enqueue(tx *store.Tx, s *model.Subscription, m Message) error {
 	return store.Deliveries.Put(tx, &model.Delivery{ID: store.Key(m.MessageID, s.ID), Owned: s.Owned, Rule: s.ID, Target: s.Protocol, Event: string(text), Made: tx.Now(), Next: tx.Now()})
 }
 
-// Post has a webhook get a JSON document. An error means that nothing was written.
+// Post has a webhook or a queue get a JSON document. An error means that nothing was written.
 func Post(tx *store.Tx, owner model.Owned, webhook string, document []byte) error {
 	if hasBacklog(tx, owner.Account) {
 		return ErrBacklog

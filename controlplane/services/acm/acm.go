@@ -166,7 +166,9 @@ func get(c *action.Call, in *acm.GetCertificateRequest) (*acm.GetCertificateResp
 	if req := store.CertificateRequests.Get(c, x.ID); req != nil && x.Leaf == "" {
 		return nil, inProgress(c, req)
 	}
-	return &acm.GetCertificateResponse{Certificate: &x.Leaf, CertificateChain: ptr.NonZero(x.Chain)}, nil
+
+	// A certificate without a chain is its own. Ansible fails if the member is absent.
+	return &acm.GetCertificateResponse{Certificate: &x.Leaf, CertificateChain: new(cmp.Or(x.Chain, x.Leaf))}, nil
 }
 
 func list(c *action.Call, in *acm.ListCertificatesRequest) (*acm.ListCertificatesResponse, error) {

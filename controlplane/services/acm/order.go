@@ -51,7 +51,9 @@ func (s *issuer) order(ctx context.Context, db store.DB, req *model.CertificateR
 	if err != nil {
 		return nil, err
 	}
-	order, err := client.AuthorizeOrder(ctx, acme.DomainIDs(req.Names...))
+
+	names := withoutCovered(req.Names)
+	order, err := client.AuthorizeOrder(ctx, acme.DomainIDs(names...))
 	if err != nil {
 		return nil, err
 	}
@@ -65,9 +67,9 @@ func (s *issuer) order(ctx context.Context, db store.DB, req *model.CertificateR
 	if err != nil {
 		return nil, err
 	}
-	template := &x509.CertificateRequest{DNSNames: req.Names}
-	if len(req.Names[0]) <= 64 { // the limit of RFC 5280
-		template.Subject.CommonName = req.Names[0]
+	template := &x509.CertificateRequest{DNSNames: names}
+	if len(names[0]) <= 64 { // the limit of RFC 5280
+		template.Subject.CommonName = names[0]
 	}
 	csr, err := x509.CreateCertificateRequest(rand.Reader, template, key)
 	if err != nil {
@@ -77,7 +79,15 @@ func (s *issuer) order(ctx context.Context, db store.DB, req *model.CertificateR
 	if err != nil {
 		return nil, err
 	}
-	return encodeIssued(chain, key, req.Names)
+	return encodeIssued(chain, key, names)
+}
+
+// withoutCovered drops the names that a wildcard among them covers. Let's Encrypt refuses an order that has both.
+func withoutCovered(names []string) []string {
+	return slices.DeleteFunc(slices.Clone(names), func(name string) bool {
+		label, parent, _ := strings.Cut(name, ".")
+		return label != "*" && slices.Contains(names, "*."+parent)
+	})
 }
 
 // login returns a client for an account's registration with the CA, and registers if necessary.

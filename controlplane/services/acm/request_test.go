@@ -169,9 +169,10 @@ func TestIssuedByPebble(t *testing.T) {
 
 	// The CA asks name servers that do not have the zone yet.
 	listener.Store(store.NewMemory())
-	c.request("example.test", `,"SubjectAlternativeNames":["*.example.test","app.sub.example.test"]`)
+	c.request("example.test", `,"SubjectAlternativeNames":["*.example.test","app.sub.example.test","www.example.test"]`)
 	c.addRecord("Z", "0")
 	c.addRecord("Z", "2")
+	c.addRecord("Z", "3")
 	c.work(0)
 	c.Do(describe).Want("Certificate.Status", "PENDING_VALIDATION").Want("Certificate.FailureReason", "DOMAIN_VALIDATION_DENIED")
 	c.Refused("RequestInProgressException: delegated", getIssued)
@@ -179,6 +180,9 @@ func TestIssuedByPebble(t *testing.T) {
 	listener.Store(c.DB)
 	c.work(5 * time.Minute)
 	first := verified()
+	if slices.Contains(first.DNSNames, "www.example.test") { // Pebble accepts such an order, but Let's Encrypt does not
+		t.Errorf("the order had a name that its wildcard covers: %v", first.DNSNames)
+	}
 	c.Do(describe).Want("Certificate.Status", "ISSUED").Want("Certificate.FailureReason", "").Want("Certificate.KeyAlgorithm", "RSA_2048")
 	life := first.NotAfter.Sub(first.NotBefore)
 	if c.work(life / 2); !verified().Equal(first) {

@@ -30,6 +30,7 @@ type Guard struct {
 var releasing = []string{
 	"Cancel", "Deactivate", "Delete", "Deregister", "Detach", "Disable", "Disassociate", "Reject", "Release", "Remove", "Retire",
 	"Revoke", "ScheduleKeyDeletion", "Stop", "Suspend", "Terminate", "Unassign", "Unlock", "Unsubscribe", "Untag",
+	"ChangeMessageVisibility", "PurgeQueue", "ReceiveMessage", // they are the way to empty a queue
 	"RequestServiceQuotaIncrease", // it is the way out of a full quota
 }
 

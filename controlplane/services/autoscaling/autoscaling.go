@@ -49,7 +49,7 @@ func (a *API) register(r *kit.Registry) {
 	registerTags(r)
 	registerSettings(r)
 	a.registerTargets(r)
-	registerHooks(r)
+	a.registerHooks(r)
 	a.registerPolicies(r)
 	registerSchedules(r)
 	registerNotifications(r)

@@ -43,7 +43,7 @@ func groupNamed(c *action.Call, name string) (*model.ScalingGroup, error) {
 	if g := store.ScalingGroupsByName.First(c, store.Key(c.Account, c.Region, name)); g != nil {
 		return g, nil
 	}
-	return nil, invalid("AutoScalingGroup name not found - null, %s", apierr.Clip(name))
+	return nil, invalid("AutoScalingGroup name not found - AutoScalingGroup %s not found", apierr.Clip(name))
 }
 
 // changing returns a copy of the caller's group of a name, to be changed and put.
@@ -104,7 +104,7 @@ func (a *API) createGroup(c *action.Call, in *autoscaling.CreateAutoScalingGroup
 		return nil, err
 	}
 	for _, h := range in.LifecycleHookSpecificationList {
-		if err := setHook(g, h); err != nil {
+		if err := a.setHook(c, g, h); err != nil {
 			return nil, err
 		}
 	}
@@ -364,6 +364,7 @@ func toGroup(r store.Reader, g *model.ScalingGroup, withInstances bool) *autosca
 		HealthCheckType: &g.HealthCheck, HealthCheckGracePeriod: &g.Grace, PlacementGroup: ptr.NonZero(g.PlacementGroup), TerminationPolicies: g.TerminationPolicy,
 		NewInstancesProtectedFromScaleIn: &g.Protect, CapacityRebalance: &g.CapacityRebalance, Context: ptr.NonZero(g.Context),
 		Instances:            []*autoscaling.Instance{},
+		TrafficSources:       []*autoscaling.TrafficSourceIdentifier{},
 		AvailabilityZoneIds:  kit.Map(g.Zones, model.ZoneID),
 		ServiceLinkedRoleARN: new(cmp.Or(g.Role, defaultRole(g))),
 	}

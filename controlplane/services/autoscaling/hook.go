@@ -9,6 +9,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/api/wire/gen/autoscaling"
 	"github.com/micacloud/mica/controlplane/monitor/eventbus"
+	"github.com/micacloud/mica/controlplane/monitor/queue"
 	"github.com/micacloud/mica/controlplane/services/autoscaling/rules"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
@@ -28,8 +29,8 @@ var (
 	results     = map[bool]string{true: proceed, false: abandon}
 )
 
-func registerHooks(r *registry) {
-	wire.Handle(r, writes("PutLifecycleHook", groupResource), putHook)
+func (a *API) registerHooks(r *registry) {
+	wire.Handle(r, writes("PutLifecycleHook", groupResource), a.putHook)
 	wire.Handle(r, writes("DeleteLifecycleHook", groupResource), deleteHook)
 	wire.Handle(r, reads("DescribeLifecycleHooks", groupResource), describeHooks)
 	wire.Handle(r, writes("CompleteLifecycleAction", groupResource), completeAction)
@@ -52,7 +53,7 @@ func hookNamed(g *model.ScalingGroup, name string) model.LifecycleHook {
 // longest is for how many seconds heartbeats can hold an instance.
 func longest(h model.LifecycleHook) int64 { return min(100*h.Timeout, 48*3600) }
 
-func setHook(g *model.ScalingGroup, in *autoscaling.LifecycleHookSpecification) error {
+func (a *API) setHook(c *action.Call, g *model.ScalingGroup, in *autoscaling.LifecycleHookSpecification) error {
 	was := hookNamed(g, *in.LifecycleHookName)
 	transition, result := ptr.Or(in.LifecycleTransition, transitions[was.Launching]), ptr.Or(in.DefaultResult, results[was.Continue])
 	h := model.LifecycleHook{
@@ -63,14 +64,33 @@ func setHook(g *model.ScalingGroup, in *autoscaling.LifecycleHookSpecification) 
 	switch {
 	case was.Name == "" && in.LifecycleTransition == nil:
 		return invalid("LifecycleTransition is required for a new lifecycle hook.")
-	case h.Topic != "" && !eventbus.IsTopicOf(g.Owned, h.Topic), len(h.Role) > 2048:
-		return invalid("The notification target must be an SNS topic in this account and region.")
+	case h.Topic != "" && !eventbus.IsTopicOf(g.Owned, h.Topic) && !queue.IsARN(h.Topic), len(h.Role) > 2048:
+		return invalid("The notification target must be an SNS topic or an SQS queue in this account and region.")
 	case h.Timeout < 30 || h.Timeout > 7200 || len(h.Metadata) > 4000:
 		return invalid("The heartbeat timeout must be between 30 and 7200 seconds, and the metadata must not exceed 4000 bytes.")
 	case len(g.Hooks) > maxHooks:
 		return apierr.New("LimitExceeded", "A group may have at most %d lifecycle hooks.", maxHooks)
 	}
-	return cmp.Or(checkName(h.Name), allOf([]string{launching, terminating}, transition), allOf([]string{proceed, abandon}, result))
+
+	err := cmp.Or(checkName(h.Name), allOf([]string{launching, terminating}, transition), allOf([]string{proceed, abandon}, result))
+	if err != nil || !queue.IsARN(h.Topic) {
+		return err
+	}
+	return a.testQueue(c, g, h)
+}
+
+// testQueue checks that the caller or the hook's role may send to the hook's queue, and sends the test notification.
+func (a *API) testQueue(c *action.Call, g *model.ScalingGroup, h model.LifecycleHook) error {
+	// Terraform retries at this message, while it is still attaching the role's policy.
+	const failed = "Unable to publish test message to notification target "
+
+	if q := store.Queues.Get(c, h.Topic); q == nil || q.Owned != g.Owned {
+		return invalid(failed+"%s. The queue does not exist in this account and region.", h.Topic)
+	}
+	if a.RequireOfEither(c, principal, h.Role, groupARN(g), wire.Resource{ARN: h.Topic, Action: "sqs:SendMessage"}) != nil {
+		return invalid(failed+"%s. Pass a role that trusts %s and is allowed sqs:SendMessage on the queue.", h.Topic, principal)
+	}
+	return publish(c.Tx, g, h.Topic, "test notification", map[string]string{"Event": testNotification})
 }
 
 // checkName checks that of a hook, a policy or a scheduled action.
@@ -81,9 +101,9 @@ func checkName(name string) error {
 	return nil
 }
 
-func putHook(c *action.Call, in *autoscaling.PutLifecycleHookType) (*autoscaling.PutLifecycleHookAnswer, error) {
+func (a *API) putHook(c *action.Call, in *autoscaling.PutLifecycleHookType) (*autoscaling.PutLifecycleHookAnswer, error) {
 	return nil, edit(c, in.AutoScalingGroupName, func(g *model.ScalingGroup) error {
-		return setHook(g, &autoscaling.LifecycleHookSpecification{
+		return a.setHook(c, g, &autoscaling.LifecycleHookSpecification{
 			LifecycleHookName: in.LifecycleHookName, LifecycleTransition: in.LifecycleTransition, NotificationMetadata: in.NotificationMetadata,
 			HeartbeatTimeout: in.HeartbeatTimeout, DefaultResult: in.DefaultResult, NotificationTargetARN: in.NotificationTargetARN, RoleARN: in.RoleARN,
 		})

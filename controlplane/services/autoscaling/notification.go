@@ -91,7 +91,7 @@ func notify(tx *store.Tx, g *model.ScalingGroup, kind string, a *model.ScalingAc
 	return err
 }
 
-// publish sends a topic a message about a group.
+// publish sends a topic or a queue a message about a group.
 func publish(tx *store.Tx, g *model.ScalingGroup, topic, what string, message map[string]string) error {
 	message["Service"], message["AccountId"], message["Time"] = "AWS Auto Scaling", g.Account, stamp(tx.Now())
 	message["AutoScalingGroupName"], message["AutoScalingGroupARN"] = g.Name, groupARN(g)

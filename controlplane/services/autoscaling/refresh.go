@@ -158,7 +158,8 @@ func editRefresh(c *action.Call, group *string, change func(*model.ScalingGroup,
 	var r model.Refresh
 	return &r.ID, edit(c, group, func(g *model.ScalingGroup) error {
 		if r = ptr.Val(g.Refreshing()); r.ID == "" {
-			return apierr.New("ActiveInstanceRefreshNotFound", "No in progress or pending Instance Refresh found for Auto Scaling group %s", g.Name)
+			return apierr.New("ActiveInstanceRefreshNotFound",
+				"No in progress, baking, pending, or cancelling Instance Refresh found for Auto Scaling group %s", g.Name)
 		}
 		if err := change(g, &r); err != nil {
 			return err

@@ -198,6 +198,9 @@ func (s Subject) missingParameter(t *testing.T) {
 			if a.Name == "TerminateInstances" {
 				want, top = "InvalidParameterCombination", "instances" // EC2's own
 			}
+			if a.Service == "sqs" && strings.HasSuffix(top, "BatchRequestEntry") {
+				want, top = "AWS.SimpleQueueService.EmptyBatchRequest", "entry"
+			}
 			if got := b.ask(a, b.signer(a), q); got.code != want || !strings.Contains(strings.ToLower(got.text), strings.ToLower(top)) {
 				t.Errorf("%s without %s: %d %s", a.Name, top, got.status, got.code)
 			}

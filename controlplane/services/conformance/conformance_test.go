@@ -155,6 +155,10 @@ func TestLaws(t *testing.T) {
 			"ce":             {{"UpdateCostAllocationTagsStatus", `{"CostAllocationTagsStatus": [{"TagKey": "team", "Status": "Inactive"}]}`}},
 			"secretsmanager": {{"CreateSecret", `{"Name": "db", "SecretString": "first", "Tags": [{"Key": "team", "Value": "a"}]}`}},
 			"tagging":        {{"TagResources", `{"ResourceARNList": ["` + caretaker + `"], "Tags": {"course": "a"}}`}},
+			"sqs": {
+				{"CreateQueue", "QueueName=jobs&Tag.1.Key=team&Tag.1.Value=a"},
+				{"SendMessage", "QueueUrl=jobs&MessageBody=hello"},
+			},
 			"sns": {
 				{"CreateTopic", "Name=pages&Tags.member.1.Key=team&Tags.member.1.Value=a"},
 				{"Subscribe", "TopicArn={sns.TopicArn}&Protocol=https&Endpoint=https://events.example/in"},
@@ -267,6 +271,9 @@ func plausible(v store.View) map[string]string {
 	}
 	for x := range store.Experiments.List(v) {
 		out["fis.experimentId"] = x.ID
+	}
+	for x := range store.Queues.List(v) {
+		out["sqs.QueueUrl"], out["sqs.QueueName"] = "/"+x.Account+"/"+x.Name, x.Name
 	}
 	for x := range store.Topics.List(v) {
 		out["sns.TopicArn"], out["sns.ResourceArn"] = x.ID, x.ID

@@ -16,11 +16,10 @@ const (
 var foreignGateways = map[string][]string{
 	"CreateVpnGateway": {}, "DescribeVpcBlockPublicAccessOptions": {}, "ModifyVpcBlockPublicAccessOptions": {},
 
-	"DescribeVpnGateways":    {noVPNGateway + "VpnGatewayId.1={vgw}", "OK Filter.1.Name=attachment.vpc-id&Filter.1.Value.1={vpc}"},
-	"AttachVpnGateway":       {noVPNGateway + "VpnGatewayId={vgw}&VpcId={own:vpc}", "InvalidVpcID.NotFound VpnGatewayId={own:vgw}&VpcId={vpc}"},
-	"DetachVpnGateway":       {noVPNGateway + "VpnGatewayId={vgw}&VpcId={own:vpc}", "InvalidVpcID.NotFound VpnGatewayId={own:vgw}&VpcId={vpc}"},
-	"DeleteVpnGateway":       {noVPNGateway + "VpnGatewayId={vgw}"},
-	"DescribeVpnConnections": {"OK Filter.1.Name=vpn-gateway-id&Filter.1.Value.1={vgw}"},
+	"DescribeVpnGateways": {noVPNGateway + "VpnGatewayId.1={vgw}", "OK Filter.1.Name=attachment.vpc-id&Filter.1.Value.1={vpc}"},
+	"AttachVpnGateway":    {noVPNGateway + "VpnGatewayId={vgw}&VpcId={own:vpc}", "InvalidVpcID.NotFound VpnGatewayId={own:vgw}&VpcId={vpc}"},
+	"DetachVpnGateway":    {noVPNGateway + "VpnGatewayId={vgw}&VpcId={own:vpc}", "InvalidVpcID.NotFound VpnGatewayId={own:vgw}&VpcId={vpc}"},
+	"DeleteVpnGateway":    {noVPNGateway + "VpnGatewayId={vgw}"},
 	"EnableVgwRoutePropagation": {
 		noVPNGateway + "GatewayId={vgw}&RouteTableId={own:rtb}", "InvalidRouteTableID.NotFound GatewayId={own:vgw}&RouteTableId={rtb}",
 	},

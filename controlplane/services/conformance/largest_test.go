@@ -99,6 +99,9 @@ func bulk(request reflect.Type) string {
 
 // few are actions whose lists can only be short, and why.
 var few = map[string]string{
+	"AddPermission": "one policy", "UntagQueue": fiftyTags, "ReceiveMessage": "ten messages", "SendMessageBatch": "ten messages",
+	"DeleteMessageBatch": "ten messages", "ChangeMessageVisibilityBatch": "ten messages",
+
 	"AssignIpv6Addresses":                         "an interface has at most 50 addresses and prefixes",
 	"UnassignIpv6Addresses":                       "an interface has at most 50 addresses and prefixes",
 	"ModifyInstanceCpuOptions":                    "the number of cores of one instance",

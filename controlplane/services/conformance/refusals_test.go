@@ -49,10 +49,14 @@ func TestViolationsHaveTheServicesCode(t *testing.T) {
 		"s3":                   {"ListBuckets", `{"max-buckets": 0}`, "InvalidArgument"},
 		"s3control":            {"ListTagsForResource", `{"resourceArn": "` + long + `"}`, "InvalidRequest"},
 		"sns":                  {"ListTagsForResource", "ResourceArn=" + long, "InvalidParameter"},
+		"sqs":                  {"ListQueues", "MaxResults=many", "InvalidParameterValue"},
 		"ssm":                  {"DescribeParameters", `{"MaxResults": 51}`, "ValidationException"},
 		"sts":                  {"GetSessionToken", "DurationSeconds=1", "ValidationError"},
 	}
 	for service := range s.Registry.Services() {
+		if service.Name == "elb" { // it has only empty lists
+			continue
+		}
 		c := cases[service.Name]
 		a, err := s.Registry.Find(service, c.action)
 		if err != nil {
@@ -65,7 +69,7 @@ func TestViolationsHaveTheServicesCode(t *testing.T) {
 		// TestLaws holds every action to the codes that says returns.
 		unknown, missing := c.code, c.code
 		switch service.Name {
-		case "ec2":
+		case "ec2", "sqs":
 			unknown, missing = "UnknownParameter", "MissingParameter"
 		case "cloudwatch":
 			missing = "MissingParameter"
@@ -125,8 +129,7 @@ func TestAbsentServices(t *testing.T) {
 	}{
 		{"cloudfront", "DELETE", "/2020-05-31/distribution/E", "", nil, "text/xml", wrapped},
 		{"rds", "POST", "/", "Action=DescribeDBInstances", form, "text/xml", wrapped},
-		{"elasticloadbalancing", "POST", "/", "Action=DescribeLoadBalancers&Version=2012-06-01", form, "text/xml", "Classic"},
-		{"sqs", "POST", "/", "{}", []string{"X-Amz-Target", "AmazonSQS.ListQueues", "Content-Type", "application/x-amz-json-1.0"},
+		{"dynamodb", "POST", "/", "{}", []string{"X-Amz-Target", "DynamoDB_20120810.ListTables", "Content-Type", "application/x-amz-json-1.0"},
 			"application/x-amz-json-1.0", `"__type":"UnsupportedOperationException"`},
 		{"lambda", "PATCH", "/functions/f", "{}", nil, "application/json", `"__type":"UnsupportedOperationException"`},
 		{"gamelift", "POST", "/service/G/operation/List", "", []string{"Smithy-Protocol", "rpc-v2-cbor"}, "application/cbor", "__type"},
@@ -149,6 +152,20 @@ func TestSTSAnswersInJSON(t *testing.T) {
 		w := b.sendRaw("sts", "GET", "/?Action="+action, "", "Accept", "application/json")
 		if !strings.HasPrefix(w.Body.String(), want) || w.Header().Get("Content-Type") != "application/json" {
 			t.Errorf("%s: %v %s", action, w.Header(), w.Body)
+		}
+	}
+}
+
+func TestContentTypes(t *testing.T) {
+	_, b := plainBench(t)
+	for _, c := range []struct{ signs, target, want string }{
+		{"ec2", "/?Action=DescribeVpcs", "text/xml;charset=UTF-8"},
+		{"sts", "/?Action=GetCallerIdentity", "text/xml"},
+		{"iam", "/?Action=GetUser&UserName=nobody", "text/xml"},
+		{"route53", "/2013-04-01/hostedzone", "text/xml"},
+	} {
+		if got := b.sendRaw(c.signs, "GET", c.target, "").Header().Get("Content-Type"); got != c.want {
+			t.Errorf("%s: %s, want %s", c.signs, got, c.want)
 		}
 	}
 }

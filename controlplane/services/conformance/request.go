@@ -229,7 +229,7 @@ func (b *bench) ask(a *wire.Action[*action.Call], as *auth.Signer, q request) an
 	if got.status/100 == 2 && a.Of.Name == protocol.S3 && route(a).AnswerRoot == "" { // the body is empty or a policy
 		return got
 	}
-	if strings.HasPrefix(w.Header().Get("Content-Type"), "application/") {
+	if !strings.Contains(w.Header().Get("Content-Type"), "/xml") {
 		var doc struct {
 			Type string `json:"__type"`
 		}

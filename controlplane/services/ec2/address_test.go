@@ -34,7 +34,7 @@ func TestAllocateAddress(t *testing.T) {
 		"InvalidAddress.NotFound 100.127.0.255":   {"Address", "100.127.0.255"},
 		"InvalidAddress.NotFound 8.8.8.8":         {"Address", "8.8.8.8"},
 		"InvalidParameterValue address":           {"Address", "one"},
-		"InvalidParameterValue domain":            {"Domain", "standard"},
+		"InvalidParameterValue Domain":            {"Domain", "classic"},
 		"InvalidParameterValue networkBorder":     {"NetworkBorderGroup", "us-east-1"},
 		"InvalidPublicIpv4PoolID.NotFound pool":   {"PublicIpv4Pool", "ipv4pool-ec2-1"},
 		"Unsupported customer-owned":              {"CustomerOwnedIpv4Pool", "x"},

@@ -282,7 +282,10 @@ func toCapacityReservation(r *model.CapacityReservation) *gen.CapacityReservatio
 		AvailabilityZone: &r.Zone, AvailabilityZoneId: new(model.ZoneID(r.Zone)), InstanceType: &r.InstanceType, InstancePlatform: &r.Platform, Tenancy: &r.Tenancy,
 		TotalInstanceCount: new(int64(r.Total)), AvailableInstanceCount: new(int64(r.Available())), EbsOptimized: &r.EBSOptimized, EphemeralStorage: &r.Ephemeral,
 		State: &r.State, StartDate: &r.Created, CreateDate: &r.Created, EndDateType: new(endType(r)), InstanceMatchCriteria: &r.Match, Tags: resource.TagsOrEmpty(r.Tags),
-		ReservationType: new("default"),
+		ReservationType: new("default"), CapacityAllocations: []*gen.CapacityAllocation{},
+	}
+	if used := int64(r.Total - r.Available()); used > 0 && r.State == model.ReservationActive {
+		out.CapacityAllocations = append(out.CapacityAllocations, &gen.CapacityAllocation{AllocationType: new("used"), Count: &used})
 	}
 	out.EndDate = resource.NonZeroTime(endOf(r))
 	return out

@@ -67,3 +67,15 @@ func rootMapping(all []*gen.BlockDeviceMapping, root string, others []string) *g
 	}
 	return exact
 }
+
+// withoutRepeatedRoot keeps only the first mapping of each name for a root device. EC2 accepts such a repetition, and
+// Jenkins' plugin sends one in every launch. Call it before the request is authorized.
+func withoutRepeatedRoot(all []*gen.BlockDeviceMapping) []*gen.BlockDeviceMapping {
+	seen := map[string]bool{}
+	return slices.DeleteFunc(all, func(m *gen.BlockDeviceMapping) bool {
+		name := ptr.Val(ptr.Val(m).DeviceName)
+		repeated := seen[name] && namesRoot(name, "/dev/xvda")
+		seen[name] = true
+		return repeated
+	})
+}

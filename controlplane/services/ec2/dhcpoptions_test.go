@@ -30,7 +30,7 @@ func TestDHCPOptionsLife(t *testing.T) {
 	got := list(made.DhcpConfigurations, func(o *gen.DhcpConfiguration) string {
 		return *o.Key + "=" + strings.ReplaceAll(list(o.Values, func(v *gen.AttributeValue) string { return *v.Value }), " ", ",")
 	})
-	if got != "domain-name=example.com,corp.example.com domain-name-servers=10.0.0.2,AmazonProvidedDNS netbios-name-servers=10.0.0.4 netbios-node-type=2 ntp-servers=10.0.0.3" || len(made.Tags) != 1 {
+	if got != "domain-name=example.com,corp.example.com domain-name-servers=10.0.0.2,AmazonProvidedDNS ntp-servers=10.0.0.3 netbios-name-servers=10.0.0.4 netbios-node-type=2" || len(made.Tags) != 1 {
 		t.Errorf("made %s", got)
 	}
 	for filter, value := range map[string]string{"dhcp-options-id": id, "key": "ntp-servers", "value": "10.0.0.4", "tag-key": "Name"} {

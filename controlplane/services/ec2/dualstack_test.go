@@ -91,7 +91,8 @@ func TestVPCIPv6Blocks(t *testing.T) {
 	c.fails("InvalidCidrBlock.InUse", "", "DisassociateVpcCidrBlock", "AssociationId", *first.AssociationId)
 	ok[gen.DisassociateVpcCidrBlockResult](c, "DisassociateVpcCidrBlock", "AssociationId", *second.AssociationId)
 	found := ok[gen.DescribeVpcsResult](c, "DescribeVpcs", filter("ipv6-cidr-block-association.association-id", *first.AssociationId)...).Vpcs
-	if len(found) != 1 || len(found[0].Ipv6CidrBlockAssociationSet) != 1 || len(c.table(table).Routes) != 2 {
+	state := func(b *gen.VpcIpv6CidrBlockAssociation) string { return *b.Ipv6CidrBlockState.State }
+	if len(found) != 1 || list(found[0].Ipv6CidrBlockAssociationSet, state) != "disassociated associated" || len(c.table(table).Routes) != 2 {
 		t.Error("the second block or its local route is left, or the filter is wrong")
 	}
 }
@@ -137,7 +138,9 @@ func TestSubnetIPv6Blocks(t *testing.T) {
 	c.fails("InvalidParameterValue", "no IPv6 CIDR block", "ModifySubnetAttribute", "SubnetId", subnet, "AssignIpv6AddressOnCreation.Value", "true")
 	c.fails("InvalidSubnet.Conflict", "", "AssociateSubnetCidrBlock", associate("2001:db8:0:101::/64")...)
 	c.fails("InvalidSubnet.Range", "", "AssociateSubnetCidrBlock", associate("2001:db8:0:201::/64")...)
-	c.fails("InvalidSubnet.Range", "", "AssociateSubnetCidrBlock", associate("2001:db8:0:110::/60")...)
+	c.fails("InvalidSubnet.Range", "", "AssociateSubnetCidrBlock", associate("2001:db8:0:110::/62")...)
+	c.fails("InvalidSubnet.Range", "", "AssociateSubnetCidrBlock", associate("2001:db8::/52")...)
+	c.fails("InvalidSubnet.Conflict", "", "AssociateSubnetCidrBlock", associate("2001:db8:0:100::/60")...)
 	id := *ok[gen.AssociateSubnetCidrBlockResult](c, "AssociateSubnetCidrBlock", associate("2001:db8:0:102::/64")...).Ipv6CidrBlockAssociation.AssociationId
 	c.fails("CidrLimitExceeded", "", "AssociateSubnetCidrBlock", associate("2001:db8:0:103::/64")...)
 	ok[gen.ModifySubnetAttributeResult](c, "ModifySubnetAttribute", "SubnetId", subnet, "AssignIpv6AddressOnCreation.Value", "true")
@@ -153,6 +156,15 @@ func TestSubnetIPv6Blocks(t *testing.T) {
 	if len(c.eni(subnet).Ipv6Addresses) != 0 {
 		t.Error("the subnet still assigns addresses")
 	}
+	if found := ok[gen.DescribeSubnetsResult](c, "DescribeSubnets", filter("ipv6-cidr-block-association.state", "disassociated")...); len(found.Subnets) != 1 {
+		t.Error("the removed block is not listed")
+	}
+
+	// A larger block reserves its own last address, and not that of its first /64.
+	ok[gen.AssociateSubnetCidrBlockResult](c, "AssociateSubnetCidrBlock", associate("2001:db8:0:110::/60")...)
+	c.eni(subnet, "Ipv6Addresses.1.Ipv6Address", "2001:db8:0:110:ffff:ffff:ffff:ffff")
+	c.fails("InvalidParameterValue", "", "CreateNetworkInterface", "SubnetId", subnet, "Ipv6Addresses.1.Ipv6Address", "2001:db8:0:11f:ffff:ffff:ffff:ffff")
+	c.fails("InvalidSubnet.Conflict", "", "CreateSubnet", "VpcId", vpc, "CidrBlock", "10.0.3.0/24", "Ipv6CidrBlock", "2001:db8:0:11a::/64")
 }
 
 func TestInterfaceIPv6Addresses(t *testing.T) {

@@ -410,7 +410,7 @@ func TestInterfaceFilters(t *testing.T) {
 		{"description", "alone", id}, {"group-id", web, id}, {"group-name", "web", id}, {"interface-type", "nat_gateway", nat},
 		{"ipv6-addresses.ipv6-address", "*", ""}, {"mac-address", *free.MacAddress, id}, {"network-interface-id", id, id}, {"operator.managed", "true", ""},
 		{"owner-id", me, p + " " + nat + " " + id}, {"owner-id", other, ""}, {"private-dns-name", *free.PrivateDnsName, id},
-		{"requester-id", me, nat}, {"requester-managed", "true", nat}, {"source-dest-check", "false", id}, {"status", "available", id}, {"status", "in-use", p + " " + nat},
+		{"requester-id", me, p + " " + nat + " " + id}, {"requester-managed", "true", nat}, {"source-dest-check", "false", id}, {"status", "available", id}, {"status", "in-use", p + " " + nat},
 		{"subnet-id", subnet, p + " " + nat + " " + id}, {"tag:Name", "nic", id}, {"tag-key", "Name", id}, {"vpc-id", *free.VpcId, p + " " + nat + " " + id},
 	} {
 		out := ok[gen.DescribeNetworkInterfacesResult](c, "DescribeNetworkInterfaces", "Filter.1.Name", tt.filter, "Filter.1.Value.1", tt.value)

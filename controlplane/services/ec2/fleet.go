@@ -5,6 +5,7 @@ import (
 	"encoding/json"
 	"iter"
 	"slices"
+	"time"
 
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/wire"
@@ -20,6 +21,9 @@ import (
 
 // An account may have maxFleets, each with maxOverrides and maxFleetSize instances.
 const maxFleets, maxOverrides, maxFleetSize = 1000, 300, 1000
+
+// fleetEnding is the least time for which a deleted fleet is in a state before "deleted".
+const fleetEnding = time.Second
 
 // fleetTags name the fleet of an instance, by whether that is a Spot fleet.
 var fleetTags = map[bool]string{false: "aws:ec2:fleet-id", true: "aws:ec2spot:fleet-request-id"}
@@ -76,6 +80,9 @@ func (a *API) createFleet(c *action.Call, request *gen.CreateFleetRequest) (*gen
 	f := &model.Fleet{ID: ids.Fleet + "-" + ids.UUID(), Owned: c.Owner(), Created: c.Now(), Tags: tags["fleet"]}
 	if err := cmp.Or(err, a.setFleet(c, f, in), a.delegateFleet(c, f)); err != nil {
 		return nil, err
+	}
+	if *in.Type != "instant" && len(tags["instance"]) > 0 {
+		return nil, apierr.New("InvalidParameterValue", "Only a fleet of the type instant can tag its instances. Put the tags into the launch template.")
 	}
 	if store.FleetsByAccount.Count(c, c.Account) >= maxFleets {
 		return nil, apierr.New("ResourceCountExceeded",
@@ -176,7 +183,7 @@ func fleetState(r store.Reader, f *model.Fleet) string {
 	switch {
 	case f.Deleted.IsZero():
 		return "active"
-	case len(living(r, f)) == 0:
+	case len(living(r, f)) == 0 && time.Since(f.Deleted) >= fleetEnding:
 		return "deleted"
 	case f.Ends:
 		return "deleted_terminating"

@@ -122,8 +122,8 @@ func imageChange(in *gen.ModifyImageAttributeRequest) (func(*model.Image), error
 	}
 	description := in.Description
 	switch attribute := ptr.Val(in.Attribute); attribute {
-	case "", "launchPermission", "imdsSupport":
-	case "description":
+	case "", "launchPermission", "LaunchPermission", "imdsSupport":
+	case "description", "Description": // Ansible capitalizes the names
 		if description == nil {
 			description = &gen.AttributeValue{Value: in.Value}
 		}

@@ -181,23 +181,27 @@ func (m *imageMaker) volumes(i *model.Instance, root *model.Volume, mappings []*
 	return err
 }
 
-// root makes the snapshot of the root volume. Images say nothing of that but its size.
+// root makes the snapshot of the root volume, and keeps what the request's mapping says about that volume.
 func (m *imageMaker) root(v *model.Volume, x *gen.BlockDeviceMapping) error {
-	if x != nil && x.NoDevice != nil {
+	switch {
+	case x == nil:
+	case x.NoDevice != nil:
 		return apierr.New("InvalidBlockDeviceMapping", "The root device '%s' cannot be omitted.", apierr.Clip(*x.DeviceName))
-	}
-	if x != nil && x.Ebs != nil {
-		switch e := x.Ebs; {
-		case e.VolumeSize != nil && *e.VolumeSize < int64(v.SizeGiB):
-			return apierr.New("InvalidBlockDeviceMapping", "Volume of size %dGB is smaller than the root volume, expect size >= %dGB", *e.VolumeSize, v.SizeGiB)
-		case e.DeleteOnTermination != nil && !*e.DeleteOnTermination, e.SnapshotId != nil, ptr.Or(e.VolumeType, defaultVolumeType) != defaultVolumeType, e.Iops != nil, e.Throughput != nil:
-			return apierr.New("Unsupported",
-				"The requested configuration is currently not supported: root volume settings other than the size in an image. "+
-					"Specify them when you launch instances.")
-		case e.VolumeSize != nil:
-			m.image.VirtualBytes = *e.VolumeSize << 30
+	case x.Ebs == nil:
+	case x.Ebs.SnapshotId != nil:
+		return apierr.New("InvalidBlockDeviceMapping", "You cannot specify a snapshot for the root device, because the image uses a new snapshot.")
+	case ptr.Or(x.Ebs.VolumeSize, int64(v.SizeGiB)) < int64(v.SizeGiB):
+		return apierr.New("InvalidBlockDeviceMapping",
+			"Volume of size %dGB is smaller than the root volume, expect size >= %dGB", *x.Ebs.VolumeSize, v.SizeGiB)
+	default:
+		root := rootVolume(m.image)
+		if err := root.mapped(m.c, x.Ebs); err != nil {
+			return err
 		}
+		m.image.VirtualBytes = int64(root.shape.SizeGiB) << 30
+		m.image.Root = model.ImageDevice{Device: root.device, Shape: root.shape, DeleteOnTermination: root.delete}
 	}
+
 	s, err := m.of(v)
 	if err == nil {
 		m.image.SnapshotID, m.image.Encrypted = s.ID, s.KMSKey != ""

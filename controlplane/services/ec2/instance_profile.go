@@ -30,8 +30,9 @@ func askedProfile(r store.Reader, account string, spec *gen.IamInstanceProfileSp
 		return nil, nil
 	}
 	name, arn := ptr.Val(spec.Name), ptr.Val(spec.Arn)
-	if name != "" && arn != "" {
-		return nil, apierr.New("InvalidParameterCombination", "The parameter 'iamInstanceProfile.name' may not be used in combination with 'iamInstanceProfile.arn'")
+	if name != "" && arn != "" && !strings.HasSuffix(arn, "/"+name) {
+		return nil, apierr.New("InvalidParameterCombination",
+			"The parameters 'iamInstanceProfile.name' and 'iamInstanceProfile.arn' name different instance profiles.")
 	}
 	if arn != "" {
 		name = arn[strings.LastIndexByte(arn, '/')+1:]

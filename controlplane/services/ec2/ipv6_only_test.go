@@ -26,7 +26,9 @@ func TestIPv6OnlySubnet(t *testing.T) {
 		t.Errorf("found %d subnets, first %s", len(found), s.AppendXML(nil))
 	}
 	c.fails("MissingParameter", "ipv6CidrBlock", "CreateSubnet", "VpcId", vpc, "Ipv6Native", "true")
-	c.fails("InvalidParameterCombination", "IPv4", "CreateSubnet", "VpcId", vpc, "Ipv6Native", "true", "CidrBlock", "10.0.9.0/24")
+	c.fails("MissingParameter", "ipv6CidrBlock", "CreateSubnet", "VpcId", vpc, "Ipv6Native", "true", "CidrBlock", "10.0.9.0/24")
+	c.fails("InvalidParameterCombination", "IPv4", "CreateSubnet", "VpcId", vpc, "Ipv6Native", "true", "CidrBlock", "10.0.9.0/24",
+		"Ipv6CidrBlock", "2001:db8:0:109::/64")
 	c.fails("OperationNotPermitted", "IPv6-only", "DisassociateSubnetCidrBlock", "AssociationId", *s.Ipv6CidrBlockAssociationSet[0].AssociationId)
 	c.dualStackSubnet(vpc, 3)
 	ok[gen.ModifySubnetAttributeResult](c, "ModifySubnetAttribute", "SubnetId", subnet, "EnableDns64.Value", "true")

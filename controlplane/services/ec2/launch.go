@@ -173,7 +173,9 @@ func (a *API) replayRun(c *action.Call, reservation string) (*gen.Reservation, e
 func (a *API) reservation(c *action.Call, reservation string) *gen.Reservation {
 	res := &gen.Reservation{ReservationId: &reservation, OwnerId: &c.Account, Groups: []*gen.GroupIdentifier{}, Instances: []*gen.Instance{}}
 	for i := range store.InstancesByReservation.All(c, reservation) {
-		res.Instances = append(res.Instances, a.toInstance(newInstanceRow(c, i)))
+		launched := a.toInstance(newInstanceRow(c, i))
+		launched.Tags = resource.TagsOrEmpty(i.Tags) // only descriptions omit an empty list
+		res.Instances = append(res.Instances, launched)
 	}
 	slices.SortFunc(res.Instances, byLaunchIndex)
 	return res

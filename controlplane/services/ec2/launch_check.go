@@ -54,6 +54,8 @@ func checkRunInstances(in *gen.RunInstancesRequest) error {
 	if err := checkNetwork(in); err != nil {
 		return err
 	}
+
+	in.BlockDeviceMappings = withoutRepeatedRoot(in.BlockDeviceMappings)
 	return checkMappings(in.BlockDeviceMappings)
 }
 

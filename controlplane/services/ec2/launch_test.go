@@ -195,7 +195,7 @@ func TestRunInstancesErrors(t *testing.T) {
 		{"InvalidBlockDeviceMapping", "must specify a size or a snapshot", []string{"BlockDeviceMapping.1.DeviceName", "/dev/sdb", "BlockDeviceMapping.1.Ebs.VolumeType", "gp3"}},
 		{"InvalidBlockDeviceMapping", "floppy0", []string{"BlockDeviceMapping.1.DeviceName", "/dev/sdb", "BlockDeviceMapping.1.VirtualName", "floppy0"}},
 		{"InvalidBlockDeviceMapping", "cannot be omitted", []string{"BlockDeviceMapping.1.DeviceName", "/dev/xvda", "BlockDeviceMapping.1.NoDevice", ""}},
-		{"InvalidBlockDeviceMapping", "more than one", []string{"BlockDeviceMapping.1.DeviceName", "/dev/xvda", "BlockDeviceMapping.1.Ebs.VolumeSize", "9", "BlockDeviceMapping.2.DeviceName", "/dev/xvda", "BlockDeviceMapping.2.Ebs.VolumeSize", "8"}},
+		{"InvalidBlockDeviceMapping", "more than one", []string{"BlockDeviceMapping.1.DeviceName", "/dev/sdf", "BlockDeviceMapping.1.Ebs.VolumeSize", "9", "BlockDeviceMapping.2.DeviceName", "/dev/sdf", "BlockDeviceMapping.2.Ebs.VolumeSize", "8"}},
 		{"MissingParameter", "DeviceName", []string{"BlockDeviceMapping.1.Ebs.VolumeSize", "9"}},
 
 		{"InvalidParameterCombination", "instance-level subnet", nic("SubnetId", subnet)},

@@ -28,6 +28,9 @@ func (a *API) registerLaunchTemplates(r *wire.Registry[*action.Call]) {
 	wire.Check(r, "CreateLaunchTemplate", checkCreateLaunchTemplate)
 	wire.Handle(r, wire.Spec{Name: "CreateLaunchTemplateVersion", Resource: "launch-template", Mutates: true}, a.createLaunchTemplateVersion)
 	wire.Check(r, "CreateLaunchTemplateVersion", func(in *gen.CreateLaunchTemplateVersionRequest) error {
+		if in.LaunchTemplateData == nil && in.SourceVersion != nil { // a form cannot carry an empty structure
+			in.LaunchTemplateData = new(gen.RequestLaunchTemplateData)
+		}
 		return checkTemplate(in.VersionDescription, in.LaunchTemplateData)
 	})
 	wire.Handle(r, wire.Spec{Name: "DescribeLaunchTemplates"}, a.describeLaunchTemplates)

@@ -93,7 +93,7 @@ func TestLaunchTemplateRefusals(t *testing.T) {
 		{"InvalidLaunchTemplateId.NotFound", "DeleteLaunchTemplate", []string{"LaunchTemplateId", "lt-0123456789abcdef0"}},
 		{"InvalidLaunchTemplateName.NotFoundException", "DescribeLaunchTemplates", []string{"LaunchTemplateName.1", "db"}},
 		{"InvalidLaunchTemplateId.VersionNotFound", "DescribeLaunchTemplateVersions", []string{"LaunchTemplateId", id, "LaunchTemplateVersion.1", "2"}},
-		{"InvalidParameterCombination", "DescribeLaunchTemplateVersions", []string{"LaunchTemplateVersion.1", "1"}},
+		{"InvalidParameterValue", "DescribeLaunchTemplateVersions", []string{"LaunchTemplateVersion.1", "1"}},
 		{"MissingParameter", "DeleteLaunchTemplate", nil},
 	} {
 		c.fails(x.code, "", x.action, x.params...)

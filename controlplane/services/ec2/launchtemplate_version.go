@@ -161,7 +161,7 @@ func versionsOfAll(c *action.Call, versions []string) (iter.Seq[versionRow], str
 	named := map[string]versionRow{}
 	for _, said := range versions {
 		if said != latestVersion && said != defaultVersion {
-			return nil, "", apierr.New("InvalidParameterCombination",
+			return nil, "", apierr.New("InvalidParameterValue",
 				"Without a launch template ID or name, only the versions %s and %s can be described.", latestVersion, defaultVersion)
 		}
 		for t := range resource.OwnedRows(store.LaunchTemplatesByAccount)(c) {

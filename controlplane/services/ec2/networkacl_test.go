@@ -153,7 +153,7 @@ func TestNetworkACLEntryErrors(t *testing.T) {
 		{"InvalidParameterValue", "ICMP type", entry("Protocol", "1", "Icmp.Type", "255", "Icmp.Code", "0")},
 		{"InvalidParameterValue", "ICMP code", entry("Protocol", "1", "Icmp.Type", "-1", "Icmp.Code", "0")},
 		{"InvalidNetworkAclID.NotFound", "acl-00000000000000000", entry("NetworkAclId", "acl-00000000000000000")},
-		{"InvalidNetworkAclId.Malformed", "acl-1", entry("NetworkAclId", "acl-1")},
+		{"InvalidNetworkAclId.Malformed", "list-1", entry("NetworkAclId", "list-1")},
 	} {
 		c.fails(tt.code, tt.says, "CreateNetworkAclEntry", tt.params...)
 	}

@@ -1,11 +1,13 @@
 package ec2
 
 import (
+	"fmt"
 	"iter"
 	"math"
 	"slices"
 	"strconv"
 	"strings"
+	"time"
 
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/wire"
@@ -23,7 +25,7 @@ import (
 const standardOffering = "standard"
 
 func (a *API) registerReservedInstances(r *wire.Registry[*action.Call]) {
-	wire.Handle(r, wire.Spec{Name: "DescribeReservedInstancesOfferings"}, describeReservedOfferings)
+	wire.Handle(r, wire.Spec{Name: "DescribeReservedInstancesOfferings"}, a.describeReservedOfferings)
 	wire.Handle(r, wire.Spec{Name: "DescribeReservedInstances"}, describeReservedInstances)
 	wire.Handle(r, wire.Spec{Name: "PurchaseReservedInstancesOffering", Resource: "account", Mutates: true,
 		Partial: "no queued purchases; the discount applies to one instance size"}, a.purchaseReserved)
@@ -83,7 +85,7 @@ func quoteOf(c *action.Call, prices price.List, o *model.Offering) (reservedRow,
 	return reservedRow{Commitment: commitment.Quote(prices, o), currency: prices.Currency}, true
 }
 
-func describeReservedOfferings(c *action.Call, in *gen.DescribeReservedInstancesOfferingsRequest) (*gen.DescribeReservedInstancesOfferingsResult, error) {
+func (a *API) describeReservedOfferings(c *action.Call, in *gen.DescribeReservedInstancesOfferingsRequest) (*gen.DescribeReservedInstancesOfferingsResult, error) {
 	if err := resource.CheckOneZone(in.AvailabilityZone, in.AvailabilityZoneId); err != nil {
 		return nil, err
 	}
@@ -103,7 +105,7 @@ func describeReservedOfferings(c *action.Call, in *gen.DescribeReservedInstances
 		},
 		Rows: func(c *action.Call) iter.Seq[reservedRow] {
 			return func(yield func(reservedRow) bool) {
-				for o := range store.Offerings.List(c) {
+				for _, o := range a.reservedOfferings(c, ptr.Val(in.InstanceType)) {
 					if r, ok := quoteOf(c, prices, o); ok && wanted(r) && !yield(r) {
 						return
 					}
@@ -118,6 +120,32 @@ func describeReservedOfferings(c *action.Call, in *gen.DescribeReservedInstances
 	rows, next, err := listing.Page(c, in.ReservedInstancesOfferingIds, in.Filters, in.MaxResults, in.NextToken)
 	rows = slices.DeleteFunc(rows, func(r reservedRow) bool { return !wanted(r) }) // those that were named by ID
 	return &gen.DescribeReservedInstancesOfferingsResult{ReservedInstancesOfferings: kit.Map(rows, toReservedOffering), NextToken: next}, err
+}
+
+// placeholderPrefix begins the IDs of the offerings that only show which zones have a type. No random UUID begins like this.
+const placeholderPrefix = "00000000-0000-0000-0000-"
+
+// reservedOfferings returns the operator's offerings in the order of their IDs. If a request names a type that has none, the
+// result is an offering without a discount for each zone that has the type. kOps finds a zone's types in this way.
+func (a *API) reservedOfferings(c *action.Call, instanceType string) []*model.Offering {
+	all := slices.Collect(store.Offerings.List(c))
+	if instanceType == "" || slices.ContainsFunc(all, func(o *model.Offering) bool { return o.InstanceType == instanceType && o.Region == c.Region }) {
+		return all
+	}
+	t := a.deps.Types.Get(instanceType)
+	if t == nil {
+		return nil
+	}
+
+	zones := map[string][]string{t.Arch: a.locationsOffering(c, t.Arch, "availability-zone")}
+	all = nil
+	for o := range a.offerings(c, []*InstanceType{t}, zones) {
+		all = append(all, &model.Offering{
+			ID: fmt.Sprintf("%s%012d", placeholderPrefix, len(all)), Purchase: model.PurchaseReserved, Region: c.Region, Zone: o.location,
+			InstanceType: t.Name, VCPUs: t.VCPUs, MemoryMiB: t.MemoryMiB, Term: 365 * 24 * time.Hour,
+		})
+	}
+	return all
 }
 
 func toReservedOffering(r reservedRow) *gen.ReservedInstancesOffering {
@@ -164,6 +192,9 @@ func toReservedInstances(r reservedRow) *gen.ReservedInstances {
 func (a *API) purchaseReserved(c *action.Call, in *gen.PurchaseReservedInstancesOfferingRequest) (*gen.PurchaseReservedInstancesOfferingResult, error) {
 	r, ok := quoteOf(c, price.Current(c), store.Offerings.Get(c, *in.ReservedInstancesOfferingId))
 	switch {
+	case strings.HasPrefix(*in.ReservedInstancesOfferingId, placeholderPrefix):
+		return nil, apierr.New("InvalidParameterValue", "This offering has no discount, and only shows that a zone has the instance type. "+
+			"To hold capacity, create a Capacity Reservation. To get a discount, ask the operator for an offering.")
 	case !ok:
 		return nil, resource.ReservedOfferingKind.NotFound(*in.ReservedInstancesOfferingId)
 	case *in.InstanceCount < 1 || *in.InstanceCount > maxLaunch:

@@ -76,7 +76,10 @@ func (a *API) createSnapshot(c *action.Call, in *gen.CreateSnapshotRequest) (*ge
 		return nil, err
 	}
 	c.Made = s.ID
-	return toSnapshot(s), nil
+
+	out := toSnapshot(s)
+	out.Tags = resource.TagsOrEmpty(s.Tags) // only descriptions omit an empty list
+	return out, nil
 }
 
 // begun holds for a snapshot of which nothing that is written from now on is a part.

@@ -105,7 +105,7 @@ func describeSnapshotTiers(c *action.Call, in *gen.DescribeSnapshotTierStatusReq
 	rows, next, err := tiered.Page(c, nil, in.Filters, in.MaxResults, in.NextToken)
 	return &gen.DescribeSnapshotTierStatusResult{SnapshotTierStatuses: kit.Map(rows, func(s *model.Snapshot) *gen.SnapshotTierStatus {
 		return &gen.SnapshotTierStatus{
-			SnapshotId: &s.ID, VolumeId: &s.Volume, Status: new(string(s.State)), OwnerId: &s.Account, Tags: resource.ToTags(s.Tags), StorageTier: new(storageTier(s)),
+			SnapshotId: &s.ID, VolumeId: &s.Volume, Status: new(string(s.State)), OwnerId: &s.Account, Tags: resource.TagsOrEmpty(s.Tags), StorageTier: new(storageTier(s)),
 			LastTieringStartTime: &s.Tier.LastAt, LastTieringProgress: new(int64(100)), LastTieringOperationStatus: &s.Tier.Last,
 			ArchivalCompleteTime: resource.NonZeroTime(s.Tier.Archived), RestoreExpiryTime: restoreEnds(s, c.Now()),
 		}

@@ -135,6 +135,7 @@ func (a *API) createVolume(c *action.Call, in *gen.CreateVolumeRequest) (*gen.Vo
 	c.Made = v.ID
 	out := toVolume(v)
 	out.State = new(string(model.VolumeCreating)) // as EC2 answers, whatever it is a moment later
+	out.Tags = resource.TagsOrEmpty(v.Tags)       // only descriptions omit an empty list
 	return out, nil
 }
 

@@ -174,7 +174,7 @@ func (a *API) describeReplaceRootVolumeTasks(c *action.Call, in *gen.DescribeRep
 func toRootTask(t *model.RootTask) *gen.ReplaceRootVolumeTask {
 	out := &gen.ReplaceRootVolumeTask{
 		ReplaceRootVolumeTaskId: &t.ID, InstanceId: &t.Instance, TaskState: new(string(t.State)), StartTime: new(t.Created.UTC().Format(time.RFC3339)),
-		SnapshotId: ptr.NonZero(t.Snapshot), ImageId: ptr.NonZero(t.Image), DeleteReplacedRootVolume: &t.DeleteReplaced, Tags: resource.ToTags(t.Tags),
+		SnapshotId: ptr.NonZero(t.Snapshot), ImageId: ptr.NonZero(t.Image), DeleteReplacedRootVolume: &t.DeleteReplaced, Tags: resource.TagsOrEmpty(t.Tags),
 	}
 	if !t.Ended.IsZero() {
 		out.CompleteTime = new(t.Ended.UTC().Format(time.RFC3339))

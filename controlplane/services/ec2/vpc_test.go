@@ -194,7 +194,8 @@ func TestVpcBlocksComeAndGo(t *testing.T) {
 	c.fails("CidrLimitExceeded", "", "AssociateVpcCidrBlock", "VpcId", v, "CidrBlock", "10.20.0.0/16")
 	ok[gen.DisassociateVpcCidrBlockResult](c, "DisassociateVpcCidrBlock", "AssociationId", added[1])
 	got := ok[gen.DescribeVpcsResult](c, "DescribeVpcs", "Filter.1.Name", "cidr-block-association.association-id", "Filter.1.Value.1", added[2]).Vpcs
-	if len(got) != 1 || list(got[0].CidrBlockAssociationSet, func(b *gen.VpcCidrBlockAssociation) string { return *b.CidrBlock }) != "10.2.0.0/16 10.10.0.0/16 10.12.0.0/16 10.13.0.0/16" {
+	if len(got) != 1 || list(got[0].CidrBlockAssociationSet, func(b *gen.VpcCidrBlockAssociation) string { return *b.CidrBlock }) != "10.2.0.0/16 10.10.0.0/16 10.12.0.0/16 10.13.0.0/16 10.11.0.0/16" ||
+		*got[0].CidrBlockAssociationSet[4].CidrBlockState.State != "disassociated" {
 		t.Errorf("%+v", got)
 	}
 	if got := routes(c.mainTable(v)); strings.Contains(got, "10.11.") || !strings.Contains(got, "10.12.0.0/16>local") {

@@ -101,7 +101,7 @@ func TestGatewayEndpoint(t *testing.T) {
 	c.Refused("InvalidServiceName: .ecr.api", create, "ecr.api")
 	c.Refused("InvalidServiceName: .rds", `DescribeVpcEndpointServices {"ServiceName":["$aws.rds"]}`)
 	c.WithAgent("terraform-provider-aws/6.46.0").Refused("UnsupportedOperation: .rds", `DescribeVpcEndpointServices {"ServiceName":["$aws.rds"]}`)
-	c.Refused("InvalidParameter: .s3", `CreateVpcEndpoint {"VpcId":"$vpc","ServiceName":"$aws.s3","VpcEndpointType":"Interface"}`)
+	c.Refused("InvalidParameter: .dynamodb", `CreateVpcEndpoint {"VpcId":"$vpc","ServiceName":"$aws.dynamodb","VpcEndpointType":"Interface"}`)
 	c.Refused("InvalidParameter: no gateway endpoints", create, "ssmmessages")
 	c.Vars["id"] = c.Do(create, "s3").Want("VpcEndpoint.State", "available").Get("VpcEndpoint.VpcEndpointId")
 	c.Refused("RouteAlreadyExists", create, "s3")

@@ -120,7 +120,7 @@ func shape(c *action.Call, b *model.LoadBalancer, l *model.Listener, in *elb.Mod
 	}
 	for _, id := range model.GroupsOf(l.Actions) {
 		g := store.TargetGroups.Get(c, id)
-		if g != nil && (in.Protocol != nil || in.DefaultActions != nil) && !overlap(l.Protocol, g.Protocol) {
+		if g != nil && (in.Protocol != nil || in.DefaultActions != nil) && !canForward(l.Protocol, g.Protocol) {
 			return apierr.New("IncompatibleProtocols", "A %s listener cannot forward to the %s target group '%s'", l.Protocol, g.Protocol, id)
 		}
 	}
@@ -130,6 +130,11 @@ func shape(c *action.Call, b *model.LoadBalancer, l *model.Listener, in *elb.Mod
 // overlap reports whether two protocols have a transport, TCP or UDP, in common.
 func overlap(a, b string) bool {
 	return a != "UDP" && b != "UDP" || a == b || a == "TCP_UDP" || b == "TCP_UDP"
+}
+
+// canForward reports whether a target group takes all the traffic of a listener.
+func canForward(listener, group string) bool {
+	return overlap(listener, group) && (listener != "TCP_UDP" || group == "TCP_UDP")
 }
 
 func isTLS(protocol string) bool { return protocol == "HTTPS" || protocol == "TLS" }

@@ -9,6 +9,8 @@ import (
 	"github.com/micacloud/mica/controlplane/api/wire/gen/events"
 	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/schema"
+	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/aws/arn"
 	"github.com/micacloud/mica/internal/base/bounded"
 	"github.com/micacloud/mica/internal/base/ptr"
@@ -108,11 +110,18 @@ func putEventsResources(c *action.Call, in *events.PutEventsRequest) (out []wire
 	return out
 }
 
-// requireTargetAccess returns an error if a target is a topic to which neither the caller nor the target's role may
-// publish. At AWS the topic's policy can allow that too, but Mica does not evaluate it. Delivery does not check again.
+// requireTargetAccess returns an error if neither the caller nor the target's role may send to a topic or a queue. Delivery does
+// not check again. A queue without a role needs no permission here, because its policy must allow each delivery.
 func (a *API) requireTargetAccess(c *action.Call, rule string, t *model.EventTarget) error {
-	if target, _ := arn.Parse(t.ARN); target.Service != "sns" {
+	switch target, _ := arn.Parse(t.ARN); {
+	case target.Service == "sns":
+		return a.env.RequireOfEither(c, principal, t.Role, rule, wire.Resource{ARN: t.ARN, Action: "sns:Publish"})
+	case target.Service != "sqs":
+		return nil
+	case !c.Knows(schema.Queues):
+		return store.ErrUpgrading
+	case t.Role == "":
 		return nil
 	}
-	return a.env.RequireOfEither(c, principal, t.Role, rule, wire.Resource{ARN: t.ARN, Action: "sns:Publish"})
+	return a.env.RequireOfEither(c, principal, t.Role, rule, wire.Resource{ARN: t.ARN, Action: "sqs:SendMessage"})
 }

@@ -3,6 +3,9 @@
 package eventbridge
 
 import (
+	"slices"
+	"strings"
+
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/api/wire/gen/events"
@@ -34,11 +37,12 @@ func (a *API) register(r *kit.Registry) {
 	wire.Handle(r, spec("EnableRule", true, ""), a.enableRule)
 	wire.Handle(r, spec("DisableRule", true, ""), a.disableRule)
 	wire.Handle(r, spec("DeleteRule", true, ""), a.deleteRule)
-	wire.Handle(r, spec("PutTargets", true, "URL targets; the operator account can also use commands and files"), a.putTargets)
+	wire.Handle(r, spec("PutTargets", true, "SNS, SQS and URL targets; the operator account can also use commands and files"), a.putTargets)
 	wire.Handle(r, spec("RemoveTargets", true, ""), a.removeTargets)
 	wire.Handle(r, spec("ListTargetsByRule", false, ""), a.listTargetsByRule)
 	wire.Handle(r, spec("ListRuleNamesByTarget", false, ""), a.listRuleNamesByTarget)
 	wire.Handle(r, spec("PutEvents", true, "default event bus only"), a.putEvents)
+	wire.Handle(r, spec("ListEventBuses", false, ""), listBuses)
 	wire.Handle(r, spec("TestEventPattern", false, ""), a.testEventPattern)
 	wire.Handle(r, spec("TagResource", true, ""), a.tagResource)
 	wire.Handle(r, spec("UntagResource", true, ""), a.untagResource)
@@ -64,6 +68,18 @@ func onDefault(c *action.Call, bus *string) error {
 		return apierr.New("ResourceNotFoundException", "Event bus %s does not exist. Only the default event bus is supported.", apierr.Clip(name))
 	}
 	return nil
+}
+
+func listBuses(c *action.Call, in *events.ListEventBusesRequest) (*events.ListEventBusesResponse, error) {
+	found, next, err := kit.Page(c, pager, in.Limit, in.NextToken, kit.Listing[string]{
+		Name: "ListEventBuses", Rows: slices.Values([]string{"default"}), Key: func(name string) string { return name },
+		Match: func(name string) bool { return strings.HasPrefix(name, ptr.Val(in.NamePrefix)) },
+	})
+
+	buses := kit.Map(found, func(name string) *events.EventBus {
+		return &events.EventBus{Name: &name, Arn: new(c.ARN("events", "event-bus/"+name))}
+	})
+	return &events.ListEventBusesResponse{EventBuses: buses, NextToken: next}, err
 }
 
 // rule returns a copy of the caller's rule of a name, to be changed and put.

@@ -44,7 +44,7 @@ refused("ResourceNotFoundException", ev.put_rule, Name="x", EventBusName="other"
 assert ev.put_targets(Rule="states", Targets=[{"Id": "web", "Arn": hook}])["FailedEntryCount"] == 0
 ev.put_targets(Rule="own", Targets=[{"Id": "web", "Arn": hook, "InputTransformer": {"InputPathsMap": {"n": "$.detail.total", "who": "$.detail.who"}, "InputTemplate": '{"text": "<who> pays <n>", "n": <n>}'}}])
 refused("ValidationException", ev.put_targets, Rule="states", Targets=[{"Id": "f", "Arn": "arn:aws:mica:::file/x"}])
-refused("ValidationException", ev.put_targets, Rule="states", Targets=[{"Id": "f", "Arn": "arn:aws:sqs:eu-central-1:111111111111:q"}])
+refused("ValidationException", ev.put_targets, Rule="states", Targets=[{"Id": "f", "Arn": "arn:aws:lambda:eu-central-1:111111111111:function:f"}])
 refused("ResourceNotFoundException", ev.put_targets, Rule="none", Targets=[{"Id": "web", "Arn": hook}])
 assert [r["Name"] for r in ev.list_rules()["Rules"]] == ["own", "states", "tick"]
 assert ev.list_rules(NamePrefix="t")["Rules"][0]["State"] == "DISABLED"

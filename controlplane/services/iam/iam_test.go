@@ -70,7 +70,7 @@ func TestListsHavePages(t *testing.T) {
 	if l := ok[iam.ListUsersResponse](w, "ListUsers", "PathPrefix", "/b/"); len(l.Users) != 3 {
 		t.Errorf("below /b/ there are %d users", len(l.Users))
 	}
-	w.refuses("ValidationError", "pagination token", "ListUsers", "Marker", "x")
+	w.refuses("ValidationError", "token of the previous response", "ListUsers", "Marker", "x")
 }
 
 func TestGroups(t *testing.T) {

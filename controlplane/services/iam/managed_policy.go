@@ -23,6 +23,10 @@ var managedPolicies = []kit.Policy{
 		},
 	},
 	{
+		Name: "AWSDenyAll", Description: "Denies all access.",
+		Statements: []string{`{"Sid":"DenyAll","Effect":"Deny","Action":["*"],"Resource":"*"}`},
+	},
+	{
 		Name: "PowerUserAccess", Description: "Provides full access, except for managing users, groups, roles and accounts.",
 		Statements: []string{
 			`{"Effect":"Allow","NotAction":["iam:*","organizations:*","account:*"],"Resource":"*"}`,
@@ -41,7 +45,8 @@ var managedPolicies = []kit.Policy{
 				"autoscaling:Get*", "cloudwatch:Describe*", "cloudwatch:Get*", "cloudwatch:List*", "logs:Describe*", "logs:Get*",
 				"logs:List*", "logs:FilterLogEvents", "events:Describe*", "events:List*", "events:TestEventPattern",
 				"cloudtrail:Describe*", "cloudtrail:Get*", "cloudtrail:List*", "cloudtrail:LookupEvents", "servicequotas:Get*",
-				"servicequotas:List*", "sns:Get*", "sns:List*", "dlm:Get*", "dlm:List*", "route53:Get*", "route53:List*",
+				"servicequotas:List*", "sns:Get*", "sns:List*", "sqs:Get*", "sqs:List*",
+				"dlm:Get*", "dlm:List*", "route53:Get*", "route53:List*",
 				"cost-optimization-hub:Get*", "cost-optimization-hub:List*",
 				"fis:Get*", "fis:List*",
 				"s3:Get*", "s3:List*",
@@ -58,7 +63,7 @@ var managedPolicies = []kit.Policy{
 				"elasticloadbalancing:Describe*", "autoscaling:Describe*", "cloudwatch:Describe*", "logs:Describe*",
 				"cloudtrail:Describe*", "cloudtrail:Get*", "cloudtrail:List*", "cloudtrail:LookupEvents", "events:Describe*",
 				"events:List*", "ssm:Describe*", "ssm:ListDocuments", "route53:Get*", "route53:List*",
-				"s3:GetBucket*", "s3:Get*Configuration", "s3:ListAllMyBuckets",
+				"s3:GetBucket*", "s3:Get*Configuration", "s3:ListAllMyBuckets", "sqs:GetQueueAttributes", "sqs:List*",
 				"secretsmanager:Describe*", "secretsmanager:GetResourcePolicy", "secretsmanager:List*", "tag:Get*",
 			),
 		},
@@ -69,7 +74,7 @@ var managedPolicies = []kit.Policy{
 			kit.AllowAll(
 				"ec2:Describe*", "iam:List*", "iam:GetAccountSummary", "elasticloadbalancing:Describe*", "autoscaling:Describe*",
 				"cloudwatch:Describe*", "cloudwatch:List*", "logs:Describe*", "events:List*", "ssm:Describe*", "ssm:List*", "sns:List*",
-				"route53:Get*", "route53:List*",
+				"route53:Get*", "route53:List*", "sqs:Get*", "sqs:List*",
 			),
 		},
 	},

@@ -67,6 +67,8 @@ var servicePolicies = []kit.Policy{
 
 	simplePolicy("/", "AmazonSNSFullAccess", "Provides full access to SNS.", "sns:*"),
 	simplePolicy("/", "AmazonSNSReadOnlyAccess", "Provides read-only access to SNS.", "sns:Get*", "sns:List*"),
+	simplePolicy("/", "AmazonSQSFullAccess", "Provides full access to SQS.", "sqs:*"),
+	simplePolicy("/", "AmazonSQSReadOnlyAccess", "Provides read-only access to SQS.", "sqs:Get*", "sqs:List*"),
 
 	{
 		Name: "AWSCloudTrail_FullAccess", Description: "Provides full access to CloudTrail.",

@@ -160,6 +160,9 @@ func TestNoManagedPolicyAllowsMoreThanAWS(t *testing.T) {
 		if err != nil {
 			t.Fatalf("%s: %v", name, err)
 		}
+		if !strings.Contains(document, `"Allow"`) { // AWSDenyAll
+			continue
+		}
 
 		ours := &policy.Policies{Identity: []policy.Attached{{Policy: parsed}}}
 		for a := range c.Registry.Actions() {

@@ -25,10 +25,12 @@ func withResourcePolicy(r store.Reader, p *policy.Policies, about wire.Resource)
 }
 
 // limitsRoot reports whether a request of an account's root must be evaluated. The owner's root can always read, replace
-// and delete a resource policy, so that a mistake in it cannot lock the account out. A topic's policy is one of its attributes.
+// and delete a resource policy, so that a mistake in it cannot lock the account out. The policy of a topic or
+// queue is one of its attributes.
 func limitsRoot(c *action.Call, about wire.Resource) bool {
 	if about.Owner == c.Identity.Account {
-		return about.Policy != "" && !strings.HasSuffix(about.Action, "Policy") && !strings.HasSuffix(about.Action, "TopicAttributes")
+		return about.Policy != "" && !strings.HasSuffix(about.Action, "Policy") &&
+			!strings.HasSuffix(about.Action, "TopicAttributes") && !strings.HasSuffix(about.Action, "QueueAttributes")
 	}
 	return about.Owner != ""
 }

@@ -49,7 +49,8 @@ func Page[R any](c *action.Call, p Pager, size *int64, token *string, l Listing[
 	}
 	page, err := wire.PageLimits{Min: 1, Max: p.Max}.Page(store.Key(l.Name, c.Account, c.Region), 0, &n, token)
 	if err != nil {
-		return nil, nil, apierr.New(cmp.Or(p.BadToken, p.Invalid), "The pagination token is not valid. Pass the token of the previous response, unchanged.")
+		return nil, nil, apierr.New(cmp.Or(p.BadToken, p.Invalid),
+			"The token '%s' is invalid. Pass the token of the previous response, unchanged.", apierr.Clip(ptr.Val(token)))
 	}
 	if l.From != nil {
 		l.Rows = l.From(page.After())

@@ -273,12 +273,12 @@ func (b *batch) brokenAlias(set *model.RecordSet) string {
 // notOutside says why an alias with an unknown zone ID is a mistake. It does not reveal other accounts' zones and load balancers.
 func (b *batch) notOutside(alias model.RecordAlias) string {
 	other := store.HostedZones.Get(b.c, alias.Zone)
-	balancer := nameserver.Balancer(b.c, strings.TrimPrefix(alias.Name, "dualstack."))
+	balancer := nameserver.AliasedBalancer(b.c, alias)
 	switch {
 	case other != nil && other.Account == b.zone.Account:
 		return "an alias cannot lead to another of your hosted zones. Use a CNAME record"
 	case balancer != nil && balancer.Account == b.zone.Account:
-		return "that load balancer is in the zone " + model.BalancerHostedZone
+		return "" // the name server recognizes it by its name
 	case model.NameWithin(alias.Name, b.zone.Name):
 		return "that name is in the zone " + b.zone.ID
 	}

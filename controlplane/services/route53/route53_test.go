@@ -136,7 +136,11 @@ func TestAliasToLoadBalancer(t *testing.T) {
 	zone, name := b.Get("LoadBalancers.0.CanonicalHostedZoneId"), "dualstack."+b.Get("LoadBalancers.0.DNSName")
 	c.Do(changeSets, alias("CREATE example.org A", zone, name))
 	c.Refused("InvalidChangeBatch: only A and AAAA", changeSets, alias("CREATE example.org TXT", zone, name))
-	c.Refused("InvalidChangeBatch: that load balancer is in the zone", changeSets, alias("CREATE x.example.org A", "ZELSEWHERE", name))
+
+	const published = "Z26RNL4JYFTOTI" // external-dns has it from AWS's table
+	c.Do(changeSets, alias("CREATE x.example.org A", published, name))
+	c.Do(`ListResourceRecordSets {"Id":"$zone","name":"x.example.org"}`).Want("ResourceRecordSets.0.AliasTarget.HostedZoneId", published)
+	c.Do(changeSets, alias("DELETE x.example.org A", published, name))
 
 	other := c.Root(servicetest.Operator, region)
 	other.Refused("InvalidChangeBatch: that target was not found", strings.Replace(changeSets, "$zone", public(other, "example.net"), 1),

@@ -1,5 +1,5 @@
 // Package sns has the part of Simple Notification Service that tells people and programs of alarms and events: topics, with
-// subscriptions by mail and by webhook. Package eventbus sends the messages.
+// subscriptions by mail, webhook and queue. Package eventbus sends the messages.
 package sns
 
 import (
@@ -58,7 +58,7 @@ func (d api) register(r *kit.Registry) {
 	wire.Handle(r, spec("TagResource", true), tag)
 	wire.Handle(r, spec("UntagResource", true), untag)
 	wire.Handle(r, spec("ListTagsForResource", false), listTags)
-	wire.Handle(r, spec("Subscribe", true, "http, https, email and email-json only; no filter policies"), d.subscribe)
+	wire.Handle(r, spec("Subscribe", true, "http, https, email, email-json and sqs only; no filter policies"), d.subscribe)
 	wire.Handle(r, spec("ConfirmSubscription", true), confirm)
 	wire.Handle(r, spec("Unsubscribe", true), unsubscribe)
 	wire.Handle(r, spec("ListSubscriptions", false), listSubscriptions)

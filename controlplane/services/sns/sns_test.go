@@ -78,7 +78,8 @@ func TestAttributesThatNameKeysOrRolesAreRefused(t *testing.T) {
 func TestSubscribeRefusals(t *testing.T) {
 	c := setup(t, false)
 	c.Refused("InvalidParameter: --smtp", subscribe, "email", "a@b.example")
-	c.Refused("InvalidParameter: Protocol", subscribe, "sqs", "queue")
+	c.Refused("InvalidParameter: Protocol", subscribe, "lambda", "function")
+	c.Refused("InvalidParameter: ARN of an SQS queue", subscribe, "sqs", "queue")
 	c.Refused("InvalidParameter: Endpoint", `Subscribe {"TopicArn":"$topic","Protocol":"http"}`)
 	for _, endpoint := range []string{"http://a.example", "https://", "https://a.example/" + strings.Repeat("x", 2048)} {
 		c.Refused("InvalidParameter: Endpoint", subscribe, "https", endpoint)

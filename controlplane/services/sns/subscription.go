@@ -14,8 +14,10 @@ import (
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/wire/gen/sns"
 	"github.com/micacloud/mica/controlplane/monitor/eventbus"
+	"github.com/micacloud/mica/controlplane/monitor/queue"
 	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/schema"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/aws/apierr"
 	"github.com/micacloud/mica/internal/aws/ids"
@@ -24,8 +26,14 @@ import (
 
 func isMail(protocol string) bool { return protocol == "email" || protocol == "email-json" }
 
-func (d api) checkEndpoint(protocol, endpoint string) error {
+func (d api) checkEndpoint(r store.Reader, protocol, endpoint string) error {
 	switch {
+	case protocol == "sqs" && !r.Knows(schema.Queues):
+		return store.ErrUpgrading
+	case protocol == "sqs":
+		if !queue.IsARN(endpoint) {
+			return invalid("Endpoint must be the ARN of an SQS queue.")
+		}
 	case isMail(protocol) && !d.Mail:
 		return invalid("Protocol. Email is not configured. The operator must specify a mail server with --smtp.")
 	case isMail(protocol):
@@ -37,17 +45,17 @@ func (d api) checkEndpoint(protocol, endpoint string) error {
 			return invalid("Endpoint must be a URL of up to 2,048 characters that matches the protocol.")
 		}
 	default:
-		return invalid("Protocol. Valid values are http, https, email and email-json.")
+		return invalid("Protocol. Valid values are http, https, email, email-json and sqs.")
 	}
 	return nil
 }
 
 // subscribe asks an address before it sends mail there, or any account could write to anybody from the operator's server.
-// A webhook is not asked, as with rules of EventBridge.
+// A webhook is not asked, as with rules of EventBridge. A queue's policy must allow each message.
 func (d api) subscribe(c *action.Call, in *sns.SubscribeInput) (*sns.SubscribeResponse, error) {
 	t, err := findTopic(c, *in.TopicArn)
 	if err == nil {
-		err = d.checkEndpoint(*in.Protocol, ptr.Val(in.Endpoint))
+		err = d.checkEndpoint(c, *in.Protocol, ptr.Val(in.Endpoint))
 	}
 	if err != nil {
 		return nil, err

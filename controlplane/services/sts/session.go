@@ -1,6 +1,8 @@
 package sts
 
 import (
+	"cmp"
+	"regexp"
 	"time"
 
 	"github.com/micacloud/mica/controlplane/api/action"
@@ -30,6 +32,10 @@ func assumeRole(c *action.Call, in *sts.AssumeRoleRequest) (*sts.AssumeRoleRespo
 	if len(in.ProvidedContexts) > 0 {
 		return nil, apierr.New("InvalidParameterValue", "Provided contexts are not supported. Omit ProvidedContexts.")
 	}
+	if err := checkPatterns(in); err != nil {
+		return nil, err
+	}
+
 	a := assumptionOf(c, in)
 	if in.SourceIdentity != nil && *in.SourceIdentity != a.sourceIdentity {
 		return nil, apierr.WithStatus(403, "AccessDenied", "The source identity of this session is %s and cannot be changed.", a.sourceIdentity)
@@ -140,4 +146,21 @@ func getSessionToken(c *action.Call, in *sts.GetSessionTokenRequest) (*sts.GetSe
 	}
 	keys, err := issueForCaller(c, s, in.DurationSeconds)
 	return &sts.GetSessionTokenResponse{Credentials: keys}, err
+}
+
+// The patterns of AWS's model.
+var (
+	identifierPattern = regexp.MustCompile(`^[\w+=,.@:/-]*$`)
+	tokenCodePattern  = regexp.MustCompile(`^\d{6}$`)
+)
+
+func checkPatterns(in *sts.AssumeRoleRequest) error {
+	check := func(member string, value *string, pattern *regexp.Regexp) error {
+		if value == nil || pattern.MatchString(*value) {
+			return nil
+		}
+		return apierr.New("ValidationError", "The value of %s is invalid. Member must satisfy regular expression pattern: %s", member, pattern)
+	}
+	return cmp.Or(check("ExternalId", in.ExternalId, identifierPattern), check("SerialNumber", in.SerialNumber, identifierPattern),
+		check("TokenCode", in.TokenCode, tokenCodePattern))
 }

@@ -99,7 +99,7 @@ func selects(in *tagging.GetResourcesInput, resource string, tags model.Tags) bo
 }
 
 // implicitTypes are the types of the resources whose ARNs name none.
-var implicitTypes = map[string]string{"s3": "bucket", "servicequotas": "quota", "sns": "topic"}
+var implicitTypes = map[string]string{"s3": "bucket", "servicequotas": "quota", "sns": "topic", "sqs": "queue"}
 
 // hasType matches a filter such as "ec2", "ec2:instance" or "elasticloadbalancing:loadbalancer/app".
 func hasType(resource, filter string) bool {

@@ -78,7 +78,7 @@ type Delivery struct {
 	ID string // the event's ID, the rule's name and the target's ID
 	Owned
 	// Rule is an event rule's ID, and Target one of its targets. For a message of a topic they are a subscription's ARN
-	// and its protocol. Without a Rule, Target is a webhook's ARN.
+	// and its protocol. Without a Rule, Target is the ARN of a webhook or a queue.
 	Rule   string
 	Target string
 	Event  string // JSON

@@ -95,8 +95,8 @@ const (
 // RecordAlias makes a record set answer with the records of the same type at another name. The target can be deleted
 // later, and aliases of one zone form no loop.
 type RecordAlias struct {
-	// Zone is the record set's own zone, BalancerHostedZone, or any other text for a name outside the cloud. It is empty if
-	// the set is not an alias.
+	// Zone is the record set's own zone, BalancerHostedZone, or any other text for a name outside the cloud or for one of
+	// the account's load balancers. It is empty if the set is not an alias.
 	Zone string
 	// Name is the target as the user wrote it, but canonical. Target is the name to look up.
 	Name           string

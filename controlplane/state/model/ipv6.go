@@ -11,7 +11,7 @@ import (
 const (
 	IPv6RangeBits  = 48 // an IPv6Range
 	IPv6VPCBits    = 56
-	IPv6SubnetBits = 64
+	IPv6SubnetBits = 64 // the smallest subnet
 	IPv6PrefixBits = 80 // a prefix that is delegated to an interface
 )
 

@@ -28,6 +28,16 @@ type VPC struct {
 	Tags         Tags
 
 	IPv6Blocks []IPv6Block `since:"11"` // in the order they were associated
+
+	Removed []RemovedBlock `since:"16,optional"`
+}
+
+// RemovedBlock is a CIDR block that was disassociated from a VPC or a subnet. Clients wait until it is listed in that state.
+type RemovedBlock struct {
+	ID   string
+	CIDR netip.Prefix
+	Pool string // as in IPv6Block
+	At   time.Time
 }
 
 // CIDRBlock is a secondary block of a VPC.
@@ -68,6 +78,8 @@ type Subnet struct {
 	AssignIPv6 bool      `since:"11"` // AssignIpv6AddressOnCreation
 	AAAARecord bool      `since:"11"` // EnableResourceNameDnsAAAARecord
 	DNS64      bool      `since:"11"` // EnableDns64; only stored, because there is no NAT64
+
+	Removed []RemovedBlock `since:"16,optional"`
 }
 
 // Route is an entry of a route table. It has exactly one of Destination, IPv6Destination and PrefixList.
@@ -137,6 +149,8 @@ type DHCPOptions struct {
 	Owned
 	Values map[string][]string
 	Tags   Tags
+	// TagOrder has the keys of the tags that the set was created with. Ansible compares the tags as a list.
+	TagOrder []string `since:"16,optional"`
 }
 
 // SecurityGroup is a named set of rules. The rules are separate rows.

@@ -13,11 +13,11 @@ type Subscription struct {
 	ID string // its ARN
 	Owned
 	Topic    string // ARN
-	Protocol string // http, https, email or email-json
-	Endpoint string `sealed:"own"` // a URL, which may contain a token, or an email address
+	Protocol string // http, https, email, email-json or sqs
+	Endpoint string `sealed:"own"` // a URL, which may contain a token, an email address, or a queue's ARN
 	// Token is the confirmation token that was mailed to the address. The address gets no messages until it is
 	// confirmed.
 	Token     string `sealed:"own"`
 	Confirmed bool
-	Raw       bool // RawMessageDelivery: a webhook gets only the message
+	Raw       bool // RawMessageDelivery: a webhook or a queue gets only the message
 }

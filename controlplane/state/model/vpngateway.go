@@ -10,6 +10,8 @@ type VPNGateway struct {
 	Zone string // empty unless the request named a zone
 	ASN  int64  // of the cloud's side of a BGP session
 	Tags Tags
+	// Detached is the VPC that it was last attached to. Clients wait until that attachment is listed as detached.
+	Detached string `since:"16,optional"`
 }
 
 // CustomerGateway describes a VPN device outside the cloud. It is only stored.

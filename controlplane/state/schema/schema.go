@@ -97,4 +97,7 @@ var (
 	Inheritance = Feature{14} // what a replaced root volume passes on
 
 	AdoptedQuotas = Feature{15} // quotas that existing accounts adopt with room for what they use
+
+	Queues           = Feature{16} // SQS
+	LargeIPv6Subnets = Feature{16} // IPv6 subnets that are larger than a /64
 )

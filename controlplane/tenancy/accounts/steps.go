@@ -95,6 +95,8 @@ var services = []step{
 	indexed(store.BudgetsByAccount, "Budgets").resetKeeps(func(_ store.Reader, _ *model.Account, b *model.Budget) bool { return b.Operator }),
 	prefixed(store.SubscriptionsByOwner, ""),
 	prefixed(store.TopicsByOwner, "SNS topics"),
+	prefixed(store.QueuesByOwner, "SQS queues, with all messages"),
+	indexed(store.QueueMessagesByAccount, "").after(sameKeyIn(store.QueueBodies)),
 
 	indexed(store.HostedZonesByAccount, "Hosted zones").removedBy(endZone),
 	prefixed(store.ZoneChangesByAge, ""),

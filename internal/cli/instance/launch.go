@@ -121,7 +121,10 @@ func (l *launch) prepare(ctx context.Context, image ami.Query) (err error) {
 			return err
 		}
 		for _, s := range out.Subnets {
-			l.vpc, l.ipv6Only, l.hasIPv6 = *s.VpcId, ptr.Val(s.Ipv6Native), len(s.Ipv6CidrBlockAssociationSet) > 0
+			l.vpc, l.ipv6Only = *s.VpcId, ptr.Val(s.Ipv6Native)
+			l.hasIPv6 = slices.ContainsFunc(s.Ipv6CidrBlockAssociationSet, func(a *gen.SubnetIpv6CidrBlockAssociation) bool {
+				return *a.Ipv6CidrBlockState.State == "associated" // a removed block stays listed for a while
+			})
 		}
 	}
 	if err := l.findLAN(ctx); err != nil {

@@ -16,6 +16,9 @@ answer; a QUERY is JMESPath:
 
 The line "totp FILE" keeps the codes of the MFA device whose seed is in the file: $code0 of half a minute ago, up to $code3.
 
+Every answer is also compared with AWS's examples of its command, which come with the command line: a list that an example
+shows as empty must not be absent.
+
 Printed are the actions that were called and not refused, and with a "-" those that this
 command line lacks.
 """
@@ -32,6 +35,7 @@ import sys
 import tempfile
 import time
 
+import awscli
 import jmespath
 from awscli.clidriver import create_clidriver
 from botocore import xform_name
@@ -86,6 +90,44 @@ def unmet(answer, claims):
         got = shown(jmespath.search(query, answer))
         if got != want:
             return f"{query} is {got}, want {want}"
+
+
+def empty_lists(value, path=()):
+    """Yields the paths of the empty lists and maps in a value. None stands for each item of a list."""
+    if value in ([], {}) and path:
+        yield path
+    elif isinstance(value, (dict, list)):
+        for key, inner in value.items() if isinstance(value, dict) else ((None, item) for item in value):
+            yield from empty_lists(inner, path + (key,))
+
+
+def lacks(value, shape, path):
+    """Reports whether a structure on the path lacks the list or map at its end."""
+    if shape.type_name == "list":
+        return len(path) > 1 and path[0] is None and any(lacks(item, shape.member, path[1:]) for item in value)
+    if shape.type_name != "structure" or path[0] not in shape.members:
+        return False
+    member = shape.members[path[0]]
+    if len(path) == 1:
+        return path[0] not in value and member.type_name in ("list", "map")
+    return path[0] in value and lacks(value[path[0]], member, path[1:])
+
+
+def compare_with_examples(service, command, answer):
+    examples = os.environ.get("MICA_AWS_EXAMPLES") or os.path.join(os.path.dirname(awscli.__file__), "examples")
+    file = os.path.join(examples, "s3api" if service == "s3" else service, command + ".rst")
+    shape = models[service].operation_model(operations[service][command]).output_shape
+    text = open(file, encoding="utf-8").read() if shape and os.path.exists(file) else ""
+
+    absent = set()
+    for start in re.finditer(r"::\s+(?=\{)", text):
+        try:
+            example, _ = json.JSONDecoder().raw_decode(text, start.end())
+        except ValueError:  # it is shortened with dots
+            continue
+        absent |= {".".join(filter(None, path)) for path in empty_lists(example) if lacks(answer, shape, path)}
+    if absent:
+        raise Wrong(f"AWS's example has an empty list, but the answer has none: {', '.join(sorted(absent))}")
 
 
 def totp(file):
@@ -144,6 +186,8 @@ def step(command, notes):
         if not isinstance(values[name], (str, int)):
             raise Wrong(f"{query} is {values[name]!r}:\n{out}")
     called.add(f"{models[service].signing_name}:{operations[service][args[0]]}")
+    if "--query" not in args:
+        compare_with_examples(service, args[0], answer)
 
 
 steps = []

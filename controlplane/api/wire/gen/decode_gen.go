@@ -1498,7 +1498,7 @@ func (v *CreateFleetRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 		case "ReservedCapacityOptions":
 			d.Refuse(k, "false", "0")
 		case "ExcessCapacityTerminationPolicy":
-			v.ExcessCapacityTerminationPolicy = d.Enum(k, valuesFleetExcessCapacityTerminationPolicy)
+			v.ExcessCapacityTerminationPolicy = d.String(k)
 		case "LaunchTemplateConfigs":
 			v.LaunchTemplateConfigs = []*FleetLaunchTemplateConfigRequest{}
 			for k := range d.Items(k, "") {
@@ -1783,7 +1783,6 @@ func (v *CreateLaunchTemplateVersionRequest) DecodeQuery(d *query.Decoder, n *qu
 			d.Unknown(k)
 		}
 	}
-	d.Require(v.LaunchTemplateData != nil, n, "LaunchTemplateData")
 }
 
 // DecodeQuery implements query.Decodable.
@@ -2131,7 +2130,7 @@ func (v *CreateReplaceRootVolumeTaskRequest) DecodeQuery(d *query.Decoder, n *qu
 		case "DeleteReplacedRootVolume":
 			v.DeleteReplacedRootVolume = d.Bool(k)
 		case "VolumeInitializationRate":
-			d.Refuse(k, "false", "0")
+			v.VolumeInitializationRate = d.Int(k, 64)
 		case "VolumeId":
 			d.Refuse(k)
 		default:
@@ -2626,7 +2625,7 @@ func (v *CreateVolumeRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 		case "ClientToken":
 			v.ClientToken = d.String(k)
 		case "VolumeInitializationRate":
-			d.Refuse(k, "false", "0")
+			v.VolumeInitializationRate = d.Int(k, 32)
 		case "Operator":
 			d.Refuse(k, "false", "0")
 		case "DryRun":
@@ -6245,33 +6244,6 @@ func (v *DescribeVpcsRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 }
 
 // DecodeQuery implements query.Decodable.
-func (v *DescribeVpnConnectionsRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
-	d.Struct(n)
-	for _, k := range n.Kids() {
-		switch k.Name {
-		case "Filter":
-			v.Filters = []*Filter{}
-			for k := range d.Items(k, "") {
-				e := new(Filter)
-				e.DecodeQuery(d, k)
-				v.Filters = append(v.Filters, e)
-			}
-		case "VpnConnectionId":
-			v.VpnConnectionIds = []string{}
-			for k := range d.Items(k, "") {
-				if e := d.Text(k); e != nil {
-					v.VpnConnectionIds = append(v.VpnConnectionIds, *e)
-				}
-			}
-		case "DryRun":
-			v.DryRun = d.Bool(k)
-		default:
-			d.Unknown(k)
-		}
-	}
-}
-
-// DecodeQuery implements query.Decodable.
 func (v *DescribeVpnGatewaysRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 	d.Struct(n)
 	for _, k := range n.Kids() {
@@ -6724,7 +6696,7 @@ func (v *EbsBlockDevice) DecodeQuery(d *query.Decoder, n *query.Node) {
 		case "Encrypted":
 			v.Encrypted = d.Bool(k)
 		case "VolumeInitializationRate":
-			d.Refuse(k, "false", "0")
+			v.VolumeInitializationRate = d.Int(k, 32)
 		case "AvailabilityZoneId":
 			d.Refuse(k)
 		case "EbsCardIndex":
@@ -9503,7 +9475,7 @@ func (v *ModifyFleetRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 		case "DryRun":
 			v.DryRun = d.Bool(k)
 		case "ExcessCapacityTerminationPolicy":
-			v.ExcessCapacityTerminationPolicy = d.Enum(k, valuesFleetExcessCapacityTerminationPolicy)
+			v.ExcessCapacityTerminationPolicy = d.String(k)
 		case "LaunchTemplateConfig":
 			v.LaunchTemplateConfigs = []*FleetLaunchTemplateConfigRequest{}
 			for k := range d.Items(k, "") {
@@ -13026,8 +12998,6 @@ var valuesEndDateType = []string{"unlimited", "limited"}
 
 var valuesFleetCapacityReservationUsageStrategy = []string{"use-capacity-reservations-first"}
 
-var valuesFleetExcessCapacityTerminationPolicy = []string{"no-termination", "termination"}
-
 var valuesFleetHttpTokensState = []string{"optional", "required"}
 
 var valuesFleetInstanceMetadataEndpointState = []string{"disabled", "enabled"}
@@ -15471,14 +15441,6 @@ func (v *DescribeVpcsRequest) AsksDryRun() (asked, has bool) {
 
 // Idempotency returns the client token, and whether the action has such a parameter.
 func (v *DescribeVpcsRequest) Idempotency() (token *string, has bool) { return nil, false }
-
-// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
-func (v *DescribeVpnConnectionsRequest) AsksDryRun() (asked, has bool) {
-	return v.DryRun != nil && *v.DryRun, true
-}
-
-// Idempotency returns the client token, and whether the action has such a parameter.
-func (v *DescribeVpnConnectionsRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *DescribeVpnGatewaysRequest) AsksDryRun() (asked, has bool) {

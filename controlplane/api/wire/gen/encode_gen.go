@@ -1480,20 +1480,6 @@ func (v *ClientVpnTrustProvider) AppendXML(b []byte) []byte {
 }
 
 // AppendXML implements xmlenc.Appender.
-func (v *CloudWatchLogOptions) AppendXML(b []byte) []byte {
-	if v == nil {
-		return b
-	}
-	b = xmlenc.Bool(b, "<logEnabled>", v.LogEnabled)
-	b = xmlenc.String(b, "<logGroupArn>", v.LogGroupArn)
-	b = xmlenc.String(b, "<logOutputFormat>", v.LogOutputFormat)
-	b = xmlenc.Bool(b, "<bgpLogEnabled>", v.BgpLogEnabled)
-	b = xmlenc.String(b, "<bgpLogGroupArn>", v.BgpLogGroupArn)
-	b = xmlenc.String(b, "<bgpLogOutputFormat>", v.BgpLogOutputFormat)
-	return b
-}
-
-// AppendXML implements xmlenc.Appender.
 func (v *ConnectionLogResponseOptions) AppendXML(b []byte) []byte {
 	if v == nil {
 		return b
@@ -4261,23 +4247,6 @@ func (v *DescribeVpcsResult) AppendXML(b []byte) []byte {
 }
 
 // AppendXML implements xmlenc.Appender.
-func (v *DescribeVpnConnectionsResult) AppendXML(b []byte) []byte {
-	if v == nil {
-		return b
-	}
-	if v.VpnConnections != nil {
-		b = append(b, "<vpnConnectionSet>"...)
-		for _, e := range v.VpnConnections {
-			b = append(b, "<item>"...)
-			b = e.AppendXML(b)
-			b = append(b, "</item>"...)
-		}
-		b = append(b, "</vpnConnectionSet>"...)
-	}
-	return b
-}
-
-// AppendXML implements xmlenc.Appender.
 func (v *DescribeVpnGatewaysResult) AppendXML(b []byte) []byte {
 	if v == nil {
 		return b
@@ -6293,15 +6262,6 @@ func (v *HostProperties) AppendXML(b []byte) []byte {
 	b = xmlenc.String(b, "<instanceFamily>", v.InstanceFamily)
 	b = xmlenc.Int(b, "<sockets>", v.Sockets)
 	b = xmlenc.Int(b, "<totalVCpus>", v.TotalVCpus)
-	return b
-}
-
-// AppendXML implements xmlenc.Appender.
-func (v *IKEVersionsListValue) AppendXML(b []byte) []byte {
-	if v == nil {
-		return b
-	}
-	b = xmlenc.String(b, "<value>", v.Value)
 	return b
 }
 
@@ -10318,60 +10278,6 @@ func (v *PerformanceFactorReference) AppendXML(b []byte) []byte {
 }
 
 // AppendXML implements xmlenc.Appender.
-func (v *Phase1DHGroupNumbersListValue) AppendXML(b []byte) []byte {
-	if v == nil {
-		return b
-	}
-	b = xmlenc.Int(b, "<value>", v.Value)
-	return b
-}
-
-// AppendXML implements xmlenc.Appender.
-func (v *Phase1EncryptionAlgorithmsListValue) AppendXML(b []byte) []byte {
-	if v == nil {
-		return b
-	}
-	b = xmlenc.String(b, "<value>", v.Value)
-	return b
-}
-
-// AppendXML implements xmlenc.Appender.
-func (v *Phase1IntegrityAlgorithmsListValue) AppendXML(b []byte) []byte {
-	if v == nil {
-		return b
-	}
-	b = xmlenc.String(b, "<value>", v.Value)
-	return b
-}
-
-// AppendXML implements xmlenc.Appender.
-func (v *Phase2DHGroupNumbersListValue) AppendXML(b []byte) []byte {
-	if v == nil {
-		return b
-	}
-	b = xmlenc.Int(b, "<value>", v.Value)
-	return b
-}
-
-// AppendXML implements xmlenc.Appender.
-func (v *Phase2EncryptionAlgorithmsListValue) AppendXML(b []byte) []byte {
-	if v == nil {
-		return b
-	}
-	b = xmlenc.String(b, "<value>", v.Value)
-	return b
-}
-
-// AppendXML implements xmlenc.Appender.
-func (v *Phase2IntegrityAlgorithmsListValue) AppendXML(b []byte) []byte {
-	if v == nil {
-		return b
-	}
-	b = xmlenc.String(b, "<value>", v.Value)
-	return b
-}
-
-// AppendXML implements xmlenc.Appender.
 func (v *Placement) AppendXML(b []byte) []byte {
 	if v == nil {
 		return b
@@ -12946,95 +12852,6 @@ func (v *TransitGatewayRouteTableRoute) AppendXML(b []byte) []byte {
 }
 
 // AppendXML implements xmlenc.Appender.
-func (v *TunnelOption) AppendXML(b []byte) []byte {
-	if v == nil {
-		return b
-	}
-	b = xmlenc.String(b, "<outsideIpAddress>", v.OutsideIpAddress)
-	b = xmlenc.String(b, "<tunnelInsideCidr>", v.TunnelInsideCidr)
-	b = xmlenc.String(b, "<tunnelInsideIpv6Cidr>", v.TunnelInsideIpv6Cidr)
-	b = xmlenc.String(b, "<preSharedKey>", v.PreSharedKey)
-	b = xmlenc.Int(b, "<phase1LifetimeSeconds>", v.Phase1LifetimeSeconds)
-	b = xmlenc.Int(b, "<phase2LifetimeSeconds>", v.Phase2LifetimeSeconds)
-	b = xmlenc.Int(b, "<rekeyMarginTimeSeconds>", v.RekeyMarginTimeSeconds)
-	b = xmlenc.Int(b, "<rekeyFuzzPercentage>", v.RekeyFuzzPercentage)
-	b = xmlenc.Int(b, "<replayWindowSize>", v.ReplayWindowSize)
-	b = xmlenc.Int(b, "<dpdTimeoutSeconds>", v.DpdTimeoutSeconds)
-	b = xmlenc.String(b, "<dpdTimeoutAction>", v.DpdTimeoutAction)
-	if v.Phase1EncryptionAlgorithms != nil {
-		b = append(b, "<phase1EncryptionAlgorithmSet>"...)
-		for _, e := range v.Phase1EncryptionAlgorithms {
-			b = append(b, "<item>"...)
-			b = e.AppendXML(b)
-			b = append(b, "</item>"...)
-		}
-		b = append(b, "</phase1EncryptionAlgorithmSet>"...)
-	}
-	if v.Phase2EncryptionAlgorithms != nil {
-		b = append(b, "<phase2EncryptionAlgorithmSet>"...)
-		for _, e := range v.Phase2EncryptionAlgorithms {
-			b = append(b, "<item>"...)
-			b = e.AppendXML(b)
-			b = append(b, "</item>"...)
-		}
-		b = append(b, "</phase2EncryptionAlgorithmSet>"...)
-	}
-	if v.Phase1IntegrityAlgorithms != nil {
-		b = append(b, "<phase1IntegrityAlgorithmSet>"...)
-		for _, e := range v.Phase1IntegrityAlgorithms {
-			b = append(b, "<item>"...)
-			b = e.AppendXML(b)
-			b = append(b, "</item>"...)
-		}
-		b = append(b, "</phase1IntegrityAlgorithmSet>"...)
-	}
-	if v.Phase2IntegrityAlgorithms != nil {
-		b = append(b, "<phase2IntegrityAlgorithmSet>"...)
-		for _, e := range v.Phase2IntegrityAlgorithms {
-			b = append(b, "<item>"...)
-			b = e.AppendXML(b)
-			b = append(b, "</item>"...)
-		}
-		b = append(b, "</phase2IntegrityAlgorithmSet>"...)
-	}
-	if v.Phase1DHGroupNumbers != nil {
-		b = append(b, "<phase1DHGroupNumberSet>"...)
-		for _, e := range v.Phase1DHGroupNumbers {
-			b = append(b, "<item>"...)
-			b = e.AppendXML(b)
-			b = append(b, "</item>"...)
-		}
-		b = append(b, "</phase1DHGroupNumberSet>"...)
-	}
-	if v.Phase2DHGroupNumbers != nil {
-		b = append(b, "<phase2DHGroupNumberSet>"...)
-		for _, e := range v.Phase2DHGroupNumbers {
-			b = append(b, "<item>"...)
-			b = e.AppendXML(b)
-			b = append(b, "</item>"...)
-		}
-		b = append(b, "</phase2DHGroupNumberSet>"...)
-	}
-	if v.IkeVersions != nil {
-		b = append(b, "<ikeVersionSet>"...)
-		for _, e := range v.IkeVersions {
-			b = append(b, "<item>"...)
-			b = e.AppendXML(b)
-			b = append(b, "</item>"...)
-		}
-		b = append(b, "</ikeVersionSet>"...)
-	}
-	b = xmlenc.String(b, "<startupAction>", v.StartupAction)
-	if v.LogOptions != nil {
-		b = append(b, "<logOptions>"...)
-		b = v.LogOptions.AppendXML(b)
-		b = append(b, "</logOptions>"...)
-	}
-	b = xmlenc.Bool(b, "<enableTunnelLifecycleControl>", v.EnableTunnelLifecycleControl)
-	return b
-}
-
-// AppendXML implements xmlenc.Appender.
 func (v *UnassignIpv6AddressesResult) AppendXML(b []byte) []byte {
 	if v == nil {
 		return b
@@ -13233,20 +13050,6 @@ func (v *ValidationWarning) AppendXML(b []byte) []byte {
 		}
 		b = append(b, "</errorSet>"...)
 	}
-	return b
-}
-
-// AppendXML implements xmlenc.Appender.
-func (v *VgwTelemetry) AppendXML(b []byte) []byte {
-	if v == nil {
-		return b
-	}
-	b = xmlenc.Int(b, "<acceptedRouteCount>", v.AcceptedRouteCount)
-	b = xmlenc.Time(b, "<lastStatusChange>", v.LastStatusChange)
-	b = xmlenc.String(b, "<outsideIpAddress>", v.OutsideIpAddress)
-	b = xmlenc.String(b, "<status>", v.Status)
-	b = xmlenc.String(b, "<statusMessage>", v.StatusMessage)
-	b = xmlenc.String(b, "<certificateArn>", v.CertificateArn)
 	return b
 }
 
@@ -13980,86 +13783,6 @@ func (v *VpcPeeringConnectionVpcInfo) AppendXML(b []byte) []byte {
 }
 
 // AppendXML implements xmlenc.Appender.
-func (v *VpnConnection) AppendXML(b []byte) []byte {
-	if v == nil {
-		return b
-	}
-	b = xmlenc.String(b, "<category>", v.Category)
-	b = xmlenc.String(b, "<transitGatewayId>", v.TransitGatewayId)
-	b = xmlenc.String(b, "<vpnConcentratorId>", v.VpnConcentratorId)
-	b = xmlenc.String(b, "<coreNetworkArn>", v.CoreNetworkArn)
-	b = xmlenc.String(b, "<coreNetworkAttachmentArn>", v.CoreNetworkAttachmentArn)
-	b = xmlenc.String(b, "<gatewayAssociationState>", v.GatewayAssociationState)
-	if v.Options != nil {
-		b = append(b, "<options>"...)
-		b = v.Options.AppendXML(b)
-		b = append(b, "</options>"...)
-	}
-	if v.Routes != nil {
-		b = append(b, "<routes>"...)
-		for _, e := range v.Routes {
-			b = append(b, "<item>"...)
-			b = e.AppendXML(b)
-			b = append(b, "</item>"...)
-		}
-		b = append(b, "</routes>"...)
-	}
-	if v.Tags != nil {
-		b = append(b, "<tagSet>"...)
-		for _, e := range v.Tags {
-			b = append(b, "<item>"...)
-			b = e.AppendXML(b)
-			b = append(b, "</item>"...)
-		}
-		b = append(b, "</tagSet>"...)
-	}
-	if v.VgwTelemetry != nil {
-		b = append(b, "<vgwTelemetry>"...)
-		for _, e := range v.VgwTelemetry {
-			b = append(b, "<item>"...)
-			b = e.AppendXML(b)
-			b = append(b, "</item>"...)
-		}
-		b = append(b, "</vgwTelemetry>"...)
-	}
-	b = xmlenc.String(b, "<preSharedKeyArn>", v.PreSharedKeyArn)
-	b = xmlenc.String(b, "<vpnConnectionId>", v.VpnConnectionId)
-	b = xmlenc.String(b, "<state>", v.State)
-	b = xmlenc.String(b, "<customerGatewayConfiguration>", v.CustomerGatewayConfiguration)
-	b = xmlenc.String(b, "<type>", v.Type)
-	b = xmlenc.String(b, "<customerGatewayId>", v.CustomerGatewayId)
-	b = xmlenc.String(b, "<vpnGatewayId>", v.VpnGatewayId)
-	return b
-}
-
-// AppendXML implements xmlenc.Appender.
-func (v *VpnConnectionOptions) AppendXML(b []byte) []byte {
-	if v == nil {
-		return b
-	}
-	b = xmlenc.Bool(b, "<enableAcceleration>", v.EnableAcceleration)
-	b = xmlenc.Bool(b, "<staticRoutesOnly>", v.StaticRoutesOnly)
-	b = xmlenc.String(b, "<localIpv4NetworkCidr>", v.LocalIpv4NetworkCidr)
-	b = xmlenc.String(b, "<remoteIpv4NetworkCidr>", v.RemoteIpv4NetworkCidr)
-	b = xmlenc.String(b, "<localIpv6NetworkCidr>", v.LocalIpv6NetworkCidr)
-	b = xmlenc.String(b, "<remoteIpv6NetworkCidr>", v.RemoteIpv6NetworkCidr)
-	b = xmlenc.String(b, "<outsideIpAddressType>", v.OutsideIpAddressType)
-	b = xmlenc.String(b, "<transportTransitGatewayAttachmentId>", v.TransportTransitGatewayAttachmentId)
-	b = xmlenc.String(b, "<tunnelInsideIpVersion>", v.TunnelInsideIpVersion)
-	if v.TunnelOptions != nil {
-		b = append(b, "<tunnelOptionSet>"...)
-		for _, e := range v.TunnelOptions {
-			b = append(b, "<item>"...)
-			b = e.AppendXML(b)
-			b = append(b, "</item>"...)
-		}
-		b = append(b, "</tunnelOptionSet>"...)
-	}
-	b = xmlenc.String(b, "<tunnelBandwidth>", v.TunnelBandwidth)
-	return b
-}
-
-// AppendXML implements xmlenc.Appender.
 func (v *VpnGateway) AppendXML(b []byte) []byte {
 	if v == nil {
 		return b
@@ -14086,30 +13809,6 @@ func (v *VpnGateway) AppendXML(b []byte) []byte {
 			b = append(b, "</item>"...)
 		}
 		b = append(b, "</attachments>"...)
-	}
-	return b
-}
-
-// AppendXML implements xmlenc.Appender.
-func (v *VpnStaticRoute) AppendXML(b []byte) []byte {
-	if v == nil {
-		return b
-	}
-	b = xmlenc.String(b, "<destinationCidrBlock>", v.DestinationCidrBlock)
-	b = xmlenc.String(b, "<source>", v.Source)
-	b = xmlenc.String(b, "<state>", v.State)
-	return b
-}
-
-// AppendXML implements xmlenc.Appender.
-func (v *VpnTunnelLogOptions) AppendXML(b []byte) []byte {
-	if v == nil {
-		return b
-	}
-	if v.CloudWatchLogOptions != nil {
-		b = append(b, "<cloudWatchLogOptions>"...)
-		b = v.CloudWatchLogOptions.AppendXML(b)
-		b = append(b, "</cloudWatchLogOptions>"...)
 	}
 	return b
 }

@@ -989,16 +989,6 @@ type ClientVpnTrustProvider struct {
 	PublicSigningKeyUrl *string `xml:"publicSigningKeyUrl"`
 }
 
-// CloudWatchLogOptions is the structure of that name in the model.
-type CloudWatchLogOptions struct {
-	LogEnabled         *bool   `xml:"logEnabled"`
-	LogGroupArn        *string `xml:"logGroupArn"`
-	LogOutputFormat    *string `xml:"logOutputFormat"`
-	BgpLogEnabled      *bool   `xml:"bgpLogEnabled"`
-	BgpLogGroupArn     *string `xml:"bgpLogGroupArn"`
-	BgpLogOutputFormat *string `xml:"bgpLogOutputFormat"`
-}
-
 // ConnectionLogOptions is the structure of that name in the model.
 type ConnectionLogOptions struct {
 	Enabled             *bool
@@ -1534,6 +1524,7 @@ type CreateReplaceRootVolumeTaskRequest struct {
 	TagSpecifications        []*TagSpecification `wire:"TagSpecification"`
 	ImageId                  *string
 	DeleteReplacedRootVolume *bool
+	VolumeInitializationRate *int64
 }
 
 // CreateReplaceRootVolumeTaskResult is the structure of that name in the model.
@@ -1750,20 +1741,21 @@ type CreateVolumePermissionModifications struct {
 
 // CreateVolumeRequest is the structure of that name in the model.
 type CreateVolumeRequest struct {
-	AvailabilityZone   *string
-	AvailabilityZoneId *string
-	Encrypted          *bool
-	Iops               *int64
-	KmsKeyId           *string
-	OutpostArn         *string
-	Size               *int64
-	SnapshotId         *string
-	VolumeType         *string
-	TagSpecifications  []*TagSpecification `wire:"TagSpecification"`
-	MultiAttachEnabled *bool
-	Throughput         *int64
-	ClientToken        *string
-	DryRun             *bool
+	AvailabilityZone         *string
+	AvailabilityZoneId       *string
+	Encrypted                *bool
+	Iops                     *int64
+	KmsKeyId                 *string
+	OutpostArn               *string
+	Size                     *int64
+	SnapshotId               *string
+	VolumeType               *string
+	TagSpecifications        []*TagSpecification `wire:"TagSpecification"`
+	MultiAttachEnabled       *bool
+	Throughput               *int64
+	ClientToken              *string
+	VolumeInitializationRate *int64
+	DryRun                   *bool
 }
 
 // CreateVpcBlockPublicAccessExclusionRequest is the structure of that name in the model.
@@ -3655,18 +3647,6 @@ type DescribeVpcsResult struct {
 	Vpcs      []*Vpc  `xml:"vpcSet>item"`
 }
 
-// DescribeVpnConnectionsRequest is the structure of that name in the model.
-type DescribeVpnConnectionsRequest struct {
-	Filters          []*Filter `wire:"Filter"`
-	VpnConnectionIds []string  `wire:"VpnConnectionId"`
-	DryRun           *bool
-}
-
-// DescribeVpnConnectionsResult is the structure of that name in the model.
-type DescribeVpnConnectionsResult struct {
-	VpnConnections []*VpnConnection `xml:"vpnConnectionSet>item"`
-}
-
 // DescribeVpnGatewaysRequest is the structure of that name in the model.
 type DescribeVpnGatewaysRequest struct {
 	Filters       []*Filter `wire:"Filter"`
@@ -5040,11 +5020,6 @@ type HostProperties struct {
 	InstanceFamily *string `xml:"instanceFamily"`
 	Sockets        *int64  `xml:"sockets"`
 	TotalVCpus     *int64  `xml:"totalVCpus"`
-}
-
-// IKEVersionsListValue is the structure of that name in the model.
-type IKEVersionsListValue struct {
-	Value *string `xml:"value"`
 }
 
 // IamInstanceProfile is the structure of that name in the model.
@@ -7559,36 +7534,6 @@ type PerformanceFactorReferenceRequest struct {
 	InstanceFamily *string
 }
 
-// Phase1DHGroupNumbersListValue is the structure of that name in the model.
-type Phase1DHGroupNumbersListValue struct {
-	Value *int64 `xml:"value"`
-}
-
-// Phase1EncryptionAlgorithmsListValue is the structure of that name in the model.
-type Phase1EncryptionAlgorithmsListValue struct {
-	Value *string `xml:"value"`
-}
-
-// Phase1IntegrityAlgorithmsListValue is the structure of that name in the model.
-type Phase1IntegrityAlgorithmsListValue struct {
-	Value *string `xml:"value"`
-}
-
-// Phase2DHGroupNumbersListValue is the structure of that name in the model.
-type Phase2DHGroupNumbersListValue struct {
-	Value *int64 `xml:"value"`
-}
-
-// Phase2EncryptionAlgorithmsListValue is the structure of that name in the model.
-type Phase2EncryptionAlgorithmsListValue struct {
-	Value *string `xml:"value"`
-}
-
-// Phase2IntegrityAlgorithmsListValue is the structure of that name in the model.
-type Phase2IntegrityAlgorithmsListValue struct {
-	Value *string `xml:"value"`
-}
-
 // Placement is the structure of that name in the model.
 type Placement struct {
 	AvailabilityZoneId   *string `xml:"availabilityZoneId"`
@@ -9243,31 +9188,6 @@ type TransitGatewayRouteTableRoute struct {
 	ResourceType    *string `xml:"resourceType"`
 }
 
-// TunnelOption is the structure of that name in the model.
-type TunnelOption struct {
-	OutsideIpAddress             *string                                `xml:"outsideIpAddress"`
-	TunnelInsideCidr             *string                                `xml:"tunnelInsideCidr"`
-	TunnelInsideIpv6Cidr         *string                                `xml:"tunnelInsideIpv6Cidr"`
-	PreSharedKey                 *string                                `xml:"preSharedKey"`
-	Phase1LifetimeSeconds        *int64                                 `xml:"phase1LifetimeSeconds"`
-	Phase2LifetimeSeconds        *int64                                 `xml:"phase2LifetimeSeconds"`
-	RekeyMarginTimeSeconds       *int64                                 `xml:"rekeyMarginTimeSeconds"`
-	RekeyFuzzPercentage          *int64                                 `xml:"rekeyFuzzPercentage"`
-	ReplayWindowSize             *int64                                 `xml:"replayWindowSize"`
-	DpdTimeoutSeconds            *int64                                 `xml:"dpdTimeoutSeconds"`
-	DpdTimeoutAction             *string                                `xml:"dpdTimeoutAction"`
-	Phase1EncryptionAlgorithms   []*Phase1EncryptionAlgorithmsListValue `xml:"phase1EncryptionAlgorithmSet>item"`
-	Phase2EncryptionAlgorithms   []*Phase2EncryptionAlgorithmsListValue `xml:"phase2EncryptionAlgorithmSet>item"`
-	Phase1IntegrityAlgorithms    []*Phase1IntegrityAlgorithmsListValue  `xml:"phase1IntegrityAlgorithmSet>item"`
-	Phase2IntegrityAlgorithms    []*Phase2IntegrityAlgorithmsListValue  `xml:"phase2IntegrityAlgorithmSet>item"`
-	Phase1DHGroupNumbers         []*Phase1DHGroupNumbersListValue       `xml:"phase1DHGroupNumberSet>item"`
-	Phase2DHGroupNumbers         []*Phase2DHGroupNumbersListValue       `xml:"phase2DHGroupNumberSet>item"`
-	IkeVersions                  []*IKEVersionsListValue                `xml:"ikeVersionSet>item"`
-	StartupAction                *string                                `xml:"startupAction"`
-	LogOptions                   *VpnTunnelLogOptions                   `xml:"logOptions"`
-	EnableTunnelLifecycleControl *bool                                  `xml:"enableTunnelLifecycleControl"`
-}
-
 // UnassignIpv6AddressesRequest is the structure of that name in the model.
 type UnassignIpv6AddressesRequest struct {
 	Ipv6Prefixes       []string `wire:"Ipv6Prefix"`
@@ -9416,16 +9336,6 @@ type ValidationError struct {
 // ValidationWarning is the structure of that name in the model.
 type ValidationWarning struct {
 	Errors []*ValidationError `xml:"errorSet>item"`
-}
-
-// VgwTelemetry is the structure of that name in the model.
-type VgwTelemetry struct {
-	AcceptedRouteCount *int64     `xml:"acceptedRouteCount"`
-	LastStatusChange   *time.Time `xml:"lastStatusChange"`
-	OutsideIpAddress   *string    `xml:"outsideIpAddress"`
-	Status             *string    `xml:"status"`
-	StatusMessage      *string    `xml:"statusMessage"`
-	CertificateArn     *string    `xml:"certificateArn"`
 }
 
 // Volume is the structure of that name in the model.
@@ -9739,42 +9649,6 @@ type VpcPeeringConnectionVpcInfo struct {
 	Region           *string                                 `xml:"region"`
 }
 
-// VpnConnection is the structure of that name in the model.
-type VpnConnection struct {
-	Category                     *string               `xml:"category"`
-	TransitGatewayId             *string               `xml:"transitGatewayId"`
-	VpnConcentratorId            *string               `xml:"vpnConcentratorId"`
-	CoreNetworkArn               *string               `xml:"coreNetworkArn"`
-	CoreNetworkAttachmentArn     *string               `xml:"coreNetworkAttachmentArn"`
-	GatewayAssociationState      *string               `xml:"gatewayAssociationState"`
-	Options                      *VpnConnectionOptions `xml:"options"`
-	Routes                       []*VpnStaticRoute     `xml:"routes>item"`
-	Tags                         []*Tag                `xml:"tagSet>item"`
-	VgwTelemetry                 []*VgwTelemetry       `xml:"vgwTelemetry>item"`
-	PreSharedKeyArn              *string               `xml:"preSharedKeyArn"`
-	VpnConnectionId              *string               `xml:"vpnConnectionId"`
-	State                        *string               `xml:"state"`
-	CustomerGatewayConfiguration *string               `xml:"customerGatewayConfiguration"`
-	Type                         *string               `xml:"type"`
-	CustomerGatewayId            *string               `xml:"customerGatewayId"`
-	VpnGatewayId                 *string               `xml:"vpnGatewayId"`
-}
-
-// VpnConnectionOptions is the structure of that name in the model.
-type VpnConnectionOptions struct {
-	EnableAcceleration                  *bool           `xml:"enableAcceleration"`
-	StaticRoutesOnly                    *bool           `xml:"staticRoutesOnly"`
-	LocalIpv4NetworkCidr                *string         `xml:"localIpv4NetworkCidr"`
-	RemoteIpv4NetworkCidr               *string         `xml:"remoteIpv4NetworkCidr"`
-	LocalIpv6NetworkCidr                *string         `xml:"localIpv6NetworkCidr"`
-	RemoteIpv6NetworkCidr               *string         `xml:"remoteIpv6NetworkCidr"`
-	OutsideIpAddressType                *string         `xml:"outsideIpAddressType"`
-	TransportTransitGatewayAttachmentId *string         `xml:"transportTransitGatewayAttachmentId"`
-	TunnelInsideIpVersion               *string         `xml:"tunnelInsideIpVersion"`
-	TunnelOptions                       []*TunnelOption `xml:"tunnelOptionSet>item"`
-	TunnelBandwidth                     *string         `xml:"tunnelBandwidth"`
-}
-
 // VpnGateway is the structure of that name in the model.
 type VpnGateway struct {
 	AmazonSideAsn    *int64           `xml:"amazonSideAsn"`
@@ -9784,18 +9658,6 @@ type VpnGateway struct {
 	Type             *string          `xml:"type"`
 	AvailabilityZone *string          `xml:"availabilityZone"`
 	VpcAttachments   []*VpcAttachment `xml:"attachments>item"`
-}
-
-// VpnStaticRoute is the structure of that name in the model.
-type VpnStaticRoute struct {
-	DestinationCidrBlock *string `xml:"destinationCidrBlock"`
-	Source               *string `xml:"source"`
-	State                *string `xml:"state"`
-}
-
-// VpnTunnelLogOptions is the structure of that name in the model.
-type VpnTunnelLogOptions struct {
-	CloudWatchLogOptions *CloudWatchLogOptions `xml:"cloudWatchLogOptions"`
 }
 
 // AssociateDhcpOptionsResult is the answer to AssociateDhcpOptions, which says no more than that it succeeded.

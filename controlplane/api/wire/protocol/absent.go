@@ -7,18 +7,6 @@ import (
 	"github.com/micacloud/mica/internal/aws/apierr"
 )
 
-// absentVersions names the AWS services that Mica lacks, but that sign like a service that Mica has. Only the
-// API version of a request tells them apart.
-var absentVersions = map[[2]string]string{{"elasticloadbalancing", "2012-06-01"}: "Classic Load Balancing (elb)"}
-
-// CheckVersion refuses a request whose API version belongs to another AWS service with the same signing name.
-func (s *Service) CheckVersion(version string) error {
-	if name := absentVersions[[2]string{s.Signs, version}]; name != "" {
-		return apierr.New("UnsupportedOperation", "This cloud does not support the service %s. Use API version %s.", name, s.Version)
-	}
-	return nil
-}
-
 // Absent returns a descriptor for a service that Mica lacks, with which a refusal can be written in the client's protocol.
 // The request shows the protocol, except that REST-XML and REST-JSON look the same.
 func Absent(signs string, restXML bool, r *http.Request) *Service {

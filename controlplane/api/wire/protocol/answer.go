@@ -143,13 +143,18 @@ func (p Protocol) ContentType() string {
 		return "application/cbor"
 	case RESTJSON:
 		return "application/json"
+	case EC2Query:
+		return "text/xml;charset=UTF-8"
 	}
-	return "text/xml;charset=UTF-8"
+	return "text/xml" // OpenBao and Vault accept nothing else from STS
 }
 
 // SetHead sets the headers of an answer, or of the error e.
 func (s *Service) SetHead(p Protocol, h http.Header, e *apierr.Error) {
 	h.Set("Content-Type", p.ContentType())
+	if s.Signs == S3 {
+		h.Set("Content-Type", "application/xml")
+	}
 	if p == CBOR {
 		h.Set(smithyProtocol, rpcV2)
 	}

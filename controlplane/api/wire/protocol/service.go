@@ -53,6 +53,9 @@ type Service struct {
 
 	StoresOnly map[string]string // the actions that only store a value, each with an explanation
 
+	Empty   map[string]*EmptyList // the actions that list things which cannot exist
+	Instead string                // a sentence for the refusal of the other actions that Mica lacks
+
 	Sensitive map[string][]string // by action, the members that the model marks as sensitive
 
 	Routes []Route // with REST, how each action is called
@@ -75,6 +78,8 @@ func Permission(service, action string) string {
 	switch {
 	case service == S3:
 		return cmp.Or(S3Permissions[action], action)
+	case service == "sqs":
+		return strings.TrimSuffix(action, "Batch")
 	case service != "budgets", strings.HasSuffix(action, "Resource"), strings.Contains(action, "BudgetAction"):
 		return action
 	case strings.HasPrefix(action, "Describe"):

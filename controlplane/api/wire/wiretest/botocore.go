@@ -52,9 +52,13 @@ var botocoreNames = map[protocol.Protocol]string{
 }
 
 // writeInputs writes the script, a service's model and its list of members to a new folder.
-func writeInputs(t testing.TB, service string) (dir string) {
+func writeInputs(t testing.TB, service string, p protocol.Protocol) (dir string) {
 	t.Helper()
-	model, err := models.Read(service)
+	read := models.Read
+	if p == protocol.AWSQuery {
+		read = models.WithQuery
+	}
+	model, err := read(service)
 	require.NoError(t, err)
 	list, err := members.Read(service)
 	require.NoError(t, err)
@@ -75,7 +79,7 @@ func Start(t testing.TB, service *wire.Service, seed string) *Botocore {
 // where there is no Python with botocore, or an older one that lacks the protocol.
 func Speaking(t testing.TB, service *wire.Service, p protocol.Protocol, seed string) *Botocore {
 	t.Helper()
-	cmd := exec.Command(python(t), filepath.Join(writeInputs(t, service.Name), "sample.py"), seed, botocoreNames[p])
+	cmd := exec.Command(python(t), filepath.Join(writeInputs(t, service.Name, p), "sample.py"), seed, botocoreNames[p])
 	cmd.Stderr = os.Stderr
 	in, err := cmd.StdinPipe()
 	require.NoError(t, err)

@@ -14,6 +14,7 @@ import (
 	"time"
 
 	"github.com/google/go-cmp/cmp"
+	"github.com/google/go-cmp/cmp/cmpopts"
 
 	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/api/wire/document"
@@ -44,7 +45,7 @@ func requests(t *testing.T, service *wire.Service, p protocol.Protocol, table Ta
 		for range rounds {
 			want := b.Request(action)
 			in, _ := sample()
-			if err := decode(service, p, action, want, in); err != nil {
+			if err := Decode(service, p, action, want, in); err != nil {
 				t.Fatalf("%s: %v\nfrom %s %s", action, err, want.URL, want.Body)
 			}
 			if d := cmp.Diff(read(t, want.Params), read(t, mustJSON(t, in))); d != "" {
@@ -69,7 +70,7 @@ func checkOwnRequest(t *testing.T, service *wire.Service, action string, in quer
 		sent.Headers[name] = r.Header.Get(name)
 	}
 	again := reflect.New(reflect.TypeOf(in).Elem()).Interface().(query.Decodable)
-	if err := decode(service, service.Protocols[0], action, sent, again); err != nil {
+	if err := Decode(service, service.Protocols[0], action, sent, again); err != nil {
 		t.Fatalf("%s from Mica's client: %v\nfrom %s %s", action, err, sent.URL, body)
 	}
 	if d := cmp.Diff(in, again); d != "" {
@@ -77,8 +78,8 @@ func checkOwnRequest(t *testing.T, service *wire.Service, action string, in quer
 	}
 }
 
-// decode reads a request as the server does.
-func decode(service *wire.Service, p protocol.Protocol, action string, sent Sample, in query.Decodable) error {
+// Decode reads a request as the server does.
+func Decode(service *wire.Service, p protocol.Protocol, action string, sent Sample, in query.Decodable) error {
 	r, err := http.NewRequest(sent.Method, sent.URL, nil)
 	if err != nil {
 		return err
@@ -135,7 +136,8 @@ func answers(t *testing.T, service *wire.Service, p protocol.Protocol, table Tab
 				t.Errorf("%s: request id %q", action, got.ID)
 			}
 			encoded, parsed := read(t, mustJSON(t, out)), read(t, got.Params)
-			if service.Signs == protocol.S3 {
+			flattened := service.Signs == protocol.S3 || service.Signs == "sqs"
+			if flattened {
 				encoded, parsed = withoutEmpty(encoded), withoutEmpty(parsed)
 			}
 			if d := cmp.Diff(encoded, parsed); d != "" {
@@ -143,7 +145,11 @@ func answers(t *testing.T, service *wire.Service, p protocol.Protocol, table Tab
 			}
 
 			if _, own := sample(); p == service.Protocols[0] && p != protocol.RESTXML {
-				if err := client.Decode(service, action, head, body, own); err != nil || !cmp.Equal(out, own) {
+				var same []cmp.Option
+				if flattened {
+					same = append(same, cmpopts.EquateEmpty())
+				}
+				if err := client.Decode(service, action, head, body, own); err != nil || !cmp.Equal(out, own, same...) {
 					t.Fatalf("%s: %v (-encoded +read by Mica's client):\n%s", action, err, cmp.Diff(out, own))
 				}
 			}
@@ -254,7 +260,7 @@ func fill(r *rand.Rand, v reflect.Value, depth int, letters []rune) {
 	}
 }
 
-// withoutEmpty drops empty members. In S3, an empty flattened list or payload looks like an absent one.
+// withoutEmpty drops empty members. In S3 and SQS, an empty flattened list or payload looks like an absent one.
 func withoutEmpty(v any) any {
 	switch v := v.(type) {
 	case map[string]any:

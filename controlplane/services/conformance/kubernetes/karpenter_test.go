@@ -14,7 +14,7 @@ const (
 	poolTags  = classTags + " karpenter.sh/nodepool=default"
 )
 
-// karpenterPolicy omits the documented permissions for EKS, SQS, pricing and zonal shifts, which Mica lacks.
+// karpenterPolicy omits the documented permissions for its optional queue, and for EKS, pricing and zonal shifts, which Mica lacks.
 func karpenterPolicy() []string {
 	const (
 		ec2      = "arn:aws:ec2:$region:*:"

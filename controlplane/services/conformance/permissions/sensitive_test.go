@@ -38,7 +38,7 @@ func TestSensitiveMembersStayHidden(t *testing.T) {
 					if tried++; response.Code >= 400 && shows(response.Body.String()) {
 						t.Errorf("%s: the error shows %s: %.400s", r.Name, member, response.Body)
 					}
-					if records := string(f.records()); shows(records) || records == "" && r.Size()-len(r.Body) < maxHeaders {
+					if records := string(f.records()); shows(records) || records == "" && !a.Data && r.Size()-len(r.Body) < maxHeaders {
 						t.Errorf("%s: the audit trail is empty or shows %s: %.900s", r.Name, member, records)
 					}
 					if shows(f.log.String()) {

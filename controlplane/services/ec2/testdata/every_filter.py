@@ -136,7 +136,7 @@ actions = {
         "attachment.attach-time": time(shown["Attachment"]["AttachTime"]), "attachment.attachment-id": shown["Attachment"]["AttachmentId"],
         "attachment.delete-on-termination": "true", "attachment.device-index": "0", "attachment.instance-id": instance,
         "attachment.instance-owner-id": account, "attachment.status": "attached", "ipv6-addresses.ipv6-address": NEVER, "operator.principal": NEVER,
-        "attachment.nat-gateway-id": (nat, "NAT gateway"), "requester-id": ("*", "NAT gateway")}),
+        "attachment.nat-gateway-id": (nat, "NAT gateway"), "requester-id": account}),
     "describe_network_acls": ("NetworkAcls", "NetworkAclId", acl, {
         "association.association-id": acl_link, "association.network-acl-id": acl, "association.subnet-id": subnet, "default": "false",
         "entry.cidr": "10.9.0.0/16", "entry.egress": "true", "entry.icmp.code": "4", "entry.icmp.type": "3", "entry.port-range.from": "1001",

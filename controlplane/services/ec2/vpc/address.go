@@ -65,9 +65,6 @@ func checkAllocateAddress(in *gen.AllocateAddressRequest) error {
 		return apierr.New("InvalidParameterValue", "Value (%s) for parameter publicIpv4Pool is invalid. Expecting 'ipv4pool-...' or '%s'.", apierr.Clip(*in.PublicIpv4Pool), poolOwner)
 	case in.PublicIpv4Pool != nil && *in.PublicIpv4Pool != poolOwner:
 		return apierr.New("InvalidPublicIpv4PoolID.NotFound", "The pool ID '%s' does not exist.", apierr.Clip(*in.PublicIpv4Pool))
-	case in.Domain != nil && *in.Domain != domainVPC:
-		return apierr.New("InvalidParameterValue", "Value (%s) for parameter domain is invalid. EC2-Classic is not supported; use 'vpc'.",
-			apierr.Clip(*in.Domain))
 	}
 	if in.Address != nil {
 		if a, err := netip.ParseAddr(*in.Address); err != nil || !a.Is4() {

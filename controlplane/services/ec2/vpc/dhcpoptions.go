@@ -1,6 +1,7 @@
 package vpc
 
 import (
+	"cmp"
 	"maps"
 	"slices"
 
@@ -31,9 +32,19 @@ func toDHCPOptions(d *model.DHCPOptions) *gen.DhcpOptions {
 		DhcpConfigurations: []*gen.DhcpConfiguration{},
 		Tags:               resource.TagsOrEmpty(d.Tags),
 	}
-	for _, key := range slices.Sorted(maps.Keys(d.Values)) {
+	for _, key := range slices.SortedStableFunc(slices.Values(slices.Sorted(maps.Keys(d.Values))), inOrderOf(dhcpOrder)) {
 		values := kit.Map(d.Values[key], func(v string) *gen.AttributeValue { return &gen.AttributeValue{Value: &v} })
 		out.DhcpConfigurations = append(out.DhcpConfigurations, &gen.DhcpConfiguration{Key: &key, Values: values})
 	}
+
+	slices.SortStableFunc(out.Tags, func(x, y *gen.Tag) int { return inOrderOf(d.TagOrder)(*x.Key, *y.Key) })
 	return out
+}
+
+// dhcpOrder is the order in which AWS lists the options.
+var dhcpOrder = []string{"domain-name", "domain-name-servers", "ntp-servers", "netbios-name-servers", "netbios-node-type"}
+
+// inOrderOf compares keys by their positions in a list. Other keys come last.
+func inOrderOf(order []string) func(x, y string) int {
+	return func(x, y string) int { return cmp.Compare(uint(slices.Index(order, x)), uint(slices.Index(order, y))) }
 }

@@ -145,6 +145,11 @@ func (a *API) createDhcpOptions(c *action.Call, in *gen.CreateDhcpOptionsRequest
 		return nil, err
 	}
 	d := &model.DHCPOptions{ID: ids.New(ids.DHCPOptions), Owned: c.Owner(), Values: values, Tags: tags["dhcp-options"].Clone()}
+	for _, tag := range in.RequestTags() {
+		if key := ptr.Val(tag.Key); !slices.Contains(d.TagOrder, key) {
+			d.TagOrder = append(d.TagOrder, key)
+		}
+	}
 	return &gen.CreateDhcpOptionsResult{DhcpOptions: toDHCPOptions(d)}, store.DHCPOptions.Put(c.Tx, d)
 }
 

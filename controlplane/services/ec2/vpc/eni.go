@@ -54,7 +54,7 @@ var interfaceListing = resource.Interfaces.ListingWithReader("DescribeNetworkInt
 		"owner-id":                        func(i InterfaceRow) []string { return resource.StringValue(i.Row.Account) },
 		"private-dns-name":                func(i InterfaceRow) []string { return resource.StringValue(privateName(i.Row)) },
 		"private-ip-address":              eachAddress(func(x heldAddress) []string { return resource.AddrValue(x.private) }),
-		"requester-id":                    func(i InterfaceRow) []string { return resource.StringValue(ptr.Val(requesterID(i.Row))) },
+		"requester-id":                    func(i InterfaceRow) []string { return resource.StringValue(i.Row.Account) },
 		"requester-managed":               func(i InterfaceRow) []string { return resource.BoolValue(IsRequesterManaged(i.Row)) },
 		"source-dest-check":               func(i InterfaceRow) []string { return resource.BoolValue(i.Row.SourceDestCheck) },
 		"status":                          func(i InterfaceRow) []string { return resource.StringValue(interfaceStatus(i.Row)) },
@@ -209,13 +209,6 @@ func BalancerInterface(tx *store.Tx, b *model.LoadBalancer, at model.BalancerSub
 // IsRequesterManaged reports whether an interface belongs to a service. Only that service may change it.
 func IsRequesterManaged(i *model.Interface) bool { return i.Kind != "" && i.Kind != "interface" }
 
-func requesterID(i *model.Interface) *string {
-	if !IsRequesterManaged(i) {
-		return nil
-	}
-	return &i.Account
-}
-
 func interfaceStatus(i *model.Interface) string {
 	if i.Instance == "" && !IsRequesterManaged(i) {
 		return "available"
@@ -255,7 +248,7 @@ func toInterface(r store.Reader, i *model.Interface) *gen.NetworkInterface {
 		OutpostArn:         ptr.NonZero(OutpostOf(r, i)),
 		PrivateDnsName:     ptr.NonZero(privateName(i)),
 		PrivateIpAddress:   privateAddressText(i),
-		RequesterId:        requesterID(i),
+		RequesterId:        &i.Account,
 		RequesterManaged:   new(IsRequesterManaged(i)),
 		SourceDestCheck:    &i.SourceDestCheck,
 		Status:             new(interfaceStatus(i)),

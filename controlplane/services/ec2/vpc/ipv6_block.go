@@ -7,7 +7,6 @@ import (
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
 	"github.com/micacloud/mica/controlplane/services/ec2/internal/resource"
-	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/schema"
 	"github.com/micacloud/mica/controlplane/state/store"
@@ -141,6 +140,7 @@ func disassociateVPCIPv6(c *action.Call, v *model.VPC, k int) (*gen.Disassociate
 	}
 	next := *v
 	next.IPv6Blocks = slices.Delete(slices.Clone(v.IPv6Blocks), k, k+1)
+	next.Removed = withRemoved(v.Removed, gone, c.Now())
 	if err := store.VPCs.Put(c.Tx, &next); err != nil {
 		return nil, err
 	}
@@ -179,11 +179,6 @@ func toVPCIPv6Block(v *model.VPC, b model.IPv6Block, state string) *gen.VpcIpv6C
 	}
 	out.Ipv6AddressAttribute, out.IpSource = ipv6Origin(b)
 	return out
-}
-
-// vpcIPv6Blocks makes a filter over a VPC's IPv6 blocks.
-func vpcIPv6Blocks(of func(model.IPv6Block) string) func(*model.VPC) []string {
-	return func(v *model.VPC) []string { return kit.Map(v.IPv6Blocks, of) }
 }
 
 // encloses reports whether inner is the same as outer or a part of it. A zero Prefix is in nothing.

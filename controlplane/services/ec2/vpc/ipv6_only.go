@@ -30,12 +30,12 @@ func checkSubnetBlocks(in *gen.CreateSubnetRequest, ipv6Only bool) error {
 	case !ipv6Only:
 		_, err := parseBlock("cidrBlock", *in.CidrBlock)
 		return err
+	case in.Ipv6CidrBlock == nil:
+		return resource.MissingParameter("ipv6CidrBlock")
 	case in.CidrBlock != nil:
 		return apierr.New("InvalidParameterCombination", "An IPv6-only subnet (Ipv6Native) cannot have an IPv4 CIDR block. Remove cidrBlock.")
 	case in.OutpostArn != nil:
 		return apierr.New("InvalidParameterCombination", "An IPv6-only subnet (Ipv6Native) cannot be on an Outpost. Use a dual-stack subnet.")
-	case in.Ipv6CidrBlock == nil:
-		return resource.MissingParameter("ipv6CidrBlock")
 	}
 	return nil
 }

@@ -8,7 +8,9 @@ import (
 	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
 	"github.com/micacloud/mica/controlplane/services/ec2/internal/resource"
+	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/schema"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/aws/apierr"
 	"github.com/micacloud/mica/internal/aws/ids"
@@ -16,7 +18,7 @@ import (
 )
 
 func registerSubnetIPv6(r *wire.Registry[*action.Call]) {
-	wire.Handle(r, wire.Spec{Name: "AssociateSubnetCidrBlock", Resource: "subnet", Mutates: true, Partial: "a block is a /64"}, associateSubnetBlock)
+	wire.Handle(r, wire.Spec{Name: "AssociateSubnetCidrBlock", Resource: "subnet", Mutates: true}, associateSubnetBlock)
 	wire.Check(r, "AssociateSubnetCidrBlock", checkAssociateSubnetBlock)
 	wire.Handle(r, wire.Spec{Name: "DisassociateSubnetCidrBlock", Resource: "subnet", Mutates: true}, disassociateSubnetBlock)
 }
@@ -33,12 +35,18 @@ func newSubnetBlock(r store.Reader, v *model.VPC, cidr string) (model.IPv6Block,
 	if err != nil {
 		return model.IPv6Block{}, err
 	}
-	if block.Bits() != model.IPv6SubnetBits || !overlapsAny(v.IPv6CIDRs(), block) {
+
+	inVPC := slices.ContainsFunc(v.IPv6CIDRs(), func(outer netip.Prefix) bool { return encloses(outer, block) })
+	switch {
+	case !inVPC || block.Bits() > model.IPv6SubnetBits || block.Bits()%4 != 0:
 		return model.IPv6Block{}, apierr.New("InvalidSubnet.Range",
-			"The IPv6 CIDR '%s' is invalid. It must be a /%d in an IPv6 CIDR block of the VPC.", block, model.IPv6SubnetBits)
+			"The IPv6 CIDR '%s' is invalid. It must be a /56, /60 or /64 in an IPv6 CIDR block of the VPC.", block)
+	case block.Bits() < model.IPv6SubnetBits && !r.Knows(schema.LargeIPv6Subnets):
+		return model.IPv6Block{}, store.ErrUpgrading
 	}
+
 	for s := range store.SubnetsByVPC.All(r, v.ID) {
-		if s.IPv6.CIDR == block {
+		if s.IPv6.CIDR.Overlaps(block) {
 			return model.IPv6Block{}, apierr.New("InvalidSubnet.Conflict", "The IPv6 CIDR '%s' conflicts with another subnet", block)
 		}
 	}
@@ -69,7 +77,7 @@ func associateSubnetBlock(c *action.Call, in *gen.AssociateSubnetCidrBlockReques
 	if next.IPv6, err = newSubnetBlock(c, v, ptr.Val(in.Ipv6CidrBlock)); err != nil {
 		return nil, err
 	}
-	out := &gen.AssociateSubnetCidrBlockResult{SubnetId: &s.ID, Ipv6CidrBlockAssociation: toSubnetBlock(c, &next, "associating")}
+	out := &gen.AssociateSubnetCidrBlockResult{SubnetId: &s.ID, Ipv6CidrBlockAssociation: toSubnetBlock(c, s.VPC, next.IPv6, "associating")}
 	return out, store.Subnets.Put(c.Tx, &next)
 }
 
@@ -106,7 +114,8 @@ func disassociateSubnetBlock(c *action.Call, in *gen.DisassociateSubnetCidrBlock
 	}
 	next := *s
 	next.IPv6, next.AssignIPv6, next.AAAARecord, next.DNS64 = model.IPv6Block{}, false, false, false
-	out := &gen.DisassociateSubnetCidrBlockResult{SubnetId: &s.ID, Ipv6CidrBlockAssociation: toSubnetBlock(c, s, "disassociating")}
+	next.Removed = withRemoved(s.Removed, s.IPv6, c.Now())
+	out := &gen.DisassociateSubnetCidrBlockResult{SubnetId: &s.ID, Ipv6CidrBlockAssociation: toSubnetBlock(c, s.VPC, s.IPv6, "disassociating")}
 	return out, store.Subnets.Put(c.Tx, &next)
 }
 
@@ -125,12 +134,12 @@ func ipv6UserOf(r store.Reader, s *model.Subnet) string {
 	return ""
 }
 
-func toSubnetBlock(r store.Reader, s *model.Subnet, state string) *gen.SubnetIpv6CidrBlockAssociation {
+func toSubnetBlock(r store.Reader, vpc string, block model.IPv6Block, state string) *gen.SubnetIpv6CidrBlockAssociation {
 	out := &gen.SubnetIpv6CidrBlockAssociation{
-		AssociationId: &s.IPv6.ID, Ipv6CidrBlock: prefixText(s.IPv6.CIDR), Ipv6CidrBlockState: &gen.SubnetCidrBlockState{State: &state},
+		AssociationId: &block.ID, Ipv6CidrBlock: prefixText(block.CIDR), Ipv6CidrBlockState: &gen.SubnetCidrBlockState{State: &state},
 	}
-	for _, b := range ptr.Val(store.VPCs.Get(r, s.VPC)).IPv6Blocks {
-		if encloses(b.CIDR, s.IPv6.CIDR) {
+	for _, b := range ptr.Val(store.VPCs.Get(r, vpc)).IPv6Blocks {
+		if encloses(b.CIDR, block.CIDR) {
 			out.Ipv6AddressAttribute, out.IpSource = ipv6Origin(b)
 		}
 	}
@@ -138,20 +147,9 @@ func toSubnetBlock(r store.Reader, s *model.Subnet, state string) *gen.SubnetIpv
 }
 
 func toSubnetBlocks(s subnetRow) []*gen.SubnetIpv6CidrBlockAssociation {
-	if !s.Row.DualStack() {
-		return []*gen.SubnetIpv6CidrBlockAssociation{}
-	}
-	return []*gen.SubnetIpv6CidrBlockAssociation{toSubnetBlock(s.Reader, s.Row, "associated")}
-}
-
-// subnetIPv6Block makes a filter over a subnet's IPv6 block.
-func subnetIPv6Block(of func(model.IPv6Block) string) func(subnetRow) []string {
-	return func(s subnetRow) []string {
-		if !s.Row.DualStack() {
-			return nil
-		}
-		return []string{of(s.Row.IPv6)}
-	}
+	return kit.Map(subnetBlocksOf(s), func(b listedBlock) *gen.SubnetIpv6CidrBlockAssociation {
+		return toSubnetBlock(s.Reader, s.Row.VPC, b.IPv6Block, b.state)
+	})
 }
 
 // parseReservedBlock reads the range of a subnet CIDR reservation, which can be of either family.

@@ -159,7 +159,7 @@ func toNatGateway(row natRow) *gen.NatGateway {
 	n := row.Row
 	out := &gen.NatGateway{
 		NatGatewayId: &n.ID, VpcId: &n.VPC, SubnetId: &n.Subnet, State: &n.State, CreateTime: &n.Created,
-		ConnectivityType: new("public"), FailureCode: ptr.NonZero(n.Failure.Code), FailureMessage: ptr.NonZero(n.Failure.Message), Tags: resource.ToTags(n.Tags),
+		ConnectivityType: new("public"), FailureCode: ptr.NonZero(n.Failure.Code), FailureMessage: ptr.NonZero(n.Failure.Message), Tags: resource.TagsOrEmpty(n.Tags),
 		NatGatewayAddresses: []*gen.NatGatewayAddress{},
 	}
 	if n.Private {

@@ -258,7 +258,7 @@ func toPeering(row peeringRow) *gen.VpcPeeringConnection {
 	p := row.Row
 	out := &gen.VpcPeeringConnection{
 		VpcPeeringConnectionId: &p.ID,
-		RequesterVpcInfo:       toPeeringSide(row, &p.Requester, p.State != model.PeeringFailed),
+		RequesterVpcInfo:       toPeeringSide(row, &p.Requester, p.State == model.PeeringActive || p.State == model.PeeringPending),
 		AccepterVpcInfo:        toPeeringSide(row, &p.Accepter, p.State == model.PeeringActive),
 		Status:                 &gen.VpcPeeringConnectionStateReason{Code: &p.State, Message: &p.Message},
 		Tags:                   resource.TagsOrEmpty(p.Tags),

@@ -48,9 +48,9 @@ var subnetListing = resource.Subnets.ListingWithReader("DescribeSubnets", wire.P
 
 	"customer-owned-ipv4-pool":                    resource.NoValue[subnetRow],
 	"enable-lni-at-device-index":                  subnetLocalDeviceIndex,
-	"ipv6-cidr-block-association.ipv6-cidr-block": subnetIPv6Block(func(b model.IPv6Block) string { return b.CIDR.String() }),
-	"ipv6-cidr-block-association.association-id":  subnetIPv6Block(func(b model.IPv6Block) string { return b.ID }),
-	"ipv6-cidr-block-association.state":           subnetIPv6Block(func(model.IPv6Block) string { return "associated" }),
+	"ipv6-cidr-block-association.ipv6-cidr-block": blockFilter(subnetBlocksOf, listedBlock.cidr),
+	"ipv6-cidr-block-association.association-id":  blockFilter(subnetBlocksOf, listedBlock.id),
+	"ipv6-cidr-block-association.state":           blockFilter(subnetBlocksOf, listedBlock.status),
 	"outpost-arn":                                 func(s subnetRow) []string { return resource.StringValue(s.Row.LAN.ARN) },
 })
 

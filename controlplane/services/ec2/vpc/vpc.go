@@ -16,9 +16,9 @@ var vpcListing = resource.VPCs.Listing("DescribeVpcs", wire.PageLimits{Min: 5, M
 	"cidr":                                  vpcCIDR,
 	"cidr-block":                            vpcCIDR,
 	"cidrBlock":                             vpcCIDR,
-	"cidr-block-association.cidr-block":     vpcBlocks(func(b model.CIDRBlock) string { return b.CIDR.String() }),
-	"cidr-block-association.state":          resource.ConstantValue[*model.VPC]("associated"),
-	"cidr-block-association.association-id": vpcBlocks(func(b model.CIDRBlock) string { return b.ID }),
+	"cidr-block-association.cidr-block":     blockFilter(ipv4BlocksOf, listedBlock.cidr),
+	"cidr-block-association.state":          blockFilter(ipv4BlocksOf, listedBlock.status),
+	"cidr-block-association.association-id": blockFilter(ipv4BlocksOf, listedBlock.id),
 	"dhcp-options-id":                       vpcDHCPOptions,
 	"dhcpOptionsId":                         vpcDHCPOptions,
 	"is-default":                            vpcDefault,
@@ -28,16 +28,13 @@ var vpcListing = resource.VPCs.Listing("DescribeVpcs", wire.PageLimits{Min: 5, M
 	"vpc-id":                                vpcID,
 	"vpcId":                                 vpcID,
 
-	"ipv6-cidr-block-association.ipv6-cidr-block": vpcIPv6Blocks(func(b model.IPv6Block) string { return b.CIDR.String() }),
-	"ipv6-cidr-block-association.ipv6-pool":       vpcIPv6Blocks(poolOf),
-	"ipv6-cidr-block-association.association-id":  vpcIPv6Blocks(func(b model.IPv6Block) string { return b.ID }),
-	"ipv6-cidr-block-association.state":           vpcIPv6Blocks(func(model.IPv6Block) string { return "associated" }),
+	"ipv6-cidr-block-association.ipv6-cidr-block": blockFilter(ipv6BlocksOf, listedBlock.cidr),
+	"ipv6-cidr-block-association.ipv6-pool":       blockFilter(ipv6BlocksOf, listedBlock.pool),
+	"ipv6-cidr-block-association.association-id":  blockFilter(ipv6BlocksOf, listedBlock.id),
+	"ipv6-cidr-block-association.state":           blockFilter(ipv6BlocksOf, listedBlock.status),
 })
 
 func vpcCIDR(v *model.VPC) []string { return resource.PrefixValue(v.CIDR) }
-func vpcBlocks(of func(model.CIDRBlock) string) func(*model.VPC) []string {
-	return func(v *model.VPC) []string { return kit.Map(blocksOf(v), of) }
-}
 
 // blocksOf are all blocks of a VPC with their associations, the primary one first.
 func blocksOf(v *model.VPC) []model.CIDRBlock {
@@ -70,11 +67,21 @@ func toVPC(r store.Reader, v *model.VPC) *gen.Vpc {
 		BlockPublicAccessStates: toBlockStates(r, v.Owned, v.ID),
 		State:                   new("available"),
 		Tags:                    resource.ToTags(v.Tags),
-		CidrBlockAssociationSet: kit.Map(blocksOf(v), func(b model.CIDRBlock) *gen.VpcCidrBlockAssociation { return toBlock(b, "associated") }),
+		CidrBlockAssociationSet: kit.Map(ipv4BlocksOf(v), func(b listedBlock) *gen.VpcCidrBlockAssociation {
+			return toBlock(model.CIDRBlock{ID: b.ID, CIDR: b.CIDR}, b.state)
+		}),
 	}
-	for _, b := range v.IPv6Blocks {
-		out.Ipv6CidrBlockAssociationSet = append(out.Ipv6CidrBlockAssociationSet, toVPCIPv6Block(v, b, "associated"))
+	for _, b := range ipv6BlocksOf(v) {
+		out.Ipv6CidrBlockAssociationSet = append(out.Ipv6CidrBlockAssociationSet, toVPCIPv6Block(v, b.IPv6Block, b.state))
 	}
+	return out
+}
+
+// toNewVPC is toVPC for the response that creates a VPC, which has the empty lists that a description omits.
+func toNewVPC(r store.Reader, v *model.VPC) *gen.Vpc {
+	out := toVPC(r, v)
+	out.Tags = resource.TagsOrEmpty(v.Tags)
+	out.Ipv6CidrBlockAssociationSet = append([]*gen.VpcIpv6CidrBlockAssociation{}, out.Ipv6CidrBlockAssociationSet...)
 	return out
 }
 

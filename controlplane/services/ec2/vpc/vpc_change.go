@@ -84,7 +84,7 @@ func (a *API) createVpc(c *action.Call, in *gen.CreateVpcRequest) (*gen.CreateVp
 		}
 	}
 	c.Made = n.vpc.ID
-	return &gen.CreateVpcResult{Vpc: toVPC(c, n.vpc)}, nil
+	return &gen.CreateVpcResult{Vpc: toNewVPC(c, n.vpc)}, nil
 }
 
 func dependency(noun, id string) error {
@@ -262,6 +262,7 @@ func (a *API) disassociateVpcCidrBlock(c *action.Call, in *gen.DisassociateVpcCi
 		}
 		next := *v
 		next.Secondary = slices.Delete(slices.Clone(v.Secondary), k, k+1)
+		next.Removed = withRemoved(v.Removed, model.IPv6Block{ID: gone.ID, CIDR: gone.CIDR}, c.Now())
 		if err := store.VPCs.Put(c.Tx, &next); err != nil {
 			return nil, err
 		}
@@ -296,7 +297,7 @@ func (a *API) createDefaultVpc(c *action.Call, _ *gen.CreateDefaultVpcRequest) (
 			return nil, err
 		}
 	}
-	return &gen.CreateDefaultVpcResult{Vpc: toVPC(c, n.vpc)}, nil
+	return &gen.CreateDefaultVpcResult{Vpc: toNewVPC(c, n.vpc)}, nil
 }
 
 func (a *API) createDefaultSubnet(c *action.Call, in *gen.CreateDefaultSubnetRequest) (*gen.CreateDefaultSubnetResult, error) {

@@ -1,6 +1,7 @@
 package vpc
 
 import (
+	"cmp"
 	"slices"
 
 	"github.com/micacloud/mica/controlplane/api/action"
@@ -30,8 +31,6 @@ func (a *API) registerVPNGateways(r *wire.Registry[*action.Call]) {
 	wire.Handle(r, wire.Spec{Name: "DeleteVpnGateway", Resource: "vpn-gateway", Mutates: true}, a.deleteVPNGateway)
 	wire.Handle(r, wire.Spec{Name: "EnableVgwRoutePropagation", Resource: "route-table vpn-gateway", Mutates: true}, a.enableRoutePropagation)
 	wire.Handle(r, wire.Spec{Name: "DisableVgwRoutePropagation", Resource: "route-table vpn-gateway", Mutates: true}, a.disableRoutePropagation)
-	wire.Handle(r, wire.Spec{Name: "DescribeVpnConnections",
-		Partial: "the list is always empty"}, a.describeVPNConnections)
 }
 
 func checkCreateVPNGateway(in *gen.CreateVpnGatewayRequest) error {
@@ -67,9 +66,10 @@ func (a *API) createVPNGateway(c *action.Call, in *gen.CreateVpnGatewayRequest) 
 
 var vpnGatewayListing = resource.VPNGateways.Listing("DescribeVpnGateways", wire.PageLimits{}, resource.Fields[*model.VPNGateway]{
 	"amazon-side-asn": func(g *model.VPNGateway) []string { return resource.IntValue(g.ASN) },
-	"attachment.state": resource.When(func(g *model.VPNGateway) bool { return g.VPC != "" },
-		resource.ConstantValue[*model.VPNGateway]("attached")),
-	"attachment.vpc-id": func(g *model.VPNGateway) []string { return resource.StringValue(g.VPC) },
+	"attachment.state": func(g *model.VPNGateway) []string {
+		return kit.Map(toVPNGateway(g).VpcAttachments, func(a *gen.VpcAttachment) string { return *a.State })
+	},
+	"attachment.vpc-id": func(g *model.VPNGateway) []string { return resource.StringValue(cmp.Or(g.VPC, g.Detached)) },
 	"availability-zone": func(g *model.VPNGateway) []string { return resource.StringValue(g.Zone) },
 	"state":             resource.ConstantValue[*model.VPNGateway]("available"),
 	"type":              resource.ConstantValue[*model.VPNGateway](vpnType),
@@ -88,6 +88,8 @@ func toVPNGateway(g *model.VPNGateway) *gen.VpnGateway {
 	}
 	if g.VPC != "" {
 		out.VpcAttachments = append(out.VpcAttachments, toVPCAttachment(g.VPC))
+	} else if g.Detached != "" {
+		out.VpcAttachments = append(out.VpcAttachments, &gen.VpcAttachment{VpcId: &g.Detached, State: new("detached")})
 	}
 	return out
 }
@@ -133,7 +135,7 @@ func (a *API) detachVPNGateway(c *action.Call, in *gen.DetachVpnGatewayRequest) 
 		return nil, apierr.New("InvalidVpnGatewayAttachment.NotFound", "The gateway %s is not attached to %s.", g.ID, v.ID)
 	}
 	next := *g
-	next.VPC = ""
+	next.VPC, next.Detached = "", g.VPC
 	return &gen.DetachVpnGatewayResult{}, store.VPNGateways.Put(c.Tx, &next)
 }
 
@@ -203,27 +205,4 @@ func toPropagatingGateways(t *model.RouteTable) []*gen.PropagatingVgw {
 		out = append(out, &gen.PropagatingVgw{GatewayId: &id})
 	}
 	return out
-}
-
-// vpnConnectionFilters are the documented filters. There are no rows for them to match.
-var vpnConnectionFilters = func() wire.FilterTable[struct{}] {
-	fields := resource.Fields[struct{}]{}
-	for _, name := range []string{
-		"bgp-asn", "customer-gateway-configuration", "customer-gateway-id", "option.static-routes-only", "route.destination-cidr-block",
-		"state", "transit-gateway-id", "type", "vpn-connection-id", "vpn-gateway-id",
-	} {
-		fields[name] = resource.NoValue[struct{}]
-	}
-	return wire.FilterTable[struct{}]{Fields: fields, Tags: func(struct{}) map[string]string { return nil }}
-}()
-
-// describeVPNConnections exists for the tools that list a gateway's connections before they delete the gateway.
-func (a *API) describeVPNConnections(_ *action.Call, in *gen.DescribeVpnConnectionsRequest) (*gen.DescribeVpnConnectionsResult, error) {
-	if _, err := vpnConnectionFilters.Compile(in.Filters); err != nil {
-		return nil, err
-	}
-	if len(in.VpnConnectionIds) > 0 {
-		return nil, resource.VPNConnectionKind.NotFound(in.VpnConnectionIds[0])
-	}
-	return &gen.DescribeVpnConnectionsResult{VpnConnections: []*gen.VpnConnection{}}, nil
 }

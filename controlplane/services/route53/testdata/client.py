@@ -69,7 +69,7 @@ assert said == "[Tried to create resource record set [name='example.org.', type=
 geo = record("geo.example.org", "A", "198.51.100.1", SetIdentifier="eu", GeoLocation={"ContinentCode": "EU"})
 r53.change_resource_record_sets(HostedZoneId=zone, ChangeBatch=batch("CREATE", [geo]))
 r53.change_resource_record_sets(HostedZoneId=zone, ChangeBatch=batch("DELETE", [geo]))
-assert "ListTrafficPolicies" in refused("UnsupportedOperation", 400, r53.list_traffic_policies)
+assert "GetCheckerIpRanges" in refused("UnsupportedOperation", 400, r53.get_checker_ip_ranges)
 
 for kind, name in [("hostedzone", zone.split("/")[-1]), ("healthcheck", check)]:
     r53.change_tags_for_resource(ResourceType=kind, ResourceId=name, AddTags=[{"Key": "a", "Value": "1"}, {"Key": "b", "Value": ""}])

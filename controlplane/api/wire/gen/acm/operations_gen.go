@@ -13,6 +13,9 @@ var Service = &protocol.Service{
 	StoresOnly: map[string]string{
 		"UpdateCertificateOptions": "the CA decides about certificate transparency",
 	},
+	Empty: map[string]*protocol.EmptyList{
+		"ListAcmeEndpoints": {Members: "NextToken MaxResults", Lists: "AcmeEndpoints"},
+	},
 	Sensitive: map[string][]string{},
 }
 

@@ -10,6 +10,10 @@ var Service = &protocol.Service{
 	Version: "2016-10-20", Namespace: "", Target: "AWSBudgetServiceGateway", Global: true,
 	Operations: Operations, Minimal: Minimal,
 	Invalid: "InvalidParameterException",
+	Empty: map[string]*protocol.EmptyList{
+		"DescribeBudgetActionsForAccount": {Members: "AccountId MaxResults NextToken", Required: "AccountId", Lists: "Actions"},
+		"DescribeBudgetActionsForBudget":  {Members: "AccountId BudgetName MaxResults NextToken", Required: "AccountId BudgetName", Of: "DescribeBudget", Lists: "Actions"},
+	},
 	Sensitive: map[string][]string{
 		"CreateBudget":       {"Address"},
 		"CreateNotification": {"Address"},

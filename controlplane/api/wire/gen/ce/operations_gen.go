@@ -9,7 +9,17 @@ var Service = &protocol.Service{
 	Name: "ce", Signs: "ce", Policy: "ce", Protocols: []protocol.Protocol{protocol.JSON11},
 	Version: "2017-10-25", Namespace: "", Target: "AWSInsightsIndexService", Global: true,
 	Operations: Operations, Minimal: Minimal,
-	Invalid:   "ValidationException",
+	Invalid: "ValidationException",
+	Empty: map[string]*protocol.EmptyList{
+		"GetAnomalies":                                     {Members: "MonitorArn DateInterval Feedback TotalImpact NextPageToken MaxResults", Required: "DateInterval", Lists: "Anomalies"},
+		"GetAnomalyMonitors":                               {Members: "MonitorArnList NextPageToken MaxResults", Lists: "AnomalyMonitors"},
+		"GetAnomalySubscriptions":                          {Members: "SubscriptionArnList MonitorArn NextPageToken MaxResults", Lists: "AnomalySubscriptions"},
+		"ListCommitmentPurchaseAnalyses":                   {Members: "AnalysisStatus NextPageToken PageSize AnalysisIds", Lists: "AnalysisSummaryList"},
+		"ListCostAllocationTagBackfillHistory":             {Members: "NextToken MaxResults", Lists: "BackfillRequests"},
+		"ListCostCategoryDefinitions":                      {Members: "EffectiveOn NextToken MaxResults SupportedResourceTypes", Lists: "CostCategoryReferences"},
+		"ListCostCategoryResourceAssociations":             {Members: "CostCategoryArn NextToken MaxResults", Lists: "CostCategoryResourceAssociations"},
+		"ListSavingsPlansPurchaseRecommendationGeneration": {Members: "GenerationStatus RecommendationIds PageSize NextPageToken", Lists: "GenerationSummaryList"},
+	},
 	Sensitive: map[string][]string{},
 }
 

@@ -9,7 +9,14 @@ var Service = &protocol.Service{
 	Name: "cloudtrail", Signs: "cloudtrail", Policy: "cloudtrail", Protocols: []protocol.Protocol{protocol.JSON11},
 	Version: "2013-11-01", Namespace: "", Target: "com.amazonaws.cloudtrail.v20131101.CloudTrail_20131101", Global: false,
 	Operations: Operations, Minimal: Minimal,
-	Invalid:   "InvalidParameterException",
+	Invalid: "InvalidParameterException",
+	Empty: map[string]*protocol.EmptyList{
+		"ListChannels":        {Members: "MaxResults NextToken", Lists: "Channels"},
+		"ListDashboards":      {Members: "NamePrefix Type NextToken MaxResults", Lists: "Dashboards"},
+		"ListEventDataStores": {Members: "NextToken MaxResults", Lists: "EventDataStores"},
+		"ListImports":         {Members: "MaxResults Destination ImportStatus NextToken", Lists: "Imports"},
+		"ListPublicKeys":      {Members: "StartTime EndTime NextToken", Lists: "PublicKeyList"},
+	},
 	Sensitive: map[string][]string{},
 }
 

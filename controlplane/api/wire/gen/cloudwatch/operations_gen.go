@@ -9,7 +9,14 @@ var Service = &protocol.Service{
 	Name: "cloudwatch", Signs: "monitoring", Policy: "cloudwatch", Protocols: []protocol.Protocol{protocol.AWSQuery, protocol.JSON10, protocol.CBOR},
 	Version: "2010-08-01", Namespace: "http://monitoring.amazonaws.com/doc/2010-08-01/", Target: "GraniteServiceVersion20100801", Global: false,
 	Operations: Operations, Minimal: Minimal,
-	Invalid:   "InvalidParameterValue",
+	Invalid: "InvalidParameterValue",
+	Empty: map[string]*protocol.EmptyList{
+		"DescribeAnomalyDetectors": {Members: "AnomalyDetectorIds NextToken MaxResults Namespace MetricName Dimensions AnomalyDetectorTypes", Lists: "AnomalyDetectors"},
+		"DescribeInsightRules":     {Members: "NextToken MaxResults", Lists: "InsightRules"},
+		"ListAlarmMuteRules":       {Members: "AlarmName Statuses MaxRecords NextToken", Lists: "AlarmMuteRuleSummaries"},
+		"ListManagedInsightRules":  {Members: "ResourceARN NextToken MaxResults", Required: "ResourceARN", Lists: "ManagedRules"},
+		"ListMetricStreams":        {Members: "NextToken MaxResults", Lists: "Entries"},
+	},
 	Sensitive: map[string][]string{},
 	Classes: map[string]string{
 		"InternalServiceError":        "InternalServiceFault",

@@ -9,7 +9,10 @@ var Service = &protocol.Service{
 	Name: "elasticloadbalancing", Signs: "elasticloadbalancing", Policy: "elasticloadbalancing", Protocols: []protocol.Protocol{protocol.AWSQuery},
 	Version: "2015-12-01", Namespace: "http://elasticloadbalancing.amazonaws.com/doc/2015-12-01/", Target: "", Global: false,
 	Operations: Operations, Minimal: Minimal,
-	Invalid:   "ValidationError",
+	Invalid: "ValidationError",
+	Empty: map[string]*protocol.EmptyList{
+		"DescribeTrustStoreRevocations": {Members: "TrustStoreArn RevocationIds Marker PageSize", Required: "TrustStoreArn", Of: "DescribeTrustStoreAssociations", Lists: "TrustStoreRevocations"},
+	},
 	Sensitive: map[string][]string{},
 }
 

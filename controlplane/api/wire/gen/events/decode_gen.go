@@ -129,6 +129,26 @@ func (v *InputTransformer) DecodeQuery(d *query.Decoder, n *query.Node) {
 }
 
 // DecodeQuery implements query.Decodable.
+func (v *ListEventBusesRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "NamePrefix":
+			v.NamePrefix = d.Text(k)
+			d.Length(k, v.NamePrefix, 1, 256)
+		case "NextToken":
+			v.NextToken = d.Text(k)
+			d.Length(k, v.NextToken, 1, 2048)
+		case "Limit":
+			v.Limit = d.Int(k, 32)
+			d.InRange(k, v.Limit, 1, 100)
+		default:
+			d.Unknown(k)
+		}
+	}
+}
+
+// DecodeQuery implements query.Decodable.
 func (v *ListRuleNamesByTargetRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 	d.Struct(n)
 	for _, k := range n.Kids() {
@@ -546,6 +566,12 @@ func (v *EnableRuleRequest) AsksDryRun() (asked, has bool) { return false, false
 
 // Idempotency returns the client token, and whether the action has such a parameter.
 func (v *EnableRuleRequest) Idempotency() (token *string, has bool) { return nil, false }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *ListEventBusesRequest) AsksDryRun() (asked, has bool) { return false, false }
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *ListEventBusesRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *ListRuleNamesByTargetRequest) AsksDryRun() (asked, has bool) { return false, false }

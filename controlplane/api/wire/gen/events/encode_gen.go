@@ -258,6 +258,42 @@ func (v *EcsParameters) AppendDocument(w *document.Writer) {
 }
 
 // AppendDocument implements document.Appender.
+func (v *EventBus) AppendDocument(w *document.Writer) {
+	w.Map()
+	if v != nil {
+		if v.Name != nil {
+			w.Name("Name")
+			w.String(*v.Name)
+		}
+		if v.Arn != nil {
+			w.Name("Arn")
+			w.String(*v.Arn)
+		}
+		if v.Description != nil {
+			w.Name("Description")
+			w.String(*v.Description)
+		}
+		if v.Policy != nil {
+			w.Name("Policy")
+			w.String(*v.Policy)
+		}
+		if v.CreationTime != nil {
+			w.Name("CreationTime")
+			w.Time(*v.CreationTime)
+		}
+		if v.LastModifiedTime != nil {
+			w.Name("LastModifiedTime")
+			w.Time(*v.LastModifiedTime)
+		}
+		if v.ManagedBy != nil {
+			w.Name("ManagedBy")
+			w.String(*v.ManagedBy)
+		}
+	}
+	w.EndMap()
+}
+
+// AppendDocument implements document.Appender.
 func (v *HttpParameters) AppendDocument(w *document.Writer) {
 	w.Map()
 	if v != nil {
@@ -322,6 +358,26 @@ func (v *KinesisParameters) AppendDocument(w *document.Writer) {
 		if v.PartitionKeyPath != nil {
 			w.Name("PartitionKeyPath")
 			w.String(*v.PartitionKeyPath)
+		}
+	}
+	w.EndMap()
+}
+
+// AppendDocument implements document.Appender.
+func (v *ListEventBusesResponse) AppendDocument(w *document.Writer) {
+	w.Map()
+	if v != nil {
+		if v.EventBuses != nil {
+			w.Name("EventBuses")
+			w.List()
+			for _, e := range v.EventBuses {
+				e.AppendDocument(w)
+			}
+			w.EndList()
+		}
+		if v.NextToken != nil {
+			w.Name("NextToken")
+			w.String(*v.NextToken)
 		}
 	}
 	w.EndMap()

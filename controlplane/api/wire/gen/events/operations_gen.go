@@ -10,6 +10,15 @@ var Service = &protocol.Service{
 	Version: "2015-10-07", Namespace: "", Target: "AWSEvents", Global: false,
 	Operations: Operations, Minimal: Minimal,
 	Invalid: "ValidationException",
+	Empty: map[string]*protocol.EmptyList{
+		"ListApiDestinations":     {Members: "NamePrefix ConnectionArn NextToken Limit", Lists: "ApiDestinations"},
+		"ListArchives":            {Members: "NamePrefix EventSourceArn State NextToken Limit", Lists: "Archives"},
+		"ListConnections":         {Members: "NamePrefix ConnectionState NextToken Limit", Lists: "Connections"},
+		"ListEndpoints":           {Members: "NamePrefix HomeRegion NextToken MaxResults", Lists: "Endpoints"},
+		"ListEventSources":        {Members: "NamePrefix NextToken Limit", Lists: "EventSources"},
+		"ListPartnerEventSources": {Members: "NamePrefix NextToken Limit", Required: "NamePrefix", Lists: "PartnerEventSources"},
+		"ListReplays":             {Members: "NamePrefix State EventSourceArn NextToken Limit", Lists: "Replays"},
+	},
 	Sensitive: map[string][]string{
 		"PutTargets": {"GraphQLOperation", "Sql", "Sqls"},
 	},
@@ -49,6 +58,9 @@ func (*ListRuleNamesByTargetRequest) Operation() (*protocol.Service, string, *Li
 }
 func (*PutEventsRequest) Operation() (*protocol.Service, string, *PutEventsResponse) {
 	return Service, "PutEvents", new(PutEventsResponse)
+}
+func (*ListEventBusesRequest) Operation() (*protocol.Service, string, *ListEventBusesResponse) {
+	return Service, "ListEventBuses", new(ListEventBusesResponse)
 }
 func (*TestEventPatternRequest) Operation() (*protocol.Service, string, *TestEventPatternResponse) {
 	return Service, "TestEventPattern", new(TestEventPatternResponse)
@@ -137,6 +149,7 @@ var Generated = []string{
 	"ListTargetsByRule",
 	"ListRuleNamesByTarget",
 	"PutEvents",
+	"ListEventBuses",
 	"TestEventPattern",
 	"TagResource",
 	"UntagResource",
@@ -157,6 +170,7 @@ var Minimal = map[string]string{
 	"ListTargetsByRule":     "{\"Rule\":\"x\"}",
 	"ListRuleNamesByTarget": "{\"TargetArn\":\"x\"}",
 	"PutEvents":             "{\"Entries\":[{}]}",
+	"ListEventBuses":        "{}",
 	"TestEventPattern":      "{\"Event\":\"x\",\"EventPattern\":\"x\"}",
 	"TagResource":           "{\"ResourceARN\":\"x\",\"Tags\":[{\"Key\":\"x\",\"Value\":\"x\"}]}",
 	"UntagResource":         "{\"ResourceARN\":\"x\",\"TagKeys\":[\"x\"]}",

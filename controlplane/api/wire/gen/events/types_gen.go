@@ -104,6 +104,17 @@ type EnableRuleRequest struct {
 	EventBusName *string
 }
 
+// EventBus is the structure of that name in the model.
+type EventBus struct {
+	Name             *string
+	Arn              *string
+	Description      *string
+	Policy           *string
+	CreationTime     *time.Time
+	LastModifiedTime *time.Time
+	ManagedBy        *string
+}
+
 // HttpParameters is the structure of that name in the model.
 type HttpParameters struct {
 	PathParameterValues   []string
@@ -120,6 +131,19 @@ type InputTransformer struct {
 // KinesisParameters is the structure of that name in the model.
 type KinesisParameters struct {
 	PartitionKeyPath *string
+}
+
+// ListEventBusesRequest is the structure of that name in the model.
+type ListEventBusesRequest struct {
+	NamePrefix *string
+	NextToken  *string
+	Limit      *int64
+}
+
+// ListEventBusesResponse is the structure of that name in the model.
+type ListEventBusesResponse struct {
+	EventBuses []*EventBus
+	NextToken  *string
 }
 
 // ListRuleNamesByTargetRequest is the structure of that name in the model.

@@ -9,7 +9,11 @@ var Service = &protocol.Service{
 	Name: "fis", Signs: "fis", Policy: "fis", Protocols: []protocol.Protocol{protocol.RESTJSON},
 	Version: "2020-12-01", Namespace: "", Target: "", Global: false,
 	Operations: Operations, Minimal: Minimal,
-	Invalid:   "ValidationException",
+	Invalid: "ValidationException",
+	Empty: map[string]*protocol.EmptyList{
+		"ListExperimentTargetAccountConfigurations": {Members: "id nextToken", Required: "id", Lists: "targetAccountConfigurations"},
+		"ListTargetAccountConfigurations":           {Members: "id maxResults nextToken", Required: "id", Lists: "targetAccountConfigurations"},
+	},
 	Sensitive: map[string][]string{},
 	Routes: []protocol.Route{
 		{Action: "CreateExperimentTemplate", Method: "POST", Path: "/experimentTemplates", Status: 200},

@@ -30,6 +30,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/wire/gen/secretsmanager"
 	"github.com/micacloud/mica/controlplane/api/wire/gen/servicequotas"
 	"github.com/micacloud/mica/controlplane/api/wire/gen/sns"
+	"github.com/micacloud/mica/controlplane/api/wire/gen/sqs"
 	"github.com/micacloud/mica/controlplane/api/wire/gen/ssm"
 	"github.com/micacloud/mica/controlplane/api/wire/gen/sts"
 	"github.com/micacloud/mica/controlplane/api/wire/gen/tagging"
@@ -406,9 +407,6 @@ var services = []service{
 		},
 		"DeleteCustomerGateway": func() (input, output) {
 			return new(gen.DeleteCustomerGatewayRequest), new(gen.DeleteCustomerGatewayResult)
-		},
-		"DescribeVpnConnections": func() (input, output) {
-			return new(gen.DescribeVpnConnectionsRequest), new(gen.DescribeVpnConnectionsResult)
 		},
 		"DescribeVpcBlockPublicAccessOptions": func() (input, output) {
 			return new(gen.DescribeVpcBlockPublicAccessOptionsRequest), new(gen.DescribeVpcBlockPublicAccessOptionsResult)
@@ -1407,7 +1405,8 @@ var services = []service{
 		"ListRuleNamesByTarget": func() (input, output) {
 			return new(events.ListRuleNamesByTargetRequest), new(events.ListRuleNamesByTargetResponse)
 		},
-		"PutEvents": func() (input, output) { return new(events.PutEventsRequest), new(events.PutEventsResponse) },
+		"PutEvents":      func() (input, output) { return new(events.PutEventsRequest), new(events.PutEventsResponse) },
+		"ListEventBuses": func() (input, output) { return new(events.ListEventBusesRequest), new(events.ListEventBusesResponse) },
 		"TestEventPattern": func() (input, output) {
 			return new(events.TestEventPatternRequest), new(events.TestEventPatternResponse)
 		},
@@ -2087,6 +2086,34 @@ var services = []service{
 		"UntagResource": func() (input, output) { return new(sns.UntagResourceRequest), new(sns.UntagResourceResponse) },
 		"ListTagsForResource": func() (input, output) {
 			return new(sns.ListTagsForResourceRequest), new(sns.ListTagsForResourceResponse)
+		},
+	}},
+	{sqs.Service, table{
+		"CreateQueue":        func() (input, output) { return new(sqs.CreateQueueRequest), new(sqs.CreateQueueResult) },
+		"DeleteQueue":        func() (input, output) { return new(sqs.DeleteQueueRequest), new(sqs.DeleteQueueResult) },
+		"GetQueueUrl":        func() (input, output) { return new(sqs.GetQueueUrlRequest), new(sqs.GetQueueUrlResult) },
+		"ListQueues":         func() (input, output) { return new(sqs.ListQueuesRequest), new(sqs.ListQueuesResult) },
+		"GetQueueAttributes": func() (input, output) { return new(sqs.GetQueueAttributesRequest), new(sqs.GetQueueAttributesResult) },
+		"SetQueueAttributes": func() (input, output) { return new(sqs.SetQueueAttributesRequest), new(sqs.SetQueueAttributesResult) },
+		"AddPermission":      func() (input, output) { return new(sqs.AddPermissionRequest), new(sqs.AddPermissionResult) },
+		"RemovePermission":   func() (input, output) { return new(sqs.RemovePermissionRequest), new(sqs.RemovePermissionResult) },
+		"ListDeadLetterSourceQueues": func() (input, output) {
+			return new(sqs.ListDeadLetterSourceQueuesRequest), new(sqs.ListDeadLetterSourceQueuesResult)
+		},
+		"PurgeQueue":         func() (input, output) { return new(sqs.PurgeQueueRequest), new(sqs.PurgeQueueResult) },
+		"TagQueue":           func() (input, output) { return new(sqs.TagQueueRequest), new(sqs.TagQueueResult) },
+		"UntagQueue":         func() (input, output) { return new(sqs.UntagQueueRequest), new(sqs.UntagQueueResult) },
+		"ListQueueTags":      func() (input, output) { return new(sqs.ListQueueTagsRequest), new(sqs.ListQueueTagsResult) },
+		"SendMessage":        func() (input, output) { return new(sqs.SendMessageRequest), new(sqs.SendMessageResult) },
+		"SendMessageBatch":   func() (input, output) { return new(sqs.SendMessageBatchRequest), new(sqs.SendMessageBatchResult) },
+		"ReceiveMessage":     func() (input, output) { return new(sqs.ReceiveMessageRequest), new(sqs.ReceiveMessageResult) },
+		"DeleteMessage":      func() (input, output) { return new(sqs.DeleteMessageRequest), new(sqs.DeleteMessageResult) },
+		"DeleteMessageBatch": func() (input, output) { return new(sqs.DeleteMessageBatchRequest), new(sqs.DeleteMessageBatchResult) },
+		"ChangeMessageVisibility": func() (input, output) {
+			return new(sqs.ChangeMessageVisibilityRequest), new(sqs.ChangeMessageVisibilityResult)
+		},
+		"ChangeMessageVisibilityBatch": func() (input, output) {
+			return new(sqs.ChangeMessageVisibilityBatchRequest), new(sqs.ChangeMessageVisibilityBatchResult)
 		},
 	}},
 	{s3.Service, table{

@@ -13,6 +13,15 @@ var Service = &protocol.Service{
 	StoresOnly: map[string]string{
 		"CreateServiceLinkedRole": "no service needs such a role",
 	},
+	Empty: map[string]*protocol.EmptyList{
+		"ListDelegationRequests":         {Members: "OwnerId Marker MaxItems", Lists: "DelegationRequests", False: "isTruncated"},
+		"ListOrganizationsFeatures":      {Lists: "EnabledFeatures"},
+		"ListSAMLProviders":              {Lists: "SAMLProviderList"},
+		"ListServerCertificates":         {Members: "PathPrefix Marker MaxItems", Lists: "ServerCertificateMetadataList", False: "IsTruncated"},
+		"ListSSHPublicKeys":              {Members: "UserName Marker MaxItems", Of: "GetUser", Lists: "SSHPublicKeys", False: "IsTruncated"},
+		"ListServiceSpecificCredentials": {Members: "UserName ServiceName AllUsers Marker MaxItems", Of: "GetUser", Lists: "ServiceSpecificCredentials", False: "IsTruncated"},
+		"ListSigningCertificates":        {Members: "UserName Marker MaxItems", Of: "GetUser", Lists: "Certificates", False: "IsTruncated"},
+	},
 	Sensitive: map[string][]string{},
 }
 

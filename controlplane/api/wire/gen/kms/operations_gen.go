@@ -9,7 +9,10 @@ var Service = &protocol.Service{
 	Name: "kms", Signs: "kms", Policy: "kms", Protocols: []protocol.Protocol{protocol.JSON11},
 	Version: "2014-11-01", Namespace: "", Target: "TrentService", Global: false,
 	Operations: Operations, Minimal: Minimal,
-	Invalid:   "ValidationException",
+	Invalid: "ValidationException",
+	Empty: map[string]*protocol.EmptyList{
+		"DescribeCustomKeyStores": {Members: "CustomKeyStoreId CustomKeyStoreName Limit Marker", Names: "CustomKeyStoreId", NotFound: "CustomKeyStoreNotFoundException", Lists: "CustomKeyStores", False: "Truncated"},
+	},
 	Sensitive: map[string][]string{},
 }
 

@@ -13,6 +13,26 @@ var Service = &protocol.Service{
 	StoresOnly: map[string]string{
 		"PutQueryDefinition": "Mica has no Logs Insights to run the query",
 	},
+	Empty: map[string]*protocol.EmptyList{
+		"DescribeAccountPolicies":        {Members: "policyType policyName accountIdentifiers nextToken", Required: "policyType", Lists: "accountPolicies"},
+		"DescribeConfigurationTemplates": {Members: "service logTypes resourceTypes deliveryDestinationTypes nextToken limit", Lists: "configurationTemplates"},
+		"DescribeDeliveries":             {Members: "nextToken limit", Lists: "deliveries"},
+		"DescribeDeliveryDestinations":   {Members: "nextToken limit", Lists: "deliveryDestinations"},
+		"DescribeDeliverySources":        {Members: "nextToken limit", Lists: "deliverySources"},
+		"DescribeDestinations":           {Members: "DestinationNamePrefix nextToken limit", Lists: "destinations"},
+		"DescribeExportTasks":            {Members: "taskId statusCode nextToken limit", Lists: "exportTasks"},
+		"DescribeFieldIndexes":           {Members: "logGroupIdentifiers indexCategories nextToken", Required: "logGroupIdentifiers", Lists: "fieldIndexes"},
+		"DescribeImportTasks":            {Members: "importId importStatus importSourceArn limit nextToken", Lists: "imports"},
+		"DescribeIndexPolicies":          {Members: "logGroupIdentifiers nextToken", Required: "logGroupIdentifiers", Lists: "indexPolicies"},
+		"DescribeLookupTables":           {Members: "lookupTableNamePrefix maxResults nextToken", Lists: "lookupTables"},
+		"DescribeQueries":                {Members: "logGroupName status maxResults nextToken queryLanguage", Lists: "queries"},
+		"DescribeResourcePolicies":       {Members: "nextToken limit resourceArn policyScope", Lists: "resourcePolicies"},
+		"ListAnomalies":                  {Members: "anomalyDetectorArn suppressionState limit nextToken", Lists: "anomalies"},
+		"ListIntegrations":               {Members: "integrationNamePrefix integrationType integrationStatus", Lists: "integrationSummaries"},
+		"ListLogAnomalyDetectors":        {Members: "filterLogGroupArn limit nextToken", Lists: "anomalyDetectors"},
+		"ListScheduledQueries":           {Members: "maxResults nextToken state scheduleType", Lists: "scheduledQueries"},
+		"ListSyslogConfigurations":       {Members: "logGroupIdentifier vpcEndpointId nextToken maxResults", Lists: "syslogConfigurations"},
+	},
 	Sensitive: map[string][]string{},
 }
 

@@ -34,12 +34,16 @@ const (
 	Rename    Kind = "rename"    // the Go type of the structure is named Args[0]
 	Invalid   Kind = "invalid"   // the service's error code for a request that violates the model
 	Stores    Kind = "stores"    // the action only stores a value
+	Empty     Kind = "empty"     // the action lists things that cannot exist
+	Unlisted  Kind = "unlisted"  // the action is refused, because an empty list would be wrong
+	Instead   Kind = "instead"   // the comment is added to the refusal of an action
 )
 
-// arity is the least number of arguments that each kind takes after its subject. Kinds with 0 take none.
+// arity is the least number of arguments that each kind takes after its subject. Kinds with 0 take none, except Empty.
 var arity = map[Kind]int{
 	Ignore: 0, Default: 1, Refuse: 0, Indirect: 0, Whole: 0,
 	Action: 0, Copied: 1, Require: 0, Unbounded: 0, Without: 1, Rename: 1, Invalid: 0, Stores: 0,
+	Empty: 0, Unlisted: 0, Instead: 0,
 }
 
 // IsClass reports whether the kind classifies a member.
@@ -81,17 +85,17 @@ func Parse(file, text string) (List, error) {
 		}
 		r := Rule{Kind: Kind(words[0]), Why: strings.TrimSpace(why), Place: fmt.Sprintf("%s:%d", file, i+1)}
 		least, known := arity[r.Kind]
-		if !known || len(words) < 2+least || least == 0 && len(words) > 2 {
+		if !known || len(words) < 2+least || least == 0 && len(words) > 2 && r.Kind != Empty {
 			return nil, fmt.Errorf("%s: %q is not a rule", r.Place, strings.TrimSpace(line))
 		}
-		if r.Why == "" && (r.Kind == Ignore || r.Kind == Stores) {
+		if r.Why == "" && (r.Kind == Ignore || r.Kind == Stores || r.Kind == Unlisted) {
 			return nil, fmt.Errorf("%s: the rule needs a comment that says why", r.Place)
 		}
 		r.Args = words[2:]
 		dot := strings.IndexByte(words[1], '.') + 1
 		for name := range strings.SplitSeq(words[1][dot:], ",") {
 			r.Subject = words[1][:dot] + name
-			if r.Kind.IsClass() || r.Kind == Action {
+			if r.Kind.IsClass() || r.Kind == Action || r.Kind == Empty || r.Kind == Unlisted {
 				if classified[r.Subject] {
 					return nil, fmt.Errorf("%s: %s is listed twice", r.Place, r.Subject)
 				}

@@ -9,7 +9,14 @@ var Service = &protocol.Service{
 	Name: "route53", Signs: "route53", Policy: "route53", Protocols: []protocol.Protocol{protocol.RESTXML},
 	Version: "2013-04-01", Namespace: "https://route53.amazonaws.com/doc/2013-04-01/", Target: "", Global: true,
 	Operations: Operations, Minimal: Minimal,
-	Invalid:   "InvalidInput",
+	Invalid: "InvalidInput",
+	Empty: map[string]*protocol.EmptyList{
+		"ListCidrCollections":                    {Members: "nexttoken maxresults", Lists: "CidrCollections"},
+		"ListGeoLocations":                       {Members: "startcontinentcode startcountrycode startsubdivisioncode maxitems", Lists: "GeoLocationDetailsList", False: "IsTruncated"},
+		"ListTrafficPolicies":                    {Members: "trafficpolicyid maxitems", Lists: "TrafficPolicySummaries", False: "IsTruncated"},
+		"ListTrafficPolicyInstances":             {Members: "hostedzoneid trafficpolicyinstancename trafficpolicyinstancetype maxitems", Lists: "TrafficPolicyInstances", False: "IsTruncated"},
+		"ListTrafficPolicyInstancesByHostedZone": {Members: "id trafficpolicyinstancename trafficpolicyinstancetype maxitems", Required: "id", Lists: "TrafficPolicyInstances", False: "IsTruncated"},
+	},
 	Sensitive: map[string][]string{},
 	Routes: []protocol.Route{
 		{Action: "ActivateKeySigningKey", Method: "POST", Path: "/2013-04-01/keysigningkey/{HostedZoneId}/{Name}/activate", Status: 200},

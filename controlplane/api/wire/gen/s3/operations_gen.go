@@ -13,6 +13,12 @@ var Service = &protocol.Service{
 	StoresOnly: map[string]string{
 		"PutBucketAcl": "only private and log-delivery-write, which grant nothing",
 	},
+	Empty: map[string]*protocol.EmptyList{
+		"ListBucketAnalyticsConfigurations":          {Members: "Bucket continuation-token x-amz-expected-bucket-owner", Required: "Bucket", Of: "GetBucketLocation", False: "IsTruncated"},
+		"ListBucketIntelligentTieringConfigurations": {Members: "Bucket continuation-token x-amz-expected-bucket-owner", Required: "Bucket", Of: "GetBucketLocation", False: "IsTruncated"},
+		"ListBucketInventoryConfigurations":          {Members: "Bucket continuation-token x-amz-expected-bucket-owner", Required: "Bucket", Of: "GetBucketLocation", False: "IsTruncated"},
+		"ListBucketMetricsConfigurations":            {Members: "Bucket continuation-token x-amz-expected-bucket-owner", Required: "Bucket", Of: "GetBucketLocation", False: "IsTruncated"},
+	},
 	Sensitive: map[string][]string{
 		"PutBucketEncryption": {"KMSMasterKeyID"},
 	},
@@ -80,10 +86,10 @@ var Service = &protocol.Service{
 		{Action: "GetPublicAccessBlock", Method: "GET", Path: "/{Bucket}", Status: 200, Selectors: []string{"publicAccessBlock"}, AnswerRoot: "PublicAccessBlockConfiguration", Headers: []string{"x-amz-expected-bucket-owner"}},
 		{Action: "HeadBucket", Method: "HEAD", Path: "/{Bucket}", Status: 200, Headers: []string{"x-amz-expected-bucket-owner"}},
 		{Action: "HeadObject", Method: "HEAD", Path: "/{Bucket}/{Key+}", Status: 200},
-		{Action: "ListBucketAnalyticsConfigurations", Method: "GET", Path: "/{Bucket}", Status: 200, Selectors: []string{"analytics"}},
-		{Action: "ListBucketIntelligentTieringConfigurations", Method: "GET", Path: "/{Bucket}", Status: 200, Selectors: []string{"intelligent-tiering"}},
-		{Action: "ListBucketInventoryConfigurations", Method: "GET", Path: "/{Bucket}", Status: 200, Selectors: []string{"inventory"}},
-		{Action: "ListBucketMetricsConfigurations", Method: "GET", Path: "/{Bucket}", Status: 200, Selectors: []string{"metrics"}},
+		{Action: "ListBucketAnalyticsConfigurations", Method: "GET", Path: "/{Bucket}", Status: 200, Selectors: []string{"analytics"}, AnswerRoot: "ListBucketAnalyticsConfigurationResult"},
+		{Action: "ListBucketIntelligentTieringConfigurations", Method: "GET", Path: "/{Bucket}", Status: 200, Selectors: []string{"intelligent-tiering"}, AnswerRoot: "ListBucketIntelligentTieringConfigurationsOutput"},
+		{Action: "ListBucketInventoryConfigurations", Method: "GET", Path: "/{Bucket}", Status: 200, Selectors: []string{"inventory"}, AnswerRoot: "ListInventoryConfigurationsResult"},
+		{Action: "ListBucketMetricsConfigurations", Method: "GET", Path: "/{Bucket}", Status: 200, Selectors: []string{"metrics"}, AnswerRoot: "ListMetricsConfigurationsResult"},
 		{Action: "ListBuckets", Method: "GET", Path: "/", Status: 200, AnswerRoot: "ListAllMyBucketsResult"},
 		{Action: "ListMultipartUploads", Method: "GET", Path: "/{Bucket}", Status: 200, Selectors: []string{"uploads"}},
 		{Action: "ListObjectAnnotations", Method: "GET", Path: "/{Bucket}/{Key+}", Status: 200, Selectors: []string{"annotation"}},

@@ -9,7 +9,10 @@ var Service = &protocol.Service{
 	Name: "servicequotas", Signs: "servicequotas", Policy: "servicequotas", Protocols: []protocol.Protocol{protocol.JSON11},
 	Version: "2019-06-24", Namespace: "", Target: "ServiceQuotasV20190624", Global: false,
 	Operations: Operations, Minimal: Minimal,
-	Invalid:   "IllegalArgumentException",
+	Invalid: "IllegalArgumentException",
+	Empty: map[string]*protocol.EmptyList{
+		"ListServiceQuotaIncreaseRequestsInTemplate": {Members: "ServiceCode AwsRegion NextToken MaxResults", Lists: "ServiceQuotaIncreaseRequestInTemplateList"},
+	},
 	Sensitive: map[string][]string{},
 }
 

@@ -10,6 +10,12 @@ var Service = &protocol.Service{
 	Version: "2010-03-31", Namespace: "http://sns.amazonaws.com/doc/2010-03-31/", Target: "", Global: false,
 	Operations: Operations, Minimal: Minimal,
 	Invalid: "InvalidParameter",
+	Empty: map[string]*protocol.EmptyList{
+		"ListOriginationNumbers":     {Members: "NextToken MaxResults", Lists: "PhoneNumbers"},
+		"ListPhoneNumbersOptedOut":   {Members: "nextToken", Lists: "phoneNumbers"},
+		"ListPlatformApplications":   {Members: "NextToken", Lists: "PlatformApplications"},
+		"ListSMSSandboxPhoneNumbers": {Members: "NextToken MaxResults", Lists: "PhoneNumbers"},
+	},
 	Sensitive: map[string][]string{
 		"Publish": {"PhoneNumber"},
 	},

@@ -52,7 +52,6 @@ func (v *AssumeRoleRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 			d.Length(k, v.SerialNumber, 9, 256)
 		case "TokenCode":
 			v.TokenCode = d.Text(k)
-			d.Length(k, v.TokenCode, 6, 6)
 		case "SourceIdentity":
 			v.SourceIdentity = d.Text(k)
 			d.Length(k, v.SourceIdentity, 2, 64)

@@ -9,7 +9,10 @@ var Service = &protocol.Service{
 	Name: "tagging", Signs: "tagging", Policy: "tag", Protocols: []protocol.Protocol{protocol.JSON11},
 	Version: "2017-01-26", Namespace: "", Target: "ResourceGroupsTaggingAPI_20170126", Global: false,
 	Operations: Operations, Minimal: Minimal,
-	Invalid:   "InvalidParameterException",
+	Invalid: "InvalidParameterException",
+	Empty: map[string]*protocol.EmptyList{
+		"ListRequiredTags": {Members: "NextToken MaxResults", Lists: "RequiredTags"},
+	},
 	Sensitive: map[string][]string{},
 }
 

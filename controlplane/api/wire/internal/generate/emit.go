@@ -15,13 +15,18 @@ import (
 // values that EC2 takes: they are not checked on decoding.
 var openEnums = []string{
 	"InstanceType", "SpotAllocationStrategy", "FleetOnDemandAllocationStrategy",
-	"AccountAttributeName", "VpcTenancy", "ExcessCapacityTerminationPolicy",
+	"AccountAttributeName", "VpcTenancy", "ExcessCapacityTerminationPolicy", "FleetExcessCapacityTerminationPolicy",
 	"VPCRegion", "CloudWatchRegion", "ResourceRecordSetRegion", "BucketLocationConstraint", "BucketCannedACL",
+	"QueueAttributeName", "MessageSystemAttributeName",
 }
 
-// answered are required members of EC2's requests that the actions themselves miss, as EC2
-// has an error of its own, or other names, for them.
-var answered = []string{"TerminateInstancesRequest.InstanceIds", "CreateTagsRequest.Resources", "CreateTagsRequest.Tags", "DeleteTagsRequest.Resources"}
+// answered are the required members that handlers check, because AWS has a special error for them or does not always
+// require them.
+var answered = []string{
+	"TerminateInstancesRequest.InstanceIds", "CreateTagsRequest.Resources", "CreateTagsRequest.Tags", "DeleteTagsRequest.Resources",
+	"CreateLaunchTemplateVersionRequest.LaunchTemplateData",
+	"SendMessageBatchRequest.Entries", "DeleteMessageBatchRequest.Entries", "ChangeMessageVisibilityBatchRequest.Entries",
+}
 
 // maybeEmpty are the members of EC2's requests to which an empty value says something,
 // as "Structure.Member" or "Member". With all others it says that they were left out.
@@ -150,7 +155,9 @@ func (g *generator) tag(structure string, m member) string {
 	var tags []string
 	if g.outputs[structure] && g.hasForms() {
 		name := g.answerName(m)
-		if s := g.Shapes[m.Shape]; s.Type == "list" && !s.Flattened && !m.Flattened {
+		if s := g.Shapes[m.Shape]; s.Flattened || m.Flattened {
+			name += ",flattened"
+		} else if s.Type == "list" {
 			name += ">" + g.itemName(s)
 		}
 		tags = append(tags, `xml:"`+name+`"`)

@@ -26,7 +26,7 @@ func (g *generator) wireTag(m member) string {
 // clientMethods emits the method by which package client finds a request's action and the type of its response. A request
 // that several actions share has none.
 func (g *generator) clientMethods() {
-	if g.isRESTXML() {
+	if g.isRESTXML() || len(g.actions) == 0 {
 		return
 	}
 	uses := map[string]int{}

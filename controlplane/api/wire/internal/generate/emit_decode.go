@@ -39,7 +39,11 @@ func (g *generator) decoder(name string, enums map[string]bool) error {
 			return fmt.Errorf("%s has two members that requests call %s", name, q)
 		}
 		seen[q] = true
-		g.printf("\t\tcase %q:\n", q)
+		if q != m.Name && len(g.more()) > 0 {
+			g.printf("\t\tcase %q, %q:\n", q, m.Name)
+		} else {
+			g.printf("\t\tcase %q:\n", q)
+		}
 		if m.dropped {
 			g.refusal(m)
 			continue

@@ -19,7 +19,7 @@ func (g *generator) documents() {
 			if _, scalar := scalars[g.Shapes[m.Shape].Type]; scalar {
 				pointer = "*"
 			}
-			g.printf("if %s != nil {\nw.Name(%q)\n", f, g.answerName(m))
+			g.printf("if %s != nil {\nw.Name(%q)\n", f, g.documentName(m))
 			g.writeValue(pointer+f, m.Shape, m.Format)
 			g.printf("}\n")
 		}

@@ -149,6 +149,13 @@ func (g *generator) minimal(form url.Values, at, name string) {
 			at += "." + g.itemName(s)
 		}
 		g.minimal(form, at+".1", s.Member.Shape)
+	case "map":
+		if !s.Flattened {
+			at += ".entry"
+		}
+		key, value := entryNames(s)
+		g.minimal(form, at+".1."+key, s.Key.Shape)
+		g.minimal(form, at+".1."+value, s.Value.Shape)
 	case "string":
 		least, _ := bounds(s)
 		value := strings.Repeat("x", int(max(least, 1)))

@@ -21,7 +21,9 @@ func TestCommittedCodeIsCurrent(t *testing.T) {
 	require.NoError(t, err)
 	files := map[string]int{testDir: 1} // at least
 	for _, s := range services {
-		files[s.dir()] = 4
+		if files[s.dir()] = 4; len(s.actions) == 0 {
+			files[s.dir()] = 2 // it needs no decoders or encoders
+		}
 	}
 	for folder, least := range files {
 		want := generated(t, filepath.Join(out, folder))

@@ -79,7 +79,9 @@ func run(servicesFile, out string) error {
 		if err := g.write(filepath.Join(out, s.dir()), s.importPath()); err != nil {
 			return fmt.Errorf("%s: %w", s.name, err)
 		}
-		tests.add(g)
+		if len(g.actions) > 0 {
+			tests.add(g)
+		}
 	}
 
 	if err := tests.write(filepath.Join(out, testDir)); err != nil {
@@ -108,6 +110,10 @@ func (g *generator) write(folder, importPath string) error {
 		"encode_gen.go":     g.encoders,
 		"operations_gen.go": g.operations,
 	} {
+		if len(g.actions) == 0 && (name == "decode_gen.go" || name == "encode_gen.go") {
+			continue
+		}
+
 		g.buf.Reset()
 		g.printf("// Code generated from gen/models and gen/members/%s.txt; DO NOT EDIT.\n\n", g.service.name)
 		if name == "types_gen.go" && g.service.name != "ec2" {

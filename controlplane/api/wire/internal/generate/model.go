@@ -111,7 +111,7 @@ func (m *members) UnmarshalJSON(text []byte) error {
 }
 
 func load(service string) (*model, error) {
-	text, err := models.Read(service)
+	text, err := models.WithQuery(service)
 	if err != nil {
 		return nil, err
 	}
@@ -201,6 +201,14 @@ func (m *model) answerName(x member) string {
 		return s.LocationName
 	}
 	return x.Name
+}
+
+// documentName is the name of a member in JSON and CBOR. Names for Query do not apply there.
+func (m *model) documentName(x member) string {
+	if m.hasForms() {
+		return x.Name
+	}
+	return m.answerName(x)
 }
 
 // itemName is the element around each item of a list in an answer.

@@ -113,6 +113,9 @@ func (g *generator) limits() error {
 	for _, r := range g.list.Of(lists.Invalid) {
 		g.printf("Invalid: %q,\n", r.Subject)
 	}
+	for _, r := range g.list.Of(lists.Instead) {
+		g.printf("Instead: %q,\n", r.Why)
+	}
 	if stores := g.list.Of(lists.Stores); len(stores) > 0 {
 		g.printf("StoresOnly: map[string]string{\n")
 		for _, r := range stores {
@@ -123,5 +126,5 @@ func (g *generator) limits() error {
 		}
 		g.printf("},\n")
 	}
-	return nil
+	return g.emptyLists()
 }

@@ -17,6 +17,9 @@ var s3Roots = map[string]string{
 	"GetBucketAcl": "AccessControlPolicy", "GetBucketLifecycleConfiguration": "LifecycleConfiguration", "GetBucketCors": "CORSConfiguration",
 	"GetBucketWebsite": "WebsiteConfiguration", "GetBucketLogging": "BucketLoggingStatus", "GetBucketRequestPayment": "RequestPaymentConfiguration",
 	"GetBucketAccelerateConfiguration": "AccelerateConfiguration", "GetBucketNotificationConfiguration": "NotificationConfiguration",
+	"ListBucketAnalyticsConfigurations": "ListBucketAnalyticsConfigurationResult", "ListBucketMetricsConfigurations": "ListMetricsConfigurationsResult",
+	"ListBucketInventoryConfigurations":          "ListInventoryConfigurationsResult",
+	"ListBucketIntelligentTieringConfigurations": "ListBucketIntelligentTieringConfigurationsOutput",
 }
 
 func (m *model) isS3() bool { return m.Metadata.EndpointPrefix == "s3" }
@@ -50,6 +53,9 @@ func (g *generator) s3Route(name string) {
 		g.printf(", Selectors: %#v", selectors)
 	}
 	if !slices.Contains(g.actions, name) {
+		if root := s3Roots[name]; root != "" {
+			g.printf(", AnswerRoot: %q", root)
+		}
 		return
 	}
 	if m, ok := g.payloadStructure(in); ok {

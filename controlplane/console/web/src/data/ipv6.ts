@@ -3,8 +3,12 @@ import { ipv6Words as w } from "../words/ipv6.ts";
 import { ec2, type Node } from "./api.ts";
 import { describe, type Resource } from "./resources.ts";
 
-/** The IPv6 CIDR block associations of a VPC or a subnet. */
-const ipv6Associations = (n: Node): Node[] => n.list("ipv6CidrBlockAssociationSet");
+/** The IPv6 CIDR block associations of a VPC or a subnet. The API also lists those that were removed recently. */
+const ipv6Associations = (n: Node): Node[] =>
+  n.list("ipv6CidrBlockAssociationSet").filter((a) => a.text("ipv6CidrBlockState", "state") === "associated");
+
+export const ipv4BlocksOf = (vpc: Node): string[] =>
+  vpc.list("cidrBlockAssociationSet").filter((a) => a.text("cidrBlockState", "state") === "associated").map((a) => a.text("cidrBlock"));
 
 export const ipv6BlocksOf = (n: Node): string[] => ipv6Associations(n).map((a) => a.text("ipv6CidrBlock"));
 
@@ -17,11 +21,17 @@ function groupsOf(block: string): number[] {
   return [0, 1, 2, 3].map((n) => groups[n] ?? 0);
 }
 
+/** The /64s in a subnet's block, which can be as large as a /56. */
+function partsOf(block: string): number[][] {
+  const [a = 0, b = 0, c = 0, first = 0] = groupsOf(block);
+  return Array.from({ length: 2 ** (64 - Number(block.split("/")[1])) }, (_, n) => [a, b, c, first + n]);
+}
+
 /** Returns the first /64 of a VPC that no subnet has. */
 export async function freeSubnetIPv6Block(region: string, vpc: string): Promise<string> {
   const [vpcs, subnets] = await Promise.all([describe(region, "vpc", { "vpc-id": vpc }), describe(region, "subnet", { "vpc-id": vpc })]);
   const blocks = vpcs.flatMap((v) => ipv6BlocksOf(v.node)), write = (groups: number[]): string => `${groups.map((g) => g.toString(16)).join(":")}::/64`;
-  const taken = new Set(subnets.flatMap((s) => ipv6BlocksOf(s.node)).map(groupsOf).map(write));
+  const taken = new Set(subnets.flatMap((s) => ipv6BlocksOf(s.node)).flatMap(partsOf).map(write));
   for (const [a = 0, b = 0, c = 0, first = 0] of blocks.map(groupsOf)) {
     for (let d = first; d < first + 256; d++) if (!taken.has(write([a, b, c, d]))) return write([a, b, c, d]);
   }

@@ -3,7 +3,7 @@ import { ec2, type Node } from "./api.ts";
 import { offeredArchitectures } from "./architectures.ts";
 import { isoSnapshotOf } from "./images.ts";
 import { listProfiles, type Profile } from "./instance-settings.ts";
-import { mainBlockOf } from "./ipv6.ts";
+import { ipv6BlocksOf, mainBlockOf } from "./ipv6.ts";
 import { grantedLANs, type LAN } from "./lans.ts";
 import type { Ports } from "./ports.ts";
 import { hasCustomTypes, listSizes, type Needs, type Size } from "./sizes.ts";
@@ -72,7 +72,7 @@ const imageOf = (n: Node): Image => ({
 const subnetOf = (n: Node): Subnet => ({
   id: n.text("subnetId"), name: n.tags()["Name"] ?? mainBlockOf(n), zone: n.text("availabilityZone"), vpc: n.text("vpcId"),
   isDefault: n.text("defaultForAz") === "true", publicAddresses: n.text("mapPublicIpOnLaunch") === "true",
-  dualStack: n.list("ipv6CidrBlockAssociationSet").length > 0 && n.text("cidrBlock") !== "",
+  dualStack: ipv6BlocksOf(n).length > 0 && n.text("cidrBlock") !== "",
   ipv6Only: n.text("ipv6Native") === "true", assignsIPv6: n.text("assignIpv6AddressOnCreation") === "true",
   outpost: n.text("outpostArn"), localIndex: n.text("enableLniAtDeviceIndex"),
 });

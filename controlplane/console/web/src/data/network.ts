@@ -1,5 +1,6 @@
 /** What networks are made of, as the map draws it. */
 import { ec2, type Node } from "./api.ts";
+import { ipv4BlocksOf, ipv6BlocksOf } from "./ipv6.ts";
 import { words } from "../words.ts";
 
 const w = words.network;
@@ -41,7 +42,7 @@ export async function namesOf(region: string): Promise<(id: string) => string> {
 const targets = ["gatewayId", "natGatewayId", "vpcPeeringConnectionId", "egressOnlyInternetGatewayId", "transitGatewayId", "networkInterfaceId"];
 const order = Object.keys(w.ways);
 
-const ipv6Of = (subnet: Node): string => subnet.text("ipv6CidrBlockAssociationSet", "item", "ipv6CidrBlock");
+const ipv6Of = (subnet: Node): string => ipv6BlocksOf(subnet)[0] ?? "";
 
 /** A table's targets, except the network itself; those that are gone apart. */
 function routesOf(table: Node | undefined, ipv6: boolean): { ways: readonly string[]; lost: readonly string[] } {
@@ -80,7 +81,7 @@ export async function networksOf(region: string): Promise<readonly Vpc[]> {
     const rank = (x: Way): number => (order.indexOf(x.id.split("-")[0] ?? "") + 1) || order.length + 1;
     return {
       id, region, subnets: inside, ways: ways.sort((a, b) => rank(a) - rank(b) || a.name.localeCompare(b.name)), name: called.get(id) || id,
-      cidrs: v.list("cidrBlockAssociationSet").map((c) => c.text("cidrBlock")).concat(v.list("ipv6CidrBlockAssociationSet").map((c) => c.text("ipv6CidrBlock"))),
+      cidrs: [...ipv4BlocksOf(v), ...ipv6BlocksOf(v)],
     };
   });
 }

@@ -1,13 +1,14 @@
 /** Free address blocks for new VPCs and subnets. */
 import { net } from "../words/network.ts";
 import { formatBlock, freeBlock, parseBlock, type Block } from "./cidr.ts";
+import { ipv4BlocksOf } from "./ipv6.ts";
 import { describe, type Resource } from "./resources.ts";
 
 /** The prefix lengths of the largest VPC, of a usual subnet, and of the smallest subnet. */
 const largest = 16, usual = 24, smallest = 28;
 
 export const blocksOf = (vpc: Resource): Block[] =>
-  vpc.node.list("cidrBlockAssociationSet").filter((a) => a.text("cidrBlockState", "state") === "associated").map((a) => parseBlock(a.text("cidrBlock")));
+  ipv4BlocksOf(vpc.node).map((block) => parseBlock(block));
 
 /** Returns a /16 that overlaps no VPC in the regions, or nothing if 10.0.0.0/8 is full. */
 export async function suggestVpcBlock(regions: readonly string[]): Promise<string> {

@@ -1,5 +1,6 @@
 /** Forms for Client VPN endpoints and their parts. */
 import { ec2, ec2Pages, recipe, type Node, type Params } from "../data/api.ts";
+import { ipv4BlocksOf } from "../data/ipv6.ts";
 import { describe, labelsOf, requirePermission, type Resource } from "../data/resources.ts";
 import { choicesOf, type Choice, type Form, type FormField, type Values } from "../parts/form.ts";
 import { vpn as w } from "../words/client-vpn.ts";
@@ -49,7 +50,7 @@ export const createEndpointForm: Form = {
       name: v.text("name"), vpc: v.text("vpc"), subnet: v.text("subnet"), client_cidr: v.text("clients"),
       server_certificate: v.text("server"), client_certificate: v.text("authority"), split_tunnel: v.checked("split"),
       protocol: v.text("protocol"), port: v.number("port"), dns_servers: dnsServers(v),
-      authorize: vpcs.flatMap((vpc) => vpc.node.list("cidrBlockAssociationSet")).map((block) => block.text("cidrBlock")),
+      authorize: vpcs.flatMap((vpc) => ipv4BlocksOf(vpc.node)),
     });
   },
 };

@@ -69,7 +69,7 @@ var (
 		IDsWithCodes(ids.NATGateway, "NAT gateway", "NatGatewayMalformed", "NatGatewayNotFound"))
 	NetworkACLs = NewType("network-acl", store.NetworkACLsByAccount,
 		IDsWithCodes(ids.NetworkACL, "networkAcl ID",
-			"InvalidNetworkAclId.Malformed", "InvalidNetworkAclID.NotFound"))
+			"InvalidNetworkAclId.Malformed", "InvalidNetworkAclID.NotFound").neverMalformed())
 	Peerings = NewType("vpc-peering-connection", store.PeeringsByAccount,
 		IDsWithCodes(ids.Peering, "vpcPeeringConnection ID",
 			"InvalidVpcPeeringConnectionId.Malformed", "InvalidVpcPeeringConnectionID.NotFound"))
@@ -122,6 +122,5 @@ var (
 	NATSubnetKind          = IDsWithCodes(ids.Subnet, "subnet ID", "InvalidSubnet", "InvalidSubnetID.NotFound")
 	NATAddressKind         = IDsWithCodes(ids.Address, "allocation ID", "InvalidElasticIpID.Malformed", "InvalidAllocationID.NotFound")
 	ReservedOfferingKind   = IDsWithCodes("", "offering ID", "InvalidReservedInstancesOfferingId", "InvalidReservedInstancesOfferingId")
-	VPNConnectionKind      = IDsWithCodes("vpn", "vpnConnection ID", "InvalidVpnConnectionID.NotFound", "InvalidVpnConnectionID.NotFound")
 	LocalGatewayKind       = IDs(ids.LocalGateway, "localGateway ID", "InvalidLocalGatewayID")
 )

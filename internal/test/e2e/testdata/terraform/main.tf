@@ -31,6 +31,7 @@ provider "aws" {
     elbv2       = var.endpoint
     logs        = var.endpoint
     sns         = var.endpoint
+    sqs         = var.endpoint
   }
   default_tags {
     tags = { made-by = "terraform" }

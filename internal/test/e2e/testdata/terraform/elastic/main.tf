@@ -205,6 +205,37 @@ resource "aws_sns_topic" "pages" {
   display_name = "Pages ${var.size}"
 }
 
+resource "aws_sqs_queue" "failed" {
+  sqs_managed_sse_enabled = true
+}
+
+resource "aws_sqs_queue" "pages" {
+  visibility_timeout_seconds = 60 * var.size
+  redrive_policy             = jsonencode({ deadLetterTargetArn = aws_sqs_queue.failed.arn, maxReceiveCount = 4 })
+}
+
+resource "aws_sqs_queue_policy" "pages" {
+  queue_url = aws_sqs_queue.pages.url
+  policy = jsonencode({
+    Version = "2012-10-17"
+    Statement = [{
+      Effect    = "Allow", Principal = { Service = "sns.amazonaws.com" }, Action = "sqs:SendMessage", Resource = aws_sqs_queue.pages.arn
+      Condition = { ArnEquals = { "aws:SourceArn" = aws_sns_topic.pages.arn } }
+    }]
+  })
+}
+
+resource "aws_sns_topic_subscription" "queue" {
+  topic_arn = aws_sns_topic.pages.arn
+  protocol  = "sqs"
+  endpoint  = aws_sqs_queue.pages.arn
+}
+
+resource "aws_iam_user" "visitor" {
+  name          = "visitor"
+  force_destroy = true
+}
+
 resource "aws_sns_topic_subscription" "pager" {
   topic_arn              = aws_sns_topic.pages.arn
   protocol               = "https"
