@@ -3,6 +3,7 @@
 package instance
 
 import (
+	"context"
 	"errors"
 	"fmt"
 	"net/http"
@@ -10,9 +11,12 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+	"time"
 
+	"github.com/micacloud/mica/internal/base/backoff"
 	"github.com/micacloud/mica/internal/cli"
 	"github.com/micacloud/mica/internal/test/require"
+	"github.com/micacloud/mica/internal/test/testkit"
 )
 
 // A localGuest is a guest whose ssh runs the remote command on this machine. The scripts and the shell are real.
@@ -38,14 +42,18 @@ func newLocalGuest(t *testing.T, before string) *localGuest {
 	return g
 }
 
-// exec runs a command that counts its runs and exits with 7. If accepted is set, Run Command takes the command and
-// never starts it. Otherwise it refuses the command.
+// exec runs a command that counts its runs and exits with 7.
 func (g *localGuest) exec(accepted bool) error {
+	return g.run(g.t.Context(), accepted, "echo ran >>"+g.dir+"/runs; exit 7")
+}
+
+// run runs a script. If accepted is set, Run Command takes the script and never starts it. Otherwise it refuses it.
+func (g *localGuest) run(ctx context.Context, accepted bool, script string) error {
 	const instance = "<reservationSet><item><instancesSet><item><instanceId>i-0000000000000000a</instanceId><imageId>ami-1</imageId>" +
 		"<keyName>key</keyName><launchTime>2200-01-01T00:00:00Z</launchTime><ipAddress>127.0.0.1</ipAddress>" +
 		"<instanceState><name>running</name></instanceState></item></instancesSet></item></reservationSet>"
 	ec2 := &scriptedEC2{responses: map[string][]string{"DescribeInstances": {instance}}}
-	return runAgainst(g.t, http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+	return runUntil(ctx, g.t, http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		switch _, action, _ := strings.Cut(r.Header.Get("X-Amz-Target"), "."); {
 		case action == "":
 			ec2.ServeHTTP(w, r)
@@ -54,7 +62,7 @@ func (g *localGuest) exec(accepted bool) error {
 		default:
 			http.Error(w, `{"__type":"InvalidInstanceId","message":"no role"}`, http.StatusBadRequest)
 		}
-	}), "exec", "i-0000000000000000a", "--", "echo ran >>"+g.dir+"/runs; exit 7")
+	}), "exec", "i-0000000000000000a", "--", script)
 }
 
 func (g *localGuest) wantOneRun(err error) {
@@ -93,4 +101,26 @@ func TestExecSaysWhyBothWaysFailed(t *testing.T) {
 			t.Errorf("got %v, want %q in it", err, want)
 		}
 	}
+}
+
+func TestInterruptedExecStopsTheCommand(t *testing.T) {
+	g := newLocalGuest(t, "")
+	exists := func(pattern string) func() bool {
+		return func() bool {
+			found, _ := filepath.Glob(filepath.Join(g.dir, pattern))
+			return len(found) > 0
+		}
+	}
+	ctx, interrupt := context.WithCancel(t.Context())
+	defer interrupt()
+	go func() {
+		_ = backoff.Quick.Poll(ctx, func() (bool, error) { return exists("started")(), nil })
+		interrupt()
+	}()
+
+	err := g.run(ctx, false, "touch "+g.dir+"/started; exec sleep 600")
+	if err == nil || !strings.Contains(err.Error(), "is being cancelled") {
+		t.Errorf("got %v, want a cancellation", err)
+	}
+	testkit.Wait(t, time.Minute, "the command to end", exists("commands/*/result"))
 }

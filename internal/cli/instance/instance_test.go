@@ -2,6 +2,7 @@ package instance
 
 import (
 	"bytes"
+	"context"
 	"fmt"
 	"net/http"
 	"net/http/httptest"
@@ -183,6 +184,12 @@ func TestFailedLaunchIsUndone(t *testing.T) {
 // runAgainst runs a command with a new home directory against a loopback server.
 func runAgainst(t *testing.T, api http.Handler, args ...string) error {
 	t.Helper()
+	return runUntil(t.Context(), t, api, args...)
+}
+
+// runUntil is runAgainst for a command that is interrupted when a context ends.
+func runUntil(ctx context.Context, t *testing.T, api http.Handler, args ...string) error {
+	t.Helper()
 	server := httptest.NewServer(api)
 	defer server.Close()
 	home := t.TempDir()
@@ -198,7 +205,7 @@ func runAgainst(t *testing.T, api http.Handler, args ...string) error {
 	r.SetOut(new(bytes.Buffer))
 	r.SetErr(new(bytes.Buffer))
 	r.SetArgs(args)
-	return r.ExecuteContext(t.Context())
+	return r.ExecuteContext(ctx)
 }
 
 func TestEscapeLeavesTheConsole(t *testing.T) {
