@@ -95,7 +95,10 @@ func (c *exchange) receive(ctx context.Context) (body []byte, err error) {
 // maxBody returns the limit of the request's body. Clients of CloudWatch Logs and SQS fill a batch to 1 MiB of messages, and
 // its encoding makes it larger.
 func (c *exchange) maxBody() int64 {
-	if signs := claimedService(c.r); signs == "sqs" || signs == "logs" && strings.HasSuffix(c.r.Header.Get("X-Amz-Target"), ".PutLogEvents") {
+	switch signs := claimedService(c.r); {
+	case signs == "sqs":
+		return 7 * c.s.cfg.MaxBody / 2 // percent-encoding can triple the messages, and the other parameters need room too
+	case signs == "logs" && strings.HasSuffix(c.r.Header.Get("X-Amz-Target"), ".PutLogEvents"):
 		return 3 * c.s.cfg.MaxBody
 	}
 	return c.s.cfg.MaxBody

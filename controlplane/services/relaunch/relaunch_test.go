@@ -23,7 +23,7 @@ var notCopied = map[string]string{
 		"Instance.Transition Instance.Outcome Instance.Terminated Instance.Memory Instance.Saved Interface.Arriving Interface.Leaving",
 	"follows from the image, the type, the key pair or the subnet": "Instance.Arch Instance.Platform Instance.Firmware Instance.ImageHardware " +
 		"Instance.CPUClass Instance.Store Instance.CDDrives Instance.Placement.Accel Instance.PublicKey Instance.Zone Instance.SubnetID " +
-		"Instance.VPCID Instance.RootDevice Interface.VPC Interface.Zone Interface.Kind Interface.DeleteOnTermination",
+		"Instance.VPCID Instance.RootDevice Interface.VPC Interface.Zone Interface.Kind Interface.DeleteOnTermination Instance.ImageRequirements",
 	"is added by the caller":                                "Instance.ImageID Instance.RootVolume Instance.Interfaces Instance.Tags Interface.Tags Interface.SourceDestCheck",
 	"stays with the original, and the clone's plan says so": "Instance.Devices Instance.Spot",
 	"matters only if another field is empty": "Instance.Placement.Chosen Instance.Placement.Preference Interface.LAN Interface.PublicIP " +
