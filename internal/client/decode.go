@@ -181,7 +181,7 @@ func (e *element) fill(v reflect.Value) (err error) {
 	default:
 		for f, value := range v.Fields() {
 			name, _, _ := strings.Cut(f.Tag.Get("xml"), ">")
-			if name, flattened := strings.CutSuffix(name, ",flattened"); flattened {
+			if f.Tag.Get("flattened") != "" {
 				err = cmp.Or(err, e.gather(name).fill(value))
 			} else {
 				err = cmp.Or(err, e.child(name).fill(value))

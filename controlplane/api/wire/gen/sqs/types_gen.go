@@ -34,8 +34,8 @@ type ChangeMessageVisibilityBatchRequestEntry struct {
 
 // ChangeMessageVisibilityBatchResult is the structure of that name in the model.
 type ChangeMessageVisibilityBatchResult struct {
-	Successful []*ChangeMessageVisibilityBatchResultEntry `xml:"ChangeMessageVisibilityBatchResultEntry,flattened"`
-	Failed     []*BatchResultErrorEntry                   `xml:"BatchResultErrorEntry,flattened"`
+	Successful []*ChangeMessageVisibilityBatchResultEntry `flattened:"true" xml:"ChangeMessageVisibilityBatchResultEntry"`
+	Failed     []*BatchResultErrorEntry                   `flattened:"true" xml:"BatchResultErrorEntry"`
 }
 
 // ChangeMessageVisibilityBatchResultEntry is the structure of that name in the model.
@@ -76,8 +76,8 @@ type DeleteMessageBatchRequestEntry struct {
 
 // DeleteMessageBatchResult is the structure of that name in the model.
 type DeleteMessageBatchResult struct {
-	Successful []*DeleteMessageBatchResultEntry `xml:"DeleteMessageBatchResultEntry,flattened"`
-	Failed     []*BatchResultErrorEntry         `xml:"BatchResultErrorEntry,flattened"`
+	Successful []*DeleteMessageBatchResultEntry `flattened:"true" xml:"DeleteMessageBatchResultEntry"`
+	Failed     []*BatchResultErrorEntry         `flattened:"true" xml:"BatchResultErrorEntry"`
 }
 
 // DeleteMessageBatchResultEntry is the structure of that name in the model.
@@ -104,7 +104,7 @@ type GetQueueAttributesRequest struct {
 
 // GetQueueAttributesResult is the structure of that name in the model.
 type GetQueueAttributesResult struct {
-	Attributes map[string]string `xml:"Attribute,flattened"`
+	Attributes map[string]string `flattened:"true" xml:"Attribute"`
 }
 
 // GetQueueUrlRequest is the structure of that name in the model.
@@ -127,7 +127,7 @@ type ListDeadLetterSourceQueuesRequest struct {
 
 // ListDeadLetterSourceQueuesResult is the structure of that name in the model.
 type ListDeadLetterSourceQueuesResult struct {
-	QueueUrls []string `xml:"QueueUrl,flattened"`
+	QueueUrls []string `flattened:"true" xml:"QueueUrl"`
 	NextToken *string  `xml:"NextToken"`
 }
 
@@ -138,7 +138,7 @@ type ListQueueTagsRequest struct {
 
 // ListQueueTagsResult is the structure of that name in the model.
 type ListQueueTagsResult struct {
-	Tags map[string]string `xml:"Tag,flattened"`
+	Tags map[string]string `flattened:"true" xml:"Tag"`
 }
 
 // ListQueuesRequest is the structure of that name in the model.
@@ -150,7 +150,7 @@ type ListQueuesRequest struct {
 
 // ListQueuesResult is the structure of that name in the model.
 type ListQueuesResult struct {
-	QueueUrls []string `xml:"QueueUrl,flattened"`
+	QueueUrls []string `flattened:"true" xml:"QueueUrl"`
 	NextToken *string  `xml:"NextToken"`
 }
 
@@ -160,17 +160,17 @@ type Message struct {
 	ReceiptHandle          *string                           `xml:"ReceiptHandle"`
 	MD5OfBody              *string                           `xml:"MD5OfBody"`
 	Body                   *string                           `xml:"Body"`
-	Attributes             map[string]string                 `xml:"Attribute,flattened"`
+	Attributes             map[string]string                 `flattened:"true" xml:"Attribute"`
 	MD5OfMessageAttributes *string                           `xml:"MD5OfMessageAttributes"`
-	MessageAttributes      map[string]*MessageAttributeValue `xml:"MessageAttribute,flattened"`
+	MessageAttributes      map[string]*MessageAttributeValue `flattened:"true" xml:"MessageAttribute"`
 }
 
 // MessageAttributeValue is the structure of that name in the model.
 type MessageAttributeValue struct {
 	StringValue      *string  `xml:"StringValue"`
 	BinaryValue      []byte   `xml:"BinaryValue"`
-	StringListValues []string `xml:"StringListValue,flattened" wire:"StringListValue"`
-	BinaryListValues [][]byte `xml:"BinaryListValue,flattened" wire:"BinaryListValue"`
+	StringListValues []string `flattened:"true" xml:"StringListValue" wire:"StringListValue"`
+	BinaryListValues [][]byte `flattened:"true" xml:"BinaryListValue" wire:"BinaryListValue"`
 	DataType         *string  `xml:"DataType"`
 }
 
@@ -199,7 +199,7 @@ type ReceiveMessageRequest struct {
 
 // ReceiveMessageResult is the structure of that name in the model.
 type ReceiveMessageResult struct {
-	Messages []*Message `xml:"Message,flattened"`
+	Messages []*Message `flattened:"true" xml:"Message"`
 }
 
 // RemovePermissionRequest is the structure of that name in the model.
@@ -226,8 +226,8 @@ type SendMessageBatchRequestEntry struct {
 
 // SendMessageBatchResult is the structure of that name in the model.
 type SendMessageBatchResult struct {
-	Successful []*SendMessageBatchResultEntry `xml:"SendMessageBatchResultEntry,flattened"`
-	Failed     []*BatchResultErrorEntry       `xml:"BatchResultErrorEntry,flattened"`
+	Successful []*SendMessageBatchResultEntry `flattened:"true" xml:"SendMessageBatchResultEntry"`
+	Failed     []*BatchResultErrorEntry       `flattened:"true" xml:"BatchResultErrorEntry"`
 }
 
 // SendMessageBatchResultEntry is the structure of that name in the model.

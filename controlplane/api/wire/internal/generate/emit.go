@@ -150,13 +150,13 @@ func (g *generator) types() error {
 }
 
 // tag returns a field's tags. "xml" has the member's name in a response of a Query protocol, as encoding/xml would need it.
-// "wire" is described in emit_client.go.
+// "flattened" marks a list or map without an element around its items. "wire" is described in emit_client.go.
 func (g *generator) tag(structure string, m member) string {
 	var tags []string
 	if g.outputs[structure] && g.hasForms() {
 		name := g.answerName(m)
 		if s := g.Shapes[m.Shape]; s.Flattened || m.Flattened {
-			name += ",flattened"
+			tags = append(tags, `flattened:"true"`)
 		} else if s.Type == "list" {
 			name += ">" + g.itemName(s)
 		}

@@ -20,7 +20,9 @@ import { LANFields } from "./launch-lan.tsx";
 import { Plan } from "./plan.tsx";
 
 /** The offer until a region's offer is loaded. */
-const noOffer: Offer = { region: "", images: [], architectures: [], sizes: [], keys: [], subnets: [], groups: [], lans: [], profiles: [] };
+const noOffer: Offer = {
+  region: "", images: [], architectures: [], sizes: [], keys: [], subnets: [], groups: [], lans: [], profiles: [], customTypes: false,
+};
 
 const addsKey = (d: Draft): boolean => d.key === newKey || d.key === pastedKey;
 
