@@ -2,22 +2,24 @@ package imagestore
 
 import (
 	"bytes"
-	"encoding/binary"
 	"encoding/xml"
 	"io"
 	"strings"
-	"unicode/utf16"
+
+	"golang.org/x/text/encoding/unicode"
+	"golang.org/x/text/transform"
 
 	"github.com/micacloud/mica/internal/base/bounded"
 )
 
 // decodeOVF reads a descriptor of any version into the types of OVF 1. encoding/xml expands no entities and opens nothing.
 func decodeOVF(r io.Reader, into *ovfEnvelope) error {
-	text, err := io.ReadAll(io.LimitReader(r, maxDescriptor))
+	// Windows' tools write UTF-16. Of other encodings, only ASCII is kept, which is all that settings use.
+	text, err := io.ReadAll(transform.NewReader(io.LimitReader(r, maxDescriptor), unicode.BOMOverride(transform.Nop)))
 	if err != nil {
 		return err
 	}
-	text = toUTF8(text)
+	text = bytes.ToValidUTF8(text, []byte("?"))
 	if err := bounded.CheckXML(text, maxDescriptorElements); err != nil {
 		return err
 	}
@@ -25,18 +27,6 @@ func decodeOVF(r io.Reader, into *ovfEnvelope) error {
 	in := xml.NewDecoder(bytes.NewReader(text))
 	in.CharsetReader = func(_ string, converted io.Reader) (io.Reader, error) { return converted, nil }
 	return xml.NewTokenDecoder(&modernNames{in: in}).Decode(into)
-}
-
-// toUTF8 converts UTF-16, which Windows' tools write. In other encodings, it keeps ASCII, which is all that settings use.
-func toUTF8(text []byte) []byte {
-	if !bytes.HasPrefix(text, []byte{0xff, 0xfe}) {
-		return bytes.ToValidUTF8(text, []byte("?"))
-	}
-	units := make([]uint16, len(text)/2)
-	for n := range units {
-		units[n] = binary.LittleEndian.Uint16(text[2*n:])
-	}
-	return []byte(string(utf16.Decode(units[1:])))
 }
 
 // modernNames renames the elements of OVF 0.9, which has <Section xsi:type="ovf:DiskSection_Type"> for <DiskSection>.

@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"github.com/micacloud/mica/internal/guest/cpuarch"
+	"github.com/micacloud/mica/internal/guest/guestexec"
 	"github.com/micacloud/mica/netplane/kernel/hostfirewall"
 	"github.com/micacloud/mica/netplane/plan"
 )
@@ -257,5 +258,5 @@ func quote(word string) string {
 	if plainWord.MatchString(word) {
 		return word
 	}
-	return "'" + strings.ReplaceAll(word, "'", `'\''`) + "'"
+	return guestexec.Quote(word)
 }
