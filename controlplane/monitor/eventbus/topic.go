@@ -151,12 +151,13 @@ func enqueue(tx *store.Tx, s *model.Subscription, m Message) error {
 	return store.Deliveries.Put(tx, &model.Delivery{ID: store.Key(m.MessageID, s.ID), Owned: s.Owned, Rule: s.ID, Target: s.Protocol, Event: string(text), Made: tx.Now(), Next: tx.Now()})
 }
 
-// Post has a webhook or a queue get a JSON document. An error means that nothing was written.
-func Post(tx *store.Tx, owner model.Owned, webhook string, document []byte) error {
+// Post sends a JSON document to a webhook or a queue. An error means that nothing was written. A queue of the owner needs no
+// policy for this, so the caller must have checked sqs:SendMessage.
+func Post(tx *store.Tx, owner model.Owned, to string, document []byte) error {
 	if hasBacklog(tx, owner.Account) {
 		return ErrBacklog
 	}
-	return store.Deliveries.Put(tx, &model.Delivery{ID: ids.UUID(), Owned: owner, Target: webhook, Event: string(document), Made: tx.Now(), Next: tx.Now()})
+	return store.Deliveries.Put(tx, &model.Delivery{ID: ids.UUID(), Owned: owner, Target: to, Event: string(document), Made: tx.Now(), Next: tx.Now()})
 }
 
 // messageTries is how messages of topics, and what is posted without a rule, are tried again: for a day.

@@ -42,10 +42,24 @@ hook = dict(AutoScalingGroupName="web", LifecycleHookName="drain", LifecycleTran
 fails("ValidationError", groups.put_lifecycle_hook, NotificationTargetARN=arn + "-missing", **hook)
 
 iam.create_user(UserName="scaler")
-iam.put_user_policy(UserName="scaler", PolicyName="p", PolicyDocument=json.dumps({"Statement": {"Effect": "Allow", "Action": "autoscaling:*", "Resource": "*"}}))
+iam.put_user_policy(UserName="scaler", PolicyName="p", PolicyDocument=json.dumps({"Statement": {
+    "Effect": "Allow", "Action": ["autoscaling:*", "events:*", "cloudwatch:*", "iam:PassRole"], "Resource": "*"}}))
 key = iam.create_access_key(UserName="scaler")["AccessKey"]
-limited = boto3.client("autoscaling", endpoint_url=os.environ["MICA_ENDPOINT"], aws_access_key_id=key["AccessKeyId"], aws_secret_access_key=key["SecretAccessKey"])
-assert "sqs:SendMessage" in fails("ValidationError", limited.put_lifecycle_hook, NotificationTargetARN=arn, **hook)
+def limited(service):
+    return boto3.client(service, endpoint_url=os.environ["MICA_ENDPOINT"], aws_access_key_id=key["AccessKeyId"], aws_secret_access_key=key["SecretAccessKey"])
+
+# A user who may not send to a queue cannot make a hook, a rule or an alarm do it.
+assert "sqs:SendMessage" in fails("ValidationError", limited("autoscaling").put_lifecycle_hook, NotificationTargetARN=arn, **hook)
+trust = {"Statement": {"Effect": "Allow", "Principal": {"Service": "events.amazonaws.com"}, "Action": "sts:AssumeRole"}}
+role = iam.create_role(RoleName="rules", AssumeRolePolicyDocument=json.dumps(trust))["Role"]["Arn"]
+events.put_rule(Name="never", EventPattern=json.dumps({"source": ["never"]}))
+target = dict(Rule="never", Targets=[{"Id": "1", "Arn": arn, "RoleArn": role}])
+assert "sqs:SendMessage" in fails("AccessDeniedException", limited("events").put_targets, **target)
+iam.put_role_policy(RoleName="rules", PolicyName="p", PolicyDocument=json.dumps({"Statement": {"Effect": "Allow", "Action": "sqs:SendMessage", "Resource": arn}}))
+assert limited("events").put_targets(**target)["FailedEntryCount"] == 0
+alarm = dict(AlarmName="a", Namespace="App", MetricName="m", Statistic="Sum", Period=60, EvaluationPeriods=1, Threshold=1, ComparisonOperator="GreaterThanThreshold")
+limited("cloudwatch").put_metric_alarm(**alarm)
+fails("ValidationError", limited("cloudwatch").put_metric_alarm, AlarmActions=[arn], **alarm)
 
 groups.put_lifecycle_hook(NotificationTargetARN=arn, **hook)
 assert json.loads(take(hooks)["Body"])["Event"] == "autoscaling:TEST_NOTIFICATION"
