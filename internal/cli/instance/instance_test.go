@@ -115,6 +115,7 @@ type scriptedEC2 struct {
 	responses map[string][]string
 	changes   []string // the actions other than Describe, in order
 	launch    url.Values
+	rules     url.Values
 }
 
 func (s *scriptedEC2) ServeHTTP(w http.ResponseWriter, r *http.Request) {
@@ -126,6 +127,9 @@ func (s *scriptedEC2) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	}
 	if action == "RunInstances" {
 		s.launch = r.Form
+	}
+	if action == "AuthorizeSecurityGroupIngress" {
+		s.rules = r.Form
 	}
 	if left := s.responses[action]; len(left) > 0 {
 		body, s.responses[action] = left[0], left[min(1, len(left)-1):]
@@ -177,6 +181,24 @@ func TestFailedLaunchIsUndone(t *testing.T) {
 		}
 		if got := ec2.launch.Get("InstanceType"); got != "customg.3cpu-6gib" {
 			t.Errorf("the instance type is %q", got)
+		}
+	}
+}
+
+func TestLaunchOpensIPv6OnlyWithAnAssociatedBlock(t *testing.T) {
+	for state, want := range map[string]bool{"associated": true, "disassociated": false} {
+		ec2 := &scriptedEC2{responses: map[string][]string{
+			"DescribeImages": {"<imagesSet><item><imageId>ami-1</imageId><name>tiny</name><architecture>x86_64</architecture>" +
+				"<imageState>available</imageState></item></imagesSet>"},
+			"DescribeSubnets": {"<subnetSet><item><vpcId>vpc-1</vpcId><ipv6CidrBlockAssociationSet><item><ipv6CidrBlockState><state>" +
+				state + "</state></ipv6CidrBlockState></item></ipv6CidrBlockAssociationSet></item></subnetSet>"},
+			"CreateSecurityGroup": {"<groupId>sg-1</groupId>"},
+			"RunInstances":        {"<Errors><Error><Code>InsufficientInstanceCapacity</Code></Error></Errors>"}, // ends the command
+		}}
+		err := runAgainst(t, ec2, "launch", "ami-1", "web", "--subnet", "subnet-1")
+
+		if rules := ec2.rules.Encode(); rules == "" || strings.Contains(rules, "CidrIpv6") != want {
+			t.Errorf("with a block that is %s, the rules are %q (%v)", state, rules, err)
 		}
 	}
 }
