@@ -453,11 +453,13 @@ func TestRemovedMembersAreRefused(t *testing.T) {
 	c := Start(t, 3, 1)
 	leader, follower := c.Leader()
 	host := c.Agents[0]
+	// A running host hangs up when it learns of its removal, which can be before the server closes the connection.
+	host.Signal(syscall.SIGSTOP)
 	leader.MustCLI("cluster", "remove", host.ID())
-	testkit.Wait(t, patience, "the host's session to end", func() bool {
-		return strings.Contains(leader.LogTail(1<<20), "its certificate is no longer valid") &&
-			strings.Contains(host.LogTail(1<<20), "lost the connection to the control plane")
+	testkit.Wait(t, patience, "the server to close the host's connection", func() bool {
+		return strings.Contains(leader.LogTail(1<<20), "its certificate is no longer valid")
 	})
+	host.Signal(syscall.SIGCONT)
 	testkit.Wait(t, patience, "the host to say what to do", func() bool {
 		return strings.Contains(host.LogTail(1<<20), "this host was removed from the cluster")
 	})
