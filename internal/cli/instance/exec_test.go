@@ -8,7 +8,9 @@ import (
 	"fmt"
 	"net/http"
 	"os"
+	"os/exec"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -48,7 +50,7 @@ func (g *localGuest) exec(accepted bool) error {
 }
 
 // run runs a script. If accepted is set, Run Command takes the script and never starts it. Otherwise it refuses it.
-func (g *localGuest) run(ctx context.Context, accepted bool, script string) error {
+func (g *localGuest) run(ctx context.Context, accepted bool, script string, flags ...string) error {
 	const instance = "<reservationSet><item><instancesSet><item><instanceId>i-0000000000000000a</instanceId><imageId>ami-1</imageId>" +
 		"<keyName>key</keyName><launchTime>2200-01-01T00:00:00Z</launchTime><ipAddress>127.0.0.1</ipAddress>" +
 		"<instanceState><name>running</name></instanceState></item></instancesSet></item></reservationSet>"
@@ -62,7 +64,7 @@ func (g *localGuest) run(ctx context.Context, accepted bool, script string) erro
 		default:
 			http.Error(w, `{"__type":"InvalidInstanceId","message":"no role"}`, http.StatusBadRequest)
 		}
-	}), "exec", "i-0000000000000000a", "--", script)
+	}), slices.Concat([]string{"exec", "i-0000000000000000a"}, flags, []string{"--", script})...)
 }
 
 func (g *localGuest) wantOneRun(err error) {
@@ -104,7 +106,12 @@ func TestExecSaysWhyBothWaysFailed(t *testing.T) {
 }
 
 func TestInterruptedExecStopsTheCommand(t *testing.T) {
-	g := newLocalGuest(t, "")
+	newLocalGuest(t, "").wantInterruptible()
+}
+
+// wantInterruptible interrupts a command, and checks that its child process is stopped too.
+func (g *localGuest) wantInterruptible() {
+	t := g.t
 	exists := func(pattern string) func() bool {
 		return func() bool {
 			found, _ := filepath.Glob(filepath.Join(g.dir, pattern))
@@ -118,9 +125,61 @@ func TestInterruptedExecStopsTheCommand(t *testing.T) {
 		interrupt()
 	}()
 
-	err := g.run(ctx, false, "touch "+g.dir+"/started; exec sleep 600")
+	err := g.run(ctx, false, "cd "+g.dir+"; (trap ': >stopped' TERM; sleep 600 & : >started; wait) & wait")
 	if err == nil || !strings.Contains(err.Error(), "is being cancelled") {
 		t.Errorf("got %v, want a cancellation", err)
 	}
 	testkit.Wait(t, time.Minute, "the command to end", exists("commands/*/result"))
+	testkit.Wait(t, time.Minute, "its child to be stopped", exists("stopped"))
+}
+
+// The scripts must manage with the programs of the catalog's systems that are not GNU/Linux.
+func TestExecInOtherSystems(t *testing.T) {
+	const everywhere = "base64 find head mkdir rm sleep sync"
+	for name, system := range map[string]struct {
+		before   string
+		programs map[string]string // the names under which the guest has each of this machine's programs
+		scripts  map[string]string
+	}{
+		"Alpine": {
+			programs: map[string]string{"busybox": "sh setsid " + everywhere},
+			scripts:  map[string]string{"id": "echo 1000", "doas": `[ "$1" = -n ] && shift && exec "$@"`},
+		},
+		// FreeBSD has neither /proc nor setsid. Like its shell, bash has job control without a terminal.
+		"FreeBSD": {
+			before:   `[ ! -e /proc/uptime ] || exec unshare -m sh -c 'mount -t tmpfs none /proc && exec "$@"' sh "$0" "$@"; `,
+			programs: map[string]string{"bash": "sh", "busybox": everywhere},
+			scripts:  map[string]string{"id": "echo 0", "sysctl": "echo 'Format: Length:16 Dump:0x0123'"},
+		},
+	} {
+		guest := func(t *testing.T) *localGuest {
+			if system.before != "" {
+				testkit.NeedRoot(t)
+			}
+			bin := t.TempDir()
+			for program, names := range system.programs {
+				testkit.NeedProgram(t, program)
+				path, _ := exec.LookPath(program)
+				for name := range strings.FieldsSeq(names) {
+					require.NoError(t, os.Symlink(path, filepath.Join(bin, name)))
+				}
+			}
+			for name, script := range system.scripts {
+				require.NoError(t, os.WriteFile(filepath.Join(bin, name), []byte("#!/bin/sh\n"+script+"\n"), 0o755))
+			}
+			return newLocalGuest(t, system.before+"PATH="+bin)
+		}
+
+		t.Run(name+"/run", func(t *testing.T) {
+			g := guest(t)
+			g.wantOneRun(g.run(t.Context(), false, "echo output; echo ran >>"+g.dir+"/runs; exit 7"))
+		})
+		t.Run(name+"/interrupt", func(t *testing.T) { guest(t).wantInterruptible() })
+		t.Run(name+"/timeout", func(t *testing.T) {
+			err := guest(t).run(t.Context(), false, "sleep 120", "--timeout", "1s")
+			if err == nil || !strings.Contains(err.Error(), "ExecutionTimedOut") {
+				t.Errorf("got %v, want a timeout", err)
+			}
+		})
+	}
 }

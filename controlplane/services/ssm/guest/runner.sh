@@ -6,9 +6,10 @@ sync "$dir/boot" "$dir" "${dir%/*}" 2>/dev/null || sync
 
 # watch stops the script's process group after a cancellation or the timeout.
 watch() {
-    IFS=. read -r began _ </proc/uptime
+    IFS=. read -r began _ </proc/uptime || began=0
+    now=$began
     while sleep 1 && [ -d "$dir" ] && [ ! -e "$dir/result" ]; do
-        IFS=. read -r now _ </proc/uptime
+        IFS=. read -r now _ </proc/uptime || now=$((now + 1)) # FreeBSD has no /proc
         if [ -e "$dir/cancel" ]; then
             echo cancelled >"$dir/stopped"
         elif [ $((now - began)) -gt "$timeout" ]; then
@@ -30,8 +31,11 @@ case $first in
     *) interpreter=sh ;;
 esac
 export HOME="${HOME:-/root}" MICA_REPORT="$dir/report"
-(umask 022 && cd -- "${directory:-/}" && exec setsid $interpreter "$dir/script") >"$dir/stdout" &
+# FreeBSD has no setsid. Its shell can create the process group, which dash and BusyBox cannot do without a terminal.
+setsid=$(command -v setsid) || set -m
+(umask 022 && cd -- "${directory:-/}" && exec $setsid $interpreter "$dir/script") >"$dir/stdout" &
 child=$!
+set +m
 exec 2>/dev/null
 watch &
 wait $child

@@ -6,14 +6,14 @@
 base=${MICA_COMMAND_DIR:-/var/lib/mica/commands}
 dir=$base/$id
 umask 077
-read -r boot </proc/sys/kernel/random/boot_id
+{ read -r boot </proc/sys/kernel/random/boot_id; } 2>/dev/null || boot=$(sysctl -nx kern.boot_id) # Linux, or FreeBSD
 
 start() {
     echo "$boot" >"$dir/boot" && printf %s "$script" >"$dir/script" && printf %s "$runner" >"$dir/runner" || return
     # In its own scope, the step survives a restart of qemu-guest-agent, which a package upgrade can cause.
     scope='systemd-run --scope --quiet'
     $scope true 2>/dev/null || scope=
-    $scope setsid sh "$dir/runner" "$dir" >/dev/null 2>>"$dir/stderr" &
+    $scope $(command -v setsid) sh "$dir/runner" "$dir" >/dev/null 2>>"$dir/stderr" &
     echo $! >"$dir/pid"
 }
 
