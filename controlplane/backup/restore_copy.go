@@ -15,6 +15,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/aws/apierr"
 	"github.com/micacloud/mica/internal/aws/ids"
+	"github.com/micacloud/mica/internal/guest/requirements"
 )
 
 // A copy is made by EC2's own actions in the original's account, so quotas and placement apply as to any launch.
@@ -101,6 +102,7 @@ func (s *Service) copyInstance(ctx context.Context, tx *store.Tx, src *source, o
 	}
 	err = edit(tx, store.Instances, out.Instance, func(i *model.Instance) {
 		i.Tags, i.KeyName, i.PublicKey = copyTags(old.Tags, old.ID), old.KeyName, old.PublicKey
+		i.ImageRequirements = old.ImageRequirements
 		delete(i.Tags, model.TagDevices)
 		delete(i.Tags, model.TagExpiresAt) // it may have passed, and would end the copy at once
 		delete(i.Tags, model.TagExpiryAction)
@@ -111,7 +113,9 @@ func (s *Service) copyInstance(ctx context.Context, tx *store.Tx, src *source, o
 	if err != nil {
 		return err
 	}
-	return edit(tx, store.Images, image.ID, func(i *model.Image) { i.State, i.Deregistered = lifecycle.ImageDeregistered, tx.Now() })
+	return edit(tx, store.Images, image.ID, func(i *model.Image) {
+		i.State, i.Deregistered, i.Requirements = lifecycle.ImageDeregistered, tx.Now(), old.ImageRequirements
+	})
 }
 
 // imageFor returns an image with the snapshots and the firmware of the original.
@@ -121,7 +125,9 @@ func imageFor(tx *store.Tx, src *source) *model.Image {
 		ID: ids.New(ids.Image), Owned: i.Owned, Arch: i.Arch, RootDevice: i.RootDevice, BootMode: "legacy-bios", ENASupport: true,
 		State: lifecycle.ImageAvailable, Created: tx.Now(), OfInstance: i.ID, Platform: i.Platform,
 	}
-	image.Hardware, image.Requirements = model.StoredHardware(i.HardwareSet()), lifecycle.Requirements(i).String()
+	image.Hardware = model.StoredHardware(i.HardwareSet())
+	// Placement needs the CPU level. The other requirements are added after the launch, which they could only refuse.
+	image.Requirements = requirements.Set{CPULevel: lifecycle.Requirements(i).CPULevel}.String()
 	image.Name, image.SecureBoot = "restore-"+image.ID, slices.Contains(i.Firmware, model.FirmwareSecureBoot)
 	if slices.Contains(i.Firmware, model.FirmwareUEFI) {
 		image.BootMode = "uefi"

@@ -63,15 +63,20 @@ func TestARestoredCloudWaitsForDevices(t *testing.T) {
 	})
 }
 
+// addDefaultVPC creates the network in which restored copies are launched.
+func (c *cloud) addDefaultVPC() {
+	c.change(func(tx *store.Tx) error {
+		err := ec2.EnsureAccountNetwork(tx, account.Account, region, []string{zoneA})
+		for _, s := range slices.Collect(store.Subnets.List(tx)) { // this cloud has no public addresses
+			err = errors.Join(err, edit(tx, store.Subnets, s.ID, func(s *model.Subnet) { s.MapPublicIP = false }))
+		}
+		return err
+	})
+}
+
 func TestARestoredCopyLeavesDevicesWithTheOriginal(t *testing.T) {
 	simulated(t, func(t *testing.T, c *cloud) {
-		c.change(func(tx *store.Tx) error {
-			err := ec2.EnsureAccountNetwork(tx, account.Account, region, []string{zoneA})
-			for _, s := range slices.Collect(store.Subnets.List(tx)) { // this cloud has no public addresses
-				err = errors.Join(err, edit(tx, store.Subnets, s.ID, func(s *model.Subnet) { s.MapPublicIP = false }))
-			}
-			return err
-		})
+		c.addDefaultVPC()
 		id := c.addInstanceWithStick()
 		c.on(Settings{})
 		out, err := c.restore(Request{ID: id})

@@ -102,7 +102,8 @@ func (m *Mica) checkCommand(succeeds bool, command []string, texts ...string) st
 func (m *Mica) launchWeb() string {
 	m.t.Helper()
 	image := m.ImportTiny()
-	m.must("CreateTags", "ResourceId.1", image, "Tag.1.Key", "mica:login-user", "Tag.1.Value", "pat")
+	m.must("CreateTags", "ResourceId.1", image, "Tag.1.Key", "mica:login-user", "Tag.1.Value", "pat",
+		"Tag.2.Key", "mica:requirements", "Tag.2.Value", "memory=1G")
 	image = member(m.must("CopyImage", "SourceImageId", image, "SourceRegion", Region, "Name", "copy"), "imageId") // it has that user, but no tag
 	m.until("<imageState>available<", "DescribeImages", "ImageId.1", image)
 	shared := member(m.must("DescribeSecurityGroups"), "groupId")
@@ -236,6 +237,17 @@ func (m *Mica) checkClones(web string) {
 	m.checkCommand(true, []string{"clone", "web", "old web", "--from", "first *one*"})
 	if disks := m.disksOf(m.instanceNamed("old web")); len(disks) != 1 {
 		m.t.Errorf("the clone of the first snapshot has %v", slices.Collect(maps.Keys(disks)))
+	}
+
+	// The requirements survive rollbacks and cloning. The API shows them only when it checks a launch.
+	for _, name := range []string{"web", "web2", "old web"} {
+		image := member(m.must("CreateImage", "InstanceId", m.instanceNamed(name), "Name", "of "+name, "NoReboot", "true"), "imageId")
+		m.until("<imageState>available<", "DescribeImages", "ImageId.1", image)
+		_, err := m.Call("RunInstances", "ImageId", image, "InstanceType", "t3.nano", "MinCount", "1", "MaxCount", "1")
+		if err == nil || !strings.Contains(err.Error(), "at least 1024 MiB") {
+			m.t.Errorf("%s lost its requirements: a launch of its image with 512 MiB returned %v", name, err)
+		}
+		m.must("DeregisterImage", "ImageId", image, "DeleteAssociatedSnapshots", "true")
 	}
 }
 
