@@ -9,7 +9,7 @@ import { describeInstance, profileIn, userDataOf } from "./instance-settings.ts"
 import { anywhere, offerOf, type Group, type Offer } from "./launch-offer.ts";
 import { namesOf, numberingOf } from "./numbering.ts";
 import { portSpec } from "./ports.ts";
-import { typedSize, type TypedSize } from "./sizes.ts";
+import { defaultSize, typedSize, type TypedSize } from "./sizes.ts";
 
 /** The values of `Draft.key` for a key pair that does not exist yet. */
 export const newKey = "\0new", pastedKey = "\0pasted";
@@ -41,7 +41,7 @@ export interface Draft extends TypedSize {
 }
 
 export const emptyDraft: Draft = {
-  name: "", count: "1", image: "", key: "", publicKey: "", password: "", type: "", vcpus: "2", memory: "1", disk: "",
+  name: "", count: "1", image: "", key: "", publicKey: "", password: "", ...defaultSize, disk: "",
   subnet: "", ipv6: null, lan: "", lanOnly: false, groups: [], devices: [], ownGroup: true, ssh: true, ports: "", profile: "", data: "",
   autoStop: noAutoStop,
 };

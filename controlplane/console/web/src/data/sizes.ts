@@ -57,6 +57,9 @@ function customName(vcpus: number, mib: number, arch: string): string {
 /** The size fields of a form. `type` is the type that was selected last, which wins among types of the same size. */
 export interface TypedSize { readonly type: string; readonly vcpus: string; readonly memory: string }
 
+/** The initial size in the forms that launch instances. */
+export const defaultSize: TypedSize = { type: "", vcpus: "2", memory: "1" };
+
 export const typedSize = (s: Size): TypedSize => ({ type: s.name, vcpus: String(s.vcpus), memory: memoryText(s.memory) });
 
 /** EC2's general families. This pattern and `preferred` repeat internal/cli/ami/ami.go, so that both choose the same type. */

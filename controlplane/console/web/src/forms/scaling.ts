@@ -1,9 +1,10 @@
 /** Forms that create, edit and delete an Auto Scaling group. */
-import { autoscaling, ec2, ec2Pages, type Node } from "../data/api.ts";
+import { autoscaling, ec2, type Node } from "../data/api.ts";
 import { listTargetGroups } from "../data/balancers.ts";
 import {
   admitBalancers, cpuPolicyOf, createScalingGroup, createTemplate, listTemplates, ownTemplateOf, setTargetCPU, targetCPU, type Sizes, type Template,
 } from "../data/scaling.ts";
+import { defaultSize, hasCustomTypes, listSizes, sizeFor, suitable } from "../data/sizes.ts";
 import { choicesOf, type Choice, type Form, type FormField, type Values, type Work } from "../parts/form.ts";
 import { go } from "../parts/route.ts";
 import { net } from "../words/network.ts";
@@ -30,18 +31,20 @@ async function imageChoices(v: Values): Promise<Choice[]> {
   return byLabel(usable.map((i) => ({ value: i.text("imageId"), label: i.text("name") || i.text("imageId") })));
 }
 
-/** The types that can run the selected image, smallest first. */
+/** The types that can run the selected image: the launch form's default, and then the others, smallest first. */
 async function typeChoices(v: Values): Promise<Choice[]> {
-  const [types, images] = await Promise.all([
-    ec2Pages(v.region, "DescribeInstanceTypes", "instanceTypeSet"),
+  const [sizes, customTypes, images] = await Promise.all([
+    listSizes(v.region),
+    hasCustomTypes(v.region),
     v.text("image") === "" ? undefined : ec2(v.region, "DescribeImages", { ImageId: [v.text("image")] }),
   ]);
-  const arch = images?.text("imagesSet", "item", "architecture");
-  return types
-    .filter((t) => arch === undefined || t.list("processorInfo", "supportedArchitectures").some((a) => a.text() === arch))
-    .map((t) => ({ name: t.text("instanceType"), cpus: Number(t.text("vCpuInfo", "defaultVCpus")), gib: Number(t.text("memoryInfo", "sizeInMiB")) / 1024 }))
-    .sort((a, b) => a.gib - b.gib || a.cpus - b.cpus)
-    .map((t) => ({ value: t.name, label: `${t.name} (${plural(t.cpus, "vCPU")}, ${Number(t.gib.toFixed(2))} GiB)` }));
+  if (images === undefined) return [];
+
+  const needs = { arch: images.text("imagesSet", "item", "architecture"), uefi: images.text("imagesSet", "item", "bootMode") === "uefi" };
+  const first = sizeFor(defaultSize, sizes, needs, customTypes);
+  const offered = first instanceof Error || !(customTypes || sizes.includes(first)) ? [] : [first];
+  return [...new Set([...offered, ...suitable(sizes, needs)])]
+    .map((s) => ({ value: s.name, label: `${s.name} (${plural(s.vcpus, "vCPU")}, ${Number((s.memory / 1024).toFixed(2))} GiB)` }));
 }
 
 const keyChoices = async (v: Values): Promise<Choice[]> =>
@@ -86,7 +89,7 @@ export const createScalingGroupForm: Form = {
     { kind: "text", name: "name", label: net.name },
     { kind: "select", name: "source", label: w.source, choices: sourceChoices },
     { kind: "select", name: "image", label: w.image, none: w.noImages, choices: imageChoices, when: fromImage },
-    { kind: "select", name: "type", label: w.type, initial: "t3.micro", dependsOn: ["image"], choices: typeChoices, when: fromImage },
+    { kind: "select", name: "type", label: w.type, dependsOn: ["image"], choices: typeChoices, when: fromImage },
     { kind: "select", name: "key", label: w.key, choices: keyChoices, when: fromImage },
     { kind: "check", name: "ssh", label: w.ssh, initial: true, when: (v) => v.text("key") !== "" },
     { kind: "lines", name: "userData", label: w.userData, optional: true, when: fromImage },
