@@ -40,6 +40,8 @@ func (h *host) boot(t *testing.T) {
 	if !h.seLinux {
 		h.provokeDenial(t)
 	}
+	h.run(t, "udevadm settle --timeout=600 --exit-if-exists=/dev/kvm") // sshd does not wait for udev to load the module
+
 	// libvirt inspects QEMU at its first use. Under emulation that takes longer than Mica waits for an answer.
 	t.Log(h.run(t, "test -c /dev/kvm; cat /etc/debian_version; uname -r; virsh version"))
 }
