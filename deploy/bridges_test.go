@@ -57,6 +57,25 @@ func TestUpgradeRestoresTheHostsBridges(t *testing.T) {
 	}
 }
 
+func TestUpgradeKeepsForwardingAtBoot(t *testing.T) {
+	const (
+		old     = "echo net.ipv4.ip_forward = 1 > /usr/lib/sysctl.d/60-mica.conf; "
+		own     = "echo net.ipv4.ip_forward = 0 > /etc/sysctl.d/60-mica.conf; "
+		upgrade = "sh debian/preinst upgrade 0.1; "
+		purge   = "sh debian/postrm purge; "
+	)
+	for script, want := range map[string]string{
+		old + upgrade:               "net.ipv4.ip_forward = 1",
+		old + upgrade + purge:       "none",
+		upgrade:                     "none",
+		old + own + upgrade + purge: "net.ipv4.ip_forward = 0",
+	} {
+		if got := isolated(t, script+"cat /etc/sysctl.d/* 2> /dev/null || echo none"); got != want {
+			t.Errorf("after %s the setting is %q, want %q", script, got, want)
+		}
+	}
+}
+
 // The module cannot be unloaded on the machine that runs the tests, so a directory stands for its settings.
 func TestHostUpLeavesTheHostsBridges(t *testing.T) {
 	const (

@@ -35,7 +35,6 @@ install -D -m 755 "$binary" "$tree/usr/bin/mica"
 install -D -m 644 "$here/systemd/mica.service" "$tree/lib/systemd/system/mica.service"
 install -D -m 644 "$here/systemd/mica-guardian.service" "$tree/lib/systemd/system/mica-guardian.service"
 install -D -m 644 "$here/debian/modules.conf" "$tree/usr/lib/modules-load.d/mica.conf"
-install -D -m 644 "$here/debian/sysctl.conf" "$tree/usr/lib/sysctl.d/60-mica.conf"
 apparmor=/etc/apparmor.d/abstractions/libvirt-qemu.d/mica
 install -D -m 644 "$here/debian/apparmor" "$tree$apparmor"
 install -D -m 644 "$here/debian/mica.yaml" "$tree/etc/mica/mica.yaml"

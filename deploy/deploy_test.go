@@ -247,7 +247,6 @@ func checkContents(t *testing.T, deb string) {
 		"etc/mica/mica.yaml":                         "data-dir: /var/lib/mica",
 		"usr/share/doc/mica/copyright":               "Apache License",
 		"usr/lib/modules-load.d/mica.conf":           "vxlan",
-		"usr/lib/sysctl.d/60-mica.conf":              "net.ipv4.ip_forward",
 		"usr/share/bash-completion/completions/mica": "completion for bash",
 
 		"etc/apparmor.d/abstractions/libvirt-qemu.d/mica": "max_segments",

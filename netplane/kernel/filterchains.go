@@ -18,6 +18,7 @@ type FilterChain struct {
 	Family, Table, Name string // as nft writes them
 	Hook                string // forward or input
 	Closed              bool   // it drops what none of its rules accepts
+	Empty               bool   // it has no rules
 	Ours                bool   // its table has rules about our links
 }
 
@@ -53,7 +54,8 @@ func FilterChains(prefix string) ([]FilterChain, error) {
 		if err != nil {
 			return nil, fmt.Errorf("read %s: %w", f, err)
 		}
-		f.Closed = f.Closed || len(rules) > 0 && refusesAll(rules[len(rules)-1])
+		f.Empty = len(rules) == 0
+		f.Closed = f.Closed || !f.Empty && refusesAll(rules[len(rules)-1])
 		for _, other := range chains { // the rule may be in a chain that this one calls
 			if f.Ours || !f.Closed || other.Table.Name != chain.Table.Name || other.Table.Family != chain.Table.Family {
 				continue

@@ -27,12 +27,12 @@ func TestFilterChains(t *testing.T) {
 		called [][]expr.Any // of a chain that the first one calls
 		want   kernel.FilterChain
 	}{
-		{"open", nil, nil, nil, kernel.FilterChain{}},
+		{"open", nil, nil, nil, kernel.FilterChain{Empty: true}},
 		{"drops by policy", &drop, [][]expr.Any{link("eth0", accept)}, nil, kernel.FilterChain{Closed: true}},
 		{"rejects at its end, as firewalld", nil, [][]expr.Any{link("eth0", accept), {&expr.Counter{}, refuse}}, nil, kernel.FilterChain{Closed: true}},
 		{"drops what is of one link", nil, [][]expr.Any{link("eth0", &expr.Verdict{Kind: expr.VerdictDrop})}, nil, kernel.FilterChain{}},
 		{"lets our links pass", &drop, [][]expr.Any{link("mica-", accept)}, nil, kernel.FilterChain{Closed: true, Ours: true}},
-		{"lets our links pass in another chain", &drop, nil, [][]expr.Any{link("mica-", accept)}, kernel.FilterChain{Closed: true, Ours: true}},
+		{"lets our links pass in another chain", &drop, nil, [][]expr.Any{link("mica-", accept)}, kernel.FilterChain{Closed: true, Empty: true, Ours: true}},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			onThread(t, func() {

@@ -50,11 +50,7 @@ func (h *host) otherFirewalls(_ context.Context, cfg Config) Check {
 
 // closedChains names the selected chains that drop what is forwarded for guests, and suggests the commands that open them.
 func (h *host) closedChains(c *Check, prefix string, selected func(kernel.FilterChain) bool) (names []string, err error) {
-	list := h.chains
-	if list == nil {
-		list = kernel.FilterChains
-	}
-	chains, err := list(prefix)
+	chains, err := h.filterChains(prefix)
 
 	const groupsNote = "security groups still apply"
 	for _, f := range chains {

@@ -86,7 +86,9 @@ func TestSickHosts(t *testing.T) {
 		{name: "ipset without iptables", check: func(h *host) func(context.Context, Config) Check { return h.sets },
 			commands: map[string]answer{"unshare": {}}, want: Fail, detail: "not found", fix: "apt-get install ipset iptables"},
 		{name: "no forwarding", check: func(h *host) func(context.Context, Config) Check { return h.forwarding },
-			files: map[string]string{"proc/sys/net/ipv4/ip_forward": faults["no forwarding"].out}, want: Warn, fix: "sysctl"},
+			files: map[string]string{"proc/sys/net/ipv4/ip_forward": faults["no forwarding"].out, "proc/net/route": routes}, want: Warn, fix: "sysctl"},
+		{name: "no forwarding before the first guest", check: func(h *host) func(context.Context, Config) Check { return h.forwarding },
+			files: map[string]string{"proc/sys/net/ipv4/ip_forward": faults["no forwarding"].out}, want: Pass, detail: "Mica turns it on"},
 		{name: "two flavours", check: func(h *host) func(context.Context, Config) Check { return h.iptables },
 			files:    map[string]string{"proc/net/ip_tables_names": faults["legacy tables"].out},
 			commands: debian, want: Warn, detail: "nat, filter"},
@@ -272,7 +274,7 @@ func TestWorst(t *testing.T) {
 }
 
 func TestApplyRunsTheFix(t *testing.T) {
-	h := sick(t, map[string]string{"proc/sys/net/ipv4/ip_forward": "0"}, nil)
+	h := sick(t, map[string]string{"proc/sys/net/ipv4/ip_forward": "0", "proc/net/route": captured(t, "faults")["routes"].out}, nil)
 	var ran []string
 	h.run = func(_ context.Context, name string, args ...string) (string, error) {
 		ran = append(ran, fmt.Sprint(name, args))

@@ -188,6 +188,7 @@ var (
 	nftForward       = remedy("nft-forward")
 	firewalldForward = remedy("firewalld-forward")
 	firewalldTrusted = remedy("firewalld-close-trusted")
+	iptablesSeparate = remedy("separate-networks")
 
 	ufwPorts       = remedy("ufw-ports")
 	firewalldPorts = remedy("firewalld-ports")
@@ -206,6 +207,16 @@ const (
 func forwardInChain(chain, prefix string) Command {
 	return nftForward.command("nft insert rule %[1]s iifname '%[2]s*' accept; nft insert rule %[1]s oifname '%[2]s*' accept",
 		chain, plan.GatewayPattern(prefix))
+}
+
+// separateNetworks drops what is forwarded from the first device of each pair to the second. The rules name both devices, so
+// they affect neither bridged traffic nor a network that Docker, libvirt or a VPN adds later.
+func separateNetworks(v ipVersion, pairs [][2]string) Command {
+	var script []string
+	for _, p := range pairs {
+		script = append(script, v.iptables+" "+fmt.Sprintf(dropRule, quote(p[0]), quote(p[1])))
+	}
+	return Command{iptablesSeparate, strings.Join(script, "; ")}
 }
 
 // forwardInFirewalld lets guests out, and others reach them. Mica's links get their own zone, because a policy that admits

@@ -61,6 +61,13 @@ func (h *host) filterRules(ctx context.Context, chain string) (string, error) {
 	return strings.Join(rules, "\n"), err
 }
 
+func (h *host) filterChains(prefix string) ([]kernel.FilterChain, error) {
+	if h.chains != nil {
+		return h.chains(prefix)
+	}
+	return kernel.FilterChains(prefix)
+}
+
 func (h *host) path(p string) string { return filepath.Join(h.root+"/", p) }
 
 func (h *host) read(p string) string {

@@ -108,16 +108,6 @@ func (h *host) bridgeFilter(context.Context, Config) Check {
 	return c
 }
 
-func (h *host) forwarding(_ context.Context, _ Config) Check {
-	const key = "/proc/sys/net/ipv4/ip_forward"
-	c := Check{Name: "forwarding", Status: Pass, Detail: "net.ipv4.ip_forward is 1"}
-	if h.read(key) != "1" {
-		c.Status, c.Detail = Warn, "net.ipv4.ip_forward is not 1: guests cannot reach other networks, and their public addresses are unreachable"
-		h.automate(&c, enableForwarding, "add it to /etc/sysctl.d to make it permanent")
-	}
-	return c
-}
-
 func (h *host) iptables(ctx context.Context, _ Config) Check {
 	c := h.program(ctx, "iptables flavour", iptablesPackages, version{1, 8}, "iptables")
 	if c.Status == Fail {

@@ -24,10 +24,13 @@ type fault struct {
 	remains string
 }
 
-// neighbours connects three namespaces to a sandbox: the LAN, a private network, and one that stands for a VPC. It defines the
-// function reaches, which counts a reset as success, because nothing listens.
-const neighbours = `
+// reaches defines a shell function that tries a connection. It counts a reset as success, because nothing listens.
+const reaches = `
 reaches() { ip netns exec $1 timeout 5 python3 -c "import socket; exit(socket.socket().connect_ex(('$2', $3)) != 111)"; }
+`
+
+// neighbours connects three namespaces to a sandbox: the LAN, a private network, and one that stands for a VPC.
+const neighbours = reaches + `
 sysctl -qw net.ipv4.ip_forward=1
 join() {
 	ip netns add $1; ip link set $2 netns $1
@@ -65,6 +68,7 @@ var sandboxFaults = []fault{
 		name: "settings", remedies: "enable-forwarding share-kvm start-libvirt allow-search delete-apparmor-rule route-pool",
 		flags: "--data-dir '/srv/closed twice/inner/mica'",
 		cause: `sysctl -w net.ipv4.ip_forward=0
+			ip link add mica-test up type veth; ip route add 10.79.0.2 dev mica-test
 			install -m 600 /dev/null /dev/kvm
 			install -d -m 700 '/srv/closed twice' '/srv/closed twice/inner'
 			mkdir -p /sys/module/apparmor/parameters; echo Y > /sys/module/apparmor/parameters/enabled
@@ -76,6 +80,10 @@ var sandboxFaults = []fault{
 		name: "router_advertisements", remedies: "accept-router-advertisements", flags: "--ipv6-outside routed",
 		cause: `ip addr add 2001:db8:77::1/64 dev eth0 nodad; ip route add default via 2001:db8:77::2
 			sysctl -w net.ipv6.conf.all.forwarding=1`,
+	},
+	{
+		name: "own_networks", remedies: "separate-networks", cause: neighbours + "reaches lan 10.78.0.2 80",
+		verify: reaches + "reaches lan 10.79.0.2 80; reaches vpc 10.77.0.2 80; ! reaches lan 10.78.0.2 80",
 	},
 	{name: "iptables", remedies: "iptables-ports", flags: cluster, cause: "iptables -P INPUT DROP", verify: onlyPortsOpened},
 	{

@@ -144,8 +144,12 @@ func (h *usedHost) setUp(t *testing.T) {
 	h.expectPaths(t, nil)
 }
 
+const readForwarding = "cat /proc/sys/net/ipv4/ip_forward"
+
 func (h *usedHost) installBeside(t *testing.T) {
+	before := h.run(t, readForwarding)
 	h.install(t)
+	expect(t, "forwarding after the install", h.run(t, readForwarding), before)
 	h.run(t, `printf '%%s\n' 'listen: 0.0.0.0:8443' 'cluster-listen: 10.77.0.1:7443' >> /etc/mica/mica.yaml`)
 	h.expectPaths(t, nil)
 }
@@ -178,7 +182,7 @@ func (h *usedHost) followDoctor(t *testing.T) {
 
 	firewallChecks := func() []doctor.Check {
 		return slices.DeleteFunc(diagnose(t, h, packagedDoctor), func(c doctor.Check) bool {
-			return !slices.Contains([]string{"incoming ports", "other firewalls", "FORWARD policy", "br_netfilter"}, c.Name)
+			return !slices.Contains([]string{"incoming ports", "other firewalls", "FORWARD policy", "br_netfilter", "host's networks"}, c.Name)
 		})
 	}
 	for _, c := range firewallChecks() {
@@ -216,11 +220,14 @@ func (h *usedHost) rebootBeside(t *testing.T) {
 	h.start(t)
 	h.awaitService(t)
 	h.expectPaths(t, h.micaPaths(true))
+	// ufw sets this policy. Docker sets it only if nothing has turned forwarding on before.
+	expect(t, "the policy", h.run(t, "iptables -S FORWARD | sed -n 1p"), "-P FORWARD DROP")
 }
 
 func (h *usedHost) purgeBeside(t *testing.T) {
 	guest := h.run(t, "cat /run/libvirt/qemu/own.pid")
 	h.removeMica(t)
+	expect(t, "forwarding, which the owner may need by now", h.run(t, readForwarding), "1")
 	h.expectPaths(t, nil)
 	expect(t, "the process of the owner's guest", h.run(t, "cat /run/libvirt/qemu/own.pid"), guest)
 }
