@@ -58,6 +58,9 @@ func (c *Config) incomingPorts() []doctor.Port {
 
 	// Without an address, doctor tests the interface of the default route.
 	clusterHost, _, _ := net.SplitHostPort(clusterListen)
+	if a, _ := netip.ParseAddr(clusterHost); c.Underlay == "" && a.Is6() && !a.IsUnspecified() {
+		return ports // the underlay must be IPv4, so this host has none
+	}
 	underlay := func(port int) string { return net.JoinHostPort(cmp.Or(c.Underlay, clusterHost), strconv.Itoa(port)) }
 	encryption := plan.Encryption{Port: c.WGPort}
 	return append(ports,

@@ -6,6 +6,7 @@ import (
 	"net/netip"
 	"regexp"
 	"slices"
+	"strconv"
 	"strings"
 
 	"github.com/micacloud/mica/internal/guest/cpuarch"
@@ -244,21 +245,26 @@ func openPorts(f hostfirewall.Firewall, at hostfirewall.Interface, ports []hostf
 		}
 	}
 
+	v := ipv4
+	if at.Address.Addr().Is6() {
+		v = ipv6
+	}
+
 	switch f.Manager {
 	case hostfirewall.UFW: // the first matching rule decides
 		each("ufw prepend allow from %v proto %s to any port %d")
 		return Command{ufwPorts, strings.Join(script, "; ")}, ""
 	case hostfirewall.Firewalld:
-		each("--add-rich-rule='rule family=ipv4 source address=%v port protocol=%s port=%d accept'")
+		each("--add-rich-rule='rule family=ipv" + strconv.Itoa(v.number) + " source address=%v port protocol=%s port=%d accept'")
 		return firewalldPorts.command(`%s --zone="$(firewall-cmd --get-zone-of-interface=%s 2>/dev/null || firewall-cmd --get-default-zone)" %s; `+
 			"firewall-cmd --reload", permanent, quote(at.Device), strings.Join(script, " ")), reloadNote
 	case hostfirewall.NFT:
 		for _, chain := range f.Chains {
-			each("nft insert rule " + chain + " ip saddr %v %s dport %d accept")
+			each("nft insert rule " + chain + " " + v.family + " saddr %v %s dport %d accept")
 		}
 		return Command{nftPorts, strings.Join(script, "; ")}, nftNote
 	}
-	each(string(f.Manager) + " -I INPUT -s %v -p %s --dport %d -j ACCEPT")
+	each(f.Manager.Program(v == ipv6) + " -I INPUT -s %v -p %s --dport %d -j ACCEPT")
 	return Command{iptablesPorts, strings.Join(script, "; ")}, iptablesNote
 }
 

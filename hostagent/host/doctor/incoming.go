@@ -20,7 +20,7 @@ import (
 // Port is a port of this machine that other machines must reach.
 type Port struct {
 	Protocol string // tcp or udp
-	Address  string // HOST:PORT, as in a setting; the port is ignored if this is empty, loopback or IPv6
+	Address  string // HOST:PORT, as in a setting; the port is ignored if this is empty or loopback
 	Purpose  string // such as "the API"
 	// WireGuard says that the port is needed only while the host has devices for encrypted tunnels.
 	WireGuard bool
@@ -34,13 +34,13 @@ func IncomingPorts(ctx context.Context, cfg Config) Check {
 
 // incomingPorts names the ports that the owner's firewalls close. Mica never opens them itself.
 func (h *host) incomingPorts(ctx context.Context, cfg Config) Check {
-	c := Check{Name: "incoming ports", Status: Pass, Detail: "Mica needs no IPv4 port that other machines reach"}
+	c := Check{Name: "incoming ports", Status: Pass, Detail: "Mica needs no port that other machines reach"}
 	needed := h.neededPorts(ctx, cfg)
 	if len(needed) == 0 {
 		return c
 	}
 
-	firewalls, err := hostfirewall.List(ctx, cfg.Prefix)
+	var err error
 	var closed, limited, all []string
 	for _, at := range slices.SortedFunc(maps.Keys(needed), func(a, b hostfirewall.Interface) int { return a.Address.Compare(b.Address) }) {
 		ports := slices.SortedFunc(maps.Keys(needed[at]), func(a, b hostfirewall.Port) int {
@@ -55,6 +55,12 @@ func (h *host) incomingPorts(ctx context.Context, cfg Config) Check {
 		}
 		all = append(all, describe(ports...))
 
+		where, is6 := at.Device, at.Address.Addr().Is6()
+		if is6 {
+			where += " over IPv6"
+		}
+		firewalls, listErr := hostfirewall.List(ctx, cfg.Prefix, is6)
+		err = cmp.Or(listErr, err)
 		for _, f := range firewalls {
 			admitted, probeErr := f.Admits(ctx, at, ports)
 			if probeErr != nil {
@@ -71,7 +77,7 @@ func (h *host) incomingPorts(ctx context.Context, cfg Config) Check {
 				}
 			}
 			if len(refused) > 0 {
-				closed = append(closed, fmt.Sprintf("%s blocks %s on %s", f.Manager, describe(refused...), at.Device))
+				closed = append(closed, fmt.Sprintf("%s blocks %s on %s", f.Manager, describe(refused...), where))
 				command, note := openPorts(f, at, refused)
 				c.suggest(command, fmt.Sprintf("this admits %v: narrow that to your machines, or add their other networks", at.Network()), note)
 			}
@@ -115,12 +121,18 @@ func (h *host) neededPorts(ctx context.Context, cfg Config) map[hostfirewall.Int
 			name = "0.0.0.0"
 		}
 		addresses, _ := net.DefaultResolver.LookupNetIP(ctx, "ip4", name) // the check of the listeners reports a wrong name
-		if len(addresses) == 0 || addresses[0].IsLoopback() {
+		if len(addresses) == 0 {
+			addresses, _ = net.DefaultResolver.LookupNetIP(ctx, "ip6", name)
+		}
+		if len(addresses) == 0 || addresses[0].IsLoopback() || addresses[0].Zone() != "" {
 			continue
 		}
 
 		at, found := hostfirewall.InterfaceWith(addresses[0].Unmap())
-		if !found {
+		switch {
+		case !found && addresses[0].Unmap().Is6():
+			continue // the check of the listeners reports an address that this machine lacks
+		case !found:
 			at = anyInterface
 		}
 		if needed[at] == nil {

@@ -24,11 +24,7 @@ func TestIncomingPorts(t *testing.T) {
 		table = "nft add table inet own; nft add chain inet own in '{ type filter hook input priority 0; policy drop; }'; "
 	)
 
-	for _, c := range []struct {
-		name, firewall string
-		want           Status
-		detail         string
-	}{
+	checkFirewalls(t, cfg, both, []firewallCase{
 		{"no firewall", "true", Pass, "no firewall on this machine blocks " + both},
 		{"a policy", drop, Warn, "iptables blocks " + both + " on eth0"},
 		{"one rejected port", "iptables -A INPUT -p udp --dport 4000:5000 -j REJECT", Warn, "blocks UDP 4789 (tunnels) on"},
@@ -42,11 +38,43 @@ func TestIncomingPorts(t *testing.T) {
 		{"only a routed network, in an ipset", drop + "ipset create hosts hash:net; ipset add hosts 10.99.0.0/16; " +
 			"iptables -A INPUT -m set --match-set hosts src -j ACCEPT", Pass, "admits only [10.99.0.0/16]"},
 		{"Mica's own rules", "iptables -N MICA-INPUT; iptables -A MICA-INPUT -p udp -j DROP; iptables -A INPUT -j MICA-INPUT", Pass, both},
-	} {
+	})
+}
+
+func TestIncomingPortsOverIPv6(t *testing.T) {
+	testkit.NeedProgram(t, "nft")
+	cfg := Config{Prefix: "mica", Incoming: []Port{
+		{Protocol: "tcp", Address: "[2001:db8:214::2]:7443", Purpose: "cluster"},
+		{Protocol: "udp", Address: "[2001:db8:214::2]:53", Purpose: "DNS"},
+		{Protocol: "tcp", Address: "[::1]:8080", Purpose: "local"},
+	}}
+	const (
+		both  = "TCP 7443 (cluster), UDP 53 (DNS)"
+		drop  = "ip6tables -P INPUT DROP; ip6tables -A INPUT -p icmpv6 -j ACCEPT; "
+		table = "nft add table ip6 own; nft add chain ip6 own in '{ type filter hook input priority 0; tcp dport 7443 reject; }'"
+	)
+
+	checkFirewalls(t, cfg, both, []firewallCase{
+		{"only IPv4 is closed", "iptables -P INPUT DROP", Pass, "no firewall on this machine blocks " + both},
+		{"a policy", drop, Warn, "iptables blocks " + both + " on eth0 over IPv6"},
+		{"a table", table, Warn, "nft blocks TCP 7443 (cluster) on"},
+		{"only one neighbour", drop + "ip6tables -A INPUT -s 2001:db8:214::9 -j ACCEPT", Pass, "admits only [2001:db8:214::9/128] to UDP 53"},
+	})
+}
+
+type firewallCase struct {
+	name, firewall string
+	want           Status
+	detail         string
+}
+
+// checkFirewalls checks doctor's finding about each firewall, and that all ports are open after its commands.
+func checkFirewalls(t *testing.T, cfg Config, ports string, cases []firewallCase) {
+	for _, c := range cases {
 		t.Run(c.name, func(t *testing.T) {
 			ns, h := place(t)
 			ns.MustIP(t, "link add eth0 type veth peer name vpn", "addr add 10.214.0.2/24 dev eth0", "addr add 10.215.0.2/24 dev vpn",
-				"link set eth0 up", "link set vpn up", "route add default via 10.214.0.1")
+				"link set eth0 up", "link set vpn up", "route add default via 10.214.0.1", "addr add 2001:db8:214::2/64 dev eth0 nodad")
 			sh(t, ns, c.firewall)
 			look := func() (c Check) {
 				require.NoError(t, ns.Do(func() error { c = h.incomingPorts(t.Context(), cfg); return nil }))
@@ -61,7 +89,7 @@ func TestIncomingPorts(t *testing.T) {
 				sh(t, ns, command.Script)
 			}
 			if c.want != Pass {
-				expect(t, look(), Pass, both, "")
+				expect(t, look(), Pass, ports, "")
 			}
 		})
 	}

@@ -26,7 +26,7 @@ type fault struct {
 
 // reaches defines a shell function that tries a connection. It counts a reset as success, because nothing listens.
 const reaches = `
-reaches() { ip netns exec $1 timeout 5 python3 -c "import socket; exit(socket.socket().connect_ex(('$2', $3)) != 111)"; }
+reaches() { ip netns exec $1 timeout 5 python3 -c "from socket import *; exit(socket(AF_INET6 if ':' in '$2' else AF_INET).connect_ex(('$2', $3)) != 111)"; }
 `
 
 // neighbours connects three namespaces to a sandbox: the LAN, a private network, and one that stands for a VPC.
@@ -49,7 +49,13 @@ const (
 
 	cluster         = "--cluster-listen 10.77.0.1:7443"
 	onlyPortsOpened = neighbours + "reaches lan 10.77.0.1 7443; reaches lan 10.77.0.1 7446; ! reaches lan 10.77.0.1 7444"
-	nftChain        = "nft add table inet own; nft add chain inet own "
+
+	// These add an IPv6 listener to a fault.
+	api6     = " --listen '[2001:db8:77::1]:8443'"
+	address6 = "ip addr add 2001:db8:77::1/64 dev eth0 nodad\n"
+	opened6  = " || exit 1; ip -n lan addr add 2001:db8:77::2/64 dev far nodad; reaches lan 2001:db8:77::1 8443"
+
+	nftChain = "nft add table inet own; nft add chain inet own "
 )
 
 // sandboxFaults need neither systemd nor their own kernel.
@@ -95,12 +101,12 @@ var sandboxFaults = []fault{
 		cause: nftChain + "through '{ type filter hook forward priority 0; policy drop; ct state established accept; iifname private0 accept; }'",
 	},
 	{
-		name: "ufw", remedies: "ufw-ports", packages: "ufw", flags: cluster, verify: "ufw reload" + onlyPortsOpened,
-		cause: "ufw deny 7000:7999/tcp; ufw --force enable",
+		name: "ufw", remedies: "ufw-ports", packages: "ufw", flags: cluster + api6, verify: "ufw reload" + onlyPortsOpened + opened6,
+		cause: address6 + "ufw deny 7000:7999/tcp; ufw --force enable",
 	},
 	{
-		name: "firewalld_ports", remedies: "firewalld-ports", packages: "firewalld", flags: cluster, verify: onlyPortsOpened,
-		cause: startFirewalld + "firewall-cmd --permanent --zone=dmz --add-interface=eth0; firewall-cmd --reload",
+		name: "firewalld_ports", remedies: "firewalld-ports", packages: "firewalld", flags: cluster + api6, verify: onlyPortsOpened + opened6,
+		cause: address6 + startFirewalld + "firewall-cmd --permanent --zone=dmz --add-interface=eth0; firewall-cmd --reload",
 	},
 	{
 		name: "firewalld_forward", remedies: "firewalld-forward", packages: "firewalld", verify: onlyGuestsOpened,

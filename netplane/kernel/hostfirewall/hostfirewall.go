@@ -2,7 +2,7 @@
 //
 // It does not interpret rules. It copies each firewall into a temporary network namespace that has a device with the host's
 // name and address, and sends real packets to it from a second namespace. The host's own rules are only read, and no packet
-// leaves the two namespaces. Only IPv4 is tested.
+// leaves the two namespaces.
 package hostfirewall
 
 import (
@@ -31,6 +31,14 @@ const (
 	IPTablesLegacy Manager = "iptables-legacy"
 )
 
+// Program returns the name of an iptables manager's program for IPv4 or IPv6.
+func (m Manager) Program(ipv6 bool) string {
+	if ipv6 {
+		return strings.Replace(string(m), "ip", "ip6", 1)
+	}
+	return string(m)
+}
+
 // Firewall is one set of rules for incoming packets. A packet must pass all of a host's firewalls.
 type Firewall struct {
 	Manager Manager
@@ -46,10 +54,10 @@ type input struct {
 	text    string
 }
 
-// List returns the firewalls of the calling thread's network namespace that could refuse an incoming packet. Mica's own
-// chains, which have the prefix, are left out. The error wraps exec.ErrNotFound if nft is needed and missing.
-func List(ctx context.Context, prefix string) ([]Firewall, error) {
-	all, err := iptablesFirewalls(ctx, prefix)
+// List returns the firewalls of the calling thread's network namespace that could refuse an incoming IPv4 or IPv6 packet.
+// Mica's own chains, which have the prefix, are left out. The error wraps exec.ErrNotFound if nft is needed and missing.
+func List(ctx context.Context, prefix string, ipv6 bool) ([]Firewall, error) {
+	all, err := iptablesFirewalls(ctx, prefix, ipv6)
 	if err != nil {
 		return nil, err
 	}
@@ -58,11 +66,15 @@ func List(ctx context.Context, prefix string) ([]Firewall, error) {
 		return nil, err
 	}
 
+	family := "ip"
+	if ipv6 {
+		family = "ip6"
+	}
 	tables := map[string][]string{}
 	var order []string
 	for _, c := range chains {
-		ofIPTables := c.Family == "ip" && c.Name == "INPUT" && slices.Contains([]string{"filter", "mangle", "security"}, c.Table)
-		if c.Hook != "input" || c.Family == "ip6" || ofIPTables {
+		ofIPTables := c.Family == family && c.Name == "INPUT" && slices.Contains([]string{"filter", "mangle", "security"}, c.Table)
+		if c.Hook != "input" || c.Family != family && c.Family != "inet" || ofIPTables {
 			continue
 		}
 		table := c.Family + " " + c.Table
@@ -94,15 +106,20 @@ var ownerFlag = regexp.MustCompile(`(?m)^\s*flags owner.*$`)
 var filtersInput = regexp.MustCompile(`(?m)^(:INPUT DROP|-A INPUT) `)
 
 // iptablesFirewalls returns the filter table of iptables, and that of iptables-legacy if it is in use as well.
-func iptablesFirewalls(ctx context.Context, prefix string) (all []Firewall, err error) {
+func iptablesFirewalls(ctx context.Context, prefix string, ipv6 bool) (all []Firewall, err error) {
 	managers := []Manager{IPTables}
-	legacyTables, _ := os.ReadFile("/proc/thread-self/net/ip_tables_names") // missing until the legacy module is loaded
+	names := "ip_tables_names"
+	if ipv6 {
+		names = "ip6_tables_names"
+	}
+	legacyTables, _ := os.ReadFile("/proc/thread-self/net/" + names) // missing until the legacy module is loaded
 	if bytes.Contains(legacyTables, []byte("filter")) {
 		managers = append(managers, IPTablesLegacy)
 	}
 
-	for _, program := range managers {
-		saved, err := run(ctx, input{command: []string{string(program) + "-save", "-t", "filter"}})
+	for _, manager := range managers {
+		program := manager.Program(ipv6)
+		saved, err := run(ctx, input{command: []string{program + "-save", "-t", "filter"}})
 		if err != nil {
 			return nil, err
 		}
@@ -115,8 +132,8 @@ func iptablesFirewalls(ctx context.Context, prefix string) (all []Firewall, err 
 		text := strings.Join(rules, "")
 
 		if filtersInput.MatchString(text) {
-			f := Firewall{Manager: program, copies: []input{{[]string{string(program) + "-restore"}, text}}}
-			if strings.Contains(text, "-j ufw-user-input") {
+			f := Firewall{Manager: manager, copies: []input{{[]string{program + "-restore"}, text}}}
+			if strings.Contains(text, "-j ufw-user-input") || strings.Contains(text, "-j ufw6-user-input") {
 				f.Manager = UFW
 			}
 			if strings.Contains(text, "--match-set") {

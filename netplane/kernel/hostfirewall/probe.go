@@ -28,11 +28,14 @@ type Interface struct {
 	Address netip.Prefix // the host's address, with the length of its network
 }
 
-// remote is a documentation address, which stands for any machine beyond the host's own networks.
-var remote = netip.MustParseAddr("203.0.113.1")
+// These documentation addresses stand for any machine beyond the host's own networks.
+var (
+	remote  = netip.MustParseAddr("203.0.113.1")
+	remote6 = netip.MustParseAddr("2001:db8:ffff::1")
+)
 
-// InterfaceWith returns the interface that has an IPv4 address. For the unspecified address, it returns the interface of the
-// default route. The result is false if there is no such interface.
+// InterfaceWith returns the interface that has an address. For the unspecified address, it returns the interface of the
+// IPv4 default route. The result is false if there is no such interface.
 func InterfaceWith(address netip.Addr) (Interface, bool) {
 	if address.IsUnspecified() {
 		routes, err := netlink.RouteGet(remote.AsSlice())
@@ -42,7 +45,7 @@ func InterfaceWith(address netip.Addr) (Interface, bool) {
 		address, _ = netip.AddrFromSlice(routes[0].Src.To4())
 	}
 
-	addresses, _ := netlink.AddrList(nil, netlink.FAMILY_V4) // an interrupted listing is still useful
+	addresses, _ := netlink.AddrList(nil, netlink.FAMILY_ALL) // an interrupted listing is still useful
 	for _, a := range addresses {
 		if !a.IP.Equal(address.AsSlice()) {
 			continue
@@ -57,11 +60,17 @@ func InterfaceWith(address netip.Addr) (Interface, bool) {
 
 // Network returns the addresses of the interface's neighbours. An address without a network has all machines as neighbours.
 func (i Interface) Network() netip.Prefix {
-	if i.Address.Bits() > 30 {
-		return netip.PrefixFrom(netip.IPv4Unspecified(), 0)
+	if isTiny(i.Address) {
+		return everywhere(i.Address.Addr())
 	}
 	return i.Address.Masked()
 }
+
+// isTiny reports whether a network has at most two addresses.
+func isTiny(p netip.Prefix) bool { return p.Bits() > p.Addr().BitLen()-2 }
+
+// everywhere returns the network of all addresses in the family of an address.
+func everywhere(a netip.Addr) netip.Prefix { return netip.PrefixFrom(a, 0).Masked() }
 
 // Admission says which machines reach a port. The zero value means that the port is closed.
 type Admission struct {
@@ -72,7 +81,7 @@ type Admission struct {
 // maxNamed limits the senders, because a block list can name many thousands of addresses.
 const maxNamed = 64
 
-var namedAddress = regexp.MustCompile(`\b\d+\.\d+\.\d+\.\d+(/\d+)?`)
+var namedAddress = regexp.MustCompile(`\b(\d+\.\d+\.\d+\.\d+|[0-9a-f]+:[0-9a-f]*:[0-9a-f:]*)(/\d+)?`)
 
 // senders returns the interface's network, followed by the networks in the rules whose packets would arrive at the interface.
 // A careful owner opens a port only to certain machines, and those must not be reported as closed.
@@ -87,9 +96,12 @@ func (f Firewall) senders(at Interface) []netip.Prefix {
 		for _, text := range namedAddress.FindAllString(c.text, 1000) {
 			p, err := netip.ParsePrefix(text)
 			if err != nil {
-				p, err = netip.ParsePrefix(text + "/32")
+				p, err = netip.ParsePrefix(fmt.Sprint(text, "/", at.Address.Addr().BitLen()))
 			}
-			if err != nil || !p.Addr().IsGlobalUnicast() || slices.Contains(all, p) || len(all) > maxNamed {
+			if err != nil || p.Addr().Is6() != at.Address.Addr().Is6() {
+				continue
+			}
+			if !p.Addr().IsGlobalUnicast() || slices.Contains(all, p) || len(all) > maxNamed {
 				continue
 			}
 			routes, err := netlink.RouteGet(memberOf(p, at).AsSlice())
@@ -104,11 +116,13 @@ func (f Firewall) senders(at Interface) []netip.Prefix {
 // memberOf returns the address of another machine in a network. It avoids the first address, which is often the router's and
 // can have its own rules.
 func memberOf(p netip.Prefix, at Interface) netip.Addr {
-	if p.Bits() == 0 {
-		return remote
-	}
 	first := p.Masked().Addr()
-	if p.Bits() > 30 {
+	switch {
+	case p.Bits() == 0 && first.Is6():
+		return remote6
+	case p.Bits() == 0:
+		return remote
+	case isTiny(p):
 		return first
 	}
 	if second := first.Next().Next(); second != at.Address.Addr() {
@@ -129,7 +143,7 @@ func (f Firewall) Admits(ctx context.Context, at Interface, ports []Port) (map[P
 	var s sockets
 	defer s.close()
 	err := netns.OnThread(func() error {
-		if err := f.buildHost(ctx, ports, &s); err != nil {
+		if err := f.buildHost(ctx, everywhere(at.Address.Addr()).Addr(), ports, &s); err != nil {
 			return err
 		}
 		if err := buildSenders(at, slices.Compact(slices.SortedFunc(slices.Values(sources), netip.Addr.Compare))); err != nil {
@@ -155,7 +169,7 @@ func (f Firewall) Admits(ctx context.Context, at Interface, ports []Port) (map[P
 }
 
 // buildHost moves the thread to a new namespace with a copy of the firewall, and listens on the ports there.
-func (f Firewall) buildHost(ctx context.Context, ports []Port, s *sockets) error {
+func (f Firewall) buildHost(ctx context.Context, local netip.Addr, ports []Port, s *sockets) error {
 	if err := unix.Unshare(unix.CLONE_NEWNET); err != nil {
 		return fmt.Errorf("create a network namespace: %w", err)
 	}
@@ -167,7 +181,7 @@ func (f Firewall) buildHost(ctx context.Context, ports []Port, s *sockets) error
 
 	s.listeners = map[Port]int{}
 	for _, p := range ports {
-		fd, err := s.open(p.Protocol, &unix.SockaddrInet4{Port: p.Number})
+		fd, err := s.open(p.Protocol, local, p.Number)
 		if err == nil && p.Protocol == "tcp" {
 			err = unix.Listen(fd, 2*maxNamed)
 		}
@@ -205,7 +219,7 @@ func buildSenders(at Interface, sources []netip.Addr) error {
 
 	var own []netip.Prefix
 	for _, a := range sources {
-		own = append(own, netip.PrefixFrom(a, 32))
+		own = append(own, netip.PrefixFrom(a, a.BitLen()))
 	}
 	return errors.Join(configure(inHost, at.Device, at.Address), configure(&netlink.Handle{}, device, own...))
 }
@@ -217,15 +231,25 @@ func configure(h *netlink.Handle, device string, addresses ...netip.Prefix) erro
 		return err
 	}
 	for _, p := range addresses {
-		if err := h.AddrAdd(link, &netlink.Addr{IPNet: &net.IPNet{IP: p.Addr().AsSlice(), Mask: net.CIDRMask(p.Bits(), 32)}}); err != nil {
+		if err := h.AddrAdd(link, &netlink.Addr{IPNet: ipNet(p), Flags: unix.IFA_F_NODAD}); err != nil {
 			return fmt.Errorf("add the address %v: %w", p, err)
 		}
 	}
 	if err := h.LinkSetUp(link); err != nil {
 		return err
 	}
-	everywhere := &net.IPNet{IP: net.IPv4zero, Mask: net.CIDRMask(0, 32)}
-	return h.RouteAdd(&netlink.Route{LinkIndex: link.Attrs().Index, Dst: everywhere, Scope: netlink.SCOPE_LINK})
+	return h.RouteAdd(&netlink.Route{LinkIndex: link.Attrs().Index, Dst: ipNet(everywhere(addresses[0].Addr())), Scope: netlink.SCOPE_LINK})
+}
+
+func ipNet(p netip.Prefix) *net.IPNet {
+	return &net.IPNet{IP: p.Addr().AsSlice(), Mask: net.CIDRMask(p.Bits(), p.Addr().BitLen())}
+}
+
+func sockaddr(a netip.Addr, port int) unix.Sockaddr {
+	if a.Is6() {
+		return &unix.SockaddrInet6{Addr: a.As16(), Port: port}
+	}
+	return &unix.SockaddrInet4{Addr: a.As4(), Port: port}
 }
 
 // sockets are the non-blocking sockets of one test. Those of package net would need a thread in the namespace for each dial.
@@ -234,12 +258,15 @@ type sockets struct {
 	listeners map[Port]int
 }
 
-func (s *sockets) open(protocol string, local unix.Sockaddr) (int, error) {
-	kind := unix.SOCK_STREAM
+func (s *sockets) open(protocol string, local netip.Addr, port int) (int, error) {
+	family, kind := unix.AF_INET, unix.SOCK_STREAM
+	if local.Is6() {
+		family = unix.AF_INET6
+	}
 	if protocol == "udp" {
 		kind = unix.SOCK_DGRAM
 	}
-	fd, err := unix.Socket(unix.AF_INET, kind|unix.SOCK_NONBLOCK|unix.SOCK_CLOEXEC, 0)
+	fd, err := unix.Socket(family, kind|unix.SOCK_NONBLOCK|unix.SOCK_CLOEXEC, 0)
 	if err != nil {
 		return 0, err
 	}
@@ -249,7 +276,7 @@ func (s *sockets) open(protocol string, local unix.Sockaddr) (int, error) {
 	if err := unix.SetsockoptLinger(fd, unix.SOL_SOCKET, unix.SO_LINGER, &unix.Linger{Onoff: 1}); err != nil {
 		return 0, err
 	}
-	return fd, unix.Bind(fd, local)
+	return fd, unix.Bind(fd, sockaddr(local, port))
 }
 
 func (s *sockets) close() {
@@ -262,12 +289,12 @@ func (s *sockets) close() {
 func (s *sockets) send(to netip.Addr, ports []Port, sources []netip.Addr) error {
 	for _, p := range ports {
 		for _, source := range sources {
-			fd, err := s.open(p.Protocol, &unix.SockaddrInet4{Addr: source.As4()})
+			fd, err := s.open(p.Protocol, source, 0)
 			if err != nil {
 				return err
 			}
 
-			target := &unix.SockaddrInet4{Addr: to.As4(), Port: p.Number}
+			target := sockaddr(to, p.Number)
 			if p.Protocol == "udp" {
 				err = unix.Sendto(fd, []byte{0}, 0, target)
 			} else {
@@ -282,7 +309,7 @@ func (s *sockets) send(to netip.Addr, ports []Port, sources []netip.Addr) error 
 }
 
 // A veth delivers a packet while it is being sent, so the rounds only cover a new link and a busy kernel. Together they
-// outlast the repetition of a lost ARP request.
+// outlast the repetition of a lost ARP request or neighbour solicitation.
 const (
 	rounds    = 30
 	roundTime = 50 * time.Millisecond
@@ -321,9 +348,11 @@ func (s *sockets) next(p Port, fd int) (netip.Addr, bool) {
 		s.all = append(s.all, fd)
 	}
 
-	source, ok := from.(*unix.SockaddrInet4)
-	if err != nil || !ok {
-		return netip.Addr{}, false
+	switch source := from.(type) {
+	case *unix.SockaddrInet4:
+		return netip.AddrFrom4(source.Addr), err == nil
+	case *unix.SockaddrInet6:
+		return netip.AddrFrom16(source.Addr), err == nil
 	}
-	return netip.AddrFrom4(source.Addr), true
+	return netip.Addr{}, false
 }
