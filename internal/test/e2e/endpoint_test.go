@@ -5,6 +5,7 @@ import (
 	"crypto/tls"
 	"crypto/x509"
 	"fmt"
+	"io"
 	"net"
 	"net/http"
 	"strings"
@@ -12,11 +13,13 @@ import (
 	"time"
 
 	"github.com/micacloud/mica/internal/test/harness"
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
 // relayedClient returns a function that calls the API from inside a tiny guest. That guest has no TLS client, so it relays
 // the connections from one of its ports to port 443 of target. The function returns the response or the error as text.
+// An action of S3 is a method, a path and an optional body, with spaces between them.
 func (m *Mica) relayedClient(t *testing.T, id string, port int, target string) func(host, service, action string) string {
 	t.Helper()
 	roots := x509.NewCertPool()
@@ -35,8 +38,19 @@ func (m *Mica) relayedClient(t *testing.T, id string, port int, target string) f
 	}}
 	return func(host, service, action string) string {
 		api := harness.Client(client, "https://"+host, Region, m.Keys.Access, m.Keys.Secret)
-		response, err := harness.Call(t.Context(), api, service+":"+action)
-		return fmt.Sprint(response, err)
+		if service != "s3" {
+			return fmt.Sprint(harness.Call(t.Context(), api, service+":"+action))
+		}
+		words := append(strings.Fields(action), "")
+		request, err := http.NewRequestWithContext(t.Context(), words[0], words[1], nil)
+		require.NoError(t, err)
+		response, err := api.Send(request, service, []byte(words[2]))
+		if err != nil {
+			return err.Error()
+		}
+		defer response.Body.Close()
+		body, err := io.ReadAll(response.Body)
+		return fmt.Sprint(response.Status, " ", string(body), " ", err)
 	}
 }
 
@@ -85,13 +99,26 @@ func TestVPCEndpoints(t *testing.T) {
 			"AttributeKey=EventName,AttributeValue=CreateInternetGateway"), `\"vpcEndpointId\":\"`+endpoint)
 	})
 
+	m.MustAWS(nil, "s3api", "create-bucket", "--bucket", "files", "--create-bucket-configuration", "LocationConstraint="+Region)
+	forS3 := member(m.must("CreateVpcEndpoint", "VpcId", vpc, "VpcEndpointType", "Interface", "ServiceName", "com.amazonaws."+Region+".s3",
+		"SubnetId.1", subnet, "SecurityGroupId.1", group, "PolicyDocument",
+		`{"Statement":{"Effect":"Allow","Principal":"*","Action":["s3:GetObject","s3:PutObject"],"Resource":"*"}}`), "vpcEndpointId")
+	s3Name := "s3." + Region + ".amazonaws.com"
+	s3Address := member(m.must("DescribeNetworkInterfaces", "Filter.1.Name", "description", "Filter.1.Value.1", "*"+forS3), "privateIpAddress")
+	testkit.Wait(t, patience, "the address of "+s3Name, func() bool { return strings.Contains(m.sh(t, id, "nslookup "+s3Name), s3Address) })
+	s3 := m.relayedClient(t, id, 2445, s3Address)
+	testkit.Wait(t, patience, "an upload", func() bool { return strings.HasPrefix(s3(s3Name, "s3", "PUT /files/a stored"), "200") })
+	expect(s3(s3Name, "s3", "GET /files/a"), "200 OK stored")
+	expect(s3(s3Name, "s3", "DELETE /files/a"), "403")
+	expect(direct("api.mica.internal", "s3", "DELETE /files/a"), "204")
+
 	gateway := member(m.must("CreateVpcEndpoint", "VpcId", vpc, "ServiceName", "com.amazonaws."+Region+".ec2", "PolicyDocument", policy,
 		"RouteTableId.1", member(m.must("DescribeRouteTables"), "routeTableId")), "vpcEndpointId")
 	expect(direct("api.mica.internal", "ec2", "DescribeVpcs"), vpc)
 	expect(direct("api.mica.internal", "ec2", "DescribeSubnets"), "no VPC endpoint policy allows")
 	expect(direct("api.mica.internal", "sts", "GetCallerIdentity"), ":root")
 
-	m.must("DeleteVpcEndpoints", "VpcEndpointId.1", endpoint, "VpcEndpointId.2", gateway)
+	m.must("DeleteVpcEndpoints", "VpcEndpointId.1", endpoint, "VpcEndpointId.2", gateway, "VpcEndpointId.3", forS3)
 	testkit.Wait(t, patience, "the deletion", func() bool { return !strings.Contains(m.must("DescribeVpcEndpoints"), endpoint) })
 	expect(direct("api.mica.internal", "ec2", "DescribeSubnets"), subnet)
 	expect(m.sh(t, id, connect), "closed")
