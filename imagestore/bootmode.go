@@ -42,17 +42,20 @@ func bootMode(start []byte) string {
 	return BootBIOS
 }
 
-// gptEntry is a partition: its type and its attributes.
+// gptEntry is a partition.
 type gptEntry struct {
-	kind  string
-	flags uint64
+	kind       string
+	name       string // only an ASCII name is exact
+	flags      uint64
+	start, end uint64 // in bytes
 }
 
 // Types of partitions, from the UEFI specification and the boot loaders' manuals.
 const (
-	efiSystem   = "c12a7328-f81f-11d2-ba4b-00a0c93ec93b"
-	biosBoot    = "21686148-6449-6e6f-744e-656564454649" // GRUB's
-	freebsdBoot = "83bd6b9d-7f41-11dc-be0b-001560b84f0f"
+	efiSystem    = "c12a7328-f81f-11d2-ba4b-00a0c93ec93b"
+	biosBoot     = "21686148-6449-6e6f-744e-656564454649" // GRUB's
+	freebsdBoot  = "83bd6b9d-7f41-11dc-be0b-001560b84f0f"
+	freebsdSlice = "516e7cb4-6ecf-11d6-8ff8-00022d09712b"
 )
 
 func (e gptEntry) efi() bool { return e.kind == efiSystem }
@@ -78,11 +81,14 @@ func gpt(start []byte) ([]gptEntry, bool) {
 		var out []gptEntry
 		for i := range min(uint64(n), 1024) {
 			from := at*sector + i*size
-			if from+56 > uint64(len(start)) {
+			if from+128 > uint64(len(start)) {
 				break
 			}
 			e := start[from:]
-			out = append(out, gptEntry{guid(e[:16]), binary.LittleEndian.Uint64(e[48:])})
+			out = append(out, gptEntry{
+				kind: guid(e[:16]), name: string(bytes.ReplaceAll(e[56:128], []byte{0}, nil)), flags: binary.LittleEndian.Uint64(e[48:]),
+				start: binary.LittleEndian.Uint64(e[32:]) * sector, end: (binary.LittleEndian.Uint64(e[40:]) + 1) * sector,
+			})
 		}
 		return out, true
 	}

@@ -106,6 +106,10 @@ func (s *Store) Examine(ctx context.Context, src io.Reader, opt Options) (*Disk,
 	if disk.file == source {
 		source = nil // it is the caller's now
 	}
+	if err := disk.fillConfigDrive(ctx, opt); err != nil {
+		disk.Close()
+		return nil, err
+	}
 	disk.Source = digest
 	if archive != nil {
 		if err := s.acceptAppliance(ctx, disk, archive, opt); err != nil {
@@ -122,7 +126,8 @@ type Disk struct {
 	Data  []*Disk // the other disks of an OVA; Close closes them too
 	store *Store
 	file  *received
-	there *Info // the image of the store that has the same digest, if there is one
+	start []byte // what a guest reads at the beginning, if the disk had to be bootable
+	there *Info  // the image of the store that has the same digest, if there is one
 }
 
 // Close removes the disk's file, unless it has become an image.
@@ -200,12 +205,12 @@ func (s *Store) accept(ctx context.Context, disk *received, opt Options) (*Disk,
 		return nil, err
 	}
 	mode := ""
+	var start []byte
 	if iso { // it need not boot: it can hold drivers
 		opt.Bootable, mode = false, isoBootMode(disk)
 	}
 	if format == FormatRaw && opt.Bootable {
-		start, err := rawStart(disk)
-		if err != nil {
+		if start, err = rawStart(disk); err != nil {
 			return nil, err
 		}
 		if err := opt.checkContents(start); err != nil {
@@ -223,6 +228,9 @@ func (s *Store) accept(ctx context.Context, disk *received, opt Options) (*Disk,
 		return nil, err
 	}
 	out.BootMode, out.ISO = cmp.Or(out.BootMode, mode), iso
+	if start != nil {
+		out.start = start
+	}
 	return out, nil
 }
 
@@ -253,7 +261,7 @@ func (s *Store) acceptQcow2(ctx context.Context, disk *received, opt Options) (*
 		if err := opt.checkContents(start); err != nil {
 			return nil, err
 		}
-		out.BootMode = bootMode(start)
+		out.BootMode, out.start = bootMode(start), start
 	}
 	return out, nil
 }

@@ -134,5 +134,5 @@ images:
   url: https://download.freebsd.org/releases/VM-IMAGES/15.1-RELEASE/amd64/Latest/FreeBSD-15.1-RELEASE-amd64-BASIC-CLOUDINIT-ufs.qcow2.xz
   checksums: CHECKSUM.SHA512
   arch: {x86_64: amd64}
-  note: "does not read SSH keys or user data from the metadata service: log in with mica console"
+  note: "does not run user data"
   requirements: cpu=x86-64-v1 memory=512M disk=6G usb-drivers=included gpu-drivers=optional
