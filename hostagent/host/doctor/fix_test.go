@@ -4,6 +4,7 @@ import (
 	"go/ast"
 	"go/parser"
 	"go/token"
+	"os"
 	"os/exec"
 	"path/filepath"
 	"regexp"
@@ -17,9 +18,8 @@ import (
 var changesTheHost = regexp.MustCompile(`\b(apt-get|apt|dnf|yum|modprobe|sysctl|systemctl|ufw|firewall-cmd|nft|semanage|` +
 	`chmod|chgrp|chown|mkdir|sed|echo) [-\w%'/]|\bip6?tables -[AIP]|\bip (route|rule|link|addr) (add|set|del)`)
 
-// A command in the text of a fix would be printed, and never run by a test. It belongs in fix.go.
-func TestAdviceHasNoCommands(t *testing.T) {
-	found := 0
+// allAdvice returns the texts of all fixes outside fix.go.
+func allAdvice(t *testing.T) (texts []string) {
 	for _, dir := range []string{".", "../topology", "../../../internal/daemon", "../../../internal/cli/doctor"} {
 		files, err := filepath.Glob(dir + "/*.go")
 		require.NoError(t, err)
@@ -30,16 +30,51 @@ func TestAdviceHasNoCommands(t *testing.T) {
 			}
 			parsed, err := parser.ParseFile(token.NewFileSet(), file, nil, 0)
 			require.NoError(t, err)
-			for _, text := range adviceIn(parsed) {
-				found++
-				if changesTheHost.MatchString(text) {
-					t.Errorf("%s: %s has a command: make it a Remedy", file, text)
-				}
-			}
+			texts = append(texts, adviceIn(parsed)...)
 		}
 	}
-	if found < 100 {
-		t.Errorf("found only %d texts of advice", found)
+
+	if len(texts) < 100 {
+		t.Errorf("found only %d texts of advice", len(texts))
+	}
+	return texts
+}
+
+// A command in the text of a fix would be printed, and never run by a test. It belongs in fix.go.
+func TestAdviceHasNoCommands(t *testing.T) {
+	for _, text := range allAdvice(t) {
+		if changesTheHost.MatchString(text) {
+			t.Errorf("%s has a command: make it a Remedy", text)
+		}
+	}
+}
+
+// Advice can name a mica command, for which the operator chooses the arguments. Each mention needs its own test.
+func TestAdvisedCommandsAreFollowed(t *testing.T) {
+	var (
+		advised   = regexp.MustCompile(`\bmica((?: [a-z][a-z-]*)+)`)
+		onlyLooks = regexp.MustCompile(`^doctor| (list|ls|show|status|plan)$`)
+		followed  = regexp.MustCompile(`FollowAdvice\(t, [^,]+, "([^"]+)"`)
+	)
+
+	tests := map[string]int{}
+	files, err := filepath.Glob("../../../internal/test/*/*_test.go")
+	require.NoError(t, err)
+	for _, file := range files {
+		source, err := os.ReadFile(file)
+		require.NoError(t, err)
+		for _, m := range followed.FindAllStringSubmatch(string(source), -1) {
+			tests[m[1]]++
+		}
+	}
+
+	for _, text := range allAdvice(t) {
+		for _, m := range advised.FindAllStringSubmatch(text, -1) {
+			command := m[1][1:]
+			if tests[command]--; tests[command] < 0 && !onlyLooks.MatchString(command) {
+				t.Errorf("no test runs mica %s for the advice %s: add a call of harness.CLI.FollowAdvice", command, text)
+			}
+		}
 	}
 }
 

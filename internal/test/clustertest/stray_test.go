@@ -8,6 +8,7 @@ import (
 
 	"github.com/micacloud/mica/controlplane/cluster"
 	"github.com/micacloud/mica/hostagent/storage/simdisk"
+	"github.com/micacloud/mica/internal/test/harness"
 	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
@@ -96,9 +97,10 @@ func TestYoungerThanTheBackup(t *testing.T) {
 		t.Errorf("explained as:\n%s", out)
 	}
 
-	s.MustCLI("instance", "adopt", young)
+	mica := harness.CLI(s.CLI)
+	mica.FollowAdvice(t, young, "instance adopt", young)
 	c.running(young)
-	s.MustCLI("instance", "end", other, "--delete-volume")
+	mica.FollowAdvice(t, other, "instance end", other, "--delete-volume")
 	testkit.Wait(t, patience, "none to be left", shown())
 	c.running(old)
 	s.Must("TerminateInstances", "InstanceId.1", young)

@@ -8,6 +8,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/micacloud/mica/internal/test/harness"
 	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 	"github.com/micacloud/mica/netplane/plan"
@@ -48,7 +49,13 @@ func TestEncryptionAndMirroring(t *testing.T) {
 	connect()
 	say("plain-at-first")
 
-	before := mica("hosts: on.", "encryption", "on", wait)
+	// A LAN on the underlay's device is a reason to encrypt.
+	mica("", "lan", "add", "underlay", "--device", "eth0")
+	harness.CLI(func(args ...string) (string, error) { return c.Mica(t.Context(), c.lead(t), args...) }).
+		FollowAdvice(t, "LAN isolation", "encryption on", wait)
+	mica("", "lan", "rm", "underlay")
+
+	before := mica("hosts: on.", "encryption", "status")
 	say("secret-with-the-first-keys")
 	mica("Encryption: on", "explain", "path", a.ID, b.ID, "--port", "7")
 	after := mica("hosts: on.", "encryption", "rotate", wait)

@@ -1,6 +1,8 @@
 package labtest
 
 import (
+	"fmt"
+	"os"
 	"regexp"
 	"strings"
 	"testing"
@@ -73,7 +75,31 @@ func TestCommandsForAHostsData(t *testing.T) {
 
 	w.Install("h1", true)
 	w.awaitOutput("mica host restore", "ls")
-	w.says(volume+".*returns to", "host", "restore", "h1", "--yes")
+	w.says(volume+".*returns to", "host", "restore", "h1", "--dry-run")
+	mica := harness.CLI(func(args ...string) (string, error) { return w.Mica(t.Context(), "s1", args...) })
+	mica.FollowAdvice(t, "missing volumes", "host restore", "h1", "--yes")
 	w.says("", "start", "db")
 	w.awaitOutput(`db +│ running +│`, "ls")
+
+	mica.FollowAdvice(t, "single copies", "backup on", w.BackupPlace())
+
+	// Launches prefer the empty host. They fail there without QEMU's log, and succeed beside db.
+	empty := map[string]string{"h1": "h2", "h2": "h1"}[w.says(`db .* (h[12]) `, "ls")]
+	w.on(empty, "mount --mkdir -t tmpfs -o ro none /var/log/libvirt/qemu")
+	for n := range 2 {
+		_, err = harness.Launch(t.Context(), &client.Client{Send: w.Send}, w.Image(false))
+		require.NoError(t, err)
+		w.awaitOutput(fmt.Sprintf(`(?s)(running.*){%d}`, n+2), "ls")
+	}
+	w.on(empty, "umount /var/log/libvirt/qemu")
+	mica.FollowAdvice(t, "launches on hosts", "host uncordon", empty)
+	mica.FollowAdvice(t, "single copies", "backup now")
+
+	// The backups' disk is missing during a backup.
+	require.NoError(t, os.Rename(w.BackupPlace(), w.BackupPlace()+".away"))
+	if out, err := mica("backup", "now"); err == nil {
+		t.Fatalf("a backup without its disk succeeded: %s", out)
+	}
+	require.NoError(t, os.Rename(w.BackupPlace()+".away", w.BackupPlace()))
+	mica.FollowAdvice(t, "backups", "backup now")
 }
