@@ -61,6 +61,7 @@ func matchingTypes(env *kit.Env, c *action.Call, g *model.ScalingGroup, o model.
 	names, err := env.Types.Matching(c, &gen.RunInstancesRequest{
 		LaunchTemplate: &gen.LaunchTemplateSpecification{LaunchTemplateId: &from.Template, Version: ptr.NonZero(from.Version)},
 		ImageId:        ptr.NonZero(o.Image), MinCount: new(int64(1)), MaxCount: new(int64(1)),
+		TagSpecifications: withTags(nil, requirementsTag(g)),
 	}, q)
 	return names, launchError(g, err)
 }

@@ -91,3 +91,29 @@ func TestGroupOfTwoArchitectures(t *testing.T) {
 		t.Errorf("the group has %v", types)
 	}
 }
+
+func TestGroupFollowsTheImagesRequirements(t *testing.T) {
+	const policy = "&MixedInstancesPolicy.LaunchTemplate."
+	const anyType = policy + "Overrides.member.1.InstanceRequirements."
+	const tag = "&Tags.member.1.Key=mica:requirements&Tags.member.1.Value=memory%3D1G&Tags.member.1.PropagateAtLaunch=true"
+	const byRequirements = anyType + "VCpuCount.Min=1" + anyType + "MemoryMiB.Min=512" + anyType + "AllowedInstanceTypes.member.1=t3.*" +
+		anyType + "BurstablePerformance=included"
+	for parameters, want := range map[string]string{
+		byRequirements:       "t3.small",
+		byRequirements + tag: "t3.micro",
+		policy + "Overrides.member.1.InstanceType=t3.micro" + tag: "t3.micro",
+	} {
+		c := newCloud(t)
+		c.update(func(tx *store.Tx) error {
+			image := *store.Images.Get(tx, c.image)
+			image.Requirements = "memory=2G"
+			return store.Images.Put(tx, &image)
+		})
+		c.ok("autoscaling", "CreateAutoScalingGroup", "AutoScalingGroupName=web&MinSize=1&MaxSize=1&AvailabilityZones.member.1="+zoneA+
+			policy+"LaunchTemplateSpecification.LaunchTemplateName=web"+parameters)
+		c.settle()
+		if members := c.group("web").Instances; len(members) != 1 || *members[0].InstanceType != want {
+			t.Errorf("with %s, the group has %d instances, want one %s", parameters, len(members), want)
+		}
+	}
+}

@@ -116,6 +116,7 @@ func launchRequest(
 	in.InstanceType = cmp.Or(ptr.NonZero(option.Type), in.InstanceType)
 	in.ImageId = cmp.Or(ptr.NonZero(option.Image), in.ImageId)
 	in.CapacityReservationSpecification = reservationOf(g)
+	in.TagSpecifications = withTags(in.TagSpecifications, requirementsTag(g))
 	place(r, g, in, zone, subnet)
 	return in, from, nil
 }

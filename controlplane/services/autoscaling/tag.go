@@ -43,6 +43,12 @@ func propagatedTags(g *model.ScalingGroup) (out []*gen.Tag) {
 	return out
 }
 
+// requirementsTag returns the propagated tag that overrides the image's requirements, if the group has it. Unlike the other
+// tags, it must be part of the launch, which checks it.
+func requirementsTag(g *model.ScalingGroup) []*gen.Tag {
+	return slices.DeleteFunc(propagatedTags(g), func(t *gen.Tag) bool { return *t.Key != model.TagRequirements })
+}
+
 func registerTags(r *registry) {
 	wire.Handle(r, writes("CreateOrUpdateTags", groupResource), func(c *action.Call, in *autoscaling.CreateOrUpdateTagsType) (*autoscaling.CreateOrUpdateTagsResult, error) {
 		return nil, eachTag(c, in.Tags, func(g *model.ScalingGroup, t *autoscaling.Tag) (err error) {

@@ -48,8 +48,10 @@ func (x typeChooser) Matching(c *action.Call, launch *gen.RunInstancesRequest, q
 	if err != nil || !x.api.regionOffers(c, image.Arch) {
 		return nil, err
 	}
-	types := x.api.deps.Types.including(c, q.AllowedInstanceTypes)
-	types = slices.DeleteFunc(types, func(t *InstanceType) bool { return !t.canRun(in, image) || !t.meets(q) || t.wastesDevices(q) })
+	types, memory := x.api.deps.Types.including(c, q.AllowedInstanceTypes), requestedMemory(in, image)
+	types = slices.DeleteFunc(types, func(t *InstanceType) bool {
+		return !t.canRun(in, image) || t.MemoryMiB < memory || !t.meets(q) || t.wastesDevices(q)
+	})
 	prices := price.Current(c)
 	slices.SortStableFunc(types, func(s, t *InstanceType) int { return cmp.Compare(s.onDemand(prices), t.onDemand(prices)) })
 	names := make([]string, len(types))

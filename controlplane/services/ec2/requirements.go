@@ -5,10 +5,12 @@ import (
 	"strings"
 
 	"github.com/micacloud/mica/controlplane/api/action"
+	"github.com/micacloud/mica/controlplane/api/wire/gen"
 	"github.com/micacloud/mica/controlplane/compute/lifecycle"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/aws/apierr"
+	"github.com/micacloud/mica/internal/base/ptr"
 	"github.com/micacloud/mica/internal/guest/requirements"
 )
 
@@ -27,6 +29,19 @@ func (l *launch) requirements() requirements.Set {
 	return lifecycle.Requirements(&model.Instance{
 		Arch: l.image.Arch, Tags: l.tags["instance"], ImageRequirements: lifecycle.ImageRequirements(l.image).String(),
 	})
+}
+
+// requestedMemory returns the least memory, in MiB, that an instance from a request needs.
+func requestedMemory(in *gen.RunInstancesRequest, image *model.Image) int {
+	texts := []string{lifecycle.ImageRequirements(image).String()}
+	for _, s := range in.TagSpecifications {
+		for _, t := range s.Tags {
+			if ptr.Val(s.ResourceType) == "instance" && ptr.Val(t.Key) == model.TagRequirements {
+				texts = append(texts, ptr.Val(t.Value))
+			}
+		}
+	}
+	return requirements.Merge(texts...).MemoryMiB
 }
 
 // checkRequirements refuses a launch whose guests could not boot, or could not use their devices.
