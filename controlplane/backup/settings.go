@@ -121,7 +121,7 @@ func (s *Service) draft(ctx context.Context, in Settings) (p *model.BackupPlan, 
 func (s *Service) acquire(ctx context.Context, p *model.BackupPlan, place string, in Settings) (repository, error) {
 	hosts := capable(s.DB.Stale(), p.Repository)
 	if len(hosts) == 0 {
-		return repository{}, apierr.New("InvalidRequest", "No host that can store backups is up.")
+		return repository{}, apierr.New("InvalidRequest", "No host that can store backups is up. Simulated hosts cannot store backups.")
 	}
 	r, hadOne := repository{call: s.on(hosts[0]), place: place, owner: p.Owner}, samePlace(place, p.Place) || samePlace(place, p.Copy.Place)
 	found, err := r.inspect(ctx, &agentpb.RepositoryCall_Inspect{Create: !hadOne || in.Replace})

@@ -7,6 +7,7 @@ import (
 	"context"
 	"os"
 	"path"
+	"path/filepath"
 	"regexp"
 	"slices"
 	"strconv"
@@ -91,6 +92,9 @@ var imageEndings = strings.Fields(".gz .xz .zst .bz2 .zip .tar .tgz .txz .qcow2 
 
 // NameOfFile is what an image is called by its file: debian-12 for debian-12.qcow2.xz.
 func NameOfFile(file string) string {
+	if absolute, err := filepath.Abs(file); err == nil { // an OVF folder can be "."
+		file = filepath.ToSlash(absolute)
+	}
 	name := path.Base(file)
 	known := func(ending string) bool { return slices.Contains(imageEndings, strings.ToLower(ending)) }
 	if !known(path.Ext(name)) {

@@ -176,7 +176,7 @@ func TestNameOfFile(t *testing.T) {
 	for file, want := range map[string]string{
 		"/a/debian-12.qcow2": "debian-12", "noble-server-cloudimg-amd64.img": "noble-server-cloudimg-amd64",
 		"FreeBSD-14.3-RELEASE.raw.xz": "FreeBSD-14.3-RELEASE",
-		"box.tar.gz":                  "box", "Box.OVA": "Box", "disk.dat": "disk", "disk": "disk", ".img": ".img",
+		"box.tar.gz":                  "box", "Box.OVA": "Box", "disk.dat": "disk", "disk": "disk", ".img": ".img", ".": "ami",
 	} {
 		if got := NameOfFile(file); got != want {
 			t.Errorf("%s: got %q, want %q", file, got, want)

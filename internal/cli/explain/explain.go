@@ -61,8 +61,11 @@ func printExplanation(w io.Writer, e *adminapi.Explanation) {
 	fmt.Fprintf(w, "  metadata    tokens %s, hop limit %d, endpoint %s\n",
 		i.Metadata.HTTPTokens, i.Metadata.HopLimit, i.Metadata.HTTPEndpoint)
 	if v := e.Volume; v != nil {
-		fmt.Fprintf(w, "  root        %s, %d GiB, %s, based on image %s\n",
-			v.ID, v.SizeGiB, v.State, v.ImageDigest[:min(12, len(v.ImageDigest))])
+		fmt.Fprintf(w, "  root        %s, %d GiB, %s", v.ID, v.SizeGiB, v.State)
+		if v.ImageDigest != "" {
+			fmt.Fprintf(w, ", based on image %.12s", v.ImageDigest)
+		}
+		fmt.Fprintln(w)
 	}
 
 	for _, n := range e.Interfaces {

@@ -81,6 +81,10 @@ func execScript(args []string) string {
 // run tries Run Command and SSH in turn, until one of them takes the command or the guest has had time to boot.
 func (e *execution) run() error {
 	ctx, began := e.cmd.Context(), time.Now()
+	if state := client.State(e.instance); state != "running" && state != "pending" {
+		return fmt.Errorf("cannot run the command in %s: the instance is %s, not running", client.Label(e.instance), state)
+	}
+
 	var refusal error
 	for first := true; ; first = false {
 		// Without a role, another attempt would only add a refusal to the audit trail.
@@ -200,6 +204,8 @@ func (e *execution) report(id string, r execResult) error {
 		return nil
 	case r.status == "Failed" && r.code > 0 && r.code < 256:
 		return cli.ExitStatus(r.code)
+	case r.status == "ExecutionTimedOut":
+		return fmt.Errorf("command %s ended with the status %s after %s; --timeout sets that limit", id, r.status, e.timeout)
 	}
 	return fmt.Errorf("command %s ended with the status %s", id, r.status)
 }

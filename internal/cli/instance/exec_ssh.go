@@ -52,8 +52,7 @@ func newCommandID() string { return "ssh-" + strings.ToLower(rand.Text()) }
 
 func (e *execution) mayUseSSH() bool {
 	i := e.instance
-	return (ptr.Val(i.KeyName) != "" || e.ssh.identity != "") && ptr.Val(i.Platform) != model.PlatformWindows &&
-		(client.State(i) == "running" || client.State(i) == "pending")
+	return (ptr.Val(i.KeyName) != "" || e.ssh.identity != "") && ptr.Val(i.Platform) != model.PlatformWindows
 }
 
 // runOverSSH runs the command under an ID, and prints its output. It returns a *loginError only if the command was

@@ -183,3 +183,12 @@ func TestExecInOtherSystems(t *testing.T) {
 		})
 	}
 }
+
+func TestExecInAStoppedInstance(t *testing.T) {
+	const instance = "<reservationSet><item><instancesSet><item><instanceId>i-0000000000000000a</instanceId>" +
+		"<instanceState><name>stopped</name></instanceState></item></instancesSet></item></reservationSet>"
+	err := runAgainst(t, &scriptedEC2{responses: map[string][]string{"DescribeInstances": {instance}}}, "exec", "i-0000000000000000a", "--", "id")
+	if err == nil || !strings.Contains(err.Error(), "the instance is stopped") {
+		t.Errorf("got %v, want the instance's state", err)
+	}
+}
