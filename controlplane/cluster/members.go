@@ -326,10 +326,11 @@ func (c *Cluster) askStatus(ctx context.Context, address string) (out PeerStatus
 func (c *Cluster) view(n *consensus.Node) []Seen { return c.viewWith(n, &c.health) }
 
 // probedView is like view, but probes the servers first. A server that has just become the leader has not heard from
-// any of them yet.
+// any of them yet. The results are kept apart from c.health, which is cleared at some point after an election.
 func (c *Cluster) probedView(ctx context.Context, n *consensus.Node) []Seen {
-	c.probe(ctx, n, &c.health)
-	return c.view(n)
+	h := new(health)
+	c.probe(ctx, n, h)
+	return c.viewWith(n, h)
 }
 
 // viewWith returns the servers, with their health from h.
