@@ -159,3 +159,17 @@ func TestImagesFromBeforeTheUpgrade(t *testing.T) {
 	c.fails("InvalidParameterCombination", "mica image get", "RunInstances", c.launch(deviceTag("zigbee", "ImageId", id)...)...)
 	c.run("ImageId", id, "InstanceType", "g4dn.xlarge") // with the vendor's driver, this has worked
 }
+
+func TestFleetSkipsTypesThatAreTooSmallForTheImage(t *testing.T) {
+	c := newCloud(t)
+	image := c.demanding("large", "memory=2G")
+	const q = fleetOverrides + "1.InstanceRequirements."
+	for want, tag := range map[string][]string{"t3.small": nil, "t3.micro": requirementsTag("memory=1G")} {
+		template := c.template(want, append(tag, "ImageId", image)...)
+		out := ok[gen.CreateFleetResult](c, "CreateFleet", instantFleet(template, "1",
+			q+"VCpuCount.Min", "1", q+"MemoryMiB.Min", "512", q+"AllowedInstanceType.1", "t3.*", q+"BurstablePerformance", "included")...)
+		if got := list(out.Instances, func(i *gen.CreateFleetInstance) string { return *i.InstanceType }); got != want {
+			t.Errorf("the fleet has %q, want %s", got, want)
+		}
+	}
+}
