@@ -29,8 +29,11 @@ const EBSAlias = "alias/aws/ebs"
 // SecretsAlias names the default key of Secrets Manager.
 const SecretsAlias = "alias/aws/secretsmanager"
 
+// S3Alias names the default key of S3, which also encrypts the secret of each bucket.
+const S3Alias = "alias/aws/s3"
+
 // protects says what each managed key is for.
-var protects = map[string]string{EBSAlias: "EBS volumes", SecretsAlias: "Secrets Manager data"}
+var protects = map[string]string{EBSAlias: "EBS volumes", SecretsAlias: "Secrets Manager data", S3Alias: "S3 objects"}
 
 // What a key has encrypted begins with a format, the key's id and the number of its material.
 const (

@@ -30,6 +30,8 @@ var sampleBodies = map[string]string{
 	"PutBucketEncryption":             "<ServerSideEncryptionConfiguration><Rule/></ServerSideEncryptionConfiguration>",
 	"PutBucketLifecycleConfiguration": "<LifecycleConfiguration><Rule><Status>Enabled</Status></Rule></LifecycleConfiguration>",
 	"PutBucketOwnershipControls":      "<OwnershipControls><Rule><ObjectOwnership>ObjectWriter</ObjectOwnership></Rule></OwnershipControls>",
+	"PutBucketCors":                   "<CORSConfiguration><CORSRule><AllowedOrigin>*</AllowedOrigin><AllowedMethod>GET</AllowedMethod></CORSRule></CORSConfiguration>",
+	"PutObjectLockConfiguration":      "<ObjectLockConfiguration/>",
 }
 
 // isDenied sends a smallest request of a route.

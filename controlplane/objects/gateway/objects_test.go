@@ -87,7 +87,6 @@ func TestAbsentFeaturesAreRefused(t *testing.T) {
 	c.fails("NotImplemented", "PUT /data/key?retention", "x")
 	c.fails("InvalidArgument", "PUT /data/key?future", "x")
 	c.fails("InvalidArgument", "DELETE /data?future", "")
-	c.fails("NotImplemented", "PUT /data?encryption", sampleBodies["PutBucketEncryption"])
 	c.fails("NoSuchKey", "GET /data/key", "")
 }
 

@@ -48,6 +48,15 @@ var operations = map[string]operation{
 	"GetObjectAcl": {permission: "GetObjectAcl", ofVersion: "GetObjectVersionAcl", parameters: "acl versionId", seesTags: true},
 	"PutObjectAcl": {permission: "PutObjectAcl", ofVersion: "PutObjectVersionAcl", parameters: "acl versionId", body: documentBody, seesTags: true},
 
+	"GetObjectRetention": {permission: "GetObjectRetention", ofVersion: "GetObjectRetention", parameters: "retention versionId", seesTags: true},
+	"GetObjectLegalHold": {permission: "GetObjectLegalHold", ofVersion: "GetObjectLegalHold", parameters: "legal-hold versionId", seesTags: true},
+	"PutObjectRetention": {
+		permission: "PutObjectRetention", ofVersion: "PutObjectRetention", parameters: "retention versionId", body: documentBody, seesTags: true,
+	},
+	"PutObjectLegalHold": {
+		permission: "PutObjectLegalHold", ofVersion: "PutObjectLegalHold", parameters: "legal-hold versionId", body: documentBody, seesTags: true,
+	},
+
 	"ListObjects":        {permission: "ListBucket", parameters: listParameters + "marker"},
 	"ListObjectsV2":      {permission: "ListBucket", parameters: listParameters + "continuation-token start-after fetch-owner"},
 	"ListObjectVersions": {permission: "ListBucketVersions", parameters: listParameters + "key-marker version-id-marker"},

@@ -16,10 +16,6 @@ var ErrEncryption error = apierr.New("NotImplemented",
 
 // registerAbsentSettings adds the actions that read settings which no bucket can have. Terraform calls them for every bucket.
 func registerAbsentSettings(r *kit.Registry) {
-	wire.Handle(r, unset(reads("GetBucketCors")),
-		func(c *action.Call, in *s3.GetBucketCorsRequest) (*s3.GetBucketCorsOutput, error) {
-			return nil, cmp.Or(exists(c, in.Bucket, in.ExpectedBucketOwner), lacks("NoSuchCORSConfiguration", "CORS"))
-		})
 	wire.Handle(r, unset(reads("GetBucketWebsite")),
 		func(c *action.Call, in *s3.GetBucketWebsiteRequest) (*s3.GetBucketWebsiteOutput, error) {
 			return nil, cmp.Or(exists(c, in.Bucket, in.ExpectedBucketOwner), lacks("NoSuchWebsiteConfiguration", "website"))
@@ -27,14 +23,6 @@ func registerAbsentSettings(r *kit.Registry) {
 	wire.Handle(r, unset(reads("GetBucketReplication")),
 		func(c *action.Call, in *s3.GetBucketReplicationRequest) (*s3.GetBucketReplicationOutput, error) {
 			return nil, cmp.Or(exists(c, in.Bucket, in.ExpectedBucketOwner), lacks("ReplicationConfigurationNotFoundError", "replication"))
-		})
-	wire.Handle(r, unset(reads("GetObjectLockConfiguration")),
-		func(c *action.Call, in *s3.GetObjectLockConfigurationRequest) (*s3.GetObjectLockConfigurationOutput, error) {
-			return nil, cmp.Or(exists(c, in.Bucket, in.ExpectedBucketOwner), lacks("ObjectLockConfigurationNotFoundError", "Object Lock"))
-		})
-	wire.Handle(r, unset(reads("GetBucketEncryption")),
-		func(c *action.Call, in *s3.GetBucketEncryptionRequest) (*s3.GetBucketEncryptionOutput, error) {
-			return nil, cmp.Or(exists(c, in.Bucket, in.ExpectedBucketOwner), lacks("ServerSideEncryptionConfigurationNotFoundError", "encryption"))
 		})
 	wire.Handle(r, unset(reads("GetBucketLogging")),
 		func(c *action.Call, in *s3.GetBucketLoggingRequest) (*s3.GetBucketLoggingOutput, error) {
@@ -51,14 +39,6 @@ func registerAbsentSettings(r *kit.Registry) {
 	wire.Handle(r, unset(reads("GetBucketRequestPayment")),
 		func(c *action.Call, in *s3.GetBucketRequestPaymentRequest) (*s3.GetBucketRequestPaymentOutput, error) {
 			return &s3.GetBucketRequestPaymentOutput{Payer: new("BucketOwner")}, exists(c, in.Bucket, in.ExpectedBucketOwner)
-		})
-	wire.Handle(r, unset(writes("DeleteBucketEncryption")),
-		func(c *action.Call, in *s3.DeleteBucketEncryptionRequest) (*s3.DeleteBucketEncryptionResult, error) {
-			return &s3.DeleteBucketEncryptionResult{}, exists(c, in.Bucket, in.ExpectedBucketOwner)
-		})
-	wire.Handle(r, unset(writes("PutBucketEncryption")),
-		func(c *action.Call, in *s3.PutBucketEncryptionRequest) (*s3.PutBucketEncryptionResult, error) {
-			return nil, cmp.Or(exists(c, in.Bucket, in.ExpectedBucketOwner), ErrEncryption)
 		})
 }
 

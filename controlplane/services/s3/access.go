@@ -30,6 +30,8 @@ var ObjectKeys = []string{
 	"s3:prefix", "s3:delimiter", "s3:max-keys", "s3:versionid", "s3:if-match", "s3:if-none-match", "s3:ObjectCreationOperation",
 	"s3:ExistingObjectTag/*", "s3:RequestObjectTag/*", "s3:RequestObjectTagKeys",
 	"s3:x-amz-acl", "s3:x-amz-copy-source", "s3:x-amz-metadata-directive", "s3:x-amz-storage-class", "s3:x-amz-website-redirect-location",
+	"s3:x-amz-server-side-encryption", "s3:x-amz-server-side-encryption-aws-kms-key-id", "s3:x-amz-server-side-encryption-customer-algorithm",
+	"s3:object-lock-mode", "s3:object-lock-retain-until-date", "s3:object-lock-remaining-retention-days", "s3:object-lock-legal-hold",
 }
 
 // Permission returns the permission for an action, such as GetObject, on a bucket or one of its keys. It has the condition
@@ -95,16 +97,24 @@ func creation(r wire.Resource, in *s3.CreateBucketRequest) []wire.Resource {
 	cfg := ptr.Val(in.CreateBucketConfiguration)
 	r = r.With("s3:x-amz-acl", ptr.Val(in.ACL)).With("s3:x-amz-object-ownership", ptr.Val(in.ObjectOwnership)).
 		With("s3:locationconstraint", ptr.Val(cfg.LocationConstraint)).With("aws:RequestedRegion", ptr.Val(cfg.LocationConstraint))
-	if len(cfg.Tags) == 0 {
-		return []wire.Resource{r}
-	}
 	for _, t := range cfg.Tags {
 		r.Keys["aws:RequestTag/"+ptr.Val(t.Key)] = []string{ptr.Val(t.Value)}
 		r.Keys["aws:TagKeys"] = append(r.Keys["aws:TagKeys"], ptr.Val(t.Key))
 	}
-	tagging := r
-	tagging.Action = "s3:TagResource"
-	return []wire.Resource{r, tagging}
+
+	needs := []wire.Resource{r}
+	also := func(name string) {
+		r.Action = name
+		needs = append(needs, r)
+	}
+	if len(cfg.Tags) > 0 {
+		also("s3:TagResource")
+	}
+	if ptr.Val(in.ObjectLockEnabledForBucket) {
+		also("s3:PutBucketObjectLockConfiguration")
+		also("s3:PutBucketVersioning")
+	}
+	return needs
 }
 
 func bucketOf(c *action.Call, resource arn.ARN) *model.Bucket {

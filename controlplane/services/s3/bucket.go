@@ -17,6 +17,7 @@ import (
 	"github.com/micacloud/mica/controlplane/objects"
 	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/schema"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/aws/apierr"
 	"github.com/micacloud/mica/internal/base/ptr"
@@ -68,6 +69,12 @@ func (a *API) newBucket(c *action.Call, in *s3.CreateBucketRequest) (b *model.Bu
 	if err := setACL(b, ptr.Or(in.ACL, aclPrivate)); err != nil {
 		return nil, err
 	}
+	if ptr.Val(in.ObjectLockEnabledForBucket) {
+		if !c.Knows(schema.ObjectLock) {
+			return nil, store.ErrUpgrading
+		}
+		b.Lock.Enabled, b.Versioning = true, model.VersioningEnabled
+	}
 	if old := store.Buckets.Get(c, b.Name); old != nil && old.Account == c.Account {
 		return nil, apierr.WithStatus(http.StatusConflict, "BucketAlreadyOwnedByYou", "You already own a bucket with this name.")
 	} else if old != nil {
@@ -99,7 +106,14 @@ func (a *API) createInStore(ctx context.Context, in *s3.CreateBucketRequest) (an
 		}
 	}
 	b.ID = objects.NewBucketID(b.Store, b.Account)
-	return b, a.client(b).Create(ctx)
+	if err := a.client(b).Create(ctx); err != nil || !b.Lock.Enabled {
+		return b, err
+	}
+
+	if err := a.client(b).SetVersioning(ctx, b.Versioning); err != nil {
+		return nil, err
+	}
+	return b, a.enableLock(ctx, b)
 }
 
 func (a *API) createBucket(c *action.Call, in *s3.CreateBucketRequest) (*s3.CreateBucketOutput, error) {
@@ -109,6 +123,9 @@ func (a *API) createBucket(c *action.Call, in *s3.CreateBucketRequest) (*s3.Crea
 	}
 	placed := c.Prepared.(*model.Bucket)
 	b.Store, b.ID, b.Created = placed.Store, placed.ID, c.Now()
+	if err := a.addKey(c.Tx, b); err != nil {
+		return nil, err
+	}
 	return &s3.CreateBucketOutput{Location: new("/" + b.Name), BucketArn: new(b.ARN())}, store.Buckets.Put(c.Tx, b)
 }
 

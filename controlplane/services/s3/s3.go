@@ -45,7 +45,7 @@ func With(regions []string, quotas map[string]int) func(*kit.Env) kit.Service {
 		return kit.Service{
 			API: s3.Service, Register: a.register, Quotas: []quota.Quota{quotaBuckets, quotaStorage}, Policies: managedPolicies,
 			Tags: tagsOf, TagIndex: tagIndex, TagKey: tagKey, ResourcePolicy: policyOf, UnsetKeys: unsetKeys,
-			Loops: []reconcile.Loop{a.expiryLoop(), a.sizeLoop()}, Findings: a.findings,
+			Loops: []reconcile.Loop{a.expiryLoop(), a.sizeLoop(), a.keyLoop()}, Findings: a.findings,
 		}
 	}
 }
@@ -59,6 +59,9 @@ func writes(name string) wire.Spec {
 func (a *API) register(r *kit.Registry) {
 	a.registerBuckets(r)
 	a.registerVersioning(r)
+	a.registerLock(r)
+	registerEncryption(r)
+	registerCORS(r)
 	registerTags(r)
 	registerPolicy(r)
 	registerACL(r)
@@ -125,3 +128,5 @@ func denied(message string) error {
 }
 
 func invalid(format string, args ...any) error { return apierr.New("InvalidArgument", format, args...) }
+
+func malformed(format string, args ...any) error { return apierr.New("MalformedXML", format, args...) }

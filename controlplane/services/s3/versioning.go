@@ -30,6 +30,9 @@ func (a *API) setVersioningInStore(ctx context.Context, in *s3.PutBucketVersioni
 	if in.VersioningConfiguration.Status == nil {
 		return nil, apierr.New("IllegalVersioningConfigurationException", "The configuration must have a Status of Enabled or Suspended.")
 	}
+	if err := checkSuspension(b, *in.VersioningConfiguration.Status); err != nil {
+		return nil, err
+	}
 	return b.ID, a.client(b).SetVersioning(ctx, *in.VersioningConfiguration.Status)
 }
 
@@ -39,6 +42,6 @@ func putVersioning(c *action.Call, in *s3.PutBucketVersioningRequest) (*s3.PutBu
 			return errReplaced
 		}
 		b.Versioning = *in.VersioningConfiguration.Status
-		return nil
+		return checkSuspension(b, b.Versioning)
 	})
 }

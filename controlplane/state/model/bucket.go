@@ -40,6 +40,50 @@ type Bucket struct {
 	Lifecycle []BucketRule
 	// TransitionMinimum is only returned with the rules, because there are no transitions.
 	TransitionMinimum string
+
+	// Key is the bucket's secret for SSE-S3: 32 random bytes, encrypted with the owner's KMS key alias/aws/s3 and
+	// BucketKeyContext. It is empty until the schema has it, and never changes after that. No action returns it.
+	Key        []byte           `since:"16,optional"`
+	Encryption BucketEncryption `since:"16"`
+	Lock       BucketLock       `since:"16"`
+	CORS       []CORSRule       `since:"16"`
+}
+
+// BucketKeyContext is the encryption context of Bucket.Key.
+var BucketKeyContext = map[string]string{"mica:service": "s3"}
+
+// The values of BucketEncryption.Algorithm.
+const (
+	EncryptionS3  = "AES256"
+	EncryptionKMS = "aws:kms"
+)
+
+// BucketEncryption is the encryption of new objects whose requests name none. The zero value means that there is no setting.
+type BucketEncryption struct {
+	Algorithm string
+	// KeyID is the KMS key as the user wrote it. Empty means alias/aws/s3.
+	KeyID string
+	// BucketKey is S3's setting BucketKeyEnabled. It is not related to Bucket.Key.
+	BucketKey bool
+	// BlockCustomerKeys refuses new objects with SSE-C.
+	BlockCustomerKeys bool
+}
+
+// BucketLock is a bucket's Object Lock configuration. Enabled is never turned off.
+type BucketLock struct {
+	Enabled bool
+	// Mode is GOVERNANCE or COMPLIANCE if new versions have a default retention. Either Days or Years is then positive.
+	Mode        string
+	Days, Years int64
+}
+
+// CORSRule lets pages from other origins use a bucket. An origin or a header can have one "*".
+type CORSRule struct {
+	ID                        string
+	Origins, Methods, Headers []string
+	Expose                    []string // the response headers that the page may read
+	MaxAge                    int64    // the seconds for which a browser may cache a preflight response
+	HasMaxAge                 bool
 }
 
 // ARN returns the bucket's ARN.

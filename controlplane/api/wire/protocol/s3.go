@@ -54,15 +54,16 @@ var S3Permissions = map[string]string{
 	"PutBucketEncryption": "PutEncryptionConfiguration", "DeleteBucketEncryption": "PutEncryptionConfiguration",
 	"GetBucketCors": "GetBucketCORS", "GetBucketReplication": "GetReplicationConfiguration",
 	"GetBucketAccelerateConfiguration": "GetAccelerateConfiguration", "GetBucketNotificationConfiguration": "GetBucketNotification",
-	"GetObjectLockConfiguration": "GetBucketObjectLockConfiguration",
+	"GetObjectLockConfiguration": "GetBucketObjectLockConfiguration", "PutObjectLockConfiguration": "PutBucketObjectLockConfiguration",
+	"PutBucketCors": "PutBucketCORS", "DeleteBucketCors": "PutBucketCORS",
 }
 
 // S3Streamed are the operations on objects. They are not registered actions, because their bodies are streamed.
 var S3Streamed = []string{
 	"AbortMultipartUpload", "CompleteMultipartUpload", "CopyObject", "CreateMultipartUpload", "DeleteObject", "DeleteObjectTagging",
-	"DeleteObjects", "GetObject", "GetObjectAcl", "GetObjectAttributes", "GetObjectTagging", "HeadObject", "ListMultipartUploads",
-	"ListObjectVersions", "ListObjects", "ListObjectsV2", "ListParts", "PutObject", "PutObjectAcl", "PutObjectTagging", "UploadPart",
-	"UploadPartCopy",
+	"DeleteObjects", "GetObject", "GetObjectAcl", "GetObjectAttributes", "GetObjectLegalHold", "GetObjectRetention", "GetObjectTagging",
+	"HeadObject", "ListMultipartUploads", "ListObjectVersions", "ListObjects", "ListObjectsV2", "ListParts", "PutObject", "PutObjectAcl",
+	"PutObjectLegalHold", "PutObjectRetention", "PutObjectTagging", "UploadPart", "UploadPartCopy",
 }
 
 // Streams reports whether an operation of the service is in S3Streamed.

@@ -2164,6 +2164,8 @@ var services = []service{
 			return new(s3.DeleteBucketEncryptionRequest), new(s3.DeleteBucketEncryptionResult)
 		},
 		"GetBucketCors":        func() (input, output) { return new(s3.GetBucketCorsRequest), new(s3.GetBucketCorsOutput) },
+		"PutBucketCors":        func() (input, output) { return new(s3.PutBucketCorsRequest), new(s3.PutBucketCorsResult) },
+		"DeleteBucketCors":     func() (input, output) { return new(s3.DeleteBucketCorsRequest), new(s3.DeleteBucketCorsResult) },
 		"GetBucketWebsite":     func() (input, output) { return new(s3.GetBucketWebsiteRequest), new(s3.GetBucketWebsiteOutput) },
 		"GetBucketReplication": func() (input, output) { return new(s3.GetBucketReplicationRequest), new(s3.GetBucketReplicationOutput) },
 		"GetBucketLogging":     func() (input, output) { return new(s3.GetBucketLoggingRequest), new(s3.GetBucketLoggingOutput) },
@@ -2178,6 +2180,9 @@ var services = []service{
 		},
 		"GetObjectLockConfiguration": func() (input, output) {
 			return new(s3.GetObjectLockConfigurationRequest), new(s3.GetObjectLockConfigurationOutput)
+		},
+		"PutObjectLockConfiguration": func() (input, output) {
+			return new(s3.PutObjectLockConfigurationRequest), new(s3.PutObjectLockConfigurationOutput)
 		},
 	}},
 	{s3control.Service, table{

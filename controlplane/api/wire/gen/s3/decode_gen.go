@@ -55,6 +55,70 @@ func (v *BucketLifecycleConfiguration) DecodeQuery(d *query.Decoder, n *query.No
 }
 
 // DecodeQuery implements query.Decodable.
+func (v *CORSConfiguration) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "CORSRule":
+			v.CORSRules = []*CORSRule{}
+			for k := range d.Items(k, "") {
+				e := new(CORSRule)
+				e.DecodeQuery(d, k)
+				v.CORSRules = append(v.CORSRules, e)
+			}
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.CORSRules != nil, n, "CORSRule")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *CORSRule) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "ID":
+			v.ID = d.Text(k)
+		case "AllowedHeader":
+			v.AllowedHeaders = []string{}
+			for k := range d.Items(k, "") {
+				if e := d.Text(k); e != nil {
+					v.AllowedHeaders = append(v.AllowedHeaders, *e)
+				}
+			}
+		case "AllowedMethod":
+			v.AllowedMethods = []string{}
+			for k := range d.Items(k, "") {
+				if e := d.Text(k); e != nil {
+					v.AllowedMethods = append(v.AllowedMethods, *e)
+				}
+			}
+		case "AllowedOrigin":
+			v.AllowedOrigins = []string{}
+			for k := range d.Items(k, "") {
+				if e := d.Text(k); e != nil {
+					v.AllowedOrigins = append(v.AllowedOrigins, *e)
+				}
+			}
+		case "ExposeHeader":
+			v.ExposeHeaders = []string{}
+			for k := range d.Items(k, "") {
+				if e := d.Text(k); e != nil {
+					v.ExposeHeaders = append(v.ExposeHeaders, *e)
+				}
+			}
+		case "MaxAgeSeconds":
+			v.MaxAgeSeconds = d.Int(k, 32)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.AllowedMethods != nil, n, "AllowedMethod")
+	d.Require(v.AllowedOrigins != nil, n, "AllowedOrigin")
+}
+
+// DecodeQuery implements query.Decodable.
 func (v *CreateBucketConfiguration) DecodeQuery(d *query.Decoder, n *query.Node) {
 	d.Struct(n)
 	for _, k := range n.Kids() {
@@ -102,11 +166,46 @@ func (v *CreateBucketRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 		case "x-amz-grant-write-acp":
 			d.Refuse(k)
 		case "x-amz-bucket-object-lock-enabled":
-			d.Refuse(k, "false", "0")
+			v.ObjectLockEnabledForBucket = d.Bool(k)
 		case "x-amz-object-ownership":
 			v.ObjectOwnership = d.Enum(k, valuesObjectOwnership)
 		case "x-amz-bucket-namespace":
 			d.Default(k, "global")
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.Bucket != nil, n, "Bucket")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *DefaultRetention) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "Mode":
+			v.Mode = d.Enum(k, valuesObjectLockRetentionMode)
+		case "Days":
+			v.Days = d.Int(k, 32)
+		case "Years":
+			v.Years = d.Int(k, 32)
+		case "DefaultEventHold":
+			d.Refuse(k, "false", "0")
+		default:
+			d.Unknown(k)
+		}
+	}
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *DeleteBucketCorsRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "Bucket":
+			v.Bucket = d.Text(k)
+		case "x-amz-expected-bucket-owner":
+			v.ExpectedBucketOwner = d.Text(k)
 		default:
 			d.Unknown(k)
 		}
@@ -672,6 +771,38 @@ func (v *NoncurrentVersionExpiration) DecodeQuery(d *query.Decoder, n *query.Nod
 }
 
 // DecodeQuery implements query.Decodable.
+func (v *ObjectLockConfiguration) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "ObjectLockEnabled":
+			v.ObjectLockEnabled = d.Enum(k, valuesObjectLockEnabled)
+		case "Rule":
+			if e := new(ObjectLockRule); d.Given(e, k) {
+				v.Rule = e
+			}
+		default:
+			d.Unknown(k)
+		}
+	}
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *ObjectLockRule) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "DefaultRetention":
+			if e := new(DefaultRetention); d.Given(e, k) {
+				v.DefaultRetention = e
+			}
+		default:
+			d.Unknown(k)
+		}
+	}
+}
+
+// DecodeQuery implements query.Decodable.
 func (v *OwnershipControls) DecodeQuery(d *query.Decoder, n *query.Node) {
 	d.Struct(n)
 	for _, k := range n.Kids() {
@@ -756,6 +887,31 @@ func (v *PutBucketAclRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 	}
 	d.Require(v.ACL != nil, n, "x-amz-acl")
 	d.Require(v.Bucket != nil, n, "Bucket")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *PutBucketCorsRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "Bucket":
+			v.Bucket = d.Text(k)
+		case "CORSConfiguration":
+			if e := new(CORSConfiguration); d.Given(e, k) {
+				v.CORSConfiguration = e
+			}
+		case "Content-MD5":
+			v.ContentMD5 = d.Text(k)
+		case "x-amz-sdk-checksum-algorithm":
+			v.ChecksumAlgorithm = d.Enum(k, valuesChecksumAlgorithm)
+		case "x-amz-expected-bucket-owner":
+			v.ExpectedBucketOwner = d.Text(k)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.Bucket != nil, n, "Bucket")
+	d.Require(v.CORSConfiguration != nil, n, "CORSConfiguration")
 }
 
 // DecodeQuery implements query.Decodable.
@@ -911,6 +1067,35 @@ func (v *PutBucketVersioningRequest) DecodeQuery(d *query.Decoder, n *query.Node
 }
 
 // DecodeQuery implements query.Decodable.
+func (v *PutObjectLockConfigurationRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "Bucket":
+			v.Bucket = d.Text(k)
+		case "ObjectLockConfiguration":
+			if e := new(ObjectLockConfiguration); d.Given(e, k) {
+				v.ObjectLockConfiguration = e
+			}
+		case "x-amz-request-payer":
+			v.RequestPayer = d.Enum(k, valuesRequestPayer)
+		case "x-amz-bucket-object-lock-token":
+			v.Token = d.Text(k)
+		case "Content-MD5":
+			v.ContentMD5 = d.Text(k)
+		case "x-amz-sdk-checksum-algorithm":
+			v.ChecksumAlgorithm = d.Enum(k, valuesChecksumAlgorithm)
+		case "x-amz-expected-bucket-owner":
+			v.ExpectedBucketOwner = d.Text(k)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.Bucket != nil, n, "Bucket")
+	d.Require(v.ObjectLockConfiguration != nil, n, "ObjectLockConfiguration")
+}
+
+// DecodeQuery implements query.Decodable.
 func (v *PutPublicAccessBlockRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 	d.Struct(n)
 	for _, k := range n.Kids() {
@@ -941,7 +1126,7 @@ func (v *ServerSideEncryptionByDefault) DecodeQuery(d *query.Decoder, n *query.N
 	for _, k := range n.Kids() {
 		switch k.Name {
 		case "SSEAlgorithm":
-			v.SSEAlgorithm = d.Enum(k, valuesServerSideEncryption)
+			v.SSEAlgorithm = d.Enum(k, valuesServerSideEncryption, "aws:fsx", "aws:backup", "aws:kms:dsse")
 		case "KMSMasterKeyID":
 			v.KMSMasterKeyID = d.Text(k)
 		default:
@@ -1050,11 +1235,15 @@ var valuesEncryptionType = []string{"NONE", "SSE-C"}
 
 var valuesExpirationStatus = []string{"Enabled", "Disabled"}
 
+var valuesObjectLockEnabled = []string{"Enabled"}
+
+var valuesObjectLockRetentionMode = []string{"GOVERNANCE", "COMPLIANCE"}
+
 var valuesObjectOwnership = []string{"BucketOwnerPreferred", "ObjectWriter", "BucketOwnerEnforced"}
 
 var valuesRequestPayer = []string{"requester"}
 
-var valuesServerSideEncryption = []string{"AES256", "aws:fsx", "aws:backup", "aws:kms", "aws:kms:dsse"}
+var valuesServerSideEncryption = []string{"AES256", "aws:kms"}
 
 var valuesTransitionDefaultMinimumObjectSize = []string{"varies_by_storage_class", "all_storage_classes_128K"}
 
@@ -1063,6 +1252,12 @@ func (v *CreateBucketRequest) AsksDryRun() (asked, has bool) { return false, fal
 
 // Idempotency returns the client token, and whether the action has such a parameter.
 func (v *CreateBucketRequest) Idempotency() (token *string, has bool) { return nil, false }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *DeleteBucketCorsRequest) AsksDryRun() (asked, has bool) { return false, false }
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DeleteBucketCorsRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *DeleteBucketEncryptionRequest) AsksDryRun() (asked, has bool) { return false, false }
@@ -1247,6 +1442,12 @@ func (v *PutBucketAclRequest) AsksDryRun() (asked, has bool) { return false, fal
 func (v *PutBucketAclRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *PutBucketCorsRequest) AsksDryRun() (asked, has bool) { return false, false }
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *PutBucketCorsRequest) Idempotency() (token *string, has bool) { return nil, false }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *PutBucketEncryptionRequest) AsksDryRun() (asked, has bool) { return false, false }
 
 // Idempotency returns the client token, and whether the action has such a parameter.
@@ -1285,6 +1486,14 @@ func (v *PutBucketVersioningRequest) AsksDryRun() (asked, has bool) { return fal
 
 // Idempotency returns the client token, and whether the action has such a parameter.
 func (v *PutBucketVersioningRequest) Idempotency() (token *string, has bool) { return nil, false }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *PutObjectLockConfigurationRequest) AsksDryRun() (asked, has bool) { return false, false }
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *PutObjectLockConfigurationRequest) Idempotency() (token *string, has bool) {
+	return nil, false
+}
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *PutPublicAccessBlockRequest) AsksDryRun() (asked, has bool) { return false, false }

@@ -878,6 +878,24 @@ func (v *PutBucketLifecycleConfigurationOutput) EachHeader(set func(name, value 
 }
 
 // AppendXML implements xmlenc.Appender.
+func (v *PutObjectLockConfigurationOutput) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	return b
+}
+
+// EachHeader implements document.Headed.
+func (v *PutObjectLockConfigurationOutput) EachHeader(set func(name, value string)) {
+	if v == nil {
+		return
+	}
+	if v.RequestCharged != nil {
+		set("x-amz-request-charged", document.HeaderValue(*v.RequestCharged))
+	}
+}
+
+// AppendXML implements xmlenc.Appender.
 func (v *QueueConfiguration) AppendXML(b []byte) []byte {
 	if v == nil {
 		return b
@@ -1231,6 +1249,11 @@ func (v *DeleteBucketResult) AppendXML(b []byte) []byte {
 }
 
 // AppendXML implements xmlenc.Appender.
+func (v *DeleteBucketCorsResult) AppendXML(b []byte) []byte {
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
 func (v *DeleteBucketEncryptionResult) AppendXML(b []byte) []byte {
 	return b
 }
@@ -1262,6 +1285,11 @@ func (v *DeletePublicAccessBlockResult) AppendXML(b []byte) []byte {
 
 // AppendXML implements xmlenc.Appender.
 func (v *PutBucketAclResult) AppendXML(b []byte) []byte {
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *PutBucketCorsResult) AppendXML(b []byte) []byte {
 	return b
 }
 

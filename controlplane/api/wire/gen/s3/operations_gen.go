@@ -33,7 +33,7 @@ var Service = &protocol.Service{
 		{Action: "CreateSession", Method: "GET", Path: "/{Bucket}", Status: 200, Selectors: []string{"session"}},
 		{Action: "DeleteBucket", Method: "DELETE", Path: "/{Bucket}", Status: 204, Headers: []string{"x-amz-expected-bucket-owner"}},
 		{Action: "DeleteBucketAnalyticsConfiguration", Method: "DELETE", Path: "/{Bucket}", Status: 204, Selectors: []string{"analytics", "id"}},
-		{Action: "DeleteBucketCors", Method: "DELETE", Path: "/{Bucket}", Status: 204, Selectors: []string{"cors"}},
+		{Action: "DeleteBucketCors", Method: "DELETE", Path: "/{Bucket}", Status: 204, Selectors: []string{"cors"}, Headers: []string{"x-amz-expected-bucket-owner"}},
 		{Action: "DeleteBucketEncryption", Method: "DELETE", Path: "/{Bucket}", Status: 204, Selectors: []string{"encryption"}, Headers: []string{"x-amz-expected-bucket-owner"}},
 		{Action: "DeleteBucketIntelligentTieringConfiguration", Method: "DELETE", Path: "/{Bucket}", Status: 204, Selectors: []string{"intelligent-tiering", "id"}},
 		{Action: "DeleteBucketInventoryConfiguration", Method: "DELETE", Path: "/{Bucket}", Status: 204, Selectors: []string{"inventory", "id"}},
@@ -101,7 +101,7 @@ var Service = &protocol.Service{
 		{Action: "PutBucketAccelerateConfiguration", Method: "PUT", Path: "/{Bucket}", Status: 200, Selectors: []string{"accelerate"}},
 		{Action: "PutBucketAcl", Method: "PUT", Path: "/{Bucket}", Status: 200, Selectors: []string{"acl"}, Root: "AccessControlPolicy", Payload: "AccessControlPolicy", Headers: []string{"x-amz-acl", "Content-MD5", "x-amz-sdk-checksum-algorithm", "x-amz-grant-full-control", "x-amz-grant-read", "x-amz-grant-read-acp", "x-amz-grant-write", "x-amz-grant-write-acp", "x-amz-expected-bucket-owner"}},
 		{Action: "PutBucketAnalyticsConfiguration", Method: "PUT", Path: "/{Bucket}", Status: 200, Selectors: []string{"analytics", "id"}},
-		{Action: "PutBucketCors", Method: "PUT", Path: "/{Bucket}", Status: 200, Selectors: []string{"cors"}},
+		{Action: "PutBucketCors", Method: "PUT", Path: "/{Bucket}", Status: 200, Selectors: []string{"cors"}, Root: "CORSConfiguration", Payload: "CORSConfiguration", Headers: []string{"Content-MD5", "x-amz-sdk-checksum-algorithm", "x-amz-expected-bucket-owner"}},
 		{Action: "PutBucketEncryption", Method: "PUT", Path: "/{Bucket}", Status: 200, Selectors: []string{"encryption"}, Root: "ServerSideEncryptionConfiguration", Payload: "ServerSideEncryptionConfiguration", Headers: []string{"Content-MD5", "x-amz-sdk-checksum-algorithm", "x-amz-expected-bucket-owner"}},
 		{Action: "PutBucketIntelligentTieringConfiguration", Method: "PUT", Path: "/{Bucket}", Status: 200, Selectors: []string{"intelligent-tiering", "id"}},
 		{Action: "PutBucketInventoryConfiguration", Method: "PUT", Path: "/{Bucket}", Status: 200, Selectors: []string{"inventory", "id"}},
@@ -120,7 +120,7 @@ var Service = &protocol.Service{
 		{Action: "PutObjectAcl", Method: "PUT", Path: "/{Bucket}/{Key+}", Status: 200, Selectors: []string{"acl"}},
 		{Action: "PutObjectAnnotation", Method: "PUT", Path: "/{Bucket}/{Key+}", Status: 200, Selectors: []string{"annotation", "annotationName"}},
 		{Action: "PutObjectLegalHold", Method: "PUT", Path: "/{Bucket}/{Key+}", Status: 200, Selectors: []string{"legal-hold"}},
-		{Action: "PutObjectLockConfiguration", Method: "PUT", Path: "/{Bucket}", Status: 200, Selectors: []string{"object-lock"}},
+		{Action: "PutObjectLockConfiguration", Method: "PUT", Path: "/{Bucket}", Status: 200, Selectors: []string{"object-lock"}, Root: "ObjectLockConfiguration", Payload: "ObjectLockConfiguration", Headers: []string{"x-amz-request-payer", "x-amz-bucket-object-lock-token", "Content-MD5", "x-amz-sdk-checksum-algorithm", "x-amz-expected-bucket-owner"}},
 		{Action: "PutObjectRetention", Method: "PUT", Path: "/{Bucket}/{Key+}", Status: 200, Selectors: []string{"retention"}},
 		{Action: "PutObjectTagging", Method: "PUT", Path: "/{Bucket}/{Key+}", Status: 200, Selectors: []string{"tagging"}},
 		{Action: "PutPublicAccessBlock", Method: "PUT", Path: "/{Bucket}", Status: 200, Selectors: []string{"publicAccessBlock"}, Root: "PublicAccessBlockConfiguration", Payload: "PublicAccessBlockConfiguration", Headers: []string{"Content-MD5", "x-amz-sdk-checksum-algorithm", "x-amz-expected-bucket-owner"}},
@@ -287,6 +287,8 @@ var Generated = []string{
 	"PutBucketEncryption",
 	"DeleteBucketEncryption",
 	"GetBucketCors",
+	"PutBucketCors",
+	"DeleteBucketCors",
 	"GetBucketWebsite",
 	"GetBucketReplication",
 	"GetBucketLogging",
@@ -294,6 +296,7 @@ var Generated = []string{
 	"GetBucketRequestPayment",
 	"GetBucketNotificationConfiguration",
 	"GetObjectLockConfiguration",
+	"PutObjectLockConfiguration",
 }
 
 // Minimal has, by action, a smallest request that its type takes: what the model
@@ -328,6 +331,8 @@ var Minimal = map[string]string{
 	"PutBucketEncryption":                "{\"Bucket\":\"x\",\"ServerSideEncryptionConfiguration\":{\"Rule\":[{}]}}",
 	"DeleteBucketEncryption":             "{\"Bucket\":\"x\"}",
 	"GetBucketCors":                      "{\"Bucket\":\"x\"}",
+	"PutBucketCors":                      "{\"Bucket\":\"x\",\"CORSConfiguration\":{\"CORSRule\":[{\"AllowedMethod\":[\"x\"],\"AllowedOrigin\":[\"x\"]}]}}",
+	"DeleteBucketCors":                   "{\"Bucket\":\"x\"}",
 	"GetBucketWebsite":                   "{\"Bucket\":\"x\"}",
 	"GetBucketReplication":               "{\"Bucket\":\"x\"}",
 	"GetBucketLogging":                   "{\"Bucket\":\"x\"}",
@@ -335,4 +340,5 @@ var Minimal = map[string]string{
 	"GetBucketRequestPayment":            "{\"Bucket\":\"x\"}",
 	"GetBucketNotificationConfiguration": "{\"Bucket\":\"x\"}",
 	"GetObjectLockConfiguration":         "{\"Bucket\":\"x\"}",
+	"PutObjectLockConfiguration":         "{\"Bucket\":\"x\",\"ObjectLockConfiguration\":{}}",
 }

@@ -33,6 +33,11 @@ type BucketLifecycleConfiguration struct {
 	Rules []*LifecycleRule
 }
 
+// CORSConfiguration is the structure of that name in the model.
+type CORSConfiguration struct {
+	CORSRules []*CORSRule
+}
+
 // CORSRule is the structure of that name in the model.
 type CORSRule struct {
 	ID             *string
@@ -63,10 +68,11 @@ type CreateBucketOutput struct {
 
 // CreateBucketRequest is the structure of that name in the model.
 type CreateBucketRequest struct {
-	ACL                       *string
-	Bucket                    *string
-	CreateBucketConfiguration *CreateBucketConfiguration
-	ObjectOwnership           *string
+	ACL                        *string
+	Bucket                     *string
+	CreateBucketConfiguration  *CreateBucketConfiguration
+	ObjectLockEnabledForBucket *bool
+	ObjectOwnership            *string
 }
 
 // DefaultRetention is the structure of that name in the model.
@@ -75,6 +81,12 @@ type DefaultRetention struct {
 	Days             *int64
 	Years            *int64
 	DefaultEventHold *EventHoldDuration
+}
+
+// DeleteBucketCorsRequest is the structure of that name in the model.
+type DeleteBucketCorsRequest struct {
+	Bucket              *string
+	ExpectedBucketOwner *string
 }
 
 // DeleteBucketEncryptionRequest is the structure of that name in the model.
@@ -557,6 +569,15 @@ type PutBucketAclRequest struct {
 	ExpectedBucketOwner *string
 }
 
+// PutBucketCorsRequest is the structure of that name in the model.
+type PutBucketCorsRequest struct {
+	Bucket              *string
+	CORSConfiguration   *CORSConfiguration
+	ContentMD5          *string
+	ChecksumAlgorithm   *string
+	ExpectedBucketOwner *string
+}
+
 // PutBucketEncryptionRequest is the structure of that name in the model.
 type PutBucketEncryptionRequest struct {
 	Bucket                            *string
@@ -614,6 +635,22 @@ type PutBucketVersioningRequest struct {
 	ContentMD5              *string
 	ChecksumAlgorithm       *string
 	VersioningConfiguration *VersioningConfiguration
+	ExpectedBucketOwner     *string
+}
+
+// PutObjectLockConfigurationOutput is the structure of that name in the model.
+type PutObjectLockConfigurationOutput struct {
+	RequestCharged *string
+}
+
+// PutObjectLockConfigurationRequest is the structure of that name in the model.
+type PutObjectLockConfigurationRequest struct {
+	Bucket                  *string
+	ObjectLockConfiguration *ObjectLockConfiguration
+	RequestPayer            *string
+	Token                   *string
+	ContentMD5              *string
+	ChecksumAlgorithm       *string
 	ExpectedBucketOwner     *string
 }
 
@@ -787,6 +824,9 @@ type VersioningConfiguration struct {
 // DeleteBucketResult is the answer to DeleteBucket, which says no more than that it succeeded.
 type DeleteBucketResult struct{}
 
+// DeleteBucketCorsResult is the answer to DeleteBucketCors, which says no more than that it succeeded.
+type DeleteBucketCorsResult struct{}
+
 // DeleteBucketEncryptionResult is the answer to DeleteBucketEncryption, which says no more than that it succeeded.
 type DeleteBucketEncryptionResult struct{}
 
@@ -807,6 +847,9 @@ type DeletePublicAccessBlockResult struct{}
 
 // PutBucketAclResult is the answer to PutBucketAcl, which says no more than that it succeeded.
 type PutBucketAclResult struct{}
+
+// PutBucketCorsResult is the answer to PutBucketCors, which says no more than that it succeeded.
+type PutBucketCorsResult struct{}
 
 // PutBucketEncryptionResult is the answer to PutBucketEncryption, which says no more than that it succeeded.
 type PutBucketEncryptionResult struct{}
