@@ -20,7 +20,7 @@ func FuzzClaim(f *testing.F) {
 			r.Header.Set("Authorization", header)
 		}
 		_, _ = parseClaim(r)
-		stringToSignV2(r, "")
+		_, _ = stringsToSignV2(r, "", !signed, "")
 	}, "a=%20\n"+algorithm+" "+credential+", SignedHeaders=host;x-amz-date, "+signature,
 		"X-Amz-Algorithm="+algorithm+"&X-Amz-"+credential+"&X-Amz-Date=20260101T000000Z&X-Amz-Expires=60&X-Amz-SignedHeaders=host&X-Amz-"+signature)
 }
