@@ -110,7 +110,16 @@ func (d *Decoder) Require(given bool, n *Node, name string) {
 	if n.parent != nil {
 		name = n.Path() + "." + name
 	}
-	d.fail(apierr.New("MissingParameter", "The request must contain the parameter %s", name))
+	d.fail(apierr.New(violation(n, "MissingParameter"), "The request must contain the parameter %s", name))
+}
+
+// violation returns the code for a node that violates the model. S3 has one code for all mistakes in XML, and another for
+// those in headers.
+func violation(n *Node, code string) string {
+	if n.Kind == Element {
+		return "SerializationException"
+	}
+	return code
 }
 
 // text returns what was sent for a scalar. Some clients number it, as if it were the only
@@ -147,13 +156,14 @@ func (d *Decoder) invalid(n *Node, want string) {
 	if d.err != nil {
 		return
 	}
+	code := violation(n, "InvalidParameterValue")
 	for at := n; at != nil && d.sensitive != nil; at = at.parent {
 		if d.sensitive(at.Name) {
-			d.fail(apierr.New("InvalidParameterValue", "The value of parameter %s is invalid. %s", n.Path(), want))
+			d.fail(apierr.New(code, "The value of parameter %s is invalid. %s", n.Path(), want))
 			return
 		}
 	}
-	d.fail(apierr.New("InvalidParameterValue", "Value (%s) for parameter %s is invalid. %s", apierr.Clip(n.Value), n.Path(), want))
+	d.fail(apierr.New(code, "Value (%s) for parameter %s is invalid. %s", apierr.Clip(n.Value), n.Path(), want))
 }
 
 // String reads a string, nil if it is empty. It must be UTF-8 that XML can carry back.

@@ -16,8 +16,8 @@ import (
 const maxElements = 30_000
 
 // ParseXML builds the tree of an XML document whose root element has the given name. No body is an empty document.
-// Sibling elements with the same name become one node of the kind List. Namespaces and attributes are ignored. A document
-// type declaration is refused, so there are no entities besides XML's own five.
+// Sibling elements with the same name become one node of the kind List. Namespaces and attributes are ignored, except for
+// the xsi:type of S3's Grantee. A document type declaration is refused, so there are no entities besides XML's own five.
 func ParseXML(body []byte, rootName string) (*Node, error) {
 	if err := bounded.CheckXML(body, maxElements); err != nil {
 		return nil, malformed(err.Error())
@@ -55,7 +55,7 @@ func (p *xmlParser) content(n *Node, depth int) error {
 		case xml.CharData:
 			text.Write(t)
 		case xml.StartElement:
-			if err := p.child(n, t.Name.Local, depth+1); err != nil {
+			if err := p.child(n, t, depth+1); err != nil {
 				return err
 			}
 		case xml.EndElement:
@@ -69,11 +69,17 @@ func (p *xmlParser) content(n *Node, depth int) error {
 	}
 }
 
-func (p *xmlParser) child(parent *Node, name string, depth int) error {
+func (p *xmlParser) child(parent *Node, start xml.StartElement, depth int) error {
 	if depth > MaxDepth {
 		return fmt.Errorf("more than %d levels of nesting", MaxDepth)
 	}
+	name := start.Name.Local
 	k := &Node{Name: name, Kind: Element, HasValue: true}
+	for _, a := range start.Attr {
+		if name == "Grantee" && a.Name.Local == "type" && len(k.kids) == 0 {
+			k.attach(&Node{Name: "xsi:type", Kind: Element, Value: a.Value, HasValue: true})
+		}
+	}
 	if err := p.content(k, depth); err != nil {
 		return err
 	}
