@@ -44,6 +44,7 @@ type Identity struct {
 type Signature struct {
 	Algorithm string // empty if it was not signed
 	Presigned bool
+	Form      bool      // the signature is in the fields of an HTML form
 	Time      time.Time // zero if it is unknown
 	Payload   string    // the body's SHA-256, or a word such as UNSIGNED-PAYLOAD
 	TLS       string    // the version, such as 1.3

@@ -58,19 +58,33 @@ func (s signed) Authenticate(r *http.Request, body []byte) (action.Identity, err
 }
 
 // AuthenticateS3 implements s3Authenticator.
-func (s signed) AuthenticateS3(r *http.Request, hostBucket string) (who action.Identity, signature *auth.S3Signature, err error) {
+func (s signed) AuthenticateS3(r *http.Request, hostBucket string) (action.Identity, *auth.S3Signature, error) {
 	if isAnonymous(r) {
-		who, signature = identityOf(r, &auth.Identity{Service: protocol.S3}), auth.Anonymous(r)
-		who.User = action.Nobody
-	} else {
-		var id *auth.Identity
-		if id, signature, err = s.VerifyS3(r, hostBucket); err != nil {
-			return who, nil, err
-		}
-		who = identityOf(r, id)
+		return anonymousS3(r), auth.Anonymous(r), nil
 	}
-	who.Signature = signature.Signature
-	return who, signature, nil
+	id, signature, err := s.VerifyS3(r, hostBucket)
+	if err != nil {
+		return action.Identity{}, nil, err
+	}
+	return identityOf(r, id), signature, nil
+}
+
+// AuthenticateForm implements s3Authenticator.
+func (s signed) AuthenticateForm(r *http.Request, fields map[string]string) (action.Identity, *auth.S3Signature, error) {
+	if auth.IsAnonymousForm(fields) {
+		return anonymousS3(r), auth.Anonymous(r), nil
+	}
+	id, signature, err := s.VerifyForm(r.Context(), fields)
+	if err != nil {
+		return action.Identity{}, nil, err
+	}
+	return identityOf(r, id), signature, nil
+}
+
+func anonymousS3(r *http.Request) action.Identity {
+	who := identityOf(r, &auth.Identity{Service: protocol.S3})
+	who.User = action.Nobody
+	return who
 }
 
 func identityOf(r *http.Request, id *auth.Identity) action.Identity {

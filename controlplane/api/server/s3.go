@@ -26,6 +26,8 @@ type ObjectCall struct {
 	// HostBucket is the bucket in the host name, or empty.
 	HostBucket string
 	Signature  *auth.S3Signature
+	// Form is set for an upload from an HTML form, whose Operation is PutObject. Request is then the POST request.
+	Form *Form
 
 	exchange *exchange
 }
@@ -46,6 +48,7 @@ type ServeObject func(http.ResponseWriter, *ObjectCall) (status int, err error)
 // s3Authenticator is an Authenticator that knows S3's signatures, which are checked before the body is read.
 type s3Authenticator interface {
 	AuthenticateS3(r *http.Request, hostBucket string) (action.Identity, *auth.S3Signature, error)
+	AuthenticateForm(r *http.Request, fields map[string]string) (action.Identity, *auth.S3Signature, error)
 }
 
 // objectRequests is how many requests for objects an account can have in progress on one server. They take none of the
@@ -74,10 +77,27 @@ func (s *Server) IsS3(r *http.Request) bool {
 	if s.registry.Service(protocol.S3) == nil {
 		return false
 	}
+	if isFromPage(r) && s.isS3URL(r) {
+		return true
+	}
 	if signs := claimedService(r); signs != "" {
 		return signs == protocol.S3
 	}
-	return auth.IsPresignedV2(r.URL.Query()) || strings.HasPrefix(r.Header.Get("Authorization"), "AWS ") || s.hasBucket(s.hostBucket(r.Host))
+	return strings.HasPrefix(r.Header.Get("Authorization"), "AWS ") || s.isS3URL(r)
+}
+
+// isS3URL reports whether a URL is presigned for S3, or has a bucket's host name.
+func (s *Server) isS3URL(r *http.Request) bool {
+	return claimedService(&http.Request{URL: r.URL}) == protocol.S3 || auth.IsPresignedV2(r.URL.Query()) || s.hasBucket(s.hostBucket(r.Host))
+}
+
+// pathIsS3 reports whether a request that neither IsS3 nor the web console claims is for the bucket in its path.
+func (s *Server) pathIsS3(r *http.Request) bool {
+	bucket, key := protocol.SplitS3Path(r.URL.Path)
+	if s.hasBucket(bucket) {
+		return isAnonymous(r) || isFromPage(r)
+	}
+	return bucket != "" && key == "" && isForm(r) && s.registry.Service(protocol.S3) != nil
 }
 
 func (s *Server) hasBucket(name string) bool {
@@ -96,7 +116,7 @@ func (s *Server) serveService(w http.ResponseWriter, r *http.Request) {
 	s.metrics.inFlight.Inc()
 	defer s.metrics.inFlight.Dec()
 	defer c.end()
-	if bucket, _ := protocol.SplitS3Path(r.URL.Path); s.IsS3(r) || s.hasBucket(bucket) && isAnonymous(r) {
+	if s.IsS3(r) || s.pathIsS3(r) {
 		c.serveS3()
 	} else {
 		c.serveAction()
@@ -106,14 +126,23 @@ func (s *Server) serveService(w http.ResponseWriter, r *http.Request) {
 func (c *exchange) serveS3() {
 	c.service, c.speaks = c.s.registry.Service(protocol.S3), protocol.RESTXML
 	c.w.Header().Set("x-amz-request-id", c.id)
-	route, err := c.admitS3()
-	if err == nil && (route == nil || !c.service.Streams(route.Action)) {
-		c.serveAction()
-		return
+	sent := c.r
+	inHost := c.addressS3()
+	name, key := protocol.SplitS3Path(c.r.URL.Path)
+	b := store.Buckets.Get(c.s.db.Stale(), name)
+	if b != nil {
+		c.w.Header().Set("x-amz-bucket-region", b.Region)
+		setCORS(c.w.Header(), c.r, b)
 	}
-	if err == nil {
-		c.name = route.Action
-		err = c.serveObject()
+
+	var err error
+	switch route := c.service.S3Route(c.r); {
+	case c.r.Method == http.MethodOptions:
+		err = c.preflight(b)
+	case route == nil && name != "" && key == "" && isForm(c.r):
+		err = c.serveForm()
+	default:
+		err = c.serveRoute(route, sent, inHost)
 	}
 	if err != nil {
 		c.abandonBody()
@@ -121,46 +150,59 @@ func (c *exchange) serveS3() {
 	}
 }
 
-// admitS3 checks the signature, moves a bucket from the host name into the path, and finds S3's route. A request
-// for S3 Control has none.
-func (c *exchange) admitS3() (*protocol.Route, error) {
-	sent, inHost := c.r, c.s.hostBucket(c.r.Host)
-	c.r = sent.Clone(sent.Context())
-	// S3 Control signs like S3, and has the account in its host name.
+// addressS3 moves a bucket from the host name into the path, and returns that bucket. It also recognizes S3 Control, which
+// signs like S3 and has the account in its host name.
+func (c *exchange) addressS3() (inHost string) {
+	sent := c.r
+	c.r, inHost = sent.Clone(sent.Context()), c.s.hostBucket(sent.Host)
 	if control := c.s.registry.Service("s3control"); control != nil && (sent.Header.Get("X-Amz-Account-Id") != "" || inHost == "" && control.Addressed(sent)) {
 		c.service, inHost = control, ""
 	}
 	if inHost != "" {
 		c.r.URL.Path, c.r.URL.RawPath = "/"+inHost+sent.URL.Path, ""
 	}
-	name, key := protocol.SplitS3Path(c.r.URL.Path)
-	if b := store.Buckets.Get(c.s.db.Stale(), name); b != nil {
-		c.w.Header().Set("x-amz-bucket-region", b.Region)
+	return inHost
+}
+
+// serveRoute checks the signature of the request as it was sent, and runs its operation. A request for S3 Control has no route.
+func (c *exchange) serveRoute(route *protocol.Route, sent *http.Request, inHost string) error {
+	err := c.identifyS3(func(a s3Authenticator) (action.Identity, *auth.S3Signature, error) {
+		return a.AuthenticateS3(sent, inHost)
+	})
+	switch {
+	case err != nil:
+		return err
+	case route == nil && c.service.Name == protocol.S3:
+		return apierr.WithStatus(http.StatusMethodNotAllowed, "MethodNotAllowed", "The specified method is not allowed against this resource.")
+	case route != nil && c.service.Streams(route.Action):
+		c.name = route.Action
+		return c.serveObject(nil)
 	}
+	c.serveAction()
+	return nil
+}
+
+// identifyS3 sets the caller and the signature.
+func (c *exchange) identifyS3(authenticate func(s3Authenticator) (action.Identity, *auth.S3Signature, error)) (err error) {
 	verifier, ok := c.s.auth.(s3Authenticator)
 	if !ok {
-		return nil, protocol.ErrAbsent(protocol.S3)
+		return protocol.ErrAbsent(protocol.S3)
 	}
-	var err error
-	if c.who, c.s3, err = verifier.AuthenticateS3(sent, inHost); err != nil {
-		return nil, err
+	if c.who, c.s3, err = authenticate(verifier); err != nil {
+		return err
 	}
-	if sent.TLS != nil && sent.TLS.Version != 0 {
-		c.who.Signature.TLS = strings.TrimPrefix(tls.VersionName(sent.TLS.Version), "TLS ")
+
+	c.who.Signature = c.s3.Signature
+	if c.r.TLS != nil && c.r.TLS.Version != 0 {
+		c.who.Signature.TLS = strings.TrimPrefix(tls.VersionName(c.r.TLS.Version), "TLS ")
 	}
 	if c.who.IsNobody() || !slices.Contains(c.s.cfg.Regions, c.who.Region) { // many S3 tools have no setting for the region
 		c.who.Region = c.s.cfg.Regions[0]
 	}
-	switch route := c.service.S3Route(c.r); {
-	case route != nil || c.service.Name != protocol.S3:
-		return route, nil
-	case c.r.Method == http.MethodPost && name != "" && key == "":
-		return nil, apierr.New("UnsupportedOperation", "Uploads from HTML forms are not supported. Use a presigned PUT request.")
-	}
-	return nil, apierr.WithStatus(http.StatusMethodNotAllowed, "MethodNotAllowed", "The specified method is not allowed against this resource.")
+	return nil
 }
 
-func (c *exchange) serveObject() error {
+func (c *exchange) serveObject(form *Form) error {
 	if c.s.cfg.Objects == nil {
 		return apierr.New("UnsupportedOperation", "This server does not store objects.")
 	}
@@ -182,7 +224,7 @@ func (c *exchange) serveObject() error {
 		return err
 	}
 	c.s.used(c.who, c.began)
-	status, err := c.s.cfg.Objects(c.w, &ObjectCall{c.call(c.r.Context(), view.ReadOnly(), nil), c.name, c.r, c.s.hostBucket(c.r.Host), c.s3, c})
+	status, err := c.s.cfg.Objects(c.w, &ObjectCall{c.call(c.r.Context(), view.ReadOnly(), nil), c.name, c.r, c.s.hostBucket(c.r.Host), c.s3, form, c})
 	if err != nil {
 		c.auditDenial(err)
 		return err

@@ -14,7 +14,10 @@ import (
 )
 
 // headerKeys are the headers that are also condition keys, after "s3:".
-var headerKeys = []string{"x-amz-acl", "x-amz-metadata-directive", "x-amz-storage-class", "x-amz-website-redirect-location", "if-match", "if-none-match"}
+var headerKeys = []string{
+	"x-amz-acl", "x-amz-grant-full-control", "x-amz-metadata-directive", "x-amz-storage-class", "x-amz-website-redirect-location",
+	"if-match", "if-none-match",
+}
 
 // maxKeyValue limits what policies match their patterns against. It has room for a bucket's name and an object's key.
 const maxKeyValue = 2048

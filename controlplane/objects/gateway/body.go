@@ -52,6 +52,9 @@ func (x *exchange) takeBody() error {
 
 // takeStream checks the length of an upload. The engine checks its digests, and decodes its chunks.
 func (x *exchange) takeStream() error {
+	if file, ok := x.Request.Body.(*formFile); ok {
+		return x.takeFile(file)
+	}
 	s, size := x.Signature, x.Request.ContentLength
 	x.out.Header.Set("X-Amz-Content-Sha256", s.Payload)
 	if strings.HasPrefix(s.Payload, "STREAMING-") {

@@ -21,7 +21,11 @@ import (
 func New(env *kit.Env) server.ServeObject {
 	return func(w http.ResponseWriter, c *server.ObjectCall) (int, error) {
 		x := &exchange{ObjectCall: c, env: env, w: w, op: operations[c.Operation], query: c.Request.URL.Query()}
-		err := x.serve()
+		serve := x.serve
+		if c.Form != nil {
+			serve = x.serveForm
+		}
+		err := serve()
 		x.extendWrite() // for an error that comes late
 		return x.status, err
 	}
@@ -89,8 +93,10 @@ func (x *exchange) findBucket(name, ownerHeader string) (*objects.Bucket, error)
 
 // answerACL treats each object as private. takeHeaders has refused every other ACL.
 func (x *exchange) answerACL() error {
-	if len(x.document) > 0 {
-		return s3.ErrACL
+	if x.Operation == "PutObjectAcl" {
+		if err := x.checkACL(); err != nil {
+			return err
+		}
 	}
 	if _, err := x.bucket.ObjectTags(x.Call, x.out.Key, x.query.Get("versionId")); err != nil { // it fails if the object does not exist
 		return err

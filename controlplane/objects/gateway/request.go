@@ -104,6 +104,7 @@ func (x *exchange) takeHeaders() error {
 		case value == "":
 		case strings.Contains(name, "-Server-Side-Encryption"):
 			return s3.ErrEncryption
+		case name == "X-Amz-Grant-Full-Control" && s3.NamesOnlyOwner(value, x.bucket.Bucket):
 		case strings.HasPrefix(name, "X-Amz-Grant-"), name == "X-Amz-Acl" && !slices.Contains(privateACLs, value):
 			return s3.ErrACL
 		case strings.HasPrefix(name, "X-Amz-Object-Lock-"), name == "X-Amz-Write-Offset-Bytes":

@@ -17,7 +17,8 @@ import (
 )
 
 var unsetKeys = map[string]string{
-	"s3:x-amz-grant-*":           "grants are refused",
+	"s3:x-amz-grant-read*":       "these grants are refused",
+	"s3:x-amz-grant-write*":      "these grants are refused",
 	"s3:x-amz-bucket-namespace":  "only the global namespace is accepted",
 	"s3:AccessGrantsInstanceArn": "there are no access grants",
 	"HeadBucket s3:prefix":       "only listings have it",
@@ -31,7 +32,7 @@ var ObjectKeys = []string{
 	"s3:ExistingObjectTag/*", "s3:RequestObjectTag/*", "s3:RequestObjectTagKeys",
 	"s3:x-amz-acl", "s3:x-amz-copy-source", "s3:x-amz-metadata-directive", "s3:x-amz-storage-class", "s3:x-amz-website-redirect-location",
 	"s3:x-amz-server-side-encryption", "s3:x-amz-server-side-encryption-aws-kms-key-id", "s3:x-amz-server-side-encryption-customer-algorithm",
-	"s3:object-lock-mode", "s3:object-lock-retain-until-date", "s3:object-lock-remaining-retention-days", "s3:object-lock-legal-hold",
+	"s3:x-amz-grant-full-control", "s3:object-lock-mode", "s3:object-lock-retain-until-date", "s3:object-lock-remaining-retention-days", "s3:object-lock-legal-hold",
 }
 
 // Permission returns the permission for an action, such as GetObject, on a bucket or one of its keys. It has the condition
@@ -57,9 +58,12 @@ func Permission(c *action.Call, name string, b *model.Bucket, key string) wire.R
 	set("s3:signatureversion", s.Algorithm)
 	set("s3:x-amz-content-sha256", s.Payload)
 	set("s3:TlsVersion", s.TLS)
-	if s.Presigned {
+	switch {
+	case s.Form:
+		set("s3:authType", "POST")
+	case s.Presigned:
 		set("s3:authType", "REST-QUERY-STRING")
-	} else if s.Algorithm != "" {
+	case s.Algorithm != "":
 		set("s3:authType", "REST-HEADER")
 	}
 	if !s.Time.IsZero() {
@@ -84,7 +88,7 @@ func resources(c *action.Call, _ string, in wire.Input) []wire.Resource {
 		}
 		return creation(r, in)
 	case *s3.PutBucketAclRequest:
-		r = r.With("s3:x-amz-acl", ptr.Val(in.ACL))
+		r = r.With("s3:x-amz-acl", ptr.Val(in.ACL)).With("s3:x-amz-grant-full-control", ptr.Val(in.GrantFullControl))
 	}
 	if b == nil {
 		r.Missing = errNoSuchBucket // names are public, because they are unique in the cloud
@@ -96,6 +100,7 @@ func resources(c *action.Call, _ string, in wire.Input) []wire.Resource {
 func creation(r wire.Resource, in *s3.CreateBucketRequest) []wire.Resource {
 	cfg := ptr.Val(in.CreateBucketConfiguration)
 	r = r.With("s3:x-amz-acl", ptr.Val(in.ACL)).With("s3:x-amz-object-ownership", ptr.Val(in.ObjectOwnership)).
+		With("s3:x-amz-grant-full-control", ptr.Val(in.GrantFullControl)).
 		With("s3:locationconstraint", ptr.Val(cfg.LocationConstraint)).With("aws:RequestedRegion", ptr.Val(cfg.LocationConstraint))
 	for _, t := range cfg.Tags {
 		r.Keys["aws:RequestTag/"+ptr.Val(t.Key)] = []string{ptr.Val(t.Value)}

@@ -1,12 +1,16 @@
 package s3
 
 import (
+	"slices"
+	"strings"
+
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/api/wire/gen/s3"
 	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/internal/aws/apierr"
+	"github.com/micacloud/mica/internal/base/ptr"
 )
 
 // The ACLs that a bucket can have. Neither grants access: the second one is for server access logs, which do not exist.
@@ -28,11 +32,53 @@ func registerACL(r *kit.Registry) {
 	wire.Handle(r, writes("DeleteBucketOwnershipControls"), deleteOwnership)
 }
 
-func setACL(b *model.Bucket, canned string) error {
-	if canned != aclPrivate && canned != aclLogDelivery {
+// CheckOneACL returns an error unless a request gives its ACL in exactly one way.
+func CheckOneACL(canned, grant, document bool) error {
+	switch {
+	case !canned && !grant && !document:
+		return apierr.New("MissingSecurityHeader", "The request must have the header x-amz-acl, a grant header or an ACL in its body.")
+	case canned && grant, document && (canned || grant):
+		return apierr.New("InvalidRequest", "The request can have only one of the header x-amz-acl, grant headers and an ACL in its body.")
+	}
+	return nil
+}
+
+// NamesOnlyOwner reports whether a grant header, such as id="111122223333", names only a bucket's owner.
+func NamesOnlyOwner(header string, b *model.Bucket) bool {
+	for grantee := range strings.SplitSeq(header, ",") {
+		if grantee = strings.TrimSpace(grantee); grantee != "id="+b.Account && grantee != `id="`+b.Account+`"` {
+			return false
+		}
+	}
+	return true
+}
+
+// SameACL reports whether a request's ACL has the same grants as a known ACL, and names no other owner.
+func SameACL(given *s3.AccessControlPolicy, known *s3.GetBucketAclOutput) bool {
+	summary := func(grants []*s3.Grant) (lines []string) {
+		for _, g := range grants {
+			to := ptr.Val(g.Grantee)
+			lines = append(lines, strings.Join([]string{ptr.Val(to.ID), ptr.Val(to.URI), ptr.Val(to.EmailAddress), ptr.Val(g.Permission)}, " "))
+		}
+		slices.Sort(lines)
+		return slices.Compact(lines)
+	}
+	return ptr.Or(ptr.Val(given.Owner).ID, *known.Owner.ID) == *known.Owner.ID && slices.Equal(summary(given.Grants), summary(known.Grants))
+}
+
+// setACL accepts the two ACLs that a bucket can have, in any of their forms.
+func setACL(b *model.Bucket, canned, fullControl *string, document *s3.AccessControlPolicy) error {
+	if err := CheckOneACL(canned != nil, fullControl != nil, document != nil); err != nil {
+		return err
+	}
+	switch {
+	case ptr.Val(canned) == aclPrivate, NamesOnlyOwner(ptr.Val(fullControl), b), document != nil && SameACL(document, OwnerACL(b)):
+		b.LogDelivery = false
+	case ptr.Val(canned) == aclLogDelivery, document != nil && SameACL(document, logDeliveryACL(b)):
+		b.LogDelivery = true
+	default:
 		return ErrACL
 	}
-	b.LogDelivery = canned == aclLogDelivery
 	return nil
 }
 
@@ -49,16 +95,22 @@ func getACL(c *action.Call, in *s3.GetBucketAclRequest) (*s3.GetBucketAclOutput,
 	if err != nil {
 		return nil, err
 	}
-	out := OwnerACL(b)
 	if b.LogDelivery {
-		group := &s3.Grantee{Type: new("Group"), URI: new("http://acs.amazonaws.com/groups/s3/LogDelivery")}
-		out.Grants = append(out.Grants, &s3.Grant{Grantee: group, Permission: new("WRITE")}, &s3.Grant{Grantee: group, Permission: new("READ_ACP")})
+		return logDeliveryACL(b), nil
 	}
-	return out, nil
+	return OwnerACL(b), nil
+}
+
+func logDeliveryACL(b *model.Bucket) *s3.GetBucketAclOutput {
+	out, group := OwnerACL(b), &s3.Grantee{Type: new("Group"), URI: new("http://acs.amazonaws.com/groups/s3/LogDelivery")}
+	out.Grants = append(out.Grants, &s3.Grant{Grantee: group, Permission: new("WRITE")}, &s3.Grant{Grantee: group, Permission: new("READ_ACP")})
+	return out
 }
 
 func putACL(c *action.Call, in *s3.PutBucketAclRequest) (*s3.PutBucketAclResult, error) {
-	return change[s3.PutBucketAclResult](c, in.Bucket, in.ExpectedBucketOwner, func(b *model.Bucket) error { return setACL(b, *in.ACL) })
+	return change[s3.PutBucketAclResult](c, in.Bucket, in.ExpectedBucketOwner, func(b *model.Bucket) error {
+		return setACL(b, in.ACL, in.GrantFullControl, in.AccessControlPolicy)
+	})
 }
 
 func getOwnership(c *action.Call, in *s3.GetBucketOwnershipControlsRequest) (*s3.GetBucketOwnershipControlsOutput, error) {

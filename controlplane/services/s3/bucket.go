@@ -66,8 +66,10 @@ func (a *API) newBucket(c *action.Call, in *s3.CreateBucketRequest) (b *model.Bu
 	if b.Tags, err = parseTags(cfg.Tags); err != nil {
 		return nil, err
 	}
-	if err := setACL(b, ptr.Or(in.ACL, aclPrivate)); err != nil {
-		return nil, err
+	if in.ACL != nil || in.GrantFullControl != nil {
+		if err := setACL(b, in.ACL, in.GrantFullControl, nil); err != nil {
+			return nil, err
+		}
 	}
 	if ptr.Val(in.ObjectLockEnabledForBucket) {
 		if !c.Knows(schema.ObjectLock) {

@@ -18,6 +18,28 @@ func (v *AbortIncompleteMultipartUpload) DecodeQuery(d *query.Decoder, n *query.
 }
 
 // DecodeQuery implements query.Decodable.
+func (v *AccessControlPolicy) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "AccessControlList":
+			v.Grants = []*Grant{}
+			for k := range d.Items(k, "Grant") {
+				e := new(Grant)
+				e.DecodeQuery(d, k)
+				v.Grants = append(v.Grants, e)
+			}
+		case "Owner":
+			if e := new(Owner); d.Given(e, k) {
+				v.Owner = e
+			}
+		default:
+			d.Unknown(k)
+		}
+	}
+}
+
+// DecodeQuery implements query.Decodable.
 func (v *BlockedEncryptionTypes) DecodeQuery(d *query.Decoder, n *query.Node) {
 	d.Struct(n)
 	for _, k := range n.Kids() {
@@ -156,7 +178,7 @@ func (v *CreateBucketRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 				v.CreateBucketConfiguration = e
 			}
 		case "x-amz-grant-full-control":
-			d.Refuse(k)
+			v.GrantFullControl = d.Text(k)
 		case "x-amz-grant-read":
 			d.Refuse(k)
 		case "x-amz-grant-read-acp":
@@ -616,6 +638,45 @@ func (v *GetPublicAccessBlockRequest) DecodeQuery(d *query.Decoder, n *query.Nod
 }
 
 // DecodeQuery implements query.Decodable.
+func (v *Grant) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "Grantee":
+			if e := new(Grantee); d.Given(e, k) {
+				v.Grantee = e
+			}
+		case "Permission":
+			v.Permission = d.Enum(k, valuesPermission)
+		default:
+			d.Unknown(k)
+		}
+	}
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *Grantee) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "DisplayName":
+			v.DisplayName = d.Text(k)
+		case "EmailAddress":
+			v.EmailAddress = d.Text(k)
+		case "ID":
+			v.ID = d.Text(k)
+		case "xsi:type":
+			v.Type = d.Enum(k, valuesType)
+		case "URI":
+			v.URI = d.Text(k)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.Type != nil, n, "xsi:type")
+}
+
+// DecodeQuery implements query.Decodable.
 func (v *HeadBucketRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 	d.Struct(n)
 	for _, k := range n.Kids() {
@@ -803,6 +864,21 @@ func (v *ObjectLockRule) DecodeQuery(d *query.Decoder, n *query.Node) {
 }
 
 // DecodeQuery implements query.Decodable.
+func (v *Owner) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "DisplayName":
+			v.DisplayName = d.Text(k)
+		case "ID":
+			v.ID = d.Text(k)
+		default:
+			d.Unknown(k)
+		}
+	}
+}
+
+// DecodeQuery implements query.Decodable.
 func (v *OwnershipControls) DecodeQuery(d *query.Decoder, n *query.Node) {
 	d.Struct(n)
 	for _, k := range n.Kids() {
@@ -862,7 +938,9 @@ func (v *PutBucketAclRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 		case "x-amz-acl":
 			v.ACL = d.Text(k)
 		case "AccessControlPolicy":
-			d.Refuse(k, "false", "0")
+			if e := new(AccessControlPolicy); d.Given(e, k) {
+				v.AccessControlPolicy = e
+			}
 		case "Bucket":
 			v.Bucket = d.Text(k)
 		case "Content-MD5":
@@ -870,7 +948,7 @@ func (v *PutBucketAclRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 		case "x-amz-sdk-checksum-algorithm":
 			v.ChecksumAlgorithm = d.Enum(k, valuesChecksumAlgorithm)
 		case "x-amz-grant-full-control":
-			d.Refuse(k)
+			v.GrantFullControl = d.Text(k)
 		case "x-amz-grant-read":
 			d.Refuse(k)
 		case "x-amz-grant-read-acp":
@@ -885,7 +963,6 @@ func (v *PutBucketAclRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 			d.Unknown(k)
 		}
 	}
-	d.Require(v.ACL != nil, n, "x-amz-acl")
 	d.Require(v.Bucket != nil, n, "Bucket")
 }
 
@@ -1241,11 +1318,15 @@ var valuesObjectLockRetentionMode = []string{"GOVERNANCE", "COMPLIANCE"}
 
 var valuesObjectOwnership = []string{"BucketOwnerPreferred", "ObjectWriter", "BucketOwnerEnforced"}
 
+var valuesPermission = []string{"FULL_CONTROL", "WRITE", "WRITE_ACP", "READ", "READ_ACP"}
+
 var valuesRequestPayer = []string{"requester"}
 
 var valuesServerSideEncryption = []string{"AES256", "aws:kms"}
 
 var valuesTransitionDefaultMinimumObjectSize = []string{"varies_by_storage_class", "all_storage_classes_128K"}
+
+var valuesType = []string{"CanonicalUser", "AmazonCustomerByEmail", "Group"}
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *CreateBucketRequest) AsksDryRun() (asked, has bool) { return false, false }

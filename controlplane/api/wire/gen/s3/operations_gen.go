@@ -323,7 +323,7 @@ var Minimal = map[string]string{
 	"PutBucketOwnershipControls":         "{\"Bucket\":\"x\",\"OwnershipControls\":{\"Rule\":[{\"ObjectOwnership\":\"BucketOwnerPreferred\"}]}}",
 	"DeleteBucketOwnershipControls":      "{\"Bucket\":\"x\"}",
 	"GetBucketAcl":                       "{\"Bucket\":\"x\"}",
-	"PutBucketAcl":                       "{\"Bucket\":\"x\",\"x-amz-acl\":\"private\"}",
+	"PutBucketAcl":                       "{\"Bucket\":\"x\"}",
 	"GetBucketLifecycleConfiguration":    "{\"Bucket\":\"x\"}",
 	"PutBucketLifecycleConfiguration":    "{\"Bucket\":\"x\",\"LifecycleConfiguration\":{\"Rule\":[{\"Status\":\"Enabled\"}]}}",
 	"DeleteBucketLifecycle":              "{\"Bucket\":\"x\"}",

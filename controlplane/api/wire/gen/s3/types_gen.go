@@ -10,6 +10,12 @@ type AbortIncompleteMultipartUpload struct {
 	DaysAfterInitiation *int64
 }
 
+// AccessControlPolicy is the structure of that name in the model.
+type AccessControlPolicy struct {
+	Grants []*Grant
+	Owner  *Owner
+}
+
 // AccessControlTranslation is the structure of that name in the model.
 type AccessControlTranslation struct {
 	Owner *string
@@ -71,6 +77,7 @@ type CreateBucketRequest struct {
 	ACL                        *string
 	Bucket                     *string
 	CreateBucketConfiguration  *CreateBucketConfiguration
+	GrantFullControl           *string
 	ObjectLockEnabledForBucket *bool
 	ObjectOwnership            *string
 }
@@ -563,9 +570,11 @@ type PublicAccessBlockConfiguration struct {
 // PutBucketAclRequest is the structure of that name in the model.
 type PutBucketAclRequest struct {
 	ACL                 *string
+	AccessControlPolicy *AccessControlPolicy
 	Bucket              *string
 	ContentMD5          *string
 	ChecksumAlgorithm   *string
+	GrantFullControl    *string
 	ExpectedBucketOwner *string
 }
 
