@@ -91,7 +91,7 @@ func (s *balancedSite) start() {
 			if !i.Boxed() {
 				w := s.hosts[s.at[i.ID]]
 				w.onHost(func() { s.guests[i.ID] = w.addGuest(v.ID, i) })
-				s.guests[i.ID].in(func() { require.NoError(s.t, run("ip", "link", "set", "eth0", "mtu", "1450")) })
+				s.guests[i.ID].useMTU(w.host.MTU)
 				s.guests[i.ID].tellPeers()
 			}
 		}
@@ -424,13 +424,14 @@ func TestForwardedConnectionsSurviveRestartAndMigration(t *testing.T) {
 	require.NoError(t, to.k.Carry(t.Context(), g.vpc, of, flows))
 	tap := plan.TapName(to.host.Prefix, g.iface.ID)
 	to.onHost(func() {
-		require.NoError(t, run("ip", "link", "add", tap, "type", "veth", "peer", "name", "eth0", "address", g.iface.MAC.String(), "mtu", "1450", "netns", g.name))
+		require.NoError(t, run("ip", "link", "add", tap, "type", "veth", "peer", "name", "eth0", "address", g.iface.MAC.String(), "netns", g.name))
 		require.NoError(t, to.k.MoveTap(t.Context(), tap, g.vpc))
 	})
 	g.in(func() {
 		require.NoError(t, run("ip", "link", "set", "eth0", "up"))
 		g.setAddress(g.iface.PrivateIP)
 	})
+	g.useMTU(to.host.MTU)
 	testkit.Wait(t, patient, "the new tap's carrier", func() bool { return seenAs(conns[0], brief) != "" })
 	check("after the target's migration")
 }

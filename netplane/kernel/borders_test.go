@@ -343,7 +343,6 @@ func TestLargestPacket(t *testing.T) {
 	v.Groups[1].Ingress = []plan.Rule{allowAll()}
 	s.boot()
 	g := s.by(vpcA, "10.1.2.10")
-	g.in(func() { require.NoError(t, run("ip", "link", "set", "eth0", "mtu", "1500")) }) // it tries more than DHCP gave it
 	for _, far := range []string{"10.1.2.11", "10.11.3.11"} {
 		v.Subnets[2].ACL = ""
 		s.apply()

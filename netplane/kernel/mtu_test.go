@@ -32,8 +32,9 @@ func TestGuestsThatIgnoreTheMTU(t *testing.T) {
 
 	// Without offloads, a veth carries the frames that a real card would. No path MTU discovery helps: nobody hears ICMP errors.
 	for _, g := range s.guests {
+		g.useMTU(1500)
 		g.in(func() {
-			require.NoError(t, run("sh", "-ec", `ip link set eth0 mtu 1500 gso_max_segs 1
+			require.NoError(t, run("sh", "-ec", `ip link set eth0 gso_max_segs 1
 				iptables -A INPUT -p icmp --icmp-type fragmentation-needed -j DROP
 				ip6tables -A INPUT -p icmpv6 --icmpv6-type packet-too-big -j DROP`))
 		})

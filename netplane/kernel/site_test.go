@@ -183,7 +183,7 @@ func (s *site) boot() {
 			w := s.hosts[s.at[i.ID]]
 			var g *guest
 			w.onHost(func() { g = w.addGuest(v.ID, i) })
-			g.in(func() { require.NoError(s.t, run("ip", "link", "set", "eth0", "mtu", "1450")) })
+			g.useMTU(w.host.MTU)
 			s.guests[i.ID] = g
 			g.serve(i.ID)
 		}

@@ -85,7 +85,7 @@ func (l *lab) apply() {
 
 func (l *lab) guest(w *world, i plan.Interface) (g *guest) {
 	w.onHost(func() { g = w.addGuest(vpcID(7), i) })
-	g.in(func() { require.NoError(l.t, run("ip", "link", "set", "eth0", "mtu", "1450")) })
+	g.useMTU(w.host.MTU)
 	return g
 }
 

@@ -61,8 +61,8 @@ func newWorldOf(t testing.TB, prefix string) *world {
 	sum := sha256.Sum256([]byte(prefix))
 	w := &world{t: t, guests: map[string]*guest{}}
 	w.host.Prefix = prefix
-	// A pool of its own in 198.18.0.0/15, which is for benchmarks.
-	w.host.PublicPool = netip.PrefixFrom(netip.AddrFrom4([4]byte{198, 18, sum[0], sum[1] &^ 15}), 28)
+	// Its own pool in 198.18.0.0/15, which is for benchmarks. The pools below 198.18.100.0 belong to other packages' tests.
+	w.host.PublicPool = netip.PrefixFrom(netip.AddrFrom4([4]byte{198, 18, 100 + sum[0]%156, sum[1] &^ 15}), 28)
 	w.state = t.TempDir()
 	w.again()
 	t.Cleanup(func() {
@@ -214,6 +214,20 @@ func (g *guest) setAddress(a netip.Addr) {
 	require.NoError(g.w.t, netlink.AddrAdd(eth0, &netlink.Addr{IPNet: &net.IPNet{IP: a.AsSlice(), Mask: net.CIDRMask(s.CIDR.Bits(), 32)}}))
 	router := s.CIDR.Masked().Addr().Next()
 	require.NoError(g.w.t, netlink.RouteReplace(&netlink.Route{LinkIndex: eth0.Attrs().Index, Gw: router.AsSlice()}))
+}
+
+// useMTU limits the packets that the guest sends on its present routes. The device keeps Ethernet's MTU, because a veth
+// drops a received frame above its MTU, which a guest's network card does not.
+func (g *guest) useMTU(mtu int) {
+	g.in(func() {
+		routes, err := netlink.RouteList(link(g.w.t, "eth0"), netlink.FAMILY_V4)
+		require.NoError(g.w.t, err)
+		for _, r := range routes {
+			r.MTU, r.Flags = mtu, 0 // the kernel refuses its own flags, such as linkdown
+			require.NoError(g.w.t, netlink.RouteReplace(&r))
+		}
+		require.NoError(g.w.t, os.WriteFile("/proc/sys/net/ipv6/conf/eth0/mtu", fmt.Append(nil, mtu), 0))
+	})
 }
 
 func (g *guest) create() {
