@@ -62,7 +62,15 @@ func TestSpecsThatCannotBe(t *testing.T) {
 	}
 }
 
-// raise makes a lab of a name and a range that only this process has, and ends it with the test.
+// reserve gives a lab its own name and range until the test ends.
+func reserve(t *testing.T, s *Spec) {
+	t.Helper()
+	reservation, err := s.Reserve()
+	require.NoError(t, err)
+	t.Cleanup(func() { _ = reservation.Close() })
+}
+
+// raise makes a lab, and ends it with the test.
 func raise(t *testing.T, s Spec) *Lab {
 	t.Helper()
 	testkit.NeedRoot(t)
@@ -73,9 +81,8 @@ func raise(t *testing.T, s Spec) *Lab {
 		t.Fatal(err)
 	}
 	t.Cleanup(func() { _ = os.RemoveAll(dir) })
-	pid := os.Getpid()
-	s.Name, s.Region, s.Accel = "mt"+strconv.FormatInt(int64(pid), 36), "eu-central-1", guestimg.Accel(t)
-	s.Range = netip.MustParsePrefix(fmt.Sprintf("10.%d.%d.0/23", 128+pid%100, pid/100%128*2))
+	reserve(t, &s)
+	s.Region, s.Accel = "eu-central-1", guestimg.Accel(t)
 	s.Binary = filepath.Join(dir, "mica")
 	require.NoError(t, harness.Install(t.Context(), s.Binary))
 	l, err := Create(filepath.Join(dir, "lab"), s, nil)

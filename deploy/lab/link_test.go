@@ -3,7 +3,6 @@ package lab
 import (
 	"context"
 	"errors"
-	"net/netip"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -27,7 +26,8 @@ func TestTheLinkIsNotTakenForOneOfMicas(t *testing.T) {
 func TestALabOfAnOlderReleaseGoesDown(t *testing.T) {
 	testkit.NeedRoot(t)
 	testkit.NeedProgram(t, "ip")
-	s := Spec{Name: "mo" + strconv.FormatInt(int64(os.Getpid()), 36), Servers: 1, Range: netip.MustParsePrefix("198.18.250.0/24")}
+	s := Spec{Servers: 1}
+	reserve(t, &s)
 	l, err := Create(filepath.Join(t.TempDir(), "lab"), s, nil)
 	require.NoError(t, err)
 	old := "mica-" + s.Name

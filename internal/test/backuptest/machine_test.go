@@ -4,15 +4,12 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"net/netip"
 	"os"
 	"os/exec"
 	"path/filepath"
 	"regexp"
 	"slices"
-	"strconv"
 	"strings"
-	"sync/atomic"
 	"testing"
 	"time"
 
@@ -48,19 +45,15 @@ type site struct {
 	used int    // number of machines so far
 }
 
-var sites atomic.Int64
-
 // newSite makes a site without machines, which ends with the test.
 func newSite(t *testing.T) *site {
 	t.Helper()
 	testkit.NeedRoot(t)
 	testkit.NeedProgram(t, "ip", "ebtables", "nsenter", "libvirtd", "virtlogd", "qemu-img", "qemu-io")
-	n := os.Getpid()*4 + int(sites.Add(1)) // chooses a name and a range that no other lab has
-	spec := lab.Spec{
-		Name: "b" + strconv.FormatInt(int64(n), 36), Servers: 1, Hosts: 64, Accel: guestimg.Accel(t),
-		Range: netip.MustParsePrefix(fmt.Sprintf("10.%d.%d.0/23", 228+n%25, n/25%128*2)),
-	}
-	var err error
+	spec := lab.Spec{Servers: 1, Hosts: 64, Accel: guestimg.Accel(t)}
+	reservation, err := spec.Reserve()
+	require.NoError(t, err)
+	t.Cleanup(func() { _ = reservation.Close() })
 	spec.Binary, err = harness.Shared()
 	require.NoError(t, err)
 	dir, err := os.MkdirTemp("", "mtbak") // not t.TempDir: QEMU's user must be able to enter

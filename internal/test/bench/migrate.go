@@ -6,10 +6,8 @@ import (
 	"errors"
 	"fmt"
 	"net"
-	"net/netip"
 	"os"
 	"path/filepath"
-	"strconv"
 	"strings"
 	"time"
 
@@ -30,7 +28,13 @@ func migrationPause(ctx context.Context, _ bool) (ours, baseline float64, err er
 		return 0, 0, err
 	}
 	defer func() { err = errors.Join(err, os.RemoveAll(dir)) }()
-	l, err := moveLab(ctx, dir)
+	var spec lab.Spec
+	reservation, err := spec.Reserve()
+	if err != nil {
+		return 0, 0, err
+	}
+	defer reservation.Close()
+	l, err := moveLab(ctx, dir, spec)
 	if l != nil {
 		defer func() { err = errors.Join(err, l.Down(context.WithoutCancel(ctx))) }()
 	}
@@ -53,8 +57,8 @@ func migrationPause(ctx context.Context, _ bool) (ours, baseline float64, err er
 	return median(pauses), pauseBar.Seconds(), nil
 }
 
-// moveLab makes a lab of a server and two hosts.
-func moveLab(ctx context.Context, dir string) (*lab.Lab, error) {
+// moveLab makes a lab of a server and two hosts, with a reserved name and range.
+func moveLab(ctx context.Context, dir string, reserved lab.Spec) (*lab.Lab, error) {
 	if err := os.Chmod(dir, 0o711); err != nil { // QEMU's user goes through it
 		return nil, err
 	}
@@ -66,10 +70,9 @@ func moveLab(ctx context.Context, dir string) (*lab.Lab, error) {
 	if err != nil {
 		return nil, err
 	}
-	n := os.Getpid()
 	s := lab.Spec{
-		Name: "b" + strconv.FormatInt(int64(n), 36), Binary: filepath.Join(dir, "mica"), Servers: 1, Hosts: 2, Region: "eu-central-1", Lease: time.Minute, Accel: string(mode),
-		Range: netip.MustParsePrefix(fmt.Sprintf("10.%d.%d.0/23", 128+n%100, n/100%128*2)),
+		Name: reserved.Name, Range: reserved.Range,
+		Binary: filepath.Join(dir, "mica"), Servers: 1, Hosts: 2, Region: "eu-central-1", Lease: time.Minute, Accel: string(mode),
 		Flags: []string{"--root-access-key", signer.AccessKey, "--root-secret-key", signer.Secret, "--throttle=false", "--instance-types", types, "--cpu-overcommit", "32"},
 	}
 	if err := harness.Build(ctx, s.Binary); err != nil {

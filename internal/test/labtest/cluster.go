@@ -10,13 +10,10 @@ import (
 	"fmt"
 	"io"
 	"net/http"
-	"net/netip"
 	"os"
 	"path/filepath"
 	"slices"
-	"strconv"
 	"strings"
-	"sync/atomic"
 	"testing"
 	"time"
 
@@ -52,6 +49,8 @@ type cluster struct {
 	marks  map[string]int64 // sizes of the logs when the test began
 	// leash is held for as long as this process lives: the lab's nodes end when it does.
 	leash *os.File
+	// reservation keeps other labs from using the name and the range.
+	reservation io.Closer
 	// beforeGuests is called when the lab is up, if it is set.
 	beforeGuests func()
 }
@@ -95,10 +94,9 @@ func (c *cluster) raiseEmpty(t testing.TB, hosts int, lease time.Duration, chang
 	if err := os.WriteFile(filepath.Join(dir, "types.yaml"), []byte(types), 0o644); err != nil {
 		return err
 	}
-	// Of a name and a range that no other lab of this process or of others has.
-	n := os.Getpid()*4 + int(raised.Add(1))
-	s.Name = "m" + strconv.FormatInt(int64(n), 36)
-	s.Range = netip.MustParsePrefix(fmt.Sprintf("10.%d.%d.0/23", 128+n%100, n/100%128*2))
+	if c.reservation, err = s.Reserve(); err != nil {
+		return err
+	}
 	for _, c := range change {
 		c(&s)
 	}
@@ -111,9 +109,6 @@ func (c *cluster) raiseEmpty(t testing.TB, hosts int, lease time.Duration, chang
 	return c.Up(context.Background())
 }
 
-// raised counts the labs of this process.
-var raised atomic.Int64
-
 // end takes the lab down and removes its folder.
 func (c *cluster) end() error {
 	var down error
@@ -122,6 +117,9 @@ func (c *cluster) end() error {
 	}
 	if c.leash != nil {
 		down = errors.Join(down, c.leash.Close(), c.Leash.Close())
+	}
+	if c.reservation != nil {
+		down = errors.Join(down, c.reservation.Close())
 	}
 	return errors.Join(down, os.RemoveAll(c.tmp))
 }
