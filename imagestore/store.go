@@ -12,6 +12,7 @@ import (
 	"golang.org/x/sys/unix"
 
 	"github.com/micacloud/mica/internal/base/atomicfile"
+	"github.com/micacloud/mica/internal/base/filelock"
 	"github.com/micacloud/mica/internal/base/longlock"
 )
 
@@ -28,7 +29,7 @@ type Store struct {
 	temp   string // what our unfinished files' names begin with
 	qemu   string // the qemu-img program
 	tools  Tools
-	lock   *os.File
+	lock   *filelock.Lock
 	shared sync.RWMutex // held for writing while an image is deleted, so that no volume of it is born meanwhile
 
 	// One writer a volume: a volume's lock is chosen by its id, and a few may share one.
@@ -101,19 +102,12 @@ func makeDir(dir string, mode fs.FileMode) error {
 	return nil
 }
 
-func lockFile(path string) (*os.File, error) {
-	f, err := os.OpenFile(path, os.O_RDWR|os.O_CREATE, 0o600)
-	if err != nil {
-		return nil, err
+func lockFile(path string) (*filelock.Lock, error) {
+	lock, err := filelock.Try(path, filelock.Create)
+	if errors.Is(err, filelock.ErrLocked) {
+		return nil, fmt.Errorf("%w (%s)", ErrLocked, path)
 	}
-	if err := unix.Flock(int(f.Fd()), unix.LOCK_EX|unix.LOCK_NB); err != nil {
-		f.Close()
-		if errors.Is(err, unix.EWOULDBLOCK) {
-			return nil, fmt.Errorf("%w (%s)", ErrLocked, path)
-		}
-		return nil, err
-	}
-	return f, nil
+	return lock, err
 }
 
 // sweep removes our temporary names. Nobody else can be writing them: the lock is ours.

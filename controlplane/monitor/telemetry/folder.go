@@ -11,10 +11,9 @@ import (
 	"slices"
 	"time"
 
-	"golang.org/x/sys/unix"
-
 	"github.com/micacloud/mica/internal/base/atomicfile"
 	"github.com/micacloud/mica/internal/base/backoff"
+	"github.com/micacloud/mica/internal/base/filelock"
 )
 
 // lockWait is how long the child of a killed server may take to release its lock.
@@ -39,22 +38,16 @@ func (f *folder) setAside(path, reason string) error {
 }
 
 // lock takes the engine's own lock, so that no engine can have the folder open.
-func (f *folder) lock(ctx context.Context) (unlock func(), err error) {
-	file, err := os.OpenFile(filepath.Join(f.dir(), lockFile), os.O_RDWR|os.O_CREATE, 0o600)
-	if err != nil {
-		return nil, err
-	}
+func (f *folder) lock(ctx context.Context) (*filelock.Lock, error) {
 	ctx, cancel := context.WithTimeout(ctx, lockWait)
 	defer cancel()
 	for {
-		if err = unix.Flock(int(file.Fd()), unix.LOCK_EX|unix.LOCK_NB); err == nil {
-			return func() {
-				_ = unix.Flock(int(file.Fd()), unix.LOCK_UN) // closing is not enough while another goroutine forks
-				_ = file.Close()
-			}, nil
+		lock, err := filelock.Try(filepath.Join(f.dir(), lockFile), filelock.Create)
+		if !errors.Is(err, filelock.ErrLocked) {
+			return lock, err
 		}
 		if !backoff.Sleep(ctx, 20*time.Millisecond) {
-			return nil, errors.Join(fmt.Errorf("another process has locked %s: %w", file.Name(), err), file.Close())
+			return nil, fmt.Errorf("another process has the folder open: %w", err)
 		}
 	}
 }
@@ -70,11 +63,11 @@ func (f *folder) checkLayout(ctx context.Context) error {
 			return err
 		}
 	}
-	unlock, err := f.lock(ctx)
+	lock, err := f.lock(ctx)
 	if err != nil {
 		return err
 	}
-	defer unlock()
+	defer lock.Close()
 	if err := errors.Join(os.RemoveAll(f.scratch()), f.checkFileTypes(), f.requireDirs(slices.Concat(f.parents, f.roots)...)); err != nil {
 		return err
 	}

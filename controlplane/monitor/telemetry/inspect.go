@@ -29,11 +29,11 @@ type inspection struct {
 
 // inspect runs an inspection after a crash. An error means that some data could not be judged.
 func (f *folder) inspect(ctx context.Context, cause string, full bool) (found bool, err error) {
-	unlock, err := f.lock(ctx)
+	lock, err := f.lock(ctx)
 	if err != nil {
 		return false, err
 	}
-	defer unlock()
+	defer lock.Close()
 	ctx, stop := context.WithCancel(ctx)
 	defer stop()
 	if !full {

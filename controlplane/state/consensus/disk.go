@@ -12,7 +12,8 @@ import (
 	wal "github.com/hashicorp/raft-wal"
 	"github.com/hashicorp/raft-wal/metadb"
 	"github.com/hashicorp/raft-wal/types"
-	"golang.org/x/sys/unix"
+
+	"github.com/micacloud/mica/internal/base/filelock"
 )
 
 // disk is what a node keeps: its log, its vote and its snapshots.
@@ -102,17 +103,13 @@ func lock(dir string) (unlock func() error, err error) {
 		return nil, err
 	}
 	path := filepath.Join(dir, "lock")
-	f, err := os.OpenFile(path, os.O_RDWR|os.O_CREATE, 0o600)
-	if err != nil {
+	held, err := filelock.Try(path, filelock.Create)
+	if errors.Is(err, filelock.ErrLocked) {
+		return nil, fmt.Errorf("%s: %w", path, ErrInUse)
+	} else if err != nil {
 		return nil, err
 	}
-	if err := unix.Flock(int(f.Fd()), unix.LOCK_EX|unix.LOCK_NB); err != nil {
-		if errors.Is(err, unix.EWOULDBLOCK) {
-			err = ErrInUse
-		}
-		return nil, errors.Join(fmt.Errorf("%s: %w", path, err), f.Close())
-	}
-	return f.Close, nil
+	return held.Close, nil
 }
 
 // oneChance is a log and stable store whose first failed write is its last: what a failed

@@ -14,11 +14,10 @@ import (
 	"sync/atomic"
 	"time"
 
-	"golang.org/x/sys/unix"
-
 	"github.com/micacloud/mica/hostagent/internal/socket"
 	"github.com/micacloud/mica/imagestore/blocks"
 	"github.com/micacloud/mica/imagestore/repository"
+	"github.com/micacloud/mica/internal/base/filelock"
 )
 
 // control is the socket in the server's folder where the agent connects.
@@ -45,16 +44,14 @@ type Server struct {
 // Run serves until ctx ends, or until nobody has been connected for a while. It returns at once if another server has
 // the folder.
 func (s *Server) Run(ctx context.Context) error {
-	lock, err := os.OpenFile(filepath.Join(s.Folder, "lock"), os.O_CREATE|os.O_RDWR, 0o600)
-	if err != nil {
-		return err
-	}
-	defer lock.Close()
-	if err := unix.Flock(int(lock.Fd()), unix.LOCK_EX|unix.LOCK_NB); errors.Is(err, unix.EWOULDBLOCK) {
+	lock, err := filelock.Try(filepath.Join(s.Folder, "lock"), filelock.Create)
+	if errors.Is(err, filelock.ErrLocked) {
 		return nil
 	} else if err != nil {
 		return err
 	}
+	defer lock.Close()
+
 	l, err := blocks.Listen(filepath.Join(s.Folder, control))
 	if err != nil {
 		return err

@@ -16,6 +16,7 @@ import (
 
 	"github.com/micacloud/mica/controlplane/api/auth"
 	"github.com/micacloud/mica/internal/base/backoff"
+	"github.com/micacloud/mica/internal/base/filelock"
 	"github.com/micacloud/mica/internal/client"
 	"github.com/micacloud/mica/internal/test/harness"
 	"github.com/micacloud/mica/internal/test/testkit"
@@ -40,15 +41,11 @@ type cloud struct {
 var lockFile = filepath.Join(os.TempDir(), "mica-bench.lock")
 
 func lock() (unlock func(), err error) {
-	f, err := os.OpenFile(lockFile, os.O_CREATE|os.O_RDWR, 0o600)
+	held, err := filelock.Try(lockFile, filelock.Create)
 	if err != nil {
-		return nil, err
+		return nil, fmt.Errorf("only one bench at a time can run guests on this machine: %w", err)
 	}
-	if err := syscall.Flock(int(f.Fd()), syscall.LOCK_EX|syscall.LOCK_NB); err != nil {
-		f.Close()
-		return nil, fmt.Errorf("another bench runs guests on this machine (%s): %w", lockFile, err)
-	}
-	return func() { f.Close() }, nil
+	return func() { held.Close() }, nil
 }
 
 // withCloud runs fn with a cloud, and removes all of it. settings are further flags of mica up.

@@ -1,12 +1,13 @@
 package e2e
 
 import (
+	"errors"
 	"fmt"
 	"os"
 	"path/filepath"
 	"strings"
-	"syscall"
 
+	"github.com/micacloud/mica/internal/base/filelock"
 	"github.com/micacloud/mica/internal/test/require"
 )
 
@@ -57,26 +58,22 @@ func (m *Mica) claimPool() string {
 }
 
 // lock locks a file in lockDir until it is closed. Without wait, it returns nil if the lock is taken.
-func (m *Mica) lock(name string, wait bool) *os.File {
+func (m *Mica) lock(name string, wait bool) *filelock.Lock {
 	m.t.Helper()
-	f, err := os.OpenFile(filepath.Join(lockDir, name), os.O_CREATE|os.O_RDWR, 0o600)
-	require.NoError(m.t, err)
+	take := filelock.Try
+	if wait {
+		take = filelock.Wait
+	}
 
-	how := syscall.LOCK_EX
-	if !wait {
-		how |= syscall.LOCK_NB
+	lock, err := take(filepath.Join(lockDir, name), filelock.Create)
+	if !errors.Is(err, filelock.ErrLocked) {
+		require.NoError(m.t, err)
 	}
-	if err := syscall.Flock(int(f.Fd()), how); err == syscall.EWOULDBLOCK {
-		f.Close()
-		return nil
-	} else if err != nil {
-		m.t.Fatal(err)
-	}
-	return f
+	return lock
 }
 
 // removeLeftovers removes the guests, networks and files of an interrupted test that held a prefix's lock.
-func (m *Mica) removeLeftovers(lock *os.File) {
+func (m *Mica) removeLeftovers(lock *filelock.Lock) {
 	m.t.Helper()
 	dir, _ := os.ReadFile(lock.Name())
 	if len(dir) == 0 {

@@ -150,6 +150,10 @@ func (h *host) powerOff() {
 }
 
 func (h *host) startAgent() {
+	if h.stop != nil {
+		h.c.must(fmt.Errorf("the agent of %s is started twice", h.name))
+	}
+
 	m, run := h.machine(), fmt.Sprint("boot ", h.boots)
 	images, err := imagestore.Open(h.dir())
 	h.c.must(err)

@@ -1,13 +1,12 @@
 package testkit
 
 import (
-	"errors"
 	"os"
 	"os/exec"
 	"path/filepath"
-	"syscall"
 	"testing"
 
+	"github.com/micacloud/mica/internal/base/filelock"
 	"github.com/micacloud/mica/internal/test/require"
 )
 
@@ -18,13 +17,13 @@ import (
 func GuestDir(t testing.TB, prefix string, stopGuests func(dir string)) string {
 	t.Helper()
 	// Without this lock, another process could find the new directory before it is locked.
-	parent, err := lockDir(os.TempDir(), 0)
+	parent, err := filelock.Wait(os.TempDir(), os.O_RDONLY)
 	require.NoError(t, err)
 	defer parent.Close()
 
 	others, _ := filepath.Glob(filepath.Join(os.TempDir(), prefix+"[0-9]*"))
 	for _, dir := range others {
-		if lock, err := lockDir(dir, syscall.LOCK_NB); err == nil {
+		if lock, err := filelock.Try(dir, os.O_RDONLY); err == nil {
 			stopGuests(dir)
 			_, _ = os.RemoveAll(dir), lock.Close()
 		}
@@ -32,25 +31,11 @@ func GuestDir(t testing.TB, prefix string, stopGuests func(dir string)) string {
 
 	dir, err := os.MkdirTemp("", prefix)
 	require.NoError(t, err)
-	lock, err := lockDir(dir, 0)
+	lock, err := filelock.Wait(dir, os.O_RDONLY)
+	require.NoError(t, err)
 	t.Cleanup(func() { _, _ = os.RemoveAll(dir), lock.Close() })
-	if err = errors.Join(err, os.Chmod(dir, 0o711)); err != nil {
-		t.Fatal(err)
-	}
+	require.NoError(t, os.Chmod(dir, 0o711))
 	return dir
-}
-
-// lockDir locks a directory until the returned file is closed or the process ends.
-func lockDir(dir string, flags int) (*os.File, error) {
-	f, err := os.Open(dir)
-	if err != nil {
-		return nil, err
-	}
-	if err := syscall.Flock(int(f.Fd()), syscall.LOCK_EX|flags); err != nil {
-		f.Close()
-		return nil, err
-	}
-	return f, nil
 }
 
 // DomainDir is GuestDir for a test with one domain in the machine's libvirtd.

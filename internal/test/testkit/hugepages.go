@@ -5,10 +5,9 @@ import (
 	"os"
 	"strconv"
 	"strings"
-	"syscall"
 	"testing"
 
-	"github.com/micacloud/mica/internal/test/require"
+	"github.com/micacloud/mica/internal/base/filelock"
 )
 
 // ReserveHugePages adds pages of 2 MiB to a NUMA node until the test ends, or skips the test. Tests that call it run one at
@@ -17,12 +16,11 @@ func ReserveHugePages(t testing.TB, node, pages int) {
 	t.Helper()
 	NeedRoot(t)
 	name := fmt.Sprintf("/sys/devices/system/node/node%d/hugepages/hugepages-2048kB/nr_hugepages", node)
-	lock, err := os.Open(name)
+	lock, err := filelock.Wait(name, os.O_RDONLY)
 	if err != nil {
 		Skip(t, "needs huge pages: "+err.Error())
 	}
 	t.Cleanup(func() { _ = lock.Close() })
-	require.NoError(t, syscall.Flock(int(lock.Fd()), syscall.LOCK_EX))
 	count := func() int {
 		text, _ := os.ReadFile(name)
 		n, _ := strconv.Atoi(strings.TrimSpace(string(text)))
