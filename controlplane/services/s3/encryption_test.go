@@ -69,7 +69,7 @@ func TestDefaultEncryption(t *testing.T) {
 	const (
 		put  = `PutBucketEncryption {"Bucket":"data","ServerSideEncryptionConfiguration":{"Rule":[%s]}}`
 		get  = `GetBucketEncryption {"Bucket":"data"}`
-		rule = "ServerSideEncryptionConfiguration.Rule.0."
+		rule = "ServerSideEncryptionConfiguration.Rules.0."
 	)
 	c := newOwner(t)
 	c.Refused("MalformedXML", put, `{},{}`)
