@@ -23,7 +23,7 @@ type formPolicy struct {
 // sizeRange has inclusive bounds in bytes.
 type sizeRange struct{ least, most int64 }
 
-// formCondition requires a field, whose name is in lower case.
+// formCondition restricts a field, whose name is in lower case. A missing field counts as empty.
 type formCondition struct {
 	field, value string
 	isPrefix     bool
@@ -115,7 +115,7 @@ func (p *formPolicy) check(fields map[string]string, now time.Time) error {
 	}
 	covered := map[string]bool{}
 	for _, c := range p.conditions {
-		if value, ok := fields[c.field]; !ok || !c.allows(value) {
+		if !c.allows(fields[c.field]) {
 			return deniedByPolicy("The field %q is missing or does not meet its condition.", apierr.Clip(c.field))
 		}
 		covered[c.field] = true

@@ -121,7 +121,7 @@ func TestRefusedFormsStoreNothing(t *testing.T) {
 		"no key":              {"InvalidArgument", c.signedForm(key, "file=x", "key=k")},
 		"no file":             {"InvalidArgument", c.signedForm(key, "key=k")},
 		"extra field":         {"AccessDenied", c.signedForm(key, "key=k", "x-amz-meta-a=1", "file=x")},
-		"missing field":       {"AccessDenied", c.signedForm(anyValue("key", "acl"), "key=k", "file=x")},
+		"missing field":       {"AccessDenied", c.signedForm(key+`,{"acl":"private"}`, "key=k", "file=x")},
 		"list of types":       {"AccessDenied", c.signedForm(key+`,["starts-with","$content-type","image/"]`, "key=k", "content-type=image/png,text/html", "file=x")},
 		"unknown condition":   {"InvalidPolicyDocument", c.signedForm(key+`,["ends-with","$key","k"]`, "key=k", "file=x")},
 		"too small":           {"EntityTooSmall", c.signedForm(sized, "key=k", "file=x")},
