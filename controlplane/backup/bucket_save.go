@@ -24,6 +24,11 @@ func with[V any](old map[string]V, key string, value V) map[string]V {
 	return next
 }
 
+// client returns a client for a bucket. It can read and write encrypted objects only as objects.Transfer.
+func (s *Service) client(b *model.Bucket) objects.Bucket {
+	return objects.Bucket{Bucket: b, Stores: s.Objects, KMS: &objects.KMS{Ring: s.Keys, State: s.DB.Stale()}}
+}
+
 // unsavedBuckets returns the buckets that a backup should hold and does not.
 func unsavedBuckets(r store.Reader, b *model.Backup) (out []*model.Bucket) {
 	for bucket := range store.Buckets.List(r) {
@@ -109,7 +114,7 @@ func (s *Service) saveBucket(ctx context.Context, p *model.BackupPlan, b *model.
 		return err
 	}
 	to := s.main(p).folder(key, key.BucketFolder(id))
-	manifest, shares, err := archive.Save(ctx, objects.Bucket{Bucket: bucket, Stores: s.Objects}, to, archiveIn(s.DB.Stale(), base, id).Manifest)
+	manifest, shares, err := archive.Save(ctx, s.client(bucket), to, archiveIn(s.DB.Stale(), base, id).Manifest)
 	if err != nil {
 		return err
 	}

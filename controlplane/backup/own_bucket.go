@@ -10,6 +10,7 @@ import (
 	"strings"
 
 	"github.com/micacloud/mica/controlplane/objects"
+	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/aws/apierr"
 )
@@ -25,7 +26,8 @@ func (s *Service) refuseOwnBucket(ctx context.Context, r repository) error {
 		return nil
 	}
 
-	bucket := objects.Bucket{Bucket: store.Buckets.Get(s.DB.Stale(), u.Host), Stores: s.Objects}
+	bucket := s.client(store.Buckets.Get(s.DB.Stale(), u.Host))
+	bucket.KMS.Allow = func(string, *model.KMSKey, map[string]string) error { return nil } // the marker is only compared
 	key := path.Join(strings.Trim(u.Path, "/"), markerName)
 	resp, err := bucket.Open(ctx, objects.ForVersion("GetObject", http.MethodGet, key, ""))
 	if err != nil {

@@ -117,7 +117,7 @@ func (s *Service) replaceLostBuckets(ctx context.Context) error {
 		}
 		id, next := lost.StableID(), *lost
 		next.ID, next.Store = own+"-"+id, own
-		to := archive.Target{Bucket: objects.Bucket{Bucket: &next, Stores: s.Objects}}
+		to := archive.Target{Bucket: s.client(&next)}
 		if err = to.Create(ctx); err == nil && next.Versioning != "" {
 			err = to.SetVersioning(ctx, next.Versioning)
 		}
@@ -175,7 +175,7 @@ func (s *Service) fillBucket(ctx context.Context, p *model.BackupPlan, id string
 	if err != nil {
 		return lost, err
 	}
-	to := archive.Target{Bucket: objects.Bucket{Bucket: row, Stores: s.Objects}, External: s.ExternalStore}
+	to := archive.Target{Bucket: s.client(row), External: s.ExternalStore}
 	if err = to.Create(ctx); err == nil && row.Versioning != "" {
 		err = to.SetVersioning(ctx, model.VersioningEnabled) // an external store would otherwise keep only the last version
 	}

@@ -8,6 +8,7 @@ import (
 	"net/http"
 	"net/url"
 	"strings"
+	"time"
 
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/internal/aws/apierr"
@@ -25,6 +26,8 @@ type Bucket struct {
 	Stores Stores
 	// Limit is Ticket.Limit.
 	Limit *int64
+	// KMS opens and creates the secrets of encrypted objects. Without it, only plain objects and raw reads work.
+	KMS *KMS
 }
 
 // Unavailable is the error for a store that cannot be reached. Only the log and the operator see the cause.
@@ -35,12 +38,40 @@ func Unavailable(cause error) error {
 	return e
 }
 
-// Send returns the engine's response, whatever its status.
+// Send returns the engine's response, whatever its status. It applies the request's headers for encryption, and the bucket's
+// defaults for encryption and Object Lock.
 func (b Bucket) Send(ctx context.Context, r Request) (*http.Response, error) {
 	if r.Key != "" {
 		if err := CheckKey(r.Key); err != nil {
 			return nil, err
 		}
+	}
+	if r.Header = r.Header.Clone(); r.Header == nil {
+		r.Header = http.Header{}
+	}
+	if err := b.takeEncryption(&r); err != nil {
+		return nil, err
+	}
+	b.addDefaultRetention(&r)
+
+	// A body can be sent only once, so a part needs its upload's data key in advance.
+	if r.Operation == "UploadPart" && strings.HasSuffix(r.Query.Get("uploadId"), KMSUploadSuffix) {
+		ask := r
+		ask.Operation, ask.Body, ask.Length = "UnlockUpload", nil, 0
+		resp, err := b.sendUnlocking(ctx, &ask)
+		if err != nil || resp.StatusCode != http.StatusOK {
+			return resp, err
+		}
+		resp.Body.Close()
+		r.DataKeys = ask.DataKeys
+	}
+	return b.sendUnlocking(ctx, &r)
+}
+
+// send makes one request. A copy from another store passes through this server.
+func (b Bucket) send(ctx context.Context, r Request) (*http.Response, error) {
+	if r.From != nil && r.From.Store != b.Store {
+		return CopyObject(ctx, r, b.ID, r.From.send, b.send)
 	}
 	r.Versioning, r.Limit = cmp.Or(r.Versioning, b.Versioning), b.Limit
 	resp, err := b.Stores.Send(b.Store, r.HTTP(ctx, b.ID))
@@ -58,9 +89,16 @@ func (b Bucket) Open(ctx context.Context, r Request) (*http.Response, error) {
 		return resp, err
 	}
 	defer resp.Body.Close()
+	e := ErrorOf(resp)
+	e.Message = strings.ReplaceAll(e.Message, b.ID, b.Name)
+	return nil, e
+}
+
+// ErrorOf reads the error in a response.
+func ErrorOf(resp *http.Response) *apierr.Error {
 	e := struct{ Code, Message string }{strings.ReplaceAll(http.StatusText(resp.StatusCode), " ", ""), resp.Status}
 	_ = xml.NewDecoder(io.LimitReader(resp.Body, 64<<10)).Decode(&e) // the response to HEAD has no body
-	return nil, apierr.WithStatus(resp.StatusCode, e.Code, "%s", strings.ReplaceAll(e.Message, b.ID, b.Name))
+	return apierr.WithStatus(resp.StatusCode, e.Code, "%s", e.Message)
 }
 
 // Call decodes the XML of a successful response into out, which may be nil, and returns its headers.
@@ -71,7 +109,10 @@ func (b Bucket) Call(ctx context.Context, r Request, out any) (http.Header, erro
 	}
 	defer resp.Body.Close()
 	body, err := io.ReadAll(resp.Body)
-	if err == nil && out != nil {
+	if err == nil && out != nil && len(body) > 0 {
+		if strings.HasPrefix(r.Operation, "List") { // XML cannot have every key
+			body = EncodeKeys(r.Operation, body)
+		}
 		err = xml.Unmarshal(body, out)
 	}
 	if err != nil {
@@ -87,12 +128,40 @@ func (b Bucket) manage(ctx context.Context, t Ticket) error {
 
 // Create creates the bucket in its store. It succeeds if the bucket exists.
 func (b Bucket) Create(ctx context.Context) error {
-	return b.manage(ctx, Ticket{Operation: "CreateBucket"})
+	r := ForVersion("CreateBucket", http.MethodPost, "", "")
+	if b.Lock.Enabled { // Ceph 16 cannot enable it later
+		r.Header.Set("X-Amz-Bucket-Object-Lock-Enabled", "true")
+	}
+	_, err := b.Call(ctx, r, nil)
+	return err
 }
 
-// Check returns an error unless the store is reachable and has the bucket.
-func (b Bucket) Check(ctx context.Context) error {
-	return b.manage(ctx, Ticket{Operation: "HeadBucket"})
+// Status describes a bucket in a directory. An external store reports the zero Status.
+type Status struct {
+	// Charged is what the bucket counts for the quota, in bytes.
+	Charged int64
+	// Versions counts the objects with their old versions.
+	Versions int64
+	// Full says that the disk refuses writes.
+	Full bool
+
+	Scrubbed  time.Time // the end of the last scrub
+	Scrubbing bool
+	// Damaged counts the damaged versions, and Damage describes some of them.
+	Damaged int
+	Damage  []string
+}
+
+// Status returns an error unless the store is reachable and has the bucket.
+func (b Bucket) Status(ctx context.Context) (s Status, err error) {
+	_, err = b.Call(ctx, Request{Ticket: Ticket{Operation: "HeadBucket"}, Method: http.MethodPost}, &s)
+	return s, err
+}
+
+// Scrub verifies the next part of the bucket's data, if a scrub is running or the last one is at least age old.
+func (b Bucket) Scrub(ctx context.Context, age time.Duration) (s Status, err error) {
+	_, err = b.Call(ctx, Request{Ticket: Ticket{Operation: "ScrubBucket", ScrubAge: age}, Method: http.MethodPost}, &s)
+	return s, err
 }
 
 // Remove deletes an empty bucket from its store. It succeeds if the bucket does not exist.
@@ -117,12 +186,13 @@ func ForVersion(operation, method, key, version string) Request {
 	return r
 }
 
-// Put stores an object of at most 5 GiB. header may be nil.
+// Put stores an object of any size. header may be nil. Put does not use body after it has returned.
 func (b Bucket) Put(ctx context.Context, key string, header http.Header, body io.Reader, size int64) error {
 	r := ForVersion("PutObject", http.MethodPut, key, "")
-	r.Header, r.Body, r.Length = header, body, size
+	shared := &SharedBody{From: body}
+	r.Header, r.Body, r.Length = header, io.LimitReader(shared, size), size
 	_, err := b.Call(ctx, r, nil)
-	return err
+	return cmp.Or(shared.Detach(), err)
 }
 
 // Get returns a version of an object. The caller must close the body.
@@ -143,5 +213,8 @@ func (b Bucket) ObjectTags(ctx context.Context, key, version string) (model.Tags
 
 // Tagging is the XML document with an object's tags.
 type Tagging struct {
-	Tags []struct{ Key, Value string } `xml:"TagSet>Tag"`
+	Tags []Tag `xml:"TagSet>Tag"`
 }
+
+// Tag is a tag of an object.
+type Tag struct{ Key, Value string }

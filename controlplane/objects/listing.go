@@ -1,11 +1,14 @@
 package objects
 
 import (
+	"bytes"
 	"cmp"
 	"context"
+	"html"
 	"iter"
 	"net/http"
 	"net/url"
+	"regexp"
 	"slices"
 	"strings"
 	"time"
@@ -51,7 +54,7 @@ func (b Bucket) Histories(ctx context.Context, prefix string) iter.Seq2[[]Versio
 				history = append(history, v)
 			}
 			more = page.IsTruncated
-			r.Query.Set("key-marker", page.NextKey)
+			r.Query.Set("key-marker", decodeKey(page.NextKey))
 			r.Query.Set("version-id-marker", page.NextVersion)
 		}
 		if len(history) > 0 {
@@ -65,6 +68,9 @@ func (p *versionPage) merged() []Version {
 		p.Markers[i].DeleteMarker = true
 	}
 	all := slices.Concat(p.Versions, p.Markers)
+	for i := range all {
+		all[i].Key = decodeKey(all[i].Key)
+	}
 	rank := map[bool]int{true: 0, false: 1}
 	slices.SortStableFunc(all, func(a, b Version) int {
 		return cmp.Or(strings.Compare(a.Key, b.Key), rank[a.IsLatest]-rank[b.IsLatest], b.Modified.Compare(a.Modified))
@@ -90,10 +96,14 @@ func (b Bucket) Uploads(ctx context.Context) (all []Upload, err error) {
 			NextUpload  string `xml:"NextUploadIdMarker"`
 		}
 		_, err := b.Call(ctx, r, &page)
-		if all = append(all, page.Uploads...); err != nil || !page.IsTruncated {
+		for _, u := range page.Uploads {
+			u.Key = decodeKey(u.Key)
+			all = append(all, u)
+		}
+		if err != nil || !page.IsTruncated {
 			return all, err
 		}
-		r.Query = url.Values{"key-marker": {page.NextKey}, "upload-id-marker": {page.NextUpload}}
+		r.Query = url.Values{"key-marker": {decodeKey(page.NextKey)}, "upload-id-marker": {page.NextUpload}}
 	}
 }
 
@@ -103,4 +113,28 @@ func (b Bucket) Abort(ctx context.Context, u Upload) error {
 	r.Query.Set("uploadId", u.ID)
 	_, err := b.Call(ctx, r, nil)
 	return err
+}
+
+// keyElement matches the elements of a listing that hold a key or a part of one.
+var keyElement = regexp.MustCompile(`(<CommonPrefixes>\s*)?<(Key|Prefix|Delimiter|StartAfter|Marker|NextMarker|KeyMarker|NextKeyMarker)>([^<]+)`)
+
+// EncodeKeys applies encoding-type=url to a listing. The engine does not get that parameter, because stores differ in it.
+func EncodeKeys(operation string, document []byte) []byte {
+	document = keyElement.ReplaceAllFunc(document, func(element []byte) []byte {
+		m := keyElement.FindSubmatch(element)
+		if operation == "ListObjects" && string(m[2]) == "Prefix" && len(m[1]) == 0 { // SDKs do not decode this one
+			return element
+		}
+		encoded := strings.ReplaceAll(url.QueryEscape(html.UnescapeString(string(m[3]))), "%2F", "/")
+		return append(bytes.Clone(element[:len(element)-len(m[3])]), encoded...)
+	})
+
+	document = bytes.Replace(document, []byte("<EncodingType></EncodingType>"), nil, 1)
+	end := max(bytes.LastIndex(document, []byte("</")), 0)
+	return bytes.Join([][]byte{document[:end], document[end:]}, []byte("<EncodingType>url</EncodingType>"))
+}
+
+func decodeKey(encoded string) string {
+	key, _ := url.QueryUnescape(encoded) // EncodeKeys has encoded it
+	return key
 }

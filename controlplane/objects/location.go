@@ -65,11 +65,31 @@ func (l Location) StoreID() (string, error) {
 	if errors.Is(err, fs.ErrNotExist) {
 		return "", nil
 	}
-	id := strings.TrimSpace(string(text))
+	id := strings.TrimSpace(strings.TrimSuffix(strings.TrimSpace(string(text)), storeFormat))
 	if err == nil && !storeIDForm.MatchString(id) {
-		return "", fmt.Errorf("%s does not contain a store's ID", file)
+		return "", fmt.Errorf("%s does not contain a store's ID, or a newer version of Mica wrote it", file)
 	}
 	return id, err
+}
+
+// storeFormat follows the ID in StoreIDFile. A server from before the index cannot read such a file, and therefore sends its
+// requests to another server instead of using a shared directory itself.
+const storeFormat = "format 2"
+
+// MarkFormat records in a directory that its buckets have indexes.
+func (l Location) MarkFormat() error {
+	id, err := l.StoreID()
+	if id == "" {
+		return err
+	}
+	if text, err := os.ReadFile(filepath.Join(l.Dir, StoreIDFile)); err != nil || strings.Contains(string(text), storeFormat) {
+		return err
+	}
+	return l.writeID(id)
+}
+
+func (l Location) writeID(id string) error {
+	return atomicfile.Write(filepath.Join(l.Dir, StoreIDFile), []byte(id+"\n"+storeFormat+"\n"), 0o600)
 }
 
 // initialize gives a new directory an ID, and returns the location's ID.
@@ -81,5 +101,5 @@ func (l Location) initialize() (string, error) {
 		return "", err
 	}
 	id := "mica" + strings.ToLower(rand.Text()[:8])
-	return id, atomicfile.Write(filepath.Join(l.Dir, StoreIDFile), []byte(id+"\n"), 0o600)
+	return id, l.writeID(id)
 }

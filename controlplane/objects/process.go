@@ -57,11 +57,7 @@ func NewProcess(at Location, socket string, args []string, log *slog.Logger) *Pr
 // RoundTrip sends a request to the engine. It adds a header to the request.
 func (p *Process) RoundTrip(r *http.Request) (*http.Response, error) {
 	r.Header.Set(HeaderSecret, p.config.Secret)
-	resp, err := p.transport.RoundTrip(r)
-	if err == nil {
-		readFromFile(p.config.Location.Dir, resp)
-	}
-	return resp, err
+	return p.transport.RoundTrip(r)
 }
 
 func (p *Process) dial(ctx context.Context, _, _ string) (net.Conn, error) {

@@ -3,13 +3,18 @@
 package objects
 
 import (
+	"cmp"
 	"context"
 	"encoding/base64"
 	"encoding/json"
 	"io"
 	"net/http"
 	"net/url"
+	"slices"
+	"strings"
 	"time"
+
+	"github.com/micacloud/mica/controlplane/objects/sse"
 )
 
 // The headers that a request to the engine has besides those of S3.
@@ -21,6 +26,8 @@ const (
 // Ticket tells the engine what to do. The engine checks no signatures and no policies: it obeys the ticket.
 type Ticket struct {
 	Operation string // S3's name
+	// NewOperation replaces Operation in the header if an engine from before schema 16 must refuse the request.
+	NewOperation string `json:",omitempty"`
 	// Versioning is model.Bucket.Versioning.
 	Versioning string `json:",omitempty"`
 	// Limit is the owner's quota in bytes. Nil is no limit.
@@ -31,10 +38,34 @@ type Ticket struct {
 	Chunks *ChunkSigning `json:",omitempty"`
 	// Restore gives a new version the identity that it had before a backup. An external store ignores it.
 	Restore *Identity `json:",omitempty"`
+	// MaxLength is an upper bound for a body of unknown length.
+	MaxLength int64 `json:",omitempty"`
+
+	// Encrypt says how to encrypt a new object or upload.
+	Encrypt *sse.Encryption `json:",omitempty"`
+	Keys    Keys            `json:",omitzero"`
+	// DataKeys are the secrets that KMS has generated or decrypted for the request.
+	DataKeys [][]byte `json:",omitempty"`
+	// Raw asks GetObject and HeadObject for a version as a backup needs it, without its secret. See HeaderLayout.
+	Raw bool `json:",omitempty"`
+
+	// Force deletes a version in spite of Object Lock. An external store cannot do that in compliance mode.
+	Force bool `json:",omitempty"`
+	// ScrubAge makes ScrubBucket begin a scrub if the last one is at least this old.
+	ScrubAge time.Duration `json:",omitempty"`
+}
+
+// Keys are the secrets for one side of a request.
+type Keys struct {
+	Bucket   []byte `json:",omitempty"` // model.Bucket.Key, decrypted
+	Customer []byte `json:",omitempty"`
 }
 
 // Source names a version of an object. An empty Version is the current one.
-type Source struct{ BucketID, Key, Version string }
+type Source struct {
+	BucketID, Key, Version string
+	Keys                   Keys `json:",omitzero"`
+}
 
 // ChunkSigning has the inputs of the signatures in an aws-chunked body.
 type ChunkSigning struct {
@@ -61,7 +92,9 @@ func ParseTicket(header string) (*Ticket, error) {
 		return nil, err
 	}
 	t := new(Ticket)
-	return t, json.Unmarshal(text, t)
+	err = json.Unmarshal(text, t)
+	t.Operation, t.NewOperation = cmp.Or(t.Operation, t.NewOperation), ""
+	return t, err
 }
 
 // Request is an S3 request to the engine, without its bucket.
@@ -73,6 +106,19 @@ type Request struct {
 	Header http.Header
 	Body   io.Reader
 	Length int64 // of Body; -1 if it is unknown
+	// From is the bucket of Source.
+	From *Bucket
+}
+
+// needsIndex reports whether an engine from before schema 16 would store plain data, or use a key as a wrong path.
+func (r Request) needsIndex() bool {
+	return r.Encrypt != nil || r.Keys.Customer != nil || r.MaxLength > 0 || r.Header.Get(HeaderLayout) != "" ||
+		!isPath(r.Key) || r.Source != nil && !isPath(r.Source.Key)
+}
+
+// isPath reports whether a key was valid while keys were paths.
+func isPath(key string) bool {
+	return !HasOddSegment(key) && !slices.Contains(strings.Split(key, "/"), ".sgwtmp")
 }
 
 // HTTP returns the request as the engine receives it.
@@ -86,6 +132,9 @@ func (r Request) HTTP(ctx context.Context, bucketID string) *http.Request {
 	}
 	if out.Header == nil {
 		out.Header = http.Header{}
+	}
+	if r.needsIndex() {
+		r.Operation, r.NewOperation = "", r.Operation
 	}
 	text, _ := json.Marshal(r.Ticket) // it has no value that can fail
 	out.Header.Set(HeaderTicket, base64.StdEncoding.EncodeToString(text))

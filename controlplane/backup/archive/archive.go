@@ -11,6 +11,8 @@ import (
 	"maps"
 	"slices"
 	"time"
+
+	"github.com/micacloud/mica/controlplane/objects"
 )
 
 // Blobs is a bucket's folder in a repository.
@@ -28,7 +30,8 @@ type Damage string
 // Error implements error.
 func (d Damage) Error() string { return string(d) }
 
-const format = 1
+// An archive has the newer format only if it has encrypted objects, which an older release would restore as plain ones.
+const plainFormat, format = 1, 2
 
 // Manifest names the blobs of an archive. It and the types below are stored with gob, so their fields must keep their names.
 type Manifest struct {
@@ -48,11 +51,20 @@ type history struct {
 type version struct {
 	ID, ETag     string
 	Modified     time.Time
-	Size         int64
+	Size         int64 // of Data
 	DeleteMarker bool
 	Header       map[string]string
 	Tags         string // as in x-amz-tagging
 	Data         []extent
+	Layout       *objects.Layout
+}
+
+// listedSize returns the size that clients see.
+func (v version) listedSize() int64 {
+	if v.Layout.Sealed() {
+		return v.Layout.Size()
+	}
+	return v.Size
 }
 
 type extent struct {

@@ -4,17 +4,18 @@ import (
 	"context"
 	"crypto/rand"
 	"crypto/sha256"
-	"encoding/base64"
 	"errors"
 	"fmt"
 	"io"
 	"net/http"
+	"net/url"
 	"os"
 	"slices"
 	"strings"
 	"testing"
 
 	"github.com/micacloud/mica/controlplane/objects"
+	"github.com/micacloud/mica/controlplane/objects/checksum"
 	"github.com/micacloud/mica/controlplane/objects/objectstest"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/internal/test/require"
@@ -86,6 +87,24 @@ func (b bucket) do(operation, method, key, body string, header http.Header) {
 func (b bucket) put(key, body string) { b.do("PutObject", "PUT", key, body, nil) }
 func (b bucket) delete(key string)    { b.do("DeleteObject", "DELETE", key, "", nil) }
 
+func (b bucket) upload(key string, parts ...string) {
+	var u objects.Upload
+	_, err := b.Call(b.t.Context(), objects.ForVersion("CreateMultipartUpload", "POST", key, ""), &u)
+	require.NoError(b.t, err)
+	send := func(operation, number, body string) string {
+		r := objects.ForVersion(operation, "PUT", key, "")
+		r.Query, r.Body, r.Length = url.Values{"uploadId": {u.ID}, "partNumber": {number}}, strings.NewReader(body), int64(len(body))
+		header, err := b.Call(b.t.Context(), r, nil)
+		require.NoError(b.t, err)
+		return header.Get("ETag")
+	}
+	list := ""
+	for i, part := range parts {
+		list += fmt.Sprintf("<Part><PartNumber>%d</PartNumber><ETag>%s</ETag></Part>", i+1, send("UploadPart", fmt.Sprint(i+1), part))
+	}
+	send("CompleteMultipartUpload", "", "<CompleteMultipartUpload>"+list+"</CompleteMultipartUpload>")
+}
+
 func (b bucket) save(to memory, base string) (name string, shares bool) {
 	b.t.Helper()
 	name, shares, err := Save(b.t.Context(), b.Bucket, to, base)
@@ -105,7 +124,7 @@ func (b bucket) dump(exact bool) (out string) {
 	for versions, err := range b.Histories(b.t.Context(), "") {
 		require.NoError(b.t, err)
 		for _, v := range versions {
-			if out += "\n" + v.Key; exact && !strings.HasSuffix(v.Key, "/") {
+			if out += "\n" + v.Key; exact {
 				out += fmt.Sprint(" ", v.ID, " ", v.ETag, " ", v.Modified)
 			}
 			if v.DeleteMarker {
@@ -151,6 +170,7 @@ func TestRoundTrip(t *testing.T) {
 	for _, key := range []string{"dir/", "dir/empty", "dir.txt", "odd <&> +%41?é\r\n"} {
 		b.put(key, "")
 	}
+	b.upload("parts", strings.Repeat("p", 5<<20), "end")
 	first, _ := b.save(blobs, "")
 	b.do("PutObjectTagging", "PUT", "big", "<Tagging><TagSet><Tag><Key>later</Key><Value>yes</Value></Tag></TagSet></Tagging>", nil)
 	b.Versioning = model.VersioningSuspended
@@ -167,21 +187,13 @@ func TestRoundTrip(t *testing.T) {
 		equal(t, to.dump(true), b.dump(true))
 	}
 
-	// An external store ignores identities, and gets large objects in parts.
-	defer func(n int) { extentsPerPart = n }(extentsPerPart)
+	// An external store ignores identities.
 	external := newBucket(t, model.VersioningEnabled)
-	external.Stores, external.External, extentsPerPart = hooked{external.Stores, func(t *objects.Ticket) { t.Restore = nil }}, true, 1
+	external.Stores, external.External = hooked{external.Stores, func(t *objects.Ticket) { t.Restore = nil }}, true
 	external.put("doc", "the null version") // an earlier attempt got this far
 	for range 2 {
 		external.restore(blobs, second, 0)
 		equal(t, external.dump(false), b.dump(false))
-	}
-
-	ofParts, _ := external.save(blobs, "")
-	to = newBucket(t, model.VersioningEnabled)
-	to.restore(blobs, ofParts, 0)
-	if got := to.dump(true); !strings.Contains(got, `-2"`) {
-		t.Errorf("the ETag of a multipart upload is lost:%s", got)
 	}
 }
 
@@ -214,15 +226,14 @@ func (r rotten) Send(store string, req *http.Request) (*http.Response, error) {
 }
 
 func TestDamagedObjectsAreNotSaved(t *testing.T) {
-	for algorithm, newHash := range checksums {
-		b, sum := newBucket(t, ""), newHash()
-		sum.Write([]byte("content")) // the engine refuses a wrong sum
-		b.do("PutObject", "PUT", "key", "content", http.Header{checksumPrefix + algorithm: {base64.StdEncoding.EncodeToString(sum.Sum(nil))}})
+	for _, algorithm := range []checksum.Algorithm{"CRC32", "CRC64NVME", "SHA256"} {
+		b := newBucket(t, "")
+		b.do("PutObject", "PUT", "key", "content", http.Header{checksum.HeaderAlgorithm: {string(algorithm)}})
 		b.save(memory{}, "")
 
 		b.Stores = rotten{b.Stores}
 		_, _, err := Save(t.Context(), b.Bucket, memory{}, "")
-		if !errors.Is(err, ErrUnreadable) || !strings.Contains(err.Error(), checksumPrefix+algorithm) {
+		if !errors.Is(err, ErrUnreadable) || !strings.Contains(err.Error(), algorithm.Header()) {
 			t.Errorf("%s: %v", algorithm, err)
 		}
 	}

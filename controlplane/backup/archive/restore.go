@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"io"
 	"net/http"
 	"slices"
 	"strings"
@@ -80,9 +81,6 @@ func (r *restorer) restoreAll(ctx context.Context, m Manifest) error {
 }
 
 func (r *restorer) restoreKey(ctx context.Context, h history, have []objects.Version) error {
-	if len(have) > 0 && strings.HasSuffix(h.Key, "/") && !r.External { // a directory has one version, and no fixed time
-		return nil
-	}
 	lacking := lackingByTime
 	if r.External {
 		lacking = lackingAtEnd
@@ -131,36 +129,36 @@ func lackingByTime(saved []version, have []objects.Version) (out []version) {
 	return out
 }
 
+// lackingAtEnd is for an external store, where each write becomes the current version. It continues a key only if the
+// store has exactly the beginning of the saved history, as after an interrupted restore.
+func lackingAtEnd(saved []version, have []objects.Version) []version {
+	if len(have) >= len(saved) {
+		return nil
+	}
+	for i, v := range saved[:len(have)] {
+		got := have[len(have)-1-i]
+		ofParts := strings.Contains(got.ETag+v.ETag, "-")
+		if got.DeleteMarker != v.DeleteMarker || got.Size != v.listedSize() || got.ETag != v.ETag && !ofParts {
+			return nil
+		}
+	}
+	return saved[len(have):]
+}
+
 func (r *restorer) write(ctx context.Context, key string, v version, isNewKey bool) error {
-	req := objects.ForVersion("PutObject", http.MethodPut, key, "")
-	req.Restore = &objects.Identity{Version: cmp.Or(v.ID, objects.NullVersion), Modified: v.Modified, ETag: v.ETag}
+	identity := objects.Identity{Version: cmp.Or(v.ID, objects.NullVersion), Modified: v.Modified, ETag: v.ETag}
 	if v.DeleteMarker {
-		req.Operation, req.Method, req.Versioning = "DeleteObject", http.MethodDelete, model.VersioningEnabled
+		req := objects.ForVersion("DeleteObject", http.MethodDelete, key, "")
+		req.Restore, req.Versioning = &identity, model.VersioningEnabled
 		_, err := r.Call(ctx, req, nil)
 		return err
 	}
-	for name, value := range v.Header {
-		if !r.External || !strings.HasPrefix(name, checksumPrefix) { // many stores lack some algorithms
-			req.Header.Set(name, value)
-		}
-	}
-	if v.Tags != "" {
-		req.Header.Set("X-Amz-Tagging", v.Tags)
-	}
-	if r.External {
-		return r.writeExternal(ctx, req, v, isNewKey)
-	}
-	_, err := r.send(ctx, req, v.Data)
-	return err
-}
 
-// send makes a request whose body comes from the packs. It prefers the error of the packs to that of the store.
-func (r *restorer) send(ctx context.Context, req objects.Request, data []extent) (http.Header, error) {
-	body := &objects.SharedBody{From: &dataReader{ctx: ctx, packs: &r.packs, extents: data}}
-	req.Body = body
-	for _, e := range data {
-		req.Length += int64(e.Length)
+	condition := http.Header{}
+	if r.External && isNewKey {
+		condition.Set("If-None-Match", "*")
 	}
-	header, err := r.Call(ctx, req, nil)
-	return header, cmp.Or(body.Detach(), err)
+	body := io.NopCloser(&dataReader{ctx: ctx, packs: &r.packs, extents: v.Data})
+	t := objects.Transfer{Identity: identity, Header: v.Header, Tags: v.Tags, Layout: v.Layout, Body: body, Length: v.Size}
+	return r.Import(ctx, key, t, r.External, condition)
 }

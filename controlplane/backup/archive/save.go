@@ -10,7 +10,6 @@ import (
 	"net/http"
 	"net/url"
 	"slices"
-	"strings"
 
 	"github.com/micacloud/mica/controlplane/objects"
 	"github.com/micacloud/mica/internal/aws/apierr"
@@ -50,7 +49,7 @@ func Save(ctx context.Context, b objects.Bucket, to Blobs, base string) (manifes
 	}
 	// A few remaining objects must not keep a mostly unused pack in the repository for ever.
 	maps.DeleteFunc(old.Packs, func(name string, p pack) bool { return !exists[name] || 2*p.Used < p.Size })
-	s := &saver{writer: writer{to: to, manifest: Manifest{Format: format, Packs: map[string]pack{}}}, bucket: b, reusable: old.Packs}
+	s := &saver{writer: writer{to: to, manifest: Manifest{Format: plainFormat, Packs: map[string]pack{}}}, bucket: b, reusable: old.Packs}
 	earlier := newCursor(old.histories(ctx, to), func(h history) string { return h.Key })
 	defer earlier.stop()
 	for listed, err := range b.Histories(ctx, "") {
@@ -99,24 +98,26 @@ func (s *saver) saveVersion(ctx context.Context, listed objects.Version, old ver
 		return s.unlessDeleted(ctx, listed, err)
 	}
 	if s.reuse(&v, old) {
+		if err := s.refreshLock(ctx, listed.Key, id, &v); err != nil {
+			return s.unlessDeleted(ctx, listed, err)
+		}
 		return s.add(ctx, listed.Key, v, nil)
 	}
-	r := objects.ForVersion("GetObject", http.MethodGet, listed.Key, id)
-	r.Header = http.Header{"X-Amz-Checksum-Mode": {"ENABLED"}, "Accept-Encoding": {"identity"}}
-	resp, err := s.bucket.Open(ctx, r)
+
+	t, err := s.bucket.Export(ctx, listed.Key, id)
 	if err != nil {
 		return s.unlessDeleted(ctx, listed, err)
 	}
-	defer resp.Body.Close()
-	if resp.ContentLength < 0 {
-		return unreadable(listed.Key, errors.New("the store did not send its length"))
+	defer t.Body.Close()
+	if t.Modified.After(v.Modified) { // it was replaced since the listing
+		v.Modified = t.Modified
 	}
-	if at, err := http.ParseTime(resp.Header.Get("Last-Modified")); err == nil && at.After(v.Modified) { // it was replaced since the listing
-		v.Modified = at
-	}
-	v.ETag, v.Size, v.Header = resp.Header.Get("ETag"), resp.ContentLength, storedHeaders(resp.Header)
+	v.ETag, v.Size, v.Header, v.Layout = t.ETag, t.Length, t.Header, t.Layout
 	content := newVerifier(v.Header)
-	if err := s.add(ctx, listed.Key, v, io.TeeReader(resp.Body, content)); err != nil {
+	err = s.add(ctx, listed.Key, v, io.TeeReader(t.Body, content))
+	if failed, ok := errors.AsType[readError](err); ok {
+		return unreadable(listed.Key, s.bucket.Explain(ctx, listed.Key, failed.error))
+	} else if err != nil {
 		return err
 	}
 	if err := content.check(); err != nil {
@@ -137,16 +138,34 @@ func (s *saver) tags(ctx context.Context, key, id string) (string, error) {
 	return values.Encode(), err
 }
 
+// refreshLock replaces the retention and legal hold that an earlier archive has for a version.
+func (s *saver) refreshLock(ctx context.Context, key, id string, v *version) error {
+	if !s.bucket.Lock.Enabled {
+		return nil
+	}
+	header, err := s.bucket.LockHeaders(ctx, key, id)
+	if err != nil {
+		return err
+	}
+	for name, value := range v.Header {
+		if !objects.IsLockHeader(name) {
+			header[name] = value
+		}
+	}
+	v.Header = header
+	return nil
+}
+
 // reuse gives an unchanged version the data that the base has for it.
 func (s *saver) reuse(v *version, old version) bool {
-	if v.Size == 0 || v.Size != old.Size || v.ETag != old.ETag || !v.Modified.Equal(old.Modified) ||
+	if v.Size == 0 || v.Size != old.listedSize() || v.ETag != old.ETag || !v.Modified.Equal(old.Modified) ||
 		slices.ContainsFunc(old.Data, func(e extent) bool { return s.reusable[e.Pack].Size == 0 }) {
 		return false
 	}
 	for _, e := range old.Data {
 		s.manifest.Packs[e.Pack] = pack{s.reusable[e.Pack].Size, s.manifest.Packs[e.Pack].Used + e.Length}
 	}
-	v.Header, v.Data, s.shares = old.Header, old.Data, true
+	v.Size, v.Header, v.Data, v.Layout, s.shares = old.Size, old.Header, old.Data, old.Layout, true
 	return true
 }
 
@@ -165,22 +184,4 @@ func (s *saver) unlessDeleted(ctx context.Context, v objects.Version, cause erro
 		}
 	}
 	return nil
-}
-
-const checksumPrefix = "X-Amz-Checksum-"
-
-var objectHeaders = []string{
-	"Cache-Control", "Content-Disposition", "Content-Encoding", "Content-Language", "Content-Type", "Expires", "X-Amz-Website-Redirect-Location",
-}
-
-// storedHeaders selects the headers with which PutObject recreates an object. It cannot recreate a checksum of parts.
-func storedHeaders(all http.Header) map[string]string {
-	out, whole := map[string]string{}, all.Get(checksumPrefix+"Type") == "FULL_OBJECT"
-	for name := range all {
-		isChecksum := strings.HasPrefix(name, checksumPrefix) && name != checksumPrefix+"Type"
-		if slices.Contains(objectHeaders, name) || strings.HasPrefix(name, "X-Amz-Meta-") || isChecksum && whole {
-			out[name] = all.Get(name)
-		}
-	}
-	return out
 }

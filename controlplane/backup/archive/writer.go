@@ -21,6 +21,9 @@ type writer struct {
 	entries int
 }
 
+// readError is a failure to read the data of a version.
+type readError struct{ error }
+
 // add appends a version and, unless data is nil, its data. A long history continues on the next page.
 func (w *writer) add(ctx context.Context, key string, v version, data io.Reader) error {
 	for left := v.Size; data != nil && left > 0; {
@@ -30,7 +33,7 @@ func (w *writer) add(ctx context.Context, key string, v version, data io.Reader)
 		e := extent{Offset: len(w.pack), Length: int(min(left, int64(packSize-len(w.pack))))}
 		w.pack = w.pack[:e.Offset+e.Length]
 		if _, err := io.ReadFull(data, w.pack[e.Offset:]); err != nil {
-			return unreadable(key, err)
+			return readError{err}
 		}
 		if v.Data, left = append(v.Data, e), left-int64(e.Length); len(w.pack) == packSize {
 			if err := w.flushPack(ctx, v); err != nil {
@@ -43,6 +46,11 @@ func (w *writer) add(ctx context.Context, key string, v version, data io.Reader)
 	}
 	last := &w.page[len(w.page)-1]
 	last.Versions = append(last.Versions, v)
+	if l := v.Layout; l != nil {
+		if w.entries += len(l.Parts) / 100; l.Encryption != nil {
+			w.manifest.Format = format
+		}
+	}
 	if w.entries += 1 + len(v.Data); w.entries < pageEntries {
 		return nil
 	}

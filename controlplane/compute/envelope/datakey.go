@@ -41,7 +41,7 @@ func DataKeyToRemove(r store.Reader, keys *seal.Keyring, encrypted []byte) ([]by
 	if k == nil {
 		return nil, ErrKeyGone
 	}
-	return decrypt(keys, k, encrypted, ebsContext)
+	return DecryptEvenIfDisabled(keys, k, encrypted, ebsContext)
 }
 
 // ErrKeyGone says that nobody can read something any more.

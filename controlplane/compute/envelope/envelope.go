@@ -194,10 +194,11 @@ func Decrypt(keys *seal.Keyring, k *model.KMSKey, blob []byte, context map[strin
 	if err := Usable(k); err != nil {
 		return nil, err
 	}
-	return decrypt(keys, k, blob, context)
+	return DecryptEvenIfDisabled(keys, k, blob, context)
 }
 
-func decrypt(keys *seal.Keyring, k *model.KMSKey, blob []byte, context map[string]string) ([]byte, error) {
+// DecryptEvenIfDisabled is Decrypt for work that must go on while the key is disabled, such as a deletion or a restore.
+func DecryptEvenIfDisabled(keys *seal.Keyring, k *model.KMSKey, blob []byte, context map[string]string) ([]byte, error) {
 	if len(blob) < header || blob[0] != format {
 		return nil, ErrCiphertext
 	}

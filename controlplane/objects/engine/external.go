@@ -1,161 +1,308 @@
 package engine
 
 import (
-	"bufio"
+	"bytes"
 	"cmp"
 	"context"
+	"crypto/md5"
+	"encoding/base64"
+	"encoding/xml"
 	"errors"
+	"fmt"
 	"io"
+	"maps"
 	"net/http"
+	"net/url"
 	"os"
+	"regexp"
+	"slices"
 	"strings"
+	"time"
 
-	"github.com/aws/aws-sdk-go-v2/aws"
-	"github.com/aws/aws-sdk-go-v2/credentials"
-	"github.com/aws/aws-sdk-go-v2/service/s3"
-	"github.com/versity/versitygw/backend/s3proxy"
-	"github.com/versity/versitygw/s3response"
-
+	"github.com/micacloud/mica/controlplane/api/auth"
 	"github.com/micacloud/mica/controlplane/objects"
-	"github.com/micacloud/mica/internal/base/ptr"
+	"github.com/micacloud/mica/controlplane/objects/checksum"
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/internal/aws/apierr"
 )
 
-// external is versitygw's proxy to another S3 store. Each of Mica's buckets is a bucket there.
+// external is the backend for another S3 store. Each of Mica's buckets is a bucket there.
 type external struct {
-	*s3proxy.S3Proxy
-	client *s3.Client
+	endpoint  *url.URL
+	prefix    string
+	signer    auth.Signer
+	transport http.RoundTripper
+
+	keys                keyLocks
+	keepsKeys, encrypts ability
 }
 
-func openExternal(at objects.Location) (store, error) {
+// maxExternalDocument has room for a page of long keys.
+const maxExternalDocument = 32 << 20
+
+func openExternal(at objects.Location) (backend, error) {
 	key, secret := os.Getenv("AWS_ACCESS_KEY_ID"), os.Getenv("AWS_SECRET_ACCESS_KEY")
 	if key == "" || secret == "" {
 		return nil, errors.New("the external store needs AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY in the server's environment")
 	}
-	client := s3.New(s3.Options{
-		BaseEndpoint: &at.Endpoint, Region: at.Region, UsePathStyle: true,
-		Credentials:                credentials.NewStaticCredentialsProvider(key, secret, ""),
-		Retryer:                    aws.NopRetryer{}, // a body cannot be sent twice
-		RequestChecksumCalculation: aws.RequestChecksumCalculationWhenRequired,
-		ResponseChecksumValidation: aws.ResponseChecksumValidationWhenRequired,
-	})
-	proxy, err := s3proxy.NewWithClient(context.Background(), client, "")
-	return &external{proxy, client}, err
+	transport := http.DefaultTransport.(*http.Transport).Clone()
+	transport.MaxIdleConnsPerHost, transport.DisableCompression = 64, true
+	endpoint, err := url.Parse(at.Endpoint)
+	return &external{
+		endpoint: endpoint, prefix: at.Prefix, transport: transport, keys: keyLocks{held: map[string]*keyLock{}},
+		signer: auth.Signer{AccessKey: key, Secret: secret, Region: at.Region, Service: "s3"},
+	}, err
 }
 
-func (e *external) CreateBucket(ctx context.Context, in *s3.CreateBucketInput, acl []byte) error {
-	if _, err := e.client.HeadBucket(ctx, &s3.HeadBucketInput{Bucket: in.Bucket}); err == nil {
-		return nil
+// selectors are the parameters that tell a store which operation a request is.
+var selectors = map[string]string{
+	"ListObjectsV2": "list-type=2", "ListObjectVersions": "versions", "ListMultipartUploads": "uploads", "CreateMultipartUpload": "uploads",
+	"GetObjectTagging": "tagging", "PutObjectTagging": "tagging", "DeleteObjectTagging": "tagging",
+	"GetObjectRetention": "retention", "PutObjectRetention": "retention", "GetObjectLegalHold": "legal-hold", "PutObjectLegalHold": "legal-hold",
+	"PutBucketVersioning": "versioning", "EnableObjectLock": "object-lock",
+}
+
+// ownHeaders describe the request to the engine, and are not passed on.
+var ownHeaders = []string{
+	"Accept-Encoding", "Connection", "Content-Length", "User-Agent", "X-Amz-Content-Sha256", "X-Amz-Decoded-Content-Length", "X-Amz-Trailer",
+	"X-Amz-Sdk-Checksum-Algorithm", checksum.HeaderAlgorithm, checksum.HeaderType,
+}
+
+// send makes one request to the store, and returns the response whatever its status.
+func (e *external) send(c *call) (*http.Response, error) {
+	query := url.Values{}
+	maps.Copy(query, c.Query)
+	if name, value, _ := strings.Cut(selectors[c.Operation], "="); name != "" {
+		query.Set(name, value)
 	}
-	return e.S3Proxy.CreateBucket(ctx, in, acl)
-}
+	escape := strings.NewReplacer("+", "%20", "%2F", "/").Replace
+	u := *e.endpoint
+	if u.Path = strings.TrimSuffix(u.Path, "/") + "/" + c.bucket; c.Key != "" {
+		u.Path += "/" + c.Key
+	}
+	u.RawPath, u.RawQuery = escape(url.QueryEscape(u.Path)), strings.ReplaceAll(query.Encode(), "+", "%20")
 
-// DeleteBucket checks first, because some stores delete a bucket with its objects.
-func (e *external) DeleteBucket(ctx context.Context, bucket string) error {
-	page, err := e.ListObjectVersions(ctx, &s3.ListObjectVersionsInput{Bucket: &bucket, MaxKeys: new(int32(1))})
+	r := (&http.Request{Method: c.Method, URL: &u, Host: u.Host, Header: http.Header{}, ContentLength: c.Length}).WithContext(c.ctx)
+	for name, values := range c.Header {
+		if !slices.Contains(ownHeaders, name) && !strings.HasPrefix(name, "Mica-") && (values[0] != "" || strings.HasPrefix(name, objects.MetaPrefix)) {
+			r.Header[name] = values
+		}
+	}
+	r.Header.Set("X-Amz-Content-Sha256", "UNSIGNED-PAYLOAD")
+	body := &objects.SharedBody{From: c.Body}
+	if c.Length != 0 {
+		r.Body = io.NopCloser(body)
+	}
+	if err := e.signer.Sign(r, nil, time.Now()); err != nil {
+		return nil, err
+	}
+
+	resp, err := e.transport.RoundTrip(r)
+	if refused := body.Detach(); refused != nil {
+		if err == nil {
+			resp.Body.Close()
+		}
+		return nil, refused
+	}
 	if err != nil {
-		return err
+		return nil, objects.Unavailable(err)
 	}
-	if len(page.Versions)+len(page.DeleteMarkers) > 0 {
-		return refusal(http.StatusConflict, "BucketNotEmpty", "The bucket is not empty. Delete all objects and their versions first.")
+	return resp, nil
+}
+
+// with returns a call for another operation on the same bucket and key.
+func (c *call) with(operation, method string, query url.Values) *call {
+	r := objects.ForVersion(operation, method, c.Key, "")
+	maps.Copy(r.Query, query)
+	return &call{Request: r, ctx: c.ctx, bucket: c.bucket}
+}
+
+// withDocument sets a body that is in memory. Stores require the MD5 of some documents.
+func (c *call) withDocument(body []byte) *call {
+	sum := md5.Sum(body)
+	c.Body, c.Length = bytes.NewReader(body), int64(len(body))
+	c.Header.Set("Content-Md5", base64.StdEncoding.EncodeToString(sum[:]))
+	return c
+}
+
+// exchange is send for a response that is a document. It turns a refusal into an error.
+func (e *external) exchange(c *call) (resp *http.Response, body []byte, err error) {
+	if resp, err = e.send(c); err != nil {
+		return nil, nil, err
 	}
-	return e.S3Proxy.DeleteBucket(ctx, bucket)
-}
-
-// PutObject and UploadPart do not pass on a checksum from a trailer, because it is not known when the request to the store
-// begins. The engine checks it.
-func (e *external) PutObject(ctx context.Context, in s3response.PutObjectInput) (s3response.PutObjectOutput, error) {
-	body := holdLastByte(in.Body)
-	in.Body, in.ChecksumAlgorithm = body, ""
-	out, err := e.S3Proxy.PutObject(ctx, in)
-	return out, cmp.Or(body.Detach(), err)
-}
-
-func (e *external) UploadPart(ctx context.Context, in *s3.UploadPartInput) (*s3.UploadPartOutput, error) {
-	body := holdLastByte(in.Body)
-	in.Body, in.ChecksumAlgorithm = body, ""
-	out, err := e.S3Proxy.UploadPart(ctx, in)
-	return out, cmp.Or(body.Detach(), err)
-}
-
-func (e *external) CreateMultipartUpload(ctx context.Context, in s3response.CreateMultipartUploadInput) (s3response.InitiateMultipartUploadResult, error) {
-	in.ChecksumAlgorithm, in.ChecksumType = "", ""
-	return e.S3Proxy.CreateMultipartUpload(ctx, in)
-}
-
-func (e *external) CopyObject(ctx context.Context, in s3response.CopyObjectInput) (s3response.CopyObjectOutput, error) {
-	if ifMatch, ifNoneMatch := writeConditions(ctx); ifMatch != nil || ifNoneMatch != nil {
-		return s3response.CopyObjectOutput{}, refusal(http.StatusNotImplemented, "NotImplemented", "This cloud's store does not support conditional copies.")
+	defer resp.Body.Close()
+	if resp.StatusCode/100 != 2 {
+		marker := http.Header{"X-Amz-Delete-Marker": resp.Header["X-Amz-Delete-Marker"], "X-Amz-Version-Id": resp.Header["X-Amz-Version-Id"]}
+		return nil, nil, withHeader{objects.ErrorOf(resp), marker}
 	}
-	return e.S3Proxy.CopyObject(ctx, in)
-}
-
-// holdLastByte passes on a body's last byte only after the body's digests have been checked. The store thus never receives
-// a complete body that Mica refuses.
-func holdLastByte(r io.Reader) *objects.SharedBody {
-	return &objects.SharedBody{From: lookahead{bufio.NewReader(r)}}
-}
-
-type lookahead struct{ r *bufio.Reader }
-
-func (l lookahead) Read(p []byte) (int, error) {
-	n, err := l.r.Read(p)
-	if err == nil {
-		_, err = l.r.Peek(1)
+	if body, err = io.ReadAll(io.LimitReader(resp.Body, maxExternalDocument)); err != nil {
+		return nil, nil, objects.Unavailable(err)
 	}
-	if err != nil && err != io.EOF {
+	if c.Operation == "CompleteMultipartUpload" && bytes.Contains(body, []byte("<Error>")) { // the status was sent before the failure
+		withBody(resp, body).StatusCode = http.StatusInternalServerError
+		return nil, nil, objects.ErrorOf(resp)
+	}
+	return withBody(resp, body), body, nil
+}
+
+// fetch decodes a successful response into out, which may be nil.
+func (e *external) fetch(c *call, out any) error {
+	_, body, err := e.exchange(c)
+	if err == nil && out != nil {
+		if err := xml.Unmarshal(body, out); err != nil {
+			return objects.Unavailable(err)
+		}
+	}
+	return err
+}
+
+func (e *external) do(c *call) (*http.Response, error) {
+	if objects.HasOddSegment(c.Key) {
+		if err := e.keepsKeys.check(c.ctx, e.probeKeys); err != nil {
+			return nil, err
+		}
+	}
+	if c.Keys.Customer != nil {
+		return nil, notImplemented("This bucket's store does not support customers' keys (SSE-C), because backups could not read such objects.")
+	}
+	if c.Force {
+		c.Header.Set(objects.HeaderBypassLock, "true")
+	}
+
+	switch c.Operation {
+	case "CreateBucket", "DeleteBucket", "HeadBucket", "ScrubBucket", "PutBucketVersioning", "EnableObjectLock":
+		return respond(http.StatusOK), e.manage(c)
+	case "GetObject", "HeadObject":
+		return e.read(c)
+	case "GetObjectAttributes":
+		return e.getAttributes(c)
+	case "CreateMultipartUpload", "UploadPart":
+		return e.write(c)
+	case "PutObject":
+		return e.conditionally(c, e.write)
+	case "CompleteMultipartUpload", "DeleteObject":
+		return e.conditionally(c, e.relay)
+	}
+	return e.relay(c)
+}
+
+var (
+	ownerElement    = regexp.MustCompile(`(?s)<(Owner|Initiator)>.*?</(Owner|Initiator)>`)
+	locationElement = regexp.MustCompile(`<Location>[^<]*</Location>`)
+)
+
+// relay passes on an operation whose request and response are documents. It hides the store's user and address.
+func (e *external) relay(c *call) (*http.Response, error) {
+	if c.Length != 0 {
+		document, err := io.ReadAll(c.Body) // the gateway has bounded it
+		if err != nil {
+			return nil, err
+		}
+		c.withDocument(document)
+	}
+	encrypted := c.takeUploadID()
+	resp, body, err := e.exchange(c)
+	if err != nil {
+		return nil, err
+	}
+
+	owner := objects.OwnerOf(c.bucket)
+	body = ownerElement.ReplaceAll(body, fmt.Appendf(nil, "<$1><ID>%s</ID><DisplayName>%[1]s</DisplayName></$1>", owner))
+	if c.Operation == "CompleteMultipartUpload" {
+		location := url.URL{Scheme: "http", Host: "engine", Path: "/" + c.bucket + "/" + c.Key}
+		body = locationElement.ReplaceAllLiteral(body, new(document).add("Location", location.String()).text)
+	}
+	if encrypted {
+		body = markUploadID(body)
+	}
+	hideStoreKey(resp.Header)
+	return withBody(resp, body), nil
+}
+
+func (e *external) manage(c *call) error {
+	put := c.with(c.Operation, http.MethodPut, nil)
+	switch c.Operation {
+	case "PutBucketVersioning":
+		return e.fetch(put.withDocument(newDocument("VersioningConfiguration").add("Status", c.Versioning).finish()), nil)
+	case "EnableObjectLock":
+		return e.fetch(put.withDocument(newDocument("ObjectLockConfiguration").add("ObjectLockEnabled", "Enabled").finish()), nil)
+	case "DeleteBucket": // some stores delete a bucket with its objects
+		var page struct{ Version, DeleteMarker []struct{} }
+		if err := e.fetch(c.with("ListObjectVersions", http.MethodGet, url.Values{"max-keys": {"1"}}), &page); err != nil {
+			return err
+		}
+		if len(page.Version)+len(page.DeleteMarker) > 0 {
+			return apierr.WithStatus(http.StatusConflict, "BucketNotEmpty", "The bucket is not empty. Delete all objects and their versions first.")
+		}
+		return e.fetch(c.with(c.Operation, http.MethodDelete, nil), nil)
+	}
+
+	err := e.fetch(c.with("HeadBucket", http.MethodHead, nil), nil) // the store scrubs its own disks
+	if err != nil && c.Operation == "CreateBucket" {
+		put.Header = c.Header
+		return e.fetch(put, nil)
+	}
+	return err
+}
+
+// usage lists all versions and parts.
+func (e *external) usage(ctx context.Context, prefix string) (total int64, err error) {
+	var all struct {
+		Names []string `xml:"Buckets>Bucket>Name"`
+	}
+	if err := e.fetch((&call{ctx: ctx}).with("ListBuckets", http.MethodGet, nil), &all); err != nil {
 		return 0, err
 	}
-	return n, err
-}
-
-func (e *external) usage(ctx context.Context, prefix string) (total int64, err error) {
-	for pages := s3.NewListBucketsPaginator(e.client, &s3.ListBucketsInput{}); pages.HasMorePages(); {
-		page, err := pages.NextPage(ctx)
+	for _, name := range all.Names {
+		if !strings.HasPrefix(name, prefix) {
+			continue
+		}
+		b := objects.Bucket{Bucket: &model.Bucket{ID: name}, Stores: direct{e}}
+		for history, err := range b.Histories(ctx, "") {
+			if err != nil {
+				return 0, err
+			}
+			for _, v := range history {
+				total += objects.Charge(v.Size)
+			}
+		}
+		uploads, err := b.Uploads(ctx)
 		if err != nil {
 			return 0, err
 		}
-		for _, b := range page.Buckets {
-			if !strings.HasPrefix(ptr.Val(b.Name), prefix) {
-				continue
-			}
-			if err := errors.Join(e.addVersions(ctx, b.Name, &total), e.addUploads(ctx, b.Name, &total)); err != nil {
-				return 0, err
-			}
+		for _, u := range uploads {
+			total += e.sizeOfUpload(&call{ctx: ctx, bucket: name, Request: objects.Request{Key: u.Key}}, u.ID)
 		}
 	}
 	return total, nil
 }
 
-func (e *external) addVersions(ctx context.Context, bucket *string, total *int64) error {
-	for pages := s3.NewListObjectVersionsPaginator(e.client, &s3.ListObjectVersionsInput{Bucket: bucket}); pages.HasMorePages(); {
-		page, err := pages.NextPage(ctx)
-		if err != nil {
-			return err
+func (e *external) sizeOfUpload(c *call, id string) (size int64) {
+	for query := (url.Values{"uploadId": {id}}); ; {
+		var page struct {
+			Sizes       []int64 `xml:"Part>Size"`
+			IsTruncated bool
+			Next        string `xml:"NextPartNumberMarker"`
 		}
-		for _, v := range page.Versions {
-			*total += charge(ptr.Val(v.Size))
+		err := e.fetch(c.with("ListParts", http.MethodGet, query), &page) // the upload may have ended meanwhile
+		for _, n := range page.Sizes {
+			size += objects.Charge(n)
+		}
+		if query.Set("part-number-marker", page.Next); err != nil || !page.IsTruncated {
+			return cmp.Or(size, objects.Charge(0))
 		}
 	}
-	return nil
 }
 
-func (e *external) addUploads(ctx context.Context, bucket *string, total *int64) error {
-	for pages := s3.NewListMultipartUploadsPaginator(e.client, &s3.ListMultipartUploadsInput{Bucket: bucket}); pages.HasMorePages(); {
-		page, err := pages.NextPage(ctx)
-		if err != nil {
-			return err
-		}
-		for _, u := range page.Uploads {
-			for parts := s3.NewListPartsPaginator(e.client, &s3.ListPartsInput{Bucket: bucket, Key: u.Key, UploadId: u.UploadId}); parts.HasMorePages(); {
-				page, err := parts.NextPage(ctx)
-				if err != nil {
-					break // the upload may have ended meanwhile
-				}
-				for _, p := range page.Parts {
-					*total += charge(ptr.Val(p.Size))
-				}
-			}
-		}
+// direct lets the engine use objects.Bucket for its own listings.
+type direct struct{ *external }
+
+func (direct) NewStore() (string, error) { return "", errors.ErrUnsupported }
+
+func (d direct) Send(_ string, r *http.Request) (*http.Response, error) {
+	bucket, request, err := parseRequest(r)
+	if err != nil {
+		return nil, err
 	}
-	return nil
+	return d.send(&call{Request: request, ctx: r.Context(), bucket: bucket})
 }

@@ -1,184 +1,272 @@
 package engine
 
 import (
-	"context"
-	"encoding/json"
-	"io/fs"
-	"os"
-	"slices"
+	"encoding/base64"
+	"iter"
+	"math"
+	"net/http"
+	"strconv"
 	"strings"
+	"time"
 
-	"github.com/aws/aws-sdk-go-v2/service/s3"
-	"github.com/aws/aws-sdk-go-v2/service/s3/types"
-	"github.com/gofiber/fiber/v3"
 	"github.com/oklog/ulid/v2"
-	"github.com/versity/versitygw/backend"
-	"github.com/versity/versitygw/s3api/controllers"
-	"github.com/versity/versitygw/s3response"
 
 	"github.com/micacloud/mica/controlplane/objects"
-	"github.com/micacloud/mica/internal/base/ptr"
+	"github.com/micacloud/mica/controlplane/objects/local"
 )
 
-var skippedDirs = []string{objects.ReservedSegment}
+const (
+	maxPage      = 1000 // S3's limit
+	storageClass = "STANDARD"
+	// tokenPrefix begins a continuation token, whose rest is a key in base64. Earlier releases gave out the key itself.
+	tokenPrefix = "mica1."
+)
 
-// isReserved reports whether a prefix leads into the directory of uploads, whose parts versitygw would list.
-func isReserved(prefix string) bool { return strings.HasPrefix(prefix, objects.ReservedSegment+"/") }
-
-func (f *folder) ListObjects(ctx context.Context, in *s3.ListObjectsInput) (s3response.ListObjectsResult, error) {
-	if isReserved(ptr.Val(in.Prefix)) {
-		in.MaxKeys = new(int32(0))
+func parseCount(text, name string, usual int) (int, error) {
+	if text == "" {
+		return usual, nil
 	}
-	out, err := f.Posix.ListObjects(ctx, in)
-	out.CommonPrefixes = f.withoutDeleted(ctx, *in.Bucket, out.CommonPrefixes)
-	return out, err
+	n, err := strconv.ParseUint(text, 10, 31)
+	if err != nil {
+		return 0, invalid("%s must be an integer between 0 and %d.", name, math.MaxInt32)
+	}
+	return int(n), nil
 }
 
-func (f *folder) ListObjectsV2(ctx context.Context, in *s3.ListObjectsV2Input) (s3response.ListObjectsV2Result, error) {
-	if isReserved(ptr.Val(in.Prefix)) {
-		in.MaxKeys = new(int32(0))
-	}
-	out, err := f.Posix.ListObjectsV2(ctx, in)
-	out.CommonPrefixes = f.withoutDeleted(ctx, *in.Bucket, out.CommonPrefixes)
-	out.KeyCount = new(int32(len(out.Contents) + len(out.CommonPrefixes)))
-	return out, err
+// page is a page of a listing.
+type page struct {
+	*document
+	local.Range
+	limit, count int
+	truncated    bool
+	prefixes     []string
+	// lastName and lastID say where the next page begins.
+	lastName, lastID string
 }
 
-// withoutDeleted drops the prefixes that have only delete markers below them.
-func (f *folder) withoutDeleted(ctx context.Context, bucket string, all []types.CommonPrefix) []types.CommonPrefix {
-	if ticketOf(ctx).Versioning == "" {
-		return all
-	}
-	return slices.DeleteFunc(all, func(p types.CommonPrefix) bool {
-		below, err := backend.Walk(ctx, os.DirFS(bucket), *p.Prefix, "", "", 1, f.FileToObj(bucket, false), skippedDirs)
-		return err == nil && len(below.Objects) == 0
-	})
+// newPage begins a listing. The parameter limit has the page's size, which the element limitElement repeats.
+func (c *call) newPage(root, limit, limitElement string) (*page, error) {
+	n, err := parseCount(c.Query.Get(limit), limit, maxPage)
+	p := &page{document: newDocument(root), Range: local.Range{Prefix: c.Query.Get("prefix"), Delimiter: c.Query.Get("delimiter")}, limit: min(n, maxPage)}
+	p.add("Prefix", p.Prefix).optional("Delimiter", p.Delimiter).number(limitElement, int64(n))
+	return p, err
 }
 
-// walkKeys lists the keys that have a version or a delete marker.
-func walkKeys(ctx context.Context, bucket, prefix, delimiter, after string, limit int32) (backend.WalkResults, error) {
-	if err := checkBucket(bucket); err != nil || isReserved(prefix) {
-		return backend.WalkResults{}, err
-	}
-	return backend.Walk(ctx, os.DirFS(bucket), prefix, delimiter, after, limit, func(key string, d fs.DirEntry) (s3response.Object, error) {
-		if d.IsDir() && attribute(object{bucket, key}.path(), attrETag) == "" {
-			return s3response.Object{}, backend.ErrSkipObj
-		}
-		return s3response.Object{Key: &key}, nil
-	}, skippedDirs)
-}
-
-// ListObjectVersions replaces versitygw's, which repeats versions between pages, and omits all further keys if the version
-// at which a page ended has been deleted.
-func (f *folder) ListObjectVersions(ctx context.Context, in *s3.ListObjectVersionsInput) (s3response.ListVersionsResult, error) {
-	page := versionPage{room: ptr.Val(in.MaxKeys), ListVersionsResult: s3response.ListVersionsResult{
-		Name: in.Bucket, Prefix: in.Prefix, Delimiter: in.Delimiter, KeyMarker: in.KeyMarker, VersionIdMarker: in.VersionIdMarker,
-		MaxKeys: in.MaxKeys, IsTruncated: new(false),
-	}}
-	prefix, after, afterVersion := ptr.Val(in.Prefix), ptr.Val(in.KeyMarker), ptr.Val(in.VersionIdMarker)
-	found, err := walkKeys(ctx, *in.Bucket, prefix, ptr.Val(in.Delimiter), after, page.room+1)
-	if err != nil || page.room == 0 {
-		return page.ListVersionsResult, err
-	}
-	var names []string
-	if afterVersion != "" && strings.HasPrefix(after, prefix) && objects.CheckKey(after) == nil {
-		names = append(names, after)
-	}
-	isPrefix := map[string]bool{}
-	for _, p := range found.CommonPrefixes {
-		names, isPrefix[*p.Prefix] = append(names, *p.Prefix), true
-	}
-	for _, o := range found.Objects {
-		names = append(names, *o.Key)
-	}
-	slices.Sort(names)
-	for _, name := range names {
-		if isPrefix[name] {
-			page.addPrefix(name)
-		} else if err := f.addHistory(&page, object{*in.Bucket, name}); err != nil {
-			return page.ListVersionsResult, err
-		}
-		if *page.IsTruncated {
-			return page.ListVersionsResult, nil
-		}
-	}
-	page.IsTruncated, page.NextKeyMarker, page.NextVersionIdMarker = &found.Truncated, ptr.NonZero(found.NextMarker), nil
-	return page.ListVersionsResult, nil
-}
-
-type versionPage struct {
-	s3response.ListVersionsResult
-	room int32
-}
-
-// take reports whether the page has room for an entry, and notes where the next page would begin.
-func (p *versionPage) take(key, id string) bool {
-	if *p.IsTruncated = p.room == 0; *p.IsTruncated {
+// take reports whether the page has room for another entry.
+func (p *page) take(name, id string) bool {
+	if p.count == p.limit {
+		p.truncated = p.limit > 0
 		return false
 	}
-	p.room, p.NextKeyMarker, p.NextVersionIdMarker = p.room-1, &key, ptr.NonZero(id)
+	p.count, p.lastName, p.lastID = p.count+1, name, id
 	return true
 }
 
-func (p *versionPage) addPrefix(prefix string) {
-	if p.take(prefix, "") {
-		p.CommonPrefixes = append(p.CommonPrefixes, types.CommonPrefix{Prefix: &prefix})
+// fill adds entries until the page is full. addKey adds the entries of one key, and reports whether all of them had room.
+func (p *page) fill(entries iter.Seq[local.Entry], addKey func(local.Entry) bool) {
+	for e := range entries {
+		if e.IsPrefix && p.take(e.Name, "") {
+			p.prefixes = append(p.prefixes, e.Name)
+		} else if e.IsPrefix || !addKey(e) {
+			return
+		}
 	}
 }
 
-func (f *folder) addHistory(p *versionPage, o object) error {
-	defer f.keys.read(o)()
-	all, err := o.history()
-	if o.key == ptr.Val(p.KeyMarker) {
-		all = olderThan(all, ptr.Val(p.VersionIdMarker))
-	}
-	for _, v := range all {
-		if !p.take(o.key, v.id) {
-			break
-		}
-		latest := new(v.path == o.path())
-		if v.marker {
-			p.DeleteMarkers = append(p.DeleteMarkers, types.DeleteMarkerEntry{Key: &o.key, VersionId: &v.id, IsLatest: latest, LastModified: &v.modified})
-			continue
-		}
-		entry := s3response.ObjectVersion{
-			Key: &o.key, VersionId: &v.id, IsLatest: latest, LastModified: &v.modified, ETag: &v.etag, Size: &v.size,
-			StorageClass: types.ObjectVersionStorageClassStandard,
-		}
-		var sum s3response.Checksum
-		if json.Unmarshal([]byte(attribute(v.path, attrChecksums)), &sum) == nil {
-			entry.ChecksumAlgorithm, entry.ChecksumType = []types.ChecksumAlgorithm{sum.Algorithm}, sum.Type
-		}
-		p.Versions = append(p.Versions, entry)
-	}
-	return err
+// continues reports whether the key at which the last page ended can have more entries for this page.
+func (p *page) continues(afterID string) bool {
+	rest, ok := strings.CutPrefix(p.After, p.Prefix)
+	return afterID != "" && ok && (p.Delimiter == "" || !strings.Contains(rest, p.Delimiter))
 }
 
-// olderThan returns the versions after id. If that version has been deleted, its ID still tells its time.
-func olderThan(all []*version, id string) []*version {
-	if at := slices.IndexFunc(all, func(v *version) bool { return v.id == id }); at >= 0 {
-		return all[at+1:]
+func (p *page) reply() *http.Response {
+	for _, prefix := range p.prefixes {
+		p.begin("CommonPrefixes").add("Prefix", prefix).end()
 	}
-	parsed, err := ulid.ParseStrict(id)
-	return slices.DeleteFunc(all, func(v *version) bool { return err == nil && v.modified.After(parsed.Timestamp()) })
+	return p.flag("IsTruncated", p.truncated).response()
 }
 
-// withMilliseconds keeps the fractions of seconds in a list of versions. Only the times tell clients the order of
-// versions and delete markers.
-func withMilliseconds(list controllers.Controller) controllers.Controller {
-	type version s3response.ObjectVersion // without its MarshalXML
-	return func(c fiber.Ctx) (*controllers.Response, error) {
-		resp, err := list(c)
-		if page, ok := resp.Data.(s3response.ListVersionsResult); ok {
-			precise := struct {
-				s3response.ListVersionsResult
-				Versions []version `xml:"Version"`
-			}{ListVersionsResult: page}
-			for _, v := range page.Versions {
-				precise.Versions = append(precise.Versions, version(v))
+func (p *page) describe(v *local.Version) {
+	p.add("LastModified", objects.FormatTime(v.Modified()))
+	if !v.Marker {
+		if p.add("ETag", v.ETag).number("Size", v.Size).add("StorageClass", storageClass); v.Checksum.Value != "" {
+			p.add("ChecksumAlgorithm", string(v.Checksum.Algorithm)).add("ChecksumType", v.Checksum.Type())
+		}
+	}
+}
+
+// listObjects answers both versions of the operation.
+func (c localCall) listObjects() (*http.Response, error) {
+	p, err := c.newPage("ListBucketResult", "max-keys", "MaxKeys")
+	if err != nil {
+		return nil, err
+	}
+	p.add("Name", c.bucket)
+	first := c.Operation == "ListObjects"
+	if first {
+		p.After = c.Query.Get("marker")
+		p.add("Marker", p.After)
+	} else if p.After, err = c.continuation(p); err != nil {
+		return nil, err
+	}
+
+	err = c.View(func(tx *local.Tx) error {
+		owner, showOwner := objects.OwnerOf(c.bucket), first || c.Query.Get("fetch-owner") == "true"
+		p.fill(tx.Objects(p.Range), func(e local.Entry) bool {
+			if !p.take(e.Name, "") {
+				return false
 			}
-			resp.Data = precise
-		}
-		return resp, err
+			p.begin("Contents").add("Key", e.Name)
+			if p.describe(e.Current); showOwner {
+				p.account("Owner", owner)
+			}
+			p.end()
+			return true
+		})
+		return nil
+	})
+
+	if !first {
+		p.number("KeyCount", int64(p.count))
 	}
+	if p.truncated && first {
+		p.add("NextMarker", p.lastName)
+	} else if p.truncated {
+		p.add("NextContinuationToken", tokenPrefix+base64.RawURLEncoding.EncodeToString([]byte(p.lastName)))
+	}
+	return p.reply(), err
+}
+
+// continuation returns the key after which a page of ListObjectsV2 begins.
+func (c *call) continuation(p *page) (string, error) {
+	token, after := c.Query.Get("continuation-token"), c.Query.Get("start-after")
+	if p.optional("StartAfter", after); c.Query.Has("continuation-token") {
+		p.add("ContinuationToken", token)
+	}
+	encoded, ok := strings.CutPrefix(token, tokenPrefix)
+	if !ok {
+		return max(token, after), nil
+	}
+	key, err := base64.RawURLEncoding.DecodeString(encoded)
+	if err != nil {
+		return "", invalid("The continuation token is not valid.")
+	}
+	return string(key), nil
+}
+
+func (c localCall) listVersions() (*http.Response, error) {
+	p, err := c.newPage("ListVersionsResult", "max-keys", "MaxKeys")
+	if err != nil {
+		return nil, err
+	}
+	afterID, owner := c.Query.Get("version-id-marker"), objects.OwnerOf(c.bucket)
+	p.After = c.Query.Get("key-marker")
+	if afterID != "" && p.After == "" {
+		return nil, invalid("A version-id-marker needs a key-marker.")
+	}
+	p.add("Name", c.bucket).add("KeyMarker", p.After).add("VersionIdMarker", afterID)
+
+	err = c.View(func(tx *local.Tx) error {
+		addHistory := func(key string, before int64) bool {
+			latest := before == math.MaxInt64
+			for v := range tx.History(key, before) {
+				if !p.take(key, v.ID) {
+					return false
+				}
+				if before != math.MaxInt64 { // the newer versions may have been deleted since the last page
+					latest = tx.Latest(key).Millis == v.Millis
+				}
+				p.begin(map[bool]string{false: "Version", true: "DeleteMarker"}[v.Marker]).add("Key", key).add("VersionId", v.ID).flag("IsLatest", latest)
+				p.describe(v)
+				p.account("Owner", owner).end()
+				latest = false
+			}
+			return true
+		}
+		if !p.continues(afterID) || addHistory(p.After, timeOfVersion(tx, p.After, afterID)) {
+			p.fill(tx.Keys(p.Range), func(e local.Entry) bool { return addHistory(e.Name, math.MaxInt64) })
+		}
+		return nil
+	})
+
+	if p.truncated {
+		p.add("NextKeyMarker", p.lastName).optional("NextVersionIdMarker", p.lastID)
+	}
+	return p.reply(), err
+}
+
+// timeOfVersion returns a version's time. If the version has been deleted, its ID usually still tells the time. Otherwise the
+// key is listed again from its newest version.
+func timeOfVersion(tx *local.Tx, key, id string) int64 {
+	if v := tx.Find(key, id); v != nil {
+		return v.Millis
+	}
+	if parsed, err := ulid.ParseStrict(id); err == nil {
+		return int64(parsed.Time())
+	}
+	return math.MaxInt64
+}
+
+func (c localCall) listUploads() (*http.Response, error) {
+	p, err := c.newPage("ListMultipartUploadsResult", "max-uploads", "MaxUploads")
+	if err != nil {
+		return nil, err
+	}
+	afterID := c.Query.Get("upload-id-marker")
+	p.After = c.Query.Get("key-marker")
+	p.add("Bucket", c.bucket).add("KeyMarker", p.After).add("UploadIdMarker", afterID)
+
+	err = c.View(func(tx *local.Tx) error {
+		addUploads := func(key, after string) bool {
+			for u := range tx.Uploads(key, after) {
+				if !p.take(key, u.ID) {
+					return false
+				}
+				c.describeUpload(p.begin("Upload"), u).add("Initiated", objects.FormatTime(u.Modified())).end()
+			}
+			return true
+		}
+		if !p.continues(afterID) || addUploads(p.After, afterID) {
+			p.fill(tx.UploadKeys(p.Range), func(e local.Entry) bool { return addUploads(e.Name, "") })
+		}
+		return nil
+	})
+	p.add("NextKeyMarker", p.lastName).add("NextUploadIdMarker", p.lastID)
+	return p.reply(), err
+}
+
+func (c *call) describeUpload(d *document, u *local.Version) *document {
+	owner := objects.OwnerOf(c.bucket)
+	return d.add("Key", u.Key).add("UploadId", u.ID).account("Initiator", owner).account("Owner", owner).add("StorageClass", storageClass).
+		optional("ChecksumAlgorithm", string(u.Checksum.Algorithm)).optional("ChecksumType", u.Checksum.Value)
+}
+
+func (c localCall) listParts() (*http.Response, error) {
+	limit, err := parseCount(c.Query.Get("max-parts"), "max-parts", maxPage)
+	if err != nil {
+		return nil, err
+	}
+	after, err := parseCount(c.Query.Get("part-number-marker"), "part-number-marker", 0)
+	if err != nil {
+		return nil, err
+	}
+
+	p := &page{document: newDocument("ListPartsResult"), limit: min(limit, maxPage), lastName: "0"}
+	err = c.View(func(tx *local.Tx) error {
+		u, err := c.findUpload(tx)
+		if err != nil {
+			return err
+		}
+		c.describeUpload(p.add("Bucket", c.bucket), u).number("PartNumberMarker", int64(after)).number("MaxParts", int64(limit))
+		for part := range tx.Parts(u, after) {
+			if !p.take(strconv.Itoa(part.Part.Number), "") {
+				break
+			}
+			p.begin("Part").add("PartNumber", p.lastName).add("LastModified", objects.FormatTime(time.UnixMilli(part.Millis))).
+				add("ETag", part.ETag).number("Size", part.Part.Size).checksum(part.Given).end()
+		}
+		return nil
+	})
+	p.add("NextPartNumberMarker", p.lastName)
+	return p.reply(), err
 }

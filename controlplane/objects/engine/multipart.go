@@ -1,185 +1,282 @@
 package engine
 
 import (
-	"context"
-	"encoding/json"
-	"errors"
-	"os"
-	"path/filepath"
-	"regexp"
+	"cmp"
+	"crypto/md5"
+	"crypto/rand"
+	"encoding/hex"
+	"encoding/xml"
+	"fmt"
+	"net/http"
+	"net/url"
+	"slices"
 	"strconv"
+	"strings"
+	"time"
 
-	"github.com/aws/aws-sdk-go-v2/service/s3"
-	"github.com/versity/versitygw/backend"
-	"github.com/versity/versitygw/backend/posix"
-	"github.com/versity/versitygw/s3err"
-	"github.com/versity/versitygw/s3response"
+	"github.com/oklog/ulid/v2"
 
-	"github.com/micacloud/mica/internal/base/ptr"
+	"github.com/micacloud/mica/controlplane/objects"
+	"github.com/micacloud/mica/controlplane/objects/checksum"
+	"github.com/micacloud/mica/controlplane/objects/local"
+	"github.com/micacloud/mica/controlplane/objects/sse"
+	"github.com/micacloud/mica/internal/aws/apierr"
 )
 
-// uploadIDForm must be checked before an ID reaches versitygw, which uses it as a path.
-var uploadIDForm = regexp.MustCompile(`^[0-9a-f-]{36}$`)
+// minPart is S3's limit for each part but the last.
+const minPart = 5 << 20
 
-func (o object) uploadDir(id string) string {
-	return filepath.Join(o.bucket, posix.MetaTmpMultipartDir, o.hash(), id)
+var errNoUpload = notFound("NoSuchUpload", "The upload does not exist. It may have been completed or aborted.")
+
+func (c localCall) findUpload(tx *local.Tx) (*local.Version, error) {
+	if u := tx.Upload(c.Key, c.Query.Get("uploadId")); u != nil {
+		return u, nil
+	}
+	return nil, errNoUpload
 }
 
-// findUpload returns the directory of an upload.
-func (o object) findUpload(id *string) (string, error) {
-	if uploadIDForm.MatchString(ptr.Val(id)) {
-		if _, err := os.Stat(o.uploadDir(*id)); !isAbsent(err) {
-			return o.uploadDir(*id), err
-		}
+// uploadChecksum returns the algorithm that a new upload names, with the checksum's type as the value.
+func (c *call) uploadChecksum() (checksum.Sum, error) {
+	sum, err := givenChecksum(c.Request)
+	a, kind := sum.Algorithm, strings.ToUpper(c.Header.Get(checksum.HeaderType))
+	switch {
+	case err != nil || a == "" && kind == "":
+		return checksum.Sum{}, err
+	case a == checksum.Default && cmp.Or(kind, checksum.FullObject) == checksum.FullObject, kind == checksum.FullObject && a.IsCRC():
+		return checksum.Sum{Algorithm: a, Value: checksum.FullObject}, nil
+	case a != "" && a != checksum.Default && cmp.Or(kind, checksum.Composite) == checksum.Composite:
+		return checksum.Sum{Algorithm: a, Value: checksum.Composite}, nil
 	}
-	return "", s3err.GetNoSuchUploadErr(ptr.Val(id))
+	return checksum.Sum{}, apierr.New("InvalidRequest", "The checksum type %q cannot be used with the algorithm %q.", apierr.Clip(kind), a)
 }
 
-func (f *folder) CreateMultipartUpload(ctx context.Context, in s3response.CreateMultipartUploadInput) (
-	out s3response.InitiateMultipartUploadResult, err error,
-) {
-	o := object{*in.Bucket, *in.Key}
-	if err := f.checkWrite(o, 0, ifMatches(nil, nil)); err != nil {
-		return out, err
-	}
-	f.dirs.RLock()
-	out, err = f.Posix.CreateMultipartUpload(ctx, in)
-	f.dirs.RUnlock()
-	if err != nil {
-		return out, err
-	}
-	dir := o.uploadDir(out.UploadId)
-	return out, errors.Join(syncPath(dir), syncParents(o.bucket, dir))
-}
-
-func (f *folder) UploadPart(ctx context.Context, in *s3.UploadPartInput) (*s3.UploadPartOutput, error) {
-	dir, err := object{*in.Bucket, *in.Key}.findUpload(in.UploadId)
-	if err := errors.Join(err, checkSpace(ptr.Val(in.ContentLength))); err != nil {
+func (c localCall) createUpload() (_ *http.Response, err error) {
+	u, now := c.newVersion(), time.Now()
+	if u.Checksum, err = c.uploadChecksum(); err != nil {
 		return nil, err
 	}
-	out, err := f.Posix.UploadPartWithPostFunc(ctx, in, func(*os.File) error {
-		_, err := object{*in.Bucket, *in.Key}.findUpload(in.UploadId) // versitygw would recreate an upload that was aborted meanwhile
+	if err := c.store.CheckSpace(0); err != nil {
+		return nil, err
+	}
+	if u.ID, u.Millis = ulid.MustNew(ulid.Timestamp(now), rand.Reader).String(), now.UnixMilli(); u.Encryption != nil && u.Encryption.Mode == sse.ModeKMS {
+		u.ID += objects.KMSUploadSuffix
+	}
+
+	resp := newDocument("InitiateMultipartUploadResult").add("Bucket", c.bucket).add("Key", c.Key).add("UploadId", u.ID).response()
+	if c.showEncryption(resp.Header, u.Encryption); u.Checksum.Algorithm != "" {
+		resp.Header.Set(checksum.HeaderAlgorithm, string(u.Checksum.Algorithm))
+		resp.Header.Set(checksum.HeaderType, u.Checksum.Value)
+	}
+	return resp, c.Update(func(tx *local.Tx) error {
+		tx.AddUpload(u)
+		return nil
+	})
+}
+
+// openUpload returns the upload that the request names, and its secret.
+func (c localCall) openUpload() (u *local.Version, secret []byte, err error) {
+	err = c.View(func(tx *local.Tx) (err error) {
+		if u, err = c.findUpload(tx); err == nil {
+			secret, err = c.secretOf(u.Encryption)
+		}
 		return err
+	})
+	return u, secret, err
+}
+
+// unlockUpload succeeds if the ticket has the secret that UploadPart needs.
+func (c localCall) unlockUpload() (*http.Response, error) {
+	_, _, err := c.openUpload()
+	return respond(http.StatusOK), err
+}
+
+func (c localCall) uploadPart() (*http.Response, error) {
+	u, secret, err := c.openUpload()
+	if err != nil {
+		return nil, err
+	}
+	p, algorithm := c.payload, cmp.Or(u.Checksum.Algorithm, checksum.Default)
+	shown := cmp.Or(u.Checksum.Algorithm, p.given.Algorithm)
+	if cmp.Or(p.given.Algorithm, shown) != shown {
+		return nil, apierr.New("InvalidRequest", "The upload uses the checksum %s, but the part has %s.", shown, p.given.Algorithm)
+	}
+	p.compute(algorithm)
+	p.compute(checksum.MD5)
+	staged, part, err := c.stage(secret)
+	if err != nil {
+		return nil, err
+	}
+	defer staged.Close()
+
+	part.Number, _ = strconv.Atoi(c.Query.Get("partNumber")) // the gateway has checked it
+	part.Checksum = p.sum(algorithm)
+	uploaded, resp := local.UploadedPart{Part: part, Blob: staged.Blob, ETag: p.etag(), Millis: time.Now().UnixMilli()}, respond(http.StatusOK)
+	if resp.Header.Set("ETag", uploaded.ETag); shown != "" {
+		uploaded.Given = p.sum(shown)
+		resp.Header.Set(shown.Header(), uploaded.Given.Value)
+	}
+	c.showEncryption(resp.Header, u.Encryption)
+	return resp, c.Update(func(tx *local.Tx) error {
+		u, err := c.findUpload(tx)
+		if err == nil {
+			tx.PutPart(u, uploaded)
+		}
+		return err
+	})
+}
+
+func (c localCall) abortUpload() (*http.Response, error) {
+	return respond(http.StatusNoContent), c.Update(func(tx *local.Tx) error {
+		u, err := c.findUpload(tx)
+		if err != nil {
+			return err
+		}
+		if text := c.Header.Get("X-Amz-If-Match-Initiated-Time"); text != "" && text != u.Modified().Format(http.TimeFormat) {
+			return objects.ErrPrecondition
+		}
+		tx.EndUpload(u, nil)
+		return nil
+	})
+}
+
+// listedPart is a part in the request that completes an upload.
+type listedPart struct {
+	PartNumber int
+	ETag       string
+	Checksums  []struct {
+		XMLName xml.Name
+		Value   string `xml:",chardata"`
+	} `xml:",any"`
+}
+
+// completeUpload moves no data: the parts become the version's blobs.
+func (c localCall) completeUpload() (*http.Response, error) {
+	var in struct {
+		Parts []listedPart `xml:"Part"`
+	}
+	if c.readDocument(&in) != nil || len(in.Parts) == 0 {
+		return nil, errMalformedXML
+	}
+
+	var v *local.Version
+	err := c.Update(func(tx *local.Tx) error {
+		u, err := c.findUpload(tx)
+		if err != nil {
+			if v = tx.Latest(c.Key); v.Exists() && v.Upload != "" && v.Upload == c.Query.Get("uploadId") { // the client repeats its request
+				return nil
+			}
+			return err
+		}
+		parts, err := selectParts(u, in.Parts, slices.Collect(tx.Parts(u, 0)))
+		if err != nil {
+			return err
+		}
+		var content *local.Content
+		v, content = assemble(*u, parts)
+		if err := cmp.Or(c.checkAssembled(u, v), c.mayPublish(tx)); err != nil {
+			return err
+		}
+
+		used := map[int]bool{}
+		for _, p := range parts {
+			used[p.Part.Number] = true
+		}
+		tx.EndUpload(u, used)
+		c.publish(tx, v, content)
+		return nil
 	})
 	if err != nil {
 		return nil, err
 	}
-	return out, syncPart(dir, in.PartNumber)
+
+	location := url.URL{Scheme: "http", Host: "engine", Path: "/" + c.bucket + "/" + c.Key}
+	d := newDocument("CompleteMultipartUploadResult").add("Location", location.String()).add("Bucket", c.bucket).add("Key", c.Key).add("ETag", v.ETag)
+	if v.Checksum.Value != "" {
+		d.checksum(v.Checksum).add("ChecksumType", v.Checksum.Type())
+	}
+	resp := d.response()
+	c.showWritten(resp.Header, v)
+	return resp, nil
 }
 
-func (f *folder) UploadPartCopy(ctx context.Context, in *s3.UploadPartCopyInput) (out s3response.CopyPartResult, err error) {
-	dir, err := object{*in.Bucket, *in.Key}.findUpload(in.UploadId)
-	if err != nil {
-		return out, err
-	}
-	source, err := f.pin(ticketOf(ctx).Source)
-	if err != nil {
-		return out, err
-	}
-	defer os.Remove(source.path)
-	_, size, err := backend.ParseCopySourceRange(source.size, ptr.Val(in.CopySourceRange))
-	if err := errors.Join(err, checkSpace(size)); err != nil {
-		return out, err
-	}
-	in.CopySource = &source.path
-	if out, err = f.Posix.UploadPartCopy(ctx, in); err != nil {
-		return out, err
-	}
-	out.CopySourceVersionId = source.shownID()
-	return out, syncPart(dir, in.PartNumber)
-}
-
-func syncPart(dir string, number *int32) error {
-	return errors.Join(syncPath(filepath.Join(dir, strconv.Itoa(int(*number)))), syncPath(dir))
-}
-
-func (f *folder) ListParts(ctx context.Context, in *s3.ListPartsInput) (s3response.ListPartsResult, error) {
-	if _, err := (object{*in.Bucket, *in.Key}).findUpload(in.UploadId); err != nil {
-		return s3response.ListPartsResult{}, err
-	}
-	return f.Posix.ListParts(ctx, in)
-}
-
-func (f *folder) AbortMultipartUpload(ctx context.Context, in *s3.AbortMultipartUploadInput) error {
-	o := object{*in.Bucket, *in.Key}
-	defer f.uploads.lock(o.uploadDir(ptr.Val(in.UploadId)))()
-	dir, err := o.findUpload(in.UploadId)
-	if err != nil {
-		return err
-	}
-	if err := f.Posix.AbortMultipartUpload(ctx, in); err != nil {
-		return err
-	}
-	return f.prune(o.bucket, filepath.Dir(dir))
-}
-
-// CompleteMultipartUpload lets versitygw complete a linked copy of the upload in the staging bucket. The upload itself
-// stays untouched until the object is published, so the client can try again after any failure.
-func (f *folder) CompleteMultipartUpload(ctx context.Context, in *s3.CompleteMultipartUploadInput) (
-	out s3response.CompleteMultipartUploadResult, id string, err error,
-) {
-	o, holds := object{*in.Bucket, *in.Key}, ifMatches(in.IfMatch, in.IfNoneMatch)
-	defer f.uploads.lock(o.uploadDir(ptr.Val(in.UploadId)))()
-	dir, err := o.findUpload(in.UploadId)
-	if v := f.completedAs(o, ptr.Val(in.UploadId)); v != nil {
-		return s3response.CompleteMultipartUploadResult{Bucket: in.Bucket, Key: in.Key, ETag: &v.etag}, v.shownID(), f.removeUpload(o, dir)
-	}
-	if err != nil {
-		return out, "", err
-	}
-	key, staged := f.stage()
-	linked := object{f.staging, key}.uploadDir(*in.UploadId)
-	defer os.Remove(staged)
-	defer os.RemoveAll(filepath.Dir(linked))
-	size, err := linkUpload(dir, linked)
-	if err := errors.Join(err, f.checkWrite(o, size, holds)); err != nil {
-		return out, "", err
-	}
-	inner := *in
-	inner.Bucket, inner.Key, inner.IfMatch, inner.IfNoneMatch = &f.staging, &key, nil, nil
-	if out, _, err = f.Posix.CompleteMultipartUpload(ctx, &inner); err != nil {
-		return out, "", err
-	}
-	out.Bucket, out.Key = in.Bucket, in.Key
-	if id, err = f.publish(ticketOf(ctx), staged, o, holds); err != nil {
-		return out, "", err
-	}
-	return out, id, f.removeUpload(o, dir)
-}
-
-// completedAs returns the current version if it is the result of an upload.
-func (f *folder) completedAs(o object, upload string) *version {
-	defer f.keys.read(o)()
-	var parts partRuns
-	if json.Unmarshal([]byte(attribute(o.path(), attrPartRuns)), &parts) != nil || parts.Upload != upload {
-		return nil
-	}
-	v, _ := o.current() // the caller then reports that the upload does not exist
-	return v
-}
-
-func (f *folder) removeUpload(o object, dir string) error {
-	if dir == "" {
-		return nil
-	}
-	return errors.Join(os.RemoveAll(dir), f.prune(o.bucket, dir))
-}
-
-// linkUpload returns the size of all parts.
-func linkUpload(from, to string) (size int64, err error) {
-	parts, err := os.ReadDir(from)
-	if err := errors.Join(err, os.MkdirAll(to, 0o700)); err != nil {
-		return 0, err
-	}
-	for _, part := range parts {
-		info, err := part.Info()
-		if err == nil {
-			size += info.Size()
-			err = os.Link(filepath.Join(from, part.Name()), filepath.Join(to, part.Name()))
+// selectParts returns the uploaded parts that the client lists.
+func selectParts(u *local.Version, listed []listedPart, uploaded []local.UploadedPart) (parts []local.UploadedPart, err error) {
+	for i, l := range listed {
+		if i > 0 && l.PartNumber <= listed[i-1].PartNumber {
+			return nil, apierr.New("InvalidPartOrder", "The parts must be listed in ascending order of their numbers.")
 		}
-		if ignoreAbsent(err) != nil {
-			return 0, err
+		at, found := slices.BinarySearchFunc(uploaded, l.PartNumber, func(p local.UploadedPart, n int) int { return p.Part.Number - n })
+		if !found || strings.Trim(l.ETag, `"`) != strings.Trim(uploaded[at].ETag, `"`) {
+			return nil, apierr.New("InvalidPart", "Part %d has not been uploaded, or has another ETag.", l.PartNumber)
+		}
+		p, checked := uploaded[at], false
+		for _, e := range l.Checksums {
+			sum := checksum.Sum{Algorithm: checksum.Algorithm(strings.TrimPrefix(e.XMLName.Local, "Checksum")), Value: e.Value}
+			if !sum.Algorithm.Known() || sum.Value == "" {
+				continue
+			}
+			if checked = true; sum != p.Given && sum != p.Part.Checksum {
+				return nil, apierr.New("InvalidPart", "Part %d was not uploaded with this %s.", l.PartNumber, sum.Algorithm)
+			}
+		}
+		if !checked && u.Checksum.Value == checksum.Composite {
+			return nil, apierr.New("InvalidRequest", "The upload uses the checksum %s, which is missing for part %d.", u.Checksum.Algorithm, l.PartNumber)
+		}
+		parts = append(parts, p)
+	}
+
+	for _, p := range parts[:len(parts)-1] {
+		if p.Part.Size < minPart {
+			return nil, apierr.New("EntityTooSmall", "Part %d has %d bytes. Only the last part may be smaller than 5 MiB.", p.Part.Number, p.Part.Size)
 		}
 	}
-	return size, copyAttributes(from, to)
+	return parts, nil
+}
+
+// assemble turns an upload into a version.
+func assemble(v local.Version, parts []local.UploadedPart) (*local.Version, *local.Content) {
+	content, etags, algorithm := new(local.Content), md5.New(), cmp.Or(v.Checksum.Algorithm, checksum.Default)
+	var sums []checksum.Sum
+	var sizes []int64
+	for _, p := range parts {
+		content.Blobs, content.Parts = append(content.Blobs, p.Blob), append(content.Parts, p.Part)
+		digest, _ := hex.DecodeString(strings.Trim(p.ETag, `"`)) // it is an MD5
+		etags.Write(digest)
+		if v.Size += p.Part.Size; p.Part.Checksum.Algorithm == algorithm {
+			sums, sizes = append(sums, p.Part.Checksum), append(sizes, p.Part.Size)
+		}
+	}
+
+	v.Upload, v.ETag = v.ID, fmt.Sprintf(`"%x-%d"`, etags.Sum(nil), len(parts))
+	switch {
+	case len(sums) < len(parts): // a converted part may have no checksum
+		v.Checksum = checksum.Sum{}
+	case v.Checksum.Value == checksum.Composite:
+		v.Checksum = algorithm.Compose(sums)
+	default:
+		v.Checksum = algorithm.Join(sums, sizes)
+	}
+	return &v, content
+}
+
+// checkAssembled compares a version with what the client expects of it.
+func (c *call) checkAssembled(u, v *local.Version) error {
+	if size := c.Header.Get("X-Amz-Mp-Object-Size"); size != "" && size != strconv.FormatInt(v.Size, 10) {
+		return apierr.New("InvalidRequest", "x-amz-mp-object-size is %s, but the parts have %d bytes.", apierr.Clip(size), v.Size)
+	}
+	if kind := c.Header.Get(checksum.HeaderType); kind != "" && !strings.EqualFold(kind, v.Checksum.Type()) {
+		return apierr.New("InvalidRequest", "The upload's checksum has the type %s.", v.Checksum.Type())
+	}
+	if c.Keys.Customer != nil {
+		if _, err := c.secretOf(u.Encryption); err != nil {
+			return err
+		}
+	}
+
+	given, err := givenChecksum(c.Request)
+	withoutCount, _, _ := strings.Cut(v.Checksum.Value, "-")
+	if given.Value != "" && (given.Algorithm != v.Checksum.Algorithm || given.Value != v.Checksum.Value && given.Value != withoutCount) {
+		return badChecksum(given.Algorithm)
+	}
+	return err
 }

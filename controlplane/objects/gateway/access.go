@@ -1,6 +1,7 @@
 package gateway
 
 import (
+	"cmp"
 	"net/http"
 	"net/url"
 	"slices"
@@ -16,6 +17,7 @@ import (
 // headerKeys are the headers that are also condition keys, after "s3:".
 var headerKeys = []string{
 	"x-amz-acl", "x-amz-grant-full-control", "x-amz-metadata-directive", "x-amz-storage-class", "x-amz-website-redirect-location",
+	"x-amz-server-side-encryption", "x-amz-server-side-encryption-aws-kms-key-id", "x-amz-server-side-encryption-customer-algorithm",
 	"if-match", "if-none-match",
 }
 
@@ -32,6 +34,7 @@ func (x *exchange) authorize() error {
 		}
 	}
 
+	lockErr := x.takeLock() // only an authorized caller learns whether the bucket has Object Lock
 	own, err := x.permission(x.op, x.bucket, x.out.Key, x.out.Query.Get("versionId"))
 	if err != nil {
 		return err
@@ -43,11 +46,13 @@ func (x *exchange) authorize() error {
 		}
 	}
 	needs := []wire.Resource{own}
-	if x.op.creates && len(x.tags) > 0 {
-		own.Action = "s3:PutObjectTagging"
-		needs = append(needs, own)
+	for name, sets := range map[string]bool{"Tagging": len(x.tags) > 0, "Retention": x.lock.mode != "", "LegalHold": x.lock.hold != ""} {
+		if own.Action = "s3:PutObject" + name; x.op.creates && sets {
+			needs = append(needs, own)
+		}
 	}
-	return x.env.Require(x.Call, needs...)
+	x.takeBypass(x.out.Header, x.out.Key, x.out.Query.Get("versionId"))
+	return cmp.Or(x.env.Require(x.Call, needs...), lockErr)
 }
 
 // authorizeSource checks the reading side of a copy. If the copy keeps the source's tags, they become the request's tags.
@@ -133,6 +138,7 @@ func (x *exchange) addRequestKeys(keys map[string][]string) {
 	if x.source != nil {
 		keys["s3:x-amz-copy-source"] = []string{x.source.Name + "/" + x.out.Source.Key}
 	}
+	x.lock.addKeys(keys)
 	for key, value := range x.tags {
 		keys["s3:RequestObjectTag/"+key] = []string{value}
 		keys["s3:RequestObjectTagKeys"] = append(keys["s3:RequestObjectTagKeys"], key)

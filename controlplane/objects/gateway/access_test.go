@@ -79,7 +79,7 @@ func TestEveryOperationNeedsItsPermission(t *testing.T) {
 	other.fails("BucketAlreadyExists", "PUT /data", "")
 	other.ok("PUT /own", "")
 	other.fails("AccessDenied", "PUT /own/stolen", "", "x-amz-copy-source: data/key")
-	other.fails("InvalidArgument", "PUT /own/stolen", "", "x-amz-copy-source: own/../data/key")
+	other.fails("NoSuchKey", "PUT /own/stolen", "", "x-amz-copy-source: own/../data/key")
 	c.fails("AccessDenied", "GET /data/key", "", "x-amz-expected-bucket-owner: "+servicetest.Operator)
 }
 

@@ -16,8 +16,6 @@ import (
 )
 
 const (
-	// maxUpload is S3's limit for one request.
-	maxUpload = 5 << 30
 	// maxDocument has room for 10,000 parts with checksums, or 1,000 long keys.
 	maxDocument = 4 << 20
 	// maxElements has room for the same: a part has up to four.
@@ -70,7 +68,7 @@ func (x *exchange) takeStream() error {
 	if size < 0 {
 		return apierr.WithStatus(http.StatusLengthRequired, "MissingContentLength", "You must provide the Content-Length HTTP header.")
 	}
-	if size > maxUpload {
+	if size > objects.MaxRequest {
 		return apierr.New("EntityTooLarge", "One request can upload at most 5 GiB. Use a multipart upload.")
 	}
 	x.out.Body, x.out.Length = clientReader{x}, x.Request.ContentLength

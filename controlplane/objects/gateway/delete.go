@@ -24,6 +24,8 @@ type deletion struct {
 	Key                          string
 	Version                      string `xml:"VersionId"`
 	ETag, LastModifiedTime, Size string // conditions
+
+	header http.Header // for the engine
 }
 
 type deletionResult struct {
@@ -45,8 +47,9 @@ func (x *exchange) deleteObjects() error {
 		if bounded.UnmarshalXML(x.document, maxDeletionElements, &in) != nil || len(in.Objects) == 0 || len(in.Objects) > maxDeletions {
 			return apierr.New("MalformedXML", "The request must be well-formed XML that names 1 to %d objects.", maxDeletions)
 		}
-		for _, d := range in.Objects {
-			refusals = append(refusals, x.mayDelete(d))
+		for i, d := range in.Objects {
+			refusals, in.Objects[i].header = append(refusals, x.mayDelete(d)), http.Header{}
+			x.takeBypass(in.Objects[i].header, d.Key, d.Version)
 		}
 		return nil
 	})
@@ -101,6 +104,7 @@ func (x *exchange) deleteOne(d deletion, err error) deletionResult {
 	var header http.Header
 	if err == nil {
 		r := objects.ForVersion("DeleteObject", http.MethodDelete, d.Key, d.Version)
+		r.Header = d.header
 		for name, value := range map[string]string{"If-Match": d.ETag, "X-Amz-If-Match-Last-Modified-Time": d.LastModifiedTime, "X-Amz-If-Match-Size": d.Size} {
 			if value != "" {
 				r.Header.Set(name, value)

@@ -68,7 +68,7 @@ func checkForm(fields map[string]string, bucket string) (sizeRange, error) {
 		return sizeRange{}, deniedByPolicy("The field bucket differs from the bucket in the URL.")
 	}
 	if auth.IsAnonymousForm(fields) {
-		return sizeRange{most: maxUpload}, nil
+		return sizeRange{most: objects.MaxRequest}, nil
 	}
 
 	policy, err := parseFormPolicy(fields["policy"])

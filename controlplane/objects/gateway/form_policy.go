@@ -9,6 +9,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/micacloud/mica/controlplane/objects"
 	"github.com/micacloud/mica/internal/aws/apierr"
 	"github.com/micacloud/mica/internal/base/bounded"
 )
@@ -56,7 +57,7 @@ func parseFormPolicy(encoded string) (*formPolicy, error) {
 		return nil, invalidPolicy(`it must have exactly the members "expiration" and "conditions".`)
 	}
 
-	p := &formPolicy{sizes: sizeRange{most: maxUpload}}
+	p := &formPolicy{sizes: sizeRange{most: objects.MaxRequest}}
 	if p.expires, err = time.Parse(time.RFC3339, expiration); err != nil {
 		return nil, invalidPolicy("the expiration must be a time such as 2030-01-31T12:00:00Z.")
 	}

@@ -44,6 +44,7 @@ type exchange struct {
 	out      objects.Request // to the engine
 	document []byte          // the body, if it is XML
 	tags     model.Tags      // that the request sets
+	lock     lockSettings    // that the request sets
 	status   int             // once it is written
 }
 
@@ -87,8 +88,12 @@ func (x *exchange) ofOwner(err error) error {
 }
 
 func (x *exchange) findBucket(name, ownerHeader string) (*objects.Bucket, error) {
-	_, err := s3.Find(x.Call, &name, ptr.NonZero(x.Request.Header.Get(ownerHeader)))
-	return x.env.Bucket(x.Call, name), err
+	if _, err := s3.Find(x.Call, &name, ptr.NonZero(x.Request.Header.Get(ownerHeader))); err != nil {
+		return nil, err
+	}
+	b := x.env.Bucket(x.Call, name)
+	s3.UseKeysAs(x.env, x.Call, b)
+	return b, nil
 }
 
 // answerACL treats each object as private. takeHeaders has refused every other ACL.

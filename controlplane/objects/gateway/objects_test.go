@@ -19,34 +19,35 @@ import (
 	"github.com/micacloud/mica/internal/test/require"
 )
 
-func TestKeysAreStoredExactlyOrRefused(t *testing.T) {
-	c := newCloud(t)
-	keys := []string{" a b ", "%2F", "a+b", "dir/", "q?versionId=1#f", "x/..y/.z", strings.Repeat("z", 255), `ü/日本\<&>`}
+func TestKeysAreStoredExactly(t *testing.T) { checkKeys(newCloud(t)) }
+
+func checkKeys(c client) {
+	keys := []string{
+		"\x01\r\n", " a b ", "%2F", ".", "..", "../../other/x", ".sgwtmp/multipart/a", "/leading", "a", "a+b", "a/", "a/./b", "a//b", "a/b",
+		"q?versionId=1#f", strings.Repeat("z", 1024), `ü/日本\<&>`, strings.Repeat("報告", 45), "\uffff",
+	}
 	for _, key := range keys {
-		path, content := "/data/"+url.PathEscape(key), strings.TrimSuffix(key, "dir/")
+		path := "/data/" + url.PathEscape(key)
 		c.ok("PUT "+path, "")
-		c.ok("PUT "+path, content)
-		c.has(path, content)
+		c.ok("PUT "+path, key)
 		c.ok("PUT /data/copy", "", "x-amz-copy-source: data/"+url.QueryEscape(key))
-		c.has("/data/copy", content)
+		c.has("/data/copy", key)
 	}
 	c.ok("DELETE /data/copy", "")
 	var listed []string
-	for history, err := range c.bucket().Histories(t.Context(), "") {
-		require.NoError(t, err)
+	for history, err := range c.bucket().Histories(c.t.Context(), "") {
+		require.NoError(c.t, err)
 		listed = append(listed, history[0].Key)
 	}
 	if !slices.Equal(listed, keys) {
-		t.Errorf("listed %q", listed)
+		c.t.Errorf("listed %q", listed)
 	}
-	for key, code := range map[string]string{
-		"a//b": "InvalidArgument", "/a": "InvalidArgument", "a/./b": "InvalidArgument", ".sgwtmp/a": "InvalidArgument", "%00": "InvalidArgument",
-		"%ff": "InvalidArgument", strings.Repeat("z", 256): "KeyTooLongError", "x": "ExistingObjectIsDirectory", "a+b/c": "ObjectParentIsFile",
-	} {
+	for key, code := range map[string]string{"%00": "InvalidArgument", "%ff": "InvalidArgument", strings.Repeat("z", 1025): "KeyTooLongError"} {
 		c.fails(code, "PUT /data/"+key, "x")
 	}
 	c.fails("BucketNotEmpty", "DELETE /data", "")
 	for _, key := range keys {
+		c.has("/data/"+url.PathEscape(key), key)
 		c.ok("DELETE /data/"+url.PathEscape(key), "")
 	}
 	c.equal(c.ok("GET /data?delimiter=/", "").all("Prefix"), "")
@@ -78,13 +79,13 @@ func (c client) bucket() *objects.Bucket { return c.api.Env.Bucket(c.api.DB.Stal
 func TestAbsentFeaturesAreRefused(t *testing.T) {
 	c := newCloud(t)
 	for header, code := range map[string]string{
-		"x-amz-server-side-encryption: AES256": "NotImplemented", "x-amz-server-side-encryption-customer-key: x": "NotImplemented",
+		"x-amz-server-side-encryption: aws:kms:dsse": "InvalidArgument", "x-amz-server-side-encryption-customer-key: x": "InvalidArgument",
 		"x-amz-acl: public-read": "AccessControlListNotSupported", "x-amz-storage-class: GLACIER": "InvalidStorageClass",
-		"x-amz-object-lock-mode: COMPLIANCE": "NotImplemented", "x-amz-write-offset-bytes: 1": "NotImplemented",
+		"x-amz-object-lock-mode: COMPLIANCE": "InvalidRequest", "x-amz-write-offset-bytes: 1": "NotImplemented",
 	} {
 		c.fails(code, "PUT /data/key", "x", header)
 	}
-	c.fails("NotImplemented", "PUT /data/key?retention", "x")
+	c.fails("NotImplemented", "POST /data/key?restore", "")
 	c.fails("InvalidArgument", "PUT /data/key?future", "x")
 	c.fails("InvalidArgument", "DELETE /data?future", "")
 	c.fails("NoSuchKey", "GET /data/key", "")
@@ -153,7 +154,7 @@ func TestVersions(t *testing.T) {
 	c.equal(c.ok("GET /data?list-type=2&delimiter=/", "").all("Prefix"), "")
 	c.fails("BucketNotEmpty", "DELETE /data", "")
 	c.has("/data/d/k?versionId=null", "zero")
-	times := c.ok("GET /data?versions", "").all("Version><Checksum.*?<LastModified")
+	times := strings.SplitN(c.ok("GET /data?versions", "").all("LastModified"), " ", 2)[1]
 	c.ok("DELETE /data/d/k?versionId="+marker, "")
 	c.has("/data/d/k", "two")
 	c.equal(c.ok("GET /data?versions", "").all("LastModified"), times)
@@ -194,7 +195,6 @@ func TestMultipartUploads(t *testing.T) {
 	large := strings.Repeat("a", 5<<20)
 	c.ok("PUT /data/key", "old")
 	complete, parts := c.upload("/data/key", large, "end")
-	c.equal(c.ok("GET /data?prefix=.sgwtmp/multipart/", "").all("Key"), "")
 	c.fails("NoSuchUpload", "POST /data/key?uploadId="+strings.Repeat("0", 36), parts)
 	c.fails("PreconditionFailed", complete, parts, "If-None-Match: *")
 	c.has("/data/key", "old")

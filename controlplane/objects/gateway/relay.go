@@ -18,7 +18,7 @@ import (
 	"github.com/micacloud/mica/internal/aws/apierr"
 )
 
-const namespace = "http://s3.amazonaws.com/doc/2006-03-01/"
+const namespace = objects.Namespace
 
 // maxDiscard is how much of a refused upload is read. Many clients read no response until they have sent the whole body.
 const maxDiscard = 64 << 20
@@ -71,7 +71,7 @@ func (x *exchange) respond(resp *http.Response) error {
 		return x.fail(objects.Unavailable(err))
 	}
 	if resp.StatusCode == http.StatusOK && x.listsKeys() && x.query.Has("encoding-type") {
-		document = encodeKeys(x.Operation, document)
+		document = objects.EncodeKeys(x.Operation, document)
 	}
 	x.copyHeaders(resp)
 	x.writeXML(resp.StatusCode, x.withPublicNames(document, resp))
@@ -85,36 +85,23 @@ func (x *exchange) copyHeaders(resp *http.Response) {
 		} else if name == "Etag" {
 			name = "ETag"
 		}
-		if !slices.Contains(droppedHeaders, name) {
+		if !slices.Contains(droppedHeaders, name) && !strings.HasPrefix(name, "Mica-") {
 			x.w.Header()[name] = values
 		}
 	}
 }
 
 func (x *exchange) sendObject(resp *http.Response) {
+	x.hideLock(resp.Header)
 	x.copyHeaders(resp)
 	// Objects have the web console's origin. Without the sandbox, a stored page could act as the user who opens it.
 	x.w.Header().Set("Content-Security-Policy", "sandbox")
 	x.w.Header().Set("X-Content-Type-Options", "nosniff")
 	x.status = resp.StatusCode
 	x.w.WriteHeader(x.status)
-	if err := x.sendBody(resp.Body); err != nil {
+	if _, err := objects.Copy(clientWriter{x}, resp.Body); err != nil {
 		panic(http.ErrAbortHandler) // so that the client sees a broken response, not a short object
 	}
-}
-
-func (x *exchange) sendBody(body io.Reader) (err error) {
-	file, ok := body.(*objects.FileBody)
-	if !ok || x.Identity.Signature.TLS != "" {
-		_, err = objects.Copy(clientWriter{x}, body)
-		return err
-	}
-	const piece = 1 << 20
-	for left := file.N; left > 0 && err == nil; left -= piece { // without TLS, this is sendfile
-		x.extendWrite()
-		_, err = io.CopyN(x.w, file.R, min(left, piece))
-	}
-	return err
 }
 
 // withPublicNames replaces the engine's names in a response. A bucket's ID is random and secret, so no key contains it.

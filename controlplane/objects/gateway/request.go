@@ -1,15 +1,19 @@
 package gateway
 
 import (
+	"cmp"
 	"net/http"
 	"net/url"
 	"slices"
 	"strconv"
 	"strings"
+	"unicode"
+	"unicode/utf8"
 
 	"golang.org/x/net/http/httpguts"
 
 	"github.com/micacloud/mica/controlplane/objects"
+	"github.com/micacloud/mica/controlplane/objects/checksum"
 	"github.com/micacloud/mica/controlplane/services/s3"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/internal/aws/apierr"
@@ -28,6 +32,7 @@ var (
 		"X-Amz-Checksum-", "X-Amz-Copy-Source-If-", "X-Amz-Copy-Source-Range", "X-Amz-If-Match-", "X-Amz-Max-Parts", "X-Amz-Meta-",
 		"X-Amz-Metadata-Directive", "X-Amz-Mp-Object-Size", "X-Amz-Object-Attributes", "X-Amz-Part-Number-Marker",
 		"X-Amz-Sdk-Checksum-Algorithm", "X-Amz-Tagging-Directive", "X-Amz-Trailer", "X-Amz-Website-Redirect-Location",
+		objects.HeaderEncryption, "X-Amz-Copy-Source-Server-Side-Encryption-",
 	}
 	privateACLs = []string{"private", "bucket-owner-full-control", "bucket-owner-read"}
 
@@ -38,6 +43,9 @@ var (
 const (
 	maxTags  = 10
 	maxParts = 10_000
+
+	maxTagKey, maxTagValue  = 128, 256         // characters
+	maxMetadata, maxHeaders = 2 << 10, 8 << 10 // bytes
 
 	maxTagElements = 1000
 )
@@ -65,7 +73,7 @@ func (x *exchange) takeQuery() error {
 		case name == "encoding-type" && x.listsKeys() && values[0] != "url":
 			return invalid("Invalid Encoding Method specified in Request")
 		case slices.Contains(signatureParameters, lower):
-		case strings.Contains(lower, "checksum"): // SDKs presign the checksum of an empty body
+		case isPresignedByDefault(name, values[0]):
 		case strings.HasPrefix(lower, "x-amz-") && httpguts.ValidHeaderFieldName(name) && httpguts.ValidHeaderFieldValue(values[0]):
 			if x.Request.Header.Values(name) == nil {
 				x.Request.Header.Set(name, values[0])
@@ -76,6 +84,18 @@ func (x *exchange) takeQuery() error {
 	}
 	return nil
 }
+
+// isPresignedByDefault reports whether an SDK has added a parameter without knowing the body. It then presigns the checksum of an
+// empty body.
+func isPresignedByDefault(name, value string) bool {
+	if a := checksum.OfHeader(name); a != "" {
+		return value == a.Of(a.New()).Value
+	}
+	return strings.EqualFold(name, "x-amz-sdk-checksum-algorithm")
+}
+
+// listsKeys reports whether the operation has the parameter encoding-type.
+func (x *exchange) listsKeys() bool { return strings.HasPrefix(x.op.permission, "ListBucket") }
 
 func isPartNumber(text string) bool {
 	n, err := strconv.Atoi(text)
@@ -102,12 +122,10 @@ func (x *exchange) takeHeaders() error {
 		case slices.ContainsFunc(passedHeaders, func(prefix string) bool { return strings.HasPrefix(name, prefix) }):
 			x.out.Header.Set(name, value)
 		case value == "":
-		case strings.Contains(name, "-Server-Side-Encryption"):
-			return s3.ErrEncryption
 		case name == "X-Amz-Grant-Full-Control" && s3.NamesOnlyOwner(value, x.bucket.Bucket):
 		case strings.HasPrefix(name, "X-Amz-Grant-"), name == "X-Amz-Acl" && !slices.Contains(privateACLs, value):
 			return s3.ErrACL
-		case strings.HasPrefix(name, "X-Amz-Object-Lock-"), name == "X-Amz-Write-Offset-Bytes":
+		case name == "X-Amz-Write-Offset-Bytes":
 			return apierr.New("NotImplemented", "The header %s is not supported.", strings.ToLower(name))
 		case name == "X-Amz-Storage-Class" && value != "STANDARD":
 			return apierr.New("InvalidStorageClass", "The only storage class is STANDARD.")
@@ -117,6 +135,23 @@ func (x *exchange) takeHeaders() error {
 			kept := slices.DeleteFunc(strings.Split(value, ","), func(e string) bool { return strings.TrimSpace(e) == "aws-chunked" })
 			x.out.Header.Set(name, strings.TrimSpace(strings.Join(kept, ",")))
 		}
+	}
+	return checkHeaderSize(x.out.Header)
+}
+
+func checkHeaderSize(h http.Header) error {
+	all, metadata := 0, 0
+	for name, values := range h {
+		all += len(name) + len(values[0])
+		if own, ok := strings.CutPrefix(name, objects.MetaPrefix); ok {
+			metadata += len(own) + len(values[0])
+		}
+	}
+	if metadata > maxMetadata {
+		return apierr.New("MetadataTooLarge", "The metadata has %d bytes, and the limit is %d.", metadata, maxMetadata)
+	}
+	if all > maxHeaders {
+		return apierr.New("RequestHeaderSectionTooLarge", "The headers have %d bytes, and the limit is %d.", all, maxHeaders)
 	}
 	return nil
 }
@@ -139,6 +174,7 @@ func (x *exchange) takeSource() error {
 		return err
 	}
 	x.out.Source = &objects.Source{BucketID: x.source.ID, Key: key, Version: version}
+	x.out.From = x.source
 	return nil
 }
 
@@ -153,7 +189,7 @@ func (x *exchange) takeTags() error {
 		for _, t := range doc.Tags {
 			x.tags[t.Key] = t.Value
 		}
-		return x.checkTagCount()
+		return cmp.Or(x.checkTags(len(doc.Tags)), x.replaceDocument(doc))
 	}
 	text := x.Request.Header.Get("X-Amz-Tagging")
 	if !x.op.creates || text == "" {
@@ -166,14 +202,25 @@ func (x *exchange) takeTags() error {
 	if x.op.copies && x.out.Header.Get("X-Amz-Tagging-Directive") != "REPLACE" {
 		return nil
 	}
-	for key := range tags {
-		x.tags[key] = tags.Get(key)
+	count := 0
+	for key, values := range tags {
+		x.tags[key], count = values[0], count+len(values)
 	}
 	x.out.Header.Set("X-Amz-Tagging", tags.Encode())
-	return x.checkTagCount()
+	return x.checkTags(count)
 }
 
-func (x *exchange) checkTagCount() error {
+// checkTags is given the number of tags in the request.
+func (x *exchange) checkTags(count int) error {
+	if count > len(x.tags) {
+		return apierr.New("InvalidTag", "Two tags must not have the same key.")
+	}
+	for key, value := range x.tags {
+		if key == "" || utf8.RuneCountInString(key) > maxTagKey || utf8.RuneCountInString(value) > maxTagValue || !utf8.ValidString(key+value) ||
+			strings.ContainsFunc(key+value, unicode.IsControl) {
+			return apierr.New("InvalidTag", "A tag needs a key of 1 to %d characters and a value of at most %d, without control characters.", maxTagKey, maxTagValue)
+		}
+	}
 	if len(x.tags) > maxTags {
 		return apierr.New("BadRequest", "Object tags cannot be greater than %d.", maxTags)
 	}

@@ -7,12 +7,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/api/wire/gen/s3"
 	"github.com/micacloud/mica/controlplane/services/kit"
-	"github.com/micacloud/mica/internal/aws/apierr"
 )
-
-// ErrEncryption refuses every form of server-side encryption.
-var ErrEncryption error = apierr.New("NotImplemented",
-	"Server-side encryption is not supported, because objects are stored as plain files. Remove the setting, and encrypt the data in the client.")
 
 // registerAbsentSettings adds the actions that read settings which no bucket can have. Terraform calls them for every bucket.
 func registerAbsentSettings(r *kit.Registry) {

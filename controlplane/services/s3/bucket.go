@@ -3,13 +3,11 @@ package s3
 import (
 	"cmp"
 	"context"
-	"fmt"
 	"net/http"
 	"net/netip"
 	"regexp"
 	"slices"
 	"strings"
-	"time"
 
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/wire"
@@ -183,22 +181,4 @@ func listBuckets(c *action.Call, in *s3.ListBucketsRequest) (*s3.ListBucketsOutp
 		out.Buckets = append(out.Buckets, &s3.Bucket{Name: &b.Name, CreationDate: &b.Created, BucketRegion: &b.Region, BucketArn: new(b.ARN())})
 	}
 	return out, err
-}
-
-// findings reports a store that cannot be reached, and buckets that their store lacks.
-func (a *API) findings(ctx context.Context, tx *store.Tx) (all []kit.Finding) {
-	for b := range store.Buckets.List(tx) {
-		limit, cancel := context.WithTimeout(ctx, 10*time.Second)
-		err := a.client(b).Check(limit)
-		cancel()
-		if apierr.Is(err, "NoSuchBucket") || apierr.Is(err, "NotFound") {
-			all = append(all, kit.Finding{Resource: b.ARN(), Topic: "buckets",
-				Problem: fmt.Sprintf("The store has no bucket %s. Restore it from a backup, or delete the bucket.", b.ID)})
-		} else if err != nil {
-			e := apierr.From(err)
-			return append(all, kit.Finding{Resource: b.ARN(), Topic: "buckets", Problem: fmt.Sprintf(
-				"The buckets are not available: %s. Start the server that has them, or check the setting buckets.", cmp.Or(e.Cause, e.Message))})
-		}
-	}
-	return all
 }

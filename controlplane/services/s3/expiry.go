@@ -31,19 +31,19 @@ func (a *API) expiryLoop() reconcile.Loop {
 }
 
 func (a *API) expire(ctx context.Context, db store.DB, name string, now time.Time) (time.Duration, error) {
-	b := store.Buckets.Get(db.Stale(), name)
+	b := a.bucketNamed(db.Stale(), name)
 	if b == nil {
 		return 0, nil
 	}
 	if p := store.BackupPlans.Get(db.Stale(), model.BackupPlanID); p != nil && p.Restore.BucketsLeft[b.StableID()].Manifest != "" {
 		return time.Minute, nil // during a restore, an old version can look like the current one
 	}
-	e := expiry{a.client(b), slices.DeleteFunc(slices.Clone(b.Lifecycle), func(r model.BucketRule) bool { return !r.Enabled }), now}
+	e := expiry{*b, slices.DeleteFunc(slices.Clone(b.Lifecycle), func(r model.BucketRule) bool { return !r.Enabled }), now}
 	if len(e.rules) == 0 {
 		return 0, nil
 	}
 	for history, err := range e.bucket.Histories(ctx, commonPrefix(e.rules)) {
-		if store.Buckets.Get(db.Stale(), name) != b { // the rules may have changed
+		if store.Buckets.Get(db.Stale(), name) != b.Bucket { // the rules may have changed
 			return time.Minute, nil
 		}
 		if err == nil {
@@ -115,7 +115,7 @@ func (e expiry) expireKey(ctx context.Context, history []objects.Version) error 
 				r.Query = nil
 			}
 		}
-		if _, err := e.bucket.Call(ctx, r, nil); err != nil {
+		if _, err := e.bucket.Call(ctx, r, nil); err != nil && !(e.bucket.Lock.Enabled && apierr.Is(err, "AccessDenied")) { // a lock outlasts the rules
 			return err
 		}
 	}

@@ -45,7 +45,7 @@ func With(regions []string, quotas map[string]int) func(*kit.Env) kit.Service {
 		return kit.Service{
 			API: s3.Service, Register: a.register, Quotas: []quota.Quota{quotaBuckets, quotaStorage}, Policies: managedPolicies,
 			Tags: tagsOf, TagIndex: tagIndex, TagKey: tagKey, ResourcePolicy: policyOf, UnsetKeys: unsetKeys,
-			Loops: []reconcile.Loop{a.expiryLoop(), a.sizeLoop(), a.keyLoop()}, Findings: a.findings,
+			Loops: []reconcile.Loop{a.expiryLoop(), a.sizeLoop(), a.scrubLoop(), a.keyLoop()}, Findings: a.findings,
 		}
 	}
 }
@@ -76,6 +76,7 @@ func (a *API) bucketNamed(r store.Reader, name string) *objects.Bucket {
 		return nil
 	}
 	client := a.client(b)
+	client.KMS = &objects.KMS{Ring: a.env.Keys, State: r}
 	if gib := a.limits.Of(r, b.Account, a.regions[0], &quotaStorage); gib < quota.Unlimited {
 		client.Limit = new(int64(gib) << 30)
 	}

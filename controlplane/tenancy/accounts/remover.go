@@ -151,7 +151,9 @@ func (r *Remover) emptyBucket(ctx context.Context, b objects.Bucket) (gone bool,
 			return false, err
 		}
 		for _, v := range slices.Backward(history) {
-			_, err := b.Call(ctx, objects.ForVersion("DeleteObject", http.MethodDelete, v.Key, v.ID), nil)
+			deletion := objects.ForVersion("DeleteObject", http.MethodDelete, v.Key, v.ID)
+			deletion.Force = true // otherwise a user could keep the operator's disk for a hundred years
+			_, err := b.Call(ctx, deletion, nil)
 			if left--; err != nil || left == 0 {
 				return false, err
 			}

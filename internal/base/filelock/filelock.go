@@ -1,4 +1,4 @@
-// Package filelock takes exclusive locks on files and directories, with flock(2).
+// Package filelock takes locks on files and directories, with flock(2).
 //
 // Closing a file releases its lock only if no copy of the descriptor is left. A child process has a copy from its fork until
 // its exec, so any goroutine that starts a program can prolong the lock. Lock.Close therefore unlocks explicitly.
@@ -26,6 +26,9 @@ func Try(path string, flag int) (*Lock, error) {
 
 // Wait is like Try, but waits until the lock is free.
 func Wait(path string, flag int) (*Lock, error) { return open(path, flag, syscall.LOCK_EX) }
+
+// Share is like Wait, but excludes only Try and Wait.
+func Share(path string, flag int) (*Lock, error) { return open(path, flag, syscall.LOCK_SH) }
 
 func open(path string, flag, how int) (*Lock, error) {
 	f, err := os.OpenFile(path, flag, 0o600)

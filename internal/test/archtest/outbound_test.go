@@ -24,6 +24,7 @@ var ownConnections = map[string]string{
 	"controlplane/console/sessions.go":         "the admin socket",
 	"controlplane/monitor/eventbus/mail.go":    "the operator's --smtp",
 	"controlplane/monitor/telemetry/remote.go": "the operator's --remote-write",
+	"controlplane/objects/engine/external.go":  "the operator's --buckets",
 	"controlplane/objects/process.go":          "the object engine's socket",
 	"internal/daemon/agent_process.go":         "the agent socket",
 	"internal/daemon/certificate_acme.go":      "the operator's --acme-directory",

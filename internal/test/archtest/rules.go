@@ -105,8 +105,10 @@ var Rules = []Rule{
 		Reason: "only one package changes the kernel's network"},
 	{From: []string{"..."}, Except: []string{"controlplane/state/store", "proto/agentpb"}, Deny: []string{"unsafe"},
 		Reason: "rows are decoded by address, for speed; all other hand-written code keeps Go's memory safety"},
-	{From: []string{"..."}, Except: []string{"controlplane/objects/engine"}, Deny: []string{"github.com/aws/...", "github.com/versity/..."},
-		Reason: "only the object engine uses versitygw, whose interfaces have the types of AWS's SDK; the client tests are a separate module"},
+	{From: []string{"..."}, Deny: []string{"github.com/aws/..."},
+		Reason: "Mica is tested against AWS's SDKs, so it must not share their code; the client tests are a separate module"},
+	{From: []string{"..."}, Except: []string{"controlplane/objects/local"}, Deny: []string{"go.etcd.io/bbolt"},
+		Reason: "bbolt can crash on a damaged file, so only the object engine's process opens an index"},
 }
 
 // Bound says whether the rule speaks of the package pkg (relative to the module).

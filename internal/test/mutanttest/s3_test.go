@@ -12,13 +12,13 @@ var s3Mutants = []mutant{
 	{"an old version needs only the permission for the current one", "controlplane/objects/gateway/access.go",
 		"name = op.ofVersion", ""},
 	{"tags in an upload need no permission", "controlplane/objects/gateway/access.go",
-		"x.op.creates && len(x.tags) > 0", "false"},
-	{"the signed digest of an upload is not checked", "controlplane/objects/engine/body.go",
-		`digest != "" && !utils.IsSpecialPayload(digest)`, "false"},
-	{"a precondition is not checked under the lock", "controlplane/objects/engine/publish.go",
-		"err := holds(old); err != nil", "err := holds(old); false"},
-	{"a versioned bucket overwrites its objects", "controlplane/objects/engine/publish.go",
-		"r == nil && t.Versioning == model.VersioningEnabled", "false"},
+		`"Tagging": len(x.tags) > 0, `, ""},
+	{"the signed digest of an upload is not checked", "controlplane/objects/engine/payload.go",
+		"p.sha256 != nil &&", "false &&"},
+	{"a precondition is not checked in the transaction", "controlplane/objects/engine/write.go",
+		"err := c.mayPublish(tx); err != nil", "err := c.mayPublish(tx); err == io.EOF"},
+	{"a versioned bucket overwrites its objects", "controlplane/objects/engine/write.go",
+		"content, c.Versioning == model.VersioningEnabled)", "content, false)"},
 }
 
 func TestMutantsOfS3(t *testing.T) {

@@ -57,5 +57,6 @@ func Read(env *kit.Env, c *action.Call, b *objects.Bucket, key, version string) 
 	if err := cmp.Or(objects.CheckKey(key), env.Require(c, need), missing); err != nil {
 		return nil, err
 	}
+	s3.UseKeysAs(env, c, b)
 	return b.Get(c, key, version)
 }

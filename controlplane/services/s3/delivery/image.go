@@ -76,5 +76,6 @@ func (s Service) WriteExport(ctx context.Context, t *model.ImageTask, file io.Re
 	if err := s.Env.Require(c, s3.Permission(c, "PutObject", b.Bucket, t.Object)); err != nil {
 		return err
 	}
-	return b.Upload(ctx, t.Object, file, size, objects.PartSize)
+	s3.UseKeysAs(s.Env, c, b)
+	return b.Put(ctx, t.Object, nil, file, size)
 }

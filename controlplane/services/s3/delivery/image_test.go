@@ -8,7 +8,6 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/micacloud/mica/controlplane/objects"
 	"github.com/micacloud/mica/controlplane/services/servicetest"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
@@ -97,22 +96,15 @@ func TestExportWritesOnlyWholeFilesOfItsHost(t *testing.T) {
 	}
 }
 
-func TestUploadInParts(t *testing.T) {
+func TestAShortExportIsNotStored(t *testing.T) {
 	c := newCloud(t)
-	const part = 5 << 20
-	b, text := c.bucket("mine"), strings.Repeat("abc", part/2)
-	c.must(b.Upload(t.Context(), "disk", strings.NewReader(text), int64(len(text)), part))
-	if b.Upload(t.Context(), "disk", strings.NewReader(text[1:]), int64(len(text)), part) == nil {
+	b, text := c.bucket("mine"), strings.Repeat("abc", 1<<20)
+	c.must(b.Put(t.Context(), "disk", nil, strings.NewReader(text), int64(len(text))))
+	if b.Put(t.Context(), "disk", nil, strings.NewReader(text[1:]), int64(len(text))) == nil {
 		t.Error("a short body was accepted")
 	}
 	if c.get("mine", "disk") != text {
 		t.Error("the object differs")
-	}
-	var left struct{ Upload []struct{ Key string } }
-	list := objects.ForVersion("ListMultipartUploads", http.MethodGet, "", "")
-	list.Query.Set("uploads", "")
-	if _, err := b.Call(t.Context(), list, &left); err != nil || len(left.Upload) > 0 {
-		t.Errorf("unfinished uploads: %v, %v", left, err)
 	}
 }
 

@@ -109,11 +109,28 @@ func (s Service) put(ctx context.Context, l Log, key string, content []byte) err
 	if err != nil {
 		return err
 	}
+	s.useKeys(ctx, l, b)
 	err = b.Put(ctx, key, http.Header{"If-None-Match": {"*"}}, bytes.NewReader(content), int64(len(content)))
 	if apierr.Is(err, "PreconditionFailed") {
 		return nil
 	}
 	return err
+}
+
+// useKeys lets a log use a KMS key whose policy allows the service, or that the user who configured the log may use.
+func (s Service) useKeys(ctx context.Context, l Log, b *objects.Bucket) {
+	b.KMS.Allow = func(operation string, k *model.KMSKey, encryption map[string]string) error {
+		tx := s.DB.Stale().ReadOnly()
+		asService := s3.KeyPermission(operation, k, encryption).With("aws:SourceAccount", l.owner.Account).With("aws:SourceArn", l.source)
+		if !k.Managed && s.Env.Access.KeyAllows(&action.Call{Context: ctx, Tx: tx, Identity: action.Identity{Account: k.Account}}, l.service, asService) {
+			return nil
+		}
+		c, err := s.Env.ActFor(ctx, tx, l.owner, l.grant.Caller, l.source)
+		if err != nil {
+			return err
+		}
+		return s3.MayUseKey(s.Env, c, operation, k, encryption)
+	}
 }
 
 // Trail describes a trail.
