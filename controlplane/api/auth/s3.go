@@ -44,6 +44,9 @@ func (v *Verifier) VerifyS3(r *http.Request, hostBucket string) (*Identity, *S3S
 		return v.verifyHeaderV2(r, hostBucket)
 	}
 	c, err := parseClaim(r)
+	if apierr.Is(err, "IncompleteSignature") && r.Header.Get("Authorization") == "" {
+		err = apierr.New("AuthorizationQueryParametersError", "%s", apierr.From(err).Message)
+	}
 	if err != nil {
 		return nil, nil, err
 	}

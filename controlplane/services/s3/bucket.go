@@ -29,6 +29,9 @@ func (a *API) registerBuckets(r *kit.Registry) {
 	wire.Handle(r, reads("ListBuckets"), listBuckets)
 }
 
+// firstRegion is S3's oldest region, which has its own rules.
+const firstRegion = "us-east-1"
+
 var (
 	nameForm = regexp.MustCompile(`^[a-z0-9][a-z0-9.-]{1,61}[a-z0-9]$`)
 
@@ -86,9 +89,20 @@ func (a *API) newBucket(c *action.Call, in *s3.CreateBucketRequest) (b *model.Bu
 	return b, nil
 }
 
+// isRepeated reports whether a request without settings names a bucket that the caller already has in us-east-1. For
+// historical reasons, such a request succeeds there.
+func isRepeated(c *action.Call, in *s3.CreateBucketRequest) bool {
+	b := store.Buckets.Get(c, *in.Bucket)
+	return b != nil && b.Account == c.Account && b.Region == firstRegion && c.Region == firstRegion && ptr.Or(in.ACL, aclPrivate) == aclPrivate &&
+		in.CreateBucketConfiguration == nil && in.GrantFullControl == nil && in.ObjectOwnership == nil && !ptr.Val(in.ObjectLockEnabledForBucket)
+}
+
 // createInStore runs before the transaction. If that fails, an empty directory stays behind.
 func (a *API) createInStore(ctx context.Context, in *s3.CreateBucketRequest) (any, error) {
 	c := action.Of(ctx)
+	if isRepeated(c, in) {
+		return nil, nil
+	}
 	b, err := a.newBucket(c, in)
 	if err != nil {
 		return nil, err
@@ -117,16 +131,24 @@ func (a *API) createInStore(ctx context.Context, in *s3.CreateBucketRequest) (an
 }
 
 func (a *API) createBucket(c *action.Call, in *s3.CreateBucketRequest) (*s3.CreateBucketOutput, error) {
+	out := &s3.CreateBucketOutput{Location: new("/" + *in.Bucket), BucketArn: new(model.BucketARN(*in.Bucket))}
+	if isRepeated(c, in) {
+		return out, nil
+	}
 	b, err := a.newBucket(c, in)
 	if err != nil {
 		return nil, err
 	}
-	placed := c.Prepared.(*model.Bucket)
+	placed, ok := c.Prepared.(*model.Bucket)
+	if !ok { // the bucket existed a moment ago
+		return nil, errReplaced
+	}
+
 	b.Store, b.ID, b.Created = placed.Store, placed.ID, c.Now()
 	if err := a.addKey(c.Tx, b); err != nil {
 		return nil, err
 	}
-	return &s3.CreateBucketOutput{Location: new("/" + b.Name), BucketArn: new(b.ARN())}, store.Buckets.Put(c.Tx, b)
+	return out, store.Buckets.Put(c.Tx, b)
 }
 
 // deleteFromStore runs first, because only the store can refuse writes at the moment at which it finds the bucket empty.
@@ -162,7 +184,7 @@ func getLocation(c *action.Call, in *s3.GetBucketLocationRequest) (*s3.GetBucket
 	if err != nil {
 		return nil, err
 	}
-	if b.Region == "us-east-1" { // S3's first region has no name here
+	if b.Region == firstRegion { // it has no name here
 		return &s3.GetBucketLocationOutput{LocationConstraint: new("")}, nil
 	}
 	return &s3.GetBucketLocationOutput{LocationConstraint: &b.Region}, nil
