@@ -21,7 +21,7 @@ func TestKeysThatAreNeverSetGetAWarning(t *testing.T) {
 		"iam:PassedToService":       "",
 		"rds:DatabaseName":          "",
 		"s3:ExistingObjectTag/team": "",
-		"s3:object-lock-mode":       "s3:object-lock-mode, which Mica never sets.",
+		"s3:x-amz-grant-read":       "s3:x-amz-grant-read, which Mica never sets (these grants are refused).",
 		"s3:prefix":                 "",
 	} {
 		document := `{"Version":"2012-10-17","Statement":{"Effect":"Deny","Action":"ec2:*","Resource":"*","Condition":{"StringEquals":{"` + key + `":"x"}}}}`

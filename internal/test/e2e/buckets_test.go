@@ -14,9 +14,7 @@ import (
 )
 
 // absentBucketSettings are the actions of S3 that never succeed. TestBucketsByBoto checks their errors.
-var absentBucketSettings = []string{
-	"GetBucketCors", "GetBucketWebsite", "GetBucketReplication", "GetObjectLockConfiguration", "GetBucketEncryption", "PutBucketEncryption",
-}
+var absentBucketSettings = []string{"GetBucketWebsite", "GetBucketReplication", "GetObjectLockConfiguration", "PutObjectLockConfiguration"}
 
 func TestBucketsByBoto(t *testing.T) {
 	m := Start(t, Options{Sim: true})
@@ -52,7 +50,14 @@ fails("NoSuchWebsiteConfiguration", s3.get_bucket_website, Bucket="files")
 fails("ReplicationConfigurationNotFoundError", s3.get_bucket_replication, Bucket="files")
 fails("ObjectLockConfigurationNotFoundError", s3.get_object_lock_configuration, Bucket="files")
 fails("ServerSideEncryptionConfigurationNotFoundError", s3.get_bucket_encryption, Bucket="files")
-fails("NotImplemented", s3.put_bucket_encryption, Bucket="files", ServerSideEncryptionConfiguration={"Rules": [{}]})
+
+import urllib3
+for version in "s3", "s3v4":
+    signer = boto3.client("s3", endpoint_url=os.environ["MICA_ENDPOINT"], config=Config(signature_version=version))
+    form = signer.generate_presigned_post("files", "forms/${filename}")
+    assert urllib3.PoolManager().request("POST", form["url"], fields={**form["fields"], "file": ("a.txt", version)}).status == 204
+    assert signer.get_object(Bucket="files", Key="forms/a.txt")["Body"].read() == version.encode()
+    signer.delete_object(Bucket="files", Key="forms/a.txt")
 `)
 	m.Kill()
 	m.Up()

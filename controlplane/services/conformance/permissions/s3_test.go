@@ -6,7 +6,7 @@ import (
 )
 
 func init() {
-	exempt["s3"] = map[string]string{"PutBucketEncryption *": "encryption is refused"}
+	exempt["s3"] = map[string]string{"PutBucketEncryption *": "each upload checks its own caller's permission to use the key"}
 	fixtures["s3"] = func(w *world) {
 		w.Objects = servicetest.EmptyStore{}
 		do[s3.CreateBucketOutput](w, "s3:CreateBucket", &s3.CreateBucketRequest{
