@@ -1,7 +1,6 @@
 package gateway
 
 import (
-	"bytes"
 	"encoding/xml"
 	"io"
 	"net/http"
@@ -111,15 +110,10 @@ func formHeader(fields map[string]string) (http.Header, error) {
 	return header, nil
 }
 
-// takeFile reads a form's file into memory, because the engine needs its length.
+// takeFile streams a form's file, whose length is known only at its end.
 func (x *exchange) takeFile(file *formFile) error {
-	file.sizes.most = min(file.sizes.most, maxDocument)
-	data, err := io.ReadAll(clientReader{x})
-	if err != nil {
-		return errIncomplete
-	}
 	x.out.Header.Set("X-Amz-Content-Sha256", x.Signature.Payload)
-	x.out.Body, x.out.Length = bytes.NewReader(data), int64(len(data))
+	x.out.Body, x.out.Length, x.out.MaxLength = clientReader{x}, -1, max(file.sizes.most, 1) // zero would mean that there is no bound
 	return nil
 }
 

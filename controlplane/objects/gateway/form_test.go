@@ -68,7 +68,7 @@ func anyValue(names ...string) string {
 
 func TestFormUpload(t *testing.T) {
 	c := newCloud(t)
-	browser, large := c.anonymous(), strings.Repeat("0123456789\r\n--edg", 200_000)
+	browser, large := c.anonymous(), strings.Repeat("0123456789\r\n--edg", 400_000)
 	form := c.signedForm(`["starts-with","$key","up/cat"],["starts-with","$Content-Type","image/"],{"acl":"private"},`+anyValue("tagging", "x-amz-meta-name"),
 		"key=up/${filename}", "Content-Type=image/jpeg", "acl=private", "tagging="+tagging, "x-amz-meta-name=${filename}", "x-ignore-me=1",
 		"file="+large, "x-amz-meta-late=1", "file=second")
@@ -82,6 +82,14 @@ func TestFormUpload(t *testing.T) {
 
 	browser.ok("POST /", c.signedFormV2(encodePolicy(time.Minute, `{"bucket":"data"},["eq","$key","\$1"]`), "key=$1", "file="), formType, "Host: data.cloud.test")
 	c.has("/data/$1", "")
+}
+
+func TestFormEncryption(t *testing.T) {
+	const field = "x-amz-server-side-encryption"
+	c := newCloud(t)
+	r := c.anonymous().ok("POST /data", c.signedForm(anyValue("key", field), "key=k", field+"=aws:kms", "file=secret"), formType)
+	got := c.ok("GET /data/k", "")
+	c.equal(r.Get(field)+" "+got.Get(field)+" "+got.body, "aws:kms aws:kms secret")
 }
 
 func TestFormResponses(t *testing.T) {

@@ -14,7 +14,7 @@ import (
 )
 
 // absentBucketSettings are the actions of S3 that never succeed. TestBucketsByBoto checks their errors.
-var absentBucketSettings = []string{"GetBucketWebsite", "GetBucketReplication", "GetObjectLockConfiguration", "PutObjectLockConfiguration"}
+var absentBucketSettings = []string{"GetBucketWebsite", "GetBucketReplication"}
 
 func TestBucketsByBoto(t *testing.T) {
 	m := Start(t, Options{Sim: true})
