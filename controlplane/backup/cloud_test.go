@@ -21,7 +21,6 @@ import (
 
 	"github.com/micacloud/mica/controlplane/compute/lifecycle"
 	"github.com/micacloud/mica/controlplane/monitor/eventbus"
-	"github.com/micacloud/mica/controlplane/objects"
 	"github.com/micacloud/mica/controlplane/services"
 	"github.com/micacloud/mica/controlplane/services/ec2"
 	"github.com/micacloud/mica/controlplane/state/model"
@@ -74,7 +73,7 @@ func simulated(t *testing.T, test func(t *testing.T, c *cloud)) {
 	})
 }
 
-func newCloud(t *testing.T, dir string, db *store.Memory, stores objects.Stores) *cloud {
+func newCloud(t *testing.T, dir string, db *store.Memory, stores Stores) *cloud {
 	c := &cloud{t: t, dir: dir, db: db, events: eventbus.Wrap(db), places: map[string]*snapshot.Place{}, disks: map[string][]byte{}, images: map[string][]byte{}, failing: map[string]string{}}
 	regions := []ec2.Region{{Name: region, Zones: []ec2.Zone{{Name: zoneA, ID: "euc1-az1"}, {Name: zoneB, ID: "euc1-az2"}}}}
 	c.Service = &Service{

@@ -12,6 +12,7 @@ import (
 	"github.com/micacloud/mica/controlplane/objects"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/aws/apierr"
 )
 
 // damagedArchive is damage that a restore's plan has found.
@@ -146,24 +147,59 @@ func (s *Service) replaceLostBuckets(ctx context.Context) error {
 	return nil
 }
 
-// chooseStore assigns all buckets to this server's store, which changes nothing if that is the surviving one. A new
+// chooseStore assigns each bucket to a store of this server: the one in which it has survived, or else the first. A new
 // directory does not take the old store's ID, because the old directory may come back on another server.
 func (s *Service) chooseStore(ctx context.Context) error {
 	own, err := s.Objects.NewStore()
 	if err != nil {
 		return fmt.Errorf("create the store for buckets: %w", err)
 	}
+	survived := map[string]string{}
+	for b := range store.Buckets.List(s.DB.Stale()) {
+		survived[b.ID] = s.survivingStore(ctx, b)
+	}
+
 	return s.update(ctx, "RestoreBucket", func(tx *store.Tx) error {
 		if Plan(tx).Restore.BucketStore != "" {
 			return nil
 		}
 		for _, b := range slices.Collect(store.Buckets.List(tx)) {
-			if err := edit(tx, store.Buckets, b.Name, func(b *model.Bucket) { b.ID, b.Store = own+"-"+b.StableID(), own }); err != nil {
+			if err := store.Buckets.Put(tx, inStore(b, cmp.Or(survived[b.ID], own))); err != nil {
 				return err
 			}
 		}
 		return edit(tx, store.BackupPlans, model.BackupPlanID, func(p *model.BackupPlan) { p.Restore.BucketStore = own })
 	})
+}
+
+// inStore returns a copy of a bucket's row for another store.
+func inStore(b *model.Bucket, storeID string) *model.Bucket {
+	next := *b
+	next.ID, next.Store = storeID+"-"+b.StableID(), storeID
+	return &next
+}
+
+// survivingStore returns the store of this server that a restored bucket belongs in, or "". The bucket may have been moved
+// after the state was saved.
+func (s *Service) survivingStore(ctx context.Context, b *model.Bucket) (id string) {
+	for _, own := range s.Objects.Own() {
+		_, err := s.client(inStore(b, own.ID)).Status(ctx)
+		if own.ID == b.Store && !isAbsent(err) {
+			return own.ID
+		} else if err == nil || own.ID == b.Store && id == "" {
+			id = own.ID
+		}
+	}
+	return id
+}
+
+// isAbsent reports whether a store has answered that it lacks a bucket.
+func isAbsent(err error) bool { return apierr.Is(err, "NoSuchBucket") || apierr.Is(err, "NotFound") }
+
+// target returns a bucket as the target of a restore or a move.
+func (s *Service) target(ctx context.Context, b *model.Bucket) (archive.Target, error) {
+	at, err := s.Objects.Describe(ctx, b.Store)
+	return archive.Target{Bucket: s.client(b), External: at.External()}, err
 }
 
 func (s *Service) fillBucket(ctx context.Context, p *model.BackupPlan, id string, a model.BackupBucket) (lost archive.Losses, err error) {
@@ -175,7 +211,10 @@ func (s *Service) fillBucket(ctx context.Context, p *model.BackupPlan, id string
 	if err != nil {
 		return lost, err
 	}
-	to := archive.Target{Bucket: s.client(row), External: s.ExternalStore}
+	to, err := s.target(ctx, row)
+	if err != nil {
+		return lost, err
+	}
 	if err = to.Create(ctx); err == nil && row.Versioning != "" {
 		err = to.SetVersioning(ctx, model.VersioningEnabled) // an external store would otherwise keep only the last version
 	}

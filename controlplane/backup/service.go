@@ -32,6 +32,14 @@ type Hosts interface {
 	Connected(host string) bool
 }
 
+// Stores reaches the buckets. objects.Router implements it.
+type Stores interface {
+	objects.Stores
+	Own() []objects.Store
+	Describe(ctx context.Context, id string) (objects.Store, error)
+	Resolve(ctx context.Context, name string, create bool) (objects.Store, error)
+}
+
 // Service is the backups of one cloud. Set all exported fields before use.
 type Service struct {
 	DB    store.DB
@@ -44,9 +52,7 @@ type Service struct {
 	Placement scheduler.Policy
 	// Services has EC2's actions, for restoring an instance as a copy.
 	Services *kit.Env
-	// Objects reaches the buckets. ExternalStore says that they are not in a directory.
-	Objects       objects.Stores
-	ExternalStore bool
+	Objects  Stores
 	// WriteState writes what a restore begins with, and ReadState reads the rows of that again.
 	WriteState func(ctx context.Context, w io.Writer) error
 	ReadState  func(saved []byte) (store.View, error)

@@ -16,6 +16,7 @@ import (
 // Holdings is the data that a server keeps outside the replicated state.
 type Holdings struct {
 	BucketStore string
+	OtherStores []string
 	Images      []string // sorted digests
 }
 
@@ -32,19 +33,41 @@ type ownHoldings struct {
 func (c *Cluster) withLocalFacts(r store.Reader, s model.Server) model.Server {
 	s.IPv6 = c.ipv6Addresses(r)
 	row := cmp.Or(store.Servers.Get(r, s.ID), &model.Server{})
-	s.BucketStore, s.Images = row.BucketStore, row.Images
+	s.BucketStore, s.OtherStores, s.Images = row.BucketStore, row.OtherStores, row.Images
 	has := c.readHoldings()
 	if has == nil || !r.Knows(schema.Copies) {
 		return s
 	}
 
 	// A bucket store that has disappeared is assumed to be on an unmounted disk, unless another server now has it.
-	moved := func(other *model.Server) bool { return other.ID != s.ID && other.BucketStore == s.BucketStore }
-	if has.BucketStore != "" || slices.ContainsFunc(slices.Collect(store.Servers.List(r)), moved) {
+	moved := func(id string) bool {
+		return slices.ContainsFunc(slices.Collect(store.Servers.List(r)), func(other *model.Server) bool {
+			return other.ID != s.ID && slices.Contains(other.Stores(), id)
+		})
+	}
+	if has.BucketStore != "" || moved(s.BucketStore) {
 		s.BucketStore = has.BucketStore
+	}
+	if r.Knows(schema.BucketStores) {
+		others := slices.Clone(has.OtherStores)
+		for _, id := range row.Stores() {
+			if id != s.BucketStore && !slices.Contains(others, id) && !moved(id) && hasBuckets(r, id) {
+				others = append(others, id)
+			}
+		}
+		s.OtherStores = slices.Sorted(slices.Values(slices.DeleteFunc(others, func(id string) bool { return id == s.BucketStore })))
 	}
 	s.Images = has.Images
 	return s
+}
+
+func hasBuckets(r store.Reader, storeID string) bool {
+	for b := range store.Buckets.List(r) {
+		if b.Store == storeID {
+			return true
+		}
+	}
+	return false
 }
 
 // readHoldings returns this server's holdings, or nil until they have been read successfully.

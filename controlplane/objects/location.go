@@ -27,7 +27,7 @@ type Location struct {
 
 var storeIDForm = regexp.MustCompile(`^[a-z][a-z0-9-]{0,29}$`)
 
-// ParseLocation reads the setting buckets.
+// ParseLocation reads the setting buckets, or an entry of bucket-stores.
 func ParseLocation(text string) (Location, error) {
 	if filepath.IsAbs(text) {
 		return Location{Dir: filepath.Clean(text)}, nil
@@ -52,6 +52,11 @@ func ParseLocation(text string) (Location, error) {
 		return Location{}, fmt.Errorf("%q needs an option such as endpoint=https://s3.example.org", text)
 	}
 	return Location{Prefix: u.Host, Endpoint: q.Get("endpoint"), Region: cmp.Or(q.Get("region"), "us-east-1")}, nil
+}
+
+// String returns the location as ParseLocation reads it, without the region.
+func (l Location) String() string {
+	return cmp.Or(l.Dir, "s3://"+l.Prefix+"?endpoint="+l.Endpoint)
 }
 
 // StoreID returns the ID of the store at the location, or "" for a directory that has never had a bucket. Because the

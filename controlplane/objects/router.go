@@ -1,6 +1,7 @@
 package objects
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -22,6 +23,8 @@ const (
 	// headerTarget has the engine's path and query, which no handler on the way may clean. Without it, a request only
 	// asks whether the server has the store.
 	headerTarget = "Mica-Target"
+	// headerPlace is in the answer to that question. It has the store's Location as text, escaped like a query.
+	headerPlace = "Mica-Place"
 
 	routeLife    = 5 * time.Second
 	probeTimeout = 3 * time.Second
@@ -29,8 +32,12 @@ const (
 
 // Router sends each request to the engine of a server that has the bucket's store.
 type Router struct {
+	// Location and Local are this server's first store, and Others are the engines of its further stores.
 	Location Location
 	Local    *Process
+	Others   []*Process
+	// Preferred says that the operator has chosen Location for new buckets.
+	Preferred bool
 	// Servers returns the cluster's servers in the same order on each server, the leader first. The entry of this server is
 	// nil. If several servers have a store, all requests thus go to one engine, whose count for quotas stays right.
 	// Nil means that this server is the only one.
@@ -41,12 +48,14 @@ type Router struct {
 }
 
 type route struct {
-	peer     http.RoundTripper // nil is this server
+	engine   *Process // nil if another server has the store
+	peer     http.RoundTripper
+	place    string
 	until    time.Time
 	renewing atomic.Bool
 }
 
-// NewStore returns the ID of this server's store, and creates the store if necessary.
+// NewStore returns the ID of this server's first store, and creates the store if necessary.
 func (r *Router) NewStore() (string, error) {
 	r.creating.Lock()
 	defer r.creating.Unlock()
@@ -55,15 +64,15 @@ func (r *Router) NewStore() (string, error) {
 
 // Send sends a request that Request.HTTP returned.
 func (r *Router) Send(store string, req *http.Request) (*http.Response, error) {
-	peer, err := r.find(req.Context(), store)
+	to, err := r.find(req.Context(), store)
 	if err != nil {
 		return nil, err
 	}
-	if peer == nil {
-		return r.Local.RoundTrip(req)
+	if to.engine != nil {
+		return to.engine.RoundTrip(req)
 	}
 	req.Header.Set(headerTarget, req.URL.RequestURI())
-	resp, err := sendToPeer(peer, store, req)
+	resp, err := sendToPeer(to.peer, store, req)
 	if err != nil {
 		r.routes.Delete(store)
 	}
@@ -83,7 +92,7 @@ func sendToPeer(peer http.RoundTripper, store string, req *http.Request) (*http.
 }
 
 // find renews an old route in the background, because a search waits for the servers that are down.
-func (r *Router) find(ctx context.Context, store string) (http.RoundTripper, error) {
+func (r *Router) find(ctx context.Context, store string) (*route, error) {
 	stored, ok := r.routes.Load(store)
 	if !ok || time.Since(stored.(*route).until) > routeLife {
 		return r.search(ctx, store)
@@ -92,58 +101,81 @@ func (r *Router) find(ctx context.Context, store string) (http.RoundTripper, err
 	if time.Now().After(known.until) && !known.renewing.Swap(true) {
 		go r.search(context.Background(), store) // if it fails, a later request searches and reports why
 	}
-	return known.peer, nil
+	return known, nil
 }
 
-func (r *Router) search(ctx context.Context, store string) (http.RoundTripper, error) {
+func (r *Router) search(ctx context.Context, store string) (*route, error) {
 	servers := []http.RoundTripper{nil}
 	if r.Servers != nil {
 		servers = r.Servers()
 	}
 	ctx, cancel := context.WithTimeout(ctx, probeTimeout)
 	defer cancel()
-	answers := make([]chan error, len(servers))
+	answers, routes := make([]chan error, len(servers)), make([]*route, len(servers))
 	for i, peer := range servers {
-		answers[i] = make(chan error, 1)
-		go func() { answers[i] <- r.probe(ctx, peer, store) }()
+		answers[i], routes[i] = make(chan error, 1), &route{peer: peer}
+		go func() { answers[i] <- r.probe(ctx, routes[i], store) }()
 	}
 	var errs []error
-	for i, peer := range servers {
+	for i, found := range routes {
 		err := <-answers[i]
 		if err == nil {
-			r.routes.Store(store, &route{peer: peer, until: time.Now().Add(routeLife)})
-			return peer, nil
+			found.until = time.Now().Add(routeLife)
+			r.routes.Store(store, found)
+			return found, nil
 		}
 		errs = append(errs, err)
 	}
 	return nil, fmt.Errorf("no reachable server has the object store %s: %w", store, errors.Join(errs...))
 }
 
-// probe returns nil if a server has a store.
-func (r *Router) probe(ctx context.Context, peer http.RoundTripper, store string) error {
-	if peer != nil {
-		resp, err := sendToPeer(peer, store, (&http.Request{Method: http.MethodGet, Header: http.Header{}}).WithContext(ctx))
-		if err != nil {
-			return err
+// probe completes a route if its server has a store.
+func (r *Router) probe(ctx context.Context, to *route, store string) (err error) {
+	if to.peer == nil {
+		to.engine, err = r.engineOf(store)
+		return err
+	}
+	resp, err := sendToPeer(to.peer, store, (&http.Request{Method: http.MethodGet, Header: http.Header{}}).WithContext(ctx))
+	if err != nil {
+		return err
+	}
+	to.place, _ = url.QueryUnescape(resp.Header.Get(headerPlace)) // a server from before schema 16 sends none
+	return resp.Body.Close()
+}
+
+func (r *Router) engines() []*Process { return append([]*Process{r.Local}, r.Others...) }
+
+// engineOf returns this server's engine for a store.
+func (r *Router) engineOf(store string) (*Process, error) {
+	var errs []error
+	for _, p := range r.engines() {
+		id, err := p.config.Location.StoreID()
+		if err == nil && id == store && id != "" {
+			return p, nil
 		}
-		return resp.Body.Close()
+		errs = append(errs, cmp.Or(err, fmt.Errorf("the store's ID at %s is %q", p.config.Location, id)))
 	}
-	id, err := r.Location.StoreID()
-	if err == nil && (id != store || id == "") {
-		err = fmt.Errorf("the store's ID at %s is %q", r.Location.Dir+r.Location.Endpoint, id)
+	return nil, errors.Join(errs...)
+}
+
+// Close ends all engines for good.
+func (r *Router) Close() {
+	for _, p := range r.engines() {
+		p.Close()
 	}
-	return err
 }
 
 // ServePeer answers another server's request at PeerPath.
 func (r *Router) ServePeer(w http.ResponseWriter, req *http.Request) {
 	store, target := req.Header.Get(headerStore), req.Header.Get(headerTarget)
-	if err := r.probe(req.Context(), nil, store); err != nil {
+	engine, err := r.engineOf(store)
+	if err != nil {
 		http.Error(w, err.Error(), http.StatusMisdirectedRequest)
 		return
 	}
 	if target == "" {
 		w.Header().Set(headerStore, store)
+		w.Header().Set(headerPlace, url.QueryEscape(engine.config.Location.String()))
 		return
 	}
 	u, err := url.Parse("http://engine" + target)
@@ -153,7 +185,7 @@ func (r *Router) ServePeer(w http.ResponseWriter, req *http.Request) {
 	}
 	out := req.Clone(req.Context())
 	out.URL, out.Host, out.RequestURI = u, "", ""
-	resp, err := r.Local.RoundTrip(out)
+	resp, err := engine.RoundTrip(out)
 	if err != nil {
 		http.Error(w, err.Error(), http.StatusBadGateway)
 		return

@@ -23,7 +23,7 @@ func (s *serverProcess) newBackups() *backup.Service {
 		DB: s.bus, Hosts: s.dispatch, Log: s.log, Keys: s.keys, Placement: s.cfg.policy(), Services: s.services,
 		Operator:   model.Owned{Account: s.cfg.AccountID, Region: s.cfg.regions[0].Name},
 		WriteState: s.writeState, FetchImage: s.fetchBackedUpImage,
-		Objects: s.objects, ExternalStore: s.objects.Location.Dir == "",
+		Objects: s.objects,
 		ReadState: func(saved []byte) (store.View, error) {
 			_, replica, err := cluster.ReadState(saved, func(cluster.BackupInfo) (*seal.Keyring, error) { return s.keys, nil })
 			if err != nil {

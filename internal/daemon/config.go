@@ -88,6 +88,8 @@ type Config struct {
 	Trails    string        `flag:"trails"`
 	Buckets   string        `flag:"buckets"`
 
+	BucketStores []string `flag:"bucket-stores"`
+
 	EventCommand []string `flag:"event-command"`
 	EventReach   []string `flag:"event-reach"`
 	SMTP         string   `flag:"smtp"`

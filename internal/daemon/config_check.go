@@ -165,8 +165,8 @@ func (c *Config) checkAPI() (err error) {
 	if c.mailer, err = c.newMailer(); err != nil {
 		return err
 	}
-	if _, err := c.bucketLocation(); err != nil {
-		return c.named("buckets", err)
+	if _, err := c.BucketLocations(); err != nil {
+		return err
 	}
 	if c.Trails != "" {
 		if _, err := repository.At(c.Trails); err != nil {

@@ -96,8 +96,10 @@ func apiFlags(f *pflag.FlagSet) {
 	f.StringSlice("audit", usualAudit, "`kinds` of API calls to record in the audit log: any of changes, refused and reads; "+
 		"none disables the audit log")
 	f.Duration("audit-keep", usualAuditKeep, "how long to keep audit log entries, such as 90d; 0 keeps them forever")
-	f.String("buckets", "", "`location` of S3 objects: a directory, which servers may share, or s3://PREFIX?endpoint=https://HOST "+
+	f.String("buckets", "", "`location` of new S3 buckets: a directory, which servers may share, or s3://PREFIX?endpoint=https://HOST "+
 		"(default: buckets in the data directory of one server)")
+	f.StringSlice("bucket-stores", nil, "further `locations` of S3 buckets, in the same form as buckets; "+
+		"a bucket gets there with mica bucket move")
 	f.String("trails", "", "`location` of the buckets for CloudTrail trails, the same on all servers: "+
 		"a directory or s3://BUCKET/PREFIX?endpoint=https://HOST (default: trails in the leader's data directory)")
 	f.StringSlice("event-command", nil, "programs that the operator's EventBridge rules can use as targets, each as `NAME=PROGRAM` with an "+

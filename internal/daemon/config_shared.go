@@ -36,7 +36,7 @@ func (c *Config) settings(role pki.Role) (json.RawMessage, error) {
 			out["quota"] = c.Quota
 		}
 		for name, all := range map[string][]string{
-			"audit": c.Audit, "image-bucket": c.ImageBucket,
+			"audit": c.Audit, "image-bucket": c.ImageBucket, "bucket-stores": c.BucketStores,
 			"event-reach": c.EventReach, "image-reach": c.ImageReach, "issuer-reach": c.IssuerReach,
 			"dns-name-servers": c.NameServers, "health-check-reach": c.HealthCheckReach,
 		} {

@@ -2,6 +2,7 @@ package daemon
 
 import (
 	"cmp"
+	"fmt"
 	"net/netip"
 	"path/filepath"
 	"slices"
@@ -10,26 +11,48 @@ import (
 	"github.com/micacloud/mica/controlplane/objects"
 )
 
-// bucketLocation returns where this server keeps S3 objects.
-func (c *Config) bucketLocation() (objects.Location, error) {
+// BucketLocations returns where this server keeps S3 objects. The first location is that of the setting buckets.
+func (c *Config) BucketLocations() (all []objects.Location, err error) {
 	usual, err := filepath.Abs(filepath.Join(c.DataDir, "buckets"))
 	if err != nil {
-		return objects.Location{}, err
+		return nil, err
 	}
-	return objects.ParseLocation(cmp.Or(c.Buckets, usual))
+	for n, text := range slices.Concat([]string{cmp.Or(c.Buckets, usual)}, c.BucketStores, []string{usual}) {
+		at, err := objects.ParseLocation(text)
+		if slices.Contains(all, at) {
+			continue
+		}
+		if at.Prefix != "" && slices.ContainsFunc(all, func(other objects.Location) bool { return other.Prefix == at.Prefix }) {
+			err = fmt.Errorf("two stores have the prefix %s; give each store its own prefix", at.Prefix)
+		}
+		if err != nil && n == 0 {
+			return nil, c.named("buckets", err)
+		} else if err != nil {
+			return nil, c.named("bucket-stores", err)
+		}
+		all = append(all, at)
+	}
+	return all, nil
 }
 
-// openObjects prepares the way to S3 objects. The engine's process starts with the first request.
+// openObjects prepares the way to S3 objects. Each engine's process starts with its first request.
 func (s *serverProcess) openObjects() error {
-	at, err := s.cfg.bucketLocation()
+	all, err := s.cfg.BucketLocations()
 	if err != nil {
 		return err
 	}
-	socket, err := filepath.Abs(filepath.Join(s.cfg.RunDir, "s3.sock"))
+	run, err := filepath.Abs(s.cfg.RunDir)
 	if err != nil {
 		return err
 	}
-	s.objects = &objects.Router{Location: at, Local: objects.NewProcess(at, socket, []string{"objects"}, s.log)}
+	engine := func(at objects.Location, socket string) *objects.Process {
+		return objects.NewProcess(at, filepath.Join(run, socket), []string{"objects"}, s.log)
+	}
+
+	s.objects = &objects.Router{Location: all[0], Local: engine(all[0], "s3.sock"), Preferred: s.cfg.Buckets != ""}
+	for n, at := range all[1:] {
+		s.objects.Others = append(s.objects.Others, engine(at, fmt.Sprintf("s3-%d.sock", n+1)))
+	}
 	if s.cluster != nil {
 		s.objects.Servers = s.cluster.Transports
 		s.cluster.HandleServers(objects.PeerPath, s.objects.ServePeer)

@@ -265,17 +265,22 @@ func (s *serverProcess) serveConsole(w http.ResponseWriter, r *http.Request) {
 
 // holdings reads which buckets and images this server has.
 func (s *serverProcess) holdings() (has cluster.Holdings, err error) {
-	at, err := s.cfg.bucketLocation()
+	all, err := s.cfg.BucketLocations()
 	if err == nil {
-		has.BucketStore, err = at.StoreID()
+		has.BucketStore, err = all[0].StoreID()
+		for _, at := range all[1:] {
+			if id, _ := at.StoreID(); id != "" { // the row keeps a store that cannot be read
+				has.OtherStores = append(has.OtherStores, id)
+			}
+		}
 	}
 	images := s.imagesReady.Load()
 	if err != nil || images == nil {
 		return has, cmp.Or(err, errors.New("the image store is not open yet"))
 	}
 
-	all, err := images.List()
-	for _, i := range all {
+	files, err := images.List()
+	for _, i := range files {
 		has.Images = append(has.Images, i.Digest)
 	}
 	return has, err

@@ -288,7 +288,7 @@ func (s *serverProcess) stop() {
 		s.network.Stop()
 	}
 	s.bg.stop()
-	s.objects.Local.Close()
+	s.objects.Close()
 	if s.cluster != nil {
 		_ = s.cluster.Close()
 	}

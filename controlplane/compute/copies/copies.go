@@ -193,15 +193,14 @@ func serverItems(r store.Reader, gone *model.Server) (items []Item) {
 	elsewhere := map[string]bool{"": true} // stores and digests
 	for s := range store.Servers.List(r) {
 		if s.ID != gone.ID {
-			elsewhere[s.BucketStore] = true
-			for _, digest := range s.Images {
-				elsewhere[digest] = true
+			for _, id := range append(s.Stores(), s.Images...) {
+				elsewhere[id] = true
 			}
 		}
 	}
 
 	for b := range store.Buckets.List(r) {
-		if b.Store == gone.BucketStore && !elsewhere[b.Store] {
+		if slices.Contains(gone.Stores(), b.Store) && !elsewhere[b.Store] {
 			items = append(items, inBackup(Item{Kind: Bucket, ID: b.Name, Account: b.Account}, BucketBackup(r, b)))
 		}
 	}

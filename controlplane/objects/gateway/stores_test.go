@@ -8,6 +8,8 @@ import (
 
 	"github.com/micacloud/mica/controlplane/objects"
 	"github.com/micacloud/mica/controlplane/objects/objectstest"
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/test/require"
 )
 
@@ -69,4 +71,44 @@ func TestExternalStore(t *testing.T) {
 	c.fails("BucketNotEmpty", "DELETE /second", "")
 	c.ok("DELETE /second/copy", "")
 	c.ok("DELETE /second", "")
+}
+
+func TestSeveralStores(t *testing.T) {
+	c := newCloud(t)
+	c.ok("PUT /data/key", "old")
+	old := c.store.Location
+	c.store.Close()
+
+	// The setting buckets changes. Without the old store, the new directory may be its mount point.
+	c.store = objectstest.New(t, objects.Location{})
+	c.api.Env.Objects, c.store.Preferred = c.store, true
+	c.fails("ServiceUnavailable", "PUT /second", "")
+
+	c.store = objectstest.New(t, objects.Location{}, old)
+	c.api.Env.Objects, c.store.Preferred = c.store, true
+	c.ok("PUT /second", "")
+	c.ok("PUT /second/copy", "", "x-amz-copy-source: data/key")
+	c.has("/second/copy", "old")
+	v := c.api.DB.Stale()
+	first, second := store.Buckets.Get(v, "data"), store.Buckets.Get(v, "second")
+	if first.Store == second.Store {
+		t.Errorf("both buckets are in %s", first.Store)
+	}
+
+	// Another server reaches both stores.
+	leader := peer{httptest.NewServer(http.HandlerFunc(c.store.ServePeer))}
+	defer leader.Close()
+	follower := objectstest.New(t, objects.Location{})
+	follower.Servers = func() []http.RoundTripper { return []http.RoundTripper{leader, nil} }
+	c.api.Env.Objects = follower
+	c.has("/data/key", "old")
+	c.has("/second/copy", "old")
+	at, err := follower.Describe(t.Context(), first.Store)
+	require.NoError(t, err)
+	c.equal(at.Place, old.Dir)
+
+	require.NoError(t, c.api.DB.Update(t.Context(), store.Meta{}, func(tx *store.Tx) error {
+		return store.BucketSizes.Put(tx, &model.BucketSize{Name: "data", Owned: first.Owned, Bytes: 1 << 60})
+	}))
+	c.fails("QuotaExceeded", "PUT /second/more", "x")
 }

@@ -27,9 +27,19 @@ func Main() {
 	os.Exit(0)
 }
 
-// New returns a server's way to a store, for kit.Env.Objects. The zero Location is a new directory.
-func New(t testing.TB, at objects.Location) *objects.Router {
+// New returns a server's way to its stores, for kit.Env.Objects. The zero Location is a new directory.
+func New(t testing.TB, at objects.Location, others ...objects.Location) *objects.Router {
 	t.Helper()
+	r := new(objects.Router)
+	r.Local, r.Location = newEngine(t, at)
+	for _, at := range others {
+		p, _ := newEngine(t, at)
+		r.Others = append(r.Others, p)
+	}
+	return r
+}
+
+func newEngine(t testing.TB, at objects.Location) (*objects.Process, objects.Location) {
 	if at == (objects.Location{}) {
 		at.Dir = t.TempDir()
 	}
@@ -40,5 +50,5 @@ func New(t testing.TB, at objects.Location) *objects.Router {
 		p.Close()
 		os.RemoveAll(run)
 	})
-	return &objects.Router{Location: at, Local: p}
+	return p, at
 }

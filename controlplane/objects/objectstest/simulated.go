@@ -3,6 +3,7 @@ package objectstest
 import (
 	"bytes"
 	"context"
+	"errors"
 	"io"
 	"net/http"
 	"os"
@@ -14,13 +15,16 @@ import (
 // Outside is a real engine for a test in simulated time, which an open socket would stop. Create it outside the simulation.
 type Outside struct {
 	*objects.Router
-	calls chan func()
-	done  chan struct{}
+	// Second is the directory of another store of the same server.
+	Second string
+	calls  chan func()
+	done   chan struct{}
 }
 
-// NewOutside returns an engine on a new directory.
+// NewOutside returns engines on two new directories.
 func NewOutside(t testing.TB) *Outside {
-	s := &Outside{Router: New(t, objects.Location{}), calls: make(chan func()), done: make(chan struct{})}
+	s := &Outside{Second: t.TempDir(), calls: make(chan func()), done: make(chan struct{})}
+	s.Router = New(t, objects.Location{}, objects.Location{Dir: s.Second})
 	t.Cleanup(func() { close(s.calls) })
 	go func() {
 		for call := range s.calls {
@@ -49,12 +53,13 @@ func (s *Outside) Send(id string, r *http.Request) (resp *http.Response, err err
 	return resp, err
 }
 
-// Erase deletes the store, as the loss of its disk does.
+// Erase deletes the stores, as the loss of their server does.
 func (s *Outside) Erase() (err error) {
 	s.do(func() {
 		s.Local.Kill()
-		if err = os.RemoveAll(s.Location.Dir); err == nil {
-			err = os.Mkdir(s.Location.Dir, 0o700)
+		s.Others[0].Kill()
+		for _, dir := range []string{s.Location.Dir, s.Second} {
+			err = errors.Join(err, os.RemoveAll(dir), os.Mkdir(dir, 0o700))
 		}
 	})
 	return err

@@ -110,14 +110,8 @@ func (a *API) createInStore(ctx context.Context, in *s3.CreateBucketRequest) (an
 	if a.env.Objects == nil {
 		return nil, apierr.New("NotImplemented", "This server does not store objects.")
 	}
-	for other := range store.Buckets.List(c) { // all buckets share a store, so that objects can be copied between them
-		b.Store = other.Store
-		break
-	}
-	if b.Store == "" {
-		if b.Store, err = a.env.Objects.NewStore(); err != nil {
-			return nil, objects.Unavailable(err)
-		}
+	if b.Store, err = objects.ChooseStore(ctx, a.env.Objects, c); err != nil {
+		return nil, objects.Unavailable(err)
 	}
 	b.ID = objects.NewBucketID(b.Store, b.Account)
 	if err := a.client(b).Create(ctx); err != nil || !b.Lock.Enabled {

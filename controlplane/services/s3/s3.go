@@ -78,7 +78,7 @@ func (a *API) bucketNamed(r store.Reader, name string) *objects.Bucket {
 	client := a.client(b)
 	client.KMS = &objects.KMS{Ring: a.env.Keys, State: r}
 	if gib := a.limits.Of(r, b.Account, a.regions[0], &quotaStorage); gib < quota.Unlimited {
-		client.Limit = new(int64(gib) << 30)
+		client.Limit = new(max(int64(gib)<<30-objects.UsedElsewhere(r, b), 0))
 	}
 	return &client
 }

@@ -69,7 +69,7 @@ func (a *API) findings(ctx context.Context, tx *store.Tx) (all []kit.Finding) {
 			add("The bucket cannot be opened. The log of the server that has it says why.")
 		case err != nil:
 			e := apierr.From(err)
-			add("The buckets are not available: %s. Start the server that has them, or check the setting buckets.", cmp.Or(e.Cause, e.Message))
+			add("The buckets are not available: %s. Start the server that has them, or check the settings buckets and bucket-stores.", cmp.Or(e.Cause, e.Message))
 			reported[b.Store] = true
 		case status.Damaged > 0:
 			add("The bucket has damaged data (%d in all): %s. Check the disk. Then restore the objects from a backup, or delete them.",

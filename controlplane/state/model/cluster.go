@@ -17,6 +17,8 @@ type Server struct {
 	IPv6 []netip.Addr `since:"11,optional"`
 	// BucketStore is the ID of the store of S3 objects that it has, or empty. See Bucket.Store.
 	BucketStore string `since:"13,optional"`
+	// OtherStores are the sorted IDs of its further stores.
+	OtherStores []string `since:"16,optional"`
 	// Images are the sorted digests of the imported images whose files it has.
 	Images []string `since:"13,optional"`
 }
@@ -24,7 +26,13 @@ type Server struct {
 // Equal reports whether two rows have the same content.
 func (s *Server) Equal(o Server) bool {
 	return s.ID == o.ID && s.Name == o.Name && s.Address == o.Address && s.Version == o.Version && s.Joined.Equal(o.Joined) &&
-		slices.Equal(s.IPv6, o.IPv6) && s.BucketStore == o.BucketStore && slices.Equal(s.Images, o.Images)
+		slices.Equal(s.IPv6, o.IPv6) && s.BucketStore == o.BucketStore && slices.Equal(s.OtherStores, o.OtherStores) &&
+		slices.Equal(s.Images, o.Images)
+}
+
+// Stores returns the IDs of all its stores of S3 objects.
+func (s *Server) Stores() []string {
+	return slices.DeleteFunc(append([]string{s.BucketStore}, s.OtherStores...), func(id string) bool { return id == "" })
 }
 
 // Membership records that a server or a host was issued a certificate, and whether it is still a member. The rows of

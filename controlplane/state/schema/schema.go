@@ -100,6 +100,7 @@ var (
 
 	Queues           = Feature{16} // SQS
 	LargeIPv6Subnets = Feature{16} // IPv6 subnets that are larger than a /64
+	BucketStores     = Feature{16} // several stores of objects on a server, and the jobs that move and restore a bucket
 	BucketEncryption = Feature{16} // the keys of buckets, and their default encryption
 	ObjectLock       = Feature{16} // S3 Object Lock
 	BucketCORS       = Feature{16} // the CORS rules of buckets

@@ -99,6 +99,8 @@ var (
 
 	Buckets          = Define("buckets", byQuota, func(r *model.Bucket) string { return r.Name }).Since(11)
 	BucketsByAccount = byAccount(Buckets)
+
+	BucketJobs = Define("bucket_jobs", byOperator, func(r *model.BucketJob) string { return r.Name }).Since(16)
 )
 
 // InBin is the one key of the indexes "binned", which have the resources in the Recycle Bin.

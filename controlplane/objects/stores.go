@@ -1,0 +1,113 @@
+package objects
+
+import (
+	"context"
+	"fmt"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/schema"
+	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/base/ptr"
+)
+
+// Store is a directory or an external store that has an ID.
+type Store struct {
+	ID string
+	// Place is its Location on a server that has it. It is empty if that server is from before schema 16.
+	Place string
+}
+
+// External reports whether the store is another S3 service, which chooses the IDs and times of versions itself.
+func (s Store) External() bool { return strings.HasPrefix(s.Place, "s3://") }
+
+// Own returns this server's stores, without the directories that have no readable ID.
+func (r *Router) Own() (all []Store) {
+	for _, p := range r.engines() {
+		if id, _ := p.config.Location.StoreID(); id != "" { // requests for the store report the error
+			all = append(all, Store{id, p.config.Location.String()})
+		}
+	}
+	return all
+}
+
+// Describe returns the store with an ID, if a reachable server has it.
+func (r *Router) Describe(ctx context.Context, id string) (Store, error) {
+	if p, err := r.engineOf(id); err == nil {
+		return Store{id, p.config.Location.String()}, nil
+	}
+	to, err := r.find(ctx, id)
+	if err != nil {
+		return Store{ID: id}, Unavailable(err)
+	}
+	return Store{id, to.place}, nil
+}
+
+// Resolve returns the store that an operator has named by its ID, or by a location in this server's settings. A new directory
+// gets an ID if create is set.
+func (r *Router) Resolve(ctx context.Context, name string, create bool) (s Store, err error) {
+	var places []string
+	for _, p := range r.engines() {
+		at := p.config.Location
+		places = append(places, at.String())
+		if base, _, _ := strings.Cut(name, "?"); at.Dir != filepath.Clean(name) && (at.Prefix == "" || base != "s3://"+at.Prefix) {
+			continue
+		}
+
+		r.creating.Lock()
+		defer r.creating.Unlock()
+		if s.Place = at.String(); create {
+			s.ID, err = at.initialize()
+		} else {
+			s.ID, err = at.StoreID()
+		}
+		return s, err
+	}
+
+	if storeIDForm.MatchString(name) {
+		if s, err = r.Describe(ctx, name); err == nil {
+			return s, nil
+		}
+	}
+	return s, fmt.Errorf("no reachable server has the store %q. This server has %s. Add other locations to the setting bucket-stores",
+		name, strings.Join(places, ", "))
+}
+
+// ChooseStore returns the store for a new bucket: the one that the operator prefers, or else that of the existing buckets.
+func ChooseStore(ctx context.Context, stores Stores, state store.Reader) (string, error) {
+	var inUse []string
+	for b := range store.Buckets.List(state) {
+		if b.Store != "" && !slices.Contains(inUse, b.Store) {
+			inUse = append(inUse, b.Store)
+		}
+	}
+	r, ok := stores.(*Router)
+	if len(inUse) == 0 {
+		return stores.NewStore()
+	} else if !ok || !r.Preferred || !state.Knows(schema.BucketStores) {
+		return inUse[0], nil
+	}
+
+	// An empty directory may be the mount point of a store that is missing. The mount would later hide a new store there.
+	if id, _ := r.Location.StoreID(); id == "" { // NewStore reports the error
+		for _, id := range inUse {
+			if _, err := r.find(ctx, id); err != nil {
+				return "", fmt.Errorf("no store is created in %s while another store is missing: %w", r.Location, err)
+			}
+		}
+	}
+	return r.NewStore()
+}
+
+// UsedElsewhere returns the bytes of a bucket's owner in the other stores, as they were last measured. An engine counts only
+// its own store.
+func UsedElsewhere(state store.Reader, b *model.Bucket) (bytes int64) {
+	for other := range store.BucketsByAccount.All(state, b.Account) {
+		if other.Store != b.Store {
+			bytes += ptr.Val(store.BucketSizes.Get(state, other.Name)).Bytes
+		}
+	}
+	return bytes
+}
