@@ -14,6 +14,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/micacloud/mica/controlplane/objects"
 	"github.com/micacloud/mica/internal/base/bounded/boundedtest"
 	"github.com/micacloud/mica/internal/test/require"
 )
@@ -90,6 +91,20 @@ func TestFormEncryption(t *testing.T) {
 	r := c.anonymous().ok("POST /data", c.signedForm(anyValue("key", field), "key=k", field+"=aws:kms", "file=secret"), formType)
 	got := c.ok("GET /data/k", "")
 	c.equal(r.Get(field)+" "+got.Get(field)+" "+got.body, "aws:kms aws:kms secret")
+}
+
+// An external store needs the length of an upload before its data.
+func TestFormWithExternalStore(t *testing.T) {
+	inner := newCloud(t)
+	t.Setenv("AWS_ACCESS_KEY_ID", inner.signer.AccessKey)
+	t.Setenv("AWS_SECRET_ACCESS_KEY", inner.signer.Secret)
+	at, err := objects.ParseLocation("s3://outer?endpoint=" + inner.url)
+	require.NoError(t, err)
+	c, conditions := newCloudAt(t, at), anyValue("key")+`,["content-length-range",2,9]`
+
+	c.anonymous().ok("POST /data", c.signedForm(conditions, "key=k", "file=data"), formType)
+	c.anonymous().fails("EntityTooSmall", "POST /data", c.signedForm(conditions, "key=k", "file=x"), formType)
+	c.has("/data/k", "data")
 }
 
 func TestFormResponses(t *testing.T) {
