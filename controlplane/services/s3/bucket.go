@@ -67,11 +67,6 @@ func (a *API) newBucket(c *action.Call, in *s3.CreateBucketRequest) (b *model.Bu
 	if b.Tags, err = parseTags(cfg.Tags); err != nil {
 		return nil, err
 	}
-	if in.ACL != nil || in.GrantFullControl != nil {
-		if err := setACL(b, in.ACL, in.GrantFullControl, nil); err != nil {
-			return nil, err
-		}
-	}
 	if ptr.Val(in.ObjectLockEnabledForBucket) {
 		if !c.Knows(schema.ObjectLock) {
 			return nil, store.ErrUpgrading
@@ -82,6 +77,11 @@ func (a *API) newBucket(c *action.Call, in *s3.CreateBucketRequest) (b *model.Bu
 		return nil, apierr.WithStatus(http.StatusConflict, "BucketAlreadyOwnedByYou", "You already own a bucket with this name.")
 	} else if old != nil {
 		return nil, errNameTaken
+	}
+	if in.ACL != nil || in.GrantFullControl != nil {
+		if err := setACL(b, in.ACL, in.GrantFullControl, nil); err != nil {
+			return nil, err
+		}
 	}
 	if limit := a.limits.Of(c, c.Account, a.regions[0], &quotaBuckets); store.BucketsByAccount.Count(c, c.Account) >= limit {
 		return nil, apierr.New("TooManyBuckets", "The account has reached its quota of %d buckets.", limit)
