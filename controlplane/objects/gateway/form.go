@@ -172,10 +172,12 @@ func (x *exchange) answerForm() {
 	if x.HostBucket != "" {
 		object.Path = "/" + fields["key"]
 	}
+	//lint:ignore SA1008 copyHeaders keeps S3's spelling
+	etag := strings.Join(h["ETag"], "")
 	result := struct {
 		XMLName                     xml.Name `xml:"PostResponse"`
 		Location, Bucket, Key, ETag string
-	}{Location: object.String(), Bucket: x.bucket.Name, Key: fields["key"], ETag: strings.Join(h["ETag"], "")} //lint:ignore SA1008 copyHeaders uses S3's spelling
+	}{Location: object.String(), Bucket: x.bucket.Name, Key: fields["key"], ETag: etag}
 	h.Set("Location", result.Location)
 	h.Del("Content-Length")
 	x.status = 0
