@@ -118,6 +118,9 @@ func (b Bucket) Abort(ctx context.Context, u Upload) error {
 // keyElement matches the elements of a listing that hold a key or a part of one.
 var keyElement = regexp.MustCompile(`(<CommonPrefixes>\s*)?<(Key|Prefix|Delimiter|StartAfter|Marker|NextMarker|KeyMarker|NextKeyMarker)>([^<]+)`)
 
+// escapeKey writes a space as %20, which clients decode correctly whether or not they take + for a space.
+var escapeKey = strings.NewReplacer("%2F", "/", "+", "%20").Replace
+
 // EncodeKeys applies encoding-type=url to a listing. The engine does not get that parameter, because stores differ in it.
 func EncodeKeys(operation string, document []byte) []byte {
 	document = keyElement.ReplaceAllFunc(document, func(element []byte) []byte {
@@ -125,7 +128,7 @@ func EncodeKeys(operation string, document []byte) []byte {
 		if operation == "ListObjects" && string(m[2]) == "Prefix" && len(m[1]) == 0 { // SDKs do not decode this one
 			return element
 		}
-		encoded := strings.ReplaceAll(url.QueryEscape(html.UnescapeString(string(m[3]))), "%2F", "/")
+		encoded := escapeKey(url.QueryEscape(html.UnescapeString(string(m[3]))))
 		return append(bytes.Clone(element[:len(element)-len(m[3])]), encoded...)
 	})
 

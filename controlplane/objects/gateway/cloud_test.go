@@ -33,6 +33,7 @@ type client struct {
 	api    *servicetest.Caller
 	url    string
 	store  *objects.Router
+	dir    string       // of the store
 	signer *auth.Signer // nil is anonymous
 }
 
@@ -40,7 +41,10 @@ type client struct {
 func newCloud(t *testing.T) client { return newCloudAt(t, objects.Location{}) }
 
 func newCloudAt(t *testing.T, at objects.Location) client {
-	c := client{t: t, store: objectstest.New(t, at)}
+	if at == (objects.Location{}) {
+		at.Dir = t.TempDir()
+	}
+	c := client{t: t, store: objectstest.New(t, at), dir: at.Dir}
 	c.api = servicetest.NewCaller(t, "s3", func(cfg *services.Config) { cfg.Objects = c.store }).Root(servicetest.Account, servicetest.Region)
 	env := c.api.Env
 	cfg := server.Config{Regions: []string{servicetest.Region}, Access: env.Access, Objects: New(env), BucketDomains: []string{"cloud.test"}}

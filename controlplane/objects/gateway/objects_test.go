@@ -62,16 +62,16 @@ func TestListingsEncodeKeys(t *testing.T) {
 	}
 	for _, kind := range []string{"", "list-type=2&", "versions&"} {
 		top := c.ok("GET /data?"+kind+"encoding-type=url&delimiter=/", "")
-		c.equal(top.all("Key")+" "+top.all("EncodingType"), "100%25+done+%26+C%2B%2B url")
+		c.equal(top.all("Key")+" "+top.all("EncodingType"), "100%25%20done%20%26%20C%2B%2B url")
 		c.equal(fmt.Sprint(strings.Count(top.body, "<EncodingType>")), "1")
-		c.equal(strings.TrimSpace(top.all("Prefix")), "city%3DNew+York/")
-		c.equal(c.ok("GET /data?"+kind+"encoding-type=url&prefix=city", "").all("Key"), "city%3DNew+York/y+z city%3DNew+York/%C3%BC/x")
+		c.equal(strings.TrimSpace(top.all("Prefix")), "city%3DNew%20York/")
+		c.equal(c.ok("GET /data?"+kind+"encoding-type=url&prefix=city", "").all("Key"), "city%3DNew%20York/y%20z city%3DNew%20York/%C3%BC/x")
 		c.equal(c.ok("GET /data?"+kind+"prefix=city=New+York/y", "").all("Key"), "city=New York/y z")
 		c.fails("InvalidArgument", "GET /data?"+kind+"encoding-type=base64", "")
 	}
-	c.equal(c.ok("GET /data?encoding-type=url&delimiter=/&max-keys=1", "").all("NextMarker"), "100%25+done+%26+C%2B%2B")
+	c.equal(c.ok("GET /data?encoding-type=url&delimiter=/&max-keys=1", "").all("NextMarker"), "100%25%20done%20%26%20C%2B%2B")
 	c.ok("POST /data/a%20b?uploads", "")
-	c.equal(c.ok("GET /data?uploads&encoding-type=url", "").all("Key"), "a+b")
+	c.equal(c.ok("GET /data?uploads&encoding-type=url", "").all("Key"), "a%20b")
 }
 
 func (c client) bucket() *objects.Bucket { return c.api.Env.Bucket(c.api.DB.Stale(), "data") }

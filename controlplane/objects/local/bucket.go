@@ -10,9 +10,11 @@ import (
 	"path/filepath"
 	"sync"
 	"sync/atomic"
+	"syscall"
 	"time"
 
 	bolt "go.etcd.io/bbolt"
+	bolterrors "go.etcd.io/bbolt/errors"
 	"golang.org/x/sync/singleflight"
 
 	"github.com/micacloud/mica/internal/aws/apierr"
@@ -130,12 +132,28 @@ func (b *Bucket) openIndex() (err error) {
 	return nil
 }
 
-func openBolt(path string) (*bolt.DB, error) {
-	db, err := bolt.Open(path, 0o600, &bolt.Options{FreelistType: bolt.FreelistMapType, NoFreelistSync: true, Timeout: openPatience})
-	if err != nil {
-		return nil, fmt.Errorf("open %s: %w", path, err)
+func openBolt(path string) (db *bolt.DB, err error) {
+	var file *os.File
+	options := &bolt.Options{FreelistType: bolt.FreelistMapType, NoFreelistSync: true, Timeout: openPatience}
+	options.OpenFile = func(name string, flag int, mode os.FileMode) (_ *os.File, err error) {
+		file, err = os.OpenFile(name, flag, mode)
+		return file, err
 	}
-	return db, nil
+	err = guard(func() (err error) {
+		db, err = bolt.Open(path, 0o600, options)
+		return err
+	})
+	if err == nil {
+		return db, nil
+	}
+
+	if file != nil { // after a panic, bbolt still has its lock
+		_ = (&filelock.Lock{File: file}).Close()
+	}
+	if _, ofSystem := errors.AsType[syscall.Errno](err); !ofSystem && !errors.Is(err, ErrDamaged) && !errors.Is(err, bolterrors.ErrTimeout) {
+		err = fmt.Errorf("%w: %w", ErrDamaged, err)
+	}
+	return nil, fmt.Errorf("open %s: %w", path, err)
 }
 
 // acquire takes the bucket's lock. If another process has it, that process sees the request and closes its indexes.
@@ -300,7 +318,7 @@ func (b *Bucket) compact() error {
 		return err
 	}
 	stats := b.db.Stats()
-	if free := int64(stats.FreeAlloc); free < minFree || free < info.Size()/2 {
+	if free := int64(stats.FreePageN+stats.PendingPageN) * int64(b.db.Info().PageSize); free < minFree || free < info.Size()/2 {
 		return nil
 	}
 	defer b.closeLocked()
