@@ -149,6 +149,9 @@ func (e *external) exchange(c *call) (resp *http.Response, body []byte, err erro
 func (e *external) fetch(c *call, out any) error {
 	_, body, err := e.exchange(c)
 	if err == nil && out != nil {
+		if c.Operation == "ListObjectVersions" { // XML cannot have every key, and the callers only count the entries
+			body = objects.EncodeKeys(c.Operation, body)
+		}
 		if err := xml.Unmarshal(body, out); err != nil {
 			return objects.Unavailable(err)
 		}

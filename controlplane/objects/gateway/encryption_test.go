@@ -100,6 +100,9 @@ func checkEncryption(c, disk client, modes []encryptionMode) {
 		c.ok("PUT /data/part?partNumber=1&uploadId="+id, "", slices.Concat(m.source, to.read, []string{"x-amz-copy-source: " + path, "x-amz-copy-source-range: bytes=0-99"})...)
 	}
 
+	if disk.dir == "" {
+		return
+	}
 	if disk.stores(secret) {
 		c.t.Error("the store has plain text")
 	}

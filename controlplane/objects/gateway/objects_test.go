@@ -123,8 +123,9 @@ func checkDamagedUploads(c client) {
 	c.has("/data/key", "old")
 }
 
-func TestOneConditionalWriteWins(t *testing.T) {
-	c := newCloud(t)
+func TestOneConditionalWriteWins(t *testing.T) { checkConditionalWrites(newCloud(t)) }
+
+func checkConditionalWrites(c client) {
 	c.setVersioning("Enabled")
 	for round := range 5 { // from the second round on, the current version is a delete marker
 		var winners atomic.Int32
@@ -137,9 +138,12 @@ func TestOneConditionalWriteWins(t *testing.T) {
 			})
 		}
 		if all.Wait(); winners.Load() != 1 {
-			t.Fatalf("round %d has %d winners", round, winners.Load())
+			c.t.Fatalf("round %d has %d winners", round, winners.Load())
 		}
 		c.fails("PreconditionFailed", "PUT /data/lock", strings.Repeat("x", 4<<20), `If-Match: "other"`)
+		c.fails("PreconditionFailed", "DELETE /data/lock", "", `If-Match: "other"`)
+		c.fails("PreconditionFailed", "PUT /data/lock", "", "x-amz-copy-source: data/lock", "x-amz-metadata-directive: REPLACE", "If-None-Match: *")
+		c.ok("PUT /data/lock", "next", "If-Match: "+c.ok("HEAD /data/lock", "").Get("ETag"))
 		c.ok("DELETE /data/lock", "", "If-Match: "+c.ok("HEAD /data/lock", "").Get("ETag"))
 	}
 }
