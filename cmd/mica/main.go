@@ -18,6 +18,7 @@ import (
 	"github.com/micacloud/mica/internal/cli"
 	"github.com/micacloud/mica/internal/cli/account"
 	"github.com/micacloud/mica/internal/cli/backup"
+	"github.com/micacloud/mica/internal/cli/bucket"
 	"github.com/micacloud/mica/internal/cli/cluster"
 	"github.com/micacloud/mica/internal/cli/cost"
 	"github.com/micacloud/mica/internal/cli/course"
@@ -70,7 +71,7 @@ func root() *cobra.Command {
 		instance.Commands(here), vpc.Commands(), account.Commands(), cost.Commands(), host.Commands(),
 		network.Commands(), cluster.Commands(), explain.Commands(), setup.Commands(),
 	)...)
-	c.AddCommand(image.Command(), profile.Command(), backup.Command(), doctor.Command(), experiment.Command(),
+	c.AddCommand(image.Command(), profile.Command(), backup.Command(), bucket.Command(), doctor.Command(), experiment.Command(),
 		course.Command(account.CourseProgressCommand()), lab.Command(), versionCommand())
 
 	groupCommands(c)

@@ -11,6 +11,7 @@ import (
 	"github.com/micacloud/mica/internal/cli"
 	"github.com/micacloud/mica/internal/cli/account"
 	"github.com/micacloud/mica/internal/cli/ami"
+	"github.com/micacloud/mica/internal/cli/bucket"
 	"github.com/micacloud/mica/internal/cli/experiment"
 	"github.com/micacloud/mica/internal/cli/host"
 	"github.com/micacloud/mica/internal/cli/instance"
@@ -21,7 +22,7 @@ var helpGroups = []struct{ title, commands string }{
 	{"Instances", "launch ls ssh exec password console tunnel stop start restart rm snapshot snapshots rollback " +
 		"clone job cd hardware auto-stop"},
 	{"Images and access", "image aws-config console-login vpc vpn account class quota"},
-	{"Operate the cloud", "host lan instance volume rebalance encryption cluster token backup mail"},
+	{"Operate the cloud", "host lan instance volume bucket rebalance encryption cluster token backup mail"},
 	{"Costs", "usage budget price offering advice"},
 	{"Troubleshoot", "doctor explain events log experiment"},
 	{"Set up and run Mica", "init up down server agent guardian lab"},
@@ -48,6 +49,7 @@ var argumentSources = map[string]cli.Names{
 	"NAME|ID": instance.Names, "INSTANCE": instance.Names, "[INSTANCE]": instance.Names,
 	"HOST": host.Names, "ACCOUNT": account.Names, "[ACCOUNT]": account.Names,
 	"IMAGE": ami.Names, "AMI": ami.IDs, "EXERCISE[/STEP]": courseNames,
+	"BUCKET": bucket.Names, "[BUCKET]": bucket.Names,
 	"TEMPLATE": experiment.TemplateNames, "EXPERIMENT": experiment.IDs,
 }
 

@@ -22,6 +22,11 @@ func neededArchives(r store.Reader) map[string][]string {
 		}
 	}
 	add(Plan(r).Restore.BucketsLeft)
+	for j := range store.BucketJobs.List(r) {
+		if j.Restores() {
+			add(map[string]model.BackupBucket{j.Bucket: j.Archive})
+		}
+	}
 	for b := range store.Backups.List(r) {
 		add(b.Buckets)
 	}

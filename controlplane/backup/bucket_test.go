@@ -31,6 +31,8 @@ type realStore struct {
 	*objectstest.Outside
 	down  atomic.Bool
 	reads atomic.Int32
+	// after, if set, sees each request that the engine has answered, and can lose the answer.
+	after atomic.Pointer[func(*objects.Ticket) error]
 }
 
 func newRealStore(t *testing.T) *realStore { return &realStore{Outside: objectstest.NewOutside(t)} }
@@ -39,10 +41,15 @@ func (s *realStore) Send(id string, r *http.Request) (resp *http.Response, err e
 	if s.down.Load() {
 		return nil, errors.New("the store is down")
 	}
-	if ticket, _ := objects.ParseTicket(r.Header.Get(objects.HeaderTicket)); ticket.Operation == "GetObject" {
+	ticket, _ := objects.ParseTicket(r.Header.Get(objects.HeaderTicket))
+	if ticket.Operation == "GetObject" {
 		s.reads.Add(1)
 	}
-	return s.Outside.Send(id, r)
+	resp, err = s.Outside.Send(id, r)
+	if after := s.after.Load(); after != nil && err == nil {
+		err = (*after)(ticket)
+	}
+	return resp, err
 }
 
 // withBucket runs a test with the bucket "data", whose object "a" is "first". spare is an unused store.

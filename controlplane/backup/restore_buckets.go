@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"maps"
 	"slices"
+	"time"
 
 	"github.com/micacloud/mica/controlplane/backup/archive"
 	"github.com/micacloud/mica/controlplane/compute/copies"
@@ -59,6 +60,12 @@ func (p *RestorePlan) noteBuckets(tx *store.Tx, trial bool) error {
 			return err
 		}
 	}
+	for _, j := range slices.Collect(store.BucketJobs.List(tx)) { // the stores are no longer as the job left them
+		if err := store.BucketJobs.Delete(tx, j.Name); err != nil {
+			return err
+		}
+	}
+
 	left := map[string]model.BackupBucket{}
 	for _, old := range slices.Collect(store.Buckets.List(tx)) {
 		err := edit(tx, store.Buckets, old.Name, func(b *model.Bucket) {
@@ -207,21 +214,28 @@ func (s *Service) fillBucket(ctx context.Context, p *model.BackupPlan, id string
 	if row == nil || row.StableID() != id { // its owner has deleted it
 		return lost, nil
 	}
-	key, err := keyOf(p)
-	if err != nil {
-		return lost, err
-	}
 	to, err := s.target(ctx, row)
 	if err != nil {
 		return lost, err
 	}
-	if err = to.Create(ctx); err == nil && row.Versioning != "" {
-		err = to.SetVersioning(ctx, model.VersioningEnabled) // an external store would otherwise keep only the last version
+	return s.fill(ctx, p, to, a)
+}
+
+// fill creates a bucket in its store if necessary, and adds the versions of an archive.
+func (s *Service) fill(ctx context.Context, p *model.BackupPlan, to archive.Target, a model.BackupBucket) (lost archive.Losses, err error) {
+	key, err := keyOf(p)
+	if err == nil {
+		err = createCopy(ctx, to)
+	}
+	if err == nil { // a store that has survived may be closed by a move that the restored state does not know
+		opener := to.Bucket
+		opener.Epoch = time.Now().UnixMilli()
+		err = opener.SetFence(ctx, false)
 	}
 	if err == nil {
 		lost, err = archive.Restore(ctx, s.main(p).folder(key, a.Folder), a.Manifest, to)
 	}
-	if now := store.Buckets.Get(s.DB.Stale(), a.Name); err == nil && now != nil && now.Versioning == model.VersioningSuspended {
+	if now := store.Buckets.Get(s.DB.Stale(), to.Name); err == nil && now != nil && now.Versioning == model.VersioningSuspended {
 		err = to.SetVersioning(ctx, now.Versioning)
 	}
 	return lost, err

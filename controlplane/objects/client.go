@@ -26,6 +26,8 @@ type Bucket struct {
 	Stores Stores
 	// Limit is Ticket.Limit.
 	Limit *int64
+	// Epoch is Ticket.Epoch.
+	Epoch int64
 	// KMS opens and creates the secrets of encrypted objects. Without it, only plain objects and raw reads work.
 	KMS *KMS
 }
@@ -73,7 +75,7 @@ func (b Bucket) send(ctx context.Context, r Request) (*http.Response, error) {
 	if r.From != nil && r.From.Store != b.Store {
 		return CopyObject(ctx, r, b.ID, r.From.send, b.send)
 	}
-	r.Versioning, r.Limit = cmp.Or(r.Versioning, b.Versioning), b.Limit
+	r.Versioning, r.Limit, r.Epoch = cmp.Or(r.Versioning, b.Versioning), b.Limit, b.Epoch
 	resp, err := b.Stores.Send(b.Store, r.HTTP(ctx, b.ID))
 	if err != nil {
 		return nil, Unavailable(err)

@@ -51,6 +51,8 @@ type Ticket struct {
 
 	// Force deletes a version in spite of Object Lock. An external store cannot do that in compliance mode.
 	Force bool `json:",omitempty"`
+	// Epoch is set in the requests of a move. See Fence.
+	Epoch int64 `json:",omitempty"`
 	// ScrubAge makes ScrubBucket begin a scrub if the last one is at least this old.
 	ScrubAge time.Duration `json:",omitempty"`
 }

@@ -11,8 +11,10 @@ import (
 
 	"github.com/micacloud/mica/controlplane/cluster"
 	"github.com/micacloud/mica/controlplane/state/consensus"
+	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/base/atomicfile"
 	"github.com/micacloud/mica/internal/crypto/pki"
+	"github.com/micacloud/mica/internal/crypto/seal"
 )
 
 // RestoreServer makes the first server of a new cluster from a saved state, in a data directory that has no state.
@@ -101,4 +103,17 @@ func Recover(cfg *Config) (string, error) {
 		err = new(cluster.LogMark).Begun(cfg.DataDir, cfg.raftDir(), id)
 	}
 	return id, err
+}
+
+// ReadStopped returns the state and the keys of this machine's server, which must not be running.
+func ReadStopped(cfg *Config) (store.View, *seal.Keyring, error) {
+	keys, err := seal.Load(cfg.KeyPath())
+	if err != nil {
+		return store.View{}, nil, err
+	}
+	v, err := consensus.ReadState(cfg.raftDir(), keys)
+	if errors.Is(err, consensus.ErrInUse) {
+		err = errors.New("the server is running; stop it first")
+	}
+	return v, keys, err
 }

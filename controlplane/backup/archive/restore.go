@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"io"
 	"net/http"
+	"net/url"
 	"slices"
 	"strings"
 	"sync"
@@ -26,6 +27,12 @@ type Target struct {
 	objects.Bucket
 	// External says that the store chooses version IDs and times itself.
 	External bool
+	// Progress may be nil.
+	Progress *Progress
+
+	// Prefix limits a restore to some keys. It replaces the versions in Damaged.
+	Prefix  string
+	Damaged []objects.VersionName
 }
 
 // Losses counts the versions and pages that could not be restored, and describes one of them.
@@ -36,7 +43,8 @@ type Losses struct {
 
 type restorer struct {
 	Target
-	packs packCache
+	packs   packCache
+	damaged map[objects.VersionName]bool
 
 	mu     sync.Mutex
 	losses Losses
@@ -44,7 +52,10 @@ type restorer struct {
 
 // Restore adds the versions that a bucket lacks, and never replaces a newer object. It can be repeated after an error.
 func Restore(ctx context.Context, from Blobs, manifest string, to Target) (Losses, error) {
-	r := &restorer{Target: to, packs: packCache{from: from}}
+	r := &restorer{Target: to, packs: packCache{from: from}, damaged: map[objects.VersionName]bool{}}
+	for _, name := range to.Damaged {
+		r.damaged[name] = true
+	}
 	m, err := Open(ctx, from, manifest)
 	if err == nil {
 		err = r.restoreAll(ctx, m)
@@ -64,11 +75,14 @@ func (r *restorer) lose(what string, cause error) {
 func (r *restorer) restoreAll(ctx context.Context, m Manifest) error {
 	keys, ctx := errgroup.WithContext(ctx)
 	keys.SetLimit(parallelKeys)
-	stored := newCursor(r.Histories(ctx, ""), func(h []objects.Version) string { return h[0].Key })
+	stored := newCursor(r.Histories(ctx, r.Prefix), func(h []objects.Version) string { return h[0].Key })
 	defer stored.stop()
 	for h, err := range m.histories(ctx, r.packs.from) {
 		if IsDamage(err) {
 			r.lose("a page of the index", err)
+			continue
+		}
+		if err == nil && !strings.HasPrefix(h.Key, r.Prefix) {
 			continue
 		}
 		have, unlisted := stored.find(h.Key)
@@ -85,9 +99,19 @@ func (r *restorer) restoreKey(ctx context.Context, h history, have []objects.Ver
 	if r.External {
 		lacking = lackingAtEnd
 	}
-	for n, v := range lacking(h.Versions, have) {
+	intact := slices.DeleteFunc(slices.Clone(have), func(v objects.Version) bool {
+		return r.damaged[objects.VersionName{Key: url.QueryEscape(v.Key), ID: v.ID}]
+	})
+	for n, v := range lacking(h.Versions, intact) {
+		replaced := func(now objects.Version) bool {
+			return now.ID == v.identity().Version && now.Modified.After(v.Modified)
+		}
+		if !r.External && v.identity().Version == objects.NullVersion && slices.ContainsFunc(have, replaced) { // the store would ignore it
+			continue
+		}
 		switch err := r.write(ctx, h.Key, v, n+len(have) == 0); {
 		case err == nil:
+			r.Progress.add(v.listedSize())
 		case apierr.Is(err, "PreconditionFailed"): // a client has written the key meanwhile
 			if len(h.Versions) > 1 {
 				r.lose(fmt.Sprintf("the older versions of %q", h.Key), err)
@@ -145,13 +169,20 @@ func lackingAtEnd(saved []version, have []objects.Version) []version {
 	return saved[len(have):]
 }
 
+func (v version) identity() objects.Identity {
+	return objects.Identity{Version: cmp.Or(v.ID, objects.NullVersion), Modified: v.Modified, ETag: v.ETag}
+}
+
+func (t Target) putMarker(ctx context.Context, key string, v version) error {
+	req := objects.ForVersion("DeleteObject", http.MethodDelete, key, "")
+	req.Restore, req.Versioning = new(v.identity()), model.VersioningEnabled
+	_, err := t.Call(ctx, req, nil)
+	return err
+}
+
 func (r *restorer) write(ctx context.Context, key string, v version, isNewKey bool) error {
-	identity := objects.Identity{Version: cmp.Or(v.ID, objects.NullVersion), Modified: v.Modified, ETag: v.ETag}
 	if v.DeleteMarker {
-		req := objects.ForVersion("DeleteObject", http.MethodDelete, key, "")
-		req.Restore, req.Versioning = &identity, model.VersioningEnabled
-		_, err := r.Call(ctx, req, nil)
-		return err
+		return r.putMarker(ctx, key, v)
 	}
 
 	condition := http.Header{}
@@ -159,6 +190,6 @@ func (r *restorer) write(ctx context.Context, key string, v version, isNewKey bo
 		condition.Set("If-None-Match", "*")
 	}
 	body := io.NopCloser(&dataReader{ctx: ctx, packs: &r.packs, extents: v.Data})
-	t := objects.Transfer{Identity: identity, Header: v.Header, Tags: v.Tags, Layout: v.Layout, Body: body, Length: v.Size}
+	t := objects.Transfer{Identity: v.identity(), Header: v.Header, Tags: v.Tags, Layout: v.Layout, Body: body, Length: v.Size}
 	return r.Import(ctx, key, t, r.External, condition)
 }

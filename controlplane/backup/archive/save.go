@@ -94,7 +94,7 @@ func (s *saver) saveVersion(ctx context.Context, listed objects.Version, old ver
 		id = ""
 	}
 	var err error
-	if v.Tags, err = s.tags(ctx, listed.Key, id); err != nil { // tags change without a trace in the listing
+	if v.Tags, err = tagsOf(ctx, s.bucket, listed.Key, id); err != nil { // tags change without a trace in the listing
 		return s.unlessDeleted(ctx, listed, err)
 	}
 	if s.reuse(&v, old) {
@@ -126,8 +126,8 @@ func (s *saver) saveVersion(ctx context.Context, listed objects.Version, old ver
 	return nil
 }
 
-func (s *saver) tags(ctx context.Context, key, id string) (string, error) {
-	tags, err := s.bucket.ObjectTags(ctx, key, id)
+func tagsOf(ctx context.Context, b objects.Bucket, key, id string) (string, error) {
+	tags, err := b.ObjectTags(ctx, key, id)
 	if apierr.Is(err, "NotImplemented") { // an external store without tags
 		return "", nil
 	}

@@ -40,6 +40,9 @@ var localOperations = map[string]func(localCall) (*http.Response, error){
 	"PutBucketVersioning": localCall.status,
 	"EnableObjectLock":    localCall.status,
 
+	"CloseBucket": localCall.setFence, "OpenBucket": localCall.setFence, "CountEdits": localCall.countEdits,
+	"InspectBucket": localCall.inspect, "PurgeBucket": localCall.purge, "SetAsideBucket": localCall.setAside,
+
 	"PutObject": localCall.putObject, "DeleteObject": localCall.deleteObject,
 	"GetObject": localCall.getObject, "HeadObject": localCall.getObject, "GetObjectAttributes": localCall.getAttributes,
 

@@ -62,6 +62,9 @@ func Main(in io.Reader, out io.Writer) (err error) {
 	if err != nil {
 		return err
 	}
+	if x, ok := e.store.(*external); ok {
+		e.store = &fenced{external: x}
+	}
 	e.quota = &quota{store: e.store}
 
 	_ = os.Remove(cfg.Socket) // of an earlier engine; Listen reports any problem

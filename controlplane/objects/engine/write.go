@@ -67,6 +67,7 @@ func (c localCall) publish(tx *local.Tx, v *local.Version, content *local.Conten
 	if v.ID, v.Millis, v.ETag = r.Version, r.Modified.UnixMilli(), cmp.Or(r.ETag, v.ETag); !versionIDForm.MatchString(v.ID) {
 		v.ID = ulid.MustNewDefault(r.Modified).String()
 	}
+	tx.MakeRoomFor(v)
 	tx.Insert(v, content)
 }
 

@@ -53,11 +53,18 @@ func (s *Outside) Send(id string, r *http.Request) (resp *http.Response, err err
 	return resp, err
 }
 
-// Erase deletes the stores, as the loss of their server does.
-func (s *Outside) Erase() (err error) {
+// Kill ends the engines. The next request starts its engine again.
+func (s *Outside) Kill() {
 	s.do(func() {
 		s.Local.Kill()
 		s.Others[0].Kill()
+	})
+}
+
+// Erase deletes the stores, as the loss of their server does.
+func (s *Outside) Erase() (err error) {
+	s.Kill()
+	s.do(func() {
 		for _, dir := range []string{s.Location.Dir, s.Second} {
 			err = errors.Join(err, os.RemoveAll(dir), os.Mkdir(dir, 0o700))
 		}

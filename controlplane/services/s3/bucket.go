@@ -40,7 +40,8 @@ var (
 	errReplaced = apierr.WithStatus(http.StatusConflict, "OperationAborted", "Another request has changed the bucket. Try again.")
 )
 
-func checkName(name string) error {
+// CheckName returns an error unless a text can be the name of a bucket.
+func CheckName(name string) error {
 	_, notAddress := netip.ParseAddr(name)
 	if !nameForm.MatchString(name) || notAddress == nil || strings.HasSuffix(name, ".s3") ||
 		slices.ContainsFunc([]string{"..", ".-", "-."}, func(pair string) bool { return strings.Contains(name, pair) }) {
@@ -58,7 +59,7 @@ func (a *API) newBucket(c *action.Call, in *s3.CreateBucketRequest) (b *model.Bu
 		Ownership: ptr.Or(in.ObjectOwnership, model.OwnerEnforced),
 		HasBlock:  true, Block: model.PublicAccessBlock{BlockACLs: true, IgnoreACLs: true, BlockPolicy: true, Restrict: true},
 	}
-	if err := checkName(b.Name); err != nil {
+	if err := CheckName(b.Name); err != nil {
 		return nil, err
 	}
 	if !slices.Contains(a.regions, b.Region) {

@@ -38,6 +38,9 @@ func (a *API) expire(ctx context.Context, db store.DB, name string, now time.Tim
 	if p := store.BackupPlans.Get(db.Stale(), model.BackupPlanID); p != nil && p.Restore.BucketsLeft[b.StableID()].Manifest != "" {
 		return time.Minute, nil // during a restore, an old version can look like the current one
 	}
+	if store.BucketJobs.Get(db.Stale(), name).Restores() {
+		return time.Minute, nil
+	}
 	e := expiry{*b, slices.DeleteFunc(slices.Clone(b.Lifecycle), func(r model.BucketRule) bool { return !r.Enabled }), now}
 	if len(e.rules) == 0 {
 		return 0, nil

@@ -7,6 +7,7 @@ import (
 	"os"
 	"path/filepath"
 
+	"github.com/hashicorp/go-hclog"
 	"github.com/hashicorp/raft"
 
 	"github.com/micacloud/mica/controlplane/state/store"
@@ -103,4 +104,42 @@ func (n *Node) beginGeneration(d *disk, self raft.Configuration, trans raft.Tran
 		return err
 	}
 	return snapshot{n.replica.Snapshot()}.Persist(sink)
+}
+
+// ReadState returns the state of a stopped server, without changing it. It includes the changes at the end of the log that a
+// cluster may not have committed. A running node's folder is ErrInUse.
+func ReadState(dir string, keys store.Keys) (_ store.View, err error) {
+	if _, err := os.Stat(filepath.Join(dir, "wal")); err != nil {
+		return store.View{}, fmt.Errorf("no state in %s: %w", dir, err) // opening would create one
+	}
+	d, err := openDisk(dir, hclog.NewNullLogger(), func(error) {})
+	if err != nil {
+		return store.View{}, err
+	}
+	defer func() { err = errors.Join(err, d.close()) }()
+
+	replica, applied := store.NewReplica(), uint64(0)
+	replica.SealWith(keys)
+	saved, err := d.snaps.List()
+	if err == nil && len(saved) > 0 {
+		var in io.ReadCloser
+		if _, in, err = d.snaps.Open(saved[0].ID); err == nil {
+			applied, err = saved[0].Index, errors.Join(replica.Restore(in), in.Close())
+		}
+	}
+	last, failed := d.logs.LastIndex()
+	for err = errors.Join(err, failed); err == nil && applied < last; applied++ {
+		var l raft.Log
+		var e *store.Entry
+		if err = d.logs.GetLog(applied+1, &l); err != nil || l.Type != raft.LogCommand {
+			continue
+		}
+		if e, err = store.DecodeEntry(l.Data); err == nil {
+			err = replica.Apply(l.Index, e, nil)
+		}
+		if errors.Is(err, store.ErrRefused) {
+			err = nil
+		}
+	}
+	return replica.View(), err
 }

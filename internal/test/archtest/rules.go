@@ -27,7 +27,7 @@ const layers = "the control plane's layers are state, monitor, compute, api and 
 
 // linuxCommands are the packages of commands that need a server or a host on the same machine.
 var linuxCommands = []string{
-	"internal/cli/account", "internal/cli/backup", "internal/cli/cluster", "internal/cli/cost", "internal/cli/doctor",
+	"internal/cli/account", "internal/cli/backup", "internal/cli/bucket", "internal/cli/cluster", "internal/cli/cost", "internal/cli/doctor",
 	"internal/cli/explain", "internal/cli/host", "internal/cli/image", "internal/cli/lab", "internal/cli/local",
 	"internal/cli/network", "internal/cli/setup",
 }

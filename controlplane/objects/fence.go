@@ -1,0 +1,90 @@
+package objects
+
+import (
+	"context"
+	"net/http"
+
+	"github.com/micacloud/mica/internal/aws/apierr"
+)
+
+// Fence says who may write to one copy of a bucket. The store keeps it. DESIGN.md of package backup describes how a move uses it.
+type Fence struct {
+	// Epoch is that of the attempt that has set the fence. An earlier attempt cannot change the fence.
+	Epoch int64 `cbor:"1,keyasint"`
+	// Closed refuses all writes except those whose Ticket has this Epoch.
+	Closed bool `cbor:"2,keyasint"`
+}
+
+// ErrFenced is the answer to a client's write while its bucket is being moved. SDKs repeat the request.
+var ErrFenced = apierr.WithStatus(http.StatusServiceUnavailable, "SlowDown", "The bucket is being moved to another store. Try again.")
+
+// ErrSuperseded is the answer to an attempt that a later one has replaced.
+var ErrSuperseded = apierr.WithStatus(http.StatusServiceUnavailable, "Superseded", "A later attempt has taken over the bucket.")
+
+// Admit returns an error unless a write with a Ticket.Epoch may take effect.
+func (f Fence) Admit(epoch int64) error {
+	switch {
+	case epoch == 0 && f.Closed:
+		return ErrFenced
+	case epoch != 0 && f != Fence{epoch, true}:
+		return ErrSuperseded
+	}
+	return nil
+}
+
+// SetFence closes or opens the bucket in the name of b.Epoch. When it has closed the bucket, a listing has every write that the
+// store has acknowledged or will acknowledge.
+func (b Bucket) SetFence(ctx context.Context, closed bool) error {
+	operation := "OpenBucket"
+	if closed {
+		operation = "CloseBucket"
+	}
+	return b.manage(ctx, Ticket{Operation: operation})
+}
+
+// Edits returns a number that grows whenever a version's tags or locks change, which no listing shows. An external store has
+// no such number, and returns 0.
+func (b Bucket) Edits(ctx context.Context) (n int64, err error) {
+	_, err = b.Call(ctx, Request{Ticket: Ticket{Operation: "CountEdits"}, Method: http.MethodPost}, &n)
+	return n, err
+}
+
+// Inventory describes the versions in a directory that need special care. An external store has none.
+type Inventory struct {
+	CustomerKeys int64 // the number of versions with SSE-C
+	Damaged      []VersionName
+	// IndexDamaged says that a scrub or this inventory could not read a part of the index. The other fields may be incomplete.
+	IndexDamaged bool
+}
+
+// VersionName names a version. Key has bytes that XML cannot have, so it is escaped like a query.
+type VersionName struct{ Key, ID string }
+
+// Inventory reads the whole index.
+func (b Bucket) Inventory(ctx context.Context) (found Inventory, err error) {
+	_, err = b.Call(ctx, Request{Ticket: Ticket{Operation: "InspectBucket"}, Method: http.MethodPost}, &found)
+	return found, err
+}
+
+// Purge deletes a bucket in a directory with all its objects. b.Epoch must have closed the bucket.
+func (b Bucket) Purge(ctx context.Context) error {
+	return b.manage(ctx, Ticket{Operation: "PurgeBucket"})
+}
+
+// SetAside renames the directory of a bucket whose index is damaged. The store then lacks the bucket.
+func (b Bucket) SetAside(ctx context.Context) error {
+	return b.manage(ctx, Ticket{Operation: "SetAsideBucket"})
+}
+
+// HeaderOrigin is reserved metadata in an external store. It identifies the version from which a move has copied an object,
+// because that store gives the copy another ID and time.
+const HeaderOrigin = MetaPrefix + "Mica-Origin"
+
+// Origin returns a version's HeaderOrigin.
+func (b Bucket) Origin(ctx context.Context, key, version string) (string, error) {
+	resp, err := b.readRaw(ctx, "HeadObject", http.MethodHead, key, version)
+	if err != nil {
+		return "", err
+	}
+	return resp.Header.Get(HeaderOrigin), resp.Body.Close()
+}

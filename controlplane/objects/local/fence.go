@@ -1,0 +1,95 @@
+package local
+
+import (
+	"errors"
+	"os"
+	"path/filepath"
+	"time"
+
+	"github.com/micacloud/mica/controlplane/objects"
+)
+
+// The keys of tableMeta for a move.
+const (
+	metaFence = "fence"
+	metaEdits = "edits"
+)
+
+// asideDir has the directories of the buckets that got a new index. Only the operator deletes them.
+const asideDir = "damaged"
+
+// Fence returns the bucket's fence.
+func (tx *Tx) Fence() (f objects.Fence) {
+	tx.get(tableMeta, metaFence, &f)
+	return f
+}
+
+// SetFence replaces the fence, unless a later attempt has set it.
+func (tx *Tx) SetFence(f objects.Fence) error {
+	if f.Epoch < tx.Fence().Epoch {
+		return objects.ErrSuperseded
+	}
+	tx.put(tableMeta, metaFence, f)
+	return nil
+}
+
+// Edits returns the number of calls of CountEdit.
+func (tx *Tx) Edits() (n int64) {
+	tx.get(tableMeta, metaEdits, &n)
+	return n
+}
+
+// CountEdit records that a version's tags or locks have changed.
+func (tx *Tx) CountEdit() { tx.put(tableMeta, metaEdits, tx.Edits()+1) }
+
+// IsDamaged reports whether a read or a scrub has found damage in a version's data.
+func (tx *Tx) IsDamaged(v *Version) bool { return v.Exists() && tx.has(tableDamage, number(v.Content)) }
+
+// IsIndexDamaged reports whether a scrub has found damage in the index.
+func (tx *Tx) IsIndexDamaged() bool { return tx.has(tableDamage, number(indexDamage)) }
+
+// MakeRoomFor removes the damaged version that v is a backup of. v takes over its tags and locks, which may be newer.
+func (tx *Tx) MakeRoomFor(v *Version) {
+	if old := tx.Find(v.Key, v.ID); tx.IsDamaged(old) && old.Millis == v.Millis && old.ETag == v.ETag {
+		v.Header, v.Tags = old.Header, old.Tags
+		tx.Remove(old)
+	}
+}
+
+// Purge deletes the bucket with all its objects, if its fence admits an epoch.
+func (b *Bucket) Purge(epoch int64) error {
+	err := b.Update(func(tx *Tx) error {
+		if tx.Fence() != (objects.Fence{Epoch: epoch, Closed: true}) {
+			return objects.ErrSuperseded
+		}
+		tx.put(tableMeta, metaDeleted, true)
+		return nil
+	})
+	if err != nil && !errors.Is(err, ErrNoBucket) {
+		return err
+	}
+	return b.removeIfDeleted()
+}
+
+// SetAside moves the bucket's directory out of the store, without reading its index.
+func (b *Bucket) SetAside() error {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	b.closeLocked()
+	lock, err := b.acquire()
+	if errors.Is(err, ErrNoBucket) {
+		return nil
+	} else if err != nil {
+		return err
+	}
+	defer lock.Close()
+
+	aside := filepath.Join(b.store.dir, asideDir)
+	if err := os.MkdirAll(aside, 0o700); err != nil {
+		return err
+	}
+	if err := os.Rename(b.dir, filepath.Join(aside, b.id+time.Now().UTC().Format("-20060102T150405.000"))); err != nil {
+		return err
+	}
+	return errors.Join(syncPath(aside), syncPath(filepath.Dir(b.dir)), syncPath(b.store.dir))
+}

@@ -1,0 +1,131 @@
+package bucket
+
+import (
+	"fmt"
+	"net/http"
+	"slices"
+
+	"github.com/spf13/cobra"
+
+	"github.com/micacloud/mica/controlplane/backup"
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/internal/cli"
+)
+
+func moveCommand() *cobra.Command {
+	var in backup.MoveRequest
+	c := &cobra.Command{
+		Use: "move BUCKET --to STORE", Short: "Move a bucket to another store while it stays in use", Args: cobra.ExactArgs(1),
+		Long: "Copy a bucket to another store, refuse writes for a last pass, compare both copies, and delete the old copy.\n" +
+			"The leader does the work, and continues it after a restart. If the move cannot keep something, the command\n" +
+			"says so and asks first.",
+		Example: "  mica bucket move photos --to /srv/buckets\n  mica bucket move photos --to s3://ceph --dry-run",
+		RunE: func(cmd *cobra.Command, args []string) error {
+			in.Bucket, in.DryRun = args[0], true
+			plan, err := cli.Post[backup.BucketJob](cmd, path+"/move", in)
+			if err != nil || cli.Bool(cmd, "dry-run") {
+				return Follow(cmd, plan, err)
+			}
+			if cli.Lines(cmd.ErrOrStderr(), "Note: %s", plan.Notes); len(plan.Notes) > 0 {
+				if err := cli.AskToProceed(cmd, "Move the bucket?"); err != nil {
+					return err
+				}
+			}
+
+			in.DryRun = false
+			j, err := cli.Post[backup.BucketJob](cmd, path+"/move", in)
+			if err != nil || cli.Bool(cmd, "no-wait") {
+				return Follow(cmd, j, err)
+			}
+			return wait(cmd, j.Bucket, plan.Notes)
+		},
+	}
+	c.Flags().StringVar(&in.To, "to", "", "`store` to move to: a location in this server's settings, or an ID from mica bucket list")
+	_ = c.MarkFlagRequired("to") // the flag exists
+	return WithJobFlags(cli.WithYes(c, "y"))
+}
+
+// WithJobFlags adds the flags that Follow reads.
+func WithJobFlags(c *cobra.Command) *cobra.Command {
+	c.Flags().Bool("dry-run", false, "check and show what would happen, without changing anything")
+	c.Flags().Bool("no-wait", false, "return at once; mica bucket wait shows the progress")
+	return cli.WithJSON(c)
+}
+
+// Follow returns err. If that is nil, it shows a job that has just begun, and usually waits for its end.
+func Follow(cmd *cobra.Command, j backup.BucketJob, err error) error {
+	if err == nil && j.Stage != "" && !cli.Bool(cmd, "no-wait") {
+		return wait(cmd, j.Bucket, nil)
+	}
+	return cli.Result(cmd, j, err, func() {
+		if j.Stage == "" {
+			cli.Lines(cmd.OutOrStdout(), "Note: %s", j.Notes)
+			cli.Printf(cmd, "The %s of %s from %s can begin. %s\n", j.Kind, j.Bucket, j.From, cli.DryRunHeading)
+		} else {
+			cli.Printf(cmd, "The %s has begun. Follow it with: %s\n", j.Kind, cli.CommandLine(cmd, "mica", "bucket", "wait", j.Bucket))
+		}
+	})
+}
+
+func waitCommand() *cobra.Command {
+	return cli.WithJSON(&cobra.Command{
+		Use: "wait BUCKET", Short: "Follow the move or restore of a bucket, and show its outcome", Args: cobra.ExactArgs(1),
+		RunE: func(cmd *cobra.Command, args []string) error { return wait(cmd, args[0], nil) },
+	})
+}
+
+// wait prints a job's progress until it ends. It leaves out the notes that the user has seen.
+func wait(cmd *cobra.Command, name string, seen []string) error {
+	var j backup.BucketJob
+	show := cli.Changes(cmd.ErrOrStderr())
+	err := cli.Watch(cmd, cli.Path(path, name, "job"), func(now backup.BucketJob) (bool, error) {
+		if j = now; j.Stage != model.BucketJobEnded {
+			show(cli.WithReason(progress(j), cli.Printable(j.Waiting)))
+		}
+		return j.Stage == model.BucketJobEnded, nil
+	})
+	if err != nil && j.Stage != "" {
+		return fmt.Errorf("%w; the %s goes on, and `mica bucket wait %s` follows it", err, j.Kind, name)
+	}
+
+	err = cli.Result(cmd, j, err, func() {
+		cli.Lines(cmd.OutOrStdout(), "Note: %s", slices.DeleteFunc(j.Notes, func(note string) bool { return slices.Contains(seen, note) }))
+		if j.Kind != "move" {
+			cli.Printf(cmd, "Restored %s to %s from %s.\n", copied(j), name, j.From)
+		} else if j.Error == "" {
+			cli.Printf(cmd, "Moved %s to the store %s.\n", name, j.To)
+		}
+	})
+	switch {
+	case err != nil || j.Error == "":
+		return err
+	case j.Kind == "move":
+		return fmt.Errorf("the bucket stays in its old store: %s", cli.Printable(j.Error))
+	}
+	return fmt.Errorf("the restore is incomplete: %s", cli.Printable(j.Error))
+}
+
+func copied(j backup.BucketJob) string {
+	return fmt.Sprintf("%s (%s)", cli.Counted(int(j.Copied), "version"), size(j.Bytes))
+}
+
+func progress(j backup.BucketJob) string {
+	switch j.Stage {
+	case model.BucketOpening:
+		return "Allowing writes again"
+	case model.BucketCleaning:
+		return "Deleting the unused copy, once no backup is running"
+	}
+	return "Copied " + copied(j)
+}
+
+func cancelCommand() *cobra.Command {
+	return &cobra.Command{
+		Use: "cancel BUCKET", Short: "Cancel the move or restore of a bucket", Args: cobra.ExactArgs(1),
+		Long: "A canceled move leaves the bucket in its old store, and deletes the new copy. If a move cannot reach the copy\n" +
+			"that it has to delete, this command leaves that copy behind. A canceled restore keeps what it has added.",
+		RunE: func(cmd *cobra.Command, args []string) error {
+			return cli.Report(cmd, cli.Call(cmd, http.MethodDelete, cli.Path(path, args[0], "job"), nil), "Canceled.\n")
+		},
+	}
+}
