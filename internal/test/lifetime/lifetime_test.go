@@ -24,7 +24,7 @@ type outcome struct {
 
 func simulate(t *testing.T, seed uint64, hosts int, play func(*Owner) error) (out outcome) {
 	objects := objectstest.NewOutside(t)
-	defer objects.Local.Close()
+	defer objects.Close()
 	synctest.Test(t, func(t *testing.T) {
 		c := newCloud(t, objects, seed, hosts)
 		o := NewOwner(t.Context(), c, hosts, c.log.note)

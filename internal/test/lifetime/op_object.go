@@ -1,11 +1,16 @@
 package lifetime
 
 import (
+	"context"
 	"fmt"
+	"maps"
 	"net/http"
+	"slices"
 	"time"
 
+	"github.com/micacloud/mica/controlplane/adminapi"
 	"github.com/micacloud/mica/controlplane/backup"
+	"github.com/micacloud/mica/internal/base/ptr"
 )
 
 // bucket holds all objects of a script.
@@ -96,4 +101,77 @@ func (o *Owner) objectsReturnToABackup(status backup.Status) {
 			return
 		}
 	}
+}
+
+// encryptBucket makes the following writes use SSE-S3 or SSE-KMS.
+func (o *Owner) encryptBucket(args []string) func() {
+	skipUnless(o.objects != nil)
+	algorithm := "AES256"
+	if slices.Contains(args, "kms") {
+		algorithm = "aws:kms"
+	}
+	return func() {
+		status, answer, err := o.w.S3(o.ctx, http.MethodPut, "/"+bucket+"?encryption", "<ServerSideEncryptionConfiguration><Rule>"+
+			"<ApplyServerSideEncryptionByDefault><SSEAlgorithm>"+algorithm+"</SSEAlgorithm></ApplyServerSideEncryptionByDefault>"+
+			"</Rule></ServerSideEncryptionConfiguration>")
+		if o.must(err); status != http.StatusOK {
+			o.fail(Usable, "the bucket's encryption cannot be set: %d %s", status, answer)
+		}
+		o.putObject(nil)()
+	}
+}
+
+// moveBucket moves the bucket to the server's other store.
+func (o *Owner) moveBucket([]string) func() {
+	w, ok := o.w.(BucketStores)
+	skipUnless(ok && o.objects != nil)
+	place := func() string { return get[[]adminapi.BucketView](o, "GET /v1/buckets")[0].Place }
+	to, other := w.BucketStores()
+	if to == place() {
+		to = other
+	}
+	return func() {
+		if _, begun := o.runBucketJob("POST /v1/buckets/move", backup.MoveRequest{Bucket: bucket, To: to}); begun && place() != to {
+			o.fail(Usable, "the bucket is in %s after its move to %s", place(), to)
+		}
+	}
+}
+
+// restoreBucket deletes an object, and gets it back from the newest backup.
+func (o *Owner) restoreBucket([]string) func() {
+	skipUnless(len(o.objects) > 0 && o.lastBackup != "" && o.bucketSince.Before(o.backupStatus().LastGood))
+	key := slices.Min(slices.Collect(maps.Keys(o.objects)))
+	if status, answer, err := o.w.S3(o.ctx, http.MethodDelete, "/"+bucket+"/"+key, ""); status != http.StatusNoContent {
+		o.fail(Usable, "the object %s cannot be deleted: %d %s (%v)", key, status, answer, err)
+	}
+	o.objects[key] = append(o.objects[key], objectVersion{"", time.Now()})
+
+	return func() {
+		j, begun := o.runBucketJob("POST /v1/buckets/restore", backup.BucketRequest{Bucket: bucket})
+		for _, b := range o.backupStatus().Backups {
+			for key, history := range o.objects {
+				if begun && b.ID == j.From && history.at(time.Now()) == "" {
+					o.objects[key] = append(history, objectVersion{history.at(b.Begun), time.Now()})
+				}
+			}
+		}
+	}
+}
+
+// runBucketJob begins a job and waits for its end. A job that has begun must succeed, whatever disturbs it.
+func (o *Owner) runBucketJob(route string, request any) (j backup.BucketJob, begun bool) {
+	began := time.Now()
+	accepted := o.worked(o.patiently(func(ctx context.Context) error { return o.w.Admin(ctx, route, request, nil) }))
+	o.settle()
+	o.await(func() string {
+		j = ptr.Val(get[[]adminapi.BucketView](o, "GET /v1/buckets")[0].Job)
+		if begun = accepted || !j.Begun.Before(began); begun && j.Ended.IsZero() {
+			return fmt.Sprintf("the job is %+v", j)
+		}
+		return ""
+	})
+	if begun && j.Error != "" {
+		o.fail(Usable, "the %s of the bucket has failed: %s", j.Kind, j.Error)
+	}
+	return j, begun
 }

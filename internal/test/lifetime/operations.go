@@ -61,7 +61,11 @@ func init() { // the functions refer to the table
 		"readdress": {args: "HOST", weight: 1, calm: true, do: (*Owner).readdress},
 		"power-cut": {options: []string{"late"}, weight: 1, calm: true, do: (*Owner).powerCut},
 
-		"put-object":       {weight: 4, do: (*Owner).putObject},
+		"put-object":     {weight: 4, do: (*Owner).putObject},
+		"encrypt-bucket": {options: []string{"kms"}, weight: 2, calm: true, do: (*Owner).encryptBucket},
+		"move-bucket":    {weight: 2, do: (*Owner).moveBucket},
+		"restore-bucket": {weight: 2, do: (*Owner).restoreBucket},
+
 		"lose-server":      {weight: 3, calm: true, do: (*Owner).loseServer},
 		"lose-machine":     {args: "HOST", weight: 1, calm: true, do: (*Owner).loseMachine},
 		"restore-cloud":    {weight: 1, calm: true, do: (*Owner).restoreCloud},

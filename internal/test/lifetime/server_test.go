@@ -228,6 +228,11 @@ func (root) AuthenticateS3(*http.Request, string) (action.Identity, *auth.S3Sign
 	return action.Identity{Account: account, User: "root", Region: region, Service: "s3", Signature: signature}, &auth.S3Signature{Signature: signature}, nil
 }
 
+// AuthenticateForm completes the front's authenticator for S3.
+func (a root) AuthenticateForm(r *http.Request, _ map[string]string) (action.Identity, *auth.S3Signature, error) {
+	return a.AuthenticateS3(r, "")
+}
+
 // serve has the server answer a request. While the server is down, the request waits. A request that the server's end
 // interrupts fails, unless it can be repeated.
 func (s *server) serve(ctx context.Context, repeatable bool, handler func(*process) http.Handler, request func() *http.Request) (*httptest.ResponseRecorder, error) {
@@ -294,4 +299,8 @@ func (c *cloud) S3(ctx context.Context, method, path, body string) (int, string,
 		return 0, "", err
 	}
 	return answer.Code, answer.Body.String(), nil
+}
+
+func (c *cloud) BucketStores() (first, second string) {
+	return c.objects.Location.Dir, c.objects.Second
 }

@@ -88,6 +88,11 @@ type Cluster interface {
 	JoinServer()
 }
 
+// BucketStores is a World whose server has two directories for buckets.
+type BucketStores interface {
+	BucketStores() (first, second string)
+}
+
 // Upgradable is a World that begins with an earlier release.
 type Upgradable interface {
 	// RollBackAsBefore runs that release's `mica rollback`, and reports false once the world is upgraded.
