@@ -29,9 +29,10 @@ var notOfAccounts = map[string]string{
 	"hosts":                          "hosts host_usage host_devices removed_hosts spot_prices",
 	"the operator's settings": "tunnel_encryption cpu_settings rebalance_settings cloud_domains ipv6_ranges " +
 		"classes usage_settings price_lists offerings",
-	"backups keep a deleted account until they expire":      "backup_plans backups",
-	"the operator's, see TestDeletionRevokesHardware":       "lans devices",
-	"only hosts remove these, see TestDeletionWaitsForHost": "strays",
+	"backups keep a deleted account until they expire":       "backup_plans backups",
+	"the operator's, and they end when their bucket is gone": "bucket_jobs",
+	"the operator's, see TestDeletionRevokesHardware":        "lans devices",
+	"only hosts remove these, see TestDeletionWaitsForHost":  "strays",
 }
 
 var ledgerTables = []string{store.UsageDays.Name(), store.OpenUsage.Name(), store.UsageMarks.Name()}
