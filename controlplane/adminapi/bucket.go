@@ -40,6 +40,15 @@ type BucketView struct {
 	Job     *backup.BucketJob `json:"job,omitempty"`
 }
 
+// PathBucketStore takes a StoreRequest, and returns the store's ID. Each server answers it from its own settings.
+const PathBucketStore = "/v1/bucket-store"
+
+// StoreRequest has the arguments of backup.Service.FindStore.
+type StoreRequest struct {
+	Name   string `json:"name"`
+	Create bool   `json:"create,omitempty"`
+}
+
 // statusPatience is how long a list waits for one bucket.
 const statusPatience = 10 * time.Second
 
@@ -49,6 +58,10 @@ func (a *API) registerBuckets(handle func(pattern string, h http.HandlerFunc)) {
 	handle("GET /v1/buckets/{name}/job", answer(a.bucketJob))
 	handle("DELETE /v1/buckets/{name}/job", answer(func(r *http.Request) (any, error) {
 		return nil, a.Backups.CancelBucketJob(r.Context(), r.PathValue("name"))
+	}))
+	handle("POST "+PathBucketStore, withBody(func(r *http.Request, in StoreRequest) (any, error) {
+		at, err := a.Backups.FindStore(r.Context(), in.Name, in.Create)
+		return at.ID, err
 	}))
 	handle("POST /v1/buckets/move", withBody(func(r *http.Request, in backup.MoveRequest) (any, error) {
 		return a.Backups.MoveBucket(r.Context(), in)

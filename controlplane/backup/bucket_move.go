@@ -20,7 +20,7 @@ import (
 // MoveRequest asks to move a bucket.
 type MoveRequest struct {
 	Bucket string `json:"bucket"`
-	// To is a store's ID, or a location in the settings of the server that gets the request.
+	// To is a store's ID, or a location in the leader's settings. In a dry run, empty is a directory without an ID.
 	To     string `json:"to"`
 	DryRun bool   `json:"dry_run,omitempty"`
 }
@@ -38,9 +38,12 @@ func (s *Service) MoveBucket(ctx context.Context, in MoveRequest) (*BucketJob, e
 	if err := admitBucketJob(v, b.Name); err != nil {
 		return nil, err
 	}
-	to, err := s.Objects.Resolve(ctx, in.To, !in.DryRun)
+	var to objects.Store
+	if in.To != "" || !in.DryRun {
+		to, err = s.FindStore(ctx, in.To, !in.DryRun)
+	}
 	if err != nil {
-		return nil, refusal("The bucket cannot be moved: %v.", err)
+		return nil, err
 	} else if to.ID == b.Store {
 		return nil, refusal("The bucket %s is already in %s.", b.Name, to.Place)
 	}
@@ -59,6 +62,24 @@ func (s *Service) MoveBucket(ctx context.Context, in MoveRequest) (*BucketJob, e
 		return beginJob(tx, j, model.BucketCopying)
 	})
 	return ViewOfBucketJob(j), err
+}
+
+// FindStore returns the store with an ID, or at a location in this server's settings. With create, a new directory gets an ID.
+func (s *Service) FindStore(ctx context.Context, name string, create bool) (objects.Store, error) {
+	at, err := s.Objects.Resolve(ctx, name, false)
+	if err != nil {
+		return at, refusal("The store cannot be used: %v.", err)
+	} else if at.ID != "" || !create {
+		return at, nil
+	}
+
+	// An empty directory may be the mount point of a store that is missing.
+	for b := range store.Buckets.List(s.DB.Stale()) {
+		if _, err := s.Objects.Describe(ctx, b.Store); err != nil {
+			return at, refusal("No store is created in %s while the store of the bucket %s is missing. Mount it or start its server.", at.Place, b.Name)
+		}
+	}
+	return s.Objects.Resolve(ctx, name, true)
 }
 
 // checkMove returns an error if a move would lose data.
@@ -178,13 +199,13 @@ func createCopy(ctx context.Context, to archive.Target) error {
 // mirror returns when from is closed, and a pass has found both copies equal.
 func mirror(ctx context.Context, from, to archive.Target) error {
 	m := &archive.Mirror{From: from.Bucket, To: to}
-	var compared int64 // the edits that the copy has
+	compared := int64(-1) // the edits that the copy has
 	var longest time.Duration
 	pass := func() (differed string, took time.Duration, err error) {
 		begun := time.Now()
 		edits, err := from.Edits(ctx)
 		if err == nil {
-			differed, err = m.Pass(ctx, edits == 0 || edits != compared)
+			differed, err = m.Pass(ctx, edits != compared)
 		}
 		compared, longest = edits, max(longest, time.Since(begun))
 		return differed, time.Since(begun), err
@@ -205,7 +226,9 @@ func mirror(ctx context.Context, from, to archive.Target) error {
 	if err := from.SetFence(ctx, true); err != nil {
 		return err
 	}
-	failpoint.Hit("bucket-job.closed")
+	if failpoint.Hit("bucket-job.closed"); compared == 0 { // the store does not count its edits
+		compared = -1
+	}
 	for n := 1; ; n++ {
 		if differed, _, err := pass(); differed == "" || err != nil {
 			return err

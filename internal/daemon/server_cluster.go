@@ -228,7 +228,7 @@ func (s *serverProcess) leadership() <-chan struct{} {
 // answeredHere names what each server says for itself.
 func answeredHere(r *http.Request) bool {
 	return slices.Contains([]string{
-		"/healthz", "/v1/status", "/v1/access", adminapi.PathImageFile, PathLogin, PathTestMail,
+		"/healthz", "/v1/status", "/v1/access", adminapi.PathImageFile, adminapi.PathBucketStore, PathLogin, PathTestMail,
 		PathJoining, PathConsoleAddress, PathCertificateChecks, PathNameChecks,
 	}, r.URL.Path)
 }

@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/crypto/seal"
 	"github.com/micacloud/mica/internal/test/require"
 )
 
@@ -189,5 +190,26 @@ func TestReadLog(t *testing.T) {
 	stop := errors.New("enough")
 	if err := ReadLog(dir, func(LogRecord) error { return stop }); !errors.Is(err, stop) {
 		t.Error(err)
+	}
+}
+
+func TestReadState(t *testing.T) {
+	dir := t.TempDir()
+	n := openAlone(t, dir, nil)
+	put := func(id string) {
+		require.NoError(t, n.Update(ctx, store.Meta{}, func(tx *store.Tx) error { return names.Put(tx, &row{ID: id, Name: id}) }))
+	}
+	put("snapshot")
+	require.NoError(t, n.raft.Snapshot().Error())
+	put("log")
+	if _, err := ReadState(dir, seal.New()); !errors.Is(err, ErrInUse) {
+		t.Errorf("while the node runs: %v", err)
+	}
+
+	require.NoError(t, n.Close())
+	v, err := ReadState(dir, seal.New())
+	require.NoError(t, err)
+	if names.Get(v, "snapshot") == nil || names.Get(v, "log") == nil {
+		t.Error("a row is missing")
 	}
 }

@@ -7,13 +7,21 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/micacloud/mica/controlplane/adminapi"
 	"github.com/micacloud/mica/controlplane/backup"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/internal/cli"
 )
 
 func moveCommand() *cobra.Command {
-	var in backup.MoveRequest
+	var to string
+	request := func(cmd *cobra.Command, name string, dryRun bool) (backup.BucketJob, error) {
+		id, err := cli.Post[string](cmd, adminapi.PathBucketStore, adminapi.StoreRequest{Name: to, Create: !dryRun})
+		if err != nil {
+			return backup.BucketJob{}, err
+		}
+		return cli.Post[backup.BucketJob](cmd, path+"/move", backup.MoveRequest{Bucket: name, To: id, DryRun: dryRun})
+	}
 	c := &cobra.Command{
 		Use: "move BUCKET --to STORE", Short: "Move a bucket to another store while it stays in use", Args: cobra.ExactArgs(1),
 		Long: "Copy a bucket to another store, refuse writes for a last pass, compare both copies, and delete the old copy.\n" +
@@ -21,8 +29,7 @@ func moveCommand() *cobra.Command {
 			"says so and asks first.",
 		Example: "  mica bucket move photos --to /srv/buckets\n  mica bucket move photos --to s3://ceph --dry-run",
 		RunE: func(cmd *cobra.Command, args []string) error {
-			in.Bucket, in.DryRun = args[0], true
-			plan, err := cli.Post[backup.BucketJob](cmd, path+"/move", in)
+			plan, err := request(cmd, args[0], true)
 			if err != nil || cli.Bool(cmd, "dry-run") {
 				return Follow(cmd, plan, err)
 			}
@@ -32,15 +39,14 @@ func moveCommand() *cobra.Command {
 				}
 			}
 
-			in.DryRun = false
-			j, err := cli.Post[backup.BucketJob](cmd, path+"/move", in)
+			j, err := request(cmd, args[0], false)
 			if err != nil || cli.Bool(cmd, "no-wait") {
 				return Follow(cmd, j, err)
 			}
 			return wait(cmd, j.Bucket, plan.Notes)
 		},
 	}
-	c.Flags().StringVar(&in.To, "to", "", "`store` to move to: a location in this server's settings, or an ID from mica bucket list")
+	c.Flags().StringVar(&to, "to", "", "`store` to move to: a location in this server's settings, or an ID from mica bucket list")
 	_ = c.MarkFlagRequired("to") // the flag exists
 	return WithJobFlags(cli.WithYes(c, "y"))
 }
