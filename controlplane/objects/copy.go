@@ -24,6 +24,9 @@ const MaxRequest = 5 << 30
 // Namespace is the XML namespace of S3's documents.
 const Namespace = "http://s3.amazonaws.com/doc/2006-03-01/"
 
+// DefaultContentType is the type of an object that was uploaded without one.
+const DefaultContentType = "binary/octet-stream"
+
 // MetaPrefix begins the headers with a user's metadata.
 const MetaPrefix = "X-Amz-Meta-"
 

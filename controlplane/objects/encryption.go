@@ -89,6 +89,8 @@ func (b Bucket) takeEncryption(r *Request) (err error) {
 
 	if r.creates() && r.Restore == nil {
 		err = b.chooseEncryption(r)
+	} else if r.Header.Get(HeaderEncryption) != "" && strings.HasPrefix(r.Operation, "UploadPart") {
+		r.WantsEncryption = true
 	} else if r.Header.Get(HeaderEncryption) != "" && r.Method != http.MethodPut && r.Method != http.MethodPost {
 		err = invalid("The header x-amz-server-side-encryption is only valid when you create an object.")
 	}

@@ -93,6 +93,15 @@ func (l Location) MarkFormat() error {
 	return l.writeID(id)
 }
 
+// UnmarkFormat is the reverse of MarkFormat.
+func (l Location) UnmarkFormat() error {
+	id, err := l.StoreID()
+	if id == "" {
+		return err
+	}
+	return atomicfile.Write(filepath.Join(l.Dir, StoreIDFile), []byte(id+"\n"), 0o600)
+}
+
 func (l Location) writeID(id string) error {
 	return atomicfile.Write(filepath.Join(l.Dir, StoreIDFile), []byte(id+"\n"+storeFormat+"\n"), 0o600)
 }

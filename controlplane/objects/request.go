@@ -44,6 +44,8 @@ type Ticket struct {
 	// Encrypt says how to encrypt a new object or upload.
 	Encrypt *sse.Encryption `json:",omitempty"`
 	Keys    Keys            `json:",omitzero"`
+	// WantsEncryption says that the request for a part asks for encryption, which only the upload's beginning can turn on.
+	WantsEncryption bool `json:",omitempty"`
 	// DataKeys are the secrets that KMS has generated or decrypted for the request.
 	DataKeys [][]byte `json:",omitempty"`
 	// Raw asks GetObject and HeadObject for a version as a backup needs it, without its secret. See HeaderLayout.
@@ -114,12 +116,12 @@ type Request struct {
 
 // needsIndex reports whether an engine from before schema 16 would store plain data, or use a key as a wrong path.
 func (r Request) needsIndex() bool {
-	return r.Encrypt != nil || r.Keys.Customer != nil || r.MaxLength > 0 || r.Header.Get(HeaderLayout) != "" ||
-		!isPath(r.Key) || r.Source != nil && !isPath(r.Source.Key)
+	return r.Encrypt != nil || r.WantsEncryption || r.Keys.Customer != nil || r.MaxLength > 0 || r.Header.Get(HeaderLayout) != "" ||
+		!IsPath(r.Key) || r.Source != nil && !IsPath(r.Source.Key)
 }
 
-// isPath reports whether a key was valid while keys were paths.
-func isPath(key string) bool {
+// IsPath reports whether a key was valid while keys were paths.
+func IsPath(key string) bool {
 	return !HasOddSegment(key) && !slices.Contains(strings.Split(key, "/"), ".sgwtmp")
 }
 

@@ -106,7 +106,9 @@ func (e *external) write(c *call) (resp *http.Response, err error) {
 	}
 
 	var body []byte
-	switch c.takeUploadID(); {
+	switch encrypted := c.takeUploadID(); {
+	case c.WantsEncryption && !encrypted:
+		err = errPlainUpload
 	case c.payload == nil:
 		if resp, body, err = e.exchange(c); err == nil && c.Encrypt != nil {
 			withBody(resp, markUploadID(body))

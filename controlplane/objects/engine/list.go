@@ -117,6 +117,7 @@ func (c localCall) listObjects() (*http.Response, error) {
 				return false
 			}
 			p.begin("Contents").add("Key", e.Name)
+			e.Current.Millis -= e.Current.Millis % 1000 // clients compare it with Last-Modified, which has whole seconds
 			if p.describe(e.Current); showOwner {
 				p.account("Owner", owner)
 			}

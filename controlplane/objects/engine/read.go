@@ -105,7 +105,7 @@ func (c *call) checkReadConditions(v *local.Version) (modified bool, err error) 
 // describe sets the headers that do not depend on the range.
 func (c *call) describe(h http.Header, v *local.Version) {
 	h.Set("Accept-Ranges", "bytes")
-	h.Set("Content-Type", "binary/octet-stream")
+	h.Set("Content-Type", objects.DefaultContentType)
 	for name, value := range v.Header {
 		h[name] = []string{value}
 	}

@@ -8,6 +8,8 @@ import (
 	"github.com/micacloud/mica/internal/aws/apierr"
 )
 
+var errPlainUpload = invalid("The upload is not encrypted. Ask for encryption when you begin it.")
+
 // secretOf returns the secret of an object or upload from the ticket, or nil if e is nil. If the secret is one that KMS has, the
 // error asks the server for it.
 func (c *call) secretOf(e *sse.Encryption) ([]byte, error) {
@@ -15,6 +17,8 @@ func (c *call) secretOf(e *sse.Encryption) ([]byte, error) {
 	switch {
 	case !ofCustomer && c.Keys.Customer != nil:
 		return nil, apierr.New("InvalidRequest", "The object is not encrypted with a customer's key, so the request must not have one.")
+	case e == nil && c.WantsEncryption:
+		return nil, errPlainUpload
 	case e == nil:
 		return nil, nil
 	case ofCustomer && c.Keys.Customer == nil:

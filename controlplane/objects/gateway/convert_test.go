@@ -22,6 +22,7 @@ import (
 	"time"
 
 	"github.com/micacloud/mica/controlplane/objects"
+	"github.com/micacloud/mica/controlplane/objects/local"
 	"github.com/micacloud/mica/controlplane/objects/objectstest"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/internal/test/harness"
@@ -115,6 +116,9 @@ func (b oldBucket) dump() (out string) {
 	for history, err := range b.Histories(b.t.Context(), "") {
 		require.NoError(b.t, err)
 		for _, v := range history {
+			if strings.HasSuffix(v.Key, "/") { // as a directory, it changes its time with each new entry
+				v.Modified = time.UnixMilli(0)
+			}
 			if out += fmt.Sprintf("%q %s %s %d %d %t", v.Key, v.ID, v.ETag, v.Size, v.Modified.UnixMilli(), v.IsLatest); !v.DeleteMarker {
 				r := b.call("GetObject GET "+v.Key+"?versionId="+v.ID, "", "x-amz-checksum-mode: ENABLED", "Accept-Encoding: identity")
 				tags, err := b.ObjectTags(b.t.Context(), v.Key, v.ID)
@@ -274,6 +278,53 @@ func TestStoresOfReleases(t *testing.T) {
 		if *updateOldStore {
 			tar(t, "-czf", oldStore, "-C", dir, ".")
 		}
+
+		want := useAndRevert(t, dir)
+		engine, stop = startOldEngine(t, program, dir)
+		if old = newOldBucket(t, engine); old.dump() != want {
+			t.Errorf("after the rollback, %s has\n%s\nwant\n%s", release, old.dump(), want)
+		}
+		stop()
 		checkConverted(newOldBucket(t, objectstest.New(t, objects.Location{Dir: dir})), dir)
 	}
+}
+
+// useAndRevert converts an old store, changes it and reverts it. It updates and returns the store's dump.
+func useAndRevert(t *testing.T, dir string) string {
+	store := objectstest.New(t, objects.Location{Dir: dir})
+	b := newOldBucket(t, store)
+	b.call("PutObject PUT doc", "small", "x-amz-meta-new: yes", "x-amz-tagging: c=d")
+	b.call("PutObject PUT new/large", strings.Repeat("new", 50_000), "Content-Type: text/plain")
+	b.call("DeleteObjectTagging DELETE parts?tagging", "")
+	b.call("DeleteObject DELETE dir.txt", "")
+	want := b.dump()
+	require.NoError(t, os.WriteFile(filepath.Join(dir, "dump"), []byte(want), 0o600))
+
+	revert := func() (int, error) {
+		store.Local.Kill()
+		s, err := local.Open(dir)
+		require.NoError(t, err)
+		defer s.Close()
+		return s.Revert()
+	}
+	conflict := b.call("PutObject PUT doc/below", "x").version()
+	if _, err := revert(); err == nil || !strings.Contains(err.Error(), `"doc/below"`) {
+		t.Errorf("a key below another key gives %v", err)
+	}
+	b.call("DeleteObject DELETE doc/below?versionId="+conflict, "")
+	b.call("CreateMultipartUpload POST later?uploads", "")
+	if dropped, err := revert(); dropped != 1 || err != nil {
+		t.Fatalf("the rollback has dropped %d uploads: %v", dropped, err)
+	}
+	if id, _ := os.ReadFile(filepath.Join(dir, objects.StoreIDFile)); string(id) != "old\n" {
+		t.Errorf("an old release would read the ID %q", id)
+	}
+	return want
+}
+
+func TestARevertedStoreCanBeConvertedAgain(t *testing.T) {
+	dir := t.TempDir()
+	tar(t, "-xf", oldStore, "-C", dir)
+	useAndRevert(t, dir)
+	checkConverted(newOldBucket(t, objectstest.New(t, objects.Location{Dir: dir})), dir)
 }

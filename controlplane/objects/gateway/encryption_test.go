@@ -100,6 +100,12 @@ func checkEncryption(c, disk client, modes []encryptionMode) {
 		c.ok("PUT /data/part?partNumber=1&uploadId="+id, "", slices.Concat(m.source, to.read, []string{"x-amz-copy-source: " + path, "x-amz-copy-source-range: bytes=0-99"})...)
 	}
 
+	// A part is never stored as plain data if its request or its upload asks for encryption.
+	c.fails("InvalidArgument", "PUT /data/plain?partNumber=1&uploadId="+c.ok("POST /data/plain?uploads", "").all("UploadId"), secret, withAES)
+	c.ok("POST /data/resumed?uploads", "", withAES)
+	listed := c.ok("GET /data?uploads&prefix=resumed", "").all("UploadId")
+	c.ok("PUT /data/resumed?partNumber=1&uploadId="+listed, secret)
+
 	if disk.dir == "" {
 		return
 	}

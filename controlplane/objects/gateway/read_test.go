@@ -16,6 +16,9 @@ func TestConditionsAndRangesOfReads(t *testing.T) {
 	c.ok("PUT /data/key", "0123456789")
 	head := c.ok("HEAD /data/key", "")
 	etag, modified, earlier := head.Get("ETag"), head.Get("Last-Modified"), "Sat, 01 Jan 2000 00:00:00 GMT"
+	if listed := c.ok("GET /data", "").all("LastModified"); !strings.HasSuffix(listed, ".000Z") {
+		t.Errorf("the listing has the time %s, and the object %s", listed, modified)
+	}
 	for headers, want := range map[string]string{
 		"If-Modified-Since: " + modified:                         "304 ",
 		"If-Unmodified-Since: " + modified:                       "200 0123456789",

@@ -121,6 +121,9 @@ func (b *Bucket) openIndex() (err error) {
 	if db, err = openBolt(b.path(indexFile)); err != nil {
 		return err
 	}
+	if err := db.Sync(); err != nil { // a killed process may not have synced its last commit, whose trash is removed next
+		return err
+	}
 	if err := db.View(func(tx *bolt.Tx) error { return b.recoverFiles(&Tx{bolt: tx}) }); err != nil {
 		return err
 	}

@@ -59,10 +59,10 @@ func (b *Bucket) convertLegacy() error {
 	for _, tree := range []string{legacyCurrent, legacyVersions} {
 		trash := filepath.Join(filepath.Dir(b.dir), deletedPrefix+tree+"."+b.id)
 		if err := os.Rename(b.path(tree), trash); err == nil {
-			go func() {
+			b.store.cleaning.Go(func() {
 				_ = os.RemoveAll(trash) // the next process tries again
 				b.store.removeLegacyRemains()
-			}()
+			})
 		} else if !isAbsent(err) {
 			return err
 		}
@@ -127,12 +127,7 @@ func (b *Bucket) indexLegacy(db *bolt.DB) error {
 	}))
 	c.addUploads()
 	must(c.tx.bolt.Commit())
-
-	// One call is much faster than a sync of each of a million links.
-	dir, err := os.Open(b.dir)
-	must(err)
-	defer dir.Close()
-	return unix.Syncfs(int(dir.Fd()))
+	return syncAll(b.dir)
 }
 
 func (c *converter) begin() {

@@ -48,6 +48,7 @@ const (
 	attrTags        = "X-Amz-Tagging"
 	attrParts       = "part-runs"
 	attrPartDefault = "part-crc64nvme" // of a part whose upload names no algorithm
+	attrOwner       = "acl"            // of the bucket's directory
 	attrKey         = "objname"        // of the directory with a key's uploads
 )
 
@@ -93,11 +94,25 @@ type legacyFile struct {
 	parts []objects.Part
 }
 
+func legacyHash(key string) string {
+	sum := sha256.Sum256([]byte(key))
+	return hex.EncodeToString(sum[:])
+}
+
+func legacyVersionDir(versions, key string) string {
+	h := legacyHash(key)
+	return filepath.Join(versions, h[:2], h[2:4], h[4:6], h)
+}
+
+// legacyParts is the value of attrParts.
+type legacyParts struct {
+	Upload string
+	Runs   [][2]int64 // a size, and the number of consecutive parts that have it
+}
+
 // legacyHistory returns the versions of a key, the newest first. After a crash, an older file can have the latest one's ID.
 func legacyHistory(versions, key, latest string) []*legacyFile {
-	sum := sha256.Sum256([]byte(key))
-	h := hex.EncodeToString(sum[:])
-	dir, all := filepath.Join(versions, h[:2], h[2:4], h[4:6], h), []*legacyFile{readLegacy(key, latest)}
+	dir, all := legacyVersionDir(versions, key), []*legacyFile{readLegacy(key, latest)}
 	for _, id := range entriesOf(dir) {
 		if id != all[0].ID {
 			f := readLegacy(key, filepath.Join(dir, id))
@@ -139,10 +154,7 @@ func readLegacy(key, path string) *legacyFile {
 		f.Checksum = checksum.Sum{Algorithm: a, Value: sums[string(a)]}
 	}
 
-	var parts struct {
-		Upload string
-		Runs   [][2]int64 // a size, and the number of consecutive parts that have it
-	}
+	var parts legacyParts
 	jsonAttribute(path, attrParts, &parts)
 	for _, run := range parts.Runs {
 		for range run[1] {

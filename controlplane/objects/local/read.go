@@ -16,6 +16,8 @@ type Data struct {
 	bucket *Bucket
 	number uint64
 	open   *blobFile
+	// inTransaction says that damage cannot be recorded, because a write could wait for the reader's own transaction.
+	inTransaction bool
 }
 
 // Open runs find in a transaction, and opens the version that it returns.
@@ -70,7 +72,7 @@ func (r *dataReader) Read(p []byte) (n int, err error) {
 	if len(r.verified) == 0 {
 		n, err = r.readBlocks(p)
 	}
-	if errors.Is(err, ErrDamaged) {
+	if errors.Is(err, ErrDamaged) && !r.data.inTransaction {
 		r.data.bucket.noteDamage(r.data.number, r.data.Name, err)
 	}
 	if n == 0 && err == nil {

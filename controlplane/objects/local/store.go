@@ -45,6 +45,8 @@ var ErrFull = apierr.WithStatus(http.StatusInsufficientStorage, "InsufficientSto
 type Store struct {
 	dir    string
 	closed chan struct{}
+	// cleaning has the removals that run in the background.
+	cleaning sync.WaitGroup
 
 	mu      sync.Mutex
 	buckets map[string]*Bucket
@@ -60,7 +62,10 @@ func Open(dir string) (*Store, error) {
 	}
 	s := &Store{dir: dir, closed: make(chan struct{}), buckets: map[string]*Bucket{}}
 	go s.closeUnused()
-	go s.removeDeleted()
+	s.cleaning.Go(func() {
+		s.removeDeleted()
+		s.removeLegacyRemains()
+	})
 	return s, nil
 }
 
@@ -70,6 +75,7 @@ func (s *Store) Close() {
 	for _, b := range s.known() {
 		b.closeIndex()
 	}
+	s.cleaning.Wait()
 }
 
 // Bucket returns a bucket, which need not exist. The ID must be a file name.
@@ -152,7 +158,6 @@ func (s *Store) removeDeleted() {
 			_ = os.RemoveAll(filepath.Join(s.dir, bucketsDir, e.Name()))
 		}
 	}
-	s.removeLegacyRemains()
 }
 
 func isAbsent(err error) bool { return errors.Is(err, fs.ErrNotExist) || errors.Is(err, unix.ENOTDIR) }
@@ -177,4 +182,14 @@ func syncPath(path string) error {
 	}
 	defer f.Close()
 	return f.Sync()
+}
+
+// syncAll syncs the whole file system of a directory, which is much faster than a sync of each of a million files.
+func syncAll(dir string) error {
+	f, err := os.Open(dir)
+	if err != nil {
+		return err
+	}
+	defer f.Close()
+	return unix.Syncfs(int(f.Fd()))
 }
