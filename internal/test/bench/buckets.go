@@ -8,16 +8,17 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"maps"
 	"net"
 	"net/http"
 	"os/exec"
 	"path/filepath"
+	"strings"
 	"time"
 
 	"golang.org/x/sync/errgroup"
 
 	"github.com/micacloud/mica/controlplane/objects"
-	"github.com/micacloud/mica/internal/test/harness"
 )
 
 const (
@@ -31,26 +32,20 @@ type transfer func(method, key string, body []byte) error
 
 // withBuckets runs fn with a bucket of a cloud, and with a bucket of the same engine without a server in front of it.
 func withBuckets(ctx context.Context, fn func(c *cloud, ours, bare transfer) error) error {
-	return scratch(func(dir string) (err error) {
-		c := &cloud{dir: dir, bin: filepath.Join(dir, "mica"), signer: signer, sim: []string{"--hypervisor", "sim", "--log-level", "warn"}}
-		if err := harness.Build(ctx, c.bin); err != nil {
-			return err
-		}
-		defer func() { err = errors.Join(err, c.down()) }()
-		if err := c.up(); err != nil {
-			return err
-		}
-		cfg := objects.EngineConfig{Location: objects.Location{Dir: filepath.Join(dir, "bare")}, Socket: filepath.Join(dir, "bare.sock")}
-		stop, err := startBareEngine(c.bin, cfg)
-		if err != nil {
-			return err
-		}
-		defer stop()
-		ours, bare := c.signedTransfer(ctx), bareTransfer(ctx, cfg.Socket)
-		if err := errors.Join(ours(http.MethodPut, "", nil), bare(http.MethodPost, "", nil)); err != nil {
-			return err
-		}
-		return fn(c, ours, bare)
+	return scratch(func(dir string) error {
+		return withBucket(ctx, dir, func(c *cloud) error {
+			cfg := objects.EngineConfig{Location: objects.Location{Dir: filepath.Join(dir, "bare")}, Socket: filepath.Join(dir, "bare.sock")}
+			stop, err := startBareEngine(c.bin, cfg)
+			if err != nil {
+				return err
+			}
+			defer stop()
+			bare := bareTransfer(ctx, cfg.Socket)
+			if err := bare(http.MethodPost, "", nil); err != nil {
+				return err
+			}
+			return fn(c, signedTransfer(ctx, c.address, nil), bare)
+		})
 	})
 }
 
@@ -71,13 +66,20 @@ func startBareEngine(program string, cfg objects.EngineConfig) (stop func(), err
 	}, err
 }
 
-func (c *cloud) signedTransfer(ctx context.Context) transfer {
-	transport, signer := &http.Transport{MaxIdleConnsPerHost: objectClients}, c.signer
+func signedTransfer(ctx context.Context, address string, onPut http.Header) transfer {
+	return bucketTransfer(ctx, address, "bench", onPut)
+}
+
+func bucketTransfer(ctx context.Context, address, bucket string, onPut http.Header) transfer {
+	transport, signer := &http.Transport{MaxIdleConnsPerHost: 64}, signer
 	signer.Service = "s3"
 	return func(method, key string, body []byte) error {
-		r, err := http.NewRequestWithContext(ctx, method, "http://"+c.address+"/bench/"+key, nil)
+		r, err := http.NewRequestWithContext(ctx, method, "http://"+address+strings.TrimSuffix("/"+bucket+"/"+key, "/"), nil)
 		if err != nil {
 			return err
+		}
+		if method == http.MethodPut {
+			maps.Copy(r.Header, onPut)
 		}
 		r.Header.Set("X-Amz-Content-Sha256", "UNSIGNED-PAYLOAD")
 		if err := signer.Sign(r, nil, time.Now()); err != nil {
