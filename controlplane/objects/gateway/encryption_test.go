@@ -104,7 +104,9 @@ func checkEncryption(c, disk client, modes []encryptionMode) {
 	c.fails("InvalidArgument", "PUT /data/plain?partNumber=1&uploadId="+c.ok("POST /data/plain?uploads", "").all("UploadId"), secret, withAES)
 	c.ok("POST /data/resumed?uploads", "", withAES)
 	listed := c.ok("GET /data?uploads&prefix=resumed", "").all("UploadId")
-	c.ok("PUT /data/resumed?partNumber=1&uploadId="+listed, secret)
+	if r := c.do("PUT /data/resumed?partNumber=1&uploadId="+listed, secret); r.status != http.StatusBadRequest && r.Get(objects.HeaderEncryption) == "" {
+		c.t.Errorf("a part of a resumed upload got %d without encryption", r.status)
+	}
 
 	if disk.dir == "" {
 		return

@@ -85,8 +85,8 @@ func setACL(b *model.Bucket, canned, fullControl *string, document *s3.AccessCon
 // OwnerACL returns the ACL of a private bucket, which is also that of every object.
 func OwnerACL(b *model.Bucket) *s3.GetBucketAclOutput {
 	return &s3.GetBucketAclOutput{
-		Owner:  &s3.Owner{ID: &b.Account},
-		Grants: []*s3.Grant{{Grantee: &s3.Grantee{Type: new("CanonicalUser"), ID: &b.Account}, Permission: new("FULL_CONTROL")}},
+		Owner:  &s3.Owner{ID: &b.Account, DisplayName: &b.Account},
+		Grants: []*s3.Grant{{Grantee: &s3.Grantee{Type: new("CanonicalUser"), ID: &b.Account, DisplayName: &b.Account}, Permission: new("FULL_CONTROL")}},
 	}
 }
 

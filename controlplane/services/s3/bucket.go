@@ -193,7 +193,7 @@ func listBuckets(c *action.Call, in *s3.ListBucketsRequest) (*s3.ListBucketsOutp
 			return strings.HasPrefix(b.Name, ptr.Val(in.Prefix)) && ptr.Or(in.BucketRegion, b.Region) == b.Region
 		},
 	})
-	out := &s3.ListBucketsOutput{Owner: &s3.Owner{ID: &c.Account}, Prefix: in.Prefix, ContinuationToken: next, Buckets: []*s3.Bucket{}}
+	out := &s3.ListBucketsOutput{Owner: &s3.Owner{ID: &c.Account, DisplayName: &c.Account}, Prefix: in.Prefix, ContinuationToken: next, Buckets: []*s3.Bucket{}}
 	for _, b := range rows {
 		out.Buckets = append(out.Buckets, &s3.Bucket{Name: &b.Name, CreationDate: &b.Created, BucketRegion: &b.Region, BucketArn: new(b.ARN())})
 	}

@@ -1,0 +1,55 @@
+package bucket
+
+import (
+	"errors"
+	"fmt"
+
+	"github.com/spf13/cobra"
+
+	directory "github.com/micacloud/mica/controlplane/objects/local"
+	"github.com/micacloud/mica/controlplane/state/schema"
+	"github.com/micacloud/mica/internal/cli"
+	"github.com/micacloud/mica/internal/cli/local"
+	"github.com/micacloud/mica/internal/daemon"
+)
+
+func rollBackCommand() *cobra.Command {
+	return local.OnConfig(&cobra.Command{
+		Use: "roll-back", Short: "Prepare this server's buckets for a release before schema 16, while the server is stopped", Args: cobra.NoArgs,
+		Long: "Turn the buckets in this server's directories back into plain files, before you reinstall the old release.\n" +
+			"If a directory is shared, stop all servers first. Multipart uploads that began after the upgrade are dropped.",
+	}, runRollBack)
+}
+
+func runRollBack(cmd *cobra.Command, cfg *daemon.Config, _ []string) error {
+	state, _, err := daemon.ReadStopped(cfg)
+	if err != nil {
+		return err
+	}
+	if state.Knows(schema.BucketEncryption) {
+		return errors.New("the upgrade is finished, so the old release cannot start any more; to go back, restore a backup")
+	}
+	all, err := cfg.BucketLocations()
+	if err != nil {
+		return err
+	}
+
+	for _, at := range all {
+		if id, err := at.StoreID(); err != nil {
+			return err
+		} else if id == "" || at.Dir == "" {
+			continue
+		}
+		s, err := directory.Open(at.Dir)
+		if err != nil {
+			return err
+		}
+		dropped, err := s.Revert()
+		if s.Close(); err != nil {
+			return fmt.Errorf("%s: %w", at.Dir, err)
+		}
+		cli.Printf(cmd, "%s has plain files again. Dropped: %s.\n", at.Dir, cli.Counted(dropped, "unfinished upload"))
+	}
+	cli.Printf(cmd, "Install the old release before you start the server.\n")
+	return nil
+}
