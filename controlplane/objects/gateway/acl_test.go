@@ -22,7 +22,7 @@ func TestOwnACLCanBeWrittenBack(t *testing.T) {
 
 		c.fails(refused, "PUT"+target, strings.Replace(own, "FULL_CONTROL", "READ", 1))
 		c.fails(refused, "PUT"+target, strings.ReplaceAll(own, servicetest.Account, servicetest.Operator))
-		c.fails(refused, "PUT"+target, strings.Replace(own, "<Owner><ID>", "<Owner><ID>9", 1))
+		c.fails(refused, "PUT"+target, strings.Replace(own, "<ID>", "<ID>9", 1))
 		c.fails(refused, "PUT"+target, "<AccessControlPolicy><AccessControlList/></AccessControlPolicy>")
 		c.fails(refused, "PUT"+target, "", grant+servicetest.Account+", id="+servicetest.Operator)
 		c.fails("InvalidRequest", "PUT"+target, own, "x-amz-acl: private")

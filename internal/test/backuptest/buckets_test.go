@@ -3,6 +3,9 @@ package backuptest
 import (
 	"bytes"
 	"crypto/rand"
+	"regexp"
+	"slices"
+	"strings"
 	"testing"
 
 	"github.com/micacloud/mica/internal/test/harness"
@@ -21,6 +24,9 @@ func TestRestoreOfS3Objects(t *testing.T) {
 	old.s3("PUT", "/data?versioning", []byte("<VersioningConfiguration><Status>Enabled</Status></VersioningConfiguration>"))
 	old.s3("PUT", "/data/dir/large", large)
 	old.s3("PUT", "/data/deleted", []byte("text"))
+	old.s3("PUT", "/data?encryption", []byte("<ServerSideEncryptionConfiguration><Rule><ApplyServerSideEncryptionByDefault>"+
+		"<SSEAlgorithm>aws:kms</SSEAlgorithm></ApplyServerSideEncryptionByDefault></Rule></ServerSideEncryptionConfiguration>"))
+	old.s3("PUT", "/data/encrypted", large[:100_000])
 	key := old.backupsOn(backupDisk)
 	old.backUp()
 	old.s3("DELETE", "/data/deleted", nil)
@@ -38,7 +44,47 @@ func TestRestoreOfS3Objects(t *testing.T) {
 	if !bytes.Equal(m.s3("GET", "/data/dir/large", nil), large) {
 		t.Error("the large object differs")
 	}
+	if !bytes.Equal(m.s3("GET", "/data/encrypted", nil), large[:100_000]) {
+		t.Error("the encrypted object differs")
+	}
 	m.find(`it stored 0 MiB`, m.mica("backup", "now"))
+}
+
+// A release's backup of a bucket restores into today's store.
+func TestBucketsInBackupsOfReleases(t *testing.T) {
+	testkit.Long(t, testkit.GroupUpgrade)
+	for _, release := range []string{"68648e0", "9240f03"} {
+		t.Run(release, func(t *testing.T) {
+			s, large := newSite(t), bytes.Repeat([]byte("large"), 100_000)
+			old := s.oldMachine(release)
+			old.up(s.cloudFlags()...)
+			old.s3("PUT", "/data", nil)
+			old.s3("PUT", "/data/dir/", nil)
+			old.s3("PUT", "/data?versioning", []byte("<VersioningConfiguration><Status>Enabled</Status></VersioningConfiguration>"))
+			old.s3("PUT", "/data/dir/large", large)
+			old.s3("PUT", "/data/deleted", []byte("text"))
+			old.s3("DELETE", "/data/deleted", nil)
+			key, want := old.backupsOn(backupDisk), versionsOf(old)
+			old.backUp()
+			old.destroy()
+
+			m := s.newMachine()
+			m.find(`Restored .* 1 bucket .* Missing: 0`, m.restore(backupDisk, key).succeeds())
+			m.up()
+			if got := versionsOf(m); got != want || !bytes.Equal(m.s3("GET", "/data/dir/large", nil), large) {
+				t.Errorf("the large object differs, or the versions are\n%s\nwant\n%s", got, want)
+			}
+		})
+	}
+}
+
+var versionMembers = regexp.MustCompile(`<(Key|VersionId|Size)>[^<]*|[0-9a-f]{32}`)
+
+// versionsOf returns the keys, IDs, sizes and ETags in the bucket "data", whose order in the document differs between releases.
+func versionsOf(m *machine) string {
+	members := versionMembers.FindAllString(string(m.s3("GET", "/data?versions", nil)), -1)
+	slices.Sort(members)
+	return strings.Join(members, " ")
 }
 
 // s3 sends a request that has to succeed.

@@ -1,11 +1,13 @@
 package clustertest
 
 import (
+	"fmt"
 	"net/http"
 	"strings"
 	"testing"
 
 	"github.com/micacloud/mica/internal/test/harness"
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
@@ -67,4 +69,65 @@ func TestBucketsOutliveTheLeader(t *testing.T) {
 			}
 		})
 	}
+}
+
+// Old and new servers share a directory during the upgrade. Every write stays readable through every server.
+func TestBucketsThroughAnUpgrade(t *testing.T) {
+	testkit.Long(t, testkit.GroupUpgrade)
+	old := released(t, "9240f03")
+	today, err := harness.Shared()
+	require.NoError(t, err)
+	dir := t.TempDir()
+	c := startWith(t, old, 3, 0, "--buckets", dir)
+	first := c.Servers[0]
+	first.awaitS3(http.StatusOK, "PUT", "/data", "")
+
+	var written []string
+	writeAndRead := func() {
+		t.Helper()
+		for _, s := range c.Servers {
+			written = append(written, fmt.Sprint("/data/", len(written)))
+			s.awaitS3(http.StatusOK, "PUT", written[len(written)-1], strings.Repeat(written[len(written)-1], 2000))
+		}
+		for i, path := range written {
+			if got := c.Servers[i%2].awaitS3(http.StatusOK, "GET", path, ""); got != strings.Repeat(path, 2000) {
+				t.Fatalf("%s has %.50q", path, got)
+			}
+		}
+	}
+	upgradeAll := func() {
+		for _, s := range c.Servers {
+			writeAndRead()
+			s.Stop()
+			s.bin = today
+			s.Up()
+			s.Ready()
+			c.Settled()
+		}
+		writeAndRead()
+	}
+	upgradeAll()
+
+	if out, err := first.CLI("bucket", "roll-back", dir); err == nil {
+		t.Fatalf("the rollback has run beside a server: %s", out)
+	}
+	for _, s := range c.Servers {
+		s.Stop()
+	}
+	if out := first.MustCLI("bucket", "roll-back", dir); !strings.Contains(out, "has plain files again") || strings.Contains(out, "not found") {
+		t.Fatalf("the rollback printed %q", out)
+	}
+	for _, s := range c.Servers {
+		s.bin = old
+		s.Up()
+	}
+	upgradeAll()
+
+	testkit.Wait(t, patience, "the upgrade to be finished", func() bool {
+		_, err := first.CLI("cluster", "upgrade", "--finish")
+		return err == nil
+	})
+	first.awaitS3(http.StatusOK, "PUT", "/data?encryption", "<ServerSideEncryptionConfiguration><Rule><ApplyServerSideEncryptionByDefault>"+
+		"<SSEAlgorithm>aws:kms</SSEAlgorithm></ApplyServerSideEncryptionByDefault></Rule></ServerSideEncryptionConfiguration>")
+	writeAndRead()
 }
