@@ -16,6 +16,7 @@ import (
 	"github.com/micacloud/mica/controlplane/services"
 	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/services/s3/delivery"
+	"github.com/micacloud/mica/controlplane/services/s3/notification"
 	"github.com/micacloud/mica/controlplane/state/consensus"
 	"github.com/micacloud/mica/controlplane/state/reconcile"
 	"github.com/micacloud/mica/controlplane/state/store"
@@ -46,6 +47,9 @@ type Server struct {
 	DB       *eventbus.DB // the node, with the events of its updates
 	Services *kit.Env
 	Front    *server.Server
+	// Changes stores the events of buckets. The caller sets its Forward, and runs AccessLogs.
+	Changes    *notification.Recorder
+	AccessLogs *delivery.AccessLogs
 
 	config Config
 	runner reconcile.Runner
@@ -63,7 +67,9 @@ func New(c Config) (*Server, error) {
 	c.Services.GuestStream = c.Hosts.OpenGuestStream
 	s.Services = services.New(c.Services)
 	c.Front.Access = s.Services.Access
+	s.Changes, s.AccessLogs = notification.NewRecorder(s.DB, c.Log), delivery.NewAccessLogs(delivery.Service{Env: s.Services, DB: s.DB})
 	if c.Services.Objects != nil {
+		s.Services.ReportChange, c.Front.AccessLog = s.Changes.Report, s.AccessLogs.Add
 		c.Front.Objects = gateway.New(s.Services)
 		c.Hosts.Buckets = delivery.Service{Env: s.Services, DB: s.DB}
 	}

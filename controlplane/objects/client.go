@@ -30,6 +30,9 @@ type Bucket struct {
 	Epoch int64
 	// KMS opens and creates the secrets of encrypted objects. Without it, only plain objects and raw reads work.
 	KMS *KMS
+	// Changed is called after each write and before Send returns, unless it is nil. The change names Author.
+	Changed func(context.Context, Change) error
+	Author  Author
 }
 
 // Unavailable is the error for a store that cannot be reached. Only the log and the operator see the cause.
@@ -67,7 +70,7 @@ func (b Bucket) Send(ctx context.Context, r Request) (*http.Response, error) {
 		resp.Body.Close()
 		r.DataKeys = ask.DataKeys
 	}
-	return b.sendUnlocking(ctx, &r)
+	return b.sendReporting(ctx, &r)
 }
 
 // send makes one request. A copy from another store passes through this server.

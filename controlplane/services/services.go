@@ -28,6 +28,7 @@ import (
 	"github.com/micacloud/mica/controlplane/services/rbin"
 	"github.com/micacloud/mica/controlplane/services/route53"
 	"github.com/micacloud/mica/controlplane/services/s3"
+	"github.com/micacloud/mica/controlplane/services/s3/delivery"
 	"github.com/micacloud/mica/controlplane/services/savingsplans"
 	"github.com/micacloud/mica/controlplane/services/secretsmanager"
 	"github.com/micacloud/mica/controlplane/services/servicequotas"
@@ -76,7 +77,7 @@ func New(c Config) *kit.Env {
 		logs.With(c.Logs, regions, c.EC2.Quotas),
 		rbin.New,
 		route53.With(c.Route53, regions, c.EC2.Quotas),
-		s3.With(regions, c.EC2.Quotas),
+		s3.With(regions, c.EC2.Quotas, delivery.CheckAccessLog),
 		s3.Control,
 		savingsplans.New,
 		secretsmanager.With(c.EC2.Quotas),

@@ -176,6 +176,7 @@ func (s *serverProcess) assemble(ctx context.Context) error {
 		return err
 	}
 	s.bus, s.front, s.services = parts.DB, parts.Front, parts.Services
+	s.forwardChanges(parts.Changes)
 	s.admin = server.NewAdmin(s.log)
 	s.operator = s.newOperator(types, id, secret)
 	s.operator.Register(s.admin.HandleFunc)
@@ -219,6 +220,7 @@ func (s *serverProcess) startLoops(ctx context.Context, parts *assembly.Server, 
 	s.admin.HandleFunc("GET /v1/events", func(w http.ResponseWriter, r *http.Request) { s.events(ctx, w, r) })
 	s.admin.HandleFunc("POST "+PathTestMail, s.sendTestMail)
 	bg.wg.Go(func() { s.sweepUploads(c) })
+	bg.wg.Go(func() { parts.AccessLogs.Run(c) })
 	s.leaderParts.Backups = s.operator.Backups
 	bg.wg.Go(func() { parts.Lead(c, s.leaderParts) })
 	bg.wg.Go(func() {

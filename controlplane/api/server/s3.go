@@ -134,6 +134,7 @@ func (c *exchange) serveS3() {
 		c.w.Header().Set("x-amz-bucket-region", b.Region)
 		setCORS(c.w.Header(), c.r, b)
 	}
+	defer c.observeAccess(b, sent)()
 
 	var err error
 	switch route := c.service.S3Route(c.r); {

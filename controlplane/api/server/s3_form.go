@@ -43,6 +43,9 @@ func (c *exchange) serveForm() error {
 	if err != nil {
 		return err
 	}
+	if w, ok := c.w.(*loggedResponse); ok {
+		w.formKey = form.Fields["key"]
+	}
 
 	err = c.identifyS3(func(a s3Authenticator) (action.Identity, *auth.S3Signature, error) {
 		return a.AuthenticateForm(c.r, form.Fields)

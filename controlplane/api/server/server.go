@@ -58,6 +58,8 @@ type Config struct {
 	Tunnel OpenTunnel
 	// Objects answers S3's operations on objects. Nil refuses them.
 	Objects ServeObject
+	// AccessLog gets the lines of the buckets that have a server access log. It may be nil.
+	AccessLog AccessLog
 	// BucketDomains are the host names below which each bucket has its own host name, in lower case.
 	BucketDomains []string
 	// Session opens the data channels of Session Manager. Nil opens none.

@@ -113,7 +113,7 @@ func TestTopicPolicyDeniesServices(t *testing.T) {
 			"Condition":{"ArnNotLike":{"aws:SourceArn":"arn:aws:cloudwatch:*:111111111111:alarm:good"}}}}`
 		err := store.Topics.Put(tx, &model.Topic{ID: topic, Owned: owned, Attributes: map[string]string{"Policy": deny}})
 		for name, want := range map[string]error{"good": nil, "bad": ErrDenied} {
-			from := Sender{"cloudwatch", "arn:aws:cloudwatch:r:111111111111:alarm:" + name}
+			from := Sender{Service: "cloudwatch", Source: "arn:aws:cloudwatch:r:111111111111:alarm:" + name}
 			if _, got := Publish(tx, owned, Message{TopicARN: topic, From: from}, nil); got != want {
 				t.Errorf("the alarm %s: %v, want %v", name, got, want)
 			}

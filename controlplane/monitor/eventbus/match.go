@@ -149,7 +149,7 @@ func (m match) send(tx *store.Tx, e *model.Event) (err error) {
 			})
 		} else if text, made := m.messages[t.ID]; made {
 			owner := model.Owned{Account: r.Account, Region: topic.Region}
-			_, err = Publish(tx, owner, Message{TopicARN: t.ARN, Message: text, From: Sender{"events", RuleARN(r)}}, nil)
+			_, err = Publish(tx, owner, Message{TopicARN: t.ARN, Message: text, From: Sender{Service: "events", Source: RuleARN(r)}}, nil)
 		}
 		if err != nil && !errors.Is(err, ErrNoTopic) {
 			return err

@@ -24,15 +24,18 @@ type queued struct {
 
 // forQueue returns the message of a delivery whose target is a queue, or nil.
 func forQueue(r store.Reader, d *model.Delivery) (*queued, error) {
+	if d.Bucket != "" {
+		return &queued{d.Target, queue.Message{Body: d.Event}, bucketSender(d.Bucket, d.Account), false}, nil
+	}
 	if d.Rule == "" && queue.IsARN(d.Target) {
-		var about struct{ AutoScalingGroupARN string } // only lifecycle hooks send without a rule
+		var about struct{ AutoScalingGroupARN string } // besides buckets, only lifecycle hooks send without a rule
 		err := json.Unmarshal([]byte(d.Event), &about)
-		return &queued{d.Target, queue.Message{Body: d.Event}, Sender{"autoscaling", about.AutoScalingGroupARN}, true}, err
+		return &queued{d.Target, queue.Message{Body: d.Event}, Sender{Service: "autoscaling", Source: about.AutoScalingGroupARN}, true}, err
 	}
 
 	if s := store.Subscriptions.Get(r, d.Rule); s != nil && s.Protocol == "sqs" {
 		m, err := notificationFor(s, d.Event)
-		return &queued{s.Endpoint, m, Sender{"sns", s.Topic}, false}, err
+		return &queued{s.Endpoint, m, Sender{Service: "sns", Source: s.Topic}, false}, err
 	}
 
 	rule, t := target(r, d)
@@ -40,7 +43,7 @@ func forQueue(r store.Reader, d *model.Delivery) (*queued, error) {
 		return nil, nil
 	}
 	body, err := targetInput(rule, t, newSource([]byte(d.Event)))
-	return &queued{t.ARN, queue.Message{Body: string(body)}, Sender{"events", RuleARN(rule)}, t.Role != ""}, err
+	return &queued{t.ARN, queue.Message{Body: string(body)}, Sender{Service: "events", Source: RuleARN(rule)}, t.Role != ""}, err
 }
 
 // notificationFor returns what a subscribed queue gets of a topic's message.

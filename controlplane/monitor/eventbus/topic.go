@@ -1,6 +1,7 @@
 package eventbus
 
 import (
+	"cmp"
 	"context"
 	"encoding/base64"
 	"encoding/json"
@@ -34,7 +35,11 @@ type Message struct {
 }
 
 // Sender is a service, such as cloudwatch, and the ARN of the resource for which it publishes.
-type Sender struct{ Service, Source string }
+type Sender struct {
+	Service, Source string
+
+	account string // of a Source whose ARN has none
+}
 
 // decide returns what a resource's policy says about an action of the service.
 func (s Sender) decide(document, action, resource string) policy.Effect {
@@ -50,7 +55,7 @@ func (s Sender) decide(document, action, resource string) policy.Effect {
 	source, _ := arn.Parse(s.Source)
 	request := &policy.Request{
 		Principal: policy.Principal{Kind: policy.Service, Name: service}, Action: action, Resource: resource,
-		Context: policy.ServiceContext(service, source.Account, s.Source),
+		Context: policy.ServiceContext(service, cmp.Or(source.Account, s.account), s.Source),
 	}
 	return policy.Decide(request, &policy.Policies{Resource: &policy.Attached{Policy: parsed}}).Effect
 }

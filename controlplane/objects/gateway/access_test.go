@@ -32,6 +32,8 @@ var sampleBodies = map[string]string{
 	"PutBucketOwnershipControls":      "<OwnershipControls><Rule><ObjectOwnership>ObjectWriter</ObjectOwnership></Rule></OwnershipControls>",
 	"PutBucketCors":                   "<CORSConfiguration><CORSRule><AllowedOrigin>*</AllowedOrigin><AllowedMethod>GET</AllowedMethod></CORSRule></CORSConfiguration>",
 	"PutObjectLockConfiguration":      "<ObjectLockConfiguration/>",
+
+	"PutBucketLogging": "<BucketLoggingStatus/>", "PutBucketNotificationConfiguration": "<NotificationConfiguration/>",
 }
 
 // isDenied sends a smallest request of a route.

@@ -75,6 +75,7 @@ func (x *exchange) deleteObjects() error {
 		Deleted, Error []deletionResult
 	}{XMLName: xml.Name{Space: namespace, Local: "DeleteResult"}}
 	for _, r := range results {
+		x.LogDeletion(r.Key, r.Version, r.Code)
 		if r.Code != "" {
 			out.Error = append(out.Error, r)
 		} else if !in.Quiet {

@@ -93,6 +93,8 @@ func (x *exchange) findBucket(name, ownerHeader string) (*objects.Bucket, error)
 	}
 	b := x.env.Bucket(x.Call, name)
 	s3.UseKeysAs(x.env, x.Call, b)
+	b.Author = s3.AuthorOf(x.Call)
+	b.Author.Form = x.Form != nil
 	return b, nil
 }
 

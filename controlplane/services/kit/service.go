@@ -117,6 +117,8 @@ type Env struct {
 	// Bucket returns a client for any account's bucket, or nil. The client checks the owner's quota, but no permissions.
 	// The service s3 sets it.
 	Bucket func(r store.Reader, name string) *objects.Bucket
+	// ReportChange stores the events of a write to a bucket. It works on any server. Package assembly sets it.
+	ReportChange func(context.Context, objects.Change) error
 	// OpenSession returns the data channel of a Session Manager session, once. It works only on the leader, and its caller
 	// must have checked the session's token. The service ssm sets it.
 	OpenSession func(ctx context.Context, db store.DB, id string) (io.ReadWriteCloser, error)

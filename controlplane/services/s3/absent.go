@@ -19,17 +19,9 @@ func registerAbsentSettings(r *kit.Registry) {
 		func(c *action.Call, in *s3.GetBucketReplicationRequest) (*s3.GetBucketReplicationOutput, error) {
 			return nil, cmp.Or(exists(c, in.Bucket, in.ExpectedBucketOwner), lacks("ReplicationConfigurationNotFoundError", "replication"))
 		})
-	wire.Handle(r, unset(reads("GetBucketLogging")),
-		func(c *action.Call, in *s3.GetBucketLoggingRequest) (*s3.GetBucketLoggingOutput, error) {
-			return &s3.GetBucketLoggingOutput{}, exists(c, in.Bucket, in.ExpectedBucketOwner)
-		})
 	wire.Handle(r, unset(reads("GetBucketAccelerateConfiguration")),
 		func(c *action.Call, in *s3.GetBucketAccelerateConfigurationRequest) (*s3.GetBucketAccelerateConfigurationOutput, error) {
 			return &s3.GetBucketAccelerateConfigurationOutput{}, exists(c, in.Bucket, in.ExpectedBucketOwner)
-		})
-	wire.Handle(r, unset(reads("GetBucketNotificationConfiguration")),
-		func(c *action.Call, in *s3.GetBucketNotificationConfigurationRequest) (*s3.NotificationConfiguration, error) {
-			return &s3.NotificationConfiguration{}, exists(c, in.Bucket, in.ExpectedBucketOwner)
 		})
 	wire.Handle(r, unset(reads("GetBucketRequestPayment")),
 		func(c *action.Call, in *s3.GetBucketRequestPaymentRequest) (*s3.GetBucketRequestPaymentOutput, error) {

@@ -45,7 +45,7 @@ func TestEachBucketKeepsItsOwnKey(t *testing.T) {
 	})
 	before := secretOf(t, c, "data")
 
-	loops := s3.With([]string{servicetest.Region}, nil)(c.Env).Loops
+	loops := s3.With([]string{servicetest.Region}, nil, nil)(c.Env).Loops
 	loop := loops[slices.IndexFunc(loops, func(l reconcile.Loop) bool { return l.Name == "bucket-key" })]
 	if due := slices.Collect(loop.Keys(c.DB.Stale())); !slices.Equal(due, []string{"old"}) {
 		t.Errorf("buckets without a key: %v", due)

@@ -41,6 +41,7 @@ func (a *API) expire(ctx context.Context, db store.DB, name string, now time.Tim
 	if store.BucketJobs.Get(db.Stale(), name).Restores() {
 		return time.Minute, nil
 	}
+	b.Author.Lifecycle = true
 	e := expiry{*b, slices.DeleteFunc(slices.Clone(b.Lifecycle), func(r model.BucketRule) bool { return !r.Enabled }), now}
 	if len(e.rules) == 0 {
 		return 0, nil

@@ -3,6 +3,7 @@
 package s3
 
 import (
+	"context"
 	"net/http"
 
 	"github.com/micacloud/mica/controlplane/api/action"
@@ -19,10 +20,14 @@ import (
 
 // API implements the actions.
 type API struct {
-	env     *kit.Env
-	regions []string // the first one has the quotas, which count all regions
-	limits  quota.Limits
+	env      *kit.Env
+	regions  []string // the first one has the quotas, which count all regions
+	limits   quota.Limits
+	checkLog CheckLog
 }
+
+// CheckLog returns an error if a bucket's server access log may not be written. Package delivery implements it.
+type CheckLog func(context.Context, *kit.Env, *store.Tx, *model.Bucket) error
 
 var (
 	quotaBuckets = quota.Quota{Name: "buckets", Default: 100, AWS: "s3/L-DC2B2D3D", Title: "General purpose buckets"}
@@ -38,9 +43,9 @@ var managedPolicies = []kit.Policy{
 }
 
 // With returns the service's constructor. quotas replace the default values of quotas, by name.
-func With(regions []string, quotas map[string]int) func(*kit.Env) kit.Service {
+func With(regions []string, quotas map[string]int, checkLog CheckLog) func(*kit.Env) kit.Service {
 	return func(env *kit.Env) kit.Service {
-		a := &API{env: env, regions: regions, limits: quota.Limits{Cloud: quotas}}
+		a := &API{env: env, regions: regions, limits: quota.Limits{Cloud: quotas}, checkLog: checkLog}
 		env.Bucket = a.bucketNamed
 		return kit.Service{
 			API: s3.Service, Register: a.register, Quotas: []quota.Quota{quotaBuckets, quotaStorage}, Policies: managedPolicies,
@@ -62,6 +67,8 @@ func (a *API) register(r *kit.Registry) {
 	a.registerLock(r)
 	registerEncryption(r)
 	registerCORS(r)
+	a.registerNotifications(r)
+	a.registerLogging(r)
 	registerTags(r)
 	registerPolicy(r)
 	registerACL(r)
@@ -77,6 +84,7 @@ func (a *API) bucketNamed(r store.Reader, name string) *objects.Bucket {
 	}
 	client := a.client(b)
 	client.KMS = &objects.KMS{Ring: a.env.Keys, State: r}
+	client.Changed = a.changeReporter(b)
 	if gib := a.limits.Of(r, b.Account, a.regions[0], &quotaStorage); gib < quota.Unlimited {
 		client.Limit = new(max(int64(gib)<<30-objects.UsedElsewhere(r, b), 0))
 	}

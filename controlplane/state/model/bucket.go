@@ -47,6 +47,9 @@ type Bucket struct {
 	Encryption BucketEncryption `since:"16"`
 	Lock       BucketLock       `since:"16"`
 	CORS       []CORSRule       `since:"16"`
+
+	Notifications BucketNotifications `since:"16"`
+	Logging       BucketLogging       `since:"16"`
 }
 
 // BucketKeyContext is the encryption context of Bucket.Key.

@@ -85,6 +85,8 @@ type Delivery struct {
 	Made   time.Time
 	Tries  int
 	Next   time.Time // the earliest time of the next attempt
+	// Bucket is the ARN of the bucket that sends a notification to a queue.
+	Bucket string `since:"16"`
 }
 
 // MailTarget is the prefix of a delivery's Target for an email address without a subscription. No webhook has this

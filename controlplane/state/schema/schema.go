@@ -104,4 +104,6 @@ var (
 	BucketEncryption = Feature{16} // the keys of buckets, and their default encryption
 	ObjectLock       = Feature{16} // S3 Object Lock
 	BucketCORS       = Feature{16} // the CORS rules of buckets
+	BucketEvents     = Feature{16} // the event notifications of buckets
+	BucketLogging    = Feature{16} // the server access logs of buckets
 )

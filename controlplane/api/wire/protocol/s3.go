@@ -55,7 +55,7 @@ var S3Permissions = map[string]string{
 	"GetBucketCors": "GetBucketCORS", "GetBucketReplication": "GetReplicationConfiguration",
 	"GetBucketAccelerateConfiguration": "GetAccelerateConfiguration", "GetBucketNotificationConfiguration": "GetBucketNotification",
 	"GetObjectLockConfiguration": "GetBucketObjectLockConfiguration", "PutObjectLockConfiguration": "PutBucketObjectLockConfiguration",
-	"PutBucketCors": "PutBucketCORS", "DeleteBucketCors": "PutBucketCORS",
+	"PutBucketCors": "PutBucketCORS", "DeleteBucketCors": "PutBucketCORS", "PutBucketNotificationConfiguration": "PutBucketNotification",
 }
 
 // S3Streamed are the operations on objects. They are not registered actions, because their bodies are streamed.

@@ -12,11 +12,13 @@ import (
 
 // Findings returns the logs that are turned on and may no longer write to their buckets.
 func Findings(ctx context.Context, env *kit.Env, tx *store.Tx) (all []kit.Finding) {
-	check := func(resource string, l Log) {
-		if err := l.Check(ctx, env, tx); err != nil {
+	report := func(resource string, err error) {
+		if err != nil {
 			all = append(all, kit.Finding{Resource: resource, Problem: "Logs are not delivered. " + apierr.From(err).Message})
 		}
 	}
+	check := func(resource string, l Log) { report(resource, l.Check(ctx, env, tx)) }
+
 	for t := range store.Trails.List(tx) {
 		if l := Trail(t); t.Logging {
 			check(l.source, l)
@@ -30,6 +32,11 @@ func Findings(ctx context.Context, env *kit.Env, tx *store.Tx) (all []kit.Findin
 			if b.AllAttributes()[name+".s3.enabled"] == "true" {
 				check(b.ID, BalancerLog(b, name))
 			}
+		}
+	}
+	for b := range store.Buckets.List(tx) {
+		if b.Logging.Grant.Is() {
+			report(b.ARN(), CheckAccessLog(ctx, env, tx, b))
 		}
 	}
 	return all

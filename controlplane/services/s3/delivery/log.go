@@ -26,7 +26,7 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// Log is a trail, a flow log or one of a load balancer's logs.
+// Log is a trail, a flow log, a bucket's access log or one of a load balancer's logs.
 type Log struct {
 	owner   model.Owned
 	grant   model.BucketGrant

@@ -2169,6 +2169,7 @@ var services = []service{
 		"GetBucketWebsite":     func() (input, output) { return new(s3.GetBucketWebsiteRequest), new(s3.GetBucketWebsiteOutput) },
 		"GetBucketReplication": func() (input, output) { return new(s3.GetBucketReplicationRequest), new(s3.GetBucketReplicationOutput) },
 		"GetBucketLogging":     func() (input, output) { return new(s3.GetBucketLoggingRequest), new(s3.GetBucketLoggingOutput) },
+		"PutBucketLogging":     func() (input, output) { return new(s3.PutBucketLoggingRequest), new(s3.PutBucketLoggingResult) },
 		"GetBucketAccelerateConfiguration": func() (input, output) {
 			return new(s3.GetBucketAccelerateConfigurationRequest), new(s3.GetBucketAccelerateConfigurationOutput)
 		},
@@ -2177,6 +2178,9 @@ var services = []service{
 		},
 		"GetBucketNotificationConfiguration": func() (input, output) {
 			return new(s3.GetBucketNotificationConfigurationRequest), new(s3.NotificationConfiguration)
+		},
+		"PutBucketNotificationConfiguration": func() (input, output) {
+			return new(s3.PutBucketNotificationConfigurationRequest), new(s3.PutBucketNotificationConfigurationResult)
 		},
 		"GetObjectLockConfiguration": func() (input, output) {
 			return new(s3.GetObjectLockConfigurationRequest), new(s3.GetObjectLockConfigurationOutput)

@@ -77,6 +77,21 @@ func (v *BucketLifecycleConfiguration) DecodeQuery(d *query.Decoder, n *query.No
 }
 
 // DecodeQuery implements query.Decodable.
+func (v *BucketLoggingStatus) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "LoggingEnabled":
+			if e := new(LoggingEnabled); d.Given(e, k) {
+				v.LoggingEnabled = e
+			}
+		default:
+			d.Unknown(k)
+		}
+	}
+}
+
+// DecodeQuery implements query.Decodable.
 func (v *CORSConfiguration) DecodeQuery(d *query.Decoder, n *query.Node) {
 	d.Struct(n)
 	for _, k := range n.Kids() {
@@ -345,6 +360,32 @@ func (v *DeletePublicAccessBlockRequest) DecodeQuery(d *query.Decoder, n *query.
 		}
 	}
 	d.Require(v.Bucket != nil, n, "Bucket")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *EventBridgeConfiguration) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		default:
+			d.Unknown(k)
+		}
+	}
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *FilterRule) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "Name":
+			v.Name = d.Enum(k, valuesFilterRuleName)
+		case "Value":
+			v.Value = d.Text(k)
+		default:
+			d.Unknown(k)
+		}
+	}
 }
 
 // DecodeQuery implements query.Decodable.
@@ -817,6 +858,29 @@ func (v *ListBucketsRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 }
 
 // DecodeQuery implements query.Decodable.
+func (v *LoggingEnabled) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "TargetBucket":
+			v.TargetBucket = d.Text(k)
+		case "TargetGrants":
+			d.Refuse(k, "false", "0")
+		case "TargetPrefix":
+			v.TargetPrefix = d.Text(k)
+		case "TargetObjectKeyFormat":
+			if e := new(TargetObjectKeyFormat); d.Given(e, k) {
+				v.TargetObjectKeyFormat = e
+			}
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.TargetBucket != nil, n, "TargetBucket")
+	d.Require(v.TargetPrefix != nil, n, "TargetPrefix")
+}
+
+// DecodeQuery implements query.Decodable.
 func (v *NoncurrentVersionExpiration) DecodeQuery(d *query.Decoder, n *query.Node) {
 	d.Struct(n)
 	for _, k := range n.Kids() {
@@ -825,6 +889,52 @@ func (v *NoncurrentVersionExpiration) DecodeQuery(d *query.Decoder, n *query.Nod
 			v.NoncurrentDays = d.Int(k, 32)
 		case "NewerNoncurrentVersions":
 			v.NewerNoncurrentVersions = d.Int(k, 32)
+		default:
+			d.Unknown(k)
+		}
+	}
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *NotificationConfiguration) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "TopicConfiguration":
+			v.TopicConfigurations = []*TopicConfiguration{}
+			for k := range d.Items(k, "") {
+				e := new(TopicConfiguration)
+				e.DecodeQuery(d, k)
+				v.TopicConfigurations = append(v.TopicConfigurations, e)
+			}
+		case "QueueConfiguration":
+			v.QueueConfigurations = []*QueueConfiguration{}
+			for k := range d.Items(k, "") {
+				e := new(QueueConfiguration)
+				e.DecodeQuery(d, k)
+				v.QueueConfigurations = append(v.QueueConfigurations, e)
+			}
+		case "CloudFunctionConfiguration":
+			d.Refuse(k, "false", "0")
+		case "EventBridgeConfiguration":
+			if e := new(EventBridgeConfiguration); d.Given(e, k) {
+				v.EventBridgeConfiguration = e
+			}
+		default:
+			d.Unknown(k)
+		}
+	}
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *NotificationConfigurationFilter) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "S3Key":
+			if e := new(S3KeyFilter); d.Given(e, k) {
+				v.Key = e
+			}
 		default:
 			d.Unknown(k)
 		}
@@ -909,6 +1019,19 @@ func (v *OwnershipControlsRule) DecodeQuery(d *query.Decoder, n *query.Node) {
 		}
 	}
 	d.Require(v.ObjectOwnership != nil, n, "ObjectOwnership")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *PartitionedPrefix) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "PartitionDateSource":
+			v.PartitionDateSource = d.Enum(k, valuesPartitionDateSource)
+		default:
+			d.Unknown(k)
+		}
+	}
 }
 
 // DecodeQuery implements query.Decodable.
@@ -1039,6 +1162,54 @@ func (v *PutBucketLifecycleConfigurationRequest) DecodeQuery(d *query.Decoder, n
 	}
 	d.Require(v.Bucket != nil, n, "Bucket")
 	d.Require(v.LifecycleConfiguration != nil, n, "LifecycleConfiguration")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *PutBucketLoggingRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "Bucket":
+			v.Bucket = d.Text(k)
+		case "BucketLoggingStatus":
+			if e := new(BucketLoggingStatus); d.Given(e, k) {
+				v.BucketLoggingStatus = e
+			}
+		case "Content-MD5":
+			v.ContentMD5 = d.Text(k)
+		case "x-amz-sdk-checksum-algorithm":
+			v.ChecksumAlgorithm = d.Enum(k, valuesChecksumAlgorithm)
+		case "x-amz-expected-bucket-owner":
+			v.ExpectedBucketOwner = d.Text(k)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.Bucket != nil, n, "Bucket")
+	d.Require(v.BucketLoggingStatus != nil, n, "BucketLoggingStatus")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *PutBucketNotificationConfigurationRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "Bucket":
+			v.Bucket = d.Text(k)
+		case "NotificationConfiguration":
+			if e := new(NotificationConfiguration); d.Given(e, k) {
+				v.NotificationConfiguration = e
+			}
+		case "x-amz-expected-bucket-owner":
+			v.ExpectedBucketOwner = d.Text(k)
+		case "x-amz-skip-destination-validation":
+			v.SkipDestinationValidation = d.Bool(k)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.Bucket != nil, n, "Bucket")
+	d.Require(v.NotificationConfiguration != nil, n, "NotificationConfiguration")
 }
 
 // DecodeQuery implements query.Decodable.
@@ -1198,6 +1369,52 @@ func (v *PutPublicAccessBlockRequest) DecodeQuery(d *query.Decoder, n *query.Nod
 }
 
 // DecodeQuery implements query.Decodable.
+func (v *QueueConfiguration) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "Id":
+			v.Id = d.Text(k)
+		case "Queue":
+			v.QueueArn = d.Text(k)
+		case "Event":
+			v.Events = []string{}
+			for k := range d.Items(k, "") {
+				if e := d.Enum(k, valuesEvent, "s3:ObjectAcl:Put", "s3:ObjectRetention:Put", "s3:Replication:*", "s3:Replication:OperationFailedReplication", "s3:Replication:OperationNotTracked", "s3:Replication:OperationMissedThreshold", "s3:Replication:OperationReplicatedAfterThreshold"); e != nil {
+					v.Events = append(v.Events, *e)
+				}
+			}
+		case "Filter":
+			if e := new(NotificationConfigurationFilter); d.Given(e, k) {
+				v.Filter = e
+			}
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.QueueArn != nil, n, "Queue")
+	d.Require(v.Events != nil, n, "Event")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *S3KeyFilter) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "FilterRule":
+			v.FilterRules = []*FilterRule{}
+			for k := range d.Items(k, "") {
+				e := new(FilterRule)
+				e.DecodeQuery(d, k)
+				v.FilterRules = append(v.FilterRules, e)
+			}
+		default:
+			d.Unknown(k)
+		}
+	}
+}
+
+// DecodeQuery implements query.Decodable.
 func (v *ServerSideEncryptionByDefault) DecodeQuery(d *query.Decoder, n *query.Node) {
 	d.Struct(n)
 	for _, k := range n.Kids() {
@@ -1254,6 +1471,17 @@ func (v *ServerSideEncryptionRule) DecodeQuery(d *query.Decoder, n *query.Node) 
 }
 
 // DecodeQuery implements query.Decodable.
+func (v *SimplePrefix) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		default:
+			d.Unknown(k)
+		}
+	}
+}
+
+// DecodeQuery implements query.Decodable.
 func (v *Tag) DecodeQuery(d *query.Decoder, n *query.Node) {
 	d.Struct(n)
 	for _, k := range n.Kids() {
@@ -1290,6 +1518,53 @@ func (v *Tagging) DecodeQuery(d *query.Decoder, n *query.Node) {
 }
 
 // DecodeQuery implements query.Decodable.
+func (v *TargetObjectKeyFormat) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "SimplePrefix":
+			if e := new(SimplePrefix); d.Given(e, k) {
+				v.SimplePrefix = e
+			}
+		case "PartitionedPrefix":
+			if e := new(PartitionedPrefix); d.Given(e, k) {
+				v.PartitionedPrefix = e
+			}
+		default:
+			d.Unknown(k)
+		}
+	}
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *TopicConfiguration) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "Id":
+			v.Id = d.Text(k)
+		case "Topic":
+			v.TopicArn = d.Text(k)
+		case "Event":
+			v.Events = []string{}
+			for k := range d.Items(k, "") {
+				if e := d.Enum(k, valuesEvent, "s3:ObjectAcl:Put", "s3:ObjectRetention:Put", "s3:Replication:*", "s3:Replication:OperationFailedReplication", "s3:Replication:OperationNotTracked", "s3:Replication:OperationMissedThreshold", "s3:Replication:OperationReplicatedAfterThreshold"); e != nil {
+					v.Events = append(v.Events, *e)
+				}
+			}
+		case "Filter":
+			if e := new(NotificationConfigurationFilter); d.Given(e, k) {
+				v.Filter = e
+			}
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.TopicArn != nil, n, "Topic")
+	d.Require(v.Events != nil, n, "Event")
+}
+
+// DecodeQuery implements query.Decodable.
 func (v *VersioningConfiguration) DecodeQuery(d *query.Decoder, n *query.Node) {
 	d.Struct(n)
 	for _, k := range n.Kids() {
@@ -1310,13 +1585,19 @@ var valuesChecksumAlgorithm = []string{"CRC32", "CRC32C", "SHA1", "SHA256", "CRC
 
 var valuesEncryptionType = []string{"NONE", "SSE-C"}
 
+var valuesEvent = []string{"s3:ReducedRedundancyLostObject", "s3:ObjectCreated:*", "s3:ObjectCreated:Put", "s3:ObjectCreated:Post", "s3:ObjectCreated:Copy", "s3:ObjectCreated:CompleteMultipartUpload", "s3:ObjectRemoved:*", "s3:ObjectRemoved:Delete", "s3:ObjectRemoved:DeleteMarkerCreated", "s3:ObjectRestore:*", "s3:ObjectRestore:Post", "s3:ObjectRestore:Completed", "s3:ObjectRestore:Delete", "s3:LifecycleTransition", "s3:IntelligentTiering", "s3:LifecycleExpiration:*", "s3:LifecycleExpiration:Delete", "s3:LifecycleExpiration:DeleteMarkerCreated", "s3:ObjectTagging:*", "s3:ObjectTagging:Put", "s3:ObjectTagging:Delete", "s3:ObjectAnnotation:*", "s3:ObjectAnnotation:Put", "s3:ObjectAnnotation:Delete"}
+
 var valuesExpirationStatus = []string{"Enabled", "Disabled"}
+
+var valuesFilterRuleName = []string{"prefix", "suffix"}
 
 var valuesObjectLockEnabled = []string{"Enabled"}
 
 var valuesObjectLockRetentionMode = []string{"GOVERNANCE", "COMPLIANCE"}
 
 var valuesObjectOwnership = []string{"BucketOwnerPreferred", "ObjectWriter", "BucketOwnerEnforced"}
+
+var valuesPartitionDateSource = []string{"EventTime", "DeliveryTime"}
 
 var valuesPermission = []string{"FULL_CONTROL", "WRITE", "WRITE_ACP", "READ", "READ_ACP"}
 
@@ -1539,6 +1820,22 @@ func (v *PutBucketLifecycleConfigurationRequest) AsksDryRun() (asked, has bool) 
 
 // Idempotency returns the client token, and whether the action has such a parameter.
 func (v *PutBucketLifecycleConfigurationRequest) Idempotency() (token *string, has bool) {
+	return nil, false
+}
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *PutBucketLoggingRequest) AsksDryRun() (asked, has bool) { return false, false }
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *PutBucketLoggingRequest) Idempotency() (token *string, has bool) { return nil, false }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *PutBucketNotificationConfigurationRequest) AsksDryRun() (asked, has bool) {
+	return false, false
+}
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *PutBucketNotificationConfigurationRequest) Idempotency() (token *string, has bool) {
 	return nil, false
 }
 

@@ -1299,6 +1299,16 @@ func (v *PutBucketEncryptionResult) AppendXML(b []byte) []byte {
 }
 
 // AppendXML implements xmlenc.Appender.
+func (v *PutBucketLoggingResult) AppendXML(b []byte) []byte {
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *PutBucketNotificationConfigurationResult) AppendXML(b []byte) []byte {
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
 func (v *PutBucketOwnershipControlsResult) AppendXML(b []byte) []byte {
 	return b
 }

@@ -39,6 +39,11 @@ type BucketLifecycleConfiguration struct {
 	Rules []*LifecycleRule
 }
 
+// BucketLoggingStatus is the structure of that name in the model.
+type BucketLoggingStatus struct {
+	LoggingEnabled *LoggingEnabled
+}
+
 // CORSConfiguration is the structure of that name in the model.
 type CORSConfiguration struct {
 	CORSRules []*CORSRule
@@ -610,6 +615,23 @@ type PutBucketLifecycleConfigurationRequest struct {
 	TransitionDefaultMinimumObjectSize *string
 }
 
+// PutBucketLoggingRequest is the structure of that name in the model.
+type PutBucketLoggingRequest struct {
+	Bucket              *string
+	BucketLoggingStatus *BucketLoggingStatus
+	ContentMD5          *string
+	ChecksumAlgorithm   *string
+	ExpectedBucketOwner *string
+}
+
+// PutBucketNotificationConfigurationRequest is the structure of that name in the model.
+type PutBucketNotificationConfigurationRequest struct {
+	Bucket                    *string
+	NotificationConfiguration *NotificationConfiguration
+	ExpectedBucketOwner       *string
+	SkipDestinationValidation *bool
+}
+
 // PutBucketOwnershipControlsRequest is the structure of that name in the model.
 type PutBucketOwnershipControlsRequest struct {
 	Bucket              *string
@@ -862,6 +884,12 @@ type PutBucketCorsResult struct{}
 
 // PutBucketEncryptionResult is the answer to PutBucketEncryption, which says no more than that it succeeded.
 type PutBucketEncryptionResult struct{}
+
+// PutBucketLoggingResult is the answer to PutBucketLogging, which says no more than that it succeeded.
+type PutBucketLoggingResult struct{}
+
+// PutBucketNotificationConfigurationResult is the answer to PutBucketNotificationConfiguration, which says no more than that it succeeded.
+type PutBucketNotificationConfigurationResult struct{}
 
 // PutBucketOwnershipControlsResult is the answer to PutBucketOwnershipControls, which says no more than that it succeeded.
 type PutBucketOwnershipControlsResult struct{}
