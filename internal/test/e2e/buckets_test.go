@@ -91,53 +91,6 @@ func writeTree(t *testing.T, dir string, files int) {
 	}
 }
 
-func TestResticInABucket(t *testing.T) {
-	testkit.Long(t, testkit.GroupClients)
-	testkit.NeedProgram(t, "restic")
-	m, dir := Start(t, Options{Sim: true}), t.TempDir()
-	writeTree(t, dir, 100)
-	m.runIn(dir, "sh", "-c", "head -c 40M /dev/urandom >tree/large")
-	for _, step := range []string{"init", "backup tree", "check --read-data", "restore latest --target restored"} {
-		m.runIn(dir, append([]string{"restic", "--no-cache", "-r", "s3:http://" + m.HTTP + "/restic"}, strings.Fields(step)...)...)
-	}
-	m.runIn(dir, "diff", "-r", "tree", "restored/tree")
-}
-
-func TestTerraformStateInABucket(t *testing.T) {
-	testkit.Long(t, testkit.GroupClients)
-	tofu, _ := testkit.TerraformPrograms(t)
-	m, dir := Start(t, Options{Sim: true}), t.TempDir()
-	m.MustAWS(nil, "s3api", "create-bucket", "--bucket", "state")
-	m.MustAWS(nil, "s3api", "put-bucket-versioning", "--bucket", "state", "--versioning-configuration", "Status=Enabled")
-	const configuration = `
-terraform {
-  backend "s3" {
-    bucket         = "state"
-    key            = "web/terraform.tfstate"
-    use_lockfile   = true
-    use_path_style = true
-  }
-}
-resource "terraform_data" "slow" {
-  provisioner "local-exec" { command = "touch running; while [ -e running ]; do sleep 0.1; done" }
-}`
-	require.NoError(t, os.WriteFile(filepath.Join(dir, "main.tf"), []byte(configuration), 0o600))
-	m.runIn(dir, tofu, "init")
-	first := m.clientIn(dir, tofu, "apply", "-auto-approve")
-	require.NoError(t, first.Start())
-	testkit.Wait(t, patience, "the first run to hold the lock", func() bool {
-		_, err := os.Stat(filepath.Join(dir, "running"))
-		return err == nil
-	})
-	if out, err := m.clientIn(dir, tofu, "plan").CombinedOutput(); err == nil || !strings.Contains(string(out), "PreconditionFailed") {
-		t.Errorf("the second run is not locked out: %v\n%s", err, out)
-	}
-	m.runIn(dir, "rm", "running")
-	require.NoError(t, first.Wait())
-	m.runIn(dir, tofu, "plan", "-detailed-exitcode")
-	m.runIn(dir, tofu, "destroy", "-auto-approve")
-}
-
 func TestSyncInBoundedMemory(t *testing.T) {
 	testkit.Long(t, testkit.GroupStorage)
 	m, dir := Start(t, Options{Sim: true}), t.TempDir()

@@ -1,0 +1,192 @@
+package e2e
+
+import (
+	"fmt"
+	"net/http"
+	"net/http/httptest"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"github.com/chromedp/cdproto/runtime"
+	"github.com/chromedp/chromedp"
+
+	"github.com/micacloud/mica/internal/test/require"
+	"github.com/micacloud/mica/internal/test/testkit"
+)
+
+func TestBucketClients(t *testing.T) {
+	testkit.Long(t, testkit.GroupClients)
+	runBucketClients(t, Start(t, Options{Sim: true}))
+}
+
+func TestBucketClientsOnRGW(t *testing.T) {
+	testkit.Long(t, testkit.GroupClients)
+	endpoint := testkit.RGW(t)
+	m := Start(t, Options{Sim: true})
+	m.Stop()
+	m.Extra["AWS_ACCESS_KEY_ID"], m.Extra["AWS_SECRET_ACCESS_KEY"] = testkit.RGWAccessKey, testkit.RGWSecretKey
+	m.Up("--buckets", "s3://mica?endpoint="+endpoint)
+	runBucketClients(t, m)
+}
+
+// runBucketClients runs each client in its own directory and bucket.
+func runBucketClients(t *testing.T, m *Mica) {
+	for name, client := range map[string]func(t *testing.T, m *Mica, dir string){
+		"terraform": keepTerraformState, "restic": backUpWithRestic, "rclone": syncWithRclone, "s3cmd": editWithS3cmd, "browser": uploadFromBrowser,
+	} {
+		t.Run(name, func(t *testing.T) {
+			own := *m
+			own.t = t
+			client(t, &own, t.TempDir())
+		})
+	}
+}
+
+// withS3 is the beginning of a script for Mica.Python.
+const withS3 = `s3 = boto3.client("s3", endpoint_url=os.environ["MICA_ENDPOINT"], config=Config(signature_version="s3v4"))` + "\n"
+
+func keepTerraformState(t *testing.T, m *Mica, dir string) {
+	tofu, _ := testkit.TerraformPrograms(t)
+	m.Python(withS3 + `
+s3.create_bucket(Bucket="state")
+s3.put_bucket_versioning(Bucket="state", VersioningConfiguration={"Status": "Enabled"})`)
+	const configuration = `
+terraform {
+  backend "s3" {
+    bucket         = "state"
+    key            = "web/terraform.tfstate"
+    encrypt        = true
+    use_lockfile   = true
+    use_path_style = true
+  }
+}
+resource "terraform_data" "slow" {
+  provisioner "local-exec" { command = "touch running; while [ -e running ]; do sleep 0.1; done" }
+}`
+	require.NoError(t, os.WriteFile(filepath.Join(dir, "main.tf"), []byte(configuration), 0o600))
+	m.runIn(dir, tofu, "init")
+
+	first := m.clientIn(dir, tofu, "apply", "-auto-approve")
+	require.NoError(t, first.Start())
+	testkit.Wait(t, patience, "the first run to hold the lock", func() bool {
+		_, err := os.Stat(filepath.Join(dir, "running"))
+		return err == nil
+	})
+	if out, err := m.clientIn(dir, tofu, "apply", "-auto-approve").CombinedOutput(); err == nil || !strings.Contains(string(out), "PreconditionFailed") {
+		t.Errorf("the second run is not locked out: %v\n%s", err, out)
+	}
+	m.runIn(dir, "rm", "running")
+	require.NoError(t, first.Wait())
+
+	m.runIn(dir, tofu, "plan", "-detailed-exitcode")
+	m.Python(withS3 + `
+state = s3.get_object(Bucket="state", Key="web/terraform.tfstate")
+assert state["ServerSideEncryption"] == "AES256" and state["VersionId"], state
+assert json.load(state["Body"])["resources"][0]["name"] == "slow"`)
+	m.runIn(dir, tofu, "destroy", "-auto-approve")
+}
+
+func backUpWithRestic(t *testing.T, m *Mica, dir string) {
+	testkit.NeedProgram(t, "restic")
+	writeTree(t, dir, 100)
+	m.runIn(dir, "sh", "-c", "head -c 40M /dev/urandom >tree/large")
+	for _, step := range []string{"init", "backup tree", "check --read-data", "restore latest --target restored"} {
+		m.runIn(dir, append([]string{"restic", "--no-cache", "-r", "s3:http://" + m.HTTP + "/restic"}, strings.Fields(step)...)...)
+	}
+	m.runIn(dir, "diff", "-r", "tree", "restored/tree")
+}
+
+// syncWithRclone uploads "notes/today" while the object "notes" still exists, because rclone deletes last.
+func syncWithRclone(t *testing.T, m *Mica, dir string) {
+	testkit.NeedProgram(t, "rclone")
+	writeTree(t, dir, 10)
+	for _, name := range []string{"notes", "a b+c%2F&<é>?#", " space ", "new\nline", "bell\a", "...", `back\slash`, strings.Repeat("n", 200)} {
+		require.NoError(t, os.WriteFile(filepath.Join(dir, "tree", name), []byte(name), 0o600))
+	}
+	m.runIn(dir, "sh", "-exc", `
+export RCLONE_CONFIG=/dev/null RCLONE_RETRIES=1 RCLONE_S3_UPLOAD_CUTOFF=5M
+export RCLONE_S3_PROVIDER=Other RCLONE_S3_ENV_AUTH=true RCLONE_S3_ENDPOINT=$MICA_ENDPOINT RCLONE_S3_LIST_URL_ENCODE=true
+unset AWS_CA_BUNDLE
+head -c 11M /dev/urandom >tree/large
+rclone sync tree :s3:rclone
+rm tree/notes; mkdir tree/notes; echo text >tree/notes/today
+rclone sync tree :s3:rclone
+rclone check tree :s3:rclone
+rclone sync :s3:rclone back
+diff -r tree back
+rclone purge :s3:rclone`)
+}
+
+func editWithS3cmd(t *testing.T, m *Mica, dir string) {
+	testkit.NeedProgram(t, "s3cmd")
+	configuration := fmt.Sprintf("[default]\nhost_base = %s\nhost_bucket = %[1]s\nuse_https = False\nbucket_location = %s\n", m.HTTP, Region)
+	require.NoError(t, os.WriteFile(filepath.Join(dir, "s3cfg"), []byte(configuration), 0o600))
+	m.runIn(dir, "sh", "-exc", `
+export S3CMD_CONFIG=s3cfg
+head -c 6M /dev/urandom >file
+s3cmd mb s3://s3cmd
+s3cmd put --multipart-chunk-size-mb=5 file s3://s3cmd/first
+s3cmd cp s3://s3cmd/first s3://s3cmd/second
+s3cmd mv s3://s3cmd/second 's3://s3cmd/first/a b+c'
+s3cmd modify --add-header=Cache-Control:max-age=60 's3://s3cmd/first/a b+c'
+s3cmd get 's3://s3cmd/first/a b+c' back
+cmp file back`)
+	m.Python(withS3 + `
+assert [o["Key"] for o in s3.list_objects_v2(Bucket="s3cmd")["Contents"]] == ["first", "first/a b+c"]
+assert s3.head_object(Bucket="s3cmd", Key="first/a b+c")["CacheControl"] == "max-age=60"`)
+}
+
+// uploadPage sends a presigned PUT, which needs a preflight, and submits an HTML form with a file. It gets a JSON object
+// with the URL "put" and the presigned "form".
+const uploadPage = `<!doctype html><meta charset="utf-8">
+<form method="post" enctype="multipart/form-data"><input type="file" name="file"></form><button onclick="document.forms[0].submit()">Send</button>
+<script>
+const signed = %s, form = document.forms[0];
+form.action = signed.form.url;
+for (const [name, value] of Object.entries(signed.form.fields)) form.prepend(Object.assign(document.createElement("input"), {name, value}));
+const put = () => fetch(signed.put, {method: "PUT", body: "by PUT", headers: {"Content-Type": "text/x-note"}})
+	.then((r) => r.status + " " + (r.headers.get("ETag") !== null), () => "blocked");
+</script>`
+
+func uploadFromBrowser(t *testing.T, m *Mica, dir string) {
+	pages, arrived := http.NewServeMux(), make(chan string, 1)
+	site := httptest.NewServer(pages)
+	defer site.Close()
+	signed := m.Python(withS3 + fmt.Sprintf(`
+s3.create_bucket(Bucket="browser")
+redirect = {"success_action_redirect": %q}
+print(json.dumps({
+    "put": s3.generate_presigned_url("put_object", {"Bucket": "browser", "Key": "put é", "ContentType": "text/x-note"}),
+    "form": s3.generate_presigned_post("browser", "form/${filename}", redirect, [redirect, ["content-length-range", 1, 100]])}))`, site.URL+"/done"))
+	pages.HandleFunc("/upload", func(w http.ResponseWriter, _ *http.Request) { fmt.Fprintf(w, uploadPage, signed) })
+	pages.HandleFunc("/done", func(_ http.ResponseWriter, r *http.Request) { arrived <- r.URL.Query().Get("key") })
+
+	b := m.Browser()
+	b.Do(chromedp.Navigate(site.URL + "/upload"))
+	put := func(want string) {
+		t.Helper()
+		var got string
+		b.Do(chromedp.Evaluate("put()", &got, func(p *runtime.EvaluateParams) *runtime.EvaluateParams { return p.WithAwaitPromise(true) }))
+		if got != want {
+			t.Errorf("the PUT's result is %q, want %q", got, want)
+		}
+	}
+	put("blocked")
+	m.Python(withS3 + fmt.Sprintf(`
+rule = {"AllowedOrigins": [%q], "AllowedMethods": ["PUT"], "AllowedHeaders": ["content-type"], "ExposeHeaders": ["ETag"]}
+s3.put_bucket_cors(Bucket="browser", CORSConfiguration={"CORSRules": [rule]})`, site.URL))
+	put("200 true")
+
+	file := filepath.Join(dir, "my é.txt")
+	require.NoError(t, os.WriteFile(file, []byte("by form"), 0o600))
+	b.Do(chromedp.SetUploadFiles("[type=file]", []string{file}, chromedp.ByQuery), chromedp.Click("button", chromedp.ByQuery))
+	testkit.Wait(t, patience, "the redirect after the form", func() bool { return len(arrived) > 0 })
+	if key := <-arrived; key != "form/my é.txt" {
+		t.Errorf("the redirect names the key %q", key)
+	}
+	m.Python(withS3 + `
+for key, body in ("put é", b"by PUT"), ("form/my é.txt", b"by form"):
+    assert s3.get_object(Bucket="browser", Key=key)["Body"].read() == body`)
+}
