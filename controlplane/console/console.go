@@ -84,6 +84,7 @@ func New(cfg Config) *Console {
 	mux.HandleFunc("POST "+prefix+"api/{region}/{service}/{path...}", c.signed(c.call))
 	mux.HandleFunc("GET "+prefix+"s3/{region}", c.signed(c.callS3))
 	mux.HandleFunc("POST "+prefix+"s3/{region}", c.signed(c.callS3))
+	mux.HandleFunc("GET "+prefix+"bucket-size/{region}", c.signed(c.bucketSize))
 	mux.HandleFunc("POST "+prefix+"share/{region}", c.signed(c.shareObject))
 	mux.HandleFunc("POST "+prefix+"same/{region}/{service}", c.signed(c.computing(c.sameAs)))
 	mux.HandleFunc("POST "+prefix+"plan/{region}", c.signed(c.computing(c.planLaunch)))

@@ -11,6 +11,8 @@ import (
 	"time"
 
 	"github.com/micacloud/mica/controlplane/api/auth"
+	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/base/ptr"
 	"github.com/micacloud/mica/internal/client/useragent"
 )
 
@@ -49,6 +51,21 @@ func (c *Console) callS3(w http.ResponseWriter, r *http.Request) {
 	out := &attachment{ResponseWriter: w, name: path.Base(to.URL.Path), headOnly: to.Method == http.MethodHead}
 	c.cfg.API.ServeHTTP(out, to)
 	out.WriteHeader(http.StatusOK)
+}
+
+// bucketSize answers with the bytes that the usage ledger last measured for the bucket in the parameter Path, or with 0
+// if there is no measurement. S3 has no action for that, so the user needs the permission for HeadBucket instead.
+func (c *Console) bucketSize(w http.ResponseWriter, r *http.Request) {
+	name := r.URL.Query().Get("Path")
+	head, got := r.Clone(r.Context()), &responseRecorder{header: http.Header{}, code: http.StatusOK}
+	head.Method, head.URL.RawQuery = http.MethodHead, url.Values{"Path": {name}}.Encode()
+	c.callS3(got, head)
+	if got.code != http.StatusOK {
+		http.Error(w, "the size needs an existing bucket and the permission s3:ListBucket", got.code)
+		return
+	}
+
+	answer(w, ptr.Val(store.BucketSizes.Get(c.cfg.DB.Stale(), name)).Bytes)
 }
 
 func disposition(name string) string {

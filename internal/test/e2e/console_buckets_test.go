@@ -71,6 +71,170 @@ func TestConsoleBuckets(t *testing.T) {
 	}
 }
 
+// TestConsoleFolders uploads, measures and deletes folders with unusual keys, and empties a bucket that has protected versions.
+func TestConsoleFolders(t *testing.T) {
+	testkit.Long(t, testkit.GroupConsole)
+	m := Start(t, Options{Sim: true})
+	m.Python(withS3 + `
+from concurrent.futures import ThreadPoolExecutor
+s3.create_bucket(Bucket="vault", ObjectLockEnabledForBucket=True)
+s3.put_bucket_cors(Bucket="vault", CORSConfiguration={"CORSRules": [{"AllowedOrigins": ["https://a.test"], "AllowedMethods": ["GET", "PUT"]}]})
+s3.create_bucket(Bucket="large")
+list(ThreadPoolExecutor(8).map(lambda n: s3.put_object(Bucket="large", Key="many/a b+%d" % n, Body=b"1"), range(2100)))`)
+	o := newOwner(t, m)
+	o.open("Buckets")
+	o.Sees("0 B (now)")
+	o.Sees("At least 100 B (not fully counted)")
+	o.Click("vault")
+	o.Click("Settings")
+	o.Sees("Enabled, without a default retention")
+	o.Sees("GET, PUT from https://a.test")
+	o.Click("Change default encryption…")
+	o.Submit("Default encryption", "SSE-KMS")
+	o.Sees("SSE-KMS: alias/aws/s3")
+
+	o.useUnusualKeys(m)
+	o.uploadAndDeleteFolder(m)
+	o.emptyProtectedBucket(m)
+	o.measureAndEmptyLargeBucket(m)
+}
+
+func (o *owner) measureAndEmptyLargeBucket(m *Mica) {
+	m.NewAccount("other").Python(withS3 + `s3.create_bucket(Bucket="foreign")`)
+	const sizeAnswer = `(bucket, status, text) => {
+		const r = new XMLHttpRequest();
+		r.open("GET", "/console/bucket-size/any?Path=" + bucket, false);
+		r.send();
+		return r.status === status && r.responseText.includes(text);
+	}`
+	o.until("another account's size to be refused", sizeAnswer, "foreign", http.StatusForbidden, "s3:ListBucket")
+
+	// The restart makes the server measure the buckets. The quota counts at least 4 KiB for each object.
+	m.Stop()
+	m.Up()
+	o.until("the measurement", sizeAnswer, "large", http.StatusOK, fmt.Sprint(2100*4096))
+	o.Do(chromedp.Navigate(o.At("/buckets/large")))
+	o.Sees("8.2 MiB (quota usage, measured every 4 hours)")
+	o.Click("Calculate size…")
+	o.finishes("2.1 KiB in 2,100 objects")
+
+	// The user clicks Stop while the first page is being deleted.
+	o.Do(chromedp.Evaluate(`{
+		const real = fetch;
+		window.fetch = (url, init) => {
+			if (url.includes("?delete=")) {
+				window.fetch = real;
+				[...document.querySelectorAll("dialog[open] button")].find((b) => b.textContent === "Stop").click();
+			}
+			return real(url, init);
+		};
+	}; 0`, nil))
+	o.Click("Empty bucket…")
+	o.finishes("You stopped the deletion. 1,000 deleted.", "Bucket name", "large")
+	o.Click("Empty bucket…")
+	o.finishes("1,100 deleted.", "Bucket name", "large")
+	o.Sees("0 B (now)")
+}
+
+// finishes submits the open dialog, waits for a text in its result, and closes it.
+func (o *owner) finishes(result string, pairs ...string) {
+	o.t.Helper()
+	o.Submit(pairs...)
+	o.Sees(result)
+	o.Click("Done")
+}
+
+// useUnusualKeys browses to each key, downloads it and deletes it.
+func (o *owner) useUnusualKeys(m *Mica) {
+	keys := []struct {
+		key   string
+		names []string // of the folders and the object on the page
+	}{
+		{"a", []string{"a"}}, {"a/b", []string{"a/", "b"}}, {"a//b", []string{"a/", "/", "b"}}, {"/leading", []string{"/", "leading"}},
+		{"..", []string{".."}}, {"../up", []string{"../", "up"}}, {"note/", []string{"note/", "note/"}}, {"c\x01\r/d\n+ e", []string{`c\x01\x0d/`, `d\x0a+ e`}},
+	}
+	script := withS3
+	for _, k := range keys {
+		script += fmt.Sprintf("s3.put_object(Bucket='vault', Key=%q, Body=%[1]q)\n", k.key)
+	}
+	m.Python(script)
+
+	o.Click("Objects")
+	for _, k := range keys {
+		o.Click("vault/")
+		last := len(k.names) - 1
+		for _, folder := range k.names[:last] {
+			o.ClickInRow(folder, folder)
+		}
+		click := func(button string) {
+			o.until(fmt.Sprintf("%s for %q", button, k.key), `(name, button) => {
+				const row = [...document.querySelectorAll("td > span.name")].find((e) => e.title === name)?.closest("tr");
+				const e = [...row?.querySelectorAll("button:enabled") ?? []].find((e) => e.textContent === button);
+				e?.click();
+				return e !== undefined;
+			}`, k.names[last], button)
+		}
+
+		saves := o.Saves()
+		click("Download")
+		testkit.Wait(o.t, patience, fmt.Sprintf("the download of %q", k.key), func() bool {
+			files, _ := filepath.Glob(filepath.Join(saves, "*")) // the browser chooses a valid name
+			if len(files) != 1 || strings.HasSuffix(files[0], ".crdownload") {
+				return false
+			}
+			content, _ := os.ReadFile(files[0])
+			return string(content) == k.key
+		})
+		click("Delete")
+		o.Submit()
+	}
+	m.Python(withS3 + `assert s3.list_objects_v2(Bucket="vault")["KeyCount"] == 0`)
+}
+
+func (o *owner) uploadAndDeleteFolder(m *Mica) {
+	dir := o.t.TempDir()
+	writeTree(o.t, dir, 12)
+	o.Click("vault/")
+	o.Click("Upload folder…")
+	o.Submit("Local folder", filepath.Join(dir, "tree"), "Folder", "copy")
+	o.Click("copy/")
+	o.until("the uploads to end", `() => !document.querySelector(".imports")`)
+	m.Python(withS3 + `
+assert s3.head_object(Bucket="vault", Key="copy/tree/folder 4/11")["ServerSideEncryption"] == "aws:kms"
+for key in "copy/tree", "copy/tree/\x02", "copy/tree/ <&\r":
+    s3.put_object(Bucket="vault", Key=key, Body=b"1")`)
+
+	o.ClickInRow("tree/", "Size…")
+	o.finishes("in 14 objects")
+	o.ClickInRow("tree/", "Delete…")
+	o.finishes("14 deleted.")
+	m.Python(withS3 + `assert [o["Key"] for o in s3.list_objects_v2(Bucket="vault")["Contents"]] == ["copy/tree"]`)
+}
+
+func (o *owner) emptyProtectedBucket(m *Mica) {
+	m.Python(withS3 + `
+s3.create_multipart_upload(Bucket="vault", Key="unfinished +é")
+s3.put_object(Bucket="vault", Key="held\x04", Body=b"1", ObjectLockLegalHoldStatus="ON")
+for key in "kept/1", "kept/2":
+    s3.put_object(Bucket="vault", Key=key, Body=b"1")
+deny = {"Effect": "Deny", "Principal": "*", "Action": "s3:DeleteObjectVersion", "Resource": "arn:aws:s3:::vault/kept/*"}
+s3.put_bucket_policy(Bucket="vault", Policy=json.dumps({"Statement": [deny]}))`)
+	o.open("Buckets")
+	o.ClickInRow("vault", "Empty…")
+	o.Refused("Type vault to confirm", "Bucket name", "large")
+	o.ClickInRow("vault", "Empty…")
+	o.Submit("Bucket name", "vault")
+	for _, text := range []string{"46 deleted, 3 refused.", `held\x04`, "Object Lock protects", "kept/1 and 1 more"} {
+		o.Sees(text)
+	}
+	o.Inspect("bucket emptied")
+	o.Click("Done")
+	m.Python(withS3 + `
+left = s3.list_object_versions(Bucket="vault")
+assert [v["Key"] for v in left["Versions"]] == ["held\x04", "kept/1", "kept/2"] and "DeleteMarkers" not in left, left
+assert "Uploads" not in s3.list_multipart_uploads(Bucket="vault")`)
+}
+
 func (o *owner) changeBucketSettings() {
 	o.Click("Settings")
 	o.Click("Change versioning…")

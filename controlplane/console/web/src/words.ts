@@ -42,7 +42,7 @@ export const words = {
   close: "Close",
   form: {
     region: "Region",
-    cancel: "Cancel",
+    cancel: "Cancel", stop: "Stop",
     done: "Done",
     noChoices: "There is nothing to choose from yet.",
     selectOne: (label: string) => `${label}: select at least one.`,

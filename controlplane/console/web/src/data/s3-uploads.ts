@@ -11,7 +11,14 @@ const partSize = 32 << 20, maxParts = 10_000;
 const [uploads, changed, useObjectUploads] = uploadList<ObjectUpload>();
 export { useObjectUploads };
 
-let queue = Promise.resolve();
+let queue = Promise.resolve(), refreshedAt = 0;
+
+/** Reloads the page's lists after the last upload, and at most every two seconds before it. */
+function refresh(): void {
+  if (Date.now() - refreshedAt < 2000 && [...uploads].some((u) => u.failure === null)) return;
+  refreshedAt = Date.now();
+  cloud.refresh();
+}
 
 export class ObjectUpload {
   sent = 0;
@@ -28,7 +35,7 @@ export class ObjectUpload {
       if (!uploads.has(this)) return;
       await (this.file.size > partSize ? this.sendParts() : this.put(this.file, {})).then(() => uploads.delete(this), (e: unknown) => (this.failure = e));
       changed();
-      cloud.refresh();
+      refresh();
     });
   }
 

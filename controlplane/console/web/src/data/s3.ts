@@ -69,12 +69,33 @@ export async function shareLink(o: Stored, seconds: number): Promise<{ url: stri
   return { url: location.origin + path, ends: new Date(ends) };
 }
 
-const pageSize = 100;
+/** Returns the server's last measurement of a bucket in bytes, or 0 if there is none. */
+export const measuredSize = (Path: string): Promise<number> => json(`bucket-size/${region()}?${new URLSearchParams({ Path })}`);
 
-/** Lists one page of a prefix. `next` is the `from` of the following page, or null. */
-export async function listPage(bucket: string, prefix: string, versions: boolean, from: Query): Promise<{ page: Node; next: Query | null }> {
-  const page = await s3("GET", bucket, { ...(versions ? { versions: "" } : { "list-type": "2" }), prefix, delimiter: "/", "max-keys": String(pageSize), ...from });
-  const markers = { "continuation-token": "NextContinuationToken", "key-marker": "NextKeyMarker", "version-id-marker": "NextVersionIdMarker" };
-  const next = Object.entries(markers).map(([name, member]) => [name, page.text(member)] as const).filter(([, value]) => value !== "");
-  return { page, next: page.text("IsTruncated") === "true" ? Object.fromEntries(next) : null };
+/** Returns a key or prefix of a listing. Listings are URL-encoded, because XML cannot contain every character. */
+export const keyOf = (node: Node, member = "Key"): string => decodeURIComponent(node.text(member));
+
+/** The parameters that select each kind of listing. */
+const listings = { objects: { "list-type": "2" }, versions: { versions: "" }, uploads: { uploads: "" } } as const;
+export type Listing = keyof typeof listings;
+
+export interface Page {
+  /** Objects, versions, delete markers or unfinished uploads. */
+  readonly entries: Node[];
+  readonly folders: string[];
+  /** The parameters that select the following page, or null. */
+  readonly next: Query | null;
+}
+
+export async function listPage(bucket: string, listing: Listing, query: Query): Promise<Page> {
+  const page = await s3("GET", bucket, { ...listings[listing], "encoding-type": "url", ...query });
+  const markers = Object.entries({
+    "continuation-token": page.text("NextContinuationToken"), "key-marker": keyOf(page, "NextKeyMarker"),
+    "version-id-marker": page.text("NextVersionIdMarker"), "upload-id-marker": page.text("NextUploadIdMarker"),
+  });
+  return {
+    entries: ["Contents", "Version", "DeleteMarker", "Upload"].flatMap((name) => page.all(name)),
+    folders: page.all("CommonPrefixes").map((p) => keyOf(p, "Prefix")),
+    next: page.text("IsTruncated") === "true" ? Object.fromEntries(markers.filter(([, value]) => value !== "")) : null,
+  };
 }

@@ -2,7 +2,7 @@
 import type { Node } from "../data/api.ts";
 import { putSetting, report, s3, setting, settingText } from "../data/s3.ts";
 import { membersOf, type Members } from "../data/xml-request.ts";
-import { choicesOf, type Form, type FormField } from "../parts/form.ts";
+import { choicesOf, labelled, type Form, type FormField } from "../parts/form.ts";
 import { bucketWords as w } from "../words/buckets.ts";
 import { tagWords } from "../words/tags.ts";
 
@@ -38,6 +38,32 @@ export const editPolicy = async (bucket: string): Promise<Form> => ({
     else report("put-bucket-policy", { bucket, policy });
   },
 });
+
+export async function editEncryption(bucket: string): Promise<Form> {
+  const old = (await setting(bucket, "encryption")).at("Rule"), byDefault = old.at("ApplyServerSideEncryptionByDefault");
+  return {
+    action: w.editEncryption, text: w.encryptionHelp,
+    fields: [
+      { kind: "select", name: "algorithm", label: w.encryption, choices: labelled(w.algorithms), initial: byDefault.text("SSEAlgorithm") },
+      {
+        kind: "text", name: "key", label: w.kmsKey, help: w.kmsKeyHelp, optional: true, initial: byDefault.text("KMSMasterKeyID"),
+        when: (v) => v.text("algorithm") === "aws:kms",
+      },
+    ],
+    run: async (v) => {
+      if (v.text("algorithm") === "") return s3("DELETE", bucket, { encryption: "" }).then(() => report("delete-bucket-encryption", { bucket }));
+
+      // The form does not show the rule's other members, so it keeps them.
+      const blocked = old.list("BlockedEncryptionTypes").map((type) => type.text());
+      const Rule = {
+        ApplyServerSideEncryptionByDefault: { SSEAlgorithm: v.text("algorithm"), KMSMasterKeyID: v.text("key") || undefined },
+        BucketKeyEnabled: old.text("BucketKeyEnabled") === "true", BlockedEncryptionTypes: blocked.length > 0 ? { EncryptionType: blocked } : undefined,
+      };
+      await putSetting(bucket, "encryption", "ServerSideEncryptionConfiguration", { Rule });
+      report("put-bucket-encryption", { bucket, "server-side-encryption-configuration": JSON.stringify({ Rules: [Rule] }) });
+    },
+  };
+}
 
 export const rulesOf = async (bucket: string): Promise<Node[]> => (await setting(bucket, "lifecycle")).all("Rule");
 

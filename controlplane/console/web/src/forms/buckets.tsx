@@ -1,8 +1,9 @@
 /** Forms that create a bucket, and upload and share objects. */
+import { done, quoted } from "../data/api.ts";
 import { ObjectUpload } from "../data/s3-uploads.ts";
 import { report, s3, shareLink, type Stored } from "../data/s3.ts";
 import { element } from "../data/xml-request.ts";
-import type { Form } from "../parts/form.ts";
+import type { Form, FormField, Values } from "../parts/form.ts";
 import { Copy } from "../parts/parts.tsx";
 import { bucketWords as w } from "../words/buckets.ts";
 
@@ -17,18 +18,28 @@ export const createBucket: Form = {
   },
 };
 
+const folderField = (initial: string): FormField => ({ kind: "text", name: "folder", label: w.folder, help: w.folderHelp, optional: true, initial });
+const keyIn = (v: Values, name: string): string => v.raw("folder").replace(/[^/]$/, "$&/") + name;
+
 export const uploadFiles = (bucket: string, folder: string): Form => ({
   action: w.upload, text: w.uploadHelp,
-  fields: [
-    { kind: "file", name: "files", label: w.files, multiple: true },
-    { kind: "text", name: "folder", label: w.folder, help: w.folderHelp, optional: true, initial: folder },
-  ],
+  fields: [{ kind: "file", name: "files", label: w.files, multiple: true }, folderField(folder)],
   run: async (v) => {
     for (const file of v.files("files")) {
-      const key = v.raw("folder").replace(/[^/]$/, "$&/") + file.name;
+      const key = keyIn(v, file.name);
       new ObjectUpload(`${bucket}/${key}`, file).start();
       report("put-object", { bucket, key, body: file.name });
     }
+  },
+});
+
+export const uploadFolder = (bucket: string, folder: string): Form => ({
+  action: w.uploadFolder, text: w.uploadHelp,
+  fields: [{ kind: "file", name: "files", label: w.localFolder, help: w.localFolderHelp, multiple: true, directory: true }, folderField(folder)],
+  run: async (v) => {
+    const files = v.files("files"), name = files[0]?.webkitRelativePath.split("/")[0] ?? "";
+    for (const file of files) new ObjectUpload(`${bucket}/${keyIn(v, file.webkitRelativePath)}`, file).start();
+    done({ command: `aws s3 cp --recursive ${quoted(name)} ${quoted(`s3://${bucket}/${keyIn(v, name)}/`)}` });
   },
 });
 
@@ -36,6 +47,7 @@ export const shareObject = (o: Stored): Form => ({
   action: w.createLink, text: w.shareHelp,
   fields: [{ kind: "number", name: "minutes", label: w.minutes, initial: 60, min: 1, max: 720 }],
   run: async (v, work) => {
+    if (o.key.split("/").some((part) => part === "." || part === "..")) throw new Error(w.noLink);
     const { url, ends } = await shareLink(o, v.number("minutes") * 60);
     work.show(<><p>{w.linkEnds(ends)}</p><div><Copy text={() => url} /></div><code class="reason">{url}</code></>);
   },

@@ -2,13 +2,14 @@
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
 import type { Node } from "../data/api.ts";
-import { deleteObject, download, listPage, type Query } from "../data/s3.ts";
-import { shareObject, uploadFiles } from "../forms/buckets.tsx";
+import { deleteObject, download, keyOf, listPage, type Query } from "../data/s3.ts";
+import { calculateSize, deleteFolder } from "../forms/bucket-folders.tsx";
+import { shareObject, uploadFiles, uploadFolder } from "../forms/buckets.tsx";
 import { Called, Id, Link, When } from "../parts/cells.tsx";
 import { List, formAction, type Row } from "../parts/list.tsx";
 import { go } from "../parts/route.ts";
 import { since, words } from "../words.ts";
-import { bucketWords as w, bytes } from "../words/buckets.ts";
+import { bucketWords as w, bytes, visible } from "../words/buckets.ts";
 
 interface Place { readonly bucket: string; readonly tab: string; readonly prefix: string }
 
@@ -16,13 +17,13 @@ export const addressOf = ({ bucket, tab, prefix }: Place): string =>
   `/buckets/${bucket}${tab && `/${tab}`}${prefix && `?${new URLSearchParams({ prefix })}`}`;
 
 const folderOf = (prefix: string): string => prefix.slice(0, prefix.lastIndexOf("/") + 1);
-const nameIn = (at: Place, key: string): string => key.slice(folderOf(at.prefix).length) || key;
+const nameIn = (at: Place, key: string): string => visible(key.slice(folderOf(at.prefix).length) || key);
 
 function objectRow(at: Place, node: Node): Row {
-  const key = node.text("Key"), version = node.text("VersionId"), o = { bucket: at.bucket, key, version };
+  const key = keyOf(node), version = node.text("VersionId"), o = { bucket: at.bucket, key, version };
   const marker = node.name === "DeleteMarker", size = marker ? "" : bytes(Number(node.text("Size"))), modified = new Date(node.text("LastModified"));
   const state = marker ? w.marker : version === "" ? "" : node.text("IsLatest") === "true" ? w.current : w.noncurrent;
-  const sure = marker ? w.markerGoes(key) : version === "" ? w.objectGoes(key) : w.versionGoes(key, version);
+  const sure = marker ? w.markerGoes(visible(key)) : version === "" ? w.objectGoes(visible(key)) : w.versionGoes(visible(key), version);
   const reads = [{ name: w.download, singleRow: true, run: () => download(o) }, formAction(w.share, () => shareObject(o))];
   const summary = [state, size, since(modified)].filter((text) => text !== "").join(", "); // a phone has only the first column
   return {
@@ -31,12 +32,17 @@ function objectRow(at: Place, node: Node): Row {
   };
 }
 
-const folderRow = (at: Place, prefix: string): Row =>
-  ({ id: prefix, actions: [], cells: [<Link to={addressOf({ ...at, prefix })} name={nameIn(at, prefix)} />, "", "", "", ""] });
+function folderRow(at: Place, prefix: string): Row {
+  const folder = { bucket: at.bucket, prefix, versions: at.tab === "versions" };
+  return {
+    id: prefix, cells: [<Link to={addressOf({ ...at, prefix })} name={nameIn(at, prefix)} />, "", "", "", ""],
+    actions: [formAction(w.size, () => calculateSize(folder)), formAction(words.lists.delete, () => deleteFolder(folder))],
+  };
+}
 
 /** S3 lists versions and delete markers separately. */
 function byKeyAndAge(a: Node, b: Node): number {
-  if (a.text("Key") !== b.text("Key")) return a.text("Key") < b.text("Key") ? -1 : 1;
+  if (a.text("Key") !== b.text("Key")) return keyOf(a) < keyOf(b) ? -1 : 1;
   return Date.parse(b.text("LastModified")) - Date.parse(a.text("LastModified"));
 }
 
@@ -50,7 +56,7 @@ function Location(at: Place): VNode {
   return (
     <div class="row wrap">
       <nav class="row wrap" aria-label={w.location}>
-        {[`${at.bucket}/`, ...folders].map((name, n) => <Link to={addressOf({ ...at, prefix: folders.slice(0, n).join("") })} name={name} />)}
+        {[`${at.bucket}/`, ...folders].map((name, n) => <Link to={addressOf({ ...at, prefix: folders.slice(0, n).join("") })} name={visible(name)} />)}
       </nav>
       <form class="row push" onSubmit={search}>
         <input class="input narrow" aria-label={w.prefix} placeholder={w.prefix} value={typed} onInput={(e) => setTyped(e.currentTarget.value)} />
@@ -67,17 +73,17 @@ export function BucketObjects(at: Place): VNode {
   const [starts, setStarts] = useState<Readonly<Record<number, Query | null>>>({});
   const versions = at.tab === "versions", columns = allColumns.slice(0, versions ? undefined : 3), hasNext = (starts[n + 1] ?? null) !== null;
   const load = async (): Promise<Row[]> => {
-    const { page, next } = await listPage(at.bucket, at.prefix, versions, starts[n] ?? {});
+    const query = { prefix: at.prefix, delimiter: "/", "max-keys": "100", ...starts[n] };
+    const { entries, folders, next } = await listPage(at.bucket, versions ? "versions" : "objects", query);
     setStarts((known) => ({ ...known, [n + 1]: next }));
-    const objects = ["Contents", "Version", "DeleteMarker"].flatMap((name) => page.all(name)).sort(byKeyAndAge);
-    const rows = [...page.all("CommonPrefixes").map((p) => folderRow(at, p.text("Prefix"))), ...objects.map((o) => objectRow(at, o))];
+    const rows = [...folders.map((prefix) => folderRow(at, prefix)), ...entries.sort(byKeyAndAge).map((o) => objectRow(at, o))];
     return rows.map((row) => ({ ...row, cells: row.cells.slice(0, columns.length) }));
   };
   return (
     <>
       <Location {...at} />
       <List global key={n} title={w.tabs[versions ? "versions" : ""]} none={w.noObjects} columns={columns} load={load}
-        create={[uploadFiles(at.bucket, folderOf(at.prefix))]} />
+        create={[uploadFiles(at.bucket, folderOf(at.prefix)), uploadFolder(at.bucket, folderOf(at.prefix))]} />
       {(n > 0 || hasNext) && (
         <div class="row wrap">
           <button class="btn small" disabled={n === 0} onClick={() => setPage(n - 1)}>{w.previous}</button>

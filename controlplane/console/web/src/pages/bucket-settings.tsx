@@ -2,7 +2,9 @@
 import type { VNode } from "preact";
 import type { Node } from "../data/api.ts";
 import { setting, settingText } from "../data/s3.ts";
-import { addRule, changeTag, deleteRule, editBlock, editPolicy, editVersioning, rulesOf, setRuleStatus, setTag, tagsOf } from "../forms/bucket-settings.ts";
+import {
+  addRule, changeTag, deleteRule, editBlock, editEncryption, editPolicy, editVersioning, rulesOf, setRuleStatus, setTag, tagsOf,
+} from "../forms/bucket-settings.ts";
 import { useAnswer } from "../parts/answer.ts";
 import { Called } from "../parts/cells.tsx";
 import { FormButton } from "../parts/form-button.tsx";
@@ -13,9 +15,11 @@ import { words } from "../words.ts";
 import { bucketWords as w } from "../words/buckets.ts";
 import { tagWords } from "../words/tags.ts";
 
-function Setting({ title, edit, form, load }: { title: string; edit: string; form: () => Form | Promise<Form>; load: () => Promise<VNode> }): VNode {
+/** A setting without `edit` and `form` is read-only. */
+function Setting({ title, edit, form, load }: { title: string; edit?: string; form?: () => Form | Promise<Form>; load: () => Promise<VNode> }): VNode {
   const [shown, failure] = useAnswer(load);
-  return <Part title={title} more={<span class="push row wrap"><FormButton label={edit} form={form} /></span>}><ErrorMessage of={failure} />{shown}</Part>;
+  const button = edit && form && <span class="push row wrap"><FormButton label={edit} form={form} /></span>;
+  return <Part title={title} more={button}><ErrorMessage of={failure} />{shown}</Part>;
 }
 
 function describeRule(part: Node): string[] {
@@ -45,12 +49,33 @@ const showBlock = (block: Node): VNode => (
 
 const showPolicy = (policy: string): VNode => (policy === "" ? <p class="quiet">{w.noPolicy}</p> : <code class="reason">{policy}</code>);
 
+function showEncryption(configuration: Node): VNode {
+  const rule = configuration.at("Rule", "ApplyServerSideEncryptionByDefault"), algorithm = rule.text("SSEAlgorithm");
+  if (algorithm === "") return <p class="quiet">{w.noEncryption}</p>;
+  return <p class="reason">{w.algorithms[algorithm] ?? algorithm}{algorithm === "aws:kms" && `: ${rule.text("KMSMasterKeyID") || w.defaultKey}`}</p>;
+}
+
+function showLock(lock: Node): VNode {
+  if (lock.text("ObjectLockEnabled") !== "Enabled") return <p class="quiet">{w.noLock}</p>;
+  const rule = lock.at("Rule", "DefaultRetention"), mode = rule.text("Mode");
+  return <p>{mode === "" ? w.noRetention : w.retention(mode, rule.text("Days"), rule.text("Years"))}</p>;
+}
+
+function showCORS(configuration: Node): VNode {
+  const texts = (rule: Node, name: string): string => rule.all(name).map((member) => member.text()).join(", ");
+  const rules = configuration.all("CORSRule").map((r) => <p class="reason">{w.corsRule(texts(r, "AllowedMethod"), texts(r, "AllowedOrigin"))}</p>);
+  return rules.length === 0 ? <p class="quiet">{w.noCORS}</p> : <>{rules}</>;
+}
+
 export const BucketSettings = ({ bucket }: { bucket: string }): VNode => (
   <>
     <Setting title={w.versioning} edit={w.editVersioning} form={() => editVersioning(bucket)}
       load={async () => <p>{(await setting(bucket, "versioning")).text("Status") || w.neverEnabled}</p>} />
+    <Setting title={w.encryption} edit={w.editEncryption} form={() => editEncryption(bucket)} load={() => setting(bucket, "encryption").then(showEncryption)} />
+    <Setting title={w.lock} load={() => setting(bucket, "object-lock").then(showLock)} />
     <Setting title={w.block} edit={w.editBlock} form={() => editBlock(bucket)} load={() => setting(bucket, "publicAccessBlock").then(showBlock)} />
     <Setting title={w.policy} edit={w.editPolicy} form={() => editPolicy(bucket)} load={() => settingText(bucket, "policy").then(showPolicy)} />
+    <Setting title={w.cors} load={() => setting(bucket, "cors").then(showCORS)} />
     <List global title={w.rules} none={w.noRules} create={[addRule(bucket)]} load={async () => (await rulesOf(bucket)).map((r) => ruleRow(bucket, r))}
       columns={[[w.name], [w.state, "p2"], [w.effect, "tall reason"]]} />
     <List global title={tagWords.tags} none={w.noTags} create={[setTag(bucket)]} load={() => tagRows(bucket)}

@@ -1,12 +1,16 @@
 /** The list of buckets, and the frame of a bucket's pages. */
 import type { VNode } from "preact";
 import { pages, quoted, type Node } from "../data/api.ts";
+import { bucketSize } from "../data/s3-folders.ts";
 import { useObjectUploads } from "../data/s3-uploads.ts";
 import { report, s3, type Query } from "../data/s3.ts";
+import { calculateSize, emptyBucket } from "../forms/bucket-folders.tsx";
 import { createBucket } from "../forms/buckets.tsx";
 import { Frame } from "../frame.tsx";
+import { useAnswer } from "../parts/answer.ts";
 import { Link, When } from "../parts/cells.tsx";
-import { List, type Row } from "../parts/list.tsx";
+import { FormButton } from "../parts/form-button.tsx";
+import { List, formAction, type Row } from "../parts/list.tsx";
 import { Meter, Part, ErrorMessage } from "../parts/parts.tsx";
 import { useRoute } from "../parts/route.ts";
 import { words } from "../words.ts";
@@ -14,29 +18,57 @@ import { bucketWords as w } from "../words/buckets.ts";
 import { BucketObjects, addressOf } from "./bucket-objects.tsx";
 import { BucketSettings } from "./bucket-settings.tsx";
 
-function bucketRow(b: Node): Row {
+async function bucketRow(b: Node): Promise<Row> {
   const bucket = b.text("Name");
+  const size = await bucketSize(bucket).then((s) => <>{w.bucketSize(s)} <span class="faint">({w.sizeAge[s.source]})</span></>, () => w.unknownSize);
+  const remove = (): Promise<void> => s3("DELETE", bucket).then(() => report("delete-bucket", { bucket }));
   return {
-    id: bucket, cells: [<Link to={`/buckets/${bucket}`} name={bucket} />, b.text("BucketRegion"), <When at={b.time("CreationDate")} />],
-    actions: [{ name: words.lists.delete, sure: w.bucketGoes(bucket), run: () => s3("DELETE", bucket).then(() => report("delete-bucket", { bucket })) }],
+    id: bucket, cells: [<Link to={`/buckets/${bucket}`} name={bucket} />, size, b.text("BucketRegion"), <When at={b.time("CreationDate")} />],
+    actions: [formAction(w.empty, () => emptyBucket(bucket)), { name: words.lists.delete, sure: w.bucketGoes(bucket), run: remove }],
   };
 }
 
 const bucketRows = async (): Promise<Row[]> =>
-  (await pages((more) => s3("GET", "", more as Query), "Buckets", "continuation-token", "ContinuationToken")).map(bucketRow);
+  Promise.all((await pages((more) => s3("GET", "", more as Query), "Buckets", "continuation-token", "ContinuationToken")).map(bucketRow));
+
+function Heading({ bucket }: { bucket: string }): VNode {
+  const [size] = useAnswer(() => bucketSize(bucket));
+  return (
+    <div class="head">
+      <h1 class="reason">{bucket}</h1>
+      {size !== undefined && <span class="quiet">{w.bucketSize(size)} ({w.sizeAge[size.source]})</span>}
+      <span class="push row wrap">
+        <FormButton label={w.calculate} form={() => calculateSize({ bucket, prefix: "", versions: true })} />
+        <FormButton label={w.emptyBucket} form={() => emptyBucket(bucket)} />
+      </span>
+    </div>
+  );
+}
+
+/** A folder can have thousands of files, so the page shows only this many failed uploads, and as many others. */
+const shownUploads = 5;
 
 function Uploads(): VNode | null {
-  const items = useObjectUploads().map((u) => (
+  const all = useObjectUploads(), failed = all.filter((u) => u.failure !== null), waiting = all.filter((u) => u.failure === null);
+  const items = [...failed.slice(0, shownUploads), ...waiting.slice(0, shownUploads)].map((u) => (
     <li>
       <div class="row wrap">
-        <b class="name" title={u.path}>{u.file.name}</b>
+        <b class="name" title={u.path}>{u.file.webkitRelativePath || u.file.name}</b>
         {u.failure === null && <span class="quiet">{w.sent(u.sent, u.file.size)}</span>}
         <button class="btn plain small push" onClick={() => u.remove()}>{u.failure === null ? w.cancel : w.dismiss}</button>
       </div>
       {u.failure === null ? <Meter share={0} soon={u.sent / Math.max(u.file.size, 1)} /> : <ErrorMessage of={u.failure} />}
     </li>
   ));
-  return items.length === 0 ? null : <Part title={w.uploads}><ul class="imports">{items}</ul></Part>;
+  const summary = all.length > 1 && (
+    <span class="push row wrap">
+      <span class="quiet">{w.uploadsLeft(waiting.length, failed.length)}</span>
+      <button class="btn small" onClick={() => (waiting.length > 0 ? waiting : failed).forEach((u) => u.remove())}>
+        {waiting.length > 0 ? w.cancelAll : w.dismissAll}
+      </button>
+    </span>
+  );
+  return items.length === 0 ? null : <Part title={w.uploads} more={summary}><ul class="imports">{items}</ul></Part>;
 }
 
 export function Buckets({ bucket, tab }: { bucket: string; tab: string }): VNode {
@@ -45,18 +77,19 @@ export function Buckets({ bucket, tab }: { bucket: string; tab: string }): VNode
     return (
       <Frame heading title={words.places.buckets} command="aws s3 ls">
         <Uploads />
-        <List global title={w.title} none={w.none} create={[createBucket]} load={bucketRows} columns={[[w.name], [w.region, "p2"], [w.created, "p2"]]} />
+        <List global title={w.title} none={w.none} create={[createBucket]} load={bucketRows}
+          columns={[[w.name], [w.size, "p2"], [w.region, "p2"], [w.created, "p2"]]} />
       </Frame>
     );
   }
   return (
     <Frame title={bucket} command={`aws s3 ls ${quoted(`s3://${bucket}/${at.prefix}`)}`}>
-      <div class="head"><h1 class="reason">{bucket}</h1></div>
+      <Heading key={bucket} bucket={bucket} />
       <nav class="tabs" aria-label={w.views}>
         {Object.entries(w.tabs).map(([to, name]) => <a href={addressOf({ ...at, tab: to })} aria-current={to === tab ? "page" : undefined}>{name}</a>)}
       </nav>
       <Uploads />
-      {tab === "settings" ? <BucketSettings key={bucket} bucket={bucket} /> : <BucketObjects key={addressOf(at)} {...at} />}
+      {tab === "settings" ? <BucketSettings key={addressOf(at)} bucket={bucket} /> : <BucketObjects key={addressOf(at)} {...at} />}
     </Frame>
   );
 }

@@ -53,18 +53,24 @@ function FormDialog({ form, close }: { form: Form; close: () => void }): VNode {
   const [entered, setEntered] = useState<Entered>({});
   const [step, setStep] = useState<{ text: string; share: number | undefined } | null>(null);
   const [result, setResult] = useState<ComponentChildren>(null);
+  const [stopper, setStopper] = useState<AbortController | null>(null);
   const [busy, error, run] = useWork();
   const [fields, values] = shownFields(form, entered);
   useLayoutEffect(() => { // Back closes the dialog, unless it is working or shows a result that is available only once
     if (!busy && result === null) addEventListener("popstate", close);
     return () => removeEventListener("popstate", close);
   }, [busy, result, close]);
+  const stoppable = (): AbortSignal => {
+    const controller = new AbortController();
+    setStopper(controller);
+    return controller.signal;
+  };
   const submit = (e: SubmitEvent): void => {
     e.preventDefault();
     let shown: ComponentChildren = null;
     setStep(null);
     run(async () => {
-      await runForm(form, values, { progress: (text, share) => setStep({ text, share }), show: (r) => void (shown = r) });
+      await runForm(form, values, { progress: (text, share) => setStep({ text, share }), stoppable, show: (r) => void (shown = r) });
       if (shown === null) close();
       else setResult(shown);
     });
@@ -86,6 +92,7 @@ function FormDialog({ form, close }: { form: Form; close: () => void }): VNode {
           <div class="row wrap">
             <button class={form.danger === true ? "btn main danger" : "btn main"} disabled={busy}>{form.action}</button>
             <button type="button" class="btn" disabled={busy} autofocus={startsAtCancel(form, fields)} onClick={close}>{words.form.cancel}</button>
+            {busy && stopper !== null && <button type="button" class="btn" onClick={() => stopper.abort()}>{words.form.stop}</button>}
           </div>
         </div>
       </form>

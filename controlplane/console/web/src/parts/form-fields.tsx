@@ -89,7 +89,7 @@ function Input({ field: f, values, set }: Props): VNode | null {
     case "number":
       return <input {...typed} type="number" min={f.min} max={f.max} step={f.step} />;
     case "file":
-      return <input {...common} class="file" type="file" accept={f.accept} multiple={f.multiple}
+      return <input {...common} class="file" type="file" accept={f.accept} multiple={f.multiple} {...(f.directory === true && { webkitdirectory: true })}
         onChange={({ currentTarget: { files } }) => set((f.multiple === true ? files : files?.[0]) ?? "")} />;
     default:
       return null;

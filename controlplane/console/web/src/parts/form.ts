@@ -26,7 +26,7 @@ export type FormField = {
   | { readonly kind: "text" | "datetime-local" | "lines" | "password" | "new-password"; readonly initial?: string; readonly placeholder?: string }
   | { readonly kind: "number"; readonly initial?: number; readonly min?: number; readonly max?: number; readonly step?: number | "any" }
   | { readonly kind: "check"; readonly initial?: boolean }
-  | { readonly kind: "file"; readonly accept?: string; readonly multiple?: boolean }
+  | { readonly kind: "file"; readonly accept?: string; readonly multiple?: boolean; readonly directory?: boolean }
   | ({ readonly kind: "select"; readonly initial?: string } & Choices)
   | ({ readonly kind: "several"; readonly initial?: readonly string[] } & Choices)
 );
@@ -70,6 +70,8 @@ export class Values {
 export interface Work {
   /** Shows the current step. `share` is between 0 and 1. */
   progress(text: string, share?: number): void;
+  /** Shows a Stop button while the form runs, and returns the signal that the button aborts. */
+  stoppable(): AbortSignal;
   /** Registers how to remove what was just created. If the form then fails, these run in reverse order. */
   undo(what: string, remove: () => Promise<unknown>): void;
   /** Keeps the dialog open after success, to show something that is available only once, such as a secret. */
