@@ -147,7 +147,7 @@ func TestMoveKeepsEveryAcknowledgedWrite(t *testing.T) {
 					c.put("late", "x")
 					c.must(c.call(old, "DeleteObject", http.MethodDelete, "deleted", ""))
 				})
-			case ticket.Operation == "CountEdits" && want != "":
+			case ticket.Operation == "GetChanges" && want != "":
 				if err := c.call(old, "PutObject", http.MethodPut, "lost", "x"); !apierr.Is(err, "SlowDown") {
 					t.Errorf("a write during the last pass: %v", err)
 				}

@@ -113,8 +113,9 @@ func (s *Service) checkMove(ctx context.Context, b *model.Bucket, to objects.Sto
 }
 
 const (
-	// openPasses limits the passes during which clients can write. A pass that is faster than shortPass is the last one.
-	openPasses, shortPass = 4, 2 * time.Second
+	// openPasses limits the passes during which clients can write. From the second on, one that is faster than
+	// shortPass is the last.
+	openPasses, shortPass = 6, 2 * time.Second
 	// closedPasses limits the passes while writes are refused. The last one must find no difference.
 	closedPasses = 4
 	// switchGrace lets all servers learn of the new store before the old copy disappears.
@@ -138,7 +139,7 @@ func (a *bucketAttempt) copyAndSwitch(ctx context.Context) error {
 	}
 	from, err := a.copyIn(ctx, b, a.job.From)
 	if err == nil {
-		err = from.SetFence(ctx, false) // an earlier attempt may have closed it
+		err = from.Watch(ctx) // this also opens it, if an earlier attempt has closed it
 	}
 	if err != nil {
 		return err
@@ -196,28 +197,44 @@ func createCopy(ctx context.Context, to archive.Target) error {
 	return err
 }
 
-// mirror returns when from is closed, and a pass has found both copies equal.
-func mirror(ctx context.Context, from, to archive.Target) error {
-	m := &archive.Mirror{From: from.Bucket, To: to}
-	compared := int64(-1) // the edits that the copy has
-	var longest time.Duration
-	pass := func() (differed string, took time.Duration, err error) {
-		begun := time.Now()
-		edits, err := from.Edits(ctx)
-		if err == nil {
-			differed, err = m.Pass(ctx, edits != compared)
-		}
-		compared, longest = edits, max(longest, time.Since(begun))
-		return differed, time.Since(begun), err
-	}
+// passes repeats a mirror. Its first pass copies the bucket, and the second compares both listings. From a directory, each later
+// pass covers only the keys that have changed, or that differed in the pass before.
+type passes struct {
+	archive.Mirror
+	done     int
+	differed []string // in the last pass
+	seen     uint64   // the latest change that a deep pass has covered
+	// closedPass is the number of the first pass after the source was closed, or 0.
+	closedPass int
+}
 
-	for range openPasses {
-		differed, took, err := pass()
-		if err != nil {
+func (p *passes) next(ctx context.Context) error {
+	changes, err := p.From.Changes(ctx, p.seen)
+	if err != nil {
+		return err
+	}
+	deep := p.done == 0 || p.done > 1 && (changes.Recorded || p.done == p.closedPass)
+	if p.done > 1 && changes.Recorded && max(len(changes.Keys), len(p.differed)) < objects.MaxChanges {
+		p.differed, err = p.PassOver(ctx, append(changes.Keys, p.differed...))
+	} else {
+		p.differed, err = p.Pass(ctx, deep)
+	}
+	if p.done++; deep {
+		p.seen = changes.Last
+	}
+	return err
+}
+
+// mirror returns when from is closed, and each key was found equal in both copies after its last change.
+func mirror(ctx context.Context, from, to archive.Target) error {
+	p := &passes{Mirror: archive.Mirror{From: from.Bucket, To: to}}
+	var longest time.Duration
+	for took := shortPass; p.done < 2 || p.done < openPasses && took >= shortPass; longest = max(longest, took) {
+		begun := time.Now()
+		if err := p.next(ctx); err != nil {
 			return err
-		} else if differed == "" || took < shortPass {
-			break
 		}
+		took = time.Since(begun)
 	}
 
 	// A store that hangs must not keep the bucket closed.
@@ -226,16 +243,13 @@ func mirror(ctx context.Context, from, to archive.Target) error {
 	if err := from.SetFence(ctx, true); err != nil {
 		return err
 	}
-	if failpoint.Hit("bucket-job.closed"); compared == 0 { // the store does not count its edits
-		compared = -1
-	}
-	for n := 1; ; n++ {
-		if differed, _, err := pass(); differed == "" || err != nil {
+	failpoint.Hit("bucket-job.closed")
+	for p.closedPass = p.done; p.done < p.closedPass+closedPasses; {
+		if err := p.next(ctx); err != nil || len(p.differed) == 0 {
 			return err
-		} else if n == closedPasses {
-			return failure{fmt.Errorf("the new store does not keep the versions of %q as they were written", differed)}
 		}
 	}
+	return failure{fmt.Errorf("the new store does not keep the versions of %q as they were written", p.differed[0])}
 }
 
 // openCurrent lets clients write again, after the switch or after a failure.

@@ -3,6 +3,8 @@ package objects
 import (
 	"context"
 	"net/http"
+	"net/url"
+	"strconv"
 
 	"github.com/micacloud/mica/internal/aws/apierr"
 )
@@ -42,11 +44,32 @@ func (b Bucket) SetFence(ctx context.Context, closed bool) error {
 	return b.manage(ctx, Ticket{Operation: operation})
 }
 
-// Edits returns a number that grows whenever a version's tags or locks change, which no listing shows. An external store has
-// no such number, and returns 0.
-func (b Bucket) Edits(ctx context.Context) (n int64, err error) {
-	_, err = b.Call(ctx, Request{Ticket: Ticket{Operation: "CountEdits"}, Method: http.MethodPost}, &n)
-	return n, err
+// Watch is SetFence for opening, and makes a directory record the keys that change until the bucket is opened again.
+func (b Bucket) Watch(ctx context.Context) error {
+	return b.manage(ctx, Ticket{Operation: "WatchBucket"})
+}
+
+// MaxChanges bounds Changes.Keys.
+const MaxChanges = 100_000
+
+// Changes are the keys of a watched bucket whose versions, tags or locks have changed.
+type Changes struct {
+	// Recorded is false for an external store.
+	Recorded bool
+	// Keys is incomplete if it has MaxChanges entries. The engine escapes them like a query.
+	Keys []string
+	// Last is the number of the latest change.
+	Last uint64
+}
+
+// Changes returns the changes after the one with a number.
+func (b Bucket) Changes(ctx context.Context, after uint64) (found Changes, err error) {
+	r := Request{Ticket: Ticket{Operation: "GetChanges"}, Method: http.MethodPost, Query: url.Values{"after": {strconv.FormatUint(after, 10)}}}
+	_, err = b.Call(ctx, r, &found)
+	for n, key := range found.Keys {
+		found.Keys[n] = decodeKey(key)
+	}
+	return found, err
 }
 
 // Inventory describes the versions in a directory that need special care. An external store has none.

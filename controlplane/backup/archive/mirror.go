@@ -42,23 +42,52 @@ type Mirror struct {
 	matched sync.Map
 }
 
-// Pass compares all keys and corrects To. It returns one of the keys that differed, or "" if the buckets were equal.
-// Only a deep pass compares the tags and locks of the versions that both buckets have.
-func (m *Mirror) Pass(ctx context.Context, deep bool) (differed string, err error) {
-	var first sync.Once
+// Pass compares all keys and corrects To. It returns up to objects.MaxChanges of the keys that differed. Only a deep pass
+// compares the tags and locks of the versions that both buckets have.
+func (m *Mirror) Pass(ctx context.Context, deep bool) (differed []string, err error) {
+	return m.mirrorAll(ctx, pairs(m.From.Histories(ctx, ""), m.To.Histories(ctx, "")), deep)
+}
+
+// PassOver is a deep pass over some keys.
+func (m *Mirror) PassOver(ctx context.Context, keys []string) (differed []string, err error) {
+	return m.mirrorAll(ctx, func(yield func(historyPair, error) bool) {
+		for _, key := range slices.Compact(slices.Sorted(slices.Values(keys))) {
+			want, errFrom := historyOf(ctx, m.From, key)
+			have, errTo := historyOf(ctx, m.To.Bucket, key)
+			if !yield(historyPair{key, want, have}, cmp.Or(errFrom, errTo)) {
+				return
+			}
+		}
+	}, true)
+}
+
+func historyOf(ctx context.Context, b objects.Bucket, key string) ([]objects.Version, error) {
+	for versions, err := range b.Histories(ctx, key) {
+		if err != nil || versions[0].Key == key {
+			return versions, err
+		}
+		break
+	}
+	return nil, nil
+}
+
+func (m *Mirror) mirrorAll(ctx context.Context, all iter.Seq2[historyPair, error], deep bool) (differed []string, err error) {
+	var mu sync.Mutex
 	keys, ctx := errgroup.WithContext(ctx)
 	keys.SetLimit(parallelKeys)
-	for pair, err := range pairs(m.From.Histories(ctx, ""), m.To.Histories(ctx, "")) {
+	for pair, err := range all {
 		if err := cmp.Or(err, ctx.Err()); err != nil {
-			return "", cmp.Or(keys.Wait(), err)
+			return nil, cmp.Or(keys.Wait(), err)
 		}
 		keys.Go(func() error {
 			changed, err := m.mirrorKey(ctx, pair, deep)
-			if changed {
-				first.Do(func() { differed = pair.key })
-			}
 			if err != nil {
 				return fmt.Errorf("%q: %w", pair.key, err)
+			}
+			mu.Lock()
+			defer mu.Unlock()
+			if changed && len(differed) < objects.MaxChanges {
+				differed = append(differed, pair.key)
 			}
 			return nil
 		})

@@ -45,9 +45,14 @@ func TestMirrorFollowsChanges(t *testing.T) {
 				for round := range 12 {
 					from.changeAtRandom(rng, round)
 					m := &Mirror{From: from.Bucket, To: to.Target}
-					_, err := m.Pass(t.Context(), true)
+					var err error
+					if round%2 == 0 {
+						_, err = m.Pass(t.Context(), true)
+					} else {
+						_, err = m.PassOver(t.Context(), []string{"key", "key0", "key1", "key2"})
+					}
 					require.NoError(t, err)
-					if differed, err := m.Pass(t.Context(), true); differed != "" || err != nil || from.contents() != to.contents() {
+					if differed, err := m.Pass(t.Context(), true); differed != nil || err != nil || from.contents() != to.contents() {
 						t.Fatalf("round %d: %q differs (%v):\n%s\n%s", round, differed, err, from.contents(), to.contents())
 					}
 					exact := func(b bucket) string { // a hold that was lifted counts as none

@@ -40,7 +40,7 @@ var localOperations = map[string]func(localCall) (*http.Response, error){
 	"PutBucketVersioning": localCall.status,
 	"EnableObjectLock":    localCall.status,
 
-	"CloseBucket": localCall.setFence, "OpenBucket": localCall.setFence, "CountEdits": localCall.countEdits,
+	"CloseBucket": localCall.setFence, "OpenBucket": localCall.setFence, "WatchBucket": localCall.setFence, "GetChanges": localCall.getChanges,
 	"InspectBucket": localCall.inspect, "PurgeBucket": localCall.purge, "SetAsideBucket": localCall.setAside,
 
 	"PutObject": localCall.putObject, "DeleteObject": localCall.deleteObject,

@@ -7,6 +7,7 @@ import (
 	"net/http"
 	"net/url"
 	"slices"
+	"strconv"
 	"sync"
 	"time"
 
@@ -28,8 +29,6 @@ func respondWith(value any) (*http.Response, error) {
 	return withBody(respond(http.StatusOK), text), err
 }
 
-var editOperations = []string{"PutObjectTagging", "DeleteObjectTagging", "PutObjectRetention", "PutObjectLegalHold"}
-
 // Update replaces the bucket's method, so that every write checks the fence in the transaction that publishes it.
 func (c localCall) Update(fn func(*local.Tx) error) error {
 	err := c.Bucket.Update(func(tx *local.Tx) error {
@@ -37,8 +36,8 @@ func (c localCall) Update(fn func(*local.Tx) error) error {
 			return err
 		}
 		err := fn(tx)
-		if err == nil && slices.Contains(editOperations, c.Operation) {
-			tx.CountEdit()
+		if err == nil {
+			tx.NoteChange(c.Key)
 		}
 		return err
 	})
@@ -49,15 +48,25 @@ func (c localCall) Update(fn func(*local.Tx) error) error {
 }
 
 func (c localCall) setFence() (*http.Response, error) {
-	return respond(http.StatusOK), c.Bucket.Update(func(tx *local.Tx) error { return tx.SetFence(c.newFence()) })
+	return respond(http.StatusOK), c.Bucket.Update(func(tx *local.Tx) error {
+		err := tx.SetFence(c.newFence())
+		if err == nil && !c.newFence().Closed {
+			tx.Watch(c.Operation == "WatchBucket")
+		}
+		return err
+	})
 }
 
-func (c localCall) countEdits() (*http.Response, error) {
-	var n int64
-	if err := c.View(func(tx *local.Tx) error { n = tx.Edits(); return nil }); err != nil {
+func (c localCall) getChanges() (*http.Response, error) {
+	var found objects.Changes
+	after, _ := strconv.ParseUint(c.Query.Get("after"), 10, 64) // 0 is all
+	if err := c.View(func(tx *local.Tx) error { found = tx.Changes(after); return nil }); err != nil {
 		return nil, err
 	}
-	return respondWith(n + 1) // 0 means that the store does not count
+	for n, key := range found.Keys {
+		found.Keys[n] = url.QueryEscape(key)
+	}
+	return respondWith(found)
 }
 
 func (c localCall) purge() (*http.Response, error) { return respond(http.StatusOK), c.Purge(c.Epoch) }
@@ -105,10 +114,10 @@ type knownFence struct {
 
 func (f *fenced) do(c *call) (*http.Response, error) {
 	switch c.Operation {
-	case "CloseBucket", "OpenBucket":
+	case "CloseBucket", "OpenBucket", "WatchBucket":
 		return respond(http.StatusOK), f.set(c)
-	case "CountEdits":
-		return respondWith(0)
+	case "GetChanges":
+		return respondWith(objects.Changes{})
 	case "InspectBucket":
 		return respondWith(objects.Inventory{})
 	case "PurgeBucket", "SetAsideBucket":

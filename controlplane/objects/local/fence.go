@@ -9,11 +9,11 @@ import (
 	"github.com/micacloud/mica/controlplane/objects"
 )
 
-// The keys of tableMeta for a move.
-const (
-	metaFence = "fence"
-	metaEdits = "edits"
-)
+// metaFence is the key of the fence in tableMeta.
+const metaFence = "fence"
+
+// tableChanges exists only while a move watches the bucket. KEY: the number of its latest change.
+const tableChanges table = "changes"
 
 // asideDir has the directories of the buckets that got a new index. Only the operator deletes them.
 const asideDir = "damaged"
@@ -33,14 +33,42 @@ func (tx *Tx) SetFence(f objects.Fence) error {
 	return nil
 }
 
-// Edits returns the number of calls of CountEdit.
-func (tx *Tx) Edits() (n int64) {
-	tx.get(tableMeta, metaEdits, &n)
-	return n
+// Watch forgets the recorded changes, and says whether NoteChange records the following ones.
+func (tx *Tx) Watch(on bool) {
+	if tx.changed = true; tx.table(tableChanges) != nil {
+		must(tx.bolt.DeleteBucket([]byte(tableChanges)))
+	}
+	if on {
+		_, err := tx.bolt.CreateBucket([]byte(tableChanges))
+		must(err)
+	}
 }
 
-// CountEdit records that a version's tags or locks have changed.
-func (tx *Tx) CountEdit() { tx.put(tableMeta, metaEdits, tx.Edits()+1) }
+// NoteChange records that a key has changed, if the bucket is watched.
+func (tx *Tx) NoteChange(key string) {
+	if changes := tx.table(tableChanges); changes != nil {
+		n, err := changes.NextSequence()
+		must(err)
+		tx.put(tableChanges, key, n)
+	}
+}
+
+// Changes returns the keys that have changed after the change with a number.
+func (tx *Tx) Changes(after uint64) (found objects.Changes) {
+	changes := tx.table(tableChanges)
+	if changes == nil {
+		return found
+	}
+	found.Recorded, found.Last = true, changes.Sequence()
+	c := changes.Cursor()
+	for key, value := c.First(); key != nil && len(found.Keys) < objects.MaxChanges; key, value = c.Next() {
+		var n uint64
+		if decode(key, value, &n); n > after {
+			found.Keys = append(found.Keys, string(key))
+		}
+	}
+	return found
+}
 
 // IsDamaged reports whether a read or a scrub has found damage in a version's data.
 func (tx *Tx) IsDamaged(v *Version) bool { return v.Exists() && tx.has(tableDamage, number(v.Content)) }
