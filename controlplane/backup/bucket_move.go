@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"net/http"
+	"strings"
 	"time"
 
 	"github.com/micacloud/mica/controlplane/backup/archive"
@@ -49,7 +50,7 @@ func (s *Service) MoveBucket(ctx context.Context, in MoveRequest) (*BucketJob, e
 	}
 	j := &model.BucketJob{Name: b.Name, Bucket: b.StableID(), From: b.Store, To: to.ID}
 	if j.Notes, err = s.checkMove(ctx, b, to); err != nil {
-		return nil, refusal("The bucket cannot be moved: %s", explain(err))
+		return nil, refusal("The bucket cannot be moved: %s.", strings.TrimSuffix(explain(err), "."))
 	}
 	if in.DryRun {
 		return ViewOfBucketJob(j), nil
@@ -93,9 +94,9 @@ func (s *Service) checkMove(ctx context.Context, b *model.Bucket, to objects.Sto
 	case err != nil:
 		return nil, err
 	case found.IndexDamaged || len(found.Damaged) > 0:
-		return nil, errors.New("it has damaged data, which `mica bucket list` shows. Restore or delete that data first.")
+		return nil, errors.New("it has damaged data, which `mica bucket list` shows. Restore or delete that data first")
 	case found.CustomerKeys > 0 && to.External():
-		return nil, fmt.Errorf("an external store cannot take versions with a customer's key (SSE-C), and the bucket has %d.", found.CustomerKeys)
+		return nil, fmt.Errorf("an external store cannot take versions with a customer's key (SSE-C), and the bucket has %d", found.CustomerKeys)
 	}
 
 	uploads, err := from.Uploads(ctx)
