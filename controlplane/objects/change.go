@@ -49,6 +49,8 @@ type Author struct {
 	Address, RequestID string
 	// Form says that the upload came from an HTML form, and Lifecycle that a lifecycle rule deletes the object.
 	Form, Lifecycle bool
+	// Replica says that a replication rule makes the write, which is therefore not replicated again.
+	Replica bool
 }
 
 // event returns the event of a successful request, or "".

@@ -34,6 +34,7 @@ var sampleBodies = map[string]string{
 	"PutObjectLockConfiguration":      "<ObjectLockConfiguration/>",
 
 	"PutBucketLogging": "<BucketLoggingStatus/>", "PutBucketNotificationConfiguration": "<NotificationConfiguration/>",
+	"PutBucketReplication": replication(replicateTo("copy", "")),
 }
 
 // isDenied sends a smallest request of a route.
@@ -72,7 +73,7 @@ func TestEveryOperationNeedsItsPermission(t *testing.T) {
 			}
 		}
 		c.has("/data/key", "secret")
-		if c.user(route.Action, `{"Effect":"Allow","Action":["s3:GetObject","`+permission+`"],"Resource":"*"}`).isDenied(route) {
+		if c.user(route.Action, `{"Effect":"Allow","Action":["s3:GetObject","iam:PassRole","`+permission+`"],"Resource":"*"}`).isDenied(route) {
 			t.Errorf("%s is denied to a user with %s", route.Action, permission)
 		}
 	}

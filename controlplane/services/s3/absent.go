@@ -15,10 +15,6 @@ func registerAbsentSettings(r *kit.Registry) {
 		func(c *action.Call, in *s3.GetBucketWebsiteRequest) (*s3.GetBucketWebsiteOutput, error) {
 			return nil, cmp.Or(exists(c, in.Bucket, in.ExpectedBucketOwner), lacks("NoSuchWebsiteConfiguration", "website"))
 		})
-	wire.Handle(r, unset(reads("GetBucketReplication")),
-		func(c *action.Call, in *s3.GetBucketReplicationRequest) (*s3.GetBucketReplicationOutput, error) {
-			return nil, cmp.Or(exists(c, in.Bucket, in.ExpectedBucketOwner), lacks("ReplicationConfigurationNotFoundError", "replication"))
-		})
 	wire.Handle(r, unset(reads("GetBucketAccelerateConfiguration")),
 		func(c *action.Call, in *s3.GetBucketAccelerateConfigurationRequest) (*s3.GetBucketAccelerateConfigurationOutput, error) {
 			return &s3.GetBucketAccelerateConfigurationOutput{}, exists(c, in.Bucket, in.ExpectedBucketOwner)

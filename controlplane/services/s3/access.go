@@ -17,13 +17,14 @@ import (
 )
 
 var unsetKeys = map[string]string{
-	"s3:x-amz-grant-read*":       "these grants are refused",
-	"s3:x-amz-grant-write*":      "these grants are refused",
-	"s3:x-amz-bucket-namespace":  "only the global namespace is accepted",
-	"s3:AccessGrantsInstanceArn": "there are no access grants",
-	"HeadBucket s3:prefix":       "only listings have it",
-	"HeadBucket s3:delimiter":    "only listings have it",
-	"HeadBucket s3:max-keys":     "only listings have it",
+	"s3:x-amz-grant-read*":         "these grants are refused",
+	"s3:x-amz-grant-write*":        "these grants are refused",
+	"s3:x-amz-bucket-namespace":    "only the global namespace is accepted",
+	"s3:AccessGrantsInstanceArn":   "there are no access grants",
+	"s3:isReplicationPauseRequest": "replication cannot be paused",
+	"HeadBucket s3:prefix":         "only listings have it",
+	"HeadBucket s3:delimiter":      "only listings have it",
+	"HeadBucket s3:max-keys":       "only listings have it",
 }
 
 // ObjectKeys are the condition keys of requests for objects. Package gateway serves these requests, outside the registry.
@@ -92,6 +93,9 @@ func resources(c *action.Call, _ string, in wire.Input) []wire.Resource {
 	}
 	if b == nil {
 		r.Missing = errNoSuchBucket // names are public, because they are unique in the cloud
+	}
+	if in, ok := in.(*s3.PutBucketReplicationRequest); ok && in.ReplicationConfiguration != nil {
+		return append([]wire.Resource{r}, replicationNeeds(c, r.ARN, in.ReplicationConfiguration)...)
 	}
 	return []wire.Resource{r}
 }

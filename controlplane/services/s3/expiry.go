@@ -35,11 +35,8 @@ func (a *API) expire(ctx context.Context, db store.DB, name string, now time.Tim
 	if b == nil {
 		return 0, nil
 	}
-	if p := store.BackupPlans.Get(db.Stale(), model.BackupPlanID); p != nil && p.Restore.BucketsLeft[b.StableID()].Manifest != "" {
-		return time.Minute, nil // during a restore, an old version can look like the current one
-	}
-	if store.BucketJobs.Get(db.Stale(), name).Restores() {
-		return time.Minute, nil
+	if isRestoring(db.Stale(), b.Bucket) {
+		return time.Minute, nil // an old version can look like the current one
 	}
 	b.Author.Lifecycle = true
 	e := expiry{*b, slices.DeleteFunc(slices.Clone(b.Lifecycle), func(r model.BucketRule) bool { return !r.Enabled }), now}
@@ -58,6 +55,12 @@ func (a *API) expire(ctx context.Context, db store.DB, name string, now time.Tim
 		}
 	}
 	return 0, e.abortUploads(ctx)
+}
+
+// isRestoring reports whether a restore is filling a bucket.
+func isRestoring(v store.View, b *model.Bucket) bool {
+	p := store.BackupPlans.Get(v, model.BackupPlanID)
+	return p != nil && p.Restore.BucketsLeft[b.StableID()].Manifest != "" || store.BucketJobs.Get(v, b.Name).Restores()
 }
 
 // lostRace reports whether a client has replaced or deleted what was about to expire.

@@ -88,8 +88,12 @@ func putLock(c *action.Call, in *s3.PutObjectLockConfigurationRequest) (*s3.PutO
 	})
 }
 
-// checkSuspension keeps versioning on for a bucket with Object Lock. Otherwise a write could replace a locked version.
+// checkSuspension keeps versioning on for a bucket with replication or Object Lock. Otherwise a write could replace a version
+// that is pending or locked.
 func checkSuspension(b *model.Bucket, versioning string) error {
+	if len(b.Replication.Rules) > 0 && versioning != model.VersioningEnabled {
+		return apierr.WithStatus(http.StatusConflict, "InvalidBucketState", "Versioning cannot be suspended while the bucket has a replication configuration.")
+	}
 	if b.Lock.Enabled && versioning != model.VersioningEnabled {
 		return wrongState("Versioning cannot be suspended, because the bucket has Object Lock.")
 	}

@@ -50,7 +50,10 @@ func With(regions []string, quotas map[string]int, checkLog CheckLog) func(*kit.
 		return kit.Service{
 			API: s3.Service, Register: a.register, Quotas: []quota.Quota{quotaBuckets, quotaStorage}, Policies: managedPolicies,
 			Tags: tagsOf, TagIndex: tagIndex, TagKey: tagKey, ResourcePolicy: policyOf, UnsetKeys: unsetKeys,
-			Loops: []reconcile.Loop{a.expiryLoop(), a.sizeLoop(), a.scrubLoop(), a.keyLoop()}, Findings: a.findings,
+			Loops: []reconcile.Loop{a.expiryLoop(), a.sizeLoop(), a.scrubLoop(), a.keyLoop(), a.replicationLoop()},
+			Findings: func(ctx context.Context, tx *store.Tx) []kit.Finding {
+				return append(a.findings(ctx, tx), replicationFindings(tx)...)
+			},
 		}
 	}
 }
@@ -69,6 +72,7 @@ func (a *API) register(r *kit.Registry) {
 	registerCORS(r)
 	a.registerNotifications(r)
 	a.registerLogging(r)
+	a.registerReplication(r)
 	registerTags(r)
 	registerPolicy(r)
 	registerACL(r)

@@ -49,6 +49,7 @@ type Bucket struct {
 	CORS       []CORSRule       `since:"16"`
 
 	Notifications BucketNotifications `since:"16"`
+	Replication   BucketReplication   `since:"16"`
 	Logging       BucketLogging       `since:"16"`
 }
 

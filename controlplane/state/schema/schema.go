@@ -98,12 +98,13 @@ var (
 
 	AdoptedQuotas = Feature{15} // quotas that existing accounts adopt with room for what they use
 
-	Queues           = Feature{16} // SQS
-	LargeIPv6Subnets = Feature{16} // IPv6 subnets that are larger than a /64
-	BucketStores     = Feature{16} // several stores of objects on a server, and the jobs that move and restore a bucket
-	BucketEncryption = Feature{16} // the keys of buckets, and their default encryption
-	ObjectLock       = Feature{16} // S3 Object Lock
-	BucketCORS       = Feature{16} // the CORS rules of buckets
-	BucketEvents     = Feature{16} // the event notifications of buckets
-	BucketLogging    = Feature{16} // the server access logs of buckets
+	Queues            = Feature{16} // SQS
+	LargeIPv6Subnets  = Feature{16} // IPv6 subnets that are larger than a /64
+	BucketStores      = Feature{16} // several stores of objects on a server, and the jobs that move and restore a bucket
+	BucketEncryption  = Feature{16} // the keys of buckets, and their default encryption
+	ObjectLock        = Feature{16} // S3 Object Lock
+	BucketCORS        = Feature{16} // the CORS rules of buckets
+	BucketEvents      = Feature{16} // the event notifications of buckets
+	BucketLogging     = Feature{16} // the server access logs of buckets
+	BucketReplication = Feature{16} // the replication rules of buckets
 )

@@ -101,6 +101,10 @@ var (
 	BucketsByAccount = byAccount(Buckets)
 
 	BucketJobs = Define("bucket_jobs", byOperator, func(r *model.BucketJob) string { return r.Name }).Since(16)
+
+	PendingReplicas          = Define("pending_replicas", newestDropped, func(r *model.PendingReplica) string { return r.ID }).Since(16)
+	PendingReplicasByAccount = byAccount(PendingReplicas)
+	PendingReplicasByDue     = by(PendingReplicas, "due", func(r *model.PendingReplica) string { return Key(r.Account, Due(r.Next)) })
 )
 
 // InBin is the one key of the indexes "binned", which have the resources in the Recycle Bin.

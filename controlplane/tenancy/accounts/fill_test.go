@@ -26,6 +26,7 @@ func (c *cloud) filled(n int) tenant {
 	c.update(func(tx *store.Tx) error {
 		inv := store.InvocationsByOwner.First(tx, store.Key(a.id, servicetest.Region))
 		return errors.Join(ledger.Close(tx, a.id, tx.Now()),
+			store.PendingReplicas.Put(tx, &model.PendingReplica{ID: a.id, Owned: model.Owned{Account: a.id}, Next: tx.Now().AddDate(1, 0, 0)}),
 			store.StepOutputs.Put(tx, &model.StepOutput{ID: store.Key(inv.ID, "greet"), Account: a.id, Blocks: 1}))
 	})
 	a.Do(`StopInstances {"InstanceId":["$plain"]}`) // leaves usage that is not closed

@@ -17,6 +17,7 @@ var steps = slices.Concat(automation, onHosts, storage, services, network, stand
 var automation = []step{
 	scanned(store.Events, func(e *model.Event) string { return e.Account }),
 	indexed(store.DeliveriesByAccount, ""),
+	indexed(store.PendingReplicasByAccount, ""),
 	keyed(store.EventRules, "EventBridge rules"),
 	indexed(store.JobsByAccount, ""),
 	indexed(store.FaultsByAccount, ""),

@@ -56,6 +56,7 @@ var S3Permissions = map[string]string{
 	"GetBucketAccelerateConfiguration": "GetAccelerateConfiguration", "GetBucketNotificationConfiguration": "GetBucketNotification",
 	"GetObjectLockConfiguration": "GetBucketObjectLockConfiguration", "PutObjectLockConfiguration": "PutBucketObjectLockConfiguration",
 	"PutBucketCors": "PutBucketCORS", "DeleteBucketCors": "PutBucketCORS", "PutBucketNotificationConfiguration": "PutBucketNotification",
+	"PutBucketReplication": "PutReplicationConfiguration", "DeleteBucketReplication": "PutReplicationConfiguration",
 }
 
 // S3Streamed are the operations on objects. They are not registered actions, because their bodies are streamed.

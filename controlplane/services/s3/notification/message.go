@@ -33,7 +33,7 @@ func describe(c objects.Change, at time.Time, key, etag, version string) members
 	if c.Size != nil {
 		object["size"] = *c.Size
 	}
-	if !strings.HasPrefix(c.Event, "ObjectTagging:") {
+	if !isTagging(c) {
 		object["sequencer"] = fmt.Sprintf("%018X", at.UnixNano())
 	}
 	maps.DeleteFunc(object, func(_ string, value any) bool { return value == "" })

@@ -1,4 +1,4 @@
-// Package notification turns the changes of objects into S3's event notifications.
+// Package notification turns the changes of objects into S3's event notifications and into pending replicas.
 //
 // The server that made a write reports it before it answers the client, and the leader stores the deliveries. Each
 // acknowledged write therefore has its event, on any kind of store. A report that is repeated sends its event twice.
@@ -76,6 +76,9 @@ func record(tx *store.Tx, c objects.Change) (dropped, err error) {
 	b := store.Buckets.Get(tx, c.Bucket)
 	if b == nil || b.StableID() != c.StableID {
 		return nil, nil
+	}
+	if err := addReplicas(tx, b, c); err != nil {
+		return nil, err
 	}
 
 	if b.Notifications.EventBridge {

@@ -2168,8 +2168,12 @@ var services = []service{
 		"DeleteBucketCors":     func() (input, output) { return new(s3.DeleteBucketCorsRequest), new(s3.DeleteBucketCorsResult) },
 		"GetBucketWebsite":     func() (input, output) { return new(s3.GetBucketWebsiteRequest), new(s3.GetBucketWebsiteOutput) },
 		"GetBucketReplication": func() (input, output) { return new(s3.GetBucketReplicationRequest), new(s3.GetBucketReplicationOutput) },
-		"GetBucketLogging":     func() (input, output) { return new(s3.GetBucketLoggingRequest), new(s3.GetBucketLoggingOutput) },
-		"PutBucketLogging":     func() (input, output) { return new(s3.PutBucketLoggingRequest), new(s3.PutBucketLoggingResult) },
+		"PutBucketReplication": func() (input, output) { return new(s3.PutBucketReplicationRequest), new(s3.PutBucketReplicationResult) },
+		"DeleteBucketReplication": func() (input, output) {
+			return new(s3.DeleteBucketReplicationRequest), new(s3.DeleteBucketReplicationResult)
+		},
+		"GetBucketLogging": func() (input, output) { return new(s3.GetBucketLoggingRequest), new(s3.GetBucketLoggingOutput) },
+		"PutBucketLogging": func() (input, output) { return new(s3.PutBucketLoggingRequest), new(s3.PutBucketLoggingResult) },
 		"GetBucketAccelerateConfiguration": func() (input, output) {
 			return new(s3.GetBucketAccelerateConfigurationRequest), new(s3.GetBucketAccelerateConfigurationOutput)
 		},

@@ -315,6 +315,22 @@ func (v *DeleteBucketPolicyRequest) DecodeQuery(d *query.Decoder, n *query.Node)
 }
 
 // DecodeQuery implements query.Decodable.
+func (v *DeleteBucketReplicationRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "Bucket":
+			v.Bucket = d.Text(k)
+		case "x-amz-expected-bucket-owner":
+			v.ExpectedBucketOwner = d.Text(k)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.Bucket != nil, n, "Bucket")
+}
+
+// DecodeQuery implements query.Decodable.
 func (v *DeleteBucketRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 	d.Struct(n)
 	for _, k := range n.Kids() {
@@ -347,6 +363,19 @@ func (v *DeleteBucketTaggingRequest) DecodeQuery(d *query.Decoder, n *query.Node
 }
 
 // DecodeQuery implements query.Decodable.
+func (v *DeleteMarkerReplication) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "Status":
+			v.Status = d.Enum(k, valuesDeleteMarkerReplicationStatus)
+		default:
+			d.Unknown(k)
+		}
+	}
+}
+
+// DecodeQuery implements query.Decodable.
 func (v *DeletePublicAccessBlockRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 	d.Struct(n)
 	for _, k := range n.Kids() {
@@ -360,6 +389,47 @@ func (v *DeletePublicAccessBlockRequest) DecodeQuery(d *query.Decoder, n *query.
 		}
 	}
 	d.Require(v.Bucket != nil, n, "Bucket")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *Destination) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "Bucket":
+			v.Bucket = d.Text(k)
+		case "Account":
+			d.Refuse(k)
+		case "StorageClass":
+			v.StorageClass = d.Enum(k, valuesStorageClass)
+		case "AccessControlTranslation":
+			d.Refuse(k, "false", "0")
+		case "EncryptionConfiguration":
+			if e := new(EncryptionConfiguration); d.Given(e, k) {
+				v.EncryptionConfiguration = e
+			}
+		case "ReplicationTime":
+			d.Refuse(k, "false", "0")
+		case "Metrics":
+			d.Refuse(k, "false", "0")
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.Bucket != nil, n, "Bucket")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *EncryptionConfiguration) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "ReplicaKmsKeyID":
+			v.ReplicaKmsKeyID = d.Text(k)
+		default:
+			d.Unknown(k)
+		}
+	}
 }
 
 // DecodeQuery implements query.Decodable.
@@ -1263,6 +1333,33 @@ func (v *PutBucketPolicyRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 }
 
 // DecodeQuery implements query.Decodable.
+func (v *PutBucketReplicationRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "Bucket":
+			v.Bucket = d.Text(k)
+		case "Content-MD5":
+			v.ContentMD5 = d.Text(k)
+		case "x-amz-sdk-checksum-algorithm":
+			v.ChecksumAlgorithm = d.Enum(k, valuesChecksumAlgorithm)
+		case "ReplicationConfiguration":
+			if e := new(ReplicationConfiguration); d.Given(e, k) {
+				v.ReplicationConfiguration = e
+			}
+		case "x-amz-bucket-object-lock-token":
+			v.Token = d.Text(k)
+		case "x-amz-expected-bucket-owner":
+			v.ExpectedBucketOwner = d.Text(k)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.Bucket != nil, n, "Bucket")
+	d.Require(v.ReplicationConfiguration != nil, n, "ReplicationConfiguration")
+}
+
+// DecodeQuery implements query.Decodable.
 func (v *PutBucketTaggingRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 	d.Struct(n)
 	for _, k := range n.Kids() {
@@ -1397,6 +1494,108 @@ func (v *QueueConfiguration) DecodeQuery(d *query.Decoder, n *query.Node) {
 }
 
 // DecodeQuery implements query.Decodable.
+func (v *ReplicationConfiguration) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "Role":
+			v.Role = d.Text(k)
+		case "Rule":
+			v.Rules = []*ReplicationRule{}
+			for k := range d.Items(k, "") {
+				e := new(ReplicationRule)
+				e.DecodeQuery(d, k)
+				v.Rules = append(v.Rules, e)
+			}
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.Role != nil, n, "Role")
+	d.Require(v.Rules != nil, n, "Rule")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *ReplicationRule) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "ID":
+			v.ID = d.Text(k)
+		case "Priority":
+			v.Priority = d.Int(k, 32)
+		case "Prefix":
+			v.Prefix = d.Text(k)
+		case "Filter":
+			if e := new(ReplicationRuleFilter); d.Given(e, k) {
+				v.Filter = e
+			}
+		case "Status":
+			v.Status = d.Enum(k, valuesReplicationRuleStatus)
+		case "SourceSelectionCriteria":
+			if e := new(SourceSelectionCriteria); d.Given(e, k) {
+				v.SourceSelectionCriteria = e
+			}
+		case "ExistingObjectReplication":
+			d.Default(k, "Disabled")
+		case "Destination":
+			if e := new(Destination); d.Given(e, k) {
+				v.Destination = e
+			}
+		case "DeleteMarkerReplication":
+			if e := new(DeleteMarkerReplication); d.Given(e, k) {
+				v.DeleteMarkerReplication = e
+			}
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.Status != nil, n, "Status")
+	d.Require(v.Destination != nil, n, "Destination")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *ReplicationRuleAndOperator) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "Prefix":
+			v.Prefix = d.Text(k)
+		case "Tag":
+			v.Tags = []*Tag{}
+			for k := range d.Items(k, "") {
+				e := new(Tag)
+				e.DecodeQuery(d, k)
+				v.Tags = append(v.Tags, e)
+			}
+		default:
+			d.Unknown(k)
+		}
+	}
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *ReplicationRuleFilter) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "Prefix":
+			v.Prefix = d.Text(k)
+		case "Tag":
+			if e := new(Tag); d.Given(e, k) {
+				v.Tag = e
+			}
+		case "And":
+			if e := new(ReplicationRuleAndOperator); d.Given(e, k) {
+				v.And = e
+			}
+		default:
+			d.Unknown(k)
+		}
+	}
+}
+
+// DecodeQuery implements query.Decodable.
 func (v *S3KeyFilter) DecodeQuery(d *query.Decoder, n *query.Node) {
 	d.Struct(n)
 	for _, k := range n.Kids() {
@@ -1479,6 +1678,37 @@ func (v *SimplePrefix) DecodeQuery(d *query.Decoder, n *query.Node) {
 			d.Unknown(k)
 		}
 	}
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *SourceSelectionCriteria) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "SseKmsEncryptedObjects":
+			if e := new(SseKmsEncryptedObjects); d.Given(e, k) {
+				v.SseKmsEncryptedObjects = e
+			}
+		case "ReplicaModifications":
+			d.Default(k, "Disabled")
+		default:
+			d.Unknown(k)
+		}
+	}
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *SseKmsEncryptedObjects) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "Status":
+			v.Status = d.Enum(k, valuesSseKmsEncryptedObjectsStatus)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.Status != nil, n, "Status")
 }
 
 // DecodeQuery implements query.Decodable.
@@ -1583,6 +1813,8 @@ var valuesBucketVersioningStatus = []string{"Enabled", "Suspended"}
 
 var valuesChecksumAlgorithm = []string{"CRC32", "CRC32C", "SHA1", "SHA256", "CRC64NVME", "SHA512", "MD5", "XXHASH64", "XXHASH3", "XXHASH128"}
 
+var valuesDeleteMarkerReplicationStatus = []string{"Enabled", "Disabled"}
+
 var valuesEncryptionType = []string{"NONE", "SSE-C"}
 
 var valuesEvent = []string{"s3:ReducedRedundancyLostObject", "s3:ObjectCreated:*", "s3:ObjectCreated:Put", "s3:ObjectCreated:Post", "s3:ObjectCreated:Copy", "s3:ObjectCreated:CompleteMultipartUpload", "s3:ObjectRemoved:*", "s3:ObjectRemoved:Delete", "s3:ObjectRemoved:DeleteMarkerCreated", "s3:ObjectRestore:*", "s3:ObjectRestore:Post", "s3:ObjectRestore:Completed", "s3:ObjectRestore:Delete", "s3:LifecycleTransition", "s3:IntelligentTiering", "s3:LifecycleExpiration:*", "s3:LifecycleExpiration:Delete", "s3:LifecycleExpiration:DeleteMarkerCreated", "s3:ObjectTagging:*", "s3:ObjectTagging:Put", "s3:ObjectTagging:Delete", "s3:ObjectAnnotation:*", "s3:ObjectAnnotation:Put", "s3:ObjectAnnotation:Delete"}
@@ -1601,9 +1833,15 @@ var valuesPartitionDateSource = []string{"EventTime", "DeliveryTime"}
 
 var valuesPermission = []string{"FULL_CONTROL", "WRITE", "WRITE_ACP", "READ", "READ_ACP"}
 
+var valuesReplicationRuleStatus = []string{"Enabled", "Disabled"}
+
 var valuesRequestPayer = []string{"requester"}
 
 var valuesServerSideEncryption = []string{"AES256", "aws:kms"}
+
+var valuesSseKmsEncryptedObjectsStatus = []string{"Enabled", "Disabled"}
+
+var valuesStorageClass = []string{"STANDARD", "REDUCED_REDUNDANCY", "STANDARD_IA", "ONEZONE_IA", "INTELLIGENT_TIERING", "GLACIER", "DEEP_ARCHIVE", "OUTPOSTS", "GLACIER_IR", "SNOW", "EXPRESS_ONEZONE", "FSX_OPENZFS", "FSX_ONTAP", "AWS_BACKUP_WARM", "AWS_BACKUP_LOW_COST_WARM"}
 
 var valuesTransitionDefaultMinimumObjectSize = []string{"varies_by_storage_class", "all_storage_classes_128K"}
 
@@ -1646,6 +1884,12 @@ func (v *DeleteBucketPolicyRequest) AsksDryRun() (asked, has bool) { return fals
 
 // Idempotency returns the client token, and whether the action has such a parameter.
 func (v *DeleteBucketPolicyRequest) Idempotency() (token *string, has bool) { return nil, false }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *DeleteBucketReplicationRequest) AsksDryRun() (asked, has bool) { return false, false }
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DeleteBucketReplicationRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *DeleteBucketRequest) AsksDryRun() (asked, has bool) { return false, false }
@@ -1852,6 +2096,12 @@ func (v *PutBucketPolicyRequest) AsksDryRun() (asked, has bool) { return false, 
 
 // Idempotency returns the client token, and whether the action has such a parameter.
 func (v *PutBucketPolicyRequest) Idempotency() (token *string, has bool) { return nil, false }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *PutBucketReplicationRequest) AsksDryRun() (asked, has bool) { return false, false }
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *PutBucketReplicationRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *PutBucketTaggingRequest) AsksDryRun() (asked, has bool) { return false, false }

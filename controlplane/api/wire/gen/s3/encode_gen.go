@@ -1274,6 +1274,11 @@ func (v *DeleteBucketPolicyResult) AppendXML(b []byte) []byte {
 }
 
 // AppendXML implements xmlenc.Appender.
+func (v *DeleteBucketReplicationResult) AppendXML(b []byte) []byte {
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
 func (v *DeleteBucketTaggingResult) AppendXML(b []byte) []byte {
 	return b
 }
@@ -1315,6 +1320,11 @@ func (v *PutBucketOwnershipControlsResult) AppendXML(b []byte) []byte {
 
 // AppendXML implements xmlenc.Appender.
 func (v *PutBucketPolicyResult) AppendXML(b []byte) []byte {
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *PutBucketReplicationResult) AppendXML(b []byte) []byte {
 	return b
 }
 

@@ -125,6 +125,12 @@ type DeleteBucketPolicyRequest struct {
 	ExpectedBucketOwner *string
 }
 
+// DeleteBucketReplicationRequest is the structure of that name in the model.
+type DeleteBucketReplicationRequest struct {
+	Bucket              *string
+	ExpectedBucketOwner *string
+}
+
 // DeleteBucketRequest is the structure of that name in the model.
 type DeleteBucketRequest struct {
 	Bucket              *string
@@ -651,6 +657,16 @@ type PutBucketPolicyRequest struct {
 	ExpectedBucketOwner           *string
 }
 
+// PutBucketReplicationRequest is the structure of that name in the model.
+type PutBucketReplicationRequest struct {
+	Bucket                   *string
+	ContentMD5               *string
+	ChecksumAlgorithm        *string
+	ReplicationConfiguration *ReplicationConfiguration
+	Token                    *string
+	ExpectedBucketOwner      *string
+}
+
 // PutBucketTaggingRequest is the structure of that name in the model.
 type PutBucketTaggingRequest struct {
 	Bucket              *string
@@ -870,6 +886,9 @@ type DeleteBucketOwnershipControlsResult struct{}
 // DeleteBucketPolicyResult is the answer to DeleteBucketPolicy, which says no more than that it succeeded.
 type DeleteBucketPolicyResult struct{}
 
+// DeleteBucketReplicationResult is the answer to DeleteBucketReplication, which says no more than that it succeeded.
+type DeleteBucketReplicationResult struct{}
+
 // DeleteBucketTaggingResult is the answer to DeleteBucketTagging, which says no more than that it succeeded.
 type DeleteBucketTaggingResult struct{}
 
@@ -896,6 +915,9 @@ type PutBucketOwnershipControlsResult struct{}
 
 // PutBucketPolicyResult is the answer to PutBucketPolicy, which says no more than that it succeeded.
 type PutBucketPolicyResult struct{}
+
+// PutBucketReplicationResult is the answer to PutBucketReplication, which says no more than that it succeeded.
+type PutBucketReplicationResult struct{}
 
 // PutBucketTaggingResult is the answer to PutBucketTagging, which says no more than that it succeeded.
 type PutBucketTaggingResult struct{}
