@@ -16,7 +16,8 @@ def value(shape, depth=0, outside=False): # outside: of the body, in a path or h
         if not chosen and depth > 0:
             chosen = members[:1]  # an empty structure has no form on the wire
         out = {n: value(shape.members[n], depth + 1, "location" in shape.members[n].serialization) for n in chosen}
-        return {n: v for n, v in out.items() if v not in ({}, [])}  # these had only refused members
+        body = [n for n in shape.required_members if n == shape.serialization.get("payload")]  # it is sent even if it is empty
+        return {n: v for n, v in out.items() if v not in ({}, []) or n in body}  # empty values had only refused members
     if kind == "list":
         least = max(shape.metadata.get("min", 1), 1)
         count = random.randint(least, max(least, min(3, shape.metadata.get("max", 3))))
