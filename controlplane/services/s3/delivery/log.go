@@ -68,7 +68,7 @@ func (l Log) Check(ctx context.Context, env *kit.Env, tx *store.Tx) error {
 	}
 	const longestName = 200
 	folder := l.folder(tx.Now().UTC())
-	if objects.CheckKey(folder+"/"+strings.Repeat("x", longestName)) != nil {
+	if objects.CheckKey(folder+"/"+strings.Repeat("x", longestName)) != nil || objects.HasOddSegment(folder) {
 		return apierr.New("InvalidArgument", "The prefix is too long, or cannot be a part of an object's key.")
 	}
 	if strings.Count("/"+folder+"/", "/AWSLogs/") > 1 { // it could pass for the folder of the account that the prefix names
