@@ -276,6 +276,10 @@ func TestOneBucketIsRestored(t *testing.T) {
 		}
 		own.Kill()
 		c.must(os.Remove(filepath.Join(dir, "index")))
+		c.restoreBucket(BucketRequest{NewIndex: true}, "")
+		c.wantDump("data", saved)
+		own.Kill()
+		c.must(os.RemoveAll(dir))
 		c.restoreBucket(BucketRequest{}, "")
 		c.wantDump("data", saved)
 

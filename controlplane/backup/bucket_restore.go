@@ -127,7 +127,7 @@ func (s *Service) checkRestoreInto(ctx context.Context, b, then *model.Bucket, i
 	found, err := s.client(b).Inventory(ctx)
 	switch {
 	case isAbsent(err):
-		addNote(j, "The store has lost the bucket or its index, so the bucket is created again.")
+		addNote(j, "The store has lost the bucket, so the bucket is created again.")
 	case err != nil:
 		return refusal("The bucket %s cannot be read: %s", b.Name, explain(err))
 	case found.IndexDamaged && (!in.NewIndex || in.Prefix != ""):

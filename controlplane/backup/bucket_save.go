@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"maps"
+	"slices"
 	"time"
 
 	"github.com/micacloud/mica/controlplane/backup/archive"
@@ -42,6 +43,11 @@ func unsavedBuckets(r store.Reader, b *model.Backup) (out []*model.Bucket) {
 func missingBuckets(r store.Reader, b *model.Backup) (missing []string) {
 	for _, bucket := range unsavedBuckets(r, b) {
 		missing = append(missing, fmt.Sprintf("bucket %s: %s", bucket.Name, cmp.Or(b.Failures[bucket.StableID()].Reason, "it was not saved")))
+	}
+	for _, id := range slices.Sorted(maps.Keys(b.Buckets)) {
+		if reason := b.Failures[id].Reason; reason != "" {
+			missing = append(missing, fmt.Sprintf("bucket %s: %s", b.Buckets[id].Name, reason))
+		}
 	}
 	return missing
 }
@@ -109,32 +115,42 @@ func (s *Service) saveBucket(ctx context.Context, p *model.BackupPlan, b *model.
 	if err != nil {
 		return err
 	}
-	base, err := s.bucketBase(ctx, p, b, id)
-	if err != nil {
-		return err
-	}
 	to := s.main(p).folder(key, key.BucketFolder(id))
-	manifest, shares, err := archive.Save(ctx, s.client(bucket), to, archiveIn(s.DB.Stale(), base, id).Manifest)
+	var base string
+	var result archive.Saved
+	save := func(full bool) (err error) {
+		if base, err = s.bucketBase(ctx, p, full, id); err == nil {
+			result, err = archive.Save(ctx, s.client(bucket), to, archiveIn(s.DB.Stale(), base, id).Manifest)
+		}
+		return err
+	}
+	if err = save(b.Full); err == nil && b.Full && result.Lost.Count > 0 { // the last backup may have a good copy
+		err = save(false)
+	}
 	if err != nil {
 		return err
 	}
+
 	return s.editRunning(ctx, b, func(r store.Reader, b *model.Backup) {
-		saved := model.BackupBucket{Name: bucket.Name, Folder: to.name, Manifest: manifest, Stored: to.stored, Verified: begun}
-		if shares { // the time is zero if damage was found meanwhile, so this archive is verified next
+		saved := model.BackupBucket{Name: bucket.Name, Folder: to.name, Manifest: result.Manifest, Stored: to.stored, Verified: begun}
+		if result.Shares { // the time is zero if damage was found meanwhile, so this archive is verified next
 			saved.Verified = archiveIn(r, base, id).Verified
 		}
-		b.Buckets = with(b.Buckets, id, saved)
+		if b.Buckets = with(b.Buckets, id, saved); result.Lost.Count > 0 {
+			reason := fmt.Sprintf("%s (%d in all; the other objects were saved)", result.Lost.First, result.Lost.Count)
+			b.Failures = with(b.Failures, id, model.BackupFailure{Tries: maxTries, Reason: reason})
+		}
 	})
 }
 
 // bucketBase returns the backup whose archive of a bucket the next one builds on, or "".
-func (s *Service) bucketBase(ctx context.Context, p *model.BackupPlan, next *model.Backup, id string) (string, error) {
+func (s *Service) bucketBase(ctx context.Context, p *model.BackupPlan, full bool, id string) (string, error) {
 	for _, b := range newestFirst(s.DB.Stale()) {
 		a, ok := b.Buckets[id]
 		if !ok || b.Repository != p.Repository {
 			continue
 		}
-		if next.Full || a.Damage != "" {
+		if full || a.Damage != "" {
 			break
 		}
 		if found, err := s.checkBucket(ctx, p, b.ID, id, time.Now().Add(-verifyPeriod(p))); err != nil || found.damage != "" {

@@ -399,8 +399,8 @@ func (c *Cluster) Remove(ctx context.Context, id string, allow RemoveOptions) er
 		return apierr.New("DependencyViolation", "%s stays: it may have the only copy of S3 buckets, which is not recorded until the upgrade "+
 			"is finished. Check its directory of buckets, and add --lost", id)
 	default:
-		return apierr.New("DependencyViolation", "%s stays: it has the only current copy of S3 buckets, such as %s. Move its directory of buckets "+
-			"to another server, or add --lost to give them up; --dry-run lists them", id, only[0])
+		return apierr.New("DependencyViolation", "%s stays: it has the only current copy of S3 buckets, such as %s. Move them "+
+			"with `mica bucket move`, or add --lost to give them up; --dry-run lists them", id, only[0])
 	}
 	if image := c.awaitImageCopies(ctx, id, allow.Lost); image != "" {
 		return apierr.New("DependencyViolation", "%s stays: no other server has fetched the image %s yet. Try again later, "+

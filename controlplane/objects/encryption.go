@@ -6,6 +6,7 @@ import (
 	"crypto/md5"
 	"encoding/base64"
 	"encoding/json"
+	"errors"
 	"maps"
 	"net/http"
 	"slices"
@@ -69,7 +70,7 @@ func DecodeEncryption(header string) (*sse.Encryption, error) {
 func invalid(format string, args ...any) error { return apierr.New("InvalidArgument", format, args...) }
 
 var errNoKeys = apierr.WithStatus(http.StatusServiceUnavailable, "ServiceUnavailable",
-	"The bucket has no key for encryption yet. It gets one when all servers have been upgraded.")
+	"The bucket has no usable key for encryption yet. It gets one within seconds, unless an upgrade of the servers is unfinished.")
 
 // takeEncryption replaces the request's headers for encryption with the ticket's fields.
 func (b Bucket) takeEncryption(r *Request) (err error) {
@@ -226,7 +227,23 @@ func (m *KMS) Unwrap(e *sse.Encryption) ([]byte, error) {
 	if k == nil {
 		return nil, errKeyDeleted
 	}
-	return envelope.DecryptEvenIfDisabled(m.Ring, k, e.Wrapped, e.Context)
+	secret, err := envelope.DecryptEvenIfDisabled(m.Ring, k, e.Wrapped, e.Context)
+	if errors.Is(err, seal.ErrNoKey) {
+		err = apierr.WithStatus(http.StatusInternalServerError, "KMS.KeyUnavailableException",
+			"The object cannot be decrypted, because the servers' key file lacks a key.").Because(err.Error())
+	}
+	return secret, err
+}
+
+// IsKeyDeleted reports whether nobody can read an object any more. m and e may be nil.
+func (m *KMS) IsKeyDeleted(e *sse.Encryption) bool {
+	return m != nil && e != nil && e.Wrapped != nil && envelope.Of(m.State, e.Wrapped) == nil
+}
+
+// CheckDefaultEncryption returns the error that the bucket's default would cause for a new object.
+func (b Bucket) CheckDefaultEncryption(key string) error {
+	r := ForVersion("PutObject", http.MethodPut, key, "")
+	return b.takeEncryption(&r)
 }
 
 // unlock returns an object's secret if the caller may have it.

@@ -30,7 +30,7 @@ type Damage string
 // Error implements error.
 func (d Damage) Error() string { return string(d) }
 
-// An archive has the newer format only if it has encrypted objects, which an older release would restore as plain ones.
+// An archive has the newer format only if it has encrypted or lost versions, which an older release would restore wrongly.
 const plainFormat, format = 1, 2
 
 // Manifest names the blobs of an archive. It and the types below are stored with gob, so their fields must keep their names.
@@ -57,6 +57,8 @@ type version struct {
 	Tags         string // as in x-amz-tagging
 	Data         []extent
 	Layout       *objects.Layout
+	// Lost says that the version was damaged when it was saved. It has no data, and a restore reports it.
+	Lost bool
 }
 
 // listedSize returns the size that clients see.

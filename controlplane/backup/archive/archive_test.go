@@ -10,6 +10,7 @@ import (
 	"net/http"
 	"net/url"
 	"os"
+	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
@@ -107,9 +108,9 @@ func (b bucket) upload(key string, parts ...string) {
 
 func (b bucket) save(to memory, base string) (name string, shares bool) {
 	b.t.Helper()
-	name, shares, err := Save(b.t.Context(), b.Bucket, to, base)
+	saved, err := Save(b.t.Context(), b.Bucket, to, base)
 	require.NoError(b.t, err)
-	return name, shares
+	return saved.Manifest, saved.Shares
 }
 
 func (b bucket) restore(from memory, name string, wantLost int) {
@@ -232,11 +233,36 @@ func TestDamagedObjectsAreNotSaved(t *testing.T) {
 		b.save(memory{}, "")
 
 		b.Stores = rotten{b.Stores}
-		_, _, err := Save(t.Context(), b.Bucket, memory{}, "")
+		_, err := Save(t.Context(), b.Bucket, memory{}, "")
 		if !errors.Is(err, ErrUnreadable) || !strings.Contains(err.Error(), algorithm.Header()) {
 			t.Errorf("%s: %v", algorithm, err)
 		}
 	}
+}
+
+func TestADamagedVersionDoesNotBlockTheOthers(t *testing.T) {
+	b, blobs := newBucket(t, ""), memory{}
+	b.put("filler", strings.Repeat("f", 1<<20)) // without it, the first pack is not worth keeping
+	b.put("saved", strings.Repeat("s", 200_000))
+	first, _ := b.save(blobs, "")
+	b.delete("filler")
+	first, _ = b.save(blobs, first)
+	b.put("a", "healthy")
+	b.put("z", "healthy")
+	want := b.dump(true)
+	b.put("unsaved", strings.Repeat("u", 200_000))
+	files, _ := filepath.Glob(filepath.Join(b.Stores.(*objects.Router).Location.Dir, "buckets/*/data/*/*"))
+	for _, file := range files {
+		require.NoError(t, os.Truncate(file, 150_000))
+	}
+
+	saved, err := Save(t.Context(), b.Bucket, blobs, first)
+	if err != nil || saved.Lost.Count != 1 || !strings.Contains(saved.Lost.First, `"unsaved"`) {
+		t.Fatalf("the archive has lost %+v: %v", saved.Lost, err)
+	}
+	to := newBucket(t, "")
+	to.restore(blobs, saved.Manifest, 1)
+	equal(t, to.dump(true), want)
 }
 
 func TestChangesDuringASave(t *testing.T) {

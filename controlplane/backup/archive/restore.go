@@ -3,6 +3,7 @@ package archive
 import (
 	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"io"
 	"net/http"
@@ -111,7 +112,9 @@ func (r *restorer) restoreKey(ctx context.Context, h history, have []objects.Ver
 		}
 		switch err := r.write(ctx, h.Key, v, n+len(have) == 0); {
 		case err == nil:
-			r.Progress.add(v.listedSize())
+			if r.Progress.add(v.listedSize()); v.Layout != nil && r.KMS.IsKeyDeleted(v.Layout.Encryption) {
+				r.lose(fmt.Sprintf("%q", h.Key), errors.New("it cannot be decrypted, because its KMS key has been deleted"))
+			}
 		case apierr.Is(err, "PreconditionFailed"): // a client has written the key meanwhile
 			if len(h.Versions) > 1 {
 				r.lose(fmt.Sprintf("the older versions of %q", h.Key), err)
@@ -181,6 +184,9 @@ func (t Target) putMarker(ctx context.Context, key string, v version) error {
 }
 
 func (r *restorer) write(ctx context.Context, key string, v version, isNewKey bool) error {
+	if v.Lost {
+		return Damage("it was already damaged when the backup was made")
+	}
 	if v.DeleteMarker {
 		return r.putMarker(ctx, key, v)
 	}

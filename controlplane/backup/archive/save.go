@@ -32,43 +32,55 @@ func Reason(err error) string {
 
 type saver struct {
 	writer
-	bucket   objects.Bucket
-	reusable map[string]pack
-	shares   bool
+	Saved
+	bucket objects.Bucket
+	// existing has the packs of the base, and reusable those that are worth keeping.
+	existing, reusable map[string]pack
+	damaged            []objects.VersionName
 }
 
-// Save writes an archive of a bucket, and reports whether it shares packs with the archive base, which may be "".
-func Save(ctx context.Context, b objects.Bucket, to Blobs, base string) (manifest string, shares bool, err error) {
+// Saved describes a new archive.
+type Saved struct {
+	Manifest string
+	Shares   bool // packs with the base
+	// Lost are the damaged versions of which the base has no copy.
+	Lost Losses
+}
+
+// Save writes an archive of a bucket. It builds on the archive base, which may be "".
+func Save(ctx context.Context, b objects.Bucket, to Blobs, base string) (Saved, error) {
 	old, err := Open(ctx, to, base)
 	if err != nil && !IsDamage(err) {
-		return "", false, err
+		return Saved{}, err
 	}
 	exists, err := to.List(ctx)
 	if err != nil {
-		return "", false, err
+		return Saved{}, err
 	}
+	maps.DeleteFunc(old.Packs, func(name string, _ pack) bool { return !exists[name] })
+	s := &saver{writer: writer{to: to, manifest: Manifest{Format: plainFormat, Packs: map[string]pack{}}}, bucket: b, existing: old.Packs}
 	// A few remaining objects must not keep a mostly unused pack in the repository for ever.
-	maps.DeleteFunc(old.Packs, func(name string, p pack) bool { return !exists[name] || 2*p.Used < p.Size })
-	s := &saver{writer: writer{to: to, manifest: Manifest{Format: plainFormat, Packs: map[string]pack{}}}, bucket: b, reusable: old.Packs}
+	s.reusable = maps.Clone(old.Packs)
+	maps.DeleteFunc(s.reusable, func(_ string, p pack) bool { return 2*p.Used < p.Size })
 	earlier := newCursor(old.histories(ctx, to), func(h history) string { return h.Key })
 	defer earlier.stop()
 	for listed, err := range b.Histories(ctx, "") {
 		if err != nil {
-			return "", false, fmt.Errorf("%w the list of objects: %s", ErrUnreadable, Reason(err))
+			return Saved{}, fmt.Errorf("%w the list of objects: %s", ErrUnreadable, Reason(err))
 		}
 		known, err := earlier.find(listed[0].Key)
 		if err == nil || IsDamage(err) { // the objects of a damaged page are stored again
 			err = s.saveKey(ctx, listed, known)
 		}
 		if err != nil {
-			return "", false, err
+			return Saved{}, err
 		}
 	}
 	if err := s.flushPage(ctx); err != nil {
-		return "", false, err
+		return Saved{}, err
 	}
-	manifest, err = put(ctx, to, s.manifest)
-	return manifest, s.shares, err
+	s.Manifest, err = put(ctx, to, s.manifest)
+	return s.Saved, err
 }
 
 func (s *saver) saveKey(ctx context.Context, listed []objects.Version, known history) error {
@@ -97,13 +109,34 @@ func (s *saver) saveVersion(ctx context.Context, listed objects.Version, old ver
 	if v.Tags, err = tagsOf(ctx, s.bucket, listed.Key, id); err != nil { // tags change without a trace in the listing
 		return s.unlessDeleted(ctx, listed, err)
 	}
-	if s.reuse(&v, old) {
-		if err := s.refreshLock(ctx, listed.Key, id, &v); err != nil {
-			return s.unlessDeleted(ctx, listed, err)
+	if !s.reuse(&v, old, s.reusable) {
+		cause := s.saveData(ctx, listed, id, v)
+		if !errors.Is(cause, ErrUnreadable) || !s.isDamaged(ctx, listed) {
+			return cause
 		}
-		return s.add(ctx, listed.Key, v, nil)
+		if !s.reuse(&v, old, s.existing) { // one damaged version must not keep the others out of the backup
+			s.Lost = Losses{s.Lost.Count + 1, cmp.Or(s.Lost.First, cause.Error())}
+			v.Lost, v.Size, s.manifest.Format = true, 0, format
+		}
 	}
+	if err := s.refreshLock(ctx, listed.Key, id, &v); err != nil {
+		return s.unlessDeleted(ctx, listed, err)
+	}
+	return s.add(ctx, listed.Key, v, nil)
+}
 
+// isDamaged reports whether the store has found damage in a version. Any other failure may pass.
+func (s *saver) isDamaged(ctx context.Context, v objects.Version) bool {
+	name := objects.VersionName{Key: url.QueryEscape(v.Key), ID: v.ID}
+	if !slices.Contains(s.damaged, name) {
+		found, _ := s.bucket.Inventory(ctx) // the caller has an error to report
+		s.damaged = found.Damaged
+	}
+	return slices.Contains(s.damaged, name)
+}
+
+// saveData adds a version with the data that the store has.
+func (s *saver) saveData(ctx context.Context, listed objects.Version, id string, v version) error {
 	t, err := s.bucket.Export(ctx, listed.Key, id)
 	if err != nil {
 		return s.unlessDeleted(ctx, listed, err)
@@ -157,15 +190,15 @@ func (s *saver) refreshLock(ctx context.Context, key, id string, v *version) err
 }
 
 // reuse gives an unchanged version the data that the base has for it.
-func (s *saver) reuse(v *version, old version) bool {
+func (s *saver) reuse(v *version, old version, packs map[string]pack) bool {
 	if v.Size == 0 || v.Size != old.listedSize() || v.ETag != old.ETag || !v.Modified.Equal(old.Modified) ||
-		slices.ContainsFunc(old.Data, func(e extent) bool { return s.reusable[e.Pack].Size == 0 }) {
+		slices.ContainsFunc(old.Data, func(e extent) bool { return packs[e.Pack].Size == 0 }) {
 		return false
 	}
 	for _, e := range old.Data {
-		s.manifest.Packs[e.Pack] = pack{s.reusable[e.Pack].Size, s.manifest.Packs[e.Pack].Used + e.Length}
+		s.manifest.Packs[e.Pack] = pack{packs[e.Pack].Size, s.manifest.Packs[e.Pack].Used + e.Length}
 	}
-	v.Size, v.Header, v.Data, v.Layout, s.shares = old.Size, old.Header, old.Data, old.Layout, true
+	v.Size, v.Header, v.Data, v.Layout, s.Shares = old.Size, old.Header, old.Data, old.Layout, true
 	return true
 }
 

@@ -12,6 +12,7 @@ import (
 	"encoding/binary"
 	"encoding/hex"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"strings"
 	"time"
@@ -118,7 +119,7 @@ func ByARN(r store.Reader, arn string) *model.KMSKey {
 // Managed returns the key that the cloud has made for a service of the account, and makes it if it is the first time.
 func Managed(tx *store.Tx, keys *seal.Keyring, owner model.Owned, alias string) (*model.KMSKey, error) {
 	if k := Find(tx, owner.Account, owner.Region, alias); k != nil {
-		return k, nil
+		return renewIfLost(tx, keys, k)
 	}
 	k, err := NewKey(tx, keys, model.KMSKey{
 		Owned: owner, Managed: true, RotateDays: 365, Rotates: tx.Now(), Policy: DefaultPolicy(owner.Account),
@@ -130,6 +131,18 @@ func Managed(tx *store.Tx, keys *seal.Keyring, owner model.Owned, alias string) 
 	return k, store.KMSAliases.Put(tx, &model.KMSAlias{
 		ID: AliasID(owner.Account, owner.Region, alias), Owned: owner, Name: alias, Key: k.ID, Created: tx.Now(), Updated: tx.Now(),
 	})
+}
+
+// renewIfLost rotates a managed key whose newest material was lost with the servers' key file. Its owner cannot replace such a key.
+func renewIfLost(tx *store.Tx, keys *seal.Keyring, k *model.KMSKey) (*model.KMSKey, error) {
+	if _, err := open(keys, k, len(k.Materials)-1); !errors.Is(err, seal.ErrNoKey) {
+		return k, nil
+	}
+	next := *k
+	if err := Rotate(keys, &next, tx.Now(), false); err != nil {
+		return nil, err
+	}
+	return &next, store.KMSKeys.Put(tx, &next)
 }
 
 // DefaultPolicy leaves it to the account's IAM who may use a key.

@@ -177,7 +177,7 @@ func (c localCall) deleteObject() (*http.Response, error) {
 			c.publish(tx, v, nil)
 			id = v.ID
 		} else if v = tx.Find(c.Key, cmp.Or(id, objects.NullVersion)); v != nil {
-			if err := c.checkUnlocked(v); err != nil {
+			if err := c.checkUnlocked(v); err != nil && !tx.IsDamaged(v) { // it would block moves until its lock ends
 				return err
 			}
 			tx.Remove(v)

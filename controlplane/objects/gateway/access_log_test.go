@@ -142,6 +142,12 @@ func TestAccessLogNeedsPermission(t *testing.T) {
 	}
 	c.equal(state(), "1 lines, 0 findings")
 
+	key, _ := c.newKey() // neither the service nor the user may use it
+	c.ok("PUT /logs?encryption", "<ServerSideEncryptionConfiguration><Rule><ApplyServerSideEncryptionByDefault><SSEAlgorithm>aws:kms</SSEAlgorithm>"+
+		"<KMSMasterKeyID>"+key+"</KMSMasterKeyID></ApplyServerSideEncryptionByDefault></Rule></ServerSideEncryptionConfiguration>")
+	c.equal(state(), "1 lines, 1 findings")
+	c.ok("DELETE /logs?encryption", "")
+
 	c.ok("DELETE /logs?policy", "")
 	c.equal(state(), "1 lines, 1 findings")
 	c.ok("PUT /data?logging", "<BucketLoggingStatus/>")

@@ -15,6 +15,7 @@ import (
 
 	"github.com/micacloud/mica/controlplane/objects"
 	"github.com/micacloud/mica/controlplane/services/servicetest"
+	"github.com/micacloud/mica/internal/crypto/seal"
 	"github.com/micacloud/mica/internal/test/require"
 )
 
@@ -248,4 +249,20 @@ type watched struct {
 func (w watched) Send(store string, r *http.Request) (*http.Response, error) {
 	w.before(r)
 	return w.Stores.Send(store, r)
+}
+
+func TestEncryptionWorksAgainAfterTheKeyFileIsLost(t *testing.T) {
+	c := newCloud(t)
+	c.ok("PUT /data/old", "x", withAES)
+	c.api.Env.Keys = seal.New()
+	c.ok("PUT /second", "")
+	c.runLoop("bucket-key", 0)
+
+	c.fails("KMS.KeyUnavailableException", "GET /data/old", "")
+	for _, path := range []string{"/data/new", "/second/new"} {
+		for _, mode := range []string{withAES, withKMS} {
+			c.ok("PUT "+path, mode, mode)
+			c.has(path, mode)
+		}
+	}
 }

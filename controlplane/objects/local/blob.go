@@ -195,10 +195,12 @@ func (b *Bucket) settle(id BlobID, known bool) {
 
 // recoverFiles finishes the writes and deletions of a process that was killed.
 func (b *Bucket) recoverFiles(tx *Tx) error {
-	entries, err := os.ReadDir(b.path(incomingDir))
-	if isAbsent(err) { // some tools do not copy empty directories
-		err = errors.Join(os.MkdirAll(b.path(incomingDir), 0o700), os.MkdirAll(b.path(dataDir), 0o700))
+	for _, dir := range []string{dataDir, incomingDir} {
+		if found, _ := exists(b.path(dir)); !found { // the bucket is new, or a copy has left out an empty directory
+			must(errors.Join(os.MkdirAll(b.path(dir), 0o700), syncPath(b.dir)))
+		}
 	}
+	entries, err := os.ReadDir(b.path(incomingDir))
 	for _, e := range entries {
 		id, err := hex.DecodeString(e.Name())
 		if err != nil || len(id) != len(BlobID{}) {

@@ -116,9 +116,12 @@ func (b *Bucket) openIndex() (err error) {
 		return fmt.Errorf("convert the bucket from plain files: %w", err)
 	}
 	if found, err := exists(b.path(indexFile)); !found {
-		return cmp.Or[error](err, ErrNoBucket)
+		return cmp.Or(err, b.whyNoIndex())
 	}
 	if db, err = openBolt(b.path(indexFile)); err != nil {
+		return err
+	}
+	if err := db.View(checkTables); err != nil {
 		return err
 	}
 	if err := db.Sync(); err != nil { // a killed process may not have synced its last commit, whose trash is removed next
@@ -133,6 +136,14 @@ func (b *Bucket) openIndex() (err error) {
 	b.db, b.lock, opened = db, lock, true
 	b.used.Store(time.Now().UnixNano())
 	return nil
+}
+
+// whyNoIndex tells a lost index from an interrupted creation, which leaves no dataDir.
+func (b *Bucket) whyNoIndex() error {
+	if found, err := exists(b.path(dataDir)); !found {
+		return cmp.Or[error](err, ErrNoBucket)
+	}
+	return fmt.Errorf("%w: %s is missing", ErrDamaged, b.path(indexFile))
 }
 
 func openBolt(path string) (db *bolt.DB, err error) {
@@ -198,12 +209,20 @@ func (b *Bucket) closeLocked() {
 
 // Create creates the bucket, unless it exists.
 func (b *Bucket) Create() error {
-	if err := b.View(func(*Tx) error { return nil }); !errors.Is(err, ErrNoBucket) {
+	open := func() error { return b.View(func(*Tx) error { return nil }) }
+	if err := open(); !errors.Is(err, ErrNoBucket) {
 		return err
 	}
 	if err := b.removeIfDeleted(); err != nil {
 		return err
 	}
+	if err := b.createIndex(); err != nil {
+		return err
+	}
+	return open() // this creates the other directories
+}
+
+func (b *Bucket) createIndex() error {
 	if err := os.MkdirAll(b.dir, 0o700); err != nil {
 		return err
 	}
@@ -226,11 +245,6 @@ func (b *Bucket) Create() error {
 
 // buildIndex creates an index with its tables, lets fill add to it, and gives it its name once it is on disk.
 func (b *Bucket) buildIndex(fill func(*bolt.DB) error) error {
-	for _, dir := range []string{dataDir, incomingDir} {
-		if err := os.MkdirAll(b.path(dir), 0o700); err != nil {
-			return err
-		}
-	}
 	return b.replaceIndex(func(db *bolt.DB) error {
 		err := db.Update(func(tx *bolt.Tx) error {
 			for _, t := range tables {

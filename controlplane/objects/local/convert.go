@@ -50,6 +50,9 @@ func (b *Bucket) convertLegacy() error {
 		if err := os.RemoveAll(b.path(dataDir)); err != nil { // the links of an interrupted conversion
 			return err
 		}
+		if err := os.Mkdir(b.path(dataDir), 0o700); err != nil {
+			return err
+		}
 		if err := b.buildIndex(b.indexLegacy); err != nil {
 			return err
 		}

@@ -245,7 +245,11 @@ func TestDamageInTheIndex(t *testing.T) {
 	if _, err := b.get("small"); !errors.Is(err, ErrDamaged) {
 		t.Errorf("the read returned %v", err)
 	}
-	if s := b.scrub(); s.Damaged != 1 {
+	if s, _ := b.Status(); s.Damaged != 1 {
+		t.Errorf("the read has recorded %q", s.Damage)
+	}
+	b.noteDamage(1, "", nil)
+	if s := b.scrub(); s.Damaged != 1 || !strings.HasPrefix(s.Damage[0], `"small"`) {
 		t.Errorf("the scrub found %q", s.Damage)
 	}
 	b.remove("small")
@@ -262,6 +266,12 @@ func TestDamageInTheIndex(t *testing.T) {
 		require.NoError(t, os.WriteFile(b.path(indexFile), append(content[:kept:kept], bytes.Repeat([]byte{0xa5}, len(content)-kept)...), 0o600))
 		if _, err := b.get("large"); !errors.Is(err, ErrDamaged) || b.files() != 1 {
 			t.Errorf("with %d good bytes, the read returned %v, and %d files are left", kept, err, b.files())
+		}
+	}
+	for _, lose := range []func(string) error{func(path string) error { return os.Truncate(path, 0) }, os.Remove} {
+		require.NoError(t, lose(b.path(indexFile)))
+		if created, removed := b.Create(), b.Remove(); !errors.Is(created, ErrDamaged) || !errors.Is(removed, ErrDamaged) || b.files() != 1 {
+			t.Errorf("without its index, the bucket was created (%v) or deleted (%v)", created, removed)
 		}
 	}
 }

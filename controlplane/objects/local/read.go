@@ -22,16 +22,24 @@ type Data struct {
 
 // Open runs find in a transaction, and opens the version that it returns.
 func (b *Bucket) Open(find func(*Tx) (*Version, error)) (d *Data, err error) {
+	var v *Version
+	var unreadable error // of the content's record, which has the data of a small object
 	b.reading.RLock()
-	defer b.reading.RUnlock()
-	err = b.View(func(tx *Tx) error {
-		v, err := find(tx)
-		if err == nil {
-			d = &Data{Content: tx.Content(v), bucket: b, number: v.Content}
+	err = b.View(func(tx *Tx) (err error) {
+		if v, err = find(tx); err != nil {
+			return err
+		}
+		unreadable = guard(func() error { d = &Data{Content: tx.Content(v), bucket: b, number: v.Content}; return nil })
+		if unreadable == nil {
 			b.changePins(d.Blobs, 1)
 		}
-		return err
+		return unreadable
 	})
+	b.reading.RUnlock()
+
+	if errors.Is(unreadable, ErrDamaged) {
+		b.noteDamage(v.Content, v.name(), unreadable)
+	}
 	return d, err
 }
 
@@ -83,7 +91,7 @@ func (r *dataReader) Read(p []byte) (n int, err error) {
 	return n, err
 }
 
-// readBlocks reads whole blocks into p if they fit, and otherwise one block into verified.
+// readBlocks reads whole blocks into p if they fit, and otherwise a few blocks into verified.
 func (r *dataReader) readBlocks(p []byte) (n int, err error) {
 	for len(r.blobs) > 0 && r.offset >= r.blobs[0].Size {
 		r.blobs, r.offset = r.blobs[1:], r.offset-r.blobs[0].Size
@@ -110,7 +118,8 @@ func (r *dataReader) readBlocks(p []byte) (n int, err error) {
 		}
 		return int(whole), nil
 	}
-	size := min(blockSize, blob.Size-start)
+	wanted := (r.offset + r.left - start + blockSize - 1) / blockSize * blockSize
+	size := min(wanted, 4*blockSize, blob.Size-start)
 	if int64(len(r.block)) < size {
 		r.block = make([]byte, size)
 	}

@@ -2,10 +2,10 @@ package local
 
 import (
 	"context"
-	"encoding/binary"
 	"errors"
 	"fmt"
 	"hash"
+	"strings"
 	"time"
 
 	"golang.org/x/sys/unix"
@@ -91,7 +91,7 @@ func (b *Bucket) Scrub(ctx context.Context, since time.Time) error {
 
 // scrubNext checks the next entry and the data that it names, and returns the size of that data.
 func (b *Bucket) scrubNext(ctx context.Context, state *scrubState) (size int64, err error) {
-	var content uint64
+	var v *Version
 	var wasDamaged bool
 	t := tables[state.Table]
 	err = b.View(func(tx *Tx) error {
@@ -102,11 +102,15 @@ func (b *Bucket) scrubNext(ctx context.Context, state *scrubState) (size int64, 
 			return nil
 		}
 		state.Table, state.From = state.Table-1, append([]byte(string(key)), 0)
-		if !isIntact(key, value) {
+		switch {
+		case t == tableContents: // its version has led to it
+		case !isIntact(key, value):
 			return fmt.Errorf("%w: the entry %.100q of the table %s does not match its checksum", ErrDamaged, key, t)
-		}
-		if t == tableContents {
-			content, wasDamaged = binary.BigEndian.Uint64(key), tx.has(tableDamage, string(key))
+		case t == tableCurrent || t == tableOlder:
+			name, _, _ := strings.Cut(string(key), "\x00")
+			v = &Version{Key: name}
+			decode(key, value, v)
+			wasDamaged = tx.IsDamaged(v)
 		}
 		return nil
 	})
@@ -117,22 +121,22 @@ func (b *Bucket) scrubNext(ctx context.Context, state *scrubState) (size int64, 
 		b.noteDamage(indexDamage, "the index", err)
 		return 0, nil
 	}
-	if content == 0 || err != nil {
+	if !v.Exists() || err != nil {
 		return 0, err
 	}
-	return b.scrubContent(ctx, content, wasDamaged)
+	return b.scrubContent(ctx, v, wasDamaged)
 }
 
 var errDeletedMeanwhile = errors.New("the version was deleted")
 
-func (b *Bucket) scrubContent(ctx context.Context, content uint64, wasDamaged bool) (size int64, err error) {
+func (b *Bucket) scrubContent(ctx context.Context, v *Version, wasDamaged bool) (size int64, err error) {
 	d, err := b.Open(func(tx *Tx) (*Version, error) {
-		if !tx.has(tableContents, number(content)) {
+		if !tx.has(tableContents, number(v.Content)) {
 			return nil, errDeletedMeanwhile
 		}
-		return &Version{Content: content}, nil
+		return v, nil
 	})
-	if err == errDeletedMeanwhile {
+	if err == errDeletedMeanwhile || errors.Is(err, ErrDamaged) { // Open has recorded the damage
 		return 0, nil
 	} else if err != nil {
 		return 0, err
@@ -145,7 +149,7 @@ func (b *Bucket) scrubContent(ctx context.Context, content uint64, wasDamaged bo
 		}
 	}
 	if errors.Is(err, ErrDamaged) || err == nil && wasDamaged {
-		b.noteDamage(content, d.Name, err)
+		b.noteDamage(v.Content, d.Name, err)
 		err = nil
 	}
 	return d.StoredSize(), err

@@ -78,6 +78,16 @@ func guard(fn func() error) (err error) {
 	return fn()
 }
 
+// checkTables notices an index file that was emptied, which bbolt takes for a new database.
+func checkTables(tx *bolt.Tx) error {
+	for _, t := range tables {
+		if tx.Bucket([]byte(t)) == nil {
+			return fmt.Errorf("%w: the index lacks the table %s", ErrDamaged, t)
+		}
+	}
+	return nil
+}
+
 func (tx *Tx) table(t table) *bolt.Bucket { return tx.bolt.Bucket([]byte(t)) }
 
 func recordSum(key, record []byte) uint32 {

@@ -40,6 +40,14 @@ func (v *Version) Modified() time.Time { return time.UnixMilli(v.Millis).UTC() }
 // Exists reports whether there is a version that can be read. v may be nil.
 func (v *Version) Exists() bool { return v != nil && !v.Marker }
 
+// name is the version's name in a report of damage.
+func (v *Version) name() string {
+	if v.ID == objects.NullVersion {
+		return fmt.Sprintf("%q", v.Key)
+	}
+	return fmt.Sprintf("%q (version %s)", v.Key, v.ID)
+}
+
 // Content is the data of a version. It has its own table, so that listings do not read it.
 type Content struct {
 	// Name says in a report of damage whose content this is.
@@ -191,9 +199,7 @@ func (tx *Tx) addContent(v *Version, c *Content) {
 	v.Content, err = contents.NextSequence()
 	must(err)
 
-	if c.Name = fmt.Sprintf("%q", v.Key); v.ID != objects.NullVersion {
-		c.Name += " (version " + v.ID + ")"
-	}
+	c.Name = v.name()
 	tx.put(tableContents, number(v.Content), c)
 	for _, blob := range c.Blobs {
 		tx.keep(blob)

@@ -1,8 +1,9 @@
 package s3
 
 import (
+	"bytes"
 	"context"
-	"crypto/rand"
+	"errors"
 	"fmt"
 	"iter"
 	"slices"
@@ -12,12 +13,14 @@ import (
 	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/api/wire/gen/s3"
 	"github.com/micacloud/mica/controlplane/compute/envelope"
+	"github.com/micacloud/mica/controlplane/objects/sse"
 	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/reconcile"
 	"github.com/micacloud/mica/controlplane/state/schema"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/base/ptr"
+	"github.com/micacloud/mica/internal/crypto/seal"
 )
 
 const (
@@ -86,42 +89,51 @@ func deleteEncryption(c *action.Call, in *s3.DeleteBucketEncryptionRequest) (*s3
 	})
 }
 
-// needsKey is false during an account's removal, which could otherwise leave a new KMS key behind.
-func needsKey(r store.Reader, b *model.Bucket) bool {
-	return b != nil && len(b.Key) == 0 && r.Knows(schema.BucketEncryption) && !store.Accounts.Get(r, b.Account).Removing()
+// needsKey is also true for a key that was lost with the servers' key file. It is false during an account's removal, which could
+// otherwise leave a new KMS key behind.
+func (a *API) needsKey(r store.Reader, b *model.Bucket) bool {
+	if b == nil || !r.Knows(schema.BucketEncryption) || store.Accounts.Get(r, b.Account).Removing() {
+		return false
+	}
+	k := envelope.Of(r, b.Key)
+	if k == nil {
+		return true
+	}
+	_, err := envelope.DecryptEvenIfDisabled(a.env.Keys, k, b.Key, model.BucketKeyContext)
+	return errors.Is(err, seal.ErrNoKey)
 }
 
-// addKey sets b.Key if the bucket needs a key. The caller stores the row.
+// addKey sets b.Key if the bucket needs a key. The caller stores the row. While the servers have no key file, it does nothing.
 func (a *API) addKey(tx *store.Tx, b *model.Bucket) error {
-	if !needsKey(tx, b) {
+	if !a.needsKey(tx, b) {
 		return nil
 	}
 	managed, err := envelope.Managed(tx, a.env.Keys, b.Owned, envelope.S3Alias)
-	if err != nil {
+	if errors.Is(err, seal.ErrNoKey) {
+		return nil
+	} else if err != nil {
 		return fmt.Errorf("create the KMS key %s: %w", envelope.S3Alias, err)
 	}
 
-	secret := make([]byte, 32)
-	_, _ = rand.Read(secret) // it never fails
-	b.Key, err = envelope.Encrypt(a.env.Keys, managed, secret, model.BucketKeyContext)
+	b.Key, err = envelope.Encrypt(a.env.Keys, managed, sse.Random(sse.SecretSize), model.BucketKeyContext)
 	return err
 }
 
-// keyLoop gives keys to the buckets from before schema 16, including those of suspended accounts.
+// keyLoop gives keys to the buckets that need one, including those of suspended accounts.
 func (a *API) keyLoop() reconcile.Loop {
 	return reconcile.Loop{
 		Name: "bucket-key", Interval: 10 * time.Second,
 		Keys: func(v store.View) iter.Seq[string] {
-			return reconcile.Where(store.Buckets, store.Buckets.List(v), func(b *model.Bucket) bool { return needsKey(v, b) })
+			return reconcile.Where(store.Buckets, store.Buckets.List(v), func(b *model.Bucket) bool { return a.needsKey(v, b) })
 		},
 		Do: func(ctx context.Context, db store.DB, name string, _ time.Time) (time.Duration, error) {
 			return 0, db.Update(ctx, store.Meta{Action: "CreateBucketKey", Actor: "s3"}, func(tx *store.Tx) error {
 				b := store.Buckets.Get(tx, name)
-				if !needsKey(tx, b) {
+				if !a.needsKey(tx, b) {
 					return nil
 				}
 				next := *b
-				if err := a.addKey(tx, &next); err != nil {
+				if err := a.addKey(tx, &next); err != nil || bytes.Equal(next.Key, b.Key) {
 					return err
 				}
 				return store.Buckets.Put(tx, &next)

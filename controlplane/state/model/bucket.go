@@ -42,7 +42,7 @@ type Bucket struct {
 	TransitionMinimum string
 
 	// Key is the bucket's secret for SSE-S3: 32 random bytes, encrypted with the owner's KMS key alias/aws/s3 and
-	// BucketKeyContext. It is empty until the schema has it, and never changes after that. No action returns it.
+	// BucketKeyContext. It is empty until the schema has it, and is replaced only if it is lost. No action returns it.
 	Key        []byte           `since:"16,optional"`
 	Encryption BucketEncryption `since:"16"`
 	Lock       BucketLock       `since:"16"`

@@ -39,8 +39,7 @@ func CheckAccessLog(ctx context.Context, env *kit.Env, tx *store.Tx, b *model.Bu
 	if err := objects.CheckKey(key); err != nil {
 		return err
 	}
-	_, err := accessLog(b).authorize(ctx, env, tx, key)
-	return err
+	return accessLog(b).checkKey(ctx, env, tx, key)
 }
 
 // AccessLogs collects the server access logs of all buckets in one server's memory, and writes them to their target buckets.

@@ -74,8 +74,17 @@ func (l Log) Check(ctx context.Context, env *kit.Env, tx *store.Tx) error {
 	if strings.Count("/"+folder+"/", "/AWSLogs/") > 1 { // it could pass for the folder of the account that the prefix names
 		return apierr.New("InvalidArgument", "The prefix must not contain the folder AWSLogs.")
 	}
-	_, err := l.authorize(ctx, env, tx, folder+"/*")
-	return err
+	return l.checkKey(ctx, env, tx, folder+"/*")
+}
+
+// checkKey returns an error if the bucket's policy or its default encryption would refuse a key.
+func (l Log) checkKey(ctx context.Context, env *kit.Env, tx *store.Tx, key string) error {
+	b, err := l.authorize(ctx, env, tx, key)
+	if err != nil || b.Encryption.Algorithm != model.EncryptionKMS {
+		return err
+	}
+	l.useKeys(ctx, env, tx, b)
+	return b.CheckDefaultEncryption(key)
 }
 
 // authorize returns the bucket if its policy allows the service to write a key. In the log's own account, the permission
@@ -105,11 +114,12 @@ func (l Log) authorize(ctx context.Context, env *kit.Env, tx *store.Tx, key stri
 
 // put keeps an object that exists. A repeated delivery then adds no version, and no host can change delivered records.
 func (s Service) put(ctx context.Context, l Log, key string, content []byte) error {
-	b, err := l.authorize(ctx, s.Env, s.DB.Stale().ReadOnly(), key)
+	tx := s.DB.Stale().ReadOnly()
+	b, err := l.authorize(ctx, s.Env, tx, key)
 	if err != nil {
 		return err
 	}
-	s.useKeys(ctx, l, b)
+	l.useKeys(ctx, s.Env, tx, b)
 	err = b.Put(ctx, key, http.Header{"If-None-Match": {"*"}}, bytes.NewReader(content), int64(len(content)))
 	if apierr.Is(err, "PreconditionFailed") {
 		return nil
@@ -118,18 +128,17 @@ func (s Service) put(ctx context.Context, l Log, key string, content []byte) err
 }
 
 // useKeys lets a log use a KMS key whose policy allows the service, or that the user who configured the log may use.
-func (s Service) useKeys(ctx context.Context, l Log, b *objects.Bucket) {
+func (l Log) useKeys(ctx context.Context, env *kit.Env, tx *store.Tx, b *objects.Bucket) {
 	b.KMS.Allow = func(operation string, k *model.KMSKey, encryption map[string]string) error {
-		tx := s.DB.Stale().ReadOnly()
 		asService := s3.KeyPermission(operation, k, encryption).With("aws:SourceAccount", l.owner.Account).With("aws:SourceArn", l.source)
-		if !k.Managed && s.Env.Access.KeyAllows(&action.Call{Context: ctx, Tx: tx, Identity: action.Identity{Account: k.Account}}, l.service, asService) {
+		if !k.Managed && env.Access.KeyAllows(&action.Call{Context: ctx, Tx: tx, Identity: action.Identity{Account: k.Account}}, l.service, asService) {
 			return nil
 		}
-		c, err := s.Env.ActFor(ctx, tx, l.owner, l.grant.Caller, l.source)
+		c, err := env.ActFor(ctx, tx, l.owner, l.grant.Caller, l.source)
 		if err != nil {
 			return err
 		}
-		return s3.MayUseKey(s.Env, c, operation, k, encryption)
+		return s3.MayUseKey(env, c, operation, k, encryption)
 	}
 }
 
