@@ -81,6 +81,7 @@ type Agent struct {
 	transfers  *transfers
 	templates  *templates
 	control    atomic.Pointer[grpc.ClientConn] // the connection of the current session, or nil
+	created    time.Time
 	bulk       atomic.Pointer[bulkLink]
 	logs       *logspool.Spool // nil on a simulated host
 	keys       dataKeys
@@ -147,7 +148,7 @@ func New(cfg Config) (*Agent, error) {
 			return nil, err
 		}
 	}
-	a := &Agent{cfg: cfg, reports: newReports(), replies: make(chan *agentpb.Reply, 16)}
+	a := &Agent{cfg: cfg, created: time.Now(), reports: newReports(), replies: make(chan *agentpb.Reply, 16)}
 	if cfg.Images != nil {
 		a.reserve.path = filepath.Join(dir, "reserve")
 	}

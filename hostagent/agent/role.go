@@ -3,7 +3,11 @@ package agent
 import (
 	"context"
 	"errors"
+	"time"
 
+	"google.golang.org/grpc"
+
+	"github.com/micacloud/mica/internal/base/backoff"
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
@@ -12,9 +16,23 @@ var errNoServer = errors.New("this host is not connected to a server")
 // leader implements hostnet.Servers with the agent's session.
 type leader struct{ *Agent }
 
+// firstSession is how long after the agent's start a guest's request waits for a session. Later it fails at once, so that the
+// metadata service can answer from its cache.
+const firstSession = 5 * time.Second
+
+// awaitControl returns the session's connection, or nil. Guests reach a restarted agent before it has a session.
+func (a leader) awaitControl(ctx context.Context) *grpc.ClientConn {
+	for {
+		conn := a.control.Load()
+		if conn != nil || time.Since(a.created) > firstSession || !backoff.Sleep(ctx, 20*time.Millisecond) {
+			return conn
+		}
+	}
+}
+
 // Credentials asks the server for the credentials of an instance's instance profile.
 func (a leader) Credentials(ctx context.Context, instance string) (*agentpb.RoleCredentials, error) {
-	conn := a.control.Load()
+	conn := a.awaitControl(ctx)
 	if conn == nil {
 		return nil, errNoServer
 	}
@@ -23,7 +41,7 @@ func (a leader) Credentials(ctx context.Context, instance string) (*agentpb.Role
 
 // ConnectKeys asks the server for the SSH keys that were sent to an instance's guest.
 func (a leader) ConnectKeys(ctx context.Context, instance string) (*agentpb.ConnectKeysReply, error) {
-	conn := a.control.Load()
+	conn := a.awaitControl(ctx)
 	if conn == nil {
 		return nil, errNoServer
 	}
@@ -46,7 +64,7 @@ func (a leader) Visit(ctx context.Context, who *agentpb.Visitor) (agentpb.Contro
 
 // Trust asks the server for the CA certificates that guests must trust when they call the API.
 func (a leader) Trust(ctx context.Context) ([]byte, error) {
-	conn := a.control.Load()
+	conn := a.awaitControl(ctx)
 	if conn == nil {
 		return nil, errNoServer
 	}
