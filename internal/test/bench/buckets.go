@@ -109,9 +109,12 @@ func exchangeObject(transport http.RoundTripper, r *http.Request, body []byte) e
 		return err
 	}
 	defer resp.Body.Close()
+	if resp.StatusCode != http.StatusOK {
+		return fmt.Errorf("%s %s at %q: %w", r.Method, r.URL.Path, resp.Header.Get("Server"), objects.ErrorOf(resp))
+	}
 	n, err := objects.Copy(io.Discard, resp.Body)
-	if resp.StatusCode != http.StatusOK || n != want {
-		return fmt.Errorf("%s %s: %s with %d bytes", r.Method, r.URL.Path, resp.Status, n)
+	if n != want {
+		return fmt.Errorf("%s %s has returned %d bytes", r.Method, r.URL.Path, n)
 	}
 	return err
 }

@@ -35,9 +35,12 @@ const smallCount = 2000
 
 func small(method string) workload {
 	return func(do transfer, data []byte) (float64, error) {
+		if err := do(method, "small/first", data[:smallObject]); err != nil { // SeaweedFS can fail concurrent writes into a new folder
+			return 0, err
+		}
 		var all errgroup.Group
 		all.SetLimit(objectClients)
-		for i := range smallCount {
+		for i := range smallCount - 1 {
 			all.Go(func() error { return do(method, fmt.Sprint("small/", i), data[:smallObject]) })
 		}
 		return smallCount, all.Wait()
