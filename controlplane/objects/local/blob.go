@@ -14,7 +14,6 @@ import (
 	"sync"
 
 	"github.com/oklog/ulid/v2"
-	"golang.org/x/sys/unix"
 
 	"github.com/micacloud/mica/controlplane/objects/checksum"
 	"github.com/micacloud/mica/internal/base/filelock"
@@ -25,8 +24,6 @@ const (
 	maxInline = 8 << 10
 	// blockSize is the amount of data that one checksum covers.
 	blockSize = 64 << 10
-	// writebackSize is how much of a file may wait in memory before the kernel is asked to write it.
-	writebackSize = 8 << 20
 )
 
 // BlobID names a data file.
@@ -107,7 +104,8 @@ func fill(r io.Reader, p []byte) (n int, ended bool, err error) {
 	return n, false, err
 }
 
-// Stage stores all of r. The caller must close the result after its transaction.
+// Stage stores all of r. The caller must close the result after its transaction. It does not ask the kernel to write the data
+// early, because that delays the syncs of the Raft log on the same disk.
 func (b *Bucket) Stage(r io.Reader) (*Staged, error) {
 	buffer := buffers.Get().(*[4 * blockSize]byte)
 	defer buffers.Put(buffer)
@@ -135,9 +133,6 @@ func (b *Bucket) Stage(r io.Reader) (*Staged, error) {
 		if s.Size += int64(n); ended {
 			err = s.finish(sums)
 			break
-		}
-		if s.Size%writebackSize == 0 { // so that the final sync has little to do
-			_ = unix.SyncFileRange(int(s.file.Fd()), s.Size-writebackSize, writebackSize, unix.SYNC_FILE_RANGE_WRITE)
 		}
 		n, ended, err = fill(r, buffer[:])
 	}
