@@ -2,6 +2,7 @@ package gateway
 
 import (
 	"bytes"
+	"context"
 	"crypto/rand"
 	"encoding/base64"
 	"fmt"
@@ -13,6 +14,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/micacloud/mica/controlplane/backup/archive"
 	"github.com/micacloud/mica/controlplane/objects"
 	"github.com/micacloud/mica/controlplane/services/servicetest"
 	"github.com/micacloud/mica/internal/crypto/seal"
@@ -224,6 +226,34 @@ func TestTransfersKeepEncryption(t *testing.T) {
 		}
 	}
 }
+
+func TestARestoreReportsADeletedKey(t *testing.T) {
+	c, saved := newCloud(t), blobs{}
+	c.ok("PUT /data/plain", "x")
+	c.ok("PUT /data/encrypted", "x", withAES)
+	result, err := archive.Save(t.Context(), *c.bucket(), saved, "")
+	require.NoError(t, err)
+
+	c.ok("PUT /second", "")
+	for want, to := range []*objects.Bucket{c.api.Env.Bucket(c.api.DB.Stale(), "second"), newCloud(t).bucket()} { // the other cloud lacks the key
+		if lost, err := archive.Restore(t.Context(), saved, result.Manifest, archive.Target{Bucket: *to}); err != nil || lost.Count != want {
+			t.Errorf("the restore has lost %+v, want %d: %v", lost, want, err)
+		}
+	}
+}
+
+// blobs is a repository in memory.
+type blobs map[string][]byte
+
+func (b blobs) Put(_ context.Context, content []byte) (string, error) {
+	name := rand.Text()
+	b[name] = bytes.Clone(content)
+	return name, nil
+}
+
+func (b blobs) Get(_ context.Context, name string) ([]byte, error) { return b[name], nil }
+
+func (blobs) List(context.Context) (map[string]bool, error) { return nil, nil }
 
 // An engine from before schema 16 reads only Operation from the ticket.
 func TestOldEnginesRefuseWhatTheyWouldGetWrong(t *testing.T) {

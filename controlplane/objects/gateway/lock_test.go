@@ -2,6 +2,9 @@ package gateway
 
 import (
 	"net/http"
+	"os"
+	"path/filepath"
+	"strings"
 	"testing"
 	"time"
 
@@ -32,6 +35,20 @@ func TestObjectLock(t *testing.T) {
 			require.NoError(t, err)
 		}
 	}
+	c.ok("DELETE /locked", "")
+}
+
+func TestOnlyRecordedDamageLiftsALock(t *testing.T) {
+	c := newCloud(t)
+	c.ok("PUT /locked", "", "x-amz-bucket-object-lock-enabled: true")
+	put := c.ok("PUT /locked/a", strings.Repeat("x", 1<<20), "x-amz-object-lock-mode: COMPLIANCE", "x-amz-object-lock-retain-until-date: "+inDays(3))
+	version := "/locked/a?versionId=" + put.version()
+	files, _ := filepath.Glob(filepath.Join(c.dir, "buckets/*/data/*/*"))
+	require.NoError(t, os.Truncate(files[0], 10))
+
+	c.fails("AccessDenied", "DELETE "+version, "")
+	c.fails("InternalError", "GET "+version, "")
+	c.ok("DELETE "+version, "")
 	c.ok("DELETE /locked", "")
 }
 
