@@ -25,6 +25,9 @@ const (
 	EventExpireMarker  = "LifecycleExpiration:DeleteMarkerCreated"
 	EventPutTagging    = "ObjectTagging:Put"
 	EventDeleteTagging = "ObjectTagging:Delete"
+
+	// EventLock is a change of a retention or a legal hold. It is replicated, but sends no notification.
+	EventLock = "ObjectLock"
 )
 
 // reportTimeout limits the report of a change. It has room for an election.
@@ -69,6 +72,8 @@ func (a Author) event(r Request, response http.Header) string {
 		return EventPutTagging
 	case "DeleteObjectTagging":
 		return EventDeleteTagging
+	case "PutObjectRetention", "PutObjectLegalHold":
+		return EventLock
 	case "DeleteObject":
 		// The header is also in the response to the deletion of a marker.
 		marker := response.Get("X-Amz-Delete-Marker") == "true" && r.Query.Get("versionId") == ""

@@ -154,7 +154,7 @@ func TestEachWriteSendsItsEvent(t *testing.T) {
 func TestNotificationFilters(t *testing.T) {
 	c := newCloud(t).withQueue()
 	c.ok("PUT /data?notification", notifications(
-		notify("Queue", queueARN, "ObjectCreated:Put", "prefix", "my+images/", "suffix", ".jpg"), notify("Queue", queueARN, "ObjectCreated:Post")))
+		notify("Queue", queueARN, "ObjectCreated:Put", "Prefix", "my+images/", "suffix", ".jpg"), notify("Queue", queueARN, "ObjectCreated:Post")))
 	c.equal(c.events(), "s3:TestEvent")
 	c.equal(c.ok("GET /data?notification", "").all("Value"), "my+images/ .jpg")
 

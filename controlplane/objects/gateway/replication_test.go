@@ -175,6 +175,40 @@ func TestReplicasKeepTheirLocks(t *testing.T) {
 	c.replicate(0)
 	got := c.ok("HEAD /copy/a", "")
 	c.equal(got.Get("x-amz-object-lock-legal-hold")+" "+got.Get("x-amz-object-lock-mode"), "ON GOVERNANCE")
+
+	// A later retention is copied only if it is longer.
+	retain := func(year string) {
+		c.ok("PUT /data/a?retention", "<Retention><Mode>GOVERNANCE</Mode><RetainUntilDate>"+year+"-01-01T00:00:00Z</RetainUntilDate></Retention>",
+			"x-amz-bypass-governance-retention: true")
+		c.replicate(0)
+		c.equal(c.ok("HEAD /copy/a", "").Get("x-amz-object-lock-retain-until-date"), "2200-01-01T00:00:00.000Z")
+	}
+	retain("2200")
+	retain("2100")
+	c.ok("PUT /data/a?legal-hold", "<LegalHold><Status>OFF</Status></LegalHold>")
+	c.replicate(0)
+	c.equal(c.ok("HEAD /copy/a", "").Get("x-amz-object-lock-legal-hold"), "OFF")
+}
+
+func TestPoliciesCanKeepTagsFromReplicas(t *testing.T) {
+	c := newCloud(t).withReplicator()
+	c.ok("PUT /data?replication", replication(replicateTo("copy", "<Filter/>")))
+	c.allowReplicator(mayReplicate, `{"Effect":"Deny","Action":"s3:ReplicateTags","Resource":"arn:aws:s3:::copy/by-role"}`)
+	c.ok("PUT /copy?policy", policyOf(`{"Effect":"Deny","Principal":"*","Action":["s3:ReplicateTags","s3:DeleteObject"],"Resource":"arn:aws:s3:::copy/by-bucket"}`))
+
+	for key, want := range map[string]string{"by-role": "", "by-bucket": "", "other": "v"} {
+		c.ok("PUT /data/"+key, "", "x-amz-tagging: k=v")
+		c.replicate(0)
+		c.equal(c.ok("GET /copy/"+key+"?tagging", "").all("Value"), want)
+
+		c.ok("PUT /data/"+key+"?tagging", "<Tagging><TagSet><Tag><Key>new</Key><Value>v</Value></Tag></TagSet></Tagging>")
+		c.replicate(0)
+		c.equal(c.ok("GET /copy/"+key+"?tagging", "").all("Value"), want)
+	}
+
+	if r := c.do("DELETE /copy/by-bucket", ""); strings.Count(r.body, "copy/by-bucket") != 1 {
+		t.Errorf("a refusal should name the object, and the policy of its bucket: %s", r.body)
+	}
 }
 
 func TestFailedReplicasAreReportedAndRetried(t *testing.T) {

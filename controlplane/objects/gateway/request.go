@@ -14,6 +14,7 @@ import (
 
 	"github.com/micacloud/mica/controlplane/objects"
 	"github.com/micacloud/mica/controlplane/objects/checksum"
+	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/services/s3"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/internal/aws/apierr"
@@ -44,7 +45,6 @@ const (
 	maxTags  = 10
 	maxParts = 10_000
 
-	maxTagKey, maxTagValue  = 128, 256         // characters
 	maxMetadata, maxHeaders = 2 << 10, 8 << 10 // bytes
 
 	maxTagElements = 1000
@@ -216,9 +216,11 @@ func (x *exchange) checkTags(count int) error {
 		return apierr.New("InvalidTag", "Two tags must not have the same key.")
 	}
 	for key, value := range x.tags {
-		if key == "" || utf8.RuneCountInString(key) > maxTagKey || utf8.RuneCountInString(value) > maxTagValue || !utf8.ValidString(key+value) ||
-			strings.ContainsFunc(key+value, unicode.IsControl) {
-			return apierr.New("InvalidTag", "A tag needs a key of 1 to %d characters and a value of at most %d, without control characters.", maxTagKey, maxTagValue)
+		if err := (kit.TagRule{Invalid: "InvalidTag"}).Check(key, value); err != nil {
+			return err
+		}
+		if !utf8.ValidString(key+value) || strings.ContainsFunc(key+value, unicode.IsControl) {
+			return apierr.New("InvalidTag", "A tag must be UTF-8 text without control characters.")
 		}
 	}
 	if len(x.tags) > maxTags {

@@ -80,6 +80,16 @@ func (a *Access) Authorize(c *action.Call, want wire.Access) error {
 	return err
 }
 
+// Denies implements kit.Access.
+func (a *Access) Denies(c *action.Call, permission wire.Resource) (bool, error) {
+	who, err := callerOf(c)
+	if err != nil {
+		return false, err
+	}
+	v, err := a.decide(c, who, wire.Access{ResourcePolicies: true, Resources: func() []wire.Resource { return []wire.Resource{permission} }})
+	return v.Effect == policy.ExplicitDeny, err
+}
+
 // ownPassword reports whether an account lets its users change their password whatever their policies say. This includes
 // a user's own sessions, such as the web console's. Authorize has already refused federated users.
 func ownPassword(c *action.Call, who *caller, name string) bool {

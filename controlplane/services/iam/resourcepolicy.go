@@ -6,6 +6,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/services/iam/policy"
+	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 )
 
@@ -15,7 +16,11 @@ func withResourcePolicy(r store.Reader, p *policy.Policies, about wire.Resource)
 	if about.Policy == "" {
 		return p, nil
 	}
-	own, err := stored.read(policy.Resource, "of "+about.ARN, ShowPolicy(r, policy.Resource, about.Policy))
+	holder := about.ARN
+	if strings.HasPrefix(holder, model.BucketARN("")) { // an object has its bucket's policy
+		holder, _, _ = strings.Cut(holder, "/")
+	}
+	own, err := stored.read(policy.Resource, "of "+holder, ShowPolicy(r, policy.Resource, about.Policy))
 	if err != nil {
 		return nil, err
 	}

@@ -12,6 +12,8 @@ import (
 type Access interface {
 	// Authorize returns nil if the caller may do what want describes, or the error for the client.
 	Authorize(c *action.Call, want wire.Access) error
+	// Denies reports whether a statement denies a permission. It is for permissions that need no Allow.
+	Denies(c *action.Call, permission wire.Resource) (bool, error)
 	// Trusts reports whether a role's trust policy lets a service, such as dlm.amazonaws.com, assume the role on behalf
 	// of the resource with the ARN source.
 	Trusts(r store.Reader, role *model.Identity, service, source string) (bool, error)

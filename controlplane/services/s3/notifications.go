@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"slices"
+	"strings"
 
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/wire"
@@ -147,12 +148,13 @@ func addNotificationRule(n *model.BucketNotifications, r model.NotificationRule,
 
 	unset := map[string]*string{"prefix": &r.Prefix, "suffix": &r.Suffix}
 	for _, f := range ptr.Val(ptr.Val(filter).Key).FilterRules {
-		field := unset[ptr.Val(f.Name)]
+		name := strings.ToLower(ptr.Val(f.Name)) // S3's own responses have "Prefix"
+		field := unset[name]
 		if field == nil || len(ptr.Val(f.Value)) > maxKeyFilter {
 			return invalid("A filter can have one prefix and one suffix, of at most %d bytes each.", maxKeyFilter)
 		}
 		*field = ptr.Val(f.Value)
-		delete(unset, *f.Name)
+		delete(unset, name)
 	}
 
 	if slices.ContainsFunc(n.Rules, func(other model.NotificationRule) bool { return other.ID == r.ID }) {

@@ -2,6 +2,7 @@ package s3
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"encoding/xml"
 	"fmt"
@@ -13,6 +14,7 @@ import (
 	"time"
 
 	"github.com/micacloud/mica/controlplane/api/action"
+	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/objects"
 	"github.com/micacloud/mica/controlplane/objects/sse"
 	"github.com/micacloud/mica/controlplane/services/kit"
@@ -80,6 +82,8 @@ type replica struct {
 	version  objects.Version
 	tags     model.Tags
 	rule     *model.ReplicationRule
+	// withoutTags says that a policy denies s3:ReplicateTags. As at AWS, that permission needs no Allow.
+	withoutTags bool
 }
 
 // copyReplica returns nil if the replica is done, or no longer wanted. It applies the rules and policies of the present.
@@ -119,8 +123,8 @@ func (a *API) copyReplica(ctx context.Context, db store.DB, p *model.PendingRepl
 	case err != nil:
 		return err
 	case exists && p.TagsOnly:
-		return r.copyTags(ctx)
-	case exists || p.TagsOnly: // a later copy of the version brings its tags
+		return cmp.Or(r.copyTags(ctx), r.copyLock(ctx))
+	case exists || p.TagsOnly: // a later copy of the version brings its tags and lock
 		return nil
 	}
 	return r.copyVersion(ctx)
@@ -156,7 +160,7 @@ func (r *replica) read(ctx context.Context, p *model.PendingReplica) (wanted boo
 }
 
 // authorize checks the role's permissions for the version, and lets both clients use the role's KMS keys.
-func (r *replica) authorize() error {
+func (r *replica) authorize() (err error) {
 	r.to.Author = AuthorOf(r.role)
 	r.to.Author.Replica = true
 	if r.version.DeleteMarker {
@@ -174,19 +178,49 @@ func (r *replica) authorize() error {
 	if err := r.env.Require(r.role, read); err != nil {
 		return err
 	}
+	tags := r.env.Registry.WithResourceTags(r.role, []wire.Resource{Permission(r.role, "ReplicateTags", r.to.Bucket, r.version.Key)})
+	if r.withoutTags, err = r.env.Access.Denies(r.role, tags[0]); err != nil {
+		return err
+	}
 	return r.env.Require(r.role, Permission(r.role, "ReplicateObject", r.to.Bucket, r.version.Key))
 }
 
 func (r *replica) copyTags(ctx context.Context) error {
+	if r.withoutTags {
+		return nil
+	}
 	var doc objects.Tagging
 	for _, t := range showTags(r.tags) {
 		doc.Tags = append(doc.Tags, objects.Tag{Key: *t.Key, Value: *t.Value})
 	}
-	text, err := xml.Marshal(doc)
+	return r.edit(ctx, "PutObjectTagging", doc)
+}
+
+// copyLock copies the legal hold, and extends the retention. It never weakens a retention, so that an intruder who can bypass
+// the source's lock cannot remove the replica's.
+func (r *replica) copyLock(ctx context.Context) error {
+	lock, err := r.from.LockHeaders(ctx, r.version.Key, r.version.ID)
+	if err == nil && lock[objects.HeaderLegalHold] != "" {
+		err = r.edit(ctx, "PutObjectLegalHold", objects.LegalHold{Status: lock[objects.HeaderLegalHold]})
+	}
+	if err != nil || lock[objects.HeaderLockMode] == "" {
+		return err
+	}
+
+	err = r.edit(ctx, "PutObjectRetention", objects.Retention{Mode: lock[objects.HeaderLockMode], RetainUntilDate: lock[objects.HeaderLockUntil]})
+	if err != nil && apierr.From(err).Status == http.StatusForbidden { // the replica's own retention is in force
+		return nil
+	}
+	return err
+}
+
+// edit sends a document for the replica.
+func (r *replica) edit(ctx context.Context, operation string, document any) error {
+	text, err := xml.Marshal(document)
 	if err != nil {
 		return err
 	}
-	put := objects.ForVersion("PutObjectTagging", http.MethodPut, r.version.Key, r.version.ID)
+	put := objects.ForVersion(operation, http.MethodPut, r.version.Key, r.version.ID)
 	put.Body, put.Length = bytes.NewReader(text), int64(len(text))
 	_, err = r.to.Call(ctx, put, nil)
 	return err
@@ -231,7 +265,9 @@ func (r *replica) write(ctx context.Context, id objects.Identity) (skipped bool,
 
 	tags := url.Values{}
 	for key, value := range r.tags {
-		tags.Set(key, value)
+		if !r.withoutTags {
+			tags.Set(key, value)
+		}
 	}
 	t.Identity, t.Tags = id, tags.Encode()
 	return false, r.to.Replicate(ctx, *r.from, r.version.Key, t, r.rule.KMSKey)

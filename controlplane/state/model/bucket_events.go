@@ -63,7 +63,7 @@ type ReplicationRule struct {
 	KMSKey string
 }
 
-// PendingReplica is a version that must still be copied to one destination, or whose tags must be.
+// PendingReplica is a version that must still be copied to one destination, or whose tags and lock must be.
 type PendingReplica struct {
 	ID string
 	Owned

@@ -81,7 +81,7 @@ func record(tx *store.Tx, c objects.Change) (dropped, err error) {
 		return nil, err
 	}
 
-	if b.Notifications.EventBridge {
+	if toEventBridge(b, c) {
 		if !eventbus.HasRoom(tx, b.Account) {
 			dropped = errUnmatched
 		} else if err := eventbus.Keep(tx, busEvent(b, c, tx.Now())); err != nil {

@@ -15,10 +15,13 @@ const maxPendingBytes = 16 << 20
 
 func isTagging(c objects.Change) bool { return strings.HasPrefix(c.Event, "ObjectTagging:") }
 
+// isEdit reports whether a change leaves a version's data as it is.
+func isEdit(c objects.Change) bool { return isTagging(c) || c.Event == objects.EventLock }
+
 // destinations returns the buckets that may need a change. Filters for tags are applied later, when the version is read.
 func destinations(b *model.Bucket, c objects.Change) (names []string) {
 	marker := c.Event == objects.EventDeleteMarker
-	if c.Replica || c.Version == "" || c.Version == objects.NullVersion || !marker && !isTagging(c) && !strings.HasPrefix(c.Event, "ObjectCreated:") {
+	if c.Replica || c.Version == "" || c.Version == objects.NullVersion || !marker && !isEdit(c) && !strings.HasPrefix(c.Event, "ObjectCreated:") {
 		return nil
 	}
 	for _, r := range b.Replication.Rules {
@@ -44,7 +47,7 @@ func addReplicas(tx *store.Tx, b *model.Bucket, c objects.Change) error {
 	for _, name := range names {
 		err := store.PendingReplicas.Put(tx, &model.PendingReplica{
 			ID: ids.UUID(), Owned: b.Owned, Bucket: b.Name, StableID: c.StableID, Destination: name,
-			Key: c.Key, Version: c.Version, TagsOnly: isTagging(c), Next: tx.Now(),
+			Key: c.Key, Version: c.Version, TagsOnly: isEdit(c), Next: tx.Now(),
 		})
 		if err != nil {
 			return err

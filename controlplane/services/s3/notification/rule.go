@@ -34,9 +34,13 @@ func findRule(b *model.Bucket, c objects.Change) *model.NotificationRule {
 	return nil
 }
 
+func toEventBridge(b *model.Bucket, c objects.Change) bool {
+	return b.Notifications.EventBridge && c.Event != objects.EventLock
+}
+
 // Wanted reports whether a bucket sends an event for a change, or replicates it.
 func Wanted(b *model.Bucket, c objects.Change) bool {
-	return b.Notifications.EventBridge || findRule(b, c) != nil || len(destinations(b, c)) > 0
+	return toEventBridge(b, c) || findRule(b, c) != nil || len(destinations(b, c)) > 0
 }
 
 // Overlap reports whether one change could match both rules.

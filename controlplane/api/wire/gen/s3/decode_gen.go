@@ -449,7 +449,7 @@ func (v *FilterRule) DecodeQuery(d *query.Decoder, n *query.Node) {
 	for _, k := range n.Kids() {
 		switch k.Name {
 		case "Name":
-			v.Name = d.Enum(k, valuesFilterRuleName)
+			v.Name = d.Text(k)
 		case "Value":
 			v.Value = d.Text(k)
 		default:
@@ -1820,8 +1820,6 @@ var valuesEncryptionType = []string{"NONE", "SSE-C"}
 var valuesEvent = []string{"s3:ReducedRedundancyLostObject", "s3:ObjectCreated:*", "s3:ObjectCreated:Put", "s3:ObjectCreated:Post", "s3:ObjectCreated:Copy", "s3:ObjectCreated:CompleteMultipartUpload", "s3:ObjectRemoved:*", "s3:ObjectRemoved:Delete", "s3:ObjectRemoved:DeleteMarkerCreated", "s3:ObjectRestore:*", "s3:ObjectRestore:Post", "s3:ObjectRestore:Completed", "s3:ObjectRestore:Delete", "s3:LifecycleTransition", "s3:IntelligentTiering", "s3:LifecycleExpiration:*", "s3:LifecycleExpiration:Delete", "s3:LifecycleExpiration:DeleteMarkerCreated", "s3:ObjectTagging:*", "s3:ObjectTagging:Put", "s3:ObjectTagging:Delete", "s3:ObjectAnnotation:*", "s3:ObjectAnnotation:Put", "s3:ObjectAnnotation:Delete"}
 
 var valuesExpirationStatus = []string{"Enabled", "Disabled"}
-
-var valuesFilterRuleName = []string{"prefix", "suffix"}
 
 var valuesObjectLockEnabled = []string{"Enabled"}
 

@@ -17,7 +17,7 @@ var openEnums = []string{
 	"InstanceType", "SpotAllocationStrategy", "FleetOnDemandAllocationStrategy",
 	"AccountAttributeName", "VpcTenancy", "ExcessCapacityTerminationPolicy", "FleetExcessCapacityTerminationPolicy",
 	"VPCRegion", "CloudWatchRegion", "ResourceRecordSetRegion", "BucketLocationConstraint", "BucketCannedACL",
-	"QueueAttributeName", "MessageSystemAttributeName",
+	"QueueAttributeName", "MessageSystemAttributeName", "FilterRuleName",
 }
 
 // answered are the required members that handlers check, because AWS has a special error for them or does not always
