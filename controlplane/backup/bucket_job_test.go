@@ -297,3 +297,38 @@ func TestOneBucketIsRestored(t *testing.T) {
 		c.wantDump("data", saved)
 	})
 }
+
+func TestRestoreOfABucketExplainsItself(t *testing.T) {
+	withBucket(t, func(t *testing.T, c *cloud, _, _ *realStore) {
+		setOwner := func(a model.Account) { c.change(func(tx *store.Tx) error { return store.Accounts.Put(tx, &a) }) }
+		setOwner(model.Account{ID: account.Account})
+		c.on(Settings{})
+		for want, in := range map[string]BucketRequest{
+			"already has these objects": {Prefix: "a"},
+			`begins with "b"`:           {Prefix: "b"},
+			"--new-index has no effect": {NewIndex: true},
+		} {
+			if j := c.restoreBucket(in, ""); j.Versions != 0 || !strings.Contains(fmt.Sprint(j.Notes), want) {
+				t.Errorf("the job is %+v, want the note %q", j, want)
+			}
+		}
+
+		wantRefusal := func(into, want string) {
+			t.Helper()
+			_, err := c.RestoreBucket(t.Context(), BucketRequest{Bucket: "data", Into: into, DryRun: true})
+			wantError(t, err, want)
+		}
+		suspended := model.Account{ID: account.Account}
+		suspended.Suspension.Since = time.Now()
+		setOwner(suspended)
+		wantRefusal("copy", "mica account resume")
+
+		// The account is deleted, and another account takes the bucket's name.
+		c.change(func(tx *store.Tx) error {
+			return errors.Join(store.Accounts.Delete(tx, account.Account),
+				edit(tx, store.Buckets, "data", func(b *model.Bucket) { b.Account = "999999999999" }))
+		})
+		wantRefusal("", "--trial")
+		wantRefusal("copy", "--trial")
+	})
+}

@@ -47,6 +47,11 @@ func (s *Service) RestoreBucket(ctx context.Context, in BucketRequest) (*BucketJ
 		return nil, err
 	}
 	old := store.Buckets.Get(v, j.Name)
+	if old == nil || old.Account != then.Account {
+		if err := checkOwner(v, then); err != nil {
+			return nil, err
+		}
+	}
 	if old != nil {
 		j.Bucket, err = old.StableID(), s.checkRestoreInto(ctx, old, then, in, j)
 	} else {
@@ -136,6 +141,22 @@ func (s *Service) checkRestoreInto(ctx context.Context, b, then *model.Bucket, i
 	case found.IndexDamaged:
 		j.NewIndex = true
 		addNote(j, "The bucket returns to the backup. Its present files move into the folder `damaged` of its store; delete them when you no longer need them.")
+	case in.NewIndex:
+		addNote(j, "The bucket has no damaged index, so --new-index has no effect, and newer objects stay.")
+	}
+	return nil
+}
+
+// checkOwner returns an error unless the account of a saved bucket can get a new bucket.
+func checkOwner(r store.Reader, then *model.Bucket) error {
+	switch a := store.Accounts.Get(r, then.Account); {
+	case a == nil || a.State() == model.AccountDeleting:
+		return refusal("The saved bucket belongs to the deleted account %s, and cannot be restored into another account. To get its objects, "+
+			"restore an older backup of the cloud on a spare machine with `mica backup restore --trial`, and copy them from there.", then.Account)
+	case a.Removing():
+		return refusal("The account %s is being reset. Try again when the reset has ended.", a.ID)
+	case a.Locked():
+		return refusal("The account %s is suspended. Run `mica account resume %[1]s` first.", a.ID)
 	}
 	return nil
 }
@@ -143,8 +164,8 @@ func (s *Service) checkRestoreInto(ctx context.Context, b, then *model.Bucket, i
 // recreated adds the row of a saved bucket. Under another name, the bucket is private and has only the settings that its
 // objects need.
 func recreated(tx *store.Tx, then *model.Bucket, name, storeID string) (*model.Bucket, error) {
-	if a := store.Accounts.Get(tx, then.Account); a == nil || a.Locked() {
-		return nil, refusal("The account %s is deleted or locked, so it cannot get the bucket.", then.Account)
+	if err := checkOwner(tx, then); err != nil {
+		return nil, err
 	}
 	b := *then
 	if name != then.Name {
@@ -200,9 +221,22 @@ func (a *bucketAttempt) restore(ctx context.Context) error {
 		if lost.Count > 0 {
 			j.Error = fmt.Sprintf("%s (%d in all)", lost.First, lost.Count)
 		}
+		if j.Versions == 0 && j.Error == "" {
+			addNote(j, whyNothingRestored(j.Prefix, a.progress.Selected.Load()))
+		}
 		endJob(tx, j)
 		return nil
 	})
+}
+
+func whyNothingRestored(prefix string, selectedKeys int64) string {
+	switch {
+	case selectedKeys > 0:
+		return "The bucket already has these objects, or newer versions or delete markers. To get the objects as they were, add --into NAME."
+	case prefix != "":
+		return fmt.Sprintf("No key in the backup begins with %q. Check --prefix, or choose another backup with --at or --from.", prefix)
+	}
+	return "The bucket was empty in this backup. Choose another backup with --at or --from."
 }
 
 // setAside checks the index again, because an earlier attempt may have replaced it.

@@ -24,7 +24,11 @@ import (
 )
 
 // Progress counts the versions that a restore or a mirror has written.
-type Progress struct{ Versions, Bytes atomic.Int64 }
+type Progress struct {
+	Versions, Bytes atomic.Int64
+	// Selected counts the saved keys that have a restore's prefix, even if the bucket already has them.
+	Selected atomic.Int64
+}
 
 func (p *Progress) add(size int64) {
 	if p != nil {

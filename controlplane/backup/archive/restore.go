@@ -90,6 +90,9 @@ func (r *restorer) restoreAll(ctx context.Context, m Manifest) error {
 		if err := cmp.Or(err, unlisted, ctx.Err()); err != nil {
 			return cmp.Or(keys.Wait(), err)
 		}
+		if r.Progress != nil {
+			r.Progress.Selected.Add(1)
+		}
 		keys.Go(func() error { return r.restoreKey(ctx, h, have) })
 	}
 	return keys.Wait()
