@@ -17,7 +17,8 @@ import (
 	"github.com/micacloud/mica/internal/base/ptr"
 )
 
-// sizeLoop measures each bucket every four hours, for the usage ledger. A measurement visits every object.
+// sizeLoop measures each bucket every four hours, for the usage ledger. In an external store, a measurement visits every object.
+// The loop also measures a bucket when a move or restore begins and ends, because the operator then looks at its size.
 func (a *API) sizeLoop() reconcile.Loop {
 	return reconcile.Loop{
 		Name: "bucket-size", Do: a.measure, Interval: 4 * time.Hour,
@@ -35,6 +36,9 @@ func (a *API) sizeLoop() reconcile.Loop {
 		Hint: func(_ store.View, w store.Write, hint func(string)) {
 			if before, after, ok := store.Buckets.In(w); ok && after == nil {
 				hint(before.Name)
+			}
+			if before, after, ok := store.BucketJobs.In(w); ok && after != nil && before.Active() != after.Active() {
+				hint(after.Name)
 			}
 		},
 	}
@@ -58,7 +62,7 @@ func (a *API) measure(ctx context.Context, db store.DB, name string, _ time.Time
 	return 0, db.Update(ctx, store.Meta{Action: "MeasureBucket", Actor: "s3"}, func(tx *store.Tx) error {
 		row, old := store.Buckets.Get(tx, name), ptr.Val(store.BucketSizes.Get(tx, name))
 		switch {
-		case size == 0 || row == nil || row.ID != b.ID:
+		case size == 0 || row == nil || row.StableID() != b.StableID():
 			return store.BucketSizes.Delete(tx, name)
 		case old.Bytes == size && old.Owned == row.Owned && maps.Equal(old.Tags, row.Tags):
 			return nil
