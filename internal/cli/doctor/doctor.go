@@ -95,6 +95,7 @@ func runChecks(cmd *cobra.Command, cfg *daemon.Config) []doctor.Check {
 		judge(cmd, slow, "/v1/backups", backupsCheck),
 		judge(cmd, quick, adminapi.PathCopies, checkCopies),
 		judge(cmd, slow, "/v1/access/findings", permissionChecks),
+		storeCopyChecks(cfg),
 		daemon.TelemetryChecks(cfg.DataDir),
 	)
 }
