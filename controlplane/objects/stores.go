@@ -3,7 +3,9 @@ package objects
 import (
 	"context"
 	"fmt"
+	"net/http"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -73,6 +75,31 @@ func (r *Router) Resolve(ctx context.Context, name string, create bool) (s Store
 	}
 	return s, fmt.Errorf("no reachable server has the store %q. This server has %s. Add other locations to the setting bucket-stores",
 		name, strings.Join(places, ", "))
+}
+
+// StoreListing is the engine's answer to the operation ListStore.
+type StoreListing struct {
+	// Paths are the names of an external store's buckets, or the buckets' folders relative to a directory.
+	Paths []string
+}
+
+// BucketCopy is a bucket's data in a store. The bucket's row may name another store, or may have been deleted.
+type BucketCopy struct{ StableID, Path string }
+
+// Copies returns all buckets that a store has, including those that were set aside.
+func (r *Router) Copies(ctx context.Context, id string) (all []BucketCopy, err error) {
+	var listing StoreListing
+	whole := Bucket{Bucket: &model.Bucket{Store: id, ID: id}, Stores: r}
+	_, err = whole.Call(ctx, Request{Ticket: Ticket{Operation: "ListStore"}, Method: http.MethodGet}, &listing)
+
+	// An external store also lists the buckets of other clouds and programs.
+	form := regexp.MustCompile(`(?:^|/)` + regexp.QuoteMeta(id) + `-(\d{12}-[a-z0-9]{16})(?:-|$)`)
+	for _, path := range listing.Paths {
+		if match := form.FindStringSubmatch(path); match != nil {
+			all = append(all, BucketCopy{match[1], path})
+		}
+	}
+	return all, err
 }
 
 // ChooseStore returns the store for a new bucket: the one that the operator prefers, or else that of the existing buckets.

@@ -80,6 +80,8 @@ func (d directory) usage(_ context.Context, prefix string) (total int64, err err
 	return total, err
 }
 
+func (d directory) paths(context.Context) ([]string, error) { return d.Folders() }
+
 func (c localCall) status() (*http.Response, error) {
 	s, err := c.Status()
 	if errors.Is(err, local.ErrDamaged) {

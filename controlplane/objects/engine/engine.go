@@ -28,6 +28,8 @@ type backend interface {
 	do(*call) (*http.Response, error)
 	// usage returns the bytes that count for the quota, in all buckets whose IDs have a prefix.
 	usage(ctx context.Context, prefix string) (int64, error)
+	// paths returns objects.StoreListing.Paths.
+	paths(context.Context) ([]string, error)
 }
 
 // call is a request for a bucket.
@@ -141,6 +143,13 @@ func (e *engine) do(c *call) (resp *http.Response, err error) {
 		resp = respond(http.StatusOK)
 		resp.Header.Set("Mica-Bucket-Size", strconv.FormatInt(size, 10))
 		return resp, err
+
+	case "ListStore":
+		paths, err := e.store.paths(c.ctx)
+		if err != nil {
+			return nil, err
+		}
+		return respondWith(objects.StoreListing{Paths: paths})
 
 	case "PutObject", "UploadPart":
 		if c.payload, err = newPayload(c.Request); err != nil {

@@ -248,15 +248,21 @@ func (e *external) manage(c *call) error {
 	return err
 }
 
-// usage lists all versions and parts.
-func (e *external) usage(ctx context.Context, prefix string) (total int64, err error) {
+func (e *external) paths(ctx context.Context) ([]string, error) {
 	var all struct {
 		Names []string `xml:"Buckets>Bucket>Name"`
 	}
-	if err := e.fetch((&call{ctx: ctx}).with("ListBuckets", http.MethodGet, nil), &all); err != nil {
+	err := e.fetch((&call{ctx: ctx}).with("ListBuckets", http.MethodGet, nil), &all)
+	return all.Names, err
+}
+
+// usage lists all versions and parts.
+func (e *external) usage(ctx context.Context, prefix string) (total int64, err error) {
+	names, err := e.paths(ctx)
+	if err != nil {
 		return 0, err
 	}
-	for _, name := range all.Names {
+	for _, name := range names {
 		if !strings.HasPrefix(name, prefix) {
 			continue
 		}

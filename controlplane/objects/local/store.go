@@ -111,6 +111,20 @@ func (s *Store) IDs(prefix string) (ids []string, err error) {
 	return slices.Compact(ids), nil
 }
 
+// Folders returns the relative paths of the buckets' directories, including those that were set aside.
+func (s *Store) Folders() (paths []string, err error) {
+	for _, dir := range []string{bucketsDir, asideDir} {
+		entries, err := os.ReadDir(filepath.Join(s.dir, dir))
+		if ignoreAbsent(err) != nil {
+			return nil, err
+		}
+		for _, e := range entries {
+			paths = append(paths, filepath.Join(dir, e.Name()))
+		}
+	}
+	return paths, nil
+}
+
 // CheckSpace returns ErrFull unless size bytes leave 5% of the disk free, or 2 GiB. The Raft log may be on the same disk.
 func (s *Store) CheckSpace(size int64) error {
 	var fs unix.Statfs_t

@@ -5,9 +5,12 @@ import (
 	"context"
 	"fmt"
 	"iter"
+	"maps"
+	"slices"
 	"strings"
 	"time"
 
+	"github.com/micacloud/mica/controlplane/objects"
 	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/reconcile"
@@ -48,7 +51,7 @@ func (a *API) scrubLoop() reconcile.Loop {
 	}
 }
 
-// findings reports a store that cannot be reached or is full, and buckets that are damaged or missing.
+// findings reports a store that cannot be reached, is full or has data of deleted accounts, and buckets that are damaged or missing.
 func (a *API) findings(ctx context.Context, tx *store.Tx) (all []kit.Finding) {
 	reported := map[string]bool{} // stores
 	for b := range store.Buckets.List(tx) {
@@ -69,7 +72,8 @@ func (a *API) findings(ctx context.Context, tx *store.Tx) (all []kit.Finding) {
 			add("The bucket cannot be opened. The log of the server that has it says why.")
 		case err != nil:
 			e := apierr.From(err)
-			add("The buckets are not available: %s. Start the server that has them, or check the settings buckets and bucket-stores.", cmp.Or(e.Cause, e.Message))
+			add("The buckets in the store %s (%s) are not available: %s. Start the server that has them, or check the settings buckets and bucket-stores.",
+				b.Store, firstFew(bucketsIn(tx, b.Store)), cmp.Or(e.Cause, e.Message))
 			reported[b.Store] = true
 		case status.Damaged > 0:
 			add("The bucket has damaged data (%d in all): %s. Check the disk. Then restore the objects from a backup, or delete them.",
@@ -78,6 +82,66 @@ func (a *API) findings(ctx context.Context, tx *store.Tx) (all []kit.Finding) {
 		if status.Full && !reported["full "+b.Store] {
 			add("The disk that holds the buckets is full, so writes are refused. Delete objects, or make room on that disk.")
 			reported["full "+b.Store] = true
+		}
+	}
+	return append(all, a.remainsFindings(ctx, tx, reported)...)
+}
+
+func bucketsIn(r store.Reader, storeID string) (names []string) {
+	for b := range store.Buckets.List(r) {
+		if b.Store == storeID {
+			names = append(names, b.Name)
+		}
+	}
+	return names
+}
+
+// firstFew returns a text such as "5 in all: a, b, c, ...".
+func firstFew(names []string) string {
+	shown := names
+	if len(names) > 3 {
+		shown = append(names[:3:3], "...")
+	}
+	return fmt.Sprintf("%d in all: %s", len(names), strings.Join(shown, ", "))
+}
+
+// remainsFindings reports what the stores still have of deleted and reset accounts. Mica does not delete it, because the state
+// may be older than the store, and a trial restore shares an external store with its original.
+func (a *API) remainsFindings(ctx context.Context, tx *store.Tx, unavailable map[string]bool) (all []kit.Finding) {
+	router, ok := a.env.Objects.(*objects.Router)
+	if !ok {
+		return nil
+	}
+	stores, exists := map[string]bool{}, map[string]bool{}
+	for _, s := range router.Own() {
+		stores[s.ID] = true
+	}
+	for server := range store.Servers.List(tx) {
+		for _, id := range server.Stores() {
+			stores[id] = true
+		}
+	}
+	for b := range store.Buckets.List(tx) {
+		exists[b.StableID()] = true
+	}
+
+	ctx, cancel := context.WithTimeout(ctx, 5*time.Second)
+	defer cancel()
+	for _, id := range slices.Sorted(maps.Keys(stores)) {
+		if unavailable[id] {
+			continue
+		}
+		copies, _ := router.Copies(ctx, id) // an unreachable store is a problem only if it has buckets
+		var remains []string
+		for _, c := range copies {
+			if owner := store.Accounts.Get(tx, objects.OwnerOf(c.StableID)); !exists[c.StableID] && (owner == nil || !owner.LastReset.IsZero()) {
+				remains = append(remains, c.Path)
+			}
+		}
+		if len(remains) > 0 {
+			at, _ := router.Describe(ctx, id) // it has just answered
+			all = append(all, kit.Finding{Resource: cmp.Or(at.Place, id), Topic: "buckets", Problem: fmt.Sprintf(
+				"The store %s still has data of deleted or reset accounts (%s). Delete it there, unless you or another cloud need it.", id, firstFew(remains))})
 		}
 	}
 	return all
