@@ -18,7 +18,9 @@ import (
 
 func TestBucketClients(t *testing.T) {
 	testkit.Long(t, testkit.GroupClients)
-	runBucketClients(t, Start(t, Options{Sim: true}))
+	m := Start(t, Options{Sim: true})
+	runBucketClients(t, m)
+	configureEventsWithTerraform(t, m, true)
 }
 
 func TestBucketClientsOnRGW(t *testing.T) {
@@ -27,8 +29,10 @@ func TestBucketClientsOnRGW(t *testing.T) {
 	m := Start(t, Options{Sim: true})
 	m.Stop()
 	m.Extra["AWS_ACCESS_KEY_ID"], m.Extra["AWS_SECRET_ACCESS_KEY"] = testkit.RGWAccessKey, testkit.RGWSecretKey
-	m.Up("--buckets", "s3://mica?endpoint="+endpoint)
+	m.opt.Flags = []string{"--buckets", "s3://mica?endpoint=" + endpoint}
+	m.Up()
 	runBucketClients(t, m)
+	configureEventsWithTerraform(t, m, false)
 }
 
 // runBucketClients runs each client in its own directory and bucket.
@@ -86,6 +90,57 @@ state = s3.get_object(Bucket="state", Key="web/terraform.tfstate")
 assert state["ServerSideEncryption"] == "AES256" and state["VersionId"], state
 assert json.load(state["Body"])["resources"][0]["name"] == "slow"`)
 	m.runIn(dir, tofu, "destroy", "-auto-approve")
+}
+
+// configureEventsWithTerraform finds a write in the queue, the replica and the access log that Terraform has set up.
+// It restarts m, because a server writes its access logs when it stops.
+func configureEventsWithTerraform(t *testing.T, m *Mica, replicate bool) {
+	const clients = watching + withS3 + `sqs = boto3.client("sqs", endpoint_url=os.environ["MICA_ENDPOINT"])` + "\n"
+	queue := m.Python(clients + `
+url = sqs.create_queue(QueueName="uploads")["QueueUrl"]
+arn = sqs.get_queue_attributes(QueueUrl=url, AttributeNames=["QueueArn"])["Attributes"]["QueueArn"]
+allow = {"Effect": "Allow", "Principal": {"Service": "s3.amazonaws.com"}, "Action": "sqs:SendMessage", "Resource": arn}
+sqs.set_queue_attributes(QueueUrl=url, Attributes={"Policy": json.dumps({"Statement": [allow]})})
+print(arn)`)
+
+	dir := t.TempDir()
+	require.NoError(t, os.CopyFS(dir, os.DirFS("testdata/bucket-events")))
+	tf := testkit.NewTerraform(t, dir, append(m.Env(), "TF_VAR_queue="+queue, fmt.Sprint("TF_VAR_replicate=", replicate)))
+	terraform := func(args ...string) {
+		t.Helper()
+		if out, err := tf.Run(args...); err != nil {
+			t.Fatalf("terraform %s: %v\n%s", args[0], err, out[max(0, len(out)-6000):])
+		}
+	}
+	terraform("apply", "-auto-approve")
+	terraform("plan", "-detailed-exitcode")
+
+	m.Python(clients + `
+etag = s3.put_object(Bucket="inbox", Key="docs/a.txt", Body=b"hello")["ETag"]
+url, records = sqs.get_queue_url(QueueName="uploads")["QueueUrl"], []
+def received():
+    for message in sqs.receive_message(QueueUrl=url, WaitTimeSeconds=1).get("Messages", []):
+        records.extend(json.loads(message["Body"]).get("Records", [])) # the test event has none
+    return records
+until("the event", received)
+event, written = records[0], records[0]["s3"]["object"]
+assert (event["eventName"], event["s3"]["bucket"]["name"]) == ("ObjectCreated:Put", "inbox"), event
+assert (written["key"], written["size"], written["eTag"]) == ("docs/a.txt", 5, etag.strip('"')), event`)
+	if replicate {
+		m.Python(clients + `
+until("the replica", lambda: s3.list_objects_v2(Bucket="inbox-copy")["KeyCount"])
+assert s3.get_object(Bucket="inbox-copy", Key="docs/a.txt")["Body"].read() == b"hello"`)
+	}
+
+	m.Stop()
+	m.Up()
+	m.Python(clients + `
+logs = s3.list_objects_v2(Bucket="inbox-logs", Prefix="inbox/")["Contents"]
+text = "".join(s3.get_object(Bucket="inbox-logs", Key=o["Key"])["Body"].read().decode() for o in logs)
+assert 'REST.PUT.OBJECT docs/a.txt "PUT /inbox/docs/a.txt HTTP/1.1" 200 ' in text, text`)
+
+	terraform("destroy", "-auto-approve")
+	m.Python(clients + `assert not [b for b in s3.list_buckets()["Buckets"] if b["Name"].startswith("inbox")]`)
 }
 
 func backUpWithRestic(t *testing.T, m *Mica, dir string) {
