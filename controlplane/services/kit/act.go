@@ -211,7 +211,7 @@ func Do[Out any](e *Env, c *action.Call, name string, in wire.Input) (*Out, erro
 // Finding is a stored resource that acts with more permissions than it would be given today, or that can no longer act.
 // `mica doctor` lists them.
 type Finding struct {
-	Resource string `json:"resource"` // an ARN
+	Resource string `json:"resource"` // an ARN, or the place of a store
 	Problem  string `json:"problem"`  // a sentence that says what to do
 	// Topic is the name of doctor's check, if the problem is not about permissions.
 	Topic string `json:"topic,omitempty"`
