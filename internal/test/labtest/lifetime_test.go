@@ -42,8 +42,12 @@ func TestLifetime(t *testing.T) {
 		t.Fatalf("%d scripts: %v", len(files), err)
 	}
 	for _, file := range files {
+		script := readScript(t, file)
+		if script.NeedsBucketStores() { // only package lifetime can play it
+			continue
+		}
+
 		t.Run(strings.TrimSuffix(filepath.Base(file), ".txt"), func(t *testing.T) {
-			script := readScript(t, file)
 			playInLab(t, script.NeedsACluster(), func(o *lifetime.Owner) error { return o.PlayWhole(script) })
 		})
 	}

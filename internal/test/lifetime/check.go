@@ -24,6 +24,7 @@ func (o *Owner) check() {
 	}
 	o.checkSnapshots(l)
 	o.checkObjects()
+	o.checkVault()
 
 	if message, times := o.w.MostRepeated(); times > retriesAMinute {
 		o.fail(Settles, "%q was logged %d times in one minute", message, times)
@@ -126,9 +127,10 @@ func (o *Owner) checkSnapshots(l listed) {
 	}
 }
 
-// Audit uses everything that a step's checks cannot look into: stopped instances, detached volumes and snapshots.
+// Audit uses everything that a step's checks cannot look into: pending replicas, stopped instances, detached volumes and
+// snapshots.
 func (o *Owner) Audit() error {
-	var script Script
+	script := Script{{Op: "allow-replication"}}
 	for _, i := range sorted(o.instances) {
 		script = append(script, Step{Op: "start", Args: []string{i.name}})
 	}

@@ -155,6 +155,7 @@ func (c *cloud) begin(f Fault, machine string) (end func()) {
 		return c.isolate(machine)
 	case machine == Server:
 		c.server.crash()
+		c.objects.Kill()
 		return c.server.start
 	case f == Power:
 		h.powerOff()

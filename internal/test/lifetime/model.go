@@ -16,6 +16,7 @@ type expected struct {
 
 	objects     map[string]object // by key; nil without a bucket
 	bucketSince time.Time
+	vault       *vault // nil before its first version
 	// hostReplaced is when a new host last took the name of an old one.
 	hostReplaced time.Time
 	// swapped is when a volume was last replaced by hand. Until the next start, only the state may know the volume or the TPM.

@@ -13,7 +13,7 @@ import (
 	"github.com/micacloud/mica/internal/base/ptr"
 )
 
-// bucket holds all objects of a script.
+// bucket has no versioning. The buckets with versions are in op_vault.go.
 const bucket = "lifetime"
 
 // objectKeys is how many keys a script writes to.
@@ -121,20 +121,34 @@ func (o *Owner) encryptBucket(args []string) func() {
 	}
 }
 
-// moveBucket moves the bucket to the server's other store.
 func (o *Owner) moveBucket([]string) func() {
+	skipUnless(o.objects != nil)
+	return o.move(bucket, func() {})
+}
+
+// move returns the operation that moves a bucket to the server's other store.
+func (o *Owner) move(name string, meanwhile func()) func() {
 	w, ok := o.w.(BucketStores)
-	skipUnless(ok && o.objects != nil)
-	place := func() string { return get[[]adminapi.BucketView](o, "GET /v1/buckets")[0].Place }
+	skipUnless(ok)
 	to, other := w.BucketStores()
-	if to == place() {
+	if to == o.bucketView(name).Place {
 		to = other
 	}
 	return func() {
-		if _, begun := o.runBucketJob("POST /v1/buckets/move", backup.MoveRequest{Bucket: bucket, To: to}); begun && place() != to {
-			o.fail(Usable, "the bucket is in %s after its move to %s", place(), to)
+		_, begun := o.runBucketJob(name, "POST /v1/buckets/move", backup.MoveRequest{Bucket: name, To: to}, meanwhile)
+		if place := o.bucketView(name).Place; begun && place != to {
+			o.fail(Usable, "the bucket %s is in %s after its move to %s", name, place, to)
 		}
 	}
+}
+
+func (o *Owner) bucketView(name string) adminapi.BucketView {
+	all := get[[]adminapi.BucketView](o, "GET /v1/buckets")
+	at := slices.IndexFunc(all, func(b adminapi.BucketView) bool { return b.Name == name })
+	if at < 0 {
+		o.fail(KeepsData, "the bucket %s is gone", name)
+	}
+	return all[at]
 }
 
 // restoreBucket deletes an object, and gets it back from the newest backup.
@@ -147,7 +161,7 @@ func (o *Owner) restoreBucket([]string) func() {
 	o.objects[key] = append(o.objects[key], objectVersion{"", time.Now()})
 
 	return func() {
-		j, begun := o.runBucketJob("POST /v1/buckets/restore", backup.BucketRequest{Bucket: bucket})
+		j, begun := o.runBucketJob(bucket, "POST /v1/buckets/restore", backup.BucketRequest{Bucket: bucket}, func() {})
 		for _, b := range o.backupStatus().Backups {
 			for key, history := range o.objects {
 				if begun && b.ID == j.From && history.at(time.Now()) == "" {
@@ -158,20 +172,22 @@ func (o *Owner) restoreBucket([]string) func() {
 	}
 }
 
-// runBucketJob begins a job and waits for its end. A job that has begun must succeed, whatever disturbs it.
-func (o *Owner) runBucketJob(route string, request any) (j backup.BucketJob, begun bool) {
+// runBucketJob begins a job, calls meanwhile, and waits for the job's end. A job that has begun must succeed, whatever
+// disturbs it.
+func (o *Owner) runBucketJob(name, route string, request any, meanwhile func()) (j backup.BucketJob, begun bool) {
 	began := time.Now()
 	accepted := o.worked(o.patiently(func(ctx context.Context) error { return o.w.Admin(ctx, route, request, nil) }))
+	meanwhile()
 	o.settle()
 	o.await(func() string {
-		j = ptr.Val(get[[]adminapi.BucketView](o, "GET /v1/buckets")[0].Job)
+		j = ptr.Val(o.bucketView(name).Job)
 		if begun = accepted || !j.Begun.Before(began); begun && j.Ended.IsZero() {
 			return fmt.Sprintf("the job is %+v", j)
 		}
 		return ""
 	})
 	if begun && j.Error != "" {
-		o.fail(Usable, "the %s of the bucket has failed: %s", j.Kind, j.Error)
+		o.fail(Usable, "the %s of the bucket %s has failed: %s", j.Kind, name, j.Error)
 	}
 	return j, begun
 }

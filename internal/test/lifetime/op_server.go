@@ -47,7 +47,7 @@ func (o *Owner) restoreCloud([]string) func() {
 	o.needsRestore()
 	return func() {
 		status := o.backUpAndWrite()
-		o.w.RestoreServer(status.Key, false)
+		saved := o.w.RestoreServer(status.Key, false)
 		o.hostReplaced = time.Now()
 		for _, h := range o.hosts {
 			o.w.Rejoin(h)
@@ -65,6 +65,7 @@ func (o *Owner) restoreCloud([]string) func() {
 		}
 		o.eachDisk(func(d *disk) { d.set(d.at(status.LastGood)) })
 		o.objectsReturnTo(status.LastGood)
+		o.vaultReturnsTo(status.LastGood, saved)
 		o.backUp(nil)()
 	}
 }
@@ -125,6 +126,7 @@ func (o *Owner) restoreServer(status backup.Status, lostHost string) {
 	}
 
 	o.objectsReturnToABackup(status)
+	o.vaultReturnsTo(status.LastGood, saved)
 	o.learnRestored(saved)
 	o.settle()
 	o.backUp(nil)()

@@ -18,6 +18,8 @@ type operation struct {
 	weight int
 	// calm operations are never disturbed, usually because they are failures themselves.
 	calm bool
+	// onServer operations involve no host, so seeds interrupt the server instead.
+	onServer bool
 	// do skips the step if it does not apply. Otherwise it returns the operation, which runs after the step's fault was arranged.
 	do func(o *Owner, args []string) func()
 }
@@ -65,6 +67,13 @@ func init() { // the functions refer to the table
 		"encrypt-bucket": {options: []string{"kms"}, weight: 2, calm: true, do: (*Owner).encryptBucket},
 		"move-bucket":    {weight: 2, do: (*Owner).moveBucket},
 		"restore-bucket": {weight: 2, do: (*Owner).restoreBucket},
+
+		"put-versions":      {weight: 3, onServer: true, do: (*Owner).putVersions},
+		"lock-version":      {options: []string{"hold"}, weight: 1, calm: true, do: (*Owner).lockVersion},
+		"block-replication": {weight: 1, calm: true, do: (*Owner).blockReplication},
+		"allow-replication": {weight: 4, calm: true, do: (*Owner).allowReplication},
+		"move-vault":        {options: []string{"copy"}, weight: 2, onServer: true, do: (*Owner).moveVault},
+		"restore-vault":     {options: []string{"copy"}, weight: 3, do: (*Owner).restoreVault},
 
 		"lose-server":      {weight: 3, calm: true, do: (*Owner).loseServer},
 		"lose-machine":     {args: "HOST", weight: 1, calm: true, do: (*Owner).loseMachine},
@@ -133,7 +142,7 @@ func (o *Owner) choose(rng *rand.Rand, name string) (s Step, ok bool) {
 	s.Fault, s.Machine = pick(rng, faults), pick(rng, existing["HOST"])
 	if s.Fault == Power || s.Fault == Kill || s.Fault == Cut {
 		s.After = time.Duration(1+rng.IntN(1+rng.IntN(40))) * 100 * time.Millisecond
-		if rng.IntN(4) == 0 {
+		if rng.IntN(4) == 0 || op.onServer {
 			s.Machine = Server
 		}
 	}

@@ -53,6 +53,11 @@ func (s Script) NeedsACluster() bool {
 	return slices.ContainsFunc(s, func(step Step) bool { return step.Op == "remove-server" })
 }
 
+// NeedsBucketStores reports whether a script works only in a world with BucketStores.
+func (s Script) NeedsBucketStores() bool {
+	return slices.ContainsFunc(s, func(step Step) bool { return step.Op == "move-bucket" || step.Op == "put-versions" })
+}
+
 // Parse reads a script. Everything after a # is a comment.
 func Parse(text string) (script Script, err error) {
 	for n, line := range strings.Split(text, "\n") {

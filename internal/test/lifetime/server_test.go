@@ -27,6 +27,7 @@ import (
 	"github.com/micacloud/mica/controlplane/compute/control"
 	"github.com/micacloud/mica/controlplane/compute/dispatch"
 	"github.com/micacloud/mica/controlplane/monitor/eventbus"
+	"github.com/micacloud/mica/controlplane/objects/objectstest"
 	"github.com/micacloud/mica/controlplane/services"
 	"github.com/micacloud/mica/controlplane/services/ec2"
 	"github.com/micacloud/mica/controlplane/services/kit"
@@ -92,7 +93,7 @@ func (s *server) start() {
 		Node: p.node, Log: log, Hosts: hosts, Ensure: ensure, Targets: new(eventbus.Targets),
 		Front: front.Config{Regions: []string{region}, Log: log}, Callers: root{},
 		Services: services.Config{
-			Env: kit.Env{Operator: account, Keys: keys, Command: hosts.Command, Objects: c.objects},
+			Env: kit.Env{Operator: account, Keys: keys, Command: hosts.Command, Objects: slowStores{c.objects}},
 			EC2: ec2.Deps{
 				Regions: []ec2.Region{{Name: region, Zones: []ec2.Zone{{Name: zone, ID: model.ZoneID(zone)}}}},
 				Types:   instanceTypes, PublicPool: netip.MustParsePrefix("100.127.0.0/26"),
@@ -102,7 +103,7 @@ func (s *server) start() {
 	c.must(err)
 	operator := &adminapi.API{DB: parts.DB, Hosts: hosts, Log: log, Services: parts.Services, Backups: &backup.Service{
 		DB: parts.DB, Hosts: hosts, Log: log, Keys: keys, Services: parts.Services, Operator: model.Owned{Account: account, Region: region},
-		Objects: c.objects, FetchImage: c.fetchImage,
+		Objects: slowStores{c.objects}, FetchImage: c.fetchImage,
 		WriteState: func(_ context.Context, w io.Writer) error {
 			return cluster.WriteBackup(w, cluster.BackupInfo{Server: Server, Schema: store.Schema, At: time.Now()}, p.node)
 		},
@@ -127,6 +128,19 @@ func (s *server) start() {
 	defer s.mu.Unlock()
 	s.running = p
 	s.runs++
+}
+
+// slowStores lets time pass in each request to a store. Otherwise no fault could strike in the middle of a move, or between a
+// write and its event.
+type slowStores struct{ *objectstest.Outside }
+
+// Send implements objects.Stores.
+func (s slowStores) Send(id string, r *http.Request) (*http.Response, error) {
+	if err := r.Context().Err(); err != nil { // a server that has crashed sends nothing
+		return nil, err
+	}
+	defer time.Sleep(15 * time.Millisecond)
+	return s.Outside.Send(id, r)
 }
 
 func (s *server) address() string { return fmt.Sprint(Server, ":agents-", s.addresses) }
@@ -211,6 +225,9 @@ func (s *server) stop() {
 	_ = p.node.Close() // its disk may be dead
 }
 
+// s3Authorization marks a request as a signed one for S3.
+const s3Authorization = "AWS root:unchecked"
+
 // root takes every request for one from the account's root.
 type root struct{}
 
@@ -261,6 +278,9 @@ func (c *cloud) Send(r *http.Request, service string, body []byte) (*http.Respon
 	answer, err := c.server.serve(r.Context(), repeatable, api, func() *http.Request {
 		received := httptest.NewRequest(r.Method, "http://"+service+r.URL.String(), bytes.NewReader(body))
 		received.Header = r.Header.Clone()
+		if service == "s3" {
+			received.Header.Set("Authorization", s3Authorization)
+		}
 		return received
 	})
 	if err != nil {
@@ -292,7 +312,7 @@ func (c *cloud) Admin(ctx context.Context, route string, in, out any) error {
 func (c *cloud) S3(ctx context.Context, method, path, body string) (int, string, error) {
 	answer, err := c.server.serve(ctx, method == http.MethodGet, func(p *process) http.Handler { return p.api }, func() *http.Request {
 		r := httptest.NewRequest(method, "http://s3"+strings.TrimSuffix(path, "/"), strings.NewReader(body))
-		r.Header.Set("Authorization", "AWS root:unchecked")
+		r.Header.Set("Authorization", s3Authorization)
 		return r
 	})
 	if err != nil {

@@ -17,7 +17,7 @@ type World interface {
 
 // API is how the owner reaches the cloud.
 type API interface {
-	// Send is the client.Transport for EC2 and the service "jobs".
+	// Send is the client.Transport for all services. Only a world with BucketStores must support S3 here.
 	Send(r *http.Request, service string, body []byte) (*http.Response, error)
 	// Admin calls a route of the operator's API, such as "GET /v1/hosts". In and out are JSON, and may be nil.
 	Admin(ctx context.Context, route string, in, out any) error
@@ -88,7 +88,7 @@ type Cluster interface {
 	JoinServer()
 }
 
-// BucketStores is a World whose server has two directories for buckets.
+// BucketStores is a World whose server has two directories for buckets. Only such a world has the vault.
 type BucketStores interface {
 	BucketStores() (first, second string)
 }
