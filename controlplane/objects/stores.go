@@ -102,7 +102,7 @@ func (r *Router) Copies(ctx context.Context, id string) (all []BucketCopy, err e
 	return all, err
 }
 
-// ChooseStore returns the store for a new bucket: the one that the operator prefers, or else that of the existing buckets.
+// ChooseStore returns the store for a new bucket: the one that the operator prefers, or else the data directory that has buckets.
 func ChooseStore(ctx context.Context, stores Stores, state store.Reader) (string, error) {
 	var inUse []string
 	for b := range store.Buckets.List(state) {
@@ -113,8 +113,11 @@ func ChooseStore(ctx context.Context, stores Stores, state store.Reader) (string
 	r, ok := stores.(*Router)
 	if len(inUse) == 0 {
 		return stores.NewStore()
-	} else if !ok || !r.Preferred || !state.Knows(schema.BucketStores) {
+	} else if !ok || !state.Knows(schema.BucketStores) {
 		return inUse[0], nil
+	}
+	if id := r.usualStore(inUse); id != "" && !r.Preferred {
+		return id, nil
 	}
 
 	// An empty directory may be the mount point of a store that is missing. The mount would later hide a new store there.
@@ -137,4 +140,19 @@ func UsedElsewhere(state store.Reader, b *model.Bucket) (bytes int64) {
 		}
 	}
 	return bytes
+}
+
+// usualStore returns the first of some stores that is not one of this server's further stores, or "". A bucket that was moved to
+// a further store must not attract new buckets.
+func (r *Router) usualStore(ids []string) string {
+	own, _ := r.Location.StoreID() // NewStore reports the error
+	if slices.Contains(ids, own) {
+		return own
+	}
+	for _, id := range ids {
+		if _, err := r.engineOf(id); err != nil {
+			return id
+		}
+	}
+	return ""
 }

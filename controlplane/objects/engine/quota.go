@@ -83,8 +83,8 @@ func (q *quota) reserve(c *call, m *meter, size int64) error {
 			m.used, m.counted, m.changed = used, time.Now(), false
 		}
 		if !fits() {
-			return apierr.WithStatus(http.StatusForbidden, "QuotaExceeded", "The bucket's owner uses %d of %d bytes, and this request needs %d more. "+
-				"Delete objects, old versions or incomplete uploads, or ask for more of the quota bucket-storage.", m.used+m.pending, *c.Limit, size)
+			return apierr.WithStatus(http.StatusForbidden, "QuotaExceeded", "The bucket's owner has %d bytes left, and this request needs %d. "+
+				"Delete objects, old versions or incomplete uploads, or ask for more of the quota bucket-storage.", max(*c.Limit-m.used-m.pending, 0), size)
 		}
 	}
 	m.pending += size

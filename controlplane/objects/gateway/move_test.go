@@ -117,6 +117,10 @@ func TestMoveBetweenKindsOfStore(t *testing.T) {
 	before := c.ok("GET /data?versions", "").body
 	c.moveDuringUpload(s, second)
 	check(7)
+	c.ok("PUT /new", "")
+	if store.Buckets.Get(s.DB.Stale(), "new").Store == c.bucket().Store {
+		t.Error("a new bucket has followed the bucket that was moved")
+	}
 	c.equal(c.ok("GET /data?versions", "").body, before)
 	c.equal(c.ok("GET /data/customer", "", withCustomerKey()...).body, "secret")
 

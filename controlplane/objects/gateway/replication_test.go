@@ -145,8 +145,11 @@ func TestReplicasAreEncrypted(t *testing.T) {
 	c.ok("PUT /copy?encryption", "<ServerSideEncryptionConfiguration><Rule><ApplyServerSideEncryptionByDefault><SSEAlgorithm>AES256</SSEAlgorithm>"+
 		"</ApplyServerSideEncryptionByDefault></Rule></ServerSideEncryptionConfiguration>")
 	rule := replicateTo("copy", "<Filter/><SourceSelectionCriteria><SseKmsEncryptedObjects><Status>Enabled</Status></SseKmsEncryptedObjects></SourceSelectionCriteria>")
-	c.ok("PUT /data?replication", replication(strings.Replace(rule, "</Destination>",
-		"<EncryptionConfiguration><ReplicaKmsKeyID>"+to+"</ReplicaKmsKeyID></EncryptionConfiguration></Destination>", 1)))
+	withKey := func(key string) string {
+		return replication(strings.Replace(rule, "</Destination>", "<EncryptionConfiguration><ReplicaKmsKeyID>"+key+"</ReplicaKmsKeyID></EncryptionConfiguration></Destination>", 1))
+	}
+	c.fails("InvalidArgument", "PUT /data?replication", withKey("alias/mistyped"))
+	c.ok("PUT /data?replication", withKey(to))
 	c.ok("PUT /data/plain", content)
 	c.ok(c.upload("/data/parts", content))
 	c.ok("PUT /data/kms", content, header+": aws:kms", header+"-aws-kms-key-id: "+from)
@@ -177,14 +180,17 @@ func TestReplicasKeepTheirLocks(t *testing.T) {
 	c.equal(got.Get("x-amz-object-lock-legal-hold")+" "+got.Get("x-amz-object-lock-mode"), "ON GOVERNANCE")
 
 	// A later retention is copied only if it is longer.
-	retain := func(year string) {
-		c.ok("PUT /data/a?retention", "<Retention><Mode>GOVERNANCE</Mode><RetainUntilDate>"+year+"-01-01T00:00:00Z</RetainUntilDate></Retention>",
+	retain := func(mode, year, want string) {
+		c.ok("PUT /data/a?retention", "<Retention><Mode>"+mode+"</Mode><RetainUntilDate>"+year+"-01-01T00:00:00Z</RetainUntilDate></Retention>",
 			"x-amz-bypass-governance-retention: true")
 		c.replicate(0)
-		c.equal(c.ok("HEAD /copy/a", "").Get("x-amz-object-lock-retain-until-date"), "2200-01-01T00:00:00.000Z")
+		got := c.ok("HEAD /copy/a", "")
+		c.equal(got.Get("x-amz-object-lock-mode")+" "+got.Get("x-amz-object-lock-retain-until-date")[:4], want)
 	}
-	retain("2200")
-	retain("2100")
+	retain("GOVERNANCE", "2200", "GOVERNANCE 2200")
+	retain("GOVERNANCE", "2100", "GOVERNANCE 2200")
+	retain("COMPLIANCE", "2150", "GOVERNANCE 2200")
+	retain("COMPLIANCE", "2300", "COMPLIANCE 2300")
 	c.ok("PUT /data/a?legal-hold", "<LegalHold><Status>OFF</Status></LegalHold>")
 	c.replicate(0)
 	c.equal(c.ok("HEAD /copy/a", "").Get("x-amz-object-lock-legal-hold"), "OFF")
@@ -270,4 +276,21 @@ func TestBadReplicationIsRefused(t *testing.T) {
 
 	inner := newCloud(t)
 	newCloudOn(t, inner.url, inner.signer.AccessKey, inner.signer.Secret).withReplicator().fails("InvalidRequest", "PUT /data?replication", replication(good))
+}
+
+func TestChangesWaitForARestoreOfTheDestination(t *testing.T) {
+	c := newCloud(t).withReplicator()
+	c.ok("PUT /data?replication", replication(replicateTo("copy", "<Filter/>")))
+	version := c.ok("PUT /data/a", "x").version()
+	c.replicate(0)
+
+	c.ok("PUT /data/a?tagging", tagging)
+	c.ok("DELETE /copy/a?versionId="+version, "")
+	c.api.Update(func(tx *store.Tx) error {
+		left := map[string]model.BackupBucket{store.Buckets.Get(tx, "copy").StableID(): {Manifest: "m"}}
+		plan := &model.BackupPlan{ID: model.BackupPlanID}
+		plan.Restore.BucketsLeft = left
+		return store.BackupPlans.Put(tx, plan)
+	})
+	c.replicate(1)
 }

@@ -17,6 +17,7 @@ import (
 	"github.com/micacloud/mica/internal/aws/apierr"
 	"github.com/micacloud/mica/internal/aws/ids"
 	"github.com/micacloud/mica/internal/base/ptr"
+	"github.com/micacloud/mica/controlplane/compute/envelope"
 )
 
 const (
@@ -164,6 +165,11 @@ func parseReplication(c *action.Call, b *model.Bucket, cfg *s3.ReplicationConfig
 		if err := checkDestination(b, store.Buckets.Get(c, r.Destination)); err != nil {
 			return nil, err
 		}
+		// The key of AWS is created at its first use.
+		if to := store.Buckets.Get(c, r.Destination); r.KMSKey != "" && !strings.HasSuffix(r.KMSKey, "alias/aws/s3") &&
+			envelope.Find(c, to.Account, to.Region, r.KMSKey) == nil {
+			return nil, invalid("The key %q does not exist in the account and region of the bucket %s.", apierr.Clip(r.KMSKey), to.Name)
+		}
 		clashes := func(other model.ReplicationRule) bool {
 			overlap := strings.HasPrefix(r.Prefix, other.Prefix) || strings.HasPrefix(other.Prefix, r.Prefix)
 			return other.ID == r.ID || overlap && other.Destination == r.Destination && other.Priority == r.Priority
@@ -183,7 +189,7 @@ func parseReplication(c *action.Call, b *model.Bucket, cfg *s3.ReplicationConfig
 func checkDestination(from, to *model.Bucket) error {
 	switch {
 	case to == nil || to.Account != from.Account:
-		return invalidRequest("The destination bucket must exist in the same account. Replication to another account is not supported.")
+		return invalidRequest("The destination bucket does not exist in the same account.")
 	case to.Name == from.Name:
 		return invalidRequest("The destination bucket cannot be the same as the source bucket.")
 	case to.Versioning != model.VersioningEnabled:

@@ -97,8 +97,8 @@ func (a *API) copyReplica(ctx context.Context, db store.DB, p *model.PendingRepl
 	switch {
 	case store.Accounts.Get(v, p.Account).Locked():
 		return ErrDisabled
-	case isRestoring(v, r.from.Bucket): // the version may not be back yet
-		return invalidRequest("The bucket is being restored.")
+	case isRestoring(v, r.from.Bucket) || r.to != nil && isRestoring(v, r.to.Bucket): // the version may not be back yet
+		return invalidRequest("The source or the destination is being restored.")
 	}
 	if wanted, err := r.read(ctx, p); err != nil || !wanted {
 		return err
@@ -207,11 +207,20 @@ func (r *replica) copyLock(ctx context.Context) error {
 		return err
 	}
 
-	err = r.edit(ctx, "PutObjectRetention", objects.Retention{Mode: lock[objects.HeaderLockMode], RetainUntilDate: lock[objects.HeaderLockUntil]})
-	if err != nil && apierr.From(err).Status == http.StatusForbidden { // the replica's own retention is in force
+	have, err := r.to.LockHeaders(ctx, r.version.Key, r.version.ID)
+	if err != nil {
+		return err
+	}
+	until, _ := time.Parse(time.RFC3339, lock[objects.HeaderLockUntil]) // the gateway has checked both
+	old, _ := time.Parse(time.RFC3339, have[objects.HeaderLockUntil])
+	if until.Before(old) {
 		return nil
 	}
-	return err
+	next := objects.Retention{Mode: lock[objects.HeaderLockMode], RetainUntilDate: lock[objects.HeaderLockUntil]}
+	if have[objects.HeaderLockMode] == objects.Compliance && time.Now().Before(old) {
+		next.Mode = objects.Compliance
+	}
+	return r.edit(ctx, "PutObjectRetention", next)
 }
 
 // edit sends a document for the replica.
@@ -222,6 +231,7 @@ func (r *replica) edit(ctx context.Context, operation string, document any) erro
 	}
 	put := objects.ForVersion(operation, http.MethodPut, r.version.Key, r.version.ID)
 	put.Body, put.Length = bytes.NewReader(text), int64(len(text))
+	put.Header.Set(objects.HeaderBypassLock, "true") // to change GOVERNANCE to COMPLIANCE
 	_, err = r.to.Call(ctx, put, nil)
 	return err
 }

@@ -59,7 +59,7 @@ func quotaSetCommand() *cobra.Command {
 					limit, err = quota.Unlimited, nil
 				}
 				if err != nil {
-					return fmt.Errorf("invalid quota %q: expected NAME=NUMBER, such as vcpus-standard=64, "+
+					return fmt.Errorf("invalid quota %q: expected NAME=NUMBER with a whole number, such as vcpus-standard=64, "+
 						"or NAME=unlimited", arg)
 				}
 				in := adminapi.QuotaGrant{Account: args[0], Region: region, Name: name, Limit: limit}

@@ -122,7 +122,7 @@ func progress(j backup.BucketJob) string {
 	case model.BucketCleaning:
 		return "Deleting the unused copy, once no backup is running"
 	}
-	return "Copied " + copied(j)
+	return cli.Either(j.Copied == 0, "Copying", "Copied "+copied(j)+" so far")
 }
 
 func cancelCommand() *cobra.Command {
