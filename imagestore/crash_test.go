@@ -69,6 +69,11 @@ func operate(op, dir, arg string) error {
 			defer in.Close()
 			err = s.Receive(context.Background(), vol1, "", 7, in)
 		}
+	case "move":
+		if s.PoolOf(vol1) != arg {
+			err = s.Move(vol1, arg, goOn)
+		}
+		err = errors.Join(err, s.DropSpares(vol1))
 	case "delete volume":
 		err = s.DeleteVolume(vol1)
 	case "delete image":
@@ -115,7 +120,7 @@ func TestCrashAtEveryStep(t *testing.T) {
 		{op: "import", arg: packed, images: 1, steps: 9},
 		{op: "create", arg: digest, before: []string{"import"}, images: 1, volumes: 1, steps: 5},
 		{op: "variables", before: []string{"import", "create"}, images: 1, volumes: 1, steps: 5},
-		{op: "receive", arg: src, volumes: 1, steps: 8},
+		{op: "receive", arg: src, volumes: 1, steps: 10},
 		{op: "delete volume", before: []string{"import", "create", "variables"}, images: 1, steps: 6},
 		{op: "delete image", arg: digest, before: []string{"import"}, steps: 2},
 	} {

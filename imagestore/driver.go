@@ -78,6 +78,9 @@ func (f fileDriver) Describe(_ context.Context, v Spec) (VolumeInfo, error) { re
 
 // Grow implements Driver.
 func (f fileDriver) Grow(ctx context.Context, v Spec) error {
+	if err := f.s.Relink(ctx, v); err != nil {
+		return err
+	}
 	if v.Encrypted {
 		return f.s.Encrypted(v.Passphrase).Grow(ctx, v.ID, v.SizeGiB)
 	}

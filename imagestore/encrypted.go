@@ -115,31 +115,13 @@ func (e *Encrypted) make(ctx context.Context, id, imageDigest string, sizeGiB in
 	if size := int64(sizeGiB) << 30; size <= 0 || size < image.VirtualSize {
 		return "", fmt.Errorf("volume %s: %w: %d GiB", id, ErrTooSmall, sizeGiB)
 	}
-	path, err := e.volumePath(id)
-	if err != nil {
-		return "", err
-	}
-	defer e.lockVolume(id)()
-	if err := e.overlays(id, imageDigest); !errors.Is(err, ErrNotFound) {
-		return path, err
-	}
-	tmp, err := os.CreateTemp(e.volumeDir(), e.temp)
-	if err != nil {
-		return "", full(e.volumeDir(), err)
-	}
-	defer discard(tmp)
-	file := File{tmp.Name(), e.passphrase}
-	if err := e.tools.Encrypt(ctx, file, image.Path, sizeGiB); err != nil {
-		return "", err
-	}
-	if err := fill(file); err != nil {
-		return "", err
-	}
-	err = commitNew(tmp, path, 0o600)
-	if errors.Is(err, os.ErrExist) { // of a host that shares the folder, and was faster
-		err = e.overlays(id, imageDigest)
-	}
-	return path, err
+	return e.create(id, imageDigest, func(d *newDisk) error {
+		file := File{d.Name(), e.passphrase}
+		if err := e.tools.Encrypt(ctx, file, image.Path, sizeGiB); err != nil {
+			return err
+		}
+		return fill(file)
+	})
 }
 
 // Grow makes a volume that no guest has open at least sizeGiB large.

@@ -85,13 +85,17 @@ func (s *Store) TPM(volume string) (string, error) {
 }
 
 // removeVolume removes a volume's file, after what belongs to it.
-func removeVolume(path string) error {
+func (s *Store) removeVolume(id string) error {
+	path := s.beside(id, extension)
+	if _, err := s.follow(id, path); errors.Is(err, ErrPoolOffline) {
+		return err
+	}
 	for _, extension := range []string{memoryExtension, variablesExtension, tpmExtension, moveExtension, sourceExtension} {
 		if err := removeBeside(path, extension); err != nil {
 			return err
 		}
 	}
-	return remove(path)
+	return errors.Join(s.dropSpares(id), s.removeDisk(id, path))
 }
 
 // beside returns the path of a file that belongs to a volume.

@@ -130,8 +130,7 @@ func (s *Store) Clone(from, id string) error {
 	if err != nil {
 		return err
 	}
-	path, err := s.volumePath(id)
-	if err != nil {
+	if _, err := s.volumePath(id); err != nil {
 		return err
 	}
 	defer s.lockVolume(id)()
@@ -143,16 +142,17 @@ func (s *Store) Clone(from, id string) error {
 		return err
 	}
 	defer in.Close()
-	tmp, err := os.CreateTemp(s.volumeDir(), s.temp)
+
+	d, err := s.createDisk(id)
 	if err != nil {
-		return full(s.volumeDir(), err)
-	}
-	defer discard(tmp)
-	if _, err := io.Copy(tmp, in); err != nil { // copy_file_range: XFS and Btrfs share the blocks
-		return full(s.volumeDir(), err)
-	}
-	if err := commitNew(tmp, path, 0o600); err != nil {
 		return err
 	}
-	return os.Link(beside(source.Path, memoryExtension), beside(path, memoryExtension))
+	defer discard(d.File)
+	if _, err := io.Copy(d.File, in); err != nil { // copy_file_range: XFS and Btrfs share the blocks
+		return full(d.dir, err)
+	}
+	if err := d.commit(); err != nil {
+		return err
+	}
+	return os.Link(s.beside(from, memoryExtension), s.beside(id, memoryExtension))
 }

@@ -13,43 +13,20 @@ import (
 // CreateFilled makes a volume of a raw disk that qemu-img reads at a URL, such as one of NBD, and that
 // is no larger than the volume. It needs nothing of it later. A volume that is there stays.
 func (s *Store) CreateFilled(ctx context.Context, id, url string, sizeGiB int) error {
-	path, err := s.volumePath(id)
-	if err != nil {
-		return err
-	}
-	defer s.lockVolume(id)()
-	if _, err := s.readVolume(id); !errors.Is(err, ErrNotFound) {
-		return err
-	}
-	tmp, err := os.CreateTemp(s.volumeDir(), s.temp)
-	if err != nil {
-		return full(s.volumeDir(), err)
-	}
-	defer discard(tmp)
-	if err := s.tools.Fill(ctx, File{Path: tmp.Name()}, url, sizeGiB); err != nil {
-		return fmt.Errorf("fill the volume %s: %w", id, err)
-	}
-	if err := commitNew(tmp, path, 0o600); !errors.Is(err, fs.ErrExist) {
-		return err
-	}
-	return nil
+	_, err := s.create(id, "", func(d *newDisk) error {
+		if err := s.tools.Fill(ctx, File{Path: d.Name()}, url, sizeGiB); err != nil {
+			return fmt.Errorf("fill the volume %s: %w", id, err)
+		}
+		return nil
+	})
+	return err
 }
 
 // CreateBacked makes a volume that has what a server of NBD on this host has, and needs that server until Complete, or QEMU's
 // own pull, has brought all of it to the volume's file. It takes no time. A volume that is there stays.
 func (s *Store) CreateBacked(ctx context.Context, id, url string, sizeGiB int) error {
-	path, err := s.volumePath(id)
-	if err != nil {
-		return err
-	}
-	defer s.lockVolume(id)()
-	if _, err := s.readVolume(id); !errors.Is(err, ErrNotFound) {
-		return err
-	}
-	if err := s.writeOverlay(path, url, FormatRaw, int64(sizeGiB)<<30); !errors.Is(err, fs.ErrExist) {
-		return err
-	}
-	return nil
+	_, err := s.create(id, "", func(d *newDisk) error { return d.writeOverlay(url, FormatRaw, int64(sizeGiB)<<30) })
+	return err
 }
 
 // sourceExtension is what the name of the file ends in that says where the rest of a volume is. It is there from before
@@ -64,10 +41,10 @@ func (s *Store) KeepSource(id string) error {
 	if err != nil || have.Source == "" {
 		return err
 	}
-	if _, err := os.Lstat(beside(have.Path, sourceExtension)); !errors.Is(err, fs.ErrNotExist) {
+	if _, err := os.Lstat(s.beside(id, sourceExtension)); !errors.Is(err, fs.ErrNotExist) {
 		return err
 	}
-	return atomicfile.Write(beside(have.Path, sourceExtension), []byte(have.Source), 0o600)
+	return atomicfile.Write(s.beside(id, sourceExtension), []byte(have.Source), 0o600)
 }
 
 // Settle makes durable what was brought to a volume's file, and forgets its source. QEMU has written down all that it knows.
@@ -88,7 +65,7 @@ func (s *Store) Settle(id string) error {
 	if err := f.Sync(); err != nil || have.Source == "" {
 		return err
 	}
-	return forgetSource(have.Path)
+	return forgetSource(s.beside(id, extension))
 }
 
 func forgetSource(path string) error { return removeBeside(path, sourceExtension) }

@@ -50,15 +50,15 @@ func (s *Store) arrive(ctx context.Context, volume, image string, move int64, in
 	if err != nil {
 		return err
 	}
-	crashpoint("create")
-	tmp, err := os.CreateTemp(s.volumeDir(), s.temp)
+	d, err := s.createDisk(volume)
 	if err != nil {
-		return full(s.volumeDir(), err)
+		return err
 	}
+	tmp := d.File
 	defer discard(tmp)
 	crashpoint("write")
 	if _, err := io.Copy(tmp, &contextReader{ctx, in}); err != nil {
-		return full(s.volumeDir(), err)
+		return full(d.dir, err)
 	}
 	h, err := parseHeader(tmp)
 	if err != nil {
@@ -82,7 +82,10 @@ func (s *Store) arrive(ctx context.Context, volume, image string, move int64, in
 	if err := errors.Join(remove(beside(path, moveExtension)), forgetSource(path)); err != nil {
 		return err
 	}
-	if err := commit(tmp, path, 0o600); err != nil {
+	if err := errors.Join(s.dropSpares(volume), s.removeDisk(volume, path)); err != nil {
+		return err
+	}
+	if err := d.commit(); err != nil {
 		return err
 	}
 	crashpoint("number")

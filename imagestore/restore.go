@@ -34,6 +34,10 @@ func (s *Store) RestoreFirmware(volume string, files map[string][]byte) error {
 	return nil
 }
 
+func asideSuffix(now time.Time) string {
+	return ".before-restore-" + now.UTC().Format("20060102T150405Z")
+}
+
 // SetAside renames whatever the storage holds of a volume, and reports whether there was a disk. A restore calls it
 // because storage can survive the loss of the servers: the old disk may be newer than the backup, so it is neither used
 // nor deleted. The new names end in .before-restore-TIME.
@@ -43,13 +47,21 @@ func (s *Store) SetAside(ctx context.Context, volume string, now time.Time) (fou
 		return false, err
 	}
 	defer s.lockVolume(volume)()
-	suffix, renamed := ".before-restore-"+now.UTC().Format("20060102T150405Z"), false
+	suffix, renamed := asideSuffix(now), false
+	_ = s.dropSpares(volume) // the volume's loop tries again
+	if disk, err := s.follow(volume, path); err == nil && disk != path {
+		// If this fails, or if the pool is offline, the disk is set aside when its name is needed.
+		found = os.Rename(disk, disk+suffix) == nil
+		if err := errors.Join(atomicfile.SyncDir(filepath.Dir(disk)), remove(path)); err != nil {
+			return false, err
+		}
+	}
 	for _, e := range []string{memoryExtension, variablesExtension, tpmExtension, moveExtension, sourceExtension, extension} {
 		err := os.Rename(beside(path, e), beside(path, e)+suffix)
 		if err != nil && !errors.Is(err, fs.ErrNotExist) {
 			return false, err
 		}
-		renamed, found = renamed || err == nil, err == nil // the disk is the last one
+		renamed, found = renamed || err == nil, found || err == nil && e == extension
 	}
 	if renamed {
 		if err := atomicfile.SyncDir(filepath.Dir(path)); err != nil {

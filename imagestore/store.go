@@ -32,6 +32,9 @@ type Store struct {
 	lock   *filelock.Lock
 	shared sync.RWMutex // held for writing while an image is deleted, so that no volume of it is born meanwhile
 
+	choose     func(volume string) (pool string, err error)
+	poolChange sync.Mutex
+
 	// One writer a volume: a volume's lock is chosen by its id, and a few may share one.
 	locks [64]longlock.Mutex
 }
@@ -57,7 +60,7 @@ func openAs(dir, temp, lock string) (*Store, error) {
 		return nil, err
 	}
 	s := &Store{dir: dir, temp: temp, qemu: "qemu-img"}
-	s.tools = qemuTools{s}
+	s.tools, s.choose = qemuTools{s}, func(string) (string, error) { return DefaultPool, nil }
 	// Whoever runs QEMU must pass through these folders, and need not list them. Nobody else
 	// has anything to do with images: see AdmitReaders.
 	for d, mode := range map[string]fs.FileMode{dir: 0o711, s.imageDir(): 0o710, s.volumeDir(): 0o711} {
@@ -73,6 +76,10 @@ func openAs(dir, temp, lock string) (*Store, error) {
 			s.Close()
 			return nil, err
 		}
+	}
+	pools, _ := filepath.Glob(filepath.Join(s.poolsDir(), "*"))
+	for _, d := range pools {
+		_ = sweep(d, temp) // a pool that is offline must not stop the host
 	}
 	return s, nil
 }
@@ -100,6 +107,12 @@ func makeDir(dir string, mode fs.FileMode) error {
 		return os.Chmod(dir, info.Mode().Perm()|mode)
 	}
 	return nil
+}
+
+// makeDurableDir creates a folder two levels below the store's.
+func makeDurableDir(dir string) error {
+	parent := filepath.Dir(dir)
+	return errors.Join(makeDir(parent, 0o711), makeDir(dir, 0o711), atomicfile.SyncDir(parent), atomicfile.SyncDir(filepath.Dir(parent)))
 }
 
 func lockFile(path string) (*filelock.Lock, error) {

@@ -27,6 +27,8 @@ type VolumeInfo struct {
 	Loose       bool   // the file does not say so: all of it was brought over, and may not be durable yet
 	VirtualSize int64  // bytes that a guest sees
 	Allocated   int64  // bytes that it takes on disk
+
+	strayImage bool // its header has another path of the image, because the store's directory has moved
 }
 
 // CreateRoot makes the root volume id (vol-...) as an overlay of the image, sizeGiB
@@ -62,54 +64,55 @@ func (s *Store) CreateEmpty(ctx context.Context, id string, sizeGiB int) (string
 
 // createVolume makes a volume over an image, or over none.
 func (s *Store) createVolume(ctx context.Context, id string, image Info, size int64) (string, error) {
-	path, err := s.volumePath(id)
-	if err != nil {
-		return "", err
-	}
 	if err := ctx.Err(); err != nil {
 		return "", context.Cause(ctx)
 	}
+	return s.create(id, image.Digest, func(d *newDisk) error { return d.writeOverlay(image.Path, FormatQcow2, size) })
+}
+
+// create writes the disk of a volume that has none, and returns its path. An existing volume must overlay the same image.
+func (s *Store) create(id, imageDigest string, write func(*newDisk) error) (string, error) {
+	if _, err := s.volumePath(id); err != nil {
+		return "", err
+	}
 	defer s.lockVolume(id)()
-	err = s.overlays(id, image.Digest)
-	if errors.Is(err, ErrNotFound) {
-		err = s.writeOverlay(path, image.Path, FormatQcow2, size)
+	if path, err := s.overlays(id, imageDigest); !errors.Is(err, ErrNotFound) {
+		return path, err
 	}
-	if errors.Is(err, fs.ErrExist) { // of a host that shares the folder, and was faster: a guest may have written to it
-		err = s.overlays(id, image.Digest)
-	}
+
+	d, err := s.createDisk(id)
 	if err != nil {
 		return "", err
 	}
-	return path, nil
+	defer discard(d.File)
+	if err := write(d); err != nil {
+		return "", err
+	}
+	if err := d.commit(); err != nil && !errors.Is(err, fs.ErrExist) { // a host that shares the folder may have been faster
+		return "", err
+	}
+	return s.overlays(id, imageDigest)
 }
 
-// overlays is nil if the volume is there and of the image, else ErrNotFound or ErrConflict.
-func (s *Store) overlays(id, imageDigest string) error {
+// overlays returns the path of a volume that exists and is of the image, or else ErrNotFound or ErrConflict.
+func (s *Store) overlays(id, imageDigest string) (string, error) {
 	existing, err := s.readVolume(id)
 	if err == nil && existing.Image != imageDigest {
-		err = fmt.Errorf("volume %s: %w (%q, not %q)", id, ErrConflict, existing.Image, imageDigest)
+		return "", fmt.Errorf("volume %s: %w (%q, not %q)", id, ErrConflict, existing.Image, imageDigest)
 	}
-	return err
+	return existing.Path, err
 }
 
-// writeOverlay makes the volume's file. Writing the header ourselves takes a tenth of
+// writeOverlay writes an empty disk. Writing the header ourselves takes a tenth of
 // starting qemu-img for it, and the path is stored as it is given: absolute.
-func (s *Store) writeOverlay(path, backing string, format Format, size int64) error {
+func (d *newDisk) writeOverlay(backing string, format Format, size int64) error {
 	content, err := EmptyQcow2(size, backing, format)
 	if err != nil {
 		return err
 	}
-	crashpoint("create")
-	tmp, err := os.CreateTemp(s.volumeDir(), s.temp)
-	if err != nil {
-		return full(s.volumeDir(), err)
-	}
-	defer discard(tmp)
 	crashpoint("write")
-	if _, err := tmp.Write(content); err != nil {
-		return full(s.volumeDir(), err)
-	}
-	return commitNew(tmp, path, 0o600)
+	_, err = d.Write(content)
+	return full(d.dir, err)
 }
 
 // Volume describes the volume, or returns ErrNotFound.
@@ -117,19 +120,15 @@ func (s *Store) Volume(id string) (VolumeInfo, error) { return s.readVolume(id) 
 
 // Volumes describes all volumes, in the order of their ids.
 func (s *Store) Volumes() ([]VolumeInfo, error) {
-	entries, err := os.ReadDir(s.volumeDir())
+	found, err := volumesIn(s.volumeDir())
 	if err != nil {
 		return nil, err
 	}
 	var all []VolumeInfo
-	for _, e := range entries {
-		id, ok := strings.CutSuffix(e.Name(), extension)
-		if !ok || !ids.Valid(ids.Volume, id) {
-			continue
-		}
+	for _, id := range found {
 		info, err := s.readVolume(id)
 		if errors.Is(err, ErrNotFound) {
-			continue // deleted meanwhile
+			continue // it was deleted meanwhile, or its pool is offline
 		}
 		if err != nil {
 			return nil, err
@@ -156,15 +155,24 @@ func (s *Store) Grow(ctx context.Context, id string, sizeGiB int) error {
 	return nil
 }
 
+// Relink corrects the path of a volume's image after the store's directory has moved. No guest may have the volume.
+func (s *Store) Relink(ctx context.Context, v Spec) error {
+	defer s.lockVolume(v.ID)()
+	have, err := s.readVolume(v.ID)
+	if err != nil || !have.strayImage {
+		return err
+	}
+	return s.tools.Rebase(ctx, File{have.Path, v.Passphrase}, s.imagePath(have.Image), FormatQcow2)
+}
+
 // DeleteVolume removes the volume and what is on it. That there is none is no error.
 // The caller knows that no guest uses it.
 func (s *Store) DeleteVolume(id string) error {
-	path, err := s.volumePath(id)
-	if err != nil {
+	if _, err := s.volumePath(id); err != nil {
 		return err
 	}
 	defer s.lockVolume(id)()
-	return removeVolume(path)
+	return s.removeVolume(id)
 }
 
 // DeleteEmpty removes the volume if nothing was ever written to it, and reports whether it
@@ -176,7 +184,9 @@ func (s *Store) DeleteEmpty(id string) (gone bool, err error) {
 	}
 	defer s.lockVolume(id)()
 	f, err := os.Open(path)
-	if errors.Is(err, fs.ErrNotExist) {
+	if errors.Is(err, fs.ErrNotExist) && linkedPool(path) != "" {
+		return true, s.removeVolume(id) // which fails if the pool is offline
+	} else if errors.Is(err, fs.ErrNotExist) {
 		return true, nil
 	}
 	if err != nil {
@@ -194,19 +204,29 @@ func (s *Store) DeleteEmpty(id string) (gone bool, err error) {
 	} else if stat, err := f.Stat(); err != nil || stat.Size() > h.emptyFile() {
 		return false, err
 	}
-	return true, removeVolume(path)
+	return true, s.removeVolume(id)
 }
 
 func (s *Store) volumePath(id string) (string, error) {
 	if !ids.Valid(ids.Volume, id) {
 		return "", fmt.Errorf("volume %q: %w (an ID is vol- followed by hexadecimal digits)", id, ErrNotFound)
 	}
-	return filepath.Join(s.volumeDir(), id+extension), nil
+	return s.beside(id, extension), nil
+}
+
+// beside returns the path of a volume's entry, or of a file that belongs to it.
+func (s *Store) beside(id, extension string) string {
+	return filepath.Join(s.volumeDir(), id+extension)
 }
 
 func (s *Store) readVolume(id string) (VolumeInfo, error) {
 	path, err := s.volumePath(id)
 	if err != nil {
+		return VolumeInfo{}, err
+	}
+	if path, err = s.follow(id, path); errors.Is(err, ErrPoolOffline) || errors.Is(err, errNoPool) {
+		return VolumeInfo{}, fmt.Errorf("volume %s: %w: %w", id, ErrNotFound, err)
+	} else if err != nil {
 		return VolumeInfo{}, err
 	}
 	f, err := os.Open(path)
@@ -229,10 +249,10 @@ func (s *Store) readVolume(id string) (VolumeInfo, error) {
 	// The guest writes inside the virtual disk, never the header: what it names is what we wrote.
 	if strings.HasPrefix(h.backingFile, "nbd+unix:") {
 		info.Source = h.backingFile
-	} else if filepath.Dir(h.backingFile) == s.imageDir() {
-		info.Image = strings.TrimSuffix(filepath.Base(h.backingFile), extension)
+	} else if digest := strings.TrimSuffix(filepath.Base(h.backingFile), extension); validDigest(digest) {
+		info.Image, info.strayImage = digest, h.backingFile != s.imagePath(digest)
 	} else if h.backingFile == "" {
-		source, err := os.ReadFile(beside(path, sourceExtension))
+		source, err := os.ReadFile(s.beside(id, sourceExtension))
 		if err != nil && !errors.Is(err, fs.ErrNotExist) {
 			return VolumeInfo{}, err
 		}
@@ -241,13 +261,25 @@ func (s *Store) readVolume(id string) (VolumeInfo, error) {
 	return info, nil
 }
 
-// volumesOf returns the ids of the volumes that overlay the image.
+// volumesOf returns the ids of the volumes that overlay the image, and of those that cannot be read because their pool is offline.
 func (s *Store) volumesOf(digest string) ([]string, error) {
 	volumes, err := s.Volumes()
 	if err != nil {
 		return nil, err
 	}
+	pools, err := s.Pools()
+	if err != nil {
+		return nil, err
+	}
 	var users []string
+	for _, p := range pools {
+		if p.Err != nil {
+			unread, err := s.PoolVolumes(p.Name)
+			if users = append(users, unread...); err != nil {
+				return nil, err
+			}
+		}
+	}
 	for _, v := range volumes {
 		if v.Image == digest {
 			users = append(users, v.ID)

@@ -1,6 +1,7 @@
 package adminapi
 
 import (
+	"cmp"
 	"crypto/sha256"
 	"encoding/hex"
 	"errors"
@@ -138,6 +139,11 @@ type VolumePlace struct {
 	// From is the host that it is still being copied from, and Problem says why that does not advance.
 	From    string `json:"from,omitempty"`
 	Problem string `json:"problem,omitempty"`
+	Pool    string `json:"pool"`
+	// ToPool is the pool to which it is still moving. PoolFailure says why its last such move has failed.
+	ToPool      string `json:"to_pool,omitempty"`
+	Percent     int    `json:"percent,omitempty"`
+	PoolFailure string `json:"pool_failure,omitempty"`
 }
 
 func findVolume(r store.Reader, id string) (*model.Volume, error) {
@@ -160,7 +166,10 @@ func (a *API) volumePlace(r *http.Request) (any, error) {
 }
 
 func placeOf(r store.Reader, v *model.Volume) VolumePlace {
-	out := VolumePlace{Volume: v.ID, Host: v.Host, From: v.From, Problem: v.Fault}
+	out := VolumePlace{Volume: v.ID, Host: v.Host, From: v.From, Problem: v.Fault, Pool: cmp.Or(v.Pool, model.DefaultPool), PoolFailure: v.PoolMove.Failure}
+	if v.PoolMove.Running {
+		out.ToPool, out.Percent = v.PoolMove.To, v.PoolMove.Percent
+	}
 	if h := store.Hosts.Get(r, v.Host); h != nil {
 		out.HostName = h.Name
 	}
@@ -175,7 +184,9 @@ func (a *API) moveVolume(r *http.Request) (any, error) {
 			return err
 		}
 		to, err := requestedHost(tx, r)
-		if err == nil {
+		if pool := r.PathValue("pool"); pool != "" {
+			err = lifecycle.MoveToPool(tx, v, pool, a.Placement)
+		} else if err == nil {
 			_, err = lifecycle.MoveVolume(tx, v, to)
 		}
 		out = placeOf(tx, store.Volumes.Get(tx, v.ID))

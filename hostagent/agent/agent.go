@@ -66,6 +66,7 @@ type Agent struct {
 	mover     *migrate.Mover
 	watches   watches
 	fetches   fetches
+	poolMoves poolMoves
 	status    hostStatus
 	load      loadHistory
 	builds    firmware.Host // locates the host's guest firmware
@@ -151,6 +152,8 @@ func New(cfg Config) (*Agent, error) {
 	a := &Agent{cfg: cfg, created: time.Now(), reports: newReports(), replies: make(chan *agentpb.Reply, 16)}
 	if cfg.Images != nil {
 		a.reserve.path = filepath.Join(dir, "reserve")
+		a.poolMoves.all = map[string]poolMove{}
+		cfg.Images.ChoosePools(a.choosePool)
 	}
 	a.builds = firmware.Host{Root: cfg.FirmwareRoot, Arch: cpuarch.Arch(cfg.Arch)}
 	var err error
@@ -377,11 +380,28 @@ func (a *Agent) reconcile(ctx context.Context, want *agentpb.Boot, id string) (s
 	return status, again, errors.Join(err, write())
 }
 
-// boot reconciles one instance until no step can be taken immediately.
+// boot reconciles one instance, and then advances the moves of its disks.
 func (a *Agent) boot(ctx context.Context, id string) (time.Duration, error) {
 	if ids.Valid(ids.Template, id) {
 		return 0, nil // a template's guest has its own loop, and is not an orphan to remove
 	}
+	if err := a.finishSwitch(ctx, id); err != nil && a.set.Boot(id).GetWant() != agentpb.Boot_WANT_DESTROYED {
+		return 0, err
+	}
+	again, err := a.runSteps(ctx, id)
+	if err != nil {
+		return again, err
+	}
+
+	soon, err := a.moveDisks(ctx, a.set.Boot(id))
+	if soon > 0 && (again == 0 || soon < again) {
+		again = soon
+	}
+	return again, err
+}
+
+// runSteps reconciles one instance until no step can be taken immediately.
+func (a *Agent) runSteps(ctx context.Context, id string) (time.Duration, error) {
 	for {
 		want := a.set.Boot(id)
 		if s := a.refusals.of(want); s != nil {

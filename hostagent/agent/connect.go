@@ -229,7 +229,7 @@ func (a *Agent) greet(ctx context.Context, l *link) (first *agentpb.ToAgent, err
 		hello.Features = append(hello.Features, "client-vpn")
 	}
 	if c.Images != nil {
-		hello.Features = append(hello.Features, "backups", "bucket-backups", "tpm-transfer")
+		hello.Features = append(hello.Features, "backups", "bucket-backups", "pools", "tpm-transfer")
 	}
 	if c.Devices != nil {
 		hello.Features = append(hello.Features, hostdev.Feature)

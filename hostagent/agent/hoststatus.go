@@ -40,6 +40,7 @@ type hostStatus struct {
 	// Only the goroutine of watchHost uses these fields.
 	machines []string
 	asked    time.Time
+	pools    []*agentpb.Pool
 }
 
 // hint requests a new check of the host's status.
@@ -113,8 +114,8 @@ func (a *Agent) lookAtHost(ctx context.Context) *agentpb.HostStatus {
 		a.reserve.refill(free)
 	}
 	// The folder's free space says nothing about a Ceph pool.
-	if size, free, err := space(a.cfg.Images.Dir()); err == nil && !a.cfg.Images.HasCeph() {
-		s.DiskMib, s.FreeMib, s.GrowthMib = size, free, a.growth()
+	if !a.cfg.Images.HasCeph() {
+		a.addStorage(s)
 	}
 	return s
 }
@@ -143,22 +144,6 @@ func space(dir string) (size, free int64, err error) {
 	return int64(fs.Blocks) * fs.Bsize >> 20, int64(fs.Bavail) * fs.Bsize >> 20, nil
 }
 
-// growth is how much this host's volumes can still grow, in MiB.
-func (a *Agent) growth() (mib int64) {
-	a.set.Each("volume/", func(i *agentpb.Item) {
-		v := i.GetVolume()
-		if v.Deleted {
-			return
-		}
-		has := int64(0)
-		if info, err := a.cfg.Images.Volume(v.Id); err == nil {
-			has = info.Allocated >> 20
-		}
-		mib += max(int64(v.SizeGib)<<10-has, 0)
-	})
-	return mib
-}
-
 // matters reports whether a change of the status is worth reporting. Free space changes constantly, and each report is
 // written to the Raft log.
 func matters(old, now *agentpb.HostStatus) bool {
@@ -172,5 +157,8 @@ func matters(old, now *agentpb.HostStatus) bool {
 		return true
 	}
 	far := func(a, b int64) bool { return max(a-b, b-a) > max(a/10, 64) }
-	return !sameDevices(old.Devices, now.Devices) || far(old.FreeMib, now.FreeMib) || far(old.GrowthMib, now.GrowthMib)
+	samePool := func(p, q *agentpb.Pool) bool {
+		return samePoolState(p, q) && !far(p.FreeMib, q.FreeMib) && !far(p.GrowthMib, q.GrowthMib)
+	}
+	return !slices.EqualFunc(old.Pools, now.Pools, samePool) || !sameDevices(old.Devices, now.Devices) || far(old.FreeMib, now.FreeMib) || far(old.GrowthMib, now.GrowthMib)
 }

@@ -23,9 +23,8 @@ func (s *snapshots) fromSnapshot(ctx context.Context, want *agentpb.Volume) erro
 	}
 	if _, err := s.a.describe(ctx, want); !errors.Is(err, imagestore.ErrNotFound) {
 		return err
-	}
-	if want.Exists {
-		return noFile(want.Id)
+	} else if want.Exists {
+		return noFile(want.Id, err)
 	}
 	return s.a.fetches.image(ctx, want.Id, func(ctx context.Context, _ string) error {
 		return s.unusable(want, s.restore(ctx, want, s.a.cfg.Images.Driver(want.Id)))

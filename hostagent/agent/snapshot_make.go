@@ -172,6 +172,12 @@ func (s *snapshots) file(ctx context.Context, volume string, g snapshot.Guest) (
 			err = boot.ErrNotYet
 		}
 	}
+	if err == nil && v.Image != "" && want != nil && g == (snapshot.Guest{}) {
+		var spec imagestore.Spec
+		if spec, err = s.a.unlocked(ctx, want); err == nil {
+			err = s.a.cfg.Images.Relink(ctx, spec)
+		}
+	}
 	if err == nil {
 		return v.Location, nil
 	}

@@ -94,7 +94,7 @@ func (l *loading) make(ctx context.Context, want *agentpb.Volume) error {
 	case !errors.Is(err, imagestore.ErrNotFound):
 		return err
 	case want.Exists:
-		return noFile(want.Id)
+		return noFile(want.Id, err)
 	}
 	if err := l.readable(ctx, want); err != nil {
 		return err
@@ -284,11 +284,14 @@ func (l *loading) complete(ctx context.Context, want *agentpb.Volume) error {
 
 // noFile returns the error for a missing file of a volume that guests have written to. Such a file is not created
 // again.
-func noFile(volume string) error { // an empty file would look like a guest that lost all its data
-	return &boot.Failure{Code: "Server.InternalError", Message: missingFile(volume)}
+func noFile(volume string, cause error) error { // an empty file would look like a guest that lost all its data
+	return &boot.Failure{Code: "Server.InternalError", Message: whyMissing(volume, cause)}
 }
 
-func missingFile(volume string) string {
+func whyMissing(volume string, cause error) string {
+	if errors.Is(cause, imagestore.ErrPoolOffline) {
+		return cause.Error() + ", or run `mica storage remove --lost` if the disk is gone"
+	}
 	return fmt.Sprintf("the file of volume %s was not found on this host: check that its storage is mounted, "+
 		"or run `mica host restore` if the storage is gone", volume)
 }

@@ -103,7 +103,7 @@ func (v localVolumes) Volume(ctx context.Context, volume string) (hypervisor.Dis
 	if want.Exists && !want.Incoming {
 		if _, err := v.a.describe(ctx, want); errors.Is(err, imagestore.ErrNotFound) {
 			v.a.volumes.Hint(volume) // so that the servers are told immediately
-			return none, noFile(volume)
+			return none, noFile(volume, err)
 		} else if err != nil {
 			return none, err
 		}
@@ -216,6 +216,7 @@ func (a *Agent) tellVolume(want *agentpb.Volume, impaired string) {
 			a.cfg.Log.Warn("cannot read a volume's transfer record", "volume", want.GetId(), "err", err)
 		}
 		a.loading.addProgress(s, have)
+		a.addPool(s, want)
 	}
 	a.reports.volume(s)
 }
@@ -335,7 +336,10 @@ func (a *Agent) volume(ctx context.Context, id string) (time.Duration, error) {
 	case want.Fetch && want.To == "" && !a.lacksFile(ctx, want):
 		return a.fetchRestored(ctx, want)
 	default:
-		return 0, a.inspect(ctx, want)
+		if err := a.inspect(ctx, want); err != nil {
+			return 0, err
+		}
+		return a.moveUnused(ctx, want)
 	}
 	if b := a.set.Boot(want.InstanceId); b != nil && has(b, id) && a.reports.phase(b.InstanceId, b.Epoch) < boot.PhaseReleased {
 		return 200 * time.Millisecond, nil // its guest may still have it open
@@ -386,7 +390,7 @@ func (a *Agent) inspect(ctx context.Context, want *agentpb.Volume) error {
 	switch {
 	case errors.Is(err, imagestore.ErrNotFound):
 		if want.Exists {
-			a.reports.volume(&agentpb.VolumeStatus{Id: want.Id, Missing: true, Impaired: missingFile(want.Id)})
+			a.reports.volume(&agentpb.VolumeStatus{Id: want.Id, Missing: true, Impaired: whyMissing(want.Id, err)})
 		}
 		return nil
 	case err != nil || want.To != "":

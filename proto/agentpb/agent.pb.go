@@ -173,6 +173,64 @@ func (Interface_Detach) EnumDescriptor() ([]byte, []int) {
 	return file_agent_proto_rawDescGZIP(), []int{32, 0}
 }
 
+type ChangePool_Kind int32
+
+const (
+	ChangePool_UNKNOWN     ChangePool_Kind = 0
+	ChangePool_ADD         ChangePool_Kind = 1
+	ChangePool_SET_TYPES   ChangePool_Kind = 2
+	ChangePool_RELOCATE    ChangePool_Kind = 3
+	ChangePool_REMOVE      ChangePool_Kind = 4
+	ChangePool_REMOVE_LOST ChangePool_Kind = 5
+)
+
+// Enum value maps for ChangePool_Kind.
+var (
+	ChangePool_Kind_name = map[int32]string{
+		0: "UNKNOWN",
+		1: "ADD",
+		2: "SET_TYPES",
+		3: "RELOCATE",
+		4: "REMOVE",
+		5: "REMOVE_LOST",
+	}
+	ChangePool_Kind_value = map[string]int32{
+		"UNKNOWN":     0,
+		"ADD":         1,
+		"SET_TYPES":   2,
+		"RELOCATE":    3,
+		"REMOVE":      4,
+		"REMOVE_LOST": 5,
+	}
+)
+
+func (x ChangePool_Kind) Enum() *ChangePool_Kind {
+	p := new(ChangePool_Kind)
+	*p = x
+	return p
+}
+
+func (x ChangePool_Kind) String() string {
+	return protoimpl.X.EnumStringOf(x.Descriptor(), protoreflect.EnumNumber(x))
+}
+
+func (ChangePool_Kind) Descriptor() protoreflect.EnumDescriptor {
+	return file_agent_proto_enumTypes[3].Descriptor()
+}
+
+func (ChangePool_Kind) Type() protoreflect.EnumType {
+	return &file_agent_proto_enumTypes[3]
+}
+
+func (x ChangePool_Kind) Number() protoreflect.EnumNumber {
+	return protoreflect.EnumNumber(x)
+}
+
+// Deprecated: Use ChangePool_Kind.Descriptor instead.
+func (ChangePool_Kind) EnumDescriptor() ([]byte, []int) {
+	return file_agent_proto_rawDescGZIP(), []int{54, 0}
+}
+
 type RecordSet_Policy int32
 
 const (
@@ -221,11 +279,11 @@ func (x RecordSet_Policy) String() string {
 }
 
 func (RecordSet_Policy) Descriptor() protoreflect.EnumDescriptor {
-	return file_agent_proto_enumTypes[3].Descriptor()
+	return file_agent_proto_enumTypes[4].Descriptor()
 }
 
 func (RecordSet_Policy) Type() protoreflect.EnumType {
-	return &file_agent_proto_enumTypes[3]
+	return &file_agent_proto_enumTypes[4]
 }
 
 func (x RecordSet_Policy) Number() protoreflect.EnumNumber {
@@ -234,7 +292,7 @@ func (x RecordSet_Policy) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use RecordSet_Policy.Descriptor instead.
 func (RecordSet_Policy) EnumDescriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{67, 0}
+	return file_agent_proto_rawDescGZIP(), []int{73, 0}
 }
 
 type NATStatus_State int32
@@ -267,11 +325,11 @@ func (x NATStatus_State) String() string {
 }
 
 func (NATStatus_State) Descriptor() protoreflect.EnumDescriptor {
-	return file_agent_proto_enumTypes[4].Descriptor()
+	return file_agent_proto_enumTypes[5].Descriptor()
 }
 
 func (NATStatus_State) Type() protoreflect.EnumType {
-	return &file_agent_proto_enumTypes[4]
+	return &file_agent_proto_enumTypes[5]
 }
 
 func (x NATStatus_State) Number() protoreflect.EnumNumber {
@@ -280,7 +338,7 @@ func (x NATStatus_State) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use NATStatus_State.Descriptor instead.
 func (NATStatus_State) EnumDescriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{91, 0}
+	return file_agent_proto_rawDescGZIP(), []int{97, 0}
 }
 
 // ATTACHED: the running guest has it, with its link. DETACHED: it was to be let go, and
@@ -315,11 +373,11 @@ func (x AttachmentStatus_State) String() string {
 }
 
 func (AttachmentStatus_State) Descriptor() protoreflect.EnumDescriptor {
-	return file_agent_proto_enumTypes[5].Descriptor()
+	return file_agent_proto_enumTypes[6].Descriptor()
 }
 
 func (AttachmentStatus_State) Type() protoreflect.EnumType {
-	return &file_agent_proto_enumTypes[5]
+	return &file_agent_proto_enumTypes[6]
 }
 
 func (x AttachmentStatus_State) Number() protoreflect.EnumNumber {
@@ -328,7 +386,7 @@ func (x AttachmentStatus_State) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use AttachmentStatus_State.Descriptor instead.
 func (AttachmentStatus_State) EnumDescriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{93, 0}
+	return file_agent_proto_rawDescGZIP(), []int{99, 0}
 }
 
 type VolumeStatus_State int32
@@ -364,11 +422,11 @@ func (x VolumeStatus_State) String() string {
 }
 
 func (VolumeStatus_State) Descriptor() protoreflect.EnumDescriptor {
-	return file_agent_proto_enumTypes[6].Descriptor()
+	return file_agent_proto_enumTypes[7].Descriptor()
 }
 
 func (VolumeStatus_State) Type() protoreflect.EnumType {
-	return &file_agent_proto_enumTypes[6]
+	return &file_agent_proto_enumTypes[7]
 }
 
 func (x VolumeStatus_State) Number() protoreflect.EnumNumber {
@@ -377,7 +435,7 @@ func (x VolumeStatus_State) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use VolumeStatus_State.Descriptor instead.
 func (VolumeStatus_State) EnumDescriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{96, 0}
+	return file_agent_proto_rawDescGZIP(), []int{102, 0}
 }
 
 // GONE: it was deleted, and nothing of it is left in the repository.
@@ -417,11 +475,11 @@ func (x SnapshotStatus_State) String() string {
 }
 
 func (SnapshotStatus_State) Descriptor() protoreflect.EnumDescriptor {
-	return file_agent_proto_enumTypes[7].Descriptor()
+	return file_agent_proto_enumTypes[8].Descriptor()
 }
 
 func (SnapshotStatus_State) Type() protoreflect.EnumType {
-	return &file_agent_proto_enumTypes[7]
+	return &file_agent_proto_enumTypes[8]
 }
 
 func (x SnapshotStatus_State) Number() protoreflect.EnumNumber {
@@ -430,7 +488,7 @@ func (x SnapshotStatus_State) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use SnapshotStatus_State.Descriptor instead.
 func (SnapshotStatus_State) EnumDescriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{97, 0}
+	return file_agent_proto_rawDescGZIP(), []int{103, 0}
 }
 
 type Measurements struct {
@@ -5199,7 +5257,11 @@ type Volume struct {
 	From *VolumeFrom `protobuf:"bytes,182,opt,name=from,proto3" json:"from,omitempty"`
 	// to is the host that may copy the file from here. No guest here gets the volume meanwhile.
 	// When it has arrived there, the file here is deleted as any other.
-	To            string `protobuf:"bytes,183,opt,name=to,proto3" json:"to,omitempty"`
+	To string `protobuf:"bytes,183,opt,name=to,proto3" json:"to,omitempty"`
+	// pool is where a new file is created, if the host has a pool of that name. Otherwise the volume's type decides. Only
+	// pool_move moves an existing file.
+	Pool          string    `protobuf:"bytes,1700,opt,name=pool,proto3" json:"pool,omitempty"`
+	PoolMove      *PoolMove `protobuf:"bytes,1701,opt,name=pool_move,json=poolMove,proto3" json:"pool_move,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -5423,6 +5485,440 @@ func (x *Volume) GetTo() string {
 	return ""
 }
 
+func (x *Volume) GetPool() string {
+	if x != nil {
+		return x.Pool
+	}
+	return ""
+}
+
+func (x *Volume) GetPoolMove() *PoolMove {
+	if x != nil {
+		return x.PoolMove
+	}
+	return nil
+}
+
+// PoolMove asks for a volume's file to be in another pool of its host. The number tells the volume's moves apart.
+type PoolMove struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	To            string                 `protobuf:"bytes,1,opt,name=to,proto3" json:"to,omitempty"`
+	Number        int64                  `protobuf:"varint,2,opt,name=number,proto3" json:"number,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *PoolMove) Reset() {
+	*x = PoolMove{}
+	mi := &file_agent_proto_msgTypes[50]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *PoolMove) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*PoolMove) ProtoMessage() {}
+
+func (x *PoolMove) ProtoReflect() protoreflect.Message {
+	mi := &file_agent_proto_msgTypes[50]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use PoolMove.ProtoReflect.Descriptor instead.
+func (*PoolMove) Descriptor() ([]byte, []int) {
+	return file_agent_proto_rawDescGZIP(), []int{50}
+}
+
+func (x *PoolMove) GetTo() string {
+	if x != nil {
+		return x.To
+	}
+	return ""
+}
+
+func (x *PoolMove) GetNumber() int64 {
+	if x != nil {
+		return x.Number
+	}
+	return 0
+}
+
+type PoolMoveStatus struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Number        int64                  `protobuf:"varint,1,opt,name=number,proto3" json:"number,omitempty"`
+	Percent       int32                  `protobuf:"varint,2,opt,name=percent,proto3" json:"percent,omitempty"`
+	Arrived       bool                   `protobuf:"varint,3,opt,name=arrived,proto3" json:"arrived,omitempty"`
+	Failure       string                 `protobuf:"bytes,4,opt,name=failure,proto3" json:"failure,omitempty"` // the host has given up
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *PoolMoveStatus) Reset() {
+	*x = PoolMoveStatus{}
+	mi := &file_agent_proto_msgTypes[51]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *PoolMoveStatus) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*PoolMoveStatus) ProtoMessage() {}
+
+func (x *PoolMoveStatus) ProtoReflect() protoreflect.Message {
+	mi := &file_agent_proto_msgTypes[51]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use PoolMoveStatus.ProtoReflect.Descriptor instead.
+func (*PoolMoveStatus) Descriptor() ([]byte, []int) {
+	return file_agent_proto_rawDescGZIP(), []int{51}
+}
+
+func (x *PoolMoveStatus) GetNumber() int64 {
+	if x != nil {
+		return x.Number
+	}
+	return 0
+}
+
+func (x *PoolMoveStatus) GetPercent() int32 {
+	if x != nil {
+		return x.Percent
+	}
+	return 0
+}
+
+func (x *PoolMoveStatus) GetArrived() bool {
+	if x != nil {
+		return x.Arrived
+	}
+	return false
+}
+
+func (x *PoolMoveStatus) GetFailure() string {
+	if x != nil {
+		return x.Failure
+	}
+	return ""
+}
+
+// Pool is a directory for volumes besides the host's default pool. The sizes are as in HostStatus.
+type Pool struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Name          string                 `protobuf:"bytes,1,opt,name=name,proto3" json:"name,omitempty"`
+	Path          string                 `protobuf:"bytes,2,opt,name=path,proto3" json:"path,omitempty"`
+	Types         []string               `protobuf:"bytes,3,rep,name=types,proto3" json:"types,omitempty"` // the volume types that it gets
+	DiskMib       int64                  `protobuf:"varint,4,opt,name=disk_mib,json=diskMib,proto3" json:"disk_mib,omitempty"`
+	FreeMib       int64                  `protobuf:"varint,5,opt,name=free_mib,json=freeMib,proto3" json:"free_mib,omitempty"`
+	GrowthMib     int64                  `protobuf:"varint,6,opt,name=growth_mib,json=growthMib,proto3" json:"growth_mib,omitempty"`
+	Problem       string                 `protobuf:"bytes,7,opt,name=problem,proto3" json:"problem,omitempty"` // why it cannot be used
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Pool) Reset() {
+	*x = Pool{}
+	mi := &file_agent_proto_msgTypes[52]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Pool) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Pool) ProtoMessage() {}
+
+func (x *Pool) ProtoReflect() protoreflect.Message {
+	mi := &file_agent_proto_msgTypes[52]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Pool.ProtoReflect.Descriptor instead.
+func (*Pool) Descriptor() ([]byte, []int) {
+	return file_agent_proto_rawDescGZIP(), []int{52}
+}
+
+func (x *Pool) GetName() string {
+	if x != nil {
+		return x.Name
+	}
+	return ""
+}
+
+func (x *Pool) GetPath() string {
+	if x != nil {
+		return x.Path
+	}
+	return ""
+}
+
+func (x *Pool) GetTypes() []string {
+	if x != nil {
+		return x.Types
+	}
+	return nil
+}
+
+func (x *Pool) GetDiskMib() int64 {
+	if x != nil {
+		return x.DiskMib
+	}
+	return 0
+}
+
+func (x *Pool) GetFreeMib() int64 {
+	if x != nil {
+		return x.FreeMib
+	}
+	return 0
+}
+
+func (x *Pool) GetGrowthMib() int64 {
+	if x != nil {
+		return x.GrowthMib
+	}
+	return 0
+}
+
+func (x *Pool) GetProblem() string {
+	if x != nil {
+		return x.Problem
+	}
+	return ""
+}
+
+// Drive is a physical disk, as smartmontools sees it.
+type Drive struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Device        string                 `protobuf:"bytes,1,opt,name=device,proto3" json:"device,omitempty"`
+	Model         string                 `protobuf:"bytes,2,opt,name=model,proto3" json:"model,omitempty"`
+	Serial        string                 `protobuf:"bytes,3,opt,name=serial,proto3" json:"serial,omitempty"`
+	Health        string                 `protobuf:"bytes,4,opt,name=health,proto3" json:"health,omitempty"` // ok, warning, failing or unknown
+	Detail        string                 `protobuf:"bytes,5,opt,name=detail,proto3" json:"detail,omitempty"` // why it is not ok
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Drive) Reset() {
+	*x = Drive{}
+	mi := &file_agent_proto_msgTypes[53]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Drive) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Drive) ProtoMessage() {}
+
+func (x *Drive) ProtoReflect() protoreflect.Message {
+	mi := &file_agent_proto_msgTypes[53]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Drive.ProtoReflect.Descriptor instead.
+func (*Drive) Descriptor() ([]byte, []int) {
+	return file_agent_proto_rawDescGZIP(), []int{53}
+}
+
+func (x *Drive) GetDevice() string {
+	if x != nil {
+		return x.Device
+	}
+	return ""
+}
+
+func (x *Drive) GetModel() string {
+	if x != nil {
+		return x.Model
+	}
+	return ""
+}
+
+func (x *Drive) GetSerial() string {
+	if x != nil {
+		return x.Serial
+	}
+	return ""
+}
+
+func (x *Drive) GetHealth() string {
+	if x != nil {
+		return x.Health
+	}
+	return ""
+}
+
+func (x *Drive) GetDetail() string {
+	if x != nil {
+		return x.Detail
+	}
+	return ""
+}
+
+// ChangePool changes a host's pools. The reply's data is a PoolChanged. Only for hosts with the feature "pools".
+type ChangePool struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Kind          ChangePool_Kind        `protobuf:"varint,1,opt,name=kind,proto3,enum=mica.agent.v1.ChangePool_Kind" json:"kind,omitempty"`
+	Name          string                 `protobuf:"bytes,2,opt,name=name,proto3" json:"name,omitempty"`
+	Path          string                 `protobuf:"bytes,3,opt,name=path,proto3" json:"path,omitempty"`
+	Types         []string               `protobuf:"bytes,4,rep,name=types,proto3" json:"types,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *ChangePool) Reset() {
+	*x = ChangePool{}
+	mi := &file_agent_proto_msgTypes[54]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *ChangePool) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*ChangePool) ProtoMessage() {}
+
+func (x *ChangePool) ProtoReflect() protoreflect.Message {
+	mi := &file_agent_proto_msgTypes[54]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use ChangePool.ProtoReflect.Descriptor instead.
+func (*ChangePool) Descriptor() ([]byte, []int) {
+	return file_agent_proto_rawDescGZIP(), []int{54}
+}
+
+func (x *ChangePool) GetKind() ChangePool_Kind {
+	if x != nil {
+		return x.Kind
+	}
+	return ChangePool_UNKNOWN
+}
+
+func (x *ChangePool) GetName() string {
+	if x != nil {
+		return x.Name
+	}
+	return ""
+}
+
+func (x *ChangePool) GetPath() string {
+	if x != nil {
+		return x.Path
+	}
+	return ""
+}
+
+func (x *ChangePool) GetTypes() []string {
+	if x != nil {
+		return x.Types
+	}
+	return nil
+}
+
+type PoolChanged struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	OnDefaultDisk bool                   `protobuf:"varint,1,opt,name=on_default_disk,json=onDefaultDisk,proto3" json:"on_default_disk,omitempty"` // the path is on the default pool's file system, so its disk may not be mounted
+	Path          string                 `protobuf:"bytes,2,opt,name=path,proto3" json:"path,omitempty"`                                           // as in Pool; empty after a removal
+	Types         []string               `protobuf:"bytes,3,rep,name=types,proto3" json:"types,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *PoolChanged) Reset() {
+	*x = PoolChanged{}
+	mi := &file_agent_proto_msgTypes[55]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *PoolChanged) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*PoolChanged) ProtoMessage() {}
+
+func (x *PoolChanged) ProtoReflect() protoreflect.Message {
+	mi := &file_agent_proto_msgTypes[55]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use PoolChanged.ProtoReflect.Descriptor instead.
+func (*PoolChanged) Descriptor() ([]byte, []int) {
+	return file_agent_proto_rawDescGZIP(), []int{55}
+}
+
+func (x *PoolChanged) GetOnDefaultDisk() bool {
+	if x != nil {
+		return x.OnDefaultDisk
+	}
+	return false
+}
+
+func (x *PoolChanged) GetPath() string {
+	if x != nil {
+		return x.Path
+	}
+	return ""
+}
+
+func (x *PoolChanged) GetTypes() []string {
+	if x != nil {
+		return x.Types
+	}
+	return nil
+}
+
 // KeyRequest names a volume or a snapshot that a host has something to do with, by an assignment.
 type KeyRequest struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -5434,7 +5930,7 @@ type KeyRequest struct {
 
 func (x *KeyRequest) Reset() {
 	*x = KeyRequest{}
-	mi := &file_agent_proto_msgTypes[50]
+	mi := &file_agent_proto_msgTypes[56]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5446,7 +5942,7 @@ func (x *KeyRequest) String() string {
 func (*KeyRequest) ProtoMessage() {}
 
 func (x *KeyRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[50]
+	mi := &file_agent_proto_msgTypes[56]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5459,7 +5955,7 @@ func (x *KeyRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use KeyRequest.ProtoReflect.Descriptor instead.
 func (*KeyRequest) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{50}
+	return file_agent_proto_rawDescGZIP(), []int{56}
 }
 
 func (x *KeyRequest) GetHostId() string {
@@ -5486,7 +5982,7 @@ type DataKey struct {
 
 func (x *DataKey) Reset() {
 	*x = DataKey{}
-	mi := &file_agent_proto_msgTypes[51]
+	mi := &file_agent_proto_msgTypes[57]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5498,7 +5994,7 @@ func (x *DataKey) String() string {
 func (*DataKey) ProtoMessage() {}
 
 func (x *DataKey) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[51]
+	mi := &file_agent_proto_msgTypes[57]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5511,7 +6007,7 @@ func (x *DataKey) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DataKey.ProtoReflect.Descriptor instead.
 func (*DataKey) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{51}
+	return file_agent_proto_rawDescGZIP(), []int{57}
 }
 
 func (x *DataKey) GetKey() []byte {
@@ -5534,7 +6030,7 @@ type VolumeFrom struct {
 
 func (x *VolumeFrom) Reset() {
 	*x = VolumeFrom{}
-	mi := &file_agent_proto_msgTypes[52]
+	mi := &file_agent_proto_msgTypes[58]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5546,7 +6042,7 @@ func (x *VolumeFrom) String() string {
 func (*VolumeFrom) ProtoMessage() {}
 
 func (x *VolumeFrom) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[52]
+	mi := &file_agent_proto_msgTypes[58]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5559,7 +6055,7 @@ func (x *VolumeFrom) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use VolumeFrom.ProtoReflect.Descriptor instead.
 func (*VolumeFrom) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{52}
+	return file_agent_proto_rawDescGZIP(), []int{58}
 }
 
 func (x *VolumeFrom) GetHost() string {
@@ -5602,7 +6098,7 @@ type PeerRepository struct {
 
 func (x *PeerRepository) Reset() {
 	*x = PeerRepository{}
-	mi := &file_agent_proto_msgTypes[53]
+	mi := &file_agent_proto_msgTypes[59]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5614,7 +6110,7 @@ func (x *PeerRepository) String() string {
 func (*PeerRepository) ProtoMessage() {}
 
 func (x *PeerRepository) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[53]
+	mi := &file_agent_proto_msgTypes[59]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5627,7 +6123,7 @@ func (x *PeerRepository) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PeerRepository.ProtoReflect.Descriptor instead.
 func (*PeerRepository) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{53}
+	return file_agent_proto_rawDescGZIP(), []int{59}
 }
 
 func (x *PeerRepository) GetHost() string {
@@ -5663,7 +6159,7 @@ type CopySnapshots struct {
 
 func (x *CopySnapshots) Reset() {
 	*x = CopySnapshots{}
-	mi := &file_agent_proto_msgTypes[54]
+	mi := &file_agent_proto_msgTypes[60]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5675,7 +6171,7 @@ func (x *CopySnapshots) String() string {
 func (*CopySnapshots) ProtoMessage() {}
 
 func (x *CopySnapshots) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[54]
+	mi := &file_agent_proto_msgTypes[60]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5688,7 +6184,7 @@ func (x *CopySnapshots) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CopySnapshots.ProtoReflect.Descriptor instead.
 func (*CopySnapshots) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{54}
+	return file_agent_proto_rawDescGZIP(), []int{60}
 }
 
 func (x *CopySnapshots) GetFrom() *PeerRepository {
@@ -5723,7 +6219,7 @@ type RemoveSnapshots struct {
 
 func (x *RemoveSnapshots) Reset() {
 	*x = RemoveSnapshots{}
-	mi := &file_agent_proto_msgTypes[55]
+	mi := &file_agent_proto_msgTypes[61]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5735,7 +6231,7 @@ func (x *RemoveSnapshots) String() string {
 func (*RemoveSnapshots) ProtoMessage() {}
 
 func (x *RemoveSnapshots) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[55]
+	mi := &file_agent_proto_msgTypes[61]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5748,7 +6244,7 @@ func (x *RemoveSnapshots) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RemoveSnapshots.ProtoReflect.Descriptor instead.
 func (*RemoveSnapshots) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{55}
+	return file_agent_proto_rawDescGZIP(), []int{61}
 }
 
 func (x *RemoveSnapshots) GetRepository() string {
@@ -5786,7 +6282,7 @@ type Snapshot struct {
 
 func (x *Snapshot) Reset() {
 	*x = Snapshot{}
-	mi := &file_agent_proto_msgTypes[56]
+	mi := &file_agent_proto_msgTypes[62]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5798,7 +6294,7 @@ func (x *Snapshot) String() string {
 func (*Snapshot) ProtoMessage() {}
 
 func (x *Snapshot) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[56]
+	mi := &file_agent_proto_msgTypes[62]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5811,7 +6307,7 @@ func (x *Snapshot) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Snapshot.ProtoReflect.Descriptor instead.
 func (*Snapshot) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{56}
+	return file_agent_proto_rawDescGZIP(), []int{62}
 }
 
 func (x *Snapshot) GetId() string {
@@ -5916,7 +6412,7 @@ type Import struct {
 
 func (x *Import) Reset() {
 	*x = Import{}
-	mi := &file_agent_proto_msgTypes[57]
+	mi := &file_agent_proto_msgTypes[63]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5928,7 +6424,7 @@ func (x *Import) String() string {
 func (*Import) ProtoMessage() {}
 
 func (x *Import) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[57]
+	mi := &file_agent_proto_msgTypes[63]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5941,7 +6437,7 @@ func (x *Import) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Import.ProtoReflect.Descriptor instead.
 func (*Import) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{57}
+	return file_agent_proto_rawDescGZIP(), []int{63}
 }
 
 func (x *Import) GetUrl() string {
@@ -6064,7 +6560,7 @@ type Appliance struct {
 
 func (x *Appliance) Reset() {
 	*x = Appliance{}
-	mi := &file_agent_proto_msgTypes[58]
+	mi := &file_agent_proto_msgTypes[64]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6076,7 +6572,7 @@ func (x *Appliance) String() string {
 func (*Appliance) ProtoMessage() {}
 
 func (x *Appliance) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[58]
+	mi := &file_agent_proto_msgTypes[64]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6089,7 +6585,7 @@ func (x *Appliance) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Appliance.ProtoReflect.Descriptor instead.
 func (*Appliance) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{58}
+	return file_agent_proto_rawDescGZIP(), []int{64}
 }
 
 func (x *Appliance) GetDisks() int32 {
@@ -6151,7 +6647,7 @@ type Export struct {
 
 func (x *Export) Reset() {
 	*x = Export{}
-	mi := &file_agent_proto_msgTypes[59]
+	mi := &file_agent_proto_msgTypes[65]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6163,7 +6659,7 @@ func (x *Export) String() string {
 func (*Export) ProtoMessage() {}
 
 func (x *Export) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[59]
+	mi := &file_agent_proto_msgTypes[65]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6176,7 +6672,7 @@ func (x *Export) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Export.ProtoReflect.Descriptor instead.
 func (*Export) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{59}
+	return file_agent_proto_rawDescGZIP(), []int{65}
 }
 
 func (x *Export) GetId() string {
@@ -6247,7 +6743,7 @@ type Upload struct {
 
 func (x *Upload) Reset() {
 	*x = Upload{}
-	mi := &file_agent_proto_msgTypes[60]
+	mi := &file_agent_proto_msgTypes[66]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6259,7 +6755,7 @@ func (x *Upload) String() string {
 func (*Upload) ProtoMessage() {}
 
 func (x *Upload) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[60]
+	mi := &file_agent_proto_msgTypes[66]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6272,7 +6768,7 @@ func (x *Upload) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Upload.ProtoReflect.Descriptor instead.
 func (*Upload) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{60}
+	return file_agent_proto_rawDescGZIP(), []int{66}
 }
 
 func (x *Upload) GetSizeGib() int64 {
@@ -6310,7 +6806,7 @@ type Line struct {
 
 func (x *Line) Reset() {
 	*x = Line{}
-	mi := &file_agent_proto_msgTypes[61]
+	mi := &file_agent_proto_msgTypes[67]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6322,7 +6818,7 @@ func (x *Line) String() string {
 func (*Line) ProtoMessage() {}
 
 func (x *Line) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[61]
+	mi := &file_agent_proto_msgTypes[67]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6335,7 +6831,7 @@ func (x *Line) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Line.ProtoReflect.Descriptor instead.
 func (*Line) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{61}
+	return file_agent_proto_rawDescGZIP(), []int{67}
 }
 
 func (x *Line) GetId() string {
@@ -6397,7 +6893,7 @@ type VPC struct {
 
 func (x *VPC) Reset() {
 	*x = VPC{}
-	mi := &file_agent_proto_msgTypes[62]
+	mi := &file_agent_proto_msgTypes[68]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6409,7 +6905,7 @@ func (x *VPC) String() string {
 func (*VPC) ProtoMessage() {}
 
 func (x *VPC) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[62]
+	mi := &file_agent_proto_msgTypes[68]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6422,7 +6918,7 @@ func (x *VPC) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use VPC.ProtoReflect.Descriptor instead.
 func (*VPC) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{62}
+	return file_agent_proto_rawDescGZIP(), []int{68}
 }
 
 func (x *VPC) GetId() string {
@@ -6562,7 +7058,7 @@ type ACL struct {
 
 func (x *ACL) Reset() {
 	*x = ACL{}
-	mi := &file_agent_proto_msgTypes[63]
+	mi := &file_agent_proto_msgTypes[69]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6574,7 +7070,7 @@ func (x *ACL) String() string {
 func (*ACL) ProtoMessage() {}
 
 func (x *ACL) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[63]
+	mi := &file_agent_proto_msgTypes[69]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6587,7 +7083,7 @@ func (x *ACL) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ACL.ProtoReflect.Descriptor instead.
 func (*ACL) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{63}
+	return file_agent_proto_rawDescGZIP(), []int{69}
 }
 
 func (x *ACL) GetId() string {
@@ -6625,7 +7121,7 @@ type ACLEntry struct {
 
 func (x *ACLEntry) Reset() {
 	*x = ACLEntry{}
-	mi := &file_agent_proto_msgTypes[64]
+	mi := &file_agent_proto_msgTypes[70]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6637,7 +7133,7 @@ func (x *ACLEntry) String() string {
 func (*ACLEntry) ProtoMessage() {}
 
 func (x *ACLEntry) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[64]
+	mi := &file_agent_proto_msgTypes[70]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6650,7 +7146,7 @@ func (x *ACLEntry) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ACLEntry.ProtoReflect.Descriptor instead.
 func (*ACLEntry) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{64}
+	return file_agent_proto_rawDescGZIP(), []int{70}
 }
 
 func (x *ACLEntry) GetEgress() bool {
@@ -6708,7 +7204,7 @@ type Peering struct {
 
 func (x *Peering) Reset() {
 	*x = Peering{}
-	mi := &file_agent_proto_msgTypes[65]
+	mi := &file_agent_proto_msgTypes[71]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6720,7 +7216,7 @@ func (x *Peering) String() string {
 func (*Peering) ProtoMessage() {}
 
 func (x *Peering) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[65]
+	mi := &file_agent_proto_msgTypes[71]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6733,7 +7229,7 @@ func (x *Peering) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Peering.ProtoReflect.Descriptor instead.
 func (*Peering) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{65}
+	return file_agent_proto_rawDescGZIP(), []int{71}
 }
 
 func (x *Peering) GetId() string {
@@ -6783,7 +7279,7 @@ type HostedZone struct {
 
 func (x *HostedZone) Reset() {
 	*x = HostedZone{}
-	mi := &file_agent_proto_msgTypes[66]
+	mi := &file_agent_proto_msgTypes[72]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6795,7 +7291,7 @@ func (x *HostedZone) String() string {
 func (*HostedZone) ProtoMessage() {}
 
 func (x *HostedZone) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[66]
+	mi := &file_agent_proto_msgTypes[72]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6808,7 +7304,7 @@ func (x *HostedZone) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HostedZone.ProtoReflect.Descriptor instead.
 func (*HostedZone) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{66}
+	return file_agent_proto_rawDescGZIP(), []int{72}
 }
 
 func (x *HostedZone) GetId() string {
@@ -6856,7 +7352,7 @@ type RecordSet struct {
 
 func (x *RecordSet) Reset() {
 	*x = RecordSet{}
-	mi := &file_agent_proto_msgTypes[67]
+	mi := &file_agent_proto_msgTypes[73]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6868,7 +7364,7 @@ func (x *RecordSet) String() string {
 func (*RecordSet) ProtoMessage() {}
 
 func (x *RecordSet) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[67]
+	mi := &file_agent_proto_msgTypes[73]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6881,7 +7377,7 @@ func (x *RecordSet) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RecordSet.ProtoReflect.Descriptor instead.
 func (*RecordSet) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{67}
+	return file_agent_proto_rawDescGZIP(), []int{73}
 }
 
 func (x *RecordSet) GetZone() string {
@@ -6993,7 +7489,7 @@ type PrefixList struct {
 
 func (x *PrefixList) Reset() {
 	*x = PrefixList{}
-	mi := &file_agent_proto_msgTypes[68]
+	mi := &file_agent_proto_msgTypes[74]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7005,7 +7501,7 @@ func (x *PrefixList) String() string {
 func (*PrefixList) ProtoMessage() {}
 
 func (x *PrefixList) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[68]
+	mi := &file_agent_proto_msgTypes[74]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7018,7 +7514,7 @@ func (x *PrefixList) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PrefixList.ProtoReflect.Descriptor instead.
 func (*PrefixList) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{68}
+	return file_agent_proto_rawDescGZIP(), []int{74}
 }
 
 func (x *PrefixList) GetId() string {
@@ -7061,7 +7557,7 @@ type Name struct {
 
 func (x *Name) Reset() {
 	*x = Name{}
-	mi := &file_agent_proto_msgTypes[69]
+	mi := &file_agent_proto_msgTypes[75]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7073,7 +7569,7 @@ func (x *Name) String() string {
 func (*Name) ProtoMessage() {}
 
 func (x *Name) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[69]
+	mi := &file_agent_proto_msgTypes[75]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7086,7 +7582,7 @@ func (x *Name) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Name.ProtoReflect.Descriptor instead.
 func (*Name) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{69}
+	return file_agent_proto_rawDescGZIP(), []int{75}
 }
 
 func (x *Name) GetHost() string {
@@ -7164,7 +7660,7 @@ type FlowLog struct {
 
 func (x *FlowLog) Reset() {
 	*x = FlowLog{}
-	mi := &file_agent_proto_msgTypes[70]
+	mi := &file_agent_proto_msgTypes[76]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7176,7 +7672,7 @@ func (x *FlowLog) String() string {
 func (*FlowLog) ProtoMessage() {}
 
 func (x *FlowLog) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[70]
+	mi := &file_agent_proto_msgTypes[76]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7189,7 +7685,7 @@ func (x *FlowLog) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use FlowLog.ProtoReflect.Descriptor instead.
 func (*FlowLog) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{70}
+	return file_agent_proto_rawDescGZIP(), []int{76}
 }
 
 func (x *FlowLog) GetId() string {
@@ -7266,7 +7762,7 @@ type Mirror struct {
 
 func (x *Mirror) Reset() {
 	*x = Mirror{}
-	mi := &file_agent_proto_msgTypes[71]
+	mi := &file_agent_proto_msgTypes[77]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7278,7 +7774,7 @@ func (x *Mirror) String() string {
 func (*Mirror) ProtoMessage() {}
 
 func (x *Mirror) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[71]
+	mi := &file_agent_proto_msgTypes[77]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7291,7 +7787,7 @@ func (x *Mirror) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Mirror.ProtoReflect.Descriptor instead.
 func (*Mirror) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{71}
+	return file_agent_proto_rawDescGZIP(), []int{77}
 }
 
 func (x *Mirror) GetInterfaceId() string {
@@ -7323,7 +7819,7 @@ type Encryption struct {
 
 func (x *Encryption) Reset() {
 	*x = Encryption{}
-	mi := &file_agent_proto_msgTypes[72]
+	mi := &file_agent_proto_msgTypes[78]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7335,7 +7831,7 @@ func (x *Encryption) String() string {
 func (*Encryption) ProtoMessage() {}
 
 func (x *Encryption) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[72]
+	mi := &file_agent_proto_msgTypes[78]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7348,7 +7844,7 @@ func (x *Encryption) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Encryption.ProtoReflect.Descriptor instead.
 func (*Encryption) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{72}
+	return file_agent_proto_rawDescGZIP(), []int{78}
 }
 
 func (x *Encryption) GetStep() int64 {
@@ -7397,7 +7893,7 @@ type TunnelKey struct {
 
 func (x *TunnelKey) Reset() {
 	*x = TunnelKey{}
-	mi := &file_agent_proto_msgTypes[73]
+	mi := &file_agent_proto_msgTypes[79]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7409,7 +7905,7 @@ func (x *TunnelKey) String() string {
 func (*TunnelKey) ProtoMessage() {}
 
 func (x *TunnelKey) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[73]
+	mi := &file_agent_proto_msgTypes[79]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7422,7 +7918,7 @@ func (x *TunnelKey) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TunnelKey.ProtoReflect.Descriptor instead.
 func (*TunnelKey) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{73}
+	return file_agent_proto_rawDescGZIP(), []int{79}
 }
 
 func (x *TunnelKey) GetGeneration() int64 {
@@ -7461,7 +7957,7 @@ type EncryptionStatus struct {
 
 func (x *EncryptionStatus) Reset() {
 	*x = EncryptionStatus{}
-	mi := &file_agent_proto_msgTypes[74]
+	mi := &file_agent_proto_msgTypes[80]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7473,7 +7969,7 @@ func (x *EncryptionStatus) String() string {
 func (*EncryptionStatus) ProtoMessage() {}
 
 func (x *EncryptionStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[74]
+	mi := &file_agent_proto_msgTypes[80]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7486,7 +7982,7 @@ func (x *EncryptionStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use EncryptionStatus.ProtoReflect.Descriptor instead.
 func (*EncryptionStatus) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{74}
+	return file_agent_proto_rawDescGZIP(), []int{80}
 }
 
 func (x *EncryptionStatus) GetStep() int64 {
@@ -7545,7 +8041,7 @@ type DHCPOptions struct {
 
 func (x *DHCPOptions) Reset() {
 	*x = DHCPOptions{}
-	mi := &file_agent_proto_msgTypes[75]
+	mi := &file_agent_proto_msgTypes[81]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7557,7 +8053,7 @@ func (x *DHCPOptions) String() string {
 func (*DHCPOptions) ProtoMessage() {}
 
 func (x *DHCPOptions) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[75]
+	mi := &file_agent_proto_msgTypes[81]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7570,7 +8066,7 @@ func (x *DHCPOptions) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DHCPOptions.ProtoReflect.Descriptor instead.
 func (*DHCPOptions) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{75}
+	return file_agent_proto_rawDescGZIP(), []int{81}
 }
 
 func (x *DHCPOptions) GetDomainName() string {
@@ -7625,7 +8121,7 @@ type Subnet struct {
 
 func (x *Subnet) Reset() {
 	*x = Subnet{}
-	mi := &file_agent_proto_msgTypes[76]
+	mi := &file_agent_proto_msgTypes[82]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7637,7 +8133,7 @@ func (x *Subnet) String() string {
 func (*Subnet) ProtoMessage() {}
 
 func (x *Subnet) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[76]
+	mi := &file_agent_proto_msgTypes[82]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7650,7 +8146,7 @@ func (x *Subnet) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Subnet.ProtoReflect.Descriptor instead.
 func (*Subnet) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{76}
+	return file_agent_proto_rawDescGZIP(), []int{82}
 }
 
 func (x *Subnet) GetId() string {
@@ -7726,7 +8222,7 @@ type Route struct {
 
 func (x *Route) Reset() {
 	*x = Route{}
-	mi := &file_agent_proto_msgTypes[77]
+	mi := &file_agent_proto_msgTypes[83]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7738,7 +8234,7 @@ func (x *Route) String() string {
 func (*Route) ProtoMessage() {}
 
 func (x *Route) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[77]
+	mi := &file_agent_proto_msgTypes[83]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7751,7 +8247,7 @@ func (x *Route) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Route.ProtoReflect.Descriptor instead.
 func (*Route) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{77}
+	return file_agent_proto_rawDescGZIP(), []int{83}
 }
 
 func (x *Route) GetDestination() string {
@@ -7780,7 +8276,7 @@ type Members struct {
 
 func (x *Members) Reset() {
 	*x = Members{}
-	mi := &file_agent_proto_msgTypes[78]
+	mi := &file_agent_proto_msgTypes[84]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7792,7 +8288,7 @@ func (x *Members) String() string {
 func (*Members) ProtoMessage() {}
 
 func (x *Members) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[78]
+	mi := &file_agent_proto_msgTypes[84]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7805,7 +8301,7 @@ func (x *Members) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Members.ProtoReflect.Descriptor instead.
 func (*Members) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{78}
+	return file_agent_proto_rawDescGZIP(), []int{84}
 }
 
 func (x *Members) GetAddresses() []string {
@@ -7833,7 +8329,7 @@ type Remote struct {
 
 func (x *Remote) Reset() {
 	*x = Remote{}
-	mi := &file_agent_proto_msgTypes[79]
+	mi := &file_agent_proto_msgTypes[85]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7845,7 +8341,7 @@ func (x *Remote) String() string {
 func (*Remote) ProtoMessage() {}
 
 func (x *Remote) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[79]
+	mi := &file_agent_proto_msgTypes[85]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7858,7 +8354,7 @@ func (x *Remote) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Remote.ProtoReflect.Descriptor instead.
 func (*Remote) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{79}
+	return file_agent_proto_rawDescGZIP(), []int{85}
 }
 
 func (x *Remote) GetId() string {
@@ -7947,7 +8443,7 @@ type Group struct {
 
 func (x *Group) Reset() {
 	*x = Group{}
-	mi := &file_agent_proto_msgTypes[80]
+	mi := &file_agent_proto_msgTypes[86]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7959,7 +8455,7 @@ func (x *Group) String() string {
 func (*Group) ProtoMessage() {}
 
 func (x *Group) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[80]
+	mi := &file_agent_proto_msgTypes[86]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7972,7 +8468,7 @@ func (x *Group) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Group.ProtoReflect.Descriptor instead.
 func (*Group) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{80}
+	return file_agent_proto_rawDescGZIP(), []int{86}
 }
 
 func (x *Group) GetId() string {
@@ -8042,7 +8538,7 @@ type Neighbour struct {
 
 func (x *Neighbour) Reset() {
 	*x = Neighbour{}
-	mi := &file_agent_proto_msgTypes[81]
+	mi := &file_agent_proto_msgTypes[87]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8054,7 +8550,7 @@ func (x *Neighbour) String() string {
 func (*Neighbour) ProtoMessage() {}
 
 func (x *Neighbour) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[81]
+	mi := &file_agent_proto_msgTypes[87]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8067,7 +8563,7 @@ func (x *Neighbour) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Neighbour.ProtoReflect.Descriptor instead.
 func (*Neighbour) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{81}
+	return file_agent_proto_rawDescGZIP(), []int{87}
 }
 
 func (x *Neighbour) GetId() string {
@@ -8135,7 +8631,7 @@ type Rule struct {
 
 func (x *Rule) Reset() {
 	*x = Rule{}
-	mi := &file_agent_proto_msgTypes[82]
+	mi := &file_agent_proto_msgTypes[88]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8147,7 +8643,7 @@ func (x *Rule) String() string {
 func (*Rule) ProtoMessage() {}
 
 func (x *Rule) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[82]
+	mi := &file_agent_proto_msgTypes[88]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8160,7 +8656,7 @@ func (x *Rule) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Rule.ProtoReflect.Descriptor instead.
 func (*Rule) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{82}
+	return file_agent_proto_rawDescGZIP(), []int{88}
 }
 
 func (x *Rule) GetId() string {
@@ -8236,7 +8732,7 @@ type Report struct {
 
 func (x *Report) Reset() {
 	*x = Report{}
-	mi := &file_agent_proto_msgTypes[83]
+	mi := &file_agent_proto_msgTypes[89]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8248,7 +8744,7 @@ func (x *Report) String() string {
 func (*Report) ProtoMessage() {}
 
 func (x *Report) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[83]
+	mi := &file_agent_proto_msgTypes[89]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8261,7 +8757,7 @@ func (x *Report) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Report.ProtoReflect.Descriptor instead.
 func (*Report) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{83}
+	return file_agent_proto_rawDescGZIP(), []int{89}
 }
 
 func (x *Report) GetBoots() []*BootStatus {
@@ -8330,7 +8826,7 @@ type KeptGuests struct {
 
 func (x *KeptGuests) Reset() {
 	*x = KeptGuests{}
-	mi := &file_agent_proto_msgTypes[84]
+	mi := &file_agent_proto_msgTypes[90]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8342,7 +8838,7 @@ func (x *KeptGuests) String() string {
 func (*KeptGuests) ProtoMessage() {}
 
 func (x *KeptGuests) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[84]
+	mi := &file_agent_proto_msgTypes[90]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8355,7 +8851,7 @@ func (x *KeptGuests) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use KeptGuests.ProtoReflect.Descriptor instead.
 func (*KeptGuests) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{84}
+	return file_agent_proto_rawDescGZIP(), []int{90}
 }
 
 func (x *KeptGuests) GetGuests() []*KeptGuest {
@@ -8378,7 +8874,7 @@ type KeptGuest struct {
 
 func (x *KeptGuest) Reset() {
 	*x = KeptGuest{}
-	mi := &file_agent_proto_msgTypes[85]
+	mi := &file_agent_proto_msgTypes[91]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8390,7 +8886,7 @@ func (x *KeptGuest) String() string {
 func (*KeptGuest) ProtoMessage() {}
 
 func (x *KeptGuest) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[85]
+	mi := &file_agent_proto_msgTypes[91]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8403,7 +8899,7 @@ func (x *KeptGuest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use KeptGuest.ProtoReflect.Descriptor instead.
 func (*KeptGuest) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{85}
+	return file_agent_proto_rawDescGZIP(), []int{91}
 }
 
 func (x *KeptGuest) GetBoot() *Boot {
@@ -8453,13 +8949,15 @@ type HostStatus struct {
 	Repository      string            `protobuf:"bytes,290,opt,name=repository,proto3" json:"repository,omitempty"`                                  // the id of the repository that this host keeps snapshots in; empty: it has none
 	RepositoryPlace string            `protobuf:"bytes,291,opt,name=repository_place,json=repositoryPlace,proto3" json:"repository_place,omitempty"` // where that is, or why there is none; for people
 	Devices         []*HostDevice     `protobuf:"bytes,840,rep,name=devices,proto3" json:"devices,omitempty"`                                        // all that the host finds, those that guests have included; sorted by kind and id
+	Pools           []*Pool           `protobuf:"bytes,1700,rep,name=pools,proto3" json:"pools,omitempty"`                                           // sorted by name; disk_mib, free_mib and growth_mib describe the default pool
+	Drives          []*Drive          `protobuf:"bytes,1701,rep,name=drives,proto3" json:"drives,omitempty"`                                         // sorted by device
 	unknownFields   protoimpl.UnknownFields
 	sizeCache       protoimpl.SizeCache
 }
 
 func (x *HostStatus) Reset() {
 	*x = HostStatus{}
-	mi := &file_agent_proto_msgTypes[86]
+	mi := &file_agent_proto_msgTypes[92]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8471,7 +8969,7 @@ func (x *HostStatus) String() string {
 func (*HostStatus) ProtoMessage() {}
 
 func (x *HostStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[86]
+	mi := &file_agent_proto_msgTypes[92]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8484,7 +8982,7 @@ func (x *HostStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HostStatus.ProtoReflect.Descriptor instead.
 func (*HostStatus) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{86}
+	return file_agent_proto_rawDescGZIP(), []int{92}
 }
 
 func (x *HostStatus) GetDiskMib() int64 {
@@ -8585,6 +9083,20 @@ func (x *HostStatus) GetDevices() []*HostDevice {
 	return nil
 }
 
+func (x *HostStatus) GetPools() []*Pool {
+	if x != nil {
+		return x.Pools
+	}
+	return nil
+}
+
+func (x *HostStatus) GetDrives() []*Drive {
+	if x != nil {
+		return x.Drives
+	}
+	return nil
+}
+
 // EdgeStatus is about a host's connection to the networks outside the cloud.
 type EdgeStatus struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -8600,7 +9112,7 @@ type EdgeStatus struct {
 
 func (x *EdgeStatus) Reset() {
 	*x = EdgeStatus{}
-	mi := &file_agent_proto_msgTypes[87]
+	mi := &file_agent_proto_msgTypes[93]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8612,7 +9124,7 @@ func (x *EdgeStatus) String() string {
 func (*EdgeStatus) ProtoMessage() {}
 
 func (x *EdgeStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[87]
+	mi := &file_agent_proto_msgTypes[93]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8625,7 +9137,7 @@ func (x *EdgeStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use EdgeStatus.ProtoReflect.Descriptor instead.
 func (*EdgeStatus) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{87}
+	return file_agent_proto_rawDescGZIP(), []int{93}
 }
 
 func (x *EdgeStatus) GetBgp() []*BGPSession {
@@ -8682,7 +9194,7 @@ type BGPSession struct {
 
 func (x *BGPSession) Reset() {
 	*x = BGPSession{}
-	mi := &file_agent_proto_msgTypes[88]
+	mi := &file_agent_proto_msgTypes[94]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8694,7 +9206,7 @@ func (x *BGPSession) String() string {
 func (*BGPSession) ProtoMessage() {}
 
 func (x *BGPSession) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[88]
+	mi := &file_agent_proto_msgTypes[94]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8707,7 +9219,7 @@ func (x *BGPSession) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BGPSession.ProtoReflect.Descriptor instead.
 func (*BGPSession) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{88}
+	return file_agent_proto_rawDescGZIP(), []int{94}
 }
 
 func (x *BGPSession) GetPeer() string {
@@ -8772,7 +9284,7 @@ type HostDevice struct {
 
 func (x *HostDevice) Reset() {
 	*x = HostDevice{}
-	mi := &file_agent_proto_msgTypes[89]
+	mi := &file_agent_proto_msgTypes[95]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8784,7 +9296,7 @@ func (x *HostDevice) String() string {
 func (*HostDevice) ProtoMessage() {}
 
 func (x *HostDevice) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[89]
+	mi := &file_agent_proto_msgTypes[95]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8797,7 +9309,7 @@ func (x *HostDevice) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HostDevice.ProtoReflect.Descriptor instead.
 func (*HostDevice) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{89}
+	return file_agent_proto_rawDescGZIP(), []int{95}
 }
 
 func (x *HostDevice) GetKind() string {
@@ -8932,7 +9444,7 @@ type BootDevice struct {
 
 func (x *BootDevice) Reset() {
 	*x = BootDevice{}
-	mi := &file_agent_proto_msgTypes[90]
+	mi := &file_agent_proto_msgTypes[96]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8944,7 +9456,7 @@ func (x *BootDevice) String() string {
 func (*BootDevice) ProtoMessage() {}
 
 func (x *BootDevice) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[90]
+	mi := &file_agent_proto_msgTypes[96]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8957,7 +9469,7 @@ func (x *BootDevice) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BootDevice.ProtoReflect.Descriptor instead.
 func (*BootDevice) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{90}
+	return file_agent_proto_rawDescGZIP(), []int{96}
 }
 
 func (x *BootDevice) GetKind() string {
@@ -8993,7 +9505,7 @@ type NATStatus struct {
 
 func (x *NATStatus) Reset() {
 	*x = NATStatus{}
-	mi := &file_agent_proto_msgTypes[91]
+	mi := &file_agent_proto_msgTypes[97]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9005,7 +9517,7 @@ func (x *NATStatus) String() string {
 func (*NATStatus) ProtoMessage() {}
 
 func (x *NATStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[91]
+	mi := &file_agent_proto_msgTypes[97]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9018,7 +9530,7 @@ func (x *NATStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use NATStatus.ProtoReflect.Descriptor instead.
 func (*NATStatus) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{91}
+	return file_agent_proto_rawDescGZIP(), []int{97}
 }
 
 func (x *NATStatus) GetId() string {
@@ -9063,7 +9575,7 @@ type BootStatus struct {
 
 func (x *BootStatus) Reset() {
 	*x = BootStatus{}
-	mi := &file_agent_proto_msgTypes[92]
+	mi := &file_agent_proto_msgTypes[98]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9075,7 +9587,7 @@ func (x *BootStatus) String() string {
 func (*BootStatus) ProtoMessage() {}
 
 func (x *BootStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[92]
+	mi := &file_agent_proto_msgTypes[98]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9088,7 +9600,7 @@ func (x *BootStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BootStatus.ProtoReflect.Descriptor instead.
 func (*BootStatus) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{92}
+	return file_agent_proto_rawDescGZIP(), []int{98}
 }
 
 func (x *BootStatus) GetInstanceId() string {
@@ -9221,7 +9733,7 @@ type AttachmentStatus struct {
 
 func (x *AttachmentStatus) Reset() {
 	*x = AttachmentStatus{}
-	mi := &file_agent_proto_msgTypes[93]
+	mi := &file_agent_proto_msgTypes[99]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9233,7 +9745,7 @@ func (x *AttachmentStatus) String() string {
 func (*AttachmentStatus) ProtoMessage() {}
 
 func (x *AttachmentStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[93]
+	mi := &file_agent_proto_msgTypes[99]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9246,7 +9758,7 @@ func (x *AttachmentStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AttachmentStatus.ProtoReflect.Descriptor instead.
 func (*AttachmentStatus) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{93}
+	return file_agent_proto_rawDescGZIP(), []int{99}
 }
 
 func (x *AttachmentStatus) GetId() string {
@@ -9274,7 +9786,7 @@ type Step struct {
 
 func (x *Step) Reset() {
 	*x = Step{}
-	mi := &file_agent_proto_msgTypes[94]
+	mi := &file_agent_proto_msgTypes[100]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9286,7 +9798,7 @@ func (x *Step) String() string {
 func (*Step) ProtoMessage() {}
 
 func (x *Step) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[94]
+	mi := &file_agent_proto_msgTypes[100]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9299,7 +9811,7 @@ func (x *Step) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Step.ProtoReflect.Descriptor instead.
 func (*Step) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{94}
+	return file_agent_proto_rawDescGZIP(), []int{100}
 }
 
 func (x *Step) GetName() string {
@@ -9355,7 +9867,7 @@ type VolumeLabel struct {
 
 func (x *VolumeLabel) Reset() {
 	*x = VolumeLabel{}
-	mi := &file_agent_proto_msgTypes[95]
+	mi := &file_agent_proto_msgTypes[101]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9367,7 +9879,7 @@ func (x *VolumeLabel) String() string {
 func (*VolumeLabel) ProtoMessage() {}
 
 func (x *VolumeLabel) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[95]
+	mi := &file_agent_proto_msgTypes[101]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9380,7 +9892,7 @@ func (x *VolumeLabel) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use VolumeLabel.ProtoReflect.Descriptor instead.
 func (*VolumeLabel) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{95}
+	return file_agent_proto_rawDescGZIP(), []int{101}
 }
 
 func (x *VolumeLabel) GetAccount() string {
@@ -9548,13 +10060,15 @@ type VolumeStatus struct {
 	Loading       bool                   `protobuf:"varint,390,opt,name=loading,proto3" json:"loading,omitempty"`                // its file has not all of its snapshot yet
 	Loaded        int32                  `protobuf:"varint,391,opt,name=loaded,proto3" json:"loaded,omitempty"`                  // percent, while it is loading
 	Missing       bool                   `protobuf:"varint,1300,opt,name=missing,proto3" json:"missing,omitempty"`               // the volume was written, and the host does not find its file
+	Pool          string                 `protobuf:"bytes,1700,opt,name=pool,proto3" json:"pool,omitempty"`                      // that has the file; empty: not said
+	PoolMove      *PoolMoveStatus        `protobuf:"bytes,1701,opt,name=pool_move,json=poolMove,proto3" json:"pool_move,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
 func (x *VolumeStatus) Reset() {
 	*x = VolumeStatus{}
-	mi := &file_agent_proto_msgTypes[96]
+	mi := &file_agent_proto_msgTypes[102]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9566,7 +10080,7 @@ func (x *VolumeStatus) String() string {
 func (*VolumeStatus) ProtoMessage() {}
 
 func (x *VolumeStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[96]
+	mi := &file_agent_proto_msgTypes[102]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9579,7 +10093,7 @@ func (x *VolumeStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use VolumeStatus.ProtoReflect.Descriptor instead.
 func (*VolumeStatus) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{96}
+	return file_agent_proto_rawDescGZIP(), []int{102}
 }
 
 func (x *VolumeStatus) GetId() string {
@@ -9645,6 +10159,20 @@ func (x *VolumeStatus) GetMissing() bool {
 	return false
 }
 
+func (x *VolumeStatus) GetPool() string {
+	if x != nil {
+		return x.Pool
+	}
+	return ""
+}
+
+func (x *VolumeStatus) GetPoolMove() *PoolMoveStatus {
+	if x != nil {
+		return x.PoolMove
+	}
+	return nil
+}
+
 // SnapshotStatus is of a snapshot that is to be made or removed.
 type SnapshotStatus struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -9669,7 +10197,7 @@ type SnapshotStatus struct {
 
 func (x *SnapshotStatus) Reset() {
 	*x = SnapshotStatus{}
-	mi := &file_agent_proto_msgTypes[97]
+	mi := &file_agent_proto_msgTypes[103]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9681,7 +10209,7 @@ func (x *SnapshotStatus) String() string {
 func (*SnapshotStatus) ProtoMessage() {}
 
 func (x *SnapshotStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[97]
+	mi := &file_agent_proto_msgTypes[103]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9694,7 +10222,7 @@ func (x *SnapshotStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SnapshotStatus.ProtoReflect.Descriptor instead.
 func (*SnapshotStatus) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{97}
+	return file_agent_proto_rawDescGZIP(), []int{103}
 }
 
 func (x *SnapshotStatus) GetId() string {
@@ -9836,6 +10364,7 @@ type Command struct {
 	//	*Command_CopySnapshots
 	//	*Command_RemoveSnapshots
 	//	*Command_ReadTpm
+	//	*Command_ChangePool
 	Kind          isCommand_Kind `protobuf_oneof:"kind"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -9843,7 +10372,7 @@ type Command struct {
 
 func (x *Command) Reset() {
 	*x = Command{}
-	mi := &file_agent_proto_msgTypes[98]
+	mi := &file_agent_proto_msgTypes[104]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9855,7 +10384,7 @@ func (x *Command) String() string {
 func (*Command) ProtoMessage() {}
 
 func (x *Command) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[98]
+	mi := &file_agent_proto_msgTypes[104]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9868,7 +10397,7 @@ func (x *Command) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Command.ProtoReflect.Descriptor instead.
 func (*Command) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{98}
+	return file_agent_proto_rawDescGZIP(), []int{104}
 }
 
 func (x *Command) GetId() uint64 {
@@ -10137,6 +10666,15 @@ func (x *Command) GetReadTpm() *ReadTPM {
 	return nil
 }
 
+func (x *Command) GetChangePool() *ChangePool {
+	if x != nil {
+		if x, ok := x.Kind.(*Command_ChangePool); ok {
+			return x.ChangePool
+		}
+	}
+	return nil
+}
+
 type isCommand_Kind interface {
 	isCommand_Kind()
 }
@@ -10253,6 +10791,10 @@ type Command_ReadTpm struct {
 	ReadTpm *ReadTPM `protobuf:"bytes,1400,opt,name=read_tpm,json=readTpm,proto3,oneof"`
 }
 
+type Command_ChangePool struct {
+	ChangePool *ChangePool `protobuf:"bytes,1700,opt,name=change_pool,json=changePool,proto3,oneof"`
+}
+
 func (*Command_ConsoleOutput) isCommand_Kind() {}
 
 func (*Command_OpenConsole) isCommand_Kind() {}
@@ -10309,6 +10851,8 @@ func (*Command_RemoveSnapshots) isCommand_Kind() {}
 
 func (*Command_ReadTpm) isCommand_Kind() {}
 
+func (*Command_ChangePool) isCommand_Kind() {}
+
 // ReadTPM asks for the TPM state that is stored beside a volume. The reply's data is empty if there is none.
 type ReadTPM struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -10319,7 +10863,7 @@ type ReadTPM struct {
 
 func (x *ReadTPM) Reset() {
 	*x = ReadTPM{}
-	mi := &file_agent_proto_msgTypes[99]
+	mi := &file_agent_proto_msgTypes[105]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10331,7 +10875,7 @@ func (x *ReadTPM) String() string {
 func (*ReadTPM) ProtoMessage() {}
 
 func (x *ReadTPM) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[99]
+	mi := &file_agent_proto_msgTypes[105]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10344,7 +10888,7 @@ func (x *ReadTPM) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReadTPM.ProtoReflect.Descriptor instead.
 func (*ReadTPM) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{99}
+	return file_agent_proto_rawDescGZIP(), []int{105}
 }
 
 func (x *ReadTPM) GetVolumeId() string {
@@ -10368,7 +10912,7 @@ type GuestExec struct {
 
 func (x *GuestExec) Reset() {
 	*x = GuestExec{}
-	mi := &file_agent_proto_msgTypes[100]
+	mi := &file_agent_proto_msgTypes[106]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10380,7 +10924,7 @@ func (x *GuestExec) String() string {
 func (*GuestExec) ProtoMessage() {}
 
 func (x *GuestExec) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[100]
+	mi := &file_agent_proto_msgTypes[106]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10393,7 +10937,7 @@ func (x *GuestExec) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GuestExec.ProtoReflect.Descriptor instead.
 func (*GuestExec) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{100}
+	return file_agent_proto_rawDescGZIP(), []int{106}
 }
 
 func (x *GuestExec) GetInstanceId() string {
@@ -10429,7 +10973,7 @@ type OpenGuestStream struct {
 
 func (x *OpenGuestStream) Reset() {
 	*x = OpenGuestStream{}
-	mi := &file_agent_proto_msgTypes[101]
+	mi := &file_agent_proto_msgTypes[107]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10441,7 +10985,7 @@ func (x *OpenGuestStream) String() string {
 func (*OpenGuestStream) ProtoMessage() {}
 
 func (x *OpenGuestStream) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[101]
+	mi := &file_agent_proto_msgTypes[107]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10454,7 +10998,7 @@ func (x *OpenGuestStream) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OpenGuestStream.ProtoReflect.Descriptor instead.
 func (*OpenGuestStream) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{101}
+	return file_agent_proto_rawDescGZIP(), []int{107}
 }
 
 func (x *OpenGuestStream) GetExec() *GuestExec {
@@ -10481,7 +11025,7 @@ type Screenshot struct {
 
 func (x *Screenshot) Reset() {
 	*x = Screenshot{}
-	mi := &file_agent_proto_msgTypes[102]
+	mi := &file_agent_proto_msgTypes[108]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10493,7 +11037,7 @@ func (x *Screenshot) String() string {
 func (*Screenshot) ProtoMessage() {}
 
 func (x *Screenshot) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[102]
+	mi := &file_agent_proto_msgTypes[108]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10506,7 +11050,7 @@ func (x *Screenshot) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Screenshot.ProtoReflect.Descriptor instead.
 func (*Screenshot) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{102}
+	return file_agent_proto_rawDescGZIP(), []int{108}
 }
 
 func (x *Screenshot) GetInstanceId() string {
@@ -10525,7 +11069,7 @@ type Diagnose struct {
 
 func (x *Diagnose) Reset() {
 	*x = Diagnose{}
-	mi := &file_agent_proto_msgTypes[103]
+	mi := &file_agent_proto_msgTypes[109]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10537,7 +11081,7 @@ func (x *Diagnose) String() string {
 func (*Diagnose) ProtoMessage() {}
 
 func (x *Diagnose) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[103]
+	mi := &file_agent_proto_msgTypes[109]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10550,7 +11094,7 @@ func (x *Diagnose) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Diagnose.ProtoReflect.Descriptor instead.
 func (*Diagnose) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{103}
+	return file_agent_proto_rawDescGZIP(), []int{109}
 }
 
 // ReadLoad asks for the load that the host has measured in the last period. The reply's data is a HostLoad. Only for
@@ -10564,7 +11108,7 @@ type ReadLoad struct {
 
 func (x *ReadLoad) Reset() {
 	*x = ReadLoad{}
-	mi := &file_agent_proto_msgTypes[104]
+	mi := &file_agent_proto_msgTypes[110]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10576,7 +11120,7 @@ func (x *ReadLoad) String() string {
 func (*ReadLoad) ProtoMessage() {}
 
 func (x *ReadLoad) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[104]
+	mi := &file_agent_proto_msgTypes[110]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10589,7 +11133,7 @@ func (x *ReadLoad) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReadLoad.ProtoReflect.Descriptor instead.
 func (*ReadLoad) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{104}
+	return file_agent_proto_rawDescGZIP(), []int{110}
 }
 
 func (x *ReadLoad) GetPeriodMs() int64 {
@@ -10612,7 +11156,7 @@ type HostLoad struct {
 
 func (x *HostLoad) Reset() {
 	*x = HostLoad{}
-	mi := &file_agent_proto_msgTypes[105]
+	mi := &file_agent_proto_msgTypes[111]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10624,7 +11168,7 @@ func (x *HostLoad) String() string {
 func (*HostLoad) ProtoMessage() {}
 
 func (x *HostLoad) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[105]
+	mi := &file_agent_proto_msgTypes[111]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10637,7 +11181,7 @@ func (x *HostLoad) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HostLoad.ProtoReflect.Descriptor instead.
 func (*HostLoad) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{105}
+	return file_agent_proto_rawDescGZIP(), []int{111}
 }
 
 func (x *HostLoad) GetCpus() int32 {
@@ -10678,7 +11222,7 @@ type ReadVariables struct {
 
 func (x *ReadVariables) Reset() {
 	*x = ReadVariables{}
-	mi := &file_agent_proto_msgTypes[106]
+	mi := &file_agent_proto_msgTypes[112]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10690,7 +11234,7 @@ func (x *ReadVariables) String() string {
 func (*ReadVariables) ProtoMessage() {}
 
 func (x *ReadVariables) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[106]
+	mi := &file_agent_proto_msgTypes[112]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10703,7 +11247,7 @@ func (x *ReadVariables) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReadVariables.ProtoReflect.Descriptor instead.
 func (*ReadVariables) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{106}
+	return file_agent_proto_rawDescGZIP(), []int{112}
 }
 
 func (x *ReadVariables) GetInstanceId() string {
@@ -10731,7 +11275,7 @@ type UseRepository struct {
 
 func (x *UseRepository) Reset() {
 	*x = UseRepository{}
-	mi := &file_agent_proto_msgTypes[107]
+	mi := &file_agent_proto_msgTypes[113]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10743,7 +11287,7 @@ func (x *UseRepository) String() string {
 func (*UseRepository) ProtoMessage() {}
 
 func (x *UseRepository) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[107]
+	mi := &file_agent_proto_msgTypes[113]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10756,7 +11300,7 @@ func (x *UseRepository) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use UseRepository.ProtoReflect.Descriptor instead.
 func (*UseRepository) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{107}
+	return file_agent_proto_rawDescGZIP(), []int{113}
 }
 
 func (x *UseRepository) GetPlace() string {
@@ -10811,7 +11355,7 @@ type RepositoryUsed struct {
 
 func (x *RepositoryUsed) Reset() {
 	*x = RepositoryUsed{}
-	mi := &file_agent_proto_msgTypes[108]
+	mi := &file_agent_proto_msgTypes[114]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10823,7 +11367,7 @@ func (x *RepositoryUsed) String() string {
 func (*RepositoryUsed) ProtoMessage() {}
 
 func (x *RepositoryUsed) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[108]
+	mi := &file_agent_proto_msgTypes[114]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10836,7 +11380,7 @@ func (x *RepositoryUsed) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryUsed.ProtoReflect.Descriptor instead.
 func (*RepositoryUsed) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{108}
+	return file_agent_proto_rawDescGZIP(), []int{114}
 }
 
 func (x *RepositoryUsed) GetCopied() []string {
@@ -10880,7 +11424,7 @@ type RepositoryCall struct {
 
 func (x *RepositoryCall) Reset() {
 	*x = RepositoryCall{}
-	mi := &file_agent_proto_msgTypes[109]
+	mi := &file_agent_proto_msgTypes[115]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10892,7 +11436,7 @@ func (x *RepositoryCall) String() string {
 func (*RepositoryCall) ProtoMessage() {}
 
 func (x *RepositoryCall) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[109]
+	mi := &file_agent_proto_msgTypes[115]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10905,7 +11449,7 @@ func (x *RepositoryCall) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryCall.ProtoReflect.Descriptor instead.
 func (*RepositoryCall) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{109}
+	return file_agent_proto_rawDescGZIP(), []int{115}
 }
 
 func (x *RepositoryCall) GetPlace() string {
@@ -11139,7 +11683,7 @@ type RepositoryResult struct {
 
 func (x *RepositoryResult) Reset() {
 	*x = RepositoryResult{}
-	mi := &file_agent_proto_msgTypes[110]
+	mi := &file_agent_proto_msgTypes[116]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11151,7 +11695,7 @@ func (x *RepositoryResult) String() string {
 func (*RepositoryResult) ProtoMessage() {}
 
 func (x *RepositoryResult) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[110]
+	mi := &file_agent_proto_msgTypes[116]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11164,7 +11708,7 @@ func (x *RepositoryResult) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryResult.ProtoReflect.Descriptor instead.
 func (*RepositoryResult) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{110}
+	return file_agent_proto_rawDescGZIP(), []int{116}
 }
 
 func (x *RepositoryResult) GetId() string {
@@ -11241,7 +11785,7 @@ type SetAside struct {
 
 func (x *SetAside) Reset() {
 	*x = SetAside{}
-	mi := &file_agent_proto_msgTypes[111]
+	mi := &file_agent_proto_msgTypes[117]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11253,7 +11797,7 @@ func (x *SetAside) String() string {
 func (*SetAside) ProtoMessage() {}
 
 func (x *SetAside) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[111]
+	mi := &file_agent_proto_msgTypes[117]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11266,7 +11810,7 @@ func (x *SetAside) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SetAside.ProtoReflect.Descriptor instead.
 func (*SetAside) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{111}
+	return file_agent_proto_rawDescGZIP(), []int{117}
 }
 
 func (x *SetAside) GetVolumes() []string {
@@ -11287,7 +11831,7 @@ type MoveRepository struct {
 
 func (x *MoveRepository) Reset() {
 	*x = MoveRepository{}
-	mi := &file_agent_proto_msgTypes[112]
+	mi := &file_agent_proto_msgTypes[118]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11299,7 +11843,7 @@ func (x *MoveRepository) String() string {
 func (*MoveRepository) ProtoMessage() {}
 
 func (x *MoveRepository) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[112]
+	mi := &file_agent_proto_msgTypes[118]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11312,7 +11856,7 @@ func (x *MoveRepository) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MoveRepository.ProtoReflect.Descriptor instead.
 func (*MoveRepository) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{112}
+	return file_agent_proto_rawDescGZIP(), []int{118}
 }
 
 func (x *MoveRepository) GetPlace() string {
@@ -11335,7 +11879,7 @@ type KeepState struct {
 
 func (x *KeepState) Reset() {
 	*x = KeepState{}
-	mi := &file_agent_proto_msgTypes[113]
+	mi := &file_agent_proto_msgTypes[119]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11347,7 +11891,7 @@ func (x *KeepState) String() string {
 func (*KeepState) ProtoMessage() {}
 
 func (x *KeepState) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[113]
+	mi := &file_agent_proto_msgTypes[119]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11360,7 +11904,7 @@ func (x *KeepState) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use KeepState.ProtoReflect.Descriptor instead.
 func (*KeepState) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{113}
+	return file_agent_proto_rawDescGZIP(), []int{119}
 }
 
 func (x *KeepState) GetName() string {
@@ -11405,7 +11949,7 @@ type VerifySnapshot struct {
 
 func (x *VerifySnapshot) Reset() {
 	*x = VerifySnapshot{}
-	mi := &file_agent_proto_msgTypes[114]
+	mi := &file_agent_proto_msgTypes[120]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11417,7 +11961,7 @@ func (x *VerifySnapshot) String() string {
 func (*VerifySnapshot) ProtoMessage() {}
 
 func (x *VerifySnapshot) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[114]
+	mi := &file_agent_proto_msgTypes[120]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11430,7 +11974,7 @@ func (x *VerifySnapshot) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use VerifySnapshot.ProtoReflect.Descriptor instead.
 func (*VerifySnapshot) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{114}
+	return file_agent_proto_rawDescGZIP(), []int{120}
 }
 
 func (x *VerifySnapshot) GetSnapshot() string {
@@ -11477,7 +12021,7 @@ type ListBlocks struct {
 
 func (x *ListBlocks) Reset() {
 	*x = ListBlocks{}
-	mi := &file_agent_proto_msgTypes[115]
+	mi := &file_agent_proto_msgTypes[121]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11489,7 +12033,7 @@ func (x *ListBlocks) String() string {
 func (*ListBlocks) ProtoMessage() {}
 
 func (x *ListBlocks) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[115]
+	mi := &file_agent_proto_msgTypes[121]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11502,7 +12046,7 @@ func (x *ListBlocks) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListBlocks.ProtoReflect.Descriptor instead.
 func (*ListBlocks) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{115}
+	return file_agent_proto_rawDescGZIP(), []int{121}
 }
 
 func (x *ListBlocks) GetSnapshot() string {
@@ -11558,7 +12102,7 @@ type BlockList struct {
 
 func (x *BlockList) Reset() {
 	*x = BlockList{}
-	mi := &file_agent_proto_msgTypes[116]
+	mi := &file_agent_proto_msgTypes[122]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11570,7 +12114,7 @@ func (x *BlockList) String() string {
 func (*BlockList) ProtoMessage() {}
 
 func (x *BlockList) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[116]
+	mi := &file_agent_proto_msgTypes[122]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11583,7 +12127,7 @@ func (x *BlockList) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BlockList.ProtoReflect.Descriptor instead.
 func (*BlockList) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{116}
+	return file_agent_proto_rawDescGZIP(), []int{122}
 }
 
 func (x *BlockList) GetIndexes() []int64 {
@@ -11619,7 +12163,7 @@ type GetBlock struct {
 
 func (x *GetBlock) Reset() {
 	*x = GetBlock{}
-	mi := &file_agent_proto_msgTypes[117]
+	mi := &file_agent_proto_msgTypes[123]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11631,7 +12175,7 @@ func (x *GetBlock) String() string {
 func (*GetBlock) ProtoMessage() {}
 
 func (x *GetBlock) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[117]
+	mi := &file_agent_proto_msgTypes[123]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11644,7 +12188,7 @@ func (x *GetBlock) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GetBlock.ProtoReflect.Descriptor instead.
 func (*GetBlock) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{117}
+	return file_agent_proto_rawDescGZIP(), []int{123}
 }
 
 func (x *GetBlock) GetSnapshot() string {
@@ -11681,7 +12225,7 @@ type PutBlock struct {
 
 func (x *PutBlock) Reset() {
 	*x = PutBlock{}
-	mi := &file_agent_proto_msgTypes[118]
+	mi := &file_agent_proto_msgTypes[124]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11693,7 +12237,7 @@ func (x *PutBlock) String() string {
 func (*PutBlock) ProtoMessage() {}
 
 func (x *PutBlock) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[118]
+	mi := &file_agent_proto_msgTypes[124]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11706,7 +12250,7 @@ func (x *PutBlock) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PutBlock.ProtoReflect.Descriptor instead.
 func (*PutBlock) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{118}
+	return file_agent_proto_rawDescGZIP(), []int{124}
 }
 
 func (x *PutBlock) GetSnapshot() string {
@@ -11748,7 +12292,7 @@ type EndKept struct {
 
 func (x *EndKept) Reset() {
 	*x = EndKept{}
-	mi := &file_agent_proto_msgTypes[119]
+	mi := &file_agent_proto_msgTypes[125]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11760,7 +12304,7 @@ func (x *EndKept) String() string {
 func (*EndKept) ProtoMessage() {}
 
 func (x *EndKept) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[119]
+	mi := &file_agent_proto_msgTypes[125]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11773,7 +12317,7 @@ func (x *EndKept) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use EndKept.ProtoReflect.Descriptor instead.
 func (*EndKept) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{119}
+	return file_agent_proto_rawDescGZIP(), []int{125}
 }
 
 func (x *EndKept) GetInstanceId() string {
@@ -11800,7 +12344,7 @@ type ConsoleOutput struct {
 
 func (x *ConsoleOutput) Reset() {
 	*x = ConsoleOutput{}
-	mi := &file_agent_proto_msgTypes[120]
+	mi := &file_agent_proto_msgTypes[126]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11812,7 +12356,7 @@ func (x *ConsoleOutput) String() string {
 func (*ConsoleOutput) ProtoMessage() {}
 
 func (x *ConsoleOutput) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[120]
+	mi := &file_agent_proto_msgTypes[126]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11825,7 +12369,7 @@ func (x *ConsoleOutput) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ConsoleOutput.ProtoReflect.Descriptor instead.
 func (*ConsoleOutput) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{120}
+	return file_agent_proto_rawDescGZIP(), []int{126}
 }
 
 func (x *ConsoleOutput) GetInstanceId() string {
@@ -11852,7 +12396,7 @@ type OpenConsole struct {
 
 func (x *OpenConsole) Reset() {
 	*x = OpenConsole{}
-	mi := &file_agent_proto_msgTypes[121]
+	mi := &file_agent_proto_msgTypes[127]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11864,7 +12408,7 @@ func (x *OpenConsole) String() string {
 func (*OpenConsole) ProtoMessage() {}
 
 func (x *OpenConsole) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[121]
+	mi := &file_agent_proto_msgTypes[127]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11877,7 +12421,7 @@ func (x *OpenConsole) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OpenConsole.ProtoReflect.Descriptor instead.
 func (*OpenConsole) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{121}
+	return file_agent_proto_rawDescGZIP(), []int{127}
 }
 
 func (x *OpenConsole) GetInstanceId() string {
@@ -11905,7 +12449,7 @@ type OpenScreen struct {
 
 func (x *OpenScreen) Reset() {
 	*x = OpenScreen{}
-	mi := &file_agent_proto_msgTypes[122]
+	mi := &file_agent_proto_msgTypes[128]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11917,7 +12461,7 @@ func (x *OpenScreen) String() string {
 func (*OpenScreen) ProtoMessage() {}
 
 func (x *OpenScreen) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[122]
+	mi := &file_agent_proto_msgTypes[128]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11930,7 +12474,7 @@ func (x *OpenScreen) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OpenScreen.ProtoReflect.Descriptor instead.
 func (*OpenScreen) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{122}
+	return file_agent_proto_rawDescGZIP(), []int{128}
 }
 
 func (x *OpenScreen) GetInstanceId() string {
@@ -11960,7 +12504,7 @@ type OpenTunnel struct {
 
 func (x *OpenTunnel) Reset() {
 	*x = OpenTunnel{}
-	mi := &file_agent_proto_msgTypes[123]
+	mi := &file_agent_proto_msgTypes[129]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11972,7 +12516,7 @@ func (x *OpenTunnel) String() string {
 func (*OpenTunnel) ProtoMessage() {}
 
 func (x *OpenTunnel) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[123]
+	mi := &file_agent_proto_msgTypes[129]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11985,7 +12529,7 @@ func (x *OpenTunnel) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OpenTunnel.ProtoReflect.Descriptor instead.
 func (*OpenTunnel) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{123}
+	return file_agent_proto_rawDescGZIP(), []int{129}
 }
 
 func (x *OpenTunnel) GetTunnel() string {
@@ -12025,7 +12569,7 @@ type ExplainBoot struct {
 
 func (x *ExplainBoot) Reset() {
 	*x = ExplainBoot{}
-	mi := &file_agent_proto_msgTypes[124]
+	mi := &file_agent_proto_msgTypes[130]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12037,7 +12581,7 @@ func (x *ExplainBoot) String() string {
 func (*ExplainBoot) ProtoMessage() {}
 
 func (x *ExplainBoot) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[124]
+	mi := &file_agent_proto_msgTypes[130]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12050,7 +12594,7 @@ func (x *ExplainBoot) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ExplainBoot.ProtoReflect.Descriptor instead.
 func (*ExplainBoot) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{124}
+	return file_agent_proto_rawDescGZIP(), []int{130}
 }
 
 func (x *ExplainBoot) GetInstanceId() string {
@@ -12077,7 +12621,7 @@ type Probe struct {
 
 func (x *Probe) Reset() {
 	*x = Probe{}
-	mi := &file_agent_proto_msgTypes[125]
+	mi := &file_agent_proto_msgTypes[131]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12089,7 +12633,7 @@ func (x *Probe) String() string {
 func (*Probe) ProtoMessage() {}
 
 func (x *Probe) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[125]
+	mi := &file_agent_proto_msgTypes[131]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12102,7 +12646,7 @@ func (x *Probe) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Probe.ProtoReflect.Descriptor instead.
 func (*Probe) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{125}
+	return file_agent_proto_rawDescGZIP(), []int{131}
 }
 
 func (x *Probe) GetVpcId() string {
@@ -12176,7 +12720,7 @@ type ProbeResult struct {
 
 func (x *ProbeResult) Reset() {
 	*x = ProbeResult{}
-	mi := &file_agent_proto_msgTypes[126]
+	mi := &file_agent_proto_msgTypes[132]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12188,7 +12732,7 @@ func (x *ProbeResult) String() string {
 func (*ProbeResult) ProtoMessage() {}
 
 func (x *ProbeResult) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[126]
+	mi := &file_agent_proto_msgTypes[132]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12201,7 +12745,7 @@ func (x *ProbeResult) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ProbeResult.ProtoReflect.Descriptor instead.
 func (*ProbeResult) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{126}
+	return file_agent_proto_rawDescGZIP(), []int{132}
 }
 
 func (x *ProbeResult) GetSourcePort() int32 {
@@ -12259,7 +12803,7 @@ type Counter struct {
 
 func (x *Counter) Reset() {
 	*x = Counter{}
-	mi := &file_agent_proto_msgTypes[127]
+	mi := &file_agent_proto_msgTypes[133]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12271,7 +12815,7 @@ func (x *Counter) String() string {
 func (*Counter) ProtoMessage() {}
 
 func (x *Counter) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[127]
+	mi := &file_agent_proto_msgTypes[133]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12284,7 +12828,7 @@ func (x *Counter) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Counter.ProtoReflect.Descriptor instead.
 func (*Counter) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{127}
+	return file_agent_proto_rawDescGZIP(), []int{133}
 }
 
 func (x *Counter) GetVpcId() string {
@@ -12326,7 +12870,7 @@ type Watch struct {
 
 func (x *Watch) Reset() {
 	*x = Watch{}
-	mi := &file_agent_proto_msgTypes[128]
+	mi := &file_agent_proto_msgTypes[134]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12338,7 +12882,7 @@ func (x *Watch) String() string {
 func (*Watch) ProtoMessage() {}
 
 func (x *Watch) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[128]
+	mi := &file_agent_proto_msgTypes[134]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12351,7 +12895,7 @@ func (x *Watch) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Watch.ProtoReflect.Descriptor instead.
 func (*Watch) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{128}
+	return file_agent_proto_rawDescGZIP(), []int{134}
 }
 
 func (x *Watch) GetName() string {
@@ -12414,7 +12958,7 @@ type EndWatch struct {
 
 func (x *EndWatch) Reset() {
 	*x = EndWatch{}
-	mi := &file_agent_proto_msgTypes[129]
+	mi := &file_agent_proto_msgTypes[135]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12426,7 +12970,7 @@ func (x *EndWatch) String() string {
 func (*EndWatch) ProtoMessage() {}
 
 func (x *EndWatch) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[129]
+	mi := &file_agent_proto_msgTypes[135]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12439,7 +12983,7 @@ func (x *EndWatch) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use EndWatch.ProtoReflect.Descriptor instead.
 func (*EndWatch) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{129}
+	return file_agent_proto_rawDescGZIP(), []int{135}
 }
 
 func (x *EndWatch) GetName() string {
@@ -12472,7 +13016,7 @@ type WatchResult struct {
 
 func (x *WatchResult) Reset() {
 	*x = WatchResult{}
-	mi := &file_agent_proto_msgTypes[130]
+	mi := &file_agent_proto_msgTypes[136]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12484,7 +13028,7 @@ func (x *WatchResult) String() string {
 func (*WatchResult) ProtoMessage() {}
 
 func (x *WatchResult) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[130]
+	mi := &file_agent_proto_msgTypes[136]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12497,7 +13041,7 @@ func (x *WatchResult) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use WatchResult.ProtoReflect.Descriptor instead.
 func (*WatchResult) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{130}
+	return file_agent_proto_rawDescGZIP(), []int{136}
 }
 
 func (x *WatchResult) GetArrived() string {
@@ -12562,7 +13106,7 @@ type Sighting struct {
 
 func (x *Sighting) Reset() {
 	*x = Sighting{}
-	mi := &file_agent_proto_msgTypes[131]
+	mi := &file_agent_proto_msgTypes[137]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12574,7 +13118,7 @@ func (x *Sighting) String() string {
 func (*Sighting) ProtoMessage() {}
 
 func (x *Sighting) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[131]
+	mi := &file_agent_proto_msgTypes[137]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12587,7 +13131,7 @@ func (x *Sighting) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Sighting.ProtoReflect.Descriptor instead.
 func (*Sighting) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{131}
+	return file_agent_proto_rawDescGZIP(), []int{137}
 }
 
 func (x *Sighting) GetLink() string {
@@ -12631,7 +13175,7 @@ type Reply struct {
 
 func (x *Reply) Reset() {
 	*x = Reply{}
-	mi := &file_agent_proto_msgTypes[132]
+	mi := &file_agent_proto_msgTypes[138]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12643,7 +13187,7 @@ func (x *Reply) String() string {
 func (*Reply) ProtoMessage() {}
 
 func (x *Reply) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[132]
+	mi := &file_agent_proto_msgTypes[138]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12656,7 +13200,7 @@ func (x *Reply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Reply.ProtoReflect.Descriptor instead.
 func (*Reply) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{132}
+	return file_agent_proto_rawDescGZIP(), []int{138}
 }
 
 func (x *Reply) GetId() uint64 {
@@ -12707,7 +13251,7 @@ type Chunk struct {
 
 func (x *Chunk) Reset() {
 	*x = Chunk{}
-	mi := &file_agent_proto_msgTypes[133]
+	mi := &file_agent_proto_msgTypes[139]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12719,7 +13263,7 @@ func (x *Chunk) String() string {
 func (*Chunk) ProtoMessage() {}
 
 func (x *Chunk) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[133]
+	mi := &file_agent_proto_msgTypes[139]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12732,7 +13276,7 @@ func (x *Chunk) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Chunk.ProtoReflect.Descriptor instead.
 func (*Chunk) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{133}
+	return file_agent_proto_rawDescGZIP(), []int{139}
 }
 
 func (x *Chunk) GetTunnel() string {
@@ -12784,7 +13328,7 @@ type Visitor struct {
 
 func (x *Visitor) Reset() {
 	*x = Visitor{}
-	mi := &file_agent_proto_msgTypes[134]
+	mi := &file_agent_proto_msgTypes[140]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12796,7 +13340,7 @@ func (x *Visitor) String() string {
 func (*Visitor) ProtoMessage() {}
 
 func (x *Visitor) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[134]
+	mi := &file_agent_proto_msgTypes[140]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12809,7 +13353,7 @@ func (x *Visitor) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Visitor.ProtoReflect.Descriptor instead.
 func (*Visitor) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{134}
+	return file_agent_proto_rawDescGZIP(), []int{140}
 }
 
 func (x *Visitor) GetEndpointNode() string {
@@ -12848,7 +13392,7 @@ type TrustRequest struct {
 
 func (x *TrustRequest) Reset() {
 	*x = TrustRequest{}
-	mi := &file_agent_proto_msgTypes[135]
+	mi := &file_agent_proto_msgTypes[141]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12860,7 +13404,7 @@ func (x *TrustRequest) String() string {
 func (*TrustRequest) ProtoMessage() {}
 
 func (x *TrustRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[135]
+	mi := &file_agent_proto_msgTypes[141]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12873,7 +13417,7 @@ func (x *TrustRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TrustRequest.ProtoReflect.Descriptor instead.
 func (*TrustRequest) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{135}
+	return file_agent_proto_rawDescGZIP(), []int{141}
 }
 
 type TrustReply struct {
@@ -12885,7 +13429,7 @@ type TrustReply struct {
 
 func (x *TrustReply) Reset() {
 	*x = TrustReply{}
-	mi := &file_agent_proto_msgTypes[136]
+	mi := &file_agent_proto_msgTypes[142]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12897,7 +13441,7 @@ func (x *TrustReply) String() string {
 func (*TrustReply) ProtoMessage() {}
 
 func (x *TrustReply) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[136]
+	mi := &file_agent_proto_msgTypes[142]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12910,7 +13454,7 @@ func (x *TrustReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TrustReply.ProtoReflect.Descriptor instead.
 func (*TrustReply) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{136}
+	return file_agent_proto_rawDescGZIP(), []int{142}
 }
 
 func (x *TrustReply) GetPem() []byte {
@@ -12931,7 +13475,7 @@ type CredentialsRequest struct {
 
 func (x *CredentialsRequest) Reset() {
 	*x = CredentialsRequest{}
-	mi := &file_agent_proto_msgTypes[137]
+	mi := &file_agent_proto_msgTypes[143]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12943,7 +13487,7 @@ func (x *CredentialsRequest) String() string {
 func (*CredentialsRequest) ProtoMessage() {}
 
 func (x *CredentialsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[137]
+	mi := &file_agent_proto_msgTypes[143]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12956,7 +13500,7 @@ func (x *CredentialsRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CredentialsRequest.ProtoReflect.Descriptor instead.
 func (*CredentialsRequest) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{137}
+	return file_agent_proto_rawDescGZIP(), []int{143}
 }
 
 func (x *CredentialsRequest) GetHostId() string {
@@ -12988,7 +13532,7 @@ type RoleCredentials struct {
 
 func (x *RoleCredentials) Reset() {
 	*x = RoleCredentials{}
-	mi := &file_agent_proto_msgTypes[138]
+	mi := &file_agent_proto_msgTypes[144]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13000,7 +13544,7 @@ func (x *RoleCredentials) String() string {
 func (*RoleCredentials) ProtoMessage() {}
 
 func (x *RoleCredentials) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[138]
+	mi := &file_agent_proto_msgTypes[144]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13013,7 +13557,7 @@ func (x *RoleCredentials) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RoleCredentials.ProtoReflect.Descriptor instead.
 func (*RoleCredentials) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{138}
+	return file_agent_proto_rawDescGZIP(), []int{144}
 }
 
 func (x *RoleCredentials) GetRole() string {
@@ -13069,7 +13613,7 @@ type ConnectKeysRequest struct {
 
 func (x *ConnectKeysRequest) Reset() {
 	*x = ConnectKeysRequest{}
-	mi := &file_agent_proto_msgTypes[139]
+	mi := &file_agent_proto_msgTypes[145]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13081,7 +13625,7 @@ func (x *ConnectKeysRequest) String() string {
 func (*ConnectKeysRequest) ProtoMessage() {}
 
 func (x *ConnectKeysRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[139]
+	mi := &file_agent_proto_msgTypes[145]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13094,7 +13638,7 @@ func (x *ConnectKeysRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ConnectKeysRequest.ProtoReflect.Descriptor instead.
 func (*ConnectKeysRequest) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{139}
+	return file_agent_proto_rawDescGZIP(), []int{145}
 }
 
 func (x *ConnectKeysRequest) GetHostId() string {
@@ -13124,7 +13668,7 @@ type ConnectKeysReply struct {
 
 func (x *ConnectKeysReply) Reset() {
 	*x = ConnectKeysReply{}
-	mi := &file_agent_proto_msgTypes[140]
+	mi := &file_agent_proto_msgTypes[146]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13136,7 +13680,7 @@ func (x *ConnectKeysReply) String() string {
 func (*ConnectKeysReply) ProtoMessage() {}
 
 func (x *ConnectKeysReply) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[140]
+	mi := &file_agent_proto_msgTypes[146]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13149,7 +13693,7 @@ func (x *ConnectKeysReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ConnectKeysReply.ProtoReflect.Descriptor instead.
 func (*ConnectKeysReply) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{140}
+	return file_agent_proto_rawDescGZIP(), []int{146}
 }
 
 func (x *ConnectKeysReply) GetKeys() map[string]string {
@@ -13183,7 +13727,7 @@ type NUMANode_HugePages struct {
 
 func (x *NUMANode_HugePages) Reset() {
 	*x = NUMANode_HugePages{}
-	mi := &file_agent_proto_msgTypes[142]
+	mi := &file_agent_proto_msgTypes[148]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13195,7 +13739,7 @@ func (x *NUMANode_HugePages) String() string {
 func (*NUMANode_HugePages) ProtoMessage() {}
 
 func (x *NUMANode_HugePages) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[142]
+	mi := &file_agent_proto_msgTypes[148]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13244,7 +13788,7 @@ type Balancer_Listener struct {
 
 func (x *Balancer_Listener) Reset() {
 	*x = Balancer_Listener{}
-	mi := &file_agent_proto_msgTypes[146]
+	mi := &file_agent_proto_msgTypes[152]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13256,7 +13800,7 @@ func (x *Balancer_Listener) String() string {
 func (*Balancer_Listener) ProtoMessage() {}
 
 func (x *Balancer_Listener) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[146]
+	mi := &file_agent_proto_msgTypes[152]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13366,7 +13910,7 @@ type Balancer_Route struct {
 
 func (x *Balancer_Route) Reset() {
 	*x = Balancer_Route{}
-	mi := &file_agent_proto_msgTypes[147]
+	mi := &file_agent_proto_msgTypes[153]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13378,7 +13922,7 @@ func (x *Balancer_Route) String() string {
 func (*Balancer_Route) ProtoMessage() {}
 
 func (x *Balancer_Route) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[147]
+	mi := &file_agent_proto_msgTypes[153]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13467,7 +14011,7 @@ type Balancer_Rewrite struct {
 
 func (x *Balancer_Rewrite) Reset() {
 	*x = Balancer_Rewrite{}
-	mi := &file_agent_proto_msgTypes[148]
+	mi := &file_agent_proto_msgTypes[154]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13479,7 +14023,7 @@ func (x *Balancer_Rewrite) String() string {
 func (*Balancer_Rewrite) ProtoMessage() {}
 
 func (x *Balancer_Rewrite) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[148]
+	mi := &file_agent_proto_msgTypes[154]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13521,7 +14065,7 @@ type Balancer_Condition struct {
 
 func (x *Balancer_Condition) Reset() {
 	*x = Balancer_Condition{}
-	mi := &file_agent_proto_msgTypes[149]
+	mi := &file_agent_proto_msgTypes[155]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13533,7 +14077,7 @@ func (x *Balancer_Condition) String() string {
 func (*Balancer_Condition) ProtoMessage() {}
 
 func (x *Balancer_Condition) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[149]
+	mi := &file_agent_proto_msgTypes[155]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13587,7 +14131,7 @@ type Balancer_Share struct {
 
 func (x *Balancer_Share) Reset() {
 	*x = Balancer_Share{}
-	mi := &file_agent_proto_msgTypes[150]
+	mi := &file_agent_proto_msgTypes[156]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13599,7 +14143,7 @@ func (x *Balancer_Share) String() string {
 func (*Balancer_Share) ProtoMessage() {}
 
 func (x *Balancer_Share) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[150]
+	mi := &file_agent_proto_msgTypes[156]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13644,7 +14188,7 @@ type Balancer_TargetGroup struct {
 
 func (x *Balancer_TargetGroup) Reset() {
 	*x = Balancer_TargetGroup{}
-	mi := &file_agent_proto_msgTypes[151]
+	mi := &file_agent_proto_msgTypes[157]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13656,7 +14200,7 @@ func (x *Balancer_TargetGroup) String() string {
 func (*Balancer_TargetGroup) ProtoMessage() {}
 
 func (x *Balancer_TargetGroup) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[151]
+	mi := &file_agent_proto_msgTypes[157]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13737,7 +14281,7 @@ type Balancer_Check struct {
 
 func (x *Balancer_Check) Reset() {
 	*x = Balancer_Check{}
-	mi := &file_agent_proto_msgTypes[152]
+	mi := &file_agent_proto_msgTypes[158]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13749,7 +14293,7 @@ func (x *Balancer_Check) String() string {
 func (*Balancer_Check) ProtoMessage() {}
 
 func (x *Balancer_Check) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[152]
+	mi := &file_agent_proto_msgTypes[158]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13835,7 +14379,7 @@ type Balancer_Target struct {
 
 func (x *Balancer_Target) Reset() {
 	*x = Balancer_Target{}
-	mi := &file_agent_proto_msgTypes[153]
+	mi := &file_agent_proto_msgTypes[159]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13847,7 +14391,7 @@ func (x *Balancer_Target) String() string {
 func (*Balancer_Target) ProtoMessage() {}
 
 func (x *Balancer_Target) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[153]
+	mi := &file_agent_proto_msgTypes[159]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13916,7 +14460,7 @@ type NodeStatus_Health struct {
 
 func (x *NodeStatus_Health) Reset() {
 	*x = NodeStatus_Health{}
-	mi := &file_agent_proto_msgTypes[157]
+	mi := &file_agent_proto_msgTypes[163]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13928,7 +14472,7 @@ func (x *NodeStatus_Health) String() string {
 func (*NodeStatus_Health) ProtoMessage() {}
 
 func (x *NodeStatus_Health) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[157]
+	mi := &file_agent_proto_msgTypes[163]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13979,7 +14523,7 @@ type Mirror_Session struct {
 
 func (x *Mirror_Session) Reset() {
 	*x = Mirror_Session{}
-	mi := &file_agent_proto_msgTypes[160]
+	mi := &file_agent_proto_msgTypes[166]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13991,7 +14535,7 @@ func (x *Mirror_Session) String() string {
 func (*Mirror_Session) ProtoMessage() {}
 
 func (x *Mirror_Session) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[160]
+	mi := &file_agent_proto_msgTypes[166]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14004,7 +14548,7 @@ func (x *Mirror_Session) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Mirror_Session.ProtoReflect.Descriptor instead.
 func (*Mirror_Session) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{71, 0}
+	return file_agent_proto_rawDescGZIP(), []int{77, 0}
 }
 
 func (x *Mirror_Session) GetId() string {
@@ -14064,7 +14608,7 @@ type Mirror_Rule struct {
 
 func (x *Mirror_Rule) Reset() {
 	*x = Mirror_Rule{}
-	mi := &file_agent_proto_msgTypes[161]
+	mi := &file_agent_proto_msgTypes[167]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14076,7 +14620,7 @@ func (x *Mirror_Rule) String() string {
 func (*Mirror_Rule) ProtoMessage() {}
 
 func (x *Mirror_Rule) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[161]
+	mi := &file_agent_proto_msgTypes[167]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14089,7 +14633,7 @@ func (x *Mirror_Rule) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Mirror_Rule.ProtoReflect.Descriptor instead.
 func (*Mirror_Rule) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{71, 1}
+	return file_agent_proto_rawDescGZIP(), []int{77, 1}
 }
 
 func (x *Mirror_Rule) GetEgress() bool {
@@ -14151,7 +14695,7 @@ type Mirror_Ports struct {
 
 func (x *Mirror_Ports) Reset() {
 	*x = Mirror_Ports{}
-	mi := &file_agent_proto_msgTypes[162]
+	mi := &file_agent_proto_msgTypes[168]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14163,7 +14707,7 @@ func (x *Mirror_Ports) String() string {
 func (*Mirror_Ports) ProtoMessage() {}
 
 func (x *Mirror_Ports) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[162]
+	mi := &file_agent_proto_msgTypes[168]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14176,7 +14720,7 @@ func (x *Mirror_Ports) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Mirror_Ports.ProtoReflect.Descriptor instead.
 func (*Mirror_Ports) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{71, 2}
+	return file_agent_proto_rawDescGZIP(), []int{77, 2}
 }
 
 func (x *Mirror_Ports) GetFrom() int32 {
@@ -14205,7 +14749,7 @@ type Encryption_Peer struct {
 
 func (x *Encryption_Peer) Reset() {
 	*x = Encryption_Peer{}
-	mi := &file_agent_proto_msgTypes[163]
+	mi := &file_agent_proto_msgTypes[169]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14217,7 +14761,7 @@ func (x *Encryption_Peer) String() string {
 func (*Encryption_Peer) ProtoMessage() {}
 
 func (x *Encryption_Peer) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[163]
+	mi := &file_agent_proto_msgTypes[169]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14230,7 +14774,7 @@ func (x *Encryption_Peer) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Encryption_Peer.ProtoReflect.Descriptor instead.
 func (*Encryption_Peer) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{72, 0}
+	return file_agent_proto_rawDescGZIP(), []int{78, 0}
 }
 
 func (x *Encryption_Peer) GetHostId() string {
@@ -14272,7 +14816,7 @@ type HostLoad_Sample struct {
 
 func (x *HostLoad_Sample) Reset() {
 	*x = HostLoad_Sample{}
-	mi := &file_agent_proto_msgTypes[164]
+	mi := &file_agent_proto_msgTypes[170]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14284,7 +14828,7 @@ func (x *HostLoad_Sample) String() string {
 func (*HostLoad_Sample) ProtoMessage() {}
 
 func (x *HostLoad_Sample) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[164]
+	mi := &file_agent_proto_msgTypes[170]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14297,7 +14841,7 @@ func (x *HostLoad_Sample) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HostLoad_Sample.ProtoReflect.Descriptor instead.
 func (*HostLoad_Sample) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{105, 0}
+	return file_agent_proto_rawDescGZIP(), []int{111, 0}
 }
 
 func (x *HostLoad_Sample) GetLengthMs() int64 {
@@ -14334,7 +14878,7 @@ type HostLoad_Guest struct {
 
 func (x *HostLoad_Guest) Reset() {
 	*x = HostLoad_Guest{}
-	mi := &file_agent_proto_msgTypes[165]
+	mi := &file_agent_proto_msgTypes[171]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14346,7 +14890,7 @@ func (x *HostLoad_Guest) String() string {
 func (*HostLoad_Guest) ProtoMessage() {}
 
 func (x *HostLoad_Guest) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[165]
+	mi := &file_agent_proto_msgTypes[171]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14359,7 +14903,7 @@ func (x *HostLoad_Guest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HostLoad_Guest.ProtoReflect.Descriptor instead.
 func (*HostLoad_Guest) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{105, 1}
+	return file_agent_proto_rawDescGZIP(), []int{111, 1}
 }
 
 func (x *HostLoad_Guest) GetInstanceId() string {
@@ -14402,7 +14946,7 @@ type RepositoryCall_Blob struct {
 
 func (x *RepositoryCall_Blob) Reset() {
 	*x = RepositoryCall_Blob{}
-	mi := &file_agent_proto_msgTypes[167]
+	mi := &file_agent_proto_msgTypes[173]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14414,7 +14958,7 @@ func (x *RepositoryCall_Blob) String() string {
 func (*RepositoryCall_Blob) ProtoMessage() {}
 
 func (x *RepositoryCall_Blob) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[167]
+	mi := &file_agent_proto_msgTypes[173]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14427,7 +14971,7 @@ func (x *RepositoryCall_Blob) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryCall_Blob.ProtoReflect.Descriptor instead.
 func (*RepositoryCall_Blob) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{109, 0}
+	return file_agent_proto_rawDescGZIP(), []int{115, 0}
 }
 
 func (x *RepositoryCall_Blob) GetFolder() string {
@@ -14461,7 +15005,7 @@ type RepositoryCall_Blobs struct {
 
 func (x *RepositoryCall_Blobs) Reset() {
 	*x = RepositoryCall_Blobs{}
-	mi := &file_agent_proto_msgTypes[168]
+	mi := &file_agent_proto_msgTypes[174]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14473,7 +15017,7 @@ func (x *RepositoryCall_Blobs) String() string {
 func (*RepositoryCall_Blobs) ProtoMessage() {}
 
 func (x *RepositoryCall_Blobs) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[168]
+	mi := &file_agent_proto_msgTypes[174]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14486,7 +15030,7 @@ func (x *RepositoryCall_Blobs) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryCall_Blobs.ProtoReflect.Descriptor instead.
 func (*RepositoryCall_Blobs) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{109, 1}
+	return file_agent_proto_rawDescGZIP(), []int{115, 1}
 }
 
 func (x *RepositoryCall_Blobs) GetFolder() string {
@@ -14514,7 +15058,7 @@ type RepositoryCall_Inspect struct {
 
 func (x *RepositoryCall_Inspect) Reset() {
 	*x = RepositoryCall_Inspect{}
-	mi := &file_agent_proto_msgTypes[169]
+	mi := &file_agent_proto_msgTypes[175]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14526,7 +15070,7 @@ func (x *RepositoryCall_Inspect) String() string {
 func (*RepositoryCall_Inspect) ProtoMessage() {}
 
 func (x *RepositoryCall_Inspect) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[169]
+	mi := &file_agent_proto_msgTypes[175]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14539,7 +15083,7 @@ func (x *RepositoryCall_Inspect) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryCall_Inspect.ProtoReflect.Descriptor instead.
 func (*RepositoryCall_Inspect) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{109, 2}
+	return file_agent_proto_rawDescGZIP(), []int{115, 2}
 }
 
 func (x *RepositoryCall_Inspect) GetCreate() bool {
@@ -14566,7 +15110,7 @@ type RepositoryCall_Claim struct {
 
 func (x *RepositoryCall_Claim) Reset() {
 	*x = RepositoryCall_Claim{}
-	mi := &file_agent_proto_msgTypes[170]
+	mi := &file_agent_proto_msgTypes[176]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14578,7 +15122,7 @@ func (x *RepositoryCall_Claim) String() string {
 func (*RepositoryCall_Claim) ProtoMessage() {}
 
 func (x *RepositoryCall_Claim) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[170]
+	mi := &file_agent_proto_msgTypes[176]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14591,7 +15135,7 @@ func (x *RepositoryCall_Claim) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryCall_Claim.ProtoReflect.Descriptor instead.
 func (*RepositoryCall_Claim) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{109, 3}
+	return file_agent_proto_rawDescGZIP(), []int{115, 3}
 }
 
 func (x *RepositoryCall_Claim) GetPrevious() string {
@@ -14611,7 +15155,7 @@ type RepositoryCall_PutState struct {
 
 func (x *RepositoryCall_PutState) Reset() {
 	*x = RepositoryCall_PutState{}
-	mi := &file_agent_proto_msgTypes[171]
+	mi := &file_agent_proto_msgTypes[177]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14623,7 +15167,7 @@ func (x *RepositoryCall_PutState) String() string {
 func (*RepositoryCall_PutState) ProtoMessage() {}
 
 func (x *RepositoryCall_PutState) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[171]
+	mi := &file_agent_proto_msgTypes[177]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14636,7 +15180,7 @@ func (x *RepositoryCall_PutState) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryCall_PutState.ProtoReflect.Descriptor instead.
 func (*RepositoryCall_PutState) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{109, 4}
+	return file_agent_proto_rawDescGZIP(), []int{115, 4}
 }
 
 func (x *RepositoryCall_PutState) GetName() string {
@@ -14663,7 +15207,7 @@ type RepositoryCall_Delete struct {
 
 func (x *RepositoryCall_Delete) Reset() {
 	*x = RepositoryCall_Delete{}
-	mi := &file_agent_proto_msgTypes[172]
+	mi := &file_agent_proto_msgTypes[178]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14675,7 +15219,7 @@ func (x *RepositoryCall_Delete) String() string {
 func (*RepositoryCall_Delete) ProtoMessage() {}
 
 func (x *RepositoryCall_Delete) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[172]
+	mi := &file_agent_proto_msgTypes[178]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14688,7 +15232,7 @@ func (x *RepositoryCall_Delete) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryCall_Delete.ProtoReflect.Descriptor instead.
 func (*RepositoryCall_Delete) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{109, 5}
+	return file_agent_proto_rawDescGZIP(), []int{115, 5}
 }
 
 func (x *RepositoryCall_Delete) GetStates() []string {
@@ -14719,7 +15263,7 @@ type RepositoryCall_Check struct {
 
 func (x *RepositoryCall_Check) Reset() {
 	*x = RepositoryCall_Check{}
-	mi := &file_agent_proto_msgTypes[173]
+	mi := &file_agent_proto_msgTypes[179]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14731,7 +15275,7 @@ func (x *RepositoryCall_Check) String() string {
 func (*RepositoryCall_Check) ProtoMessage() {}
 
 func (x *RepositoryCall_Check) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[173]
+	mi := &file_agent_proto_msgTypes[179]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14744,7 +15288,7 @@ func (x *RepositoryCall_Check) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryCall_Check.ProtoReflect.Descriptor instead.
 func (*RepositoryCall_Check) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{109, 6}
+	return file_agent_proto_rawDescGZIP(), []int{115, 6}
 }
 
 func (x *RepositoryCall_Check) GetFolder() string {
@@ -14795,7 +15339,7 @@ type RepositoryCall_StoreImage struct {
 
 func (x *RepositoryCall_StoreImage) Reset() {
 	*x = RepositoryCall_StoreImage{}
-	mi := &file_agent_proto_msgTypes[174]
+	mi := &file_agent_proto_msgTypes[180]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14807,7 +15351,7 @@ func (x *RepositoryCall_StoreImage) String() string {
 func (*RepositoryCall_StoreImage) ProtoMessage() {}
 
 func (x *RepositoryCall_StoreImage) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[174]
+	mi := &file_agent_proto_msgTypes[180]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14820,7 +15364,7 @@ func (x *RepositoryCall_StoreImage) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryCall_StoreImage.ProtoReflect.Descriptor instead.
 func (*RepositoryCall_StoreImage) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{109, 7}
+	return file_agent_proto_rawDescGZIP(), []int{115, 7}
 }
 
 func (x *RepositoryCall_StoreImage) GetDigest() string {
@@ -14864,7 +15408,7 @@ type RepositoryCall_Mirror struct {
 
 func (x *RepositoryCall_Mirror) Reset() {
 	*x = RepositoryCall_Mirror{}
-	mi := &file_agent_proto_msgTypes[175]
+	mi := &file_agent_proto_msgTypes[181]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14876,7 +15420,7 @@ func (x *RepositoryCall_Mirror) String() string {
 func (*RepositoryCall_Mirror) ProtoMessage() {}
 
 func (x *RepositoryCall_Mirror) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[175]
+	mi := &file_agent_proto_msgTypes[181]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14889,7 +15433,7 @@ func (x *RepositoryCall_Mirror) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryCall_Mirror.ProtoReflect.Descriptor instead.
 func (*RepositoryCall_Mirror) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{109, 8}
+	return file_agent_proto_rawDescGZIP(), []int{115, 8}
 }
 
 func (x *RepositoryCall_Mirror) GetPlace() string {
@@ -15490,7 +16034,7 @@ const file_agent_proto_rawDesc = "" +
 	"\vAddressMeta\x12\x1d\n" +
 	"\n" +
 	"private_ip\x18\x01 \x01(\tR\tprivateIp\x12\x1b\n" +
-	"\tpublic_ip\x18\x02 \x01(\tR\bpublicIp\"\xdf\x06\n" +
+	"\tpublic_ip\x18\x02 \x01(\tR\bpublicIp\"\xab\a\n" +
 	"\x06Volume\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\tR\x02id\x12!\n" +
 	"\fimage_digest\x18\x02 \x01(\tR\vimageDigest\x12\x19\n" +
@@ -15527,7 +16071,50 @@ const file_agent_proto_rawDesc = "" +
 	"\x03tpm\x18\xf9\n" +
 	" \x01(\fR\x03tpm\x12.\n" +
 	"\x04from\x18\xb6\x01 \x01(\v2\x19.mica.agent.v1.VolumeFromR\x04from\x12\x0f\n" +
-	"\x02to\x18\xb7\x01 \x01(\tR\x02to\"7\n" +
+	"\x02to\x18\xb7\x01 \x01(\tR\x02to\x12\x13\n" +
+	"\x04pool\x18\xa4\r \x01(\tR\x04pool\x125\n" +
+	"\tpool_move\x18\xa5\r \x01(\v2\x17.mica.agent.v1.PoolMoveR\bpoolMove\"2\n" +
+	"\bPoolMove\x12\x0e\n" +
+	"\x02to\x18\x01 \x01(\tR\x02to\x12\x16\n" +
+	"\x06number\x18\x02 \x01(\x03R\x06number\"v\n" +
+	"\x0ePoolMoveStatus\x12\x16\n" +
+	"\x06number\x18\x01 \x01(\x03R\x06number\x12\x18\n" +
+	"\apercent\x18\x02 \x01(\x05R\apercent\x12\x18\n" +
+	"\aarrived\x18\x03 \x01(\bR\aarrived\x12\x18\n" +
+	"\afailure\x18\x04 \x01(\tR\afailure\"\xb3\x01\n" +
+	"\x04Pool\x12\x12\n" +
+	"\x04name\x18\x01 \x01(\tR\x04name\x12\x12\n" +
+	"\x04path\x18\x02 \x01(\tR\x04path\x12\x14\n" +
+	"\x05types\x18\x03 \x03(\tR\x05types\x12\x19\n" +
+	"\bdisk_mib\x18\x04 \x01(\x03R\adiskMib\x12\x19\n" +
+	"\bfree_mib\x18\x05 \x01(\x03R\afreeMib\x12\x1d\n" +
+	"\n" +
+	"growth_mib\x18\x06 \x01(\x03R\tgrowthMib\x12\x18\n" +
+	"\aproblem\x18\a \x01(\tR\aproblem\"}\n" +
+	"\x05Drive\x12\x16\n" +
+	"\x06device\x18\x01 \x01(\tR\x06device\x12\x14\n" +
+	"\x05model\x18\x02 \x01(\tR\x05model\x12\x16\n" +
+	"\x06serial\x18\x03 \x01(\tR\x06serial\x12\x16\n" +
+	"\x06health\x18\x04 \x01(\tR\x06health\x12\x16\n" +
+	"\x06detail\x18\x05 \x01(\tR\x06detail\"\xd6\x01\n" +
+	"\n" +
+	"ChangePool\x122\n" +
+	"\x04kind\x18\x01 \x01(\x0e2\x1e.mica.agent.v1.ChangePool.KindR\x04kind\x12\x12\n" +
+	"\x04name\x18\x02 \x01(\tR\x04name\x12\x12\n" +
+	"\x04path\x18\x03 \x01(\tR\x04path\x12\x14\n" +
+	"\x05types\x18\x04 \x03(\tR\x05types\"V\n" +
+	"\x04Kind\x12\v\n" +
+	"\aUNKNOWN\x10\x00\x12\a\n" +
+	"\x03ADD\x10\x01\x12\r\n" +
+	"\tSET_TYPES\x10\x02\x12\f\n" +
+	"\bRELOCATE\x10\x03\x12\n" +
+	"\n" +
+	"\x06REMOVE\x10\x04\x12\x0f\n" +
+	"\vREMOVE_LOST\x10\x05\"_\n" +
+	"\vPoolChanged\x12&\n" +
+	"\x0fon_default_disk\x18\x01 \x01(\bR\ronDefaultDisk\x12\x12\n" +
+	"\x04path\x18\x02 \x01(\tR\x04path\x12\x14\n" +
+	"\x05types\x18\x03 \x03(\tR\x05types\"7\n" +
 	"\n" +
 	"KeyRequest\x12\x18\n" +
 	"\ahost_id\x18\xca\x02 \x01(\tR\x06hostId\x12\x0f\n" +
@@ -15837,7 +16424,7 @@ const file_agent_proto_rawDesc = "" +
 	"\x04boot\x18\x01 \x01(\v2\x13.mica.agent.v1.BootR\x04boot\x12-\n" +
 	"\x06volume\x18\x02 \x01(\v2\x15.mica.agent.v1.VolumeR\x06volume\x12\x14\n" +
 	"\x05phase\x18\x03 \x01(\x05R\x05phase\x12,\n" +
-	"\x05disks\x18\xb6\x01 \x03(\v2\x15.mica.agent.v1.VolumeR\x05disks\"\xa2\x04\n" +
+	"\x05disks\x18\xb6\x01 \x03(\v2\x15.mica.agent.v1.VolumeR\x05disks\"\xfd\x04\n" +
 	"\n" +
 	"HostStatus\x12\x19\n" +
 	"\bdisk_mib\x18\x01 \x01(\x03R\adiskMib\x12\x19\n" +
@@ -15858,7 +16445,9 @@ const file_agent_proto_rawDesc = "" +
 	"repository\x18\xa2\x02 \x01(\tR\n" +
 	"repository\x12*\n" +
 	"\x10repository_place\x18\xa3\x02 \x01(\tR\x0frepositoryPlace\x124\n" +
-	"\adevices\x18\xc8\x06 \x03(\v2\x19.mica.agent.v1.HostDeviceR\adevices\"\xe9\x01\n" +
+	"\adevices\x18\xc8\x06 \x03(\v2\x19.mica.agent.v1.HostDeviceR\adevices\x12*\n" +
+	"\x05pools\x18\xa4\r \x03(\v2\x13.mica.agent.v1.PoolR\x05pools\x12-\n" +
+	"\x06drives\x18\xa5\r \x03(\v2\x14.mica.agent.v1.DriveR\x06drives\"\xe9\x01\n" +
 	"\n" +
 	"EdgeStatus\x12+\n" +
 	"\x03bgp\x18\x01 \x03(\v2\x19.mica.agent.v1.BGPSessionR\x03bgp\x12\x1f\n" +
@@ -15965,7 +16554,7 @@ const file_agent_proto_rawDesc = "" +
 	"\x05moves\x18\x13 \x01(\x03R\x05moves\x12\x1c\n" +
 	"\tancestors\x18\x14 \x03(\tR\tancestors\x12\x12\n" +
 	"\x04name\x18\x15 \x01(\tR\x04name\x12\x16\n" +
-	"\x06origin\x18\x16 \x01(\tR\x06origin\"\xc3\x02\n" +
+	"\x06origin\x18\x16 \x01(\tR\x06origin\"\x95\x03\n" +
 	"\fVolumeStatus\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\tR\x02id\x127\n" +
 	"\x05state\x18\x02 \x01(\x0e2!.mica.agent.v1.VolumeStatus.StateR\x05state\x12\x18\n" +
@@ -15976,7 +16565,9 @@ const file_agent_proto_rawDesc = "" +
 	"\aloading\x18\x86\x03 \x01(\bR\aloading\x12\x17\n" +
 	"\x06loaded\x18\x87\x03 \x01(\x05R\x06loaded\x12\x19\n" +
 	"\amissing\x18\x94\n" +
-	" \x01(\bR\amissing\"-\n" +
+	" \x01(\bR\amissing\x12\x13\n" +
+	"\x04pool\x18\xa4\r \x01(\tR\x04pool\x12;\n" +
+	"\tpool_move\x18\xa5\r \x01(\v2\x1d.mica.agent.v1.PoolMoveStatusR\bpoolMove\"-\n" +
 	"\x05State\x12\v\n" +
 	"\aCREATED\x10\x00\x12\v\n" +
 	"\aDELETED\x10\x01\x12\n" +
@@ -16003,7 +16594,7 @@ const file_agent_proto_rawDesc = "" +
 	"\tCOMPLETED\x10\x01\x12\n" +
 	"\n" +
 	"\x06FAILED\x10\x02\x12\b\n" +
-	"\x04GONE\x10\x03\"\x91\x0e\n" +
+	"\x04GONE\x10\x03\"\xd0\x0e\n" +
 	"\aCommand\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\x04R\x02id\x12E\n" +
 	"\x0econsole_output\x18\x02 \x01(\v2\x1c.mica.agent.v1.ConsoleOutputH\x00R\rconsoleOutput\x12?\n" +
@@ -16043,7 +16634,9 @@ const file_agent_proto_rawDesc = "" +
 	"\x10remove_snapshots\x18\x95\n" +
 	" \x01(\v2\x1e.mica.agent.v1.RemoveSnapshotsH\x00R\x0fremoveSnapshots\x124\n" +
 	"\bread_tpm\x18\xf8\n" +
-	" \x01(\v2\x16.mica.agent.v1.ReadTPMH\x00R\areadTpmB\x06\n" +
+	" \x01(\v2\x16.mica.agent.v1.ReadTPMH\x00R\areadTpm\x12=\n" +
+	"\vchange_pool\x18\xa4\r \x01(\v2\x19.mica.agent.v1.ChangePoolH\x00R\n" +
+	"changePoolB\x06\n" +
 	"\x04kind\"&\n" +
 	"\aReadTPM\x12\x1b\n" +
 	"\tvolume_id\x18\x01 \x01(\tR\bvolumeId\"Z\n" +
@@ -16348,414 +16941,427 @@ func file_agent_proto_rawDescGZIP() []byte {
 	return file_agent_proto_rawDescData
 }
 
-var file_agent_proto_enumTypes = make([]protoimpl.EnumInfo, 8)
-var file_agent_proto_msgTypes = make([]protoimpl.MessageInfo, 178)
+var file_agent_proto_enumTypes = make([]protoimpl.EnumInfo, 9)
+var file_agent_proto_msgTypes = make([]protoimpl.MessageInfo, 184)
 var file_agent_proto_goTypes = []any{
 	(Boot_Want)(0),                    // 0: mica.agent.v1.Boot.Want
 	(Hardware_Nested)(0),              // 1: mica.agent.v1.Hardware.Nested
 	(Interface_Detach)(0),             // 2: mica.agent.v1.Interface.Detach
-	(RecordSet_Policy)(0),             // 3: mica.agent.v1.RecordSet.Policy
-	(NATStatus_State)(0),              // 4: mica.agent.v1.NATStatus.State
-	(AttachmentStatus_State)(0),       // 5: mica.agent.v1.AttachmentStatus.State
-	(VolumeStatus_State)(0),           // 6: mica.agent.v1.VolumeStatus.State
-	(SnapshotStatus_State)(0),         // 7: mica.agent.v1.SnapshotStatus.State
-	(*Measurements)(nil),              // 8: mica.agent.v1.Measurements
-	(*Measurement)(nil),               // 9: mica.agent.v1.Measurement
-	(*MeasureReply)(nil),              // 10: mica.agent.v1.MeasureReply
-	(*LogBatch)(nil),                  // 11: mica.agent.v1.LogBatch
-	(*ObjectData)(nil),                // 12: mica.agent.v1.ObjectData
-	(*Stored)(nil),                    // 13: mica.agent.v1.Stored
-	(*FromAgent)(nil),                 // 14: mica.agent.v1.FromAgent
-	(*ToAgent)(nil),                   // 15: mica.agent.v1.ToAgent
-	(*Redirect)(nil),                  // 16: mica.agent.v1.Redirect
-	(*Servers)(nil),                   // 17: mica.agent.v1.Servers
-	(*Server)(nil),                    // 18: mica.agent.v1.Server
-	(*Hello)(nil),                     // 19: mica.agent.v1.Hello
-	(*NUMANode)(nil),                  // 20: mica.agent.v1.NUMANode
-	(*Welcome)(nil),                   // 21: mica.agent.v1.Welcome
-	(*Inventory)(nil),                 // 22: mica.agent.v1.Inventory
-	(*LastBoot)(nil),                  // 23: mica.agent.v1.LastBoot
-	(*History)(nil),                   // 24: mica.agent.v1.History
-	(*Heartbeat)(nil),                 // 25: mica.agent.v1.Heartbeat
-	(*Lease)(nil),                     // 26: mica.agent.v1.Lease
-	(*Update)(nil),                    // 27: mica.agent.v1.Update
-	(*Item)(nil),                      // 28: mica.agent.v1.Item
-	(*Boot)(nil),                      // 29: mica.agent.v1.Boot
-	(*Hardware)(nil),                  // 30: mica.agent.v1.Hardware
-	(*Pinning)(nil),                   // 31: mica.agent.v1.Pinning
-	(*Peripherals)(nil),               // 32: mica.agent.v1.Peripherals
-	(*CPUModel)(nil),                  // 33: mica.agent.v1.CPUModel
-	(*Processor)(nil),                 // 34: mica.agent.v1.Processor
-	(*Template)(nil),                  // 35: mica.agent.v1.Template
-	(*TemplateStatus)(nil),            // 36: mica.agent.v1.TemplateStatus
-	(*Disk)(nil),                      // 37: mica.agent.v1.Disk
-	(*From)(nil),                      // 38: mica.agent.v1.From
-	(*To)(nil),                        // 39: mica.agent.v1.To
-	(*Interface)(nil),                 // 40: mica.agent.v1.Interface
-	(*LAN)(nil),                       // 41: mica.agent.v1.LAN
-	(*LANStatus)(nil),                 // 42: mica.agent.v1.LANStatus
-	(*PrivateAddress)(nil),            // 43: mica.agent.v1.PrivateAddress
-	(*NATGateway)(nil),                // 44: mica.agent.v1.NATGateway
-	(*ClientVPN)(nil),                 // 45: mica.agent.v1.ClientVPN
-	(*VPNConnections)(nil),            // 46: mica.agent.v1.VPNConnections
-	(*VPNConnectionList)(nil),         // 47: mica.agent.v1.VPNConnectionList
-	(*VPNConnection)(nil),             // 48: mica.agent.v1.VPNConnection
-	(*Balancer)(nil),                  // 49: mica.agent.v1.Balancer
-	(*ServiceLink)(nil),               // 50: mica.agent.v1.ServiceLink
-	(*Forwarder)(nil),                 // 51: mica.agent.v1.Forwarder
-	(*NodeStatus)(nil),                // 52: mica.agent.v1.NodeStatus
-	(*Metadata)(nil),                  // 53: mica.agent.v1.Metadata
-	(*InstanceProfile)(nil),           // 54: mica.agent.v1.InstanceProfile
-	(*InterfaceMeta)(nil),             // 55: mica.agent.v1.InterfaceMeta
-	(*AddressMeta)(nil),               // 56: mica.agent.v1.AddressMeta
-	(*Volume)(nil),                    // 57: mica.agent.v1.Volume
-	(*KeyRequest)(nil),                // 58: mica.agent.v1.KeyRequest
-	(*DataKey)(nil),                   // 59: mica.agent.v1.DataKey
-	(*VolumeFrom)(nil),                // 60: mica.agent.v1.VolumeFrom
-	(*PeerRepository)(nil),            // 61: mica.agent.v1.PeerRepository
-	(*CopySnapshots)(nil),             // 62: mica.agent.v1.CopySnapshots
-	(*RemoveSnapshots)(nil),           // 63: mica.agent.v1.RemoveSnapshots
-	(*Snapshot)(nil),                  // 64: mica.agent.v1.Snapshot
-	(*Import)(nil),                    // 65: mica.agent.v1.Import
-	(*Appliance)(nil),                 // 66: mica.agent.v1.Appliance
-	(*Export)(nil),                    // 67: mica.agent.v1.Export
-	(*Upload)(nil),                    // 68: mica.agent.v1.Upload
-	(*Line)(nil),                      // 69: mica.agent.v1.Line
-	(*VPC)(nil),                       // 70: mica.agent.v1.VPC
-	(*ACL)(nil),                       // 71: mica.agent.v1.ACL
-	(*ACLEntry)(nil),                  // 72: mica.agent.v1.ACLEntry
-	(*Peering)(nil),                   // 73: mica.agent.v1.Peering
-	(*HostedZone)(nil),                // 74: mica.agent.v1.HostedZone
-	(*RecordSet)(nil),                 // 75: mica.agent.v1.RecordSet
-	(*PrefixList)(nil),                // 76: mica.agent.v1.PrefixList
-	(*Name)(nil),                      // 77: mica.agent.v1.Name
-	(*FlowLog)(nil),                   // 78: mica.agent.v1.FlowLog
-	(*Mirror)(nil),                    // 79: mica.agent.v1.Mirror
-	(*Encryption)(nil),                // 80: mica.agent.v1.Encryption
-	(*TunnelKey)(nil),                 // 81: mica.agent.v1.TunnelKey
-	(*EncryptionStatus)(nil),          // 82: mica.agent.v1.EncryptionStatus
-	(*DHCPOptions)(nil),               // 83: mica.agent.v1.DHCPOptions
-	(*Subnet)(nil),                    // 84: mica.agent.v1.Subnet
-	(*Route)(nil),                     // 85: mica.agent.v1.Route
-	(*Members)(nil),                   // 86: mica.agent.v1.Members
-	(*Remote)(nil),                    // 87: mica.agent.v1.Remote
-	(*Group)(nil),                     // 88: mica.agent.v1.Group
-	(*Neighbour)(nil),                 // 89: mica.agent.v1.Neighbour
-	(*Rule)(nil),                      // 90: mica.agent.v1.Rule
-	(*Report)(nil),                    // 91: mica.agent.v1.Report
-	(*KeptGuests)(nil),                // 92: mica.agent.v1.KeptGuests
-	(*KeptGuest)(nil),                 // 93: mica.agent.v1.KeptGuest
-	(*HostStatus)(nil),                // 94: mica.agent.v1.HostStatus
-	(*EdgeStatus)(nil),                // 95: mica.agent.v1.EdgeStatus
-	(*BGPSession)(nil),                // 96: mica.agent.v1.BGPSession
-	(*HostDevice)(nil),                // 97: mica.agent.v1.HostDevice
-	(*BootDevice)(nil),                // 98: mica.agent.v1.BootDevice
-	(*NATStatus)(nil),                 // 99: mica.agent.v1.NATStatus
-	(*BootStatus)(nil),                // 100: mica.agent.v1.BootStatus
-	(*AttachmentStatus)(nil),          // 101: mica.agent.v1.AttachmentStatus
-	(*Step)(nil),                      // 102: mica.agent.v1.Step
-	(*VolumeLabel)(nil),               // 103: mica.agent.v1.VolumeLabel
-	(*VolumeStatus)(nil),              // 104: mica.agent.v1.VolumeStatus
-	(*SnapshotStatus)(nil),            // 105: mica.agent.v1.SnapshotStatus
-	(*Command)(nil),                   // 106: mica.agent.v1.Command
-	(*ReadTPM)(nil),                   // 107: mica.agent.v1.ReadTPM
-	(*GuestExec)(nil),                 // 108: mica.agent.v1.GuestExec
-	(*OpenGuestStream)(nil),           // 109: mica.agent.v1.OpenGuestStream
-	(*Screenshot)(nil),                // 110: mica.agent.v1.Screenshot
-	(*Diagnose)(nil),                  // 111: mica.agent.v1.Diagnose
-	(*ReadLoad)(nil),                  // 112: mica.agent.v1.ReadLoad
-	(*HostLoad)(nil),                  // 113: mica.agent.v1.HostLoad
-	(*ReadVariables)(nil),             // 114: mica.agent.v1.ReadVariables
-	(*UseRepository)(nil),             // 115: mica.agent.v1.UseRepository
-	(*RepositoryUsed)(nil),            // 116: mica.agent.v1.RepositoryUsed
-	(*RepositoryCall)(nil),            // 117: mica.agent.v1.RepositoryCall
-	(*RepositoryResult)(nil),          // 118: mica.agent.v1.RepositoryResult
-	(*SetAside)(nil),                  // 119: mica.agent.v1.SetAside
-	(*MoveRepository)(nil),            // 120: mica.agent.v1.MoveRepository
-	(*KeepState)(nil),                 // 121: mica.agent.v1.KeepState
-	(*VerifySnapshot)(nil),            // 122: mica.agent.v1.VerifySnapshot
-	(*ListBlocks)(nil),                // 123: mica.agent.v1.ListBlocks
-	(*BlockList)(nil),                 // 124: mica.agent.v1.BlockList
-	(*GetBlock)(nil),                  // 125: mica.agent.v1.GetBlock
-	(*PutBlock)(nil),                  // 126: mica.agent.v1.PutBlock
-	(*EndKept)(nil),                   // 127: mica.agent.v1.EndKept
-	(*ConsoleOutput)(nil),             // 128: mica.agent.v1.ConsoleOutput
-	(*OpenConsole)(nil),               // 129: mica.agent.v1.OpenConsole
-	(*OpenScreen)(nil),                // 130: mica.agent.v1.OpenScreen
-	(*OpenTunnel)(nil),                // 131: mica.agent.v1.OpenTunnel
-	(*ExplainBoot)(nil),               // 132: mica.agent.v1.ExplainBoot
-	(*Probe)(nil),                     // 133: mica.agent.v1.Probe
-	(*ProbeResult)(nil),               // 134: mica.agent.v1.ProbeResult
-	(*Counter)(nil),                   // 135: mica.agent.v1.Counter
-	(*Watch)(nil),                     // 136: mica.agent.v1.Watch
-	(*EndWatch)(nil),                  // 137: mica.agent.v1.EndWatch
-	(*WatchResult)(nil),               // 138: mica.agent.v1.WatchResult
-	(*Sighting)(nil),                  // 139: mica.agent.v1.Sighting
-	(*Reply)(nil),                     // 140: mica.agent.v1.Reply
-	(*Chunk)(nil),                     // 141: mica.agent.v1.Chunk
-	(*Visitor)(nil),                   // 142: mica.agent.v1.Visitor
-	(*TrustRequest)(nil),              // 143: mica.agent.v1.TrustRequest
-	(*TrustReply)(nil),                // 144: mica.agent.v1.TrustReply
-	(*CredentialsRequest)(nil),        // 145: mica.agent.v1.CredentialsRequest
-	(*RoleCredentials)(nil),           // 146: mica.agent.v1.RoleCredentials
-	(*ConnectKeysRequest)(nil),        // 147: mica.agent.v1.ConnectKeysRequest
-	(*ConnectKeysReply)(nil),          // 148: mica.agent.v1.ConnectKeysReply
-	nil,                               // 149: mica.agent.v1.Measurement.ValuesEntry
-	(*NUMANode_HugePages)(nil),        // 150: mica.agent.v1.NUMANode.HugePages
-	nil,                               // 151: mica.agent.v1.Balancer.AttributesEntry
-	nil,                               // 152: mica.agent.v1.Balancer.PeersEntry
-	nil,                               // 153: mica.agent.v1.Balancer.LogTokensEntry
-	(*Balancer_Listener)(nil),         // 154: mica.agent.v1.Balancer.Listener
-	(*Balancer_Route)(nil),            // 155: mica.agent.v1.Balancer.Route
-	(*Balancer_Rewrite)(nil),          // 156: mica.agent.v1.Balancer.Rewrite
-	(*Balancer_Condition)(nil),        // 157: mica.agent.v1.Balancer.Condition
-	(*Balancer_Share)(nil),            // 158: mica.agent.v1.Balancer.Share
-	(*Balancer_TargetGroup)(nil),      // 159: mica.agent.v1.Balancer.TargetGroup
-	(*Balancer_Check)(nil),            // 160: mica.agent.v1.Balancer.Check
-	(*Balancer_Target)(nil),           // 161: mica.agent.v1.Balancer.Target
-	nil,                               // 162: mica.agent.v1.Balancer.Listener.AttributesEntry
-	nil,                               // 163: mica.agent.v1.Balancer.TargetGroup.AttributesEntry
-	nil,                               // 164: mica.agent.v1.NodeStatus.TargetsEntry
-	(*NodeStatus_Health)(nil),         // 165: mica.agent.v1.NodeStatus.Health
-	nil,                               // 166: mica.agent.v1.Metadata.TagsEntry
-	nil,                               // 167: mica.agent.v1.Metadata.NoticesEntry
-	(*Mirror_Session)(nil),            // 168: mica.agent.v1.Mirror.Session
-	(*Mirror_Rule)(nil),               // 169: mica.agent.v1.Mirror.Rule
-	(*Mirror_Ports)(nil),              // 170: mica.agent.v1.Mirror.Ports
-	(*Encryption_Peer)(nil),           // 171: mica.agent.v1.Encryption.Peer
-	(*HostLoad_Sample)(nil),           // 172: mica.agent.v1.HostLoad.Sample
-	(*HostLoad_Guest)(nil),            // 173: mica.agent.v1.HostLoad.Guest
-	nil,                               // 174: mica.agent.v1.RepositoryUsed.LeftEntry
-	(*RepositoryCall_Blob)(nil),       // 175: mica.agent.v1.RepositoryCall.Blob
-	(*RepositoryCall_Blobs)(nil),      // 176: mica.agent.v1.RepositoryCall.Blobs
-	(*RepositoryCall_Inspect)(nil),    // 177: mica.agent.v1.RepositoryCall.Inspect
-	(*RepositoryCall_Claim)(nil),      // 178: mica.agent.v1.RepositoryCall.Claim
-	(*RepositoryCall_PutState)(nil),   // 179: mica.agent.v1.RepositoryCall.PutState
-	(*RepositoryCall_Delete)(nil),     // 180: mica.agent.v1.RepositoryCall.Delete
-	(*RepositoryCall_Check)(nil),      // 181: mica.agent.v1.RepositoryCall.Check
-	(*RepositoryCall_StoreImage)(nil), // 182: mica.agent.v1.RepositoryCall.StoreImage
-	(*RepositoryCall_Mirror)(nil),     // 183: mica.agent.v1.RepositoryCall.Mirror
-	nil,                               // 184: mica.agent.v1.ConnectKeysReply.KeysEntry
-	nil,                               // 185: mica.agent.v1.ConnectKeysReply.StaplesEntry
+	(ChangePool_Kind)(0),              // 3: mica.agent.v1.ChangePool.Kind
+	(RecordSet_Policy)(0),             // 4: mica.agent.v1.RecordSet.Policy
+	(NATStatus_State)(0),              // 5: mica.agent.v1.NATStatus.State
+	(AttachmentStatus_State)(0),       // 6: mica.agent.v1.AttachmentStatus.State
+	(VolumeStatus_State)(0),           // 7: mica.agent.v1.VolumeStatus.State
+	(SnapshotStatus_State)(0),         // 8: mica.agent.v1.SnapshotStatus.State
+	(*Measurements)(nil),              // 9: mica.agent.v1.Measurements
+	(*Measurement)(nil),               // 10: mica.agent.v1.Measurement
+	(*MeasureReply)(nil),              // 11: mica.agent.v1.MeasureReply
+	(*LogBatch)(nil),                  // 12: mica.agent.v1.LogBatch
+	(*ObjectData)(nil),                // 13: mica.agent.v1.ObjectData
+	(*Stored)(nil),                    // 14: mica.agent.v1.Stored
+	(*FromAgent)(nil),                 // 15: mica.agent.v1.FromAgent
+	(*ToAgent)(nil),                   // 16: mica.agent.v1.ToAgent
+	(*Redirect)(nil),                  // 17: mica.agent.v1.Redirect
+	(*Servers)(nil),                   // 18: mica.agent.v1.Servers
+	(*Server)(nil),                    // 19: mica.agent.v1.Server
+	(*Hello)(nil),                     // 20: mica.agent.v1.Hello
+	(*NUMANode)(nil),                  // 21: mica.agent.v1.NUMANode
+	(*Welcome)(nil),                   // 22: mica.agent.v1.Welcome
+	(*Inventory)(nil),                 // 23: mica.agent.v1.Inventory
+	(*LastBoot)(nil),                  // 24: mica.agent.v1.LastBoot
+	(*History)(nil),                   // 25: mica.agent.v1.History
+	(*Heartbeat)(nil),                 // 26: mica.agent.v1.Heartbeat
+	(*Lease)(nil),                     // 27: mica.agent.v1.Lease
+	(*Update)(nil),                    // 28: mica.agent.v1.Update
+	(*Item)(nil),                      // 29: mica.agent.v1.Item
+	(*Boot)(nil),                      // 30: mica.agent.v1.Boot
+	(*Hardware)(nil),                  // 31: mica.agent.v1.Hardware
+	(*Pinning)(nil),                   // 32: mica.agent.v1.Pinning
+	(*Peripherals)(nil),               // 33: mica.agent.v1.Peripherals
+	(*CPUModel)(nil),                  // 34: mica.agent.v1.CPUModel
+	(*Processor)(nil),                 // 35: mica.agent.v1.Processor
+	(*Template)(nil),                  // 36: mica.agent.v1.Template
+	(*TemplateStatus)(nil),            // 37: mica.agent.v1.TemplateStatus
+	(*Disk)(nil),                      // 38: mica.agent.v1.Disk
+	(*From)(nil),                      // 39: mica.agent.v1.From
+	(*To)(nil),                        // 40: mica.agent.v1.To
+	(*Interface)(nil),                 // 41: mica.agent.v1.Interface
+	(*LAN)(nil),                       // 42: mica.agent.v1.LAN
+	(*LANStatus)(nil),                 // 43: mica.agent.v1.LANStatus
+	(*PrivateAddress)(nil),            // 44: mica.agent.v1.PrivateAddress
+	(*NATGateway)(nil),                // 45: mica.agent.v1.NATGateway
+	(*ClientVPN)(nil),                 // 46: mica.agent.v1.ClientVPN
+	(*VPNConnections)(nil),            // 47: mica.agent.v1.VPNConnections
+	(*VPNConnectionList)(nil),         // 48: mica.agent.v1.VPNConnectionList
+	(*VPNConnection)(nil),             // 49: mica.agent.v1.VPNConnection
+	(*Balancer)(nil),                  // 50: mica.agent.v1.Balancer
+	(*ServiceLink)(nil),               // 51: mica.agent.v1.ServiceLink
+	(*Forwarder)(nil),                 // 52: mica.agent.v1.Forwarder
+	(*NodeStatus)(nil),                // 53: mica.agent.v1.NodeStatus
+	(*Metadata)(nil),                  // 54: mica.agent.v1.Metadata
+	(*InstanceProfile)(nil),           // 55: mica.agent.v1.InstanceProfile
+	(*InterfaceMeta)(nil),             // 56: mica.agent.v1.InterfaceMeta
+	(*AddressMeta)(nil),               // 57: mica.agent.v1.AddressMeta
+	(*Volume)(nil),                    // 58: mica.agent.v1.Volume
+	(*PoolMove)(nil),                  // 59: mica.agent.v1.PoolMove
+	(*PoolMoveStatus)(nil),            // 60: mica.agent.v1.PoolMoveStatus
+	(*Pool)(nil),                      // 61: mica.agent.v1.Pool
+	(*Drive)(nil),                     // 62: mica.agent.v1.Drive
+	(*ChangePool)(nil),                // 63: mica.agent.v1.ChangePool
+	(*PoolChanged)(nil),               // 64: mica.agent.v1.PoolChanged
+	(*KeyRequest)(nil),                // 65: mica.agent.v1.KeyRequest
+	(*DataKey)(nil),                   // 66: mica.agent.v1.DataKey
+	(*VolumeFrom)(nil),                // 67: mica.agent.v1.VolumeFrom
+	(*PeerRepository)(nil),            // 68: mica.agent.v1.PeerRepository
+	(*CopySnapshots)(nil),             // 69: mica.agent.v1.CopySnapshots
+	(*RemoveSnapshots)(nil),           // 70: mica.agent.v1.RemoveSnapshots
+	(*Snapshot)(nil),                  // 71: mica.agent.v1.Snapshot
+	(*Import)(nil),                    // 72: mica.agent.v1.Import
+	(*Appliance)(nil),                 // 73: mica.agent.v1.Appliance
+	(*Export)(nil),                    // 74: mica.agent.v1.Export
+	(*Upload)(nil),                    // 75: mica.agent.v1.Upload
+	(*Line)(nil),                      // 76: mica.agent.v1.Line
+	(*VPC)(nil),                       // 77: mica.agent.v1.VPC
+	(*ACL)(nil),                       // 78: mica.agent.v1.ACL
+	(*ACLEntry)(nil),                  // 79: mica.agent.v1.ACLEntry
+	(*Peering)(nil),                   // 80: mica.agent.v1.Peering
+	(*HostedZone)(nil),                // 81: mica.agent.v1.HostedZone
+	(*RecordSet)(nil),                 // 82: mica.agent.v1.RecordSet
+	(*PrefixList)(nil),                // 83: mica.agent.v1.PrefixList
+	(*Name)(nil),                      // 84: mica.agent.v1.Name
+	(*FlowLog)(nil),                   // 85: mica.agent.v1.FlowLog
+	(*Mirror)(nil),                    // 86: mica.agent.v1.Mirror
+	(*Encryption)(nil),                // 87: mica.agent.v1.Encryption
+	(*TunnelKey)(nil),                 // 88: mica.agent.v1.TunnelKey
+	(*EncryptionStatus)(nil),          // 89: mica.agent.v1.EncryptionStatus
+	(*DHCPOptions)(nil),               // 90: mica.agent.v1.DHCPOptions
+	(*Subnet)(nil),                    // 91: mica.agent.v1.Subnet
+	(*Route)(nil),                     // 92: mica.agent.v1.Route
+	(*Members)(nil),                   // 93: mica.agent.v1.Members
+	(*Remote)(nil),                    // 94: mica.agent.v1.Remote
+	(*Group)(nil),                     // 95: mica.agent.v1.Group
+	(*Neighbour)(nil),                 // 96: mica.agent.v1.Neighbour
+	(*Rule)(nil),                      // 97: mica.agent.v1.Rule
+	(*Report)(nil),                    // 98: mica.agent.v1.Report
+	(*KeptGuests)(nil),                // 99: mica.agent.v1.KeptGuests
+	(*KeptGuest)(nil),                 // 100: mica.agent.v1.KeptGuest
+	(*HostStatus)(nil),                // 101: mica.agent.v1.HostStatus
+	(*EdgeStatus)(nil),                // 102: mica.agent.v1.EdgeStatus
+	(*BGPSession)(nil),                // 103: mica.agent.v1.BGPSession
+	(*HostDevice)(nil),                // 104: mica.agent.v1.HostDevice
+	(*BootDevice)(nil),                // 105: mica.agent.v1.BootDevice
+	(*NATStatus)(nil),                 // 106: mica.agent.v1.NATStatus
+	(*BootStatus)(nil),                // 107: mica.agent.v1.BootStatus
+	(*AttachmentStatus)(nil),          // 108: mica.agent.v1.AttachmentStatus
+	(*Step)(nil),                      // 109: mica.agent.v1.Step
+	(*VolumeLabel)(nil),               // 110: mica.agent.v1.VolumeLabel
+	(*VolumeStatus)(nil),              // 111: mica.agent.v1.VolumeStatus
+	(*SnapshotStatus)(nil),            // 112: mica.agent.v1.SnapshotStatus
+	(*Command)(nil),                   // 113: mica.agent.v1.Command
+	(*ReadTPM)(nil),                   // 114: mica.agent.v1.ReadTPM
+	(*GuestExec)(nil),                 // 115: mica.agent.v1.GuestExec
+	(*OpenGuestStream)(nil),           // 116: mica.agent.v1.OpenGuestStream
+	(*Screenshot)(nil),                // 117: mica.agent.v1.Screenshot
+	(*Diagnose)(nil),                  // 118: mica.agent.v1.Diagnose
+	(*ReadLoad)(nil),                  // 119: mica.agent.v1.ReadLoad
+	(*HostLoad)(nil),                  // 120: mica.agent.v1.HostLoad
+	(*ReadVariables)(nil),             // 121: mica.agent.v1.ReadVariables
+	(*UseRepository)(nil),             // 122: mica.agent.v1.UseRepository
+	(*RepositoryUsed)(nil),            // 123: mica.agent.v1.RepositoryUsed
+	(*RepositoryCall)(nil),            // 124: mica.agent.v1.RepositoryCall
+	(*RepositoryResult)(nil),          // 125: mica.agent.v1.RepositoryResult
+	(*SetAside)(nil),                  // 126: mica.agent.v1.SetAside
+	(*MoveRepository)(nil),            // 127: mica.agent.v1.MoveRepository
+	(*KeepState)(nil),                 // 128: mica.agent.v1.KeepState
+	(*VerifySnapshot)(nil),            // 129: mica.agent.v1.VerifySnapshot
+	(*ListBlocks)(nil),                // 130: mica.agent.v1.ListBlocks
+	(*BlockList)(nil),                 // 131: mica.agent.v1.BlockList
+	(*GetBlock)(nil),                  // 132: mica.agent.v1.GetBlock
+	(*PutBlock)(nil),                  // 133: mica.agent.v1.PutBlock
+	(*EndKept)(nil),                   // 134: mica.agent.v1.EndKept
+	(*ConsoleOutput)(nil),             // 135: mica.agent.v1.ConsoleOutput
+	(*OpenConsole)(nil),               // 136: mica.agent.v1.OpenConsole
+	(*OpenScreen)(nil),                // 137: mica.agent.v1.OpenScreen
+	(*OpenTunnel)(nil),                // 138: mica.agent.v1.OpenTunnel
+	(*ExplainBoot)(nil),               // 139: mica.agent.v1.ExplainBoot
+	(*Probe)(nil),                     // 140: mica.agent.v1.Probe
+	(*ProbeResult)(nil),               // 141: mica.agent.v1.ProbeResult
+	(*Counter)(nil),                   // 142: mica.agent.v1.Counter
+	(*Watch)(nil),                     // 143: mica.agent.v1.Watch
+	(*EndWatch)(nil),                  // 144: mica.agent.v1.EndWatch
+	(*WatchResult)(nil),               // 145: mica.agent.v1.WatchResult
+	(*Sighting)(nil),                  // 146: mica.agent.v1.Sighting
+	(*Reply)(nil),                     // 147: mica.agent.v1.Reply
+	(*Chunk)(nil),                     // 148: mica.agent.v1.Chunk
+	(*Visitor)(nil),                   // 149: mica.agent.v1.Visitor
+	(*TrustRequest)(nil),              // 150: mica.agent.v1.TrustRequest
+	(*TrustReply)(nil),                // 151: mica.agent.v1.TrustReply
+	(*CredentialsRequest)(nil),        // 152: mica.agent.v1.CredentialsRequest
+	(*RoleCredentials)(nil),           // 153: mica.agent.v1.RoleCredentials
+	(*ConnectKeysRequest)(nil),        // 154: mica.agent.v1.ConnectKeysRequest
+	(*ConnectKeysReply)(nil),          // 155: mica.agent.v1.ConnectKeysReply
+	nil,                               // 156: mica.agent.v1.Measurement.ValuesEntry
+	(*NUMANode_HugePages)(nil),        // 157: mica.agent.v1.NUMANode.HugePages
+	nil,                               // 158: mica.agent.v1.Balancer.AttributesEntry
+	nil,                               // 159: mica.agent.v1.Balancer.PeersEntry
+	nil,                               // 160: mica.agent.v1.Balancer.LogTokensEntry
+	(*Balancer_Listener)(nil),         // 161: mica.agent.v1.Balancer.Listener
+	(*Balancer_Route)(nil),            // 162: mica.agent.v1.Balancer.Route
+	(*Balancer_Rewrite)(nil),          // 163: mica.agent.v1.Balancer.Rewrite
+	(*Balancer_Condition)(nil),        // 164: mica.agent.v1.Balancer.Condition
+	(*Balancer_Share)(nil),            // 165: mica.agent.v1.Balancer.Share
+	(*Balancer_TargetGroup)(nil),      // 166: mica.agent.v1.Balancer.TargetGroup
+	(*Balancer_Check)(nil),            // 167: mica.agent.v1.Balancer.Check
+	(*Balancer_Target)(nil),           // 168: mica.agent.v1.Balancer.Target
+	nil,                               // 169: mica.agent.v1.Balancer.Listener.AttributesEntry
+	nil,                               // 170: mica.agent.v1.Balancer.TargetGroup.AttributesEntry
+	nil,                               // 171: mica.agent.v1.NodeStatus.TargetsEntry
+	(*NodeStatus_Health)(nil),         // 172: mica.agent.v1.NodeStatus.Health
+	nil,                               // 173: mica.agent.v1.Metadata.TagsEntry
+	nil,                               // 174: mica.agent.v1.Metadata.NoticesEntry
+	(*Mirror_Session)(nil),            // 175: mica.agent.v1.Mirror.Session
+	(*Mirror_Rule)(nil),               // 176: mica.agent.v1.Mirror.Rule
+	(*Mirror_Ports)(nil),              // 177: mica.agent.v1.Mirror.Ports
+	(*Encryption_Peer)(nil),           // 178: mica.agent.v1.Encryption.Peer
+	(*HostLoad_Sample)(nil),           // 179: mica.agent.v1.HostLoad.Sample
+	(*HostLoad_Guest)(nil),            // 180: mica.agent.v1.HostLoad.Guest
+	nil,                               // 181: mica.agent.v1.RepositoryUsed.LeftEntry
+	(*RepositoryCall_Blob)(nil),       // 182: mica.agent.v1.RepositoryCall.Blob
+	(*RepositoryCall_Blobs)(nil),      // 183: mica.agent.v1.RepositoryCall.Blobs
+	(*RepositoryCall_Inspect)(nil),    // 184: mica.agent.v1.RepositoryCall.Inspect
+	(*RepositoryCall_Claim)(nil),      // 185: mica.agent.v1.RepositoryCall.Claim
+	(*RepositoryCall_PutState)(nil),   // 186: mica.agent.v1.RepositoryCall.PutState
+	(*RepositoryCall_Delete)(nil),     // 187: mica.agent.v1.RepositoryCall.Delete
+	(*RepositoryCall_Check)(nil),      // 188: mica.agent.v1.RepositoryCall.Check
+	(*RepositoryCall_StoreImage)(nil), // 189: mica.agent.v1.RepositoryCall.StoreImage
+	(*RepositoryCall_Mirror)(nil),     // 190: mica.agent.v1.RepositoryCall.Mirror
+	nil,                               // 191: mica.agent.v1.ConnectKeysReply.KeysEntry
+	nil,                               // 192: mica.agent.v1.ConnectKeysReply.StaplesEntry
 }
 var file_agent_proto_depIdxs = []int32{
-	9,   // 0: mica.agent.v1.Measurements.measurements:type_name -> mica.agent.v1.Measurement
-	149, // 1: mica.agent.v1.Measurement.values:type_name -> mica.agent.v1.Measurement.ValuesEntry
-	19,  // 2: mica.agent.v1.FromAgent.hello:type_name -> mica.agent.v1.Hello
-	25,  // 3: mica.agent.v1.FromAgent.heartbeat:type_name -> mica.agent.v1.Heartbeat
-	91,  // 4: mica.agent.v1.FromAgent.report:type_name -> mica.agent.v1.Report
-	140, // 5: mica.agent.v1.FromAgent.reply:type_name -> mica.agent.v1.Reply
-	22,  // 6: mica.agent.v1.FromAgent.inventory:type_name -> mica.agent.v1.Inventory
-	21,  // 7: mica.agent.v1.ToAgent.welcome:type_name -> mica.agent.v1.Welcome
-	27,  // 8: mica.agent.v1.ToAgent.update:type_name -> mica.agent.v1.Update
-	106, // 9: mica.agent.v1.ToAgent.command:type_name -> mica.agent.v1.Command
-	26,  // 10: mica.agent.v1.ToAgent.lease:type_name -> mica.agent.v1.Lease
-	16,  // 11: mica.agent.v1.ToAgent.redirect:type_name -> mica.agent.v1.Redirect
-	17,  // 12: mica.agent.v1.ToAgent.servers:type_name -> mica.agent.v1.Servers
-	18,  // 13: mica.agent.v1.Redirect.servers:type_name -> mica.agent.v1.Server
-	18,  // 14: mica.agent.v1.Servers.servers:type_name -> mica.agent.v1.Server
-	20,  // 15: mica.agent.v1.Hello.nodes:type_name -> mica.agent.v1.NUMANode
-	24,  // 16: mica.agent.v1.Hello.history:type_name -> mica.agent.v1.History
-	150, // 17: mica.agent.v1.NUMANode.huge_pages:type_name -> mica.agent.v1.NUMANode.HugePages
-	24,  // 18: mica.agent.v1.Welcome.history:type_name -> mica.agent.v1.History
-	57,  // 19: mica.agent.v1.Inventory.volumes:type_name -> mica.agent.v1.Volume
-	23,  // 20: mica.agent.v1.Inventory.boots:type_name -> mica.agent.v1.LastBoot
-	29,  // 21: mica.agent.v1.LastBoot.assigned:type_name -> mica.agent.v1.Boot
-	28,  // 22: mica.agent.v1.Update.put:type_name -> mica.agent.v1.Item
-	24,  // 23: mica.agent.v1.Update.history:type_name -> mica.agent.v1.History
-	29,  // 24: mica.agent.v1.Item.boot:type_name -> mica.agent.v1.Boot
-	57,  // 25: mica.agent.v1.Item.volume:type_name -> mica.agent.v1.Volume
-	70,  // 26: mica.agent.v1.Item.vpc:type_name -> mica.agent.v1.VPC
-	88,  // 27: mica.agent.v1.Item.group:type_name -> mica.agent.v1.Group
-	87,  // 28: mica.agent.v1.Item.remote:type_name -> mica.agent.v1.Remote
-	44,  // 29: mica.agent.v1.Item.nat:type_name -> mica.agent.v1.NATGateway
-	78,  // 30: mica.agent.v1.Item.flow_log:type_name -> mica.agent.v1.FlowLog
-	76,  // 31: mica.agent.v1.Item.prefix_list:type_name -> mica.agent.v1.PrefixList
-	86,  // 32: mica.agent.v1.Item.members:type_name -> mica.agent.v1.Members
-	80,  // 33: mica.agent.v1.Item.encryption:type_name -> mica.agent.v1.Encryption
-	79,  // 34: mica.agent.v1.Item.mirror:type_name -> mica.agent.v1.Mirror
-	41,  // 35: mica.agent.v1.Item.lan:type_name -> mica.agent.v1.LAN
-	89,  // 36: mica.agent.v1.Item.neighbour:type_name -> mica.agent.v1.Neighbour
-	75,  // 37: mica.agent.v1.Item.record_set:type_name -> mica.agent.v1.RecordSet
-	64,  // 38: mica.agent.v1.Item.snapshot:type_name -> mica.agent.v1.Snapshot
-	69,  // 39: mica.agent.v1.Item.line:type_name -> mica.agent.v1.Line
-	67,  // 40: mica.agent.v1.Item.export:type_name -> mica.agent.v1.Export
-	35,  // 41: mica.agent.v1.Item.template:type_name -> mica.agent.v1.Template
+	10,  // 0: mica.agent.v1.Measurements.measurements:type_name -> mica.agent.v1.Measurement
+	156, // 1: mica.agent.v1.Measurement.values:type_name -> mica.agent.v1.Measurement.ValuesEntry
+	20,  // 2: mica.agent.v1.FromAgent.hello:type_name -> mica.agent.v1.Hello
+	26,  // 3: mica.agent.v1.FromAgent.heartbeat:type_name -> mica.agent.v1.Heartbeat
+	98,  // 4: mica.agent.v1.FromAgent.report:type_name -> mica.agent.v1.Report
+	147, // 5: mica.agent.v1.FromAgent.reply:type_name -> mica.agent.v1.Reply
+	23,  // 6: mica.agent.v1.FromAgent.inventory:type_name -> mica.agent.v1.Inventory
+	22,  // 7: mica.agent.v1.ToAgent.welcome:type_name -> mica.agent.v1.Welcome
+	28,  // 8: mica.agent.v1.ToAgent.update:type_name -> mica.agent.v1.Update
+	113, // 9: mica.agent.v1.ToAgent.command:type_name -> mica.agent.v1.Command
+	27,  // 10: mica.agent.v1.ToAgent.lease:type_name -> mica.agent.v1.Lease
+	17,  // 11: mica.agent.v1.ToAgent.redirect:type_name -> mica.agent.v1.Redirect
+	18,  // 12: mica.agent.v1.ToAgent.servers:type_name -> mica.agent.v1.Servers
+	19,  // 13: mica.agent.v1.Redirect.servers:type_name -> mica.agent.v1.Server
+	19,  // 14: mica.agent.v1.Servers.servers:type_name -> mica.agent.v1.Server
+	21,  // 15: mica.agent.v1.Hello.nodes:type_name -> mica.agent.v1.NUMANode
+	25,  // 16: mica.agent.v1.Hello.history:type_name -> mica.agent.v1.History
+	157, // 17: mica.agent.v1.NUMANode.huge_pages:type_name -> mica.agent.v1.NUMANode.HugePages
+	25,  // 18: mica.agent.v1.Welcome.history:type_name -> mica.agent.v1.History
+	58,  // 19: mica.agent.v1.Inventory.volumes:type_name -> mica.agent.v1.Volume
+	24,  // 20: mica.agent.v1.Inventory.boots:type_name -> mica.agent.v1.LastBoot
+	30,  // 21: mica.agent.v1.LastBoot.assigned:type_name -> mica.agent.v1.Boot
+	29,  // 22: mica.agent.v1.Update.put:type_name -> mica.agent.v1.Item
+	25,  // 23: mica.agent.v1.Update.history:type_name -> mica.agent.v1.History
+	30,  // 24: mica.agent.v1.Item.boot:type_name -> mica.agent.v1.Boot
+	58,  // 25: mica.agent.v1.Item.volume:type_name -> mica.agent.v1.Volume
+	77,  // 26: mica.agent.v1.Item.vpc:type_name -> mica.agent.v1.VPC
+	95,  // 27: mica.agent.v1.Item.group:type_name -> mica.agent.v1.Group
+	94,  // 28: mica.agent.v1.Item.remote:type_name -> mica.agent.v1.Remote
+	45,  // 29: mica.agent.v1.Item.nat:type_name -> mica.agent.v1.NATGateway
+	85,  // 30: mica.agent.v1.Item.flow_log:type_name -> mica.agent.v1.FlowLog
+	83,  // 31: mica.agent.v1.Item.prefix_list:type_name -> mica.agent.v1.PrefixList
+	93,  // 32: mica.agent.v1.Item.members:type_name -> mica.agent.v1.Members
+	87,  // 33: mica.agent.v1.Item.encryption:type_name -> mica.agent.v1.Encryption
+	86,  // 34: mica.agent.v1.Item.mirror:type_name -> mica.agent.v1.Mirror
+	42,  // 35: mica.agent.v1.Item.lan:type_name -> mica.agent.v1.LAN
+	96,  // 36: mica.agent.v1.Item.neighbour:type_name -> mica.agent.v1.Neighbour
+	82,  // 37: mica.agent.v1.Item.record_set:type_name -> mica.agent.v1.RecordSet
+	71,  // 38: mica.agent.v1.Item.snapshot:type_name -> mica.agent.v1.Snapshot
+	76,  // 39: mica.agent.v1.Item.line:type_name -> mica.agent.v1.Line
+	74,  // 40: mica.agent.v1.Item.export:type_name -> mica.agent.v1.Export
+	36,  // 41: mica.agent.v1.Item.template:type_name -> mica.agent.v1.Template
 	0,   // 42: mica.agent.v1.Boot.want:type_name -> mica.agent.v1.Boot.Want
-	31,  // 43: mica.agent.v1.Boot.pinning:type_name -> mica.agent.v1.Pinning
-	40,  // 44: mica.agent.v1.Boot.interfaces:type_name -> mica.agent.v1.Interface
-	53,  // 45: mica.agent.v1.Boot.metadata:type_name -> mica.agent.v1.Metadata
-	38,  // 46: mica.agent.v1.Boot.from:type_name -> mica.agent.v1.From
-	39,  // 47: mica.agent.v1.Boot.to:type_name -> mica.agent.v1.To
-	37,  // 48: mica.agent.v1.Boot.disks:type_name -> mica.agent.v1.Disk
-	98,  // 49: mica.agent.v1.Boot.devices:type_name -> mica.agent.v1.BootDevice
-	30,  // 50: mica.agent.v1.Boot.hardware:type_name -> mica.agent.v1.Hardware
+	32,  // 43: mica.agent.v1.Boot.pinning:type_name -> mica.agent.v1.Pinning
+	41,  // 44: mica.agent.v1.Boot.interfaces:type_name -> mica.agent.v1.Interface
+	54,  // 45: mica.agent.v1.Boot.metadata:type_name -> mica.agent.v1.Metadata
+	39,  // 46: mica.agent.v1.Boot.from:type_name -> mica.agent.v1.From
+	40,  // 47: mica.agent.v1.Boot.to:type_name -> mica.agent.v1.To
+	38,  // 48: mica.agent.v1.Boot.disks:type_name -> mica.agent.v1.Disk
+	105, // 49: mica.agent.v1.Boot.devices:type_name -> mica.agent.v1.BootDevice
+	31,  // 50: mica.agent.v1.Boot.hardware:type_name -> mica.agent.v1.Hardware
 	1,   // 51: mica.agent.v1.Hardware.nested:type_name -> mica.agent.v1.Hardware.Nested
-	33,  // 52: mica.agent.v1.Hardware.cpu_model:type_name -> mica.agent.v1.CPUModel
-	32,  // 53: mica.agent.v1.Hardware.peripherals:type_name -> mica.agent.v1.Peripherals
-	29,  // 54: mica.agent.v1.Template.guest:type_name -> mica.agent.v1.Boot
-	57,  // 55: mica.agent.v1.Template.root:type_name -> mica.agent.v1.Volume
+	34,  // 52: mica.agent.v1.Hardware.cpu_model:type_name -> mica.agent.v1.CPUModel
+	33,  // 53: mica.agent.v1.Hardware.peripherals:type_name -> mica.agent.v1.Peripherals
+	30,  // 54: mica.agent.v1.Template.guest:type_name -> mica.agent.v1.Boot
+	58,  // 55: mica.agent.v1.Template.root:type_name -> mica.agent.v1.Volume
 	2,   // 56: mica.agent.v1.Disk.detach:type_name -> mica.agent.v1.Interface.Detach
-	43,  // 57: mica.agent.v1.Interface.secondary:type_name -> mica.agent.v1.PrivateAddress
+	44,  // 57: mica.agent.v1.Interface.secondary:type_name -> mica.agent.v1.PrivateAddress
 	2,   // 58: mica.agent.v1.Interface.detach:type_name -> mica.agent.v1.Interface.Detach
-	41,  // 59: mica.agent.v1.Interface.lan:type_name -> mica.agent.v1.LAN
-	40,  // 60: mica.agent.v1.NATGateway.interface:type_name -> mica.agent.v1.Interface
-	49,  // 61: mica.agent.v1.NATGateway.balancer:type_name -> mica.agent.v1.Balancer
-	45,  // 62: mica.agent.v1.NATGateway.client_vpn:type_name -> mica.agent.v1.ClientVPN
-	50,  // 63: mica.agent.v1.NATGateway.service_link:type_name -> mica.agent.v1.ServiceLink
-	48,  // 64: mica.agent.v1.VPNConnectionList.connections:type_name -> mica.agent.v1.VPNConnection
-	151, // 65: mica.agent.v1.Balancer.attributes:type_name -> mica.agent.v1.Balancer.AttributesEntry
-	154, // 66: mica.agent.v1.Balancer.listeners:type_name -> mica.agent.v1.Balancer.Listener
-	159, // 67: mica.agent.v1.Balancer.groups:type_name -> mica.agent.v1.Balancer.TargetGroup
-	152, // 68: mica.agent.v1.Balancer.peers:type_name -> mica.agent.v1.Balancer.PeersEntry
-	153, // 69: mica.agent.v1.Balancer.log_tokens:type_name -> mica.agent.v1.Balancer.LogTokensEntry
-	164, // 70: mica.agent.v1.NodeStatus.targets:type_name -> mica.agent.v1.NodeStatus.TargetsEntry
-	166, // 71: mica.agent.v1.Metadata.tags:type_name -> mica.agent.v1.Metadata.TagsEntry
-	55,  // 72: mica.agent.v1.Metadata.interfaces:type_name -> mica.agent.v1.InterfaceMeta
-	54,  // 73: mica.agent.v1.Metadata.profile:type_name -> mica.agent.v1.InstanceProfile
-	167, // 74: mica.agent.v1.Metadata.notices:type_name -> mica.agent.v1.Metadata.NoticesEntry
-	56,  // 75: mica.agent.v1.InterfaceMeta.secondary:type_name -> mica.agent.v1.AddressMeta
-	60,  // 76: mica.agent.v1.Volume.cd_from:type_name -> mica.agent.v1.VolumeFrom
-	61,  // 77: mica.agent.v1.Volume.snapshot_at:type_name -> mica.agent.v1.PeerRepository
-	103, // 78: mica.agent.v1.Volume.label:type_name -> mica.agent.v1.VolumeLabel
-	60,  // 79: mica.agent.v1.Volume.from:type_name -> mica.agent.v1.VolumeFrom
-	61,  // 80: mica.agent.v1.CopySnapshots.from:type_name -> mica.agent.v1.PeerRepository
-	68,  // 81: mica.agent.v1.Snapshot.upload:type_name -> mica.agent.v1.Upload
-	65,  // 82: mica.agent.v1.Snapshot.import:type_name -> mica.agent.v1.Import
-	84,  // 83: mica.agent.v1.VPC.subnets:type_name -> mica.agent.v1.Subnet
-	77,  // 84: mica.agent.v1.VPC.names:type_name -> mica.agent.v1.Name
-	71,  // 85: mica.agent.v1.VPC.acls:type_name -> mica.agent.v1.ACL
-	73,  // 86: mica.agent.v1.VPC.peerings:type_name -> mica.agent.v1.Peering
-	51,  // 87: mica.agent.v1.VPC.forwarders:type_name -> mica.agent.v1.Forwarder
-	83,  // 88: mica.agent.v1.VPC.dhcp:type_name -> mica.agent.v1.DHCPOptions
-	74,  // 89: mica.agent.v1.VPC.zones:type_name -> mica.agent.v1.HostedZone
-	84,  // 90: mica.agent.v1.VPC.ipv6_only_subnets:type_name -> mica.agent.v1.Subnet
-	72,  // 91: mica.agent.v1.ACL.entries:type_name -> mica.agent.v1.ACLEntry
-	72,  // 92: mica.agent.v1.ACL.ipv6_entries:type_name -> mica.agent.v1.ACLEntry
-	3,   // 93: mica.agent.v1.RecordSet.policy:type_name -> mica.agent.v1.RecordSet.Policy
-	168, // 94: mica.agent.v1.Mirror.sessions:type_name -> mica.agent.v1.Mirror.Session
-	171, // 95: mica.agent.v1.Encryption.peers:type_name -> mica.agent.v1.Encryption.Peer
-	81,  // 96: mica.agent.v1.EncryptionStatus.keys:type_name -> mica.agent.v1.TunnelKey
-	85,  // 97: mica.agent.v1.Subnet.routes:type_name -> mica.agent.v1.Route
-	85,  // 98: mica.agent.v1.Subnet.ipv6_routes:type_name -> mica.agent.v1.Route
-	90,  // 99: mica.agent.v1.Group.rules:type_name -> mica.agent.v1.Rule
-	90,  // 100: mica.agent.v1.Group.ipv6_rules:type_name -> mica.agent.v1.Rule
-	77,  // 101: mica.agent.v1.Neighbour.names:type_name -> mica.agent.v1.Name
-	100, // 102: mica.agent.v1.Report.boots:type_name -> mica.agent.v1.BootStatus
-	104, // 103: mica.agent.v1.Report.volumes:type_name -> mica.agent.v1.VolumeStatus
-	99,  // 104: mica.agent.v1.Report.nats:type_name -> mica.agent.v1.NATStatus
-	52,  // 105: mica.agent.v1.Report.nodes:type_name -> mica.agent.v1.NodeStatus
-	105, // 106: mica.agent.v1.Report.snapshots:type_name -> mica.agent.v1.SnapshotStatus
-	36,  // 107: mica.agent.v1.Report.templates:type_name -> mica.agent.v1.TemplateStatus
-	92,  // 108: mica.agent.v1.Report.kept:type_name -> mica.agent.v1.KeptGuests
-	94,  // 109: mica.agent.v1.Report.host:type_name -> mica.agent.v1.HostStatus
-	93,  // 110: mica.agent.v1.KeptGuests.guests:type_name -> mica.agent.v1.KeptGuest
-	29,  // 111: mica.agent.v1.KeptGuest.boot:type_name -> mica.agent.v1.Boot
-	57,  // 112: mica.agent.v1.KeptGuest.volume:type_name -> mica.agent.v1.Volume
-	57,  // 113: mica.agent.v1.KeptGuest.disks:type_name -> mica.agent.v1.Volume
-	34,  // 114: mica.agent.v1.HostStatus.processor:type_name -> mica.agent.v1.Processor
-	82,  // 115: mica.agent.v1.HostStatus.encryption:type_name -> mica.agent.v1.EncryptionStatus
-	42,  // 116: mica.agent.v1.HostStatus.lans:type_name -> mica.agent.v1.LANStatus
-	95,  // 117: mica.agent.v1.HostStatus.edge:type_name -> mica.agent.v1.EdgeStatus
-	97,  // 118: mica.agent.v1.HostStatus.devices:type_name -> mica.agent.v1.HostDevice
-	96,  // 119: mica.agent.v1.EdgeStatus.bgp:type_name -> mica.agent.v1.BGPSession
-	4,   // 120: mica.agent.v1.NATStatus.state:type_name -> mica.agent.v1.NATStatus.State
-	102, // 121: mica.agent.v1.BootStatus.steps:type_name -> mica.agent.v1.Step
-	101, // 122: mica.agent.v1.BootStatus.attachments:type_name -> mica.agent.v1.AttachmentStatus
-	5,   // 123: mica.agent.v1.AttachmentStatus.state:type_name -> mica.agent.v1.AttachmentStatus.State
-	6,   // 124: mica.agent.v1.VolumeStatus.state:type_name -> mica.agent.v1.VolumeStatus.State
-	7,   // 125: mica.agent.v1.SnapshotStatus.state:type_name -> mica.agent.v1.SnapshotStatus.State
-	66,  // 126: mica.agent.v1.SnapshotStatus.appliance:type_name -> mica.agent.v1.Appliance
-	128, // 127: mica.agent.v1.Command.console_output:type_name -> mica.agent.v1.ConsoleOutput
-	129, // 128: mica.agent.v1.Command.open_console:type_name -> mica.agent.v1.OpenConsole
-	132, // 129: mica.agent.v1.Command.explain:type_name -> mica.agent.v1.ExplainBoot
-	133, // 130: mica.agent.v1.Command.probe:type_name -> mica.agent.v1.Probe
-	136, // 131: mica.agent.v1.Command.watch:type_name -> mica.agent.v1.Watch
-	137, // 132: mica.agent.v1.Command.end_watch:type_name -> mica.agent.v1.EndWatch
-	127, // 133: mica.agent.v1.Command.end_kept:type_name -> mica.agent.v1.EndKept
-	123, // 134: mica.agent.v1.Command.list_blocks:type_name -> mica.agent.v1.ListBlocks
-	125, // 135: mica.agent.v1.Command.get_block:type_name -> mica.agent.v1.GetBlock
-	126, // 136: mica.agent.v1.Command.put_block:type_name -> mica.agent.v1.PutBlock
-	120, // 137: mica.agent.v1.Command.move_repository:type_name -> mica.agent.v1.MoveRepository
-	121, // 138: mica.agent.v1.Command.keep_state:type_name -> mica.agent.v1.KeepState
-	122, // 139: mica.agent.v1.Command.verify_snapshot:type_name -> mica.agent.v1.VerifySnapshot
-	130, // 140: mica.agent.v1.Command.open_screen:type_name -> mica.agent.v1.OpenScreen
-	114, // 141: mica.agent.v1.Command.read_variables:type_name -> mica.agent.v1.ReadVariables
-	131, // 142: mica.agent.v1.Command.open_tunnel:type_name -> mica.agent.v1.OpenTunnel
-	46,  // 143: mica.agent.v1.Command.vpn_connections:type_name -> mica.agent.v1.VPNConnections
-	110, // 144: mica.agent.v1.Command.screenshot:type_name -> mica.agent.v1.Screenshot
-	111, // 145: mica.agent.v1.Command.diagnose:type_name -> mica.agent.v1.Diagnose
-	112, // 146: mica.agent.v1.Command.read_load:type_name -> mica.agent.v1.ReadLoad
-	108, // 147: mica.agent.v1.Command.guest_exec:type_name -> mica.agent.v1.GuestExec
-	109, // 148: mica.agent.v1.Command.open_guest_stream:type_name -> mica.agent.v1.OpenGuestStream
-	115, // 149: mica.agent.v1.Command.use_repository:type_name -> mica.agent.v1.UseRepository
-	117, // 150: mica.agent.v1.Command.repository_call:type_name -> mica.agent.v1.RepositoryCall
-	119, // 151: mica.agent.v1.Command.set_aside:type_name -> mica.agent.v1.SetAside
-	62,  // 152: mica.agent.v1.Command.copy_snapshots:type_name -> mica.agent.v1.CopySnapshots
-	63,  // 153: mica.agent.v1.Command.remove_snapshots:type_name -> mica.agent.v1.RemoveSnapshots
-	107, // 154: mica.agent.v1.Command.read_tpm:type_name -> mica.agent.v1.ReadTPM
-	108, // 155: mica.agent.v1.OpenGuestStream.exec:type_name -> mica.agent.v1.GuestExec
-	172, // 156: mica.agent.v1.HostLoad.samples:type_name -> mica.agent.v1.HostLoad.Sample
-	173, // 157: mica.agent.v1.HostLoad.guests:type_name -> mica.agent.v1.HostLoad.Guest
-	174, // 158: mica.agent.v1.RepositoryUsed.left:type_name -> mica.agent.v1.RepositoryUsed.LeftEntry
-	177, // 159: mica.agent.v1.RepositoryCall.inspect:type_name -> mica.agent.v1.RepositoryCall.Inspect
-	178, // 160: mica.agent.v1.RepositoryCall.claim:type_name -> mica.agent.v1.RepositoryCall.Claim
-	179, // 161: mica.agent.v1.RepositoryCall.put_state:type_name -> mica.agent.v1.RepositoryCall.PutState
-	180, // 162: mica.agent.v1.RepositoryCall.delete:type_name -> mica.agent.v1.RepositoryCall.Delete
-	181, // 163: mica.agent.v1.RepositoryCall.check:type_name -> mica.agent.v1.RepositoryCall.Check
-	182, // 164: mica.agent.v1.RepositoryCall.store_image:type_name -> mica.agent.v1.RepositoryCall.StoreImage
-	183, // 165: mica.agent.v1.RepositoryCall.mirror:type_name -> mica.agent.v1.RepositoryCall.Mirror
-	175, // 166: mica.agent.v1.RepositoryCall.put_blob:type_name -> mica.agent.v1.RepositoryCall.Blob
-	175, // 167: mica.agent.v1.RepositoryCall.get_blob:type_name -> mica.agent.v1.RepositoryCall.Blob
-	176, // 168: mica.agent.v1.RepositoryCall.list_blobs:type_name -> mica.agent.v1.RepositoryCall.Blobs
-	176, // 169: mica.agent.v1.RepositoryCall.delete_blobs:type_name -> mica.agent.v1.RepositoryCall.Blobs
-	135, // 170: mica.agent.v1.ProbeResult.moved:type_name -> mica.agent.v1.Counter
-	139, // 171: mica.agent.v1.WatchResult.seen:type_name -> mica.agent.v1.Sighting
-	135, // 172: mica.agent.v1.WatchResult.moved:type_name -> mica.agent.v1.Counter
-	142, // 173: mica.agent.v1.Chunk.visitor:type_name -> mica.agent.v1.Visitor
-	184, // 174: mica.agent.v1.ConnectKeysReply.keys:type_name -> mica.agent.v1.ConnectKeysReply.KeysEntry
-	185, // 175: mica.agent.v1.ConnectKeysReply.staples:type_name -> mica.agent.v1.ConnectKeysReply.StaplesEntry
-	155, // 176: mica.agent.v1.Balancer.Listener.routes:type_name -> mica.agent.v1.Balancer.Route
-	162, // 177: mica.agent.v1.Balancer.Listener.attributes:type_name -> mica.agent.v1.Balancer.Listener.AttributesEntry
-	157, // 178: mica.agent.v1.Balancer.Route.conditions:type_name -> mica.agent.v1.Balancer.Condition
-	158, // 179: mica.agent.v1.Balancer.Route.forward:type_name -> mica.agent.v1.Balancer.Share
-	156, // 180: mica.agent.v1.Balancer.Route.host_rewrite:type_name -> mica.agent.v1.Balancer.Rewrite
-	156, // 181: mica.agent.v1.Balancer.Route.url_rewrite:type_name -> mica.agent.v1.Balancer.Rewrite
-	163, // 182: mica.agent.v1.Balancer.TargetGroup.attributes:type_name -> mica.agent.v1.Balancer.TargetGroup.AttributesEntry
-	160, // 183: mica.agent.v1.Balancer.TargetGroup.check:type_name -> mica.agent.v1.Balancer.Check
-	161, // 184: mica.agent.v1.Balancer.TargetGroup.targets:type_name -> mica.agent.v1.Balancer.Target
-	165, // 185: mica.agent.v1.NodeStatus.TargetsEntry.value:type_name -> mica.agent.v1.NodeStatus.Health
-	169, // 186: mica.agent.v1.Mirror.Session.rules:type_name -> mica.agent.v1.Mirror.Rule
-	170, // 187: mica.agent.v1.Mirror.Rule.source_ports:type_name -> mica.agent.v1.Mirror.Ports
-	170, // 188: mica.agent.v1.Mirror.Rule.destination_ports:type_name -> mica.agent.v1.Mirror.Ports
-	81,  // 189: mica.agent.v1.Encryption.Peer.keys:type_name -> mica.agent.v1.TunnelKey
-	14,  // 190: mica.agent.v1.Control.Session:input_type -> mica.agent.v1.FromAgent
-	141, // 191: mica.agent.v1.Control.Tunnel:input_type -> mica.agent.v1.Chunk
-	145, // 192: mica.agent.v1.Control.Credentials:input_type -> mica.agent.v1.CredentialsRequest
-	141, // 193: mica.agent.v1.Control.Visit:input_type -> mica.agent.v1.Chunk
-	143, // 194: mica.agent.v1.Control.Trust:input_type -> mica.agent.v1.TrustRequest
-	58,  // 195: mica.agent.v1.Control.Key:input_type -> mica.agent.v1.KeyRequest
-	147, // 196: mica.agent.v1.Control.ConnectKeys:input_type -> mica.agent.v1.ConnectKeysRequest
-	8,   // 197: mica.agent.v1.Control.Measure:input_type -> mica.agent.v1.Measurements
-	11,  // 198: mica.agent.v1.Control.PutLog:input_type -> mica.agent.v1.LogBatch
-	12,  // 199: mica.agent.v1.Control.ReadObject:input_type -> mica.agent.v1.ObjectData
-	12,  // 200: mica.agent.v1.Control.WriteObject:input_type -> mica.agent.v1.ObjectData
-	15,  // 201: mica.agent.v1.Control.Session:output_type -> mica.agent.v1.ToAgent
-	141, // 202: mica.agent.v1.Control.Tunnel:output_type -> mica.agent.v1.Chunk
-	146, // 203: mica.agent.v1.Control.Credentials:output_type -> mica.agent.v1.RoleCredentials
-	141, // 204: mica.agent.v1.Control.Visit:output_type -> mica.agent.v1.Chunk
-	144, // 205: mica.agent.v1.Control.Trust:output_type -> mica.agent.v1.TrustReply
-	59,  // 206: mica.agent.v1.Control.Key:output_type -> mica.agent.v1.DataKey
-	148, // 207: mica.agent.v1.Control.ConnectKeys:output_type -> mica.agent.v1.ConnectKeysReply
-	10,  // 208: mica.agent.v1.Control.Measure:output_type -> mica.agent.v1.MeasureReply
-	13,  // 209: mica.agent.v1.Control.PutLog:output_type -> mica.agent.v1.Stored
-	12,  // 210: mica.agent.v1.Control.ReadObject:output_type -> mica.agent.v1.ObjectData
-	13,  // 211: mica.agent.v1.Control.WriteObject:output_type -> mica.agent.v1.Stored
-	201, // [201:212] is the sub-list for method output_type
-	190, // [190:201] is the sub-list for method input_type
-	190, // [190:190] is the sub-list for extension type_name
-	190, // [190:190] is the sub-list for extension extendee
-	0,   // [0:190] is the sub-list for field type_name
+	42,  // 59: mica.agent.v1.Interface.lan:type_name -> mica.agent.v1.LAN
+	41,  // 60: mica.agent.v1.NATGateway.interface:type_name -> mica.agent.v1.Interface
+	50,  // 61: mica.agent.v1.NATGateway.balancer:type_name -> mica.agent.v1.Balancer
+	46,  // 62: mica.agent.v1.NATGateway.client_vpn:type_name -> mica.agent.v1.ClientVPN
+	51,  // 63: mica.agent.v1.NATGateway.service_link:type_name -> mica.agent.v1.ServiceLink
+	49,  // 64: mica.agent.v1.VPNConnectionList.connections:type_name -> mica.agent.v1.VPNConnection
+	158, // 65: mica.agent.v1.Balancer.attributes:type_name -> mica.agent.v1.Balancer.AttributesEntry
+	161, // 66: mica.agent.v1.Balancer.listeners:type_name -> mica.agent.v1.Balancer.Listener
+	166, // 67: mica.agent.v1.Balancer.groups:type_name -> mica.agent.v1.Balancer.TargetGroup
+	159, // 68: mica.agent.v1.Balancer.peers:type_name -> mica.agent.v1.Balancer.PeersEntry
+	160, // 69: mica.agent.v1.Balancer.log_tokens:type_name -> mica.agent.v1.Balancer.LogTokensEntry
+	171, // 70: mica.agent.v1.NodeStatus.targets:type_name -> mica.agent.v1.NodeStatus.TargetsEntry
+	173, // 71: mica.agent.v1.Metadata.tags:type_name -> mica.agent.v1.Metadata.TagsEntry
+	56,  // 72: mica.agent.v1.Metadata.interfaces:type_name -> mica.agent.v1.InterfaceMeta
+	55,  // 73: mica.agent.v1.Metadata.profile:type_name -> mica.agent.v1.InstanceProfile
+	174, // 74: mica.agent.v1.Metadata.notices:type_name -> mica.agent.v1.Metadata.NoticesEntry
+	57,  // 75: mica.agent.v1.InterfaceMeta.secondary:type_name -> mica.agent.v1.AddressMeta
+	67,  // 76: mica.agent.v1.Volume.cd_from:type_name -> mica.agent.v1.VolumeFrom
+	68,  // 77: mica.agent.v1.Volume.snapshot_at:type_name -> mica.agent.v1.PeerRepository
+	110, // 78: mica.agent.v1.Volume.label:type_name -> mica.agent.v1.VolumeLabel
+	67,  // 79: mica.agent.v1.Volume.from:type_name -> mica.agent.v1.VolumeFrom
+	59,  // 80: mica.agent.v1.Volume.pool_move:type_name -> mica.agent.v1.PoolMove
+	3,   // 81: mica.agent.v1.ChangePool.kind:type_name -> mica.agent.v1.ChangePool.Kind
+	68,  // 82: mica.agent.v1.CopySnapshots.from:type_name -> mica.agent.v1.PeerRepository
+	75,  // 83: mica.agent.v1.Snapshot.upload:type_name -> mica.agent.v1.Upload
+	72,  // 84: mica.agent.v1.Snapshot.import:type_name -> mica.agent.v1.Import
+	91,  // 85: mica.agent.v1.VPC.subnets:type_name -> mica.agent.v1.Subnet
+	84,  // 86: mica.agent.v1.VPC.names:type_name -> mica.agent.v1.Name
+	78,  // 87: mica.agent.v1.VPC.acls:type_name -> mica.agent.v1.ACL
+	80,  // 88: mica.agent.v1.VPC.peerings:type_name -> mica.agent.v1.Peering
+	52,  // 89: mica.agent.v1.VPC.forwarders:type_name -> mica.agent.v1.Forwarder
+	90,  // 90: mica.agent.v1.VPC.dhcp:type_name -> mica.agent.v1.DHCPOptions
+	81,  // 91: mica.agent.v1.VPC.zones:type_name -> mica.agent.v1.HostedZone
+	91,  // 92: mica.agent.v1.VPC.ipv6_only_subnets:type_name -> mica.agent.v1.Subnet
+	79,  // 93: mica.agent.v1.ACL.entries:type_name -> mica.agent.v1.ACLEntry
+	79,  // 94: mica.agent.v1.ACL.ipv6_entries:type_name -> mica.agent.v1.ACLEntry
+	4,   // 95: mica.agent.v1.RecordSet.policy:type_name -> mica.agent.v1.RecordSet.Policy
+	175, // 96: mica.agent.v1.Mirror.sessions:type_name -> mica.agent.v1.Mirror.Session
+	178, // 97: mica.agent.v1.Encryption.peers:type_name -> mica.agent.v1.Encryption.Peer
+	88,  // 98: mica.agent.v1.EncryptionStatus.keys:type_name -> mica.agent.v1.TunnelKey
+	92,  // 99: mica.agent.v1.Subnet.routes:type_name -> mica.agent.v1.Route
+	92,  // 100: mica.agent.v1.Subnet.ipv6_routes:type_name -> mica.agent.v1.Route
+	97,  // 101: mica.agent.v1.Group.rules:type_name -> mica.agent.v1.Rule
+	97,  // 102: mica.agent.v1.Group.ipv6_rules:type_name -> mica.agent.v1.Rule
+	84,  // 103: mica.agent.v1.Neighbour.names:type_name -> mica.agent.v1.Name
+	107, // 104: mica.agent.v1.Report.boots:type_name -> mica.agent.v1.BootStatus
+	111, // 105: mica.agent.v1.Report.volumes:type_name -> mica.agent.v1.VolumeStatus
+	106, // 106: mica.agent.v1.Report.nats:type_name -> mica.agent.v1.NATStatus
+	53,  // 107: mica.agent.v1.Report.nodes:type_name -> mica.agent.v1.NodeStatus
+	112, // 108: mica.agent.v1.Report.snapshots:type_name -> mica.agent.v1.SnapshotStatus
+	37,  // 109: mica.agent.v1.Report.templates:type_name -> mica.agent.v1.TemplateStatus
+	99,  // 110: mica.agent.v1.Report.kept:type_name -> mica.agent.v1.KeptGuests
+	101, // 111: mica.agent.v1.Report.host:type_name -> mica.agent.v1.HostStatus
+	100, // 112: mica.agent.v1.KeptGuests.guests:type_name -> mica.agent.v1.KeptGuest
+	30,  // 113: mica.agent.v1.KeptGuest.boot:type_name -> mica.agent.v1.Boot
+	58,  // 114: mica.agent.v1.KeptGuest.volume:type_name -> mica.agent.v1.Volume
+	58,  // 115: mica.agent.v1.KeptGuest.disks:type_name -> mica.agent.v1.Volume
+	35,  // 116: mica.agent.v1.HostStatus.processor:type_name -> mica.agent.v1.Processor
+	89,  // 117: mica.agent.v1.HostStatus.encryption:type_name -> mica.agent.v1.EncryptionStatus
+	43,  // 118: mica.agent.v1.HostStatus.lans:type_name -> mica.agent.v1.LANStatus
+	102, // 119: mica.agent.v1.HostStatus.edge:type_name -> mica.agent.v1.EdgeStatus
+	104, // 120: mica.agent.v1.HostStatus.devices:type_name -> mica.agent.v1.HostDevice
+	61,  // 121: mica.agent.v1.HostStatus.pools:type_name -> mica.agent.v1.Pool
+	62,  // 122: mica.agent.v1.HostStatus.drives:type_name -> mica.agent.v1.Drive
+	103, // 123: mica.agent.v1.EdgeStatus.bgp:type_name -> mica.agent.v1.BGPSession
+	5,   // 124: mica.agent.v1.NATStatus.state:type_name -> mica.agent.v1.NATStatus.State
+	109, // 125: mica.agent.v1.BootStatus.steps:type_name -> mica.agent.v1.Step
+	108, // 126: mica.agent.v1.BootStatus.attachments:type_name -> mica.agent.v1.AttachmentStatus
+	6,   // 127: mica.agent.v1.AttachmentStatus.state:type_name -> mica.agent.v1.AttachmentStatus.State
+	7,   // 128: mica.agent.v1.VolumeStatus.state:type_name -> mica.agent.v1.VolumeStatus.State
+	60,  // 129: mica.agent.v1.VolumeStatus.pool_move:type_name -> mica.agent.v1.PoolMoveStatus
+	8,   // 130: mica.agent.v1.SnapshotStatus.state:type_name -> mica.agent.v1.SnapshotStatus.State
+	73,  // 131: mica.agent.v1.SnapshotStatus.appliance:type_name -> mica.agent.v1.Appliance
+	135, // 132: mica.agent.v1.Command.console_output:type_name -> mica.agent.v1.ConsoleOutput
+	136, // 133: mica.agent.v1.Command.open_console:type_name -> mica.agent.v1.OpenConsole
+	139, // 134: mica.agent.v1.Command.explain:type_name -> mica.agent.v1.ExplainBoot
+	140, // 135: mica.agent.v1.Command.probe:type_name -> mica.agent.v1.Probe
+	143, // 136: mica.agent.v1.Command.watch:type_name -> mica.agent.v1.Watch
+	144, // 137: mica.agent.v1.Command.end_watch:type_name -> mica.agent.v1.EndWatch
+	134, // 138: mica.agent.v1.Command.end_kept:type_name -> mica.agent.v1.EndKept
+	130, // 139: mica.agent.v1.Command.list_blocks:type_name -> mica.agent.v1.ListBlocks
+	132, // 140: mica.agent.v1.Command.get_block:type_name -> mica.agent.v1.GetBlock
+	133, // 141: mica.agent.v1.Command.put_block:type_name -> mica.agent.v1.PutBlock
+	127, // 142: mica.agent.v1.Command.move_repository:type_name -> mica.agent.v1.MoveRepository
+	128, // 143: mica.agent.v1.Command.keep_state:type_name -> mica.agent.v1.KeepState
+	129, // 144: mica.agent.v1.Command.verify_snapshot:type_name -> mica.agent.v1.VerifySnapshot
+	137, // 145: mica.agent.v1.Command.open_screen:type_name -> mica.agent.v1.OpenScreen
+	121, // 146: mica.agent.v1.Command.read_variables:type_name -> mica.agent.v1.ReadVariables
+	138, // 147: mica.agent.v1.Command.open_tunnel:type_name -> mica.agent.v1.OpenTunnel
+	47,  // 148: mica.agent.v1.Command.vpn_connections:type_name -> mica.agent.v1.VPNConnections
+	117, // 149: mica.agent.v1.Command.screenshot:type_name -> mica.agent.v1.Screenshot
+	118, // 150: mica.agent.v1.Command.diagnose:type_name -> mica.agent.v1.Diagnose
+	119, // 151: mica.agent.v1.Command.read_load:type_name -> mica.agent.v1.ReadLoad
+	115, // 152: mica.agent.v1.Command.guest_exec:type_name -> mica.agent.v1.GuestExec
+	116, // 153: mica.agent.v1.Command.open_guest_stream:type_name -> mica.agent.v1.OpenGuestStream
+	122, // 154: mica.agent.v1.Command.use_repository:type_name -> mica.agent.v1.UseRepository
+	124, // 155: mica.agent.v1.Command.repository_call:type_name -> mica.agent.v1.RepositoryCall
+	126, // 156: mica.agent.v1.Command.set_aside:type_name -> mica.agent.v1.SetAside
+	69,  // 157: mica.agent.v1.Command.copy_snapshots:type_name -> mica.agent.v1.CopySnapshots
+	70,  // 158: mica.agent.v1.Command.remove_snapshots:type_name -> mica.agent.v1.RemoveSnapshots
+	114, // 159: mica.agent.v1.Command.read_tpm:type_name -> mica.agent.v1.ReadTPM
+	63,  // 160: mica.agent.v1.Command.change_pool:type_name -> mica.agent.v1.ChangePool
+	115, // 161: mica.agent.v1.OpenGuestStream.exec:type_name -> mica.agent.v1.GuestExec
+	179, // 162: mica.agent.v1.HostLoad.samples:type_name -> mica.agent.v1.HostLoad.Sample
+	180, // 163: mica.agent.v1.HostLoad.guests:type_name -> mica.agent.v1.HostLoad.Guest
+	181, // 164: mica.agent.v1.RepositoryUsed.left:type_name -> mica.agent.v1.RepositoryUsed.LeftEntry
+	184, // 165: mica.agent.v1.RepositoryCall.inspect:type_name -> mica.agent.v1.RepositoryCall.Inspect
+	185, // 166: mica.agent.v1.RepositoryCall.claim:type_name -> mica.agent.v1.RepositoryCall.Claim
+	186, // 167: mica.agent.v1.RepositoryCall.put_state:type_name -> mica.agent.v1.RepositoryCall.PutState
+	187, // 168: mica.agent.v1.RepositoryCall.delete:type_name -> mica.agent.v1.RepositoryCall.Delete
+	188, // 169: mica.agent.v1.RepositoryCall.check:type_name -> mica.agent.v1.RepositoryCall.Check
+	189, // 170: mica.agent.v1.RepositoryCall.store_image:type_name -> mica.agent.v1.RepositoryCall.StoreImage
+	190, // 171: mica.agent.v1.RepositoryCall.mirror:type_name -> mica.agent.v1.RepositoryCall.Mirror
+	182, // 172: mica.agent.v1.RepositoryCall.put_blob:type_name -> mica.agent.v1.RepositoryCall.Blob
+	182, // 173: mica.agent.v1.RepositoryCall.get_blob:type_name -> mica.agent.v1.RepositoryCall.Blob
+	183, // 174: mica.agent.v1.RepositoryCall.list_blobs:type_name -> mica.agent.v1.RepositoryCall.Blobs
+	183, // 175: mica.agent.v1.RepositoryCall.delete_blobs:type_name -> mica.agent.v1.RepositoryCall.Blobs
+	142, // 176: mica.agent.v1.ProbeResult.moved:type_name -> mica.agent.v1.Counter
+	146, // 177: mica.agent.v1.WatchResult.seen:type_name -> mica.agent.v1.Sighting
+	142, // 178: mica.agent.v1.WatchResult.moved:type_name -> mica.agent.v1.Counter
+	149, // 179: mica.agent.v1.Chunk.visitor:type_name -> mica.agent.v1.Visitor
+	191, // 180: mica.agent.v1.ConnectKeysReply.keys:type_name -> mica.agent.v1.ConnectKeysReply.KeysEntry
+	192, // 181: mica.agent.v1.ConnectKeysReply.staples:type_name -> mica.agent.v1.ConnectKeysReply.StaplesEntry
+	162, // 182: mica.agent.v1.Balancer.Listener.routes:type_name -> mica.agent.v1.Balancer.Route
+	169, // 183: mica.agent.v1.Balancer.Listener.attributes:type_name -> mica.agent.v1.Balancer.Listener.AttributesEntry
+	164, // 184: mica.agent.v1.Balancer.Route.conditions:type_name -> mica.agent.v1.Balancer.Condition
+	165, // 185: mica.agent.v1.Balancer.Route.forward:type_name -> mica.agent.v1.Balancer.Share
+	163, // 186: mica.agent.v1.Balancer.Route.host_rewrite:type_name -> mica.agent.v1.Balancer.Rewrite
+	163, // 187: mica.agent.v1.Balancer.Route.url_rewrite:type_name -> mica.agent.v1.Balancer.Rewrite
+	170, // 188: mica.agent.v1.Balancer.TargetGroup.attributes:type_name -> mica.agent.v1.Balancer.TargetGroup.AttributesEntry
+	167, // 189: mica.agent.v1.Balancer.TargetGroup.check:type_name -> mica.agent.v1.Balancer.Check
+	168, // 190: mica.agent.v1.Balancer.TargetGroup.targets:type_name -> mica.agent.v1.Balancer.Target
+	172, // 191: mica.agent.v1.NodeStatus.TargetsEntry.value:type_name -> mica.agent.v1.NodeStatus.Health
+	176, // 192: mica.agent.v1.Mirror.Session.rules:type_name -> mica.agent.v1.Mirror.Rule
+	177, // 193: mica.agent.v1.Mirror.Rule.source_ports:type_name -> mica.agent.v1.Mirror.Ports
+	177, // 194: mica.agent.v1.Mirror.Rule.destination_ports:type_name -> mica.agent.v1.Mirror.Ports
+	88,  // 195: mica.agent.v1.Encryption.Peer.keys:type_name -> mica.agent.v1.TunnelKey
+	15,  // 196: mica.agent.v1.Control.Session:input_type -> mica.agent.v1.FromAgent
+	148, // 197: mica.agent.v1.Control.Tunnel:input_type -> mica.agent.v1.Chunk
+	152, // 198: mica.agent.v1.Control.Credentials:input_type -> mica.agent.v1.CredentialsRequest
+	148, // 199: mica.agent.v1.Control.Visit:input_type -> mica.agent.v1.Chunk
+	150, // 200: mica.agent.v1.Control.Trust:input_type -> mica.agent.v1.TrustRequest
+	65,  // 201: mica.agent.v1.Control.Key:input_type -> mica.agent.v1.KeyRequest
+	154, // 202: mica.agent.v1.Control.ConnectKeys:input_type -> mica.agent.v1.ConnectKeysRequest
+	9,   // 203: mica.agent.v1.Control.Measure:input_type -> mica.agent.v1.Measurements
+	12,  // 204: mica.agent.v1.Control.PutLog:input_type -> mica.agent.v1.LogBatch
+	13,  // 205: mica.agent.v1.Control.ReadObject:input_type -> mica.agent.v1.ObjectData
+	13,  // 206: mica.agent.v1.Control.WriteObject:input_type -> mica.agent.v1.ObjectData
+	16,  // 207: mica.agent.v1.Control.Session:output_type -> mica.agent.v1.ToAgent
+	148, // 208: mica.agent.v1.Control.Tunnel:output_type -> mica.agent.v1.Chunk
+	153, // 209: mica.agent.v1.Control.Credentials:output_type -> mica.agent.v1.RoleCredentials
+	148, // 210: mica.agent.v1.Control.Visit:output_type -> mica.agent.v1.Chunk
+	151, // 211: mica.agent.v1.Control.Trust:output_type -> mica.agent.v1.TrustReply
+	66,  // 212: mica.agent.v1.Control.Key:output_type -> mica.agent.v1.DataKey
+	155, // 213: mica.agent.v1.Control.ConnectKeys:output_type -> mica.agent.v1.ConnectKeysReply
+	11,  // 214: mica.agent.v1.Control.Measure:output_type -> mica.agent.v1.MeasureReply
+	14,  // 215: mica.agent.v1.Control.PutLog:output_type -> mica.agent.v1.Stored
+	13,  // 216: mica.agent.v1.Control.ReadObject:output_type -> mica.agent.v1.ObjectData
+	14,  // 217: mica.agent.v1.Control.WriteObject:output_type -> mica.agent.v1.Stored
+	207, // [207:218] is the sub-list for method output_type
+	196, // [196:207] is the sub-list for method input_type
+	196, // [196:196] is the sub-list for extension type_name
+	196, // [196:196] is the sub-list for extension extendee
+	0,   // [0:196] is the sub-list for field type_name
 }
 
 func init() { file_agent_proto_init() }
@@ -16799,7 +17405,7 @@ func file_agent_proto_init() {
 		(*Item_Export)(nil),
 		(*Item_Template)(nil),
 	}
-	file_agent_proto_msgTypes[98].OneofWrappers = []any{
+	file_agent_proto_msgTypes[104].OneofWrappers = []any{
 		(*Command_ConsoleOutput)(nil),
 		(*Command_OpenConsole)(nil),
 		(*Command_Explain)(nil),
@@ -16828,8 +17434,9 @@ func file_agent_proto_init() {
 		(*Command_CopySnapshots)(nil),
 		(*Command_RemoveSnapshots)(nil),
 		(*Command_ReadTpm)(nil),
+		(*Command_ChangePool)(nil),
 	}
-	file_agent_proto_msgTypes[109].OneofWrappers = []any{
+	file_agent_proto_msgTypes[115].OneofWrappers = []any{
 		(*RepositoryCall_Inspect_)(nil),
 		(*RepositoryCall_Claim_)(nil),
 		(*RepositoryCall_PutState_)(nil),
@@ -16848,8 +17455,8 @@ func file_agent_proto_init() {
 		File: protoimpl.DescBuilder{
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_agent_proto_rawDesc), len(file_agent_proto_rawDesc)),
-			NumEnums:      8,
-			NumMessages:   178,
+			NumEnums:      9,
+			NumMessages:   184,
 			NumExtensions: 0,
 			NumServices:   1,
 		},

@@ -61,7 +61,7 @@ func (s *Server) writesOf(ses *session, r *agentpb.Report) (out []func(*store.Tx
 		out = append(out, func(tx *store.Tx) error {
 			return lifecycle.ReportVolume(tx, host, lifecycle.VolumeReport{
 				ID: v.Id, State: volumeStates[v.State], Message: v.Message, SizeGiB: int(v.SizeGib), Arrived: v.Arrived, Impaired: v.Impaired, Loading: v.Loading, Loaded: int(v.Loaded),
-				Missing: v.Missing,
+				Missing: v.Missing, Pool: v.Pool, PoolMove: fromPoolMove(v.PoolMove),
 			})
 		})
 	}
@@ -92,7 +92,7 @@ func (s *Server) writesOf(ses *session, r *agentpb.Report) (out []func(*store.Tx
 				DiskMiB: int(h.DiskMib), FreeMiB: int(h.FreeMib), GrowthMiB: int(h.GrowthMib), Unready: h.Unready, Machines: h.Machines, CPU: h.Cpu, Firmware: h.Firmware,
 				Processor: fromProcessor(h.Processor), LANs: fromLANStatuses(h.Lans), Repository: h.Repository, RepositoryPlace: h.RepositoryPlace,
 				Encryption: fromEncryptionStatus(h.Encryption),
-				Edge:       fromEdge(h.Edge),
+				Edge:       fromEdge(h.Edge), Pools: fromPools(h.Pools), Drives: fromDrives(h.Drives),
 			})
 		})
 	}

@@ -15,6 +15,8 @@ import (
 // HostReport is a host's report about itself: see agent.proto's HostStatus.
 type HostReport struct {
 	DiskMiB, FreeMiB, GrowthMiB int
+	Pools                       []model.StoragePool
+	Drives                      []model.Drive
 	Unready                     string
 	Machines                    []string
 	CPU                         string
@@ -36,6 +38,9 @@ func ReportHost(tx *store.Tx, id string, r HostReport) error {
 	next := *h
 	next.DiskMiB, next.FreeMiB, next.GrowthMiB = r.DiskMiB, r.FreeMiB, r.GrowthMiB
 	next.Unready, next.CPU = clip(r.Unready), clip(r.CPU)
+	if tx.Knows(schema.StoragePools) {
+		next.Pools, next.Drives = r.Pools, r.Drives
+	}
 	next.Firmware = r.Firmware
 	next.LANs = hostLANs(tx, r.LANs)
 	reportEncryption(tx, &next, r.Encryption)
@@ -52,7 +57,7 @@ func ReportHost(tx *store.Tx, id string, r HostReport) error {
 	if len(r.Machines) > 0 {
 		next.Machines = r.Machines
 	}
-	if h.Failing.Why.Code == codeDiskFull && (r.FreeMiB > h.FreeMiB || h.Unready != "" && r.Unready == "") {
+	if h.Failing.Why.Code == codeDiskFull && (totalFree(&next) > totalFree(h) || h.Unready != "" && r.Unready == "") {
 		next.Failing = model.Failing{}
 	}
 	if reflect.DeepEqual(next, *h) {
@@ -68,6 +73,13 @@ func ReportHost(tx *store.Tx, id string, r HostReport) error {
 		return nil
 	}
 	return markUnreachable(tx)
+}
+
+func totalFree(h *model.Host) (mib int) {
+	for _, p := range h.AllPools() {
+		mib += p.FreeMiB
+	}
+	return mib
 }
 
 // A guest keeps the machine type that it was started with, and can migrate only to hosts whose hypervisor supports that

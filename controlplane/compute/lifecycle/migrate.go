@@ -32,7 +32,7 @@ func Migrate(tx *store.Tx, id, to, by string, policy scheduler.Policy) (*model.B
 	request := shelter(tx, i, old, was)
 	request.Cores = coresOfGuest(old)
 	if was.Storage == "" {
-		request.DiskMiB = diskMiB(tx, id)
+		request.Volumes = volumesToPlace(tx, id)
 	}
 	for _, v := range volumesOf(tx, id) { // avoid hosts that still have to delete an old copy of a volume
 		request.Avoid = append(request.Avoid, v.Leftovers...)

@@ -77,16 +77,17 @@ func destinationsFor(r store.Reader, volumes []*model.Volume, only string, suits
 	var hosts []*model.Host
 	for h := range store.HostsByZone.All(r, store.Key(volumes[0].Region, volumes[0].Zone)) {
 		ready := h.Up && !h.Cordoned && h.Unready == "" && (only == "" || h.ID == only)
-		if ready && suits(h) && !slices.ContainsFunc(volumes, func(v *model.Volume) bool { return !CanBring(r, v, h.ID) }) {
+		if ready && suits(h) && !slices.ContainsFunc(volumes, func(v *model.Volume) bool { return !CanBring(r, v, h.ID) || freeFor(h, v) < 0 }) {
 			hosts = append(hosts, h)
 		}
 	}
 	if len(hosts) == 0 {
-		return nil, apierr.New("InsufficientInstanceCapacity", "no suitable host in %s is up, uncordoned and able to copy from the volumes' host",
+		return nil, apierr.New("InsufficientInstanceCapacity", "no suitable host in %s is up, uncordoned, able to copy from the volumes' host, and has their pools available",
 			volumes[0].Zone)
 	}
 
-	slices.SortFunc(hosts, func(a, b *model.Host) int { return cmp.Compare(b.FreeMiB, a.FreeMiB) })
+	largest := slices.MaxFunc(volumes, func(a, b *model.Volume) int { return cmp.Compare(a.SizeGiB, b.SizeGiB) })
+	slices.SortFunc(hosts, func(a, b *model.Host) int { return cmp.Compare(freeFor(b, largest), freeFor(a, largest)) })
 	ids := make([]string, len(hosts))
 	for n, h := range hosts {
 		ids[n] = h.ID

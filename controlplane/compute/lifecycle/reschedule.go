@@ -123,7 +123,7 @@ func placeAgain(tx *store.Tx, i *model.Instance, old *model.Boot, attempts []mod
 		r.Avoid = append(r.Avoid, a.Host)
 	}
 	if old.IsFirst() {
-		r.DiskMiB = diskMiB(tx, i.ID)
+		r.Volumes = volumesToPlace(tx, i.ID)
 	}
 	if r.Group != nil && i.Placement.Chosen {
 		r.Group.Partition = 0
@@ -134,14 +134,6 @@ func placeAgain(tx *store.Tx, i *model.Instance, old *model.Boot, attempts []mod
 		}
 	}
 	return r
-}
-
-// diskMiB returns the total size of an instance's volumes, which is the most space that they can use on a new host.
-func diskMiB(r store.Reader, instance string) (mib int) {
-	for v := range store.VolumesByInstance.All(r, instance) {
-		mib += v.SizeGiB << 10
-	}
-	return mib
 }
 
 // moveVolumes records that an instance's volumes are now on the given host.

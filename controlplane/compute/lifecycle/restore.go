@@ -194,7 +194,7 @@ func FetchRestored(tx *store.Tx, v *model.Volume) error {
 		return nil
 	}
 	room := func(h *model.Host) int {
-		mib := h.FreeMiB
+		mib := freeFor(h, v)
 		for other := range store.VolumesByHost.All(tx, h.ID) {
 			if other.Restore != "" {
 				mib -= other.SizeGiB << 10

@@ -30,6 +30,8 @@ type VolumeReport struct {
 	Loading  bool   // the file does not yet have all data of the volume's source snapshot
 	Loaded   int    // the percentage loaded, while Loading is set
 	Missing  bool   // the host cannot find the file
+	Pool     string
+	PoolMove PoolMoveReport
 }
 
 // ReportVolume applies a host's report about a volume. A volume that could not be created fails the boot that needs it.
@@ -72,6 +74,7 @@ func ReportVolume(tx *store.Tx, host string, r VolumeReport) error {
 	if v.Change.Running() && r.SizeGiB >= v.SizeGiB {
 		next.Change.Ended = tx.Now()
 	}
+	reportPool(tx, &next, r)
 	if err := putVolume(tx, v, &next); err != nil || next.From == v.From {
 		return err
 	}
@@ -93,6 +96,7 @@ func fileMissing(tx *store.Tx, v *model.Volume, message string) error {
 	}
 	next := *v
 	next.Fault, next.Missing = clip(message), tx.Knows(schema.Copies)
+	endPoolMove(tx, &next, message)
 	if v.From == "" {
 		return putVolume(tx, v, &next)
 	}

@@ -3,14 +3,18 @@ package lifecycle
 import (
 	"time"
 
+	"github.com/micacloud/mica/controlplane/compute/scheduler"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 )
 
 // ModifyVolume stores next, which has a volume's new size, type and rates. New rates take effect with the host's next
 // update. A resize is in progress until the guest sees the new size. Without a guest, the modification completes
-// immediately, and the file grows before the next guest starts.
-func ModifyVolume(tx *store.Tx, v *model.Volume, next model.Volume) (*model.Volume, error) {
+// immediately, and the file grows before the next guest starts. A move to another pool follows in the background.
+func ModifyVolume(tx *store.Tx, v *model.Volume, next model.Volume, policy scheduler.Policy) (*model.Volume, error) {
+	if err := moveForChange(tx, v, &next, policy); err != nil {
+		return nil, err
+	}
 	next.Change = model.VolumeChange{From: v.Shape(), To: next.Shape(), Begun: tx.Now()}
 	if next.SizeGiB == v.SizeGiB || v.Instance == "" || !inGuest(tx, v.Instance) {
 		next.Change.Ended = tx.Now()

@@ -324,11 +324,6 @@ func (p *placer) short(h *Host) string {
 	return ""
 }
 
-// fullDisk reports whether a host has no room for the volume of one more boot.
-func (p *placer) fullDisk(h *Host) bool {
-	return p.r.DiskMiB > 0 && h.DiskMiB > 0 && h.GrowthMiB+p.r.DiskMiB > p.DiskMiB(h)
-}
-
 func (p *placer) load(h *Host) int {
 	return Load(h.UsedVCPUs, p.VCPUs(h), h.UsedMemoryMiB, p.MemoryMiB(h))
 }

@@ -207,7 +207,7 @@ func (p Policy) left(h Host) int { return p.MemoryMiB(&h) - h.UsedMemoryMiB }
 
 // grows says whether the disk of a host may have one more volume of a request.
 func (p Policy) grows(h Host, r Request) bool {
-	return r.DiskMiB == 0 || h.DiskMiB == 0 || h.GrowthMiB+r.DiskMiB <= p.DiskMiB(&h)
+	return r.DiskMiB == 0 || h.DiskMiB == 0 || h.GrowthMiB+r.DiskMiB <= p.PoolMiB(h.defaultPool())
 }
 
 // may says in other words than the program whether a host may have a boot of a request.

@@ -45,6 +45,8 @@ type Host struct {
 	// Of the storage of its volumes: its size (0 is not known, and no bound), what is free, and
 	// by how much the volumes can still grow.
 	DiskMiB, FreeMiB, GrowthMiB int
+	// Pools are the others besides that default pool. The slice must not be changed.
+	Pools []model.StoragePool
 
 	// What boots and reserved capacity hold of it already.
 	UsedVCPUs     int
@@ -159,15 +161,6 @@ func (p Policy) MemoryMiB(h *Host) int {
 	return h.MemoryMiB * cmp.Or(h.MemoryPercent, p.MemoryPercent, DefaultMemoryPercent) / 100
 }
 
-// DiskMiB is by how much all volumes of a host may grow, new ones included. A twentieth of
-// the disk, but not more than reserveMiB, is kept for what runs.
-func (p Policy) DiskMiB(h *Host) int {
-	free := h.FreeMiB - min(h.DiskMiB/20, reserveMiB)
-	return max(free, 0) * cmp.Or(p.DiskPercent, DefaultDiskPercent) / 100
-}
-
-const reserveMiB = 4096
-
 // full is the Load of a host that has nothing left.
 const full = 1_000_000
 
@@ -211,7 +204,8 @@ type Request struct {
 	Disks     int      // that each boot has besides its root
 	VCPUs     int
 	MemoryMiB int
-	DiskMiB   int // of the volume that is made for each boot; 0: it has one
+	DiskMiB   int // that each boot needs in the default pool, besides its Volumes
+	Volumes   []Volume
 	Min, Max  int
 	Cores     Cores
 	Tenancy   Tenancy

@@ -235,7 +235,7 @@ func (f *filling) put(h *Host, s Assignment, takesRoom bool) {
 	if h.Trust == OnTrial {
 		h.Trust = Failing // until it is known how this one goes
 	}
-	h.GrowthMiB += f.r.DiskMiB
+	h.GrowthMiB, h.Pools, _ = f.afterBoot(h)
 	if takesRoom {
 		h.UsedVCPUs += f.r.VCPUs
 		h.UsedMemoryMiB += f.r.MemoryMiB

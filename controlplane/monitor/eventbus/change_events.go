@@ -80,8 +80,8 @@ func ofVolume(at time.Time, before, after *model.Volume) []*model.Event {
 	switch {
 	case !ready(before) && ready(after):
 		return []*model.Event{volumeEvent(at, after, "createVolume", "available")}
-	case before != nil && before.Change.Running() && !after.Change.Running():
-		return []*model.Event{volumeEvent(at, after, "modifyVolume", "completed")}
+	case before != nil && before.ChangeState() != after.ChangeState() && after.ChangeState() != model.ChangeModifying:
+		return []*model.Event{volumeEvent(at, after, "modifyVolume", after.ChangeState())}
 	}
 	return nil
 }

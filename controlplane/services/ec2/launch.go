@@ -327,7 +327,8 @@ func (a *API) placeLaunch(c *action.Call, l *launch) (scheduler.Placement, error
 	if err != nil {
 		return scheduler.Placement{}, err
 	}
-	request.Min, request.Max, request.DiskMiB, request.Disks = least, most, l.diskMiB(), l.disks(c)
+	request.Min, request.Max, request.Disks = least, most, l.disks(c)
+	request.DiskMiB, request.Volumes = l.instanceType.Store.MiB(), l.volumesToPlace()
 	request.Features = (&model.Instance{Platform: l.image.Platform, Hibernation: l.hibernation(), Store: l.instanceType.Store, CPU: l.cpu}).Needs()
 	if request.Devices = l.devices; len(l.devices) > 0 {
 		request.Features = append(request.Features, model.FeatureHostDevices)

@@ -8,6 +8,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
 	"github.com/micacloud/mica/controlplane/compute/lifecycle"
+	"github.com/micacloud/mica/controlplane/compute/scheduler"
 	"github.com/micacloud/mica/controlplane/services/ec2/internal/resource"
 	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
@@ -252,12 +253,11 @@ func (l *launch) disks(c *action.Call) int {
 	return len(l.volumes) - 1
 }
 
-// diskMiB is by how much the disks of each instance can grow.
-func (l *launch) diskMiB() (mib int) {
-	for _, s := range l.volumes {
-		mib += s.shape.SizeGiB << 10
-	}
-	return mib + l.instanceType.Store.MiB()
+// volumesToPlace describes each instance's volumes to the scheduler.
+func (l *launch) volumesToPlace() []scheduler.Volume {
+	return kit.Map(l.volumes, func(s volumeSpec) scheduler.Volume {
+		return scheduler.Volume{Type: s.shape.Type, Pool: l.tags["volume"][model.TagPool], MiB: s.shape.SizeGiB << 10}
+	})
 }
 
 // reaching returns the hosts that have the snapshots of a launch's volumes in their own repository, and the hosts that can read

@@ -46,7 +46,7 @@ func (a *API) modifyVolume(c *action.Call, in *gen.ModifyVolumeRequest) (*gen.Mo
 		return nil, apierr.New("IncorrectState", "Volume '%s' is '%s'. Only volumes that are 'available' or 'in-use' can be modified.", v.ID, v.State)
 	case v.IsCD():
 		return nil, apierr.New("IncorrectState", "Volume '%s' is in a CD drive. Detach it before you modify it.", v.ID)
-	case v.Change.Running():
+	case v.Change.Running() || v.PoolMove.Running:
 		return nil, apierr.New("IncorrectModificationState", "Cannot modify volume '%s' while it is being modified.", v.ID)
 	case size < int64(v.SizeGiB):
 		return nil, apierr.New("InvalidParameterValue", "New size cannot be smaller than existing size: volume '%s' has %dGiB.", v.ID, v.SizeGiB)
@@ -70,7 +70,7 @@ func (a *API) modifyVolume(c *action.Call, in *gen.ModifyVolumeRequest) (*gen.Mo
 	}
 	next := *v
 	setShape(&next, shape)
-	changed, err := lifecycle.ModifyVolume(c.Tx, v, next)
+	changed, err := lifecycle.ModifyVolume(c.Tx, v, next, a.deps.Placement)
 	if err != nil {
 		return nil, err
 	}
@@ -95,15 +95,6 @@ func modifiedShape(v *model.Volume, size int64, in *gen.ModifyVolumeRequest) (mo
 	return shapeOf(kind, size, rates)
 }
 
-// modificationState is the state of a volume's last change. There is nothing to optimize: no data
-// has to move.
-func modificationState(v *model.Volume) string {
-	if v.Change.Running() {
-		return gen.VolumeModificationStateModifying
-	}
-	return gen.VolumeModificationStateCompleted
-}
-
 // ofChange gives a filter's value on a volume's last change.
 func ofChange[T int | string](get func(model.VolumeChange) T) func(*model.Volume) []string {
 	return func(v *model.Volume) []string {
@@ -120,7 +111,7 @@ func ofChange[T int | string](get func(model.VolumeChange) T) func(*model.Volume
 }
 
 var modificationFilters = resource.Fields[*model.Volume]{
-	"modification-state":         func(v *model.Volume) []string { return resource.StringValue(modificationState(v)) },
+	"modification-state":         func(v *model.Volume) []string { return resource.StringValue(v.ChangeState()) },
 	"original-iops":              ofChange(func(c model.VolumeChange) int { return c.From.IOPS }),
 	"original-size":              ofChange(func(c model.VolumeChange) int { return c.From.SizeGiB }),
 	"original-volume-type":       ofChange(func(c model.VolumeChange) string { return c.From.Type }),
@@ -154,12 +145,18 @@ func (a *API) describeVolumesModifications(c *action.Call, in *gen.DescribeVolum
 func toModification(v *model.Volume) *gen.VolumeModification {
 	from, to := v.Change.From, v.Change.To
 	out := &gen.VolumeModification{
-		VolumeId: &v.ID, ModificationState: new(modificationState(v)), Progress: new(int64(0)), StartTime: &v.Change.Begun,
+		VolumeId: &v.ID, ModificationState: new(v.ChangeState()), Progress: new(int64(0)), StartTime: &v.Change.Begun,
 		OriginalSize: new(int64(from.SizeGiB)), OriginalVolumeType: &from.Type, OriginalIops: rate(from.IOPS), OriginalThroughput: rate(from.ThroughputMiB), OriginalMultiAttachEnabled: no,
 		TargetSize: new(int64(to.SizeGiB)), TargetVolumeType: &to.Type, TargetIops: rate(to.IOPS), TargetThroughput: rate(to.ThroughputMiB), TargetMultiAttachEnabled: no,
 	}
-	if !v.Change.Running() {
+	switch v.ChangeState() {
+	case model.ChangeOptimizing:
+		out.Progress = new(int64(v.PoolMove.Percent))
+	case model.ChangeCompleted:
 		out.Progress, out.EndTime = new(int64(100)), &v.Change.Ended
+	case model.ChangeFailed:
+		out.EndTime = &v.Change.Ended
+		out.StatusMessage = new("The volume has its new type and size, but could not move to the pool " + v.PoolMove.To + ": " + v.PoolMove.Failure)
 	}
 	return out
 }

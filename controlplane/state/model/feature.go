@@ -43,6 +43,8 @@ const (
 	// FeaturePeerStorage: the host reads other hosts' repositories and serves its own. A volume moves with its UEFI
 	// variables, TPM state and saved memory.
 	FeaturePeerStorage = "peer-storage"
+	// FeaturePools: the agent answers ChangePool, reports its pools, and moves volumes between them.
+	FeaturePools = "pools"
 	// FeatureTPMTransfer: the agent answers ReadTPM, and gives a guest the TPM state in its root Volume.
 	FeatureTPMTransfer = "tpm-transfer"
 	// FeatureVPCEndpoints: the agent runs the nodes of interface endpoints.

@@ -187,6 +187,9 @@ type Host struct {
 	RepositoryPlace string `since:"2,optional"`
 	// LastRepository is the latest Repository that was not empty. It differs while the repository is not mounted.
 	LastRepository string `since:"13,optional"`
+	// Pools are its directories for volumes besides the default pool, which DiskMiB, FreeMiB and GrowthMiB describe.
+	Pools  []StoragePool `since:"17,optional" json:",omitempty"`
+	Drives []Drive       `since:"17,optional" json:",omitempty"`
 	// LANs lists the operator's LANs that guests on this host can join.
 	LANs HostLANs `since:"10,optional"`
 	// Edge has the host's BGP sessions and its outbound IPv6 connectivity.

@@ -90,6 +90,9 @@ type Volume struct {
 	Filled time.Time `since:"13,optional"`
 	// Ancestors are the volumes that held this disk before it, the latest first. Their snapshots protect it too.
 	Ancestors []string `since:"13,optional"`
+	// Pool is the pool in which a host has last reported the file. It is empty for the default pool.
+	Pool     string   `since:"17,optional"`
+	PoolMove PoolMove `since:"17,optional"`
 }
 
 // OwnedBy reports whether the volume belongs to an account in a region. It is false for a volume in the Recycle Bin,

@@ -6,7 +6,7 @@ package schema
 
 // Newest is the newest schema that this program knows. Raise it for a new table, a new field or a new meaning of a field,
 // unless the newest schema has not been released.
-const Newest = 16
+const Newest = 17
 
 // A Feature is something that a schema added.
 type Feature struct{ since int }
@@ -107,4 +107,6 @@ var (
 	BucketEvents      = Feature{16} // the event notifications of buckets
 	BucketLogging     = Feature{16} // the server access logs of buckets
 	BucketReplication = Feature{16} // the replication rules of buckets
+
+	StoragePools = Feature{17} // further directories for a host's volumes, and the health of its drives
 )

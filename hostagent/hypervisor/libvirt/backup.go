@@ -50,7 +50,7 @@ func (d *Driver) beginBackup(ctx context.Context, instance string, epoch int64, 
 	if err := d.clearForBackup(ctx, socket, b); err != nil {
 		return "", nil, err
 	}
-	allow, err := d.stopPulls(ctx, instance, dom, d.opt.CallLimit)
+	allow, err := d.stopJobs(ctx, instance, dom)
 	if err != nil {
 		return "", nil, err
 	}

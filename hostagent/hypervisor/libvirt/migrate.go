@@ -86,7 +86,7 @@ func (d *Driver) Send(ctx context.Context, instance string, epoch int64, route h
 	case g.State != hypervisor.Running:
 		return nil, fail(hypervisor.ErrState)
 	}
-	allow, err := d.stopPulls(ctx, instance, dom, d.opt.CallLimit)
+	allow, err := d.stopJobs(ctx, instance, dom)
 	if err != nil {
 		return nil, fail(err)
 	}

@@ -48,6 +48,11 @@ func (d *Driver) Plug(ctx context.Context, instance string, epoch int64, dev hyp
 		}
 		defer allow()
 	}
+	if at >= 0 && want != hypervisor.Up {
+		if err := d.cancelCopies(ctx, instance, dom, have.Disks[at]); err != nil {
+			return fail(err)
+		}
+	}
 	var secrets []secret
 	if disk, is := dev.(hypervisor.Disk); is {
 		secrets = secretsOf([]hypervisor.Disk{disk})

@@ -19,7 +19,7 @@ import (
 // while any disk of the guest has a pull.
 //
 // libvirt sends the command by itself after each pull that completes. It also sends it for a disk's size, for block statistics in
-// bulk, and for backups, checkpoints and migrations. Therefore:
+// bulk, and for backups, checkpoints, copies of disks and migrations. Therefore:
 //
 //   - A guest has one pull at a time. Otherwise the query after one pull can hit the end of another.
 //   - Call stopPulls before any of the other operations.
@@ -27,7 +27,7 @@ import (
 //
 // The driver asks libvirt which pulls exist, so these rules also hold for pulls that an earlier agent started.
 
-// pullLock returns a guest's lock. startPull holds it for writing. A caller that holds it for reading knows that no pull starts.
+// pullLock returns a guest's lock. Starting a pull or a copy holds it for writing. A reader knows that neither starts.
 // Writers never wait for the lock, so a reader may take it twice.
 func (d *Driver) pullLock(instance string) *sync.RWMutex {
 	lock, _ := d.pullLocks.LoadOrStore(instance, new(sync.RWMutex))

@@ -55,7 +55,7 @@ func (d *Driver) save(ctx context.Context, instance string, epoch int64, to io.W
 	if err := os.Chmod(socket, 0o666); err != nil { // the folder is closed to all but QEMU
 		return err
 	}
-	allow, err := d.stopPulls(ctx, instance, dom, d.opt.CallLimit)
+	allow, err := d.stopJobs(ctx, instance, dom)
 	if err != nil {
 		return err
 	}

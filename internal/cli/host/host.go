@@ -22,7 +22,7 @@ import (
 
 // Commands returns the package's top-level commands.
 func Commands() []*cobra.Command {
-	return []*cobra.Command{hostCommand(), instanceCommand(), volumeCommand(), rebalanceCommand()}
+	return []*cobra.Command{hostCommand(), instanceCommand(), volumeCommand(), storageCommand(), rebalanceCommand()}
 }
 
 func hostCommand() *cobra.Command {
@@ -79,11 +79,13 @@ func memoryOf(h *adminapi.HostView) string {
 }
 
 // diskOf says what the disk of a host has; nothing if the host does not say.
-func diskOf(h *adminapi.HostView) string {
-	if h.DiskMiB == 0 {
+func diskOf(h *adminapi.HostView) string { return describeSpace(h.DiskMiB, h.FreeMiB, h.GrowthMiB) }
+
+func describeSpace(sizeMiB, freeMiB, growthMiB int) string {
+	if sizeMiB == 0 {
 		return ""
 	}
-	return fmt.Sprintf("%d of %d GiB free, volumes can grow by %d GiB", h.FreeMiB>>10, h.DiskMiB>>10, h.GrowthMiB>>10)
+	return fmt.Sprintf("%d of %d GiB free, volumes can grow by %d GiB", freeMiB>>10, sizeMiB>>10, growthMiB>>10)
 }
 
 // stateSince says how a host is. When it came up is known, and not since when it is drained.
@@ -106,6 +108,9 @@ func printHost(cmd *cobra.Command, h adminapi.HostDetail) {
 		memoryOf(&h.HostView), ownRatio(h.MemoryPercent, "up to %d%% can be allocated"))
 	showNodes(w, &h.HostView)
 	cli.Detail(w, "disk", diskOf(&h.HostView))
+	for _, p := range h.Pools {
+		cli.Detail(w, "pool", p.Name+": "+cmp.Or(p.Problem, describeSpace(p.DiskMiB, p.FreeMiB, p.GrowthMiB)))
+	}
 	fmt.Fprintf(w, "  volumes     %d\n", h.Volumes)
 	showEdge(w, h.Edge)
 	cli.Detail(w, "problem", h.Trouble)

@@ -90,28 +90,41 @@ func followMove(cmd *cobra.Command, m adminapi.Migration) error {
 }
 
 func volumeCommand() *cobra.Command {
-	var to string
+	var to, pool string
 	var wait bool
 	move := &cobra.Command{
-		Use: "move VOLUME", Short: "Move a volume that no guest uses to another host", Args: cobra.ExactArgs(1),
+		Use: "move VOLUME", Short: "Move a volume to another host or pool", Args: cobra.ExactArgs(1),
 		Long: "Copy a detached volume, or a volume of a stopped instance, to another host in its zone, and delete the original.\n" +
-			"`mica instance migrate` moves an instance with all its volumes.",
-		Example: "  mica volume move vol-0123456789abcdef0 --to h2",
+			"`mica instance migrate` moves an instance with all its volumes.\n\n" +
+			"With --pool, the volume moves to another pool of its host, also while a guest uses it. Naming the pool\n" +
+			"that still has the volume cancels such a move.",
+		Example: "  mica volume move vol-0123456789abcdef0 --to h2\n" +
+			"  mica volume move vol-0123456789abcdef0 --pool bulk",
 		RunE: func(cmd *cobra.Command, args []string) error {
-			place, err := cli.Post[adminapi.VolumePlace](cmd, volumeMovePath(args[0])+"?to="+url.QueryEscape(to), nil)
+			path := volumeMovePath(args[0]) + "?to=" + url.QueryEscape(to)
+			if pool != "" { // an older server must not take this for a move to any host
+				path = cli.Path("/v1/volumes", args[0], "pool", pool)
+			}
+			place, err := cli.Post[adminapi.VolumePlace](cmd, path, nil)
 			if err != nil {
 				return err
 			}
-			cli.Printf(cmd, "moving %s to %s\n", place.Volume, cmp.Or(place.HostName, place.Host))
-			if !wait {
+
+			cli.Printf(cmd, "moving %s to %s\n", place.Volume, cmp.Or(pool, place.HostName, place.Host))
+			switch {
+			case !wait:
 				return nil
+			case pool != "":
+				return followPoolMove(cmd, place.Volume, pool)
 			}
 			return followVolumes(cmd, place.Host, place.Volume)
 		},
 	}
 	move.Flags().StringVar(&to, "to", "",
 		"name or ID of the destination `host` (default: the one with the most free space)")
+	move.Flags().StringVar(&pool, "pool", "", "move to this `pool` of the volume's host instead")
 	move.Flags().BoolVar(&wait, "wait", true, "wait until the volume has arrived")
+	move.MarkFlagsMutuallyExclusive("to", "pool")
 
 	return cli.Group(&cobra.Command{Use: "volume", Short: "Volume operations that the AWS CLI lacks"}, move)
 }

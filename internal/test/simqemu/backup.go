@@ -25,6 +25,7 @@ func (m *Machine) BeginBackup(ctx context.Context, instance string, epoch int64,
 	b, open := g.backup, map[string]*disk{}
 	for _, d := range g.disks {
 		open[d.Name()] = d
+		m.cancelCopy(d)
 	}
 	m.mu.Unlock()
 

@@ -26,6 +26,7 @@ type disk struct {
 	*os.File
 	passphrase hypervisor.Passphrase
 	pullBegan  time.Time
+	copy       *diskCopy
 }
 
 func (d *disk) parse() (*file, error) { return readFile(d.File, string(d.passphrase)) }
@@ -99,6 +100,7 @@ func (m *Machine) reap(instance string) {
 	seen := m.observe(instance)
 	for serial, d := range g.disks {
 		if seen.Disks[serial] == hypervisor.Gone {
+			m.cancelCopy(d)
 			m.unlock(d.File)
 			delete(g.disks, serial)
 		}

@@ -1,0 +1,34 @@
+package dispatch
+
+import (
+	"github.com/micacloud/mica/controlplane/compute/lifecycle"
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/proto/agentpb"
+)
+
+func toPoolMove(m model.PoolMove) *agentpb.PoolMove {
+	if !m.Running {
+		return nil
+	}
+	return &agentpb.PoolMove{To: m.To, Number: m.Number}
+}
+
+func fromPoolMove(s *agentpb.PoolMoveStatus) lifecycle.PoolMoveReport {
+	return lifecycle.PoolMoveReport{Number: s.GetNumber(), Percent: int(s.GetPercent()), Arrived: s.GetArrived(), Failure: s.GetFailure()}
+}
+
+func fromPools(in []*agentpb.Pool) (out []model.StoragePool) {
+	for _, p := range in {
+		out = append(out, model.StoragePool{
+			Name: p.Name, Path: p.Path, Types: p.Types, DiskMiB: int(p.DiskMib), FreeMiB: int(p.FreeMib), GrowthMiB: int(p.GrowthMib), Problem: p.Problem,
+		})
+	}
+	return out
+}
+
+func fromDrives(in []*agentpb.Drive) (out []model.Drive) {
+	for _, d := range in {
+		out = append(out, model.Drive{Device: d.Device, Model: d.Model, Serial: d.Serial, Health: d.Health, Detail: d.Detail})
+	}
+	return out
+}

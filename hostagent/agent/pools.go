@@ -1,0 +1,209 @@
+package agent
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"os"
+	"path/filepath"
+	"slices"
+	"syscall"
+
+	"google.golang.org/protobuf/proto"
+
+	"github.com/micacloud/mica/hostagent/hypervisor"
+	"github.com/micacloud/mica/imagestore"
+	"github.com/micacloud/mica/proto/agentpb"
+)
+
+// The host is the only writer of its pools, and reports them. A server with an older state therefore cannot forget a pool.
+
+// poolsFor returns the pools in which a volume's new disk may be. It is empty for the default pool. The scheduler follows the same
+// rule, in model.PoolsFor.
+func poolsFor(all []imagestore.Pool, want *agentpb.Volume) (found []imagestore.Pool) {
+	if want.GetPool() == imagestore.DefaultPool {
+		return nil
+	}
+	for _, p := range all {
+		if p.Name == want.GetPool() {
+			return []imagestore.Pool{p}
+		}
+		if slices.Contains(p.Types, want.GetLabel().GetType()) {
+			found = append(found, p)
+		}
+	}
+	return found
+}
+
+// choosePool returns the pool for a volume's new disk. If the volume's pools are offline, it fails instead of filling the default pool.
+func (a *Agent) choosePool(volume string) (string, error) {
+	all, err := a.cfg.Images.Pools()
+	pools := poolsFor(all, a.set.Volume(volume))
+	if err != nil || len(pools) == 0 {
+		return imagestore.DefaultPool, err
+	}
+	best := pools[0]
+	if len(pools) > 1 {
+		growth := a.growth(all)
+		room := func(p imagestore.Pool) int64 {
+			_, free, err := space(p.Dir)
+			if err != nil {
+				return -1 << 62
+			}
+			return free - growth[p.Name]
+		}
+		best = slices.MaxFunc(pools, func(p, q imagestore.Pool) int { return cmp.Compare(room(p), room(q)) })
+	}
+	return best.Name, best.Err
+}
+
+// growth returns how much this host's volumes can still grow, in MiB, by pool.
+func (a *Agent) growth(pools []imagestore.Pool) map[string]int64 {
+	var volumes []*agentpb.Volume
+	a.set.Each("volume/", func(i *agentpb.Item) { volumes = append(volumes, i.GetVolume()) })
+
+	mib := map[string]int64{}
+	for _, v := range volumes {
+		if v.Deleted {
+			continue
+		}
+		pool := a.cfg.Images.PoolOf(v.Id)
+		have, err := a.cfg.Images.Volume(v.Id)
+		if future := poolsFor(pools, v); err != nil && len(future) > 0 && (!v.Exists || v.Incoming || v.From != nil) {
+			pool = future[0].Name
+		}
+		mib[pool] += max(int64(v.SizeGib)<<10-have.Allocated>>20, 0)
+	}
+	return mib
+}
+
+// addStorage adds the space of all pools to the host's status.
+func (a *Agent) addStorage(s *agentpb.HostStatus) {
+	pools, err := a.cfg.Images.Pools()
+	if err != nil {
+		s.Unready = "cannot read the host's pools: " + err.Error()
+	}
+	growth := a.growth(pools)
+	if size, free, err := space(a.cfg.Images.Dir()); err == nil {
+		s.DiskMib, s.FreeMib, s.GrowthMib = size, free, growth[imagestore.DefaultPool]
+	}
+
+	for _, p := range pools {
+		status := &agentpb.Pool{Name: p.Name, Path: p.Dir, Types: p.Types, GrowthMib: growth[p.Name]}
+		if p.Err == nil {
+			status.DiskMib, status.FreeMib, p.Err = space(p.Dir)
+		}
+		if p.Err == nil && isReadOnly(p.Dir) {
+			p.Err = fmt.Errorf("the file system of the pool %s is read-only; check its disk", p.Name)
+		}
+		if p.Err != nil {
+			status.Problem = p.Err.Error()
+		}
+		s.Pools = append(s.Pools, status)
+	}
+
+	// Volumes are missing while their pool is offline.
+	had := a.status.pools
+	if a.status.pools = s.Pools; !slices.EqualFunc(had, s.Pools, samePoolState) {
+		a.volumes.HintAll()
+	}
+}
+
+func isReadOnly(dir string) bool {
+	const writable = 2
+	return errors.Is(syscall.Access(dir, writable), syscall.EROFS)
+}
+
+// samePoolState compares pools apart from their free space.
+func samePoolState(p, q *agentpb.Pool) bool {
+	return p.Name == q.Name && p.Path == q.Path && p.Problem == q.Problem && p.DiskMib == q.DiskMib && slices.Equal(p.Types, q.Types)
+}
+
+// changePool answers a ChangePool.
+func (a *Agent) changePool(ctx context.Context, c *agentpb.ChangePool) ([]byte, error) {
+	images := a.cfg.Images
+	if images == nil {
+		return nil, errors.New("a simulated host has no disks")
+	}
+	if c.Path != "" {
+		if err := a.checkQEMUAccess(ctx, c.Path); err != nil {
+			return nil, err
+		}
+	}
+	defer a.status.hint()
+
+	var err error
+	switch c.Kind {
+	case agentpb.ChangePool_ADD:
+		err = images.AddPool(c.Name, c.Path, c.Types)
+	case agentpb.ChangePool_SET_TYPES:
+		err = images.SetPoolTypes(c.Name, c.Types)
+	case agentpb.ChangePool_RELOCATE:
+		if err = a.checkUnused(c.Name); err == nil {
+			err = images.RelocatePool(c.Name, c.Path)
+		}
+	case agentpb.ChangePool_REMOVE:
+		err = images.RemovePool(c.Name, false)
+	case agentpb.ChangePool_REMOVE_LOST:
+		if err = a.checkUnused(c.Name); err == nil {
+			err = images.RemovePool(c.Name, true)
+		}
+	default:
+		err = errors.New("unknown change of a pool: this agent is older than the server")
+	}
+	if err != nil {
+		return nil, err
+	}
+
+	changed := &agentpb.PoolChanged{OnDefaultDisk: sameFileSystem(c.Path, images.Dir())}
+	all, err := images.Pools()
+	if err != nil {
+		return nil, err
+	}
+	if n := slices.IndexFunc(all, func(p imagestore.Pool) bool { return p.Name == c.Name }); n >= 0 {
+		changed.Path, changed.Types = all[n].Dir, all[n].Types
+	}
+	return proto.Marshal(changed)
+}
+
+// checkUnused fails if a guest has a volume of a pool.
+func (a *Agent) checkUnused(pool string) error {
+	volumes, err := a.cfg.Images.PoolVolumes(pool)
+	for _, id := range volumes {
+		if guest, err := a.exec.Holder(id); err != nil || guest != "" {
+			return cmp.Or(err, fmt.Errorf("%s uses the volume %s in the pool %s; stop the instance first", guest, id, pool))
+		}
+	}
+	return err
+}
+
+// checkQEMUAccess fails if QEMU's user cannot reach a directory. It accepts a directory with an ACL.
+func (a *Agent) checkQEMUAccess(ctx context.Context, path string) error {
+	h, ok := a.cfg.Hypervisor.(hypervisor.Grouped)
+	path, err := filepath.EvalSymlinks(path)
+	if !ok || err != nil || !filepath.IsAbs(path) { // the store says what is wrong with the path
+		return nil
+	}
+	group, err := h.Group(ctx)
+	if err != nil || group == 0 {
+		return err
+	}
+	for dir := path; dir != "/"; dir = filepath.Dir(dir) {
+		info, err := os.Stat(dir)
+		if err != nil {
+			return err
+		}
+		mode, ofGroup := info.Mode(), int(info.Sys().(*syscall.Stat_t).Gid) == group
+		_, noACL := syscall.Getxattr(dir, "system.posix_acl_access", nil)
+		if info.IsDir() && noACL != nil && mode&0o001 == 0 && (!ofGroup || mode&0o010 == 0) {
+			return fmt.Errorf("QEMU's user cannot enter %s, so guests could not open their volumes; run chmod o+x on that directory", dir)
+		}
+	}
+	return nil
+}
+
+func sameFileSystem(one, other string) bool {
+	var a, b syscall.Stat_t
+	return syscall.Stat(one, &a) == nil && syscall.Stat(other, &b) == nil && a.Dev == b.Dev
+}

@@ -1,0 +1,154 @@
+package libvirt
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+
+	golibvirt "github.com/digitalocean/go-libvirt"
+	"libvirt.org/go/libvirtxml"
+
+	"github.com/micacloud/mica/hostagent/hypervisor"
+)
+
+var _ hypervisor.DiskCopier = (*Driver)(nil)
+
+// diskWith returns the disk with a serial number. Its Target is nil if there is none.
+func diskWith(all []libvirtxml.DomainDisk, serial string) libvirtxml.DomainDisk {
+	if at := slices.IndexFunc(all, func(d libvirtxml.DomainDisk) bool { return d.Serial == serial }); at >= 0 {
+		return all[at]
+	}
+	return libvirtxml.DomainDisk{}
+}
+
+func fileOf(s *libvirtxml.DomainDiskSource) string {
+	if s == nil || s.File == nil {
+		return ""
+	}
+	return s.File.File
+}
+
+// DiskCopy implements hypervisor.DiskCopier.
+func (d *Driver) DiskCopy(ctx context.Context, instance string, epoch int64, serial string) (out hypervisor.DiskCopy, err error) {
+	// A call that has timed out may still switch the disk.
+	if err := d.lanes.refuse(instance, false); err != nil {
+		return out, err
+	}
+	dom, have, err := d.devicesNow(ctx, instance, epoch)
+	if err != nil {
+		return out, err
+	}
+	disk := diskWith(have.Disks, serial)
+	if out.Path = fileOf(disk.Source); disk.Mirror == nil {
+		return out, nil
+	}
+	if disk.Mirror.Ready == "pivot" {
+		return out, fmt.Errorf("%w: libvirt is switching %s to its copy", hypervisor.ErrBusy, serial)
+	}
+
+	out.Target, out.Ready = fileOf(disk.Mirror.Source), disk.Mirror.Ready == "yes"
+	var done, all uint64
+	err = d.reach(ctx, instance, d.opt.GuestLimit, false, func(l *golibvirt.Libvirt) (err error) {
+		_, _, _, done, all, err = l.DomainGetBlockJobInfo(dom, disk.Target.Dev, 0)
+		return err
+	})
+	if err == nil && all > 0 {
+		out.Percent = int(min(done*100/all, 99))
+	}
+	return out, noGuest(err)
+}
+
+// withOnlyCopies runs a call for a disk while the guest has no backup, migration or pull, and cannot get one. See pull.go.
+func (d *Driver) withOnlyCopies(ctx context.Context, instance string, epoch int64, serial string, call func(*golibvirt.Libvirt, golibvirt.Domain, string) error) error {
+	lock := d.pullLock(instance)
+	if !lock.TryLock() {
+		return hypervisor.ErrBusy
+	}
+	defer lock.Unlock()
+
+	dom, have, err := d.devicesNow(ctx, instance, epoch)
+	if err != nil {
+		return err
+	}
+	backup, err := d.backup(ctx, dom)
+	disk := diskWith(have.Disks, serial)
+	switch {
+	case err != nil:
+		return err
+	case disk.Target == nil:
+		return errors.New("the disk is not attached to the guest")
+	case backup != nil || slices.ContainsFunc(have.Disks, served):
+		return hypervisor.ErrBusy
+	}
+	return noGuest(d.reach(ctx, instance, d.opt.StartLimit, false, func(l *golibvirt.Libvirt) error { return call(l, dom, disk.Target.Dev) }))
+}
+
+// StartCopy implements hypervisor.DiskCopier.
+func (d *Driver) StartCopy(ctx context.Context, instance string, epoch int64, to hypervisor.Disk) error {
+	text, err := (&libvirtxml.DomainDisk{Driver: &libvirtxml.DomainDiskDriver{Type: to.Format}, Source: source(to), BackingStore: backing(to.Backing)}).Marshal()
+	if err != nil {
+		return err
+	}
+	// Without TransientJob, libvirt copies only the disks of transient domains.
+	const flags = golibvirt.DomainBlockCopyShallow | golibvirt.DomainBlockCopyReuseExt | golibvirt.DomainBlockCopyTransientJob
+	return d.withSecrets(ctx, secretsOf([]hypervisor.Disk{to}), func() error {
+		return d.withOnlyCopies(ctx, instance, epoch, to.Serial, func(l *golibvirt.Libvirt, dom golibvirt.Domain, dev string) error {
+			return l.DomainBlockCopy(dom, dev, text, nil, flags)
+		})
+	})
+}
+
+// SwitchToCopy implements hypervisor.DiskCopier.
+func (d *Driver) SwitchToCopy(ctx context.Context, instance string, epoch int64, serial string) error {
+	return d.withOnlyCopies(ctx, instance, epoch, serial, func(l *golibvirt.Libvirt, dom golibvirt.Domain, dev string) error {
+		if err := l.DomainSuspend(dom); err != nil {
+			return err
+		}
+		return l.DomainBlockJobAbort(dom, dev, golibvirt.DomainBlockJobAbortPivot)
+	})
+}
+
+// CancelCopy implements hypervisor.DiskCopier.
+func (d *Driver) CancelCopy(ctx context.Context, instance string, epoch int64, serial string) error {
+	dom, have, err := d.devicesNow(ctx, instance, epoch)
+	if err != nil {
+		return err
+	}
+	return d.cancelCopies(ctx, instance, dom, diskWith(have.Disks, serial))
+}
+
+func (d *Driver) cancelCopies(ctx context.Context, instance string, dom golibvirt.Domain, disks ...libvirtxml.DomainDisk) error {
+	for _, disk := range disks {
+		if disk.Mirror == nil {
+			continue
+		}
+		err := d.reach(ctx, instance, d.opt.GuestLimit, false, func(l *golibvirt.Libvirt) error {
+			err := l.DomainBlockJobAbort(dom, disk.Target.Dev, 0)
+			if found, _, _, _, _, asked := l.DomainGetBlockJobInfo(dom, disk.Target.Dev, 0); asked == nil && found == 0 {
+				return nil // it may have failed just before
+			}
+			return err
+		})
+		if err != nil {
+			return fmt.Errorf("cancel the copy of %s: %w", disk.Serial, noGuest(err))
+		}
+	}
+	return nil
+}
+
+// stopJobs is stopPulls for an operation that cannot run beside a copy either.
+func (d *Driver) stopJobs(ctx context.Context, instance string, dom golibvirt.Domain) (allow func(), err error) {
+	if allow, err = d.stopPulls(ctx, instance, dom, d.opt.CallLimit); err != nil {
+		return nil, err
+	}
+	def, err := d.liveDomain(ctx, dom)
+	if err == nil {
+		err = d.cancelCopies(ctx, instance, dom, def.Devices.Disks...)
+	}
+	if err != nil {
+		allow()
+		return nil, noGuest(err)
+	}
+	return allow, nil
+}

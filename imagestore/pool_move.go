@@ -1,0 +1,204 @@
+package imagestore
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"os"
+	"path/filepath"
+	"syscall"
+
+	"golang.org/x/sys/unix"
+
+	"github.com/micacloud/mica/internal/base/atomicfile"
+)
+
+// A disk moves to another pool in three steps. The link vol-ID.next names the copy while it is filled. Renaming that link to the
+// volume's entry makes the copy the volume. The link vol-ID.old names the former disk until it is deleted. QEMU must know a copy
+// by its final path, so a disk that moves to the default pool gets a place in pools/default, and a link like any other.
+const (
+	nextExtension = ".next"
+	oldExtension  = ".old"
+)
+
+// moveMargin is the free space that a move must leave in its destination, for the guests that run there.
+const moveMargin = 256 << 20
+
+// ErrChanged says that a disk was written while it was copied without its guest.
+var ErrChanged = errors.New("the volume was used while it was copied")
+
+// BeginMove creates an empty disk in a pool, into which the volume's guest can copy its data. It returns the disk's path.
+func (s *Store) BeginMove(ctx context.Context, v Spec, pool string) (string, error) {
+	defer s.lockVolume(v.ID)()
+	have, d, err := s.prepareMove(v.ID, pool)
+	if err != nil {
+		return "", err
+	}
+	defer discard(d.File)
+
+	image := ""
+	if have.Image != "" {
+		image = s.imagePath(have.Image)
+	}
+	if v.Encrypted {
+		err = s.tools.Encrypt(ctx, File{d.Name(), v.Passphrase}, image, int(have.VirtualSize>>30))
+	} else {
+		err = d.writeOverlay(image, FormatQcow2, have.VirtualSize)
+	}
+	if err != nil {
+		return "", err
+	}
+	return filepath.Join(d.dir, v.ID+extension), d.commit()
+}
+
+// prepareMove checks a move and begins its copy. The caller has locked the volume.
+func (s *Store) prepareMove(id, pool string) (have VolumeInfo, d *newDisk, err error) {
+	if have, err = s.readVolume(id); err != nil {
+		return have, nil, err
+	}
+	if s.PoolOf(id) == pool {
+		return have, nil, fmt.Errorf("volume %s is already in the pool %s", id, pool)
+	}
+	if err := s.dropSpares(id); err != nil {
+		return have, nil, err
+	}
+	if d, err = s.createIn(pool, id, s.beside(id, nextExtension)); err != nil {
+		return have, nil, err
+	}
+
+	var fs syscall.Statfs_t
+	err = syscall.Statfs(d.dir, &fs)
+	if free := int64(fs.Bavail) * fs.Bsize; err == nil && free < have.Allocated+min(moveMargin, int64(fs.Blocks)*fs.Bsize/20) {
+		err = fmt.Errorf("%w in the pool %s: the volume has %d MiB of data, and %d MiB are free", ErrNoSpace, pool, have.Allocated>>20, free>>20)
+	}
+	if err != nil {
+		discard(d.File)
+	}
+	return have, d, err
+}
+
+// MoveTarget returns the copy that BeginMove has created. Its path is empty if there is none.
+func (s *Store) MoveTarget(id string) (path, pool string) {
+	link := s.beside(id, nextExtension)
+	if pool = linkedPool(link); pool != "" {
+		path, _ = s.follow(id, link) // a guest can have a disk whose pool has gone offline
+	}
+	return path, pool
+}
+
+// HasSpares reports whether a move has left a disk that is not the volume's.
+func (s *Store) HasSpares(id string) bool {
+	return linkedPool(s.beside(id, nextExtension)) != "" || linkedPool(s.beside(id, oldExtension)) != ""
+}
+
+// FinishMove makes the copy the volume's disk. The copy must be complete and durable. DropSpares then deletes the former disk.
+func (s *Store) FinishMove(id string) error {
+	defer s.lockVolume(id)()
+	return s.finishMove(id)
+}
+
+func (s *Store) finishMove(id string) error {
+	entry, old := s.beside(id, extension), s.beside(id, oldExtension)
+	if pool := linkedPool(entry); pool != "" {
+		if err := s.setLink(old, linkTo(pool, id)); err != nil {
+			return err
+		}
+	}
+	crashpoint("rename")
+	if err := os.Rename(s.beside(id, nextExtension), entry); err != nil {
+		return err
+	}
+	crashpoint("fsync dir")
+	return atomicfile.SyncDir(s.volumeDir())
+}
+
+// DropSpares deletes an unfinished copy of a volume, and its former disk. No guest may have them open.
+func (s *Store) DropSpares(id string) error {
+	defer s.lockVolume(id)()
+	return s.dropSpares(id)
+}
+
+func (s *Store) dropSpares(id string) (err error) {
+	for _, link := range []string{s.beside(id, nextExtension), s.beside(id, oldExtension)} {
+		switch linkedPool(link) {
+		case "":
+		case linkedPool(s.beside(id, extension)):
+			err = errors.Join(err, remove(link))
+		default:
+			err = errors.Join(err, s.removeDisk(id, link))
+		}
+	}
+	return err
+}
+
+// Move copies the disk of a volume that no guest has to another pool. An error from proceed ends the move. Move calls it
+// repeatedly, the first and the last time while the volume is locked.
+func (s *Store) Move(id, pool string, proceed func(percent int) error) error {
+	unlock := s.lockVolume(id)
+	if err := proceed(0); err != nil {
+		unlock()
+		return err
+	}
+	have, d, err := s.prepareMove(id, pool)
+	if unlock(); err != nil {
+		return err
+	}
+	defer discard(d.File)
+
+	from, err := os.Open(have.Path)
+	if err != nil {
+		return err
+	}
+	defer from.Close()
+	before, err := from.Stat()
+	if err == nil {
+		err = copyData(d.File, from, before.Size(), proceed)
+	}
+	if err == nil {
+		err = d.Sync() // before the lock, because it can take long
+	}
+	if err != nil {
+		return full(d.dir, err)
+	}
+
+	defer s.lockVolume(id)()
+	now, err := os.Stat(s.beside(id, extension))
+	if err != nil || !os.SameFile(before, now) || !now.ModTime().Equal(before.ModTime()) || s.HasSpares(id) {
+		return ErrChanged
+	}
+	if err := proceed(99); err != nil {
+		return err
+	}
+	if err := d.commit(); err != nil {
+		return err
+	}
+	return s.finishMove(id)
+}
+
+// copyData copies a file and keeps its holes.
+func copyData(to, from *os.File, size int64, proceed func(percent int) error) error {
+	const chunk = 16 << 20
+	for at := int64(0); at < size; {
+		if err := proceed(int(at * 100 / size)); err != nil {
+			return err
+		}
+		start, err := from.Seek(at, unix.SEEK_DATA)
+		if errors.Is(err, unix.ENXIO) { // the rest is a hole
+			break
+		} else if err != nil {
+			return err
+		}
+		end, err := from.Seek(start, unix.SEEK_HOLE)
+		if err != nil {
+			return err
+		}
+
+		at = min(end, start+chunk)
+		crashpoint("write")
+		if _, err := io.CopyBuffer(io.NewOffsetWriter(to, start), io.NewSectionReader(from, start, at-start), make([]byte, 1<<20)); err != nil {
+			return err
+		}
+	}
+	return to.Truncate(size)
+}
