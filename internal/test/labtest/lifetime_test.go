@@ -43,7 +43,7 @@ func TestLifetime(t *testing.T) {
 	}
 	for _, file := range files {
 		script := readScript(t, file)
-		if script.NeedsBucketStores() { // only package lifetime can play it
+		if script.NeedsSimulation() { // only package lifetime can play it
 			continue
 		}
 

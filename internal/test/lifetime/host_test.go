@@ -56,6 +56,7 @@ func (c *cloud) Install(name string, sameID bool) {
 	}
 	c.log.note("%s is installed as %s", name, h.id)
 	c.mount(h.dir())
+	c.mount(c.SecondDisk(name))
 	h.powerOn()
 }
 
@@ -64,6 +65,32 @@ func (c *cloud) Wipe(name string) {
 	c.log.note("%s is wiped", name)
 	c.hosts[name].powerOff()
 	c.must(syscall.Unmount(c.hosts[name].dir(), syscall.MNT_DETACH))
+	c.HideSecondDisk(name)
+}
+
+// SecondDisk implements SecondDisks.
+func (c *cloud) SecondDisk(name string) string { return filepath.Join(c.dir, name+"-second") }
+
+// HideSecondDisk implements SecondDisks.
+func (c *cloud) HideSecondDisk(name string) (mount func()) {
+	c.mount(c.SecondDisk(name))
+	return func() { c.must(syscall.Unmount(c.SecondDisk(name), syscall.MNT_DETACH)) }
+}
+
+// Files implements SecondDisks.
+func (c *cloud) Files(volume string) int { return len(c.disks(volume + ".qcow2")) }
+
+// disks returns the regular files that match a pattern, in all pools of all hosts.
+func (c *cloud) disks(pattern string) (found []string) {
+	for _, dir := range []string{"volumes", "pools/default", "mica-pool-*"} {
+		more, err := filepath.Glob(filepath.Join(c.dir, "*", dir, pattern))
+		c.must(err)
+		found = append(found, more...)
+	}
+	return slices.DeleteFunc(found, func(path string) bool {
+		info, err := os.Lstat(path)
+		return err != nil || !info.Mode().IsRegular()
+	})
 }
 
 // Readdress implements Machines. The daemon restarts the agent when it notices another address.
@@ -101,8 +128,7 @@ func (h *host) takeNewID() {
 
 // HasSetAside implements Machines.
 func (c *cloud) HasSetAside(volume string) bool {
-	found, err := filepath.Glob(filepath.Join(c.dir, "*", "volumes", volume+".qcow2.before-restore-*"))
-	c.must(err)
+	found := c.disks(volume + ".qcow2.before-restore-*")
 	return slices.ContainsFunc(found, func(name string) bool { // one of an earlier restore does not count
 		at, err := time.Parse("20060102T150405Z", name[strings.LastIndex(name, "-")+1:])
 		return err == nil && at.After(c.restored)

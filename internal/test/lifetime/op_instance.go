@@ -141,12 +141,8 @@ func (o *Owner) terminate(args []string) func() {
 func (o *Owner) forget(i *instance) { delete(o.instances, i.name) }
 
 func (o *Owner) resize(args []string) func() {
-	i := o.instanceIn(args[0])
-	d := i.disks[rootDevice]
-	if len(args) > 1 {
-		d = i.disks[dataDevices[0]]
-	}
-	skipUnless(d != nil && !o.hibernated(i))
+	i, d := o.diskOf(args)
+	skipUnless(!o.hibernated(i))
 	return func() {
 		out, err := client.Do(o.ctx, o.api, &gen.DescribeVolumesRequest{VolumeIds: []string{d.volume}})
 		o.must(err)

@@ -41,6 +41,11 @@ func init() { // the functions refer to the table
 		"attach":        {args: "INSTANCE VOLUME", weight: 5, do: (*Owner).attach},
 		"detach":        {args: "INSTANCE NEW-VOLUME", weight: 3, do: (*Owner).detach},
 
+		"add-pool":     {args: "HOST", options: []string{"all"}, weight: 5, calm: true, do: (*Owner).addPool},
+		"change-type":  {args: "INSTANCE", options: []string{"data"}, weight: 3, do: (*Owner).changeType},
+		"move-to-pool": {args: "INSTANCE", options: []string{"data", "snapshot"}, weight: 6, do: (*Owner).moveToPool},
+		"unmount-pool": {args: "HOST", options: []string{"lost"}, weight: 2, calm: true, do: (*Owner).unmountPool},
+
 		"snapshot":        {args: "INSTANCE NEW-SNAPSHOT", weight: 7, do: (*Owner).snapshot},
 		"image":           {args: "INSTANCE NEW-SNAPSHOT", weight: 2, do: (*Owner).image},
 		"delete-snapshot": {args: "SNAPSHOT", weight: 2, do: (*Owner).deleteSnapshot},

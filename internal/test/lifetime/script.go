@@ -53,9 +53,9 @@ func (s Script) NeedsACluster() bool {
 	return slices.ContainsFunc(s, func(step Step) bool { return step.Op == "remove-server" })
 }
 
-// NeedsBucketStores reports whether a script works only in a world with BucketStores.
-func (s Script) NeedsBucketStores() bool {
-	return slices.ContainsFunc(s, func(step Step) bool { return step.Op == "move-bucket" || step.Op == "put-versions" })
+// NeedsSimulation reports whether a script works only in a world with BucketStores or SecondDisks.
+func (s Script) NeedsSimulation() bool {
+	return slices.ContainsFunc(s, func(step Step) bool { return slices.Contains([]string{"move-bucket", "put-versions", "add-pool"}, step.Op) })
 }
 
 // Parse reads a script. Everything after a # is a comment.

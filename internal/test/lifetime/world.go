@@ -93,6 +93,16 @@ type BucketStores interface {
 	BucketStores() (first, second string)
 }
 
+// SecondDisks is a World whose hosts each have a second disk. Wipe erases it too.
+type SecondDisks interface {
+	// SecondDisk returns where a host's second disk is mounted.
+	SecondDisk(host string) string
+	// HideSecondDisk leaves an empty directory in the disk's place, and returns the function that mounts the disk again.
+	HideSecondDisk(host string) (mount func())
+	// Files counts the disks of a volume on all hosts, without those that were set aside.
+	Files(volume string) int
+}
+
 // Upgradable is a World that begins with an earlier release.
 type Upgradable interface {
 	// RollBackAsBefore runs that release's `mica rollback`, and reports false once the world is upgraded.
