@@ -51,6 +51,7 @@ type HostView struct {
 	Trouble           string     // why boots are not placed there, or one at a time
 	Waits             string     // which word of the host's waits for the operator
 	Program           string     `json:",omitempty"` // the version of its agent, while that is connected
+	FullPools         []string   `json:",omitempty"` // the names of its pools that are nearly full
 }
 
 // State is a word on whether the host takes instances.
@@ -85,7 +86,7 @@ type HostDetail struct {
 }
 
 func hostView(r store.Reader, h *model.Host) HostView {
-	row := HostView{Host: *h, Trouble: lifecycle.Trouble(h), Waits: lifecycle.Waits(h), NUMA: nodeViews(r, h)}
+	row := HostView{Host: *h, Trouble: lifecycle.Trouble(h), Waits: lifecycle.Waits(h), NUMA: nodeViews(r, h), FullPools: fullPools(h)}
 	if u := store.HostUsage.Get(r, h.ID); u != nil {
 		row.UsedVCPUs, row.UsedMemoryMiB, row.Guests, row.ReservedMemoryMiB = u.VCPUs, u.MemoryMiB, u.Boots, u.ReservedMemoryMiB
 		row.DedicatedHost, row.Owner = u.Allocation, u.AllocatedTo+u.Owner

@@ -59,4 +59,14 @@ func (c collector) Collect(to chan<- prometheus.Metric) {
 		gauge("host_disk_bytes", "Size of the disk that holds the host's volumes.", float64(h.DiskMiB)*mib)
 		gauge("host_disk_free_bytes", "Free space on the disk that holds the host's volumes.", float64(h.FreeMiB)*mib)
 	}
+
+	names = append(names, "pool")
+	for h := range store.Hosts.List(v) {
+		for _, p := range h.AllPools() {
+			values = []string{h.Name, h.ID, h.Zone, p.Name}
+			gauge("pool_bytes", "Size of the pool's file system, or 0 if it is unknown.", float64(p.DiskMiB)*mib)
+			gauge("pool_free_bytes", "Free space on the pool's file system.", float64(p.FreeMiB)*mib)
+			gauge("pool_available", "1 if the pool's host is up, and the pool is mounted and writable.", one[h.Up && p.Problem == ""])
+		}
+	}
 }

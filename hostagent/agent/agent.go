@@ -266,6 +266,7 @@ func (a *Agent) Run(ctx context.Context) {
 	wg.Go(func() { a.dial(ctx) })
 	wg.Go(func() { a.measure(ctx) })
 	wg.Go(func() { a.watchProcessor(ctx) })
+	wg.Go(func() { a.watchDrives(ctx) })
 	wg.Go(func() { a.sampleLoad(ctx) })
 	wg.Go(func() { a.takeGuests(ctx) })
 	wg.Go(func() { a.consoles.Run(ctx) })

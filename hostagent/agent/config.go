@@ -17,6 +17,7 @@ import (
 	"github.com/micacloud/mica/hostagent/guest/migrate"
 	"github.com/micacloud/mica/hostagent/host/doctor"
 	"github.com/micacloud/mica/hostagent/host/hostdev"
+	"github.com/micacloud/mica/hostagent/host/smart"
 	"github.com/micacloud/mica/hostagent/hypervisor"
 	"github.com/micacloud/mica/hostagent/storage/simdisk"
 	"github.com/micacloud/mica/hostagent/storage/snapshot"
@@ -115,6 +116,8 @@ type Config struct {
 	Migration string
 	// Diagnose returns the results of the checks of `mica doctor` on this host. It is nil on a simulated host.
 	Diagnose func(context.Context) []doctor.Check
+	// Drives reads the health of the host's drives. It is nil on a simulated host.
+	Drives func(context.Context) []smart.Drive
 	// Metrics is the registry for the host's counters. If it is nil, they are discarded.
 	Metrics prometheus.Registerer
 	Log     *slog.Logger

@@ -32,6 +32,7 @@ type hostStatus struct {
 	wake       chan struct{}
 	processor  atomic.Pointer[agentpb.Processor] // written by watchProcessor
 	failedLANs atomic.Pointer[[]string]          // sorted IDs, written by checkLANs
+	drives     atomic.Pointer[[]*agentpb.Drive]  // written by watchDrives
 
 	mu   sync.Mutex
 	away time.Time // when the hypervisor became unavailable; zero while it is available
@@ -105,6 +106,9 @@ func (a *Agent) lookAtHost(ctx context.Context) *agentpb.HostStatus {
 	s.Edge = a.net.Edge()
 	s.Lans, s.Processor = a.checkLANs(), a.status.processor.Load()
 	s.Repository, s.RepositoryPlace = a.snapshots.repository(ctx)
+	if drives := a.status.drives.Load(); drives != nil {
+		s.Drives = *drives
+	}
 	if a.cfg.Images == nil {
 		return s // a simulated host has no disk
 	}
@@ -151,6 +155,9 @@ func matters(old, now *agentpb.HostStatus) bool {
 		return true
 	}
 	if !slices.EqualFunc(old.Lans, now.Lans, func(a, b *agentpb.LANStatus) bool { return proto.Equal(a, b) }) {
+		return true
+	}
+	if !slices.EqualFunc(old.Drives, now.Drives, func(a, b *agentpb.Drive) bool { return proto.Equal(a, b) }) {
 		return true
 	}
 	if !proto.Equal(old.Processor, now.Processor) || !proto.Equal(old.Encryption, now.Encryption) || !proto.Equal(old.Edge, now.Edge) {

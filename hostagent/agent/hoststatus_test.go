@@ -47,6 +47,15 @@ func TestOnlyWhatMattersIsTold(t *testing.T) {
 	}
 }
 
+func TestOnlyChangedDrivesMatter(t *testing.T) {
+	status := func(health string) *agentpb.HostStatus {
+		return &agentpb.HostStatus{Drives: []*agentpb.Drive{{Device: "/dev/sda", Health: health}}}
+	}
+	if matters(status("ok"), status("ok")) || !matters(status("ok"), status("failing")) {
+		t.Error("a report must follow a change of health, and nothing else")
+	}
+}
+
 // TestAHypervisorThatStaysAway: its restart does not matter, a longer absence does.
 func TestAHypervisorThatStaysAway(t *testing.T) {
 	var s hostStatus

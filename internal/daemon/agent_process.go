@@ -22,6 +22,7 @@ import (
 	"github.com/micacloud/mica/hostagent/guest/guardian"
 	"github.com/micacloud/mica/hostagent/host/doctor"
 	"github.com/micacloud/mica/hostagent/host/hostdev"
+	"github.com/micacloud/mica/hostagent/host/smart"
 	"github.com/micacloud/mica/hostagent/host/topology"
 	"github.com/micacloud/mica/hostagent/hypervisor"
 	"github.com/micacloud/mica/hostagent/hypervisor/accel"
@@ -205,6 +206,7 @@ func (h *agentProcess) configs(ctx context.Context, cfg *Config, log *slog.Logge
 	base.Hypervisor, base.Images, base.Metrics, base.Blocks, base.VolumesAtOnce = driver, h.images, l.metrics, blockServer(cfg.RunDir), cfg.VolumesAtOnce
 	base.GuestMetrics = cfg.GuestMetrics
 	base.Devices = hostdev.Linux{}
+	base.Drives = smart.NewReader().Read
 	base.Diagnose = func(ctx context.Context) []doctor.Check {
 		running := doctorConfig(cfg)
 		running.Listen = nil // who runs has its ports

@@ -105,24 +105,34 @@ func (h *host) freeDisk(_ context.Context, cfg Config) Check {
 // setAside finds the disks that a restore has renamed. Nothing else lists or deletes them.
 func (h *host) setAside(_ context.Context, cfg Config) Check {
 	c := Check{Name: "old disks", Status: Pass, Detail: "no disks were set aside by a restore"}
-	dir := filepath.Join(cmp.Or(cfg.StorageDir, cfg.DataDir), "volumes")
-	entries, err := os.ReadDir(h.path(dir))
-	if err != nil && !errors.Is(err, os.ErrNotExist) { // a new host has no such directory
-		c.Status, c.Detail, c.Fix = Warn, "cannot look for old disks: "+err.Error(), "run `mica doctor` as root, and check the storage"
-		return c
+	storage := cmp.Or(cfg.StorageDir, cfg.DataDir)
+	dirs := []string{filepath.Join(storage, "volumes")}
+	pools, _ := os.ReadDir(h.path(filepath.Join(storage, "pools"))) // links to the pools' folders
+	for _, p := range pools {
+		if dir := filepath.Join(storage, "pools", p.Name()); p.Type()&os.ModeSymlink != 0 {
+			dirs = append(dirs, dir)
+		}
 	}
 
-	var volumes []string
-	for _, e := range entries {
-		if volume, _, found := strings.Cut(e.Name(), ".qcow2.before-restore-"); found {
-			volumes = append(volumes, volume)
+	var volumes, patterns []string
+	for _, dir := range dirs {
+		entries, err := os.ReadDir(h.path(dir))
+		if err != nil && !errors.Is(err, os.ErrNotExist) { // a new host or an offline pool has no such directory
+			c.Status, c.Detail, c.Fix = Warn, "cannot look for old disks: "+err.Error(), "run `mica doctor` as root, and check the storage"
+			return c
+		}
+		for _, e := range entries {
+			if volume, _, found := strings.Cut(e.Name(), ".qcow2.before-restore-"); found {
+				volumes, patterns = append(volumes, volume), append(patterns, filepath.Join(dir, "*.before-restore-*"))
+			}
 		}
 	}
 
 	if len(volumes) > 0 {
+		slices.Sort(volumes)
 		c.Status = Warn
 		c.Detail = fmt.Sprintf("a restore has set aside old disks of %s; they may have newer data than the backup", strings.Join(slices.Compact(volumes), ", "))
-		c.Fix = "copy what you need out of " + filepath.Join(dir, "*.before-restore-*") + ", and then delete these files"
+		c.Fix = "copy what you need out of " + strings.Join(slices.Compact(patterns), " and ") + ", and then delete these files"
 	}
 	return c
 }

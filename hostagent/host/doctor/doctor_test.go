@@ -201,6 +201,13 @@ func TestDisksThatWereSetAside(t *testing.T) {
 	if c := h.setAside(t.Context(), cfg); c.Status != Warn || !strings.Contains(c.Detail, "of vol-2;") || !strings.Contains(c.Fix, "/disks/volumes/") {
 		t.Errorf("%+v", c)
 	}
+	add(t, h, "/hdd/mica-pool-1/vol-3.qcow2.before-restore-20260301T120000Z", "")
+	require.NoError(t, os.Mkdir(h.path("/disks/pools"), 0o755))
+	require.NoError(t, os.Symlink(h.path("/hdd/mica-pool-1"), h.path("/disks/pools/bulk")))
+	require.NoError(t, os.Symlink(h.path("/unmounted/mica-pool-2"), h.path("/disks/pools/away")))
+	if c := h.setAside(t.Context(), cfg); !strings.Contains(c.Detail, "of vol-2, vol-3;") || !strings.Contains(c.Fix, "/disks/pools/bulk/*") {
+		t.Errorf("%+v", c)
+	}
 	add(t, h, "/unreadable/volumes", "a file")
 	if c := h.setAside(t.Context(), Config{DataDir: "/unreadable"}); c.Status != Warn {
 		t.Errorf("%+v", c)

@@ -82,6 +82,8 @@ func runChecks(cmd *cobra.Command, cfg *daemon.Config) []doctor.Check {
 		unknownGuests(cmd, cfg),
 		certificateChecks(cmd, cfg),
 		judge(cmd, quick, "/v1/hosts", hostsCheck),
+		judge(cmd, quick, "/v1/hosts", poolChecks),
+		judge(cmd, quick, "/v1/hosts", driveChecks),
 		judge(cmd, quick, adminapi.PathLANs, checkLANs),
 		judge(cmd, quick, adminapi.PathClientVPNs, vpnChecks),
 		balancerChecks(cmd),

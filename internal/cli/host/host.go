@@ -111,6 +111,9 @@ func printHost(cmd *cobra.Command, h adminapi.HostDetail) {
 	for _, p := range h.Pools {
 		cli.Detail(w, "pool", p.Name+": "+cmp.Or(p.Problem, describeSpace(p.DiskMiB, p.FreeMiB, p.GrowthMiB)))
 	}
+	for _, d := range h.Drives {
+		cli.Detail(w, "drive", cli.Printable(strings.TrimSpace(d.Device+" "+d.Model)+": "+cli.WithReason(d.Health, d.Detail)))
+	}
 	fmt.Fprintf(w, "  volumes     %d\n", h.Volumes)
 	showEdge(w, h.Edge)
 	cli.Detail(w, "problem", h.Trouble)

@@ -15,8 +15,13 @@ import (
 
 func storageCommand() *cobra.Command {
 	list := &cobra.Command{
-		Use: "list", Aliases: []string{"ls"}, Short: "List the hosts' pools with their free space", Args: cobra.NoArgs,
-		RunE: func(cmd *cobra.Command, _ []string) error { return cli.Show(cmd, adminapi.PathPools, printPools) },
+		Use: "list", Aliases: []string{"ls"}, Short: "List the hosts' pools with their free space, and the drives' health", Args: cobra.NoArgs,
+		RunE: func(cmd *cobra.Command, _ []string) error {
+			if err := cli.Show(cmd, adminapi.PathPools, printPools); err != nil || cli.WantsJSON(cmd) {
+				return err
+			}
+			return cli.Show(cmd, "/v1/hosts", printDrives)
+		},
 	}
 	return cli.Group(&cobra.Command{Use: "storage", Short: "Keep volumes on a host's further disks"},
 		cli.WithJSON(list), addPoolCommand(), setPoolCommand(), removePoolCommand())
@@ -31,6 +36,20 @@ func printPools(cmd *cobra.Command, all []adminapi.PoolView) {
 		if p.Problem != "" && p.Path != "" {
 			cli.Printf(cmd, "%s: %s\n", p.HostName, p.Problem)
 		}
+	}
+}
+
+func printDrives(cmd *cobra.Command, all []adminapi.HostView) {
+	var rows []cli.Row
+	for _, h := range all {
+		for _, d := range h.Drives {
+			rows = append(rows, cli.Row{h.Name, d.Device, cli.Printable(d.Model), cli.Printable(d.Serial), cli.Printable(cli.WithReason(d.Health, d.Detail))})
+		}
+	}
+
+	if len(rows) > 0 {
+		cli.Println(cmd)
+		cli.Table(cmd, rows, cli.Row{"host", "drive", "model", "serial", "health"}, func(row cli.Row) cli.Row { return row })
 	}
 }
 

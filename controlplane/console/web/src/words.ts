@@ -176,7 +176,10 @@ export const words = {
     renew: (arn: string) => `Import a new certificate with aws acm import-certificate --certificate-arn ${arn}`,
     unsaved: (n: number, region: string) => `${plural(n, "instance")} in ${region} ${n === 1 ? "has" : "have"} no backup`,
     backUp: (names: readonly string[]) => `${names.slice(0, 3).join(", ")}${names.length > 3 ? " and others" : ""}: at least one volume has no snapshot from the last 7 days. To schedule snapshots, create a lifecycle policy, or turn on backups as the operator.`,
-    disk: (host: string) => `The disk on ${host} is almost full`,
+    disk: (host: string) => `The disk on ${host} is nearly full`,
+    poolFull: (pool: string, host: string) => `The pool ${pool} on ${host} is nearly full`,
+    poolUnavailable: (pool: string, host: string) => `The pool ${pool} on ${host} is not available`,
+    drive: (device: string, host: string, failing: boolean) => `The drive ${device} on ${host} ${failing ? "is failing" : "has a SMART warning"}`,
     free: (gib: number) => `${count(gib)} GiB free. Instances are paused when the disk is full.`,
   },
   scaling: {

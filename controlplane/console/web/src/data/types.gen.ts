@@ -25,6 +25,7 @@ export interface Host {
   readonly "Trouble": string;
   readonly "Waits": string;
   readonly "Program"?: string;
+  readonly "FullPools"?: ReadonlyArray<string>;
   readonly "ID": string;
   readonly "Region": string;
   readonly "Zone": string;
@@ -57,6 +58,22 @@ export interface Host {
   readonly "Repository": string;
   readonly "RepositoryPlace": string;
   readonly "LastRepository": string;
+  readonly "Pools"?: ReadonlyArray<{
+    readonly "Name": string;
+    readonly "Path": string;
+    readonly "Types": ReadonlyArray<string> | null;
+    readonly "DiskMiB": number;
+    readonly "FreeMiB": number;
+    readonly "GrowthMiB": number;
+    readonly "Problem": string;
+  }>;
+  readonly "Drives"?: ReadonlyArray<{
+    readonly "Device": string;
+    readonly "Model": string;
+    readonly "Serial": string;
+    readonly "Health": string;
+    readonly "Detail": string;
+  }>;
   readonly "LANs": {
     readonly "Usable": ReadonlyArray<string> | null;
     readonly "Problems": Readonly<Record<string, string>> | null;
@@ -188,6 +205,7 @@ export interface HostDetail {
   readonly "Trouble": string;
   readonly "Waits": string;
   readonly "Program"?: string;
+  readonly "FullPools"?: ReadonlyArray<string>;
   readonly "ID": string;
   readonly "Region": string;
   readonly "Zone": string;
@@ -220,6 +238,22 @@ export interface HostDetail {
   readonly "Repository": string;
   readonly "RepositoryPlace": string;
   readonly "LastRepository": string;
+  readonly "Pools"?: ReadonlyArray<{
+    readonly "Name": string;
+    readonly "Path": string;
+    readonly "Types": ReadonlyArray<string> | null;
+    readonly "DiskMiB": number;
+    readonly "FreeMiB": number;
+    readonly "GrowthMiB": number;
+    readonly "Problem": string;
+  }>;
+  readonly "Drives"?: ReadonlyArray<{
+    readonly "Device": string;
+    readonly "Model": string;
+    readonly "Serial": string;
+    readonly "Health": string;
+    readonly "Detail": string;
+  }>;
   readonly "LANs": {
     readonly "Usable": ReadonlyArray<string> | null;
     readonly "Problems": Readonly<Record<string, string>> | null;
@@ -970,6 +1004,15 @@ export interface InstanceExplanation {
     readonly "Missing": boolean;
     readonly "Filled": string;
     readonly "Ancestors": ReadonlyArray<string> | null;
+    readonly "Pool": string;
+    readonly "PoolMove": {
+      readonly "Number": number;
+      readonly "To": string;
+      readonly "Running": boolean;
+      readonly "Percent": number;
+      readonly "Failure": string;
+      readonly "OfChange": boolean;
+    };
     readonly "Account": string;
     readonly "Region": string;
   } | null;
@@ -1006,6 +1049,22 @@ export interface InstanceExplanation {
     readonly "Repository": string;
     readonly "RepositoryPlace": string;
     readonly "LastRepository": string;
+    readonly "Pools"?: ReadonlyArray<{
+      readonly "Name": string;
+      readonly "Path": string;
+      readonly "Types": ReadonlyArray<string> | null;
+      readonly "DiskMiB": number;
+      readonly "FreeMiB": number;
+      readonly "GrowthMiB": number;
+      readonly "Problem": string;
+    }>;
+    readonly "Drives"?: ReadonlyArray<{
+      readonly "Device": string;
+      readonly "Model": string;
+      readonly "Serial": string;
+      readonly "Health": string;
+      readonly "Detail": string;
+    }>;
     readonly "LANs": {
       readonly "Usable": ReadonlyArray<string> | null;
       readonly "Problems": Readonly<Record<string, string>> | null;

@@ -1,6 +1,6 @@
 /** The account's volumes. */
 import { volumeWords as w } from "../words/storage.ts";
-import { ec2, sleep, tagged, type Node, type Params } from "./api.ts";
+import { ec2, filtered, sleep, tagged, type Node, type Params } from "./api.ts";
 import { cloud, type Instance } from "./cloud.ts";
 import { describeInstance } from "./instance-settings.ts";
 
@@ -36,6 +36,13 @@ function volumeOf(n: Node, region: string): Volume {
 
 export const listVolumes = async (region: string, params: Params = {}): Promise<Volume[]> =>
   (await ec2(region, "DescribeVolumes", params)).list("volumeSet").map((n) => volumeOf(n, region));
+
+/** Describes the modifications that are running or have failed, by volume ID. It is empty for a user who may not list them. */
+export async function openModifications(region: string): Promise<ReadonlyMap<string, string>> {
+  const params = filtered({ "modification-state": ["modifying", "optimizing", "failed"] });
+  const all = await ec2(region, "DescribeVolumesModifications", params).then((n) => n.list("volumeModificationSet"), () => []);
+  return new Map(all.map((m) => [m.text("volumeId"), w.modification(m.text("modificationState"), m.text("progress"), m.text("statusMessage"))]));
+}
 
 /** The name of the instance that a volume is attached to. */
 export const holderOf = (v: Volume): string => cloud.instances.get(v.instance)?.name || v.instance;

@@ -10,10 +10,12 @@ import { instancesByID, zonesOf } from "./network-fields.ts";
 
 const nameField: FormField = { kind: "text", name: "name", label: w.name, optional: true };
 
+const types = choicesOf(["gp3", "gp2", "io1", "io2", "st1", "sc1", "standard"]);
+
 const shapeFields: readonly FormField[] = [
   nameField,
   { kind: "number", name: "size", label: w.size, initial: 8, min: 1 },
-  { kind: "select", name: "type", label: w.type, initial: "gp3", choices: choicesOf(["gp3", "gp2", "io1", "io2", "st1", "sc1", "standard"]) },
+  { kind: "select", name: "type", label: w.type, initial: "gp3", choices: types },
   { kind: "number", name: "iops", label: w.iops, initial: 100, min: 100, when: (v) => v.text("type").startsWith("io") },
 ];
 
@@ -89,8 +91,12 @@ export const detachVolumeForm = (volume: Volume): Form => ({
 
 export const resizeVolumeForm = (volume: Volume): Form => ({
   action: w.resizeVolume, danger: true, text: w.noShrink(labelOf(volume) || volume.id, volume.size),
-  fields: [{ kind: "number", name: "size", label: w.newSize, help: w.resizeHelp, min: volume.size + 1 }],
-  run: (v) => ec2(volume.region, "ModifyVolume", { VolumeId: volume.id, Size: v.number("size") }),
+  fields: [
+    { kind: "number", name: "size", label: w.newSize, help: w.resizeHelp, min: volume.size, optional: true },
+    { kind: "select", name: "type", label: w.type, help: w.typeHelp, initial: volume.type, choices: types },
+    { kind: "number", name: "iops", label: w.iops, initial: 100, min: 100, when: (v) => v.text("type").startsWith("io") && !volume.type.startsWith("io") },
+  ],
+  run: (v) => ec2(volume.region, "ModifyVolume", { VolumeId: volume.id, ...shape(v), Size: v.text("size") || undefined }),
 });
 
 /** Creates a volume from one of some snapshots, and optionally attaches it. `to` is the instance that is selected at first. */

@@ -4,6 +4,7 @@ import { cloudwatch, ec2, messageOf, target } from "../data/api.ts";
 import { lookupEvents, type Details, type Event } from "../data/audit.ts";
 import { cloud, useCloud } from "../data/cloud.ts";
 import { useEverywhere } from "../data/everywhere.ts";
+import type { Host } from "../data/types.gen.ts";
 import { When } from "../parts/cells.tsx";
 import { Mark } from "../parts/mark.tsx";
 import { Part } from "../parts/parts.tsx";
@@ -34,9 +35,20 @@ const sources: Readonly<Record<keyof typeof w.sources, (region: string) => Promi
 const concerns = (region: string): Promise<Concern[]>[] => (Object.keys(sources) as (keyof typeof sources)[]).map((name) =>
   sources[name](region).catch((e: unknown) => [{ text: w.unlisted(w.sources[name], region), why: messageOf(e) }]));
 
+function storageConcerns(h: Host): Concern[] {
+  const pools = h.Up ? h.Pools ?? [] : [];
+  const full = (h.FullPools ?? []).map((name) => {
+    const added = pools.find((p) => p.Name === name);
+    return { text: added === undefined ? w.disk(h.Name) : w.poolFull(name, h.Name), why: w.free(Math.floor((added ?? h).FreeMiB / 1024)) };
+  });
+  const unavailable = pools.filter((p) => p.Problem !== "").map((p) => ({ text: w.poolUnavailable(p.Name, h.Name), why: p.Problem }));
+  const drives = (h.Drives ?? []).filter((d) => d.Health === "failing" || d.Health === "warning")
+    .map((d) => ({ text: w.drive(d.Device, h.Name, d.Health === "failing"), why: d.Detail }));
+  return [...drives, ...unavailable, ...full].map((x) => ({ ...x, to: "/hosts" }));
+}
+
 export function Attention(): VNode | null {
-  const full = useCloud().hosts.filter((h) => h.Up && h.FreeMiB < h.DiskMiB / 10).map((h): Concern => ({ text: w.disk(h.Name), why: w.free(Math.round(h.FreeMiB / 1024)), to: "/hosts" }));
-  const all = [...full, ...useEverywhere(concerns)];
+  const all = [...useCloud().hosts.flatMap(storageConcerns), ...useEverywhere(concerns)];
   if (all.length === 0) return null;
   return <Part title={w.title}><ul class="events">{all.map((x) => <li class="event"><Mark is="warn" /><div><p>{x.to === undefined ? x.text : <a href={x.to}>{x.text}</a>}</p><p class="why">{x.why}</p></div></li>)}</ul></Part>;
 }

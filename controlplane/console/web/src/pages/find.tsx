@@ -7,7 +7,7 @@ import { succeeded } from "../data/everywhere.ts";
 import { accountName, searchFleet } from "../data/fleet-search.ts";
 import { fleetLink } from "../data/fleet.ts";
 import { useLoaded } from "../data/hooks.ts";
-import type { FleetInstance } from "../data/types.gen.ts";
+import type { FleetInstance, Host } from "../data/types.gen.ts";
 import { Frame } from "../frame.tsx";
 import { Id, Link } from "../parts/cells.tsx";
 import { filterOf } from "../parts/list.tsx";
@@ -57,6 +57,9 @@ const accountHits = (c: Cloud): Hit[] =>
 const foreignHit = (i: FleetInstance): Hit =>
   ({ kind: k.instance, name: `${i.Name || i.ID} (${accountName(i.Account)})`, id: i.ID, more: "", to: fleetLink({ find: i.ID }) });
 
+const hostDetails = (h: Host): string =>
+  [h.Zone, ...(h.Pools ?? []).map((p) => `pool ${p.Name}`), ...(h.Drives ?? []).map((d) => `drive ${d.Model} ${d.Serial}`)].join(" ");
+
 const operatorPages = ["/hosts", "/backups", "/accounts"];
 
 /** Of one kind no more are shown. */
@@ -77,7 +80,7 @@ export function Find(): VNode {
     ...foreign.slice(0, most).map(foreignHit),
     ...[
       ...accountHits(c),
-      ...c.hosts.map((h): Hit => ({ kind: k.host, name: h.Name, id: h.ID, more: h.Zone, to: "/hosts" })),
+      ...c.hosts.map((h): Hit => ({ kind: k.host, name: h.Name, id: h.ID, more: hostDetails(h), to: "/hosts" })),
       ...(others ?? []),
       ...Object.entries(w.actions).filter(([to]) => !operatorPages.includes(to) || c.session?.operator === true)
         .map(([to, [name, more]]): Hit => ({ kind: k.action, name, id: "", more, to })),

@@ -19,6 +19,7 @@ import { CPUModels } from "./cpu-models.tsx";
 import { DedicatedCores } from "./host-cores.tsx";
 import { BGPSessions } from "./host-edge.tsx";
 import { HostGraphs } from "./host-graphs.tsx";
+import { Drives, Pools } from "./host-storage.tsx";
 import { FoldedLog } from "./log.tsx";
 import { Encryption } from "./encryption.tsx";
 import { Rebalancing } from "./rebalancing.tsx";
@@ -38,6 +39,8 @@ export function Hosts(): VNode {
         <tbody>{c.hosts.map((h) => <Line key={h.ID} h={h} />)}</tbody>
       </table>
       {c.operatorFailure !== null && <div><b>{words.home.hostsUnknown}</b><ErrorMessage of={c.operatorFailure} /></div>}
+      <Pools hosts={c.hosts} />
+      <Drives hosts={c.hosts} />
       {c.hosts.length > 0 && <Inventory />}
       <DedicatedCores hosts={c.hosts} />
       <BGPSessions hosts={c.hosts} />

@@ -4,7 +4,7 @@ import { ec2, type Node } from "../data/api.ts";
 import { cloud } from "../data/cloud.ts";
 import { deleteSnapshot, instanceSnapshots, sizeOf } from "../data/instance-snapshots.ts";
 import type { InstanceSnapshot } from "../data/types.gen.ts";
-import { isRootDevice, labelOf, listVolumes, type Volume } from "../data/volumes.ts";
+import { isRootDevice, labelOf, listVolumes, openModifications, type Volume } from "../data/volumes.ts";
 import { cloneForm, rollbackForm } from "../forms/snapshots.tsx";
 import { attachVolumeForm, canDetach, createVolumeForm, detachVolumeForm, resizeVolumeForm, restoreVolumeForm, rollBackRootForm } from "../forms/volumes.tsx";
 import { Frame } from "../frame.tsx";
@@ -18,7 +18,7 @@ const noVolume = "vol-ffffffff";
 
 const w = words.lists;
 
-function volumeRow(v: Volume): Row {
+function volumeRow(v: Volume, modification: string | undefined): Row {
   const { id, region } = v, name = labelOf(v);
   const actions: Action[] = [
     { name: w.snapshot, run: () => ec2(region, "CreateSnapshot", { VolumeId: id, Description: name || id }) },
@@ -29,8 +29,14 @@ function volumeRow(v: Volume): Row {
   if (v.instance === "" && v.state !== "deleting") {
     actions.push({ name: w.delete, sure: w.volumeGoes(name || id, String(v.size)), run: () => ec2(region, "DeleteVolume", { VolumeId: id }) });
   }
-  const cells = [<Called name={name} id={id} />, <Id of={id} />, `${v.size} GiB`, v.type, v.state, instance(v.instance), <When at={v.created} />];
+  const note = modification !== undefined && <p class="why reason">{modification}</p>;
+  const cells = [<><Called name={name} id={id} />{note}</>, <Id of={id} />, `${v.size} GiB`, v.type, v.state, instance(v.instance), <When at={v.created} />];
   return { id, actions, cells };
+}
+
+async function volumeRows(region: string): Promise<Row[]> {
+  const [volumes, modifications] = await Promise.all([listVolumes(region), openModifications(region)]);
+  return volumes.map((v) => volumeRow(v, modifications.get(v.id)));
 }
 
 /** The cells for a snapshot's name and state. A phone has no State column, so a failure is also below the name. */
@@ -83,7 +89,7 @@ export const Storage = (): VNode => (
   <Frame heading title={words.places.storage} command="aws ec2 describe-volumes">
     <List title={w.volumes} none={w.noVolumes} create={[createVolumeForm]}
       columns={[["Name"], ["ID", "p3"], ["Size"], ["Type", "p3"], ["State", "p2"], ["Attached to", "p2"], ["Age", "p3"]]}
-      load={async (r) => (await listVolumes(r)).map(volumeRow)} />
+      load={volumeRows} />
     <List title={snapshotWords.allTitle} none={snapshotWords.noneAtAll}
       columns={[["Name"], ["ID", "p3"], ["Instance"], ["Size", "p2"], ["State", "p2"], ["Age", "p2"]]}
       load={async (r) => (await instanceSnapshots(r)).map((s) => instanceSnapshotRow(r, s))} />

@@ -6,7 +6,7 @@ import { cloud, useCloud, type Instance } from "../data/cloud.ts";
 import { useLoaded } from "../data/hooks.ts";
 import { isoSnapshotOf } from "../data/images.ts";
 import { snapshotsOf, type Snapshot } from "../data/snapshots.ts";
-import { isRootDevice, listVolumes, type Volume } from "../data/volumes.ts";
+import { isRootDevice, listVolumes, openModifications, type Volume } from "../data/volumes.ts";
 import { ejectCDForm, insertCDForm } from "../forms/cds.ts";
 import { addVolumeForm, attachToInstanceForm, canDetach, detachVolumeForm, resizeVolumeForm, restoreVolumeForm } from "../forms/volumes.tsx";
 import { openForm } from "../parts/form.ts";
@@ -57,7 +57,9 @@ function SnapshotStatus({ of }: { of: readonly Snapshot[] }): VNode {
   );
 }
 
-function VolumeItem({ i, v, snapshots }: { i: Instance; v: Volume; snapshots: readonly Snapshot[] | null }): VNode {
+interface VolumeProps { i: Instance; v: Volume; snapshots: readonly Snapshot[] | null; modification: string | undefined }
+
+function VolumeItem({ i, v, snapshots, modification }: VolumeProps): VNode {
   const [busy, error, run] = useWork();
   const sources = (snapshots ?? []).filter((s) => s.state === "completed").map((s) => ({ value: s.id, label: w.sourceChoice(s.name || s.id, since(s.at)) }));
   const snapshot = (): void => run(async () => {
@@ -70,6 +72,7 @@ function VolumeItem({ i, v, snapshots }: { i: Instance; v: Volume; snapshots: re
         <p class="reason">
           <b>{v.device}</b>, {v.size} GiB{v.name !== "" && `, ${v.name}`}{v.state !== "in-use" && `, ${v.state}`} <span class="id">{v.id}</span>
         </p>
+        {modification !== undefined && <p class="why">{modification}</p>}
         {snapshots !== null && <SnapshotStatus of={snapshots} />}
       </div>
       <span class="row wrap">
@@ -96,12 +99,13 @@ function CDItem({ i, v }: { i: Instance; v: Volume }): VNode {
 
 export function Volumes({ i }: { i: Instance }): VNode {
   const [listing, unlisted] = useLoaded(() => load(i), [i.id, i.state, useCloud().rest], { keep: true });
+  const [modifications] = useLoaded(() => openModifications(i.region), [i.id, useCloud().rest], { keep: true });
   const { volumes = [], snapshots = null, failure } = listing ?? {};
   return (
     <Part title={w.title}>
       <ul class="disks">
         {volumes.map((v) => (isCD(v) ? <CDItem key={v.id} i={i} v={v} />
-          : <VolumeItem key={v.id} i={i} v={v} snapshots={snapshots && historyOf(v, snapshots)} />))}
+          : <VolumeItem key={v.id} i={i} v={v} snapshots={snapshots && historyOf(v, snapshots)} modification={modifications?.get(v.id)} />))}
       </ul>
       {i.state !== "terminated" && (
         <div class="row wrap">

@@ -54,3 +54,24 @@ export const edgeWords = {
   standsFor: (inside: string) => `for ${inside}`,
   outsideHelp: "Your LAN and the internet see the instance at this address. Its first half changes with your LAN's prefix.",
 };
+
+export const poolWords = {
+  pools: "Storage pools",
+  pool: "Pool",
+  state: "State",
+  space: "Space",
+  types: "Volume types",
+  otherTypes: "all others",
+  path: "Directory",
+  on: (name: string, host: string) => `${name} on ${host}`,
+  free: (free: number, size: number) => `${count(Math.floor(free / 1024))} of ${count(Math.round(size / 1024))} GiB free`,
+  available: "available",
+  unavailable: "not available",
+  full: "nearly full",
+  hostDown: "the host is down",
+  drives: "Drives",
+  drive: "Drive",
+  health: "SMART health",
+  model: "Model",
+  serial: "Serial number",
+};

@@ -39,8 +39,11 @@ export const volumeWords = {
   resize: "Resize",
   resizeVolume: "Resize volume",
   newSize: "New size (GiB)",
-  resizeHelp: "Afterwards, enlarge the partition and the file system in the guest.",
-  noShrink: (name: string, size: number) => `The size of ${name} is ${count(size)} GiB. A volume can grow but cannot shrink, so this cannot be undone.`,
+  resizeHelp: "Leave this empty to keep the size. After a change, enlarge the partition and the file system in the guest.",
+  typeHelp: "Another type can move the volume to another disk of its host. The instance keeps running.",
+  modification: (state: string, percent: string, reason: string) =>
+    (state === "failed" ? `Modification failed. ${reason}` : state === "optimizing" ? `Optimizing: ${percent}%` : "Modifying"),
+  noShrink: (name: string, size: number) => `The size of ${name} is ${count(size)} GiB. A volume can grow but cannot shrink, so a new size cannot be undone.`,
   restore: "Restore as a new volume",
   rollBackRoot: "Roll back root volume",
   rollBackRootText: (instance: string) =>

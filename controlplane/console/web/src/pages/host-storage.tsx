@@ -1,0 +1,68 @@
+/** On the Hosts page: each host's pools and drives. */
+import type { VNode } from "preact";
+import type { Host } from "../data/types.gen.ts";
+import { Condition, Mark } from "../parts/mark.tsx";
+import { Meter } from "../parts/parts.tsx";
+import { poolWords as w } from "../words/hosts.ts";
+
+type Pool = NonNullable<Host["Pools"]>[number];
+
+const defaultPool = (h: Host): Pool =>
+  ({ Name: "default", Path: "", Types: null, DiskMiB: h.DiskMiB, FreeMiB: h.FreeMiB, GrowthMiB: h.GrowthMiB, Problem: "" });
+
+const Warning = ({ text }: { text: string }): VNode => <span class="state"><Mark is="warn" />{text}</span>;
+
+function poolState(h: Host, p: Pool): VNode {
+  if (!h.Up) return <Condition is="stopped">{w.hostDown}</Condition>;
+  if (p.Problem !== "") return <><Condition is="failed">{w.unavailable}</Condition><p class="why">{p.Problem}</p></>;
+  return h.FullPools?.includes(p.Name) === true ? <Warning text={w.full} /> : <Condition is="running">{w.available}</Condition>;
+}
+
+/** It is empty unless a host has added a pool, because the list of hosts shows the default pools. */
+export function Pools({ hosts }: { hosts: readonly Host[] }): VNode | null {
+  if (hosts.every((h) => h.Pools === undefined)) return null;
+  return (
+    <section>
+      <h2>{w.pools}</h2>
+      <table class="table">
+        <thead><tr><th>{w.pool}</th><th>{w.state}</th><th>{w.space}</th><th class="p2">{w.types}</th><th class="p3">{w.path}</th></tr></thead>
+        <tbody>
+          {hosts.flatMap((h) => [defaultPool(h), ...h.Pools ?? []].map((p) => (
+            <tr key={`${h.ID}/${p.Name}`}>
+              <td class="tall">{w.on(p.Name, h.Name)}</td>
+              <td class="tall">{poolState(h, p)}</td>
+              <td class="tall">{p.DiskMiB > 0 && <><Meter share={1 - p.FreeMiB / p.DiskMiB} /><p class="why">{w.free(p.FreeMiB, p.DiskMiB)}</p></>}</td>
+              <td class="p2">{p.Path === "" ? w.otherTypes : p.Types?.join(", ")}</td>
+              <td class="p3 quiet tall"><p class="reason">{p.Path}</p></td>
+            </tr>
+          )))}
+        </tbody>
+      </table>
+    </section>
+  );
+}
+
+const driveHealth = (health: string): VNode => (health === "warning" ? <Warning text={health} />
+  : <Condition is={health === "ok" ? "running" : health === "failing" ? "failed" : "stopped"}>{health}</Condition>);
+
+export function Drives({ hosts }: { hosts: readonly Host[] }): VNode | null {
+  if (hosts.every((h) => h.Drives === undefined)) return null;
+  return (
+    <section>
+      <h2>{w.drives}</h2>
+      <table class="table">
+        <thead><tr><th>{w.drive}</th><th>{w.health}</th><th class="p2">{w.model}</th><th class="p3">{w.serial}</th></tr></thead>
+        <tbody>
+          {hosts.flatMap((h) => (h.Drives ?? []).map((d) => (
+            <tr key={`${h.ID}/${d.Device}`}>
+              <td class="tall">{w.on(d.Device, h.Name)}</td>
+              <td class="tall">{driveHealth(d.Health)}{d.Detail !== "" && <p class="why">{d.Detail}</p>}</td>
+              <td class="p2">{d.Model}</td>
+              <td class="p3 quiet">{d.Serial}</td>
+            </tr>
+          )))}
+        </tbody>
+      </table>
+    </section>
+  );
+}
