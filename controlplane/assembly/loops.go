@@ -30,6 +30,9 @@ type Parts struct {
 	Sealer   *cluster.Sealer
 	Trails   *trail.Deliverer
 	Backups  *backup.Service
+
+	// Witness leaves out the loops that need telemetry or write files. They wait for the next leader.
+	Witness bool
 }
 
 // Lead runs all loops of the leader, whenever this server leads, until ctx ends.
@@ -48,11 +51,15 @@ func (s *Server) Lead(ctx context.Context, p Parts) {
 func (s *Server) loopGroups(p Parts) [][]reconcile.Loop {
 	c := s.config
 	bus := &eventbus.Bus{DB: s.DB, Targets: c.Targets, Log: c.Log, Every: time.Second}
-	groups := [][]reconcile.Loop{{c.Hosts.LeaseLoop()}, bus.Loops(), s.resourceLoops()}
-
+	groups := [][]reconcile.Loop{{c.Hosts.LeaseLoop()}}
 	if p.Cluster != nil {
 		groups = append(groups, []reconcile.Loop{p.Cluster.Loop()})
 	}
+	if p.Witness {
+		return groups
+	}
+
+	groups = append(groups, bus.Loops(), s.resourceLoops())
 	if p.Upgrader != nil {
 		groups = append(groups, []reconcile.Loop{p.Upgrader.Loop()})
 	}

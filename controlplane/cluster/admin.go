@@ -27,6 +27,12 @@ type Overview struct {
 	Up       int
 	Asked    string // the server that received the request
 	Answered string // the server that answered it
+
+	// APIAddress is the cluster's API address as IP:PORT, if it has one. APIHolder is the server to which it is assigned.
+	APIAddress string `json:",omitempty"`
+	APIHolder  string `json:",omitempty"`
+	// OrphanedBuckets counts the buckets whose objects no server has.
+	OrphanedBuckets int `json:",omitempty"`
 }
 
 // Needed returns the quorum: the number of voters that must respond to elect a leader.
@@ -52,6 +58,7 @@ func (c *Cluster) Register(handle func(pattern string, h http.HandlerFunc)) {
 	handle("GET "+pathOverview, func(w http.ResponseWriter, r *http.Request) { writeJSON(w, c.overview()) })
 	handle("GET /v1/backup", c.backup)
 	c.registerAuthority(handle)
+	c.registerAPIAddress(handle)
 	handle("GET /v1/tokens", func(w http.ResponseWriter, r *http.Request) {
 		v, err := c.node.Load().Read(r.Context())
 		if err != nil {
@@ -95,6 +102,9 @@ func (c *Cluster) Register(handle func(pattern string, h http.HandlerFunc)) {
 			defer c.port.spare(id)()
 		}
 		out := c.removal(id)
+		if query.Get("lost") != "true" && isRemovedServer(c.node.Load().Stale(), id) {
+			out.Loss = nil
+		}
 		if err := c.Remove(r.Context(), id, RemoveOptions{Force: query.Get("force") == "true", Lost: query.Get("lost") == "true"}); err != nil {
 			refuse(w, err)
 			return
@@ -111,6 +121,9 @@ func (c *Cluster) Register(handle func(pattern string, h http.HandlerFunc)) {
 
 func (c *Cluster) removal(id string) Removal {
 	v := c.node.Load().Stale()
+	if isRemovedServer(v, id) {
+		return Removal{KeepsAuthority: true, Loss: orphanedBuckets(v)}
+	}
 	m := store.Memberships.Get(v, id)
 	return Removal{KeepsAuthority: m != nil && m.Role == string(pki.RoleServer), Loss: onlyOn(v, id)}
 }
@@ -129,6 +142,10 @@ func (c *Cluster) overviewOf(servers []Seen) Overview {
 	n := c.node.Load()
 	s := n.Status()
 	out := Overview{Leader: s.Leader.ID, Term: s.Term, Commit: s.Commit, Version: s.Version, Schema: n.Stale().Schema(), Known: store.Schema, Servers: servers, Answered: c.ID()}
+	if address, holder := apiAddress(n.Stale()); address.IsValid() {
+		out.APIAddress, out.APIHolder = address.String(), holder
+	}
+	out.OrphanedBuckets = len(orphanedBuckets(n.Stale()))
 	for i, m := range out.Servers {
 		out.Servers[i].OnlyBuckets = len(onlyBuckets(n.Stale(), m.ID))
 		if m.Voter {

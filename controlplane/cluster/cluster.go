@@ -8,6 +8,7 @@ import (
 	"log/slog"
 	"net"
 	"net/http"
+	"net/netip"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -41,6 +42,14 @@ type Config struct {
 	InterfaceAddrs func() ([]net.Addr, error)
 	// Holdings reads which buckets and images this server has. If it is nil, the server reports none.
 	Holdings func() (Holdings, error)
+	// Witness makes this server pass leadership on to another voter.
+	Witness bool
+
+	// Network is where this server holds the API address. APIPort is that address's default port, and PublicPool has
+	// the addresses that it must not use.
+	Network    Network
+	APIPort    uint16
+	PublicPool netip.Prefix
 
 	// CertificateLife is the validity period of members' certificates. Default: 30 days.
 	CertificateLife time.Duration
@@ -66,6 +75,8 @@ type Cluster struct {
 
 	addresses ownAddresses
 	holdings  ownHoldings
+	holder    holder
+	handover  handover // used only by the leader's loop
 
 	kept     atomic.Pointer[join.Roster] // the newest saved roster
 	asking   sync.Mutex                  // held while requesting or saving a newer roster
@@ -154,6 +165,7 @@ func (c *Cluster) Run(ctx context.Context) {
 	wg.Go(func() { c.sweep(ctx) })
 	wg.Go(func() { c.announce(ctx) })
 	wg.Go(func() { c.succeed(ctx) })
+	wg.Go(func() { c.holdAddress(ctx) })
 	wg.Go(func() { c.cfg.Member.KeepFresh(ctx, c.cfg.Log, c.renewSelf) })
 	wg.Wait()
 }

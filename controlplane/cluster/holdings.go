@@ -29,9 +29,9 @@ type ownHoldings struct {
 	last *Holdings
 }
 
-// withLocalFacts returns this server's row with its present IPv6 addresses and holdings.
+// withLocalFacts returns this server's row with its present role, IPv6 addresses and holdings.
 func (c *Cluster) withLocalFacts(r store.Reader, s model.Server) model.Server {
-	s.IPv6 = c.ipv6Addresses(r)
+	s.IPv6, s.Witness = c.ipv6Addresses(r), c.cfg.Witness && r.Knows(schema.Witness)
 	row := cmp.Or(store.Servers.Get(r, s.ID), &model.Server{})
 	s.BucketStore, s.OtherStores, s.Images = row.BucketStore, row.OtherStores, row.Images
 	has := c.readHoldings()
@@ -131,9 +131,9 @@ func (c *Cluster) awaitImageCopies(ctx context.Context, server string, lost bool
 	return ""
 }
 
-// giveUp asks the leader to replace the buckets and images that exist only on a server, from backups if there are any.
-func giveUp(tx *store.Tx, server string) error {
-	for _, item := range copies.Without(tx, copies.Machine{Server: server}) {
+// giveUp asks the leader to replace lost buckets and images, from backups if there are any.
+func giveUp(tx *store.Tx, lost []copies.Item) error {
+	for _, item := range lost {
 		var err error
 		if item.Kind == copies.Bucket {
 			b := *store.Buckets.Get(tx, item.ID)

@@ -170,12 +170,17 @@ func (c *Cluster) enter(tx *store.Tx, in *join.Request, key string) error {
 			return err
 		}
 	}
+	if in.Role == pki.RoleServer && in.Witness {
+		if err := checkWitness(tx, in); err != nil {
+			return err
+		}
+	}
 	t.Used, t.UsedBy, t.UsedKey = tx.Now(), in.ID, key
 	if err := errors.Join(store.JoinTokens.Put(tx, &t), store.Memberships.Put(tx, &m)); err != nil {
 		return err
 	}
 	if in.Role == pki.RoleServer {
-		return putServer(tx, model.Server{ID: in.ID, Name: in.Name, Address: in.Address, Version: in.Version})
+		return putServer(tx, model.Server{ID: in.ID, Name: in.Name, Address: in.Address, Version: in.Version, Witness: in.Witness})
 	}
 	return nil
 }

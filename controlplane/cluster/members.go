@@ -13,6 +13,7 @@ import (
 	"sync"
 	"time"
 
+	"github.com/micacloud/mica/controlplane/compute/copies"
 	"github.com/micacloud/mica/controlplane/state/consensus"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/reconcile"
@@ -37,12 +38,17 @@ type PeerStatus struct {
 	Clock  time.Time // its wall clock; zero if the server does not report it
 	// SealKeys are the IDs of the keys in its key file.
 	SealKeys []string `json:",omitempty"`
+	// APIAddress is nil if it knows of no API address.
+	APIAddress *addressReport `json:",omitempty"`
 
 	ahead time.Duration // how far its clock is ahead of this server's
 }
 
 func (c *Cluster) status() PeerStatus {
-	return PeerStatus{Status: c.node.Load().Status(), Build: c.cfg.Version, Schema: store.Schema, Since: c.cfg.Since, Clock: c.cfg.Now(), SealKeys: c.cfg.SealKeys.Names()}
+	return PeerStatus{
+		Status: c.node.Load().Status(), Build: c.cfg.Version, Schema: store.Schema, Since: c.cfg.Since, Clock: c.cfg.Now(),
+		SealKeys: c.cfg.SealKeys.Names(), APIAddress: c.holder.status.Load(),
+	}
 }
 
 // health has the results of the leader's status requests to the other servers.
@@ -111,9 +117,13 @@ func (c *Cluster) reconcileOnce(ctx context.Context, round int) error {
 	if round%600 == 0 { // five minutes
 		c.warnOfClocks(c.view(n))
 	}
+	if err := c.assignAddress(ctx, n); err != nil {
+		return err
+	}
+
 	p := Decide(c.view(n), c.cfg.RemoveDeadAfter, time.Now())
 	if p.Do == "" {
-		return nil
+		return c.handOver(n)
 	}
 	c.cfg.Log.Info("changing cluster membership", "step", p.Do, "server", p.ID, "why", p.Why)
 	switch p.Do {
@@ -342,7 +352,7 @@ func (c *Cluster) viewWith(n *consensus.Node, h *health) []Seen {
 	}
 	seen := map[string]*Seen{}
 	for s := range store.Servers.List(n.Stale()) {
-		seen[s.ID] = &Seen{ID: s.ID, Name: s.Name, Address: s.Address, Version: s.Version, Wanted: true}
+		seen[s.ID] = &Seen{ID: s.ID, Name: s.Name, Address: s.Address, Version: s.Version, Witness: s.Witness, Wanted: true}
 	}
 	for id, s := range inRaft {
 		if seen[id] == nil {
@@ -350,6 +360,7 @@ func (c *Cluster) viewWith(n *consensus.Node, h *health) []Seen {
 		}
 		seen[id].InRaft, seen[id].Voter = true, s.Voter
 	}
+	address := APIAddress(n.Stale())
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	for id, s := range seen {
@@ -359,16 +370,16 @@ func (c *Cluster) viewWith(n *consensus.Node, h *health) []Seen {
 		switch p := h.peers[id]; {
 		case id == c.ID():
 			s.Healthy, s.Leader, s.Heard, s.Last, s.Schema, s.Since = true, n.Leader(), time.Now(), status.Last, store.Schema, c.cfg.Since
-			s.SealKeys = c.cfg.SealKeys.Names()
+			s.SealKeys, s.APIAddress = c.cfg.SealKeys.Names(), c.holder.status.Load().about(address)
 		case p != nil:
 			s.Healthy, s.Heard, s.Err, s.Last, s.Schema, s.Since = p.ok, p.at, p.err, p.status.Last, p.status.Schema, p.status.Since
 			s.Clock, s.mute = p.status.ahead, p.status.Clock.IsZero()
-			s.SealKeys = p.status.SealKeys
+			s.SealKeys, s.APIAddress = p.status.SealKeys, p.status.APIAddress.about(address)
 		}
 		s.Healthy = s.Healthy && !s.Removed // a removed server is refused, so its earlier responses do not count
 		s.CaughtUp = s.Last+catchUp >= status.Commit
 		if !s.Healthy {
-			s.Clock, s.OnlyBuckets = 0, len(onlyBuckets(n.Stale(), id))
+			s.Clock, s.APIAddress, s.OnlyBuckets = 0, AddressStatus{}, len(onlyBuckets(n.Stale(), id))
 		}
 	}
 	out := make([]Seen, 0, len(seen))
@@ -390,9 +401,15 @@ type RemoveOptions struct {
 }
 
 // Remove removes a server or a host from the cluster. Its certificate is refused from now on, and a server also leaves
-// Raft's configuration.
+// Raft's configuration. For a server that a recovery has already removed, Lost gives up the buckets that no server has.
 func (c *Cluster) Remove(ctx context.Context, id string, allow RemoveOptions) error {
 	n := c.node.Load()
+	if allow.Lost && isRemovedServer(n.Stale(), id) {
+		return c.giveUpOrphans(ctx)
+	}
+	if err := checkLeavesServer(c.view(n), id); err != nil {
+		return err
+	}
 	switch only := onlyBuckets(n.Stale(), id); {
 	case len(only) == 0 || allow.Lost:
 	case !n.Stale().Knows(schema.Copies):
@@ -407,7 +424,7 @@ func (c *Cluster) Remove(ctx context.Context, id string, allow RemoveOptions) er
 			"or add --lost to give it up", id, image)
 	}
 	if id == c.ID() {
-		if err := n.TransferLeadership(); err != nil {
+		if err := c.TransferLeadership(); err != nil {
 			return apierr.New("ServerInUse", "%s is the leader and cannot transfer leadership: %v", id, err)
 		}
 		return store.ErrNotLeader // the request is retried on the next leader
@@ -445,7 +462,7 @@ func (c *Cluster) ForgetKey(ctx context.Context, id string) error {
 
 func (c *Cluster) shutOut(ctx context.Context, id, actor string) error {
 	return c.node.Load().Update(ctx, store.Meta{Action: "RemoveMember", Actor: actor}, func(tx *store.Tx) error {
-		if err := giveUp(tx, id); err != nil {
+		if err := giveUp(tx, copies.Without(tx, copies.Machine{Server: id})); err != nil {
 			return err
 		}
 		return ShutOut(tx, id)

@@ -152,6 +152,15 @@ func (c *Cluster) survey(ctx context.Context) Overview {
 	return c.overviewOf(servers)
 }
 
+// CheckQuorumLost returns an error if this server reaches enough voters to elect a leader.
+func (c *Cluster) CheckQuorumLost(ctx context.Context) error {
+	if o := c.survey(ctx); o.Answer >= o.Needed() {
+		return fmt.Errorf("the cluster has a quorum, because %d of %d voters are reachable. "+
+			"To give up a lost server, run `mica cluster remove SERVER_ID`", o.Answer, o.Voters)
+	}
+	return nil
+}
+
 // relay proxies a request to the leader. If the leader is lost before it responds, relay writes nothing and returns an
 // error. again then reports whether a retry is safe.
 func (c *Cluster) relay(w http.ResponseWriter, r *http.Request, prefix string, leader consensus.Server) (again bool, lost error) {

@@ -63,6 +63,7 @@ func (c *Cluster) handlers() {
 	c.mux.HandleFunc("POST "+join.PathAdopted, membersOnly(c.adopted))
 	c.mux.HandleFunc("GET "+pathSealKeys, serversOnly(c.giveSealKeys))
 	c.mux.HandleFunc("GET "+pathRoster, serversOnly(c.tellRoster))
+	c.mux.HandleFunc("POST "+pathTryAddress, serversOnly(c.tried))
 	c.mux.HandleFunc("POST "+pathKey, serversOnly(c.onLeader(c.keyListed)))
 	c.mux.HandleFunc("POST "+pathAnnounce, serversOnly(c.onLeader(c.announced)))
 	c.mux.HandleFunc("POST "+pathReplace, serversOnly(c.onLeader(c.replaced)))

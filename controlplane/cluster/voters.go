@@ -31,7 +31,11 @@ type Seen struct {
 	SealKeys []string      `json:",omitempty"` // the IDs of the keys in its key file
 	// OnlyBuckets counts the buckets that no other server has. The leader never removes such a server automatically.
 	OnlyBuckets int  `json:",omitempty"`
-	mute        bool // it does not report its clock
+	Witness     bool `json:",omitempty"`
+	// APIAddress is zero if the cluster has no API address, or the server has not reported on it.
+	APIAddress AddressStatus `json:",omitzero"`
+
+	mute bool // it does not report its clock
 }
 
 // Role returns the server's role for display.

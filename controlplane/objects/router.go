@@ -38,6 +38,8 @@ type Router struct {
 	Others   []*Process
 	// Preferred says that the operator has chosen Location for new buckets.
 	Preferred bool
+	// Witness says that this server has no stores, whatever its settings name.
+	Witness bool
 	// Servers returns the cluster's servers in the same order on each server, the leader first. The entry of this server is
 	// nil. If several servers have a store, all requests thus go to one engine, whose count for quotas stays right.
 	// Nil means that this server is the only one.
@@ -57,6 +59,10 @@ type route struct {
 
 // NewStore returns the ID of this server's first store, and creates the store if necessary.
 func (r *Router) NewStore() (string, error) {
+	if r.Witness {
+		return "", errors.New("the leader is a witness, which stores no buckets; try again in a few seconds")
+	}
+
 	r.creating.Lock()
 	defer r.creating.Unlock()
 	return r.Location.initialize()
@@ -143,10 +149,19 @@ func (r *Router) probe(ctx context.Context, to *route, store string) (err error)
 	return resp.Body.Close()
 }
 
-func (r *Router) engines() []*Process { return append([]*Process{r.Local}, r.Others...) }
+func (r *Router) engines() []*Process {
+	if r.Witness {
+		return nil
+	}
+	return append([]*Process{r.Local}, r.Others...)
+}
 
 // engineOf returns this server's engine for a store.
 func (r *Router) engineOf(store string) (*Process, error) {
+	if r.Witness {
+		return nil, errors.New("a witness stores no buckets")
+	}
+
 	var errs []error
 	for _, p := range r.engines() {
 		id, err := p.config.Location.StoreID()

@@ -41,6 +41,9 @@ func runAgent(ctx context.Context, flags *pflag.FlagSet, wasRemoved bool) error 
 	if err != nil {
 		return err
 	}
+	if err := cfg.noWitness(); err != nil {
+		return err
+	}
 	if err := cfg.makeDirs(); err != nil {
 		return err
 	}

@@ -13,7 +13,6 @@ import (
 
 	"github.com/micacloud/mica/hostagent/host/doctor"
 	"github.com/micacloud/mica/hostagent/network/dns"
-	"github.com/micacloud/mica/internal/crypto/pki"
 )
 
 // PathCertificateChecks is where the operator's socket reports on the certificates that the server uses.
@@ -65,7 +64,7 @@ func (o *ownerCertificates) forName(name string) *tls.Certificate {
 }
 
 // listener serves TLS, and chooses the certificate by the name that the client asks for.
-func (o *ownerCertificates) listener(l net.Listener, own *pki.Source) net.Listener {
+func (o *ownerCertificates) listener(l net.Listener, own func(*tls.ClientHelloInfo) (*tls.Certificate, error)) net.Listener {
 	config := &tls.Config{MinVersion: tls.VersionTLS12, NextProtos: []string{"h2", "http/1.1"}}
 	if o.acme != nil {
 		config.NextProtos = append(config.NextProtos, acme.ALPNProto)
@@ -81,7 +80,7 @@ func (o *ownerCertificates) listener(l net.Listener, own *pki.Source) net.Listen
 		if cert := o.forName(name); cert != nil {
 			return cert, nil
 		}
-		return own.GetCertificate(hello)
+		return own(hello)
 	}
 	return tls.NewListener(l, config)
 }

@@ -24,7 +24,7 @@ import (
 // PathJoining is where the operator's socket describes how other machines join (GET), and opens the cluster port (POST).
 const PathJoining = "/v1/joining"
 
-// ErrRestart is the error with which Up ends after it has stored a setting that requires a new process.
+// ErrRestart is the error with which Up or RunServer ends after a change that requires a new process.
 var ErrRestart = errors.New("mica must restart to apply a new setting")
 
 // AllowRestart tells Up that its caller starts a new process when Up returns ErrRestart.
@@ -142,6 +142,14 @@ func (c *Config) storeClusterPort(address netip.AddrPort) error {
 
 // storeClusterListen changes cluster-listen in the data directory. An empty address removes the setting.
 func (c *Config) storeClusterListen(address string) error {
+	if address == "" {
+		return c.storeSetting("cluster-listen", nil)
+	}
+	return c.storeSetting("cluster-listen", address)
+}
+
+// storeSetting changes a setting in the data directory. A nil value removes it.
+func (c *Config) storeSetting(name string, value any) error {
 	settings := map[string]json.RawMessage{}
 	text, err := readText(c.settingsFile())
 	if err == nil {
@@ -152,9 +160,10 @@ func (c *Config) storeClusterListen(address string) error {
 	if err != nil {
 		return fmt.Errorf("%s: %w", c.settingsFile(), err)
 	}
-	settings["cluster-listen"] = json.RawMessage(strconv.Quote(address))
-	if address == "" {
-		delete(settings, "cluster-listen")
+	if settings[name], err = json.Marshal(value); err != nil {
+		return err
+	} else if value == nil {
+		delete(settings, name)
 	}
 	b, err := json.Marshal(settings)
 	if err != nil {

@@ -139,6 +139,7 @@ type Config struct {
 	ClusterListen    string        `flag:"cluster-listen"`
 	ClusterAdvertise string        `flag:"cluster-advertise"`
 	Bootstrap        bool          `flag:"bootstrap"`
+	Witness          bool          `flag:"witness"`
 	Join             []string      `flag:"join"`
 	Token            string        `flag:"token"`
 	CertificateLife  time.Duration `flag:"certificate-life"`

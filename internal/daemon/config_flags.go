@@ -27,6 +27,7 @@ func UpFlags(f *pflag.FlagSet) {
 	apiFlags(f)
 	hostFlags(f)
 	clusterFlags(f, "")
+	joinFlags(f)
 }
 
 // ServerFlags declares the flags of `mica server`.
@@ -35,6 +36,8 @@ func ServerFlags(f *pflag.FlagSet) {
 	ClusterFlags(f)
 	joinFlags(f)
 	f.Bool("bootstrap", false, "create a new cluster with this server; ignored if the server already has state")
+	f.Bool(witnessSetting, false, "join as a witness, which votes but stores no buckets, images or telemetry and runs no instances; "+
+		"required only at the first start")
 }
 
 // AgentFlags declares the flags of `mica agent`.

@@ -130,6 +130,11 @@ func (s *serverProcess) fetcher() func(context.Context, string) (io.ReadCloser, 
 func (s *serverProcess) keepImages(images *imagestore.Store) {
 	s.images = images
 	s.imagesReady.Store(images)
+	if s.cfg.Witness {
+		s.refuseImages()
+		return
+	}
+
 	blank := s.cfg.Hypervisor == "sim"
 	s.operator.Import, s.operator.Receive = importFile(images, blank), receiveFile(images, blank)
 	ctx, bg := newGroup(context.Background())

@@ -36,6 +36,9 @@ func joinServer(ctx context.Context, cfg *Config) error {
 		return err
 	}
 	request := join.Request{Role: pki.RoleServer, ID: id, Address: address, Name: name, Version: Version, Schema: store.Schema}
+	if request.Witness = cfg.Witness; cfg.Witness {
+		request.Instance = ownInstance()
+	}
 	if err := cluster.WriteMark(cfg.DataDir, &cluster.LogMark{Awaits: cluster.FromOthers}); err != nil {
 		return err
 	}
@@ -49,6 +52,9 @@ func joinServer(ctx context.Context, cfg *Config) error {
 			return nil, nil, err
 		}
 		err = errors.Join(atomicfile.Write(cfg.settingsFile(), answer.Settings, 0o600), cluster.WriteRoster(cfg.DataDir, answer.Roster))
+		if err == nil && cfg.Witness {
+			err = cfg.storeSetting(witnessSetting, true)
+		}
 		if err != nil {
 			return nil, nil, err
 		}

@@ -49,7 +49,7 @@ func (s *serverProcess) openObjects() error {
 		return objects.NewProcess(at, filepath.Join(run, socket), []string{"objects"}, s.log)
 	}
 
-	s.objects = &objects.Router{Location: all[0], Local: engine(all[0], "s3.sock"), Preferred: s.cfg.Buckets != ""}
+	s.objects = &objects.Router{Location: all[0], Local: engine(all[0], "s3.sock"), Preferred: s.cfg.Buckets != "", Witness: s.cfg.Witness}
 	for n, at := range all[1:] {
 		s.objects.Others = append(s.objects.Others, engine(at, fmt.Sprintf("s3-%d.sock", n+1)))
 	}

@@ -145,7 +145,7 @@ func (s *serverProcess) isProxied(address string) bool {
 
 func (s *serverProcess) consoleAddress() ConsoleAddress {
 	cfg := s.cfg
-	out := ConsoleAddress{URL: cfg.PublicURL}
+	out := ConsoleAddress{URL: cmp.Or(cfg.PublicURL, s.apiURL())}
 	if listen := cmp.Or(cfg.Listen, cfg.ListenHTTP); out.URL == "" && IsLoopback(listen) {
 		out.URL, out.Loopback = cfg.urlFor(cfg.localHost()), listen
 	} else if out.URL == "" {
@@ -161,7 +161,7 @@ func (s *serverProcess) consoleAddress() ConsoleAddress {
 // If the owner's certificate cannot be verified, or is not issued yet, it returns the local endpoint, which has Mica's certificate.
 func (s *serverProcess) clientProfile() (endpoint, caBundle string) {
 	// Terraform puts the account in front of the host for S3 Control, which only works with a name.
-	endpoint = s.endpoint()
+	endpoint = cmp.Or(s.cfg.PublicURL, s.apiURL(), s.endpoint())
 	if s.cfg.PublicURL == "" && endpoint == s.cfg.urlFor("127.0.0.1") && s.certs.forName("127.0.0.1") == nil {
 		endpoint = s.cfg.urlFor("localhost")
 	}

@@ -100,6 +100,9 @@ func PrepareRestore(ctx context.Context, cfg *Config, plan *backup.RestorePlan, 
 	if err == nil {
 		err = plan.Apply(ctx, backup.RestoreOptions{Operator: operator, Trial: opt.Trial, Stopped: opt.Stopped, ShutOut: shutOutOld})
 	}
+	if err == nil && opt.Trial { // the original cloud keeps its address, even while it is down
+		err = plan.DB().Update(ctx, store.Meta{Action: "RestoreBackup", Actor: "operator"}, cluster.ForgetAPIAddress)
+	}
 	if err != nil {
 		return err
 	}

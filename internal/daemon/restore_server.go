@@ -73,8 +73,25 @@ func ownMember(cfg *Config, ca *pki.Authority) (*pki.Member, error) {
 	return nil, nil
 }
 
+// ErrRunning says that a command needs the data directory of a server that is running.
+var ErrRunning = errors.New("the server is running; stop it first")
+
 // Recover makes a stopped server the only member of its cluster, and returns its id.
 func Recover(cfg *Config) (string, error) {
+	if cfg.Witness {
+		return "", errWitnessRecovery
+	}
+	if !exists(cfg.raftDir()) {
+		return "", fmt.Errorf("%s has no state to recover; run the command on a surviving server", cfg.DataDir)
+	}
+
+	// A running server must not get the mark below, with which it would remove the other servers when it next leads.
+	if err := consensus.CheckUnused(cfg.raftDir()); errors.Is(err, consensus.ErrInUse) {
+		return "", ErrRunning
+	} else if err != nil {
+		return "", err
+	}
+
 	address, err := advertise(cfg.ClusterListen, cfg.ClusterAdvertise)
 	if err != nil {
 		return "", err
@@ -96,9 +113,6 @@ func Recover(cfg *Config) (string, error) {
 		return "", err
 	}
 	err = consensus.Recover(consensus.Config{ID: id, Dir: cfg.raftDir(), Logger: slog.New(slog.DiscardHandler)}, address)
-	if errors.Is(err, consensus.ErrInUse) {
-		return "", errors.New("the server is running; stop it first")
-	}
 	if err == nil {
 		err = new(cluster.LogMark).Begun(cfg.DataDir, cfg.raftDir(), id)
 	}
@@ -113,7 +127,7 @@ func ReadStopped(cfg *Config) (store.View, *seal.Keyring, error) {
 	}
 	v, err := consensus.ReadState(cfg.raftDir(), keys)
 	if errors.Is(err, consensus.ErrInUse) {
-		err = errors.New("the server is running; stop it first")
+		err = ErrRunning
 	}
 	return v, keys, err
 }

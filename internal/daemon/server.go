@@ -27,6 +27,9 @@ func RunServer(ctx context.Context, flags *pflag.FlagSet) error {
 	if cfg, err = becomeServer(ctx, flags, cfg); err != nil {
 		return err
 	}
+	if err := cfg.settleWitness(); err != nil {
+		return err
+	}
 	cfg.serverOnly = true
 	if err := cfg.Check(); err != nil {
 		return err
@@ -35,7 +38,7 @@ func RunServer(ctx context.Context, flags *pflag.FlagSet) error {
 	if err != nil {
 		return err
 	}
-	return serveAlone(ctx, cfg, log)
+	return cfg.recoverIfRequested(serveAlone(ctx, cfg, log))
 }
 
 // becomeServer joins, if that was not done before, and reads the settings that come with
@@ -43,6 +46,9 @@ func RunServer(ctx context.Context, flags *pflag.FlagSet) error {
 func becomeServer(ctx context.Context, flags *pflag.FlagSet, cfg *Config) (*Config, error) {
 	if cfg.ClusterListen == "" {
 		return nil, errors.New("cluster-listen: `mica server` requires an address for other servers and hosts; use `mica up` to run without one")
+	}
+	if cfg.Witness && cfg.Bootstrap {
+		return nil, errors.New("a witness cannot create a cluster; use --bootstrap on another server, and join the witness with --join and --token")
 	}
 	member, err := pki.OpenMember(cfg.PKIDir())
 	if err != nil {
@@ -87,6 +93,9 @@ func serveAlone(ctx context.Context, cfg *Config, log *slog.Logger) error {
 	log.Info("mica server is up", "server_id", s.id, "https", cfg.Listen, "http", cfg.ListenHTTP, "cluster", cfg.ClusterListen, "data_dir", cfg.DataDir)
 	_, _ = sd.SdNotify(false, sd.SdNotifyReady) // without systemd there is nobody to tell
 	<-ctx.Done()
+	if errors.Is(context.Cause(ctx), errRecover) {
+		return errRecover // for systemd the service keeps running
+	}
 	_, _ = sd.SdNotify(false, sd.SdNotifyStopping)
 	if cause := context.Cause(ctx); !errors.Is(cause, context.Canceled) {
 		return cause

@@ -112,10 +112,12 @@ func (s *serverProcess) openCluster(nc *consensus.Config) error {
 	if err != nil {
 		return err
 	}
+	s.apiNetwork = newAPINetwork(cfg)
 	s.cluster, err = cluster.New(cluster.Config{
 		Member: member, CA: s.ca, Listen: cfg.ClusterListen, Address: address, Name: name, DataDir: cfg.DataDir, Version: Version, Since: s.since, Log: s.log, Now: cfg.now, SealKeys: s.keys,
 		CertificateLife: cfg.CertificateLife, RemoveDeadAfter: cfg.RemoveDeadAfter, Settings: s.settings, Zone: cfg.zone,
-		InterfaceAddrs: net.InterfaceAddrs, Holdings: s.holdings,
+		InterfaceAddrs: net.InterfaceAddrs, Holdings: s.holdings, Witness: cfg.Witness,
+		Network: s.apiNetwork, APIPort: cfg.apiPort(), PublicPool: cfg.pool,
 	})
 	if err != nil {
 		return err
@@ -174,7 +176,10 @@ func (s *serverProcess) joinCluster(ctx context.Context) {
 	s.admin.HandleFunc("GET "+PathJoining, s.describeJoining)
 	s.admin.HandleFunc("POST "+PathJoining, s.openClusterPort)
 	if s.cluster == nil {
-		for _, path := range []string{"/v1/cluster", "/v1/members", "/v1/members/{id}", "/v1/members/{id}/forget-key", "/v1/tokens", "/v1/tokens/{id}", "/v1/backup", "/v1/authority", "/v1/authority/drop"} {
+		for _, path := range []string{
+			"/v1/cluster", "/v1/members", "/v1/members/{id}", "/v1/members/{id}/forget-key", "/v1/tokens", "/v1/tokens/{id}", "/v1/backup",
+			"/v1/authority", "/v1/authority/drop", cluster.PathAPIAddress, PathRecover,
+		} {
 			s.admin.HandleFunc(path, func(w http.ResponseWriter, _ *http.Request) {
 				operator.Refuse(w, http.StatusBadRequest, errNotInCluster)
 			})
@@ -183,6 +188,7 @@ func (s *serverProcess) joinCluster(ctx context.Context) {
 	}
 	s.cluster.ServeCalls(s.front.Run)
 	s.cluster.Register(s.admin.HandleFunc)
+	s.admin.HandleFunc("POST "+PathRecover, s.requestRecovery)
 	s.cluster.HandleLeader("GET "+pathConsole, s.serveConsole)
 	s.cluster.HandleMembers("GET "+pathImages+"{digest}", s.serveImage)
 	s.admin.Through(func(h http.Handler) http.Handler { return s.importHere(s.cluster.Operator(h, answeredHere)) })
@@ -229,7 +235,7 @@ func (s *serverProcess) leadership() <-chan struct{} {
 func answeredHere(r *http.Request) bool {
 	return slices.Contains([]string{
 		"/healthz", "/v1/status", "/v1/access", adminapi.PathImageFile, adminapi.PathBucketStore, PathLogin, PathTestMail,
-		PathJoining, PathConsoleAddress, PathCertificateChecks, PathNameChecks,
+		PathJoining, PathConsoleAddress, PathCertificateChecks, PathNameChecks, PathRecover,
 	}, r.URL.Path)
 }
 
@@ -265,6 +271,10 @@ func (s *serverProcess) serveConsole(w http.ResponseWriter, r *http.Request) {
 
 // holdings reads which buckets and images this server has.
 func (s *serverProcess) holdings() (has cluster.Holdings, err error) {
+	if s.cfg.Witness {
+		return has, nil
+	}
+
 	all, err := s.cfg.BucketLocations()
 	if err == nil {
 		has.BucketStore, err = all[0].StoreID()

@@ -48,15 +48,20 @@ func (s *serverProcess) closeListeners() {
 // serve answers on the admin socket, and on the API's listeners when the state is as new as the
 // cluster's: before that, known keys would look unknown.
 func (s *serverProcess) serve(ctx context.Context) error {
-	cert, err := s.ca.Server(append(s.certNames(), s.bucketCertNames()...)...)
+	names := append(s.certNames(), s.bucketCertNames()...)
+	cert, err := s.ca.Server(names...)
 	if err != nil {
 		return err
 	}
+	own := s.withAPIAddress(cert, names)
 	if s.cfg.Listen != "" {
 		https := &s.listeners[len(s.listeners)-1]
-		*https = s.certs.listener(*https, cert)
+		*https = s.certs.listener(*https, own)
 	}
 	listeners := append(slices.Clone(s.listeners), server.TLS(s.visitors, s.guestCertificate(cert)))
+	if s.cluster != nil {
+		listeners = append(listeners, s.certs.listener(s.apiNetwork, own))
+	}
 	admin, err := server.Listen(s.cfg.AdminSocket())
 	if err != nil {
 		return err

@@ -78,7 +78,8 @@ type serverProcess struct {
 	imagesReady atomic.Pointer[imagestore.Store]
 
 	certs       *ownerCertificates
-	mainAddress string // Config.detectedAddress at startup, which is in the server's certificate
+	apiNetwork  *apiNetwork // nil without a cluster
+	mainAddress string      // Config.detectedAddress at startup, which is in the server's certificate
 
 	// stored serializes changes to the settings in the data directory.
 	stored struct {
@@ -151,7 +152,7 @@ func (s *serverProcess) assemble(ctx context.Context) error {
 		return err
 	}
 	s.dispatch.Lines = stores.lines.Write
-	if cfg.GuestMetrics {
+	if cfg.GuestMetrics && !cfg.Witness {
 		s.dispatch.Metrics = stores.samples
 	}
 	parts, err := assembly.New(assembly.Config{
@@ -221,7 +222,7 @@ func (s *serverProcess) startLoops(ctx context.Context, parts *assembly.Server, 
 	s.admin.HandleFunc("POST "+PathTestMail, s.sendTestMail)
 	bg.wg.Go(func() { s.sweepUploads(c) })
 	bg.wg.Go(func() { parts.AccessLogs.Run(c) })
-	s.leaderParts.Backups = s.operator.Backups
+	s.leaderParts.Backups, s.leaderParts.Witness = s.operator.Backups, cfg.Witness
 	bg.wg.Go(func() { parts.Lead(c, s.leaderParts) })
 	bg.wg.Go(func() {
 		if err := s.mark.Follow(c, cfg.DataDir, s.node); err != nil {
@@ -262,6 +263,9 @@ func (s *serverProcess) frontConfig() server.Config {
 	if s.cluster != nil {
 		cfg.Cluster = s.cluster
 	}
+	if s.cfg.Witness {
+		cfg.Elsewhere = telemetryServices
+	}
 	cfg.Regions, cfg.Operator = s.cfg.regionNames(), s.cfg.AccountID
 	cfg.BucketDomains = s.bucketDomains()
 	if s.cfg.Throttle {
@@ -275,6 +279,9 @@ func (s *serverProcess) frontConfig() server.Config {
 
 // stop ends the listeners first, then what they lead to.
 func (s *serverProcess) stop() {
+	if s.cluster != nil {
+		s.cluster.PassAddress()
+	}
 	if s.fronts != nil {
 		s.fronts.stop()
 	}
@@ -283,7 +290,7 @@ func (s *serverProcess) stop() {
 		s.copying.stop()
 	}
 	if s.cluster != nil && s.node.Leader() {
-		_ = s.node.TransferLeadership() // or the others wait until they miss this one
+		_ = s.cluster.TransferLeadership() // or the others wait until they miss this one
 	}
 	s.agents.Stop()
 	if s.network != nil {

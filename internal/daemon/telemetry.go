@@ -94,6 +94,9 @@ func (s *serverProcess) mirror(ctx context.Context, path string, m *telemetry.Mi
 	s.cluster.HandleServers("POST "+path, answering(m.Answer))
 	peers := func() map[string]telemetry.Peer {
 		out := map[string]telemetry.Peer{}
+		if s.cfg.Witness { // it copies nothing, but the others copy the log events that hosts send while it leads
+			return out
+		}
 		for id, ask := range s.cluster.Others() {
 			out[id] = func(ctx context.Context, q telemetry.Question) (a telemetry.Answer, err error) {
 				ctx, cancel := context.WithTimeout(ctx, time.Minute)

@@ -1,6 +1,7 @@
 package daemon
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -14,12 +15,40 @@ import (
 // Up runs `mica up`: it checks the settings, runs a server and an agent until ctx ends, and stops them in the opposite
 // order. It calls ready once the cloud answers.
 func Up(ctx context.Context, cfg *Config, ready func()) error {
-	if err := cfg.Check(); err != nil {
+	if err := cmp.Or(cfg.noWitness(), cfg.noSecondCloud()); err != nil {
 		return err
 	}
-	if err := cfg.noSecondCloud(); err != nil {
+	if err := cfg.joinAsServer(ctx); err != nil {
 		return err
 	}
+	if err := cmp.Or(cfg.Check(), cfg.settleWitness()); err != nil {
+		return err
+	}
+	return cfg.recoverIfRequested(serveWithHost(ctx, cfg, ready))
+}
+
+// joinAsServer makes a new machine a server of the cluster that Join names, and loads that cluster's settings.
+func (c *Config) joinAsServer(ctx context.Context) error {
+	if len(c.Join) == 0 || !c.IsUnused() {
+		return nil
+	}
+	if c.ClusterListen == "" {
+		return errors.New("cluster-listen: `mica up --join` makes this machine a server, which requires an address for the other servers. " +
+			"To join only as a host, run `mica agent`")
+	}
+	if err := c.makeDirs(); err != nil {
+		return err
+	}
+
+	joined, err := becomeServer(ctx, c.flags, c)
+	if err == nil {
+		joined.mayRestart = c.mayRestart
+		*c = *joined
+	}
+	return err
+}
+
+func serveWithHost(ctx context.Context, cfg *Config, ready func()) error {
 	log, err := logTo(cfg)
 	if err != nil {
 		return err
@@ -52,14 +81,14 @@ func Up(ctx context.Context, cfg *Config, ready func()) error {
 		return err
 	}
 	if err := s.settled(ctx, len(a.agents)); err != nil {
-		return err
+		return cmp.Or(context.Cause(ctx), err)
 	}
 	_, _ = sd.SdNotify(false, sd.SdNotifyReady) // without systemd there is nobody to tell
 	log.Info("mica is up", "https", cfg.Listen, "http", cfg.ListenHTTP, "data_dir", cfg.DataDir, "hypervisor", cfg.Hypervisor)
 	ready()
 	<-ctx.Done()
-	if errors.Is(context.Cause(ctx), ErrRestart) {
-		return ErrRestart // for systemd the service keeps running
+	if cause := context.Cause(ctx); errors.Is(cause, ErrRestart) || errors.Is(cause, errRecover) {
+		return cause // for systemd the service keeps running
 	}
 	_, _ = sd.SdNotify(false, sd.SdNotifyStopping)
 	if cause := context.Cause(ctx); !errors.Is(cause, context.Canceled) {

@@ -75,7 +75,7 @@ func (c *exchange) do(ctx context.Context) (wire.Output, error) {
 	if asked, _ := in.AsksDryRun(); asked {
 		return nil, c.try(ctx, in)
 	}
-	if !c.action.Mutates && !c.action.Hosts {
+	if !c.action.Mutates && !c.action.Hosts && !c.isElsewhere() {
 		return c.read(ctx, in)
 	}
 	if c.action.IsPoll() {
@@ -143,6 +143,9 @@ func (c *exchange) read(ctx context.Context, in wire.Input) (wire.Output, error)
 
 // lead carries out a change on the server that leads, or what needs the hosts.
 func (c *exchange) lead(ctx context.Context, in wire.Input) (wire.Output, error) {
+	if c.isElsewhere() {
+		return nil, store.ErrNotLeader // the call waits for the next leader
+	}
 	if !c.action.Mutates {
 		return c.read(ctx, in)
 	}

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"runtime/debug"
+	"slices"
 	"time"
 
 	"github.com/micacloud/mica/controlplane/api/action"
@@ -66,6 +67,9 @@ func (c *exchange) change(ctx context.Context, in wire.Input) (wire.Output, erro
 		}
 	}
 }
+
+// isElsewhere reports whether the call needs data that this server does not store.
+func (c *exchange) isElsewhere() bool { return slices.Contains(c.s.cfg.Elsewhere, c.service.Name) }
 
 func (c *exchange) attempt(ctx context.Context, in wire.Input, again bool) (wire.Output, error) {
 	if peers := c.s.cfg.Cluster; !peers.Leads() {

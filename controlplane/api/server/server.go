@@ -52,6 +52,8 @@ type Config struct {
 	// Cluster is where changes go when another server leads. Nil means that this server is
 	// alone.
 	Cluster Forwarder
+	// Elsewhere names the services whose data this server does not store. The leader also answers their reads.
+	Elsewhere []string
 	// Access says what callers may do. Nil is OwnAccount.
 	Access Authorizer
 	// Tunnel opens connections from instance connect endpoints. Nil opens none.

@@ -5,6 +5,7 @@ import (
 	"net/netip"
 	"slices"
 
+	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/proto/agentpb"
 )
@@ -39,6 +40,9 @@ func (a *assigner) members() *agentpb.Item {
 		for _, ip := range s.IPv6 {
 			known[ip] = true
 		}
+	}
+	if api := store.APIAddresses.Get(a.r, model.APIAddressID); api != nil { // it leads to all ports of its holder
+		known[api.IP] = true
 	}
 	delete(known, netip.Addr{})
 	if n < 2 || len(known) == 0 {

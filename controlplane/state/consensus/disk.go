@@ -27,6 +27,15 @@ type disk struct {
 // ErrInUse says that another process has the data folder open.
 var ErrInUse = errors.New("in use by another process")
 
+// CheckUnused returns ErrInUse if a running node has the data folder open.
+func CheckUnused(dir string) error {
+	unlock, err := lock(dir)
+	if err != nil {
+		return err
+	}
+	return unlock()
+}
+
 // openDisk opens the log in dir/wal and the snapshots in dir/snapshots, and locks dir.
 func openDisk(dir string, log hclog.Logger, fatal func(error)) (*disk, error) {
 	unlock, err := lock(dir)

@@ -340,8 +340,15 @@ func notLeader(err error) error {
 }
 
 // TransferLeadership asks another server to lead, for a shutdown without a gap.
-func (n *Node) TransferLeadership() error {
-	f, told := n.raft.LeadershipTransfer(), make(chan error, 1)
+func (n *Node) TransferLeadership() error { return n.awaitTransfer(n.raft.LeadershipTransfer()) }
+
+// TransferLeadershipTo asks a certain voter to lead.
+func (n *Node) TransferLeadershipTo(s Server) error {
+	return n.awaitTransfer(n.raft.LeadershipTransferToServer(raft.ServerID(s.ID), raft.ServerAddress(s.Address)))
+}
+
+func (n *Node) awaitTransfer(f raft.Future) error {
+	told := make(chan error, 1)
 	go func() { told <- f.Error() }()
 	select {
 	case err := <-told:

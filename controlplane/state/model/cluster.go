@@ -21,19 +21,36 @@ type Server struct {
 	OtherStores []string `since:"16,optional"`
 	// Images are the sorted digests of the imported images whose files it has.
 	Images []string `since:"13,optional"`
+	// Witness says that it only votes. It stores no buckets, images or telemetry.
+	Witness bool `since:"17,optional"`
 }
 
 // Equal reports whether two rows have the same content.
 func (s *Server) Equal(o Server) bool {
 	return s.ID == o.ID && s.Name == o.Name && s.Address == o.Address && s.Version == o.Version && s.Joined.Equal(o.Joined) &&
 		slices.Equal(s.IPv6, o.IPv6) && s.BucketStore == o.BucketStore && slices.Equal(s.OtherStores, o.OtherStores) &&
-		slices.Equal(s.Images, o.Images)
+		slices.Equal(s.Images, o.Images) && s.Witness == o.Witness
 }
 
 // Stores returns the IDs of all its stores of S3 objects.
 func (s *Server) Stores() []string {
 	return slices.DeleteFunc(append([]string{s.BucketStore}, s.OtherStores...), func(id string) bool { return id == "" })
 }
+
+// APIAddress is the address at which one of the servers answers the API. There is at most one row.
+type APIAddress struct {
+	ID string // APIAddressID
+
+	// The operator sets the address.
+	IP   netip.Addr
+	Port int
+
+	// Holder is the server to which the leader has assigned the address. It is empty if no server can hold it.
+	Holder string
+}
+
+// APIAddressID is the ID of the only APIAddress.
+const APIAddressID = "api"
 
 // Membership records that a server or a host was issued a certificate, and whether it is still a member. The rows of
 // removed members are kept, so that their IDs are never reused.

@@ -59,6 +59,8 @@ var (
 	TunnelEncryption = Define("tunnel_encryption", byOperator,
 		func(r *model.TunnelEncryption) string { return r.ID }).Since(11)
 
+	APIAddresses = Define("api_addresses", byOperator, func(r *model.APIAddress) string { return r.ID }).Since(17)
+
 	CPUSettings = Define("cpu_settings", byOperator, func(r *model.CPUSetting) string { return r.ID }).Since(10)
 
 	RebalanceSettings = Define("rebalance_settings", byOperator,

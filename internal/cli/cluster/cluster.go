@@ -31,7 +31,7 @@ func clusterCommand() *cobra.Command {
 	return cli.Group(&cobra.Command{Use: "cluster", Short: "Manage the cluster's servers, membership and keys"},
 		clusterStatusCommand(), clusterMembersCommand(), clusterRemoveCommand(), forgetKeyCommand(), authorityCommand(),
 		clusterBackupCommand(), clusterRestoreCommand(), clusterRecoverCommand(), sealKeysCommand(), beginAnewCommand(),
-		upgradeCommand())
+		upgradeCommand(), addressCommand())
 }
 
 func clusterStatusCommand() *cobra.Command {
@@ -144,13 +144,31 @@ func printOverview(cmd *cobra.Command, o *cluster.Overview) {
 			s.Version}
 	})
 	for _, s := range o.Servers {
+		if s.Witness {
+			cli.Printf(cmd, "%s (%s) is the witness\n", s.Name, s.ID)
+		}
+	}
+	if o.APIAddress != "" {
+		text, _ := DescribeAddress(o)
+		cli.Println(cmd, text)
+	}
+	for _, s := range o.Servers {
 		if s.OnlyBuckets > 0 && len(o.Servers) > 1 {
 			cli.Printf(cmd, "only %s (%s) has the objects of %s\n",
 				s.Name, s.ID, cli.Counted(s.OnlyBuckets, "S3 bucket"))
 		}
 	}
+	printOrphans(cmd, o)
 	if wrong := WrongClocks(o); len(wrong) > 0 {
 		cli.Printf(cmd, "%s: %s\n", strings.Join(wrong, "; "), SetClock)
+	}
+}
+
+func printOrphans(cmd *cobra.Command, o *cluster.Overview) {
+	if o.OrphanedBuckets > 0 {
+		cli.Printf(cmd, "no server has the objects of %s. Add the lost server's directory `buckets` to the setting "+
+			"bucket-stores, or give them up with `mica cluster remove SERVER_ID --lost` for that server, which "+
+			"`mica cluster members` lists\n", cli.Counted(o.OrphanedBuckets, "S3 bucket"))
 	}
 }
 
@@ -204,7 +222,7 @@ func headless(o *cluster.Overview) error {
 	}
 	return fmt.Errorf("the cluster has no quorum. Instances keep running, but nothing can be changed. Unreachable "+
 		"servers:\n%s\nRestart `mica server` on those machines, or repair the network between them and this server. "+
-		"Only if they are permanently lost, stop `mica server` here and see `mica cluster recover --help`",
+		"Only if they are permanently lost, see `mica cluster recover --help`",
 		strings.Join(silent, "\n"))
 }
 

@@ -146,7 +146,7 @@ const recoverWarning = `This makes the server in %s the only server of its clust
   - The other servers must never run again with their current data. Stop them, and empty their data
     directories before they rejoin.
 
-If a majority of the servers can still be started, start them instead. To continue, stop this server and run the command again with --yes.
+If a majority of the servers can still be started, start them instead. To continue, run the command again with --yes.
 `
 
 func clusterRecoverCommand() *cobra.Command {
@@ -154,20 +154,45 @@ func clusterRecoverCommand() *cobra.Command {
 	c := local.OnConfig(&cobra.Command{
 		Use: "recover", Short: "Recover from a permanent loss of quorum", Args: cobra.NoArgs,
 		Long: "Make this server the only server of its cluster. Use this command only if a majority of the servers is\n" +
-			"permanently lost, because committed changes that this server did not receive are lost too. Stop the server\n" +
-			"first. Without --yes, the command only prints the consequences.",
+			"permanently lost, because committed changes that this server did not receive are lost too. Without --yes,\n" +
+			"the command only prints the consequences.\n\n" +
+			"A running server first checks that it reaches no quorum. It then restarts, and its instances keep running.",
 	}, func(cmd *cobra.Command, cfg *daemon.Config, _ []string) error {
 		if !yes {
 			cmd.PrintErrf(recoverWarning, cfg.DataDir)
 			return errors.New("nothing was changed")
 		}
 		id, err := daemon.Recover(cfg)
+		if errors.Is(err, daemon.ErrRunning) {
+			return recoverRunning(cmd)
+		}
 		return cli.Report(cmd, err, "%s is now the only server; start it with: mica server --data-dir %s\n",
 			id, cfg.DataDir)
 	})
 	daemon.ClusterFlags(c.Flags())
 	c.Flags().BoolVar(&yes, "yes", false, "confirm that the other servers are permanently lost")
 	return c
+}
+
+// recoverRunning has the running server recover itself, and returns when it leads.
+func recoverRunning(cmd *cobra.Command) error {
+	out, err := cli.Post[daemon.Recovery](cmd, daemon.PathRecover, nil)
+	if err != nil {
+		return err
+	}
+
+	defer cli.Limit(cmd, 5*time.Minute)()
+	var o cluster.Overview
+	err = cli.Poll(cmd, func() (bool, error) {
+		o, _ = cli.Get[cluster.Overview](cmd, "/v1/cluster") // the server does not answer while it restarts
+		return o.Leader == out.Server && len(o.Servers) == 1, nil
+	})
+	if err != nil {
+		return fmt.Errorf("the server has not restarted as the only server; check its log: %w", err)
+	}
+	cli.Printf(cmd, "%s is now the only server, and is running\n", out.Server)
+	printOrphans(cmd, &o)
+	return nil
 }
 
 const beginAnewWarning = `This lets the server in %s start an empty cloud. Use it only if its log is permanently lost.

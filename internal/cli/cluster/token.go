@@ -63,6 +63,9 @@ func tokenCreateCommand() *cobra.Command {
 			cli.Println(cmd, out.Token)
 			if address != "" && in.Role != "server" {
 				cmd.PrintErrf("on the new host, run: mica init --start --join https://%s --token TOKEN\n", address)
+			} else if address != "" {
+				cmd.PrintErrf("on the new machine, run: mica init --start --join https://%s --token TOKEN --server\n"+
+					"for a machine that only votes, replace --server with --witness\n", address)
 			}
 			warnOfClosedPorts(cmd)
 			return nil

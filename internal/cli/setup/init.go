@@ -31,10 +31,12 @@ func initCommand() *cobra.Command {
 		Long: "Ask how this host is reached, which certificate it uses, and where it keeps its data. Then check the answers and\n" +
 			"write them to the file that --config names (default: " + packageConfig + "). Other settings and comments in the\n" +
 			"file are kept. A flag answers its question, and --yes skips all questions.\n\n" +
-			"With --join and --token, the command instead makes the service a host of an existing cloud.",
+			"With --join and --token, the command instead makes the service a host of an existing cloud. With a server\n" +
+			"token, add --server to make it a server too, or --witness to make it only a voter.",
 		Example: "  mica init\n" +
 			"  mica init --yes --listen 0.0.0.0:8443 --server-name cloud.example.org --start\n" +
-			"  mica init --start --join https://10.0.0.1:7443 --token @token.txt",
+			"  mica init --start --join https://10.0.0.1:7443 --token @token.txt\n" +
+			"  mica init --start --join https://10.0.0.1:7443 --token @token.txt --witness",
 		RunE: func(cmd *cobra.Command, _ []string) error { return runInit(cmd) },
 	}
 	up := pflag.NewFlagSet("", pflag.ContinueOnError)
@@ -44,8 +46,11 @@ func initCommand() *cobra.Command {
 	}
 	c.Flags().Bool("yes", false, "ask no questions, and change only the settings that are given as flags")
 	c.Flags().Bool("start", false, "enable and restart the systemd service afterwards; instances keep running")
-	c.Flags().StringSlice("join", nil, "`URLs` of servers of the cloud that this machine joins as a host")
+	c.Flags().StringSlice("join", nil, "`URLs` of servers of the cloud that this machine joins")
 	c.Flags().String("token", "", "join `token` from mica token create, or @FILE to read it from a file")
+	c.Flags().Bool("server", false, "join as both a server and a host; requires a server token")
+	c.Flags().Bool("witness", false, "join as a witness, which votes but runs no instances; requires a server token")
+	c.MarkFlagsMutuallyExclusive("server", "witness")
 	c.Flags().String("unit-dir", "/etc/systemd/system", "`directory` of systemd's local units")
 	_ = c.Flags().MarkHidden("unit-dir")
 	return c
@@ -70,6 +75,11 @@ func runInit(cmd *cobra.Command) error {
 	if cmd.Flags().Changed("join") || cmd.Flags().Changed("token") {
 		return s.joinCloud()
 	}
+	if cli.Bool(cmd, "server") || cli.Bool(cmd, "witness") {
+		return errors.New("--server and --witness require --join and --token; " +
+			"run `mica token create --role server` on a server of the cluster")
+	}
+
 	given := flagSettings(cmd.Flags())
 	unattended := cli.Bool(cmd, "yes")
 	if len(given) > 0 || unattended {

@@ -14,10 +14,11 @@ import (
 
 	"github.com/micacloud/mica/internal/base/atomicfile"
 	"github.com/micacloud/mica/internal/cli"
+	"github.com/micacloud/mica/internal/crypto/join"
 	"github.com/micacloud/mica/internal/daemon"
 )
 
-// joinCloud makes the service run `mica agent`, which joins at its first start.
+// joinCloud makes the service join a cluster at its first start.
 func (s *setup) joinCloud() error {
 	servers, _ := s.cmd.Flags().GetStringSlice("join")
 	given := cli.String(s.cmd, "token")
@@ -35,6 +36,7 @@ func (s *setup) joinCloud() error {
 	tokenFile := filepath.Join(filepath.Dir(s.path), "join-token")
 	values := flagSettings(s.cmd.Flags())
 	values["join"], values["token"] = servers, "@"+tokenFile
+	command := s.joinCommand(values)
 	if err := s.apply(values); err != nil {
 		return err
 	}
@@ -43,29 +45,71 @@ func (s *setup) joinCloud() error {
 			"on the new host. If you do not need this machine's cloud, remove it first as docs/install.md describes",
 			s.cfg.DataDir)
 	}
-	program, err := os.Executable()
-	if err != nil {
-		return err
+	if command != "agent" && !s.cfg.IsUnused() {
+		return fmt.Errorf("this machine is already a host of a cluster (data directory %s), and a new server needs an empty "+
+			"data directory; remove the host first, or use another machine", s.cfg.DataDir)
 	}
-	units := cli.String(s.cmd, "unit-dir")
-	override := filepath.Join(units, "mica.service.d", "agent.conf")
-	text := fmt.Sprintf("# Written by mica init --join.\n[Service]\nExecStart=\nExecStart=%s agent --config %s\n",
-		unitWord(program), unitWord(s.path))
-	if err := errors.Join(os.MkdirAll(filepath.Dir(override), 0o755),
-		os.MkdirAll(filepath.Dir(tokenFile), 0o755)); err != nil {
+
+	if err := os.MkdirAll(filepath.Dir(tokenFile), 0o755); err != nil {
 		return fmt.Errorf("%w; run the command as root", err)
 	}
 	if err := atomicfile.Write(tokenFile, []byte(token+"\n"), 0o600); err != nil {
-		return err
+		return fmt.Errorf("%w; run the command as root", err)
 	}
 	if err := s.save(); err != nil {
 		return err
 	}
+	if err := s.overrideUnit(command); err != nil {
+		return err
+	}
+	return s.finish(command, false)
+}
+
+// joinCommand returns the command that the service of a joining machine runs, and adds the settings that it needs.
+func (s *setup) joinCommand(values map[string]any) string {
+	if witness := cli.Bool(s.cmd, "witness"); witness || s.cfg.Witness {
+		values["witness"] = witness
+	}
+
+	switch {
+	case cli.Bool(s.cmd, "witness"):
+		return "server"
+	case !cli.Bool(s.cmd, "server"):
+		return "agent"
+	case values["cluster-listen"] == nil && s.cfg.ClusterListen == "":
+		values["cluster-listen"] = ":" + join.DefaultPort
+	}
+	return "up"
+}
+
+// overrideUnit makes the service run a command, and removes the override of an earlier attempt to join.
+func (s *setup) overrideUnit(command string) error {
+	dir := filepath.Join(cli.String(s.cmd, "unit-dir"), "mica.service.d")
+	for _, earlier := range []string{"agent.conf", "server.conf"} {
+		if err := os.RemoveAll(filepath.Join(dir, earlier)); err != nil {
+			return fmt.Errorf("%w; run the command as root", err)
+		}
+	}
+	if command == "up" { // the package's unit runs it
+		return nil
+	}
+
+	program, err := os.Executable()
+	if err != nil {
+		return err
+	}
+	if err := os.MkdirAll(dir, 0o755); err != nil {
+		return fmt.Errorf("%w; run the command as root", err)
+	}
+
+	override := filepath.Join(dir, command+".conf")
+	text := fmt.Sprintf("# Written by mica init --join.\n[Service]\nExecStart=\nExecStart=%s %s --config %s\n",
+		unitWord(program), command, unitWord(s.path))
 	if err := atomicfile.Write(override, []byte(text), 0o644); err != nil {
 		return err
 	}
-	s.say("Wrote %s, so that the service runs `mica agent`.", override)
-	return s.finish("agent", false)
+	s.say("Wrote %s, so that the service runs `mica %s`.", override, command)
+	return nil
 }
 
 // unitWord quotes an argument for a systemd unit.
@@ -73,8 +117,8 @@ func unitWord(word string) string {
 	return strings.NewReplacer("%", "%%", "$", "$$").Replace(strconv.Quote(word))
 }
 
-// finish starts the service if the user wants that, and otherwise says how to apply the settings. The command is "up"
-// or "agent".
+// finish starts the service if the user wants that, and otherwise says how to apply the settings. The command is "up",
+// "server" or "agent".
 func (s *setup) finish(command string, mayAsk bool) error {
 	start := cli.Bool(s.cmd, "start")
 	if command == "up" && s.path != packageConfig {
@@ -102,9 +146,12 @@ func (s *setup) finish(command string, mayAsk bool) error {
 				step, err, out, command, s.path)
 		}
 	}
-	if command == "agent" {
+	switch {
+	case command == "agent":
 		s.say("The agent is running. `mica host list` on a server shows this host.")
-	} else {
+	case s.cmd.Flags().Changed("join"):
+		s.say("Mica is running. `mica cluster status` shows this server.")
+	default:
 		s.say("Mica is running. To sign in to the web console, run: mica console-login")
 	}
 	return nil

@@ -30,6 +30,7 @@ func upCommand() *cobra.Command {
 		Short: "Run a server and an agent on this machine",
 		Long: "Run Mica on this machine: the API, the web console, the replicated state, and the agent that runs instances.\n" +
 			"Instances run under libvirt, so they keep running when this process stops or crashes.\n\n" +
+			"With --join, --cluster-listen and a server token, a new machine joins an existing cluster as a server and a host.\n\n" +
 			"You can also give each setting as an environment variable (MICA_LISTEN_HTTP for --listen-http) or in the file\n" +
 			"that --config names (listen-http: VALUE). Flags override the environment, and the environment overrides the\n" +
 			"file. Separate list items with commas. Durations require a unit, such as s, m, h or d.",
@@ -49,11 +50,15 @@ func serverCommand() *cobra.Command {
 		Long: "Run a server, which serves the API, stores the replicated state and manages the hosts. Start the first server\n" +
 			"of a cluster with --bootstrap. Start the other servers with --join and a token from\n" +
 			"`mica token create --role server`. These flags are required only at the first start.\n\n" +
-			"One, three or five servers are voters, and any others are on standby. Hosts join with `mica agent`.",
+			"One, three or five servers are voters, and any others are on standby. Hosts join with `mica agent`.\n" +
+			"With --witness, the server only votes, so that two other servers and a small machine have a quorum.",
 		Args: cobra.NoArgs,
 		Example: "  mica server --bootstrap\n" +
 			"  mica server --join https://10.0.0.1:7443 --token @token.txt",
-		RunE: func(cmd *cobra.Command, _ []string) error { return daemon.RunServer(cmd.Context(), cmd.Flags()) },
+		RunE: func(cmd *cobra.Command, _ []string) error {
+			program, _ := os.Executable() // restartIfAsked has a fallback
+			return restartIfAsked(cmd.Context(), program, daemon.RunServer(cmd.Context(), cmd.Flags()))
+		},
 	}
 	daemon.ServerFlags(c.Flags())
 	return c
@@ -123,8 +128,7 @@ func downCommand() *cobra.Command {
 	return c
 }
 
-// runUp runs `mica up`. When the server asks for a restart, the process replaces itself and keeps its ID, so that
-// systemd and a terminal notice nothing.
+// runUp runs `mica up`.
 func runUp(ctx context.Context, cfg *daemon.Config) error {
 	program, err := os.Executable()
 	if err == nil {
@@ -134,6 +138,12 @@ func runUp(ctx context.Context, cfg *daemon.Config) error {
 	if err != nil && ctx.Err() == nil && !errors.Is(err, daemon.ErrRestart) {
 		err = cfg.RecoverClusterPort(err)
 	}
+	return restartIfAsked(ctx, program, err)
+}
+
+// restartIfAsked handles the error with which a server has ended. When the server asks for a restart, the process
+// replaces itself and keeps its ID, so that systemd and a terminal notice nothing.
+func restartIfAsked(ctx context.Context, program string, err error) error {
 	if !errors.Is(err, daemon.ErrRestart) {
 		return err
 	}

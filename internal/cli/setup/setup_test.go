@@ -166,6 +166,30 @@ func TestInitJoins(t *testing.T) {
 	}
 }
 
+func TestInitJoinsAsAServer(t *testing.T) {
+	h := newInitHost(t, "data-dir: DIR/data\n")
+	ca, err := pki.Open(t.TempDir())
+	require.NoError(t, err)
+	if _, err := h.init("", "--yes", "--witness"); err == nil {
+		t.Error("a witness was set up without a cluster to join")
+	}
+
+	// The second run corrects the first.
+	for _, c := range []struct{ flag, settings, unit string }{
+		{"--witness", "witness: true", ` server --config "DIR/mica.yaml"`},
+		{"--server", "witness: false\ncluster-listen: \":7443\"", ""},
+	} {
+		token := pki.NewToken(ca.Digest()).String()
+		if out, err := h.init("", c.flag, "--unit-dir", h.dir, "--join", "127.0.0.1", "--token", token); err != nil {
+			t.Fatalf("%v\n%s", err, out)
+		}
+		settings, unit := h.read("mica.yaml"), h.read("mica.service.d/server.conf")
+		if !strings.Contains(settings, c.settings) || !strings.Contains(unit, c.unit) || c.unit == "" && unit != "" {
+			t.Errorf("%s wrote the settings %q and the unit %q", c.flag, settings, unit)
+		}
+	}
+}
+
 func TestLANRange(t *testing.T) {
 	own := []daemon.LocalAddress{{Address: netip.MustParseAddr("192.168.1.10"),
 		Network: netip.MustParsePrefix("192.168.1.0/24")}}

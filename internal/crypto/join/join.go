@@ -54,6 +54,9 @@ type Request struct {
 	New     bool `json:",omitempty"`
 	Version string
 	Schema  int // the newest that it reads
+	// Witness says that the server only votes. Instance is its instance ID, if it is a guest of any cloud.
+	Witness  bool   `json:",omitempty"`
+	Instance string `json:",omitempty"`
 }
 
 // Server is where a server is.

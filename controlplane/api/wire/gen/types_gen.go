@@ -9817,7 +9817,6 @@ const (
 // Values of VolumeModificationState.
 const (
 	VolumeModificationStateModifying = "modifying"
-	VolumeModificationStateCompleted = "completed"
 )
 
 // Values of VolumeStatusInfoStatus.
