@@ -32,7 +32,7 @@ func (l *Lab) join(ctx context.Context) error {
 			continue
 		}
 		role := "server"
-		if n.Host {
+		if !n.Server {
 			role = "agent"
 		}
 		var token string
@@ -66,7 +66,7 @@ func (l *Lab) whole(ctx context.Context) error {
 		}
 		for _, n := range l.Spec.Nodes() {
 			if n.Host && !up(hosts, n.Name) {
-				return fmt.Errorf("host %s is not up; see its log: %s", n.Name, filepath.Join(l.dir(n.Name), "log", "agent.log"))
+				return fmt.Errorf("host %s is not up; see its logs in %s", n.Name, filepath.Join(l.dir(n.Name), "log"))
 			}
 		}
 		return nil

@@ -25,6 +25,8 @@ type Spec struct {
 	Lease   time.Duration // of hosts; 0 is Mica's default
 	Accel   string        // of guests; empty: measured
 	Flags   []string      // further flags of every server
+	// Witness makes every host a server too, with `mica up`. The node s1 is then the cluster's witness.
+	Witness bool `json:",omitempty"`
 	// NodeFlags are further flags of one node's server or agent, from when it is powered on.
 	NodeFlags map[string][]string `json:",omitempty"`
 	// HostDiskMiB is like DiskMiB, for each host.
@@ -69,6 +71,8 @@ func (s Spec) check(dir string) error {
 		return fmt.Errorf("%d hosts: must be from 0 to %d", s.Hosts, mostHosts)
 	case s.Servers < 1 || s.Servers > mostServers:
 		return fmt.Errorf("%d servers: must be from 1 to %d; 1, 3 or 5 is recommended", s.Servers, mostServers)
+	case s.Witness && (s.Servers != 1 || s.Hosts < 1):
+		return errors.New("a lab with a witness has one server, which is the witness, and at least one host")
 	case !s.Range.IsValid() || !s.Range.Addr().Is4() || s.Range != s.Range.Masked() || s.Range.Bits() > 24:
 		return fmt.Errorf("range %s: must be an IPv4 network of /24 or larger", s.Range)
 	case !filepath.IsAbs(dir):
@@ -119,14 +123,17 @@ func (s Spec) Link() string { return "micalab_" + s.Name }
 // links are the names that the link can have. A lab that an older release powered on has the second name.
 func (s Spec) links() []string { return []string{s.Link(), "mica-" + s.Name} }
 
-// Nodes are all but the switch, servers first.
+// Nodes are all but the switch, servers first. The first node creates the cluster.
 func (s Spec) Nodes() []Node {
 	var out []Node
 	for i := 1; i <= s.Servers; i++ {
 		out = append(out, Node{Name: "s" + strconv.Itoa(i), Server: true, Address: s.addr(serverIndex + i), DiskMiB: s.DiskMiB})
 	}
 	for i := 1; i <= s.Hosts; i++ {
-		out = append(out, Node{Name: "h" + strconv.Itoa(i), Host: true, Address: s.addr(hostIndex + i), DiskMiB: s.HostDiskMiB})
+		out = append(out, Node{Name: "h" + strconv.Itoa(i), Server: s.Witness, Host: true, Address: s.addr(hostIndex + i), DiskMiB: s.HostDiskMiB})
+	}
+	if s.Witness {
+		out = append(out[1:], out[0])
 	}
 	for i, n := range out {
 		out[i].Address = cmp.Or(s.Addresses[n.Name], n.Address)
