@@ -53,6 +53,8 @@ var operatorActions = map[string]string{
 	"POST commitments/*/end":      "EndCommitment",
 	"PUT cpu-models":              "SetCPUModel",
 	"PUT encryption":              "SetTunnelEncryption",
+	"PUT api-address":             "SetAPIAddress",
+	"DELETE api-address":          "RemoveAPIAddress",
 	"PUT rebalancing":             "SetRebalancing",
 	"PUT accounts/*/run-limits":   "SetRunLimits",
 	"POST quotas":                 "GrantQuota",

@@ -520,6 +520,8 @@ export const words = {
     title: "Servers",
     sum: (answer: number, voters: number, lose: number) => `${count(answer)} of ${plural(voters, "voter")} online; ${lose === 0 ? "another failure would lose quorum" : `can tolerate ${plural(lose, "failure")}`}`,
     roles: { leads: "leader", follows: "follower", standby: "standby", joining: "joining", silent: "unreachable" },
+    witness: "witness",
+    holds: (address: string) => `Holds the API address ${address}`,
     term: (n: number) => `term ${count(n)}`,
     behind: (n: number) => (n === 0 ? "up to date" : `${plural(n, "entry", "entries")} behind`),
     alone: "This is a standalone server, not part of a cluster.",

@@ -486,6 +486,9 @@ export interface Cluster {
   readonly "Up": number;
   readonly "Asked": string;
   readonly "Answered": string;
+  readonly "APIAddress"?: string;
+  readonly "APIHolder"?: string;
+  readonly "OrphanedBuckets"?: number;
 }
 
 export interface Server {
@@ -508,6 +511,12 @@ export interface Server {
   readonly "Clock": number;
   readonly "SealKeys"?: ReadonlyArray<string>;
   readonly "OnlyBuckets"?: number;
+  readonly "Witness"?: boolean;
+  readonly "APIAddress"?: {
+    readonly "Able": boolean;
+    readonly "Held": boolean;
+    readonly "Problem"?: string;
+  };
 }
 
 export interface JoinToken {

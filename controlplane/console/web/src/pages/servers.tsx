@@ -18,8 +18,9 @@ export function Servers({ of }: { of: ClusterState }): VNode | null {
       <ul class="servers">{(of.Servers ?? []).map((s) => (
         <li key={s.ID}>
           <b class="name" title={`${s.ID}, ${s.Version}`}>{s.Name || s.ID}</b>
-          <span class="row"><Mark is={!s.Healthy ? "failed" : s.Leader ? "done" : "running"} />{w.roles[role(s)]}{s.Leader && <span class="faint">{w.term(of.Term)}</span>}</span>
+          <span class="row"><Mark is={!s.Healthy ? "failed" : s.Leader ? "done" : "running"} />{w.roles[role(s)]}{s.Witness && `, ${w.witness}`}{s.Leader && <span class="faint">{w.term(of.Term)}</span>}</span>
           <span class="num">{count(s.Last)}<span class="faint"> {w.behind(Math.max(0, of.Commit - s.Last))}</span></span>
+          {s.APIAddress?.Held && <p class="quiet">{w.holds(of.APIAddress ?? "")}</p>}
           {s.Err !== "" && <p class="why">{s.Err}</p>}
         </li>
       ))}</ul>

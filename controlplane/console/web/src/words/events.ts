@@ -55,6 +55,8 @@ const phrases: Readonly<Record<string, readonly [verb: string, object?: string]>
   StartDrainedInstances: ["asked to start the instances drained from", "a host"],
   MigrateInstance: ["started to migrate", "an instance"],
   SetCPUModel: ["set the CPU model of a zone"],
+  SetAPIAddress: ["set the cluster's API address"],
+  RemoveAPIAddress: ["removed the cluster's API address"],
   SetTunnelEncryption: ["changed the encryption between hosts"],
   SetRebalancing: ["changed the settings of rebalancing"],
   CreateAccount: ["created the account", ""],
