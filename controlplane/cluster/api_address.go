@@ -160,8 +160,10 @@ func (c *Cluster) setAPIAddress(ctx context.Context, text string) error {
 	}
 
 	return n.Update(ctx, store.Meta{Action: "SetAPIAddress", Actor: "operator"}, func(tx *store.Tx) error {
-		_, holder := apiAddress(tx)
-		return putAPIAddress(tx, address, holder)
+		if APIAddress(tx) == address {
+			return nil
+		}
+		return putAPIAddress(tx, address, "") // the servers first report whether they can hold it
 	})
 }
 

@@ -19,8 +19,9 @@ const (
 	maxContactAge = time.Second
 	// holderTimeout is the silence after which a holder has lost the address. The kernel can be a second late.
 	holderTimeout = maxContactAge + addressLifetime + time.Second
-	// failurePause is how long a server that has failed to take the address leaves it to the others.
-	failurePause = 10 * time.Second
+	// A server that has failed to take the address leaves it to the others for a while. The pause doubles, because each
+	// attempt may take the address from the witness.
+	firstFailurePause, maxFailurePause = 4 * time.Second, 5 * time.Minute
 	// releasePatience is how long a server that shuts down waits for the leader to choose another holder.
 	releasePatience = 2 * time.Second
 )
@@ -44,8 +45,15 @@ type holder struct {
 
 	held    netip.AddrPort
 	renewed time.Time
-	failure error
-	failed  time.Time
+	failure failure
+}
+
+// failure is the last failed attempt to hold an address.
+type failure struct {
+	address netip.AddrPort
+	err     error
+	at      time.Time
+	pause   time.Duration
 }
 
 // addressReport names the address that a status is about, because the operator may have set another one since.
@@ -91,8 +99,8 @@ func (c *Cluster) tendAddress(ctx context.Context, address netip.AddrPort, assig
 		return AddressStatus{Problem: "it is shutting down"}
 	case err != nil:
 		return AddressStatus{Problem: err.Error()}
-	case time.Since(h.failed) < failurePause:
-		return AddressStatus{Problem: h.failure.Error()}
+	case h.failure.address == address && time.Since(h.failure.at) < h.failure.pause:
+		return AddressStatus{Problem: h.failure.err.Error()}
 	case !inQuorum(c.node.Load()):
 		return AddressStatus{Able: h.held.IsValid()} // the address expires, unless an election ends first
 	case !assigned:
@@ -105,7 +113,8 @@ func (c *Cluster) tendAddress(ctx context.Context, address netip.AddrPort, assig
 		}
 	}
 	if err := c.cfg.Network.Hold(address, addressLifetime); err != nil {
-		h.held, h.failure, h.failed = address, err, time.Now()
+		h.failure = failure{address, err, time.Now(), min(max(2*h.failure.pause, firstFailurePause), maxFailurePause)}
+		h.held = address // Hold may have done a part
 		c.release()
 		return AddressStatus{Problem: err.Error()}
 	}
@@ -113,7 +122,7 @@ func (c *Cluster) tendAddress(ctx context.Context, address netip.AddrPort, assig
 	if !h.held.IsValid() {
 		c.cfg.Log.Info("this server now holds the API address", "address", address)
 	}
-	h.held, h.renewed = address, time.Now()
+	h.held, h.renewed, h.failure = address, time.Now(), failure{}
 	return AddressStatus{Able: true}
 }
 
