@@ -31,6 +31,8 @@ type Config struct {
 	Operator func(ctx context.Context) (net.Conn, error)
 	// Audit records a change that was requested through the operator's API. Nil records nothing.
 	Audit func(OperatorCall)
+	// TakeLinkElsewhere calls TakeLink on the other servers. It may be nil.
+	TakeLinkElsewhere func(ctx context.Context, code string) bool
 	// SignIn checks a password, and returns whose it is. Its errors are *apierr.Error.
 	SignIn  func(ctx context.Context, in Login) (*action.Identity, error)
 	Preview Preview

@@ -15,7 +15,7 @@ import (
 // codeLife is how long a link of `mica console-login` is good, once.
 const codeLife = 5 * time.Minute
 
-// codes are those of links that nobody has followed yet. They are this server's alone.
+// codes are those of links that nobody has followed yet. Only the server that created a code has it.
 type codes struct {
 	mu   sync.Mutex
 	ends map[string]time.Time
@@ -48,6 +48,14 @@ func (c *codes) take(code string, now time.Time) bool {
 // Link is a handler for the operator's socket: its answer signs the operator's root in, once.
 func (c *Console) Link(w http.ResponseWriter, _ *http.Request) {
 	answer(w, map[string]string{"code": c.codes.make(c.cfg.Now())})
+}
+
+// TakeLink uses up the code of a link that this server has created, and reports whether it was valid.
+func (c *Console) TakeLink(code string) bool { return c.codes.take(code, c.cfg.Now()) }
+
+// takeAnyLink is TakeLink for the links of all servers. A shared address may lead the browser to any server.
+func (c *Console) takeAnyLink(ctx context.Context, code string) bool {
+	return c.TakeLink(code) || c.cfg.TakeLinkElsewhere != nil && c.cfg.TakeLinkElsewhere(ctx, code)
 }
 
 // operatorsKey returns a key of the operator's root that is in force.

@@ -142,7 +142,7 @@ func (c *Console) signIn(w http.ResponseWriter, r *http.Request) {
 	}
 	key := auth.Temporary{AccessKey: strings.TrimSpace(in.AccessKey), Secret: strings.TrimSpace(in.Secret)}
 	if in.Link != "" {
-		if !c.codes.take(in.Link, c.cfg.Now()) {
+		if !c.takeAnyLink(r.Context(), in.Link) {
 			http.Error(w, "this link has expired or was already used: run `mica console-login` to get a new link", http.StatusForbidden)
 			return
 		}

@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"net"
 	"net/http"
+	"time"
 
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/console"
@@ -30,7 +31,7 @@ func (s *serverProcess) serveConsolePages(ctx context.Context) {
 		API: s.front, Gate: s.front, DB: s.node, Account: s.cfg.AccountID, Regions: s.cfg.regionNames(), Until: ctx, Now: s.cfg.now, Log: s.log, Operator: dial,
 		Catalog: s.catalog, Uploads: s.uploads,
 		Preview: services.Preview{Registry: s.services.Registry}, IssuerReach: s.cfg.issuerReach, EventReach: s.cfg.eventReach,
-		Audit: s.auditOperator,
+		Audit: s.auditOperator, TakeLinkElsewhere: s.takeLinkElsewhere,
 		SignIn: func(ctx context.Context, in console.Login) (*action.Identity, error) {
 			return askLeader(ctx, socket, in)
 		},
@@ -39,6 +40,9 @@ func (s *serverProcess) serveConsolePages(ctx context.Context) {
 	s.admin.HandleFunc("POST "+pathPassword, s.checkPassword)
 	s.admin.HandleFunc("POST "+console.PathSessions, pages.KeepSession)
 	s.admin.Through(pages.AuditCommands)
+	if s.cluster != nil {
+		s.cluster.HandleServers("POST "+pathTakeLink, answering(func(_ context.Context, code string) (bool, error) { return pages.TakeLink(code), nil }))
+	}
 	s.front.Through(func(api http.Handler) http.Handler {
 		return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 			if s.front.IsS3(r) { // a key can look like one of the console's paths
@@ -48,6 +52,34 @@ func (s *serverProcess) serveConsolePages(ctx context.Context) {
 			}
 		})
 	})
+}
+
+// pathTakeLink is where a server uses up a link that another server has created.
+const pathTakeLink = "/v1/peer/take-link"
+
+// takeLinkElsewhere asks all other servers at once, so that a server that is down delays no valid link.
+func (s *serverProcess) takeLinkElsewhere(ctx context.Context, code string) bool {
+	if s.cluster == nil {
+		return false
+	}
+	ctx, cancel := context.WithTimeout(ctx, 5*time.Second)
+	defer cancel()
+
+	others := s.cluster.Others()
+	answers := make(chan bool, len(others))
+	for _, ask := range others {
+		go func() {
+			var valid bool
+			err := ask(ctx, pathTakeLink, code, &valid)
+			answers <- err == nil && valid
+		}()
+	}
+	for range others {
+		if <-answers {
+			return true
+		}
+	}
+	return false
 }
 
 // pathPassword is where the leader checks passwords: it counts the wrong ones of all servers.

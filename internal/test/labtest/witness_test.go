@@ -42,7 +42,9 @@ func TestTwoHostsAndAWitness(t *testing.T) {
 	c.logsOf(t)
 	require.NoError(t, c.raiseEmpty(t, 2, time.Minute, func(s *lab.Spec) {
 		s.Servers, s.Witness, s.Shared, s.DiskMiB = 1, true, false, 0
-		s.NodeFlags = map[string][]string{"h2": {"--listen", ":8443"}} // the others need a second listener for the address
+
+		// Only h2 needs no second listener for the address, and only the witness has the port 8022 free.
+		s.NodeFlags = map[string][]string{"h1": {"--serial-console-listen", ":8022"}, "h2": {"--serial-console-listen", ":8022", "--listen", ":8443"}}
 	}))
 	c.whole(t)
 	c.setAddress()
@@ -103,7 +105,12 @@ func (c *twoHosts) setAddress() {
 	}
 
 	c.address = network.Next().Next().String()
-	c.must("s1", "cluster", "address", "set", c.address)
+	if out := c.must("h1", "cluster", "address", "set", c.address+":8022"); !strings.HasPrefix(out, "s1 ") {
+		t.Errorf("only the witness can hold the address, but the command printed %q", out)
+	}
+	if out := c.must("s1", "cluster", "address", "set", c.address); strings.HasPrefix(out, "s1 ") {
+		t.Errorf("the hosts can hold the address, but the command printed %q", out)
+	}
 
 	var profile struct{ Endpoint, CA string }
 	require.NoError(t, json.Unmarshal([]byte(c.must("s1", "aws-config", "--export")), &profile))
@@ -114,6 +121,27 @@ func (c *twoHosts) setAddress() {
 	roots.AppendCertsFromPEM([]byte(profile.CA))
 	web := &http.Client{Transport: &http.Transport{TLSClientConfig: &tls.Config{RootCAs: roots}, DisableKeepAlives: true}}
 	c.client = harness.Client(web, profile.Endpoint, region, accessKey, secretKey)
+	c.write()
+	c.checkSignInLink(web, profile.Endpoint)
+}
+
+// checkSignInLink follows a link from a server that does not hold the address. The link works once.
+func (c *twoHosts) checkSignInLink(web *http.Client, endpoint string) {
+	code, ok := strings.CutPrefix(strings.TrimSpace(c.must("s1", "console-login")), endpoint+"/#code=")
+	if !ok {
+		c.t.Fatalf("the link is %s", code)
+	}
+
+	for _, want := range []int{http.StatusOK, http.StatusForbidden} {
+		r, err := http.NewRequestWithContext(c.t.Context(), "POST", endpoint+"/console/session", strings.NewReader(`{"link": "`+code+`"}`))
+		require.NoError(c.t, err)
+		r.Header.Set("X-Mica-Console", "1")
+		resp, err := web.Do(r)
+		require.NoError(c.t, err)
+		if resp.Body.Close(); resp.StatusCode != want {
+			c.t.Errorf("signing in: got %s, want %d", resp.Status, want)
+		}
+	}
 }
 
 // checkRestores restores a backup into two directories, which it never starts. Only the real restore keeps the address.
