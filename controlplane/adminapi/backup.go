@@ -41,6 +41,7 @@ func (a *API) registerBackups(handle func(pattern string, h http.HandlerFunc)) {
 	}))
 	handle("DELETE /v1/backups/copy", answer(func(r *http.Request) (any, error) { return nil, a.Backups.EndCopy(r.Context()) }))
 	handle("POST /v1/backups/restore", withBody(a.restoreFromBackup))
+	a.registerBackupFiles(handle)
 	handle("GET /v1/backups/progress", answer(func(*http.Request) (any, error) { return a.Backups.Progress(), nil }))
 }
 

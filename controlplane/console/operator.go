@@ -34,6 +34,10 @@ func (c *Console) operate(w http.ResponseWriter, r *http.Request) {
 		c.forwardChange(w, r, path)
 		return
 	}
+	if path == backupFilesRoute || path == backupDownloadRoute {
+		c.forwardBackupFiles(w, r, path)
+		return
+	}
 	c.operator.ServeHTTP(w, r)
 }
 
@@ -78,7 +82,7 @@ var operatorRoutes = []string{
 	"GET lans", "POST lans", "POST lans/*/change", "POST lans/*/remove",
 	"GET accounts/usage", "POST accounts", "GET quotas", "PUT accounts/*/quotas",
 	"GET backups/summary", "GET backups/*/contents", "PUT backups/schedule", "DELETE backups",
-	"POST backups/now", "POST backups/verify", "POST backups/restore",
+	"POST backups/now", "POST backups/verify", "POST backups/restore", "GET backups/files", "GET backups/download",
 }
 
 // operatorMay reports whether the console passes a request on to the operator's API.

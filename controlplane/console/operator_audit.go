@@ -24,7 +24,8 @@ type OperatorCall struct {
 	Code, Message string
 }
 
-// operatorActions has the audit trail's name for each route that changes something. "*" stands for an ID.
+// operatorActions has the audit trail's name for each route that changes something or reveals an account's data.
+// "*" stands for an ID.
 var operatorActions = map[string]string{
 	"POST joining":                "OpenClusterPort",
 	"POST tokens":                 "CreateJoinToken",
@@ -68,6 +69,7 @@ var operatorActions = map[string]string{
 	"POST backups/now":            "CreateBackup",
 	"POST backups/verify":         "VerifyBackup",
 	"POST backups/restore":        "RestoreFromBackup",
+	"GET backups/download":        "DownloadFromBackup",
 	"POST hosts/*/add-device":     "AddDevice",
 	"POST hosts/*/remove-device":  "RemoveDevice",
 	"POST hosts/*/disable-device": "DisableDevice",

@@ -31,6 +31,7 @@ import (
 	"github.com/micacloud/mica/hostagent/hypervisor"
 	"github.com/micacloud/mica/hostagent/network/hostnet"
 	"github.com/micacloud/mica/hostagent/network/logspool"
+	"github.com/micacloud/mica/hostagent/storage/guestfiles"
 	"github.com/micacloud/mica/hostagent/storage/simdisk"
 	"github.com/micacloud/mica/hostagent/storage/snapshot"
 	"github.com/micacloud/mica/internal/aws/ids"
@@ -54,6 +55,7 @@ type Agent struct {
 	reports  *reports
 	replies  chan *agentpb.Reply
 	commands sync.WaitGroup
+	files    guestfiles.Reader
 	boots    *loop.Loop[string]
 	volumes  *loop.Loop[string]
 	consoles *loop.Loop[string]

@@ -491,6 +491,55 @@ func (SnapshotStatus_State) EnumDescriptor() ([]byte, []int) {
 	return file_agent_proto_rawDescGZIP(), []int{103, 0}
 }
 
+type ReadFiles_Want int32
+
+const (
+	ReadFiles_STAT    ReadFiles_Want = 0
+	ReadFiles_ENTRIES ReadFiles_Want = 1
+	ReadFiles_CONTENT ReadFiles_Want = 2
+)
+
+// Enum value maps for ReadFiles_Want.
+var (
+	ReadFiles_Want_name = map[int32]string{
+		0: "STAT",
+		1: "ENTRIES",
+		2: "CONTENT",
+	}
+	ReadFiles_Want_value = map[string]int32{
+		"STAT":    0,
+		"ENTRIES": 1,
+		"CONTENT": 2,
+	}
+)
+
+func (x ReadFiles_Want) Enum() *ReadFiles_Want {
+	p := new(ReadFiles_Want)
+	*p = x
+	return p
+}
+
+func (x ReadFiles_Want) String() string {
+	return protoimpl.X.EnumStringOf(x.Descriptor(), protoreflect.EnumNumber(x))
+}
+
+func (ReadFiles_Want) Descriptor() protoreflect.EnumDescriptor {
+	return file_agent_proto_enumTypes[9].Descriptor()
+}
+
+func (ReadFiles_Want) Type() protoreflect.EnumType {
+	return &file_agent_proto_enumTypes[9]
+}
+
+func (x ReadFiles_Want) Number() protoreflect.EnumNumber {
+	return protoreflect.EnumNumber(x)
+}
+
+// Deprecated: Use ReadFiles_Want.Descriptor instead.
+func (ReadFiles_Want) EnumDescriptor() ([]byte, []int) {
+	return file_agent_proto_rawDescGZIP(), []int{105, 0}
+}
+
 type Measurements struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	HostId        string                 `protobuf:"bytes,1,opt,name=host_id,json=hostId,proto3" json:"host_id,omitempty"`
@@ -10365,6 +10414,7 @@ type Command struct {
 	//	*Command_RemoveSnapshots
 	//	*Command_ReadTpm
 	//	*Command_ChangePool
+	//	*Command_ReadFiles
 	Kind          isCommand_Kind `protobuf_oneof:"kind"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -10675,6 +10725,15 @@ func (x *Command) GetChangePool() *ChangePool {
 	return nil
 }
 
+func (x *Command) GetReadFiles() *ReadFiles {
+	if x != nil {
+		if x, ok := x.Kind.(*Command_ReadFiles); ok {
+			return x.ReadFiles
+		}
+	}
+	return nil
+}
+
 type isCommand_Kind interface {
 	isCommand_Kind()
 }
@@ -10795,6 +10854,10 @@ type Command_ChangePool struct {
 	ChangePool *ChangePool `protobuf:"bytes,1700,opt,name=change_pool,json=changePool,proto3,oneof"`
 }
 
+type Command_ReadFiles struct {
+	ReadFiles *ReadFiles `protobuf:"bytes,1800,opt,name=read_files,json=readFiles,proto3,oneof"`
+}
+
 func (*Command_ConsoleOutput) isCommand_Kind() {}
 
 func (*Command_OpenConsole) isCommand_Kind() {}
@@ -10853,6 +10916,291 @@ func (*Command_ReadTpm) isCommand_Kind() {}
 
 func (*Command_ChangePool) isCommand_Kind() {}
 
+func (*Command_ReadFiles) isCommand_Kind() {}
+
+// ReadFiles reads a file or a folder from the snapshots of one guest. The host replies at once, and then sends a
+// size-delimited GuestListing through the tunnel. The content follows: a file's bytes, or a folder as a tar archive.
+type ReadFiles struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Tunnel        string                 `protobuf:"bytes,1,opt,name=tunnel,proto3" json:"tunnel,omitempty"`
+	Snapshots     []*ReadFiles_Snapshot  `protobuf:"bytes,2,rep,name=snapshots,proto3" json:"snapshots,omitempty"`   // they become /dev/sda, /dev/sdb and so on
+	Filesystem    string                 `protobuf:"bytes,3,opt,name=filesystem,proto3" json:"filesystem,omitempty"` // a GuestFilesystem's device; empty: those of the guest's fstab, or else the first
+	Path          []byte                 `protobuf:"bytes,4,opt,name=path,proto3" json:"path,omitempty"`
+	Want          ReadFiles_Want         `protobuf:"varint,5,opt,name=want,proto3,enum=mica.agent.v1.ReadFiles_Want" json:"want,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *ReadFiles) Reset() {
+	*x = ReadFiles{}
+	mi := &file_agent_proto_msgTypes[105]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *ReadFiles) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*ReadFiles) ProtoMessage() {}
+
+func (x *ReadFiles) ProtoReflect() protoreflect.Message {
+	mi := &file_agent_proto_msgTypes[105]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use ReadFiles.ProtoReflect.Descriptor instead.
+func (*ReadFiles) Descriptor() ([]byte, []int) {
+	return file_agent_proto_rawDescGZIP(), []int{105}
+}
+
+func (x *ReadFiles) GetTunnel() string {
+	if x != nil {
+		return x.Tunnel
+	}
+	return ""
+}
+
+func (x *ReadFiles) GetSnapshots() []*ReadFiles_Snapshot {
+	if x != nil {
+		return x.Snapshots
+	}
+	return nil
+}
+
+func (x *ReadFiles) GetFilesystem() string {
+	if x != nil {
+		return x.Filesystem
+	}
+	return ""
+}
+
+func (x *ReadFiles) GetPath() []byte {
+	if x != nil {
+		return x.Path
+	}
+	return nil
+}
+
+func (x *ReadFiles) GetWant() ReadFiles_Want {
+	if x != nil {
+		return x.Want
+	}
+	return ReadFiles_STAT
+}
+
+// GuestListing is untrusted.
+type GuestListing struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Path          []byte                 `protobuf:"bytes,1,opt,name=path,proto3" json:"path,omitempty"` // after following links
+	File          *GuestFile             `protobuf:"bytes,2,opt,name=file,proto3" json:"file,omitempty"`
+	Entries       []*GuestFile           `protobuf:"bytes,3,rep,name=entries,proto3" json:"entries,omitempty"`
+	Truncated     bool                   `protobuf:"varint,4,opt,name=truncated,proto3" json:"truncated,omitempty"`
+	Filesystems   []*GuestFilesystem     `protobuf:"bytes,5,rep,name=filesystems,proto3" json:"filesystems,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *GuestListing) Reset() {
+	*x = GuestListing{}
+	mi := &file_agent_proto_msgTypes[106]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *GuestListing) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*GuestListing) ProtoMessage() {}
+
+func (x *GuestListing) ProtoReflect() protoreflect.Message {
+	mi := &file_agent_proto_msgTypes[106]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use GuestListing.ProtoReflect.Descriptor instead.
+func (*GuestListing) Descriptor() ([]byte, []int) {
+	return file_agent_proto_rawDescGZIP(), []int{106}
+}
+
+func (x *GuestListing) GetPath() []byte {
+	if x != nil {
+		return x.Path
+	}
+	return nil
+}
+
+func (x *GuestListing) GetFile() *GuestFile {
+	if x != nil {
+		return x.File
+	}
+	return nil
+}
+
+func (x *GuestListing) GetEntries() []*GuestFile {
+	if x != nil {
+		return x.Entries
+	}
+	return nil
+}
+
+func (x *GuestListing) GetTruncated() bool {
+	if x != nil {
+		return x.Truncated
+	}
+	return false
+}
+
+func (x *GuestListing) GetFilesystems() []*GuestFilesystem {
+	if x != nil {
+		return x.Filesystems
+	}
+	return nil
+}
+
+type GuestFile struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Name          []byte                 `protobuf:"bytes,1,opt,name=name,proto3" json:"name,omitempty"`
+	Kind          string                 `protobuf:"bytes,2,opt,name=kind,proto3" json:"kind,omitempty"`
+	Size          int64                  `protobuf:"varint,3,opt,name=size,proto3" json:"size,omitempty"`
+	ModifiedUnix  int64                  `protobuf:"varint,4,opt,name=modified_unix,json=modifiedUnix,proto3" json:"modified_unix,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *GuestFile) Reset() {
+	*x = GuestFile{}
+	mi := &file_agent_proto_msgTypes[107]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *GuestFile) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*GuestFile) ProtoMessage() {}
+
+func (x *GuestFile) ProtoReflect() protoreflect.Message {
+	mi := &file_agent_proto_msgTypes[107]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use GuestFile.ProtoReflect.Descriptor instead.
+func (*GuestFile) Descriptor() ([]byte, []int) {
+	return file_agent_proto_rawDescGZIP(), []int{107}
+}
+
+func (x *GuestFile) GetName() []byte {
+	if x != nil {
+		return x.Name
+	}
+	return nil
+}
+
+func (x *GuestFile) GetKind() string {
+	if x != nil {
+		return x.Kind
+	}
+	return ""
+}
+
+func (x *GuestFile) GetSize() int64 {
+	if x != nil {
+		return x.Size
+	}
+	return 0
+}
+
+func (x *GuestFile) GetModifiedUnix() int64 {
+	if x != nil {
+		return x.ModifiedUnix
+	}
+	return 0
+}
+
+type GuestFilesystem struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Device        string                 `protobuf:"bytes,1,opt,name=device,proto3" json:"device,omitempty"`
+	Type          string                 `protobuf:"bytes,2,opt,name=type,proto3" json:"type,omitempty"`
+	MountPoint    string                 `protobuf:"bytes,3,opt,name=mount_point,json=mountPoint,proto3" json:"mount_point,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *GuestFilesystem) Reset() {
+	*x = GuestFilesystem{}
+	mi := &file_agent_proto_msgTypes[108]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *GuestFilesystem) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*GuestFilesystem) ProtoMessage() {}
+
+func (x *GuestFilesystem) ProtoReflect() protoreflect.Message {
+	mi := &file_agent_proto_msgTypes[108]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use GuestFilesystem.ProtoReflect.Descriptor instead.
+func (*GuestFilesystem) Descriptor() ([]byte, []int) {
+	return file_agent_proto_rawDescGZIP(), []int{108}
+}
+
+func (x *GuestFilesystem) GetDevice() string {
+	if x != nil {
+		return x.Device
+	}
+	return ""
+}
+
+func (x *GuestFilesystem) GetType() string {
+	if x != nil {
+		return x.Type
+	}
+	return ""
+}
+
+func (x *GuestFilesystem) GetMountPoint() string {
+	if x != nil {
+		return x.MountPoint
+	}
+	return ""
+}
+
 // ReadTPM asks for the TPM state that is stored beside a volume. The reply's data is empty if there is none.
 type ReadTPM struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -10863,7 +11211,7 @@ type ReadTPM struct {
 
 func (x *ReadTPM) Reset() {
 	*x = ReadTPM{}
-	mi := &file_agent_proto_msgTypes[105]
+	mi := &file_agent_proto_msgTypes[109]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10875,7 +11223,7 @@ func (x *ReadTPM) String() string {
 func (*ReadTPM) ProtoMessage() {}
 
 func (x *ReadTPM) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[105]
+	mi := &file_agent_proto_msgTypes[109]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10888,7 +11236,7 @@ func (x *ReadTPM) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReadTPM.ProtoReflect.Descriptor instead.
 func (*ReadTPM) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{105}
+	return file_agent_proto_rawDescGZIP(), []int{109}
 }
 
 func (x *ReadTPM) GetVolumeId() string {
@@ -10912,7 +11260,7 @@ type GuestExec struct {
 
 func (x *GuestExec) Reset() {
 	*x = GuestExec{}
-	mi := &file_agent_proto_msgTypes[106]
+	mi := &file_agent_proto_msgTypes[110]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10924,7 +11272,7 @@ func (x *GuestExec) String() string {
 func (*GuestExec) ProtoMessage() {}
 
 func (x *GuestExec) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[106]
+	mi := &file_agent_proto_msgTypes[110]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10937,7 +11285,7 @@ func (x *GuestExec) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GuestExec.ProtoReflect.Descriptor instead.
 func (*GuestExec) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{106}
+	return file_agent_proto_rawDescGZIP(), []int{110}
 }
 
 func (x *GuestExec) GetInstanceId() string {
@@ -10973,7 +11321,7 @@ type OpenGuestStream struct {
 
 func (x *OpenGuestStream) Reset() {
 	*x = OpenGuestStream{}
-	mi := &file_agent_proto_msgTypes[107]
+	mi := &file_agent_proto_msgTypes[111]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10985,7 +11333,7 @@ func (x *OpenGuestStream) String() string {
 func (*OpenGuestStream) ProtoMessage() {}
 
 func (x *OpenGuestStream) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[107]
+	mi := &file_agent_proto_msgTypes[111]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10998,7 +11346,7 @@ func (x *OpenGuestStream) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OpenGuestStream.ProtoReflect.Descriptor instead.
 func (*OpenGuestStream) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{107}
+	return file_agent_proto_rawDescGZIP(), []int{111}
 }
 
 func (x *OpenGuestStream) GetExec() *GuestExec {
@@ -11025,7 +11373,7 @@ type Screenshot struct {
 
 func (x *Screenshot) Reset() {
 	*x = Screenshot{}
-	mi := &file_agent_proto_msgTypes[108]
+	mi := &file_agent_proto_msgTypes[112]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11037,7 +11385,7 @@ func (x *Screenshot) String() string {
 func (*Screenshot) ProtoMessage() {}
 
 func (x *Screenshot) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[108]
+	mi := &file_agent_proto_msgTypes[112]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11050,7 +11398,7 @@ func (x *Screenshot) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Screenshot.ProtoReflect.Descriptor instead.
 func (*Screenshot) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{108}
+	return file_agent_proto_rawDescGZIP(), []int{112}
 }
 
 func (x *Screenshot) GetInstanceId() string {
@@ -11069,7 +11417,7 @@ type Diagnose struct {
 
 func (x *Diagnose) Reset() {
 	*x = Diagnose{}
-	mi := &file_agent_proto_msgTypes[109]
+	mi := &file_agent_proto_msgTypes[113]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11081,7 +11429,7 @@ func (x *Diagnose) String() string {
 func (*Diagnose) ProtoMessage() {}
 
 func (x *Diagnose) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[109]
+	mi := &file_agent_proto_msgTypes[113]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11094,7 +11442,7 @@ func (x *Diagnose) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Diagnose.ProtoReflect.Descriptor instead.
 func (*Diagnose) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{109}
+	return file_agent_proto_rawDescGZIP(), []int{113}
 }
 
 // ReadLoad asks for the load that the host has measured in the last period. The reply's data is a HostLoad. Only for
@@ -11108,7 +11456,7 @@ type ReadLoad struct {
 
 func (x *ReadLoad) Reset() {
 	*x = ReadLoad{}
-	mi := &file_agent_proto_msgTypes[110]
+	mi := &file_agent_proto_msgTypes[114]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11120,7 +11468,7 @@ func (x *ReadLoad) String() string {
 func (*ReadLoad) ProtoMessage() {}
 
 func (x *ReadLoad) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[110]
+	mi := &file_agent_proto_msgTypes[114]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11133,7 +11481,7 @@ func (x *ReadLoad) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReadLoad.ProtoReflect.Descriptor instead.
 func (*ReadLoad) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{110}
+	return file_agent_proto_rawDescGZIP(), []int{114}
 }
 
 func (x *ReadLoad) GetPeriodMs() int64 {
@@ -11156,7 +11504,7 @@ type HostLoad struct {
 
 func (x *HostLoad) Reset() {
 	*x = HostLoad{}
-	mi := &file_agent_proto_msgTypes[111]
+	mi := &file_agent_proto_msgTypes[115]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11168,7 +11516,7 @@ func (x *HostLoad) String() string {
 func (*HostLoad) ProtoMessage() {}
 
 func (x *HostLoad) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[111]
+	mi := &file_agent_proto_msgTypes[115]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11181,7 +11529,7 @@ func (x *HostLoad) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HostLoad.ProtoReflect.Descriptor instead.
 func (*HostLoad) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{111}
+	return file_agent_proto_rawDescGZIP(), []int{115}
 }
 
 func (x *HostLoad) GetCpus() int32 {
@@ -11222,7 +11570,7 @@ type ReadVariables struct {
 
 func (x *ReadVariables) Reset() {
 	*x = ReadVariables{}
-	mi := &file_agent_proto_msgTypes[112]
+	mi := &file_agent_proto_msgTypes[116]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11234,7 +11582,7 @@ func (x *ReadVariables) String() string {
 func (*ReadVariables) ProtoMessage() {}
 
 func (x *ReadVariables) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[112]
+	mi := &file_agent_proto_msgTypes[116]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11247,7 +11595,7 @@ func (x *ReadVariables) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReadVariables.ProtoReflect.Descriptor instead.
 func (*ReadVariables) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{112}
+	return file_agent_proto_rawDescGZIP(), []int{116}
 }
 
 func (x *ReadVariables) GetInstanceId() string {
@@ -11275,7 +11623,7 @@ type UseRepository struct {
 
 func (x *UseRepository) Reset() {
 	*x = UseRepository{}
-	mi := &file_agent_proto_msgTypes[113]
+	mi := &file_agent_proto_msgTypes[117]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11287,7 +11635,7 @@ func (x *UseRepository) String() string {
 func (*UseRepository) ProtoMessage() {}
 
 func (x *UseRepository) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[113]
+	mi := &file_agent_proto_msgTypes[117]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11300,7 +11648,7 @@ func (x *UseRepository) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use UseRepository.ProtoReflect.Descriptor instead.
 func (*UseRepository) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{113}
+	return file_agent_proto_rawDescGZIP(), []int{117}
 }
 
 func (x *UseRepository) GetPlace() string {
@@ -11355,7 +11703,7 @@ type RepositoryUsed struct {
 
 func (x *RepositoryUsed) Reset() {
 	*x = RepositoryUsed{}
-	mi := &file_agent_proto_msgTypes[114]
+	mi := &file_agent_proto_msgTypes[118]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11367,7 +11715,7 @@ func (x *RepositoryUsed) String() string {
 func (*RepositoryUsed) ProtoMessage() {}
 
 func (x *RepositoryUsed) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[114]
+	mi := &file_agent_proto_msgTypes[118]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11380,7 +11728,7 @@ func (x *RepositoryUsed) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryUsed.ProtoReflect.Descriptor instead.
 func (*RepositoryUsed) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{114}
+	return file_agent_proto_rawDescGZIP(), []int{118}
 }
 
 func (x *RepositoryUsed) GetCopied() []string {
@@ -11424,7 +11772,7 @@ type RepositoryCall struct {
 
 func (x *RepositoryCall) Reset() {
 	*x = RepositoryCall{}
-	mi := &file_agent_proto_msgTypes[115]
+	mi := &file_agent_proto_msgTypes[119]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11436,7 +11784,7 @@ func (x *RepositoryCall) String() string {
 func (*RepositoryCall) ProtoMessage() {}
 
 func (x *RepositoryCall) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[115]
+	mi := &file_agent_proto_msgTypes[119]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11449,7 +11797,7 @@ func (x *RepositoryCall) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryCall.ProtoReflect.Descriptor instead.
 func (*RepositoryCall) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{115}
+	return file_agent_proto_rawDescGZIP(), []int{119}
 }
 
 func (x *RepositoryCall) GetPlace() string {
@@ -11683,7 +12031,7 @@ type RepositoryResult struct {
 
 func (x *RepositoryResult) Reset() {
 	*x = RepositoryResult{}
-	mi := &file_agent_proto_msgTypes[116]
+	mi := &file_agent_proto_msgTypes[120]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11695,7 +12043,7 @@ func (x *RepositoryResult) String() string {
 func (*RepositoryResult) ProtoMessage() {}
 
 func (x *RepositoryResult) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[116]
+	mi := &file_agent_proto_msgTypes[120]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11708,7 +12056,7 @@ func (x *RepositoryResult) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryResult.ProtoReflect.Descriptor instead.
 func (*RepositoryResult) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{116}
+	return file_agent_proto_rawDescGZIP(), []int{120}
 }
 
 func (x *RepositoryResult) GetId() string {
@@ -11785,7 +12133,7 @@ type SetAside struct {
 
 func (x *SetAside) Reset() {
 	*x = SetAside{}
-	mi := &file_agent_proto_msgTypes[117]
+	mi := &file_agent_proto_msgTypes[121]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11797,7 +12145,7 @@ func (x *SetAside) String() string {
 func (*SetAside) ProtoMessage() {}
 
 func (x *SetAside) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[117]
+	mi := &file_agent_proto_msgTypes[121]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11810,7 +12158,7 @@ func (x *SetAside) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SetAside.ProtoReflect.Descriptor instead.
 func (*SetAside) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{117}
+	return file_agent_proto_rawDescGZIP(), []int{121}
 }
 
 func (x *SetAside) GetVolumes() []string {
@@ -11831,7 +12179,7 @@ type MoveRepository struct {
 
 func (x *MoveRepository) Reset() {
 	*x = MoveRepository{}
-	mi := &file_agent_proto_msgTypes[118]
+	mi := &file_agent_proto_msgTypes[122]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11843,7 +12191,7 @@ func (x *MoveRepository) String() string {
 func (*MoveRepository) ProtoMessage() {}
 
 func (x *MoveRepository) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[118]
+	mi := &file_agent_proto_msgTypes[122]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11856,7 +12204,7 @@ func (x *MoveRepository) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MoveRepository.ProtoReflect.Descriptor instead.
 func (*MoveRepository) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{118}
+	return file_agent_proto_rawDescGZIP(), []int{122}
 }
 
 func (x *MoveRepository) GetPlace() string {
@@ -11879,7 +12227,7 @@ type KeepState struct {
 
 func (x *KeepState) Reset() {
 	*x = KeepState{}
-	mi := &file_agent_proto_msgTypes[119]
+	mi := &file_agent_proto_msgTypes[123]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11891,7 +12239,7 @@ func (x *KeepState) String() string {
 func (*KeepState) ProtoMessage() {}
 
 func (x *KeepState) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[119]
+	mi := &file_agent_proto_msgTypes[123]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11904,7 +12252,7 @@ func (x *KeepState) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use KeepState.ProtoReflect.Descriptor instead.
 func (*KeepState) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{119}
+	return file_agent_proto_rawDescGZIP(), []int{123}
 }
 
 func (x *KeepState) GetName() string {
@@ -11949,7 +12297,7 @@ type VerifySnapshot struct {
 
 func (x *VerifySnapshot) Reset() {
 	*x = VerifySnapshot{}
-	mi := &file_agent_proto_msgTypes[120]
+	mi := &file_agent_proto_msgTypes[124]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11961,7 +12309,7 @@ func (x *VerifySnapshot) String() string {
 func (*VerifySnapshot) ProtoMessage() {}
 
 func (x *VerifySnapshot) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[120]
+	mi := &file_agent_proto_msgTypes[124]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11974,7 +12322,7 @@ func (x *VerifySnapshot) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use VerifySnapshot.ProtoReflect.Descriptor instead.
 func (*VerifySnapshot) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{120}
+	return file_agent_proto_rawDescGZIP(), []int{124}
 }
 
 func (x *VerifySnapshot) GetSnapshot() string {
@@ -12021,7 +12369,7 @@ type ListBlocks struct {
 
 func (x *ListBlocks) Reset() {
 	*x = ListBlocks{}
-	mi := &file_agent_proto_msgTypes[121]
+	mi := &file_agent_proto_msgTypes[125]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12033,7 +12381,7 @@ func (x *ListBlocks) String() string {
 func (*ListBlocks) ProtoMessage() {}
 
 func (x *ListBlocks) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[121]
+	mi := &file_agent_proto_msgTypes[125]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12046,7 +12394,7 @@ func (x *ListBlocks) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListBlocks.ProtoReflect.Descriptor instead.
 func (*ListBlocks) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{121}
+	return file_agent_proto_rawDescGZIP(), []int{125}
 }
 
 func (x *ListBlocks) GetSnapshot() string {
@@ -12102,7 +12450,7 @@ type BlockList struct {
 
 func (x *BlockList) Reset() {
 	*x = BlockList{}
-	mi := &file_agent_proto_msgTypes[122]
+	mi := &file_agent_proto_msgTypes[126]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12114,7 +12462,7 @@ func (x *BlockList) String() string {
 func (*BlockList) ProtoMessage() {}
 
 func (x *BlockList) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[122]
+	mi := &file_agent_proto_msgTypes[126]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12127,7 +12475,7 @@ func (x *BlockList) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BlockList.ProtoReflect.Descriptor instead.
 func (*BlockList) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{122}
+	return file_agent_proto_rawDescGZIP(), []int{126}
 }
 
 func (x *BlockList) GetIndexes() []int64 {
@@ -12163,7 +12511,7 @@ type GetBlock struct {
 
 func (x *GetBlock) Reset() {
 	*x = GetBlock{}
-	mi := &file_agent_proto_msgTypes[123]
+	mi := &file_agent_proto_msgTypes[127]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12175,7 +12523,7 @@ func (x *GetBlock) String() string {
 func (*GetBlock) ProtoMessage() {}
 
 func (x *GetBlock) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[123]
+	mi := &file_agent_proto_msgTypes[127]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12188,7 +12536,7 @@ func (x *GetBlock) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GetBlock.ProtoReflect.Descriptor instead.
 func (*GetBlock) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{123}
+	return file_agent_proto_rawDescGZIP(), []int{127}
 }
 
 func (x *GetBlock) GetSnapshot() string {
@@ -12225,7 +12573,7 @@ type PutBlock struct {
 
 func (x *PutBlock) Reset() {
 	*x = PutBlock{}
-	mi := &file_agent_proto_msgTypes[124]
+	mi := &file_agent_proto_msgTypes[128]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12237,7 +12585,7 @@ func (x *PutBlock) String() string {
 func (*PutBlock) ProtoMessage() {}
 
 func (x *PutBlock) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[124]
+	mi := &file_agent_proto_msgTypes[128]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12250,7 +12598,7 @@ func (x *PutBlock) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PutBlock.ProtoReflect.Descriptor instead.
 func (*PutBlock) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{124}
+	return file_agent_proto_rawDescGZIP(), []int{128}
 }
 
 func (x *PutBlock) GetSnapshot() string {
@@ -12292,7 +12640,7 @@ type EndKept struct {
 
 func (x *EndKept) Reset() {
 	*x = EndKept{}
-	mi := &file_agent_proto_msgTypes[125]
+	mi := &file_agent_proto_msgTypes[129]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12304,7 +12652,7 @@ func (x *EndKept) String() string {
 func (*EndKept) ProtoMessage() {}
 
 func (x *EndKept) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[125]
+	mi := &file_agent_proto_msgTypes[129]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12317,7 +12665,7 @@ func (x *EndKept) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use EndKept.ProtoReflect.Descriptor instead.
 func (*EndKept) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{125}
+	return file_agent_proto_rawDescGZIP(), []int{129}
 }
 
 func (x *EndKept) GetInstanceId() string {
@@ -12344,7 +12692,7 @@ type ConsoleOutput struct {
 
 func (x *ConsoleOutput) Reset() {
 	*x = ConsoleOutput{}
-	mi := &file_agent_proto_msgTypes[126]
+	mi := &file_agent_proto_msgTypes[130]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12356,7 +12704,7 @@ func (x *ConsoleOutput) String() string {
 func (*ConsoleOutput) ProtoMessage() {}
 
 func (x *ConsoleOutput) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[126]
+	mi := &file_agent_proto_msgTypes[130]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12369,7 +12717,7 @@ func (x *ConsoleOutput) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ConsoleOutput.ProtoReflect.Descriptor instead.
 func (*ConsoleOutput) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{126}
+	return file_agent_proto_rawDescGZIP(), []int{130}
 }
 
 func (x *ConsoleOutput) GetInstanceId() string {
@@ -12396,7 +12744,7 @@ type OpenConsole struct {
 
 func (x *OpenConsole) Reset() {
 	*x = OpenConsole{}
-	mi := &file_agent_proto_msgTypes[127]
+	mi := &file_agent_proto_msgTypes[131]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12408,7 +12756,7 @@ func (x *OpenConsole) String() string {
 func (*OpenConsole) ProtoMessage() {}
 
 func (x *OpenConsole) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[127]
+	mi := &file_agent_proto_msgTypes[131]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12421,7 +12769,7 @@ func (x *OpenConsole) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OpenConsole.ProtoReflect.Descriptor instead.
 func (*OpenConsole) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{127}
+	return file_agent_proto_rawDescGZIP(), []int{131}
 }
 
 func (x *OpenConsole) GetInstanceId() string {
@@ -12449,7 +12797,7 @@ type OpenScreen struct {
 
 func (x *OpenScreen) Reset() {
 	*x = OpenScreen{}
-	mi := &file_agent_proto_msgTypes[128]
+	mi := &file_agent_proto_msgTypes[132]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12461,7 +12809,7 @@ func (x *OpenScreen) String() string {
 func (*OpenScreen) ProtoMessage() {}
 
 func (x *OpenScreen) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[128]
+	mi := &file_agent_proto_msgTypes[132]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12474,7 +12822,7 @@ func (x *OpenScreen) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OpenScreen.ProtoReflect.Descriptor instead.
 func (*OpenScreen) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{128}
+	return file_agent_proto_rawDescGZIP(), []int{132}
 }
 
 func (x *OpenScreen) GetInstanceId() string {
@@ -12504,7 +12852,7 @@ type OpenTunnel struct {
 
 func (x *OpenTunnel) Reset() {
 	*x = OpenTunnel{}
-	mi := &file_agent_proto_msgTypes[129]
+	mi := &file_agent_proto_msgTypes[133]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12516,7 +12864,7 @@ func (x *OpenTunnel) String() string {
 func (*OpenTunnel) ProtoMessage() {}
 
 func (x *OpenTunnel) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[129]
+	mi := &file_agent_proto_msgTypes[133]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12529,7 +12877,7 @@ func (x *OpenTunnel) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OpenTunnel.ProtoReflect.Descriptor instead.
 func (*OpenTunnel) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{129}
+	return file_agent_proto_rawDescGZIP(), []int{133}
 }
 
 func (x *OpenTunnel) GetTunnel() string {
@@ -12569,7 +12917,7 @@ type ExplainBoot struct {
 
 func (x *ExplainBoot) Reset() {
 	*x = ExplainBoot{}
-	mi := &file_agent_proto_msgTypes[130]
+	mi := &file_agent_proto_msgTypes[134]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12581,7 +12929,7 @@ func (x *ExplainBoot) String() string {
 func (*ExplainBoot) ProtoMessage() {}
 
 func (x *ExplainBoot) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[130]
+	mi := &file_agent_proto_msgTypes[134]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12594,7 +12942,7 @@ func (x *ExplainBoot) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ExplainBoot.ProtoReflect.Descriptor instead.
 func (*ExplainBoot) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{130}
+	return file_agent_proto_rawDescGZIP(), []int{134}
 }
 
 func (x *ExplainBoot) GetInstanceId() string {
@@ -12621,7 +12969,7 @@ type Probe struct {
 
 func (x *Probe) Reset() {
 	*x = Probe{}
-	mi := &file_agent_proto_msgTypes[131]
+	mi := &file_agent_proto_msgTypes[135]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12633,7 +12981,7 @@ func (x *Probe) String() string {
 func (*Probe) ProtoMessage() {}
 
 func (x *Probe) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[131]
+	mi := &file_agent_proto_msgTypes[135]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12646,7 +12994,7 @@ func (x *Probe) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Probe.ProtoReflect.Descriptor instead.
 func (*Probe) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{131}
+	return file_agent_proto_rawDescGZIP(), []int{135}
 }
 
 func (x *Probe) GetVpcId() string {
@@ -12720,7 +13068,7 @@ type ProbeResult struct {
 
 func (x *ProbeResult) Reset() {
 	*x = ProbeResult{}
-	mi := &file_agent_proto_msgTypes[132]
+	mi := &file_agent_proto_msgTypes[136]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12732,7 +13080,7 @@ func (x *ProbeResult) String() string {
 func (*ProbeResult) ProtoMessage() {}
 
 func (x *ProbeResult) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[132]
+	mi := &file_agent_proto_msgTypes[136]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12745,7 +13093,7 @@ func (x *ProbeResult) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ProbeResult.ProtoReflect.Descriptor instead.
 func (*ProbeResult) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{132}
+	return file_agent_proto_rawDescGZIP(), []int{136}
 }
 
 func (x *ProbeResult) GetSourcePort() int32 {
@@ -12803,7 +13151,7 @@ type Counter struct {
 
 func (x *Counter) Reset() {
 	*x = Counter{}
-	mi := &file_agent_proto_msgTypes[133]
+	mi := &file_agent_proto_msgTypes[137]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12815,7 +13163,7 @@ func (x *Counter) String() string {
 func (*Counter) ProtoMessage() {}
 
 func (x *Counter) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[133]
+	mi := &file_agent_proto_msgTypes[137]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12828,7 +13176,7 @@ func (x *Counter) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Counter.ProtoReflect.Descriptor instead.
 func (*Counter) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{133}
+	return file_agent_proto_rawDescGZIP(), []int{137}
 }
 
 func (x *Counter) GetVpcId() string {
@@ -12870,7 +13218,7 @@ type Watch struct {
 
 func (x *Watch) Reset() {
 	*x = Watch{}
-	mi := &file_agent_proto_msgTypes[134]
+	mi := &file_agent_proto_msgTypes[138]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12882,7 +13230,7 @@ func (x *Watch) String() string {
 func (*Watch) ProtoMessage() {}
 
 func (x *Watch) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[134]
+	mi := &file_agent_proto_msgTypes[138]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12895,7 +13243,7 @@ func (x *Watch) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Watch.ProtoReflect.Descriptor instead.
 func (*Watch) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{134}
+	return file_agent_proto_rawDescGZIP(), []int{138}
 }
 
 func (x *Watch) GetName() string {
@@ -12958,7 +13306,7 @@ type EndWatch struct {
 
 func (x *EndWatch) Reset() {
 	*x = EndWatch{}
-	mi := &file_agent_proto_msgTypes[135]
+	mi := &file_agent_proto_msgTypes[139]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12970,7 +13318,7 @@ func (x *EndWatch) String() string {
 func (*EndWatch) ProtoMessage() {}
 
 func (x *EndWatch) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[135]
+	mi := &file_agent_proto_msgTypes[139]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12983,7 +13331,7 @@ func (x *EndWatch) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use EndWatch.ProtoReflect.Descriptor instead.
 func (*EndWatch) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{135}
+	return file_agent_proto_rawDescGZIP(), []int{139}
 }
 
 func (x *EndWatch) GetName() string {
@@ -13016,7 +13364,7 @@ type WatchResult struct {
 
 func (x *WatchResult) Reset() {
 	*x = WatchResult{}
-	mi := &file_agent_proto_msgTypes[136]
+	mi := &file_agent_proto_msgTypes[140]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13028,7 +13376,7 @@ func (x *WatchResult) String() string {
 func (*WatchResult) ProtoMessage() {}
 
 func (x *WatchResult) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[136]
+	mi := &file_agent_proto_msgTypes[140]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13041,7 +13389,7 @@ func (x *WatchResult) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use WatchResult.ProtoReflect.Descriptor instead.
 func (*WatchResult) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{136}
+	return file_agent_proto_rawDescGZIP(), []int{140}
 }
 
 func (x *WatchResult) GetArrived() string {
@@ -13106,7 +13454,7 @@ type Sighting struct {
 
 func (x *Sighting) Reset() {
 	*x = Sighting{}
-	mi := &file_agent_proto_msgTypes[137]
+	mi := &file_agent_proto_msgTypes[141]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13118,7 +13466,7 @@ func (x *Sighting) String() string {
 func (*Sighting) ProtoMessage() {}
 
 func (x *Sighting) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[137]
+	mi := &file_agent_proto_msgTypes[141]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13131,7 +13479,7 @@ func (x *Sighting) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Sighting.ProtoReflect.Descriptor instead.
 func (*Sighting) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{137}
+	return file_agent_proto_rawDescGZIP(), []int{141}
 }
 
 func (x *Sighting) GetLink() string {
@@ -13175,7 +13523,7 @@ type Reply struct {
 
 func (x *Reply) Reset() {
 	*x = Reply{}
-	mi := &file_agent_proto_msgTypes[138]
+	mi := &file_agent_proto_msgTypes[142]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13187,7 +13535,7 @@ func (x *Reply) String() string {
 func (*Reply) ProtoMessage() {}
 
 func (x *Reply) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[138]
+	mi := &file_agent_proto_msgTypes[142]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13200,7 +13548,7 @@ func (x *Reply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Reply.ProtoReflect.Descriptor instead.
 func (*Reply) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{138}
+	return file_agent_proto_rawDescGZIP(), []int{142}
 }
 
 func (x *Reply) GetId() uint64 {
@@ -13251,7 +13599,7 @@ type Chunk struct {
 
 func (x *Chunk) Reset() {
 	*x = Chunk{}
-	mi := &file_agent_proto_msgTypes[139]
+	mi := &file_agent_proto_msgTypes[143]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13263,7 +13611,7 @@ func (x *Chunk) String() string {
 func (*Chunk) ProtoMessage() {}
 
 func (x *Chunk) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[139]
+	mi := &file_agent_proto_msgTypes[143]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13276,7 +13624,7 @@ func (x *Chunk) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Chunk.ProtoReflect.Descriptor instead.
 func (*Chunk) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{139}
+	return file_agent_proto_rawDescGZIP(), []int{143}
 }
 
 func (x *Chunk) GetTunnel() string {
@@ -13328,7 +13676,7 @@ type Visitor struct {
 
 func (x *Visitor) Reset() {
 	*x = Visitor{}
-	mi := &file_agent_proto_msgTypes[140]
+	mi := &file_agent_proto_msgTypes[144]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13340,7 +13688,7 @@ func (x *Visitor) String() string {
 func (*Visitor) ProtoMessage() {}
 
 func (x *Visitor) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[140]
+	mi := &file_agent_proto_msgTypes[144]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13353,7 +13701,7 @@ func (x *Visitor) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Visitor.ProtoReflect.Descriptor instead.
 func (*Visitor) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{140}
+	return file_agent_proto_rawDescGZIP(), []int{144}
 }
 
 func (x *Visitor) GetEndpointNode() string {
@@ -13392,7 +13740,7 @@ type TrustRequest struct {
 
 func (x *TrustRequest) Reset() {
 	*x = TrustRequest{}
-	mi := &file_agent_proto_msgTypes[141]
+	mi := &file_agent_proto_msgTypes[145]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13404,7 +13752,7 @@ func (x *TrustRequest) String() string {
 func (*TrustRequest) ProtoMessage() {}
 
 func (x *TrustRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[141]
+	mi := &file_agent_proto_msgTypes[145]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13417,7 +13765,7 @@ func (x *TrustRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TrustRequest.ProtoReflect.Descriptor instead.
 func (*TrustRequest) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{141}
+	return file_agent_proto_rawDescGZIP(), []int{145}
 }
 
 type TrustReply struct {
@@ -13429,7 +13777,7 @@ type TrustReply struct {
 
 func (x *TrustReply) Reset() {
 	*x = TrustReply{}
-	mi := &file_agent_proto_msgTypes[142]
+	mi := &file_agent_proto_msgTypes[146]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13441,7 +13789,7 @@ func (x *TrustReply) String() string {
 func (*TrustReply) ProtoMessage() {}
 
 func (x *TrustReply) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[142]
+	mi := &file_agent_proto_msgTypes[146]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13454,7 +13802,7 @@ func (x *TrustReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TrustReply.ProtoReflect.Descriptor instead.
 func (*TrustReply) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{142}
+	return file_agent_proto_rawDescGZIP(), []int{146}
 }
 
 func (x *TrustReply) GetPem() []byte {
@@ -13475,7 +13823,7 @@ type CredentialsRequest struct {
 
 func (x *CredentialsRequest) Reset() {
 	*x = CredentialsRequest{}
-	mi := &file_agent_proto_msgTypes[143]
+	mi := &file_agent_proto_msgTypes[147]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13487,7 +13835,7 @@ func (x *CredentialsRequest) String() string {
 func (*CredentialsRequest) ProtoMessage() {}
 
 func (x *CredentialsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[143]
+	mi := &file_agent_proto_msgTypes[147]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13500,7 +13848,7 @@ func (x *CredentialsRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CredentialsRequest.ProtoReflect.Descriptor instead.
 func (*CredentialsRequest) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{143}
+	return file_agent_proto_rawDescGZIP(), []int{147}
 }
 
 func (x *CredentialsRequest) GetHostId() string {
@@ -13532,7 +13880,7 @@ type RoleCredentials struct {
 
 func (x *RoleCredentials) Reset() {
 	*x = RoleCredentials{}
-	mi := &file_agent_proto_msgTypes[144]
+	mi := &file_agent_proto_msgTypes[148]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13544,7 +13892,7 @@ func (x *RoleCredentials) String() string {
 func (*RoleCredentials) ProtoMessage() {}
 
 func (x *RoleCredentials) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[144]
+	mi := &file_agent_proto_msgTypes[148]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13557,7 +13905,7 @@ func (x *RoleCredentials) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RoleCredentials.ProtoReflect.Descriptor instead.
 func (*RoleCredentials) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{144}
+	return file_agent_proto_rawDescGZIP(), []int{148}
 }
 
 func (x *RoleCredentials) GetRole() string {
@@ -13613,7 +13961,7 @@ type ConnectKeysRequest struct {
 
 func (x *ConnectKeysRequest) Reset() {
 	*x = ConnectKeysRequest{}
-	mi := &file_agent_proto_msgTypes[145]
+	mi := &file_agent_proto_msgTypes[149]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13625,7 +13973,7 @@ func (x *ConnectKeysRequest) String() string {
 func (*ConnectKeysRequest) ProtoMessage() {}
 
 func (x *ConnectKeysRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[145]
+	mi := &file_agent_proto_msgTypes[149]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13638,7 +13986,7 @@ func (x *ConnectKeysRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ConnectKeysRequest.ProtoReflect.Descriptor instead.
 func (*ConnectKeysRequest) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{145}
+	return file_agent_proto_rawDescGZIP(), []int{149}
 }
 
 func (x *ConnectKeysRequest) GetHostId() string {
@@ -13668,7 +14016,7 @@ type ConnectKeysReply struct {
 
 func (x *ConnectKeysReply) Reset() {
 	*x = ConnectKeysReply{}
-	mi := &file_agent_proto_msgTypes[146]
+	mi := &file_agent_proto_msgTypes[150]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13680,7 +14028,7 @@ func (x *ConnectKeysReply) String() string {
 func (*ConnectKeysReply) ProtoMessage() {}
 
 func (x *ConnectKeysReply) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[146]
+	mi := &file_agent_proto_msgTypes[150]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13693,7 +14041,7 @@ func (x *ConnectKeysReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ConnectKeysReply.ProtoReflect.Descriptor instead.
 func (*ConnectKeysReply) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{146}
+	return file_agent_proto_rawDescGZIP(), []int{150}
 }
 
 func (x *ConnectKeysReply) GetKeys() map[string]string {
@@ -13727,7 +14075,7 @@ type NUMANode_HugePages struct {
 
 func (x *NUMANode_HugePages) Reset() {
 	*x = NUMANode_HugePages{}
-	mi := &file_agent_proto_msgTypes[148]
+	mi := &file_agent_proto_msgTypes[152]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13739,7 +14087,7 @@ func (x *NUMANode_HugePages) String() string {
 func (*NUMANode_HugePages) ProtoMessage() {}
 
 func (x *NUMANode_HugePages) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[148]
+	mi := &file_agent_proto_msgTypes[152]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13788,7 +14136,7 @@ type Balancer_Listener struct {
 
 func (x *Balancer_Listener) Reset() {
 	*x = Balancer_Listener{}
-	mi := &file_agent_proto_msgTypes[152]
+	mi := &file_agent_proto_msgTypes[156]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13800,7 +14148,7 @@ func (x *Balancer_Listener) String() string {
 func (*Balancer_Listener) ProtoMessage() {}
 
 func (x *Balancer_Listener) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[152]
+	mi := &file_agent_proto_msgTypes[156]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13910,7 +14258,7 @@ type Balancer_Route struct {
 
 func (x *Balancer_Route) Reset() {
 	*x = Balancer_Route{}
-	mi := &file_agent_proto_msgTypes[153]
+	mi := &file_agent_proto_msgTypes[157]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13922,7 +14270,7 @@ func (x *Balancer_Route) String() string {
 func (*Balancer_Route) ProtoMessage() {}
 
 func (x *Balancer_Route) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[153]
+	mi := &file_agent_proto_msgTypes[157]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14011,7 +14359,7 @@ type Balancer_Rewrite struct {
 
 func (x *Balancer_Rewrite) Reset() {
 	*x = Balancer_Rewrite{}
-	mi := &file_agent_proto_msgTypes[154]
+	mi := &file_agent_proto_msgTypes[158]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14023,7 +14371,7 @@ func (x *Balancer_Rewrite) String() string {
 func (*Balancer_Rewrite) ProtoMessage() {}
 
 func (x *Balancer_Rewrite) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[154]
+	mi := &file_agent_proto_msgTypes[158]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14065,7 +14413,7 @@ type Balancer_Condition struct {
 
 func (x *Balancer_Condition) Reset() {
 	*x = Balancer_Condition{}
-	mi := &file_agent_proto_msgTypes[155]
+	mi := &file_agent_proto_msgTypes[159]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14077,7 +14425,7 @@ func (x *Balancer_Condition) String() string {
 func (*Balancer_Condition) ProtoMessage() {}
 
 func (x *Balancer_Condition) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[155]
+	mi := &file_agent_proto_msgTypes[159]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14131,7 +14479,7 @@ type Balancer_Share struct {
 
 func (x *Balancer_Share) Reset() {
 	*x = Balancer_Share{}
-	mi := &file_agent_proto_msgTypes[156]
+	mi := &file_agent_proto_msgTypes[160]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14143,7 +14491,7 @@ func (x *Balancer_Share) String() string {
 func (*Balancer_Share) ProtoMessage() {}
 
 func (x *Balancer_Share) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[156]
+	mi := &file_agent_proto_msgTypes[160]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14188,7 +14536,7 @@ type Balancer_TargetGroup struct {
 
 func (x *Balancer_TargetGroup) Reset() {
 	*x = Balancer_TargetGroup{}
-	mi := &file_agent_proto_msgTypes[157]
+	mi := &file_agent_proto_msgTypes[161]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14200,7 +14548,7 @@ func (x *Balancer_TargetGroup) String() string {
 func (*Balancer_TargetGroup) ProtoMessage() {}
 
 func (x *Balancer_TargetGroup) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[157]
+	mi := &file_agent_proto_msgTypes[161]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14281,7 +14629,7 @@ type Balancer_Check struct {
 
 func (x *Balancer_Check) Reset() {
 	*x = Balancer_Check{}
-	mi := &file_agent_proto_msgTypes[158]
+	mi := &file_agent_proto_msgTypes[162]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14293,7 +14641,7 @@ func (x *Balancer_Check) String() string {
 func (*Balancer_Check) ProtoMessage() {}
 
 func (x *Balancer_Check) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[158]
+	mi := &file_agent_proto_msgTypes[162]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14379,7 +14727,7 @@ type Balancer_Target struct {
 
 func (x *Balancer_Target) Reset() {
 	*x = Balancer_Target{}
-	mi := &file_agent_proto_msgTypes[159]
+	mi := &file_agent_proto_msgTypes[163]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14391,7 +14739,7 @@ func (x *Balancer_Target) String() string {
 func (*Balancer_Target) ProtoMessage() {}
 
 func (x *Balancer_Target) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[159]
+	mi := &file_agent_proto_msgTypes[163]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14460,7 +14808,7 @@ type NodeStatus_Health struct {
 
 func (x *NodeStatus_Health) Reset() {
 	*x = NodeStatus_Health{}
-	mi := &file_agent_proto_msgTypes[163]
+	mi := &file_agent_proto_msgTypes[167]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14472,7 +14820,7 @@ func (x *NodeStatus_Health) String() string {
 func (*NodeStatus_Health) ProtoMessage() {}
 
 func (x *NodeStatus_Health) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[163]
+	mi := &file_agent_proto_msgTypes[167]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14523,7 +14871,7 @@ type Mirror_Session struct {
 
 func (x *Mirror_Session) Reset() {
 	*x = Mirror_Session{}
-	mi := &file_agent_proto_msgTypes[166]
+	mi := &file_agent_proto_msgTypes[170]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14535,7 +14883,7 @@ func (x *Mirror_Session) String() string {
 func (*Mirror_Session) ProtoMessage() {}
 
 func (x *Mirror_Session) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[166]
+	mi := &file_agent_proto_msgTypes[170]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14608,7 +14956,7 @@ type Mirror_Rule struct {
 
 func (x *Mirror_Rule) Reset() {
 	*x = Mirror_Rule{}
-	mi := &file_agent_proto_msgTypes[167]
+	mi := &file_agent_proto_msgTypes[171]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14620,7 +14968,7 @@ func (x *Mirror_Rule) String() string {
 func (*Mirror_Rule) ProtoMessage() {}
 
 func (x *Mirror_Rule) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[167]
+	mi := &file_agent_proto_msgTypes[171]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14695,7 +15043,7 @@ type Mirror_Ports struct {
 
 func (x *Mirror_Ports) Reset() {
 	*x = Mirror_Ports{}
-	mi := &file_agent_proto_msgTypes[168]
+	mi := &file_agent_proto_msgTypes[172]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14707,7 +15055,7 @@ func (x *Mirror_Ports) String() string {
 func (*Mirror_Ports) ProtoMessage() {}
 
 func (x *Mirror_Ports) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[168]
+	mi := &file_agent_proto_msgTypes[172]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14749,7 +15097,7 @@ type Encryption_Peer struct {
 
 func (x *Encryption_Peer) Reset() {
 	*x = Encryption_Peer{}
-	mi := &file_agent_proto_msgTypes[169]
+	mi := &file_agent_proto_msgTypes[173]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14761,7 +15109,7 @@ func (x *Encryption_Peer) String() string {
 func (*Encryption_Peer) ProtoMessage() {}
 
 func (x *Encryption_Peer) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[169]
+	mi := &file_agent_proto_msgTypes[173]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14805,6 +15153,58 @@ func (x *Encryption_Peer) GetKeys() []*TunnelKey {
 	return nil
 }
 
+type ReadFiles_Snapshot struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Id            string                 `protobuf:"bytes,1,opt,name=id,proto3" json:"id,omitempty"`
+	Key           []byte                 `protobuf:"bytes,2,opt,name=key,proto3" json:"key,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *ReadFiles_Snapshot) Reset() {
+	*x = ReadFiles_Snapshot{}
+	mi := &file_agent_proto_msgTypes[174]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *ReadFiles_Snapshot) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*ReadFiles_Snapshot) ProtoMessage() {}
+
+func (x *ReadFiles_Snapshot) ProtoReflect() protoreflect.Message {
+	mi := &file_agent_proto_msgTypes[174]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use ReadFiles_Snapshot.ProtoReflect.Descriptor instead.
+func (*ReadFiles_Snapshot) Descriptor() ([]byte, []int) {
+	return file_agent_proto_rawDescGZIP(), []int{105, 0}
+}
+
+func (x *ReadFiles_Snapshot) GetId() string {
+	if x != nil {
+		return x.Id
+	}
+	return ""
+}
+
+func (x *ReadFiles_Snapshot) GetKey() []byte {
+	if x != nil {
+		return x.Key
+	}
+	return nil
+}
+
 type HostLoad_Sample struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	LengthMs      int64                  `protobuf:"varint,1,opt,name=length_ms,json=lengthMs,proto3" json:"length_ms,omitempty"`
@@ -14816,7 +15216,7 @@ type HostLoad_Sample struct {
 
 func (x *HostLoad_Sample) Reset() {
 	*x = HostLoad_Sample{}
-	mi := &file_agent_proto_msgTypes[170]
+	mi := &file_agent_proto_msgTypes[175]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14828,7 +15228,7 @@ func (x *HostLoad_Sample) String() string {
 func (*HostLoad_Sample) ProtoMessage() {}
 
 func (x *HostLoad_Sample) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[170]
+	mi := &file_agent_proto_msgTypes[175]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14841,7 +15241,7 @@ func (x *HostLoad_Sample) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HostLoad_Sample.ProtoReflect.Descriptor instead.
 func (*HostLoad_Sample) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{111, 0}
+	return file_agent_proto_rawDescGZIP(), []int{115, 0}
 }
 
 func (x *HostLoad_Sample) GetLengthMs() int64 {
@@ -14878,7 +15278,7 @@ type HostLoad_Guest struct {
 
 func (x *HostLoad_Guest) Reset() {
 	*x = HostLoad_Guest{}
-	mi := &file_agent_proto_msgTypes[171]
+	mi := &file_agent_proto_msgTypes[176]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14890,7 +15290,7 @@ func (x *HostLoad_Guest) String() string {
 func (*HostLoad_Guest) ProtoMessage() {}
 
 func (x *HostLoad_Guest) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[171]
+	mi := &file_agent_proto_msgTypes[176]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14903,7 +15303,7 @@ func (x *HostLoad_Guest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HostLoad_Guest.ProtoReflect.Descriptor instead.
 func (*HostLoad_Guest) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{111, 1}
+	return file_agent_proto_rawDescGZIP(), []int{115, 1}
 }
 
 func (x *HostLoad_Guest) GetInstanceId() string {
@@ -14946,7 +15346,7 @@ type RepositoryCall_Blob struct {
 
 func (x *RepositoryCall_Blob) Reset() {
 	*x = RepositoryCall_Blob{}
-	mi := &file_agent_proto_msgTypes[173]
+	mi := &file_agent_proto_msgTypes[178]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14958,7 +15358,7 @@ func (x *RepositoryCall_Blob) String() string {
 func (*RepositoryCall_Blob) ProtoMessage() {}
 
 func (x *RepositoryCall_Blob) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[173]
+	mi := &file_agent_proto_msgTypes[178]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14971,7 +15371,7 @@ func (x *RepositoryCall_Blob) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryCall_Blob.ProtoReflect.Descriptor instead.
 func (*RepositoryCall_Blob) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{115, 0}
+	return file_agent_proto_rawDescGZIP(), []int{119, 0}
 }
 
 func (x *RepositoryCall_Blob) GetFolder() string {
@@ -15005,7 +15405,7 @@ type RepositoryCall_Blobs struct {
 
 func (x *RepositoryCall_Blobs) Reset() {
 	*x = RepositoryCall_Blobs{}
-	mi := &file_agent_proto_msgTypes[174]
+	mi := &file_agent_proto_msgTypes[179]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15017,7 +15417,7 @@ func (x *RepositoryCall_Blobs) String() string {
 func (*RepositoryCall_Blobs) ProtoMessage() {}
 
 func (x *RepositoryCall_Blobs) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[174]
+	mi := &file_agent_proto_msgTypes[179]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15030,7 +15430,7 @@ func (x *RepositoryCall_Blobs) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryCall_Blobs.ProtoReflect.Descriptor instead.
 func (*RepositoryCall_Blobs) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{115, 1}
+	return file_agent_proto_rawDescGZIP(), []int{119, 1}
 }
 
 func (x *RepositoryCall_Blobs) GetFolder() string {
@@ -15058,7 +15458,7 @@ type RepositoryCall_Inspect struct {
 
 func (x *RepositoryCall_Inspect) Reset() {
 	*x = RepositoryCall_Inspect{}
-	mi := &file_agent_proto_msgTypes[175]
+	mi := &file_agent_proto_msgTypes[180]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15070,7 +15470,7 @@ func (x *RepositoryCall_Inspect) String() string {
 func (*RepositoryCall_Inspect) ProtoMessage() {}
 
 func (x *RepositoryCall_Inspect) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[175]
+	mi := &file_agent_proto_msgTypes[180]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15083,7 +15483,7 @@ func (x *RepositoryCall_Inspect) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryCall_Inspect.ProtoReflect.Descriptor instead.
 func (*RepositoryCall_Inspect) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{115, 2}
+	return file_agent_proto_rawDescGZIP(), []int{119, 2}
 }
 
 func (x *RepositoryCall_Inspect) GetCreate() bool {
@@ -15110,7 +15510,7 @@ type RepositoryCall_Claim struct {
 
 func (x *RepositoryCall_Claim) Reset() {
 	*x = RepositoryCall_Claim{}
-	mi := &file_agent_proto_msgTypes[176]
+	mi := &file_agent_proto_msgTypes[181]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15122,7 +15522,7 @@ func (x *RepositoryCall_Claim) String() string {
 func (*RepositoryCall_Claim) ProtoMessage() {}
 
 func (x *RepositoryCall_Claim) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[176]
+	mi := &file_agent_proto_msgTypes[181]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15135,7 +15535,7 @@ func (x *RepositoryCall_Claim) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryCall_Claim.ProtoReflect.Descriptor instead.
 func (*RepositoryCall_Claim) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{115, 3}
+	return file_agent_proto_rawDescGZIP(), []int{119, 3}
 }
 
 func (x *RepositoryCall_Claim) GetPrevious() string {
@@ -15155,7 +15555,7 @@ type RepositoryCall_PutState struct {
 
 func (x *RepositoryCall_PutState) Reset() {
 	*x = RepositoryCall_PutState{}
-	mi := &file_agent_proto_msgTypes[177]
+	mi := &file_agent_proto_msgTypes[182]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15167,7 +15567,7 @@ func (x *RepositoryCall_PutState) String() string {
 func (*RepositoryCall_PutState) ProtoMessage() {}
 
 func (x *RepositoryCall_PutState) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[177]
+	mi := &file_agent_proto_msgTypes[182]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15180,7 +15580,7 @@ func (x *RepositoryCall_PutState) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryCall_PutState.ProtoReflect.Descriptor instead.
 func (*RepositoryCall_PutState) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{115, 4}
+	return file_agent_proto_rawDescGZIP(), []int{119, 4}
 }
 
 func (x *RepositoryCall_PutState) GetName() string {
@@ -15207,7 +15607,7 @@ type RepositoryCall_Delete struct {
 
 func (x *RepositoryCall_Delete) Reset() {
 	*x = RepositoryCall_Delete{}
-	mi := &file_agent_proto_msgTypes[178]
+	mi := &file_agent_proto_msgTypes[183]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15219,7 +15619,7 @@ func (x *RepositoryCall_Delete) String() string {
 func (*RepositoryCall_Delete) ProtoMessage() {}
 
 func (x *RepositoryCall_Delete) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[178]
+	mi := &file_agent_proto_msgTypes[183]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15232,7 +15632,7 @@ func (x *RepositoryCall_Delete) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryCall_Delete.ProtoReflect.Descriptor instead.
 func (*RepositoryCall_Delete) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{115, 5}
+	return file_agent_proto_rawDescGZIP(), []int{119, 5}
 }
 
 func (x *RepositoryCall_Delete) GetStates() []string {
@@ -15263,7 +15663,7 @@ type RepositoryCall_Check struct {
 
 func (x *RepositoryCall_Check) Reset() {
 	*x = RepositoryCall_Check{}
-	mi := &file_agent_proto_msgTypes[179]
+	mi := &file_agent_proto_msgTypes[184]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15275,7 +15675,7 @@ func (x *RepositoryCall_Check) String() string {
 func (*RepositoryCall_Check) ProtoMessage() {}
 
 func (x *RepositoryCall_Check) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[179]
+	mi := &file_agent_proto_msgTypes[184]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15288,7 +15688,7 @@ func (x *RepositoryCall_Check) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryCall_Check.ProtoReflect.Descriptor instead.
 func (*RepositoryCall_Check) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{115, 6}
+	return file_agent_proto_rawDescGZIP(), []int{119, 6}
 }
 
 func (x *RepositoryCall_Check) GetFolder() string {
@@ -15339,7 +15739,7 @@ type RepositoryCall_StoreImage struct {
 
 func (x *RepositoryCall_StoreImage) Reset() {
 	*x = RepositoryCall_StoreImage{}
-	mi := &file_agent_proto_msgTypes[180]
+	mi := &file_agent_proto_msgTypes[185]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15351,7 +15751,7 @@ func (x *RepositoryCall_StoreImage) String() string {
 func (*RepositoryCall_StoreImage) ProtoMessage() {}
 
 func (x *RepositoryCall_StoreImage) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[180]
+	mi := &file_agent_proto_msgTypes[185]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15364,7 +15764,7 @@ func (x *RepositoryCall_StoreImage) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryCall_StoreImage.ProtoReflect.Descriptor instead.
 func (*RepositoryCall_StoreImage) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{115, 7}
+	return file_agent_proto_rawDescGZIP(), []int{119, 7}
 }
 
 func (x *RepositoryCall_StoreImage) GetDigest() string {
@@ -15408,7 +15808,7 @@ type RepositoryCall_Mirror struct {
 
 func (x *RepositoryCall_Mirror) Reset() {
 	*x = RepositoryCall_Mirror{}
-	mi := &file_agent_proto_msgTypes[181]
+	mi := &file_agent_proto_msgTypes[186]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15420,7 +15820,7 @@ func (x *RepositoryCall_Mirror) String() string {
 func (*RepositoryCall_Mirror) ProtoMessage() {}
 
 func (x *RepositoryCall_Mirror) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[181]
+	mi := &file_agent_proto_msgTypes[186]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15433,7 +15833,7 @@ func (x *RepositoryCall_Mirror) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryCall_Mirror.ProtoReflect.Descriptor instead.
 func (*RepositoryCall_Mirror) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{115, 8}
+	return file_agent_proto_rawDescGZIP(), []int{119, 8}
 }
 
 func (x *RepositoryCall_Mirror) GetPlace() string {
@@ -16594,7 +16994,7 @@ const file_agent_proto_rawDesc = "" +
 	"\tCOMPLETED\x10\x01\x12\n" +
 	"\n" +
 	"\x06FAILED\x10\x02\x12\b\n" +
-	"\x04GONE\x10\x03\"\xd0\x0e\n" +
+	"\x04GONE\x10\x03\"\x8c\x0f\n" +
 	"\aCommand\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\x04R\x02id\x12E\n" +
 	"\x0econsole_output\x18\x02 \x01(\v2\x1c.mica.agent.v1.ConsoleOutputH\x00R\rconsoleOutput\x12?\n" +
@@ -16636,8 +17036,41 @@ const file_agent_proto_rawDesc = "" +
 	"\bread_tpm\x18\xf8\n" +
 	" \x01(\v2\x16.mica.agent.v1.ReadTPMH\x00R\areadTpm\x12=\n" +
 	"\vchange_pool\x18\xa4\r \x01(\v2\x19.mica.agent.v1.ChangePoolH\x00R\n" +
-	"changePoolB\x06\n" +
-	"\x04kind\"&\n" +
+	"changePool\x12:\n" +
+	"\n" +
+	"read_files\x18\x88\x0e \x01(\v2\x18.mica.agent.v1.ReadFilesH\x00R\treadFilesB\x06\n" +
+	"\x04kind\"\xa5\x02\n" +
+	"\tReadFiles\x12\x16\n" +
+	"\x06tunnel\x18\x01 \x01(\tR\x06tunnel\x12?\n" +
+	"\tsnapshots\x18\x02 \x03(\v2!.mica.agent.v1.ReadFiles.SnapshotR\tsnapshots\x12\x1e\n" +
+	"\n" +
+	"filesystem\x18\x03 \x01(\tR\n" +
+	"filesystem\x12\x12\n" +
+	"\x04path\x18\x04 \x01(\fR\x04path\x121\n" +
+	"\x04want\x18\x05 \x01(\x0e2\x1d.mica.agent.v1.ReadFiles.WantR\x04want\x1a,\n" +
+	"\bSnapshot\x12\x0e\n" +
+	"\x02id\x18\x01 \x01(\tR\x02id\x12\x10\n" +
+	"\x03key\x18\x02 \x01(\fR\x03key\"*\n" +
+	"\x04Want\x12\b\n" +
+	"\x04STAT\x10\x00\x12\v\n" +
+	"\aENTRIES\x10\x01\x12\v\n" +
+	"\aCONTENT\x10\x02\"\xe4\x01\n" +
+	"\fGuestListing\x12\x12\n" +
+	"\x04path\x18\x01 \x01(\fR\x04path\x12,\n" +
+	"\x04file\x18\x02 \x01(\v2\x18.mica.agent.v1.GuestFileR\x04file\x122\n" +
+	"\aentries\x18\x03 \x03(\v2\x18.mica.agent.v1.GuestFileR\aentries\x12\x1c\n" +
+	"\ttruncated\x18\x04 \x01(\bR\ttruncated\x12@\n" +
+	"\vfilesystems\x18\x05 \x03(\v2\x1e.mica.agent.v1.GuestFilesystemR\vfilesystems\"l\n" +
+	"\tGuestFile\x12\x12\n" +
+	"\x04name\x18\x01 \x01(\fR\x04name\x12\x12\n" +
+	"\x04kind\x18\x02 \x01(\tR\x04kind\x12\x12\n" +
+	"\x04size\x18\x03 \x01(\x03R\x04size\x12#\n" +
+	"\rmodified_unix\x18\x04 \x01(\x03R\fmodifiedUnix\"^\n" +
+	"\x0fGuestFilesystem\x12\x16\n" +
+	"\x06device\x18\x01 \x01(\tR\x06device\x12\x12\n" +
+	"\x04type\x18\x02 \x01(\tR\x04type\x12\x1f\n" +
+	"\vmount_point\x18\x03 \x01(\tR\n" +
+	"mountPoint\"&\n" +
 	"\aReadTPM\x12\x1b\n" +
 	"\tvolume_id\x18\x01 \x01(\tR\bvolumeId\"Z\n" +
 	"\tGuestExec\x12\x1f\n" +
@@ -16941,8 +17374,8 @@ func file_agent_proto_rawDescGZIP() []byte {
 	return file_agent_proto_rawDescData
 }
 
-var file_agent_proto_enumTypes = make([]protoimpl.EnumInfo, 9)
-var file_agent_proto_msgTypes = make([]protoimpl.MessageInfo, 184)
+var file_agent_proto_enumTypes = make([]protoimpl.EnumInfo, 10)
+var file_agent_proto_msgTypes = make([]protoimpl.MessageInfo, 189)
 var file_agent_proto_goTypes = []any{
 	(Boot_Want)(0),                    // 0: mica.agent.v1.Boot.Want
 	(Hardware_Nested)(0),              // 1: mica.agent.v1.Hardware.Nested
@@ -16953,415 +17386,427 @@ var file_agent_proto_goTypes = []any{
 	(AttachmentStatus_State)(0),       // 6: mica.agent.v1.AttachmentStatus.State
 	(VolumeStatus_State)(0),           // 7: mica.agent.v1.VolumeStatus.State
 	(SnapshotStatus_State)(0),         // 8: mica.agent.v1.SnapshotStatus.State
-	(*Measurements)(nil),              // 9: mica.agent.v1.Measurements
-	(*Measurement)(nil),               // 10: mica.agent.v1.Measurement
-	(*MeasureReply)(nil),              // 11: mica.agent.v1.MeasureReply
-	(*LogBatch)(nil),                  // 12: mica.agent.v1.LogBatch
-	(*ObjectData)(nil),                // 13: mica.agent.v1.ObjectData
-	(*Stored)(nil),                    // 14: mica.agent.v1.Stored
-	(*FromAgent)(nil),                 // 15: mica.agent.v1.FromAgent
-	(*ToAgent)(nil),                   // 16: mica.agent.v1.ToAgent
-	(*Redirect)(nil),                  // 17: mica.agent.v1.Redirect
-	(*Servers)(nil),                   // 18: mica.agent.v1.Servers
-	(*Server)(nil),                    // 19: mica.agent.v1.Server
-	(*Hello)(nil),                     // 20: mica.agent.v1.Hello
-	(*NUMANode)(nil),                  // 21: mica.agent.v1.NUMANode
-	(*Welcome)(nil),                   // 22: mica.agent.v1.Welcome
-	(*Inventory)(nil),                 // 23: mica.agent.v1.Inventory
-	(*LastBoot)(nil),                  // 24: mica.agent.v1.LastBoot
-	(*History)(nil),                   // 25: mica.agent.v1.History
-	(*Heartbeat)(nil),                 // 26: mica.agent.v1.Heartbeat
-	(*Lease)(nil),                     // 27: mica.agent.v1.Lease
-	(*Update)(nil),                    // 28: mica.agent.v1.Update
-	(*Item)(nil),                      // 29: mica.agent.v1.Item
-	(*Boot)(nil),                      // 30: mica.agent.v1.Boot
-	(*Hardware)(nil),                  // 31: mica.agent.v1.Hardware
-	(*Pinning)(nil),                   // 32: mica.agent.v1.Pinning
-	(*Peripherals)(nil),               // 33: mica.agent.v1.Peripherals
-	(*CPUModel)(nil),                  // 34: mica.agent.v1.CPUModel
-	(*Processor)(nil),                 // 35: mica.agent.v1.Processor
-	(*Template)(nil),                  // 36: mica.agent.v1.Template
-	(*TemplateStatus)(nil),            // 37: mica.agent.v1.TemplateStatus
-	(*Disk)(nil),                      // 38: mica.agent.v1.Disk
-	(*From)(nil),                      // 39: mica.agent.v1.From
-	(*To)(nil),                        // 40: mica.agent.v1.To
-	(*Interface)(nil),                 // 41: mica.agent.v1.Interface
-	(*LAN)(nil),                       // 42: mica.agent.v1.LAN
-	(*LANStatus)(nil),                 // 43: mica.agent.v1.LANStatus
-	(*PrivateAddress)(nil),            // 44: mica.agent.v1.PrivateAddress
-	(*NATGateway)(nil),                // 45: mica.agent.v1.NATGateway
-	(*ClientVPN)(nil),                 // 46: mica.agent.v1.ClientVPN
-	(*VPNConnections)(nil),            // 47: mica.agent.v1.VPNConnections
-	(*VPNConnectionList)(nil),         // 48: mica.agent.v1.VPNConnectionList
-	(*VPNConnection)(nil),             // 49: mica.agent.v1.VPNConnection
-	(*Balancer)(nil),                  // 50: mica.agent.v1.Balancer
-	(*ServiceLink)(nil),               // 51: mica.agent.v1.ServiceLink
-	(*Forwarder)(nil),                 // 52: mica.agent.v1.Forwarder
-	(*NodeStatus)(nil),                // 53: mica.agent.v1.NodeStatus
-	(*Metadata)(nil),                  // 54: mica.agent.v1.Metadata
-	(*InstanceProfile)(nil),           // 55: mica.agent.v1.InstanceProfile
-	(*InterfaceMeta)(nil),             // 56: mica.agent.v1.InterfaceMeta
-	(*AddressMeta)(nil),               // 57: mica.agent.v1.AddressMeta
-	(*Volume)(nil),                    // 58: mica.agent.v1.Volume
-	(*PoolMove)(nil),                  // 59: mica.agent.v1.PoolMove
-	(*PoolMoveStatus)(nil),            // 60: mica.agent.v1.PoolMoveStatus
-	(*Pool)(nil),                      // 61: mica.agent.v1.Pool
-	(*Drive)(nil),                     // 62: mica.agent.v1.Drive
-	(*ChangePool)(nil),                // 63: mica.agent.v1.ChangePool
-	(*PoolChanged)(nil),               // 64: mica.agent.v1.PoolChanged
-	(*KeyRequest)(nil),                // 65: mica.agent.v1.KeyRequest
-	(*DataKey)(nil),                   // 66: mica.agent.v1.DataKey
-	(*VolumeFrom)(nil),                // 67: mica.agent.v1.VolumeFrom
-	(*PeerRepository)(nil),            // 68: mica.agent.v1.PeerRepository
-	(*CopySnapshots)(nil),             // 69: mica.agent.v1.CopySnapshots
-	(*RemoveSnapshots)(nil),           // 70: mica.agent.v1.RemoveSnapshots
-	(*Snapshot)(nil),                  // 71: mica.agent.v1.Snapshot
-	(*Import)(nil),                    // 72: mica.agent.v1.Import
-	(*Appliance)(nil),                 // 73: mica.agent.v1.Appliance
-	(*Export)(nil),                    // 74: mica.agent.v1.Export
-	(*Upload)(nil),                    // 75: mica.agent.v1.Upload
-	(*Line)(nil),                      // 76: mica.agent.v1.Line
-	(*VPC)(nil),                       // 77: mica.agent.v1.VPC
-	(*ACL)(nil),                       // 78: mica.agent.v1.ACL
-	(*ACLEntry)(nil),                  // 79: mica.agent.v1.ACLEntry
-	(*Peering)(nil),                   // 80: mica.agent.v1.Peering
-	(*HostedZone)(nil),                // 81: mica.agent.v1.HostedZone
-	(*RecordSet)(nil),                 // 82: mica.agent.v1.RecordSet
-	(*PrefixList)(nil),                // 83: mica.agent.v1.PrefixList
-	(*Name)(nil),                      // 84: mica.agent.v1.Name
-	(*FlowLog)(nil),                   // 85: mica.agent.v1.FlowLog
-	(*Mirror)(nil),                    // 86: mica.agent.v1.Mirror
-	(*Encryption)(nil),                // 87: mica.agent.v1.Encryption
-	(*TunnelKey)(nil),                 // 88: mica.agent.v1.TunnelKey
-	(*EncryptionStatus)(nil),          // 89: mica.agent.v1.EncryptionStatus
-	(*DHCPOptions)(nil),               // 90: mica.agent.v1.DHCPOptions
-	(*Subnet)(nil),                    // 91: mica.agent.v1.Subnet
-	(*Route)(nil),                     // 92: mica.agent.v1.Route
-	(*Members)(nil),                   // 93: mica.agent.v1.Members
-	(*Remote)(nil),                    // 94: mica.agent.v1.Remote
-	(*Group)(nil),                     // 95: mica.agent.v1.Group
-	(*Neighbour)(nil),                 // 96: mica.agent.v1.Neighbour
-	(*Rule)(nil),                      // 97: mica.agent.v1.Rule
-	(*Report)(nil),                    // 98: mica.agent.v1.Report
-	(*KeptGuests)(nil),                // 99: mica.agent.v1.KeptGuests
-	(*KeptGuest)(nil),                 // 100: mica.agent.v1.KeptGuest
-	(*HostStatus)(nil),                // 101: mica.agent.v1.HostStatus
-	(*EdgeStatus)(nil),                // 102: mica.agent.v1.EdgeStatus
-	(*BGPSession)(nil),                // 103: mica.agent.v1.BGPSession
-	(*HostDevice)(nil),                // 104: mica.agent.v1.HostDevice
-	(*BootDevice)(nil),                // 105: mica.agent.v1.BootDevice
-	(*NATStatus)(nil),                 // 106: mica.agent.v1.NATStatus
-	(*BootStatus)(nil),                // 107: mica.agent.v1.BootStatus
-	(*AttachmentStatus)(nil),          // 108: mica.agent.v1.AttachmentStatus
-	(*Step)(nil),                      // 109: mica.agent.v1.Step
-	(*VolumeLabel)(nil),               // 110: mica.agent.v1.VolumeLabel
-	(*VolumeStatus)(nil),              // 111: mica.agent.v1.VolumeStatus
-	(*SnapshotStatus)(nil),            // 112: mica.agent.v1.SnapshotStatus
-	(*Command)(nil),                   // 113: mica.agent.v1.Command
-	(*ReadTPM)(nil),                   // 114: mica.agent.v1.ReadTPM
-	(*GuestExec)(nil),                 // 115: mica.agent.v1.GuestExec
-	(*OpenGuestStream)(nil),           // 116: mica.agent.v1.OpenGuestStream
-	(*Screenshot)(nil),                // 117: mica.agent.v1.Screenshot
-	(*Diagnose)(nil),                  // 118: mica.agent.v1.Diagnose
-	(*ReadLoad)(nil),                  // 119: mica.agent.v1.ReadLoad
-	(*HostLoad)(nil),                  // 120: mica.agent.v1.HostLoad
-	(*ReadVariables)(nil),             // 121: mica.agent.v1.ReadVariables
-	(*UseRepository)(nil),             // 122: mica.agent.v1.UseRepository
-	(*RepositoryUsed)(nil),            // 123: mica.agent.v1.RepositoryUsed
-	(*RepositoryCall)(nil),            // 124: mica.agent.v1.RepositoryCall
-	(*RepositoryResult)(nil),          // 125: mica.agent.v1.RepositoryResult
-	(*SetAside)(nil),                  // 126: mica.agent.v1.SetAside
-	(*MoveRepository)(nil),            // 127: mica.agent.v1.MoveRepository
-	(*KeepState)(nil),                 // 128: mica.agent.v1.KeepState
-	(*VerifySnapshot)(nil),            // 129: mica.agent.v1.VerifySnapshot
-	(*ListBlocks)(nil),                // 130: mica.agent.v1.ListBlocks
-	(*BlockList)(nil),                 // 131: mica.agent.v1.BlockList
-	(*GetBlock)(nil),                  // 132: mica.agent.v1.GetBlock
-	(*PutBlock)(nil),                  // 133: mica.agent.v1.PutBlock
-	(*EndKept)(nil),                   // 134: mica.agent.v1.EndKept
-	(*ConsoleOutput)(nil),             // 135: mica.agent.v1.ConsoleOutput
-	(*OpenConsole)(nil),               // 136: mica.agent.v1.OpenConsole
-	(*OpenScreen)(nil),                // 137: mica.agent.v1.OpenScreen
-	(*OpenTunnel)(nil),                // 138: mica.agent.v1.OpenTunnel
-	(*ExplainBoot)(nil),               // 139: mica.agent.v1.ExplainBoot
-	(*Probe)(nil),                     // 140: mica.agent.v1.Probe
-	(*ProbeResult)(nil),               // 141: mica.agent.v1.ProbeResult
-	(*Counter)(nil),                   // 142: mica.agent.v1.Counter
-	(*Watch)(nil),                     // 143: mica.agent.v1.Watch
-	(*EndWatch)(nil),                  // 144: mica.agent.v1.EndWatch
-	(*WatchResult)(nil),               // 145: mica.agent.v1.WatchResult
-	(*Sighting)(nil),                  // 146: mica.agent.v1.Sighting
-	(*Reply)(nil),                     // 147: mica.agent.v1.Reply
-	(*Chunk)(nil),                     // 148: mica.agent.v1.Chunk
-	(*Visitor)(nil),                   // 149: mica.agent.v1.Visitor
-	(*TrustRequest)(nil),              // 150: mica.agent.v1.TrustRequest
-	(*TrustReply)(nil),                // 151: mica.agent.v1.TrustReply
-	(*CredentialsRequest)(nil),        // 152: mica.agent.v1.CredentialsRequest
-	(*RoleCredentials)(nil),           // 153: mica.agent.v1.RoleCredentials
-	(*ConnectKeysRequest)(nil),        // 154: mica.agent.v1.ConnectKeysRequest
-	(*ConnectKeysReply)(nil),          // 155: mica.agent.v1.ConnectKeysReply
-	nil,                               // 156: mica.agent.v1.Measurement.ValuesEntry
-	(*NUMANode_HugePages)(nil),        // 157: mica.agent.v1.NUMANode.HugePages
-	nil,                               // 158: mica.agent.v1.Balancer.AttributesEntry
-	nil,                               // 159: mica.agent.v1.Balancer.PeersEntry
-	nil,                               // 160: mica.agent.v1.Balancer.LogTokensEntry
-	(*Balancer_Listener)(nil),         // 161: mica.agent.v1.Balancer.Listener
-	(*Balancer_Route)(nil),            // 162: mica.agent.v1.Balancer.Route
-	(*Balancer_Rewrite)(nil),          // 163: mica.agent.v1.Balancer.Rewrite
-	(*Balancer_Condition)(nil),        // 164: mica.agent.v1.Balancer.Condition
-	(*Balancer_Share)(nil),            // 165: mica.agent.v1.Balancer.Share
-	(*Balancer_TargetGroup)(nil),      // 166: mica.agent.v1.Balancer.TargetGroup
-	(*Balancer_Check)(nil),            // 167: mica.agent.v1.Balancer.Check
-	(*Balancer_Target)(nil),           // 168: mica.agent.v1.Balancer.Target
-	nil,                               // 169: mica.agent.v1.Balancer.Listener.AttributesEntry
-	nil,                               // 170: mica.agent.v1.Balancer.TargetGroup.AttributesEntry
-	nil,                               // 171: mica.agent.v1.NodeStatus.TargetsEntry
-	(*NodeStatus_Health)(nil),         // 172: mica.agent.v1.NodeStatus.Health
-	nil,                               // 173: mica.agent.v1.Metadata.TagsEntry
-	nil,                               // 174: mica.agent.v1.Metadata.NoticesEntry
-	(*Mirror_Session)(nil),            // 175: mica.agent.v1.Mirror.Session
-	(*Mirror_Rule)(nil),               // 176: mica.agent.v1.Mirror.Rule
-	(*Mirror_Ports)(nil),              // 177: mica.agent.v1.Mirror.Ports
-	(*Encryption_Peer)(nil),           // 178: mica.agent.v1.Encryption.Peer
-	(*HostLoad_Sample)(nil),           // 179: mica.agent.v1.HostLoad.Sample
-	(*HostLoad_Guest)(nil),            // 180: mica.agent.v1.HostLoad.Guest
-	nil,                               // 181: mica.agent.v1.RepositoryUsed.LeftEntry
-	(*RepositoryCall_Blob)(nil),       // 182: mica.agent.v1.RepositoryCall.Blob
-	(*RepositoryCall_Blobs)(nil),      // 183: mica.agent.v1.RepositoryCall.Blobs
-	(*RepositoryCall_Inspect)(nil),    // 184: mica.agent.v1.RepositoryCall.Inspect
-	(*RepositoryCall_Claim)(nil),      // 185: mica.agent.v1.RepositoryCall.Claim
-	(*RepositoryCall_PutState)(nil),   // 186: mica.agent.v1.RepositoryCall.PutState
-	(*RepositoryCall_Delete)(nil),     // 187: mica.agent.v1.RepositoryCall.Delete
-	(*RepositoryCall_Check)(nil),      // 188: mica.agent.v1.RepositoryCall.Check
-	(*RepositoryCall_StoreImage)(nil), // 189: mica.agent.v1.RepositoryCall.StoreImage
-	(*RepositoryCall_Mirror)(nil),     // 190: mica.agent.v1.RepositoryCall.Mirror
-	nil,                               // 191: mica.agent.v1.ConnectKeysReply.KeysEntry
-	nil,                               // 192: mica.agent.v1.ConnectKeysReply.StaplesEntry
+	(ReadFiles_Want)(0),               // 9: mica.agent.v1.ReadFiles.Want
+	(*Measurements)(nil),              // 10: mica.agent.v1.Measurements
+	(*Measurement)(nil),               // 11: mica.agent.v1.Measurement
+	(*MeasureReply)(nil),              // 12: mica.agent.v1.MeasureReply
+	(*LogBatch)(nil),                  // 13: mica.agent.v1.LogBatch
+	(*ObjectData)(nil),                // 14: mica.agent.v1.ObjectData
+	(*Stored)(nil),                    // 15: mica.agent.v1.Stored
+	(*FromAgent)(nil),                 // 16: mica.agent.v1.FromAgent
+	(*ToAgent)(nil),                   // 17: mica.agent.v1.ToAgent
+	(*Redirect)(nil),                  // 18: mica.agent.v1.Redirect
+	(*Servers)(nil),                   // 19: mica.agent.v1.Servers
+	(*Server)(nil),                    // 20: mica.agent.v1.Server
+	(*Hello)(nil),                     // 21: mica.agent.v1.Hello
+	(*NUMANode)(nil),                  // 22: mica.agent.v1.NUMANode
+	(*Welcome)(nil),                   // 23: mica.agent.v1.Welcome
+	(*Inventory)(nil),                 // 24: mica.agent.v1.Inventory
+	(*LastBoot)(nil),                  // 25: mica.agent.v1.LastBoot
+	(*History)(nil),                   // 26: mica.agent.v1.History
+	(*Heartbeat)(nil),                 // 27: mica.agent.v1.Heartbeat
+	(*Lease)(nil),                     // 28: mica.agent.v1.Lease
+	(*Update)(nil),                    // 29: mica.agent.v1.Update
+	(*Item)(nil),                      // 30: mica.agent.v1.Item
+	(*Boot)(nil),                      // 31: mica.agent.v1.Boot
+	(*Hardware)(nil),                  // 32: mica.agent.v1.Hardware
+	(*Pinning)(nil),                   // 33: mica.agent.v1.Pinning
+	(*Peripherals)(nil),               // 34: mica.agent.v1.Peripherals
+	(*CPUModel)(nil),                  // 35: mica.agent.v1.CPUModel
+	(*Processor)(nil),                 // 36: mica.agent.v1.Processor
+	(*Template)(nil),                  // 37: mica.agent.v1.Template
+	(*TemplateStatus)(nil),            // 38: mica.agent.v1.TemplateStatus
+	(*Disk)(nil),                      // 39: mica.agent.v1.Disk
+	(*From)(nil),                      // 40: mica.agent.v1.From
+	(*To)(nil),                        // 41: mica.agent.v1.To
+	(*Interface)(nil),                 // 42: mica.agent.v1.Interface
+	(*LAN)(nil),                       // 43: mica.agent.v1.LAN
+	(*LANStatus)(nil),                 // 44: mica.agent.v1.LANStatus
+	(*PrivateAddress)(nil),            // 45: mica.agent.v1.PrivateAddress
+	(*NATGateway)(nil),                // 46: mica.agent.v1.NATGateway
+	(*ClientVPN)(nil),                 // 47: mica.agent.v1.ClientVPN
+	(*VPNConnections)(nil),            // 48: mica.agent.v1.VPNConnections
+	(*VPNConnectionList)(nil),         // 49: mica.agent.v1.VPNConnectionList
+	(*VPNConnection)(nil),             // 50: mica.agent.v1.VPNConnection
+	(*Balancer)(nil),                  // 51: mica.agent.v1.Balancer
+	(*ServiceLink)(nil),               // 52: mica.agent.v1.ServiceLink
+	(*Forwarder)(nil),                 // 53: mica.agent.v1.Forwarder
+	(*NodeStatus)(nil),                // 54: mica.agent.v1.NodeStatus
+	(*Metadata)(nil),                  // 55: mica.agent.v1.Metadata
+	(*InstanceProfile)(nil),           // 56: mica.agent.v1.InstanceProfile
+	(*InterfaceMeta)(nil),             // 57: mica.agent.v1.InterfaceMeta
+	(*AddressMeta)(nil),               // 58: mica.agent.v1.AddressMeta
+	(*Volume)(nil),                    // 59: mica.agent.v1.Volume
+	(*PoolMove)(nil),                  // 60: mica.agent.v1.PoolMove
+	(*PoolMoveStatus)(nil),            // 61: mica.agent.v1.PoolMoveStatus
+	(*Pool)(nil),                      // 62: mica.agent.v1.Pool
+	(*Drive)(nil),                     // 63: mica.agent.v1.Drive
+	(*ChangePool)(nil),                // 64: mica.agent.v1.ChangePool
+	(*PoolChanged)(nil),               // 65: mica.agent.v1.PoolChanged
+	(*KeyRequest)(nil),                // 66: mica.agent.v1.KeyRequest
+	(*DataKey)(nil),                   // 67: mica.agent.v1.DataKey
+	(*VolumeFrom)(nil),                // 68: mica.agent.v1.VolumeFrom
+	(*PeerRepository)(nil),            // 69: mica.agent.v1.PeerRepository
+	(*CopySnapshots)(nil),             // 70: mica.agent.v1.CopySnapshots
+	(*RemoveSnapshots)(nil),           // 71: mica.agent.v1.RemoveSnapshots
+	(*Snapshot)(nil),                  // 72: mica.agent.v1.Snapshot
+	(*Import)(nil),                    // 73: mica.agent.v1.Import
+	(*Appliance)(nil),                 // 74: mica.agent.v1.Appliance
+	(*Export)(nil),                    // 75: mica.agent.v1.Export
+	(*Upload)(nil),                    // 76: mica.agent.v1.Upload
+	(*Line)(nil),                      // 77: mica.agent.v1.Line
+	(*VPC)(nil),                       // 78: mica.agent.v1.VPC
+	(*ACL)(nil),                       // 79: mica.agent.v1.ACL
+	(*ACLEntry)(nil),                  // 80: mica.agent.v1.ACLEntry
+	(*Peering)(nil),                   // 81: mica.agent.v1.Peering
+	(*HostedZone)(nil),                // 82: mica.agent.v1.HostedZone
+	(*RecordSet)(nil),                 // 83: mica.agent.v1.RecordSet
+	(*PrefixList)(nil),                // 84: mica.agent.v1.PrefixList
+	(*Name)(nil),                      // 85: mica.agent.v1.Name
+	(*FlowLog)(nil),                   // 86: mica.agent.v1.FlowLog
+	(*Mirror)(nil),                    // 87: mica.agent.v1.Mirror
+	(*Encryption)(nil),                // 88: mica.agent.v1.Encryption
+	(*TunnelKey)(nil),                 // 89: mica.agent.v1.TunnelKey
+	(*EncryptionStatus)(nil),          // 90: mica.agent.v1.EncryptionStatus
+	(*DHCPOptions)(nil),               // 91: mica.agent.v1.DHCPOptions
+	(*Subnet)(nil),                    // 92: mica.agent.v1.Subnet
+	(*Route)(nil),                     // 93: mica.agent.v1.Route
+	(*Members)(nil),                   // 94: mica.agent.v1.Members
+	(*Remote)(nil),                    // 95: mica.agent.v1.Remote
+	(*Group)(nil),                     // 96: mica.agent.v1.Group
+	(*Neighbour)(nil),                 // 97: mica.agent.v1.Neighbour
+	(*Rule)(nil),                      // 98: mica.agent.v1.Rule
+	(*Report)(nil),                    // 99: mica.agent.v1.Report
+	(*KeptGuests)(nil),                // 100: mica.agent.v1.KeptGuests
+	(*KeptGuest)(nil),                 // 101: mica.agent.v1.KeptGuest
+	(*HostStatus)(nil),                // 102: mica.agent.v1.HostStatus
+	(*EdgeStatus)(nil),                // 103: mica.agent.v1.EdgeStatus
+	(*BGPSession)(nil),                // 104: mica.agent.v1.BGPSession
+	(*HostDevice)(nil),                // 105: mica.agent.v1.HostDevice
+	(*BootDevice)(nil),                // 106: mica.agent.v1.BootDevice
+	(*NATStatus)(nil),                 // 107: mica.agent.v1.NATStatus
+	(*BootStatus)(nil),                // 108: mica.agent.v1.BootStatus
+	(*AttachmentStatus)(nil),          // 109: mica.agent.v1.AttachmentStatus
+	(*Step)(nil),                      // 110: mica.agent.v1.Step
+	(*VolumeLabel)(nil),               // 111: mica.agent.v1.VolumeLabel
+	(*VolumeStatus)(nil),              // 112: mica.agent.v1.VolumeStatus
+	(*SnapshotStatus)(nil),            // 113: mica.agent.v1.SnapshotStatus
+	(*Command)(nil),                   // 114: mica.agent.v1.Command
+	(*ReadFiles)(nil),                 // 115: mica.agent.v1.ReadFiles
+	(*GuestListing)(nil),              // 116: mica.agent.v1.GuestListing
+	(*GuestFile)(nil),                 // 117: mica.agent.v1.GuestFile
+	(*GuestFilesystem)(nil),           // 118: mica.agent.v1.GuestFilesystem
+	(*ReadTPM)(nil),                   // 119: mica.agent.v1.ReadTPM
+	(*GuestExec)(nil),                 // 120: mica.agent.v1.GuestExec
+	(*OpenGuestStream)(nil),           // 121: mica.agent.v1.OpenGuestStream
+	(*Screenshot)(nil),                // 122: mica.agent.v1.Screenshot
+	(*Diagnose)(nil),                  // 123: mica.agent.v1.Diagnose
+	(*ReadLoad)(nil),                  // 124: mica.agent.v1.ReadLoad
+	(*HostLoad)(nil),                  // 125: mica.agent.v1.HostLoad
+	(*ReadVariables)(nil),             // 126: mica.agent.v1.ReadVariables
+	(*UseRepository)(nil),             // 127: mica.agent.v1.UseRepository
+	(*RepositoryUsed)(nil),            // 128: mica.agent.v1.RepositoryUsed
+	(*RepositoryCall)(nil),            // 129: mica.agent.v1.RepositoryCall
+	(*RepositoryResult)(nil),          // 130: mica.agent.v1.RepositoryResult
+	(*SetAside)(nil),                  // 131: mica.agent.v1.SetAside
+	(*MoveRepository)(nil),            // 132: mica.agent.v1.MoveRepository
+	(*KeepState)(nil),                 // 133: mica.agent.v1.KeepState
+	(*VerifySnapshot)(nil),            // 134: mica.agent.v1.VerifySnapshot
+	(*ListBlocks)(nil),                // 135: mica.agent.v1.ListBlocks
+	(*BlockList)(nil),                 // 136: mica.agent.v1.BlockList
+	(*GetBlock)(nil),                  // 137: mica.agent.v1.GetBlock
+	(*PutBlock)(nil),                  // 138: mica.agent.v1.PutBlock
+	(*EndKept)(nil),                   // 139: mica.agent.v1.EndKept
+	(*ConsoleOutput)(nil),             // 140: mica.agent.v1.ConsoleOutput
+	(*OpenConsole)(nil),               // 141: mica.agent.v1.OpenConsole
+	(*OpenScreen)(nil),                // 142: mica.agent.v1.OpenScreen
+	(*OpenTunnel)(nil),                // 143: mica.agent.v1.OpenTunnel
+	(*ExplainBoot)(nil),               // 144: mica.agent.v1.ExplainBoot
+	(*Probe)(nil),                     // 145: mica.agent.v1.Probe
+	(*ProbeResult)(nil),               // 146: mica.agent.v1.ProbeResult
+	(*Counter)(nil),                   // 147: mica.agent.v1.Counter
+	(*Watch)(nil),                     // 148: mica.agent.v1.Watch
+	(*EndWatch)(nil),                  // 149: mica.agent.v1.EndWatch
+	(*WatchResult)(nil),               // 150: mica.agent.v1.WatchResult
+	(*Sighting)(nil),                  // 151: mica.agent.v1.Sighting
+	(*Reply)(nil),                     // 152: mica.agent.v1.Reply
+	(*Chunk)(nil),                     // 153: mica.agent.v1.Chunk
+	(*Visitor)(nil),                   // 154: mica.agent.v1.Visitor
+	(*TrustRequest)(nil),              // 155: mica.agent.v1.TrustRequest
+	(*TrustReply)(nil),                // 156: mica.agent.v1.TrustReply
+	(*CredentialsRequest)(nil),        // 157: mica.agent.v1.CredentialsRequest
+	(*RoleCredentials)(nil),           // 158: mica.agent.v1.RoleCredentials
+	(*ConnectKeysRequest)(nil),        // 159: mica.agent.v1.ConnectKeysRequest
+	(*ConnectKeysReply)(nil),          // 160: mica.agent.v1.ConnectKeysReply
+	nil,                               // 161: mica.agent.v1.Measurement.ValuesEntry
+	(*NUMANode_HugePages)(nil),        // 162: mica.agent.v1.NUMANode.HugePages
+	nil,                               // 163: mica.agent.v1.Balancer.AttributesEntry
+	nil,                               // 164: mica.agent.v1.Balancer.PeersEntry
+	nil,                               // 165: mica.agent.v1.Balancer.LogTokensEntry
+	(*Balancer_Listener)(nil),         // 166: mica.agent.v1.Balancer.Listener
+	(*Balancer_Route)(nil),            // 167: mica.agent.v1.Balancer.Route
+	(*Balancer_Rewrite)(nil),          // 168: mica.agent.v1.Balancer.Rewrite
+	(*Balancer_Condition)(nil),        // 169: mica.agent.v1.Balancer.Condition
+	(*Balancer_Share)(nil),            // 170: mica.agent.v1.Balancer.Share
+	(*Balancer_TargetGroup)(nil),      // 171: mica.agent.v1.Balancer.TargetGroup
+	(*Balancer_Check)(nil),            // 172: mica.agent.v1.Balancer.Check
+	(*Balancer_Target)(nil),           // 173: mica.agent.v1.Balancer.Target
+	nil,                               // 174: mica.agent.v1.Balancer.Listener.AttributesEntry
+	nil,                               // 175: mica.agent.v1.Balancer.TargetGroup.AttributesEntry
+	nil,                               // 176: mica.agent.v1.NodeStatus.TargetsEntry
+	(*NodeStatus_Health)(nil),         // 177: mica.agent.v1.NodeStatus.Health
+	nil,                               // 178: mica.agent.v1.Metadata.TagsEntry
+	nil,                               // 179: mica.agent.v1.Metadata.NoticesEntry
+	(*Mirror_Session)(nil),            // 180: mica.agent.v1.Mirror.Session
+	(*Mirror_Rule)(nil),               // 181: mica.agent.v1.Mirror.Rule
+	(*Mirror_Ports)(nil),              // 182: mica.agent.v1.Mirror.Ports
+	(*Encryption_Peer)(nil),           // 183: mica.agent.v1.Encryption.Peer
+	(*ReadFiles_Snapshot)(nil),        // 184: mica.agent.v1.ReadFiles.Snapshot
+	(*HostLoad_Sample)(nil),           // 185: mica.agent.v1.HostLoad.Sample
+	(*HostLoad_Guest)(nil),            // 186: mica.agent.v1.HostLoad.Guest
+	nil,                               // 187: mica.agent.v1.RepositoryUsed.LeftEntry
+	(*RepositoryCall_Blob)(nil),       // 188: mica.agent.v1.RepositoryCall.Blob
+	(*RepositoryCall_Blobs)(nil),      // 189: mica.agent.v1.RepositoryCall.Blobs
+	(*RepositoryCall_Inspect)(nil),    // 190: mica.agent.v1.RepositoryCall.Inspect
+	(*RepositoryCall_Claim)(nil),      // 191: mica.agent.v1.RepositoryCall.Claim
+	(*RepositoryCall_PutState)(nil),   // 192: mica.agent.v1.RepositoryCall.PutState
+	(*RepositoryCall_Delete)(nil),     // 193: mica.agent.v1.RepositoryCall.Delete
+	(*RepositoryCall_Check)(nil),      // 194: mica.agent.v1.RepositoryCall.Check
+	(*RepositoryCall_StoreImage)(nil), // 195: mica.agent.v1.RepositoryCall.StoreImage
+	(*RepositoryCall_Mirror)(nil),     // 196: mica.agent.v1.RepositoryCall.Mirror
+	nil,                               // 197: mica.agent.v1.ConnectKeysReply.KeysEntry
+	nil,                               // 198: mica.agent.v1.ConnectKeysReply.StaplesEntry
 }
 var file_agent_proto_depIdxs = []int32{
-	10,  // 0: mica.agent.v1.Measurements.measurements:type_name -> mica.agent.v1.Measurement
-	156, // 1: mica.agent.v1.Measurement.values:type_name -> mica.agent.v1.Measurement.ValuesEntry
-	20,  // 2: mica.agent.v1.FromAgent.hello:type_name -> mica.agent.v1.Hello
-	26,  // 3: mica.agent.v1.FromAgent.heartbeat:type_name -> mica.agent.v1.Heartbeat
-	98,  // 4: mica.agent.v1.FromAgent.report:type_name -> mica.agent.v1.Report
-	147, // 5: mica.agent.v1.FromAgent.reply:type_name -> mica.agent.v1.Reply
-	23,  // 6: mica.agent.v1.FromAgent.inventory:type_name -> mica.agent.v1.Inventory
-	22,  // 7: mica.agent.v1.ToAgent.welcome:type_name -> mica.agent.v1.Welcome
-	28,  // 8: mica.agent.v1.ToAgent.update:type_name -> mica.agent.v1.Update
-	113, // 9: mica.agent.v1.ToAgent.command:type_name -> mica.agent.v1.Command
-	27,  // 10: mica.agent.v1.ToAgent.lease:type_name -> mica.agent.v1.Lease
-	17,  // 11: mica.agent.v1.ToAgent.redirect:type_name -> mica.agent.v1.Redirect
-	18,  // 12: mica.agent.v1.ToAgent.servers:type_name -> mica.agent.v1.Servers
-	19,  // 13: mica.agent.v1.Redirect.servers:type_name -> mica.agent.v1.Server
-	19,  // 14: mica.agent.v1.Servers.servers:type_name -> mica.agent.v1.Server
-	21,  // 15: mica.agent.v1.Hello.nodes:type_name -> mica.agent.v1.NUMANode
-	25,  // 16: mica.agent.v1.Hello.history:type_name -> mica.agent.v1.History
-	157, // 17: mica.agent.v1.NUMANode.huge_pages:type_name -> mica.agent.v1.NUMANode.HugePages
-	25,  // 18: mica.agent.v1.Welcome.history:type_name -> mica.agent.v1.History
-	58,  // 19: mica.agent.v1.Inventory.volumes:type_name -> mica.agent.v1.Volume
-	24,  // 20: mica.agent.v1.Inventory.boots:type_name -> mica.agent.v1.LastBoot
-	30,  // 21: mica.agent.v1.LastBoot.assigned:type_name -> mica.agent.v1.Boot
-	29,  // 22: mica.agent.v1.Update.put:type_name -> mica.agent.v1.Item
-	25,  // 23: mica.agent.v1.Update.history:type_name -> mica.agent.v1.History
-	30,  // 24: mica.agent.v1.Item.boot:type_name -> mica.agent.v1.Boot
-	58,  // 25: mica.agent.v1.Item.volume:type_name -> mica.agent.v1.Volume
-	77,  // 26: mica.agent.v1.Item.vpc:type_name -> mica.agent.v1.VPC
-	95,  // 27: mica.agent.v1.Item.group:type_name -> mica.agent.v1.Group
-	94,  // 28: mica.agent.v1.Item.remote:type_name -> mica.agent.v1.Remote
-	45,  // 29: mica.agent.v1.Item.nat:type_name -> mica.agent.v1.NATGateway
-	85,  // 30: mica.agent.v1.Item.flow_log:type_name -> mica.agent.v1.FlowLog
-	83,  // 31: mica.agent.v1.Item.prefix_list:type_name -> mica.agent.v1.PrefixList
-	93,  // 32: mica.agent.v1.Item.members:type_name -> mica.agent.v1.Members
-	87,  // 33: mica.agent.v1.Item.encryption:type_name -> mica.agent.v1.Encryption
-	86,  // 34: mica.agent.v1.Item.mirror:type_name -> mica.agent.v1.Mirror
-	42,  // 35: mica.agent.v1.Item.lan:type_name -> mica.agent.v1.LAN
-	96,  // 36: mica.agent.v1.Item.neighbour:type_name -> mica.agent.v1.Neighbour
-	82,  // 37: mica.agent.v1.Item.record_set:type_name -> mica.agent.v1.RecordSet
-	71,  // 38: mica.agent.v1.Item.snapshot:type_name -> mica.agent.v1.Snapshot
-	76,  // 39: mica.agent.v1.Item.line:type_name -> mica.agent.v1.Line
-	74,  // 40: mica.agent.v1.Item.export:type_name -> mica.agent.v1.Export
-	36,  // 41: mica.agent.v1.Item.template:type_name -> mica.agent.v1.Template
+	11,  // 0: mica.agent.v1.Measurements.measurements:type_name -> mica.agent.v1.Measurement
+	161, // 1: mica.agent.v1.Measurement.values:type_name -> mica.agent.v1.Measurement.ValuesEntry
+	21,  // 2: mica.agent.v1.FromAgent.hello:type_name -> mica.agent.v1.Hello
+	27,  // 3: mica.agent.v1.FromAgent.heartbeat:type_name -> mica.agent.v1.Heartbeat
+	99,  // 4: mica.agent.v1.FromAgent.report:type_name -> mica.agent.v1.Report
+	152, // 5: mica.agent.v1.FromAgent.reply:type_name -> mica.agent.v1.Reply
+	24,  // 6: mica.agent.v1.FromAgent.inventory:type_name -> mica.agent.v1.Inventory
+	23,  // 7: mica.agent.v1.ToAgent.welcome:type_name -> mica.agent.v1.Welcome
+	29,  // 8: mica.agent.v1.ToAgent.update:type_name -> mica.agent.v1.Update
+	114, // 9: mica.agent.v1.ToAgent.command:type_name -> mica.agent.v1.Command
+	28,  // 10: mica.agent.v1.ToAgent.lease:type_name -> mica.agent.v1.Lease
+	18,  // 11: mica.agent.v1.ToAgent.redirect:type_name -> mica.agent.v1.Redirect
+	19,  // 12: mica.agent.v1.ToAgent.servers:type_name -> mica.agent.v1.Servers
+	20,  // 13: mica.agent.v1.Redirect.servers:type_name -> mica.agent.v1.Server
+	20,  // 14: mica.agent.v1.Servers.servers:type_name -> mica.agent.v1.Server
+	22,  // 15: mica.agent.v1.Hello.nodes:type_name -> mica.agent.v1.NUMANode
+	26,  // 16: mica.agent.v1.Hello.history:type_name -> mica.agent.v1.History
+	162, // 17: mica.agent.v1.NUMANode.huge_pages:type_name -> mica.agent.v1.NUMANode.HugePages
+	26,  // 18: mica.agent.v1.Welcome.history:type_name -> mica.agent.v1.History
+	59,  // 19: mica.agent.v1.Inventory.volumes:type_name -> mica.agent.v1.Volume
+	25,  // 20: mica.agent.v1.Inventory.boots:type_name -> mica.agent.v1.LastBoot
+	31,  // 21: mica.agent.v1.LastBoot.assigned:type_name -> mica.agent.v1.Boot
+	30,  // 22: mica.agent.v1.Update.put:type_name -> mica.agent.v1.Item
+	26,  // 23: mica.agent.v1.Update.history:type_name -> mica.agent.v1.History
+	31,  // 24: mica.agent.v1.Item.boot:type_name -> mica.agent.v1.Boot
+	59,  // 25: mica.agent.v1.Item.volume:type_name -> mica.agent.v1.Volume
+	78,  // 26: mica.agent.v1.Item.vpc:type_name -> mica.agent.v1.VPC
+	96,  // 27: mica.agent.v1.Item.group:type_name -> mica.agent.v1.Group
+	95,  // 28: mica.agent.v1.Item.remote:type_name -> mica.agent.v1.Remote
+	46,  // 29: mica.agent.v1.Item.nat:type_name -> mica.agent.v1.NATGateway
+	86,  // 30: mica.agent.v1.Item.flow_log:type_name -> mica.agent.v1.FlowLog
+	84,  // 31: mica.agent.v1.Item.prefix_list:type_name -> mica.agent.v1.PrefixList
+	94,  // 32: mica.agent.v1.Item.members:type_name -> mica.agent.v1.Members
+	88,  // 33: mica.agent.v1.Item.encryption:type_name -> mica.agent.v1.Encryption
+	87,  // 34: mica.agent.v1.Item.mirror:type_name -> mica.agent.v1.Mirror
+	43,  // 35: mica.agent.v1.Item.lan:type_name -> mica.agent.v1.LAN
+	97,  // 36: mica.agent.v1.Item.neighbour:type_name -> mica.agent.v1.Neighbour
+	83,  // 37: mica.agent.v1.Item.record_set:type_name -> mica.agent.v1.RecordSet
+	72,  // 38: mica.agent.v1.Item.snapshot:type_name -> mica.agent.v1.Snapshot
+	77,  // 39: mica.agent.v1.Item.line:type_name -> mica.agent.v1.Line
+	75,  // 40: mica.agent.v1.Item.export:type_name -> mica.agent.v1.Export
+	37,  // 41: mica.agent.v1.Item.template:type_name -> mica.agent.v1.Template
 	0,   // 42: mica.agent.v1.Boot.want:type_name -> mica.agent.v1.Boot.Want
-	32,  // 43: mica.agent.v1.Boot.pinning:type_name -> mica.agent.v1.Pinning
-	41,  // 44: mica.agent.v1.Boot.interfaces:type_name -> mica.agent.v1.Interface
-	54,  // 45: mica.agent.v1.Boot.metadata:type_name -> mica.agent.v1.Metadata
-	39,  // 46: mica.agent.v1.Boot.from:type_name -> mica.agent.v1.From
-	40,  // 47: mica.agent.v1.Boot.to:type_name -> mica.agent.v1.To
-	38,  // 48: mica.agent.v1.Boot.disks:type_name -> mica.agent.v1.Disk
-	105, // 49: mica.agent.v1.Boot.devices:type_name -> mica.agent.v1.BootDevice
-	31,  // 50: mica.agent.v1.Boot.hardware:type_name -> mica.agent.v1.Hardware
+	33,  // 43: mica.agent.v1.Boot.pinning:type_name -> mica.agent.v1.Pinning
+	42,  // 44: mica.agent.v1.Boot.interfaces:type_name -> mica.agent.v1.Interface
+	55,  // 45: mica.agent.v1.Boot.metadata:type_name -> mica.agent.v1.Metadata
+	40,  // 46: mica.agent.v1.Boot.from:type_name -> mica.agent.v1.From
+	41,  // 47: mica.agent.v1.Boot.to:type_name -> mica.agent.v1.To
+	39,  // 48: mica.agent.v1.Boot.disks:type_name -> mica.agent.v1.Disk
+	106, // 49: mica.agent.v1.Boot.devices:type_name -> mica.agent.v1.BootDevice
+	32,  // 50: mica.agent.v1.Boot.hardware:type_name -> mica.agent.v1.Hardware
 	1,   // 51: mica.agent.v1.Hardware.nested:type_name -> mica.agent.v1.Hardware.Nested
-	34,  // 52: mica.agent.v1.Hardware.cpu_model:type_name -> mica.agent.v1.CPUModel
-	33,  // 53: mica.agent.v1.Hardware.peripherals:type_name -> mica.agent.v1.Peripherals
-	30,  // 54: mica.agent.v1.Template.guest:type_name -> mica.agent.v1.Boot
-	58,  // 55: mica.agent.v1.Template.root:type_name -> mica.agent.v1.Volume
+	35,  // 52: mica.agent.v1.Hardware.cpu_model:type_name -> mica.agent.v1.CPUModel
+	34,  // 53: mica.agent.v1.Hardware.peripherals:type_name -> mica.agent.v1.Peripherals
+	31,  // 54: mica.agent.v1.Template.guest:type_name -> mica.agent.v1.Boot
+	59,  // 55: mica.agent.v1.Template.root:type_name -> mica.agent.v1.Volume
 	2,   // 56: mica.agent.v1.Disk.detach:type_name -> mica.agent.v1.Interface.Detach
-	44,  // 57: mica.agent.v1.Interface.secondary:type_name -> mica.agent.v1.PrivateAddress
+	45,  // 57: mica.agent.v1.Interface.secondary:type_name -> mica.agent.v1.PrivateAddress
 	2,   // 58: mica.agent.v1.Interface.detach:type_name -> mica.agent.v1.Interface.Detach
-	42,  // 59: mica.agent.v1.Interface.lan:type_name -> mica.agent.v1.LAN
-	41,  // 60: mica.agent.v1.NATGateway.interface:type_name -> mica.agent.v1.Interface
-	50,  // 61: mica.agent.v1.NATGateway.balancer:type_name -> mica.agent.v1.Balancer
-	46,  // 62: mica.agent.v1.NATGateway.client_vpn:type_name -> mica.agent.v1.ClientVPN
-	51,  // 63: mica.agent.v1.NATGateway.service_link:type_name -> mica.agent.v1.ServiceLink
-	49,  // 64: mica.agent.v1.VPNConnectionList.connections:type_name -> mica.agent.v1.VPNConnection
-	158, // 65: mica.agent.v1.Balancer.attributes:type_name -> mica.agent.v1.Balancer.AttributesEntry
-	161, // 66: mica.agent.v1.Balancer.listeners:type_name -> mica.agent.v1.Balancer.Listener
-	166, // 67: mica.agent.v1.Balancer.groups:type_name -> mica.agent.v1.Balancer.TargetGroup
-	159, // 68: mica.agent.v1.Balancer.peers:type_name -> mica.agent.v1.Balancer.PeersEntry
-	160, // 69: mica.agent.v1.Balancer.log_tokens:type_name -> mica.agent.v1.Balancer.LogTokensEntry
-	171, // 70: mica.agent.v1.NodeStatus.targets:type_name -> mica.agent.v1.NodeStatus.TargetsEntry
-	173, // 71: mica.agent.v1.Metadata.tags:type_name -> mica.agent.v1.Metadata.TagsEntry
-	56,  // 72: mica.agent.v1.Metadata.interfaces:type_name -> mica.agent.v1.InterfaceMeta
-	55,  // 73: mica.agent.v1.Metadata.profile:type_name -> mica.agent.v1.InstanceProfile
-	174, // 74: mica.agent.v1.Metadata.notices:type_name -> mica.agent.v1.Metadata.NoticesEntry
-	57,  // 75: mica.agent.v1.InterfaceMeta.secondary:type_name -> mica.agent.v1.AddressMeta
-	67,  // 76: mica.agent.v1.Volume.cd_from:type_name -> mica.agent.v1.VolumeFrom
-	68,  // 77: mica.agent.v1.Volume.snapshot_at:type_name -> mica.agent.v1.PeerRepository
-	110, // 78: mica.agent.v1.Volume.label:type_name -> mica.agent.v1.VolumeLabel
-	67,  // 79: mica.agent.v1.Volume.from:type_name -> mica.agent.v1.VolumeFrom
-	59,  // 80: mica.agent.v1.Volume.pool_move:type_name -> mica.agent.v1.PoolMove
+	43,  // 59: mica.agent.v1.Interface.lan:type_name -> mica.agent.v1.LAN
+	42,  // 60: mica.agent.v1.NATGateway.interface:type_name -> mica.agent.v1.Interface
+	51,  // 61: mica.agent.v1.NATGateway.balancer:type_name -> mica.agent.v1.Balancer
+	47,  // 62: mica.agent.v1.NATGateway.client_vpn:type_name -> mica.agent.v1.ClientVPN
+	52,  // 63: mica.agent.v1.NATGateway.service_link:type_name -> mica.agent.v1.ServiceLink
+	50,  // 64: mica.agent.v1.VPNConnectionList.connections:type_name -> mica.agent.v1.VPNConnection
+	163, // 65: mica.agent.v1.Balancer.attributes:type_name -> mica.agent.v1.Balancer.AttributesEntry
+	166, // 66: mica.agent.v1.Balancer.listeners:type_name -> mica.agent.v1.Balancer.Listener
+	171, // 67: mica.agent.v1.Balancer.groups:type_name -> mica.agent.v1.Balancer.TargetGroup
+	164, // 68: mica.agent.v1.Balancer.peers:type_name -> mica.agent.v1.Balancer.PeersEntry
+	165, // 69: mica.agent.v1.Balancer.log_tokens:type_name -> mica.agent.v1.Balancer.LogTokensEntry
+	176, // 70: mica.agent.v1.NodeStatus.targets:type_name -> mica.agent.v1.NodeStatus.TargetsEntry
+	178, // 71: mica.agent.v1.Metadata.tags:type_name -> mica.agent.v1.Metadata.TagsEntry
+	57,  // 72: mica.agent.v1.Metadata.interfaces:type_name -> mica.agent.v1.InterfaceMeta
+	56,  // 73: mica.agent.v1.Metadata.profile:type_name -> mica.agent.v1.InstanceProfile
+	179, // 74: mica.agent.v1.Metadata.notices:type_name -> mica.agent.v1.Metadata.NoticesEntry
+	58,  // 75: mica.agent.v1.InterfaceMeta.secondary:type_name -> mica.agent.v1.AddressMeta
+	68,  // 76: mica.agent.v1.Volume.cd_from:type_name -> mica.agent.v1.VolumeFrom
+	69,  // 77: mica.agent.v1.Volume.snapshot_at:type_name -> mica.agent.v1.PeerRepository
+	111, // 78: mica.agent.v1.Volume.label:type_name -> mica.agent.v1.VolumeLabel
+	68,  // 79: mica.agent.v1.Volume.from:type_name -> mica.agent.v1.VolumeFrom
+	60,  // 80: mica.agent.v1.Volume.pool_move:type_name -> mica.agent.v1.PoolMove
 	3,   // 81: mica.agent.v1.ChangePool.kind:type_name -> mica.agent.v1.ChangePool.Kind
-	68,  // 82: mica.agent.v1.CopySnapshots.from:type_name -> mica.agent.v1.PeerRepository
-	75,  // 83: mica.agent.v1.Snapshot.upload:type_name -> mica.agent.v1.Upload
-	72,  // 84: mica.agent.v1.Snapshot.import:type_name -> mica.agent.v1.Import
-	91,  // 85: mica.agent.v1.VPC.subnets:type_name -> mica.agent.v1.Subnet
-	84,  // 86: mica.agent.v1.VPC.names:type_name -> mica.agent.v1.Name
-	78,  // 87: mica.agent.v1.VPC.acls:type_name -> mica.agent.v1.ACL
-	80,  // 88: mica.agent.v1.VPC.peerings:type_name -> mica.agent.v1.Peering
-	52,  // 89: mica.agent.v1.VPC.forwarders:type_name -> mica.agent.v1.Forwarder
-	90,  // 90: mica.agent.v1.VPC.dhcp:type_name -> mica.agent.v1.DHCPOptions
-	81,  // 91: mica.agent.v1.VPC.zones:type_name -> mica.agent.v1.HostedZone
-	91,  // 92: mica.agent.v1.VPC.ipv6_only_subnets:type_name -> mica.agent.v1.Subnet
-	79,  // 93: mica.agent.v1.ACL.entries:type_name -> mica.agent.v1.ACLEntry
-	79,  // 94: mica.agent.v1.ACL.ipv6_entries:type_name -> mica.agent.v1.ACLEntry
+	69,  // 82: mica.agent.v1.CopySnapshots.from:type_name -> mica.agent.v1.PeerRepository
+	76,  // 83: mica.agent.v1.Snapshot.upload:type_name -> mica.agent.v1.Upload
+	73,  // 84: mica.agent.v1.Snapshot.import:type_name -> mica.agent.v1.Import
+	92,  // 85: mica.agent.v1.VPC.subnets:type_name -> mica.agent.v1.Subnet
+	85,  // 86: mica.agent.v1.VPC.names:type_name -> mica.agent.v1.Name
+	79,  // 87: mica.agent.v1.VPC.acls:type_name -> mica.agent.v1.ACL
+	81,  // 88: mica.agent.v1.VPC.peerings:type_name -> mica.agent.v1.Peering
+	53,  // 89: mica.agent.v1.VPC.forwarders:type_name -> mica.agent.v1.Forwarder
+	91,  // 90: mica.agent.v1.VPC.dhcp:type_name -> mica.agent.v1.DHCPOptions
+	82,  // 91: mica.agent.v1.VPC.zones:type_name -> mica.agent.v1.HostedZone
+	92,  // 92: mica.agent.v1.VPC.ipv6_only_subnets:type_name -> mica.agent.v1.Subnet
+	80,  // 93: mica.agent.v1.ACL.entries:type_name -> mica.agent.v1.ACLEntry
+	80,  // 94: mica.agent.v1.ACL.ipv6_entries:type_name -> mica.agent.v1.ACLEntry
 	4,   // 95: mica.agent.v1.RecordSet.policy:type_name -> mica.agent.v1.RecordSet.Policy
-	175, // 96: mica.agent.v1.Mirror.sessions:type_name -> mica.agent.v1.Mirror.Session
-	178, // 97: mica.agent.v1.Encryption.peers:type_name -> mica.agent.v1.Encryption.Peer
-	88,  // 98: mica.agent.v1.EncryptionStatus.keys:type_name -> mica.agent.v1.TunnelKey
-	92,  // 99: mica.agent.v1.Subnet.routes:type_name -> mica.agent.v1.Route
-	92,  // 100: mica.agent.v1.Subnet.ipv6_routes:type_name -> mica.agent.v1.Route
-	97,  // 101: mica.agent.v1.Group.rules:type_name -> mica.agent.v1.Rule
-	97,  // 102: mica.agent.v1.Group.ipv6_rules:type_name -> mica.agent.v1.Rule
-	84,  // 103: mica.agent.v1.Neighbour.names:type_name -> mica.agent.v1.Name
-	107, // 104: mica.agent.v1.Report.boots:type_name -> mica.agent.v1.BootStatus
-	111, // 105: mica.agent.v1.Report.volumes:type_name -> mica.agent.v1.VolumeStatus
-	106, // 106: mica.agent.v1.Report.nats:type_name -> mica.agent.v1.NATStatus
-	53,  // 107: mica.agent.v1.Report.nodes:type_name -> mica.agent.v1.NodeStatus
-	112, // 108: mica.agent.v1.Report.snapshots:type_name -> mica.agent.v1.SnapshotStatus
-	37,  // 109: mica.agent.v1.Report.templates:type_name -> mica.agent.v1.TemplateStatus
-	99,  // 110: mica.agent.v1.Report.kept:type_name -> mica.agent.v1.KeptGuests
-	101, // 111: mica.agent.v1.Report.host:type_name -> mica.agent.v1.HostStatus
-	100, // 112: mica.agent.v1.KeptGuests.guests:type_name -> mica.agent.v1.KeptGuest
-	30,  // 113: mica.agent.v1.KeptGuest.boot:type_name -> mica.agent.v1.Boot
-	58,  // 114: mica.agent.v1.KeptGuest.volume:type_name -> mica.agent.v1.Volume
-	58,  // 115: mica.agent.v1.KeptGuest.disks:type_name -> mica.agent.v1.Volume
-	35,  // 116: mica.agent.v1.HostStatus.processor:type_name -> mica.agent.v1.Processor
-	89,  // 117: mica.agent.v1.HostStatus.encryption:type_name -> mica.agent.v1.EncryptionStatus
-	43,  // 118: mica.agent.v1.HostStatus.lans:type_name -> mica.agent.v1.LANStatus
-	102, // 119: mica.agent.v1.HostStatus.edge:type_name -> mica.agent.v1.EdgeStatus
-	104, // 120: mica.agent.v1.HostStatus.devices:type_name -> mica.agent.v1.HostDevice
-	61,  // 121: mica.agent.v1.HostStatus.pools:type_name -> mica.agent.v1.Pool
-	62,  // 122: mica.agent.v1.HostStatus.drives:type_name -> mica.agent.v1.Drive
-	103, // 123: mica.agent.v1.EdgeStatus.bgp:type_name -> mica.agent.v1.BGPSession
+	180, // 96: mica.agent.v1.Mirror.sessions:type_name -> mica.agent.v1.Mirror.Session
+	183, // 97: mica.agent.v1.Encryption.peers:type_name -> mica.agent.v1.Encryption.Peer
+	89,  // 98: mica.agent.v1.EncryptionStatus.keys:type_name -> mica.agent.v1.TunnelKey
+	93,  // 99: mica.agent.v1.Subnet.routes:type_name -> mica.agent.v1.Route
+	93,  // 100: mica.agent.v1.Subnet.ipv6_routes:type_name -> mica.agent.v1.Route
+	98,  // 101: mica.agent.v1.Group.rules:type_name -> mica.agent.v1.Rule
+	98,  // 102: mica.agent.v1.Group.ipv6_rules:type_name -> mica.agent.v1.Rule
+	85,  // 103: mica.agent.v1.Neighbour.names:type_name -> mica.agent.v1.Name
+	108, // 104: mica.agent.v1.Report.boots:type_name -> mica.agent.v1.BootStatus
+	112, // 105: mica.agent.v1.Report.volumes:type_name -> mica.agent.v1.VolumeStatus
+	107, // 106: mica.agent.v1.Report.nats:type_name -> mica.agent.v1.NATStatus
+	54,  // 107: mica.agent.v1.Report.nodes:type_name -> mica.agent.v1.NodeStatus
+	113, // 108: mica.agent.v1.Report.snapshots:type_name -> mica.agent.v1.SnapshotStatus
+	38,  // 109: mica.agent.v1.Report.templates:type_name -> mica.agent.v1.TemplateStatus
+	100, // 110: mica.agent.v1.Report.kept:type_name -> mica.agent.v1.KeptGuests
+	102, // 111: mica.agent.v1.Report.host:type_name -> mica.agent.v1.HostStatus
+	101, // 112: mica.agent.v1.KeptGuests.guests:type_name -> mica.agent.v1.KeptGuest
+	31,  // 113: mica.agent.v1.KeptGuest.boot:type_name -> mica.agent.v1.Boot
+	59,  // 114: mica.agent.v1.KeptGuest.volume:type_name -> mica.agent.v1.Volume
+	59,  // 115: mica.agent.v1.KeptGuest.disks:type_name -> mica.agent.v1.Volume
+	36,  // 116: mica.agent.v1.HostStatus.processor:type_name -> mica.agent.v1.Processor
+	90,  // 117: mica.agent.v1.HostStatus.encryption:type_name -> mica.agent.v1.EncryptionStatus
+	44,  // 118: mica.agent.v1.HostStatus.lans:type_name -> mica.agent.v1.LANStatus
+	103, // 119: mica.agent.v1.HostStatus.edge:type_name -> mica.agent.v1.EdgeStatus
+	105, // 120: mica.agent.v1.HostStatus.devices:type_name -> mica.agent.v1.HostDevice
+	62,  // 121: mica.agent.v1.HostStatus.pools:type_name -> mica.agent.v1.Pool
+	63,  // 122: mica.agent.v1.HostStatus.drives:type_name -> mica.agent.v1.Drive
+	104, // 123: mica.agent.v1.EdgeStatus.bgp:type_name -> mica.agent.v1.BGPSession
 	5,   // 124: mica.agent.v1.NATStatus.state:type_name -> mica.agent.v1.NATStatus.State
-	109, // 125: mica.agent.v1.BootStatus.steps:type_name -> mica.agent.v1.Step
-	108, // 126: mica.agent.v1.BootStatus.attachments:type_name -> mica.agent.v1.AttachmentStatus
+	110, // 125: mica.agent.v1.BootStatus.steps:type_name -> mica.agent.v1.Step
+	109, // 126: mica.agent.v1.BootStatus.attachments:type_name -> mica.agent.v1.AttachmentStatus
 	6,   // 127: mica.agent.v1.AttachmentStatus.state:type_name -> mica.agent.v1.AttachmentStatus.State
 	7,   // 128: mica.agent.v1.VolumeStatus.state:type_name -> mica.agent.v1.VolumeStatus.State
-	60,  // 129: mica.agent.v1.VolumeStatus.pool_move:type_name -> mica.agent.v1.PoolMoveStatus
+	61,  // 129: mica.agent.v1.VolumeStatus.pool_move:type_name -> mica.agent.v1.PoolMoveStatus
 	8,   // 130: mica.agent.v1.SnapshotStatus.state:type_name -> mica.agent.v1.SnapshotStatus.State
-	73,  // 131: mica.agent.v1.SnapshotStatus.appliance:type_name -> mica.agent.v1.Appliance
-	135, // 132: mica.agent.v1.Command.console_output:type_name -> mica.agent.v1.ConsoleOutput
-	136, // 133: mica.agent.v1.Command.open_console:type_name -> mica.agent.v1.OpenConsole
-	139, // 134: mica.agent.v1.Command.explain:type_name -> mica.agent.v1.ExplainBoot
-	140, // 135: mica.agent.v1.Command.probe:type_name -> mica.agent.v1.Probe
-	143, // 136: mica.agent.v1.Command.watch:type_name -> mica.agent.v1.Watch
-	144, // 137: mica.agent.v1.Command.end_watch:type_name -> mica.agent.v1.EndWatch
-	134, // 138: mica.agent.v1.Command.end_kept:type_name -> mica.agent.v1.EndKept
-	130, // 139: mica.agent.v1.Command.list_blocks:type_name -> mica.agent.v1.ListBlocks
-	132, // 140: mica.agent.v1.Command.get_block:type_name -> mica.agent.v1.GetBlock
-	133, // 141: mica.agent.v1.Command.put_block:type_name -> mica.agent.v1.PutBlock
-	127, // 142: mica.agent.v1.Command.move_repository:type_name -> mica.agent.v1.MoveRepository
-	128, // 143: mica.agent.v1.Command.keep_state:type_name -> mica.agent.v1.KeepState
-	129, // 144: mica.agent.v1.Command.verify_snapshot:type_name -> mica.agent.v1.VerifySnapshot
-	137, // 145: mica.agent.v1.Command.open_screen:type_name -> mica.agent.v1.OpenScreen
-	121, // 146: mica.agent.v1.Command.read_variables:type_name -> mica.agent.v1.ReadVariables
-	138, // 147: mica.agent.v1.Command.open_tunnel:type_name -> mica.agent.v1.OpenTunnel
-	47,  // 148: mica.agent.v1.Command.vpn_connections:type_name -> mica.agent.v1.VPNConnections
-	117, // 149: mica.agent.v1.Command.screenshot:type_name -> mica.agent.v1.Screenshot
-	118, // 150: mica.agent.v1.Command.diagnose:type_name -> mica.agent.v1.Diagnose
-	119, // 151: mica.agent.v1.Command.read_load:type_name -> mica.agent.v1.ReadLoad
-	115, // 152: mica.agent.v1.Command.guest_exec:type_name -> mica.agent.v1.GuestExec
-	116, // 153: mica.agent.v1.Command.open_guest_stream:type_name -> mica.agent.v1.OpenGuestStream
-	122, // 154: mica.agent.v1.Command.use_repository:type_name -> mica.agent.v1.UseRepository
-	124, // 155: mica.agent.v1.Command.repository_call:type_name -> mica.agent.v1.RepositoryCall
-	126, // 156: mica.agent.v1.Command.set_aside:type_name -> mica.agent.v1.SetAside
-	69,  // 157: mica.agent.v1.Command.copy_snapshots:type_name -> mica.agent.v1.CopySnapshots
-	70,  // 158: mica.agent.v1.Command.remove_snapshots:type_name -> mica.agent.v1.RemoveSnapshots
-	114, // 159: mica.agent.v1.Command.read_tpm:type_name -> mica.agent.v1.ReadTPM
-	63,  // 160: mica.agent.v1.Command.change_pool:type_name -> mica.agent.v1.ChangePool
-	115, // 161: mica.agent.v1.OpenGuestStream.exec:type_name -> mica.agent.v1.GuestExec
-	179, // 162: mica.agent.v1.HostLoad.samples:type_name -> mica.agent.v1.HostLoad.Sample
-	180, // 163: mica.agent.v1.HostLoad.guests:type_name -> mica.agent.v1.HostLoad.Guest
-	181, // 164: mica.agent.v1.RepositoryUsed.left:type_name -> mica.agent.v1.RepositoryUsed.LeftEntry
-	184, // 165: mica.agent.v1.RepositoryCall.inspect:type_name -> mica.agent.v1.RepositoryCall.Inspect
-	185, // 166: mica.agent.v1.RepositoryCall.claim:type_name -> mica.agent.v1.RepositoryCall.Claim
-	186, // 167: mica.agent.v1.RepositoryCall.put_state:type_name -> mica.agent.v1.RepositoryCall.PutState
-	187, // 168: mica.agent.v1.RepositoryCall.delete:type_name -> mica.agent.v1.RepositoryCall.Delete
-	188, // 169: mica.agent.v1.RepositoryCall.check:type_name -> mica.agent.v1.RepositoryCall.Check
-	189, // 170: mica.agent.v1.RepositoryCall.store_image:type_name -> mica.agent.v1.RepositoryCall.StoreImage
-	190, // 171: mica.agent.v1.RepositoryCall.mirror:type_name -> mica.agent.v1.RepositoryCall.Mirror
-	182, // 172: mica.agent.v1.RepositoryCall.put_blob:type_name -> mica.agent.v1.RepositoryCall.Blob
-	182, // 173: mica.agent.v1.RepositoryCall.get_blob:type_name -> mica.agent.v1.RepositoryCall.Blob
-	183, // 174: mica.agent.v1.RepositoryCall.list_blobs:type_name -> mica.agent.v1.RepositoryCall.Blobs
-	183, // 175: mica.agent.v1.RepositoryCall.delete_blobs:type_name -> mica.agent.v1.RepositoryCall.Blobs
-	142, // 176: mica.agent.v1.ProbeResult.moved:type_name -> mica.agent.v1.Counter
-	146, // 177: mica.agent.v1.WatchResult.seen:type_name -> mica.agent.v1.Sighting
-	142, // 178: mica.agent.v1.WatchResult.moved:type_name -> mica.agent.v1.Counter
-	149, // 179: mica.agent.v1.Chunk.visitor:type_name -> mica.agent.v1.Visitor
-	191, // 180: mica.agent.v1.ConnectKeysReply.keys:type_name -> mica.agent.v1.ConnectKeysReply.KeysEntry
-	192, // 181: mica.agent.v1.ConnectKeysReply.staples:type_name -> mica.agent.v1.ConnectKeysReply.StaplesEntry
-	162, // 182: mica.agent.v1.Balancer.Listener.routes:type_name -> mica.agent.v1.Balancer.Route
-	169, // 183: mica.agent.v1.Balancer.Listener.attributes:type_name -> mica.agent.v1.Balancer.Listener.AttributesEntry
-	164, // 184: mica.agent.v1.Balancer.Route.conditions:type_name -> mica.agent.v1.Balancer.Condition
-	165, // 185: mica.agent.v1.Balancer.Route.forward:type_name -> mica.agent.v1.Balancer.Share
-	163, // 186: mica.agent.v1.Balancer.Route.host_rewrite:type_name -> mica.agent.v1.Balancer.Rewrite
-	163, // 187: mica.agent.v1.Balancer.Route.url_rewrite:type_name -> mica.agent.v1.Balancer.Rewrite
-	170, // 188: mica.agent.v1.Balancer.TargetGroup.attributes:type_name -> mica.agent.v1.Balancer.TargetGroup.AttributesEntry
-	167, // 189: mica.agent.v1.Balancer.TargetGroup.check:type_name -> mica.agent.v1.Balancer.Check
-	168, // 190: mica.agent.v1.Balancer.TargetGroup.targets:type_name -> mica.agent.v1.Balancer.Target
-	172, // 191: mica.agent.v1.NodeStatus.TargetsEntry.value:type_name -> mica.agent.v1.NodeStatus.Health
-	176, // 192: mica.agent.v1.Mirror.Session.rules:type_name -> mica.agent.v1.Mirror.Rule
-	177, // 193: mica.agent.v1.Mirror.Rule.source_ports:type_name -> mica.agent.v1.Mirror.Ports
-	177, // 194: mica.agent.v1.Mirror.Rule.destination_ports:type_name -> mica.agent.v1.Mirror.Ports
-	88,  // 195: mica.agent.v1.Encryption.Peer.keys:type_name -> mica.agent.v1.TunnelKey
-	15,  // 196: mica.agent.v1.Control.Session:input_type -> mica.agent.v1.FromAgent
-	148, // 197: mica.agent.v1.Control.Tunnel:input_type -> mica.agent.v1.Chunk
-	152, // 198: mica.agent.v1.Control.Credentials:input_type -> mica.agent.v1.CredentialsRequest
-	148, // 199: mica.agent.v1.Control.Visit:input_type -> mica.agent.v1.Chunk
-	150, // 200: mica.agent.v1.Control.Trust:input_type -> mica.agent.v1.TrustRequest
-	65,  // 201: mica.agent.v1.Control.Key:input_type -> mica.agent.v1.KeyRequest
-	154, // 202: mica.agent.v1.Control.ConnectKeys:input_type -> mica.agent.v1.ConnectKeysRequest
-	9,   // 203: mica.agent.v1.Control.Measure:input_type -> mica.agent.v1.Measurements
-	12,  // 204: mica.agent.v1.Control.PutLog:input_type -> mica.agent.v1.LogBatch
-	13,  // 205: mica.agent.v1.Control.ReadObject:input_type -> mica.agent.v1.ObjectData
-	13,  // 206: mica.agent.v1.Control.WriteObject:input_type -> mica.agent.v1.ObjectData
-	16,  // 207: mica.agent.v1.Control.Session:output_type -> mica.agent.v1.ToAgent
-	148, // 208: mica.agent.v1.Control.Tunnel:output_type -> mica.agent.v1.Chunk
-	153, // 209: mica.agent.v1.Control.Credentials:output_type -> mica.agent.v1.RoleCredentials
-	148, // 210: mica.agent.v1.Control.Visit:output_type -> mica.agent.v1.Chunk
-	151, // 211: mica.agent.v1.Control.Trust:output_type -> mica.agent.v1.TrustReply
-	66,  // 212: mica.agent.v1.Control.Key:output_type -> mica.agent.v1.DataKey
-	155, // 213: mica.agent.v1.Control.ConnectKeys:output_type -> mica.agent.v1.ConnectKeysReply
-	11,  // 214: mica.agent.v1.Control.Measure:output_type -> mica.agent.v1.MeasureReply
-	14,  // 215: mica.agent.v1.Control.PutLog:output_type -> mica.agent.v1.Stored
-	13,  // 216: mica.agent.v1.Control.ReadObject:output_type -> mica.agent.v1.ObjectData
-	14,  // 217: mica.agent.v1.Control.WriteObject:output_type -> mica.agent.v1.Stored
-	207, // [207:218] is the sub-list for method output_type
-	196, // [196:207] is the sub-list for method input_type
-	196, // [196:196] is the sub-list for extension type_name
-	196, // [196:196] is the sub-list for extension extendee
-	0,   // [0:196] is the sub-list for field type_name
+	74,  // 131: mica.agent.v1.SnapshotStatus.appliance:type_name -> mica.agent.v1.Appliance
+	140, // 132: mica.agent.v1.Command.console_output:type_name -> mica.agent.v1.ConsoleOutput
+	141, // 133: mica.agent.v1.Command.open_console:type_name -> mica.agent.v1.OpenConsole
+	144, // 134: mica.agent.v1.Command.explain:type_name -> mica.agent.v1.ExplainBoot
+	145, // 135: mica.agent.v1.Command.probe:type_name -> mica.agent.v1.Probe
+	148, // 136: mica.agent.v1.Command.watch:type_name -> mica.agent.v1.Watch
+	149, // 137: mica.agent.v1.Command.end_watch:type_name -> mica.agent.v1.EndWatch
+	139, // 138: mica.agent.v1.Command.end_kept:type_name -> mica.agent.v1.EndKept
+	135, // 139: mica.agent.v1.Command.list_blocks:type_name -> mica.agent.v1.ListBlocks
+	137, // 140: mica.agent.v1.Command.get_block:type_name -> mica.agent.v1.GetBlock
+	138, // 141: mica.agent.v1.Command.put_block:type_name -> mica.agent.v1.PutBlock
+	132, // 142: mica.agent.v1.Command.move_repository:type_name -> mica.agent.v1.MoveRepository
+	133, // 143: mica.agent.v1.Command.keep_state:type_name -> mica.agent.v1.KeepState
+	134, // 144: mica.agent.v1.Command.verify_snapshot:type_name -> mica.agent.v1.VerifySnapshot
+	142, // 145: mica.agent.v1.Command.open_screen:type_name -> mica.agent.v1.OpenScreen
+	126, // 146: mica.agent.v1.Command.read_variables:type_name -> mica.agent.v1.ReadVariables
+	143, // 147: mica.agent.v1.Command.open_tunnel:type_name -> mica.agent.v1.OpenTunnel
+	48,  // 148: mica.agent.v1.Command.vpn_connections:type_name -> mica.agent.v1.VPNConnections
+	122, // 149: mica.agent.v1.Command.screenshot:type_name -> mica.agent.v1.Screenshot
+	123, // 150: mica.agent.v1.Command.diagnose:type_name -> mica.agent.v1.Diagnose
+	124, // 151: mica.agent.v1.Command.read_load:type_name -> mica.agent.v1.ReadLoad
+	120, // 152: mica.agent.v1.Command.guest_exec:type_name -> mica.agent.v1.GuestExec
+	121, // 153: mica.agent.v1.Command.open_guest_stream:type_name -> mica.agent.v1.OpenGuestStream
+	127, // 154: mica.agent.v1.Command.use_repository:type_name -> mica.agent.v1.UseRepository
+	129, // 155: mica.agent.v1.Command.repository_call:type_name -> mica.agent.v1.RepositoryCall
+	131, // 156: mica.agent.v1.Command.set_aside:type_name -> mica.agent.v1.SetAside
+	70,  // 157: mica.agent.v1.Command.copy_snapshots:type_name -> mica.agent.v1.CopySnapshots
+	71,  // 158: mica.agent.v1.Command.remove_snapshots:type_name -> mica.agent.v1.RemoveSnapshots
+	119, // 159: mica.agent.v1.Command.read_tpm:type_name -> mica.agent.v1.ReadTPM
+	64,  // 160: mica.agent.v1.Command.change_pool:type_name -> mica.agent.v1.ChangePool
+	115, // 161: mica.agent.v1.Command.read_files:type_name -> mica.agent.v1.ReadFiles
+	184, // 162: mica.agent.v1.ReadFiles.snapshots:type_name -> mica.agent.v1.ReadFiles.Snapshot
+	9,   // 163: mica.agent.v1.ReadFiles.want:type_name -> mica.agent.v1.ReadFiles.Want
+	117, // 164: mica.agent.v1.GuestListing.file:type_name -> mica.agent.v1.GuestFile
+	117, // 165: mica.agent.v1.GuestListing.entries:type_name -> mica.agent.v1.GuestFile
+	118, // 166: mica.agent.v1.GuestListing.filesystems:type_name -> mica.agent.v1.GuestFilesystem
+	120, // 167: mica.agent.v1.OpenGuestStream.exec:type_name -> mica.agent.v1.GuestExec
+	185, // 168: mica.agent.v1.HostLoad.samples:type_name -> mica.agent.v1.HostLoad.Sample
+	186, // 169: mica.agent.v1.HostLoad.guests:type_name -> mica.agent.v1.HostLoad.Guest
+	187, // 170: mica.agent.v1.RepositoryUsed.left:type_name -> mica.agent.v1.RepositoryUsed.LeftEntry
+	190, // 171: mica.agent.v1.RepositoryCall.inspect:type_name -> mica.agent.v1.RepositoryCall.Inspect
+	191, // 172: mica.agent.v1.RepositoryCall.claim:type_name -> mica.agent.v1.RepositoryCall.Claim
+	192, // 173: mica.agent.v1.RepositoryCall.put_state:type_name -> mica.agent.v1.RepositoryCall.PutState
+	193, // 174: mica.agent.v1.RepositoryCall.delete:type_name -> mica.agent.v1.RepositoryCall.Delete
+	194, // 175: mica.agent.v1.RepositoryCall.check:type_name -> mica.agent.v1.RepositoryCall.Check
+	195, // 176: mica.agent.v1.RepositoryCall.store_image:type_name -> mica.agent.v1.RepositoryCall.StoreImage
+	196, // 177: mica.agent.v1.RepositoryCall.mirror:type_name -> mica.agent.v1.RepositoryCall.Mirror
+	188, // 178: mica.agent.v1.RepositoryCall.put_blob:type_name -> mica.agent.v1.RepositoryCall.Blob
+	188, // 179: mica.agent.v1.RepositoryCall.get_blob:type_name -> mica.agent.v1.RepositoryCall.Blob
+	189, // 180: mica.agent.v1.RepositoryCall.list_blobs:type_name -> mica.agent.v1.RepositoryCall.Blobs
+	189, // 181: mica.agent.v1.RepositoryCall.delete_blobs:type_name -> mica.agent.v1.RepositoryCall.Blobs
+	147, // 182: mica.agent.v1.ProbeResult.moved:type_name -> mica.agent.v1.Counter
+	151, // 183: mica.agent.v1.WatchResult.seen:type_name -> mica.agent.v1.Sighting
+	147, // 184: mica.agent.v1.WatchResult.moved:type_name -> mica.agent.v1.Counter
+	154, // 185: mica.agent.v1.Chunk.visitor:type_name -> mica.agent.v1.Visitor
+	197, // 186: mica.agent.v1.ConnectKeysReply.keys:type_name -> mica.agent.v1.ConnectKeysReply.KeysEntry
+	198, // 187: mica.agent.v1.ConnectKeysReply.staples:type_name -> mica.agent.v1.ConnectKeysReply.StaplesEntry
+	167, // 188: mica.agent.v1.Balancer.Listener.routes:type_name -> mica.agent.v1.Balancer.Route
+	174, // 189: mica.agent.v1.Balancer.Listener.attributes:type_name -> mica.agent.v1.Balancer.Listener.AttributesEntry
+	169, // 190: mica.agent.v1.Balancer.Route.conditions:type_name -> mica.agent.v1.Balancer.Condition
+	170, // 191: mica.agent.v1.Balancer.Route.forward:type_name -> mica.agent.v1.Balancer.Share
+	168, // 192: mica.agent.v1.Balancer.Route.host_rewrite:type_name -> mica.agent.v1.Balancer.Rewrite
+	168, // 193: mica.agent.v1.Balancer.Route.url_rewrite:type_name -> mica.agent.v1.Balancer.Rewrite
+	175, // 194: mica.agent.v1.Balancer.TargetGroup.attributes:type_name -> mica.agent.v1.Balancer.TargetGroup.AttributesEntry
+	172, // 195: mica.agent.v1.Balancer.TargetGroup.check:type_name -> mica.agent.v1.Balancer.Check
+	173, // 196: mica.agent.v1.Balancer.TargetGroup.targets:type_name -> mica.agent.v1.Balancer.Target
+	177, // 197: mica.agent.v1.NodeStatus.TargetsEntry.value:type_name -> mica.agent.v1.NodeStatus.Health
+	181, // 198: mica.agent.v1.Mirror.Session.rules:type_name -> mica.agent.v1.Mirror.Rule
+	182, // 199: mica.agent.v1.Mirror.Rule.source_ports:type_name -> mica.agent.v1.Mirror.Ports
+	182, // 200: mica.agent.v1.Mirror.Rule.destination_ports:type_name -> mica.agent.v1.Mirror.Ports
+	89,  // 201: mica.agent.v1.Encryption.Peer.keys:type_name -> mica.agent.v1.TunnelKey
+	16,  // 202: mica.agent.v1.Control.Session:input_type -> mica.agent.v1.FromAgent
+	153, // 203: mica.agent.v1.Control.Tunnel:input_type -> mica.agent.v1.Chunk
+	157, // 204: mica.agent.v1.Control.Credentials:input_type -> mica.agent.v1.CredentialsRequest
+	153, // 205: mica.agent.v1.Control.Visit:input_type -> mica.agent.v1.Chunk
+	155, // 206: mica.agent.v1.Control.Trust:input_type -> mica.agent.v1.TrustRequest
+	66,  // 207: mica.agent.v1.Control.Key:input_type -> mica.agent.v1.KeyRequest
+	159, // 208: mica.agent.v1.Control.ConnectKeys:input_type -> mica.agent.v1.ConnectKeysRequest
+	10,  // 209: mica.agent.v1.Control.Measure:input_type -> mica.agent.v1.Measurements
+	13,  // 210: mica.agent.v1.Control.PutLog:input_type -> mica.agent.v1.LogBatch
+	14,  // 211: mica.agent.v1.Control.ReadObject:input_type -> mica.agent.v1.ObjectData
+	14,  // 212: mica.agent.v1.Control.WriteObject:input_type -> mica.agent.v1.ObjectData
+	17,  // 213: mica.agent.v1.Control.Session:output_type -> mica.agent.v1.ToAgent
+	153, // 214: mica.agent.v1.Control.Tunnel:output_type -> mica.agent.v1.Chunk
+	158, // 215: mica.agent.v1.Control.Credentials:output_type -> mica.agent.v1.RoleCredentials
+	153, // 216: mica.agent.v1.Control.Visit:output_type -> mica.agent.v1.Chunk
+	156, // 217: mica.agent.v1.Control.Trust:output_type -> mica.agent.v1.TrustReply
+	67,  // 218: mica.agent.v1.Control.Key:output_type -> mica.agent.v1.DataKey
+	160, // 219: mica.agent.v1.Control.ConnectKeys:output_type -> mica.agent.v1.ConnectKeysReply
+	12,  // 220: mica.agent.v1.Control.Measure:output_type -> mica.agent.v1.MeasureReply
+	15,  // 221: mica.agent.v1.Control.PutLog:output_type -> mica.agent.v1.Stored
+	14,  // 222: mica.agent.v1.Control.ReadObject:output_type -> mica.agent.v1.ObjectData
+	15,  // 223: mica.agent.v1.Control.WriteObject:output_type -> mica.agent.v1.Stored
+	213, // [213:224] is the sub-list for method output_type
+	202, // [202:213] is the sub-list for method input_type
+	202, // [202:202] is the sub-list for extension type_name
+	202, // [202:202] is the sub-list for extension extendee
+	0,   // [0:202] is the sub-list for field type_name
 }
 
 func init() { file_agent_proto_init() }
@@ -17435,8 +17880,9 @@ func file_agent_proto_init() {
 		(*Command_RemoveSnapshots)(nil),
 		(*Command_ReadTpm)(nil),
 		(*Command_ChangePool)(nil),
+		(*Command_ReadFiles)(nil),
 	}
-	file_agent_proto_msgTypes[115].OneofWrappers = []any{
+	file_agent_proto_msgTypes[119].OneofWrappers = []any{
 		(*RepositoryCall_Inspect_)(nil),
 		(*RepositoryCall_Claim_)(nil),
 		(*RepositoryCall_PutState_)(nil),
@@ -17455,8 +17901,8 @@ func file_agent_proto_init() {
 		File: protoimpl.DescBuilder{
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_agent_proto_rawDesc), len(file_agent_proto_rawDesc)),
-			NumEnums:      9,
-			NumMessages:   184,
+			NumEnums:      10,
+			NumMessages:   189,
 			NumExtensions: 0,
 			NumServices:   1,
 		},

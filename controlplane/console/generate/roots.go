@@ -77,6 +77,8 @@ type roots struct {
 	BackupStatus   backup.Status
 	Backup         backup.View
 	BackupItem     backup.Item
+	BackupListing  backup.Listing
+	BackupFile     backup.File
 	BackupVerified backup.Verified
 	BackupRestored backup.Restored
 

@@ -27,7 +27,7 @@ func Command() *cobra.Command {
 	return cli.Group(c, backupOnCommand(), backupOffCommand(), backupNowCommand(), backupListCommand(),
 		backupKeyCommand(), backupVerifyCommand(), backupCopyCommand(),
 		backupRestoreCommand(), backupProgressCommand(), restoreOneCommand("instance"), restoreOneCommand("volume"),
-		restoreBucketCommand())
+		restoreBucketCommand(), filesCommand())
 }
 
 // backupPlace returns a place as hosts need it: a bucket's URL, or a folder's absolute path.

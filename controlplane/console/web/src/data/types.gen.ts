@@ -1540,6 +1540,34 @@ export interface BackupItem {
   readonly "deleted"?: boolean;
 }
 
+export interface BackupListing {
+  readonly "backup": string;
+  readonly "made": string;
+  readonly "path": string;
+  readonly "entries"?: ReadonlyArray<BackupFile>;
+  readonly "truncated"?: boolean;
+  readonly "filesystems": ReadonlyArray<{
+    readonly "device": string;
+    readonly "type": string;
+    readonly "volume"?: string;
+    readonly "mount_point"?: string;
+  }> | null;
+  readonly "notes"?: ReadonlyArray<string>;
+  readonly "name": string;
+  readonly "query": string;
+  readonly "kind": string;
+  readonly "size": number;
+  readonly "modified": string;
+}
+
+export interface BackupFile {
+  readonly "name": string;
+  readonly "query": string;
+  readonly "kind": string;
+  readonly "size": number;
+  readonly "modified": string;
+}
+
 export interface BackupVerified {
   readonly "backups"?: ReadonlyArray<string>;
   readonly "snapshots": number;

@@ -6,8 +6,10 @@ import type { BackupItem } from "../data/types.gen.ts";
 import { restoreForm } from "../forms/backups.tsx";
 import { Called, Id } from "../parts/cells.tsx";
 import { List, formAction, type Row } from "../parts/list.tsx";
+import { go, useRoute } from "../parts/route.ts";
 import { count } from "../words.ts";
 import { backupWords as w } from "../words/backups.ts";
+import { BackupFiles, filesLink } from "./backup-files.tsx";
 
 function rows(backup: string, items: readonly BackupItem[]): Row[] {
   const names = new Map(items.map((x) => [x.id, x.name || x.id]));
@@ -19,6 +21,7 @@ function rows(backup: string, items: readonly BackupItem[]): Row[] {
       id: x.id,
       cells: [<Called name={name} id={`${kind} · ${item.account}`} />, kind, <span class="name">{item.account}</span>, count(x.size_gib), <Id of={x.id} />],
       actions: [
+        { name: w.files, singleRow: true, run: async () => go(filesLink(backup, x.id)) },
         formAction(w.restoreCopy, () => restoreForm(backup, item, false)),
         ...(deleted ? [] : [formAction(w.inPlace, () => restoreForm(backup, item, true))]),
       ],
@@ -29,6 +32,8 @@ function rows(backup: string, items: readonly BackupItem[]): Row[] {
 export function BackupContents({ id }: { id: string }): VNode {
   // The server reads the backup's saved state for this, and a backup does not change, so the page asks once.
   const contents = useMemo(async () => rows(id, await json<BackupItem[]>(`operator/backups/${id}/contents`)), [id]), t = w.itemColumns;
+  const item = useRoute().searchParams.get("item");
+  if (item !== null) return <BackupFiles backup={id} item={item} />;
   return (
     <>
       <div class="head"><h1>{w.contentsOf(id)}</h1><a href="/backups">{w.back}</a></div>

@@ -60,6 +60,7 @@ export const backupWords = {
   kinds: { instance: "instance", volume: "volume" },
   deleted: " (deleted)",
   volumeOf: (name: string) => `Volume of ${name}`,
+  files: "Files",
   restoreCopy: "Restore a copy",
   copies: (name: string, account: string, instance: boolean) => (instance
     ? `A new instance with the data of ${name} will start in the account ${account}, with new addresses. The original is not changed.`
@@ -77,3 +78,22 @@ export const backupWords = {
   whole: "Restore the whole cloud",
   wholeText: "Install Mica on a machine that can reach the backups, save the backup key there as backup.key, and run:",
 };
+
+export const fileWords = {
+  title: (item: string) => `Files of ${item}`,
+  back: (backup: string) => `All of ${backup}`,
+  opening: "Reading the backup. The first folder can take a minute.",
+  up: "Parent folder",
+  files: "Files",
+  empty: "This folder is empty.",
+  truncated: "This folder has more entries than are listed. Download the folder to get all of them.",
+  name: "Name",
+  kind: "Type",
+  size: "Size",
+  age: "Age",
+  download: "Download",
+  filesystems: "File systems",
+  device: "Device",
+  volume: "Volume",
+  mounted: "Mounted at",
+} as const;

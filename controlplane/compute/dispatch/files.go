@@ -1,0 +1,17 @@
+package dispatch
+
+import (
+	"context"
+	"io"
+
+	"github.com/micacloud/mica/proto/agentpb"
+)
+
+// ReadFiles asks a host to dial back with a listing or a file from snapshots.
+func (s *Server) ReadFiles(ctx context.Context, host string, in *agentpb.ReadFiles) (io.ReadCloser, error) {
+	return s.open(ctx, host, func(tunnel string) *agentpb.Command {
+		return &agentpb.Command{Kind: &agentpb.Command_ReadFiles{ReadFiles: &agentpb.ReadFiles{
+			Tunnel: tunnel, Snapshots: in.Snapshots, Filesystem: in.Filesystem, Path: in.Path, Want: in.Want,
+		}}}
+	})
+}

@@ -1,0 +1,82 @@
+package agent
+
+import (
+	"context"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"google.golang.org/grpc"
+
+	"github.com/micacloud/mica/hostagent/hypervisor"
+	"github.com/micacloud/mica/hostagent/storage/guestfiles"
+	"github.com/micacloud/mica/imagestore/blocks"
+	"github.com/micacloud/mica/imagestore/repository"
+	"github.com/micacloud/mica/proto/agentpb"
+)
+
+// filesCache is the size of the cache that the disks of one appliance share.
+const filesCache = 64 << 20
+
+// readFiles dials back to the server, and sends the response to a ReadFiles in the background.
+func (a *Agent) readFiles(ctx context.Context, conn *grpc.ClientConn, in *agentpb.ReadFiles) error {
+	if a.snapshots.maker == nil {
+		return errNoRepository
+	}
+	if err := guestfiles.Installed(); err != nil {
+		return err
+	}
+
+	stream, err := agentpb.NewControlClient(conn).Tunnel(ctx)
+	if err != nil {
+		return err
+	}
+	if err := stream.Send(&agentpb.Chunk{Tunnel: in.Tunnel}); err != nil {
+		return err
+	}
+
+	// The server sends nothing, and closes the tunnel when its client has left.
+	request, cancel := context.WithCancel(ctx)
+	a.commands.Go(func() {
+		defer cancel()
+		_, _ = stream.Recv()
+	})
+	a.commands.Go(func() {
+		last := &agentpb.Chunk{End: true}
+		if err := a.files.Read(request, a.filesHost(ctx), in, chunkWriter{stream}); err != nil {
+			last.Error = strings.ToValidUTF8(err.Error(), "?")
+		}
+		_ = stream.Send(last) // without it, the server reports an incomplete response
+	})
+	return nil
+}
+
+func (a *Agent) filesHost(ctx context.Context) guestfiles.Host {
+	cache := repository.NewCache(filesCache)
+	return guestfiles.Host{
+		Dir: filepath.Join(a.cfg.RunDir, "guestfs"), Emulated: a.cfg.Accel != hypervisor.KVM, Log: a.cfg.Log, Lifetime: ctx,
+		Open: func(ctx context.Context, s *agentpb.ReadFiles_Snapshot) (blocks.Disk, error) {
+			r, err := a.snapshots.place.Repository(ctx)
+			if err != nil {
+				return nil, err
+			}
+			line, err := r.Line(s.Key)
+			if err != nil {
+				return nil, err
+			}
+			return line.Disk(ctx, s.Id, cache)
+		},
+	}
+}
+
+// chunkWriter writes to a tunnel.
+type chunkWriter struct{ stream agentpb.Control_TunnelClient }
+
+func (w chunkWriter) Write(p []byte) (int, error) {
+	for part := range slices.Chunk(p, 64<<10) {
+		if err := w.stream.Send(&agentpb.Chunk{Data: part}); err != nil {
+			return 0, err
+		}
+	}
+	return len(p), nil
+}

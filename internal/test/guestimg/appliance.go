@@ -1,0 +1,36 @@
+package guestimg
+
+import (
+	"os"
+	"os/exec"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"github.com/micacloud/mica/internal/test/require"
+	"github.com/micacloud/mica/internal/test/testkit"
+)
+
+// ApplianceEnv returns the environment with which libguestfs can build its appliance, also on a machine without a kernel.
+func ApplianceEnv(t testing.TB) map[string]string {
+	t.Helper()
+	testkit.NeedProgram(t, "guestfish")
+	if kernels, _ := filepath.Glob("/boot/vmlinuz-*"); len(kernels) > 0 {
+		return nil
+	}
+
+	file, err := testkit.RepositoryFile("deploy/cached-kernel.sh")
+	require.NoError(t, err)
+	script := exec.Command(file)
+	script.Stderr = t.Output()
+	out, err := script.Output()
+	require.NoError(t, err)
+	require.NoError(t, os.MkdirAll("/lib/modules", 0o755)) // supermin requires it, even if it is empty
+
+	env := map[string]string{}
+	for name, pattern := range map[string]string{"SUPERMIN_KERNEL": "/boot/vmlinuz-*", "SUPERMIN_MODULES": "/lib/modules/*"} {
+		found, _ := filepath.Glob(strings.TrimSpace(string(out)) + pattern)
+		env[name] = strings.Join(found, "")
+	}
+	return env
+}
