@@ -74,6 +74,8 @@ func operate(op, dir, arg string) error {
 			err = s.Move(vol1, arg, goOn)
 		}
 		err = errors.Join(err, s.DropSpares(vol1))
+	case "rename":
+		err = s.Rename(vol1, arg)
 	case "delete volume":
 		err = s.DeleteVolume(vol1)
 	case "delete image":

@@ -45,6 +45,8 @@ type Hosts interface {
 	Adoption(s *model.Stray) (*lifecycle.Adoption, error)
 	// Command has a host do something that is no state.
 	Command(ctx context.Context, host string, c *agentpb.Command) (*agentpb.Reply, error)
+	// Fenced reports whether the guests that a host's guardian watches have certainly ended.
+	Fenced(host string) bool
 }
 
 // These types are declared in package operator, because users' commands read them on any system.
@@ -79,6 +81,8 @@ type API struct {
 	RecentLog func(ctx context.Context, row string) (any, error)
 	// Programs returns the versions of the connected agents, by host; nil knows none.
 	Programs func() map[string]string
+	// KeepsQuorum reports whether the other servers of a cluster have a quorum without one.
+	KeepsQuorum func(without string) bool
 	// ShutOut revokes what a removed host could prove itself by; nil if there is nothing.
 	ShutOut func(tx *store.Tx, host string) error
 	// ExplainAccess says what decides somebody's call. given has condition keys of the request.

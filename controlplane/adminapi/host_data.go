@@ -30,6 +30,7 @@ func (a *API) registerHostData(handle func(pattern string, h http.HandlerFunc)) 
 	handle("POST /v1/volumes/{id}/move", answer(a.moveVolume))
 	handle("GET /v1/volumes/{id}/move", answer(a.volumePlace))
 	handle("GET "+PathCopies, answer(a.copies))
+	handle("GET "+PathOutlook, answer(a.outlook))
 }
 
 // losing makes a handler of a command that can lose data. A GET runs the same code, and discards its changes.

@@ -13,6 +13,7 @@ import (
 	"github.com/micacloud/mica/controlplane/compute/cpumodel"
 	"github.com/micacloud/mica/controlplane/compute/healthcheck"
 	"github.com/micacloud/mica/controlplane/compute/rebalance"
+	"github.com/micacloud/mica/controlplane/compute/replication"
 	"github.com/micacloud/mica/controlplane/compute/retire"
 	"github.com/micacloud/mica/controlplane/compute/tunnels"
 	"github.com/micacloud/mica/controlplane/monitor/eventbus"
@@ -80,9 +81,10 @@ func (s *Server) resourceLoops() []reconcile.Loop {
 	c := s.config
 	core := &control.Control{DB: s.DB, Log: c.Log, Now: c.Now, Ensure: c.Ensure, Fenced: c.Hosts.Fenced, Placement: c.Placement}
 	rebalancer := &rebalance.Rebalancer{Hosts: c.Hosts, Placement: c.Placement}
+	replicator := &replication.Replicator{Hosts: c.Hosts, Keys: c.Hosts.Keys, Placement: c.Placement}
 	checker := &healthcheck.Checker{Reach: c.HealthCheckReach}
 
-	return slices.Concat(core.Loops(), s.Services.Loops(), rebalancer.Loops(), []reconcile.Loop{
+	return slices.Concat(core.Loops(), s.Services.Loops(), rebalancer.Loops(), replicator.Loops(), []reconcile.Loop{
 		checker.Loop(),
 		classes.Loop(),
 		cpumodel.Loop(),

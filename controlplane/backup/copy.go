@@ -115,7 +115,7 @@ func (s *Service) mirror(ctx context.Context, v store.View, p *model.BackupPlan,
 	}
 	in := &agentpb.RepositoryCall_Mirror{Place: to.place, Id: to.id}
 	for x := range store.Snapshots.List(v) {
-		if x.Repository == p.Repository && !x.Completed.IsZero() { // later snapshots need the blocks of deleted ones
+		if x.Repository == p.Repository && !x.Completed.IsZero() && x.Replica == "" { // later snapshots need the blocks of deleted ones
 			in.Folders = append(in.Folders, x.ID)
 		} else { // after the main repository was lost, the copy alone holds its snapshots
 			in.Keep = append(in.Keep, x.ID)

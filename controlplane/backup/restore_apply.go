@@ -30,6 +30,7 @@ func (p *RestorePlan) Apply(ctx context.Context, o RestoreOptions) error {
 		func(tx *store.Tx) error { return tx.Raise(store.Schema) },
 		p.takeLaterRows,
 		func(tx *store.Tx) error { return migrate(tx, o.Operator) },
+		dropReplicas,
 		p.noteSnapshots,
 		p.noteBackups,
 	}
@@ -121,6 +122,11 @@ func (p *RestorePlan) takeLaterRows(tx *store.Tx) error {
 	return edit(tx, store.BackupPlans, later.ID, func(plan *model.BackupPlan) {
 		plan.Images, plan.Owner, plan.Copy = maps.Clone(later.Images), later.Owner, later.Copy
 	})
+}
+
+// dropReplicas deletes the replicas of a saved state. Newer replicas have replaced them since.
+func dropReplicas(tx *store.Tx) error {
+	return lifecycle.DeleteReplica(tx, slices.Collect(store.SnapshotsByReplica.Prefix(tx, "")))
 }
 
 // noteSnapshots records which snapshots are in this repository, which may be a copy with another id.

@@ -204,7 +204,7 @@ func (x *planner) checkOtherSnapshots(ctx context.Context) error {
 
 // mustBeReadable reports whether a snapshot is completed, or is deleted while a volume still needs it.
 func mustBeReadable(r store.Reader, s *model.Snapshot) bool {
-	return s.State == model.SnapshotCompleted || s.State == model.SnapshotDeleted && store.VolumesByLoading.First(r, s.ID) != nil
+	return s.State == model.SnapshotCompleted && s.Replica == "" || (s.State == model.SnapshotDeleted || s.Replica != "") && store.VolumesByLoading.First(r, s.ID) != nil
 }
 
 // onAKeptHost reports whether a snapshot is in a host's own repository, and survives there.

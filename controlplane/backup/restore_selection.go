@@ -93,6 +93,7 @@ func (x *planner) moments(volumes []*model.Volume) [][]copies.Point {
 		}
 		return cmp.Or(s.Backup, s.Moment, s.ID)
 	})
+	sets = slices.DeleteFunc(sets, func(set []copies.Point) bool { return set[0].Snapshot.Replica != "" }) // it was replaced within minutes
 	chosen := func(set []copies.Point) int {
 		if (x.From != "" || !x.At.IsZero()) && x.State.Backup != "" && set[0].Snapshot.Backup == x.State.Backup {
 			return 1

@@ -164,3 +164,17 @@ func (c *Cluster) writeLocalFacts(ctx context.Context, db store.DB) error {
 		return nil
 	})
 }
+
+// KeepsQuorum reports whether the voters that respond would be a majority without a server.
+func (c *Cluster) KeepsQuorum(without string) bool {
+	voters, left := 0, 0
+	for _, m := range c.Members() {
+		if m.Voter {
+			voters++
+		}
+		if m.Voter && m.Healthy && m.ID != without {
+			left++
+		}
+	}
+	return left >= majority(voters)
+}

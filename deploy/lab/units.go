@@ -84,9 +84,8 @@ func (s Spec) host(n Node, u Unit, dir string) []Unit {
 		u.Argv = append(u.Argv, "--accel", s.Accel)
 	}
 	u.Argv = append(u.Argv, s.NodeFlags[n.Name]...)
-	if !s.Shared {
-		return append(libvirt, u)
+	if s.Shared {
+		u.Argv = append(u.Argv, "--storage-dir", filepath.Join(dir, "shared"), "--storage-name", "lab"+strconv.Itoa(int(s.Range.Addr().As4()[2])))
 	}
-	u.Argv = append(u.Argv, "--storage-dir", filepath.Join(dir, "shared"), "--storage-name", "lab"+strconv.Itoa(int(s.Range.Addr().As4()[2])))
 	return append(libvirt, Unit{Name: "guardian", Argv: []string{s.Binary, "guardian"}}, u)
 }

@@ -213,7 +213,7 @@ func New(cfg Config) (*Agent, error) {
 	}
 	a.snapshots, a.transfers, a.restoring = newSnapshots(a), newTransfers(a), make(chan struct{}, restoresAtOnce)
 	if a.mover != nil {
-		a.mover.Repository = a.snapshots.shared
+		a.mover.Repository, a.mover.Inbox = a.snapshots.shared, a.snapshots.inbox
 	}
 	a.loading, a.templates = newLoading(a), newTemplates(a)
 	if s, ok := cfg.Hypervisor.(hypervisor.Saver); ok && cfg.Images != nil {
@@ -308,7 +308,7 @@ func (a *Agent) wake(keys []string) {
 			a.transfers.loop.Hint(key)
 		case "template":
 			a.templates.loop.Hint(id)
-		case "record": // the resolvers read it from the set
+		case "record", "replica": // the resolvers and the inbox read it from the set
 		case "lan":
 			a.status.hint()
 		case "encryption":
@@ -390,6 +390,9 @@ func (a *Agent) boot(ctx context.Context, id string) (time.Duration, error) {
 	}
 	if err := a.finishSwitch(ctx, id); err != nil && a.set.Boot(id).GetWant() != agentpb.Boot_WANT_DESTROYED {
 		return 0, err
+	}
+	if a.snapshots.holdsGuest(a.set.Boot(id)) {
+		return 200 * time.Millisecond, nil
 	}
 	again, err := a.runSteps(ctx, id)
 	if err != nil {

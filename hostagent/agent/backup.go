@@ -39,6 +39,12 @@ func (s *snapshots) call(ctx context.Context, c *agentpb.RepositoryCall) ([]byte
 	if s.maker == nil {
 		return nil, errNoRepository
 	}
+	if c.Place == "" {
+		if _, err := s.own(ctx, c.Id); err != nil {
+			return nil, err
+		}
+		c.Place = s.place.Location
+	}
 	result, err := snapshot.Caller{ImageFile: s.imageFile}.Call(ctx, c)
 	if err != nil {
 		return nil, err

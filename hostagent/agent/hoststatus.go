@@ -103,7 +103,7 @@ func (a *Agent) lookAtHost(ctx context.Context) *agentpb.HostStatus {
 	s := &agentpb.HostStatus{Unready: a.status.unready(time.Now()), Cpu: a.cfg.CPU}
 	s.Machines, s.Firmware = a.machines(ctx), a.firmware()
 	s.Devices, s.Encryption = a.hostDevices(), a.net.Encryption()
-	s.Edge = a.net.Edge()
+	s.Edge, s.Guardian = a.net.Edge(), a.guardianRuns()
 	s.Lans, s.Processor = a.checkLANs(), a.status.processor.Load()
 	s.Repository, s.RepositoryPlace = a.snapshots.repository(ctx)
 	if drives := a.status.drives.Load(); drives != nil {
@@ -151,7 +151,7 @@ func space(dir string) (size, free int64, err error) {
 // matters reports whether a change of the status is worth reporting. Free space changes constantly, and each report is
 // written to the Raft log.
 func matters(old, now *agentpb.HostStatus) bool {
-	if old == nil || old.Unready != now.Unready || old.Cpu != now.Cpu || old.Repository != now.Repository || old.RepositoryPlace != now.RepositoryPlace || old.DiskMib != now.DiskMib || !slices.Equal(old.Machines, now.Machines) || !slices.Equal(old.Firmware, now.Firmware) {
+	if old == nil || old.Unready != now.Unready || old.Cpu != now.Cpu || old.Guardian != now.Guardian || old.Repository != now.Repository || old.RepositoryPlace != now.RepositoryPlace || old.DiskMib != now.DiskMib || !slices.Equal(old.Machines, now.Machines) || !slices.Equal(old.Firmware, now.Firmware) {
 		return true
 	}
 	if !slices.EqualFunc(old.Lans, now.Lans, func(a, b *agentpb.LANStatus) bool { return proto.Equal(a, b) }) {

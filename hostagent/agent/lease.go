@@ -34,9 +34,9 @@ type hostLease struct {
 	answered func()
 }
 
-// heartbeat builds the next heartbeat. It requests a lease if this host has a guardian and shared storage.
+// heartbeat builds the next heartbeat. It requests a lease if this host has shared storage, or a guardian that runs.
 func (a *Agent) heartbeat() *agentpb.Heartbeat {
-	if a.cfg.Guardian == "" || a.cfg.Storage == "" {
+	if a.cfg.Guardian == "" || a.cfg.Storage == "" && !a.guardianRuns() {
 		return &agentpb.Heartbeat{}
 	}
 	l := &a.lease
@@ -45,6 +45,11 @@ func (a *Agent) heartbeat() *agentpb.Heartbeat {
 	l.last++
 	l.sent[l.last] = guardian.Now() // before it is sent: the lease counts from here
 	return &agentpb.Heartbeat{Number: l.last}
+}
+
+// guardianRuns reports whether a host with local disks has a guardian. It allows for a restart of the guardian.
+func (a *Agent) guardianRuns() bool {
+	return a.cfg.Guardian != "" && a.cfg.Storage == "" && a.cfg.Guardian.Alive(time.Minute)
 }
 
 // reset forgets the heartbeats of the previous session.

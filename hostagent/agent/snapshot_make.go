@@ -37,7 +37,15 @@ func (s *snapshots) make(ctx context.Context, want *agentpb.Snapshot) (again tim
 		at, err := s.file(ctx, x.VolumeId, reader)
 		if err == nil {
 			var j *snapshot.Job
-			if j, err = s.job(ctx, x, reader, at, written && reader == g, &again); err == nil {
+			if j, err = s.job(ctx, x, reader, at, written && reader == g, &again); err == nil && x.Replica {
+				var done func()
+				if done, err = s.prepareReplica(ctx, j); err == nil {
+					s.replicas.sending.Store(of, true)
+					defer s.replicas.sending.Delete(of)
+					defer done()
+				}
+			}
+			if err == nil {
 				if reader == (snapshot.Guest{}) {
 					files = append(files, j)
 				} else {
@@ -47,7 +55,7 @@ func (s *snapshots) make(ctx context.Context, want *agentpb.Snapshot) (again tim
 			}
 		}
 		again = max(again, s.ended(ctx, x, 0, err))
-		if x.Moment != "" && errors.Is(err, boot.ErrNotYet) { // the others wait for it
+		if x.Moment != "" && s.a.reports.snapshotState(x.Id) == agentpb.SnapshotStatus_PENDING { // the others wait for it
 			return again, nil
 		}
 	}

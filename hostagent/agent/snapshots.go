@@ -29,6 +29,8 @@ type snapshots struct {
 	place *snapshot.Place  // the repository's location; a simulated host has one for uploads
 	loop  *loop.Loop[string]
 
+	replicas replicas
+
 	mu sync.Mutex
 	// begun contains the snapshots whose point in time is fixed, so that their guests may write.
 	begun map[string]bool
@@ -58,6 +60,7 @@ func newSnapshots(a *Agent) *snapshots {
 		dir := filepath.Join(a.cfg.DataDir, "simulated-snapshots")
 		s.place = &snapshot.Place{Location: dir, Known: filepath.Join(dir, ".known")}
 	}
+	s.noteInheritedReplicas()
 	s.loop = &loop.Loop[string]{
 		Name: "snapshot", Do: s.do, Keys: s.keys, Resync: 6 * a.cfg.Resync, Workers: 4, Timeout: 7 * 24 * time.Hour,
 		Backoff: backoff.Between(time.Second, time.Minute), Log: a.cfg.Log,
@@ -202,6 +205,7 @@ func (s *snapshots) collect(ctx context.Context, l *agentpb.Line) error {
 		if last != nil && within(last.Heirs, l.Heirs) && within(l.Deleted, last.Deleted) {
 			return nil
 		}
+		s.awaitAdmittedWrites()
 		key, err := s.a.lineKey(ctx, l.Deleted[0], l.Key)
 		switch {
 		case err == nil:

@@ -19,7 +19,7 @@ import (
 func (a *Agent) restoresBegunBy(update *agentpb.Update) (volumes []string) {
 	for _, item := range update.Put {
 		v := item.GetVolume()
-		if !v.GetRestored() || v.Exists || v.Deleted || v.Incoming || v.From != nil || v.Label == nil {
+		if !v.GetRestored() || v.Exists || v.Deleted || v.Incoming || v.From != nil || v.Label == nil || a.awaitsTakeOver(v.Id) {
 			continue
 		}
 		had := a.set.Volume(v.Id)

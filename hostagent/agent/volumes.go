@@ -39,6 +39,9 @@ func (v localVolumes) Image(ctx context.Context, volume string) error {
 	if want == nil {
 		return boot.ErrNotYet // its assignment comes with the boot's or right after it
 	}
+	if v.a.awaitsTakeOver(volume) {
+		return boot.ErrNotYet
+	}
 	v.a.templates.clone(want)
 	return v.origin(ctx, want)
 }
@@ -97,7 +100,7 @@ func (v localVolumes) Volume(ctx context.Context, volume string) (hypervisor.Dis
 	case want.Deleted:
 		return none, &boot.Failure{Code: "Server.InternalError", Message: fmt.Sprintf("volume %s no longer exists", volume)}
 	}
-	if want.From != nil || want.To != "" {
+	if want.From != nil || want.To != "" || want.Renames != "" || v.a.awaitsTakeOver(volume) {
 		return none, boot.ErrNotYet // wait until the servers assign the volume to this host
 	}
 	if want.Exists && !want.Incoming {
@@ -264,7 +267,7 @@ func (v localVolumes) Abandon(volume string) error {
 
 // drop removes this host's file of a volume that belongs to another host.
 func (a *Agent) drop(volume string) error {
-	if have := a.set.Volume(volume); have != nil && !have.Incoming {
+	if have := a.set.Volume(volume); have != nil && !have.Incoming || a.awaitsTakeOver(volume) {
 		return nil
 	}
 	return a.deleteVolume(volume)
@@ -326,7 +329,16 @@ func (a *Agent) volume(ctx context.Context, id string) (time.Duration, error) {
 		a.reports.forgetVolume(id)
 		return 0, nil
 	}
+	if want.Renames != "" {
+		if done, err := a.takeOverDisk(want); !done {
+			return 2 * time.Second, err
+		} else if !want.Deleted {
+			a.tellVolume(want, "")
+		}
+	}
 	switch {
+	case (want.Deleted || want.From != nil || want.Fetch) && a.awaitsTakeOver(id):
+		return 2 * time.Second, nil
 	case want.Deleted:
 	case want.From != nil:
 		return a.bring(ctx, want)

@@ -19,6 +19,8 @@ type Backuper interface {
 type Backup struct {
 	Name  string // of its moment
 	Disks []BackupDisk
+	// Unfrozen leaves the guest's file systems alone. A guest stays frozen if the agent dies before it is thawed.
+	Unfrozen bool
 }
 
 // BackupDisk is a disk in a backup.

@@ -193,9 +193,7 @@ func (h *agentProcess) configs(ctx context.Context, cfg *Config, log *slog.Logge
 	if base.Kernel, err = kernel.New(kernel.Config{Prefix: cfg.NamePrefix, Logger: log, EndRevoked: cfg.EndRevoked}); err != nil {
 		return nil, err
 	}
-	if base.Storage = cfg.StorageName; base.Storage != "" {
-		base.Guardian = guardianFolder(cfg.RunDir)
-	}
+	base.Storage, base.Guardian = cfg.StorageName, guardianFolder(cfg.RunDir)
 	base.DomainName = func(instance string) string { return libvirt.DomainName(cfg.NamePrefix, instance) }
 	base.Processes = guardian.QEMUs{}
 	if err := h.images.UseCeph(imagestore.Ceph{Pool: cfg.CephPool, Prefix: cfg.StorageName, User: cfg.CephUser, Config: cfg.CephConfig}); err != nil {

@@ -29,6 +29,7 @@ func (s *serverProcess) newOperator(types *ec2.TypeTable, rootKey, rootSecret st
 		RegisterImage: s.registerImage, EnsureAccount: s.ensureAccount, ShutOut: cluster.ShutOut, ReadLog: s.readLog,
 		Advisor:        costoptimizationhub.NewAdvisor(s.services.Metrics, types),
 		Status:         func() any { return s.node.Status() },
+		KeepsQuorum:    func(without string) bool { return s.cluster != nil && s.cluster.KeepsQuorum(without) },
 		RecentLog:      func(ctx context.Context, row string) (any, error) { return s.node.RecentLog(ctx, row) },
 		AccessFindings: func(ctx context.Context, v store.View) []kit.Finding { return services.Findings(ctx, s.services, v) },
 		ExplainAccess: func(v store.View, who, action, resource string, given map[string][]string) (any, error) {

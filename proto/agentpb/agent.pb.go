@@ -292,7 +292,7 @@ func (x RecordSet_Policy) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use RecordSet_Policy.Descriptor instead.
 func (RecordSet_Policy) EnumDescriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{73, 0}
+	return file_agent_proto_rawDescGZIP(), []int{74, 0}
 }
 
 type NATStatus_State int32
@@ -338,7 +338,7 @@ func (x NATStatus_State) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use NATStatus_State.Descriptor instead.
 func (NATStatus_State) EnumDescriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{97, 0}
+	return file_agent_proto_rawDescGZIP(), []int{98, 0}
 }
 
 // ATTACHED: the running guest has it, with its link. DETACHED: it was to be let go, and
@@ -386,7 +386,7 @@ func (x AttachmentStatus_State) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use AttachmentStatus_State.Descriptor instead.
 func (AttachmentStatus_State) EnumDescriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{99, 0}
+	return file_agent_proto_rawDescGZIP(), []int{100, 0}
 }
 
 type VolumeStatus_State int32
@@ -435,7 +435,7 @@ func (x VolumeStatus_State) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use VolumeStatus_State.Descriptor instead.
 func (VolumeStatus_State) EnumDescriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{102, 0}
+	return file_agent_proto_rawDescGZIP(), []int{103, 0}
 }
 
 // GONE: it was deleted, and nothing of it is left in the repository.
@@ -488,7 +488,7 @@ func (x SnapshotStatus_State) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use SnapshotStatus_State.Descriptor instead.
 func (SnapshotStatus_State) EnumDescriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{103, 0}
+	return file_agent_proto_rawDescGZIP(), []int{104, 0}
 }
 
 type ReadFiles_Want int32
@@ -537,7 +537,7 @@ func (x ReadFiles_Want) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use ReadFiles_Want.Descriptor instead.
 func (ReadFiles_Want) EnumDescriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{105, 0}
+	return file_agent_proto_rawDescGZIP(), []int{106, 0}
 }
 
 type Measurements struct {
@@ -2168,6 +2168,7 @@ type Item struct {
 	//	*Item_Line
 	//	*Item_Export
 	//	*Item_Template
+	//	*Item_IncomingReplica
 	Value isItem_Value `protobuf_oneof:"value"`
 	// kept is set by the host on what it goes on with though no server names it any more: a
 	// guest that runs, and what it needs.
@@ -2382,6 +2383,15 @@ func (x *Item) GetTemplate() *Template {
 	return nil
 }
 
+func (x *Item) GetIncomingReplica() *IncomingReplica {
+	if x != nil {
+		if x, ok := x.Value.(*Item_IncomingReplica); ok {
+			return x.IncomingReplica
+		}
+	}
+	return nil
+}
+
 func (x *Item) GetKept() bool {
 	if x != nil {
 		return x.Kept
@@ -2465,6 +2475,10 @@ type Item_Template struct {
 	Template *Template `protobuf:"bytes,500,opt,name=template,proto3,oneof"`
 }
 
+type Item_IncomingReplica struct {
+	IncomingReplica *IncomingReplica `protobuf:"bytes,1700,opt,name=incoming_replica,json=incomingReplica,proto3,oneof"`
+}
+
 func (*Item_Boot) isItem_Value() {}
 
 func (*Item_Volume) isItem_Value() {}
@@ -2501,6 +2515,8 @@ func (*Item_Export) isItem_Value() {}
 
 func (*Item_Template) isItem_Value() {}
 
+func (*Item_IncomingReplica) isItem_Value() {}
+
 // Boot is one incarnation of an instance, to be run or ended on this host.
 type Boot struct {
 	state            protoimpl.MessageState `protogen:"open.v1"`
@@ -2521,6 +2537,7 @@ type Boot struct {
 	// recoverable: the guest may be started elsewhere once this host's lease has run out.
 	// The host marks it for its guardian before it runs.
 	Recoverable bool `protobuf:"varint,13,opt,name=recoverable,proto3" json:"recoverable,omitempty"`
+	Replicated  bool `protobuf:"varint,1700,opt,name=replicated,proto3" json:"replicated,omitempty"` // the operator may fail it over, so the host never starts it without a server
 	// from is set on a boot that is moved here: it is made ready for, and not run. Without
 	// it, what came is run, and nothing is started.
 	From *From `protobuf:"bytes,14,opt,name=from,proto3" json:"from,omitempty"`
@@ -2685,6 +2702,13 @@ func (x *Boot) GetAcceptedUnixNano() int64 {
 func (x *Boot) GetRecoverable() bool {
 	if x != nil {
 		return x.Recoverable
+	}
+	return false
+}
+
+func (x *Boot) GetReplicated() bool {
+	if x != nil {
+		return x.Replicated
 	}
 	return false
 }
@@ -5309,8 +5333,10 @@ type Volume struct {
 	To string `protobuf:"bytes,183,opt,name=to,proto3" json:"to,omitempty"`
 	// pool is where a new file is created, if the host has a pool of that name. Otherwise the volume's type decides. Only
 	// pool_move moves an existing file.
-	Pool          string    `protobuf:"bytes,1700,opt,name=pool,proto3" json:"pool,omitempty"`
-	PoolMove      *PoolMove `protobuf:"bytes,1701,opt,name=pool_move,json=poolMove,proto3" json:"pool_move,omitempty"`
+	Pool     string    `protobuf:"bytes,1700,opt,name=pool,proto3" json:"pool,omitempty"`
+	PoolMove *PoolMove `protobuf:"bytes,1701,opt,name=pool_move,json=poolMove,proto3" json:"pool_move,omitempty"`
+	// renames is a volume that has failed over. Its file on this host becomes this volume's, and until then it cannot return.
+	Renames       string `protobuf:"bytes,1702,opt,name=renames,proto3" json:"renames,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -5546,6 +5572,13 @@ func (x *Volume) GetPoolMove() *PoolMove {
 		return x.PoolMove
 	}
 	return nil
+}
+
+func (x *Volume) GetRenames() string {
+	if x != nil {
+		return x.Renames
+	}
+	return ""
 }
 
 // PoolMove asks for a volume's file to be in another pool of its host. The number tells the volume's moves apart.
@@ -6325,8 +6358,11 @@ type Snapshot struct {
 	Upload          *Upload `protobuf:"bytes,340,opt,name=upload,proto3" json:"upload,omitempty"`                                           // its blocks were put into the repository, and are to be made a snapshot
 	ReportVariables bool    `protobuf:"varint,810,opt,name=report_variables,json=reportVariables,proto3" json:"report_variables,omitempty"` // an image waits for the UEFI variables that belong to the volume
 	Import          *Import `protobuf:"bytes,400,opt,name=import,proto3" json:"import,omitempty"`                                           // it is made of a disk in a file
-	unknownFields   protoimpl.UnknownFields
-	sizeCache       protoimpl.SizeCache
+	// A replica has its own record of changed blocks, and its guest is not frozen. With to, it is written into that repository.
+	Replica       bool            `protobuf:"varint,1700,opt,name=replica,proto3" json:"replica,omitempty"`
+	To            *PeerRepository `protobuf:"bytes,1701,opt,name=to,proto3" json:"to,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
 }
 
 func (x *Snapshot) Reset() {
@@ -6436,6 +6472,65 @@ func (x *Snapshot) GetImport() *Import {
 	return nil
 }
 
+func (x *Snapshot) GetReplica() bool {
+	if x != nil {
+		return x.Replica
+	}
+	return false
+}
+
+func (x *Snapshot) GetTo() *PeerRepository {
+	if x != nil {
+		return x.To
+	}
+	return nil
+}
+
+// IncomingReplica lets another host write a snapshot into this host's repository. Its key is replica/<snapshot>.
+type IncomingReplica struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Host          string                 `protobuf:"bytes,1,opt,name=host,proto3" json:"host,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *IncomingReplica) Reset() {
+	*x = IncomingReplica{}
+	mi := &file_agent_proto_msgTypes[63]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *IncomingReplica) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*IncomingReplica) ProtoMessage() {}
+
+func (x *IncomingReplica) ProtoReflect() protoreflect.Message {
+	mi := &file_agent_proto_msgTypes[63]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use IncomingReplica.ProtoReflect.Descriptor instead.
+func (*IncomingReplica) Descriptor() ([]byte, []int) {
+	return file_agent_proto_rawDescGZIP(), []int{63}
+}
+
+func (x *IncomingReplica) GetHost() string {
+	if x != nil {
+		return x.Host
+	}
+	return ""
+}
+
 // Import says where the file of a disk is that is to be made a snapshot: at a URL, in a bucket, or in the image store.
 type Import struct {
 	state        protoimpl.MessageState `protogen:"open.v1"`
@@ -6461,7 +6556,7 @@ type Import struct {
 
 func (x *Import) Reset() {
 	*x = Import{}
-	mi := &file_agent_proto_msgTypes[63]
+	mi := &file_agent_proto_msgTypes[64]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6473,7 +6568,7 @@ func (x *Import) String() string {
 func (*Import) ProtoMessage() {}
 
 func (x *Import) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[63]
+	mi := &file_agent_proto_msgTypes[64]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6486,7 +6581,7 @@ func (x *Import) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Import.ProtoReflect.Descriptor instead.
 func (*Import) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{63}
+	return file_agent_proto_rawDescGZIP(), []int{64}
 }
 
 func (x *Import) GetUrl() string {
@@ -6609,7 +6704,7 @@ type Appliance struct {
 
 func (x *Appliance) Reset() {
 	*x = Appliance{}
-	mi := &file_agent_proto_msgTypes[64]
+	mi := &file_agent_proto_msgTypes[65]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6621,7 +6716,7 @@ func (x *Appliance) String() string {
 func (*Appliance) ProtoMessage() {}
 
 func (x *Appliance) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[64]
+	mi := &file_agent_proto_msgTypes[65]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6634,7 +6729,7 @@ func (x *Appliance) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Appliance.ProtoReflect.Descriptor instead.
 func (*Appliance) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{64}
+	return file_agent_proto_rawDescGZIP(), []int{65}
 }
 
 func (x *Appliance) GetDisks() int32 {
@@ -6696,7 +6791,7 @@ type Export struct {
 
 func (x *Export) Reset() {
 	*x = Export{}
-	mi := &file_agent_proto_msgTypes[65]
+	mi := &file_agent_proto_msgTypes[66]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6708,7 +6803,7 @@ func (x *Export) String() string {
 func (*Export) ProtoMessage() {}
 
 func (x *Export) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[65]
+	mi := &file_agent_proto_msgTypes[66]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6721,7 +6816,7 @@ func (x *Export) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Export.ProtoReflect.Descriptor instead.
 func (*Export) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{65}
+	return file_agent_proto_rawDescGZIP(), []int{66}
 }
 
 func (x *Export) GetId() string {
@@ -6792,7 +6887,7 @@ type Upload struct {
 
 func (x *Upload) Reset() {
 	*x = Upload{}
-	mi := &file_agent_proto_msgTypes[66]
+	mi := &file_agent_proto_msgTypes[67]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6804,7 +6899,7 @@ func (x *Upload) String() string {
 func (*Upload) ProtoMessage() {}
 
 func (x *Upload) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[66]
+	mi := &file_agent_proto_msgTypes[67]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6817,7 +6912,7 @@ func (x *Upload) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Upload.ProtoReflect.Descriptor instead.
 func (*Upload) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{66}
+	return file_agent_proto_rawDescGZIP(), []int{67}
 }
 
 func (x *Upload) GetSizeGib() int64 {
@@ -6855,7 +6950,7 @@ type Line struct {
 
 func (x *Line) Reset() {
 	*x = Line{}
-	mi := &file_agent_proto_msgTypes[67]
+	mi := &file_agent_proto_msgTypes[68]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6867,7 +6962,7 @@ func (x *Line) String() string {
 func (*Line) ProtoMessage() {}
 
 func (x *Line) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[67]
+	mi := &file_agent_proto_msgTypes[68]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6880,7 +6975,7 @@ func (x *Line) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Line.ProtoReflect.Descriptor instead.
 func (*Line) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{67}
+	return file_agent_proto_rawDescGZIP(), []int{68}
 }
 
 func (x *Line) GetId() string {
@@ -6942,7 +7037,7 @@ type VPC struct {
 
 func (x *VPC) Reset() {
 	*x = VPC{}
-	mi := &file_agent_proto_msgTypes[68]
+	mi := &file_agent_proto_msgTypes[69]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6954,7 +7049,7 @@ func (x *VPC) String() string {
 func (*VPC) ProtoMessage() {}
 
 func (x *VPC) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[68]
+	mi := &file_agent_proto_msgTypes[69]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6967,7 +7062,7 @@ func (x *VPC) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use VPC.ProtoReflect.Descriptor instead.
 func (*VPC) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{68}
+	return file_agent_proto_rawDescGZIP(), []int{69}
 }
 
 func (x *VPC) GetId() string {
@@ -7107,7 +7202,7 @@ type ACL struct {
 
 func (x *ACL) Reset() {
 	*x = ACL{}
-	mi := &file_agent_proto_msgTypes[69]
+	mi := &file_agent_proto_msgTypes[70]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7119,7 +7214,7 @@ func (x *ACL) String() string {
 func (*ACL) ProtoMessage() {}
 
 func (x *ACL) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[69]
+	mi := &file_agent_proto_msgTypes[70]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7132,7 +7227,7 @@ func (x *ACL) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ACL.ProtoReflect.Descriptor instead.
 func (*ACL) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{69}
+	return file_agent_proto_rawDescGZIP(), []int{70}
 }
 
 func (x *ACL) GetId() string {
@@ -7170,7 +7265,7 @@ type ACLEntry struct {
 
 func (x *ACLEntry) Reset() {
 	*x = ACLEntry{}
-	mi := &file_agent_proto_msgTypes[70]
+	mi := &file_agent_proto_msgTypes[71]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7182,7 +7277,7 @@ func (x *ACLEntry) String() string {
 func (*ACLEntry) ProtoMessage() {}
 
 func (x *ACLEntry) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[70]
+	mi := &file_agent_proto_msgTypes[71]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7195,7 +7290,7 @@ func (x *ACLEntry) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ACLEntry.ProtoReflect.Descriptor instead.
 func (*ACLEntry) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{70}
+	return file_agent_proto_rawDescGZIP(), []int{71}
 }
 
 func (x *ACLEntry) GetEgress() bool {
@@ -7253,7 +7348,7 @@ type Peering struct {
 
 func (x *Peering) Reset() {
 	*x = Peering{}
-	mi := &file_agent_proto_msgTypes[71]
+	mi := &file_agent_proto_msgTypes[72]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7265,7 +7360,7 @@ func (x *Peering) String() string {
 func (*Peering) ProtoMessage() {}
 
 func (x *Peering) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[71]
+	mi := &file_agent_proto_msgTypes[72]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7278,7 +7373,7 @@ func (x *Peering) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Peering.ProtoReflect.Descriptor instead.
 func (*Peering) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{71}
+	return file_agent_proto_rawDescGZIP(), []int{72}
 }
 
 func (x *Peering) GetId() string {
@@ -7328,7 +7423,7 @@ type HostedZone struct {
 
 func (x *HostedZone) Reset() {
 	*x = HostedZone{}
-	mi := &file_agent_proto_msgTypes[72]
+	mi := &file_agent_proto_msgTypes[73]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7340,7 +7435,7 @@ func (x *HostedZone) String() string {
 func (*HostedZone) ProtoMessage() {}
 
 func (x *HostedZone) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[72]
+	mi := &file_agent_proto_msgTypes[73]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7353,7 +7448,7 @@ func (x *HostedZone) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HostedZone.ProtoReflect.Descriptor instead.
 func (*HostedZone) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{72}
+	return file_agent_proto_rawDescGZIP(), []int{73}
 }
 
 func (x *HostedZone) GetId() string {
@@ -7401,7 +7496,7 @@ type RecordSet struct {
 
 func (x *RecordSet) Reset() {
 	*x = RecordSet{}
-	mi := &file_agent_proto_msgTypes[73]
+	mi := &file_agent_proto_msgTypes[74]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7413,7 +7508,7 @@ func (x *RecordSet) String() string {
 func (*RecordSet) ProtoMessage() {}
 
 func (x *RecordSet) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[73]
+	mi := &file_agent_proto_msgTypes[74]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7426,7 +7521,7 @@ func (x *RecordSet) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RecordSet.ProtoReflect.Descriptor instead.
 func (*RecordSet) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{73}
+	return file_agent_proto_rawDescGZIP(), []int{74}
 }
 
 func (x *RecordSet) GetZone() string {
@@ -7538,7 +7633,7 @@ type PrefixList struct {
 
 func (x *PrefixList) Reset() {
 	*x = PrefixList{}
-	mi := &file_agent_proto_msgTypes[74]
+	mi := &file_agent_proto_msgTypes[75]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7550,7 +7645,7 @@ func (x *PrefixList) String() string {
 func (*PrefixList) ProtoMessage() {}
 
 func (x *PrefixList) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[74]
+	mi := &file_agent_proto_msgTypes[75]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7563,7 +7658,7 @@ func (x *PrefixList) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PrefixList.ProtoReflect.Descriptor instead.
 func (*PrefixList) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{74}
+	return file_agent_proto_rawDescGZIP(), []int{75}
 }
 
 func (x *PrefixList) GetId() string {
@@ -7606,7 +7701,7 @@ type Name struct {
 
 func (x *Name) Reset() {
 	*x = Name{}
-	mi := &file_agent_proto_msgTypes[75]
+	mi := &file_agent_proto_msgTypes[76]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7618,7 +7713,7 @@ func (x *Name) String() string {
 func (*Name) ProtoMessage() {}
 
 func (x *Name) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[75]
+	mi := &file_agent_proto_msgTypes[76]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7631,7 +7726,7 @@ func (x *Name) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Name.ProtoReflect.Descriptor instead.
 func (*Name) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{75}
+	return file_agent_proto_rawDescGZIP(), []int{76}
 }
 
 func (x *Name) GetHost() string {
@@ -7709,7 +7804,7 @@ type FlowLog struct {
 
 func (x *FlowLog) Reset() {
 	*x = FlowLog{}
-	mi := &file_agent_proto_msgTypes[76]
+	mi := &file_agent_proto_msgTypes[77]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7721,7 +7816,7 @@ func (x *FlowLog) String() string {
 func (*FlowLog) ProtoMessage() {}
 
 func (x *FlowLog) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[76]
+	mi := &file_agent_proto_msgTypes[77]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7734,7 +7829,7 @@ func (x *FlowLog) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use FlowLog.ProtoReflect.Descriptor instead.
 func (*FlowLog) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{76}
+	return file_agent_proto_rawDescGZIP(), []int{77}
 }
 
 func (x *FlowLog) GetId() string {
@@ -7811,7 +7906,7 @@ type Mirror struct {
 
 func (x *Mirror) Reset() {
 	*x = Mirror{}
-	mi := &file_agent_proto_msgTypes[77]
+	mi := &file_agent_proto_msgTypes[78]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7823,7 +7918,7 @@ func (x *Mirror) String() string {
 func (*Mirror) ProtoMessage() {}
 
 func (x *Mirror) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[77]
+	mi := &file_agent_proto_msgTypes[78]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7836,7 +7931,7 @@ func (x *Mirror) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Mirror.ProtoReflect.Descriptor instead.
 func (*Mirror) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{77}
+	return file_agent_proto_rawDescGZIP(), []int{78}
 }
 
 func (x *Mirror) GetInterfaceId() string {
@@ -7868,7 +7963,7 @@ type Encryption struct {
 
 func (x *Encryption) Reset() {
 	*x = Encryption{}
-	mi := &file_agent_proto_msgTypes[78]
+	mi := &file_agent_proto_msgTypes[79]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7880,7 +7975,7 @@ func (x *Encryption) String() string {
 func (*Encryption) ProtoMessage() {}
 
 func (x *Encryption) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[78]
+	mi := &file_agent_proto_msgTypes[79]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7893,7 +7988,7 @@ func (x *Encryption) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Encryption.ProtoReflect.Descriptor instead.
 func (*Encryption) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{78}
+	return file_agent_proto_rawDescGZIP(), []int{79}
 }
 
 func (x *Encryption) GetStep() int64 {
@@ -7942,7 +8037,7 @@ type TunnelKey struct {
 
 func (x *TunnelKey) Reset() {
 	*x = TunnelKey{}
-	mi := &file_agent_proto_msgTypes[79]
+	mi := &file_agent_proto_msgTypes[80]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7954,7 +8049,7 @@ func (x *TunnelKey) String() string {
 func (*TunnelKey) ProtoMessage() {}
 
 func (x *TunnelKey) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[79]
+	mi := &file_agent_proto_msgTypes[80]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7967,7 +8062,7 @@ func (x *TunnelKey) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TunnelKey.ProtoReflect.Descriptor instead.
 func (*TunnelKey) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{79}
+	return file_agent_proto_rawDescGZIP(), []int{80}
 }
 
 func (x *TunnelKey) GetGeneration() int64 {
@@ -8006,7 +8101,7 @@ type EncryptionStatus struct {
 
 func (x *EncryptionStatus) Reset() {
 	*x = EncryptionStatus{}
-	mi := &file_agent_proto_msgTypes[80]
+	mi := &file_agent_proto_msgTypes[81]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8018,7 +8113,7 @@ func (x *EncryptionStatus) String() string {
 func (*EncryptionStatus) ProtoMessage() {}
 
 func (x *EncryptionStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[80]
+	mi := &file_agent_proto_msgTypes[81]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8031,7 +8126,7 @@ func (x *EncryptionStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use EncryptionStatus.ProtoReflect.Descriptor instead.
 func (*EncryptionStatus) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{80}
+	return file_agent_proto_rawDescGZIP(), []int{81}
 }
 
 func (x *EncryptionStatus) GetStep() int64 {
@@ -8090,7 +8185,7 @@ type DHCPOptions struct {
 
 func (x *DHCPOptions) Reset() {
 	*x = DHCPOptions{}
-	mi := &file_agent_proto_msgTypes[81]
+	mi := &file_agent_proto_msgTypes[82]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8102,7 +8197,7 @@ func (x *DHCPOptions) String() string {
 func (*DHCPOptions) ProtoMessage() {}
 
 func (x *DHCPOptions) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[81]
+	mi := &file_agent_proto_msgTypes[82]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8115,7 +8210,7 @@ func (x *DHCPOptions) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DHCPOptions.ProtoReflect.Descriptor instead.
 func (*DHCPOptions) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{81}
+	return file_agent_proto_rawDescGZIP(), []int{82}
 }
 
 func (x *DHCPOptions) GetDomainName() string {
@@ -8170,7 +8265,7 @@ type Subnet struct {
 
 func (x *Subnet) Reset() {
 	*x = Subnet{}
-	mi := &file_agent_proto_msgTypes[82]
+	mi := &file_agent_proto_msgTypes[83]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8182,7 +8277,7 @@ func (x *Subnet) String() string {
 func (*Subnet) ProtoMessage() {}
 
 func (x *Subnet) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[82]
+	mi := &file_agent_proto_msgTypes[83]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8195,7 +8290,7 @@ func (x *Subnet) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Subnet.ProtoReflect.Descriptor instead.
 func (*Subnet) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{82}
+	return file_agent_proto_rawDescGZIP(), []int{83}
 }
 
 func (x *Subnet) GetId() string {
@@ -8271,7 +8366,7 @@ type Route struct {
 
 func (x *Route) Reset() {
 	*x = Route{}
-	mi := &file_agent_proto_msgTypes[83]
+	mi := &file_agent_proto_msgTypes[84]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8283,7 +8378,7 @@ func (x *Route) String() string {
 func (*Route) ProtoMessage() {}
 
 func (x *Route) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[83]
+	mi := &file_agent_proto_msgTypes[84]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8296,7 +8391,7 @@ func (x *Route) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Route.ProtoReflect.Descriptor instead.
 func (*Route) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{83}
+	return file_agent_proto_rawDescGZIP(), []int{84}
 }
 
 func (x *Route) GetDestination() string {
@@ -8325,7 +8420,7 @@ type Members struct {
 
 func (x *Members) Reset() {
 	*x = Members{}
-	mi := &file_agent_proto_msgTypes[84]
+	mi := &file_agent_proto_msgTypes[85]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8337,7 +8432,7 @@ func (x *Members) String() string {
 func (*Members) ProtoMessage() {}
 
 func (x *Members) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[84]
+	mi := &file_agent_proto_msgTypes[85]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8350,7 +8445,7 @@ func (x *Members) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Members.ProtoReflect.Descriptor instead.
 func (*Members) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{84}
+	return file_agent_proto_rawDescGZIP(), []int{85}
 }
 
 func (x *Members) GetAddresses() []string {
@@ -8378,7 +8473,7 @@ type Remote struct {
 
 func (x *Remote) Reset() {
 	*x = Remote{}
-	mi := &file_agent_proto_msgTypes[85]
+	mi := &file_agent_proto_msgTypes[86]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8390,7 +8485,7 @@ func (x *Remote) String() string {
 func (*Remote) ProtoMessage() {}
 
 func (x *Remote) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[85]
+	mi := &file_agent_proto_msgTypes[86]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8403,7 +8498,7 @@ func (x *Remote) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Remote.ProtoReflect.Descriptor instead.
 func (*Remote) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{85}
+	return file_agent_proto_rawDescGZIP(), []int{86}
 }
 
 func (x *Remote) GetId() string {
@@ -8492,7 +8587,7 @@ type Group struct {
 
 func (x *Group) Reset() {
 	*x = Group{}
-	mi := &file_agent_proto_msgTypes[86]
+	mi := &file_agent_proto_msgTypes[87]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8504,7 +8599,7 @@ func (x *Group) String() string {
 func (*Group) ProtoMessage() {}
 
 func (x *Group) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[86]
+	mi := &file_agent_proto_msgTypes[87]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8517,7 +8612,7 @@ func (x *Group) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Group.ProtoReflect.Descriptor instead.
 func (*Group) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{86}
+	return file_agent_proto_rawDescGZIP(), []int{87}
 }
 
 func (x *Group) GetId() string {
@@ -8587,7 +8682,7 @@ type Neighbour struct {
 
 func (x *Neighbour) Reset() {
 	*x = Neighbour{}
-	mi := &file_agent_proto_msgTypes[87]
+	mi := &file_agent_proto_msgTypes[88]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8599,7 +8694,7 @@ func (x *Neighbour) String() string {
 func (*Neighbour) ProtoMessage() {}
 
 func (x *Neighbour) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[87]
+	mi := &file_agent_proto_msgTypes[88]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8612,7 +8707,7 @@ func (x *Neighbour) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Neighbour.ProtoReflect.Descriptor instead.
 func (*Neighbour) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{87}
+	return file_agent_proto_rawDescGZIP(), []int{88}
 }
 
 func (x *Neighbour) GetId() string {
@@ -8680,7 +8775,7 @@ type Rule struct {
 
 func (x *Rule) Reset() {
 	*x = Rule{}
-	mi := &file_agent_proto_msgTypes[88]
+	mi := &file_agent_proto_msgTypes[89]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8692,7 +8787,7 @@ func (x *Rule) String() string {
 func (*Rule) ProtoMessage() {}
 
 func (x *Rule) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[88]
+	mi := &file_agent_proto_msgTypes[89]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8705,7 +8800,7 @@ func (x *Rule) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Rule.ProtoReflect.Descriptor instead.
 func (*Rule) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{88}
+	return file_agent_proto_rawDescGZIP(), []int{89}
 }
 
 func (x *Rule) GetId() string {
@@ -8781,7 +8876,7 @@ type Report struct {
 
 func (x *Report) Reset() {
 	*x = Report{}
-	mi := &file_agent_proto_msgTypes[89]
+	mi := &file_agent_proto_msgTypes[90]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8793,7 +8888,7 @@ func (x *Report) String() string {
 func (*Report) ProtoMessage() {}
 
 func (x *Report) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[89]
+	mi := &file_agent_proto_msgTypes[90]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8806,7 +8901,7 @@ func (x *Report) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Report.ProtoReflect.Descriptor instead.
 func (*Report) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{89}
+	return file_agent_proto_rawDescGZIP(), []int{90}
 }
 
 func (x *Report) GetBoots() []*BootStatus {
@@ -8875,7 +8970,7 @@ type KeptGuests struct {
 
 func (x *KeptGuests) Reset() {
 	*x = KeptGuests{}
-	mi := &file_agent_proto_msgTypes[90]
+	mi := &file_agent_proto_msgTypes[91]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8887,7 +8982,7 @@ func (x *KeptGuests) String() string {
 func (*KeptGuests) ProtoMessage() {}
 
 func (x *KeptGuests) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[90]
+	mi := &file_agent_proto_msgTypes[91]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8900,7 +8995,7 @@ func (x *KeptGuests) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use KeptGuests.ProtoReflect.Descriptor instead.
 func (*KeptGuests) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{90}
+	return file_agent_proto_rawDescGZIP(), []int{91}
 }
 
 func (x *KeptGuests) GetGuests() []*KeptGuest {
@@ -8923,7 +9018,7 @@ type KeptGuest struct {
 
 func (x *KeptGuest) Reset() {
 	*x = KeptGuest{}
-	mi := &file_agent_proto_msgTypes[91]
+	mi := &file_agent_proto_msgTypes[92]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8935,7 +9030,7 @@ func (x *KeptGuest) String() string {
 func (*KeptGuest) ProtoMessage() {}
 
 func (x *KeptGuest) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[91]
+	mi := &file_agent_proto_msgTypes[92]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8948,7 +9043,7 @@ func (x *KeptGuest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use KeptGuest.ProtoReflect.Descriptor instead.
 func (*KeptGuest) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{91}
+	return file_agent_proto_rawDescGZIP(), []int{92}
 }
 
 func (x *KeptGuest) GetBoot() *Boot {
@@ -9000,13 +9095,14 @@ type HostStatus struct {
 	Devices         []*HostDevice     `protobuf:"bytes,840,rep,name=devices,proto3" json:"devices,omitempty"`                                        // all that the host finds, those that guests have included; sorted by kind and id
 	Pools           []*Pool           `protobuf:"bytes,1700,rep,name=pools,proto3" json:"pools,omitempty"`                                           // sorted by name; disk_mib, free_mib and growth_mib describe the default pool
 	Drives          []*Drive          `protobuf:"bytes,1701,rep,name=drives,proto3" json:"drives,omitempty"`                                         // sorted by device
+	Guardian        bool              `protobuf:"varint,1702,opt,name=guardian,proto3" json:"guardian,omitempty"`                                    // it runs; not said on shared storage
 	unknownFields   protoimpl.UnknownFields
 	sizeCache       protoimpl.SizeCache
 }
 
 func (x *HostStatus) Reset() {
 	*x = HostStatus{}
-	mi := &file_agent_proto_msgTypes[92]
+	mi := &file_agent_proto_msgTypes[93]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9018,7 +9114,7 @@ func (x *HostStatus) String() string {
 func (*HostStatus) ProtoMessage() {}
 
 func (x *HostStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[92]
+	mi := &file_agent_proto_msgTypes[93]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9031,7 +9127,7 @@ func (x *HostStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HostStatus.ProtoReflect.Descriptor instead.
 func (*HostStatus) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{92}
+	return file_agent_proto_rawDescGZIP(), []int{93}
 }
 
 func (x *HostStatus) GetDiskMib() int64 {
@@ -9146,6 +9242,13 @@ func (x *HostStatus) GetDrives() []*Drive {
 	return nil
 }
 
+func (x *HostStatus) GetGuardian() bool {
+	if x != nil {
+		return x.Guardian
+	}
+	return false
+}
+
 // EdgeStatus is about a host's connection to the networks outside the cloud.
 type EdgeStatus struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -9161,7 +9264,7 @@ type EdgeStatus struct {
 
 func (x *EdgeStatus) Reset() {
 	*x = EdgeStatus{}
-	mi := &file_agent_proto_msgTypes[93]
+	mi := &file_agent_proto_msgTypes[94]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9173,7 +9276,7 @@ func (x *EdgeStatus) String() string {
 func (*EdgeStatus) ProtoMessage() {}
 
 func (x *EdgeStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[93]
+	mi := &file_agent_proto_msgTypes[94]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9186,7 +9289,7 @@ func (x *EdgeStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use EdgeStatus.ProtoReflect.Descriptor instead.
 func (*EdgeStatus) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{93}
+	return file_agent_proto_rawDescGZIP(), []int{94}
 }
 
 func (x *EdgeStatus) GetBgp() []*BGPSession {
@@ -9243,7 +9346,7 @@ type BGPSession struct {
 
 func (x *BGPSession) Reset() {
 	*x = BGPSession{}
-	mi := &file_agent_proto_msgTypes[94]
+	mi := &file_agent_proto_msgTypes[95]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9255,7 +9358,7 @@ func (x *BGPSession) String() string {
 func (*BGPSession) ProtoMessage() {}
 
 func (x *BGPSession) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[94]
+	mi := &file_agent_proto_msgTypes[95]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9268,7 +9371,7 @@ func (x *BGPSession) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BGPSession.ProtoReflect.Descriptor instead.
 func (*BGPSession) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{94}
+	return file_agent_proto_rawDescGZIP(), []int{95}
 }
 
 func (x *BGPSession) GetPeer() string {
@@ -9333,7 +9436,7 @@ type HostDevice struct {
 
 func (x *HostDevice) Reset() {
 	*x = HostDevice{}
-	mi := &file_agent_proto_msgTypes[95]
+	mi := &file_agent_proto_msgTypes[96]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9345,7 +9448,7 @@ func (x *HostDevice) String() string {
 func (*HostDevice) ProtoMessage() {}
 
 func (x *HostDevice) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[95]
+	mi := &file_agent_proto_msgTypes[96]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9358,7 +9461,7 @@ func (x *HostDevice) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HostDevice.ProtoReflect.Descriptor instead.
 func (*HostDevice) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{95}
+	return file_agent_proto_rawDescGZIP(), []int{96}
 }
 
 func (x *HostDevice) GetKind() string {
@@ -9493,7 +9596,7 @@ type BootDevice struct {
 
 func (x *BootDevice) Reset() {
 	*x = BootDevice{}
-	mi := &file_agent_proto_msgTypes[96]
+	mi := &file_agent_proto_msgTypes[97]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9505,7 +9608,7 @@ func (x *BootDevice) String() string {
 func (*BootDevice) ProtoMessage() {}
 
 func (x *BootDevice) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[96]
+	mi := &file_agent_proto_msgTypes[97]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9518,7 +9621,7 @@ func (x *BootDevice) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BootDevice.ProtoReflect.Descriptor instead.
 func (*BootDevice) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{96}
+	return file_agent_proto_rawDescGZIP(), []int{97}
 }
 
 func (x *BootDevice) GetKind() string {
@@ -9554,7 +9657,7 @@ type NATStatus struct {
 
 func (x *NATStatus) Reset() {
 	*x = NATStatus{}
-	mi := &file_agent_proto_msgTypes[97]
+	mi := &file_agent_proto_msgTypes[98]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9566,7 +9669,7 @@ func (x *NATStatus) String() string {
 func (*NATStatus) ProtoMessage() {}
 
 func (x *NATStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[97]
+	mi := &file_agent_proto_msgTypes[98]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9579,7 +9682,7 @@ func (x *NATStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use NATStatus.ProtoReflect.Descriptor instead.
 func (*NATStatus) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{97}
+	return file_agent_proto_rawDescGZIP(), []int{98}
 }
 
 func (x *NATStatus) GetId() string {
@@ -9624,7 +9727,7 @@ type BootStatus struct {
 
 func (x *BootStatus) Reset() {
 	*x = BootStatus{}
-	mi := &file_agent_proto_msgTypes[98]
+	mi := &file_agent_proto_msgTypes[99]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9636,7 +9739,7 @@ func (x *BootStatus) String() string {
 func (*BootStatus) ProtoMessage() {}
 
 func (x *BootStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[98]
+	mi := &file_agent_proto_msgTypes[99]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9649,7 +9752,7 @@ func (x *BootStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BootStatus.ProtoReflect.Descriptor instead.
 func (*BootStatus) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{98}
+	return file_agent_proto_rawDescGZIP(), []int{99}
 }
 
 func (x *BootStatus) GetInstanceId() string {
@@ -9782,7 +9885,7 @@ type AttachmentStatus struct {
 
 func (x *AttachmentStatus) Reset() {
 	*x = AttachmentStatus{}
-	mi := &file_agent_proto_msgTypes[99]
+	mi := &file_agent_proto_msgTypes[100]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9794,7 +9897,7 @@ func (x *AttachmentStatus) String() string {
 func (*AttachmentStatus) ProtoMessage() {}
 
 func (x *AttachmentStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[99]
+	mi := &file_agent_proto_msgTypes[100]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9807,7 +9910,7 @@ func (x *AttachmentStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AttachmentStatus.ProtoReflect.Descriptor instead.
 func (*AttachmentStatus) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{99}
+	return file_agent_proto_rawDescGZIP(), []int{100}
 }
 
 func (x *AttachmentStatus) GetId() string {
@@ -9835,7 +9938,7 @@ type Step struct {
 
 func (x *Step) Reset() {
 	*x = Step{}
-	mi := &file_agent_proto_msgTypes[100]
+	mi := &file_agent_proto_msgTypes[101]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9847,7 +9950,7 @@ func (x *Step) String() string {
 func (*Step) ProtoMessage() {}
 
 func (x *Step) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[100]
+	mi := &file_agent_proto_msgTypes[101]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9860,7 +9963,7 @@ func (x *Step) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Step.ProtoReflect.Descriptor instead.
 func (*Step) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{100}
+	return file_agent_proto_rawDescGZIP(), []int{101}
 }
 
 func (x *Step) GetName() string {
@@ -9910,13 +10013,14 @@ type VolumeLabel struct {
 	Ancestors           []string               `protobuf:"bytes,20,rep,name=ancestors,proto3" json:"ancestors,omitempty"`
 	Name                string                 `protobuf:"bytes,21,opt,name=name,proto3" json:"name,omitempty"`     // the tag Name
 	Origin              string                 `protobuf:"bytes,22,opt,name=origin,proto3" json:"origin,omitempty"` // the tag mica:origin
+	EncryptedAs         string                 `protobuf:"bytes,23,opt,name=encrypted_as,json=encryptedAs,proto3" json:"encrypted_as,omitempty"`
 	unknownFields       protoimpl.UnknownFields
 	sizeCache           protoimpl.SizeCache
 }
 
 func (x *VolumeLabel) Reset() {
 	*x = VolumeLabel{}
-	mi := &file_agent_proto_msgTypes[101]
+	mi := &file_agent_proto_msgTypes[102]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9928,7 +10032,7 @@ func (x *VolumeLabel) String() string {
 func (*VolumeLabel) ProtoMessage() {}
 
 func (x *VolumeLabel) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[101]
+	mi := &file_agent_proto_msgTypes[102]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9941,7 +10045,7 @@ func (x *VolumeLabel) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use VolumeLabel.ProtoReflect.Descriptor instead.
 func (*VolumeLabel) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{101}
+	return file_agent_proto_rawDescGZIP(), []int{102}
 }
 
 func (x *VolumeLabel) GetAccount() string {
@@ -10098,6 +10202,13 @@ func (x *VolumeLabel) GetOrigin() string {
 	return ""
 }
 
+func (x *VolumeLabel) GetEncryptedAs() string {
+	if x != nil {
+		return x.EncryptedAs
+	}
+	return ""
+}
+
 type VolumeStatus struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Id            string                 `protobuf:"bytes,1,opt,name=id,proto3" json:"id,omitempty"`
@@ -10117,7 +10228,7 @@ type VolumeStatus struct {
 
 func (x *VolumeStatus) Reset() {
 	*x = VolumeStatus{}
-	mi := &file_agent_proto_msgTypes[102]
+	mi := &file_agent_proto_msgTypes[103]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10129,7 +10240,7 @@ func (x *VolumeStatus) String() string {
 func (*VolumeStatus) ProtoMessage() {}
 
 func (x *VolumeStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[102]
+	mi := &file_agent_proto_msgTypes[103]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10142,7 +10253,7 @@ func (x *VolumeStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use VolumeStatus.ProtoReflect.Descriptor instead.
 func (*VolumeStatus) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{102}
+	return file_agent_proto_rawDescGZIP(), []int{103}
 }
 
 func (x *VolumeStatus) GetId() string {
@@ -10246,7 +10357,7 @@ type SnapshotStatus struct {
 
 func (x *SnapshotStatus) Reset() {
 	*x = SnapshotStatus{}
-	mi := &file_agent_proto_msgTypes[103]
+	mi := &file_agent_proto_msgTypes[104]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10258,7 +10369,7 @@ func (x *SnapshotStatus) String() string {
 func (*SnapshotStatus) ProtoMessage() {}
 
 func (x *SnapshotStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[103]
+	mi := &file_agent_proto_msgTypes[104]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10271,7 +10382,7 @@ func (x *SnapshotStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SnapshotStatus.ProtoReflect.Descriptor instead.
 func (*SnapshotStatus) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{103}
+	return file_agent_proto_rawDescGZIP(), []int{104}
 }
 
 func (x *SnapshotStatus) GetId() string {
@@ -10422,7 +10533,7 @@ type Command struct {
 
 func (x *Command) Reset() {
 	*x = Command{}
-	mi := &file_agent_proto_msgTypes[104]
+	mi := &file_agent_proto_msgTypes[105]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10434,7 +10545,7 @@ func (x *Command) String() string {
 func (*Command) ProtoMessage() {}
 
 func (x *Command) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[104]
+	mi := &file_agent_proto_msgTypes[105]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10447,7 +10558,7 @@ func (x *Command) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Command.ProtoReflect.Descriptor instead.
 func (*Command) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{104}
+	return file_agent_proto_rawDescGZIP(), []int{105}
 }
 
 func (x *Command) GetId() uint64 {
@@ -10933,7 +11044,7 @@ type ReadFiles struct {
 
 func (x *ReadFiles) Reset() {
 	*x = ReadFiles{}
-	mi := &file_agent_proto_msgTypes[105]
+	mi := &file_agent_proto_msgTypes[106]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10945,7 +11056,7 @@ func (x *ReadFiles) String() string {
 func (*ReadFiles) ProtoMessage() {}
 
 func (x *ReadFiles) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[105]
+	mi := &file_agent_proto_msgTypes[106]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10958,7 +11069,7 @@ func (x *ReadFiles) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReadFiles.ProtoReflect.Descriptor instead.
 func (*ReadFiles) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{105}
+	return file_agent_proto_rawDescGZIP(), []int{106}
 }
 
 func (x *ReadFiles) GetTunnel() string {
@@ -11010,7 +11121,7 @@ type GuestListing struct {
 
 func (x *GuestListing) Reset() {
 	*x = GuestListing{}
-	mi := &file_agent_proto_msgTypes[106]
+	mi := &file_agent_proto_msgTypes[107]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11022,7 +11133,7 @@ func (x *GuestListing) String() string {
 func (*GuestListing) ProtoMessage() {}
 
 func (x *GuestListing) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[106]
+	mi := &file_agent_proto_msgTypes[107]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11035,7 +11146,7 @@ func (x *GuestListing) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GuestListing.ProtoReflect.Descriptor instead.
 func (*GuestListing) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{106}
+	return file_agent_proto_rawDescGZIP(), []int{107}
 }
 
 func (x *GuestListing) GetPath() []byte {
@@ -11085,7 +11196,7 @@ type GuestFile struct {
 
 func (x *GuestFile) Reset() {
 	*x = GuestFile{}
-	mi := &file_agent_proto_msgTypes[107]
+	mi := &file_agent_proto_msgTypes[108]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11097,7 +11208,7 @@ func (x *GuestFile) String() string {
 func (*GuestFile) ProtoMessage() {}
 
 func (x *GuestFile) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[107]
+	mi := &file_agent_proto_msgTypes[108]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11110,7 +11221,7 @@ func (x *GuestFile) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GuestFile.ProtoReflect.Descriptor instead.
 func (*GuestFile) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{107}
+	return file_agent_proto_rawDescGZIP(), []int{108}
 }
 
 func (x *GuestFile) GetName() []byte {
@@ -11152,7 +11263,7 @@ type GuestFilesystem struct {
 
 func (x *GuestFilesystem) Reset() {
 	*x = GuestFilesystem{}
-	mi := &file_agent_proto_msgTypes[108]
+	mi := &file_agent_proto_msgTypes[109]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11164,7 +11275,7 @@ func (x *GuestFilesystem) String() string {
 func (*GuestFilesystem) ProtoMessage() {}
 
 func (x *GuestFilesystem) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[108]
+	mi := &file_agent_proto_msgTypes[109]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11177,7 +11288,7 @@ func (x *GuestFilesystem) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GuestFilesystem.ProtoReflect.Descriptor instead.
 func (*GuestFilesystem) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{108}
+	return file_agent_proto_rawDescGZIP(), []int{109}
 }
 
 func (x *GuestFilesystem) GetDevice() string {
@@ -11211,7 +11322,7 @@ type ReadTPM struct {
 
 func (x *ReadTPM) Reset() {
 	*x = ReadTPM{}
-	mi := &file_agent_proto_msgTypes[109]
+	mi := &file_agent_proto_msgTypes[110]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11223,7 +11334,7 @@ func (x *ReadTPM) String() string {
 func (*ReadTPM) ProtoMessage() {}
 
 func (x *ReadTPM) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[109]
+	mi := &file_agent_proto_msgTypes[110]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11236,7 +11347,7 @@ func (x *ReadTPM) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReadTPM.ProtoReflect.Descriptor instead.
 func (*ReadTPM) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{109}
+	return file_agent_proto_rawDescGZIP(), []int{110}
 }
 
 func (x *ReadTPM) GetVolumeId() string {
@@ -11260,7 +11371,7 @@ type GuestExec struct {
 
 func (x *GuestExec) Reset() {
 	*x = GuestExec{}
-	mi := &file_agent_proto_msgTypes[110]
+	mi := &file_agent_proto_msgTypes[111]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11272,7 +11383,7 @@ func (x *GuestExec) String() string {
 func (*GuestExec) ProtoMessage() {}
 
 func (x *GuestExec) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[110]
+	mi := &file_agent_proto_msgTypes[111]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11285,7 +11396,7 @@ func (x *GuestExec) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GuestExec.ProtoReflect.Descriptor instead.
 func (*GuestExec) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{110}
+	return file_agent_proto_rawDescGZIP(), []int{111}
 }
 
 func (x *GuestExec) GetInstanceId() string {
@@ -11321,7 +11432,7 @@ type OpenGuestStream struct {
 
 func (x *OpenGuestStream) Reset() {
 	*x = OpenGuestStream{}
-	mi := &file_agent_proto_msgTypes[111]
+	mi := &file_agent_proto_msgTypes[112]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11333,7 +11444,7 @@ func (x *OpenGuestStream) String() string {
 func (*OpenGuestStream) ProtoMessage() {}
 
 func (x *OpenGuestStream) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[111]
+	mi := &file_agent_proto_msgTypes[112]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11346,7 +11457,7 @@ func (x *OpenGuestStream) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OpenGuestStream.ProtoReflect.Descriptor instead.
 func (*OpenGuestStream) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{111}
+	return file_agent_proto_rawDescGZIP(), []int{112}
 }
 
 func (x *OpenGuestStream) GetExec() *GuestExec {
@@ -11373,7 +11484,7 @@ type Screenshot struct {
 
 func (x *Screenshot) Reset() {
 	*x = Screenshot{}
-	mi := &file_agent_proto_msgTypes[112]
+	mi := &file_agent_proto_msgTypes[113]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11385,7 +11496,7 @@ func (x *Screenshot) String() string {
 func (*Screenshot) ProtoMessage() {}
 
 func (x *Screenshot) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[112]
+	mi := &file_agent_proto_msgTypes[113]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11398,7 +11509,7 @@ func (x *Screenshot) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Screenshot.ProtoReflect.Descriptor instead.
 func (*Screenshot) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{112}
+	return file_agent_proto_rawDescGZIP(), []int{113}
 }
 
 func (x *Screenshot) GetInstanceId() string {
@@ -11417,7 +11528,7 @@ type Diagnose struct {
 
 func (x *Diagnose) Reset() {
 	*x = Diagnose{}
-	mi := &file_agent_proto_msgTypes[113]
+	mi := &file_agent_proto_msgTypes[114]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11429,7 +11540,7 @@ func (x *Diagnose) String() string {
 func (*Diagnose) ProtoMessage() {}
 
 func (x *Diagnose) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[113]
+	mi := &file_agent_proto_msgTypes[114]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11442,7 +11553,7 @@ func (x *Diagnose) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Diagnose.ProtoReflect.Descriptor instead.
 func (*Diagnose) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{113}
+	return file_agent_proto_rawDescGZIP(), []int{114}
 }
 
 // ReadLoad asks for the load that the host has measured in the last period. The reply's data is a HostLoad. Only for
@@ -11456,7 +11567,7 @@ type ReadLoad struct {
 
 func (x *ReadLoad) Reset() {
 	*x = ReadLoad{}
-	mi := &file_agent_proto_msgTypes[114]
+	mi := &file_agent_proto_msgTypes[115]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11468,7 +11579,7 @@ func (x *ReadLoad) String() string {
 func (*ReadLoad) ProtoMessage() {}
 
 func (x *ReadLoad) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[114]
+	mi := &file_agent_proto_msgTypes[115]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11481,7 +11592,7 @@ func (x *ReadLoad) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReadLoad.ProtoReflect.Descriptor instead.
 func (*ReadLoad) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{114}
+	return file_agent_proto_rawDescGZIP(), []int{115}
 }
 
 func (x *ReadLoad) GetPeriodMs() int64 {
@@ -11504,7 +11615,7 @@ type HostLoad struct {
 
 func (x *HostLoad) Reset() {
 	*x = HostLoad{}
-	mi := &file_agent_proto_msgTypes[115]
+	mi := &file_agent_proto_msgTypes[116]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11516,7 +11627,7 @@ func (x *HostLoad) String() string {
 func (*HostLoad) ProtoMessage() {}
 
 func (x *HostLoad) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[115]
+	mi := &file_agent_proto_msgTypes[116]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11529,7 +11640,7 @@ func (x *HostLoad) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HostLoad.ProtoReflect.Descriptor instead.
 func (*HostLoad) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{115}
+	return file_agent_proto_rawDescGZIP(), []int{116}
 }
 
 func (x *HostLoad) GetCpus() int32 {
@@ -11570,7 +11681,7 @@ type ReadVariables struct {
 
 func (x *ReadVariables) Reset() {
 	*x = ReadVariables{}
-	mi := &file_agent_proto_msgTypes[116]
+	mi := &file_agent_proto_msgTypes[117]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11582,7 +11693,7 @@ func (x *ReadVariables) String() string {
 func (*ReadVariables) ProtoMessage() {}
 
 func (x *ReadVariables) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[116]
+	mi := &file_agent_proto_msgTypes[117]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11595,7 +11706,7 @@ func (x *ReadVariables) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReadVariables.ProtoReflect.Descriptor instead.
 func (*ReadVariables) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{116}
+	return file_agent_proto_rawDescGZIP(), []int{117}
 }
 
 func (x *ReadVariables) GetInstanceId() string {
@@ -11623,7 +11734,7 @@ type UseRepository struct {
 
 func (x *UseRepository) Reset() {
 	*x = UseRepository{}
-	mi := &file_agent_proto_msgTypes[117]
+	mi := &file_agent_proto_msgTypes[118]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11635,7 +11746,7 @@ func (x *UseRepository) String() string {
 func (*UseRepository) ProtoMessage() {}
 
 func (x *UseRepository) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[117]
+	mi := &file_agent_proto_msgTypes[118]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11648,7 +11759,7 @@ func (x *UseRepository) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use UseRepository.ProtoReflect.Descriptor instead.
 func (*UseRepository) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{117}
+	return file_agent_proto_rawDescGZIP(), []int{118}
 }
 
 func (x *UseRepository) GetPlace() string {
@@ -11703,7 +11814,7 @@ type RepositoryUsed struct {
 
 func (x *RepositoryUsed) Reset() {
 	*x = RepositoryUsed{}
-	mi := &file_agent_proto_msgTypes[118]
+	mi := &file_agent_proto_msgTypes[119]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11715,7 +11826,7 @@ func (x *RepositoryUsed) String() string {
 func (*RepositoryUsed) ProtoMessage() {}
 
 func (x *RepositoryUsed) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[118]
+	mi := &file_agent_proto_msgTypes[119]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11728,7 +11839,7 @@ func (x *RepositoryUsed) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryUsed.ProtoReflect.Descriptor instead.
 func (*RepositoryUsed) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{118}
+	return file_agent_proto_rawDescGZIP(), []int{119}
 }
 
 func (x *RepositoryUsed) GetCopied() []string {
@@ -11748,7 +11859,7 @@ func (x *RepositoryUsed) GetLeft() map[string]string {
 // RepositoryCall is one operation on a repository. The reply's data is a RepositoryResult.
 type RepositoryCall struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
-	Place string                 `protobuf:"bytes,1,opt,name=place,proto3" json:"place,omitempty"`
+	Place string                 `protobuf:"bytes,1,opt,name=place,proto3" json:"place,omitempty"` // empty is the host's own repository, on hosts with the feature "replication"
 	Id    string                 `protobuf:"bytes,2,opt,name=id,proto3" json:"id,omitempty"`       // of the repository that must be at the place; empty accepts any
 	Owner string                 `protobuf:"bytes,3,opt,name=owner,proto3" json:"owner,omitempty"` // operations that write or delete fail unless this cloud owns the repository
 	// Types that are valid to be assigned to Operation:
@@ -11772,7 +11883,7 @@ type RepositoryCall struct {
 
 func (x *RepositoryCall) Reset() {
 	*x = RepositoryCall{}
-	mi := &file_agent_proto_msgTypes[119]
+	mi := &file_agent_proto_msgTypes[120]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11784,7 +11895,7 @@ func (x *RepositoryCall) String() string {
 func (*RepositoryCall) ProtoMessage() {}
 
 func (x *RepositoryCall) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[119]
+	mi := &file_agent_proto_msgTypes[120]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11797,7 +11908,7 @@ func (x *RepositoryCall) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryCall.ProtoReflect.Descriptor instead.
 func (*RepositoryCall) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{119}
+	return file_agent_proto_rawDescGZIP(), []int{120}
 }
 
 func (x *RepositoryCall) GetPlace() string {
@@ -12031,7 +12142,7 @@ type RepositoryResult struct {
 
 func (x *RepositoryResult) Reset() {
 	*x = RepositoryResult{}
-	mi := &file_agent_proto_msgTypes[120]
+	mi := &file_agent_proto_msgTypes[121]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12043,7 +12154,7 @@ func (x *RepositoryResult) String() string {
 func (*RepositoryResult) ProtoMessage() {}
 
 func (x *RepositoryResult) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[120]
+	mi := &file_agent_proto_msgTypes[121]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12056,7 +12167,7 @@ func (x *RepositoryResult) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryResult.ProtoReflect.Descriptor instead.
 func (*RepositoryResult) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{120}
+	return file_agent_proto_rawDescGZIP(), []int{121}
 }
 
 func (x *RepositoryResult) GetId() string {
@@ -12133,7 +12244,7 @@ type SetAside struct {
 
 func (x *SetAside) Reset() {
 	*x = SetAside{}
-	mi := &file_agent_proto_msgTypes[121]
+	mi := &file_agent_proto_msgTypes[122]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12145,7 +12256,7 @@ func (x *SetAside) String() string {
 func (*SetAside) ProtoMessage() {}
 
 func (x *SetAside) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[121]
+	mi := &file_agent_proto_msgTypes[122]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12158,7 +12269,7 @@ func (x *SetAside) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SetAside.ProtoReflect.Descriptor instead.
 func (*SetAside) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{121}
+	return file_agent_proto_rawDescGZIP(), []int{122}
 }
 
 func (x *SetAside) GetVolumes() []string {
@@ -12179,7 +12290,7 @@ type MoveRepository struct {
 
 func (x *MoveRepository) Reset() {
 	*x = MoveRepository{}
-	mi := &file_agent_proto_msgTypes[122]
+	mi := &file_agent_proto_msgTypes[123]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12191,7 +12302,7 @@ func (x *MoveRepository) String() string {
 func (*MoveRepository) ProtoMessage() {}
 
 func (x *MoveRepository) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[122]
+	mi := &file_agent_proto_msgTypes[123]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12204,7 +12315,7 @@ func (x *MoveRepository) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MoveRepository.ProtoReflect.Descriptor instead.
 func (*MoveRepository) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{122}
+	return file_agent_proto_rawDescGZIP(), []int{123}
 }
 
 func (x *MoveRepository) GetPlace() string {
@@ -12227,7 +12338,7 @@ type KeepState struct {
 
 func (x *KeepState) Reset() {
 	*x = KeepState{}
-	mi := &file_agent_proto_msgTypes[123]
+	mi := &file_agent_proto_msgTypes[124]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12239,7 +12350,7 @@ func (x *KeepState) String() string {
 func (*KeepState) ProtoMessage() {}
 
 func (x *KeepState) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[123]
+	mi := &file_agent_proto_msgTypes[124]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12252,7 +12363,7 @@ func (x *KeepState) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use KeepState.ProtoReflect.Descriptor instead.
 func (*KeepState) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{123}
+	return file_agent_proto_rawDescGZIP(), []int{124}
 }
 
 func (x *KeepState) GetName() string {
@@ -12297,7 +12408,7 @@ type VerifySnapshot struct {
 
 func (x *VerifySnapshot) Reset() {
 	*x = VerifySnapshot{}
-	mi := &file_agent_proto_msgTypes[124]
+	mi := &file_agent_proto_msgTypes[125]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12309,7 +12420,7 @@ func (x *VerifySnapshot) String() string {
 func (*VerifySnapshot) ProtoMessage() {}
 
 func (x *VerifySnapshot) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[124]
+	mi := &file_agent_proto_msgTypes[125]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12322,7 +12433,7 @@ func (x *VerifySnapshot) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use VerifySnapshot.ProtoReflect.Descriptor instead.
 func (*VerifySnapshot) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{124}
+	return file_agent_proto_rawDescGZIP(), []int{125}
 }
 
 func (x *VerifySnapshot) GetSnapshot() string {
@@ -12369,7 +12480,7 @@ type ListBlocks struct {
 
 func (x *ListBlocks) Reset() {
 	*x = ListBlocks{}
-	mi := &file_agent_proto_msgTypes[125]
+	mi := &file_agent_proto_msgTypes[126]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12381,7 +12492,7 @@ func (x *ListBlocks) String() string {
 func (*ListBlocks) ProtoMessage() {}
 
 func (x *ListBlocks) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[125]
+	mi := &file_agent_proto_msgTypes[126]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12394,7 +12505,7 @@ func (x *ListBlocks) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListBlocks.ProtoReflect.Descriptor instead.
 func (*ListBlocks) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{125}
+	return file_agent_proto_rawDescGZIP(), []int{126}
 }
 
 func (x *ListBlocks) GetSnapshot() string {
@@ -12450,7 +12561,7 @@ type BlockList struct {
 
 func (x *BlockList) Reset() {
 	*x = BlockList{}
-	mi := &file_agent_proto_msgTypes[126]
+	mi := &file_agent_proto_msgTypes[127]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12462,7 +12573,7 @@ func (x *BlockList) String() string {
 func (*BlockList) ProtoMessage() {}
 
 func (x *BlockList) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[126]
+	mi := &file_agent_proto_msgTypes[127]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12475,7 +12586,7 @@ func (x *BlockList) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BlockList.ProtoReflect.Descriptor instead.
 func (*BlockList) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{126}
+	return file_agent_proto_rawDescGZIP(), []int{127}
 }
 
 func (x *BlockList) GetIndexes() []int64 {
@@ -12511,7 +12622,7 @@ type GetBlock struct {
 
 func (x *GetBlock) Reset() {
 	*x = GetBlock{}
-	mi := &file_agent_proto_msgTypes[127]
+	mi := &file_agent_proto_msgTypes[128]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12523,7 +12634,7 @@ func (x *GetBlock) String() string {
 func (*GetBlock) ProtoMessage() {}
 
 func (x *GetBlock) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[127]
+	mi := &file_agent_proto_msgTypes[128]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12536,7 +12647,7 @@ func (x *GetBlock) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GetBlock.ProtoReflect.Descriptor instead.
 func (*GetBlock) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{127}
+	return file_agent_proto_rawDescGZIP(), []int{128}
 }
 
 func (x *GetBlock) GetSnapshot() string {
@@ -12573,7 +12684,7 @@ type PutBlock struct {
 
 func (x *PutBlock) Reset() {
 	*x = PutBlock{}
-	mi := &file_agent_proto_msgTypes[128]
+	mi := &file_agent_proto_msgTypes[129]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12585,7 +12696,7 @@ func (x *PutBlock) String() string {
 func (*PutBlock) ProtoMessage() {}
 
 func (x *PutBlock) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[128]
+	mi := &file_agent_proto_msgTypes[129]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12598,7 +12709,7 @@ func (x *PutBlock) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PutBlock.ProtoReflect.Descriptor instead.
 func (*PutBlock) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{128}
+	return file_agent_proto_rawDescGZIP(), []int{129}
 }
 
 func (x *PutBlock) GetSnapshot() string {
@@ -12640,7 +12751,7 @@ type EndKept struct {
 
 func (x *EndKept) Reset() {
 	*x = EndKept{}
-	mi := &file_agent_proto_msgTypes[129]
+	mi := &file_agent_proto_msgTypes[130]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12652,7 +12763,7 @@ func (x *EndKept) String() string {
 func (*EndKept) ProtoMessage() {}
 
 func (x *EndKept) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[129]
+	mi := &file_agent_proto_msgTypes[130]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12665,7 +12776,7 @@ func (x *EndKept) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use EndKept.ProtoReflect.Descriptor instead.
 func (*EndKept) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{129}
+	return file_agent_proto_rawDescGZIP(), []int{130}
 }
 
 func (x *EndKept) GetInstanceId() string {
@@ -12692,7 +12803,7 @@ type ConsoleOutput struct {
 
 func (x *ConsoleOutput) Reset() {
 	*x = ConsoleOutput{}
-	mi := &file_agent_proto_msgTypes[130]
+	mi := &file_agent_proto_msgTypes[131]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12704,7 +12815,7 @@ func (x *ConsoleOutput) String() string {
 func (*ConsoleOutput) ProtoMessage() {}
 
 func (x *ConsoleOutput) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[130]
+	mi := &file_agent_proto_msgTypes[131]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12717,7 +12828,7 @@ func (x *ConsoleOutput) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ConsoleOutput.ProtoReflect.Descriptor instead.
 func (*ConsoleOutput) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{130}
+	return file_agent_proto_rawDescGZIP(), []int{131}
 }
 
 func (x *ConsoleOutput) GetInstanceId() string {
@@ -12744,7 +12855,7 @@ type OpenConsole struct {
 
 func (x *OpenConsole) Reset() {
 	*x = OpenConsole{}
-	mi := &file_agent_proto_msgTypes[131]
+	mi := &file_agent_proto_msgTypes[132]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12756,7 +12867,7 @@ func (x *OpenConsole) String() string {
 func (*OpenConsole) ProtoMessage() {}
 
 func (x *OpenConsole) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[131]
+	mi := &file_agent_proto_msgTypes[132]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12769,7 +12880,7 @@ func (x *OpenConsole) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OpenConsole.ProtoReflect.Descriptor instead.
 func (*OpenConsole) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{131}
+	return file_agent_proto_rawDescGZIP(), []int{132}
 }
 
 func (x *OpenConsole) GetInstanceId() string {
@@ -12797,7 +12908,7 @@ type OpenScreen struct {
 
 func (x *OpenScreen) Reset() {
 	*x = OpenScreen{}
-	mi := &file_agent_proto_msgTypes[132]
+	mi := &file_agent_proto_msgTypes[133]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12809,7 +12920,7 @@ func (x *OpenScreen) String() string {
 func (*OpenScreen) ProtoMessage() {}
 
 func (x *OpenScreen) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[132]
+	mi := &file_agent_proto_msgTypes[133]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12822,7 +12933,7 @@ func (x *OpenScreen) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OpenScreen.ProtoReflect.Descriptor instead.
 func (*OpenScreen) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{132}
+	return file_agent_proto_rawDescGZIP(), []int{133}
 }
 
 func (x *OpenScreen) GetInstanceId() string {
@@ -12852,7 +12963,7 @@ type OpenTunnel struct {
 
 func (x *OpenTunnel) Reset() {
 	*x = OpenTunnel{}
-	mi := &file_agent_proto_msgTypes[133]
+	mi := &file_agent_proto_msgTypes[134]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12864,7 +12975,7 @@ func (x *OpenTunnel) String() string {
 func (*OpenTunnel) ProtoMessage() {}
 
 func (x *OpenTunnel) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[133]
+	mi := &file_agent_proto_msgTypes[134]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12877,7 +12988,7 @@ func (x *OpenTunnel) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OpenTunnel.ProtoReflect.Descriptor instead.
 func (*OpenTunnel) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{133}
+	return file_agent_proto_rawDescGZIP(), []int{134}
 }
 
 func (x *OpenTunnel) GetTunnel() string {
@@ -12917,7 +13028,7 @@ type ExplainBoot struct {
 
 func (x *ExplainBoot) Reset() {
 	*x = ExplainBoot{}
-	mi := &file_agent_proto_msgTypes[134]
+	mi := &file_agent_proto_msgTypes[135]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12929,7 +13040,7 @@ func (x *ExplainBoot) String() string {
 func (*ExplainBoot) ProtoMessage() {}
 
 func (x *ExplainBoot) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[134]
+	mi := &file_agent_proto_msgTypes[135]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12942,7 +13053,7 @@ func (x *ExplainBoot) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ExplainBoot.ProtoReflect.Descriptor instead.
 func (*ExplainBoot) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{134}
+	return file_agent_proto_rawDescGZIP(), []int{135}
 }
 
 func (x *ExplainBoot) GetInstanceId() string {
@@ -12969,7 +13080,7 @@ type Probe struct {
 
 func (x *Probe) Reset() {
 	*x = Probe{}
-	mi := &file_agent_proto_msgTypes[135]
+	mi := &file_agent_proto_msgTypes[136]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12981,7 +13092,7 @@ func (x *Probe) String() string {
 func (*Probe) ProtoMessage() {}
 
 func (x *Probe) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[135]
+	mi := &file_agent_proto_msgTypes[136]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12994,7 +13105,7 @@ func (x *Probe) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Probe.ProtoReflect.Descriptor instead.
 func (*Probe) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{135}
+	return file_agent_proto_rawDescGZIP(), []int{136}
 }
 
 func (x *Probe) GetVpcId() string {
@@ -13068,7 +13179,7 @@ type ProbeResult struct {
 
 func (x *ProbeResult) Reset() {
 	*x = ProbeResult{}
-	mi := &file_agent_proto_msgTypes[136]
+	mi := &file_agent_proto_msgTypes[137]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13080,7 +13191,7 @@ func (x *ProbeResult) String() string {
 func (*ProbeResult) ProtoMessage() {}
 
 func (x *ProbeResult) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[136]
+	mi := &file_agent_proto_msgTypes[137]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13093,7 +13204,7 @@ func (x *ProbeResult) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ProbeResult.ProtoReflect.Descriptor instead.
 func (*ProbeResult) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{136}
+	return file_agent_proto_rawDescGZIP(), []int{137}
 }
 
 func (x *ProbeResult) GetSourcePort() int32 {
@@ -13151,7 +13262,7 @@ type Counter struct {
 
 func (x *Counter) Reset() {
 	*x = Counter{}
-	mi := &file_agent_proto_msgTypes[137]
+	mi := &file_agent_proto_msgTypes[138]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13163,7 +13274,7 @@ func (x *Counter) String() string {
 func (*Counter) ProtoMessage() {}
 
 func (x *Counter) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[137]
+	mi := &file_agent_proto_msgTypes[138]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13176,7 +13287,7 @@ func (x *Counter) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Counter.ProtoReflect.Descriptor instead.
 func (*Counter) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{137}
+	return file_agent_proto_rawDescGZIP(), []int{138}
 }
 
 func (x *Counter) GetVpcId() string {
@@ -13218,7 +13329,7 @@ type Watch struct {
 
 func (x *Watch) Reset() {
 	*x = Watch{}
-	mi := &file_agent_proto_msgTypes[138]
+	mi := &file_agent_proto_msgTypes[139]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13230,7 +13341,7 @@ func (x *Watch) String() string {
 func (*Watch) ProtoMessage() {}
 
 func (x *Watch) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[138]
+	mi := &file_agent_proto_msgTypes[139]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13243,7 +13354,7 @@ func (x *Watch) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Watch.ProtoReflect.Descriptor instead.
 func (*Watch) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{138}
+	return file_agent_proto_rawDescGZIP(), []int{139}
 }
 
 func (x *Watch) GetName() string {
@@ -13306,7 +13417,7 @@ type EndWatch struct {
 
 func (x *EndWatch) Reset() {
 	*x = EndWatch{}
-	mi := &file_agent_proto_msgTypes[139]
+	mi := &file_agent_proto_msgTypes[140]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13318,7 +13429,7 @@ func (x *EndWatch) String() string {
 func (*EndWatch) ProtoMessage() {}
 
 func (x *EndWatch) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[139]
+	mi := &file_agent_proto_msgTypes[140]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13331,7 +13442,7 @@ func (x *EndWatch) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use EndWatch.ProtoReflect.Descriptor instead.
 func (*EndWatch) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{139}
+	return file_agent_proto_rawDescGZIP(), []int{140}
 }
 
 func (x *EndWatch) GetName() string {
@@ -13364,7 +13475,7 @@ type WatchResult struct {
 
 func (x *WatchResult) Reset() {
 	*x = WatchResult{}
-	mi := &file_agent_proto_msgTypes[140]
+	mi := &file_agent_proto_msgTypes[141]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13376,7 +13487,7 @@ func (x *WatchResult) String() string {
 func (*WatchResult) ProtoMessage() {}
 
 func (x *WatchResult) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[140]
+	mi := &file_agent_proto_msgTypes[141]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13389,7 +13500,7 @@ func (x *WatchResult) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use WatchResult.ProtoReflect.Descriptor instead.
 func (*WatchResult) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{140}
+	return file_agent_proto_rawDescGZIP(), []int{141}
 }
 
 func (x *WatchResult) GetArrived() string {
@@ -13454,7 +13565,7 @@ type Sighting struct {
 
 func (x *Sighting) Reset() {
 	*x = Sighting{}
-	mi := &file_agent_proto_msgTypes[141]
+	mi := &file_agent_proto_msgTypes[142]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13466,7 +13577,7 @@ func (x *Sighting) String() string {
 func (*Sighting) ProtoMessage() {}
 
 func (x *Sighting) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[141]
+	mi := &file_agent_proto_msgTypes[142]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13479,7 +13590,7 @@ func (x *Sighting) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Sighting.ProtoReflect.Descriptor instead.
 func (*Sighting) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{141}
+	return file_agent_proto_rawDescGZIP(), []int{142}
 }
 
 func (x *Sighting) GetLink() string {
@@ -13523,7 +13634,7 @@ type Reply struct {
 
 func (x *Reply) Reset() {
 	*x = Reply{}
-	mi := &file_agent_proto_msgTypes[142]
+	mi := &file_agent_proto_msgTypes[143]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13535,7 +13646,7 @@ func (x *Reply) String() string {
 func (*Reply) ProtoMessage() {}
 
 func (x *Reply) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[142]
+	mi := &file_agent_proto_msgTypes[143]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13548,7 +13659,7 @@ func (x *Reply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Reply.ProtoReflect.Descriptor instead.
 func (*Reply) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{142}
+	return file_agent_proto_rawDescGZIP(), []int{143}
 }
 
 func (x *Reply) GetId() uint64 {
@@ -13599,7 +13710,7 @@ type Chunk struct {
 
 func (x *Chunk) Reset() {
 	*x = Chunk{}
-	mi := &file_agent_proto_msgTypes[143]
+	mi := &file_agent_proto_msgTypes[144]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13611,7 +13722,7 @@ func (x *Chunk) String() string {
 func (*Chunk) ProtoMessage() {}
 
 func (x *Chunk) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[143]
+	mi := &file_agent_proto_msgTypes[144]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13624,7 +13735,7 @@ func (x *Chunk) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Chunk.ProtoReflect.Descriptor instead.
 func (*Chunk) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{143}
+	return file_agent_proto_rawDescGZIP(), []int{144}
 }
 
 func (x *Chunk) GetTunnel() string {
@@ -13676,7 +13787,7 @@ type Visitor struct {
 
 func (x *Visitor) Reset() {
 	*x = Visitor{}
-	mi := &file_agent_proto_msgTypes[144]
+	mi := &file_agent_proto_msgTypes[145]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13688,7 +13799,7 @@ func (x *Visitor) String() string {
 func (*Visitor) ProtoMessage() {}
 
 func (x *Visitor) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[144]
+	mi := &file_agent_proto_msgTypes[145]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13701,7 +13812,7 @@ func (x *Visitor) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Visitor.ProtoReflect.Descriptor instead.
 func (*Visitor) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{144}
+	return file_agent_proto_rawDescGZIP(), []int{145}
 }
 
 func (x *Visitor) GetEndpointNode() string {
@@ -13740,7 +13851,7 @@ type TrustRequest struct {
 
 func (x *TrustRequest) Reset() {
 	*x = TrustRequest{}
-	mi := &file_agent_proto_msgTypes[145]
+	mi := &file_agent_proto_msgTypes[146]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13752,7 +13863,7 @@ func (x *TrustRequest) String() string {
 func (*TrustRequest) ProtoMessage() {}
 
 func (x *TrustRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[145]
+	mi := &file_agent_proto_msgTypes[146]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13765,7 +13876,7 @@ func (x *TrustRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TrustRequest.ProtoReflect.Descriptor instead.
 func (*TrustRequest) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{145}
+	return file_agent_proto_rawDescGZIP(), []int{146}
 }
 
 type TrustReply struct {
@@ -13777,7 +13888,7 @@ type TrustReply struct {
 
 func (x *TrustReply) Reset() {
 	*x = TrustReply{}
-	mi := &file_agent_proto_msgTypes[146]
+	mi := &file_agent_proto_msgTypes[147]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13789,7 +13900,7 @@ func (x *TrustReply) String() string {
 func (*TrustReply) ProtoMessage() {}
 
 func (x *TrustReply) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[146]
+	mi := &file_agent_proto_msgTypes[147]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13802,7 +13913,7 @@ func (x *TrustReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TrustReply.ProtoReflect.Descriptor instead.
 func (*TrustReply) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{146}
+	return file_agent_proto_rawDescGZIP(), []int{147}
 }
 
 func (x *TrustReply) GetPem() []byte {
@@ -13823,7 +13934,7 @@ type CredentialsRequest struct {
 
 func (x *CredentialsRequest) Reset() {
 	*x = CredentialsRequest{}
-	mi := &file_agent_proto_msgTypes[147]
+	mi := &file_agent_proto_msgTypes[148]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13835,7 +13946,7 @@ func (x *CredentialsRequest) String() string {
 func (*CredentialsRequest) ProtoMessage() {}
 
 func (x *CredentialsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[147]
+	mi := &file_agent_proto_msgTypes[148]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13848,7 +13959,7 @@ func (x *CredentialsRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CredentialsRequest.ProtoReflect.Descriptor instead.
 func (*CredentialsRequest) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{147}
+	return file_agent_proto_rawDescGZIP(), []int{148}
 }
 
 func (x *CredentialsRequest) GetHostId() string {
@@ -13880,7 +13991,7 @@ type RoleCredentials struct {
 
 func (x *RoleCredentials) Reset() {
 	*x = RoleCredentials{}
-	mi := &file_agent_proto_msgTypes[148]
+	mi := &file_agent_proto_msgTypes[149]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13892,7 +14003,7 @@ func (x *RoleCredentials) String() string {
 func (*RoleCredentials) ProtoMessage() {}
 
 func (x *RoleCredentials) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[148]
+	mi := &file_agent_proto_msgTypes[149]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13905,7 +14016,7 @@ func (x *RoleCredentials) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RoleCredentials.ProtoReflect.Descriptor instead.
 func (*RoleCredentials) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{148}
+	return file_agent_proto_rawDescGZIP(), []int{149}
 }
 
 func (x *RoleCredentials) GetRole() string {
@@ -13961,7 +14072,7 @@ type ConnectKeysRequest struct {
 
 func (x *ConnectKeysRequest) Reset() {
 	*x = ConnectKeysRequest{}
-	mi := &file_agent_proto_msgTypes[149]
+	mi := &file_agent_proto_msgTypes[150]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13973,7 +14084,7 @@ func (x *ConnectKeysRequest) String() string {
 func (*ConnectKeysRequest) ProtoMessage() {}
 
 func (x *ConnectKeysRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[149]
+	mi := &file_agent_proto_msgTypes[150]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13986,7 +14097,7 @@ func (x *ConnectKeysRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ConnectKeysRequest.ProtoReflect.Descriptor instead.
 func (*ConnectKeysRequest) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{149}
+	return file_agent_proto_rawDescGZIP(), []int{150}
 }
 
 func (x *ConnectKeysRequest) GetHostId() string {
@@ -14016,7 +14127,7 @@ type ConnectKeysReply struct {
 
 func (x *ConnectKeysReply) Reset() {
 	*x = ConnectKeysReply{}
-	mi := &file_agent_proto_msgTypes[150]
+	mi := &file_agent_proto_msgTypes[151]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14028,7 +14139,7 @@ func (x *ConnectKeysReply) String() string {
 func (*ConnectKeysReply) ProtoMessage() {}
 
 func (x *ConnectKeysReply) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[150]
+	mi := &file_agent_proto_msgTypes[151]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14041,7 +14152,7 @@ func (x *ConnectKeysReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ConnectKeysReply.ProtoReflect.Descriptor instead.
 func (*ConnectKeysReply) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{150}
+	return file_agent_proto_rawDescGZIP(), []int{151}
 }
 
 func (x *ConnectKeysReply) GetKeys() map[string]string {
@@ -14075,7 +14186,7 @@ type NUMANode_HugePages struct {
 
 func (x *NUMANode_HugePages) Reset() {
 	*x = NUMANode_HugePages{}
-	mi := &file_agent_proto_msgTypes[152]
+	mi := &file_agent_proto_msgTypes[153]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14087,7 +14198,7 @@ func (x *NUMANode_HugePages) String() string {
 func (*NUMANode_HugePages) ProtoMessage() {}
 
 func (x *NUMANode_HugePages) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[152]
+	mi := &file_agent_proto_msgTypes[153]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14136,7 +14247,7 @@ type Balancer_Listener struct {
 
 func (x *Balancer_Listener) Reset() {
 	*x = Balancer_Listener{}
-	mi := &file_agent_proto_msgTypes[156]
+	mi := &file_agent_proto_msgTypes[157]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14148,7 +14259,7 @@ func (x *Balancer_Listener) String() string {
 func (*Balancer_Listener) ProtoMessage() {}
 
 func (x *Balancer_Listener) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[156]
+	mi := &file_agent_proto_msgTypes[157]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14258,7 +14369,7 @@ type Balancer_Route struct {
 
 func (x *Balancer_Route) Reset() {
 	*x = Balancer_Route{}
-	mi := &file_agent_proto_msgTypes[157]
+	mi := &file_agent_proto_msgTypes[158]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14270,7 +14381,7 @@ func (x *Balancer_Route) String() string {
 func (*Balancer_Route) ProtoMessage() {}
 
 func (x *Balancer_Route) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[157]
+	mi := &file_agent_proto_msgTypes[158]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14359,7 +14470,7 @@ type Balancer_Rewrite struct {
 
 func (x *Balancer_Rewrite) Reset() {
 	*x = Balancer_Rewrite{}
-	mi := &file_agent_proto_msgTypes[158]
+	mi := &file_agent_proto_msgTypes[159]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14371,7 +14482,7 @@ func (x *Balancer_Rewrite) String() string {
 func (*Balancer_Rewrite) ProtoMessage() {}
 
 func (x *Balancer_Rewrite) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[158]
+	mi := &file_agent_proto_msgTypes[159]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14413,7 +14524,7 @@ type Balancer_Condition struct {
 
 func (x *Balancer_Condition) Reset() {
 	*x = Balancer_Condition{}
-	mi := &file_agent_proto_msgTypes[159]
+	mi := &file_agent_proto_msgTypes[160]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14425,7 +14536,7 @@ func (x *Balancer_Condition) String() string {
 func (*Balancer_Condition) ProtoMessage() {}
 
 func (x *Balancer_Condition) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[159]
+	mi := &file_agent_proto_msgTypes[160]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14479,7 +14590,7 @@ type Balancer_Share struct {
 
 func (x *Balancer_Share) Reset() {
 	*x = Balancer_Share{}
-	mi := &file_agent_proto_msgTypes[160]
+	mi := &file_agent_proto_msgTypes[161]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14491,7 +14602,7 @@ func (x *Balancer_Share) String() string {
 func (*Balancer_Share) ProtoMessage() {}
 
 func (x *Balancer_Share) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[160]
+	mi := &file_agent_proto_msgTypes[161]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14536,7 +14647,7 @@ type Balancer_TargetGroup struct {
 
 func (x *Balancer_TargetGroup) Reset() {
 	*x = Balancer_TargetGroup{}
-	mi := &file_agent_proto_msgTypes[161]
+	mi := &file_agent_proto_msgTypes[162]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14548,7 +14659,7 @@ func (x *Balancer_TargetGroup) String() string {
 func (*Balancer_TargetGroup) ProtoMessage() {}
 
 func (x *Balancer_TargetGroup) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[161]
+	mi := &file_agent_proto_msgTypes[162]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14629,7 +14740,7 @@ type Balancer_Check struct {
 
 func (x *Balancer_Check) Reset() {
 	*x = Balancer_Check{}
-	mi := &file_agent_proto_msgTypes[162]
+	mi := &file_agent_proto_msgTypes[163]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14641,7 +14752,7 @@ func (x *Balancer_Check) String() string {
 func (*Balancer_Check) ProtoMessage() {}
 
 func (x *Balancer_Check) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[162]
+	mi := &file_agent_proto_msgTypes[163]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14727,7 +14838,7 @@ type Balancer_Target struct {
 
 func (x *Balancer_Target) Reset() {
 	*x = Balancer_Target{}
-	mi := &file_agent_proto_msgTypes[163]
+	mi := &file_agent_proto_msgTypes[164]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14739,7 +14850,7 @@ func (x *Balancer_Target) String() string {
 func (*Balancer_Target) ProtoMessage() {}
 
 func (x *Balancer_Target) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[163]
+	mi := &file_agent_proto_msgTypes[164]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14808,7 +14919,7 @@ type NodeStatus_Health struct {
 
 func (x *NodeStatus_Health) Reset() {
 	*x = NodeStatus_Health{}
-	mi := &file_agent_proto_msgTypes[167]
+	mi := &file_agent_proto_msgTypes[168]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14820,7 +14931,7 @@ func (x *NodeStatus_Health) String() string {
 func (*NodeStatus_Health) ProtoMessage() {}
 
 func (x *NodeStatus_Health) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[167]
+	mi := &file_agent_proto_msgTypes[168]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14871,7 +14982,7 @@ type Mirror_Session struct {
 
 func (x *Mirror_Session) Reset() {
 	*x = Mirror_Session{}
-	mi := &file_agent_proto_msgTypes[170]
+	mi := &file_agent_proto_msgTypes[171]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14883,7 +14994,7 @@ func (x *Mirror_Session) String() string {
 func (*Mirror_Session) ProtoMessage() {}
 
 func (x *Mirror_Session) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[170]
+	mi := &file_agent_proto_msgTypes[171]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14896,7 +15007,7 @@ func (x *Mirror_Session) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Mirror_Session.ProtoReflect.Descriptor instead.
 func (*Mirror_Session) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{77, 0}
+	return file_agent_proto_rawDescGZIP(), []int{78, 0}
 }
 
 func (x *Mirror_Session) GetId() string {
@@ -14956,7 +15067,7 @@ type Mirror_Rule struct {
 
 func (x *Mirror_Rule) Reset() {
 	*x = Mirror_Rule{}
-	mi := &file_agent_proto_msgTypes[171]
+	mi := &file_agent_proto_msgTypes[172]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14968,7 +15079,7 @@ func (x *Mirror_Rule) String() string {
 func (*Mirror_Rule) ProtoMessage() {}
 
 func (x *Mirror_Rule) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[171]
+	mi := &file_agent_proto_msgTypes[172]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14981,7 +15092,7 @@ func (x *Mirror_Rule) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Mirror_Rule.ProtoReflect.Descriptor instead.
 func (*Mirror_Rule) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{77, 1}
+	return file_agent_proto_rawDescGZIP(), []int{78, 1}
 }
 
 func (x *Mirror_Rule) GetEgress() bool {
@@ -15043,7 +15154,7 @@ type Mirror_Ports struct {
 
 func (x *Mirror_Ports) Reset() {
 	*x = Mirror_Ports{}
-	mi := &file_agent_proto_msgTypes[172]
+	mi := &file_agent_proto_msgTypes[173]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15055,7 +15166,7 @@ func (x *Mirror_Ports) String() string {
 func (*Mirror_Ports) ProtoMessage() {}
 
 func (x *Mirror_Ports) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[172]
+	mi := &file_agent_proto_msgTypes[173]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15068,7 +15179,7 @@ func (x *Mirror_Ports) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Mirror_Ports.ProtoReflect.Descriptor instead.
 func (*Mirror_Ports) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{77, 2}
+	return file_agent_proto_rawDescGZIP(), []int{78, 2}
 }
 
 func (x *Mirror_Ports) GetFrom() int32 {
@@ -15097,7 +15208,7 @@ type Encryption_Peer struct {
 
 func (x *Encryption_Peer) Reset() {
 	*x = Encryption_Peer{}
-	mi := &file_agent_proto_msgTypes[173]
+	mi := &file_agent_proto_msgTypes[174]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15109,7 +15220,7 @@ func (x *Encryption_Peer) String() string {
 func (*Encryption_Peer) ProtoMessage() {}
 
 func (x *Encryption_Peer) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[173]
+	mi := &file_agent_proto_msgTypes[174]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15122,7 +15233,7 @@ func (x *Encryption_Peer) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Encryption_Peer.ProtoReflect.Descriptor instead.
 func (*Encryption_Peer) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{78, 0}
+	return file_agent_proto_rawDescGZIP(), []int{79, 0}
 }
 
 func (x *Encryption_Peer) GetHostId() string {
@@ -15163,7 +15274,7 @@ type ReadFiles_Snapshot struct {
 
 func (x *ReadFiles_Snapshot) Reset() {
 	*x = ReadFiles_Snapshot{}
-	mi := &file_agent_proto_msgTypes[174]
+	mi := &file_agent_proto_msgTypes[175]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15175,7 +15286,7 @@ func (x *ReadFiles_Snapshot) String() string {
 func (*ReadFiles_Snapshot) ProtoMessage() {}
 
 func (x *ReadFiles_Snapshot) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[174]
+	mi := &file_agent_proto_msgTypes[175]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15188,7 +15299,7 @@ func (x *ReadFiles_Snapshot) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReadFiles_Snapshot.ProtoReflect.Descriptor instead.
 func (*ReadFiles_Snapshot) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{105, 0}
+	return file_agent_proto_rawDescGZIP(), []int{106, 0}
 }
 
 func (x *ReadFiles_Snapshot) GetId() string {
@@ -15216,7 +15327,7 @@ type HostLoad_Sample struct {
 
 func (x *HostLoad_Sample) Reset() {
 	*x = HostLoad_Sample{}
-	mi := &file_agent_proto_msgTypes[175]
+	mi := &file_agent_proto_msgTypes[176]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15228,7 +15339,7 @@ func (x *HostLoad_Sample) String() string {
 func (*HostLoad_Sample) ProtoMessage() {}
 
 func (x *HostLoad_Sample) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[175]
+	mi := &file_agent_proto_msgTypes[176]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15241,7 +15352,7 @@ func (x *HostLoad_Sample) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HostLoad_Sample.ProtoReflect.Descriptor instead.
 func (*HostLoad_Sample) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{115, 0}
+	return file_agent_proto_rawDescGZIP(), []int{116, 0}
 }
 
 func (x *HostLoad_Sample) GetLengthMs() int64 {
@@ -15278,7 +15389,7 @@ type HostLoad_Guest struct {
 
 func (x *HostLoad_Guest) Reset() {
 	*x = HostLoad_Guest{}
-	mi := &file_agent_proto_msgTypes[176]
+	mi := &file_agent_proto_msgTypes[177]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15290,7 +15401,7 @@ func (x *HostLoad_Guest) String() string {
 func (*HostLoad_Guest) ProtoMessage() {}
 
 func (x *HostLoad_Guest) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[176]
+	mi := &file_agent_proto_msgTypes[177]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15303,7 +15414,7 @@ func (x *HostLoad_Guest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HostLoad_Guest.ProtoReflect.Descriptor instead.
 func (*HostLoad_Guest) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{115, 1}
+	return file_agent_proto_rawDescGZIP(), []int{116, 1}
 }
 
 func (x *HostLoad_Guest) GetInstanceId() string {
@@ -15346,7 +15457,7 @@ type RepositoryCall_Blob struct {
 
 func (x *RepositoryCall_Blob) Reset() {
 	*x = RepositoryCall_Blob{}
-	mi := &file_agent_proto_msgTypes[178]
+	mi := &file_agent_proto_msgTypes[179]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15358,7 +15469,7 @@ func (x *RepositoryCall_Blob) String() string {
 func (*RepositoryCall_Blob) ProtoMessage() {}
 
 func (x *RepositoryCall_Blob) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[178]
+	mi := &file_agent_proto_msgTypes[179]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15371,7 +15482,7 @@ func (x *RepositoryCall_Blob) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryCall_Blob.ProtoReflect.Descriptor instead.
 func (*RepositoryCall_Blob) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{119, 0}
+	return file_agent_proto_rawDescGZIP(), []int{120, 0}
 }
 
 func (x *RepositoryCall_Blob) GetFolder() string {
@@ -15405,7 +15516,7 @@ type RepositoryCall_Blobs struct {
 
 func (x *RepositoryCall_Blobs) Reset() {
 	*x = RepositoryCall_Blobs{}
-	mi := &file_agent_proto_msgTypes[179]
+	mi := &file_agent_proto_msgTypes[180]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15417,7 +15528,7 @@ func (x *RepositoryCall_Blobs) String() string {
 func (*RepositoryCall_Blobs) ProtoMessage() {}
 
 func (x *RepositoryCall_Blobs) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[179]
+	mi := &file_agent_proto_msgTypes[180]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15430,7 +15541,7 @@ func (x *RepositoryCall_Blobs) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryCall_Blobs.ProtoReflect.Descriptor instead.
 func (*RepositoryCall_Blobs) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{119, 1}
+	return file_agent_proto_rawDescGZIP(), []int{120, 1}
 }
 
 func (x *RepositoryCall_Blobs) GetFolder() string {
@@ -15458,7 +15569,7 @@ type RepositoryCall_Inspect struct {
 
 func (x *RepositoryCall_Inspect) Reset() {
 	*x = RepositoryCall_Inspect{}
-	mi := &file_agent_proto_msgTypes[180]
+	mi := &file_agent_proto_msgTypes[181]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15470,7 +15581,7 @@ func (x *RepositoryCall_Inspect) String() string {
 func (*RepositoryCall_Inspect) ProtoMessage() {}
 
 func (x *RepositoryCall_Inspect) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[180]
+	mi := &file_agent_proto_msgTypes[181]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15483,7 +15594,7 @@ func (x *RepositoryCall_Inspect) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryCall_Inspect.ProtoReflect.Descriptor instead.
 func (*RepositoryCall_Inspect) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{119, 2}
+	return file_agent_proto_rawDescGZIP(), []int{120, 2}
 }
 
 func (x *RepositoryCall_Inspect) GetCreate() bool {
@@ -15510,7 +15621,7 @@ type RepositoryCall_Claim struct {
 
 func (x *RepositoryCall_Claim) Reset() {
 	*x = RepositoryCall_Claim{}
-	mi := &file_agent_proto_msgTypes[181]
+	mi := &file_agent_proto_msgTypes[182]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15522,7 +15633,7 @@ func (x *RepositoryCall_Claim) String() string {
 func (*RepositoryCall_Claim) ProtoMessage() {}
 
 func (x *RepositoryCall_Claim) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[181]
+	mi := &file_agent_proto_msgTypes[182]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15535,7 +15646,7 @@ func (x *RepositoryCall_Claim) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryCall_Claim.ProtoReflect.Descriptor instead.
 func (*RepositoryCall_Claim) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{119, 3}
+	return file_agent_proto_rawDescGZIP(), []int{120, 3}
 }
 
 func (x *RepositoryCall_Claim) GetPrevious() string {
@@ -15555,7 +15666,7 @@ type RepositoryCall_PutState struct {
 
 func (x *RepositoryCall_PutState) Reset() {
 	*x = RepositoryCall_PutState{}
-	mi := &file_agent_proto_msgTypes[182]
+	mi := &file_agent_proto_msgTypes[183]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15567,7 +15678,7 @@ func (x *RepositoryCall_PutState) String() string {
 func (*RepositoryCall_PutState) ProtoMessage() {}
 
 func (x *RepositoryCall_PutState) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[182]
+	mi := &file_agent_proto_msgTypes[183]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15580,7 +15691,7 @@ func (x *RepositoryCall_PutState) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryCall_PutState.ProtoReflect.Descriptor instead.
 func (*RepositoryCall_PutState) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{119, 4}
+	return file_agent_proto_rawDescGZIP(), []int{120, 4}
 }
 
 func (x *RepositoryCall_PutState) GetName() string {
@@ -15607,7 +15718,7 @@ type RepositoryCall_Delete struct {
 
 func (x *RepositoryCall_Delete) Reset() {
 	*x = RepositoryCall_Delete{}
-	mi := &file_agent_proto_msgTypes[183]
+	mi := &file_agent_proto_msgTypes[184]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15619,7 +15730,7 @@ func (x *RepositoryCall_Delete) String() string {
 func (*RepositoryCall_Delete) ProtoMessage() {}
 
 func (x *RepositoryCall_Delete) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[183]
+	mi := &file_agent_proto_msgTypes[184]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15632,7 +15743,7 @@ func (x *RepositoryCall_Delete) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryCall_Delete.ProtoReflect.Descriptor instead.
 func (*RepositoryCall_Delete) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{119, 5}
+	return file_agent_proto_rawDescGZIP(), []int{120, 5}
 }
 
 func (x *RepositoryCall_Delete) GetStates() []string {
@@ -15663,7 +15774,7 @@ type RepositoryCall_Check struct {
 
 func (x *RepositoryCall_Check) Reset() {
 	*x = RepositoryCall_Check{}
-	mi := &file_agent_proto_msgTypes[184]
+	mi := &file_agent_proto_msgTypes[185]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15675,7 +15786,7 @@ func (x *RepositoryCall_Check) String() string {
 func (*RepositoryCall_Check) ProtoMessage() {}
 
 func (x *RepositoryCall_Check) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[184]
+	mi := &file_agent_proto_msgTypes[185]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15688,7 +15799,7 @@ func (x *RepositoryCall_Check) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryCall_Check.ProtoReflect.Descriptor instead.
 func (*RepositoryCall_Check) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{119, 6}
+	return file_agent_proto_rawDescGZIP(), []int{120, 6}
 }
 
 func (x *RepositoryCall_Check) GetFolder() string {
@@ -15739,7 +15850,7 @@ type RepositoryCall_StoreImage struct {
 
 func (x *RepositoryCall_StoreImage) Reset() {
 	*x = RepositoryCall_StoreImage{}
-	mi := &file_agent_proto_msgTypes[185]
+	mi := &file_agent_proto_msgTypes[186]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15751,7 +15862,7 @@ func (x *RepositoryCall_StoreImage) String() string {
 func (*RepositoryCall_StoreImage) ProtoMessage() {}
 
 func (x *RepositoryCall_StoreImage) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[185]
+	mi := &file_agent_proto_msgTypes[186]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15764,7 +15875,7 @@ func (x *RepositoryCall_StoreImage) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryCall_StoreImage.ProtoReflect.Descriptor instead.
 func (*RepositoryCall_StoreImage) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{119, 7}
+	return file_agent_proto_rawDescGZIP(), []int{120, 7}
 }
 
 func (x *RepositoryCall_StoreImage) GetDigest() string {
@@ -15808,7 +15919,7 @@ type RepositoryCall_Mirror struct {
 
 func (x *RepositoryCall_Mirror) Reset() {
 	*x = RepositoryCall_Mirror{}
-	mi := &file_agent_proto_msgTypes[186]
+	mi := &file_agent_proto_msgTypes[187]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15820,7 +15931,7 @@ func (x *RepositoryCall_Mirror) String() string {
 func (*RepositoryCall_Mirror) ProtoMessage() {}
 
 func (x *RepositoryCall_Mirror) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[186]
+	mi := &file_agent_proto_msgTypes[187]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15833,7 +15944,7 @@ func (x *RepositoryCall_Mirror) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryCall_Mirror.ProtoReflect.Descriptor instead.
 func (*RepositoryCall_Mirror) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{119, 8}
+	return file_agent_proto_rawDescGZIP(), []int{120, 8}
 }
 
 func (x *RepositoryCall_Mirror) GetPlace() string {
@@ -16003,7 +16114,7 @@ const file_agent_proto_rawDesc = "" +
 	"\x03put\x18\x03 \x03(\v2\x13.mica.agent.v1.ItemR\x03put\x12\x10\n" +
 	"\x03del\x18\x04 \x03(\tR\x03del\x121\n" +
 	"\ahistory\x18\xc8\x01 \x01(\v2\x16.mica.agent.v1.HistoryR\ahistory\x12\x13\n" +
-	"\x04more\x18\x8f\x02 \x01(\bR\x04more\"\xcd\a\n" +
+	"\x04more\x18\x8f\x02 \x01(\bR\x04more\"\x9b\b\n" +
 	"\x04Item\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12)\n" +
 	"\x04boot\x18\x02 \x01(\v2\x13.mica.agent.v1.BootH\x00R\x04boot\x12/\n" +
@@ -16027,9 +16138,11 @@ const file_agent_proto_rawDesc = "" +
 	"\bsnapshot\x18\xa2\x02 \x01(\v2\x17.mica.agent.v1.SnapshotH\x00R\bsnapshot\x12*\n" +
 	"\x04line\x18\xa3\x02 \x01(\v2\x13.mica.agent.v1.LineH\x00R\x04line\x120\n" +
 	"\x06export\x18\x90\x03 \x01(\v2\x15.mica.agent.v1.ExportH\x00R\x06export\x126\n" +
-	"\btemplate\x18\xf4\x03 \x01(\v2\x17.mica.agent.v1.TemplateH\x00R\btemplate\x12\x13\n" +
+	"\btemplate\x18\xf4\x03 \x01(\v2\x17.mica.agent.v1.TemplateH\x00R\btemplate\x12L\n" +
+	"\x10incoming_replica\x18\xa4\r \x01(\v2\x1e.mica.agent.v1.IncomingReplicaH\x00R\x0fincomingReplica\x12\x13\n" +
 	"\x04kept\x18\xc8\x01 \x01(\bR\x04keptB\a\n" +
-	"\x05value\"\xf8\t\n" +
+	"\x05value\"\x99\n" +
+	"\n" +
 	"\x04Boot\x12\x1f\n" +
 	"\vinstance_id\x18\x01 \x01(\tR\n" +
 	"instanceId\x12\x14\n" +
@@ -16052,7 +16165,10 @@ const file_agent_proto_rawDesc = "" +
 	" \x01(\v2\x17.mica.agent.v1.MetadataR\bmetadata\x12'\n" +
 	"\x0fshutdown_action\x18\v \x01(\tR\x0eshutdownAction\x12,\n" +
 	"\x12accepted_unix_nano\x18\f \x01(\x03R\x10acceptedUnixNano\x12 \n" +
-	"\vrecoverable\x18\r \x01(\bR\vrecoverable\x12'\n" +
+	"\vrecoverable\x18\r \x01(\bR\vrecoverable\x12\x1f\n" +
+	"\n" +
+	"replicated\x18\xa4\r \x01(\bR\n" +
+	"replicated\x12'\n" +
 	"\x04from\x18\x0e \x01(\v2\x13.mica.agent.v1.FromR\x04from\x12!\n" +
 	"\x02to\x18\x0f \x01(\v2\x11.mica.agent.v1.ToR\x02to\x12%\n" +
 	"\x0emax_interfaces\x18\x1e \x01(\x05R\rmaxInterfaces\x12#\n" +
@@ -16434,7 +16550,7 @@ const file_agent_proto_rawDesc = "" +
 	"\vAddressMeta\x12\x1d\n" +
 	"\n" +
 	"private_ip\x18\x01 \x01(\tR\tprivateIp\x12\x1b\n" +
-	"\tpublic_ip\x18\x02 \x01(\tR\bpublicIp\"\xab\a\n" +
+	"\tpublic_ip\x18\x02 \x01(\tR\bpublicIp\"\xc6\a\n" +
 	"\x06Volume\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\tR\x02id\x12!\n" +
 	"\fimage_digest\x18\x02 \x01(\tR\vimageDigest\x12\x19\n" +
@@ -16473,7 +16589,8 @@ const file_agent_proto_rawDesc = "" +
 	"\x04from\x18\xb6\x01 \x01(\v2\x19.mica.agent.v1.VolumeFromR\x04from\x12\x0f\n" +
 	"\x02to\x18\xb7\x01 \x01(\tR\x02to\x12\x13\n" +
 	"\x04pool\x18\xa4\r \x01(\tR\x04pool\x125\n" +
-	"\tpool_move\x18\xa5\r \x01(\v2\x17.mica.agent.v1.PoolMoveR\bpoolMove\"2\n" +
+	"\tpool_move\x18\xa5\r \x01(\v2\x17.mica.agent.v1.PoolMoveR\bpoolMove\x12\x19\n" +
+	"\arenames\x18\xa6\r \x01(\tR\arenames\"2\n" +
 	"\bPoolMove\x12\x0e\n" +
 	"\x02to\x18\x01 \x01(\tR\x02to\x12\x16\n" +
 	"\x06number\x18\x02 \x01(\x03R\x06number\"v\n" +
@@ -16540,7 +16657,7 @@ const file_agent_proto_rawDesc = "" +
 	"\n" +
 	"repository\x18\x01 \x01(\tR\n" +
 	"repository\x12\x18\n" +
-	"\afolders\x18\x02 \x03(\tR\afolders\"\xd7\x02\n" +
+	"\afolders\x18\x02 \x03(\tR\afolders\"\xa2\x03\n" +
 	"\bSnapshot\x12\x0f\n" +
 	"\x02id\x18\xa2\x02 \x01(\tR\x02id\x12\x1c\n" +
 	"\tvolume_id\x18\xa3\x02 \x01(\tR\bvolumeId\x12\x17\n" +
@@ -16552,7 +16669,11 @@ const file_agent_proto_rawDesc = "" +
 	"\brebooted\x18\xa6\x02 \x01(\bR\brebooted\x12.\n" +
 	"\x06upload\x18\xd4\x02 \x01(\v2\x15.mica.agent.v1.UploadR\x06upload\x12*\n" +
 	"\x10report_variables\x18\xaa\x06 \x01(\bR\x0freportVariables\x12.\n" +
-	"\x06import\x18\x90\x03 \x01(\v2\x15.mica.agent.v1.ImportR\x06import\"\x96\x03\n" +
+	"\x06import\x18\x90\x03 \x01(\v2\x15.mica.agent.v1.ImportR\x06import\x12\x19\n" +
+	"\areplica\x18\xa4\r \x01(\bR\areplica\x12.\n" +
+	"\x02to\x18\xa5\r \x01(\v2\x1d.mica.agent.v1.PeerRepositoryR\x02to\"%\n" +
+	"\x0fIncomingReplica\x12\x12\n" +
+	"\x04host\x18\x01 \x01(\tR\x04host\"\x96\x03\n" +
 	"\x06Import\x12\x11\n" +
 	"\x03url\x18\x90\x03 \x01(\tR\x03url\x12\x15\n" +
 	"\x05reach\x18\x91\x03 \x03(\tR\x05reach\x12\x15\n" +
@@ -16824,7 +16945,7 @@ const file_agent_proto_rawDesc = "" +
 	"\x04boot\x18\x01 \x01(\v2\x13.mica.agent.v1.BootR\x04boot\x12-\n" +
 	"\x06volume\x18\x02 \x01(\v2\x15.mica.agent.v1.VolumeR\x06volume\x12\x14\n" +
 	"\x05phase\x18\x03 \x01(\x05R\x05phase\x12,\n" +
-	"\x05disks\x18\xb6\x01 \x03(\v2\x15.mica.agent.v1.VolumeR\x05disks\"\xfd\x04\n" +
+	"\x05disks\x18\xb6\x01 \x03(\v2\x15.mica.agent.v1.VolumeR\x05disks\"\x9a\x05\n" +
 	"\n" +
 	"HostStatus\x12\x19\n" +
 	"\bdisk_mib\x18\x01 \x01(\x03R\adiskMib\x12\x19\n" +
@@ -16847,7 +16968,8 @@ const file_agent_proto_rawDesc = "" +
 	"\x10repository_place\x18\xa3\x02 \x01(\tR\x0frepositoryPlace\x124\n" +
 	"\adevices\x18\xc8\x06 \x03(\v2\x19.mica.agent.v1.HostDeviceR\adevices\x12*\n" +
 	"\x05pools\x18\xa4\r \x03(\v2\x13.mica.agent.v1.PoolR\x05pools\x12-\n" +
-	"\x06drives\x18\xa5\r \x03(\v2\x14.mica.agent.v1.DriveR\x06drives\"\xe9\x01\n" +
+	"\x06drives\x18\xa5\r \x03(\v2\x14.mica.agent.v1.DriveR\x06drives\x12\x1b\n" +
+	"\bguardian\x18\xa6\r \x01(\bR\bguardian\"\xe9\x01\n" +
 	"\n" +
 	"EdgeStatus\x12+\n" +
 	"\x03bgp\x18\x01 \x03(\v2\x19.mica.agent.v1.BGPSessionR\x03bgp\x12\x1f\n" +
@@ -16926,7 +17048,7 @@ const file_agent_proto_rawDesc = "" +
 	"\x04name\x18\x01 \x01(\tR\x04name\x12 \n" +
 	"\fat_unix_nano\x18\x02 \x01(\x03R\n" +
 	"atUnixNano\x12\x16\n" +
-	"\x06detail\x18\x03 \x01(\tR\x06detail\"\xe4\x04\n" +
+	"\x06detail\x18\x03 \x01(\tR\x06detail\"\x87\x05\n" +
 	"\vVolumeLabel\x12\x18\n" +
 	"\aaccount\x18\x01 \x01(\tR\aaccount\x12\x16\n" +
 	"\x06region\x18\x02 \x01(\tR\x06region\x12\x12\n" +
@@ -16954,7 +17076,8 @@ const file_agent_proto_rawDesc = "" +
 	"\x05moves\x18\x13 \x01(\x03R\x05moves\x12\x1c\n" +
 	"\tancestors\x18\x14 \x03(\tR\tancestors\x12\x12\n" +
 	"\x04name\x18\x15 \x01(\tR\x04name\x12\x16\n" +
-	"\x06origin\x18\x16 \x01(\tR\x06origin\"\x95\x03\n" +
+	"\x06origin\x18\x16 \x01(\tR\x06origin\x12!\n" +
+	"\fencrypted_as\x18\x17 \x01(\tR\vencryptedAs\"\x95\x03\n" +
 	"\fVolumeStatus\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\tR\x02id\x127\n" +
 	"\x05state\x18\x02 \x01(\x0e2!.mica.agent.v1.VolumeStatus.StateR\x05state\x12\x18\n" +
@@ -17375,7 +17498,7 @@ func file_agent_proto_rawDescGZIP() []byte {
 }
 
 var file_agent_proto_enumTypes = make([]protoimpl.EnumInfo, 10)
-var file_agent_proto_msgTypes = make([]protoimpl.MessageInfo, 189)
+var file_agent_proto_msgTypes = make([]protoimpl.MessageInfo, 190)
 var file_agent_proto_goTypes = []any{
 	(Boot_Want)(0),                    // 0: mica.agent.v1.Boot.Want
 	(Hardware_Nested)(0),              // 1: mica.agent.v1.Hardware.Nested
@@ -17450,144 +17573,145 @@ var file_agent_proto_goTypes = []any{
 	(*CopySnapshots)(nil),             // 70: mica.agent.v1.CopySnapshots
 	(*RemoveSnapshots)(nil),           // 71: mica.agent.v1.RemoveSnapshots
 	(*Snapshot)(nil),                  // 72: mica.agent.v1.Snapshot
-	(*Import)(nil),                    // 73: mica.agent.v1.Import
-	(*Appliance)(nil),                 // 74: mica.agent.v1.Appliance
-	(*Export)(nil),                    // 75: mica.agent.v1.Export
-	(*Upload)(nil),                    // 76: mica.agent.v1.Upload
-	(*Line)(nil),                      // 77: mica.agent.v1.Line
-	(*VPC)(nil),                       // 78: mica.agent.v1.VPC
-	(*ACL)(nil),                       // 79: mica.agent.v1.ACL
-	(*ACLEntry)(nil),                  // 80: mica.agent.v1.ACLEntry
-	(*Peering)(nil),                   // 81: mica.agent.v1.Peering
-	(*HostedZone)(nil),                // 82: mica.agent.v1.HostedZone
-	(*RecordSet)(nil),                 // 83: mica.agent.v1.RecordSet
-	(*PrefixList)(nil),                // 84: mica.agent.v1.PrefixList
-	(*Name)(nil),                      // 85: mica.agent.v1.Name
-	(*FlowLog)(nil),                   // 86: mica.agent.v1.FlowLog
-	(*Mirror)(nil),                    // 87: mica.agent.v1.Mirror
-	(*Encryption)(nil),                // 88: mica.agent.v1.Encryption
-	(*TunnelKey)(nil),                 // 89: mica.agent.v1.TunnelKey
-	(*EncryptionStatus)(nil),          // 90: mica.agent.v1.EncryptionStatus
-	(*DHCPOptions)(nil),               // 91: mica.agent.v1.DHCPOptions
-	(*Subnet)(nil),                    // 92: mica.agent.v1.Subnet
-	(*Route)(nil),                     // 93: mica.agent.v1.Route
-	(*Members)(nil),                   // 94: mica.agent.v1.Members
-	(*Remote)(nil),                    // 95: mica.agent.v1.Remote
-	(*Group)(nil),                     // 96: mica.agent.v1.Group
-	(*Neighbour)(nil),                 // 97: mica.agent.v1.Neighbour
-	(*Rule)(nil),                      // 98: mica.agent.v1.Rule
-	(*Report)(nil),                    // 99: mica.agent.v1.Report
-	(*KeptGuests)(nil),                // 100: mica.agent.v1.KeptGuests
-	(*KeptGuest)(nil),                 // 101: mica.agent.v1.KeptGuest
-	(*HostStatus)(nil),                // 102: mica.agent.v1.HostStatus
-	(*EdgeStatus)(nil),                // 103: mica.agent.v1.EdgeStatus
-	(*BGPSession)(nil),                // 104: mica.agent.v1.BGPSession
-	(*HostDevice)(nil),                // 105: mica.agent.v1.HostDevice
-	(*BootDevice)(nil),                // 106: mica.agent.v1.BootDevice
-	(*NATStatus)(nil),                 // 107: mica.agent.v1.NATStatus
-	(*BootStatus)(nil),                // 108: mica.agent.v1.BootStatus
-	(*AttachmentStatus)(nil),          // 109: mica.agent.v1.AttachmentStatus
-	(*Step)(nil),                      // 110: mica.agent.v1.Step
-	(*VolumeLabel)(nil),               // 111: mica.agent.v1.VolumeLabel
-	(*VolumeStatus)(nil),              // 112: mica.agent.v1.VolumeStatus
-	(*SnapshotStatus)(nil),            // 113: mica.agent.v1.SnapshotStatus
-	(*Command)(nil),                   // 114: mica.agent.v1.Command
-	(*ReadFiles)(nil),                 // 115: mica.agent.v1.ReadFiles
-	(*GuestListing)(nil),              // 116: mica.agent.v1.GuestListing
-	(*GuestFile)(nil),                 // 117: mica.agent.v1.GuestFile
-	(*GuestFilesystem)(nil),           // 118: mica.agent.v1.GuestFilesystem
-	(*ReadTPM)(nil),                   // 119: mica.agent.v1.ReadTPM
-	(*GuestExec)(nil),                 // 120: mica.agent.v1.GuestExec
-	(*OpenGuestStream)(nil),           // 121: mica.agent.v1.OpenGuestStream
-	(*Screenshot)(nil),                // 122: mica.agent.v1.Screenshot
-	(*Diagnose)(nil),                  // 123: mica.agent.v1.Diagnose
-	(*ReadLoad)(nil),                  // 124: mica.agent.v1.ReadLoad
-	(*HostLoad)(nil),                  // 125: mica.agent.v1.HostLoad
-	(*ReadVariables)(nil),             // 126: mica.agent.v1.ReadVariables
-	(*UseRepository)(nil),             // 127: mica.agent.v1.UseRepository
-	(*RepositoryUsed)(nil),            // 128: mica.agent.v1.RepositoryUsed
-	(*RepositoryCall)(nil),            // 129: mica.agent.v1.RepositoryCall
-	(*RepositoryResult)(nil),          // 130: mica.agent.v1.RepositoryResult
-	(*SetAside)(nil),                  // 131: mica.agent.v1.SetAside
-	(*MoveRepository)(nil),            // 132: mica.agent.v1.MoveRepository
-	(*KeepState)(nil),                 // 133: mica.agent.v1.KeepState
-	(*VerifySnapshot)(nil),            // 134: mica.agent.v1.VerifySnapshot
-	(*ListBlocks)(nil),                // 135: mica.agent.v1.ListBlocks
-	(*BlockList)(nil),                 // 136: mica.agent.v1.BlockList
-	(*GetBlock)(nil),                  // 137: mica.agent.v1.GetBlock
-	(*PutBlock)(nil),                  // 138: mica.agent.v1.PutBlock
-	(*EndKept)(nil),                   // 139: mica.agent.v1.EndKept
-	(*ConsoleOutput)(nil),             // 140: mica.agent.v1.ConsoleOutput
-	(*OpenConsole)(nil),               // 141: mica.agent.v1.OpenConsole
-	(*OpenScreen)(nil),                // 142: mica.agent.v1.OpenScreen
-	(*OpenTunnel)(nil),                // 143: mica.agent.v1.OpenTunnel
-	(*ExplainBoot)(nil),               // 144: mica.agent.v1.ExplainBoot
-	(*Probe)(nil),                     // 145: mica.agent.v1.Probe
-	(*ProbeResult)(nil),               // 146: mica.agent.v1.ProbeResult
-	(*Counter)(nil),                   // 147: mica.agent.v1.Counter
-	(*Watch)(nil),                     // 148: mica.agent.v1.Watch
-	(*EndWatch)(nil),                  // 149: mica.agent.v1.EndWatch
-	(*WatchResult)(nil),               // 150: mica.agent.v1.WatchResult
-	(*Sighting)(nil),                  // 151: mica.agent.v1.Sighting
-	(*Reply)(nil),                     // 152: mica.agent.v1.Reply
-	(*Chunk)(nil),                     // 153: mica.agent.v1.Chunk
-	(*Visitor)(nil),                   // 154: mica.agent.v1.Visitor
-	(*TrustRequest)(nil),              // 155: mica.agent.v1.TrustRequest
-	(*TrustReply)(nil),                // 156: mica.agent.v1.TrustReply
-	(*CredentialsRequest)(nil),        // 157: mica.agent.v1.CredentialsRequest
-	(*RoleCredentials)(nil),           // 158: mica.agent.v1.RoleCredentials
-	(*ConnectKeysRequest)(nil),        // 159: mica.agent.v1.ConnectKeysRequest
-	(*ConnectKeysReply)(nil),          // 160: mica.agent.v1.ConnectKeysReply
-	nil,                               // 161: mica.agent.v1.Measurement.ValuesEntry
-	(*NUMANode_HugePages)(nil),        // 162: mica.agent.v1.NUMANode.HugePages
-	nil,                               // 163: mica.agent.v1.Balancer.AttributesEntry
-	nil,                               // 164: mica.agent.v1.Balancer.PeersEntry
-	nil,                               // 165: mica.agent.v1.Balancer.LogTokensEntry
-	(*Balancer_Listener)(nil),         // 166: mica.agent.v1.Balancer.Listener
-	(*Balancer_Route)(nil),            // 167: mica.agent.v1.Balancer.Route
-	(*Balancer_Rewrite)(nil),          // 168: mica.agent.v1.Balancer.Rewrite
-	(*Balancer_Condition)(nil),        // 169: mica.agent.v1.Balancer.Condition
-	(*Balancer_Share)(nil),            // 170: mica.agent.v1.Balancer.Share
-	(*Balancer_TargetGroup)(nil),      // 171: mica.agent.v1.Balancer.TargetGroup
-	(*Balancer_Check)(nil),            // 172: mica.agent.v1.Balancer.Check
-	(*Balancer_Target)(nil),           // 173: mica.agent.v1.Balancer.Target
-	nil,                               // 174: mica.agent.v1.Balancer.Listener.AttributesEntry
-	nil,                               // 175: mica.agent.v1.Balancer.TargetGroup.AttributesEntry
-	nil,                               // 176: mica.agent.v1.NodeStatus.TargetsEntry
-	(*NodeStatus_Health)(nil),         // 177: mica.agent.v1.NodeStatus.Health
-	nil,                               // 178: mica.agent.v1.Metadata.TagsEntry
-	nil,                               // 179: mica.agent.v1.Metadata.NoticesEntry
-	(*Mirror_Session)(nil),            // 180: mica.agent.v1.Mirror.Session
-	(*Mirror_Rule)(nil),               // 181: mica.agent.v1.Mirror.Rule
-	(*Mirror_Ports)(nil),              // 182: mica.agent.v1.Mirror.Ports
-	(*Encryption_Peer)(nil),           // 183: mica.agent.v1.Encryption.Peer
-	(*ReadFiles_Snapshot)(nil),        // 184: mica.agent.v1.ReadFiles.Snapshot
-	(*HostLoad_Sample)(nil),           // 185: mica.agent.v1.HostLoad.Sample
-	(*HostLoad_Guest)(nil),            // 186: mica.agent.v1.HostLoad.Guest
-	nil,                               // 187: mica.agent.v1.RepositoryUsed.LeftEntry
-	(*RepositoryCall_Blob)(nil),       // 188: mica.agent.v1.RepositoryCall.Blob
-	(*RepositoryCall_Blobs)(nil),      // 189: mica.agent.v1.RepositoryCall.Blobs
-	(*RepositoryCall_Inspect)(nil),    // 190: mica.agent.v1.RepositoryCall.Inspect
-	(*RepositoryCall_Claim)(nil),      // 191: mica.agent.v1.RepositoryCall.Claim
-	(*RepositoryCall_PutState)(nil),   // 192: mica.agent.v1.RepositoryCall.PutState
-	(*RepositoryCall_Delete)(nil),     // 193: mica.agent.v1.RepositoryCall.Delete
-	(*RepositoryCall_Check)(nil),      // 194: mica.agent.v1.RepositoryCall.Check
-	(*RepositoryCall_StoreImage)(nil), // 195: mica.agent.v1.RepositoryCall.StoreImage
-	(*RepositoryCall_Mirror)(nil),     // 196: mica.agent.v1.RepositoryCall.Mirror
-	nil,                               // 197: mica.agent.v1.ConnectKeysReply.KeysEntry
-	nil,                               // 198: mica.agent.v1.ConnectKeysReply.StaplesEntry
+	(*IncomingReplica)(nil),           // 73: mica.agent.v1.IncomingReplica
+	(*Import)(nil),                    // 74: mica.agent.v1.Import
+	(*Appliance)(nil),                 // 75: mica.agent.v1.Appliance
+	(*Export)(nil),                    // 76: mica.agent.v1.Export
+	(*Upload)(nil),                    // 77: mica.agent.v1.Upload
+	(*Line)(nil),                      // 78: mica.agent.v1.Line
+	(*VPC)(nil),                       // 79: mica.agent.v1.VPC
+	(*ACL)(nil),                       // 80: mica.agent.v1.ACL
+	(*ACLEntry)(nil),                  // 81: mica.agent.v1.ACLEntry
+	(*Peering)(nil),                   // 82: mica.agent.v1.Peering
+	(*HostedZone)(nil),                // 83: mica.agent.v1.HostedZone
+	(*RecordSet)(nil),                 // 84: mica.agent.v1.RecordSet
+	(*PrefixList)(nil),                // 85: mica.agent.v1.PrefixList
+	(*Name)(nil),                      // 86: mica.agent.v1.Name
+	(*FlowLog)(nil),                   // 87: mica.agent.v1.FlowLog
+	(*Mirror)(nil),                    // 88: mica.agent.v1.Mirror
+	(*Encryption)(nil),                // 89: mica.agent.v1.Encryption
+	(*TunnelKey)(nil),                 // 90: mica.agent.v1.TunnelKey
+	(*EncryptionStatus)(nil),          // 91: mica.agent.v1.EncryptionStatus
+	(*DHCPOptions)(nil),               // 92: mica.agent.v1.DHCPOptions
+	(*Subnet)(nil),                    // 93: mica.agent.v1.Subnet
+	(*Route)(nil),                     // 94: mica.agent.v1.Route
+	(*Members)(nil),                   // 95: mica.agent.v1.Members
+	(*Remote)(nil),                    // 96: mica.agent.v1.Remote
+	(*Group)(nil),                     // 97: mica.agent.v1.Group
+	(*Neighbour)(nil),                 // 98: mica.agent.v1.Neighbour
+	(*Rule)(nil),                      // 99: mica.agent.v1.Rule
+	(*Report)(nil),                    // 100: mica.agent.v1.Report
+	(*KeptGuests)(nil),                // 101: mica.agent.v1.KeptGuests
+	(*KeptGuest)(nil),                 // 102: mica.agent.v1.KeptGuest
+	(*HostStatus)(nil),                // 103: mica.agent.v1.HostStatus
+	(*EdgeStatus)(nil),                // 104: mica.agent.v1.EdgeStatus
+	(*BGPSession)(nil),                // 105: mica.agent.v1.BGPSession
+	(*HostDevice)(nil),                // 106: mica.agent.v1.HostDevice
+	(*BootDevice)(nil),                // 107: mica.agent.v1.BootDevice
+	(*NATStatus)(nil),                 // 108: mica.agent.v1.NATStatus
+	(*BootStatus)(nil),                // 109: mica.agent.v1.BootStatus
+	(*AttachmentStatus)(nil),          // 110: mica.agent.v1.AttachmentStatus
+	(*Step)(nil),                      // 111: mica.agent.v1.Step
+	(*VolumeLabel)(nil),               // 112: mica.agent.v1.VolumeLabel
+	(*VolumeStatus)(nil),              // 113: mica.agent.v1.VolumeStatus
+	(*SnapshotStatus)(nil),            // 114: mica.agent.v1.SnapshotStatus
+	(*Command)(nil),                   // 115: mica.agent.v1.Command
+	(*ReadFiles)(nil),                 // 116: mica.agent.v1.ReadFiles
+	(*GuestListing)(nil),              // 117: mica.agent.v1.GuestListing
+	(*GuestFile)(nil),                 // 118: mica.agent.v1.GuestFile
+	(*GuestFilesystem)(nil),           // 119: mica.agent.v1.GuestFilesystem
+	(*ReadTPM)(nil),                   // 120: mica.agent.v1.ReadTPM
+	(*GuestExec)(nil),                 // 121: mica.agent.v1.GuestExec
+	(*OpenGuestStream)(nil),           // 122: mica.agent.v1.OpenGuestStream
+	(*Screenshot)(nil),                // 123: mica.agent.v1.Screenshot
+	(*Diagnose)(nil),                  // 124: mica.agent.v1.Diagnose
+	(*ReadLoad)(nil),                  // 125: mica.agent.v1.ReadLoad
+	(*HostLoad)(nil),                  // 126: mica.agent.v1.HostLoad
+	(*ReadVariables)(nil),             // 127: mica.agent.v1.ReadVariables
+	(*UseRepository)(nil),             // 128: mica.agent.v1.UseRepository
+	(*RepositoryUsed)(nil),            // 129: mica.agent.v1.RepositoryUsed
+	(*RepositoryCall)(nil),            // 130: mica.agent.v1.RepositoryCall
+	(*RepositoryResult)(nil),          // 131: mica.agent.v1.RepositoryResult
+	(*SetAside)(nil),                  // 132: mica.agent.v1.SetAside
+	(*MoveRepository)(nil),            // 133: mica.agent.v1.MoveRepository
+	(*KeepState)(nil),                 // 134: mica.agent.v1.KeepState
+	(*VerifySnapshot)(nil),            // 135: mica.agent.v1.VerifySnapshot
+	(*ListBlocks)(nil),                // 136: mica.agent.v1.ListBlocks
+	(*BlockList)(nil),                 // 137: mica.agent.v1.BlockList
+	(*GetBlock)(nil),                  // 138: mica.agent.v1.GetBlock
+	(*PutBlock)(nil),                  // 139: mica.agent.v1.PutBlock
+	(*EndKept)(nil),                   // 140: mica.agent.v1.EndKept
+	(*ConsoleOutput)(nil),             // 141: mica.agent.v1.ConsoleOutput
+	(*OpenConsole)(nil),               // 142: mica.agent.v1.OpenConsole
+	(*OpenScreen)(nil),                // 143: mica.agent.v1.OpenScreen
+	(*OpenTunnel)(nil),                // 144: mica.agent.v1.OpenTunnel
+	(*ExplainBoot)(nil),               // 145: mica.agent.v1.ExplainBoot
+	(*Probe)(nil),                     // 146: mica.agent.v1.Probe
+	(*ProbeResult)(nil),               // 147: mica.agent.v1.ProbeResult
+	(*Counter)(nil),                   // 148: mica.agent.v1.Counter
+	(*Watch)(nil),                     // 149: mica.agent.v1.Watch
+	(*EndWatch)(nil),                  // 150: mica.agent.v1.EndWatch
+	(*WatchResult)(nil),               // 151: mica.agent.v1.WatchResult
+	(*Sighting)(nil),                  // 152: mica.agent.v1.Sighting
+	(*Reply)(nil),                     // 153: mica.agent.v1.Reply
+	(*Chunk)(nil),                     // 154: mica.agent.v1.Chunk
+	(*Visitor)(nil),                   // 155: mica.agent.v1.Visitor
+	(*TrustRequest)(nil),              // 156: mica.agent.v1.TrustRequest
+	(*TrustReply)(nil),                // 157: mica.agent.v1.TrustReply
+	(*CredentialsRequest)(nil),        // 158: mica.agent.v1.CredentialsRequest
+	(*RoleCredentials)(nil),           // 159: mica.agent.v1.RoleCredentials
+	(*ConnectKeysRequest)(nil),        // 160: mica.agent.v1.ConnectKeysRequest
+	(*ConnectKeysReply)(nil),          // 161: mica.agent.v1.ConnectKeysReply
+	nil,                               // 162: mica.agent.v1.Measurement.ValuesEntry
+	(*NUMANode_HugePages)(nil),        // 163: mica.agent.v1.NUMANode.HugePages
+	nil,                               // 164: mica.agent.v1.Balancer.AttributesEntry
+	nil,                               // 165: mica.agent.v1.Balancer.PeersEntry
+	nil,                               // 166: mica.agent.v1.Balancer.LogTokensEntry
+	(*Balancer_Listener)(nil),         // 167: mica.agent.v1.Balancer.Listener
+	(*Balancer_Route)(nil),            // 168: mica.agent.v1.Balancer.Route
+	(*Balancer_Rewrite)(nil),          // 169: mica.agent.v1.Balancer.Rewrite
+	(*Balancer_Condition)(nil),        // 170: mica.agent.v1.Balancer.Condition
+	(*Balancer_Share)(nil),            // 171: mica.agent.v1.Balancer.Share
+	(*Balancer_TargetGroup)(nil),      // 172: mica.agent.v1.Balancer.TargetGroup
+	(*Balancer_Check)(nil),            // 173: mica.agent.v1.Balancer.Check
+	(*Balancer_Target)(nil),           // 174: mica.agent.v1.Balancer.Target
+	nil,                               // 175: mica.agent.v1.Balancer.Listener.AttributesEntry
+	nil,                               // 176: mica.agent.v1.Balancer.TargetGroup.AttributesEntry
+	nil,                               // 177: mica.agent.v1.NodeStatus.TargetsEntry
+	(*NodeStatus_Health)(nil),         // 178: mica.agent.v1.NodeStatus.Health
+	nil,                               // 179: mica.agent.v1.Metadata.TagsEntry
+	nil,                               // 180: mica.agent.v1.Metadata.NoticesEntry
+	(*Mirror_Session)(nil),            // 181: mica.agent.v1.Mirror.Session
+	(*Mirror_Rule)(nil),               // 182: mica.agent.v1.Mirror.Rule
+	(*Mirror_Ports)(nil),              // 183: mica.agent.v1.Mirror.Ports
+	(*Encryption_Peer)(nil),           // 184: mica.agent.v1.Encryption.Peer
+	(*ReadFiles_Snapshot)(nil),        // 185: mica.agent.v1.ReadFiles.Snapshot
+	(*HostLoad_Sample)(nil),           // 186: mica.agent.v1.HostLoad.Sample
+	(*HostLoad_Guest)(nil),            // 187: mica.agent.v1.HostLoad.Guest
+	nil,                               // 188: mica.agent.v1.RepositoryUsed.LeftEntry
+	(*RepositoryCall_Blob)(nil),       // 189: mica.agent.v1.RepositoryCall.Blob
+	(*RepositoryCall_Blobs)(nil),      // 190: mica.agent.v1.RepositoryCall.Blobs
+	(*RepositoryCall_Inspect)(nil),    // 191: mica.agent.v1.RepositoryCall.Inspect
+	(*RepositoryCall_Claim)(nil),      // 192: mica.agent.v1.RepositoryCall.Claim
+	(*RepositoryCall_PutState)(nil),   // 193: mica.agent.v1.RepositoryCall.PutState
+	(*RepositoryCall_Delete)(nil),     // 194: mica.agent.v1.RepositoryCall.Delete
+	(*RepositoryCall_Check)(nil),      // 195: mica.agent.v1.RepositoryCall.Check
+	(*RepositoryCall_StoreImage)(nil), // 196: mica.agent.v1.RepositoryCall.StoreImage
+	(*RepositoryCall_Mirror)(nil),     // 197: mica.agent.v1.RepositoryCall.Mirror
+	nil,                               // 198: mica.agent.v1.ConnectKeysReply.KeysEntry
+	nil,                               // 199: mica.agent.v1.ConnectKeysReply.StaplesEntry
 }
 var file_agent_proto_depIdxs = []int32{
 	11,  // 0: mica.agent.v1.Measurements.measurements:type_name -> mica.agent.v1.Measurement
-	161, // 1: mica.agent.v1.Measurement.values:type_name -> mica.agent.v1.Measurement.ValuesEntry
+	162, // 1: mica.agent.v1.Measurement.values:type_name -> mica.agent.v1.Measurement.ValuesEntry
 	21,  // 2: mica.agent.v1.FromAgent.hello:type_name -> mica.agent.v1.Hello
 	27,  // 3: mica.agent.v1.FromAgent.heartbeat:type_name -> mica.agent.v1.Heartbeat
-	99,  // 4: mica.agent.v1.FromAgent.report:type_name -> mica.agent.v1.Report
-	152, // 5: mica.agent.v1.FromAgent.reply:type_name -> mica.agent.v1.Reply
+	100, // 4: mica.agent.v1.FromAgent.report:type_name -> mica.agent.v1.Report
+	153, // 5: mica.agent.v1.FromAgent.reply:type_name -> mica.agent.v1.Reply
 	24,  // 6: mica.agent.v1.FromAgent.inventory:type_name -> mica.agent.v1.Inventory
 	23,  // 7: mica.agent.v1.ToAgent.welcome:type_name -> mica.agent.v1.Welcome
 	29,  // 8: mica.agent.v1.ToAgent.update:type_name -> mica.agent.v1.Update
-	114, // 9: mica.agent.v1.ToAgent.command:type_name -> mica.agent.v1.Command
+	115, // 9: mica.agent.v1.ToAgent.command:type_name -> mica.agent.v1.Command
 	28,  // 10: mica.agent.v1.ToAgent.lease:type_name -> mica.agent.v1.Lease
 	18,  // 11: mica.agent.v1.ToAgent.redirect:type_name -> mica.agent.v1.Redirect
 	19,  // 12: mica.agent.v1.ToAgent.servers:type_name -> mica.agent.v1.Servers
@@ -17595,7 +17719,7 @@ var file_agent_proto_depIdxs = []int32{
 	20,  // 14: mica.agent.v1.Servers.servers:type_name -> mica.agent.v1.Server
 	22,  // 15: mica.agent.v1.Hello.nodes:type_name -> mica.agent.v1.NUMANode
 	26,  // 16: mica.agent.v1.Hello.history:type_name -> mica.agent.v1.History
-	162, // 17: mica.agent.v1.NUMANode.huge_pages:type_name -> mica.agent.v1.NUMANode.HugePages
+	163, // 17: mica.agent.v1.NUMANode.huge_pages:type_name -> mica.agent.v1.NUMANode.HugePages
 	26,  // 18: mica.agent.v1.Welcome.history:type_name -> mica.agent.v1.History
 	59,  // 19: mica.agent.v1.Inventory.volumes:type_name -> mica.agent.v1.Volume
 	25,  // 20: mica.agent.v1.Inventory.boots:type_name -> mica.agent.v1.LastBoot
@@ -17604,209 +17728,211 @@ var file_agent_proto_depIdxs = []int32{
 	26,  // 23: mica.agent.v1.Update.history:type_name -> mica.agent.v1.History
 	31,  // 24: mica.agent.v1.Item.boot:type_name -> mica.agent.v1.Boot
 	59,  // 25: mica.agent.v1.Item.volume:type_name -> mica.agent.v1.Volume
-	78,  // 26: mica.agent.v1.Item.vpc:type_name -> mica.agent.v1.VPC
-	96,  // 27: mica.agent.v1.Item.group:type_name -> mica.agent.v1.Group
-	95,  // 28: mica.agent.v1.Item.remote:type_name -> mica.agent.v1.Remote
+	79,  // 26: mica.agent.v1.Item.vpc:type_name -> mica.agent.v1.VPC
+	97,  // 27: mica.agent.v1.Item.group:type_name -> mica.agent.v1.Group
+	96,  // 28: mica.agent.v1.Item.remote:type_name -> mica.agent.v1.Remote
 	46,  // 29: mica.agent.v1.Item.nat:type_name -> mica.agent.v1.NATGateway
-	86,  // 30: mica.agent.v1.Item.flow_log:type_name -> mica.agent.v1.FlowLog
-	84,  // 31: mica.agent.v1.Item.prefix_list:type_name -> mica.agent.v1.PrefixList
-	94,  // 32: mica.agent.v1.Item.members:type_name -> mica.agent.v1.Members
-	88,  // 33: mica.agent.v1.Item.encryption:type_name -> mica.agent.v1.Encryption
-	87,  // 34: mica.agent.v1.Item.mirror:type_name -> mica.agent.v1.Mirror
+	87,  // 30: mica.agent.v1.Item.flow_log:type_name -> mica.agent.v1.FlowLog
+	85,  // 31: mica.agent.v1.Item.prefix_list:type_name -> mica.agent.v1.PrefixList
+	95,  // 32: mica.agent.v1.Item.members:type_name -> mica.agent.v1.Members
+	89,  // 33: mica.agent.v1.Item.encryption:type_name -> mica.agent.v1.Encryption
+	88,  // 34: mica.agent.v1.Item.mirror:type_name -> mica.agent.v1.Mirror
 	43,  // 35: mica.agent.v1.Item.lan:type_name -> mica.agent.v1.LAN
-	97,  // 36: mica.agent.v1.Item.neighbour:type_name -> mica.agent.v1.Neighbour
-	83,  // 37: mica.agent.v1.Item.record_set:type_name -> mica.agent.v1.RecordSet
+	98,  // 36: mica.agent.v1.Item.neighbour:type_name -> mica.agent.v1.Neighbour
+	84,  // 37: mica.agent.v1.Item.record_set:type_name -> mica.agent.v1.RecordSet
 	72,  // 38: mica.agent.v1.Item.snapshot:type_name -> mica.agent.v1.Snapshot
-	77,  // 39: mica.agent.v1.Item.line:type_name -> mica.agent.v1.Line
-	75,  // 40: mica.agent.v1.Item.export:type_name -> mica.agent.v1.Export
+	78,  // 39: mica.agent.v1.Item.line:type_name -> mica.agent.v1.Line
+	76,  // 40: mica.agent.v1.Item.export:type_name -> mica.agent.v1.Export
 	37,  // 41: mica.agent.v1.Item.template:type_name -> mica.agent.v1.Template
-	0,   // 42: mica.agent.v1.Boot.want:type_name -> mica.agent.v1.Boot.Want
-	33,  // 43: mica.agent.v1.Boot.pinning:type_name -> mica.agent.v1.Pinning
-	42,  // 44: mica.agent.v1.Boot.interfaces:type_name -> mica.agent.v1.Interface
-	55,  // 45: mica.agent.v1.Boot.metadata:type_name -> mica.agent.v1.Metadata
-	40,  // 46: mica.agent.v1.Boot.from:type_name -> mica.agent.v1.From
-	41,  // 47: mica.agent.v1.Boot.to:type_name -> mica.agent.v1.To
-	39,  // 48: mica.agent.v1.Boot.disks:type_name -> mica.agent.v1.Disk
-	106, // 49: mica.agent.v1.Boot.devices:type_name -> mica.agent.v1.BootDevice
-	32,  // 50: mica.agent.v1.Boot.hardware:type_name -> mica.agent.v1.Hardware
-	1,   // 51: mica.agent.v1.Hardware.nested:type_name -> mica.agent.v1.Hardware.Nested
-	35,  // 52: mica.agent.v1.Hardware.cpu_model:type_name -> mica.agent.v1.CPUModel
-	34,  // 53: mica.agent.v1.Hardware.peripherals:type_name -> mica.agent.v1.Peripherals
-	31,  // 54: mica.agent.v1.Template.guest:type_name -> mica.agent.v1.Boot
-	59,  // 55: mica.agent.v1.Template.root:type_name -> mica.agent.v1.Volume
-	2,   // 56: mica.agent.v1.Disk.detach:type_name -> mica.agent.v1.Interface.Detach
-	45,  // 57: mica.agent.v1.Interface.secondary:type_name -> mica.agent.v1.PrivateAddress
-	2,   // 58: mica.agent.v1.Interface.detach:type_name -> mica.agent.v1.Interface.Detach
-	43,  // 59: mica.agent.v1.Interface.lan:type_name -> mica.agent.v1.LAN
-	42,  // 60: mica.agent.v1.NATGateway.interface:type_name -> mica.agent.v1.Interface
-	51,  // 61: mica.agent.v1.NATGateway.balancer:type_name -> mica.agent.v1.Balancer
-	47,  // 62: mica.agent.v1.NATGateway.client_vpn:type_name -> mica.agent.v1.ClientVPN
-	52,  // 63: mica.agent.v1.NATGateway.service_link:type_name -> mica.agent.v1.ServiceLink
-	50,  // 64: mica.agent.v1.VPNConnectionList.connections:type_name -> mica.agent.v1.VPNConnection
-	163, // 65: mica.agent.v1.Balancer.attributes:type_name -> mica.agent.v1.Balancer.AttributesEntry
-	166, // 66: mica.agent.v1.Balancer.listeners:type_name -> mica.agent.v1.Balancer.Listener
-	171, // 67: mica.agent.v1.Balancer.groups:type_name -> mica.agent.v1.Balancer.TargetGroup
-	164, // 68: mica.agent.v1.Balancer.peers:type_name -> mica.agent.v1.Balancer.PeersEntry
-	165, // 69: mica.agent.v1.Balancer.log_tokens:type_name -> mica.agent.v1.Balancer.LogTokensEntry
-	176, // 70: mica.agent.v1.NodeStatus.targets:type_name -> mica.agent.v1.NodeStatus.TargetsEntry
-	178, // 71: mica.agent.v1.Metadata.tags:type_name -> mica.agent.v1.Metadata.TagsEntry
-	57,  // 72: mica.agent.v1.Metadata.interfaces:type_name -> mica.agent.v1.InterfaceMeta
-	56,  // 73: mica.agent.v1.Metadata.profile:type_name -> mica.agent.v1.InstanceProfile
-	179, // 74: mica.agent.v1.Metadata.notices:type_name -> mica.agent.v1.Metadata.NoticesEntry
-	58,  // 75: mica.agent.v1.InterfaceMeta.secondary:type_name -> mica.agent.v1.AddressMeta
-	68,  // 76: mica.agent.v1.Volume.cd_from:type_name -> mica.agent.v1.VolumeFrom
-	69,  // 77: mica.agent.v1.Volume.snapshot_at:type_name -> mica.agent.v1.PeerRepository
-	111, // 78: mica.agent.v1.Volume.label:type_name -> mica.agent.v1.VolumeLabel
-	68,  // 79: mica.agent.v1.Volume.from:type_name -> mica.agent.v1.VolumeFrom
-	60,  // 80: mica.agent.v1.Volume.pool_move:type_name -> mica.agent.v1.PoolMove
-	3,   // 81: mica.agent.v1.ChangePool.kind:type_name -> mica.agent.v1.ChangePool.Kind
-	69,  // 82: mica.agent.v1.CopySnapshots.from:type_name -> mica.agent.v1.PeerRepository
-	76,  // 83: mica.agent.v1.Snapshot.upload:type_name -> mica.agent.v1.Upload
-	73,  // 84: mica.agent.v1.Snapshot.import:type_name -> mica.agent.v1.Import
-	92,  // 85: mica.agent.v1.VPC.subnets:type_name -> mica.agent.v1.Subnet
-	85,  // 86: mica.agent.v1.VPC.names:type_name -> mica.agent.v1.Name
-	79,  // 87: mica.agent.v1.VPC.acls:type_name -> mica.agent.v1.ACL
-	81,  // 88: mica.agent.v1.VPC.peerings:type_name -> mica.agent.v1.Peering
-	53,  // 89: mica.agent.v1.VPC.forwarders:type_name -> mica.agent.v1.Forwarder
-	91,  // 90: mica.agent.v1.VPC.dhcp:type_name -> mica.agent.v1.DHCPOptions
-	82,  // 91: mica.agent.v1.VPC.zones:type_name -> mica.agent.v1.HostedZone
-	92,  // 92: mica.agent.v1.VPC.ipv6_only_subnets:type_name -> mica.agent.v1.Subnet
-	80,  // 93: mica.agent.v1.ACL.entries:type_name -> mica.agent.v1.ACLEntry
-	80,  // 94: mica.agent.v1.ACL.ipv6_entries:type_name -> mica.agent.v1.ACLEntry
-	4,   // 95: mica.agent.v1.RecordSet.policy:type_name -> mica.agent.v1.RecordSet.Policy
-	180, // 96: mica.agent.v1.Mirror.sessions:type_name -> mica.agent.v1.Mirror.Session
-	183, // 97: mica.agent.v1.Encryption.peers:type_name -> mica.agent.v1.Encryption.Peer
-	89,  // 98: mica.agent.v1.EncryptionStatus.keys:type_name -> mica.agent.v1.TunnelKey
-	93,  // 99: mica.agent.v1.Subnet.routes:type_name -> mica.agent.v1.Route
-	93,  // 100: mica.agent.v1.Subnet.ipv6_routes:type_name -> mica.agent.v1.Route
-	98,  // 101: mica.agent.v1.Group.rules:type_name -> mica.agent.v1.Rule
-	98,  // 102: mica.agent.v1.Group.ipv6_rules:type_name -> mica.agent.v1.Rule
-	85,  // 103: mica.agent.v1.Neighbour.names:type_name -> mica.agent.v1.Name
-	108, // 104: mica.agent.v1.Report.boots:type_name -> mica.agent.v1.BootStatus
-	112, // 105: mica.agent.v1.Report.volumes:type_name -> mica.agent.v1.VolumeStatus
-	107, // 106: mica.agent.v1.Report.nats:type_name -> mica.agent.v1.NATStatus
-	54,  // 107: mica.agent.v1.Report.nodes:type_name -> mica.agent.v1.NodeStatus
-	113, // 108: mica.agent.v1.Report.snapshots:type_name -> mica.agent.v1.SnapshotStatus
-	38,  // 109: mica.agent.v1.Report.templates:type_name -> mica.agent.v1.TemplateStatus
-	100, // 110: mica.agent.v1.Report.kept:type_name -> mica.agent.v1.KeptGuests
-	102, // 111: mica.agent.v1.Report.host:type_name -> mica.agent.v1.HostStatus
-	101, // 112: mica.agent.v1.KeptGuests.guests:type_name -> mica.agent.v1.KeptGuest
-	31,  // 113: mica.agent.v1.KeptGuest.boot:type_name -> mica.agent.v1.Boot
-	59,  // 114: mica.agent.v1.KeptGuest.volume:type_name -> mica.agent.v1.Volume
-	59,  // 115: mica.agent.v1.KeptGuest.disks:type_name -> mica.agent.v1.Volume
-	36,  // 116: mica.agent.v1.HostStatus.processor:type_name -> mica.agent.v1.Processor
-	90,  // 117: mica.agent.v1.HostStatus.encryption:type_name -> mica.agent.v1.EncryptionStatus
-	44,  // 118: mica.agent.v1.HostStatus.lans:type_name -> mica.agent.v1.LANStatus
-	103, // 119: mica.agent.v1.HostStatus.edge:type_name -> mica.agent.v1.EdgeStatus
-	105, // 120: mica.agent.v1.HostStatus.devices:type_name -> mica.agent.v1.HostDevice
-	62,  // 121: mica.agent.v1.HostStatus.pools:type_name -> mica.agent.v1.Pool
-	63,  // 122: mica.agent.v1.HostStatus.drives:type_name -> mica.agent.v1.Drive
-	104, // 123: mica.agent.v1.EdgeStatus.bgp:type_name -> mica.agent.v1.BGPSession
-	5,   // 124: mica.agent.v1.NATStatus.state:type_name -> mica.agent.v1.NATStatus.State
-	110, // 125: mica.agent.v1.BootStatus.steps:type_name -> mica.agent.v1.Step
-	109, // 126: mica.agent.v1.BootStatus.attachments:type_name -> mica.agent.v1.AttachmentStatus
-	6,   // 127: mica.agent.v1.AttachmentStatus.state:type_name -> mica.agent.v1.AttachmentStatus.State
-	7,   // 128: mica.agent.v1.VolumeStatus.state:type_name -> mica.agent.v1.VolumeStatus.State
-	61,  // 129: mica.agent.v1.VolumeStatus.pool_move:type_name -> mica.agent.v1.PoolMoveStatus
-	8,   // 130: mica.agent.v1.SnapshotStatus.state:type_name -> mica.agent.v1.SnapshotStatus.State
-	74,  // 131: mica.agent.v1.SnapshotStatus.appliance:type_name -> mica.agent.v1.Appliance
-	140, // 132: mica.agent.v1.Command.console_output:type_name -> mica.agent.v1.ConsoleOutput
-	141, // 133: mica.agent.v1.Command.open_console:type_name -> mica.agent.v1.OpenConsole
-	144, // 134: mica.agent.v1.Command.explain:type_name -> mica.agent.v1.ExplainBoot
-	145, // 135: mica.agent.v1.Command.probe:type_name -> mica.agent.v1.Probe
-	148, // 136: mica.agent.v1.Command.watch:type_name -> mica.agent.v1.Watch
-	149, // 137: mica.agent.v1.Command.end_watch:type_name -> mica.agent.v1.EndWatch
-	139, // 138: mica.agent.v1.Command.end_kept:type_name -> mica.agent.v1.EndKept
-	135, // 139: mica.agent.v1.Command.list_blocks:type_name -> mica.agent.v1.ListBlocks
-	137, // 140: mica.agent.v1.Command.get_block:type_name -> mica.agent.v1.GetBlock
-	138, // 141: mica.agent.v1.Command.put_block:type_name -> mica.agent.v1.PutBlock
-	132, // 142: mica.agent.v1.Command.move_repository:type_name -> mica.agent.v1.MoveRepository
-	133, // 143: mica.agent.v1.Command.keep_state:type_name -> mica.agent.v1.KeepState
-	134, // 144: mica.agent.v1.Command.verify_snapshot:type_name -> mica.agent.v1.VerifySnapshot
-	142, // 145: mica.agent.v1.Command.open_screen:type_name -> mica.agent.v1.OpenScreen
-	126, // 146: mica.agent.v1.Command.read_variables:type_name -> mica.agent.v1.ReadVariables
-	143, // 147: mica.agent.v1.Command.open_tunnel:type_name -> mica.agent.v1.OpenTunnel
-	48,  // 148: mica.agent.v1.Command.vpn_connections:type_name -> mica.agent.v1.VPNConnections
-	122, // 149: mica.agent.v1.Command.screenshot:type_name -> mica.agent.v1.Screenshot
-	123, // 150: mica.agent.v1.Command.diagnose:type_name -> mica.agent.v1.Diagnose
-	124, // 151: mica.agent.v1.Command.read_load:type_name -> mica.agent.v1.ReadLoad
-	120, // 152: mica.agent.v1.Command.guest_exec:type_name -> mica.agent.v1.GuestExec
-	121, // 153: mica.agent.v1.Command.open_guest_stream:type_name -> mica.agent.v1.OpenGuestStream
-	127, // 154: mica.agent.v1.Command.use_repository:type_name -> mica.agent.v1.UseRepository
-	129, // 155: mica.agent.v1.Command.repository_call:type_name -> mica.agent.v1.RepositoryCall
-	131, // 156: mica.agent.v1.Command.set_aside:type_name -> mica.agent.v1.SetAside
-	70,  // 157: mica.agent.v1.Command.copy_snapshots:type_name -> mica.agent.v1.CopySnapshots
-	71,  // 158: mica.agent.v1.Command.remove_snapshots:type_name -> mica.agent.v1.RemoveSnapshots
-	119, // 159: mica.agent.v1.Command.read_tpm:type_name -> mica.agent.v1.ReadTPM
-	64,  // 160: mica.agent.v1.Command.change_pool:type_name -> mica.agent.v1.ChangePool
-	115, // 161: mica.agent.v1.Command.read_files:type_name -> mica.agent.v1.ReadFiles
-	184, // 162: mica.agent.v1.ReadFiles.snapshots:type_name -> mica.agent.v1.ReadFiles.Snapshot
-	9,   // 163: mica.agent.v1.ReadFiles.want:type_name -> mica.agent.v1.ReadFiles.Want
-	117, // 164: mica.agent.v1.GuestListing.file:type_name -> mica.agent.v1.GuestFile
-	117, // 165: mica.agent.v1.GuestListing.entries:type_name -> mica.agent.v1.GuestFile
-	118, // 166: mica.agent.v1.GuestListing.filesystems:type_name -> mica.agent.v1.GuestFilesystem
-	120, // 167: mica.agent.v1.OpenGuestStream.exec:type_name -> mica.agent.v1.GuestExec
-	185, // 168: mica.agent.v1.HostLoad.samples:type_name -> mica.agent.v1.HostLoad.Sample
-	186, // 169: mica.agent.v1.HostLoad.guests:type_name -> mica.agent.v1.HostLoad.Guest
-	187, // 170: mica.agent.v1.RepositoryUsed.left:type_name -> mica.agent.v1.RepositoryUsed.LeftEntry
-	190, // 171: mica.agent.v1.RepositoryCall.inspect:type_name -> mica.agent.v1.RepositoryCall.Inspect
-	191, // 172: mica.agent.v1.RepositoryCall.claim:type_name -> mica.agent.v1.RepositoryCall.Claim
-	192, // 173: mica.agent.v1.RepositoryCall.put_state:type_name -> mica.agent.v1.RepositoryCall.PutState
-	193, // 174: mica.agent.v1.RepositoryCall.delete:type_name -> mica.agent.v1.RepositoryCall.Delete
-	194, // 175: mica.agent.v1.RepositoryCall.check:type_name -> mica.agent.v1.RepositoryCall.Check
-	195, // 176: mica.agent.v1.RepositoryCall.store_image:type_name -> mica.agent.v1.RepositoryCall.StoreImage
-	196, // 177: mica.agent.v1.RepositoryCall.mirror:type_name -> mica.agent.v1.RepositoryCall.Mirror
-	188, // 178: mica.agent.v1.RepositoryCall.put_blob:type_name -> mica.agent.v1.RepositoryCall.Blob
-	188, // 179: mica.agent.v1.RepositoryCall.get_blob:type_name -> mica.agent.v1.RepositoryCall.Blob
-	189, // 180: mica.agent.v1.RepositoryCall.list_blobs:type_name -> mica.agent.v1.RepositoryCall.Blobs
-	189, // 181: mica.agent.v1.RepositoryCall.delete_blobs:type_name -> mica.agent.v1.RepositoryCall.Blobs
-	147, // 182: mica.agent.v1.ProbeResult.moved:type_name -> mica.agent.v1.Counter
-	151, // 183: mica.agent.v1.WatchResult.seen:type_name -> mica.agent.v1.Sighting
-	147, // 184: mica.agent.v1.WatchResult.moved:type_name -> mica.agent.v1.Counter
-	154, // 185: mica.agent.v1.Chunk.visitor:type_name -> mica.agent.v1.Visitor
-	197, // 186: mica.agent.v1.ConnectKeysReply.keys:type_name -> mica.agent.v1.ConnectKeysReply.KeysEntry
-	198, // 187: mica.agent.v1.ConnectKeysReply.staples:type_name -> mica.agent.v1.ConnectKeysReply.StaplesEntry
-	167, // 188: mica.agent.v1.Balancer.Listener.routes:type_name -> mica.agent.v1.Balancer.Route
-	174, // 189: mica.agent.v1.Balancer.Listener.attributes:type_name -> mica.agent.v1.Balancer.Listener.AttributesEntry
-	169, // 190: mica.agent.v1.Balancer.Route.conditions:type_name -> mica.agent.v1.Balancer.Condition
-	170, // 191: mica.agent.v1.Balancer.Route.forward:type_name -> mica.agent.v1.Balancer.Share
-	168, // 192: mica.agent.v1.Balancer.Route.host_rewrite:type_name -> mica.agent.v1.Balancer.Rewrite
-	168, // 193: mica.agent.v1.Balancer.Route.url_rewrite:type_name -> mica.agent.v1.Balancer.Rewrite
-	175, // 194: mica.agent.v1.Balancer.TargetGroup.attributes:type_name -> mica.agent.v1.Balancer.TargetGroup.AttributesEntry
-	172, // 195: mica.agent.v1.Balancer.TargetGroup.check:type_name -> mica.agent.v1.Balancer.Check
-	173, // 196: mica.agent.v1.Balancer.TargetGroup.targets:type_name -> mica.agent.v1.Balancer.Target
-	177, // 197: mica.agent.v1.NodeStatus.TargetsEntry.value:type_name -> mica.agent.v1.NodeStatus.Health
-	181, // 198: mica.agent.v1.Mirror.Session.rules:type_name -> mica.agent.v1.Mirror.Rule
-	182, // 199: mica.agent.v1.Mirror.Rule.source_ports:type_name -> mica.agent.v1.Mirror.Ports
-	182, // 200: mica.agent.v1.Mirror.Rule.destination_ports:type_name -> mica.agent.v1.Mirror.Ports
-	89,  // 201: mica.agent.v1.Encryption.Peer.keys:type_name -> mica.agent.v1.TunnelKey
-	16,  // 202: mica.agent.v1.Control.Session:input_type -> mica.agent.v1.FromAgent
-	153, // 203: mica.agent.v1.Control.Tunnel:input_type -> mica.agent.v1.Chunk
-	157, // 204: mica.agent.v1.Control.Credentials:input_type -> mica.agent.v1.CredentialsRequest
-	153, // 205: mica.agent.v1.Control.Visit:input_type -> mica.agent.v1.Chunk
-	155, // 206: mica.agent.v1.Control.Trust:input_type -> mica.agent.v1.TrustRequest
-	66,  // 207: mica.agent.v1.Control.Key:input_type -> mica.agent.v1.KeyRequest
-	159, // 208: mica.agent.v1.Control.ConnectKeys:input_type -> mica.agent.v1.ConnectKeysRequest
-	10,  // 209: mica.agent.v1.Control.Measure:input_type -> mica.agent.v1.Measurements
-	13,  // 210: mica.agent.v1.Control.PutLog:input_type -> mica.agent.v1.LogBatch
-	14,  // 211: mica.agent.v1.Control.ReadObject:input_type -> mica.agent.v1.ObjectData
-	14,  // 212: mica.agent.v1.Control.WriteObject:input_type -> mica.agent.v1.ObjectData
-	17,  // 213: mica.agent.v1.Control.Session:output_type -> mica.agent.v1.ToAgent
-	153, // 214: mica.agent.v1.Control.Tunnel:output_type -> mica.agent.v1.Chunk
-	158, // 215: mica.agent.v1.Control.Credentials:output_type -> mica.agent.v1.RoleCredentials
-	153, // 216: mica.agent.v1.Control.Visit:output_type -> mica.agent.v1.Chunk
-	156, // 217: mica.agent.v1.Control.Trust:output_type -> mica.agent.v1.TrustReply
-	67,  // 218: mica.agent.v1.Control.Key:output_type -> mica.agent.v1.DataKey
-	160, // 219: mica.agent.v1.Control.ConnectKeys:output_type -> mica.agent.v1.ConnectKeysReply
-	12,  // 220: mica.agent.v1.Control.Measure:output_type -> mica.agent.v1.MeasureReply
-	15,  // 221: mica.agent.v1.Control.PutLog:output_type -> mica.agent.v1.Stored
-	14,  // 222: mica.agent.v1.Control.ReadObject:output_type -> mica.agent.v1.ObjectData
-	15,  // 223: mica.agent.v1.Control.WriteObject:output_type -> mica.agent.v1.Stored
-	213, // [213:224] is the sub-list for method output_type
-	202, // [202:213] is the sub-list for method input_type
-	202, // [202:202] is the sub-list for extension type_name
-	202, // [202:202] is the sub-list for extension extendee
-	0,   // [0:202] is the sub-list for field type_name
+	73,  // 42: mica.agent.v1.Item.incoming_replica:type_name -> mica.agent.v1.IncomingReplica
+	0,   // 43: mica.agent.v1.Boot.want:type_name -> mica.agent.v1.Boot.Want
+	33,  // 44: mica.agent.v1.Boot.pinning:type_name -> mica.agent.v1.Pinning
+	42,  // 45: mica.agent.v1.Boot.interfaces:type_name -> mica.agent.v1.Interface
+	55,  // 46: mica.agent.v1.Boot.metadata:type_name -> mica.agent.v1.Metadata
+	40,  // 47: mica.agent.v1.Boot.from:type_name -> mica.agent.v1.From
+	41,  // 48: mica.agent.v1.Boot.to:type_name -> mica.agent.v1.To
+	39,  // 49: mica.agent.v1.Boot.disks:type_name -> mica.agent.v1.Disk
+	107, // 50: mica.agent.v1.Boot.devices:type_name -> mica.agent.v1.BootDevice
+	32,  // 51: mica.agent.v1.Boot.hardware:type_name -> mica.agent.v1.Hardware
+	1,   // 52: mica.agent.v1.Hardware.nested:type_name -> mica.agent.v1.Hardware.Nested
+	35,  // 53: mica.agent.v1.Hardware.cpu_model:type_name -> mica.agent.v1.CPUModel
+	34,  // 54: mica.agent.v1.Hardware.peripherals:type_name -> mica.agent.v1.Peripherals
+	31,  // 55: mica.agent.v1.Template.guest:type_name -> mica.agent.v1.Boot
+	59,  // 56: mica.agent.v1.Template.root:type_name -> mica.agent.v1.Volume
+	2,   // 57: mica.agent.v1.Disk.detach:type_name -> mica.agent.v1.Interface.Detach
+	45,  // 58: mica.agent.v1.Interface.secondary:type_name -> mica.agent.v1.PrivateAddress
+	2,   // 59: mica.agent.v1.Interface.detach:type_name -> mica.agent.v1.Interface.Detach
+	43,  // 60: mica.agent.v1.Interface.lan:type_name -> mica.agent.v1.LAN
+	42,  // 61: mica.agent.v1.NATGateway.interface:type_name -> mica.agent.v1.Interface
+	51,  // 62: mica.agent.v1.NATGateway.balancer:type_name -> mica.agent.v1.Balancer
+	47,  // 63: mica.agent.v1.NATGateway.client_vpn:type_name -> mica.agent.v1.ClientVPN
+	52,  // 64: mica.agent.v1.NATGateway.service_link:type_name -> mica.agent.v1.ServiceLink
+	50,  // 65: mica.agent.v1.VPNConnectionList.connections:type_name -> mica.agent.v1.VPNConnection
+	164, // 66: mica.agent.v1.Balancer.attributes:type_name -> mica.agent.v1.Balancer.AttributesEntry
+	167, // 67: mica.agent.v1.Balancer.listeners:type_name -> mica.agent.v1.Balancer.Listener
+	172, // 68: mica.agent.v1.Balancer.groups:type_name -> mica.agent.v1.Balancer.TargetGroup
+	165, // 69: mica.agent.v1.Balancer.peers:type_name -> mica.agent.v1.Balancer.PeersEntry
+	166, // 70: mica.agent.v1.Balancer.log_tokens:type_name -> mica.agent.v1.Balancer.LogTokensEntry
+	177, // 71: mica.agent.v1.NodeStatus.targets:type_name -> mica.agent.v1.NodeStatus.TargetsEntry
+	179, // 72: mica.agent.v1.Metadata.tags:type_name -> mica.agent.v1.Metadata.TagsEntry
+	57,  // 73: mica.agent.v1.Metadata.interfaces:type_name -> mica.agent.v1.InterfaceMeta
+	56,  // 74: mica.agent.v1.Metadata.profile:type_name -> mica.agent.v1.InstanceProfile
+	180, // 75: mica.agent.v1.Metadata.notices:type_name -> mica.agent.v1.Metadata.NoticesEntry
+	58,  // 76: mica.agent.v1.InterfaceMeta.secondary:type_name -> mica.agent.v1.AddressMeta
+	68,  // 77: mica.agent.v1.Volume.cd_from:type_name -> mica.agent.v1.VolumeFrom
+	69,  // 78: mica.agent.v1.Volume.snapshot_at:type_name -> mica.agent.v1.PeerRepository
+	112, // 79: mica.agent.v1.Volume.label:type_name -> mica.agent.v1.VolumeLabel
+	68,  // 80: mica.agent.v1.Volume.from:type_name -> mica.agent.v1.VolumeFrom
+	60,  // 81: mica.agent.v1.Volume.pool_move:type_name -> mica.agent.v1.PoolMove
+	3,   // 82: mica.agent.v1.ChangePool.kind:type_name -> mica.agent.v1.ChangePool.Kind
+	69,  // 83: mica.agent.v1.CopySnapshots.from:type_name -> mica.agent.v1.PeerRepository
+	77,  // 84: mica.agent.v1.Snapshot.upload:type_name -> mica.agent.v1.Upload
+	74,  // 85: mica.agent.v1.Snapshot.import:type_name -> mica.agent.v1.Import
+	69,  // 86: mica.agent.v1.Snapshot.to:type_name -> mica.agent.v1.PeerRepository
+	93,  // 87: mica.agent.v1.VPC.subnets:type_name -> mica.agent.v1.Subnet
+	86,  // 88: mica.agent.v1.VPC.names:type_name -> mica.agent.v1.Name
+	80,  // 89: mica.agent.v1.VPC.acls:type_name -> mica.agent.v1.ACL
+	82,  // 90: mica.agent.v1.VPC.peerings:type_name -> mica.agent.v1.Peering
+	53,  // 91: mica.agent.v1.VPC.forwarders:type_name -> mica.agent.v1.Forwarder
+	92,  // 92: mica.agent.v1.VPC.dhcp:type_name -> mica.agent.v1.DHCPOptions
+	83,  // 93: mica.agent.v1.VPC.zones:type_name -> mica.agent.v1.HostedZone
+	93,  // 94: mica.agent.v1.VPC.ipv6_only_subnets:type_name -> mica.agent.v1.Subnet
+	81,  // 95: mica.agent.v1.ACL.entries:type_name -> mica.agent.v1.ACLEntry
+	81,  // 96: mica.agent.v1.ACL.ipv6_entries:type_name -> mica.agent.v1.ACLEntry
+	4,   // 97: mica.agent.v1.RecordSet.policy:type_name -> mica.agent.v1.RecordSet.Policy
+	181, // 98: mica.agent.v1.Mirror.sessions:type_name -> mica.agent.v1.Mirror.Session
+	184, // 99: mica.agent.v1.Encryption.peers:type_name -> mica.agent.v1.Encryption.Peer
+	90,  // 100: mica.agent.v1.EncryptionStatus.keys:type_name -> mica.agent.v1.TunnelKey
+	94,  // 101: mica.agent.v1.Subnet.routes:type_name -> mica.agent.v1.Route
+	94,  // 102: mica.agent.v1.Subnet.ipv6_routes:type_name -> mica.agent.v1.Route
+	99,  // 103: mica.agent.v1.Group.rules:type_name -> mica.agent.v1.Rule
+	99,  // 104: mica.agent.v1.Group.ipv6_rules:type_name -> mica.agent.v1.Rule
+	86,  // 105: mica.agent.v1.Neighbour.names:type_name -> mica.agent.v1.Name
+	109, // 106: mica.agent.v1.Report.boots:type_name -> mica.agent.v1.BootStatus
+	113, // 107: mica.agent.v1.Report.volumes:type_name -> mica.agent.v1.VolumeStatus
+	108, // 108: mica.agent.v1.Report.nats:type_name -> mica.agent.v1.NATStatus
+	54,  // 109: mica.agent.v1.Report.nodes:type_name -> mica.agent.v1.NodeStatus
+	114, // 110: mica.agent.v1.Report.snapshots:type_name -> mica.agent.v1.SnapshotStatus
+	38,  // 111: mica.agent.v1.Report.templates:type_name -> mica.agent.v1.TemplateStatus
+	101, // 112: mica.agent.v1.Report.kept:type_name -> mica.agent.v1.KeptGuests
+	103, // 113: mica.agent.v1.Report.host:type_name -> mica.agent.v1.HostStatus
+	102, // 114: mica.agent.v1.KeptGuests.guests:type_name -> mica.agent.v1.KeptGuest
+	31,  // 115: mica.agent.v1.KeptGuest.boot:type_name -> mica.agent.v1.Boot
+	59,  // 116: mica.agent.v1.KeptGuest.volume:type_name -> mica.agent.v1.Volume
+	59,  // 117: mica.agent.v1.KeptGuest.disks:type_name -> mica.agent.v1.Volume
+	36,  // 118: mica.agent.v1.HostStatus.processor:type_name -> mica.agent.v1.Processor
+	91,  // 119: mica.agent.v1.HostStatus.encryption:type_name -> mica.agent.v1.EncryptionStatus
+	44,  // 120: mica.agent.v1.HostStatus.lans:type_name -> mica.agent.v1.LANStatus
+	104, // 121: mica.agent.v1.HostStatus.edge:type_name -> mica.agent.v1.EdgeStatus
+	106, // 122: mica.agent.v1.HostStatus.devices:type_name -> mica.agent.v1.HostDevice
+	62,  // 123: mica.agent.v1.HostStatus.pools:type_name -> mica.agent.v1.Pool
+	63,  // 124: mica.agent.v1.HostStatus.drives:type_name -> mica.agent.v1.Drive
+	105, // 125: mica.agent.v1.EdgeStatus.bgp:type_name -> mica.agent.v1.BGPSession
+	5,   // 126: mica.agent.v1.NATStatus.state:type_name -> mica.agent.v1.NATStatus.State
+	111, // 127: mica.agent.v1.BootStatus.steps:type_name -> mica.agent.v1.Step
+	110, // 128: mica.agent.v1.BootStatus.attachments:type_name -> mica.agent.v1.AttachmentStatus
+	6,   // 129: mica.agent.v1.AttachmentStatus.state:type_name -> mica.agent.v1.AttachmentStatus.State
+	7,   // 130: mica.agent.v1.VolumeStatus.state:type_name -> mica.agent.v1.VolumeStatus.State
+	61,  // 131: mica.agent.v1.VolumeStatus.pool_move:type_name -> mica.agent.v1.PoolMoveStatus
+	8,   // 132: mica.agent.v1.SnapshotStatus.state:type_name -> mica.agent.v1.SnapshotStatus.State
+	75,  // 133: mica.agent.v1.SnapshotStatus.appliance:type_name -> mica.agent.v1.Appliance
+	141, // 134: mica.agent.v1.Command.console_output:type_name -> mica.agent.v1.ConsoleOutput
+	142, // 135: mica.agent.v1.Command.open_console:type_name -> mica.agent.v1.OpenConsole
+	145, // 136: mica.agent.v1.Command.explain:type_name -> mica.agent.v1.ExplainBoot
+	146, // 137: mica.agent.v1.Command.probe:type_name -> mica.agent.v1.Probe
+	149, // 138: mica.agent.v1.Command.watch:type_name -> mica.agent.v1.Watch
+	150, // 139: mica.agent.v1.Command.end_watch:type_name -> mica.agent.v1.EndWatch
+	140, // 140: mica.agent.v1.Command.end_kept:type_name -> mica.agent.v1.EndKept
+	136, // 141: mica.agent.v1.Command.list_blocks:type_name -> mica.agent.v1.ListBlocks
+	138, // 142: mica.agent.v1.Command.get_block:type_name -> mica.agent.v1.GetBlock
+	139, // 143: mica.agent.v1.Command.put_block:type_name -> mica.agent.v1.PutBlock
+	133, // 144: mica.agent.v1.Command.move_repository:type_name -> mica.agent.v1.MoveRepository
+	134, // 145: mica.agent.v1.Command.keep_state:type_name -> mica.agent.v1.KeepState
+	135, // 146: mica.agent.v1.Command.verify_snapshot:type_name -> mica.agent.v1.VerifySnapshot
+	143, // 147: mica.agent.v1.Command.open_screen:type_name -> mica.agent.v1.OpenScreen
+	127, // 148: mica.agent.v1.Command.read_variables:type_name -> mica.agent.v1.ReadVariables
+	144, // 149: mica.agent.v1.Command.open_tunnel:type_name -> mica.agent.v1.OpenTunnel
+	48,  // 150: mica.agent.v1.Command.vpn_connections:type_name -> mica.agent.v1.VPNConnections
+	123, // 151: mica.agent.v1.Command.screenshot:type_name -> mica.agent.v1.Screenshot
+	124, // 152: mica.agent.v1.Command.diagnose:type_name -> mica.agent.v1.Diagnose
+	125, // 153: mica.agent.v1.Command.read_load:type_name -> mica.agent.v1.ReadLoad
+	121, // 154: mica.agent.v1.Command.guest_exec:type_name -> mica.agent.v1.GuestExec
+	122, // 155: mica.agent.v1.Command.open_guest_stream:type_name -> mica.agent.v1.OpenGuestStream
+	128, // 156: mica.agent.v1.Command.use_repository:type_name -> mica.agent.v1.UseRepository
+	130, // 157: mica.agent.v1.Command.repository_call:type_name -> mica.agent.v1.RepositoryCall
+	132, // 158: mica.agent.v1.Command.set_aside:type_name -> mica.agent.v1.SetAside
+	70,  // 159: mica.agent.v1.Command.copy_snapshots:type_name -> mica.agent.v1.CopySnapshots
+	71,  // 160: mica.agent.v1.Command.remove_snapshots:type_name -> mica.agent.v1.RemoveSnapshots
+	120, // 161: mica.agent.v1.Command.read_tpm:type_name -> mica.agent.v1.ReadTPM
+	64,  // 162: mica.agent.v1.Command.change_pool:type_name -> mica.agent.v1.ChangePool
+	116, // 163: mica.agent.v1.Command.read_files:type_name -> mica.agent.v1.ReadFiles
+	185, // 164: mica.agent.v1.ReadFiles.snapshots:type_name -> mica.agent.v1.ReadFiles.Snapshot
+	9,   // 165: mica.agent.v1.ReadFiles.want:type_name -> mica.agent.v1.ReadFiles.Want
+	118, // 166: mica.agent.v1.GuestListing.file:type_name -> mica.agent.v1.GuestFile
+	118, // 167: mica.agent.v1.GuestListing.entries:type_name -> mica.agent.v1.GuestFile
+	119, // 168: mica.agent.v1.GuestListing.filesystems:type_name -> mica.agent.v1.GuestFilesystem
+	121, // 169: mica.agent.v1.OpenGuestStream.exec:type_name -> mica.agent.v1.GuestExec
+	186, // 170: mica.agent.v1.HostLoad.samples:type_name -> mica.agent.v1.HostLoad.Sample
+	187, // 171: mica.agent.v1.HostLoad.guests:type_name -> mica.agent.v1.HostLoad.Guest
+	188, // 172: mica.agent.v1.RepositoryUsed.left:type_name -> mica.agent.v1.RepositoryUsed.LeftEntry
+	191, // 173: mica.agent.v1.RepositoryCall.inspect:type_name -> mica.agent.v1.RepositoryCall.Inspect
+	192, // 174: mica.agent.v1.RepositoryCall.claim:type_name -> mica.agent.v1.RepositoryCall.Claim
+	193, // 175: mica.agent.v1.RepositoryCall.put_state:type_name -> mica.agent.v1.RepositoryCall.PutState
+	194, // 176: mica.agent.v1.RepositoryCall.delete:type_name -> mica.agent.v1.RepositoryCall.Delete
+	195, // 177: mica.agent.v1.RepositoryCall.check:type_name -> mica.agent.v1.RepositoryCall.Check
+	196, // 178: mica.agent.v1.RepositoryCall.store_image:type_name -> mica.agent.v1.RepositoryCall.StoreImage
+	197, // 179: mica.agent.v1.RepositoryCall.mirror:type_name -> mica.agent.v1.RepositoryCall.Mirror
+	189, // 180: mica.agent.v1.RepositoryCall.put_blob:type_name -> mica.agent.v1.RepositoryCall.Blob
+	189, // 181: mica.agent.v1.RepositoryCall.get_blob:type_name -> mica.agent.v1.RepositoryCall.Blob
+	190, // 182: mica.agent.v1.RepositoryCall.list_blobs:type_name -> mica.agent.v1.RepositoryCall.Blobs
+	190, // 183: mica.agent.v1.RepositoryCall.delete_blobs:type_name -> mica.agent.v1.RepositoryCall.Blobs
+	148, // 184: mica.agent.v1.ProbeResult.moved:type_name -> mica.agent.v1.Counter
+	152, // 185: mica.agent.v1.WatchResult.seen:type_name -> mica.agent.v1.Sighting
+	148, // 186: mica.agent.v1.WatchResult.moved:type_name -> mica.agent.v1.Counter
+	155, // 187: mica.agent.v1.Chunk.visitor:type_name -> mica.agent.v1.Visitor
+	198, // 188: mica.agent.v1.ConnectKeysReply.keys:type_name -> mica.agent.v1.ConnectKeysReply.KeysEntry
+	199, // 189: mica.agent.v1.ConnectKeysReply.staples:type_name -> mica.agent.v1.ConnectKeysReply.StaplesEntry
+	168, // 190: mica.agent.v1.Balancer.Listener.routes:type_name -> mica.agent.v1.Balancer.Route
+	175, // 191: mica.agent.v1.Balancer.Listener.attributes:type_name -> mica.agent.v1.Balancer.Listener.AttributesEntry
+	170, // 192: mica.agent.v1.Balancer.Route.conditions:type_name -> mica.agent.v1.Balancer.Condition
+	171, // 193: mica.agent.v1.Balancer.Route.forward:type_name -> mica.agent.v1.Balancer.Share
+	169, // 194: mica.agent.v1.Balancer.Route.host_rewrite:type_name -> mica.agent.v1.Balancer.Rewrite
+	169, // 195: mica.agent.v1.Balancer.Route.url_rewrite:type_name -> mica.agent.v1.Balancer.Rewrite
+	176, // 196: mica.agent.v1.Balancer.TargetGroup.attributes:type_name -> mica.agent.v1.Balancer.TargetGroup.AttributesEntry
+	173, // 197: mica.agent.v1.Balancer.TargetGroup.check:type_name -> mica.agent.v1.Balancer.Check
+	174, // 198: mica.agent.v1.Balancer.TargetGroup.targets:type_name -> mica.agent.v1.Balancer.Target
+	178, // 199: mica.agent.v1.NodeStatus.TargetsEntry.value:type_name -> mica.agent.v1.NodeStatus.Health
+	182, // 200: mica.agent.v1.Mirror.Session.rules:type_name -> mica.agent.v1.Mirror.Rule
+	183, // 201: mica.agent.v1.Mirror.Rule.source_ports:type_name -> mica.agent.v1.Mirror.Ports
+	183, // 202: mica.agent.v1.Mirror.Rule.destination_ports:type_name -> mica.agent.v1.Mirror.Ports
+	90,  // 203: mica.agent.v1.Encryption.Peer.keys:type_name -> mica.agent.v1.TunnelKey
+	16,  // 204: mica.agent.v1.Control.Session:input_type -> mica.agent.v1.FromAgent
+	154, // 205: mica.agent.v1.Control.Tunnel:input_type -> mica.agent.v1.Chunk
+	158, // 206: mica.agent.v1.Control.Credentials:input_type -> mica.agent.v1.CredentialsRequest
+	154, // 207: mica.agent.v1.Control.Visit:input_type -> mica.agent.v1.Chunk
+	156, // 208: mica.agent.v1.Control.Trust:input_type -> mica.agent.v1.TrustRequest
+	66,  // 209: mica.agent.v1.Control.Key:input_type -> mica.agent.v1.KeyRequest
+	160, // 210: mica.agent.v1.Control.ConnectKeys:input_type -> mica.agent.v1.ConnectKeysRequest
+	10,  // 211: mica.agent.v1.Control.Measure:input_type -> mica.agent.v1.Measurements
+	13,  // 212: mica.agent.v1.Control.PutLog:input_type -> mica.agent.v1.LogBatch
+	14,  // 213: mica.agent.v1.Control.ReadObject:input_type -> mica.agent.v1.ObjectData
+	14,  // 214: mica.agent.v1.Control.WriteObject:input_type -> mica.agent.v1.ObjectData
+	17,  // 215: mica.agent.v1.Control.Session:output_type -> mica.agent.v1.ToAgent
+	154, // 216: mica.agent.v1.Control.Tunnel:output_type -> mica.agent.v1.Chunk
+	159, // 217: mica.agent.v1.Control.Credentials:output_type -> mica.agent.v1.RoleCredentials
+	154, // 218: mica.agent.v1.Control.Visit:output_type -> mica.agent.v1.Chunk
+	157, // 219: mica.agent.v1.Control.Trust:output_type -> mica.agent.v1.TrustReply
+	67,  // 220: mica.agent.v1.Control.Key:output_type -> mica.agent.v1.DataKey
+	161, // 221: mica.agent.v1.Control.ConnectKeys:output_type -> mica.agent.v1.ConnectKeysReply
+	12,  // 222: mica.agent.v1.Control.Measure:output_type -> mica.agent.v1.MeasureReply
+	15,  // 223: mica.agent.v1.Control.PutLog:output_type -> mica.agent.v1.Stored
+	14,  // 224: mica.agent.v1.Control.ReadObject:output_type -> mica.agent.v1.ObjectData
+	15,  // 225: mica.agent.v1.Control.WriteObject:output_type -> mica.agent.v1.Stored
+	215, // [215:226] is the sub-list for method output_type
+	204, // [204:215] is the sub-list for method input_type
+	204, // [204:204] is the sub-list for extension type_name
+	204, // [204:204] is the sub-list for extension extendee
+	0,   // [0:204] is the sub-list for field type_name
 }
 
 func init() { file_agent_proto_init() }
@@ -17849,8 +17975,9 @@ func file_agent_proto_init() {
 		(*Item_Line)(nil),
 		(*Item_Export)(nil),
 		(*Item_Template)(nil),
+		(*Item_IncomingReplica)(nil),
 	}
-	file_agent_proto_msgTypes[104].OneofWrappers = []any{
+	file_agent_proto_msgTypes[105].OneofWrappers = []any{
 		(*Command_ConsoleOutput)(nil),
 		(*Command_OpenConsole)(nil),
 		(*Command_Explain)(nil),
@@ -17882,7 +18009,7 @@ func file_agent_proto_init() {
 		(*Command_ChangePool)(nil),
 		(*Command_ReadFiles)(nil),
 	}
-	file_agent_proto_msgTypes[119].OneofWrappers = []any{
+	file_agent_proto_msgTypes[120].OneofWrappers = []any{
 		(*RepositoryCall_Inspect_)(nil),
 		(*RepositoryCall_Claim_)(nil),
 		(*RepositoryCall_PutState_)(nil),
@@ -17902,7 +18029,7 @@ func file_agent_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_agent_proto_rawDesc), len(file_agent_proto_rawDesc)),
 			NumEnums:      10,
-			NumMessages:   189,
+			NumMessages:   190,
 			NumExtensions: 0,
 			NumServices:   1,
 		},

@@ -27,8 +27,8 @@ func (c *Control) lost(v store.View) iter.Seq[string] {
 		if !each(store.BootsByWaiting.All(v, "fenced")) {
 			return
 		}
-		for h := range store.Hosts.List(v) { // without shared storage nothing of a host can be started elsewhere
-			if h.Storage != "" && c.fenced(h.ID) && !each(store.BootsByHost.All(v, h.ID)) {
+		for h := range store.Hosts.List(v) { // only a guardian makes it safe to start a guest elsewhere
+			if (h.Storage != "" || h.Guardian) && c.fenced(h.ID) && !each(store.BootsByHost.All(v, h.ID)) {
 				return
 			}
 		}

@@ -174,7 +174,7 @@ func snapshotItems(r store.Reader, repository string, survives map[string]bool) 
 	}
 	lost := map[string]bool{}
 	for s := range store.Snapshots.List(r) {
-		if s.Usable() && s.Repository == repository {
+		if s.Usable() && s.Repository == repository && s.Replica == "" {
 			lost[s.ID] = true
 			items = append(items, Item{Kind: Snapshot, ID: s.ID, Name: s.Tags["Name"], Account: s.Account})
 		}
@@ -186,6 +186,20 @@ func snapshotItems(r store.Reader, repository string, survives map[string]bool) 
 		}
 	}
 	return items
+}
+
+// OnSoleServer returns the buckets and imported images of a server that is in no cluster, and therefore has no row.
+func OnSoleServer(r store.Reader) []Item {
+	var s model.Server
+	for b := range store.Buckets.List(r) {
+		s.OtherStores = append(s.OtherStores, b.Store)
+	}
+	for i := range store.Images.List(r) {
+		s.Images = append(s.Images, i.Digest)
+	}
+	slices.Sort(s.OtherStores)
+	s.OtherStores = slices.Compact(s.OtherStores)
+	return serverItems(r, &s)
 }
 
 // serverItems lists the buckets and imported images that no other server has.

@@ -135,6 +135,7 @@ func (a *assigner) volume(v *model.Volume, incoming bool) {
 		Id: v.ID, ImageDigest: v.ImageDigest, SizeGib: int32(v.SizeGiB), Deleted: v.State == model.VolumeDeleting, InstanceId: v.Instance, Incoming: incoming,
 		Exists: copies.Written(a.r, v), Missing: v.Missing, Encrypted: v.KMSKey != "", Iops: int32(iops), ThroughputMib: int32(throughput),
 		Label: toLabel(v), Tpm: lifecycle.InheritedTPM(a.r, v), Pool: v.PreferredPool(), PoolMove: toPoolMove(v.PoolMove),
+		Renames: v.Renames,
 	}
 	if from := store.Hosts.Get(a.r, v.From); from != nil {
 		out.From = &agentpb.VolumeFrom{Host: from.ID, Address: from.Migration, Move: v.Moves, Files: slices.Contains(from.Features, model.FeaturePeerStorage)}
@@ -223,7 +224,7 @@ func (a *assigner) boot(b *model.Boot, i *model.Instance) {
 		Memory: i.Memory, Hibernate: i.Hibernated() && i.Memory == b.ID, GuestAgent: b.GuestAgent,
 		Platform:   i.Platform,
 		StoreDisks: int32(i.Store.Disks), StoreGb: int32(i.Store.SizeGB), Hardware: toHardware(b.Hardware),
-		Recoverable: lifecycle.Recoverable(a.r, i, b), LogConsole: a.hasLogGroup(i.Owned, model.ConsoleGroup),
+		Recoverable: lifecycle.Recoverable(a.r, i, b), Replicated: lifecycle.ReplicaInterval(a.r, i) > 0, LogConsole: a.hasLogGroup(i.Owned, model.ConsoleGroup),
 		Pinning: toPinning(b.Pinning), Burstable: i.CPUClass == model.CPUBurstable,
 		ShutdownAction: i.ShutdownAction, AcceptedUnixNano: b.Created.UnixNano(), Metadata: a.metadata(b, i),
 	}

@@ -71,7 +71,7 @@ func dataKey(r store.View, keys *seal.Keyring, host, id string) ([]byte, error) 
 		if err != nil {
 			return nil, err
 		}
-		phrase, err := envelope.Passphrase(key, v.ID)
+		phrase, err := envelope.Passphrase(key, v.PassphraseID())
 		return []byte(phrase), err
 	}
 	s := store.Snapshots.Get(r, id)

@@ -44,7 +44,9 @@ func sources(x store.Write) iter.Seq2[string, source] {
 			}) &&
 			each(store.Strays, x, func(s *model.Stray) bool { return yield(s.Host, source{ofStray, s.ID}) }) &&
 			each(store.Snapshots, x, func(s *model.Snapshot) bool {
-				return !s.Busy() || yield(s.Host, source{ofSnapshot, s.ID}) && yield(s.Host, source{ofLine, s.Line})
+				return !slices.ContainsFunc(s.BusyHosts(), func(h string) bool {
+					return !yield(h, source{ofSnapshot, s.ID}) || !yield(h, source{ofLine, s.Line})
+				})
 			}) &&
 			each(store.ImageTasks, x, func(t *model.ImageTask) bool { return !t.Exports() || yield(t.Host, source{ofExport, t.ID}) })
 	}

@@ -10,14 +10,24 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// snapshot adds a snapshot that the host must create.
+// snapshot adds a snapshot that the host must create, or must receive as a replica.
 func (a *assigner) snapshot(id string) (there bool) {
 	s := store.Snapshots.Get(a.r, id)
+	if s != nil && s.State == model.SnapshotPending && s.Peer == a.host {
+		a.put("replica/"+id, &agentpb.Item{Value: &agentpb.Item_IncomingReplica{IncomingReplica: &agentpb.IncomingReplica{Host: s.Host}}})
+		return true
+	}
 	if s == nil || s.Host != a.host || s.State != model.SnapshotPending || s.Open() {
 		return false
 	}
 	out := &agentpb.Snapshot{Id: id, VolumeId: s.Volume, Parent: s.Parent, Source: s.Source, Key: plainKey(s), Rebooted: s.Rebooted, Begun: s.Begun, Moment: s.Moment}
-	out.ReportVariables = a.reportsVariables(s)
+	out.ReportVariables, out.Replica = a.reportsVariables(s), s.Replica != ""
+	if s.Peer != "" {
+		out.To = &agentpb.PeerRepository{Host: s.Peer, Id: s.Repository}
+		if peer := store.Hosts.Get(a.r, s.Peer); peer != nil {
+			out.To.Address = peer.Migration
+		}
+	}
 	if s.Copied {
 		out.VolumeId = ""
 	}

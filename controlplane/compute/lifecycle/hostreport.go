@@ -15,6 +15,7 @@ import (
 // HostReport is a host's report about itself: see agent.proto's HostStatus.
 type HostReport struct {
 	DiskMiB, FreeMiB, GrowthMiB int
+	Guardian                    bool
 	Pools                       []model.StoragePool
 	Drives                      []model.Drive
 	Unready                     string
@@ -39,7 +40,7 @@ func ReportHost(tx *store.Tx, id string, r HostReport) error {
 	next.DiskMiB, next.FreeMiB, next.GrowthMiB = r.DiskMiB, r.FreeMiB, r.GrowthMiB
 	next.Unready, next.CPU = clip(r.Unready), clip(r.CPU)
 	if tx.Knows(schema.StoragePools) {
-		next.Pools, next.Drives = r.Pools, r.Drives
+		next.Pools, next.Drives, next.Guardian = r.Pools, r.Drives, r.Guardian
 	}
 	next.Firmware = r.Firmware
 	next.LANs = hostLANs(tx, r.LANs)

@@ -56,7 +56,7 @@ func Migrate(tx *store.Tx, id, to, by string, policy scheduler.Policy) (*model.B
 	}
 	next := *i
 	next.LastEpoch = i.NextEpoch()
-	if err := store.Instances.Put(tx, &next); err != nil {
+	if err := errorsOf(store.Instances.Put(tx, &next), cancelReplica(tx, id)); err != nil {
 		return nil, err
 	}
 	assignment := place.Assignments[0]

@@ -10,13 +10,13 @@ import (
 )
 
 // Recoverable reports whether an instance may be started on another host if the boot's host is lost. This requires that
-// automatic recovery is not disabled, and that the host uses shared storage.
+// automatic recovery is not disabled, and that the host uses shared storage or the instance fails over by itself.
 func Recoverable(r store.Reader, i *model.Instance, b *model.Boot) bool {
 	if i.AutoRecovery == "disabled" || b.Epoch != i.Epoch && !b.Incoming() {
 		return false
 	}
 	h := store.Hosts.Get(r, b.Host)
-	return h != nil && h.Storage != ""
+	return h != nil && (h.Storage != "" || failsOverByItself(r, i, h))
 }
 
 // Lost reports whether an instance is waiting for Recover. Either the host's guardian has ended the guest, or the
@@ -48,29 +48,24 @@ func Recover(tx *store.Tx, id string, policy scheduler.Policy, fenced func(host 
 		return nil
 	}
 	request := shelter(tx, i, old, was)
+	if was.Storage == "" && !was.Up {
+		return failOverLost(tx, i, was, policy)
+	} else if was.Storage == "" { // the host has returned, with the last writes
+		request.Hosts = []string{was.ID}
+	}
 	request.Hosts = slices.DeleteFunc(request.Hosts, fenced) // with a short lease, a fenced host is not marked as down yet
 	place, _ := scheduler.Place(View(tx, i.Region, policy), request)
 	if len(place.Assignments) == 0 {
 		return nil
 	}
 	assigned := place.Assignments[0]
-	assigned.Why = fmt.Sprintf("recovered from %s on shared storage %s: %s", old.Host, was.Storage, assigned.Why)
-	if old.Phase < model.PhaseEnded {
-		end := *old
-		end.Phase, end.Cause, end.LastChange = model.PhaseEnded, model.EndFenced, tx.Now()
-		end.Reason = model.ReasonFor("Server.HostLost", fmt.Sprintf(
-			"host %s lost contact with the cluster and stopped the guest when its lease expired", old.Host))
-		if err := store.Boots.Put(tx, &end); err != nil {
-			return err
-		}
-		if err := errorsOf(releaseCapacity(tx, i, old), guestGone(tx, i.ID, true)); err != nil {
-			return err
-		}
-		if err := dropComing(tx, old, "host "+old.Host+" was lost"); err != nil {
-			return err
-		}
-		i = store.Instances.Get(tx, id)
+	if was.Storage != "" {
+		assigned.Why = fmt.Sprintf("recovered from %s on shared storage %s: %s", old.Host, was.Storage, assigned.Why)
 	}
+	if err := endFenced(tx, id, fmt.Sprintf("host %s lost contact with the cluster and stopped the guest when its lease expired", old.Host)); err != nil {
+		return err
+	}
+	i = store.Instances.Get(tx, id)
 	if err := moveVolumes(tx, i, assigned.Host); err != nil {
 		return err
 	}
@@ -88,6 +83,38 @@ func Recover(tx *store.Tx, id string, policy scheduler.Policy, fenced func(host 
 	return err
 }
 
+// endFenced ends an instance's boot, if it has one, without its host. The host destroys the guest when it returns.
+func endFenced(tx *store.Tx, id, why string) error {
+	i := store.Instances.Get(tx, id)
+	old := Boot(tx, i)
+	if old == nil || old.Phase >= model.PhaseEnded {
+		return nil
+	}
+	end := *old
+	end.Phase, end.Cause, end.LastChange, end.Reason = model.PhaseEnded, model.EndFenced, tx.Now(), model.ReasonFor("Server.HostLost", why)
+	if err := store.Boots.Put(tx, &end); err != nil {
+		return err
+	}
+	return errorsOf(releaseCapacity(tx, i, old), guestGone(tx, id, true), dropComing(tx, old, "host "+old.Host+" was lost"))
+}
+
+// HostWithRoom returns the one of some hosts on which an instance could start now with new disks, or "".
+func HostWithRoom(r store.Reader, i *model.Instance, hosts []*model.Host, policy scheduler.Policy) string {
+	last := Boot(r, i)
+	if last == nil {
+		return ""
+	}
+	request := requestOf(r, i, last)
+	request.Volumes, request.Hosts = volumesToPlace(r, i.ID), []string{}
+	for _, h := range hosts {
+		request.Hosts = append(request.Hosts, h.ID)
+	}
+	if place, _ := scheduler.Place(View(r, i.Region, policy), request); len(place.Assignments) > 0 {
+		return place.Assignments[0].Host
+	}
+	return ""
+}
+
 // shelter returns a scheduler request for an instance that is restricted to the hosts that share the storage of host
 // was.
 func shelter(tx *store.Tx, i *model.Instance, old *model.Boot, was *model.Host) scheduler.Request {
@@ -102,7 +129,7 @@ func shelter(tx *store.Tx, i *model.Instance, old *model.Boot, was *model.Host) 
 }
 
 // requestOf returns a scheduler request for a new boot with the same requirements as an instance's current boot.
-func requestOf(tx *store.Tx, i *model.Instance, old *model.Boot) scheduler.Request {
+func requestOf(tx store.Reader, i *model.Instance, old *model.Boot) scheduler.Request {
 	r := scheduler.Request{Account: i.Account, Zones: []string{i.Zone}, Arch: i.Arch, Accel: i.Placement.Accel, VCPUs: old.VCPUs, MemoryMiB: old.MemoryMiB, Min: 1, Max: 1, Firmware: i.Firmware, Features: i.Needs(), Disks: len(DataVolumes(tx, i))}
 	r.Processor, r.CPULevel = ProcessorToWake(tx, i), Requirements(i).CPULevel
 	RequireLANs(tx, i, &r)

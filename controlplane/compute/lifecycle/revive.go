@@ -149,7 +149,19 @@ func startAnew(tx *store.Tx, id, host, lostVolume string, policy scheduler.Polic
 	if slices.ContainsFunc(volumesOf(tx, id), func(v *model.Volume) bool { return v.Restore.Blocks() }) {
 		request.Hosts = []string{}
 	}
-	place, why := scheduler.Place(View(tx, i.Region, policy), request)
+	// A host that has the snapshots starts the guest at once. Any other must first fetch them.
+	near := request
+	near.Hosts = slices.DeleteFunc(append([]string{}, request.Hosts...), func(h string) bool {
+		return slices.ContainsFunc(volumesOf(tx, id), func(v *model.Volume) bool {
+			there := *v
+			there.Host = h
+			return fetchesFromPeer(tx, &there)
+		})
+	})
+	place, why := scheduler.Place(View(tx, i.Region, policy), near)
+	if len(place.Assignments) == 0 {
+		place, why = scheduler.Place(View(tx, i.Region, policy), request)
+	}
 
 	next := *i
 	switch {

@@ -55,6 +55,9 @@ func beginSnapshot(tx *store.Tx, v *model.Volume, s model.Snapshot, full bool) (
 		return nil, err
 	}
 	v, err := settled(tx, v)
+	if err == nil && s.Replica == "" { // the snapshot's moment must not wait for a replica
+		err = cancelReplica(tx, v.Instance)
+	}
 	if err != nil {
 		return nil, err
 	}
@@ -69,10 +72,12 @@ func beginSnapshot(tx *store.Tx, v *model.Volume, s model.Snapshot, full bool) (
 		return nil, fmt.Errorf("%w: %s", ErrNoRepository, why)
 	}
 	s.ID, s.Volume, s.SizeGiB, s.Created = ids.New(ids.Snapshot), v.ID, v.SizeGiB, tx.Now()
-	s.State, s.Host, s.Repository, s.KMSKey = model.SnapshotPending, v.Host, h.Repository, v.KMSKey
+	s.State, s.Host, s.Repository, s.KMSKey = model.SnapshotPending, v.Host, cmp.Or(s.Repository, h.Repository), v.KMSKey
 	s.Platform, s.Unused = platformOf(tx, v), v.Instance == "" && v.Detached.IsZero() && v.Filled.IsZero()
-	if p := parentOf(tx, v, h.Repository); p != nil && !full {
-		s.Parent, s.Line, s.Key = p.ID, p.Line, p.Key
+	if p := parentOf(tx, v, &s); p != nil && !full {
+		if s.Parent, s.Line, s.Key = p.ID, p.Line, p.Key; s.Replica != "" {
+			s.Verified = p.Verified
+		}
 	} else if s.Line = s.ID; v.KMSKey != "" {
 		s.Key = v.DataKey
 	} else {
@@ -132,9 +137,9 @@ func settled(tx *store.Tx, v *model.Volume) (*model.Volume, error) {
 // parentOf returns the parent for an incremental snapshot of a volume: the volume's latest snapshot, or else the
 // snapshot that the volume was created from. It returns nil if the repository has neither, or if the parent's line is
 // damaged.
-func parentOf(r store.Reader, v *model.Volume, repository string) (last *model.Snapshot) {
+func parentOf(r store.Reader, v *model.Volume, next *model.Snapshot) (last *model.Snapshot) {
 	fits := func(s *model.Snapshot) bool {
-		return s != nil && s.State == model.SnapshotCompleted && s.Repository == repository && s.SizeGiB <= v.SizeGiB &&
+		return s != nil && s.State == model.SnapshotCompleted && s.Repository == next.Repository && s.Replica == next.Replica && s.SizeGiB <= v.SizeGiB &&
 			s.KMSKey == v.KMSKey && (v.KMSKey == "" || bytes.Equal(s.Key, v.DataKey))
 	}
 	for s := range store.SnapshotsByVolume.All(r, v.ID) {
@@ -173,6 +178,9 @@ func collector(r store.Reader, s *model.Snapshot) string {
 	if h := store.Hosts.Get(r, s.Host); h != nil && h.Up && h.Repository == s.Repository {
 		return h.ID
 	}
+	if keeper := KeeperOf(r, s.Repository, ""); keeper != nil && s.Replica != "" { // the host that has sent it cannot delete it
+		return keeper.ID
+	}
 	return cmp.Or(reaches(r, s.Repository, s.Host), s.Host)
 }
 
@@ -181,6 +189,9 @@ func ReportSnapshot(tx *store.Tx, host string, r SnapshotReport) error {
 	s := store.Snapshots.Get(tx, r.ID)
 	if s == nil {
 		return reportExport(tx, host, r)
+	}
+	if s.Host != host && s.Replica != "" { // the replica was canceled
+		return nil
 	}
 	if s.Host != host {
 		return fmt.Errorf("snapshot %s: %w; it belongs to %s", r.ID, ErrWrongHost, s.Host)

@@ -74,6 +74,9 @@ func ReportVolume(tx *store.Tx, host string, r VolumeReport) error {
 	if v.Change.Running() && r.SizeGiB >= v.SizeGiB {
 		next.Change.Ended = tx.Now()
 	}
+	if r.State == VolumeCreated && r.SizeGiB > 0 {
+		next.Renames = ""
+	}
 	reportPool(tx, &next, r)
 	if err := putVolume(tx, v, &next); err != nil || next.From == v.From {
 		return err
@@ -96,6 +99,7 @@ func fileMissing(tx *store.Tx, v *model.Volume, message string) error {
 	}
 	next := *v
 	next.Fault, next.Missing = clip(message), tx.Knows(schema.Copies)
+	next.Renames = ""
 	endPoolMove(tx, &next, message)
 	if v.From == "" {
 		return putVolume(tx, v, &next)

@@ -22,7 +22,7 @@ func (s *step) moveSnapshots(ctx context.Context, h *model.Host) error {
 	var errs []error
 	tried := map[string]bool{}
 	for x := range store.Snapshots.List(s.db.Stale()) {
-		if (x.State == model.SnapshotCompleted || keptForAVolume(s.db.Stale(), x)) && x.Repository == h.Repository && !tried[x.Line] {
+		if (x.State == model.SnapshotCompleted && x.Replica == "" || keptForAVolume(s.db.Stale(), x)) && x.Repository == h.Repository && !tried[x.Line] {
 			tried[x.Line] = true
 			errs = append(errs, s.moveLine(ctx, x))
 		}
@@ -33,9 +33,9 @@ func (s *step) moveSnapshots(ctx context.Context, h *model.Host) error {
 	return errors.Join(errs...)
 }
 
-// keptForAVolume reports whether a snapshot was deleted, but a volume has yet to read it.
+// keptForAVolume reports whether a snapshot was deleted or is a replica, but a volume has yet to read it.
 func keptForAVolume(r store.Reader, s *model.Snapshot) bool {
-	return s.State == model.SnapshotDeleted && store.VolumesByLoading.First(r, s.ID) != nil
+	return (s.State == model.SnapshotDeleted || s.Replica != "") && store.VolumesByLoading.First(r, s.ID) != nil
 }
 
 // moveLine copies a line, changes its rows, and only then deletes the originals.

@@ -23,6 +23,7 @@ type roots struct {
 	// The operator's API: hosts and servers.
 	Host                adminapi.HostView
 	HostDetail          adminapi.HostDetail
+	Outlook             adminapi.Outlook
 	Started             adminapi.Started
 	Device              adminapi.DeviceView
 	CPUModelGroup       cpumodel.Group

@@ -19,6 +19,7 @@ func changeEvents(tx *store.Tx) (out []*model.Event) {
 		case *model.Instance:
 			was[c.ID], _ = c.Before.(*model.Instance)
 			out = append(out, ofSpot(tx.Now(), was[c.ID], after)...)
+			out = append(out, ofReplication(tx.Now(), was[c.ID], after)...)
 		case *model.Boot:
 			boots[c.ID], _ = c.Before.(*model.Boot)
 			if _, known := was[after.Instance]; !known {
@@ -91,8 +92,16 @@ func volumeEvent(at time.Time, v *model.Volume, event, result string) *model.Eve
 		map[string]string{"event": event, "result": result, "cause": "", "request-id": ""})
 }
 
+func ofReplication(at time.Time, before, after *model.Instance) []*model.Event {
+	if before == nil || before.ReplicaLate == after.ReplicaLate {
+		return nil
+	}
+	detail := map[string]string{"instance-id": after.ID, "state": map[bool]string{true: "late", false: "ok"}[after.ReplicaLate]}
+	return []*model.Event{New(after.Owned, at, "mica.replication", "Replication State Change", []string{after.ARN()}, detail)}
+}
+
 func ofSnapshot(at time.Time, before, after *model.Snapshot) []*model.Event {
-	if before == nil || before.State != model.SnapshotPending || after.State != model.SnapshotCompleted && after.State != model.SnapshotError {
+	if before == nil || before.Replica != "" || before.State != model.SnapshotPending || after.State != model.SnapshotCompleted && after.State != model.SnapshotError {
 		return nil
 	}
 	// EBS documents these events with the region in the place of the account.

@@ -45,6 +45,8 @@ const (
 	FeaturePeerStorage = "peer-storage"
 	// FeaturePools: the agent answers ChangePool, reports its pools, and moves volumes between them.
 	FeaturePools = "pools"
+	// FeatureReplication: the agent sends and receives replicas, and keeps the disks of instances that have failed over.
+	FeatureReplication = "replication"
 	// FeatureTPMTransfer: the agent answers ReadTPM, and gives a guest the TPM state in its root Volume.
 	FeatureTPMTransfer = "tpm-transfer"
 	// FeatureVPCEndpoints: the agent runs the nodes of interface endpoints.

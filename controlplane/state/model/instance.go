@@ -137,6 +137,9 @@ type Instance struct {
 	// Terminated is when all of the instance's resources were released. The lifecycle package writes it. The instance
 	// stays visible for another hour.
 	Terminated time.Time
+
+	// ReplicaLate says that the instance should be replicated, and has no recent replica. Package replication writes it.
+	ReplicaLate bool `since:"17,optional"`
 }
 
 // Phase is the progress of a boot. It only moves forward.

@@ -190,6 +190,8 @@ type Host struct {
 	// Pools are its directories for volumes besides the default pool, which DiskMiB, FreeMiB and GrowthMiB describe.
 	Pools  []StoragePool `since:"17,optional" json:",omitempty"`
 	Drives []Drive       `since:"17,optional" json:",omitempty"`
+	// Guardian says that its guardian runs. Hosts with shared storage do not report that.
+	Guardian bool `since:"17,optional" json:",omitempty"`
 	// LANs lists the operator's LANs that guests on this host can join.
 	LANs HostLANs `since:"10,optional"`
 	// Edge has the host's BGP sessions and its outbound IPv6 connectivity.

@@ -63,6 +63,11 @@ type Snapshot struct {
 	// Unused says that its volume had not yet been any instance's disk. It then has no TPM state and no UEFI variables.
 	Unused bool `since:"15,optional"`
 
+	// Replica is the instance whose replica the snapshot is part of. Such a snapshot has no owner, and shares blocks only with other
+	// replicas. Peer is the host that receives it while it is pending, unless its own host has the repository.
+	Replica string `since:"17"`
+	Peer    string `since:"17"`
+
 	// Backup is the operator's backup that the snapshot belongs to. Its account cannot delete it.
 	Backup string `since:"7"`
 	// Verified is when the least recently verified block was read from the repository. Zero means never.
@@ -93,6 +98,17 @@ func (s *Snapshot) Shown() (SnapshotState, string) {
 
 // Busy reports whether a host still has to create or remove the snapshot.
 func (s *Snapshot) Busy() bool { return s.State == SnapshotPending || s.State == SnapshotDeleted }
+
+// BusyHosts returns the hosts that have work to do for the snapshot.
+func (s *Snapshot) BusyHosts() []string {
+	switch {
+	case !s.Busy() || s.Host == "":
+		return nil
+	case s.State == SnapshotPending && s.Peer != "":
+		return []string{s.Host, s.Peer}
+	}
+	return []string{s.Host}
+}
 
 // SnapshotUpload is the progress of a snapshot whose blocks the user uploads. It is zero for other snapshots.
 type SnapshotUpload struct {

@@ -93,6 +93,10 @@ type Volume struct {
 	// Pool is the pool in which a host has last reported the file. It is empty for the default pool.
 	Pool     string   `since:"17,optional"`
 	PoolMove PoolMove `since:"17,optional"`
+	// Renames is the volume whose file on Host is still to become this volume's, after a failover. EncryptedAs is the volume for which
+	// that file was encrypted.
+	Renames     string `since:"17"`
+	EncryptedAs string `since:"17"`
 }
 
 // OwnedBy reports whether the volume belongs to an account in a region. It is false for a volume in the Recycle Bin,

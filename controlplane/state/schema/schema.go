@@ -109,6 +109,7 @@ var (
 	BucketReplication = Feature{16} // the replication rules of buckets
 
 	StoragePools = Feature{17} // further directories for a host's volumes, and the health of its drives
+	Replication  = Feature{17} // replicas of instances on other hosts, and failover
 
 	Witness    = Feature{17} // a server that only votes
 	APIAddress = Feature{17} // one address for the API, which moves between the servers

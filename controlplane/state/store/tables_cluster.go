@@ -63,6 +63,9 @@ var (
 
 	CPUSettings = Define("cpu_settings", byOperator, func(r *model.CPUSetting) string { return r.ID }).Since(10)
 
+	ReplicationSettings = Define("replication_settings", byOperator,
+		func(r *model.ReplicationSettings) string { return r.ID }).Since(17)
+
 	RebalanceSettings = Define("rebalance_settings", byOperator,
 		func(r *model.RebalanceSettings) string { return r.ID }).Since(10)
 

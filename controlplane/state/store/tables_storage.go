@@ -82,11 +82,19 @@ var (
 		}
 		return "open"
 	})
-	SnapshotsByBusy = by(Snapshots, "busy", func(r *model.Snapshot) string {
-		if !r.Busy() {
+	SnapshotsByBusy    = byEach(Snapshots, "busy", (*model.Snapshot).BusyHosts)
+	SnapshotsByReplica = by(Snapshots, "replica", func(r *model.Snapshot) string {
+		if r.State == model.SnapshotDeleted {
 			return ""
 		}
-		return r.Host
+		return r.Replica
+	})
+	// InstancesByReplicated has the instances that package replication must look at without a default for the cluster.
+	InstancesByReplicated = by(Instances, "replicated", func(r *model.Instance) string {
+		if _, tagged := r.Tags[model.TagReplicate]; !tagged && !r.ReplicaLate {
+			return ""
+		}
+		return "replicated"
 	})
 
 	RetentionRules = Define("retention_rules", byQuota,

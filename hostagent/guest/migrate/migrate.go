@@ -53,6 +53,8 @@ type Mover struct {
 	Files      Files // nil: no volume goes from here by itself
 	// Repository returns what other hosts may read of this host's repository, if it has that ID. Nil serves none.
 	Repository func(ctx context.Context, id string) (repository.Blobs, error)
+	// Inbox is like Repository, for a host's writes. Nil accepts none.
+	Inbox func(ctx context.Context, id, host string) (repository.Blobs, error)
 	// Socket names the socket of a boot's stream. Its folder is for these alone, and becomes
 	// QEMU's. Nil: the hypervisor needs none.
 	Socket func(instance string, epoch int64, stream string) string
@@ -63,6 +65,7 @@ type Mover struct {
 
 	mu       sync.Mutex
 	expected map[string]*expected // by instance
+	runID    string
 }
 
 var _ boot.Mover = (*Mover)(nil)
@@ -273,7 +276,7 @@ func (m *Mover) accept(ctx context.Context, host string, c net.Conn) error {
 	case streamVolume, streamCompanion:
 		return m.give(host, h, c)
 	case streamRepository:
-		return m.serveRepository(ctx, h.Repository, c)
+		return m.serveRepository(ctx, h.Repository, host, c)
 	}
 	m.mu.Lock()
 	e := m.expected[h.Instance]

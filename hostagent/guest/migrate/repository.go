@@ -18,20 +18,37 @@ import (
 // streamRepository carries requests for the blobs of a repository, one at a time. A blob's bytes follow its response.
 const streamRepository = "repository"
 
-// blobRequest names a blob to read, or a folder to list.
+// blobRequest has one operation. The Size bytes of a blob to put follow it.
 type blobRequest struct {
 	Get  string `json:"get,omitempty"`
 	List string `json:"list,omitempty"`
+
+	Put    string `json:"put,omitempty"`
+	Size   int64  `json:"size,omitempty"`
+	Delete string `json:"delete,omitempty"`
+	Sync   bool   `json:"sync,omitempty"`
+	blob   []byte
 }
 
 // serveRepository answers another host's requests until it closes the connection.
-func (m *Mover) serveRepository(ctx context.Context, id string, c net.Conn) error {
+func (m *Mover) serveRepository(ctx context.Context, id, host string, c net.Conn) error {
 	for {
 		var in blobRequest
 		if err := readFrame(c, &in); errors.Is(err, io.EOF) {
 			return nil
 		} else if err != nil {
 			return err
+		}
+
+		if in.Put != "" || in.Delete != "" || in.Sync {
+			out, err := m.answerWrite(ctx, id, host, in, c)
+			if err == nil {
+				err = writeFrame(c, out)
+			}
+			if err != nil {
+				return err
+			}
+			continue
 		}
 
 		out, blob, err := m.answer(ctx, id, in)
@@ -167,7 +184,10 @@ func (r *remoteBlobs) exchange(ctx context.Context, in blobRequest) (out respons
 	keep := context.AfterFunc(ctx, func() { c.Close() })
 	defer func() { r.release(c, keep() && err == nil) }()
 
-	if err = writeFrame(c, in); err == nil {
+	if err = writeFrame(c, in); err == nil && len(in.blob) > 0 {
+		_, err = c.Write(in.blob)
+	}
+	if err == nil {
 		err = readFrame(c, &out)
 	}
 	if err != nil {

@@ -52,6 +52,7 @@ type response struct {
 
 	Absent bool     `json:"absent,omitempty"` // the file or blob does not exist
 	Names  []string `json:"names,omitempty"`  // of blobs
+	Run    string   `json:"run,omitempty"`    // see Mover.run
 }
 
 // maxFrame bounds what the other host may send at once.

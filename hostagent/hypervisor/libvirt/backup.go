@@ -64,7 +64,9 @@ func (d *Driver) beginBackup(ctx context.Context, instance string, epoch int64, 
 			b.Disks[i].Since = ""
 		}
 	}
-	defer d.freeze(ctx, instance, dom)()
+	if !b.Unfrozen {
+		defer d.freeze(ctx, instance, dom)()
+	}
 	err = d.startBackup(ctx, instance, dom, socket, b, disks)
 	if err != nil && ctx.Err() == nil && slices.ContainsFunc(b.Disks, func(x hypervisor.BackupDisk) bool { return x.Since != "" }) {
 		for i, x := range b.Disks { // a bitmap is not to be trusted, as after a crash of QEMU

@@ -21,6 +21,17 @@ type moment struct {
 
 const momentSuffix = ".json"
 
+// A volume's replicas have their own moment and bitmap, so that neither they nor its other snapshots must read the whole disk. The
+// functions in this file take the name of either chain for a volume.
+const replicaSuffix = ".replica"
+
+func (j *Job) chain() string {
+	if j.Replica {
+		return j.VolumeId + replicaSuffix
+	}
+	return j.VolumeId
+}
+
 func (m *Maker) file(volume string) string { return filepath.Join(m.Dir, volume+momentSuffix) }
 
 func (m *Maker) last(volume string) (last moment) {
@@ -48,6 +59,10 @@ func (m *Maker) remember(volume string, last moment) error {
 
 // Forget drops what is known of a volume that is gone.
 func (m *Maker) Forget(volume string) error {
+	return errors.Join(m.forget(volume), m.forget(volume+replicaSuffix))
+}
+
+func (m *Maker) forget(volume string) error {
 	if err := os.Remove(m.file(volume)); !errors.Is(err, fs.ErrNotExist) {
 		return err
 	}

@@ -39,6 +39,8 @@ type Job struct {
 	Files map[string][]byte
 	// Written says that the guest may have written since the moment that the snapshot is of.
 	Written bool
+	// Repository gets the snapshot. Nil is the host's own.
+	Repository *repository.Repository
 
 	Begun    func() // the moment is fixed: what is written from now on is not in the snapshot
 	Progress func(percent int)
@@ -101,7 +103,7 @@ func (m *Maker) Make(ctx context.Context, g Guest, jobs []*Job) {
 // unfinished readies the jobs that were not finished, as far as is remembered, and ends the others.
 func (m *Maker) unfinished(jobs []*Job) (out []*Job) {
 	for _, j := range jobs {
-		j.last = m.last(j.VolumeId)
+		j.last = m.last(j.chain())
 		if j.last.Snapshot == j.Id {
 			j.Done(j.last.Stored, nil)
 			continue
@@ -128,9 +130,11 @@ func (m *Maker) one(ctx context.Context, j *Job, open func(context.Context) (hyp
 			err = cause
 		}
 	}()
-	r, err := m.reach(ctx)
-	if err != nil {
-		return nil, 0, err
+	r := j.Repository
+	if r == nil {
+		if r, err = m.reach(ctx); err != nil {
+			return nil, 0, err
+		}
 	}
 	line, err := r.Line(j.LineKey)
 	if err != nil {

@@ -31,7 +31,7 @@ func (m *Maker) fromFiles(jobs []*Job) *source {
 				}
 				next := j.last // nothing was written since: the bitmap has what changes from here on, too
 				next.Snapshot, next.Stored = j.Id, made[i].Stored
-				if err := m.remember(j.VolumeId, next); err != nil {
+				if err := m.remember(j.chain(), next); err != nil {
 					return err
 				}
 			}
@@ -42,18 +42,18 @@ func (m *Maker) fromFiles(jobs []*Job) *source {
 
 // fromGuest fixes the moment.
 func (m *Maker) fromGuest(ctx context.Context, g Guest, jobs []*Job) (*source, error) {
-	b := hypervisor.Backup{Name: jobs[0].Id}
+	b := hypervisor.Backup{Name: jobs[0].Id, Unfrozen: jobs[0].Replica}
 	old, err := m.of(b.Name) // the name may be that of an earlier moment, of which this snapshot was not finished
 	if err != nil {
 		return nil, err
 	}
 	for _, volume := range old {
-		if err := m.Forget(volume); err != nil {
+		if err := m.forget(volume); err != nil {
 			return nil, err
 		}
 	}
 	for _, j := range jobs {
-		if slices.Contains(old, j.VolumeId) {
+		if slices.Contains(old, j.chain()) {
 			j.last = moment{}
 		}
 		d := hypervisor.BackupDisk{Export: j.Id, Path: j.Path, Raw: j.Raw, Scratch: j.Scratch, Passphrase: j.Passphrase}
@@ -79,7 +79,7 @@ func (m *Maker) endBackup(ctx context.Context, g Guest, name string, jobs []*Job
 	var volumes, earlier []string
 	for i, j := range jobs {
 		if made[i] != nil && !j.Raw {
-			volumes = append(volumes, j.VolumeId)
+			volumes = append(volumes, j.chain())
 			earlier = append(earlier, j.last.Checkpoint)
 		}
 	}
@@ -105,7 +105,7 @@ func (m *Maker) endBackup(ctx context.Context, g Guest, name string, jobs []*Job
 	}
 	for i, j := range jobs {
 		if made[i] != nil && !j.Raw {
-			if err := m.remember(j.VolumeId, moment{j.Id, name, definition, made[i].Stored}); err != nil {
+			if err := m.remember(j.chain(), moment{j.Id, name, definition, made[i].Stored}); err != nil {
 				return err
 			}
 		}

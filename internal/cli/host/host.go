@@ -22,7 +22,7 @@ import (
 
 // Commands returns the package's top-level commands.
 func Commands() []*cobra.Command {
-	return []*cobra.Command{hostCommand(), instanceCommand(), volumeCommand(), storageCommand(), rebalanceCommand()}
+	return []*cobra.Command{hostCommand(), instanceCommand(), volumeCommand(), storageCommand(), replicationCommand(), rebalanceCommand(), statusCommand()}
 }
 
 func hostCommand() *cobra.Command {
@@ -43,7 +43,7 @@ func hostCommand() *cobra.Command {
 		changeHost("cordon", "Stop placing new instances on a host"),
 		changeHost("uncordon", "Allow new instances on a host again"),
 		deviceCommand(), cpuModelCommand(), drainCommand(), setHostCommand(), retireHostCommand(), removeHostCommand(),
-		restoreHostCommand(), followCommand())
+		restoreHostCommand(), failoverCommand(), followCommand())
 }
 
 func hostPath(segments ...string) string { return cli.Path("/v1/hosts", segments...) }

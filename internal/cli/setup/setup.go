@@ -82,7 +82,7 @@ func agentCommand() *cobra.Command {
 
 func guardianCommand() *cobra.Command {
 	c := local.OnConfig(&cobra.Command{
-		Use: "guardian", Short: "Fence instances on shared storage when this host's lease expires", Args: cobra.NoArgs,
+		Use: "guardian", Short: "Fence recoverable instances when this host's lease expires", Args: cobra.NoArgs,
 		Long: "When this host's lease expires according to its own clock, kill the instances that the servers may restart on\n" +
 			"another host. Such instances do not start on a host unless the guardian is running.\n\n" +
 			"The guardian is a separate process from the agent, and it does not depend on the disk, the network or libvirt.\n" +

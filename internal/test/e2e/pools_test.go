@@ -98,12 +98,6 @@ func (c *poolCloud) refuses(want string, args ...string) {
 	}
 }
 
-func (c *poolCloud) restart() {
-	boots := strings.Count(c.Console(c.guest), "MICA-TINY: ready")
-	c.MustAWS(nil, "ec2", "start-instances", "--instance-ids", c.guest)
-	c.WaitConsole(c.guest, fmt.Sprintf("disk boots=%d(?s:.*)MICA-TINY: ready", boots+1), patience)
-}
-
 // moveUntil moves the root volume, and returns when Mica was killed at a failpoint.
 func (c *poolCloud) moveUntil(point, pool string) {
 	c.Stop()
@@ -168,14 +162,19 @@ func TestVolumesMoveBetweenPools(t *testing.T) {
 	}
 	c.equal(fmt.Sprint(strings.Count(c.Console(c.guest), "MICA-TINY: init")), "1")
 
-	// The power fails after QEMU has switched. The move is then made without the guest.
+	// QEMU dies too, after it has switched. The guest starts again from the old file.
 	c.write("last")
 	c.moveUntil("pool.after.switch", "bulk")
 	require.NoError(t, exec.Command("pkill", "-9", "-f", "guest="+c.opt.Prefix+"-"+c.guest+",").Run())
 	c.disarm(t)
 	c.CLI("volume", "move", c.root, "--pool", "bulk")
-	c.onlyIn(c.root, c.mount)
+	c.WaitConsole(c.guest, "disk boots=2(?s:.*)MICA-TINY: ready", patience)
+	c.MustAWS(nil, "ec2", "stop-instances", "--instance-ids", c.guest)
 	c.WaitState(c.guest, "stopped")
+	for _, pool := range []string{"default", "bulk"} {
+		c.CLI("volume", "move", c.root, "--pool", pool)
+		c.onlyIn(c.root, places[pool])
+	}
 
 	// The disk is mounted at another place. Nothing takes the empty mount point for the pool.
 	elsewhere := c.mountDisk("elsewhere", "1m")
@@ -193,7 +192,8 @@ func TestVolumesMoveBetweenPools(t *testing.T) {
 		out, _ := c.Call("DescribeVolumeStatus")
 		return !strings.Contains(string(out), "mount its disk")
 	})
-	c.restart()
+	c.MustAWS(nil, "ec2", "start-instances", "--instance-ids", c.guest)
+	c.WaitConsole(c.guest, "disk boots=3(?s:.*)MICA-TINY: ready", patience)
 	c.expect("last")
 	if left, _ := os.ReadDir(c.mount); len(left) > 0 {
 		t.Errorf("%s was written to the empty mount point", left[0].Name())

@@ -41,6 +41,7 @@ type instance struct {
 	uefi     bool
 	// hibernates says that it was launched with hibernation, and so with an encrypted root volume.
 	hibernates bool
+	replicated bool
 	disks      map[string]*disk // by device
 
 	tpm    string // empty until it was first seen

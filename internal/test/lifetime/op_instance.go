@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
+	"github.com/micacloud/mica/controlplane/compute/replication"
 	"github.com/micacloud/mica/internal/client"
 	"github.com/micacloud/mica/internal/test/harness"
 )
@@ -77,17 +78,24 @@ func (o *Owner) awaitState(i *instance) {
 func (o *Owner) write(args []string) func() {
 	i := o.instanceIn(args[0], running)
 	return func() {
-		o.writes++
-		for device, d := range i.disks {
-			next, slot := d.now(), o.writes%Slots
-			next.Content[slot] = fmt.Sprintf("write %d to %s%s", o.writes, i.name, device)
-			o.must(o.w.Write(i.id, d.volume, slot, next.Content[slot]))
-			if i.uefi && device == rootDevice {
-				next.variable = fmt.Sprint("write ", o.writes)
-				o.must(o.w.SetVariable(i.id, next.variable))
-			}
-			d.set(next)
+		if i.replicated { // the model cannot know whether a replica that is just beginning has the write
+			o.awaitReplica(i, func(s replication.Status) bool { return !s.Copying })
 		}
+		o.writeNow(i)
+	}
+}
+
+func (o *Owner) writeNow(i *instance) {
+	o.writes++
+	for device, d := range i.disks {
+		next, slot := d.now(), o.writes%Slots
+		next.Content[slot] = fmt.Sprintf("write %d to %s%s", o.writes, i.name, device)
+		o.must(o.w.Write(i.id, d.volume, slot, next.Content[slot]))
+		if i.uefi && device == rootDevice {
+			next.variable = fmt.Sprint("write ", o.writes)
+			o.must(o.w.SetVariable(i.id, next.variable))
+		}
+		d.set(next)
 	}
 }
 

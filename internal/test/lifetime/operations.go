@@ -56,6 +56,10 @@ func init() { // the functions refer to the table
 		"trade-roots":     {args: "INSTANCE INSTANCE", weight: 2, calm: true, do: (*Owner).tradeRoots},
 		"clone":           {args: "INSTANCE NEW-INSTANCE", weight: 3, do: (*Owner).clone},
 
+		"replicate":         {args: "INSTANCE", weight: 5, do: (*Owner).replicate},
+		"interrupt-replica": {args: "INSTANCE", options: []string{"peer", "power"}, weight: 3, calm: true, do: (*Owner).interruptReplica},
+		"fail-over":         {args: "HOST", weight: 6, calm: true, do: (*Owner).failOver},
+
 		"backup":  {weight: 5, do: (*Owner).backUp},
 		"restore": {args: "INSTANCE", weight: 6, do: (*Owner).restore},
 

@@ -51,9 +51,10 @@ type Owner struct {
 	// Played has the steps that were not skipped.
 	Played Script
 
-	answers answers
-	step    Step
-	writes  int
+	answers   answers
+	step      Step
+	stepBegan time.Time
+	writes    int
 	// disturbed says that a fault struck during this step, so that its operation may fail and guests may restart.
 	disturbed bool
 	// heal ends the step's fault. It may be called more than once.
@@ -101,6 +102,7 @@ func (o *Owner) Do(step Step) (err error) {
 	o.logf("%s", step)
 
 	time.Sleep(time.Second) // the model tells steps apart by their time
+	o.stepBegan = time.Now()
 	finish := operations[step.Op].do(o, step.Args)
 	o.begin(step)
 	finish()

@@ -53,9 +53,11 @@ func (s Script) NeedsACluster() bool {
 	return slices.ContainsFunc(s, func(step Step) bool { return step.Op == "remove-server" })
 }
 
-// NeedsSimulation reports whether a script works only in a world with BucketStores or SecondDisks.
+// NeedsSimulation reports whether a script works only in a world with BucketStores or SecondDisks, or in simulated time.
 func (s Script) NeedsSimulation() bool {
-	return slices.ContainsFunc(s, func(step Step) bool { return slices.Contains([]string{"move-bucket", "put-versions", "add-pool"}, step.Op) })
+	return slices.ContainsFunc(s, func(step Step) bool {
+		return slices.Contains([]string{"move-bucket", "put-versions", "add-pool", "interrupt-replica"}, step.Op)
+	})
 }
 
 // Parse reads a script. Everything after a # is a comment.

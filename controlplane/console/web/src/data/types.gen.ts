@@ -74,6 +74,7 @@ export interface Host {
     readonly "Health": string;
     readonly "Detail": string;
   }>;
+  readonly "Guardian"?: boolean;
   readonly "LANs": {
     readonly "Usable": ReadonlyArray<string> | null;
     readonly "Problems": Readonly<Record<string, string>> | null;
@@ -254,6 +255,7 @@ export interface HostDetail {
     readonly "Health": string;
     readonly "Detail": string;
   }>;
+  readonly "Guardian"?: boolean;
   readonly "LANs": {
     readonly "Usable": ReadonlyArray<string> | null;
     readonly "Problems": Readonly<Record<string, string>> | null;
@@ -331,6 +333,24 @@ export interface HostDetail {
   readonly "Disks": number;
   readonly "Transfers": boolean;
   readonly "Features": ReadonlyArray<string> | null;
+}
+
+export interface Outlook {
+  readonly "name": string;
+  readonly "host"?: string;
+  readonly "server"?: string;
+  readonly "stops_api"?: boolean;
+  readonly "only_state"?: boolean;
+  readonly "lost"?: ReadonlyArray<{
+    readonly "kind": string;
+    readonly "count": number;
+  }>;
+  readonly "by_itself"?: number;
+  readonly "by_command"?: ReadonlyArray<{
+    readonly "kind": string;
+    readonly "count": number;
+  }>;
+  readonly "oldest"?: string;
 }
 
 export interface Started {
@@ -780,6 +800,7 @@ export interface InstanceExplanation {
       readonly "At": string;
     };
     readonly "Terminated": string;
+    readonly "ReplicaLate": boolean;
     readonly "Account": string;
     readonly "Region": string;
   } | null;
@@ -1022,6 +1043,8 @@ export interface InstanceExplanation {
       readonly "Failure": string;
       readonly "OfChange": boolean;
     };
+    readonly "Renames": string;
+    readonly "EncryptedAs": string;
     readonly "Account": string;
     readonly "Region": string;
   } | null;
@@ -1074,6 +1097,7 @@ export interface InstanceExplanation {
       readonly "Health": string;
       readonly "Detail": string;
     }>;
+    readonly "Guardian"?: boolean;
     readonly "LANs": {
       readonly "Usable": ReadonlyArray<string> | null;
       readonly "Problems": Readonly<Record<string, string>> | null;

@@ -46,7 +46,12 @@ export function Home(): VNode {
           </Part>}
           {c.loaded && <Later load={async () => (await import("./attention.tsx")).Latest} with={{}} />}
         </div>
-        {c.hosts.length > 0 && <div class="stack"><Part title={words.home.room} more={<a class="push" href="/hosts">{words.places.hosts}</a>}><ul>{c.hosts.map((h) => <Room h={h} />)}</ul></Part></div>}
+        {c.hosts.length > 0 && (
+          <div class="stack">
+            <Part title={words.home.room} more={<a class="push" href="/hosts">{words.places.hosts}</a>}><ul>{c.hosts.map((h) => <Room h={h} />)}</ul></Part>
+            {c.loaded && <Later load={async () => (await import("./outlook.tsx")).IfItDies} with={{}} />}
+          </div>
+        )}
       </div>
     </Frame>
   );

@@ -75,3 +75,15 @@ export const poolWords = {
   model: "Model",
   serial: "Serial number",
 };
+
+export const outlookWords = {
+  title: "If a machine dies now",
+  nothing: "Nothing is lost.",
+  onlyState: "The API stops, and the cloud's state needs a backup.",
+  stopsAPI: "The API stops until you recover the cluster.",
+  lost: (what: string) => `Lost: ${what}.`,
+  byItself: (n: number) => `Back without a command: ${plural(n, "instance")}.`,
+  byCommand: (what: string) => `Back by a command: ${what}.`,
+  writes: (age: string) => `The oldest copy that they return to is ${age} old.`,
+  more: (n: number) => `Run mica status for ${plural(n, "more machine")}.`,
+};

@@ -1,0 +1,42 @@
+package adminapi
+
+import (
+	"errors"
+	"net/http/httptest"
+	"net/netip"
+	"reflect"
+	"testing"
+	"time"
+
+	"github.com/micacloud/mica/controlplane/compute/copies"
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/test/require"
+)
+
+func TestOutlook(t *testing.T) {
+	a := &API{DB: store.NewMemory(), KeepsQuorum: func(without string) bool { return without != "s1" }}
+	check := func(change func(*store.Tx) error, want ...Outlook) {
+		t.Helper()
+		require.NoError(t, a.DB.Update(t.Context(), store.Meta{Action: "test"}, change))
+		if got, err := a.outlook(httptest.NewRequest("GET", PathOutlook, nil)); err != nil || !reflect.DeepEqual(got, want) {
+			t.Errorf("got %+v, %v\nwant %+v", got, err, want)
+		}
+	}
+
+	check(func(tx *store.Tx) error {
+		return errors.Join(store.Hosts.Put(tx, &model.Host{ID: "h1", Name: "a", Repository: "r1"}),
+			store.Buckets.Put(tx, &model.Bucket{Name: "photos", Store: "store-1"}),
+			store.Volumes.Put(tx, &model.Volume{ID: "v", Host: "h1", Made: true}))
+	}, Outlook{Name: "a", Host: "h1", StopsAPI: true, OnlyState: true, Lost: []Count{{copies.Volume, 1}, {copies.Bucket, 1}}})
+
+	saved := time.Unix(1e9, 0).UTC()
+	check(func(tx *store.Tx) error {
+		return errors.Join(store.Servers.Put(tx, &model.Server{ID: "s1", Name: "a", BucketStore: "store-1"}),
+			store.Servers.Put(tx, &model.Server{ID: "s2", Name: "other", Address: "10.0.0.2:7443"}),
+			store.Hosts.Put(tx, &model.Host{ID: "h2", Name: "b", Repository: "r2", Underlay: netip.MustParseAddr("10.0.0.2")}),
+			store.Snapshots.Put(tx, &model.Snapshot{ID: "s", Volume: "v", Repository: "r2", State: model.SnapshotCompleted, Created: saved}))
+	},
+		Outlook{Name: "a", Host: "h1", Server: "s1", StopsAPI: true, Lost: []Count{{copies.Bucket, 1}}, ByCommand: []Count{{copies.Volume, 1}}, Oldest: saved},
+		Outlook{Name: "b", Host: "h2", Server: "s2", Lost: []Count{{copies.Snapshot, 1}}})
+}

@@ -1,0 +1,82 @@
+package adminapi
+
+import (
+	"net/http"
+	"time"
+
+	"github.com/micacloud/mica/controlplane/compute/copies"
+	"github.com/micacloud/mica/controlplane/compute/lifecycle"
+	"github.com/micacloud/mica/controlplane/compute/replication"
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/schema"
+	"github.com/micacloud/mica/controlplane/state/store"
+)
+
+// PathReplication answers with a ReplicationView, and takes a ReplicationChange.
+const PathReplication = "/v1/replication"
+
+func (a *API) registerReplication(handle func(pattern string, h http.HandlerFunc)) {
+	handle("GET "+PathReplication, answer(a.replication))
+	handle("PATCH "+PathReplication, withBody(a.setReplication))
+	handle("GET /v1/hosts/{id}/failover", answer(a.losing("FailOverHost", a.failOver)))
+	handle("POST /v1/hosts/{id}/failover", answer(a.losing("FailOverHost", a.failOver)))
+}
+
+// ReplicationView has the cluster's settings, and the replicated instances.
+type ReplicationView struct {
+	Seconds   int                  `json:"interval_seconds"` // of instances without the tag; 0 if they are not replicated
+	Automatic bool                 `json:"automatic"`
+	Instances []replication.Status `json:"instances"`
+	// Unguarded names the hosts with local disks whose guardian does not run. Their instances do not fail over by themselves.
+	Unguarded []string `json:"unguarded,omitempty"`
+}
+
+// ReplicationChange changes the settings that are not empty.
+type ReplicationChange struct {
+	Every     string `json:"every,omitempty"` // as in the tag
+	Automatic *bool  `json:"automatic,omitempty"`
+}
+
+func (a *API) replication(r *http.Request) (any, error) {
+	v, err := a.read(r)
+	if err != nil {
+		return nil, err
+	}
+	s := lifecycle.ReplicationSettings(v)
+	out := ReplicationView{Seconds: int(s.Every.Seconds()), Automatic: s.Automatic, Instances: replication.All(v, time.Now())}
+	for h := range store.Hosts.List(v) {
+		if s.Automatic && h.Storage == "" && !h.Guardian {
+			out.Unguarded = append(out.Unguarded, h.Name)
+		}
+	}
+	return out, nil
+}
+
+func (a *API) setReplication(r *http.Request, in ReplicationChange) (any, error) {
+	err := a.DB.Update(r.Context(), store.Meta{Action: "SetReplication", Actor: "operator"}, func(tx *store.Tx) (err error) {
+		if !tx.Knows(schema.Replication) {
+			return store.ErrUpgrading
+		}
+		s := lifecycle.ReplicationSettings(tx)
+		if in.Automatic != nil {
+			s.Automatic = *in.Automatic
+		}
+		if in.Every != "" {
+			if s.Every, err = lifecycle.ParseReplicaInterval(in.Every); err != nil {
+				return err
+			}
+		}
+		return store.ReplicationSettings.Put(tx, &s)
+	})
+	if err != nil {
+		return nil, err
+	}
+	return a.replication(r)
+}
+
+// failOver takes the operator's word that the host is off, or else the word of the host's guardian.
+func (a *API) failOver(r *http.Request, tx *store.Tx, host string) ([]copies.Item, error) {
+	isOff := r.URL.Query().Get("off") == "true"
+	ended := func(b *model.Boot) bool { return isOff || b.Guarded && a.Hosts.Fenced(host) }
+	return lifecycle.FailOverHost(tx, host, ended, a.Placement)
+}

@@ -1,0 +1,100 @@
+package replication
+
+import (
+	"cmp"
+	"time"
+
+	"github.com/micacloud/mica/controlplane/compute/lifecycle"
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
+)
+
+// Status says what would come back of a replicated instance.
+type Status struct {
+	Instance string `json:"instance"`
+	Name     string `json:"name,omitempty"`
+	Account  string `json:"account"`
+	Host     string `json:"host"` // its name
+	Seconds  int    `json:"interval_seconds"`
+
+	// At is the time to which the instance is recoverable, and On is the name of the host or the location that has the replica.
+	// Both are empty if it is not recoverable.
+	At time.Time `json:"recoverable_to,omitzero"`
+	On string    `json:"recoverable_on,omitempty"`
+	// Current says that the instance is stopped, and that the replica has all its writes.
+	Current bool `json:"current,omitempty"`
+	// Automatic says that it fails over without a command.
+	Automatic bool `json:"automatic,omitempty"`
+
+	Copying bool   `json:"copying,omitempty"`
+	Percent int    `json:"percent,omitempty"`
+	Late    bool   `json:"late,omitempty"`
+	Problem string `json:"problem,omitempty"` // why the next replica waits, or the last one has failed
+}
+
+// All returns the status of each replicated instance on local disks.
+func All(v store.Reader, now time.Time) []Status {
+	all := []Status{}
+	for i := range store.Instances.List(v) {
+		if home := lifecycle.HomeOf(v, i); lifecycle.ReplicaInterval(v, i) > 0 && (home == nil || home.Storage == "") {
+			all = append(all, StatusOf(v, i, now))
+		}
+	}
+	return all
+}
+
+// StatusOf returns the status of a replicated instance. It is late if it has missed a whole interval. An instance without a
+// recovery point is late only if the cause will not pass by itself.
+func StatusOf(v store.Reader, i *model.Instance, now time.Time) Status {
+	every, home, point := lifecycle.ReplicaInterval(v, i), lifecycle.HomeOf(v, i), lifecycle.RecoveryPoint(v, i)
+	s := Status{Instance: i.ID, Name: i.Tags["Name"], Account: i.Account, Seconds: int(every.Seconds()), Problem: obstacleTo(v, i)}
+	if home == nil {
+		return s
+	}
+	s.Host = home.Name
+
+	failure := ""
+	if all := lifecycle.Replicas(v, i.ID); len(all) > 0 {
+		for _, x := range all[0] {
+			s.Percent += x.Progress / len(all[0])
+			if _, message := x.Shown(); !x.Usable() && x.State != model.SnapshotPending {
+				failure = "the last replica has failed: " + message
+			}
+		}
+		if s.Copying = all[0].Has(model.SnapshotPending); !s.Copying {
+			s.Percent = 0
+		}
+	}
+	_, noPeer := peers(v, i, now)
+	lasting := cmp.Or(noPeer, failure)
+	s.Problem = cmp.Or(s.Problem, lasting)
+
+	if point == nil {
+		s.Late = i.ReplicaLate || lasting != "" || s.Problem != "" && now.Sub(lastChange(v, i)) > 2*every
+		return s
+	}
+	keeper := lifecycle.KeeperOf(v, point[0].Repository, home.ID)
+	if s.At, s.On = point[0].Created, keeper.Name; keeper.Repository == home.Repository {
+		s.On = keeper.RepositoryPlace
+	}
+	if s.Current = isCurrent(v, i, point); s.Current {
+		s.Problem = ""
+	}
+	b := lifecycle.Boot(v, i)
+	s.Automatic = lifecycle.RecoversByItself(v, i, b)
+
+	// An instance that has just started again has written nothing since its last replica.
+	since := s.At
+	if b != nil && b.Phase < model.PhaseEnded && b.Created.After(since) && !i.ReplicaLate {
+		since = b.Created
+	}
+	s.Late = !s.Current && now.Sub(since) > 2*every
+	return s
+}
+
+func lastChange(v store.Reader, i *model.Instance) time.Time {
+	if b := lifecycle.Boot(v, i); b != nil {
+		return b.LastChange
+	}
+	return i.DesiredAt
+}

@@ -1,0 +1,101 @@
+package migrate
+
+import (
+	"context"
+	"crypto/rand"
+	"errors"
+	"fmt"
+	"io"
+	"sync"
+
+	"github.com/micacloud/mica/imagestore/repository"
+	"github.com/micacloud/mica/proto/agentpb"
+)
+
+// run identifies this Mover in its answers to writes. A host that restarts may have lost the writes that it had not synced.
+func (m *Mover) run() string {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	if m.runID == "" {
+		m.runID = rand.Text()
+	}
+	return m.runID
+}
+
+// answerWrite makes another host's write to this host's repository. If it returns an error, the connection is unusable.
+func (m *Mover) answerWrite(ctx context.Context, id, host string, in blobRequest, c io.Reader) (response, error) {
+	if in.Size < 0 || in.Size > maxFrame {
+		return response{}, fmt.Errorf("a blob of %d bytes is too large", in.Size)
+	}
+	blob := make([]byte, in.Size)
+	if _, err := io.ReadFull(c, blob); err != nil {
+		return response{}, err
+	}
+	if m.Inbox == nil {
+		return response{Error: "this host has no repository"}, nil
+	}
+
+	blobs, err := m.Inbox(ctx, id, host)
+	switch {
+	case err != nil:
+	case in.Put != "":
+		err = blobs.Put(ctx, in.Put, blob)
+	case in.Delete != "":
+		err = blobs.Delete(ctx, in.Delete)
+	default:
+		err = blobs.Sync(ctx)
+	}
+	if err != nil {
+		return response{Error: err.Error()}, nil
+	}
+	return response{Run: m.run()}, nil
+}
+
+// OpenInbox opens another host's repository, to write a snapshot that it expects from this host. Call done afterwards.
+func (m *Mover) OpenInbox(ctx context.Context, at *agentpb.PeerRepository, snapshot string) (r *repository.Repository, done func(), err error) {
+	remote := &remoteInbox{remoteBlobs: &remoteBlobs{peers: m.Peers, at: at}}
+	if err = remote.Delete(ctx, snapshot+"/probe"); err == nil {
+		r, err = repository.Open(ctx, remote, at.Id)
+	}
+	if err != nil {
+		remote.close()
+		return nil, nil, err
+	}
+	return r, remote.close, nil
+}
+
+// remoteInbox adds writing to remoteBlobs. It fails once the other host's agent has restarted.
+type remoteInbox struct {
+	*remoteBlobs
+	first sync.Once
+	run   string
+}
+
+func (r *remoteInbox) write(ctx context.Context, in blobRequest) error {
+	out, _, err := r.ask(ctx, in)
+	if err != nil {
+		return err
+	}
+	if r.first.Do(func() { r.run = out.Run }); out.Run != r.run || out.Run == "" {
+		return fmt.Errorf("%w: host %s has restarted", repository.ErrAbsent, r.at.Host)
+	}
+	return nil
+}
+
+// Put implements repository.Blobs.
+func (r *remoteInbox) Put(ctx context.Context, name string, blob []byte) error {
+	return r.write(ctx, blobRequest{Put: name, Size: int64(len(blob)), blob: blob})
+}
+
+// Delete implements repository.Blobs.
+func (r *remoteInbox) Delete(ctx context.Context, name string) error {
+	return r.write(ctx, blobRequest{Delete: name})
+}
+
+// Sync implements repository.Blobs.
+func (r *remoteInbox) Sync(ctx context.Context) error { return r.write(ctx, blobRequest{Sync: true}) }
+
+// Create implements repository.Blobs.
+func (r *remoteInbox) Create(context.Context, string, []byte) error {
+	return errors.New("another host's repository cannot be created")
+}

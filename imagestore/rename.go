@@ -1,0 +1,54 @@
+package imagestore
+
+import (
+	"errors"
+	"io/fs"
+	"os"
+	"path/filepath"
+
+	"github.com/micacloud/mica/internal/base/atomicfile"
+)
+
+// Rename makes a volume's disk, UEFI variables and TPM state those of a new volume, and deletes its other files. It can be repeated
+// after a crash. No guest may have either volume, and nothing else may use the old one until Rename has succeeded.
+func (s *Store) Rename(from, to string) error {
+	if _, err := s.volumePath(from); err != nil {
+		return err
+	}
+	_, err := s.readVolume(to)
+	if errors.Is(err, ErrNotFound) && !errors.Is(err, ErrPoolOffline) {
+		err = s.renameDisk(from, to)
+	}
+	if err != nil {
+		return err
+	}
+	return s.DeleteVolume(from)
+}
+
+func (s *Store) renameDisk(from, to string) error {
+	defer s.lockVolume(from)()
+	have, err := s.readVolume(from)
+	if err != nil {
+		return err
+	}
+	for _, e := range []string{variablesExtension, tpmExtension} {
+		crashpoint("rename")
+		if err := os.Rename(s.beside(from, e), s.beside(to, e)); err != nil && !errors.Is(err, fs.ErrNotExist) {
+			return err
+		}
+	}
+
+	if pool := linkedPool(s.beside(from, extension)); pool != "" {
+		err = s.setLink(s.beside(to, extension), linkTo(pool, to))
+	} else {
+		err = atomicfile.SyncDir(s.volumeDir())
+	}
+	if err != nil {
+		return err
+	}
+	crashpoint("rename")
+	if err := os.Rename(have.Path, filepath.Join(filepath.Dir(have.Path), to+extension)); err != nil {
+		return err
+	}
+	return atomicfile.SyncDir(filepath.Dir(have.Path))
+}

@@ -1,0 +1,29 @@
+package doctor
+
+import (
+	"strings"
+
+	"github.com/micacloud/mica/controlplane/adminapi"
+	"github.com/micacloud/mica/hostagent/host/doctor"
+	"github.com/micacloud/mica/internal/cli"
+)
+
+// replicaChecks reports late replicas, and hosts that lack the guardian for automatic failover.
+func replicaChecks(r adminapi.ReplicationView) []doctor.Check {
+	if len(r.Instances) == 0 {
+		return nil
+	}
+	var late, problems []string
+	for _, s := range r.Instances {
+		if s.Late {
+			late = append(late, s.Instance)
+		}
+	}
+	if len(late) > 0 {
+		problems = append(problems, "the replicas of "+strings.Join(late, ", ")+" are late")
+	}
+	if len(r.Unguarded) > 0 {
+		problems = append(problems, "failover is not automatic on "+strings.Join(r.Unguarded, ", ")+", where no guardian runs")
+	}
+	return verdict("replication", "no replica of "+cli.Counted(len(r.Instances), "instance")+" is late", problems, "see `mica replication status`")
+}

@@ -1,0 +1,48 @@
+package host
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"github.com/micacloud/mica/controlplane/adminapi"
+	"github.com/micacloud/mica/internal/cli"
+)
+
+func statusCommand() *cobra.Command {
+	return cli.WithJSON(&cobra.Command{
+		Use: "status", Short: "Show for each machine what is lost if it dies now, and what comes back", Args: cobra.NoArgs,
+		RunE: func(cmd *cobra.Command, _ []string) error { return cli.Show(cmd, adminapi.PathOutlook, printOutlook) },
+	})
+}
+
+func printOutlook(cmd *cobra.Command, all []adminapi.Outlook) {
+	header := cli.Row{"if this dies", "the API", "lost", "back by itself", "back by a command", "writes lost since"}
+	cli.Table(cmd, all, header, func(o adminapi.Outlook) cli.Row {
+		byItself, since := "-", "-"
+		if o.ByItself > 0 {
+			byItself = cli.Counted(o.ByItself, "instance")
+		}
+		if !o.Oldest.IsZero() {
+			since = cli.Local(o.Oldest)
+		}
+		return cli.Row{o.Name, cli.Either(o.StopsAPI, "stops", "continues"), counts(o.Lost), byItself, counts(o.ByCommand), since}
+	})
+
+	if slices.ContainsFunc(all, func(o adminapi.Outlook) bool { return o.OnlyState }) {
+		cli.Printf(cmd, "There is only one server. Without it, the cloud's state returns to its last backup, or is lost if backups are off.\n")
+	}
+	if slices.ContainsFunc(all, func(o adminapi.Outlook) bool { return len(o.Lost) > 0 }) {
+		cli.Printf(cmd, "`mica host show HOST` lists a host's data. Protect it with `mica backup on` and `mica replication set`.\n")
+	}
+}
+
+func counts(all []adminapi.Count) string {
+	var parts []string
+	for _, c := range all {
+		parts = append(parts, cli.Counted(c.Count, string(c.Kind)))
+	}
+	return cmp.Or(strings.Join(parts, ", "), "-")
+}
