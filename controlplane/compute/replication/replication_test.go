@@ -3,7 +3,6 @@ package replication
 import (
 	"context"
 	"errors"
-	"fmt"
 	"slices"
 	"strings"
 	"testing"
@@ -124,8 +123,8 @@ func (w *world) replicate(d time.Duration) *model.Snapshot {
 func (w *world) states() (all []string) {
 	for len(w.events) > 0 {
 		for _, e := range <-w.events {
-			if text := fmt.Sprintf("%s", e.Detail); e.Source == "mica.replication" {
-				all = append(all, map[bool]string{true: "late", false: "ok"}[strings.Contains(text, "late")])
+			if e.Source == "mica.replication" {
+				all = append(all, map[bool]string{true: "late", false: "ok"}[strings.Contains(e.Detail, "late")])
 			}
 		}
 	}
