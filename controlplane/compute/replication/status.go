@@ -53,12 +53,14 @@ func StatusOf(v store.Reader, i *model.Instance, now time.Time) Status {
 	}
 	s.Host = home.Name
 
-	failure := ""
+	failure, retry := "", ""
 	if all := lifecycle.Replicas(v, i.ID); len(all) > 0 {
 		for _, x := range all[0] {
 			s.Percent += x.Progress / len(all[0])
 			if _, message := x.Shown(); !x.Usable() && x.State != model.SnapshotPending {
 				failure = "the last replica has failed: " + message
+			} else if x.State == model.SnapshotPending && x.Message != "" {
+				retry = "its host is retrying: " + x.Message
 			}
 		}
 		if s.Copying = all[0].Has(model.SnapshotPending); !s.Copying {
@@ -67,7 +69,7 @@ func StatusOf(v store.Reader, i *model.Instance, now time.Time) Status {
 	}
 	_, noPeer := peers(v, i, now)
 	lasting := cmp.Or(noPeer, failure)
-	s.Problem = cmp.Or(s.Problem, lasting)
+	s.Problem = cmp.Or(s.Problem, lasting, retry)
 
 	if point == nil {
 		s.Late = i.ReplicaLate || lasting != "" || s.Problem != "" && now.Sub(lastChange(v, i)) > 2*every

@@ -9,6 +9,7 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+	"sync"
 	"time"
 
 	golibvirt "github.com/digitalocean/go-libvirt"
@@ -35,7 +36,15 @@ func (d *Driver) BeginBackup(ctx context.Context, instance string, epoch int64, 
 	return name, views, nil
 }
 
+// lockDisks keeps changes of a guest's disks and the beginning of a backup apart. libvirt allows both at once, and then crashes.
+func (d *Driver) lockDisks(instance string) (unlock func()) {
+	lock, _ := d.diskLocks.LoadOrStore(instance, new(sync.Mutex))
+	lock.(*sync.Mutex).Lock()
+	return lock.(*sync.Mutex).Unlock
+}
+
 func (d *Driver) beginBackup(ctx context.Context, instance string, epoch int64, b hypervisor.Backup) (string, []hypervisor.View, error) {
+	defer d.lockDisks(instance)()
 	dom, disks, err := d.backedUp(ctx, instance, epoch)
 	if err != nil {
 		return "", nil, err

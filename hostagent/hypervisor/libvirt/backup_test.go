@@ -2,6 +2,7 @@ package libvirt
 
 import (
 	"fmt"
+	"os"
 	"strings"
 	"testing"
 	"time"
@@ -122,4 +123,32 @@ func TestBackups(t *testing.T) {
 		t.Errorf("since a moment that nobody knows: %+v", views)
 	}
 	b.end("four", true, "one", "two")
+}
+
+// libvirtd crashes if a disk is detached while it begins a backup of that disk. Encrypted scratch files make that take seconds.
+func TestDetachWhileABackupBegins(t *testing.T) {
+	r := newRig(t, Options{})
+	b := &backupBench{rig: r, t: t, spec: r.spec(1)}
+	disks := r.newDisk()
+	b.spec.Disks = append(b.spec.Disks, disks(t), disks(t))
+	require.NoError(t, r.Start(t.Context(), b.spec))
+	require.NoError(t, r.Signal(t.Context(), r.instance, 1, hypervisor.Resume))
+	r.ready(t, b.spec)
+
+	slow, leaving := b.disk(1, "", ""), b.disk(2, "", "")
+	slow.Passphrase, leaving.Passphrase = "secret", "secret"
+	begun := make(chan error, 1)
+	go func() {
+		_, _, err := r.BeginBackup(t.Context(), r.instance, 1, hypervisor.Backup{Name: "one", Disks: []hypervisor.BackupDisk{slow, leaving}})
+		begun <- err
+	}()
+	testkit.Wait(t, time.Minute, "the backup to be half begun", func() bool {
+		_, err := os.Stat(slow.Scratch)
+		return err == nil
+	})
+	t.Log("the first attempt to detach: ", r.Plug(t.Context(), r.instance, 1, b.spec.Disks[2], hypervisor.Gone))
+	require.NoError(t, <-begun)
+
+	b.end("one", false)
+	require.NoError(t, r.Plug(t.Context(), r.instance, 1, b.spec.Disks[2], hypervisor.Gone))
 }

@@ -85,6 +85,7 @@ type Driver struct {
 	freezing  sync.Map // instances whose file systems this process is freezing or thawing now
 	execCalls execCalls
 	pullLocks sync.Map // *sync.RWMutex by instance: see pullLock
+	diskLocks sync.Map // *sync.Mutex by instance: see lockDisks
 
 	mu      sync.Mutex
 	subs    map[chan hypervisor.Event]struct{}

@@ -19,6 +19,9 @@ func (d *Driver) Plug(ctx context.Context, instance string, epoch int64, dev hyp
 	fail := func(err error) error {
 		return fmt.Errorf("plug %s of %s/%d %s: %w", dev.Key(), instance, epoch, want, err)
 	}
+	if _, isDisk := dev.(hypervisor.Disk); isDisk {
+		defer d.lockDisks(instance)()
+	}
 	dom, def, err := d.domainNow(ctx, instance, epoch)
 	if err != nil {
 		return fail(err)

@@ -64,6 +64,7 @@ func (d *Driver) Signal(ctx context.Context, instance string, epoch int64, s hyp
 	if s == hypervisor.Forget {
 		d.forgetReboots(instance)
 		d.pullLocks.Delete(instance)
+		d.diskLocks.Delete(instance)
 		if err := hostProfiles.remove(profileName(instance)); err != nil {
 			d.opt.Log.Warn("cannot delete the guest's AppArmor profile", "instance_id", instance, "err", err)
 		}
