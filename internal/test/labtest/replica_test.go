@@ -218,14 +218,20 @@ func (g *counting) status(t *testing.T) replication.Status {
 // await samples the counter until the instance's status satisfies a condition.
 func (g *counting) await(t *testing.T, what string, done func(replication.Status) bool) replication.Status {
 	t.Helper()
-	for end := time.Now().Add(deadline); ; time.Sleep(time.Second) {
-		g.sample(t)
-		if s := g.status(t); done(s) {
-			return s
-		} else if time.Now().After(end) {
-			t.Fatalf("waited in vain for %s: %+v", what, s)
+	var s replication.Status
+	defer func() {
+		if t.Failed() {
+			t.Logf("the last status is %+v", s)
 		}
-	}
+	}()
+	everySecond := time.Tick(time.Second)
+	testkit.Wait(t, deadline, what, func() bool {
+		<-everySecond
+		g.sample(t)
+		s = g.status(t)
+		return done(s)
+	})
+	return s
 }
 
 // awaitReplica writes to the ledger, and returns what it has when a replica has that too.
