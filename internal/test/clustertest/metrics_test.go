@@ -1,6 +1,8 @@
 package clustertest
 
 import (
+	"encoding/json"
+	"fmt"
 	"slices"
 	"testing"
 	"time"
@@ -35,8 +37,13 @@ func TestEveryServerHasAllMetrics(t *testing.T) {
 	sum := &cloudwatch.GetMetricStatisticsInput{Namespace: namespace, MetricName: metric, Statistics: []string{"Sum"},
 		Period: new(int64(7200)), StartTime: new(now.Add(-time.Hour)), EndTime: new(now.Add(time.Hour))}
 	for _, s := range c.Servers {
+		last := ""
 		testkit.Wait(t, patience, s.Name+" to have both", func() bool {
-			out, _ := client.Do(t.Context(), s.API(), sum) // an error is tried again
+			out, err := client.Do(t.Context(), s.API(), sum) // an error is tried again
+			if text, _ := json.Marshal(out.Datapoints); fmt.Sprint(string(text), err) != last {
+				last = fmt.Sprint(string(text), err)
+				t.Log(s.Name, "answers", last)
+			}
 			return slices.ContainsFunc(out.Datapoints, func(d *cloudwatch.Datapoint) bool { return ptr.Val(d.Sum) == 11 })
 		})
 	}
