@@ -37,7 +37,7 @@ func witnessCheck(servers []cluster.Seen) []doctor.Check {
 		lost, survivor = "either server", "the other server"
 	}
 	return []doctor.Check{warning(name, fmt.Sprintf("this cluster has two servers and no witness. If %s fails, instances on other "+
-		"machines keep running, but the API and the web console stop until it returns or you run `mica cluster recover` on %s, "+
+		"machines keep running, but the API and the web console stop until it returns or you recover the cluster on %s, "+
 		"which can lose the latest changes", lost, survivor), "add a witness on a third small machine; see docs/how-to/two-hosts.md")}
 }
 
