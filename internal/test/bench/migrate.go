@@ -23,15 +23,34 @@ const pauseBar = 500 * time.Millisecond
 // whose disks are their own, and returns the median of the longest times in which it did
 // not answer, and the bar. It is polled every five milliseconds, from outside.
 func migrationPause(ctx context.Context, _ bool) (ours, baseline float64, err error) {
-	dir, err := os.MkdirTemp("", "mbench")
+	var pauses []time.Duration
+	err = withLab(ctx, func(l *lab.Lab) error {
+		g, err := launchIn(ctx, l)
+		for n := 0; n < 6 && err == nil; n++ {
+			var worst time.Duration
+			worst, err = g.pause(ctx, []string{"h1", "h2"}, n)
+			pauses = append(pauses, worst)
+		}
+		return err
+	})
 	if err != nil {
 		return 0, 0, err
+	}
+	fmt.Fprintf(os.Stderr, "  pauses   %s\n", spread(pauses))
+	return median(pauses), pauseBar.Seconds(), nil
+}
+
+// withLab calls use with a lab of one server and two hosts.
+func withLab(ctx context.Context, use func(*lab.Lab) error) (err error) {
+	dir, err := os.MkdirTemp("", "mbench")
+	if err != nil {
+		return err
 	}
 	defer func() { err = errors.Join(err, os.RemoveAll(dir)) }()
 	var spec lab.Spec
 	reservation, err := spec.Reserve()
 	if err != nil {
-		return 0, 0, err
+		return err
 	}
 	defer reservation.Close()
 	l, err := moveLab(ctx, dir, spec)
@@ -39,22 +58,9 @@ func migrationPause(ctx context.Context, _ bool) (ours, baseline float64, err er
 		defer func() { err = errors.Join(err, l.Down(context.WithoutCancel(ctx))) }()
 	}
 	if err != nil {
-		return 0, 0, err
+		return err
 	}
-	g, err := launchIn(ctx, l)
-	if err != nil {
-		return 0, 0, err
-	}
-	var pauses []time.Duration
-	for n := range 6 {
-		worst, err := g.pause(ctx, []string{"h1", "h2"}, n)
-		if err != nil {
-			return 0, 0, err
-		}
-		pauses = append(pauses, worst)
-	}
-	fmt.Fprintf(os.Stderr, "  pauses   %s\n", spread(pauses))
-	return median(pauses), pauseBar.Seconds(), nil
+	return use(l)
 }
 
 // moveLab makes a lab of a server and two hosts, with a reserved name and range.
@@ -91,17 +97,22 @@ type moving struct {
 	id, address string
 }
 
-// launchIn runs one guest and waits until it answers.
-func launchIn(ctx context.Context, l *lab.Lab) (*moving, error) {
+// importInto imports the tiny guest into a lab, and returns a client of the lab.
+func importInto(ctx context.Context, l *lab.Lab) (c *cloud, ami string, err error) {
 	path, err := guestImage(ctx, "tiny")
 	if err != nil {
-		return nil, err
+		return nil, "", err
 	}
-	ami, err := l.Mica(ctx, "s1", "image", "import", path, "--name", "tiny", "--root-size", "1")
+	ami, err = l.Mica(ctx, "s1", "image", "import", path, "--name", "tiny", "--root-size", "1")
+	return &cloud{address: strings.TrimPrefix(l.Spec.Endpoint(l.Spec.Nodes()[0]), "http://"), signer: signer}, strings.TrimSpace(ami), err
+}
+
+// launchIn runs one guest and waits until it answers.
+func launchIn(ctx context.Context, l *lab.Lab) (*moving, error) {
+	c, ami, err := importInto(ctx, l)
 	if err != nil {
 		return nil, err
 	}
-	c := &cloud{address: strings.TrimPrefix(l.Spec.Endpoint(l.Spec.Nodes()[0]), "http://"), signer: signer}
 	group, err := c.openGroup(ctx)
 	if err != nil {
 		return nil, err
@@ -110,7 +121,7 @@ func launchIn(ctx context.Context, l *lab.Lab) (*moving, error) {
 		"IpPermissions.1.FromPort", "-1", "IpPermissions.1.ToPort", "-1", "IpPermissions.1.IpRanges.1.CidrIp", "0.0.0.0/0"); err != nil {
 		return nil, err
 	}
-	i, err := c.run(ctx, "ImageId", strings.TrimSpace(ami), "InstanceType", "bench.small", "SecurityGroupId.1", group)
+	i, err := c.run(ctx, "ImageId", ami, "InstanceType", "bench.small", "SecurityGroupId.1", group)
 	if err != nil {
 		return nil, err
 	}
