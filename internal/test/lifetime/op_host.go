@@ -391,5 +391,6 @@ func (o *Owner) powerCut(args []string) func() {
 // needsNoServer reports whether a host can start a running instance's guest by itself.
 func (o *Owner) needsNoServer(i *instance) bool {
 	volumes := o.look().volumes
-	return i.state == running && !i.replicated && !slices.ContainsFunc(sorted(i.disks), func(d *disk) bool { return volumes[d.volume].Encrypted })
+	return i.state == running && o.replicaOf(i).Instance == "" && // a clone inherits the tag
+		!slices.ContainsFunc(sorted(i.disks), func(d *disk) bool { return volumes[d.volume].Encrypted })
 }
