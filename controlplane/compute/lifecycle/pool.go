@@ -61,7 +61,7 @@ func MoveToPool(tx *store.Tx, v *model.Volume, pool string, policy scheduler.Pol
 	}
 
 	next := *v
-	if err := beginPoolMove(&next, h, pool, policy); err != nil {
+	if err := beginPoolMove(tx, &next, h, pool, policy); err != nil {
 		return err
 	}
 	return store.Volumes.Put(tx, &next)
@@ -70,7 +70,7 @@ func MoveToPool(tx *store.Tx, v *model.Volume, pool string, policy scheduler.Pol
 func poolOf(v *model.Volume) string { return cmp.Or(v.Pool, model.DefaultPool) }
 
 // beginPoolMove sets a volume's PoolMove. preferred is empty if the volume's type decides.
-func beginPoolMove(v *model.Volume, h *model.Host, preferred string, policy scheduler.Policy) error {
+func beginPoolMove(tx *store.Tx, v *model.Volume, h *model.Host, preferred string, policy scheduler.Policy) error {
 	if err := Usable(v); err != nil {
 		return err
 	}
@@ -84,7 +84,9 @@ func beginPoolMove(v *model.Volume, h *model.Host, preferred string, policy sche
 		}
 		to = pools[n].Name
 	}
-	v.PoolMove = model.PoolMove{Number: v.PoolMove.Number + 1, To: to, Running: true}
+
+	// A restored state has forgotten the later moves, but the host remembers their numbers and results.
+	v.PoolMove = model.PoolMove{Number: max(v.PoolMove.Number+1, tx.Now().UnixMilli()), To: to, Running: true}
 	return nil
 }
 
@@ -103,7 +105,7 @@ func moveForChange(tx *store.Tx, v, next *model.Volume, policy scheduler.Policy)
 		return nil
 	}
 
-	err := beginPoolMove(next, h, tag, policy)
+	err := beginPoolMove(tx, next, h, tag, policy)
 	next.PoolMove.OfChange = true
 	return err
 }

@@ -47,17 +47,18 @@ func TestModificationsMoveVolumesBetweenPools(t *testing.T) {
 	setPool(model.StoragePool{FreeMiB: 1 << 20})
 	modify("VolumeType", "standard", "Size", "100")
 	want("modifying 0")
-	report("default", lifecycle.PoolMoveReport{Number: 1, Percent: 40})
+	first := row().PoolMove.Number
+	report("default", lifecycle.PoolMoveReport{Number: first, Percent: 40})
 	want("optimizing 40")
 	c.fails("IncorrectModificationState", v, "ModifyVolume", "VolumeId", v, "Size", "101")
-	report("default", lifecycle.PoolMoveReport{Number: 1, Failure: "no space"})
+	report("default", lifecycle.PoolMoveReport{Number: first, Failure: "no space"})
 	want("failed 0 The volume has its new type and size, but could not move to the pool bulk: no space")
 
 	// The same request tries again, and the old failure does not end it.
 	modify("VolumeType", "standard")
-	report("default", lifecycle.PoolMoveReport{Number: 1, Failure: "no space"})
+	report("default", lifecycle.PoolMoveReport{Number: first, Failure: "no space"})
 	want("optimizing 0")
-	report("bulk", lifecycle.PoolMoveReport{Number: 2, Arrived: true})
+	report("bulk", lifecycle.PoolMoveReport{Number: row().PoolMove.Number, Arrived: true})
 	want("completed 100")
 
 	ok[gen.CreateTagsResult](c, "CreateTags", "ResourceId.1", v, "Tag.1.Key", model.TagPool, "Tag.1.Value", "default")
