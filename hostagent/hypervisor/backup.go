@@ -19,7 +19,7 @@ type Backuper interface {
 type Backup struct {
 	Name  string // of its moment
 	Disks []BackupDisk
-	// Unfrozen leaves the guest's file systems alone. A guest stays frozen if the agent dies before it is thawed.
+	// Unfrozen skips freezing the guest's file systems, which would stay frozen if the agent died before the thaw.
 	Unfrozen bool
 }
 

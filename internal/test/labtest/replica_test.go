@@ -101,7 +101,7 @@ func (g *counting) losesPower(t *testing.T) {
 	testkit.Wait(t, deadline, "the old disk to be detached", func() bool { return kept.state(t) == "available" })
 }
 
-// isCutOff relies on the guardian alone. The host keeps running.
+// isCutOff partitions a host that keeps running, so only its guardian can stop the guest.
 func (g *counting) isCutOff(t *testing.T) {
 	c, old := g.c, g.guest.Host
 	g.startCounter(t)
