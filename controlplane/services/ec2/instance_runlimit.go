@@ -6,7 +6,6 @@ import (
 
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
-	"github.com/micacloud/mica/controlplane/compute/lifecycle"
 	"github.com/micacloud/mica/controlplane/compute/runlimit"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/schema"
@@ -62,19 +61,6 @@ func (a *API) checkNewRunLimits(c *action.Call, id string, tags model.Tags) erro
 		return a.env.Check(c, "ec2:StopInstances", &gen.StopInstancesRequest{InstanceIds: []string{id}})
 	}
 	return nil
-}
-
-// checkReplicationTag validates the tag that has an instance replicated.
-func checkReplicationTag(c *action.Call, tags model.Tags) error {
-	text, tagged := tags[model.TagReplicate]
-	if !tagged {
-		return nil
-	}
-	every, err := lifecycle.ParseReplicaInterval(text)
-	if every > 0 && !c.Knows(schema.Replication) {
-		return store.ErrUpgrading
-	}
-	return err
 }
 
 // checkNotExpired refuses to start an instance whose expiry time has passed.
