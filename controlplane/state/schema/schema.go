@@ -6,7 +6,7 @@ package schema
 
 // Newest is the newest schema that this program knows. Raise it for a new table, a new field or a new meaning of a field,
 // unless the newest schema has not been released.
-const Newest = 17
+const Newest = 18
 
 // A Feature is something that a schema added.
 type Feature struct{ since int }
@@ -113,4 +113,8 @@ var (
 
 	Witness    = Feature{17} // a server that only votes
 	APIAddress = Feature{17} // one address for the API, which moves between the servers
+
+	PeerCopies  = Feature{18} // second copies of snapshots, images, buckets and the state on other hosts
+	ManagedCeph = Feature{18} // a Ceph cluster that Mica sets up
+	FileSystems = Feature{18} // EFS
 )
