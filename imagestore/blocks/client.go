@@ -158,7 +158,7 @@ func (n *Client) replies(f func(typ uint16, length uint32) error) error {
 		switch be.Uint32(h[:]) {
 		case magicSimple:
 			if e := be.Uint32(h[4:]); e != 0 {
-				return fmt.Errorf("the NBD server returned error %d", e)
+				return serverError(e)
 			}
 			return bad
 		case magicChunk:
@@ -177,7 +177,7 @@ func (n *Client) replies(f func(typ uint16, length uint32) error) error {
 			if _, err := io.ReadFull(n.r, d[:length]); err != nil {
 				return err
 			}
-			bad = fmt.Errorf("the NBD server returned error %d", be.Uint32(d))
+			bad = serverError(be.Uint32(d))
 		} else if err := f(typ, length); err != nil {
 			return err
 		}

@@ -34,9 +34,11 @@ const (
 	infoBlockSize = 3
 
 	cmdRead   = 0
+	cmdWrite  = 1
 	cmdDisc   = 2
 	cmdFlush  = 3
 	cmdCache  = 5
+	cmdZero   = 6
 	cmdStatus = 7
 
 	flagOne = 8 // of a request for the status: one extent is wanted

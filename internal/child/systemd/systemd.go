@@ -56,6 +56,8 @@ func (h Host) Command(ctx context.Context, u Unit, args ...string) ([]string, er
 	command := []string{"systemd-run", "--quiet", "--collect", "--description=" + descriptionPrefix + u.Description}
 	if u.Scope {
 		command = append(command, "--scope")
+	} else { // a service stops its own children, in the order that they need
+		command = append(command, "--property=KillMode=mixed")
 	}
 	for _, property := range h.ordering() {
 		command = append(command, "--property="+property)

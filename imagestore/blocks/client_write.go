@@ -1,0 +1,53 @@
+package blocks
+
+import (
+	"fmt"
+	"syscall"
+)
+
+// serverError is the error number in a server's reply. NBD uses the numbers of Linux, so errors.Is finds syscall.ENOSPC. The
+// connection stays usable.
+type serverError syscall.Errno
+
+// Error implements error.
+func (e serverError) Error() string {
+	return fmt.Sprintf("the NBD server returned error %d", uint32(e))
+}
+
+// Unwrap returns the number as a syscall.Errno.
+func (e serverError) Unwrap() error { return syscall.Errno(e) }
+
+// Put writes at most 32 MiB.
+func (n *Client) Put(p []byte, off int64) error { return n.change(cmdWrite, off, uint32(len(p)), p) }
+
+// Zero makes a range read as zeros, and lets the server free its space.
+func (n *Client) Zero(off, length int64) error {
+	const step = 1 << 30
+	for end := off + length; off < end; off += step {
+		if err := n.change(cmdZero, off, uint32(min(end-off, step)), nil); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// Flush makes all completed writes durable. QEMU includes those of its other connections.
+func (n *Client) Flush() error { return n.change(cmdFlush, 0, 0, nil) }
+
+func (n *Client) change(command uint16, off int64, length uint32, data []byte) error {
+	n.mu.Lock()
+	defer n.mu.Unlock()
+
+	if err := n.request(command, off, length); err != nil {
+		return err
+	}
+	if _, err := n.c.Write(data); err != nil {
+		return err
+	}
+	return n.replies(func(_ uint16, length uint32) error {
+		if length > 0 {
+			return errReply
+		}
+		return nil
+	})
+}
