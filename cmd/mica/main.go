@@ -71,7 +71,8 @@ func root() *cobra.Command {
 		instance.Commands(here), vpc.Commands(), account.Commands(), cost.Commands(), host.Commands(),
 		network.Commands(), cluster.Commands(), explain.Commands(), setup.Commands(),
 	)...)
-	c.AddCommand(image.Command(), profile.Command(), backup.Command(), bucket.Command(), doctor.Command(), experiment.Command(),
+	c.AddCommand(image.Command(), profile.Command(), backup.Command(), backup.PeerCopiesCommand(), bucket.Command(),
+		doctor.Command(), experiment.Command(),
 		course.Command(account.CourseProgressCommand()), lab.Command(), versionCommand())
 
 	groupCommands(c)

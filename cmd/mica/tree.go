@@ -22,7 +22,7 @@ var helpGroups = []struct{ title, commands string }{
 	{"Instances", "launch ls ssh exec password console tunnel stop start restart rm snapshot snapshots rollback " +
 		"clone job cd hardware auto-stop"},
 	{"Images and access", "image aws-config console-login vpc vpn account class quota"},
-	{"Operate the cloud", "status host storage replication lan instance volume bucket rebalance encryption cluster token backup mail"},
+	{"Operate the cloud", "status host storage replication peer-copies lan instance volume bucket rebalance encryption cluster token backup mail"},
 	{"Costs", "usage budget price offering advice"},
 	{"Troubleshoot", "doctor explain events log experiment"},
 	{"Set up and run Mica", "init up down server agent guardian lab"},

@@ -11,6 +11,7 @@ import (
 )
 
 func (a *API) registerBackups(handle func(pattern string, h http.HandlerFunc)) {
+	a.registerPeerCopies(handle)
 	handle("GET /v1/backups", answer(func(r *http.Request) (any, error) { return a.Backups.Status(r.Context()) }))
 	handle("PUT /v1/backups", withBody(func(r *http.Request, in backup.Settings) (any, error) {
 		if err := a.Backups.On(r.Context(), in); err != nil {
@@ -18,6 +19,7 @@ func (a *API) registerBackups(handle func(pattern string, h http.HandlerFunc)) {
 		}
 		return a.Backups.Status(r.Context())
 	}))
+	handle("POST /v1/backups/key", answer(func(r *http.Request) (any, error) { return a.Backups.ShowKey(r.Context()) }))
 	handle("GET /v1/backups/summary", answer(func(r *http.Request) (any, error) { return a.Backups.Summary(r.Context()) }))
 	handle("GET /v1/backups/{id}/contents", answer(func(r *http.Request) (any, error) { return a.Backups.Contents(r.Context(), r.PathValue("id")) }))
 	handle("PUT /v1/backups/schedule", withBody(func(r *http.Request, in backup.Settings) (any, error) {

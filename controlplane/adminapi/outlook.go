@@ -26,6 +26,8 @@ type Outlook struct {
 	// StopsAPI says that the other servers would have no quorum. Nothing then comes back by itself. OnlyState says that there are none.
 	StopsAPI  bool `json:"stops_api,omitempty"`
 	OnlyState bool `json:"only_state,omitempty"`
+	// StateOn is the host with the newest peer copy of the only server's state.
+	StateOn string `json:"state_on,omitempty"`
 
 	// Lost counts what has no other copy. ByItself counts the running instances that start on other hosts if those have room. ByCommand
 	// counts what the operator can bring back. The volumes of an instance count only if they are lost.
@@ -61,6 +63,9 @@ func (a *API) outlook(r *http.Request) (any, error) {
 		if o.Server != "" || servers == 0 {
 			o.OnlyState = servers <= 1
 			o.StopsAPI = o.OnlyState || !a.KeepsQuorum(o.Server)
+		}
+		if _, on := copies.OnPeer(v, model.PeerState, ""); on != nil && o.OnlyState {
+			o.StateOn = on.Name
 		}
 		o.count(v)
 	}

@@ -35,16 +35,22 @@ func (r repository) folder(key backupkey.Key, name string) *bucketFolder {
 }
 
 func (f *bucketFolder) Put(ctx context.Context, content []byte) (name string, err error) {
-	blob := &agentpb.RepositoryCall_Blob{Folder: f.name, Name: strings.ToLower(rand.Text())}
+	name = strings.ToLower(rand.Text())
+	return name, f.putAs(ctx, name, content)
+}
+
+// putAs stores a blob, and reads it back.
+func (f *bucketFolder) putAs(ctx context.Context, name string, content []byte) (err error) {
+	blob := &agentpb.RepositoryCall_Blob{Folder: f.name, Name: name}
 	if blob.Sealed, err = f.key.Seal(f.name+"/"+blob.Name, content); err != nil {
-		return "", err
+		return err
 	}
 	if _, err := f.do(ctx, &agentpb.RepositoryCall{Operation: &agentpb.RepositoryCall_PutBlob{PutBlob: blob}}); err != nil {
-		return "", err
+		return err
 	}
 	f.stored += int64(len(blob.Sealed))
 	_, err = f.Get(ctx, blob.Name)
-	return blob.Name, err
+	return err
 }
 
 func (f *bucketFolder) Get(ctx context.Context, name string) ([]byte, error) {

@@ -10,12 +10,16 @@ import (
 	"time"
 
 	"github.com/micacloud/mica/controlplane/backup/archive"
+	"github.com/micacloud/mica/controlplane/compute/copies"
 	"github.com/micacloud/mica/controlplane/compute/envelope"
 	"github.com/micacloud/mica/controlplane/objects"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/base/ptr"
 )
+
+// FromPeer stands for a bucket's peer copy in place of a backup's ID.
+const FromPeer = "peer"
 
 // BucketRequest asks for one bucket from a backup.
 type BucketRequest struct {
@@ -24,7 +28,7 @@ type BucketRequest struct {
 	// Into is the bucket that gets the objects. Empty is Bucket. It is created if it does not exist.
 	Into   string `json:"into,omitempty"`
 	Prefix string `json:"prefix,omitempty"`
-	// From and At are as in Request.
+	// From and At are as in Request. From can also be FromPeer.
 	From string    `json:"from,omitempty"`
 	At   time.Time `json:"at,omitzero"`
 	// NewIndex allows setting the bucket's directory aside if its index is damaged.
@@ -68,7 +72,7 @@ func (s *Service) RestoreBucket(ctx context.Context, in BucketRequest) (*BucketJ
 		}
 	}
 	err = s.DB.Update(ctx, store.Meta{Action: "RestoreBucket", Actor: "operator"}, func(tx *store.Tx) error {
-		if now := store.Buckets.Get(tx, j.Name); ptr.Val(now).ID != ptr.Val(old).ID || store.Backups.Get(tx, j.Backup) == nil {
+		if now := store.Buckets.Get(tx, j.Name); ptr.Val(now).ID != ptr.Val(old).ID || j.Backup != FromPeer && store.Backups.Get(tx, j.Backup) == nil {
 			return refusal("The bucket or the backup has just changed. Try again.")
 		}
 		if old == nil {
@@ -86,6 +90,9 @@ func (s *Service) RestoreBucket(ctx context.Context, in BucketRequest) (*BucketJ
 // findArchive gives a job the newest wanted archive that is not known to be damaged, and returns the bucket's row of that time.
 // A backup that the request names is used in spite of damage.
 func (s *Service) findArchive(ctx context.Context, v store.View, in BucketRequest, j *model.BucketJob) (*model.Bucket, error) {
+	if b, err := s.findPeerCopy(ctx, v, in, j); b != nil || err != nil {
+		return b, err
+	}
 	p := Plan(v)
 	if p == nil {
 		return nil, s.whyNoPlan(v)
@@ -117,6 +124,44 @@ func (s *Service) findArchive(ctx context.Context, v store.View, in BucketReques
 		return nil, refusal("No backup can restore the bucket %s. %s", in.Bucket, strings.Join(j.Notes, " "))
 	}
 	return nil, refusal("No matching backup contains the bucket %s. `mica backup list` shows the backups.", in.Bucket)
+}
+
+// findPeerCopy is findArchive for the peer copy, and returns nil if a backup is the better source. The copy soon repeats a mistaken
+// deletion, so it is the default only if there is no backup, or if the store has lost or damaged something.
+func (s *Service) findPeerCopy(ctx context.Context, v store.View, in BucketRequest, j *model.BucketJob) (*model.Bucket, error) {
+	b := store.Buckets.Get(v, in.Bucket)
+	var c *model.PeerCopy
+	var on *model.Host
+	if b != nil {
+		c, on = copies.OnPeer(v, model.PeerBucket, b.StableID())
+	}
+
+	switch {
+	case in.From == FromPeer && (c == nil || j.Name != b.Name):
+		return nil, refusal("The bucket %s has no peer copy. A peer copy restores only its own bucket.", j.Name)
+	case in.From == FromPeer:
+	case c == nil || j.Name != b.Name || in.From != "" || !in.At.IsZero() || copies.BucketItem(v, b).Peer == "":
+		return nil, nil
+	case copies.BucketBackup(v, b) != nil:
+		if found, err := s.client(b).Inventory(ctx); err == nil && !found.IndexDamaged && len(found.Damaged) == 0 {
+			return nil, nil
+		}
+	}
+	j.Backup = FromPeer
+	addNote(j, fmt.Sprintf("The peer copy on %s is from %s.", on.Name, stamp(c.Saved)))
+	return b, nil
+}
+
+// source returns the archive that a job restores.
+func (a *bucketAttempt) source(ctx context.Context) (savedBucket, error) {
+	if a.job.Backup != FromPeer {
+		return a.inBackups(Plan(a.DB.Stale()), a.job.Archive)
+	}
+	from, found, err := a.onPeer(ctx, a.job.Bucket, time.Time{})
+	if err == nil && !found {
+		err = failure{errors.New("the bucket's peer copy is damaged or lost")}
+	}
+	return from, err
 }
 
 // checkRestoreInto returns an error unless an existing bucket can take the objects of the bucket then.
@@ -189,6 +234,10 @@ func (a *bucketAttempt) restore(ctx context.Context) error {
 	if b == nil {
 		return errBucketDeleted
 	}
+	from, err := a.source(ctx)
+	if err != nil {
+		return err
+	}
 	to, err := a.target(ctx, b)
 	if err == nil && a.job.NewIndex {
 		err = a.setAside(ctx, to)
@@ -204,7 +253,7 @@ func (a *bucketAttempt) restore(ctx context.Context) error {
 		return failure{errors.New("the bucket's index is damaged")}
 	}
 	to.Prefix, to.Damaged, to.Progress = a.job.Prefix, found.Damaged, &a.progress
-	lost, err := a.fill(ctx, Plan(v), to, a.job.Archive)
+	lost, err := a.fill(ctx, to, from)
 	if err == nil {
 		found, err = to.Inventory(ctx)
 	}

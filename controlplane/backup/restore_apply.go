@@ -3,6 +3,7 @@ package backup
 import (
 	"cmp"
 	"context"
+	"errors"
 	"maps"
 	"slices"
 
@@ -10,6 +11,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/aws/ids"
+	"github.com/micacloud/mica/internal/base/ptr"
 )
 
 // RestoreOptions are the operator's choices for a restored cloud.
@@ -30,9 +32,11 @@ func (p *RestorePlan) Apply(ctx context.Context, o RestoreOptions) error {
 		func(tx *store.Tx) error { return tx.Raise(store.Schema) },
 		p.takeLaterRows,
 		func(tx *store.Tx) error { return migrate(tx, o.Operator) },
-		dropReplicas,
-		p.noteSnapshots,
-		p.noteBackups,
+		p.dropReplicas,
+		p.notePeerCopies,
+	}
+	if !p.FromPeer {
+		steps = append(steps, p.noteSnapshots, p.noteBackups)
 	}
 	if p.KeepHosts {
 		steps = append(steps, keepHosts(v, o)...)
@@ -124,9 +128,29 @@ func (p *RestorePlan) takeLaterRows(tx *store.Tx) error {
 	})
 }
 
-// dropReplicas deletes the replicas of a saved state. Newer replicas have replaced them since.
-func dropReplicas(tx *store.Tx) error {
-	return lifecycle.DeleteReplica(tx, slices.Collect(store.SnapshotsByReplica.Prefix(tx, "")))
+// dropReplicas deletes the replicas of a saved state that newer ones may have replaced. With the hosts kept, a replica stays if the
+// plan has found it, or if surveyHosts will look for it.
+func (p *RestorePlan) dropReplicas(tx *store.Tx) error {
+	return lifecycle.DeleteReplica(tx, slices.DeleteFunc(slices.Collect(store.SnapshotsByReplica.Prefix(tx, "")), func(s *model.Snapshot) bool {
+		damage, checked := p.damage[s.ID]
+		surveyed := s.Repository != planRow(tx).Repository && ptr.Val(lifecycle.KeeperOf(tx, s.Repository, "")).PeerCopies != ""
+		return p.KeepHosts && s.Usable() && (checked && damage == "" || surveyed)
+	}))
+}
+
+// notePeerCopies has the copies on kept hosts verified. Otherwise it forgets them, so that a host which joins again brings nothing back.
+func (p *RestorePlan) notePeerCopies(tx *store.Tx) error {
+	if p.KeepHosts {
+		return VerifyPeerCopies(tx)
+	}
+	var errs []error
+	for _, c := range slices.Collect(store.PeerCopies.List(tx)) {
+		errs = append(errs, store.PeerCopies.Delete(tx, c.ID()))
+	}
+	for _, s := range slices.Collect(store.Snapshots.List(tx)) {
+		errs = append(errs, edit(tx, store.Snapshots, s.ID, func(s *model.Snapshot) { s.PeerCopy = "" }))
+	}
+	return errors.Join(errs...)
 }
 
 // noteSnapshots records which snapshots are in this repository, which may be a copy with another id.
@@ -206,6 +230,14 @@ func (p *RestorePlan) restoreVolume(tx *store.Tx, id, snapshot string) error {
 // notePlan gives the restored cloud its own owner id, and records what the leader still has to do.
 func (p *RestorePlan) notePlan(tx *store.Tx, o RestoreOptions, instances int) error {
 	return edit(tx, store.BackupPlans, model.BackupPlanID, func(plan *model.BackupPlan) {
+		plan.Restore = model.BackupRestore{
+			Begun: tx.Now(), From: p.State.Name, Newest: p.newest, Volumes: len(p.Volumes), Instances: instances,
+			Images: len(p.Images), ImagesLeft: p.Images, Missing: slices.Concat(p.Lost, p.Unsaved),
+		}
+		if plan.KeyShown = true; p.FromPeer {
+			return
+		}
+
 		plan.Place, plan.Repository, plan.Owner, plan.FormerOwner = p.place, p.Repository, ids.New(ids.Cloud), p.found.Owner
 		plan.Access, plan.Since, plan.Trouble, plan.Problems, plan.Full = model.AccessWaiting, tx.Now(), "", nil, false
 		if o.Trial {
@@ -213,10 +245,6 @@ func (p *RestorePlan) notePlan(tx *store.Tx, o RestoreOptions, instances int) er
 		}
 		if plan.Copy.Trouble = ""; plan.Copy.Repository == p.Repository {
 			plan.Copy = model.BackupCopy{}
-		}
-		plan.Restore = model.BackupRestore{
-			Begun: tx.Now(), From: p.State.Name, Newest: p.newest, Volumes: len(p.Volumes), Instances: instances,
-			Images: len(p.Images), ImagesLeft: p.Images, Missing: slices.Concat(p.Lost, p.Unsaved),
 		}
 	})
 }

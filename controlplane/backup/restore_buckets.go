@@ -14,6 +14,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/aws/apierr"
+	"github.com/micacloud/mica/internal/base/ptr"
 )
 
 // damagedArchive is damage that a restore's plan has found.
@@ -34,7 +35,7 @@ func (x *planner) chooseArchives(ctx context.Context) (err error) {
 func (x *planner) chooseArchive(ctx context.Context, bucket *model.Bucket) (newest model.BackupBucket, err error) {
 	for _, b := range newestFirst(x.v) {
 		a, ok := b.Buckets[bucket.StableID()]
-		if !ok {
+		if !ok || x.FromPeer {
 			continue
 		}
 		out, err := archive.Check{Manifest: a.Manifest, Quick: x.Quick && !a.Verified.IsZero()}.Run(ctx, x.r.folder(x.Key, a.Folder))
@@ -45,9 +46,14 @@ func (x *planner) chooseArchive(ctx context.Context, bucket *model.Bucket) (newe
 		x.damagedArchives = append(x.damagedArchives, damagedArchive{b.ID, bucket.StableID(), a.Damage})
 		newest = cmp.Or(newest, a)
 	}
-	if newest.Name = bucket.Name; newest.Manifest == "" {
+
+	switch newest.Name = bucket.Name; {
+	case x.isOnAPeer(model.PeerBucket, bucket.StableID()):
+	case x.FromPeer:
+		x.Warnings = append(x.Warnings, fmt.Sprintf("bucket %s has no peer copy, and keeps its objects only if its store has survived", bucket.Name))
+	case newest.Manifest == "":
 		x.Unsaved = append(x.Unsaved, fmt.Sprintf("the objects of bucket %s are not in any backup", bucket.Name))
-	} else {
+	default:
 		x.Lost = append(x.Lost, fmt.Sprintf("bucket %s: %s", bucket.Name, newest.Damage))
 	}
 	return newest, nil
@@ -88,7 +94,7 @@ func (s *Service) restoreBuckets(ctx context.Context) (err error) {
 	if err := s.replaceLostBuckets(ctx); err != nil {
 		return err
 	}
-	p := Plan(s.DB.Stale())
+	p := planRow(s.DB.Stale())
 	if p == nil || len(p.Restore.BucketsLeft) == 0 {
 		return nil
 	}
@@ -113,7 +119,7 @@ func (s *Service) restoreBuckets(ctx context.Context) (err error) {
 	return err
 }
 
-// replaceLostBuckets creates the buckets again whose only server was removed. They are then filled from their latest backups.
+// replaceLostBuckets creates the buckets again whose only server was removed. They are then filled from their latest copies.
 func (s *Service) replaceLostBuckets(ctx context.Context) error {
 	for lost := range store.Buckets.List(s.DB.Stale()) {
 		if lost.Store != "" {
@@ -137,9 +143,10 @@ func (s *Service) replaceLostBuckets(ctx context.Context) error {
 			if now := store.Buckets.Get(tx, lost.Name); now == nil || now.ID != lost.ID {
 				return nil
 			}
-			if b := copies.BucketBackup(tx, lost); b != nil {
+			if !copies.BucketItem(tx, lost).Lost() {
+				saved := cmp.Or(ptr.Val(copies.BucketBackup(tx, lost)).Buckets[id], model.BackupBucket{Name: lost.Name})
 				err := edit(tx, store.BackupPlans, model.BackupPlanID, func(p *model.BackupPlan) {
-					p.Restore.BucketStore, p.Restore.BucketsLeft = own, with(p.Restore.BucketsLeft, id, b.Buckets[id])
+					p.Restore.BucketStore, p.Restore.BucketsLeft = own, with(p.Restore.BucketsLeft, id, saved)
 				})
 				if err != nil {
 					return err
@@ -167,7 +174,7 @@ func (s *Service) chooseStore(ctx context.Context) error {
 	}
 
 	return s.update(ctx, "RestoreBucket", func(tx *store.Tx) error {
-		if Plan(tx).Restore.BucketStore != "" {
+		if planRow(tx).Restore.BucketStore != "" {
 			return nil
 		}
 		for _, b := range slices.Collect(store.Buckets.List(tx)) {
@@ -218,22 +225,34 @@ func (s *Service) fillBucket(ctx context.Context, p *model.BackupPlan, id string
 	if err != nil {
 		return lost, err
 	}
-	return s.fill(ctx, p, to, a)
+
+	from, found, err := s.onPeer(ctx, id, ptr.Val(copies.BucketBackup(s.DB.Stale(), row)).Begun)
+	if err == nil && found {
+		lost, err = s.fill(ctx, to, from)
+	} else if a.Manifest == "" && store.PeerCopiesOf.First(s.DB.Stale(), model.PeerBucket.Key(id)) != nil {
+		lost = archive.Losses{Count: 1, First: "its peer copy is incomplete or lost"}
+	}
+	if err != nil || found && lost.Count == 0 {
+		return lost, err
+	}
+
+	if from, err = s.inBackups(p, a); err != nil { // they also fill the gaps of a damaged peer copy
+		return lost, err
+	}
+	more, err := s.fill(ctx, to, from)
+	return cmp.Or(lost, more), err
 }
 
 // fill creates a bucket in its store if necessary, and adds the versions of an archive.
-func (s *Service) fill(ctx context.Context, p *model.BackupPlan, to archive.Target, a model.BackupBucket) (lost archive.Losses, err error) {
-	key, err := keyOf(p)
-	if err == nil {
-		err = createCopy(ctx, to)
-	}
+func (s *Service) fill(ctx context.Context, to archive.Target, from savedBucket) (lost archive.Losses, err error) {
+	err = createCopy(ctx, to)
 	if err == nil { // a store that has survived may be closed by a move that the restored state does not know
 		opener := to.Bucket
 		opener.Epoch = time.Now().UnixMilli()
 		err = opener.SetFence(ctx, false)
 	}
 	if err == nil {
-		lost, err = archive.Restore(ctx, s.main(p).folder(key, a.Folder), a.Manifest, to)
+		lost, err = archive.Restore(ctx, from.blobs, from.manifest, to)
 	}
 	if now := store.Buckets.Get(s.DB.Stale(), to.Name); err == nil && now != nil && now.Versioning == model.VersioningSuspended {
 		err = to.SetVersioning(ctx, now.Versioning)

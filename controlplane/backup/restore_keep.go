@@ -47,12 +47,12 @@ func isKept(p *model.BackupPlan, h *model.Host) bool { return h.Registered.Befor
 
 // Absent returns the names of the kept hosts that a running restore still waits for. They may have any volume, with newer data.
 func (s *Service) Absent(r store.Reader) (names []string) {
-	p := Plan(r)
+	p := planRow(r)
 	if p == nil || !p.Restore.Running() {
 		return nil
 	}
 	for h := range store.Hosts.List(r) {
-		if isKept(p, h) && !s.Hosts.Connected(h.ID) {
+		if isKept(p, h) && !s.Hosts.Connected(h.ID) || s.awaitsSurvey(p, h) {
 			names = append(names, h.Name)
 		}
 	}

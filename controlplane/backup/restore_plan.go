@@ -8,6 +8,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/micacloud/mica/controlplane/compute/copies"
 	"github.com/micacloud/mica/controlplane/compute/lifecycle"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
@@ -45,6 +46,7 @@ type RestorePlan struct {
 	State      backupkey.StateName
 	Repository string
 	KeepHosts  bool // Volumes and Instances are then empty
+	FromPeer   bool // the place is a host's directory of peer copies, from which only the state is read
 	Volumes    []RestoredVolume
 	Instances  []RestoredInstance
 	Images     []string                      // digests
@@ -110,6 +112,11 @@ func (s *Source) Plan(ctx context.Context) (*RestorePlan, error) {
 		return nil, err
 	}
 	x.v = p.saved.DB.Stale()
+	own := model.PeerCopy{Kind: model.PeerState, Repository: found.Id}
+	if p.FromPeer = store.PeerCopies.Get(x.v, own.ID()) != nil; p.FromPeer && !s.KeepHosts {
+		return nil, fmt.Errorf("%s has a peer copy of the server's state, and no volumes; add --keep-hosts", s.Place)
+	}
+
 	steps := []func(context.Context) error{x.checkOtherSnapshots, x.checkImages, x.chooseArchives}
 	if !s.KeepHosts {
 		steps = slices.Insert(steps, 0, x.chooseSnapshots)
@@ -176,14 +183,15 @@ func (x *planner) chooseState(ctx context.Context, states []backupkey.StateName)
 func (x *planner) checkOtherSnapshots(ctx context.Context) error {
 	absent := 0
 	for s := range store.Snapshots.List(x.v) {
-		if _, done := x.damage[s.ID]; done || !mustBeReadable(x.v, s) || x.onAKeptHost(s) {
+		needed := mustBeReadable(x.v, s) || x.Source.KeepHosts && s.Usable() // a replica, which a lost host may need
+		if _, done := x.damage[s.ID]; done || !needed || x.onAKeptHost(s) {
 			continue
 		}
 		damage, err := x.inspect(ctx, s, true)
 		if err != nil {
 			return err
 		}
-		if damage != "" && s.State == model.SnapshotCompleted && !isBackupSnapshot(s) {
+		if damage != "" && s.State == model.SnapshotCompleted && s.Replica == "" && !isBackupSnapshot(s) {
 			absent++
 		}
 	}
@@ -210,7 +218,13 @@ func mustBeReadable(r store.Reader, s *model.Snapshot) bool {
 // onAKeptHost reports whether a snapshot is in a host's own repository, and survives there.
 func (x *planner) onAKeptHost(s *model.Snapshot) bool {
 	p := Plan(x.v)
-	return x.Source.KeepHosts && p != nil && s.Repository != p.Repository
+	return x.FromPeer || x.Source.KeepHosts && p != nil && s.Repository != p.Repository
+}
+
+// isOnAPeer reports whether the restored server can get something from a kept host.
+func (x *planner) isOnAPeer(kind model.PeerCopyKind, subject string) bool {
+	c, _ := copies.OnPeer(x.v, kind, subject)
+	return c != nil && x.Source.KeepHosts
 }
 
 func (x *planner) checkImages(ctx context.Context) error {
@@ -224,7 +238,7 @@ func (x *planner) checkImages(ctx context.Context) error {
 		switch {
 		case err != nil:
 			return err
-		case out.Damage == "":
+		case out.Damage == "", x.isOnAPeer(model.PeerImage, digest):
 			x.Images = append(x.Images, digest)
 		case backedUp:
 			x.Lost = append(x.Lost, fmt.Sprintf("image %s: %s", images[digest], out.Damage))

@@ -35,7 +35,7 @@ type Progress struct {
 func (s *Service) Progress() Progress {
 	v, out := s.DB.Stale(), Progress{}
 	var plan model.BackupPlan
-	if p := Plan(v); p != nil {
+	if p := planRow(v); p != nil {
 		plan = *p
 	}
 	x := plan.Restore
@@ -57,14 +57,14 @@ func (s *Service) Progress() Progress {
 		hosts := s.awaitedHosts(v, &plan)
 		out.HostsLeft, out.Waiting = len(hosts), append(out.Waiting, hosts...)
 		for h := range store.Hosts.List(v) {
-			if err := s.hostTrouble(&plan, h); err != nil && !errors.Is(err, errNotYetThere) && (h.Up || !isKept(&plan, h)) {
+			if err := s.hostTrouble(&plan, h); plan.Repository != "" && err != nil && !errors.Is(err, errNotYetThere) && (h.Up || !isKept(&plan, h)) {
 				out.Waiting = append(out.Waiting, err.Error())
 			}
 		}
 		out.InstancesLeft = len(awaiting(v))
 	}
 	s.mu.Lock()
-	out.Waiting = slices.Concat(out.Waiting, s.waiting["files"], s.waiting["instances"], s.waiting["images"], s.waiting["buckets"])
+	out.Waiting = slices.Concat(out.Waiting, s.waiting["snapshots"], s.waiting["files"], s.waiting["instances"], s.waiting["images"], s.waiting["buckets"])
 	s.mu.Unlock()
 	out.Done = out.VolumesLeft+out.InstancesLeft+out.ImagesLeft+out.BucketsLeft+out.HostsLeft == 0
 	if out.Done && x.Running() { // a client may ask before the leader has recorded them

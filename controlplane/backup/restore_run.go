@@ -22,10 +22,12 @@ type restorer struct {
 }
 
 func (r *restorer) step(ctx context.Context) error {
-	p := Plan(r.DB.Stale())
+	p := planRow(r.DB.Stale())
 	if p == nil || !p.Restore.Running() {
 		return r.placeVolumes(ctx)
 	}
+	r.setWaiting("snapshots", text(r.surveyHosts(ctx, p)))
+
 	// A host that cannot set its files aside holds up all placement: with shared storage its files are everybody's.
 	err := r.setAside(ctx, p)
 	if r.setWaiting("files", text(err)); err != nil {
@@ -107,7 +109,7 @@ func (r *restorer) setAside(ctx context.Context, p *model.BackupPlan) error {
 
 // unchecked reports whether a host could be chosen that has not set its old files aside. The next step does that.
 func (r *restorer) unchecked(tx *store.Tx) bool {
-	p := Plan(tx)
+	p := planRow(tx)
 	return p != nil && p.Restore.Running() &&
 		slices.ContainsFunc(capable(tx, p.Repository), func(h *model.Host) bool { return r.mustCheck(p, h) })
 }
@@ -196,7 +198,7 @@ func noteFailedStart(tx *store.Tx, i *model.Instance) error {
 
 // fetchImages imports the images of a restored cloud into this server's store.
 func (s *Service) fetchImages(ctx context.Context) (err error) {
-	p := Plan(s.DB.Stale())
+	p := planRow(s.DB.Stale())
 	if p == nil || len(p.Restore.ImagesLeft) == 0 {
 		return nil
 	}
@@ -206,12 +208,16 @@ func (s *Service) fetchImages(ctx context.Context) (err error) {
 		return err
 	}
 	for _, digest := range p.Restore.ImagesLeft {
-		if failed := s.FetchImage(ctx, p, key, digest); failed != nil {
+		lost, failed := s.fetchImage(ctx, p, key, digest)
+		if failed != nil {
 			err = cmp.Or(err, fmt.Errorf("the image with the digest %s: %w", digest, failed))
 			continue
 		}
 		err = cmp.Or(err, s.editPlan(ctx, "RestoreImage", func(p *model.BackupPlan) {
 			p.Restore.ImagesLeft = slices.DeleteFunc(slices.Clone(p.Restore.ImagesLeft), func(d string) bool { return d == digest })
+			if id := importedImages(s.DB.Stale())[digest]; lost != "" && id != "" {
+				p.Restore.Missing = append(slices.Clone(p.Restore.Missing), fmt.Sprintf("image %s: %s; import its file again", id, lost))
+			}
 		}))
 	}
 	return err

@@ -2,6 +2,7 @@ package backup
 
 import (
 	"context"
+	"slices"
 	"time"
 
 	"github.com/micacloud/mica/controlplane/state/model"
@@ -74,15 +75,22 @@ func (r *saver) noteChanges(v store.View, p *model.BackupPlan) {
 	if r.seen = &v; old == nil || p == nil {
 		return
 	}
-	sameKeys := store.KMSKeys.Same(*old, v) && !keepsNewTPM(*old, v)
-	if sameKeys && store.Instances.Same(*old, v) && store.Volumes.Same(*old, v) && store.Snapshots.Same(*old, v) &&
-		store.Buckets.Same(*old, v) && store.Memberships.Same(*old, v) && store.RemovedHosts.Same(*old, v) {
+	if sameData(*old, v) {
 		return
 	}
-	if r.changed = time.Now(); !sameKeys || loadsNewVolume(v, p) {
+	if r.changed = time.Now(); !sameKeys(*old, v) || loadsNewVolume(v, p) {
 		r.urgent = r.changed
 	}
 }
+
+// sameData reports whether two views have the same keys, machines and resources with data.
+func sameData(old, v store.View) bool {
+	return sameKeys(old, v) && store.Instances.Same(old, v) && store.Volumes.Same(old, v) && store.Snapshots.Same(old, v) &&
+		store.Buckets.Same(old, v) && store.Memberships.Same(old, v) && store.RemovedHosts.Same(old, v) &&
+		(store.PeerCopies.Same(old, v) || slices.Equal(completeCopies(old), completeCopies(v)))
+}
+
+func sameKeys(old, v store.View) bool { return store.KMSKeys.Same(old, v) && !keepsNewTPM(old, v) }
 
 // keepsNewTPM reports whether the state may have taken over a TPM since an older view. The TPM's file may be deleted next.
 func keepsNewTPM(old, v store.View) bool {

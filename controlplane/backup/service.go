@@ -40,6 +40,13 @@ type Stores interface {
 	Resolve(ctx context.Context, name string, create bool) (objects.Store, error)
 }
 
+// ImageFiles is a server's store of imported images.
+type ImageFiles interface {
+	Open(ctx context.Context, digest string) (io.ReadCloser, error)
+	// Import adds a file, unless its digest differs.
+	Import(ctx context.Context, digest string, file io.Reader) error
+}
+
 // Service is the backups of one cloud. Set all exported fields before use.
 type Service struct {
 	DB    store.DB
@@ -53,6 +60,7 @@ type Service struct {
 	// Services has EC2's actions, for restoring an instance as a copy.
 	Services *kit.Env
 	Objects  Stores
+	Images   ImageFiles
 	// WriteState writes what a restore begins with, and ReadState reads the rows of that again.
 	WriteState func(ctx context.Context, w io.Writer) error
 	ReadState  func(saved []byte) (store.View, error)
@@ -62,6 +70,9 @@ type Service struct {
 	moving  longlock.Mutex // is held while hosts are told about the repository
 	saving  longlock.Mutex // is held while an hourly state is saved
 	copying sync.Mutex
+
+	peerStates sync.Map // by PeerCopy.ID, the store.View that was last copied
+	surveyed   sync.Map // the IDs of the hosts that surveyHosts has finished
 
 	mu      sync.Mutex
 	told    map[string]told     // by host
@@ -84,7 +95,7 @@ func (s *Service) Loops() []reconcile.Loop {
 		return l
 	}
 
-	return []reconcile.Loop{
+	return append(s.peerLoops(),
 		every("upgrade", 30*time.Second, s.upgrade),
 		every("verification", time.Hour, s.verifyDue),
 		every("copy", time.Hour, s.copyDue),
@@ -97,7 +108,7 @@ func (s *Service) Loops() []reconcile.Loop {
 		perTerm("problems", 30*time.Second, func() stepFunc { return (&announcer{Service: s}).step }),
 		s.hostsLoop(),
 		s.bucketJobLoop(),
-	}
+	)
 }
 
 type stepFunc = func(context.Context) error
@@ -116,9 +127,12 @@ func (s *Service) hostsLoop() reconcile.Loop {
 	return l
 }
 
+// planRow returns the plan even if only peer copies use it, or nil.
+func planRow(r store.Reader) *model.BackupPlan { return store.BackupPlans.Get(r, model.BackupPlanID) }
+
 // Plan returns the plan, or nil if backups were never turned on.
 func Plan(r store.Reader) *model.BackupPlan {
-	if p := store.BackupPlans.Get(r, model.BackupPlanID); p != nil && p.Repository != "" {
+	if p := planRow(r); p != nil && p.Repository != "" {
 		return p
 	}
 	return nil

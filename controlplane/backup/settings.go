@@ -98,15 +98,8 @@ func (s *Service) On(ctx context.Context, in Settings) error {
 // a claim which is interrupted is recognized the next time.
 func (s *Service) draft(ctx context.Context, in Settings) (p *model.BackupPlan, err error) {
 	err = s.update(ctx, "PlanBackups", func(tx *store.Tx) error {
-		if err := migrate(tx, s.Operator); err != nil {
+		if p, err = ensurePlan(tx, s.Operator); err != nil {
 			return err
-		}
-		if p = store.BackupPlans.Get(tx, model.BackupPlanID); p == nil {
-			key := backupkey.New()
-			p = &model.BackupPlan{ID: model.BackupPlanID, Owned: s.Operator, Owner: ids.New(ids.Cloud), Key: key[:]}
-			if err := store.BackupPlans.Put(tx, p); err != nil {
-				return err
-			}
 		}
 		if in.Place == "" && p.Place == "" {
 			return apierr.New("InvalidRequest", "Specify a location for the backups: a directory or a bucket.")
@@ -115,6 +108,15 @@ func (s *Service) draft(ctx context.Context, in Settings) (p *model.BackupPlan, 
 		return in.applyTo(&trial)
 	})
 	return p, err
+}
+
+func ensurePlan(tx *store.Tx, operator model.Owned) (*model.BackupPlan, error) {
+	if err := migrate(tx, operator); err != nil || planRow(tx) != nil {
+		return planRow(tx), err
+	}
+	key := backupkey.New()
+	p := &model.BackupPlan{ID: model.BackupPlanID, Owned: operator, Owner: ids.New(ids.Cloud), Key: key[:]}
+	return p, store.BackupPlans.Put(tx, p)
 }
 
 // acquire finds or creates the repository at a place, and makes this cloud its owner.

@@ -30,6 +30,10 @@ func (s *Service) save(ctx context.Context, p *model.BackupPlan, name string) er
 	if err != nil {
 		return err
 	}
+	return s.saveIn(ctx, s.main(p), key, name)
+}
+
+func (s *Service) saveIn(ctx context.Context, r repository, key backupkey.Key, name string) error {
 	var state bytes.Buffer
 	if err := s.WriteState(ctx, &state); err != nil {
 		return err
@@ -42,10 +46,10 @@ func (s *Service) save(ctx context.Context, p *model.BackupPlan, name string) er
 		return fmt.Errorf("the servers' state has %d MiB after compression, and the limit is %d MiB", len(sealed)>>20, maxSealed>>20)
 	}
 	put := &agentpb.RepositoryCall_PutState{Name: name, Sealed: sealed}
-	if _, err := s.main(p).do(ctx, &agentpb.RepositoryCall{Operation: &agentpb.RepositoryCall_PutState_{PutState: put}}); err != nil {
+	if _, err := r.do(ctx, &agentpb.RepositoryCall{Operation: &agentpb.RepositoryCall_PutState_{PutState: put}}); err != nil {
 		return err
 	}
-	_, damage, err := s.main(p).readState(ctx, key, name)
+	_, damage, err := r.readState(ctx, key, name)
 	if err == nil && damage != "" {
 		err = errors.New(damage)
 	}

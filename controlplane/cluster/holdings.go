@@ -139,7 +139,7 @@ func giveUp(tx *store.Tx, lost []copies.Item) error {
 			b := *store.Buckets.Get(tx, item.ID)
 			b.ID, b.Store = b.StableID(), ""
 			err = store.Buckets.Put(tx, &b)
-		} else if item.Backup != "" {
+		} else if !item.Lost() {
 			plan := *store.BackupPlans.Get(tx, model.BackupPlanID)
 			plan.Restore.ImagesLeft = append(slices.Clone(plan.Restore.ImagesLeft), store.Images.Get(tx, item.ID).Digest)
 			err = store.BackupPlans.Put(tx, &plan)

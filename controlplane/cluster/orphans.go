@@ -23,14 +23,9 @@ func orphanedBuckets(r store.Reader) (items []copies.Item) {
 	}
 
 	for b := range store.Buckets.List(r) {
-		if held[b.Store] {
-			continue
+		if !held[b.Store] {
+			items = append(items, copies.BucketItem(r, b))
 		}
-		item := copies.Item{Kind: copies.Bucket, ID: b.Name, Account: b.Account}
-		if backup := copies.BucketBackup(r, b); backup != nil {
-			item.Backup, item.Saved = backup.ID, backup.Begun
-		}
-		items = append(items, item)
 	}
 	return items
 }

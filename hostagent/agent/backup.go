@@ -39,7 +39,12 @@ func (s *snapshots) call(ctx context.Context, c *agentpb.RepositoryCall) ([]byte
 	if s.maker == nil {
 		return nil, errNoRepository
 	}
-	if c.Place == "" {
+	if c.PeerCopies {
+		c.Place = s.peerCopiesDir()
+		if err := hasRoomForOthers(c.Place); err != nil && c.GetPutBlob() != nil { // a state is small, and replaces an older one
+			return nil, err
+		}
+	} else if c.Place == "" {
 		if _, err := s.own(ctx, c.Id); err != nil {
 			return nil, err
 		}

@@ -76,6 +76,8 @@ func (a *Agent) command(ctx context.Context, conn *grpc.ClientConn, c *agentpb.C
 		reply.Data, err = a.setAside(ctx, k.SetAside)
 	case *agentpb.Command_CopySnapshots:
 		err = a.snapshots.copyFromPeer(ctx, k.CopySnapshots)
+	case *agentpb.Command_HoldSnapshots:
+		reply.Data, err = a.snapshots.hold(ctx, k.HoldSnapshots)
 	case *agentpb.Command_RemoveSnapshots:
 		err = a.snapshots.removeMoved(ctx, k.RemoveSnapshots)
 	case *agentpb.Command_MoveRepository:

@@ -106,6 +106,7 @@ func (a *Agent) lookAtHost(ctx context.Context) *agentpb.HostStatus {
 	s.Edge, s.Guardian = a.net.Edge(), a.guardianRuns()
 	s.Lans, s.Processor = a.checkLANs(), a.status.processor.Load()
 	s.Repository, s.RepositoryPlace = a.snapshots.repository(ctx)
+	s.PeerCopies = a.snapshots.peerCopies(ctx)
 	if drives := a.status.drives.Load(); drives != nil {
 		s.Drives = *drives
 	}
@@ -154,7 +155,7 @@ func matters(old, now *agentpb.HostStatus) bool {
 	if old == nil || old.Unready != now.Unready || old.Cpu != now.Cpu || old.Guardian != now.Guardian || old.Repository != now.Repository || old.RepositoryPlace != now.RepositoryPlace || old.DiskMib != now.DiskMib || !slices.Equal(old.Machines, now.Machines) || !slices.Equal(old.Firmware, now.Firmware) {
 		return true
 	}
-	if !slices.EqualFunc(old.Lans, now.Lans, func(a, b *agentpb.LANStatus) bool { return proto.Equal(a, b) }) {
+	if old.PeerCopies != now.PeerCopies || !slices.EqualFunc(old.Lans, now.Lans, func(a, b *agentpb.LANStatus) bool { return proto.Equal(a, b) }) {
 		return true
 	}
 	if !slices.EqualFunc(old.Drives, now.Drives, func(a, b *agentpb.Drive) bool { return proto.Equal(a, b) }) {

@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"path/filepath"
 	"sync"
 
 	"github.com/micacloud/mica/hostagent/storage/snapshot"
@@ -69,17 +68,12 @@ func (s *snapshots) inbox(ctx context.Context, id, host string) (repository.Blob
 			return fmt.Errorf("no replica %s is expected from host %s", folder, host)
 		}
 
-		// Replicas must not take the space that this host's own guests need.
-		if place := r.String(); filepath.IsAbs(place) {
-			if size, free, err := space(place); err == nil && free <= min(size/20, replicaReserveMiB) {
-				return fmt.Errorf("%w: %s has only %d MiB left", repository.ErrFull, place, free)
-			}
+		if err := hasRoomForOthers(r.String()); err != nil {
+			return err
 		}
 		return write()
 	}), nil
 }
-
-const replicaReserveMiB = 4096
 
 // awaitAdmittedWrites returns when the writes to canceled replicas have ended.
 func (s *snapshots) awaitAdmittedWrites() {

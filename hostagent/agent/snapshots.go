@@ -184,13 +184,14 @@ func (s *snapshots) copy(ctx context.Context, want *agentpb.Snapshot) (stored in
 	if want.Source == "" {
 		return s.maker.Copy(ctx, want, key)
 	}
-	source, err := s.a.lineKey(ctx, want.Source, nil)
-	if err != nil {
-		return 0, err
-	}
-	return s.maker.Reencrypt(ctx, want, key, source, func(percent int) {
+	progress := func(percent int) {
 		s.a.reports.snapshot(&agentpb.SnapshotStatus{Id: want.Id, Progress: int32(percent / 10 * 10), Begun: true})
+	}
+	err = s.readLine(ctx, &agentpb.Volume{Snapshot: want.Source, SnapshotAt: want.SourceAt}, func(from *repository.Line) error {
+		stored, err = s.maker.Reencrypt(ctx, want, key, from, progress)
+		return err
 	})
+	return stored, err
 }
 
 // collect removes the blocks of a line that no snapshot needs any more. It has to scan the whole line, so it runs only

@@ -16,6 +16,8 @@ type Check struct {
 	Base string
 	// Quick reads no blocks. It only checks that they exist.
 	Quick bool
+	// Spare is another repository with the same snapshot, or nil. Its blobs replace those that are damaged or missing.
+	Spare *Repository
 }
 
 // Checked is the result of a check that found no damage.
@@ -29,7 +31,7 @@ type Checked struct {
 // page cache. The hashes of blocks are not checked, because a restore does not need them.
 func (l *Line) Check(ctx context.Context, c Check) (Checked, error) {
 	uncached := *l
-	uncached.uncached = true
+	uncached.uncached, uncached.spare = true, c.Spare
 	k := &checker{Line: &uncached, what: c}
 	m, err := k.manifest(ctx, c.Snapshot, true)
 	if err != nil {
@@ -54,7 +56,10 @@ func (l *Line) Check(ctx context.Context, c Check) (Checked, error) {
 			return Checked{}, err
 		}
 	}
-	return Checked{Read: k.read.Load(), Skipped: k.skipped}, nil
+	if c.Spare != nil {
+		err = l.blobs.Sync(ctx)
+	}
+	return Checked{Read: k.read.Load(), Skipped: k.skipped}, err
 }
 
 type checker struct {

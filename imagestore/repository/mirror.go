@@ -17,9 +17,7 @@ import (
 // blocks, and the copy would keep the blocks of the first attempt.
 func (r *Repository) MirrorTo(ctx context.Context, to *Repository, folders, keep []string) error {
 	for _, some := range [][]string{folders, {states}} { // a state is useless without its snapshots
-		part := *r
-		part.blobs = someFolders{r.blobs, some}
-		if err := part.CopyTo(ctx, to); err != nil {
+		if err := r.CopySome(ctx, to, some); err != nil {
 			return err
 		}
 	}
@@ -42,6 +40,13 @@ func (r *Repository) MirrorTo(ctx context.Context, to *Repository, folders, keep
 	return nil
 }
 
+// CopySome is CopyTo for some finished folders.
+func (r *Repository) CopySome(ctx context.Context, to *Repository, folders []string) error {
+	part := *r
+	part.blobs = someFolders{r.blobs, folders}
+	return part.CopyTo(ctx, to)
+}
+
 // CopyFolders copies finished folders to another repository, and compares every blob there with its original. It needs no key.
 // A blob that differs is deleted, so that the next call copies it again.
 func (r *Repository) CopyFolders(ctx context.Context, to *Repository, folders []string) error {
@@ -60,9 +65,7 @@ func (r *Repository) CopyFolders(ctx context.Context, to *Repository, folders []
 		}
 	}
 
-	part := *r
-	part.blobs = someFolders{r.blobs, folders}
-	if err := part.CopyTo(ctx, to); err != nil {
+	if err := r.CopySome(ctx, to, folders); err != nil {
 		return err
 	}
 

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"io/fs"
 	"slices"
 	"strings"
 	"sync"
@@ -98,6 +99,9 @@ func (r *Repository) missingIn(ctx context.Context, to *Repository, folder strin
 	for name, err := range r.blobs.List(ctx, folder) {
 		if err != nil {
 			return nil, err
+		}
+		if !fs.ValidPath(name) || !strings.HasPrefix(name, folder+"/") { // another host may have sent the listing
+			return nil, fmt.Errorf("%s lists %q, which is not in the folder %s", r, name, folder)
 		}
 		if !have[name] && !strings.Contains(name, "/"+temporary) {
 			names = append(names, name)

@@ -28,6 +28,7 @@ type Repository struct {
 	window *window
 	enc    *zstd.Encoder
 	dec    *zstd.Decoder
+	admit  func() error // see Guarded; may be nil
 
 	block, span int64 // of new lines: bytes of a block, blocks of a piece of a manifest
 }
@@ -146,7 +147,8 @@ type Line struct {
 	aead cipher.AEAD
 	mac  []byte
 
-	uncached bool // reads bypass the page cache
+	uncached bool        // reads bypass the page cache
+	spare    *Repository // see Check.Spare
 }
 
 // Line returns the line that has a key, of 32 bytes.

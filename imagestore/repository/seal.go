@@ -34,6 +34,11 @@ func (l *Line) putSealed(ctx context.Context, name string, b []byte) error {
 // putBlob is Put that never writes into the bare mount point of a folder that was unmounted. Files there would fill
 // the host's own disk, and be hidden from Remove when the folder is back.
 func (r *Repository) putBlob(ctx context.Context, name string, b []byte) error {
+	if r.admit != nil {
+		if err := r.admit(); err != nil {
+			return err
+		}
+	}
 	if f, ok := r.blobs.(interface {
 		putBeside(required, name string, b []byte) error
 	}); ok {
@@ -90,6 +95,9 @@ func (l *Line) decrypt(ctx context.Context, name string, buf []byte, required bo
 		if err := l.reach(ctx); err != nil {
 			return nil, err
 		}
+	}
+	if l.spare != nil {
+		return l.repair(ctx, name, buf, damage)
 	}
 	return nil, damage
 }

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"io"
+	"os"
 	"time"
 
 	"github.com/micacloud/mica/controlplane/backup"
@@ -23,7 +24,7 @@ func (s *serverProcess) newBackups() *backup.Service {
 		DB: s.bus, Hosts: s.dispatch, Log: s.log, Keys: s.keys, Placement: s.cfg.policy(), Services: s.services,
 		Operator:   model.Owned{Account: s.cfg.AccountID, Region: s.cfg.regions[0].Name},
 		WriteState: s.writeState, FetchImage: s.fetchBackedUpImage,
-		Objects: s.objects,
+		Objects: s.objects, Images: imageFiles{s},
 		ReadState: func(saved []byte) (store.View, error) {
 			_, replica, err := cluster.ReadState(saved, func(cluster.BackupInfo) (*seal.Keyring, error) { return s.keys, nil })
 			if err != nil {
@@ -46,7 +47,7 @@ func (s *serverProcess) writeState(ctx context.Context, w io.Writer) error {
 	if info.Settings, err = s.cfg.settings(pki.RoleServer); err != nil {
 		return err
 	}
-	if backup.Plan(v) != nil { // the policy of earlier releases shows the state to a host
+	if store.BackupPlans.Len(v) > 0 { // the policy of earlier releases shows the state to a host
 		info.Secrets = &cluster.BackupSecrets{KeyFile: s.keys.Text(), Authority: s.ca.PEM()}
 		if info.Secrets.AuthorityKey, err = s.ca.ExportKey(); err != nil {
 			return err
@@ -57,14 +58,40 @@ func (s *serverProcess) writeState(ctx context.Context, w io.Writer) error {
 
 // fetchBackedUpImage imports an image from the repository into this server's store. Other machines fetch it from here.
 func (s *serverProcess) fetchBackedUpImage(ctx context.Context, p *model.BackupPlan, key backupkey.Key, digest string) error {
-	if err := wait(ctx, func() bool { return s.imagesReady.Load() != nil }); err != nil {
-		return err
-	}
-	images := s.imagesReady.Load()
-	if _, err := images.Get(digest); !errors.Is(err, imagestore.ErrNotFound) {
+	if have, err := (imageFiles{s}).Open(ctx, digest); err == nil {
+		return have.Close()
+	} else if !errors.Is(err, imagestore.ErrNotFound) {
 		return err
 	}
 	file, err := snapshot.OpenImage(ctx, p.Place, p.Repository, key.ImageFolder(digest), key.ImageKey())
+	if err != nil {
+		return err
+	}
+	return imageFiles{s}.Import(ctx, digest, file)
+}
+
+// imageFiles implements backup.ImageFiles.
+type imageFiles struct{ s *serverProcess }
+
+func (f imageFiles) store(ctx context.Context) (*imagestore.Store, error) {
+	err := wait(ctx, func() bool { return f.s.imagesReady.Load() != nil })
+	return f.s.imagesReady.Load(), err
+}
+
+func (f imageFiles) Open(ctx context.Context, digest string) (io.ReadCloser, error) {
+	images, err := f.store(ctx)
+	if err != nil {
+		return nil, err
+	}
+	image, err := images.Get(digest)
+	if err != nil {
+		return nil, err
+	}
+	return os.Open(image.Path)
+}
+
+func (f imageFiles) Import(ctx context.Context, digest string, file io.Reader) error {
+	images, err := f.store(ctx)
 	if err == nil {
 		_, err = images.Import(ctx, file, imagestore.Options{SHA256: digest, Format: imagestore.FormatQcow2})
 	}

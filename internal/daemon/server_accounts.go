@@ -4,6 +4,7 @@ import (
 	"errors"
 	"slices"
 
+	"github.com/micacloud/mica/controlplane/backup"
 	"github.com/micacloud/mica/controlplane/compute/envelope"
 	"github.com/micacloud/mica/controlplane/compute/nameserver"
 	"github.com/micacloud/mica/controlplane/services/ec2"
@@ -16,6 +17,12 @@ import (
 func (s *serverProcess) ensure(tx *store.Tx, key, secret string) error {
 	if tx.Knows(schema.SealedSecrets) && len(s.keys.Names()) == 0 && !slices.ContainsFunc(slices.Collect(store.SealKeys.List(tx)), func(*model.SealKey) bool { return true }) {
 		return errors.New("the encryption key for secrets is still being created") // a new cloud's first secret waits for it
+	}
+	if store.Accounts.Len(tx) == 0 && tx.Knows(schema.PeerCopies) { // an upgraded cloud's disks may have no room for them
+		operator := model.Owned{Account: s.cfg.AccountID, Region: s.cfg.regions[0].Name}
+		if err := backup.SetPeerCopies(tx, operator, backup.PeerSettings{Enabled: true}); err != nil {
+			return err
+		}
 	}
 	if err := ensureRoot(tx, s.cfg.AccountID, key, secret); err != nil {
 		return err

@@ -292,7 +292,7 @@ func (x RecordSet_Policy) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use RecordSet_Policy.Descriptor instead.
 func (RecordSet_Policy) EnumDescriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{74, 0}
+	return file_agent_proto_rawDescGZIP(), []int{76, 0}
 }
 
 type NATStatus_State int32
@@ -338,7 +338,7 @@ func (x NATStatus_State) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use NATStatus_State.Descriptor instead.
 func (NATStatus_State) EnumDescriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{98, 0}
+	return file_agent_proto_rawDescGZIP(), []int{100, 0}
 }
 
 // ATTACHED: the running guest has it, with its link. DETACHED: it was to be let go, and
@@ -386,7 +386,7 @@ func (x AttachmentStatus_State) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use AttachmentStatus_State.Descriptor instead.
 func (AttachmentStatus_State) EnumDescriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{100, 0}
+	return file_agent_proto_rawDescGZIP(), []int{102, 0}
 }
 
 type VolumeStatus_State int32
@@ -435,7 +435,7 @@ func (x VolumeStatus_State) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use VolumeStatus_State.Descriptor instead.
 func (VolumeStatus_State) EnumDescriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{103, 0}
+	return file_agent_proto_rawDescGZIP(), []int{105, 0}
 }
 
 // GONE: it was deleted, and nothing of it is left in the repository.
@@ -488,7 +488,7 @@ func (x SnapshotStatus_State) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use SnapshotStatus_State.Descriptor instead.
 func (SnapshotStatus_State) EnumDescriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{104, 0}
+	return file_agent_proto_rawDescGZIP(), []int{106, 0}
 }
 
 type ReadFiles_Want int32
@@ -537,7 +537,7 @@ func (x ReadFiles_Want) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use ReadFiles_Want.Descriptor instead.
 func (ReadFiles_Want) EnumDescriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{106, 0}
+	return file_agent_proto_rawDescGZIP(), []int{108, 0}
 }
 
 type Measurements struct {
@@ -6290,6 +6290,151 @@ func (x *CopySnapshots) GetFolders() []string {
 	return nil
 }
 
+// HoldSnapshots has a host copy, check and delete snapshots of one line in its own repository, in that order. It answers with HeldSnapshots.
+type HoldSnapshots struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Repository    string                 `protobuf:"bytes,1,opt,name=repository,proto3" json:"repository,omitempty"`
+	From          *PeerRepository        `protobuf:"bytes,2,opt,name=from,proto3" json:"from,omitempty"` // the source of the copies, and of replacements for damaged blobs; missing: damage is only reported
+	Key           []byte                 `protobuf:"bytes,3,opt,name=key,proto3" json:"key,omitempty"`
+	Copy          []string               `protobuf:"bytes,4,rep,name=copy,proto3" json:"copy,omitempty"`
+	Check         []*HoldSnapshots_Check `protobuf:"bytes,5,rep,name=check,proto3" json:"check,omitempty"`
+	Deleted       []string               `protobuf:"bytes,6,rep,name=deleted,proto3" json:"deleted,omitempty"` // as in Line
+	Heirs         []string               `protobuf:"bytes,7,rep,name=heirs,proto3" json:"heirs,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *HoldSnapshots) Reset() {
+	*x = HoldSnapshots{}
+	mi := &file_agent_proto_msgTypes[61]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *HoldSnapshots) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*HoldSnapshots) ProtoMessage() {}
+
+func (x *HoldSnapshots) ProtoReflect() protoreflect.Message {
+	mi := &file_agent_proto_msgTypes[61]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use HoldSnapshots.ProtoReflect.Descriptor instead.
+func (*HoldSnapshots) Descriptor() ([]byte, []int) {
+	return file_agent_proto_rawDescGZIP(), []int{61}
+}
+
+func (x *HoldSnapshots) GetRepository() string {
+	if x != nil {
+		return x.Repository
+	}
+	return ""
+}
+
+func (x *HoldSnapshots) GetFrom() *PeerRepository {
+	if x != nil {
+		return x.From
+	}
+	return nil
+}
+
+func (x *HoldSnapshots) GetKey() []byte {
+	if x != nil {
+		return x.Key
+	}
+	return nil
+}
+
+func (x *HoldSnapshots) GetCopy() []string {
+	if x != nil {
+		return x.Copy
+	}
+	return nil
+}
+
+func (x *HoldSnapshots) GetCheck() []*HoldSnapshots_Check {
+	if x != nil {
+		return x.Check
+	}
+	return nil
+}
+
+func (x *HoldSnapshots) GetDeleted() []string {
+	if x != nil {
+		return x.Deleted
+	}
+	return nil
+}
+
+func (x *HoldSnapshots) GetHeirs() []string {
+	if x != nil {
+		return x.Heirs
+	}
+	return nil
+}
+
+type HeldSnapshots struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Damage        map[string]string      `protobuf:"bytes,1,rep,name=damage,proto3" json:"damage,omitempty" protobuf_key:"bytes,1,opt,name=key" protobuf_val:"bytes,2,opt,name=value"` // by folder
+	Gone          []string               `protobuf:"bytes,2,rep,name=gone,proto3" json:"gone,omitempty"`                                                                               // the deleted snapshots of which nothing is left
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *HeldSnapshots) Reset() {
+	*x = HeldSnapshots{}
+	mi := &file_agent_proto_msgTypes[62]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *HeldSnapshots) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*HeldSnapshots) ProtoMessage() {}
+
+func (x *HeldSnapshots) ProtoReflect() protoreflect.Message {
+	mi := &file_agent_proto_msgTypes[62]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use HeldSnapshots.ProtoReflect.Descriptor instead.
+func (*HeldSnapshots) Descriptor() ([]byte, []int) {
+	return file_agent_proto_rawDescGZIP(), []int{62}
+}
+
+func (x *HeldSnapshots) GetDamage() map[string]string {
+	if x != nil {
+		return x.Damage
+	}
+	return nil
+}
+
+func (x *HeldSnapshots) GetGone() []string {
+	if x != nil {
+		return x.Gone
+	}
+	return nil
+}
+
 // RemoveSnapshots has a host delete folders of its repository, after they were copied to another.
 type RemoveSnapshots struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -6301,7 +6446,7 @@ type RemoveSnapshots struct {
 
 func (x *RemoveSnapshots) Reset() {
 	*x = RemoveSnapshots{}
-	mi := &file_agent_proto_msgTypes[61]
+	mi := &file_agent_proto_msgTypes[63]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6313,7 +6458,7 @@ func (x *RemoveSnapshots) String() string {
 func (*RemoveSnapshots) ProtoMessage() {}
 
 func (x *RemoveSnapshots) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[61]
+	mi := &file_agent_proto_msgTypes[63]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6326,7 +6471,7 @@ func (x *RemoveSnapshots) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RemoveSnapshots.ProtoReflect.Descriptor instead.
 func (*RemoveSnapshots) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{61}
+	return file_agent_proto_rawDescGZIP(), []int{63}
 }
 
 func (x *RemoveSnapshots) GetRepository() string {
@@ -6361,13 +6506,14 @@ type Snapshot struct {
 	// A replica has its own record of changed blocks, and its guest is not frozen. With to, it is written into that repository.
 	Replica       bool            `protobuf:"varint,1700,opt,name=replica,proto3" json:"replica,omitempty"`
 	To            *PeerRepository `protobuf:"bytes,1701,opt,name=to,proto3" json:"to,omitempty"`
+	SourceAt      *PeerRepository `protobuf:"bytes,1900,opt,name=source_at,json=sourceAt,proto3" json:"source_at,omitempty"` // where the source is, unless this host has it
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
 func (x *Snapshot) Reset() {
 	*x = Snapshot{}
-	mi := &file_agent_proto_msgTypes[62]
+	mi := &file_agent_proto_msgTypes[64]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6379,7 +6525,7 @@ func (x *Snapshot) String() string {
 func (*Snapshot) ProtoMessage() {}
 
 func (x *Snapshot) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[62]
+	mi := &file_agent_proto_msgTypes[64]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6392,7 +6538,7 @@ func (x *Snapshot) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Snapshot.ProtoReflect.Descriptor instead.
 func (*Snapshot) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{62}
+	return file_agent_proto_rawDescGZIP(), []int{64}
 }
 
 func (x *Snapshot) GetId() string {
@@ -6486,6 +6632,13 @@ func (x *Snapshot) GetTo() *PeerRepository {
 	return nil
 }
 
+func (x *Snapshot) GetSourceAt() *PeerRepository {
+	if x != nil {
+		return x.SourceAt
+	}
+	return nil
+}
+
 // IncomingReplica lets another host write a snapshot into this host's repository. Its key is replica/<snapshot>.
 type IncomingReplica struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -6496,7 +6649,7 @@ type IncomingReplica struct {
 
 func (x *IncomingReplica) Reset() {
 	*x = IncomingReplica{}
-	mi := &file_agent_proto_msgTypes[63]
+	mi := &file_agent_proto_msgTypes[65]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6508,7 +6661,7 @@ func (x *IncomingReplica) String() string {
 func (*IncomingReplica) ProtoMessage() {}
 
 func (x *IncomingReplica) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[63]
+	mi := &file_agent_proto_msgTypes[65]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6521,7 +6674,7 @@ func (x *IncomingReplica) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use IncomingReplica.ProtoReflect.Descriptor instead.
 func (*IncomingReplica) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{63}
+	return file_agent_proto_rawDescGZIP(), []int{65}
 }
 
 func (x *IncomingReplica) GetHost() string {
@@ -6556,7 +6709,7 @@ type Import struct {
 
 func (x *Import) Reset() {
 	*x = Import{}
-	mi := &file_agent_proto_msgTypes[64]
+	mi := &file_agent_proto_msgTypes[66]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6568,7 +6721,7 @@ func (x *Import) String() string {
 func (*Import) ProtoMessage() {}
 
 func (x *Import) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[64]
+	mi := &file_agent_proto_msgTypes[66]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6581,7 +6734,7 @@ func (x *Import) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Import.ProtoReflect.Descriptor instead.
 func (*Import) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{64}
+	return file_agent_proto_rawDescGZIP(), []int{66}
 }
 
 func (x *Import) GetUrl() string {
@@ -6704,7 +6857,7 @@ type Appliance struct {
 
 func (x *Appliance) Reset() {
 	*x = Appliance{}
-	mi := &file_agent_proto_msgTypes[65]
+	mi := &file_agent_proto_msgTypes[67]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6716,7 +6869,7 @@ func (x *Appliance) String() string {
 func (*Appliance) ProtoMessage() {}
 
 func (x *Appliance) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[65]
+	mi := &file_agent_proto_msgTypes[67]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6729,7 +6882,7 @@ func (x *Appliance) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Appliance.ProtoReflect.Descriptor instead.
 func (*Appliance) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{65}
+	return file_agent_proto_rawDescGZIP(), []int{67}
 }
 
 func (x *Appliance) GetDisks() int32 {
@@ -6791,7 +6944,7 @@ type Export struct {
 
 func (x *Export) Reset() {
 	*x = Export{}
-	mi := &file_agent_proto_msgTypes[66]
+	mi := &file_agent_proto_msgTypes[68]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6803,7 +6956,7 @@ func (x *Export) String() string {
 func (*Export) ProtoMessage() {}
 
 func (x *Export) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[66]
+	mi := &file_agent_proto_msgTypes[68]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6816,7 +6969,7 @@ func (x *Export) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Export.ProtoReflect.Descriptor instead.
 func (*Export) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{66}
+	return file_agent_proto_rawDescGZIP(), []int{68}
 }
 
 func (x *Export) GetId() string {
@@ -6887,7 +7040,7 @@ type Upload struct {
 
 func (x *Upload) Reset() {
 	*x = Upload{}
-	mi := &file_agent_proto_msgTypes[67]
+	mi := &file_agent_proto_msgTypes[69]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6899,7 +7052,7 @@ func (x *Upload) String() string {
 func (*Upload) ProtoMessage() {}
 
 func (x *Upload) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[67]
+	mi := &file_agent_proto_msgTypes[69]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6912,7 +7065,7 @@ func (x *Upload) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Upload.ProtoReflect.Descriptor instead.
 func (*Upload) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{67}
+	return file_agent_proto_rawDescGZIP(), []int{69}
 }
 
 func (x *Upload) GetSizeGib() int64 {
@@ -6950,7 +7103,7 @@ type Line struct {
 
 func (x *Line) Reset() {
 	*x = Line{}
-	mi := &file_agent_proto_msgTypes[68]
+	mi := &file_agent_proto_msgTypes[70]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6962,7 +7115,7 @@ func (x *Line) String() string {
 func (*Line) ProtoMessage() {}
 
 func (x *Line) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[68]
+	mi := &file_agent_proto_msgTypes[70]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6975,7 +7128,7 @@ func (x *Line) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Line.ProtoReflect.Descriptor instead.
 func (*Line) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{68}
+	return file_agent_proto_rawDescGZIP(), []int{70}
 }
 
 func (x *Line) GetId() string {
@@ -7037,7 +7190,7 @@ type VPC struct {
 
 func (x *VPC) Reset() {
 	*x = VPC{}
-	mi := &file_agent_proto_msgTypes[69]
+	mi := &file_agent_proto_msgTypes[71]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7049,7 +7202,7 @@ func (x *VPC) String() string {
 func (*VPC) ProtoMessage() {}
 
 func (x *VPC) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[69]
+	mi := &file_agent_proto_msgTypes[71]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7062,7 +7215,7 @@ func (x *VPC) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use VPC.ProtoReflect.Descriptor instead.
 func (*VPC) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{69}
+	return file_agent_proto_rawDescGZIP(), []int{71}
 }
 
 func (x *VPC) GetId() string {
@@ -7202,7 +7355,7 @@ type ACL struct {
 
 func (x *ACL) Reset() {
 	*x = ACL{}
-	mi := &file_agent_proto_msgTypes[70]
+	mi := &file_agent_proto_msgTypes[72]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7214,7 +7367,7 @@ func (x *ACL) String() string {
 func (*ACL) ProtoMessage() {}
 
 func (x *ACL) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[70]
+	mi := &file_agent_proto_msgTypes[72]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7227,7 +7380,7 @@ func (x *ACL) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ACL.ProtoReflect.Descriptor instead.
 func (*ACL) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{70}
+	return file_agent_proto_rawDescGZIP(), []int{72}
 }
 
 func (x *ACL) GetId() string {
@@ -7265,7 +7418,7 @@ type ACLEntry struct {
 
 func (x *ACLEntry) Reset() {
 	*x = ACLEntry{}
-	mi := &file_agent_proto_msgTypes[71]
+	mi := &file_agent_proto_msgTypes[73]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7277,7 +7430,7 @@ func (x *ACLEntry) String() string {
 func (*ACLEntry) ProtoMessage() {}
 
 func (x *ACLEntry) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[71]
+	mi := &file_agent_proto_msgTypes[73]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7290,7 +7443,7 @@ func (x *ACLEntry) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ACLEntry.ProtoReflect.Descriptor instead.
 func (*ACLEntry) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{71}
+	return file_agent_proto_rawDescGZIP(), []int{73}
 }
 
 func (x *ACLEntry) GetEgress() bool {
@@ -7348,7 +7501,7 @@ type Peering struct {
 
 func (x *Peering) Reset() {
 	*x = Peering{}
-	mi := &file_agent_proto_msgTypes[72]
+	mi := &file_agent_proto_msgTypes[74]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7360,7 +7513,7 @@ func (x *Peering) String() string {
 func (*Peering) ProtoMessage() {}
 
 func (x *Peering) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[72]
+	mi := &file_agent_proto_msgTypes[74]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7373,7 +7526,7 @@ func (x *Peering) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Peering.ProtoReflect.Descriptor instead.
 func (*Peering) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{72}
+	return file_agent_proto_rawDescGZIP(), []int{74}
 }
 
 func (x *Peering) GetId() string {
@@ -7423,7 +7576,7 @@ type HostedZone struct {
 
 func (x *HostedZone) Reset() {
 	*x = HostedZone{}
-	mi := &file_agent_proto_msgTypes[73]
+	mi := &file_agent_proto_msgTypes[75]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7435,7 +7588,7 @@ func (x *HostedZone) String() string {
 func (*HostedZone) ProtoMessage() {}
 
 func (x *HostedZone) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[73]
+	mi := &file_agent_proto_msgTypes[75]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7448,7 +7601,7 @@ func (x *HostedZone) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HostedZone.ProtoReflect.Descriptor instead.
 func (*HostedZone) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{73}
+	return file_agent_proto_rawDescGZIP(), []int{75}
 }
 
 func (x *HostedZone) GetId() string {
@@ -7496,7 +7649,7 @@ type RecordSet struct {
 
 func (x *RecordSet) Reset() {
 	*x = RecordSet{}
-	mi := &file_agent_proto_msgTypes[74]
+	mi := &file_agent_proto_msgTypes[76]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7508,7 +7661,7 @@ func (x *RecordSet) String() string {
 func (*RecordSet) ProtoMessage() {}
 
 func (x *RecordSet) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[74]
+	mi := &file_agent_proto_msgTypes[76]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7521,7 +7674,7 @@ func (x *RecordSet) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RecordSet.ProtoReflect.Descriptor instead.
 func (*RecordSet) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{74}
+	return file_agent_proto_rawDescGZIP(), []int{76}
 }
 
 func (x *RecordSet) GetZone() string {
@@ -7633,7 +7786,7 @@ type PrefixList struct {
 
 func (x *PrefixList) Reset() {
 	*x = PrefixList{}
-	mi := &file_agent_proto_msgTypes[75]
+	mi := &file_agent_proto_msgTypes[77]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7645,7 +7798,7 @@ func (x *PrefixList) String() string {
 func (*PrefixList) ProtoMessage() {}
 
 func (x *PrefixList) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[75]
+	mi := &file_agent_proto_msgTypes[77]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7658,7 +7811,7 @@ func (x *PrefixList) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PrefixList.ProtoReflect.Descriptor instead.
 func (*PrefixList) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{75}
+	return file_agent_proto_rawDescGZIP(), []int{77}
 }
 
 func (x *PrefixList) GetId() string {
@@ -7701,7 +7854,7 @@ type Name struct {
 
 func (x *Name) Reset() {
 	*x = Name{}
-	mi := &file_agent_proto_msgTypes[76]
+	mi := &file_agent_proto_msgTypes[78]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7713,7 +7866,7 @@ func (x *Name) String() string {
 func (*Name) ProtoMessage() {}
 
 func (x *Name) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[76]
+	mi := &file_agent_proto_msgTypes[78]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7726,7 +7879,7 @@ func (x *Name) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Name.ProtoReflect.Descriptor instead.
 func (*Name) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{76}
+	return file_agent_proto_rawDescGZIP(), []int{78}
 }
 
 func (x *Name) GetHost() string {
@@ -7804,7 +7957,7 @@ type FlowLog struct {
 
 func (x *FlowLog) Reset() {
 	*x = FlowLog{}
-	mi := &file_agent_proto_msgTypes[77]
+	mi := &file_agent_proto_msgTypes[79]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7816,7 +7969,7 @@ func (x *FlowLog) String() string {
 func (*FlowLog) ProtoMessage() {}
 
 func (x *FlowLog) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[77]
+	mi := &file_agent_proto_msgTypes[79]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7829,7 +7982,7 @@ func (x *FlowLog) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use FlowLog.ProtoReflect.Descriptor instead.
 func (*FlowLog) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{77}
+	return file_agent_proto_rawDescGZIP(), []int{79}
 }
 
 func (x *FlowLog) GetId() string {
@@ -7906,7 +8059,7 @@ type Mirror struct {
 
 func (x *Mirror) Reset() {
 	*x = Mirror{}
-	mi := &file_agent_proto_msgTypes[78]
+	mi := &file_agent_proto_msgTypes[80]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7918,7 +8071,7 @@ func (x *Mirror) String() string {
 func (*Mirror) ProtoMessage() {}
 
 func (x *Mirror) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[78]
+	mi := &file_agent_proto_msgTypes[80]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7931,7 +8084,7 @@ func (x *Mirror) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Mirror.ProtoReflect.Descriptor instead.
 func (*Mirror) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{78}
+	return file_agent_proto_rawDescGZIP(), []int{80}
 }
 
 func (x *Mirror) GetInterfaceId() string {
@@ -7963,7 +8116,7 @@ type Encryption struct {
 
 func (x *Encryption) Reset() {
 	*x = Encryption{}
-	mi := &file_agent_proto_msgTypes[79]
+	mi := &file_agent_proto_msgTypes[81]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7975,7 +8128,7 @@ func (x *Encryption) String() string {
 func (*Encryption) ProtoMessage() {}
 
 func (x *Encryption) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[79]
+	mi := &file_agent_proto_msgTypes[81]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7988,7 +8141,7 @@ func (x *Encryption) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Encryption.ProtoReflect.Descriptor instead.
 func (*Encryption) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{79}
+	return file_agent_proto_rawDescGZIP(), []int{81}
 }
 
 func (x *Encryption) GetStep() int64 {
@@ -8037,7 +8190,7 @@ type TunnelKey struct {
 
 func (x *TunnelKey) Reset() {
 	*x = TunnelKey{}
-	mi := &file_agent_proto_msgTypes[80]
+	mi := &file_agent_proto_msgTypes[82]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8049,7 +8202,7 @@ func (x *TunnelKey) String() string {
 func (*TunnelKey) ProtoMessage() {}
 
 func (x *TunnelKey) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[80]
+	mi := &file_agent_proto_msgTypes[82]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8062,7 +8215,7 @@ func (x *TunnelKey) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TunnelKey.ProtoReflect.Descriptor instead.
 func (*TunnelKey) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{80}
+	return file_agent_proto_rawDescGZIP(), []int{82}
 }
 
 func (x *TunnelKey) GetGeneration() int64 {
@@ -8101,7 +8254,7 @@ type EncryptionStatus struct {
 
 func (x *EncryptionStatus) Reset() {
 	*x = EncryptionStatus{}
-	mi := &file_agent_proto_msgTypes[81]
+	mi := &file_agent_proto_msgTypes[83]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8113,7 +8266,7 @@ func (x *EncryptionStatus) String() string {
 func (*EncryptionStatus) ProtoMessage() {}
 
 func (x *EncryptionStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[81]
+	mi := &file_agent_proto_msgTypes[83]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8126,7 +8279,7 @@ func (x *EncryptionStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use EncryptionStatus.ProtoReflect.Descriptor instead.
 func (*EncryptionStatus) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{81}
+	return file_agent_proto_rawDescGZIP(), []int{83}
 }
 
 func (x *EncryptionStatus) GetStep() int64 {
@@ -8185,7 +8338,7 @@ type DHCPOptions struct {
 
 func (x *DHCPOptions) Reset() {
 	*x = DHCPOptions{}
-	mi := &file_agent_proto_msgTypes[82]
+	mi := &file_agent_proto_msgTypes[84]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8197,7 +8350,7 @@ func (x *DHCPOptions) String() string {
 func (*DHCPOptions) ProtoMessage() {}
 
 func (x *DHCPOptions) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[82]
+	mi := &file_agent_proto_msgTypes[84]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8210,7 +8363,7 @@ func (x *DHCPOptions) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DHCPOptions.ProtoReflect.Descriptor instead.
 func (*DHCPOptions) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{82}
+	return file_agent_proto_rawDescGZIP(), []int{84}
 }
 
 func (x *DHCPOptions) GetDomainName() string {
@@ -8265,7 +8418,7 @@ type Subnet struct {
 
 func (x *Subnet) Reset() {
 	*x = Subnet{}
-	mi := &file_agent_proto_msgTypes[83]
+	mi := &file_agent_proto_msgTypes[85]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8277,7 +8430,7 @@ func (x *Subnet) String() string {
 func (*Subnet) ProtoMessage() {}
 
 func (x *Subnet) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[83]
+	mi := &file_agent_proto_msgTypes[85]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8290,7 +8443,7 @@ func (x *Subnet) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Subnet.ProtoReflect.Descriptor instead.
 func (*Subnet) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{83}
+	return file_agent_proto_rawDescGZIP(), []int{85}
 }
 
 func (x *Subnet) GetId() string {
@@ -8366,7 +8519,7 @@ type Route struct {
 
 func (x *Route) Reset() {
 	*x = Route{}
-	mi := &file_agent_proto_msgTypes[84]
+	mi := &file_agent_proto_msgTypes[86]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8378,7 +8531,7 @@ func (x *Route) String() string {
 func (*Route) ProtoMessage() {}
 
 func (x *Route) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[84]
+	mi := &file_agent_proto_msgTypes[86]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8391,7 +8544,7 @@ func (x *Route) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Route.ProtoReflect.Descriptor instead.
 func (*Route) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{84}
+	return file_agent_proto_rawDescGZIP(), []int{86}
 }
 
 func (x *Route) GetDestination() string {
@@ -8420,7 +8573,7 @@ type Members struct {
 
 func (x *Members) Reset() {
 	*x = Members{}
-	mi := &file_agent_proto_msgTypes[85]
+	mi := &file_agent_proto_msgTypes[87]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8432,7 +8585,7 @@ func (x *Members) String() string {
 func (*Members) ProtoMessage() {}
 
 func (x *Members) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[85]
+	mi := &file_agent_proto_msgTypes[87]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8445,7 +8598,7 @@ func (x *Members) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Members.ProtoReflect.Descriptor instead.
 func (*Members) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{85}
+	return file_agent_proto_rawDescGZIP(), []int{87}
 }
 
 func (x *Members) GetAddresses() []string {
@@ -8473,7 +8626,7 @@ type Remote struct {
 
 func (x *Remote) Reset() {
 	*x = Remote{}
-	mi := &file_agent_proto_msgTypes[86]
+	mi := &file_agent_proto_msgTypes[88]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8485,7 +8638,7 @@ func (x *Remote) String() string {
 func (*Remote) ProtoMessage() {}
 
 func (x *Remote) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[86]
+	mi := &file_agent_proto_msgTypes[88]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8498,7 +8651,7 @@ func (x *Remote) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Remote.ProtoReflect.Descriptor instead.
 func (*Remote) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{86}
+	return file_agent_proto_rawDescGZIP(), []int{88}
 }
 
 func (x *Remote) GetId() string {
@@ -8587,7 +8740,7 @@ type Group struct {
 
 func (x *Group) Reset() {
 	*x = Group{}
-	mi := &file_agent_proto_msgTypes[87]
+	mi := &file_agent_proto_msgTypes[89]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8599,7 +8752,7 @@ func (x *Group) String() string {
 func (*Group) ProtoMessage() {}
 
 func (x *Group) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[87]
+	mi := &file_agent_proto_msgTypes[89]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8612,7 +8765,7 @@ func (x *Group) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Group.ProtoReflect.Descriptor instead.
 func (*Group) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{87}
+	return file_agent_proto_rawDescGZIP(), []int{89}
 }
 
 func (x *Group) GetId() string {
@@ -8682,7 +8835,7 @@ type Neighbour struct {
 
 func (x *Neighbour) Reset() {
 	*x = Neighbour{}
-	mi := &file_agent_proto_msgTypes[88]
+	mi := &file_agent_proto_msgTypes[90]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8694,7 +8847,7 @@ func (x *Neighbour) String() string {
 func (*Neighbour) ProtoMessage() {}
 
 func (x *Neighbour) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[88]
+	mi := &file_agent_proto_msgTypes[90]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8707,7 +8860,7 @@ func (x *Neighbour) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Neighbour.ProtoReflect.Descriptor instead.
 func (*Neighbour) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{88}
+	return file_agent_proto_rawDescGZIP(), []int{90}
 }
 
 func (x *Neighbour) GetId() string {
@@ -8775,7 +8928,7 @@ type Rule struct {
 
 func (x *Rule) Reset() {
 	*x = Rule{}
-	mi := &file_agent_proto_msgTypes[89]
+	mi := &file_agent_proto_msgTypes[91]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8787,7 +8940,7 @@ func (x *Rule) String() string {
 func (*Rule) ProtoMessage() {}
 
 func (x *Rule) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[89]
+	mi := &file_agent_proto_msgTypes[91]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8800,7 +8953,7 @@ func (x *Rule) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Rule.ProtoReflect.Descriptor instead.
 func (*Rule) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{89}
+	return file_agent_proto_rawDescGZIP(), []int{91}
 }
 
 func (x *Rule) GetId() string {
@@ -8876,7 +9029,7 @@ type Report struct {
 
 func (x *Report) Reset() {
 	*x = Report{}
-	mi := &file_agent_proto_msgTypes[90]
+	mi := &file_agent_proto_msgTypes[92]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8888,7 +9041,7 @@ func (x *Report) String() string {
 func (*Report) ProtoMessage() {}
 
 func (x *Report) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[90]
+	mi := &file_agent_proto_msgTypes[92]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8901,7 +9054,7 @@ func (x *Report) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Report.ProtoReflect.Descriptor instead.
 func (*Report) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{90}
+	return file_agent_proto_rawDescGZIP(), []int{92}
 }
 
 func (x *Report) GetBoots() []*BootStatus {
@@ -8970,7 +9123,7 @@ type KeptGuests struct {
 
 func (x *KeptGuests) Reset() {
 	*x = KeptGuests{}
-	mi := &file_agent_proto_msgTypes[91]
+	mi := &file_agent_proto_msgTypes[93]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8982,7 +9135,7 @@ func (x *KeptGuests) String() string {
 func (*KeptGuests) ProtoMessage() {}
 
 func (x *KeptGuests) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[91]
+	mi := &file_agent_proto_msgTypes[93]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8995,7 +9148,7 @@ func (x *KeptGuests) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use KeptGuests.ProtoReflect.Descriptor instead.
 func (*KeptGuests) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{91}
+	return file_agent_proto_rawDescGZIP(), []int{93}
 }
 
 func (x *KeptGuests) GetGuests() []*KeptGuest {
@@ -9018,7 +9171,7 @@ type KeptGuest struct {
 
 func (x *KeptGuest) Reset() {
 	*x = KeptGuest{}
-	mi := &file_agent_proto_msgTypes[92]
+	mi := &file_agent_proto_msgTypes[94]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9030,7 +9183,7 @@ func (x *KeptGuest) String() string {
 func (*KeptGuest) ProtoMessage() {}
 
 func (x *KeptGuest) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[92]
+	mi := &file_agent_proto_msgTypes[94]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9043,7 +9196,7 @@ func (x *KeptGuest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use KeptGuest.ProtoReflect.Descriptor instead.
 func (*KeptGuest) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{92}
+	return file_agent_proto_rawDescGZIP(), []int{94}
 }
 
 func (x *KeptGuest) GetBoot() *Boot {
@@ -9092,6 +9245,7 @@ type HostStatus struct {
 	Edge            *EdgeStatus       `protobuf:"bytes,1030,opt,name=edge,proto3" json:"edge,omitempty"`
 	Repository      string            `protobuf:"bytes,290,opt,name=repository,proto3" json:"repository,omitempty"`                                  // the id of the repository that this host keeps snapshots in; empty: it has none
 	RepositoryPlace string            `protobuf:"bytes,291,opt,name=repository_place,json=repositoryPlace,proto3" json:"repository_place,omitempty"` // where that is, or why there is none; for people
+	PeerCopies      string            `protobuf:"bytes,1900,opt,name=peer_copies,json=peerCopies,proto3" json:"peer_copies,omitempty"`               // the id of its repository for copies of the servers' data
 	Devices         []*HostDevice     `protobuf:"bytes,840,rep,name=devices,proto3" json:"devices,omitempty"`                                        // all that the host finds, those that guests have included; sorted by kind and id
 	Pools           []*Pool           `protobuf:"bytes,1700,rep,name=pools,proto3" json:"pools,omitempty"`                                           // sorted by name; disk_mib, free_mib and growth_mib describe the default pool
 	Drives          []*Drive          `protobuf:"bytes,1701,rep,name=drives,proto3" json:"drives,omitempty"`                                         // sorted by device
@@ -9102,7 +9256,7 @@ type HostStatus struct {
 
 func (x *HostStatus) Reset() {
 	*x = HostStatus{}
-	mi := &file_agent_proto_msgTypes[93]
+	mi := &file_agent_proto_msgTypes[95]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9114,7 +9268,7 @@ func (x *HostStatus) String() string {
 func (*HostStatus) ProtoMessage() {}
 
 func (x *HostStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[93]
+	mi := &file_agent_proto_msgTypes[95]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9127,7 +9281,7 @@ func (x *HostStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HostStatus.ProtoReflect.Descriptor instead.
 func (*HostStatus) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{93}
+	return file_agent_proto_rawDescGZIP(), []int{95}
 }
 
 func (x *HostStatus) GetDiskMib() int64 {
@@ -9221,6 +9375,13 @@ func (x *HostStatus) GetRepositoryPlace() string {
 	return ""
 }
 
+func (x *HostStatus) GetPeerCopies() string {
+	if x != nil {
+		return x.PeerCopies
+	}
+	return ""
+}
+
 func (x *HostStatus) GetDevices() []*HostDevice {
 	if x != nil {
 		return x.Devices
@@ -9264,7 +9425,7 @@ type EdgeStatus struct {
 
 func (x *EdgeStatus) Reset() {
 	*x = EdgeStatus{}
-	mi := &file_agent_proto_msgTypes[94]
+	mi := &file_agent_proto_msgTypes[96]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9276,7 +9437,7 @@ func (x *EdgeStatus) String() string {
 func (*EdgeStatus) ProtoMessage() {}
 
 func (x *EdgeStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[94]
+	mi := &file_agent_proto_msgTypes[96]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9289,7 +9450,7 @@ func (x *EdgeStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use EdgeStatus.ProtoReflect.Descriptor instead.
 func (*EdgeStatus) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{94}
+	return file_agent_proto_rawDescGZIP(), []int{96}
 }
 
 func (x *EdgeStatus) GetBgp() []*BGPSession {
@@ -9346,7 +9507,7 @@ type BGPSession struct {
 
 func (x *BGPSession) Reset() {
 	*x = BGPSession{}
-	mi := &file_agent_proto_msgTypes[95]
+	mi := &file_agent_proto_msgTypes[97]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9358,7 +9519,7 @@ func (x *BGPSession) String() string {
 func (*BGPSession) ProtoMessage() {}
 
 func (x *BGPSession) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[95]
+	mi := &file_agent_proto_msgTypes[97]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9371,7 +9532,7 @@ func (x *BGPSession) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BGPSession.ProtoReflect.Descriptor instead.
 func (*BGPSession) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{95}
+	return file_agent_proto_rawDescGZIP(), []int{97}
 }
 
 func (x *BGPSession) GetPeer() string {
@@ -9436,7 +9597,7 @@ type HostDevice struct {
 
 func (x *HostDevice) Reset() {
 	*x = HostDevice{}
-	mi := &file_agent_proto_msgTypes[96]
+	mi := &file_agent_proto_msgTypes[98]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9448,7 +9609,7 @@ func (x *HostDevice) String() string {
 func (*HostDevice) ProtoMessage() {}
 
 func (x *HostDevice) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[96]
+	mi := &file_agent_proto_msgTypes[98]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9461,7 +9622,7 @@ func (x *HostDevice) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HostDevice.ProtoReflect.Descriptor instead.
 func (*HostDevice) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{96}
+	return file_agent_proto_rawDescGZIP(), []int{98}
 }
 
 func (x *HostDevice) GetKind() string {
@@ -9596,7 +9757,7 @@ type BootDevice struct {
 
 func (x *BootDevice) Reset() {
 	*x = BootDevice{}
-	mi := &file_agent_proto_msgTypes[97]
+	mi := &file_agent_proto_msgTypes[99]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9608,7 +9769,7 @@ func (x *BootDevice) String() string {
 func (*BootDevice) ProtoMessage() {}
 
 func (x *BootDevice) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[97]
+	mi := &file_agent_proto_msgTypes[99]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9621,7 +9782,7 @@ func (x *BootDevice) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BootDevice.ProtoReflect.Descriptor instead.
 func (*BootDevice) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{97}
+	return file_agent_proto_rawDescGZIP(), []int{99}
 }
 
 func (x *BootDevice) GetKind() string {
@@ -9657,7 +9818,7 @@ type NATStatus struct {
 
 func (x *NATStatus) Reset() {
 	*x = NATStatus{}
-	mi := &file_agent_proto_msgTypes[98]
+	mi := &file_agent_proto_msgTypes[100]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9669,7 +9830,7 @@ func (x *NATStatus) String() string {
 func (*NATStatus) ProtoMessage() {}
 
 func (x *NATStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[98]
+	mi := &file_agent_proto_msgTypes[100]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9682,7 +9843,7 @@ func (x *NATStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use NATStatus.ProtoReflect.Descriptor instead.
 func (*NATStatus) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{98}
+	return file_agent_proto_rawDescGZIP(), []int{100}
 }
 
 func (x *NATStatus) GetId() string {
@@ -9727,7 +9888,7 @@ type BootStatus struct {
 
 func (x *BootStatus) Reset() {
 	*x = BootStatus{}
-	mi := &file_agent_proto_msgTypes[99]
+	mi := &file_agent_proto_msgTypes[101]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9739,7 +9900,7 @@ func (x *BootStatus) String() string {
 func (*BootStatus) ProtoMessage() {}
 
 func (x *BootStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[99]
+	mi := &file_agent_proto_msgTypes[101]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9752,7 +9913,7 @@ func (x *BootStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BootStatus.ProtoReflect.Descriptor instead.
 func (*BootStatus) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{99}
+	return file_agent_proto_rawDescGZIP(), []int{101}
 }
 
 func (x *BootStatus) GetInstanceId() string {
@@ -9885,7 +10046,7 @@ type AttachmentStatus struct {
 
 func (x *AttachmentStatus) Reset() {
 	*x = AttachmentStatus{}
-	mi := &file_agent_proto_msgTypes[100]
+	mi := &file_agent_proto_msgTypes[102]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9897,7 +10058,7 @@ func (x *AttachmentStatus) String() string {
 func (*AttachmentStatus) ProtoMessage() {}
 
 func (x *AttachmentStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[100]
+	mi := &file_agent_proto_msgTypes[102]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9910,7 +10071,7 @@ func (x *AttachmentStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AttachmentStatus.ProtoReflect.Descriptor instead.
 func (*AttachmentStatus) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{100}
+	return file_agent_proto_rawDescGZIP(), []int{102}
 }
 
 func (x *AttachmentStatus) GetId() string {
@@ -9938,7 +10099,7 @@ type Step struct {
 
 func (x *Step) Reset() {
 	*x = Step{}
-	mi := &file_agent_proto_msgTypes[101]
+	mi := &file_agent_proto_msgTypes[103]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9950,7 +10111,7 @@ func (x *Step) String() string {
 func (*Step) ProtoMessage() {}
 
 func (x *Step) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[101]
+	mi := &file_agent_proto_msgTypes[103]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9963,7 +10124,7 @@ func (x *Step) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Step.ProtoReflect.Descriptor instead.
 func (*Step) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{101}
+	return file_agent_proto_rawDescGZIP(), []int{103}
 }
 
 func (x *Step) GetName() string {
@@ -10020,7 +10181,7 @@ type VolumeLabel struct {
 
 func (x *VolumeLabel) Reset() {
 	*x = VolumeLabel{}
-	mi := &file_agent_proto_msgTypes[102]
+	mi := &file_agent_proto_msgTypes[104]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10032,7 +10193,7 @@ func (x *VolumeLabel) String() string {
 func (*VolumeLabel) ProtoMessage() {}
 
 func (x *VolumeLabel) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[102]
+	mi := &file_agent_proto_msgTypes[104]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10045,7 +10206,7 @@ func (x *VolumeLabel) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use VolumeLabel.ProtoReflect.Descriptor instead.
 func (*VolumeLabel) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{102}
+	return file_agent_proto_rawDescGZIP(), []int{104}
 }
 
 func (x *VolumeLabel) GetAccount() string {
@@ -10228,7 +10389,7 @@ type VolumeStatus struct {
 
 func (x *VolumeStatus) Reset() {
 	*x = VolumeStatus{}
-	mi := &file_agent_proto_msgTypes[103]
+	mi := &file_agent_proto_msgTypes[105]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10240,7 +10401,7 @@ func (x *VolumeStatus) String() string {
 func (*VolumeStatus) ProtoMessage() {}
 
 func (x *VolumeStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[103]
+	mi := &file_agent_proto_msgTypes[105]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10253,7 +10414,7 @@ func (x *VolumeStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use VolumeStatus.ProtoReflect.Descriptor instead.
 func (*VolumeStatus) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{103}
+	return file_agent_proto_rawDescGZIP(), []int{105}
 }
 
 func (x *VolumeStatus) GetId() string {
@@ -10357,7 +10518,7 @@ type SnapshotStatus struct {
 
 func (x *SnapshotStatus) Reset() {
 	*x = SnapshotStatus{}
-	mi := &file_agent_proto_msgTypes[104]
+	mi := &file_agent_proto_msgTypes[106]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10369,7 +10530,7 @@ func (x *SnapshotStatus) String() string {
 func (*SnapshotStatus) ProtoMessage() {}
 
 func (x *SnapshotStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[104]
+	mi := &file_agent_proto_msgTypes[106]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10382,7 +10543,7 @@ func (x *SnapshotStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SnapshotStatus.ProtoReflect.Descriptor instead.
 func (*SnapshotStatus) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{104}
+	return file_agent_proto_rawDescGZIP(), []int{106}
 }
 
 func (x *SnapshotStatus) GetId() string {
@@ -10523,6 +10684,7 @@ type Command struct {
 	//	*Command_SetAside
 	//	*Command_CopySnapshots
 	//	*Command_RemoveSnapshots
+	//	*Command_HoldSnapshots
 	//	*Command_ReadTpm
 	//	*Command_ChangePool
 	//	*Command_ReadFiles
@@ -10533,7 +10695,7 @@ type Command struct {
 
 func (x *Command) Reset() {
 	*x = Command{}
-	mi := &file_agent_proto_msgTypes[105]
+	mi := &file_agent_proto_msgTypes[107]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10545,7 +10707,7 @@ func (x *Command) String() string {
 func (*Command) ProtoMessage() {}
 
 func (x *Command) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[105]
+	mi := &file_agent_proto_msgTypes[107]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10558,7 +10720,7 @@ func (x *Command) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Command.ProtoReflect.Descriptor instead.
 func (*Command) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{105}
+	return file_agent_proto_rawDescGZIP(), []int{107}
 }
 
 func (x *Command) GetId() uint64 {
@@ -10818,6 +10980,15 @@ func (x *Command) GetRemoveSnapshots() *RemoveSnapshots {
 	return nil
 }
 
+func (x *Command) GetHoldSnapshots() *HoldSnapshots {
+	if x != nil {
+		if x, ok := x.Kind.(*Command_HoldSnapshots); ok {
+			return x.HoldSnapshots
+		}
+	}
+	return nil
+}
+
 func (x *Command) GetReadTpm() *ReadTPM {
 	if x != nil {
 		if x, ok := x.Kind.(*Command_ReadTpm); ok {
@@ -10957,6 +11128,10 @@ type Command_RemoveSnapshots struct {
 	RemoveSnapshots *RemoveSnapshots `protobuf:"bytes,1301,opt,name=remove_snapshots,json=removeSnapshots,proto3,oneof"`
 }
 
+type Command_HoldSnapshots struct {
+	HoldSnapshots *HoldSnapshots `protobuf:"bytes,1900,opt,name=hold_snapshots,json=holdSnapshots,proto3,oneof"`
+}
+
 type Command_ReadTpm struct {
 	ReadTpm *ReadTPM `protobuf:"bytes,1400,opt,name=read_tpm,json=readTpm,proto3,oneof"`
 }
@@ -11023,6 +11198,8 @@ func (*Command_CopySnapshots) isCommand_Kind() {}
 
 func (*Command_RemoveSnapshots) isCommand_Kind() {}
 
+func (*Command_HoldSnapshots) isCommand_Kind() {}
+
 func (*Command_ReadTpm) isCommand_Kind() {}
 
 func (*Command_ChangePool) isCommand_Kind() {}
@@ -11044,7 +11221,7 @@ type ReadFiles struct {
 
 func (x *ReadFiles) Reset() {
 	*x = ReadFiles{}
-	mi := &file_agent_proto_msgTypes[106]
+	mi := &file_agent_proto_msgTypes[108]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11056,7 +11233,7 @@ func (x *ReadFiles) String() string {
 func (*ReadFiles) ProtoMessage() {}
 
 func (x *ReadFiles) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[106]
+	mi := &file_agent_proto_msgTypes[108]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11069,7 +11246,7 @@ func (x *ReadFiles) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReadFiles.ProtoReflect.Descriptor instead.
 func (*ReadFiles) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{106}
+	return file_agent_proto_rawDescGZIP(), []int{108}
 }
 
 func (x *ReadFiles) GetTunnel() string {
@@ -11121,7 +11298,7 @@ type GuestListing struct {
 
 func (x *GuestListing) Reset() {
 	*x = GuestListing{}
-	mi := &file_agent_proto_msgTypes[107]
+	mi := &file_agent_proto_msgTypes[109]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11133,7 +11310,7 @@ func (x *GuestListing) String() string {
 func (*GuestListing) ProtoMessage() {}
 
 func (x *GuestListing) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[107]
+	mi := &file_agent_proto_msgTypes[109]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11146,7 +11323,7 @@ func (x *GuestListing) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GuestListing.ProtoReflect.Descriptor instead.
 func (*GuestListing) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{107}
+	return file_agent_proto_rawDescGZIP(), []int{109}
 }
 
 func (x *GuestListing) GetPath() []byte {
@@ -11196,7 +11373,7 @@ type GuestFile struct {
 
 func (x *GuestFile) Reset() {
 	*x = GuestFile{}
-	mi := &file_agent_proto_msgTypes[108]
+	mi := &file_agent_proto_msgTypes[110]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11208,7 +11385,7 @@ func (x *GuestFile) String() string {
 func (*GuestFile) ProtoMessage() {}
 
 func (x *GuestFile) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[108]
+	mi := &file_agent_proto_msgTypes[110]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11221,7 +11398,7 @@ func (x *GuestFile) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GuestFile.ProtoReflect.Descriptor instead.
 func (*GuestFile) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{108}
+	return file_agent_proto_rawDescGZIP(), []int{110}
 }
 
 func (x *GuestFile) GetName() []byte {
@@ -11263,7 +11440,7 @@ type GuestFilesystem struct {
 
 func (x *GuestFilesystem) Reset() {
 	*x = GuestFilesystem{}
-	mi := &file_agent_proto_msgTypes[109]
+	mi := &file_agent_proto_msgTypes[111]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11275,7 +11452,7 @@ func (x *GuestFilesystem) String() string {
 func (*GuestFilesystem) ProtoMessage() {}
 
 func (x *GuestFilesystem) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[109]
+	mi := &file_agent_proto_msgTypes[111]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11288,7 +11465,7 @@ func (x *GuestFilesystem) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GuestFilesystem.ProtoReflect.Descriptor instead.
 func (*GuestFilesystem) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{109}
+	return file_agent_proto_rawDescGZIP(), []int{111}
 }
 
 func (x *GuestFilesystem) GetDevice() string {
@@ -11322,7 +11499,7 @@ type ReadTPM struct {
 
 func (x *ReadTPM) Reset() {
 	*x = ReadTPM{}
-	mi := &file_agent_proto_msgTypes[110]
+	mi := &file_agent_proto_msgTypes[112]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11334,7 +11511,7 @@ func (x *ReadTPM) String() string {
 func (*ReadTPM) ProtoMessage() {}
 
 func (x *ReadTPM) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[110]
+	mi := &file_agent_proto_msgTypes[112]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11347,7 +11524,7 @@ func (x *ReadTPM) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReadTPM.ProtoReflect.Descriptor instead.
 func (*ReadTPM) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{110}
+	return file_agent_proto_rawDescGZIP(), []int{112}
 }
 
 func (x *ReadTPM) GetVolumeId() string {
@@ -11371,7 +11548,7 @@ type GuestExec struct {
 
 func (x *GuestExec) Reset() {
 	*x = GuestExec{}
-	mi := &file_agent_proto_msgTypes[111]
+	mi := &file_agent_proto_msgTypes[113]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11383,7 +11560,7 @@ func (x *GuestExec) String() string {
 func (*GuestExec) ProtoMessage() {}
 
 func (x *GuestExec) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[111]
+	mi := &file_agent_proto_msgTypes[113]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11396,7 +11573,7 @@ func (x *GuestExec) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GuestExec.ProtoReflect.Descriptor instead.
 func (*GuestExec) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{111}
+	return file_agent_proto_rawDescGZIP(), []int{113}
 }
 
 func (x *GuestExec) GetInstanceId() string {
@@ -11432,7 +11609,7 @@ type OpenGuestStream struct {
 
 func (x *OpenGuestStream) Reset() {
 	*x = OpenGuestStream{}
-	mi := &file_agent_proto_msgTypes[112]
+	mi := &file_agent_proto_msgTypes[114]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11444,7 +11621,7 @@ func (x *OpenGuestStream) String() string {
 func (*OpenGuestStream) ProtoMessage() {}
 
 func (x *OpenGuestStream) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[112]
+	mi := &file_agent_proto_msgTypes[114]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11457,7 +11634,7 @@ func (x *OpenGuestStream) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OpenGuestStream.ProtoReflect.Descriptor instead.
 func (*OpenGuestStream) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{112}
+	return file_agent_proto_rawDescGZIP(), []int{114}
 }
 
 func (x *OpenGuestStream) GetExec() *GuestExec {
@@ -11484,7 +11661,7 @@ type Screenshot struct {
 
 func (x *Screenshot) Reset() {
 	*x = Screenshot{}
-	mi := &file_agent_proto_msgTypes[113]
+	mi := &file_agent_proto_msgTypes[115]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11496,7 +11673,7 @@ func (x *Screenshot) String() string {
 func (*Screenshot) ProtoMessage() {}
 
 func (x *Screenshot) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[113]
+	mi := &file_agent_proto_msgTypes[115]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11509,7 +11686,7 @@ func (x *Screenshot) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Screenshot.ProtoReflect.Descriptor instead.
 func (*Screenshot) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{113}
+	return file_agent_proto_rawDescGZIP(), []int{115}
 }
 
 func (x *Screenshot) GetInstanceId() string {
@@ -11528,7 +11705,7 @@ type Diagnose struct {
 
 func (x *Diagnose) Reset() {
 	*x = Diagnose{}
-	mi := &file_agent_proto_msgTypes[114]
+	mi := &file_agent_proto_msgTypes[116]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11540,7 +11717,7 @@ func (x *Diagnose) String() string {
 func (*Diagnose) ProtoMessage() {}
 
 func (x *Diagnose) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[114]
+	mi := &file_agent_proto_msgTypes[116]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11553,7 +11730,7 @@ func (x *Diagnose) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Diagnose.ProtoReflect.Descriptor instead.
 func (*Diagnose) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{114}
+	return file_agent_proto_rawDescGZIP(), []int{116}
 }
 
 // ReadLoad asks for the load that the host has measured in the last period. The reply's data is a HostLoad. Only for
@@ -11567,7 +11744,7 @@ type ReadLoad struct {
 
 func (x *ReadLoad) Reset() {
 	*x = ReadLoad{}
-	mi := &file_agent_proto_msgTypes[115]
+	mi := &file_agent_proto_msgTypes[117]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11579,7 +11756,7 @@ func (x *ReadLoad) String() string {
 func (*ReadLoad) ProtoMessage() {}
 
 func (x *ReadLoad) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[115]
+	mi := &file_agent_proto_msgTypes[117]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11592,7 +11769,7 @@ func (x *ReadLoad) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReadLoad.ProtoReflect.Descriptor instead.
 func (*ReadLoad) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{115}
+	return file_agent_proto_rawDescGZIP(), []int{117}
 }
 
 func (x *ReadLoad) GetPeriodMs() int64 {
@@ -11615,7 +11792,7 @@ type HostLoad struct {
 
 func (x *HostLoad) Reset() {
 	*x = HostLoad{}
-	mi := &file_agent_proto_msgTypes[116]
+	mi := &file_agent_proto_msgTypes[118]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11627,7 +11804,7 @@ func (x *HostLoad) String() string {
 func (*HostLoad) ProtoMessage() {}
 
 func (x *HostLoad) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[116]
+	mi := &file_agent_proto_msgTypes[118]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11640,7 +11817,7 @@ func (x *HostLoad) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HostLoad.ProtoReflect.Descriptor instead.
 func (*HostLoad) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{116}
+	return file_agent_proto_rawDescGZIP(), []int{118}
 }
 
 func (x *HostLoad) GetCpus() int32 {
@@ -11681,7 +11858,7 @@ type ReadVariables struct {
 
 func (x *ReadVariables) Reset() {
 	*x = ReadVariables{}
-	mi := &file_agent_proto_msgTypes[117]
+	mi := &file_agent_proto_msgTypes[119]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11693,7 +11870,7 @@ func (x *ReadVariables) String() string {
 func (*ReadVariables) ProtoMessage() {}
 
 func (x *ReadVariables) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[117]
+	mi := &file_agent_proto_msgTypes[119]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11706,7 +11883,7 @@ func (x *ReadVariables) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReadVariables.ProtoReflect.Descriptor instead.
 func (*ReadVariables) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{117}
+	return file_agent_proto_rawDescGZIP(), []int{119}
 }
 
 func (x *ReadVariables) GetInstanceId() string {
@@ -11734,7 +11911,7 @@ type UseRepository struct {
 
 func (x *UseRepository) Reset() {
 	*x = UseRepository{}
-	mi := &file_agent_proto_msgTypes[118]
+	mi := &file_agent_proto_msgTypes[120]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11746,7 +11923,7 @@ func (x *UseRepository) String() string {
 func (*UseRepository) ProtoMessage() {}
 
 func (x *UseRepository) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[118]
+	mi := &file_agent_proto_msgTypes[120]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11759,7 +11936,7 @@ func (x *UseRepository) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use UseRepository.ProtoReflect.Descriptor instead.
 func (*UseRepository) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{118}
+	return file_agent_proto_rawDescGZIP(), []int{120}
 }
 
 func (x *UseRepository) GetPlace() string {
@@ -11814,7 +11991,7 @@ type RepositoryUsed struct {
 
 func (x *RepositoryUsed) Reset() {
 	*x = RepositoryUsed{}
-	mi := &file_agent_proto_msgTypes[119]
+	mi := &file_agent_proto_msgTypes[121]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11826,7 +12003,7 @@ func (x *RepositoryUsed) String() string {
 func (*RepositoryUsed) ProtoMessage() {}
 
 func (x *RepositoryUsed) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[119]
+	mi := &file_agent_proto_msgTypes[121]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11839,7 +12016,7 @@ func (x *RepositoryUsed) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryUsed.ProtoReflect.Descriptor instead.
 func (*RepositoryUsed) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{119}
+	return file_agent_proto_rawDescGZIP(), []int{121}
 }
 
 func (x *RepositoryUsed) GetCopied() []string {
@@ -11858,10 +12035,11 @@ func (x *RepositoryUsed) GetLeft() map[string]string {
 
 // RepositoryCall is one operation on a repository. The reply's data is a RepositoryResult.
 type RepositoryCall struct {
-	state protoimpl.MessageState `protogen:"open.v1"`
-	Place string                 `protobuf:"bytes,1,opt,name=place,proto3" json:"place,omitempty"` // empty is the host's own repository, on hosts with the feature "replication"
-	Id    string                 `protobuf:"bytes,2,opt,name=id,proto3" json:"id,omitempty"`       // of the repository that must be at the place; empty accepts any
-	Owner string                 `protobuf:"bytes,3,opt,name=owner,proto3" json:"owner,omitempty"` // operations that write or delete fail unless this cloud owns the repository
+	state      protoimpl.MessageState `protogen:"open.v1"`
+	Place      string                 `protobuf:"bytes,1,opt,name=place,proto3" json:"place,omitempty"`                                 // empty is the host's own repository, on hosts with the feature "replication"
+	Id         string                 `protobuf:"bytes,2,opt,name=id,proto3" json:"id,omitempty"`                                       // of the repository that must be at the place; empty accepts any
+	Owner      string                 `protobuf:"bytes,3,opt,name=owner,proto3" json:"owner,omitempty"`                                 // operations that write or delete fail unless this cloud owns the repository
+	PeerCopies bool                   `protobuf:"varint,1900,opt,name=peer_copies,json=peerCopies,proto3" json:"peer_copies,omitempty"` // instead of place: the repository in HostStatus.peer_copies
 	// Types that are valid to be assigned to Operation:
 	//
 	//	*RepositoryCall_Inspect_
@@ -11883,7 +12061,7 @@ type RepositoryCall struct {
 
 func (x *RepositoryCall) Reset() {
 	*x = RepositoryCall{}
-	mi := &file_agent_proto_msgTypes[120]
+	mi := &file_agent_proto_msgTypes[122]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11895,7 +12073,7 @@ func (x *RepositoryCall) String() string {
 func (*RepositoryCall) ProtoMessage() {}
 
 func (x *RepositoryCall) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[120]
+	mi := &file_agent_proto_msgTypes[122]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11908,7 +12086,7 @@ func (x *RepositoryCall) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryCall.ProtoReflect.Descriptor instead.
 func (*RepositoryCall) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{120}
+	return file_agent_proto_rawDescGZIP(), []int{122}
 }
 
 func (x *RepositoryCall) GetPlace() string {
@@ -11930,6 +12108,13 @@ func (x *RepositoryCall) GetOwner() string {
 		return x.Owner
 	}
 	return ""
+}
+
+func (x *RepositoryCall) GetPeerCopies() bool {
+	if x != nil {
+		return x.PeerCopies
+	}
+	return false
 }
 
 func (x *RepositoryCall) GetOperation() isRepositoryCall_Operation {
@@ -12142,7 +12327,7 @@ type RepositoryResult struct {
 
 func (x *RepositoryResult) Reset() {
 	*x = RepositoryResult{}
-	mi := &file_agent_proto_msgTypes[121]
+	mi := &file_agent_proto_msgTypes[123]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12154,7 +12339,7 @@ func (x *RepositoryResult) String() string {
 func (*RepositoryResult) ProtoMessage() {}
 
 func (x *RepositoryResult) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[121]
+	mi := &file_agent_proto_msgTypes[123]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12167,7 +12352,7 @@ func (x *RepositoryResult) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryResult.ProtoReflect.Descriptor instead.
 func (*RepositoryResult) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{121}
+	return file_agent_proto_rawDescGZIP(), []int{123}
 }
 
 func (x *RepositoryResult) GetId() string {
@@ -12244,7 +12429,7 @@ type SetAside struct {
 
 func (x *SetAside) Reset() {
 	*x = SetAside{}
-	mi := &file_agent_proto_msgTypes[122]
+	mi := &file_agent_proto_msgTypes[124]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12256,7 +12441,7 @@ func (x *SetAside) String() string {
 func (*SetAside) ProtoMessage() {}
 
 func (x *SetAside) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[122]
+	mi := &file_agent_proto_msgTypes[124]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12269,7 +12454,7 @@ func (x *SetAside) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SetAside.ProtoReflect.Descriptor instead.
 func (*SetAside) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{122}
+	return file_agent_proto_rawDescGZIP(), []int{124}
 }
 
 func (x *SetAside) GetVolumes() []string {
@@ -12290,7 +12475,7 @@ type MoveRepository struct {
 
 func (x *MoveRepository) Reset() {
 	*x = MoveRepository{}
-	mi := &file_agent_proto_msgTypes[123]
+	mi := &file_agent_proto_msgTypes[125]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12302,7 +12487,7 @@ func (x *MoveRepository) String() string {
 func (*MoveRepository) ProtoMessage() {}
 
 func (x *MoveRepository) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[123]
+	mi := &file_agent_proto_msgTypes[125]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12315,7 +12500,7 @@ func (x *MoveRepository) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MoveRepository.ProtoReflect.Descriptor instead.
 func (*MoveRepository) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{123}
+	return file_agent_proto_rawDescGZIP(), []int{125}
 }
 
 func (x *MoveRepository) GetPlace() string {
@@ -12338,7 +12523,7 @@ type KeepState struct {
 
 func (x *KeepState) Reset() {
 	*x = KeepState{}
-	mi := &file_agent_proto_msgTypes[124]
+	mi := &file_agent_proto_msgTypes[126]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12350,7 +12535,7 @@ func (x *KeepState) String() string {
 func (*KeepState) ProtoMessage() {}
 
 func (x *KeepState) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[124]
+	mi := &file_agent_proto_msgTypes[126]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12363,7 +12548,7 @@ func (x *KeepState) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use KeepState.ProtoReflect.Descriptor instead.
 func (*KeepState) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{124}
+	return file_agent_proto_rawDescGZIP(), []int{126}
 }
 
 func (x *KeepState) GetName() string {
@@ -12408,7 +12593,7 @@ type VerifySnapshot struct {
 
 func (x *VerifySnapshot) Reset() {
 	*x = VerifySnapshot{}
-	mi := &file_agent_proto_msgTypes[125]
+	mi := &file_agent_proto_msgTypes[127]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12420,7 +12605,7 @@ func (x *VerifySnapshot) String() string {
 func (*VerifySnapshot) ProtoMessage() {}
 
 func (x *VerifySnapshot) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[125]
+	mi := &file_agent_proto_msgTypes[127]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12433,7 +12618,7 @@ func (x *VerifySnapshot) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use VerifySnapshot.ProtoReflect.Descriptor instead.
 func (*VerifySnapshot) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{125}
+	return file_agent_proto_rawDescGZIP(), []int{127}
 }
 
 func (x *VerifySnapshot) GetSnapshot() string {
@@ -12480,7 +12665,7 @@ type ListBlocks struct {
 
 func (x *ListBlocks) Reset() {
 	*x = ListBlocks{}
-	mi := &file_agent_proto_msgTypes[126]
+	mi := &file_agent_proto_msgTypes[128]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12492,7 +12677,7 @@ func (x *ListBlocks) String() string {
 func (*ListBlocks) ProtoMessage() {}
 
 func (x *ListBlocks) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[126]
+	mi := &file_agent_proto_msgTypes[128]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12505,7 +12690,7 @@ func (x *ListBlocks) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListBlocks.ProtoReflect.Descriptor instead.
 func (*ListBlocks) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{126}
+	return file_agent_proto_rawDescGZIP(), []int{128}
 }
 
 func (x *ListBlocks) GetSnapshot() string {
@@ -12561,7 +12746,7 @@ type BlockList struct {
 
 func (x *BlockList) Reset() {
 	*x = BlockList{}
-	mi := &file_agent_proto_msgTypes[127]
+	mi := &file_agent_proto_msgTypes[129]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12573,7 +12758,7 @@ func (x *BlockList) String() string {
 func (*BlockList) ProtoMessage() {}
 
 func (x *BlockList) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[127]
+	mi := &file_agent_proto_msgTypes[129]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12586,7 +12771,7 @@ func (x *BlockList) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BlockList.ProtoReflect.Descriptor instead.
 func (*BlockList) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{127}
+	return file_agent_proto_rawDescGZIP(), []int{129}
 }
 
 func (x *BlockList) GetIndexes() []int64 {
@@ -12622,7 +12807,7 @@ type GetBlock struct {
 
 func (x *GetBlock) Reset() {
 	*x = GetBlock{}
-	mi := &file_agent_proto_msgTypes[128]
+	mi := &file_agent_proto_msgTypes[130]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12634,7 +12819,7 @@ func (x *GetBlock) String() string {
 func (*GetBlock) ProtoMessage() {}
 
 func (x *GetBlock) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[128]
+	mi := &file_agent_proto_msgTypes[130]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12647,7 +12832,7 @@ func (x *GetBlock) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GetBlock.ProtoReflect.Descriptor instead.
 func (*GetBlock) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{128}
+	return file_agent_proto_rawDescGZIP(), []int{130}
 }
 
 func (x *GetBlock) GetSnapshot() string {
@@ -12684,7 +12869,7 @@ type PutBlock struct {
 
 func (x *PutBlock) Reset() {
 	*x = PutBlock{}
-	mi := &file_agent_proto_msgTypes[129]
+	mi := &file_agent_proto_msgTypes[131]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12696,7 +12881,7 @@ func (x *PutBlock) String() string {
 func (*PutBlock) ProtoMessage() {}
 
 func (x *PutBlock) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[129]
+	mi := &file_agent_proto_msgTypes[131]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12709,7 +12894,7 @@ func (x *PutBlock) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PutBlock.ProtoReflect.Descriptor instead.
 func (*PutBlock) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{129}
+	return file_agent_proto_rawDescGZIP(), []int{131}
 }
 
 func (x *PutBlock) GetSnapshot() string {
@@ -12751,7 +12936,7 @@ type EndKept struct {
 
 func (x *EndKept) Reset() {
 	*x = EndKept{}
-	mi := &file_agent_proto_msgTypes[130]
+	mi := &file_agent_proto_msgTypes[132]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12763,7 +12948,7 @@ func (x *EndKept) String() string {
 func (*EndKept) ProtoMessage() {}
 
 func (x *EndKept) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[130]
+	mi := &file_agent_proto_msgTypes[132]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12776,7 +12961,7 @@ func (x *EndKept) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use EndKept.ProtoReflect.Descriptor instead.
 func (*EndKept) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{130}
+	return file_agent_proto_rawDescGZIP(), []int{132}
 }
 
 func (x *EndKept) GetInstanceId() string {
@@ -12803,7 +12988,7 @@ type ConsoleOutput struct {
 
 func (x *ConsoleOutput) Reset() {
 	*x = ConsoleOutput{}
-	mi := &file_agent_proto_msgTypes[131]
+	mi := &file_agent_proto_msgTypes[133]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12815,7 +13000,7 @@ func (x *ConsoleOutput) String() string {
 func (*ConsoleOutput) ProtoMessage() {}
 
 func (x *ConsoleOutput) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[131]
+	mi := &file_agent_proto_msgTypes[133]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12828,7 +13013,7 @@ func (x *ConsoleOutput) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ConsoleOutput.ProtoReflect.Descriptor instead.
 func (*ConsoleOutput) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{131}
+	return file_agent_proto_rawDescGZIP(), []int{133}
 }
 
 func (x *ConsoleOutput) GetInstanceId() string {
@@ -12855,7 +13040,7 @@ type OpenConsole struct {
 
 func (x *OpenConsole) Reset() {
 	*x = OpenConsole{}
-	mi := &file_agent_proto_msgTypes[132]
+	mi := &file_agent_proto_msgTypes[134]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12867,7 +13052,7 @@ func (x *OpenConsole) String() string {
 func (*OpenConsole) ProtoMessage() {}
 
 func (x *OpenConsole) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[132]
+	mi := &file_agent_proto_msgTypes[134]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12880,7 +13065,7 @@ func (x *OpenConsole) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OpenConsole.ProtoReflect.Descriptor instead.
 func (*OpenConsole) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{132}
+	return file_agent_proto_rawDescGZIP(), []int{134}
 }
 
 func (x *OpenConsole) GetInstanceId() string {
@@ -12908,7 +13093,7 @@ type OpenScreen struct {
 
 func (x *OpenScreen) Reset() {
 	*x = OpenScreen{}
-	mi := &file_agent_proto_msgTypes[133]
+	mi := &file_agent_proto_msgTypes[135]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12920,7 +13105,7 @@ func (x *OpenScreen) String() string {
 func (*OpenScreen) ProtoMessage() {}
 
 func (x *OpenScreen) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[133]
+	mi := &file_agent_proto_msgTypes[135]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12933,7 +13118,7 @@ func (x *OpenScreen) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OpenScreen.ProtoReflect.Descriptor instead.
 func (*OpenScreen) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{133}
+	return file_agent_proto_rawDescGZIP(), []int{135}
 }
 
 func (x *OpenScreen) GetInstanceId() string {
@@ -12963,7 +13148,7 @@ type OpenTunnel struct {
 
 func (x *OpenTunnel) Reset() {
 	*x = OpenTunnel{}
-	mi := &file_agent_proto_msgTypes[134]
+	mi := &file_agent_proto_msgTypes[136]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12975,7 +13160,7 @@ func (x *OpenTunnel) String() string {
 func (*OpenTunnel) ProtoMessage() {}
 
 func (x *OpenTunnel) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[134]
+	mi := &file_agent_proto_msgTypes[136]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12988,7 +13173,7 @@ func (x *OpenTunnel) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OpenTunnel.ProtoReflect.Descriptor instead.
 func (*OpenTunnel) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{134}
+	return file_agent_proto_rawDescGZIP(), []int{136}
 }
 
 func (x *OpenTunnel) GetTunnel() string {
@@ -13028,7 +13213,7 @@ type ExplainBoot struct {
 
 func (x *ExplainBoot) Reset() {
 	*x = ExplainBoot{}
-	mi := &file_agent_proto_msgTypes[135]
+	mi := &file_agent_proto_msgTypes[137]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13040,7 +13225,7 @@ func (x *ExplainBoot) String() string {
 func (*ExplainBoot) ProtoMessage() {}
 
 func (x *ExplainBoot) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[135]
+	mi := &file_agent_proto_msgTypes[137]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13053,7 +13238,7 @@ func (x *ExplainBoot) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ExplainBoot.ProtoReflect.Descriptor instead.
 func (*ExplainBoot) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{135}
+	return file_agent_proto_rawDescGZIP(), []int{137}
 }
 
 func (x *ExplainBoot) GetInstanceId() string {
@@ -13080,7 +13265,7 @@ type Probe struct {
 
 func (x *Probe) Reset() {
 	*x = Probe{}
-	mi := &file_agent_proto_msgTypes[136]
+	mi := &file_agent_proto_msgTypes[138]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13092,7 +13277,7 @@ func (x *Probe) String() string {
 func (*Probe) ProtoMessage() {}
 
 func (x *Probe) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[136]
+	mi := &file_agent_proto_msgTypes[138]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13105,7 +13290,7 @@ func (x *Probe) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Probe.ProtoReflect.Descriptor instead.
 func (*Probe) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{136}
+	return file_agent_proto_rawDescGZIP(), []int{138}
 }
 
 func (x *Probe) GetVpcId() string {
@@ -13179,7 +13364,7 @@ type ProbeResult struct {
 
 func (x *ProbeResult) Reset() {
 	*x = ProbeResult{}
-	mi := &file_agent_proto_msgTypes[137]
+	mi := &file_agent_proto_msgTypes[139]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13191,7 +13376,7 @@ func (x *ProbeResult) String() string {
 func (*ProbeResult) ProtoMessage() {}
 
 func (x *ProbeResult) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[137]
+	mi := &file_agent_proto_msgTypes[139]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13204,7 +13389,7 @@ func (x *ProbeResult) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ProbeResult.ProtoReflect.Descriptor instead.
 func (*ProbeResult) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{137}
+	return file_agent_proto_rawDescGZIP(), []int{139}
 }
 
 func (x *ProbeResult) GetSourcePort() int32 {
@@ -13262,7 +13447,7 @@ type Counter struct {
 
 func (x *Counter) Reset() {
 	*x = Counter{}
-	mi := &file_agent_proto_msgTypes[138]
+	mi := &file_agent_proto_msgTypes[140]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13274,7 +13459,7 @@ func (x *Counter) String() string {
 func (*Counter) ProtoMessage() {}
 
 func (x *Counter) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[138]
+	mi := &file_agent_proto_msgTypes[140]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13287,7 +13472,7 @@ func (x *Counter) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Counter.ProtoReflect.Descriptor instead.
 func (*Counter) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{138}
+	return file_agent_proto_rawDescGZIP(), []int{140}
 }
 
 func (x *Counter) GetVpcId() string {
@@ -13329,7 +13514,7 @@ type Watch struct {
 
 func (x *Watch) Reset() {
 	*x = Watch{}
-	mi := &file_agent_proto_msgTypes[139]
+	mi := &file_agent_proto_msgTypes[141]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13341,7 +13526,7 @@ func (x *Watch) String() string {
 func (*Watch) ProtoMessage() {}
 
 func (x *Watch) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[139]
+	mi := &file_agent_proto_msgTypes[141]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13354,7 +13539,7 @@ func (x *Watch) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Watch.ProtoReflect.Descriptor instead.
 func (*Watch) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{139}
+	return file_agent_proto_rawDescGZIP(), []int{141}
 }
 
 func (x *Watch) GetName() string {
@@ -13417,7 +13602,7 @@ type EndWatch struct {
 
 func (x *EndWatch) Reset() {
 	*x = EndWatch{}
-	mi := &file_agent_proto_msgTypes[140]
+	mi := &file_agent_proto_msgTypes[142]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13429,7 +13614,7 @@ func (x *EndWatch) String() string {
 func (*EndWatch) ProtoMessage() {}
 
 func (x *EndWatch) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[140]
+	mi := &file_agent_proto_msgTypes[142]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13442,7 +13627,7 @@ func (x *EndWatch) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use EndWatch.ProtoReflect.Descriptor instead.
 func (*EndWatch) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{140}
+	return file_agent_proto_rawDescGZIP(), []int{142}
 }
 
 func (x *EndWatch) GetName() string {
@@ -13475,7 +13660,7 @@ type WatchResult struct {
 
 func (x *WatchResult) Reset() {
 	*x = WatchResult{}
-	mi := &file_agent_proto_msgTypes[141]
+	mi := &file_agent_proto_msgTypes[143]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13487,7 +13672,7 @@ func (x *WatchResult) String() string {
 func (*WatchResult) ProtoMessage() {}
 
 func (x *WatchResult) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[141]
+	mi := &file_agent_proto_msgTypes[143]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13500,7 +13685,7 @@ func (x *WatchResult) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use WatchResult.ProtoReflect.Descriptor instead.
 func (*WatchResult) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{141}
+	return file_agent_proto_rawDescGZIP(), []int{143}
 }
 
 func (x *WatchResult) GetArrived() string {
@@ -13565,7 +13750,7 @@ type Sighting struct {
 
 func (x *Sighting) Reset() {
 	*x = Sighting{}
-	mi := &file_agent_proto_msgTypes[142]
+	mi := &file_agent_proto_msgTypes[144]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13577,7 +13762,7 @@ func (x *Sighting) String() string {
 func (*Sighting) ProtoMessage() {}
 
 func (x *Sighting) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[142]
+	mi := &file_agent_proto_msgTypes[144]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13590,7 +13775,7 @@ func (x *Sighting) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Sighting.ProtoReflect.Descriptor instead.
 func (*Sighting) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{142}
+	return file_agent_proto_rawDescGZIP(), []int{144}
 }
 
 func (x *Sighting) GetLink() string {
@@ -13634,7 +13819,7 @@ type Reply struct {
 
 func (x *Reply) Reset() {
 	*x = Reply{}
-	mi := &file_agent_proto_msgTypes[143]
+	mi := &file_agent_proto_msgTypes[145]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13646,7 +13831,7 @@ func (x *Reply) String() string {
 func (*Reply) ProtoMessage() {}
 
 func (x *Reply) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[143]
+	mi := &file_agent_proto_msgTypes[145]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13659,7 +13844,7 @@ func (x *Reply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Reply.ProtoReflect.Descriptor instead.
 func (*Reply) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{143}
+	return file_agent_proto_rawDescGZIP(), []int{145}
 }
 
 func (x *Reply) GetId() uint64 {
@@ -13710,7 +13895,7 @@ type Chunk struct {
 
 func (x *Chunk) Reset() {
 	*x = Chunk{}
-	mi := &file_agent_proto_msgTypes[144]
+	mi := &file_agent_proto_msgTypes[146]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13722,7 +13907,7 @@ func (x *Chunk) String() string {
 func (*Chunk) ProtoMessage() {}
 
 func (x *Chunk) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[144]
+	mi := &file_agent_proto_msgTypes[146]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13735,7 +13920,7 @@ func (x *Chunk) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Chunk.ProtoReflect.Descriptor instead.
 func (*Chunk) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{144}
+	return file_agent_proto_rawDescGZIP(), []int{146}
 }
 
 func (x *Chunk) GetTunnel() string {
@@ -13787,7 +13972,7 @@ type Visitor struct {
 
 func (x *Visitor) Reset() {
 	*x = Visitor{}
-	mi := &file_agent_proto_msgTypes[145]
+	mi := &file_agent_proto_msgTypes[147]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13799,7 +13984,7 @@ func (x *Visitor) String() string {
 func (*Visitor) ProtoMessage() {}
 
 func (x *Visitor) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[145]
+	mi := &file_agent_proto_msgTypes[147]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13812,7 +13997,7 @@ func (x *Visitor) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Visitor.ProtoReflect.Descriptor instead.
 func (*Visitor) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{145}
+	return file_agent_proto_rawDescGZIP(), []int{147}
 }
 
 func (x *Visitor) GetEndpointNode() string {
@@ -13851,7 +14036,7 @@ type TrustRequest struct {
 
 func (x *TrustRequest) Reset() {
 	*x = TrustRequest{}
-	mi := &file_agent_proto_msgTypes[146]
+	mi := &file_agent_proto_msgTypes[148]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13863,7 +14048,7 @@ func (x *TrustRequest) String() string {
 func (*TrustRequest) ProtoMessage() {}
 
 func (x *TrustRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[146]
+	mi := &file_agent_proto_msgTypes[148]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13876,7 +14061,7 @@ func (x *TrustRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TrustRequest.ProtoReflect.Descriptor instead.
 func (*TrustRequest) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{146}
+	return file_agent_proto_rawDescGZIP(), []int{148}
 }
 
 type TrustReply struct {
@@ -13888,7 +14073,7 @@ type TrustReply struct {
 
 func (x *TrustReply) Reset() {
 	*x = TrustReply{}
-	mi := &file_agent_proto_msgTypes[147]
+	mi := &file_agent_proto_msgTypes[149]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13900,7 +14085,7 @@ func (x *TrustReply) String() string {
 func (*TrustReply) ProtoMessage() {}
 
 func (x *TrustReply) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[147]
+	mi := &file_agent_proto_msgTypes[149]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13913,7 +14098,7 @@ func (x *TrustReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TrustReply.ProtoReflect.Descriptor instead.
 func (*TrustReply) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{147}
+	return file_agent_proto_rawDescGZIP(), []int{149}
 }
 
 func (x *TrustReply) GetPem() []byte {
@@ -13934,7 +14119,7 @@ type CredentialsRequest struct {
 
 func (x *CredentialsRequest) Reset() {
 	*x = CredentialsRequest{}
-	mi := &file_agent_proto_msgTypes[148]
+	mi := &file_agent_proto_msgTypes[150]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13946,7 +14131,7 @@ func (x *CredentialsRequest) String() string {
 func (*CredentialsRequest) ProtoMessage() {}
 
 func (x *CredentialsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[148]
+	mi := &file_agent_proto_msgTypes[150]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13959,7 +14144,7 @@ func (x *CredentialsRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CredentialsRequest.ProtoReflect.Descriptor instead.
 func (*CredentialsRequest) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{148}
+	return file_agent_proto_rawDescGZIP(), []int{150}
 }
 
 func (x *CredentialsRequest) GetHostId() string {
@@ -13991,7 +14176,7 @@ type RoleCredentials struct {
 
 func (x *RoleCredentials) Reset() {
 	*x = RoleCredentials{}
-	mi := &file_agent_proto_msgTypes[149]
+	mi := &file_agent_proto_msgTypes[151]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14003,7 +14188,7 @@ func (x *RoleCredentials) String() string {
 func (*RoleCredentials) ProtoMessage() {}
 
 func (x *RoleCredentials) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[149]
+	mi := &file_agent_proto_msgTypes[151]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14016,7 +14201,7 @@ func (x *RoleCredentials) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RoleCredentials.ProtoReflect.Descriptor instead.
 func (*RoleCredentials) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{149}
+	return file_agent_proto_rawDescGZIP(), []int{151}
 }
 
 func (x *RoleCredentials) GetRole() string {
@@ -14072,7 +14257,7 @@ type ConnectKeysRequest struct {
 
 func (x *ConnectKeysRequest) Reset() {
 	*x = ConnectKeysRequest{}
-	mi := &file_agent_proto_msgTypes[150]
+	mi := &file_agent_proto_msgTypes[152]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14084,7 +14269,7 @@ func (x *ConnectKeysRequest) String() string {
 func (*ConnectKeysRequest) ProtoMessage() {}
 
 func (x *ConnectKeysRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[150]
+	mi := &file_agent_proto_msgTypes[152]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14097,7 +14282,7 @@ func (x *ConnectKeysRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ConnectKeysRequest.ProtoReflect.Descriptor instead.
 func (*ConnectKeysRequest) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{150}
+	return file_agent_proto_rawDescGZIP(), []int{152}
 }
 
 func (x *ConnectKeysRequest) GetHostId() string {
@@ -14127,7 +14312,7 @@ type ConnectKeysReply struct {
 
 func (x *ConnectKeysReply) Reset() {
 	*x = ConnectKeysReply{}
-	mi := &file_agent_proto_msgTypes[151]
+	mi := &file_agent_proto_msgTypes[153]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14139,7 +14324,7 @@ func (x *ConnectKeysReply) String() string {
 func (*ConnectKeysReply) ProtoMessage() {}
 
 func (x *ConnectKeysReply) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[151]
+	mi := &file_agent_proto_msgTypes[153]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14152,7 +14337,7 @@ func (x *ConnectKeysReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ConnectKeysReply.ProtoReflect.Descriptor instead.
 func (*ConnectKeysReply) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{151}
+	return file_agent_proto_rawDescGZIP(), []int{153}
 }
 
 func (x *ConnectKeysReply) GetKeys() map[string]string {
@@ -14186,7 +14371,7 @@ type NUMANode_HugePages struct {
 
 func (x *NUMANode_HugePages) Reset() {
 	*x = NUMANode_HugePages{}
-	mi := &file_agent_proto_msgTypes[153]
+	mi := &file_agent_proto_msgTypes[155]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14198,7 +14383,7 @@ func (x *NUMANode_HugePages) String() string {
 func (*NUMANode_HugePages) ProtoMessage() {}
 
 func (x *NUMANode_HugePages) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[153]
+	mi := &file_agent_proto_msgTypes[155]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14247,7 +14432,7 @@ type Balancer_Listener struct {
 
 func (x *Balancer_Listener) Reset() {
 	*x = Balancer_Listener{}
-	mi := &file_agent_proto_msgTypes[157]
+	mi := &file_agent_proto_msgTypes[159]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14259,7 +14444,7 @@ func (x *Balancer_Listener) String() string {
 func (*Balancer_Listener) ProtoMessage() {}
 
 func (x *Balancer_Listener) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[157]
+	mi := &file_agent_proto_msgTypes[159]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14369,7 +14554,7 @@ type Balancer_Route struct {
 
 func (x *Balancer_Route) Reset() {
 	*x = Balancer_Route{}
-	mi := &file_agent_proto_msgTypes[158]
+	mi := &file_agent_proto_msgTypes[160]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14381,7 +14566,7 @@ func (x *Balancer_Route) String() string {
 func (*Balancer_Route) ProtoMessage() {}
 
 func (x *Balancer_Route) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[158]
+	mi := &file_agent_proto_msgTypes[160]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14470,7 +14655,7 @@ type Balancer_Rewrite struct {
 
 func (x *Balancer_Rewrite) Reset() {
 	*x = Balancer_Rewrite{}
-	mi := &file_agent_proto_msgTypes[159]
+	mi := &file_agent_proto_msgTypes[161]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14482,7 +14667,7 @@ func (x *Balancer_Rewrite) String() string {
 func (*Balancer_Rewrite) ProtoMessage() {}
 
 func (x *Balancer_Rewrite) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[159]
+	mi := &file_agent_proto_msgTypes[161]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14524,7 +14709,7 @@ type Balancer_Condition struct {
 
 func (x *Balancer_Condition) Reset() {
 	*x = Balancer_Condition{}
-	mi := &file_agent_proto_msgTypes[160]
+	mi := &file_agent_proto_msgTypes[162]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14536,7 +14721,7 @@ func (x *Balancer_Condition) String() string {
 func (*Balancer_Condition) ProtoMessage() {}
 
 func (x *Balancer_Condition) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[160]
+	mi := &file_agent_proto_msgTypes[162]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14590,7 +14775,7 @@ type Balancer_Share struct {
 
 func (x *Balancer_Share) Reset() {
 	*x = Balancer_Share{}
-	mi := &file_agent_proto_msgTypes[161]
+	mi := &file_agent_proto_msgTypes[163]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14602,7 +14787,7 @@ func (x *Balancer_Share) String() string {
 func (*Balancer_Share) ProtoMessage() {}
 
 func (x *Balancer_Share) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[161]
+	mi := &file_agent_proto_msgTypes[163]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14647,7 +14832,7 @@ type Balancer_TargetGroup struct {
 
 func (x *Balancer_TargetGroup) Reset() {
 	*x = Balancer_TargetGroup{}
-	mi := &file_agent_proto_msgTypes[162]
+	mi := &file_agent_proto_msgTypes[164]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14659,7 +14844,7 @@ func (x *Balancer_TargetGroup) String() string {
 func (*Balancer_TargetGroup) ProtoMessage() {}
 
 func (x *Balancer_TargetGroup) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[162]
+	mi := &file_agent_proto_msgTypes[164]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14740,7 +14925,7 @@ type Balancer_Check struct {
 
 func (x *Balancer_Check) Reset() {
 	*x = Balancer_Check{}
-	mi := &file_agent_proto_msgTypes[163]
+	mi := &file_agent_proto_msgTypes[165]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14752,7 +14937,7 @@ func (x *Balancer_Check) String() string {
 func (*Balancer_Check) ProtoMessage() {}
 
 func (x *Balancer_Check) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[163]
+	mi := &file_agent_proto_msgTypes[165]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14838,7 +15023,7 @@ type Balancer_Target struct {
 
 func (x *Balancer_Target) Reset() {
 	*x = Balancer_Target{}
-	mi := &file_agent_proto_msgTypes[164]
+	mi := &file_agent_proto_msgTypes[166]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14850,7 +15035,7 @@ func (x *Balancer_Target) String() string {
 func (*Balancer_Target) ProtoMessage() {}
 
 func (x *Balancer_Target) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[164]
+	mi := &file_agent_proto_msgTypes[166]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14919,7 +15104,7 @@ type NodeStatus_Health struct {
 
 func (x *NodeStatus_Health) Reset() {
 	*x = NodeStatus_Health{}
-	mi := &file_agent_proto_msgTypes[168]
+	mi := &file_agent_proto_msgTypes[170]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14931,7 +15116,7 @@ func (x *NodeStatus_Health) String() string {
 func (*NodeStatus_Health) ProtoMessage() {}
 
 func (x *NodeStatus_Health) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[168]
+	mi := &file_agent_proto_msgTypes[170]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14968,6 +15153,58 @@ func (x *NodeStatus_Health) GetText() string {
 	return ""
 }
 
+type HoldSnapshots_Check struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Folder        string                 `protobuf:"bytes,1,opt,name=folder,proto3" json:"folder,omitempty"`
+	Base          string                 `protobuf:"bytes,2,opt,name=base,proto3" json:"base,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *HoldSnapshots_Check) Reset() {
+	*x = HoldSnapshots_Check{}
+	mi := &file_agent_proto_msgTypes[173]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *HoldSnapshots_Check) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*HoldSnapshots_Check) ProtoMessage() {}
+
+func (x *HoldSnapshots_Check) ProtoReflect() protoreflect.Message {
+	mi := &file_agent_proto_msgTypes[173]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use HoldSnapshots_Check.ProtoReflect.Descriptor instead.
+func (*HoldSnapshots_Check) Descriptor() ([]byte, []int) {
+	return file_agent_proto_rawDescGZIP(), []int{61, 0}
+}
+
+func (x *HoldSnapshots_Check) GetFolder() string {
+	if x != nil {
+		return x.Folder
+	}
+	return ""
+}
+
+func (x *HoldSnapshots_Check) GetBase() string {
+	if x != nil {
+		return x.Base
+	}
+	return ""
+}
+
 type Mirror_Session struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Id            string                 `protobuf:"bytes,1,opt,name=id,proto3" json:"id,omitempty"`
@@ -14982,7 +15219,7 @@ type Mirror_Session struct {
 
 func (x *Mirror_Session) Reset() {
 	*x = Mirror_Session{}
-	mi := &file_agent_proto_msgTypes[171]
+	mi := &file_agent_proto_msgTypes[175]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14994,7 +15231,7 @@ func (x *Mirror_Session) String() string {
 func (*Mirror_Session) ProtoMessage() {}
 
 func (x *Mirror_Session) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[171]
+	mi := &file_agent_proto_msgTypes[175]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15007,7 +15244,7 @@ func (x *Mirror_Session) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Mirror_Session.ProtoReflect.Descriptor instead.
 func (*Mirror_Session) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{78, 0}
+	return file_agent_proto_rawDescGZIP(), []int{80, 0}
 }
 
 func (x *Mirror_Session) GetId() string {
@@ -15067,7 +15304,7 @@ type Mirror_Rule struct {
 
 func (x *Mirror_Rule) Reset() {
 	*x = Mirror_Rule{}
-	mi := &file_agent_proto_msgTypes[172]
+	mi := &file_agent_proto_msgTypes[176]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15079,7 +15316,7 @@ func (x *Mirror_Rule) String() string {
 func (*Mirror_Rule) ProtoMessage() {}
 
 func (x *Mirror_Rule) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[172]
+	mi := &file_agent_proto_msgTypes[176]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15092,7 +15329,7 @@ func (x *Mirror_Rule) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Mirror_Rule.ProtoReflect.Descriptor instead.
 func (*Mirror_Rule) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{78, 1}
+	return file_agent_proto_rawDescGZIP(), []int{80, 1}
 }
 
 func (x *Mirror_Rule) GetEgress() bool {
@@ -15154,7 +15391,7 @@ type Mirror_Ports struct {
 
 func (x *Mirror_Ports) Reset() {
 	*x = Mirror_Ports{}
-	mi := &file_agent_proto_msgTypes[173]
+	mi := &file_agent_proto_msgTypes[177]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15166,7 +15403,7 @@ func (x *Mirror_Ports) String() string {
 func (*Mirror_Ports) ProtoMessage() {}
 
 func (x *Mirror_Ports) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[173]
+	mi := &file_agent_proto_msgTypes[177]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15179,7 +15416,7 @@ func (x *Mirror_Ports) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Mirror_Ports.ProtoReflect.Descriptor instead.
 func (*Mirror_Ports) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{78, 2}
+	return file_agent_proto_rawDescGZIP(), []int{80, 2}
 }
 
 func (x *Mirror_Ports) GetFrom() int32 {
@@ -15208,7 +15445,7 @@ type Encryption_Peer struct {
 
 func (x *Encryption_Peer) Reset() {
 	*x = Encryption_Peer{}
-	mi := &file_agent_proto_msgTypes[174]
+	mi := &file_agent_proto_msgTypes[178]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15220,7 +15457,7 @@ func (x *Encryption_Peer) String() string {
 func (*Encryption_Peer) ProtoMessage() {}
 
 func (x *Encryption_Peer) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[174]
+	mi := &file_agent_proto_msgTypes[178]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15233,7 +15470,7 @@ func (x *Encryption_Peer) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Encryption_Peer.ProtoReflect.Descriptor instead.
 func (*Encryption_Peer) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{79, 0}
+	return file_agent_proto_rawDescGZIP(), []int{81, 0}
 }
 
 func (x *Encryption_Peer) GetHostId() string {
@@ -15274,7 +15511,7 @@ type ReadFiles_Snapshot struct {
 
 func (x *ReadFiles_Snapshot) Reset() {
 	*x = ReadFiles_Snapshot{}
-	mi := &file_agent_proto_msgTypes[175]
+	mi := &file_agent_proto_msgTypes[179]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15286,7 +15523,7 @@ func (x *ReadFiles_Snapshot) String() string {
 func (*ReadFiles_Snapshot) ProtoMessage() {}
 
 func (x *ReadFiles_Snapshot) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[175]
+	mi := &file_agent_proto_msgTypes[179]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15299,7 +15536,7 @@ func (x *ReadFiles_Snapshot) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReadFiles_Snapshot.ProtoReflect.Descriptor instead.
 func (*ReadFiles_Snapshot) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{106, 0}
+	return file_agent_proto_rawDescGZIP(), []int{108, 0}
 }
 
 func (x *ReadFiles_Snapshot) GetId() string {
@@ -15327,7 +15564,7 @@ type HostLoad_Sample struct {
 
 func (x *HostLoad_Sample) Reset() {
 	*x = HostLoad_Sample{}
-	mi := &file_agent_proto_msgTypes[176]
+	mi := &file_agent_proto_msgTypes[180]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15339,7 +15576,7 @@ func (x *HostLoad_Sample) String() string {
 func (*HostLoad_Sample) ProtoMessage() {}
 
 func (x *HostLoad_Sample) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[176]
+	mi := &file_agent_proto_msgTypes[180]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15352,7 +15589,7 @@ func (x *HostLoad_Sample) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HostLoad_Sample.ProtoReflect.Descriptor instead.
 func (*HostLoad_Sample) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{116, 0}
+	return file_agent_proto_rawDescGZIP(), []int{118, 0}
 }
 
 func (x *HostLoad_Sample) GetLengthMs() int64 {
@@ -15389,7 +15626,7 @@ type HostLoad_Guest struct {
 
 func (x *HostLoad_Guest) Reset() {
 	*x = HostLoad_Guest{}
-	mi := &file_agent_proto_msgTypes[177]
+	mi := &file_agent_proto_msgTypes[181]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15401,7 +15638,7 @@ func (x *HostLoad_Guest) String() string {
 func (*HostLoad_Guest) ProtoMessage() {}
 
 func (x *HostLoad_Guest) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[177]
+	mi := &file_agent_proto_msgTypes[181]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15414,7 +15651,7 @@ func (x *HostLoad_Guest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HostLoad_Guest.ProtoReflect.Descriptor instead.
 func (*HostLoad_Guest) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{116, 1}
+	return file_agent_proto_rawDescGZIP(), []int{118, 1}
 }
 
 func (x *HostLoad_Guest) GetInstanceId() string {
@@ -15457,7 +15694,7 @@ type RepositoryCall_Blob struct {
 
 func (x *RepositoryCall_Blob) Reset() {
 	*x = RepositoryCall_Blob{}
-	mi := &file_agent_proto_msgTypes[179]
+	mi := &file_agent_proto_msgTypes[183]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15469,7 +15706,7 @@ func (x *RepositoryCall_Blob) String() string {
 func (*RepositoryCall_Blob) ProtoMessage() {}
 
 func (x *RepositoryCall_Blob) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[179]
+	mi := &file_agent_proto_msgTypes[183]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15482,7 +15719,7 @@ func (x *RepositoryCall_Blob) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryCall_Blob.ProtoReflect.Descriptor instead.
 func (*RepositoryCall_Blob) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{120, 0}
+	return file_agent_proto_rawDescGZIP(), []int{122, 0}
 }
 
 func (x *RepositoryCall_Blob) GetFolder() string {
@@ -15516,7 +15753,7 @@ type RepositoryCall_Blobs struct {
 
 func (x *RepositoryCall_Blobs) Reset() {
 	*x = RepositoryCall_Blobs{}
-	mi := &file_agent_proto_msgTypes[180]
+	mi := &file_agent_proto_msgTypes[184]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15528,7 +15765,7 @@ func (x *RepositoryCall_Blobs) String() string {
 func (*RepositoryCall_Blobs) ProtoMessage() {}
 
 func (x *RepositoryCall_Blobs) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[180]
+	mi := &file_agent_proto_msgTypes[184]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15541,7 +15778,7 @@ func (x *RepositoryCall_Blobs) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryCall_Blobs.ProtoReflect.Descriptor instead.
 func (*RepositoryCall_Blobs) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{120, 1}
+	return file_agent_proto_rawDescGZIP(), []int{122, 1}
 }
 
 func (x *RepositoryCall_Blobs) GetFolder() string {
@@ -15569,7 +15806,7 @@ type RepositoryCall_Inspect struct {
 
 func (x *RepositoryCall_Inspect) Reset() {
 	*x = RepositoryCall_Inspect{}
-	mi := &file_agent_proto_msgTypes[181]
+	mi := &file_agent_proto_msgTypes[185]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15581,7 +15818,7 @@ func (x *RepositoryCall_Inspect) String() string {
 func (*RepositoryCall_Inspect) ProtoMessage() {}
 
 func (x *RepositoryCall_Inspect) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[181]
+	mi := &file_agent_proto_msgTypes[185]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15594,7 +15831,7 @@ func (x *RepositoryCall_Inspect) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryCall_Inspect.ProtoReflect.Descriptor instead.
 func (*RepositoryCall_Inspect) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{120, 2}
+	return file_agent_proto_rawDescGZIP(), []int{122, 2}
 }
 
 func (x *RepositoryCall_Inspect) GetCreate() bool {
@@ -15621,7 +15858,7 @@ type RepositoryCall_Claim struct {
 
 func (x *RepositoryCall_Claim) Reset() {
 	*x = RepositoryCall_Claim{}
-	mi := &file_agent_proto_msgTypes[182]
+	mi := &file_agent_proto_msgTypes[186]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15633,7 +15870,7 @@ func (x *RepositoryCall_Claim) String() string {
 func (*RepositoryCall_Claim) ProtoMessage() {}
 
 func (x *RepositoryCall_Claim) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[182]
+	mi := &file_agent_proto_msgTypes[186]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15646,7 +15883,7 @@ func (x *RepositoryCall_Claim) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryCall_Claim.ProtoReflect.Descriptor instead.
 func (*RepositoryCall_Claim) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{120, 3}
+	return file_agent_proto_rawDescGZIP(), []int{122, 3}
 }
 
 func (x *RepositoryCall_Claim) GetPrevious() string {
@@ -15666,7 +15903,7 @@ type RepositoryCall_PutState struct {
 
 func (x *RepositoryCall_PutState) Reset() {
 	*x = RepositoryCall_PutState{}
-	mi := &file_agent_proto_msgTypes[183]
+	mi := &file_agent_proto_msgTypes[187]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15678,7 +15915,7 @@ func (x *RepositoryCall_PutState) String() string {
 func (*RepositoryCall_PutState) ProtoMessage() {}
 
 func (x *RepositoryCall_PutState) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[183]
+	mi := &file_agent_proto_msgTypes[187]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15691,7 +15928,7 @@ func (x *RepositoryCall_PutState) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryCall_PutState.ProtoReflect.Descriptor instead.
 func (*RepositoryCall_PutState) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{120, 4}
+	return file_agent_proto_rawDescGZIP(), []int{122, 4}
 }
 
 func (x *RepositoryCall_PutState) GetName() string {
@@ -15718,7 +15955,7 @@ type RepositoryCall_Delete struct {
 
 func (x *RepositoryCall_Delete) Reset() {
 	*x = RepositoryCall_Delete{}
-	mi := &file_agent_proto_msgTypes[184]
+	mi := &file_agent_proto_msgTypes[188]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15730,7 +15967,7 @@ func (x *RepositoryCall_Delete) String() string {
 func (*RepositoryCall_Delete) ProtoMessage() {}
 
 func (x *RepositoryCall_Delete) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[184]
+	mi := &file_agent_proto_msgTypes[188]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15743,7 +15980,7 @@ func (x *RepositoryCall_Delete) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryCall_Delete.ProtoReflect.Descriptor instead.
 func (*RepositoryCall_Delete) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{120, 5}
+	return file_agent_proto_rawDescGZIP(), []int{122, 5}
 }
 
 func (x *RepositoryCall_Delete) GetStates() []string {
@@ -15774,7 +16011,7 @@ type RepositoryCall_Check struct {
 
 func (x *RepositoryCall_Check) Reset() {
 	*x = RepositoryCall_Check{}
-	mi := &file_agent_proto_msgTypes[185]
+	mi := &file_agent_proto_msgTypes[189]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15786,7 +16023,7 @@ func (x *RepositoryCall_Check) String() string {
 func (*RepositoryCall_Check) ProtoMessage() {}
 
 func (x *RepositoryCall_Check) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[185]
+	mi := &file_agent_proto_msgTypes[189]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15799,7 +16036,7 @@ func (x *RepositoryCall_Check) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryCall_Check.ProtoReflect.Descriptor instead.
 func (*RepositoryCall_Check) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{120, 6}
+	return file_agent_proto_rawDescGZIP(), []int{122, 6}
 }
 
 func (x *RepositoryCall_Check) GetFolder() string {
@@ -15850,7 +16087,7 @@ type RepositoryCall_StoreImage struct {
 
 func (x *RepositoryCall_StoreImage) Reset() {
 	*x = RepositoryCall_StoreImage{}
-	mi := &file_agent_proto_msgTypes[186]
+	mi := &file_agent_proto_msgTypes[190]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15862,7 +16099,7 @@ func (x *RepositoryCall_StoreImage) String() string {
 func (*RepositoryCall_StoreImage) ProtoMessage() {}
 
 func (x *RepositoryCall_StoreImage) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[186]
+	mi := &file_agent_proto_msgTypes[190]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15875,7 +16112,7 @@ func (x *RepositoryCall_StoreImage) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryCall_StoreImage.ProtoReflect.Descriptor instead.
 func (*RepositoryCall_StoreImage) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{120, 7}
+	return file_agent_proto_rawDescGZIP(), []int{122, 7}
 }
 
 func (x *RepositoryCall_StoreImage) GetDigest() string {
@@ -15919,7 +16156,7 @@ type RepositoryCall_Mirror struct {
 
 func (x *RepositoryCall_Mirror) Reset() {
 	*x = RepositoryCall_Mirror{}
-	mi := &file_agent_proto_msgTypes[187]
+	mi := &file_agent_proto_msgTypes[191]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15931,7 +16168,7 @@ func (x *RepositoryCall_Mirror) String() string {
 func (*RepositoryCall_Mirror) ProtoMessage() {}
 
 func (x *RepositoryCall_Mirror) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[187]
+	mi := &file_agent_proto_msgTypes[191]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15944,7 +16181,7 @@ func (x *RepositoryCall_Mirror) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryCall_Mirror.ProtoReflect.Descriptor instead.
 func (*RepositoryCall_Mirror) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{120, 8}
+	return file_agent_proto_rawDescGZIP(), []int{122, 8}
 }
 
 func (x *RepositoryCall_Mirror) GetPlace() string {
@@ -16652,12 +16889,31 @@ const file_agent_proto_rawDesc = "" +
 	"\rCopySnapshots\x121\n" +
 	"\x04from\x18\x01 \x01(\v2\x1d.mica.agent.v1.PeerRepositoryR\x04from\x12\x0e\n" +
 	"\x02to\x18\x02 \x01(\tR\x02to\x12\x18\n" +
-	"\afolders\x18\x03 \x03(\tR\afolders\"K\n" +
+	"\afolders\x18\x03 \x03(\tR\afolders\"\xa7\x02\n" +
+	"\rHoldSnapshots\x12\x1e\n" +
+	"\n" +
+	"repository\x18\x01 \x01(\tR\n" +
+	"repository\x121\n" +
+	"\x04from\x18\x02 \x01(\v2\x1d.mica.agent.v1.PeerRepositoryR\x04from\x12\x10\n" +
+	"\x03key\x18\x03 \x01(\fR\x03key\x12\x12\n" +
+	"\x04copy\x18\x04 \x03(\tR\x04copy\x128\n" +
+	"\x05check\x18\x05 \x03(\v2\".mica.agent.v1.HoldSnapshots.CheckR\x05check\x12\x18\n" +
+	"\adeleted\x18\x06 \x03(\tR\adeleted\x12\x14\n" +
+	"\x05heirs\x18\a \x03(\tR\x05heirs\x1a3\n" +
+	"\x05Check\x12\x16\n" +
+	"\x06folder\x18\x01 \x01(\tR\x06folder\x12\x12\n" +
+	"\x04base\x18\x02 \x01(\tR\x04base\"\xa0\x01\n" +
+	"\rHeldSnapshots\x12@\n" +
+	"\x06damage\x18\x01 \x03(\v2(.mica.agent.v1.HeldSnapshots.DamageEntryR\x06damage\x12\x12\n" +
+	"\x04gone\x18\x02 \x03(\tR\x04gone\x1a9\n" +
+	"\vDamageEntry\x12\x10\n" +
+	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
+	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01\"K\n" +
 	"\x0fRemoveSnapshots\x12\x1e\n" +
 	"\n" +
 	"repository\x18\x01 \x01(\tR\n" +
 	"repository\x12\x18\n" +
-	"\afolders\x18\x02 \x03(\tR\afolders\"\xa2\x03\n" +
+	"\afolders\x18\x02 \x03(\tR\afolders\"\xdf\x03\n" +
 	"\bSnapshot\x12\x0f\n" +
 	"\x02id\x18\xa2\x02 \x01(\tR\x02id\x12\x1c\n" +
 	"\tvolume_id\x18\xa3\x02 \x01(\tR\bvolumeId\x12\x17\n" +
@@ -16671,7 +16927,8 @@ const file_agent_proto_rawDesc = "" +
 	"\x10report_variables\x18\xaa\x06 \x01(\bR\x0freportVariables\x12.\n" +
 	"\x06import\x18\x90\x03 \x01(\v2\x15.mica.agent.v1.ImportR\x06import\x12\x19\n" +
 	"\areplica\x18\xa4\r \x01(\bR\areplica\x12.\n" +
-	"\x02to\x18\xa5\r \x01(\v2\x1d.mica.agent.v1.PeerRepositoryR\x02to\"%\n" +
+	"\x02to\x18\xa5\r \x01(\v2\x1d.mica.agent.v1.PeerRepositoryR\x02to\x12;\n" +
+	"\tsource_at\x18\xec\x0e \x01(\v2\x1d.mica.agent.v1.PeerRepositoryR\bsourceAt\"%\n" +
 	"\x0fIncomingReplica\x12\x12\n" +
 	"\x04host\x18\x01 \x01(\tR\x04host\"\x96\x03\n" +
 	"\x06Import\x12\x11\n" +
@@ -16945,7 +17202,7 @@ const file_agent_proto_rawDesc = "" +
 	"\x04boot\x18\x01 \x01(\v2\x13.mica.agent.v1.BootR\x04boot\x12-\n" +
 	"\x06volume\x18\x02 \x01(\v2\x15.mica.agent.v1.VolumeR\x06volume\x12\x14\n" +
 	"\x05phase\x18\x03 \x01(\x05R\x05phase\x12,\n" +
-	"\x05disks\x18\xb6\x01 \x03(\v2\x15.mica.agent.v1.VolumeR\x05disks\"\x9a\x05\n" +
+	"\x05disks\x18\xb6\x01 \x03(\v2\x15.mica.agent.v1.VolumeR\x05disks\"\xbc\x05\n" +
 	"\n" +
 	"HostStatus\x12\x19\n" +
 	"\bdisk_mib\x18\x01 \x01(\x03R\adiskMib\x12\x19\n" +
@@ -16965,7 +17222,9 @@ const file_agent_proto_rawDesc = "" +
 	"\n" +
 	"repository\x18\xa2\x02 \x01(\tR\n" +
 	"repository\x12*\n" +
-	"\x10repository_place\x18\xa3\x02 \x01(\tR\x0frepositoryPlace\x124\n" +
+	"\x10repository_place\x18\xa3\x02 \x01(\tR\x0frepositoryPlace\x12 \n" +
+	"\vpeer_copies\x18\xec\x0e \x01(\tR\n" +
+	"peerCopies\x124\n" +
 	"\adevices\x18\xc8\x06 \x03(\v2\x19.mica.agent.v1.HostDeviceR\adevices\x12*\n" +
 	"\x05pools\x18\xa4\r \x03(\v2\x13.mica.agent.v1.PoolR\x05pools\x12-\n" +
 	"\x06drives\x18\xa5\r \x03(\v2\x14.mica.agent.v1.DriveR\x06drives\x12\x1b\n" +
@@ -17117,7 +17376,7 @@ const file_agent_proto_rawDesc = "" +
 	"\tCOMPLETED\x10\x01\x12\n" +
 	"\n" +
 	"\x06FAILED\x10\x02\x12\b\n" +
-	"\x04GONE\x10\x03\"\x8c\x0f\n" +
+	"\x04GONE\x10\x03\"\xd4\x0f\n" +
 	"\aCommand\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\x04R\x02id\x12E\n" +
 	"\x0econsole_output\x18\x02 \x01(\v2\x1c.mica.agent.v1.ConsoleOutputH\x00R\rconsoleOutput\x12?\n" +
@@ -17155,7 +17414,8 @@ const file_agent_proto_rawDesc = "" +
 	"\x0ecopy_snapshots\x18\x94\n" +
 	" \x01(\v2\x1c.mica.agent.v1.CopySnapshotsH\x00R\rcopySnapshots\x12L\n" +
 	"\x10remove_snapshots\x18\x95\n" +
-	" \x01(\v2\x1e.mica.agent.v1.RemoveSnapshotsH\x00R\x0fremoveSnapshots\x124\n" +
+	" \x01(\v2\x1e.mica.agent.v1.RemoveSnapshotsH\x00R\x0fremoveSnapshots\x12F\n" +
+	"\x0ehold_snapshots\x18\xec\x0e \x01(\v2\x1c.mica.agent.v1.HoldSnapshotsH\x00R\rholdSnapshots\x124\n" +
 	"\bread_tpm\x18\xf8\n" +
 	" \x01(\v2\x16.mica.agent.v1.ReadTPMH\x00R\areadTpm\x12=\n" +
 	"\vchange_pool\x18\xa4\r \x01(\v2\x19.mica.agent.v1.ChangePoolH\x00R\n" +
@@ -17245,11 +17505,13 @@ const file_agent_proto_rawDesc = "" +
 	"\x04left\x18\x02 \x03(\v2'.mica.agent.v1.RepositoryUsed.LeftEntryR\x04left\x1a7\n" +
 	"\tLeftEntry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
-	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01\"\xf3\v\n" +
+	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01\"\x95\f\n" +
 	"\x0eRepositoryCall\x12\x14\n" +
 	"\x05place\x18\x01 \x01(\tR\x05place\x12\x0e\n" +
 	"\x02id\x18\x02 \x01(\tR\x02id\x12\x14\n" +
-	"\x05owner\x18\x03 \x01(\tR\x05owner\x12A\n" +
+	"\x05owner\x18\x03 \x01(\tR\x05owner\x12 \n" +
+	"\vpeer_copies\x18\xec\x0e \x01(\bR\n" +
+	"peerCopies\x12A\n" +
 	"\ainspect\x18\x04 \x01(\v2%.mica.agent.v1.RepositoryCall.InspectH\x00R\ainspect\x12;\n" +
 	"\x05claim\x18\x05 \x01(\v2#.mica.agent.v1.RepositoryCall.ClaimH\x00R\x05claim\x12E\n" +
 	"\tput_state\x18\x06 \x01(\v2&.mica.agent.v1.RepositoryCall.PutStateH\x00R\bputState\x12\x1d\n" +
@@ -17498,7 +17760,7 @@ func file_agent_proto_rawDescGZIP() []byte {
 }
 
 var file_agent_proto_enumTypes = make([]protoimpl.EnumInfo, 10)
-var file_agent_proto_msgTypes = make([]protoimpl.MessageInfo, 190)
+var file_agent_proto_msgTypes = make([]protoimpl.MessageInfo, 194)
 var file_agent_proto_goTypes = []any{
 	(Boot_Want)(0),                    // 0: mica.agent.v1.Boot.Want
 	(Hardware_Nested)(0),              // 1: mica.agent.v1.Hardware.Nested
@@ -17571,147 +17833,151 @@ var file_agent_proto_goTypes = []any{
 	(*VolumeFrom)(nil),                // 68: mica.agent.v1.VolumeFrom
 	(*PeerRepository)(nil),            // 69: mica.agent.v1.PeerRepository
 	(*CopySnapshots)(nil),             // 70: mica.agent.v1.CopySnapshots
-	(*RemoveSnapshots)(nil),           // 71: mica.agent.v1.RemoveSnapshots
-	(*Snapshot)(nil),                  // 72: mica.agent.v1.Snapshot
-	(*IncomingReplica)(nil),           // 73: mica.agent.v1.IncomingReplica
-	(*Import)(nil),                    // 74: mica.agent.v1.Import
-	(*Appliance)(nil),                 // 75: mica.agent.v1.Appliance
-	(*Export)(nil),                    // 76: mica.agent.v1.Export
-	(*Upload)(nil),                    // 77: mica.agent.v1.Upload
-	(*Line)(nil),                      // 78: mica.agent.v1.Line
-	(*VPC)(nil),                       // 79: mica.agent.v1.VPC
-	(*ACL)(nil),                       // 80: mica.agent.v1.ACL
-	(*ACLEntry)(nil),                  // 81: mica.agent.v1.ACLEntry
-	(*Peering)(nil),                   // 82: mica.agent.v1.Peering
-	(*HostedZone)(nil),                // 83: mica.agent.v1.HostedZone
-	(*RecordSet)(nil),                 // 84: mica.agent.v1.RecordSet
-	(*PrefixList)(nil),                // 85: mica.agent.v1.PrefixList
-	(*Name)(nil),                      // 86: mica.agent.v1.Name
-	(*FlowLog)(nil),                   // 87: mica.agent.v1.FlowLog
-	(*Mirror)(nil),                    // 88: mica.agent.v1.Mirror
-	(*Encryption)(nil),                // 89: mica.agent.v1.Encryption
-	(*TunnelKey)(nil),                 // 90: mica.agent.v1.TunnelKey
-	(*EncryptionStatus)(nil),          // 91: mica.agent.v1.EncryptionStatus
-	(*DHCPOptions)(nil),               // 92: mica.agent.v1.DHCPOptions
-	(*Subnet)(nil),                    // 93: mica.agent.v1.Subnet
-	(*Route)(nil),                     // 94: mica.agent.v1.Route
-	(*Members)(nil),                   // 95: mica.agent.v1.Members
-	(*Remote)(nil),                    // 96: mica.agent.v1.Remote
-	(*Group)(nil),                     // 97: mica.agent.v1.Group
-	(*Neighbour)(nil),                 // 98: mica.agent.v1.Neighbour
-	(*Rule)(nil),                      // 99: mica.agent.v1.Rule
-	(*Report)(nil),                    // 100: mica.agent.v1.Report
-	(*KeptGuests)(nil),                // 101: mica.agent.v1.KeptGuests
-	(*KeptGuest)(nil),                 // 102: mica.agent.v1.KeptGuest
-	(*HostStatus)(nil),                // 103: mica.agent.v1.HostStatus
-	(*EdgeStatus)(nil),                // 104: mica.agent.v1.EdgeStatus
-	(*BGPSession)(nil),                // 105: mica.agent.v1.BGPSession
-	(*HostDevice)(nil),                // 106: mica.agent.v1.HostDevice
-	(*BootDevice)(nil),                // 107: mica.agent.v1.BootDevice
-	(*NATStatus)(nil),                 // 108: mica.agent.v1.NATStatus
-	(*BootStatus)(nil),                // 109: mica.agent.v1.BootStatus
-	(*AttachmentStatus)(nil),          // 110: mica.agent.v1.AttachmentStatus
-	(*Step)(nil),                      // 111: mica.agent.v1.Step
-	(*VolumeLabel)(nil),               // 112: mica.agent.v1.VolumeLabel
-	(*VolumeStatus)(nil),              // 113: mica.agent.v1.VolumeStatus
-	(*SnapshotStatus)(nil),            // 114: mica.agent.v1.SnapshotStatus
-	(*Command)(nil),                   // 115: mica.agent.v1.Command
-	(*ReadFiles)(nil),                 // 116: mica.agent.v1.ReadFiles
-	(*GuestListing)(nil),              // 117: mica.agent.v1.GuestListing
-	(*GuestFile)(nil),                 // 118: mica.agent.v1.GuestFile
-	(*GuestFilesystem)(nil),           // 119: mica.agent.v1.GuestFilesystem
-	(*ReadTPM)(nil),                   // 120: mica.agent.v1.ReadTPM
-	(*GuestExec)(nil),                 // 121: mica.agent.v1.GuestExec
-	(*OpenGuestStream)(nil),           // 122: mica.agent.v1.OpenGuestStream
-	(*Screenshot)(nil),                // 123: mica.agent.v1.Screenshot
-	(*Diagnose)(nil),                  // 124: mica.agent.v1.Diagnose
-	(*ReadLoad)(nil),                  // 125: mica.agent.v1.ReadLoad
-	(*HostLoad)(nil),                  // 126: mica.agent.v1.HostLoad
-	(*ReadVariables)(nil),             // 127: mica.agent.v1.ReadVariables
-	(*UseRepository)(nil),             // 128: mica.agent.v1.UseRepository
-	(*RepositoryUsed)(nil),            // 129: mica.agent.v1.RepositoryUsed
-	(*RepositoryCall)(nil),            // 130: mica.agent.v1.RepositoryCall
-	(*RepositoryResult)(nil),          // 131: mica.agent.v1.RepositoryResult
-	(*SetAside)(nil),                  // 132: mica.agent.v1.SetAside
-	(*MoveRepository)(nil),            // 133: mica.agent.v1.MoveRepository
-	(*KeepState)(nil),                 // 134: mica.agent.v1.KeepState
-	(*VerifySnapshot)(nil),            // 135: mica.agent.v1.VerifySnapshot
-	(*ListBlocks)(nil),                // 136: mica.agent.v1.ListBlocks
-	(*BlockList)(nil),                 // 137: mica.agent.v1.BlockList
-	(*GetBlock)(nil),                  // 138: mica.agent.v1.GetBlock
-	(*PutBlock)(nil),                  // 139: mica.agent.v1.PutBlock
-	(*EndKept)(nil),                   // 140: mica.agent.v1.EndKept
-	(*ConsoleOutput)(nil),             // 141: mica.agent.v1.ConsoleOutput
-	(*OpenConsole)(nil),               // 142: mica.agent.v1.OpenConsole
-	(*OpenScreen)(nil),                // 143: mica.agent.v1.OpenScreen
-	(*OpenTunnel)(nil),                // 144: mica.agent.v1.OpenTunnel
-	(*ExplainBoot)(nil),               // 145: mica.agent.v1.ExplainBoot
-	(*Probe)(nil),                     // 146: mica.agent.v1.Probe
-	(*ProbeResult)(nil),               // 147: mica.agent.v1.ProbeResult
-	(*Counter)(nil),                   // 148: mica.agent.v1.Counter
-	(*Watch)(nil),                     // 149: mica.agent.v1.Watch
-	(*EndWatch)(nil),                  // 150: mica.agent.v1.EndWatch
-	(*WatchResult)(nil),               // 151: mica.agent.v1.WatchResult
-	(*Sighting)(nil),                  // 152: mica.agent.v1.Sighting
-	(*Reply)(nil),                     // 153: mica.agent.v1.Reply
-	(*Chunk)(nil),                     // 154: mica.agent.v1.Chunk
-	(*Visitor)(nil),                   // 155: mica.agent.v1.Visitor
-	(*TrustRequest)(nil),              // 156: mica.agent.v1.TrustRequest
-	(*TrustReply)(nil),                // 157: mica.agent.v1.TrustReply
-	(*CredentialsRequest)(nil),        // 158: mica.agent.v1.CredentialsRequest
-	(*RoleCredentials)(nil),           // 159: mica.agent.v1.RoleCredentials
-	(*ConnectKeysRequest)(nil),        // 160: mica.agent.v1.ConnectKeysRequest
-	(*ConnectKeysReply)(nil),          // 161: mica.agent.v1.ConnectKeysReply
-	nil,                               // 162: mica.agent.v1.Measurement.ValuesEntry
-	(*NUMANode_HugePages)(nil),        // 163: mica.agent.v1.NUMANode.HugePages
-	nil,                               // 164: mica.agent.v1.Balancer.AttributesEntry
-	nil,                               // 165: mica.agent.v1.Balancer.PeersEntry
-	nil,                               // 166: mica.agent.v1.Balancer.LogTokensEntry
-	(*Balancer_Listener)(nil),         // 167: mica.agent.v1.Balancer.Listener
-	(*Balancer_Route)(nil),            // 168: mica.agent.v1.Balancer.Route
-	(*Balancer_Rewrite)(nil),          // 169: mica.agent.v1.Balancer.Rewrite
-	(*Balancer_Condition)(nil),        // 170: mica.agent.v1.Balancer.Condition
-	(*Balancer_Share)(nil),            // 171: mica.agent.v1.Balancer.Share
-	(*Balancer_TargetGroup)(nil),      // 172: mica.agent.v1.Balancer.TargetGroup
-	(*Balancer_Check)(nil),            // 173: mica.agent.v1.Balancer.Check
-	(*Balancer_Target)(nil),           // 174: mica.agent.v1.Balancer.Target
-	nil,                               // 175: mica.agent.v1.Balancer.Listener.AttributesEntry
-	nil,                               // 176: mica.agent.v1.Balancer.TargetGroup.AttributesEntry
-	nil,                               // 177: mica.agent.v1.NodeStatus.TargetsEntry
-	(*NodeStatus_Health)(nil),         // 178: mica.agent.v1.NodeStatus.Health
-	nil,                               // 179: mica.agent.v1.Metadata.TagsEntry
-	nil,                               // 180: mica.agent.v1.Metadata.NoticesEntry
-	(*Mirror_Session)(nil),            // 181: mica.agent.v1.Mirror.Session
-	(*Mirror_Rule)(nil),               // 182: mica.agent.v1.Mirror.Rule
-	(*Mirror_Ports)(nil),              // 183: mica.agent.v1.Mirror.Ports
-	(*Encryption_Peer)(nil),           // 184: mica.agent.v1.Encryption.Peer
-	(*ReadFiles_Snapshot)(nil),        // 185: mica.agent.v1.ReadFiles.Snapshot
-	(*HostLoad_Sample)(nil),           // 186: mica.agent.v1.HostLoad.Sample
-	(*HostLoad_Guest)(nil),            // 187: mica.agent.v1.HostLoad.Guest
-	nil,                               // 188: mica.agent.v1.RepositoryUsed.LeftEntry
-	(*RepositoryCall_Blob)(nil),       // 189: mica.agent.v1.RepositoryCall.Blob
-	(*RepositoryCall_Blobs)(nil),      // 190: mica.agent.v1.RepositoryCall.Blobs
-	(*RepositoryCall_Inspect)(nil),    // 191: mica.agent.v1.RepositoryCall.Inspect
-	(*RepositoryCall_Claim)(nil),      // 192: mica.agent.v1.RepositoryCall.Claim
-	(*RepositoryCall_PutState)(nil),   // 193: mica.agent.v1.RepositoryCall.PutState
-	(*RepositoryCall_Delete)(nil),     // 194: mica.agent.v1.RepositoryCall.Delete
-	(*RepositoryCall_Check)(nil),      // 195: mica.agent.v1.RepositoryCall.Check
-	(*RepositoryCall_StoreImage)(nil), // 196: mica.agent.v1.RepositoryCall.StoreImage
-	(*RepositoryCall_Mirror)(nil),     // 197: mica.agent.v1.RepositoryCall.Mirror
-	nil,                               // 198: mica.agent.v1.ConnectKeysReply.KeysEntry
-	nil,                               // 199: mica.agent.v1.ConnectKeysReply.StaplesEntry
+	(*HoldSnapshots)(nil),             // 71: mica.agent.v1.HoldSnapshots
+	(*HeldSnapshots)(nil),             // 72: mica.agent.v1.HeldSnapshots
+	(*RemoveSnapshots)(nil),           // 73: mica.agent.v1.RemoveSnapshots
+	(*Snapshot)(nil),                  // 74: mica.agent.v1.Snapshot
+	(*IncomingReplica)(nil),           // 75: mica.agent.v1.IncomingReplica
+	(*Import)(nil),                    // 76: mica.agent.v1.Import
+	(*Appliance)(nil),                 // 77: mica.agent.v1.Appliance
+	(*Export)(nil),                    // 78: mica.agent.v1.Export
+	(*Upload)(nil),                    // 79: mica.agent.v1.Upload
+	(*Line)(nil),                      // 80: mica.agent.v1.Line
+	(*VPC)(nil),                       // 81: mica.agent.v1.VPC
+	(*ACL)(nil),                       // 82: mica.agent.v1.ACL
+	(*ACLEntry)(nil),                  // 83: mica.agent.v1.ACLEntry
+	(*Peering)(nil),                   // 84: mica.agent.v1.Peering
+	(*HostedZone)(nil),                // 85: mica.agent.v1.HostedZone
+	(*RecordSet)(nil),                 // 86: mica.agent.v1.RecordSet
+	(*PrefixList)(nil),                // 87: mica.agent.v1.PrefixList
+	(*Name)(nil),                      // 88: mica.agent.v1.Name
+	(*FlowLog)(nil),                   // 89: mica.agent.v1.FlowLog
+	(*Mirror)(nil),                    // 90: mica.agent.v1.Mirror
+	(*Encryption)(nil),                // 91: mica.agent.v1.Encryption
+	(*TunnelKey)(nil),                 // 92: mica.agent.v1.TunnelKey
+	(*EncryptionStatus)(nil),          // 93: mica.agent.v1.EncryptionStatus
+	(*DHCPOptions)(nil),               // 94: mica.agent.v1.DHCPOptions
+	(*Subnet)(nil),                    // 95: mica.agent.v1.Subnet
+	(*Route)(nil),                     // 96: mica.agent.v1.Route
+	(*Members)(nil),                   // 97: mica.agent.v1.Members
+	(*Remote)(nil),                    // 98: mica.agent.v1.Remote
+	(*Group)(nil),                     // 99: mica.agent.v1.Group
+	(*Neighbour)(nil),                 // 100: mica.agent.v1.Neighbour
+	(*Rule)(nil),                      // 101: mica.agent.v1.Rule
+	(*Report)(nil),                    // 102: mica.agent.v1.Report
+	(*KeptGuests)(nil),                // 103: mica.agent.v1.KeptGuests
+	(*KeptGuest)(nil),                 // 104: mica.agent.v1.KeptGuest
+	(*HostStatus)(nil),                // 105: mica.agent.v1.HostStatus
+	(*EdgeStatus)(nil),                // 106: mica.agent.v1.EdgeStatus
+	(*BGPSession)(nil),                // 107: mica.agent.v1.BGPSession
+	(*HostDevice)(nil),                // 108: mica.agent.v1.HostDevice
+	(*BootDevice)(nil),                // 109: mica.agent.v1.BootDevice
+	(*NATStatus)(nil),                 // 110: mica.agent.v1.NATStatus
+	(*BootStatus)(nil),                // 111: mica.agent.v1.BootStatus
+	(*AttachmentStatus)(nil),          // 112: mica.agent.v1.AttachmentStatus
+	(*Step)(nil),                      // 113: mica.agent.v1.Step
+	(*VolumeLabel)(nil),               // 114: mica.agent.v1.VolumeLabel
+	(*VolumeStatus)(nil),              // 115: mica.agent.v1.VolumeStatus
+	(*SnapshotStatus)(nil),            // 116: mica.agent.v1.SnapshotStatus
+	(*Command)(nil),                   // 117: mica.agent.v1.Command
+	(*ReadFiles)(nil),                 // 118: mica.agent.v1.ReadFiles
+	(*GuestListing)(nil),              // 119: mica.agent.v1.GuestListing
+	(*GuestFile)(nil),                 // 120: mica.agent.v1.GuestFile
+	(*GuestFilesystem)(nil),           // 121: mica.agent.v1.GuestFilesystem
+	(*ReadTPM)(nil),                   // 122: mica.agent.v1.ReadTPM
+	(*GuestExec)(nil),                 // 123: mica.agent.v1.GuestExec
+	(*OpenGuestStream)(nil),           // 124: mica.agent.v1.OpenGuestStream
+	(*Screenshot)(nil),                // 125: mica.agent.v1.Screenshot
+	(*Diagnose)(nil),                  // 126: mica.agent.v1.Diagnose
+	(*ReadLoad)(nil),                  // 127: mica.agent.v1.ReadLoad
+	(*HostLoad)(nil),                  // 128: mica.agent.v1.HostLoad
+	(*ReadVariables)(nil),             // 129: mica.agent.v1.ReadVariables
+	(*UseRepository)(nil),             // 130: mica.agent.v1.UseRepository
+	(*RepositoryUsed)(nil),            // 131: mica.agent.v1.RepositoryUsed
+	(*RepositoryCall)(nil),            // 132: mica.agent.v1.RepositoryCall
+	(*RepositoryResult)(nil),          // 133: mica.agent.v1.RepositoryResult
+	(*SetAside)(nil),                  // 134: mica.agent.v1.SetAside
+	(*MoveRepository)(nil),            // 135: mica.agent.v1.MoveRepository
+	(*KeepState)(nil),                 // 136: mica.agent.v1.KeepState
+	(*VerifySnapshot)(nil),            // 137: mica.agent.v1.VerifySnapshot
+	(*ListBlocks)(nil),                // 138: mica.agent.v1.ListBlocks
+	(*BlockList)(nil),                 // 139: mica.agent.v1.BlockList
+	(*GetBlock)(nil),                  // 140: mica.agent.v1.GetBlock
+	(*PutBlock)(nil),                  // 141: mica.agent.v1.PutBlock
+	(*EndKept)(nil),                   // 142: mica.agent.v1.EndKept
+	(*ConsoleOutput)(nil),             // 143: mica.agent.v1.ConsoleOutput
+	(*OpenConsole)(nil),               // 144: mica.agent.v1.OpenConsole
+	(*OpenScreen)(nil),                // 145: mica.agent.v1.OpenScreen
+	(*OpenTunnel)(nil),                // 146: mica.agent.v1.OpenTunnel
+	(*ExplainBoot)(nil),               // 147: mica.agent.v1.ExplainBoot
+	(*Probe)(nil),                     // 148: mica.agent.v1.Probe
+	(*ProbeResult)(nil),               // 149: mica.agent.v1.ProbeResult
+	(*Counter)(nil),                   // 150: mica.agent.v1.Counter
+	(*Watch)(nil),                     // 151: mica.agent.v1.Watch
+	(*EndWatch)(nil),                  // 152: mica.agent.v1.EndWatch
+	(*WatchResult)(nil),               // 153: mica.agent.v1.WatchResult
+	(*Sighting)(nil),                  // 154: mica.agent.v1.Sighting
+	(*Reply)(nil),                     // 155: mica.agent.v1.Reply
+	(*Chunk)(nil),                     // 156: mica.agent.v1.Chunk
+	(*Visitor)(nil),                   // 157: mica.agent.v1.Visitor
+	(*TrustRequest)(nil),              // 158: mica.agent.v1.TrustRequest
+	(*TrustReply)(nil),                // 159: mica.agent.v1.TrustReply
+	(*CredentialsRequest)(nil),        // 160: mica.agent.v1.CredentialsRequest
+	(*RoleCredentials)(nil),           // 161: mica.agent.v1.RoleCredentials
+	(*ConnectKeysRequest)(nil),        // 162: mica.agent.v1.ConnectKeysRequest
+	(*ConnectKeysReply)(nil),          // 163: mica.agent.v1.ConnectKeysReply
+	nil,                               // 164: mica.agent.v1.Measurement.ValuesEntry
+	(*NUMANode_HugePages)(nil),        // 165: mica.agent.v1.NUMANode.HugePages
+	nil,                               // 166: mica.agent.v1.Balancer.AttributesEntry
+	nil,                               // 167: mica.agent.v1.Balancer.PeersEntry
+	nil,                               // 168: mica.agent.v1.Balancer.LogTokensEntry
+	(*Balancer_Listener)(nil),         // 169: mica.agent.v1.Balancer.Listener
+	(*Balancer_Route)(nil),            // 170: mica.agent.v1.Balancer.Route
+	(*Balancer_Rewrite)(nil),          // 171: mica.agent.v1.Balancer.Rewrite
+	(*Balancer_Condition)(nil),        // 172: mica.agent.v1.Balancer.Condition
+	(*Balancer_Share)(nil),            // 173: mica.agent.v1.Balancer.Share
+	(*Balancer_TargetGroup)(nil),      // 174: mica.agent.v1.Balancer.TargetGroup
+	(*Balancer_Check)(nil),            // 175: mica.agent.v1.Balancer.Check
+	(*Balancer_Target)(nil),           // 176: mica.agent.v1.Balancer.Target
+	nil,                               // 177: mica.agent.v1.Balancer.Listener.AttributesEntry
+	nil,                               // 178: mica.agent.v1.Balancer.TargetGroup.AttributesEntry
+	nil,                               // 179: mica.agent.v1.NodeStatus.TargetsEntry
+	(*NodeStatus_Health)(nil),         // 180: mica.agent.v1.NodeStatus.Health
+	nil,                               // 181: mica.agent.v1.Metadata.TagsEntry
+	nil,                               // 182: mica.agent.v1.Metadata.NoticesEntry
+	(*HoldSnapshots_Check)(nil),       // 183: mica.agent.v1.HoldSnapshots.Check
+	nil,                               // 184: mica.agent.v1.HeldSnapshots.DamageEntry
+	(*Mirror_Session)(nil),            // 185: mica.agent.v1.Mirror.Session
+	(*Mirror_Rule)(nil),               // 186: mica.agent.v1.Mirror.Rule
+	(*Mirror_Ports)(nil),              // 187: mica.agent.v1.Mirror.Ports
+	(*Encryption_Peer)(nil),           // 188: mica.agent.v1.Encryption.Peer
+	(*ReadFiles_Snapshot)(nil),        // 189: mica.agent.v1.ReadFiles.Snapshot
+	(*HostLoad_Sample)(nil),           // 190: mica.agent.v1.HostLoad.Sample
+	(*HostLoad_Guest)(nil),            // 191: mica.agent.v1.HostLoad.Guest
+	nil,                               // 192: mica.agent.v1.RepositoryUsed.LeftEntry
+	(*RepositoryCall_Blob)(nil),       // 193: mica.agent.v1.RepositoryCall.Blob
+	(*RepositoryCall_Blobs)(nil),      // 194: mica.agent.v1.RepositoryCall.Blobs
+	(*RepositoryCall_Inspect)(nil),    // 195: mica.agent.v1.RepositoryCall.Inspect
+	(*RepositoryCall_Claim)(nil),      // 196: mica.agent.v1.RepositoryCall.Claim
+	(*RepositoryCall_PutState)(nil),   // 197: mica.agent.v1.RepositoryCall.PutState
+	(*RepositoryCall_Delete)(nil),     // 198: mica.agent.v1.RepositoryCall.Delete
+	(*RepositoryCall_Check)(nil),      // 199: mica.agent.v1.RepositoryCall.Check
+	(*RepositoryCall_StoreImage)(nil), // 200: mica.agent.v1.RepositoryCall.StoreImage
+	(*RepositoryCall_Mirror)(nil),     // 201: mica.agent.v1.RepositoryCall.Mirror
+	nil,                               // 202: mica.agent.v1.ConnectKeysReply.KeysEntry
+	nil,                               // 203: mica.agent.v1.ConnectKeysReply.StaplesEntry
 }
 var file_agent_proto_depIdxs = []int32{
 	11,  // 0: mica.agent.v1.Measurements.measurements:type_name -> mica.agent.v1.Measurement
-	162, // 1: mica.agent.v1.Measurement.values:type_name -> mica.agent.v1.Measurement.ValuesEntry
+	164, // 1: mica.agent.v1.Measurement.values:type_name -> mica.agent.v1.Measurement.ValuesEntry
 	21,  // 2: mica.agent.v1.FromAgent.hello:type_name -> mica.agent.v1.Hello
 	27,  // 3: mica.agent.v1.FromAgent.heartbeat:type_name -> mica.agent.v1.Heartbeat
-	100, // 4: mica.agent.v1.FromAgent.report:type_name -> mica.agent.v1.Report
-	153, // 5: mica.agent.v1.FromAgent.reply:type_name -> mica.agent.v1.Reply
+	102, // 4: mica.agent.v1.FromAgent.report:type_name -> mica.agent.v1.Report
+	155, // 5: mica.agent.v1.FromAgent.reply:type_name -> mica.agent.v1.Reply
 	24,  // 6: mica.agent.v1.FromAgent.inventory:type_name -> mica.agent.v1.Inventory
 	23,  // 7: mica.agent.v1.ToAgent.welcome:type_name -> mica.agent.v1.Welcome
 	29,  // 8: mica.agent.v1.ToAgent.update:type_name -> mica.agent.v1.Update
-	115, // 9: mica.agent.v1.ToAgent.command:type_name -> mica.agent.v1.Command
+	117, // 9: mica.agent.v1.ToAgent.command:type_name -> mica.agent.v1.Command
 	28,  // 10: mica.agent.v1.ToAgent.lease:type_name -> mica.agent.v1.Lease
 	18,  // 11: mica.agent.v1.ToAgent.redirect:type_name -> mica.agent.v1.Redirect
 	19,  // 12: mica.agent.v1.ToAgent.servers:type_name -> mica.agent.v1.Servers
@@ -17719,7 +17985,7 @@ var file_agent_proto_depIdxs = []int32{
 	20,  // 14: mica.agent.v1.Servers.servers:type_name -> mica.agent.v1.Server
 	22,  // 15: mica.agent.v1.Hello.nodes:type_name -> mica.agent.v1.NUMANode
 	26,  // 16: mica.agent.v1.Hello.history:type_name -> mica.agent.v1.History
-	163, // 17: mica.agent.v1.NUMANode.huge_pages:type_name -> mica.agent.v1.NUMANode.HugePages
+	165, // 17: mica.agent.v1.NUMANode.huge_pages:type_name -> mica.agent.v1.NUMANode.HugePages
 	26,  // 18: mica.agent.v1.Welcome.history:type_name -> mica.agent.v1.History
 	59,  // 19: mica.agent.v1.Inventory.volumes:type_name -> mica.agent.v1.Volume
 	25,  // 20: mica.agent.v1.Inventory.boots:type_name -> mica.agent.v1.LastBoot
@@ -17728,23 +17994,23 @@ var file_agent_proto_depIdxs = []int32{
 	26,  // 23: mica.agent.v1.Update.history:type_name -> mica.agent.v1.History
 	31,  // 24: mica.agent.v1.Item.boot:type_name -> mica.agent.v1.Boot
 	59,  // 25: mica.agent.v1.Item.volume:type_name -> mica.agent.v1.Volume
-	79,  // 26: mica.agent.v1.Item.vpc:type_name -> mica.agent.v1.VPC
-	97,  // 27: mica.agent.v1.Item.group:type_name -> mica.agent.v1.Group
-	96,  // 28: mica.agent.v1.Item.remote:type_name -> mica.agent.v1.Remote
+	81,  // 26: mica.agent.v1.Item.vpc:type_name -> mica.agent.v1.VPC
+	99,  // 27: mica.agent.v1.Item.group:type_name -> mica.agent.v1.Group
+	98,  // 28: mica.agent.v1.Item.remote:type_name -> mica.agent.v1.Remote
 	46,  // 29: mica.agent.v1.Item.nat:type_name -> mica.agent.v1.NATGateway
-	87,  // 30: mica.agent.v1.Item.flow_log:type_name -> mica.agent.v1.FlowLog
-	85,  // 31: mica.agent.v1.Item.prefix_list:type_name -> mica.agent.v1.PrefixList
-	95,  // 32: mica.agent.v1.Item.members:type_name -> mica.agent.v1.Members
-	89,  // 33: mica.agent.v1.Item.encryption:type_name -> mica.agent.v1.Encryption
-	88,  // 34: mica.agent.v1.Item.mirror:type_name -> mica.agent.v1.Mirror
+	89,  // 30: mica.agent.v1.Item.flow_log:type_name -> mica.agent.v1.FlowLog
+	87,  // 31: mica.agent.v1.Item.prefix_list:type_name -> mica.agent.v1.PrefixList
+	97,  // 32: mica.agent.v1.Item.members:type_name -> mica.agent.v1.Members
+	91,  // 33: mica.agent.v1.Item.encryption:type_name -> mica.agent.v1.Encryption
+	90,  // 34: mica.agent.v1.Item.mirror:type_name -> mica.agent.v1.Mirror
 	43,  // 35: mica.agent.v1.Item.lan:type_name -> mica.agent.v1.LAN
-	98,  // 36: mica.agent.v1.Item.neighbour:type_name -> mica.agent.v1.Neighbour
-	84,  // 37: mica.agent.v1.Item.record_set:type_name -> mica.agent.v1.RecordSet
-	72,  // 38: mica.agent.v1.Item.snapshot:type_name -> mica.agent.v1.Snapshot
-	78,  // 39: mica.agent.v1.Item.line:type_name -> mica.agent.v1.Line
-	76,  // 40: mica.agent.v1.Item.export:type_name -> mica.agent.v1.Export
+	100, // 36: mica.agent.v1.Item.neighbour:type_name -> mica.agent.v1.Neighbour
+	86,  // 37: mica.agent.v1.Item.record_set:type_name -> mica.agent.v1.RecordSet
+	74,  // 38: mica.agent.v1.Item.snapshot:type_name -> mica.agent.v1.Snapshot
+	80,  // 39: mica.agent.v1.Item.line:type_name -> mica.agent.v1.Line
+	78,  // 40: mica.agent.v1.Item.export:type_name -> mica.agent.v1.Export
 	37,  // 41: mica.agent.v1.Item.template:type_name -> mica.agent.v1.Template
-	73,  // 42: mica.agent.v1.Item.incoming_replica:type_name -> mica.agent.v1.IncomingReplica
+	75,  // 42: mica.agent.v1.Item.incoming_replica:type_name -> mica.agent.v1.IncomingReplica
 	0,   // 43: mica.agent.v1.Boot.want:type_name -> mica.agent.v1.Boot.Want
 	33,  // 44: mica.agent.v1.Boot.pinning:type_name -> mica.agent.v1.Pinning
 	42,  // 45: mica.agent.v1.Boot.interfaces:type_name -> mica.agent.v1.Interface
@@ -17752,7 +18018,7 @@ var file_agent_proto_depIdxs = []int32{
 	40,  // 47: mica.agent.v1.Boot.from:type_name -> mica.agent.v1.From
 	41,  // 48: mica.agent.v1.Boot.to:type_name -> mica.agent.v1.To
 	39,  // 49: mica.agent.v1.Boot.disks:type_name -> mica.agent.v1.Disk
-	107, // 50: mica.agent.v1.Boot.devices:type_name -> mica.agent.v1.BootDevice
+	109, // 50: mica.agent.v1.Boot.devices:type_name -> mica.agent.v1.BootDevice
 	32,  // 51: mica.agent.v1.Boot.hardware:type_name -> mica.agent.v1.Hardware
 	1,   // 52: mica.agent.v1.Hardware.nested:type_name -> mica.agent.v1.Hardware.Nested
 	35,  // 53: mica.agent.v1.Hardware.cpu_model:type_name -> mica.agent.v1.CPUModel
@@ -17768,171 +18034,176 @@ var file_agent_proto_depIdxs = []int32{
 	47,  // 63: mica.agent.v1.NATGateway.client_vpn:type_name -> mica.agent.v1.ClientVPN
 	52,  // 64: mica.agent.v1.NATGateway.service_link:type_name -> mica.agent.v1.ServiceLink
 	50,  // 65: mica.agent.v1.VPNConnectionList.connections:type_name -> mica.agent.v1.VPNConnection
-	164, // 66: mica.agent.v1.Balancer.attributes:type_name -> mica.agent.v1.Balancer.AttributesEntry
-	167, // 67: mica.agent.v1.Balancer.listeners:type_name -> mica.agent.v1.Balancer.Listener
-	172, // 68: mica.agent.v1.Balancer.groups:type_name -> mica.agent.v1.Balancer.TargetGroup
-	165, // 69: mica.agent.v1.Balancer.peers:type_name -> mica.agent.v1.Balancer.PeersEntry
-	166, // 70: mica.agent.v1.Balancer.log_tokens:type_name -> mica.agent.v1.Balancer.LogTokensEntry
-	177, // 71: mica.agent.v1.NodeStatus.targets:type_name -> mica.agent.v1.NodeStatus.TargetsEntry
-	179, // 72: mica.agent.v1.Metadata.tags:type_name -> mica.agent.v1.Metadata.TagsEntry
+	166, // 66: mica.agent.v1.Balancer.attributes:type_name -> mica.agent.v1.Balancer.AttributesEntry
+	169, // 67: mica.agent.v1.Balancer.listeners:type_name -> mica.agent.v1.Balancer.Listener
+	174, // 68: mica.agent.v1.Balancer.groups:type_name -> mica.agent.v1.Balancer.TargetGroup
+	167, // 69: mica.agent.v1.Balancer.peers:type_name -> mica.agent.v1.Balancer.PeersEntry
+	168, // 70: mica.agent.v1.Balancer.log_tokens:type_name -> mica.agent.v1.Balancer.LogTokensEntry
+	179, // 71: mica.agent.v1.NodeStatus.targets:type_name -> mica.agent.v1.NodeStatus.TargetsEntry
+	181, // 72: mica.agent.v1.Metadata.tags:type_name -> mica.agent.v1.Metadata.TagsEntry
 	57,  // 73: mica.agent.v1.Metadata.interfaces:type_name -> mica.agent.v1.InterfaceMeta
 	56,  // 74: mica.agent.v1.Metadata.profile:type_name -> mica.agent.v1.InstanceProfile
-	180, // 75: mica.agent.v1.Metadata.notices:type_name -> mica.agent.v1.Metadata.NoticesEntry
+	182, // 75: mica.agent.v1.Metadata.notices:type_name -> mica.agent.v1.Metadata.NoticesEntry
 	58,  // 76: mica.agent.v1.InterfaceMeta.secondary:type_name -> mica.agent.v1.AddressMeta
 	68,  // 77: mica.agent.v1.Volume.cd_from:type_name -> mica.agent.v1.VolumeFrom
 	69,  // 78: mica.agent.v1.Volume.snapshot_at:type_name -> mica.agent.v1.PeerRepository
-	112, // 79: mica.agent.v1.Volume.label:type_name -> mica.agent.v1.VolumeLabel
+	114, // 79: mica.agent.v1.Volume.label:type_name -> mica.agent.v1.VolumeLabel
 	68,  // 80: mica.agent.v1.Volume.from:type_name -> mica.agent.v1.VolumeFrom
 	60,  // 81: mica.agent.v1.Volume.pool_move:type_name -> mica.agent.v1.PoolMove
 	3,   // 82: mica.agent.v1.ChangePool.kind:type_name -> mica.agent.v1.ChangePool.Kind
 	69,  // 83: mica.agent.v1.CopySnapshots.from:type_name -> mica.agent.v1.PeerRepository
-	77,  // 84: mica.agent.v1.Snapshot.upload:type_name -> mica.agent.v1.Upload
-	74,  // 85: mica.agent.v1.Snapshot.import:type_name -> mica.agent.v1.Import
-	69,  // 86: mica.agent.v1.Snapshot.to:type_name -> mica.agent.v1.PeerRepository
-	93,  // 87: mica.agent.v1.VPC.subnets:type_name -> mica.agent.v1.Subnet
-	86,  // 88: mica.agent.v1.VPC.names:type_name -> mica.agent.v1.Name
-	80,  // 89: mica.agent.v1.VPC.acls:type_name -> mica.agent.v1.ACL
-	82,  // 90: mica.agent.v1.VPC.peerings:type_name -> mica.agent.v1.Peering
-	53,  // 91: mica.agent.v1.VPC.forwarders:type_name -> mica.agent.v1.Forwarder
-	92,  // 92: mica.agent.v1.VPC.dhcp:type_name -> mica.agent.v1.DHCPOptions
-	83,  // 93: mica.agent.v1.VPC.zones:type_name -> mica.agent.v1.HostedZone
-	93,  // 94: mica.agent.v1.VPC.ipv6_only_subnets:type_name -> mica.agent.v1.Subnet
-	81,  // 95: mica.agent.v1.ACL.entries:type_name -> mica.agent.v1.ACLEntry
-	81,  // 96: mica.agent.v1.ACL.ipv6_entries:type_name -> mica.agent.v1.ACLEntry
-	4,   // 97: mica.agent.v1.RecordSet.policy:type_name -> mica.agent.v1.RecordSet.Policy
-	181, // 98: mica.agent.v1.Mirror.sessions:type_name -> mica.agent.v1.Mirror.Session
-	184, // 99: mica.agent.v1.Encryption.peers:type_name -> mica.agent.v1.Encryption.Peer
-	90,  // 100: mica.agent.v1.EncryptionStatus.keys:type_name -> mica.agent.v1.TunnelKey
-	94,  // 101: mica.agent.v1.Subnet.routes:type_name -> mica.agent.v1.Route
-	94,  // 102: mica.agent.v1.Subnet.ipv6_routes:type_name -> mica.agent.v1.Route
-	99,  // 103: mica.agent.v1.Group.rules:type_name -> mica.agent.v1.Rule
-	99,  // 104: mica.agent.v1.Group.ipv6_rules:type_name -> mica.agent.v1.Rule
-	86,  // 105: mica.agent.v1.Neighbour.names:type_name -> mica.agent.v1.Name
-	109, // 106: mica.agent.v1.Report.boots:type_name -> mica.agent.v1.BootStatus
-	113, // 107: mica.agent.v1.Report.volumes:type_name -> mica.agent.v1.VolumeStatus
-	108, // 108: mica.agent.v1.Report.nats:type_name -> mica.agent.v1.NATStatus
-	54,  // 109: mica.agent.v1.Report.nodes:type_name -> mica.agent.v1.NodeStatus
-	114, // 110: mica.agent.v1.Report.snapshots:type_name -> mica.agent.v1.SnapshotStatus
-	38,  // 111: mica.agent.v1.Report.templates:type_name -> mica.agent.v1.TemplateStatus
-	101, // 112: mica.agent.v1.Report.kept:type_name -> mica.agent.v1.KeptGuests
-	103, // 113: mica.agent.v1.Report.host:type_name -> mica.agent.v1.HostStatus
-	102, // 114: mica.agent.v1.KeptGuests.guests:type_name -> mica.agent.v1.KeptGuest
-	31,  // 115: mica.agent.v1.KeptGuest.boot:type_name -> mica.agent.v1.Boot
-	59,  // 116: mica.agent.v1.KeptGuest.volume:type_name -> mica.agent.v1.Volume
-	59,  // 117: mica.agent.v1.KeptGuest.disks:type_name -> mica.agent.v1.Volume
-	36,  // 118: mica.agent.v1.HostStatus.processor:type_name -> mica.agent.v1.Processor
-	91,  // 119: mica.agent.v1.HostStatus.encryption:type_name -> mica.agent.v1.EncryptionStatus
-	44,  // 120: mica.agent.v1.HostStatus.lans:type_name -> mica.agent.v1.LANStatus
-	104, // 121: mica.agent.v1.HostStatus.edge:type_name -> mica.agent.v1.EdgeStatus
-	106, // 122: mica.agent.v1.HostStatus.devices:type_name -> mica.agent.v1.HostDevice
-	62,  // 123: mica.agent.v1.HostStatus.pools:type_name -> mica.agent.v1.Pool
-	63,  // 124: mica.agent.v1.HostStatus.drives:type_name -> mica.agent.v1.Drive
-	105, // 125: mica.agent.v1.EdgeStatus.bgp:type_name -> mica.agent.v1.BGPSession
-	5,   // 126: mica.agent.v1.NATStatus.state:type_name -> mica.agent.v1.NATStatus.State
-	111, // 127: mica.agent.v1.BootStatus.steps:type_name -> mica.agent.v1.Step
-	110, // 128: mica.agent.v1.BootStatus.attachments:type_name -> mica.agent.v1.AttachmentStatus
-	6,   // 129: mica.agent.v1.AttachmentStatus.state:type_name -> mica.agent.v1.AttachmentStatus.State
-	7,   // 130: mica.agent.v1.VolumeStatus.state:type_name -> mica.agent.v1.VolumeStatus.State
-	61,  // 131: mica.agent.v1.VolumeStatus.pool_move:type_name -> mica.agent.v1.PoolMoveStatus
-	8,   // 132: mica.agent.v1.SnapshotStatus.state:type_name -> mica.agent.v1.SnapshotStatus.State
-	75,  // 133: mica.agent.v1.SnapshotStatus.appliance:type_name -> mica.agent.v1.Appliance
-	141, // 134: mica.agent.v1.Command.console_output:type_name -> mica.agent.v1.ConsoleOutput
-	142, // 135: mica.agent.v1.Command.open_console:type_name -> mica.agent.v1.OpenConsole
-	145, // 136: mica.agent.v1.Command.explain:type_name -> mica.agent.v1.ExplainBoot
-	146, // 137: mica.agent.v1.Command.probe:type_name -> mica.agent.v1.Probe
-	149, // 138: mica.agent.v1.Command.watch:type_name -> mica.agent.v1.Watch
-	150, // 139: mica.agent.v1.Command.end_watch:type_name -> mica.agent.v1.EndWatch
-	140, // 140: mica.agent.v1.Command.end_kept:type_name -> mica.agent.v1.EndKept
-	136, // 141: mica.agent.v1.Command.list_blocks:type_name -> mica.agent.v1.ListBlocks
-	138, // 142: mica.agent.v1.Command.get_block:type_name -> mica.agent.v1.GetBlock
-	139, // 143: mica.agent.v1.Command.put_block:type_name -> mica.agent.v1.PutBlock
-	133, // 144: mica.agent.v1.Command.move_repository:type_name -> mica.agent.v1.MoveRepository
-	134, // 145: mica.agent.v1.Command.keep_state:type_name -> mica.agent.v1.KeepState
-	135, // 146: mica.agent.v1.Command.verify_snapshot:type_name -> mica.agent.v1.VerifySnapshot
-	143, // 147: mica.agent.v1.Command.open_screen:type_name -> mica.agent.v1.OpenScreen
-	127, // 148: mica.agent.v1.Command.read_variables:type_name -> mica.agent.v1.ReadVariables
-	144, // 149: mica.agent.v1.Command.open_tunnel:type_name -> mica.agent.v1.OpenTunnel
-	48,  // 150: mica.agent.v1.Command.vpn_connections:type_name -> mica.agent.v1.VPNConnections
-	123, // 151: mica.agent.v1.Command.screenshot:type_name -> mica.agent.v1.Screenshot
-	124, // 152: mica.agent.v1.Command.diagnose:type_name -> mica.agent.v1.Diagnose
-	125, // 153: mica.agent.v1.Command.read_load:type_name -> mica.agent.v1.ReadLoad
-	121, // 154: mica.agent.v1.Command.guest_exec:type_name -> mica.agent.v1.GuestExec
-	122, // 155: mica.agent.v1.Command.open_guest_stream:type_name -> mica.agent.v1.OpenGuestStream
-	128, // 156: mica.agent.v1.Command.use_repository:type_name -> mica.agent.v1.UseRepository
-	130, // 157: mica.agent.v1.Command.repository_call:type_name -> mica.agent.v1.RepositoryCall
-	132, // 158: mica.agent.v1.Command.set_aside:type_name -> mica.agent.v1.SetAside
-	70,  // 159: mica.agent.v1.Command.copy_snapshots:type_name -> mica.agent.v1.CopySnapshots
-	71,  // 160: mica.agent.v1.Command.remove_snapshots:type_name -> mica.agent.v1.RemoveSnapshots
-	120, // 161: mica.agent.v1.Command.read_tpm:type_name -> mica.agent.v1.ReadTPM
-	64,  // 162: mica.agent.v1.Command.change_pool:type_name -> mica.agent.v1.ChangePool
-	116, // 163: mica.agent.v1.Command.read_files:type_name -> mica.agent.v1.ReadFiles
-	185, // 164: mica.agent.v1.ReadFiles.snapshots:type_name -> mica.agent.v1.ReadFiles.Snapshot
-	9,   // 165: mica.agent.v1.ReadFiles.want:type_name -> mica.agent.v1.ReadFiles.Want
-	118, // 166: mica.agent.v1.GuestListing.file:type_name -> mica.agent.v1.GuestFile
-	118, // 167: mica.agent.v1.GuestListing.entries:type_name -> mica.agent.v1.GuestFile
-	119, // 168: mica.agent.v1.GuestListing.filesystems:type_name -> mica.agent.v1.GuestFilesystem
-	121, // 169: mica.agent.v1.OpenGuestStream.exec:type_name -> mica.agent.v1.GuestExec
-	186, // 170: mica.agent.v1.HostLoad.samples:type_name -> mica.agent.v1.HostLoad.Sample
-	187, // 171: mica.agent.v1.HostLoad.guests:type_name -> mica.agent.v1.HostLoad.Guest
-	188, // 172: mica.agent.v1.RepositoryUsed.left:type_name -> mica.agent.v1.RepositoryUsed.LeftEntry
-	191, // 173: mica.agent.v1.RepositoryCall.inspect:type_name -> mica.agent.v1.RepositoryCall.Inspect
-	192, // 174: mica.agent.v1.RepositoryCall.claim:type_name -> mica.agent.v1.RepositoryCall.Claim
-	193, // 175: mica.agent.v1.RepositoryCall.put_state:type_name -> mica.agent.v1.RepositoryCall.PutState
-	194, // 176: mica.agent.v1.RepositoryCall.delete:type_name -> mica.agent.v1.RepositoryCall.Delete
-	195, // 177: mica.agent.v1.RepositoryCall.check:type_name -> mica.agent.v1.RepositoryCall.Check
-	196, // 178: mica.agent.v1.RepositoryCall.store_image:type_name -> mica.agent.v1.RepositoryCall.StoreImage
-	197, // 179: mica.agent.v1.RepositoryCall.mirror:type_name -> mica.agent.v1.RepositoryCall.Mirror
-	189, // 180: mica.agent.v1.RepositoryCall.put_blob:type_name -> mica.agent.v1.RepositoryCall.Blob
-	189, // 181: mica.agent.v1.RepositoryCall.get_blob:type_name -> mica.agent.v1.RepositoryCall.Blob
-	190, // 182: mica.agent.v1.RepositoryCall.list_blobs:type_name -> mica.agent.v1.RepositoryCall.Blobs
-	190, // 183: mica.agent.v1.RepositoryCall.delete_blobs:type_name -> mica.agent.v1.RepositoryCall.Blobs
-	148, // 184: mica.agent.v1.ProbeResult.moved:type_name -> mica.agent.v1.Counter
-	152, // 185: mica.agent.v1.WatchResult.seen:type_name -> mica.agent.v1.Sighting
-	148, // 186: mica.agent.v1.WatchResult.moved:type_name -> mica.agent.v1.Counter
-	155, // 187: mica.agent.v1.Chunk.visitor:type_name -> mica.agent.v1.Visitor
-	198, // 188: mica.agent.v1.ConnectKeysReply.keys:type_name -> mica.agent.v1.ConnectKeysReply.KeysEntry
-	199, // 189: mica.agent.v1.ConnectKeysReply.staples:type_name -> mica.agent.v1.ConnectKeysReply.StaplesEntry
-	168, // 190: mica.agent.v1.Balancer.Listener.routes:type_name -> mica.agent.v1.Balancer.Route
-	175, // 191: mica.agent.v1.Balancer.Listener.attributes:type_name -> mica.agent.v1.Balancer.Listener.AttributesEntry
-	170, // 192: mica.agent.v1.Balancer.Route.conditions:type_name -> mica.agent.v1.Balancer.Condition
-	171, // 193: mica.agent.v1.Balancer.Route.forward:type_name -> mica.agent.v1.Balancer.Share
-	169, // 194: mica.agent.v1.Balancer.Route.host_rewrite:type_name -> mica.agent.v1.Balancer.Rewrite
-	169, // 195: mica.agent.v1.Balancer.Route.url_rewrite:type_name -> mica.agent.v1.Balancer.Rewrite
-	176, // 196: mica.agent.v1.Balancer.TargetGroup.attributes:type_name -> mica.agent.v1.Balancer.TargetGroup.AttributesEntry
-	173, // 197: mica.agent.v1.Balancer.TargetGroup.check:type_name -> mica.agent.v1.Balancer.Check
-	174, // 198: mica.agent.v1.Balancer.TargetGroup.targets:type_name -> mica.agent.v1.Balancer.Target
-	178, // 199: mica.agent.v1.NodeStatus.TargetsEntry.value:type_name -> mica.agent.v1.NodeStatus.Health
-	182, // 200: mica.agent.v1.Mirror.Session.rules:type_name -> mica.agent.v1.Mirror.Rule
-	183, // 201: mica.agent.v1.Mirror.Rule.source_ports:type_name -> mica.agent.v1.Mirror.Ports
-	183, // 202: mica.agent.v1.Mirror.Rule.destination_ports:type_name -> mica.agent.v1.Mirror.Ports
-	90,  // 203: mica.agent.v1.Encryption.Peer.keys:type_name -> mica.agent.v1.TunnelKey
-	16,  // 204: mica.agent.v1.Control.Session:input_type -> mica.agent.v1.FromAgent
-	154, // 205: mica.agent.v1.Control.Tunnel:input_type -> mica.agent.v1.Chunk
-	158, // 206: mica.agent.v1.Control.Credentials:input_type -> mica.agent.v1.CredentialsRequest
-	154, // 207: mica.agent.v1.Control.Visit:input_type -> mica.agent.v1.Chunk
-	156, // 208: mica.agent.v1.Control.Trust:input_type -> mica.agent.v1.TrustRequest
-	66,  // 209: mica.agent.v1.Control.Key:input_type -> mica.agent.v1.KeyRequest
-	160, // 210: mica.agent.v1.Control.ConnectKeys:input_type -> mica.agent.v1.ConnectKeysRequest
-	10,  // 211: mica.agent.v1.Control.Measure:input_type -> mica.agent.v1.Measurements
-	13,  // 212: mica.agent.v1.Control.PutLog:input_type -> mica.agent.v1.LogBatch
-	14,  // 213: mica.agent.v1.Control.ReadObject:input_type -> mica.agent.v1.ObjectData
-	14,  // 214: mica.agent.v1.Control.WriteObject:input_type -> mica.agent.v1.ObjectData
-	17,  // 215: mica.agent.v1.Control.Session:output_type -> mica.agent.v1.ToAgent
-	154, // 216: mica.agent.v1.Control.Tunnel:output_type -> mica.agent.v1.Chunk
-	159, // 217: mica.agent.v1.Control.Credentials:output_type -> mica.agent.v1.RoleCredentials
-	154, // 218: mica.agent.v1.Control.Visit:output_type -> mica.agent.v1.Chunk
-	157, // 219: mica.agent.v1.Control.Trust:output_type -> mica.agent.v1.TrustReply
-	67,  // 220: mica.agent.v1.Control.Key:output_type -> mica.agent.v1.DataKey
-	161, // 221: mica.agent.v1.Control.ConnectKeys:output_type -> mica.agent.v1.ConnectKeysReply
-	12,  // 222: mica.agent.v1.Control.Measure:output_type -> mica.agent.v1.MeasureReply
-	15,  // 223: mica.agent.v1.Control.PutLog:output_type -> mica.agent.v1.Stored
-	14,  // 224: mica.agent.v1.Control.ReadObject:output_type -> mica.agent.v1.ObjectData
-	15,  // 225: mica.agent.v1.Control.WriteObject:output_type -> mica.agent.v1.Stored
-	215, // [215:226] is the sub-list for method output_type
-	204, // [204:215] is the sub-list for method input_type
-	204, // [204:204] is the sub-list for extension type_name
-	204, // [204:204] is the sub-list for extension extendee
-	0,   // [0:204] is the sub-list for field type_name
+	69,  // 84: mica.agent.v1.HoldSnapshots.from:type_name -> mica.agent.v1.PeerRepository
+	183, // 85: mica.agent.v1.HoldSnapshots.check:type_name -> mica.agent.v1.HoldSnapshots.Check
+	184, // 86: mica.agent.v1.HeldSnapshots.damage:type_name -> mica.agent.v1.HeldSnapshots.DamageEntry
+	79,  // 87: mica.agent.v1.Snapshot.upload:type_name -> mica.agent.v1.Upload
+	76,  // 88: mica.agent.v1.Snapshot.import:type_name -> mica.agent.v1.Import
+	69,  // 89: mica.agent.v1.Snapshot.to:type_name -> mica.agent.v1.PeerRepository
+	69,  // 90: mica.agent.v1.Snapshot.source_at:type_name -> mica.agent.v1.PeerRepository
+	95,  // 91: mica.agent.v1.VPC.subnets:type_name -> mica.agent.v1.Subnet
+	88,  // 92: mica.agent.v1.VPC.names:type_name -> mica.agent.v1.Name
+	82,  // 93: mica.agent.v1.VPC.acls:type_name -> mica.agent.v1.ACL
+	84,  // 94: mica.agent.v1.VPC.peerings:type_name -> mica.agent.v1.Peering
+	53,  // 95: mica.agent.v1.VPC.forwarders:type_name -> mica.agent.v1.Forwarder
+	94,  // 96: mica.agent.v1.VPC.dhcp:type_name -> mica.agent.v1.DHCPOptions
+	85,  // 97: mica.agent.v1.VPC.zones:type_name -> mica.agent.v1.HostedZone
+	95,  // 98: mica.agent.v1.VPC.ipv6_only_subnets:type_name -> mica.agent.v1.Subnet
+	83,  // 99: mica.agent.v1.ACL.entries:type_name -> mica.agent.v1.ACLEntry
+	83,  // 100: mica.agent.v1.ACL.ipv6_entries:type_name -> mica.agent.v1.ACLEntry
+	4,   // 101: mica.agent.v1.RecordSet.policy:type_name -> mica.agent.v1.RecordSet.Policy
+	185, // 102: mica.agent.v1.Mirror.sessions:type_name -> mica.agent.v1.Mirror.Session
+	188, // 103: mica.agent.v1.Encryption.peers:type_name -> mica.agent.v1.Encryption.Peer
+	92,  // 104: mica.agent.v1.EncryptionStatus.keys:type_name -> mica.agent.v1.TunnelKey
+	96,  // 105: mica.agent.v1.Subnet.routes:type_name -> mica.agent.v1.Route
+	96,  // 106: mica.agent.v1.Subnet.ipv6_routes:type_name -> mica.agent.v1.Route
+	101, // 107: mica.agent.v1.Group.rules:type_name -> mica.agent.v1.Rule
+	101, // 108: mica.agent.v1.Group.ipv6_rules:type_name -> mica.agent.v1.Rule
+	88,  // 109: mica.agent.v1.Neighbour.names:type_name -> mica.agent.v1.Name
+	111, // 110: mica.agent.v1.Report.boots:type_name -> mica.agent.v1.BootStatus
+	115, // 111: mica.agent.v1.Report.volumes:type_name -> mica.agent.v1.VolumeStatus
+	110, // 112: mica.agent.v1.Report.nats:type_name -> mica.agent.v1.NATStatus
+	54,  // 113: mica.agent.v1.Report.nodes:type_name -> mica.agent.v1.NodeStatus
+	116, // 114: mica.agent.v1.Report.snapshots:type_name -> mica.agent.v1.SnapshotStatus
+	38,  // 115: mica.agent.v1.Report.templates:type_name -> mica.agent.v1.TemplateStatus
+	103, // 116: mica.agent.v1.Report.kept:type_name -> mica.agent.v1.KeptGuests
+	105, // 117: mica.agent.v1.Report.host:type_name -> mica.agent.v1.HostStatus
+	104, // 118: mica.agent.v1.KeptGuests.guests:type_name -> mica.agent.v1.KeptGuest
+	31,  // 119: mica.agent.v1.KeptGuest.boot:type_name -> mica.agent.v1.Boot
+	59,  // 120: mica.agent.v1.KeptGuest.volume:type_name -> mica.agent.v1.Volume
+	59,  // 121: mica.agent.v1.KeptGuest.disks:type_name -> mica.agent.v1.Volume
+	36,  // 122: mica.agent.v1.HostStatus.processor:type_name -> mica.agent.v1.Processor
+	93,  // 123: mica.agent.v1.HostStatus.encryption:type_name -> mica.agent.v1.EncryptionStatus
+	44,  // 124: mica.agent.v1.HostStatus.lans:type_name -> mica.agent.v1.LANStatus
+	106, // 125: mica.agent.v1.HostStatus.edge:type_name -> mica.agent.v1.EdgeStatus
+	108, // 126: mica.agent.v1.HostStatus.devices:type_name -> mica.agent.v1.HostDevice
+	62,  // 127: mica.agent.v1.HostStatus.pools:type_name -> mica.agent.v1.Pool
+	63,  // 128: mica.agent.v1.HostStatus.drives:type_name -> mica.agent.v1.Drive
+	107, // 129: mica.agent.v1.EdgeStatus.bgp:type_name -> mica.agent.v1.BGPSession
+	5,   // 130: mica.agent.v1.NATStatus.state:type_name -> mica.agent.v1.NATStatus.State
+	113, // 131: mica.agent.v1.BootStatus.steps:type_name -> mica.agent.v1.Step
+	112, // 132: mica.agent.v1.BootStatus.attachments:type_name -> mica.agent.v1.AttachmentStatus
+	6,   // 133: mica.agent.v1.AttachmentStatus.state:type_name -> mica.agent.v1.AttachmentStatus.State
+	7,   // 134: mica.agent.v1.VolumeStatus.state:type_name -> mica.agent.v1.VolumeStatus.State
+	61,  // 135: mica.agent.v1.VolumeStatus.pool_move:type_name -> mica.agent.v1.PoolMoveStatus
+	8,   // 136: mica.agent.v1.SnapshotStatus.state:type_name -> mica.agent.v1.SnapshotStatus.State
+	77,  // 137: mica.agent.v1.SnapshotStatus.appliance:type_name -> mica.agent.v1.Appliance
+	143, // 138: mica.agent.v1.Command.console_output:type_name -> mica.agent.v1.ConsoleOutput
+	144, // 139: mica.agent.v1.Command.open_console:type_name -> mica.agent.v1.OpenConsole
+	147, // 140: mica.agent.v1.Command.explain:type_name -> mica.agent.v1.ExplainBoot
+	148, // 141: mica.agent.v1.Command.probe:type_name -> mica.agent.v1.Probe
+	151, // 142: mica.agent.v1.Command.watch:type_name -> mica.agent.v1.Watch
+	152, // 143: mica.agent.v1.Command.end_watch:type_name -> mica.agent.v1.EndWatch
+	142, // 144: mica.agent.v1.Command.end_kept:type_name -> mica.agent.v1.EndKept
+	138, // 145: mica.agent.v1.Command.list_blocks:type_name -> mica.agent.v1.ListBlocks
+	140, // 146: mica.agent.v1.Command.get_block:type_name -> mica.agent.v1.GetBlock
+	141, // 147: mica.agent.v1.Command.put_block:type_name -> mica.agent.v1.PutBlock
+	135, // 148: mica.agent.v1.Command.move_repository:type_name -> mica.agent.v1.MoveRepository
+	136, // 149: mica.agent.v1.Command.keep_state:type_name -> mica.agent.v1.KeepState
+	137, // 150: mica.agent.v1.Command.verify_snapshot:type_name -> mica.agent.v1.VerifySnapshot
+	145, // 151: mica.agent.v1.Command.open_screen:type_name -> mica.agent.v1.OpenScreen
+	129, // 152: mica.agent.v1.Command.read_variables:type_name -> mica.agent.v1.ReadVariables
+	146, // 153: mica.agent.v1.Command.open_tunnel:type_name -> mica.agent.v1.OpenTunnel
+	48,  // 154: mica.agent.v1.Command.vpn_connections:type_name -> mica.agent.v1.VPNConnections
+	125, // 155: mica.agent.v1.Command.screenshot:type_name -> mica.agent.v1.Screenshot
+	126, // 156: mica.agent.v1.Command.diagnose:type_name -> mica.agent.v1.Diagnose
+	127, // 157: mica.agent.v1.Command.read_load:type_name -> mica.agent.v1.ReadLoad
+	123, // 158: mica.agent.v1.Command.guest_exec:type_name -> mica.agent.v1.GuestExec
+	124, // 159: mica.agent.v1.Command.open_guest_stream:type_name -> mica.agent.v1.OpenGuestStream
+	130, // 160: mica.agent.v1.Command.use_repository:type_name -> mica.agent.v1.UseRepository
+	132, // 161: mica.agent.v1.Command.repository_call:type_name -> mica.agent.v1.RepositoryCall
+	134, // 162: mica.agent.v1.Command.set_aside:type_name -> mica.agent.v1.SetAside
+	70,  // 163: mica.agent.v1.Command.copy_snapshots:type_name -> mica.agent.v1.CopySnapshots
+	73,  // 164: mica.agent.v1.Command.remove_snapshots:type_name -> mica.agent.v1.RemoveSnapshots
+	71,  // 165: mica.agent.v1.Command.hold_snapshots:type_name -> mica.agent.v1.HoldSnapshots
+	122, // 166: mica.agent.v1.Command.read_tpm:type_name -> mica.agent.v1.ReadTPM
+	64,  // 167: mica.agent.v1.Command.change_pool:type_name -> mica.agent.v1.ChangePool
+	118, // 168: mica.agent.v1.Command.read_files:type_name -> mica.agent.v1.ReadFiles
+	189, // 169: mica.agent.v1.ReadFiles.snapshots:type_name -> mica.agent.v1.ReadFiles.Snapshot
+	9,   // 170: mica.agent.v1.ReadFiles.want:type_name -> mica.agent.v1.ReadFiles.Want
+	120, // 171: mica.agent.v1.GuestListing.file:type_name -> mica.agent.v1.GuestFile
+	120, // 172: mica.agent.v1.GuestListing.entries:type_name -> mica.agent.v1.GuestFile
+	121, // 173: mica.agent.v1.GuestListing.filesystems:type_name -> mica.agent.v1.GuestFilesystem
+	123, // 174: mica.agent.v1.OpenGuestStream.exec:type_name -> mica.agent.v1.GuestExec
+	190, // 175: mica.agent.v1.HostLoad.samples:type_name -> mica.agent.v1.HostLoad.Sample
+	191, // 176: mica.agent.v1.HostLoad.guests:type_name -> mica.agent.v1.HostLoad.Guest
+	192, // 177: mica.agent.v1.RepositoryUsed.left:type_name -> mica.agent.v1.RepositoryUsed.LeftEntry
+	195, // 178: mica.agent.v1.RepositoryCall.inspect:type_name -> mica.agent.v1.RepositoryCall.Inspect
+	196, // 179: mica.agent.v1.RepositoryCall.claim:type_name -> mica.agent.v1.RepositoryCall.Claim
+	197, // 180: mica.agent.v1.RepositoryCall.put_state:type_name -> mica.agent.v1.RepositoryCall.PutState
+	198, // 181: mica.agent.v1.RepositoryCall.delete:type_name -> mica.agent.v1.RepositoryCall.Delete
+	199, // 182: mica.agent.v1.RepositoryCall.check:type_name -> mica.agent.v1.RepositoryCall.Check
+	200, // 183: mica.agent.v1.RepositoryCall.store_image:type_name -> mica.agent.v1.RepositoryCall.StoreImage
+	201, // 184: mica.agent.v1.RepositoryCall.mirror:type_name -> mica.agent.v1.RepositoryCall.Mirror
+	193, // 185: mica.agent.v1.RepositoryCall.put_blob:type_name -> mica.agent.v1.RepositoryCall.Blob
+	193, // 186: mica.agent.v1.RepositoryCall.get_blob:type_name -> mica.agent.v1.RepositoryCall.Blob
+	194, // 187: mica.agent.v1.RepositoryCall.list_blobs:type_name -> mica.agent.v1.RepositoryCall.Blobs
+	194, // 188: mica.agent.v1.RepositoryCall.delete_blobs:type_name -> mica.agent.v1.RepositoryCall.Blobs
+	150, // 189: mica.agent.v1.ProbeResult.moved:type_name -> mica.agent.v1.Counter
+	154, // 190: mica.agent.v1.WatchResult.seen:type_name -> mica.agent.v1.Sighting
+	150, // 191: mica.agent.v1.WatchResult.moved:type_name -> mica.agent.v1.Counter
+	157, // 192: mica.agent.v1.Chunk.visitor:type_name -> mica.agent.v1.Visitor
+	202, // 193: mica.agent.v1.ConnectKeysReply.keys:type_name -> mica.agent.v1.ConnectKeysReply.KeysEntry
+	203, // 194: mica.agent.v1.ConnectKeysReply.staples:type_name -> mica.agent.v1.ConnectKeysReply.StaplesEntry
+	170, // 195: mica.agent.v1.Balancer.Listener.routes:type_name -> mica.agent.v1.Balancer.Route
+	177, // 196: mica.agent.v1.Balancer.Listener.attributes:type_name -> mica.agent.v1.Balancer.Listener.AttributesEntry
+	172, // 197: mica.agent.v1.Balancer.Route.conditions:type_name -> mica.agent.v1.Balancer.Condition
+	173, // 198: mica.agent.v1.Balancer.Route.forward:type_name -> mica.agent.v1.Balancer.Share
+	171, // 199: mica.agent.v1.Balancer.Route.host_rewrite:type_name -> mica.agent.v1.Balancer.Rewrite
+	171, // 200: mica.agent.v1.Balancer.Route.url_rewrite:type_name -> mica.agent.v1.Balancer.Rewrite
+	178, // 201: mica.agent.v1.Balancer.TargetGroup.attributes:type_name -> mica.agent.v1.Balancer.TargetGroup.AttributesEntry
+	175, // 202: mica.agent.v1.Balancer.TargetGroup.check:type_name -> mica.agent.v1.Balancer.Check
+	176, // 203: mica.agent.v1.Balancer.TargetGroup.targets:type_name -> mica.agent.v1.Balancer.Target
+	180, // 204: mica.agent.v1.NodeStatus.TargetsEntry.value:type_name -> mica.agent.v1.NodeStatus.Health
+	186, // 205: mica.agent.v1.Mirror.Session.rules:type_name -> mica.agent.v1.Mirror.Rule
+	187, // 206: mica.agent.v1.Mirror.Rule.source_ports:type_name -> mica.agent.v1.Mirror.Ports
+	187, // 207: mica.agent.v1.Mirror.Rule.destination_ports:type_name -> mica.agent.v1.Mirror.Ports
+	92,  // 208: mica.agent.v1.Encryption.Peer.keys:type_name -> mica.agent.v1.TunnelKey
+	16,  // 209: mica.agent.v1.Control.Session:input_type -> mica.agent.v1.FromAgent
+	156, // 210: mica.agent.v1.Control.Tunnel:input_type -> mica.agent.v1.Chunk
+	160, // 211: mica.agent.v1.Control.Credentials:input_type -> mica.agent.v1.CredentialsRequest
+	156, // 212: mica.agent.v1.Control.Visit:input_type -> mica.agent.v1.Chunk
+	158, // 213: mica.agent.v1.Control.Trust:input_type -> mica.agent.v1.TrustRequest
+	66,  // 214: mica.agent.v1.Control.Key:input_type -> mica.agent.v1.KeyRequest
+	162, // 215: mica.agent.v1.Control.ConnectKeys:input_type -> mica.agent.v1.ConnectKeysRequest
+	10,  // 216: mica.agent.v1.Control.Measure:input_type -> mica.agent.v1.Measurements
+	13,  // 217: mica.agent.v1.Control.PutLog:input_type -> mica.agent.v1.LogBatch
+	14,  // 218: mica.agent.v1.Control.ReadObject:input_type -> mica.agent.v1.ObjectData
+	14,  // 219: mica.agent.v1.Control.WriteObject:input_type -> mica.agent.v1.ObjectData
+	17,  // 220: mica.agent.v1.Control.Session:output_type -> mica.agent.v1.ToAgent
+	156, // 221: mica.agent.v1.Control.Tunnel:output_type -> mica.agent.v1.Chunk
+	161, // 222: mica.agent.v1.Control.Credentials:output_type -> mica.agent.v1.RoleCredentials
+	156, // 223: mica.agent.v1.Control.Visit:output_type -> mica.agent.v1.Chunk
+	159, // 224: mica.agent.v1.Control.Trust:output_type -> mica.agent.v1.TrustReply
+	67,  // 225: mica.agent.v1.Control.Key:output_type -> mica.agent.v1.DataKey
+	163, // 226: mica.agent.v1.Control.ConnectKeys:output_type -> mica.agent.v1.ConnectKeysReply
+	12,  // 227: mica.agent.v1.Control.Measure:output_type -> mica.agent.v1.MeasureReply
+	15,  // 228: mica.agent.v1.Control.PutLog:output_type -> mica.agent.v1.Stored
+	14,  // 229: mica.agent.v1.Control.ReadObject:output_type -> mica.agent.v1.ObjectData
+	15,  // 230: mica.agent.v1.Control.WriteObject:output_type -> mica.agent.v1.Stored
+	220, // [220:231] is the sub-list for method output_type
+	209, // [209:220] is the sub-list for method input_type
+	209, // [209:209] is the sub-list for extension type_name
+	209, // [209:209] is the sub-list for extension extendee
+	0,   // [0:209] is the sub-list for field type_name
 }
 
 func init() { file_agent_proto_init() }
@@ -17977,7 +18248,7 @@ func file_agent_proto_init() {
 		(*Item_Template)(nil),
 		(*Item_IncomingReplica)(nil),
 	}
-	file_agent_proto_msgTypes[105].OneofWrappers = []any{
+	file_agent_proto_msgTypes[107].OneofWrappers = []any{
 		(*Command_ConsoleOutput)(nil),
 		(*Command_OpenConsole)(nil),
 		(*Command_Explain)(nil),
@@ -18005,11 +18276,12 @@ func file_agent_proto_init() {
 		(*Command_SetAside)(nil),
 		(*Command_CopySnapshots)(nil),
 		(*Command_RemoveSnapshots)(nil),
+		(*Command_HoldSnapshots)(nil),
 		(*Command_ReadTpm)(nil),
 		(*Command_ChangePool)(nil),
 		(*Command_ReadFiles)(nil),
 	}
-	file_agent_proto_msgTypes[120].OneofWrappers = []any{
+	file_agent_proto_msgTypes[122].OneofWrappers = []any{
 		(*RepositoryCall_Inspect_)(nil),
 		(*RepositoryCall_Claim_)(nil),
 		(*RepositoryCall_PutState_)(nil),
@@ -18029,7 +18301,7 @@ func file_agent_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_agent_proto_rawDesc), len(file_agent_proto_rawDesc)),
 			NumEnums:      10,
-			NumMessages:   190,
+			NumMessages:   194,
 			NumExtensions: 0,
 			NumServices:   1,
 		},

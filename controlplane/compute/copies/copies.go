@@ -38,6 +38,8 @@ type Item struct {
 	// Snapshot is that copy of a volume, and Backup is that of a bucket or an imported image.
 	Snapshot string `json:"snapshot,omitempty"`
 	Backup   string `json:"backup,omitempty"`
+	// Peer is set instead of Backup if the copy is on that host.
+	Peer string `json:"peer,omitempty"`
 }
 
 // Lost reports whether no copy of the item would remain.
@@ -84,7 +86,7 @@ func unread(r store.Reader, repositories map[string]bool) (out []*model.Volume) 
 		if !v.Loading || v.State == model.VolumeDeleting || Written(r, v) {
 			continue
 		}
-		if s := store.Snapshots.Get(r, v.SnapshotID); s != nil && s.Repository != "" && !repositories[s.Repository] {
+		if s := store.Snapshots.Get(r, v.SnapshotID); s != nil && s.Repository != "" && !isInAny(s, repositories) {
 			out = append(out, v)
 		}
 	}
@@ -148,7 +150,7 @@ func volumeItems(r store.Reader, gone []*model.Volume, repositories map[string]b
 	}
 
 	for _, name := range slices.Sorted(maps.Keys(groups)) {
-		chosen := Choose(r, groups[name], func(s *model.Snapshot) bool { return s.Usable() && repositories[s.Repository] })
+		chosen := Choose(r, groups[name], func(s *model.Snapshot) bool { return s.Usable() && isInAny(s, repositories) })
 		i, first := store.Instances.Get(r, name), len(items)
 		for _, v := range groups[name] {
 			isRoot, s := i != nil && i.RootVolume == v.ID, chosen[v.ID]
@@ -174,7 +176,7 @@ func snapshotItems(r store.Reader, repository string, survives map[string]bool) 
 	}
 	lost := map[string]bool{}
 	for s := range store.Snapshots.List(r) {
-		if s.Usable() && s.Repository == repository && s.Replica == "" {
+		if s.Usable() && s.Repository == repository && s.Replica == "" && !survives[s.PeerCopy] {
 			lost[s.ID] = true
 			items = append(items, Item{Kind: Snapshot, ID: s.ID, Name: s.Tags["Name"], Account: s.Account})
 		}
@@ -215,13 +217,14 @@ func serverItems(r store.Reader, gone *model.Server) (items []Item) {
 
 	for b := range store.Buckets.List(r) {
 		if slices.Contains(gone.Stores(), b.Store) && !elsewhere[b.Store] {
-			items = append(items, inBackup(Item{Kind: Bucket, ID: b.Name, Account: b.Account}, BucketBackup(r, b)))
+			items = append(items, BucketItem(r, b))
 		}
 	}
 	for i := range store.Images.List(r) {
 		if i.Deregistered.IsZero() && slices.Contains(gone.Images, i.Digest) && !elsewhere[i.Digest] {
 			item := Item{Kind: Image, ID: i.ID, Name: i.Name, Account: i.Account}
-			items = append(items, inBackup(item, newestBackup(r, func(x *model.Backup) bool { return slices.Contains(x.Images, i.Digest) })))
+			item = inBackup(item, newestBackup(r, func(x *model.Backup) bool { return slices.Contains(x.Images, i.Digest) }))
+			items = append(items, orOnPeer(r, item, model.PeerImage, i.Digest))
 		}
 	}
 	return items

@@ -169,7 +169,12 @@ func (a *assigner) peerWith(v *model.Volume, s *model.Snapshot) *agentpb.PeerRep
 	if !v.Loading && v.Made { // a root volume reads its UEFI variables until its first guest runs
 		return nil
 	}
-	if h := store.Hosts.Get(a.r, a.host); h == nil || h.Repository == s.Repository {
+	return a.servedFrom(s)
+}
+
+// servedFrom returns the host that serves a snapshot, or nil if this host has it.
+func (a *assigner) servedFrom(s *model.Snapshot) *agentpb.PeerRepository {
+	if h := store.Hosts.Get(a.r, a.host); h == nil || s.IsIn(h.Repository) {
 		return nil
 	}
 	if peer := lifecycle.PeerWith(a.r, s); peer != nil {

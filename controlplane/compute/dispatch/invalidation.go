@@ -96,7 +96,7 @@ func matters(x store.Write) bool {
 			h.LANs, h.Encryption = model.HostLANs{}, model.HostEncryption{Keys: h.Encryption.Keys}
 			h.Edge = model.HostEdge{IPv6: h.Edge.IPv6} // the AAAA records of aliases follow the mode and the LAN's prefix
 			h.Edge.IPv6.Problem = ""
-			h.Machine, h.Failing, h.RepositoryPlace, h.LastRepository = "", model.Failing{}, "", ""
+			h.Machine, h.Failing, h.RepositoryPlace, h.LastRepository, h.PeerCopies = "", model.Failing{}, "", "", ""
 			h.Retiring, h.RetireProblem, h.Pools, h.Drives = false, "", nil, nil
 		})
 	}

@@ -28,6 +28,9 @@ func (a *assigner) snapshot(id string) (there bool) {
 			out.To.Address = peer.Migration
 		}
 	}
+	if source := store.Snapshots.Get(a.r, s.Source); source != nil {
+		out.SourceAt = a.servedFrom(source)
+	}
 	if s.Copied {
 		out.VolumeId = ""
 	}
@@ -67,7 +70,9 @@ func (a *assigner) line(id string) (there bool) {
 	for s := range store.SnapshotsByLine.All(a.r, id) {
 		switch {
 		case s.State == model.SnapshotCompleted, s.State == model.SnapshotDeleted && lifecycle.Followed(a.r, s):
-			out.Heirs = append(out.Heirs, s.ID)
+			if s.Damage != model.DamageNotCopied { // without a manifest, it would hold up every collection
+				out.Heirs = append(out.Heirs, s.ID)
+			}
 		case s.State == model.SnapshotDeleted && s.Host == a.host:
 			out.Deleted, out.Key = append(out.Deleted, s.ID), plainKey(s)
 		}

@@ -91,7 +91,7 @@ func RemoveLost(tx *store.Tx, id string, policy scheduler.Policy) ([]copies.Item
 		return nil, err
 	}
 	items := copies.Without(tx, copies.Machine{Host: id})
-	if err := Cordon(tx, id, true); err != nil {
+	if err := errorsOf(Cordon(tx, id, true), promoteCopiesOf(tx, id)); err != nil {
 		return nil, err
 	}
 	if err := Revive(tx, id, items, policy); err != nil {
@@ -139,7 +139,7 @@ func removeHost(tx *store.Tx, id string, lost bool) error {
 	case u.Reserved > 0:
 		return held("it holds %d capacity reservation slots, and no other host has capacity for them yet", u.Reserved)
 	}
-	if err := loseSnapshots(tx, id); err != nil {
+	if err := errorsOf(promoteCopiesOf(tx, id), loseSnapshots(tx, id)); err != nil {
 		return err
 	}
 	for _, v := range leftovers {

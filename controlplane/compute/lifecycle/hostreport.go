@@ -24,6 +24,7 @@ type HostReport struct {
 	Processor                   model.Processor // zero if currently unknown
 	Firmware                    []string
 	Repository, RepositoryPlace string
+	PeerCopies                  string
 	LANs                        []LANReport
 	Encryption                  model.HostEncryption
 	Edge                        model.HostEdge
@@ -52,6 +53,9 @@ func ReportHost(tx *store.Tx, id string, r HostReport) error {
 	if tx.Knows(schema.Copies) {
 		next.LastRepository = cmp.Or(next.Repository, h.Repository, h.LastRepository)
 	}
+	if tx.Knows(schema.PeerCopies) { // a directory that cannot be read now may still have its copies
+		next.PeerCopies = cmp.Or(clip(r.PeerCopies), h.PeerCopies)
+	}
 	if r.Processor.Features != "" && tx.Knows(schema.CPUModels) {
 		next.Processor = r.Processor
 	}
@@ -73,7 +77,7 @@ func ReportHost(tx *store.Tx, id string, r HostReport) error {
 	if !tx.Knows(schema.Copies) || next.Repository == "" || next.Repository == h.Repository || plan != nil && plan.Repository == next.Repository {
 		return nil
 	}
-	return markUnreachable(tx)
+	return errorsOf(promoteCopies(tx, h.LastRepository, ""), markUnreachable(tx))
 }
 
 func totalFree(h *model.Host) (mib int) {

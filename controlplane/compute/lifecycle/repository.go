@@ -39,10 +39,21 @@ func RepositoryMoved(tx *store.Tx, host, to string, copied []string, left map[st
 		} else if why := left[s.Repository]; why != "" && s.State == model.SnapshotCompleted && s.Damage == "" {
 			next.Damage = clip(leftBehind + why)
 		}
-		if next.Repository == s.Repository && next.Damage == s.Damage {
+		if next.Repository == to {
+			next.PeerCopy = ""
+		} else if slices.Contains(copied, s.PeerCopy) {
+			next.PeerCopy = to
+		}
+		if next.Repository == s.Repository && next.Damage == s.Damage && next.PeerCopy == s.PeerCopy {
 			continue
 		}
 		if err := store.Snapshots.Put(tx, &next); err != nil {
+			return err
+		}
+	}
+
+	for repository := range left {
+		if err := promoteCopies(tx, repository, ""); err != nil {
 			return err
 		}
 	}
@@ -111,7 +122,7 @@ func PeerWith(r store.Reader, s *model.Snapshot) *model.Host {
 
 // CanRead reports whether a host can create a volume from a snapshot now, from its own repository or from another host's.
 func CanRead(r store.Reader, s *model.Snapshot, h *model.Host) bool {
-	if h == nil || h.Repository == s.Repository {
+	if h == nil || s.IsIn(h.Repository) {
 		return h != nil
 	}
 	if !sharesStorage(h) {
@@ -127,5 +138,5 @@ func fetchesFromPeer(r store.Reader, v *model.Volume) bool {
 		return false
 	}
 	s, h := store.Snapshots.Get(r, v.SnapshotID), store.Hosts.Get(r, v.Host)
-	return s != nil && h != nil && h.Repository != s.Repository
+	return s != nil && h != nil && !s.IsIn(h.Repository)
 }

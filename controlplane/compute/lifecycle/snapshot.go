@@ -90,24 +90,6 @@ func beginSnapshot(tx *store.Tx, v *model.Volume, s model.Snapshot, full bool) (
 // UnknownVolume is the volume ID that EC2 shows for snapshots that were not created from a volume.
 const UnknownVolume = "vol-ffffffff"
 
-// CopySnapshot has a host copy a snapshot within its repository. The copy shares blocks with the source unless it is
-// encrypted differently. The caller must have set the owner, the details that the user supplied, and the encryption.
-func CopySnapshot(tx *store.Tx, of *model.Snapshot, s model.Snapshot) (*model.Snapshot, error) {
-	host := reaches(tx, of.Repository, "")
-	if host == "" {
-		return nil, fmt.Errorf("%w for the snapshot %s: no host that is up can access its repository", ErrNoRepository, of.ID)
-	}
-	s.ID, s.Volume, s.SizeGiB, s.Created = ids.New(ids.Snapshot), UnknownVolume, of.SizeGiB, tx.Now()
-	s.State, s.Host, s.Repository, s.Copied, s.Begun = model.SnapshotPending, host, of.Repository, true, true
-	s.Platform = of.Platform
-	if s.KMSKey == of.KMSKey && (s.KMSKey == "" || bytes.Equal(s.Key, of.Key)) {
-		s.Parent, s.Line, s.Key = of.ID, of.Line, of.Key
-	} else {
-		s.Source, s.Line = of.ID, s.ID
-	}
-	return &s, store.Snapshots.Put(tx, &s)
-}
-
 // settled assigns a host to a volume that no guest has used yet, so that the host creates the volume's file. It chooses
 // the host of the volume's instance, or else a host that can read the volume's source snapshot.
 func settled(tx *store.Tx, v *model.Volume) (*model.Volume, error) {

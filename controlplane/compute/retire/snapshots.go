@@ -81,7 +81,9 @@ func recordMove(tx *store.Tx, first *model.Snapshot, from string, to *model.Host
 
 	for _, id := range line {
 		next := *store.Snapshots.Get(tx, id)
-		next.Repository, next.Host = to.Repository, to.ID
+		if next.Repository, next.Host = to.Repository, to.ID; next.PeerCopy == to.Repository {
+			next.PeerCopy = ""
+		}
 		if err := store.Snapshots.Put(tx, &next); err != nil {
 			return nil, err
 		}
@@ -105,6 +107,13 @@ func lineIn(r store.Reader, first *model.Snapshot, host string) (ids []string, b
 		if x.Repository == first.Repository {
 			ids = append(ids, x.ID)
 		}
+		for copied := range store.SnapshotsBySource.All(r, x.ID) {
+			busy = busy || copied.State == model.SnapshotPending
+		}
+	}
+	for c := range store.PeerCopiesOf.All(r, model.PeerSnapshots.Key(first.Line)) { // the deletion could hit the moved blocks
+		h := lifecycle.KeeperOf(r, c.Repository, host)
+		busy = busy || c.Removing && h != nil && h.Up
 	}
 
 	for x := range store.SnapshotsByBusy.All(r, host) {

@@ -276,7 +276,7 @@ func reaching(c *action.Call, volumes []volumeSpec) (near, able []string, err er
 	near, hosts := []string{}, 0
 	for h := range store.Hosts.List(c) {
 		hosts++
-		if !slices.ContainsFunc(of, func(s *model.Snapshot) bool { return s.Repository != h.Repository }) {
+		if !slices.ContainsFunc(of, func(s *model.Snapshot) bool { return !s.IsIn(h.Repository) }) {
 			near = append(near, h.ID)
 		}
 		if !slices.ContainsFunc(of, func(s *model.Snapshot) bool { return !lifecycle.CanRead(c, s, h) }) {

@@ -60,7 +60,7 @@ func (a *API) expire(ctx context.Context, db store.DB, name string, now time.Tim
 // isRestoring reports whether a restore is filling a bucket.
 func isRestoring(v store.View, b *model.Bucket) bool {
 	p := store.BackupPlans.Get(v, model.BackupPlanID)
-	return p != nil && p.Restore.BucketsLeft[b.StableID()].Manifest != "" || store.BucketJobs.Get(v, b.Name).Restores()
+	return p != nil && p.Restore.BucketsLeft[b.StableID()].Name != "" || store.BucketJobs.Get(v, b.Name).Restores()
 }
 
 // lostRace reports whether a client has replaced or deleted what was about to expire.

@@ -37,6 +37,12 @@ type BackupPlan struct {
 	Restore BackupRestore
 	// Problems are the problems that the last backup event reported.
 	Problems []string
+
+	// PeerCopies turns peer copies on. They use only Key and Restore, so the plan may have no Place. PeerInterval is the time between the
+	// copies of a bucket, and KeyShown says that the operator has asked for the key.
+	PeerCopies   bool          `since:"18"`
+	PeerInterval time.Duration `since:"18"`
+	KeyShown     bool          `since:"18,optional"`
 }
 
 // RepositoryAccess says what a cloud may do in its repository.

@@ -187,6 +187,8 @@ type Host struct {
 	RepositoryPlace string `since:"2,optional"`
 	// LastRepository is the latest Repository that was not empty. It differs while the repository is not mounted.
 	LastRepository string `since:"13,optional"`
+	// PeerCopies is the ID of its repository for copies of the servers' data. A host without one keeps no peer copies of any kind.
+	PeerCopies string `since:"18,optional" json:",omitempty"`
 	// Pools are its directories for volumes besides the default pool, which DiskMiB, FreeMiB and GrowthMiB describe.
 	Pools  []StoragePool `since:"17,optional" json:",omitempty"`
 	Drives []Drive       `since:"17,optional" json:",omitempty"`

@@ -45,6 +45,8 @@ type Snapshot struct {
 	Rebooted bool
 	// Repository is the ID of the repository that stores its blocks.
 	Repository string
+	// PeerCopy is another host's repository that has all its blocks too. The snapshots of a line that have one have the same.
+	PeerCopy string `since:"18"`
 
 	// Users are the accounts that may create volumes from the snapshot, sorted. Public allows all accounts.
 	Users  []string

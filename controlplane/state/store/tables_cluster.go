@@ -80,6 +80,9 @@ var (
 	BackupPlans = Define("backup_plans", byOperator, func(r *model.BackupPlan) string { return r.ID }).Since(7)
 
 	Backups = Define("backups", byOperator, func(r *model.Backup) string { return r.ID }).Since(7)
+
+	PeerCopies   = Define("peer_copies", onePerResource, (*model.PeerCopy).ID).Since(18)
+	PeerCopiesOf = by(PeerCopies, "subject", func(r *model.PeerCopy) string { return r.Kind.Key(r.Subject) })
 )
 
 // RoomKey returns the key in the indexes of HostUsage at which the hosts of a region, zone, architecture and owner begin

@@ -105,8 +105,9 @@ var (
 		func(r *model.LifecyclePolicy) string { return r.ID }).Since(2)
 	LifecyclePoliciesByOwner = byOwner(LifecyclePolicies)
 
-	Buckets          = Define("buckets", byQuota, func(r *model.Bucket) string { return r.Name }).Since(11)
-	BucketsByAccount = byAccount(Buckets)
+	Buckets           = Define("buckets", byQuota, func(r *model.Bucket) string { return r.Name }).Since(11)
+	BucketsByStableID = by(Buckets, "stable_id", (*model.Bucket).StableID)
+	BucketsByAccount  = byAccount(Buckets)
 
 	BucketJobs = Define("bucket_jobs", byOperator, func(r *model.BucketJob) string { return r.Name }).Since(16)
 

@@ -23,13 +23,9 @@ func (m *Maker) Copy(ctx context.Context, s *agentpb.Snapshot, key []byte) (stor
 // copyCache is for the blocks of a snapshot that is copied: each is read once.
 const copyCache = 16 << 20
 
-// Reencrypt makes a snapshot that has what its source has, in blocks of its own that are sealed with another key.
-func (m *Maker) Reencrypt(ctx context.Context, s *agentpb.Snapshot, key, sourceKey []byte, progress func(percent int)) (stored int64, err error) {
+// Reencrypt copies all blocks of a snapshot from another line, which may be on another host.
+func (m *Maker) Reencrypt(ctx context.Context, s *agentpb.Snapshot, key []byte, from *repository.Line, progress func(percent int)) (stored int64, err error) {
 	return m.copied(ctx, s.Id, key, func(line *repository.Line) (*repository.Manifest, error) {
-		from, err := line.Repository.Line(sourceKey)
-		if err != nil {
-			return nil, err
-		}
 		disk, err := from.Disk(ctx, s.Source, repository.NewCache(copyCache))
 		if err != nil {
 			return nil, err

@@ -123,7 +123,11 @@ func backupKeyCommand() *cobra.Command {
 	return &cobra.Command{
 		Use: "key", Short: "Print the backup key, which is required to restore", Args: cobra.NoArgs,
 		RunE: func(cmd *cobra.Command, _ []string) error {
-			out, err := cli.Get[backup.Status](cmd, "/v1/backups")
+			if key, err := cli.Post[string](cmd, "/v1/backups/key", nil); err == nil {
+				return cli.Report(cmd, nil, "%s\n", key)
+			}
+
+			out, err := cli.Get[backup.Status](cmd, "/v1/backups") // during an upgrade
 			if err == nil && out.Key == "" {
 				return errors.New("cannot decrypt the backup key: " +
 					"the server's key file does not contain the key that encrypted it")

@@ -29,7 +29,7 @@ func restoreBucketCommand() *cobra.Command {
 	f := c.Flags()
 	f.StringVar(&in.Into, "into", "", "`bucket` that gets the objects (default: the same bucket)")
 	f.StringVar(&in.Prefix, "prefix", "", "restore only the keys that begin with this `text`")
-	f.StringVar(&in.From, "from", "", "`backup` to restore from (default: the newest intact backup)")
+	f.StringVar(&in.From, "from", "", "`backup` to restore from, or peer for the peer copy (default: the newest intact backup)")
 	f.StringVar(&at, "at", "", "restore from the newest backup at or before this `time` in UTC, such as 2026-03-01T12:00")
 	f.BoolVar(&in.NewIndex, "new-index", false, "if the bucket's index is damaged, set its files aside and return the bucket to the backup")
 	return bucket.WithJobFlags(c)

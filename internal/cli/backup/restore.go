@@ -44,7 +44,8 @@ func backupRestoreCommand() *cobra.Command {
 			"instances that were running. With --up, this command does that too.\n\n" +
 			"With --cluster-listen, the data directory is prepared for `mica server`. Hosts and other servers then join\n" +
 			"with new tokens.\n\n" +
-			"With --keep-hosts, only the server is restored. The hosts reconnect and keep their guests and volumes.\n\n" +
+			"With --keep-hosts, only the server is restored. The hosts reconnect and keep their guests and volumes. PLACE can\n" +
+			"then also be the directory peer-copies of a host.\n\n" +
 			"The command fails if anything cannot be restored. It also accepts the flags of `mica up`.",
 		Example: "  mica backup restore /mnt/backup/mica --key @backup.key --dry-run\n" +
 			"  mica backup restore /mnt/backup/mica --key @backup.key --up",
@@ -56,7 +57,7 @@ func backupRestoreCommand() *cobra.Command {
 	daemon.UpFlags(c.Flags())
 	f := c.Flags()
 	f.VisitAll(func(flag *pflag.Flag) { flag.Hidden = flag.Name != "cluster-listen" })
-	f.StringVar(&r.key, "key", "", "backup `key` that mica backup on printed, or @FILE to read it from a file")
+	f.StringVar(&r.key, "key", "", "backup `key` that mica backup key prints, or @FILE to read it from a file")
 	f.BoolVar(&r.list, "list", false, "list the saved states without restoring")
 	f.BoolVar(&r.dryRun, "dry-run", false,
 		"check the backup and show what would be restored, without changing anything")

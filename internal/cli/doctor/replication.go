@@ -3,6 +3,8 @@ package doctor
 import (
 	"strings"
 
+	"github.com/micacloud/mica/controlplane/backup"
+
 	"github.com/micacloud/mica/controlplane/adminapi"
 	"github.com/micacloud/mica/hostagent/host/doctor"
 	"github.com/micacloud/mica/internal/cli"
@@ -26,4 +28,18 @@ func replicaChecks(r adminapi.ReplicationView) []doctor.Check {
 		problems = append(problems, "failover is not automatic on "+strings.Join(r.Unguarded, ", ")+", where no guardian runs")
 	}
 	return verdict("replication", "no replica of "+cli.Counted(len(r.Instances), "instance")+" is late", problems, "see `mica replication status`")
+}
+
+// peerCopyChecks reports the copies that fail, and a copy of the state that nobody could open.
+func peerCopyChecks(s backup.PeerStatus) []doctor.Check {
+	if len(s.Items) == 0 {
+		return nil
+	}
+	problems := s.Problems()
+	checks := verdict("peer copies", "none is failing", problems[:min(len(problems), 3)], "see `mica peer-copies status`")
+	if s.KeyUnseen {
+		checks = append(checks, warning("backup key", "the hosts have a copy of the only server's state, but only that server has its key",
+			"run `mica backup key`, and store the key away from these machines"))
+	}
+	return checks
 }

@@ -30,7 +30,7 @@ func describeCopy(i copies.Item) string {
 	case i.Kind == copies.Instance:
 		return what + ": returns to " + saved
 	}
-	return fmt.Sprintf("%s: returns to %s (%s)", what, saved, cmp.Or(i.Backup, i.Snapshot))
+	return fmt.Sprintf("%s: returns to %s (%s)", what, saved, cmp.Or(i.Backup, i.Snapshot, "its copy on "+i.Peer))
 }
 
 // PrintLoss lists what a server has named. An empty list proves nothing: an older server names nothing, and servers

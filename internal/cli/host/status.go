@@ -31,11 +31,13 @@ func printOutlook(cmd *cobra.Command, all []adminapi.Outlook) {
 		return cli.Row{o.Name, cli.Either(o.StopsAPI, "stops", "continues"), counts(o.Lost), byItself, counts(o.ByCommand), since}
 	})
 
-	if slices.ContainsFunc(all, func(o adminapi.Outlook) bool { return o.OnlyState }) {
+	if n := slices.IndexFunc(all, func(o adminapi.Outlook) bool { return o.OnlyState }); n >= 0 && all[n].StateOn != "" {
+		cli.Printf(cmd, "There is only one server. To restore it from its copy on %s, you need the key that `mica backup key` prints.\n", all[n].StateOn)
+	} else if n >= 0 {
 		cli.Printf(cmd, "There is only one server. Without it, the cloud's state returns to its last backup, or is lost if backups are off.\n")
 	}
 	if slices.ContainsFunc(all, func(o adminapi.Outlook) bool { return len(o.Lost) > 0 }) {
-		cli.Printf(cmd, "`mica host show HOST` lists a host's data. Protect it with `mica backup on` and `mica replication set`.\n")
+		cli.Printf(cmd, "`mica host show HOST` lists a host's data. Protect it with `mica backup on`, `mica replication set` and `mica peer-copies on`.\n")
 	}
 }
 

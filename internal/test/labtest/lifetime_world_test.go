@@ -199,7 +199,7 @@ func (w *labWorld) Readdress(machine string) {
 var stateName = regexp.MustCompile(`\((\d{8}T\d{6}\.\d{3}Z)_`)
 
 // RestoreServer implements lifetime.Machines.
-func (w *labWorld) RestoreServer(key string, keepHosts bool) time.Time {
+func (w *labWorld) RestoreServer(key, peer string, keepHosts bool) time.Time {
 	ctx := w.t.Context()
 	w.must(w.Lab.Wipe(ctx, "s1"))
 	w.restored = time.Now()
@@ -213,7 +213,11 @@ func (w *labWorld) RestoreServer(key string, keepHosts bool) time.Time {
 
 	w.must(w.Hold("s1", "server"))
 	w.must(w.PowerOn(ctx, "s1"))
-	out, err := w.Mica(ctx, "s1", "backup", "restore", w.BackupPlace(), "--key", key, "--quick", fmt.Sprint("--keep-hosts=", keepHosts),
+	place := w.BackupPlace()
+	if peer != "" {
+		place = filepath.Join(w.Dir, peer, "data", "peer-copies")
+	}
+	out, err := w.Mica(ctx, "s1", "backup", "restore", place, "--key", key, "--quick", fmt.Sprint("--keep-hosts=", keepHosts),
 		"--cluster-listen", w.Spec.Nodes()[0].Address.String()+":7443")
 	w.t.Log(out, err)
 	name := stateName.FindStringSubmatch(out)

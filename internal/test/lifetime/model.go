@@ -132,6 +132,7 @@ func (i *instance) moment(id string) moment {
 
 // snapshot is an instance snapshot or an image.
 type snapshot struct {
+	copied bool // Mica has reported its peer copy as complete
 	moment
 	made    time.Time
 	of      *instance

@@ -158,6 +158,7 @@ func (o *Owner) retire(args []string) func() {
 
 // replace puts a new machine in the place of a host that was removed and wiped.
 func (o *Owner) replace(h string) {
+	o.doubtPeerCopies()
 	o.w.Install(h, false)
 	o.awaitHost(h, "ready", o.isReady)
 	o.hostReplaced = time.Now()
@@ -283,11 +284,12 @@ func (o *Owner) forgetSnapshots(named []copies.Item) {
 		if !slices.ContainsFunc(named, func(item copies.Item) bool { return item.ID == s.id }) {
 			continue
 		}
-		if o.backupsOn {
-			o.fail(KeepsData, "the snapshot %s is lost, although backups are on", name)
+		if o.backupsOn || s.copied {
+			o.fail(KeepsData, "the snapshot %s is lost, although it had a second copy", name)
 		}
 		delete(o.snapshots, name)
 	}
+	o.doubtPeerCopies()
 }
 
 func (o *Owner) acceptInstance(i *instance, items map[string]copies.Item) {

@@ -35,9 +35,9 @@ func (o *Owner) loseServer([]string) func() {
 func (o *Owner) loseMachine(args []string) func() {
 	h := o.host(args[0])
 	o.needsRestore()
+	o.skipIfPeerOfServer(h)
 	return func() {
 		status := o.backUpAndWrite()
-		o.w.Wipe(h)
 		o.restoreServer(status, h)
 	}
 }
@@ -47,7 +47,7 @@ func (o *Owner) restoreCloud([]string) func() {
 	o.needsRestore()
 	return func() {
 		status := o.backUpAndWrite()
-		saved := o.w.RestoreServer(status.Key, false)
+		saved := o.w.RestoreServer(status.Key, "", false)
 		o.hostReplaced = time.Now()
 		for _, h := range o.hosts {
 			o.w.Rejoin(h)
@@ -90,11 +90,39 @@ func (o *Owner) backUpAndWrite() backup.Status {
 
 // restoreServer does what the manual says after the loss of the only server. The lost host may be empty.
 func (o *Owner) restoreServer(status backup.Status, lostHost string) {
-	saved := o.w.RestoreServer(status.Key, true)
+	onPeers, objectsSaved := o.peerStatus().Enabled && (o.objects != nil || o.vault != nil), status.LastGood
+	if onPeers { // the model does not know when each bucket was copied
+		o.awaitPeerCopies()
+		objectsSaved = time.Now()
+		o.await(func() string { // a restored state must know a copy to use it
+			if o.backupStatus().Saved.Before(objectsSaved) && time.Since(objectsSaved) < 6*time.Minute {
+				return "the state is not saved"
+			}
+			return ""
+		})
+	}
+	if lostHost != "" {
+		o.w.Wipe(lostHost)
+	}
+
+	saved := o.w.RestoreServer(status.Key, "", true)
 	if o.bucketSince.After(saved) {
 		o.objects = nil
 		defer func() { _ = o.s3(http.MethodDelete, "", "") }() // a save that began just before may have the empty bucket
 	}
+	o.finishRestore(saved, lostHost)
+
+	if !onPeers {
+		o.objectsReturnToABackup(status)
+	}
+	o.vaultReturnsTo(objectsSaved, saved)
+	o.learnRestored(saved)
+	o.settle()
+	o.backUp(nil)()
+}
+
+// finishRestore follows the advice of `mica backup progress` on a restored server.
+func (o *Owner) finishRestore(saved time.Time, lostHost string) {
 	maps.DeleteFunc(o.snapshots, func(_ string, s *snapshot) bool { return s.made.After(saved) })
 
 	o.awaitRestore(lostHost)
@@ -124,12 +152,6 @@ func (o *Owner) restoreServer(status backup.Status, lostHost string) {
 		o.replace(lostHost)
 		o.awaitRestore("")
 	}
-
-	o.objectsReturnToABackup(status)
-	o.vaultReturnsTo(status.LastGood, saved)
-	o.learnRestored(saved)
-	o.settle()
-	o.backUp(nil)()
 }
 
 // awaitRestore waits until a restore has ended, or waits only for a lost host. It restores the volumes that hosts lack.

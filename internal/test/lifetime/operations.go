@@ -60,6 +60,10 @@ func init() { // the functions refer to the table
 		"interrupt-replica": {args: "INSTANCE", options: []string{"peer", "power"}, weight: 3, calm: true, do: (*Owner).interruptReplica},
 		"fail-over":         {args: "HOST", weight: 6, calm: true, do: (*Owner).failOver},
 
+		"copy-to-peers":     {weight: 7, do: (*Owner).copyToPeers},
+		"end-peer-copies":   {weight: 1, calm: true, do: (*Owner).endPeerCopies},
+		"restore-from-peer": {args: "HOST", options: []string{"machine"}, weight: 5, calm: true, do: (*Owner).restoreFromPeer},
+
 		"backup":  {weight: 5, do: (*Owner).backUp},
 		"restore": {args: "INSTANCE", weight: 6, do: (*Owner).restore},
 

@@ -103,7 +103,7 @@ func (s *server) start() {
 	c.must(err)
 	operator := &adminapi.API{DB: parts.DB, Hosts: hosts, Log: log, Services: parts.Services, Backups: &backup.Service{
 		DB: parts.DB, Hosts: hosts, Log: log, Keys: keys, Services: parts.Services, Operator: model.Owned{Account: account, Region: region},
-		Objects: slowStores{c.objects}, FetchImage: c.fetchImage,
+		Objects: slowStores{c.objects}, FetchImage: c.fetchImage, Images: imageFile(c.imageFile),
 		WriteState: func(_ context.Context, w io.Writer) error {
 			return cluster.WriteBackup(w, cluster.BackupInfo{Server: Server, Schema: store.Schema, At: time.Now()}, p.node)
 		},
@@ -152,7 +152,7 @@ func (c *cloud) Version() string {
 }
 
 // RestoreServer implements Machines.
-func (c *cloud) RestoreServer(text string, keepHosts bool) time.Time {
+func (c *cloud) RestoreServer(text, peer string, keepHosts bool) time.Time {
 	c.log.note("the server is wiped")
 	c.server.crash()
 	c.restored = time.Now()
@@ -162,6 +162,9 @@ func (c *cloud) RestoreServer(text string, keepHosts bool) time.Time {
 	key, err := backupkey.Parse(text)
 	c.must(err)
 	source := backup.Source{Call: snapshots.Caller{}.Call, Place: c.BackupPlace(), Key: key, KeepHosts: keepHosts, Quick: true, Open: c.openState}
+	if peer != "" {
+		source.Place = filepath.Join(filepath.Dir(c.hosts[peer].repository()), "peer-copies")
+	}
 	plan, err := source.Plan(context.Background())
 	c.must(err)
 	c.log.note("the state is from %v; warnings %q, lost %q, unsaved %q", plan.State.Saved, plan.Warnings, plan.Lost, plan.Unsaved)
@@ -195,9 +198,20 @@ func (c *cloud) fetchImage(ctx context.Context, p *model.BackupPlan, key backupk
 	if err != nil {
 		return err
 	}
+	return imageFile(c.imageFile).Import(ctx, digest, file)
+}
+
+// imageFile implements backup.ImageFiles for the only image.
+type imageFile []byte
+
+func (f imageFile) Open(context.Context, string) (io.ReadCloser, error) {
+	return io.NopCloser(bytes.NewReader(f)), nil
+}
+
+func (f imageFile) Import(_ context.Context, _ string, file io.Reader) error {
 	content, err := io.ReadAll(file)
-	if err == nil && !bytes.Equal(content, c.imageFile) {
-		err = errors.New("the image in the backup differs")
+	if err == nil && !bytes.Equal(content, f) {
+		err = errors.New("the restored image differs")
 	}
 	return err
 }

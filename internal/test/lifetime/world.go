@@ -65,7 +65,8 @@ type Machines interface {
 	// Readdress gives a running host, or the server, another address.
 	Readdress(machine string)
 	// RestoreServer erases the only server, and runs `mica backup restore` on it. It returns when the restored state was saved.
-	RestoreServer(key string, keepHosts bool) (saved time.Time)
+	// The source is a host's peer copies, or the backups if peer is empty.
+	RestoreServer(key, peer string, keepHosts bool) (saved time.Time)
 	// Rejoin joins a host that is off, or whose guests were ended, as a new host. It keeps its disks.
 	Rejoin(host string)
 	// HasSetAside reports whether a host has renamed an old file of a volume.

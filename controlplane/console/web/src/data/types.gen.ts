@@ -58,6 +58,7 @@ export interface Host {
   readonly "Repository": string;
   readonly "RepositoryPlace": string;
   readonly "LastRepository": string;
+  readonly "PeerCopies"?: string;
   readonly "Pools"?: ReadonlyArray<{
     readonly "Name": string;
     readonly "Path": string;
@@ -181,6 +182,7 @@ export interface HostDetail {
     readonly "saved"?: string;
     readonly "snapshot"?: string;
     readonly "backup"?: string;
+    readonly "peer"?: string;
   }>;
   readonly "UsedVCPUs": number;
   readonly "UsedMemoryMiB": number;
@@ -239,6 +241,7 @@ export interface HostDetail {
   readonly "Repository": string;
   readonly "RepositoryPlace": string;
   readonly "LastRepository": string;
+  readonly "PeerCopies"?: string;
   readonly "Pools"?: ReadonlyArray<{
     readonly "Name": string;
     readonly "Path": string;
@@ -341,6 +344,7 @@ export interface Outlook {
   readonly "server"?: string;
   readonly "stops_api"?: boolean;
   readonly "only_state"?: boolean;
+  readonly "state_on"?: string;
   readonly "lost"?: ReadonlyArray<{
     readonly "kind": string;
     readonly "count": number;
@@ -1081,6 +1085,7 @@ export interface InstanceExplanation {
     readonly "Repository": string;
     readonly "RepositoryPlace": string;
     readonly "LastRepository": string;
+    readonly "PeerCopies"?: string;
     readonly "Pools"?: ReadonlyArray<{
       readonly "Name": string;
       readonly "Path": string;

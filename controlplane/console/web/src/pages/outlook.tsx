@@ -15,7 +15,7 @@ const isSerious = (o: Outlook): boolean => o.lost !== undefined || o.stops_api =
 
 function sentences(o: Outlook): string {
   const all = [
-    o.only_state === true ? w.onlyState : o.stops_api === true && w.stopsAPI,
+    o.state_on !== undefined ? w.stateOn(o.state_on) : o.only_state === true ? w.onlyState : o.stops_api === true && w.stopsAPI,
     o.lost !== undefined && w.lost(counts(o.lost)),
     o.by_itself !== undefined && w.byItself(o.by_itself),
     o.by_command !== undefined && w.byCommand(counts(o.by_command)),

@@ -79,6 +79,7 @@ export const poolWords = {
 export const outlookWords = {
   title: "If a machine dies now",
   nothing: "Nothing is lost.",
+  stateOn: (host: string) => `The API stops. Restoring the state from its copy on ${host} needs the key that “mica backup key” prints.`,
   onlyState: "The API stops, and the cloud's state needs a backup.",
   stopsAPI: "The API stops until you recover the cluster.",
   lost: (what: string) => `Lost: ${what}.`,

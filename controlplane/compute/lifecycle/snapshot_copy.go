@@ -1,0 +1,50 @@
+package lifecycle
+
+import (
+	"bytes"
+	"crypto/rand"
+	"fmt"
+
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/aws/ids"
+)
+
+// CopySnapshot has a host copy a snapshot. The copy shares blocks with the source, unless it is encrypted differently or goes to another
+// region's repository. The caller must have set the owner, the details that the user supplied, and the encryption.
+func CopySnapshot(tx *store.Tx, of *model.Snapshot, s model.Snapshot) (*model.Snapshot, error) {
+	h := copier(tx, of, s.Region)
+	if h == nil {
+		return nil, fmt.Errorf("%w for the snapshot %s: no host that is up can copy it to %s", ErrNoRepository, of.ID, s.Region)
+	}
+	s.ID, s.Volume, s.SizeGiB, s.Created = ids.New(ids.Snapshot), UnknownVolume, of.SizeGiB, tx.Now()
+	s.State, s.Host, s.Repository, s.Copied, s.Begun = model.SnapshotPending, h.ID, h.Repository, true, true
+	s.Platform = of.Platform
+
+	if s.Repository == of.Repository && s.KMSKey == of.KMSKey && (s.KMSKey == "" || bytes.Equal(s.Key, of.Key)) {
+		s.Parent, s.Line, s.Key = of.ID, of.Line, of.Key
+	} else if s.Source, s.Line = of.ID, s.ID; s.KMSKey == "" {
+		s.Key = make([]byte, 32)
+		_, _ = rand.Read(s.Key)
+	}
+	return &s, store.Snapshots.Put(tx, &s)
+}
+
+// copier returns the host that makes a copy for a region, or nil. The copy stays beside its source only if it is for the same region,
+// or if that region has no host with a current agent.
+func copier(r store.Reader, of *model.Snapshot, region string) (best *model.Host) {
+	hasHosts := false
+	for h := range store.Hosts.List(r) {
+		if region == of.Region || h.Region != region || h.PeerCopies == "" {
+			continue
+		}
+		hasHosts = true
+		if h.Up && !h.Retiring && h.Repository != "" && CanRead(r, of, h) && (best == nil || h.FreeMiB > best.FreeMiB) {
+			best = h
+		}
+	}
+	if hasHosts {
+		return best
+	}
+	return store.Hosts.Get(r, reaches(r, of.Repository, ""))
+}

@@ -1,0 +1,40 @@
+package repository
+
+import (
+	"context"
+	"errors"
+)
+
+// Guarded returns a view of the repository that calls admit before each write, and fails with its error.
+func (r *Repository) Guarded(admit func() error) *Repository {
+	guarded := *r
+	guarded.admit = admit
+	return &guarded
+}
+
+// repair replaces a damaged blob with that of the spare repository, and reads it back. It returns the damage if both are bad.
+func (l *Line) repair(ctx context.Context, name string, buf []byte, damage error) ([]byte, error) {
+	other := Line{Repository: l.spare, aead: l.aead}
+	compressed, err := other.decrypt(ctx, name, nil, true)
+	if is[*DamagedError](err) {
+		return nil, damage
+	} else if err != nil {
+		return nil, err
+	}
+
+	sealed, err := l.spare.blobs.Get(ctx, name)
+	if errors.Is(err, ErrNotFound) { // its snapshot has just been deleted
+		return nil, damage
+	}
+	if err == nil {
+		err = l.putSealed(ctx, name, sealed)
+	}
+	if err != nil {
+		return nil, err
+	}
+
+	if _, err := l.decryptOnce(ctx, name, buf); err != nil { // only this disk is at fault, so the error must not be a DamagedError
+		return nil, errors.New("a repaired blob cannot be read back: " + err.Error())
+	}
+	return compressed, nil
+}
