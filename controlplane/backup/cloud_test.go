@@ -54,7 +54,7 @@ type cloud struct {
 	places map[string]*snapshot.Place // by host
 	disks  map[string][]byte          // by volume
 	images map[string][]byte          // by digest
-	// failing are volumes whose snapshots fail, with the reason.
+	// failing are volumes whose snapshots fail, with the reason, and hosts that are too full for peer copies.
 	failing map[string]string
 	stop    func()
 }
@@ -188,7 +188,16 @@ func (c *cloud) Command(ctx context.Context, host string, cmd *agentpb.Command) 
 	switch k := cmd.Kind.(type) {
 	case *agentpb.Command_UseRepository:
 		out, err = c.places[host].Use(ctx, k.UseRepository, func() func() { return func() {} })
+	case *agentpb.Command_HoldSnapshots, *agentpb.Command_RemoveSnapshots:
+		out, err = c.peerCommand(ctx, host, cmd)
 	case *agentpb.Command_RepositoryCall:
+		if call := k.RepositoryCall; call.PeerCopies && !store.Hosts.Get(c.db.Stale(), host).Up {
+			return nil, errors.New("the host is down")
+		} else if call.PeerCopies {
+			call.Place = c.place(host + "/peer-copies")
+		} else if call.Place == "" {
+			call.Place = c.places[host].Location
+		}
 		out, err = snapshot.Caller{ImageFile: func(_ context.Context, digest string) (string, error) { return c.place(digest), nil }}.Call(ctx, k.RepositoryCall)
 	default:
 		return &agentpb.Reply{}, nil

@@ -15,7 +15,6 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/aws/apierr"
 	"github.com/micacloud/mica/internal/base/backoff"
-	"github.com/micacloud/mica/internal/base/ptr"
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
@@ -121,7 +120,10 @@ func (s *Service) keepCopies(ctx context.Context, k peerKind, subject string) er
 	}
 
 	v = s.DB.Stale()
-	replaced := need.copies == 0 || slices.ContainsFunc(kept, func(id string) bool { return !ptr.Val(store.PeerCopies.Get(v, id)).Saved.IsZero() })
+	replaced := need.copies == 0 || slices.ContainsFunc(kept, func(id string) bool {
+		c := store.PeerCopies.Get(v, id)
+		return c != nil && !c.Saved.IsZero() && c.Problem == ""
+	})
 	for c := range store.PeerCopiesOf.All(v, k.kind.Key(subject)) {
 		h := copies.Holder(v, c)
 		if h == nil || h.Up && (c.Removing || replaced && !slices.Contains(kept, c.ID())) {
@@ -139,16 +141,18 @@ func choosePeers(r store.Reader, kind model.PeerCopyKind, subject string, need p
 	}
 	has := map[string]*model.PeerCopy{} // by host
 	for c := range store.PeerCopiesOf.All(r, kind.Key(subject)) {
-		if h := copies.Holder(r, c); h != nil && !c.Full && !c.Removing {
+		if h := copies.Holder(r, c); h != nil && !c.Removing {
 			has[h.ID] = c
 		}
 	}
 	ready := func(h *model.Host) bool { return h.Up && kind.RepositoryOn(h) != "" }
 
-	var keeping, others []*model.Host
+	var keeping, others, full []*model.Host
 	for h := range store.Hosts.List(r) {
 		switch {
 		case h.PeerCopies == "" || h.Retiring || !need.suits(h):
+		case has[h.ID] != nil && has[h.ID].Full && ready(h):
+			full = append(full, h)
 		case has[h.ID] != nil && (ready(h) || time.Since(h.UpChanged) < peerPatience):
 			keeping = append(keeping, h)
 		case ready(h):
@@ -156,9 +160,11 @@ func choosePeers(r store.Reader, kind model.PeerCopyKind, subject string, need p
 		}
 	}
 	slices.SortStableFunc(keeping, func(a, b *model.Host) int { return has[b.ID].Saved.Compare(has[a.ID].Saved) })
-	slices.SortStableFunc(others, func(a, b *model.Host) int { return cmp.Compare(b.FreeMiB, a.FreeMiB) })
+	mostFreeFirst := func(a, b *model.Host) int { return cmp.Compare(b.FreeMiB, a.FreeMiB) }
+	slices.SortStableFunc(others, mostFreeFirst)
+	slices.SortStableFunc(full, mostFreeFirst)
 
-	all := append(keeping, others...)
+	all := slices.Concat(keeping, others, full)
 	return slices.DeleteFunc(all[:min(len(all), need.copies)], func(h *model.Host) bool { return !ready(h) })
 }
 

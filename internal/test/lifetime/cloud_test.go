@@ -27,6 +27,10 @@ const (
 	account = "111122223333"
 	region  = "eu-central-1"
 	zone    = "eu-central-1a"
+
+	// otherRegion has hosts only in its own test. A request names it in headerRegion, in place of a signature.
+	otherRegion  = "eu-west-1"
+	headerRegion = "X-Region"
 )
 
 // cloud is a World in simulated time: a real server and real agents on a simulated network, with simulated QEMUs.

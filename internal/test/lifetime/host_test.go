@@ -2,6 +2,7 @@ package lifetime
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"fmt"
 	"io"
@@ -29,7 +30,8 @@ import (
 type host struct {
 	c         *cloud
 	name, id  string
-	addresses int // how often its address has changed
+	region    string // empty for the first
+	addresses int    // how often its address has changed
 
 	mu    sync.Mutex
 	qemu  *simqemu.Machine // nil without power
@@ -187,7 +189,7 @@ func (h *host) startAgent() {
 	address := fmt.Sprintf("%s:peers-%d", h.name, h.addresses)
 
 	a, err := agent.New(agent.Config{
-		HostID: h.id, Name: h.name, Zone: zone, Region: region, Arch: "x86_64", VCPUs: 16, MemoryMiB: 32 << 10,
+		HostID: h.id, Name: h.name, Zone: cmp.Or(h.region, region) + "a", Region: cmp.Or(h.region, region), Arch: "x86_64", VCPUs: 16, MemoryMiB: 32 << 10,
 		HostRun: func() string { return run }, DataDir: h.dir(), RunDir: h.runDir(), Prefix: "l", Log: h.c.log.With("host", h.name),
 		HypervisorName: "simqemu", Hypervisor: m, Accel: "tcg", Disks: m.Disks(), Blocks: m.BlockServer(), VolumesAtOnce: true,
 		Images: images, Repository: h.repository(), Taps: h.taps, FirmwareRoot: h.c.firmware(),

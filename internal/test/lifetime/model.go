@@ -57,6 +57,8 @@ type disk struct {
 	history []version // the last one is current
 	// standsFor is the disk that the instance no longer had when a rollback created this one, or nil.
 	standsFor *disk
+	// replaced is the end of the last step that gave it an earlier content.
+	replaced time.Time
 	// saved is the time of the newest complete backup that has the disk. The disk must never return to before it.
 	saved time.Time
 }

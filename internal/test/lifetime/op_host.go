@@ -341,9 +341,18 @@ func (o *Owner) acceptVolume(d *disk, items map[string]copies.Item) bool {
 	case item.Snapshot == "":
 		return false
 	}
+
+	// A replica, which accounts do not see, can be made between a rollback and the end of its step. It must not undo the rollback.
+	if item.Saved.Before(d.replaced) && !o.listsSnapshot(item.Snapshot) {
+		item.Saved = d.replaced
+	}
 	d.set(d.at(item.Saved))
 	d.sizeGiB = 1
 	return true
+}
+
+func (o *Owner) listsSnapshot(id string) bool {
+	return o.ec2("DescribeSnapshots", "SnapshotId.1", id) == nil
 }
 
 func (o *Owner) readdress(args []string) func() {

@@ -265,6 +265,9 @@ func (o *Owner) removeServer([]string) func() {
 
 // replaceServer removes the server that has the objects, or another one, and adds a new server.
 func (o *Owner) replaceServer(c Cluster, lost bool) {
+	if o.peerStatus().Enabled { // a copy must not follow the preview
+		o.awaitPeerCopies()
+	}
 	var id string
 	var named cluster.Removal
 	o.await(func() string {

@@ -182,6 +182,7 @@ func (o *Owner) returnTo(i *instance, m moment) {
 			o.succeed(i, saved.of, d)
 		}
 		d.set(saved.data)
+		d.replaced = time.Now()
 		i.disks[device] = d
 	}
 
@@ -235,6 +236,7 @@ func (o *Owner) replaceRoot(args []string) func() {
 		}
 		root := i.disks[rootDevice]
 		root.set(s.disks[rootDevice].data)
+		root.replaced = time.Now()
 		root.sizeGiB = s.disks[rootDevice].sizeGiB
 	}
 }

@@ -2,6 +2,7 @@ package lifetime
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
@@ -91,12 +92,15 @@ func (s *server) start() {
 	hosts := &dispatch.Server{Name: Server, Lease: 30 * time.Second, Keys: keys, Operator: account}
 	parts, err := assembly.New(assembly.Config{
 		Node: p.node, Log: log, Hosts: hosts, Ensure: ensure, Targets: new(eventbus.Targets),
-		Front: front.Config{Regions: []string{region}, Log: log}, Callers: root{},
+		Front: front.Config{Regions: []string{region, otherRegion}, Log: log}, Callers: root{},
 		Services: services.Config{
 			Env: kit.Env{Operator: account, Keys: keys, Command: hosts.Command, Objects: slowStores{c.objects}},
 			EC2: ec2.Deps{
-				Regions: []ec2.Region{{Name: region, Zones: []ec2.Zone{{Name: zone, ID: model.ZoneID(zone)}}}},
-				Types:   instanceTypes, PublicPool: netip.MustParsePrefix("100.127.0.0/26"),
+				Regions: []ec2.Region{
+					{Name: region, Zones: []ec2.Zone{{Name: zone, ID: model.ZoneID(zone)}}},
+					{Name: otherRegion, Zones: []ec2.Zone{{Name: otherRegion + "a", ID: model.ZoneID(otherRegion + "a")}}},
+				},
+				Types: instanceTypes, PublicPool: netip.MustParsePrefix("100.127.0.0/26"),
 			},
 		},
 	})
@@ -250,7 +254,7 @@ func (root) Head(*http.Request) (string, error) { return "", nil }
 
 // Authenticate implements the front's Authenticator.
 func (root) Authenticate(r *http.Request, _ []byte) (action.Identity, error) {
-	return action.Identity{Account: account, User: "root", Region: region, Service: r.Host}, nil
+	return action.Identity{Account: account, User: "root", Region: cmp.Or(r.Header.Get(headerRegion), region), Service: r.Host}, nil
 }
 
 // AuthenticateS3 implements the front's authenticator for S3.
