@@ -23,6 +23,9 @@ type metricsEngine struct {
 	tier int
 	// erasing keeps writes out while erase replaces series.
 	erasing sync.RWMutex
+	// flushing keeps lookups in the index apart from flushes. A flush empties the engine's cache of lookups, and an overlapping lookup
+	// would put an outdated result back, which stays for as long as it is used.
+	flushing sync.RWMutex
 }
 
 func openMetricsEngine(dir string, tier int, keepAll bool) *metricsEngine {
@@ -35,6 +38,12 @@ func openMetricsEngine(dir string, tier int, keepAll bool) *metricsEngine {
 
 func (e *metricsEngine) close() { e.db.MustClose() }
 
+func (e *metricsEngine) flush() {
+	e.flushing.Lock()
+	defer e.flushing.Unlock()
+	e.db.DebugFlush()
+}
+
 func (e *metricsEngine) handle(ctx context.Context, q *request) (r reply, err error) {
 	switch q.Op {
 	case opWrite:
@@ -46,10 +55,10 @@ func (e *metricsEngine) handle(ctx context.Context, q *request) (r reply, err er
 		}
 		return r, err
 	case opFlush:
-		e.db.DebugFlush()
+		e.flush()
 	case opSearch:
 		var found []metric.Series
-		found, err = search(ctx, e.db, q.Text, q.From, q.To)
+		found, err = e.search(ctx, q.Text, q.From, q.To)
 		r.Series = pack(found)
 	case opList:
 		r.Metrics, err = e.list(ctx, labelScope, q.Text, q.From, q.To)
@@ -79,7 +88,9 @@ func (e *metricsEngine) list(ctx context.Context, label, value string, from, to 
 	if err != nil {
 		return nil, err
 	}
+	e.flushing.RLock()
 	found, err := e.db.SearchMetricNames(nil, filter, storage.TimeRange{MinTimestamp: from, MaxTimestamp: to}, maxSeries, deadline(ctx))
+	e.flushing.RUnlock()
 	if err != nil {
 		return nil, err
 	}
@@ -121,7 +132,7 @@ func (e *metricsEngine) verify(merge bool) error {
 				return suspect(ctx, err)
 			}
 		}
-		if err := scan(ctx, e.db, "", month.UnixMilli(), end.UnixMilli(), func(seriesKey, int, []int64, []float64) error { return nil }); err != nil {
+		if err := e.scan(ctx, "", month.UnixMilli(), end.UnixMilli(), func(seriesKey, int, []int64, []float64) error { return nil }); err != nil {
 			return suspect(ctx, err)
 		}
 	}

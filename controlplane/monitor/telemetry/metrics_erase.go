@@ -48,7 +48,7 @@ func (m *Metrics) Sweep(ctx context.Context) error {
 }
 
 func (e *metricsEngine) scopes(ctx context.Context, to int64) ([]string, error) {
-	e.db.DebugFlush()
+	e.flush()
 	return e.db.SearchLabelValues(nil, labelScope, nil, storage.TimeRange{MaxTimestamp: to}, maxSeries, maxSeries, deadline(ctx))
 }
 
@@ -57,7 +57,7 @@ func (e *metricsEngine) scopes(ctx context.Context, to int64) ([]string, error) 
 func (e *metricsEngine) erase(ctx context.Context, scope string, from, to int64) error {
 	e.erasing.Lock()
 	defer e.erasing.Unlock()
-	e.db.DebugFlush()
+	e.flush()
 	doomed, err := where(labelScope, scope)
 	var kept []metric.Series
 	if from < to {
@@ -70,7 +70,7 @@ func (e *metricsEngine) erase(ctx context.Context, scope string, from, to int64)
 		return err
 	}
 	e.db.AddRows(rows(kept), 64)
-	e.db.DebugFlush()
+	e.flush()
 	return nil
 }
 
@@ -83,7 +83,7 @@ func (e *metricsEngine) split(ctx context.Context, scope string, from, to int64)
 	}
 	for _, of := range all {
 		name, earlier := fullName(model.Owned{Account: account, Region: region}, of), 0
-		err := scan(ctx, e.db, name, 0, from, func(_ seriesKey, _ int, times []int64, _ []float64) error {
+		err := e.scan(ctx, name, 0, from, func(_ seriesKey, _ int, times []int64, _ []float64) error {
 			earlier += len(times)
 			return nil
 		})
@@ -94,7 +94,7 @@ func (e *metricsEngine) split(ctx context.Context, scope string, from, to int64)
 			continue
 		}
 		filter, invalid := where("", name)
-		series, err := search(ctx, e.db, name, from, to)
+		series, err := e.search(ctx, name, from, to)
 		if err = errors.Join(err, invalid); err != nil {
 			return nil, nil, err
 		}

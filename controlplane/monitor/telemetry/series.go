@@ -101,7 +101,7 @@ type row struct {
 type seriesKey struct{ name, unit, source string }
 
 // scan passes on each block of a metric in [from, to), or of all metrics if the name is empty.
-func scan(ctx context.Context, db *storage.Storage, name string, from, to int64, each func(key seriesKey, field int, times []int64, values []float64) error) error {
+func (e *metricsEngine) scan(ctx context.Context, name string, from, to int64, each func(key seriesKey, field int, times []int64, values []float64) error) error {
 	filter, err := where("", name)
 	if err != nil {
 		return err
@@ -114,7 +114,9 @@ func scan(ctx context.Context, db *storage.Storage, name string, from, to int64,
 		values []float64
 	)
 	during := storage.TimeRange{MinTimestamp: from, MaxTimestamp: to - 1}
-	q.Init(nil, db, filter, during, maxSeries, deadline(ctx))
+	e.flushing.RLock()
+	q.Init(nil, e.db, filter, during, maxSeries, deadline(ctx))
+	e.flushing.RUnlock()
 	defer q.MustClose()
 	for q.NextMetricBlock() {
 		q.MetricBlockRef.BlockRef.MustReadBlock(&block)
@@ -135,9 +137,9 @@ func scan(ctx context.Context, db *storage.Storage, name string, from, to int64,
 }
 
 // search returns the samples of a metric in [from, to), or those of all if the name is empty.
-func search(ctx context.Context, db *storage.Storage, name string, from, to int64) (out []metric.Series, err error) {
+func (e *metricsEngine) search(ctx context.Context, name string, from, to int64) (out []metric.Series, err error) {
 	found, n := map[seriesKey][]row{}, 0
-	err = scan(ctx, db, name, from, to, func(key seriesKey, field int, times []int64, values []float64) error {
+	err = e.scan(ctx, name, from, to, func(key seriesKey, field int, times []int64, values []float64) error {
 		if n += len(times); n > maxRows && name != "" {
 			return fmt.Errorf("%w: the metric has more than %d samples in that time range: use a shorter range", metric.ErrQuery, maxRows)
 		}
