@@ -215,7 +215,8 @@ func (w *labWorld) RestoreServer(key, peer string, keepHosts bool) time.Time {
 	w.must(w.PowerOn(ctx, "s1"))
 	place := w.BackupPlace()
 	if peer != "" {
-		place = filepath.Join(w.Dir, peer, "data", "peer-copies")
+		place = w.t.TempDir()
+		w.on(peer, "cp -r %s/peer-copies/mica-* %s", w.data(peer), place)
 	}
 	out, err := w.Mica(ctx, "s1", "backup", "restore", place, "--key", key, "--quick", fmt.Sprint("--keep-hosts=", keepHosts),
 		"--cluster-listen", w.Spec.Nodes()[0].Address.String()+":7443")
