@@ -76,7 +76,7 @@ var operatorRoutes = []string{
 	"GET prices", "PUT prices", "GET offerings", "POST offerings", "POST offerings/*/remove", "GET commitments", "POST commitments/*/end",
 	"GET advice", "PUT accounts/*/run-limits",
 	"GET encryption", "PUT encryption",
-	"GET instances", "GET instances/*/outside-ipv6", "GET fleet", "POST instances/*/migrate",
+	"GET instances", "GET instances/*/outside-ipv6", "GET fleet", "GET replication", "POST instances/*/migrate",
 	"GET accounts/*/contents", "POST accounts/*/suspend", "POST accounts/*/resume", "POST accounts/*/stop",
 	"POST accounts/*/reset", "POST accounts/*/delete",
 	"GET lans", "POST lans", "POST lans/*/change", "POST lans/*/remove",

@@ -6,6 +6,7 @@ import (
 	"github.com/micacloud/mica/controlplane/cluster"
 	"github.com/micacloud/mica/controlplane/compute/cpumodel"
 	"github.com/micacloud/mica/controlplane/compute/rebalance"
+	"github.com/micacloud/mica/controlplane/compute/replication"
 	"github.com/micacloud/mica/controlplane/console"
 	"github.com/micacloud/mica/controlplane/services/course"
 	"github.com/micacloud/mica/controlplane/services/iam"
@@ -24,6 +25,8 @@ type roots struct {
 	Host                adminapi.HostView
 	HostDetail          adminapi.HostDetail
 	Outlook             adminapi.Outlook
+	Replication         adminapi.ReplicationView
+	ReplicaStatus       replication.Status
 	Started             adminapi.Started
 	Device              adminapi.DeviceView
 	CPUModelGroup       cpumodel.Group

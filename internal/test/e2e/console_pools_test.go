@@ -43,6 +43,12 @@ func TestConsolePoolsAndDrives(t *testing.T) {
 		}
 	}
 
+	o.Sees("Lost: 1 instance")
+	c.until("true", "CreateTags", "ResourceId.1", c.guest, "Tag.1.Key", "mica:replicate", "Tag.1.Value", "5m")
+	o.Do(chromedp.Navigate(o.At("/instances/" + c.guest)))
+	o.Sees("no other host in its zone")
+	o.Inspect("instance without a replica")
+
 	// Another type moves the volume to the pool. The first move fails, because the pool's folder cannot take a file.
 	c.ask("dd if=/dev/urandom of=/dev/vdb bs=1M count=60 conv=fsync; y=ok")
 	changeType := func() {

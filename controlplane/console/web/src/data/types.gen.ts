@@ -357,6 +357,29 @@ export interface Outlook {
   readonly "oldest"?: string;
 }
 
+export interface Replication {
+  readonly "interval_seconds": number;
+  readonly "automatic": boolean;
+  readonly "instances": ReadonlyArray<ReplicaStatus> | null;
+  readonly "unguarded"?: ReadonlyArray<string>;
+}
+
+export interface ReplicaStatus {
+  readonly "instance": string;
+  readonly "name"?: string;
+  readonly "account": string;
+  readonly "host": string;
+  readonly "interval_seconds": number;
+  readonly "recoverable_to"?: string;
+  readonly "recoverable_on"?: string;
+  readonly "current"?: boolean;
+  readonly "automatic"?: boolean;
+  readonly "copying"?: boolean;
+  readonly "percent"?: number;
+  readonly "late"?: boolean;
+  readonly "problem"?: string;
+}
+
 export interface Started {
   readonly "started": ReadonlyArray<string> | null;
   readonly "failed": Readonly<Record<string, string>> | null;

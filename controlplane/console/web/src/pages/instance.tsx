@@ -15,6 +15,7 @@ import { Hood } from "./hood.tsx";
 import { InstanceIPv6 } from "./instance-ipv6.tsx";
 import { InstanceLANs } from "./instance-lans.tsx";
 import { OutsideIPv6 } from "./instance-outside.tsx";
+import { Replica } from "./instance-replica.tsx";
 import { Reach } from "./reach.tsx";
 import { Screen } from "./screen.tsx";
 import { CopyActions, Jobs, Snapshots } from "./snapshots.tsx";
@@ -66,6 +67,7 @@ function Overview({ i, screen }: { i: Instance; screen: boolean }): VNode {
         {!i.lanOnly && <Reach i={i} />}
         <InstanceIPv6 key={id} i={i} />
         {operator && i.state === "running" && <OutsideIPv6 key={id} i={i} />}
+        {operator && <Replica id={id} />}
         <Volumes i={i} />
         <Snapshots i={i} />
         <LastStart i={i} />

@@ -76,6 +76,17 @@ export const poolWords = {
   serial: "Serial number",
 };
 
+export const replicaWords = {
+  title: "Replica",
+  none: "Not recoverable.",
+  current: (on: string) => `Up to date on ${on}.`,
+  to: (time: string, on: string) => `Recoverable to ${time} on ${on}.`,
+  late: "The next replica is late.",
+  problem: (why: string) => `Reason: ${why}.`,
+  automatic: "It fails over automatically.",
+  manual: (host: string) => `If its host fails, run “mica host failover ${host}”.`,
+};
+
 export const outlookWords = {
   title: "If a machine dies now",
   nothing: "Nothing is lost.",
