@@ -5,7 +5,6 @@ import (
 	"cmp"
 	"context"
 	"encoding/base64"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"hash/crc32"
@@ -54,14 +53,14 @@ func (s *Store) UseCeph(c Ceph) error {
 	if _, err := c.Key(context.Background()); err != nil { // the cluster itself may be down now
 		return err
 	}
-	if s.ceph = (&cephDriver{Ceph: c, s: s}); had != nil {
+	if s.ceph.Store(&cephDriver{Ceph: c, s: s, host: strings.TrimSuffix(strings.TrimPrefix(s.temp, tempPrefix), "-")}); had != nil {
 		return nil
 	}
 	return atomicfile.Write(mark, []byte(want+"\n"), 0o644)
 }
 
 // HasCeph reports whether new volumes are made in Ceph.
-func (s *Store) HasCeph() bool { return s.ceph != nil }
+func (s *Store) HasCeph() bool { return s.ceph.Load() != nil }
 
 // Key reads the user's secret from its keyring. A guest's QEMU may not read that file, and gets it from libvirt.
 func (c *Ceph) Key(ctx context.Context) ([]byte, error) {
@@ -92,6 +91,7 @@ func output(ctx context.Context, name string, args ...string) ([]byte, error) {
 type cephDriver struct {
 	Ceph
 	s     *Store
+	host  string // the ID of this host
 	bases [16]sync.Mutex
 	known sync.Map // VolumeInfo by id: asking Ceph takes a process, and agents ask often
 }
@@ -123,18 +123,16 @@ func (c *cephDriver) ensure(ctx context.Context, done error, args ...string) err
 func (c *cephDriver) image(name string) string { return c.Pool + "/" + c.Prefix + "-" + name }
 
 // unfinished is the name under which this host fills an image.
-func (c *cephDriver) unfinished(image string) string { return image + c.s.temp + "new" }
+func (c *cephDriver) unfinished(image string) string { return image + tempPrefix + c.host + "-new" }
 
 type rbdInfo struct {
-	Size   int64
-	Parent struct{ Image string }
+	Size       int64
+	ObjectSize int64 `json:"object_size"`
+	Parent     struct{ Image string }
 }
 
 func (c *cephDriver) info(ctx context.Context, image string) (i rbdInfo, err error) {
-	out, err := c.rbd(ctx, "info", "--format=json", image)
-	if err == nil {
-		err = json.Unmarshal(out, &i)
-	}
+	err = c.query(ctx, &i, "info", image)
 	return i, err
 }
 
@@ -285,6 +283,9 @@ func (c *cephDriver) Delete(ctx context.Context, id string) error {
 func (c *cephDriver) remove(ctx context.Context, image string) error {
 	have, err := c.info(ctx, image)
 	if err != nil && !errors.Is(err, ErrNotFound) { // one that is half removed is not found either
+		return err
+	}
+	if err := (&Marks{c, image}).KeepOnly(ctx, ""); err != nil {
 		return err
 	}
 	if err := c.ensure(ctx, ErrNotFound, "rm", "--no-progress", image); err != nil || have.Parent.Image == "" {

@@ -35,8 +35,8 @@ type Spec struct {
 
 // Driver returns the one that has a volume, or is to make it. Volumes from before a store had Ceph stay files.
 func (s *Store) Driver(id string) Driver {
-	if s.InCeph(id) {
-		return s.ceph
+	if c := s.ceph.Load(); c != nil && s.InCeph(id) {
+		return c
 	}
 	return s.Files()
 }
@@ -44,7 +44,7 @@ func (s *Store) Driver(id string) Driver {
 // InCeph reports whether a volume is in Ceph, or is to be made there.
 func (s *Store) InCeph(id string) bool {
 	path, err := s.volumePath(id)
-	if s.ceph == nil || err != nil {
+	if !s.HasCeph() || err != nil {
 		return false
 	}
 	_, err = os.Lstat(path)

@@ -39,7 +39,7 @@ func TestCephDriver(t *testing.T) {
 	require.NoError(t, before.Files().Create(t.Context(), old))
 	one := sharedStore(t, dir, "one", c)
 	conformance(t, one, sharedStore(t, dir, "two", c))
-	if left, err := one.ceph.rbd(t.Context(), "ls", c.Pool); err != nil || len(left) > 0 {
+	if left, err := one.ceph.Load().rbd(t.Context(), "ls", c.Pool); err != nil || len(left) > 0 {
 		t.Errorf("left in the pool: %s (%v)", left, err)
 	}
 	if have, err := one.Driver(old.ID).Describe(t.Context(), old); err != nil || have.Ceph != nil {

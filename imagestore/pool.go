@@ -96,7 +96,7 @@ func (s *Store) AddPool(name, path string, types []string) error {
 	switch {
 	case err != nil:
 		return err
-	case s.temp != tempPrefix || s.ceph != nil:
+	case s.temp != tempPrefix || s.HasCeph():
 		return errors.New("a host with shared storage cannot have pools, because other hosts could not reach their volumes")
 	case !poolName.MatchString(name) || name == DefaultPool:
 		return fmt.Errorf("a pool's name must have 1 to 20 lowercase letters, digits and hyphens, and must not be %q", DefaultPool)

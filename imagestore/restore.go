@@ -68,15 +68,16 @@ func (s *Store) SetAside(ctx context.Context, volume string, now time.Time) (fou
 			return false, err
 		}
 	}
-	if s.ceph == nil {
+	c := s.ceph.Load()
+	if c == nil {
 		return found, nil
 	}
-	s.ceph.known.Delete(volume)
-	image := s.ceph.image(volume)
-	if _, err := s.ceph.info(ctx, image); errors.Is(err, ErrNotFound) {
+	c.known.Delete(volume)
+	image := c.image(volume)
+	if _, err := c.info(ctx, image); errors.Is(err, ErrNotFound) {
 		return found, nil
 	}
-	if _, err := s.ceph.rbd(ctx, "rename", image, image+suffix); err != nil {
+	if _, err := c.rbd(ctx, "rename", image, image+suffix); err != nil {
 		return false, fmt.Errorf("move %s aside: %w", image, err)
 	}
 	return true, nil

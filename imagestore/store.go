@@ -8,6 +8,7 @@ import (
 	"path/filepath"
 	"strings"
 	"sync"
+	"sync/atomic"
 
 	"golang.org/x/sys/unix"
 
@@ -24,7 +25,7 @@ const (
 // A Store keeps the images and volumes under one data directory. Its methods may be
 // called from many goroutines; one process at a time has it open.
 type Store struct {
-	ceph   *cephDriver // nil: all volumes are files
+	ceph   atomic.Pointer[cephDriver] // nil: all volumes are files
 	dir    string
 	temp   string // what our unfinished files' names begin with
 	qemu   string // the qemu-img program

@@ -69,6 +69,7 @@ type Agent struct {
 	watches   watches
 	fetches   fetches
 	poolMoves poolMoves
+	rbd       cephVolumes
 	status    hostStatus
 	load      loadHistory
 	builds    firmware.Host // locates the host's guest firmware
@@ -193,6 +194,7 @@ func New(cfg Config) (*Agent, error) {
 		a.exec.Guardian = guarding{cfg.Guardian, cfg.DomainName}
 	}
 	a.exec.Devices, a.exec.Offline, a.offlineStarts.since = cfg.Devices, a.offline, time.Now()
+	a.exec.Fence = a.fence
 	a.exec.Hint = func(instance string) { a.boots.Hint(instance) }
 	if m, ok := cfg.Hypervisor.(hypervisor.Migrator); ok && cfg.Peers != nil {
 		a.mover = &migrate.Mover{Hypervisor: m, Peers: cfg.Peers, Log: cfg.Log, Files: volumeFiles{a}}
@@ -269,6 +271,7 @@ func (a *Agent) Run(ctx context.Context) {
 	wg.Go(func() { a.measure(ctx) })
 	wg.Go(func() { a.watchProcessor(ctx) })
 	wg.Go(func() { a.watchDrives(ctx) })
+	wg.Go(func() { a.watchCephSpace(ctx) })
 	wg.Go(func() { a.sampleLoad(ctx) })
 	wg.Go(func() { a.takeGuests(ctx) })
 	wg.Go(func() { a.consoles.Run(ctx) })
@@ -436,6 +439,7 @@ func (a *Agent) runSteps(ctx context.Context, id string) (time.Duration, error) 
 			was := a.reports.phase(id, status.Epoch)
 			a.reports.boot(status)
 			if want != nil && status.Epoch == want.Epoch && status.Phase == boot.PhaseRunning {
+				a.prepareRecovery(want)
 				a.tellVolumes(want)
 			}
 			// With Alone, the console gets no more output, so it is not watched.

@@ -121,6 +121,8 @@ func (a *Agent) lookAtHost(ctx context.Context) *agentpb.HostStatus {
 	// The folder's free space says nothing about a Ceph pool.
 	if !a.cfg.Images.HasCeph() {
 		a.addStorage(s)
+	} else if pool := a.rbd.space.Load(); pool != nil {
+		s.DiskMib, s.FreeMib = pool.sizeMiB, pool.freeMiB
 	}
 	return s
 }

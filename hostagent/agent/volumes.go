@@ -324,6 +324,7 @@ func (a *Agent) volumeKeys() iter.Seq[string] {
 // volume deletes a volume whose assignment says so, and grows a volume that no guest uses. Files without an assignment
 // are kept, because only an explicit instruction destroys data. A volume is created by the boot that needs it.
 func (a *Agent) volume(ctx context.Context, id string) (time.Duration, error) {
+	a.tendImage(ctx, id)
 	want := a.set.Volume(id)
 	if want == nil {
 		a.reports.forgetVolume(id)

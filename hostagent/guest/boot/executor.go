@@ -38,6 +38,8 @@ type Executor struct {
 	// Ready is called before a guest's first instruction: ErrNotYet if somebody is still to see its
 	// disks as they were before that. Nil: nobody is.
 	Ready func(b *agentpb.Boot) error
+	// Fence blocks a volume's earlier writers, unless leased fails. It may be nil.
+	Fence func(ctx context.Context, volume string, leased func() error) error
 	// Exclusive says that nobody else touches this host's guests, and that all of it ends at once: a plan
 	// is done to its end without a look after each step, and the record saved once.
 	Exclusive bool
@@ -84,6 +86,7 @@ type live struct {
 	disks   map[string]hypervisor.DeviceState // that it had then, by serial
 	shapes  map[string]hypervisor.Shape       // that the guest's volumes were given
 	held    map[string]time.Time              // devices whose last step failed, and until when they wait
+	fenced  map[string]bool                   // by volume
 	copying *copying                          // of the guest's memory to or from its file; nil: none of this process
 	going   *attempt                          // to move the guest elsewhere; nil: none of this process
 }

@@ -196,6 +196,9 @@ func (t *task) start(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
+	if err := t.fence(ctx, append([]Disk{{ID: t.want.GetRootVolume()}}, t.o.Record.Disks...)...); err != nil {
+		return err
+	}
 	err = t.launchWithDevices(ctx, spec)
 	switch {
 	case err == nil:

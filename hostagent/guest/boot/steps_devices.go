@@ -20,6 +20,7 @@ func (t *task) deviceStep(ctx context.Context, s Step) error {
 			r.markDevice(d, deviceLetGo, t.at)
 		}
 		r.remove(d)
+		delete(t.seen(t.instance, t.want.GetEpoch()).fenced, d.id())
 	case OpPlug:
 		if _, nic := d.(NIC); nic {
 			return t.plug(ctx, s, hypervisor.Down)
@@ -91,6 +92,9 @@ func (t *task) plug(ctx context.Context, s Step, want hypervisor.DeviceState) er
 		if want == hypervisor.Up {
 			var err error
 			if disk, err = t.disk(ctx, s.Disk); err != nil {
+				return err
+			}
+			if err := t.fence(ctx, s.Disk); err != nil {
 				return err
 			}
 		}

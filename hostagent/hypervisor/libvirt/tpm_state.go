@@ -25,3 +25,8 @@ func (d *Driver) TPMState(instance, file string) ([]byte, error) {
 	}
 	return json.Marshal(savedTPM{Files: files})
 }
+
+// SaveTPM implements hypervisor.TPMSaver.
+func (d *Driver) SaveTPM(instance string, epoch int64, file string) error {
+	return saveTPM(d.tpmFolder(instance), file, epoch)
+}

@@ -48,6 +48,8 @@ type Job struct {
 	Done     func(stored int64, err error) // is called once
 
 	last moment
+	live bool   // it is read through a guest
+	mark string // an RBD snapshot from before the moment, or empty
 }
 
 var (
@@ -66,17 +68,20 @@ func (m *Maker) Make(ctx context.Context, g Guest, jobs []*Job) {
 	if len(jobs) == 0 {
 		return
 	}
+	m.addMarks(ctx, jobs)
 	from, err := m.fromFiles(jobs), error(nil)
 	if g != (Guest{}) {
 		from, err = m.fromGuest(ctx, g, jobs)
 	}
 	if err != nil {
 		for _, j := range jobs {
+			m.settleMarks(ctx, j, false, true)
 			j.Done(0, err)
 		}
 		return
 	}
 	for i, j := range jobs {
+		j.live = g != Guest{}
 		if from.has(i) {
 			j.Begun()
 		}
@@ -87,6 +92,7 @@ func (m *Maker) Make(ctx context.Context, g Guest, jobs []*Job) {
 		if from.has(i) {
 			made[i], stored, err = m.one(ctx, j, func(ctx context.Context) (hypervisor.View, func(), error) { return from.open(ctx, i) })
 		}
+		m.settleMarks(ctx, j, made[i] != nil, err != nil)
 		if i < len(jobs)-1 {
 			j.Done(stored, err)
 		} else { // after the backup's end: an agent that is killed before is asked for this one again, and ends it then
@@ -156,6 +162,9 @@ func (m *Maker) one(ctx context.Context, j *Job, open func(context.Context) (hyp
 	if j.Written && !v.Resumed {
 		return nil, 0, ErrTooLate
 	}
+	if v.Resumed {
+		j.mark = "" // it is later than the moment
+	}
 	if made, err = m.write(ctx, r, line, j, v); err != nil {
 		return nil, 0, err
 	}
@@ -199,7 +208,7 @@ func (m *Maker) writeDisk(ctx context.Context, line *repository.Line, j *Job, pa
 	return line.Write(ctx, repository.New{
 		Snapshot: j.Id, Files: j.Files, Parent: parent, Size: size, Compare: parent != "", // a bitmap has blocks that were written as they were, too
 		Progress: func(at int64) { j.Progress(int(at * 100 / size)) },
-	}, disk)
+	}, m.withDiff(ctx, j, parent, disk))
 }
 
 func (m *Maker) reach(ctx context.Context) (*repository.Repository, error) { return m.Place.reach(ctx) }

@@ -10,6 +10,7 @@ import (
 	"os/exec"
 	"path/filepath"
 	"strings"
+	"syscall"
 	"time"
 
 	"github.com/micacloud/mica/hostagent/hypervisor"
@@ -34,6 +35,9 @@ func serve(ctx context.Context, at imagestore.Location, export string, passphras
 		args = append(args, "--object", object, "--image-opts", image)
 	}
 	c := exec.CommandContext(ctx, "qemu-nbd", args...)
+	if at.Ceph != nil { // Ceph waits 30 seconds for a client that was killed
+		c.Cancel, c.WaitDelay = func() error { return c.Process.Signal(syscall.SIGTERM) }, 5*time.Second
+	}
 	if passphrase != "" {
 		done, err := imagestore.Pipe(c, string(passphrase))
 		if err != nil {

@@ -1,0 +1,152 @@
+package agent
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"sync"
+	"sync/atomic"
+	"time"
+
+	"github.com/micacloud/mica/hostagent/agent/assigned"
+	"github.com/micacloud/mica/hostagent/guest/boot"
+	"github.com/micacloud/mica/hostagent/host/firmware"
+	"github.com/micacloud/mica/hostagent/hypervisor"
+	"github.com/micacloud/mica/internal/base/backoff"
+	"github.com/micacloud/mica/proto/agentpb"
+)
+
+const (
+	cephSpaceEvery = 30 * time.Second
+	// markLife covers weekly snapshots. Until its mark expires, the pool keeps the data that a guest has overwritten.
+	markLife = 8 * 24 * time.Hour
+)
+
+// cephVolumes is what the agent remembers about its volumes in Ceph.
+type cephVolumes struct {
+	recorded sync.Map // by volume: the result of opener when its clients were recorded
+	expired  sync.Map // by volume: when its old marks were last removed
+	space    atomic.Pointer[cephSpace]
+}
+
+type cephSpace struct{ sizeMiB, freeMiB int64 }
+
+func (a *Agent) hasCeph() bool { return a.cfg.Images != nil && a.cfg.Images.HasCeph() }
+
+// fence implements boot.Executor.Fence.
+func (a *Agent) fence(ctx context.Context, volume string, leased func() error) error {
+	if !a.hasCeph() {
+		return nil
+	}
+	return a.cfg.Images.Fence(ctx, volume, func() error {
+		if a.set.Volume(volume) == nil {
+			return boot.ErrNotYet
+		}
+		return leased()
+	})
+}
+
+// opener identifies the use of a volume by a running guest, or returns "".
+func (a *Agent) opener(volume string) string {
+	b := a.set.Boot(a.set.Volume(volume).GetInstanceId())
+	if b == nil || a.reports.phase(b.InstanceId, b.Epoch) != boot.PhaseRunning {
+		return ""
+	}
+	if b.RootVolume == volume {
+		return fmt.Sprint(b.InstanceId, "/", b.Epoch)
+	}
+	for _, d := range b.Disks {
+		if d.VolumeId == volume && a.exec.Has(b.InstanceId, volume) {
+			return fmt.Sprint(d.Attachment, "/", b.Epoch)
+		}
+	}
+	return ""
+}
+
+// prepareRecovery stores what another host needs if this host is lost with a running guest: its Ceph clients, and its TPM's state.
+func (a *Agent) prepareRecovery(b *agentpb.Boot) {
+	if a.cfg.Images == nil || a.cfg.Storage == "" {
+		return
+	}
+	for _, id := range assigned.VolumesOf(b) {
+		if was, _ := a.rbd.recorded.Load(id); a.hasCeph() && was != a.opener(id) {
+			a.volumes.Hint(id)
+		}
+	}
+
+	if tpms, ok := a.cfg.Hypervisor.(hypervisor.TPMSaver); ok && slices.Contains(b.Firmware, firmware.TPM) {
+		path, err := a.cfg.Images.TPM(b.RootVolume)
+		if err == nil {
+			err = tpms.SaveTPM(b.InstanceId, b.Epoch, path)
+		}
+		if err != nil {
+			a.cfg.Log.Warn("cannot save a TPM's state in the shared directory", "instance_id", b.InstanceId, "err", err)
+		}
+	}
+}
+
+// tendImage keeps the record of an RBD image's clients current, and removes its old marks. The volume loop repeats what fails.
+func (a *Agent) tendImage(ctx context.Context, id string) {
+	if !a.hasCeph() {
+		return
+	}
+	ctx, cancel := context.WithTimeout(ctx, 20*time.Second)
+	defer cancel()
+	if err := a.recordClients(ctx, id); err != nil {
+		a.cfg.Log.Warn("cannot record a volume's Ceph clients", "volume", id, "err", err)
+	}
+
+	want := a.set.Volume(id)
+	if want == nil {
+		a.rbd.recorded.Delete(id)
+		a.rbd.expired.Delete(id)
+		return
+	}
+	last, ok := a.rbd.expired.Load(id)
+	if ok && time.Since(last.(time.Time)) < 24*time.Hour || !want.Exists || want.Incoming || want.Deleted || a.snapshots.wanted(id) {
+		return
+	}
+	if have, err := a.describe(ctx, want); err == nil && (have.Marks() == nil || have.Marks().Expire(ctx, time.Now().Add(-markLife)) == nil) {
+		a.rbd.expired.Store(id, time.Now())
+	}
+}
+
+func (a *Agent) recordClients(ctx context.Context, id string) error {
+	was, recorded := a.rbd.recorded.Load(id)
+	if now := a.opener(id); now != "" && now != was {
+		err := a.cfg.Images.RecordClients(ctx, id)
+		if err == nil {
+			a.rbd.recorded.Store(id, now)
+		}
+		return err
+	}
+
+	if guest, err := a.exec.Holder(id); err != nil || guest != "" || !recorded || a.set.Volume(id).GetDeleted() {
+		return err
+	}
+	a.rbd.recorded.Delete(id)
+	return a.cfg.Images.ForgetClients(ctx, id)
+}
+
+// watchCephSpace measures the pool until ctx ends. It has its own goroutine, because Ceph does not answer without a quorum.
+func (a *Agent) watchCephSpace(ctx context.Context) {
+	for a.cfg.Images != nil {
+		limited, cancel := context.WithTimeout(ctx, time.Minute)
+		size, free, err := a.cfg.Images.CephSpace(limited)
+		cancel()
+		if err != nil && ctx.Err() == nil {
+			a.cfg.Log.Warn("placement uses the last known free space", "err", err)
+		} else if size > 0 {
+			// Ceph's estimate of the size varies, and each change of it would be written to the Raft log.
+			now := &cephSpace{max(size>>20, 1), free >> 20}
+			if old := a.rbd.space.Load(); old != nil && now.freeMiB <= old.sizeMiB && max(old.sizeMiB-now.sizeMiB, now.sizeMiB-old.sizeMiB) < old.sizeMiB/50 {
+				now.sizeMiB = old.sizeMiB
+			}
+			a.rbd.space.Store(now)
+			a.status.hint()
+		}
+		if !backoff.Sleep(ctx, cephSpaceEvery) {
+			return
+		}
+	}
+}

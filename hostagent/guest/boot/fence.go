@@ -1,0 +1,26 @@
+package boot
+
+import "context"
+
+// fence blocks the earlier writers of volumes that the guest is about to open. It does so once for each attachment, because after
+// a hot plug with an unknown result, the writer may be this guest.
+func (t *task) fence(ctx context.Context, disks ...Disk) error {
+	if t.Fence == nil {
+		return nil
+	}
+	l := t.seen(t.instance, t.want.GetEpoch())
+	if l.fenced == nil {
+		l.fenced = map[string]bool{}
+	}
+
+	for _, d := range disks {
+		if l.fenced[d.ID] {
+			continue
+		}
+		if err := t.Fence(ctx, d.ID, t.guard); err != nil {
+			return err
+		}
+		l.fenced[d.ID] = true
+	}
+	return nil
+}

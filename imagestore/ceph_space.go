@@ -1,0 +1,43 @@
+package imagestore
+
+import (
+	"context"
+	"encoding/json"
+	"fmt"
+)
+
+// CephSpace returns the size and the free space of the store's pool, in bytes of volumes' data. The size is 0 if the store has no
+// pool, or if Ceph has no statistics yet.
+func (s *Store) CephSpace(ctx context.Context) (size, free int64, err error) {
+	c := s.ceph.Load()
+	if c == nil {
+		return 0, 0, nil
+	}
+	var df struct {
+		Pools []struct {
+			Name  string
+			Stats struct {
+				Stored    int64
+				Available int64 `json:"max_avail"`
+				Quota     int64 `json:"quota_bytes"`
+			}
+		}
+	}
+	out, err := c.ceph(ctx, "df", "detail", "--format=json")
+	if err == nil {
+		err = json.Unmarshal(out, &df)
+	}
+	if err != nil {
+		return 0, 0, fmt.Errorf("read the free space of the Ceph pool %s: %w", c.Pool, err)
+	}
+
+	for _, p := range df.Pools {
+		if p.Name == c.Pool {
+			if free = p.Stats.Available; p.Stats.Quota > 0 {
+				free = min(free, max(p.Stats.Quota-p.Stats.Stored, 0))
+			}
+			size = p.Stats.Stored + free
+		}
+	}
+	return size, free, nil
+}
