@@ -7,7 +7,6 @@ import (
 	"github.com/micacloud/mica/controlplane/compute/copies"
 	"github.com/micacloud/mica/controlplane/compute/lifecycle"
 	"github.com/micacloud/mica/controlplane/compute/replication"
-	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/schema"
 	"github.com/micacloud/mica/controlplane/state/store"
 )
@@ -24,9 +23,10 @@ func (a *API) registerReplication(handle func(pattern string, h http.HandlerFunc
 
 // ReplicationView has the cluster's settings, and the replicated instances.
 type ReplicationView struct {
-	Seconds   int                  `json:"interval_seconds"` // of instances without the tag; 0 if they are not replicated
-	Automatic bool                 `json:"automatic"`
-	Instances []replication.Status `json:"instances"`
+	Seconds     int                  `json:"interval_seconds"` // of instances without the tag; 0 if they are not replicated
+	Automatic   bool                 `json:"automatic"`
+	Instances   []replication.Status `json:"instances"`
+	FileSystems []replication.Status `json:"file_systems,omitempty"`
 	// Unguarded names the hosts with local disks whose guardian does not run. Their instances do not fail over by themselves.
 	Unguarded []string `json:"unguarded,omitempty"`
 }
@@ -44,6 +44,7 @@ func (a *API) replication(r *http.Request) (any, error) {
 	}
 	s := lifecycle.ReplicationSettings(v)
 	out := ReplicationView{Seconds: int(s.Every.Seconds()), Automatic: s.Automatic, Instances: replication.All(v, time.Now())}
+	out.FileSystems = replication.FileSystems(v, time.Now())
 	for h := range store.Hosts.List(v) {
 		if s.Automatic && h.Storage == "" && !h.Guardian {
 			out.Unguarded = append(out.Unguarded, h.Name)
@@ -77,6 +78,6 @@ func (a *API) setReplication(r *http.Request, in ReplicationChange) (any, error)
 // failOver takes the operator's word that the host is off, or else the word of the host's guardian.
 func (a *API) failOver(r *http.Request, tx *store.Tx, host string) ([]copies.Item, error) {
 	isOff := r.URL.Query().Get("off") == "true"
-	ended := func(b *model.Boot) bool { return isOff || b.Guarded && a.Hosts.Fenced(host) }
+	ended := func(guarded bool) bool { return isOff || guarded && a.Hosts.Fenced(host) }
 	return lifecycle.FailOverHost(tx, host, ended, a.Placement)
 }

@@ -12,6 +12,7 @@ import (
 
 	"golang.org/x/sync/errgroup"
 
+	"github.com/micacloud/mica/controlplane/compute/copies"
 	"github.com/micacloud/mica/controlplane/compute/lifecycle"
 	"github.com/micacloud/mica/controlplane/services/dlm"
 	"github.com/micacloud/mica/controlplane/state/model"
@@ -27,6 +28,9 @@ const maxTries = 2
 
 // wanted reports whether backups cover a volume.
 func wanted(r store.Reader, v *model.Volume) bool {
+	if v.FileSystem != "" && copies.Replaceable(r, v) { // it may not be formatted yet
+		return false
+	}
 	h := store.Hosts.Get(r, v.Host)
 	return (v.State == model.VolumeInUse || v.State == model.VolumeAvailable) && !v.Bin.Holds() && !erased(r, v.KMSKey, v.DataKey) && (h == nil || h.Hypervisor != "sim")
 }

@@ -135,6 +135,8 @@ var others = []func(store.Write) string{
 	accountOf(store.KeyPairs, func(r *model.KeyPair) string { return r.Account }),
 	accountOf(store.ElasticIPs, func(r *model.ElasticIP) string { return r.Account }),
 	accountOf(store.ClientVPNEndpoints, func(r *model.ClientVPNEndpoint) string { return r.Account }),
+	accountOf(store.FileSystems, func(r *model.FileSystem) string { return r.Account }),
+	accountOf(store.MountTargets, func(r *model.NetworkNode) string { return r.Account }),
 	accountOf(store.ClientVPNNodes, func(r *model.NetworkNode) string { return r.Account }),
 	accountOf(store.LaunchTemplates, func(r *model.LaunchTemplate) string { return r.Account }),
 	accountOf(store.LoadBalancers, func(r *model.LoadBalancer) string { return r.Account }),

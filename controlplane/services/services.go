@@ -16,6 +16,7 @@ import (
 	"github.com/micacloud/mica/controlplane/services/dlm"
 	"github.com/micacloud/mica/controlplane/services/ebsdirect"
 	"github.com/micacloud/mica/controlplane/services/ec2"
+	"github.com/micacloud/mica/controlplane/services/efs"
 	"github.com/micacloud/mica/controlplane/services/elbv2"
 	"github.com/micacloud/mica/controlplane/services/eventbridge"
 	"github.com/micacloud/mica/controlplane/services/fis"
@@ -66,6 +67,7 @@ func New(c Config) *kit.Env {
 		dlm.New,
 		ebsdirect.With(c.EC2.Quotas),
 		ec2.With(c.EC2),
+		efs.With(c.EC2),
 		elbv2.With(c.EC2.Regions, c.EC2.PublicPool),
 		elbv2.Classic,
 		eventbridge.New,

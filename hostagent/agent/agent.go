@@ -76,20 +76,21 @@ type Agent struct {
 
 	offlineStarts offlineStarts
 
-	unbootable unbootable
-	passwords  passwords
-	cdPrompts  cdPrompts
-	replugged  replugged
-	snapshots  *snapshots
-	loading    *loading
-	transfers  *transfers
-	templates  *templates
-	control    atomic.Pointer[grpc.ClientConn] // the connection of the current session, or nil
-	created    time.Time
-	bulk       atomic.Pointer[bulkLink]
-	logs       *logspool.Spool // nil on a simulated host
-	keys       dataKeys
-	measured   inbox // measurements from load balancer nodes
+	unbootable  unbootable
+	passwords   passwords
+	cdPrompts   cdPrompts
+	replugged   replugged
+	snapshots   *snapshots
+	loading     *loading
+	transfers   *transfers
+	templates   *templates
+	fileSystems *fileSystems
+	control     atomic.Pointer[grpc.ClientConn] // the connection of the current session, or nil
+	created     time.Time
+	bulk        atomic.Pointer[bulkLink]
+	logs        *logspool.Spool // nil on a simulated host
+	keys        dataKeys
+	measured    inbox // measurements from load balancer nodes
 
 	screenshots sync.Mutex // one at a time: a large screen takes 40 MB
 }
@@ -217,7 +218,7 @@ func New(cfg Config) (*Agent, error) {
 	if a.mover != nil {
 		a.mover.Repository, a.mover.Inbox = a.snapshots.shared, a.snapshots.inbox
 	}
-	a.loading, a.templates = newLoading(a), newTemplates(a)
+	a.loading, a.templates, a.fileSystems = newLoading(a), newTemplates(a), newFileSystems(a)
 	if s, ok := cfg.Hypervisor.(hypervisor.Saver); ok && cfg.Images != nil {
 		a.exec.Memories = memories{a, s}
 	}
@@ -267,6 +268,7 @@ func (a *Agent) Run(ctx context.Context) {
 	}
 	wg.Go(func() { a.transfers.loop.Run(ctx) })
 	wg.Go(func() { a.templates.loop.Run(ctx) })
+	wg.Go(func() { a.fileSystems.loop.Run(ctx) })
 	wg.Go(func() { a.dial(ctx) })
 	wg.Go(func() { a.measure(ctx) })
 	wg.Go(func() { a.watchProcessor(ctx) })
@@ -302,6 +304,7 @@ func (a *Agent) wake(keys []string) {
 				a.reports.forgetVolume(id)
 			}
 			a.volumes.Hint(id)
+			a.fileSystems.changed(id)
 			if v := a.set.Volume(id); v.GetInstanceId() != "" { // its guest may need to see a new size
 				a.boots.Hint(v.InstanceId)
 			}

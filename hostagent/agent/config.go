@@ -74,6 +74,8 @@ type Config struct {
 	// Blocks serves snapshots to guests whose volumes are still loading. If it is nil, a snapshot is copied in full
 	// before a guest uses the volume.
 	Blocks BlockServer
+	// FileServers serves EFS file systems. It is nil on a simulated host.
+	FileServers FileServers
 	// Disks reads volumes and serves snapshots. If it is nil, snapshot.NBD is used.
 	Disks snapshot.Disks
 	// FirmwareRoot is the root of the file system that contains the UEFI firmware. Empty means the host's real root.

@@ -231,6 +231,9 @@ func (a *Agent) greet(ctx context.Context, l *link) (first *agentpb.ToAgent, err
 	if c.Images != nil {
 		hello.Features = append(hello.Features, "backups", "bucket-backups", "pools", "tpm-transfer")
 	}
+	if c.Images == nil || c.FileServers != nil && c.FileServers.Installed() {
+		hello.Features = append(hello.Features, "file-systems")
+	}
 	if c.Devices != nil {
 		hello.Features = append(hello.Features, hostdev.Feature)
 	}

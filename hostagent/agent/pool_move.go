@@ -110,7 +110,7 @@ func (a *Agent) moveUnused(ctx context.Context, want *agentpb.Volume) (time.Dura
 	if a.cfg.Images == nil || want.PoolMove == nil && !a.cfg.Images.HasSpares(want.Id) {
 		return 0, nil
 	}
-	if guest, err := a.exec.Holder(want.Id); err != nil || guest != "" { // until it ends or lets go, the boot loop has the move
+	if guest, err := a.holder(want.Id); err != nil || guest != "" { // until it ends or lets go, the boot loop has the move
 		return 2 * time.Second, err
 	}
 	if a.destination(want) == "" {
@@ -131,7 +131,7 @@ func (a *Agent) moveUnused(ctx context.Context, want *agentpb.Volume) (time.Dura
 
 func (a *Agent) copyUnused(ctx context.Context, want *agentpb.Volume) {
 	proceed := func(percent int) error {
-		guest, err := a.exec.Holder(want.Id)
+		guest, err := a.holder(want.Id)
 		now := a.set.Volume(want.Id)
 		if err != nil || guest != "" || ctx.Err() != nil || a.snapshots.wanted(want.Id) ||
 			now.GetPoolMove().GetNumber() != want.PoolMove.Number || a.destination(now) == "" {

@@ -171,7 +171,7 @@ func (a *Agent) changePool(ctx context.Context, c *agentpb.ChangePool) ([]byte, 
 func (a *Agent) checkUnused(pool string) error {
 	volumes, err := a.cfg.Images.PoolVolumes(pool)
 	for _, id := range volumes {
-		if guest, err := a.exec.Holder(id); err != nil || guest != "" {
+		if guest, err := a.holder(id); err != nil || guest != "" {
 			return cmp.Or(err, fmt.Errorf("%s uses the volume %s in the pool %s; stop the instance first", guest, id, pool))
 		}
 	}

@@ -83,7 +83,7 @@ func (s *snapshots) awaitAdmittedWrites() {
 
 // takeOverDisk gives a volume the disk that another volume had on this host before a failover.
 func (a *Agent) takeOverDisk(want *agentpb.Volume) (done bool, err error) {
-	if guest, err := a.exec.Holder(want.Renames); err != nil || guest != "" || a.snapshots.wanted(want.Renames) {
+	if guest, err := a.holder(want.Renames); err != nil || guest != "" || a.snapshots.wanted(want.Renames) {
 		return false, err
 	}
 	if a.cfg.Images == nil {

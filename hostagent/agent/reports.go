@@ -23,13 +23,14 @@ type reports struct {
 	nodes     map[string]*agentpb.NodeStatus
 	snaps     map[string]*agentpb.SnapshotStatus
 	templates map[string]*agentpb.TemplateStatus
+	files     map[string]*agentpb.FileServerStatus
 	kept      *agentpb.KeptGuests
 	host      *agentpb.HostStatus // nil until the host's first check
 	dirty     map[string]bool
 }
 
 func newReports() *reports {
-	return &reports{wake: make(chan struct{}, 1), boots: map[string]*agentpb.BootStatus{}, volumes: map[string]*agentpb.VolumeStatus{}, nats: map[string]*agentpb.NATStatus{}, nodes: map[string]*agentpb.NodeStatus{}, snaps: map[string]*agentpb.SnapshotStatus{}, templates: map[string]*agentpb.TemplateStatus{}, dirty: map[string]bool{}}
+	return &reports{wake: make(chan struct{}, 1), boots: map[string]*agentpb.BootStatus{}, volumes: map[string]*agentpb.VolumeStatus{}, nats: map[string]*agentpb.NATStatus{}, nodes: map[string]*agentpb.NodeStatus{}, snaps: map[string]*agentpb.SnapshotStatus{}, templates: map[string]*agentpb.TemplateStatus{}, files: map[string]*agentpb.FileServerStatus{}, dirty: map[string]bool{}}
 }
 
 func (r *reports) boot(s *agentpb.BootStatus) {
@@ -136,6 +137,18 @@ func (r *reports) template(id string, s *agentpb.TemplateStatus) {
 	}
 }
 
+// fileServer records the status of a volume's file server. A nil status deletes it.
+func (r *reports) fileServer(volume string, s *agentpb.FileServerStatus) {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	if key := "files/" + volume; s == nil {
+		delete(r.files, key)
+	} else if !proto.Equal(r.files[key], s) {
+		r.files[key], r.dirty[key] = s, true
+		r.kick()
+	}
+}
+
 // keptGuests records the list of guests on this host that no server assigns to it.
 func (r *reports) keptGuests(all *agentpb.KeptGuests) {
 	r.mu.Lock()
@@ -180,6 +193,9 @@ func (r *reports) reset() {
 	for k := range r.snaps {
 		r.dirty[k] = true
 	}
+	for k := range r.files {
+		r.dirty[k] = true
+	}
 	for k := range r.templates {
 		r.dirty[k] = true
 	}
@@ -211,6 +227,9 @@ func (r *reports) take() *agentpb.Report {
 		if t := r.templates[k]; t != nil {
 			out.Templates = append(out.Templates, t)
 		}
+		if f := r.files[k]; f != nil {
+			out.FileServers = append(out.FileServers, f)
+		}
 		if s := r.snaps[k]; s != nil {
 			out.Snapshots = append(out.Snapshots, s)
 		}
@@ -222,7 +241,7 @@ func (r *reports) take() *agentpb.Report {
 		out.Host = r.host
 	}
 	clear(r.dirty)
-	if len(out.Boots)+len(out.Volumes)+len(out.Nats)+len(out.Nodes)+len(out.Snapshots)+len(out.Templates) == 0 && out.Kept == nil && out.Host == nil {
+	if len(out.Boots)+len(out.Volumes)+len(out.Nats)+len(out.Nodes)+len(out.Snapshots)+len(out.Templates)+len(out.FileServers) == 0 && out.Kept == nil && out.Host == nil {
 		return nil
 	}
 	return &out

@@ -29,6 +29,10 @@ func (s *snapshots) make(ctx context.Context, want *agentpb.Snapshot) (again tim
 	if again != 0 || err != nil {
 		return again, err
 	}
+	maker := *s.maker
+	if s.a.fileSystems.runs(of) { // the file server stands for the guest, and any moment will do
+		g, maker.Backups = snapshot.Guest{Instance: of}, s.a.cfg.FileServers
+	}
 	reading, cancel := context.WithCancelCause(ctx)
 	defer cancel(nil)
 	var jobs, files []*snapshot.Job // read through the guest, and without it
@@ -66,7 +70,7 @@ func (s *snapshots) make(ctx context.Context, want *agentpb.Snapshot) (again tim
 			cd.Begun()
 		}
 	}
-	s.maker.Make(ctx, g, jobs)
+	maker.Make(ctx, g, jobs)
 	s.maker.Make(reading, snapshot.Guest{}, files)
 	if again == 0 && s.a.reports.snapshotState(want.Id) == agentpb.SnapshotStatus_PENDING { // it was not in this batch
 		again = 50 * time.Millisecond
@@ -244,7 +248,7 @@ func (s *snapshots) job(ctx context.Context, want *agentpb.Snapshot, g snapshot.
 		Snapshot: want, Files: files, LineKey: key, Passphrase: passphrase, Location: at, Scratch: s.a.cfg.Images.Scratch(want.VolumeId), Written: written && (want.Begun || s.begun[want.Id]),
 		Begun: func() {
 			s.a.reports.snapshot(&agentpb.SnapshotStatus{Id: want.Id, Begun: true})
-			if g.Instance == "" {
+			if g.Instance == "" || g.Instance == want.VolumeId {
 				return // its guest may start before the whole volume was read
 			}
 			s.mu.Lock()
@@ -344,7 +348,7 @@ func (s *snapshots) reading(jobs []*snapshot.Job, end context.CancelFunc) {
 func (s *snapshots) reads(volume string) bool {
 	instance := s.a.set.Volume(volume).GetInstanceId()
 	b := s.a.set.Boot(instance)
-	begins := b != nil && s.a.reports.phase(instance, b.Epoch) < boot.PhaseRunning
+	begins := b != nil && s.a.reports.phase(instance, b.Epoch) < boot.PhaseRunning || s.a.set.Volume(volume).GetFileServer().GetServe()
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	end := s.files[volume]

@@ -61,7 +61,7 @@ func (l *loading) can() bool {
 
 // takes reports whether a volume that is created from a snapshot is used, or will be used, while it is still loading.
 func (l *loading) takes(want *agentpb.Volume) bool {
-	if !l.can() || want.Loading && want.SnapshotAt == nil && !want.Fetch && !want.Cd && l.a.cfg.VolumesAtOnce && !l.a.cfg.Images.InCeph(want.Id) {
+	if !l.can() || want.Loading && want.SnapshotAt == nil && !want.Fetch && !want.Cd && want.FileServer == nil && l.a.cfg.VolumesAtOnce && !l.a.cfg.Images.InCeph(want.Id) {
 		return l.can()
 	}
 	have, err := l.a.cfg.Images.Volume(want.Id) // the servers may not know, as after a restore of their state

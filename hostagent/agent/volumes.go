@@ -357,7 +357,7 @@ func (a *Agent) volume(ctx context.Context, id string) (time.Duration, error) {
 	if b := a.set.Boot(want.InstanceId); b != nil && has(b, id) && a.reports.phase(b.InstanceId, b.Epoch) < boot.PhaseReleased {
 		return 200 * time.Millisecond, nil // its guest may still have it open
 	}
-	if guest, err := a.exec.Holder(id); err != nil || guest != "" { // a guest has not yet released the detached volume
+	if guest, err := a.holder(id); err != nil || guest != "" { // a guest has not yet released the detached volume
 		return 2 * time.Second, err
 	}
 	if a.snapshots.wanted(id) {
@@ -418,7 +418,7 @@ func (a *Agent) inspect(ctx context.Context, want *agentpb.Volume) error {
 
 // grow enlarges a volume's file to its assigned size. If a guest has the volume, the hypervisor resizes it instead.
 func (a *Agent) grow(ctx context.Context, want *agentpb.Volume) error {
-	if guest, err := a.exec.Holder(want.Id); err != nil || guest != "" {
+	if guest, err := a.holder(want.Id); err != nil || guest != "" {
 		return err
 	}
 	spec, err := a.unlocked(ctx, want)

@@ -30,6 +30,7 @@ import (
 	"github.com/micacloud/mica/hostagent/hypervisor/libvirt"
 	"github.com/micacloud/mica/hostagent/hypervisor/sim"
 	"github.com/micacloud/mica/hostagent/network/hostnet"
+	"github.com/micacloud/mica/hostagent/storage/fileserver"
 	"github.com/micacloud/mica/hostagent/storage/simdisk"
 	"github.com/micacloud/mica/imagestore"
 	"github.com/micacloud/mica/internal/aws/ids"
@@ -194,6 +195,7 @@ func (h *agentProcess) configs(ctx context.Context, cfg *Config, log *slog.Logge
 		return nil, err
 	}
 	base.Storage, base.Guardian = cfg.StorageName, guardianFolder(cfg.RunDir)
+	base.FileServers = fileserver.Servers{RunDir: cfg.RunDir}
 	base.DomainName = func(instance string) string { return libvirt.DomainName(cfg.NamePrefix, instance) }
 	base.Processes = guardian.QEMUs{}
 	if err := h.images.UseCeph(imagestore.Ceph{Pool: cfg.CephPool, Prefix: cfg.StorageName, User: cfg.CephUser, Config: cfg.CephConfig}); err != nil {

@@ -13,10 +13,11 @@ import (
 	"github.com/micacloud/mica/hostagent/network/balancer"
 	"github.com/micacloud/mica/hostagent/network/bgp"
 	"github.com/micacloud/mica/hostagent/network/clientvpn"
+	"github.com/micacloud/mica/hostagent/storage/fileserver"
 	"github.com/micacloud/mica/netplane/kernel"
 )
 
-// Down ends this host's guests and load balancers, and removes their networks.
+// Down ends this host's guests, file servers and load balancers, and removes their networks.
 func Down(ctx context.Context, cfg *Config) error {
 	lock, err := kernel.LockHost(ctx, cfg.NamePrefix)
 	if err != nil {
@@ -28,7 +29,8 @@ func Down(ctx context.Context, cfg *Config) error {
 		return err
 	}
 	none := func(string) bool { return false }
-	return errors.Join(endGuests(ctx, cfg), balancer.Sweep(cfg.RunDir, none), clientvpn.Sweep(cfg.RunDir, none), bgp.Stop(cfg.RunDir), k.Cleanup(ctx))
+	return errors.Join(endGuests(ctx, cfg), fileserver.Servers{RunDir: cfg.RunDir}.StopAll(),
+		balancer.Sweep(cfg.RunDir, none), clientvpn.Sweep(cfg.RunDir, none), bgp.Stop(cfg.RunDir), k.Cleanup(ctx))
 }
 
 func endGuests(ctx context.Context, cfg *Config) error {

@@ -26,7 +26,7 @@ func TestEveryFieldOfAnInterfaceIsPlanned(t *testing.T) {
 	}
 	for n := range reflect.TypeFor[plan.Interface]().NumField() {
 		name := reflect.TypeFor[plan.Interface]().Field(n).Name
-		needsConnect := name == "Balancer" || name == "VPCEndpoint" || name == "DenyInternet6" || name == "ClientVPN" // these only qualify Connect
+		needsConnect := name == "Balancer" || name == "VPCEndpoint" || name == "DenyInternet6" || name == "ClientVPN" || name == "MountTarget" // these only qualify Connect
 		prepare := func(i reflect.Value) {
 			i.FieldByName("Connect").SetBool(needsConnect)
 			i.FieldByName("Balancer").SetBool(name == "DenyInternet6")

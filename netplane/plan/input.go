@@ -119,6 +119,8 @@ type Interface struct {
 	DenyInternet6 bool
 	// VPCEndpoint says, with Connect, that it is a node of a VPC endpoint, which accepts connections on port 443.
 	VPCEndpoint bool
+	// MountTarget says, with Connect, that it is a mount target of a file system, which accepts connections on port 2049.
+	MountTarget bool
 	// ClientVPN is set, with Connect, if a VPN server runs behind the interface.
 	ClientVPN *ClientVPN
 }

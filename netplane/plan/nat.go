@@ -58,11 +58,15 @@ func boxTables(i Interface) []Table {
 			{Name: "OUTPUT", Policy: "ACCEPT"},
 		}}}
 	}
-	if i.VPCEndpoint { // likewise
+	if i.VPCEndpoint || i.MountTarget { // likewise
+		port := "443"
+		if i.MountTarget {
+			port = "2049"
+		}
 		return []Table{{Name: "filter", Chains: []Chain{
 			{Name: "INPUT", Policy: "DROP", Rules: []string{
 				"-m conntrack --ctstate RELATED,ESTABLISHED -j ACCEPT",
-				"-p tcp -m tcp --dport 443 -j ACCEPT",
+				"-p tcp -m tcp --dport " + port + " -j ACCEPT",
 			}},
 			{Name: "FORWARD", Policy: "DROP"},
 			{Name: "OUTPUT", Policy: "ACCEPT"},

@@ -228,7 +228,7 @@ func (x ChangePool_Kind) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use ChangePool_Kind.Descriptor instead.
 func (ChangePool_Kind) EnumDescriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{54, 0}
+	return file_agent_proto_rawDescGZIP(), []int{56, 0}
 }
 
 type RecordSet_Policy int32
@@ -292,7 +292,7 @@ func (x RecordSet_Policy) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use RecordSet_Policy.Descriptor instead.
 func (RecordSet_Policy) EnumDescriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{76, 0}
+	return file_agent_proto_rawDescGZIP(), []int{78, 0}
 }
 
 type NATStatus_State int32
@@ -338,7 +338,7 @@ func (x NATStatus_State) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use NATStatus_State.Descriptor instead.
 func (NATStatus_State) EnumDescriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{100, 0}
+	return file_agent_proto_rawDescGZIP(), []int{102, 0}
 }
 
 // ATTACHED: the running guest has it, with its link. DETACHED: it was to be let go, and
@@ -386,7 +386,7 @@ func (x AttachmentStatus_State) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use AttachmentStatus_State.Descriptor instead.
 func (AttachmentStatus_State) EnumDescriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{102, 0}
+	return file_agent_proto_rawDescGZIP(), []int{104, 0}
 }
 
 type VolumeStatus_State int32
@@ -435,7 +435,7 @@ func (x VolumeStatus_State) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use VolumeStatus_State.Descriptor instead.
 func (VolumeStatus_State) EnumDescriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{105, 0}
+	return file_agent_proto_rawDescGZIP(), []int{107, 0}
 }
 
 // GONE: it was deleted, and nothing of it is left in the repository.
@@ -488,7 +488,7 @@ func (x SnapshotStatus_State) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use SnapshotStatus_State.Descriptor instead.
 func (SnapshotStatus_State) EnumDescriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{106, 0}
+	return file_agent_proto_rawDescGZIP(), []int{108, 0}
 }
 
 type ReadFiles_Want int32
@@ -537,7 +537,7 @@ func (x ReadFiles_Want) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use ReadFiles_Want.Descriptor instead.
 func (ReadFiles_Want) EnumDescriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{108, 0}
+	return file_agent_proto_rawDescGZIP(), []int{110, 0}
 }
 
 type Measurements struct {
@@ -3898,6 +3898,7 @@ type NATGateway struct {
 	ClientVpn     *ClientVPN             `protobuf:"bytes,1060,opt,name=client_vpn,json=clientVpn,proto3" json:"client_vpn,omitempty"`       // with endpoint: it runs this VPN server. Only for hosts with the feature "client-vpn"
 	VpcEndpoint   string                 `protobuf:"bytes,900,opt,name=vpc_endpoint,json=vpcEndpoint,proto3" json:"vpc_endpoint,omitempty"`  // with endpoint: it is a node of this VPC endpoint, and serves the API on port 443
 	ServiceLink   *ServiceLink           `protobuf:"bytes,1080,opt,name=service_link,json=serviceLink,proto3" json:"service_link,omitempty"` // with endpoint: it is a node of a PrivateLink endpoint
+	FileSystem    string                 `protobuf:"bytes,2100,opt,name=file_system,json=fileSystem,proto3" json:"file_system,omitempty"`    // with endpoint: it is a mount target of this file system
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -3986,6 +3987,13 @@ func (x *NATGateway) GetServiceLink() *ServiceLink {
 		return x.ServiceLink
 	}
 	return nil
+}
+
+func (x *NATGateway) GetFileSystem() string {
+	if x != nil {
+		return x.FileSystem
+	}
+	return ""
 }
 
 // ClientVPN describes the server of a Client VPN endpoint. Its node reports a NodeStatus with only an id and a failure.
@@ -5336,7 +5344,8 @@ type Volume struct {
 	Pool     string    `protobuf:"bytes,1700,opt,name=pool,proto3" json:"pool,omitempty"`
 	PoolMove *PoolMove `protobuf:"bytes,1701,opt,name=pool_move,json=poolMove,proto3" json:"pool_move,omitempty"`
 	// renames is a volume that has failed over. Its file on this host becomes this volume's, and until then it cannot return.
-	Renames       string `protobuf:"bytes,1702,opt,name=renames,proto3" json:"renames,omitempty"`
+	Renames       string      `protobuf:"bytes,1702,opt,name=renames,proto3" json:"renames,omitempty"`
+	FileServer    *FileServer `protobuf:"bytes,2100,opt,name=file_server,json=fileServer,proto3" json:"file_server,omitempty"` // set if the volume is the data of an EFS file system
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -5581,6 +5590,222 @@ func (x *Volume) GetRenames() string {
 	return ""
 }
 
+func (x *Volume) GetFileServer() *FileServer {
+	if x != nil {
+		return x.FileServer
+	}
+	return nil
+}
+
+// FileServer is the NFS server of a volume. Only for hosts with the feature "file-systems".
+type FileServer struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	FileSystem    string                 `protobuf:"bytes,1,opt,name=file_system,json=fileSystem,proto3" json:"file_system,omitempty"`
+	Serve         bool                   `protobuf:"varint,2,opt,name=serve,proto3" json:"serve,omitempty"`
+	Move          int64                  `protobuf:"varint,3,opt,name=move,proto3" json:"move,omitempty"` // without serve: the host confirms with this number that the server has stopped
+	Open          bool                   `protobuf:"varint,4,opt,name=open,proto3" json:"open,omitempty"` // clients are admitted
+	ReadOnly      bool                   `protobuf:"varint,5,opt,name=read_only,json=readOnly,proto3" json:"read_only,omitempty"`
+	SquashRoot    bool                   `protobuf:"varint,6,opt,name=squash_root,json=squashRoot,proto3" json:"squash_root,omitempty"`
+	Guarded       bool                   `protobuf:"varint,7,opt,name=guarded,proto3" json:"guarded,omitempty"`       // the server runs only while the host has its lease
+	Replicated    bool                   `protobuf:"varint,8,opt,name=replicated,proto3" json:"replicated,omitempty"` // the file system may have failed over while this host was away
+	Ticket        int64                  `protobuf:"varint,9,opt,name=ticket,proto3" json:"ticket,omitempty"`         // from the host's status; a guarded or replicated server waits for it
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *FileServer) Reset() {
+	*x = FileServer{}
+	mi := &file_agent_proto_msgTypes[50]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *FileServer) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*FileServer) ProtoMessage() {}
+
+func (x *FileServer) ProtoReflect() protoreflect.Message {
+	mi := &file_agent_proto_msgTypes[50]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use FileServer.ProtoReflect.Descriptor instead.
+func (*FileServer) Descriptor() ([]byte, []int) {
+	return file_agent_proto_rawDescGZIP(), []int{50}
+}
+
+func (x *FileServer) GetFileSystem() string {
+	if x != nil {
+		return x.FileSystem
+	}
+	return ""
+}
+
+func (x *FileServer) GetServe() bool {
+	if x != nil {
+		return x.Serve
+	}
+	return false
+}
+
+func (x *FileServer) GetMove() int64 {
+	if x != nil {
+		return x.Move
+	}
+	return 0
+}
+
+func (x *FileServer) GetOpen() bool {
+	if x != nil {
+		return x.Open
+	}
+	return false
+}
+
+func (x *FileServer) GetReadOnly() bool {
+	if x != nil {
+		return x.ReadOnly
+	}
+	return false
+}
+
+func (x *FileServer) GetSquashRoot() bool {
+	if x != nil {
+		return x.SquashRoot
+	}
+	return false
+}
+
+func (x *FileServer) GetGuarded() bool {
+	if x != nil {
+		return x.Guarded
+	}
+	return false
+}
+
+func (x *FileServer) GetReplicated() bool {
+	if x != nil {
+		return x.Replicated
+	}
+	return false
+}
+
+func (x *FileServer) GetTicket() int64 {
+	if x != nil {
+		return x.Ticket
+	}
+	return 0
+}
+
+type FileServerStatus struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Volume        string                 `protobuf:"bytes,1,opt,name=volume,proto3" json:"volume,omitempty"`
+	FileSystem    string                 `protobuf:"bytes,2,opt,name=file_system,json=fileSystem,proto3" json:"file_system,omitempty"` // so that the status is sent again when the volume goes to another file system
+	Serving       bool                   `protobuf:"varint,3,opt,name=serving,proto3" json:"serving,omitempty"`
+	Guarded       bool                   `protobuf:"varint,4,opt,name=guarded,proto3" json:"guarded,omitempty"`
+	Problem       string                 `protobuf:"bytes,5,opt,name=problem,proto3" json:"problem,omitempty"`
+	Ticket        int64                  `protobuf:"varint,6,opt,name=ticket,proto3" json:"ticket,omitempty"`
+	Stopped       int64                  `protobuf:"varint,7,opt,name=stopped,proto3" json:"stopped,omitempty"` // FileServer.move
+	UsedBytes     int64                  `protobuf:"varint,8,opt,name=used_bytes,json=usedBytes,proto3" json:"used_bytes,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *FileServerStatus) Reset() {
+	*x = FileServerStatus{}
+	mi := &file_agent_proto_msgTypes[51]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *FileServerStatus) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*FileServerStatus) ProtoMessage() {}
+
+func (x *FileServerStatus) ProtoReflect() protoreflect.Message {
+	mi := &file_agent_proto_msgTypes[51]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use FileServerStatus.ProtoReflect.Descriptor instead.
+func (*FileServerStatus) Descriptor() ([]byte, []int) {
+	return file_agent_proto_rawDescGZIP(), []int{51}
+}
+
+func (x *FileServerStatus) GetVolume() string {
+	if x != nil {
+		return x.Volume
+	}
+	return ""
+}
+
+func (x *FileServerStatus) GetFileSystem() string {
+	if x != nil {
+		return x.FileSystem
+	}
+	return ""
+}
+
+func (x *FileServerStatus) GetServing() bool {
+	if x != nil {
+		return x.Serving
+	}
+	return false
+}
+
+func (x *FileServerStatus) GetGuarded() bool {
+	if x != nil {
+		return x.Guarded
+	}
+	return false
+}
+
+func (x *FileServerStatus) GetProblem() string {
+	if x != nil {
+		return x.Problem
+	}
+	return ""
+}
+
+func (x *FileServerStatus) GetTicket() int64 {
+	if x != nil {
+		return x.Ticket
+	}
+	return 0
+}
+
+func (x *FileServerStatus) GetStopped() int64 {
+	if x != nil {
+		return x.Stopped
+	}
+	return 0
+}
+
+func (x *FileServerStatus) GetUsedBytes() int64 {
+	if x != nil {
+		return x.UsedBytes
+	}
+	return 0
+}
+
 // PoolMove asks for a volume's file to be in another pool of its host. The number tells the volume's moves apart.
 type PoolMove struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -5592,7 +5817,7 @@ type PoolMove struct {
 
 func (x *PoolMove) Reset() {
 	*x = PoolMove{}
-	mi := &file_agent_proto_msgTypes[50]
+	mi := &file_agent_proto_msgTypes[52]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5604,7 +5829,7 @@ func (x *PoolMove) String() string {
 func (*PoolMove) ProtoMessage() {}
 
 func (x *PoolMove) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[50]
+	mi := &file_agent_proto_msgTypes[52]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5617,7 +5842,7 @@ func (x *PoolMove) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PoolMove.ProtoReflect.Descriptor instead.
 func (*PoolMove) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{50}
+	return file_agent_proto_rawDescGZIP(), []int{52}
 }
 
 func (x *PoolMove) GetTo() string {
@@ -5646,7 +5871,7 @@ type PoolMoveStatus struct {
 
 func (x *PoolMoveStatus) Reset() {
 	*x = PoolMoveStatus{}
-	mi := &file_agent_proto_msgTypes[51]
+	mi := &file_agent_proto_msgTypes[53]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5658,7 +5883,7 @@ func (x *PoolMoveStatus) String() string {
 func (*PoolMoveStatus) ProtoMessage() {}
 
 func (x *PoolMoveStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[51]
+	mi := &file_agent_proto_msgTypes[53]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5671,7 +5896,7 @@ func (x *PoolMoveStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PoolMoveStatus.ProtoReflect.Descriptor instead.
 func (*PoolMoveStatus) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{51}
+	return file_agent_proto_rawDescGZIP(), []int{53}
 }
 
 func (x *PoolMoveStatus) GetNumber() int64 {
@@ -5718,7 +5943,7 @@ type Pool struct {
 
 func (x *Pool) Reset() {
 	*x = Pool{}
-	mi := &file_agent_proto_msgTypes[52]
+	mi := &file_agent_proto_msgTypes[54]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5730,7 +5955,7 @@ func (x *Pool) String() string {
 func (*Pool) ProtoMessage() {}
 
 func (x *Pool) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[52]
+	mi := &file_agent_proto_msgTypes[54]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5743,7 +5968,7 @@ func (x *Pool) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Pool.ProtoReflect.Descriptor instead.
 func (*Pool) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{52}
+	return file_agent_proto_rawDescGZIP(), []int{54}
 }
 
 func (x *Pool) GetName() string {
@@ -5809,7 +6034,7 @@ type Drive struct {
 
 func (x *Drive) Reset() {
 	*x = Drive{}
-	mi := &file_agent_proto_msgTypes[53]
+	mi := &file_agent_proto_msgTypes[55]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5821,7 +6046,7 @@ func (x *Drive) String() string {
 func (*Drive) ProtoMessage() {}
 
 func (x *Drive) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[53]
+	mi := &file_agent_proto_msgTypes[55]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5834,7 +6059,7 @@ func (x *Drive) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Drive.ProtoReflect.Descriptor instead.
 func (*Drive) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{53}
+	return file_agent_proto_rawDescGZIP(), []int{55}
 }
 
 func (x *Drive) GetDevice() string {
@@ -5885,7 +6110,7 @@ type ChangePool struct {
 
 func (x *ChangePool) Reset() {
 	*x = ChangePool{}
-	mi := &file_agent_proto_msgTypes[54]
+	mi := &file_agent_proto_msgTypes[56]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5897,7 +6122,7 @@ func (x *ChangePool) String() string {
 func (*ChangePool) ProtoMessage() {}
 
 func (x *ChangePool) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[54]
+	mi := &file_agent_proto_msgTypes[56]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5910,7 +6135,7 @@ func (x *ChangePool) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ChangePool.ProtoReflect.Descriptor instead.
 func (*ChangePool) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{54}
+	return file_agent_proto_rawDescGZIP(), []int{56}
 }
 
 func (x *ChangePool) GetKind() ChangePool_Kind {
@@ -5952,7 +6177,7 @@ type PoolChanged struct {
 
 func (x *PoolChanged) Reset() {
 	*x = PoolChanged{}
-	mi := &file_agent_proto_msgTypes[55]
+	mi := &file_agent_proto_msgTypes[57]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5964,7 +6189,7 @@ func (x *PoolChanged) String() string {
 func (*PoolChanged) ProtoMessage() {}
 
 func (x *PoolChanged) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[55]
+	mi := &file_agent_proto_msgTypes[57]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5977,7 +6202,7 @@ func (x *PoolChanged) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PoolChanged.ProtoReflect.Descriptor instead.
 func (*PoolChanged) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{55}
+	return file_agent_proto_rawDescGZIP(), []int{57}
 }
 
 func (x *PoolChanged) GetOnDefaultDisk() bool {
@@ -6012,7 +6237,7 @@ type KeyRequest struct {
 
 func (x *KeyRequest) Reset() {
 	*x = KeyRequest{}
-	mi := &file_agent_proto_msgTypes[56]
+	mi := &file_agent_proto_msgTypes[58]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6024,7 +6249,7 @@ func (x *KeyRequest) String() string {
 func (*KeyRequest) ProtoMessage() {}
 
 func (x *KeyRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[56]
+	mi := &file_agent_proto_msgTypes[58]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6037,7 +6262,7 @@ func (x *KeyRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use KeyRequest.ProtoReflect.Descriptor instead.
 func (*KeyRequest) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{56}
+	return file_agent_proto_rawDescGZIP(), []int{58}
 }
 
 func (x *KeyRequest) GetHostId() string {
@@ -6064,7 +6289,7 @@ type DataKey struct {
 
 func (x *DataKey) Reset() {
 	*x = DataKey{}
-	mi := &file_agent_proto_msgTypes[57]
+	mi := &file_agent_proto_msgTypes[59]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6076,7 +6301,7 @@ func (x *DataKey) String() string {
 func (*DataKey) ProtoMessage() {}
 
 func (x *DataKey) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[57]
+	mi := &file_agent_proto_msgTypes[59]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6089,7 +6314,7 @@ func (x *DataKey) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DataKey.ProtoReflect.Descriptor instead.
 func (*DataKey) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{57}
+	return file_agent_proto_rawDescGZIP(), []int{59}
 }
 
 func (x *DataKey) GetKey() []byte {
@@ -6112,7 +6337,7 @@ type VolumeFrom struct {
 
 func (x *VolumeFrom) Reset() {
 	*x = VolumeFrom{}
-	mi := &file_agent_proto_msgTypes[58]
+	mi := &file_agent_proto_msgTypes[60]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6124,7 +6349,7 @@ func (x *VolumeFrom) String() string {
 func (*VolumeFrom) ProtoMessage() {}
 
 func (x *VolumeFrom) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[58]
+	mi := &file_agent_proto_msgTypes[60]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6137,7 +6362,7 @@ func (x *VolumeFrom) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use VolumeFrom.ProtoReflect.Descriptor instead.
 func (*VolumeFrom) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{58}
+	return file_agent_proto_rawDescGZIP(), []int{60}
 }
 
 func (x *VolumeFrom) GetHost() string {
@@ -6180,7 +6405,7 @@ type PeerRepository struct {
 
 func (x *PeerRepository) Reset() {
 	*x = PeerRepository{}
-	mi := &file_agent_proto_msgTypes[59]
+	mi := &file_agent_proto_msgTypes[61]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6192,7 +6417,7 @@ func (x *PeerRepository) String() string {
 func (*PeerRepository) ProtoMessage() {}
 
 func (x *PeerRepository) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[59]
+	mi := &file_agent_proto_msgTypes[61]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6205,7 +6430,7 @@ func (x *PeerRepository) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PeerRepository.ProtoReflect.Descriptor instead.
 func (*PeerRepository) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{59}
+	return file_agent_proto_rawDescGZIP(), []int{61}
 }
 
 func (x *PeerRepository) GetHost() string {
@@ -6241,7 +6466,7 @@ type CopySnapshots struct {
 
 func (x *CopySnapshots) Reset() {
 	*x = CopySnapshots{}
-	mi := &file_agent_proto_msgTypes[60]
+	mi := &file_agent_proto_msgTypes[62]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6253,7 +6478,7 @@ func (x *CopySnapshots) String() string {
 func (*CopySnapshots) ProtoMessage() {}
 
 func (x *CopySnapshots) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[60]
+	mi := &file_agent_proto_msgTypes[62]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6266,7 +6491,7 @@ func (x *CopySnapshots) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CopySnapshots.ProtoReflect.Descriptor instead.
 func (*CopySnapshots) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{60}
+	return file_agent_proto_rawDescGZIP(), []int{62}
 }
 
 func (x *CopySnapshots) GetFrom() *PeerRepository {
@@ -6306,7 +6531,7 @@ type HoldSnapshots struct {
 
 func (x *HoldSnapshots) Reset() {
 	*x = HoldSnapshots{}
-	mi := &file_agent_proto_msgTypes[61]
+	mi := &file_agent_proto_msgTypes[63]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6318,7 +6543,7 @@ func (x *HoldSnapshots) String() string {
 func (*HoldSnapshots) ProtoMessage() {}
 
 func (x *HoldSnapshots) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[61]
+	mi := &file_agent_proto_msgTypes[63]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6331,7 +6556,7 @@ func (x *HoldSnapshots) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HoldSnapshots.ProtoReflect.Descriptor instead.
 func (*HoldSnapshots) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{61}
+	return file_agent_proto_rawDescGZIP(), []int{63}
 }
 
 func (x *HoldSnapshots) GetRepository() string {
@@ -6393,7 +6618,7 @@ type HeldSnapshots struct {
 
 func (x *HeldSnapshots) Reset() {
 	*x = HeldSnapshots{}
-	mi := &file_agent_proto_msgTypes[62]
+	mi := &file_agent_proto_msgTypes[64]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6405,7 +6630,7 @@ func (x *HeldSnapshots) String() string {
 func (*HeldSnapshots) ProtoMessage() {}
 
 func (x *HeldSnapshots) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[62]
+	mi := &file_agent_proto_msgTypes[64]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6418,7 +6643,7 @@ func (x *HeldSnapshots) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HeldSnapshots.ProtoReflect.Descriptor instead.
 func (*HeldSnapshots) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{62}
+	return file_agent_proto_rawDescGZIP(), []int{64}
 }
 
 func (x *HeldSnapshots) GetDamage() map[string]string {
@@ -6446,7 +6671,7 @@ type RemoveSnapshots struct {
 
 func (x *RemoveSnapshots) Reset() {
 	*x = RemoveSnapshots{}
-	mi := &file_agent_proto_msgTypes[63]
+	mi := &file_agent_proto_msgTypes[65]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6458,7 +6683,7 @@ func (x *RemoveSnapshots) String() string {
 func (*RemoveSnapshots) ProtoMessage() {}
 
 func (x *RemoveSnapshots) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[63]
+	mi := &file_agent_proto_msgTypes[65]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6471,7 +6696,7 @@ func (x *RemoveSnapshots) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RemoveSnapshots.ProtoReflect.Descriptor instead.
 func (*RemoveSnapshots) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{63}
+	return file_agent_proto_rawDescGZIP(), []int{65}
 }
 
 func (x *RemoveSnapshots) GetRepository() string {
@@ -6513,7 +6738,7 @@ type Snapshot struct {
 
 func (x *Snapshot) Reset() {
 	*x = Snapshot{}
-	mi := &file_agent_proto_msgTypes[64]
+	mi := &file_agent_proto_msgTypes[66]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6525,7 +6750,7 @@ func (x *Snapshot) String() string {
 func (*Snapshot) ProtoMessage() {}
 
 func (x *Snapshot) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[64]
+	mi := &file_agent_proto_msgTypes[66]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6538,7 +6763,7 @@ func (x *Snapshot) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Snapshot.ProtoReflect.Descriptor instead.
 func (*Snapshot) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{64}
+	return file_agent_proto_rawDescGZIP(), []int{66}
 }
 
 func (x *Snapshot) GetId() string {
@@ -6649,7 +6874,7 @@ type IncomingReplica struct {
 
 func (x *IncomingReplica) Reset() {
 	*x = IncomingReplica{}
-	mi := &file_agent_proto_msgTypes[65]
+	mi := &file_agent_proto_msgTypes[67]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6661,7 +6886,7 @@ func (x *IncomingReplica) String() string {
 func (*IncomingReplica) ProtoMessage() {}
 
 func (x *IncomingReplica) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[65]
+	mi := &file_agent_proto_msgTypes[67]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6674,7 +6899,7 @@ func (x *IncomingReplica) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use IncomingReplica.ProtoReflect.Descriptor instead.
 func (*IncomingReplica) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{65}
+	return file_agent_proto_rawDescGZIP(), []int{67}
 }
 
 func (x *IncomingReplica) GetHost() string {
@@ -6709,7 +6934,7 @@ type Import struct {
 
 func (x *Import) Reset() {
 	*x = Import{}
-	mi := &file_agent_proto_msgTypes[66]
+	mi := &file_agent_proto_msgTypes[68]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6721,7 +6946,7 @@ func (x *Import) String() string {
 func (*Import) ProtoMessage() {}
 
 func (x *Import) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[66]
+	mi := &file_agent_proto_msgTypes[68]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6734,7 +6959,7 @@ func (x *Import) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Import.ProtoReflect.Descriptor instead.
 func (*Import) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{66}
+	return file_agent_proto_rawDescGZIP(), []int{68}
 }
 
 func (x *Import) GetUrl() string {
@@ -6857,7 +7082,7 @@ type Appliance struct {
 
 func (x *Appliance) Reset() {
 	*x = Appliance{}
-	mi := &file_agent_proto_msgTypes[67]
+	mi := &file_agent_proto_msgTypes[69]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6869,7 +7094,7 @@ func (x *Appliance) String() string {
 func (*Appliance) ProtoMessage() {}
 
 func (x *Appliance) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[67]
+	mi := &file_agent_proto_msgTypes[69]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6882,7 +7107,7 @@ func (x *Appliance) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Appliance.ProtoReflect.Descriptor instead.
 func (*Appliance) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{67}
+	return file_agent_proto_rawDescGZIP(), []int{69}
 }
 
 func (x *Appliance) GetDisks() int32 {
@@ -6944,7 +7169,7 @@ type Export struct {
 
 func (x *Export) Reset() {
 	*x = Export{}
-	mi := &file_agent_proto_msgTypes[68]
+	mi := &file_agent_proto_msgTypes[70]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6956,7 +7181,7 @@ func (x *Export) String() string {
 func (*Export) ProtoMessage() {}
 
 func (x *Export) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[68]
+	mi := &file_agent_proto_msgTypes[70]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6969,7 +7194,7 @@ func (x *Export) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Export.ProtoReflect.Descriptor instead.
 func (*Export) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{68}
+	return file_agent_proto_rawDescGZIP(), []int{70}
 }
 
 func (x *Export) GetId() string {
@@ -7040,7 +7265,7 @@ type Upload struct {
 
 func (x *Upload) Reset() {
 	*x = Upload{}
-	mi := &file_agent_proto_msgTypes[69]
+	mi := &file_agent_proto_msgTypes[71]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7052,7 +7277,7 @@ func (x *Upload) String() string {
 func (*Upload) ProtoMessage() {}
 
 func (x *Upload) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[69]
+	mi := &file_agent_proto_msgTypes[71]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7065,7 +7290,7 @@ func (x *Upload) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Upload.ProtoReflect.Descriptor instead.
 func (*Upload) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{69}
+	return file_agent_proto_rawDescGZIP(), []int{71}
 }
 
 func (x *Upload) GetSizeGib() int64 {
@@ -7103,7 +7328,7 @@ type Line struct {
 
 func (x *Line) Reset() {
 	*x = Line{}
-	mi := &file_agent_proto_msgTypes[70]
+	mi := &file_agent_proto_msgTypes[72]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7115,7 +7340,7 @@ func (x *Line) String() string {
 func (*Line) ProtoMessage() {}
 
 func (x *Line) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[70]
+	mi := &file_agent_proto_msgTypes[72]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7128,7 +7353,7 @@ func (x *Line) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Line.ProtoReflect.Descriptor instead.
 func (*Line) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{70}
+	return file_agent_proto_rawDescGZIP(), []int{72}
 }
 
 func (x *Line) GetId() string {
@@ -7190,7 +7415,7 @@ type VPC struct {
 
 func (x *VPC) Reset() {
 	*x = VPC{}
-	mi := &file_agent_proto_msgTypes[71]
+	mi := &file_agent_proto_msgTypes[73]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7202,7 +7427,7 @@ func (x *VPC) String() string {
 func (*VPC) ProtoMessage() {}
 
 func (x *VPC) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[71]
+	mi := &file_agent_proto_msgTypes[73]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7215,7 +7440,7 @@ func (x *VPC) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use VPC.ProtoReflect.Descriptor instead.
 func (*VPC) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{71}
+	return file_agent_proto_rawDescGZIP(), []int{73}
 }
 
 func (x *VPC) GetId() string {
@@ -7355,7 +7580,7 @@ type ACL struct {
 
 func (x *ACL) Reset() {
 	*x = ACL{}
-	mi := &file_agent_proto_msgTypes[72]
+	mi := &file_agent_proto_msgTypes[74]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7367,7 +7592,7 @@ func (x *ACL) String() string {
 func (*ACL) ProtoMessage() {}
 
 func (x *ACL) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[72]
+	mi := &file_agent_proto_msgTypes[74]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7380,7 +7605,7 @@ func (x *ACL) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ACL.ProtoReflect.Descriptor instead.
 func (*ACL) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{72}
+	return file_agent_proto_rawDescGZIP(), []int{74}
 }
 
 func (x *ACL) GetId() string {
@@ -7418,7 +7643,7 @@ type ACLEntry struct {
 
 func (x *ACLEntry) Reset() {
 	*x = ACLEntry{}
-	mi := &file_agent_proto_msgTypes[73]
+	mi := &file_agent_proto_msgTypes[75]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7430,7 +7655,7 @@ func (x *ACLEntry) String() string {
 func (*ACLEntry) ProtoMessage() {}
 
 func (x *ACLEntry) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[73]
+	mi := &file_agent_proto_msgTypes[75]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7443,7 +7668,7 @@ func (x *ACLEntry) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ACLEntry.ProtoReflect.Descriptor instead.
 func (*ACLEntry) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{73}
+	return file_agent_proto_rawDescGZIP(), []int{75}
 }
 
 func (x *ACLEntry) GetEgress() bool {
@@ -7501,7 +7726,7 @@ type Peering struct {
 
 func (x *Peering) Reset() {
 	*x = Peering{}
-	mi := &file_agent_proto_msgTypes[74]
+	mi := &file_agent_proto_msgTypes[76]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7513,7 +7738,7 @@ func (x *Peering) String() string {
 func (*Peering) ProtoMessage() {}
 
 func (x *Peering) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[74]
+	mi := &file_agent_proto_msgTypes[76]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7526,7 +7751,7 @@ func (x *Peering) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Peering.ProtoReflect.Descriptor instead.
 func (*Peering) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{74}
+	return file_agent_proto_rawDescGZIP(), []int{76}
 }
 
 func (x *Peering) GetId() string {
@@ -7576,7 +7801,7 @@ type HostedZone struct {
 
 func (x *HostedZone) Reset() {
 	*x = HostedZone{}
-	mi := &file_agent_proto_msgTypes[75]
+	mi := &file_agent_proto_msgTypes[77]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7588,7 +7813,7 @@ func (x *HostedZone) String() string {
 func (*HostedZone) ProtoMessage() {}
 
 func (x *HostedZone) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[75]
+	mi := &file_agent_proto_msgTypes[77]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7601,7 +7826,7 @@ func (x *HostedZone) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HostedZone.ProtoReflect.Descriptor instead.
 func (*HostedZone) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{75}
+	return file_agent_proto_rawDescGZIP(), []int{77}
 }
 
 func (x *HostedZone) GetId() string {
@@ -7649,7 +7874,7 @@ type RecordSet struct {
 
 func (x *RecordSet) Reset() {
 	*x = RecordSet{}
-	mi := &file_agent_proto_msgTypes[76]
+	mi := &file_agent_proto_msgTypes[78]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7661,7 +7886,7 @@ func (x *RecordSet) String() string {
 func (*RecordSet) ProtoMessage() {}
 
 func (x *RecordSet) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[76]
+	mi := &file_agent_proto_msgTypes[78]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7674,7 +7899,7 @@ func (x *RecordSet) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RecordSet.ProtoReflect.Descriptor instead.
 func (*RecordSet) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{76}
+	return file_agent_proto_rawDescGZIP(), []int{78}
 }
 
 func (x *RecordSet) GetZone() string {
@@ -7786,7 +8011,7 @@ type PrefixList struct {
 
 func (x *PrefixList) Reset() {
 	*x = PrefixList{}
-	mi := &file_agent_proto_msgTypes[77]
+	mi := &file_agent_proto_msgTypes[79]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7798,7 +8023,7 @@ func (x *PrefixList) String() string {
 func (*PrefixList) ProtoMessage() {}
 
 func (x *PrefixList) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[77]
+	mi := &file_agent_proto_msgTypes[79]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7811,7 +8036,7 @@ func (x *PrefixList) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PrefixList.ProtoReflect.Descriptor instead.
 func (*PrefixList) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{77}
+	return file_agent_proto_rawDescGZIP(), []int{79}
 }
 
 func (x *PrefixList) GetId() string {
@@ -7854,7 +8079,7 @@ type Name struct {
 
 func (x *Name) Reset() {
 	*x = Name{}
-	mi := &file_agent_proto_msgTypes[78]
+	mi := &file_agent_proto_msgTypes[80]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7866,7 +8091,7 @@ func (x *Name) String() string {
 func (*Name) ProtoMessage() {}
 
 func (x *Name) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[78]
+	mi := &file_agent_proto_msgTypes[80]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7879,7 +8104,7 @@ func (x *Name) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Name.ProtoReflect.Descriptor instead.
 func (*Name) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{78}
+	return file_agent_proto_rawDescGZIP(), []int{80}
 }
 
 func (x *Name) GetHost() string {
@@ -7957,7 +8182,7 @@ type FlowLog struct {
 
 func (x *FlowLog) Reset() {
 	*x = FlowLog{}
-	mi := &file_agent_proto_msgTypes[79]
+	mi := &file_agent_proto_msgTypes[81]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7969,7 +8194,7 @@ func (x *FlowLog) String() string {
 func (*FlowLog) ProtoMessage() {}
 
 func (x *FlowLog) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[79]
+	mi := &file_agent_proto_msgTypes[81]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7982,7 +8207,7 @@ func (x *FlowLog) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use FlowLog.ProtoReflect.Descriptor instead.
 func (*FlowLog) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{79}
+	return file_agent_proto_rawDescGZIP(), []int{81}
 }
 
 func (x *FlowLog) GetId() string {
@@ -8059,7 +8284,7 @@ type Mirror struct {
 
 func (x *Mirror) Reset() {
 	*x = Mirror{}
-	mi := &file_agent_proto_msgTypes[80]
+	mi := &file_agent_proto_msgTypes[82]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8071,7 +8296,7 @@ func (x *Mirror) String() string {
 func (*Mirror) ProtoMessage() {}
 
 func (x *Mirror) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[80]
+	mi := &file_agent_proto_msgTypes[82]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8084,7 +8309,7 @@ func (x *Mirror) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Mirror.ProtoReflect.Descriptor instead.
 func (*Mirror) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{80}
+	return file_agent_proto_rawDescGZIP(), []int{82}
 }
 
 func (x *Mirror) GetInterfaceId() string {
@@ -8116,7 +8341,7 @@ type Encryption struct {
 
 func (x *Encryption) Reset() {
 	*x = Encryption{}
-	mi := &file_agent_proto_msgTypes[81]
+	mi := &file_agent_proto_msgTypes[83]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8128,7 +8353,7 @@ func (x *Encryption) String() string {
 func (*Encryption) ProtoMessage() {}
 
 func (x *Encryption) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[81]
+	mi := &file_agent_proto_msgTypes[83]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8141,7 +8366,7 @@ func (x *Encryption) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Encryption.ProtoReflect.Descriptor instead.
 func (*Encryption) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{81}
+	return file_agent_proto_rawDescGZIP(), []int{83}
 }
 
 func (x *Encryption) GetStep() int64 {
@@ -8190,7 +8415,7 @@ type TunnelKey struct {
 
 func (x *TunnelKey) Reset() {
 	*x = TunnelKey{}
-	mi := &file_agent_proto_msgTypes[82]
+	mi := &file_agent_proto_msgTypes[84]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8202,7 +8427,7 @@ func (x *TunnelKey) String() string {
 func (*TunnelKey) ProtoMessage() {}
 
 func (x *TunnelKey) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[82]
+	mi := &file_agent_proto_msgTypes[84]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8215,7 +8440,7 @@ func (x *TunnelKey) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TunnelKey.ProtoReflect.Descriptor instead.
 func (*TunnelKey) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{82}
+	return file_agent_proto_rawDescGZIP(), []int{84}
 }
 
 func (x *TunnelKey) GetGeneration() int64 {
@@ -8254,7 +8479,7 @@ type EncryptionStatus struct {
 
 func (x *EncryptionStatus) Reset() {
 	*x = EncryptionStatus{}
-	mi := &file_agent_proto_msgTypes[83]
+	mi := &file_agent_proto_msgTypes[85]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8266,7 +8491,7 @@ func (x *EncryptionStatus) String() string {
 func (*EncryptionStatus) ProtoMessage() {}
 
 func (x *EncryptionStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[83]
+	mi := &file_agent_proto_msgTypes[85]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8279,7 +8504,7 @@ func (x *EncryptionStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use EncryptionStatus.ProtoReflect.Descriptor instead.
 func (*EncryptionStatus) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{83}
+	return file_agent_proto_rawDescGZIP(), []int{85}
 }
 
 func (x *EncryptionStatus) GetStep() int64 {
@@ -8338,7 +8563,7 @@ type DHCPOptions struct {
 
 func (x *DHCPOptions) Reset() {
 	*x = DHCPOptions{}
-	mi := &file_agent_proto_msgTypes[84]
+	mi := &file_agent_proto_msgTypes[86]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8350,7 +8575,7 @@ func (x *DHCPOptions) String() string {
 func (*DHCPOptions) ProtoMessage() {}
 
 func (x *DHCPOptions) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[84]
+	mi := &file_agent_proto_msgTypes[86]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8363,7 +8588,7 @@ func (x *DHCPOptions) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DHCPOptions.ProtoReflect.Descriptor instead.
 func (*DHCPOptions) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{84}
+	return file_agent_proto_rawDescGZIP(), []int{86}
 }
 
 func (x *DHCPOptions) GetDomainName() string {
@@ -8418,7 +8643,7 @@ type Subnet struct {
 
 func (x *Subnet) Reset() {
 	*x = Subnet{}
-	mi := &file_agent_proto_msgTypes[85]
+	mi := &file_agent_proto_msgTypes[87]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8430,7 +8655,7 @@ func (x *Subnet) String() string {
 func (*Subnet) ProtoMessage() {}
 
 func (x *Subnet) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[85]
+	mi := &file_agent_proto_msgTypes[87]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8443,7 +8668,7 @@ func (x *Subnet) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Subnet.ProtoReflect.Descriptor instead.
 func (*Subnet) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{85}
+	return file_agent_proto_rawDescGZIP(), []int{87}
 }
 
 func (x *Subnet) GetId() string {
@@ -8519,7 +8744,7 @@ type Route struct {
 
 func (x *Route) Reset() {
 	*x = Route{}
-	mi := &file_agent_proto_msgTypes[86]
+	mi := &file_agent_proto_msgTypes[88]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8531,7 +8756,7 @@ func (x *Route) String() string {
 func (*Route) ProtoMessage() {}
 
 func (x *Route) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[86]
+	mi := &file_agent_proto_msgTypes[88]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8544,7 +8769,7 @@ func (x *Route) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Route.ProtoReflect.Descriptor instead.
 func (*Route) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{86}
+	return file_agent_proto_rawDescGZIP(), []int{88}
 }
 
 func (x *Route) GetDestination() string {
@@ -8573,7 +8798,7 @@ type Members struct {
 
 func (x *Members) Reset() {
 	*x = Members{}
-	mi := &file_agent_proto_msgTypes[87]
+	mi := &file_agent_proto_msgTypes[89]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8585,7 +8810,7 @@ func (x *Members) String() string {
 func (*Members) ProtoMessage() {}
 
 func (x *Members) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[87]
+	mi := &file_agent_proto_msgTypes[89]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8598,7 +8823,7 @@ func (x *Members) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Members.ProtoReflect.Descriptor instead.
 func (*Members) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{87}
+	return file_agent_proto_rawDescGZIP(), []int{89}
 }
 
 func (x *Members) GetAddresses() []string {
@@ -8626,7 +8851,7 @@ type Remote struct {
 
 func (x *Remote) Reset() {
 	*x = Remote{}
-	mi := &file_agent_proto_msgTypes[88]
+	mi := &file_agent_proto_msgTypes[90]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8638,7 +8863,7 @@ func (x *Remote) String() string {
 func (*Remote) ProtoMessage() {}
 
 func (x *Remote) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[88]
+	mi := &file_agent_proto_msgTypes[90]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8651,7 +8876,7 @@ func (x *Remote) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Remote.ProtoReflect.Descriptor instead.
 func (*Remote) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{88}
+	return file_agent_proto_rawDescGZIP(), []int{90}
 }
 
 func (x *Remote) GetId() string {
@@ -8740,7 +8965,7 @@ type Group struct {
 
 func (x *Group) Reset() {
 	*x = Group{}
-	mi := &file_agent_proto_msgTypes[89]
+	mi := &file_agent_proto_msgTypes[91]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8752,7 +8977,7 @@ func (x *Group) String() string {
 func (*Group) ProtoMessage() {}
 
 func (x *Group) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[89]
+	mi := &file_agent_proto_msgTypes[91]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8765,7 +8990,7 @@ func (x *Group) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Group.ProtoReflect.Descriptor instead.
 func (*Group) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{89}
+	return file_agent_proto_rawDescGZIP(), []int{91}
 }
 
 func (x *Group) GetId() string {
@@ -8835,7 +9060,7 @@ type Neighbour struct {
 
 func (x *Neighbour) Reset() {
 	*x = Neighbour{}
-	mi := &file_agent_proto_msgTypes[90]
+	mi := &file_agent_proto_msgTypes[92]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8847,7 +9072,7 @@ func (x *Neighbour) String() string {
 func (*Neighbour) ProtoMessage() {}
 
 func (x *Neighbour) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[90]
+	mi := &file_agent_proto_msgTypes[92]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8860,7 +9085,7 @@ func (x *Neighbour) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Neighbour.ProtoReflect.Descriptor instead.
 func (*Neighbour) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{90}
+	return file_agent_proto_rawDescGZIP(), []int{92}
 }
 
 func (x *Neighbour) GetId() string {
@@ -8928,7 +9153,7 @@ type Rule struct {
 
 func (x *Rule) Reset() {
 	*x = Rule{}
-	mi := &file_agent_proto_msgTypes[91]
+	mi := &file_agent_proto_msgTypes[93]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8940,7 +9165,7 @@ func (x *Rule) String() string {
 func (*Rule) ProtoMessage() {}
 
 func (x *Rule) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[91]
+	mi := &file_agent_proto_msgTypes[93]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8953,7 +9178,7 @@ func (x *Rule) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Rule.ProtoReflect.Descriptor instead.
 func (*Rule) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{91}
+	return file_agent_proto_rawDescGZIP(), []int{93}
 }
 
 func (x *Rule) GetId() string {
@@ -9021,6 +9246,7 @@ type Report struct {
 	Nodes         []*NodeStatus          `protobuf:"bytes,600,rep,name=nodes,proto3" json:"nodes,omitempty"`
 	Snapshots     []*SnapshotStatus      `protobuf:"bytes,290,rep,name=snapshots,proto3" json:"snapshots,omitempty"`
 	Templates     []*TemplateStatus      `protobuf:"bytes,500,rep,name=templates,proto3" json:"templates,omitempty"`
+	FileServers   []*FileServerStatus    `protobuf:"bytes,2100,rep,name=file_servers,json=fileServers,proto3" json:"file_servers,omitempty"`
 	Kept          *KeptGuests            `protobuf:"bytes,200,opt,name=kept,proto3" json:"kept,omitempty"` // none: nothing is said of them
 	Host          *HostStatus            `protobuf:"bytes,250,opt,name=host,proto3" json:"host,omitempty"` // missing: as it was
 	unknownFields protoimpl.UnknownFields
@@ -9029,7 +9255,7 @@ type Report struct {
 
 func (x *Report) Reset() {
 	*x = Report{}
-	mi := &file_agent_proto_msgTypes[92]
+	mi := &file_agent_proto_msgTypes[94]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9041,7 +9267,7 @@ func (x *Report) String() string {
 func (*Report) ProtoMessage() {}
 
 func (x *Report) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[92]
+	mi := &file_agent_proto_msgTypes[94]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9054,7 +9280,7 @@ func (x *Report) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Report.ProtoReflect.Descriptor instead.
 func (*Report) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{92}
+	return file_agent_proto_rawDescGZIP(), []int{94}
 }
 
 func (x *Report) GetBoots() []*BootStatus {
@@ -9099,6 +9325,13 @@ func (x *Report) GetTemplates() []*TemplateStatus {
 	return nil
 }
 
+func (x *Report) GetFileServers() []*FileServerStatus {
+	if x != nil {
+		return x.FileServers
+	}
+	return nil
+}
+
 func (x *Report) GetKept() *KeptGuests {
 	if x != nil {
 		return x.Kept
@@ -9123,7 +9356,7 @@ type KeptGuests struct {
 
 func (x *KeptGuests) Reset() {
 	*x = KeptGuests{}
-	mi := &file_agent_proto_msgTypes[93]
+	mi := &file_agent_proto_msgTypes[95]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9135,7 +9368,7 @@ func (x *KeptGuests) String() string {
 func (*KeptGuests) ProtoMessage() {}
 
 func (x *KeptGuests) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[93]
+	mi := &file_agent_proto_msgTypes[95]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9148,7 +9381,7 @@ func (x *KeptGuests) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use KeptGuests.ProtoReflect.Descriptor instead.
 func (*KeptGuests) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{93}
+	return file_agent_proto_rawDescGZIP(), []int{95}
 }
 
 func (x *KeptGuests) GetGuests() []*KeptGuest {
@@ -9171,7 +9404,7 @@ type KeptGuest struct {
 
 func (x *KeptGuest) Reset() {
 	*x = KeptGuest{}
-	mi := &file_agent_proto_msgTypes[94]
+	mi := &file_agent_proto_msgTypes[96]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9183,7 +9416,7 @@ func (x *KeptGuest) String() string {
 func (*KeptGuest) ProtoMessage() {}
 
 func (x *KeptGuest) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[94]
+	mi := &file_agent_proto_msgTypes[96]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9196,7 +9429,7 @@ func (x *KeptGuest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use KeptGuest.ProtoReflect.Descriptor instead.
 func (*KeptGuest) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{94}
+	return file_agent_proto_rawDescGZIP(), []int{96}
 }
 
 func (x *KeptGuest) GetBoot() *Boot {
@@ -9256,7 +9489,7 @@ type HostStatus struct {
 
 func (x *HostStatus) Reset() {
 	*x = HostStatus{}
-	mi := &file_agent_proto_msgTypes[95]
+	mi := &file_agent_proto_msgTypes[97]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9268,7 +9501,7 @@ func (x *HostStatus) String() string {
 func (*HostStatus) ProtoMessage() {}
 
 func (x *HostStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[95]
+	mi := &file_agent_proto_msgTypes[97]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9281,7 +9514,7 @@ func (x *HostStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HostStatus.ProtoReflect.Descriptor instead.
 func (*HostStatus) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{95}
+	return file_agent_proto_rawDescGZIP(), []int{97}
 }
 
 func (x *HostStatus) GetDiskMib() int64 {
@@ -9425,7 +9658,7 @@ type EdgeStatus struct {
 
 func (x *EdgeStatus) Reset() {
 	*x = EdgeStatus{}
-	mi := &file_agent_proto_msgTypes[96]
+	mi := &file_agent_proto_msgTypes[98]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9437,7 +9670,7 @@ func (x *EdgeStatus) String() string {
 func (*EdgeStatus) ProtoMessage() {}
 
 func (x *EdgeStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[96]
+	mi := &file_agent_proto_msgTypes[98]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9450,7 +9683,7 @@ func (x *EdgeStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use EdgeStatus.ProtoReflect.Descriptor instead.
 func (*EdgeStatus) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{96}
+	return file_agent_proto_rawDescGZIP(), []int{98}
 }
 
 func (x *EdgeStatus) GetBgp() []*BGPSession {
@@ -9507,7 +9740,7 @@ type BGPSession struct {
 
 func (x *BGPSession) Reset() {
 	*x = BGPSession{}
-	mi := &file_agent_proto_msgTypes[97]
+	mi := &file_agent_proto_msgTypes[99]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9519,7 +9752,7 @@ func (x *BGPSession) String() string {
 func (*BGPSession) ProtoMessage() {}
 
 func (x *BGPSession) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[97]
+	mi := &file_agent_proto_msgTypes[99]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9532,7 +9765,7 @@ func (x *BGPSession) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BGPSession.ProtoReflect.Descriptor instead.
 func (*BGPSession) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{97}
+	return file_agent_proto_rawDescGZIP(), []int{99}
 }
 
 func (x *BGPSession) GetPeer() string {
@@ -9597,7 +9830,7 @@ type HostDevice struct {
 
 func (x *HostDevice) Reset() {
 	*x = HostDevice{}
-	mi := &file_agent_proto_msgTypes[98]
+	mi := &file_agent_proto_msgTypes[100]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9609,7 +9842,7 @@ func (x *HostDevice) String() string {
 func (*HostDevice) ProtoMessage() {}
 
 func (x *HostDevice) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[98]
+	mi := &file_agent_proto_msgTypes[100]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9622,7 +9855,7 @@ func (x *HostDevice) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HostDevice.ProtoReflect.Descriptor instead.
 func (*HostDevice) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{98}
+	return file_agent_proto_rawDescGZIP(), []int{100}
 }
 
 func (x *HostDevice) GetKind() string {
@@ -9757,7 +9990,7 @@ type BootDevice struct {
 
 func (x *BootDevice) Reset() {
 	*x = BootDevice{}
-	mi := &file_agent_proto_msgTypes[99]
+	mi := &file_agent_proto_msgTypes[101]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9769,7 +10002,7 @@ func (x *BootDevice) String() string {
 func (*BootDevice) ProtoMessage() {}
 
 func (x *BootDevice) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[99]
+	mi := &file_agent_proto_msgTypes[101]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9782,7 +10015,7 @@ func (x *BootDevice) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BootDevice.ProtoReflect.Descriptor instead.
 func (*BootDevice) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{99}
+	return file_agent_proto_rawDescGZIP(), []int{101}
 }
 
 func (x *BootDevice) GetKind() string {
@@ -9818,7 +10051,7 @@ type NATStatus struct {
 
 func (x *NATStatus) Reset() {
 	*x = NATStatus{}
-	mi := &file_agent_proto_msgTypes[100]
+	mi := &file_agent_proto_msgTypes[102]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9830,7 +10063,7 @@ func (x *NATStatus) String() string {
 func (*NATStatus) ProtoMessage() {}
 
 func (x *NATStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[100]
+	mi := &file_agent_proto_msgTypes[102]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9843,7 +10076,7 @@ func (x *NATStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use NATStatus.ProtoReflect.Descriptor instead.
 func (*NATStatus) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{100}
+	return file_agent_proto_rawDescGZIP(), []int{102}
 }
 
 func (x *NATStatus) GetId() string {
@@ -9888,7 +10121,7 @@ type BootStatus struct {
 
 func (x *BootStatus) Reset() {
 	*x = BootStatus{}
-	mi := &file_agent_proto_msgTypes[101]
+	mi := &file_agent_proto_msgTypes[103]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9900,7 +10133,7 @@ func (x *BootStatus) String() string {
 func (*BootStatus) ProtoMessage() {}
 
 func (x *BootStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[101]
+	mi := &file_agent_proto_msgTypes[103]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9913,7 +10146,7 @@ func (x *BootStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BootStatus.ProtoReflect.Descriptor instead.
 func (*BootStatus) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{101}
+	return file_agent_proto_rawDescGZIP(), []int{103}
 }
 
 func (x *BootStatus) GetInstanceId() string {
@@ -10046,7 +10279,7 @@ type AttachmentStatus struct {
 
 func (x *AttachmentStatus) Reset() {
 	*x = AttachmentStatus{}
-	mi := &file_agent_proto_msgTypes[102]
+	mi := &file_agent_proto_msgTypes[104]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10058,7 +10291,7 @@ func (x *AttachmentStatus) String() string {
 func (*AttachmentStatus) ProtoMessage() {}
 
 func (x *AttachmentStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[102]
+	mi := &file_agent_proto_msgTypes[104]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10071,7 +10304,7 @@ func (x *AttachmentStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AttachmentStatus.ProtoReflect.Descriptor instead.
 func (*AttachmentStatus) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{102}
+	return file_agent_proto_rawDescGZIP(), []int{104}
 }
 
 func (x *AttachmentStatus) GetId() string {
@@ -10099,7 +10332,7 @@ type Step struct {
 
 func (x *Step) Reset() {
 	*x = Step{}
-	mi := &file_agent_proto_msgTypes[103]
+	mi := &file_agent_proto_msgTypes[105]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10111,7 +10344,7 @@ func (x *Step) String() string {
 func (*Step) ProtoMessage() {}
 
 func (x *Step) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[103]
+	mi := &file_agent_proto_msgTypes[105]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10124,7 +10357,7 @@ func (x *Step) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Step.ProtoReflect.Descriptor instead.
 func (*Step) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{103}
+	return file_agent_proto_rawDescGZIP(), []int{105}
 }
 
 func (x *Step) GetName() string {
@@ -10175,13 +10408,14 @@ type VolumeLabel struct {
 	Name                string                 `protobuf:"bytes,21,opt,name=name,proto3" json:"name,omitempty"`     // the tag Name
 	Origin              string                 `protobuf:"bytes,22,opt,name=origin,proto3" json:"origin,omitempty"` // the tag mica:origin
 	EncryptedAs         string                 `protobuf:"bytes,23,opt,name=encrypted_as,json=encryptedAs,proto3" json:"encrypted_as,omitempty"`
+	FileSystem          string                 `protobuf:"bytes,2100,opt,name=file_system,json=fileSystem,proto3" json:"file_system,omitempty"`
 	unknownFields       protoimpl.UnknownFields
 	sizeCache           protoimpl.SizeCache
 }
 
 func (x *VolumeLabel) Reset() {
 	*x = VolumeLabel{}
-	mi := &file_agent_proto_msgTypes[104]
+	mi := &file_agent_proto_msgTypes[106]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10193,7 +10427,7 @@ func (x *VolumeLabel) String() string {
 func (*VolumeLabel) ProtoMessage() {}
 
 func (x *VolumeLabel) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[104]
+	mi := &file_agent_proto_msgTypes[106]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10206,7 +10440,7 @@ func (x *VolumeLabel) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use VolumeLabel.ProtoReflect.Descriptor instead.
 func (*VolumeLabel) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{104}
+	return file_agent_proto_rawDescGZIP(), []int{106}
 }
 
 func (x *VolumeLabel) GetAccount() string {
@@ -10370,6 +10604,13 @@ func (x *VolumeLabel) GetEncryptedAs() string {
 	return ""
 }
 
+func (x *VolumeLabel) GetFileSystem() string {
+	if x != nil {
+		return x.FileSystem
+	}
+	return ""
+}
+
 type VolumeStatus struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Id            string                 `protobuf:"bytes,1,opt,name=id,proto3" json:"id,omitempty"`
@@ -10389,7 +10630,7 @@ type VolumeStatus struct {
 
 func (x *VolumeStatus) Reset() {
 	*x = VolumeStatus{}
-	mi := &file_agent_proto_msgTypes[105]
+	mi := &file_agent_proto_msgTypes[107]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10401,7 +10642,7 @@ func (x *VolumeStatus) String() string {
 func (*VolumeStatus) ProtoMessage() {}
 
 func (x *VolumeStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[105]
+	mi := &file_agent_proto_msgTypes[107]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10414,7 +10655,7 @@ func (x *VolumeStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use VolumeStatus.ProtoReflect.Descriptor instead.
 func (*VolumeStatus) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{105}
+	return file_agent_proto_rawDescGZIP(), []int{107}
 }
 
 func (x *VolumeStatus) GetId() string {
@@ -10518,7 +10759,7 @@ type SnapshotStatus struct {
 
 func (x *SnapshotStatus) Reset() {
 	*x = SnapshotStatus{}
-	mi := &file_agent_proto_msgTypes[106]
+	mi := &file_agent_proto_msgTypes[108]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10530,7 +10771,7 @@ func (x *SnapshotStatus) String() string {
 func (*SnapshotStatus) ProtoMessage() {}
 
 func (x *SnapshotStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[106]
+	mi := &file_agent_proto_msgTypes[108]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10543,7 +10784,7 @@ func (x *SnapshotStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SnapshotStatus.ProtoReflect.Descriptor instead.
 func (*SnapshotStatus) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{106}
+	return file_agent_proto_rawDescGZIP(), []int{108}
 }
 
 func (x *SnapshotStatus) GetId() string {
@@ -10695,7 +10936,7 @@ type Command struct {
 
 func (x *Command) Reset() {
 	*x = Command{}
-	mi := &file_agent_proto_msgTypes[107]
+	mi := &file_agent_proto_msgTypes[109]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10707,7 +10948,7 @@ func (x *Command) String() string {
 func (*Command) ProtoMessage() {}
 
 func (x *Command) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[107]
+	mi := &file_agent_proto_msgTypes[109]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10720,7 +10961,7 @@ func (x *Command) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Command.ProtoReflect.Descriptor instead.
 func (*Command) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{107}
+	return file_agent_proto_rawDescGZIP(), []int{109}
 }
 
 func (x *Command) GetId() uint64 {
@@ -11221,7 +11462,7 @@ type ReadFiles struct {
 
 func (x *ReadFiles) Reset() {
 	*x = ReadFiles{}
-	mi := &file_agent_proto_msgTypes[108]
+	mi := &file_agent_proto_msgTypes[110]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11233,7 +11474,7 @@ func (x *ReadFiles) String() string {
 func (*ReadFiles) ProtoMessage() {}
 
 func (x *ReadFiles) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[108]
+	mi := &file_agent_proto_msgTypes[110]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11246,7 +11487,7 @@ func (x *ReadFiles) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReadFiles.ProtoReflect.Descriptor instead.
 func (*ReadFiles) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{108}
+	return file_agent_proto_rawDescGZIP(), []int{110}
 }
 
 func (x *ReadFiles) GetTunnel() string {
@@ -11298,7 +11539,7 @@ type GuestListing struct {
 
 func (x *GuestListing) Reset() {
 	*x = GuestListing{}
-	mi := &file_agent_proto_msgTypes[109]
+	mi := &file_agent_proto_msgTypes[111]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11310,7 +11551,7 @@ func (x *GuestListing) String() string {
 func (*GuestListing) ProtoMessage() {}
 
 func (x *GuestListing) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[109]
+	mi := &file_agent_proto_msgTypes[111]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11323,7 +11564,7 @@ func (x *GuestListing) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GuestListing.ProtoReflect.Descriptor instead.
 func (*GuestListing) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{109}
+	return file_agent_proto_rawDescGZIP(), []int{111}
 }
 
 func (x *GuestListing) GetPath() []byte {
@@ -11373,7 +11614,7 @@ type GuestFile struct {
 
 func (x *GuestFile) Reset() {
 	*x = GuestFile{}
-	mi := &file_agent_proto_msgTypes[110]
+	mi := &file_agent_proto_msgTypes[112]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11385,7 +11626,7 @@ func (x *GuestFile) String() string {
 func (*GuestFile) ProtoMessage() {}
 
 func (x *GuestFile) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[110]
+	mi := &file_agent_proto_msgTypes[112]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11398,7 +11639,7 @@ func (x *GuestFile) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GuestFile.ProtoReflect.Descriptor instead.
 func (*GuestFile) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{110}
+	return file_agent_proto_rawDescGZIP(), []int{112}
 }
 
 func (x *GuestFile) GetName() []byte {
@@ -11440,7 +11681,7 @@ type GuestFilesystem struct {
 
 func (x *GuestFilesystem) Reset() {
 	*x = GuestFilesystem{}
-	mi := &file_agent_proto_msgTypes[111]
+	mi := &file_agent_proto_msgTypes[113]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11452,7 +11693,7 @@ func (x *GuestFilesystem) String() string {
 func (*GuestFilesystem) ProtoMessage() {}
 
 func (x *GuestFilesystem) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[111]
+	mi := &file_agent_proto_msgTypes[113]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11465,7 +11706,7 @@ func (x *GuestFilesystem) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GuestFilesystem.ProtoReflect.Descriptor instead.
 func (*GuestFilesystem) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{111}
+	return file_agent_proto_rawDescGZIP(), []int{113}
 }
 
 func (x *GuestFilesystem) GetDevice() string {
@@ -11499,7 +11740,7 @@ type ReadTPM struct {
 
 func (x *ReadTPM) Reset() {
 	*x = ReadTPM{}
-	mi := &file_agent_proto_msgTypes[112]
+	mi := &file_agent_proto_msgTypes[114]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11511,7 +11752,7 @@ func (x *ReadTPM) String() string {
 func (*ReadTPM) ProtoMessage() {}
 
 func (x *ReadTPM) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[112]
+	mi := &file_agent_proto_msgTypes[114]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11524,7 +11765,7 @@ func (x *ReadTPM) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReadTPM.ProtoReflect.Descriptor instead.
 func (*ReadTPM) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{112}
+	return file_agent_proto_rawDescGZIP(), []int{114}
 }
 
 func (x *ReadTPM) GetVolumeId() string {
@@ -11548,7 +11789,7 @@ type GuestExec struct {
 
 func (x *GuestExec) Reset() {
 	*x = GuestExec{}
-	mi := &file_agent_proto_msgTypes[113]
+	mi := &file_agent_proto_msgTypes[115]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11560,7 +11801,7 @@ func (x *GuestExec) String() string {
 func (*GuestExec) ProtoMessage() {}
 
 func (x *GuestExec) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[113]
+	mi := &file_agent_proto_msgTypes[115]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11573,7 +11814,7 @@ func (x *GuestExec) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GuestExec.ProtoReflect.Descriptor instead.
 func (*GuestExec) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{113}
+	return file_agent_proto_rawDescGZIP(), []int{115}
 }
 
 func (x *GuestExec) GetInstanceId() string {
@@ -11609,7 +11850,7 @@ type OpenGuestStream struct {
 
 func (x *OpenGuestStream) Reset() {
 	*x = OpenGuestStream{}
-	mi := &file_agent_proto_msgTypes[114]
+	mi := &file_agent_proto_msgTypes[116]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11621,7 +11862,7 @@ func (x *OpenGuestStream) String() string {
 func (*OpenGuestStream) ProtoMessage() {}
 
 func (x *OpenGuestStream) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[114]
+	mi := &file_agent_proto_msgTypes[116]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11634,7 +11875,7 @@ func (x *OpenGuestStream) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OpenGuestStream.ProtoReflect.Descriptor instead.
 func (*OpenGuestStream) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{114}
+	return file_agent_proto_rawDescGZIP(), []int{116}
 }
 
 func (x *OpenGuestStream) GetExec() *GuestExec {
@@ -11661,7 +11902,7 @@ type Screenshot struct {
 
 func (x *Screenshot) Reset() {
 	*x = Screenshot{}
-	mi := &file_agent_proto_msgTypes[115]
+	mi := &file_agent_proto_msgTypes[117]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11673,7 +11914,7 @@ func (x *Screenshot) String() string {
 func (*Screenshot) ProtoMessage() {}
 
 func (x *Screenshot) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[115]
+	mi := &file_agent_proto_msgTypes[117]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11686,7 +11927,7 @@ func (x *Screenshot) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Screenshot.ProtoReflect.Descriptor instead.
 func (*Screenshot) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{115}
+	return file_agent_proto_rawDescGZIP(), []int{117}
 }
 
 func (x *Screenshot) GetInstanceId() string {
@@ -11705,7 +11946,7 @@ type Diagnose struct {
 
 func (x *Diagnose) Reset() {
 	*x = Diagnose{}
-	mi := &file_agent_proto_msgTypes[116]
+	mi := &file_agent_proto_msgTypes[118]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11717,7 +11958,7 @@ func (x *Diagnose) String() string {
 func (*Diagnose) ProtoMessage() {}
 
 func (x *Diagnose) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[116]
+	mi := &file_agent_proto_msgTypes[118]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11730,7 +11971,7 @@ func (x *Diagnose) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Diagnose.ProtoReflect.Descriptor instead.
 func (*Diagnose) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{116}
+	return file_agent_proto_rawDescGZIP(), []int{118}
 }
 
 // ReadLoad asks for the load that the host has measured in the last period. The reply's data is a HostLoad. Only for
@@ -11744,7 +11985,7 @@ type ReadLoad struct {
 
 func (x *ReadLoad) Reset() {
 	*x = ReadLoad{}
-	mi := &file_agent_proto_msgTypes[117]
+	mi := &file_agent_proto_msgTypes[119]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11756,7 +11997,7 @@ func (x *ReadLoad) String() string {
 func (*ReadLoad) ProtoMessage() {}
 
 func (x *ReadLoad) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[117]
+	mi := &file_agent_proto_msgTypes[119]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11769,7 +12010,7 @@ func (x *ReadLoad) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReadLoad.ProtoReflect.Descriptor instead.
 func (*ReadLoad) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{117}
+	return file_agent_proto_rawDescGZIP(), []int{119}
 }
 
 func (x *ReadLoad) GetPeriodMs() int64 {
@@ -11792,7 +12033,7 @@ type HostLoad struct {
 
 func (x *HostLoad) Reset() {
 	*x = HostLoad{}
-	mi := &file_agent_proto_msgTypes[118]
+	mi := &file_agent_proto_msgTypes[120]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11804,7 +12045,7 @@ func (x *HostLoad) String() string {
 func (*HostLoad) ProtoMessage() {}
 
 func (x *HostLoad) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[118]
+	mi := &file_agent_proto_msgTypes[120]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11817,7 +12058,7 @@ func (x *HostLoad) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HostLoad.ProtoReflect.Descriptor instead.
 func (*HostLoad) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{118}
+	return file_agent_proto_rawDescGZIP(), []int{120}
 }
 
 func (x *HostLoad) GetCpus() int32 {
@@ -11858,7 +12099,7 @@ type ReadVariables struct {
 
 func (x *ReadVariables) Reset() {
 	*x = ReadVariables{}
-	mi := &file_agent_proto_msgTypes[119]
+	mi := &file_agent_proto_msgTypes[121]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11870,7 +12111,7 @@ func (x *ReadVariables) String() string {
 func (*ReadVariables) ProtoMessage() {}
 
 func (x *ReadVariables) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[119]
+	mi := &file_agent_proto_msgTypes[121]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11883,7 +12124,7 @@ func (x *ReadVariables) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReadVariables.ProtoReflect.Descriptor instead.
 func (*ReadVariables) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{119}
+	return file_agent_proto_rawDescGZIP(), []int{121}
 }
 
 func (x *ReadVariables) GetInstanceId() string {
@@ -11911,7 +12152,7 @@ type UseRepository struct {
 
 func (x *UseRepository) Reset() {
 	*x = UseRepository{}
-	mi := &file_agent_proto_msgTypes[120]
+	mi := &file_agent_proto_msgTypes[122]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11923,7 +12164,7 @@ func (x *UseRepository) String() string {
 func (*UseRepository) ProtoMessage() {}
 
 func (x *UseRepository) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[120]
+	mi := &file_agent_proto_msgTypes[122]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11936,7 +12177,7 @@ func (x *UseRepository) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use UseRepository.ProtoReflect.Descriptor instead.
 func (*UseRepository) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{120}
+	return file_agent_proto_rawDescGZIP(), []int{122}
 }
 
 func (x *UseRepository) GetPlace() string {
@@ -11991,7 +12232,7 @@ type RepositoryUsed struct {
 
 func (x *RepositoryUsed) Reset() {
 	*x = RepositoryUsed{}
-	mi := &file_agent_proto_msgTypes[121]
+	mi := &file_agent_proto_msgTypes[123]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12003,7 +12244,7 @@ func (x *RepositoryUsed) String() string {
 func (*RepositoryUsed) ProtoMessage() {}
 
 func (x *RepositoryUsed) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[121]
+	mi := &file_agent_proto_msgTypes[123]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12016,7 +12257,7 @@ func (x *RepositoryUsed) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryUsed.ProtoReflect.Descriptor instead.
 func (*RepositoryUsed) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{121}
+	return file_agent_proto_rawDescGZIP(), []int{123}
 }
 
 func (x *RepositoryUsed) GetCopied() []string {
@@ -12061,7 +12302,7 @@ type RepositoryCall struct {
 
 func (x *RepositoryCall) Reset() {
 	*x = RepositoryCall{}
-	mi := &file_agent_proto_msgTypes[122]
+	mi := &file_agent_proto_msgTypes[124]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12073,7 +12314,7 @@ func (x *RepositoryCall) String() string {
 func (*RepositoryCall) ProtoMessage() {}
 
 func (x *RepositoryCall) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[122]
+	mi := &file_agent_proto_msgTypes[124]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12086,7 +12327,7 @@ func (x *RepositoryCall) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryCall.ProtoReflect.Descriptor instead.
 func (*RepositoryCall) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{122}
+	return file_agent_proto_rawDescGZIP(), []int{124}
 }
 
 func (x *RepositoryCall) GetPlace() string {
@@ -12327,7 +12568,7 @@ type RepositoryResult struct {
 
 func (x *RepositoryResult) Reset() {
 	*x = RepositoryResult{}
-	mi := &file_agent_proto_msgTypes[123]
+	mi := &file_agent_proto_msgTypes[125]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12339,7 +12580,7 @@ func (x *RepositoryResult) String() string {
 func (*RepositoryResult) ProtoMessage() {}
 
 func (x *RepositoryResult) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[123]
+	mi := &file_agent_proto_msgTypes[125]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12352,7 +12593,7 @@ func (x *RepositoryResult) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryResult.ProtoReflect.Descriptor instead.
 func (*RepositoryResult) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{123}
+	return file_agent_proto_rawDescGZIP(), []int{125}
 }
 
 func (x *RepositoryResult) GetId() string {
@@ -12429,7 +12670,7 @@ type SetAside struct {
 
 func (x *SetAside) Reset() {
 	*x = SetAside{}
-	mi := &file_agent_proto_msgTypes[124]
+	mi := &file_agent_proto_msgTypes[126]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12441,7 +12682,7 @@ func (x *SetAside) String() string {
 func (*SetAside) ProtoMessage() {}
 
 func (x *SetAside) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[124]
+	mi := &file_agent_proto_msgTypes[126]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12454,7 +12695,7 @@ func (x *SetAside) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SetAside.ProtoReflect.Descriptor instead.
 func (*SetAside) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{124}
+	return file_agent_proto_rawDescGZIP(), []int{126}
 }
 
 func (x *SetAside) GetVolumes() []string {
@@ -12475,7 +12716,7 @@ type MoveRepository struct {
 
 func (x *MoveRepository) Reset() {
 	*x = MoveRepository{}
-	mi := &file_agent_proto_msgTypes[125]
+	mi := &file_agent_proto_msgTypes[127]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12487,7 +12728,7 @@ func (x *MoveRepository) String() string {
 func (*MoveRepository) ProtoMessage() {}
 
 func (x *MoveRepository) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[125]
+	mi := &file_agent_proto_msgTypes[127]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12500,7 +12741,7 @@ func (x *MoveRepository) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MoveRepository.ProtoReflect.Descriptor instead.
 func (*MoveRepository) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{125}
+	return file_agent_proto_rawDescGZIP(), []int{127}
 }
 
 func (x *MoveRepository) GetPlace() string {
@@ -12523,7 +12764,7 @@ type KeepState struct {
 
 func (x *KeepState) Reset() {
 	*x = KeepState{}
-	mi := &file_agent_proto_msgTypes[126]
+	mi := &file_agent_proto_msgTypes[128]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12535,7 +12776,7 @@ func (x *KeepState) String() string {
 func (*KeepState) ProtoMessage() {}
 
 func (x *KeepState) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[126]
+	mi := &file_agent_proto_msgTypes[128]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12548,7 +12789,7 @@ func (x *KeepState) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use KeepState.ProtoReflect.Descriptor instead.
 func (*KeepState) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{126}
+	return file_agent_proto_rawDescGZIP(), []int{128}
 }
 
 func (x *KeepState) GetName() string {
@@ -12593,7 +12834,7 @@ type VerifySnapshot struct {
 
 func (x *VerifySnapshot) Reset() {
 	*x = VerifySnapshot{}
-	mi := &file_agent_proto_msgTypes[127]
+	mi := &file_agent_proto_msgTypes[129]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12605,7 +12846,7 @@ func (x *VerifySnapshot) String() string {
 func (*VerifySnapshot) ProtoMessage() {}
 
 func (x *VerifySnapshot) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[127]
+	mi := &file_agent_proto_msgTypes[129]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12618,7 +12859,7 @@ func (x *VerifySnapshot) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use VerifySnapshot.ProtoReflect.Descriptor instead.
 func (*VerifySnapshot) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{127}
+	return file_agent_proto_rawDescGZIP(), []int{129}
 }
 
 func (x *VerifySnapshot) GetSnapshot() string {
@@ -12665,7 +12906,7 @@ type ListBlocks struct {
 
 func (x *ListBlocks) Reset() {
 	*x = ListBlocks{}
-	mi := &file_agent_proto_msgTypes[128]
+	mi := &file_agent_proto_msgTypes[130]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12677,7 +12918,7 @@ func (x *ListBlocks) String() string {
 func (*ListBlocks) ProtoMessage() {}
 
 func (x *ListBlocks) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[128]
+	mi := &file_agent_proto_msgTypes[130]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12690,7 +12931,7 @@ func (x *ListBlocks) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListBlocks.ProtoReflect.Descriptor instead.
 func (*ListBlocks) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{128}
+	return file_agent_proto_rawDescGZIP(), []int{130}
 }
 
 func (x *ListBlocks) GetSnapshot() string {
@@ -12746,7 +12987,7 @@ type BlockList struct {
 
 func (x *BlockList) Reset() {
 	*x = BlockList{}
-	mi := &file_agent_proto_msgTypes[129]
+	mi := &file_agent_proto_msgTypes[131]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12758,7 +12999,7 @@ func (x *BlockList) String() string {
 func (*BlockList) ProtoMessage() {}
 
 func (x *BlockList) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[129]
+	mi := &file_agent_proto_msgTypes[131]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12771,7 +13012,7 @@ func (x *BlockList) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BlockList.ProtoReflect.Descriptor instead.
 func (*BlockList) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{129}
+	return file_agent_proto_rawDescGZIP(), []int{131}
 }
 
 func (x *BlockList) GetIndexes() []int64 {
@@ -12807,7 +13048,7 @@ type GetBlock struct {
 
 func (x *GetBlock) Reset() {
 	*x = GetBlock{}
-	mi := &file_agent_proto_msgTypes[130]
+	mi := &file_agent_proto_msgTypes[132]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12819,7 +13060,7 @@ func (x *GetBlock) String() string {
 func (*GetBlock) ProtoMessage() {}
 
 func (x *GetBlock) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[130]
+	mi := &file_agent_proto_msgTypes[132]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12832,7 +13073,7 @@ func (x *GetBlock) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GetBlock.ProtoReflect.Descriptor instead.
 func (*GetBlock) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{130}
+	return file_agent_proto_rawDescGZIP(), []int{132}
 }
 
 func (x *GetBlock) GetSnapshot() string {
@@ -12869,7 +13110,7 @@ type PutBlock struct {
 
 func (x *PutBlock) Reset() {
 	*x = PutBlock{}
-	mi := &file_agent_proto_msgTypes[131]
+	mi := &file_agent_proto_msgTypes[133]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12881,7 +13122,7 @@ func (x *PutBlock) String() string {
 func (*PutBlock) ProtoMessage() {}
 
 func (x *PutBlock) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[131]
+	mi := &file_agent_proto_msgTypes[133]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12894,7 +13135,7 @@ func (x *PutBlock) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PutBlock.ProtoReflect.Descriptor instead.
 func (*PutBlock) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{131}
+	return file_agent_proto_rawDescGZIP(), []int{133}
 }
 
 func (x *PutBlock) GetSnapshot() string {
@@ -12936,7 +13177,7 @@ type EndKept struct {
 
 func (x *EndKept) Reset() {
 	*x = EndKept{}
-	mi := &file_agent_proto_msgTypes[132]
+	mi := &file_agent_proto_msgTypes[134]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12948,7 +13189,7 @@ func (x *EndKept) String() string {
 func (*EndKept) ProtoMessage() {}
 
 func (x *EndKept) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[132]
+	mi := &file_agent_proto_msgTypes[134]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12961,7 +13202,7 @@ func (x *EndKept) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use EndKept.ProtoReflect.Descriptor instead.
 func (*EndKept) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{132}
+	return file_agent_proto_rawDescGZIP(), []int{134}
 }
 
 func (x *EndKept) GetInstanceId() string {
@@ -12988,7 +13229,7 @@ type ConsoleOutput struct {
 
 func (x *ConsoleOutput) Reset() {
 	*x = ConsoleOutput{}
-	mi := &file_agent_proto_msgTypes[133]
+	mi := &file_agent_proto_msgTypes[135]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13000,7 +13241,7 @@ func (x *ConsoleOutput) String() string {
 func (*ConsoleOutput) ProtoMessage() {}
 
 func (x *ConsoleOutput) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[133]
+	mi := &file_agent_proto_msgTypes[135]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13013,7 +13254,7 @@ func (x *ConsoleOutput) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ConsoleOutput.ProtoReflect.Descriptor instead.
 func (*ConsoleOutput) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{133}
+	return file_agent_proto_rawDescGZIP(), []int{135}
 }
 
 func (x *ConsoleOutput) GetInstanceId() string {
@@ -13040,7 +13281,7 @@ type OpenConsole struct {
 
 func (x *OpenConsole) Reset() {
 	*x = OpenConsole{}
-	mi := &file_agent_proto_msgTypes[134]
+	mi := &file_agent_proto_msgTypes[136]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13052,7 +13293,7 @@ func (x *OpenConsole) String() string {
 func (*OpenConsole) ProtoMessage() {}
 
 func (x *OpenConsole) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[134]
+	mi := &file_agent_proto_msgTypes[136]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13065,7 +13306,7 @@ func (x *OpenConsole) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OpenConsole.ProtoReflect.Descriptor instead.
 func (*OpenConsole) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{134}
+	return file_agent_proto_rawDescGZIP(), []int{136}
 }
 
 func (x *OpenConsole) GetInstanceId() string {
@@ -13093,7 +13334,7 @@ type OpenScreen struct {
 
 func (x *OpenScreen) Reset() {
 	*x = OpenScreen{}
-	mi := &file_agent_proto_msgTypes[135]
+	mi := &file_agent_proto_msgTypes[137]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13105,7 +13346,7 @@ func (x *OpenScreen) String() string {
 func (*OpenScreen) ProtoMessage() {}
 
 func (x *OpenScreen) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[135]
+	mi := &file_agent_proto_msgTypes[137]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13118,7 +13359,7 @@ func (x *OpenScreen) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OpenScreen.ProtoReflect.Descriptor instead.
 func (*OpenScreen) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{135}
+	return file_agent_proto_rawDescGZIP(), []int{137}
 }
 
 func (x *OpenScreen) GetInstanceId() string {
@@ -13148,7 +13389,7 @@ type OpenTunnel struct {
 
 func (x *OpenTunnel) Reset() {
 	*x = OpenTunnel{}
-	mi := &file_agent_proto_msgTypes[136]
+	mi := &file_agent_proto_msgTypes[138]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13160,7 +13401,7 @@ func (x *OpenTunnel) String() string {
 func (*OpenTunnel) ProtoMessage() {}
 
 func (x *OpenTunnel) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[136]
+	mi := &file_agent_proto_msgTypes[138]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13173,7 +13414,7 @@ func (x *OpenTunnel) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OpenTunnel.ProtoReflect.Descriptor instead.
 func (*OpenTunnel) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{136}
+	return file_agent_proto_rawDescGZIP(), []int{138}
 }
 
 func (x *OpenTunnel) GetTunnel() string {
@@ -13213,7 +13454,7 @@ type ExplainBoot struct {
 
 func (x *ExplainBoot) Reset() {
 	*x = ExplainBoot{}
-	mi := &file_agent_proto_msgTypes[137]
+	mi := &file_agent_proto_msgTypes[139]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13225,7 +13466,7 @@ func (x *ExplainBoot) String() string {
 func (*ExplainBoot) ProtoMessage() {}
 
 func (x *ExplainBoot) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[137]
+	mi := &file_agent_proto_msgTypes[139]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13238,7 +13479,7 @@ func (x *ExplainBoot) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ExplainBoot.ProtoReflect.Descriptor instead.
 func (*ExplainBoot) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{137}
+	return file_agent_proto_rawDescGZIP(), []int{139}
 }
 
 func (x *ExplainBoot) GetInstanceId() string {
@@ -13265,7 +13506,7 @@ type Probe struct {
 
 func (x *Probe) Reset() {
 	*x = Probe{}
-	mi := &file_agent_proto_msgTypes[138]
+	mi := &file_agent_proto_msgTypes[140]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13277,7 +13518,7 @@ func (x *Probe) String() string {
 func (*Probe) ProtoMessage() {}
 
 func (x *Probe) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[138]
+	mi := &file_agent_proto_msgTypes[140]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13290,7 +13531,7 @@ func (x *Probe) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Probe.ProtoReflect.Descriptor instead.
 func (*Probe) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{138}
+	return file_agent_proto_rawDescGZIP(), []int{140}
 }
 
 func (x *Probe) GetVpcId() string {
@@ -13364,7 +13605,7 @@ type ProbeResult struct {
 
 func (x *ProbeResult) Reset() {
 	*x = ProbeResult{}
-	mi := &file_agent_proto_msgTypes[139]
+	mi := &file_agent_proto_msgTypes[141]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13376,7 +13617,7 @@ func (x *ProbeResult) String() string {
 func (*ProbeResult) ProtoMessage() {}
 
 func (x *ProbeResult) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[139]
+	mi := &file_agent_proto_msgTypes[141]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13389,7 +13630,7 @@ func (x *ProbeResult) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ProbeResult.ProtoReflect.Descriptor instead.
 func (*ProbeResult) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{139}
+	return file_agent_proto_rawDescGZIP(), []int{141}
 }
 
 func (x *ProbeResult) GetSourcePort() int32 {
@@ -13447,7 +13688,7 @@ type Counter struct {
 
 func (x *Counter) Reset() {
 	*x = Counter{}
-	mi := &file_agent_proto_msgTypes[140]
+	mi := &file_agent_proto_msgTypes[142]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13459,7 +13700,7 @@ func (x *Counter) String() string {
 func (*Counter) ProtoMessage() {}
 
 func (x *Counter) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[140]
+	mi := &file_agent_proto_msgTypes[142]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13472,7 +13713,7 @@ func (x *Counter) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Counter.ProtoReflect.Descriptor instead.
 func (*Counter) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{140}
+	return file_agent_proto_rawDescGZIP(), []int{142}
 }
 
 func (x *Counter) GetVpcId() string {
@@ -13514,7 +13755,7 @@ type Watch struct {
 
 func (x *Watch) Reset() {
 	*x = Watch{}
-	mi := &file_agent_proto_msgTypes[141]
+	mi := &file_agent_proto_msgTypes[143]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13526,7 +13767,7 @@ func (x *Watch) String() string {
 func (*Watch) ProtoMessage() {}
 
 func (x *Watch) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[141]
+	mi := &file_agent_proto_msgTypes[143]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13539,7 +13780,7 @@ func (x *Watch) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Watch.ProtoReflect.Descriptor instead.
 func (*Watch) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{141}
+	return file_agent_proto_rawDescGZIP(), []int{143}
 }
 
 func (x *Watch) GetName() string {
@@ -13602,7 +13843,7 @@ type EndWatch struct {
 
 func (x *EndWatch) Reset() {
 	*x = EndWatch{}
-	mi := &file_agent_proto_msgTypes[142]
+	mi := &file_agent_proto_msgTypes[144]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13614,7 +13855,7 @@ func (x *EndWatch) String() string {
 func (*EndWatch) ProtoMessage() {}
 
 func (x *EndWatch) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[142]
+	mi := &file_agent_proto_msgTypes[144]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13627,7 +13868,7 @@ func (x *EndWatch) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use EndWatch.ProtoReflect.Descriptor instead.
 func (*EndWatch) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{142}
+	return file_agent_proto_rawDescGZIP(), []int{144}
 }
 
 func (x *EndWatch) GetName() string {
@@ -13660,7 +13901,7 @@ type WatchResult struct {
 
 func (x *WatchResult) Reset() {
 	*x = WatchResult{}
-	mi := &file_agent_proto_msgTypes[143]
+	mi := &file_agent_proto_msgTypes[145]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13672,7 +13913,7 @@ func (x *WatchResult) String() string {
 func (*WatchResult) ProtoMessage() {}
 
 func (x *WatchResult) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[143]
+	mi := &file_agent_proto_msgTypes[145]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13685,7 +13926,7 @@ func (x *WatchResult) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use WatchResult.ProtoReflect.Descriptor instead.
 func (*WatchResult) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{143}
+	return file_agent_proto_rawDescGZIP(), []int{145}
 }
 
 func (x *WatchResult) GetArrived() string {
@@ -13750,7 +13991,7 @@ type Sighting struct {
 
 func (x *Sighting) Reset() {
 	*x = Sighting{}
-	mi := &file_agent_proto_msgTypes[144]
+	mi := &file_agent_proto_msgTypes[146]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13762,7 +14003,7 @@ func (x *Sighting) String() string {
 func (*Sighting) ProtoMessage() {}
 
 func (x *Sighting) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[144]
+	mi := &file_agent_proto_msgTypes[146]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13775,7 +14016,7 @@ func (x *Sighting) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Sighting.ProtoReflect.Descriptor instead.
 func (*Sighting) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{144}
+	return file_agent_proto_rawDescGZIP(), []int{146}
 }
 
 func (x *Sighting) GetLink() string {
@@ -13819,7 +14060,7 @@ type Reply struct {
 
 func (x *Reply) Reset() {
 	*x = Reply{}
-	mi := &file_agent_proto_msgTypes[145]
+	mi := &file_agent_proto_msgTypes[147]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13831,7 +14072,7 @@ func (x *Reply) String() string {
 func (*Reply) ProtoMessage() {}
 
 func (x *Reply) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[145]
+	mi := &file_agent_proto_msgTypes[147]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13844,7 +14085,7 @@ func (x *Reply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Reply.ProtoReflect.Descriptor instead.
 func (*Reply) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{145}
+	return file_agent_proto_rawDescGZIP(), []int{147}
 }
 
 func (x *Reply) GetId() uint64 {
@@ -13895,7 +14136,7 @@ type Chunk struct {
 
 func (x *Chunk) Reset() {
 	*x = Chunk{}
-	mi := &file_agent_proto_msgTypes[146]
+	mi := &file_agent_proto_msgTypes[148]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13907,7 +14148,7 @@ func (x *Chunk) String() string {
 func (*Chunk) ProtoMessage() {}
 
 func (x *Chunk) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[146]
+	mi := &file_agent_proto_msgTypes[148]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13920,7 +14161,7 @@ func (x *Chunk) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Chunk.ProtoReflect.Descriptor instead.
 func (*Chunk) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{146}
+	return file_agent_proto_rawDescGZIP(), []int{148}
 }
 
 func (x *Chunk) GetTunnel() string {
@@ -13972,7 +14213,7 @@ type Visitor struct {
 
 func (x *Visitor) Reset() {
 	*x = Visitor{}
-	mi := &file_agent_proto_msgTypes[147]
+	mi := &file_agent_proto_msgTypes[149]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13984,7 +14225,7 @@ func (x *Visitor) String() string {
 func (*Visitor) ProtoMessage() {}
 
 func (x *Visitor) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[147]
+	mi := &file_agent_proto_msgTypes[149]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13997,7 +14238,7 @@ func (x *Visitor) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Visitor.ProtoReflect.Descriptor instead.
 func (*Visitor) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{147}
+	return file_agent_proto_rawDescGZIP(), []int{149}
 }
 
 func (x *Visitor) GetEndpointNode() string {
@@ -14036,7 +14277,7 @@ type TrustRequest struct {
 
 func (x *TrustRequest) Reset() {
 	*x = TrustRequest{}
-	mi := &file_agent_proto_msgTypes[148]
+	mi := &file_agent_proto_msgTypes[150]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14048,7 +14289,7 @@ func (x *TrustRequest) String() string {
 func (*TrustRequest) ProtoMessage() {}
 
 func (x *TrustRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[148]
+	mi := &file_agent_proto_msgTypes[150]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14061,7 +14302,7 @@ func (x *TrustRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TrustRequest.ProtoReflect.Descriptor instead.
 func (*TrustRequest) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{148}
+	return file_agent_proto_rawDescGZIP(), []int{150}
 }
 
 type TrustReply struct {
@@ -14073,7 +14314,7 @@ type TrustReply struct {
 
 func (x *TrustReply) Reset() {
 	*x = TrustReply{}
-	mi := &file_agent_proto_msgTypes[149]
+	mi := &file_agent_proto_msgTypes[151]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14085,7 +14326,7 @@ func (x *TrustReply) String() string {
 func (*TrustReply) ProtoMessage() {}
 
 func (x *TrustReply) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[149]
+	mi := &file_agent_proto_msgTypes[151]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14098,7 +14339,7 @@ func (x *TrustReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TrustReply.ProtoReflect.Descriptor instead.
 func (*TrustReply) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{149}
+	return file_agent_proto_rawDescGZIP(), []int{151}
 }
 
 func (x *TrustReply) GetPem() []byte {
@@ -14119,7 +14360,7 @@ type CredentialsRequest struct {
 
 func (x *CredentialsRequest) Reset() {
 	*x = CredentialsRequest{}
-	mi := &file_agent_proto_msgTypes[150]
+	mi := &file_agent_proto_msgTypes[152]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14131,7 +14372,7 @@ func (x *CredentialsRequest) String() string {
 func (*CredentialsRequest) ProtoMessage() {}
 
 func (x *CredentialsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[150]
+	mi := &file_agent_proto_msgTypes[152]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14144,7 +14385,7 @@ func (x *CredentialsRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CredentialsRequest.ProtoReflect.Descriptor instead.
 func (*CredentialsRequest) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{150}
+	return file_agent_proto_rawDescGZIP(), []int{152}
 }
 
 func (x *CredentialsRequest) GetHostId() string {
@@ -14176,7 +14417,7 @@ type RoleCredentials struct {
 
 func (x *RoleCredentials) Reset() {
 	*x = RoleCredentials{}
-	mi := &file_agent_proto_msgTypes[151]
+	mi := &file_agent_proto_msgTypes[153]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14188,7 +14429,7 @@ func (x *RoleCredentials) String() string {
 func (*RoleCredentials) ProtoMessage() {}
 
 func (x *RoleCredentials) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[151]
+	mi := &file_agent_proto_msgTypes[153]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14201,7 +14442,7 @@ func (x *RoleCredentials) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RoleCredentials.ProtoReflect.Descriptor instead.
 func (*RoleCredentials) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{151}
+	return file_agent_proto_rawDescGZIP(), []int{153}
 }
 
 func (x *RoleCredentials) GetRole() string {
@@ -14257,7 +14498,7 @@ type ConnectKeysRequest struct {
 
 func (x *ConnectKeysRequest) Reset() {
 	*x = ConnectKeysRequest{}
-	mi := &file_agent_proto_msgTypes[152]
+	mi := &file_agent_proto_msgTypes[154]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14269,7 +14510,7 @@ func (x *ConnectKeysRequest) String() string {
 func (*ConnectKeysRequest) ProtoMessage() {}
 
 func (x *ConnectKeysRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[152]
+	mi := &file_agent_proto_msgTypes[154]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14282,7 +14523,7 @@ func (x *ConnectKeysRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ConnectKeysRequest.ProtoReflect.Descriptor instead.
 func (*ConnectKeysRequest) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{152}
+	return file_agent_proto_rawDescGZIP(), []int{154}
 }
 
 func (x *ConnectKeysRequest) GetHostId() string {
@@ -14312,7 +14553,7 @@ type ConnectKeysReply struct {
 
 func (x *ConnectKeysReply) Reset() {
 	*x = ConnectKeysReply{}
-	mi := &file_agent_proto_msgTypes[153]
+	mi := &file_agent_proto_msgTypes[155]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14324,7 +14565,7 @@ func (x *ConnectKeysReply) String() string {
 func (*ConnectKeysReply) ProtoMessage() {}
 
 func (x *ConnectKeysReply) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[153]
+	mi := &file_agent_proto_msgTypes[155]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14337,7 +14578,7 @@ func (x *ConnectKeysReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ConnectKeysReply.ProtoReflect.Descriptor instead.
 func (*ConnectKeysReply) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{153}
+	return file_agent_proto_rawDescGZIP(), []int{155}
 }
 
 func (x *ConnectKeysReply) GetKeys() map[string]string {
@@ -14371,7 +14612,7 @@ type NUMANode_HugePages struct {
 
 func (x *NUMANode_HugePages) Reset() {
 	*x = NUMANode_HugePages{}
-	mi := &file_agent_proto_msgTypes[155]
+	mi := &file_agent_proto_msgTypes[157]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14383,7 +14624,7 @@ func (x *NUMANode_HugePages) String() string {
 func (*NUMANode_HugePages) ProtoMessage() {}
 
 func (x *NUMANode_HugePages) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[155]
+	mi := &file_agent_proto_msgTypes[157]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14432,7 +14673,7 @@ type Balancer_Listener struct {
 
 func (x *Balancer_Listener) Reset() {
 	*x = Balancer_Listener{}
-	mi := &file_agent_proto_msgTypes[159]
+	mi := &file_agent_proto_msgTypes[161]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14444,7 +14685,7 @@ func (x *Balancer_Listener) String() string {
 func (*Balancer_Listener) ProtoMessage() {}
 
 func (x *Balancer_Listener) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[159]
+	mi := &file_agent_proto_msgTypes[161]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14554,7 +14795,7 @@ type Balancer_Route struct {
 
 func (x *Balancer_Route) Reset() {
 	*x = Balancer_Route{}
-	mi := &file_agent_proto_msgTypes[160]
+	mi := &file_agent_proto_msgTypes[162]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14566,7 +14807,7 @@ func (x *Balancer_Route) String() string {
 func (*Balancer_Route) ProtoMessage() {}
 
 func (x *Balancer_Route) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[160]
+	mi := &file_agent_proto_msgTypes[162]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14655,7 +14896,7 @@ type Balancer_Rewrite struct {
 
 func (x *Balancer_Rewrite) Reset() {
 	*x = Balancer_Rewrite{}
-	mi := &file_agent_proto_msgTypes[161]
+	mi := &file_agent_proto_msgTypes[163]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14667,7 +14908,7 @@ func (x *Balancer_Rewrite) String() string {
 func (*Balancer_Rewrite) ProtoMessage() {}
 
 func (x *Balancer_Rewrite) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[161]
+	mi := &file_agent_proto_msgTypes[163]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14709,7 +14950,7 @@ type Balancer_Condition struct {
 
 func (x *Balancer_Condition) Reset() {
 	*x = Balancer_Condition{}
-	mi := &file_agent_proto_msgTypes[162]
+	mi := &file_agent_proto_msgTypes[164]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14721,7 +14962,7 @@ func (x *Balancer_Condition) String() string {
 func (*Balancer_Condition) ProtoMessage() {}
 
 func (x *Balancer_Condition) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[162]
+	mi := &file_agent_proto_msgTypes[164]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14775,7 +15016,7 @@ type Balancer_Share struct {
 
 func (x *Balancer_Share) Reset() {
 	*x = Balancer_Share{}
-	mi := &file_agent_proto_msgTypes[163]
+	mi := &file_agent_proto_msgTypes[165]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14787,7 +15028,7 @@ func (x *Balancer_Share) String() string {
 func (*Balancer_Share) ProtoMessage() {}
 
 func (x *Balancer_Share) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[163]
+	mi := &file_agent_proto_msgTypes[165]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14832,7 +15073,7 @@ type Balancer_TargetGroup struct {
 
 func (x *Balancer_TargetGroup) Reset() {
 	*x = Balancer_TargetGroup{}
-	mi := &file_agent_proto_msgTypes[164]
+	mi := &file_agent_proto_msgTypes[166]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14844,7 +15085,7 @@ func (x *Balancer_TargetGroup) String() string {
 func (*Balancer_TargetGroup) ProtoMessage() {}
 
 func (x *Balancer_TargetGroup) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[164]
+	mi := &file_agent_proto_msgTypes[166]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14925,7 +15166,7 @@ type Balancer_Check struct {
 
 func (x *Balancer_Check) Reset() {
 	*x = Balancer_Check{}
-	mi := &file_agent_proto_msgTypes[165]
+	mi := &file_agent_proto_msgTypes[167]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14937,7 +15178,7 @@ func (x *Balancer_Check) String() string {
 func (*Balancer_Check) ProtoMessage() {}
 
 func (x *Balancer_Check) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[165]
+	mi := &file_agent_proto_msgTypes[167]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15023,7 +15264,7 @@ type Balancer_Target struct {
 
 func (x *Balancer_Target) Reset() {
 	*x = Balancer_Target{}
-	mi := &file_agent_proto_msgTypes[166]
+	mi := &file_agent_proto_msgTypes[168]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15035,7 +15276,7 @@ func (x *Balancer_Target) String() string {
 func (*Balancer_Target) ProtoMessage() {}
 
 func (x *Balancer_Target) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[166]
+	mi := &file_agent_proto_msgTypes[168]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15104,7 +15345,7 @@ type NodeStatus_Health struct {
 
 func (x *NodeStatus_Health) Reset() {
 	*x = NodeStatus_Health{}
-	mi := &file_agent_proto_msgTypes[170]
+	mi := &file_agent_proto_msgTypes[172]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15116,7 +15357,7 @@ func (x *NodeStatus_Health) String() string {
 func (*NodeStatus_Health) ProtoMessage() {}
 
 func (x *NodeStatus_Health) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[170]
+	mi := &file_agent_proto_msgTypes[172]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15163,7 +15404,7 @@ type HoldSnapshots_Check struct {
 
 func (x *HoldSnapshots_Check) Reset() {
 	*x = HoldSnapshots_Check{}
-	mi := &file_agent_proto_msgTypes[173]
+	mi := &file_agent_proto_msgTypes[175]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15175,7 +15416,7 @@ func (x *HoldSnapshots_Check) String() string {
 func (*HoldSnapshots_Check) ProtoMessage() {}
 
 func (x *HoldSnapshots_Check) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[173]
+	mi := &file_agent_proto_msgTypes[175]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15188,7 +15429,7 @@ func (x *HoldSnapshots_Check) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HoldSnapshots_Check.ProtoReflect.Descriptor instead.
 func (*HoldSnapshots_Check) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{61, 0}
+	return file_agent_proto_rawDescGZIP(), []int{63, 0}
 }
 
 func (x *HoldSnapshots_Check) GetFolder() string {
@@ -15219,7 +15460,7 @@ type Mirror_Session struct {
 
 func (x *Mirror_Session) Reset() {
 	*x = Mirror_Session{}
-	mi := &file_agent_proto_msgTypes[175]
+	mi := &file_agent_proto_msgTypes[177]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15231,7 +15472,7 @@ func (x *Mirror_Session) String() string {
 func (*Mirror_Session) ProtoMessage() {}
 
 func (x *Mirror_Session) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[175]
+	mi := &file_agent_proto_msgTypes[177]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15244,7 +15485,7 @@ func (x *Mirror_Session) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Mirror_Session.ProtoReflect.Descriptor instead.
 func (*Mirror_Session) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{80, 0}
+	return file_agent_proto_rawDescGZIP(), []int{82, 0}
 }
 
 func (x *Mirror_Session) GetId() string {
@@ -15304,7 +15545,7 @@ type Mirror_Rule struct {
 
 func (x *Mirror_Rule) Reset() {
 	*x = Mirror_Rule{}
-	mi := &file_agent_proto_msgTypes[176]
+	mi := &file_agent_proto_msgTypes[178]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15316,7 +15557,7 @@ func (x *Mirror_Rule) String() string {
 func (*Mirror_Rule) ProtoMessage() {}
 
 func (x *Mirror_Rule) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[176]
+	mi := &file_agent_proto_msgTypes[178]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15329,7 +15570,7 @@ func (x *Mirror_Rule) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Mirror_Rule.ProtoReflect.Descriptor instead.
 func (*Mirror_Rule) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{80, 1}
+	return file_agent_proto_rawDescGZIP(), []int{82, 1}
 }
 
 func (x *Mirror_Rule) GetEgress() bool {
@@ -15391,7 +15632,7 @@ type Mirror_Ports struct {
 
 func (x *Mirror_Ports) Reset() {
 	*x = Mirror_Ports{}
-	mi := &file_agent_proto_msgTypes[177]
+	mi := &file_agent_proto_msgTypes[179]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15403,7 +15644,7 @@ func (x *Mirror_Ports) String() string {
 func (*Mirror_Ports) ProtoMessage() {}
 
 func (x *Mirror_Ports) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[177]
+	mi := &file_agent_proto_msgTypes[179]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15416,7 +15657,7 @@ func (x *Mirror_Ports) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Mirror_Ports.ProtoReflect.Descriptor instead.
 func (*Mirror_Ports) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{80, 2}
+	return file_agent_proto_rawDescGZIP(), []int{82, 2}
 }
 
 func (x *Mirror_Ports) GetFrom() int32 {
@@ -15445,7 +15686,7 @@ type Encryption_Peer struct {
 
 func (x *Encryption_Peer) Reset() {
 	*x = Encryption_Peer{}
-	mi := &file_agent_proto_msgTypes[178]
+	mi := &file_agent_proto_msgTypes[180]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15457,7 +15698,7 @@ func (x *Encryption_Peer) String() string {
 func (*Encryption_Peer) ProtoMessage() {}
 
 func (x *Encryption_Peer) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[178]
+	mi := &file_agent_proto_msgTypes[180]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15470,7 +15711,7 @@ func (x *Encryption_Peer) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Encryption_Peer.ProtoReflect.Descriptor instead.
 func (*Encryption_Peer) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{81, 0}
+	return file_agent_proto_rawDescGZIP(), []int{83, 0}
 }
 
 func (x *Encryption_Peer) GetHostId() string {
@@ -15511,7 +15752,7 @@ type ReadFiles_Snapshot struct {
 
 func (x *ReadFiles_Snapshot) Reset() {
 	*x = ReadFiles_Snapshot{}
-	mi := &file_agent_proto_msgTypes[179]
+	mi := &file_agent_proto_msgTypes[181]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15523,7 +15764,7 @@ func (x *ReadFiles_Snapshot) String() string {
 func (*ReadFiles_Snapshot) ProtoMessage() {}
 
 func (x *ReadFiles_Snapshot) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[179]
+	mi := &file_agent_proto_msgTypes[181]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15536,7 +15777,7 @@ func (x *ReadFiles_Snapshot) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReadFiles_Snapshot.ProtoReflect.Descriptor instead.
 func (*ReadFiles_Snapshot) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{108, 0}
+	return file_agent_proto_rawDescGZIP(), []int{110, 0}
 }
 
 func (x *ReadFiles_Snapshot) GetId() string {
@@ -15564,7 +15805,7 @@ type HostLoad_Sample struct {
 
 func (x *HostLoad_Sample) Reset() {
 	*x = HostLoad_Sample{}
-	mi := &file_agent_proto_msgTypes[180]
+	mi := &file_agent_proto_msgTypes[182]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15576,7 +15817,7 @@ func (x *HostLoad_Sample) String() string {
 func (*HostLoad_Sample) ProtoMessage() {}
 
 func (x *HostLoad_Sample) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[180]
+	mi := &file_agent_proto_msgTypes[182]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15589,7 +15830,7 @@ func (x *HostLoad_Sample) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HostLoad_Sample.ProtoReflect.Descriptor instead.
 func (*HostLoad_Sample) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{118, 0}
+	return file_agent_proto_rawDescGZIP(), []int{120, 0}
 }
 
 func (x *HostLoad_Sample) GetLengthMs() int64 {
@@ -15626,7 +15867,7 @@ type HostLoad_Guest struct {
 
 func (x *HostLoad_Guest) Reset() {
 	*x = HostLoad_Guest{}
-	mi := &file_agent_proto_msgTypes[181]
+	mi := &file_agent_proto_msgTypes[183]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15638,7 +15879,7 @@ func (x *HostLoad_Guest) String() string {
 func (*HostLoad_Guest) ProtoMessage() {}
 
 func (x *HostLoad_Guest) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[181]
+	mi := &file_agent_proto_msgTypes[183]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15651,7 +15892,7 @@ func (x *HostLoad_Guest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HostLoad_Guest.ProtoReflect.Descriptor instead.
 func (*HostLoad_Guest) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{118, 1}
+	return file_agent_proto_rawDescGZIP(), []int{120, 1}
 }
 
 func (x *HostLoad_Guest) GetInstanceId() string {
@@ -15694,7 +15935,7 @@ type RepositoryCall_Blob struct {
 
 func (x *RepositoryCall_Blob) Reset() {
 	*x = RepositoryCall_Blob{}
-	mi := &file_agent_proto_msgTypes[183]
+	mi := &file_agent_proto_msgTypes[185]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15706,7 +15947,7 @@ func (x *RepositoryCall_Blob) String() string {
 func (*RepositoryCall_Blob) ProtoMessage() {}
 
 func (x *RepositoryCall_Blob) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[183]
+	mi := &file_agent_proto_msgTypes[185]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15719,7 +15960,7 @@ func (x *RepositoryCall_Blob) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryCall_Blob.ProtoReflect.Descriptor instead.
 func (*RepositoryCall_Blob) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{122, 0}
+	return file_agent_proto_rawDescGZIP(), []int{124, 0}
 }
 
 func (x *RepositoryCall_Blob) GetFolder() string {
@@ -15753,7 +15994,7 @@ type RepositoryCall_Blobs struct {
 
 func (x *RepositoryCall_Blobs) Reset() {
 	*x = RepositoryCall_Blobs{}
-	mi := &file_agent_proto_msgTypes[184]
+	mi := &file_agent_proto_msgTypes[186]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15765,7 +16006,7 @@ func (x *RepositoryCall_Blobs) String() string {
 func (*RepositoryCall_Blobs) ProtoMessage() {}
 
 func (x *RepositoryCall_Blobs) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[184]
+	mi := &file_agent_proto_msgTypes[186]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15778,7 +16019,7 @@ func (x *RepositoryCall_Blobs) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryCall_Blobs.ProtoReflect.Descriptor instead.
 func (*RepositoryCall_Blobs) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{122, 1}
+	return file_agent_proto_rawDescGZIP(), []int{124, 1}
 }
 
 func (x *RepositoryCall_Blobs) GetFolder() string {
@@ -15806,7 +16047,7 @@ type RepositoryCall_Inspect struct {
 
 func (x *RepositoryCall_Inspect) Reset() {
 	*x = RepositoryCall_Inspect{}
-	mi := &file_agent_proto_msgTypes[185]
+	mi := &file_agent_proto_msgTypes[187]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15818,7 +16059,7 @@ func (x *RepositoryCall_Inspect) String() string {
 func (*RepositoryCall_Inspect) ProtoMessage() {}
 
 func (x *RepositoryCall_Inspect) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[185]
+	mi := &file_agent_proto_msgTypes[187]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15831,7 +16072,7 @@ func (x *RepositoryCall_Inspect) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryCall_Inspect.ProtoReflect.Descriptor instead.
 func (*RepositoryCall_Inspect) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{122, 2}
+	return file_agent_proto_rawDescGZIP(), []int{124, 2}
 }
 
 func (x *RepositoryCall_Inspect) GetCreate() bool {
@@ -15858,7 +16099,7 @@ type RepositoryCall_Claim struct {
 
 func (x *RepositoryCall_Claim) Reset() {
 	*x = RepositoryCall_Claim{}
-	mi := &file_agent_proto_msgTypes[186]
+	mi := &file_agent_proto_msgTypes[188]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15870,7 +16111,7 @@ func (x *RepositoryCall_Claim) String() string {
 func (*RepositoryCall_Claim) ProtoMessage() {}
 
 func (x *RepositoryCall_Claim) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[186]
+	mi := &file_agent_proto_msgTypes[188]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15883,7 +16124,7 @@ func (x *RepositoryCall_Claim) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryCall_Claim.ProtoReflect.Descriptor instead.
 func (*RepositoryCall_Claim) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{122, 3}
+	return file_agent_proto_rawDescGZIP(), []int{124, 3}
 }
 
 func (x *RepositoryCall_Claim) GetPrevious() string {
@@ -15903,7 +16144,7 @@ type RepositoryCall_PutState struct {
 
 func (x *RepositoryCall_PutState) Reset() {
 	*x = RepositoryCall_PutState{}
-	mi := &file_agent_proto_msgTypes[187]
+	mi := &file_agent_proto_msgTypes[189]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15915,7 +16156,7 @@ func (x *RepositoryCall_PutState) String() string {
 func (*RepositoryCall_PutState) ProtoMessage() {}
 
 func (x *RepositoryCall_PutState) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[187]
+	mi := &file_agent_proto_msgTypes[189]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15928,7 +16169,7 @@ func (x *RepositoryCall_PutState) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryCall_PutState.ProtoReflect.Descriptor instead.
 func (*RepositoryCall_PutState) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{122, 4}
+	return file_agent_proto_rawDescGZIP(), []int{124, 4}
 }
 
 func (x *RepositoryCall_PutState) GetName() string {
@@ -15955,7 +16196,7 @@ type RepositoryCall_Delete struct {
 
 func (x *RepositoryCall_Delete) Reset() {
 	*x = RepositoryCall_Delete{}
-	mi := &file_agent_proto_msgTypes[188]
+	mi := &file_agent_proto_msgTypes[190]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15967,7 +16208,7 @@ func (x *RepositoryCall_Delete) String() string {
 func (*RepositoryCall_Delete) ProtoMessage() {}
 
 func (x *RepositoryCall_Delete) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[188]
+	mi := &file_agent_proto_msgTypes[190]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15980,7 +16221,7 @@ func (x *RepositoryCall_Delete) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryCall_Delete.ProtoReflect.Descriptor instead.
 func (*RepositoryCall_Delete) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{122, 5}
+	return file_agent_proto_rawDescGZIP(), []int{124, 5}
 }
 
 func (x *RepositoryCall_Delete) GetStates() []string {
@@ -16011,7 +16252,7 @@ type RepositoryCall_Check struct {
 
 func (x *RepositoryCall_Check) Reset() {
 	*x = RepositoryCall_Check{}
-	mi := &file_agent_proto_msgTypes[189]
+	mi := &file_agent_proto_msgTypes[191]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -16023,7 +16264,7 @@ func (x *RepositoryCall_Check) String() string {
 func (*RepositoryCall_Check) ProtoMessage() {}
 
 func (x *RepositoryCall_Check) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[189]
+	mi := &file_agent_proto_msgTypes[191]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16036,7 +16277,7 @@ func (x *RepositoryCall_Check) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryCall_Check.ProtoReflect.Descriptor instead.
 func (*RepositoryCall_Check) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{122, 6}
+	return file_agent_proto_rawDescGZIP(), []int{124, 6}
 }
 
 func (x *RepositoryCall_Check) GetFolder() string {
@@ -16087,7 +16328,7 @@ type RepositoryCall_StoreImage struct {
 
 func (x *RepositoryCall_StoreImage) Reset() {
 	*x = RepositoryCall_StoreImage{}
-	mi := &file_agent_proto_msgTypes[190]
+	mi := &file_agent_proto_msgTypes[192]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -16099,7 +16340,7 @@ func (x *RepositoryCall_StoreImage) String() string {
 func (*RepositoryCall_StoreImage) ProtoMessage() {}
 
 func (x *RepositoryCall_StoreImage) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[190]
+	mi := &file_agent_proto_msgTypes[192]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16112,7 +16353,7 @@ func (x *RepositoryCall_StoreImage) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryCall_StoreImage.ProtoReflect.Descriptor instead.
 func (*RepositoryCall_StoreImage) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{122, 7}
+	return file_agent_proto_rawDescGZIP(), []int{124, 7}
 }
 
 func (x *RepositoryCall_StoreImage) GetDigest() string {
@@ -16156,7 +16397,7 @@ type RepositoryCall_Mirror struct {
 
 func (x *RepositoryCall_Mirror) Reset() {
 	*x = RepositoryCall_Mirror{}
-	mi := &file_agent_proto_msgTypes[191]
+	mi := &file_agent_proto_msgTypes[193]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -16168,7 +16409,7 @@ func (x *RepositoryCall_Mirror) String() string {
 func (*RepositoryCall_Mirror) ProtoMessage() {}
 
 func (x *RepositoryCall_Mirror) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[191]
+	mi := &file_agent_proto_msgTypes[193]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16181,7 +16422,7 @@ func (x *RepositoryCall_Mirror) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryCall_Mirror.ProtoReflect.Descriptor instead.
 func (*RepositoryCall_Mirror) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{122, 8}
+	return file_agent_proto_rawDescGZIP(), []int{124, 8}
 }
 
 func (x *RepositoryCall_Mirror) GetPlace() string {
@@ -16534,7 +16775,7 @@ const file_agent_proto_rawDesc = "" +
 	"\x0ePrivateAddress\x12\x1d\n" +
 	"\n" +
 	"private_ip\x18\x01 \x01(\tR\tprivateIp\x12\x1b\n" +
-	"\tpublic_ip\x18\x02 \x01(\tR\bpublicIp\"\xe0\x02\n" +
+	"\tpublic_ip\x18\x02 \x01(\tR\bpublicIp\"\x82\x03\n" +
 	"\n" +
 	"NATGateway\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\tR\x02id\x126\n" +
@@ -16545,7 +16786,9 @@ const file_agent_proto_rawDesc = "" +
 	"\n" +
 	"client_vpn\x18\xa4\b \x01(\v2\x18.mica.agent.v1.ClientVPNR\tclientVpn\x12\"\n" +
 	"\fvpc_endpoint\x18\x84\a \x01(\tR\vvpcEndpoint\x12>\n" +
-	"\fservice_link\x18\xb8\b \x01(\v2\x1a.mica.agent.v1.ServiceLinkR\vserviceLink\"\xe9\x04\n" +
+	"\fservice_link\x18\xb8\b \x01(\v2\x1a.mica.agent.v1.ServiceLinkR\vserviceLink\x12 \n" +
+	"\vfile_system\x18\xb4\x10 \x01(\tR\n" +
+	"fileSystem\"\xe9\x04\n" +
 	"\tClientVPN\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\tR\x02id\x12\x18\n" +
 	"\aaddress\x18\x02 \x01(\tR\aaddress\x12\x1a\n" +
@@ -16787,7 +17030,7 @@ const file_agent_proto_rawDesc = "" +
 	"\vAddressMeta\x12\x1d\n" +
 	"\n" +
 	"private_ip\x18\x01 \x01(\tR\tprivateIp\x12\x1b\n" +
-	"\tpublic_ip\x18\x02 \x01(\tR\bpublicIp\"\xc6\a\n" +
+	"\tpublic_ip\x18\x02 \x01(\tR\bpublicIp\"\x83\b\n" +
 	"\x06Volume\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\tR\x02id\x12!\n" +
 	"\fimage_digest\x18\x02 \x01(\tR\vimageDigest\x12\x19\n" +
@@ -16827,7 +17070,35 @@ const file_agent_proto_rawDesc = "" +
 	"\x02to\x18\xb7\x01 \x01(\tR\x02to\x12\x13\n" +
 	"\x04pool\x18\xa4\r \x01(\tR\x04pool\x125\n" +
 	"\tpool_move\x18\xa5\r \x01(\v2\x17.mica.agent.v1.PoolMoveR\bpoolMove\x12\x19\n" +
-	"\arenames\x18\xa6\r \x01(\tR\arenames\"2\n" +
+	"\arenames\x18\xa6\r \x01(\tR\arenames\x12;\n" +
+	"\vfile_server\x18\xb4\x10 \x01(\v2\x19.mica.agent.v1.FileServerR\n" +
+	"fileServer\"\xfb\x01\n" +
+	"\n" +
+	"FileServer\x12\x1f\n" +
+	"\vfile_system\x18\x01 \x01(\tR\n" +
+	"fileSystem\x12\x14\n" +
+	"\x05serve\x18\x02 \x01(\bR\x05serve\x12\x12\n" +
+	"\x04move\x18\x03 \x01(\x03R\x04move\x12\x12\n" +
+	"\x04open\x18\x04 \x01(\bR\x04open\x12\x1b\n" +
+	"\tread_only\x18\x05 \x01(\bR\breadOnly\x12\x1f\n" +
+	"\vsquash_root\x18\x06 \x01(\bR\n" +
+	"squashRoot\x12\x18\n" +
+	"\aguarded\x18\a \x01(\bR\aguarded\x12\x1e\n" +
+	"\n" +
+	"replicated\x18\b \x01(\bR\n" +
+	"replicated\x12\x16\n" +
+	"\x06ticket\x18\t \x01(\x03R\x06ticket\"\xea\x01\n" +
+	"\x10FileServerStatus\x12\x16\n" +
+	"\x06volume\x18\x01 \x01(\tR\x06volume\x12\x1f\n" +
+	"\vfile_system\x18\x02 \x01(\tR\n" +
+	"fileSystem\x12\x18\n" +
+	"\aserving\x18\x03 \x01(\bR\aserving\x12\x18\n" +
+	"\aguarded\x18\x04 \x01(\bR\aguarded\x12\x18\n" +
+	"\aproblem\x18\x05 \x01(\tR\aproblem\x12\x16\n" +
+	"\x06ticket\x18\x06 \x01(\x03R\x06ticket\x12\x18\n" +
+	"\astopped\x18\a \x01(\x03R\astopped\x12\x1d\n" +
+	"\n" +
+	"used_bytes\x18\b \x01(\x03R\tusedBytes\"2\n" +
 	"\bPoolMove\x12\x0e\n" +
 	"\x02to\x18\x01 \x01(\tR\x02to\x12\x16\n" +
 	"\x06number\x18\x02 \x01(\x03R\x06number\"v\n" +
@@ -17185,14 +17456,15 @@ const file_agent_proto_rawDesc = "" +
 	"\x04cidr\x18\x06 \x01(\tR\x04cidr\x12\x14\n" +
 	"\x05group\x18\a \x01(\tR\x05group\x12\x1f\n" +
 	"\vprefix_list\x18\x14 \x01(\tR\n" +
-	"prefixList\"\xad\x03\n" +
+	"prefixList\"\xf2\x03\n" +
 	"\x06Report\x12/\n" +
 	"\x05boots\x18\x01 \x03(\v2\x19.mica.agent.v1.BootStatusR\x05boots\x125\n" +
 	"\avolumes\x18\x02 \x03(\v2\x1b.mica.agent.v1.VolumeStatusR\avolumes\x12-\n" +
 	"\x04nats\x18\xaa\x01 \x03(\v2\x18.mica.agent.v1.NATStatusR\x04nats\x120\n" +
 	"\x05nodes\x18\xd8\x04 \x03(\v2\x19.mica.agent.v1.NodeStatusR\x05nodes\x12<\n" +
 	"\tsnapshots\x18\xa2\x02 \x03(\v2\x1d.mica.agent.v1.SnapshotStatusR\tsnapshots\x12<\n" +
-	"\ttemplates\x18\xf4\x03 \x03(\v2\x1d.mica.agent.v1.TemplateStatusR\ttemplates\x12.\n" +
+	"\ttemplates\x18\xf4\x03 \x03(\v2\x1d.mica.agent.v1.TemplateStatusR\ttemplates\x12C\n" +
+	"\ffile_servers\x18\xb4\x10 \x03(\v2\x1f.mica.agent.v1.FileServerStatusR\vfileServers\x12.\n" +
 	"\x04kept\x18\xc8\x01 \x01(\v2\x19.mica.agent.v1.KeptGuestsR\x04kept\x12.\n" +
 	"\x04host\x18\xfa\x01 \x01(\v2\x19.mica.agent.v1.HostStatusR\x04host\">\n" +
 	"\n" +
@@ -17307,7 +17579,7 @@ const file_agent_proto_rawDesc = "" +
 	"\x04name\x18\x01 \x01(\tR\x04name\x12 \n" +
 	"\fat_unix_nano\x18\x02 \x01(\x03R\n" +
 	"atUnixNano\x12\x16\n" +
-	"\x06detail\x18\x03 \x01(\tR\x06detail\"\x87\x05\n" +
+	"\x06detail\x18\x03 \x01(\tR\x06detail\"\xa9\x05\n" +
 	"\vVolumeLabel\x12\x18\n" +
 	"\aaccount\x18\x01 \x01(\tR\aaccount\x12\x16\n" +
 	"\x06region\x18\x02 \x01(\tR\x06region\x12\x12\n" +
@@ -17336,7 +17608,9 @@ const file_agent_proto_rawDesc = "" +
 	"\tancestors\x18\x14 \x03(\tR\tancestors\x12\x12\n" +
 	"\x04name\x18\x15 \x01(\tR\x04name\x12\x16\n" +
 	"\x06origin\x18\x16 \x01(\tR\x06origin\x12!\n" +
-	"\fencrypted_as\x18\x17 \x01(\tR\vencryptedAs\"\x95\x03\n" +
+	"\fencrypted_as\x18\x17 \x01(\tR\vencryptedAs\x12 \n" +
+	"\vfile_system\x18\xb4\x10 \x01(\tR\n" +
+	"fileSystem\"\x95\x03\n" +
 	"\fVolumeStatus\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\tR\x02id\x127\n" +
 	"\x05state\x18\x02 \x01(\x0e2!.mica.agent.v1.VolumeStatus.StateR\x05state\x12\x18\n" +
@@ -17760,7 +18034,7 @@ func file_agent_proto_rawDescGZIP() []byte {
 }
 
 var file_agent_proto_enumTypes = make([]protoimpl.EnumInfo, 10)
-var file_agent_proto_msgTypes = make([]protoimpl.MessageInfo, 194)
+var file_agent_proto_msgTypes = make([]protoimpl.MessageInfo, 196)
 var file_agent_proto_goTypes = []any{
 	(Boot_Want)(0),                    // 0: mica.agent.v1.Boot.Want
 	(Hardware_Nested)(0),              // 1: mica.agent.v1.Hardware.Nested
@@ -17822,162 +18096,164 @@ var file_agent_proto_goTypes = []any{
 	(*InterfaceMeta)(nil),             // 57: mica.agent.v1.InterfaceMeta
 	(*AddressMeta)(nil),               // 58: mica.agent.v1.AddressMeta
 	(*Volume)(nil),                    // 59: mica.agent.v1.Volume
-	(*PoolMove)(nil),                  // 60: mica.agent.v1.PoolMove
-	(*PoolMoveStatus)(nil),            // 61: mica.agent.v1.PoolMoveStatus
-	(*Pool)(nil),                      // 62: mica.agent.v1.Pool
-	(*Drive)(nil),                     // 63: mica.agent.v1.Drive
-	(*ChangePool)(nil),                // 64: mica.agent.v1.ChangePool
-	(*PoolChanged)(nil),               // 65: mica.agent.v1.PoolChanged
-	(*KeyRequest)(nil),                // 66: mica.agent.v1.KeyRequest
-	(*DataKey)(nil),                   // 67: mica.agent.v1.DataKey
-	(*VolumeFrom)(nil),                // 68: mica.agent.v1.VolumeFrom
-	(*PeerRepository)(nil),            // 69: mica.agent.v1.PeerRepository
-	(*CopySnapshots)(nil),             // 70: mica.agent.v1.CopySnapshots
-	(*HoldSnapshots)(nil),             // 71: mica.agent.v1.HoldSnapshots
-	(*HeldSnapshots)(nil),             // 72: mica.agent.v1.HeldSnapshots
-	(*RemoveSnapshots)(nil),           // 73: mica.agent.v1.RemoveSnapshots
-	(*Snapshot)(nil),                  // 74: mica.agent.v1.Snapshot
-	(*IncomingReplica)(nil),           // 75: mica.agent.v1.IncomingReplica
-	(*Import)(nil),                    // 76: mica.agent.v1.Import
-	(*Appliance)(nil),                 // 77: mica.agent.v1.Appliance
-	(*Export)(nil),                    // 78: mica.agent.v1.Export
-	(*Upload)(nil),                    // 79: mica.agent.v1.Upload
-	(*Line)(nil),                      // 80: mica.agent.v1.Line
-	(*VPC)(nil),                       // 81: mica.agent.v1.VPC
-	(*ACL)(nil),                       // 82: mica.agent.v1.ACL
-	(*ACLEntry)(nil),                  // 83: mica.agent.v1.ACLEntry
-	(*Peering)(nil),                   // 84: mica.agent.v1.Peering
-	(*HostedZone)(nil),                // 85: mica.agent.v1.HostedZone
-	(*RecordSet)(nil),                 // 86: mica.agent.v1.RecordSet
-	(*PrefixList)(nil),                // 87: mica.agent.v1.PrefixList
-	(*Name)(nil),                      // 88: mica.agent.v1.Name
-	(*FlowLog)(nil),                   // 89: mica.agent.v1.FlowLog
-	(*Mirror)(nil),                    // 90: mica.agent.v1.Mirror
-	(*Encryption)(nil),                // 91: mica.agent.v1.Encryption
-	(*TunnelKey)(nil),                 // 92: mica.agent.v1.TunnelKey
-	(*EncryptionStatus)(nil),          // 93: mica.agent.v1.EncryptionStatus
-	(*DHCPOptions)(nil),               // 94: mica.agent.v1.DHCPOptions
-	(*Subnet)(nil),                    // 95: mica.agent.v1.Subnet
-	(*Route)(nil),                     // 96: mica.agent.v1.Route
-	(*Members)(nil),                   // 97: mica.agent.v1.Members
-	(*Remote)(nil),                    // 98: mica.agent.v1.Remote
-	(*Group)(nil),                     // 99: mica.agent.v1.Group
-	(*Neighbour)(nil),                 // 100: mica.agent.v1.Neighbour
-	(*Rule)(nil),                      // 101: mica.agent.v1.Rule
-	(*Report)(nil),                    // 102: mica.agent.v1.Report
-	(*KeptGuests)(nil),                // 103: mica.agent.v1.KeptGuests
-	(*KeptGuest)(nil),                 // 104: mica.agent.v1.KeptGuest
-	(*HostStatus)(nil),                // 105: mica.agent.v1.HostStatus
-	(*EdgeStatus)(nil),                // 106: mica.agent.v1.EdgeStatus
-	(*BGPSession)(nil),                // 107: mica.agent.v1.BGPSession
-	(*HostDevice)(nil),                // 108: mica.agent.v1.HostDevice
-	(*BootDevice)(nil),                // 109: mica.agent.v1.BootDevice
-	(*NATStatus)(nil),                 // 110: mica.agent.v1.NATStatus
-	(*BootStatus)(nil),                // 111: mica.agent.v1.BootStatus
-	(*AttachmentStatus)(nil),          // 112: mica.agent.v1.AttachmentStatus
-	(*Step)(nil),                      // 113: mica.agent.v1.Step
-	(*VolumeLabel)(nil),               // 114: mica.agent.v1.VolumeLabel
-	(*VolumeStatus)(nil),              // 115: mica.agent.v1.VolumeStatus
-	(*SnapshotStatus)(nil),            // 116: mica.agent.v1.SnapshotStatus
-	(*Command)(nil),                   // 117: mica.agent.v1.Command
-	(*ReadFiles)(nil),                 // 118: mica.agent.v1.ReadFiles
-	(*GuestListing)(nil),              // 119: mica.agent.v1.GuestListing
-	(*GuestFile)(nil),                 // 120: mica.agent.v1.GuestFile
-	(*GuestFilesystem)(nil),           // 121: mica.agent.v1.GuestFilesystem
-	(*ReadTPM)(nil),                   // 122: mica.agent.v1.ReadTPM
-	(*GuestExec)(nil),                 // 123: mica.agent.v1.GuestExec
-	(*OpenGuestStream)(nil),           // 124: mica.agent.v1.OpenGuestStream
-	(*Screenshot)(nil),                // 125: mica.agent.v1.Screenshot
-	(*Diagnose)(nil),                  // 126: mica.agent.v1.Diagnose
-	(*ReadLoad)(nil),                  // 127: mica.agent.v1.ReadLoad
-	(*HostLoad)(nil),                  // 128: mica.agent.v1.HostLoad
-	(*ReadVariables)(nil),             // 129: mica.agent.v1.ReadVariables
-	(*UseRepository)(nil),             // 130: mica.agent.v1.UseRepository
-	(*RepositoryUsed)(nil),            // 131: mica.agent.v1.RepositoryUsed
-	(*RepositoryCall)(nil),            // 132: mica.agent.v1.RepositoryCall
-	(*RepositoryResult)(nil),          // 133: mica.agent.v1.RepositoryResult
-	(*SetAside)(nil),                  // 134: mica.agent.v1.SetAside
-	(*MoveRepository)(nil),            // 135: mica.agent.v1.MoveRepository
-	(*KeepState)(nil),                 // 136: mica.agent.v1.KeepState
-	(*VerifySnapshot)(nil),            // 137: mica.agent.v1.VerifySnapshot
-	(*ListBlocks)(nil),                // 138: mica.agent.v1.ListBlocks
-	(*BlockList)(nil),                 // 139: mica.agent.v1.BlockList
-	(*GetBlock)(nil),                  // 140: mica.agent.v1.GetBlock
-	(*PutBlock)(nil),                  // 141: mica.agent.v1.PutBlock
-	(*EndKept)(nil),                   // 142: mica.agent.v1.EndKept
-	(*ConsoleOutput)(nil),             // 143: mica.agent.v1.ConsoleOutput
-	(*OpenConsole)(nil),               // 144: mica.agent.v1.OpenConsole
-	(*OpenScreen)(nil),                // 145: mica.agent.v1.OpenScreen
-	(*OpenTunnel)(nil),                // 146: mica.agent.v1.OpenTunnel
-	(*ExplainBoot)(nil),               // 147: mica.agent.v1.ExplainBoot
-	(*Probe)(nil),                     // 148: mica.agent.v1.Probe
-	(*ProbeResult)(nil),               // 149: mica.agent.v1.ProbeResult
-	(*Counter)(nil),                   // 150: mica.agent.v1.Counter
-	(*Watch)(nil),                     // 151: mica.agent.v1.Watch
-	(*EndWatch)(nil),                  // 152: mica.agent.v1.EndWatch
-	(*WatchResult)(nil),               // 153: mica.agent.v1.WatchResult
-	(*Sighting)(nil),                  // 154: mica.agent.v1.Sighting
-	(*Reply)(nil),                     // 155: mica.agent.v1.Reply
-	(*Chunk)(nil),                     // 156: mica.agent.v1.Chunk
-	(*Visitor)(nil),                   // 157: mica.agent.v1.Visitor
-	(*TrustRequest)(nil),              // 158: mica.agent.v1.TrustRequest
-	(*TrustReply)(nil),                // 159: mica.agent.v1.TrustReply
-	(*CredentialsRequest)(nil),        // 160: mica.agent.v1.CredentialsRequest
-	(*RoleCredentials)(nil),           // 161: mica.agent.v1.RoleCredentials
-	(*ConnectKeysRequest)(nil),        // 162: mica.agent.v1.ConnectKeysRequest
-	(*ConnectKeysReply)(nil),          // 163: mica.agent.v1.ConnectKeysReply
-	nil,                               // 164: mica.agent.v1.Measurement.ValuesEntry
-	(*NUMANode_HugePages)(nil),        // 165: mica.agent.v1.NUMANode.HugePages
-	nil,                               // 166: mica.agent.v1.Balancer.AttributesEntry
-	nil,                               // 167: mica.agent.v1.Balancer.PeersEntry
-	nil,                               // 168: mica.agent.v1.Balancer.LogTokensEntry
-	(*Balancer_Listener)(nil),         // 169: mica.agent.v1.Balancer.Listener
-	(*Balancer_Route)(nil),            // 170: mica.agent.v1.Balancer.Route
-	(*Balancer_Rewrite)(nil),          // 171: mica.agent.v1.Balancer.Rewrite
-	(*Balancer_Condition)(nil),        // 172: mica.agent.v1.Balancer.Condition
-	(*Balancer_Share)(nil),            // 173: mica.agent.v1.Balancer.Share
-	(*Balancer_TargetGroup)(nil),      // 174: mica.agent.v1.Balancer.TargetGroup
-	(*Balancer_Check)(nil),            // 175: mica.agent.v1.Balancer.Check
-	(*Balancer_Target)(nil),           // 176: mica.agent.v1.Balancer.Target
-	nil,                               // 177: mica.agent.v1.Balancer.Listener.AttributesEntry
-	nil,                               // 178: mica.agent.v1.Balancer.TargetGroup.AttributesEntry
-	nil,                               // 179: mica.agent.v1.NodeStatus.TargetsEntry
-	(*NodeStatus_Health)(nil),         // 180: mica.agent.v1.NodeStatus.Health
-	nil,                               // 181: mica.agent.v1.Metadata.TagsEntry
-	nil,                               // 182: mica.agent.v1.Metadata.NoticesEntry
-	(*HoldSnapshots_Check)(nil),       // 183: mica.agent.v1.HoldSnapshots.Check
-	nil,                               // 184: mica.agent.v1.HeldSnapshots.DamageEntry
-	(*Mirror_Session)(nil),            // 185: mica.agent.v1.Mirror.Session
-	(*Mirror_Rule)(nil),               // 186: mica.agent.v1.Mirror.Rule
-	(*Mirror_Ports)(nil),              // 187: mica.agent.v1.Mirror.Ports
-	(*Encryption_Peer)(nil),           // 188: mica.agent.v1.Encryption.Peer
-	(*ReadFiles_Snapshot)(nil),        // 189: mica.agent.v1.ReadFiles.Snapshot
-	(*HostLoad_Sample)(nil),           // 190: mica.agent.v1.HostLoad.Sample
-	(*HostLoad_Guest)(nil),            // 191: mica.agent.v1.HostLoad.Guest
-	nil,                               // 192: mica.agent.v1.RepositoryUsed.LeftEntry
-	(*RepositoryCall_Blob)(nil),       // 193: mica.agent.v1.RepositoryCall.Blob
-	(*RepositoryCall_Blobs)(nil),      // 194: mica.agent.v1.RepositoryCall.Blobs
-	(*RepositoryCall_Inspect)(nil),    // 195: mica.agent.v1.RepositoryCall.Inspect
-	(*RepositoryCall_Claim)(nil),      // 196: mica.agent.v1.RepositoryCall.Claim
-	(*RepositoryCall_PutState)(nil),   // 197: mica.agent.v1.RepositoryCall.PutState
-	(*RepositoryCall_Delete)(nil),     // 198: mica.agent.v1.RepositoryCall.Delete
-	(*RepositoryCall_Check)(nil),      // 199: mica.agent.v1.RepositoryCall.Check
-	(*RepositoryCall_StoreImage)(nil), // 200: mica.agent.v1.RepositoryCall.StoreImage
-	(*RepositoryCall_Mirror)(nil),     // 201: mica.agent.v1.RepositoryCall.Mirror
-	nil,                               // 202: mica.agent.v1.ConnectKeysReply.KeysEntry
-	nil,                               // 203: mica.agent.v1.ConnectKeysReply.StaplesEntry
+	(*FileServer)(nil),                // 60: mica.agent.v1.FileServer
+	(*FileServerStatus)(nil),          // 61: mica.agent.v1.FileServerStatus
+	(*PoolMove)(nil),                  // 62: mica.agent.v1.PoolMove
+	(*PoolMoveStatus)(nil),            // 63: mica.agent.v1.PoolMoveStatus
+	(*Pool)(nil),                      // 64: mica.agent.v1.Pool
+	(*Drive)(nil),                     // 65: mica.agent.v1.Drive
+	(*ChangePool)(nil),                // 66: mica.agent.v1.ChangePool
+	(*PoolChanged)(nil),               // 67: mica.agent.v1.PoolChanged
+	(*KeyRequest)(nil),                // 68: mica.agent.v1.KeyRequest
+	(*DataKey)(nil),                   // 69: mica.agent.v1.DataKey
+	(*VolumeFrom)(nil),                // 70: mica.agent.v1.VolumeFrom
+	(*PeerRepository)(nil),            // 71: mica.agent.v1.PeerRepository
+	(*CopySnapshots)(nil),             // 72: mica.agent.v1.CopySnapshots
+	(*HoldSnapshots)(nil),             // 73: mica.agent.v1.HoldSnapshots
+	(*HeldSnapshots)(nil),             // 74: mica.agent.v1.HeldSnapshots
+	(*RemoveSnapshots)(nil),           // 75: mica.agent.v1.RemoveSnapshots
+	(*Snapshot)(nil),                  // 76: mica.agent.v1.Snapshot
+	(*IncomingReplica)(nil),           // 77: mica.agent.v1.IncomingReplica
+	(*Import)(nil),                    // 78: mica.agent.v1.Import
+	(*Appliance)(nil),                 // 79: mica.agent.v1.Appliance
+	(*Export)(nil),                    // 80: mica.agent.v1.Export
+	(*Upload)(nil),                    // 81: mica.agent.v1.Upload
+	(*Line)(nil),                      // 82: mica.agent.v1.Line
+	(*VPC)(nil),                       // 83: mica.agent.v1.VPC
+	(*ACL)(nil),                       // 84: mica.agent.v1.ACL
+	(*ACLEntry)(nil),                  // 85: mica.agent.v1.ACLEntry
+	(*Peering)(nil),                   // 86: mica.agent.v1.Peering
+	(*HostedZone)(nil),                // 87: mica.agent.v1.HostedZone
+	(*RecordSet)(nil),                 // 88: mica.agent.v1.RecordSet
+	(*PrefixList)(nil),                // 89: mica.agent.v1.PrefixList
+	(*Name)(nil),                      // 90: mica.agent.v1.Name
+	(*FlowLog)(nil),                   // 91: mica.agent.v1.FlowLog
+	(*Mirror)(nil),                    // 92: mica.agent.v1.Mirror
+	(*Encryption)(nil),                // 93: mica.agent.v1.Encryption
+	(*TunnelKey)(nil),                 // 94: mica.agent.v1.TunnelKey
+	(*EncryptionStatus)(nil),          // 95: mica.agent.v1.EncryptionStatus
+	(*DHCPOptions)(nil),               // 96: mica.agent.v1.DHCPOptions
+	(*Subnet)(nil),                    // 97: mica.agent.v1.Subnet
+	(*Route)(nil),                     // 98: mica.agent.v1.Route
+	(*Members)(nil),                   // 99: mica.agent.v1.Members
+	(*Remote)(nil),                    // 100: mica.agent.v1.Remote
+	(*Group)(nil),                     // 101: mica.agent.v1.Group
+	(*Neighbour)(nil),                 // 102: mica.agent.v1.Neighbour
+	(*Rule)(nil),                      // 103: mica.agent.v1.Rule
+	(*Report)(nil),                    // 104: mica.agent.v1.Report
+	(*KeptGuests)(nil),                // 105: mica.agent.v1.KeptGuests
+	(*KeptGuest)(nil),                 // 106: mica.agent.v1.KeptGuest
+	(*HostStatus)(nil),                // 107: mica.agent.v1.HostStatus
+	(*EdgeStatus)(nil),                // 108: mica.agent.v1.EdgeStatus
+	(*BGPSession)(nil),                // 109: mica.agent.v1.BGPSession
+	(*HostDevice)(nil),                // 110: mica.agent.v1.HostDevice
+	(*BootDevice)(nil),                // 111: mica.agent.v1.BootDevice
+	(*NATStatus)(nil),                 // 112: mica.agent.v1.NATStatus
+	(*BootStatus)(nil),                // 113: mica.agent.v1.BootStatus
+	(*AttachmentStatus)(nil),          // 114: mica.agent.v1.AttachmentStatus
+	(*Step)(nil),                      // 115: mica.agent.v1.Step
+	(*VolumeLabel)(nil),               // 116: mica.agent.v1.VolumeLabel
+	(*VolumeStatus)(nil),              // 117: mica.agent.v1.VolumeStatus
+	(*SnapshotStatus)(nil),            // 118: mica.agent.v1.SnapshotStatus
+	(*Command)(nil),                   // 119: mica.agent.v1.Command
+	(*ReadFiles)(nil),                 // 120: mica.agent.v1.ReadFiles
+	(*GuestListing)(nil),              // 121: mica.agent.v1.GuestListing
+	(*GuestFile)(nil),                 // 122: mica.agent.v1.GuestFile
+	(*GuestFilesystem)(nil),           // 123: mica.agent.v1.GuestFilesystem
+	(*ReadTPM)(nil),                   // 124: mica.agent.v1.ReadTPM
+	(*GuestExec)(nil),                 // 125: mica.agent.v1.GuestExec
+	(*OpenGuestStream)(nil),           // 126: mica.agent.v1.OpenGuestStream
+	(*Screenshot)(nil),                // 127: mica.agent.v1.Screenshot
+	(*Diagnose)(nil),                  // 128: mica.agent.v1.Diagnose
+	(*ReadLoad)(nil),                  // 129: mica.agent.v1.ReadLoad
+	(*HostLoad)(nil),                  // 130: mica.agent.v1.HostLoad
+	(*ReadVariables)(nil),             // 131: mica.agent.v1.ReadVariables
+	(*UseRepository)(nil),             // 132: mica.agent.v1.UseRepository
+	(*RepositoryUsed)(nil),            // 133: mica.agent.v1.RepositoryUsed
+	(*RepositoryCall)(nil),            // 134: mica.agent.v1.RepositoryCall
+	(*RepositoryResult)(nil),          // 135: mica.agent.v1.RepositoryResult
+	(*SetAside)(nil),                  // 136: mica.agent.v1.SetAside
+	(*MoveRepository)(nil),            // 137: mica.agent.v1.MoveRepository
+	(*KeepState)(nil),                 // 138: mica.agent.v1.KeepState
+	(*VerifySnapshot)(nil),            // 139: mica.agent.v1.VerifySnapshot
+	(*ListBlocks)(nil),                // 140: mica.agent.v1.ListBlocks
+	(*BlockList)(nil),                 // 141: mica.agent.v1.BlockList
+	(*GetBlock)(nil),                  // 142: mica.agent.v1.GetBlock
+	(*PutBlock)(nil),                  // 143: mica.agent.v1.PutBlock
+	(*EndKept)(nil),                   // 144: mica.agent.v1.EndKept
+	(*ConsoleOutput)(nil),             // 145: mica.agent.v1.ConsoleOutput
+	(*OpenConsole)(nil),               // 146: mica.agent.v1.OpenConsole
+	(*OpenScreen)(nil),                // 147: mica.agent.v1.OpenScreen
+	(*OpenTunnel)(nil),                // 148: mica.agent.v1.OpenTunnel
+	(*ExplainBoot)(nil),               // 149: mica.agent.v1.ExplainBoot
+	(*Probe)(nil),                     // 150: mica.agent.v1.Probe
+	(*ProbeResult)(nil),               // 151: mica.agent.v1.ProbeResult
+	(*Counter)(nil),                   // 152: mica.agent.v1.Counter
+	(*Watch)(nil),                     // 153: mica.agent.v1.Watch
+	(*EndWatch)(nil),                  // 154: mica.agent.v1.EndWatch
+	(*WatchResult)(nil),               // 155: mica.agent.v1.WatchResult
+	(*Sighting)(nil),                  // 156: mica.agent.v1.Sighting
+	(*Reply)(nil),                     // 157: mica.agent.v1.Reply
+	(*Chunk)(nil),                     // 158: mica.agent.v1.Chunk
+	(*Visitor)(nil),                   // 159: mica.agent.v1.Visitor
+	(*TrustRequest)(nil),              // 160: mica.agent.v1.TrustRequest
+	(*TrustReply)(nil),                // 161: mica.agent.v1.TrustReply
+	(*CredentialsRequest)(nil),        // 162: mica.agent.v1.CredentialsRequest
+	(*RoleCredentials)(nil),           // 163: mica.agent.v1.RoleCredentials
+	(*ConnectKeysRequest)(nil),        // 164: mica.agent.v1.ConnectKeysRequest
+	(*ConnectKeysReply)(nil),          // 165: mica.agent.v1.ConnectKeysReply
+	nil,                               // 166: mica.agent.v1.Measurement.ValuesEntry
+	(*NUMANode_HugePages)(nil),        // 167: mica.agent.v1.NUMANode.HugePages
+	nil,                               // 168: mica.agent.v1.Balancer.AttributesEntry
+	nil,                               // 169: mica.agent.v1.Balancer.PeersEntry
+	nil,                               // 170: mica.agent.v1.Balancer.LogTokensEntry
+	(*Balancer_Listener)(nil),         // 171: mica.agent.v1.Balancer.Listener
+	(*Balancer_Route)(nil),            // 172: mica.agent.v1.Balancer.Route
+	(*Balancer_Rewrite)(nil),          // 173: mica.agent.v1.Balancer.Rewrite
+	(*Balancer_Condition)(nil),        // 174: mica.agent.v1.Balancer.Condition
+	(*Balancer_Share)(nil),            // 175: mica.agent.v1.Balancer.Share
+	(*Balancer_TargetGroup)(nil),      // 176: mica.agent.v1.Balancer.TargetGroup
+	(*Balancer_Check)(nil),            // 177: mica.agent.v1.Balancer.Check
+	(*Balancer_Target)(nil),           // 178: mica.agent.v1.Balancer.Target
+	nil,                               // 179: mica.agent.v1.Balancer.Listener.AttributesEntry
+	nil,                               // 180: mica.agent.v1.Balancer.TargetGroup.AttributesEntry
+	nil,                               // 181: mica.agent.v1.NodeStatus.TargetsEntry
+	(*NodeStatus_Health)(nil),         // 182: mica.agent.v1.NodeStatus.Health
+	nil,                               // 183: mica.agent.v1.Metadata.TagsEntry
+	nil,                               // 184: mica.agent.v1.Metadata.NoticesEntry
+	(*HoldSnapshots_Check)(nil),       // 185: mica.agent.v1.HoldSnapshots.Check
+	nil,                               // 186: mica.agent.v1.HeldSnapshots.DamageEntry
+	(*Mirror_Session)(nil),            // 187: mica.agent.v1.Mirror.Session
+	(*Mirror_Rule)(nil),               // 188: mica.agent.v1.Mirror.Rule
+	(*Mirror_Ports)(nil),              // 189: mica.agent.v1.Mirror.Ports
+	(*Encryption_Peer)(nil),           // 190: mica.agent.v1.Encryption.Peer
+	(*ReadFiles_Snapshot)(nil),        // 191: mica.agent.v1.ReadFiles.Snapshot
+	(*HostLoad_Sample)(nil),           // 192: mica.agent.v1.HostLoad.Sample
+	(*HostLoad_Guest)(nil),            // 193: mica.agent.v1.HostLoad.Guest
+	nil,                               // 194: mica.agent.v1.RepositoryUsed.LeftEntry
+	(*RepositoryCall_Blob)(nil),       // 195: mica.agent.v1.RepositoryCall.Blob
+	(*RepositoryCall_Blobs)(nil),      // 196: mica.agent.v1.RepositoryCall.Blobs
+	(*RepositoryCall_Inspect)(nil),    // 197: mica.agent.v1.RepositoryCall.Inspect
+	(*RepositoryCall_Claim)(nil),      // 198: mica.agent.v1.RepositoryCall.Claim
+	(*RepositoryCall_PutState)(nil),   // 199: mica.agent.v1.RepositoryCall.PutState
+	(*RepositoryCall_Delete)(nil),     // 200: mica.agent.v1.RepositoryCall.Delete
+	(*RepositoryCall_Check)(nil),      // 201: mica.agent.v1.RepositoryCall.Check
+	(*RepositoryCall_StoreImage)(nil), // 202: mica.agent.v1.RepositoryCall.StoreImage
+	(*RepositoryCall_Mirror)(nil),     // 203: mica.agent.v1.RepositoryCall.Mirror
+	nil,                               // 204: mica.agent.v1.ConnectKeysReply.KeysEntry
+	nil,                               // 205: mica.agent.v1.ConnectKeysReply.StaplesEntry
 }
 var file_agent_proto_depIdxs = []int32{
 	11,  // 0: mica.agent.v1.Measurements.measurements:type_name -> mica.agent.v1.Measurement
-	164, // 1: mica.agent.v1.Measurement.values:type_name -> mica.agent.v1.Measurement.ValuesEntry
+	166, // 1: mica.agent.v1.Measurement.values:type_name -> mica.agent.v1.Measurement.ValuesEntry
 	21,  // 2: mica.agent.v1.FromAgent.hello:type_name -> mica.agent.v1.Hello
 	27,  // 3: mica.agent.v1.FromAgent.heartbeat:type_name -> mica.agent.v1.Heartbeat
-	102, // 4: mica.agent.v1.FromAgent.report:type_name -> mica.agent.v1.Report
-	155, // 5: mica.agent.v1.FromAgent.reply:type_name -> mica.agent.v1.Reply
+	104, // 4: mica.agent.v1.FromAgent.report:type_name -> mica.agent.v1.Report
+	157, // 5: mica.agent.v1.FromAgent.reply:type_name -> mica.agent.v1.Reply
 	24,  // 6: mica.agent.v1.FromAgent.inventory:type_name -> mica.agent.v1.Inventory
 	23,  // 7: mica.agent.v1.ToAgent.welcome:type_name -> mica.agent.v1.Welcome
 	29,  // 8: mica.agent.v1.ToAgent.update:type_name -> mica.agent.v1.Update
-	117, // 9: mica.agent.v1.ToAgent.command:type_name -> mica.agent.v1.Command
+	119, // 9: mica.agent.v1.ToAgent.command:type_name -> mica.agent.v1.Command
 	28,  // 10: mica.agent.v1.ToAgent.lease:type_name -> mica.agent.v1.Lease
 	18,  // 11: mica.agent.v1.ToAgent.redirect:type_name -> mica.agent.v1.Redirect
 	19,  // 12: mica.agent.v1.ToAgent.servers:type_name -> mica.agent.v1.Servers
@@ -17985,7 +18261,7 @@ var file_agent_proto_depIdxs = []int32{
 	20,  // 14: mica.agent.v1.Servers.servers:type_name -> mica.agent.v1.Server
 	22,  // 15: mica.agent.v1.Hello.nodes:type_name -> mica.agent.v1.NUMANode
 	26,  // 16: mica.agent.v1.Hello.history:type_name -> mica.agent.v1.History
-	165, // 17: mica.agent.v1.NUMANode.huge_pages:type_name -> mica.agent.v1.NUMANode.HugePages
+	167, // 17: mica.agent.v1.NUMANode.huge_pages:type_name -> mica.agent.v1.NUMANode.HugePages
 	26,  // 18: mica.agent.v1.Welcome.history:type_name -> mica.agent.v1.History
 	59,  // 19: mica.agent.v1.Inventory.volumes:type_name -> mica.agent.v1.Volume
 	25,  // 20: mica.agent.v1.Inventory.boots:type_name -> mica.agent.v1.LastBoot
@@ -17994,23 +18270,23 @@ var file_agent_proto_depIdxs = []int32{
 	26,  // 23: mica.agent.v1.Update.history:type_name -> mica.agent.v1.History
 	31,  // 24: mica.agent.v1.Item.boot:type_name -> mica.agent.v1.Boot
 	59,  // 25: mica.agent.v1.Item.volume:type_name -> mica.agent.v1.Volume
-	81,  // 26: mica.agent.v1.Item.vpc:type_name -> mica.agent.v1.VPC
-	99,  // 27: mica.agent.v1.Item.group:type_name -> mica.agent.v1.Group
-	98,  // 28: mica.agent.v1.Item.remote:type_name -> mica.agent.v1.Remote
+	83,  // 26: mica.agent.v1.Item.vpc:type_name -> mica.agent.v1.VPC
+	101, // 27: mica.agent.v1.Item.group:type_name -> mica.agent.v1.Group
+	100, // 28: mica.agent.v1.Item.remote:type_name -> mica.agent.v1.Remote
 	46,  // 29: mica.agent.v1.Item.nat:type_name -> mica.agent.v1.NATGateway
-	89,  // 30: mica.agent.v1.Item.flow_log:type_name -> mica.agent.v1.FlowLog
-	87,  // 31: mica.agent.v1.Item.prefix_list:type_name -> mica.agent.v1.PrefixList
-	97,  // 32: mica.agent.v1.Item.members:type_name -> mica.agent.v1.Members
-	91,  // 33: mica.agent.v1.Item.encryption:type_name -> mica.agent.v1.Encryption
-	90,  // 34: mica.agent.v1.Item.mirror:type_name -> mica.agent.v1.Mirror
+	91,  // 30: mica.agent.v1.Item.flow_log:type_name -> mica.agent.v1.FlowLog
+	89,  // 31: mica.agent.v1.Item.prefix_list:type_name -> mica.agent.v1.PrefixList
+	99,  // 32: mica.agent.v1.Item.members:type_name -> mica.agent.v1.Members
+	93,  // 33: mica.agent.v1.Item.encryption:type_name -> mica.agent.v1.Encryption
+	92,  // 34: mica.agent.v1.Item.mirror:type_name -> mica.agent.v1.Mirror
 	43,  // 35: mica.agent.v1.Item.lan:type_name -> mica.agent.v1.LAN
-	100, // 36: mica.agent.v1.Item.neighbour:type_name -> mica.agent.v1.Neighbour
-	86,  // 37: mica.agent.v1.Item.record_set:type_name -> mica.agent.v1.RecordSet
-	74,  // 38: mica.agent.v1.Item.snapshot:type_name -> mica.agent.v1.Snapshot
-	80,  // 39: mica.agent.v1.Item.line:type_name -> mica.agent.v1.Line
-	78,  // 40: mica.agent.v1.Item.export:type_name -> mica.agent.v1.Export
+	102, // 36: mica.agent.v1.Item.neighbour:type_name -> mica.agent.v1.Neighbour
+	88,  // 37: mica.agent.v1.Item.record_set:type_name -> mica.agent.v1.RecordSet
+	76,  // 38: mica.agent.v1.Item.snapshot:type_name -> mica.agent.v1.Snapshot
+	82,  // 39: mica.agent.v1.Item.line:type_name -> mica.agent.v1.Line
+	80,  // 40: mica.agent.v1.Item.export:type_name -> mica.agent.v1.Export
 	37,  // 41: mica.agent.v1.Item.template:type_name -> mica.agent.v1.Template
-	75,  // 42: mica.agent.v1.Item.incoming_replica:type_name -> mica.agent.v1.IncomingReplica
+	77,  // 42: mica.agent.v1.Item.incoming_replica:type_name -> mica.agent.v1.IncomingReplica
 	0,   // 43: mica.agent.v1.Boot.want:type_name -> mica.agent.v1.Boot.Want
 	33,  // 44: mica.agent.v1.Boot.pinning:type_name -> mica.agent.v1.Pinning
 	42,  // 45: mica.agent.v1.Boot.interfaces:type_name -> mica.agent.v1.Interface
@@ -18018,7 +18294,7 @@ var file_agent_proto_depIdxs = []int32{
 	40,  // 47: mica.agent.v1.Boot.from:type_name -> mica.agent.v1.From
 	41,  // 48: mica.agent.v1.Boot.to:type_name -> mica.agent.v1.To
 	39,  // 49: mica.agent.v1.Boot.disks:type_name -> mica.agent.v1.Disk
-	109, // 50: mica.agent.v1.Boot.devices:type_name -> mica.agent.v1.BootDevice
+	111, // 50: mica.agent.v1.Boot.devices:type_name -> mica.agent.v1.BootDevice
 	32,  // 51: mica.agent.v1.Boot.hardware:type_name -> mica.agent.v1.Hardware
 	1,   // 52: mica.agent.v1.Hardware.nested:type_name -> mica.agent.v1.Hardware.Nested
 	35,  // 53: mica.agent.v1.Hardware.cpu_model:type_name -> mica.agent.v1.CPUModel
@@ -18034,176 +18310,178 @@ var file_agent_proto_depIdxs = []int32{
 	47,  // 63: mica.agent.v1.NATGateway.client_vpn:type_name -> mica.agent.v1.ClientVPN
 	52,  // 64: mica.agent.v1.NATGateway.service_link:type_name -> mica.agent.v1.ServiceLink
 	50,  // 65: mica.agent.v1.VPNConnectionList.connections:type_name -> mica.agent.v1.VPNConnection
-	166, // 66: mica.agent.v1.Balancer.attributes:type_name -> mica.agent.v1.Balancer.AttributesEntry
-	169, // 67: mica.agent.v1.Balancer.listeners:type_name -> mica.agent.v1.Balancer.Listener
-	174, // 68: mica.agent.v1.Balancer.groups:type_name -> mica.agent.v1.Balancer.TargetGroup
-	167, // 69: mica.agent.v1.Balancer.peers:type_name -> mica.agent.v1.Balancer.PeersEntry
-	168, // 70: mica.agent.v1.Balancer.log_tokens:type_name -> mica.agent.v1.Balancer.LogTokensEntry
-	179, // 71: mica.agent.v1.NodeStatus.targets:type_name -> mica.agent.v1.NodeStatus.TargetsEntry
-	181, // 72: mica.agent.v1.Metadata.tags:type_name -> mica.agent.v1.Metadata.TagsEntry
+	168, // 66: mica.agent.v1.Balancer.attributes:type_name -> mica.agent.v1.Balancer.AttributesEntry
+	171, // 67: mica.agent.v1.Balancer.listeners:type_name -> mica.agent.v1.Balancer.Listener
+	176, // 68: mica.agent.v1.Balancer.groups:type_name -> mica.agent.v1.Balancer.TargetGroup
+	169, // 69: mica.agent.v1.Balancer.peers:type_name -> mica.agent.v1.Balancer.PeersEntry
+	170, // 70: mica.agent.v1.Balancer.log_tokens:type_name -> mica.agent.v1.Balancer.LogTokensEntry
+	181, // 71: mica.agent.v1.NodeStatus.targets:type_name -> mica.agent.v1.NodeStatus.TargetsEntry
+	183, // 72: mica.agent.v1.Metadata.tags:type_name -> mica.agent.v1.Metadata.TagsEntry
 	57,  // 73: mica.agent.v1.Metadata.interfaces:type_name -> mica.agent.v1.InterfaceMeta
 	56,  // 74: mica.agent.v1.Metadata.profile:type_name -> mica.agent.v1.InstanceProfile
-	182, // 75: mica.agent.v1.Metadata.notices:type_name -> mica.agent.v1.Metadata.NoticesEntry
+	184, // 75: mica.agent.v1.Metadata.notices:type_name -> mica.agent.v1.Metadata.NoticesEntry
 	58,  // 76: mica.agent.v1.InterfaceMeta.secondary:type_name -> mica.agent.v1.AddressMeta
-	68,  // 77: mica.agent.v1.Volume.cd_from:type_name -> mica.agent.v1.VolumeFrom
-	69,  // 78: mica.agent.v1.Volume.snapshot_at:type_name -> mica.agent.v1.PeerRepository
-	114, // 79: mica.agent.v1.Volume.label:type_name -> mica.agent.v1.VolumeLabel
-	68,  // 80: mica.agent.v1.Volume.from:type_name -> mica.agent.v1.VolumeFrom
-	60,  // 81: mica.agent.v1.Volume.pool_move:type_name -> mica.agent.v1.PoolMove
-	3,   // 82: mica.agent.v1.ChangePool.kind:type_name -> mica.agent.v1.ChangePool.Kind
-	69,  // 83: mica.agent.v1.CopySnapshots.from:type_name -> mica.agent.v1.PeerRepository
-	69,  // 84: mica.agent.v1.HoldSnapshots.from:type_name -> mica.agent.v1.PeerRepository
-	183, // 85: mica.agent.v1.HoldSnapshots.check:type_name -> mica.agent.v1.HoldSnapshots.Check
-	184, // 86: mica.agent.v1.HeldSnapshots.damage:type_name -> mica.agent.v1.HeldSnapshots.DamageEntry
-	79,  // 87: mica.agent.v1.Snapshot.upload:type_name -> mica.agent.v1.Upload
-	76,  // 88: mica.agent.v1.Snapshot.import:type_name -> mica.agent.v1.Import
-	69,  // 89: mica.agent.v1.Snapshot.to:type_name -> mica.agent.v1.PeerRepository
-	69,  // 90: mica.agent.v1.Snapshot.source_at:type_name -> mica.agent.v1.PeerRepository
-	95,  // 91: mica.agent.v1.VPC.subnets:type_name -> mica.agent.v1.Subnet
-	88,  // 92: mica.agent.v1.VPC.names:type_name -> mica.agent.v1.Name
-	82,  // 93: mica.agent.v1.VPC.acls:type_name -> mica.agent.v1.ACL
-	84,  // 94: mica.agent.v1.VPC.peerings:type_name -> mica.agent.v1.Peering
-	53,  // 95: mica.agent.v1.VPC.forwarders:type_name -> mica.agent.v1.Forwarder
-	94,  // 96: mica.agent.v1.VPC.dhcp:type_name -> mica.agent.v1.DHCPOptions
-	85,  // 97: mica.agent.v1.VPC.zones:type_name -> mica.agent.v1.HostedZone
-	95,  // 98: mica.agent.v1.VPC.ipv6_only_subnets:type_name -> mica.agent.v1.Subnet
-	83,  // 99: mica.agent.v1.ACL.entries:type_name -> mica.agent.v1.ACLEntry
-	83,  // 100: mica.agent.v1.ACL.ipv6_entries:type_name -> mica.agent.v1.ACLEntry
-	4,   // 101: mica.agent.v1.RecordSet.policy:type_name -> mica.agent.v1.RecordSet.Policy
-	185, // 102: mica.agent.v1.Mirror.sessions:type_name -> mica.agent.v1.Mirror.Session
-	188, // 103: mica.agent.v1.Encryption.peers:type_name -> mica.agent.v1.Encryption.Peer
-	92,  // 104: mica.agent.v1.EncryptionStatus.keys:type_name -> mica.agent.v1.TunnelKey
-	96,  // 105: mica.agent.v1.Subnet.routes:type_name -> mica.agent.v1.Route
-	96,  // 106: mica.agent.v1.Subnet.ipv6_routes:type_name -> mica.agent.v1.Route
-	101, // 107: mica.agent.v1.Group.rules:type_name -> mica.agent.v1.Rule
-	101, // 108: mica.agent.v1.Group.ipv6_rules:type_name -> mica.agent.v1.Rule
-	88,  // 109: mica.agent.v1.Neighbour.names:type_name -> mica.agent.v1.Name
-	111, // 110: mica.agent.v1.Report.boots:type_name -> mica.agent.v1.BootStatus
-	115, // 111: mica.agent.v1.Report.volumes:type_name -> mica.agent.v1.VolumeStatus
-	110, // 112: mica.agent.v1.Report.nats:type_name -> mica.agent.v1.NATStatus
-	54,  // 113: mica.agent.v1.Report.nodes:type_name -> mica.agent.v1.NodeStatus
-	116, // 114: mica.agent.v1.Report.snapshots:type_name -> mica.agent.v1.SnapshotStatus
-	38,  // 115: mica.agent.v1.Report.templates:type_name -> mica.agent.v1.TemplateStatus
-	103, // 116: mica.agent.v1.Report.kept:type_name -> mica.agent.v1.KeptGuests
-	105, // 117: mica.agent.v1.Report.host:type_name -> mica.agent.v1.HostStatus
-	104, // 118: mica.agent.v1.KeptGuests.guests:type_name -> mica.agent.v1.KeptGuest
-	31,  // 119: mica.agent.v1.KeptGuest.boot:type_name -> mica.agent.v1.Boot
-	59,  // 120: mica.agent.v1.KeptGuest.volume:type_name -> mica.agent.v1.Volume
-	59,  // 121: mica.agent.v1.KeptGuest.disks:type_name -> mica.agent.v1.Volume
-	36,  // 122: mica.agent.v1.HostStatus.processor:type_name -> mica.agent.v1.Processor
-	93,  // 123: mica.agent.v1.HostStatus.encryption:type_name -> mica.agent.v1.EncryptionStatus
-	44,  // 124: mica.agent.v1.HostStatus.lans:type_name -> mica.agent.v1.LANStatus
-	106, // 125: mica.agent.v1.HostStatus.edge:type_name -> mica.agent.v1.EdgeStatus
-	108, // 126: mica.agent.v1.HostStatus.devices:type_name -> mica.agent.v1.HostDevice
-	62,  // 127: mica.agent.v1.HostStatus.pools:type_name -> mica.agent.v1.Pool
-	63,  // 128: mica.agent.v1.HostStatus.drives:type_name -> mica.agent.v1.Drive
-	107, // 129: mica.agent.v1.EdgeStatus.bgp:type_name -> mica.agent.v1.BGPSession
-	5,   // 130: mica.agent.v1.NATStatus.state:type_name -> mica.agent.v1.NATStatus.State
-	113, // 131: mica.agent.v1.BootStatus.steps:type_name -> mica.agent.v1.Step
-	112, // 132: mica.agent.v1.BootStatus.attachments:type_name -> mica.agent.v1.AttachmentStatus
-	6,   // 133: mica.agent.v1.AttachmentStatus.state:type_name -> mica.agent.v1.AttachmentStatus.State
-	7,   // 134: mica.agent.v1.VolumeStatus.state:type_name -> mica.agent.v1.VolumeStatus.State
-	61,  // 135: mica.agent.v1.VolumeStatus.pool_move:type_name -> mica.agent.v1.PoolMoveStatus
-	8,   // 136: mica.agent.v1.SnapshotStatus.state:type_name -> mica.agent.v1.SnapshotStatus.State
-	77,  // 137: mica.agent.v1.SnapshotStatus.appliance:type_name -> mica.agent.v1.Appliance
-	143, // 138: mica.agent.v1.Command.console_output:type_name -> mica.agent.v1.ConsoleOutput
-	144, // 139: mica.agent.v1.Command.open_console:type_name -> mica.agent.v1.OpenConsole
-	147, // 140: mica.agent.v1.Command.explain:type_name -> mica.agent.v1.ExplainBoot
-	148, // 141: mica.agent.v1.Command.probe:type_name -> mica.agent.v1.Probe
-	151, // 142: mica.agent.v1.Command.watch:type_name -> mica.agent.v1.Watch
-	152, // 143: mica.agent.v1.Command.end_watch:type_name -> mica.agent.v1.EndWatch
-	142, // 144: mica.agent.v1.Command.end_kept:type_name -> mica.agent.v1.EndKept
-	138, // 145: mica.agent.v1.Command.list_blocks:type_name -> mica.agent.v1.ListBlocks
-	140, // 146: mica.agent.v1.Command.get_block:type_name -> mica.agent.v1.GetBlock
-	141, // 147: mica.agent.v1.Command.put_block:type_name -> mica.agent.v1.PutBlock
-	135, // 148: mica.agent.v1.Command.move_repository:type_name -> mica.agent.v1.MoveRepository
-	136, // 149: mica.agent.v1.Command.keep_state:type_name -> mica.agent.v1.KeepState
-	137, // 150: mica.agent.v1.Command.verify_snapshot:type_name -> mica.agent.v1.VerifySnapshot
-	145, // 151: mica.agent.v1.Command.open_screen:type_name -> mica.agent.v1.OpenScreen
-	129, // 152: mica.agent.v1.Command.read_variables:type_name -> mica.agent.v1.ReadVariables
-	146, // 153: mica.agent.v1.Command.open_tunnel:type_name -> mica.agent.v1.OpenTunnel
-	48,  // 154: mica.agent.v1.Command.vpn_connections:type_name -> mica.agent.v1.VPNConnections
-	125, // 155: mica.agent.v1.Command.screenshot:type_name -> mica.agent.v1.Screenshot
-	126, // 156: mica.agent.v1.Command.diagnose:type_name -> mica.agent.v1.Diagnose
-	127, // 157: mica.agent.v1.Command.read_load:type_name -> mica.agent.v1.ReadLoad
-	123, // 158: mica.agent.v1.Command.guest_exec:type_name -> mica.agent.v1.GuestExec
-	124, // 159: mica.agent.v1.Command.open_guest_stream:type_name -> mica.agent.v1.OpenGuestStream
-	130, // 160: mica.agent.v1.Command.use_repository:type_name -> mica.agent.v1.UseRepository
-	132, // 161: mica.agent.v1.Command.repository_call:type_name -> mica.agent.v1.RepositoryCall
-	134, // 162: mica.agent.v1.Command.set_aside:type_name -> mica.agent.v1.SetAside
-	70,  // 163: mica.agent.v1.Command.copy_snapshots:type_name -> mica.agent.v1.CopySnapshots
-	73,  // 164: mica.agent.v1.Command.remove_snapshots:type_name -> mica.agent.v1.RemoveSnapshots
-	71,  // 165: mica.agent.v1.Command.hold_snapshots:type_name -> mica.agent.v1.HoldSnapshots
-	122, // 166: mica.agent.v1.Command.read_tpm:type_name -> mica.agent.v1.ReadTPM
-	64,  // 167: mica.agent.v1.Command.change_pool:type_name -> mica.agent.v1.ChangePool
-	118, // 168: mica.agent.v1.Command.read_files:type_name -> mica.agent.v1.ReadFiles
-	189, // 169: mica.agent.v1.ReadFiles.snapshots:type_name -> mica.agent.v1.ReadFiles.Snapshot
-	9,   // 170: mica.agent.v1.ReadFiles.want:type_name -> mica.agent.v1.ReadFiles.Want
-	120, // 171: mica.agent.v1.GuestListing.file:type_name -> mica.agent.v1.GuestFile
-	120, // 172: mica.agent.v1.GuestListing.entries:type_name -> mica.agent.v1.GuestFile
-	121, // 173: mica.agent.v1.GuestListing.filesystems:type_name -> mica.agent.v1.GuestFilesystem
-	123, // 174: mica.agent.v1.OpenGuestStream.exec:type_name -> mica.agent.v1.GuestExec
-	190, // 175: mica.agent.v1.HostLoad.samples:type_name -> mica.agent.v1.HostLoad.Sample
-	191, // 176: mica.agent.v1.HostLoad.guests:type_name -> mica.agent.v1.HostLoad.Guest
-	192, // 177: mica.agent.v1.RepositoryUsed.left:type_name -> mica.agent.v1.RepositoryUsed.LeftEntry
-	195, // 178: mica.agent.v1.RepositoryCall.inspect:type_name -> mica.agent.v1.RepositoryCall.Inspect
-	196, // 179: mica.agent.v1.RepositoryCall.claim:type_name -> mica.agent.v1.RepositoryCall.Claim
-	197, // 180: mica.agent.v1.RepositoryCall.put_state:type_name -> mica.agent.v1.RepositoryCall.PutState
-	198, // 181: mica.agent.v1.RepositoryCall.delete:type_name -> mica.agent.v1.RepositoryCall.Delete
-	199, // 182: mica.agent.v1.RepositoryCall.check:type_name -> mica.agent.v1.RepositoryCall.Check
-	200, // 183: mica.agent.v1.RepositoryCall.store_image:type_name -> mica.agent.v1.RepositoryCall.StoreImage
-	201, // 184: mica.agent.v1.RepositoryCall.mirror:type_name -> mica.agent.v1.RepositoryCall.Mirror
-	193, // 185: mica.agent.v1.RepositoryCall.put_blob:type_name -> mica.agent.v1.RepositoryCall.Blob
-	193, // 186: mica.agent.v1.RepositoryCall.get_blob:type_name -> mica.agent.v1.RepositoryCall.Blob
-	194, // 187: mica.agent.v1.RepositoryCall.list_blobs:type_name -> mica.agent.v1.RepositoryCall.Blobs
-	194, // 188: mica.agent.v1.RepositoryCall.delete_blobs:type_name -> mica.agent.v1.RepositoryCall.Blobs
-	150, // 189: mica.agent.v1.ProbeResult.moved:type_name -> mica.agent.v1.Counter
-	154, // 190: mica.agent.v1.WatchResult.seen:type_name -> mica.agent.v1.Sighting
-	150, // 191: mica.agent.v1.WatchResult.moved:type_name -> mica.agent.v1.Counter
-	157, // 192: mica.agent.v1.Chunk.visitor:type_name -> mica.agent.v1.Visitor
-	202, // 193: mica.agent.v1.ConnectKeysReply.keys:type_name -> mica.agent.v1.ConnectKeysReply.KeysEntry
-	203, // 194: mica.agent.v1.ConnectKeysReply.staples:type_name -> mica.agent.v1.ConnectKeysReply.StaplesEntry
-	170, // 195: mica.agent.v1.Balancer.Listener.routes:type_name -> mica.agent.v1.Balancer.Route
-	177, // 196: mica.agent.v1.Balancer.Listener.attributes:type_name -> mica.agent.v1.Balancer.Listener.AttributesEntry
-	172, // 197: mica.agent.v1.Balancer.Route.conditions:type_name -> mica.agent.v1.Balancer.Condition
-	173, // 198: mica.agent.v1.Balancer.Route.forward:type_name -> mica.agent.v1.Balancer.Share
-	171, // 199: mica.agent.v1.Balancer.Route.host_rewrite:type_name -> mica.agent.v1.Balancer.Rewrite
-	171, // 200: mica.agent.v1.Balancer.Route.url_rewrite:type_name -> mica.agent.v1.Balancer.Rewrite
-	178, // 201: mica.agent.v1.Balancer.TargetGroup.attributes:type_name -> mica.agent.v1.Balancer.TargetGroup.AttributesEntry
-	175, // 202: mica.agent.v1.Balancer.TargetGroup.check:type_name -> mica.agent.v1.Balancer.Check
-	176, // 203: mica.agent.v1.Balancer.TargetGroup.targets:type_name -> mica.agent.v1.Balancer.Target
-	180, // 204: mica.agent.v1.NodeStatus.TargetsEntry.value:type_name -> mica.agent.v1.NodeStatus.Health
-	186, // 205: mica.agent.v1.Mirror.Session.rules:type_name -> mica.agent.v1.Mirror.Rule
-	187, // 206: mica.agent.v1.Mirror.Rule.source_ports:type_name -> mica.agent.v1.Mirror.Ports
-	187, // 207: mica.agent.v1.Mirror.Rule.destination_ports:type_name -> mica.agent.v1.Mirror.Ports
-	92,  // 208: mica.agent.v1.Encryption.Peer.keys:type_name -> mica.agent.v1.TunnelKey
-	16,  // 209: mica.agent.v1.Control.Session:input_type -> mica.agent.v1.FromAgent
-	156, // 210: mica.agent.v1.Control.Tunnel:input_type -> mica.agent.v1.Chunk
-	160, // 211: mica.agent.v1.Control.Credentials:input_type -> mica.agent.v1.CredentialsRequest
-	156, // 212: mica.agent.v1.Control.Visit:input_type -> mica.agent.v1.Chunk
-	158, // 213: mica.agent.v1.Control.Trust:input_type -> mica.agent.v1.TrustRequest
-	66,  // 214: mica.agent.v1.Control.Key:input_type -> mica.agent.v1.KeyRequest
-	162, // 215: mica.agent.v1.Control.ConnectKeys:input_type -> mica.agent.v1.ConnectKeysRequest
-	10,  // 216: mica.agent.v1.Control.Measure:input_type -> mica.agent.v1.Measurements
-	13,  // 217: mica.agent.v1.Control.PutLog:input_type -> mica.agent.v1.LogBatch
-	14,  // 218: mica.agent.v1.Control.ReadObject:input_type -> mica.agent.v1.ObjectData
-	14,  // 219: mica.agent.v1.Control.WriteObject:input_type -> mica.agent.v1.ObjectData
-	17,  // 220: mica.agent.v1.Control.Session:output_type -> mica.agent.v1.ToAgent
-	156, // 221: mica.agent.v1.Control.Tunnel:output_type -> mica.agent.v1.Chunk
-	161, // 222: mica.agent.v1.Control.Credentials:output_type -> mica.agent.v1.RoleCredentials
-	156, // 223: mica.agent.v1.Control.Visit:output_type -> mica.agent.v1.Chunk
-	159, // 224: mica.agent.v1.Control.Trust:output_type -> mica.agent.v1.TrustReply
-	67,  // 225: mica.agent.v1.Control.Key:output_type -> mica.agent.v1.DataKey
-	163, // 226: mica.agent.v1.Control.ConnectKeys:output_type -> mica.agent.v1.ConnectKeysReply
-	12,  // 227: mica.agent.v1.Control.Measure:output_type -> mica.agent.v1.MeasureReply
-	15,  // 228: mica.agent.v1.Control.PutLog:output_type -> mica.agent.v1.Stored
-	14,  // 229: mica.agent.v1.Control.ReadObject:output_type -> mica.agent.v1.ObjectData
-	15,  // 230: mica.agent.v1.Control.WriteObject:output_type -> mica.agent.v1.Stored
-	220, // [220:231] is the sub-list for method output_type
-	209, // [209:220] is the sub-list for method input_type
-	209, // [209:209] is the sub-list for extension type_name
-	209, // [209:209] is the sub-list for extension extendee
-	0,   // [0:209] is the sub-list for field type_name
+	70,  // 77: mica.agent.v1.Volume.cd_from:type_name -> mica.agent.v1.VolumeFrom
+	71,  // 78: mica.agent.v1.Volume.snapshot_at:type_name -> mica.agent.v1.PeerRepository
+	116, // 79: mica.agent.v1.Volume.label:type_name -> mica.agent.v1.VolumeLabel
+	70,  // 80: mica.agent.v1.Volume.from:type_name -> mica.agent.v1.VolumeFrom
+	62,  // 81: mica.agent.v1.Volume.pool_move:type_name -> mica.agent.v1.PoolMove
+	60,  // 82: mica.agent.v1.Volume.file_server:type_name -> mica.agent.v1.FileServer
+	3,   // 83: mica.agent.v1.ChangePool.kind:type_name -> mica.agent.v1.ChangePool.Kind
+	71,  // 84: mica.agent.v1.CopySnapshots.from:type_name -> mica.agent.v1.PeerRepository
+	71,  // 85: mica.agent.v1.HoldSnapshots.from:type_name -> mica.agent.v1.PeerRepository
+	185, // 86: mica.agent.v1.HoldSnapshots.check:type_name -> mica.agent.v1.HoldSnapshots.Check
+	186, // 87: mica.agent.v1.HeldSnapshots.damage:type_name -> mica.agent.v1.HeldSnapshots.DamageEntry
+	81,  // 88: mica.agent.v1.Snapshot.upload:type_name -> mica.agent.v1.Upload
+	78,  // 89: mica.agent.v1.Snapshot.import:type_name -> mica.agent.v1.Import
+	71,  // 90: mica.agent.v1.Snapshot.to:type_name -> mica.agent.v1.PeerRepository
+	71,  // 91: mica.agent.v1.Snapshot.source_at:type_name -> mica.agent.v1.PeerRepository
+	97,  // 92: mica.agent.v1.VPC.subnets:type_name -> mica.agent.v1.Subnet
+	90,  // 93: mica.agent.v1.VPC.names:type_name -> mica.agent.v1.Name
+	84,  // 94: mica.agent.v1.VPC.acls:type_name -> mica.agent.v1.ACL
+	86,  // 95: mica.agent.v1.VPC.peerings:type_name -> mica.agent.v1.Peering
+	53,  // 96: mica.agent.v1.VPC.forwarders:type_name -> mica.agent.v1.Forwarder
+	96,  // 97: mica.agent.v1.VPC.dhcp:type_name -> mica.agent.v1.DHCPOptions
+	87,  // 98: mica.agent.v1.VPC.zones:type_name -> mica.agent.v1.HostedZone
+	97,  // 99: mica.agent.v1.VPC.ipv6_only_subnets:type_name -> mica.agent.v1.Subnet
+	85,  // 100: mica.agent.v1.ACL.entries:type_name -> mica.agent.v1.ACLEntry
+	85,  // 101: mica.agent.v1.ACL.ipv6_entries:type_name -> mica.agent.v1.ACLEntry
+	4,   // 102: mica.agent.v1.RecordSet.policy:type_name -> mica.agent.v1.RecordSet.Policy
+	187, // 103: mica.agent.v1.Mirror.sessions:type_name -> mica.agent.v1.Mirror.Session
+	190, // 104: mica.agent.v1.Encryption.peers:type_name -> mica.agent.v1.Encryption.Peer
+	94,  // 105: mica.agent.v1.EncryptionStatus.keys:type_name -> mica.agent.v1.TunnelKey
+	98,  // 106: mica.agent.v1.Subnet.routes:type_name -> mica.agent.v1.Route
+	98,  // 107: mica.agent.v1.Subnet.ipv6_routes:type_name -> mica.agent.v1.Route
+	103, // 108: mica.agent.v1.Group.rules:type_name -> mica.agent.v1.Rule
+	103, // 109: mica.agent.v1.Group.ipv6_rules:type_name -> mica.agent.v1.Rule
+	90,  // 110: mica.agent.v1.Neighbour.names:type_name -> mica.agent.v1.Name
+	113, // 111: mica.agent.v1.Report.boots:type_name -> mica.agent.v1.BootStatus
+	117, // 112: mica.agent.v1.Report.volumes:type_name -> mica.agent.v1.VolumeStatus
+	112, // 113: mica.agent.v1.Report.nats:type_name -> mica.agent.v1.NATStatus
+	54,  // 114: mica.agent.v1.Report.nodes:type_name -> mica.agent.v1.NodeStatus
+	118, // 115: mica.agent.v1.Report.snapshots:type_name -> mica.agent.v1.SnapshotStatus
+	38,  // 116: mica.agent.v1.Report.templates:type_name -> mica.agent.v1.TemplateStatus
+	61,  // 117: mica.agent.v1.Report.file_servers:type_name -> mica.agent.v1.FileServerStatus
+	105, // 118: mica.agent.v1.Report.kept:type_name -> mica.agent.v1.KeptGuests
+	107, // 119: mica.agent.v1.Report.host:type_name -> mica.agent.v1.HostStatus
+	106, // 120: mica.agent.v1.KeptGuests.guests:type_name -> mica.agent.v1.KeptGuest
+	31,  // 121: mica.agent.v1.KeptGuest.boot:type_name -> mica.agent.v1.Boot
+	59,  // 122: mica.agent.v1.KeptGuest.volume:type_name -> mica.agent.v1.Volume
+	59,  // 123: mica.agent.v1.KeptGuest.disks:type_name -> mica.agent.v1.Volume
+	36,  // 124: mica.agent.v1.HostStatus.processor:type_name -> mica.agent.v1.Processor
+	95,  // 125: mica.agent.v1.HostStatus.encryption:type_name -> mica.agent.v1.EncryptionStatus
+	44,  // 126: mica.agent.v1.HostStatus.lans:type_name -> mica.agent.v1.LANStatus
+	108, // 127: mica.agent.v1.HostStatus.edge:type_name -> mica.agent.v1.EdgeStatus
+	110, // 128: mica.agent.v1.HostStatus.devices:type_name -> mica.agent.v1.HostDevice
+	64,  // 129: mica.agent.v1.HostStatus.pools:type_name -> mica.agent.v1.Pool
+	65,  // 130: mica.agent.v1.HostStatus.drives:type_name -> mica.agent.v1.Drive
+	109, // 131: mica.agent.v1.EdgeStatus.bgp:type_name -> mica.agent.v1.BGPSession
+	5,   // 132: mica.agent.v1.NATStatus.state:type_name -> mica.agent.v1.NATStatus.State
+	115, // 133: mica.agent.v1.BootStatus.steps:type_name -> mica.agent.v1.Step
+	114, // 134: mica.agent.v1.BootStatus.attachments:type_name -> mica.agent.v1.AttachmentStatus
+	6,   // 135: mica.agent.v1.AttachmentStatus.state:type_name -> mica.agent.v1.AttachmentStatus.State
+	7,   // 136: mica.agent.v1.VolumeStatus.state:type_name -> mica.agent.v1.VolumeStatus.State
+	63,  // 137: mica.agent.v1.VolumeStatus.pool_move:type_name -> mica.agent.v1.PoolMoveStatus
+	8,   // 138: mica.agent.v1.SnapshotStatus.state:type_name -> mica.agent.v1.SnapshotStatus.State
+	79,  // 139: mica.agent.v1.SnapshotStatus.appliance:type_name -> mica.agent.v1.Appliance
+	145, // 140: mica.agent.v1.Command.console_output:type_name -> mica.agent.v1.ConsoleOutput
+	146, // 141: mica.agent.v1.Command.open_console:type_name -> mica.agent.v1.OpenConsole
+	149, // 142: mica.agent.v1.Command.explain:type_name -> mica.agent.v1.ExplainBoot
+	150, // 143: mica.agent.v1.Command.probe:type_name -> mica.agent.v1.Probe
+	153, // 144: mica.agent.v1.Command.watch:type_name -> mica.agent.v1.Watch
+	154, // 145: mica.agent.v1.Command.end_watch:type_name -> mica.agent.v1.EndWatch
+	144, // 146: mica.agent.v1.Command.end_kept:type_name -> mica.agent.v1.EndKept
+	140, // 147: mica.agent.v1.Command.list_blocks:type_name -> mica.agent.v1.ListBlocks
+	142, // 148: mica.agent.v1.Command.get_block:type_name -> mica.agent.v1.GetBlock
+	143, // 149: mica.agent.v1.Command.put_block:type_name -> mica.agent.v1.PutBlock
+	137, // 150: mica.agent.v1.Command.move_repository:type_name -> mica.agent.v1.MoveRepository
+	138, // 151: mica.agent.v1.Command.keep_state:type_name -> mica.agent.v1.KeepState
+	139, // 152: mica.agent.v1.Command.verify_snapshot:type_name -> mica.agent.v1.VerifySnapshot
+	147, // 153: mica.agent.v1.Command.open_screen:type_name -> mica.agent.v1.OpenScreen
+	131, // 154: mica.agent.v1.Command.read_variables:type_name -> mica.agent.v1.ReadVariables
+	148, // 155: mica.agent.v1.Command.open_tunnel:type_name -> mica.agent.v1.OpenTunnel
+	48,  // 156: mica.agent.v1.Command.vpn_connections:type_name -> mica.agent.v1.VPNConnections
+	127, // 157: mica.agent.v1.Command.screenshot:type_name -> mica.agent.v1.Screenshot
+	128, // 158: mica.agent.v1.Command.diagnose:type_name -> mica.agent.v1.Diagnose
+	129, // 159: mica.agent.v1.Command.read_load:type_name -> mica.agent.v1.ReadLoad
+	125, // 160: mica.agent.v1.Command.guest_exec:type_name -> mica.agent.v1.GuestExec
+	126, // 161: mica.agent.v1.Command.open_guest_stream:type_name -> mica.agent.v1.OpenGuestStream
+	132, // 162: mica.agent.v1.Command.use_repository:type_name -> mica.agent.v1.UseRepository
+	134, // 163: mica.agent.v1.Command.repository_call:type_name -> mica.agent.v1.RepositoryCall
+	136, // 164: mica.agent.v1.Command.set_aside:type_name -> mica.agent.v1.SetAside
+	72,  // 165: mica.agent.v1.Command.copy_snapshots:type_name -> mica.agent.v1.CopySnapshots
+	75,  // 166: mica.agent.v1.Command.remove_snapshots:type_name -> mica.agent.v1.RemoveSnapshots
+	73,  // 167: mica.agent.v1.Command.hold_snapshots:type_name -> mica.agent.v1.HoldSnapshots
+	124, // 168: mica.agent.v1.Command.read_tpm:type_name -> mica.agent.v1.ReadTPM
+	66,  // 169: mica.agent.v1.Command.change_pool:type_name -> mica.agent.v1.ChangePool
+	120, // 170: mica.agent.v1.Command.read_files:type_name -> mica.agent.v1.ReadFiles
+	191, // 171: mica.agent.v1.ReadFiles.snapshots:type_name -> mica.agent.v1.ReadFiles.Snapshot
+	9,   // 172: mica.agent.v1.ReadFiles.want:type_name -> mica.agent.v1.ReadFiles.Want
+	122, // 173: mica.agent.v1.GuestListing.file:type_name -> mica.agent.v1.GuestFile
+	122, // 174: mica.agent.v1.GuestListing.entries:type_name -> mica.agent.v1.GuestFile
+	123, // 175: mica.agent.v1.GuestListing.filesystems:type_name -> mica.agent.v1.GuestFilesystem
+	125, // 176: mica.agent.v1.OpenGuestStream.exec:type_name -> mica.agent.v1.GuestExec
+	192, // 177: mica.agent.v1.HostLoad.samples:type_name -> mica.agent.v1.HostLoad.Sample
+	193, // 178: mica.agent.v1.HostLoad.guests:type_name -> mica.agent.v1.HostLoad.Guest
+	194, // 179: mica.agent.v1.RepositoryUsed.left:type_name -> mica.agent.v1.RepositoryUsed.LeftEntry
+	197, // 180: mica.agent.v1.RepositoryCall.inspect:type_name -> mica.agent.v1.RepositoryCall.Inspect
+	198, // 181: mica.agent.v1.RepositoryCall.claim:type_name -> mica.agent.v1.RepositoryCall.Claim
+	199, // 182: mica.agent.v1.RepositoryCall.put_state:type_name -> mica.agent.v1.RepositoryCall.PutState
+	200, // 183: mica.agent.v1.RepositoryCall.delete:type_name -> mica.agent.v1.RepositoryCall.Delete
+	201, // 184: mica.agent.v1.RepositoryCall.check:type_name -> mica.agent.v1.RepositoryCall.Check
+	202, // 185: mica.agent.v1.RepositoryCall.store_image:type_name -> mica.agent.v1.RepositoryCall.StoreImage
+	203, // 186: mica.agent.v1.RepositoryCall.mirror:type_name -> mica.agent.v1.RepositoryCall.Mirror
+	195, // 187: mica.agent.v1.RepositoryCall.put_blob:type_name -> mica.agent.v1.RepositoryCall.Blob
+	195, // 188: mica.agent.v1.RepositoryCall.get_blob:type_name -> mica.agent.v1.RepositoryCall.Blob
+	196, // 189: mica.agent.v1.RepositoryCall.list_blobs:type_name -> mica.agent.v1.RepositoryCall.Blobs
+	196, // 190: mica.agent.v1.RepositoryCall.delete_blobs:type_name -> mica.agent.v1.RepositoryCall.Blobs
+	152, // 191: mica.agent.v1.ProbeResult.moved:type_name -> mica.agent.v1.Counter
+	156, // 192: mica.agent.v1.WatchResult.seen:type_name -> mica.agent.v1.Sighting
+	152, // 193: mica.agent.v1.WatchResult.moved:type_name -> mica.agent.v1.Counter
+	159, // 194: mica.agent.v1.Chunk.visitor:type_name -> mica.agent.v1.Visitor
+	204, // 195: mica.agent.v1.ConnectKeysReply.keys:type_name -> mica.agent.v1.ConnectKeysReply.KeysEntry
+	205, // 196: mica.agent.v1.ConnectKeysReply.staples:type_name -> mica.agent.v1.ConnectKeysReply.StaplesEntry
+	172, // 197: mica.agent.v1.Balancer.Listener.routes:type_name -> mica.agent.v1.Balancer.Route
+	179, // 198: mica.agent.v1.Balancer.Listener.attributes:type_name -> mica.agent.v1.Balancer.Listener.AttributesEntry
+	174, // 199: mica.agent.v1.Balancer.Route.conditions:type_name -> mica.agent.v1.Balancer.Condition
+	175, // 200: mica.agent.v1.Balancer.Route.forward:type_name -> mica.agent.v1.Balancer.Share
+	173, // 201: mica.agent.v1.Balancer.Route.host_rewrite:type_name -> mica.agent.v1.Balancer.Rewrite
+	173, // 202: mica.agent.v1.Balancer.Route.url_rewrite:type_name -> mica.agent.v1.Balancer.Rewrite
+	180, // 203: mica.agent.v1.Balancer.TargetGroup.attributes:type_name -> mica.agent.v1.Balancer.TargetGroup.AttributesEntry
+	177, // 204: mica.agent.v1.Balancer.TargetGroup.check:type_name -> mica.agent.v1.Balancer.Check
+	178, // 205: mica.agent.v1.Balancer.TargetGroup.targets:type_name -> mica.agent.v1.Balancer.Target
+	182, // 206: mica.agent.v1.NodeStatus.TargetsEntry.value:type_name -> mica.agent.v1.NodeStatus.Health
+	188, // 207: mica.agent.v1.Mirror.Session.rules:type_name -> mica.agent.v1.Mirror.Rule
+	189, // 208: mica.agent.v1.Mirror.Rule.source_ports:type_name -> mica.agent.v1.Mirror.Ports
+	189, // 209: mica.agent.v1.Mirror.Rule.destination_ports:type_name -> mica.agent.v1.Mirror.Ports
+	94,  // 210: mica.agent.v1.Encryption.Peer.keys:type_name -> mica.agent.v1.TunnelKey
+	16,  // 211: mica.agent.v1.Control.Session:input_type -> mica.agent.v1.FromAgent
+	158, // 212: mica.agent.v1.Control.Tunnel:input_type -> mica.agent.v1.Chunk
+	162, // 213: mica.agent.v1.Control.Credentials:input_type -> mica.agent.v1.CredentialsRequest
+	158, // 214: mica.agent.v1.Control.Visit:input_type -> mica.agent.v1.Chunk
+	160, // 215: mica.agent.v1.Control.Trust:input_type -> mica.agent.v1.TrustRequest
+	68,  // 216: mica.agent.v1.Control.Key:input_type -> mica.agent.v1.KeyRequest
+	164, // 217: mica.agent.v1.Control.ConnectKeys:input_type -> mica.agent.v1.ConnectKeysRequest
+	10,  // 218: mica.agent.v1.Control.Measure:input_type -> mica.agent.v1.Measurements
+	13,  // 219: mica.agent.v1.Control.PutLog:input_type -> mica.agent.v1.LogBatch
+	14,  // 220: mica.agent.v1.Control.ReadObject:input_type -> mica.agent.v1.ObjectData
+	14,  // 221: mica.agent.v1.Control.WriteObject:input_type -> mica.agent.v1.ObjectData
+	17,  // 222: mica.agent.v1.Control.Session:output_type -> mica.agent.v1.ToAgent
+	158, // 223: mica.agent.v1.Control.Tunnel:output_type -> mica.agent.v1.Chunk
+	163, // 224: mica.agent.v1.Control.Credentials:output_type -> mica.agent.v1.RoleCredentials
+	158, // 225: mica.agent.v1.Control.Visit:output_type -> mica.agent.v1.Chunk
+	161, // 226: mica.agent.v1.Control.Trust:output_type -> mica.agent.v1.TrustReply
+	69,  // 227: mica.agent.v1.Control.Key:output_type -> mica.agent.v1.DataKey
+	165, // 228: mica.agent.v1.Control.ConnectKeys:output_type -> mica.agent.v1.ConnectKeysReply
+	12,  // 229: mica.agent.v1.Control.Measure:output_type -> mica.agent.v1.MeasureReply
+	15,  // 230: mica.agent.v1.Control.PutLog:output_type -> mica.agent.v1.Stored
+	14,  // 231: mica.agent.v1.Control.ReadObject:output_type -> mica.agent.v1.ObjectData
+	15,  // 232: mica.agent.v1.Control.WriteObject:output_type -> mica.agent.v1.Stored
+	222, // [222:233] is the sub-list for method output_type
+	211, // [211:222] is the sub-list for method input_type
+	211, // [211:211] is the sub-list for extension type_name
+	211, // [211:211] is the sub-list for extension extendee
+	0,   // [0:211] is the sub-list for field type_name
 }
 
 func init() { file_agent_proto_init() }
@@ -18248,7 +18526,7 @@ func file_agent_proto_init() {
 		(*Item_Template)(nil),
 		(*Item_IncomingReplica)(nil),
 	}
-	file_agent_proto_msgTypes[107].OneofWrappers = []any{
+	file_agent_proto_msgTypes[109].OneofWrappers = []any{
 		(*Command_ConsoleOutput)(nil),
 		(*Command_OpenConsole)(nil),
 		(*Command_Explain)(nil),
@@ -18281,7 +18559,7 @@ func file_agent_proto_init() {
 		(*Command_ChangePool)(nil),
 		(*Command_ReadFiles)(nil),
 	}
-	file_agent_proto_msgTypes[122].OneofWrappers = []any{
+	file_agent_proto_msgTypes[124].OneofWrappers = []any{
 		(*RepositoryCall_Inspect_)(nil),
 		(*RepositoryCall_Claim_)(nil),
 		(*RepositoryCall_PutState_)(nil),
@@ -18301,7 +18579,7 @@ func file_agent_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_agent_proto_rawDesc), len(file_agent_proto_rawDesc)),
 			NumEnums:      10,
-			NumMessages:   194,
+			NumMessages:   196,
 			NumExtensions: 0,
 			NumServices:   1,
 		},

@@ -59,6 +59,8 @@ func (c *Control) Loops() []reconcile.Loop {
 		{Name: "load balancer node", Keys: reconcile.Rows(store.BalancerNodes, nil), Do: reconcileNAT},
 		{Name: "VPC endpoint node", Keys: reconcile.Rows(store.EndpointNodes, nil), Do: reconcileNAT},
 		{Name: "Client VPN target network", Keys: reconcile.Rows(store.ClientVPNNodes, nil), Do: reconcileNAT},
+		{Name: "mount target", Keys: reconcile.Rows(store.MountTargets, nil), Do: reconcileNAT},
+		{Name: "file system", Keys: reconcile.Rows(store.FileSystems, nil), Do: c.fileSystem},
 		{Name: "target", Keys: reconcile.Rows(store.Targets, nil), Hint: hintTarget, Interval: time.Minute,
 			Do: when("ForgetTarget", always(balancing.Drained), func(tx *store.Tx, id string, _ time.Time) error { return balancing.TargetGone(tx, id) })},
 		{Name: "VPC peering", Keys: reconcile.Rows(store.Peerings, nil),

@@ -17,11 +17,12 @@ type Kind string
 
 // The kinds of data.
 const (
-	Instance Kind = "instance"
-	Volume   Kind = "volume"
-	Snapshot Kind = "snapshot"
-	Image    Kind = "image"
-	Bucket   Kind = "bucket"
+	Instance   Kind = "instance"
+	Volume     Kind = "volume"
+	Snapshot   Kind = "snapshot"
+	Image      Kind = "image"
+	Bucket     Kind = "bucket"
+	FileSystem Kind = "file system"
 )
 
 // Item is data whose only current copy is on one machine.
@@ -33,6 +34,8 @@ type Item struct {
 	// Instance is the instance that a volume is attached to.
 	Instance string `json:"instance,omitempty"`
 
+	// Volume has the data of a file system.
+	Volume string `json:"volume,omitempty"`
 	// Saved is the time of the earlier copy that it can return to. It is zero if there is none, and the item is lost.
 	Saved time.Time `json:"saved,omitzero"`
 	// Snapshot is that copy of a volume, and Backup is that of a bucket or an imported image.
@@ -40,6 +43,22 @@ type Item struct {
 	Backup   string `json:"backup,omitempty"`
 	// Peer is set instead of Backup if the copy is on that host.
 	Peer string `json:"peer,omitempty"`
+}
+
+// ItemOf returns the item for a volume, or for the file system whose data it is.
+func ItemOf(v *model.Volume) Item {
+	if v.FileSystem != "" {
+		return Item{Kind: FileSystem, ID: v.FileSystem, Name: v.Tags["Name"], Account: v.Account, Volume: v.ID}
+	}
+	return Item{Kind: Volume, ID: v.ID, Name: v.Tags["Name"], Account: v.Account, Instance: v.Instance}
+}
+
+// VolumeID returns the volume that has the item's data, or "".
+func (i Item) VolumeID() string {
+	if i.Kind == Volume {
+		return i.ID
+	}
+	return i.Volume
 }
 
 // Lost reports whether no copy of the item would remain.
@@ -157,7 +176,7 @@ func volumeItems(r store.Reader, gone []*model.Volume, repositories map[string]b
 			if s == nil && !isRoot && Replaceable(r, v) {
 				continue
 			}
-			item := Item{Kind: Volume, ID: v.ID, Name: v.Tags["Name"], Account: v.Account, Instance: v.Instance}
+			item := ItemOf(v)
 			if s != nil {
 				item.Snapshot, item.Saved = s.ID, s.Created
 			}

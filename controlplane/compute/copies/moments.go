@@ -37,7 +37,7 @@ func Ancestors(r store.Reader, v *model.Volume) []string {
 
 // legacyOrigin returns the tag of a volume that a rollback created before schema 13, which recorded nothing else.
 func legacyOrigin(v *model.Volume) string {
-	if !v.Filled.IsZero() {
+	if !v.Filled.IsZero() || v.FileSystem != "" {
 		return ""
 	}
 	return v.Tags[model.TagOrigin]
@@ -50,8 +50,9 @@ func Points(r store.Reader, v *model.Volume) (points []Point) {
 		filled = v.Created
 	}
 	add := func(s *model.Snapshot, at time.Time) {
-		// A tag is the user's text, and must not lead to another account's snapshots.
-		if s != nil && s.State == model.SnapshotCompleted && (s.Volume == v.ID || s.ID == v.SnapshotID || s.Account == v.Account) {
+		// A tag is the user's text, and must not lead to another account's snapshots. Nor must it lead a file system, which a
+		// host mounts, to blocks that a guest has written.
+		if s != nil && (s.FileSystem == "") == (v.FileSystem == "") && s.State == model.SnapshotCompleted && (s.Volume == v.ID || s.ID == v.SnapshotID || s.Account == v.Account) {
 			points = append(points, Point{v, s, at})
 		}
 	}

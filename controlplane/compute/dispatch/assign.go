@@ -135,7 +135,7 @@ func (a *assigner) volume(v *model.Volume, incoming bool) {
 		Id: v.ID, ImageDigest: v.ImageDigest, SizeGib: int32(v.SizeGiB), Deleted: v.State == model.VolumeDeleting, InstanceId: v.Instance, Incoming: incoming,
 		Exists: copies.Written(a.r, v), Missing: v.Missing, Encrypted: v.KMSKey != "", Iops: int32(iops), ThroughputMib: int32(throughput),
 		Label: toLabel(v), Tpm: lifecycle.InheritedTPM(a.r, v), Pool: v.PreferredPool(), PoolMove: toPoolMove(v.PoolMove),
-		Renames: v.Renames,
+		Renames: v.Renames, FileServer: a.fileServer(v),
 	}
 	if from := store.Hosts.Get(a.r, v.From); from != nil {
 		out.From = &agentpb.VolumeFrom{Host: from.ID, Address: from.Migration, Move: v.Moves, Files: slices.Contains(from.Features, model.FeaturePeerStorage)}

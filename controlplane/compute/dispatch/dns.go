@@ -35,6 +35,9 @@ func (a *assigner) names(n *model.Interface) []*agentpb.Name {
 		if node != nil && node.Endpoint != "" && node.State == model.NATAvailable {
 			out = append(out, a.endpointNames(node, n)...)
 		}
+		if node != nil && node.FileSystem != "" {
+			out = append(out, mountTargetNames(node, n)...)
+		}
 		if node != nil && node.Balancer != "" && node.State == model.NATAvailable {
 			out = append(out, a.balancerNames(node, n)...)
 		}

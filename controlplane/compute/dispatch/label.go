@@ -15,6 +15,7 @@ func toLabel(v *model.Volume) *agentpb.VolumeLabel {
 		Instance: v.Instance, Device: v.Device, DeleteOnTermination: v.DeleteOnTermination, Attachment: v.Attachment, Hotplugged: v.Hotplugged,
 		Created: toNanos(v.Created), Attached: toNanos(v.Attached), Detached: toNanos(v.Detached), Filled: toNanos(v.Filled),
 		Moves: v.Moves, Ancestors: v.Ancestors, Name: v.Tags["Name"], Origin: v.Tags[model.TagOrigin], EncryptedAs: v.EncryptedAs,
+		FileSystem: v.FileSystem,
 	}
 }
 
@@ -27,7 +28,7 @@ func fromLabelled(host string, in *agentpb.Volume) model.Volume {
 		ImageDigest: in.ImageDigest, SnapshotID: l.Snapshot, KMSKey: l.KmsKey, DataKey: l.DataKey, Made: in.Exists, Loading: in.Loading,
 		Instance: l.Instance, Device: l.Device, DeleteOnTermination: l.DeleteOnTermination, Attachment: l.Attachment, Hotplugged: l.Hotplugged,
 		Created: fromNanos(l.Created), Attached: fromNanos(l.Attached), Detached: fromNanos(l.Detached), Filled: fromNanos(l.Filled),
-		Moves: l.Moves, Ancestors: l.Ancestors, EncryptedAs: l.EncryptedAs, Renames: in.Renames, Tags: model.Tags{},
+		Moves: l.Moves, Ancestors: l.Ancestors, EncryptedAs: l.EncryptedAs, Renames: in.Renames, FileSystem: l.FileSystem, Tags: model.Tags{},
 	}
 	if in.Restored {
 		v.Restore = model.RestoreLoading

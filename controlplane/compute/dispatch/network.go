@@ -61,7 +61,7 @@ func (a *assigner) nat(id string) (there bool) {
 	i.SourceDestCheck = endpoint
 	a.put("nat/"+n.ID, &agentpb.Item{Value: &agentpb.Item_Nat{Nat: &agentpb.NATGateway{
 		Id: g.ID, Interface: i, Deleted: deleted, Endpoint: endpoint, Balancer: a.balancer(g, n.Zone), VpcEndpoint: g.Endpoint,
-		ClientVpn: a.clientVPN(g, n),
+		ClientVpn: a.clientVPN(g, n), FileSystem: g.FileSystem,
 	}}})
 	if box := a.items["nat/"+n.ID].GetNat(); g.ServiceBalancer != "" { // it does not serve the API
 		box.VpcEndpoint, box.ServiceLink = "", a.serviceLink(g)

@@ -65,6 +65,9 @@ func (s *Server) writesOf(ses *session, r *agentpb.Report) (out []func(*store.Tx
 			})
 		})
 	}
+	for _, f := range r.FileServers {
+		out = append(out, func(tx *store.Tx) error { return reportFileServer(tx, host, f) })
+	}
 	for _, n := range r.Nats {
 		out = append(out, func(tx *store.Tx) error {
 			return lifecycle.ReportNAT(tx, host, n.Id, n.State == agentpb.NATStatus_GONE)

@@ -33,8 +33,11 @@ const SecretsAlias = "alias/aws/secretsmanager"
 // S3Alias names the default key of S3, which also encrypts the secret of each bucket.
 const S3Alias = "alias/aws/s3"
 
+// EFSAlias names the default key of file systems.
+const EFSAlias = "alias/aws/elasticfilesystem"
+
 // protects says what each managed key is for.
-var protects = map[string]string{EBSAlias: "EBS volumes", SecretsAlias: "Secrets Manager data", S3Alias: "S3 objects"}
+var protects = map[string]string{EBSAlias: "EBS volumes", SecretsAlias: "Secrets Manager data", S3Alias: "S3 objects", EFSAlias: "EFS filesystems"}
 
 // What a key has encrypted begins with a format, the key's id and the number of its material.
 const (

@@ -22,20 +22,31 @@ func failsOverByItself(r store.Reader, i *model.Instance, h *model.Host) bool {
 	return h.Guardian && ReplicaInterval(r, i) > 0 && ReplicationSettings(r).Automatic
 }
 
-// FailOverHost gives the replicated instances of a host that is down their replicas, and starts those that were running. It returns
-// the instances and their volumes. ended reports whether a boot's guest has certainly ended.
-func FailOverHost(tx *store.Tx, host string, ended func(*model.Boot) bool, policy scheduler.Policy) (items []copies.Item, err error) {
+// FailOverHost gives the replicated instances and file systems of a host that is down their replicas, and starts those that were running. It returns
+// them and their volumes. ended reports whether a guest or a file server has certainly ended.
+func FailOverHost(tx *store.Tx, host string, ended func(guarded bool) bool, policy scheduler.Policy) (items []copies.Item, err error) {
 	h := store.Hosts.Get(tx, host)
 	if h.Up {
 		return nil, apierr.New("IncorrectState", "host %s is up; use `mica host drain` to move its instances without losing writes", h.Name)
 	}
 
 	for _, v := range slices.Collect(store.VolumesByHost.All(tx, host)) {
+		if f := FileSystemOf(tx, v); f != nil && v.Host == host && failoverSnapshot(tx, f) != nil {
+			if !ended(f.Server.Host == host && f.Server.Guarded) {
+				return nil, apierr.New("IncorrectState", "%s may still serve the file system %s; "+
+					"turn that machine off, and repeat the command with --host-is-off", h.Name, f.ID)
+			}
+			item, err := failOverFiles(tx, f)
+			if items = append(items, item); err != nil {
+				return nil, err
+			}
+		}
+
 		i := store.Instances.Get(tx, v.Instance)
 		if i == nil || i.RootVolume != v.ID || !canFailOver(tx, i, host) {
 			continue
 		}
-		if b := Boot(tx, i); b != nil && b.Phase < model.PhaseEnded && !ended(b) {
+		if b := Boot(tx, i); b != nil && b.Phase < model.PhaseEnded && !ended(b.Guarded) {
 			return nil, apierr.New("IncorrectState", "the guest of %s may still run on %s, and would then run twice; "+
 				"turn that machine off, and repeat the command with --host-is-off", i.ID, h.Name)
 		}

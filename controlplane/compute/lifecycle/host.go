@@ -128,6 +128,8 @@ func removeHost(tx *store.Tx, id string, lost bool) error {
 		return held("it is down, and still has %d guests, such as %s; start it, or add --lost if it will not return", len(boots), boots[0].Instance)
 	case len(boots) > 0:
 		return held("it still has %d guests, such as %s; run `mica host retire` to migrate or stop them", len(boots), boots[0].Instance)
+	case len(volumes) > 0 && volumes[0].FileSystem != "":
+		return held("it has file systems, such as %s of account %s; %s", volumes[0].FileSystem, volumes[0].Account, advice)
 	case len(volumes) > 0 && volumes[0].Instance != "":
 		return held("it has %d volumes, such as %s of instance %s; %s", len(volumes), volumes[0].ID, volumes[0].Instance, advice)
 	case len(volumes) > 0:

@@ -48,7 +48,7 @@ func NoteAbsent(tx *store.Tx, host string, listed map[string]bool) error {
 
 // awaitsRollback reports whether a rollback has created a volume, and is still reading its snapshot.
 func awaitsRollback(v *model.Volume) bool {
-	return v.Restore == model.RestoreFetching && v.Tags[model.TagOrigin] != "" && lastAttachmentChange(v).IsZero()
+	return v.Restore == model.RestoreFetching && v.Tags[model.TagOrigin] != "" && v.FileSystem == "" && lastAttachmentChange(v).IsZero()
 }
 
 // forgetReplaced deletes the row of a missing volume if another volume has taken its place, as in a rollback.
@@ -80,7 +80,7 @@ func takeVolume(tx *store.Tx, host string, f Found, found FoundVolume, i *model.
 	default:
 		row = withFile(tx, row, host, &found.Volume)
 	}
-	if err := store.Volumes.Put(tx, row); err != nil {
+	if err := errorsOf(store.Volumes.Put(tx, row), adoptFileSystem(tx, row)); err != nil {
 		return err
 	}
 

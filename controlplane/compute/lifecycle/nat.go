@@ -25,6 +25,9 @@ func NodeTable(id string) *store.Table[*model.NetworkNode] {
 	if ids.Valid(ids.ClientVPNAssoc, id) {
 		return store.ClientVPNNodes
 	}
+	if ids.Valid(ids.MountTarget, id) {
+		return store.MountTargets
+	}
 	return store.NATGateways
 }
 
@@ -32,11 +35,11 @@ func NodeTable(id string) *store.Table[*model.NetworkNode] {
 var (
 	NodesByHost = []*store.Index[*model.NetworkNode]{
 		store.NATGatewaysByHost, store.ConnectEndpointsByHost, store.BalancerNodesByHost, store.EndpointNodesByHost,
-		store.ClientVPNNodesByHost,
+		store.ClientVPNNodesByHost, store.MountTargetsByHost,
 	}
 	nodesByInterface = []*store.Index[*model.NetworkNode]{
 		store.NATGatewaysByInterface, store.ConnectEndpointsByInterface, store.BalancerNodesByInterface,
-		store.EndpointNodesByInterface, store.ClientVPNNodesByInterface,
+		store.EndpointNodesByInterface, store.ClientVPNNodesByInterface, store.MountTargetsByInterface,
 	}
 )
 
@@ -59,6 +62,9 @@ const NATShown = time.Hour
 // host is usable, and otherwise chooses the zone's host with the fewest NAT gateways. A NAT gateway reserves no
 // capacity.
 func natHost(r store.Reader, n *model.NetworkNode, now time.Time) string {
+	if n.FileSystem != "" {
+		return mountTargetHost(r, n)
+	}
 	if n.ClientVPN != "" {
 		return vpnHost(r, n)
 	}
@@ -195,6 +201,9 @@ func EndNAT(tx *store.Tx, id string) error {
 func natGone(tx *store.Tx, n *model.NetworkNode) error {
 	if n.Endpoint != "" {
 		return removeEndpointNode(tx, n)
+	}
+	if n.FileSystem != "" {
+		return errorsOf(store.Interfaces.Delete(tx, n.Interface), store.MountTargets.Delete(tx, n.ID))
 	}
 	next := *n
 	next.State, next.Host, next.Deleted = model.NATDeleted, "", tx.Now()

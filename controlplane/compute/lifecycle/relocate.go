@@ -56,6 +56,9 @@ func MoveVolume(tx *store.Tx, v *model.Volume, to string) (string, error) {
 			hosts[0] = root.Host
 		}
 	}
+	if f := FileSystemOf(tx, v); f != nil && hosts[0] != v.Host && v.Host != "" {
+		return hosts[0], moveFileSystem(tx, f, hosts[0])
+	}
 	return hosts[0], bringVolume(tx, v, hosts[0])
 }
 
@@ -77,9 +80,13 @@ func destinationsFor(r store.Reader, volumes []*model.Volume, only string, suits
 	var hosts []*model.Host
 	for h := range store.HostsByZone.All(r, store.Key(volumes[0].Region, volumes[0].Zone)) {
 		ready := h.Up && !h.Cordoned && h.Unready == "" && (only == "" || h.ID == only)
-		if ready && suits(h) && !slices.ContainsFunc(volumes, func(v *model.Volume) bool { return !CanBring(r, v, h.ID) || freeFor(h, v) < 0 }) {
+		if ready && suits(h) && !slices.ContainsFunc(volumes, func(v *model.Volume) bool { return !CanBring(r, v, h.ID) || freeFor(h, v) < 0 || !canHold(r, h, v) }) {
 			hosts = append(hosts, h)
 		}
+	}
+	if len(hosts) == 0 && volumes[0].FileSystem != "" {
+		return nil, apierr.New("InsufficientInstanceCapacity", "no other host in %s is up and uncordoned, and has NFS-Ganesha and room for %s",
+			volumes[0].Zone, volumes[0].FileSystem)
 	}
 	if len(hosts) == 0 {
 		return nil, apierr.New("InsufficientInstanceCapacity", "no suitable host in %s is up, uncordoned, able to copy from the volumes' host, and has their pools available",

@@ -43,7 +43,11 @@ func ReplicaInterval(r store.Reader, i *model.Instance) time.Duration {
 	if i == nil || i.Effective() == model.WantTerminated {
 		return 0
 	}
-	if text, tagged := i.Tags[model.TagReplicate]; tagged {
+	return taggedInterval(r, i.Tags)
+}
+
+func taggedInterval(r store.Reader, tags model.Tags) time.Duration {
+	if text, tagged := tags[model.TagReplicate]; tagged {
 		if d, err := ParseReplicaInterval(text); err == nil { // an earlier release accepted any value
 			return d
 		}
@@ -115,21 +119,14 @@ func KeeperOf(r store.Reader, repository, besides string) (found *model.Host) {
 
 // RecoveryPoint returns the replica to which an instance returns if its host is lost, or nil.
 func RecoveryPoint(r store.Reader, i *model.Instance) Replica {
-	home, volumes := HomeOf(r, i), ReplicatedVolumes(r, i.ID)
-	for _, replica := range Replicas(r, i.ID) {
-		lacks := slices.ContainsFunc(volumes, func(v *model.Volume) bool { return replica.Of(v) == nil })
-		if home != nil && !lacks && replica.Usable() && KeeperOf(r, replica[0].Repository, home.ID) != nil {
-			return replica
-		}
-	}
-	return nil
+	return ReplicatedOf(r, i.ID).RecoveryPoint(r)
 }
 
-// BeginReplica has an instance's host write a replica into the repository of another host. Both may have the same repository.
-func BeginReplica(tx *store.Tx, i *model.Instance, to *model.Host) error {
-	home, moment := HomeOf(tx, i), ids.New(ids.Snapshot)
-	for _, v := range ReplicatedVolumes(tx, i.ID) {
-		s := model.Snapshot{Replica: i.ID, Moment: moment, Repository: to.Repository}
+// BeginReplica has a host write a replica into the repository of another host. Both may have the same repository.
+func BeginReplica(tx *store.Tx, x Replicated, to *model.Host) error {
+	home, moment := x.Home, ids.New(ids.Snapshot)
+	for _, v := range x.Volumes {
+		s := model.Snapshot{Replica: x.ID, Moment: moment, Repository: to.Repository}
 		if to.Repository != home.Repository {
 			s.Peer = to.ID
 		}

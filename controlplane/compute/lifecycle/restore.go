@@ -151,7 +151,7 @@ func AwaitsHost(r store.Reader, i *model.Instance) bool {
 func RestoreHosts(r store.Reader, v *model.Volume) (hosts []*model.Host) {
 	s := store.Snapshots.Get(r, v.SnapshotID)
 	for h := range store.HostsByZone.All(r, store.Key(v.Region, v.Zone)) {
-		if s != nil && h.Up && CanRead(r, s, h) && slices.Contains(h.Features, model.FeatureBackups) {
+		if s != nil && h.Up && CanRead(r, s, h) && canServe(h, v) && slices.Contains(h.Features, model.FeatureBackups) {
 			hosts = append(hosts, h)
 		}
 	}
@@ -203,6 +203,11 @@ func FetchRestored(tx *store.Tx, v *model.Volume) error {
 		return mib
 	}
 	next.Host = slices.MaxFunc(hosts, func(a, b *model.Host) int { return cmp.Compare(room(a), room(b)) }).ID
+	for _, h := range hosts { // a replica is read fastest where it is
+		if s := store.Snapshots.Get(tx, v.SnapshotID); v.FileSystem != "" && s.Replica != "" && h.Repository == s.Repository {
+			next.Host = h.ID
+		}
+	}
 	for _, other := range volumesOf(tx, v.Instance) {
 		if v.Instance != "" && slices.ContainsFunc(hosts, func(h *model.Host) bool { return h.ID == other.Host }) {
 			next.Host = other.Host

@@ -32,8 +32,8 @@ func Revive(tx *store.Tx, host string, items []copies.Item, policy scheduler.Pol
 		switch item.Kind {
 		case copies.Instance:
 			err = endWithoutDisk(tx, store.Instances.Get(tx, item.ID), host)
-		case copies.Volume:
-			v := store.Volumes.Get(tx, item.ID)
+		case copies.Volume, copies.FileSystem:
+			v := store.Volumes.Get(tx, item.VolumeID())
 			others := slices.DeleteFunc(v.Hosts(), func(h string) bool { return h == host })
 			step := model.RestoreLoading
 			if len(others) > 0 { // an old or partial copy must not be mistaken for the restored volume
@@ -59,8 +59,8 @@ func Revive(tx *store.Tx, host string, items []copies.Item, policy scheduler.Pol
 
 // countAsOn assigns a volume that had only a snapshot on a host to that host, so that it is restored or lost like the others.
 func countAsOn(tx *store.Tx, item copies.Item, host string) error {
-	v := store.Volumes.Get(tx, item.ID)
-	if item.Kind != copies.Volume || v.Holder() == host {
+	v := store.Volumes.Get(tx, item.VolumeID())
+	if v == nil || v.Holder() == host {
 		return nil
 	}
 	next := *v
@@ -97,8 +97,8 @@ func RestoreMissing(tx *store.Tx, host string, policy scheduler.Policy) ([]copie
 
 	var lost []*model.Volume
 	for _, item := range items {
-		if item.Kind == copies.Volume && item.Lost() {
-			lost = append(lost, store.Volumes.Get(tx, item.ID))
+		if item.VolumeID() != "" && item.Lost() {
+			lost = append(lost, store.Volumes.Get(tx, item.VolumeID()))
 		}
 	}
 	return items, loseVolumes(tx, host, lost)

@@ -56,7 +56,7 @@ func beginSnapshot(tx *store.Tx, v *model.Volume, s model.Snapshot, full bool) (
 	}
 	v, err := settled(tx, v)
 	if err == nil && s.Replica == "" { // the snapshot's moment must not wait for a replica
-		err = cancelReplica(tx, v.Instance)
+		err = cancelReplica(tx, cmp.Or(v.Instance, v.FileSystem))
 	}
 	if err != nil {
 		return nil, err
@@ -73,7 +73,8 @@ func beginSnapshot(tx *store.Tx, v *model.Volume, s model.Snapshot, full bool) (
 	}
 	s.ID, s.Volume, s.SizeGiB, s.Created = ids.New(ids.Snapshot), v.ID, v.SizeGiB, tx.Now()
 	s.State, s.Host, s.Repository, s.KMSKey = model.SnapshotPending, v.Host, cmp.Or(s.Repository, h.Repository), v.KMSKey
-	s.Platform, s.Unused = platformOf(tx, v), v.Instance == "" && v.Detached.IsZero() && v.Filled.IsZero()
+	s.FileSystem = v.FileSystem
+	s.Platform, s.Unused = platformOf(tx, v), v.Instance == "" && v.FileSystem == "" && v.Detached.IsZero() && v.Filled.IsZero()
 	if p := parentOf(tx, v, &s); p != nil && !full {
 		if s.Parent, s.Line, s.Key = p.ID, p.Line, p.Key; s.Replica != "" {
 			s.Verified = p.Verified

@@ -267,7 +267,7 @@ func (w *walker) deliver(i *model.Interface, h model.Header, from *model.Subnet,
 		}
 		w.crossed[len(w.crossed)-1].target = via
 	}
-	if (i.Kind == "" || i.Kind == model.KindVPCEndpoint) && !w.groups(i, h, false, store.Interfaces.Get(w.r, origin)) {
+	if (i.Kind == "" || i.Kind == model.KindVPCEndpoint || i.Kind == model.KindMountTarget) && !w.groups(i, h, false, store.Interfaces.Get(w.r, origin)) {
 		return false
 	}
 	if i.SourceDestCheck && !Owns(i, h.Destination) {

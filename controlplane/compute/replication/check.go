@@ -21,13 +21,9 @@ const checkEvery = 7 * 24 * time.Hour
 // check has the peer read an instance's replica back, after the first copy and then regularly.
 func (r *Replicator) check(ctx context.Context, db store.DB, id string, now time.Time) (time.Duration, error) {
 	v := db.Stale()
-	i := store.Instances.Get(v, id)
-	if i == nil {
-		return 0, nil
-	}
-	point := lifecycle.RecoveryPoint(v, i)
-	for _, s := range point {
-		keeper := lifecycle.KeeperOf(v, s.Repository, lifecycle.HomeOf(v, i).ID)
+	x := lifecycle.ReplicatedOf(v, id)
+	for _, s := range x.RecoveryPoint(v) {
+		keeper := lifecycle.KeeperOf(v, s.Repository, x.Home.ID)
 		if now.Sub(s.Verified) < checkEvery || !keeper.Up || keeper.Hypervisor == "sim" {
 			continue
 		}

@@ -2,6 +2,7 @@
 package replication
 
 import (
+	"cmp"
 	"context"
 	"iter"
 	"slices"
@@ -32,7 +33,8 @@ type Replicator struct {
 	checking sync.Map // the instances whose replica is being read back, with its Moment
 }
 
-// Loops returns the loop that makes and deletes replicas, and the loop that reads them back. Their keys are instances.
+// Loops returns the loop that makes and deletes replicas, and the loop that reads them back. Their keys are instances and
+// file systems.
 func (r *Replicator) Loops() []reconcile.Loop {
 	return []reconcile.Loop{
 		{Name: "replication", Keys: instances, Do: r.advance, Hint: hint, Interval: 5 * time.Second},
@@ -40,7 +42,7 @@ func (r *Replicator) Loops() []reconcile.Loop {
 	}
 }
 
-// instances yields the instances that should have replicas, or still have some.
+// instances yields the instances and file systems that should have replicas, or still have some.
 func instances(v store.View) iter.Seq[string] {
 	return func(yield func(string) bool) {
 		if !v.Knows(schema.Replication) {
@@ -55,8 +57,13 @@ func instances(v store.View) iter.Seq[string] {
 				return
 			}
 		}
+		for f := range store.FileSystems.List(v) {
+			if !yield(f.ID) {
+				return
+			}
+		}
 		for s := range store.SnapshotsByReplica.Prefix(v, "") {
-			if lifecycle.ReplicaInterval(v, store.Instances.Get(v, s.Replica)) == 0 && !yield(s.Replica) {
+			if lifecycle.ReplicatedOf(v, s.Replica).Every == 0 && !yield(s.Replica) {
 				return
 			}
 		}
@@ -69,7 +76,7 @@ func hint(v store.View, w store.Write, hint func(string)) {
 	if _, after, ok := store.Instances.In(w); ok && after != nil {
 		instance = after.ID
 	} else if _, after, ok := store.Volumes.In(w); ok && after != nil {
-		instance = after.Instance
+		instance = cmp.Or(after.Instance, after.FileSystem)
 	} else if before, after, ok := store.Snapshots.In(w); ok && before != nil && after != nil && before.State != after.State {
 		instance = after.Replica
 	}
@@ -87,28 +94,21 @@ type step struct {
 
 func (r *Replicator) advance(ctx context.Context, db store.DB, id string, now time.Time) (time.Duration, error) {
 	v := db.Stale()
-	if s, i := r.plan(v, id, now), store.Instances.Get(v, id); s.delete == nil && s.begin == nil && (i == nil || i.ReplicaLate == s.late) {
+	if s := r.plan(v, id, now); s.delete == nil && s.begin == nil && lifecycle.ReplicatedOf(v, id).Late == s.late {
 		return 0, nil
 	}
 
 	return 0, db.Update(ctx, store.Meta{Action: "ReplicateInstance", Actor: "control"}, func(tx *store.Tx) error {
-		s, i := r.plan(tx, id, tx.Now()), store.Instances.Get(tx, id)
+		s, x := r.plan(tx, id, tx.Now()), lifecycle.ReplicatedOf(tx, id)
 		for _, replica := range s.delete {
 			if err := lifecycle.DeleteReplica(tx, replica); err != nil {
 				return err
 			}
 		}
-		if i != nil && i.ReplicaLate != s.late {
-			next := *i
-			next.ReplicaLate = s.late
-			if err := store.Instances.Put(tx, &next); err != nil {
-				return err
-			}
+		if err := x.SetLate(tx, s.late); err != nil || s.begin == nil {
+			return err
 		}
-		if s.begin == nil {
-			return nil
-		}
-		return lifecycle.BeginReplica(tx, i, s.begin)
+		return lifecycle.BeginReplica(tx, x, s.begin)
 	})
 }
 
@@ -116,15 +116,15 @@ func (r *Replicator) advance(ctx context.Context, db store.DB, id string, now ti
 const retryPause = 2 * time.Minute
 
 func (r *Replicator) plan(v store.Reader, id string, now time.Time) (s step) {
-	i, all := store.Instances.Get(v, id), lifecycle.Replicas(v, id)
-	every := lifecycle.ReplicaInterval(v, i)
-	if home := homeOf(v, i); every == 0 || home != nil && home.Storage != "" {
+	x, all := lifecycle.ReplicatedOf(v, id), lifecycle.Replicas(v, id)
+	every := x.Every
+	if home := x.Home; every == 0 || home != nil && home.Storage != "" {
 		return step{delete: all}
 	}
-	point, obstacle := lifecycle.RecoveryPoint(v, i), obstacleTo(v, i)
-	s.late = StatusOf(v, i, now).Late
+	point, obstacle := x.RecoveryPoint(v), obstacleTo(v, x)
+	s.late = statusOf(v, x, now).Late
 
-	due := point == nil || !isCurrent(v, i, point) && !now.Before(point[0].Created.Add(every))
+	due := point == nil || !isCurrent(v, x.Instance, point) && !now.Before(point[0].Created.Add(every))
 	checked, _ := r.checking.Load(id)
 	spare := false // the one replica that is kept besides the recovery point
 	for n, replica := range all {
@@ -145,16 +145,9 @@ func (r *Replicator) plan(v store.Reader, id string, now time.Time) (s step) {
 	}
 
 	if due && obstacle == "" {
-		s.begin, _ = choosePeer(v, i, r.Placement, now)
+		s.begin, _ = choosePeer(v, x, r.Placement, now)
 	}
 	return s
-}
-
-func homeOf(v store.Reader, i *model.Instance) *model.Host {
-	if i == nil {
-		return nil
-	}
-	return lifecycle.HomeOf(v, i)
 }
 
 // isReceived reports whether the host that receives a replica is still up.
@@ -163,16 +156,26 @@ func isReceived(v store.Reader, replica lifecycle.Replica) bool {
 	return replica[0].Peer == "" || peer != nil && peer.Up && !peer.Retiring
 }
 
-// isCurrent reports whether an instance is stopped, and has not run since a replica. The replica may be nil.
+// isCurrent reports whether an instance is stopped, and has not run since a replica. Both may be nil.
 func isCurrent(v store.Reader, i *model.Instance, replica lifecycle.Replica) bool {
+	if i == nil {
+		return false
+	}
 	b := lifecycle.Boot(v, i)
 	return replica != nil && lifecycle.State(v, i) == model.StateStopped && (b == nil || replica[0].Created.After(b.LastChange))
 }
 
-// obstacleTo says why no replica of an instance can be made now, or returns "". All other work on its disks goes first.
-func obstacleTo(v store.Reader, i *model.Instance) string {
-	home, state := lifecycle.HomeOf(v, i), lifecycle.State(v, i)
+// obstacleTo says why no replica can be made now, or returns "". All other work on its disks goes first.
+func obstacleTo(v store.Reader, x lifecycle.Replicated) string {
+	home, i := x.Home, x.Instance
+	var state model.State
+	if i != nil {
+		state = lifecycle.State(v, i)
+	}
+
 	switch {
+	case home == nil && i == nil:
+		return "its data is on no host"
 	case home == nil:
 		return "its root volume is on no host"
 	case !home.Up:
@@ -181,6 +184,10 @@ func obstacleTo(v store.Reader, i *model.Instance) string {
 		return "its host runs an older release"
 	case home.Repository == "":
 		return "its host has no repository: " + home.RepositoryPlace
+	case i == nil:
+		if state, _ := lifecycle.FileSystemState(v, x.FileSystem); state != "available" {
+			return "its state is " + state
+		}
 	case state != model.StateRunning && state != model.StateStopped:
 		return "it is " + state.Name
 	case state == model.StateRunning && lifecycle.Boot(v, i).Phase != model.PhaseRunning:
@@ -189,7 +196,7 @@ func obstacleTo(v store.Reader, i *model.Instance) string {
 		return "it is migrating"
 	}
 
-	for _, volume := range lifecycle.ReplicatedVolumes(v, i.ID) {
+	for _, volume := range x.Volumes {
 		if why := obstacleToVolume(v, volume, home); why != "" {
 			return volume.ID + " " + why
 		}

@@ -88,7 +88,9 @@ func (w *world) setUp(id string, up bool) {
 
 func (w *world) instance() *model.Instance { return store.Instances.Get(w.db.Stale(), "i") }
 
-func (w *world) status() Status { return StatusOf(w.db.Stale(), w.instance(), time.Now()) }
+func (w *world) status() Status {
+	return statusOf(w.db.Stale(), lifecycle.ReplicatedOf(w.db.Stale(), "i"), time.Now())
+}
 
 // after lets time pass and the loop run. It returns the snapshots that are then being written.
 func (w *world) after(d time.Duration) (pending []*model.Snapshot) {

@@ -9,13 +9,14 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 )
 
-// Status says what would come back of a replicated instance.
+// Status says what would come back of a replicated instance or file system.
 type Status struct {
-	Instance string `json:"instance"`
-	Name     string `json:"name,omitempty"`
-	Account  string `json:"account"`
-	Host     string `json:"host"` // its name
-	Seconds  int    `json:"interval_seconds"`
+	Instance   string `json:"instance,omitempty"`
+	FileSystem string `json:"file_system,omitempty"`
+	Name       string `json:"name,omitempty"`
+	Account    string `json:"account"`
+	Host       string `json:"host"` // its name
+	Seconds    int    `json:"interval_seconds"`
 
 	// At is the time to which the instance is recoverable, and On is the name of the host or the location that has the replica.
 	// Both are empty if it is not recoverable.
@@ -37,24 +38,37 @@ func All(v store.Reader, now time.Time) []Status {
 	all := []Status{}
 	for i := range store.Instances.List(v) {
 		if home := lifecycle.HomeOf(v, i); lifecycle.ReplicaInterval(v, i) > 0 && (home == nil || home.Storage == "") {
-			all = append(all, StatusOf(v, i, now))
+			all = append(all, statusOf(v, lifecycle.ReplicatedOf(v, i.ID), now))
 		}
 	}
 	return all
 }
 
-// StatusOf returns the status of a replicated instance. It is late if it has missed a whole interval. An instance without a
-// recovery point is late only if the cause will not pass by itself.
-func StatusOf(v store.Reader, i *model.Instance, now time.Time) Status {
-	every, home, point := lifecycle.ReplicaInterval(v, i), lifecycle.HomeOf(v, i), lifecycle.RecoveryPoint(v, i)
-	s := Status{Instance: i.ID, Name: i.Tags["Name"], Account: i.Account, Seconds: int(every.Seconds()), Problem: obstacleTo(v, i)}
+// FileSystems returns the status of each replicated file system on local disks.
+func FileSystems(v store.Reader, now time.Time) (all []Status) {
+	for f := range store.FileSystems.List(v) {
+		if x := lifecycle.ReplicatedOf(v, f.ID); x.Every > 0 && (x.Home == nil || x.Home.Storage == "") {
+			all = append(all, statusOf(v, x, now))
+		}
+	}
+	return all
+}
+
+// statusOf returns the status of an instance or a file system. It is late if it has missed a whole interval. Without a
+// recovery point, it is late only if the cause will not pass by itself.
+func statusOf(v store.Reader, x lifecycle.Replicated, now time.Time) Status {
+	i, every, home, point := x.Instance, x.Every, x.Home, x.RecoveryPoint(v)
+	s := Status{Instance: x.ID, Name: x.Name, Account: x.Account, Seconds: int(every.Seconds()), Problem: obstacleTo(v, x)}
+	if i == nil {
+		s.Instance, s.FileSystem = "", x.ID
+	}
 	if home == nil {
 		return s
 	}
 	s.Host = home.Name
 
 	failure, retry := "", ""
-	if all := lifecycle.Replicas(v, i.ID); len(all) > 0 {
+	if all := lifecycle.Replicas(v, x.ID); len(all) > 0 {
 		for _, x := range all[0] {
 			s.Percent += x.Progress / len(all[0])
 			if _, message := x.Shown(); !x.Usable() && x.State != model.SnapshotPending {
@@ -67,17 +81,21 @@ func StatusOf(v store.Reader, i *model.Instance, now time.Time) Status {
 			s.Percent = 0
 		}
 	}
-	_, noPeer := peers(v, i, now)
+	_, noPeer := peers(v, x, now)
 	lasting := cmp.Or(noPeer, failure)
 	s.Problem = cmp.Or(s.Problem, lasting, retry)
 
 	if point == nil {
-		s.Late = i.ReplicaLate || lasting != "" || s.Problem != "" && now.Sub(lastChange(v, i)) > 2*every
+		s.Late = x.Late || lasting != "" || s.Problem != "" && now.Sub(lastChange(v, x)) > 2*every
 		return s
 	}
 	keeper := lifecycle.KeeperOf(v, point[0].Repository, home.ID)
 	if s.At, s.On = point[0].Created, keeper.Name; keeper.Repository == home.Repository {
 		s.On = keeper.RepositoryPlace
+	}
+	if i == nil {
+		s.Automatic, s.Late = lifecycle.FileSystemRecovers(v, x.FileSystem), now.Sub(s.At) > 2*every
+		return s
 	}
 	if s.Current = isCurrent(v, i, point); s.Current {
 		s.Problem = ""
@@ -94,7 +112,11 @@ func StatusOf(v store.Reader, i *model.Instance, now time.Time) Status {
 	return s
 }
 
-func lastChange(v store.Reader, i *model.Instance) time.Time {
+func lastChange(v store.Reader, x lifecycle.Replicated) time.Time {
+	i := x.Instance
+	if i == nil {
+		return cmp.Or(x.Volumes[0].Filled, x.FileSystem.Created)
+	}
 	if b := lifecycle.Boot(v, i); b != nil {
 		return b.LastChange
 	}

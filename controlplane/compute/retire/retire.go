@@ -20,6 +20,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/aws/apierr"
 	"github.com/micacloud/mica/internal/base/backoff"
+	"github.com/micacloud/mica/internal/base/ptr"
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
@@ -66,7 +67,7 @@ func StatusOf(r store.Reader, h *model.Host) Status {
 	}
 
 	for _, item := range copies.Without(r, copies.Machine{Host: h.ID}) {
-		v := store.Volumes.Get(r, item.ID)
+		v := store.Volumes.Get(r, item.VolumeID())
 		if item.Kind == copies.Snapshot || v != nil && v.Holder() != h.ID && keptForAVolume(r, store.Snapshots.Get(r, v.SnapshotID)) {
 			s.Snapshots++
 		}
@@ -173,6 +174,8 @@ func (s *step) moveVolumes(tx *store.Tx) (refused, err error) {
 			continue
 		case i != nil && i.RootVolume == v.ID:
 			_, err = lifecycle.MoveStopped(tx, i, "", s.policy)
+		case ptr.Val(lifecycle.FileSystemOf(tx, v)).MoveTo != "": // its server is stopping
+			continue
 		default:
 			_, err = lifecycle.MoveVolume(tx, v, "")
 		}

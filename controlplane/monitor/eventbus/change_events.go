@@ -28,6 +28,9 @@ func changeEvents(tx *store.Tx) (out []*model.Event) {
 		case *model.Volume:
 			before, _ := c.Before.(*model.Volume)
 			out = append(out, ofVolume(tx.Now(), before, after)...)
+		case *model.FileSystem:
+			before, _ := c.Before.(*model.FileSystem)
+			out = append(out, ofFileReplication(tx.Now(), before, after)...)
 		case *model.Snapshot:
 			before, _ := c.Before.(*model.Snapshot)
 			out = append(out, ofSnapshot(tx.Now(), before, after)...)
@@ -79,6 +82,7 @@ func ofVolume(at time.Time, before, after *model.Volume) []*model.Event {
 		return v != nil && (v.State == model.VolumeAvailable || v.State == model.VolumeInUse)
 	}
 	switch {
+	case after.FileSystem != "":
 	case !ready(before) && ready(after):
 		return []*model.Event{volumeEvent(at, after, "createVolume", "available")}
 	case before != nil && before.ChangeState() != after.ChangeState() && after.ChangeState() != model.ChangeModifying:
@@ -100,8 +104,17 @@ func ofReplication(at time.Time, before, after *model.Instance) []*model.Event {
 	return []*model.Event{New(after.Owned, at, "mica.replication", "Replication State Change", []string{after.ARN()}, detail)}
 }
 
+func ofFileReplication(at time.Time, before, after *model.FileSystem) []*model.Event {
+	if before == nil || before.ReplicaLate == after.ReplicaLate {
+		return nil
+	}
+	detail := map[string]string{"file-system-id": after.ID, "state": map[bool]string{true: "late", false: "ok"}[after.ReplicaLate]}
+	resource := after.ARNOf("elasticfilesystem", "file-system/"+after.ID)
+	return []*model.Event{New(after.Owned, at, "mica.replication", "Replication State Change", []string{resource}, detail)}
+}
+
 func ofSnapshot(at time.Time, before, after *model.Snapshot) []*model.Event {
-	if before == nil || before.Replica != "" || before.State != model.SnapshotPending || after.State != model.SnapshotCompleted && after.State != model.SnapshotError {
+	if before == nil || before.Replica != "" || before.FileSystem != "" || before.State != model.SnapshotPending || after.State != model.SnapshotCompleted && after.State != model.SnapshotError {
 		return nil
 	}
 	// EBS documents these events with the region in the place of the account.

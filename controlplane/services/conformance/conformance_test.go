@@ -195,6 +195,10 @@ func TestLaws(t *testing.T) {
 				{"CreateListener", "LoadBalancerArn={elasticloadbalancing.LoadBalancerArn}&Protocol=TCP&Port=80&DefaultActions.member.1.Type=forward&DefaultActions.member.1.TargetGroupArn={elasticloadbalancing.TargetGroupArn}"},
 				{"RegisterTargets", "TargetGroupArn={elasticloadbalancing.TargetGroupArn}&Targets.member.1.Id={InstanceId}"},
 			},
+			"elasticfilesystem": {
+				{"CreateFileSystem", `{"CreationToken": "shared", "Tags": [{"Key": "team", "Value": "a"}]}`},
+				{"CreateMountTarget", `{"FileSystemId": "{FileSystemId}", "SubnetId": "{SubnetId}"}`},
+			},
 			"jobs":            {{"StartClone", `{"InstanceId": "{InstanceId}", "Name": "copy"}`}},
 			"course":          {{"CheckStep", `{"StepId": "first-instance/launch"}`}},
 			"instanceconnect": {{"SendSSHPublicKey", `{"InstanceId": "{InstanceId}", "InstanceOSUser": "admin", "SSHPublicKey": "` + sshKey + `"}`}},
@@ -263,6 +267,12 @@ func plausible(v store.View) map[string]string {
 		"budgets.Amount": "5", "budgets.Unit": "USD", "ce.Start": "2060-01-01", "ce.End": "2060-02-01", "ce.Metrics": "UnblendedCost",
 	})
 	out["tagging.ResourceARNList"] = caretaker
+	for x := range store.FileSystems.List(v) {
+		out["FileSystemId"], out["elasticfilesystem.ResourceId"] = x.ID, x.ID
+	}
+	for x := range store.MountTargets.List(v) {
+		out["MountTargetId"] = x.ID
+	}
 	for x := range store.Secrets.List(v) {
 		out["SecretId"], out["SecretIdList"] = x.ID, x.ID
 	}
@@ -377,7 +387,7 @@ func furnish(t testing.TB, db store.DB, vcpus int) {
 		}
 		for _, name := range []string{"1", "2", "3", "4"} {
 			if err := store.Hosts.Put(tx, &model.Host{ID: "host-" + name, Region: region, Zone: zone, Name: name, Arch: "x86_64", VCPUs: vcpus, MemoryMiB: vcpus * 4096, Hypervisor: "sim", Accel: "sim", Disks: 26,
-				Features: []string{model.FeatureMirroring}, Up: true, UpChanged: tx.Now()}); err != nil {
+				Features: []string{model.FeatureMirroring, model.FeatureFileSystems}, Up: true, UpChanged: tx.Now()}); err != nil {
 				return err
 			}
 		}

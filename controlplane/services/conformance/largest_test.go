@@ -99,6 +99,7 @@ func bulk(request reflect.Type) string {
 
 // few are actions whose lists can only be short, and why.
 var few = map[string]string{
+	"CreateFileSystem": "50 tags", "CreateMountTarget": "5 groups", "ModifyMountTargetSecurityGroups": "5 groups", "PutLifecycleConfiguration": "3 policies",
 	"AddPermission": "one policy", "UntagQueue": fiftyTags, "ReceiveMessage": "ten messages", "SendMessageBatch": "ten messages",
 	"DeleteMessageBatch": "ten messages", "ChangeMessageVisibilityBatch": "ten messages",
 

@@ -51,6 +51,7 @@ var quotaNotes = map[string]string{
 	"image-tasks-per-region":              "Concurrent imports and exports",
 	"active-experiments":                  "Fault experiments that have not ended",
 	"secrets-per-region":                  "Includes secrets that are scheduled for deletion",
+	"file-system-gib":                     "Counts sizes, not stored data. The sizes also count towards `volume-gib`.",
 	"record-sets":                         "In all hosted zones of the account",
 	"ssm-active-commands":                 "Commands that have not finished",
 }

@@ -40,6 +40,7 @@ func TestViolationsHaveTheServicesCode(t *testing.T) {
 		"jobs":                 {"GetJob", `{"JobId": "` + long + `"}`, "ValidationException"},
 		"kms":                  {"ListKeys", `{"Limit": 0}`, "ValidationException"},
 		"logs":                 {"CreateLogGroup", `{"logGroupName": "` + long + `"}`, "InvalidParameterException"},
+		"elasticfilesystem":    {"CreateFileSystem", `{"CreationToken": "a", "PerformanceMode": "fast"}`, "BadRequest"},
 		"rbin":                 {"ListRules", `{"ResourceType": "TAPE"}`, "ValidationException"},
 		"route53":              {"CreateHostedZone", `{"Name": "` + long + `"}`, "InvalidInput"},
 		"savingsplans":         {"DescribeSavingsPlans", `{"maxResults": 0}`, "ValidationException"},

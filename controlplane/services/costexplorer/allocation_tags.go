@@ -55,6 +55,7 @@ func (a api) listAllocationTags(c *action.Call, in *ce.ListCostAllocationTagsReq
 func collectTags(r store.Reader, account string, into model.Tags) {
 	copyTags(into, store.InstancesByAccount.All(r, account), func(x *model.Instance) model.Tags { return x.Tags })
 	copyTags(into, store.VolumesByAccount.All(r, account), func(x *model.Volume) model.Tags { return x.Tags })
+	copyTags(into, store.FileSystemsByAccount.All(r, account), func(x *model.FileSystem) model.Tags { return x.Tags })
 	copyTags(into, store.SnapshotsByAccount.All(r, account), func(x *model.Snapshot) model.Tags { return x.Tags })
 	copyTags(into, store.BucketsByAccount.All(r, account), func(x *model.Bucket) model.Tags { return x.Tags })
 	copyTags(into, store.ElasticIPsByAccount.All(r, account), func(x *model.ElasticIP) model.Tags { return x.Tags })

@@ -174,7 +174,7 @@ func targets(r store.Reader, p *model.LifecyclePolicy, d *dlm.PolicyDetails, aft
 	}
 	for v := range rowsOf(r, store.VolumesByAccount, p.Account) {
 		root := ptr.Val(store.Instances.Get(r, v.Instance)).RootVolume == v.ID
-		if (v.State == model.VolumeInUse || v.State == model.VolumeAvailable) && !v.Bin.Holds() && !excluded(d, v.Tags, v.Type, root) {
+		if (v.State == model.VolumeInUse || v.State == model.VolumeAvailable) && v.OwnedBy(v.Account, v.Region) && !excluded(d, v.Tags, v.Type, root) {
 			take(v.ID, v.Owned, v.Tags)
 		}
 	}

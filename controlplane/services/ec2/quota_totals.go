@@ -90,12 +90,22 @@ func (a *API) memoryRoom(c *action.Call, mib int) instanceRoom {
 	return roomFor(mib, limit<<10-running, reserved, totalExceeded(quotaMemory, limit, float64(running+reserved)/1024))
 }
 
-// volumeGiB returns the size of an account's volumes of all types in a region, including those in the Recycle Bin.
+// volumeGiB returns the size of an account's volumes of all types in a region, including those in the Recycle Bin and
+// those of file systems.
 func volumeGiB(r store.Reader, account, region string) (gib int) {
 	for _, v := range volumeCodes {
 		gib += store.VolumeGiB(r, account, region, v.kind)
 	}
-	return gib
+	return gib + store.VolumeGiB(r, account, region, model.VolumeTypeEFS)
+}
+
+// CheckVolumeTotal returns VolumeLimitExceeded unless the caller may add gib to its volumes. cloud is as in SnapshotQuota.
+func CheckVolumeTotal(c *action.Call, cloud map[string]int, gib int) error {
+	limits := quota.Limits{Cloud: cloud}
+	if limit, used := limits.Of(c, c.Account, c.Region, &quotaVolumeGiB), volumeGiB(c, c.Account, c.Region); used+gib > limit {
+		return totalExceeded(quotaVolumeGiB, limit, float64(used))
+	}
+	return nil
 }
 
 // withinVolumeTotal returns how many times, from least to most, the caller may add gib to its volumes.

@@ -42,6 +42,7 @@ var managedPolicies = []kit.Policy{
 			kit.AllowAll(
 				"ec2:Describe*", "ec2:Get*", "ec2:List*", "ec2:Search*", "iam:Generate*", "iam:Get*", "iam:List*", "iam:Simulate*",
 				"sts:Get*", "ssm:Describe*", "ssm:Get*", "ssm:List*", "elasticloadbalancing:Describe*", "autoscaling:Describe*",
+				"elasticfilesystem:Describe*", "elasticfilesystem:ListTagsForResource",
 				"autoscaling:Get*", "cloudwatch:Describe*", "cloudwatch:Get*", "cloudwatch:List*", "logs:Describe*", "logs:Get*",
 				"logs:List*", "logs:FilterLogEvents", "events:Describe*", "events:List*", "events:TestEventPattern",
 				"cloudtrail:Describe*", "cloudtrail:Get*", "cloudtrail:List*", "cloudtrail:LookupEvents", "servicequotas:Get*",
@@ -61,6 +62,7 @@ var managedPolicies = []kit.Policy{
 			kit.AllowAll(
 				"ec2:Describe*", "ec2:GetEbs*", "ec2:GetManagedPrefixList*", "iam:Generate*", "iam:Get*", "iam:List*", "iam:Simulate*",
 				"elasticloadbalancing:Describe*", "autoscaling:Describe*", "cloudwatch:Describe*", "logs:Describe*",
+				"elasticfilesystem:Describe*",
 				"cloudtrail:Describe*", "cloudtrail:Get*", "cloudtrail:List*", "cloudtrail:LookupEvents", "events:Describe*",
 				"events:List*", "ssm:Describe*", "ssm:ListDocuments", "route53:Get*", "route53:List*",
 				"s3:GetBucket*", "s3:Get*Configuration", "s3:ListAllMyBuckets", "sqs:GetQueueAttributes", "sqs:List*",
@@ -73,6 +75,7 @@ var managedPolicies = []kit.Policy{
 		Statements: []string{
 			kit.AllowAll(
 				"ec2:Describe*", "iam:List*", "iam:GetAccountSummary", "elasticloadbalancing:Describe*", "autoscaling:Describe*",
+				"elasticfilesystem:DescribeFileSystems",
 				"cloudwatch:Describe*", "cloudwatch:List*", "logs:Describe*", "events:List*", "ssm:Describe*", "ssm:List*", "sns:List*",
 				"route53:Get*", "route53:List*", "sqs:Get*", "sqs:List*",
 			),

@@ -134,6 +134,7 @@ var jobPolicies = []kit.Policy{
 	simplePolicy(jobFunctionPath, "SupportUser", "Allows viewing resources in order to troubleshoot them.",
 		"support:*", "acm:Describe*", "acm:List*", "autoscaling:Describe*", "cloudtrail:Describe*", "cloudtrail:GetTrailStatus",
 		"cloudtrail:List*", "cloudtrail:LookupEvents", "cloudwatch:Describe*", "cloudwatch:Get*", "cloudwatch:List*", "ec2:Describe*",
+		"elasticfilesystem:Describe*",
 		"elasticloadbalancing:Describe*", "events:Describe*", "events:List*", "iam:Get*", "iam:List*", "kms:Describe*", "kms:Get*", "kms:List*",
 		"logs:Describe*", "sns:Get*", "sns:List*", "ssm:Describe*", "ssm:List*"),
 	simplePolicy(jobFunctionPath, "DatabaseAdministrator", "Allows managing AWS's database services, and viewing their networks, metrics and logs.",

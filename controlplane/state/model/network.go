@@ -349,6 +349,8 @@ type NetworkNode struct {
 	LinkAddress     netip.Addr `since:"11"`
 
 	ClientVPN string `since:"11"` // the Client VPN endpoint of a row of the table ClientVPNNodes
+
+	FileSystem string `since:"18"` // of a row of the table MountTargets
 }
 
 // PeeringSide is one of the two VPCs of a peering.

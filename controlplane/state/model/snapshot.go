@@ -65,10 +65,13 @@ type Snapshot struct {
 	// Unused says that its volume had not yet been any instance's disk. It then has no TPM state and no UEFI variables.
 	Unused bool `since:"15,optional"`
 
-	// Replica is the instance whose replica the snapshot is part of. Such a snapshot has no owner, and shares blocks only with other
+	// Replica is the instance or file system whose replica the snapshot is part of. Such a snapshot has no owner, and shares blocks only with other
 	// replicas. Peer is the host that receives it while it is pending, unless its own host has the repository.
 	Replica string `since:"17"`
 	Peer    string `since:"17"`
+
+	// FileSystem is that of its volume. Like the volume, such a snapshot is hidden from its account.
+	FileSystem string `since:"18"`
 
 	// Backup is the operator's backup that the snapshot belongs to. Its account cannot delete it.
 	Backup string `since:"7"`
@@ -130,9 +133,9 @@ func (s *Snapshot) Open() bool {
 }
 
 // OwnedBy reports whether the snapshot belongs to an account in a region. It is false for a snapshot in the Recycle
-// Bin.
+// Bin, and for a file system's snapshot.
 func (s *Snapshot) OwnedBy(account, region string) bool {
-	return !s.Bin.Holds() && s.Owned.OwnedBy(account, region)
+	return !s.Bin.Holds() && s.FileSystem == "" && s.Owned.OwnedBy(account, region)
 }
 
 // SharedWith returns the accounts that the snapshot is shared with. "all" stands for every account.

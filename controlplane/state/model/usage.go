@@ -13,6 +13,7 @@ const (
 	UsageVolume   UsageKind = "volume"          // Type is the volume type
 	UsageSnapshot UsageKind = "snapshot"
 	UsageBucket   UsageKind = "bucket"
+	UsageFiles    UsageKind = "file-system"
 	UsageAddress  UsageKind = "address" // a public IPv4 address; Type is AddressInUse or AddressIdle
 	UsageNAT      UsageKind = "nat-gateway"
 	UsageEndpoint UsageKind = "vpc-endpoint"
@@ -31,7 +32,9 @@ const (
 const HoursPerMonth = 730
 
 // Storage reports whether the kind is counted in GiB-months.
-func (k UsageKind) Storage() bool { return k == UsageVolume || k == UsageSnapshot || k == UsageBucket }
+func (k UsageKind) Storage() bool {
+	return k == UsageVolume || k == UsageSnapshot || k == UsageBucket || k == UsageFiles
+}
 
 // Unit returns the unit of the kind's quantities, as Cost Explorer names it.
 func (k UsageKind) Unit() string {

@@ -97,12 +97,16 @@ type Volume struct {
 	// that file was encrypted.
 	Renames     string `since:"17"`
 	EncryptedAs string `since:"17"`
+
+	// FileSystem is the EFS file system whose data the volume is. A host's kernel mounts such a volume, so its account must never get
+	// at its blocks.
+	FileSystem string `since:"18"`
 }
 
 // OwnedBy reports whether the volume belongs to an account in a region. It is false for a volume in the Recycle Bin,
-// which only the Recycle Bin's actions can see.
+// which only the Recycle Bin's actions can see, and for a file system's volume.
 func (v *Volume) OwnedBy(account, region string) bool {
-	return !v.Bin.Holds() && v.Owned.OwnedBy(account, region)
+	return !v.Bin.Holds() && v.FileSystem == "" && v.Owned.OwnedBy(account, region)
 }
 
 // Hosts returns the hosts that have all or part of the volume's file, or that will receive it.

@@ -69,6 +69,7 @@ var EndpointServices = []EndpointService{
 	ownService("logs"),
 	ownService("monitoring"),
 	ownService("rbin"),
+	ownService("elasticfilesystem"),
 	ownService("s3"),
 	{Name: "secretsmanager", Signs: "secretsmanager", Interface: true},
 	ownService("servicequotas"),

@@ -39,8 +39,13 @@ var (
 
 	// VolumesByHost has all hosts with files of a volume, and VolumesByLoading the snapshots that volumes still
 	// need. See VolumeGiB for VolumesByGiB.
-	Volumes           = Define("volumes", byQuota, func(r *model.Volume) string { return r.ID })
-	VolumesByAccount  = byAccount(Volumes)
+	Volumes          = Define("volumes", byQuota, func(r *model.Volume) string { return r.ID })
+	VolumesByAccount = by(Volumes, "account", func(r *model.Volume) string {
+		if r.FileSystem != "" { // the account has only the file system
+			return ""
+		}
+		return r.Account
+	})
 	VolumesByInstance = by(Volumes, "instance", func(r *model.Volume) string { return r.Instance })
 	VolumesByHost     = byEach(Volumes, "host", (*model.Volume).Hosts)
 	VolumesByLoading  = by(Volumes, "loading", func(r *model.Volume) string {

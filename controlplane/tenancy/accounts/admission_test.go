@@ -79,7 +79,7 @@ func TestNothingThatCostsMoneyIsCreatedWithoutABudget(t *testing.T) {
 	slices.Sort(refused)
 	const want = "ebs:StartSnapshot ec2:AllocateAddress ec2:AllocateHosts ec2:CopySnapshot ec2:CreateCapacityReservation ec2:CreateImage " +
 		"ec2:CreateNatGateway ec2:CreateReplaceRootVolumeTask ec2:CreateSnapshot ec2:CreateVolume ec2:CreateVpcEndpoint " +
-		"ec2:EnableFastLaunch ec2:ExportImage ec2:RunInstances elasticloadbalancing:CreateLoadBalancer"
+		"ec2:EnableFastLaunch ec2:ExportImage ec2:RunInstances elasticfilesystem:CreateFileSystem elasticloadbalancing:CreateLoadBalancer"
 	if got := strings.Join(slices.Compact(refused), " "); got != want {
 		t.Errorf("refused: %s", got)
 	}

@@ -57,7 +57,7 @@ func newCloud(t *testing.T) *cloud {
 	c.update(func(tx *store.Tx) (err error) {
 		h := *store.Hosts.Get(tx, "host-1")
 		h.Repository, h.Transfers, h.Features = "repository", true, []string{
-			model.FeatureBalancer, model.FeaturePrivateLink, model.FeatureVPCEndpoints, model.FeatureClientVPN, model.FeatureMirroring,
+			model.FeatureFileSystems, model.FeatureBalancer, model.FeaturePrivateLink, model.FeatureVPCEndpoints, model.FeatureClientVPN, model.FeatureMirroring,
 			model.FeatureHostedZones, model.FeatureIPv6, model.FeatureSavedMemory, model.FeatureGuestAgent, model.FeatureGuestExec,
 			model.FeatureInstanceStore,
 		}

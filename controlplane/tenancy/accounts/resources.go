@@ -55,7 +55,9 @@ func endNode(p *pass, n *model.NetworkNode) error {
 			return err
 		}
 	}
-	if n = table.Get(p, n.ID); nodeEnded(n) {
+	if n = table.Get(p, n.ID); n == nil { // a mount target leaves no row
+		return nil
+	} else if nodeEnded(n) {
 		return drop(p, table, n)
 	}
 	p.await(n.Host, waitNode)
@@ -197,4 +199,16 @@ func endZone(p *pass, z *model.HostedZone) error {
 	return p.change(func() error {
 		return errors.Join(deleteNow(p.Tx, store.RecordSets, store.RecordSetsByZone.All(p, z.ID)), store.HostedZones.Delete(p.Tx, z.ID))
 	})
+}
+
+func endFileSystem(p *pass, f *model.FileSystem) error {
+	if !f.Deleting || store.Volumes.Get(p, f.Volume) == nil {
+		if err := p.change(func() error { return lifecycle.DeleteFileSystem(p.Tx, f) }); err != nil {
+			return err
+		}
+	}
+	if v := store.Volumes.Get(p, f.Volume); v != nil {
+		return endVolume(p, v)
+	}
+	return nil
 }

@@ -46,6 +46,8 @@ var onHosts = []step{
 	indexed(store.InstancesByAccount, "Instances").removedBy(endInstance).
 		unlistedIf(func(i *model.Instance) bool { return !i.Terminated.IsZero() }),
 	indexed(store.VolumesByAccount, "Volumes").removedBy(endVolume),
+	scanned(store.MountTargets, nodeOwner).removedBy(endNode),
+	indexed(store.FileSystemsByAccount, "EFS file systems").removedBy(endFileSystem),
 	indexed(store.VPCEndpointsByAccount, "VPC endpoints").removedBy(endEndpoint),
 	indexed(store.VPCEndpointServicesByAccount, "VPC endpoint services").removedBy(endEndpointService),
 	indexed(store.NATGatewaysByAccount, "NAT gateways").removedBy(endNode).unlistedIf(nodeEnded),

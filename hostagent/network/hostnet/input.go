@@ -82,6 +82,7 @@ func networkInput(set *assigned.Set, prefix string, pool netip.Prefix, over func
 			}
 			i.ClientVPN = in.clientVPN(item.GetNat().GetClientVpn())
 			i.VPCEndpoint = item.GetNat().GetVpcEndpoint() != ""
+			i.MountTarget = item.GetNat().GetFileSystem() != ""
 			in.serviceLink(v, item.GetNat())
 			if i.Balancer = item.GetNat().GetBalancer() != nil; i.Balancer && len(i.Groups) == 0 {
 				openToAll(v, &i)

@@ -12,10 +12,10 @@ import (
 	"strings"
 	"syscall"
 
-	"github.com/vishvananda/netlink"
 	"golang.org/x/sys/unix"
 
 	"github.com/micacloud/mica/internal/child"
+	"github.com/micacloud/mica/netplane/kernel/netns"
 )
 
 const (
@@ -104,8 +104,7 @@ func confineChildren() error {
 
 // startGanesha starts Ganesha in the jail and in the calling thread's namespaces. Stop the result even after an error.
 func startGanesha(ctx context.Context) (*process, error) {
-	loopback := &netlink.Device{LinkAttrs: netlink.LinkAttrs{Name: "lo"}}
-	if err := errors.Join(netlink.LinkSetUp(loopback), confineChildren()); err != nil {
+	if err := errors.Join(netns.LoopbackUp(), confineChildren()); err != nil {
 		return nil, fmt.Errorf("confine Ganesha: %w", err)
 	}
 

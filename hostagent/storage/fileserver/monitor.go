@@ -8,6 +8,8 @@ import (
 	"net"
 	"slices"
 	"time"
+
+	"github.com/micacloud/mica/internal/base/backoff"
 )
 
 // object is an argument of a QMP command.
@@ -22,7 +24,13 @@ type monitor struct {
 
 // withMonitor connects to the QEMU of a volume's server, and returns the first error of fn's commands.
 func (s Servers) withMonitor(ctx context.Context, volume string, fn func(*monitor)) error {
+	// A server that has just started needs a moment.
+	starting, cancel := context.WithTimeout(ctx, 10*time.Second)
+	defer cancel()
 	c, err := s.daemon(volume).Dial(monitorSocket)
+	for err != nil && s.Runs(volume) && backoff.Sleep(starting, tick) {
+		c, err = s.daemon(volume).Dial(monitorSocket)
+	}
 	if err != nil {
 		return fmt.Errorf("the file server has not opened its volume: %w", err)
 	}

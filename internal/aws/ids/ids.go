@@ -50,6 +50,8 @@ const (
 	PrefixList        = "pl"
 	VPCEndpoint       = "vpce"
 	EndpointNode      = "vpcen" // Mica only
+	FileSystem        = "fs"
+	MountTarget       = "fsmt"
 	EndpointService   = "vpce-svc"
 	ServicePermission = "vpce-svc-perm"
 	ProfileAssoc      = "iip-assoc"

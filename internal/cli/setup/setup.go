@@ -11,6 +11,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/micacloud/mica/controlplane/objects/engine"
+	"github.com/micacloud/mica/hostagent/storage/fileserver"
 	"github.com/micacloud/mica/internal/cli"
 	"github.com/micacloud/mica/internal/cli/local"
 	"github.com/micacloud/mica/internal/daemon"
@@ -19,7 +20,7 @@ import (
 // Commands returns the package's top-level commands.
 func Commands() []*cobra.Command {
 	return []*cobra.Command{
-		initCommand(), upCommand(), downCommand(), serverCommand(), agentCommand(), guardianCommand(), blocksCommand(),
+		initCommand(), upCommand(), downCommand(), serverCommand(), agentCommand(), guardianCommand(), blocksCommand(), nfsCommand(),
 		objectsCommand(), mailCommand(),
 	}
 }
@@ -104,6 +105,14 @@ func blocksCommand() *cobra.Command {
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			return daemon.RunBlockServer(cmd.Context(), cli.String(cmd, "run-dir"))
 		},
+	}
+}
+
+func nfsCommand() *cobra.Command {
+	return &cobra.Command{
+		Use: "nfs", Short: "Serve one EFS file system", Hidden: true, DisableFlagParsing: true,
+		Long: "Serve one EFS file system. The agent starts this process, which keeps running when the agent stops.",
+		RunE: func(cmd *cobra.Command, args []string) error { return fileserver.Main(cmd.Context(), args) },
 	}
 }
 

@@ -8,6 +8,7 @@ import (
 	"path/filepath"
 	"runtime"
 
+	"github.com/vishvananda/netlink"
 	"golang.org/x/sys/unix"
 )
 
@@ -127,4 +128,9 @@ func Names() ([]string, error) {
 		out = append(out, e.Name())
 	}
 	return out, nil
+}
+
+// LoopbackUp enables the loopback device of the calling thread's namespace.
+func LoopbackUp() error {
+	return netlink.LinkSetUp(&netlink.Device{LinkAttrs: netlink.LinkAttrs{Name: "lo"}})
 }

@@ -12,9 +12,10 @@ type Kind int
 
 // The kinds of policies.
 const (
-	Identity Kind = iota // of users, groups and roles; boundaries and session policies are written alike
-	Resource             // on a resource, and says who
-	Trust                // of a role: who may take it on
+	Identity   Kind = iota // of users, groups and roles; boundaries and session policies are written alike
+	Resource               // on a resource, and says who
+	Trust                  // of a role: who may take it on
+	FileSystem             // like Resource, but a statement may omit its resource
 )
 
 // Policy is a parsed document. It never changes, and may be shared.
@@ -175,7 +176,7 @@ func (p *parser) sid(s *Statement, n *node) error {
 		return nil
 	case n.kind != '"':
 		return p.about(n, "a Sid must be a string, not %s", n.says())
-	case p.kind != Resource && !sidForm.MatchString(n.text):
+	case p.kind != Resource && p.kind != FileSystem && !sidForm.MatchString(n.text):
 		return p.about(n, "invalid Sid %q: only A-Z, a-z and 0-9 are allowed", n.text)
 	case n.text != "" && slices.Contains(p.sids, n.text):
 		return p.about(n, "duplicate Sid %q: each Sid must be unique", n.text)
@@ -247,6 +248,10 @@ func (p *parser) resource(s *Statement, n *node, in map[string]*node) error {
 				return p.about(in[name], "a trust policy cannot have the element %q, because it always applies to its role", name)
 			}
 		}
+		return nil
+	}
+	if p.kind == FileSystem && in["Resource"] == nil && in["NotResource"] == nil {
+		s.resources = append(s.resources, p.compileARN("*"))
 		return nil
 	}
 	list, not, err := p.either(n, in, "Resource")

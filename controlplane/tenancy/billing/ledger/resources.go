@@ -46,7 +46,7 @@ func amountIf(charged bool, amount float64) float64 {
 func resourceOf(r store.Reader, row any) resource {
 	switch x := row.(type) {
 	case *model.Volume:
-		usable := x.State != model.VolumeDeleting && x.State != model.VolumeError
+		usable := x.State != model.VolumeDeleting && x.State != model.VolumeError && x.FileSystem == ""
 		return resource{id: x.ID, Owned: x.Owned, zone: x.Zone, created: x.Created, tags: x.Tags,
 			rate: rate{kind: model.UsageVolume, typ: x.Type, amount: amountIf(usable, float64(x.SizeGiB))}}
 	case *model.Snapshot:
@@ -55,6 +55,9 @@ func resourceOf(r store.Reader, row any) resource {
 			rate: rate{kind: model.UsageSnapshot, amount: amountIf(charged, float64(x.Stored)/gib)}}
 	case *model.BucketSize:
 		return resource{id: "bucket/" + x.Name, Owned: x.Owned, tags: x.Tags, rate: rate{kind: model.UsageBucket, amount: float64(x.Bytes) / gib}}
+	case *model.FileSystem:
+		return resource{id: x.ID, Owned: x.Owned, created: x.Created, tags: x.Tags,
+			rate: rate{kind: model.UsageFiles, amount: amountIf(!x.Deleting, float64(x.Server.UsedBytes)/gib)}}
 	case *model.ElasticIP:
 		use := model.AddressInUse
 		if x.Association == "" {
@@ -108,6 +111,7 @@ func resourcesOf(r store.Reader, account string) []resource {
 		charged(r, store.VolumesByAccount.All(r, account)),
 		charged(r, store.SnapshotsByAccount.All(r, account)),
 		charged(r, store.BucketSizesByAccount.All(r, account)),
+		charged(r, store.FileSystemsByAccount.All(r, account)),
 		charged(r, store.ElasticIPsByAccount.All(r, account)),
 		charged(r, store.InterfacesByAccount.All(r, account)),
 		charged(r, store.NATGatewaysByAccount.All(r, account)),

@@ -35,7 +35,7 @@ const (
 // defaults are near EC2's prices, so that budgets and Spot limits written for EC2 make sense.
 var defaults = map[string]float64{
 	VCPU: 0.001, Memory: 0.01, "device": 0,
-	"volume": 0.08, "snapshot": 0.05, "bucket": 0.023,
+	"volume": 0.08, "snapshot": 0.05, "bucket": 0.023, "file-system": 0.30,
 	"address": 0.005, "nat-gateway": 0.045, "vpc-endpoint": 0.01, "load-balancer": 0.0225,
 }
 

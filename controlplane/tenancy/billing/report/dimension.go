@@ -61,12 +61,13 @@ const (
 	vpc           = "Amazon Virtual Private Cloud"
 	loadBalancing = "Amazon Elastic Load Balancing"
 	s3            = "Amazon Simple Storage Service"
+	efs           = "Amazon Elastic File System"
 	savingsPlans  = "Savings Plans for AWS Compute usage"
 )
 
 var serviceCodes = map[string]string{
 	compute: "AmazonEC2", ec2Other: "AmazonEC2", vpc: "AmazonVPC", loadBalancing: "AWSELB", s3: "AmazonS3",
-	savingsPlans: "ComputeSavingsPlans",
+	savingsPlans: "ComputeSavingsPlans", efs: "AmazonEFS",
 }
 
 // names are AWS's names for a kind of usage. A usage type that ends in a colon is followed by the line's type.
@@ -82,6 +83,7 @@ var kindNames = map[model.UsageKind]names{
 	model.UsageSnapshot: {ec2Other, "CreateSnapshot", "EBS:SnapshotUsage", "EC2: EBS - Snapshots"},
 	model.UsageNAT:      {ec2Other, "NatGateway", "NatGateway-Hours", "EC2: NAT Gateway - Running Hours"},
 	model.UsageBucket:   {s3, "StandardStorage", "TimedStorage-ByteHrs", "S3: Storage - Standard"},
+	model.UsageFiles:    {efs, "Storage", "TimedStorage-ByteHrs", ""},
 	model.UsageAddress:  {vpc, "AllocateAddressVPC", "PublicIPv4:InUseAddress", ""},
 	model.UsageEndpoint: {vpc, "VpcEndpoint", "VpcEndpoint-Hours", ""},
 	model.UsageBalancer: {loadBalancing, "LoadBalancing", "LoadBalancerUsage", "EC2: ELB - Running Hours"},

@@ -14,6 +14,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/wire/gen/course"
 	"github.com/micacloud/mica/controlplane/api/wire/gen/dlm"
 	"github.com/micacloud/mica/controlplane/api/wire/gen/ebs"
+	"github.com/micacloud/mica/controlplane/api/wire/gen/elasticfilesystem"
 	"github.com/micacloud/mica/controlplane/api/wire/gen/elasticloadbalancing"
 	"github.com/micacloud/mica/controlplane/api/wire/gen/events"
 	"github.com/micacloud/mica/controlplane/api/wire/gen/fis"
@@ -973,6 +974,77 @@ var services = []service{
 		"ListSnapshotBlocks": func() (input, output) { return new(ebs.ListSnapshotBlocksRequest), new(ebs.ListSnapshotBlocksResponse) },
 		"ListChangedBlocks":  func() (input, output) { return new(ebs.ListChangedBlocksRequest), new(ebs.ListChangedBlocksResponse) },
 		"GetSnapshotBlock":   func() (input, output) { return new(ebs.GetSnapshotBlockRequest), new(ebs.GetSnapshotBlockResponse) },
+	}},
+	{elasticfilesystem.Service, table{
+		"CreateFileSystem": func() (input, output) {
+			return new(elasticfilesystem.CreateFileSystemRequest), new(elasticfilesystem.FileSystemDescription)
+		},
+		"DescribeFileSystems": func() (input, output) {
+			return new(elasticfilesystem.DescribeFileSystemsRequest), new(elasticfilesystem.DescribeFileSystemsResponse)
+		},
+		"UpdateFileSystem": func() (input, output) {
+			return new(elasticfilesystem.UpdateFileSystemRequest), new(elasticfilesystem.FileSystemDescription)
+		},
+		"UpdateFileSystemProtection": func() (input, output) {
+			return new(elasticfilesystem.UpdateFileSystemProtectionRequest), new(elasticfilesystem.FileSystemProtectionDescription)
+		},
+		"DeleteFileSystem": func() (input, output) {
+			return new(elasticfilesystem.DeleteFileSystemRequest), new(elasticfilesystem.DeleteFileSystemResult)
+		},
+		"CreateMountTarget": func() (input, output) {
+			return new(elasticfilesystem.CreateMountTargetRequest), new(elasticfilesystem.MountTargetDescription)
+		},
+		"DescribeMountTargets": func() (input, output) {
+			return new(elasticfilesystem.DescribeMountTargetsRequest), new(elasticfilesystem.DescribeMountTargetsResponse)
+		},
+		"DeleteMountTarget": func() (input, output) {
+			return new(elasticfilesystem.DeleteMountTargetRequest), new(elasticfilesystem.DeleteMountTargetResult)
+		},
+		"DescribeMountTargetSecurityGroups": func() (input, output) {
+			return new(elasticfilesystem.DescribeMountTargetSecurityGroupsRequest), new(elasticfilesystem.DescribeMountTargetSecurityGroupsResponse)
+		},
+		"ModifyMountTargetSecurityGroups": func() (input, output) {
+			return new(elasticfilesystem.ModifyMountTargetSecurityGroupsRequest), new(elasticfilesystem.ModifyMountTargetSecurityGroupsResult)
+		},
+		"PutFileSystemPolicy": func() (input, output) {
+			return new(elasticfilesystem.PutFileSystemPolicyRequest), new(elasticfilesystem.FileSystemPolicyDescription)
+		},
+		"DescribeFileSystemPolicy": func() (input, output) {
+			return new(elasticfilesystem.DescribeFileSystemPolicyRequest), new(elasticfilesystem.FileSystemPolicyDescription)
+		},
+		"DeleteFileSystemPolicy": func() (input, output) {
+			return new(elasticfilesystem.DeleteFileSystemPolicyRequest), new(elasticfilesystem.DeleteFileSystemPolicyResult)
+		},
+		"PutBackupPolicy": func() (input, output) {
+			return new(elasticfilesystem.PutBackupPolicyRequest), new(elasticfilesystem.BackupPolicyDescription)
+		},
+		"DescribeBackupPolicy": func() (input, output) {
+			return new(elasticfilesystem.DescribeBackupPolicyRequest), new(elasticfilesystem.BackupPolicyDescription)
+		},
+		"PutLifecycleConfiguration": func() (input, output) {
+			return new(elasticfilesystem.PutLifecycleConfigurationRequest), new(elasticfilesystem.LifecycleConfigurationDescription)
+		},
+		"DescribeLifecycleConfiguration": func() (input, output) {
+			return new(elasticfilesystem.DescribeLifecycleConfigurationRequest), new(elasticfilesystem.LifecycleConfigurationDescription)
+		},
+		"TagResource": func() (input, output) {
+			return new(elasticfilesystem.TagResourceRequest), new(elasticfilesystem.TagResourceResult)
+		},
+		"UntagResource": func() (input, output) {
+			return new(elasticfilesystem.UntagResourceRequest), new(elasticfilesystem.UntagResourceResult)
+		},
+		"ListTagsForResource": func() (input, output) {
+			return new(elasticfilesystem.ListTagsForResourceRequest), new(elasticfilesystem.ListTagsForResourceResponse)
+		},
+		"CreateTags": func() (input, output) {
+			return new(elasticfilesystem.CreateTagsRequest), new(elasticfilesystem.CreateTagsResult)
+		},
+		"DeleteTags": func() (input, output) {
+			return new(elasticfilesystem.DeleteTagsRequest), new(elasticfilesystem.DeleteTagsResult)
+		},
+		"DescribeTags": func() (input, output) {
+			return new(elasticfilesystem.DescribeTagsRequest), new(elasticfilesystem.DescribeTagsResponse)
+		},
 	}},
 	{rbin.Service, table{
 		"CreateRule":    func() (input, output) { return new(rbin.CreateRuleRequest), new(rbin.CreateRuleResponse) },

@@ -210,6 +210,9 @@ func (g *generator) traits(name string) {
 		if g.service.name == "secretsmanager" {
 			continue // its token is the ID of a version, and counts for one secret for as long as that version exists
 		}
+		if m.Name == "CreationToken" {
+			continue // it names an EFS file system for as long as that exists, and is free again afterwards
+		}
 		if m.Name == "ClientToken" || m.IdempotencyToken && token == "nil, false" {
 			token = "v." + field(m.Name) + ", true"
 		}

@@ -1,0 +1,174 @@
+package lifecycle
+
+import (
+	"cmp"
+	"slices"
+
+	"github.com/micacloud/mica/controlplane/compute/scheduler"
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/aws/apierr"
+	"github.com/micacloud/mica/internal/aws/ids"
+)
+
+// CreateFileSystem stores a file system and its new volume, which has a size and may have a key and a zone.
+func CreateFileSystem(tx *store.Tx, f *model.FileSystem, v model.Volume, policy scheduler.Policy) error {
+	f.ID, f.Volume, f.Created = ids.New(ids.FileSystem), ids.New(ids.Volume), tx.Now()
+	v.ID, v.FileSystem, v.Owned, v.Tags, v.Type = f.Volume, f.ID, f.Owned, f.Tags, model.VolumeTypeEFS
+
+	h, err := firstFileHost(tx, &v, policy)
+	if err != nil {
+		return err
+	}
+	v.Host, v.Zone = h.ID, h.Zone
+	_, err = CreateVolume(tx, v)
+	return errorsOf(err, store.FileSystems.Put(tx, f))
+}
+
+// canServe reports whether a host has the programs that a volume needs.
+func canServe(h *model.Host, v *model.Volume) bool {
+	return v.FileSystem == "" || slices.Contains(h.Features, model.FeatureFileSystems)
+}
+
+// firstFileHost returns the host with the most free space for a file system's empty volume.
+func firstFileHost(r store.Reader, v *model.Volume, policy scheduler.Policy) (best *model.Host, err error) {
+	installed := false
+	for h := range store.Hosts.List(r) {
+		if h.Region != v.Region || v.Zone != "" && h.Zone != v.Zone || !canServe(h, v) {
+			continue
+		}
+		installed = true
+		_, hasRoom := policy.ChoosePool(h.AllPools(), toPlace(v))
+		if hasRoom && h.Up && !h.Cordoned && h.Unready == "" && (best == nil || freeFor(h, v) > freeFor(best, v)) {
+			best = h
+		}
+	}
+
+	switch where := cmp.Or(v.Zone, v.Region); {
+	case !installed:
+		return nil, apierr.New("UnsupportedAvailabilityZone", "No host in %s can serve file systems. The operator must run "+
+			"`apt install nfs-ganesha nfs-ganesha-vfs` on a host, and restart Mica there.", where)
+	case best == nil:
+		return nil, apierr.New("InsufficientVolumeCapacity", "No available host in %s has room for a file system of %d GiB. "+
+			"Choose a smaller size with the tag %s.", where, v.SizeGiB, model.TagSize)
+	}
+	return best, nil
+}
+
+// RetagFileSystem stores a file system with new tags, and grows it to a size.
+func RetagFileSystem(tx *store.Tx, f *model.FileSystem, sizeGiB int, policy scheduler.Policy) error {
+	v := store.Volumes.Get(tx, f.Volume)
+	if v == nil {
+		return store.FileSystems.Put(tx, f)
+	}
+
+	next := *v
+	next.Tags, next.SizeGiB = f.Tags, max(v.SizeGiB, sizeGiB)
+	if h, more := store.Hosts.Get(tx, v.Host), next.SizeGiB-v.SizeGiB; h != nil && more > 0 {
+		if _, hasRoom := policy.ChoosePool(h.AllPools(), scheduler.Volume{Pool: poolOf(v), MiB: more << 10}); !hasRoom {
+			return apierr.New("InsufficientVolumeCapacity", "The host of %s has no room for another %d GiB.", f.ID, more)
+		}
+	}
+	return errorsOf(putVolume(tx, v, &next), store.FileSystems.Put(tx, f))
+}
+
+// DeleteFileSystem has the hosts delete a file system's data.
+func DeleteFileSystem(tx *store.Tx, f *model.FileSystem) error {
+	if v := store.Volumes.Get(tx, f.Volume); v != nil {
+		if err := deleteVolume(tx, v); err != nil {
+			return err
+		}
+	}
+	if store.Volumes.Get(tx, f.Volume) == nil {
+		return store.FileSystems.Delete(tx, f.ID)
+	}
+
+	next := *f
+	next.Deleting = true
+	return store.FileSystems.Put(tx, &next)
+}
+
+// FileSystemOf returns the file system whose data is a volume, or nil.
+func FileSystemOf(r store.Reader, v *model.Volume) *model.FileSystem {
+	if v.FileSystem == "" {
+		return nil
+	}
+	if f := store.FileSystems.Get(r, v.FileSystem); f != nil && f.Volume == v.ID {
+		return f
+	}
+	return nil
+}
+
+// FileSystemState returns a file system's LifeCycleState, and why its clients are not served. As in EFS, a failure that passes by
+// itself does not change the state.
+func FileSystemState(r store.Reader, f *model.FileSystem) (state, problem string) {
+	v := store.Volumes.Get(r, f.Volume)
+	switch {
+	case f.Deleting:
+		return "deleting", ""
+	case v == nil:
+		return "error", "its data was not restored"
+	case v.State == model.VolumeError || v.Missing:
+		return "error", v.Fault
+	}
+
+	switch h := store.Hosts.Get(r, v.Holder()); {
+	case h == nil:
+		problem = "it waits for a host in " + v.Zone + " that has NFS-Ganesha"
+	case !h.Up:
+		problem = "its host " + h.Name + " is down"
+	case f.Server.Host == h.ID:
+		problem = f.Server.Problem
+	}
+
+	switch problem = cmp.Or(problem, v.Fault); {
+	case !ServesFiles(f, v) || f.Server.Host != v.Host && v.Made:
+		return "updating", problem
+	case !v.Made:
+		return "creating", problem
+	}
+	return "available", problem
+}
+
+// ServesFiles reports whether the host of a file system's volume should run the server.
+func ServesFiles(f *model.FileSystem, v *model.Volume) bool {
+	return v.State == model.VolumeAvailable && f.MoveTo == "" && v.From == "" && v.Restore == "" && v.Renames == "" && !v.PoolMove.Running
+}
+
+// ReportFileServer applies a host's report about the server of a volume. stopped is the Move for which the server has stopped.
+func ReportFileServer(tx *store.Tx, volume string, s model.FileServer, stopped int64) error {
+	v := store.Volumes.Get(tx, volume)
+	if v == nil || v.Host != s.Host || FileSystemOf(tx, v) == nil {
+		return nil
+	}
+
+	f := FileSystemOf(tx, v)
+	next := *f
+	s.Problem, s.UsedBytes = clip(s.Problem), cmp.Or(s.UsedBytes, f.Server.UsedBytes)
+	next.Server = s
+
+	var err error
+	switch {
+	case f.MoveTo != "" && stopped == f.Move:
+		if next.MoveTo = ""; fileDestination(tx, v, func(h *model.Host) bool { return h.ID == f.MoveTo }) != "" {
+			err = bringVolume(tx, v, f.MoveTo)
+		}
+	case s.Serving && !v.Made && v.Restore == "": // clients are admitted from now on, and the volume is never formatted again
+		made := *v
+		made.Made = true
+		err = store.Volumes.Put(tx, &made)
+	case s == f.Server:
+		return nil
+	}
+	return errorsOf(err, store.FileSystems.Put(tx, &next))
+}
+
+// mountTargetHost returns the host that has a mount target's data. That host may still serve while its agent is down.
+func mountTargetHost(r store.Reader, n *model.NetworkNode) string {
+	if f := store.FileSystems.Get(r, n.FileSystem); f != nil {
+		if v := store.Volumes.Get(r, f.Volume); v != nil {
+			return v.Holder()
+		}
+	}
+	return ""
+}

@@ -1,0 +1,129 @@
+package lifecycle
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"github.com/micacloud/mica/controlplane/compute/copies"
+	"github.com/micacloud/mica/controlplane/compute/scheduler"
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/aws/ids"
+)
+
+// FileSystemStep returns the change that is due for a file system, or nil. It must be called in the transaction that applies it.
+func FileSystemStep(r store.Reader, id string, now time.Time, policy scheduler.Policy, fenced func(host string) bool) func(*store.Tx) error {
+	f := store.FileSystems.Get(r, id)
+	if f == nil {
+		return nil
+	}
+	v := store.Volumes.Get(r, f.Volume)
+	if v == nil && f.Deleting {
+		return func(tx *store.Tx) error { return DeleteFileSystem(tx, f) }
+	} else if v == nil || v.State != model.VolumeAvailable {
+		return nil
+	}
+
+	switch h := store.Hosts.Get(r, v.Host); {
+	case h == nil: // unless it is being restored, its host was lost before it was formatted
+		if to, _ := firstFileHost(r, v, policy); to != nil && v.Restore == "" {
+			return func(tx *store.Tx) error { return bringVolume(tx, v, to.ID) }
+		}
+
+	case v.From != "":
+		if !h.Up { // clients wait during a copy, so the source serves them again
+			back := *v
+			back.Host, back.From, back.Fault, back.Leftovers = v.From, "", "", append(slices.Clone(v.Leftovers), v.Host)
+			return func(tx *store.Tx) error { return store.Volumes.Put(tx, &back) }
+		}
+
+	case h.Storage != "" && fenced(h.ID):
+		if to := fileDestination(r, v, func(to *model.Host) bool { return to.Storage == h.Storage && !fenced(to.ID) }); to != "" {
+			return func(tx *store.Tx) error { return errorsOf(moveFileSystem(tx, f, ""), bringVolume(tx, v, to)) }
+		}
+
+	case !h.Up:
+		if fenced(h.ID) && now.Sub(h.UpChanged) >= FailoverDelay && FileSystemRecovers(r, f) {
+			return func(tx *store.Tx) error {
+				_, err := failOverFiles(tx, f)
+				return err
+			}
+		}
+
+	case h.Draining && ServesFiles(f, v):
+		to := cmp.Or(fileDestination(r, v, func(to *model.Host) bool { return to.Storage == h.Storage }), fileDestination(r, v, nil))
+		if to != "" {
+			return func(tx *store.Tx) error { return moveFileSystem(tx, f, to) }
+		}
+	}
+	return nil
+}
+
+// fileDestination returns another host that can take a file system's volume, or "". suits may be nil.
+func fileDestination(r store.Reader, v *model.Volume, suits func(*model.Host) bool) string {
+	hosts, err := destinationsFor(r, []*model.Volume{v}, "", func(h *model.Host) bool { return h.ID != v.Host && (suits == nil || suits(h)) })
+	if err != nil {
+		return ""
+	}
+	return hosts[0]
+}
+
+// canHold reports whether a host can serve a volume's file system, if it has one, and has room for the files.
+func canHold(r store.Reader, h *model.Host, v *model.Volume) bool {
+	f := FileSystemOf(r, v)
+	return f == nil || canServe(h, v) && (h.DiskMiB == 0 || CanReach(r, v, h.ID) || int64(freeFor(h, v))<<20 > f.Server.UsedBytes)
+}
+
+// moveFileSystem has the server stop, so that the volume can then go to a host. An empty host cancels the move.
+func moveFileSystem(tx *store.Tx, f *model.FileSystem, to string) error {
+	next := *f
+	if next.MoveTo = to; f.MoveTo == "" { // a restored state has forgotten later numbers
+		next.Move = max(f.Move+1, tx.Now().UnixMilli())
+	}
+	return store.FileSystems.Put(tx, &next)
+}
+
+// GuardsFiles reports whether a host's guardian must fence a file system's server.
+func GuardsFiles(r store.Reader, f *model.FileSystem, h *model.Host) bool {
+	return h.Storage != "" || h.Guardian && FileReplicaInterval(r, f) > 0 && ReplicationSettings(r).Automatic
+}
+
+// FileSystemRecovers reports whether a file system is served elsewhere without a command if its host dies now.
+func FileSystemRecovers(r store.Reader, f *model.FileSystem) bool {
+	x := ReplicatedOf(r, f.ID)
+	switch {
+	case x.Home == nil || !GuardsFiles(r, f, x.Home):
+		return false
+	case x.Home.Storage != "":
+		return fileDestination(r, x.Volumes[0], func(h *model.Host) bool { return h.Storage == x.Home.Storage }) != ""
+	}
+	return f.Server.Host == x.Home.ID && f.Server.Guarded && failoverSnapshot(r, f) != nil
+}
+
+// failoverSnapshot returns a file system's replica, if another host can serve it now.
+func failoverSnapshot(r store.Reader, f *model.FileSystem) *model.Snapshot {
+	x := ReplicatedOf(r, f.ID)
+	point := x.RecoveryPoint(r)
+	if point == nil || x.Every == 0 || x.Volumes[0].From != "" || reaches(r, point[0].Repository, x.Home.ID) == "" {
+		return nil
+	}
+
+	probe := *x.Volumes[0]
+	probe.SnapshotID = point[0].ID
+	if !slices.ContainsFunc(RestoreHosts(r, &probe), func(h *model.Host) bool { return h.ID != x.Home.ID && !h.Cordoned }) {
+		return nil
+	}
+	return point[0]
+}
+
+// failOverFiles returns a file system to its failoverSnapshot. The old disk has the last writes, and becomes another file system.
+func failOverFiles(tx *store.Tx, f *model.FileSystem) (copies.Item, error) {
+	v, s := store.Volumes.Get(tx, f.Volume), failoverSnapshot(tx, f)
+	item := copies.ItemOf(v)
+	item.Saved, item.Snapshot = s.Created, s.ID
+
+	return item, errorsOf(cancelReplica(tx, f.ID), moveFileSystem(tx, f, ""),
+		putAsFileSystem(tx, keptDisk(tx, v), ids.New(ids.FileSystem), asideTags(f.ID, "before the failover")),
+		reviveVolume(tx, v, s, model.RestoreClearing, v.Leftovers))
+}

@@ -1,0 +1,88 @@
+package lifecycle
+
+import (
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/aws/apierr"
+	"github.com/micacloud/mica/internal/aws/ids"
+)
+
+// putAsFileSystem stores a volume as the data of a new file system, which has no mount targets.
+func putAsFileSystem(tx *store.Tx, v *model.Volume, id string, tags model.Tags) error {
+	next := *v
+	next.FileSystem, next.Tags = id, tags
+	f := &model.FileSystem{ID: id, Owned: v.Owned, Volume: v.ID, Token: id, Created: tx.Now(), Tags: tags}
+	return errorsOf(store.Volumes.Put(tx, &next), store.FileSystems.Put(tx, f))
+}
+
+// asideTags returns the tags of a file system that keeps other data of an original.
+func asideTags(original, when string) model.Tags {
+	return model.Tags{"Name": original + " " + when, model.TagKeptFrom: original, model.TagReplicate: "off"}
+}
+
+// adoptFileSystem gives a file system to a volume that a host has, and that a restored state does not know.
+func adoptFileSystem(tx *store.Tx, v *model.Volume) error {
+	switch {
+	case v.FileSystem == "" || FileSystemOf(tx, v) != nil:
+		return nil
+	case store.FileSystems.Get(tx, v.FileSystem) == nil:
+		return putAsFileSystem(tx, v, v.FileSystem, v.Tags)
+	}
+	return putAsFileSystem(tx, v, ids.New(ids.FileSystem), asideTags(v.FileSystem, "as its host had it"))
+}
+
+// restoredFiles returns a new volume that a host of a zone will fill from a file system's snapshot.
+func restoredFiles(tx *store.Tx, s *model.Snapshot, zone string) (*model.Volume, error) {
+	v := &model.Volume{
+		ID: ids.New(ids.Volume), FileSystem: s.FileSystem, Owned: s.Owned, Zone: zone, Type: model.VolumeTypeEFS, SizeGiB: s.SizeGiB,
+		State: model.VolumeAvailable, SnapshotID: s.ID, Loading: true, Restore: model.RestoreLoading, Created: tx.Now(), Filled: tx.Now(),
+	}
+	if s.KMSKey != "" {
+		v.KMSKey, v.DataKey = s.KMSKey, s.Key
+	}
+	if len(RestoreHosts(tx, v)) == 0 {
+		return nil, apierr.New("IncorrectState", "No host in the zone %q has NFS-Ganesha and can access the backups.", zone)
+	}
+	return v, nil
+}
+
+// RestoreFileSystem creates a file system from the snapshot of another, and returns its ID.
+func RestoreFileSystem(tx *store.Tx, s *model.Snapshot, zone string) (string, error) {
+	v, err := restoredFiles(tx, s, zone)
+	if err != nil {
+		return "", err
+	}
+	id := ids.New(ids.FileSystem)
+	return id, putAsFileSystem(tx, v, id, model.Tags{"Name": s.FileSystem + " from " + s.Backup})
+}
+
+// RevertFileSystem gives a file system the content of its snapshot. Unless it is discarded, the replaced content becomes the new
+// file system kept.
+func RevertFileSystem(tx *store.Tx, s *model.Snapshot, discard bool) (kept string, err error) {
+	f := store.FileSystems.Get(tx, s.FileSystem)
+	if f == nil || f.Deleting || store.Volumes.Get(tx, f.Volume) == nil {
+		return "", apierr.New("IncorrectState", "The file system %s was deleted. Restore a copy instead, without --in-place.", s.FileSystem)
+	}
+	old := store.Volumes.Get(tx, f.Volume)
+	if h := store.Hosts.Get(tx, old.Holder()); h != nil && !h.Up { // it may still serve its own guests
+		return "", apierr.New("IncorrectState", "The file system %s is on host %s, which is down. Restore a copy, or remove the host with --lost.",
+			f.ID, h.Name)
+	}
+
+	v, err := restoredFiles(tx, s, old.Zone)
+	if err != nil {
+		return "", err
+	}
+	v.SizeGiB, v.Tags, v.Pool = max(v.SizeGiB, old.SizeGiB), f.Tags, old.Pool
+	Succeed(tx, v, old)
+
+	if discard || !old.Made {
+		err = deleteVolume(tx, old)
+	} else {
+		kept = ids.New(ids.FileSystem)
+		err = putAsFileSystem(tx, old, kept, asideTags(f.ID, "before the restore"))
+	}
+	next := *f
+	next.Volume, next.MoveTo, next.Server = v.ID, "", model.FileServer{}
+	return kept, errorsOf(err, cancelReplica(tx, f.ID), store.Volumes.Put(tx, v), store.FileSystems.Put(tx, &next))
+}
