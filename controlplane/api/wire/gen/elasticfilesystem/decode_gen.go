@@ -110,6 +110,7 @@ func (v *CreateTagsRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 		}
 	}
 	d.Require(v.FileSystemId != nil, n, "FileSystemId")
+	d.Require(v.Tags != nil, n, "Tags")
 }
 
 // DecodeQuery implements query.Decodable.

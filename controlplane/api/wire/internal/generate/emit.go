@@ -22,10 +22,12 @@ var openEnums = []string{
 
 // answered are the required members that handlers check, because AWS has a special error for them or does not always
 // require them.
-var answered = []string{
-	"TerminateInstancesRequest.InstanceIds", "CreateTagsRequest.Resources", "CreateTagsRequest.Tags", "DeleteTagsRequest.Resources",
-	"CreateLaunchTemplateVersionRequest.LaunchTemplateData",
-	"SendMessageBatchRequest.Entries", "DeleteMessageBatchRequest.Entries", "ChangeMessageVisibilityBatchRequest.Entries",
+var answered = map[string][]string{
+	"ec2": {
+		"TerminateInstancesRequest.InstanceIds", "CreateTagsRequest.Resources", "CreateTagsRequest.Tags", "DeleteTagsRequest.Resources",
+		"CreateLaunchTemplateVersionRequest.LaunchTemplateData",
+	},
+	"sqs": {"SendMessageBatchRequest.Entries", "DeleteMessageBatchRequest.Entries", "ChangeMessageVisibilityBatchRequest.Entries"},
 }
 
 // maybeEmpty are the members of EC2's requests to which an empty value says something,

@@ -52,7 +52,7 @@ func (g *generator) decoder(name string, enums map[string]bool) error {
 	}
 	g.printf("\t\tdefault:\n\t\t\td.Unknown(k)\n\t\t}\n\t}\n")
 	for _, m := range s.Members {
-		if slices.Contains(s.Required, m.Name) && !slices.Contains(answered, name+"."+m.Name) {
+		if slices.Contains(s.Required, m.Name) && !slices.Contains(answered[g.service.name], name+"."+m.Name) {
 			given := "v." + field(m.Name) + " != nil"
 			if g.Shapes[m.Shape].Type == "list" {
 				given = "len(v." + field(m.Name) + ") > 0"
