@@ -92,6 +92,7 @@ type cephDriver struct {
 	Ceph
 	s     *Store
 	host  string // the ID of this host
+	dir   string // see SwitchToCeph
 	bases [16]sync.Mutex
 	known sync.Map // VolumeInfo by id: asking Ceph takes a process, and agents ask often
 }
@@ -159,6 +160,9 @@ func (c *cephDriver) Describe(ctx context.Context, v Spec) (VolumeInfo, error) {
 
 // Create implements Driver.
 func (c *cephDriver) Create(ctx context.Context, v Spec) error {
+	if err := c.s.checkMounted(); err != nil {
+		return err
+	}
 	defer c.s.lockVolume(v.ID)()
 	if _, err := c.Describe(ctx, v); !errors.Is(err, ErrNotFound) {
 		return err
@@ -276,6 +280,7 @@ func (c *cephDriver) Delete(ctx context.Context, id string) error {
 	if unlock(); err != nil {
 		return err
 	}
+	c.s.sweepShared()
 	return c.s.DeleteVolume(id)
 }
 

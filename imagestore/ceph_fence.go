@@ -9,6 +9,8 @@ import (
 	"os"
 	"slices"
 	"strings"
+
+	"github.com/micacloud/mica/internal/base/failpoint"
 )
 
 const (
@@ -74,6 +76,7 @@ func (c *cephDriver) fence(ctx context.Context, volume string, owned func() erro
 			return fmt.Errorf("add %s to the blocklist, which needs the permission mon 'profile rbd': %w", address, err)
 		}
 	}
+	failpoint.Hit("volume.blocklisted")
 	if err := c.s.detachVariables(volume); err != nil {
 		return err
 	}

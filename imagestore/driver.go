@@ -6,6 +6,8 @@ import (
 	"io/fs"
 	"os"
 	"strings"
+
+	"github.com/micacloud/mica/internal/aws/ids"
 )
 
 // Driver keeps the data of volumes: in files of the store, or in Ceph. Every method may be called again after a crash.
@@ -43,6 +45,9 @@ func (s *Store) Driver(id string) Driver {
 
 // InCeph reports whether a volume is in Ceph, or is to be made there.
 func (s *Store) InCeph(id string) bool {
+	if s.sharedDir() != "" {
+		return ids.Valid(ids.Volume, id)
+	}
 	path, err := s.volumePath(id)
 	if !s.HasCeph() || err != nil {
 		return false

@@ -63,7 +63,7 @@ func (s *Store) createDisk(id string) (*newDisk, error) {
 		return nil, err
 	}
 	if pool == DefaultPool {
-		return s.beginDisk(&newDisk{id: id, dir: s.volumeDir()})
+		return s.beginDisk(&newDisk{id: id, dir: s.ownVolumeDir()})
 	}
 	return s.createIn(pool, id, entry)
 }

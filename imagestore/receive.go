@@ -24,7 +24,7 @@ func (s *Store) Arrived(volume string) (int64, error) {
 	if err != nil {
 		return 0, err
 	}
-	if _, err := os.Stat(path); errors.Is(err, fs.ErrNotExist) {
+	if _, err := os.Stat(path); errors.Is(err, fs.ErrNotExist) && !s.HasCeph() {
 		return 0, nil
 	}
 	b, err := os.ReadFile(beside(path, moveExtension))
@@ -78,6 +78,14 @@ func (s *Store) arrive(ctx context.Context, volume, image string, move int64, in
 			return fmt.Errorf("volume %s: %w", volume, err)
 		}
 	}
+	number := []byte(strconv.FormatInt(move, 10) + "\n")
+	if c, ok := s.Driver(volume).(*cephDriver); ok {
+		if err := c.receive(ctx, volume, File{tmp.Name(), passphrase}, h.size); err != nil {
+			return err
+		}
+		return atomicfile.Write(beside(path, moveExtension), number, 0o600)
+	}
+
 	defer s.lockVolume(volume)()
 	if err := errors.Join(remove(beside(path, moveExtension)), forgetSource(path)); err != nil {
 		return err
@@ -89,5 +97,5 @@ func (s *Store) arrive(ctx context.Context, volume, image string, move int64, in
 		return err
 	}
 	crashpoint("number")
-	return atomicfile.Write(beside(path, moveExtension), []byte(strconv.FormatInt(move, 10)+"\n"), 0o600)
+	return atomicfile.Write(beside(path, moveExtension), number, 0o600)
 }

@@ -12,6 +12,9 @@ import (
 // was. It has a temporary name: a file that is left is swept when the store is opened.
 func (s *Store) Scratch(volume string) string {
 	disk, _ := s.follow(volume, s.beside(volume, extension)) // the volume cannot be read either
+	if s.sharedDir() != "" {
+		disk = filepath.Join(s.ownVolumeDir(), volume)
+	}
 	return filepath.Join(filepath.Dir(disk), s.temp+"backup-"+volume+extension)
 }
 

@@ -1,6 +1,7 @@
 package imagestore
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"io/fs"
@@ -91,8 +92,9 @@ func (s *Store) Close() error { return s.lock.Close() }
 // Dir returns the folder that images and volumes are under.
 func (s *Store) Dir() string { return s.dir }
 
-func (s *Store) imageDir() string  { return filepath.Join(s.dir, "images") }
-func (s *Store) volumeDir() string { return filepath.Join(s.dir, "volumes") }
+func (s *Store) imageDir() string     { return filepath.Join(s.dir, "images") }
+func (s *Store) ownVolumeDir() string { return filepath.Join(s.dir, "volumes") }
+func (s *Store) volumeDir() string    { return cmp.Or(s.sharedDir(), s.ownVolumeDir()) }
 
 // makeDir makes one of the store's folders, with the mode that it needs whatever the
 // umask. A folder that was there keeps its mode except the right to pass.

@@ -120,7 +120,7 @@ func (s *Store) Volume(id string) (VolumeInfo, error) { return s.readVolume(id) 
 
 // Volumes describes all volumes, in the order of their ids.
 func (s *Store) Volumes() ([]VolumeInfo, error) {
-	found, err := volumesIn(s.volumeDir())
+	found, err := volumesIn(s.ownVolumeDir())
 	if err != nil {
 		return nil, err
 	}
@@ -211,7 +211,7 @@ func (s *Store) volumePath(id string) (string, error) {
 	if !ids.Valid(ids.Volume, id) {
 		return "", fmt.Errorf("volume %q: %w (an ID is vol- followed by hexadecimal digits)", id, ErrNotFound)
 	}
-	return s.beside(id, extension), nil
+	return s.beside(id, extension), s.checkMounted()
 }
 
 // beside returns the path of a volume's entry, or of a file that belongs to it.

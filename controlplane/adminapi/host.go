@@ -29,6 +29,7 @@ func (a *API) registerHosts(handle func(pattern string, h http.HandlerFunc)) {
 	handle("POST /v1/hosts/{id}/start-drained", withBody(a.startDrained))
 	a.registerHostData(handle)
 	a.registerPools(handle)
+	a.registerCeph(handle)
 	a.registerReplication(handle)
 	handle("GET "+PathCPUModels, answer(a.cpuModels))
 	handle("PUT "+PathCPUModels, withBody(a.setCPUModel))

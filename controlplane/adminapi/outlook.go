@@ -8,6 +8,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/micacloud/mica/controlplane/compute/cephcluster"
 	"github.com/micacloud/mica/controlplane/compute/copies"
 	"github.com/micacloud/mica/controlplane/compute/lifecycle"
 	"github.com/micacloud/mica/controlplane/state/model"
@@ -28,6 +29,9 @@ type Outlook struct {
 	OnlyState bool `json:"only_state,omitempty"`
 	// StateOn is the host with the newest peer copy of the only server's state.
 	StateOn string `json:"state_on,omitempty"`
+
+	// StopsCeph says that Ceph lacks redundancy now, so its volumes and buckets may pause.
+	StopsCeph bool `json:"stops_ceph,omitempty"`
 
 	// Lost counts what has no other copy. ByItself counts the running instances that start on other hosts if those have room. ByCommand
 	// counts what the operator can bring back. The volumes of an instance count only if they are lost.
@@ -58,6 +62,7 @@ func (a *API) outlook(r *http.Request) (any, error) {
 		return nil, err
 	}
 	all, servers := machines(v), store.Servers.Len(v)
+	ceph := cephcluster.StatusOf(v)
 	for n := range all {
 		o := &all[n]
 		if o.Server != "" || servers == 0 {
@@ -67,6 +72,7 @@ func (a *API) outlook(r *http.Request) (any, error) {
 		if _, on := copies.OnPeer(v, model.PeerState, ""); on != nil && o.OnlyState {
 			o.StateOn = on.Name
 		}
+		o.StopsCeph = ceph.Member(o.Host).Essential
 		o.count(v)
 	}
 	return all, nil
@@ -106,7 +112,7 @@ func (o *Outlook) count(v store.Reader) {
 		if i == nil || b.Epoch != i.Epoch || b.Phase >= model.PhaseEnded {
 			continue
 		}
-		if !o.StopsAPI && lifecycle.RecoversByItself(v, i, b) {
+		if !o.StopsAPI && !o.StopsCeph && lifecycle.RecoversByItself(v, i, b) {
 			automatic[i.ID] = true
 			o.ByItself++
 		} else if store.Hosts.Get(v, o.Host).Storage != "" {

@@ -9,6 +9,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/trail"
 	"github.com/micacloud/mica/controlplane/backup"
 	"github.com/micacloud/mica/controlplane/cluster"
+	"github.com/micacloud/mica/controlplane/compute/cephcluster"
 	"github.com/micacloud/mica/controlplane/compute/control"
 	"github.com/micacloud/mica/controlplane/compute/cpumodel"
 	"github.com/micacloud/mica/controlplane/compute/healthcheck"
@@ -85,6 +86,7 @@ func (s *Server) resourceLoops() []reconcile.Loop {
 	checker := &healthcheck.Checker{Reach: c.HealthCheckReach}
 
 	return slices.Concat(core.Loops(), s.Services.Loops(), rebalancer.Loops(), replicator.Loops(), []reconcile.Loop{
+		cephcluster.Loop(c.Hosts),
 		checker.Loop(),
 		classes.Loop(),
 		cpumodel.Loop(),

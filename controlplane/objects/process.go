@@ -16,6 +16,7 @@ import (
 	"syscall"
 	"time"
 
+	"github.com/micacloud/mica/internal/ceph"
 	"github.com/micacloud/mica/internal/child"
 )
 
@@ -24,6 +25,8 @@ type EngineConfig struct {
 	Location Location
 	Socket   string
 	Secret   string // the value of HeaderSecret
+	// Gateways is set for the store in the Ceph that Mica has set up.
+	Gateways *ceph.Gateways
 }
 
 // EngineReady is the line that the engine prints when it accepts connections.
@@ -49,7 +52,7 @@ type Process struct {
 
 // NewProcess returns an engine that this program becomes when it is run with args.
 func NewProcess(at Location, socket string, args []string, log *slog.Logger) *Process {
-	p := &Process{config: EngineConfig{at, socket, rand.Text()}, args: args, log: log}
+	p := &Process{config: EngineConfig{Location: at, Socket: socket, Secret: rand.Text()}, args: args, log: log}
 	p.transport = &http.Transport{DialContext: p.dial, MaxIdleConnsPerHost: 64, IdleConnTimeout: time.Minute, DisableCompression: true}
 	return p
 }

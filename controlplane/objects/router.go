@@ -9,6 +9,7 @@ import (
 	"maps"
 	"net/http"
 	"net/url"
+	"slices"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -36,6 +37,7 @@ type Router struct {
 	Location Location
 	Local    *Process
 	Others   []*Process
+	Ceph     *CephStore // may be nil
 	// Preferred says that the operator has chosen Location for new buckets.
 	Preferred bool
 	// Witness says that this server has no stores, whatever its settings name.
@@ -153,7 +155,7 @@ func (r *Router) engines() []*Process {
 	if r.Witness {
 		return nil
 	}
-	return append([]*Process{r.Local}, r.Others...)
+	return slices.Concat([]*Process{r.Local}, r.Others, r.Ceph.engines())
 }
 
 // engineOf returns this server's engine for a store.

@@ -102,7 +102,8 @@ func (r *Router) Copies(ctx context.Context, id string) (all []BucketCopy, err e
 	return all, err
 }
 
-// ChooseStore returns the store for a new bucket: the one that the operator prefers, or else the data directory that has buckets.
+// ChooseStore returns the store for a new bucket: the one that the operator prefers, or else Ceph, or else the data directory
+// that has buckets.
 func ChooseStore(ctx context.Context, stores Stores, state store.Reader) (string, error) {
 	var inUse []string
 	for b := range store.Buckets.List(state) {
@@ -111,6 +112,9 @@ func ChooseStore(ctx context.Context, stores Stores, state store.Reader) (string
 		}
 	}
 	r, ok := stores.(*Router)
+	if id := ptr.Val(store.Ceph.Get(state, model.CephID)).BucketStore; id != "" && ok && !r.Preferred {
+		return id, nil
+	}
 	if len(inUse) == 0 {
 		return stores.NewStore()
 	} else if !ok || !state.Knows(schema.BucketStores) {

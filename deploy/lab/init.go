@@ -107,6 +107,15 @@ func mounts(dir string, n nodeSpec) error {
 			todo = append(todo, mount{filepath.Join(dir, "libvirt", from), to, "", "", syscall.MS_BIND})
 		}
 	}
+	for _, to := range []string{"/etc/ceph", "/var/lib/ceph", "/var/log/ceph"} {
+		from := filepath.Join(dir, "ceph", filepath.Base(filepath.Dir(to)))
+		if _, err := os.Stat(to); err != nil || !n.Host {
+			continue
+		} else if err := errors.Join(os.MkdirAll(from, 0o755), os.Chmod(from, 0o755)); err != nil {
+			return err
+		}
+		todo = append(todo, mount{from, to, "", "", syscall.MS_BIND})
+	}
 	for _, m := range todo {
 		if err := syscall.Mount(m.from, m.to, m.kind, m.flags, m.data); err != nil {
 			return fmt.Errorf("mount %s on %s: %w", m.from, m.to, err)

@@ -92,6 +92,9 @@ type Agent struct {
 	keys        dataKeys
 	measured    inbox // measurements from load balancer nodes
 
+	assigning  sync.Mutex // held while assignments are applied, or the storage is switched
+	endSession atomic.Pointer[context.CancelFunc]
+
 	screenshots sync.Mutex // one at a time: a large screen takes 40 MB
 }
 
@@ -158,6 +161,7 @@ func New(cfg Config) (*Agent, error) {
 		a.reserve.path = filepath.Join(dir, "reserve")
 		a.poolMoves.all = map[string]poolMove{}
 		cfg.Images.ChoosePools(a.choosePool)
+		a.followCeph()
 	}
 	a.builds = firmware.Host{Root: cfg.FirmwareRoot, Arch: cpuarch.Arch(cfg.Arch)}
 	var err error
@@ -274,6 +278,9 @@ func (a *Agent) Run(ctx context.Context) {
 	wg.Go(func() { a.watchProcessor(ctx) })
 	wg.Go(func() { a.watchDrives(ctx) })
 	wg.Go(func() { a.watchCephSpace(ctx) })
+	if a.cfg.Ceph != nil {
+		wg.Go(func() { a.cfg.Ceph.Run(ctx) })
+	}
 	wg.Go(func() { a.sampleLoad(ctx) })
 	wg.Go(func() { a.takeGuests(ctx) })
 	wg.Go(func() { a.consoles.Run(ctx) })

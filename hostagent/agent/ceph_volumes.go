@@ -65,7 +65,7 @@ func (a *Agent) opener(volume string) string {
 
 // prepareRecovery stores what another host needs if this host is lost with a running guest: its Ceph clients, and its TPM's state.
 func (a *Agent) prepareRecovery(b *agentpb.Boot) {
-	if a.cfg.Images == nil || a.cfg.Storage == "" {
+	if a.cfg.Images == nil || a.storage() == "" {
 		return
 	}
 	for _, id := range assigned.VolumesOf(b) {

@@ -70,6 +70,8 @@ func (a *Agent) command(ctx context.Context, conn *grpc.ClientConn, c *agentpb.C
 		reply.Data, err = a.snapshots.call(ctx, k.RepositoryCall)
 	case *agentpb.Command_ChangePool:
 		reply.Data, err = a.changePool(ctx, k.ChangePool)
+	case *agentpb.Command_Ceph:
+		reply.Data, err = a.cephRequest(ctx, k.Ceph)
 	case *agentpb.Command_ReadFiles:
 		err = a.readFiles(ctx, conn, k.ReadFiles)
 	case *agentpb.Command_SetAside:

@@ -12,6 +12,7 @@ import (
 	"github.com/micacloud/mica/hostagent/agent/assigned"
 	"github.com/micacloud/mica/hostagent/host/topology"
 	"github.com/micacloud/mica/hostagent/network/hostnet"
+	"github.com/micacloud/mica/hostagent/storage/cephnode"
 
 	"github.com/micacloud/mica/hostagent/guest/guardian"
 	"github.com/micacloud/mica/hostagent/guest/migrate"
@@ -87,6 +88,8 @@ type Config struct {
 
 	// Storage names the shared storage that Images is on. It is empty for local storage.
 	Storage string
+	// Ceph is this host's part of the Ceph that Mica sets up, which can replace Storage: use Agent.storage. It may be nil.
+	Ceph *cephnode.Node
 	// Guardian is the folder through which the agent communicates with this host's guardian. It is empty if the host
 	// has no guardian.
 	Guardian guardian.Folder

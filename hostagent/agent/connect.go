@@ -31,11 +31,12 @@ const whenRemoved = 2 * time.Minute
 
 // link is a session that a server has welcomed.
 type link struct {
-	server string
-	conn   *grpc.ClientConn
-	stream agentpb.Control_SessionClient
-	beat   time.Duration // the heartbeat interval
-	cancel func()
+	storage string // as the host has named it
+	server  string
+	conn    *grpc.ClientConn
+	stream  agentpb.Control_SessionClient
+	beat    time.Duration // the heartbeat interval
+	cancel  func()
 }
 
 // close ends the session.
@@ -205,9 +206,10 @@ func (a *Agent) greet(ctx context.Context, l *link) (first *agentpb.ToAgent, err
 		return nil, err
 	}
 	c := &a.cfg
+	l.storage = a.storage()
 	hello := &agentpb.Hello{
 		HostId: c.HostID, Name: c.Name, Zone: c.Zone, Region: c.Region, Arch: c.Arch, Vcpus: int32(c.VCPUs), MemoryMib: c.MemoryMiB,
-		Hypervisor: c.HypervisorName, Accel: string(c.Accel), Version: c.Version, Storage: c.Storage, Underlay: c.underlay(), Migration: c.migration(),
+		Hypervisor: c.HypervisorName, Accel: string(c.Accel), Version: c.Version, Storage: l.storage, Underlay: c.underlay(), Migration: c.migration(),
 		TunnelPort: int32(c.TunnelPort), Addresses: c.addresses(),
 		Parts: true, Disks: boot.MaxDisks, Flat: true, Alone: c.APIOnly, Transfers: true, History: a.set.History(), Rejoined: a.toldToFollow(),
 		Features: append([]string{"guest-agent", "guest-peripherals", "instance-store", "lan", "saved-memory", "verified-imports", "vpc-endpoints"}, boot.HardwareFeatures(c.Accel)...),
@@ -233,6 +235,9 @@ func (a *Agent) greet(ctx context.Context, l *link) (first *agentpb.ToAgent, err
 	}
 	if c.Images == nil || c.FileServers != nil && c.FileServers.Installed() {
 		hello.Features = append(hello.Features, "file-systems")
+	}
+	if c.Ceph != nil {
+		hello.Features = append(hello.Features, "managed-ceph")
 	}
 	if c.Devices != nil {
 		hello.Features = append(hello.Features, hostdev.Feature)

@@ -118,6 +118,9 @@ func (a *Agent) lookAtHost(ctx context.Context) *agentpb.HostStatus {
 	} else if err == nil {
 		a.reserve.refill(free)
 	}
+	if a.inManagedCeph() && s.Unready == "" {
+		s.Unready = a.cfg.Ceph.Problem()
+	}
 	// The folder's free space says nothing about a Ceph pool.
 	if !a.cfg.Images.HasCeph() {
 		a.addStorage(s)

@@ -56,7 +56,7 @@ func (a *Agent) withProgress(v *agentpb.Volume) *agentpb.Volume {
 // setAsideObsolete renames the files that volumes had before they were restored. They may be newer than the backup, and the
 // next move of the volume to this host would overwrite them.
 func (a *Agent) setAsideObsolete(ctx context.Context, volumes []string) error {
-	if a.cfg.Images == nil || a.cfg.Storage != "" { // on shared storage, the file is the restored one
+	if a.cfg.Images == nil || a.storage() != "" { // on shared storage, the file is the restored one
 		return nil
 	}
 	for _, id := range volumes {

@@ -36,7 +36,7 @@ type hostLease struct {
 
 // heartbeat builds the next heartbeat. It requests a lease if this host has shared storage, or a guardian that runs.
 func (a *Agent) heartbeat() *agentpb.Heartbeat {
-	if a.cfg.Guardian == "" || a.cfg.Storage == "" && !a.guardianRuns() {
+	if a.cfg.Guardian == "" || a.storage() == "" && !a.guardianRuns() {
 		return &agentpb.Heartbeat{}
 	}
 	l := &a.lease
@@ -49,7 +49,7 @@ func (a *Agent) heartbeat() *agentpb.Heartbeat {
 
 // guardianRuns reports whether a host with local disks has a guardian. It allows for a restart of the guardian.
 func (a *Agent) guardianRuns() bool {
-	return a.cfg.Guardian != "" && a.cfg.Storage == "" && a.cfg.Guardian.Alive(time.Minute)
+	return a.cfg.Guardian != "" && a.storage() == "" && a.cfg.Guardian.Alive(time.Minute)
 }
 
 // reset forgets the heartbeats of the previous session.

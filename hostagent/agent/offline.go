@@ -53,7 +53,7 @@ func (a *Agent) serverAnswered() {
 // selfContained reports whether a boot's guest can run only on this host, and the host has everything that the guest
 // needs.
 func (a *Agent) selfContained(b *agentpb.Boot) bool {
-	if a.cfg.Images == nil || a.cfg.Storage != "" || b.Want != agentpb.Boot_WANT_RUNNING || b.From != nil || b.To != nil || b.Memory != "" || b.Replicated {
+	if a.cfg.Images == nil || a.storage() != "" || b.Want != agentpb.Boot_WANT_RUNNING || b.From != nil || b.To != nil || b.Memory != "" || b.Replicated {
 		return false
 	}
 	return !slices.ContainsFunc(assigned.VolumesOf(b), func(id string) bool {

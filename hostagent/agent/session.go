@@ -47,6 +47,10 @@ func (a *Agent) session(ctx context.Context, l *link) (other *link, err error) {
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
 	defer context.AfterFunc(ctx, l.cancel)()
+	a.endSession.Store(&cancel)
+	if l.storage != a.storage() {
+		return nil, errors.New("the host's storage has changed")
+	}
 	a.control.Store(l.conn)
 	defer a.control.CompareAndSwap(l.conn, nil)
 	bulk := &bulkLink{dial: func() (*grpc.ClientConn, error) { return a.cfg.Dial(l.server) }}
@@ -151,10 +155,12 @@ func (a *Agent) downward(ctx context.Context, conn *grpc.ClientConn, stream agen
 			if err := a.setAsideObsolete(ctx, a.restoresBegunBy(update)); err != nil {
 				return err
 			}
+			a.assigning.Lock()
 			changed, err := a.set.Apply(update)
 			for a.reserve.spend(err, err != nil && makesRoom(update)) {
 				changed, err = a.set.Apply(update)
 			}
+			a.assigning.Unlock()
 			if err != nil {
 				if !errors.Is(err, assigned.ErrGap) {
 					a.refuse(update, err)

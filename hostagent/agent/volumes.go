@@ -42,6 +42,9 @@ func (v localVolumes) Image(ctx context.Context, volume string) error {
 	if v.a.awaitsTakeOver(volume) {
 		return boot.ErrNotYet
 	}
+	if want.Exists && want.From == nil && want.Snapshot == "" && v.a.cfg.Images.InCeph(volume) {
+		return nil // its image is in the pool
+	}
 	v.a.templates.clone(want)
 	return v.origin(ctx, want)
 }
@@ -252,7 +255,7 @@ func (v localVolumes) Drop(_ context.Context, volume string) error { return v.a.
 // have opened it.
 func (v localVolumes) Abandon(volume string) error {
 	want := v.a.set.Volume(volume)
-	if want == nil || want.Exists || want.Incoming || v.a.cfg.Storage != "" {
+	if want == nil || want.Exists || want.Incoming || v.a.storage() != "" {
 		return nil
 	}
 	if b := v.a.set.Boot(want.InstanceId); ids.Valid(ids.Template, b.GetMemory()) && b.RootVolume == volume {
@@ -284,7 +287,7 @@ func (v simVolumes) Drop(_ context.Context, volume string) error { return v.a.dr
 
 // Abandon implements boot.Volumes.
 func (v simVolumes) Abandon(volume string) error {
-	if want := v.a.set.Volume(volume); want == nil || want.Exists || want.Incoming || v.a.cfg.Storage != "" {
+	if want := v.a.set.Volume(volume); want == nil || want.Exists || want.Incoming || v.a.storage() != "" {
 		return nil
 	}
 	return v.a.deleteVolume(volume)
@@ -470,6 +473,10 @@ func (a *Agent) diskDeleted(instance string) bool {
 // destroyVolume deletes a volume wherever it is stored. Only an instruction from the servers may do that, because a
 // volume in Ceph is shared and is not this host's copy.
 func (a *Agent) destroyVolume(ctx context.Context, id string) error {
+	// Only the order to delete a leftover copy has no label. A restored state may remember such a copy from before Ceph.
+	if a.inManagedCeph() && a.set.Volume(id).GetLabel() == nil {
+		return nil
+	}
 	if a.cfg.Images != nil && a.cfg.Images.InCeph(id) {
 		return a.cfg.Images.Driver(id).Delete(ctx, id)
 	}

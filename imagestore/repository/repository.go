@@ -14,6 +14,8 @@ import (
 	"strings"
 
 	"github.com/klauspost/compress/zstd"
+
+	"github.com/micacloud/mica/internal/ceph"
 )
 
 // marker is the repository's own file. A folder without it is none, or another is mounted there.
@@ -40,6 +42,9 @@ func At(location string) (Blobs, error) {
 	}
 	if !filepath.IsAbs(location) {
 		return nil, fmt.Errorf("%q: a repository must be an absolute path or s3://BUCKET/PREFIX?endpoint=https://HOST", location)
+	}
+	if strings.HasPrefix(filepath.Clean(location)+"/", ceph.Mount+"/") {
+		return nil, fmt.Errorf("%s is in Ceph, and would be lost together with the volumes; choose other storage", location)
 	}
 	return Folder(filepath.Clean(location)), nil
 }

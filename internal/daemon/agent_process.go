@@ -30,6 +30,7 @@ import (
 	"github.com/micacloud/mica/hostagent/hypervisor/libvirt"
 	"github.com/micacloud/mica/hostagent/hypervisor/sim"
 	"github.com/micacloud/mica/hostagent/network/hostnet"
+	"github.com/micacloud/mica/hostagent/storage/cephnode"
 	"github.com/micacloud/mica/hostagent/storage/fileserver"
 	"github.com/micacloud/mica/hostagent/storage/simdisk"
 	"github.com/micacloud/mica/imagestore"
@@ -200,6 +201,11 @@ func (h *agentProcess) configs(ctx context.Context, cfg *Config, log *slog.Logge
 	base.Processes = guardian.QEMUs{}
 	if err := h.images.UseCeph(imagestore.Ceph{Pool: cfg.CephPool, Prefix: cfg.StorageName, User: cfg.CephUser, Config: cfg.CephConfig}); err != nil {
 		return nil, fmt.Errorf("ceph-pool: %w", err)
+	}
+	if base.Ceph, err = cephnode.Open(cfg.NamePrefix, cfg.RunDir, log); err != nil {
+		return nil, err
+	} else if base.Ceph.Storage() != "" && cfg.StorageName != "" {
+		return nil, errors.New("storage-name: this host's volumes are in the Ceph that Mica has set up; remove the setting")
 	}
 	driver := openDriver(cfg, log, host, base.Topology)
 	h.close = driver.Close

@@ -9,6 +9,7 @@ import (
 	"strconv"
 
 	"github.com/micacloud/mica/hostagent/host/doctor"
+	"github.com/micacloud/mica/hostagent/storage/cephnode"
 	"github.com/micacloud/mica/internal/crypto/join"
 	"github.com/micacloud/mica/netplane/plan"
 )
@@ -62,6 +63,11 @@ func (c *Config) incomingPorts() []doctor.Port {
 		return ports // the underlay must be IPv4, so this host has none
 	}
 	underlay := func(port int) string { return net.JoinHostPort(cmp.Or(c.Underlay, clusterHost), strconv.Itoa(port)) }
+	if node, err := cephnode.Open(c.NamePrefix, c.RunDir, nil); err == nil { // the agent reports a damaged file
+		for _, port := range node.Ports() {
+			ports = append(ports, doctor.Port{Protocol: "tcp", Address: underlay(port), Purpose: "Ceph"})
+		}
+	}
 	encryption := plan.Encryption{Port: c.WGPort}
 	return append(ports,
 		doctor.Port{Protocol: "tcp", Address: underlay(c.MovePort), Purpose: "live migration"},

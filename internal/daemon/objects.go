@@ -8,7 +8,9 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/micacloud/mica/controlplane/compute/cephcluster"
 	"github.com/micacloud/mica/controlplane/objects"
+	"github.com/micacloud/mica/internal/ceph"
 )
 
 // BucketLocations returns where this server keeps S3 objects. The first location is that of the setting buckets.
@@ -53,11 +55,29 @@ func (s *serverProcess) openObjects() error {
 	for n, at := range all[1:] {
 		s.objects.Others = append(s.objects.Others, engine(at, fmt.Sprintf("s3-%d.sock", n+1)))
 	}
+	s.objects.Ceph = &objects.CephStore{Gateways: s.cephGateways(), Socket: filepath.Join(run, "s3-ceph.sock"), Args: []string{"objects"}, Log: s.log}
 	if s.cluster != nil {
 		s.objects.Servers = s.cluster.Transports
 		s.cluster.HandleServers(objects.PeerPath, s.objects.ServePeer)
 	}
 	return nil
+}
+
+// cephGateways implements objects.CephStore.Gateways. It derives their certificate only when the layout has changed.
+func (s *serverProcess) cephGateways() func() *ceph.Gateways {
+	var last ceph.Gateways
+	var generation int64
+	return func() *ceph.Gateways {
+		l, err := cephcluster.Layout(s.node.Stale())
+		if err == nil && l.Buckets && (l.Generation != generation || l.Storage() != last.Store) {
+			last, _, err = l.Gateways()
+		}
+		if err != nil || !l.Buckets {
+			return nil
+		}
+		generation = l.Generation
+		return new(last)
+	}
 }
 
 // bucketDomains returns the API's DNS names. Each bucket has a host name below each of them.

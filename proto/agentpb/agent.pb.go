@@ -10929,6 +10929,7 @@ type Command struct {
 	//	*Command_ReadTpm
 	//	*Command_ChangePool
 	//	*Command_ReadFiles
+	//	*Command_Ceph
 	Kind          isCommand_Kind `protobuf_oneof:"kind"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -11257,6 +11258,15 @@ func (x *Command) GetReadFiles() *ReadFiles {
 	return nil
 }
 
+func (x *Command) GetCeph() *CephRequest {
+	if x != nil {
+		if x, ok := x.Kind.(*Command_Ceph); ok {
+			return x.Ceph
+		}
+	}
+	return nil
+}
+
 type isCommand_Kind interface {
 	isCommand_Kind()
 }
@@ -11385,6 +11395,10 @@ type Command_ReadFiles struct {
 	ReadFiles *ReadFiles `protobuf:"bytes,1800,opt,name=read_files,json=readFiles,proto3,oneof"`
 }
 
+type Command_Ceph struct {
+	Ceph *CephRequest `protobuf:"bytes,2000,opt,name=ceph,proto3,oneof"`
+}
+
 func (*Command_ConsoleOutput) isCommand_Kind() {}
 
 func (*Command_OpenConsole) isCommand_Kind() {}
@@ -11446,6 +11460,8 @@ func (*Command_ReadTpm) isCommand_Kind() {}
 func (*Command_ChangePool) isCommand_Kind() {}
 
 func (*Command_ReadFiles) isCommand_Kind() {}
+
+func (*Command_Ceph) isCommand_Kind() {}
 
 // ReadFiles reads a file or a folder from the snapshots of one guest. The host replies at once, and then sends a
 // size-delimited GuestListing through the tunnel. The content follows: a file's bytes, or a folder as a tar archive.
@@ -14602,6 +14618,52 @@ func (x *ConnectKeysReply) GetStaples() map[string]string {
 	return nil
 }
 
+// CephRequest has a Request of package internal/ceph, and the reply's data is its Response. They are JSON because the request carries
+// the layout in the form in which servers and hosts store it.
+type CephRequest struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Json          []byte                 `protobuf:"bytes,1,opt,name=json,proto3" json:"json,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *CephRequest) Reset() {
+	*x = CephRequest{}
+	mi := &file_agent_proto_msgTypes[156]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *CephRequest) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*CephRequest) ProtoMessage() {}
+
+func (x *CephRequest) ProtoReflect() protoreflect.Message {
+	mi := &file_agent_proto_msgTypes[156]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use CephRequest.ProtoReflect.Descriptor instead.
+func (*CephRequest) Descriptor() ([]byte, []int) {
+	return file_agent_proto_rawDescGZIP(), []int{156}
+}
+
+func (x *CephRequest) GetJson() []byte {
+	if x != nil {
+		return x.Json
+	}
+	return nil
+}
+
 type NUMANode_HugePages struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	SizeKib       int64                  `protobuf:"varint,1,opt,name=size_kib,json=sizeKib,proto3" json:"size_kib,omitempty"`
@@ -14612,7 +14674,7 @@ type NUMANode_HugePages struct {
 
 func (x *NUMANode_HugePages) Reset() {
 	*x = NUMANode_HugePages{}
-	mi := &file_agent_proto_msgTypes[157]
+	mi := &file_agent_proto_msgTypes[158]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14624,7 +14686,7 @@ func (x *NUMANode_HugePages) String() string {
 func (*NUMANode_HugePages) ProtoMessage() {}
 
 func (x *NUMANode_HugePages) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[157]
+	mi := &file_agent_proto_msgTypes[158]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14673,7 +14735,7 @@ type Balancer_Listener struct {
 
 func (x *Balancer_Listener) Reset() {
 	*x = Balancer_Listener{}
-	mi := &file_agent_proto_msgTypes[161]
+	mi := &file_agent_proto_msgTypes[162]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14685,7 +14747,7 @@ func (x *Balancer_Listener) String() string {
 func (*Balancer_Listener) ProtoMessage() {}
 
 func (x *Balancer_Listener) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[161]
+	mi := &file_agent_proto_msgTypes[162]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14795,7 +14857,7 @@ type Balancer_Route struct {
 
 func (x *Balancer_Route) Reset() {
 	*x = Balancer_Route{}
-	mi := &file_agent_proto_msgTypes[162]
+	mi := &file_agent_proto_msgTypes[163]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14807,7 +14869,7 @@ func (x *Balancer_Route) String() string {
 func (*Balancer_Route) ProtoMessage() {}
 
 func (x *Balancer_Route) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[162]
+	mi := &file_agent_proto_msgTypes[163]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14896,7 +14958,7 @@ type Balancer_Rewrite struct {
 
 func (x *Balancer_Rewrite) Reset() {
 	*x = Balancer_Rewrite{}
-	mi := &file_agent_proto_msgTypes[163]
+	mi := &file_agent_proto_msgTypes[164]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14908,7 +14970,7 @@ func (x *Balancer_Rewrite) String() string {
 func (*Balancer_Rewrite) ProtoMessage() {}
 
 func (x *Balancer_Rewrite) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[163]
+	mi := &file_agent_proto_msgTypes[164]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14950,7 +15012,7 @@ type Balancer_Condition struct {
 
 func (x *Balancer_Condition) Reset() {
 	*x = Balancer_Condition{}
-	mi := &file_agent_proto_msgTypes[164]
+	mi := &file_agent_proto_msgTypes[165]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14962,7 +15024,7 @@ func (x *Balancer_Condition) String() string {
 func (*Balancer_Condition) ProtoMessage() {}
 
 func (x *Balancer_Condition) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[164]
+	mi := &file_agent_proto_msgTypes[165]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15016,7 +15078,7 @@ type Balancer_Share struct {
 
 func (x *Balancer_Share) Reset() {
 	*x = Balancer_Share{}
-	mi := &file_agent_proto_msgTypes[165]
+	mi := &file_agent_proto_msgTypes[166]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15028,7 +15090,7 @@ func (x *Balancer_Share) String() string {
 func (*Balancer_Share) ProtoMessage() {}
 
 func (x *Balancer_Share) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[165]
+	mi := &file_agent_proto_msgTypes[166]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15073,7 +15135,7 @@ type Balancer_TargetGroup struct {
 
 func (x *Balancer_TargetGroup) Reset() {
 	*x = Balancer_TargetGroup{}
-	mi := &file_agent_proto_msgTypes[166]
+	mi := &file_agent_proto_msgTypes[167]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15085,7 +15147,7 @@ func (x *Balancer_TargetGroup) String() string {
 func (*Balancer_TargetGroup) ProtoMessage() {}
 
 func (x *Balancer_TargetGroup) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[166]
+	mi := &file_agent_proto_msgTypes[167]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15166,7 +15228,7 @@ type Balancer_Check struct {
 
 func (x *Balancer_Check) Reset() {
 	*x = Balancer_Check{}
-	mi := &file_agent_proto_msgTypes[167]
+	mi := &file_agent_proto_msgTypes[168]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15178,7 +15240,7 @@ func (x *Balancer_Check) String() string {
 func (*Balancer_Check) ProtoMessage() {}
 
 func (x *Balancer_Check) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[167]
+	mi := &file_agent_proto_msgTypes[168]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15264,7 +15326,7 @@ type Balancer_Target struct {
 
 func (x *Balancer_Target) Reset() {
 	*x = Balancer_Target{}
-	mi := &file_agent_proto_msgTypes[168]
+	mi := &file_agent_proto_msgTypes[169]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15276,7 +15338,7 @@ func (x *Balancer_Target) String() string {
 func (*Balancer_Target) ProtoMessage() {}
 
 func (x *Balancer_Target) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[168]
+	mi := &file_agent_proto_msgTypes[169]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15345,7 +15407,7 @@ type NodeStatus_Health struct {
 
 func (x *NodeStatus_Health) Reset() {
 	*x = NodeStatus_Health{}
-	mi := &file_agent_proto_msgTypes[172]
+	mi := &file_agent_proto_msgTypes[173]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15357,7 +15419,7 @@ func (x *NodeStatus_Health) String() string {
 func (*NodeStatus_Health) ProtoMessage() {}
 
 func (x *NodeStatus_Health) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[172]
+	mi := &file_agent_proto_msgTypes[173]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15404,7 +15466,7 @@ type HoldSnapshots_Check struct {
 
 func (x *HoldSnapshots_Check) Reset() {
 	*x = HoldSnapshots_Check{}
-	mi := &file_agent_proto_msgTypes[175]
+	mi := &file_agent_proto_msgTypes[176]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15416,7 +15478,7 @@ func (x *HoldSnapshots_Check) String() string {
 func (*HoldSnapshots_Check) ProtoMessage() {}
 
 func (x *HoldSnapshots_Check) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[175]
+	mi := &file_agent_proto_msgTypes[176]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15460,7 +15522,7 @@ type Mirror_Session struct {
 
 func (x *Mirror_Session) Reset() {
 	*x = Mirror_Session{}
-	mi := &file_agent_proto_msgTypes[177]
+	mi := &file_agent_proto_msgTypes[178]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15472,7 +15534,7 @@ func (x *Mirror_Session) String() string {
 func (*Mirror_Session) ProtoMessage() {}
 
 func (x *Mirror_Session) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[177]
+	mi := &file_agent_proto_msgTypes[178]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15545,7 +15607,7 @@ type Mirror_Rule struct {
 
 func (x *Mirror_Rule) Reset() {
 	*x = Mirror_Rule{}
-	mi := &file_agent_proto_msgTypes[178]
+	mi := &file_agent_proto_msgTypes[179]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15557,7 +15619,7 @@ func (x *Mirror_Rule) String() string {
 func (*Mirror_Rule) ProtoMessage() {}
 
 func (x *Mirror_Rule) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[178]
+	mi := &file_agent_proto_msgTypes[179]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15632,7 +15694,7 @@ type Mirror_Ports struct {
 
 func (x *Mirror_Ports) Reset() {
 	*x = Mirror_Ports{}
-	mi := &file_agent_proto_msgTypes[179]
+	mi := &file_agent_proto_msgTypes[180]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15644,7 +15706,7 @@ func (x *Mirror_Ports) String() string {
 func (*Mirror_Ports) ProtoMessage() {}
 
 func (x *Mirror_Ports) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[179]
+	mi := &file_agent_proto_msgTypes[180]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15686,7 +15748,7 @@ type Encryption_Peer struct {
 
 func (x *Encryption_Peer) Reset() {
 	*x = Encryption_Peer{}
-	mi := &file_agent_proto_msgTypes[180]
+	mi := &file_agent_proto_msgTypes[181]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15698,7 +15760,7 @@ func (x *Encryption_Peer) String() string {
 func (*Encryption_Peer) ProtoMessage() {}
 
 func (x *Encryption_Peer) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[180]
+	mi := &file_agent_proto_msgTypes[181]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15752,7 +15814,7 @@ type ReadFiles_Snapshot struct {
 
 func (x *ReadFiles_Snapshot) Reset() {
 	*x = ReadFiles_Snapshot{}
-	mi := &file_agent_proto_msgTypes[181]
+	mi := &file_agent_proto_msgTypes[182]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15764,7 +15826,7 @@ func (x *ReadFiles_Snapshot) String() string {
 func (*ReadFiles_Snapshot) ProtoMessage() {}
 
 func (x *ReadFiles_Snapshot) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[181]
+	mi := &file_agent_proto_msgTypes[182]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15805,7 +15867,7 @@ type HostLoad_Sample struct {
 
 func (x *HostLoad_Sample) Reset() {
 	*x = HostLoad_Sample{}
-	mi := &file_agent_proto_msgTypes[182]
+	mi := &file_agent_proto_msgTypes[183]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15817,7 +15879,7 @@ func (x *HostLoad_Sample) String() string {
 func (*HostLoad_Sample) ProtoMessage() {}
 
 func (x *HostLoad_Sample) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[182]
+	mi := &file_agent_proto_msgTypes[183]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15867,7 +15929,7 @@ type HostLoad_Guest struct {
 
 func (x *HostLoad_Guest) Reset() {
 	*x = HostLoad_Guest{}
-	mi := &file_agent_proto_msgTypes[183]
+	mi := &file_agent_proto_msgTypes[184]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15879,7 +15941,7 @@ func (x *HostLoad_Guest) String() string {
 func (*HostLoad_Guest) ProtoMessage() {}
 
 func (x *HostLoad_Guest) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[183]
+	mi := &file_agent_proto_msgTypes[184]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15935,7 +15997,7 @@ type RepositoryCall_Blob struct {
 
 func (x *RepositoryCall_Blob) Reset() {
 	*x = RepositoryCall_Blob{}
-	mi := &file_agent_proto_msgTypes[185]
+	mi := &file_agent_proto_msgTypes[186]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15947,7 +16009,7 @@ func (x *RepositoryCall_Blob) String() string {
 func (*RepositoryCall_Blob) ProtoMessage() {}
 
 func (x *RepositoryCall_Blob) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[185]
+	mi := &file_agent_proto_msgTypes[186]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15994,7 +16056,7 @@ type RepositoryCall_Blobs struct {
 
 func (x *RepositoryCall_Blobs) Reset() {
 	*x = RepositoryCall_Blobs{}
-	mi := &file_agent_proto_msgTypes[186]
+	mi := &file_agent_proto_msgTypes[187]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -16006,7 +16068,7 @@ func (x *RepositoryCall_Blobs) String() string {
 func (*RepositoryCall_Blobs) ProtoMessage() {}
 
 func (x *RepositoryCall_Blobs) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[186]
+	mi := &file_agent_proto_msgTypes[187]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16047,7 +16109,7 @@ type RepositoryCall_Inspect struct {
 
 func (x *RepositoryCall_Inspect) Reset() {
 	*x = RepositoryCall_Inspect{}
-	mi := &file_agent_proto_msgTypes[187]
+	mi := &file_agent_proto_msgTypes[188]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -16059,7 +16121,7 @@ func (x *RepositoryCall_Inspect) String() string {
 func (*RepositoryCall_Inspect) ProtoMessage() {}
 
 func (x *RepositoryCall_Inspect) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[187]
+	mi := &file_agent_proto_msgTypes[188]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16099,7 +16161,7 @@ type RepositoryCall_Claim struct {
 
 func (x *RepositoryCall_Claim) Reset() {
 	*x = RepositoryCall_Claim{}
-	mi := &file_agent_proto_msgTypes[188]
+	mi := &file_agent_proto_msgTypes[189]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -16111,7 +16173,7 @@ func (x *RepositoryCall_Claim) String() string {
 func (*RepositoryCall_Claim) ProtoMessage() {}
 
 func (x *RepositoryCall_Claim) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[188]
+	mi := &file_agent_proto_msgTypes[189]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16144,7 +16206,7 @@ type RepositoryCall_PutState struct {
 
 func (x *RepositoryCall_PutState) Reset() {
 	*x = RepositoryCall_PutState{}
-	mi := &file_agent_proto_msgTypes[189]
+	mi := &file_agent_proto_msgTypes[190]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -16156,7 +16218,7 @@ func (x *RepositoryCall_PutState) String() string {
 func (*RepositoryCall_PutState) ProtoMessage() {}
 
 func (x *RepositoryCall_PutState) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[189]
+	mi := &file_agent_proto_msgTypes[190]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16196,7 +16258,7 @@ type RepositoryCall_Delete struct {
 
 func (x *RepositoryCall_Delete) Reset() {
 	*x = RepositoryCall_Delete{}
-	mi := &file_agent_proto_msgTypes[190]
+	mi := &file_agent_proto_msgTypes[191]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -16208,7 +16270,7 @@ func (x *RepositoryCall_Delete) String() string {
 func (*RepositoryCall_Delete) ProtoMessage() {}
 
 func (x *RepositoryCall_Delete) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[190]
+	mi := &file_agent_proto_msgTypes[191]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16252,7 +16314,7 @@ type RepositoryCall_Check struct {
 
 func (x *RepositoryCall_Check) Reset() {
 	*x = RepositoryCall_Check{}
-	mi := &file_agent_proto_msgTypes[191]
+	mi := &file_agent_proto_msgTypes[192]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -16264,7 +16326,7 @@ func (x *RepositoryCall_Check) String() string {
 func (*RepositoryCall_Check) ProtoMessage() {}
 
 func (x *RepositoryCall_Check) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[191]
+	mi := &file_agent_proto_msgTypes[192]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16328,7 +16390,7 @@ type RepositoryCall_StoreImage struct {
 
 func (x *RepositoryCall_StoreImage) Reset() {
 	*x = RepositoryCall_StoreImage{}
-	mi := &file_agent_proto_msgTypes[192]
+	mi := &file_agent_proto_msgTypes[193]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -16340,7 +16402,7 @@ func (x *RepositoryCall_StoreImage) String() string {
 func (*RepositoryCall_StoreImage) ProtoMessage() {}
 
 func (x *RepositoryCall_StoreImage) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[192]
+	mi := &file_agent_proto_msgTypes[193]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16397,7 +16459,7 @@ type RepositoryCall_Mirror struct {
 
 func (x *RepositoryCall_Mirror) Reset() {
 	*x = RepositoryCall_Mirror{}
-	mi := &file_agent_proto_msgTypes[193]
+	mi := &file_agent_proto_msgTypes[194]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -16409,7 +16471,7 @@ func (x *RepositoryCall_Mirror) String() string {
 func (*RepositoryCall_Mirror) ProtoMessage() {}
 
 func (x *RepositoryCall_Mirror) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[193]
+	mi := &file_agent_proto_msgTypes[194]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -17650,7 +17712,7 @@ const file_agent_proto_rawDesc = "" +
 	"\tCOMPLETED\x10\x01\x12\n" +
 	"\n" +
 	"\x06FAILED\x10\x02\x12\b\n" +
-	"\x04GONE\x10\x03\"\xd4\x0f\n" +
+	"\x04GONE\x10\x03\"\x87\x10\n" +
 	"\aCommand\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\x04R\x02id\x12E\n" +
 	"\x0econsole_output\x18\x02 \x01(\v2\x1c.mica.agent.v1.ConsoleOutputH\x00R\rconsoleOutput\x12?\n" +
@@ -17695,7 +17757,8 @@ const file_agent_proto_rawDesc = "" +
 	"\vchange_pool\x18\xa4\r \x01(\v2\x19.mica.agent.v1.ChangePoolH\x00R\n" +
 	"changePool\x12:\n" +
 	"\n" +
-	"read_files\x18\x88\x0e \x01(\v2\x18.mica.agent.v1.ReadFilesH\x00R\treadFilesB\x06\n" +
+	"read_files\x18\x88\x0e \x01(\v2\x18.mica.agent.v1.ReadFilesH\x00R\treadFiles\x121\n" +
+	"\x04ceph\x18\xd0\x0f \x01(\v2\x1a.mica.agent.v1.CephRequestH\x00R\x04cephB\x06\n" +
 	"\x04kind\"\xa5\x02\n" +
 	"\tReadFiles\x12\x16\n" +
 	"\x06tunnel\x18\x01 \x01(\tR\x06tunnel\x12?\n" +
@@ -18006,7 +18069,9 @@ const file_agent_proto_rawDesc = "" +
 	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01\x1a:\n" +
 	"\fStaplesEntry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
-	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x012\xe5\x05\n" +
+	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01\"!\n" +
+	"\vCephRequest\x12\x12\n" +
+	"\x04json\x18\x01 \x01(\fR\x04json2\xe5\x05\n" +
 	"\aControl\x12?\n" +
 	"\aSession\x12\x18.mica.agent.v1.FromAgent\x1a\x16.mica.agent.v1.ToAgent(\x010\x01\x128\n" +
 	"\x06Tunnel\x12\x14.mica.agent.v1.Chunk\x1a\x14.mica.agent.v1.Chunk(\x010\x01\x12P\n" +
@@ -18034,7 +18099,7 @@ func file_agent_proto_rawDescGZIP() []byte {
 }
 
 var file_agent_proto_enumTypes = make([]protoimpl.EnumInfo, 10)
-var file_agent_proto_msgTypes = make([]protoimpl.MessageInfo, 196)
+var file_agent_proto_msgTypes = make([]protoimpl.MessageInfo, 197)
 var file_agent_proto_goTypes = []any{
 	(Boot_Want)(0),                    // 0: mica.agent.v1.Boot.Want
 	(Hardware_Nested)(0),              // 1: mica.agent.v1.Hardware.Nested
@@ -18202,50 +18267,51 @@ var file_agent_proto_goTypes = []any{
 	(*RoleCredentials)(nil),           // 163: mica.agent.v1.RoleCredentials
 	(*ConnectKeysRequest)(nil),        // 164: mica.agent.v1.ConnectKeysRequest
 	(*ConnectKeysReply)(nil),          // 165: mica.agent.v1.ConnectKeysReply
-	nil,                               // 166: mica.agent.v1.Measurement.ValuesEntry
-	(*NUMANode_HugePages)(nil),        // 167: mica.agent.v1.NUMANode.HugePages
-	nil,                               // 168: mica.agent.v1.Balancer.AttributesEntry
-	nil,                               // 169: mica.agent.v1.Balancer.PeersEntry
-	nil,                               // 170: mica.agent.v1.Balancer.LogTokensEntry
-	(*Balancer_Listener)(nil),         // 171: mica.agent.v1.Balancer.Listener
-	(*Balancer_Route)(nil),            // 172: mica.agent.v1.Balancer.Route
-	(*Balancer_Rewrite)(nil),          // 173: mica.agent.v1.Balancer.Rewrite
-	(*Balancer_Condition)(nil),        // 174: mica.agent.v1.Balancer.Condition
-	(*Balancer_Share)(nil),            // 175: mica.agent.v1.Balancer.Share
-	(*Balancer_TargetGroup)(nil),      // 176: mica.agent.v1.Balancer.TargetGroup
-	(*Balancer_Check)(nil),            // 177: mica.agent.v1.Balancer.Check
-	(*Balancer_Target)(nil),           // 178: mica.agent.v1.Balancer.Target
-	nil,                               // 179: mica.agent.v1.Balancer.Listener.AttributesEntry
-	nil,                               // 180: mica.agent.v1.Balancer.TargetGroup.AttributesEntry
-	nil,                               // 181: mica.agent.v1.NodeStatus.TargetsEntry
-	(*NodeStatus_Health)(nil),         // 182: mica.agent.v1.NodeStatus.Health
-	nil,                               // 183: mica.agent.v1.Metadata.TagsEntry
-	nil,                               // 184: mica.agent.v1.Metadata.NoticesEntry
-	(*HoldSnapshots_Check)(nil),       // 185: mica.agent.v1.HoldSnapshots.Check
-	nil,                               // 186: mica.agent.v1.HeldSnapshots.DamageEntry
-	(*Mirror_Session)(nil),            // 187: mica.agent.v1.Mirror.Session
-	(*Mirror_Rule)(nil),               // 188: mica.agent.v1.Mirror.Rule
-	(*Mirror_Ports)(nil),              // 189: mica.agent.v1.Mirror.Ports
-	(*Encryption_Peer)(nil),           // 190: mica.agent.v1.Encryption.Peer
-	(*ReadFiles_Snapshot)(nil),        // 191: mica.agent.v1.ReadFiles.Snapshot
-	(*HostLoad_Sample)(nil),           // 192: mica.agent.v1.HostLoad.Sample
-	(*HostLoad_Guest)(nil),            // 193: mica.agent.v1.HostLoad.Guest
-	nil,                               // 194: mica.agent.v1.RepositoryUsed.LeftEntry
-	(*RepositoryCall_Blob)(nil),       // 195: mica.agent.v1.RepositoryCall.Blob
-	(*RepositoryCall_Blobs)(nil),      // 196: mica.agent.v1.RepositoryCall.Blobs
-	(*RepositoryCall_Inspect)(nil),    // 197: mica.agent.v1.RepositoryCall.Inspect
-	(*RepositoryCall_Claim)(nil),      // 198: mica.agent.v1.RepositoryCall.Claim
-	(*RepositoryCall_PutState)(nil),   // 199: mica.agent.v1.RepositoryCall.PutState
-	(*RepositoryCall_Delete)(nil),     // 200: mica.agent.v1.RepositoryCall.Delete
-	(*RepositoryCall_Check)(nil),      // 201: mica.agent.v1.RepositoryCall.Check
-	(*RepositoryCall_StoreImage)(nil), // 202: mica.agent.v1.RepositoryCall.StoreImage
-	(*RepositoryCall_Mirror)(nil),     // 203: mica.agent.v1.RepositoryCall.Mirror
-	nil,                               // 204: mica.agent.v1.ConnectKeysReply.KeysEntry
-	nil,                               // 205: mica.agent.v1.ConnectKeysReply.StaplesEntry
+	(*CephRequest)(nil),               // 166: mica.agent.v1.CephRequest
+	nil,                               // 167: mica.agent.v1.Measurement.ValuesEntry
+	(*NUMANode_HugePages)(nil),        // 168: mica.agent.v1.NUMANode.HugePages
+	nil,                               // 169: mica.agent.v1.Balancer.AttributesEntry
+	nil,                               // 170: mica.agent.v1.Balancer.PeersEntry
+	nil,                               // 171: mica.agent.v1.Balancer.LogTokensEntry
+	(*Balancer_Listener)(nil),         // 172: mica.agent.v1.Balancer.Listener
+	(*Balancer_Route)(nil),            // 173: mica.agent.v1.Balancer.Route
+	(*Balancer_Rewrite)(nil),          // 174: mica.agent.v1.Balancer.Rewrite
+	(*Balancer_Condition)(nil),        // 175: mica.agent.v1.Balancer.Condition
+	(*Balancer_Share)(nil),            // 176: mica.agent.v1.Balancer.Share
+	(*Balancer_TargetGroup)(nil),      // 177: mica.agent.v1.Balancer.TargetGroup
+	(*Balancer_Check)(nil),            // 178: mica.agent.v1.Balancer.Check
+	(*Balancer_Target)(nil),           // 179: mica.agent.v1.Balancer.Target
+	nil,                               // 180: mica.agent.v1.Balancer.Listener.AttributesEntry
+	nil,                               // 181: mica.agent.v1.Balancer.TargetGroup.AttributesEntry
+	nil,                               // 182: mica.agent.v1.NodeStatus.TargetsEntry
+	(*NodeStatus_Health)(nil),         // 183: mica.agent.v1.NodeStatus.Health
+	nil,                               // 184: mica.agent.v1.Metadata.TagsEntry
+	nil,                               // 185: mica.agent.v1.Metadata.NoticesEntry
+	(*HoldSnapshots_Check)(nil),       // 186: mica.agent.v1.HoldSnapshots.Check
+	nil,                               // 187: mica.agent.v1.HeldSnapshots.DamageEntry
+	(*Mirror_Session)(nil),            // 188: mica.agent.v1.Mirror.Session
+	(*Mirror_Rule)(nil),               // 189: mica.agent.v1.Mirror.Rule
+	(*Mirror_Ports)(nil),              // 190: mica.agent.v1.Mirror.Ports
+	(*Encryption_Peer)(nil),           // 191: mica.agent.v1.Encryption.Peer
+	(*ReadFiles_Snapshot)(nil),        // 192: mica.agent.v1.ReadFiles.Snapshot
+	(*HostLoad_Sample)(nil),           // 193: mica.agent.v1.HostLoad.Sample
+	(*HostLoad_Guest)(nil),            // 194: mica.agent.v1.HostLoad.Guest
+	nil,                               // 195: mica.agent.v1.RepositoryUsed.LeftEntry
+	(*RepositoryCall_Blob)(nil),       // 196: mica.agent.v1.RepositoryCall.Blob
+	(*RepositoryCall_Blobs)(nil),      // 197: mica.agent.v1.RepositoryCall.Blobs
+	(*RepositoryCall_Inspect)(nil),    // 198: mica.agent.v1.RepositoryCall.Inspect
+	(*RepositoryCall_Claim)(nil),      // 199: mica.agent.v1.RepositoryCall.Claim
+	(*RepositoryCall_PutState)(nil),   // 200: mica.agent.v1.RepositoryCall.PutState
+	(*RepositoryCall_Delete)(nil),     // 201: mica.agent.v1.RepositoryCall.Delete
+	(*RepositoryCall_Check)(nil),      // 202: mica.agent.v1.RepositoryCall.Check
+	(*RepositoryCall_StoreImage)(nil), // 203: mica.agent.v1.RepositoryCall.StoreImage
+	(*RepositoryCall_Mirror)(nil),     // 204: mica.agent.v1.RepositoryCall.Mirror
+	nil,                               // 205: mica.agent.v1.ConnectKeysReply.KeysEntry
+	nil,                               // 206: mica.agent.v1.ConnectKeysReply.StaplesEntry
 }
 var file_agent_proto_depIdxs = []int32{
 	11,  // 0: mica.agent.v1.Measurements.measurements:type_name -> mica.agent.v1.Measurement
-	166, // 1: mica.agent.v1.Measurement.values:type_name -> mica.agent.v1.Measurement.ValuesEntry
+	167, // 1: mica.agent.v1.Measurement.values:type_name -> mica.agent.v1.Measurement.ValuesEntry
 	21,  // 2: mica.agent.v1.FromAgent.hello:type_name -> mica.agent.v1.Hello
 	27,  // 3: mica.agent.v1.FromAgent.heartbeat:type_name -> mica.agent.v1.Heartbeat
 	104, // 4: mica.agent.v1.FromAgent.report:type_name -> mica.agent.v1.Report
@@ -18261,7 +18327,7 @@ var file_agent_proto_depIdxs = []int32{
 	20,  // 14: mica.agent.v1.Servers.servers:type_name -> mica.agent.v1.Server
 	22,  // 15: mica.agent.v1.Hello.nodes:type_name -> mica.agent.v1.NUMANode
 	26,  // 16: mica.agent.v1.Hello.history:type_name -> mica.agent.v1.History
-	167, // 17: mica.agent.v1.NUMANode.huge_pages:type_name -> mica.agent.v1.NUMANode.HugePages
+	168, // 17: mica.agent.v1.NUMANode.huge_pages:type_name -> mica.agent.v1.NUMANode.HugePages
 	26,  // 18: mica.agent.v1.Welcome.history:type_name -> mica.agent.v1.History
 	59,  // 19: mica.agent.v1.Inventory.volumes:type_name -> mica.agent.v1.Volume
 	25,  // 20: mica.agent.v1.Inventory.boots:type_name -> mica.agent.v1.LastBoot
@@ -18310,16 +18376,16 @@ var file_agent_proto_depIdxs = []int32{
 	47,  // 63: mica.agent.v1.NATGateway.client_vpn:type_name -> mica.agent.v1.ClientVPN
 	52,  // 64: mica.agent.v1.NATGateway.service_link:type_name -> mica.agent.v1.ServiceLink
 	50,  // 65: mica.agent.v1.VPNConnectionList.connections:type_name -> mica.agent.v1.VPNConnection
-	168, // 66: mica.agent.v1.Balancer.attributes:type_name -> mica.agent.v1.Balancer.AttributesEntry
-	171, // 67: mica.agent.v1.Balancer.listeners:type_name -> mica.agent.v1.Balancer.Listener
-	176, // 68: mica.agent.v1.Balancer.groups:type_name -> mica.agent.v1.Balancer.TargetGroup
-	169, // 69: mica.agent.v1.Balancer.peers:type_name -> mica.agent.v1.Balancer.PeersEntry
-	170, // 70: mica.agent.v1.Balancer.log_tokens:type_name -> mica.agent.v1.Balancer.LogTokensEntry
-	181, // 71: mica.agent.v1.NodeStatus.targets:type_name -> mica.agent.v1.NodeStatus.TargetsEntry
-	183, // 72: mica.agent.v1.Metadata.tags:type_name -> mica.agent.v1.Metadata.TagsEntry
+	169, // 66: mica.agent.v1.Balancer.attributes:type_name -> mica.agent.v1.Balancer.AttributesEntry
+	172, // 67: mica.agent.v1.Balancer.listeners:type_name -> mica.agent.v1.Balancer.Listener
+	177, // 68: mica.agent.v1.Balancer.groups:type_name -> mica.agent.v1.Balancer.TargetGroup
+	170, // 69: mica.agent.v1.Balancer.peers:type_name -> mica.agent.v1.Balancer.PeersEntry
+	171, // 70: mica.agent.v1.Balancer.log_tokens:type_name -> mica.agent.v1.Balancer.LogTokensEntry
+	182, // 71: mica.agent.v1.NodeStatus.targets:type_name -> mica.agent.v1.NodeStatus.TargetsEntry
+	184, // 72: mica.agent.v1.Metadata.tags:type_name -> mica.agent.v1.Metadata.TagsEntry
 	57,  // 73: mica.agent.v1.Metadata.interfaces:type_name -> mica.agent.v1.InterfaceMeta
 	56,  // 74: mica.agent.v1.Metadata.profile:type_name -> mica.agent.v1.InstanceProfile
-	184, // 75: mica.agent.v1.Metadata.notices:type_name -> mica.agent.v1.Metadata.NoticesEntry
+	185, // 75: mica.agent.v1.Metadata.notices:type_name -> mica.agent.v1.Metadata.NoticesEntry
 	58,  // 76: mica.agent.v1.InterfaceMeta.secondary:type_name -> mica.agent.v1.AddressMeta
 	70,  // 77: mica.agent.v1.Volume.cd_from:type_name -> mica.agent.v1.VolumeFrom
 	71,  // 78: mica.agent.v1.Volume.snapshot_at:type_name -> mica.agent.v1.PeerRepository
@@ -18330,8 +18396,8 @@ var file_agent_proto_depIdxs = []int32{
 	3,   // 83: mica.agent.v1.ChangePool.kind:type_name -> mica.agent.v1.ChangePool.Kind
 	71,  // 84: mica.agent.v1.CopySnapshots.from:type_name -> mica.agent.v1.PeerRepository
 	71,  // 85: mica.agent.v1.HoldSnapshots.from:type_name -> mica.agent.v1.PeerRepository
-	185, // 86: mica.agent.v1.HoldSnapshots.check:type_name -> mica.agent.v1.HoldSnapshots.Check
-	186, // 87: mica.agent.v1.HeldSnapshots.damage:type_name -> mica.agent.v1.HeldSnapshots.DamageEntry
+	186, // 86: mica.agent.v1.HoldSnapshots.check:type_name -> mica.agent.v1.HoldSnapshots.Check
+	187, // 87: mica.agent.v1.HeldSnapshots.damage:type_name -> mica.agent.v1.HeldSnapshots.DamageEntry
 	81,  // 88: mica.agent.v1.Snapshot.upload:type_name -> mica.agent.v1.Upload
 	78,  // 89: mica.agent.v1.Snapshot.import:type_name -> mica.agent.v1.Import
 	71,  // 90: mica.agent.v1.Snapshot.to:type_name -> mica.agent.v1.PeerRepository
@@ -18347,8 +18413,8 @@ var file_agent_proto_depIdxs = []int32{
 	85,  // 100: mica.agent.v1.ACL.entries:type_name -> mica.agent.v1.ACLEntry
 	85,  // 101: mica.agent.v1.ACL.ipv6_entries:type_name -> mica.agent.v1.ACLEntry
 	4,   // 102: mica.agent.v1.RecordSet.policy:type_name -> mica.agent.v1.RecordSet.Policy
-	187, // 103: mica.agent.v1.Mirror.sessions:type_name -> mica.agent.v1.Mirror.Session
-	190, // 104: mica.agent.v1.Encryption.peers:type_name -> mica.agent.v1.Encryption.Peer
+	188, // 103: mica.agent.v1.Mirror.sessions:type_name -> mica.agent.v1.Mirror.Session
+	191, // 104: mica.agent.v1.Encryption.peers:type_name -> mica.agent.v1.Encryption.Peer
 	94,  // 105: mica.agent.v1.EncryptionStatus.keys:type_name -> mica.agent.v1.TunnelKey
 	98,  // 106: mica.agent.v1.Subnet.routes:type_name -> mica.agent.v1.Route
 	98,  // 107: mica.agent.v1.Subnet.ipv6_routes:type_name -> mica.agent.v1.Route
@@ -18415,73 +18481,74 @@ var file_agent_proto_depIdxs = []int32{
 	124, // 168: mica.agent.v1.Command.read_tpm:type_name -> mica.agent.v1.ReadTPM
 	66,  // 169: mica.agent.v1.Command.change_pool:type_name -> mica.agent.v1.ChangePool
 	120, // 170: mica.agent.v1.Command.read_files:type_name -> mica.agent.v1.ReadFiles
-	191, // 171: mica.agent.v1.ReadFiles.snapshots:type_name -> mica.agent.v1.ReadFiles.Snapshot
-	9,   // 172: mica.agent.v1.ReadFiles.want:type_name -> mica.agent.v1.ReadFiles.Want
-	122, // 173: mica.agent.v1.GuestListing.file:type_name -> mica.agent.v1.GuestFile
-	122, // 174: mica.agent.v1.GuestListing.entries:type_name -> mica.agent.v1.GuestFile
-	123, // 175: mica.agent.v1.GuestListing.filesystems:type_name -> mica.agent.v1.GuestFilesystem
-	125, // 176: mica.agent.v1.OpenGuestStream.exec:type_name -> mica.agent.v1.GuestExec
-	192, // 177: mica.agent.v1.HostLoad.samples:type_name -> mica.agent.v1.HostLoad.Sample
-	193, // 178: mica.agent.v1.HostLoad.guests:type_name -> mica.agent.v1.HostLoad.Guest
-	194, // 179: mica.agent.v1.RepositoryUsed.left:type_name -> mica.agent.v1.RepositoryUsed.LeftEntry
-	197, // 180: mica.agent.v1.RepositoryCall.inspect:type_name -> mica.agent.v1.RepositoryCall.Inspect
-	198, // 181: mica.agent.v1.RepositoryCall.claim:type_name -> mica.agent.v1.RepositoryCall.Claim
-	199, // 182: mica.agent.v1.RepositoryCall.put_state:type_name -> mica.agent.v1.RepositoryCall.PutState
-	200, // 183: mica.agent.v1.RepositoryCall.delete:type_name -> mica.agent.v1.RepositoryCall.Delete
-	201, // 184: mica.agent.v1.RepositoryCall.check:type_name -> mica.agent.v1.RepositoryCall.Check
-	202, // 185: mica.agent.v1.RepositoryCall.store_image:type_name -> mica.agent.v1.RepositoryCall.StoreImage
-	203, // 186: mica.agent.v1.RepositoryCall.mirror:type_name -> mica.agent.v1.RepositoryCall.Mirror
-	195, // 187: mica.agent.v1.RepositoryCall.put_blob:type_name -> mica.agent.v1.RepositoryCall.Blob
-	195, // 188: mica.agent.v1.RepositoryCall.get_blob:type_name -> mica.agent.v1.RepositoryCall.Blob
-	196, // 189: mica.agent.v1.RepositoryCall.list_blobs:type_name -> mica.agent.v1.RepositoryCall.Blobs
-	196, // 190: mica.agent.v1.RepositoryCall.delete_blobs:type_name -> mica.agent.v1.RepositoryCall.Blobs
-	152, // 191: mica.agent.v1.ProbeResult.moved:type_name -> mica.agent.v1.Counter
-	156, // 192: mica.agent.v1.WatchResult.seen:type_name -> mica.agent.v1.Sighting
-	152, // 193: mica.agent.v1.WatchResult.moved:type_name -> mica.agent.v1.Counter
-	159, // 194: mica.agent.v1.Chunk.visitor:type_name -> mica.agent.v1.Visitor
-	204, // 195: mica.agent.v1.ConnectKeysReply.keys:type_name -> mica.agent.v1.ConnectKeysReply.KeysEntry
-	205, // 196: mica.agent.v1.ConnectKeysReply.staples:type_name -> mica.agent.v1.ConnectKeysReply.StaplesEntry
-	172, // 197: mica.agent.v1.Balancer.Listener.routes:type_name -> mica.agent.v1.Balancer.Route
-	179, // 198: mica.agent.v1.Balancer.Listener.attributes:type_name -> mica.agent.v1.Balancer.Listener.AttributesEntry
-	174, // 199: mica.agent.v1.Balancer.Route.conditions:type_name -> mica.agent.v1.Balancer.Condition
-	175, // 200: mica.agent.v1.Balancer.Route.forward:type_name -> mica.agent.v1.Balancer.Share
-	173, // 201: mica.agent.v1.Balancer.Route.host_rewrite:type_name -> mica.agent.v1.Balancer.Rewrite
-	173, // 202: mica.agent.v1.Balancer.Route.url_rewrite:type_name -> mica.agent.v1.Balancer.Rewrite
-	180, // 203: mica.agent.v1.Balancer.TargetGroup.attributes:type_name -> mica.agent.v1.Balancer.TargetGroup.AttributesEntry
-	177, // 204: mica.agent.v1.Balancer.TargetGroup.check:type_name -> mica.agent.v1.Balancer.Check
-	178, // 205: mica.agent.v1.Balancer.TargetGroup.targets:type_name -> mica.agent.v1.Balancer.Target
-	182, // 206: mica.agent.v1.NodeStatus.TargetsEntry.value:type_name -> mica.agent.v1.NodeStatus.Health
-	188, // 207: mica.agent.v1.Mirror.Session.rules:type_name -> mica.agent.v1.Mirror.Rule
-	189, // 208: mica.agent.v1.Mirror.Rule.source_ports:type_name -> mica.agent.v1.Mirror.Ports
-	189, // 209: mica.agent.v1.Mirror.Rule.destination_ports:type_name -> mica.agent.v1.Mirror.Ports
-	94,  // 210: mica.agent.v1.Encryption.Peer.keys:type_name -> mica.agent.v1.TunnelKey
-	16,  // 211: mica.agent.v1.Control.Session:input_type -> mica.agent.v1.FromAgent
-	158, // 212: mica.agent.v1.Control.Tunnel:input_type -> mica.agent.v1.Chunk
-	162, // 213: mica.agent.v1.Control.Credentials:input_type -> mica.agent.v1.CredentialsRequest
-	158, // 214: mica.agent.v1.Control.Visit:input_type -> mica.agent.v1.Chunk
-	160, // 215: mica.agent.v1.Control.Trust:input_type -> mica.agent.v1.TrustRequest
-	68,  // 216: mica.agent.v1.Control.Key:input_type -> mica.agent.v1.KeyRequest
-	164, // 217: mica.agent.v1.Control.ConnectKeys:input_type -> mica.agent.v1.ConnectKeysRequest
-	10,  // 218: mica.agent.v1.Control.Measure:input_type -> mica.agent.v1.Measurements
-	13,  // 219: mica.agent.v1.Control.PutLog:input_type -> mica.agent.v1.LogBatch
-	14,  // 220: mica.agent.v1.Control.ReadObject:input_type -> mica.agent.v1.ObjectData
-	14,  // 221: mica.agent.v1.Control.WriteObject:input_type -> mica.agent.v1.ObjectData
-	17,  // 222: mica.agent.v1.Control.Session:output_type -> mica.agent.v1.ToAgent
-	158, // 223: mica.agent.v1.Control.Tunnel:output_type -> mica.agent.v1.Chunk
-	163, // 224: mica.agent.v1.Control.Credentials:output_type -> mica.agent.v1.RoleCredentials
-	158, // 225: mica.agent.v1.Control.Visit:output_type -> mica.agent.v1.Chunk
-	161, // 226: mica.agent.v1.Control.Trust:output_type -> mica.agent.v1.TrustReply
-	69,  // 227: mica.agent.v1.Control.Key:output_type -> mica.agent.v1.DataKey
-	165, // 228: mica.agent.v1.Control.ConnectKeys:output_type -> mica.agent.v1.ConnectKeysReply
-	12,  // 229: mica.agent.v1.Control.Measure:output_type -> mica.agent.v1.MeasureReply
-	15,  // 230: mica.agent.v1.Control.PutLog:output_type -> mica.agent.v1.Stored
-	14,  // 231: mica.agent.v1.Control.ReadObject:output_type -> mica.agent.v1.ObjectData
-	15,  // 232: mica.agent.v1.Control.WriteObject:output_type -> mica.agent.v1.Stored
-	222, // [222:233] is the sub-list for method output_type
-	211, // [211:222] is the sub-list for method input_type
-	211, // [211:211] is the sub-list for extension type_name
-	211, // [211:211] is the sub-list for extension extendee
-	0,   // [0:211] is the sub-list for field type_name
+	166, // 171: mica.agent.v1.Command.ceph:type_name -> mica.agent.v1.CephRequest
+	192, // 172: mica.agent.v1.ReadFiles.snapshots:type_name -> mica.agent.v1.ReadFiles.Snapshot
+	9,   // 173: mica.agent.v1.ReadFiles.want:type_name -> mica.agent.v1.ReadFiles.Want
+	122, // 174: mica.agent.v1.GuestListing.file:type_name -> mica.agent.v1.GuestFile
+	122, // 175: mica.agent.v1.GuestListing.entries:type_name -> mica.agent.v1.GuestFile
+	123, // 176: mica.agent.v1.GuestListing.filesystems:type_name -> mica.agent.v1.GuestFilesystem
+	125, // 177: mica.agent.v1.OpenGuestStream.exec:type_name -> mica.agent.v1.GuestExec
+	193, // 178: mica.agent.v1.HostLoad.samples:type_name -> mica.agent.v1.HostLoad.Sample
+	194, // 179: mica.agent.v1.HostLoad.guests:type_name -> mica.agent.v1.HostLoad.Guest
+	195, // 180: mica.agent.v1.RepositoryUsed.left:type_name -> mica.agent.v1.RepositoryUsed.LeftEntry
+	198, // 181: mica.agent.v1.RepositoryCall.inspect:type_name -> mica.agent.v1.RepositoryCall.Inspect
+	199, // 182: mica.agent.v1.RepositoryCall.claim:type_name -> mica.agent.v1.RepositoryCall.Claim
+	200, // 183: mica.agent.v1.RepositoryCall.put_state:type_name -> mica.agent.v1.RepositoryCall.PutState
+	201, // 184: mica.agent.v1.RepositoryCall.delete:type_name -> mica.agent.v1.RepositoryCall.Delete
+	202, // 185: mica.agent.v1.RepositoryCall.check:type_name -> mica.agent.v1.RepositoryCall.Check
+	203, // 186: mica.agent.v1.RepositoryCall.store_image:type_name -> mica.agent.v1.RepositoryCall.StoreImage
+	204, // 187: mica.agent.v1.RepositoryCall.mirror:type_name -> mica.agent.v1.RepositoryCall.Mirror
+	196, // 188: mica.agent.v1.RepositoryCall.put_blob:type_name -> mica.agent.v1.RepositoryCall.Blob
+	196, // 189: mica.agent.v1.RepositoryCall.get_blob:type_name -> mica.agent.v1.RepositoryCall.Blob
+	197, // 190: mica.agent.v1.RepositoryCall.list_blobs:type_name -> mica.agent.v1.RepositoryCall.Blobs
+	197, // 191: mica.agent.v1.RepositoryCall.delete_blobs:type_name -> mica.agent.v1.RepositoryCall.Blobs
+	152, // 192: mica.agent.v1.ProbeResult.moved:type_name -> mica.agent.v1.Counter
+	156, // 193: mica.agent.v1.WatchResult.seen:type_name -> mica.agent.v1.Sighting
+	152, // 194: mica.agent.v1.WatchResult.moved:type_name -> mica.agent.v1.Counter
+	159, // 195: mica.agent.v1.Chunk.visitor:type_name -> mica.agent.v1.Visitor
+	205, // 196: mica.agent.v1.ConnectKeysReply.keys:type_name -> mica.agent.v1.ConnectKeysReply.KeysEntry
+	206, // 197: mica.agent.v1.ConnectKeysReply.staples:type_name -> mica.agent.v1.ConnectKeysReply.StaplesEntry
+	173, // 198: mica.agent.v1.Balancer.Listener.routes:type_name -> mica.agent.v1.Balancer.Route
+	180, // 199: mica.agent.v1.Balancer.Listener.attributes:type_name -> mica.agent.v1.Balancer.Listener.AttributesEntry
+	175, // 200: mica.agent.v1.Balancer.Route.conditions:type_name -> mica.agent.v1.Balancer.Condition
+	176, // 201: mica.agent.v1.Balancer.Route.forward:type_name -> mica.agent.v1.Balancer.Share
+	174, // 202: mica.agent.v1.Balancer.Route.host_rewrite:type_name -> mica.agent.v1.Balancer.Rewrite
+	174, // 203: mica.agent.v1.Balancer.Route.url_rewrite:type_name -> mica.agent.v1.Balancer.Rewrite
+	181, // 204: mica.agent.v1.Balancer.TargetGroup.attributes:type_name -> mica.agent.v1.Balancer.TargetGroup.AttributesEntry
+	178, // 205: mica.agent.v1.Balancer.TargetGroup.check:type_name -> mica.agent.v1.Balancer.Check
+	179, // 206: mica.agent.v1.Balancer.TargetGroup.targets:type_name -> mica.agent.v1.Balancer.Target
+	183, // 207: mica.agent.v1.NodeStatus.TargetsEntry.value:type_name -> mica.agent.v1.NodeStatus.Health
+	189, // 208: mica.agent.v1.Mirror.Session.rules:type_name -> mica.agent.v1.Mirror.Rule
+	190, // 209: mica.agent.v1.Mirror.Rule.source_ports:type_name -> mica.agent.v1.Mirror.Ports
+	190, // 210: mica.agent.v1.Mirror.Rule.destination_ports:type_name -> mica.agent.v1.Mirror.Ports
+	94,  // 211: mica.agent.v1.Encryption.Peer.keys:type_name -> mica.agent.v1.TunnelKey
+	16,  // 212: mica.agent.v1.Control.Session:input_type -> mica.agent.v1.FromAgent
+	158, // 213: mica.agent.v1.Control.Tunnel:input_type -> mica.agent.v1.Chunk
+	162, // 214: mica.agent.v1.Control.Credentials:input_type -> mica.agent.v1.CredentialsRequest
+	158, // 215: mica.agent.v1.Control.Visit:input_type -> mica.agent.v1.Chunk
+	160, // 216: mica.agent.v1.Control.Trust:input_type -> mica.agent.v1.TrustRequest
+	68,  // 217: mica.agent.v1.Control.Key:input_type -> mica.agent.v1.KeyRequest
+	164, // 218: mica.agent.v1.Control.ConnectKeys:input_type -> mica.agent.v1.ConnectKeysRequest
+	10,  // 219: mica.agent.v1.Control.Measure:input_type -> mica.agent.v1.Measurements
+	13,  // 220: mica.agent.v1.Control.PutLog:input_type -> mica.agent.v1.LogBatch
+	14,  // 221: mica.agent.v1.Control.ReadObject:input_type -> mica.agent.v1.ObjectData
+	14,  // 222: mica.agent.v1.Control.WriteObject:input_type -> mica.agent.v1.ObjectData
+	17,  // 223: mica.agent.v1.Control.Session:output_type -> mica.agent.v1.ToAgent
+	158, // 224: mica.agent.v1.Control.Tunnel:output_type -> mica.agent.v1.Chunk
+	163, // 225: mica.agent.v1.Control.Credentials:output_type -> mica.agent.v1.RoleCredentials
+	158, // 226: mica.agent.v1.Control.Visit:output_type -> mica.agent.v1.Chunk
+	161, // 227: mica.agent.v1.Control.Trust:output_type -> mica.agent.v1.TrustReply
+	69,  // 228: mica.agent.v1.Control.Key:output_type -> mica.agent.v1.DataKey
+	165, // 229: mica.agent.v1.Control.ConnectKeys:output_type -> mica.agent.v1.ConnectKeysReply
+	12,  // 230: mica.agent.v1.Control.Measure:output_type -> mica.agent.v1.MeasureReply
+	15,  // 231: mica.agent.v1.Control.PutLog:output_type -> mica.agent.v1.Stored
+	14,  // 232: mica.agent.v1.Control.ReadObject:output_type -> mica.agent.v1.ObjectData
+	15,  // 233: mica.agent.v1.Control.WriteObject:output_type -> mica.agent.v1.Stored
+	223, // [223:234] is the sub-list for method output_type
+	212, // [212:223] is the sub-list for method input_type
+	212, // [212:212] is the sub-list for extension type_name
+	212, // [212:212] is the sub-list for extension extendee
+	0,   // [0:212] is the sub-list for field type_name
 }
 
 func init() { file_agent_proto_init() }
@@ -18558,6 +18625,7 @@ func file_agent_proto_init() {
 		(*Command_ReadTpm)(nil),
 		(*Command_ChangePool)(nil),
 		(*Command_ReadFiles)(nil),
+		(*Command_Ceph)(nil),
 	}
 	file_agent_proto_msgTypes[124].OneofWrappers = []any{
 		(*RepositoryCall_Inspect_)(nil),
@@ -18579,7 +18647,7 @@ func file_agent_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_agent_proto_rawDesc), len(file_agent_proto_rawDesc)),
 			NumEnums:      10,
-			NumMessages:   196,
+			NumMessages:   197,
 			NumExtensions: 0,
 			NumServices:   1,
 		},

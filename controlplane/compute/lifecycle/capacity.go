@@ -88,7 +88,7 @@ func (s *hosts) toHost(h *model.Host, u *model.HostUsage) scheduler.Host {
 func toHost(h *model.Host, u *model.HostUsage) scheduler.Host {
 	return scheduler.Host{
 		ID: h.ID, Zone: h.Zone, Rack: h.Rack, Arch: h.Arch, Accel: h.Accel, Up: h.Up, Closed: h.Cordoned || h.Draining,
-		VCPUs: h.VCPUs, MemoryMiB: h.MemoryMiB, VCPURatio: h.VCPURatio, MemoryPercent: h.MemoryPercent,
+		VCPUs: h.VCPUs, MemoryMiB: max(h.MemoryMiB-h.CephMiB, 0), VCPURatio: h.VCPURatio, MemoryPercent: h.MemoryPercent,
 		Devices: u.Devices, LockedMiB: u.LockedMiB,
 		UsedVCPUs: u.VCPUs + u.ReservedVCPUs, UsedMemoryMiB: u.MemoryMiB + u.ReservedMemoryMiB, Boots: u.Boots, Reserved: u.Reserved,
 		Owner: u.Owner, Allocated: u.AllocatedTo, Unready: h.Unready != "" || misplaced(h) || !h.RunsGuests(), DiskMiB: h.DiskMiB, FreeMiB: h.FreeMiB, GrowthMiB: h.GrowthMiB,

@@ -87,7 +87,7 @@ func Remove(tx *store.Tx, id string) error { return removeHost(tx, id, false) }
 // RemoveLost removes a host that is down and will not come back. Its volumes are restored from their snapshots, and
 // data without another copy is abandoned. It returns the affected resources and the outcome for each.
 func RemoveLost(tx *store.Tx, id string, policy scheduler.Policy) ([]copies.Item, error) {
-	if err := mayGiveUp(tx, id); err != nil {
+	if err := errorsOf(handOverCeph(tx, id), mayGiveUp(tx, id)); err != nil {
 		return nil, err
 	}
 	items := copies.Without(tx, copies.Machine{Host: id})
@@ -122,6 +122,8 @@ func removeHost(tx *store.Tx, id string, lost bool) error {
 	}
 	const advice = "run `mica host retire` to move them to other hosts, or use --lost if the host will not come back"
 	switch boots, only := live(tx, id), copies.Without(tx, copies.Machine{Host: id}); {
+	case h.CephMiB > 0:
+		return held("it is a member of Ceph; run `mica storage ceph remove %s` first, with --lost if it will not return", h.Name)
 	case !h.Cordoned:
 		return held("it still accepts new instances; run `mica host retire` first")
 	case len(boots) > 0 && !h.Up:

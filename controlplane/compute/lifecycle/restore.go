@@ -137,7 +137,7 @@ func ForgetHost(tx *store.Tx, id string) error {
 			return err
 		}
 	}
-	return errorsOf(GiveUp(tx, id), forgetDevices(tx, id), store.HostUsage.Delete(tx, id), store.Hosts.Delete(tx, id))
+	return errorsOf(GiveUp(tx, id), forgetDevices(tx, id), store.HostUsage.Delete(tx, id), store.Hosts.Delete(tx, id), forgetCeph(tx))
 }
 
 // AwaitsHost reports whether an instance was running when the backup was created, and has not been started since the

@@ -161,7 +161,7 @@ func CanBring(r store.Reader, v *model.Volume, host string) bool {
 		return true
 	}
 	from, to := store.Hosts.Get(r, v.Host), store.Hosts.Get(r, host)
-	if from == nil || to == nil || !from.Up || from.Migration == "" || !copiesVolumes(from) || !copiesVolumes(to) || v.Missing || v.Renames != "" || !written(v) {
+	if from == nil || to == nil || !from.Up || from.Migration == "" || !copiesVolumes(from) || !copiesVolumes(to) && !importsIntoCeph(r, v, to) || v.Missing || v.Renames != "" || !written(v) {
 		return false
 	}
 

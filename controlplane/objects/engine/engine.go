@@ -57,7 +57,7 @@ func Main(in io.Reader, out io.Writer) (err error) {
 	log.SetFlags(0) // the server logs each line
 	e := &engine{secret: cfg.Secret}
 	if cfg.Location.Dir == "" {
-		e.store, err = openExternal(cfg.Location)
+		e.store, err = openExternal(cfg.Location, cfg.Gateways)
 	} else {
 		e.store, err = openDirectory(cfg.Location)
 	}

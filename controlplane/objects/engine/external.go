@@ -24,6 +24,7 @@ import (
 	"github.com/micacloud/mica/controlplane/objects/checksum"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/internal/aws/apierr"
+	"github.com/micacloud/mica/internal/ceph"
 )
 
 // external is the backend for another S3 store. Each of Mica's buckets is a bucket there.
@@ -40,12 +41,16 @@ type external struct {
 // maxExternalDocument has room for a page of long keys.
 const maxExternalDocument = 32 << 20
 
-func openExternal(at objects.Location) (backend, error) {
+func openExternal(at objects.Location, gateways *ceph.Gateways) (backend, error) {
 	key, secret := os.Getenv("AWS_ACCESS_KEY_ID"), os.Getenv("AWS_SECRET_ACCESS_KEY")
+	transport := http.DefaultTransport.(*http.Transport).Clone()
+	if gateways != nil {
+		key, secret = gateways.AccessKey, gateways.Secret
+		useGateways(transport, gateways)
+	}
 	if key == "" || secret == "" {
 		return nil, errors.New("the external store needs AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY in the server's environment")
 	}
-	transport := http.DefaultTransport.(*http.Transport).Clone()
 	transport.MaxIdleConnsPerHost, transport.DisableCompression = 64, true
 	endpoint, err := url.Parse(at.Endpoint)
 	return &external{

@@ -194,6 +194,8 @@ type Host struct {
 	Drives []Drive       `since:"17,optional" json:",omitempty"`
 	// Guardian says that its guardian runs. Hosts with shared storage do not report that.
 	Guardian bool `since:"17,optional" json:",omitempty"`
+	// CephMiB is the memory that its Ceph daemons need. It is zero unless the host is a member of the Ceph that Mica has set up.
+	CephMiB int `since:"18" json:",omitempty"`
 	// LANs lists the operator's LANs that guests on this host can join.
 	LANs HostLANs `since:"10,optional"`
 	// Edge has the host's BGP sessions and its outbound IPv6 connectivity.

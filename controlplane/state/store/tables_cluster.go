@@ -77,6 +77,8 @@ var (
 	LANs       = Define("lans", byOperator, func(r *model.LAN) string { return r.ID }).Since(10)
 	LANsByName = unique(LANs, "name", func(r *model.LAN) string { return r.Name })
 
+	Ceph = Define("ceph", byOperator, func(r *model.Ceph) string { return r.ID }).Since(18)
+
 	BackupPlans = Define("backup_plans", byOperator, func(r *model.BackupPlan) string { return r.ID }).Since(7)
 
 	Backups = Define("backups", byOperator, func(r *model.Backup) string { return r.ID }).Since(7)

@@ -9,6 +9,7 @@ import (
 
 	"github.com/micacloud/mica/imagestore"
 	"github.com/micacloud/mica/imagestore/repository"
+	"github.com/micacloud/mica/internal/base/failpoint"
 )
 
 // A raw volume in Ceph has no bitmap, so imagestore.Marks says what has changed. After any failure here, a snapshot reads the
@@ -69,6 +70,7 @@ func (m *Maker) withDiff(ctx context.Context, j *Job, parent string, disk Disk) 
 		m.Log.Warn("the changed blocks of a volume are unknown; comparing the whole volume", "volume", j.VolumeId, "err", err)
 		return disk
 	}
+	failpoint.Hit("snapshot.diffed")
 	return diffed{disk, units}
 }
 

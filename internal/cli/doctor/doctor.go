@@ -84,6 +84,7 @@ func runChecks(cmd *cobra.Command, cfg *daemon.Config) []doctor.Check {
 		judge(cmd, quick, "/v1/hosts", hostsCheck),
 		judge(cmd, quick, "/v1/hosts", poolChecks),
 		judge(cmd, quick, "/v1/hosts", driveChecks),
+		judge(cmd, quick, adminapi.PathCeph, cephChecks),
 		judge(cmd, quick, adminapi.PathLANs, checkLANs),
 		judge(cmd, quick, adminapi.PathClientVPNs, vpnChecks),
 		balancerChecks(cmd),

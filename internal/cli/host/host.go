@@ -175,15 +175,16 @@ func drainCommand() *cobra.Command {
 					"and `mica host retire %[1]s` moves them.\n",
 					args[0], cli.Counted(len(out.Stays), "item"))
 			}
-			if !wait {
-				return nil
-			}
-			return cli.Watch(cmd, hostPath(args[0]), func(h adminapi.HostDetail) (bool, error) {
-				return len(h.Instances) == 0, nil
+			err = cli.Watch(cmd, hostPath(args[0]), func(h adminapi.HostDetail) (bool, error) {
+				return !wait || len(h.Instances) == 0, nil
 			})
+			if err != nil {
+				return err
+			}
+			return awaitCephStop(cmd, args[0], wait)
 		},
 	}
-	c.Flags().BoolVar(&wait, "wait", false, "wait until no instance is left on the host")
+	c.Flags().BoolVar(&wait, "wait", false, "wait until no instance is left on the host, and Ceph can do without it")
 	c.Flags().BoolVar(&stop, "stop", false, "stop the instances instead of migrating them")
 	return c
 }

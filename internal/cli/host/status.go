@@ -8,6 +8,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/micacloud/mica/controlplane/adminapi"
+	"github.com/micacloud/mica/controlplane/compute/cephcluster"
 	"github.com/micacloud/mica/internal/cli"
 )
 
@@ -30,6 +31,15 @@ func printOutlook(cmd *cobra.Command, all []adminapi.Outlook) {
 		}
 		return cli.Row{o.Name, cli.Either(o.StopsAPI, "stops", "continues"), counts(o.Lost), byItself, counts(o.ByCommand), since}
 	})
+
+	if s, err := cli.Get[cephcluster.Status](cmd, adminapi.PathCeph); err == nil { // an older server has no such path
+		printCephHealth(cmd, s)
+	}
+	for _, o := range all {
+		if o.StopsCeph {
+			cli.Printf(cmd, "If %s dies now, all volumes and buckets in Ceph may pause.\n", o.Name)
+		}
+	}
 
 	if n := slices.IndexFunc(all, func(o adminapi.Outlook) bool { return o.OnlyState }); n >= 0 && all[n].StateOn != "" {
 		cli.Printf(cmd, "There is only one server. To restore it from its copy on %s, you need the key that `mica backup key` prints.\n", all[n].StateOn)

@@ -23,8 +23,8 @@ func storageCommand() *cobra.Command {
 			return cli.Show(cmd, "/v1/hosts", printDrives)
 		},
 	}
-	return cli.Group(&cobra.Command{Use: "storage", Short: "Keep volumes on a host's further disks"},
-		cli.WithJSON(list), addPoolCommand(), setPoolCommand(), removePoolCommand())
+	return cli.Group(&cobra.Command{Use: "storage", Short: "Keep volumes on a host's further disks, or in Ceph"},
+		cli.WithJSON(list), addPoolCommand(), setPoolCommand(), removePoolCommand(), cephCommand())
 }
 
 func printPools(cmd *cobra.Command, all []adminapi.PoolView) {

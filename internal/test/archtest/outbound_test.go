@@ -16,20 +16,21 @@ import (
 // ownConnections lists the servers' files that may connect without internet.Dialer. Each entry says why no account
 // chooses the destination.
 var ownConnections = map[string]string{
-	"controlplane/api/server/admin.go":         "the admin socket",
-	"controlplane/cluster/cluster.go":          "other servers",
-	"controlplane/cluster/relay.go":            "the leader",
-	"controlplane/cluster/replace.go":          "other servers",
-	"controlplane/console/console.go":          "the admin socket",
-	"controlplane/console/sessions.go":         "the admin socket",
-	"controlplane/monitor/eventbus/mail.go":    "the operator's --smtp",
-	"controlplane/monitor/telemetry/remote.go": "the operator's --remote-write",
-	"controlplane/objects/engine/external.go":  "the operator's --buckets",
-	"controlplane/objects/process.go":          "the object engine's socket",
-	"internal/daemon/agent_process.go":         "the agent socket",
-	"internal/daemon/certificate_acme.go":      "the operator's --acme-directory",
-	"internal/daemon/instance_connect.go":      "the admin socket",
-	"internal/daemon/web_console.go":           "the admin socket",
+	"controlplane/objects/engine/external_gateways.go": "the gateways of the operator's Ceph",
+	"controlplane/api/server/admin.go":                 "the admin socket",
+	"controlplane/cluster/cluster.go":                  "other servers",
+	"controlplane/cluster/relay.go":                    "the leader",
+	"controlplane/cluster/replace.go":                  "other servers",
+	"controlplane/console/console.go":                  "the admin socket",
+	"controlplane/console/sessions.go":                 "the admin socket",
+	"controlplane/monitor/eventbus/mail.go":            "the operator's --smtp",
+	"controlplane/monitor/telemetry/remote.go":         "the operator's --remote-write",
+	"controlplane/objects/engine/external.go":          "the operator's --buckets",
+	"controlplane/objects/process.go":                  "the object engine's socket",
+	"internal/daemon/agent_process.go":                 "the agent socket",
+	"internal/daemon/certificate_acme.go":              "the operator's --acme-directory",
+	"internal/daemon/instance_connect.go":              "the admin socket",
+	"internal/daemon/web_console.go":                   "the admin socket",
 }
 
 // connectors matches, by import path, the names that open a connection or make a client or dialer.

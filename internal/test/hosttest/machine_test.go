@@ -138,8 +138,12 @@ func (m *machine) arguments(t *testing.T) []string {
 		kernel = append(kernel, "security=selinux audit=0") // the files have no labels, so nearly every access would be logged
 	}
 	image := strings.TrimSuffix(m.Image, ".qcow2")
-	return append(append(cpu, m.spareHardware()...),
-		"-nodefaults", "-no-user-config", "-display", "none", "-machine", "q35,sata=off,smbus=off", "-m", "3G",
+	hardware := append(m.spareHardware(), "-m", "3G")
+	if m.disk == cephHost {
+		hardware = m.cephHardware(t)
+	}
+	return append(append(cpu, hardware...),
+		"-nodefaults", "-no-user-config", "-display", "none", "-machine", "q35,sata=off,smbus=off",
 		"-no-reboot", // a reboot ends QEMU, which the test can see
 		"-kernel", image+".vmlinuz", "-initrd", image+".initrd", "-append", strings.Join(kernel, " "),
 		"-drive", "if=none,id=root,format=qcow2,discard=unmap,file="+m.path(rootDisk), "-device", "virtio-blk-pci,drive=root,bus=pcie.0",

@@ -88,7 +88,7 @@ func (w *labWorld) on(node, format string, args ...any) {
 
 func (w *labWorld) data(node string) string { return filepath.Join(w.Dir, node, "data") }
 
-func (w *labWorld) hosts() []string { return []string{"h1", "h2"} }
+func (w *labWorld) hosts() []string { return []string{"h1", "h2", "h3", "h4"}[:w.Spec.Hosts] }
 
 // BackupPlace implements lifetime.Machines.
 func (w *labWorld) BackupPlace() string { return filepath.Join(w.tmp, "backups") }

@@ -60,6 +60,13 @@ func init() { // the functions refer to the table
 		"interrupt-replica": {args: "INSTANCE", options: []string{"peer", "power"}, weight: 3, calm: true, do: (*Owner).interruptReplica},
 		"fail-over":         {args: "HOST", weight: 6, calm: true, do: (*Owner).failOver},
 
+		// Seeds leave these out, because the operations on hosts expect local disks.
+		"add-osd":        {args: "HOST", do: (*Owner).addOSD},
+		"remove-osd":     {args: "HOST", options: []string{"replace"}, do: (*Owner).removeOSD},
+		"enter-ceph":     {do: (*Owner).enterCeph},
+		"lose-ceph-host": {args: "HOST", calm: true, do: (*Owner).loseCephHost},
+		"adopt-ceph":     {calm: true, do: (*Owner).adoptCeph},
+
 		"copy-to-peers":     {weight: 7, do: (*Owner).copyToPeers},
 		"end-peer-copies":   {weight: 1, calm: true, do: (*Owner).endPeerCopies},
 		"restore-from-peer": {args: "HOST", options: []string{"machine"}, weight: 5, calm: true, do: (*Owner).restoreFromPeer},
