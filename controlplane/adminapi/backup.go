@@ -49,7 +49,7 @@ func (a *API) registerBackups(handle func(pattern string, h http.HandlerFunc)) {
 
 // restoreFromBackup also accepts the name of an instance that still exists.
 func (a *API) restoreFromBackup(r *http.Request, in backup.Request) (any, error) {
-	if !ids.Valid(ids.Instance, in.ID) && !strings.HasPrefix(in.ID, "vol-") {
+	if !ids.Valid(ids.Instance, in.ID) && !strings.HasPrefix(in.ID, "vol-") && !ids.Valid(ids.FileSystem, in.ID) {
 		i, err := find(a.DB.Stale(), in.ID)
 		if err != nil {
 			return nil, err

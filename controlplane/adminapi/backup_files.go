@@ -35,7 +35,7 @@ func (a *API) readBackupFiles(r *http.Request, want agentpb.ReadFiles_Want, use 
 		}
 	}
 
-	if !ids.Valid(ids.Instance, in.ID) && !strings.HasPrefix(in.ID, "vol-") {
+	if !ids.Valid(ids.Instance, in.ID) && !strings.HasPrefix(in.ID, "vol-") && !ids.Valid(ids.FileSystem, in.ID) {
 		i, err := find(a.DB.Stale(), in.ID)
 		if err != nil {
 			return err

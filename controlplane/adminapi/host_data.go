@@ -30,6 +30,7 @@ func (a *API) registerHostData(handle func(pattern string, h http.HandlerFunc)) 
 	handle("POST /v1/volumes/{id}/move", answer(a.moveVolume))
 	handle("GET /v1/volumes/{id}/move", answer(a.volumePlace))
 	handle("GET "+PathCopies, answer(a.copies))
+	handle("GET "+PathFileSystems, answer(a.fileSystems))
 	handle("GET "+PathOutlook, answer(a.outlook))
 }
 
@@ -148,6 +149,9 @@ type VolumePlace struct {
 }
 
 func findVolume(r store.Reader, id string) (*model.Volume, error) {
+	if f := store.FileSystems.Get(r, id); f != nil {
+		id = f.Volume
+	}
 	if v := store.Volumes.Get(r, id); v != nil && v.State != model.VolumeDeleting {
 		return v, nil
 	}
@@ -171,7 +175,10 @@ func placeOf(r store.Reader, v *model.Volume) VolumePlace {
 	if v.PoolMove.Running {
 		out.ToPool, out.Percent = v.PoolMove.To, v.PoolMove.Percent
 	}
-	if h := store.Hosts.Get(r, v.Host); h != nil {
+	if f := lifecycle.FileSystemOf(r, v); f != nil && f.MoveTo != "" {
+		out.Host, out.From = f.MoveTo, v.Host
+	}
+	if h := store.Hosts.Get(r, out.Host); h != nil {
 		out.HostName = h.Name
 	}
 	return out

@@ -2,6 +2,8 @@ package backup
 
 import (
 	"bufio"
+	"bytes"
+	"cmp"
 	"context"
 	"fmt"
 	"io"
@@ -77,6 +79,11 @@ func (s *Service) ReadFiles(ctx context.Context, in FileRequest, use func(*Listi
 	}
 
 	request := &agentpb.ReadFiles{Filesystem: in.Filesystem, Path: []byte(in.Path), Want: in.Want}
+	root := ""
+	if src.snapshots[0].FileSystem != "" { // paths are as its clients saw them
+		root = "/files"
+		request.Path = []byte(path.Join(root, path.Clean("/"+in.Path)))
+	}
 	for _, x := range src.snapshots {
 		key, err := s.lineKey(s.DB.Stale(), x)
 		if err != nil {
@@ -95,6 +102,9 @@ func (s *Service) ReadFiles(ctx context.Context, in FileRequest, use func(*Listi
 	response, found := bufio.NewReader(tunnel), new(agentpb.GuestListing)
 	if err := (protodelim.UnmarshalOptions{MaxSize: maxListing}).UnmarshalFrom(response, found); err != nil {
 		return apierr.New("InvalidRequest", "Cannot read from %s: %s", out.Backup, client.Printable(err.Error()))
+	}
+	if inside, ok := bytes.CutPrefix(found.Path, []byte(root)); ok && root != "" {
+		found.Path, found.Filesystems = []byte(cmp.Or(string(inside), "/")), nil
 	}
 	out.fill(found, src.volumes)
 	return use(out, response)

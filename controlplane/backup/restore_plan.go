@@ -69,9 +69,9 @@ type RestorePlan struct {
 
 // RestoredVolume is a volume and the snapshot that it comes back from.
 type RestoredVolume struct {
-	Volume, Instance, Zone, Snapshot string
-	SizeGiB                          int
-	Made                             time.Time
+	Volume, Instance, FileSystem, Zone, Snapshot string
+	SizeGiB                                      int
+	Made                                         time.Time
 }
 
 // RestoredInstance is an instance whose root volume comes back.

@@ -16,9 +16,9 @@ import (
 	"github.com/micacloud/mica/internal/aws/ids"
 )
 
-// Request asks for one instance or one volume from a backup.
+// Request asks for one instance, volume or file system from a backup.
 type Request struct {
-	// ID names the instance or the volume. It may have been deleted.
+	// ID names it. It may have been deleted.
 	ID string `json:"id"`
 	// From names a backup, and At asks for the newest backup up to a time. Without either the newest is taken.
 	From string    `json:"from,omitempty"`
@@ -41,7 +41,7 @@ type Restored struct {
 	Notes    []string      `json:"notes,omitempty"`
 }
 
-// RestoredOne is one volume of it.
+// RestoredOne is one volume of it. For a file system, all but Snapshot are IDs of file systems.
 type RestoredOne struct {
 	Original string `json:"original"`
 	Snapshot string `json:"snapshot"`
@@ -60,13 +60,16 @@ type source struct {
 // Restore brings one instance or volume back. It reads the snapshots before it changes anything, and returns when the
 // volumes can be used.
 func (s *Service) Restore(ctx context.Context, in Request) (*Restored, error) {
-	if !ids.Valid(ids.Instance, in.ID) && !ids.Valid(ids.Volume, in.ID) {
-		return nil, apierr.New("InvalidRequest", "%q is not an instance ID or a volume ID.", in.ID)
+	if !ids.Valid(ids.Instance, in.ID) && !ids.Valid(ids.Volume, in.ID) && !ids.Valid(ids.FileSystem, in.ID) {
+		return nil, apierr.New("InvalidRequest", "%q is not the ID of an instance, a volume or a file system.", in.ID)
 	}
 	out := new(Restored)
 	src, err := s.findSource(ctx, in, out)
 	if err != nil {
 		return nil, err
+	}
+	if src.snapshots[0].FileSystem != "" {
+		return out, s.restoreFileSystem(ctx, in, src, out)
 	}
 	if in.InPlace && src.instance != nil {
 		omitEjected(s.DB.Stale(), src, out)
@@ -142,7 +145,9 @@ func (s *Service) sourceIn(ctx context.Context, p *model.BackupPlan, b *model.Ba
 	src = &source{then: s.DB.Stale()}
 	held := map[string]*model.Snapshot{}
 	for _, x := range snapshotsOf(src.then, b.ID) {
-		held[x.Volume] = x
+		if held[x.Volume] = x; x.FileSystem != "" && x.FileSystem == id {
+			id = x.Volume
+		}
 	}
 	if v := store.Volumes.Get(src.then, id); v != nil && held[id] == nil { // the backup may be from before a rollback
 		for _, point := range copies.Points(src.then, v) {
@@ -151,7 +156,7 @@ func (s *Service) sourceIn(ctx context.Context, p *model.BackupPlan, b *model.Ba
 			}
 		}
 	}
-	if ids.Valid(ids.Volume, id) && held[id] == nil {
+	if ids.Valid(ids.FileSystem, id) || ids.Valid(ids.Volume, id) && held[id] == nil {
 		return nil, "", nil
 	}
 	if src.then, err = s.savedState(ctx, p, b); err != nil {

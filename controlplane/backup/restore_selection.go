@@ -42,6 +42,9 @@ func hasContent(r store.Reader, v *model.Volume) bool {
 	if i := store.Instances.Get(r, v.Instance); i != nil && i.Effective() == model.WantTerminated && v.DeleteOnTermination {
 		return false
 	}
+	if v.FileSystem != "" && copies.Replaceable(r, v) {
+		return false
+	}
 	return (v.Host != "" || v.Restore != "") && v.State != model.VolumeDeleting && v.State != model.VolumeError
 }
 
@@ -63,7 +66,7 @@ func (x *planner) chooseSnapshots(ctx context.Context) error {
 		}
 		for _, v := range groups[name] {
 			if s := chosen[v.ID]; s != nil {
-				x.Volumes = append(x.Volumes, RestoredVolume{v.ID, v.Instance, v.Zone, s.ID, max(v.SizeGiB, s.SizeGiB), s.Created})
+				x.Volumes = append(x.Volumes, RestoredVolume{v.ID, v.Instance, v.FileSystem, v.Zone, s.ID, max(v.SizeGiB, s.SizeGiB), s.Created})
 				x.checkKey(v, s)
 			} else {
 				x.lose(v)

@@ -195,6 +195,9 @@ func missingVolumes(r store.Reader, id string) (missing []string, held int) {
 
 // describe names a volume for people.
 func describe(v *model.Volume) string {
+	if v.FileSystem != "" {
+		return "file system " + v.FileSystem
+	}
 	if v.Instance == "" {
 		return v.ID
 	}

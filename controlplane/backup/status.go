@@ -46,6 +46,9 @@ type View struct {
 
 // SnapshotView is a snapshot that a backup made. Its state is completed only after it was read back.
 type SnapshotView struct {
+	// FileSystem is set if the volume has the data of a file system.
+	FileSystem string `json:"file_system,omitempty"`
+
 	Snapshot string    `json:"snapshot,omitempty"`
 	Backup   string    `json:"backup,omitempty"`
 	Volume   string    `json:"volume,omitempty"`
@@ -90,6 +93,7 @@ func snapshotView(r store.Reader, p *model.BackupPlan, s *model.Snapshot) Snapsh
 		state, message = model.SnapshotPending, "its backup is still in progress"
 	}
 	out := SnapshotView{Snapshot: s.ID, Backup: s.Backup, Volume: s.Volume, Account: s.Account, SizeGiB: s.SizeGiB, Stored: s.Stored, Made: s.Created, State: string(state), Message: message}
+	out.FileSystem = s.FileSystem
 	if v := store.Volumes.Get(r, s.Volume); v != nil {
 		out.Instance = v.Instance
 	}

@@ -98,7 +98,7 @@ func (s *Service) checkSnapshot(ctx context.Context, p *model.BackupPlan, x *mod
 // backups are verified next.
 func noteDamage(tx *store.Tx, x *model.Snapshot, damage string) error {
 	if store.Snapshots.Get(tx, x.ID).Damage != "" {
-		return markDamaged(tx, x.Backup, fmt.Sprintf("%s: %s", x.Volume, damage))
+		return markDamaged(tx, x.Backup, fmt.Sprintf("%s: %s", subjectOf(x), damage))
 	}
 	for _, o := range slices.Collect(store.SnapshotsByLine.All(tx, x.Line)) {
 		if !o.Usable() {
@@ -115,7 +115,7 @@ func noteDamage(tx *store.Tx, x *model.Snapshot, damage string) error {
 	if err := edit(tx, store.Snapshots, x.ID, func(x *model.Snapshot) { x.Damage = damage }); err != nil {
 		return err
 	}
-	return markDamaged(tx, x.Backup, fmt.Sprintf("%s: %s", x.Volume, damage))
+	return markDamaged(tx, x.Backup, fmt.Sprintf("%s: %s", subjectOf(x), damage))
 }
 
 // markDamaged records the first damage of a backup that has ended. If it is the newest one, the next comes early.
@@ -216,7 +216,7 @@ func (s *Service) verifyBackup(ctx context.Context, p *model.BackupPlan, b *mode
 		} else if err != nil {
 			return nil, err
 		}
-		out.add(x.Volume, found)
+		out.add(subjectOf(x), found)
 	}
 	for _, digest := range b.Images {
 		if image := Plan(s.DB.Stale()).Images[digest]; image.Damage == "" && image.Verified.After(since) {
@@ -261,7 +261,7 @@ func (s *Service) Verify(ctx context.Context, what string) (*Verified, error) {
 			continue
 		}
 		for _, x := range snapshotsOf(v, b.ID) {
-			if what != "" && (x.ID == what || x.Volume == what) {
+			if what != "" && (x.ID == what || x.Volume == what || x.FileSystem == what) {
 				return s.rehearse(ctx, p, x)
 			}
 		}
@@ -296,9 +296,9 @@ func damagedError(damage []string) error {
 func (s *Service) rehearse(ctx context.Context, p *model.BackupPlan, x *model.Snapshot) (*Verified, error) {
 	found, err := s.checkSnapshot(ctx, p, x, time.Now())
 	if err != nil {
-		return nil, fmt.Errorf("%s of %s could not be verified: %w", x.ID, x.Volume, err)
+		return nil, fmt.Errorf("%s of %s could not be verified: %w", x.ID, subjectOf(x), err)
 	} else if found.damage != "" {
-		return nil, damagedError([]string{x.Volume + ": " + found.damage})
+		return nil, damagedError([]string{subjectOf(x) + ": " + found.damage})
 	}
 	v := s.DB.Stale()
 	key, err := s.lineKey(v, x)
@@ -308,7 +308,7 @@ func (s *Service) rehearse(ctx context.Context, p *model.BackupPlan, x *model.Sn
 	verify := &agentpb.VerifySnapshot{Snapshot: x.ID, Key: key, SizeGib: int64(x.SizeGiB), Encrypted: x.KMSKey != ""}
 	reply, err := s.Hosts.Command(ctx, lifecycle.Reader(v, x), &agentpb.Command{Kind: &agentpb.Command_VerifySnapshot{VerifySnapshot: verify}})
 	if err != nil {
-		return nil, fmt.Errorf("the backup %s of %s failed verification: %w", x.ID, x.Volume, err)
+		return nil, fmt.Errorf("the backup %s of %s failed verification: %w", x.ID, subjectOf(x), err)
 	}
 	out := &Verified{SnapshotView: snapshotView(v, p, x), Backups: []string{x.Backup}, Snapshots: 1}
 	out.Bytes, err = strconv.ParseInt(string(reply.Data), 10, 64)

@@ -51,13 +51,21 @@ func FileSystemStep(r store.Reader, id string, now time.Time, policy scheduler.P
 			}
 		}
 
-	case h.Draining && ServesFiles(f, v):
-		to := cmp.Or(fileDestination(r, v, func(to *model.Host) bool { return to.Storage == h.Storage }), fileDestination(r, v, nil))
-		if to != "" {
+	case ServesFiles(f, v):
+		if to := DrainsTo(r, v); to != "" {
 			return func(tx *store.Tx) error { return moveFileSystem(tx, f, to) }
 		}
 	}
 	return nil
+}
+
+// DrainsTo returns the host to which a drain moves a file system's volume, or "". Without such a host, the server keeps running.
+func DrainsTo(r store.Reader, v *model.Volume) string {
+	h := store.Hosts.Get(r, v.Host)
+	if h == nil || !h.Draining {
+		return ""
+	}
+	return cmp.Or(fileDestination(r, v, func(to *model.Host) bool { return to.Storage == h.Storage }), fileDestination(r, v, nil))
 }
 
 // fileDestination returns another host that can take a file system's volume, or "". suits may be nil.

@@ -33,6 +33,9 @@ type Status struct {
 	Problem string `json:"problem,omitempty"` // why the next replica waits, or the last one has failed
 }
 
+// ID returns the instance or the file system.
+func (s Status) ID() string { return cmp.Or(s.Instance, s.FileSystem) }
+
 // All returns the status of each replicated instance on local disks.
 func All(v store.Reader, now time.Time) []Status {
 	all := []Status{}

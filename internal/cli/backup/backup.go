@@ -2,6 +2,7 @@
 package backup
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"net/http"
@@ -27,6 +28,7 @@ func Command() *cobra.Command {
 	return cli.Group(c, backupOnCommand(), backupOffCommand(), backupNowCommand(), backupListCommand(),
 		backupKeyCommand(), backupVerifyCommand(), backupCopyCommand(),
 		backupRestoreCommand(), backupProgressCommand(), restoreOneCommand("instance"), restoreOneCommand("volume"),
+		restoreOneCommand("file system"),
 		restoreBucketCommand(), filesCommand())
 }
 
@@ -140,7 +142,7 @@ func backupKeyCommand() *cobra.Command {
 func backupVerifyCommand() *cobra.Command {
 	var all bool
 	c := &cobra.Command{
-		Use: "verify [BACKUP|VOLUME|SNAPSHOT]", Short: "Verify a backup and report damaged data",
+		Use: "verify [BACKUP|VOLUME|FILE-SYSTEM|SNAPSHOT]", Short: "Verify a backup and report damaged data",
 		Args: cobra.MaximumNArgs(1),
 		Long: "Read every block of the newest backup, or of the backup that you name. If you name a volume or a snapshot, a\n" +
 			"host also restores it to a temporary disk and compares the data. The next backup stores any damaged data\n" +
@@ -218,7 +220,7 @@ func printBackups(cmd *cobra.Command, s *backup.Status) {
 	out := cmd.OutOrStdout()
 	header := cli.Row{"volume", "instance", "snapshot", "made", "size", "stored", "state"}
 	cli.Table(cmd, s.Snapshots, header, func(x backup.SnapshotView) cli.Row {
-		return cli.Row{x.Volume, x.Instance, x.Snapshot, cli.UTC(x.Made), fmt.Sprintf("%d GiB", x.SizeGiB),
+		return cli.Row{cmp.Or(x.FileSystem, x.Volume), x.Instance, x.Snapshot, cli.UTC(x.Made), fmt.Sprintf("%d GiB", x.SizeGiB),
 			fmt.Sprintf("%d MiB", x.Stored>>20), cli.WithReason(x.State, x.Message)}
 	})
 	fmt.Fprintln(out)

@@ -20,8 +20,9 @@ import (
 
 func filesCommand() *cobra.Command {
 	c := &cobra.Command{
-		Use: "files INSTANCE|VOLUME [PATH]", Short: "List or extract files from a backup", Args: cobra.RangeArgs(1, 2), RunE: runFiles,
-		Long: "List a folder in the newest intact backup of an instance or a volume. With --to, extract a file or a folder.\n\n" +
+		Use: "files INSTANCE|VOLUME|FILE-SYSTEM [PATH]", Short: "List or extract files from a backup", Args: cobra.RangeArgs(1, 2), RunE: runFiles,
+		Long: "List a folder in the newest intact backup of an instance, a volume or an EFS file system. With --to,\n" +
+			"extract a file or a folder.\n\n" +
 			"Paths are as the guest saw them, with the mounts of its /etc/fstab. Use --filesystem for the other file systems,\n" +
 			"which the listing of / shows. A host reads the backup with libguestfs, so the first request takes a while.",
 		Example: "  mica backup files web /etc\n" +

@@ -192,7 +192,7 @@ func (r *cloudRestore) printPlan(p *backup.RestorePlan) {
 	fmt.Fprintf(out, "The servers' state is from %s (%s).\n", cli.UTC(p.State.Saved), p.State.Name)
 	t := cli.NewTable(out, cli.Row{"volume", "instance", "zone", "size", "snapshot", "from"})
 	for _, v := range p.Volumes {
-		t.AppendRow(cli.Row{v.Volume, v.Instance, v.Zone, fmt.Sprintf("%d GiB", v.SizeGiB), v.Snapshot,
+		t.AppendRow(cli.Row{cmp.Or(v.FileSystem, v.Volume), v.Instance, v.Zone, fmt.Sprintf("%d GiB", v.SizeGiB), v.Snapshot,
 			cli.UTC(v.Made)})
 		zones[v.Zone] = true
 	}
@@ -343,26 +343,31 @@ func runRestored(cmd *cobra.Command) error {
 	return <-outcome
 }
 
-// restoreOneCommand returns `mica backup restore-instance` or `mica backup restore-volume`.
+// restoreOneCommand returns `mica backup restore-instance`, `restore-volume` or `restore-file-system`.
 func restoreOneCommand(kind string) *cobra.Command {
 	var in backup.Request
 	var at string
-	exampleID := cli.Either(kind == "volume", "vol", "i") + "-0123456789abcdef0"
+	prefix := map[string]string{"instance": "i-", "volume": "vol-", "file system": "fs-"}[kind]
+	name, exampleID := strings.ReplaceAll(kind, " ", "-"), prefix+"0123456789abcdef0"
+	first, keeper := "The instance must be stopped.", "a snapshot"
+	if prefix == "fs-" {
+		first, keeper = "Unmount it first.", "a new file system"
+	}
 	c := &cobra.Command{
-		Use:   "restore-" + kind + " " + strings.ToUpper(kind),
+		Use:   "restore-" + name + " " + strings.ToUpper(name),
 		Short: "Restore one " + kind + " from a backup, as a copy or in place", Args: cobra.ExactArgs(1),
 		Long: "Create a copy of the " + kind + " in the same account from the newest intact backup. This works even if the\n" +
 			"original was deleted.\n\n" +
-			"With --in-place, the " + kind + " keeps its ID and its data is replaced. The instance must be stopped. The current\n" +
-			"data is first saved in a snapshot.",
-		Example: "  mica backup restore-" + kind + " " + exampleID + "\n" +
-			"  mica backup restore-" + kind + " " + exampleID + " --in-place --at 2026-03-01T12:00",
+			"With --in-place, the " + kind + " keeps its ID and its data is replaced. " + first + " The current\n" +
+			"data is first saved in " + keeper + ".",
+		Example: "  mica backup restore-" + name + " " + exampleID + "\n" +
+			"  mica backup restore-" + name + " " + exampleID + " --in-place --at 2026-03-01T12:00",
 		RunE: func(cmd *cobra.Command, args []string) (err error) {
 			if in.At, err = parseBackupTime(at); err != nil {
 				return err
 			}
 			switch in.ID = strings.TrimSpace(args[0]); {
-			case strings.HasPrefix(in.ID, "vol-") != (kind == "volume"):
+			case !strings.HasPrefix(in.ID, prefix):
 				return fmt.Errorf("%q is not a valid %s ID", in.ID, kind)
 			case in.Discard && !in.InPlace:
 				return errors.New("--discard requires --in-place")
@@ -378,10 +383,10 @@ func restoreOneCommand(kind string) *cobra.Command {
 	f.StringVar(&at, "at", "",
 		"restore from the newest backup at or before this `time` in UTC, such as 2026-03-01T12:00")
 	f.BoolVar(&in.InPlace, "in-place", false, "replace the data of the existing "+kind)
-	f.BoolVar(&in.Discard, "discard", false, "with --in-place, do not save the current data in a snapshot")
+	f.BoolVar(&in.Discard, "discard", false, "with --in-place, do not save the current data in "+keeper)
 	f.BoolVar(&in.DryRun, "dry-run", false,
 		"check the backup and show what would be restored, without changing anything")
-	if kind == "volume" {
+	if kind != "instance" {
 		f.StringVar(&in.Zone, "zone", "", "availability `zone` of the copy (default: the zone of the original)")
 	}
 	return c

@@ -12,13 +12,14 @@ import (
 
 // replicaChecks reports late replicas, and hosts that lack the guardian for automatic failover.
 func replicaChecks(r adminapi.ReplicationView) []doctor.Check {
-	if len(r.Instances) == 0 {
+	all := append(r.Instances, r.FileSystems...)
+	if len(all) == 0 {
 		return nil
 	}
 	var late, problems []string
-	for _, s := range r.Instances {
+	for _, s := range all {
 		if s.Late {
-			late = append(late, s.Instance)
+			late = append(late, s.ID())
 		}
 	}
 	if len(late) > 0 {
@@ -27,7 +28,7 @@ func replicaChecks(r adminapi.ReplicationView) []doctor.Check {
 	if len(r.Unguarded) > 0 {
 		problems = append(problems, "failover is not automatic on "+strings.Join(r.Unguarded, ", ")+", where no guardian runs")
 	}
-	return verdict("replication", "no replica of "+cli.Counted(len(r.Instances), "instance")+" is late", problems, "see `mica replication status`")
+	return verdict("replication", "no replica of "+cli.Counted(len(all), cli.Either(len(r.FileSystems) == 0, "instance", "resource"))+" is late", problems, "see `mica replication status`")
 }
 
 // peerCopyChecks reports the copies that fail, and a copy of the state that nobody could open.

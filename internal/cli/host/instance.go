@@ -97,7 +97,8 @@ func volumeCommand() *cobra.Command {
 		Long: "Copy a detached volume, or a volume of a stopped instance, to another host in its zone, and delete the original.\n" +
 			"`mica instance migrate` moves an instance with all its volumes.\n\n" +
 			"With --pool, the volume moves to another pool of its host, also while a guest uses it. Naming the pool\n" +
-			"that still has the volume cancels such a move.",
+			"that still has the volume cancels such a move.\n\n" +
+			"VOLUME can also be the ID of a file system. Its clients wait while it moves.",
 		Example: "  mica volume move vol-0123456789abcdef0 --to h2\n" +
 			"  mica volume move vol-0123456789abcdef0 --pool bulk",
 		RunE: func(cmd *cobra.Command, args []string) error {

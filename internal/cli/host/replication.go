@@ -61,16 +61,17 @@ func printReplication(cmd *cobra.Command, r adminapi.ReplicationView) {
 	if len(r.Unguarded) > 0 {
 		cli.Printf(cmd, "Failover stays manual on %s. Run `systemctl enable --now mica-guardian` there.\n", strings.Join(r.Unguarded, ", "))
 	}
-	if len(r.Instances) == 0 {
+	all := append(r.Instances, r.FileSystems...)
+	if len(all) == 0 {
 		return
 	}
 
-	cli.Table(cmd, r.Instances, cli.Row{"instance", "name", "host", "every", "state", "failover"}, func(s replication.Status) cli.Row {
-		return cli.Row{s.Instance, s.Name, s.Host, interval(s.Seconds), describeReplica(s), cli.Either(s.Automatic, "automatic", "manual")}
+	cli.Table(cmd, all, cli.Row{cli.Either(len(r.FileSystems) == 0, "instance", "resource"), "name", "host", "every", "state", "failover"}, func(s replication.Status) cli.Row {
+		return cli.Row{s.ID(), s.Name, s.Host, interval(s.Seconds), describeReplica(s), cli.Either(s.Automatic, "automatic", "manual")}
 	})
-	for _, s := range r.Instances {
+	for _, s := range all {
 		if s.Problem != "" {
-			cli.Printf(cmd, "%s: %s\n", s.Instance, cli.Printable(s.Problem))
+			cli.Printf(cmd, "%s: %s\n", s.ID(), cli.Printable(s.Problem))
 		}
 	}
 }

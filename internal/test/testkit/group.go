@@ -15,6 +15,7 @@ const (
 	GroupClients   Group = "clients"
 	GroupConsole   Group = "console"
 	GroupDebian    Group = "debian"
+	GroupEFS       Group = "efs"
 	GroupGuests    Group = "guests"
 	GroupHardware  Group = "hardware"
 	GroupHost      Group = "host"

@@ -46,6 +46,11 @@ var groups = []group{
 		prepare: []string{install + "long-network", "deploy/cached-guest.sh debian-no-aslr", "deploy/cached-guest.sh debian-official", "deploy/install-session-plugin.sh"},
 	},
 	{
+		name: testkit.GroupEFS, about: "EFS with Terraform and Debian clients, on local disks and in Ceph",
+		typical: 15 * time.Minute,
+		prepare: []string{install + "long-storage", install + "long-efs", "deploy/install-terraform.sh", "deploy/cached-guest.sh debian"},
+	},
+	{
 		name: testkit.GroupGuests, about: "one host: all kill points, libvirtd's failures, image formats, routed networks",
 		typical: time.Minute,
 		prepare: []string{install + "long-network"},
