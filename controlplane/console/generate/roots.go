@@ -4,6 +4,7 @@ import (
 	"github.com/micacloud/mica/controlplane/adminapi"
 	"github.com/micacloud/mica/controlplane/backup"
 	"github.com/micacloud/mica/controlplane/cluster"
+	"github.com/micacloud/mica/controlplane/compute/cephcluster"
 	"github.com/micacloud/mica/controlplane/compute/cpumodel"
 	"github.com/micacloud/mica/controlplane/compute/rebalance"
 	"github.com/micacloud/mica/controlplane/compute/replication"
@@ -24,6 +25,7 @@ type roots struct {
 	// The operator's API: hosts and servers.
 	Host                adminapi.HostView
 	HostDetail          adminapi.HostDetail
+	CephStatus          cephcluster.Status
 	Outlook             adminapi.Outlook
 	Replication         adminapi.ReplicationView
 	ReplicaStatus       replication.Status

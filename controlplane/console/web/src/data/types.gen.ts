@@ -76,6 +76,7 @@ export interface Host {
     readonly "Detail": string;
   }>;
   readonly "Guardian"?: boolean;
+  readonly "CephMiB"?: number;
   readonly "LANs": {
     readonly "Usable": ReadonlyArray<string> | null;
     readonly "Problems": Readonly<Record<string, string>> | null;
@@ -179,6 +180,7 @@ export interface HostDetail {
     readonly "name"?: string;
     readonly "account": string;
     readonly "instance"?: string;
+    readonly "volume"?: string;
     readonly "saved"?: string;
     readonly "snapshot"?: string;
     readonly "backup"?: string;
@@ -259,6 +261,7 @@ export interface HostDetail {
     readonly "Detail": string;
   }>;
   readonly "Guardian"?: boolean;
+  readonly "CephMiB"?: number;
   readonly "LANs": {
     readonly "Usable": ReadonlyArray<string> | null;
     readonly "Problems": Readonly<Record<string, string>> | null;
@@ -338,6 +341,36 @@ export interface HostDetail {
   readonly "Features": ReadonlyArray<string> | null;
 }
 
+export interface CephStatus {
+  readonly "storage": string;
+  readonly "generation": number;
+  readonly "ready": boolean;
+  readonly "health": string;
+  readonly "size_mib": number;
+  readonly "used_mib": number;
+  readonly "members"?: ReadonlyArray<{
+    readonly "host": string;
+    readonly "name": string;
+    readonly "version"?: string;
+    readonly "monitor"?: string;
+    readonly "in_ceph": boolean;
+    readonly "essential": boolean;
+    readonly "memory_mib": number;
+    readonly "disks"?: ReadonlyArray<{
+      readonly "device": string;
+      readonly "model"?: string;
+      readonly "osd"?: string;
+      readonly "size_mib": number;
+      readonly "state": string;
+    }>;
+  }>;
+  readonly "pending"?: ReadonlyArray<string>;
+  readonly "problems"?: ReadonlyArray<string>;
+  readonly "warnings"?: ReadonlyArray<string>;
+  readonly "draining"?: string;
+  readonly "may_stop"?: boolean;
+}
+
 export interface Outlook {
   readonly "name": string;
   readonly "host"?: string;
@@ -345,6 +378,7 @@ export interface Outlook {
   readonly "stops_api"?: boolean;
   readonly "only_state"?: boolean;
   readonly "state_on"?: string;
+  readonly "stops_ceph"?: boolean;
   readonly "lost"?: ReadonlyArray<{
     readonly "kind": string;
     readonly "count": number;
@@ -361,11 +395,13 @@ export interface Replication {
   readonly "interval_seconds": number;
   readonly "automatic": boolean;
   readonly "instances": ReadonlyArray<ReplicaStatus> | null;
+  readonly "file_systems"?: ReadonlyArray<ReplicaStatus>;
   readonly "unguarded"?: ReadonlyArray<string>;
 }
 
 export interface ReplicaStatus {
-  readonly "instance": string;
+  readonly "instance"?: string;
+  readonly "file_system"?: string;
   readonly "name"?: string;
   readonly "account": string;
   readonly "host": string;
@@ -1072,6 +1108,7 @@ export interface InstanceExplanation {
     };
     readonly "Renames": string;
     readonly "EncryptedAs": string;
+    readonly "FileSystem": string;
     readonly "Account": string;
     readonly "Region": string;
   } | null;
@@ -1126,6 +1163,7 @@ export interface InstanceExplanation {
       readonly "Detail": string;
     }>;
     readonly "Guardian"?: boolean;
+    readonly "CephMiB"?: number;
     readonly "LANs": {
       readonly "Usable": ReadonlyArray<string> | null;
       readonly "Problems": Readonly<Record<string, string>> | null;

@@ -49,6 +49,7 @@ export function Home(): VNode {
         {c.hosts.length > 0 && (
           <div class="stack">
             <Part title={words.home.room} more={<a class="push" href="/hosts">{words.places.hosts}</a>}><ul>{c.hosts.map((h) => <Room h={h} />)}</ul></Part>
+            {c.hosts.some((h) => h.CephMiB !== undefined) && <Later load={async () => (await import("./ceph.tsx")).Ceph} with={{ withDisks: false }} />}
             {c.loaded && <Later load={async () => (await import("./outlook.tsx")).IfItDies} with={{}} />}
           </div>
         )}

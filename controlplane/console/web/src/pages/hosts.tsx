@@ -13,6 +13,7 @@ import { Command, Dialog, Meter, ErrorMessage, useWork } from "../parts/parts.ts
 import { useRoute } from "../parts/route.ts";
 import { count, since, words } from "../words.ts";
 import { AddHost } from "./add-host.tsx";
+import { Ceph } from "./ceph.tsx";
 import { Inventory } from "./devices.tsx";
 import { coreWords, dataWords, hostWords } from "../words/hosts.ts";
 import { CPUModels } from "./cpu-models.tsx";
@@ -40,6 +41,7 @@ export function Hosts(): VNode {
       </table>
       {c.operatorFailure !== null && <div><b>{words.home.hostsUnknown}</b><ErrorMessage of={c.operatorFailure} /></div>}
       <Pools hosts={c.hosts} />
+      {c.hosts.some((h) => h.CephMiB !== undefined) && <Ceph withDisks />}
       <Drives hosts={c.hosts} />
       {c.hosts.length > 0 && <Inventory />}
       <DedicatedCores hosts={c.hosts} />

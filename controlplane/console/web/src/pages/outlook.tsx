@@ -11,11 +11,12 @@ import { outlookWords as w } from "../words/hosts.ts";
 const most = 12;
 
 const counts = (all: Outlook["lost"]): string => (all ?? []).map((c) => plural(c.count, c.kind)).join(", ");
-const isSerious = (o: Outlook): boolean => o.lost !== undefined || o.stops_api === true;
+const isSerious = (o: Outlook): boolean => o.lost !== undefined || o.stops_api === true || o.stops_ceph === true;
 
 function sentences(o: Outlook): string {
   const all = [
     o.state_on !== undefined ? w.stateOn(o.state_on) : o.only_state === true ? w.onlyState : o.stops_api === true && w.stopsAPI,
+    o.stops_ceph === true && w.stopsCeph,
     o.lost !== undefined && w.lost(counts(o.lost)),
     o.by_itself !== undefined && w.byItself(o.by_itself),
     o.by_command !== undefined && w.byCommand(counts(o.by_command)),

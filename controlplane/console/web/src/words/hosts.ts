@@ -92,10 +92,25 @@ export const outlookWords = {
   nothing: "Nothing is lost.",
   stateOn: (host: string) => `The API stops. Restoring the state from its copy on ${host} needs the key that “mica backup key” prints.`,
   onlyState: "The API stops, and the cloud's state needs a backup.",
+  stopsCeph: "Volumes and buckets in Ceph may pause.",
   stopsAPI: "The API stops until you recover the cluster.",
   lost: (what: string) => `Lost: ${what}.`,
   byItself: (n: number) => `Back without a command: ${plural(n, "instance")}.`,
   byCommand: (what: string) => `Back by a command: ${what}.`,
   writes: (age: string) => `The oldest copy that they return to is ${age} old.`,
   more: (n: number) => `Run mica status for ${plural(n, "more machine")}.`,
+};
+
+export const cephWords = {
+  title: "Ceph",
+  host: "Host",
+  disks: "Disks",
+  monitor: "Monitor",
+  volumes: "Volumes",
+  version: "Version",
+  inCeph: "in Ceph",
+  local: "local",
+  pending: (step: string) => `Pending: ${step}`,
+  raw: (space: string) => `${space}, for all three copies`,
+  mayStop: (host: string, may: boolean) => (may ? `Ceph can do without ${host} now.` : `Do not turn off ${host} yet.`),
 };
