@@ -80,9 +80,10 @@ func (h *HostView) State() string {
 // HostDetail is a host as `mica host show` shows it.
 type HostDetail struct {
 	HostView
-	Instances    []InstanceView // that are on it
-	Volumes      int            // files of instances, running and stopped
-	Reservations map[string]int // free slots, by capacity reservation
+	Instances    []InstanceView   // that are on it
+	Volumes      int              // files of instances, running and stopped
+	Reservations map[string]int   // free slots, by capacity reservation
+	FileSystems  []FileSystemView `json:",omitempty"`
 	// Only is the data that has no current copy on another machine.
 	Only []copies.Item `json:",omitempty"`
 }
@@ -154,6 +155,7 @@ func (a *API) host(r *http.Request) (any, error) {
 		}
 	}
 	slices.SortFunc(out.Instances, func(x, y InstanceView) int { return strings.Compare(x.ID, y.ID) })
+	out.FileSystems = fileSystemViews(v, fileSystemsOn(v, h.ID))
 	out.Only = copies.Without(v, copies.Machine{Host: h.ID})
 	for range store.VolumesByHost.All(v, h.ID) {
 		out.Volumes++

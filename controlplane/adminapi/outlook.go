@@ -38,6 +38,8 @@ type Outlook struct {
 	Lost      []Count `json:"lost,omitempty"`
 	ByItself  int     `json:"by_itself,omitempty"`
 	ByCommand []Count `json:"by_command,omitempty"`
+	// FileSystemsByItself is like ByItself, for file systems.
+	FileSystemsByItself int `json:"file_systems_by_itself,omitempty"`
 	// Oldest is the time of the oldest copy to which something returns. It is zero if nothing loses its last writes.
 	Oldest time.Time `json:"oldest,omitzero"`
 }
@@ -117,6 +119,14 @@ func (o *Outlook) count(v store.Reader) {
 			o.ByItself++
 		} else if store.Hosts.Get(v, o.Host).Storage != "" {
 			o.ByCommand = counted(o.ByCommand, copies.Instance)
+		}
+	}
+
+	for _, f := range fileSystemsOn(v, o.Host) {
+		if automatic[f.ID] = !o.StopsAPI && lifecycle.FileSystemRecovers(v, f); automatic[f.ID] {
+			o.FileSystemsByItself++
+		} else if store.Hosts.Get(v, o.Host).Storage != "" {
+			o.ByCommand = counted(o.ByCommand, copies.FileSystem)
 		}
 	}
 

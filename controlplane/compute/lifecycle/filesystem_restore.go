@@ -1,6 +1,8 @@
 package lifecycle
 
 import (
+	"fmt"
+
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/aws/apierr"
@@ -9,6 +11,8 @@ import (
 
 // putAsFileSystem stores a volume as the data of a new file system, which has no mount targets.
 func putAsFileSystem(tx *store.Tx, v *model.Volume, id string, tags model.Tags) error {
+	tags = tags.Clone()
+	tags[model.TagSize] = fmt.Sprint(v.SizeGiB, "GiB")
 	next := *v
 	next.FileSystem, next.Tags = id, tags
 	f := &model.FileSystem{ID: id, Owned: v.Owned, Volume: v.ID, Token: id, Created: tx.Now(), Tags: tags}
@@ -22,13 +26,25 @@ func asideTags(original, when string) model.Tags {
 
 // adoptFileSystem gives a file system to a volume that a host has, and that a restored state does not know.
 func adoptFileSystem(tx *store.Tx, v *model.Volume) error {
-	switch {
-	case v.FileSystem == "" || FileSystemOf(tx, v) != nil:
+	if v.FileSystem == "" || FileSystemOf(tx, v) != nil {
 		return nil
-	case store.FileSystems.Get(tx, v.FileSystem) == nil:
+	}
+	f := store.FileSystems.Get(tx, v.FileSystem)
+	if f == nil {
 		return putAsFileSystem(tx, v, v.FileSystem, v.Tags)
 	}
-	return putAsFileSystem(tx, v, ids.New(ids.FileSystem), asideTags(v.FileSystem, "as its host had it"))
+
+	// A restore in place has given the file system another volume. It keeps the later one.
+	earlier, next := store.Volumes.Get(tx, f.Volume), *f
+	if earlier != nil && earlier.Created.After(v.Created) {
+		earlier = v
+	} else {
+		next.Volume, next.MoveTo = v.ID, ""
+	}
+	if err := store.FileSystems.Put(tx, &next); err != nil || earlier == nil {
+		return err
+	}
+	return putAsFileSystem(tx, earlier, ids.New(ids.FileSystem), asideTags(f.ID, "before the restore"))
 }
 
 // restoredFiles returns a new volume that a host of a zone will fill from a file system's snapshot.

@@ -79,7 +79,9 @@ func (s *service) retag(c *action.Call, reference string, add []wire.Tag, remove
 		return err
 	}
 
-	sizeGiB, err := s.checkTags(c, f.Tags, volumeOf(c, f).SizeGiB)
+	// Only the new tags are checked. After a restore of the cloud, an old tag can have less than the volume's size.
+	added, _ := taggable.Rule.Add(nil, add)
+	sizeGiB, err := s.checkTags(c, added, volumeOf(c, f).SizeGiB)
 	if err != nil {
 		return err
 	}

@@ -135,6 +135,10 @@ func printHost(cmd *cobra.Command, h adminapi.HostDetail) {
 	for _, i := range h.Instances {
 		fmt.Fprintf(w, "  instance    %s %q %s of account %s\n", i.ID, i.Name, i.State, i.Account)
 	}
+	for _, f := range h.FileSystems {
+		fmt.Fprintf(w, "  file system %s %q %s of account %s, %d GiB%s\n", f.ID, f.Name, f.State, f.Account, f.SizeGiB,
+			cli.Either(f.Problem == "", "", ": "+cli.Printable(f.Problem)))
+	}
 	if len(h.Only) > 0 {
 		PrintLoss(w, "If this host were lost:", h.Only)
 	}
@@ -160,7 +164,7 @@ func drainCommand() *cobra.Command {
 		Use: "drain HOST", Short: "Cordon a host and migrate its instances to other hosts", Args: cobra.ExactArgs(1),
 		Long: "Cordon a host and live-migrate its running instances to other hosts, two at a time. An instance that cannot be\n" +
 			"migrated, or whose migration fails twice, is stopped with the state reason Server.ScheduledStop and an\n" +
-			"explanation.\n\n" +
+			"explanation. File systems move too, if another host can take them.\n\n" +
 			"The volumes of stopped instances stay on the host. You can start those instances again after you uncordon the\n" +
 			"host. `mica host retire` moves them too.",
 		Example: "  mica host drain h1 --wait",
@@ -176,7 +180,14 @@ func drainCommand() *cobra.Command {
 					args[0], cli.Counted(len(out.Stays), "item"))
 			}
 			err = cli.Watch(cmd, hostPath(args[0]), func(h adminapi.HostDetail) (bool, error) {
-				return !wait || len(h.Instances) == 0, nil
+				leaves := func(f adminapi.FileSystemView) bool { return f.Leaving }
+				if wait && (len(h.Instances) > 0 || slices.ContainsFunc(h.FileSystems, leaves)) {
+					return false, nil
+				}
+				for _, f := range slices.DeleteFunc(h.FileSystems, leaves) {
+					cmd.PrintErrf("The file system %s stays, because no other host can take it.\n", f.ID)
+				}
+				return true, nil
 			})
 			if err != nil {
 				return err

@@ -9,6 +9,7 @@ import (
 
 	"github.com/micacloud/mica/controlplane/adminapi"
 	"github.com/micacloud/mica/controlplane/compute/cephcluster"
+	"github.com/micacloud/mica/controlplane/compute/copies"
 	"github.com/micacloud/mica/internal/cli"
 )
 
@@ -22,14 +23,13 @@ func statusCommand() *cobra.Command {
 func printOutlook(cmd *cobra.Command, all []adminapi.Outlook) {
 	header := cli.Row{"if this dies", "the API", "lost", "back by itself", "back by a command", "writes lost since"}
 	cli.Table(cmd, all, header, func(o adminapi.Outlook) cli.Row {
-		byItself, since := "-", "-"
-		if o.ByItself > 0 {
-			byItself = cli.Counted(o.ByItself, "instance")
-		}
+		byItself := []adminapi.Count{{Kind: copies.Instance, Count: o.ByItself}, {Kind: copies.FileSystem, Count: o.FileSystemsByItself}}
+		byItself = slices.DeleteFunc(byItself, func(c adminapi.Count) bool { return c.Count == 0 })
+		since := "-"
 		if !o.Oldest.IsZero() {
 			since = cli.Local(o.Oldest)
 		}
-		return cli.Row{o.Name, cli.Either(o.StopsAPI, "stops", "continues"), counts(o.Lost), byItself, counts(o.ByCommand), since}
+		return cli.Row{o.Name, cli.Either(o.StopsAPI, "stops", "continues"), counts(o.Lost), counts(byItself), counts(o.ByCommand), since}
 	})
 
 	if s, err := cli.Get[cephcluster.Status](cmd, adminapi.PathCeph); err == nil { // an older server has no such path

@@ -5,6 +5,7 @@ import (
 	"io"
 	"net"
 	"os"
+	"os/exec"
 	"slices"
 	"strconv"
 	"strings"
@@ -52,6 +53,13 @@ func (s *sharing) matching(t *testing.T, node, text string) []lab.Process {
 
 func (s *sharing) process(t *testing.T, node, text string) int {
 	t.Helper()
+	if text == "ganesha.nfsd" { // it is not in the node's PID namespace
+		out, _ := exec.Command("pgrep", "-P", strconv.Itoa(s.process(t, node, "nfs serve")), text).Output()
+		pid, err := strconv.Atoi(strings.TrimSpace(string(out)))
+		require.NoError(t, err)
+		return pid
+	}
+
 	all := s.matching(t, node, text)
 	if len(all) != 1 {
 		t.Fatalf("%s has %d processes with %q", node, len(all), text)

@@ -25,6 +25,7 @@ func (o *Owner) check() {
 	o.checkSnapshots(l)
 	o.checkObjects()
 	o.checkVault()
+	o.checkFiles()
 
 	if message, times := o.w.MostRepeated(); times > retriesAMinute {
 		o.fail(Settles, "%q was logged %d times in one minute", message, times)

@@ -192,7 +192,7 @@ func (h *host) startAgent() {
 		HostID: h.id, Name: h.name, Zone: cmp.Or(h.region, region) + "a", Region: cmp.Or(h.region, region), Arch: "x86_64", VCPUs: 16, MemoryMiB: 32 << 10,
 		HostRun: func() string { return run }, DataDir: h.dir(), RunDir: h.runDir(), Prefix: "l", Log: h.c.log.With("host", h.name),
 		HypervisorName: "simqemu", Hypervisor: m, Accel: "tcg", Disks: m.Disks(), Blocks: m.BlockServer(), VolumesAtOnce: true,
-		Images: images, Repository: h.repository(), Taps: h.taps, FirmwareRoot: h.c.firmware(),
+		Images: images, Repository: h.repository(), Taps: h.taps, FirmwareRoot: h.c.firmware(), FileServers: m.FileServers(),
 		Peers: simnet.Peers{Network: h.c.net, Node: h.name, ID: h.id, Address: address}, Migration: address, Dial: h.dial,
 		FetchImage: func(context.Context, string) (io.ReadCloser, error) {
 			return io.NopCloser(bytes.NewReader(h.c.imageFile)), nil

@@ -8,9 +8,11 @@ import (
 
 // expected is the model: what the owner is entitled to. It knows nothing about hosts or files.
 type expected struct {
-	instances  map[string]*instance // by name
-	detached   map[string]*disk     // by name
-	snapshots  map[string]*snapshot // by name
+	instances map[string]*instance // by name
+	detached  map[string]*disk     // by name
+	snapshots map[string]*snapshot // by name
+	files     *disk                // the file system, or nil
+
 	backupsOn  bool
 	lastBackup string // the newest complete one
 

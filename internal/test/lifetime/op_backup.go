@@ -70,6 +70,9 @@ func (o *Owner) learnBackups(began time.Time) {
 }
 
 func (o *Owner) eachDisk(do func(*disk)) {
+	if o.files != nil {
+		do(o.files)
+	}
 	for _, i := range o.instances {
 		for _, d := range i.disks {
 			do(d)

@@ -85,6 +85,9 @@ func (o *Owner) loadingDisk(i *instance) *disk {
 
 // isLoading reports whether a disk's volume still needs its snapshot.
 func (o *Owner) isLoading(d *disk) bool {
+	if d == o.files {
+		return false
+	}
 	loading, err := o.volumeIsLoading(o.ctx, d.volume)
 	o.must(err)
 	return loading
@@ -130,7 +133,7 @@ func (o *Owner) drain(args []string) func() {
 	o.leavesAHost(h)
 	return func() {
 		o.must(o.admin("POST /v1/hosts/" + h + "/drain"))
-		o.awaitHost(h, "empty", func(d adminapi.HostDetail) bool { return d.Guests == 0 })
+		o.awaitHost(h, "empty", func(d adminapi.HostDetail) bool { return d.Guests == 0 && len(d.FileSystems) == 0 })
 		o.settle()
 		o.must(o.admin("POST /v1/hosts/" + h + "/uncordon"))
 	}
@@ -196,9 +199,11 @@ func (o *Owner) mislay(args []string) func() {
 		for _, d := range had {
 			switch item, ok := named[d.volume]; {
 			case !ok || d.isBlank():
+			case item.Lost() && item.Kind == copies.FileSystem:
+				o.files = d
 			case item.Lost():
 				o.detached[fmt.Sprintf("v%d-%s", len(o.Played), d.volume[len(d.volume)-4:])] = d
-			case d.everWritten() && !o.w.HasSetAside(d.volume):
+			case d.everWritten() && !o.w.HasSetAside(item.VolumeID()):
 				o.fail(NamesFirst, "the file of %s was newer than its snapshot, and was not set aside", d.volume)
 			}
 		}
@@ -267,6 +272,9 @@ func (o *Owner) accept(preview, command string) map[string]copies.Item {
 		items[item.ID] = item
 	}
 	o.forgetSnapshots(done.Loss)
+	if o.files != nil && !o.acceptVolume(o.files, items) {
+		o.files = nil
+	}
 	for name, d := range o.detached {
 		if !o.acceptVolume(d, items) {
 			delete(o.detached, name)

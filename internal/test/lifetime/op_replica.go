@@ -92,7 +92,9 @@ func (o *Owner) failOver(args []string) func() {
 			shown[i] = s.At
 		}
 	}
-	skipUnless(len(shown) > 0)
+	files := o.filesReplica()
+	hasFiles := files.Host == h && !files.At.IsZero()
+	skipUnless(len(shown) > 0 || hasFiles)
 
 	return func() {
 		powerOn := o.w.Begin(Power, h)
@@ -115,7 +117,17 @@ func (o *Owner) failOver(args []string) func() {
 			})
 		}
 
+		if hasFiles && named[files.FileSystem].Saved.Before(files.At) {
+			o.fail(KeepsData, "the file system was recoverable to %v, but the failover names %+v", files.At, named)
+		} else if hasFiles {
+			o.expectFiles(files.FileSystem, 1, o.files.now().Content)
+		}
+
 		powerOn()
+		if _, failedOver := named[files.FileSystem]; failedOver {
+			o.expectKept(last[files.FileSystem].Content)
+			delete(named, files.FileSystem)
+		}
 		kept, err := client.Do(o.ctx, o.api, &gen.DescribeVolumesRequest{})
 		o.must(err)
 		for _, v := range kept.Volumes {

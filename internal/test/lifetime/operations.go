@@ -83,6 +83,12 @@ func init() { // the functions refer to the table
 		"readdress": {args: "HOST", weight: 1, calm: true, do: (*Owner).readdress},
 		"power-cut": {options: []string{"late"}, weight: 1, calm: true, do: (*Owner).powerCut},
 
+		"write-files":     {options: []string{"encrypted"}, weight: 6, calm: true, do: (*Owner).writeFiles},
+		"grow-files":      {weight: 1, do: (*Owner).growFiles},
+		"move-files":      {options: []string{"pool"}, weight: 3, do: (*Owner).moveFiles},
+		"replicate-files": {weight: 2, do: (*Owner).replicateFiles},
+		"restore-files":   {options: []string{"copy"}, weight: 2, calm: true, do: (*Owner).restoreFiles},
+
 		"put-object":     {weight: 4, do: (*Owner).putObject},
 		"encrypt-bucket": {options: []string{"kms"}, weight: 2, calm: true, do: (*Owner).encryptBucket},
 		"move-bucket":    {weight: 2, do: (*Owner).moveBucket},
@@ -135,6 +141,10 @@ func (o *Owner) choose(rng *rand.Rand, name string) (s Step, ok bool) {
 	}
 	for _, i := range existing["INSTANCE"] { // unlike h1, this keeps its meaning when a script is shrunk
 		existing["HOST"] = append(existing["HOST"], "@"+i, "@"+i)
+	}
+
+	if o.files != nil {
+		existing["HOST"] = append(existing["HOST"], "@files", "@files")
 	}
 
 	op := operations[name]

@@ -209,6 +209,9 @@ func (o *Owner) machine(word string) string {
 	if !ok && (word == Server || slices.Contains(o.hosts, word)) {
 		return word
 	}
+	if ok && name == "files" && o.files != nil {
+		return o.filesPlace().HostName
+	}
 	if i := o.instances[name]; ok && i != nil {
 		return o.hostOf(i)
 	}

@@ -30,6 +30,8 @@ type Machine struct {
 	locks   map[*os.File]os.FileInfo                          // the files that guests and tools have open
 	views   map[string]*view                                  // by socket
 	sources map[string]func(context.Context) (Sectors, error) // by NBD URL
+
+	fileServers map[string]*fileServer // by volume
 }
 
 // New returns a machine that has just booted.
@@ -37,7 +39,7 @@ func New() (*Machine, error) {
 	h, err := sim.New(sim.Options{})
 	return &Machine{
 		Hypervisor: h, guests: map[string]*guest{}, locks: map[*os.File]os.FileInfo{}, views: map[string]*view{},
-		sources: map[string]func(context.Context) (Sectors, error){},
+		sources: map[string]func(context.Context) (Sectors, error){}, fileServers: map[string]*fileServer{},
 	}, err
 }
 
