@@ -200,6 +200,9 @@ func (s *Server) register(ctx context.Context, h *agentpb.Hello) error {
 		if other := store.HostsByName.First(tx, h.Name); other != nil && other.ID != h.HostId {
 			return fmt.Errorf("the name %s is already used by host %s; start this agent with a unique --host-name", h.Name, other.ID)
 		}
+		if err := lifecycle.NoteStorage(tx, h.HostId, h.Storage); err != nil {
+			return err
+		}
 		row := model.Host{ID: h.HostId, Registered: tx.Now()}
 		old := store.Hosts.Get(tx, h.HostId)
 		if old != nil {

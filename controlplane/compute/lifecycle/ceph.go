@@ -22,13 +22,29 @@ func fencesInCeph(h *model.Host) bool {
 // handOverCeph gives a lost host's volumes to another host with the same Ceph, and stops the instances that were not recovered. The
 // lost host then counts as a host with local disks and no volumes.
 func handOverCeph(tx *store.Tx, id string) error {
-	h := store.Hosts.Get(tx, id)
-	if h == nil || h.Up {
-		return nil
+	if h := store.Hosts.Get(tx, id); h != nil && !h.Up {
+		return leaveCeph(tx, h)
 	}
-	others := slices.Collect(store.HostsByZone.All(tx, store.Key(h.Region, h.Zone)))
-	heir := slices.IndexFunc(others, func(other *model.Host) bool { return other.Up && fencesInCeph(other) && sameStorage(tx, id, other.ID) })
-	if heir < 0 && (!fencesInCeph(h) || store.VolumesByHost.First(tx, id) != nil) {
+	return nil
+}
+
+// NoteStorage is called before a host registers with a storage name. A member of Ceph that was reinstalled has none at first. Its volumes
+// are intact, and must not count as missing.
+func NoteStorage(tx *store.Tx, id, storage string) error {
+	if h := store.Hosts.Get(tx, id); h != nil && h.CephMiB > 0 && h.Storage != "" && storage == "" {
+		return leaveCeph(tx, h)
+	}
+	return nil
+}
+
+func leaveCeph(tx *store.Tx, h *model.Host) error {
+	id, heir := h.ID, ""
+	for other := range store.HostsByZone.All(tx, store.Key(h.Region, h.Zone)) {
+		if other.ID != id && fencesInCeph(other) && sameStorage(tx, id, other.ID) && (heir == "" || other.Up) {
+			heir = other.ID
+		}
+	}
+	if heir == "" && (!fencesInCeph(h) || store.VolumesByHost.First(tx, id) != nil) {
 		return nil
 	}
 
@@ -39,7 +55,7 @@ func handOverCeph(tx *store.Tx, id string) error {
 	}
 	for _, v := range slices.Collect(store.VolumesByHost.All(tx, id)) {
 		if next := *v; v.Host == id && v.From == "" {
-			next.Host = others[heir].ID
+			next.Host = heir
 			if err := store.Volumes.Put(tx, &next); err != nil {
 				return err
 			}

@@ -66,6 +66,9 @@ func (n *Node) configure(r ceph.Request) error {
 	case m == nil:
 		return errors.New("the layout lacks this host")
 	case s.Name == "":
+		if _, err := exec.LookPath("ceph"); err != nil {
+			return errors.New("it lacks Ceph's packages; see docs/how-to/ceph.md")
+		}
 		if err := checkUnconfigured(); err != nil {
 			return err
 		}

@@ -36,13 +36,14 @@ func TestCephSurvivesAHost(t *testing.T) {
 	w.useBucket(t)
 
 	out := w.ask(t, "RunInstances", "ImageId", w.images[true], "InstanceType", "t3.nano", "MinCount", "1", "MaxCount", "1", "ClientToken", "counter",
-		"UserData", base64.StdEncoding.EncodeToString([]byte(shell)))
+		"UserData", base64.StdEncoding.EncodeToString([]byte(firmwareShell)), "CpuOptions.CoreCount", "1", "CpuOptions.ThreadsPerCore", "1")
 	g.w, g.c, g.guest = w, w.cluster, w.settled(t, member(out, "instanceId"))
 	g.ledger = newLedger(t, w.volume(t, g.guest))
 	g.ledger.put(g.guest, []int{0}) // replaces the line that a new volume gets
 	g.second = &volume{c: g.c, id: member(w.ask(t, "CreateVolume", "AvailabilityZone", region+"a", "Size", "1", "Encrypted", "true"), "volumeId")}
 	w.ask(t, "AttachVolume", "VolumeId", g.second.id, "InstanceId", g.guest.ID, "Device", "/dev/sdh")
 	testkit.Wait(t, deadline, "the second volume to be attached", func() bool { return g.second.state(t) == "attached" })
+	w.addresses.Store(g.guest.ID, g.guest.Address)
 	require.NoError(t, w.SetVariable(g.guest.ID, "counter"))
 	var err error
 	g.firmware, err = w.Firmware(g.guest.ID)

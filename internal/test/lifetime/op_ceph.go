@@ -86,10 +86,12 @@ func (o *Owner) removeOSD(args []string) func() {
 	return func() { o.changeCeph(c) }
 }
 
-// loseCephHost destroys a member, and puts a new machine in its place. No volume may lose anything.
+// loseCephHost destroys a member, and puts a new machine in its place. With "reinstall", that has the old ID.
+// No volume may lose anything.
 func (o *Owner) loseCephHost(args []string) func() {
 	h, device := o.host(args[0]), o.newDisk()
-	skipUnless(o.cephStatus().Member(h).InCeph)
+	old := o.cephStatus().Member(h)
+	skipUnless(old.InCeph && len(old.Disks) == 1)
 	return func() {
 		o.awaitCeph(isRedundant)
 		for _, i := range o.instances {
@@ -99,6 +101,12 @@ func (o *Owner) loseCephHost(args []string) func() {
 		}
 		o.w.Wipe(h)
 		o.awaitHost(h, "down and without guests", func(d adminapi.HostDetail) bool { return !d.Up && d.Guests == 0 })
+		if len(args) > 1 {
+			o.w.Install(h, true)
+			o.changeCeph(cephcluster.Change{Host: h, Remove: true, OldDisk: old.Disks[0].OSD, Add: true, NewDisk: device})
+			o.awaitCeph(func(s cephcluster.Status) bool { return isRedundant(s) && s.Member(h).InCeph })
+			return
+		}
 		o.changeCeph(cephcluster.Change{Host: h, Remove: true, Lost: true})
 
 		var removed adminapi.HostChange
