@@ -120,7 +120,7 @@ func PrepareRestore(ctx context.Context, cfg *Config, plan *backup.RestorePlan, 
 	if opt.Cluster {
 		return RestoreServer(cfg, info, &state)
 	}
-	if err := errors.Join(cluster.MarkAlone(cfg.DataDir), atomicfile.Write(cfg.settingsFile(), info.Settings, 0o600)); err != nil {
+	if err := errors.Join(cluster.MarkAlone(cfg.DataDir), cfg.restoreSettings(info)); err != nil {
 		return err
 	}
 	if err := consensus.Restore(consensus.Config{ID: aloneID, Dir: cfg.raftDir(), Logger: slog.New(slog.DiscardHandler)}, aloneID, &state); err != nil {

@@ -44,7 +44,7 @@ func RestoreServer(cfg *Config, info cluster.BackupInfo, state io.Reader) error 
 	if err != nil {
 		return err
 	}
-	if err := errors.Join(cluster.MarkAlone(cfg.DataDir), atomicfile.Write(cfg.settingsFile(), info.Settings, 0o600)); err != nil {
+	if err := errors.Join(cluster.MarkAlone(cfg.DataDir), cfg.restoreSettings(info)); err != nil {
 		return err
 	}
 	err = consensus.Restore(consensus.Config{ID: member.Identity().ID, Dir: cfg.raftDir(), Logger: slog.New(slog.DiscardHandler)}, address, state)
@@ -53,6 +53,17 @@ func RestoreServer(cfg *Config, info cluster.BackupInfo, state io.Reader) error 
 	}
 	// Last: with it the directory is a server's.
 	return new(cluster.LogMark).Begun(cfg.DataDir, cfg.raftDir(), member.Identity().ID)
+}
+
+// restoreSettings stores the saved settings and the cluster port, because the service starts without the flags of the restore.
+func (c *Config) restoreSettings(info cluster.BackupInfo) error {
+	err := atomicfile.Write(c.settingsFile(), info.Settings, 0o600)
+	for name, value := range map[string]string{"cluster-listen": c.ClusterListen, "cluster-advertise": c.ClusterAdvertise} {
+		if err == nil && value != "" {
+			err = c.storeSetting(name, value)
+		}
+	}
+	return err
 }
 
 // ownMember returns the certificate of the data directory's own server, by whose key hosts know it. It
