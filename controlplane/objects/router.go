@@ -113,6 +113,9 @@ func (r *Router) find(ctx context.Context, store string) (*route, error) {
 }
 
 func (r *Router) search(ctx context.Context, store string) (*route, error) {
+	if store == "" { // a server's refusal, which names no store, would look like a match
+		return nil, errors.New("the bucket has lost its store, and is about to get a new one")
+	}
 	servers := []http.RoundTripper{nil}
 	if r.Servers != nil {
 		servers = r.Servers()
