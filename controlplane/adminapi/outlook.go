@@ -23,6 +23,8 @@ type Outlook struct {
 	Name   string `json:"name"`
 	Host   string `json:"host,omitempty"`   // its ID as a host
 	Server string `json:"server,omitempty"` // its ID as a server
+	// Down says that its host is down. The other machines' outlooks still count on its copies.
+	Down bool `json:"down,omitempty"`
 
 	// StopsAPI says that the other servers would have no quorum. Nothing then comes back by itself. OnlyState says that there are none.
 	StopsAPI  bool `json:"stops_api,omitempty"`
@@ -75,6 +77,7 @@ func (a *API) outlook(r *http.Request) (any, error) {
 			o.StateOn = on.Name
 		}
 		o.StopsCeph = ceph.Member(o.Host).Essential
+		o.Down = o.Host != "" && !store.Hosts.Get(v, o.Host).Up
 		o.count(v)
 	}
 	return all, nil
@@ -139,7 +142,7 @@ func (o *Outlook) count(v store.Reader) {
 			o.Lost = counted(o.Lost, item.Kind)
 			continue
 		}
-		if o.Oldest.IsZero() || item.Saved.Before(o.Oldest) {
+		if item.Kind != copies.Image && (o.Oldest.IsZero() || item.Saved.Before(o.Oldest)) { // an image never changes
 			o.Oldest = item.Saved
 		}
 		if item.Instance == "" && !automatic[item.ID] {

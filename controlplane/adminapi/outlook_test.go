@@ -25,7 +25,7 @@ func TestOutlook(t *testing.T) {
 	}
 
 	check(func(tx *store.Tx) error {
-		return errors.Join(store.Hosts.Put(tx, &model.Host{ID: "h1", Name: "a", Repository: "r1"}),
+		return errors.Join(store.Hosts.Put(tx, &model.Host{Up: true, ID: "h1", Name: "a", Repository: "r1"}),
 			store.Buckets.Put(tx, &model.Bucket{Name: "photos", Store: "store-1"}),
 			store.Volumes.Put(tx, &model.Volume{ID: "v", Host: "h1", Made: true}))
 	}, Outlook{Name: "a", Host: "h1", StopsAPI: true, OnlyState: true, Lost: []Count{{copies.Volume, 1}, {copies.Bucket, 1}}})
@@ -34,7 +34,7 @@ func TestOutlook(t *testing.T) {
 	check(func(tx *store.Tx) error {
 		return errors.Join(store.Servers.Put(tx, &model.Server{ID: "s1", Name: "a", BucketStore: "store-1"}),
 			store.Servers.Put(tx, &model.Server{ID: "s2", Name: "other", Address: "10.0.0.2:7443"}),
-			store.Hosts.Put(tx, &model.Host{ID: "h2", Name: "b", Repository: "r2", Underlay: netip.MustParseAddr("10.0.0.2")}),
+			store.Hosts.Put(tx, &model.Host{Up: true, ID: "h2", Name: "b", Repository: "r2", Underlay: netip.MustParseAddr("10.0.0.2")}),
 			store.Snapshots.Put(tx, &model.Snapshot{ID: "s", Volume: "v", Repository: "r2", State: model.SnapshotCompleted, Created: saved}))
 	},
 		Outlook{Name: "a", Host: "h1", Server: "s1", StopsAPI: true, Lost: []Count{{copies.Bucket, 1}}, ByCommand: []Count{{copies.Volume, 1}}, Oldest: saved},

@@ -136,9 +136,15 @@ func (s *Service) findPeerCopy(ctx context.Context, v store.View, in BucketReque
 		c, on = copies.OnPeer(v, model.PeerBucket, b.StableID())
 	}
 
+	onlyPeer, noBackups := in.From == FromPeer, ""
+	if Plan(v) == nil && keepsPeerCopies(v) {
+		onlyPeer, noBackups = true, ", and there are no backups"
+	}
 	switch {
-	case in.From == FromPeer && (c == nil || j.Name != b.Name):
-		return nil, refusal("The bucket %s has no peer copy. A peer copy restores only its own bucket.", j.Name)
+	case onlyPeer && c == nil:
+		return nil, refusal("No bucket named %s has a peer copy%s. `mica peer-copies status` lists the copies.", in.Bucket, noBackups)
+	case onlyPeer && (j.Name != b.Name || !in.At.IsZero() || in.From != "" && in.From != FromPeer):
+		return nil, refusal("A peer copy has no history%s. Leave out --into, --at and --from.", noBackups)
 	case in.From == FromPeer:
 	case c == nil || j.Name != b.Name || in.From != "" || !in.At.IsZero() || copies.BucketItem(v, b).Peer == "":
 		return nil, nil
@@ -271,15 +277,17 @@ func (a *bucketAttempt) restore(ctx context.Context) error {
 			j.Error = fmt.Sprintf("%s (%d in all)", lost.First, lost.Count)
 		}
 		if j.Versions == 0 && j.Error == "" {
-			addNote(j, whyNothingRestored(j.Prefix, a.progress.Selected.Load()))
+			addNote(j, whyNothingRestored(j, a.progress.Selected.Load()))
 		}
 		endJob(tx, j)
 		return nil
 	})
 }
 
-func whyNothingRestored(prefix string, selectedKeys int64) string {
-	switch {
+func whyNothingRestored(j *model.BucketJob, selectedKeys int64) string {
+	switch prefix := j.Prefix; {
+	case j.Backup == FromPeer:
+		return "The peer copy has nothing that the bucket is known to lack. To find damaged objects, run `mica bucket scrub` first."
 	case selectedKeys > 0:
 		return "The bucket already has these objects, or newer versions or delete markers. To get the objects as they were, add --into NAME."
 	case prefix != "":

@@ -13,7 +13,6 @@ import (
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/reconcile"
 	"github.com/micacloud/mica/controlplane/state/store"
-	"github.com/micacloud/mica/internal/aws/apierr"
 	"github.com/micacloud/mica/internal/base/backoff"
 	"github.com/micacloud/mica/proto/agentpb"
 )
@@ -52,7 +51,7 @@ type peerKind struct {
 
 func (s *Service) peerKinds() []peerKind {
 	return []peerKind{
-		{model.PeerState, func(store.View) []string { return []string{""} }, s.stateOriginal, hintNewKeys},
+		{model.PeerState, func(store.View) []string { return []string{""} }, s.stateOriginal, hintState},
 		{model.PeerImage, imageDigests, s.imageOriginal, nil},
 		{model.PeerBucket, bucketIDs, s.bucketOriginal, nil},
 		{model.PeerSnapshots, lineIDs, s.lineOriginal, nil},
@@ -184,7 +183,7 @@ func (s *Service) refreshCopy(ctx context.Context, o original, c *model.PeerCopy
 		return failed
 	}
 	return errors.Join(failed, s.editCopy(ctx, c, func(c *model.PeerCopy) {
-		c.Problem, c.Full = apierr.Clip(failed.Error()), agentpb.HasCode(failed, agentpb.CodeRepositoryFull)
+		c.Problem, c.Full = strings.Split(failed.Error(), "\n")[0], agentpb.HasCode(failed, agentpb.CodeRepositoryFull)
 	}))
 }
 
@@ -197,6 +196,15 @@ func noteCopied(c *model.PeerCopy, began time.Time, whole bool) {
 	if c.Saved, c.Problem, c.Full = began, "", false; whole {
 		c.Verified = began
 	}
+}
+
+// noteRepair records that a verification has found damage on a host, whose disk may be failing. An unfinished copy is not damaged.
+func (s *Service) noteRepair(ctx context.Context, c *model.PeerCopy, on *model.Host) error {
+	if c.Saved.IsZero() {
+		return nil
+	}
+	s.Log.Warn("repairing damage that the check of a peer copy has found; check the host's disk", "host_id", on.ID, "copy", c.ID())
+	return s.editCopy(ctx, c, func(c *model.PeerCopy) { c.Repaired, c.RepairedOn = time.Now(), on.Name })
 }
 
 func noteRemoving(c *model.PeerCopy) { c.Saved, c.Removing = time.Time{}, true }

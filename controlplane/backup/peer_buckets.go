@@ -11,7 +11,6 @@ import (
 	"github.com/micacloud/mica/controlplane/compute/copies"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
-	"github.com/micacloud/mica/internal/aws/apierr"
 )
 
 // peerBucket is the original for a bucket. Its copy is an archive, as in a backup.
@@ -40,14 +39,18 @@ func (b peerBucket) need(ctx context.Context) (peerNeed, error) {
 	}
 	at, err := b.Objects.Describe(ctx, b.row.Store)
 	if err != nil {
-		return peerNeed{}, errors.New(archive.Reason(err))
+		return peerNeed{}, errors.New("its store is unavailable; see `mica bucket list` and `mica cluster status`")
 	} else if at.External() {
 		return peerNeed{}, nil
 	}
 
 	need := b.unlessShared(1, func(s *model.Server) bool { return slices.Contains(s.Stores(), b.row.Store) })
-	if c, _ := copies.OnPeer(b.v, model.PeerBucket, b.row.StableID()); c != nil && need.copies == 0 {
-		_, err = b.client(b.row).Status(ctx)
+	if c, _ := copies.OnPeer(b.v, model.PeerBucket, b.row.StableID()); c == nil || need.copies > 0 {
+		return need, nil
+	}
+	status, err := b.client(b.row).Status(ctx)
+	if err == nil && status.Damaged > 0 {
+		err = fmt.Errorf("the copy is kept, because the bucket is damaged; run `mica backup restore-bucket %s`", b.row.Name)
 	}
 	return need, err
 }
@@ -66,11 +69,14 @@ func (b peerBucket) refresh(ctx context.Context, c *model.PeerCopy, on *model.Ho
 		return err
 	}
 	last, err := f.newest(ctx)
+	if err == nil && whole {
+		last, err = b.unlessDamaged(ctx, c, f, last)
+	}
 	if err != nil {
 		return err
 	}
 
-	lost, failed := b.save(ctx, f, last, began, whole)
+	lost, failed := b.save(ctx, f, last, began)
 	// Each copy lists all objects, so a large bucket rests four times as long as its copy took.
 	rested := time.Now().Add(min(4*time.Since(began), time.Hour))
 	if failed != nil {
@@ -80,24 +86,22 @@ func (b peerBucket) refresh(ctx context.Context, c *model.PeerCopy, on *model.Ho
 	return b.editCopy(ctx, c, func(c *model.PeerCopy) {
 		noteCopied(c, began, whole)
 		if c.Next = latest(rested, began.Add(peerInterval(planRow(b.v)))); lost.Count > 0 {
-			c.Problem = apierr.Clip(fmt.Sprintf("%s (%d in all; the other objects were copied)", lost.First, lost.Count))
+			c.Problem = fmt.Sprintf("%s (%d in all; the other objects were copied)", lost.First, lost.Count)
 		}
 	})
 }
 
-// save writes and publishes an archive. With verify, it first reads the last one, and does not build on it if it is damaged.
-func (b peerBucket) save(ctx context.Context, f peerFolder, last head, began time.Time, verify bool) (archive.Losses, error) {
-	if verify {
-		found, err := archive.Check{Manifest: last.manifest}.Run(ctx, f)
-		if err != nil {
-			return archive.Losses{}, err
-		}
-		if found.Damage != "" {
-			b.Log.Warn("replacing the damaged peer copy of a bucket; check the peer's disk", "bucket", b.row.Name, "damage", found.Damage)
-			last = head{}
-		}
+// unlessDamaged reads a copy, and returns the zero head if the next copy cannot build on it.
+func (b peerBucket) unlessDamaged(ctx context.Context, c *model.PeerCopy, f peerFolder, last head) (head, error) {
+	found, err := archive.Check{Manifest: last.manifest}.Run(ctx, f)
+	if err != nil || found.Damage == "" {
+		return last, err
 	}
+	return head{}, b.noteRepair(ctx, c, copies.Holder(b.v, c))
+}
 
+// save writes and publishes an archive.
+func (b peerBucket) save(ctx context.Context, f peerFolder, last head, began time.Time) (archive.Losses, error) {
 	saved, err := archive.Save(ctx, b.client(b.row), f, last.manifest)
 	if err != nil {
 		return saved.Lost, err

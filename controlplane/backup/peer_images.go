@@ -59,7 +59,8 @@ func (i peerImage) refresh(ctx context.Context, c *model.PeerCopy, on *model.Hos
 	}
 
 	if err = f.readImage(ctx, io.Discard); archive.IsDamage(err) {
-		if err = i.editCopy(ctx, c, func(c *model.PeerCopy) { c.Saved = time.Time{} }); err != nil {
+		unusable := func(c *model.PeerCopy) { c.Saved = time.Time{} }
+		if err = errors.Join(i.noteRepair(ctx, c, on), i.editCopy(ctx, c, unusable)); err != nil {
 			return err
 		}
 		if err = i.save(ctx, f); err != nil {

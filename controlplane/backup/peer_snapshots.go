@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"maps"
 	"slices"
+	"strings"
 	"time"
 
 	"google.golang.org/protobuf/proto"
@@ -16,7 +17,6 @@ import (
 	"github.com/micacloud/mica/controlplane/compute/lifecycle"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
-	"github.com/micacloud/mica/internal/aws/apierr"
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
@@ -63,7 +63,7 @@ func (s *Service) lineOriginal(v store.View, line string) original {
 func (l *peerLine) need(context.Context) (peerNeed, error) {
 	switch h := l.keeper; {
 	case len(l.heirs) == 0:
-		return peerNeed{}, nil
+		return peerNeed{}, l.beyondRepair()
 	case h == nil || !h.Up || h.Repository == "":
 		return peerNeed{}, errors.New("the host with the original is down, or cannot read its repository")
 	case !planRow(l.v).PeerCopies || copies.Repositories(l.v, h.ID)[h.Repository]:
@@ -116,8 +116,11 @@ func (l *peerLine) copyNew(ctx context.Context, c *model.PeerCopy, on *model.Hos
 		return err
 	}
 	out, err := l.hold(ctx, on, in)
+	if slices.ContainsFunc(out.GetRepaired(), func(id string) bool { return !slices.Contains(in.Copy, id) }) {
+		err = l.noteRepair(ctx, c, on)
+	}
 	if err == nil && whole && !c.Saved.IsZero() {
-		err = l.repairOriginals(ctx, on, in.Key)
+		err = l.repairOriginals(ctx, c, on, in.Key)
 	}
 	if err != nil {
 		return err
@@ -148,7 +151,7 @@ func (l *peerLine) checks(wanted func(*model.Snapshot) bool) (all []*agentpb.Hol
 
 // repairOriginals replaces the keeper's damaged blobs with the peer's. It looks first, because a snapshot that is deleted during
 // the check also seems damaged, and must not return.
-func (l *peerLine) repairOriginals(ctx context.Context, peer *model.Host, key []byte) error {
+func (l *peerLine) repairOriginals(ctx context.Context, c *model.PeerCopy, peer *model.Host, key []byte) error {
 	out, err := l.hold(ctx, l.keeper, &agentpb.HoldSnapshots{Key: key, Check: l.checks(func(*model.Snapshot) bool { return true })})
 	if err != nil {
 		return err
@@ -159,11 +162,31 @@ func (l *peerLine) repairOriginals(ctx context.Context, peer *model.Host, key []
 		now := store.Snapshots.Get(v, x.ID)
 		return out.Damage[x.ID] != "" && isHeir(v, now) && now.Repository == x.Repository
 	})
-	if len(damaged) > 0 {
-		l.Log.Warn("repairing snapshots from their peer copies; check the host's disk", "host_id", l.keeper.ID, "damage", out.Damage)
-		_, err = l.hold(ctx, l.keeper, &agentpb.HoldSnapshots{Key: key, From: servedBy(peer), Check: damaged})
+	if len(damaged) == 0 {
+		return nil
 	}
-	return err
+	out, err = l.hold(ctx, l.keeper, &agentpb.HoldSnapshots{Key: key, From: servedBy(peer), Check: damaged})
+	if len(out.GetRepaired()) == 0 {
+		return err
+	}
+	return l.noteRepair(ctx, c, l.keeper)
+}
+
+// noIntactCopy begins the Damage of a snapshot that neither host can read.
+const noIntactCopy = "no intact copy exists: "
+
+// beyondRepair names the snapshots that neither host can read, until their owners delete them.
+func (l *peerLine) beyondRepair() error {
+	var lost []string
+	for _, x := range l.finished {
+		if x.State == model.SnapshotCompleted && strings.HasPrefix(x.Damage, noIntactCopy) {
+			lost = append(lost, x.ID)
+		}
+	}
+	if lost == nil {
+		return nil
+	}
+	return fmt.Errorf("no intact copy of %s exists; check the hosts' disks, and delete the snapshots and their images", strings.Join(lost, ", "))
 }
 
 // noteHeld records that the peer has the snapshots. Damage that remains there is also in the original.
@@ -180,8 +203,8 @@ func (l *peerLine) noteHeld(tx *store.Tx, c *model.PeerCopy, damage map[string]s
 		}
 
 		err := edit(tx, store.Snapshots, x.ID, func(next *model.Snapshot) {
-			if next.PeerCopy = c.Repository; isHeir(tx, x) {
-				next.Damage = apierr.Clip(damage[x.ID])
+			if next.PeerCopy = c.Repository; isHeir(tx, x) && damage[x.ID] != "" {
+				next.Damage = noIntactCopy + damage[x.ID]
 			}
 			if next.Damage != "" {
 				next.PeerCopy = ""

@@ -58,11 +58,13 @@ func (t peerState) refresh(ctx context.Context, c *model.PeerCopy, on *model.Hos
 	})
 }
 
-// hintNewKeys has the state copied at once after a change without which a volume could not be read.
-func hintNewKeys(v store.View, w store.Write, hint func(string)) {
+// hintState has the state copied at once after a change without which a volume could not be read, or would return to an older replica.
+func hintState(v store.View, w store.Write, hint func(string)) {
 	_, _, isKey := store.KMSKeys.In(w)
 	_, _, isTPM := store.Inheritances.In(w)
-	if key := model.PeerState.Key(""); (isKey || isTPM) && store.PeerCopiesOf.First(v, key) != nil {
+	before, after, _ := store.Snapshots.In(w)
+	completed := before != nil && after != nil && !before.Usable() && after.Usable()
+	if key := model.PeerState.Key(""); (isKey || isTPM || completed) && store.PeerCopiesOf.First(v, key) != nil {
 		hint(key)
 	}
 }

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"fmt"
 	"slices"
 	"strings"
 	"time"
@@ -88,6 +89,8 @@ type PeerItem struct {
 	// Pending says that a first copy, a new snapshot or a verification is still to be done.
 	Pending bool   `json:"pending,omitempty"`
 	Problem string `json:"problem,omitempty"`
+	// RepairedOn is a host on which damage was found and repaired within the last week.
+	RepairedOn string `json:"repaired_on,omitempty"`
 }
 
 // String returns a text such as "bucket photos".
@@ -98,6 +101,16 @@ func (s PeerStatus) Problems() (lines []string) {
 	for _, i := range s.Items {
 		if i.Problem != "" {
 			lines = append(lines, i.String()+": "+i.Problem)
+		}
+	}
+	return lines
+}
+
+// Repairs returns a line for each item that was recently repaired.
+func (s PeerStatus) Repairs() (lines []string) {
+	for _, i := range s.Items {
+		if i.RepairedOn != "" {
+			lines = append(lines, fmt.Sprintf("%s: damage on %s needed a repair within the last week; check that host's disk", i, i.RepairedOn))
 		}
 	}
 	return lines
@@ -140,6 +153,9 @@ func (k peerKind) describe(ctx context.Context, v store.View, subject string) (i
 		if slices.ContainsFunc(peers, func(h *model.Host) bool { return k.kind.RepositoryOn(h) == c.Repository }) {
 			item.Problem = cmp.Or(item.Problem, c.Problem)
 		}
+		if time.Since(c.Repaired) < peerVerifyPeriod {
+			item.RepairedOn = c.RepairedOn
+		}
 		if h := copies.Holder(v, c); h != nil && !c.Saved.IsZero() {
 			item.Hosts = append(item.Hosts, h.Name)
 		}
@@ -155,6 +171,7 @@ func (k peerKind) describe(ctx context.Context, v store.View, subject string) (i
 	case peerBucket:
 		item.Names = []string{o.row.Name}
 	case *peerLine:
+		item.Problem = cmp.Or(item.Problem, text(o.beyondRepair()))
 		for _, x := range o.heirs {
 			item.Names, item.Pending = append(item.Names, x.ID), item.Pending || x.PeerCopy != newest.Repository
 		}

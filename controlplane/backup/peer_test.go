@@ -3,6 +3,7 @@ package backup
 import (
 	"bytes"
 	"context"
+	"crypto/rand"
 	"maps"
 	"os"
 	"path/filepath"
@@ -13,6 +14,7 @@ import (
 
 	"google.golang.org/protobuf/proto"
 
+	"github.com/micacloud/mica/controlplane/compute/copies"
 	"github.com/micacloud/mica/controlplane/compute/lifecycle"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
@@ -150,12 +152,20 @@ func TestSnapshotAndPeerCopyRepairEachOther(t *testing.T) {
 		c.jump(peerVerifyPeriod)
 		c.wantSnapshotsOn(h[0], intact)
 		c.wantSnapshotsOn(h[1], intact)
+		if repairs := c.PeerStatus(t.Context()).Repairs(); len(repairs) != 1 {
+			t.Errorf("the repairs are %q", repairs)
+		}
 
 		c.flip(h[0], "snapshots", a)
 		c.flip(h[1], "snapshots", a)
 		if c.jump(peerVerifyPeriod); !strings.Contains(store.Snapshots.Get(c.db.Stale(), id).Damage, a) {
 			t.Error("a block is damaged on both hosts, and its snapshot does not say so")
 		}
+		c.pass(peerRound)
+		c.wantPeerProblem("no intact copy of " + id)
+		c.deleteSnapshot(id)
+		c.wantPeerProblem("")
+		c.wantSnapshotsOn(h[1], nil)
 	})
 }
 
@@ -226,6 +236,9 @@ func TestBucketReturnsFromItsPeerCopy(t *testing.T) {
 		h := c.withPeers(1)
 		if n := len(c.blobsIn(h[0], "peer-copies")); n > 0 {
 			t.Errorf("the server's own machine has %d blobs", n)
+		}
+		if lost := copies.Without(c.db.Stale(), copies.Machine{Server: "s1", Host: h[1]}); len(lost) != 1 || !lost[0].Lost() {
+			t.Errorf("losing the server together with its peer costs %+v", lost)
 		}
 		c.on(Settings{})
 		c.put("a", "newer than the backup")
@@ -305,5 +318,29 @@ func TestRestoredStateIsOlderThanThePeerCopies(t *testing.T) {
 		if p := c.Progress(); !p.Done || len(p.Missing) > 0 || store.Snapshots.Get(c.db.Stale(), deleted).Usable() {
 			t.Errorf("the deleted snapshot is usable, or the restore has not ended well: %+v", p)
 		}
+	})
+}
+
+func TestPeerCopyOfADamagedBucketIsKept(t *testing.T) {
+	withBucket(t, func(t *testing.T, c *cloud, own, _ *realStore) {
+		content := strings.Repeat(rand.Text(), 1<<14)
+		c.put("large", content)
+		h := c.withPeers(1)
+		c.must(filepath.WalkDir(own.Location.Dir, func(path string, _ os.DirEntry, err error) error {
+			if b, _ := os.ReadFile(path); bytes.Contains(b, []byte(content[:100])) {
+				return os.Remove(path)
+			}
+			return err
+		}))
+		_, err := c.bucket().Scrub(t.Context(), 0)
+		c.must(err)
+
+		c.setPeerCopies(false)
+		c.wantPeerProblem("the copy is kept")
+		_, err = c.RestoreBucket(t.Context(), BucketRequest{Bucket: "data"})
+		c.must(err)
+		c.pass(peerRound)
+		c.wantObject("large", content)
+		c.wantBlobs(h[1]+"/peer-copies", 0)
 	})
 }

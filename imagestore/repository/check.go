@@ -22,8 +22,9 @@ type Check struct {
 
 // Checked is the result of a check that found no damage.
 type Checked struct {
-	Read    int64 // stored bytes of the blocks and files that were read
-	Skipped int64 // blocks that exist and were not read
+	Read     int64 // stored bytes of the blocks and files that were read
+	Skipped  int64 // blocks that exist and were not read
+	Repaired bool  // from Check.Spare
 }
 
 // Check reads a snapshot back: its manifest, its files and its blocks. A part that is missing or altered is a
@@ -31,7 +32,7 @@ type Checked struct {
 // page cache. The hashes of blocks are not checked, because a restore does not need them.
 func (l *Line) Check(ctx context.Context, c Check) (Checked, error) {
 	uncached := *l
-	uncached.uncached, uncached.spare = true, c.Spare
+	uncached.uncached, uncached.spare, uncached.repaired = true, c.Spare, new(atomic.Bool)
 	k := &checker{Line: &uncached, what: c}
 	m, err := k.manifest(ctx, c.Snapshot, true)
 	if err != nil {
@@ -56,10 +57,10 @@ func (l *Line) Check(ctx context.Context, c Check) (Checked, error) {
 			return Checked{}, err
 		}
 	}
-	if c.Spare != nil {
+	if k.repaired.Load() {
 		err = l.blobs.Sync(ctx)
 	}
-	return Checked{Read: k.read.Load(), Skipped: k.skipped}, err
+	return Checked{Read: k.read.Load(), Skipped: k.skipped, Repaired: k.repaired.Load()}, err
 }
 
 type checker struct {

@@ -36,5 +36,6 @@ func (l *Line) repair(ctx context.Context, name string, buf []byte, damage error
 	if _, err := l.decryptOnce(ctx, name, buf); err != nil { // only this disk is at fault, so the error must not be a DamagedError
 		return nil, errors.New("a repaired blob cannot be read back: " + err.Error())
 	}
+	l.repaired.Store(true)
 	return compressed, nil
 }

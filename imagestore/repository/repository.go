@@ -12,6 +12,7 @@ import (
 	"os"
 	"path/filepath"
 	"strings"
+	"sync/atomic"
 
 	"github.com/klauspost/compress/zstd"
 
@@ -154,6 +155,7 @@ type Line struct {
 
 	uncached bool        // reads bypass the page cache
 	spare    *Repository // see Check.Spare
+	repaired *atomic.Bool
 }
 
 // Line returns the line that has a key, of 32 bytes.

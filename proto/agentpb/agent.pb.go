@@ -6612,6 +6612,7 @@ type HeldSnapshots struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Damage        map[string]string      `protobuf:"bytes,1,rep,name=damage,proto3" json:"damage,omitempty" protobuf_key:"bytes,1,opt,name=key" protobuf_val:"bytes,2,opt,name=value"` // by folder
 	Gone          []string               `protobuf:"bytes,2,rep,name=gone,proto3" json:"gone,omitempty"`                                                                               // the deleted snapshots of which nothing is left
+	Repaired      []string               `protobuf:"bytes,3,rep,name=repaired,proto3" json:"repaired,omitempty"`                                                                       // the checked snapshots of which a blob was replaced
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -6656,6 +6657,13 @@ func (x *HeldSnapshots) GetDamage() map[string]string {
 func (x *HeldSnapshots) GetGone() []string {
 	if x != nil {
 		return x.Gone
+	}
+	return nil
+}
+
+func (x *HeldSnapshots) GetRepaired() []string {
+	if x != nil {
+		return x.Repaired
 	}
 	return nil
 }
@@ -17235,10 +17243,11 @@ const file_agent_proto_rawDesc = "" +
 	"\x05heirs\x18\a \x03(\tR\x05heirs\x1a3\n" +
 	"\x05Check\x12\x16\n" +
 	"\x06folder\x18\x01 \x01(\tR\x06folder\x12\x12\n" +
-	"\x04base\x18\x02 \x01(\tR\x04base\"\xa0\x01\n" +
+	"\x04base\x18\x02 \x01(\tR\x04base\"\xbc\x01\n" +
 	"\rHeldSnapshots\x12@\n" +
 	"\x06damage\x18\x01 \x03(\v2(.mica.agent.v1.HeldSnapshots.DamageEntryR\x06damage\x12\x12\n" +
-	"\x04gone\x18\x02 \x03(\tR\x04gone\x1a9\n" +
+	"\x04gone\x18\x02 \x03(\tR\x04gone\x12\x1a\n" +
+	"\brepaired\x18\x03 \x03(\tR\brepaired\x1a9\n" +
 	"\vDamageEntry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
 	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01\"K\n" +

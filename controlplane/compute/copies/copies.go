@@ -81,7 +81,7 @@ func Without(r store.Reader, m Machine) (items []Item) {
 		items = append(items, snapshotItems(r, repositoryOf(h), survives)...)
 	}
 	if s := store.Servers.Get(r, m.Server); s != nil {
-		items = append(items, serverItems(r, s)...)
+		items = append(items, serverItems(r, s, m.Host)...)
 	}
 	return items
 }
@@ -220,11 +220,11 @@ func OnSoleServer(r store.Reader) []Item {
 	}
 	slices.Sort(s.OtherStores)
 	s.OtherStores = slices.Compact(s.OtherStores)
-	return serverItems(r, &s)
+	return serverItems(r, &s, "")
 }
 
-// serverItems lists the buckets and imported images that no other server has.
-func serverItems(r store.Reader, gone *model.Server) (items []Item) {
+// serverItems lists the buckets and imported images that no other server has. Peer copies on the host do not count.
+func serverItems(r store.Reader, gone *model.Server, host string) (items []Item) {
 	elsewhere := map[string]bool{"": true} // stores and digests
 	for s := range store.Servers.List(r) {
 		if s.ID != gone.ID {
@@ -236,14 +236,14 @@ func serverItems(r store.Reader, gone *model.Server) (items []Item) {
 
 	for b := range store.Buckets.List(r) {
 		if slices.Contains(gone.Stores(), b.Store) && !elsewhere[b.Store] {
-			items = append(items, BucketItem(r, b))
+			items = append(items, bucketItem(r, b, host))
 		}
 	}
 	for i := range store.Images.List(r) {
 		if i.Deregistered.IsZero() && slices.Contains(gone.Images, i.Digest) && !elsewhere[i.Digest] {
 			item := Item{Kind: Image, ID: i.ID, Name: i.Name, Account: i.Account}
 			item = inBackup(item, newestBackup(r, func(x *model.Backup) bool { return slices.Contains(x.Images, i.Digest) }))
-			items = append(items, orOnPeer(r, item, model.PeerImage, i.Digest))
+			items = append(items, orOnPeer(r, item, model.PeerImage, i.Digest, host))
 		}
 	}
 	return items

@@ -34,14 +34,16 @@ func OnPeer(r store.Reader, kind model.PeerCopyKind, subject string) (newest *mo
 }
 
 // BucketItem says to what a bucket returns without its store.
-func BucketItem(r store.Reader, b *model.Bucket) Item {
+func BucketItem(r store.Reader, b *model.Bucket) Item { return bucketItem(r, b, "") }
+
+func bucketItem(r store.Reader, b *model.Bucket, lostHost string) Item {
 	item := inBackup(Item{Kind: Bucket, ID: b.Name, Account: b.Account}, BucketBackup(r, b))
-	return orOnPeer(r, item, model.PeerBucket, b.StableID())
+	return orOnPeer(r, item, model.PeerBucket, b.StableID(), lostHost)
 }
 
 // orOnPeer returns an item with its peer copy, unless its backup is newer.
-func orOnPeer(r store.Reader, item Item, kind model.PeerCopyKind, subject string) Item {
-	if c, h := OnPeer(r, kind, subject); c != nil && c.Saved.After(item.Saved) {
+func orOnPeer(r store.Reader, item Item, kind model.PeerCopyKind, subject, lostHost string) Item {
+	if c, h := OnPeer(r, kind, subject); c != nil && h.ID != lostHost && c.Saved.After(item.Saved) {
 		item.Saved, item.Peer, item.Backup = c.Saved, h.Name, ""
 	}
 	return item

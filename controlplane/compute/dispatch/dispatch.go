@@ -198,7 +198,8 @@ func (s *Server) register(ctx context.Context, h *agentpb.Hello) error {
 			return errRemoved
 		}
 		if other := store.HostsByName.First(tx, h.Name); other != nil && other.ID != h.HostId {
-			return fmt.Errorf("the name %s is already used by host %s; start this agent with a unique --host-name", h.Name, other.ID)
+			return fmt.Errorf("the name %s is already used by host %s; start this agent with a unique --host-name, "+
+				"or run `mica host remove %[1]s --lost` if this machine replaces that host", h.Name, other.ID)
 		}
 		if err := lifecycle.NoteStorage(tx, h.HostId, h.Storage); err != nil {
 			return err

@@ -40,6 +40,10 @@ type PeerCopy struct {
 	Problem  string    // why the last attempt failed
 	Full     bool      // the Problem is a lack of space
 	Removing bool
+
+	// Repaired is when damage was last found in the copy or its original, and RepairedOn is the name of that host.
+	Repaired   time.Time
+	RepairedOn string
 }
 
 // ID returns the row's key.

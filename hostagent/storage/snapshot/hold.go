@@ -24,7 +24,10 @@ func Hold(ctx context.Context, own, other *repository.Repository, in *agentpb.Ho
 		if out.Damage[c.Base] == "" {
 			check.Base = c.Base
 		}
-		_, err := line.Check(ctx, check)
+		checked, err := line.Check(ctx, check)
+		if checked.Repaired {
+			out.Repaired = append(out.Repaired, c.Folder)
+		}
 		if damaged, ok := errors.AsType[*repository.DamagedError](err); ok {
 			out.Damage[c.Folder] = damaged.Error()
 		} else if err != nil {

@@ -90,7 +90,7 @@ func printPeerCopies(cmd *cobra.Command, s backup.PeerStatus) {
 		state := cli.Either(i.Problem != "", "problem", cli.Either(i.Pending, "pending", "complete"))
 		return cli.Row{i.String(), cmp.Or(strings.Join(i.Hosts, ", "), "-"), state, when(i.Saved), when(i.Verified)}
 	})
-	for _, problem := range s.Problems() {
+	for _, problem := range append(s.Problems(), s.Repairs()...) {
 		cli.Println(cmd, cli.Printable(problem))
 	}
 	if s.KeyUnseen {

@@ -36,7 +36,7 @@ func peerCopyChecks(s backup.PeerStatus) []doctor.Check {
 	if len(s.Items) == 0 {
 		return nil
 	}
-	problems := s.Problems()
+	problems := append(s.Problems(), s.Repairs()...)
 	checks := verdict("peer copies", "none is failing", problems[:min(len(problems), 3)], "see `mica peer-copies status`")
 	if s.KeyUnseen {
 		checks = append(checks, warning("backup key", "the hosts have a copy of the only server's state, but only that server has its key",

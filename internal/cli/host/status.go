@@ -36,6 +36,10 @@ func printOutlook(cmd *cobra.Command, all []adminapi.Outlook) {
 		printCephHealth(cmd, s)
 	}
 	for _, o := range all {
+		if o.Down {
+			cli.Printf(cmd, "%s is down, and the other rows still count on its copies. If it will not return, run `mica host remove %[1]s --lost`%s.\n",
+				o.Name, cli.Either(o.Server == "", "", " and `mica cluster remove "+o.Server+" --lost`"))
+		}
 		if o.StopsCeph {
 			cli.Printf(cmd, "If %s dies now, all volumes and buckets in Ceph may pause.\n", o.Name)
 		}
