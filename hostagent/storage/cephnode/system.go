@@ -56,7 +56,8 @@ Before=mica.service libvirt-guests.service libvirtd.service virtqemud.service
 StartLimitIntervalSec=0
 `
 
-const mountCommand = "ceph-fuse -f --id mica-fs --fuse_default_permissions=true " + ceph.Mount
+// mountCommand writes data back after about a second, because QEMU never flushes UEFI variables.
+const mountCommand = "ceph-fuse -f --id mica-fs --fuse_default_permissions=true --client_oc_max_dirty_age=0.1 " + ceph.Mount
 
 // mountUnit replaces Debian's ceph-fuse@.service, whose sandbox would hide the mount. Ceph's units are before remote-fs-pre.target.
 const mountUnit = ordering + `Description=CephFS for Mica's volumes

@@ -45,6 +45,7 @@ func TestCephSurvivesAHost(t *testing.T) {
 	testkit.Wait(t, deadline, "the second volume to be attached", func() bool { return g.second.state(t) == "attached" })
 	w.addresses.Store(g.guest.ID, g.guest.Address)
 	require.NoError(t, w.SetVariable(g.guest.ID, "counter"))
+	w.output(t, "h1", "until rados -p mica-fs-data ls | xargs -I% rados -p mica-fs-data get % - | grep -qa counter; do sleep 1; done") // nothing flushes it
 	var err error
 	g.firmware, err = w.Firmware(g.guest.ID)
 	require.NoError(t, err)

@@ -64,7 +64,7 @@ func init() { // the functions refer to the table
 		"add-osd":        {args: "HOST", do: (*Owner).addOSD},
 		"remove-osd":     {args: "HOST", options: []string{"replace"}, do: (*Owner).removeOSD},
 		"enter-ceph":     {do: (*Owner).enterCeph},
-		"lose-ceph-host": {args: "HOST", calm: true, do: (*Owner).loseCephHost},
+		"lose-ceph-host": {args: "HOST", options: []string{"reinstall"}, calm: true, do: (*Owner).loseCephHost},
 		"adopt-ceph":     {calm: true, do: (*Owner).adoptCeph},
 
 		"copy-to-peers":     {weight: 7, do: (*Owner).copyToPeers},
