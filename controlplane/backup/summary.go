@@ -67,6 +67,9 @@ func (s *Service) Contents(ctx context.Context, id string) ([]Item, error) {
 	out, volumes, sizes := []Item{}, []Item{}, map[string]int{}
 	for _, x := range snapshotsOf(now, b.ID) {
 		item := Item{ID: x.Volume, Account: x.Account, SizeGiB: x.SizeGiB, Deleted: store.Volumes.Get(now, x.Volume) == nil}
+		if x.FileSystem != "" {
+			item.ID, item.Deleted = x.FileSystem, store.FileSystems.Get(now, x.FileSystem) == nil
+		}
 		if v := store.Volumes.Get(then, x.Volume); v != nil {
 			item.Name, item.AttachedTo = v.Tags["Name"], v.Instance
 			sizes[v.Instance] += x.SizeGiB

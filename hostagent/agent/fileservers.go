@@ -217,7 +217,7 @@ func (f *fileSystems) mayStart(s *agentpb.FileServer, state *fileState) error {
 func (f *fileSystems) start(ctx context.Context, want *agentpb.Volume, state *fileState) (err error) {
 	a, servers := f.a, f.a.cfg.FileServers
 	if !servers.Installed() {
-		return errors.New("its host lacks NFS-Ganesha: run `apt install nfs-ganesha nfs-ganesha-vfs` there")
+		return errors.New("its host lacks NFS-Ganesha: run `apt install nfs-ganesha nfs-ganesha-vfs e2fsprogs` there")
 	}
 	if err := f.mayStart(want.FileServer, state); err != nil {
 		return err

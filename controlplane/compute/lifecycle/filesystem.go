@@ -47,7 +47,7 @@ func firstFileHost(r store.Reader, v *model.Volume, policy scheduler.Policy) (be
 	switch where := cmp.Or(v.Zone, v.Region); {
 	case !installed:
 		return nil, apierr.New("UnsupportedAvailabilityZone", "No host in %s can serve file systems. The operator must run "+
-			"`apt install nfs-ganesha nfs-ganesha-vfs` on a host, and restart Mica there.", where)
+			"`apt install nfs-ganesha nfs-ganesha-vfs e2fsprogs` on a host, and restart Mica there.", where)
 	case best == nil:
 		return nil, apierr.New("InsufficientVolumeCapacity", "No available host in %s has room for a file system of %d GiB. "+
 			"Choose a smaller size with the tag %s.", where, v.SizeGiB, model.TagSize)

@@ -4,11 +4,13 @@ import (
 	"testing"
 
 	"github.com/micacloud/mica/controlplane/compute/copies"
+	"github.com/micacloud/mica/controlplane/compute/dispatch"
 	"github.com/micacloud/mica/controlplane/compute/lifecycle"
 	"github.com/micacloud/mica/controlplane/compute/quota"
 	"github.com/micacloud/mica/controlplane/services/servicetest"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/controlplane/tenancy/accounts"
 	"github.com/micacloud/mica/internal/test/require"
 )
 
@@ -151,5 +153,17 @@ func TestPolicies(t *testing.T) {
 		"only to NFS":  `"Principal":"*","Action":"elasticfilesystem:DeleteFileSystem"`,
 	} {
 		c.Refused("InvalidPolicyException: "+want, put, denying(statement))
+	}
+}
+
+func TestSuspensionClosesTheServer(t *testing.T) {
+	c := newCloud(t)
+	isOpen := func() bool {
+		return dispatch.Assignments(c.DB.Stale(), "host-1")["volume/"+c.Vars["volume"]].GetVolume().GetFileServer().GetOpen()
+	}
+	before := isOpen()
+	c.Update(func(tx *store.Tx) error { return accounts.Suspend(tx, servicetest.Account, "unpaid") })
+	if !before || isOpen() {
+		t.Errorf("open before the suspension: %v, and after it: %v", before, isOpen())
 	}
 }

@@ -25,6 +25,7 @@ function Page(): VNode {
   if (allAccounts) return <Later key="fleet" load={async () => (await import("./pages/fleet.tsx")).AllInstances} with={{}} />;
   if (place === "instances") return id === "" ? <Instances /> : <Later key={id} load={async () => (await import("./pages/instance.tsx")).InstancePage} with={{ id, tab }} />;
   if (place === "network") return <Later key={place} load={async () => (await import("./pages/network.tsx")).Network} with={{ tab: id }} />;
+  if (place === "storage" && tab !== "") return <Later key="files" load={async () => (await import("./pages/file-systems.tsx")).FileSystemPage} with={{ region: id, id: tab }} />;
   if (place === "storage") return <Later key={place} load={async () => (await import("./pages/storage.tsx")).Storage} with={{}} />;
   if (place === "buckets") return <Later key={place} load={async () => (await import("./pages/buckets.tsx")).Buckets} with={{ bucket: id, tab }} />;
   if (place === "costs" && id === "advice") return <Later key={id} load={async () => (await import("./pages/advice.tsx")).AdvicePage} with={{}} />;

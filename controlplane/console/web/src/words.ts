@@ -145,6 +145,7 @@ export const words = {
       "/network/mirroring": ["Mirror an instance's traffic", "capture packets ids suricata zeek tcpdump"],
       "/network/lans": ["Connect instances to your LAN", "vlan home dhcp mdns outpost bridge"],
       "/storage": ["Snapshot or delete a volume", "disk backup"],
+      "/storage#files": ["Create a shared file system", "efs nfs mount"],
       "/costs/advice": ["Find idle or unused resources", "advice savings rightsize"],
       "/scaling": ["Create a load balancer or Auto Scaling group", "resize listener target health spot"],
       "/commands": ["Run a command or patch instances", "ssm systems manager document association inventory session"],

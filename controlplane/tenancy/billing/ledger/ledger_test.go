@@ -56,6 +56,7 @@ func TestOtherResources(t *testing.T) {
 			backup.ID, backup.Backup = "snap-2", "the operator's"
 			return errors.Join(store.Snapshots.Put(tx, &snapshot), store.Snapshots.Put(tx, &backup),
 				store.NATGateways.Put(tx, &model.NetworkNode{ID: "nat-1", Owned: owner, State: model.NATAvailable}),
+				store.FileSystems.Put(tx, &model.FileSystem{ID: "fs-1", Owned: owner, Server: model.FileServer{UsedBytes: 730 << 30}}),
 				store.BucketSizes.Put(tx, &model.BucketSize{Name: "b", Owned: owner, Bytes: 730 << 30}))
 		})
 		c.pass(90 * time.Minute)
@@ -73,6 +74,7 @@ func TestOtherResources(t *testing.T) {
 		c.want("load-balancer network", 3, 3*0.0225)
 		c.want("unused-capacity", 4.5, 18)
 		c.want("snapshot", 3, 0.15)
+		c.want("file-system", 3, 0.9)
 		c.want("bucket", 3, 0.069)
 		c.want("nat-gateway", 3, 0.135)
 	})

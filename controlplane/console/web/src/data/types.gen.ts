@@ -174,6 +174,16 @@ export interface HostDetail {
   }> | null;
   readonly "Volumes": number;
   readonly "Reservations": Readonly<Record<string, number>> | null;
+  readonly "FileSystems"?: ReadonlyArray<{
+    readonly "id": string;
+    readonly "name"?: string;
+    readonly "account": string;
+    readonly "state": string;
+    readonly "problem"?: string;
+    readonly "size_gib": number;
+    readonly "used_bytes": number;
+    readonly "leaving"?: boolean;
+  }>;
   readonly "Only"?: ReadonlyArray<{
     readonly "kind": string;
     readonly "id": string;
@@ -388,6 +398,7 @@ export interface Outlook {
     readonly "kind": string;
     readonly "count": number;
   }>;
+  readonly "file_systems_by_itself"?: number;
   readonly "oldest"?: string;
 }
 
@@ -1581,6 +1592,7 @@ export interface BackupStatus {
   readonly "problems"?: ReadonlyArray<string>;
   readonly "message"?: string;
   readonly "backups"?: ReadonlyArray<{
+    readonly "file_system"?: string;
     readonly "snapshot"?: string;
     readonly "backup"?: string;
     readonly "volume"?: string;
@@ -1665,6 +1677,7 @@ export interface BackupVerified {
   readonly "buckets": number;
   readonly "bytes": number;
   readonly "damage"?: ReadonlyArray<string>;
+  readonly "file_system"?: string;
   readonly "snapshot"?: string;
   readonly "backup"?: string;
   readonly "volume"?: string;

@@ -59,17 +59,17 @@ const restoredLines = (r: BackupRestored, inPlace: boolean): string[] => [
   ...(r.notes ?? []),
 ];
 
-/** Restores an instance or a volume from a backup, as a copy or in place. */
+/** Restores an instance, a volume or a file system from a backup, as a copy or in place. */
 export function restoreForm(backup: string, item: { id: string; name: string; account: string }, inPlace: boolean): Form {
-  const kind = item.id.startsWith("i-") ? "instance" : "volume";
+  const kind = w.kindOf(item.id);
   return {
     action: inPlace ? w.overwrite : w.restoreCopy,
-    text: inPlace ? w.overwrites(item.name === item.id ? item.id : `${item.name} (${item.id})`, item.account) : w.copies(item.name, item.account, kind === "instance"),
+    text: inPlace ? w.overwrites(item.name === item.id ? item.id : `${item.name} (${item.id})`, item.account, kind) : w.copies(item.name, item.account, kind),
     danger: inPlace,
     run: async (_, work) => {
       work.progress(w.restoring);
       const restored = await json<BackupRestored>("operator/backups/restore", "POST", { id: item.id, from: backup, in_place: inPlace });
-      done({ command: `mica backup restore-${kind} ${item.id} --from ${backup}${inPlace ? " --in-place" : ""}` });
+      done({ command: `mica backup restore-${kind.replace(" ", "-")} ${item.id} --from ${backup}${inPlace ? " --in-place" : ""}` });
       work.show(restoredLines(restored, inPlace).map((line) => <p key={line}>{line}</p>));
     },
   };

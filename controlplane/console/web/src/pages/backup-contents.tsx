@@ -16,7 +16,7 @@ function rows(backup: string, items: readonly BackupItem[]): Row[] {
   return items.map((x) => {
     const name = x.name || (x.instance === undefined ? x.id : w.volumeOf(names.get(x.instance) ?? x.instance));
     const item = { id: x.id, name, account: x.account_name || x.account }, deleted = x.deleted === true;
-    const kind = `${x.id.startsWith("i-") ? w.kinds.instance : w.kinds.volume}${deleted ? w.deleted : ""}`;
+    const kind = `${w.kindOf(x.id)}${deleted ? w.deleted : ""}`;
     return {
       id: x.id,
       cells: [<Called name={name} id={`${kind} · ${item.account}`} />, kind, <span class="name">{item.account}</span>, count(x.size_gib), <Id of={x.id} />],

@@ -4,6 +4,7 @@ import { useEffect } from "preact/hooks";
 import { autoscaling, cloudwatch, ec2, elb, iam, pages, type Node } from "../data/api.ts";
 import { matching, useCloud, type Cloud } from "../data/cloud.ts";
 import { succeeded } from "../data/everywhere.ts";
+import { listFileSystems, pageOf } from "../data/file-systems.ts";
 import { accountName, searchFleet } from "../data/fleet-search.ts";
 import { fleetLink } from "../data/fleet.ts";
 import { useLoaded } from "../data/hooks.ts";
@@ -14,6 +15,7 @@ import { filterOf } from "../parts/list.tsx";
 import { useRoute } from "../parts/route.ts";
 import { hasWords, words } from "../words.ts";
 import { accountWords } from "../words/accounts.ts";
+import { fileWords } from "../words/file-systems.ts";
 
 const w = words.finding, k = w.kinds;
 
@@ -33,6 +35,8 @@ const described = async (region: string, action: string, member: string, params 
 const inRegion = (r: string): Promise<Hit[]>[] => [
   described(r, "DescribeVolumes", "volumeSet").then(hits(k.volume, listed("/storage", words.lists.volumes), "volumeId")),
   described(r, "DescribeSnapshots", "snapshotSet", { Owner: ["self"] }).then(hits(k.snapshot, listed("/storage", words.lists.snapshots), "snapshotId", "description", "volumeId")),
+  listFileSystems(r).then((all) => all.map((f) => (
+    { kind: fileWords.one, name: f.Name || f.FileSystemId, id: f.FileSystemId, more: f.Tags.map((t) => `${t.Key}=${t.Value}`).join(" "), to: pageOf(f) }))),
   described(r, "DescribeImages", "imagesSet").then(hits(k.image, listed("/images", words.places.images), "imageId", "name", "description")),
   described(r, "DescribeLaunchTemplates", "launchTemplates").then(hits(k.template, listed("/images", words.templates.title), "launchTemplateId", "launchTemplateName")),
   described(r, "DescribeVpcs", "vpcSet").then(hits(k.vpc, () => "/network", "vpcId", "cidrBlock")),

@@ -14,11 +14,12 @@ const counts = (all: Outlook["lost"]): string => (all ?? []).map((c) => plural(c
 const isSerious = (o: Outlook): boolean => o.lost !== undefined || o.stops_api === true || o.stops_ceph === true;
 
 function sentences(o: Outlook): string {
+  const byItself = counts([{ kind: "instance", count: o.by_itself ?? 0 }, { kind: "file system", count: o.file_systems_by_itself ?? 0 }].filter((c) => c.count > 0));
   const all = [
     o.state_on !== undefined ? w.stateOn(o.state_on) : o.only_state === true ? w.onlyState : o.stops_api === true && w.stopsAPI,
     o.stops_ceph === true && w.stopsCeph,
     o.lost !== undefined && w.lost(counts(o.lost)),
-    o.by_itself !== undefined && w.byItself(o.by_itself),
+    byItself !== "" && w.byItself(byItself),
     o.by_command !== undefined && w.byCommand(counts(o.by_command)),
     o.oldest !== undefined && w.writes(since(new Date(o.oldest))),
   ];

@@ -12,6 +12,7 @@ import { Called, Id, When, instance } from "../parts/cells.tsx";
 import { List, formAction, type Action, type Row } from "../parts/list.tsx";
 import { words } from "../words.ts";
 import { snapshotWords, volumeWords } from "../words/storage.ts";
+import { FileSystemList } from "./file-systems.tsx";
 
 /** What EC2 gives as the volume of a snapshot that was copied or imported. */
 const noVolume = "vol-ffffffff";
@@ -96,5 +97,6 @@ export const Storage = (): VNode => (
     <List title={w.snapshots} none={w.noSnapshots}
       columns={[["Name"], ["ID", "p3"], ["Size"], ["Volume", "p3"], ["State", "p2"], ["Age", "p2"]]}
       load={snapshotRows} />
+    <FileSystemList />
   </Frame>
 );

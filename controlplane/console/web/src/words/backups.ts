@@ -9,7 +9,7 @@ const every = (hours: number): string => (hours === 24 ? "Every day" : hours ===
 export const backupWords = {
   title: "Backups",
   never: "Backups are off",
-  about: "A backup contains every volume and bucket of every account, the imported images and the servers' state. Each backup stores only the blocks that changed.",
+  about: "A backup contains every volume, file system and bucket of every account, the imported images and the servers' state. Each backup stores only the blocks that changed.",
   health: { good: "Healthy", bad: "Needs attention", off: "Off", first: "Waiting for the first backup", unknown: "Unknown" },
   facts: { place: "Location", schedule: "Schedule", last: "Last good backup", next: "Next backup", copy: "Second copy" },
   every,
@@ -57,19 +57,21 @@ export const backupWords = {
   back: "All backups",
   empty: "This backup contains no volumes.",
   itemColumns: { name: "Name", kind: "Type", account: "Account", size: "Size (GiB)", id: "ID" },
-  kinds: { instance: "instance", volume: "volume" },
+  kindOf: (id: string) => (id.startsWith("i-") ? "instance" : id.startsWith("fs-") ? "file system" : "volume"),
   deleted: " (deleted)",
   volumeOf: (name: string) => `Volume of ${name}`,
   files: "Files",
   restoreCopy: "Restore a copy",
-  copies: (name: string, account: string, instance: boolean) => (instance
+  copies: (name: string, account: string, kind: string) => (kind === "instance"
     ? `A new instance with the data of ${name} will start in the account ${account}, with new addresses. The original is not changed.`
-    : `A new volume with the data of “${name}” will be created in the account ${account}. The original is not changed.`),
+    : `A new ${kind} with the data of “${name}” will be created in the account ${account}. The original is not changed.`),
   inPlace: "Overwrite",
   overwrite: "Overwrite from backup",
-  overwrites: (name: string, account: string) =>
+  overwrites: (name: string, account: string, kind: string) =>
     `The data of ${name} in the account ${account} will be replaced with the data in this backup. ` +
-    "An instance that uses it must be stopped. The current data is first saved in a snapshot.",
+    (kind === "file system"
+      ? "Unmount it first. The current data becomes a new file system."
+      : "An instance that uses it must be stopped. The current data is first saved in a snapshot."),
   restoring: "Checking the backup and restoring. This can take a long time for large volumes.",
   copied: (copy: string, original: string) => `${copy} is a copy of ${original}.`,
   replaced: (volume: string, snapshot: string | undefined) => `${volume} was restored.${snapshot === undefined ? "" : ` Its previous data is in ${snapshot}.`}`,

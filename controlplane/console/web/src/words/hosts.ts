@@ -95,7 +95,7 @@ export const outlookWords = {
   stopsCeph: "Volumes and buckets in Ceph may pause.",
   stopsAPI: "The API stops until you recover the cluster.",
   lost: (what: string) => `Lost: ${what}.`,
-  byItself: (n: number) => `Back without a command: ${plural(n, "instance")}.`,
+  byItself: (what: string) => `Back without a command: ${what}.`,
   byCommand: (what: string) => `Back by a command: ${what}.`,
   writes: (age: string) => `The oldest copy that they return to is ${age} old.`,
   more: (n: number) => `Run mica status for ${plural(n, "more machine")}.`,

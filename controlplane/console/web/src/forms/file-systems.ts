@@ -1,0 +1,63 @@
+/** Forms that create and change file systems and their mount targets. */
+import { ec2, filtered, quoted } from "../data/api.ts";
+import { randomHex } from "../data/encoding.ts";
+import { asTagged, change, defaultSize, groupsOf, regionOf, sizeOf, sizeTag, type FileSystem, type MountTarget } from "../data/file-systems.ts";
+import { setTag } from "../data/tags.ts";
+import type { Choice, Form, Values } from "../parts/form.ts";
+import { fileWords as w } from "../words/file-systems.ts";
+
+/** A number without a unit means GiB. */
+const typedSize = (v: Values): string => v.text("size").replace(/\d$/, "$&GiB");
+
+export const createFileSystem: Form = {
+  action: w.create, regional: true,
+  fields: [
+    { kind: "text", name: "name", label: w.name },
+    { kind: "text", name: "size", label: w.size, help: w.sizeHelp, initial: defaultSize },
+    { kind: "check", name: "encrypt", label: w.encrypt, initial: true },
+  ],
+  run: (v) => {
+    const Tags = [{ Key: "Name", Value: v.text("name") }, { Key: sizeTag, Value: typedSize(v) }], Encrypted = v.checked("encrypt");
+    const command = `create-file-system${Encrypted ? " --encrypted" : ""} --tags ${quoted(JSON.stringify(Tags))}`;
+    return change(v.region, command, "POST", "file-systems", { CreationToken: randomHex(16), Encrypted, Tags });
+  },
+};
+
+export const growFileSystem = (f: FileSystem): Form => ({
+  action: w.grow, text: w.growHelp, fields: [{ kind: "text", name: "size", label: w.size, initial: sizeOf(f) }],
+  run: (v) => setTag(asTagged(f), sizeTag, typedSize(v)),
+});
+
+const groupChoices = async (region: string, vpc: string): Promise<Choice[]> =>
+  (await ec2(region, "DescribeSecurityGroups", filtered({ "vpc-id": vpc }))).list("securityGroupInfo")
+    .map((g) => ({ value: g.text("groupId"), label: g.text("groupName") }));
+
+export function addMountTarget(f: FileSystem): Form {
+  const region = regionOf(f), subnets = async () => (await ec2(region, "DescribeSubnets")).list("subnetSet");
+  return {
+    action: w.addTarget,
+    fields: [
+      {
+        kind: "select", name: "subnet", label: w.subnet,
+        choices: async () => (await subnets()).map((s) => (
+          { value: s.text("subnetId"), label: `${s.tags()["Name"] ?? s.text("subnetId")} (${s.text("cidrBlock")}, ${s.text("availabilityZone")})` })),
+      },
+      {
+        kind: "several", name: "groups", label: w.groups, help: w.groupsHelp, dependsOn: ["subnet"],
+        choices: async (v) => groupChoices(region, (await subnets()).find((s) => s.text("subnetId") === v.text("subnet"))?.text("vpcId") ?? ""),
+      },
+    ],
+    run: (v) => {
+      const { FileSystemId } = f, SubnetId = v.text("subnet"), SecurityGroups = v.list("groups");
+      const command = `create-mount-target --file-system-id ${FileSystemId} --subnet-id ${SubnetId} --security-groups ${SecurityGroups.join(" ")}`;
+      return change(region, command, "POST", "mount-targets", { FileSystemId, SubnetId, SecurityGroups });
+    },
+  };
+}
+
+export const editGroups = async (region: string, t: MountTarget): Promise<Form> => ({
+  action: w.editGroups,
+  fields: [{ kind: "several", name: "groups", label: w.groups, help: w.groupsHelp, initial: await groupsOf(region, t), choices: () => groupChoices(region, t.VpcId) }],
+  run: (v) => change(region, `modify-mount-target-security-groups --mount-target-id ${t.MountTargetId} --security-groups ${v.list("groups").join(" ")}`,
+    "PUT", `mount-targets/${t.MountTargetId}/security-groups`, { SecurityGroups: v.list("groups") }),
+});

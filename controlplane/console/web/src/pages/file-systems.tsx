@@ -1,0 +1,70 @@
+/** The list of file systems, and a file system's page. */
+import type { VNode } from "preact";
+import { ignoring, quoted } from "../data/api.ts";
+import { asTagged, change, listFileSystems, mountTargets, pageOf, regionOf, sizeOf, type FileSystem, type MountTarget } from "../data/file-systems.ts";
+import { addMountTarget, createFileSystem, editGroups, growFileSystem } from "../forms/file-systems.ts";
+import { setTagForm } from "../forms/tags.ts";
+import { Frame } from "../frame.tsx";
+import { useResource } from "../parts/answer.ts";
+import { Id, Link } from "../parts/cells.tsx";
+import { FormButton } from "../parts/form-button.tsx";
+import { List, formAction, type Row } from "../parts/list.tsx";
+import { Command, ErrorMessage } from "../parts/parts.tsx";
+import { words } from "../words.ts";
+import { bytes } from "../words/buckets.ts";
+import { fileWords as w } from "../words/file-systems.ts";
+import { tagWords } from "../words/tags.ts";
+
+function fileSystemRow(f: FileSystem): Row {
+  const id = f.FileSystemId, name = f.Name || id;
+  const run = (): Promise<void> => change(regionOf(f), `delete-file-system --file-system-id ${id}`, "DELETE", `file-systems/${id}`);
+  return {
+    id, cells: [<Link to={pageOf(f)} name={name} />, <Id of={id} />, bytes(f.SizeInBytes.Value), sizeOf(f), f.LifeCycleState, String(f.NumberOfMountTargets)],
+    actions: [formAction(w.grow, () => growFileSystem(f)), { name: words.lists.delete, sure: w.goes(name), run }],
+  };
+}
+
+export const FileSystemList = (): VNode => (
+  <List title={w.title} none={w.none} create={[createFileSystem]} load={async (r) => (await listFileSystems(r)).map(fileSystemRow)}
+    columns={[[w.name], ["ID", "p3"], [w.used], [w.size, "p2"], [w.state, "p2"], [w.targets, "p3"]]} />
+);
+
+function targetRow(region: string, t: MountTarget): Row {
+  const id = t.MountTargetId;
+  const run = (): Promise<void> => change(region, `delete-mount-target --mount-target-id ${id}`, "DELETE", `mount-targets/${id}`);
+  return {
+    id, cells: [t.IpAddress, t.AvailabilityZoneName, <Id of={t.SubnetId} />, t.LifeCycleState],
+    actions: [formAction(w.editGroups, () => editGroups(region, t)), { name: words.lists.delete, sure: w.targetGoes(t.IpAddress), run }],
+  };
+}
+
+function Details({ region, id }: { region: string; id: string }): VNode {
+  const [f, failure] = useResource(async () => (await ignoring(listFileSystems(region, { FileSystemId: id }), "FileSystemNotFound"))?.[0]);
+  if (f === undefined || f === null) return <><ErrorMessage of={failure} />{f === null && <p class="quiet">{w.missing}</p>}</>;
+  return (
+    <>
+      <dl class="facts">
+        <dt>ID</dt><dd>{f.FileSystemId}</dd>
+        <dt>{w.state}</dt><dd>{f.LifeCycleState}</dd>
+        <dt>{w.used}</dt><dd>{bytes(f.SizeInBytes.Value)}</dd>
+        <dt>{w.size}</dt><dd>{sizeOf(f)}</dd>
+        <dt>{w.key}</dt><dd>{f.KmsKeyId ?? w.unencrypted}</dd>
+        <dt>{w.tags}</dt><dd>{f.Tags.map((t) => `${t.Key}=${t.Value}`).join(", ")}</dd>
+      </dl>
+      <div class="row wrap">
+        <FormButton label={w.grow} form={() => growFileSystem(f)} />
+        <FormButton label={tagWords.set} form={() => setTagForm(asTagged(f))} />
+      </div>
+      <p>{w.mount}</p>
+      <Command text={`sudo mount -t nfs4 -o nfsvers=4.1,noresvport ${f.FileSystemId}.efs.${regionOf(f)}.amazonaws.com:/ /mnt`} />
+      <List global title={w.targets} none={w.noTargets} create={[addMountTarget(f)]} load={async () => (await mountTargets(f)).map((t) => targetRow(region, t))}
+        columns={[[w.address], [w.zone, "p2"], [w.subnet, "p3"], [w.state]]} />
+    </>
+  );
+}
+
+export const FileSystemPage = ({ region, id }: { region: string; id: string }): VNode => (
+  <Frame heading title={w.one} command={`aws efs describe-file-systems --region ${quoted(region)} --file-system-id ${quoted(id)}`}>
+    <Details key={id} region={region} id={id} />
+  </Frame>
+);

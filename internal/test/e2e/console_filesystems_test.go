@@ -1,0 +1,39 @@
+package e2e
+
+import (
+	"testing"
+
+	"github.com/chromedp/chromedp"
+
+	"github.com/micacloud/mica/internal/test/testkit"
+)
+
+func TestConsoleFileSystems(t *testing.T) {
+	testkit.Long(t, testkit.GroupConsole)
+	o := newOwner(t, Start(t, Options{Sim: true}))
+	o.open("Storage")
+	o.Click("Create file system…")
+	o.Submit("Name", "<b>team", "Size", "5")
+	o.Sees("5GiB")
+	o.Inspect("file-systems")
+
+	o.Do(chromedp.SendKeys(`input[type="search"]`, "team\r", chromedp.ByQuery))
+	o.Sees("File system")
+	o.Click("<b>team")
+	o.Click("Increase size…")
+	o.Submit("Size", "6G")
+	o.Sees("mica:size=6G")
+	o.Click("Add mount target…")
+	o.Submit("default", "on")
+	o.ClickInRow("available", "Change security groups…")
+	o.Submit()
+	o.Inspect("file-system")
+
+	o.ClickInRow("available", "Delete…")
+	o.Submit()
+	o.Sees("No mount targets.")
+	o.open("Storage")
+	o.ClickInRow("<b>team", "Delete…")
+	o.Submit()
+	o.Sees("No file systems.")
+}
