@@ -31,6 +31,10 @@ type sharing struct {
 func newSharing(t *testing.T, hosts int, change func(*cluster, *lab.Spec)) *sharing {
 	need(t)
 	testkit.NeedProgram(t, "ganesha.nfsd")
+	for name, value := range guestimg.ApplianceEnv(t) {
+		t.Setenv(name, value)
+	}
+
 	s := &sharing{cluster: new(cluster)}
 	t.Cleanup(func() { require.NoError(t, s.end()) })
 	err := s.raiseEmpty(t, hosts, 40*time.Second, func(spec *lab.Spec) {

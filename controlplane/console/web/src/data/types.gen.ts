@@ -385,6 +385,7 @@ export interface Outlook {
   readonly "name": string;
   readonly "host"?: string;
   readonly "server"?: string;
+  readonly "down"?: boolean;
   readonly "stops_api"?: boolean;
   readonly "only_state"?: boolean;
   readonly "state_on"?: string;
