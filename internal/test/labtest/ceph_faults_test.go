@@ -133,8 +133,8 @@ func (g *countingInCeph) crashesInSnapshot(t *testing.T) {
 	if strings.Count(marks, "mica-") != 1 || !strings.Contains(marks, last) {
 		t.Errorf("the RBD snapshots are\n%s", marks)
 	}
-	if log, _ := os.ReadFile(filepath.Join(g.c.Dir, g.guest.Host, "log", "agent.log")); strings.Contains(string(log), "comparing the whole volume") {
-		t.Error("a snapshot has not used rbd diff")
+	if log, _ := os.ReadFile(filepath.Join(g.c.Dir, g.guest.Host, "log", "agent.log")); strings.Count(string(log), "comparing the whole volume") > 1 {
+		t.Error("a snapshot besides the interrupted one has not used rbd diff")
 	}
 	g.c.restored(t, g.ledger, last, g.guest, g.ledger.flushed())
 	g.c.restored(t, g.ledger, interrupted, g.guest, had)
