@@ -175,7 +175,7 @@ func (g *counting) on(t *testing.T, node, script string) {
 
 func (g *counting) startCounter(t *testing.T) {
 	t.Helper()
-	loop := fmt.Sprintf("while :; do n=$((n+1)); for d in $a $b; do echo $n | dd of=$d bs=4096 seek=%s conv=fsync,notrunc; done; "+
+	loop := fmt.Sprintf("while :; do n=$((n+1)); for d in $a $b; do echo $n | dd of=$d bs=4096 seek=%s conv=fsync,notrunc || exit; done; "+
 		"echo $n >/tmp/next; mv /tmp/next /tmp/count; usleep 50000; done", counterBlock)
 	start := fmt.Sprintf("n=%d; echo $n >/tmp/count; ", g.counterOn(t, g.ledger.volume)) + g.ledger.in("a=$d; ") + g.second.in("b=$d; ")
 	if out, err := g.guest.sh(start + "(" + loop + ") </dev/null >/dev/null 2>&1 & :"); err != nil || out != "" {
