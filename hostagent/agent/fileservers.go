@@ -100,8 +100,10 @@ func (f *fileSystems) do(ctx context.Context, id string) (time.Duration, error) 
 	have, err := f.serve(ctx, want, state)
 	if errors.Is(err, boot.ErrNotYet) {
 		err = nil
-	} else if state.problem = have.Problem; err != nil {
+	} else if err != nil {
 		state.problem = err.Error()
+	} else if have.Serving || have.Problem != "" { // a problem stays visible during the next attempt
+		state.problem = have.Problem
 	}
 	if have.Serving && time.Since(state.measured) >= time.Minute { // the servers store each change
 		state.usedBytes, state.measured = have.UsedBytes, time.Now()
@@ -149,9 +151,12 @@ func (f *fileSystems) serve(ctx context.Context, want *agentpb.Volume, state *fi
 	if have, err = servers.Serve(want.Id, f.specOf(want)); err != nil {
 		return have, err
 	}
-	// The volume grows while it is closed. A server without a size has not got its disk from the previous agent.
+	// The volume grows while it is closed. A server without a size has given up its disk, or has never got it.
 	if have.SizeGiB == 0 || have.SizeGiB < int(want.SizeGib) && !f.a.snapshots.wanted(want.Id) {
-		return fileserver.Status{}, servers.Stop(want.Id)
+		if have.Problem != "" {
+			err = errors.New(have.Problem)
+		}
+		return fileserver.Status{}, errors.Join(err, servers.Stop(want.Id))
 	}
 
 	if have.Serving && !state.tidy && f.a.snapshots.take(want.Id) {

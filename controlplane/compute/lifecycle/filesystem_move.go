@@ -60,9 +60,10 @@ func FileSystemStep(r store.Reader, id string, now time.Time, policy scheduler.P
 }
 
 // DrainsTo returns the host to which a drain moves a file system's volume, or "". Without such a host, the server keeps running.
+// A host that lacks NFS-Ganesha counts as draining.
 func DrainsTo(r store.Reader, v *model.Volume) string {
 	h := store.Hosts.Get(r, v.Host)
-	if h == nil || !h.Draining {
+	if h == nil || !h.Draining && canServe(h, v) {
 		return ""
 	}
 	return cmp.Or(fileDestination(r, v, func(to *model.Host) bool { return to.Storage == h.Storage }), fileDestination(r, v, nil))

@@ -67,6 +67,16 @@ func (s *server) report(status Status) {
 	s.status = status
 }
 
+// fail reports an error. It also gives up a disk in Ceph, so that the agent must prove its right to that disk again: another host
+// may have blocklisted this one, and a new connection would not be on the list.
+func (s *server) fail(err error) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if s.status = (Status{Problem: err.Error()}); s.spec.Disk.Ceph != nil {
+		s.spec.Disk = Disk{}
+	}
+}
+
 // answer takes the agent's requests.
 func (s *server) answer(control net.Listener) {
 	accept(control, func(c net.Conn) {
@@ -108,8 +118,8 @@ func (s *server) supervise(ctx context.Context) {
 			failures = 0
 		}
 		if failures++; err != nil && ctx.Err() == nil {
-			slog.Error("the file server has failed; restarting it", "err", err)
-			s.report(Status{Problem: err.Error()})
+			slog.Error("the file server has failed", "err", err)
+			s.fail(err)
 		}
 	}
 }

@@ -29,11 +29,11 @@ func TestConsoleFileSystems(t *testing.T) {
 	o.Submit()
 	o.Inspect("file-system")
 
-	o.ClickInRow("available", "Delete…")
+	o.ClickInRow("available", "Delete")
 	o.Submit()
 	o.Sees("No mount targets.")
 	o.open("Storage")
-	o.ClickInRow("<b>team", "Delete…")
+	o.ClickInRow("<b>team", "Delete")
 	o.Submit()
 	o.Sees("No file systems.")
 }

@@ -3,9 +3,12 @@ package labtest
 import (
 	"encoding/base64"
 	"encoding/json"
+	"errors"
+	"fmt"
 	"os"
 	"os/exec"
 	"path/filepath"
+	"slices"
 	"strconv"
 	"strings"
 	"syscall"
@@ -15,6 +18,7 @@ import (
 	"github.com/micacloud/mica/controlplane/adminapi"
 	efs "github.com/micacloud/mica/controlplane/api/wire/gen/elasticfilesystem"
 	"github.com/micacloud/mica/deploy/lab"
+	"github.com/micacloud/mica/internal/base/atomicfile"
 	"github.com/micacloud/mica/internal/test/guestimg"
 	"github.com/micacloud/mica/internal/test/harness"
 	"github.com/micacloud/mica/internal/test/require"
@@ -143,12 +147,29 @@ func TestFileSystemInCeph(t *testing.T) {
 	require.NoError(t, s.PowerOff(t.Context(), "h2"))
 	s.arrives(t, "h3")
 
-	// The second backup has only what rbd diff reports.
 	require.NoError(t, s.PowerOn(t.Context(), "h2"))
+	s.isBlocklisted(t)
+
+	// The second backup has only what rbd diff reports.
 	s.tag(t, "mica:size", "2GiB")
 	s.mica(t, "backup", "on", filepath.Join(s.tmp, "backups"))
 	s.mica(t, "backup", "now")
 	s.returnsToABackup(t)
+}
+
+// isBlocklisted cuts h3 off without its guardian, so that only Ceph keeps its server from writing.
+func (s *sharing) isBlocklisted(t *testing.T) {
+	stale := fmt.Sprintf("/proc/%d/root/volume/files/stale", s.process(t, "h3", "ganesha.nfsd"))
+	require.NoError(t, errors.Join(s.Hold("h3", "guardian"), s.Kill("h3", "guardian"), s.Partition([]string{"h3"}, s.servers(), false)))
+	testkit.Wait(t, deadline, "the server on h2", func() bool { return slices.Contains(s.serving(t), "h2") })
+
+	if atomicfile.Write(stale, []byte("late"), 0o644) == nil {
+		t.Fatal("the old server can still write")
+	}
+	testkit.Wait(t, deadline, "the old server to close the volume", func() bool { return len(s.serving(t)) == 1 })
+	s.keepsWriting(t)
+	s.arrives(t, "h2")
+	require.NoError(t, errors.Join(s.Release("h3", "guardian"), s.Heal()))
 }
 
 func (s *sharing) isBlocked(t *testing.T) {
