@@ -51,7 +51,7 @@ if [ "$variant" = used ]; then
 elif [ "$variant" = ceph ]; then
     packages+=,ceph-mon,ceph-mgr,ceph-osd,ceph-mds,ceph-fuse,ceph-volume,radosgw,lvm2,qemu-block-extra
 elif [ "$variant" = efs ]; then
-    packages+=,nfs-ganesha,nfs-ganesha-vfs,e2fsprogs,libnfs-utils
+    packages+=,nfs-ganesha,nfs-ganesha-vfs,e2fsprogs,nfs-common
 fi
 
 # The initramfs has only the modules of the root disk. It is built once and unpacked quickly.

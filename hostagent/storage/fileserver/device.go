@@ -101,6 +101,11 @@ func (d *device) attach(file string) error {
 	}
 	defer unix.Close(backing)
 
+	// The loop driver of Linux 6.12 takes the file's cached size, which is 0 before the first stat.
+	if err := unix.Fstat(backing, new(unix.Stat_t)); err != nil {
+		return err
+	}
+
 	control, err := os.Open("/dev/loop-control")
 	if err != nil {
 		return err

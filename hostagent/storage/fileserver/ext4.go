@@ -54,7 +54,7 @@ func prepareExt4(ctx context.Context, device *os.File, format bool) error {
 
 	var superblock [1024]byte
 	if _, err := device.ReadAt(superblock[:], 1024); err != nil {
-		return err
+		return fmt.Errorf("read the superblock: %w", err)
 	}
 	if format && superblock == [1024]byte{} { // mke2fs writes it last
 		return run("mke2fs", "-qF", "-O", features, "-b", fmt.Sprint(blockSize), "-I", "256", "-i", "16384", "-m", "0.1",

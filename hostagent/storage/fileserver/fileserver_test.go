@@ -145,7 +145,7 @@ func TestClients(t *testing.T) {
 	if status, _ := os.ReadFile(proc + "/status"); !bytes.Contains(status, []byte("CapPrm:\t00000000000000df")) {
 		t.Errorf("Ganesha has other capabilities:\n%s", status)
 	}
-	if mounts, _ := os.ReadFile(proc + "/mounts"); bytes.Count(mounts, []byte("\n")) != 3 {
+	if mounts, _ := os.ReadFile(proc + "/mounts"); bytes.Count(mounts, []byte("\n")) != 4 {
 		t.Errorf("Ganesha has other mounts:\n%s", mounts)
 	}
 	files, _ := filepath.Glob(proc + "/fd/*")

@@ -8,6 +8,7 @@ import (
 	"math"
 	"os"
 	"os/exec"
+	"runtime"
 	"slices"
 	"strings"
 	"syscall"
@@ -64,7 +65,7 @@ func buildJail(e Export) error {
 	}
 
 	var errs []error
-	for _, name := range []string{"etc", "usr", "volume", "empty"} {
+	for _, name := range []string{"etc", "usr", "proc", "tmp", "volume", "empty"} {
 		errs = append(errs, os.Mkdir(root+name, 0o755))
 	}
 	for _, name := range []string{"bin", "sbin", "lib", "lib64"} {
@@ -87,8 +88,14 @@ var capabilities = []uintptr{
 	unix.CAP_CHOWN, unix.CAP_DAC_OVERRIDE, unix.CAP_DAC_READ_SEARCH, unix.CAP_FOWNER, unix.CAP_FSETID, unix.CAP_SETGID, unix.CAP_SETUID,
 }
 
-// confineChildren limits the privileges of the programs that the calling thread starts.
-func confineChildren() error {
+// execGanesha confines the first process of a PID namespace, and replaces it with Ganesha.
+func execGanesha() error {
+	runtime.LockOSThread() // the settings of prctl are a thread's
+	program, err := exec.LookPath(ganeshaProgram)
+	if err != nil {
+		return err
+	}
+
 	for c := range uintptr(64) {
 		if slices.Contains(capabilities, c) {
 			continue
@@ -98,22 +105,28 @@ func confineChildren() error {
 		}
 	}
 
-	// This process may have inherited open files.
-	return errors.Join(unix.CloseRange(3, math.MaxUint32, unix.CLOSE_RANGE_CLOEXEC), unix.Prctl(unix.PR_SET_NO_NEW_PRIVS, 1, 0, 0, 0))
+	err = errors.Join(
+		unix.Mount("proc", child.Jail+"/proc", "proc", unix.MS_RDONLY, "subset=pid"), // Ganesha 6 reads /proc/self/fd
+		unix.Chroot(child.Jail), unix.Chdir("/"),
+		unix.CloseRange(3, math.MaxUint32, unix.CLOSE_RANGE_CLOEXEC), // this process may have inherited open files
+		unix.Prctl(unix.PR_SET_NO_NEW_PRIVS, 1, 0, 0, 0), unix.Prctl(unix.PR_SET_PDEATHSIG, uintptr(unix.SIGKILL), 0, 0, 0))
+	if err != nil {
+		return fmt.Errorf("confine Ganesha: %w", err)
+	}
+	return unix.Exec(program, []string{ganeshaProgram, "-F", "-f", "/etc/ganesha.conf", "-p", "/pid", "-L", "STDERR", "-N", "FATAL"}, nil)
 }
 
 // startGanesha starts Ganesha in the jail and in the calling thread's namespaces. Stop the result even after an error.
 func startGanesha(ctx context.Context) (*process, error) {
-	if err := errors.Join(netns.LoopbackUp(), confineChildren()); err != nil {
-		return nil, fmt.Errorf("confine Ganesha: %w", err)
+	if err := netns.LoopbackUp(); err != nil {
+		return nil, err
 	}
 
 	p := &process{name: ganeshaProgram}
-	c := exec.Command(ganeshaProgram, "-F", "-f", "/etc/ganesha.conf", "-p", "/pid", "-L", "STDERR", "-N", "MAJ")
+	c := child.Self("mica", []string{"nfs", "jail"})
 	c.Stdin, c.Stdout, c.Stderr = strings.NewReader(""), &p.output, &p.output // pipes, because even /dev/null is in a file system of the host
-	c.Dir, c.Env = "/", []string{}
 	c.SysProcAttr = &syscall.SysProcAttr{
-		Chroot: child.Jail, Credential: &syscall.Credential{Gid: reservedID}, Pdeathsig: syscall.SIGKILL, Setsid: true,
+		Credential: &syscall.Credential{Gid: reservedID}, Pdeathsig: syscall.SIGKILL, Setsid: true,
 		Cloneflags: unix.CLONE_NEWPID | unix.CLONE_NEWIPC | unix.CLONE_NEWUTS,
 	}
 	if err := c.Start(); err != nil {

@@ -36,7 +36,8 @@ func (p *process) failure() error {
 	if p.Running() {
 		return nil
 	}
-	return fmt.Errorf("%s has exited (%v): %s", p.name, p.Err, strings.TrimSpace(string(p.output)))
+	output := strings.TrimSpace(string(p.output))
+	return fmt.Errorf("%s has exited (%v); its last message: %q", p.name, p.Err, output[strings.LastIndex(output, "\n")+1:])
 }
 
 // alive is false before a dying process closes its files. Running changes only afterwards.

@@ -24,6 +24,8 @@ func Main(ctx context.Context, args []string) error {
 	switch {
 	case len(args) == 1 && args[0] == "disk":
 		return runBridge()
+	case len(args) == 1 && args[0] == "jail" && os.Getpid() == 1:
+		return execGanesha()
 	case len(args) < 2 || args[0] != "serve":
 		return errors.New("only the agent starts this command")
 	}
@@ -31,6 +33,12 @@ func Main(ctx context.Context, args []string) error {
 	// The children inherit this. When memory is short, they then do not wait for the pages that only they can write. A container
 	// may lack the capability.
 	_, _, _ = syscall.AllThreadsSyscall6(unix.SYS_PRCTL, unix.PR_SET_IO_FLUSHER, 1, 0, 0, 0, 0)
+
+	// Ganesha needs a file descriptor for each file that a client has open. Go would give children the usual 1,024.
+	if limit := new(syscall.Rlimit); syscall.Getrlimit(syscall.RLIMIT_NOFILE, limit) == nil {
+		limit.Cur = min(limit.Max, 1<<16)
+		_ = syscall.Setrlimit(syscall.RLIMIT_NOFILE, limit)
+	}
 
 	unix.Umask(0o022)
 	if err := os.Chdir(args[1]); err != nil {
