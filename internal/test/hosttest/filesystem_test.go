@@ -57,7 +57,7 @@ func TestFileSystemUnderSystemd(t *testing.T) {
 			expect(t, "the file", h.run(t, "cat /run/files/c; umount /run/files"), "hello")
 		}},
 		{"down", func(t *testing.T) {
-			expect(t, "what is left", h.run(t, "systemctl stop mica; mica down >/dev/null; udevadm settle; losetup -l; pgrep 'ganesha|qemu-storage' || true"), "")
+			expect(t, "what is left", h.run(t, "systemctl stop mica; mica down >/dev/null 2>&1; udevadm settle; losetup -l; pgrep 'ganesha|qemu-storage' || true"), "")
 		}},
 	})
 }
