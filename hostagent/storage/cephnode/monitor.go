@@ -96,13 +96,14 @@ func (n *Node) startWithKey(ctx context.Context, d daemon, caps ...string) error
 }
 
 // pools has each pool's least number of placement groups. With Ceph's default of 32, three OSDs would have too many.
+// radosgw-admin creates .rgw.root, because Ceph 18 ignores a command for a name with a leading dot.
 var pools = []struct {
 	name, application string
 	groups            int
 }{
 	{ceph.Pool, "rbd", 32}, {"mica-fs-data", "cephfs", 8}, {"mica-fs-metadata", "cephfs", 4},
 	{"default.rgw.buckets.data", "rgw", 16}, {"default.rgw.buckets.index", "rgw", 4}, {"default.rgw.buckets.non-ec", "rgw", 1},
-	{".rgw.root", "rgw", 1}, {"default.rgw.control", "rgw", 1}, {"default.rgw.meta", "rgw", 1}, {"default.rgw.log", "rgw", 1},
+	{"default.rgw.control", "rgw", 1}, {"default.rgw.meta", "rgw", 1}, {"default.rgw.log", "rgw", 1},
 }
 
 // gatewayUser is given as input, because other users of the machine can read a command's arguments.
