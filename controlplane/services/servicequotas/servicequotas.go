@@ -71,17 +71,18 @@ func (a *API) resources(c *action.Call, name string, in wire.Input) []wire.Resou
 
 // serviceNames are the services that have quotas, as Service Quotas names them.
 var serviceNames = map[string]string{
-	"budgets":        "AWS Budgets",
-	"ebs":            "Amazon Elastic Block Store (Amazon EBS)",
-	"ec2":            "Amazon Elastic Compute Cloud (Amazon EC2)",
-	"logs":           "Amazon CloudWatch Logs",
-	"servicequotas":  "Service Quotas",
-	"route53":        "Amazon Route 53",
-	"s3":             "Amazon Simple Storage Service (Amazon S3)",
-	"fis":            "AWS Fault Injection Service",
-	"secretsmanager": "AWS Secrets Manager",
-	"ssm":            "AWS Systems Manager",
-	"vpc":            "Amazon Virtual Private Cloud (Amazon VPC)",
+	"elasticfilesystem": "Amazon Elastic File System (EFS)",
+	"budgets":           "AWS Budgets",
+	"ebs":               "Amazon Elastic Block Store (Amazon EBS)",
+	"ec2":               "Amazon Elastic Compute Cloud (Amazon EC2)",
+	"logs":              "Amazon CloudWatch Logs",
+	"servicequotas":     "Service Quotas",
+	"route53":           "Amazon Route 53",
+	"s3":                "Amazon Simple Storage Service (Amazon S3)",
+	"fis":               "AWS Fault Injection Service",
+	"secretsmanager":    "AWS Secrets Manager",
+	"ssm":               "AWS Systems Manager",
+	"vpc":               "Amazon Virtual Private Cloud (Amazon VPC)",
 }
 
 func noSuch(format string, args ...any) error {
