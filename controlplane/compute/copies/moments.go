@@ -94,7 +94,7 @@ func Moments(r store.Reader, volumes []*model.Volume, name func(*model.Snapshot)
 	for _, v := range volumes {
 		for _, p := range Points(r, v) {
 			key := name(p.Snapshot)
-			if slices.ContainsFunc(groups[key], func(other Point) bool { return other.Volume == v }) {
+			if slices.ContainsFunc(groups[key], func(other Point) bool { return other.Volume.ID == v.ID }) {
 				key = p.Snapshot.ID
 			}
 			groups[key] = append(groups[key], p)

@@ -2,6 +2,7 @@ package lifecycle
 
 import (
 	"cmp"
+	"iter"
 	"reflect"
 	"regexp"
 	"slices"
@@ -115,9 +116,9 @@ func ChooseMachines(tx *store.Tx) error {
 	return nil
 }
 
-// machines returns each host's machine type for new guests. It is "" if fewer than two hosts of the zone report their
+// machines yields each host's machine type for new guests. It is "" if fewer than two hosts of the zone report their
 // machine types.
-func machines(r store.Reader) map[*model.Host]string {
+func machines(r store.Reader) iter.Seq2[*model.Host, string] {
 	type group struct{ region, zone, arch, hypervisor string }
 	type common struct {
 		hosts int
@@ -125,10 +126,9 @@ func machines(r store.Reader) map[*model.Host]string {
 		all   []string // the machine types that all hosts support
 	}
 	found := map[group]*common{}
-	out := map[*model.Host]string{}
+	hosts := slices.Collect(store.Hosts.List(r))
 	of := func(h *model.Host) group { return group{h.Region, h.Zone, h.Arch, h.Hypervisor} }
-	for h := range store.Hosts.List(r) {
-		out[h] = ""
+	for _, h := range hosts {
 		if len(h.Machines) == 0 {
 			continue
 		}
@@ -142,12 +142,17 @@ func machines(r store.Reader) map[*model.Host]string {
 		}
 		c.last, c.hosts = h.Machines, c.hosts+1
 	}
-	for h := range out {
-		if c := found[of(h)]; c != nil && c.hosts > 1 && len(c.all) > 0 && len(h.Machines) > 0 {
-			out[h] = slices.MaxFunc(c.all, newer)
+	return func(yield func(*model.Host, string) bool) {
+		for _, h := range hosts {
+			machine := ""
+			if c := found[of(h)]; c != nil && c.hosts > 1 && len(c.all) > 0 && len(h.Machines) > 0 {
+				machine = slices.MaxFunc(c.all, newer)
+			}
+			if !yield(h, machine) {
+				return
+			}
 		}
 	}
-	return out
 }
 
 // upstream matches upstream QEMU's names of machine types. Distributions add types with their own names.

@@ -136,7 +136,7 @@ func (r *Replicator) plan(v store.Reader, id string, now time.Time) (s step) {
 			due = false
 		case failed && n == 0 && now.Before(replica[0].Created.Add(min(every, retryPause))):
 			due = false
-		case point != nil && replica[0] == point[0], checked == replica[0].Moment:
+		case point != nil && replica[0].Moment == point[0].Moment, checked == replica[0].Moment:
 		case !spare && replica.Usable() && (point == nil || replica[0].Repository == point[0].Repository):
 			spare = true
 		default:

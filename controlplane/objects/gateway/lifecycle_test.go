@@ -1,6 +1,7 @@
 package gateway
 
 import (
+	"fmt"
 	"slices"
 	"testing"
 	"time"
@@ -51,6 +52,19 @@ func TestObjectsExpire(t *testing.T) {
 	c.fails("InvalidArgument", "PUT /data?lifecycle", rules(rule("", "<Expiration><Days>2000000000</Days></Expiration>")))
 	c.fails("InvalidArgument", "PUT /data?lifecycle", rules(rule("", "<Transition><StorageClass>GLACIER</StorageClass></Transition>")))
 	c.fails("InvalidArgument", "PUT /data?lifecycle", rules(rule("<Prefx>logs/</Prefx>", inTenDays)))
+}
+
+// The bucket's row is too large for the store's cache.
+func TestObjectsExpireUnderManyRules(t *testing.T) {
+	c := newCloud(t)
+	all := rule("<Prefix>logs/</Prefix>", inTenDays)
+	for n := range 400 {
+		all += rule(fmt.Sprintf("<Prefix>%0100d/</Prefix>", n), inTenDays)
+	}
+	c.ok("PUT /data?lifecycle", rules(all))
+	c.ok("PUT /data/logs/a", "x")
+	c.expireAfter(11)
+	c.fails("NoSuchKey", "GET /data/logs/a", "")
 }
 
 func TestVersionsExpire(t *testing.T) {

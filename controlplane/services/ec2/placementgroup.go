@@ -141,7 +141,7 @@ func (a *API) describePlacementGroups(c *action.Call, in *gen.DescribePlacementG
 	named := []*model.PlacementGroup{}
 	add := func(name, id string) error {
 		g, err := findGroup(c, name, id)
-		if err == nil && !slices.Contains(named, g) {
+		if err == nil && !slices.ContainsFunc(named, func(other *model.PlacementGroup) bool { return other.ID == g.ID }) {
 			named = append(named, g)
 		}
 		return err

@@ -157,7 +157,7 @@ func decide(c store.Reader, i *model.Instance, s *snapshot) (r *rollback, untouc
 				return v.Device == d.device && (v.SnapshotID == d.snapshot || replacedRoot(i, v))
 			}),
 		)
-		rest = slices.DeleteFunc(rest, func(v *model.Volume) bool { return v == old })
+		rest = slices.DeleteFunc(rest, func(v *model.Volume) bool { return old != nil && v.ID == old.ID })
 		r.Swaps = append(r.Swaps, swapFor(d, old, find(marked, func(v *model.Volume) bool { return unfinished(v.Tags)[1] == d.device })))
 	}
 

@@ -4,6 +4,7 @@ import (
 	"context"
 	"iter"
 	"net/http"
+	"reflect"
 	"slices"
 	"strings"
 	"time"
@@ -44,7 +45,7 @@ func (a *API) expire(ctx context.Context, db store.DB, name string, now time.Tim
 		return 0, nil
 	}
 	for history, err := range e.bucket.Histories(ctx, commonPrefix(e.rules)) {
-		if store.Buckets.Get(db.Stale(), name) != b.Bucket { // the rules may have changed
+		if !reflect.DeepEqual(store.Buckets.Get(db.Stale(), name), b.Bucket) { // the rules may have changed
 			return time.Minute, nil
 		}
 		if err == nil {

@@ -36,15 +36,16 @@ func pageOfSecrets(c *action.Call, size int64, in *sm.ListSecretsRequest) ([]*mo
 		return nil, nil, invalid("Each filter needs a Key and at least one value.")
 	}
 	by, order := ptr.Val(in.SortBy), ptr.Val(in.SortOrder)
-	keys := map[*model.Secret]string{}
+	var rows []*model.Secret
+	keys := map[string]string{}
 	for s := range ownSecrets(c) {
 		if (s.Deleted.IsZero() || ptr.Val(in.IncludePlannedDeletion)) && !slices.ContainsFunc(in.Filters, func(f *sm.Filter) bool { return !matches(s, f) }) {
-			keys[s] = sortKey(s, by, order == "desc")
+			rows, keys[s.Name] = append(rows, s), sortKey(s, by, order == "desc")
 		}
 	}
-	rows := slices.SortedFunc(maps.Keys(keys), func(x, y *model.Secret) int { return cmp.Compare(keys[x], keys[y]) })
+	slices.SortFunc(rows, func(x, y *model.Secret) int { return cmp.Compare(keys[x.Name], keys[y.Name]) })
 	return kit.Page(c, pager(size), in.MaxResults, in.NextToken, kit.Listing[*model.Secret]{
-		Name: "ListSecrets" + by + order, Rows: slices.Values(rows), Key: func(s *model.Secret) string { return keys[s] },
+		Name: "ListSecrets" + by + order, Rows: slices.Values(rows), Key: func(s *model.Secret) string { return keys[s.Name] },
 	})
 }
 

@@ -59,8 +59,9 @@ func Compare(r store.Reader, c *model.Class, entries []roster.Entry, suspendMiss
 		return nil, invalid("the class would have %d students, and the limit is %d", size, roster.MaxStudents)
 	}
 	for _, m := range members {
+		listed := slices.ContainsFunc(matched, func(other *model.ClassMember) bool { return other != nil && other.Account == m.Account })
 		switch {
-		case slices.Contains(matched, m) || m.Dropped && store.Accounts.Get(r, m.Account).Locked():
+		case listed || m.Dropped && store.Accounts.Get(r, m.Account).Locked():
 		case suspendMissing:
 			differs(Suspend, m, m.Student)
 		default:

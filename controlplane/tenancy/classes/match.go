@@ -8,14 +8,14 @@ import (
 // match returns, for each entry of a roster, the member who is the same person, or nil. A wrong match would hand one
 // student's account to another, so an unclear entry gets a new account.
 func match(entries []roster.Entry, members []*model.ClassMember) []*model.ClassMember {
-	out, taken := make([]*model.ClassMember, len(entries)), map[*model.ClassMember]bool{}
+	out, taken := make([]*model.ClassMember, len(entries)), map[string]bool{}
 	unchanged := map[model.Student]*model.ClassMember{}
 	for _, m := range members {
 		unchanged[m.Student] = m
 	}
 	for i, e := range entries {
 		if m := unchanged[e.Student]; m != nil {
-			out[i], taken[m] = m, true
+			out[i], taken[m.Account] = m, true
 		}
 	}
 	// by pairs the remaining entries and members that are the only ones with a value.
@@ -27,13 +27,13 @@ func match(entries []roster.Entry, members []*model.ClassMember) []*model.ClassM
 			}
 		}
 		for _, m := range members {
-			if v := value(roster.Key(m.Student)); !taken[m] {
+			if v := value(roster.Key(m.Student)); !taken[m.Account] {
 				known[v] = append(known[v], m)
 			}
 		}
 		for v, at := range listed {
 			if m := known[v]; len(at) == 1 && len(m) == 1 && plausible(roster.Key(entries[at[0]].Student), roster.Key(m[0].Student)) {
-				out[at[0]], taken[m[0]] = m[0], true
+				out[at[0]], taken[m[0].Account] = m[0], true
 			}
 		}
 	}
