@@ -287,7 +287,7 @@ func TestChangesWaitForARestoreOfTheDestination(t *testing.T) {
 	c.ok("PUT /data/a?tagging", tagging)
 	c.ok("DELETE /copy/a?versionId="+version, "")
 	c.api.Update(func(tx *store.Tx) error {
-		left := map[string]model.BackupBucket{store.Buckets.Get(tx, "copy").StableID(): {Manifest: "m"}}
+		left := map[string]model.BackupBucket{store.Buckets.Get(tx, "copy").StableID(): {Name: "copy", Manifest: "m"}}
 		plan := &model.BackupPlan{ID: model.BackupPlanID}
 		plan.Restore.BucketsLeft = left
 		return store.BackupPlans.Put(tx, plan)

@@ -209,14 +209,15 @@ func (b *Browser) lists(id string) {
 	b.Sees("tiny")
 	b.Click("Storage")
 	b.Sees("in-use")
+	const rows = `//section[header/h2="Snapshots"]//tbody/tr`
 	snapshots := func(n int) {
 		b.m.t.Helper()
-		b.Do(chromedp.Poll(fmt.Sprintf(`[...document.querySelectorAll(".part:last-child td")].filter(c => c.textContent === "completed").length === %d`, n), nil, chromedp.WithPollingTimeout(0)))
+		b.Do(chromedp.Poll(fmt.Sprintf(`document.evaluate('count(%s[td="completed"])', document).numberValue === %d`, rows, n), nil, chromedp.WithPollingTimeout(0)))
 	}
 	snapshots(1) // the image's
 	b.Click("Create snapshot")
 	snapshots(2)
-	b.Do(chromedp.Click(".part:last-child tbody tr:not(:has([title^=Imported])) .deeds button:last-child"), chromedp.Click("dialog .danger"))
+	b.Do(chromedp.Click(rows+`[not(.//*[starts-with(@title, "Imported")])]//button[starts-with(., "Delete")]`), chromedp.Click("dialog .danger"))
 	snapshots(1)
 	b.Click("My account")
 	b.Sees("RunInstances")
