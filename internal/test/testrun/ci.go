@@ -13,8 +13,8 @@ import (
 // a launch in a browser, and the upgrade from the previous schema.
 var everyRun = []string{"TestDebianGuest", "TestTerraform", "TestConsole", "TestUpgradeFromSchema17"}
 
-// ciCeiling is the age of a run by which all tests except everyRun must have ended. CI is killed at 90 minutes.
-const ciCeiling = 70 * time.Minute
+// ciCeiling is the age of a run by which all tests except everyRun must have ended. A run should take under 55 minutes.
+const ciCeiling = 52 * time.Minute
 
 // ci runs the ordinary tests and the required long tests. Other long tests then get the time limit, up to ciCeiling.
 func (r *runner) ci(ctx context.Context, packages []goPackage, limit time.Duration) error {

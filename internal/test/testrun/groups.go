@@ -108,24 +108,32 @@ var groups = []group{
 
 // slowTests has the estimates of tests that take much more or less time than is typical of their group, on two cores without KVM.
 var slowTests = map[string]time.Duration{
-	"TestMutantsOfTheCluster":                9 * time.Minute,
-	"TestCourseWithDebian":                   14 * time.Minute,
+	"TestCephSurvivesAHost":                  14 * time.Minute,
+	"TestCephUnderSystemd":                   75 * time.Minute,
 	"TestConsoleJobs":                        2 * time.Minute,
 	"TestConsoleShots":                       4 * time.Minute,
-	"TestFastLaunch":                         11 * time.Minute,
+	"TestCourseWithDebian":                   14 * time.Minute,
 	"TestDaemonsAreAdoptedAfterAnUpgrade":    6 * time.Minute, // it may have to build the release
+	"TestFastLaunch":                         11 * time.Minute,
 	"TestFaultsInBackupAndRestore":           6 * time.Minute,
+	"TestFileSystemUnderSystemd":             12 * time.Minute,
 	"TestFixes":                              5 * time.Minute,
 	"TestFixesOnAMachine":                    6 * time.Minute,
-	"TestHostInUseWithFirewalldAndDocker":    20 * time.Minute,
+	"TestHostInUseWithFirewalldAndDocker":    25 * time.Minute,
 	"TestHostInUseWithUFW":                   15 * time.Minute,
 	"TestInstallFromISOByBIOS":               5 * time.Minute,
 	"TestInstallFromISOByUEFI":               5 * time.Minute,
 	"TestKillItWhileItScales":                13 * time.Minute,
 	"TestKilledAtEveryPoint":                 5 * time.Minute,
 	"TestLaunchesWithFourVolumesCrashNoQEMU": 8 * time.Minute,
+	"TestLifetime":                           7 * time.Minute,
+	"TestLifetimeInCeph":                     26 * time.Minute,
+	"TestManagedCephFromSetupToRemoval":      11 * time.Minute,
 	"TestMigrateByUEFIOnSharedStorage":       5 * time.Minute,
 	"TestMigrateWithItsDisk":                 8 * time.Minute,
+	"TestMutantsOfTheCluster":                9 * time.Minute,
+	"TestPeerCopies":                         4 * time.Minute,
+	"TestReplicasSurviveAHost":               8 * time.Minute,
 	"TestRestoreOnCeph":                      6 * time.Minute,
 	"TestSDKs":                               3 * time.Minute,
 	"TestSyncInBoundedMemory":                8 * time.Minute,
@@ -133,6 +141,7 @@ var slowTests = map[string]time.Duration{
 	"TestTerraformRequestsCertificate":       3 * time.Minute,
 	"TestVolumesInCeph":                      6 * time.Minute,
 	"TestVolumesLast":                        4 * time.Minute,
+	"TestWrongClock":                         5 * time.Minute,
 }
 
 // groupNamed returns a group, or the zero value.
