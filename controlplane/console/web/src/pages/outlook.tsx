@@ -11,11 +11,12 @@ import { outlookWords as w } from "../words/hosts.ts";
 const most = 12;
 
 const counts = (all: Outlook["lost"]): string => (all ?? []).map((c) => plural(c.count, c.kind)).join(", ");
-const isSerious = (o: Outlook): boolean => o.lost !== undefined || o.stops_api === true || o.stops_ceph === true;
+const isSerious = (o: Outlook): boolean => o.down === true || o.lost !== undefined || o.stops_api === true || o.stops_ceph === true;
 
 function sentences(o: Outlook): string {
   const byItself = counts([{ kind: "instance", count: o.by_itself ?? 0 }, { kind: "file system", count: o.file_systems_by_itself ?? 0 }].filter((c) => c.count > 0));
   const all = [
+    o.down === true && w.down,
     o.state_on !== undefined ? w.stateOn(o.state_on) : o.only_state === true ? w.onlyState : o.stops_api === true && w.stopsAPI,
     o.stops_ceph === true && w.stopsCeph,
     o.lost !== undefined && w.lost(counts(o.lost)),

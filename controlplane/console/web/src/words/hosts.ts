@@ -90,6 +90,7 @@ export const replicaWords = {
 export const outlookWords = {
   title: "If a machine dies now",
   nothing: "Nothing is lost.",
+  down: "It is down now, and the other entries still count on its copies.",
   stateOn: (host: string) => `The API stops. Restoring the state from its copy on ${host} needs the key that “mica backup key” prints.`,
   onlyState: "The API stops, and the cloud's state needs a backup.",
   stopsCeph: "Volumes and buckets in Ceph may pause.",
