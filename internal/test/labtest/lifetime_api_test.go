@@ -23,7 +23,7 @@ import (
 func (w *labWorld) send(ctx context.Context, repeatable bool, service, method, path string, header http.Header, body string) (int, []byte, error) {
 	for try, began := 0, time.Now(); ; try++ {
 		w.mu.Lock()
-		server := w.Spec.Nodes()[try%w.Spec.Servers]
+		server := w.Spec.Nodes()[try%len(w.servers())]
 		w.mu.Unlock()
 		status, answer, err := w.sendTo(ctx, server, service, method, path, header, body)
 		failed, _ := errors.AsType[*net.OpError](err)
@@ -40,13 +40,17 @@ func (w *labWorld) send(ctx context.Context, repeatable bool, service, method, p
 }
 
 func (w *labWorld) sendTo(ctx context.Context, server lab.Node, service, method, path string, header http.Header, body string) (int, []byte, error) {
-	r, err := http.NewRequestWithContext(ctx, method, w.Spec.Endpoint(server)+path, strings.NewReader(body))
+	endpoint := w.Spec.Endpoint(server)
+	if w.endpoint != "" && service != "" {
+		endpoint = w.endpoint
+	}
+	r, err := http.NewRequestWithContext(ctx, method, endpoint+path, strings.NewReader(body))
 	if err != nil {
 		return 0, nil, err
 	}
 	r.Header = header.Clone()
 	dialer := net.Dialer{Timeout: 2 * time.Second, KeepAlive: 2 * time.Second} // a machine without power does not answer
-	transport := &http.Transport{DisableKeepAlives: true, DialContext: dialer.DialContext}
+	transport := &http.Transport{DisableKeepAlives: true, DialContext: dialer.DialContext, TLSClientConfig: w.tls}
 	if service == "" {
 		transport.DialContext = func(ctx context.Context, _, _ string) (net.Conn, error) {
 			return dialer.DialContext(ctx, "unix", w.Path(server.Name, "/run/mica/mica.sock"))

@@ -69,6 +69,16 @@ func TestLifetimeAcrossAnUpgrade(t *testing.T) {
 	}
 }
 
+// TestLifetimeWithAWitness has hosts that are also servers, so a failed host can take the leader and the API address with it.
+func TestLifetimeWithAWitness(t *testing.T) {
+	testkit.Long(t, testkit.GroupLab)
+	need(t)
+	w := newLabWorld(t, func(s *lab.Spec) { s.Servers, s.Witness = 1, true })
+	w.mica("cluster", "address", "set", w.Spec.Underlay().Addr().Next().Next().String())
+	w.endpoint, w.tls = readProfile(t, w.mica("aws-config", "--export"))
+	w.play(w, func(o *lifetime.Owner) error { return o.PlayWhole(readScript(t, "testdata/witness.txt")) })
+}
+
 func readScript(t *testing.T, file string) lifetime.Script {
 	text, err := os.ReadFile(file)
 	require.NoError(t, err)

@@ -2,6 +2,7 @@ package labtest
 
 import (
 	"context"
+	"crypto/tls"
 	"fmt"
 	"maps"
 	"net/netip"
@@ -30,6 +31,10 @@ type labWorld struct {
 	t      *testing.T
 	images map[bool]string
 
+	// endpoint is the cluster's API address, if it has one. The owner's AWS clients then use no other.
+	endpoint string
+	tls      *tls.Config
+
 	mu        sync.Mutex // of Spec
 	addresses sync.Map   // of guests, by instance
 	variables int        // that were set so far
@@ -46,7 +51,9 @@ func newLabWorld(t *testing.T, change func(*lab.Spec)) *labWorld {
 		s.Shared, s.DiskMiB, s.HostDiskMiB, s.Addresses = false, 0, 100<<10, map[string]netip.Addr{}
 		change(s)
 		spare := []string{"--join", "https://" + otherAddress(s.Nodes()[0].Address).String() + ":7443"}
-		s.NodeFlags = map[string][]string{"h1": spare, "h2": spare}
+		if !s.Witness {
+			s.NodeFlags = map[string][]string{"h1": spare, "h2": spare}
+		}
 	}))
 	require.NoError(t, os.Mkdir(w.BackupPlace(), 0o700))
 

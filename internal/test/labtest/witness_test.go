@@ -112,17 +112,22 @@ func (c *twoHosts) setAddress() {
 		t.Errorf("the hosts can hold the address, but the command printed %q", out)
 	}
 
-	var profile struct{ Endpoint, CA string }
-	require.NoError(t, json.Unmarshal([]byte(c.must("s1", "aws-config", "--export")), &profile))
-	if want := "https://" + c.address + ":8443"; profile.Endpoint != want {
-		t.Fatalf("the profile's endpoint is %s, want %s", profile.Endpoint, want)
+	endpoint, trust := readProfile(t, c.must("s1", "aws-config", "--export"))
+	if want := "https://" + c.address + ":8443"; endpoint != want {
+		t.Fatalf("the profile's endpoint is %s, want %s", endpoint, want)
 	}
+	web := &http.Client{Transport: &http.Transport{TLSClientConfig: trust, DisableKeepAlives: true}}
+	c.client = harness.Client(web, endpoint, region, accessKey, secretKey)
+	c.write()
+	c.checkSignInLink(web, endpoint)
+}
+
+func readProfile(t *testing.T, exported string) (endpoint string, trust *tls.Config) {
+	var profile struct{ Endpoint, CA string }
+	require.NoError(t, json.Unmarshal([]byte(exported), &profile))
 	roots := x509.NewCertPool()
 	roots.AppendCertsFromPEM([]byte(profile.CA))
-	web := &http.Client{Transport: &http.Transport{TLSClientConfig: &tls.Config{RootCAs: roots}, DisableKeepAlives: true}}
-	c.client = harness.Client(web, profile.Endpoint, region, accessKey, secretKey)
-	c.write()
-	c.checkSignInLink(web, profile.Endpoint)
+	return profile.Endpoint, &tls.Config{RootCAs: roots}
 }
 
 // checkSignInLink follows a link from a server that does not hold the address. The link works once.

@@ -128,6 +128,7 @@ var slowTests = map[string]time.Duration{
 	"TestLaunchesWithFourVolumesCrashNoQEMU": 8 * time.Minute,
 	"TestLifetime":                           7 * time.Minute,
 	"TestLifetimeInCeph":                     26 * time.Minute,
+	"TestLifetimeWithAWitness":               8 * time.Minute,
 	"TestManagedCephFromSetupToRemoval":      11 * time.Minute,
 	"TestMigrateByUEFIOnSharedStorage":       5 * time.Minute,
 	"TestMigrateWithItsDisk":                 8 * time.Minute,
