@@ -473,7 +473,8 @@ func (a *Agent) diskDeleted(instance string) bool {
 // destroyVolume deletes a volume wherever it is stored. Only an instruction from the servers may do that, because a
 // volume in Ceph is shared and is not this host's copy.
 func (a *Agent) destroyVolume(ctx context.Context, id string) error {
-	// Only the order to delete a leftover copy has no label. A restored state may remember such a copy from before Ceph.
+	// An order without a label is for a leftover copy of a volume that another host has. A restored state may remember such a copy
+	// from before Ceph.
 	if a.inManagedCeph() && a.set.Volume(id).GetLabel() == nil {
 		return nil
 	}

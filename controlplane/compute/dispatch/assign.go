@@ -194,6 +194,9 @@ func (a *assigner) elsewhere(v *model.Volume) {
 		}
 	} else {
 		out.Deleted = true
+		if v.Restore == model.RestoreClearing || v.State == model.VolumeDeleting { // no host keeps this content
+			out.Label = toLabel(v) // without a label, a host leaves the image in Ceph alone
+		}
 	}
 	a.put("volume/"+v.ID, &agentpb.Item{Value: &agentpb.Item_Volume{Volume: out}})
 }

@@ -185,7 +185,9 @@ func TestManagedCephFromSetupToRemoval(t *testing.T) {
 		w.awaitRedundancy(t)
 		intact(t)
 	}) && t.Run("drain", func(t *testing.T) {
-		w.run(t, "host drain h3 --wait")
+		if out := w.run(t, "host drain h3 --wait"); !strings.Contains(out, "Ceph can do without h3 now") {
+			t.Errorf("the drain printed %q", out)
+		}
 		w.output(t, "h1", "ceph health detail | grep 'h3 has flags noout'")
 		w.run(t, "host drain h2")
 		powerOn := w.Begin(lifetime.Power, "h3")
@@ -219,9 +221,18 @@ func TestManagedCephFromSetupToRemoval(t *testing.T) {
 // TestLifetimeInCeph moves a cloud with local volumes into Ceph, and goes on there.
 func TestLifetimeInCeph(t *testing.T) {
 	testkit.Long(t, testkit.GroupStorage)
+	playInCeph(t, "testdata/ceph.txt")
+}
+
+func TestVolumesAreReplacedInCeph(t *testing.T) {
+	testkit.Long(t, testkit.GroupStorage)
+	playInCeph(t, "testdata/ceph-replaced.txt")
+}
+
+func playInCeph(t *testing.T, script string) {
 	w := newCephLab(t, 1, 3)
 	w.play(w, func(o *lifetime.Owner) error {
 		o.Patience = 2 * deadline
-		return o.PlayWhole(readScript(t, "testdata/ceph.txt"))
+		return o.PlayWhole(readScript(t, script))
 	})
 }

@@ -140,6 +140,7 @@ var slowTests = map[string]time.Duration{
 	"TestSyncInBoundedMemory":                8 * time.Minute,
 	"TestTerraform":                          7 * time.Minute,
 	"TestTerraformRequestsCertificate":       3 * time.Minute,
+	"TestVolumesAreReplacedInCeph":           12 * time.Minute,
 	"TestVolumesInCeph":                      6 * time.Minute,
 	"TestVolumesLast":                        4 * time.Minute,
 	"TestWrongClock":                         5 * time.Minute,
