@@ -28,7 +28,6 @@ func (s Servers) BeginBackup(ctx context.Context, volume string, _ int64, b hype
 		if m.err == nil {
 			m.err = createScratch(ctx, v.Socket, disk)
 		}
-		defer os.Remove(disk.Scratch) // QEMU keeps it open
 
 		node := object{"driver": "qcow2", "node-name": view, "backing": volumeNode, "file": object{"driver": "file", "filename": disk.Scratch}}
 		if disk.Passphrase != "" {
@@ -46,6 +45,11 @@ func (s Servers) BeginBackup(ctx context.Context, volume string, _ int64, b hype
 		m.run("transaction", object{"actions": append(actions, job)})
 		m.run("block-export-add", export)
 	})
+
+	// QEMU keeps the file open. The snapshot of a raw volume also reads it by its name, and then removes it.
+	if err != nil || !disk.Raw {
+		_ = os.Remove(disk.Scratch)
+	}
 	return b.Name, []hypervisor.View{v}, err
 }
 

@@ -260,3 +260,23 @@ func TestBackupViews(t *testing.T) {
 		require.NoError(t, err)
 	}
 }
+
+// In Ceph, a snapshot adds what was overwritten since its moment to the result of rbd diff.
+func TestOverwrittenBlocksAreKnown(t *testing.T) {
+	testkit.Long(t, testkit.GroupStorage)
+	f := newFixture(t, "")
+	scratch := f.storage + "/scratch"
+	require.NoError(t, f.write("a", random(2)))
+	_, views, err := f.BeginBackup(t.Context(), testVolume, 0, hypervisor.Backup{Name: "b", Disks: []hypervisor.BackupDisk{{Raw: true, Scratch: scratch}}})
+	require.NoError(t, err)
+	require.NoError(t, f.write("a", random(2)))
+
+	disk, err := blocks.Dial(t.Context(), views[0].Socket, views[0].Export, "")
+	require.NoError(t, err)
+	defer disk.Close()
+	units := slices.Repeat([]imagestore.Unit{imagestore.Hole}, int(disk.Size()/imagestore.DiffUnit))
+	require.NoError(t, errors.Join(disk.Flush(), imagestore.AddOverwritten(t.Context(), units, scratch)))
+	if !slices.Contains(units, imagestore.Changed) {
+		t.Error("the scratch file has no overwritten block")
+	}
+}

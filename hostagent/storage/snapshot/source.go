@@ -3,6 +3,7 @@ package snapshot
 import (
 	"context"
 	"errors"
+	"os"
 	"slices"
 	"time"
 
@@ -99,6 +100,11 @@ func (m *Maker) endBackup(ctx context.Context, g Guest, name string, jobs []*Job
 	for (errors.Is(err, hypervisor.ErrUnavailable) || errors.Is(err, hypervisor.ErrPassing)) && ctx.Err() == nil { // a disk in a backup cannot be detached
 		time.Sleep(200 * time.Millisecond)
 		definition, err = m.Backups.EndBackup(ctx, g.Instance, g.Epoch, name, len(volumes) > 0, earlier)
+	}
+	for _, j := range jobs {
+		if j.Raw {
+			_ = os.Remove(j.Scratch) // libvirt has removed a guest's file, but a file server leaves it
+		}
 	}
 	if err != nil || definition == "" {
 		return err
