@@ -15,6 +15,8 @@ import (
 const (
 	cephHost = "ceph-host"
 	osdDisk  = "/dev/disk/by-id/virtio-OSD"
+
+	spareUnits = "ceph-osd@1 ceph-osd@2 ceph-mgr@hosttest"
 )
 
 // TestCephUnderSystemd covers what `mica lab` lacks: Debian 13's Ceph, its units, ceph-volume and AppArmor.
@@ -25,11 +27,13 @@ func TestCephUnderSystemd(t *testing.T) {
 		{"boot", h.boot},
 		{"install", h.install},
 		{"start", func(t *testing.T) {
+			h.run(t, "systemctl disable --now ceph-crash") // posting the manager's failed modules would take much of the one CPU
 			h.run(t, `printf '%%s\n' 'cluster-listen: 10.0.2.15:7443' 'host-lease: 5m' >> /etc/mica/mica.yaml`)
 			h.startService(t)
 		}},
 		{"disks", h.addOSDs},
 		{"services", h.startCephServices},
+		{"shrink", h.shrinkCeph},
 		{"launch", h.launch},
 		{"reboot", h.rebootWithCeph},
 		{"terminate", h.terminate},
@@ -84,6 +88,15 @@ func (h *host) startCephServices(t *testing.T) {
 	h.run(t, "rados -p default.rgw.buckets.data ls | grep one")
 }
 
+// shrinkCeph leaves one OSD and no manager. Even idle, all of Ceph's daemons would leave a guest nothing of one emulated CPU.
+func (h *host) shrinkCeph(t *testing.T) {
+	h.run(t, `systemctl stop mica
+		rados lspools | sed 's/.*/osd pool set & min_size 1/' | ceph
+		systemctl mask --now %s
+		ceph osd down 1 2
+		systemctl start mica`, spareUnits)
+}
+
 func (h *host) s3(t *testing.T, method, path, body string) string {
 	t.Helper()
 	r, err := http.NewRequestWithContext(t.Context(), method, path, nil)
@@ -119,6 +132,7 @@ func (h *host) rebootWithCeph(t *testing.T) {
 }
 
 func (h *host) removeCeph(t *testing.T) {
+	h.run(t, "systemctl unmask %s", spareUnits)
 	h.s3(t, "DELETE", "/photos/one", "")
 	h.s3(t, "DELETE", "/photos", "")
 	t.Log(h.run(t, "until mica storage ceph remove --all --dry-run; do sleep 10; done > /dev/null; mica storage ceph remove --all --yes"))
