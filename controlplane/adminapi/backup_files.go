@@ -7,8 +7,10 @@ import (
 	"time"
 
 	"github.com/micacloud/mica/controlplane/backup"
+	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/aws/apierr"
 	"github.com/micacloud/mica/internal/aws/ids"
+	"github.com/micacloud/mica/internal/base/ptr"
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
@@ -36,13 +38,35 @@ func (a *API) readBackupFiles(r *http.Request, want agentpb.ReadFiles_Want, use 
 	}
 
 	if !ids.Valid(ids.Instance, in.ID) && !strings.HasPrefix(in.ID, "vol-") && !ids.Valid(ids.FileSystem, in.ID) {
-		i, err := find(a.DB.Stale(), in.ID)
+		id, err := instanceOrFileSystem(a.DB.Stale(), in.ID)
 		if err != nil {
 			return err
 		}
-		in.ID = i.ID
+		in.ID = id
 	}
 	return a.Backups.ReadFiles(r.Context(), in, use)
+}
+
+// instanceOrFileSystem returns the ID of the instance with a Name tag, or else that of the file system.
+func instanceOrFileSystem(r store.Reader, name string) (string, error) {
+	if i, err := find(r, name); !apierr.Is(err, "InvalidInstanceID.NotFound") {
+		return ptr.Val(i).ID, err
+	}
+
+	var found []string
+	for f := range store.FileSystems.List(r) {
+		if f.Tags["Name"] == name && name != "" && !f.Deleting {
+			found = append(found, f.ID)
+		}
+	}
+	switch len(found) {
+	case 0:
+		return "", apierr.WithStatus(http.StatusNotFound, "InvalidInstanceID.NotFound",
+			"no instance or file system has the Name tag %q; one that was deleted needs its ID, which the console's page Backups shows", name)
+	case 1:
+		return found[0], nil
+	}
+	return "", apierr.New("InvalidParameterValue", "%d file systems are named %q; specify one by ID: %s", len(found), name, strings.Join(found, ", "))
 }
 
 func (a *API) listBackupFiles(r *http.Request) (out any, err error) {

@@ -11,8 +11,10 @@ import (
 	"path"
 	"regexp"
 	"slices"
+	"strings"
 	"time"
 
+	"google.golang.org/grpc/status"
 	"google.golang.org/protobuf/encoding/protodelim"
 
 	"github.com/micacloud/mica/controlplane/state/model"
@@ -101,7 +103,13 @@ func (s *Service) ReadFiles(ctx context.Context, in FileRequest, use func(*Listi
 
 	response, found := bufio.NewReader(tunnel), new(agentpb.GuestListing)
 	if err := (protodelim.UnmarshalOptions{MaxSize: maxListing}).UnmarshalFrom(response, found); err != nil {
-		return apierr.New("InvalidRequest", "Cannot read from %s: %s", out.Backup, client.Printable(err.Error()))
+		why := client.Printable(err.Error())
+		if _, disconnected := status.FromError(err); disconnected {
+			why = "the host that was reading it has disconnected; try again"
+		} else if root != "" && strings.Contains(why, "No such file or directory") {
+			why = fmt.Sprintf("the file system has no %q", apierr.Clip(in.Path))
+		}
+		return apierr.New("InvalidRequest", "Cannot read from %s: %s", out.Backup, why)
 	}
 	if inside, ok := bytes.CutPrefix(found.Path, []byte(root)); ok && root != "" {
 		found.Path, found.Filesystems = []byte(cmp.Or(string(inside), "/")), nil

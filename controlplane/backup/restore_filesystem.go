@@ -29,7 +29,8 @@ func (s *Service) restoreFileSystem(ctx context.Context, in Request, src *source
 			result.Volume = in.ID
 			result.Replaced, err = lifecycle.RevertFileSystem(tx, x, in.Discard)
 		} else {
-			result.Volume, err = lifecycle.RestoreFileSystem(tx, x, cmp.Or(in.Zone, src.volumes[0].Zone))
+			tags := copyTags(src.volumes[0].Tags, x.FileSystem)
+			result.Volume, err = lifecycle.RestoreFileSystem(tx, x, cmp.Or(in.Zone, src.volumes[0].Zone), tags)
 		}
 		if err == nil && in.DryRun {
 			return errDryRun

@@ -213,7 +213,8 @@ func stillThere(r store.Reader, src *source) error {
 		if now := store.Snapshots.Get(r, x.ID); now == nil || !now.Usable() {
 			return apierr.New("InvalidRequest", "The snapshot %s has just expired. Try again.", x.ID)
 		} else if now.Account == "" {
-			return apierr.New("InvalidRequest", "The account of %s was deleted or reset. Only a restore of the whole cloud brings it back.", x.Volume)
+			return apierr.New("InvalidRequest", "The account of %s was deleted or reset. Only a restore of the whole cloud brings it back.",
+				cmp.Or(x.FileSystem, x.Volume))
 		}
 	}
 	return nil

@@ -63,13 +63,13 @@ func restoredFiles(tx *store.Tx, s *model.Snapshot, zone string) (*model.Volume,
 }
 
 // RestoreFileSystem creates a file system from the snapshot of another, and returns its ID.
-func RestoreFileSystem(tx *store.Tx, s *model.Snapshot, zone string) (string, error) {
+func RestoreFileSystem(tx *store.Tx, s *model.Snapshot, zone string, tags model.Tags) (string, error) {
 	v, err := restoredFiles(tx, s, zone)
 	if err != nil {
 		return "", err
 	}
 	id := ids.New(ids.FileSystem)
-	return id, putAsFileSystem(tx, v, id, model.Tags{"Name": s.FileSystem + " from " + s.Backup})
+	return id, putAsFileSystem(tx, v, id, tags)
 }
 
 // RevertFileSystem gives a file system the content of its snapshot. Unless it is discarded, the replaced content becomes the new

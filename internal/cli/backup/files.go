@@ -71,7 +71,7 @@ func printListing(cmd *cobra.Command, l backup.Listing) {
 		cli.Printf(cmd, "Only the first %d entries are listed. Extract the folder to get all of them.\n", len(l.Entries))
 	}
 
-	if l.Path == "/" {
+	if l.Path == "/" && len(l.Filesystems) > 0 {
 		cli.Println(cmd)
 		cli.Table(cmd, l.Filesystems, cli.Row{"file system", "type", "volume", "mounted at"}, func(f backup.Filesystem) cli.Row {
 			return cli.Row{cli.Printable(f.Device), cli.Printable(f.Type), f.Volume, cli.Printable(f.MountPoint)}

@@ -17,6 +17,7 @@ import (
 	"github.com/micacloud/mica/controlplane/cluster"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/hostagent/storage/snapshot"
+	"github.com/micacloud/mica/internal/aws/ids"
 	"github.com/micacloud/mica/internal/cli"
 	"github.com/micacloud/mica/internal/cli/local"
 	"github.com/micacloud/mica/internal/crypto/backupkey"
@@ -78,8 +79,9 @@ func backupRestoreCommand() *cobra.Command {
 
 // parseBackupTime reads a time as people type it. It is UTC unless it says otherwise, and stands for its last moment:
 // a date includes that whole day.
-func parseBackupTime(text string) (time.Time, error) {
-	if text = strings.ToUpper(strings.Replace(strings.TrimSpace(text), " ", "T", 1)); text == "" {
+func parseBackupTime(typed string) (time.Time, error) {
+	text := strings.ToUpper(strings.Replace(strings.TrimSpace(typed), " ", "T", 1))
+	if text == "" {
 		return time.Time{}, nil
 	}
 	for layout, span := range map[string]time.Duration{
@@ -91,7 +93,7 @@ func parseBackupTime(text string) (time.Time, error) {
 		}
 	}
 	return time.Time{}, fmt.Errorf("invalid --at %q: expected a time such as 2026-03-01, "+
-		"2026-03-01T12:00 or 2026-03-01T12:00:00+01:00", text)
+		"2026-03-01T12:00 or 2026-03-01T12:00:00+01:00", typed)
 }
 
 func (r *cloudRestore) source(place string) (*backup.Source, error) {
@@ -366,8 +368,12 @@ func restoreOneCommand(kind string) *cobra.Command {
 			if in.At, err = parseBackupTime(at); err != nil {
 				return err
 			}
-			switch in.ID = strings.TrimSpace(args[0]); {
-			case !strings.HasPrefix(in.ID, prefix):
+			in.ID = strings.TrimSpace(args[0])
+			isName := kind == "instance" && in.ID != "" && !strings.HasPrefix(in.ID, "vol-")
+			switch {
+			case ids.Valid(ids.FileSystem, in.ID) && prefix != "fs-":
+				return fmt.Errorf("%s is a file system; use `mica backup restore-file-system`", in.ID)
+			case !strings.HasPrefix(in.ID, prefix) && !isName:
 				return fmt.Errorf("%q is not a valid %s ID", in.ID, kind)
 			case in.Discard && !in.InPlace:
 				return errors.New("--discard requires --in-place")

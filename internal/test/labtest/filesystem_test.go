@@ -123,8 +123,8 @@ func TestFileSystemInCeph(t *testing.T) {
 
 	s.mica(t, "host", "cordon", "h1")
 	s.mica(t, "host", "uncordon", "h2")
-	size := []*efs.Tag{{Key: new("mica:size"), Value: new("1GiB")}}
-	s.id = *harness.Must(t, s.api("s1"), &efs.CreateFileSystemRequest{CreationToken: new("a"), Tags: size}).FileSystemId
+	tags := []*efs.Tag{{Key: new("mica:size"), Value: new("1GiB")}, {Key: new("Name"), Value: new("shared")}}
+	s.id = *harness.Must(t, s.api("s1"), &efs.CreateFileSystemRequest{CreationToken: new("a"), Tags: tags}).FileSystemId
 	harness.Must(t, s.api("s1"), &efs.CreateMountTargetRequest{FileSystemId: &s.id, SubnetId: new(member(launched, "subnetId"))})
 	s.findClients(t)
 	s.mount(t, 0, "")
@@ -155,6 +155,10 @@ func TestFileSystemInCeph(t *testing.T) {
 	s.mica(t, "backup", "on", filepath.Join(s.tmp, "backups"))
 	s.mica(t, "backup", "now")
 	s.returnsToABackup(t)
+	log, err := os.ReadFile(filepath.Join(s.Dir, "h2", "log", "agent.log"))
+	if err != nil || strings.Contains(string(log), "comparing the whole volume") {
+		t.Errorf("a backup did not use rbd diff: %v", err)
+	}
 }
 
 // isBlocklisted cuts h3 off without its guardian, so that only Ceph keeps its server from writing.
@@ -261,7 +265,7 @@ func (s *sharing) returnsToABackup(t *testing.T) {
 	s.in(t, 0, "systemctl stop writer; echo saved >/mnt/note")
 	s.mica(t, "backup", "now")
 	s.in(t, 0, "rm /mnt/note")
-	if out := s.mica(t, "backup", "files", s.id, "/note", "--to", "-"); !strings.Contains(out, "saved") {
+	if out := s.mica(t, "backup", "files", "shared", "/note", "--to", "-"); !strings.Contains(out, "saved") {
 		t.Errorf("the file in the backup has %q", out)
 	}
 
