@@ -50,6 +50,9 @@ func fileSystemViews(r store.Reader, all []*model.FileSystem) []FileSystemView {
 		view.State, view.Problem = lifecycle.FileSystemState(r, f)
 		if v := store.Volumes.Get(r, f.Volume); v != nil {
 			view.SizeGiB, view.Leaving = v.SizeGiB, f.MoveTo != "" || v.From != "" || lifecycle.DrainsTo(r, v) != ""
+			if view.Problem == "" && v.Made && lifecycle.ServesFiles(f, v) && (!f.Server.Serving || f.Server.Host != v.Host) {
+				view.Problem = "its server has not started yet, so its clients wait"
+			}
 		}
 		views = append(views, view)
 	}

@@ -126,7 +126,7 @@ func (o *Outlook) count(v store.Reader) {
 	}
 
 	for _, f := range fileSystemsOn(v, o.Host) {
-		if automatic[f.ID] = !o.StopsAPI && lifecycle.FileSystemRecovers(v, f); automatic[f.ID] {
+		if automatic[f.ID] = !o.StopsAPI && !o.StopsCeph && lifecycle.FileSystemRecovers(v, f); automatic[f.ID] {
 			o.FileSystemsByItself++
 		} else if store.Hosts.Get(v, o.Host).Storage != "" {
 			o.ByCommand = counted(o.ByCommand, copies.FileSystem)

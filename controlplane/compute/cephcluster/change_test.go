@@ -159,3 +159,19 @@ func TestRestoredServersLearnTheLayoutFromTheHosts(t *testing.T) {
 		t.Errorf("after the adoption and %d steps: %+v", c.steps, s)
 	}
 }
+
+func TestAFailedHostCountsBeforeCephNotices(t *testing.T) {
+	c := newCloud(t)
+	c.world.Report.Health = "HEALTH_OK"
+	if s := c.settle(); s.Health != "HEALTH_OK" || s.Member("h2").Essential {
+		t.Fatalf("with all hosts: %+v", s)
+	}
+	c.update(func(tx *store.Tx) error {
+		h := *store.Hosts.Get(tx, "id-h1")
+		h.Up = false
+		return store.Hosts.Put(tx, &h)
+	})
+	if s := StatusOf(c.db.Stale()); s.Health != "HEALTH_WARN" || !s.Member("h2").Essential {
+		t.Errorf("without h1: %+v", s)
+	}
+}

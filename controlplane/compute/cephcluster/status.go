@@ -2,12 +2,15 @@ package cephcluster
 
 import (
 	"encoding/json"
+	"errors"
 	"fmt"
 	"slices"
 
+	"github.com/micacloud/mica/controlplane/compute/dispatch"
 	"github.com/micacloud/mica/controlplane/compute/lifecycle"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/base/ptr"
 	"github.com/micacloud/mica/internal/ceph"
 )
 
@@ -61,7 +64,25 @@ func StatusOf(r store.Reader) (s Status) {
 	if row := store.Ceph.Get(r, model.CephID); row != nil && json.Unmarshal(row.Status, &s) != nil {
 		return Status{Storage: model.CephID, Health: Unknown} // the leader has not looked yet
 	}
+
+	// Ceph takes longer than Mica to notice a failed host.
+	for _, failed := range s.Members {
+		if ptr.Val(store.Hosts.Get(r, failed.Host)).Up || !failed.serves() {
+			continue
+		}
+		if s.MayStop = s.MayStop && s.Draining == failed.Name; s.Health == "HEALTH_OK" {
+			s.Health, s.Warnings = "HEALTH_WARN", []string{failed.Name + " is down, but Ceph still counts on it"}
+		}
+		for n, m := range s.Members {
+			s.Members[n].Essential = m.Essential || s.Ready && m.Host != failed.Host && m.serves()
+		}
+	}
 	return s
+}
+
+// serves reports whether Ceph counts on one of the member's daemons.
+func (m MemberStatus) serves() bool {
+	return m.Monitor == "up" || slices.ContainsFunc(m.Disks, func(d DiskStatus) bool { return d.State == "up" })
 }
 
 // Member returns the member with a name or a host ID, or the zero value.
@@ -108,6 +129,9 @@ func describe(r store.Reader, o observation, plan ceph.Plan) Status {
 		if problem := problemOf(m, h, node, o.silent[m.Name]); problem != "" && !m.Lost {
 			s.Problems = append(s.Problems, m.Name+": "+problem)
 		}
+		if m.Maintenance {
+			s.Warnings = append(slices.Clip(s.Warnings), fmt.Sprintf("%s has the flag noout until you run `mica host uncordon %[1]s`", m.Name))
+		}
 		if node.Version != "" {
 			majors[ceph.Major(node.Version)] = true
 		} else if h != nil && h.Up && !status.InCeph && !m.Leaving {
@@ -148,6 +172,8 @@ func problemOf(m ceph.Member, h *model.Host, node ceph.Node, silent error) strin
 	switch {
 	case h == nil:
 		return fmt.Sprintf("it is not a host of this cloud; join it and run `mica storage ceph add %s`, or run `mica storage ceph remove %[1]s --lost`", m.Name)
+	case errors.Is(silent, dispatch.ErrNoHost):
+		return "waiting for its agent to connect again"
 	case silent != nil:
 		return silent.Error()
 	case h.Underlay != m.Address && len(m.Disks) > 0:

@@ -156,7 +156,7 @@ func unfit(i *model.Instance, b *model.Boot, was, h *model.Host) string {
 	case h.Hypervisor != was.Hypervisor || h.Accel != was.Accel:
 		return fmt.Sprintf("it runs guests with %s/%s, but %s uses %s/%s", h.Hypervisor, h.Accel, was.ID, was.Hypervisor, was.Accel)
 	case h.Storage != was.Storage:
-		return fmt.Sprintf("its storage is %q, but %s uses %q", h.Storage, was.ID, was.Storage)
+		return fmt.Sprintf("its storage is %s, but that of %s is %s", cmp.Or(h.Storage, "local"), was.ID, cmp.Or(was.Storage, "local"))
 	case h.Migration == "":
 		return "it cannot connect to other hosts (see --underlay)"
 	case !h.Up:

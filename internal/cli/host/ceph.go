@@ -144,10 +144,12 @@ func printCeph(cmd *cobra.Command, s cephcluster.Status) {
 }
 
 func printCephHealth(cmd *cobra.Command, s cephcluster.Status) {
-	if s.Storage != "" {
+	if s.Ready && s.Health == cephcluster.Unknown {
+		cli.Printf(cmd, "%s: %s. Its monitors do not answer. Without two of them, all volumes and buckets in Ceph wait.\n", s.Storage, s.Health)
+	} else if s.Storage != "" {
 		cli.Printf(cmd, "%s: %s, %d of %d GiB used by all copies\n", s.Storage, s.Health, s.UsedMiB>>10, s.SizeMiB>>10)
-		cli.Lines(cmd.OutOrStdout(), "  %s", cli.Map(slices.Concat(s.Warnings, s.Problems), cli.Printable))
 	}
+	cli.Lines(cmd.OutOrStdout(), "  %s", cli.Map(slices.Concat(s.Warnings, s.Problems), cli.Printable))
 }
 
 // awaitCephStop waits until Ceph can do without a drained host. Without wait, it only warns.
@@ -163,6 +165,8 @@ func awaitCephStop(cmd *cobra.Command, host string, wait bool) error {
 			return false, fmt.Errorf("%s was uncordoned", host)
 		} else if why != "" {
 			show(fmt.Sprintf("Do not turn off %s yet: %s.%s", host, why, cli.Either(wait, "", " Use --wait to wait for that.")))
+		} else if err == nil {
+			cli.Printf(cmd, "Ceph can do without %s now.\n", host)
 		}
 		return why == "" || !wait, err
 	})

@@ -75,11 +75,17 @@ func listHosts(cmd *cobra.Command, _ []string) error {
 
 func memoryOf(h *adminapi.HostView) string {
 	reserved := cli.Either(h.ReservedMemoryMiB > 0, fmt.Sprintf(", %d reserved", h.ReservedMemoryMiB), "")
-	return fmt.Sprintf("%d of %d MiB%s", h.UsedMemoryMiB, h.MemoryMiB, reserved)
+	ceph := cli.Either(h.CephMiB > 0, fmt.Sprintf(", %d for Ceph", h.CephMiB), "")
+	return fmt.Sprintf("%d of %d MiB%s%s", h.UsedMemoryMiB, h.MemoryMiB, reserved, ceph)
 }
 
 // diskOf says what the disk of a host has; nothing if the host does not say.
-func diskOf(h *adminapi.HostView) string { return describeSpace(h.DiskMiB, h.FreeMiB, h.GrowthMiB) }
+func diskOf(h *adminapi.HostView) string {
+	if h.DiskMiB > 0 && slices.Contains(h.Features, model.FeatureCeph) { // hosts do not measure the growth of RBD images
+		return fmt.Sprintf("%d of %d GiB free in Ceph", h.FreeMiB>>10, h.DiskMiB>>10)
+	}
+	return describeSpace(h.DiskMiB, h.FreeMiB, h.GrowthMiB)
+}
 
 func describeSpace(sizeMiB, freeMiB, growthMiB int) string {
 	if sizeMiB == 0 {

@@ -157,7 +157,13 @@ func followRetirement(cmd *cobra.Command, host, path string) error {
 		case !s.Retiring:
 			return false, fmt.Errorf("%s was uncordoned, and is no longer being emptied", host)
 		case s.Done:
-			cli.Printf(cmd, "%s is empty. Remove it with `mica host remove %[1]s`.\n", host)
+			h, err := cli.Get[adminapi.HostDetail](cmd, hostPath(host))
+			if err == nil && h.CephMiB > 0 {
+				cli.Printf(cmd, "%s is empty. To keep it, wait until `mica storage ceph status` shows it in Ceph, and run `mica host uncordon %[1]s`.\n"+
+					"To remove it, run `mica storage ceph remove %[1]s` and `mica host remove %[1]s`.\n", host)
+			} else {
+				cli.Printf(cmd, "%s is empty. Remove it with `mica host remove %[1]s`.\n", host)
+			}
 			return true, nil
 		}
 

@@ -32,16 +32,16 @@ func printOutlook(cmd *cobra.Command, all []adminapi.Outlook) {
 		return cli.Row{o.Name, cli.Either(o.StopsAPI, "stops", "continues"), counts(o.Lost), counts(byItself), counts(o.ByCommand), since}
 	})
 
-	if s, err := cli.Get[cephcluster.Status](cmd, adminapi.PathCeph); err == nil { // an older server has no such path
-		printCephHealth(cmd, s)
-	}
+	ceph, _ := cli.Get[cephcluster.Status](cmd, adminapi.PathCeph) // an older server has no such path
+	printCephHealth(cmd, ceph)
 	for _, o := range all {
 		if o.Down {
-			cli.Printf(cmd, "%s is down, and the other rows still count on its copies. If it will not return, run `mica host remove %[1]s --lost`%s.\n",
+			cli.Printf(cmd, "%s is down, and the other rows still count on its copies. If it will not return, run %s`mica host remove %s --lost`%s.\n",
+				o.Name, cli.Either(ceph.Member(o.Host).Name == "", "", "`mica storage ceph remove "+o.Name+" --lost` and "),
 				o.Name, cli.Either(o.Server == "", "", " and `mica cluster remove "+o.Server+" --lost`"))
 		}
-		if o.StopsCeph {
-			cli.Printf(cmd, "If %s dies now, all volumes and buckets in Ceph may pause.\n", o.Name)
+		if o.StopsCeph && !o.Down && ceph.Health != cephcluster.Unknown {
+			cli.Printf(cmd, "If %s dies now, all volumes and buckets in Ceph may pause until a host returns. If none does, they need a backup.\n", o.Name)
 		}
 	}
 

@@ -209,7 +209,7 @@ func (b *Browser) lists(id string) {
 	b.Sees("tiny")
 	b.Click("Storage")
 	b.Sees("in-use")
-	const rows = `//section[header/h2="Snapshots"]//tbody/tr`
+	const rows = `//section[header/h2="Volume snapshots"]//tbody/tr`
 	snapshots := func(n int) {
 		b.m.t.Helper()
 		b.Do(chromedp.Poll(fmt.Sprintf(`document.evaluate('count(%s[td="completed"])', document).numberValue === %d`, rows, n), nil, chromedp.WithPollingTimeout(0)))

@@ -141,6 +141,7 @@ const Down = ({ h }: { h: Host }): VNode => (
 );
 
 function Room({ h }: { h: Host }): VNode {
-  const free = Math.max(0, h.MemoryMiB - h.UsedMemoryMiB) / 1024;
-  return <li class="room"><a class="cut" href="/hosts" title={h.Name}>{h.Name}</a><Meter share={h.MemoryMiB === 0 ? 0 : h.UsedMemoryMiB / h.MemoryMiB} /><span class="num">{h.Draining ? (h.Guests === 0 ? "drained" : "draining") : `${free.toFixed(free < 10 ? 1 : 0)} GiB free`}</span></li>;
+  const memory = h.MemoryMiB - (h.CephMiB ?? 0);
+  const free = Math.max(0, memory - h.UsedMemoryMiB) / 1024;
+  return <li class="room"><a class="cut" href="/hosts" title={h.Name}>{h.Name}</a><Meter share={memory <= 0 ? 0 : h.UsedMemoryMiB / memory} /><span class="num">{h.Draining ? (h.Guests === 0 ? "drained" : "draining") : `${free.toFixed(free < 10 ? 1 : 0)} GiB free`}</span></li>;
 }

@@ -134,7 +134,7 @@ function Line({ h }: { h: Host }): VNode {
         {stopped > 0 && !h.Cordoned && <button class="btn small" onClick={() => openForm(startDrainedForm(h))}>{words.actions.start}…</button>}
         <ErrorMessage of={error} />
       </td>
-      <Amount used={h.UsedMemoryMiB} of={h.MemoryMiB} />
+      <Amount used={h.UsedMemoryMiB} of={h.MemoryMiB - (h.CephMiB ?? 0)} />
       <td class="num p3">{h.UsedVCPUs} <span class="faint">of {h.VCPUs}{h.Arch === "arm64" && ", arm64"}</span></td>
       <Amount used={h.DiskMiB - h.FreeMiB} of={h.DiskMiB} kind="p3" />
       <td class="num p2"><a class="link" href={fleetLink({ host: h.ID })} aria-label={hostWords.instancesOn(h.Guests, h.Name)}>{h.Guests}</a></td>

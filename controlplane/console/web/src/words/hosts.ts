@@ -93,7 +93,7 @@ export const outlookWords = {
   down: "It is down now, and the other entries still count on its copies.",
   stateOn: (host: string) => `The API stops. Restoring the state from its copy on ${host} needs the key that “mica backup key” prints.`,
   onlyState: "The API stops, and the cloud's state needs a backup.",
-  stopsCeph: "Volumes and buckets in Ceph may pause.",
+  stopsCeph: "Volumes and buckets in Ceph may pause until a host returns. If none does, they need a backup.",
   stopsAPI: "The API stops until you recover the cluster.",
   lost: (what: string) => `Lost: ${what}.`,
   byItself: (what: string) => `Back without a command: ${what}.`,
