@@ -158,6 +158,13 @@ func (c *cephDriver) Describe(ctx context.Context, v Spec) (VolumeInfo, error) {
 	return have, nil
 }
 
+// ForgetImage drops what this host knows of a volume's image in Ceph. Another host may have deleted or replaced it.
+func (s *Store) ForgetImage(volume string) {
+	if c := s.ceph.Load(); c != nil {
+		c.known.Delete(volume)
+	}
+}
+
 // Create implements Driver.
 func (c *cephDriver) Create(ctx context.Context, v Spec) error {
 	if err := c.s.checkMounted(); err != nil {

@@ -307,6 +307,9 @@ func (a *Agent) wake(keys []string) {
 			a.boots.Hint(id)
 		case "volume":
 			guests = true
+			if a.hasCeph() {
+				a.cfg.Images.ForgetImage(id)
+			}
 			if v := a.set.Volume(id); v.GetRestored() && !v.Exists { // an equal status of its earlier file would hide the new one
 				a.reports.forgetVolume(id)
 			}
