@@ -92,6 +92,7 @@ func (h *host) startCephServices(t *testing.T) {
 func (h *host) shrinkCeph(t *testing.T) {
 	h.run(t, `systemctl stop mica
 		rados lspools | sed 's/.*/osd pool set & min_size 1/' | ceph
+		(cd /etc/systemd/system/multi-user.target.wants; systemctl disable ceph-volume@lvm-[12]-*)
 		systemctl mask --now %s
 		ceph osd down 1 2
 		systemctl start mica`, spareUnits)
