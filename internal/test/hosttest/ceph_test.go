@@ -126,7 +126,8 @@ func (h *host) rebootWithCeph(t *testing.T) {
 	h.run(t, "until [ -d /run/mica-cephfs/volumes ]; do sleep 5; done; rbd ls mica-volumes; [ $(systemctl is-active mica) = inactive ]")
 	h.expectStopOrder(t, map[string]string{"CephFS": "mica-cephfs.service", "an OSD": "ceph-osd@0.service", "the monitor": "ceph-mon@hosttest.service"})
 
-	h.run(t, "systemctl enable --now mica")
+	// Beside Ceph on one emulated CPU, Mica can miss its minute to become ready. systemd then starts it again.
+	h.run(t, "systemctl enable --now --no-block mica; until systemctl -q is-active mica; do sleep 10; done")
 	h.awaitGuest(t)
 	expect(t, "the guest's boots", h.bootCount(t), boots+1)
 	expect(t, "the object", h.s3(t, "GET", "/photos/one", ""), "a photo")
