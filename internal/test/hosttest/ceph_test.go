@@ -37,6 +37,7 @@ func TestCephUnderSystemd(t *testing.T) {
 		{"launch", h.launch},
 		{"reboot", h.rebootWithCeph},
 		{"terminate", h.terminate},
+		{"bucket", func(t *testing.T) { expect(t, "the object", h.s3(t, "GET", "/photos/one", ""), "a photo") }},
 		{"remove", h.removeCeph},
 	})
 }
@@ -130,7 +131,6 @@ func (h *host) rebootWithCeph(t *testing.T) {
 	h.run(t, "systemctl enable --now --no-block mica; until systemctl -q is-active mica; do sleep 10; done")
 	h.awaitGuest(t)
 	expect(t, "the guest's boots", h.bootCount(t), boots+1)
-	expect(t, "the object", h.s3(t, "GET", "/photos/one", ""), "a photo")
 }
 
 func (h *host) removeCeph(t *testing.T) {

@@ -109,7 +109,7 @@ var groups = []group{
 // slowTests has the estimates of tests that take much more or less time than is typical of their group, on two cores without KVM.
 var slowTests = map[string]time.Duration{
 	"TestCephSurvivesAHost":                  14 * time.Minute,
-	"TestCephUnderSystemd":                   75 * time.Minute,
+	"TestCephUnderSystemd":                   65 * time.Minute,
 	"TestConsoleJobs":                        2 * time.Minute,
 	"TestConsoleShots":                       4 * time.Minute,
 	"TestCourseWithDebian":                   14 * time.Minute,
