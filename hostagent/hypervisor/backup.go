@@ -21,6 +21,8 @@ type Backup struct {
 	Disks []BackupDisk
 	// Unfrozen skips freezing the guest's file systems, which would stay frozen if the agent died before the thaw.
 	Unfrozen bool
+	// InFirmware says that the guest has just rebooted for the backup, and should get no time to run before the moment.
+	InFirmware bool
 }
 
 // BackupDisk is a disk in a backup.
@@ -30,7 +32,7 @@ type BackupDisk struct {
 	Moment  string // what EndBackup returned of that
 	Path    string // as the guest's Disk has it
 	Raw     bool   // it cannot note what changes
-	Scratch string // path for a file of what the guest overwrites meanwhile
+	Scratch string // path for a file of what the guest overwrites meanwhile; the caller removes it after EndBackup
 	// Passphrase is the disk's, if that is encrypted: the scratch file is then, too.
 	Passphrase Passphrase
 }

@@ -73,6 +73,12 @@ func (d *Driver) beginBackup(ctx context.Context, instance string, epoch int64, 
 			b.Disks[i].Since = ""
 		}
 	}
+	if ownsScratch(b) {
+		defer d.removeScratch(ctx, dom, b)
+		if err := d.createScratch(ctx, dom, b, disks); err != nil {
+			return "", nil, err
+		}
+	}
 	if !b.Unfrozen {
 		defer d.freeze(ctx, instance, dom)()
 	}
@@ -232,12 +238,16 @@ func (d *Driver) startBackup(ctx context.Context, instance string, dom golibvirt
 	limit := d.opt.CallLimit
 	for _, x := range b.Disks {
 		if x.Passphrase != "" {
-			secrets, limit = append(secrets, secret{path: x.Scratch, passphrase: x.Passphrase}), d.opt.StartLimit // QEMU makes the scratch file's LUKS header, which takes seconds
+			secrets, limit = append(secrets, secret{path: x.Scratch, passphrase: x.Passphrase}), d.opt.StartLimit // QEMU may make a LUKS header
 		}
+	}
+	var flags golibvirt.DomainBackupBeginFlags
+	if ownsScratch(b) {
+		flags = golibvirt.DomainBackupBeginReuseExternal
 	}
 	return d.withSecrets(ctx, secrets, func() error {
 		return d.reach(ctx, instance, limit, false, func(l *golibvirt.Libvirt) error {
-			return l.DomainBackupBegin(dom, what, moment, 0)
+			return l.DomainBackupBegin(dom, what, moment, flags)
 		})
 	})
 }

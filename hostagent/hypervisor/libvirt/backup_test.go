@@ -125,8 +125,8 @@ func TestBackups(t *testing.T) {
 	b.end("four", true, "one", "two")
 }
 
-// libvirtd crashes if a disk is detached while it begins a backup of that disk. Encrypted scratch files make that take seconds.
-func TestDetachWhileABackupBegins(t *testing.T) {
+// runningBench boots a guest with two data disks.
+func runningBench(t *testing.T) *backupBench {
 	r := newRig(t, Options{})
 	b := &backupBench{rig: r, t: t, spec: r.spec(1)}
 	disks := r.newDisk()
@@ -134,12 +134,19 @@ func TestDetachWhileABackupBegins(t *testing.T) {
 	require.NoError(t, r.Start(t.Context(), b.spec))
 	require.NoError(t, r.Signal(t.Context(), r.instance, 1, hypervisor.Resume))
 	r.ready(t, b.spec)
+	return b
+}
+
+// libvirtd crashes if a disk is detached while it begins a backup of that disk. Encrypted scratch files make that take seconds.
+func TestDetachWhileABackupBegins(t *testing.T) {
+	b := runningBench(t)
+	r := b.rig
 
 	slow, leaving := b.disk(1, "", ""), b.disk(2, "", "")
 	slow.Passphrase, leaving.Passphrase = "secret", "secret"
 	begun := make(chan error, 1)
 	go func() {
-		_, _, err := r.BeginBackup(t.Context(), r.instance, 1, hypervisor.Backup{Name: "one", Disks: []hypervisor.BackupDisk{slow, leaving}})
+		_, _, err := r.BeginBackup(t.Context(), r.instance, 1, hypervisor.Backup{Name: "one", InFirmware: true, Disks: []hypervisor.BackupDisk{slow, leaving}})
 		begun <- err
 	}()
 	testkit.Wait(t, time.Minute, "the backup to be half begun", func() bool {
@@ -151,4 +158,19 @@ func TestDetachWhileABackupBegins(t *testing.T) {
 
 	b.end("one", false)
 	require.NoError(t, r.Plug(t.Context(), r.instance, 1, b.spec.Disks[2], hypervisor.Gone))
+}
+
+// QEMU would stop the guest while it tunes a LUKS header to two seconds. Mica's headers take 10 ms.
+func TestQEMUMakesNoLUKSHeaderForABackup(t *testing.T) {
+	b := runningBench(t)
+	encrypted := b.disk(1, "", "")
+	encrypted.Passphrase = "secret"
+	b.write("earlier", "vdb", 9)
+	_, views := b.begin("one", encrypted, b.disk(2, "", ""))
+	b.write("later", "vdb", 9)
+	b.shows(views[0], "earlier", 9, 1<<30)
+	b.end("one", false)
+	if scratch, err := os.ReadFile(encrypted.Scratch); err != nil || strings.Contains(string(scratch), "earlier") {
+		t.Errorf("the scratch file is not Mica's own encrypted file: %v", err)
+	}
 }

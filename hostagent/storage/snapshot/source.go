@@ -44,6 +44,7 @@ func (m *Maker) fromFiles(jobs []*Job) *source {
 // fromGuest fixes the moment.
 func (m *Maker) fromGuest(ctx context.Context, g Guest, jobs []*Job) (*source, error) {
 	b := hypervisor.Backup{Name: jobs[0].Id, Unfrozen: jobs[0].Replica}
+	b.InFirmware = slices.ContainsFunc(jobs, func(j *Job) bool { return j.Rebooted })
 	old, err := m.of(b.Name) // the name may be that of an earlier moment, of which this snapshot was not finished
 	if err != nil {
 		return nil, err
@@ -102,8 +103,8 @@ func (m *Maker) endBackup(ctx context.Context, g Guest, name string, jobs []*Job
 		definition, err = m.Backups.EndBackup(ctx, g.Instance, g.Epoch, name, len(volumes) > 0, earlier)
 	}
 	for _, j := range jobs {
-		if j.Raw {
-			_ = os.Remove(j.Scratch) // libvirt has removed a guest's file, but a file server leaves it
+		if err == nil { // otherwise the backup may still be under way
+			_ = os.Remove(j.Scratch) // usually it is gone already
 		}
 	}
 	if err != nil || definition == "" {

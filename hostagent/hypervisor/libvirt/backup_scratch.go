@@ -1,0 +1,45 @@
+package libvirt
+
+import (
+	"context"
+	"fmt"
+	"os"
+	"slices"
+
+	golibvirt "github.com/digitalocean/go-libvirt"
+
+	"github.com/micacloud/mica/hostagent/hypervisor"
+	"github.com/micacloud/mica/imagestore"
+)
+
+// ownsScratch reports whether Mica creates a backup's scratch files instead of QEMU, which stops its guest for several seconds to
+// make each LUKS header. libvirt accepts existing files only for all disks, and does not remove them.
+func ownsScratch(b hypervisor.Backup) bool {
+	return !b.InFirmware && slices.ContainsFunc(b.Disks, func(x hypervisor.BackupDisk) bool { return x.Passphrase != "" })
+}
+
+func (d *Driver) createScratch(ctx context.Context, dom golibvirt.Domain, b hypervisor.Backup, disks map[string]string) error {
+	for _, x := range b.Disks {
+		var size uint64
+		err := d.conn.call(ctx, d.opt.CallLimit, func(l *golibvirt.Libvirt) (err error) {
+			_, size, _, err = l.DomainGetBlockInfo(dom, disks[x.Path], 0)
+			return err
+		})
+		if err == nil {
+			err = imagestore.CreateScratch(ctx, x.Scratch, int64(size), string(x.Passphrase))
+		}
+		if err != nil {
+			return fmt.Errorf("create the scratch file of %s: %w", disks[x.Path], noGuest(err))
+		}
+	}
+	return nil
+}
+
+// removeScratch removes the scratch files unless the backup may have begun.
+func (d *Driver) removeScratch(ctx context.Context, dom golibvirt.Domain, b hypervisor.Backup) {
+	if running, err := d.backup(ctx, dom); err == nil && running == nil {
+		for _, x := range b.Disks {
+			_ = os.Remove(x.Scratch) // the next backup tries again
+		}
+	}
+}
