@@ -35,6 +35,7 @@ func TestCommandsForAHostsData(t *testing.T) {
 	testkit.Long(t, testkit.GroupStorage)
 	need(t)
 	w := newLabWorld(t, oneServer)
+	w.mica("peer-copies", "off") // this test is about single copies
 	w.mica("host", "cordon", "h2")
 	_, err := harness.Launch(t.Context(), &client.Client{Send: w.Send}, w.Image(false),
 		"TagSpecification.1.ResourceType", "instance",
