@@ -78,6 +78,7 @@ func (h *host) snapshot(t *testing.T) {
 	}
 	h.LargeSnapshot = h.createSnapshot(t, h.Large)
 	h.awaitSnapshot(t, h.LargeSnapshot)
+	h.awaitSnapshot(t, h.createSnapshot(t, h.Encrypted)) // QEMU opens a scratch file that Mica has created
 	h.ec2(t, "DetachVolume", "VolumeId", h.Large)
 	h.awaitVolume(t, h.Large, "available")
 }
