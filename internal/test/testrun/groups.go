@@ -109,7 +109,8 @@ var groups = []group{
 // slowTests has the estimates of tests that take much more or less time than is typical of their group, on two cores without KVM.
 var slowTests = map[string]time.Duration{
 	"TestCephSurvivesAHost":                  14 * time.Minute,
-	"TestCephUnderSystemd":                   65 * time.Minute,
+	"TestCephUnderSystemd":                   58 * time.Minute,
+	"TestCommandsForAHostsData":              7 * time.Minute,
 	"TestConsoleJobs":                        2 * time.Minute,
 	"TestConsoleShots":                       4 * time.Minute,
 	"TestCourseWithDebian":                   14 * time.Minute,
@@ -117,6 +118,7 @@ var slowTests = map[string]time.Duration{
 	"TestFastLaunch":                         11 * time.Minute,
 	"TestFaultsInBackupAndRestore":           6 * time.Minute,
 	"TestFileSystemUnderSystemd":             12 * time.Minute,
+	"TestFilesFromABackup":                   4 * time.Minute,
 	"TestFixes":                              5 * time.Minute,
 	"TestFixesOnAMachine":                    6 * time.Minute,
 	"TestHostInUseWithFirewalldAndDocker":    25 * time.Minute,
