@@ -6,7 +6,7 @@ package schema
 
 // Newest is the newest schema that this program knows. Raise it for a new table, a new field or a new meaning of a field,
 // unless the newest schema has not been released.
-const Newest = 18
+const Newest = 19
 
 // A Feature is something that a schema added.
 type Feature struct{ since int }
@@ -117,4 +117,9 @@ var (
 	PeerCopies  = Feature{18} // second copies of snapshots, images, buckets and the state on other hosts
 	ManagedCeph = Feature{18} // a Ceph cluster that Mica sets up
 	FileSystems = Feature{18} // EFS
+
+	Maintenance    = Feature{19} // jobs that maintain and upgrade machines, and scheduled stops
+	MachineImports = Feature{19} // jobs that import machines
+	KeptHardware   = Feature{19} // SCSI disks, a chosen UUID and watchdogs
+	MemoryPressure = Feature{19} // hosts that are short of memory
 )
