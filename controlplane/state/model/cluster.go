@@ -23,13 +23,15 @@ type Server struct {
 	Images []string `since:"13,optional"`
 	// Witness says that it only votes. It stores no buckets, images or telemetry.
 	Witness bool `since:"17,optional"`
+	// NextAddress is the address to which its cluster port is about to move. Hosts try both addresses.
+	NextAddress string `since:"19,optional" json:",omitempty"`
 }
 
 // Equal reports whether two rows have the same content.
 func (s *Server) Equal(o Server) bool {
 	return s.ID == o.ID && s.Name == o.Name && s.Address == o.Address && s.Version == o.Version && s.Joined.Equal(o.Joined) &&
 		slices.Equal(s.IPv6, o.IPv6) && s.BucketStore == o.BucketStore && slices.Equal(s.OtherStores, o.OtherStores) &&
-		slices.Equal(s.Images, o.Images) && s.Witness == o.Witness
+		slices.Equal(s.Images, o.Images) && s.Witness == o.Witness && s.NextAddress == o.NextAddress
 }
 
 // Stores returns the IDs of all its stores of S3 objects.

@@ -122,4 +122,5 @@ var (
 	MachineImports = Feature{19} // jobs that import machines
 	KeptHardware   = Feature{19} // SCSI disks, a chosen UUID and watchdogs
 	MemoryPressure = Feature{19} // hosts that are short of memory
+	NextAddresses  = Feature{19} // the addresses to which servers are about to move
 )
