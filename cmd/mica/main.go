@@ -30,6 +30,7 @@ import (
 	"github.com/micacloud/mica/internal/cli/instance"
 	"github.com/micacloud/mica/internal/cli/lab"
 	"github.com/micacloud/mica/internal/cli/local"
+	"github.com/micacloud/mica/internal/cli/machine"
 	"github.com/micacloud/mica/internal/cli/network"
 	"github.com/micacloud/mica/internal/cli/profile"
 	"github.com/micacloud/mica/internal/cli/setup"
@@ -69,7 +70,7 @@ func root() *cobra.Command {
 	here := instance.Machine{StartCloud: setup.StartFirstCloud, GetImage: image.GetHere}
 	c := local.Root(slices.Concat(
 		instance.Commands(here), vpc.Commands(), account.Commands(), cost.Commands(), host.Commands(),
-		network.Commands(), cluster.Commands(), explain.Commands(), setup.Commands(),
+		network.Commands(), cluster.Commands(), explain.Commands(), setup.Commands(), machine.Commands(),
 	)...)
 	c.AddCommand(image.Command(), profile.Command(), backup.Command(), backup.PeerCopiesCommand(), bucket.Command(),
 		doctor.Command(), experiment.Command(),

@@ -20,7 +20,7 @@ import (
 // helpGroups are the headings of mica --help. Every top-level command that is not hidden belongs under one of them.
 var helpGroups = []struct{ title, commands string }{
 	{"Instances", "launch ls ssh exec password console tunnel stop start restart rm snapshot snapshots rollback " +
-		"clone job cd hardware auto-stop"},
+		"clone import export job cd hardware auto-stop"},
 	{"Images and access", "image aws-config console-login vpc vpn account class quota"},
 	{"Operate the cloud", "status host storage replication peer-copies lan instance volume bucket rebalance encryption cluster token backup mail"},
 	{"Costs", "usage budget price offering advice"},

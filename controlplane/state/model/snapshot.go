@@ -125,6 +125,8 @@ type SnapshotUpload struct {
 	Sent     bool
 	Blocks   int64
 	Checksum []byte // SHA-256 of the blocks' SHA-256 digests, in order; empty if unknown
+	// Temporary means that the snapshot only carries a disk of an imported machine to its volume.
+	Temporary bool `since:"19,optional"`
 }
 
 // Open reports whether the snapshot accepts uploaded blocks.

@@ -29,7 +29,7 @@ const layers = "the control plane's layers are state, monitor, compute, api and 
 var linuxCommands = []string{
 	"internal/cli/account", "internal/cli/backup", "internal/cli/bucket", "internal/cli/cluster", "internal/cli/cost", "internal/cli/doctor",
 	"internal/cli/explain", "internal/cli/host", "internal/cli/image", "internal/cli/lab", "internal/cli/local",
-	"internal/cli/network", "internal/cli/setup",
+	"internal/cli/machine", "internal/cli/network", "internal/cli/setup",
 }
 
 // typeGenerator is a tool, and reads the types of all that the console receives as JSON.
