@@ -64,6 +64,7 @@ type Server struct {
 	ID      string
 	Address string
 	Keys    []string `json:",omitempty"` // as its membership has them
+	Next    string   `json:",omitempty"` // the address to which it is about to move
 }
 
 // Roster says who the servers are, and of which version of the state that is.
