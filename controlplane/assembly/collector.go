@@ -51,6 +51,7 @@ func (c collector) Collect(to chan<- prometheus.Metric) {
 		gauge("host_ready",
 			"1 unless the host reports that it cannot start guests, for example because libvirt is unavailable or a disk is full.",
 			one[h.Unready == ""])
+		gauge("host_memory_pressure", "1 while the host is short of memory and gets no new guests.", one[h.MemoryPressure != ""])
 		gauge("host_guests", "Number of guests placed on the host.", float64(used.Boots))
 		gauge("host_vcpus", "Number of CPUs on the host, before overcommit.", float64(h.VCPUs))
 		gauge("host_vcpus_used", "vCPUs allocated to the host's guests.", float64(used.VCPUs))

@@ -3004,11 +3004,16 @@ func (x *Pinning) GetPageKib() int64 {
 
 // Peripherals are a guest's optional devices.
 type Peripherals struct {
-	state         protoimpl.MessageState `protogen:"open.v1"`
-	Tablet        bool                   `protobuf:"varint,1,opt,name=tablet,proto3" json:"tablet,omitempty"`                     // a USB tablet, if the guest has a screen
-	Compatible    bool                   `protobuf:"varint,2,opt,name=compatible,proto3" json:"compatible,omitempty"`             // SATA disks and e1000e interfaces instead of virtio
-	CdDrives      bool                   `protobuf:"varint,3,opt,name=cd_drives,json=cdDrives,proto3" json:"cd_drives,omitempty"` // two drives, for the Disks at /dev/sr0 and /dev/sr1
-	BootCd        bool                   `protobuf:"varint,4,opt,name=boot_cd,json=bootCd,proto3" json:"boot_cd,omitempty"`       // the firmware tries the CDs before the root volume
+	state      protoimpl.MessageState `protogen:"open.v1"`
+	Tablet     bool                   `protobuf:"varint,1,opt,name=tablet,proto3" json:"tablet,omitempty"`                     // a USB tablet, if the guest has a screen
+	Compatible bool                   `protobuf:"varint,2,opt,name=compatible,proto3" json:"compatible,omitempty"`             // SATA disks and e1000e interfaces instead of virtio
+	CdDrives   bool                   `protobuf:"varint,3,opt,name=cd_drives,json=cdDrives,proto3" json:"cd_drives,omitempty"` // two drives, for the Disks at /dev/sr0 and /dev/sr1
+	BootCd     bool                   `protobuf:"varint,4,opt,name=boot_cd,json=bootCd,proto3" json:"boot_cd,omitempty"`       // the firmware tries the CDs before the root volume
+	// The following fields are only for hosts with the feature "kept-hardware".
+	Scsi          bool   `protobuf:"varint,2200,opt,name=scsi,proto3" json:"scsi,omitempty"`                                          // the disks are on a virtio-scsi controller
+	Watchdog      bool   `protobuf:"varint,2201,opt,name=watchdog,proto3" json:"watchdog,omitempty"`                                  // a watchdog device resets the guest
+	NoEc2Identity bool   `protobuf:"varint,2202,opt,name=no_ec2_identity,json=noEc2Identity,proto3" json:"no_ec2_identity,omitempty"` // SMBIOS does not look like EC2's
+	Uuid          string `protobuf:"bytes,2203,opt,name=uuid,proto3" json:"uuid,omitempty"`                                           // the system UUID in SMBIOS; empty: derived from the instance's ID
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -3069,6 +3074,34 @@ func (x *Peripherals) GetBootCd() bool {
 		return x.BootCd
 	}
 	return false
+}
+
+func (x *Peripherals) GetScsi() bool {
+	if x != nil {
+		return x.Scsi
+	}
+	return false
+}
+
+func (x *Peripherals) GetWatchdog() bool {
+	if x != nil {
+		return x.Watchdog
+	}
+	return false
+}
+
+func (x *Peripherals) GetNoEc2Identity() bool {
+	if x != nil {
+		return x.NoEc2Identity
+	}
+	return false
+}
+
+func (x *Peripherals) GetUuid() string {
+	if x != nil {
+		return x.Uuid
+	}
+	return ""
 }
 
 // CPUModel is a virtual CPU that is the same on every host that can run it.
@@ -9491,6 +9524,7 @@ type HostStatus struct {
 	Pools           []*Pool           `protobuf:"bytes,1700,rep,name=pools,proto3" json:"pools,omitempty"`                                           // sorted by name; disk_mib, free_mib and growth_mib describe the default pool
 	Drives          []*Drive          `protobuf:"bytes,1701,rep,name=drives,proto3" json:"drives,omitempty"`                                         // sorted by device
 	Guardian        bool              `protobuf:"varint,1702,opt,name=guardian,proto3" json:"guardian,omitempty"`                                    // it runs; not said on shared storage
+	MemoryPressure  string            `protobuf:"bytes,2200,opt,name=memory_pressure,json=memoryPressure,proto3" json:"memory_pressure,omitempty"`   // how the host is short of memory, for people; empty: it is not
 	unknownFields   protoimpl.UnknownFields
 	sizeCache       protoimpl.SizeCache
 }
@@ -9649,6 +9683,13 @@ func (x *HostStatus) GetGuardian() bool {
 		return x.Guardian
 	}
 	return false
+}
+
+func (x *HostStatus) GetMemoryPressure() string {
+	if x != nil {
+		return x.MemoryPressure
+	}
+	return ""
 }
 
 // EdgeStatus is about a host's connection to the networks outside the cloud.
@@ -16762,14 +16803,18 @@ const file_agent_proto_rawDesc = "" +
 	"\x04node\x18\x01 \x01(\x05R\x04node\x12\x14\n" +
 	"\x05vcpus\x18\x02 \x03(\x05R\x05vcpus\x12\x12\n" +
 	"\x04idle\x18\x03 \x03(\x05R\x04idle\x12\x19\n" +
-	"\bpage_kib\x18\x04 \x01(\x03R\apageKib\"{\n" +
+	"\bpage_kib\x18\x04 \x01(\x03R\apageKib\"\xeb\x01\n" +
 	"\vPeripherals\x12\x16\n" +
 	"\x06tablet\x18\x01 \x01(\bR\x06tablet\x12\x1e\n" +
 	"\n" +
 	"compatible\x18\x02 \x01(\bR\n" +
 	"compatible\x12\x1b\n" +
 	"\tcd_drives\x18\x03 \x01(\bR\bcdDrives\x12\x17\n" +
-	"\aboot_cd\x18\x04 \x01(\bR\x06bootCd\"R\n" +
+	"\aboot_cd\x18\x04 \x01(\bR\x06bootCd\x12\x13\n" +
+	"\x04scsi\x18\x98\x11 \x01(\bR\x04scsi\x12\x1b\n" +
+	"\bwatchdog\x18\x99\x11 \x01(\bR\bwatchdog\x12'\n" +
+	"\x0fno_ec2_identity\x18\x9a\x11 \x01(\bR\rnoEc2Identity\x12\x13\n" +
+	"\x04uuid\x18\x9b\x11 \x01(\tR\x04uuid\"R\n" +
 	"\bCPUModel\x12\x16\n" +
 	"\x06vendor\x18\x01 \x01(\tR\x06vendor\x12\x12\n" +
 	"\x04name\x18\x02 \x01(\tR\x04name\x12\x1a\n" +
@@ -17545,7 +17590,7 @@ const file_agent_proto_rawDesc = "" +
 	"\x04boot\x18\x01 \x01(\v2\x13.mica.agent.v1.BootR\x04boot\x12-\n" +
 	"\x06volume\x18\x02 \x01(\v2\x15.mica.agent.v1.VolumeR\x06volume\x12\x14\n" +
 	"\x05phase\x18\x03 \x01(\x05R\x05phase\x12,\n" +
-	"\x05disks\x18\xb6\x01 \x03(\v2\x15.mica.agent.v1.VolumeR\x05disks\"\xbc\x05\n" +
+	"\x05disks\x18\xb6\x01 \x03(\v2\x15.mica.agent.v1.VolumeR\x05disks\"\xe6\x05\n" +
 	"\n" +
 	"HostStatus\x12\x19\n" +
 	"\bdisk_mib\x18\x01 \x01(\x03R\adiskMib\x12\x19\n" +
@@ -17571,7 +17616,8 @@ const file_agent_proto_rawDesc = "" +
 	"\adevices\x18\xc8\x06 \x03(\v2\x19.mica.agent.v1.HostDeviceR\adevices\x12*\n" +
 	"\x05pools\x18\xa4\r \x03(\v2\x13.mica.agent.v1.PoolR\x05pools\x12-\n" +
 	"\x06drives\x18\xa5\r \x03(\v2\x14.mica.agent.v1.DriveR\x06drives\x12\x1b\n" +
-	"\bguardian\x18\xa6\r \x01(\bR\bguardian\"\xe9\x01\n" +
+	"\bguardian\x18\xa6\r \x01(\bR\bguardian\x12(\n" +
+	"\x0fmemory_pressure\x18\x98\x11 \x01(\tR\x0ememoryPressure\"\xe9\x01\n" +
 	"\n" +
 	"EdgeStatus\x12+\n" +
 	"\x03bgp\x18\x01 \x03(\v2\x19.mica.agent.v1.BGPSessionR\x03bgp\x12\x1f\n" +

@@ -22,6 +22,8 @@ const (
 	FeatureHardware = "guest-hardware"
 	// FeaturePeripherals: guests get their Hardware's Peripherals, and the agent recognizes ISO files.
 	FeaturePeripherals = "guest-peripherals"
+	// FeatureKeptHardware: guests can have SCSI disks, a watchdog, a chosen UUID and no EC2 identity.
+	FeatureKeptHardware = "kept-hardware"
 	// FeatureDedicatedCores: the host has set cores aside, and guests get their Boot's Pinning.
 	FeatureDedicatedCores = "dedicated-cores"
 	// FeatureCPUModel: the agent reports its Processor, and guests get the CPUModel of their Boot's Hardware.
@@ -111,6 +113,9 @@ func (i *Instance) Needs() (features []string) {
 	}
 	if i.needsPeripherals() {
 		features = append(features, FeaturePeripherals)
+	}
+	if i.needsKeptHardware() {
+		features = append(features, FeatureKeptHardware)
 	}
 	if i.CPU.Nested == NestedEnabled {
 		features = append(features, FeatureNested)

@@ -194,6 +194,8 @@ type Host struct {
 	Drives []Drive       `since:"17,optional" json:",omitempty"`
 	// Guardian says that its guardian runs. Hosts with shared storage do not report that.
 	Guardian bool `since:"17,optional" json:",omitempty"`
+	// MemoryPressure says how the host is short of memory, or is empty. Such a host gets no new guests.
+	MemoryPressure string `since:"19,optional" json:",omitempty"`
 	// CephMiB is the memory that its Ceph daemons need. It is zero unless the host is a member of the Ceph that Mica has set up.
 	CephMiB int `since:"18" json:",omitempty"`
 	// LANs lists the operator's LANs that guests on this host can join.
@@ -275,7 +277,7 @@ type Image struct {
 	SecureBoot   bool   `since:"2"` // its guests boot only signed code
 	// ISO says that Digest, SnapshotID and VirtualBytes describe a CD. Its instances get that CD and an empty root volume.
 	ISO bool `since:"10,optional"`
-	// Hardware is HardwareCompatible, or empty for virtio. The tag TagHardware overrides it: see HardwareSet.
+	// Hardware is HardwareCompatible, HardwareSCSI, or empty for virtio. The tag TagHardware overrides it: see HardwareSet.
 	Hardware     string `since:"10,optional"`
 	TPM          string `since:"2"` // v2.0 or empty
 	ENASupport   bool
