@@ -10977,6 +10977,7 @@ type Command struct {
 	//	*Command_HoldSnapshots
 	//	*Command_ReadTpm
 	//	*Command_ChangePool
+	//	*Command_ReachServer
 	//	*Command_ReadFiles
 	//	*Command_Ceph
 	Kind          isCommand_Kind `protobuf_oneof:"kind"`
@@ -11298,6 +11299,15 @@ func (x *Command) GetChangePool() *ChangePool {
 	return nil
 }
 
+func (x *Command) GetReachServer() string {
+	if x != nil {
+		if x, ok := x.Kind.(*Command_ReachServer); ok {
+			return x.ReachServer
+		}
+	}
+	return ""
+}
+
 func (x *Command) GetReadFiles() *ReadFiles {
 	if x != nil {
 		if x, ok := x.Kind.(*Command_ReadFiles); ok {
@@ -11440,6 +11450,10 @@ type Command_ChangePool struct {
 	ChangePool *ChangePool `protobuf:"bytes,1700,opt,name=change_pool,json=changePool,proto3,oneof"`
 }
 
+type Command_ReachServer struct {
+	ReachServer string `protobuf:"bytes,2250,opt,name=reach_server,json=reachServer,proto3,oneof"` // open a TCP connection to this address of a server's cluster port; empty: only reply
+}
+
 type Command_ReadFiles struct {
 	ReadFiles *ReadFiles `protobuf:"bytes,1800,opt,name=read_files,json=readFiles,proto3,oneof"`
 }
@@ -11507,6 +11521,8 @@ func (*Command_HoldSnapshots) isCommand_Kind() {}
 func (*Command_ReadTpm) isCommand_Kind() {}
 
 func (*Command_ChangePool) isCommand_Kind() {}
+
+func (*Command_ReachServer) isCommand_Kind() {}
 
 func (*Command_ReadFiles) isCommand_Kind() {}
 
@@ -17767,7 +17783,7 @@ const file_agent_proto_rawDesc = "" +
 	"\tCOMPLETED\x10\x01\x12\n" +
 	"\n" +
 	"\x06FAILED\x10\x02\x12\b\n" +
-	"\x04GONE\x10\x03\"\x87\x10\n" +
+	"\x04GONE\x10\x03\"\xad\x10\n" +
 	"\aCommand\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\x04R\x02id\x12E\n" +
 	"\x0econsole_output\x18\x02 \x01(\v2\x1c.mica.agent.v1.ConsoleOutputH\x00R\rconsoleOutput\x12?\n" +
@@ -17810,7 +17826,8 @@ const file_agent_proto_rawDesc = "" +
 	"\bread_tpm\x18\xf8\n" +
 	" \x01(\v2\x16.mica.agent.v1.ReadTPMH\x00R\areadTpm\x12=\n" +
 	"\vchange_pool\x18\xa4\r \x01(\v2\x19.mica.agent.v1.ChangePoolH\x00R\n" +
-	"changePool\x12:\n" +
+	"changePool\x12$\n" +
+	"\freach_server\x18\xca\x11 \x01(\tH\x00R\vreachServer\x12:\n" +
 	"\n" +
 	"read_files\x18\x88\x0e \x01(\v2\x18.mica.agent.v1.ReadFilesH\x00R\treadFiles\x121\n" +
 	"\x04ceph\x18\xd0\x0f \x01(\v2\x1a.mica.agent.v1.CephRequestH\x00R\x04cephB\x06\n" +
@@ -18679,6 +18696,7 @@ func file_agent_proto_init() {
 		(*Command_HoldSnapshots)(nil),
 		(*Command_ReadTpm)(nil),
 		(*Command_ChangePool)(nil),
+		(*Command_ReachServer)(nil),
 		(*Command_ReadFiles)(nil),
 		(*Command_Ceph)(nil),
 	}
