@@ -10980,6 +10980,7 @@ type Command struct {
 	//	*Command_ReachServer
 	//	*Command_ReadFiles
 	//	*Command_Ceph
+	//	*Command_Upkeep
 	Kind          isCommand_Kind `protobuf_oneof:"kind"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -11326,6 +11327,15 @@ func (x *Command) GetCeph() *CephRequest {
 	return nil
 }
 
+func (x *Command) GetUpkeep() []byte {
+	if x != nil {
+		if x, ok := x.Kind.(*Command_Upkeep); ok {
+			return x.Upkeep
+		}
+	}
+	return nil
+}
+
 type isCommand_Kind interface {
 	isCommand_Kind()
 }
@@ -11462,6 +11472,10 @@ type Command_Ceph struct {
 	Ceph *CephRequest `protobuf:"bytes,2000,opt,name=ceph,proto3,oneof"`
 }
 
+type Command_Upkeep struct {
+	Upkeep []byte `protobuf:"bytes,2300,opt,name=upkeep,proto3,oneof"` // a Request of package upkeep as JSON; the reply has a Reply
+}
+
 func (*Command_ConsoleOutput) isCommand_Kind() {}
 
 func (*Command_OpenConsole) isCommand_Kind() {}
@@ -11527,6 +11541,8 @@ func (*Command_ReachServer) isCommand_Kind() {}
 func (*Command_ReadFiles) isCommand_Kind() {}
 
 func (*Command_Ceph) isCommand_Kind() {}
+
+func (*Command_Upkeep) isCommand_Kind() {}
 
 // ReadFiles reads a file or a folder from the snapshots of one guest. The host replies at once, and then sends a
 // size-delimited GuestListing through the tunnel. The content follows: a file's bytes, or a folder as a tar archive.
@@ -17783,7 +17799,7 @@ const file_agent_proto_rawDesc = "" +
 	"\tCOMPLETED\x10\x01\x12\n" +
 	"\n" +
 	"\x06FAILED\x10\x02\x12\b\n" +
-	"\x04GONE\x10\x03\"\xad\x10\n" +
+	"\x04GONE\x10\x03\"\xc8\x10\n" +
 	"\aCommand\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\x04R\x02id\x12E\n" +
 	"\x0econsole_output\x18\x02 \x01(\v2\x1c.mica.agent.v1.ConsoleOutputH\x00R\rconsoleOutput\x12?\n" +
@@ -17830,7 +17846,8 @@ const file_agent_proto_rawDesc = "" +
 	"\freach_server\x18\xca\x11 \x01(\tH\x00R\vreachServer\x12:\n" +
 	"\n" +
 	"read_files\x18\x88\x0e \x01(\v2\x18.mica.agent.v1.ReadFilesH\x00R\treadFiles\x121\n" +
-	"\x04ceph\x18\xd0\x0f \x01(\v2\x1a.mica.agent.v1.CephRequestH\x00R\x04cephB\x06\n" +
+	"\x04ceph\x18\xd0\x0f \x01(\v2\x1a.mica.agent.v1.CephRequestH\x00R\x04ceph\x12\x19\n" +
+	"\x06upkeep\x18\xfc\x11 \x01(\fH\x00R\x06upkeepB\x06\n" +
 	"\x04kind\"\xa5\x02\n" +
 	"\tReadFiles\x12\x16\n" +
 	"\x06tunnel\x18\x01 \x01(\tR\x06tunnel\x12?\n" +
@@ -18699,6 +18716,7 @@ func file_agent_proto_init() {
 		(*Command_ReachServer)(nil),
 		(*Command_ReadFiles)(nil),
 		(*Command_Ceph)(nil),
+		(*Command_Upkeep)(nil),
 	}
 	file_agent_proto_msgTypes[124].OneofWrappers = []any{
 		(*RepositoryCall_Inspect_)(nil),

@@ -1,6 +1,7 @@
 package model
 
 import (
+	"crypto/sha256"
 	"fmt"
 	"time"
 )
@@ -272,6 +273,9 @@ type Boot struct {
 
 	Hardware Hardware `since:"6,optional"`
 	RunTime  RunTime  `since:"12,optional"`
+
+	// ScheduledStop is the earliest time at which its host's maintenance stops the guest. It is zero if no stop is planned.
+	ScheduledStop time.Time `since:"19" json:",omitzero"`
 }
 
 // Attempt is a host that could not start a guest, and why.
@@ -387,4 +391,16 @@ func StateReasonOf(i *Instance) Reason {
 		return i.Outcome.Reason
 	}
 	return i.Reason
+}
+
+// The code and the description of the scheduled event of a boot with a ScheduledStop.
+const (
+	StopEventCode        = "instance-stop"
+	StopEventDescription = "The instance will be stopped for the maintenance of its host, and started again afterwards"
+)
+
+// StopEventID returns the ID of that event, which the API and the metadata service show.
+func (b *Boot) StopEventID() string {
+	sum := sha256.Sum256(fmt.Append(nil, b.ID, b.ScheduledStop.Unix()))
+	return fmt.Sprintf("instance-event-0%x", sum[:8])
 }

@@ -37,6 +37,8 @@ type JobStep struct {
 	// limit.
 	Waiting  string
 	Troubled time.Time
+	// Target is the name of the machine that the step works on, in a job that repeats its steps for several machines.
+	Target string `since:"19"`
 }
 
 // JobState is the progress of a Job.
@@ -52,3 +54,12 @@ const (
 
 // Active reports whether the job has not ended.
 func (j *Job) Active() bool { return j.Ended.IsZero() }
+
+// OfOperator reports whether the job works on the cloud's machines. Such a job has no region, so no account's API shows it.
+func (j *Job) OfOperator() bool { return j.Region == "" }
+
+// The locks of the operator's jobs. All of them hold LockMachines, so only one runs at a time.
+const (
+	LockMachines = "machines"
+	LockSchema   = "schema" // no newer schema is put in force, because a server may still be rolled back
+)

@@ -170,6 +170,8 @@ type Host struct {
 	Draining      bool   // also moves its guests to other hosts
 	Retiring      bool   `since:"13"` // also moves its volumes and snapshots to other hosts
 	RetireProblem string `since:"13"` // why retiring makes no progress
+	// Maintenance is when `mica host maintain` began to drain the host. Such a drain leaves the stops to the job. Uncordoning clears it.
+	Maintenance time.Time `since:"19" json:",omitzero"`
 
 	// The following fields are from the host's last report, rounded. See HostStatus in agent.proto.
 	DiskMiB   int      `since:"2,optional"` // the size of its volume storage; 0 means unknown
