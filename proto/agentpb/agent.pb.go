@@ -7298,8 +7298,9 @@ func (x *Export) GetToServer() bool {
 type Upload struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	SizeGib       int64                  `protobuf:"varint,340,opt,name=size_gib,json=sizeGib,proto3" json:"size_gib,omitempty"`
-	Blocks        int64                  `protobuf:"varint,341,opt,name=blocks,proto3" json:"blocks,omitempty"`    // how many
-	Checksum      []byte                 `protobuf:"bytes,342,opt,name=checksum,proto3" json:"checksum,omitempty"` // SHA-256 of the SHA-256s of all, in their order; empty: not known
+	Blocks        int64                  `protobuf:"varint,341,opt,name=blocks,proto3" json:"blocks,omitempty"`        // how many
+	Checksum      []byte                 `protobuf:"bytes,342,opt,name=checksum,proto3" json:"checksum,omitempty"`     // SHA-256 of the SHA-256s of all, in their order; empty: not known
+	Temporary     bool                   `protobuf:"varint,2150,opt,name=temporary,proto3" json:"temporary,omitempty"` // no snapshot will be compared with it, so its blocks need no hashes
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -7353,6 +7354,13 @@ func (x *Upload) GetChecksum() []byte {
 		return x.Checksum
 	}
 	return nil
+}
+
+func (x *Upload) GetTemporary() bool {
+	if x != nil {
+		return x.Temporary
+	}
+	return false
 }
 
 // Line is a line of snapshots, each made of what another had: they share blocks. This host removes
@@ -13201,6 +13209,7 @@ type PutBlock struct {
 	Key           []byte                 `protobuf:"bytes,341,opt,name=key,proto3" json:"key,omitempty"`
 	Index         int64                  `protobuf:"varint,342,opt,name=index,proto3" json:"index,omitempty"`
 	Data          []byte                 `protobuf:"bytes,343,opt,name=data,proto3" json:"data,omitempty"`
+	Temporary     bool                   `protobuf:"varint,2150,opt,name=temporary,proto3" json:"temporary,omitempty"` // the snapshot is read only once, so compressing it may not pay
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -13261,6 +13270,13 @@ func (x *PutBlock) GetData() []byte {
 		return x.Data
 	}
 	return nil
+}
+
+func (x *PutBlock) GetTemporary() bool {
+	if x != nil {
+		return x.Temporary
+	}
+	return false
 }
 
 // EndKept has the host end a guest that no server assigns to it, and forget it.
@@ -17383,11 +17399,12 @@ const file_agent_proto_rawDesc = "" +
 	"\x06format\x18\x94\x03 \x01(\tR\x06format\x12\x15\n" +
 	"\x05place\x18\x95\x03 \x01(\tR\x05place\x12\x17\n" +
 	"\x06object\x18\x96\x03 \x01(\tR\x06object\x12\x1c\n" +
-	"\tto_server\x18\xea\b \x01(\bR\btoServer\"Z\n" +
+	"\tto_server\x18\xea\b \x01(\bR\btoServer\"y\n" +
 	"\x06Upload\x12\x1a\n" +
 	"\bsize_gib\x18\xd4\x02 \x01(\x03R\asizeGib\x12\x17\n" +
 	"\x06blocks\x18\xd5\x02 \x01(\x03R\x06blocks\x12\x1b\n" +
-	"\bchecksum\x18\xd6\x02 \x01(\fR\bchecksum\"\\\n" +
+	"\bchecksum\x18\xd6\x02 \x01(\fR\bchecksum\x12\x1d\n" +
+	"\ttemporary\x18\xe6\x10 \x01(\bR\ttemporary\"\\\n" +
 	"\x04Line\x12\x0f\n" +
 	"\x02id\x18\xa2\x02 \x01(\tR\x02id\x12\x11\n" +
 	"\x03key\x18\xa3\x02 \x01(\fR\x03key\x12\x19\n" +
@@ -18028,12 +18045,13 @@ const file_agent_proto_rawDesc = "" +
 	"\bGetBlock\x12\x1b\n" +
 	"\bsnapshot\x18\xd4\x02 \x01(\tR\bsnapshot\x12\x11\n" +
 	"\x03key\x18\xd5\x02 \x01(\fR\x03key\x12\x15\n" +
-	"\x05index\x18\xd6\x02 \x01(\x03R\x05index\"f\n" +
+	"\x05index\x18\xd6\x02 \x01(\x03R\x05index\"\x85\x01\n" +
 	"\bPutBlock\x12\x1b\n" +
 	"\bsnapshot\x18\xd4\x02 \x01(\tR\bsnapshot\x12\x11\n" +
 	"\x03key\x18\xd5\x02 \x01(\fR\x03key\x12\x15\n" +
 	"\x05index\x18\xd6\x02 \x01(\x03R\x05index\x12\x13\n" +
-	"\x04data\x18\xd7\x02 \x01(\fR\x04data\"O\n" +
+	"\x04data\x18\xd7\x02 \x01(\fR\x04data\x12\x1d\n" +
+	"\ttemporary\x18\xe6\x10 \x01(\bR\ttemporary\"O\n" +
 	"\aEndKept\x12\x1f\n" +
 	"\vinstance_id\x18\x01 \x01(\tR\n" +
 	"instanceId\x12#\n" +

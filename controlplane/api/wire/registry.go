@@ -31,6 +31,8 @@ type Spec struct {
 	// Data says that the action moves an application's data, as sending a message does. Such actions have their own rate
 	// limit, and the audit trail records only their refusals.
 	Data bool
+	// Bulk says that a request carries a block of a disk. As for S3's objects, only the shares of the server limit its rate.
+	Bulk bool
 	// Resource is the type of resource that the action concerns, such as "role". EC2's actions list all types that they
 	// are authorized on; see authorizedOn in package ec2.
 	Resource string
