@@ -46,7 +46,7 @@ build_initrd() {
     find kernel -name '*.ko*' > modules.txt
     : > order
     for m in crc32c_generic crct10dif_generic crc64_rocksoft_generic ahci sd_mod sr_mod isofs e1000e xhci_pci usbhid hid_generic \
-        efivarfs ext4 virtio_pci virtio_blk virtio_scsi virtio_net virtio_rng button evdev af_packet; do
+        efivarfs ext4 virtio_pci virtio_blk virtio_scsi virtio_net virtio_rng button evdev af_packet i6300esb; do
         add_module "$m"
     done
     mv order root/modules/order

@@ -172,6 +172,7 @@ func New(cfg Config) (*Agent, error) {
 	a.reports.keptGuests(a.keptGuests())
 	a.status.wake = make(chan struct{}, 1)
 	metrics.HypervisorUp(cfg.Metrics, a.status.hypervisorUp)
+	metrics.GuestMemory(cfg.Metrics, cfg.Hypervisor)
 	a.steps = &steps{agent: a, seen: map[string][]*agentpb.Step{}, logs: map[string]time.Time{}}
 	var flows migrate.Flows
 	if cfg.Kernel == nil {

@@ -42,6 +42,7 @@ type hostStatus struct {
 	machines []string
 	asked    time.Time
 	pools    []*agentpb.Pool
+	pressure memoryPressure
 }
 
 // hint requests a new check of the host's status.
@@ -110,6 +111,9 @@ func (a *Agent) lookAtHost(ctx context.Context) *agentpb.HostStatus {
 	if drives := a.status.drives.Load(); drives != nil {
 		s.Drives = *drives
 	}
+	if gauge, ok := a.cfg.Hypervisor.(hypervisor.MemoryGauge); ok {
+		s.MemoryPressure = a.status.pressure.observe(gauge.ReadMemory(), time.Now())
+	}
 	if a.cfg.Images == nil {
 		return s // a simulated host has no disk
 	}
@@ -163,7 +167,7 @@ func matters(old, now *agentpb.HostStatus) bool {
 	if old.PeerCopies != now.PeerCopies || !slices.EqualFunc(old.Lans, now.Lans, func(a, b *agentpb.LANStatus) bool { return proto.Equal(a, b) }) {
 		return true
 	}
-	if !slices.EqualFunc(old.Drives, now.Drives, func(a, b *agentpb.Drive) bool { return proto.Equal(a, b) }) {
+	if old.MemoryPressure != now.MemoryPressure || !slices.EqualFunc(old.Drives, now.Drives, func(a, b *agentpb.Drive) bool { return proto.Equal(a, b) }) {
 		return true
 	}
 	if !proto.Equal(old.Processor, now.Processor) || !proto.Equal(old.Encryption, now.Encryption) || !proto.Equal(old.Edge, now.Edge) {

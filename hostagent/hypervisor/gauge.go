@@ -23,3 +23,19 @@ type GuestCounters struct {
 	Waiting     time.Duration // that its threads waited for a processor; it decreases when a thread ends
 	ResidentKiB int64
 }
+
+// MemoryGauge is a hypervisor that measures the host's memory.
+type MemoryGauge interface {
+	// ReadMemory does not wait for the hypervisor or for any guest. Values that the kernel does not provide are 0.
+	ReadMemory() Memory
+}
+
+// Memory describes a host's memory at one moment, without its huge pages.
+type Memory struct {
+	// AvailableKiB is the part of TotalKiB that programs could still use without swapping.
+	TotalKiB, AvailableKiB int64
+	// StalledPercent is the share of about the last minute in which at least one task waited for memory.
+	StalledPercent float64
+	// ResidentKiB is the memory of the guests' processes, and MergedKiB the part of it that KSM has merged.
+	ResidentKiB, MergedKiB int64
+}

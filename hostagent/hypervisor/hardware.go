@@ -28,6 +28,8 @@ type Host struct {
 	CPU string
 	// Nested gives nested virtualization to guests that do not specify it.
 	Nested bool
+	// MemorySharing lets the kernel merge identical pages of different guests.
+	MemorySharing bool
 }
 
 // AMD reports whether the processor describes its topology as AMD's do.

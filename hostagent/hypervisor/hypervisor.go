@@ -277,6 +277,8 @@ type Guest struct {
 	// process began to watch, and LastReboot is when it last did.
 	Reboots    int
 	LastReboot time.Time
+	// LastWatchdog is when this process last saw the guest's watchdog reset it.
+	LastWatchdog time.Time
 	// NICs are the interfaces of a guest that is not ended, by MAC, and Disks its disks, by
 	// serial.
 	NICs, Disks map[string]DeviceState

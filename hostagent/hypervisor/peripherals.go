@@ -11,6 +11,11 @@ type Peripherals struct {
 	Compatible bool // SATA disks and e1000e interfaces instead of virtio
 	CDDrives   bool // a drive for each of CDSerials
 	BootCD     bool // the firmware tries the CDs before the first disk
+	SCSI       bool // the disks are on a virtio-scsi controller
+	Watchdog   bool // a device that resets the guest when the guest stops feeding it
+
+	NoEC2Identity bool   // SMBIOS does not look like EC2's
+	UUID          string // the system UUID in SMBIOS; empty derives it from the instance's ID
 }
 
 // CDSerials are the serial numbers of a guest's CD drives. A Disk with one of them is the read-only medium in that drive.

@@ -18,3 +18,10 @@ func UUID(instance string) string {
 	h := hex.EncodeToString(b)
 	return h[:8] + "-" + h[8:12] + "-" + h[12:16] + "-" + h[16:20] + "-" + h[20:]
 }
+
+// PlainUUID is UUID for a guest that must not be taken for an EC2 instance. cloud-init also reads the first field with its
+// bytes reversed, so both ends of that field differ.
+func PlainUUID(instance string) string {
+	u := UUID(instance)
+	return "a0" + u[2:6] + "0a" + u[8:]
+}

@@ -235,7 +235,7 @@ func openImages(cfg *Config) (*imagestore.Store, error) {
 
 // guestHost decides how this host runs guests, and records for `mica doctor` what it decided.
 func guestHost(ctx context.Context, cfg *Config, log *slog.Logger) (hypervisor.Accel, hypervisor.Host, error) {
-	host := hypervisor.Host{Arch: cfg.guestArch(), Nested: cfg.Nested}
+	host := hypervisor.Host{Arch: cfg.guestArch(), Nested: cfg.Nested, MemorySharing: cfg.Sharing}
 	if cfg.Emulator != "" {
 		path, err := exec.LookPath(cfg.Emulator)
 		if err == nil {
@@ -260,7 +260,9 @@ func guestHost(ctx context.Context, cfg *Config, log *slog.Logger) (hypervisor.A
 	if result.Accel == accel.KVM {
 		host.CPU = hostCPU() // guests see it unchanged
 	}
-	return hypervisor.Accel(result.Accel), host, doctor.RecordNested(cfg.DataDir, cfg.Nested)
+
+	err = errors.Join(doctor.RecordNested(cfg.DataDir, cfg.Nested), doctor.RecordMemorySharing(cfg.DataDir, cfg.Sharing))
+	return hypervisor.Accel(result.Accel), host, err
 }
 
 // openDriver connects to libvirt when it is first needed.

@@ -66,6 +66,7 @@ type Config struct {
 	GuestCores  string  `flag:"guest-cores"`
 	Emulator    string  `flag:"emulator"`
 	Nested      bool    `flag:"nested-virtualization"`
+	Sharing     bool    `flag:"memory-sharing"`
 	PublicPool  string  `flag:"public-pool"`
 	PoolOnLAN   bool    `flag:"public-pool-on-lan"`
 	IPv6Pool    string  `flag:"ipv6-pool"`

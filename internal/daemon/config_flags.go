@@ -196,6 +196,8 @@ func hostFlags(f *pflag.FlagSet) {
 	f.String("emulator", "", "`path` of the QEMU binary (default: chosen by libvirt)")
 	f.String("dedicated-cpus", "", "`list` of CPUs, such as 2-7,10-15, to set aside for instance types with dedicated cores; "+
 		"it must name all threads of each core")
+	f.Bool("memory-sharing", false, "let the kernel's KSM merge identical memory pages of this host's guests; "+
+		"a guest can then detect what other guests have in memory")
 	f.Int("mtu", 0, "MTU of guest networks in `bytes`; 0 means 1500, or the underlay's MTU minus 50 if that is smaller")
 	f.Int("migration-port", 7446, "TCP `port` on the underlay address for incoming live migrations; 0 disables them")
 	f.Bool("network-rates", true, "limit each instance's network bandwidth to that of its instance type")

@@ -310,7 +310,22 @@ func (e *Executor) observe(ctx context.Context, want *agentpb.Boot, instance str
 	if r := o.Record; r != nil && r.Epoch == want.GetEpoch() { // files outlive this process
 		o.ImageReady, o.VolumeReady = o.ImageReady || r.has(StepImage), o.VolumeReady || r.has(StepVolume)
 	}
-	return o, e.countReboots(&o, l)
+	return o, errors.Join(e.countReboots(&o, l), e.noteWatchdog(o.Record, o.Guest))
+}
+
+// noteWatchdog adds the guest's latest reset by its watchdog to the record.
+func (e *Executor) noteWatchdog(r *Record, g *hypervisor.Guest) error {
+	if r == nil || g == nil || g.Epoch != r.Epoch || g.LastWatchdog.IsZero() {
+		return nil
+	}
+	if slices.ContainsFunc(r.Timeline, func(m Moment) bool { return m.Name == StepWatchdog && m.At.Equal(g.LastWatchdog) }) {
+		return nil
+	}
+
+	r.WatchdogResets++
+	r.mark(StepWatchdog, g.LastWatchdog, fmt.Sprintf("the guest stopped responding (reset %d)", r.WatchdogResets))
+	e.log().Warn("a watchdog has reset its guest", "instance_id", r.Instance, "boot", r.Epoch, "resets", r.WatchdogResets)
+	return e.save(r)
 }
 
 // countReboots adds the guest's reboots since the last look to the record.

@@ -22,7 +22,10 @@ var nesting = map[agentpb.Hardware_Nested]hypervisor.Nesting{
 func WithHardware(spec hypervisor.Spec, h *agentpb.Hardware) hypervisor.Spec {
 	spec.Threads, spec.Nesting, spec.IOThreads = int(h.GetThreads()), nesting[h.GetNested()], int(h.GetIoThreads())
 	p := h.GetPeripherals()
-	spec.Peripherals = hypervisor.Peripherals{Tablet: p.GetTablet(), Compatible: p.GetCompatible(), CDDrives: p.GetCdDrives(), BootCD: p.GetBootCd()}
+	spec.Peripherals = hypervisor.Peripherals{
+		Tablet: p.GetTablet(), Compatible: p.GetCompatible(), CDDrives: p.GetCdDrives(), BootCD: p.GetBootCd(),
+		SCSI: p.GetScsi(), Watchdog: p.GetWatchdog(), NoEC2Identity: p.GetNoEc2Identity(), UUID: p.GetUuid(),
+	}
 	spec.CPUModel = hypervisor.CPUModel{Name: h.GetCpuModel().GetName(), Features: h.GetCpuModel().GetFeatures()}
 	return spec
 }

@@ -47,6 +47,8 @@ const (
 	StepSaved       = "memory-saved"
 	StepRestored    = "memory-restored"
 	StepNotRestored = "memory-not-restored" // the guest boots instead
+
+	StepWatchdog = "watchdog-reset" // equals model.StepWatchdogReset
 )
 
 // What became of a device of a running guest. In the timeline it follows what the device is:
@@ -103,6 +105,8 @@ type Record struct {
 	RebootAsked time.Time `json:"reboot_asked,omitzero"`
 	// Reboots counts all that were seen, the guest's own included.
 	Reboots int `json:"reboots,omitempty"`
+	// WatchdogResets counts the reboots that the watchdog was seen to cause.
+	WatchdogResets int `json:"watchdog_resets,omitempty"`
 
 	// StopAsked is when the power button was first pressed, and Button when last.
 	StopAsked time.Time `json:"stop_asked,omitzero"`

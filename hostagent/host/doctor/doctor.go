@@ -96,7 +96,7 @@ func run(ctx context.Context, cfg Config, h *host) []Check {
 	cfg.setDefaults()
 	checks := []func(context.Context, Config) Check{
 		h.privileges, h.owner, h.architecture, h.acceleration, h.kvmGroup, h.qemu, h.peripherals, h.qemuImg, h.libvirtSocket, h.libvirtVersion, h.libvirtGuests, h.uefi, h.confinement, h.appArmor, h.seLinux,
-		h.dedicatedCores, h.cpuWeight,
+		h.dedicatedCores, h.cpuWeight, h.memorySharing,
 		h.bridges, h.portLock, h.tunnels, h.taps, h.sets, h.bridgeFilter, h.forwarding,
 		h.iptables, h.layer2Filters, h.ipv6Filters, h.forwardPolicy, h.otherFirewalls, h.ownNetworks,
 		h.ports, h.incomingPorts, h.tunnelPort, h.publicPool, h.tailscale, h.vpcOverlap, h.wayOut,

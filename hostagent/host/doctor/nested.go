@@ -14,10 +14,15 @@ func nestedFile(dataDir string) string { return filepath.Join(dataDir, "agent", 
 
 // RecordNested notes the setting that the agent runs with, for later checks. The agent's folder must exist.
 func RecordNested(dataDir string, byDefault bool) error {
-	if byDefault {
-		return atomicfile.Write(nestedFile(dataDir), nil, 0o600)
+	return recordSwitch(nestedFile(dataDir), byDefault)
+}
+
+// recordSwitch creates a file for a setting that is on, and removes it for a setting that is off.
+func recordSwitch(file string, on bool) error {
+	if on {
+		return atomicfile.Write(file, nil, 0o600)
 	}
-	if err := os.Remove(nestedFile(dataDir)); !errors.Is(err, os.ErrNotExist) {
+	if err := os.Remove(file); !errors.Is(err, os.ErrNotExist) {
 		return err
 	}
 	return nil

@@ -32,7 +32,7 @@ func cdDrives(d *libvirtxml.Domain, spec hypervisor.Spec) {
 	}
 	bus := cdBus(spec)
 	if bus == "scsi" {
-		d.Devices.Controllers = append(d.Devices.Controllers, libvirtxml.DomainController{Type: "scsi", Model: "virtio-scsi"})
+		addSCSIController(d)
 	}
 	order := []*libvirtxml.DomainDeviceBoot{}
 	for n, serial := range hypervisor.CDSerials {
@@ -40,11 +40,10 @@ func cdDrives(d *libvirtxml.Domain, spec hypervisor.Spec) {
 			Device: "cdrom", Serial: serial, ReadOnly: &libvirtxml.DomainDiskReadOnly{},
 			Target: &libvirtxml.DomainDiskTarget{Dev: portName(firstCDPort + n), Bus: bus},
 		}
-		// Each SCSI drive is its own target. As LUNs of one target, QEMU reports the drives in reverse order, so Linux would
-		// call the first drive sr1.
-		if bus == "scsi" {
-			zero := new(uint(0))
-			drive.Address = &libvirtxml.DomainAddress{Drive: &libvirtxml.DomainAddressDrive{Controller: zero, Bus: zero, Target: new(uint(n)), Unit: zero}}
+		if bus == "scsi" && spec.SCSI {
+			drive.Address = scsiTarget(firstCDPort + n)
+		} else if bus == "scsi" {
+			drive.Address = scsiTarget(n)
 		}
 		var medium hypervisor.Disk
 		if at := slices.IndexFunc(spec.Disks, func(d hypervisor.Disk) bool { return d.Serial == serial }); at >= 0 {

@@ -3,8 +3,9 @@ package libvirt
 import (
 	"fmt"
 
-	"github.com/micacloud/mica/hostagent/hypervisor"
 	"libvirt.org/go/libvirtxml"
+
+	"github.com/micacloud/mica/hostagent/hypervisor"
 )
 
 // A device adds its part to a domain. There is one small file a device.
@@ -12,8 +13,8 @@ type device func(d *libvirtxml.Domain, spec hypervisor.Spec)
 
 // devices are all that a guest has, in the order of their PCI slots. Ports come last: they count the others.
 var devices = []device{
-	smbios, loader, cpu, hyperV, disks, cdDrives, nics, console, display, tablet, rng, balloon, panics, tpm, guestAgent, tuning,
-	hostDevices, ports,
+	smbios, loader, cpu, hyperV, disks, scsi, cdDrives, nics, console, display, tablet, rng, balloon, panics, watchdog, tpm, guestAgent,
+	tuning, memorySharing, hostDevices, ports,
 }
 
 // DomainXML returns the definition of a guest. Nothing in it is left for libvirt or

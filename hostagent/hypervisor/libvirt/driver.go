@@ -101,6 +101,8 @@ type rebootCount struct {
 	n     int
 	began time.Time // the latest burst's first reset
 	reset time.Time // and its latest
+
+	watchdog time.Time // when the watchdog last expired
 }
 
 // burst is how far apart the resets of one reboot may be. A small guest on a fast host
@@ -318,7 +320,7 @@ func (d *Driver) look(ctx context.Context, dom golibvirt.Domain, instance string
 	if e.Instance != instance {
 		return hypervisor.Guest{}, fmt.Errorf("the metadata of domain %s names instance %s: %w", dom.Name, e.Instance, errNotOurs)
 	}
-	g := hypervisor.Guest{Instance: e.Instance, Epoch: e.Epoch, Reboots: reboots.n, LastReboot: reboots.began}
+	g := hypervisor.Guest{Instance: e.Instance, Epoch: e.Epoch, Reboots: reboots.n, LastReboot: reboots.began, LastWatchdog: reboots.watchdog}
 	if g.State, g.End, g.Stalled = guestState(state, reason); g.State == hypervisor.Ended {
 		if g.End == hypervisor.EndPoweroff {
 			g.End = d.whoShutDown(ctx, instance)

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	golibvirt "github.com/digitalocean/go-libvirt"
+
 	"github.com/micacloud/mica/hostagent/hypervisor"
 )
 
@@ -78,13 +79,44 @@ func (d *Driver) subscribe(s *session) error {
 				}
 			}
 		}()
-		return nil
+		return d.subscribeWatchdogs(l)
 	})
 	if err != nil {
 		return fmt.Errorf("subscribe to events: %w", err)
 	}
 	d.report("", "connected")
 	return nil
+}
+
+// subscribeWatchdogs notes when a watchdog expires. QEMU resets the guest by itself, also while the agent is not running.
+func (d *Driver) subscribeWatchdogs(l *golibvirt.Libvirt) error {
+	expired, err := l.SubscribeEvents(context.Background(), golibvirt.DomainEventIDWatchdog, nil)
+	if err != nil {
+		return err
+	}
+
+	go func() {
+		for e := range expired {
+			if m, ok := e.(*golibvirt.DomainEventCallbackWatchdogMsg); ok {
+				d.watchdogExpired(m.Msg.Dom.Name)
+			}
+		}
+	}()
+	return nil
+}
+
+func (d *Driver) watchdogExpired(domain string) {
+	instance, ours := strings.CutPrefix(domain, d.opt.Prefix+"-")
+	if !ours {
+		return
+	}
+
+	d.mu.Lock()
+	c := d.reboots[instance]
+	c.watchdog = time.Now()
+	d.reboots[instance] = c
+	d.mu.Unlock()
+	d.report(instance, "watchdog")
 }
 
 func (d *Driver) event(domain, what string, reboot bool) {

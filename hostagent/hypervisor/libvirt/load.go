@@ -10,8 +10,9 @@ import (
 	"strings"
 
 	golibvirt "github.com/digitalocean/go-libvirt"
-	"github.com/micacloud/mica/hostagent/hypervisor"
 	"libvirt.org/go/libvirtxml"
+
+	"github.com/micacloud/mica/hostagent/hypervisor"
 )
 
 var _ hypervisor.Loader = (*Driver)(nil)
@@ -82,7 +83,7 @@ func (d *Driver) flush(ctx context.Context, instance string, dom golibvirt.Domai
 		return errors.New("the disk has no name in QEMU")
 	}
 	device := "/machine/peripheral/" + disk.Alias.Name
-	if !onSATA(disk) {
+	if !onSATA(disk) && !onSCSI(disk) {
 		device += "/virtio-backend"
 	}
 	command, err := json.Marshal(map[string]any{"execute": "human-monitor-command", "arguments": map[string]string{

@@ -49,7 +49,10 @@ func queuesOf(i libvirtxml.DomainInterface) uint {
 // nothing into the root bus, and no port into a running machine. libvirt gives each
 // device a port of its own, and would add none except those that are there at the start.
 func ports(d *libvirtxml.Domain, spec hypervisor.Spec) {
-	spare := max(spec.MaxNICs-len(spec.NICs), 0) + max(spec.MaxDisks-len(spec.Disks), 0)
+	spare := max(spec.MaxNICs-len(spec.NICs), 0)
+	if !spec.SCSI {
+		spare += max(spec.MaxDisks-len(spec.Disks), 0)
+	}
 	if spare == 0 {
 		return
 	}
@@ -68,7 +71,7 @@ func onPorts(d *libvirtxml.DomainDeviceList) int {
 		n++
 	}
 	for _, disk := range d.Disks {
-		if !isDrive(disk) && !onSATA(disk) {
+		if disk.Target.Bus == "virtio" {
 			n++
 		}
 	}

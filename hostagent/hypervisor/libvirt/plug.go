@@ -9,8 +9,9 @@ import (
 	"strings"
 
 	golibvirt "github.com/digitalocean/go-libvirt"
-	"github.com/micacloud/mica/hostagent/hypervisor"
 	"libvirt.org/go/libvirtxml"
+
+	"github.com/micacloud/mica/hostagent/hypervisor"
 )
 
 // Plug implements hypervisor.Hypervisor. It changes the running domain alone: the saved
@@ -145,7 +146,9 @@ func plugDisk(def *libvirtxml.Domain, disk hypervisor.Disk, want hypervisor.Devi
 		return nil, errors.New("the disk is not attached to the guest")
 	case at < 0:
 		d := newDisk(disk, freeName(have, disk.Name))
-		if len(have) > 0 && ioThreadOf(have[0]) != nil { // as was decided for this QEMU when it started
+		if slices.ContainsFunc(have, onSCSI) {
+			asSCSI(&d, have)
+		} else if len(have) > 0 && ioThreadOf(have[0]) != nil { // as was decided for this QEMU when it started
 			d.Driver.IOThread = nextIOThread(def)
 		}
 		text, err := d.Marshal()

@@ -5,8 +5,9 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/micacloud/mica/hostagent/hypervisor"
 	"libvirt.org/go/libvirtxml"
+
+	"github.com/micacloud/mica/hostagent/hypervisor"
 )
 
 // inherit returns the definition of spec with what a guest that has run under another definition has seen of its machine.
@@ -14,6 +15,7 @@ func inherit(prefix string, theirs *libvirtxml.Domain, spec hypervisor.Spec) (*l
 	spec.GuestAgent = theirs.Devices != nil && len(theirs.Devices.Channels) > 0
 	if x := theirs.Devices; x != nil {
 		spec.Compatible, spec.CDDrives = isCompatible(x), slices.ContainsFunc(x.Disks, isDrive)
+		spec.SCSI = slices.ContainsFunc(x.Disks, onSCSI)
 	}
 	// The guest cannot tell which thread serves a disk, so this host decides that. libvirt insists on the number of threads.
 	spec.IdleIOThreads = spec.IdleIOThreads || spec.IOThreads == 0

@@ -3,6 +3,9 @@
   <uuid>ec2bb8d0-e8c7-833b-9bdc-3eef7f125d96</uuid>
   <metadata><mica:boot xmlns:mica="https://github.com/micacloud/mica/xmlns/boot/1" instance="i-0123456789abcdef0" epoch="3"/></metadata>
   <memory unit="MiB">1024</memory>
+  <memoryBacking>
+    <nosharepages></nosharepages>
+  </memoryBacking>
   <vcpu placement="static">2</vcpu>
   <sysinfo type="smbios">
     <system>

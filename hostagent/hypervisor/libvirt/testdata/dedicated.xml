@@ -7,6 +7,7 @@
     <hugepages>
       <page size="1048576" unit="KiB"></page>
     </hugepages>
+    <nosharepages></nosharepages>
     <source type="memfd"></source>
     <allocation mode="immediate"></allocation>
   </memoryBacking>

@@ -1,0 +1,56 @@
+package agent
+
+import (
+	"fmt"
+	"time"
+
+	"github.com/micacloud/mica/hostagent/hypervisor"
+)
+
+// A shortage of memory must last for pressureAfter before the host reports it, and must have been over for reliefAfter
+// before the host takes guests again.
+const (
+	pressureAfter = 15 * time.Second
+	reliefAfter   = time.Minute
+)
+
+// memoryPressure decides whether the host is short of memory. The zero value is a host without pressure.
+type memoryPressure struct {
+	reason string    // unchanged while the pressure lasts, because each change is written to the Raft log
+	since  time.Time // the first of the consecutive readings that contradict reason
+}
+
+// observe takes a reading, and returns why the host is under pressure, or "".
+func (p *memoryPressure) observe(m hypervisor.Memory, now time.Time) string {
+	found, wait := shortage(m, 1), pressureAfter
+	if p.reason != "" {
+		found, wait = shortage(m, 2), reliefAfter
+	}
+
+	switch {
+	case (found == "") == (p.reason == ""):
+		p.since = time.Time{}
+	case p.since.IsZero():
+		p.since = now
+	case now.Sub(p.since) >= wait:
+		*p = memoryPressure{reason: found}
+	}
+	return p.reason
+}
+
+// shortage describes a lack of memory, or returns "". A margin of 2 requires twice the memory and half the stalls.
+func shortage(m hypervisor.Memory, margin int64) string {
+	total, available := m.TotalKiB>>10, m.AvailableKiB>>10
+	floor := min(max(total/50, 128), 2048)
+	amount := fmt.Sprintf("available memory fell to %d of %d MiB", available, total)
+
+	switch {
+	case total <= 0: // not measured
+	case available < floor*margin:
+		return amount
+	// Stalls alone prove nothing: a container at its own limit and the compaction of huge pages also cause them.
+	case available < total/10*margin && m.StalledPercent >= 10/float64(margin):
+		return fmt.Sprintf("%s, and programs waited for memory %.0f%% of the time", amount, m.StalledPercent)
+	}
+	return ""
+}

@@ -1,0 +1,53 @@
+package libvirt
+
+import (
+	"cmp"
+	"io/fs"
+	"os"
+	"strconv"
+	"strings"
+
+	"libvirt.org/go/libvirtxml"
+
+	"github.com/micacloud/mica/hostagent/hypervisor"
+)
+
+// memorySharing keeps KSM away from a guest's memory, unless the host allows merging. The time that a write takes shows a
+// guest whether another guest has the same page. The guest cannot see the setting, so it may change in a migration.
+func memorySharing(d *libvirtxml.Domain, spec hypervisor.Spec) {
+	if !spec.Host.MemorySharing {
+		d.MemoryBacking = cmp.Or(d.MemoryBacking, &libvirtxml.DomainMemoryBacking{})
+		d.MemoryBacking.MemoryNosharepages = &libvirtxml.DomainMemoryNosharepages{}
+	}
+}
+
+var _ hypervisor.MemoryGauge = (*Driver)(nil)
+
+// ReadMemory implements hypervisor.MemoryGauge.
+func (d *Driver) ReadMemory() hypervisor.Memory { return readMemory(os.DirFS("/"), d.opt.Prefix) }
+
+func readMemory(root fs.FS, prefix string) (m hypervisor.Memory) {
+	read := func(file string) string {
+		text, _ := fs.ReadFile(root, file) // the kernel may lack PSI or KSM, and a guest may have just ended
+		return strings.TrimSpace(string(text))
+	}
+
+	info := read("proc/meminfo")
+	kib := func(name string) int64 { return sumOf(fieldsAfter(info, name), 0) }
+	m.TotalKiB = kib("MemTotal:") - kib("Hugetlb:")
+	m.AvailableKiB = min(m.TotalKiB, kib("MemAvailable:")+reclaimableARC(root))
+	for _, field := range fieldsAfter(read("proc/pressure/memory"), "some ") {
+		if value, ok := strings.CutPrefix(field, "avg60="); ok {
+			m.StalledPercent, _ = strconv.ParseFloat(value, 64)
+		}
+	}
+
+	pageKiB := int64(os.Getpagesize() >> 10)
+	files, _ := fs.Glob(root, "run/libvirt/qemu/"+DomainName(prefix, "i-*")+".pid") // the pattern is valid
+	for _, file := range files {
+		process := "proc/" + read(file)
+		m.ResidentKiB += sumOf(strings.Fields(read(process+"/statm")), 1) * pageKiB
+		m.MergedKiB += sumOf(strings.Fields(read(process+"/ksm_merging_pages")), 0) * pageKiB
+	}
+	return m
+}

@@ -1,0 +1,57 @@
+package libvirt
+
+import (
+	"cmp"
+	"slices"
+
+	"libvirt.org/go/libvirtxml"
+
+	"github.com/micacloud/mica/hostagent/hypervisor"
+)
+
+// scsi moves the volumes to a virtio-scsi controller, in the order that they would have as virtio disks.
+func scsi(d *libvirtxml.Domain, spec hypervisor.Spec) {
+	if !spec.SCSI {
+		return
+	}
+	addSCSIController(d)
+
+	disks := d.Devices.Disks
+	slices.SortFunc(disks[1:], func(a, b libvirtxml.DomainDisk) int {
+		return cmp.Or(cmp.Compare(len(a.Target.Dev), len(b.Target.Dev)), cmp.Compare(a.Target.Dev, b.Target.Dev))
+	})
+	for n := range disks {
+		asSCSI(&disks[n], disks[:n])
+	}
+}
+
+// addSCSIController adds the controller that the disks share with an arm64 guest's CD drives, unless the domain has it.
+func addSCSIController(d *libvirtxml.Domain) {
+	if !slices.ContainsFunc(d.Devices.Controllers, func(c libvirtxml.DomainController) bool { return c.Type == "scsi" }) {
+		d.Devices.Controllers = append(d.Devices.Controllers, libvirtxml.DomainController{Type: "scsi", Model: "virtio-scsi"})
+	}
+}
+
+// asSCSI turns a virtio disk into the first SCSI target that is free. The names and targets of the CD drives stay free.
+func asSCSI(disk *libvirtxml.DomainDisk, others []libvirtxml.DomainDisk) {
+	port := 0
+	hasPort := func(d libvirtxml.DomainDisk) bool { return d.Target != nil && d.Target.Dev == portName(port) }
+	for port >= firstCDPort && port < sataPorts || slices.ContainsFunc(others, hasPort) {
+		port++
+	}
+
+	disk.Target, disk.Address = &libvirtxml.DomainDiskTarget{Dev: portName(port), Bus: "scsi"}, scsiTarget(port)
+	disk.Driver.IOThread = nil
+}
+
+// scsiTarget returns the address of a target's only LUN. QEMU reports several LUNs of one target in reverse order, so Linux
+// would give the first device the last name.
+func scsiTarget(n int) *libvirtxml.DomainAddress {
+	zero := new(uint(0))
+	return &libvirtxml.DomainAddress{Drive: &libvirtxml.DomainAddressDrive{Controller: zero, Bus: zero, Target: new(uint(n)), Unit: zero}}
+}
+
+// onSCSI reports whether a device is a SCSI disk. A CD drive is not.
+func onSCSI(d libvirtxml.DomainDisk) bool {
+	return !isDrive(d) && d.Target != nil && d.Target.Bus == "scsi"
+}

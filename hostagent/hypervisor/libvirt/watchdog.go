@@ -1,0 +1,23 @@
+package libvirt
+
+import (
+	"libvirt.org/go/libvirtxml"
+
+	"github.com/micacloud/mica/hostagent/hypervisor"
+)
+
+// watchdogSlot is the watchdog's slot on the root bus, between the PCIe root ports and the SATA controllers. The device is
+// conventional PCI, so libvirt would otherwise add a bridge for it.
+const watchdogSlot uint = sataSlot
+
+// watchdog adds a timer that resets the guest. It is idle until the guest starts it, and again after each reset. It counts
+// only while the guest runs, and its state is part of a migration and of saved memory.
+func watchdog(d *libvirtxml.Domain, spec hypervisor.Spec) {
+	if !spec.Watchdog {
+		return
+	}
+	d.Devices.Watchdogs = []libvirtxml.DomainWatchdog{{
+		Model: "i6300esb", Action: "reset",
+		Address: &libvirtxml.DomainAddress{PCI: &libvirtxml.DomainAddressPCI{Bus: new(uint(0)), Slot: new(watchdogSlot)}},
+	}}
+}
