@@ -71,6 +71,8 @@ func (h *HostView) State() string {
 		return "not ready"
 	case h.Waits != "" && h.Waits == h.Trouble:
 		return "to be approved"
+	case h.MemoryPressure != "":
+		return "low memory"
 	case h.Trouble != "":
 		return "failing"
 	}

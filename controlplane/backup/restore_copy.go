@@ -104,6 +104,7 @@ func (s *Service) copyInstance(ctx context.Context, tx *store.Tx, src *source, o
 		i.Tags, i.KeyName, i.PublicKey = copyTags(old.Tags, old.ID), old.KeyName, old.PublicKey
 		i.ImageRequirements = old.ImageRequirements
 		delete(i.Tags, model.TagDevices)
+		delete(i.Tags, model.TagUUID)
 		delete(i.Tags, model.TagExpiresAt) // it may have passed, and would end the copy at once
 		delete(i.Tags, model.TagExpiryAction)
 	})
@@ -155,6 +156,11 @@ func imageFor(tx *store.Tx, src *source) *model.Image {
 func launchLike(r store.Reader, src *source, out *Restored) *gen.RunInstancesRequest {
 	i := src.instance
 	in := relaunch.Request(r, i)
+	in.TagSpecifications = firstBootTags(i)
+	if i.Tags[model.TagUUID] != "" {
+		out.Notes = append(out.Notes, "the copy has its own UUID")
+	}
+
 	if store.Subnets.Get(r, i.SubnetID) == nil {
 		out.Notes = append(out.Notes, "the subnet "+i.SubnetID+" no longer exists: the copy is in the default VPC")
 		in.Placement.AvailabilityZone, in.PrivateDnsNameOptions = &i.Zone, nil
@@ -170,4 +176,20 @@ func launchLike(r store.Reader, src *source, out *Restored) *gen.RunInstancesReq
 		out.Notes = append(out.Notes, "the copy has only the primary network interface")
 	}
 	return in
+}
+
+// firstBootTags returns the original's tags that decide the hardware of a copy's first boot. The others follow the launch.
+func firstBootTags(i *model.Instance) []*gen.TagSpecification {
+	var tags []*gen.Tag
+	if i.Peripherals().NoEC2Identity {
+		tags = append(tags, &gen.Tag{Key: new(model.TagEC2Identity), Value: new(model.IdentityOff)})
+	}
+	if i.Peripherals().Watchdog {
+		tags = append(tags, &gen.Tag{Key: new(model.TagWatchdog), Value: new(model.WatchdogReset)})
+	}
+
+	if tags == nil {
+		return nil
+	}
+	return []*gen.TagSpecification{{ResourceType: new("instance"), Tags: tags}}
 }

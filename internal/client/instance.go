@@ -7,6 +7,8 @@ import (
 	"unicode"
 
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/internal/aws/apierr"
 	"github.com/micacloud/mica/internal/base/backoff"
 	"github.com/micacloud/mica/internal/base/ptr"
 )
@@ -70,4 +72,23 @@ func (c *Client) Terminate(ctx context.Context, i *gen.Instance) error {
 	}
 	_, err := c.Await(ctx, i, "terminated", "shutting-down")
 	return err
+}
+
+// HardwareSet returns the hardware set that an instance has now, or else at its next start. EC2's description of an instance
+// has no member for the disks' bus, so a filter tells SCSI from virtio.
+func HardwareSet(ctx context.Context, c *Client, i *gen.Instance) (string, error) {
+	if !ptr.Val(i.EnaSupport) {
+		return model.HardwareCompatible, nil
+	}
+
+	filters := []*gen.Filter{Filter(model.TagHardware, model.HardwareSCSI)}
+	out, err := Do(ctx, c, &gen.DescribeInstancesRequest{InstanceIds: []string{*i.InstanceId}, Filters: filters})
+	switch {
+	case apierr.Is(err, "InvalidParameterValue"): // an older server has neither the filter nor SCSI disks
+	case err != nil:
+		return "", err
+	case len(out.Reservations) > 0:
+		return model.HardwareSCSI, nil
+	}
+	return model.HardwareVirtio, nil
 }

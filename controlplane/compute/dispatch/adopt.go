@@ -56,6 +56,7 @@ func adoption(stray *model.Stray) (*lifecycle.Adoption, error) {
 	}
 	hardware := fromHardware(b.Hardware)
 	out.Boot.Hardware = hardware
+	out.Instance.Tags = withHardwareTags(out.Instance.Tags, hardware.Peripherals)
 	out.Boot.Pinning, out.Instance.CPUClass = fromPinning(b.Pinning), cpuClassOf(b)
 	if out.Instance.CDDrives = hardware.Peripherals.CDDrives; hardware.Peripherals.Compatible {
 		out.Instance.ImageHardware = model.HardwareCompatible

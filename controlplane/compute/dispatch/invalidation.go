@@ -93,6 +93,7 @@ func matters(x store.Write) bool {
 		return !alike(was, is, func(h *model.Host) {
 			h.Up, h.UpChanged, h.Cordoned, h.Draining = false, h.Registered, false, false
 			h.DiskMiB, h.FreeMiB, h.GrowthMiB, h.Unready, h.Machines, h.CPU = 0, 0, 0, "", nil, ""
+			h.MemoryPressure = ""
 			h.LANs, h.Encryption = model.HostLANs{}, model.HostEncryption{Keys: h.Encryption.Keys}
 			h.Edge = model.HostEdge{IPv6: h.Edge.IPv6} // the AAAA records of aliases follow the mode and the LAN's prefix
 			h.Edge.IPv6.Problem = ""

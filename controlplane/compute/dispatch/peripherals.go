@@ -1,6 +1,7 @@
 package dispatch
 
 import (
+	"maps"
 	"slices"
 
 	"github.com/micacloud/mica/controlplane/compute/lifecycle"
@@ -13,11 +14,17 @@ func toPeripherals(p model.Peripherals) *agentpb.Peripherals {
 	if p == (model.Peripherals{}) {
 		return nil
 	}
-	return &agentpb.Peripherals{Tablet: p.Tablet, Compatible: p.Compatible, CdDrives: p.CDDrives, BootCd: p.BootCD}
+	return &agentpb.Peripherals{
+		Tablet: p.Tablet, Compatible: p.Compatible, CdDrives: p.CDDrives, BootCd: p.BootCD,
+		Scsi: p.SCSI, Watchdog: p.Watchdog, NoEc2Identity: p.NoEC2Identity, Uuid: p.UUID,
+	}
 }
 
 func fromPeripherals(p *agentpb.Peripherals) model.Peripherals {
-	return model.Peripherals{Tablet: p.GetTablet(), Compatible: p.GetCompatible(), CDDrives: p.GetCdDrives(), BootCD: p.GetBootCd()}
+	return model.Peripherals{
+		Tablet: p.GetTablet(), Compatible: p.GetCompatible(), CDDrives: p.GetCdDrives(), BootCD: p.GetBootCd(),
+		SCSI: p.GetScsi(), Watchdog: p.GetWatchdog(), NoEC2Identity: p.GetNoEc2Identity(), UUID: p.GetUuid(),
+	}
 }
 
 // cd marks a volume that is in a CD drive. While its guest migrates to a host with other storage, that host copies the file.
@@ -50,4 +57,28 @@ func (a *assigner) reportsVariables(s *model.Snapshot) bool {
 	}
 	v := store.Volumes.Get(a.r, s.Volume)
 	return v != nil && a.uefiRootOf(v) && lifecycle.ImageAwaiting(a.r, s) != nil
+}
+
+// withHardwareTags returns an adopted instance's tags with those that give it the same peripherals at its next start. A host
+// knows an instance's tags only if the metadata service shows them.
+func withHardwareTags(tags model.Tags, p model.Peripherals) model.Tags {
+	if !p.NeedKeptHardware() {
+		return tags
+	}
+
+	out := model.Tags{}
+	if p.SCSI {
+		out[model.TagHardware] = model.HardwareSCSI
+	}
+	if p.Watchdog {
+		out[model.TagWatchdog] = model.WatchdogReset
+	}
+	if p.NoEC2Identity {
+		out[model.TagEC2Identity] = model.IdentityOff
+	}
+	if p.UUID != "" {
+		out[model.TagUUID] = p.UUID
+	}
+	maps.Copy(out, tags)
+	return out
 }

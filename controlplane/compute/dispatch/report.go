@@ -94,8 +94,8 @@ func (s *Server) writesOf(ses *session, r *agentpb.Report) (out []func(*store.Tx
 			return lifecycle.ReportHost(tx, host, lifecycle.HostReport{
 				DiskMiB: int(h.DiskMib), FreeMiB: int(h.FreeMib), GrowthMiB: int(h.GrowthMib), Unready: h.Unready, Machines: h.Machines, CPU: h.Cpu, Firmware: h.Firmware,
 				Processor: fromProcessor(h.Processor), LANs: fromLANStatuses(h.Lans), Repository: h.Repository, RepositoryPlace: h.RepositoryPlace,
-				Encryption: fromEncryptionStatus(h.Encryption),
-				Edge:       fromEdge(h.Edge), PeerCopies: h.PeerCopies, Pools: fromPools(h.Pools), Drives: fromDrives(h.Drives), Guardian: h.Guardian,
+				Encryption: fromEncryptionStatus(h.Encryption), MemoryPressure: h.MemoryPressure,
+				Edge: fromEdge(h.Edge), PeerCopies: h.PeerCopies, Pools: fromPools(h.Pools), Drives: fromDrives(h.Drives), Guardian: h.Guardian,
 			})
 		})
 	}

@@ -92,7 +92,7 @@ func toHost(h *model.Host, u *model.HostUsage) scheduler.Host {
 		Devices: u.Devices, LockedMiB: u.LockedMiB,
 		UsedVCPUs: u.VCPUs + u.ReservedVCPUs, UsedMemoryMiB: u.MemoryMiB + u.ReservedMemoryMiB, Boots: u.Boots, Reserved: u.Reserved,
 		Owner: u.Owner, Allocated: u.AllocatedTo, Unready: h.Unready != "" || misplaced(h) || !h.RunsGuests(), DiskMiB: h.DiskMiB, FreeMiB: h.FreeMiB, GrowthMiB: h.GrowthMiB,
-		Pools:    h.Pools,
+		Pools: h.Pools, MemoryPressure: h.MemoryPressure != "",
 		Firmware: h.Firmware, LANs: h.LANs.Usable, Features: h.Features, Disks: h.Disks, CPU: h.CPU,
 	}
 }
@@ -148,7 +148,8 @@ func roomOf(r store.Reader, policy scheduler.Policy, u *model.HostUsage) model.R
 	}
 	h := toHost(row, u)
 	out := model.Room{
-		Region: row.Region, Zone: row.Zone, Arch: row.Arch, Open: h.Up && !h.Closed && h.Allocated == "" && !h.Unready && policy.HasDiskRoom(&h),
+		Region: row.Region, Zone: row.Zone, Arch: row.Arch,
+		Open:  h.Up && !h.Closed && h.Allocated == "" && !h.Unready && !h.MemoryPressure && policy.HasDiskRoom(&h),
 		VCPUs: policy.VCPUs(&h), MemoryMiB: policy.MemoryMiB(&h),
 	}
 	out.LeftMiB = out.MemoryMiB - h.UsedMemoryMiB

@@ -107,6 +107,8 @@ func Trouble(h *model.Host) string {
 		return "the host cannot start guests: " + h.Unready
 	case misplaced(h):
 		return Waits(h)
+	case h.MemoryPressure != "":
+		return "the host is under memory pressure and gets no new guests: " + h.MemoryPressure
 	case h.Failing.Launches < failingFrom:
 		return ""
 	}

@@ -20,6 +20,7 @@ type HostReport struct {
 	Pools                       []model.StoragePool
 	Drives                      []model.Drive
 	Unready                     string
+	MemoryPressure              string
 	Machines                    []string
 	CPU                         string
 	Processor                   model.Processor // zero if currently unknown
@@ -43,6 +44,9 @@ func ReportHost(tx *store.Tx, id string, r HostReport) error {
 	next.Unready, next.CPU = clip(r.Unready), clip(r.CPU)
 	if tx.Knows(schema.StoragePools) {
 		next.Pools, next.Drives, next.Guardian = r.Pools, r.Drives, r.Guardian
+	}
+	if tx.Knows(schema.MemoryPressure) {
+		next.MemoryPressure = clip(r.MemoryPressure)
 	}
 	next.Firmware = r.Firmware
 	next.LANs = hostLANs(tx, r.LANs)

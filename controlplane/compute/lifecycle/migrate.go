@@ -170,6 +170,8 @@ func unfit(i *model.Instance, b *model.Boot, was, h *model.Host) string {
 		return "it runs an older release, which cannot provide the guest's CPU topology, network queues and I/O threads"
 	case b.Hardware.Peripherals != (model.Peripherals{}) && !slices.Contains(h.Features, model.FeaturePeripherals):
 		return "it runs an older release, which cannot provide the guest's USB tablet, CD drives or compatible hardware"
+	case b.Hardware.Peripherals.NeedKeptHardware() && !slices.Contains(h.Features, model.FeatureKeptHardware):
+		return "it runs an older release, which cannot provide the guest's SCSI disks, watchdog or SMBIOS identity"
 	case unfitCPU(i, b, was, h) != "":
 		return unfitCPU(i, b, was, h)
 	}

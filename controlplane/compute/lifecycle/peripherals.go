@@ -15,6 +15,11 @@ func WithPeripherals(hardware model.Hardware, i *model.Instance, h *model.Host) 
 	if hardware.Peripherals = i.Peripherals(); hardware.Peripherals.Compatible {
 		hardware.NetQueues = 1 // an e1000e has only one queue
 	}
+
+	// An automatic restart stays on its host, whatever tags the instance has got since its placement.
+	if p := &hardware.Peripherals; !slices.Contains(h.Features, model.FeatureKeptHardware) {
+		p.SCSI, p.Watchdog, p.NoEC2Identity, p.UUID = false, false, false, ""
+	}
 	return hardware
 }
 

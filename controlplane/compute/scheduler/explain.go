@@ -19,34 +19,36 @@ type Explanation struct {
 
 // Reasons for which a host is passed over, in the order in which they are reported.
 const (
-	noUp        = "down"
-	noClosed    = "cordoned or draining"
-	noAvoid     = "where the launch already failed"
-	noReady     = "not ready"
-	noTrust     = "with repeated launch failures"
-	noZone      = "in other zones"
-	noHost      = "not suitable for the request"
-	noArch      = "with a different architecture"
-	noAccel     = "without the required acceleration"
-	noProcessor = "with a different processor than the hibernated guest"
-	noCPULevel  = "with an older processor than the image needs"
-	noFirmware  = "without the required UEFI firmware"
-	noLAN       = "without the required LAN"
-	noIPv6      = "without support for IPv6"
-	noFeature   = "without support for hibernation, instance stores, CPU options, nested virtualization, hosted zones or mirroring"
-	noCDDrives  = "without support for CD drives and compatible hardware"
-	noDisks     = "unable to attach that many disks"
-	noAllocated = "allocated as Dedicated Hosts"
-	noOwner     = "dedicated to other accounts"
-	noEmpty     = "not empty"
-	noGroup     = "excluded by the placement group"
-	noCPUs      = "with fewer CPUs than the instance has vCPUs"
-	noMemory    = "with insufficient memory"
-	noVCPUs     = "with insufficient vCPUs"
-	noDisk      = "with insufficient disk space"
+	noUp           = "down"
+	noClosed       = "cordoned or draining"
+	noAvoid        = "where the launch already failed"
+	noReady        = "not ready"
+	noTrust        = "with repeated launch failures"
+	noZone         = "in other zones"
+	noHost         = "not suitable for the request"
+	noArch         = "with a different architecture"
+	noAccel        = "without the required acceleration"
+	noProcessor    = "with a different processor than the hibernated guest"
+	noCPULevel     = "with an older processor than the image needs"
+	noFirmware     = "without the required UEFI firmware"
+	noLAN          = "without the required LAN"
+	noIPv6         = "without support for IPv6"
+	noFeature      = "without support for hibernation, instance stores, CPU options, nested virtualization, hosted zones or mirroring"
+	noCDDrives     = "without support for CD drives and compatible hardware"
+	noKeptHardware = "without support for SCSI disks, watchdogs and chosen identities"
+	noPressure     = "under memory pressure"
+	noDisks        = "unable to attach that many disks"
+	noAllocated    = "allocated as Dedicated Hosts"
+	noOwner        = "dedicated to other accounts"
+	noEmpty        = "not empty"
+	noGroup        = "excluded by the placement group"
+	noCPUs         = "with fewer CPUs than the instance has vCPUs"
+	noMemory       = "with insufficient memory"
+	noVCPUs        = "with insufficient vCPUs"
+	noDisk         = "with insufficient disk space"
 )
 
-var reasonOrder = []string{noUp, noClosed, noAvoid, noReady, noTrust, noZone, noHost, noArch, noAccel, noProcessor, noCPULevel, noFirmware, noDevices, noLAN, noDedicated, noCDDrives, noIPv6, noFeature, noDisks, noAllocated, noOwner, noEmpty, noGroup, noCPUs, noMemory, noVCPUs, noCores, noHugePages, noNodeDevices, noDisk}
+var reasonOrder = []string{noUp, noClosed, noAvoid, noReady, noTrust, noZone, noHost, noArch, noAccel, noProcessor, noCPULevel, noFirmware, noDevices, noLAN, noDedicated, noCDDrives, noKeptHardware, noIPv6, noFeature, noDisks, noAllocated, noOwner, noEmpty, noGroup, noPressure, noCPUs, noMemory, noVCPUs, noCores, noHugePages, noNodeDevices, noDisk}
 
 // reject counts a host that is passed over.
 func (e *Explanation) reject(why string) {
@@ -58,7 +60,7 @@ func (e *Explanation) reject(why string) {
 
 // TooFewCPUs reports whether every suitable host has fewer CPUs than the request has vCPUs, so that free capacity would not help.
 func (e Explanation) TooFewCPUs() bool {
-	return !e.Some && e.Fit == 0 && e.Rejected[noCPUs] > 0 && e.Rejected[noMemory]+e.Rejected[noVCPUs]+e.Rejected[noDisk] == 0
+	return !e.Some && e.Fit == 0 && e.Rejected[noCPUs] > 0 && e.Rejected[noPressure]+e.Rejected[noMemory]+e.Rejected[noVCPUs]+e.Rejected[noDisk] == 0
 }
 
 // String tells the decision in one sentence, such as "3 of 8 hosts have capacity: 3 down,

@@ -275,6 +275,8 @@ func (p *placer) misplaced(h *Host) string {
 		return noDedicated
 	case slices.Contains(p.r.Features, model.FeaturePeripherals) && !slices.Contains(h.Features, model.FeaturePeripherals):
 		return noCDDrives
+	case slices.Contains(p.r.Features, model.FeatureKeptHardware) && !slices.Contains(h.Features, model.FeatureKeptHardware):
+		return noKeptHardware
 	case slices.Contains(p.r.Features, model.FeatureIPv6) && !slices.Contains(h.Features, model.FeatureIPv6):
 		return noIPv6
 	case lacks(h.Features, p.r.Features):
@@ -283,6 +285,8 @@ func (p *placer) misplaced(h *Host) string {
 		return noDisks
 	case p.group != nil && !p.group.may(h):
 		return noGroup
+	case h.MemoryPressure:
+		return noPressure
 	}
 	return ""
 }

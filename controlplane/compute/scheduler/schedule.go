@@ -24,6 +24,8 @@ type Host struct {
 	Trust  Trust
 	// Unready says that the host itself knows why no boot can begin there.
 	Unready bool
+	// MemoryPressure says that the host is short of memory now, whatever its boots have reserved.
+	MemoryPressure bool
 	// Processor says which CPU models the host can run; nil is none.
 	Processor *model.Processor
 	// Firmware is what guests can have there beside a BIOS.

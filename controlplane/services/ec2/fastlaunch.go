@@ -113,8 +113,8 @@ func (a *API) newFastLaunch(c *action.Call, image *model.Image, from *gen.FastLa
 		return nil, err
 	case image.Platform == model.PlatformWindows:
 		return nil, apierr.New("UnsupportedOperation", "Fast launch does not support Windows images, because the instances would share their identity.")
-	case image.ISO || image.HardwareSet() == model.HardwareCompatible:
-		return nil, apierr.New("UnsupportedOperation", "Fast launch does not support ISOs, or images with compatible hardware.")
+	case image.ISO || image.HardwareSet() != model.HardwareVirtio:
+		return nil, apierr.New("UnsupportedOperation", "Fast launch does not support ISOs, or images with SCSI or compatible hardware.")
 	case image.TPM != "" || volumes[0].encrypts(c):
 		return nil, apierr.New("UnsupportedOperation",
 			"Fast launch does not support images with a TPM or an encrypted root volume, because the instances would share their keys.")

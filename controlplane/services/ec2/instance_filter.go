@@ -30,6 +30,7 @@ func instanceFields() map[string]instanceField {
 		"client-token":         func(i *instanceRow) []string { return resource.StringValue(i.ClientToken) },
 		"ebs-optimized":        func(i *instanceRow) []string { return resource.BoolValue(i.EBSOptimized) },
 		"ena-support":          func(i *instanceRow) []string { return resource.BoolValue(i.hasVirtio()) },
+		model.TagHardware:      func(i *instanceRow) []string { return resource.StringValue(i.currentHardware()) },
 		"hypervisor":           resource.ConstantValue[*instanceRow]("xen"),
 		"image-id":             func(i *instanceRow) []string { return resource.StringValue(i.ImageID) },
 		"instance-id":          func(i *instanceRow) []string { return resource.StringValue(i.ID) },

@@ -342,9 +342,7 @@ func (a *API) placeLaunch(c *action.Call, l *launch) (scheduler.Placement, error
 	if l.dualStack(c, zones) {
 		request.Features = append(request.Features, model.FeatureIPv6)
 	}
-	if l.needsPeripherals() {
-		request.Features = append(request.Features, model.FeaturePeripherals)
-	}
+	request.Features = append(request.Features, l.peripheralFeatures()...)
 	near, able, err := reaching(c, l.volumes)
 	if err != nil {
 		return scheduler.Placement{}, err
@@ -392,6 +390,9 @@ func noCapacity(instanceType string, zones []string, why scheduler.Explanation) 
 	}
 	if why.NoCDDrives() {
 		return noCDDrives(zones)
+	}
+	if why.NoKeptHardware() {
+		return noKeptHardware(zones)
 	}
 	advice := noNodeAdvice(why)
 	if why.TooFewCPUs() { // this reveals nothing about other accounts' instances

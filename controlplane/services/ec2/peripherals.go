@@ -1,6 +1,7 @@
 package ec2
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -19,16 +20,35 @@ func checkHardwareTags(c *action.Call, arch string, tags model.Tags) error {
 	set, hasSet := tags[model.TagHardware]
 	boot, hasBoot := tags[model.TagBoot]
 	switch {
-	case hasSet && set != model.HardwareVirtio && set != model.HardwareCompatible:
-		return invalidTag(model.TagHardware, set, "Expecting virtio or compatible.")
+	case hasSet && !slices.Contains(model.HardwareSets, set):
+		return invalidTag(model.TagHardware, set, "Expecting virtio, scsi or compatible.")
 	case hasBoot && boot != model.BootDisk && boot != model.BootCDROM:
 		return invalidTag(model.TagBoot, boot, "Expecting disk or cdrom.")
 	case set == model.HardwareCompatible && arch == "arm64":
-		return invalidTag(model.TagHardware, set, "An arm64 instance has no SATA, so it supports only virtio.")
+		return invalidTag(model.TagHardware, set, "An arm64 instance has no SATA, so it supports only virtio and scsi.")
 	case (set == model.HardwareCompatible || boot == model.BootCDROM) && !c.Knows(schema.Peripherals):
 		return store.ErrUpgrading
 	}
-	return checkRequirementsTag(tags)
+	return cmp.Or(checkKeptHardwareTags(c, tags), checkRequirementsTag(tags))
+}
+
+// checkKeptHardwareTags validates the tags that need model.FeatureKeptHardware.
+func checkKeptHardwareTags(c *action.Call, tags model.Tags) error {
+	uuid, hasUUID := tags[model.TagUUID]
+	identity, hasIdentity := tags[model.TagEC2Identity]
+	watchdog, hasWatchdog := tags[model.TagWatchdog]
+
+	switch {
+	case hasUUID && model.SystemUUID(uuid) == "":
+		return invalidTag(model.TagUUID, uuid, "Expecting a UUID such as 6f1c2a9e-4b7d-4e35-9a10-c3d58e7f0b24, whose digits are not all 0 or all f.")
+	case hasIdentity && identity != model.IdentityOn && identity != model.IdentityOff:
+		return invalidTag(model.TagEC2Identity, identity, "Expecting on or off.")
+	case hasWatchdog && watchdog != model.WatchdogReset && watchdog != model.WatchdogOff:
+		return invalidTag(model.TagWatchdog, watchdog, "Expecting reset or off.")
+	case (&model.Instance{Tags: tags}).Peripherals().NeedKeptHardware() && !c.Knows(schema.KeptHardware):
+		return store.ErrUpgrading
+	}
+	return nil
 }
 
 // checkNewHardwareTags is checkHardwareTags for tags that are added to a resource of any type.
@@ -53,11 +73,13 @@ func (l *launch) withPeripherals(i *model.Instance) *model.Instance {
 	return i
 }
 
-// needsPeripherals reports whether the instances of a launch have CDs or compatible hardware.
-func (l *launch) needsPeripherals() bool {
-	i := l.withPeripherals(&model.Instance{Arch: l.image.Arch, Tags: l.tags["instance"]})
-	return slices.Contains(i.Needs(), model.FeaturePeripherals)
+// peripheralFeatures returns the host features that the CDs and the hardware tags of a launch's instances need.
+func (l *launch) peripheralFeatures() []string {
+	return l.withPeripherals(&model.Instance{Arch: l.image.Arch, Tags: l.tags["instance"]}).Needs()
 }
+
+// needsPeripherals reports whether the instances of a launch have CDs, or other hardware than the default.
+func (l *launch) needsPeripherals() bool { return len(l.peripheralFeatures()) > 0 }
 
 // checkPeripherals validates what a launch says about its instances' devices.
 func (l *launch) checkPeripherals(c *action.Call) error {
@@ -73,6 +95,13 @@ func (l *launch) checkPeripherals(c *action.Call) error {
 func noCDDrives(zones []string) error {
 	return apierr.New("Unsupported",
 		"The requested configuration is currently not supported: the instance needs CD drives or compatible hardware, and the "+
+			"available hosts in the Availability Zone (%s) run an older release without them. Ask the operator to upgrade the hosts.",
+		strings.Join(zones, ", "))
+}
+
+func noKeptHardware(zones []string) error {
+	return apierr.New("Unsupported",
+		"The requested configuration is currently not supported: the instance needs SCSI disks, a watchdog or a chosen identity, and the "+
 			"available hosts in the Availability Zone (%s) run an older release without them. Ask the operator to upgrade the hosts.",
 		strings.Join(zones, ", "))
 }
@@ -118,10 +147,18 @@ func checkUnplug(c *action.Call, i *model.Instance, v *model.Volume) error {
 	return nil
 }
 
-// hasVirtio reports whether an instance has virtio hardware now, or else at its next start. It is shown as EnaSupport.
-func (i *instanceRow) hasVirtio() bool {
-	if b := i.boot; b != nil && b.Phase < model.PhaseEnded {
-		return !b.Hardware.Peripherals.Compatible
+// currentHardware returns the hardware set that an instance has now, or else at its next start.
+func (i *instanceRow) currentHardware() string {
+	switch b := i.boot; {
+	case b == nil || b.Phase >= model.PhaseEnded:
+		return i.HardwareSet()
+	case b.Hardware.Peripherals.Compatible:
+		return model.HardwareCompatible
+	case b.Hardware.Peripherals.SCSI:
+		return model.HardwareSCSI
 	}
-	return i.HardwareSet() == model.HardwareVirtio
+	return model.HardwareVirtio
 }
+
+// hasVirtio reports whether an instance has virtio network interfaces. It is shown as EnaSupport.
+func (i *instanceRow) hasVirtio() bool { return i.currentHardware() != model.HardwareCompatible }

@@ -101,6 +101,12 @@ func omissions(r store.Reader, i *model.Instance) (out []string) {
 	if names := i.Tags[model.TagDevices]; names != "" {
 		out = append(out, fmt.Sprintf("The clone will not have the host devices %s.", names))
 	}
+	if i.Tags[model.TagUUID] != "" {
+		out = append(out, "The clone will have its own UUID.")
+	}
+	if i.Peripherals().NoEC2Identity {
+		out = append(out, "The clone will have no EC2 identity, so it keeps the host name and the SSH host keys of the original.")
+	}
 	if i.Spot.Request != "" {
 		out = append(out, "The clone will not be a Spot Instance.")
 	}
@@ -120,7 +126,8 @@ func (p *clone) request(r store.Reader, operator string, i *model.Instance, imag
 		primary.AssociatePublicIpAddress = nil // a launch with several interfaces cannot ask for one, so the subnet decides
 	}
 
-	tags := userTags(i.Tags, model.TagDevices, model.TagExpiresAt) // the source keeps its devices, and its time may have passed
+	// The source keeps its devices and its UUID, and its time may have passed.
+	tags := userTags(i.Tags, model.TagDevices, model.TagUUID, model.TagExpiresAt)
 	tags["Name"] = p.Name
 	if user := publisher.User(r, operator, store.Images.Get(r, i.ImageID)); user != "" { // the clone's own image may be deleted
 		tags[model.TagLoginUser] = cmp.Or(tags[model.TagLoginUser], user)
@@ -220,7 +227,7 @@ func laterSettings(r store.Reader, source, copied *model.Instance) (calls []call
 	}
 
 	primary := store.Interfaces.Get(r, source.Interfaces[0])
-	tag(copied.Interfaces[0], userTags(primary.Tags, "Name"))
+	tag(copied.Interfaces[0], userTags(primary.Tags, "Name", model.TagMAC))
 	if !primary.SourceDestCheck && primary.LAN == "" {
 		calls = append(calls, call{"ModifyInstanceAttribute", &gen.ModifyInstanceAttributeRequest{
 			InstanceId: &copied.ID, SourceDestCheck: &gen.AttributeBooleanValue{Value: new(false)},

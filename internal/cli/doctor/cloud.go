@@ -64,13 +64,17 @@ func permissionChecks(findings []kit.Finding) []doctor.Check {
 
 func hostsCheck(all []adminapi.HostView) []doctor.Check {
 	var bad []string
+	advice := "stop or migrate guests of that host, or end other programs on it; it takes guests again once it has enough memory"
 	for _, h := range all {
-		if h.Trouble != "" {
-			bad = append(bad, fmt.Sprintf("%s (%s): %s", h.Name, h.ID, h.Trouble))
+		if h.Trouble == "" {
+			continue
+		}
+		bad = append(bad, fmt.Sprintf("%s (%s): %s", h.Name, h.ID, h.Trouble))
+		if h.MemoryPressure == "" || h.Unready != "" {
+			advice = "fix the reported problem, then run `mica host uncordon HOST`; run `mica doctor` on that host for details"
 		}
 	}
-	return verdict("launches on hosts", "no host is excluded from launches", bad,
-		"fix the reported problem, then run `mica host uncordon HOST`; run `mica doctor` on that host for details")
+	return verdict("launches on hosts", "no host is excluded from launches", bad, advice)
 }
 
 // inventoryCheck warns of devices in the inventory that their hosts cannot provide. A cloud without devices has no such

@@ -53,6 +53,7 @@ func launchCommand(here Machine) *cobra.Command {
 	c.Flags().StringVar(&f.sshKey, "ssh-key", "", "SSH key `file` (default: ~/.ssh/id_ed25519 or ~/.ssh/id_rsa)")
 	c.Flags().StringVar(&f.role, "role", "", "`name` of an IAM role or instance profile; "+recipe.ManagedRole+
 		" allows Run Command, and is created if it is missing")
+	c.Flags().BoolVar(&f.watchdog, "watchdog", false, "add a watchdog device, which resets the guest when its watchdog service stops responding")
 	c.Flags().StringVar(&f.requirements, "requirements", "",
 		"`list` that overrides the image's requirements, such as memory=512M,usb-drivers=included")
 	c.Flags().StringVar(&f.subnet, "subnet", "", "`ID` of the subnet (default: a subnet of the default VPC)")
@@ -182,6 +183,9 @@ func (l *launch) create(ctx context.Context) (*gen.Instance, error) {
 func (l *launch) tags() model.Tags {
 	tags := l.autoStop.Clone()
 	tags["Name"], tags[model.TagDevices], tags[model.TagRequirements] = l.name, strings.Join(l.devices, ","), l.requirements
+	if l.watchdog {
+		tags[model.TagWatchdog] = model.WatchdogReset
+	}
 	return tags
 }
 

@@ -30,6 +30,7 @@ type launchFlags struct {
 	instanceType, arch       string
 	userData, sshKey, subnet string
 	lan, role, requirements  string
+	watchdog                 bool
 	lanOnly                  bool
 	autoStop                 autoStopFlags
 }
@@ -42,7 +43,8 @@ type launchSpec struct {
 	cpus, memoryMiB int
 	memoryChosen    bool // by the user, and not by default
 	role            string
-	requirements    string   // overrides the image's
+	requirements    string // overrides the image's
+	watchdog        bool
 	diskGiB         int      // 0 is the image's default
 	devices         []string // granted host devices
 	ports           []recipe.Ports
@@ -54,7 +56,7 @@ type launchSpec struct {
 
 func (f *launchFlags) parse(cmd *cobra.Command, name string) (s launchSpec, err error) {
 	s = launchSpec{name: strings.TrimSpace(name), arch: f.arch, instanceType: f.instanceType, cpus: f.cpus,
-		memoryMiB: f.cpus << 10, memoryChosen: f.memory != "", subnet: f.subnet, role: f.role, requirements: f.requirements}
+		memoryMiB: f.cpus << 10, memoryChosen: f.memory != "", subnet: f.subnet, role: f.role, requirements: f.requirements, watchdog: f.watchdog}
 	switch {
 	case cli.InstanceID.MatchString(s.name) || strings.HasPrefix(s.name, "-") ||
 		strings.ContainsFunc(s.name, unicode.IsControl):

@@ -138,19 +138,21 @@ func showAutoStop(cmd *cobra.Command, api *cli.API, i *gen.Instance) error {
 }
 
 func hardwareCommand() *cobra.Command {
-	var boot string
+	var boot, watchdog string
 	c := cli.WithJSON(&cobra.Command{
-		Use: "hardware INSTANCE [virtio|compatible]", Short: "Show or choose an instance's virtual hardware",
+		Use: "hardware INSTANCE [virtio|scsi|compatible]", Short: "Show or choose an instance's virtual hardware",
 		Args: cobra.RangeArgs(1, 2),
 		Long: "virtio is the fast hardware of cloud images. compatible has SATA disks and e1000e network interfaces, for systems\n" +
-			"without virtio drivers. The command sets the tags mica:hardware and mica:boot, which take effect at the next start.",
+			"without virtio drivers. scsi has its disks on a virtio-scsi controller, as most Proxmox guests do.\n" +
+			"The command sets the tags mica:hardware, mica:boot and mica:watchdog, which take effect at the next start.",
 		Example: "  mica hardware desktop virtio\n  mica hardware desktop --boot cdrom",
 	})
 	c.Flags().StringVar(&boot, "boot", "", "`device` that the firmware tries first: disk or cdrom")
+	c.Flags().StringVar(&watchdog, "watchdog", "", "`action` of a watchdog device when the guest hangs: reset, or off for no device")
 	return onInstance(c, func(api *cli.API, i *gen.Instance, args []string) error {
-		tags := client.Tags(map[string]string{model.TagHardware: strings.Join(args, ""), model.TagBoot: boot})
+		tags := client.Tags(map[string]string{model.TagHardware: strings.Join(args, ""), model.TagBoot: boot, model.TagWatchdog: watchdog})
 		if tags == nil {
-			return showHardware(c, i)
+			return showHardware(c, api, i)
 		}
 
 		request := &gen.CreateTagsRequest{Resources: []string{*i.InstanceId}, Tags: tags}
@@ -164,19 +166,23 @@ func hardwareCommand() *cobra.Command {
 		if client.State(i) != "stopped" {
 			c.PrintErrln("The change takes effect when you stop and start the instance. A reboot is not enough.")
 		}
-		return showHardware(c, i)
+		return showHardware(c, api, i)
 	})
 }
 
-func showHardware(cmd *cobra.Command, i *gen.Instance) error {
+func showHardware(cmd *cobra.Command, api *cli.API, i *gen.Instance) error {
+	set, err := client.HardwareSet(cmd.Context(), api.Client, i)
+	if err != nil {
+		return err
+	}
+
 	out := struct {
 		Hardware string `json:"hardware"`
 		Next     string `json:"hardware_at_next_start"`
 		Boot     string `json:"boot"`
-	}{Hardware: model.HardwareCompatible, Boot: cmp.Or(client.Tag(i.Tags, model.TagBoot), model.BootDisk)}
-	if ptr.Val(i.EnaSupport) {
-		out.Hardware = model.HardwareVirtio
-	}
+		Watchdog string `json:"watchdog"`
+	}{Hardware: set, Boot: cmp.Or(client.Tag(i.Tags, model.TagBoot), model.BootDisk)}
+	out.Watchdog = cmp.Or(client.Tag(i.Tags, model.TagWatchdog), model.WatchdogOff)
 	out.Next = cmp.Or(client.Tag(i.Tags, model.TagHardware), out.Hardware)
 	if cli.WantsJSON(cmd) {
 		return cli.PrintJSON(cmd, out)
@@ -184,6 +190,6 @@ func showHardware(cmd *cobra.Command, i *gen.Instance) error {
 	if out.Next != out.Hardware {
 		out.Hardware += " (" + cli.Printable(out.Next) + " at the next start)"
 	}
-	cli.Printf(cmd, "Hardware:    %s\nBoots first: %s\n", out.Hardware, cli.Printable(out.Boot))
+	cli.Printf(cmd, "Hardware:    %s\nBoots first: %s\nWatchdog:    %s\n", out.Hardware, cli.Printable(out.Boot), cli.Printable(out.Watchdog))
 	return nil
 }
