@@ -89,6 +89,14 @@ func (b *batch) work(ctx context.Context, requests *errgroup.Group) error {
 // block reads a block, and starts the request that stores it if it is new.
 func (b *batch) block(ctx context.Context, requests *errgroup.Group, i int64, plain []byte) error {
 	off := (b.p*b.m.Span + i) * b.m.Block
+	if b.sent != nil && !b.sent.needsContent() {
+		stored, err := b.sent.authenticate(b.p*b.m.Span+i, plain)
+		b.x.owner[i] = b.me
+		b.stored.Add(int64(stored))
+		b.report(off)
+		return err
+	}
+
 	plain = plain[:min(b.m.Block, b.Size-off)]
 	if n, err := b.disk.ReadAt(plain, off); n < len(plain) {
 		if err == nil || errors.Is(err, io.EOF) {

@@ -3,6 +3,7 @@ package repository
 import (
 	"context"
 	"crypto/rand"
+	"encoding/binary"
 	"errors"
 	"fmt"
 	"syscall"
@@ -11,10 +12,35 @@ import (
 // seal compresses and encrypts a blob, in buf if it fits. The name is authenticated too, so that no blob can stand
 // in for another.
 func (l *Line) seal(name string, plain, buf []byte) []byte {
-	n := l.aead.NonceSize()
-	b := append(buf[:0], make([]byte, n)...)
+	return l.encrypt(name, l.enc.EncodeAll(plain, l.nonce(buf)))
+}
+
+// sealUncompressed is seal with a zstd frame of raw blocks (RFC 8878, 3.1.1), which every release can read.
+func (l *Line) sealUncompressed(name string, plain, buf []byte) []byte {
+	const header = "\x28\xb5\x2f\xfd\xa0" // the magic number; a single segment, whose size follows in four bytes
+	b := binary.LittleEndian.AppendUint32(append(l.nonce(buf), header...), uint32(len(plain)))
+	for len(plain) > 0 {
+		n := min(len(plain), 128<<10)
+		head := n << 3
+		if n == len(plain) {
+			head |= 1 // the last block
+		}
+		b = append(append(b, byte(head), byte(head>>8), byte(head>>16)), plain[:n]...)
+		plain = plain[n:]
+	}
+	return l.encrypt(name, b)
+}
+
+// nonce begins a blob in buf.
+func (l *Line) nonce(buf []byte) []byte {
+	b := append(buf[:0], make([]byte, l.aead.NonceSize())...)
 	_, _ = rand.Read(b)
-	b = l.enc.EncodeAll(plain, b)
+	return b
+}
+
+// encrypt encrypts, in place, what follows a blob's nonce.
+func (l *Line) encrypt(name string, b []byte) []byte {
+	n := l.aead.NonceSize()
 	return l.aead.Seal(b[:n], b[:n], b[n:], []byte(name))
 }
 

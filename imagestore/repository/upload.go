@@ -22,6 +22,8 @@ type Upload struct {
 	Blocks           int64 // how many were put
 	// Checksum is the SHA-256 of the SHA-256s of all blocks that were put, in their order; nil: it is not known.
 	Checksum []byte
+	// Temporary means that no snapshot will be compared with this one, so its blocks need no hashes.
+	Temporary bool
 }
 
 // ErrIncomplete says that not all that was put has arrived.
@@ -29,14 +31,32 @@ var ErrIncomplete = errors.New("the received data does not match the upload")
 
 // PutBlock stores a block of a snapshot that Finish is to make. One that was put before is replaced.
 func (l *Line) PutBlock(ctx context.Context, snapshot string, index int64, b []byte) error {
+	return l.putBlock(ctx, snapshot, index, b, l.seal)
+}
+
+// PutTemporaryBlock is PutBlock for a snapshot that is read once and then deleted. A folder gets the block uncompressed,
+// because a disk is faster than the compressor.
+func (l *Line) PutTemporaryBlock(ctx context.Context, snapshot string, index int64, b []byte) error {
+	if _, local := l.blobs.(Folder); local {
+		return l.putBlock(ctx, snapshot, index, b, l.sealUncompressed)
+	}
+	return l.PutBlock(ctx, snapshot, index, b)
+}
+
+func (l *Line) putBlock(ctx context.Context, snapshot string, index int64, b []byte, seal func(string, []byte, []byte) []byte) error {
 	if err := valid(snapshot); err != nil {
 		return err
 	}
 	if index < 0 || index*l.block >= MaxSize || int64(len(b)) != l.block {
 		return fmt.Errorf("invalid snapshot block: %d bytes at index %d", len(b), index)
 	}
-	_, err := l.put(ctx, blockName(snapshot, index/l.span, index%l.span), b)
-	return err
+
+	name, buf := blockName(snapshot, index/l.span, index%l.span), newBuffer()
+	if err := l.putSealed(ctx, name, seal(name, b, buf[:])); err != nil {
+		return err // buf is not reused: net/http may still be reading it
+	}
+	buf.free()
+	return nil
 }
 
 // Finish makes a snapshot of the blocks that were put, over those of its parent. It reads them all again.
@@ -111,6 +131,21 @@ func (u *upload) ReadAt(b []byte, off int64) (int, error) {
 	defer u.mu.Unlock()
 	u.here[i] = arrived{digest, stored}
 	return copy(b, plain), nil
+}
+
+// needsContent reports whether Finish must decompress and hash the blocks.
+func (u *upload) needsContent() bool { return !u.Temporary || u.Checksum != nil || u.Parent != "" }
+
+// authenticate checks that a block is whole, which it may not be after a power failure, and returns its stored size.
+func (u *upload) authenticate(i int64, buf []byte) (int, error) {
+	z, err := u.decrypt(u.ctx, blockName(u.Snapshot, i/u.span, i%u.span), buf, false)
+	if err != nil {
+		return 0, err
+	}
+	u.mu.Lock()
+	defer u.mu.Unlock()
+	u.count++
+	return u.sealedSize(z), nil
 }
 
 // turn goes on to the next piece.

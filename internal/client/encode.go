@@ -151,9 +151,11 @@ func encodeREST(r *http.Request, route protocol.Route, v reflect.Value) (_ *http
 			continue
 		}
 
-		switch text, isScalar := scalar(m.value); {
-		case m.name == route.Payload:
+		if m.name == route.Payload {
 			body = m.value.Bytes()
+			continue
+		}
+		switch text, isScalar := scalar(m.value); {
 		case m.location() == "uri":
 			path = strings.Replace(path, "{"+m.name+"}", url.PathEscape(text), 1)
 		case m.location() == "header":

@@ -80,9 +80,9 @@ func (s Signer) signature(r *http.Request, query string, signed []string, body [
 	if err != nil {
 		return "", err
 	}
-	sum := hash(body)
-	if r.Header.Get("X-Amz-Content-Sha256") == unsignedPayload {
-		sum = unsignedPayload
+	sum := unsignedPayload
+	if r.Header.Get("X-Amz-Content-Sha256") != unsignedPayload {
+		sum = hash(body)
 	}
 	path := canonicalPath(r)
 	if s.Service == s3Service {

@@ -126,10 +126,12 @@ func (v *Verifier) Verify(r *http.Request, body []byte) (*Identity, error) {
 	if err := v.checkClaim(r, c); err != nil {
 		return nil, err
 	}
-	bodyHash := hash(body)
-	if said, ok := headerValue(r, "x-amz-content-sha256"); ok && said == unsignedPayload && c.signsChecksum() {
-		bodyHash = said
-	} else if ok && said != bodyHash {
+	said, ok := headerValue(r, "x-amz-content-sha256")
+	bodyHash := unsignedPayload
+	if said != unsignedPayload || !c.signsChecksum() {
+		bodyHash = hash(body)
+	}
+	if ok && said != bodyHash {
 		return nil, c.refuse("The provided 'x-amz-content-sha256' header does not match what was computed.")
 	}
 	canonical, missing := canonicalRequest(r, canonicalPath(r), c.params, c.signed, bodyHash)

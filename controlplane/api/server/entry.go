@@ -164,7 +164,9 @@ func receiving(size int) time.Duration { return 50*time.Microsecond + 5*time.Dur
 func (c *exchange) rateClass(services []*wire.Service, body []byte) rateClass {
 	name := c.service.ActionOf(c.speaks, c.r, body)
 	for _, service := range services {
-		if a, err := c.s.registry.Find(service, name); err == nil && a.Data {
+		if a, err := c.s.registry.Find(service, name); err == nil && a.Bulk && len(body) > trusted {
+			return noRate
+		} else if err == nil && a.Data {
 			return dataRate
 		} else if err == nil && !a.Mutates {
 			return readRate

@@ -195,9 +195,24 @@ func (c *exchange) readBody(account string, limit int64) ([]byte, error) {
 		return b, nil
 	}
 	c.body.from = http.MaxBytesReader(c.w, r.Body, limit)
-	b, err := io.ReadAll(c.body)
+	b, err := readAnnounced(c.body, r.ContentLength)
 	if err != nil {
 		return nil, bodyError(err, limit)
 	}
 	return b, nil
+}
+
+// readAnnounced reads a body. A block of a disk gets its whole buffer at once, but only after a part of it has arrived.
+func readAnnounced(body io.Reader, length int64) ([]byte, error) {
+	if length <= trusted || length > 16*trusted {
+		return io.ReadAll(body)
+	}
+	head := make([]byte, trusted)
+	if _, err := io.ReadFull(body, head); err != nil {
+		return nil, err
+	}
+
+	b := make([]byte, length)
+	_, err := io.ReadFull(body, b[copy(b, head):])
+	return b, err
 }

@@ -29,7 +29,7 @@ const (
 	mutateRate
 	dataRate
 	consoleRate // the console's own paths, of which most make a call that is counted too
-	noRate      // requests for objects, as at S3, and the channels of sessions
+	noRate      // requests for objects, as at S3, blocks of disks, and the channels of sessions
 )
 
 func (t *Throttle) of(class rateClass) Limit {

@@ -42,7 +42,7 @@ func (a *assigner) snapshot(id string) (there bool) {
 		}
 	}
 	if u := s.Upload; u.Sent {
-		out.VolumeId, out.Upload = "", &agentpb.Upload{SizeGib: int64(s.SizeGiB), Blocks: u.Blocks, Checksum: u.Checksum}
+		out.VolumeId, out.Upload = "", &agentpb.Upload{SizeGib: int64(s.SizeGiB), Blocks: u.Blocks, Checksum: u.Checksum, Temporary: u.Temporary}
 	}
 	a.put("snapshot/"+id, &agentpb.Item{Value: &agentpb.Item_Snapshot{Snapshot: out}})
 	return true

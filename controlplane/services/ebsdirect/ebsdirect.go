@@ -42,7 +42,9 @@ func (a *api) register(r *kit.Registry) {
 	wire.Handle(r, hosts("ListChangedBlocks"), a.listChangedBlocks)
 	wire.Handle(r, hosts("GetSnapshotBlock"), a.getSnapshotBlock)
 	wire.Handle(r, mutates("StartSnapshot"), a.startSnapshot)
-	wire.Handle(r, hosts("PutSnapshotBlock"), a.putSnapshotBlock)
+	put := hosts("PutSnapshotBlock")
+	put.Data, put.Bulk = true, true
+	wire.Handle(r, put, a.putSnapshotBlock)
 	wire.Handle(r, mutates("CompleteSnapshot"), completeSnapshot)
 	r.ResourcesOf("ebs", resources)
 }

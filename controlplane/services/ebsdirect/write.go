@@ -3,7 +3,9 @@ package ebsdirect
 import (
 	"crypto/sha256"
 	"encoding/base64"
+	"encoding/binary"
 	"errors"
+	"hash/crc32"
 	"net/http"
 	"time"
 
@@ -110,24 +112,41 @@ func (a *api) putSnapshotBlock(c *action.Call, in *ebs.PutSnapshotBlockRequest) 
 	switch {
 	case *in.BlockIndex < 0 || *in.BlockIndex >= int64(s.SizeGiB)*blocksPerGiB:
 		return nil, invalid("Block index %d is out of range for a volume of %d GiB.", *in.BlockIndex, s.SizeGiB)
-	case *in.Checksum != *checksum(in.BlockData):
+	case *in.ChecksumAlgorithm != sha256Name && !s.Upload.Temporary:
+		return nil, errAlgorithm
+	case *in.Checksum != blockChecksum(*in.ChecksumAlgorithm, in.BlockData):
 		return nil, invalid("The Checksum does not match the block data.")
 	}
 	key, err := a.key(c, s)
 	if err != nil {
 		return nil, err
 	}
-	_, err = a.ask(c, s, &agentpb.Command{Kind: &agentpb.Command_PutBlock{PutBlock: &agentpb.PutBlock{Snapshot: s.ID, Key: key, Index: *in.BlockIndex, Data: in.BlockData}}})
+	block := &agentpb.PutBlock{Snapshot: s.ID, Key: key, Index: *in.BlockIndex, Data: in.BlockData, Temporary: s.Upload.Temporary}
+	_, err = a.ask(c, s, &agentpb.Command{Kind: &agentpb.Command_PutBlock{PutBlock: block}})
 	if err != nil {
 		return nil, err
 	}
-	return &ebs.PutSnapshotBlockResponse{Checksum: in.Checksum, ChecksumAlgorithm: new(sha256Name)}, nil
+	return &ebs.PutSnapshotBlockResponse{Checksum: in.Checksum, ChecksumAlgorithm: in.ChecksumAlgorithm}, nil
+}
+
+var errAlgorithm = invalid("The ChecksumAlgorithm must be SHA256.")
+
+// blockChecksum also computes CRC32C, which mica import sends over TLS. Without a processor's SHA extensions, SHA-256 takes longer
+// than all the rest of an import.
+func blockChecksum(algorithm string, b []byte) string {
+	if algorithm == sha256Name {
+		return *checksum(b)
+	}
+	return base64.StdEncoding.EncodeToString(binary.BigEndian.AppendUint32(nil, crc32.Checksum(b, crc32.MakeTable(crc32.Castagnoli))))
 }
 
 func completeSnapshot(c *action.Call, in *ebs.CompleteSnapshotRequest) (*ebs.CompleteSnapshotResponse, error) {
 	s, err := open(c, *in.SnapshotId)
 	if err != nil {
 		return nil, err
+	}
+	if ptr.Or(in.ChecksumAlgorithm, sha256Name) != sha256Name {
+		return nil, errAlgorithm
 	}
 	var sum []byte
 	if in.Checksum != nil {

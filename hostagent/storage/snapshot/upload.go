@@ -24,8 +24,10 @@ func (p *Place) Finish(ctx context.Context, s *agentpb.Snapshot, progress func(p
 		return 0, err
 	}
 	size := s.Upload.SizeGib << 30
-	made, err := line.Finish(ctx, repository.Upload{Snapshot: s.Id, Parent: s.Parent, Size: size, Blocks: s.Upload.Blocks, Checksum: s.Upload.Checksum},
-		func(done int64) { progress(int(done * 100 / size)) })
+	upload := repository.Upload{
+		Snapshot: s.Id, Parent: s.Parent, Size: size, Blocks: s.Upload.Blocks, Checksum: s.Upload.Checksum, Temporary: s.Upload.Temporary,
+	}
+	made, err := line.Finish(ctx, upload, func(done int64) { progress(int(done * 100 / size)) })
 	if err != nil {
 		return 0, err
 	}
@@ -41,6 +43,9 @@ func (p *Place) PutBlock(ctx context.Context, b *agentpb.PutBlock) error {
 	line, err := r.Line(b.Key)
 	if err != nil {
 		return err
+	}
+	if b.Temporary {
+		return line.PutTemporaryBlock(ctx, b.Snapshot, b.Index, b.Data)
 	}
 	return line.PutBlock(ctx, b.Snapshot, b.Index, b.Data)
 }

@@ -200,7 +200,7 @@ func (v *Tag) DecodeQuery(d *query.Decoder, n *query.Node) {
 
 var valuesChecksumAggregationMethod = []string{"LINEAR"}
 
-var valuesChecksumAlgorithm = []string{"SHA256"}
+var valuesChecksumAlgorithm = []string{"SHA256", "CRC32C"}
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *CompleteSnapshotRequest) AsksDryRun() (asked, has bool) { return false, false }

@@ -30,6 +30,7 @@ const (
 	Copied    Kind = "copied"    // handlers copy the structure, by member names, into the structures in Args
 	Require   Kind = "require"   // the member is required here, although the model has it optional
 	Unbounded Kind = "unbounded" // the handler checks the bounds of the member, with its own error code
+	With      Kind = "with"      // the enumeration also has the values in Args, which only Mica's own client sends
 	Without   Kind = "without"   // the enumeration's values in Args are refused
 	Rename    Kind = "rename"    // the Go type of the structure is named Args[0]
 	Invalid   Kind = "invalid"   // the service's error code for a request that violates the model
@@ -42,7 +43,7 @@ const (
 // arity is the least number of arguments that each kind takes after its subject. Kinds with 0 take none, except Empty.
 var arity = map[Kind]int{
 	Ignore: 0, Default: 1, Refuse: 0, Indirect: 0, Whole: 0,
-	Action: 0, Copied: 1, Require: 0, Unbounded: 0, Without: 1, Rename: 1, Invalid: 0, Stores: 0,
+	Action: 0, Copied: 1, Require: 0, Unbounded: 0, With: 1, Without: 1, Rename: 1, Invalid: 0, Stores: 0,
 	Empty: 0, Unlisted: 0, Instead: 0,
 }
 

@@ -26,6 +26,12 @@ func (m *model) apply(list lists.List) error {
 
 func (m *model) applyRule(r lists.Rule) error {
 	switch {
+	case r.Kind == lists.With:
+		s := m.Shapes[r.Subject]
+		if s == nil || len(s.Enum) == 0 {
+			return fmt.Errorf("the model has no enumeration %s", r.Subject)
+		}
+		s.Enum = append(s.Enum, r.Args...)
 	case r.Kind == lists.Without:
 		s := m.Shapes[r.Subject]
 		if s == nil || slices.ContainsFunc(r.Args, func(v string) bool { return !slices.Contains(s.Enum, v) }) {
