@@ -22,7 +22,7 @@ type service struct{ job.Engine }
 
 // New returns the service.
 func New(env *kit.Env) kit.Service {
-	s := &service{job.Engine{Env: env, Kinds: []*job.Kind{rollbackKind, cloneKind}}}
+	s := &service{job.Engine{Env: env, Kinds: []*job.Kind{rollbackKind, cloneKind, importKind}}}
 	spec := func(name string, mutates bool) wire.Spec {
 		return wire.Spec{Service: api.Service.Name, Name: name, Resource: "job", Mutates: mutates}
 	}
@@ -32,6 +32,10 @@ func New(env *kit.Env) kit.Service {
 		wire.Handle(r, spec("StartRollback", true), s.startRollback)
 		wire.Handle(r, spec("PlanClone", false), s.planClone)
 		wire.Handle(r, spec("StartClone", true), s.startClone)
+		wire.Handle(r, spec("PlanImport", false), s.planImport)
+		wire.Handle(r, spec("StartImport", true), s.startImport)
+		wire.Handle(r, spec("GetImport", false), s.getImport)
+		wire.Handle(r, spec("UpdateImport", true), s.updateImport)
 		wire.Handle(r, spec("ListJobs", false), s.listJobs)
 		wire.Handle(r, spec("GetJob", false), s.getJob)
 		wire.Handle(r, spec("CancelJob", true), s.cancelJob)

@@ -35,6 +35,21 @@ func (v *DeleteJobRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 }
 
 // DecodeQuery implements query.Decodable.
+func (v *GetImportRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "JobId":
+			v.JobId = d.Text(k)
+			d.Length(k, v.JobId, 1, 64)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.JobId != nil, n, "JobId")
+}
+
+// DecodeQuery implements query.Decodable.
 func (v *GetJobRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 	d.Struct(n)
 	for _, k := range n.Kids() {
@@ -50,6 +65,24 @@ func (v *GetJobRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 }
 
 // DecodeQuery implements query.Decodable.
+func (v *Interface) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "SubnetId":
+			v.SubnetId = d.Text(k)
+			d.Length(k, v.SubnetId, 1, 64)
+		case "MacAddress":
+			v.MacAddress = d.Text(k)
+			d.Length(k, v.MacAddress, 1, 64)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.SubnetId != nil, n, "SubnetId")
+}
+
+// DecodeQuery implements query.Decodable.
 func (v *ListJobsRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 	d.Struct(n)
 	for _, k := range n.Kids() {
@@ -61,6 +94,76 @@ func (v *ListJobsRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 			d.Unknown(k)
 		}
 	}
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *Machine) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "Name":
+			v.Name = d.Text(k)
+			d.Length(k, v.Name, 1, 400)
+		case "Architecture":
+			v.Architecture = d.Enum(k, valuesArchitecture)
+		case "InstanceType":
+			v.InstanceType = d.Text(k)
+			d.Length(k, v.InstanceType, 1, 64)
+		case "Windows":
+			v.Windows = d.Bool(k)
+		case "Uefi":
+			v.Uefi = d.Bool(k)
+		case "UefiData":
+			v.UefiData = d.Text(k)
+			d.Length(k, v.UefiData, 0, 64000)
+		case "SecureBoot":
+			v.SecureBoot = d.Bool(k)
+		case "Tpm":
+			v.Tpm = d.Bool(k)
+		case "DiskSizes":
+			v.DiskSizes = []int64{}
+			for k := range d.Items(k, "member") {
+				if e := d.Int(k, 32); e != nil {
+					v.DiskSizes = append(v.DiskSizes, *e)
+				}
+			}
+			d.Count(k, len(v.DiskSizes), 1, 26)
+		case "VolumeType":
+			v.VolumeType = d.Text(k)
+			d.Length(k, v.VolumeType, 1, 64)
+		case "Interfaces":
+			v.Interfaces = []*Interface{}
+			for k := range d.Items(k, "member") {
+				e := new(Interface)
+				e.DecodeQuery(d, k)
+				v.Interfaces = append(v.Interfaces, e)
+			}
+			d.Count(k, len(v.Interfaces), 1, 16)
+		case "SecurityGroupIds":
+			v.SecurityGroupIds = []string{}
+			for k := range d.Items(k, "member") {
+				if e := d.Text(k); e != nil {
+					v.SecurityGroupIds = append(v.SecurityGroupIds, *e)
+				}
+			}
+			d.Count(k, len(v.SecurityGroupIds), 0, 16)
+		case "InstanceTags":
+			v.InstanceTags = map[string]string{}
+			for name, k := range d.Entries(k, "entry", "key", "value") {
+				if e := d.Text(k); e != nil {
+					v.InstanceTags[name] = *e
+				}
+			}
+			d.Count(k, len(v.InstanceTags), -9223372036854775808, 50)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.Name != nil, n, "Name")
+	d.Require(v.Architecture != nil, n, "Architecture")
+	d.Require(v.InstanceType != nil, n, "InstanceType")
+	d.Require(v.DiskSizes != nil, n, "DiskSizes")
+	d.Require(v.Interfaces != nil, n, "Interfaces")
 }
 
 // DecodeQuery implements query.Decodable.
@@ -83,6 +186,22 @@ func (v *PlanCloneRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 	}
 	d.Require(v.InstanceId != nil, n, "InstanceId")
 	d.Require(v.Name != nil, n, "Name")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *PlanImportRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "Machine":
+			if e := new(Machine); d.Given(e, k) {
+				v.Machine = e
+			}
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.Machine != nil, n, "Machine")
 }
 
 // DecodeQuery implements query.Decodable.
@@ -129,6 +248,28 @@ func (v *StartCloneRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 }
 
 // DecodeQuery implements query.Decodable.
+func (v *StartImportRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "Machine":
+			if e := new(Machine); d.Given(e, k) {
+				v.Machine = e
+			}
+		case "Checkpoint":
+			v.Checkpoint = d.Text(k)
+			d.Length(k, v.Checkpoint, 0, 8192)
+		case "ClientToken":
+			v.ClientToken = d.Text(k)
+			d.Length(k, v.ClientToken, 1, 64)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.Machine != nil, n, "Machine")
+}
+
+// DecodeQuery implements query.Decodable.
 func (v *StartRollbackRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 	d.Struct(n)
 	for _, k := range n.Kids() {
@@ -152,6 +293,31 @@ func (v *StartRollbackRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 	d.Require(v.InstanceId != nil, n, "InstanceId")
 }
 
+// DecodeQuery implements query.Decodable.
+func (v *UpdateImportRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "JobId":
+			v.JobId = d.Text(k)
+			d.Length(k, v.JobId, 1, 64)
+		case "Checkpoint":
+			v.Checkpoint = d.Text(k)
+			d.Length(k, v.Checkpoint, 0, 8192)
+		case "Percent":
+			v.Percent = d.Int(k, 32)
+			d.InRange(k, v.Percent, 0, 100)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.JobId != nil, n, "JobId")
+	d.Require(v.Checkpoint != nil, n, "Checkpoint")
+	d.Require(v.Percent != nil, n, "Percent")
+}
+
+var valuesArchitecture = []string{"x86_64", "arm64"}
+
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *CancelJobRequest) AsksDryRun() (asked, has bool) { return false, false }
 
@@ -163,6 +329,12 @@ func (v *DeleteJobRequest) AsksDryRun() (asked, has bool) { return false, false 
 
 // Idempotency returns the client token, and whether the action has such a parameter.
 func (v *DeleteJobRequest) Idempotency() (token *string, has bool) { return nil, false }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *GetImportRequest) AsksDryRun() (asked, has bool) { return false, false }
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *GetImportRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *GetJobRequest) AsksDryRun() (asked, has bool) { return false, false }
@@ -183,6 +355,12 @@ func (v *PlanCloneRequest) AsksDryRun() (asked, has bool) { return false, false 
 func (v *PlanCloneRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *PlanImportRequest) AsksDryRun() (asked, has bool) { return false, false }
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *PlanImportRequest) Idempotency() (token *string, has bool) { return nil, false }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *PlanRollbackRequest) AsksDryRun() (asked, has bool) { return false, false }
 
 // Idempotency returns the client token, and whether the action has such a parameter.
@@ -195,7 +373,19 @@ func (v *StartCloneRequest) AsksDryRun() (asked, has bool) { return false, false
 func (v *StartCloneRequest) Idempotency() (token *string, has bool) { return v.ClientToken, true }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *StartImportRequest) AsksDryRun() (asked, has bool) { return false, false }
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *StartImportRequest) Idempotency() (token *string, has bool) { return v.ClientToken, true }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *StartRollbackRequest) AsksDryRun() (asked, has bool) { return false, false }
 
 // Idempotency returns the client token, and whether the action has such a parameter.
 func (v *StartRollbackRequest) Idempotency() (token *string, has bool) { return v.ClientToken, true }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *UpdateImportRequest) AsksDryRun() (asked, has bool) { return false, false }
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *UpdateImportRequest) Idempotency() (token *string, has bool) { return nil, false }

@@ -17,6 +17,34 @@ func (v *DeleteJobResponse) AppendDocument(w *document.Writer) {
 }
 
 // AppendDocument implements document.Appender.
+func (v *GetImportResponse) AppendDocument(w *document.Writer) {
+	w.Map()
+	if v != nil {
+		if v.SnapshotIds != nil {
+			w.Name("SnapshotIds")
+			w.List()
+			for _, e := range v.SnapshotIds {
+				w.String(e)
+			}
+			w.EndList()
+		}
+		if v.OpenSnapshotIds != nil {
+			w.Name("OpenSnapshotIds")
+			w.List()
+			for _, e := range v.OpenSnapshotIds {
+				w.String(e)
+			}
+			w.EndList()
+		}
+		if v.Checkpoint != nil {
+			w.Name("Checkpoint")
+			w.String(*v.Checkpoint)
+		}
+	}
+	w.EndMap()
+}
+
+// AppendDocument implements document.Appender.
 func (v *GetJobResponse) AppendDocument(w *document.Writer) {
 	w.Map()
 	if v != nil {
@@ -117,6 +145,12 @@ func (v *PlanCloneResponse) AppendDocument(w *document.Writer) {
 }
 
 // AppendDocument implements document.Appender.
+func (v *PlanImportResponse) AppendDocument(w *document.Writer) {
+	w.Map()
+	w.EndMap()
+}
+
+// AppendDocument implements document.Appender.
 func (v *PlanRollbackResponse) AppendDocument(w *document.Writer) {
 	w.Map()
 	if v != nil {
@@ -157,6 +191,18 @@ func (v *StartCloneResponse) AppendDocument(w *document.Writer) {
 }
 
 // AppendDocument implements document.Appender.
+func (v *StartImportResponse) AppendDocument(w *document.Writer) {
+	w.Map()
+	if v != nil {
+		if v.Job != nil {
+			w.Name("Job")
+			v.Job.AppendDocument(w)
+		}
+	}
+	w.EndMap()
+}
+
+// AppendDocument implements document.Appender.
 func (v *StartRollbackResponse) AppendDocument(w *document.Writer) {
 	w.Map()
 	if v != nil {
@@ -165,5 +211,11 @@ func (v *StartRollbackResponse) AppendDocument(w *document.Writer) {
 			v.Job.AppendDocument(w)
 		}
 	}
+	w.EndMap()
+}
+
+// AppendDocument implements document.Appender.
+func (v *UpdateImportResponse) AppendDocument(w *document.Writer) {
+	w.Map()
 	w.EndMap()
 }

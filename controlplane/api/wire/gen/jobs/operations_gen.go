@@ -9,8 +9,11 @@ var Service = &protocol.Service{
 	Name: "jobs", Signs: "jobs", Policy: "jobs", Protocols: []protocol.Protocol{protocol.JSON11},
 	Version: "2026-12-29", Namespace: "", Target: "MicaJobs", Global: false,
 	Operations: Operations, Minimal: Minimal,
-	Invalid:   "ValidationException",
-	Sensitive: map[string][]string{},
+	Invalid: "ValidationException",
+	Sensitive: map[string][]string{
+		"PlanImport":  {"UefiData"},
+		"StartImport": {"UefiData"},
+	},
 }
 
 // The methods Operation implement client.Request.
@@ -26,6 +29,18 @@ func (*PlanCloneRequest) Operation() (*protocol.Service, string, *PlanCloneRespo
 }
 func (*StartCloneRequest) Operation() (*protocol.Service, string, *StartCloneResponse) {
 	return Service, "StartClone", new(StartCloneResponse)
+}
+func (*PlanImportRequest) Operation() (*protocol.Service, string, *PlanImportResponse) {
+	return Service, "PlanImport", new(PlanImportResponse)
+}
+func (*StartImportRequest) Operation() (*protocol.Service, string, *StartImportResponse) {
+	return Service, "StartImport", new(StartImportResponse)
+}
+func (*GetImportRequest) Operation() (*protocol.Service, string, *GetImportResponse) {
+	return Service, "GetImport", new(GetImportResponse)
+}
+func (*UpdateImportRequest) Operation() (*protocol.Service, string, *UpdateImportResponse) {
+	return Service, "UpdateImport", new(UpdateImportResponse)
 }
 func (*ListJobsRequest) Operation() (*protocol.Service, string, *ListJobsResponse) {
 	return Service, "ListJobs", new(ListJobsResponse)
@@ -44,12 +59,16 @@ func (*DeleteJobRequest) Operation() (*protocol.Service, string, *DeleteJobRespo
 var Operations = []string{
 	"CancelJob",
 	"DeleteJob",
+	"GetImport",
 	"GetJob",
 	"ListJobs",
 	"PlanClone",
+	"PlanImport",
 	"PlanRollback",
 	"StartClone",
+	"StartImport",
 	"StartRollback",
+	"UpdateImport",
 }
 
 // Generated are the actions whose types this package holds.
@@ -58,6 +77,10 @@ var Generated = []string{
 	"StartRollback",
 	"PlanClone",
 	"StartClone",
+	"PlanImport",
+	"StartImport",
+	"GetImport",
+	"UpdateImport",
 	"ListJobs",
 	"GetJob",
 	"CancelJob",
@@ -71,6 +94,10 @@ var Minimal = map[string]string{
 	"StartRollback": "{\"InstanceId\":\"x\"}",
 	"PlanClone":     "{\"InstanceId\":\"x\",\"Name\":\"x\"}",
 	"StartClone":    "{\"InstanceId\":\"x\",\"Name\":\"x\"}",
+	"PlanImport":    "{\"Machine\":{\"Architecture\":\"x86_64\",\"DiskSizes\":[1],\"InstanceType\":\"x\",\"Interfaces\":[{\"SubnetId\":\"x\"}],\"Name\":\"x\"}}",
+	"StartImport":   "{\"Machine\":{\"Architecture\":\"x86_64\",\"DiskSizes\":[1],\"InstanceType\":\"x\",\"Interfaces\":[{\"SubnetId\":\"x\"}],\"Name\":\"x\"}}",
+	"GetImport":     "{\"JobId\":\"x\"}",
+	"UpdateImport":  "{\"Checkpoint\":\"x\",\"JobId\":\"x\",\"Percent\":1}",
 	"ListJobs":      "{}",
 	"GetJob":        "{\"JobId\":\"x\"}",
 	"CancelJob":     "{\"JobId\":\"x\"}",

@@ -21,6 +21,18 @@ type DeleteJobRequest struct {
 type DeleteJobResponse struct {
 }
 
+// GetImportRequest is the structure of that name in the model.
+type GetImportRequest struct {
+	JobId *string
+}
+
+// GetImportResponse is the structure of that name in the model.
+type GetImportResponse struct {
+	SnapshotIds     []string
+	OpenSnapshotIds []string
+	Checkpoint      *string
+}
+
 // GetJobRequest is the structure of that name in the model.
 type GetJobRequest struct {
 	JobId *string
@@ -29,6 +41,12 @@ type GetJobRequest struct {
 // GetJobResponse is the structure of that name in the model.
 type GetJobResponse struct {
 	Job *Job
+}
+
+// Interface is the structure of that name in the model.
+type Interface struct {
+	SubnetId   *string
+	MacAddress *string
 }
 
 // Job is the structure of that name in the model.
@@ -57,6 +75,23 @@ type ListJobsResponse struct {
 	Jobs []*Job
 }
 
+// Machine is the structure of that name in the model.
+type Machine struct {
+	Name             *string
+	Architecture     *string
+	InstanceType     *string
+	Windows          *bool
+	Uefi             *bool
+	UefiData         *string
+	SecureBoot       *bool
+	Tpm              *bool
+	DiskSizes        []int64
+	VolumeType       *string
+	Interfaces       []*Interface
+	SecurityGroupIds []string
+	InstanceTags     map[string]string
+}
+
 // PlanCloneRequest is the structure of that name in the model.
 type PlanCloneRequest struct {
 	InstanceId *string
@@ -67,6 +102,15 @@ type PlanCloneRequest struct {
 // PlanCloneResponse is the structure of that name in the model.
 type PlanCloneResponse struct {
 	Effects []string
+}
+
+// PlanImportRequest is the structure of that name in the model.
+type PlanImportRequest struct {
+	Machine *Machine
+}
+
+// PlanImportResponse is the structure of that name in the model.
+type PlanImportResponse struct {
 }
 
 // PlanRollbackRequest is the structure of that name in the model.
@@ -96,6 +140,18 @@ type StartCloneResponse struct {
 	Job *Job
 }
 
+// StartImportRequest is the structure of that name in the model.
+type StartImportRequest struct {
+	Machine     *Machine
+	Checkpoint  *string
+	ClientToken *string
+}
+
+// StartImportResponse is the structure of that name in the model.
+type StartImportResponse struct {
+	Job *Job
+}
+
 // StartRollbackRequest is the structure of that name in the model.
 type StartRollbackRequest struct {
 	InstanceId  *string
@@ -107,4 +163,15 @@ type StartRollbackRequest struct {
 // StartRollbackResponse is the structure of that name in the model.
 type StartRollbackResponse struct {
 	Job *Job
+}
+
+// UpdateImportRequest is the structure of that name in the model.
+type UpdateImportRequest struct {
+	JobId      *string
+	Checkpoint *string
+	Percent    *int64
+}
+
+// UpdateImportResponse is the structure of that name in the model.
+type UpdateImportResponse struct {
 }
