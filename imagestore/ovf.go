@@ -29,14 +29,16 @@ type Appliance struct {
 // descriptor is the part of an OVF descriptor (DMTF DSP0243) that an import uses.
 type descriptor struct {
 	Appliance
-	disks []describedDisk // the boot disk first
+	disks  []describedDisk // the boot disk first
+	system *ovfSystem
 }
 
 // describedDisk is a file in the archive, or an empty disk with a capacity.
 type describedDisk struct {
-	file     string // as the descriptor names it, relative to its own folder
-	chunks   int64  // how many chunks the file has; 0 if it is whole, or the number is unknown
-	capacity int64
+	file       string // as the descriptor names it, relative to its own folder
+	chunks     int64  // how many chunks the file has; 0 if it is whole, or the number is unknown
+	capacity   int64  // of a file, 0 if it is unknown
+	controller string // the instance ID of its item
 }
 
 // The types below name elements without their namespaces, which differ between OVF 1 and 2.
@@ -73,6 +75,8 @@ type ovfDisk struct {
 }
 
 type ovfSystem struct {
+	ID   string `xml:"id,attr"`
+	Name string
 	Info string
 	OS   struct {
 		ID          string `xml:"id,attr"`
@@ -89,12 +93,18 @@ type ovfSystem struct {
 	Machine struct {
 		Firmware ovfKind `xml:"Hardware>Firmware"`
 		TPM      ovfKind `xml:"Hardware>TrustedPlatformModule"`
+		UUID     string  `xml:"uuid,attr"`
+		Adapters []struct {
+			Enabled string `xml:"enabled,attr"`
+			MAC     string `xml:"MACAddress,attr"`
+		} `xml:"Hardware>Network>Adapter"`
 	}
 }
 
 type ovfHardware struct {
 	Items       []ovfItem    `xml:"Item"`
 	Storage     []ovfItem    `xml:"StorageItem"`
+	Ethernet    []ovfItem    `xml:"EthernetPortItem"`
 	Config      []ovfSetting `xml:"Config"`
 	ExtraConfig []ovfSetting `xml:"ExtraConfig"`
 }
@@ -103,7 +113,7 @@ type ovfItem struct {
 	Options                                      string `xml:"configuration,attr"` // that have the item; empty is all
 	InstanceID, Parent, Address, AddressOnParent string
 	ResourceType, ResourceSubType, HostResource  string
-	VirtualQuantity, AllocationUnits             string
+	VirtualQuantity, AllocationUnits, Connection string
 }
 
 type ovfSetting struct {
@@ -139,7 +149,7 @@ func parseDescriptor(r io.Reader) (*descriptor, error) {
 	if err != nil {
 		return nil, err
 	}
-	d := &descriptor{Appliance: s.appliance()}
+	d := &descriptor{Appliance: s.appliance(), system: s}
 	var root ovfItem
 	if d.disks, root, err = e.resolve(items, s.Properties); err != nil {
 		return nil, err
@@ -192,7 +202,7 @@ func (s *ovfSystem) choose(option string) {
 	s.Hardware = append(s.Hardware, ovfHardware{})[:1]
 	h := &s.Hardware[0]
 	var items []ovfItem
-	for _, item := range slices.Concat(h.Items, h.Storage) {
+	for _, item := range slices.Concat(h.Items, h.Storage, h.Ethernet) {
 		if !applies(item.Options) {
 			continue
 		}

@@ -76,6 +76,7 @@ func (e *ovfEnvelope) resolve(items []ovfItem, properties []ovfSetting) (disks [
 		if err != nil {
 			return nil, root, err
 		}
+		disk.controller = item.Parent
 		if disk.file != "" && slices.ContainsFunc(disks, func(other describedDisk) bool { return other.file == disk.file }) {
 			return nil, root, fmt.Errorf("two of its disks have the same file %.80q", disk.file)
 		}
@@ -117,6 +118,9 @@ func (e *ovfEnvelope) describe(d ovfDisk, properties []ovfSetting) (describedDis
 		return describedDisk{}, fmt.Errorf("it does not name the file of the disk %.80q", d.ID)
 	}
 	disk := describedDisk{file: e.Files[at].Href}
+	if capacity, ok := d.bytes(properties); ok {
+		disk.capacity = capacity
+	}
 	size, _ := strconv.ParseInt(e.Files[at].Size, 10, 64) // both are optional
 	each, _ := strconv.ParseInt(e.Files[at].ChunkSize, 10, 64)
 	if size > 0 && each > 0 {

@@ -278,7 +278,7 @@ func TestLastFreeBlock(t *testing.T) {
 		{"10.0.0.0/24", "10.0.0.128/25", "10.0.0.112/28"},
 		{"10.0.0.0/28", "10.0.0.0/28", ""},
 	} {
-		if got, found := lastFreeBlock(prefixes(c.blocks), prefixes(c.used)); found != (c.want != "") ||
+		if got, found := cli.LastFreeBlock(prefixes(c.blocks), prefixes(c.used)); found != (c.want != "") ||
 			found && got.String() != c.want {
 			t.Errorf("%+v: got %v", c, got)
 		}

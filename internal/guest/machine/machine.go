@@ -20,6 +20,8 @@ type Machine struct {
 
 	Disks      []Disk // the boot disk is first
 	Interfaces []Interface
+	// CDs are not kept, unless they hold the configuration of cloud-init.
+	CDs []Disk `json:"-"`
 
 	// Lost has a sentence for each setting or device that is not kept.
 	Lost []string
@@ -35,6 +37,10 @@ type Disk struct {
 	Pool   string `json:",omitempty"`
 	Format string // QEMU's name, such as raw or qcow2
 	Bytes  int64  // the capacity; 0 if it is not known yet
+	// Backing is set if the configuration names the backing file, which then replaces the name in the image.
+	Backing *Disk `json:",omitempty"`
+	// Problem says why the disk cannot be read.
+	Problem string `json:",omitempty"`
 }
 
 // The buses of an instance's disks.

@@ -1,0 +1,122 @@
+package machine
+
+import (
+	"context"
+	"fmt"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"github.com/micacloud/mica/imagestore"
+	"github.com/micacloud/mica/internal/base/ptr"
+	"github.com/micacloud/mica/internal/guest/machine"
+)
+
+// A converter is a source whose disks must be written to this machine before they can be read.
+type converter interface {
+	// convert returns the machine with its disks in dir.
+	convert(ctx context.Context, name, dir string) (*machine.Machine, error)
+}
+
+// ovfSource is an OVA, or an OVF descriptor with its disks.
+type ovfSource struct{}
+
+func (ovfSource) list(context.Context) ([]string, error)      { return nil, nil }
+func (ovfSource) stopped(context.Context, string) error       { return nil }
+func (ovfSource) locate(context.Context, *machine.Disk) error { return nil }
+
+func (ovfSource) describe(_ context.Context, file string) (*machine.Machine, error) {
+	return imagestore.DescribeMachine(file)
+}
+
+// convert uses the image store's checks, because an OVA is often a download. Its disks must not refer to this machine's files.
+func (s ovfSource) convert(ctx context.Context, file, dir string) (*machine.Machine, error) {
+	m, err := s.describe(ctx, file)
+	if err != nil {
+		return nil, err
+	}
+	images, err := imagestore.Open(filepath.Join(dir, "store"))
+	if err != nil {
+		return nil, err
+	}
+	defer images.Close()
+	root, err := images.ImportFile(ctx, file, imagestore.Options{Bootable: true, AllDisks: true, MaxFile: imagestore.DefaultMaxVirtual})
+	if err != nil {
+		return nil, err
+	}
+
+	disks := append([]imagestore.Info{root}, ptr.Val(root.Appliance).Data...)
+	if len(disks) != len(m.Disks) {
+		return nil, fmt.Errorf("the descriptor lists %d disks, but %d were found", len(m.Disks), len(disks))
+	}
+	for n, disk := range disks {
+		m.Disks[n].Path, m.Disks[n].Format = disk.Path, "qcow2"
+	}
+	m.UEFI = m.UEFI || root.BootMode == imagestore.BootUEFI
+	return m, nil
+}
+
+// v2vSource is what virt-v2v reads. It installs virtio drivers in a copy of the machine.
+type v2vSource struct {
+	*importer
+	uri   string // of vCenter or ESXi; empty for a file
+	input []string
+}
+
+func (s *v2vSource) list(ctx context.Context) ([]string, error) {
+	// virsh asks for the password on the terminal.
+	c := exec.CommandContext(ctx, "virsh", "--readonly", "--connect", s.uri, "list", "--all", "--name")
+	c.Stdin, c.Stderr = s.cmd.InOrStdin(), s.cmd.ErrOrStderr()
+	out, err := c.Output()
+	if err != nil {
+		return nil, fmt.Errorf("list the machines with virsh: %w", err)
+	}
+	return strings.FieldsFunc(string(out), func(r rune) bool { return r == '\n' }), nil
+}
+
+// stopped looks for VMware's lock beside a local file. virt-v2v itself refuses a running machine of vCenter or ESXi.
+func (s *v2vSource) stopped(_ context.Context, name string) error {
+	if _, err := os.Stat(name + ".lck"); err == nil && s.uri == "" {
+		return fmt.Errorf("%w, and close it in VMware, which then removes %s.lck", errRunning, name)
+	}
+	return nil
+}
+
+func (s *v2vSource) locate(context.Context, *machine.Disk) error { return nil }
+
+func (s *v2vSource) arguments(name string, more ...string) []string {
+	if s.passwordFile != "" {
+		more = append(more, "-ip", s.passwordFile)
+	}
+	return slices.Concat([]string{"virt-v2v"}, s.input, s.v2vOptions, more, []string{"--", name})
+}
+
+func (s *v2vSource) describe(ctx context.Context, name string) (*machine.Machine, error) {
+	out, err := s.host.run(ctx, s.arguments(name, "-o", "null", "--print-source")...)
+	if err != nil {
+		return nil, err
+	}
+	return machine.ParseV2V([]byte(out))
+}
+
+func (s *v2vSource) convert(ctx context.Context, name, dir string) (*machine.Machine, error) {
+	words := s.arguments(name, "-o", "local", "-os", dir, "-of", "qcow2", "-on", "machine")
+	c := exec.CommandContext(ctx, words[0], words[1:]...)
+	c.Stdin, c.Stdout, c.Stderr = s.cmd.InOrStdin(), s.cmd.ErrOrStderr(), s.cmd.ErrOrStderr()
+	c.Cancel = func() error { return c.Process.Signal(os.Interrupt) } // so that it ends its own helpers
+	if err := c.Run(); err != nil {
+		return nil, fmt.Errorf("virt-v2v could not convert the machine, for the reason above: %w", err)
+	}
+	text, err := os.ReadFile(filepath.Join(dir, "machine.xml"))
+	if err != nil {
+		return nil, err
+	}
+
+	m, err := machine.ParseLibvirt(text)
+	if err == nil { // virt-v2v adds this device by itself
+		m.Lost = slices.DeleteFunc(m.Lost, func(lost string) bool { return strings.Contains(lost, "<vsock>") })
+	}
+	return m, err
+}
