@@ -5,6 +5,7 @@ package clustertest
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"encoding/json"
 	"fmt"
@@ -53,6 +54,8 @@ type Process struct {
 	Address string // of the cluster's port, of servers
 	bin     string // its program
 	args    []string
+	service string           // replaces bin for the process itself, but not for its commands
+	env     []string         // further variables of the process
 	running *harness.Process // nil while it is not started
 }
 
@@ -150,8 +153,10 @@ func (p *Process) command(ctx context.Context, args ...string) *exec.Cmd {
 func (p *Process) Up(flags ...string) {
 	p.t.Helper()
 	require.NoError(p.t, os.MkdirAll(filepath.Join(p.c.dir, p.Name), 0o755))
+	cmd := p.command(context.Background(), slices.Concat(p.args, flags)...)
+	cmd.Path, cmd.Env = cmp.Or(p.service, cmd.Path), append(cmd.Env, p.env...)
 	var err error
-	p.running, err = harness.Start(p.command(context.Background(), slices.Concat(p.args, flags)...), p.log())
+	p.running, err = harness.Start(cmd, p.log())
 	require.NoError(p.t, err)
 }
 

@@ -13,11 +13,12 @@ import (
 )
 
 // migratingHost starts a simulated host of 4 CPUs in zone a, which can migrate guests.
-func (c *Cluster) migratingHost(name, processor string) {
+func (c *Cluster) migratingHost(name, processor string, flags ...string) {
 	c.t.Helper()
 	_, port, _ := net.SplitHostPort(testkit.FreeAddress(c.t))
 	a := c.Agent(name, "--join", c.live().Address, "--token", c.Token("agent"), "--zone", "a", "--host-name", name,
 		"--sim-vcpus", "4", "--sim-cpu-models", processor, "--underlay", "127.0.0.1", "--migration-port", port)
+	a.args = append(a.args, flags...)
 	a.Up()
 	c.Agents = append(c.Agents, a)
 	c.Wait(name+" to be up", func(o *cluster.Overview) bool { return o.Up == len(c.Agents) })

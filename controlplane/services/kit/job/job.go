@@ -3,6 +3,7 @@
 package job
 
 import (
+	"context"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -28,7 +29,14 @@ type Run struct {
 	Job *model.Job
 	// Answer is the response to the step's Request.
 	Answer wire.Output
+	// Found is the result of the step's Ask.
+	Found any
+	// Target is the machine that the step works on, if any.
+	Target string
 }
+
+// Place says for which job and target a step's Ask is called.
+type Place struct{ Job, Target string }
 
 // Step is one step of a kind of job whose plan and record is a *D.
 //
@@ -41,6 +49,9 @@ type Step[D any] struct {
 	Undo  func(*D, *Run) error // may be nil
 	// Request names an action, such as "s3:CreateBucket", that runs as a client's would, in Do's transaction and before Do. It may be nil.
 	Request func(*D) (action string, form url.Values)
+	// Ask runs before Do's transaction, so it can call a host. It is repeated after a crash, and its changes to D are lost. Its error
+	// counts like Do's. It may be nil.
+	Ask func(context.Context, *D, Place) (found any, err error)
 	// Cancelable says that the user may give the job up while this step waits.
 	Cancelable bool
 	// Final says that the job has taken effect when this step is reached. If it fails, nothing is undone.
@@ -78,6 +89,15 @@ func Define[D any](name string, steps ...Step[D]) *Kind {
 				return s.Request(data)
 			}
 		}
+		if s.Ask != nil {
+			step.Ask = func(ctx context.Context, stored *[]byte, at Place) (any, error) {
+				data := new(D)
+				if err := json.Unmarshal(*stored, data); err != nil {
+					return nil, err
+				}
+				return s.Ask(ctx, data, at)
+			}
+		}
 		k.steps[s.Name] = step
 	}
 	return k
@@ -107,12 +127,21 @@ type Plan struct {
 	Locks   []string
 	Steps   []string
 	Data    any
+
+	targeted []model.JobStep
+}
+
+// Add appends a step for a target. Such steps follow those in Steps.
+func (p *Plan) Add(step, target string) {
+	p.targeted = append(p.targeted, model.JobStep{Name: step, Target: target})
 }
 
 // Engine runs jobs of some kinds.
 type Engine struct {
 	Env   *kit.Env
 	Kinds []*Kind
+	// OfOperator makes it run the operator's jobs instead of the accounts'.
+	OfOperator bool
 }
 
 // The limits for each account.
@@ -166,6 +195,7 @@ func (e *Engine) Begin(c *action.Call, p *Plan, token string) (*model.Job, error
 		j.Steps = append(j.Steps, model.JobStep{Name: name})
 	}
 
+	j.Steps = append(j.Steps, p.targeted...)
 	var err error
 	if j.Data, err = json.Marshal(p.Data); err != nil {
 		return nil, err
@@ -212,13 +242,20 @@ func (e *Engine) step(j *model.Job, n int) Step[[]byte] {
 	return Step[[]byte]{Title: j.Steps[n].Name, Do: unknown, Undo: unknown}
 }
 
+func (e *Engine) title(j *model.Job, n int) string {
+	if target := j.Steps[n].Target; target != "" {
+		return target + ": " + e.step(j, n).Title
+	}
+	return e.step(j, n).Title
+}
+
 // Progress describes what an active job is doing.
 func (e *Engine) Progress(j *model.Job) string {
 	n := current(j)
 	if n < 0 || !j.Active() {
 		return ""
 	}
-	text := e.step(j, n).Title
+	text := e.title(j, n)
 	if j.State == model.JobUndoing {
 		text = "Undoing: " + text
 	}
@@ -236,7 +273,7 @@ func (e *Engine) Cancel(tx *store.Tx, j *model.Job) error {
 		return apierr.New("ConflictException", "The job %s has already ended.", j.ID)
 	case j.State == model.JobUndoing && j.Steps[n].Waiting != "":
 		next.Error += fmt.Sprintf("; the step %q was not undone: %s", e.step(j, n).Title, j.Steps[n].Waiting)
-		next.Steps[n] = model.JobStep{Name: j.Steps[n].Name}
+		next.Steps[n] = model.JobStep{Name: j.Steps[n].Name, Target: j.Steps[n].Target}
 	case j.State == model.JobUndoing:
 		return nil
 	case e.step(j, n).Cancelable:

@@ -17,19 +17,27 @@ import (
 
 // Loops returns the control loops that run the jobs and forget old ones.
 func (e *Engine) Loops() []reconcile.Loop {
+	if e.OfOperator { // the accounts' engine forgets these jobs too
+		return []reconcile.Loop{{Name: "operator job", Keys: e.active, Hint: e.hint, Do: e.advance, Interval: 10 * time.Second, Timeout: 2 * askLimit}}
+	}
 	return []reconcile.Loop{
-		{Name: "job", Keys: active, Hint: hint, Do: e.advance, Workers: 4,
+		{Name: "job", Keys: e.active, Hint: e.hint, Do: e.advance, Workers: 4,
 			Account: store.Jobs.Account, Interval: 10 * time.Second},
 		{Name: "ended jobs", Keys: reconcile.One, Do: forget, Interval: time.Hour},
 	}
 }
 
-func active(v store.View) iter.Seq[string] {
-	return reconcile.Where(store.Jobs, store.Jobs.List(v), func(j *model.Job) bool { return j.Active() })
+// askLimit is how long a step's Ask may take.
+const askLimit = 3 * time.Minute
+
+func (e *Engine) runs(j *model.Job) bool { return j.Active() && j.OfOperator() == e.OfOperator }
+
+func (e *Engine) active(v store.View) iter.Seq[string] {
+	return reconcile.Where(store.Jobs, store.Jobs.List(v), e.runs)
 }
 
-func hint(_ store.View, w store.Write, hint func(string)) {
-	if _, j, ok := store.Jobs.In(w); ok && j != nil && j.Active() {
+func (e *Engine) hint(_ store.View, w store.Write, hint func(string)) {
+	if _, j, ok := store.Jobs.In(w); ok && j != nil && e.runs(j) {
 		hint(j.ID)
 	}
 }
@@ -75,26 +83,40 @@ func (e *Engine) advance(ctx context.Context, db store.DB, id string, now time.T
 	return min(max(now.Sub(tried.Created)/20, 50*time.Millisecond), 5*time.Second), err
 }
 
-// preparation is the outcome of preparing a step's Request.
+// preparation is the outcome of a step's Ask, and of preparing its Request.
 type preparation struct {
 	step    int
 	request *kit.Prepared
+	found   any
 	err     error
 }
 
-// prepare returns nil unless a job's next step has a Request.
+// prepare returns nil unless a job's next step has an Ask or a Request.
 func (e *Engine) prepare(ctx context.Context, v store.View, id string) *preparation {
 	j := store.Jobs.Get(v, id)
-	if j == nil || j.State != model.JobRunning || e.step(j, current(j)).Request == nil {
+	if j == nil || j.State != model.JobRunning || !e.prepares(j, current(j)) {
 		return nil
 	}
 	p := &preparation{step: current(j)}
+	if ask := e.step(j, p.step).Ask; ask != nil {
+		ctx, cancel := context.WithTimeout(ctx, askLimit)
+		defer cancel()
+		p.found, p.err = ask(ctx, &j.Data, Place{j.ID, j.Steps[p.step].Target})
+	}
+	if p.err != nil || e.step(j, p.step).Request == nil {
+		return p
+	}
+
 	call, err := e.Env.ActFor(ctx, v.ReadOnly(), j.Owned, j.Delegation, arnOf(j))
 	if p.err = err; err == nil {
 		name, form := e.step(j, p.step).Request(&j.Data)
 		p.request, p.err = e.Env.Prepare(call, name, form)
 	}
 	return p
+}
+
+func (e *Engine) prepares(j *model.Job, n int) bool {
+	return e.step(j, n).Ask != nil || e.step(j, n).Request != nil
 }
 
 // attempt does or undoes a job's next step, and records its success.
@@ -109,14 +131,17 @@ func (e *Engine) attempt(ctx context.Context, tx *store.Tx, j *model.Job, ahead 
 		return err
 	}
 
-	run := &Run{Call: call, Env: e.Env, Job: j}
+	run := &Run{Call: call, Env: e.Env, Job: j, Target: j.Steps[n].Target}
 	switch {
-	case j.State == model.JobUndoing || e.step(j, n).Request == nil:
+	case j.State == model.JobUndoing || !e.prepares(j, n):
 	case ahead == nil || ahead.step != n: // the view was behind
 		return Wait("")
 	case ahead.err != nil:
 		return ahead.err
 	default:
+		if run.Found = ahead.found; ahead.request == nil {
+			break
+		}
 		if run.Answer, err = e.Env.RunPrepared(call, ahead.request); err != nil {
 			return err
 		}
@@ -124,7 +149,7 @@ func (e *Engine) attempt(ctx context.Context, tx *store.Tx, j *model.Job, ahead 
 	if err := do(&j.Data, run); err != nil {
 		return err
 	}
-	j.Steps[n] = model.JobStep{Name: j.Steps[n].Name, Done: j.State == model.JobRunning}
+	j.Steps[n] = model.JobStep{Name: j.Steps[n].Name, Target: j.Steps[n].Target, Done: j.State == model.JobRunning}
 	return save(tx, j)
 }
 
@@ -149,6 +174,9 @@ func (e *Engine) record(tx *store.Tx, j *model.Job, outcome error) error {
 		j.State, j.Error = model.JobFailed, fmt.Sprintf("the %s has taken effect, but its step %q failed: %s", j.Kind, e.step(j, n).Title, why)
 		return save(tx, j)
 	default:
+		if step.Target != "" {
+			why = e.title(j, n) + ": " + why
+		}
 		j.State, j.Error = model.JobUndoing, why
 		return save(tx, j)
 	}
