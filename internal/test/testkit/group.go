@@ -19,6 +19,7 @@ const (
 	GroupGuests    Group = "guests"
 	GroupHardware  Group = "hardware"
 	GroupHost      Group = "host"
+	GroupImport    Group = "import"
 	GroupLab       Group = "lab"
 	GroupMigration Group = "migration"
 	GroupMutants   Group = "mutants"

@@ -65,6 +65,11 @@ var groups = []group{
 		typical: 30 * time.Minute,
 	},
 	{
+		name: testkit.GroupImport, about: "machines from libvirt, over SSH, from OVAs and through virt-v2v",
+		typical: 2 * time.Minute,
+		prepare: []string{install + "long-import", "deploy/cached-guest.sh debian-no-aslr"},
+	},
+	{
 		name: testkit.GroupLab, about: "a cluster that loses servers, power, disks and its network",
 		typical: time.Minute,
 	},
