@@ -11,7 +11,6 @@ import (
 	"path"
 	"regexp"
 	"slices"
-	"strings"
 	"time"
 
 	"google.golang.org/grpc/status"
@@ -71,6 +70,9 @@ type Filesystem struct {
 // maxListing is above the size of any listing that a host sends.
 const maxListing = 32 << 20
 
+// missingPath matches the error with which a host fails to resolve the requested path. A missing block or program has the same errno.
+var missingPath = regexp.MustCompile(`\brealpath: .*No such file or directory`)
+
 // ReadFiles calls use with a listing. If the request wants the content, that follows: a file's bytes, or a folder as a
 // tar archive.
 func (s *Service) ReadFiles(ctx context.Context, in FileRequest, use func(*Listing, io.Reader) error) error {
@@ -106,7 +108,7 @@ func (s *Service) ReadFiles(ctx context.Context, in FileRequest, use func(*Listi
 		why := client.Printable(err.Error())
 		if _, disconnected := status.FromError(err); disconnected {
 			why = "the host that was reading it has disconnected; try again"
-		} else if root != "" && strings.Contains(why, "No such file or directory") {
+		} else if root != "" && missingPath.MatchString(why) {
 			why = fmt.Sprintf("the file system has no %q", apierr.Clip(in.Path))
 		}
 		return apierr.New("InvalidRequest", "Cannot read from %s: %s", out.Backup, why)
