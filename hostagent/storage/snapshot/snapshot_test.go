@@ -357,3 +357,25 @@ func TestBackupEndsFirst(t *testing.T) {
 		t.Errorf("%d backups had ended when the snapshot was done", ended)
 	}
 }
+
+// failsToEnd is a guest whose backups end with an error.
+type failsToEnd struct{ *guest }
+
+func (g failsToEnd) EndBackup(context.Context, string, int64, string, bool, []string) (string, error) {
+	g.served()
+	return "", errors.New("cannot describe the checkpoint")
+}
+
+// libvirt does not remove the scratch file of an encrypted volume, because the driver has created it.
+func TestScratchIsRemovedAfterAFailedEnd(t *testing.T) {
+	b := newBench(t)
+	b.Backups = failsToEnd{b.guest}
+	j, _ := b.job("snap-1", "", b.path)
+	j.Scratch = b.path + ".scratch"
+	require.NoError(t, os.WriteFile(j.Scratch, nil, 0o600))
+
+	b.Make(t.Context(), running, []*Job{j})
+	if _, err := os.Stat(j.Scratch); err == nil {
+		t.Error("the scratch file remains")
+	}
+}

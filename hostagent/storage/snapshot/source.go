@@ -78,6 +78,13 @@ func (m *Maker) fromGuest(ctx context.Context, g Guest, jobs []*Job) (*source, e
 }
 
 func (m *Maker) endBackup(ctx context.Context, g Guest, name string, jobs []*Job, made []*repository.Manifest) error {
+	// If the backup cannot be ended, QEMU keeps its scratch files open, and their space is freed when it closes them.
+	defer func() {
+		for _, j := range jobs {
+			_ = os.Remove(j.Scratch) // libvirt has removed the files that it created
+		}
+	}()
+
 	var volumes, earlier []string
 	for i, j := range jobs {
 		if made[i] != nil && !j.Raw {
@@ -101,11 +108,6 @@ func (m *Maker) endBackup(ctx context.Context, g Guest, name string, jobs []*Job
 	for (errors.Is(err, hypervisor.ErrUnavailable) || errors.Is(err, hypervisor.ErrPassing)) && ctx.Err() == nil { // a disk in a backup cannot be detached
 		time.Sleep(200 * time.Millisecond)
 		definition, err = m.Backups.EndBackup(ctx, g.Instance, g.Epoch, name, len(volumes) > 0, earlier)
-	}
-	for _, j := range jobs {
-		if err == nil { // otherwise the backup may still be under way
-			_ = os.Remove(j.Scratch) // usually it is gone already
-		}
 	}
 	if err != nil || definition == "" {
 		return err
