@@ -20,6 +20,8 @@ type Status struct {
 	Generation int64  `json:"generation"`
 	Ready      bool   `json:"ready"`  // it serves volumes and buckets
 	Health     string `json:"health"` // Ceph's own, or Unknown
+	// Outage says why Ceph cannot serve some or all of its data. lifecycle.CephOutage reads it too.
+	Outage string `json:"outage,omitempty"`
 
 	// SizeMiB and UsedMiB count all three copies. UsedMiB is rounded down to a hundredth of the size.
 	SizeMiB int64          `json:"size_mib"`
@@ -111,6 +113,7 @@ func (s Status) WhyNotStop(host string) string {
 func describe(r store.Reader, o observation, plan ceph.Plan) Status {
 	l := plan.Layout
 	s := Status{Storage: l.Storage(), Generation: l.Generation, Ready: l.Buckets, Health: Unknown, Pending: plan.Waits, Problems: plan.Advice}
+	s.Outage = outageOf(r, l, o)
 	if len(plan.Steps) > 0 {
 		s.Pending = append([]string{plan.Steps[0].String()}, s.Pending...)
 	}
@@ -142,6 +145,20 @@ func describe(r store.Reader, o observation, plan ceph.Plan) Status {
 		s.Problems = append(s.Problems, "the hosts have different major versions of Ceph; finish the upgrade")
 	}
 	return s
+}
+
+// outageOf returns "" if Ceph serves all data, and also while the agents connect to a new leader.
+func outageOf(r store.Reader, l ceph.Layout, o observation) string {
+	hostIsUp := func(m ceph.Member) bool { return ptr.Val(store.Hosts.Get(r, m.Host)).Up }
+	switch c := o.Report; {
+	case !l.Ready || l.Dissolving:
+		return ""
+	case c == nil && (o.Via != "" || !slices.ContainsFunc(l.Members, hostIsUp)):
+		return "Ceph's monitors do not respond"
+	case c != nil && c.Active < c.Groups:
+		return "some of Ceph's data is unavailable"
+	}
+	return ""
 }
 
 func describeMember(m ceph.Member, r *ceph.Report) MemberStatus {

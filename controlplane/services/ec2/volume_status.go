@@ -1,9 +1,12 @@
 package ec2
 
 import (
+	"iter"
+
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
+	"github.com/micacloud/mica/controlplane/compute/lifecycle"
 	"github.com/micacloud/mica/controlplane/services/ec2/internal/resource"
 	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
@@ -76,8 +79,34 @@ var volumeStatusListing = resource.Volumes.Listing("DescribeVolumeStatus", wire.
 	}).WithoutTagFilters()
 
 func (a *API) describeVolumeStatus(c *action.Call, in *gen.DescribeVolumeStatusRequest) (*gen.DescribeVolumeStatusResult, error) {
-	rows, next, err := volumeStatusListing.Page(c, in.VolumeIds, in.Filters, in.MaxResults, in.NextToken)
+	rows, next, err := withCephOutage(c, *volumeStatusListing).Page(c, in.VolumeIds, in.Filters, in.MaxResults, in.NextToken)
 	return &gen.DescribeVolumeStatusResult{VolumeStatuses: kit.Map(rows, toVolumeStatus), NextToken: next}, err
+}
+
+// withCephOutage gives the volumes in a Ceph that is down a fault. Their hosts report none, because their I/O only waits.
+func withCephOutage(c *action.Call, l resource.Listing[*model.Volume]) *resource.Listing[*model.Volume] {
+	storage, reason := lifecycle.CephOutage(c)
+	if reason == "" {
+		return &l
+	}
+	mark := func(v *model.Volume) *model.Volume {
+		if v.Fault != "" || ptr.Val(store.Hosts.Get(c, v.Holder())).Storage != storage {
+			return v
+		}
+		marked := *v
+		marked.Fault = "reads and writes may wait, because " + reason
+		return &marked
+	}
+
+	from, get := l.From, l.Get
+	l.From = func(c *action.Call, id string) iter.Seq[*model.Volume] { return resource.MapSeq(from(c, id), mark) }
+	l.Get = func(c *action.Call, id string) (*model.Volume, bool) {
+		if v, ok := get(c, id); ok {
+			return mark(v), true
+		}
+		return nil, false
+	}
+	return &l
 }
 
 func toVolumeStatus(v *model.Volume) *gen.VolumeStatusItem {
