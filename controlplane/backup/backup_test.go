@@ -11,8 +11,6 @@ import (
 	"testing"
 	"time"
 
-	"github.com/prometheus/client_golang/prometheus"
-
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
 	"github.com/micacloud/mica/controlplane/compute/lifecycle"
 	"github.com/micacloud/mica/controlplane/state/model"
@@ -198,10 +196,10 @@ func TestFailureIsLoud(t *testing.T) {
 				t.Errorf("the failed backup left %s", name)
 			}
 		}
-		metrics := prometheus.NewRegistry()
-		metrics.MustRegister(c.Service)
-		if got, err := metrics.Gather(); err != nil || got[1].GetName() != "mica_backup_problems" || got[1].Metric[0].Gauge.GetValue() != 1 {
-			t.Errorf("the metrics are %v, %v", got, err)
+		got := map[string]float64{}
+		c.Gauges(func(name, _ string, value float64, _ ...string) { got[name] = value })
+		if got["backup_problems"] != 1 || got["backup_failures"] != 1 || got["backup_interval_seconds"] == 0 {
+			t.Errorf("the metrics are %v", got)
 		}
 
 		delete(c.failing, root)

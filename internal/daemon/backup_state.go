@@ -9,6 +9,7 @@ import (
 
 	"github.com/micacloud/mica/controlplane/backup"
 	"github.com/micacloud/mica/controlplane/cluster"
+	"github.com/micacloud/mica/controlplane/monitor/gauge"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/hostagent/storage/snapshot"
@@ -33,7 +34,7 @@ func (s *serverProcess) newBackups() *backup.Service {
 			return replica.View(), nil
 		},
 	}
-	s.metrics.MustRegister(b)
+	s.metrics.MustRegister(gauge.Collector(b.Gauges))
 	return b
 }
 

@@ -70,6 +70,9 @@ func (s *serverProcess) serve(ctx context.Context) error {
 	s.fronts = fronts
 	s.serveConsolePages(c)
 	s.serveRemoteAccess()
+	if err := s.exportMetrics(c); err != nil {
+		return err
+	}
 	if err := s.serveSerialConsoles(c); err != nil {
 		return err
 	}

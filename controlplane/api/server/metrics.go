@@ -12,6 +12,8 @@ type metrics struct {
 	requests *prometheus.CounterVec
 	seconds  *prometheus.HistogramVec
 	inFlight prometheus.Gauge
+	// internal exists from the start. Prometheus sees no increase in the first sample of a series of requests.
+	internal prometheus.Counter
 }
 
 func newMetrics(r prometheus.Registerer) *metrics {
@@ -24,14 +26,20 @@ func newMetrics(r prometheus.Registerer) *metrics {
 			Buckets: []float64{.0005, .001, .0025, .005, .01, .025, .05, .1, .25, .5, 1, 2.5, 5, 10},
 		}, []string{"service", "action"}),
 		inFlight: prometheus.NewGauge(prometheus.GaugeOpts{Name: "mica_api_in_flight", Help: "API requests in progress."}),
+		internal: prometheus.NewCounter(prometheus.CounterOpts{
+			Name: "mica_api_internal_errors_total", Help: "API requests that failed with InternalError.",
+		}),
 	}
-	r.MustRegister(m.requests, m.seconds, m.inFlight)
+	r.MustRegister(m.requests, m.seconds, m.inFlight, m.internal)
 	return m
 }
 
 func (m *metrics) observe(service, action, code string, took time.Duration) {
 	if action == "" {
 		action = "unknown"
+	}
+	if code == "InternalError" {
+		m.internal.Inc()
 	}
 	m.requests.WithLabelValues(service, action, code).Inc()
 	m.seconds.WithLabelValues(service, action).Observe(took.Seconds())
