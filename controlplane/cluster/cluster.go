@@ -78,6 +78,8 @@ type Cluster struct {
 	holder    holder
 	handover  handover // used only by the leader's loop
 
+	nextAddress atomic.Pointer[string]
+
 	kept     atomic.Pointer[join.Roster] // the newest saved roster
 	asking   sync.Mutex                  // held while requesting or saving a newer roster
 	asked    time.Time
@@ -140,6 +142,9 @@ func (c *Cluster) Close() error {
 
 // dial connects to another server, and verifies that the peer is a server of this cluster.
 func (c *Cluster) dial(ctx context.Context, address, proto string) (net.Conn, error) {
+	if s := findServer(c.roster(), func(s join.Server) bool { return s.Address == address }); s.Next != "" {
+		return c.dialMoving(ctx, s, proto)
+	}
 	d := tls.Dialer{Config: c.cfg.Member.ClientConfig(proto, c.Accept)}
 	return d.DialContext(ctx, "tcp", address)
 }
@@ -149,6 +154,13 @@ func (c *Cluster) Resolve(id string) (string, bool) {
 	n := c.node.Load()
 	if n == nil {
 		return "", false
+	}
+
+	// Until there is a leader, a starting server has only its last snapshot, and Raft has the addresses at which servers joined.
+	if kept := c.kept.Load(); newer(kept, n.Stale().Version()) {
+		if s := findServer(kept, func(s join.Server) bool { return s.ID == id }); s.ID != "" {
+			return s.Address, true
+		}
 	}
 	s := store.Servers.Get(n.Stale(), id)
 	if s == nil {

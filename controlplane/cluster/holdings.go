@@ -32,6 +32,9 @@ type ownHoldings struct {
 // withLocalFacts returns this server's row with its present role, IPv6 addresses and holdings.
 func (c *Cluster) withLocalFacts(r store.Reader, s model.Server) model.Server {
 	s.IPv6, s.Witness = c.ipv6Addresses(r), c.cfg.Witness && r.Knows(schema.Witness)
+	if next := c.nextAddress.Load(); next != nil && r.Knows(schema.NextAddresses) {
+		s.NextAddress = *next
+	}
 	row := cmp.Or(store.Servers.Get(r, s.ID), &model.Server{})
 	s.BucketStore, s.OtherStores, s.Images = row.BucketStore, row.OtherStores, row.Images
 	has := c.readHoldings()

@@ -172,7 +172,7 @@ func (c *Cluster) announce(ctx context.Context) {
 		}
 		if n.LeaderServer().ID == "" {
 			c.outcast(ctx, n)
-			c.announceAddress(ctx, n, row)
+			c.announceAddress(ctx, n)
 		}
 		var pause <-chan time.Time
 		if !n.Leader() && row != nil && !row.Equal(self) {
@@ -195,14 +195,10 @@ func (c *Cluster) announce(ctx context.Context) {
 }
 
 // announceAddress tells the other servers that this server has a new address. Until then, the leader cannot reach this
-// server, so this server knows of no leader. row is nil if this server has not applied its log yet.
-func (c *Cluster) announceAddress(ctx context.Context, n *consensus.Node, row *model.Server) {
+// server, so this server knows of no leader.
+func (c *Cluster) announceAddress(ctx context.Context, n *consensus.Node) {
 	self := c.self()
-	known := slices.ContainsFunc(n.Status().Servers, func(s consensus.Server) bool { return s.ID == self.ID && s.Address == self.Address })
-	if row != nil {
-		known = row.Address == self.Address
-	}
-	if known {
+	if known, _ := c.Resolve(self.ID); known == self.Address {
 		return
 	}
 	for _, address := range c.others(n) {
@@ -241,7 +237,8 @@ func (c *Cluster) others(n *consensus.Node) map[string]string {
 		out[s.ID] = s.Address
 	}
 	for s := range store.Servers.List(n.Stale()) {
-		out[s.ID] = s.Address
+		address, _ := c.Resolve(s.ID)
+		out[s.ID] = cmp.Or(address, s.Address)
 	}
 	delete(out, c.ID())
 	return out
@@ -352,7 +349,7 @@ func (c *Cluster) viewWith(n *consensus.Node, h *health) []Seen {
 	}
 	seen := map[string]*Seen{}
 	for s := range store.Servers.List(n.Stale()) {
-		seen[s.ID] = &Seen{ID: s.ID, Name: s.Name, Address: s.Address, Version: s.Version, Witness: s.Witness, Wanted: true}
+		seen[s.ID] = &Seen{ID: s.ID, Name: s.Name, Address: s.Address, Version: s.Version, Witness: s.Witness, Wanted: true, NextAddress: s.NextAddress}
 	}
 	for id, s := range inRaft {
 		if seen[id] == nil {

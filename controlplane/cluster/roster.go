@@ -35,7 +35,7 @@ func rosterOf(v store.View) *join.Roster {
 	}
 	out := &join.Roster{Epoch: v.Version().Epoch, Rev: v.Version().Rev}
 	for s := range store.Servers.List(v) {
-		known := join.Server{ID: s.ID, Address: s.Address}
+		known := join.Server{ID: s.ID, Address: s.Address, Next: s.NextAddress}
 		if m := store.Memberships.Get(v, s.ID); m != nil {
 			known.Keys = m.Keys
 		}

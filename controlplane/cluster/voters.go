@@ -32,6 +32,8 @@ type Seen struct {
 	// OnlyBuckets counts the buckets that no other server has. The leader never removes such a server automatically.
 	OnlyBuckets int  `json:",omitempty"`
 	Witness     bool `json:",omitempty"`
+	// NextAddress is the address to which it is about to move.
+	NextAddress string `json:",omitempty"`
 	// APIAddress is zero if the cluster has no API address, or the server has not reported on it.
 	APIAddress AddressStatus `json:",omitzero"`
 

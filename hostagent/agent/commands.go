@@ -68,6 +68,8 @@ func (a *Agent) command(ctx context.Context, conn *grpc.ClientConn, c *agentpb.C
 		reply.Data, err = a.snapshots.useRepository(ctx, k.UseRepository)
 	case *agentpb.Command_RepositoryCall:
 		reply.Data, err = a.snapshots.call(ctx, k.RepositoryCall)
+	case *agentpb.Command_ReachServer:
+		reply.Data = reachServer(ctx, k.ReachServer)
 	case *agentpb.Command_ChangePool:
 		reply.Data, err = a.changePool(ctx, k.ChangePool)
 	case *agentpb.Command_Ceph:

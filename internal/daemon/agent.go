@@ -86,10 +86,12 @@ func runAgent(ctx context.Context, flags *pflag.FlagSet, wasRemoved bool) error 
 // joinsAnother reports whether the token that was given is of another cluster than the
 // host is in: one that was restored from a backup has a new authority.
 func (c *Config) joinsAnother(up *serverlink.Link) bool {
-	token, addresses, err := c.joining()
-	if err == nil {
-		up.Seed(addresses)
+	for _, text := range c.Join { // also without a token
+		if address, err := join.Address(text); err == nil {
+			up.Seed([]string{address})
+		}
 	}
+	token, _, err := c.joining()
 	return err == nil && !up.Knows(token.Digest)
 }
 

@@ -105,7 +105,7 @@ func (s *serverProcess) openClusterPort(w http.ResponseWriter, r *http.Request) 
 		defer s.fail(ErrRestart) // the listeners finish the responses that are under way
 	default:
 		operator.Refuse(w, http.StatusConflict,
-			errors.New("the cluster port is already open on "+open+"; to move it, change the setting cluster-listen"))
+			errors.New("the cluster port is already open on "+open+"; to move it, run `mica cluster readdress`"))
 		return
 	}
 	writeJSON(w, OpenPort{address.String()})

@@ -60,7 +60,7 @@ func Load(command *pflag.FlagSet) (*Config, error) {
 	c := mergeLayers(defaults, stored, file, env, flags)
 	c.flags = command
 	c.clusterListenGiven = slices.ContainsFunc([]layer{file, env, flags}, func(l layer) bool { return l["cluster-listen"].value != nil })
-	return c, nil
+	return c, c.loadAddress()
 }
 
 // mergeLayers fills a config. A later layer wins over an earlier one.

@@ -7,6 +7,7 @@ import (
 	"encoding/pem"
 	"net"
 	"net/http"
+	"net/netip"
 	"net/url"
 	"os"
 	"path/filepath"
@@ -88,10 +89,26 @@ func (s *serverProcess) certNames() []string {
 		names = append(names, u.Hostname())
 	}
 	if s.mainAddress != "" {
-		names = append(names, s.mainAddress)
+		names = append(names, s.mainAddress, s.clusterIP())
 	}
 	slices.Sort(names)
 	return slices.Compact(names)
+}
+
+// clusterIP returns the address of the cluster port, or else mainAddress.
+func (s *serverProcess) clusterIP() string {
+	if s.cluster == nil {
+		return s.mainAddress
+	}
+	return hostPart(s.cluster.Address())
+}
+
+// currentMainAddress is mainAddress while the machine has it. A server may start with both an old and a new address.
+func (s *serverProcess) currentMainAddress() string {
+	if ip, err := netip.ParseAddr(s.mainAddress); err == nil && !hasIP(ip) {
+		return s.clusterIP()
+	}
+	return s.mainAddress
 }
 
 // detectedAddress returns the machine's main address if the API listens on all addresses, and otherwise "".
@@ -149,7 +166,7 @@ func (s *serverProcess) consoleAddress() ConsoleAddress {
 	if listen := cmp.Or(cfg.Listen, cfg.ListenHTTP); out.URL == "" && IsLoopback(listen) {
 		out.URL, out.Loopback = cfg.urlFor(cfg.localHost()), listen
 	} else if out.URL == "" {
-		out.URL = cfg.urlFor(cmp.Or(s.publicName(), s.mainAddress, cfg.localHost()))
+		out.URL = cfg.urlFor(cmp.Or(s.publicName(), s.currentMainAddress(), cfg.localHost()))
 	}
 	if s.usesOwnCA(out.URL) {
 		out.CA = s.ca.File()

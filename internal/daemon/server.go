@@ -1,6 +1,7 @@
 package daemon
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -27,7 +28,7 @@ func RunServer(ctx context.Context, flags *pflag.FlagSet) error {
 	if cfg, err = becomeServer(ctx, flags, cfg); err != nil {
 		return err
 	}
-	if err := cfg.settleWitness(); err != nil {
+	if err := cmp.Or(cfg.settleAddress(), cfg.settleWitness()); err != nil {
 		return err
 	}
 	cfg.serverOnly = true
@@ -38,7 +39,7 @@ func RunServer(ctx context.Context, flags *pflag.FlagSet) error {
 	if err != nil {
 		return err
 	}
-	return cfg.recoverIfRequested(serveAlone(ctx, cfg, log))
+	return cfg.recoverIfRequested(cfg.explainLostAddress(serveAlone(ctx, cfg, log)))
 }
 
 // becomeServer joins, if that was not done before, and reads the settings that come with
@@ -93,8 +94,8 @@ func serveAlone(ctx context.Context, cfg *Config, log *slog.Logger) error {
 	log.Info("mica server is up", "server_id", s.id, "https", cfg.Listen, "http", cfg.ListenHTTP, "cluster", cfg.ClusterListen, "data_dir", cfg.DataDir)
 	_, _ = sd.SdNotify(false, sd.SdNotifyReady) // without systemd there is nobody to tell
 	<-ctx.Done()
-	if errors.Is(context.Cause(ctx), errRecover) {
-		return errRecover // for systemd the service keeps running
+	if cause := context.Cause(ctx); errors.Is(cause, ErrRestart) || errors.Is(cause, errRecover) {
+		return cause // for systemd the service keeps running
 	}
 	_, _ = sd.SdNotify(false, sd.SdNotifyStopping)
 	if cause := context.Cause(ctx); !errors.Is(cause, context.Canceled) {

@@ -184,11 +184,15 @@ func (s *serverProcess) joinCluster(ctx context.Context) {
 				operator.Refuse(w, http.StatusBadRequest, errNotInCluster)
 			})
 		}
+		s.admin.HandleFunc(PathReaddress, func(w http.ResponseWriter, _ *http.Request) {
+			operator.Refuse(w, http.StatusBadRequest, errNoClusterPort)
+		})
 		return
 	}
 	s.cluster.ServeCalls(s.front.Run)
 	s.cluster.Register(s.admin.HandleFunc)
 	s.admin.HandleFunc("POST "+PathRecover, s.requestRecovery)
+	s.serveReaddress(ctx)
 	s.cluster.HandleLeader("GET "+pathConsole, s.serveConsole)
 	s.cluster.HandleMembers("GET "+pathImages+"{digest}", s.serveImage)
 	s.admin.Through(func(h http.Handler) http.Handler { return s.importHere(s.cluster.Operator(h, answeredHere)) })
@@ -235,7 +239,7 @@ func (s *serverProcess) leadership() <-chan struct{} {
 func answeredHere(r *http.Request) bool {
 	return slices.Contains([]string{
 		"/healthz", "/v1/status", "/v1/access", adminapi.PathImageFile, adminapi.PathBucketStore, PathLogin, PathTestMail,
-		PathJoining, PathConsoleAddress, PathCertificateChecks, PathNameChecks, PathRecover,
+		PathJoining, PathConsoleAddress, PathCertificateChecks, PathNameChecks, PathRecover, PathReaddress,
 	}, r.URL.Path)
 }
 

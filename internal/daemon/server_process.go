@@ -85,6 +85,10 @@ type serverProcess struct {
 	stored struct {
 		sync.Mutex
 		clusterListen string // in force now, or after the restart that is under way
+
+		move        addressMove // the pending change of address
+		moveProblem string      // why it waits
+		moved       bool        // it is stored, and the server is restarting
 	}
 
 	leading struct {

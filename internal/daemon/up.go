@@ -21,10 +21,10 @@ func Up(ctx context.Context, cfg *Config, ready func()) error {
 	if err := cfg.joinAsServer(ctx); err != nil {
 		return err
 	}
-	if err := cmp.Or(cfg.Check(), cfg.settleWitness()); err != nil {
+	if err := cmp.Or(cfg.settleAddress(), cfg.Check(), cfg.settleWitness()); err != nil {
 		return err
 	}
-	return cfg.recoverIfRequested(serveWithHost(ctx, cfg, ready))
+	return cfg.recoverIfRequested(cfg.explainLostAddress(serveWithHost(ctx, cfg, ready)))
 }
 
 // joinAsServer makes a new machine a server of the cluster that Join names, and loads that cluster's settings.

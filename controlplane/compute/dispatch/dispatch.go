@@ -99,6 +99,8 @@ type session struct {
 	form form
 	// replaced is closed when the host has a newer session.
 	replaced chan struct{}
+	// flush makes the sender send its pending changes before the next command.
+	flush chan struct{}
 
 	mu      sync.Mutex
 	last    uint64
@@ -116,7 +118,7 @@ type session struct {
 func newSession(host string, gone <-chan struct{}) *session {
 	return &session{
 		host: host, out: make(chan *agentpb.ToAgent, 16), gone: gone, replaced: make(chan struct{}),
-		waiting: map[uint64]chan *agentpb.Reply{}, sent: map[string]time.Time{},
+		waiting: map[uint64]chan *agentpb.Reply{}, sent: map[string]time.Time{}, flush: make(chan struct{}),
 	}
 }
 
@@ -305,6 +307,8 @@ func (s *Server) send(ctx context.Context, stream agentpb.Control_SessionServer,
 		for looks := false; !looks; {
 			select {
 			case <-host.wake:
+				looks = true
+			case <-ses.flush:
 				looks = true
 			case <-host.soon:
 				if gathered == nil {

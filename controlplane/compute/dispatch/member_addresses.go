@@ -34,9 +34,11 @@ func (a *assigner) members() *agentpb.Item {
 	}
 	for s := range store.Servers.List(a.r) {
 		n++
-		host, _, _ := net.SplitHostPort(s.Address)
-		ip, _ := netip.ParseAddr(host) // host names are not resolved
-		known[ip] = true
+		for _, address := range []string{s.Address, s.NextAddress} {
+			host, _, _ := net.SplitHostPort(address)
+			ip, _ := netip.ParseAddr(host) // host names are not resolved
+			known[ip] = true
+		}
 		for _, ip := range s.IPv6 {
 			known[ip] = true
 		}

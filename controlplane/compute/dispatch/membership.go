@@ -36,6 +36,11 @@ func members(v store.Reader) *agentpb.Servers {
 		}
 		out.Servers = append(out.Servers, known)
 	}
+	for _, known := range out.Servers { // agents of all releases try each entry
+		if next := store.Servers.Get(v, known.Id).NextAddress; next != "" {
+			out.Servers = append(out.Servers, &agentpb.Server{Id: known.Id, Address: next, Keys: known.Keys})
+		}
+	}
 	for _, role := range []pki.Role{pki.RoleHost, pki.RoleServer} {
 		for m := range store.MembershipsByRemoved.All(v, string(role)) {
 			out.Removed = append(out.Removed, m.ID)

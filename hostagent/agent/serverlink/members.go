@@ -72,6 +72,7 @@ func (u *Link) Found(in *agentpb.Servers) {
 			return
 		}
 	}
+	u.dropHint()
 	u.follow(in.Authorities)
 }
 

@@ -150,20 +150,22 @@ func (u *Link) Settings() json.RawMessage { return u.cluster.Settings }
 
 // nextServer returns one server after the other.
 func (u *Link) nextServer() string {
+	all := u.Servers()
 	u.mu.Lock()
 	defer u.mu.Unlock()
 	u.turn++
-	return u.cluster.Addresses[u.turn%len(u.cluster.Addresses)]
+	return all[u.turn%len(all)]
 }
 
 // Source is this machine's address on the way to a server. Nothing is sent to learn it.
-func (u *Link) Source() (netip.Addr, error) {
-	c, err := net.Dial("udp", u.nextServer())
-	if err != nil {
-		return netip.Addr{}, err
+func (u *Link) Source() (_ netip.Addr, err error) {
+	for range u.Servers() { // a server's old or next address may have no route
+		var c net.Conn
+		if c, err = net.Dial("udp", u.nextServer()); err == nil {
+			return c.LocalAddr().(*net.UDPAddr).AddrPort().Addr().Unmap(), c.Close()
+		}
 	}
-	defer c.Close()
-	return c.LocalAddr().(*net.UDPAddr).AddrPort().Addr().Unmap(), nil
+	return netip.Addr{}, err
 }
 
 func dialTLS(ctx context.Context, host *pki.Member, address, proto string, accept func(pki.Identity) error) (net.Conn, error) {
@@ -178,7 +180,11 @@ const maxMessage = 64 << 20
 func (u *Link) Servers() []string {
 	u.mu.Lock()
 	defer u.mu.Unlock()
-	return slices.Clone(u.cluster.Addresses)
+	all := slices.Clone(u.cluster.Addresses)
+	if hint := Hinted(u.dir); hint != "" && !slices.Contains(all, hint) {
+		all = append(all, hint)
+	}
+	return all
 }
 
 // Dial opens a connection to the server at an address.

@@ -31,7 +31,7 @@ func clusterCommand() *cobra.Command {
 	return cli.Group(&cobra.Command{Use: "cluster", Short: "Manage the cluster's servers, membership and keys"},
 		clusterStatusCommand(), clusterMembersCommand(), clusterRemoveCommand(), forgetKeyCommand(), authorityCommand(),
 		clusterBackupCommand(), clusterRestoreCommand(), clusterRecoverCommand(), sealKeysCommand(), beginAnewCommand(),
-		upgradeCommand(), addressCommand())
+		upgradeCommand(), addressCommand(), readdressCommand())
 }
 
 func clusterStatusCommand() *cobra.Command {
@@ -146,6 +146,9 @@ func printOverview(cmd *cobra.Command, o *cluster.Overview) {
 	for _, s := range o.Servers {
 		if s.Witness {
 			cli.Printf(cmd, "%s (%s) is the witness\n", s.Name, s.ID)
+		}
+		if s.NextAddress != "" {
+			cli.Printf(cmd, "%s (%s) is waiting to move to %s\n", s.Name, s.ID, s.NextAddress)
 		}
 	}
 	if o.APIAddress != "" {

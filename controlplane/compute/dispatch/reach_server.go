@@ -1,0 +1,65 @@
+package dispatch
+
+import (
+	"context"
+	"errors"
+	"sync"
+	"time"
+
+	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/proto/agentpb"
+)
+
+// reachLimit is longer than the time for which a host tries to connect.
+const reachLimit = 10 * time.Second
+
+// HostContact is a host's response to ContactHosts.
+type HostContact struct {
+	Name string
+	// Answered says that the host has the current list of servers.
+	Answered bool
+	// Problem says why it cannot connect to the address.
+	Problem string `json:",omitempty"`
+}
+
+// ContactHosts sends the list of servers to all hosts, and waits for their replies. If address is set, each host also tries to
+// connect to it. It must be called on the leader.
+func (s *Server) ContactHosts(ctx context.Context, address string) []HostContact {
+	ctx, cancel := context.WithTimeout(ctx, reachLimit)
+	defer cancel()
+
+	v := s.DB.Stale()
+	all := make([]HostContact, 0, store.Hosts.Len(v))
+	var wg sync.WaitGroup
+	for h := range store.Hosts.List(v) {
+		if !removed(v, h.ID) {
+			all = append(all, HostContact{Name: h.Name})
+			c := &all[len(all)-1]
+			wg.Go(func() { c.Answered, c.Problem = s.contact(ctx, h.ID, address) })
+		}
+	}
+	wg.Wait()
+	return all
+}
+
+func (s *Server) contact(ctx context.Context, host, address string) (answered bool, problem string) {
+	s.mu.Lock()
+	ses := s.sessions[host]
+	s.mu.Unlock()
+	if ses == nil {
+		return false, ""
+	}
+
+	// A host saves the list before it reads the next message, so any reply confirms the list. That includes the refusal of an
+	// agent that does not know the command.
+	select {
+	case ses.flush <- struct{}{}:
+	case <-ses.gone:
+		return false, ""
+	case <-ctx.Done():
+		return false, ""
+	}
+	reply, err := s.Command(ctx, host, &agentpb.Command{Kind: &agentpb.Command_ReachServer{ReachServer: address}})
+	_, refused := errors.AsType[*agentpb.Error](err)
+	return err == nil || refused, string(reply.GetData())
+}

@@ -1,0 +1,60 @@
+package daemon
+
+import (
+	"cmp"
+	"errors"
+	"slices"
+
+	"github.com/micacloud/mica/controlplane/cluster"
+	"github.com/micacloud/mica/hostagent/agent/serverlink"
+	"github.com/micacloud/mica/internal/crypto/pki"
+)
+
+// errNoClusterPort answers a change of address on a single machine.
+var errNoClusterPort = errors.New("this server has no cluster port, so no other machine depends on its address. " +
+	"If the setting listen names the old address, change it and restart Mica")
+
+// ReaddressStopped records a move for a server that cannot start, because its machine has been renumbered. The server changes its
+// settings when it starts, because only it knows its flags.
+func ReaddressStopped(c *Config, in Readdress) (plan ReaddressPlan, err error) {
+	member, err := pki.OpenMember(c.PKIDir())
+	if err != nil || member == nil {
+		return plan, cmp.Or(err, errNoClusterPort)
+	}
+	from, err := cluster.SavedAddress(c.DataDir, member.Identity().ID)
+	if err != nil {
+		return plan, err
+	}
+	m, err := c.parseMove(from, in)
+	if err != nil {
+		return plan, err
+	}
+	if !c.renumbered(m) {
+		return plan, errors.New("the server is not running, or uses another --run-dir. Start it first, so that it can tell the hosts")
+	}
+
+	plan = ReaddressPlan{From: from, To: m.To.String(), Renumbered: true}
+	if in.DryRun {
+		return plan, nil
+	}
+	return plan, c.savePending(m)
+}
+
+// HintServer gives a host the new address of a server. It returns that address, and a function that reports whether a server has
+// confirmed it.
+func HintServer(c *Config, in Readdress) (address string, confirmed func() bool, err error) {
+	servers, err := c.hostOf()
+	if err != nil {
+		return "", nil, err
+	}
+	to, err := parseNewAddress(in.Address, cmp.Or(servers...))
+	if err != nil {
+		return "", nil, err
+	}
+
+	address = to.String()
+	if !in.DryRun && !slices.Contains(servers, address) {
+		err = serverlink.Hint(c.agentDir(), address)
+	}
+	return address, func() bool { return serverlink.Hinted(c.agentDir()) != address }, err
+}
