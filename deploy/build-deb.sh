@@ -42,7 +42,7 @@ install -D -m 644 "$here/../LICENSE" "$tree/usr/share/doc/mica/copyright"
 install -D -m 644 "$here/../NOTICE" "$tree/usr/share/doc/mica/NOTICE"
 licenses=$tree/usr/share/doc/mica/licenses.txt
 "$here/collect-licenses.sh" "$binary" > "$licenses"
-install -D -m 644 "$here/grafana.json" "$tree/usr/share/mica/grafana.json"
+install -D -m 644 -t "$tree/usr/share/mica" "$here"/grafana*.json "$here/prometheus-alerts.yml"
 install -D -m 644 "$here/../README.md" "$tree/usr/share/doc/mica/README.md"
 for shell in bash zsh fish; do
     case $shell in

@@ -306,9 +306,12 @@ func TestDocumentedMetrics(t *testing.T) {
 		t.Errorf("a request was not counted; there are %v", slices.Sorted(maps.Keys(exist)))
 	}
 	_, text := userDocs(t)
-	dashboard, err := os.ReadFile("../../deploy/grafana.json")
-	if text["deploy/grafana.json"] = string(dashboard); err != nil || !json.Valid(dashboard) {
-		t.Errorf("the dashboard is no JSON: %v", err)
+	dashboards, _ := filepath.Glob("../../deploy/grafana*.json")
+	for _, file := range append(dashboards, "../../deploy/prometheus-alerts.yml") {
+		body, err := os.ReadFile(file)
+		if text[file] = string(body); err != nil || strings.HasSuffix(file, ".json") && !json.Valid(body) {
+			t.Errorf("%s is unreadable or invalid: %v", file, err)
+		}
 	}
 	named := regexp.MustCompile(`\bmica_[a-z0-9_]+`)
 	for file, body := range text {

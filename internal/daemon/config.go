@@ -34,7 +34,7 @@ type Config struct {
 	ListenDNS   string   `flag:"listen-dns"`
 	DNSDomain   string   `flag:"dns-domain"`
 	NameServers []string `flag:"dns-name-servers"`
-	// ListenMetrics is for an agent by itself, which has no API.
+	// ListenMetrics serves /metrics to other machines.
 	ListenMetrics string `flag:"listen-metrics"`
 	// SerialListen is where SSH reaches serial consoles.
 	SerialListen string        `flag:"serial-console-listen"`

@@ -45,7 +45,7 @@ func AgentFlags(f *pflag.FlagSet) {
 	hostFlags(f)
 	joinFlags(f)
 	f.String("zone", "", "availability `zone` of this host, as a letter or a full name (default: the first zone)")
-	f.String("listen-metrics", "", "`HOST:PORT` on which to serve /metrics without authentication, such as 127.0.0.1:9180; empty disables it")
+	metricsFlag(f)
 	f.Lookup("host-zone").Hidden = true
 	f.StringSlice("region", []string{"us-east-1"}, "regions to serve")
 	_ = f.MarkHidden("region") // the servers say which
@@ -54,8 +54,13 @@ func AgentFlags(f *pflag.FlagSet) {
 // ClusterFlags declares how a server takes part in a cluster, for commands that work on a server's data directory.
 func ClusterFlags(f *pflag.FlagSet) { clusterFlags(f, ":"+join.DefaultPort) }
 
+func metricsFlag(f *pflag.FlagSet) {
+	f.String("listen-metrics", "", "`HOST:PORT` on which to serve /metrics without authentication, such as 127.0.0.1:9180; empty disables it")
+}
+
 // apiFlags are a server's.
 func apiFlags(f *pflag.FlagSet) {
+	metricsFlag(f)
 	f.StringSlice("region", []string{"us-east-1"}, "`regions` to serve, each as NAME, or as NAME=a+b to list its zones; "+
 		"do not rename or remove a region that is in use")
 	f.StringSlice("zones", []string{"a"}, "availability `zones` for regions that do not list their own, as letters or full names; "+

@@ -97,8 +97,9 @@ var groups = []group{
 		prepare: []string{install + "long-race"},
 	},
 	{
-		name: testkit.GroupScaling, about: "Auto Scaling of real guests under faults, and guests' metrics",
+		name: testkit.GroupScaling, about: "Auto Scaling of real guests under faults, guests' metrics, dashboards and alerts",
 		typical: 4 * time.Minute,
+		prepare: []string{install + "long-monitoring"},
 	},
 	{
 		name: testkit.GroupStorage, about: "Ceph, volumes that load from snapshots, and volumes and buckets under faults",
@@ -113,6 +114,7 @@ var groups = []group{
 
 // slowTests has the estimates of tests that take much more or less time than is typical of their group, on two cores without KVM.
 var slowTests = map[string]time.Duration{
+	"TestAlertsFireAndStayQuiet":             time.Minute,
 	"TestCephSurvivesAHost":                  14 * time.Minute,
 	"TestCephUnderSystemd":                   58 * time.Minute,
 	"TestCommandsForAHostsData":              7 * time.Minute,
