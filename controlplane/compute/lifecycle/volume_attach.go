@@ -32,6 +32,22 @@ func LaunchVolume(tx *store.Tx, v model.Volume, root bool) error {
 	return store.Volumes.Put(tx, &v)
 }
 
+// AttachUnbooted is for an instance that was stopped before its first guest began. Its volumes become like new volumes that
+// were attached to a stopped instance, whose files are created when they are first used.
+func AttachUnbooted(tx *store.Tx, instance string) error {
+	for _, v := range volumesOf(tx, instance) {
+		if v.State != model.VolumeCreating {
+			continue
+		}
+		next := *v
+		next.State, next.Attachment = model.VolumeInUse, ids.New(ids.VolumeAttach)
+		if err := store.Volumes.Put(tx, &next); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
 // DeleteVolume deletes a volume that is not attached to an instance.
 func DeleteVolume(tx *store.Tx, v *model.Volume) error {
 	if v.Instance != "" || v.State == model.VolumeDeleting {

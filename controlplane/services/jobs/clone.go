@@ -64,15 +64,13 @@ func (s *service) clonePlan(c *action.Call, source, image, name string) (*job.Pl
 	if err != nil {
 		return nil, err
 	}
-	for other := range store.InstancesByAccount.All(c, c.Account) {
-		if other.Region == c.Region && other.Tags["Name"] == name && other.Effective() != model.WantTerminated {
-			return nil, refuse("an instance named %q already exists; choose another name", name)
-		}
+	if err := nameIsFree(c, name); err != nil {
+		return nil, err
 	}
 
 	p := &clone{Source: i.ID, Name: name, Image: image}
 	plan := &job.Plan{Kind: cloneKind, Subject: i.ID, Name: name, Data: p, Steps: []string{"groups", "launch", "await-start"}}
-	plan.Locks = []string{fmt.Sprintf("clone %s %s %s", c.Account, c.Region, name)}
+	plan.Locks = []string{nameLock(c, name)}
 	if err := job.Admit(c, plan); err != nil {
 		return nil, err
 	}
@@ -250,8 +248,10 @@ func (p *clone) awaitStart(r *job.Run) error {
 	return job.Wait("the guest has not started yet")
 }
 
-// terminate removes a clone with all its volumes, whatever protection it has inherited.
-func (p *clone) terminate(r *job.Run) error {
+func (p *clone) terminate(r *job.Run) error { return terminateResult(r) }
+
+// terminateResult removes the instance that a job has created, with all its volumes, whatever protection it has inherited.
+func terminateResult(r *job.Run) error {
 	i := store.Instances.Get(r, r.Job.Result)
 	if r.Job.Result = ""; i == nil {
 		return nil

@@ -38,7 +38,7 @@ var importKind = job.Define(importName,
 	job.Step[machineImport]{
 		Name: "launch", Title: "Creating the instance", Do: (*machineImport).launchPatiently, Undo: (*machineImport).terminate, Cancelable: true,
 	},
-	job.Step[machineImport]{Name: "await-volumes", Title: "Creating the volumes", Do: (*machineImport).awaitVolumes, Cancelable: true},
+	job.Step[machineImport]{Name: "await-volumes", Title: "Attaching the volumes", Do: (*machineImport).awaitVolumes, Cancelable: true},
 	job.Step[machineImport]{Name: "clean", Title: "Deleting the temporary snapshots", Do: (*machineImport).deleteSnapshots, Final: true},
 )
 
@@ -221,29 +221,19 @@ func (p *machineImport) addInterfaces(r *job.Run, in *gen.RunInstancesRequest) e
 	return nil
 }
 
-// awaitVolumes waits until the instance can be started.
+// awaitVolumes waits until the instance can be started. Like any volumes from snapshots, its volumes load while its guest runs.
 func (p *machineImport) awaitVolumes(r *job.Run) error {
 	i, err := living(r.Call, r.Job.Result)
 	if err != nil || i.Epoch > 1 { // its user has started it
 		return err
 	}
-	for _, v := range attachedTo(r, i.ID) {
-		switch {
-		case hostUp(r, v.Host) != nil:
-			return job.Trouble(importPatience, "the host is down")
-		case v.Fault != "":
-			return job.Trouble(importPatience, "%s: %s", v.Device, v.Fault)
-		case v.State == model.VolumeCreating:
-			return job.Wait("")
-		}
-	}
 	if lifecycle.State(r, i) != model.StateStopped {
-		return job.Wait("")
+		return job.Wait("waiting for the host")
 	}
-	return nil
+	return lifecycle.AttachUnbooted(r.Tx, i.ID)
 }
 
 func (p *machineImport) terminate(r *job.Run) error {
 	r.Job.Subject = r.Job.Name
-	return new(clone).terminate(r)
+	return terminateResult(r)
 }

@@ -5,7 +5,9 @@ import (
 	"errors"
 	"fmt"
 	"net"
+	"regexp"
 	"slices"
+	"strings"
 
 	"github.com/google/uuid"
 	"golang.org/x/text/encoding/unicode"
@@ -40,6 +42,9 @@ func (m *Machine) RootBus() string {
 
 // Fit changes what an instance cannot have, and records each change in Lost. It fails if no instance can replace the machine.
 func (m *Machine) Fit() error {
+	if len(m.Disks) == 0 {
+		return errors.New("the machine has no disk to copy; a disk on a passed-through controller cannot be imported")
+	}
 	if m.MemoryMiB < customtype.MinMemoryMiB {
 		m.Lose("The memory grows from %d MiB to the minimum of %d MiB.", m.MemoryMiB, customtype.MinMemoryMiB)
 		m.MemoryMiB = customtype.MinMemoryMiB
@@ -61,13 +66,23 @@ func (m *Machine) Fit() error {
 	return m.fitDisks()
 }
 
-func (m *Machine) fitDisks() (err error) {
-	if len(m.Disks) == 0 {
-		return errors.New("the machine has no disk to copy; a disk on a passed-through controller cannot be imported")
+// loseArguments notes custom arguments of QEMU.
+func (m *Machine) loseArguments(text string) {
+	m.Lose("Custom QEMU arguments are dropped.")
+	if strings.Contains(text, "applesmc") {
+		m.Lose("The Apple SMC device is removed, so macOS will probably not boot.")
 	}
+}
+
+var physicalDisk = regexp.MustCompile(`^/dev/(disk/by-|(sd[a-z]|nvme\d)[^/]*$)`)
+
+func (m *Machine) fitDisks() (err error) {
 	for _, d := range m.Disks {
 		if d.Problem != "" {
 			err = errors.Join(err, fmt.Errorf("the disk %s %s, or leave it out with --skip-disk %s", d.Name, d.Problem, d.Name))
+		}
+		if physicalDisk.MatchString(d.Path) {
+			m.Lose("The physical disk %s is copied whole into a volume. To leave it out, pass --skip-disk %s.", d.Path, d.Name)
 		}
 		if d.Bus != m.RootBus() {
 			m.Lose("The disk %s moves from %s to %s, so the guest needs that driver and may name the disk differently.", d.Name, d.Bus, m.RootBus())
@@ -107,7 +122,6 @@ func (m *Machine) fitInterfaces() {
 
 // The sentences that several sources share.
 const (
-	lostArguments  = "Custom QEMU arguments are dropped."
 	lostPinning    = "CPU pinning, CPU limits, NUMA nodes and huge pages are dropped."
 	lostSound      = "The sound card is removed."
 	lostSMBIOS     = "SMBIOS strings other than the UUID, such as the serial number, are dropped."

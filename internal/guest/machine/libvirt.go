@@ -118,25 +118,43 @@ func (m *Machine) libvirtFirmware(d element) {
 	}
 }
 
-func (m *Machine) libvirtDisks(d element) {
-	// Without a boot order, libvirt sorts the disks of each bus by name, and keeps the buses in the order of their first disks.
+func removable(disk element) bool {
+	return disk.get("@device") == "cdrom" || disk.get("@device") == "floppy"
+}
+
+// libvirtOrder returns the boot disk, and then the others in libvirt's order: the buses as they first appear, and each by name.
+func (m *Machine) libvirtOrder(d element) []element {
 	disks := d.all("devices/disk")
 	var buses []string
 	for _, e := range disks {
 		buses = append(buses, e.get("target@bus"))
 	}
+	first := math.MaxInt
+	for _, e := range disks {
+		if order, err := strconv.Atoi(e.get("boot@order")); err == nil && !removable(e) {
+			if first != math.MaxInt {
+				m.Lose("Of the disks in the boot order, only the first remains in it.")
+			}
+			first = min(first, order)
+		}
+	}
 	rank := func(e element) []int {
-		order, _ := strconv.Atoi(e.get("boot@order"))
-		return []int{cmp.Or(order, math.MaxInt), slices.Index(buses, e.get("target@bus")), len(e.get("target@dev"))}
+		if e.get("boot@order") == strconv.Itoa(first) {
+			return nil
+		}
+		return []int{slices.Index(buses, e.get("target@bus")), len(e.get("target@dev"))}
 	}
 	slices.SortStableFunc(disks, func(a, b element) int {
 		return cmp.Or(slices.Compare(rank(a), rank(b)), cmp.Compare(a.get("target@dev"), b.get("target@dev")))
 	})
+	return disks
+}
 
-	for _, e := range disks {
+func (m *Machine) libvirtDisks(d element) {
+	for _, e := range m.libvirtOrder(d) {
 		disk := libvirtImage(e)
 		disk.Name, disk.Bus = e.get("target@dev"), libvirtBus(d, e)
-		if kind := e.get("@device"); kind == "cdrom" || kind == "floppy" {
+		if removable(e) {
 			if disk.Path != "" {
 				m.CDs = append(m.CDs, disk)
 			}
@@ -246,7 +264,7 @@ func (m *Machine) libvirtInterface(e element) {
 
 func (m *Machine) libvirtSettings(d element) {
 	if d.has("commandline") || d.has("override") {
-		m.Lose(lostArguments)
+		m.loseArguments(fmt.Sprint(d.all("commandline")))
 	}
 	if slices.ContainsFunc([]string{"cputune", "numatune", "cpu/numa", "memoryBacking/hugepages"}, d.has) || d.get("vcpu@cpuset") != "" {
 		m.Lose(lostPinning)

@@ -127,7 +127,7 @@ func (m *Machine) proxmoxSetting(c map[string]string, key string) {
 	case "virtiofs":
 		m.Lose(lostShare, p.main("dirid"))
 	case "args":
-		m.Lose(lostArguments)
+		m.loseArguments(c[key])
 	case "affinity", "cpulimit", "hugepages", "numa":
 		m.Lose(lostPinning)
 	case "audio":
