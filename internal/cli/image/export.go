@@ -3,8 +3,6 @@ package image
 import (
 	"cmp"
 	"context"
-	"crypto/sha256"
-	"encoding/base64"
 	"errors"
 	"fmt"
 	"io"
@@ -91,19 +89,11 @@ func fetchSnapshot(ctx context.Context, c *cli.API, id, path string) error {
 		}
 
 		for _, x := range page.Blocks {
-			b, err := client.Do(ctx, c.Client, &ebs.GetSnapshotBlockRequest{
-				SnapshotId: &id, BlockIndex: x.BlockIndex, BlockToken: x.BlockToken,
-			})
+			data, err := c.SnapshotBlock(ctx, id, x)
 			if err != nil {
-				return fmt.Errorf("block %d of %s: %w", *x.BlockIndex, id, err)
+				return err
 			}
-			sum := sha256.Sum256(b.BlockData)
-			if base64.StdEncoding.EncodeToString(sum[:]) != ptr.Val(b.Checksum) ||
-				int64(len(b.BlockData)) != ptr.Val(b.DataLength) {
-				return fmt.Errorf("block %d of %s was corrupted in transit: its checksum or length does not match",
-					*x.BlockIndex, id)
-			}
-			if _, err := out.WriteAt(b.BlockData, *x.BlockIndex*blockSize); err != nil {
+			if _, err := out.WriteAt(data, *x.BlockIndex*blockSize); err != nil {
 				return err
 			}
 		}

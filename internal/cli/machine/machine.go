@@ -5,5 +5,5 @@ import "github.com/spf13/cobra"
 
 // Commands returns the top-level commands.
 func Commands() []*cobra.Command {
-	return []*cobra.Command{importCommand()}
+	return []*cobra.Command{importCommand(), exportCommand()}
 }
