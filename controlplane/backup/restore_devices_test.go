@@ -90,3 +90,30 @@ func TestARestoredCopyLeavesDevicesWithTheOriginal(t *testing.T) {
 		}
 	})
 }
+
+// A copy that booted once with EC2's identity would have lost its SSH host keys.
+func TestARestoredCopyHasTheHardwareButNotTheUUID(t *testing.T) {
+	simulated(t, func(t *testing.T, c *cloud) {
+		c.addDefaultVPC()
+		host := c.firstHost().ID
+		id, _, _ := c.addInstance(host)
+		tags := model.Tags{
+			model.TagHardware: "scsi", model.TagEC2Identity: "off", model.TagWatchdog: "reset", model.TagUUID: "6f1c2a9e-4b7d-4e35-9a10-c3d58e7f0b24",
+		}
+		features := []string{model.FeatureHardware, model.FeaturePeripherals, model.FeatureKeptHardware}
+		c.change(func(tx *store.Tx) error {
+			return errors.Join(
+				edit(tx, store.Hosts, host, func(h *model.Host) { h.Features = slices.Concat(h.Features, features) }),
+				edit(tx, store.Instances, id, func(i *model.Instance) { i.Type, i.Tags = "t3.nano", tags }))
+		})
+		c.on(Settings{})
+
+		out, err := c.restore(Request{ID: id})
+		c.must(err)
+		i := store.Instances.Get(c.db.Stale(), out.Instance)
+		want := model.Peripherals{Tablet: true, SCSI: true, Watchdog: true, NoEC2Identity: true}
+		if first := lifecycle.Boot(c.db.Stale(), i).Hardware.Peripherals; first != want || i.Peripherals() != want {
+			t.Errorf("the copy boots with %+v, and later with %+v", first, i.Peripherals())
+		}
+	})
+}

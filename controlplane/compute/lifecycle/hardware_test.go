@@ -54,3 +54,34 @@ func TestAGuestHibernatedBeforeSchema6NeedsItsHostsProcessor(t *testing.T) {
 		t.Errorf("it needs %+v", got)
 	}
 }
+
+func TestKeptHardwareNeedsANewerHost(t *testing.T) {
+	old := &model.Host{Up: true, Migration: "host:1", Features: []string{model.FeatureHardware, model.FeaturePeripherals}}
+	i := &model.Instance{Tags: model.Tags{model.TagWatchdog: model.WatchdogReset}}
+	if hardwareOn(i, old, 512).Peripherals.Watchdog {
+		t.Error("a restart on an older host claims a watchdog")
+	}
+	if why := unfit(i, &model.Boot{Hardware: model.Hardware{Peripherals: i.Peripherals()}}, old, old); !strings.Contains(why, "watchdog") {
+		t.Errorf("a migration to an older host: %q", why)
+	}
+}
+
+func TestNoGuestMovesToAHostUnderMemoryPressure(t *testing.T) {
+	w := movers(t)
+	report := func(host, pressure string) {
+		w.update(func(tx *store.Tx) error { return ReportHost(tx, host, HostReport{MemoryPressure: pressure}) })
+	}
+
+	report("host-1", "little memory") // guests can still leave
+	report("host-2", "little memory")
+	if _, err := w.migrate("host-2"); err == nil || !strings.Contains(err.Error(), "under memory pressure") {
+		t.Fatalf("a move to a host under pressure: %v", err)
+	}
+	if got := Trouble(store.Hosts.Get(w.view(), "host-2")); !strings.Contains(got, "little memory") {
+		t.Errorf("the operator sees %q", got)
+	}
+
+	report("host-2", "")
+	_, err := w.migrate("host-2")
+	w.must(err)
+}

@@ -151,7 +151,7 @@ func TestTagsChooseTheHardware(t *testing.T) {
 	}
 	id := c.running()
 	c.wantPeripherals(id, model.Peripherals{})
-	c.fails("InvalidParameterValue", "virtio or compatible", "CreateTags", tag(id, model.TagHardware, "ide")...)
+	c.fails("InvalidParameterValue", "virtio, scsi or compatible", "CreateTags", tag(id, model.TagHardware, "ide")...)
 	c.fails("InvalidParameterValue", "disk or cdrom", "CreateTags", tag(id, model.TagBoot, "net")...)
 	c.fails("IncorrectInstanceState", "without CD drives", "AttachVolume", c.attachParams(id, "/dev/sr0")...)
 
@@ -214,5 +214,42 @@ func TestAHybridISOThatIsImportedAgain(t *testing.T) {
 	require.NoError(t, err)
 	if id, err := again("live", true); id != disk || err != nil || c.layout(disk) != "/dev/xvda:2*" {
 		t.Errorf("importing it again returned %q, %v, and the image has %s", id, err, c.layout(disk))
+	}
+}
+
+func TestKeptHardwareTags(t *testing.T) {
+	const uuid = "6f1c2a9e-4b7d-4e35-9a10-c3d58e7f0b24"
+	c := newCloud(t)
+	c.givesPeripherals()
+	id := c.running()
+	tag := func(key, value string) []string {
+		return []string{"ResourceId.1", id, "Tag.1.Key", key, "Tag.1.Value", value}
+	}
+	isSCSI := func() bool {
+		out := ok[gen.DescribeInstancesResult](c, "DescribeInstances", "Filter.1.Name", model.TagHardware, "Filter.1.Value.1", "scsi")
+		return len(out.Reservations) > 0
+	}
+
+	for _, bad := range []string{"", uuid + ",serial=1", "{" + uuid + "}", uuid[1:], "00000000-0000-0000-0000-000000000000"} {
+		c.fails("InvalidParameterValue", "Expecting a UUID", "CreateTags", tag(model.TagUUID, bad)...)
+	}
+	c.fails("InvalidParameterValue", "on or off", "CreateTags", tag(model.TagEC2Identity, "false")...)
+	c.fails("InvalidParameterValue", "reset or off", "CreateTags", tag(model.TagWatchdog, "poweroff")...)
+
+	tags := model.Tags{model.TagHardware: "scsi", model.TagUUID: strings.ToUpper(uuid), model.TagEC2Identity: "off", model.TagWatchdog: "reset"}
+	for key, value := range tags {
+		ok[gen.CreateTagsResult](c, "CreateTags", tag(key, value)...)
+		c.fails("Unsupported", "upgrade the hosts", "RunInstances", "ImageId", c.row(id).ImageID, "MinCount", "1", "MaxCount", "1",
+			"TagSpecification.1.ResourceType", "instance", "TagSpecification.1.Tag.1.Key", key, "TagSpecification.1.Tag.1.Value", value)
+	}
+	if isSCSI() {
+		t.Error("the running guest's hardware has changed")
+	}
+
+	c.hostOffers(model.FeatureHardware, model.FeaturePeripherals, model.FeatureKeptHardware)
+	c.restarted(id)
+	c.wantPeripherals(id, model.Peripherals{SCSI: true, Watchdog: true, NoEC2Identity: true, UUID: uuid})
+	if !isSCSI() {
+		t.Error("the filter does not find the instance")
 	}
 }
