@@ -288,7 +288,7 @@ func (a *assigner) metadata(b *model.Boot, i *model.Instance) *agentpb.Metadata 
 		AmiId: i.ImageID, LaunchIndex: int32(i.LaunchIndex), InstanceType: i.Type, ReservationId: i.ReservationID,
 		KeyName: i.KeyName, PublicKey: i.PublicKey, UserData: i.UserData, Tags: i.Tags, RootDevice: i.RootDevice, Arch: i.Arch,
 		HttpTokens: i.Metadata.HTTPTokens, HopLimit: int32(i.Metadata.HopLimit), HttpEndpoint: i.Metadata.HTTPEndpoint, InstanceTags: i.Metadata.InstanceTags,
-		PendingUnixNano: b.Created.UnixNano(), Notices: a.notices(i),
+		PendingUnixNano: b.Created.UnixNano(), Notices: a.notices(b, i),
 	}
 	if i.Metadata.HTTPIPv6 == "enabled" {
 		m.HttpProtocolIpv6 = i.Metadata.HTTPIPv6

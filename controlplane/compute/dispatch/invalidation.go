@@ -98,6 +98,7 @@ func matters(x store.Write) bool {
 			h.Edge = model.HostEdge{IPv6: h.Edge.IPv6} // the AAAA records of aliases follow the mode and the LAN's prefix
 			h.Edge.IPv6.Problem = ""
 			h.Machine, h.Failing, h.RepositoryPlace, h.LastRepository, h.PeerCopies = "", model.Failing{}, "", "", ""
+			h.Maintenance = h.Registered
 			h.Retiring, h.RetireProblem, h.Pools, h.Drives = false, "", nil, nil
 		})
 	}

@@ -9,15 +9,19 @@ import (
 )
 
 // notices returns a guest's metadata entries about its lifecycle and upcoming events, by path.
-func (a *assigner) notices(i *model.Instance) map[string]string {
+func (a *assigner) notices(b *model.Boot, i *model.Instance) map[string]string {
 	var member *model.ScalingInstance
 	if i.Tags["aws:autoscaling:groupName"] != "" {
 		member = store.ScalingInstances.Get(a.r, i.ID)
 	}
-	if member == nil && i.Spot.Request == "" {
+	if member == nil && i.Spot.Request == "" && b.ScheduledStop.IsZero() {
 		return nil
 	}
 	out := map[string]string{}
+	if !b.ScheduledStop.IsZero() {
+		out["events/maintenance/scheduled"] = fmt.Sprintf(`[{"NotBefore":%q,"Code":%q,"Description":%q,"EventId":%q,"State":"active"}]`,
+			b.ScheduledStop.UTC().Format("2 Jan 2006 15:04:05 GMT"), model.StopEventCode, model.StopEventDescription, b.StopEventID())
+	}
 	if member != nil {
 		g := new(model.ScalingGroup)
 		if member.State.Warmed() { // other members then need no recomputation when the group changes

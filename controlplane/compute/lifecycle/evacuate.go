@@ -26,6 +26,7 @@ type Evacuated struct {
 	Moving  []string          // instances whose migration was started
 	Waiting []string          // instances that wait for other migrations, a pending operation or a host
 	Stopped map[string]string // instances that were stopped because they cannot migrate, with the reasons
+	Stuck   map[string]string // like Stopped, on a host whose maintenance decides when they stop
 }
 
 // Evacuate cordons a host and migrates its instances to other hosts, a few at a time. An instance that cannot migrate
@@ -42,7 +43,7 @@ func Evacuate(tx *store.Tx, id string, policy scheduler.Policy) (out Evacuated, 
 			return out, err
 		}
 	}
-	out.Stopped = map[string]string{}
+	out.Stopped, out.Stuck = map[string]string{}, map[string]string{}
 	leaving := 0
 	for _, b := range live(tx, id) {
 		if b.Incoming() { // a guest is migrating to the draining host
@@ -64,7 +65,7 @@ func Evacuate(tx *store.Tx, id string, policy scheduler.Policy) (out Evacuated, 
 			out.Waiting = append(out.Waiting, i.ID)
 			continue
 		}
-		why, final, err := leave(tx, i, policy)
+		why, final, err := leave(tx, i, b, policy)
 		if err != nil {
 			return out, err
 		}
@@ -75,6 +76,10 @@ func Evacuate(tx *store.Tx, id string, policy scheduler.Policy) (out Evacuated, 
 		}
 		if !final && away(tx, h) {
 			out.Waiting = append(out.Waiting, i.ID)
+			continue
+		}
+		if !h.Maintenance.IsZero() {
+			out.Stuck[i.ID] = why
 			continue
 		}
 		out.Stopped[i.ID] = why
@@ -104,17 +109,19 @@ func away(r store.Reader, from *model.Host) bool {
 
 // leave starts the migration of an instance. If the instance cannot migrate, leave returns the reason and whether it is
 // final. A lack of capacity and a host that is down are not final.
-func leave(tx *store.Tx, i *model.Instance, policy scheduler.Policy) (why string, final bool, err error) {
-	failed, last := 0, ""
+func leave(tx *store.Tx, i *model.Instance, current *model.Boot, policy scheduler.Policy) (why string, final bool, err error) {
+	failed, last, since := 0, "", hostOf(tx, i).Maintenance // each maintenance tries anew
 	for b := range store.BootsByInstance.All(tx, i.ID) {
-		if b.Move.By == byDrain && b.Move.Epoch == i.Epoch && b.Migrating() && b.Phase >= model.PhaseEnded {
+		if b.Move.By == byDrain && b.Move.Epoch == i.Epoch && b.Migrating() && b.Phase >= model.PhaseEnded && !b.Created.Before(since) {
 			failed, last = failed+1, b.Reason.Message
 		}
 	}
 	if failed >= leavingTries {
 		return last, true, nil
 	}
-	_, err = Migrate(tx, i.ID, "", byDrain, policy)
+	if err = tied(tx, i, current); err == nil {
+		_, err = migrate(tx, current, "", byDrain, policy)
+	}
 	if refused, ok := errors.AsType[*apierr.Error](err); ok {
 		return refused.Message, refused.Code == "IncorrectInstanceState" && hostOf(tx, i).Up, nil
 	}

@@ -3,6 +3,7 @@ package lifecycle
 import (
 	"fmt"
 	"slices"
+	"time"
 
 	"github.com/micacloud/mica/controlplane/compute/copies"
 	"github.com/micacloud/mica/controlplane/compute/scheduler"
@@ -24,7 +25,10 @@ func Cordon(tx *store.Tx, id string, on bool) error {
 	next := *h
 	next.Cordoned, next.Draining = on, on && h.Draining
 	if !on {
-		next.Failing, next.Retiring, next.RetireProblem = model.Failing{}, false, ""
+		next.Failing, next.Retiring, next.RetireProblem, next.Maintenance = model.Failing{}, false, "", time.Time{}
+		if err := cancelStops(tx, id); err != nil {
+			return err
+		}
 	}
 	return store.Hosts.Put(tx, &next)
 }

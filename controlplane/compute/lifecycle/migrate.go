@@ -23,12 +23,17 @@ const MoveLimit = 30 * time.Minute
 // Migrate starts the live migration of a running instance, and returns the destination boot. to is the ID of the
 // destination host. If it is empty, the scheduler chooses the host.
 func Migrate(tx *store.Tx, id, to, by string, policy scheduler.Policy) (*model.Boot, error) {
-	i := store.Instances.Get(tx, id)
-	old, err := movable(tx, i)
+	old, err := movable(tx, store.Instances.Get(tx, id))
 	if err != nil {
 		return nil, err
 	}
-	was := store.Hosts.Get(tx, old.Host)
+	return migrate(tx, old, to, by, policy)
+}
+
+// migrate is Migrate for a guest that is known to be movable.
+func migrate(tx *store.Tx, old *model.Boot, to, by string, policy scheduler.Policy) (*model.Boot, error) {
+	id := old.Instance
+	i, was := store.Instances.Get(tx, id), store.Hosts.Get(tx, old.Host)
 	request := shelter(tx, i, old, was)
 	request.Cores = coresOfGuest(old)
 	if was.Storage == "" {
@@ -85,13 +90,8 @@ func movable(r store.Reader, i *model.Instance) (*model.Boot, error) {
 	if m := IncomingMigration(r, i.ID); m != nil {
 		return nil, apierr.New("IncorrectInstanceState", "instance %s is already migrating to host %s", i.ID, m.Host)
 	}
-	if len(b.Devices) > 0 {
-		return nil, apierr.New("IncorrectInstanceState",
-			"instance %s has a device of its host, which cannot be migrated; stop and start the instance instead", i.ID)
-	}
-	if i.Store.Disks > 0 {
-		return nil, apierr.New("IncorrectInstanceState",
-			"instance %s has an instance store, which cannot be migrated; stop and start the instance instead", i.ID)
+	if err := tied(r, i, b); err != nil {
+		return nil, err
 	}
 	if changesDisks(r, i.ID) {
 		return nil, apierr.New("IncorrectState", "instance %s is attaching or detaching a volume; try again when that is complete", i.ID)
@@ -103,17 +103,30 @@ func movable(r store.Reader, i *model.Instance) (*model.Boot, error) {
 		return nil, apierr.New("IncorrectState",
 			"volume %s of instance %s is still loading from its snapshot (%d%%); try again when it is fully loaded", v.ID, i.ID, v.Loaded)
 	}
+	return b, nil
+}
+
+// tied returns an error if a guest cannot leave its host, even when its pending operations are complete.
+func tied(r store.Reader, i *model.Instance, b *model.Boot) error {
+	if len(b.Devices) > 0 {
+		return apierr.New("IncorrectInstanceState",
+			"instance %s has a device of its host, which cannot be migrated; stop and start the instance instead", i.ID)
+	}
+	if i.Store.Disks > 0 {
+		return apierr.New("IncorrectInstanceState",
+			"instance %s has an instance store, which cannot be migrated; stop and start the instance instead", i.ID)
+	}
 	if i.Placement.Tenancy == "host" && i.Placement.Affinity == "host" {
-		return nil, apierr.New("IncorrectInstanceState", "instance %s has host affinity and cannot leave its Dedicated Host", i.ID)
+		return apierr.New("IncorrectInstanceState", "instance %s has host affinity and cannot leave its Dedicated Host", i.ID)
 	}
 	h := store.Hosts.Get(r, b.Host)
 	switch {
 	case h == nil || !h.Up:
-		return nil, apierr.New("IncorrectInstanceState", "host %s of instance %s is down", b.Host, i.ID)
+		return apierr.New("IncorrectInstanceState", "host %s of instance %s is down", b.Host, i.ID)
 	case h.Migration == "":
-		return nil, apierr.New("IncorrectInstanceState", "host %s cannot connect to other hosts (see --underlay)", b.Host)
+		return apierr.New("IncorrectInstanceState", "host %s cannot connect to other hosts (see --underlay)", b.Host)
 	}
-	return b, nil
+	return nil
 }
 
 // IncomingMigration returns the destination boot of an instance's migration in progress, or nil.

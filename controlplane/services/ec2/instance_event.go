@@ -12,11 +12,15 @@ import (
 // eventShown is how long an event is described after it is over.
 const eventShown = 14 * 24 * time.Hour
 
-// eventsOf describes that an instance's guest is being started again, or was: by EC2's code for
-// a reboot of the host, or of the instance alone.
+// eventsOf returns an instance's scheduled events: a stop for maintenance, and a restart of its guest that is or was under way.
 func eventsOf(i *instanceRow) []*gen.InstanceStatusEvent {
 	out := []*gen.InstanceStatusEvent{}
 	b := i.boot
+	if i.state == model.StateRunning && b != nil && !b.ScheduledStop.IsZero() {
+		out = append(out, &gen.InstanceStatusEvent{
+			InstanceEventId: new(b.StopEventID()), Code: new(model.StopEventCode), Description: new(model.StopEventDescription), NotBefore: &b.ScheduledStop,
+		})
+	}
 	if i.state != model.StateRunning || b == nil || b.Restart.Why == "" {
 		return out
 	}

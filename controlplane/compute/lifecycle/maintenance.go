@@ -1,0 +1,73 @@
+package lifecycle
+
+import (
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
+)
+
+// forMaintenance is the state reason of an instance that its host's maintenance starts again.
+var forMaintenance = model.ReasonFor(Retired.Code, "Stopped for the maintenance of its host")
+
+// BeginMaintenance drains a host without stopping any instance.
+func BeginMaintenance(tx *store.Tx, h *model.Host) error {
+	next := *h
+	next.Cordoned, next.Draining, next.Maintenance = true, true, tx.Now()
+	return store.Hosts.Put(tx, &next)
+}
+
+// Maintained reports whether a job is maintaining a host now.
+func Maintained(r store.Reader, h *model.Host) bool {
+	j := store.JobsByLock.First(r, model.LockMachines)
+	return j != nil && !h.Maintenance.Before(j.Created)
+}
+
+// ScheduleStop announces the stop of an instance's guest on a host, unless it has been announced.
+func ScheduleStop(tx *store.Tx, host, instance string, at time.Time) error {
+	for b := range store.BootsByInstance.All(tx, instance) {
+		if b.Host == host && b.Phase < model.PhaseEnded && b.ScheduledStop.IsZero() {
+			next := *b
+			next.ScheduledStop = at
+			return store.Boots.Put(tx, &next)
+		}
+	}
+	return nil
+}
+
+// cancelStops withdraws the announcements on a host.
+func cancelStops(tx *store.Tx, host string) error {
+	for _, b := range live(tx, host) {
+		if b.ScheduledStop.IsZero() {
+			continue
+		}
+		next := *b
+		next.ScheduledStop = time.Time{}
+		if err := store.Boots.Put(tx, &next); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// StopForMaintenance asks an instance that cannot migrate to shut down.
+func StopForMaintenance(tx *store.Tx, i *model.Instance, why string) error {
+	reason := forMaintenance
+	reason.Message += ", because it cannot be migrated: " + why
+	return stopFor(tx, i, model.WantStopped, reason)
+}
+
+// StoppedForMaintenance returns the instances that a host's maintenance has stopped or is stopping, and that nobody has started since.
+func StoppedForMaintenance(r store.Reader, host string) (all []*model.Instance) {
+	for v := range store.VolumesByHost.All(r, host) {
+		i := store.Instances.Get(r, v.Instance)
+		if i != nil && i.RootVolume == v.ID && v.Host == host && i.Effective() == model.WantStopped &&
+			strings.HasPrefix(i.Reason.Message, forMaintenance.Message) {
+			all = append(all, i)
+		}
+	}
+	slices.SortFunc(all, func(a, b *model.Instance) int { return a.Created.Compare(b.Created) })
+	return all
+}
