@@ -20,6 +20,7 @@ import (
 	"github.com/micacloud/mica/controlplane/compute/publisher"
 	"github.com/micacloud/mica/controlplane/compute/rebalance"
 	"github.com/micacloud/mica/controlplane/compute/scheduler"
+	"github.com/micacloud/mica/controlplane/maintenance"
 	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
@@ -90,10 +91,11 @@ type API struct {
 	// AccessFindings lists the resources and policies whose permissions do not work as their owners expect.
 	AccessFindings func(ctx context.Context, v store.View) []kit.Finding
 	// Placement is the operator's policy for the hosts.
-	Placement scheduler.Policy
-	Quotas    Quotas
-	Advisor   *advice.Advisor
-	Backups   *backup.Service
+	Placement   scheduler.Policy
+	Quotas      Quotas
+	Advisor     *advice.Advisor
+	Backups     *backup.Service
+	Maintenance *maintenance.Service
 	// Services has the actions that the operator runs in other accounts.
 	Services *kit.Env
 	// Status describes the server, for people.
@@ -153,6 +155,7 @@ func (a *API) Register(handle func(pattern string, h http.HandlerFunc)) {
 	handle("DELETE /v1/keys/{key}", answer(a.removeKey))
 	a.registerAccountStates(handle)
 	a.registerHosts(handle)
+	a.registerMaintenance(handle)
 	a.registerPrices(handle)
 	a.registerClasses(handle)
 	a.registerDevices(handle)

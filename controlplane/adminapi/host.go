@@ -63,6 +63,8 @@ func (h *HostView) State() string {
 		return "down"
 	case h.Retiring:
 		return "retiring"
+	case !h.Maintenance.IsZero():
+		return "in maintenance"
 	case h.Draining:
 		return "draining"
 	case h.Cordoned:
@@ -243,7 +245,7 @@ func (a *API) drain(r *http.Request) (any, error) {
 	}
 	var out HostChange
 	err := a.DB.Update(r.Context(), store.Meta{Action: "DrainHost", Actor: "operator"}, func(tx *store.Tx) error {
-		h, err := findHost(tx, r.PathValue("id"))
+		h, err := hostToDrain(tx, r.PathValue("id"))
 		if err != nil {
 			return err
 		}

@@ -110,7 +110,7 @@ func (a *API) absentHosts(r store.Reader, but string) []string {
 func (a *API) retire(r *http.Request) (any, error) {
 	var out HostChange
 	err := a.DB.Update(r.Context(), store.Meta{Action: "RetireHost", Actor: "operator"}, func(tx *store.Tx) error {
-		h, err := findHost(tx, r.PathValue("id"))
+		h, err := hostToDrain(tx, r.PathValue("id"))
 		if err != nil {
 			return err
 		}

@@ -17,6 +17,7 @@ import (
 	"github.com/micacloud/mica/controlplane/compute/replication"
 	"github.com/micacloud/mica/controlplane/compute/retire"
 	"github.com/micacloud/mica/controlplane/compute/tunnels"
+	"github.com/micacloud/mica/controlplane/maintenance"
 	"github.com/micacloud/mica/controlplane/monitor/eventbus"
 	"github.com/micacloud/mica/controlplane/services"
 	"github.com/micacloud/mica/controlplane/state/reconcile"
@@ -27,11 +28,12 @@ import (
 
 // Parts are the parts with leader loops that the caller builds. Those that are nil are left out.
 type Parts struct {
-	Cluster  *cluster.Cluster
-	Upgrader *cluster.Upgrader
-	Sealer   *cluster.Sealer
-	Trails   *trail.Deliverer
-	Backups  *backup.Service
+	Cluster     *cluster.Cluster
+	Upgrader    *cluster.Upgrader
+	Sealer      *cluster.Sealer
+	Trails      *trail.Deliverer
+	Backups     *backup.Service
+	Maintenance *maintenance.Service
 
 	// Witness leaves out the loops that need telemetry or write files. They wait for the next leader.
 	Witness bool
@@ -70,6 +72,9 @@ func (s *Server) loopGroups(p Parts) [][]reconcile.Loop {
 	}
 	if p.Trails != nil {
 		groups = append(groups, []reconcile.Loop{p.Trails.Loop()})
+	}
+	if p.Maintenance != nil {
+		groups = append(groups, p.Maintenance.Loops())
 	}
 	if p.Backups != nil {
 		groups = append(groups, p.Backups.Loops())

@@ -248,3 +248,11 @@ func (s *Service) await(ctx context.Context, done func(store.View) (bool, error)
 		}
 	}
 }
+
+// MakeDue has the next backup begin now.
+func MakeDue(tx *store.Tx) error {
+	if active(tx) == nil {
+		return errors.New("this cloud does not write backups now; see `mica backup status`")
+	}
+	return edit(tx, store.BackupPlans, model.BackupPlanID, func(p *model.BackupPlan) { p.Due = tx.Now() })
+}

@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"github.com/micacloud/mica/controlplane/state/consensus"
+	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/reconcile"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/aws/apierr"
@@ -94,6 +95,9 @@ func (u *Upgrader) Look() Upgrade {
 			last = s.Since
 		}
 	}
+	if j := store.JobsByLock.First(u.Node.Stale(), model.LockSchema); j != nil {
+		out.Waits = append(out.Waits, fmt.Sprintf("%s is still upgrading machines (see `mica cluster job wait`)", j.ID))
+	}
 	if len(out.Waits) == 0 {
 		out.Finishes = last.Add(u.Grace)
 	}
@@ -106,7 +110,7 @@ func (u *Upgrader) Finish(ctx context.Context) error {
 	case now.InForce >= now.Known:
 		return nil
 	case len(now.Waits) > 0:
-		return apierr.New("IncorrectState", "the upgrade cannot be finished: %s. Upgrade or remove those servers first", strings.Join(now.Waits, "; "))
+		return apierr.New("IncorrectState", "the upgrade cannot be finished: %s. Every server must first be upgraded or removed", strings.Join(now.Waits, "; "))
 	}
 	return u.Node.Update(ctx, store.Meta{Action: "FinishUpgrade", Actor: u.Node.Status().ID}, func(tx *store.Tx) error { return tx.Raise(store.Schema) })
 }

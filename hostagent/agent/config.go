@@ -13,6 +13,7 @@ import (
 	"github.com/micacloud/mica/hostagent/host/topology"
 	"github.com/micacloud/mica/hostagent/network/hostnet"
 	"github.com/micacloud/mica/hostagent/storage/cephnode"
+	"github.com/micacloud/mica/internal/upkeep"
 
 	"github.com/micacloud/mica/hostagent/guest/guardian"
 	"github.com/micacloud/mica/hostagent/guest/migrate"
@@ -121,6 +122,8 @@ type Config struct {
 	Migration string
 	// Diagnose returns the results of the checks of `mica doctor` on this host. It is nil on a simulated host.
 	Diagnose func(context.Context) []doctor.Check
+	// Upkeep runs the tasks of maintenance and upgrades. It may be nil.
+	Upkeep *upkeep.Machine
 	// Drives reads the health of the host's drives. It is nil on a simulated host.
 	Drives func(context.Context) []smart.Drive
 	// Metrics is the registry for the host's counters. If it is nil, they are discarded.

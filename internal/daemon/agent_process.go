@@ -122,6 +122,7 @@ func startHosts(ctx context.Context, cfg *Config, log *slog.Logger, l serverConn
 		} else if l.member != nil {
 			cfg.peers(&c, l.member, l.accept)
 		}
+		c.Upkeep = cfg.upkeep(c.DataDir, l.fetch)
 		a, err := agent.New(c)
 		if err != nil {
 			h.bg.stop()

@@ -38,17 +38,26 @@ func (s *serverProcess) newBackups() *backup.Service {
 	return b
 }
 
+// backupInfo waits until this server has all acknowledged changes, and describes its state.
+func (s *serverProcess) backupInfo(ctx context.Context) (info cluster.BackupInfo, err error) {
+	v, err := s.node.Read(ctx)
+	if err != nil {
+		return info, err
+	}
+	info = cluster.BackupInfo{
+		Server: s.id, Authority: s.ca.Digest(), Program: Version, Schema: v.Schema(), Epoch: v.Version().Epoch, Rev: v.Version().Rev, At: time.Now().UTC(),
+	}
+	info.Settings, err = s.cfg.settings(pki.RoleServer)
+	return info, err
+}
+
 // writeState writes what `mica backup restore` makes a server of.
 func (s *serverProcess) writeState(ctx context.Context, w io.Writer) error {
-	v, err := s.node.Read(ctx)
+	info, err := s.backupInfo(ctx)
 	if err != nil {
 		return err
 	}
-	info := cluster.BackupInfo{Server: s.id, Authority: s.ca.Digest(), Program: Version, Schema: v.Schema(), Epoch: v.Version().Epoch, Rev: v.Version().Rev, At: time.Now().UTC()}
-	if info.Settings, err = s.cfg.settings(pki.RoleServer); err != nil {
-		return err
-	}
-	if store.BackupPlans.Len(v) > 0 { // the policy of earlier releases shows the state to a host
+	if store.BackupPlans.Len(s.node.Stale()) > 0 { // the policy of earlier releases shows the state to a host
 		info.Secrets = &cluster.BackupSecrets{KeyFile: s.keys.Text(), Authority: s.ca.PEM()}
 		if info.Secrets.AuthorityKey, err = s.ca.ExportKey(); err != nil {
 			return err

@@ -35,7 +35,9 @@ type Config struct {
 	DNSDomain   string   `flag:"dns-domain"`
 	NameServers []string `flag:"dns-name-servers"`
 	// ListenMetrics serves /metrics to other machines.
-	ListenMetrics string `flag:"listen-metrics"`
+	ListenMetrics   string `flag:"listen-metrics"`
+	MaintenanceHook string `flag:"maintenance-hook"`
+	RebootCommand   string `flag:"reboot-command"`
 	// SerialListen is where SSH reaches serial consoles.
 	SerialListen string        `flag:"serial-console-listen"`
 	ServerName   []string      `flag:"server-name"`

@@ -235,6 +235,9 @@ func hostFlags(f *pflag.FlagSet) {
 	f.Int("sim-vcpus", 64, "`number` of CPUs of each simulated host")
 	f.Int("sim-devices", 0, "`number` of GPUs, of USB sticks and of disks that each simulated host has")
 	f.String("sim-memory", "256G", "memory `size` of each simulated host, with the unit M, G or T")
+	f.String("maintenance-hook", "", "executable `file` that mica host maintain runs as root when this host is empty "+
+		"(default: /etc/mica/maintenance-hook, if it exists and Mica runs as a systemd service)")
+	f.String("reboot-command", "", "shell `command` with which mica host maintain reboots this host (default: systemctl reboot, if Mica runs as a systemd service)")
 }
 
 // clusterFlags are those of a server that has, or may get, others beside it.

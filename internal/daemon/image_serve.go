@@ -18,8 +18,13 @@ import (
 	"github.com/micacloud/mica/internal/client/operator"
 )
 
-// serveImage gives a member the file of an image or of an upload, if it is here.
+// serveImage gives a member the file of an image, an upload or a package, if it is here.
 func (s *serverProcess) serveImage(w http.ResponseWriter, r *http.Request) {
+	if f, err := s.upkeep.OpenPackage(r.PathValue("digest")); err == nil {
+		defer f.Close()
+		http.ServeContent(w, r, "", time.Time{}, f)
+		return
+	}
 	if f, err := s.uploads.Open(r.PathValue("digest")); err == nil {
 		defer f.Close()
 		w.Header().Set("Content-Type", "application/octet-stream")

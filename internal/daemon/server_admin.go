@@ -25,7 +25,8 @@ func (s *serverProcess) newOperator(types *ec2.TypeTable, rootKey, rootSecret st
 	cfg := s.cfg
 	api := &adminapi.API{
 		DB: s.bus, Hosts: s.dispatch, Programs: s.dispatch.Programs, Log: s.log,
-		Backups: s.newBackups(), Placement: cfg.policy(), Quotas: s.quotas(types), Services: s.services,
+		Maintenance: s.newMaintenance(),
+		Backups:     s.newBackups(), Placement: cfg.policy(), Quotas: s.quotas(types), Services: s.services,
 		RegisterImage: s.registerImage, EnsureAccount: s.ensureAccount, ShutOut: cluster.ShutOut, ReadLog: s.readLog,
 		Advisor:        costoptimizationhub.NewAdvisor(s.services.Metrics, types),
 		Status:         func() any { return s.node.Status() },

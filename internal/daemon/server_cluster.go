@@ -238,7 +238,7 @@ func (s *serverProcess) leadership() <-chan struct{} {
 // answeredHere names what each server says for itself.
 func answeredHere(r *http.Request) bool {
 	return slices.Contains([]string{
-		"/healthz", "/v1/status", "/v1/access", adminapi.PathImageFile, adminapi.PathBucketStore, PathLogin, PathTestMail,
+		"/healthz", "/v1/status", "/v1/access", adminapi.PathImageFile, adminapi.PathPackage, adminapi.PathBucketStore, PathLogin, PathTestMail,
 		PathJoining, PathConsoleAddress, PathCertificateChecks, PathNameChecks, PathRecover, PathReaddress,
 	}, r.URL.Path)
 }

@@ -37,6 +37,7 @@ import (
 	"github.com/micacloud/mica/internal/crypto/pki"
 	"github.com/micacloud/mica/internal/crypto/seal"
 	"github.com/micacloud/mica/internal/net/upload"
+	"github.com/micacloud/mica/internal/upkeep"
 )
 
 // serverProcess is a running server: all of `mica server`, and the control plane of `mica up`.
@@ -69,6 +70,7 @@ type serverProcess struct {
 	sealer    *cluster.Sealer
 	images    *imagestore.Store
 	uploads   *upload.Spool
+	upkeep    *upkeep.Machine
 	objects   *objects.Router
 	journal   *trail.Journal
 	bus       *eventbus.DB // the node, with the events of its updates
@@ -226,7 +228,7 @@ func (s *serverProcess) startLoops(ctx context.Context, parts *assembly.Server, 
 	s.admin.HandleFunc("POST "+PathTestMail, s.sendTestMail)
 	bg.wg.Go(func() { s.sweepUploads(c) })
 	bg.wg.Go(func() { parts.AccessLogs.Run(c) })
-	s.leaderParts.Backups, s.leaderParts.Witness = s.operator.Backups, cfg.Witness
+	s.leaderParts.Backups, s.leaderParts.Maintenance, s.leaderParts.Witness = s.operator.Backups, s.operator.Maintenance, cfg.Witness
 	bg.wg.Go(func() { parts.Lead(c, s.leaderParts) })
 	bg.wg.Go(func() {
 		if err := s.mark.Follow(c, cfg.DataDir, s.node); err != nil {

@@ -10,6 +10,7 @@ import (
 
 	"github.com/micacloud/mica/controlplane/cluster"
 	"github.com/micacloud/mica/internal/cli"
+	"github.com/micacloud/mica/internal/cli/host"
 )
 
 func addressCommand() *cobra.Command {
@@ -25,7 +26,7 @@ func addressCommand() *cobra.Command {
 	unset := &cobra.Command{
 		Use: "unset", Short: "Remove the cluster's API address", Args: cobra.NoArgs,
 		RunE: func(cmd *cobra.Command, _ []string) error {
-			return cli.Report(cmd, explainOldLeader(cli.Call(cmd, http.MethodDelete, cluster.PathAPIAddress, nil)),
+			return cli.Report(cmd, host.ExplainOldLeader(cli.Call(cmd, http.MethodDelete, cluster.PathAPIAddress, nil)),
 				"The cluster has no API address. Run `mica aws-config` again to update your profile.\n")
 		},
 	}
@@ -36,7 +37,7 @@ func addressCommand() *cobra.Command {
 // setAddress returns when a server answers at the address.
 func setAddress(cmd *cobra.Command, address string) error {
 	if err := cli.Call(cmd, http.MethodPut, cluster.PathAPIAddress, cluster.SetAPIAddress{Address: address}); err != nil {
-		return explainOldLeader(err)
+		return host.ExplainOldLeader(err)
 	}
 
 	defer cli.Limit(cmd, time.Minute)()

@@ -5,9 +5,7 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
-	"io"
 	"net/http"
-	"slices"
 	"strings"
 	"time"
 
@@ -31,7 +29,7 @@ func clusterCommand() *cobra.Command {
 	return cli.Group(&cobra.Command{Use: "cluster", Short: "Manage the cluster's servers, membership and keys"},
 		clusterStatusCommand(), clusterMembersCommand(), clusterRemoveCommand(), forgetKeyCommand(), authorityCommand(),
 		clusterBackupCommand(), clusterRestoreCommand(), clusterRecoverCommand(), sealKeysCommand(), beginAnewCommand(),
-		upgradeCommand(), addressCommand(), readdressCommand())
+		upgradeCommand(), host.JobCommand(), addressCommand(), readdressCommand())
 }
 
 func clusterStatusCommand() *cobra.Command {
@@ -227,78 +225,4 @@ func headless(o *cluster.Overview) error {
 		"servers:\n%s\nRestart `mica server` on those machines, or repair the network between them and this server. "+
 		"Only if they are permanently lost, see `mica cluster recover --help`",
 		strings.Join(silent, "\n"))
-}
-
-func upgradeCommand() *cobra.Command {
-	var finish bool
-	c := &cobra.Command{
-		Use: "upgrade", Short: "Show the progress of an upgrade, or finish it", Args: cobra.NoArgs,
-		Long: "Show the version that each server and host runs, and which machine to upgrade next. You can roll any machine\n" +
-			"back to the old version until the upgrade is finished. The upgrade finishes automatically after the servers'\n" +
-			"--upgrade-grace, or when you pass --finish.",
-		Example: "  mica cluster upgrade\n" +
-			"  mica cluster upgrade --finish",
-		RunE: func(cmd *cobra.Command, _ []string) error {
-			if finish {
-				if err := cli.Call(cmd, http.MethodPost, "/v1/upgrade", nil); err != nil {
-					return explainOldLeader(err)
-				}
-			}
-			u, err := cli.Get[cluster.Upgrade](cmd, "/v1/upgrade")
-			if err != nil {
-				return explainOldLeader(err)
-			}
-
-			t := cli.NewTable(cmd.OutOrStdout(), cli.Row{"machine", "name", "is", "program"})
-			for _, s := range u.Servers {
-				t.AppendRow(cli.Row{s.ID, s.Name, s.Role(), s.Version})
-			}
-			for _, h := range u.Hosts {
-				t.AppendRow(cli.Row{h.ID, h.Name, "host", cmp.Or(h.Version, "not connected")})
-			}
-			t.Render()
-			nextUpgrade(cmd.OutOrStdout(), &u, cli.Version)
-			return nil
-		},
-	}
-	c.Flags().BoolVar(&finish, "finish", false, "finish the upgrade now; you cannot roll back afterwards")
-	return c
-}
-
-// explainOldLeader says what it means that the leader does not know the question.
-func explainOldLeader(err error) error {
-	if operator.IsUnknownRoute(err) {
-		return errors.New("the leader runs an older version that does not support this command; " +
-			"upgrade the servers one at a time, with the leader last (`mica cluster status` shows the leader)")
-	}
-	return err
-}
-
-// nextUpgrade says what to do next: servers before hosts, and of the servers the leader last.
-// now is this program's version.
-func nextUpgrade(w io.Writer, u *cluster.Upgrade, now string) {
-	servers := slices.Clone(u.Servers)
-	rank := func(s cluster.Seen) int { return cli.Either(s.Leader, 1, 0) }
-	slices.SortStableFunc(servers, func(a, b cluster.Seen) int { return rank(a) - rank(b) })
-	for _, s := range servers {
-		if s.Version != now && !s.Removed {
-			fmt.Fprintf(w, "next: %s (%s) runs %s, and this binary is %s\n", s.ID, s.Name, s.Version, now)
-			return
-		}
-	}
-	for _, h := range u.Hosts {
-		if h.Version != "" && h.Version != now {
-			fmt.Fprintf(w, "next: host %s (%s) runs %s, and this binary is %s\n", h.ID, h.Name, h.Version, now)
-			return
-		}
-	}
-	switch {
-	case u.InForce >= u.Known:
-		fmt.Fprintf(w, "finished: schema %d is active, and versions that do not support it are rejected\n", u.InForce)
-	case len(u.Waits) > 0:
-		fmt.Fprintf(w, "the upgrade cannot be finished yet: %s\n", strings.Join(u.Waits, "; "))
-	default:
-		fmt.Fprintf(w, "all machines run this version. You can roll back until %s, or until you run: "+
-			"mica cluster upgrade --finish\n", cli.Local(u.Finishes))
-	}
 }

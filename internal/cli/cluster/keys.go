@@ -12,6 +12,7 @@ import (
 
 	"github.com/micacloud/mica/controlplane/cluster"
 	"github.com/micacloud/mica/internal/cli"
+	"github.com/micacloud/mica/internal/cli/host"
 )
 
 func authorityCommand() *cobra.Command {
@@ -101,7 +102,7 @@ func sealKeysCommand() *cobra.Command {
 func printSealKeys(method string) func(*cobra.Command, []string) error {
 	return func(cmd *cobra.Command, _ []string) error {
 		all, err := cli.Send[[]cluster.SealKey](cmd, method, "/v1/seal-keys", nil)
-		return cli.Result(cmd, all, explainOldLeader(err), func() {
+		return cli.Result(cmd, all, host.ExplainOldLeader(err), func() {
 			cli.Table(cmd, all, cli.Row{"key", "made", "state", "missing on"}, func(k cluster.SealKey) cli.Row {
 				state := "decrypts only"
 				if k.Seals {

@@ -165,7 +165,7 @@ func awaitCephStop(cmd *cobra.Command, host string, wait bool) error {
 			return false, fmt.Errorf("%s was uncordoned", host)
 		} else if why != "" {
 			show(fmt.Sprintf("Do not turn off %s yet: %s.%s", host, why, cli.Either(wait, "", " Use --wait to wait for that.")))
-		} else if err == nil {
+		} else if err == nil && s.Ready {
 			cli.Printf(cmd, "Ceph can do without %s now.\n", host)
 		}
 		return why == "" || !wait, err

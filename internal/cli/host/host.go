@@ -38,11 +38,11 @@ func hostCommand() *cobra.Command {
 		"in place of the values that its join token set.\n" +
 		"`mica host list` shows the differences."
 
-	return cli.Group(&cobra.Command{Use: "host", Short: "List, cordon, drain, retire and remove hosts"},
+	return cli.Group(&cobra.Command{Use: "host", Short: "List, drain, maintain, retire and remove hosts"},
 		cli.WithJSON(list), cli.WithJSON(show), approve,
 		changeHost("cordon", "Stop placing new instances on a host"),
 		changeHost("uncordon", "Allow new instances on a host again"),
-		deviceCommand(), cpuModelCommand(), drainCommand(), setHostCommand(), retireHostCommand(), removeHostCommand(),
+		deviceCommand(), cpuModelCommand(), drainCommand(), maintainCommand(), setHostCommand(), retireHostCommand(), removeHostCommand(),
 		restoreHostCommand(), failoverCommand(), followCommand())
 }
 
@@ -175,6 +175,9 @@ func drainCommand() *cobra.Command {
 			"host. `mica host retire` moves them too.",
 		Example: "  mica host drain h1 --wait",
 		RunE: func(cmd *cobra.Command, args []string) error {
+			if cli.Bool(cmd, "dry-run") {
+				return previewDrain(cmd, args[0], stop)
+			}
 			out, err := cli.Post[adminapi.HostChange](cmd, hostPath(args[0], "drain")+fmt.Sprint("?stop=", stop), nil)
 			if err != nil {
 				return err
@@ -202,6 +205,7 @@ func drainCommand() *cobra.Command {
 		},
 	}
 	c.Flags().BoolVar(&wait, "wait", false, "wait until no instance is left on the host, and Ceph can do without it")
+	c.Flags().Bool("dry-run", false, "only show which instances would migrate or stop")
 	c.Flags().BoolVar(&stop, "stop", false, "stop the instances instead of migrating them")
 	return c
 }

@@ -134,6 +134,9 @@ func retireHostCommand() *cobra.Command {
 			"`mica host uncordon` stops it.",
 		Example: "  mica host retire h1 && mica host remove h1",
 		RunE: func(cmd *cobra.Command, args []string) error {
+			if cli.Bool(cmd, "dry-run") {
+				return previewDrain(cmd, args[0], false)
+			}
 			path := hostPath(args[0], "retire")
 			out, err := cli.Post[adminapi.HostChange](cmd, path, nil)
 			if err != nil {
@@ -146,6 +149,7 @@ func retireHostCommand() *cobra.Command {
 			return followRetirement(cmd, args[0], path)
 		},
 	}
+	c.Flags().Bool("dry-run", false, "only show which running instances would migrate or stop")
 	c.Flags().BoolVar(&wait, "wait", true, "show progress and wait until the host is empty")
 	return c
 }

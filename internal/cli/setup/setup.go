@@ -15,12 +15,13 @@ import (
 	"github.com/micacloud/mica/internal/cli"
 	"github.com/micacloud/mica/internal/cli/local"
 	"github.com/micacloud/mica/internal/daemon"
+	"github.com/micacloud/mica/internal/upkeep"
 )
 
 // Commands returns the package's top-level commands.
 func Commands() []*cobra.Command {
 	return []*cobra.Command{
-		initCommand(), upCommand(), downCommand(), serverCommand(), agentCommand(), guardianCommand(), blocksCommand(), nfsCommand(),
+		initCommand(), upCommand(), downCommand(), serverCommand(), agentCommand(), guardianCommand(), blocksCommand(), nfsCommand(), upkeepCommand(),
 		objectsCommand(), mailCommand(),
 	}
 }
@@ -113,6 +114,14 @@ func nfsCommand() *cobra.Command {
 		Use: "nfs", Short: "Serve one EFS file system", Hidden: true, DisableFlagParsing: true,
 		Long: "Serve one EFS file system. The agent starts this process, which keeps running when the agent stops.",
 		RunE: func(cmd *cobra.Command, args []string) error { return fileserver.Main(cmd.Context(), args) },
+	}
+}
+
+func upkeepCommand() *cobra.Command {
+	return &cobra.Command{
+		Use: "upkeep", Short: "Run one task of a maintenance or an upgrade", Args: cobra.NoArgs, Hidden: true,
+		Long: "Run one task of a maintenance or an upgrade. Mica starts this process, which keeps running when Mica restarts.",
+		RunE: func(cmd *cobra.Command, _ []string) error { return upkeep.Main(cmd.Context()) },
 	}
 }
 

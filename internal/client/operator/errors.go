@@ -48,7 +48,7 @@ func Refuse(w http.ResponseWriter, status int, err error) {
 // IsUnknownRoute reports whether the router refused a request, because the server is too old to have its route.
 func IsUnknownRoute(err error) bool {
 	e, ok := errors.AsType[*Error](err)
-	return ok && e.Code == "" && e.Status == http.StatusNotFound
+	return ok && e.Code == "" && (e.Status == http.StatusNotFound || e.Status == http.StatusMethodNotAllowed)
 }
 
 // OlderServerSays reports whether a refusal has no code and contains a text. It is only the fallback for a server of an
