@@ -67,6 +67,7 @@ func explainMissingRoute(resp *http.Response) error {
 var operatorRoutes = []string{
 	"GET cluster", "GET log/recent", "GET access/explain", "GET joining", "POST joining", "POST tokens",
 	"GET outlook", "GET ceph", "GET hosts", "GET hosts/*/doctor", "POST hosts/*/cordon", "POST hosts/*/uncordon", "POST hosts/*/drain", "POST hosts/*/start-drained",
+	"GET hosts/*/drain", "GET maintenance/plan", "POST maintenance", "GET jobs", "POST jobs/*/cancel",
 	"GET classes", "POST classes", "GET classes/*/students", "GET classes/*/contents", "PUT classes/*/settings",
 	"POST classes/*/import", "POST classes/*/links", "POST classes/*/stop", "POST classes/*/delete",
 	"GET devices", "POST hosts/*/add-device", "POST hosts/*/remove-device", "POST hosts/*/disable-device", "POST hosts/*/enable-device",

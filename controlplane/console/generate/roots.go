@@ -6,9 +6,11 @@ import (
 	"github.com/micacloud/mica/controlplane/cluster"
 	"github.com/micacloud/mica/controlplane/compute/cephcluster"
 	"github.com/micacloud/mica/controlplane/compute/cpumodel"
+	"github.com/micacloud/mica/controlplane/compute/lifecycle"
 	"github.com/micacloud/mica/controlplane/compute/rebalance"
 	"github.com/micacloud/mica/controlplane/compute/replication"
 	"github.com/micacloud/mica/controlplane/console"
+	"github.com/micacloud/mica/controlplane/maintenance"
 	"github.com/micacloud/mica/controlplane/services/course"
 	"github.com/micacloud/mica/controlplane/services/iam"
 	"github.com/micacloud/mica/controlplane/state/consensus"
@@ -30,6 +32,9 @@ type roots struct {
 	Replication         adminapi.ReplicationView
 	ReplicaStatus       replication.Status
 	Started             adminapi.Started
+	Departure           lifecycle.Departure
+	HostPlan            maintenance.HostPlan
+	OperatorJob         maintenance.Job
 	Device              adminapi.DeviceView
 	CPUModelGroup       cpumodel.Group
 	Encryption          adminapi.Encryption

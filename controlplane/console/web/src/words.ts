@@ -443,11 +443,6 @@ export const words = {
     sum: (n: number) => `${plural(n, "host")} up`,
     drain: "Drain",
     drainHost: (name: string) => `Drain ${name}`,
-    drains: (move: number, stop: number, zone: string) => [
-      "The host will accept no new instances.",
-      move + stop === 0 ? "No instances run on it." : `${plural(move, "instance")} will migrate, and ${count(stop)} may be stopped.`,
-      move + stop === 0 ? "" : `This is an estimate from the memory that is free elsewhere in ${zone}. Any instance that cannot migrate is stopped, and stays stopped until you start it.`,
-    ].join(" "),
     cordon: "Cordon",
     uncordon: "Uncordon",
     free: "free",

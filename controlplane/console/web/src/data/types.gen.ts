@@ -48,6 +48,7 @@ export interface Host {
   readonly "Draining": boolean;
   readonly "Retiring": boolean;
   readonly "RetireProblem": string;
+  readonly "Maintenance"?: string;
   readonly "DiskMiB": number;
   readonly "FreeMiB": number;
   readonly "GrowthMiB": number;
@@ -76,6 +77,7 @@ export interface Host {
     readonly "Detail": string;
   }>;
   readonly "Guardian"?: boolean;
+  readonly "MemoryPressure"?: string;
   readonly "CephMiB"?: number;
   readonly "LANs": {
     readonly "Usable": ReadonlyArray<string> | null;
@@ -243,6 +245,7 @@ export interface HostDetail {
   readonly "Draining": boolean;
   readonly "Retiring": boolean;
   readonly "RetireProblem": string;
+  readonly "Maintenance"?: string;
   readonly "DiskMiB": number;
   readonly "FreeMiB": number;
   readonly "GrowthMiB": number;
@@ -271,6 +274,7 @@ export interface HostDetail {
     readonly "Detail": string;
   }>;
   readonly "Guardian"?: boolean;
+  readonly "MemoryPressure"?: string;
   readonly "CephMiB"?: number;
   readonly "LANs": {
     readonly "Usable": ReadonlyArray<string> | null;
@@ -356,6 +360,7 @@ export interface CephStatus {
   readonly "generation": number;
   readonly "ready": boolean;
   readonly "health": string;
+  readonly "outage"?: string;
   readonly "size_mib": number;
   readonly "used_mib": number;
   readonly "members"?: ReadonlyArray<{
@@ -431,6 +436,41 @@ export interface ReplicaStatus {
 export interface Started {
   readonly "started": ReadonlyArray<string> | null;
   readonly "failed": Readonly<Record<string, string>> | null;
+}
+
+export interface Departure {
+  readonly "instance": string;
+  readonly "name"?: string;
+  readonly "account": string;
+  readonly "to"?: string;
+  readonly "why"?: string;
+  readonly "erases"?: boolean;
+}
+
+export interface HostPlan {
+  readonly "instances": ReadonlyArray<Departure> | null;
+  readonly "hook"?: string;
+  readonly "notes"?: ReadonlyArray<string>;
+  readonly "obstacles"?: ReadonlyArray<string>;
+  readonly "name": string;
+  readonly "host"?: string;
+  readonly "server"?: string;
+  readonly "digest"?: string;
+}
+
+export interface OperatorJob {
+  readonly "id": string;
+  readonly "kind": string;
+  readonly "subject": string;
+  readonly "state": string;
+  readonly "progress"?: string;
+  readonly "done": number;
+  readonly "steps": number;
+  readonly "ending"?: boolean;
+  readonly "log"?: ReadonlyArray<string>;
+  readonly "error"?: string;
+  readonly "created": string;
+  readonly "ended"?: string;
 }
 
 export interface Device {
@@ -607,6 +647,7 @@ export interface Server {
   readonly "SealKeys"?: ReadonlyArray<string>;
   readonly "OnlyBuckets"?: number;
   readonly "Witness"?: boolean;
+  readonly "NextAddress"?: string;
   readonly "APIAddress"?: {
     readonly "Able": boolean;
     readonly "Held": boolean;
@@ -657,6 +698,7 @@ export interface OnHost {
     readonly "Stalled": boolean;
     readonly "Reboots": number;
     readonly "LastReboot": string;
+    readonly "LastWatchdog": string;
     readonly "NICs": Readonly<Record<string, number>> | null;
     readonly "Disks": Readonly<Record<string, number>> | null;
     readonly "HostDevices": ReadonlyArray<{
@@ -836,6 +878,10 @@ export interface InstanceExplanation {
           readonly "Compatible": boolean;
           readonly "CDDrives": boolean;
           readonly "BootCD": boolean;
+          readonly "SCSI"?: boolean;
+          readonly "Watchdog"?: boolean;
+          readonly "NoEC2Identity"?: boolean;
+          readonly "UUID"?: string;
         };
       };
       readonly "Accel": string;
@@ -974,6 +1020,10 @@ export interface InstanceExplanation {
         readonly "Compatible": boolean;
         readonly "CDDrives": boolean;
         readonly "BootCD": boolean;
+        readonly "SCSI"?: boolean;
+        readonly "Watchdog"?: boolean;
+        readonly "NoEC2Identity"?: boolean;
+        readonly "UUID"?: string;
       };
     };
     readonly "RunTime": {
@@ -981,6 +1031,7 @@ export interface InstanceExplanation {
       readonly "Measured": number;
       readonly "Assumed": string;
     };
+    readonly "ScheduledStop"?: string;
   }> | null;
   readonly "Rebalanced"?: ReadonlyArray<RebalanceMove>;
   readonly "Interfaces": ReadonlyArray<{
@@ -1147,6 +1198,7 @@ export interface InstanceExplanation {
     readonly "Draining": boolean;
     readonly "Retiring": boolean;
     readonly "RetireProblem": string;
+    readonly "Maintenance"?: string;
     readonly "DiskMiB": number;
     readonly "FreeMiB": number;
     readonly "GrowthMiB": number;
@@ -1175,6 +1227,7 @@ export interface InstanceExplanation {
       readonly "Detail": string;
     }>;
     readonly "Guardian"?: boolean;
+    readonly "MemoryPressure"?: string;
     readonly "CephMiB"?: number;
     readonly "LANs": {
       readonly "Usable": ReadonlyArray<string> | null;

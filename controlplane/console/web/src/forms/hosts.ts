@@ -4,7 +4,6 @@ import { cloud } from "../data/cloud.ts";
 import { accountName } from "../data/fleet-search.ts";
 import type { FleetInstance, Host, Started } from "../data/types.gen.ts";
 import type { Form } from "../parts/form.ts";
-import { words } from "../words.ts";
 import { hostWords as w } from "../words/hosts.ts";
 
 /** Changes a host, and waits until the page shows the result. */
@@ -12,20 +11,6 @@ export async function changeHost(h: Host, action: "cordon" | "uncordon" | "drain
   await operate(`host ${action} ${quoted(h.Name)}`, "POST", `hosts/${h.ID}/${action}`);
   await cloud.operator();
 }
-
-/** Estimates how many of a host's instances fit on the other hosts of its zone, from their average size. */
-function movable(h: Host): number {
-  const size = Math.max(1, h.UsedMemoryMiB / Math.max(1, h.Guests));
-  const others = cloud.hosts.filter((o) => o.ID !== h.ID && o.Zone === h.Zone && o.Up && !o.Cordoned && !o.Draining && o.Trouble === "");
-  return Math.min(h.Guests, others.reduce((n, o) => n + Math.floor(Math.max(0, o.MemoryMiB - o.UsedMemoryMiB) / size), 0));
-}
-
-export const drainForm = (h: Host): Form => ({
-  action: words.hosts.drainHost(h.Name),
-  text: words.hosts.drains(movable(h), h.Guests - movable(h), h.Zone),
-  danger: true,
-  run: () => changeHost(h, "drain"),
-});
 
 /** The instances of all accounts that a host's drain stopped, and that are still stopped. */
 export const drainedFrom = (h: Host): FleetInstance[] => cloud.fleet.Instances.filter((i) => i.DrainedFrom === h.ID);

@@ -5,7 +5,7 @@ import { useCluster } from "../data/cluster.ts";
 import { fleetLink, useFleet } from "../data/fleet.ts";
 import { useLoaded } from "../data/hooks.ts";
 import type { Host, HostCheck, HostDetail } from "../data/types.gen.ts";
-import { changeHost, drainForm, drainedFrom, startDrainedForm } from "../forms/hosts.ts";
+import { changeHost, drainedFrom, startDrainedForm } from "../forms/hosts.ts";
 import { Frame } from "../frame.tsx";
 import { openForm } from "../parts/form.ts";
 import { Condition, Mark } from "../parts/mark.tsx";
@@ -22,6 +22,7 @@ import { BGPSessions } from "./host-edge.tsx";
 import { HostGraphs } from "./host-graphs.tsx";
 import { Drives, Pools } from "./host-storage.tsx";
 import { FoldedLog } from "./log.tsx";
+import { Maintenance, askToDrain } from "./maintenance.tsx";
 import { Encryption } from "./encryption.tsx";
 import { Rebalancing } from "./rebalancing.tsx";
 import { Servers } from "./servers.tsx";
@@ -40,6 +41,7 @@ export function Hosts(): VNode {
         <tbody>{c.hosts.map((h) => <Line key={h.ID} h={h} />)}</tbody>
       </table>
       {c.operatorFailure !== null && <div><b>{words.home.hostsUnknown}</b><ErrorMessage of={c.operatorFailure} /></div>}
+      {c.hosts.length > 0 && <Maintenance />}
       <Pools hosts={c.hosts} />
       {c.hosts.some((h) => h.CephMiB !== undefined) && <Ceph withDisks />}
       <Drives hosts={c.hosts} />
@@ -110,7 +112,7 @@ function Scheduling({ h, busy, run }: { h: Host; busy: boolean; run: (f: () => P
   return (
     <>
       <button class="btn small p2" disabled={busy} onClick={() => run(() => changeHost(h, "cordon"))}>{w.cordon}</button>
-      <button class="btn small" disabled={busy} onClick={() => openForm(drainForm(h))}>{w.drain}…</button>
+      <button class="btn small" disabled={busy} onClick={() => run(() => askToDrain(h))}>{w.drain}…</button>
     </>
   );
 }
@@ -151,6 +153,7 @@ function Line({ h }: { h: Host }): VNode {
 
 function state(h: Host): VNode {
   if (!h.Up) return <Condition is="failed">down for {since(new Date(h.UpChanged))}</Condition>;
+  if (h.Maintenance !== undefined) return <Condition is="moving">in maintenance</Condition>;
   if (h.Draining) return <Condition is={h.Guests === 0 ? "stopped" : "moving"}>{hostWords.draining(h.Guests)}</Condition>;
   if (h.Cordoned) return <Condition is="stopped">cordoned</Condition>;
   if (h.Trouble !== "") return <span class="state"><Mark is="warn" />not ready</span>;

@@ -1,1 +1,0 @@
-import{V as e}from"/console/part-455H6OK2.js";var t=(r,n={})=>e(r,"cloudtrail","CloudTrail_20131101.LookupEvents",{MaxResults:50,...n});export{t as a};

@@ -1,0 +1,29 @@
+/** Texts about the plan of a drain, and about maintenance and upgrades. */
+import { count, plural } from "../words.ts";
+
+export const maintenanceWords = {
+  cordons: "The host will accept no new instances.",
+  departures: (move: number, stop: number) => (move + stop === 0 ? "No instances run on it." : `${plural(move, "instance")} will migrate, and ${count(stop)} will be stopped.`),
+  failedMigration: "An instance is also stopped if its migration fails twice.",
+  noPlan: "The leader runs an older version, which has no preview. Every instance that cannot migrate will be stopped.",
+  stops: (erases: boolean) => (erases ? "will be stopped, and its instance store erased" : "will be stopped"),
+  title: "Maintenance and upgrades",
+  none: "Nothing has run in the last seven days. To upgrade Mica, run “mica cluster upgrade --to PACKAGE” on a server.",
+  maintain: "Maintain hosts",
+  hosts: "Hosts",
+  all: "All hosts, one at a time",
+  reboot: "Reboot after the hook",
+  allowStop: "Stop and restart instances that cannot migrate",
+  notice: "Notice before a stop, in minutes",
+  planning: "Planning…",
+  runs: (hook: string) => `It runs ${hook}.`,
+  blocked: (why: string) => `Blocked: ${why}.`,
+  job: (kind: string, subject: string) => `${kind === "upgrade" ? "Upgrade" : "Maintenance"} of ${subject}`,
+  step: (done: number, steps: number) => `step ${count(done + 1)} of ${count(steps)}`,
+  ending: "It ends after the current machine.",
+  cancel: (again: boolean) => (again ? "Abandon the machine" : "End the job"),
+  cancels: (again: boolean) => again
+    ? "The job ends now. A host in maintenance stays cordoned, and a package that is being installed is rolled back."
+    : "If the current machine is half done, the job finishes it first. It leaves the other machines as they are.",
+  columns: { started: "Started", job: "Job", state: "State" },
+};
