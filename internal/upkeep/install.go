@@ -124,6 +124,8 @@ func (d taskDir) dpkgInstall(ctx context.Context, file string) error {
 	for end := time.Now().Add(lockLimit); ; {
 		err := d.run("env", "LC_ALL=C", "dpkg", "--install", "--force-confold", file)
 		if err == nil || !strings.Contains(err.Error(), "locked by") {
+			// The old Mica may have been restarted and confirmed while dpkg waited.
+			err = errors.Join(err, os.RemoveAll(d.path(healthyFile)))
 			_ = d.write(begunFile, time.Now()) // it only improves a message
 			return err
 		}

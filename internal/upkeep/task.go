@@ -1,6 +1,7 @@
 package upkeep
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
@@ -105,7 +106,7 @@ func (m *Machine) advance(ctx context.Context, in Request, s Status) (out Outcom
 	case !errors.Is(err, fs.ErrNotExist):
 		return out, err
 	case !busy:
-		return out, d.start(ctx)
+		return out, m.start(ctx, d)
 	case in.Task == Install && in.Healthy && time.Since(started) > settleTime && o.Process != process && runsInstalledProgram():
 		return out, d.write(healthyFile, process)
 	}
@@ -145,7 +146,7 @@ func (m *Machine) begin(ctx context.Context, d taskDir, in Request, s Status, bo
 	if err != nil {
 		return Outcome{}, err
 	}
-	return Outcome{}, d.start(ctx)
+	return Outcome{}, m.start(ctx, d)
 }
 
 // clearEarlierJobs deletes the files of other jobs. It fails while one of their tasks still runs.
@@ -167,16 +168,32 @@ func (m *Machine) clearEarlierJobs(job string) error {
 	return nil
 }
 
-// start starts the task's process. It runs this release, even when the program's file has been replaced.
-func (d taskDir) start(ctx context.Context) error {
+// start starts a task's process, and returns an error if the one before it has failed. The process runs this release, even when
+// the program's file has been replaced.
+func (m *Machine) start(ctx context.Context, d taskDir) (earlier error) {
 	daemon := child.Daemon{Description: "maintenance task " + filepath.Base(string(d)), Dir: string(d)}
+	if m.task == d {
+		select {
+		case err := <-m.exited:
+			if exit, ok := errors.AsType[*exec.ExitError](err); ok && exit.Exited() {
+				earlier = fmt.Errorf("its task has failed: %.400s", cmp.Or(daemon.Read(child.LogFile), "check the free space in "+m.Dir))
+			}
+		default:
+			return nil // it has not taken its lock yet
+		}
+	}
+
+	m.task = ""
 	c, err := daemon.Command(ctx, systemd.Host{}, fmt.Sprintf("/proc/%d/exe", os.Getpid()), "upkeep")
 	if err != nil {
 		return err
 	}
 	c.Env = child.Self("", nil, "DPKG_", "HOME=", "LANG=").Env
-	_, err = daemon.Start(c)
-	return err
+	if m.exited, err = daemon.Start(c); err != nil {
+		return err
+	}
+	m.task = d
+	return earlier
 }
 
 // Main is the process of the task in the working directory. Starting it twice does no harm.

@@ -87,6 +87,8 @@ type Machine struct {
 	mu            sync.Mutex
 	downloads     map[string]chan error // by digest
 	downloadError error
+	task          taskDir // whose process was started last
+	exited        <-chan error
 }
 
 var process, started = rand.Text(), time.Now()

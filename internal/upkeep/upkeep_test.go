@@ -190,9 +190,32 @@ func TestAnInstallationWaitsForDpkgsLock(t *testing.T) {
 	require.NoError(t, unix.FcntlFlock(lock.Fd(), unix.F_SETLK, &unix.Flock_t{Type: unix.F_WRLCK}))
 
 	b.until(Install, func(Reply) bool { return strings.Contains(upkeeptest.Root(b.dir(Install)).Read(outputFile), "lock") })
-	require.NoError(t, errors.Join(lock.Close(), b.dir(Install).write(healthyFile, "")))
-	if b.ends(Install, ""); b.root.Version(t) != "2 installed" {
-		t.Error(b.root.Version(t))
+
+	// A confirmation from before the installation says nothing about the new release.
+	b.root.Write(t, "ActiveState", "failed")
+	require.NoError(t, errors.Join(b.dir(Install).write(healthyFile, ""), lock.Close()))
+	b.ends(Install, "exits when it starts")
+}
+
+func TestATaskThatCannotRecordItsOutcomeIsReported(t *testing.T) {
+	b := newBench(t)
+	if err := unix.Mount("tmpfs", b.Dir, "tmpfs", 0, "size=64k"); err != nil {
+		t.Skipf("cannot mount a small disk: %v", err)
+	}
+	defer unix.Unmount(b.Dir, unix.MNT_DETACH) //nolint:errcheck // TempDir reports it
+
+	b.hook("echo ran >> runs; cat /dev/zero > " + b.Dir + "/filler")
+	testkit.Wait(t, time.Minute, "an error", func() bool {
+		_, err := b.ask(Hook)
+		return err != nil && strings.Contains(err.Error(), "free space")
+	})
+	require.NoError(t, os.Remove(b.Dir+"/filler"))
+	testkit.Wait(t, time.Minute, "the outcome", func() bool {
+		out, _ := b.ask(Hook)
+		return out.Failure != ""
+	})
+	if b.root.Read("runs") != "ran\n" {
+		t.Errorf("the hook ran again: %q", b.root.Read("runs"))
 	}
 }
 
