@@ -61,7 +61,7 @@ func TestConsoleSafety(t *testing.T) {
 
 	b.Do(chromedp.Navigate(b.At("/hosts")))
 	b.Click("Drain…")
-	b.Sees("0 instances will migrate, and 3 may be stopped")
+	b.Sees("0 instances will migrate, and 3 will be stopped")
 	b.fitsPhone()
 	b.Click("Cancel")
 	if got := m.CLI("host", "list"); strings.Contains(got, "draining") {

@@ -49,12 +49,16 @@ func (h *host) boot(t *testing.T) {
 // installPackage packages the current source and installs it. A kept host therefore gets a developer's latest changes.
 func (h *host) installPackage(t *testing.T, version string) {
 	t.Helper()
+	h.buildPackage(t, version)
+	h.run(t, "%s; dpkg -i /mnt/mica_%s_amd64.deb", mountShared, version)
+	expect(t, "the package", h.run(t, "dpkg-query -W -f '${Version} ${Status}' mica"), version+" install ok installed")
+}
+
+func (h *host) buildPackage(t *testing.T, version string) {
 	check(t, harness.Install(t.Context(), h.path("mica")))
 	pack := exec.Command("../../../deploy/build-deb.sh", h.path("mica"), h.path(sharedDir), version)
 	pack.Env = append(os.Environ(), "MICA_DEB_COMPRESSION=none")
 	local(t, pack)
-	h.run(t, "%s; dpkg -i /mnt/mica_%s_amd64.deb", mountShared, version)
-	expect(t, "the package", h.run(t, "dpkg-query -W -f '${Version} ${Status}' mica"), version+" install ok installed")
 }
 
 func (h *host) install(t *testing.T) {

@@ -127,7 +127,7 @@ func (c *cluster) end() error {
 // populate imports the tiny guest and runs one on each host, by the AWS CLI.
 func (c *cluster) populate(t testing.TB) error {
 	ctx := context.Background()
-	ami, err := c.Mica(ctx, "s1", "image", "import", guestimg.Tiny(t), "--name", "tiny", "--root-size", "1")
+	ami, err := c.Mica(ctx, c.Spec.Nodes()[0].Name, "image", "import", guestimg.Tiny(t), "--name", "tiny", "--root-size", "1")
 	if err != nil {
 		return err
 	}

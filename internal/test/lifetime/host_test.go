@@ -20,10 +20,12 @@ import (
 	"google.golang.org/grpc/keepalive"
 
 	"github.com/micacloud/mica/hostagent/agent"
+	"github.com/micacloud/mica/hostagent/host/doctor"
 	"github.com/micacloud/mica/hostagent/storage/simdisk"
 	"github.com/micacloud/mica/imagestore"
 	"github.com/micacloud/mica/internal/test/simnet"
 	"github.com/micacloud/mica/internal/test/simqemu"
+	"github.com/micacloud/mica/internal/upkeep"
 )
 
 // host is a machine with its own disk, which holds its data directory, its volumes and its repository.
@@ -194,6 +196,7 @@ func (h *host) startAgent() {
 		HypervisorName: "simqemu", Hypervisor: m, Accel: "tcg", Disks: m.Disks(), Blocks: m.BlockServer(), VolumesAtOnce: true,
 		Images: images, Repository: h.repository(), Taps: h.taps, FirmwareRoot: h.c.firmware(), FileServers: m.FileServers(),
 		Peers: simnet.Peers{Network: h.c.net, Node: h.name, ID: h.id, Address: address}, Migration: address, Dial: h.dial,
+		Upkeep: &upkeep.Machine{RunDir: h.runDir()}, Diagnose: func(context.Context) []doctor.Check { return nil },
 		FetchImage: func(context.Context, string) (io.ReadCloser, error) {
 			return io.NopCloser(bytes.NewReader(h.c.imageFile)), nil
 		},

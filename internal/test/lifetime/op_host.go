@@ -2,6 +2,7 @@ package lifetime
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"reflect"
 	"slices"
@@ -13,6 +14,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
 	"github.com/micacloud/mica/controlplane/compute/copies"
 	"github.com/micacloud/mica/controlplane/compute/retire"
+	"github.com/micacloud/mica/controlplane/maintenance"
 	"github.com/micacloud/mica/internal/base/ptr"
 	"github.com/micacloud/mica/internal/client"
 )
@@ -136,6 +138,27 @@ func (o *Owner) drain(args []string) func() {
 		o.awaitHost(h, "empty", func(d adminapi.HostDetail) bool { return d.Guests == 0 && len(d.FileSystems) == 0 })
 		o.settle()
 		o.must(o.admin("POST /v1/hosts/" + h + "/uncordon"))
+	}
+}
+
+// maintain may stop and restart instances. The hosts have no hook, and do not reboot.
+func (o *Owner) maintain(args []string) func() {
+	h := o.host(args[0])
+	var jobs []maintenance.Job
+	skipUnless(o.step.Fault != cordon && o.w.Admin(o.ctx, "GET "+adminapi.PathMaintenancePlan+"?all=true", nil, nil) == nil) // an earlier release has none
+	return func() {
+		started := o.worked(o.w.Admin(o.ctx, "POST "+adminapi.PathMaintenance, maintenance.Request{Hosts: []string{h}, AllowStop: true}, nil))
+		o.await(func() string {
+			jobs = nil
+			if err := o.w.Admin(o.ctx, "GET "+adminapi.PathJobs, nil, &jobs); err != nil || len(jobs) > 0 && jobs[0].Ended.IsZero() {
+				return fmt.Sprintf("the maintenance has not ended: %+v %v", jobs, err)
+			}
+			return ""
+		})
+		if started && jobs[0].Error != "" && !o.worked(errors.New(jobs[0].Error)) {
+			o.settle()
+			o.must(o.admin("POST /v1/hosts/" + h + "/uncordon"))
+		}
 	}
 }
 

@@ -76,6 +76,7 @@ func init() { // the functions refer to the table
 
 		"migrate":   {args: "INSTANCE", weight: 7, do: (*Owner).migrate},
 		"drain":     {args: "HOST", weight: 2, do: (*Owner).drain},
+		"maintain":  {args: "HOST", weight: 2, do: (*Owner).maintain},
 		"retire":    {args: "HOST", weight: 2, do: (*Owner).retire},
 		"lose":      {args: "HOST", weight: 2, calm: true, do: (*Owner).lose},
 		"mislay":    {args: "HOST", weight: 1, calm: true, do: (*Owner).mislay},

@@ -27,6 +27,7 @@ import (
 	"github.com/micacloud/mica/controlplane/cluster"
 	"github.com/micacloud/mica/controlplane/compute/control"
 	"github.com/micacloud/mica/controlplane/compute/dispatch"
+	"github.com/micacloud/mica/controlplane/maintenance"
 	"github.com/micacloud/mica/controlplane/monitor/eventbus"
 	"github.com/micacloud/mica/controlplane/objects/objectstest"
 	"github.com/micacloud/mica/controlplane/services"
@@ -116,6 +117,9 @@ func (s *server) start() {
 			return saved.DB.Stale(), err
 		},
 	}}
+	operator.Maintenance = maintenance.New(maintenance.Config{
+		DB: parts.DB, Env: parts.Services, Command: hosts.Command, Servers: func() []maintenance.Server { return nil },
+	})
 	mux := http.NewServeMux()
 	operator.Register(func(pattern string, h http.HandlerFunc) { mux.Handle(pattern, h) })
 	p.api, p.admin, p.agents = parts.Front, mux, hosts.NewServer()
@@ -123,7 +127,9 @@ func (s *server) start() {
 	l, err := c.net.Listen(s.address())
 	c.must(err)
 	p.wg.Go(func() { _ = p.agents.Serve(l) })
-	p.wg.Go(func() { parts.Lead(p.ctx, assembly.Parts{Backups: operator.Backups}) })
+	p.wg.Go(func() {
+		parts.Lead(p.ctx, assembly.Parts{Backups: operator.Backups, Maintenance: operator.Maintenance})
+	})
 	for p.node.Update(p.ctx, store.Meta{Action: "test"}, ensure) != nil { // until it leads
 		time.Sleep(50 * time.Millisecond)
 	}
