@@ -24,6 +24,7 @@ func (a *API) registerPools(handle func(pattern string, h http.HandlerFunc)) {
 	handle("PATCH /v1/hosts/{id}/pools/{name}", withBody(a.setPool))
 	handle("DELETE /v1/hosts/{id}/pools/{name}", answer(a.removePool))
 	handle("POST /v1/volumes/{id}/pool/{pool}", answer(a.moveVolume))
+	handle("GET "+PathImportTargets+"/{id}", answer(a.importTarget))
 }
 
 // PoolView is a pool as `mica storage list` shows it.

@@ -13,6 +13,7 @@ import (
 	"strconv"
 	"strings"
 	"sync"
+	"syscall"
 )
 
 // Upload is a snapshot whose blocks were put one by one, in any order.
@@ -37,10 +38,17 @@ func (l *Line) PutBlock(ctx context.Context, snapshot string, index int64, b []b
 // PutTemporaryBlock is PutBlock for a snapshot that is read once and then deleted. A folder gets the block uncompressed,
 // because a disk is faster than the compressor.
 func (l *Line) PutTemporaryBlock(ctx context.Context, snapshot string, index int64, b []byte) error {
-	if _, local := l.blobs.(Folder); local {
-		return l.putBlock(ctx, snapshot, index, b, l.sealUncompressed)
+	folder, local := l.blobs.(Folder)
+	if !local {
+		return l.PutBlock(ctx, snapshot, index, b)
 	}
-	return l.PutBlock(ctx, snapshot, index, b)
+
+	// The folder often shares its disk with volumes, whose guests would pause.
+	var fs syscall.Statfs_t
+	if syscall.Statfs(string(folder), &fs) == nil && fs.Blocks > 0 && fs.Bavail*uint64(fs.Bsize) < 1<<30 {
+		return fmt.Errorf("%w: %s has less than 1 GiB of free space", ErrFull, folder)
+	}
+	return l.putBlock(ctx, snapshot, index, b, l.sealUncompressed)
 }
 
 func (l *Line) putBlock(ctx context.Context, snapshot string, index int64, b []byte, seal func(string, []byte, []byte) []byte) error {

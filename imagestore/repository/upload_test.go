@@ -5,6 +5,7 @@ import (
 	"crypto/sha256"
 	"errors"
 	"fmt"
+	"os"
 	"slices"
 	"testing"
 
@@ -86,5 +87,33 @@ func TestUpload(t *testing.T) {
 				}
 			}
 		})
+	}
+}
+
+func TestTemporaryUpload(t *testing.T) {
+	ctx, folder := t.Context(), Folder(t.TempDir())
+	r, err := Open(ctx, folder, "")
+	require.NoError(t, err)
+	l, err := r.Line(make([]byte, 32))
+	require.NoError(t, err)
+	block := bytes.Repeat([]byte("seven b"), BlockSize)[:BlockSize]
+	u := Upload{Snapshot: "s", Size: 4 * BlockSize, Blocks: 1, Temporary: true}
+	if _, err := l.Finish(ctx, u, nil); !errors.Is(err, ErrIncomplete) {
+		t.Errorf("a missing block: %v", err)
+	}
+	require.NoError(t, l.PutTemporaryBlock(ctx, "s", 2, block))
+	require.NoError(t, os.Truncate(folder.path(blockName("s", 0, 2)), 4096))
+	if _, err := l.Finish(ctx, u, nil); !is[*DamagedError](err) {
+		t.Errorf("a torn block: %v", err)
+	}
+
+	require.NoError(t, l.PutTemporaryBlock(ctx, "s", 2, block))
+	_, err = l.Finish(ctx, u, nil)
+	require.NoError(t, err)
+	disk, err := l.Disk(ctx, "s", NewCache(0))
+	require.NoError(t, err)
+	got := make([]byte, 2*BlockSize)
+	if _, err := disk.ReadAt(got, BlockSize); err != nil || !isZero(got[:BlockSize]) || !bytes.Equal(got[BlockSize:], block) {
+		t.Errorf("the snapshot has other data: %v", err)
 	}
 }

@@ -169,24 +169,36 @@ func (t *transfer) uploadWhileUnchanged(ctx context.Context, stamp string) error
 }
 
 func (t *transfer) upload(ctx context.Context) error {
-	sender := newBlockSender(t.api)
-	defer sender.close()
 	for n, disk := range t.Machine.Disks {
-		scan := diskScan{host: t.host, disk: disk, progress: &t.Disks[n]}
-		scan.block = func(ctx context.Context, index int64, b []byte) error {
-			return sender.put(ctx, t.snapshots.SnapshotIds[n], index, b)
-		}
-		scan.advanced = func() error {
-			if time.Since(t.saved) < checkpointEvery {
-				return nil
-			}
-			return t.save(ctx)
-		}
-		if err := scan.run(ctx, disk.Bytes); err != nil {
+		if err := t.uploadDisk(ctx, n); err != nil {
 			return fmt.Errorf("copy the disk %s: %w", disk.Name, err)
 		}
 	}
 	return t.save(ctx)
+}
+
+func (t *transfer) uploadDisk(ctx context.Context, n int) error {
+	snapshot, sender := t.snapshots.SnapshotIds[n], newBlockSender(t.api)
+	defer sender.close()
+	put := sender.put
+	direct, err := openDirect(t.cmd, snapshot)
+	if err != nil {
+		return err
+	}
+	if direct != nil {
+		defer direct.close()
+		put = direct.PutTemporaryBlock
+	}
+
+	scan := diskScan{host: t.host, disk: t.Machine.Disks[n], progress: &t.Disks[n]}
+	scan.block = func(ctx context.Context, index int64, b []byte) error { return put(ctx, snapshot, index, b) }
+	scan.advanced = func() error {
+		if time.Since(t.saved) < checkpointEvery {
+			return nil
+		}
+		return t.save(ctx)
+	}
+	return scan.run(ctx, scan.disk.Bytes)
 }
 
 func (t *transfer) percent() int64 {
