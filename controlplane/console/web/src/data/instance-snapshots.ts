@@ -42,4 +42,7 @@ export async function startClone(i: Instance, name: string, snapshot: string): P
 
 export const jobsOf = (i: Instance): Promise<Job[]> => json(path("instance-jobs", i.region, { instance: i.id }));
 
-export const dismissJob = (i: Instance, job: Job): Promise<unknown> => json(path("instance-jobs", i.region, { id: job.id }), "DELETE");
+export const importsIn = async (region: string): Promise<(Job & { region: string })[]> =>
+  (await json<Job[]>(path("instance-jobs", region))).filter((job) => job.kind === "import").map((job) => ({ ...job, region }));
+
+export const dismissJob = (i: { readonly region: string }, job: Job): Promise<unknown> => json(path("instance-jobs", i.region, { id: job.id }), "DELETE");

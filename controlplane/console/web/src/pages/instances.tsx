@@ -6,6 +6,7 @@ import { fleetLink } from "../data/fleet.ts";
 import { useLoaded } from "../data/hooks.ts";
 import { Frame } from "../frame.tsx";
 import { confirm } from "../parts/form.ts";
+import { Imports } from "../parts/jobs.tsx";
 import { Named } from "../parts/mark.tsx";
 import { Command, Copy, Dialog, ErrorMessage, useWork } from "../parts/parts.tsx";
 import { go, setQuery, useRoute } from "../parts/route.ts";
@@ -99,6 +100,7 @@ export function Instances(): VNode {
   return (
     <Frame title={w.title} command={command}>
       <div class="head"><h1>{w.title}</h1><span class="quiet">{w.where}</span>{c.session?.operator === true && <a href={fleetLink()}>{w.allAccounts}</a>}</div>
+      <Imports />
       {c.failure !== null && c.instances.size === 0 ? null : c.loaded && c.instances.size === 0 ? <Empty /> : <>
         <div class="tools">
           <div class="row wrap">

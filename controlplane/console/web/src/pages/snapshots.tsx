@@ -6,6 +6,7 @@ import { deleteSnapshot, dismissJob, instanceSnapshots, jobsOf, sizeOf } from ".
 import type { InstanceSnapshot, Job } from "../data/types.gen.ts";
 import { cloneForm, imageForm, rollbackForm, snapshotForm } from "../forms/snapshots.tsx";
 import { confirm, openForm } from "../parts/form.ts";
+import { JobNotice } from "../parts/jobs.tsx";
 import { Part, ErrorMessage, useWork } from "../parts/parts.tsx";
 import { moment, since, words } from "../words.ts";
 import { snapshotWords as w } from "../words/storage.ts";
@@ -57,19 +58,6 @@ export function Snapshots({ i }: { i: Instance }): VNode {
       </div>
       <ErrorMessage of={failure} />
     </Part>
-  );
-}
-
-function JobNotice({ job, dismiss }: { job: Job; dismiss: () => void }): VNode {
-  const says = job.kind === "clone" ? w.jobs.clone : w.jobs.rollback;
-  if (!job.done) return <p class="notice" role="status">{says.running(job.name)} {job.step !== "" && `${job.step}. `}{w.continues}</p>;
-  const failed = job.error !== "";
-  return (
-    <div class={failed ? "notice bad row wrap" : "notice row wrap"} role={failed ? "alert" : "status"}>
-      <span class="reason">{failed ? `${says.failed(job.name)} ${job.error}` : says.done(job.name)}</span>
-      {job.result !== "" && <a class="btn small" href={`/instances/${job.result}`}>{w.open(job.name)}</a>}
-      <button class="btn plain small" onClick={dismiss}>{w.dismiss}</button>
-    </div>
   );
 }
 

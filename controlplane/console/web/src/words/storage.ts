@@ -93,19 +93,4 @@ export const snapshotWords = {
   reboot: "Reboot the instance first",
   rebootHelp: "A reboot ends running programs, so that their files are complete in the image.",
   imageBegun: (name: string, id: string) => `The image “${name}” (${id}) is being created. The Images page shows when it is available.`,
-  jobs: {
-    rollback: {
-      running: (name: string) => `Rolling back to “${name}”.`,
-      done: (name: string) => `Rolled back to “${name}”.`,
-      failed: (name: string) => `The rollback to “${name}” failed:`,
-    },
-    clone: {
-      running: (name: string) => `Creating the clone ${name}.`,
-      done: (name: string) => `The clone ${name} was created.`,
-      failed: (name: string) => `The clone ${name} failed:`,
-    },
-  },
-  continues: "This continues if you close the page.",
-  open: (name: string) => `Open ${name}`,
-  dismiss: "Dismiss",
 } as const;
