@@ -333,6 +333,7 @@ func hostMetrics(t *testing.T) []string {
 	t.Helper()
 	reg := prometheus.NewRegistry()
 	metrics.Missed(reg)
+	metrics.GuestMemory(reg, nil)
 	metrics.HypervisorUp(reg, func() float64 { return 1 })
 	s := metrics.NewServices(reg)
 	s.IMDS(200)

@@ -64,8 +64,8 @@ func printReaddress(cmd *cobra.Command, plan daemon.ReaddressPlan) {
 	for _, r := range plan.Settings {
 		cli.Printf(cmd, "  %s: %s (was %s)\n", r.Setting, r.New, cmp.Or(r.Old, "not set"))
 	}
-	cli.Lines(cmd.OutOrStdout(), "%s\n", plan.Notes)
-	cli.Lines(cmd.OutOrStdout(), "%s is down. It learns the address from another server when it returns.\n", plan.Excused)
+	cli.Lines(cmd.OutOrStdout(), "%s", plan.Notes)
+	cli.Lines(cmd.OutOrStdout(), "%s is down. It learns the address from another server when it returns.", plan.Excused)
 	if plan.Renumbered {
 		cli.Printf(cmd, hostsMissedIt, plan.To)
 	}
@@ -79,6 +79,7 @@ func awaitReaddress(cmd *cobra.Command, plan daemon.ReaddressPlan) error {
 	var last daemon.ReaddressStatus
 	var missing []string
 	recorded, problem := false, ""
+	excused := func(host string) bool { return slices.Contains(plan.Excused, host) }
 	err := cli.Poll(cmd, func() (bool, error) {
 		now, err := cli.Get[daemon.ReaddressStatus](cmd, daemon.PathReaddress)
 		if err != nil { // the server does not answer while it restarts
@@ -87,15 +88,16 @@ func awaitReaddress(cmd *cobra.Command, plan daemon.ReaddressPlan) error {
 		}
 		last, problem = now, now.Problem
 		recorded = now.Address == plan.To && now.Next == "" || plan.Waits && now.Next == plan.To
-		missing = slices.DeleteFunc(slices.Clone(now.Silent), func(h string) bool { return slices.Contains(plan.Excused, h) })
+		missing = slices.DeleteFunc(slices.Clone(now.Silent), excused)
 		return recorded && len(missing) == 0, nil
 	})
 
 	hosts := fmt.Sprintf("%d of %s", last.Hosts-len(last.Silent), cli.Counted(last.Hosts, "host"))
 	switch {
 	case !recorded:
-		return fmt.Errorf("the change is not finished: %s. The server keeps trying. Repeat the command to wait for it, "+
-			"or go back with `mica cluster readdress %s`", cmp.Or(problem, "see the server's log"), plan.From)
+		back := cli.Either(plan.Renumbered || plan.From == plan.To, "", ", or run it with "+plan.From+" to go back")
+		return fmt.Errorf("the change is recorded, but not finished: %s. Repeat the command to wait for it%s",
+			cmp.Or(problem, "see the server's log"), back)
 	case err != nil:
 		return fmt.Errorf("the cluster has recorded %s, but these hosts have not confirmed it: %s. Make sure that they run "+
 			"and reach that address, and run `mica cluster readdress %[1]s` on each of them",

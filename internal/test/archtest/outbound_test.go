@@ -19,6 +19,7 @@ var ownConnections = map[string]string{
 	"controlplane/objects/engine/external_gateways.go": "the gateways of the operator's Ceph",
 	"controlplane/api/server/admin.go":                 "the admin socket",
 	"controlplane/cluster/cluster.go":                  "other servers",
+	"controlplane/cluster/next_address.go":             "other servers",
 	"controlplane/cluster/relay.go":                    "the leader",
 	"controlplane/cluster/replace.go":                  "other servers",
 	"controlplane/console/console.go":                  "the admin socket",

@@ -107,11 +107,11 @@ func TestFilesFromABackup(t *testing.T) {
 	contains(read("default/grub"), "GRUB")
 
 	for want, args := range map[string][]string{
-		"No such file":          {id, "/nothing"},
-		"already exists":        {id, "/srv/sum", "--to", out + "/big"},
-		"not a regular file":    {id, "/srv/docs/pipe", "--to", out + "/pipe"},
-		"choose from /dev/data": {id, "--filesystem", "/dev/sdz"},
-		"No matching backup":    {id, "--at", "2020-01-01T00:00"},
+		"realpath: /nothing: No such file": {id, "/nothing"},
+		"already exists":                   {id, "/srv/sum", "--to", out + "/big"},
+		"not a regular file":               {id, "/srv/docs/pipe", "--to", out + "/pipe"},
+		"choose from /dev/data":            {id, "--filesystem", "/dev/sdz"},
+		"No matching backup":               {id, "--at", "2020-01-01T00:00"},
 	} {
 		said, _ := m.tryCLI(append([]string{"backup", "files"}, args...)...)
 		contains(said, want)
