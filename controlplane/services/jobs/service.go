@@ -1,4 +1,4 @@
-// Package jobs is Mica's own API for rollbacks and clones, which run as durable jobs on the server (see package job). It has no
+// Package jobs is Mica's own API for rollbacks, clones and imports, which run as durable jobs on the server (see package job). It has no
 // permissions of its own: a job calls EC2's actions for the user who started it.
 package jobs
 

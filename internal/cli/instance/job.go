@@ -80,8 +80,9 @@ func cloneCommand() *cobra.Command {
 
 func jobCommand() *cobra.Command {
 	c := &cobra.Command{
-		Use: "job", Short: "List, await and cancel rollbacks and clones",
-		Long: "Rollbacks and clones run on the server as jobs. A job continues when its command ends or the server restarts.",
+		Use: "job", Short: "List, await and cancel rollbacks, clones and imports",
+		Long: "Rollbacks, clones and imports run on the server as jobs. A job continues when its command ends or the server restarts.\n" +
+			"An import needs its command until the disks are copied.",
 	}
 	return cli.Group(c,
 		cli.WithJSON(onSnapshots(&cobra.Command{

@@ -111,7 +111,7 @@ func (o *importer) run(cmd *cobra.Command, api *cli.API, args []string) error {
 		o.say("%s", cli.DryRunHeading)
 	}
 	if len(names) > 1 && len(failures) > 0 {
-		failures = slices.Insert(failures, 0, fmt.Errorf("%d of %d machines cannot be imported:", len(failures), len(names)))
+		failures = slices.Insert(failures, 0, fmt.Errorf("%d of %d machines cannot be imported", len(failures), len(names)))
 	}
 	return errors.Join(append(failures, cli.Result(cmd, results, nil, nil))...)
 }

@@ -16,7 +16,7 @@ import (
 	"github.com/micacloud/mica/internal/cli"
 )
 
-// directTarget writes blocks into a snapshot repository on this machine, exactly as a host would. That takes about a third of
+// directTarget writes blocks into a snapshot repository on this machine, exactly as a host would. That takes about half of
 // the processor time of the way through the API. The job and the host's final check are the same.
 type directTarget struct {
 	*repository.Line

@@ -76,6 +76,9 @@ func (i *machineImport) transfer(ctx context.Context, earlier *instancesnapshot.
 		err = t.complete(ctx)
 	}
 	if err != nil {
+		if failed := client.Call(ctx, i.api.Client, &jobs.GetImportRequest{JobId: &t.job}); client.Refused(failed) {
+			return "", failed // for example, somebody has canceled the job
+		}
 		return "", fmt.Errorf("%w; run the same command again to continue, or give up with `mica job cancel %s`",
 			cli.Either(ctx.Err() != nil, errors.New("interrupted"), err), t.job)
 	}
