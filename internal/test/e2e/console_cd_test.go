@@ -40,4 +40,8 @@ func TestConsoleHandlesCDs(t *testing.T) {
 	o.Click("Change hardware…")
 	o.Submit("Hardware", "virtio", "Boot from the CD first", "on")
 	o.Sees("virtio at the next start, boots from the CD first")
+
+	o.Click("Change hardware…")
+	o.Submit("Hardware", "scsi", "Reset the guest if it hangs", "on")
+	o.Sees("scsi at the next start, boots from the CD first, starts with a watchdog")
 }

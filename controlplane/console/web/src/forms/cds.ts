@@ -35,21 +35,27 @@ export const ejectCDForm = (i: Instance, cd: Volume): Form => ({
   },
 });
 
-/** `next` is the hardware set that the instance would get at its next start. An arm64 instance has no choice. */
+/** `next` is the hardware set that the instance would get at its next start. An arm64 instance has no SATA. */
 export const hardwareForm = (i: Instance, next: string, arm64: boolean): Form => ({
   action: hardwareWords.action,
   text: hardwareWords.text,
   fields: [
     {
       kind: "select", name: "set", label: hardwareWords.label, help: hardwareWords.help, initial: next,
-      choices: [{ value: "virtio", label: hardwareWords.virtio }, ...(arm64 ? [] : [{ value: "compatible", label: hardwareWords.compatible }])],
+      choices: [
+        { value: "virtio", label: hardwareWords.virtio }, { value: "scsi", label: hardwareWords.scsi },
+        ...(arm64 ? [] : [{ value: "compatible", label: hardwareWords.compatible }]),
+      ],
     },
     { kind: "check", name: "cd", label: hardwareWords.bootCD, help: hardwareWords.bootCDHelp, initial: i.tags["mica:boot"] === "cdrom" },
+    { kind: "check", name: "watchdog", label: hardwareWords.watchdog, help: hardwareWords.watchdogHelp, initial: i.tags["mica:watchdog"] === "reset" },
   ],
   run: async (v) => {
-    const boot = v.checked("cd") ? { "Tag.2.Key": "mica:boot", "Tag.2.Value": "cdrom" } : {};
-    await ec2(i.region, "CreateTags", { ResourceId: [i.id], "Tag.1.Key": "mica:hardware", "Tag.1.Value": v.text("set"), ...boot });
-    if (!v.checked("cd") && "mica:boot" in i.tags) await ec2(i.region, "DeleteTags", { ResourceId: [i.id], "Tag.1.Key": "mica:boot" });
+    await ec2(i.region, "CreateTags", { ResourceId: [i.id], "Tag.1.Key": "mica:hardware", "Tag.1.Value": v.text("set") });
+    for (const [field, key, value] of [["cd", "mica:boot", "cdrom"], ["watchdog", "mica:watchdog", "reset"]] as const) {
+      if (v.checked(field)) await ec2(i.region, "CreateTags", { ResourceId: [i.id], "Tag.1.Key": key, "Tag.1.Value": value });
+      else if (key in i.tags) await ec2(i.region, "DeleteTags", { ResourceId: [i.id], "Tag.1.Key": key });
+    }
     await cloud.some([i.id]);
   },
 });

@@ -3,7 +3,7 @@ import type { VNode } from "preact";
 import { useState } from "preact/hooks";
 import { cloud, type Instance } from "../data/cloud.ts";
 import { useLoaded } from "../data/hooks.ts";
-import { describeInstance, profileIn, userDataOf } from "../data/instance-settings.ts";
+import { describeInstance, hardwareOf, profileIn, userDataOf } from "../data/instance-settings.ts";
 import { listSizes, sizeText } from "../data/sizes.ts";
 import { hardwareForm } from "../forms/cds.ts";
 import { roleForm, sizeForm, userDataForm } from "../forms/instance-settings.tsx";
@@ -35,11 +35,14 @@ export function SizeSetting({ i }: { i: Instance }): VNode {
   );
 }
 
-/** The API shows compatible hardware as the lack of ENA. */
 export function HardwareSetting({ i }: { i: Instance }): VNode {
-  const [described, failure] = useLoaded(() => describeInstance(i), [i]);
-  const now = described?.text("enaSupport") === "false" ? "compatible" : "virtio", next = i.tags["mica:hardware"] ?? now;
-  const notes = [next !== now && hardwareWords.next(next), i.tags["mica:boot"] === "cdrom" && hardwareWords.bootsCD].filter((n) => n !== false);
+  const [described, failure] = useLoaded(() => hardwareOf(i), [i]);
+  const now = described?.set ?? "virtio", next = i.tags["mica:hardware"] ?? now;
+  const notes = [
+    next !== now && hardwareWords.next(next),
+    i.tags["mica:boot"] === "cdrom" && hardwareWords.bootsCD,
+    i.tags["mica:watchdog"] === "reset" && hardwareWords.hasWatchdog,
+  ].filter((n) => n !== false);
   return (
     <>
       <dt>{hardwareWords.label}</dt>
@@ -47,7 +50,7 @@ export function HardwareSetting({ i }: { i: Instance }): VNode {
         {described !== undefined && (
           <>
             {hardwareWords[now]}{notes.length > 0 && <span class="quiet">{notes.join(", ")}</span>}
-            <Change i={i} label={hardwareWords.open} form={async () => hardwareForm(i, next, described.text("architecture") === "arm64")} />
+            <Change i={i} label={hardwareWords.open} form={async () => hardwareForm(i, next, described.arm64)} />
           </>
         )}
         <ErrorMessage of={failure} />
