@@ -122,6 +122,7 @@ var slowTests = map[string]time.Duration{
 	"TestConsoleShots":                       4 * time.Minute,
 	"TestCourseWithDebian":                   14 * time.Minute,
 	"TestDaemonsAreAdoptedAfterAnUpgrade":    6 * time.Minute, // it may have to build the release
+	"TestExportBootsInPlainLibvirt":          4 * time.Minute,
 	"TestFastLaunch":                         11 * time.Minute,
 	"TestFaultsInBackupAndRestore":           6 * time.Minute,
 	"TestFileSystemUnderSystemd":             12 * time.Minute,
