@@ -102,5 +102,5 @@ func printExport(cmd *cobra.Command, p *exportPlan) {
 	cli.Detail(w, "watchdog", cli.Either(p.Watchdog, "reset", ""))
 
 	cli.Println(cmd, "Not kept:")
-	cli.Lines(w, "  %s\n", p.Lost)
+	cli.Lines(w, "  %s", p.Lost)
 }
