@@ -98,7 +98,20 @@ func (s *v2vSource) describe(ctx context.Context, name string) (*machine.Machine
 	if err != nil {
 		return nil, err
 	}
-	return machine.ParseV2V([]byte(out))
+	m, err := machine.ParseV2V([]byte(out))
+	if err == nil {
+		m.UUID = s.uuid(name)
+	}
+	return m, err
+}
+
+// uuid returns the UUID in a local VMX file, which virt-v2v does not pass on. For other sources it returns "".
+func (s *v2vSource) uuid(name string) string {
+	if s.uri != "" || !strings.EqualFold(filepath.Ext(name), ".vmx") {
+		return ""
+	}
+	text, _ := os.ReadFile(name) // it may be a URL
+	return machine.UUIDOfVMX(text)
 }
 
 func (s *v2vSource) convert(ctx context.Context, name, dir string) (*machine.Machine, error) {
@@ -115,7 +128,9 @@ func (s *v2vSource) convert(ctx context.Context, name, dir string) (*machine.Mac
 	}
 
 	m, err := machine.ParseLibvirt(text)
-	if err == nil { // virt-v2v adds this device by itself
+	if err == nil {
+		m.UUID = s.uuid(name)
+		// virt-v2v adds this device by itself.
 		m.Lost = slices.DeleteFunc(m.Lost, func(lost string) bool { return strings.Contains(lost, "<vsock>") })
 	}
 	return m, err
