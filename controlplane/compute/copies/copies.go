@@ -177,6 +177,9 @@ func volumeItems(r store.Reader, gone []*model.Volume, repositories map[string]b
 				continue
 			}
 			item := ItemOf(v)
+			if s == nil {
+				s = importedData(r, v, repositories)
+			}
 			if s != nil {
 				item.Snapshot, item.Saved = s.ID, s.Created
 			}
@@ -274,4 +277,14 @@ func inBackup(item Item, b *model.Backup) Item {
 		item.Backup, item.Saved = b.ID, b.Begun
 	}
 	return item
+}
+
+// importedData returns the snapshot in some repositories from which an imported disk still loads, or nil. The import has deleted
+// that snapshot, but its blocks stay while the volume needs them.
+func importedData(r store.Reader, v *model.Volume, repositories map[string]bool) *model.Snapshot {
+	s := store.Snapshots.Get(r, v.SnapshotID)
+	if s == nil || !s.Upload.Temporary || !v.Loading || s.Damage != "" || !isInAny(s, repositories) {
+		return nil
+	}
+	return s
 }

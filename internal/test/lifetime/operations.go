@@ -50,6 +50,7 @@ func init() { // the functions refer to the table
 		"image":           {args: "INSTANCE NEW-SNAPSHOT", weight: 2, do: (*Owner).image},
 		"delete-snapshot": {args: "SNAPSHOT", weight: 2, do: (*Owner).deleteSnapshot},
 		"launch-from":     {args: "SNAPSHOT NEW-INSTANCE", weight: 3, do: (*Owner).launchFrom},
+		"import":          {args: "SNAPSHOT NEW-INSTANCE", weight: 3, calm: true, do: (*Owner).importMachine},
 		"rollback":        {args: "SNAPSHOT", weight: 8, do: (*Owner).rollback},
 		"replace-root":    {args: "SNAPSHOT", weight: 2, do: (*Owner).replaceRoot},
 		"swap-volume":     {args: "SNAPSHOT", options: []string{"data", "early", "backed-up"}, weight: 3, calm: true, do: (*Owner).swapVolume},
