@@ -163,7 +163,7 @@ const stepInstall = "install"
 
 func (s *Service) upgradeSteps() []step {
 	return []step{
-		{Name: "prepare", Title: "Downloading the package", Ask: s.prepare},
+		{Name: "prepare", Title: "Preparing the package", Ask: s.prepare},
 		{Name: "begin-backup", Title: "Backing up", Do: beginBackup},
 		{Name: "backup", Title: "Backing up", Do: awaitBackup},
 		{Name: "save-state", Title: "Saving the state", Ask: s.saveState, Do: logFinding},

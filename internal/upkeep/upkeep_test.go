@@ -198,10 +198,9 @@ func TestAnInstallationWaitsForDpkgsLock(t *testing.T) {
 }
 
 func TestATaskThatCannotRecordItsOutcomeIsReported(t *testing.T) {
+	testkit.NeedRoot(t)
 	b := newBench(t)
-	if err := unix.Mount("tmpfs", b.Dir, "tmpfs", 0, "size=64k"); err != nil {
-		t.Skipf("cannot mount a small disk: %v", err)
-	}
+	require.NoError(t, unix.Mount("tmpfs", b.Dir, "tmpfs", 0, "size=64k"))
 	defer unix.Unmount(b.Dir, unix.MNT_DETACH) //nolint:errcheck // TempDir reports it
 
 	b.hook("echo ran >> runs; cat /dev/zero > " + b.Dir + "/filler")

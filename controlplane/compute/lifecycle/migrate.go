@@ -123,6 +123,8 @@ func tied(r store.Reader, i *model.Instance, b *model.Boot) error {
 	switch {
 	case h == nil || !h.Up:
 		return apierr.New("IncorrectInstanceState", "host %s of instance %s is down", b.Host, i.ID)
+	case store.Hosts.Len(r) == 1:
+		return apierr.New("IncorrectInstanceState", "this cloud has no other host")
 	case h.Migration == "":
 		return apierr.New("IncorrectInstanceState", "host %s cannot connect to other hosts (see --underlay)", b.Host)
 	}

@@ -5,12 +5,14 @@ import (
 	"fmt"
 	"io"
 	"slices"
+	"time"
 
 	"github.com/spf13/cobra"
 
 	"github.com/micacloud/mica/controlplane/adminapi"
 	"github.com/micacloud/mica/controlplane/maintenance"
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/internal/base/backoff"
 	"github.com/micacloud/mica/internal/cli"
 	"github.com/micacloud/mica/internal/client/operator"
 )
@@ -52,7 +54,7 @@ func RunJob(cmd *cobra.Command, obstacles int, start func() (maintenance.Job, er
 // followJob prints a job's progress until it ends. It waits for the servers, which the job itself restarts.
 func followJob(cmd *cobra.Command, id string) error {
 	show, logged := cli.Changes(cmd.OutOrStdout()), 0
-	err := cli.Poll(cmd, func() (bool, error) {
+	err := backoff.Between(100*time.Millisecond, 2*time.Second).Poll(cmd.Context(), func() (bool, error) {
 		all, err := cli.Get[[]maintenance.Job](cmd, adminapi.PathJobs)
 		if err != nil {
 			if cmd.Context().Err() == nil {

@@ -115,6 +115,7 @@ var groups = []group{
 // slowTests has the estimates of tests that take much more or less time than is typical of their group, on two cores without KVM.
 var slowTests = map[string]time.Duration{
 	"TestAlertsFireAndStayQuiet":             time.Minute,
+	"TestCephOutageIsReported":               5 * time.Minute,
 	"TestCephSurvivesAHost":                  14 * time.Minute,
 	"TestCephUnderSystemd":                   58 * time.Minute,
 	"TestCommandsForAHostsData":              7 * time.Minute,
@@ -139,7 +140,7 @@ var slowTests = map[string]time.Duration{
 	"TestLifetime":                           7 * time.Minute,
 	"TestLifetimeInCeph":                     26 * time.Minute,
 	"TestLifetimeWithAWitness":               8 * time.Minute,
-	"TestMaintenanceUnderSystemd":            25 * time.Minute,
+	"TestMaintenanceUnderSystemd":            35 * time.Minute,
 	"TestMaintenanceKeepsConnections":        5 * time.Minute,
 	"TestManagedCephFromSetupToRemoval":      11 * time.Minute,
 	"TestMigrateByUEFIOnSharedStorage":       5 * time.Minute,

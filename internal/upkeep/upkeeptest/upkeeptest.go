@@ -10,6 +10,7 @@ import (
 	"testing"
 
 	"github.com/micacloud/mica/internal/test/require"
+	"github.com/micacloud/mica/internal/test/testkit"
 )
 
 // Config is the package's configuration file.
@@ -82,7 +83,7 @@ func New(t testing.TB, file string) Root {
 func Build(t testing.TB, version, program string) string {
 	// An older dpkg ignores DPKG_ROOT, and would install into this machine.
 	if exec.Command("sh", "-c", `dpkg --compare-versions "$(dpkg --robot --version)" ge 1.21.10`).Run() != nil {
-		t.Skip("this test needs dpkg 1.21.10 or later")
+		testkit.Skip(t, "this test needs dpkg 1.21.10 or later")
 	}
 
 	r := Root(t.TempDir())
