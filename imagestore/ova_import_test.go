@@ -48,46 +48,61 @@ func TestOVFDescriptors(t *testing.T) {
 		return descriptorText(t, "vsphere", "<VirtualSystem ", options(list), "<Item>\n", `<Item ovf:configuration="medium large">`,
 			`ovf:value="3"/>`, `ovf:value="3"><Value ovf:configuration="small" ovf:value="1"/></Property>`)
 	}
+	type image struct {
+		Appliance
+		disks []describedDisk
+	}
 	for _, c := range []struct {
 		reason string
 		text   []byte
-		want   descriptor
+		want   image
 	}{
-		{"disks are ordered by controller and port", descriptorText(t, "vsphere"), descriptor{modern, vsphere}},
+		{"disks are ordered by controller and port", descriptorText(t, "vsphere"), image{modern, vsphere}},
 		{"the boot order comes first", descriptorText(t, "vsphere", end, end+`<vmw:BootOrderSection vmw:instanceId="8" vmw:type="disk"/>`),
-			descriptor{modern, []describedDisk{data, root, empty}}},
+			image{modern, []describedDisk{data, root, empty}}},
 		{"a BIOS has no TPM, and Darwin is not Windows", descriptorText(t, "vsphere", `"efi"`, `"bios"`, "windows2019srv_64Guest", "darwin19_64Guest"),
-			descriptor{Appliance{BootMode: BootBIOS}, vsphere}},
+			image{Appliance{BootMode: BootBIOS}, vsphere}},
 		{"only CIM's number names the system", descriptorText(t, "vsphere", `ovf:id="1" vmw:osType="windows2019srv_64Guest"`, `ovf:id="103"`),
-			descriptor{modern, vsphere}},
+			image{modern, vsphere}},
 		{"vCloud wraps its machine", descriptorText(t, "vsphere", "<VirtualSystem ", "<VirtualSystemCollection><VirtualSystem ",
-			"</VirtualSystem>", "</VirtualSystem></VirtualSystemCollection>"), descriptor{modern, vsphere}},
-		{"VirtualBox", descriptorText(t, "virtualbox"), descriptor{Appliance{Windows: true, BootMode: BootUEFI, TPM: true}, box}},
+			"</VirtualSystem>", "</VirtualSystem></VirtualSystemCollection>"), image{modern, vsphere}},
+		{"VirtualBox", descriptorText(t, "virtualbox"), image{Appliance{Windows: true, BootMode: BootUEFI, TPM: true}, box}},
 		{"Linux on virtio, exported on a Windows host", descriptorText(t, "virtualbox", "Windows11_64", "Debian_64", "AHCI", "VirtioSCSI", `<Firmware type="EFI"/>`, ""),
-			descriptor{Appliance{Virtio: true}, box}},
-		{"OVF 0.9", descriptorText(t, "legacy"), descriptor{Appliance{Windows: true}, old}},
-		{"OVF 0.9 spells InstanceId differently", descriptorText(t, "legacy", "PIIX4", "virtio"), descriptor{Appliance{Windows: true, Virtio: true}, old}},
-		{"an item names a file", descriptorText(t, "legacy", "/disk/vmdisk1", "ovf:/file/file1"), descriptor{Appliance{Windows: true}, old}},
-		{"an item names no disk", descriptorText(t, "legacy", "/disk/vmdisk1", ""), descriptor{Appliance{Windows: true}, old}},
-		{"no item is a disk", descriptorText(t, "legacy", ">17<", ">1<"), descriptor{Appliance{Windows: true}, old}},
-		{"Latin-1", descriptorText(t, "legacy", `"1.0"`, `"1.0" encoding="ISO-8859-1"`, "WindowsXP", "B\xfcro"), descriptor{Appliance{Windows: true}, old}},
-		{"UTF-16", wide(descriptorText(t, "legacy", `"1.0"`, `"1.0" encoding="UTF-16"`)), descriptor{Appliance{Windows: true}, old}},
+			image{Appliance{Virtio: true}, box}},
+		{"OVF 0.9", descriptorText(t, "legacy"), image{Appliance{Windows: true}, old}},
+		{"OVF 0.9 spells InstanceId differently", descriptorText(t, "legacy", "PIIX4", "virtio"), image{Appliance{Windows: true, Virtio: true}, old}},
+		{"an item names a file", descriptorText(t, "legacy", "/disk/vmdisk1", "ovf:/file/file1"), image{Appliance{Windows: true}, old}},
+		{"an item names no disk", descriptorText(t, "legacy", "/disk/vmdisk1", ""), image{Appliance{Windows: true}, old}},
+		{"no item is a disk", descriptorText(t, "legacy", ">17<", ">1<"), image{Appliance{Windows: true}, old}},
+		{"Latin-1", descriptorText(t, "legacy", `"1.0"`, `"1.0" encoding="ISO-8859-1"`, "WindowsXP", "B\xfcro"), image{Appliance{Windows: true}, old}},
+		{"UTF-16", wide(descriptorText(t, "legacy", `"1.0"`, `"1.0" encoding="UTF-16"`)), image{Appliance{Windows: true}, old}},
 		{"an item has only a size", descriptorText(t, "vsphere", "<rasd:HostResource>ovf:/disk/vmdisk3</rasd:HostResource>",
-			"<rasd:AllocationUnits>byte*1024*1024</rasd:AllocationUnits><rasd:VirtualQuantity>3072</rasd:VirtualQuantity>"), descriptor{modern, vsphere}},
+			"<rasd:AllocationUnits>byte*1024*1024</rasd:AllocationUnits><rasd:VirtualQuantity>3072</rasd:VirtualQuantity>"), image{modern, vsphere}},
 		{"each item of an empty disk is a disk", descriptorText(t, "vsphere", "disk/vmdisk1", "disk/vmdisk3"),
-			descriptor{modern, []describedDisk{root, empty, empty}}},
+			image{modern, []describedDisk{root, empty, empty}}},
 		{"an empty disk is not the root", descriptorText(t, "vsphere", end, end+`<vmw:BootOrderSection vmw:instanceId="7" vmw:type="disk"/>`),
-			descriptor{modern, []describedDisk{root, empty, data}}},
+			image{modern, []describedDisk{root, empty, data}}},
 		{"the default option has its own disks and sizes", withOptions(`<Configuration ovf:id="large"/><Configuration ovf:id="small" ovf:default="true"/>`),
-			descriptor{modern, []describedDisk{root, {capacity: 1 << 30}}}},
-		{"the first option is the default", withOptions(`<Configuration ovf:id="large"/><Configuration ovf:id="small"/>`), descriptor{modern, vsphere}},
+			image{modern, []describedDisk{root, {capacity: 1 << 30}}}},
+		{"the first option is the default", withOptions(`<Configuration ovf:id="large"/><Configuration ovf:id="small"/>`), image{modern, vsphere}},
 		{"an option changes an item", descriptorText(t, "vsphere", "<VirtualSystem ", options(`<Configuration ovf:id="lean"/>`), end,
 			`<Item ovf:configuration="lean"><rasd:HostResource>ovf:/file/file3</rasd:HostResource><rasd:InstanceID>8</rasd:InstanceID></Item>`+end),
-			descriptor{modern, []describedDisk{root, {file: "tools.iso"}, empty}}},
-		{"Mica's own export stays on virtio", []byte(ovf), descriptor{Appliance{Virtio: true}, []describedDisk{{file: "disk.vmdk"}}}},
+			image{modern, []describedDisk{root, {file: "tools.iso"}, empty}}},
+		{"Mica's own export stays on virtio", []byte(ovf), image{Appliance{Virtio: true}, []describedDisk{{file: "disk.vmdk"}}}},
 	} {
-		if got, err := parseDescriptor(bytes.NewReader(c.text)); err != nil || !reflect.DeepEqual(*got, c.want) {
-			t.Errorf("%s: got %+v (%v), want %+v", c.reason, got, err, c.want)
+		d, err := parseDescriptor(bytes.NewReader(c.text))
+		if err != nil {
+			t.Fatalf("%s: %v", c.reason, err)
+		}
+		got := image{Appliance: d.Appliance}
+		for _, disk := range d.disks { // only a machine needs the controller, and the capacity of a file
+			if disk.controller = ""; disk.file != "" {
+				disk.capacity = 0
+			}
+			got.disks = append(got.disks, disk)
+		}
+		if !reflect.DeepEqual(got, c.want) {
+			t.Errorf("%s: got %+v, want %+v", c.reason, got, c.want)
 		}
 	}
 }
