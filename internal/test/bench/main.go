@@ -130,6 +130,13 @@ var benches = []bench{
 	{"buckets: EC2 read p50 during uploads / idle (s)", 2, "lower", true, latencyDuringUploads(readCall)},
 	{"buckets: EC2 write p50 during uploads / idle (s)", 2, "lower", true, latencyDuringUploads(writeCall)},
 	{"storage: import / qemu-img convert + sha256sum (s)", 1.2, "lower", true, importTime},
+	{"mica import: time / qemu-img convert and sync (s)", 1.3, "lower", true, machineImport(func(r *importRun) [2]float64 { return r.durable })},
+	{"mica import: time at ten times the size / qemu-img convert and sync (s)", 1.3, "lower", true, machineImport(func(r *importRun) [2]float64 { return r.large })},
+	{"mica import: time over HTTPS, both ends on this machine / qemu-img convert and sync (s)", 0, "lower", true, machineImport(func(r *importRun) [2]float64 { return r.remote })},
+	{"mica import: time / qemu-img convert into the page cache (s)", 0, "lower", true, machineImport(func(r *importRun) [2]float64 { return r.cached })},
+	{"mica import: CPU time of all processes / qemu-img convert's (s)", 0, "lower", true, machineImport(func(r *importRun) [2]float64 { return r.cpu })},
+	{"mica import: the command's memory, ten times the size / once (B)", 1.5, "lower", true, machineImport(func(r *importRun) [2]float64 { return r.client })},
+	{"mica import: the server's memory, ten times the size / once (B)", 1.5, "lower", true, machineImport(func(r *importRun) [2]float64 { return r.server })},
 	{"elastic: requests a second through an ALB / its configuration in HAProxy by hand", 0.95, "higher", true, throughBalancer("alb", "hand", func(s served) float64 { return s.rate })},
 	{"elastic: p99 through an ALB / its configuration in HAProxy by hand (s)", 1.05, "lower", true, throughBalancer("alb", "hand", func(s served) float64 { return s.p99 })},
 	{"elastic: requests a second through an NLB / no balancer", 0, "higher", true, throughBalancer("nlb", "direct", func(s served) float64 { return s.rate })}, // told, not judged
