@@ -51,12 +51,10 @@ func runExport(cmd *cobra.Command, api *cli.API, f exportFlags, name, dir string
 	if cli.Printable(dir) != dir {
 		return fmt.Errorf("libvirt cannot use the directory %q, whose name has a control character or is not UTF-8", dir)
 	}
-	i, err := api.FindInstance(ctx, name)
-	if err != nil {
-		return err
+	e := &exporter{Client: instancesnapshot.Client{API: api.Client, Progress: cli.Steps(cmd)}, flags: f, dir: dir}
+	if e.instance, e.notFound = api.FindInstance(ctx, name); e.notFound != nil && !e.unfinished() {
+		return e.notFound
 	}
-
-	e := &exporter{Client: instancesnapshot.Client{API: api.Client, Progress: cli.Steps(cmd)}, flags: f, dir: dir, instance: i}
 	if !f.dryRun {
 		unlock, err := e.lock()
 		if err != nil {
@@ -64,7 +62,7 @@ func runExport(cmd *cobra.Command, api *cli.API, f exportFlags, name, dir string
 		}
 		defer unlock()
 	}
-	if err := e.load(ctx); err != nil {
+	if err := e.load(ctx, name); err != nil {
 		return err
 	}
 	if f.abort {

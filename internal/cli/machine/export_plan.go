@@ -92,9 +92,13 @@ func describeForExport(ctx context.Context, api *client.Client, i *gen.Instance)
 
 var notInDomainName = regexp.MustCompile(`[^\pL\pN._]+`)
 
+func domainName(instanceName string) string {
+	return strings.Trim(notInDomainName.ReplaceAllString(fmt.Sprintf("%.50s", instanceName), "-"), "-.")
+}
+
 // planExport describes an instance, except for its hardware set.
 func planExport(i *gen.Instance, t *gen.InstanceTypeInfo, volumes []*gen.Volume) *exportPlan {
-	name := strings.Trim(notInDomainName.ReplaceAllString(fmt.Sprintf("%.50s", client.Name(i)), "-"), "-.")
+	name := domainName(client.Name(i))
 	cpu := ptr.Val(i.CpuOptions)
 	p := &exportPlan{
 		Instance: *i.InstanceId, Name: cmp.Or(name, *i.InstanceId), Arch: cpuarch.Arch(ptr.Val(i.Architecture)),

@@ -44,6 +44,7 @@ type exporter struct {
 	flags    exportFlags
 	dir      string // absolute
 	instance *gen.Instance
+	notFound error // why there is no instance; an unfinished export needs only its snapshot
 
 	state    exportState
 	snapshot *instancesnapshot.Snapshot // nil while it does not exist
@@ -83,7 +84,7 @@ func (e *exporter) lock() (unlock func(), err error) {
 }
 
 // load reads the state of an unfinished export, if there is one, and looks for its snapshot.
-func (e *exporter) load(ctx context.Context) error {
+func (e *exporter) load(ctx context.Context, name string) error {
 	text, err := os.ReadFile(e.work(exportStateFile))
 	switch s := &e.state; {
 	case errors.Is(err, os.ErrNotExist):
@@ -92,11 +93,13 @@ func (e *exporter) load(ctx context.Context) error {
 		return err
 	case json.Unmarshal(text, s) != nil || s.Plan == nil || len(s.Next) != len(s.Plan.Disks):
 		return fmt.Errorf("the record of an earlier export is damaged; delete %s, and see `mica snapshots` for its snapshot", e.work(""))
-	case s.Plan.Instance != *e.instance.InstanceId:
+	case e.notFound != nil && s.Plan.Instance != name && s.Plan.Name != domainName(name):
+		return e.notFound
+	case e.notFound == nil && s.Plan.Instance != *e.instance.InstanceId:
 		return fmt.Errorf("%s has an unfinished export of %s; choose another directory, or finish that export", e.dir, s.Plan.Instance)
 	}
 
-	all, err := e.List(ctx, *e.instance.InstanceId)
+	all, err := e.List(ctx, e.state.Plan.Instance)
 	for _, s := range all {
 		if s.Name == e.state.Snapshot {
 			e.snapshot = s
@@ -118,6 +121,9 @@ func (e *exporter) prepare(ctx context.Context) (err error) {
 	if e.snapshot != nil {
 		e.Progress("Continuing the export of the disks as they were at " + cli.Local(e.snapshot.Created))
 	} else if !e.state.Written {
+		if e.notFound != nil {
+			return e.notFound
+		}
 		plan, err := describeForExport(ctx, e.API, e.instance)
 		if err != nil {
 			return err
