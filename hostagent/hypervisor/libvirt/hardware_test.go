@@ -168,7 +168,7 @@ func TestAGuestWithQueuesAndIOThreads(t *testing.T) {
 		says("ping -c1 -W2 "+peer+" >/dev/null; echo $?", "0")
 	}
 	must(r.Start(ctx, s))
-	resume("192.0.2.1")
+	resume("203.0.113.1")
 	r.ready(t, s)
 	// The tiny guest starts only one of its processors, so it shows neither the topology nor all queues.
 	cmdline, err := os.ReadFile(fmt.Sprintf("/proc/%d/cmdline", r.pid(t)))
@@ -178,7 +178,7 @@ func TestAGuestWithQueuesAndIOThreads(t *testing.T) {
 	}
 	says("grep -c -w -e svm -e vmx /proc/cpuinfo", "0")
 	says("cut -c23 /sys/class/net/eth0/device/features", "1") // VIRTIO_NET_F_MQ is bit 22
-	reaches("192.0.2.2", "192.0.2.1")
+	reaches("203.0.113.2", "203.0.113.1")
 
 	newDisk := r.newDisk()
 	disk := newDisk(t)
