@@ -22,7 +22,7 @@ func (a *API) registerHosts(handle func(pattern string, h http.HandlerFunc)) {
 	handle("GET /v1/hosts/{id}/doctor", answer(a.diagnose))
 	handle("GET /v1/instances/{id}/outside-ipv6", answer(a.outsideIPv6))
 	handle("PATCH /v1/hosts/{id}", answer(a.setHost))
-	handle("POST /v1/hosts/{id}/cordon", answer(a.onHost("CordonHost", func(tx *store.Tx, id string) ([]string, error) { return nil, lifecycle.Cordon(tx, id, true) })))
+	handle("POST /v1/hosts/{id}/cordon", answer(a.onHost("CordonHost", cordon)))
 	handle("POST /v1/hosts/{id}/uncordon", answer(a.onHost("UncordonHost", func(tx *store.Tx, id string) ([]string, error) { return nil, lifecycle.Cordon(tx, id, false) })))
 	handle("POST /v1/hosts/{id}/approve", answer(a.onHost("ApproveHost", func(tx *store.Tx, id string) ([]string, error) { return nil, lifecycle.Approve(tx, id) })))
 	handle("POST /v1/hosts/{id}/drain", answer(a.drain))

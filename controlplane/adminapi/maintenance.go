@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"errors"
 	"net/http"
+	"time"
 
 	"github.com/micacloud/mica/controlplane/compute/lifecycle"
 	"github.com/micacloud/mica/controlplane/maintenance"
@@ -27,8 +28,10 @@ func (a *API) registerMaintenance(handle func(pattern string, h http.HandlerFunc
 	handle("GET /v1/hosts/{id}/drain", answer(a.drainPlan))
 	handle("GET "+PathMaintenancePlan, answer(func(r *http.Request) (any, error) {
 		q := r.URL.Query()
+		notice, _ := time.ParseDuration(q.Get("notice")) // it is optional
 		return a.Maintenance.Plan(r.Context(), maintenance.Request{
-			Hosts: q["host"], All: q.Get("all") == "true", Reboot: q.Get("reboot") == "true", AllowStop: q.Get("allow-stop") == "true",
+			Hosts: q["host"], Notice: notice,
+			All: q.Get("all") == "true", Reboot: q.Get("reboot") == "true", AllowStop: q.Get("allow-stop") == "true",
 		})
 	}))
 	handle("POST "+PathMaintenance, withBody(func(r *http.Request, in maintenance.Request) (any, error) {
@@ -73,8 +76,17 @@ func hostToDrain(tx *store.Tx, name string) (*model.Host, error) {
 	if err != nil || h.Maintenance.IsZero() {
 		return h, err
 	}
-	if lifecycle.Maintained(tx, h) {
-		return nil, apierr.WithStatus(http.StatusConflict, "IncorrectState", "%s is being maintained; `mica cluster job cancel` ends that", h.Name)
+	return h, cmp.Or(notMaintained(tx, h), lifecycle.Cordon(tx, h.ID, false))
+}
+
+func notMaintained(r store.Reader, h *model.Host) error {
+	if lifecycle.Maintained(r, h) {
+		return apierr.WithStatus(http.StatusConflict, "IncorrectState", "%s is being maintained; `mica cluster job cancel` ends that", h.Name)
 	}
-	return h, lifecycle.Cordon(tx, h.ID, false)
+	return nil
+}
+
+// cordon refuses a host that a job is about to uncordon.
+func cordon(tx *store.Tx, id string) ([]string, error) {
+	return nil, cmp.Or(notMaintained(tx, store.Hosts.Get(tx, id)), lifecycle.Cordon(tx, id, true))
 }

@@ -153,7 +153,7 @@ func (s *Service) plan(ctx context.Context, in Request, hosts []*model.Host) (pl
 	}
 	err = s.DB.Update(ctx, store.Meta{Action: "PlanMaintenance", Actor: "operator"}, func(tx *store.Tx) error {
 		for n := range plans {
-			if err := s.rehearse(tx, in, &plans[n]); err != nil {
+			if err := s.rehearse(ctx, tx, in, &plans[n]); err != nil {
 				return err
 			}
 		}
@@ -198,7 +198,7 @@ func (s *Service) obstacles(r store.Reader, in Request, a answer) []string {
 var errRemoved = errors.New("the host was removed")
 
 // rehearse completes a host's plan, and leaves the transaction as the host's maintenance would leave the state.
-func (s *Service) rehearse(tx *store.Tx, in Request, p *HostPlan) (err error) {
+func (s *Service) rehearse(ctx context.Context, tx *store.Tx, in Request, p *HostPlan) (err error) {
 	h := store.Hosts.Get(tx, p.Host)
 	if h == nil {
 		return errRemoved
@@ -210,7 +210,8 @@ func (s *Service) rehearse(tx *store.Tx, in Request, p *HostPlan) (err error) {
 		return err
 	}
 
-	if stops := slices.DeleteFunc(slices.Clone(p.Instances), func(d lifecycle.Departure) bool { return !d.Stops() }); len(stops) > 0 && !in.AllowStop {
+	stops := slices.DeleteFunc(slices.Clone(p.Instances), func(d lifecycle.Departure) bool { return !d.Stops() })
+	if len(stops) > 0 && !in.AllowStop {
 		p.Obstacles = append(p.Obstacles, fmt.Sprintf("%s cannot migrate, such as %s; add --allow-stop to stop and restart such instances",
 			counted(len(stops), "instance"), stops[0].Instance))
 	}
@@ -218,11 +219,40 @@ func (s *Service) rehearse(tx *store.Tx, in Request, p *HostPlan) (err error) {
 		p.Notes = append(p.Notes, "Unavailable while it reboots, because no other machine has a current copy: "+what+".")
 	}
 
+	for _, i := range lifecycle.StoppedForMaintenance(tx, h.ID) {
+		p.Notes = append(p.Notes, fmt.Sprintf("It starts %s, which an earlier maintenance has stopped.", i.ID))
+	}
 	if keepsCordon(h) {
 		p.Notes = append(p.Notes, "It stays cordoned, as it is now.")
-		return nil
 	}
-	return lifecycle.Cordon(tx, h.ID, false)
+
+	return errors.Join(lifecycle.Cordon(tx, h.ID, false), s.rehearseRestarts(ctx, tx, p, stops), lifecycle.Cordon(tx, h.ID, keepsCordon(h)))
+}
+
+// rehearseRestarts finds the instances that would stay stopped, for example because of a quota. It leaves the transaction as it was.
+func (s *Service) rehearseRestarts(ctx context.Context, tx *store.Tx, p *HostPlan, stops []lifecycle.Departure) error {
+	before := tx.Savepoint()
+	for _, d := range stops {
+		i := store.Instances.Get(tx, d.Instance)
+		ended := lifecycle.BootReport{Instance: i.ID, Epoch: i.Epoch, Phase: model.PhaseReleased, Cause: model.EndAsked}
+		if err := errors.Join(lifecycle.StopForMaintenance(tx, i, d.Why), lifecycle.ReportBoot(tx, p.Host, ended)); err != nil {
+			return err
+		}
+	}
+
+	for _, d := range stops {
+		refusal, err := s.start(ctx, tx, store.Instances.Get(tx, d.Instance))
+		switch {
+		case err != nil:
+			return err
+		case apierr.Is(refusal, "InsufficientInstanceCapacity"): // the maintenance may cure the host
+			p.Notes = append(p.Notes, fmt.Sprintf("%s may not start again: %v", d.Instance, refusal))
+		case refusal != nil:
+			p.Obstacles = append(p.Obstacles, fmt.Sprintf("%s would stay stopped, because account %s may not start it (%v); "+
+				"change that, or accept it with `mica host drain`", d.Instance, d.Account, refusal))
+		}
+	}
+	return tx.RollBack(before)
 }
 
 // keepsCordon reports whether the operator has cordoned a host, as opposed to an earlier maintenance that failed.

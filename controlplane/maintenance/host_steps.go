@@ -317,23 +317,31 @@ func (s *Service) resume(d *record, r *job.Run) error {
 		if lifecycle.State(r, i) != model.StateStopped && store.Hosts.Get(r, d.Host.ID).Up {
 			return job.Wait("%s has not shut down yet", i.ID)
 		}
-		before := r.Savepoint()
-		call, err := s.Env.ActFor(r.Context, r.Tx, i.Owned, model.Delegation{}, "operator")
-		if err == nil {
-			_, err = s.Env.Run(call, "ec2:StartInstances", &gen.StartInstancesRequest{InstanceIds: []string{i.ID}})
-		}
-		if err == nil {
-			d.Host.Started = append(d.Host.Started, i.ID)
-			continue
-		}
-		d.Host.NotStarted = append(d.Host.NotStarted, fmt.Sprintf("%s did not start: %v", i.ID, err))
-		if err := r.RollBack(before); err != nil {
+		refusal, err := s.start(r.Context, r.Tx, i)
+		if err != nil {
 			return err
+		} else if refusal != nil {
+			d.Host.NotStarted = append(d.Host.NotStarted, fmt.Sprintf("%s of account %s did not start: %v", i.ID, i.Account, refusal))
+		} else {
+			d.Host.Started = append(d.Host.Started, i.ID)
 		}
 	}
 
 	d.Host.Resumed = true
 	return lifecycle.Cordon(r.Tx, d.Host.ID, d.Host.KeepsCordon)
+}
+
+// start starts an instance as its account would. After a refusal, the transaction is as it was.
+func (s *Service) start(ctx context.Context, tx *store.Tx, i *model.Instance) (refusal, err error) {
+	before := tx.Savepoint()
+	call, refusal := s.Env.ActFor(ctx, tx, i.Owned, model.Delegation{}, "operator")
+	if refusal == nil {
+		_, refusal = s.Env.Run(call, "ec2:StartInstances", &gen.StartInstancesRequest{InstanceIds: []string{i.ID}})
+	}
+	if refusal != nil {
+		err = tx.RollBack(before)
+	}
+	return refusal, err
 }
 
 func awaitStarts(d *record, r *job.Run) error {

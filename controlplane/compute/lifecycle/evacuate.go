@@ -123,7 +123,7 @@ func leave(tx *store.Tx, i *model.Instance, current *model.Boot, policy schedule
 		_, err = migrate(tx, current, "", byDrain, policy)
 	}
 	if refused, ok := errors.AsType[*apierr.Error](err); ok {
-		return refused.Message, refused.Code == "IncorrectInstanceState" && hostOf(tx, i).Up, nil
+		return strings.TrimSuffix(refused.Message, stopInstead), refused.Code == "IncorrectInstanceState" && hostOf(tx, i).Up, nil
 	}
 	return "", false, err
 }

@@ -106,15 +106,18 @@ func movable(r store.Reader, i *model.Instance) (*model.Boot, error) {
 	return b, nil
 }
 
+// stopInstead is advice for a person who has asked for a migration. A drain leaves it out.
+const stopInstead = "; stop and start the instance instead"
+
 // tied returns an error if a guest cannot leave its host, even when its pending operations are complete.
 func tied(r store.Reader, i *model.Instance, b *model.Boot) error {
 	if len(b.Devices) > 0 {
 		return apierr.New("IncorrectInstanceState",
-			"instance %s has a device of its host, which cannot be migrated; stop and start the instance instead", i.ID)
+			"instance %s has a device of its host, which cannot be migrated"+stopInstead, i.ID)
 	}
 	if i.Store.Disks > 0 {
 		return apierr.New("IncorrectInstanceState",
-			"instance %s has an instance store, which cannot be migrated; stop and start the instance instead", i.ID)
+			"instance %s has an instance store, which cannot be migrated"+stopInstead, i.ID)
 	}
 	if i.Placement.Tenancy == "host" && i.Placement.Affinity == "host" {
 		return apierr.New("IncorrectInstanceState", "instance %s has host affinity and cannot leave its Dedicated Host", i.ID)

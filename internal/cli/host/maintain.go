@@ -30,6 +30,7 @@ func maintainCommand() *cobra.Command {
 				return errors.New("specify either hosts or --all")
 			}
 			query := url.Values{"host": hosts, "all": {fmt.Sprint(in.All)}, "reboot": {fmt.Sprint(in.Reboot)}, "allow-stop": {fmt.Sprint(in.AllowStop)}}
+			query.Set("notice", in.Notice.String())
 			plans, err := cli.Get[[]maintenance.HostPlan](cmd, adminapi.PathMaintenancePlan+"?"+query.Encode())
 			if err != nil {
 				return ExplainOldLeader(err)

@@ -140,6 +140,11 @@ func TestMaintenance(t *testing.T) {
 	s.says("host maintain --all", mobile+" of account "+account+" to h1", "add --allow-stop", "nothing was changed")
 	s.says("host show h1", ": up since", mobile, tied)
 
+	s.says("host maintain h1 --notice 15d --dry-run", "14 days")
+	s.live().MustCLI("quota", "set", account, "vcpus-standard=3")
+	s.says("host maintain h1 --allow-stop", tied+" would stay stopped", "nothing was changed")
+	s.live().MustCLI("quota", "set", account, "vcpus-standard=4")
+
 	// A stop is announced, and canceling withdraws it.
 	s.says("host maintain h1 --allow-stop --notice 1h --wait=false", "Started")
 	s.reaches("the stop of " + tied + " is announced")
@@ -148,6 +153,7 @@ func TestMaintenance(t *testing.T) {
 	}
 	s.says("host maintain h2", "is in progress")
 	s.says("host drain h1", "is being maintained")
+	s.says("host cordon h1", "is being maintained")
 	s.says("cluster job cancel", "Canceled")
 	s.ends("canceled")
 	if s.says("host show h1", ": up since", tied); s.events(tied) != "" {
