@@ -104,6 +104,13 @@ func TestExportOfAStoppedSCSIInstance(t *testing.T) {
 	if want := "new " + keptUUID + " sda"; got != want {
 		t.Errorf("in plain libvirt, the guest has %q, want %q", got, want)
 	}
+
+	// An unfinished export needs only its snapshot.
+	m.must("CreateTags", "ResourceId.1", id, "Tag.1.Key", "Name", "Tag.1.Value", "my web")
+	export[1], export[2] = "my web", t.TempDir()
+	m.exportKilledAt(t, "export-page", export)
+	m.succeeds("rm", "my web", "--yes")
+	m.succeeds(export...)
 }
 
 // refusesExports tries the exports that must write nothing. The last word of export is --decrypt.
