@@ -94,6 +94,10 @@ func (s *v2vSource) arguments(name string, more ...string) []string {
 }
 
 func (s *v2vSource) describe(ctx context.Context, name string) (*machine.Machine, error) {
+	// virt-v2v itself notices a missing nbdkit only after the conversion.
+	if _, err := s.host.run(ctx, "nbdkit", "--version"); err != nil {
+		return nil, fmt.Errorf("%w; install the packages virt-v2v and nbdkit", err)
+	}
 	out, err := s.host.run(ctx, s.arguments(name, "-o", "null", "--print-source")...)
 	if err != nil {
 		return nil, err

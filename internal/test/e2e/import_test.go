@@ -223,6 +223,7 @@ func TestImportThroughVirtV2V(t *testing.T) {
 	}
 	if guestimg.Accel(t) == "tcg" {
 		t.Setenv("LIBGUESTFS_BACKEND_SETTINGS", "force_tcg")
+		t.Setenv("LIBGUESTFS_APPEND", "norandmaps mitigations=off init_on_alloc=0 no5lvl clearcpuid=erms") // see build-debian-no-aslr.sh
 	}
 	m, p := startForImport(t, "imv"), newPlainMachine(t, guestimg.Debian(t))
 
