@@ -153,7 +153,7 @@ function Line({ h }: { h: Host }): VNode {
 
 function state(h: Host): VNode {
   if (!h.Up) return <Condition is="failed">down for {since(new Date(h.UpChanged))}</Condition>;
-  if (h.Maintenance !== undefined) return <Condition is="moving">in maintenance</Condition>;
+  if (h.Maintenance !== undefined) return <><Condition is="moving">cordoned</Condition><p class="why">in maintenance</p></>;
   if (h.Draining) return <Condition is={h.Guests === 0 ? "stopped" : "moving"}>{hostWords.draining(h.Guests)}</Condition>;
   if (h.Cordoned) return <Condition is="stopped">cordoned</Condition>;
   if (h.Trouble !== "") return <span class="state"><Mark is="warn" />not ready</span>;

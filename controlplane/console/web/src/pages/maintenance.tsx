@@ -97,8 +97,8 @@ function JobLine({ j }: { j: OperatorJob }): VNode {
         <Condition is={j.state === "succeeded" ? "running" : j.state === "failed" ? "failed" : "moving"}>{running ? w.step(j.done, j.steps) : j.state}</Condition>
         <p>{j.progress ?? j.error} {again && w.ending}</p>
         {j.log?.slice(-shownLines).map((line) => <p key={line} class="why">{line}</p>)}
+        {running && <button class="btn small" onClick={cancel}>{w.cancel(again)}…</button>}
       </td>
-      <td class="num">{running && <button class="btn small" onClick={cancel}>{w.cancel(again)}…</button>}</td>
     </tr>
   );
 }
@@ -114,7 +114,7 @@ export function Maintenance(): VNode | null {
       {jobs?.length === 0 && <p class="quiet">{w.none}</p>}
       {jobs !== undefined && jobs.length > 0 && (
         <table class="table moves">
-          <thead><tr><th class="p2">{w.columns.started}</th><th>{w.columns.job}</th><th>{w.columns.state}</th><td /></tr></thead>
+          <thead><tr><th class="p2">{w.columns.started}</th><th>{w.columns.job}</th><th>{w.columns.state}</th></tr></thead>
           <tbody>{jobs.slice(0, shownJobs).map((j) => <JobLine key={j.id} j={j} />)}</tbody>
         </table>
       )}
