@@ -110,7 +110,7 @@ func away(r store.Reader, from *model.Host) bool {
 // leave starts the migration of an instance. If the instance cannot migrate, leave returns the reason and whether it is
 // final. A lack of capacity and a host that is down are not final.
 func leave(tx *store.Tx, i *model.Instance, current *model.Boot, policy scheduler.Policy) (why string, final bool, err error) {
-	failed, last, since := 0, "", hostOf(tx, i).Maintenance // each maintenance tries anew
+	failed, last, since := 0, "", hostOf(tx, i).Maintenance // failures before this maintenance do not count
 	for b := range store.BootsByInstance.All(tx, i.ID) {
 		if b.Move.By == byDrain && b.Move.Epoch == i.Epoch && b.Migrating() && b.Phase >= model.PhaseEnded && !b.Created.Before(since) {
 			failed, last = failed+1, b.Reason.Message
