@@ -10,6 +10,7 @@ import (
 	"slices"
 	"strings"
 	"time"
+	"unicode/utf8"
 
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/internal/aws/apierr"
@@ -24,7 +25,7 @@ const (
 	maxPlanKiB        = 64
 )
 
-var nameForm = regexp.MustCompile(`^[^\pC\pZ]{1,64}$`)
+var nameForm = regexp.MustCompile(`^[^\pC\pZ]+$`)
 
 // checkPlan validates everything that does not depend on the state.
 func checkPlan(owner model.Owned, p *model.ExperimentPlan) error {
@@ -40,7 +41,7 @@ func checkPlan(owner model.Owned, p *model.ExperimentPlan) error {
 		return errors.New("logSchemaVersion must be 1 or 2")
 	}
 	for _, name := range slices.Concat(sortedKeys(p.Targets), sortedKeys(p.Actions)) {
-		if !nameForm.MatchString(name) {
+		if utf8.RuneCountInString(name) > 64 || !nameForm.MatchString(name) {
 			return fmt.Errorf("the name %q must have 1 to 64 characters, and no spaces", apierr.Clip(name))
 		}
 	}

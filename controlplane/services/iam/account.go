@@ -126,7 +126,7 @@ func getAuthorizationDetails(c *action.Call, in *iam.GetAccountAuthorizationDeta
 		}
 	}
 	if wanted(iam.EntityTypeAWSManagedPolicy) {
-		for _, p := range awsPolicies.list() {
+		for _, p := range awsPolicies().list() {
 			if attached, boundaries := attachments(c, p.ARN()); attached+boundaries > 0 {
 				all = append(all, entry{"4" + folded(p.Name), nil, p})
 			}

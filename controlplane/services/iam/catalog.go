@@ -30,7 +30,10 @@ type catalog struct {
 
 // awsPolicies has the policies of the installed services. They are constants of the program, so all environments in a
 // process share them: installing a service adds its policies, and nothing changes or removes one.
-var awsPolicies = (&catalog{byARN: map[string]*model.ManagedPolicy{}}).add(managedPolicies).add(schema9Policies)
+// It is built at its first use, because that takes longer than most commands.
+var awsPolicies = sync.OnceValue(func() *catalog {
+	return (&catalog{byARN: map[string]*model.ManagedPolicy{}}).add(managedPolicies).add(schema9Policies)
+})
 
 func (c *catalog) add(policies []kit.Policy) *catalog {
 	c.mu.Lock()

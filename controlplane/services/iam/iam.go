@@ -31,7 +31,7 @@ func New(env *kit.Env) kit.Service {
 		API: iam.Service, Policies: managedPolicies, Tags: resourceTags, TagIndex: tagIndex, TagKey: "iam:ResourceTag", UnsetKeys: unsetKeys,
 		Register: func(r *kit.Registry) {
 			for _, s := range env.Services {
-				awsPolicies.add(s.Policies)
+				awsPolicies().add(s.Policies)
 			}
 			register(r)
 		},

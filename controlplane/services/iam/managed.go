@@ -46,7 +46,7 @@ func registerManaged(r *registry) {
 
 // policyNamed returns the managed policy of an ARN that an account can use, or nil.
 func policyNamed(r store.Reader, account, arn string) *model.ManagedPolicy {
-	if p := awsPolicies.get(arn); p != nil {
+	if p := awsPolicies().get(arn); p != nil {
 		return p
 	}
 	p := store.ManagedPoliciesByName.First(r, store.IAMName(account, "policy", arn[strings.LastIndexByte(arn, '/')+1:]))
@@ -158,7 +158,7 @@ func listPolicies(c *action.Call, in *iam.ListPoliciesRequest) (*iam.ListPolicie
 		}
 	}
 	if ptr.Val(in.Scope) != "Local" {
-		for _, p := range awsPolicies.list() {
+		for _, p := range awsPolicies().list() {
 			take(p)
 		}
 	}
