@@ -24,13 +24,29 @@ func (p Policy) After(failures int) time.Duration {
 	return min(pause, p.Longest)
 }
 
+// Since returns a pause that is an eighth of the time already waited, within the policy's limits. The end of a wait is then
+// noticed at most that fraction late.
+func (p Policy) Since(began time.Time) time.Duration {
+	return min(max(time.Since(began)/8, p.First), p.Longest)
+}
+
 // Poll calls done until it returns true or an error, or until ctx ends.
 func (p Policy) Poll(ctx context.Context, done func() (bool, error)) error {
+	return poll(ctx, p.After, done)
+}
+
+// Follow is Poll with the pauses of Since.
+func (p Policy) Follow(ctx context.Context, done func() (bool, error)) error {
+	began := time.Now()
+	return poll(ctx, func(int) time.Duration { return p.Since(began) }, done)
+}
+
+func poll(ctx context.Context, pause func(attempts int) time.Duration, done func() (bool, error)) error {
 	for attempts := 1; ; attempts++ {
 		if ok, err := done(); ok || err != nil {
 			return err
 		}
-		if !Sleep(ctx, p.After(attempts)) {
+		if !Sleep(ctx, pause(attempts)) {
 			return context.Cause(ctx)
 		}
 	}

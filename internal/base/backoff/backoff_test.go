@@ -30,3 +30,13 @@ func TestPollEndsWithItsContext(t *testing.T) {
 		}
 	})
 }
+
+func TestFollowIsAtMostAnEighthLate(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		began := time.Now()
+		err := Between(time.Millisecond, time.Minute).Follow(t.Context(), func() (bool, error) { return time.Since(began) > 9*time.Second, nil })
+		if took := time.Since(began); err != nil || took > 9*time.Second*9/8 {
+			t.Errorf("after %v: %v", took, err)
+		}
+	})
+}

@@ -101,7 +101,7 @@ func (c Client) Await(ctx context.Context, id string) (j *Job, err error) {
 		return out.Job, err
 	}
 	shown := ""
-	err = backoff.Quick.Poll(ctx, func() (bool, error) {
+	err = backoff.Between(10*time.Millisecond, time.Second).Follow(ctx, func() (bool, error) {
 		if j, err = patiently(ctx, get); err != nil {
 			return false, err
 		}

@@ -9,6 +9,7 @@ import (
 	"fmt"
 	"net/url"
 	"slices"
+	"sync"
 	"time"
 
 	"github.com/micacloud/mica/controlplane/api/action"
@@ -142,6 +143,8 @@ type Engine struct {
 	Kinds []*Kind
 	// OfOperator makes it run the operator's jobs instead of the accounts'.
 	OfOperator bool
+
+	waits sync.Map // the stall of each waiting job, by its ID
 }
 
 // The limits for each account.

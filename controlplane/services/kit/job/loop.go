@@ -12,6 +12,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/reconcile"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/aws/apierr"
+	"github.com/micacloud/mica/internal/base/backoff"
 	"github.com/micacloud/mica/internal/base/failpoint"
 )
 
@@ -56,7 +57,7 @@ func forget(ctx context.Context, db store.DB, _ string, now time.Time) (time.Dur
 }
 
 // advance attempts a job's next step. An error discards the transaction, so a second one records why the attempt did not succeed.
-func (e *Engine) advance(ctx context.Context, db store.DB, id string, now time.Time) (time.Duration, error) {
+func (e *Engine) advance(ctx context.Context, db store.DB, id string, _ time.Time) (time.Duration, error) {
 	var tried *model.Job
 	var outcome error
 	meta := store.Meta{Action: "RunJob", Actor: id}
@@ -69,6 +70,7 @@ func (e *Engine) advance(ctx context.Context, db store.DB, id string, now time.T
 		return outcome
 	})
 	if outcome == nil {
+		e.waits.Delete(id)
 		failpoint.Hit("job.step")
 		return 0, err
 	}
@@ -80,7 +82,24 @@ func (e *Engine) advance(ctx context.Context, db store.DB, id string, now time.T
 		}
 		return e.record(tx, clone(j), outcome)
 	})
-	return min(max(now.Sub(tried.Created)/20, 50*time.Millisecond), 5*time.Second), err
+	return e.pause(tried, outcome.Error()), err
+}
+
+// stall is a step's unchanged reason to wait.
+type stall struct {
+	step  int
+	why   string
+	since time.Time
+}
+
+// pause returns the time until a job's next attempt. It is short after any progress, however old the job is.
+func (e *Engine) pause(j *model.Job, why string) time.Duration {
+	now := stall{current(j), why, time.Now()}
+	if before, ok := e.waits.Load(j.ID); ok && before.(stall).step == now.step && before.(stall).why == why {
+		now = before.(stall)
+	}
+	e.waits.Store(j.ID, now)
+	return backoff.Between(10*time.Millisecond, 5*time.Second).Since(now.since)
 }
 
 // preparation is the outcome of a step's Ask, and of preparing its Request.
