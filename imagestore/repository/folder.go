@@ -63,16 +63,32 @@ func (f Folder) write(required, name string, b []byte, rename func(from, to stri
 	if err != nil {
 		return f.failed(err)
 	}
-	_, err = t.Write(b)
-	// Writing to the disk starts now, while later blocks are compressed, and not only at Sync. It is only a hint.
-	_ = unix.SyncFileRange(int(t.Fd()), 0, 0, unix.SYNC_FILE_RANGE_WRITE)
-	if err = errors.Join(err, t.Close()); err == nil {
+	if err = errors.Join(writeOut(t, b), t.Close()); err == nil {
 		err = rename(t.Name(), path)
 	}
 	if err != nil {
 		_ = os.Remove(t.Name())
 	}
 	return f.failed(err)
+}
+
+// writeOut fills a new file, and starts writing it to the disk without waiting for Sync. A blob of the size of an uncompressed
+// block bypasses the page cache if it can. That saves a copy, and leaves the host's memory to its guests.
+func writeOut(file *os.File, b []byte) error {
+	if len(b) == len(buffer{}) {
+		if _, err := unix.FcntlInt(file.Fd(), unix.F_SETFL, unix.O_DIRECT); err == nil {
+			if _, err := file.WriteAt(b, 0); !errors.Is(err, syscall.EINVAL) { // the file system wants another alignment
+				return err
+			}
+			if _, err := unix.FcntlInt(file.Fd(), unix.F_SETFL, 0); err != nil {
+				return err
+			}
+		}
+	}
+
+	_, err := file.WriteAt(b, 0)
+	_ = unix.SyncFileRange(int(file.Fd()), 0, 0, unix.SYNC_FILE_RANGE_WRITE) // only a hint
+	return err
 }
 
 // Get reads a blob.

@@ -15,7 +15,8 @@ func (l *Line) seal(name string, plain, buf []byte) []byte {
 	return l.encrypt(name, l.enc.EncodeAll(plain, l.nonce(buf)))
 }
 
-// sealUncompressed is seal with a zstd frame of raw blocks (RFC 8878, 3.1.1), which every release can read.
+// sealUncompressed is seal with a zstd frame of raw blocks (RFC 8878, 3.1.1), which every release can read. A skippable
+// frame (3.1.2) pads the blob to whole pages, so that a folder can write it past the page cache.
 func (l *Line) sealUncompressed(name string, plain, buf []byte) []byte {
 	const header = "\x28\xb5\x2f\xfd\xa0" // the magic number; a single segment, whose size follows in four bytes
 	b := binary.LittleEndian.AppendUint32(append(l.nonce(buf), header...), uint32(len(plain)))
@@ -28,7 +29,11 @@ func (l *Line) sealUncompressed(name string, plain, buf []byte) []byte {
 		b = append(append(b, byte(head), byte(head>>8), byte(head>>16)), plain[:n]...)
 		plain = plain[n:]
 	}
-	return l.encrypt(name, b)
+
+	const skippable, frameHeader = 0x184d2a50, 8
+	padding := -(len(b) + frameHeader + l.aead.Overhead()) & (pageSize - 1)
+	b = binary.LittleEndian.AppendUint32(binary.LittleEndian.AppendUint32(b, skippable), uint32(padding))
+	return l.encrypt(name, append(b, zeros[:padding]...))
 }
 
 // nonce begins a blob in buf.

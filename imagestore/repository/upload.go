@@ -25,6 +25,9 @@ type Upload struct {
 	Checksum []byte
 	// Temporary means that no snapshot will be compared with this one, so its blocks need no hashes.
 	Temporary bool
+	// Own means that the calling process has put every block into a folder with PutTemporaryBlock. No power failure can have
+	// torn a block since then, so Finish only counts the blocks and syncs them.
+	Own bool
 }
 
 // ErrIncomplete says that not all that was put has arrived.
@@ -32,7 +35,16 @@ var ErrIncomplete = errors.New("the received data does not match the upload")
 
 // PutBlock stores a block of a snapshot that Finish is to make. One that was put before is replaced.
 func (l *Line) PutBlock(ctx context.Context, snapshot string, index int64, b []byte) error {
-	return l.putBlock(ctx, snapshot, index, b, l.seal)
+	name, err := l.uploadedName(snapshot, index, b)
+	if err != nil {
+		return err
+	}
+	buf := newBuffer()
+	if err := l.putSealed(ctx, name, l.seal(name, b, buf[:])); err != nil {
+		return err // buf is not reused: net/http may still be reading it
+	}
+	buf.free()
+	return nil
 }
 
 // PutTemporaryBlock is PutBlock for a snapshot that is read once and then deleted. A folder gets the block uncompressed,
@@ -48,26 +60,29 @@ func (l *Line) PutTemporaryBlock(ctx context.Context, snapshot string, index int
 	if syscall.Statfs(string(folder), &fs) == nil && fs.Blocks > 0 && fs.Bavail*uint64(fs.Bsize) < 1<<30 {
 		return fmt.Errorf("%w: %s has less than 1 GiB of free space", ErrFull, folder)
 	}
-	return l.putBlock(ctx, snapshot, index, b, l.sealUncompressed)
-}
 
-func (l *Line) putBlock(ctx context.Context, snapshot string, index int64, b []byte, seal func(string, []byte, []byte) []byte) error {
-	if err := valid(snapshot); err != nil {
+	name, err := l.uploadedName(snapshot, index, b)
+	if err != nil {
 		return err
 	}
-	if index < 0 || index*l.block >= MaxSize || int64(len(b)) != l.block {
-		return fmt.Errorf("invalid snapshot block: %d bytes at index %d", len(b), index)
+	select {
+	case buf := <-directBuffers():
+		defer func() { directBuffers() <- buf }()
+		return l.putSealed(ctx, name, l.sealUncompressed(name, b, buf[:]))
+	case <-ctx.Done():
+		return context.Cause(ctx)
 	}
-
-	name, buf := blockName(snapshot, index/l.span, index%l.span), newBuffer()
-	if err := l.putSealed(ctx, name, seal(name, b, buf[:])); err != nil {
-		return err // buf is not reused: net/http may still be reading it
-	}
-	buf.free()
-	return nil
 }
 
-// Finish makes a snapshot of the blocks that were put, over those of its parent. It reads them all again.
+// uploadedName checks a block that is put, and returns the name of its blob.
+func (l *Line) uploadedName(snapshot string, index int64, b []byte) (string, error) {
+	if index < 0 || index*l.block >= MaxSize || int64(len(b)) != l.block {
+		return "", fmt.Errorf("invalid snapshot block: %d bytes at index %d", len(b), index)
+	}
+	return blockName(snapshot, index/l.span, index%l.span), valid(snapshot)
+}
+
+// Finish makes a snapshot of the blocks that were put, over those of its parent. It reads them all again, unless they are Own.
 func (l *Line) Finish(ctx context.Context, u Upload, progress func(done int64)) (*Manifest, error) {
 	disk := &upload{ctx: ctx, Line: l, Upload: u, all: sha256.New()}
 	m, err := l.Write(ctx, New{Snapshot: u.Snapshot, Parent: u.Parent, Size: u.Size, Compare: u.Parent != "", Progress: progress, sent: disk}, disk)
@@ -82,6 +97,9 @@ func (l *Line) Finish(ctx context.Context, u Upload, progress func(done int64)) 
 	}
 	return m, l.tidy(ctx, u.Snapshot)
 }
+
+// Sync makes everything that was written durable.
+func (l *Line) Sync(ctx context.Context) error { return l.blobs.Sync(ctx) }
 
 // upload is the disk of an Upload. Its blocks are read piece by piece, within a piece in any order.
 type upload struct {
@@ -146,14 +164,19 @@ func (u *upload) needsContent() bool { return !u.Temporary || u.Checksum != nil 
 
 // authenticate checks that a block is whole, which it may not be after a power failure, and returns its stored size.
 func (u *upload) authenticate(i int64, buf []byte) (int, error) {
-	z, err := u.decrypt(u.ctx, blockName(u.Snapshot, i/u.span, i%u.span), buf, false)
-	if err != nil {
-		return 0, err
+	size := int(u.block) + pageSize
+	if !u.Own {
+		z, err := u.decrypt(u.ctx, blockName(u.Snapshot, i/u.span, i%u.span), buf, false)
+		if err != nil {
+			return 0, err
+		}
+		size = u.sealedSize(z)
 	}
+
 	u.mu.Lock()
 	defer u.mu.Unlock()
 	u.count++
-	return u.sealedSize(z), nil
+	return size, nil
 }
 
 // turn goes on to the next piece.

@@ -101,6 +101,18 @@ func TestTemporaryUpload(t *testing.T) {
 	if _, err := l.Finish(ctx, u, nil); !errors.Is(err, ErrIncomplete) {
 		t.Errorf("a missing block: %v", err)
 	}
+	own := Upload{Snapshot: "own", Size: u.Size, Blocks: 2, Temporary: true, Own: true}
+	require.NoError(t, l.PutTemporaryBlock(ctx, "own", 1, block))
+	if _, err := l.Finish(ctx, own, nil); !errors.Is(err, ErrIncomplete) {
+		t.Errorf("a missing block of the process's own upload: %v", err)
+	}
+	own.Blocks = 1
+	m, err := l.Finish(ctx, own, nil)
+	require.NoError(t, err)
+	if stored, _ := os.ReadFile(folder.path(blockName("own", 0, 1))); m.Stored != int64(len(stored)) || len(stored)%pageSize != 0 {
+		t.Errorf("the manifest counts %d bytes, and the block has %d", m.Stored, len(stored))
+	}
+
 	require.NoError(t, l.PutTemporaryBlock(ctx, "s", 2, block))
 	require.NoError(t, os.Truncate(folder.path(blockName("s", 0, 2)), 4096))
 	if _, err := l.Finish(ctx, u, nil); !is[*DamagedError](err) {

@@ -19,7 +19,7 @@ func (p *Place) Finish(ctx context.Context, s *agentpb.Snapshot, progress func(p
 		return 0, err
 	}
 	if done, err := line.Manifest(ctx, s.Id); err == nil {
-		return done.Stored, nil
+		return done.Stored, line.Sync(ctx) // its writer may have died before the sync
 	} else if !errors.Is(err, repository.ErrNotFound) {
 		return 0, err
 	}
