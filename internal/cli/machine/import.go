@@ -40,7 +40,8 @@ type machineImport struct {
 	Error      string           `json:",omitempty"`
 
 	*importer
-	files    []string // of all disks, with their backing files
+	files    []string      // of all disks, with their backing files
+	chains   [][]imageInfo // by disk
 	uefiData string
 }
 

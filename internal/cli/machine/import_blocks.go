@@ -2,6 +2,7 @@ package machine
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"crypto/sha256"
 	"encoding/base64"
@@ -42,6 +43,7 @@ type diskProgress struct {
 type diskScan struct {
 	host     *sourceHost
 	disk     machine.Disk
+	chain    []imageInfo
 	progress *diskProgress
 	block    func(ctx context.Context, index int64, b []byte) error // is called concurrently; may be nil
 	advanced func() error                                           // may be nil
@@ -50,7 +52,21 @@ type diskScan struct {
 // blockReader is one connection to qemu-nbd, with its buffer.
 type blockReader struct {
 	*blocks.Client
+	files  *fileMap
 	buffer []byte
+}
+
+// read fills the buffer with a block.
+func (r blockReader) read(index int64) error {
+	offset := index * repository.BlockSize
+	data := r.buffer[:min(repository.BlockSize, r.Size()-offset)]
+	if clear(r.buffer[len(data):]); r.files.readAt(data, offset) {
+		return nil
+	}
+	if _, err := r.ReadAt(data, offset); err != nil {
+		return fmt.Errorf("read the source at byte %d: %w", offset, err)
+	}
+	return nil
 }
 
 // run continues up to an offset.
@@ -63,6 +79,8 @@ func (s diskScan) run(ctx context.Context, end int64) error {
 		return err
 	}
 	defer release()
+	files := s.host.mapFiles(ctx, s.disk, s.chain, s.progress.Offset)
+	defer files.close()
 	var readers []blockReader
 	for range uploaders {
 		c, err := blocks.Dial(ctx, socket, "", "")
@@ -70,7 +88,7 @@ func (s diskScan) run(ctx context.Context, end int64) error {
 			return fmt.Errorf("%w%s", err, s.host.forwardingAdvice())
 		}
 		defer c.Close()
-		if readers = append(readers, blockReader{c, make([]byte, repository.BlockSize)}); c.Size() != s.disk.Bytes {
+		if readers = append(readers, blockReader{c, files, make([]byte, repository.BlockSize)}); c.Size() != s.disk.Bytes {
 			return errChanged
 		}
 	}
@@ -91,6 +109,7 @@ func (s diskScan) step(ctx context.Context, readers []blockReader, length int64)
 	if err != nil {
 		return fmt.Errorf("read the source: %w", err)
 	}
+	readers[0].files.advance(s.progress.Offset, s.progress.Offset+length)
 	todo, next := make(chan int64, scanStep/size+1), int64(0)
 	for _, e := range extents {
 		for index := max(next, e.Off/size); !e.Zero && index*size < e.Off+e.Len; index++ {
@@ -105,11 +124,10 @@ func (s diskScan) step(ctx context.Context, readers []blockReader, length int64)
 	for _, r := range readers {
 		g.Go(func() error {
 			for index := range todo {
-				n, err := r.ReadAt(r.buffer[:min(size, r.Size()-index*size)], index*size)
-				if err != nil {
-					return fmt.Errorf("read the source at byte %d: %w", index*size, err)
+				if err := cmp.Or(context.Cause(ctx), r.read(index)); err != nil {
+					return err
 				}
-				if clear(r.buffer[n:]); bytes.Equal(r.buffer, emptyBlock[:]) {
+				if bytes.Equal(r.buffer, emptyBlock[:]) {
 					continue
 				}
 

@@ -63,6 +63,17 @@ type v2vSource struct {
 	*importer
 	uri   string // of vCenter or ESXi; empty for a file
 	input []string
+	// esxi is the host that has the VMX file esxiFile. It is nil for other sources.
+	esxi     *sourceHost
+	esxiFile string
+}
+
+// vmx returns the host and the path of a machine's VMX file, or nil if the source has no such file.
+func (s *v2vSource) vmx(name string) (*sourceHost, string) {
+	if s.esxi == nil && s.uri == "" && strings.EqualFold(filepath.Ext(name), ".vmx") {
+		return s.host, name
+	}
+	return s.esxi, s.esxiFile
 }
 
 func (s *v2vSource) list(ctx context.Context) ([]string, error) {
@@ -76,12 +87,17 @@ func (s *v2vSource) list(ctx context.Context) ([]string, error) {
 	return strings.FieldsFunc(string(out), func(r rune) bool { return r == '\n' }), nil
 }
 
-// stopped looks for VMware's lock beside a local file. virt-v2v itself refuses a running machine of vCenter or ESXi.
-func (s *v2vSource) stopped(_ context.Context, name string) error {
-	if _, err := os.Stat(name + ".lck"); err == nil && s.uri == "" {
-		return fmt.Errorf("%w, and close it in VMware, which then removes %s.lck", errRunning, name)
+// stopped looks for VMware's lock beside a VMX file. For other sources, virt-v2v itself refuses a running machine.
+func (s *v2vSource) stopped(ctx context.Context, name string) error {
+	host, file := s.vmx(name)
+	if host == nil {
+		return nil
 	}
-	return nil
+	out, err := host.script(ctx, "a shell", `[ ! -e "$1.lck" ] || echo locked`, file)
+	if out != "" {
+		return fmt.Errorf("%w, and close it in VMware, which then removes %s.lck", errRunning, file)
+	}
+	return err
 }
 
 func (s *v2vSource) locate(context.Context, *machine.Disk) error { return nil }
@@ -104,18 +120,19 @@ func (s *v2vSource) describe(ctx context.Context, name string) (*machine.Machine
 	}
 	m, err := machine.ParseV2V([]byte(out))
 	if err == nil {
-		m.UUID = s.uuid(name)
+		m.UUID, err = s.uuid(ctx, name)
 	}
 	return m, err
 }
 
-// uuid returns the UUID in a local VMX file, which virt-v2v does not pass on. For other sources it returns "".
-func (s *v2vSource) uuid(name string) string {
-	if s.uri != "" || !strings.EqualFold(filepath.Ext(name), ".vmx") {
-		return ""
+// uuid returns the UUID in a VMX file, which virt-v2v does not pass on. For other sources it returns "".
+func (s *v2vSource) uuid(ctx context.Context, name string) (string, error) {
+	host, file := s.vmx(name)
+	if host == nil {
+		return "", nil
 	}
-	text, _ := os.ReadFile(name) // it may be a URL
-	return machine.UUIDOfVMX(text)
+	text, err := host.script(ctx, "cat", `cat "$1"`, file)
+	return machine.UUIDOfVMX([]byte(text)), err
 }
 
 func (s *v2vSource) convert(ctx context.Context, name, dir string) (*machine.Machine, error) {
@@ -133,7 +150,7 @@ func (s *v2vSource) convert(ctx context.Context, name, dir string) (*machine.Mac
 
 	m, err := machine.ParseLibvirt(text)
 	if err == nil {
-		m.UUID = s.uuid(name)
+		m.UUID, err = s.uuid(ctx, name)
 		// virt-v2v adds this device by itself.
 		m.Lost = slices.DeleteFunc(m.Lost, func(lost string) bool { return strings.Contains(lost, "<vsock>") })
 	}

@@ -14,15 +14,17 @@ import (
 	"github.com/micacloud/mica/imagestore/repository"
 	"github.com/micacloud/mica/internal/base/filelock"
 	"github.com/micacloud/mica/internal/cli"
+	"github.com/micacloud/mica/internal/guest/machine"
 )
 
 // directTarget writes blocks into a snapshot repository on this machine, exactly as a host would. That takes about half of
-// the processor time of the way through the API. The job and the host's final check are the same.
+// the processor time of the way through the API.
 type directTarget struct {
 	*repository.Line
 	server   *cli.Server
 	snapshot string
 	lock     *filelock.Lock
+	own      bool // this run writes all blocks
 }
 
 // openDirect returns nil unless the command runs as root on a server that has the snapshot's repository as a folder.
@@ -60,6 +62,16 @@ func openDirect(cmd *cobra.Command, snapshot string) (*directTarget, error) {
 func (d *directTarget) lookUp(ctx context.Context) (at adminapi.ImportTarget) {
 	_ = d.server.Do(ctx, http.MethodGet, cli.Path(adminapi.PathImportTargets, d.snapshot), nil, &at) // empty means "use the API"
 	return at
+}
+
+// finish makes the blocks durable and writes the manifest, which spares the host from reading them again. It leaves that to the
+// host if an earlier run has written some blocks, because the power may have failed since then.
+func (d *directTarget) finish(ctx context.Context, disk machine.Disk, blocks int64) error {
+	if d == nil || !d.own {
+		return nil
+	}
+	_, err := d.Finish(ctx, repository.Upload{Snapshot: d.snapshot, Size: volumeGiB(disk) << 30, Blocks: blocks, Temporary: true, Own: true}, nil)
+	return cli.Either(errors.Is(err, repository.ErrIncomplete), nil, err) // the host finds that too, and fails the job
 }
 
 // close removes the blocks that were written after the job was canceled.

@@ -37,6 +37,7 @@ func imageOptions(d machine.Disk) map[string]any {
 // imageInfo is the output of qemu-img info for one image.
 type imageInfo struct {
 	Filename  string
+	Format    string
 	Bytes     int64 `json:"virtual-size"`
 	Encrypted bool
 	Snapshots []struct{}
@@ -122,7 +123,7 @@ func (i *machineImport) inspectDisk(ctx context.Context, d *machine.Disk) error 
 		return err
 	}
 
-	d.Bytes = chain[0].Bytes
+	d.Bytes, i.chains = chain[0].Bytes, append(i.chains, chain)
 	for _, image := range chain {
 		if image.Encrypted {
 			return errors.New("the host encrypts it; decrypt it with qemu-img convert")

@@ -46,12 +46,17 @@ func (h *sourceHost) shell(ctx context.Context, forward, script string, args ...
 
 // run returns a program's output.
 func (h *sourceHost) run(ctx context.Context, words ...string) (string, error) {
+	return h.script(ctx, words[0], `command -v "$1" >/dev/null || { echo "it is not installed" >&2; exit 127; }; exec "$@"`, words...)
+}
+
+// script returns the output of a script. An error calls it by its name.
+func (h *sourceHost) script(ctx context.Context, name, script string, args ...string) (string, error) {
 	var stderr bytes.Buffer
-	c := h.shell(ctx, "", `command -v "$1" >/dev/null || { echo "it is not installed" >&2; exit 127; }; exec "$@"`, words...)
+	c := h.shell(ctx, "", script, args...)
 	c.Stderr = &stderr
 	out, err := c.Output()
 	if err != nil {
-		return "", cmp.Or(context.Cause(ctx), h.failure(words[0], stderr.String(), err))
+		return "", cmp.Or(context.Cause(ctx), h.failure(name, stderr.String(), err))
 	}
 	return strings.TrimRight(string(out), "\n"), nil
 }
@@ -92,8 +97,9 @@ func (h *sourceHost) hold(ctx context.Context, forward, script string, args ...s
 // serve has qemu-nbd serve a disk read-only, and returns a socket on this machine. Only the user can reach either end.
 func (h *sourceHost) serve(ctx context.Context, d machine.Disk) (socket string, release func(), err error) {
 	const script = `mkdir -m 700 "$1" || exit; trap 'kill $! 2>/dev/null; wait; rm -rf "$1"' EXIT; ` +
+		`MALLOC_MMAP_THRESHOLD_=4194304 MALLOC_TRIM_THRESHOLD_=67108864 ` + // or it maps new memory for each read
 		`qemu-nbd --read-only --persistent --shared=16 --socket="$1/nbd" --pid-file="$1/pid" --format="$2" -- "$3" >&2 & ` +
-		`until [ -s "$1/pid" ]; do kill -0 $! 2>/dev/null || exit; sleep 0.01; done`
+		`until [ -s "$1/pid" ]; do kill -0 $! 2>/dev/null || exit; sleep 0.004; done`
 	name := rand.Text()[:12]
 	dir := "/tmp/mica-import-" + name
 	socket = cli.Either(h.target == "", dir+"/nbd", filepath.Join(h.dir, name))

@@ -47,22 +47,23 @@ func (o *importer) openSource(from string) (_ source, single bool, err error) {
 		return &v2vSource{importer: o, uri: from, input: []string{"-ic", from}}, false, nil
 	case "ssh":
 		if strings.HasSuffix(u.Path, ".vmx") {
-			return &v2vSource{importer: o, input: []string{"-i", "vmx", "-it", "ssh"}}, true, nil
+			esxi := &sourceHost{dir: o.host.dir} // virt-v2v and qemu-nbd run on this machine
+			o.useSSH(esxi, u, "")
+			return &v2vSource{importer: o, input: []string{"-i", "vmx", "-it", "ssh"}, esxi: esxi, esxiFile: u.Path}, true, nil
 		}
 	case "proxmox":
-		o.useSSH(u, "root")
+		o.useSSH(o.host, u, "root")
 		return &proxmoxSource{host: o.host, note: cli.Steps(o.cmd)}, false, nil
 	case "qemu", "qemu+ssh":
 		if (u.Host == "") == (u.Scheme == "qemu") {
-			o.useSSH(u, "")
+			o.useSSH(o.host, u, "")
 			return &libvirtSource{host: o.host, uri: "qemu://" + cmp.Or(u.Path, "/system")}, false, nil
 		}
 	}
 	return nil, false, fmt.Errorf("%s is not a kind of source that `mica import --help` lists", from)
 }
 
-func (o *importer) useSSH(u *url.URL, defaultUser string) {
-	h := o.host
+func (o *importer) useSSH(h *sourceHost, u *url.URL, defaultUser string) {
 	h.target = u.Hostname()
 	for flag, value := range map[string]string{"-l": cmp.Or(u.User.Username(), defaultUser), "-p": u.Port(), "-i": u.Query().Get("keyfile")} {
 		if value != "" {
@@ -138,6 +139,9 @@ func (s *libvirtSource) describe(ctx context.Context, name string) (*machine.Mac
 var domainIsOff = regexp.MustCompile(`(?ms)^State:\s+shut off$.*^Managed save:\s+(no|unknown)$`)
 
 func (s *libvirtSource) stopped(ctx context.Context, name string) error {
+	if s.file != "" && s.uuid == "" { // libvirt gives every domain a UUID, so this file is not a domain's
+		return nil
+	}
 	out, err := s.virsh(ctx, "dominfo", "--domain", cli.Either(s.file == "", name, s.uuid))
 	switch {
 	case err != nil && s.file != "": // no libvirt here knows it, so only QEMU's locks and the files' times can tell

@@ -38,6 +38,7 @@ type transfer struct {
 	checkpoint
 	job       string
 	snapshots *jobs.GetImportResponse
+	direct    map[int]*directTarget // by disk
 	saved     time.Time
 }
 
@@ -57,7 +58,12 @@ func (i *machineImport) transfer(ctx context.Context, earlier *instancesnapshot.
 		return "", err
 	}
 	plan, _ := json.Marshal([]any{request, stamp, cli.Map(i.Machine.Disks, func(d machine.Disk) string { return fmt.Sprint(d.Name, d.Bytes) })})
-	t := &transfer{machineImport: i}
+	t := &transfer{machineImport: i, direct: map[int]*directTarget{}}
+	defer func() {
+		for _, d := range t.direct {
+			_ = d.close()
+		}
+	}()
 	t.checkpoint = checkpoint{i.origin(), fmt.Sprintf("%x", sha256.Sum256(plan)), make([]diskProgress, len(i.Machine.Disks))}
 	if earlier != nil {
 		if err := t.resume(ctx, earlier.ID, complete); err != nil {
@@ -100,7 +106,7 @@ func (t *transfer) resume(ctx context.Context, id string, timesSuffice bool) err
 	same := was.Plan == t.Plan && len(was.Disks) == len(t.Disks)
 	for n := 0; same && !timesSuffice && n < len(was.Disks); n++ {
 		t.cmd.PrintErrf("Comparing %s with what was sent\n", cli.Printable(t.Machine.Disks[n].Name))
-		scan := diskScan{host: t.host, disk: t.Machine.Disks[n], progress: new(diskProgress)}
+		scan := diskScan{host: t.host, disk: t.Machine.Disks[n], chain: t.chains[n], progress: new(diskProgress)}
 		if err := scan.run(ctx, was.Disks[n].Offset); err != nil {
 			return err
 		}
@@ -189,11 +195,10 @@ func (t *transfer) uploadDisk(ctx context.Context, n int) error {
 		return err
 	}
 	if direct != nil {
-		defer direct.close()
-		put = direct.PutTemporaryBlock
+		t.direct[n], direct.own, put = direct, t.Disks[n].Offset == 0, direct.PutTemporaryBlock
 	}
 
-	scan := diskScan{host: t.host, disk: t.Machine.Disks[n], progress: &t.Disks[n]}
+	scan := diskScan{host: t.host, disk: t.Machine.Disks[n], chain: t.chains[n], progress: &t.Disks[n]}
 	scan.block = func(ctx context.Context, index int64, b []byte) error { return put(ctx, snapshot, index, b) }
 	scan.advanced = func() error {
 		if time.Since(t.saved) < checkpointEvery {
@@ -225,11 +230,14 @@ func (t *transfer) save(ctx context.Context) error {
 	return err
 }
 
-// complete lets the job continue. A host then checks that it has exactly the blocks that were counted here.
+// complete lets the job continue. A snapshot must have exactly the blocks that were counted here.
 func (t *transfer) complete(ctx context.Context) error {
 	for n, id := range t.snapshots.SnapshotIds {
 		if !slices.Contains(t.snapshots.OpenSnapshotIds, id) {
 			continue
+		}
+		if err := t.direct[n].finish(ctx, t.Machine.Disks[n], t.Disks[n].Blocks); err != nil {
+			return err
 		}
 		if err := client.Call(ctx, t.api.Client, &ebs.CompleteSnapshotRequest{SnapshotId: &id, ChangedBlocksCount: &t.Disks[n].Blocks}); err != nil {
 			return err
