@@ -67,7 +67,7 @@ func (a *API) devices(r *http.Request) (any, error) {
 	}
 	hosts := store.Hosts.List(v)
 	if name := r.FormValue("host"); name != "" {
-		h, err := findHost(v, name)
+		h, err := lifecycle.FindHost(v, name)
 		if err != nil {
 			return nil, err
 		}
@@ -141,7 +141,7 @@ type NewDevice struct {
 func (a *API) addDevice(r *http.Request, in NewDevice) (any, error) {
 	var out DeviceView
 	err := a.DB.Update(r.Context(), store.Meta{Action: "AddDevice", Actor: "operator"}, func(tx *store.Tx) error {
-		h, err := findHost(tx, r.PathValue("id"))
+		h, err := lifecycle.FindHost(tx, r.PathValue("id"))
 		if err != nil {
 			return err
 		}

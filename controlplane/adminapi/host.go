@@ -121,7 +121,7 @@ func (a *API) hosts(r *http.Request) (any, error) {
 
 // diagnose has a host run the checks of `mica doctor`.
 func (a *API) diagnose(r *http.Request) (any, error) {
-	h, err := findHost(a.DB.Stale(), r.PathValue("id"))
+	h, err := lifecycle.FindHost(a.DB.Stale(), r.PathValue("id"))
 	if err != nil {
 		return nil, err
 	}
@@ -132,23 +132,12 @@ func (a *API) diagnose(r *http.Request) (any, error) {
 	return json.RawMessage(reply.Data), nil
 }
 
-// findHost returns the host of an id or a name.
-func findHost(r store.Reader, name string) (*model.Host, error) {
-	if h := store.Hosts.Get(r, name); h != nil {
-		return h, nil
-	}
-	if h := store.HostsByName.First(r, name); h != nil {
-		return h, nil
-	}
-	return nil, apierr.WithStatus(http.StatusNotFound, "InvalidHostID.NotFound", "no host has the ID or name %q", name)
-}
-
 func (a *API) host(r *http.Request) (any, error) {
 	v, err := a.read(r)
 	if err != nil {
 		return nil, err
 	}
-	h, err := findHost(v, r.PathValue("id"))
+	h, err := lifecycle.FindHost(v, r.PathValue("id"))
 	if err != nil {
 		return nil, err
 	}
@@ -226,7 +215,7 @@ func (a *API) onHost(action string, change func(*store.Tx, string) ([]string, er
 	return func(r *http.Request) (any, error) {
 		var out HostChange
 		err := a.DB.Update(r.Context(), store.Meta{Action: action, Actor: "operator"}, func(tx *store.Tx) error {
-			h, err := findHost(tx, r.PathValue("id"))
+			h, err := lifecycle.FindHost(tx, r.PathValue("id"))
 			if err != nil {
 				return err
 			}

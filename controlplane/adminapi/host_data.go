@@ -39,7 +39,7 @@ func (a *API) losing(action string, change func(*http.Request, *store.Tx, string
 	return func(r *http.Request) (any, error) {
 		var out HostChange
 		err := a.DB.Update(r.Context(), store.Meta{Action: action, Actor: "operator"}, func(tx *store.Tx) error {
-			h, err := findHost(tx, r.PathValue("id"))
+			h, err := lifecycle.FindHost(tx, r.PathValue("id"))
 			if err != nil {
 				return err
 			}
@@ -126,7 +126,7 @@ func (a *API) retirement(r *http.Request) (any, error) {
 	if err != nil {
 		return nil, err
 	}
-	h, err := findHost(v, r.PathValue("id"))
+	h, err := lifecycle.FindHost(v, r.PathValue("id"))
 	if err != nil {
 		return nil, err
 	}
@@ -209,7 +209,7 @@ func requestedHost(r store.Reader, request *http.Request) (string, error) {
 	if to == "" {
 		return "", nil
 	}
-	h, err := findHost(r, to)
+	h, err := lifecycle.FindHost(r, to)
 	if err != nil {
 		return "", err
 	}

@@ -5,6 +5,7 @@ import (
 	"net/http"
 
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
+	"github.com/micacloud/mica/controlplane/compute/lifecycle"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 )
@@ -25,7 +26,7 @@ var errNotDrained = errors.New("it was not stopped by a drain of this host, or i
 // startDrained starts each instance in its own transaction, so one refusal does not block the others. It calls
 // StartInstances in the instance's account, so that account's quotas apply.
 func (a *API) startDrained(r *http.Request, in StartDrained) (any, error) {
-	h, err := findHost(a.DB.Stale(), r.PathValue("id"))
+	h, err := lifecycle.FindHost(a.DB.Stale(), r.PathValue("id"))
 	if err != nil {
 		return nil, err
 	}

@@ -230,7 +230,7 @@ func (c LANChange) applyDevices(r store.Reader, l *model.LAN) error {
 	devices := map[string]string{}
 	maps.Copy(devices, l.HostDevices)
 	for name, device := range c.HostDevices {
-		h, err := findHost(r, name)
+		h, err := lifecycle.FindHost(r, name)
 		switch {
 		case err != nil:
 			return err

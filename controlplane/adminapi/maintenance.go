@@ -2,7 +2,6 @@ package adminapi
 
 import (
 	"cmp"
-	"errors"
 	"net/http"
 	"time"
 
@@ -56,23 +55,24 @@ func (a *API) registerMaintenance(handle func(pattern string, h http.HandlerFunc
 
 // drainPlan says what a drain would do with each instance.
 func (a *API) drainPlan(r *http.Request) (any, error) {
+	v, err := a.read(r)
+	if err != nil {
+		return nil, err
+	}
 	var plan []lifecycle.Departure
-	err := a.DB.Update(r.Context(), store.Meta{Action: "PlanDrain", Actor: "operator"}, func(tx *store.Tx) error {
+	_, err = store.Rehearse(v, func(tx *store.Tx) error {
 		h, err := hostToDrain(tx, r.PathValue("id"))
 		if err == nil {
 			plan, err = lifecycle.RehearseDrain(tx, h.ID, a.Placement)
 		}
-		return cmp.Or(err, errChecked)
+		return err
 	})
-	if errors.Is(err, errChecked) {
-		err = nil
-	}
 	return plan, err
 }
 
 // hostToDrain finds a host for an ordinary drain, which takes over from a maintenance that has failed.
 func hostToDrain(tx *store.Tx, name string) (*model.Host, error) {
-	h, err := findHost(tx, name)
+	h, err := lifecycle.FindHost(tx, name)
 	if err != nil || h.Maintenance.IsZero() {
 		return h, err
 	}

@@ -8,6 +8,7 @@ import (
 
 	"google.golang.org/protobuf/proto"
 
+	"github.com/micacloud/mica/controlplane/compute/lifecycle"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/schema"
 	"github.com/micacloud/mica/controlplane/state/store"
@@ -140,7 +141,7 @@ func (a *API) changePool(r *http.Request, c *agentpb.ChangePool) (PoolChange, er
 	if err != nil {
 		return PoolChange{}, err
 	}
-	h, err := findHost(v, r.PathValue("id"))
+	h, err := lifecycle.FindHost(v, r.PathValue("id"))
 	switch {
 	case err != nil:
 		return PoolChange{}, err

@@ -83,25 +83,30 @@ func (u *Upgrader) Look() Upgrade {
 	if out.InForce >= out.Known {
 		return out
 	}
+	out.await(u.Node.Stale(), u.Grace)
+	return out
+}
+
+// await sets Waits and Finishes.
+func (u *Upgrade) await(r store.Reader, grace time.Duration) {
 	var last time.Time
-	for _, s := range out.Servers {
+	for _, s := range u.Servers {
 		switch {
 		case s.Removed:
-		case s.Schema == 0, s.Schema >= out.Known && s.Since.IsZero():
-			out.Waits = append(out.Waits, fmt.Sprintf("%s (%s) has not reported its version", s.ID, s.Name))
-		case s.Schema < out.Known:
-			out.Waits = append(out.Waits, fmt.Sprintf("%s (%s) runs %s", s.ID, s.Name, s.Version))
+		case s.Schema == 0, s.Schema >= u.Known && s.Since.IsZero():
+			u.Waits = append(u.Waits, fmt.Sprintf("%s (%s) has not reported its version", s.ID, s.Name))
+		case s.Schema < u.Known:
+			u.Waits = append(u.Waits, fmt.Sprintf("%s (%s) runs %s", s.ID, s.Name, s.Version))
 		case s.Since.After(last):
 			last = s.Since
 		}
 	}
-	if j := store.JobsByLock.First(u.Node.Stale(), model.LockSchema); j != nil {
-		out.Waits = append(out.Waits, fmt.Sprintf("%s is still upgrading machines (see `mica cluster job wait`)", j.ID))
+	if j := store.JobsByLock.First(r, model.LockSchema); j != nil {
+		u.Waits = append(u.Waits, fmt.Sprintf("%s is still upgrading machines (see `mica cluster job wait`)", j.ID))
 	}
-	if len(out.Waits) == 0 {
-		out.Finishes = last.Add(u.Grace)
+	if len(u.Waits) == 0 {
+		u.Finishes = last.Add(grace)
 	}
-	return out
 }
 
 // Finish puts the newest schema in force. Every server must support that schema.

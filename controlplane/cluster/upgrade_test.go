@@ -6,6 +6,8 @@ import (
 	"testing"
 	"time"
 
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/test/require"
 )
 
@@ -26,6 +28,20 @@ func TestUsedSince(t *testing.T) {
 		}
 		if got, err := UsedSince(dir, c.now); err != nil || !got.Equal(c.want) {
 			t.Errorf("after %q, at %v: %v, %v", c.write, c.now, got, err)
+		}
+	}
+}
+
+// After a new schema, the previous package would refuse to start, so the job could not roll a server back.
+func TestAnUpgradeJobKeepsTheSchema(t *testing.T) {
+	db := store.NewMemory()
+	for lock, waits := range map[string]int{model.LockSchema: 1, model.LockMachines: 0} {
+		require.NoError(t, db.Update(t.Context(), store.Meta{}, func(tx *store.Tx) error {
+			return store.Jobs.Put(tx, &model.Job{ID: "job-1", State: model.JobRunning, Locks: []string{lock}})
+		}))
+		u := Upgrade{Known: store.Schema, Servers: []Seen{{Schema: store.Schema, Since: time.Now()}}}
+		if u.await(db.Stale(), time.Hour); len(u.Waits) != waits || u.Finishes.IsZero() != (waits > 0) {
+			t.Errorf("with a job that locks the %s: %+v", lock, u)
 		}
 	}
 }

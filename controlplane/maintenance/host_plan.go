@@ -6,7 +6,6 @@ import (
 	"errors"
 	"fmt"
 	"maps"
-	"net/http"
 	"slices"
 	"strings"
 	"time"
@@ -18,6 +17,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/aws/apierr"
+	"github.com/micacloud/mica/internal/base/units"
 	"github.com/micacloud/mica/internal/upkeep"
 )
 
@@ -41,7 +41,7 @@ type HostPlan struct {
 	Obstacles []string              `json:"obstacles,omitempty"`
 }
 
-// The limits of a request. The rehearsal of all its hosts is one transaction, which holds up the others.
+// The limits of a request.
 const (
 	mostHosts     = 100
 	longestNotice = 14 * 24 * time.Hour
@@ -69,7 +69,7 @@ func (s *Service) Maintain(ctx context.Context, in Request) (Job, error) {
 
 	p, d := &job.Plan{Kind: s.maintenance, Subject: plans[0].Name}, record{Maintain: &in}
 	if len(plans) > 1 {
-		p.Subject = counted(len(plans), "host")
+		p.Subject = units.Count(len(plans), "host")
 	}
 	var obstacles []string
 	for _, h := range plans {
@@ -96,12 +96,9 @@ func (in Request) find(r store.Reader) (hosts []*model.Host, _ error) {
 		hosts = slices.SortedFunc(store.Hosts.List(r), func(a, b *model.Host) int { return cmp.Compare(a.Name, b.Name) })
 	}
 	for _, name := range in.Hosts {
-		h := store.Hosts.Get(r, name)
-		if h == nil {
-			h = store.HostsByName.First(r, name)
-		}
-		if h == nil {
-			return nil, apierr.WithStatus(http.StatusNotFound, "InvalidHostID.NotFound", "no host has the ID or name %q", name)
+		h, err := lifecycle.FindHost(r, name)
+		if err != nil {
+			return nil, err
 		}
 		if !slices.ContainsFunc(hosts, func(other *model.Host) bool { return other.ID == h.ID }) {
 			hosts = append(hosts, h)
@@ -116,8 +113,6 @@ func (in Request) find(r store.Reader) (hosts []*model.Host, _ error) {
 	}
 	return hosts, nil
 }
-
-var errRehearsed = errors.New("rehearsed")
 
 // plan asks the hosts, and rehearses their drains in turn.
 func (s *Service) plan(ctx context.Context, in Request, hosts []*model.Host) (plans []HostPlan, err error) {
@@ -151,17 +146,14 @@ func (s *Service) plan(ctx context.Context, in Request, hosts []*model.Host) (pl
 		}
 		plans = append(plans, p)
 	}
-	err = s.DB.Update(ctx, store.Meta{Action: "PlanMaintenance", Actor: "operator"}, func(tx *store.Tx) error {
+	_, err = store.Rehearse(s.DB.Stale(), func(tx *store.Tx) error {
 		for n := range plans {
 			if err := s.rehearse(ctx, tx, in, &plans[n]); err != nil {
 				return err
 			}
 		}
-		return errRehearsed
+		return nil
 	})
-	if errors.Is(err, errRehearsed) {
-		err = nil
-	}
 	return plans, err
 }
 
@@ -213,7 +205,7 @@ func (s *Service) rehearse(ctx context.Context, tx *store.Tx, in Request, p *Hos
 	stops := slices.DeleteFunc(slices.Clone(p.Instances), func(d lifecycle.Departure) bool { return !d.Stops() })
 	if len(stops) > 0 && !in.AllowStop {
 		p.Obstacles = append(p.Obstacles, fmt.Sprintf("%s cannot migrate, such as %s; add --allow-stop to stop and restart such instances",
-			counted(len(stops), "instance"), stops[0].Instance))
+			units.Count(len(stops), "instance"), stops[0].Instance))
 	}
 	if what := unavailable(tx, p.Machine); in.Reboot && what != "" {
 		p.Notes = append(p.Notes, "Unavailable while it reboots, because no other machine has a current copy: "+what+".")
@@ -273,7 +265,7 @@ func unavailable(r store.Reader, m Machine) string {
 	}
 	var parts []string
 	for _, kind := range slices.Sorted(maps.Keys(counts)) {
-		parts = append(parts, counted(counts[kind], string(kind)))
+		parts = append(parts, units.Count(counts[kind], string(kind)))
 	}
 	return strings.Join(parts, ", ")
 }

@@ -18,6 +18,7 @@ import (
 	"github.com/micacloud/mica/controlplane/services/kit/job"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/base/units"
 	"github.com/micacloud/mica/internal/upkeep"
 	"github.com/micacloud/mica/proto/agentpb"
 )
@@ -375,7 +376,7 @@ func (s *Service) giveUp(d *record, r *job.Run) (err error) {
 	case d.Host.ID != d.machine(r.Target).Host || d.Host.Resumed:
 	case takenBack == nil && (d.Host.Emptied || d.Host.Suspect):
 		d.log("%s stays cordoned, with %s stopped. When you have removed the cause, maintain it again or uncordon it.",
-			r.Target, counted(len(lifecycle.StoppedForMaintenance(r, d.Host.ID)), "instance"))
+			r.Target, units.Count(len(lifecycle.StoppedForMaintenance(r, d.Host.ID)), "instance"))
 	default:
 		d.Host.KeepsCordon = d.Host.KeepsCordon && takenBack == nil
 		err = s.resume(d, r)

@@ -182,10 +182,3 @@ func guardedGuests(r store.Reader, host string) (n int) {
 	}
 	return n
 }
-
-func counted(n int, noun string) string {
-	if n != 1 {
-		noun += "s"
-	}
-	return fmt.Sprint(n, " ", noun)
-}

@@ -14,6 +14,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/aws/apierr"
+	"github.com/micacloud/mica/internal/base/units"
 	"github.com/micacloud/mica/internal/upkeep"
 )
 
@@ -123,7 +124,7 @@ func (s *Service) restartNotes(r store.Reader, m Machine) (notes []string) {
 	}
 	if guarded > 0 {
 		notes = append(notes, fmt.Sprintf("If Mica stays down for longer than the hosts' lease, %s will be fenced and restarted.",
-			counted(guarded, "recoverable instance")))
+			units.Count(guarded, "recoverable instance")))
 	}
 	return notes
 }

@@ -12,6 +12,7 @@ import (
 	"github.com/jedib0t/go-pretty/v6/table"
 	"github.com/spf13/cobra"
 
+	"github.com/micacloud/mica/internal/base/units"
 	"github.com/micacloud/mica/internal/client"
 )
 
@@ -129,9 +130,7 @@ func Changes(w io.Writer) func(status ...string) {
 func Printable(text string) string { return client.Printable(text) }
 
 // Counted returns "1 volume" or "2 volumes".
-func Counted(n int, noun string) string {
-	return fmt.Sprintf("%d %s%s", n, noun, Either(n == 1, "", "s"))
-}
+func Counted(n int, noun string) string { return units.Count(n, noun) }
 
 // WithReason returns a state, followed by its reason if it has one.
 func WithReason(state, reason string) string { return Either(reason == "", state, state+": "+reason) }

@@ -114,7 +114,7 @@ func (d taskDir) install(ctx context.Context, file string) error {
 	if err := errors.Join(d.dpkgInstall(ctx, d.previous()), d.run("systemctl", "start", service)); err != nil {
 		return fmt.Errorf("%s. The rollback to %s failed too: %w", why, d.previous(), err)
 	}
-	return fmt.Errorf("%s. The previous package was put back, and runs again", why)
+	return fmt.Errorf("%s. The previous package was put back and started", why)
 }
 
 var errLocked = errors.New("another program keeps dpkg locked")

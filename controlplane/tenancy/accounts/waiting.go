@@ -8,6 +8,7 @@ import (
 
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/base/units"
 )
 
 // wait is a sort of resource that a host still has. Buckets have no host.
@@ -65,7 +66,7 @@ func Waiting(v store.View, account string) (out []string) {
 	})
 	byHost := map[string][]string{}
 	for w, n := range p.waits {
-		byHost[w.host] = append(byHost[w.host], counted(n, w.noun))
+		byHost[w.host] = append(byHost[w.host], units.Count(n, w.noun))
 	}
 	for _, host := range slices.Sorted(maps.Keys(byHost)) {
 		slices.Sort(byHost[host])
@@ -89,11 +90,4 @@ func describeWait(h *model.Host, what string, strays bool) string {
 			h.Name, what)
 	}
 	return fmt.Sprintf("Host %s is removing %s.", h.Name, what)
-}
-
-func counted(n int, noun string) string {
-	if n != 1 {
-		noun += "s"
-	}
-	return fmt.Sprintf("%d %s", n, noun)
 }

@@ -100,3 +100,11 @@ func ParseAmount(text string) (float64, error) {
 	}
 	return x, nil
 }
+
+// Count returns a number with its noun, as in "1 host" and "2 hosts".
+func Count(n int, noun string) string {
+	if n != 1 {
+		noun += "s"
+	}
+	return fmt.Sprint(n, " ", noun)
+}

@@ -1,0 +1,20 @@
+package lifecycle
+
+import (
+	"net/http"
+
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/aws/apierr"
+)
+
+// FindHost returns the host with an ID or a name.
+func FindHost(r store.Reader, name string) (*model.Host, error) {
+	if h := store.Hosts.Get(r, name); h != nil {
+		return h, nil
+	}
+	if h := store.HostsByName.First(r, name); h != nil {
+		return h, nil
+	}
+	return nil, apierr.WithStatus(http.StatusNotFound, "InvalidHostID.NotFound", "no host has the ID or name %q", name)
+}
