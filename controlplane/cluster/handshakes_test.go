@@ -30,7 +30,7 @@ func TestStrangersMakeRoom(t *testing.T) {
 	if g.enter(&caller{from: "[2001:db8::2]:1000"}) {
 		t.Error("another address of the stranger's network has places of its own")
 	}
-	one, two, three := &caller{from: "192.0.2.1:7"}, &caller{from: "[::ffff:192.0.2.2]:7"}, &caller{from: "192.0.2.3:7"}
+	one, two, three := &caller{from: "192.88.99.1:7"}, &caller{from: "[::ffff:192.88.99.2]:7"}, &caller{from: "192.88.99.3:7"}
 	for _, c := range []*caller{one, two, three} {
 		if !g.enter(c) {
 			t.Errorf("%s is kept out", c.from)

@@ -23,11 +23,11 @@ func TestExplain(t *testing.T) {
 			store.Accounts.Put(tx, &model.Account{ID: account}),
 			store.Volumes.Put(tx, &model.Volume{ID: id, Owned: model.Owned{Account: account, Region: "south-1"}, Tags: model.Tags{"env": "prod"}}),
 			store.Identities.Put(tx, &model.Identity{ID: "AIDAAMY", Account: account, Kind: model.IAMUser, Name: "amy", Path: "/", Inline: []model.InlinePolicy{{Name: "own", Document: `{"Version":"2012-10-17","Statement":[
-				{"Effect":"Allow","Action":"ec2:*","Resource":"*","Condition":{"IpAddress":{"aws:SourceIp":"192.0.2.0/24"}}},
+				{"Effect":"Allow","Action":"ec2:*","Resource":"*","Condition":{"IpAddress":{"aws:SourceIp":"192.88.99.0/24"}}},
 				{"Sid":"Hands","Effect":"Deny","Action":"ec2:DeleteVolume","Resource":"*","Condition":{"StringEquals":{"aws:ResourceTag/env":"prod"}}}]}`}}}))
 	})
 	require.NoError(t, err)
-	near := map[string][]string{"aws:SourceIp": {"192.0.2.7"}}
+	near := map[string][]string{"aws:SourceIp": {"192.88.99.7"}}
 	for _, c := range []struct {
 		q         Question
 		decision  string

@@ -32,7 +32,7 @@ func TestConfigSources(t *testing.T) {
 	t.Setenv("MICA_LISTEN", "127.0.0.1:2")
 	t.Setenv("MICA_LISTEN_HTTP", "127.0.0.1:2")
 	t.Setenv("MICA_ZONES", "a,c")
-	cfg, err := load(t, "--config", file, "--listen-http", "127.0.0.1:3", "--quota", "vpcs-per-region=50,elastic-ips-per-region=0", "--guest-resolvers", "192.0.2.53,[2001:db8::53]:5353")
+	cfg, err := load(t, "--config", file, "--listen-http", "127.0.0.1:3", "--quota", "vpcs-per-region=50,elastic-ips-per-region=0", "--guest-resolvers", "192.88.99.53,[2001:db8::53]:5353")
 	require.NoError(t, err)
 	if cfg.AccountID != "111111111111" || cfg.Listen != "127.0.0.1:2" || cfg.ListenHTTP != "127.0.0.1:3" {
 		t.Errorf("account %s, https %s, http %s", cfg.AccountID, cfg.Listen, cfg.ListenHTTP)
@@ -43,7 +43,7 @@ func TestConfigSources(t *testing.T) {
 	if len(cfg.quotas) != 2 || cfg.quotas["vpcs-per-region"] != 50 {
 		t.Errorf("quotas %v", cfg.quotas)
 	}
-	if got := strings.Join(cfg.Resolvers, " "); got != "192.0.2.53:53 [2001:db8::53]:5353" {
+	if got := strings.Join(cfg.Resolvers, " "); got != "192.88.99.53:53 [2001:db8::53]:5353" {
 		t.Errorf("resolvers %s", got)
 	}
 	if cfg.HostZone != "eu-west-1a" {
@@ -107,7 +107,7 @@ func TestConfigRefuses(t *testing.T) {
 		{[]string{"--public-pool-routed", "--public-pool-on-lan"}, "cannot be combined"},
 		{[]string{"--bgp-peer", "198.51.100.1"}, "requires bgp-as"},
 		{[]string{"--bgp-peer", "router", "--bgp-as", "64512"}, "ADDRESS=AS"},
-		{[]string{"--guest-resolvers", "dns.example"}, "192.0.2.53"},
+		{[]string{"--guest-resolvers", "dns.example"}, "203.0.113.53"},
 	} {
 		if _, err := load(t, c.args...); err == nil || !strings.Contains(err.Error(), c.want) {
 			t.Errorf("%v: %v", c.args, err)

@@ -57,7 +57,7 @@ func parseResolvers(all []string) (out []string, err error) {
 			at, err = netip.AddrPortFrom(a, 53), nil
 		}
 		if err != nil || at.Port() == 0 {
-			return nil, fmt.Errorf("guest-resolvers %q: must be an address such as 192.0.2.53 or 192.0.2.53:5353", s)
+			return nil, fmt.Errorf("guest-resolvers %q: must be an address such as 203.0.113.53 or 203.0.113.53:5353", s)
 		}
 		out = append(out, at.String())
 	}

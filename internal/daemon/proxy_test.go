@@ -14,10 +14,10 @@ func TestOnlyTrustedProxiesAreBelieved(t *testing.T) {
 		fmt.Fprint(w, r.RemoteAddr, " ", r.TLS != nil, " ", r.Host)
 	}))
 	for _, c := range []struct{ reason, peer, forwardedFor, want string }{
-		{"a proxy", "10.0.0.1:5", "192.0.2.1", "192.0.2.1:0 true public.example"},
-		{"another peer", "10.0.1.1:5", "192.0.2.1", "10.0.1.1:5 false inner"},
-		{"a guest with the proxy's address", "[10.0.0.1%vpc-1]:5", "192.0.2.1", "[10.0.0.1%vpc-1]:5 false inner"},
-		{"two proxies, after the client's own header", "10.0.0.1:5", "127.0.0.1, 192.0.2.1:77, 10.0.0.2", "192.0.2.1:0 true"},
+		{"a proxy", "10.0.0.1:5", "192.88.99.1", "192.88.99.1:0 true public.example"},
+		{"another peer", "10.0.1.1:5", "192.88.99.1", "10.0.1.1:5 false inner"},
+		{"a guest with the proxy's address", "[10.0.0.1%vpc-1]:5", "192.88.99.1", "[10.0.0.1%vpc-1]:5 false inner"},
+		{"two proxies, after the client's own header", "10.0.0.1:5", "127.0.0.1, 192.88.99.1:77, 10.0.0.2", "192.88.99.1:0 true"},
 		{"a zone is not a VPC", "10.0.0.1:5", "fe80::1%vpc-1", "[fe80::1]:0 true"},
 		{"no address", "10.0.0.1:5", "unknown", "the proxy sent"},
 	} {

@@ -21,12 +21,12 @@ func TestConsoleAddress(t *testing.T) {
 	}{
 		{Config{Listen: "127.0.0.1:8443"}, ConsoleAddress{"https://127.0.0.1:8443", "127.0.0.1:8443", ca.File()}},
 		{Config{ListenHTTP: "[::1]:8080"}, ConsoleAddress{"http://[::1]:8080", "[::1]:8080", ""}},
-		{Config{Listen: ":8443"}, ConsoleAddress{"https://192.0.2.7:8443", "", ca.File()}},
+		{Config{Listen: ":8443"}, ConsoleAddress{"https://192.88.99.7:8443", "", ca.File()}},
 		{Config{Listen: ":8443", ServerName: []string{"box"}}, ConsoleAddress{"https://box:8443", "", ca.File()}},
 		{Config{Listen: ":443", ServerName: []string{"box"}, TLSCert: file}, ConsoleAddress{"https://cloud.example", "", ""}},
 		{Config{Listen: ":8443", PublicURL: "https://router.example:9"}, ConsoleAddress{"https://router.example:9", "", ca.File()}},
 	} {
-		s := &serverProcess{cfg: &c.cfg, ca: ca, mainAddress: "192.0.2.7"}
+		s := &serverProcess{cfg: &c.cfg, ca: ca, mainAddress: "192.88.99.7"}
 		if s.certs, err = c.cfg.openCertificates(slog.Default()); err != nil {
 			t.Fatal(err)
 		}

@@ -66,15 +66,15 @@ func TestCarriedConnectionsGoOn(t *testing.T) {
 	}
 	w.sh(vpcID(1), "conntrack", "-F")
 	stranger := flows[0]
-	stranger.From = netip.MustParseAddrPort("192.0.2.1:1000")
-	stranger.To, stranger.ReplyFrom, stranger.ReplyTo = netip.MustParseAddrPort("192.0.2.2:1"), netip.MustParseAddrPort("192.0.2.2:1"), stranger.From
+	stranger.From = netip.MustParseAddrPort("192.88.99.1:1000")
+	stranger.To, stranger.ReplyFrom, stranger.ReplyTo = netip.MustParseAddrPort("192.88.99.2:1"), netip.MustParseAddrPort("192.88.99.2:1"), stranger.From
 	require.NoError(t, w.k.Carry(t.Context(), vpcID(1), of, append(flows, stranger)))
 	for name, c := range kept {
 		if !talks(c) {
 			t.Errorf("%s: it was carried and does not pass:\n%s", name, w.sh(vpcID(1), "conntrack", "-L"))
 		}
 	}
-	again, err := w.k.Flows(t.Context(), vpcID(1), []netip.Addr{addr("192.0.2.1")})
+	again, err := w.k.Flows(t.Context(), vpcID(1), []netip.Addr{addr("192.88.99.1")})
 	if err != nil || len(again) != 0 {
 		t.Errorf("a connection of others was taken: %+v, %v", again, err)
 	}

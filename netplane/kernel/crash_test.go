@@ -80,7 +80,7 @@ func TestUplink(t *testing.T) {
 	w := newWorld(t)
 	w.twins()
 	w.host.VPCs = w.host.VPCs[:1]
-	w.host.Uplinks, w.host.Address = []string{"uplink"}, addr("192.0.2.10")
+	w.host.Uplinks, w.host.Address = []string{"uplink"}, addr("192.88.99.10")
 	host, world, box := &guest{w: w, name: w.host.Prefix + "-host"}, &guest{w: w, name: w.host.Prefix + "-world"}, &guest{w: w, name: w.host.Prefix + "-box"}
 	for _, g := range []*guest{host, world, box} {
 		g.create()
@@ -90,7 +90,7 @@ func TestUplink(t *testing.T) {
 	w.onHost(func() {
 		for _, c := range []string{
 			"ip link add uplink type veth peer name eth0 netns " + world.name,
-			"ip addr add 192.0.2.10/24 dev uplink", "ip link set uplink up", "ip route add default via 192.0.2.1",
+			"ip addr add 192.88.99.10/24 dev uplink", "ip link set uplink up", "ip route add default via 192.88.99.1",
 			"ip link add docker0 type veth peer name eth0 netns " + box.name,
 			"ip addr add 172.17.0.1/16 dev docker0", "ip link set docker0 up",
 			"iptables -P FORWARD DROP", "sysctl -qw net.ipv4.ip_forward=0",
@@ -99,7 +99,7 @@ func TestUplink(t *testing.T) {
 		}
 	})
 	world.in(func() {
-		require.NoError(t, run("sh", "-c", "ip addr add 192.0.2.1/24 dev eth0; ip link set eth0 up; ip route add "+w.host.PublicPool.String()+" via 192.0.2.10"))
+		require.NoError(t, run("sh", "-c", "ip addr add 192.88.99.1/24 dev eth0; ip link set eth0 up; ip route add "+w.host.PublicPool.String()+" via 192.88.99.10"))
 	})
 	box.in(func() {
 		require.NoError(t, run("sh", "-c", "ip addr add 172.17.0.2/16 dev eth0; ip link set eth0 up; ip route add default via 172.17.0.1"))
@@ -124,15 +124,15 @@ func TestUplink(t *testing.T) {
 		a.listen(22)
 	})
 	wire := world.listenOn("eth0")
-	if !a.reaches("192.0.2.1:80") {
+	if !a.reaches("192.88.99.1:80") {
 		t.Error("a guest with a public address does not reach the world")
 	}
 	for _, f := range wire.ofType(0x800) {
-		if src := f[26:30]; !slices.Equal(src, []byte{192, 0, 2, 10}) {
+		if src := f[26:30]; !slices.Equal(src, []byte{192, 88, 99, 10}) {
 			t.Errorf("the world saw the source %v", src)
 		}
 	}
-	if b.reaches("192.0.2.1:80") {
+	if b.reaches("192.88.99.1:80") {
 		t.Error("a guest without a public address reaches the world")
 	}
 	if a.reaches("172.17.0.2:80") {
@@ -151,11 +151,11 @@ func TestUplink(t *testing.T) {
 	w.onHost(func() {
 		require.NoError(t, run("sh", "-c", "iptables -N DOCKER-FORWARD; iptables -I FORWARD -j DOCKER-FORWARD; iptables -A DOCKER-FORWARD -j DROP"))
 	})
-	if a.reaches("192.0.2.1:80") {
+	if a.reaches("192.88.99.1:80") {
 		t.Fatal("the chain that drops everything does not come first")
 	}
 	w.onHost(w.apply)
-	if !a.reaches("192.0.2.1:80") {
+	if !a.reaches("192.88.99.1:80") {
 		t.Errorf("our chain is not the first again: %q", w.k.LastSteps())
 	}
 	w.onHost(func() {

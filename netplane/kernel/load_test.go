@@ -68,7 +68,7 @@ func TestOneChainIsSwappedAmongMany(t *testing.T) {
 	v := w.pair()
 	var many []plan.Rule
 	for n := range 1000 {
-		many = append(many, tcp(1+n, prefix("192.0.2.0/24")))
+		many = append(many, tcp(1+n, prefix("192.88.99.0/24")))
 	}
 	v.Groups[0].Ingress = many
 	w.apply()

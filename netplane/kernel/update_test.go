@@ -87,7 +87,7 @@ func draw(v *plan.VPC, r *rand.Rand, public func(int) netip.Addr) string {
 		return "prefix list"
 	case kind == 12:
 		s := &v.Subnets[r.IntN(len(v.Subnets))]
-		s.Routes = some(r, plan.ToInternet(), to("192.0.2.0/24", "nat-gone"), to("198.51.100.0/24", v.Interfaces[r.IntN(len(v.Interfaces))].ID))
+		s.Routes = some(r, plan.ToInternet(), to("192.88.99.0/24", "nat-gone"), to("198.51.100.0/24", v.Interfaces[r.IntN(len(v.Interfaces))].ID))
 		return "routes"
 	case r.IntN(4) == 0:
 		v.InternetGateway = !v.InternetGateway

@@ -71,7 +71,7 @@ func genVPC(t *rapid.T) plan.VPC {
 		v.Peerings = []plan.Peering{{ID: peeringID, VPC: "vpc-0000000000000000b", CIDRs: []netip.Prefix{peerCIDR}}}
 		v.Groups = append(v.Groups, plan.Group{ID: groupID(8), VPC: "vpc-0000000000000000b", Members: []netip.Addr{netip.MustParseAddr("10.1.0.5"), netip.MustParseAddr("10.0.0.10")}})
 	}
-	v.PrefixLists = []plan.PrefixList{{ID: listID, CIDRs: []netip.Prefix{netip.MustParsePrefix("192.0.2.0/24"), netip.MustParsePrefix("10.0.1.0/24")}}}
+	v.PrefixLists = []plan.PrefixList{{ID: listID, CIDRs: []netip.Prefix{netip.MustParsePrefix("192.88.99.0/24"), netip.MustParsePrefix("10.0.1.0/24")}}}
 	if rapid.IntRange(0, 2).Draw(t, "dual-stack") > 0 {
 		genIPv6(t, &v)
 	}
@@ -95,7 +95,7 @@ func host(v plan.VPC) plan.Host {
 func genRoutes(t *rapid.T) []plan.SubnetRoute {
 	return rapid.SliceOfNDistinct(rapid.Custom(func(t *rapid.T) plan.SubnetRoute {
 		return plan.SubnetRoute{
-			To:     netip.MustParsePrefix(rapid.SampledFrom([]string{"0.0.0.0/0", "0.0.0.0/0", "192.0.2.0/24", "192.0.2.5/32", "10.0.0.0/8", "10.1.0.0/16", "10.1.0.0/24"}).Draw(t, "to")),
+			To:     netip.MustParsePrefix(rapid.SampledFrom([]string{"0.0.0.0/0", "0.0.0.0/0", "192.88.99.0/24", "192.88.99.5/32", "10.0.0.0/8", "10.1.0.0/16", "10.1.0.0/24"}).Draw(t, "to")),
 			Target: rapid.SampledFrom([]string{plan.TargetInternet, plan.TargetInternet, peeringID, peeringID, fmt.Sprintf("eni-%017x", 0x100), "eni-0000000000000dead"}).Draw(t, "target"),
 		}
 	}), 0, 4, func(r plan.SubnetRoute) netip.Prefix { return r.To }).Draw(t, "routes")
@@ -131,7 +131,7 @@ func genRule(t *rapid.T) plan.Rule {
 	} else {
 		r.CIDR = rapid.SampledFrom([]netip.Prefix{
 			netip.MustParsePrefix("0.0.0.0/0"), netip.MustParsePrefix("10.0.0.0/16"), netip.MustParsePrefix("10.0.0.8/29"),
-			netip.MustParsePrefix("10.0.1.11/32"), netip.MustParsePrefix("192.0.2.77/24"), netip.MustParsePrefix("::/0"), {},
+			netip.MustParsePrefix("10.0.1.11/32"), netip.MustParsePrefix("192.88.99.77/24"), netip.MustParsePrefix("::/0"), {},
 		}).Draw(t, "cidr")
 	}
 	return r
@@ -140,7 +140,7 @@ func genRule(t *rapid.T) plan.Rule {
 // genFlow draws a new connection between ends that the VPC may know.
 func genFlow(t *rapid.T, v plan.VPC) plan.Flow {
 	ends := []netip.Addr{
-		netip.MustParseAddr("192.0.2.5"), netip.MustParseAddr("10.0.0.99"), netip.MustParseAddr("10.0.1.99"),
+		netip.MustParseAddr("192.88.99.5"), netip.MustParseAddr("10.0.0.99"), netip.MustParseAddr("10.0.1.99"),
 		netip.MustParseAddr("169.254.7.7"), netip.MustParseAddr("10.1.0.5"), netip.MustParseAddr("10.1.7.7"),
 	}
 	for _, i := range v.Interfaces {

@@ -93,7 +93,7 @@ func TestIPv6OutsideChainsAndModelAgree(t *testing.T) {
 			f, inbound := genFlow6(t, v), rapid.Bool().Draw(t, "inbound")
 			own := rapid.SampledFrom(v.Interfaces).Draw(t, "interface").PrivateIP
 			f.Src = rapid.SampledFrom([]netip.Addr{six(own), six(own), inPrefix(own)}).Draw(t, "inside")
-			f.Dst = six(rapid.SampledFrom(addrs("192.0.2.5", "192.0.2.77", "198.51.100.1")).Draw(t, "outside"))
+			f.Dst = six(rapid.SampledFrom(addrs("192.88.99.5", "192.88.99.77", "198.51.100.1")).Draw(t, "outside"))
 			var chains bool
 			if inbound {
 				f.Src, f.Dst = f.Dst, f.Src

@@ -21,7 +21,7 @@ func shop() plan.Host {
 	anywhere := prefix("0.0.0.0/0")
 	out := []plan.Rule{{ID: "sgr-3", Protocol: plan.ProtocolAll, CIDR: anywhere}}
 	return plan.Host{
-		PublicPool: prefix("100.127.0.0/24"), Address: addr("192.0.2.10"), Uplinks: []string{"eth0"},
+		PublicPool: prefix("100.127.0.0/24"), Address: addr("192.88.99.10"), Uplinks: []string{"eth0"},
 		VPCs: []plan.VPC{{
 			ID: "vpc-0123456789abcdef0", CIDRs: []netip.Prefix{prefix("172.31.0.0/16")}, InternetGateway: true, DNS: true,
 			Subnets: []plan.Subnet{{ID: "subnet-0aaaaaaaaaaaaaaaa", CIDR: prefix("172.31.0.0/20"), Routes: []plan.SubnetRoute{plan.ToInternet()}}},
@@ -33,7 +33,7 @@ func shop() plan.Host {
 			},
 			Groups: []plan.Group{
 				{ID: "sg-0ccccccccccccccc1", Egress: out, Ingress: []plan.Rule{
-					{ID: "sgr-1", Protocol: plan.ProtocolTCP, FromPort: 22, ToPort: 22, CIDR: prefix("192.0.2.0/24")},
+					{ID: "sgr-1", Protocol: plan.ProtocolTCP, FromPort: 22, ToPort: 22, CIDR: prefix("192.88.99.0/24")},
 					{ID: "sgr-2", Protocol: plan.ProtocolTCP, FromPort: 80, ToPort: 81, CIDR: anywhere},
 					{ID: "sgr-4", Protocol: plan.ProtocolICMP, ICMPType: 8, ICMPCode: -1, CIDR: anywhere},
 				}},
@@ -114,7 +114,7 @@ func TestRefusedInput(t *testing.T) {
 		want   string
 	}{
 		"no CIDR":           {func(v *plan.VPC) { v.CIDRs = nil }, "no CIDR"},
-		"IPv6 CIDR":         {func(v *plan.VPC) { v.CIDRs = []netip.Prefix{prefix("fd00::/64")} }, "expected IPv4"},
+		"IPv6 CIDR":         {func(v *plan.VPC) { v.CIDRs = []netip.Prefix{prefix("fd12::/64")} }, "expected IPv4"},
 		"subnet outside":    {func(v *plan.VPC) { v.Subnets[0].CIDR = prefix("10.0.0.0/24") }, "outside of the VPC"},
 		"subnet without id": {func(v *plan.VPC) { v.Subnets[0].ID = "x" }, "invalid subnet ID"},
 		"router elsewhere":  {func(v *plan.VPC) { v.Subnets[0].Router = addr("172.31.99.1") }, "is outside of"},
@@ -150,7 +150,7 @@ func TestRefusedInput(t *testing.T) {
 	if _, err := plan.Build(plan.Host{Prefix: "Mica!"}); err == nil {
 		t.Error("took a prefix that makes no names")
 	}
-	if _, err := plan.Build(plan.Host{PublicPool: prefix("fd00::/64")}); err == nil {
+	if _, err := plan.Build(plan.Host{PublicPool: prefix("fd12::/64")}); err == nil {
 		t.Error("took an IPv6 pool")
 	}
 	if _, err := plan.Build(plan.Host{VPCs: []plan.VPC{{ID: "../../etc"}}}); err == nil {
@@ -160,7 +160,7 @@ func TestRefusedInput(t *testing.T) {
 
 func TestMembersAreOfTheVPC(t *testing.T) {
 	h := shop()
-	h.VPCs[0].Groups[0].Members = []netip.Addr{{}, addr("0.0.0.0"), addr("8.8.8.8"), addr("fd00::1"), addr("172.31.7.7"), addr("172.31.7.7")}
+	h.VPCs[0].Groups[0].Members = []netip.Addr{{}, addr("0.0.0.0"), addr("8.8.8.8"), addr("fd12::1"), addr("172.31.7.7"), addr("172.31.7.7")}
 	h.VPCs[0].Interfaces[1].Groups = []string{"sg-0ddddddddddddddd1"}
 	d, err := plan.Build(h)
 	require.NoError(t, err)

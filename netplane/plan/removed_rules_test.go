@@ -21,13 +21,13 @@ func TestLapsedRules(t *testing.T) {
 		protocol, port   int
 		allowed, tracked bool
 	}{
-		{"from a network", rule(tcp, 22, "192.0.2.0/24"), everything, tcp, 22, true, true},
+		{"from a network", rule(tcp, 22, "192.88.99.0/24"), everything, tcp, 22, true, true},
 		{"from anywhere, and all may go out", rule(tcp, 22, "0.0.0.0/0"), everything, tcp, 22, true, false},
 		{"from anywhere, and not all may go out", rule(tcp, 22, "0.0.0.0/0"), some, tcp, 22, true, true},
 		{"UDP from anywhere", rule(udp, 53, "0.0.0.0/0"), everything, udp, 53, true, false},
 		{"ICMP from anywhere", rule(icmp, 0, "0.0.0.0/0"), everything, icmp, 0, true, true},
 		{"another protocol from anywhere", rule(gre, 0, "0.0.0.0/0"), everything, gre, 0, true, true},
-		{"another port", rule(tcp, 22, "192.0.2.0/24"), everything, tcp, 23, false, false},
+		{"another port", rule(tcp, 22, "192.88.99.0/24"), everything, tcp, 23, false, false},
 		{"another network", rule(tcp, 22, "198.51.100.0/24"), everything, tcp, 22, false, false},
 	} {
 		v := shop().VPCs[0]
@@ -39,7 +39,7 @@ func TestLapsedRules(t *testing.T) {
 			t.Fatalf("%s: lapsed are %v", tt.name, lapsed)
 		}
 		p := plan.NewPast(now, lapsed)
-		f := plan.Flow{Protocol: tt.protocol, DstPort: tt.port, Src: addr("192.0.2.7"), Dst: addr("172.31.0.10"), NATDst: addr("100.127.0.5"), Tracked: true}
+		f := plan.Flow{Protocol: tt.protocol, DstPort: tt.port, Src: addr("192.88.99.7"), Dst: addr("172.31.0.10"), NATDst: addr("100.127.0.5"), Tracked: true}
 		allowed, tracked := p.Allows(f)
 		if allowed != tt.allowed || tracked != tt.tracked {
 			t.Errorf("%s: allowed %v and tracked %v, want %v and %v", tt.name, allowed, tracked, tt.allowed, tt.tracked)

@@ -142,7 +142,7 @@ func TestSlowReadersKeepNobodyOut(t *testing.T) {
 // All connections of one guest are from one place, and guests with the same address in two VPCs are two.
 func TestOrigin(t *testing.T) {
 	for remote, want := range map[string]string{
-		"192.0.2.1:1000": "192.0.2.1", "[::ffff:192.0.2.1]:1000": "192.0.2.1", "[2001:db8:1:2:3::4]:1": "2001:db8:1:2::/64", "[fe80::1%eth0]:1": "fe80::/64",
+		"192.88.99.1:1000": "192.88.99.1", "[::ffff:192.88.99.1]:1000": "192.88.99.1", "[2001:db8:1:2:3::4]:1": "2001:db8:1:2::/64", "[fe80::1%eth0]:1": "fe80::/64",
 		"10.0.0.5%vpc-1:1000": "10.0.0.5%vpc-1", "10.0.0.5%vpc-2:1001": "10.0.0.5%vpc-2", "@": "@",
 	} {
 		if got := origin(remote); got != want {

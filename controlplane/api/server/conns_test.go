@@ -98,7 +98,7 @@ func (address) Network() string  { return "tcp" }
 func (a address) String() string { return string(a) }
 
 func TestWhoGivesUpAPlace(t *testing.T) {
-	const a, b, network = "192.0.2.1:1", "192.0.2.2:1", "[2001:db8::1]:1"
+	const a, b, network = "192.88.99.1:1", "192.88.99.2:1", "[2001:db8::1]:1"
 	s := &conns{places: 4}
 	var closed []string
 	for _, step := range []struct {

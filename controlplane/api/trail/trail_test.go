@@ -42,7 +42,7 @@ func newJournal(t *testing.T, c *clock, keep time.Duration) *Journal {
 }
 
 func call(account, name string, form map[string][]string) Call {
-	return Call{Who: action.Identity{Account: account, User: "amy", AccessKey: "AK1", Region: "us-east-1", From: "192.0.2.1"}, Signs: "ec2", Action: name, ID: "r", Request: &protocol.Request{Form: form}}
+	return Call{Who: action.Identity{Account: account, User: "amy", AccessKey: "AK1", Region: "us-east-1", From: "192.88.99.1"}, Signs: "ec2", Action: name, ID: "r", Request: &protocol.Request{Form: form}}
 }
 
 // All pages together are all records, newest first, over midnight and whatever others asked; also

@@ -29,10 +29,10 @@ func peered(t *testing.T, db store.DB) {
 			store.Interfaces.Put(tx, &model.Interface{ID: "eni-nat", Owned: owner, VPC: "vpc-1", Subnet: "subnet-1", MAC: "02:00:00:00:00:09", PrivateIP: netip.MustParseAddr("10.0.1.9"), PublicIP: netip.MustParseAddr("100.127.0.9"), Kind: "nat_gateway"}),
 			store.NATGateways.Put(tx, &model.NetworkNode{ID: "nat-3", Owned: owner, VPC: "vpc-9", Subnet: "subnet-9", Interface: "eni-nat3", Host: hostB, State: model.NATDeleting}),
 			store.Interfaces.Put(tx, &model.Interface{ID: "eni-nat3", Owned: owner, VPC: "vpc-9", Subnet: "subnet-9", MAC: "02:00:00:00:00:0a", PrivateIP: netip.MustParseAddr("10.9.1.9"), Kind: "nat_gateway"}),
-			store.PrefixLists.Put(tx, &model.PrefixList{ID: "pl-1", Owned: owner, Entries: []model.PrefixEntry{{CIDR: block("192.0.2.0/24")}, {CIDR: block("198.51.100.0/24")}}}),
+			store.PrefixLists.Put(tx, &model.PrefixList{ID: "pl-1", Owned: owner, Entries: []model.PrefixEntry{{CIDR: block("192.88.99.0/24")}, {CIDR: block("198.51.100.0/24")}}}),
 			store.RouteTables.Put(tx, &model.RouteTable{ID: "rtb-2", Owned: owner, VPC: "vpc-1", Subnets: map[string]string{"subnet-2": "rtbassoc-1"}, Routes: []model.Route{
 				{Destination: block("10.0.0.0/16"), Target: "local"}, {PrefixList: "pl-1", Target: "igw-1"}, {Destination: block("0.0.0.0/0"), Target: "nat-1"},
-				{Destination: block("192.0.2.0/24"), Target: "pcx-1"}, {Destination: block("203.0.113.0/24"), Target: "nat-2"}, {Destination: block("203.0.112.0/24"), Target: "igw-gone"},
+				{Destination: block("192.88.99.0/24"), Target: "pcx-1"}, {Destination: block("203.0.113.0/24"), Target: "nat-2"}, {Destination: block("203.0.112.0/24"), Target: "igw-gone"},
 			}}),
 			store.NetworkACLs.Put(tx, &model.NetworkACL{ID: "acl-1", Owned: owner, VPC: "vpc-1", Default: true, Entries: []model.ACLEntry{{Number: 100, Protocol: "-1", Allow: true, CIDR: block("0.0.0.0/0")}}}),
 			store.NetworkACLs.Put(tx, &model.NetworkACL{ID: "acl-2", Owned: owner, VPC: "vpc-1", Subnets: map[string]string{"subnet-2": "aclassoc-1"}, Entries: []model.ACLEntry{
@@ -92,8 +92,8 @@ func TestNetworkOfAHost(t *testing.T) {
 		}
 	}
 	want := []string{
-		"0.0.0.0/0 eni-nat", "192.0.2.0/24 pcx-1", "203.0.113.0/24 blackhole", "203.0.112.0/24 blackhole",
-		"192.0.2.0/24 igw", "198.51.100.0/24 igw", // of the list: the route to the block goes before
+		"0.0.0.0/0 eni-nat", "192.88.99.0/24 pcx-1", "203.0.113.0/24 blackhole", "203.0.112.0/24 blackhole",
+		"192.88.99.0/24 igw", "198.51.100.0/24 igw", // of the list: the route to the block goes before
 	}
 	if !slices.Equal(routes, want) {
 		t.Errorf("routes %q, want %q", routes, want)

@@ -525,7 +525,7 @@ func TestPublicAddresses(t *testing.T) {
 	if err := eni(6); err != nil {
 		t.Errorf("the address that was given back is not given out: %v", err)
 	}
-	for _, bad := range []netip.Prefix{{}, netip.MustParsePrefix("10.0.0.0/31"), netip.MustParsePrefix("fd00::/64")} {
+	for _, bad := range []netip.Prefix{{}, netip.MustParsePrefix("10.0.0.0/31"), netip.MustParsePrefix("fd12::/64")} {
 		err := w.try(func(tx *store.Tx) error {
 			if err := store.Interfaces.Put(tx, &model.Interface{ID: "eni-x", VPC: "v", MAC: "x", AutoPublicIP: true}); err != nil {
 				return err

@@ -13,8 +13,8 @@ import (
 func TestStrays(t *testing.T) {
 	w := newWorld(t)
 	w.update(func(tx *store.Tx) error { return tx.Raise(2) })
-	small := netip.MustParsePrefix("192.0.2.0/30") // one address can be given out
-	public := netip.MustParseAddr("192.0.2.2")
+	small := netip.MustParsePrefix("192.88.99.0/30") // one address can be given out
+	public := netip.MustParseAddr("192.88.99.2")
 	s := &model.Stray{
 		ID: model.StrayID("host-1", "i"), Host: "host-1", Instance: "i", Epoch: 3, Phase: model.PhaseRunning, VCPUs: 2, MemoryMiB: 1024,
 		Owned: model.Owned{Account: "1", Region: "r"}, Addresses: []string{store.Key("subnet-1", "10.0.0.5")}, Public: []netip.Addr{public},

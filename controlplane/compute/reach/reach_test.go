@@ -208,7 +208,7 @@ var walks = []struct {
 	{"no route back", "i-a i-c", route("c", "10.1.0.0/16", ""), "NO_ROUTE_TO_DESTINATION rtb-c return"},
 	{"reply by another gateway", "igw-1 i-b", route("b", "0.0.0.0/0", "nat-1"), "NO_ROUTE_TO_DESTINATION rtb-b return"},
 	{"the longest prefix wins", "i-a i-b", route("a", "10.1.2.0/24", "eni-x"), "BAD_STATE_ROUTE rtb-a"},
-	{"route to a detached gateway", "i-b 192.0.2.1", detachGateway, "BAD_STATE_ROUTE rtb-b"},
+	{"route to a detached gateway", "i-b 192.88.99.1", detachGateway, "BAD_STATE_ROUTE rtb-b"},
 	{"route to a deleted NAT gateway", "i-a igw-1", remove(store.NATGateways, "nat-1"), "BAD_STATE_ROUTE rtb-a"},
 	{"route to a deleted peering", "i-a i-c", remove(store.Peerings, "pcx-1"), "BAD_STATE_ROUTE rtb-a"},
 	{"instance does not forward", "i-a igw-1", throughB, "ENI_SOURCE_DEST_CHECK_RESTRICTION eni-b"},
@@ -254,7 +254,7 @@ func TestWalk(t *testing.T) {
 }
 
 func TestWalkTakesOpenMembersFromTheRules(t *testing.T) {
-	inNetwork(t, admit("b", model.SecurityRule{Protocol: "tcp", FromPort: 5432, ToPort: 5432, CIDR: cidr("192.0.2.0/24")}), func(n network) {
+	inNetwork(t, admit("b", model.SecurityRule{Protocol: "tcp", FromPort: 5432, ToPort: 5432, CIDR: cidr("192.88.99.0/24")}), func(n network) {
 		if got := reach.Walk(n, reach.Query{Source: "igw-1", Destination: "i-b", Header: model.Header{Protocol: "tcp"}}); !got.Found {
 			t.Errorf("a query without a port and a source address finds no path: %+v", got.Obstacles)
 		}

@@ -39,17 +39,17 @@ func fmtEntries(all []*gen.PrefixListEntry) string {
 func TestPrefixListLife(t *testing.T) {
 	c := newCloud(t)
 	made := ok[gen.CreateManagedPrefixListResult](c, "CreateManagedPrefixList", "PrefixListName", "offices", "AddressFamily", "IPv4", "MaxEntries", "5",
-		"Entry.1.Cidr", "10.0.0.0/8", "Entry.1.Description", "home", "Entry.2.Cidr", "192.0.2.0/24", "TagSpecification.1.ResourceType", "prefix-list", "TagSpecification.1.Tag.1.Key", "Name").PrefixList
+		"Entry.1.Cidr", "10.0.0.0/8", "Entry.1.Description", "home", "Entry.2.Cidr", "192.88.99.0/24", "TagSpecification.1.ResourceType", "prefix-list", "TagSpecification.1.Tag.1.Key", "Name").PrefixList
 	id := *made.PrefixListId
 	if *made.Version != 1 || *made.MaxEntries != 5 || *made.State != "create-complete" || *made.OwnerId != me || *made.PrefixListArn != "arn:aws:ec2:"+region+":"+me+":prefix-list/"+id || len(made.Tags) != 1 {
 		t.Errorf("made %+v", made)
 	}
-	if got := c.blocks(id); got != "10.0.0.0/8 192.0.2.0/24" {
+	if got := c.blocks(id); got != "10.0.0.0/8 192.88.99.0/24" {
 		t.Errorf("has %s", got)
 	}
 	c.fails("PrefixListVersionMismatch", "is at version 1", "ModifyManagedPrefixList", "PrefixListId", id, "CurrentVersion", "2", "AddEntry.1.Cidr", "1.0.0.0/8")
 	out := ok[gen.ModifyManagedPrefixListResult](c, "ModifyManagedPrefixList", "PrefixListId", id, "CurrentVersion", "1", "AddEntry.1.Cidr", "1.0.0.0/8", "RemoveEntry.1.Cidr", "10.0.0.0/8").PrefixList
-	if *out.Version != 2 || *out.State != "modify-complete" || c.blocks(id) != "1.0.0.0/8 192.0.2.0/24" || c.blocks(id, "TargetVersion", "1") != "10.0.0.0/8 192.0.2.0/24" {
+	if *out.Version != 2 || *out.State != "modify-complete" || c.blocks(id) != "1.0.0.0/8 192.88.99.0/24" || c.blocks(id, "TargetVersion", "1") != "10.0.0.0/8 192.88.99.0/24" {
 		t.Errorf("changed %+v to %s", out, c.blocks(id))
 	}
 	fresh := *ok[gen.CreateManagedPrefixListResult](c, "CreateManagedPrefixList", "PrefixListName", "resized", "AddressFamily", "IPv4", "MaxEntries", "5").PrefixList.PrefixListId
@@ -69,7 +69,7 @@ func TestPrefixListLife(t *testing.T) {
 		t.Errorf("changed, it is %s", got)
 	}
 	restored := ok[gen.RestoreManagedPrefixListVersionResult](c, "RestoreManagedPrefixListVersion", "PrefixListId", id, "PreviousVersion", "1", "CurrentVersion", "2").PrefixList
-	if *restored.Version != 3 || *restored.State != "restore-complete" || c.blocks(id) != "10.0.0.0/8 192.0.2.0/24" {
+	if *restored.Version != 3 || *restored.State != "restore-complete" || c.blocks(id) != "10.0.0.0/8 192.88.99.0/24" {
 		t.Errorf("restored %+v", restored)
 	}
 	if got := state(); got != "restore-complete" {
@@ -82,7 +82,7 @@ func TestPrefixListLife(t *testing.T) {
 	}
 	first := ok[gen.GetManagedPrefixListEntriesResult](c, "GetManagedPrefixListEntries", "PrefixListId", id, "MaxResults", "1")
 	second := ok[gen.GetManagedPrefixListEntriesResult](c, "GetManagedPrefixListEntries", "PrefixListId", id, "MaxResults", "1", "NextToken", *first.NextToken)
-	if fmtEntries(first.Entries)+" "+fmtEntries(second.Entries) != "10.0.0.0/8 192.0.2.0/24" || second.NextToken != nil || *first.Entries[0].Description != "home" {
+	if fmtEntries(first.Entries)+" "+fmtEntries(second.Entries) != "10.0.0.0/8 192.88.99.0/24" || second.NextToken != nil || *first.Entries[0].Description != "home" {
 		t.Errorf("pages %v, %v", first, second)
 	}
 
@@ -113,7 +113,7 @@ func TestPrefixListLife(t *testing.T) {
 
 func TestPrefixListErrors(t *testing.T) {
 	c := newCloud(t)
-	id := c.prefixList(2, "10.0.0.0/8", "192.0.2.0/24")
+	id := c.prefixList(2, "10.0.0.0/8", "192.88.99.0/24")
 	create := func(params ...string) []string {
 		return append([]string{"PrefixListName", "offices", "AddressFamily", "IPv4", "MaxEntries", "2"}, params...)
 	}
@@ -135,7 +135,7 @@ func TestPrefixListErrors(t *testing.T) {
 		{"MissingParameter", "CurrentVersion", "ModifyManagedPrefixList", []string{"PrefixListId", id, "AddEntry.1.Cidr", "1.0.0.0/8"}},
 		{"InvalidParameterCombination", "same time", "ModifyManagedPrefixList", []string{"PrefixListId", id, "CurrentVersion", "1", "MaxEntries", "9", "AddEntry.1.Cidr", "1.0.0.0/8"}},
 		{"InvalidParameterValue", "in both", "ModifyManagedPrefixList", []string{"PrefixListId", id, "CurrentVersion", "1", "RemoveEntry.1.Cidr", "10.0.0.0/8", "AddEntry.1.Cidr", "10.0.0.0/8"}},
-		{"InvalidRequest", "192.0.2.0/24", "ModifyManagedPrefixList", []string{"PrefixListId", id, "CurrentVersion", "1", "RemoveEntry.1.Cidr", "10.0.0.0/8", "AddEntry.1.Cidr", "192.0.2.0/24"}},
+		{"InvalidRequest", "192.88.99.0/24", "ModifyManagedPrefixList", []string{"PrefixListId", id, "CurrentVersion", "1", "RemoveEntry.1.Cidr", "10.0.0.0/8", "AddEntry.1.Cidr", "192.88.99.0/24"}},
 		{"InvalidParameterValue", "not in the prefix list", "ModifyManagedPrefixList", []string{"PrefixListId", id, "CurrentVersion", "1", "RemoveEntry.1.Cidr", "9.0.0.0/8"}},
 		{"InvalidParameterValue", "no version 7", "RestoreManagedPrefixListVersion", []string{"PrefixListId", id, "PreviousVersion", "7", "CurrentVersion", "1"}},
 		{"PrefixListVersionMismatch", "", "RestoreManagedPrefixListVersion", []string{"PrefixListId", id, "PreviousVersion", "1", "CurrentVersion", "5"}},

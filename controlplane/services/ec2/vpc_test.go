@@ -101,7 +101,7 @@ func TestCreateVpc(t *testing.T) {
 		{"InvalidVpc.Range", "", "169.254.0.0/16"},
 		{"InvalidVpc.Range", "", "224.0.0.0/24"},
 		{"InvalidParameterValue", "Value (10.0.0.0) for parameter cidrBlock is invalid. This is not a valid CIDR block.", "10.0.0.0"},
-		{"InvalidParameterValue", "", "fd00::/56"},
+		{"InvalidParameterValue", "", "fd12::/56"},
 		{"InvalidParameterValue", "", "10.0.0.0/33"},
 	} {
 		c.fails(tt.code, tt.says, "CreateVpc", "CidrBlock", tt.block)
@@ -338,7 +338,7 @@ func TestSubnets(t *testing.T) {
 		c.fails(tt.code, "", "CreateSubnet", "VpcId", v, "CidrBlock", tt.block)
 	}
 	c.fails("InvalidParameterValue", "Subnets can currently only be created in the following availability zones: "+zoneA+", "+zoneB, "CreateSubnet", "VpcId", v, "CidrBlock", "10.0.4.0/24", "AvailabilityZone", "us-east-1a")
-	c.fails("InvalidSubnet.Range", "IPv6", "CreateSubnet", "VpcId", v, "CidrBlock", "10.0.4.0/24", "Ipv6CidrBlock", "fd00::/64")
+	c.fails("InvalidSubnet.Range", "IPv6", "CreateSubnet", "VpcId", v, "CidrBlock", "10.0.4.0/24", "Ipv6CidrBlock", "fd12::/64")
 	acl := ok[gen.DescribeNetworkAclsResult](c, "DescribeNetworkAcls", "Filter.1.Name", "association.subnet-id", "Filter.1.Value.1", *first.SubnetId).NetworkAcls
 	if len(acl) != 1 || !*acl[0].IsDefault || *acl[0].VpcId != v {
 		t.Errorf("network ACLs %+v", acl)

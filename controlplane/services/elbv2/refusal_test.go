@@ -219,7 +219,7 @@ func TestTargetGroupRefusals(t *testing.T) {
 		[{"Key":"stickiness.enabled","Value":"true"},{"Key":"stickiness.type","Value":"app_cookie"}]}`)
 
 	byIP := c.Do(`CreateTargetGroup {"Name":"ip","TargetType":"ip","Protocol":"TCP","Port":80,"VpcId":"$vpc"}`).Get("TargetGroups.0.TargetGroupArn")
-	for address, want := range map[string]string{"i-1": "IPv4", "2001:db8::1": "IPv4", "192.0.2.1": "must be within the VPC", "192.168.0.1": "'all'"} {
+	for address, want := range map[string]string{"i-1": "IPv4", "2001:db8::1": "IPv4", "192.88.99.1": "must be within the VPC", "192.168.0.1": "'all'"} {
 		c.Refused("ValidationError: "+want, `RegisterTargets {"TargetGroupArn":%q,"Targets":[{"Id":%q}]}`, byIP, address)
 	}
 }

@@ -24,7 +24,7 @@ func allows(acl model.NetworkACL, egress bool, address string) bool {
 }
 
 func TestScopes(t *testing.T) {
-	const otherZone, inVPC, denied, office, internet, ipv6 = "10.0.2.5", "10.0.3.5", "10.0.9.5", "192.0.2.5", "198.51.100.5", "2001:db8::5"
+	const otherZone, inVPC, denied, office, internet, ipv6 = "10.0.2.5", "10.0.3.5", "10.0.9.5", "192.88.99.5", "198.51.100.5", "2001:db8::5"
 	for scope, want := range map[string][]string{
 		`"all"`:               {},
 		`"availability-zone"`: {inVPC, office, internet, ipv6},
@@ -32,7 +32,7 @@ func TestScopes(t *testing.T) {
 		`"prefix-list","prefixListIdentifier":"office"`: {otherZone, inVPC, internet, ipv6},
 	} {
 		scenario(t, scope, func(c *cloud) {
-			c.Do(`ec2:CreateManagedPrefixList {"PrefixListName":"office","AddressFamily":"IPv4","MaxEntries":1,"Entry":[{"Cidr":"192.0.2.0/24"}]}`)
+			c.Do(`ec2:CreateManagedPrefixList {"PrefixListName":"office","AddressFamily":"IPv4","MaxEntries":1,"Entry":[{"Cidr":"192.88.99.0/24"}]}`)
 			for _, egress := range []bool{false, true} {
 				c.Do(addEntry, 100, egress, "allow", "CidrBlock", "0.0.0.0/0")
 				c.Do(addEntry, 101, egress, "allow", "Ipv6CidrBlock", "::/0")
@@ -75,9 +75,9 @@ func TestChangesDuringADisruption(t *testing.T) {
 		c.equal("the subnet's ACL", c.aclOf("subnet").ID, c.Vars["blocking"])
 	}, restored)
 	during("the original ACL is edited", 2, func(c *cloud) {
-		c.Do(addEntry, 1, false, "allow", "CidrBlock", "192.0.2.0/24")
+		c.Do(addEntry, 1, false, "allow", "CidrBlock", "192.88.99.0/24")
 		c.Refused("DependencyViolation: experiment", `ec2:DeleteNetworkAcl {"NetworkAclId":"$acl"}`)
-	}, func(c *cloud) { c.equal("the new rule applies", allows(c.aclOf("subnet"), false, "192.0.2.1"), true) })
+	}, func(c *cloud) { c.equal("the new rule applies", allows(c.aclOf("subnet"), false, "192.88.99.1"), true) })
 	during("the user chooses another ACL", 2, func(c *cloud) { c.associate("subnet", c.aclOf("far").ID) },
 		func(c *cloud) { c.equal("the subnet has the default ACL", c.aclOf("subnet").Default, true) })
 	during("the user undoes the fault", 2, func(c *cloud) {

@@ -185,7 +185,7 @@ func fill(v reflect.Value, rng *rand.Rand) {
 		v.Set(reflect.ValueOf([]time.Time{{}, time.Unix(rng.Int64N(1<<33), rng.Int64N(1e9)).UTC()}[rng.IntN(2)]))
 		return
 	case netip.Addr:
-		v.Set(reflect.ValueOf([]netip.Addr{{}, netip.AddrFrom4([4]byte{10, 0, 0, byte(rng.IntN(256))}), netip.MustParseAddr("fd00::1")}[rng.IntN(3)]))
+		v.Set(reflect.ValueOf([]netip.Addr{{}, netip.AddrFrom4([4]byte{10, 0, 0, byte(rng.IntN(256))}), netip.MustParseAddr("fd12::1")}[rng.IntN(3)]))
 		return
 	case netip.Prefix:
 		v.Set(reflect.ValueOf([]netip.Prefix{{}, netip.MustParsePrefix("10.0.0.0/8"), netip.MustParsePrefix("::/0")}[rng.IntN(3)]))

@@ -55,7 +55,7 @@ func decoded[T any](b []byte, lenient bool) (*T, error) {
 func TestEveryKindIsDecoded(t *testing.T) {
 	want := kinds{
 		-128, 65535, 2.5, true, &inner{1, []int32{2, -3}}, [3]inner{{4, nil}, {}, {-5, []int32{}}}, []word{"a", "b", "c"}, map[word]word{"k": "v", "": "w"},
-		map[string]inner{"m": {6, nil}}, []byte{0, 1}, time.Unix(1, 2).UTC(), netip.MustParseAddr("fd00::1%eth0"), netip.MustParsePrefix("10.0.0.0/8"), -1 << 40, 1 << 63,
+		map[string]inner{"m": {6, nil}}, []byte{0, 1}, time.Unix(1, 2).UTC(), netip.MustParseAddr("fd12::1%eth0"), netip.MustParsePrefix("10.0.0.0/8"), -1 << 40, 1 << 63,
 		inner{7, []int32{8}}, Owned{"p", "q"}, "the end",
 	}
 	b, err := codecOf(reflect.TypeFor[kinds](), Schema).encode(nil, reflect.ValueOf(&want).Elem())

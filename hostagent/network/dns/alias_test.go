@@ -22,7 +22,7 @@ func TestAliasLeavesTheZone(t *testing.T) {
 	}
 	for _, name := range []string{"a.internal", "b.internal"} {
 		m := h.answer(hostedQuestion(name+" A"), guestENI)
-		if len(m.Answer) != 1 || m.Answer[0].Header().Name != name+"." || dns.Field(m.Answer[0], 1) != "192.0.2.80" || upstream.asked.Load() != 1 {
+		if len(m.Answer) != 1 || m.Answer[0].Header().Name != name+"." || dns.Field(m.Answer[0], 1) != "192.88.99.80" || upstream.asked.Load() != 1 {
 			t.Errorf("after %d questions to the host's resolver: %v", upstream.asked.Load(), m)
 		}
 	}

@@ -115,9 +115,9 @@ func (r *resolver) ServeDNS(w dns.ResponseWriter, q *dns.Msg) {
 	case r.dead.Load():
 		m.Rcode = dns.RcodeServerFailure
 	case name == "www.example.org." && q.Question[0].Qtype == dns.TypeA:
-		add("www.example.org. 300 IN A 192.0.2.80")
+		add("www.example.org. 300 IN A 192.88.99.80")
 	case name == "short.example.org.":
-		add("short.example.org. 0 IN A 192.0.2.81")
+		add("short.example.org. 0 IN A 192.88.99.81")
 	case name == "big.example.org.":
 		for i := range 200 {
 			add(fmt.Sprintf("big.example.org. 300 IN TXT \"record %03d of many\"", i))
@@ -303,7 +303,7 @@ func TestForwardsAreBounded(t *testing.T) {
 
 func TestCacheIsBounded(t *testing.T) {
 	c := newCache()
-	a, _ := dns.NewRR("x. 300 IN A 192.0.2.1")
+	a, _ := dns.NewRR("x. 300 IN A 192.88.99.1")
 	for i := range cacheSize + 500 {
 		c.put(cacheKey{name: fmt.Sprint(i)}, &dns.Msg{Answer: []dns.RR{a}})
 	}
@@ -350,8 +350,8 @@ func TestResolvConfIsReadAgain(t *testing.T) {
 	u := newUpstream(nil, p)
 	at := time.Date(2026, 11, 20, 0, 0, 0, 0, time.UTC)
 	for i, c := range []struct{ conf, want string }{
-		{"nameserver 192.0.2.1\nnameserver 192.0.2.2\n", "[192.0.2.1:53 192.0.2.2:53]"},
-		{"search x\nnameserver 192.0.2.3\n", "[192.0.2.3:53]"},
+		{"nameserver 192.88.99.1\nnameserver 192.88.99.2\n", "[192.88.99.1:53 192.88.99.2:53]"},
+		{"search x\nnameserver 192.88.99.3\n", "[192.88.99.3:53]"},
 	} {
 		write(c.conf, at.Add(time.Duration(i)*time.Second))
 		if got := fmt.Sprint(u.list()); got != c.want {

@@ -97,7 +97,7 @@ func TestGuestsAsk(t *testing.T) {
 		for _, server := range []string{"169.254.169.253", "172.31.0.2"} {
 			t.Run(network+" "+server, func(t *testing.T) {
 				for _, c := range []struct{ name, want string }{
-					{"ip-172-31-0-5." + domain + ".", "172.31.0.5"}, {"shared." + domain + ".", "172.31.0.6"}, {"www.example.org.", "192.0.2.80"},
+					{"ip-172-31-0-5." + domain + ".", "172.31.0.5"}, {"shared." + domain + ".", "172.31.0.6"}, {"www.example.org.", "192.88.99.80"},
 				} {
 					m, err := query(t, w.guest, network, server, question(c.name, dns.TypeA))
 					if err != nil || len(m.Answer) != 1 || m.Answer[0].(*dns.A).A.String() != c.want {

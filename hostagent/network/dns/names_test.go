@@ -56,7 +56,7 @@ func TestNamesOfAnInterface(t *testing.T) {
 		{"i-0123456789abcdef1." + domain + ".", dns.TypeA, "NXDOMAIN"},
 		{"ip-172-31-0-6.corp.example.org.", dns.TypeA, "NOERROR 172.31.0.6"},
 		{"i-0123456789abcdef0.CORP.example.org.", dns.TypeA, "NOERROR 172.31.0.5"},
-		{"www.example.org.", dns.TypeA, "NOERROR 192.0.2.80"}, // the rest of its domain is not ours
+		{"www.example.org.", dns.TypeA, "NOERROR 192.88.99.80"}, // the rest of its domain is not ours
 		{"ip-172-31-0-6.second.example.org.", dns.TypeA, "NXDOMAIN"},
 		{"ec2-100-127-0-9." + public + ".", dns.TypeA, "NOERROR 172.31.0.5"},
 		{"ec2-100-127-0-9." + public + ".", dns.TypeAAAA, "NOERROR"},

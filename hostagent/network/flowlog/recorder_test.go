@@ -60,17 +60,17 @@ func TestAcceptedIsWhatGrew(t *testing.T) {
 	r := NewRecorder()
 	r.Set([]Log{{ID: "fl-1", Folder: "a", Traffic: "ALL", Interval: time.Minute, Interfaces: []Interface{nic("eni-1", "10.0.0.5"), nic("eni-2", "10.0.0.6")}}}, in(0))
 	r.Look([]conntrack.Flow{flow(1, "10.0.0.5:1000", "10.0.0.6:80", 5000, 9000)}, in(0))
-	r.Look([]conntrack.Flow{flow(1, "10.0.0.5:1000", "10.0.0.6:80", 5300, 9000), flow(2, "10.0.0.5:1001", "192.0.2.1:443", 100, 200)}, in(10))
-	r.Ended(flow(2, "10.0.0.5:1001", "192.0.2.1:443", 400, 200), in(12))
+	r.Look([]conntrack.Flow{flow(1, "10.0.0.5:1000", "10.0.0.6:80", 5300, 9000), flow(2, "10.0.0.5:1001", "192.88.99.1:443", 100, 200)}, in(10))
+	r.Ended(flow(2, "10.0.0.5:1001", "192.88.99.1:443", 400, 200), in(12))
 	if files := r.Roll(in(59), false); len(files) > 0 {
 		t.Errorf("before the interval's end: %v", files)
 	}
 	r.Look([]conntrack.Flow{flow(1, "10.0.0.5:1000", "10.0.0.6:80", 5500, 9100)}, in(60))
 	want(t, r.Roll(in(60), false),
 		"a/eni-1: 2 123456789012 eni-1 10.0.0.5 10.0.0.6 1000 80 6 5 500 1700000010 1700000060 ACCEPT OK",
-		"a/eni-1: 2 123456789012 eni-1 10.0.0.5 192.0.2.1 1001 443 6 4 400 1700000010 1700000012 ACCEPT OK",
+		"a/eni-1: 2 123456789012 eni-1 10.0.0.5 192.88.99.1 1001 443 6 4 400 1700000010 1700000012 ACCEPT OK",
 		"a/eni-1: 2 123456789012 eni-1 10.0.0.6 10.0.0.5 80 1000 6 1 100 1700000060 1700000060 ACCEPT OK",
-		"a/eni-1: 2 123456789012 eni-1 192.0.2.1 10.0.0.5 443 1001 6 2 200 1700000010 1700000010 ACCEPT OK",
+		"a/eni-1: 2 123456789012 eni-1 192.88.99.1 10.0.0.5 443 1001 6 2 200 1700000010 1700000010 ACCEPT OK",
 		"a/eni-2: 2 123456789012 eni-2 10.0.0.5 10.0.0.6 1000 80 6 5 500 1700000010 1700000060 ACCEPT OK",
 		"a/eni-2: 2 123456789012 eni-2 10.0.0.6 10.0.0.5 80 1000 6 1 100 1700000060 1700000060 ACCEPT OK")
 	r.Look([]conntrack.Flow{flow(1, "10.0.0.5:1000", "10.0.0.6:80", 5500, 9100)}, in(120))
@@ -95,7 +95,7 @@ func TestLogsDiffer(t *testing.T) {
 	r := NewRecorder()
 	r.Set(logs, in(0))
 	r.Look(nil, in(0))
-	r.Look([]conntrack.Flow{flow(1, "10.0.0.50:1000", "192.0.2.1:443", 100, 0), flow(2, "10.0.0.5:1001", "10.0.9.9:80", 100, 0)}, in(5))
+	r.Look([]conntrack.Flow{flow(1, "10.0.0.50:1000", "192.88.99.1:443", 100, 0), flow(2, "10.0.0.5:1001", "10.0.9.9:80", 100, 0)}, in(5))
 	for range 3 {
 		r.Rejected(reject("203.0.113.7:40000", "10.0.0.50:22"), in(30))
 	}
@@ -105,7 +105,7 @@ func TestLogsDiffer(t *testing.T) {
 	files := r.Roll(in(600), false)
 	want(t, files[1:],
 		"accepts/eni-1: 5 vpc-1 subnet-1 i-eni-1 10.0.0.5 10.0.0.5 10.0.9.9 10.0.9.9 egress 1 - euc1-az1 - ACCEPT",
-		"accepts/eni-1: 5 vpc-1 subnet-1 i-eni-1 10.0.0.5 10.0.0.50 192.0.2.1 192.0.2.1 egress 8 - euc1-az1 - ACCEPT")
+		"accepts/eni-1: 5 vpc-1 subnet-1 i-eni-1 10.0.0.5 10.0.0.50 192.88.99.1 192.88.99.1 egress 8 - euc1-az1 - ACCEPT")
 	if !strings.HasPrefix(files[1].Header, "version vpc-id ") {
 		t.Errorf("header %q", files[1].Header)
 	}

@@ -58,7 +58,7 @@ func TestDifferencesInTheKernel(t *testing.T) {
 		case a.Item("remote/"+eniOf(n)) == nil:
 			u.Put = []*agentpb.Item{member(n, n+1, n%2), guestHere(n, n+1, []string{"", fmt.Sprint("198.18.99.", n+1)}[r.IntN(2)])}
 		default:
-			u.Put = fabric(&agentpb.Route{Destination: "192.0.2.0/24", Target: eniOf(n)})[:1]
+			u.Put = fabric(&agentpb.Route{Destination: "192.88.99.0/24", Target: eniOf(n)})[:1]
 		}
 		update(t, a, u)
 		s, err := p.next(a.Look(true), surroundings{})

@@ -75,7 +75,7 @@ func TestNetworkInputOfPeersAndGateways(t *testing.T) {
 	put := []*agentpb.Item{
 		{Key: "vpc/vpc-1", Value: &agentpb.Item_Vpc{Vpc: &agentpb.VPC{
 			Id: "vpc-1", Cidrs: []string{"10.0.0.0/16"}, Peerings: []*agentpb.Peering{{Id: "pcx-1", VpcId: "vpc-2", Cidrs: []string{"10.1.0.0/16"}}},
-			Subnets: []*agentpb.Subnet{{Id: "subnet-1", Cidr: "10.0.0.0/24", Acl: "acl-1", PublicRoute: true, Routes: []*agentpb.Route{{Destination: "192.0.2.0/24", Target: "eni-9"}}}},
+			Subnets: []*agentpb.Subnet{{Id: "subnet-1", Cidr: "10.0.0.0/24", Acl: "acl-1", PublicRoute: true, Routes: []*agentpb.Route{{Destination: "192.88.99.0/24", Target: "eni-9"}}}},
 			Acls: []*agentpb.ACL{{Id: "acl-1", Entries: []*agentpb.ACLEntry{
 				{Allow: true, Protocol: 6, FromPort: 22, ToPort: 23, Cidr: "0.0.0.0/0"}, {Egress: true, Protocol: 1, FromPort: 8, ToPort: -1, Cidr: "10.0.0.0/8"}}}},
 		}}},
@@ -83,7 +83,7 @@ func TestNetworkInputOfPeersAndGateways(t *testing.T) {
 		{Key: "group/sg-1", Value: &agentpb.Item_Group{Group: &agentpb.Group{Id: "sg-1", VpcId: "vpc-1", Rules: []*agentpb.Rule{
 			{Id: "sgr-1", Protocol: -1, Group: "sg-2"}, {Id: "sgr-2", Protocol: -1, PrefixList: "pl-1"}}}}},
 		{Key: "group/sg-2", Value: &agentpb.Item_Group{Group: &agentpb.Group{Id: "sg-2", VpcId: "vpc-2", Members: []string{"10.1.0.5"}}}},
-		{Key: "list/pl-1", Value: &agentpb.Item_PrefixList{PrefixList: &agentpb.PrefixList{Id: "pl-1", Cidrs: []string{"192.0.2.0/24"}}}},
+		{Key: "list/pl-1", Value: &agentpb.Item_PrefixList{PrefixList: &agentpb.PrefixList{Id: "pl-1", Cidrs: []string{"192.88.99.0/24"}}}},
 		{Key: "nat/eni-9", Value: &agentpb.Item_Nat{Nat: &agentpb.NATGateway{Id: "nat-1", Interface: &agentpb.Interface{
 			Id: "eni-9", VpcId: "vpc-1", SubnetId: "subnet-1", Mac: "02:00:00:00:00:09", PrivateIp: "10.0.0.9", SourceDestCheck: true,
 			Secondary: []*agentpb.PrivateAddress{{PrivateIp: "10.0.0.10", PublicIp: "100.127.0.1"}}}}}},

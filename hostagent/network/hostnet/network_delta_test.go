@@ -118,7 +118,7 @@ func TestOneMemberReadsNoWholeVPC(t *testing.T) {
 			{"a member comes", &agentpb.Update{Put: []*agentpb.Item{member(n+2, n+3, 0), elsewhere(n+2, n+3, 3)}}},
 			{"it gets another address", &agentpb.Update{Put: []*agentpb.Item{member(n+2, n+4, 0), elsewhere(n+2, n+4, 3)}}},
 			{"it goes", &agentpb.Update{Del: []string{"nic/" + eniOf(n+2), "remote/" + eniOf(n+2)}}},
-			{"a route comes", &agentpb.Update{Put: fabric(&agentpb.Route{Destination: "192.0.2.0/24", Target: eniOf(7)})[:1]}},
+			{"a route comes", &agentpb.Update{Put: fabric(&agentpb.Route{Destination: "192.88.99.0/24", Target: eniOf(7)})[:1]}},
 			{"a guest comes here", &agentpb.Update{Put: []*agentpb.Item{member(n+6, n+9, 0), guestHere(n+6, n+9, "100.127.0.5")}}},
 		} {
 			before, _ := a.Cost()
@@ -173,7 +173,7 @@ func TestDifferencesAddUp(t *testing.T) {
 				case 4:
 					put = []*agentpb.Item{guestHere(n, address, rapid.SampledFrom([]string{"", fmt.Sprint("100.127.0.", 10+n)}).Draw(rt, "public"))}
 				case 5:
-					put = fabric(&agentpb.Route{Destination: "192.0.2.0/24", Target: eniOf(n)})[:1]
+					put = fabric(&agentpb.Route{Destination: "192.88.99.0/24", Target: eniOf(n)})[:1]
 				default:
 					for _, key := range []string{"nic/" + eniOf(n), "remote/" + eniOf(n), fmt.Sprintf("boot/i-%017x", n)} {
 						if a.Item(key) != nil && !slices.Contains(u.Del, key) {

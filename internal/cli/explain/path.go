@@ -37,7 +37,7 @@ func explainPathCommand() *cobra.Command {
 			"reply to the packet. The command fails if the model and the kernel disagree.",
 		Example: "  mica explain path web db --port 5432\n" +
 			"  mica explain path web db --port 5432 --ipv6\n" +
-			"  mica explain path web 192.0.2.10 --protocol icmp --live",
+			"  mica explain path web 203.0.113.10 --protocol icmp --live",
 	}, func(cmd *cobra.Command, cfg *daemon.Config, args []string) error {
 		query := url.Values{"from": {args[0]}, "to": {args[1]}, "protocol": {protocol}, "port": {port},
 			"ipv6": {strconv.FormatBool(ipv6)}}

@@ -24,7 +24,7 @@ func TestPermitted(t *testing.T) {
 		kind, addresses string
 		want            bool
 	}{
-		{"public", "192.0.2.1 203.0.113.6 2001:db8:2::1", true},
+		{"public", "192.88.99.1 203.0.113.6 2001:db8:2::1", true},
 		{"allowed", "10.9.1.1 ::ffff:10.9.1.1 198.51.100.9 fd00:9::1", true},
 		{"loopback", "127.0.0.1 127.8.8.8 ::1 0.0.0.0 ::", false},
 		{"private", "10.8.0.1 172.16.0.1 192.168.1.1 100.64.0.1 198.19.0.1 fd00:ec2::254 fec0::1", false},

@@ -59,8 +59,8 @@ func (o *owner) createVPC() {
 	o.Inspect("network route tables")
 	o.Click("shop-private")
 	o.Click("Add route…")
-	o.Submit("Destination", "192.0.2.0/24", "Target", "shop-nat")
-	o.ClickInRow("192.0.2.0/24", "Replace…")
+	o.Submit("Destination", "192.88.99.0/24", "Target", "shop-nat")
+	o.ClickInRow("192.88.99.0/24", "Replace…")
 	o.Submit("Target", "shop-internet")
 	o.Sees("shop-internet")
 	o.Inspect("network route table")
@@ -89,7 +89,7 @@ func (o *owner) checkShopVPC() {
 	o.describedOne("DescribeRouteTables", "routeTableId", "association.subnet-id", public, "route.gateway-id", gateway)
 	for _, subnet := range []string{private, added} {
 		o.describedOne("DescribeRouteTables", "routeTableId", "association.subnet-id", subnet, "route.nat-gateway-id", nat,
-			"route.gateway-id", gateway, "route.destination-cidr-block", "192.0.2.0/24")
+			"route.gateway-id", gateway, "route.destination-cidr-block", "192.88.99.0/24")
 	}
 	o.describedOne("DescribeSecurityGroups", "groupId", "vpc-id", vpc, "group-name", "shop servers", "ip-permission.to-port", "5432")
 }

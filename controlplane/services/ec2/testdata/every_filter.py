@@ -33,7 +33,7 @@ vpc_endpoint = ec2.create_vpc_endpoint(VpcId=vpc, ServiceName=service, TagSpecif
 other = ec2.create_vpc(CidrBlock="10.8.0.0/16")["Vpc"]["VpcId"]
 peering = ec2.create_vpc_peering_connection(VpcId=vpc, PeerVpcId=other, TagSpecifications=tags("vpc-peering-connection"))["VpcPeeringConnection"]["VpcPeeringConnectionId"]
 expires = ec2.describe_vpc_peering_connections(VpcPeeringConnectionIds=[peering])["VpcPeeringConnections"][0].get("ExpirationTime")
-prefix_list = ec2.create_managed_prefix_list(PrefixListName="filters", AddressFamily="IPv4", MaxEntries=2, Entries=[{"Cidr": "192.0.2.0/24"}], TagSpecifications=tags("prefix-list"))["PrefixList"]["PrefixListId"]
+prefix_list = ec2.create_managed_prefix_list(PrefixListName="filters", AddressFamily="IPv4", MaxEntries=2, Entries=[{"Cidr": "192.88.99.0/24"}], TagSpecifications=tags("prefix-list"))["PrefixList"]["PrefixListId"]
 group = ec2.create_security_group(GroupName="filters", Description="by filter", VpcId=vpc, TagSpecifications=tags("security-group"))["GroupId"]
 both = [
     {"IpProtocol": "tcp", "FromPort": 80, "ToPort": 81, "IpRanges": [{"CidrIp": "10.7.0.0/16"}]},
@@ -59,7 +59,7 @@ nat = ec2.create_nat_gateway(SubnetId=subnet, AllocationId=ec2.allocate_address(
 table = ec2.create_route_table(VpcId=vpc, TagSpecifications=tags("route-table"))["RouteTable"]["RouteTableId"]
 linked = ec2.associate_route_table(RouteTableId=table, SubnetId=subnet)["AssociationId"]
 ec2.create_route(RouteTableId=table, DestinationCidrBlock="0.0.0.0/0", GatewayId=gateway)
-ec2.create_route(RouteTableId=table, DestinationCidrBlock="192.0.2.0/25", NetworkInterfaceId=eni)
+ec2.create_route(RouteTableId=table, DestinationCidrBlock="192.88.99.0/25", NetworkInterfaceId=eni)
 ec2.create_route(RouteTableId=table, DestinationPrefixListId=prefix_list, NatGatewayId=nat)
 ec2.create_route(RouteTableId=table, DestinationCidrBlock="10.8.0.0/16", VpcPeeringConnectionId=peering)
 flow = ec2.create_flow_logs(ResourceType="VPC", ResourceIds=[vpc], TrafficType="REJECT", LogGroupName="filters", TagSpecifications=tags("vpc-flow-log"))["FlowLogIds"][0]
@@ -114,7 +114,7 @@ actions = {
         "ipv6-cidr-block-association.state": NEVER, "outpost-arn": NEVER}),
     "describe_route_tables": ("RouteTables", "RouteTableId", table, {
         "association.main": "false", "association.route-table-association-id": linked, "association.route-table-id": table, "association.subnet-id": subnet,
-        "owner-id": account, "route-table-id": table, "route.destination-cidr-block": "192.0.2.0/25", "route.destination-prefix-list-id": prefix_list,
+        "owner-id": account, "route-table-id": table, "route.destination-cidr-block": "192.88.99.0/25", "route.destination-prefix-list-id": prefix_list,
         "route.gateway-id": gateway, "route.instance-id": instance, "route.nat-gateway-id": nat, "route.network-interface-id": eni,
         "route.origin": "CreateRoute", "route.state": "active", "route.vpc-peering-connection-id": peering, "route.egress-only-internet-gateway-id": NEVER,
         "vpc-id": vpc, "association.gateway-id": NEVER, "route.destination-ipv6-cidr-block": NEVER, "route.transit-gateway-id": NEVER}),

@@ -86,9 +86,9 @@ ec2.delete_dhcp_options(DhcpOptionsId=options)
 
 # Prefix lists, in a rule.
 pl = ec2.create_managed_prefix_list(PrefixListName="py", AddressFamily="IPv4", MaxEntries=5, Entries=[{"Cidr": "10.0.0.0/8", "Description": "ten"}])["PrefixList"]["PrefixListId"]
-ec2.modify_managed_prefix_list(PrefixListId=pl, CurrentVersion=1, AddEntries=[{"Cidr": "192.0.2.0/24"}])
-fails("PrefixListVersionMismatch", ec2.modify_managed_prefix_list, PrefixListId=pl, CurrentVersion=1, RemoveEntries=[{"Cidr": "192.0.2.0/24"}])
-assert [e["Cidr"] for e in ec2.get_managed_prefix_list_entries(PrefixListId=pl)["Entries"]] == ["10.0.0.0/8", "192.0.2.0/24"]
+ec2.modify_managed_prefix_list(PrefixListId=pl, CurrentVersion=1, AddEntries=[{"Cidr": "192.88.99.0/24"}])
+fails("PrefixListVersionMismatch", ec2.modify_managed_prefix_list, PrefixListId=pl, CurrentVersion=1, RemoveEntries=[{"Cidr": "192.88.99.0/24"}])
+assert [e["Cidr"] for e in ec2.get_managed_prefix_list_entries(PrefixListId=pl)["Entries"]] == ["10.0.0.0/8", "192.88.99.0/24"]
 assert len(ec2.get_managed_prefix_list_entries(PrefixListId=pl, TargetVersion=1)["Entries"]) == 1
 assert ec2.restore_managed_prefix_list_version(PrefixListId=pl, PreviousVersion=1, CurrentVersion=2)["PrefixList"]["Version"] == 3
 group = ec2.create_security_group(GroupName="py", Description="py", VpcId=vpc)["GroupId"]

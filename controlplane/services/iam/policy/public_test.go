@@ -17,7 +17,7 @@ func TestPublic(t *testing.T) {
 		`"Null":{"aws:SourceVpc":"true"}`:                                   true,
 		`"ArnLike":{"aws:PrincipalArn":"arn:aws:iam::111111111111:role/*"}`: false,
 		`"ArnLike":{"aws:PrincipalArn":"arn:aws:iam::*:role/app"}`:          true,
-		`"IpAddress":{"aws:SourceIp":"192.0.2.0/24"}`:                       false,
+		`"IpAddress":{"aws:SourceIp":"192.88.99.0/24"}`:                     false,
 		`"IpAddress":{"aws:SourceIp":"0.0.0.0/1"}`:                          true,
 	} {
 		p, err := Parse(Resource, `{"Statement":{"Effect":"Allow","Principal":"*","Action":"*","Resource":"*","Condition":{`+condition+`}}}`)

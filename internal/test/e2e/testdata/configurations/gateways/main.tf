@@ -45,7 +45,7 @@ data "aws_vpn_gateway" "attached" {
 
 resource "aws_customer_gateway" "router" {
   type        = "ipsec.1"
-  ip_address  = "192.0.2.10"
+  ip_address  = "192.88.99.10"
   bgp_asn     = 65010
   device_name = "router"
   tags        = { Name = "router" }
@@ -53,7 +53,7 @@ resource "aws_customer_gateway" "router" {
 
 resource "aws_customer_gateway" "large_asn" {
   type             = "ipsec.1"
-  ip_address       = "192.0.2.10"
+  ip_address       = "192.88.99.10"
   bgp_asn_extended = 4200000010
 }
 

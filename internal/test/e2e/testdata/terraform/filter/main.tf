@@ -22,7 +22,7 @@ resource "aws_ec2_managed_prefix_list" "offices" {
   max_entries    = 5
 
   entry {
-    cidr        = "192.0.2.0/24"
+    cidr        = "192.88.99.0/24"
     description = "office"
   }
   tags = { Name = "offices" }
