@@ -110,9 +110,11 @@ func (s *v2vSource) arguments(name string, more ...string) []string {
 }
 
 func (s *v2vSource) describe(ctx context.Context, name string) (*machine.Machine, error) {
-	// virt-v2v itself notices a missing nbdkit only after the conversion.
-	if _, err := s.host.run(ctx, "nbdkit", "--version"); err != nil {
-		return nil, fmt.Errorf("%w; install the packages virt-v2v and nbdkit", err)
+	// Debian's virt-v2v does not depend on these, and notices that they are missing only after the conversion.
+	for _, program := range []string{"nbdkit", "nbdcopy"} {
+		if _, err := s.host.run(ctx, program, "--version"); err != nil {
+			return nil, fmt.Errorf("%w; install the packages virt-v2v, nbdkit and libnbd-bin", err)
+		}
 	}
 	out, err := s.host.run(ctx, s.arguments(name, "-o", "null", "--print-source")...)
 	if err != nil {
