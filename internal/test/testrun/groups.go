@@ -132,7 +132,7 @@ var slowTests = map[string]time.Duration{
 	"TestFixesOnAMachine":                    6 * time.Minute,
 	"TestHostInUseWithFirewalldAndDocker":    25 * time.Minute,
 	"TestHostInUseWithUFW":                   15 * time.Minute,
-	"TestImportThroughVirtV2V":               30 * time.Minute,
+	"TestImportThroughVirtV2V":               15 * time.Minute,
 	"TestInstallFromISOByBIOS":               5 * time.Minute,
 	"TestInstallFromISOByUEFI":               5 * time.Minute,
 	"TestKillItWhileItScales":                13 * time.Minute,
