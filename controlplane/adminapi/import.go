@@ -4,6 +4,7 @@ import (
 	"net/http"
 
 	"github.com/micacloud/mica/controlplane/compute/lifecycle"
+	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 )
 
@@ -15,7 +16,7 @@ const PathImportTargets = "/v1/import-targets"
 type ImportTarget struct {
 	Place, Repository string
 	Key               []byte // seals only this snapshot
-	// Gone means that the snapshot does not exist, so no host will remove blocks that were written late.
+	// Gone means that the upload was given up, so no host may be left to remove blocks that were written late.
 	Gone bool
 }
 
@@ -26,7 +27,7 @@ func (a *API) importTarget(r *http.Request) (any, error) {
 	}
 	s := store.Snapshots.Get(v, r.PathValue("id"))
 	if s == nil || !s.Upload.Temporary || !s.Open() || s.KMSKey != "" {
-		return ImportTarget{Gone: s == nil}, nil
+		return ImportTarget{Gone: s == nil || s.State == model.SnapshotDeleted && s.Upload.Temporary && !s.Upload.Sent}, nil
 	}
 
 	h := store.Hosts.Get(v, lifecycle.Reader(v, s))

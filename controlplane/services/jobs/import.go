@@ -98,7 +98,7 @@ func (p *machineImport) awaitUpload(r *job.Run) (waiting error) {
 		case x == nil || !x.OwnedBy(r.Account, r.Region):
 			return fmt.Errorf("the temporary snapshot %s was deleted", id)
 		case x.State == model.SnapshotError:
-			return fmt.Errorf("the upload failed: %s", x.Message)
+			return fmt.Errorf("the upload failed: %s; run mica import again to copy the machine from the start", x.Message)
 		case x.State == model.SnapshotCompleted:
 		case hostUp(r, lifecycle.Reader(r, x)) != nil:
 			waiting = job.Trouble(importPatience, "the host is down")

@@ -203,14 +203,22 @@ func (i *machineImport) readVariables(ctx context.Context) error {
 	return err
 }
 
+// Formats of stat for stamp.
+const (
+	writeTimes = "%i %s %y"
+	// A change time also reveals a write whose time was reset. It is no proof of a write, because libvirt changes the owner of a
+	// backing file that another machine shares.
+	changeTimes = "%z"
+)
+
 // stamp returns a text that changes when one of the disks' files is written. It is not complete if a disk is on a block device
 // or in Ceph, where no time records a write.
-func (i *machineImport) stamp(ctx context.Context) (stamp string, complete bool, err error) {
+func (i *machineImport) stamp(ctx context.Context, format string) (stamp string, complete bool, err error) {
 	files := slices.DeleteFunc(slices.Clone(i.files), func(name string) bool { return !filepath.IsAbs(name) })
 	if _, converted := i.source.(converter); converted || len(files) == 0 { // converted files are new in each run
 		return "", false, nil
 	}
-	out, err := i.host.run(ctx, append([]string{"stat", "-L", "-c", "%F %i %s %y", "--"}, files...)...)
+	out, err := i.host.run(ctx, append([]string{"stat", "-L", "-c", "%F " + format, "--"}, files...)...)
 	regular := slices.DeleteFunc(strings.Split(out, "\n"), func(line string) bool { return !strings.HasPrefix(line, "regular") })
 	return strings.Join(regular, "\n"), len(regular) == len(i.files), err
 }

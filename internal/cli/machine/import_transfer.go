@@ -15,6 +15,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/wire/gen/ebs"
 	"github.com/micacloud/mica/controlplane/api/wire/gen/jobs"
 	"github.com/micacloud/mica/imagestore/repository"
+	"github.com/micacloud/mica/internal/aws/apierr"
 	"github.com/micacloud/mica/internal/base/backoff"
 	"github.com/micacloud/mica/internal/base/failpoint"
 	"github.com/micacloud/mica/internal/base/ptr"
@@ -30,6 +31,8 @@ type checkpoint struct {
 	// Plan is a digest of the instance's settings, and of the sizes and times of the source's files.
 	Plan  string
 	Disks []diskProgress
+	// Changed is a digest of the files' change times.
+	Changed string
 }
 
 // transfer is the upload of a machine's disks to a job.
@@ -53,8 +56,9 @@ func (i *machineImport) transfer(ctx context.Context, earlier *instancesnapshot.
 	if err != nil {
 		return "", err
 	}
-	stamp, complete, err := i.stamp(ctx)
-	if err != nil {
+	stamp, complete, err := i.stamp(ctx, writeTimes)
+	changed, _, changedErr := i.stamp(ctx, changeTimes)
+	if err := cmp.Or(err, changedErr); err != nil {
 		return "", err
 	}
 	plan, _ := json.Marshal([]any{request, stamp, cli.Map(i.Machine.Disks, func(d machine.Disk) string { return fmt.Sprint(d.Name, d.Bytes) })})
@@ -64,7 +68,7 @@ func (i *machineImport) transfer(ctx context.Context, earlier *instancesnapshot.
 			_ = d.close()
 		}
 	}()
-	t.checkpoint = checkpoint{i.origin(), fmt.Sprintf("%x", sha256.Sum256(plan)), make([]diskProgress, len(i.Machine.Disks))}
+	t.checkpoint = checkpoint{i.origin(), digest(plan), make([]diskProgress, len(i.Machine.Disks)), digest([]byte(changed))}
 	if earlier != nil {
 		if err := t.resume(ctx, earlier.ID, complete); err != nil {
 			return "", err
@@ -82,14 +86,19 @@ func (i *machineImport) transfer(ctx context.Context, earlier *instancesnapshot.
 		err = t.complete(ctx)
 	}
 	if err != nil {
-		if failed := client.Call(ctx, i.api.Client, &jobs.GetImportRequest{JobId: &t.job}); client.Refused(failed) {
-			return "", failed // for example, somebody has canceled the job
+		now, failed := client.Do(ctx, i.api.Client, &jobs.GetImportRequest{JobId: &t.job})
+		if client.Refused(failed) {
+			return "", errors.New(apierr.From(failed).Message) // for example, somebody has canceled the job
+		} else if failed == nil && len(now.OpenSnapshotIds) == 0 {
+			return t.job, nil // another run of the command has finished the upload
 		}
 		return "", fmt.Errorf("%w; run the same command again to continue, or give up with `mica job cancel %s`",
 			cli.Either(ctx.Err() != nil, errors.New("interrupted"), err), t.job)
 	}
 	return t.job, nil
 }
+
+func digest(b []byte) string { return fmt.Sprintf("%x", sha256.Sum256(b)) }
 
 // resume takes over an earlier job, or cancels it if its data is outdated. Unless the files' times prove that nothing has
 // changed, it reads the part that was sent again.
@@ -103,6 +112,7 @@ func (t *transfer) resume(ctx context.Context, id string, timesSuffice bool) err
 		return fmt.Errorf("the job %s is importing %q under the same name; pass --name, or run `mica job cancel %s`", id, was.Origin, id)
 	}
 
+	timesSuffice = timesSuffice && was.Changed == t.Changed
 	same := was.Plan == t.Plan && len(was.Disks) == len(t.Disks)
 	for n := 0; same && !timesSuffice && n < len(was.Disks); n++ {
 		t.cmd.PrintErrf("Comparing %s with what was sent\n", cli.Printable(t.Machine.Disks[n].Name))
@@ -116,7 +126,7 @@ func (t *transfer) resume(ctx context.Context, id string, timesSuffice bool) err
 		t.cmd.PrintErrln("The machine or the options have changed since the interruption, so the copy starts again.")
 		return t.cancel(ctx, id)
 	}
-	t.job, t.checkpoint = id, was
+	t.job, t.Disks = id, was.Disks
 	t.cmd.PrintErrf("Continuing %s at %d%%\n", id, t.percent())
 	return nil
 }
@@ -153,7 +163,7 @@ func (t *transfer) start(ctx context.Context, request *jobs.Machine) error {
 // uploadWhileUnchanged checks the source during the upload and after it.
 func (t *transfer) uploadWhileUnchanged(ctx context.Context, stamp string) error {
 	unchanged := func(ctx context.Context) error {
-		now, _, err := t.stamp(ctx)
+		now, _, err := t.stamp(ctx, writeTimes)
 		return cmp.Or(t.source.stopped(ctx, t.Source), err, cli.Either(now == stamp, nil, errChanged))
 	}
 	g, ctx := errgroup.WithContext(ctx)

@@ -118,6 +118,12 @@ func TestImportContinues(t *testing.T) {
 	m.imports(true, "the copy starts again", as("changed")...)
 	p.wantDisks(m, "changed", "root.qcow2", "data")
 
+	t.Log("a write leaves a file's size and time as they were")
+	m.killImport("import.checkpoint", as("touched")...)
+	p.sh(`touch -r middle.qcow2 time; qemu-io -c 'write -P 8 20M 4k' middle.qcow2; touch -r time middle.qcow2`)
+	m.imports(true, "Comparing.*the copy starts again", as("touched")...)
+	p.wantDisks(m, "touched", "root.qcow2", "data")
+
 	t.Log("a block device has no time of its last write")
 	device := testkit.LoopDisk(t, 1)
 	p.sh(`qemu-io -f raw -c 'write -P 1 1M 1M' -c 'write -P 2 900M 4k' $1; echo "virtio0: $1" > 100.conf`, device)
@@ -127,6 +133,18 @@ func TestImportContinues(t *testing.T) {
 		m.imports(true, "Comparing virtio0.*"+name+".*Copying", p.dir+"/100.conf", "--name", name)
 		p.wantDisks(m, name, device)
 	}
+
+	t.Log("a job that is canceled during the copy leaves no blocks")
+	p.sh(`head -c 64M /dev/urandom > part; for n in $(seq 16); do cat part; done > large; echo "virtio0: $PWD/large" > 101.conf`)
+	snapshots := func() []string { found, _ := filepath.Glob(m.Dir + "/data/snapshots/snap-*"); return found }
+	kept := snapshots()
+	canceled := testkit.Interact(t, m.command(t.Context(), "import", p.dir+"/101.conf"))
+	canceled.Expect("Copying the disks")
+	m.CLI("job", "cancel", *harness.Must(t, m.API(), &jobs.ListJobsRequest{}).Jobs[0].JobId)
+	canceled.Expect("it was canceled")
+	testkit.Wait(t, patience, "the blocks to be removed", func() bool {
+		return len(kept) > 0 && !slices.ContainsFunc(snapshots(), func(name string) bool { return !slices.Contains(kept, name) })
+	})
 
 	t.Log("two machines at once")
 	other := testkit.Interact(t, m.command(t.Context(), "import", as("one")...))
