@@ -5,6 +5,7 @@ import (
 	"errors"
 	"maps"
 	"net/http"
+	"slices"
 	"time"
 
 	"golang.org/x/text/unicode/norm"
@@ -31,6 +32,8 @@ type ClassSettings struct {
 	BudgetPeriod string          `json:"budget_period,omitempty"` // BudgetTerm or BudgetMonth
 	MaxRunTime   *string         `json:"max_run_time,omitempty"`  // such as "8h", or "none"
 	IdleStop     *string         `json:"idle_stop,omitempty"`
+	// Teachers replaces the accounts that run the class. They are named by their IDs or names.
+	Teachers *[]string `json:"teachers,omitempty"`
 }
 
 // ClassStopped lists the instances that a request has stopped.
@@ -98,10 +101,32 @@ func (a *API) configureClass(tx *store.Tx, old *model.Class, in ClassSettings) (
 	if err != nil {
 		return nil, err
 	}
+	if in.Teachers != nil {
+		if next.Teachers, err = a.findTeachers(tx, *in.Teachers); err != nil {
+			return nil, err
+		}
+	}
 	if err := a.classCloud().Change(tx, old, next); err != nil {
 		return nil, err
 	}
 	return classView(tx, store.Classes.Get(tx, old.Name)), nil
+}
+
+// findTeachers returns the IDs of accounts. It refuses a student's account, because that student's teachers can open it.
+func (a *API) findTeachers(r store.Reader, names []string) (ids []string, _ error) {
+	for _, name := range names {
+		id, _, err := a.quotaPlace(r, name, "")
+		if err != nil {
+			return nil, err
+		}
+		if m := store.ClassMembers.Get(r, id); m != nil {
+			return nil, apierr.New("InvalidParameterValue", "account %q belongs to a student of %s, so it cannot be a teacher's; "+
+				"create another account with `mica account create`", name, m.Class)
+		}
+		ids = append(ids, id)
+	}
+	slices.Sort(ids)
+	return slices.Compact(ids), nil
 }
 
 // applyTo returns a class with the requested changes.

@@ -7,6 +7,8 @@ import (
 	"slices"
 	"time"
 
+	"github.com/micacloud/mica/internal/base/ptr"
+
 	"github.com/micacloud/mica/controlplane/compute/lifecycle"
 	"github.com/micacloud/mica/controlplane/services/course"
 	"github.com/micacloud/mica/controlplane/state/model"
@@ -32,6 +34,7 @@ type ClassView struct {
 	Currency     string    `json:"currency"`
 	MaxRunTime   string    `json:"max_run_time"`
 	IdleStop     string    `json:"idle_stop"`
+	Teachers     []string  `json:"teachers"` // the names of their accounts
 }
 
 // ClassDetails is a class with its students, sorted by account name.
@@ -71,6 +74,10 @@ func classView(r store.Reader, c *model.Class) ClassView {
 		Budget: c.Budget, BudgetPeriod: BudgetTerm, Currency: price.Current(r).Currency,
 		MaxRunTime: units.FormatDuration(c.MaxRunTime), IdleStop: units.FormatDuration(c.IdleStop),
 	}
+	view.Teachers = []string{}
+	for _, id := range c.Teachers {
+		view.Teachers = append(view.Teachers, cmp.Or(ptr.Val(store.Accounts.Get(r, id)).Name, id))
+	}
 	for range store.ClassMembersByClass.All(r, c.Name) {
 		view.Size++
 	}
@@ -90,9 +97,11 @@ func (a *API) listClasses(r *http.Request) (any, error) {
 	if err != nil {
 		return nil, err
 	}
-	out := []ClassView{}
+	out, teacher := []ClassView{}, r.URL.Query().Get("teacher")
 	for c := range store.Classes.List(v) {
-		out = append(out, classView(v, c))
+		if teacher == "" || slices.Contains(c.Teachers, teacher) {
+			out = append(out, classView(v, c))
+		}
 	}
 	return out, nil
 }

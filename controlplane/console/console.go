@@ -15,6 +15,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/auth"
 	"github.com/micacloud/mica/controlplane/services/sts/issuer"
 	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/client/operator"
 	"github.com/micacloud/mica/internal/guest/catalog"
 	"github.com/micacloud/mica/internal/net/upload"
 )
@@ -51,14 +52,16 @@ type Config struct {
 
 // Console serves the pages, and passes all else on to the API.
 type Console struct {
-	cfg      Config
-	sessions auth.Sessions
-	own      http.Handler
-	codes    codes
-	recipes  runningRecipes
-	issuers  issuer.Verifier
-	operator *httputil.ReverseProxy
-	socket   *http.Client // the operator's
+	cfg        Config
+	sessions   auth.Sessions
+	own        http.Handler
+	commands   http.Handler
+	signatures *auth.Verifier
+	codes      codes
+	recipes    runningRecipes
+	issuers    issuer.Verifier
+	operator   *httputil.ReverseProxy
+	socket     *http.Client // the operator's
 }
 
 // prefix is where the console's own paths are; pages are everywhere else.
@@ -77,7 +80,7 @@ func New(cfg Config) *Console {
 		Transport: &http.Transport{DialContext: func(ctx context.Context, _, _ string) (net.Conn, error) { return cfg.Operator(ctx) }, MaxIdleConnsPerHost: 8},
 		ErrorLog:  slog.NewLogLogger(cfg.Log.Handler(), slog.LevelDebug),
 	}
-	c.operator.ModifyResponse = explainMissingRoute
+	c.operator.ModifyResponse = reviseResponse
 	mux := http.NewServeMux()
 	mux.HandleFunc("GET "+prefix+"{file}", c.asset)
 	mux.HandleFunc("GET "+prefix+"session", c.who)
@@ -113,13 +116,17 @@ func New(cfg Config) *Console {
 	mux.HandleFunc("POST "+prefix+"invitation", c.invitation)
 	mux.HandleFunc("POST "+prefix+"visit/{account}", c.signed(c.beginVisit))
 	mux.HandleFunc("DELETE "+prefix+"visit", c.who) // withVisits has ended the visit
-	c.own = c.withVisits(mux)
+	c.own, c.commands = c.withVisits(mux), c.commandRoutes()
+	c.signatures = &auth.Verifier{Lookup: auth.FromStore(cfg.DB), Sessions: c.sessions, Services: []string{operator.RemoteService}, Now: cfg.Now}
 	return c
 }
 
 // ServeHTTP implements http.Handler.
 func (c *Console) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	switch {
+	case strings.HasPrefix(r.URL.Path, operator.RemotePrefix+"/"):
+		protect(w.Header())
+		c.commands.ServeHTTP(w, r)
 	case strings.HasPrefix(r.URL.Path, prefix):
 		if !sameSite(r) {
 			http.Error(w, "this endpoint accepts requests only from the web console", http.StatusForbidden)

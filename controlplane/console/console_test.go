@@ -139,20 +139,6 @@ func TestCodes(t *testing.T) {
 	}
 }
 
-func TestWhatTheOperatorsPagesMayAsk(t *testing.T) {
-	for _, s := range []struct {
-		method, path string
-		want         bool
-	}{
-		{"GET", "hosts", true}, {"GET", "hosts/h1", true}, {"POST", "hosts/h1/drain", true},
-		{"GET", "access/explain", true}, {"GET", "access", false}, {"GET", "accounts", false}, {"GET", "backup", false}, {"POST", "accounts", true}, {"DELETE", "hosts/h1", false}, {"GET", "instances/i-1/console", false},
-	} {
-		if operatorMay(s.method, s.path) != s.want {
-			t.Errorf("%s %s", s.method, s.path)
-		}
-	}
-}
-
 // Somebody ends a session of their own elsewhere; others cannot. Its credentials are refused at once.
 func TestSessionsEnd(t *testing.T) {
 	db := store.NewMemory()

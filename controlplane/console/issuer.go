@@ -76,12 +76,5 @@ func (c *Console) enterByIssuer(w http.ResponseWriter, r *http.Request, account 
 	}
 
 	key := out.Credentials
-	s := c.open(r.Context(), auth.Temporary{
-		AccessKey: *key.AccessKeyId, Secret: *key.SecretAccessKey, Token: *key.SessionToken,
-	})
-	if s == nil {
-		http.Error(w, "the session expired immediately: check that the servers' clocks are synchronized", http.StatusServiceUnavailable)
-		return
-	}
-	c.begin(w, r, s)
+	c.begin(w, r, role.Account, auth.Temporary{AccessKey: *key.AccessKeyId, Secret: *key.SecretAccessKey, Token: *key.SessionToken})
 }

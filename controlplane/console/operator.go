@@ -2,97 +2,87 @@ package console
 
 import (
 	"bytes"
+	"cmp"
+	"encoding/json"
 	"errors"
+	"fmt"
 	"io"
 	"net/http"
-	"slices"
-	"strings"
+	"net/url"
+	"time"
 
 	"github.com/micacloud/mica/internal/client/operator"
 )
 
-// operate passes on what only the operator may see and do. The page gets the code of an error in operator.CodeHeader.
+// operate passes a request of a page or of a command on to the operator's API, if operator.Routes allows that. The code of an
+// error is in operator.CodeHeader.
 func (c *Console) operate(w http.ResponseWriter, r *http.Request) {
 	path := r.PathValue("path")
-	if !c.isOperator(of(r)) {
-		operator.Refuse(w, http.StatusForbidden,
-			errors.New("this request requires the root user of the operator account"))
-		return
+	route, ids, known := operator.FindRoute(r.Method, path)
+	query := r.URL.Query()
+	teacher := !c.isOperator(of(r))
+	if teacher {
+		if err := c.confineToClass(of(r), route, ids, query); err != nil {
+			operator.Refuse(w, http.StatusForbidden, err)
+			return
+		}
 	}
-	if !operatorMay(r.Method, path) {
+	switch {
+	case !known:
 		operator.Refuse(w, http.StatusNotFound, errors.New("page not found"))
 		return
+	case route.SocketOnly != "":
+		operator.Refuse(w, http.StatusForbidden, route.Refusal())
+		return
 	}
-	if path == "tokens" { // for one host and one hour, whatever the page asks: a server's would bring the cluster's keys
-		const token = `{"role": "host", "ttl": 3600000000000}`
-		r.Body, r.ContentLength = io.NopCloser(strings.NewReader(token)), int64(len(token))
-	}
-	r.URL.Path = "/v1/" + path
-	r.Header.Del("Cookie")
+
+	// Only what was checked is passed on. A header could make the API read parameters from the body, or upgrade the connection.
+	ctx, cancel := c.whileSigned(r)
+	defer cancel()
+	next := r.Clone(ctx)
+	next.URL, next.Header = &url.URL{Path: "/v1/" + path, RawQuery: query.Encode()}, http.Header{"User-Agent": {r.UserAgent()}}
 	w.Header().Set("Cache-Control", "no-store")
-	if r.Method != http.MethodGet {
-		c.forwardChange(w, r, path)
+	_ = http.NewResponseController(w).SetWriteDeadline(time.Time{}) // a backup, a restore or a stream of events can take hours
+
+	if route.Pattern == "GET backups/download" {
+		w = &attachment{ResponseWriter: w, name: cmp.Or(query.Get("name"), "download")}
+	}
+	if route.Audit != "" {
+		c.forwardChange(w, next, route, teacher)
 		return
 	}
-	if path == backupFilesRoute || path == backupDownloadRoute {
-		c.forwardBackupFiles(w, r, path)
-		return
-	}
-	c.operator.ServeHTTP(w, r)
+	next.Body, next.ContentLength = http.NoBody, 0
+	c.operator.ServeHTTP(w, next)
 }
 
-// explainMissingRoute replaces the router's answer to an unknown route. The console requests only routes that this version
-// has, so an unknown route means that the leader runs an older version. Such a leader sends no error codes, so only the
-// text tells its router's answer from a missing resource.
-func explainMissingRoute(resp *http.Response) error {
+// reviseResponse changes what the operator's API has answered, before a page or a command gets it.
+func reviseResponse(resp *http.Response) error {
 	const routerText = "404 page not found\n"
-	if resp.StatusCode != http.StatusNotFound && resp.StatusCode != http.StatusMethodNotAllowed {
+	missing := resp.StatusCode == http.StatusNotFound || resp.StatusCode == http.StatusMethodNotAllowed
+	hasKey := resp.StatusCode == http.StatusOK && resp.Request.Method == http.MethodGet && resp.Request.URL.Path == "/v1/backups"
+	if !missing && !hasKey {
 		return nil
 	}
 	body, err := io.ReadAll(resp.Body)
 	if err := errors.Join(err, resp.Body.Close()); err != nil {
 		return err
 	}
-	if resp.StatusCode == http.StatusMethodNotAllowed || string(body) == routerText {
+
+	switch {
+	case hasKey: // it opens every backup
+		var status map[string]json.RawMessage
+		if err := json.Unmarshal(body, &status); err != nil {
+			return fmt.Errorf("read the status of the backups: %w", err)
+		}
+		delete(status, "key")
+		body, _ = json.Marshal(status) // the values came from JSON
+	case resp.StatusCode == http.StatusMethodNotAllowed || string(body) == routerText:
+		// This version has the route, so the leader is older. It sends no error codes, and only the text tells its router's
+		// answer from a missing resource.
 		body = []byte("The cluster's leader runs an older version of Mica that does not support this. Upgrade the remaining servers.\n")
 		resp.Header.Set(operator.CodeHeader, "UnknownRoute")
-		resp.Header.Del("Content-Length")
-		resp.ContentLength = -1
 	}
-	resp.Body = io.NopCloser(bytes.NewReader(body))
+	resp.Header.Del("Content-Length")
+	resp.Body, resp.ContentLength = io.NopCloser(bytes.NewReader(body)), -1
 	return nil
-}
-
-// operatorRoutes lists what the pages need of the operator's API, as routeOf names it. No route shows stored secrets.
-var operatorRoutes = []string{
-	"GET cluster", "GET log/recent", "GET access/explain", "GET joining", "POST joining", "POST tokens",
-	"GET outlook", "GET ceph", "GET hosts", "GET hosts/*/doctor", "POST hosts/*/cordon", "POST hosts/*/uncordon", "POST hosts/*/drain", "POST hosts/*/start-drained",
-	"GET hosts/*/drain", "GET maintenance/plan", "POST maintenance", "GET jobs", "POST jobs/*/cancel",
-	"GET classes", "POST classes", "GET classes/*/students", "GET classes/*/contents", "PUT classes/*/settings",
-	"POST classes/*/import", "POST classes/*/links", "POST classes/*/stop", "POST classes/*/delete",
-	"GET devices", "POST hosts/*/add-device", "POST hosts/*/remove-device", "POST hosts/*/disable-device", "POST hosts/*/enable-device",
-	"GET cpu-models", "PUT cpu-models", "GET rebalancing", "PUT rebalancing", "GET rebalancing/plan",
-	"GET usage", "GET budgets", "PUT accounts/*/budget", "DELETE accounts/*/budget",
-	"GET course",
-	"GET prices", "PUT prices", "GET offerings", "POST offerings", "POST offerings/*/remove", "GET commitments", "POST commitments/*/end",
-	"GET advice", "PUT accounts/*/run-limits",
-	"GET encryption", "PUT encryption",
-	"GET instances", "GET instances/*/outside-ipv6", "GET fleet", "GET replication", "POST instances/*/migrate",
-	"GET accounts/*/contents", "POST accounts/*/suspend", "POST accounts/*/resume", "POST accounts/*/stop",
-	"POST accounts/*/reset", "POST accounts/*/delete",
-	"GET lans", "POST lans", "POST lans/*/change", "POST lans/*/remove",
-	"GET accounts/usage", "POST accounts", "GET quotas", "PUT accounts/*/quotas",
-	"GET backups/summary", "GET backups/*/contents", "PUT backups/schedule", "DELETE backups",
-	"POST backups/now", "POST backups/verify", "POST backups/restore", "GET backups/files", "GET backups/download",
-}
-
-// operatorMay reports whether the console passes a request on to the operator's API.
-func operatorMay(method, path string) bool {
-	parts := strings.Split(path, "/")
-	if slices.ContainsFunc(parts, func(part string) bool { return part == "" || part == "." || part == ".." }) {
-		return false // the cleaned path would be another route
-	}
-	showsOne := method == http.MethodGet && len(parts) == 2 && (parts[0] == "hosts" || parts[0] == "instances")
-	route, _ := routeOf(method, path)
-	return showsOne || slices.Contains(operatorRoutes, route)
 }

@@ -1,7 +1,11 @@
 package console
 
 import (
+	"maps"
 	"net/http"
+	"strings"
+
+	"github.com/micacloud/mica/internal/client/operator"
 
 	"github.com/micacloud/mica/controlplane/tenancy/classes/roster"
 )
@@ -10,20 +14,18 @@ import (
 const rosterRoute = "POST classes/*/import"
 
 // bodyLimit returns the size of the largest request that a route accepts.
-func bodyLimit(method, path string) int64 {
-	if route, _ := routeOf(method, path); route == rosterRoute {
+func bodyLimit(route operator.Route) int64 {
+	if route.Pattern == rosterRoute {
 		return 2 * roster.MaxBytes // the file is in base64
 	}
 	return maxOperatorBody
 }
 
-// redactRoster keeps students' details out of the operator's audit trail, which outlives the class. It returns false for
-// a preview, which is not recorded.
-func redactRoster(fields map[string]any, out *outcome) bool {
-	delete(fields, "roster")
+// redactRoster keeps students' details out of the operator's audit trail, which outlives the class.
+func redactRoster(fields map[string]any, out *outcome) {
+	maps.DeleteFunc(fields, func(name string, _ any) bool { return strings.EqualFold(name, "roster") })
 	if out.status == http.StatusBadRequest { // the message can quote a line
 		out.message.Reset()
 		out.message.WriteString("The roster was refused.")
 	}
-	return fields["dry_run"] != true
 }

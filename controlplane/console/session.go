@@ -17,6 +17,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/controlplane/tenancy/accounts"
 	"github.com/micacloud/mica/internal/aws/apierr"
+	"github.com/micacloud/mica/internal/base/ptr"
 	"github.com/micacloud/mica/internal/client"
 )
 
@@ -31,9 +32,11 @@ const (
 // session is who is signed in.
 type session struct {
 	auth.Temporary
-	Account string
-	User    string // root, a user's name, or a role's and the session's
-	Ends    time.Time
+	action.Session // only By is set for a permanent access key
+	Account        string
+	User           string // root, a user's name, or a role's and the session's
+	Root           bool   // it may do everything in its account
+	command        bool   // it has signed the request, instead of sending a cookie
 }
 
 // sessionOf opens a request's cookie; nil if it has none that is good.
@@ -50,20 +53,43 @@ func (c *Console) sessionOf(r *http.Request) *session {
 	return c.open(r.Context(), t)
 }
 
+// open returns the session of the credentials in a cookie, or nil.
 func (c *Console) open(ctx context.Context, t auth.Temporary) *session {
-	key, err := c.sessions(ctx, t.AccessKey, t.Token)
-	if err != nil || key == nil || key.Session.Role != "" && key.Session.Provider == "" || !c.cfg.Now().Before(key.Session.Ends) {
+	s := c.resolve(ctx, t.AccessKey, t.Token)
+	if s == nil || t.Token == "" || s.Role != "" && s.Provider == "" {
 		return nil
 	}
-	if subtle.ConstantTimeCompare([]byte(t.Secret), []byte(key.Secret)) != 1 { // a presigned URL reveals the access key and the token
+	if subtle.ConstantTimeCompare([]byte(t.Secret), []byte(s.Secret)) != 1 { // a presigned URL reveals the access key and the token
 		return nil
 	}
-	if store.Accounts.Get(c.cfg.DB.Stale(), key.Account).Locked() {
+	return s
+}
+
+// resolve returns the session of an access key, or nil if the key is no longer valid. The caller must have checked the secret.
+func (c *Console) resolve(ctx context.Context, accessKey, token string) *session {
+	v, now := c.cfg.DB.Stale(), c.cfg.Now()
+	s := &session{Temporary: auth.Temporary{AccessKey: accessKey, Token: token}}
+	if token == "" {
+		key := store.AccessKeys.Get(v, accessKey)
+		if key == nil {
+			return nil
+		}
+		s.Secret, s.Account, s.User, s.By = key.Secret, key.Account, key.User, accessKey
+	} else {
+		key, err := c.sessions(ctx, accessKey, token)
+		if err != nil || key == nil || !now.Before(key.Session.Ends) {
+			return nil
+		}
+		s.Secret, s.Account, s.User, s.Session = key.Secret, key.Account, key.UserID, *key.Session
+	}
+
+	// The API checks this too, but the operator's requests do not pass through it.
+	if by := store.AccessKeys.Get(v, s.By); s.By != "" && (by == nil || !by.Good(now)) || store.Accounts.Get(v, s.Account).Locked() {
 		return nil
 	}
-	s := &session{Temporary: t, Account: key.Account, User: key.UserID, Ends: key.Session.Ends}
-	if key.Session.Role != "" { // no user's name has a slash
-		s.User = key.Session.RoleName + "/" + key.Session.Name
+	s.Root = s.User == "root" && s.Role == "" && s.Federated == "" && len(s.Policies) == 0
+	if s.Role != "" { // no user's name has a slash
+		s.User = s.RoleName + "/" + s.Name
 	}
 	return s
 }
@@ -87,7 +113,7 @@ func (c *Console) signed(h http.HandlerFunc) http.HandlerFunc {
 func of(r *http.Request) *session { return r.Context().Value(sessionKey{}).(*session) }
 
 // isOperator reports whether hosts are this user's to see.
-func (c *Console) isOperator(s *session) bool { return s.Account == c.cfg.Account && s.User == "root" }
+func (c *Console) isOperator(s *session) bool { return s.Account == c.cfg.Account && s.Root }
 
 // Welcome is what a page receives about who is signed in.
 type Welcome struct {
@@ -96,11 +122,20 @@ type Welcome struct {
 	Ends     time.Time `json:"ends"`
 	Regions  []string  `json:"regions"`
 	Operator bool      `json:"operator"`
-	Visit    *Visit    `json:"visit,omitempty"` // while the operator is in a student's account
+	// AccountName is what the sign-in form takes in place of the account's ID.
+	AccountName string `json:"account_name,omitempty"`
+	// Person is who the organization's provider has signed in.
+	Person string `json:"person,omitempty"`
+	// Teaches lists the classes of which the account is a teacher.
+	Teaches []string `json:"teaches,omitempty"`
+	Visit   *Visit   `json:"visit,omitempty"` // while the operator is in a student's account
 }
 
 func (c *Console) welcome(w http.ResponseWriter, s *session) {
-	answer(w, Welcome{Account: s.Account, User: s.User, Ends: s.Ends, Regions: c.cfg.Regions, Operator: c.isOperator(s)})
+	answer(w, Welcome{
+		Account: s.Account, User: s.User, Ends: s.Ends, Regions: c.cfg.Regions, Operator: c.isOperator(s),
+		AccountName: ptr.Val(store.Accounts.Get(c.cfg.DB.Stale(), s.Account)).Name, Person: s.Person, Teaches: c.classesOf(s),
+	})
 }
 
 func (c *Console) who(w http.ResponseWriter, r *http.Request) {
@@ -192,22 +227,35 @@ func (c *Console) enter(w http.ResponseWriter, r *http.Request, account, user st
 		http.Error(w, err.Error(), http.StatusInternalServerError)
 		return
 	}
-	c.begin(w, r, &session{Temporary: *t, Account: account, User: user, Ends: s.Ends})
+	c.begin(w, r, account, *t)
 }
 
 // begin lists a session, and gives it to the browser.
-func (c *Console) begin(w http.ResponseWriter, r *http.Request, s *session) {
-	if err := accounts.Refusal(c.cfg.DB.Stale(), s.Account); err != nil {
+func (c *Console) begin(w http.ResponseWriter, r *http.Request, account string, t auth.Temporary) {
+	if err := accounts.Refusal(c.cfg.DB.Stale(), account); err != nil {
 		refuse(w, apierr.From(err))
 		return
 	}
-	from, _, _ := net.SplitHostPort(r.RemoteAddr)
-	if err := c.keep(r.Context(), model.ConsoleSession{ID: s.AccessKey, Account: s.Account, User: s.User, Issued: c.cfg.Now(), Ends: s.Ends, From: from, Agent: r.UserAgent()[:min(len(r.UserAgent()), 256)]}); err != nil {
+	s := c.open(r.Context(), t)
+	if s == nil {
+		http.Error(w, "the session expired immediately: check that the servers' clocks are synchronized", http.StatusServiceUnavailable)
+		return
+	}
+	if err := c.keep(r.Context(), s.row(r, r.UserAgent())); err != nil {
 		c.cfg.Log.Warn("failed to record a web console session", "account", s.Account, "user", s.User, "err", err)
 	}
 	text, _ := json.Marshal(s.Temporary) // it is made of texts
 	http.SetCookie(w, cookie(r, base64.RawURLEncoding.EncodeToString(text), int(s.Ends.Sub(c.cfg.Now())/time.Second)))
 	c.welcome(w, s)
+}
+
+// row returns a session's entry in the list of sessions.
+func (s *session) row(r *http.Request, agent string) model.ConsoleSession {
+	from, _, _ := net.SplitHostPort(r.RemoteAddr)
+	return model.ConsoleSession{
+		ID: s.AccessKey, Account: s.Account, User: s.User, Person: s.Person, Issued: s.Issued, Ends: s.Ends, From: from,
+		Agent: strings.ToValidUTF8(agent[:min(len(agent), 256)], ""),
+	}
 }
 
 func cookie(r *http.Request, value string, seconds int) *http.Cookie {

@@ -136,7 +136,7 @@ func (c *Console) whileSigned(r *http.Request) (context.Context, context.CancelF
 	go func() {
 		tick := time.NewTicker(recheck)
 		defer tick.Stop()
-		for c.sessionOf(r) != nil {
+		for c.resolve(ctx, of(r).AccessKey, of(r).Token) != nil && c.visitLasts(r) {
 			select {
 			case <-ctx.Done():
 				return

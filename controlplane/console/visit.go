@@ -1,6 +1,7 @@
 package console
 
 import (
+	"context"
 	"encoding/base64"
 	"encoding/json"
 	"net"
@@ -18,7 +19,7 @@ import (
 	"github.com/micacloud/mica/internal/client/useragent"
 )
 
-// A visit is the operator's session in a student's account. It has a second cookie, so the operator stays signed in
+// A visit is the session of the operator or a teacher in a student's account. It has a second cookie, so the visitor stays signed in
 // (see DESIGN.md).
 const (
 	visitCookie = "mica-visit"
@@ -34,10 +35,12 @@ func (c *Console) withVisits(next http.Handler) http.Handler {
 			next.ServeHTTP(w, r)
 			return
 		}
-		operator, asStudent := c.sessionOf(r), r.Clone(r.Context())
+		operator := c.sessionOf(r)
+		asStudent := r.Clone(context.WithValue(r.Context(), visitorKey{}, operator))
 		asStudent.Header.Del("Cookie")
-		if operator != nil && c.isOperator(operator) {
-			asStudent.AddCookie(&http.Cookie{Name: cookieName, Value: visit.Value})
+		asStudent.AddCookie(&http.Cookie{Name: cookieName, Value: visit.Value})
+		if s := c.sessionOf(asStudent); s == nil || !c.mayVisit(operator, s.Account) {
+			asStudent.Header.Del("Cookie")
 		}
 		if r.URL.Path != prefix+"session" && r.URL.Path != prefix+"visit" {
 			next.ServeHTTP(w, asStudent)
@@ -56,11 +59,26 @@ func (c *Console) withVisits(next http.Handler) http.Handler {
 	})
 }
 
-// beginVisit opens a student's console for the operator.
+// visitorKey has the visitor's own session in the context of a visit's request.
+type visitorKey struct{}
+
+// mayVisit reports whether a session, which may be nil, may open an account's console.
+func (c *Console) mayVisit(s *session, account string) bool {
+	v := c.cfg.DB.Stale()
+	return s != nil && (c.isOperator(s) || s.teaches(store.Classes.Get(v, ptr.Val(store.ClassMembers.Get(v, account)).Class)))
+}
+
+// visitLasts is false for the request of a visitor who has since signed out or lost the class.
+func (c *Console) visitLasts(r *http.Request) bool {
+	visitor, visits := r.Context().Value(visitorKey{}).(*session)
+	return !visits || visitor != nil && c.mayVisit(c.resolve(r.Context(), visitor.AccessKey, visitor.Token), of(r).Account)
+}
+
+// beginVisit opens a student's console.
 func (c *Console) beginVisit(w http.ResponseWriter, r *http.Request) {
 	operator, account := of(r), r.PathValue("account")
-	if !c.isOperator(operator) {
-		http.Error(w, "this request requires the root user of the operator account", http.StatusForbidden)
+	if !c.mayVisit(operator, account) {
+		http.Error(w, errNotTeacher.Error(), http.StatusForbidden)
 		return
 	}
 	view, err := c.cfg.DB.Read(r.Context())
@@ -77,19 +95,21 @@ func (c *Console) beginVisit(w http.ResponseWriter, r *http.Request) {
 		return
 	}
 	now := c.cfg.Now()
-	ends := now.Add(visitLife)
-	t, err := auth.SealSession(view, account, "root", action.Session{Name: trail.OperatorSession, Issued: now, Ends: ends})
+	visit := &session{Account: account, User: "root"}
+	visit.Session = action.Session{Name: trail.OperatorSession, Person: operator.Person, Issued: now, Ends: now.Add(visitLife)}
+	if visit.Person == "" && !c.isOperator(operator) {
+		visit.Person = "mica:teacher:" + operator.Account
+	}
+	t, err := auth.SealSession(view, account, "root", visit.Session)
 	if err == nil {
-		from, _, _ := net.SplitHostPort(r.RemoteAddr)
-		err = c.keep(r.Context(), model.ConsoleSession{
-			ID: t.AccessKey, Account: account, User: "root", Issued: now, Ends: ends, From: from, Agent: "Your teacher",
-		})
+		visit.Temporary = *t
+		err = c.keep(r.Context(), visit.row(r, "Your teacher"))
 	}
 	if err != nil {
 		http.Error(w, err.Error(), http.StatusServiceUnavailable)
 		return
 	}
-	c.recordVisit(r, "OpenStudentConsole", operator, &session{Temporary: *t, Account: account, User: "root", Ends: ends})
+	c.recordVisit(r, "OpenStudentConsole", operator, visit)
 	text, _ := json.Marshal(t) // strings always encode
 	setVisitCookie(w, r, base64.RawURLEncoding.EncodeToString(text), int(sessionLife/time.Second))
 	w.WriteHeader(http.StatusNoContent)
@@ -127,9 +147,8 @@ func (c *Console) describeVisit(w http.ResponseWriter, s *session) {
 
 // recordVisit adds an event to the audit trails of both accounts.
 func (c *Console) recordVisit(r *http.Request, event string, operator, visit *session) {
-	marked := &action.Session{Name: trail.OperatorSession, Issued: visit.Ends.Add(-visitLife)}
-	c.recordAsRoot(r, action.Identity{Account: operator.Account, AccessKey: operator.AccessKey}, event, visit.Account)
-	c.recordAsRoot(r, action.Identity{Account: visit.Account, AccessKey: visit.AccessKey, Session: marked}, event, visit.Account)
+	c.recordAsRoot(r, operator.identity(r), event, visit.Account)
+	c.recordAsRoot(r, action.Identity{Account: visit.Account, AccessKey: visit.AccessKey, Session: &visit.Session}, event, visit.Account)
 }
 
 // recordAsRoot adds an event about a student's account to the audit trail of who.Account.

@@ -5,6 +5,7 @@ import (
 	"encoding/base64"
 	"encoding/json"
 	"errors"
+	"io"
 	"log/slog"
 	"net"
 	"net/http"
@@ -20,22 +21,24 @@ import (
 	"github.com/micacloud/mica/internal/test/require"
 )
 
-// school is a console with the accounts "teacher" (the operator's), "student" and "outsider".
+// school is a console with the accounts "teacher" (the operator's), "assistant" (a teacher of the class c), "student" and "outsider".
 type school struct {
 	*Console
 	t      *testing.T
 	now    time.Time
 	events []string
+	api    http.Handler // the operator's; it repeats what it was asked
 }
 
 func newSchool(t *testing.T) *school {
 	db, socket := store.NewMemory(), httptest.NewUnstartedServer(nil)
 	t.Cleanup(socket.Close)
 	err := db.Update(t.Context(), store.Meta{}, func(tx *store.Tx) (err error) {
-		for _, id := range []string{"teacher", "student", "outsider"} {
+		for _, id := range []string{"teacher", "assistant", "student", "outsider"} {
 			err = errors.Join(err, store.Accounts.Put(tx, &model.Account{ID: id}))
 		}
-		return errors.Join(err, auth.EnsureSeal(tx), store.ClassMembers.Put(tx, &model.ClassMember{Account: "student", Class: "c"}))
+		return errors.Join(err, auth.EnsureSeal(tx), store.ClassMembers.Put(tx, &model.ClassMember{Account: "student", Class: "c"}),
+			store.Classes.Put(tx, &model.Class{Name: "c", Teachers: []string{"assistant"}}), store.Classes.Put(tx, &model.Class{Name: "other"}))
 	})
 	require.NoError(t, err)
 	s := &school{t: t, now: time.Now()}
@@ -47,14 +50,30 @@ func newSchool(t *testing.T) *school {
 			return new(net.Dialer).DialContext(ctx, "tcp", socket.Listener.Addr().String())
 		},
 	})
-	socket.Config.Handler = http.HandlerFunc(s.KeepSession)
+	s.api = http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		body, _ := io.ReadAll(r.Body)
+		answer(w, map[string]string{"url": r.URL.String(), "body": string(body), "key": "secret"})
+	})
+	mux := http.NewServeMux()
+	mux.HandleFunc(PathSessions, s.KeepSession)
+	mux.HandleFunc("/", func(w http.ResponseWriter, r *http.Request) { s.api.ServeHTTP(w, r) })
+	socket.Config.Handler = mux
 	socket.Start()
 	return s
 }
 
-func (s *school) cookieOf(account, user string) *http.Cookie {
-	t, err := auth.SealSession(s.cfg.DB.Stale(), account, user, action.Session{Issued: s.now, Ends: s.now.Add(sessionLife)})
+func (s *school) keyOf(account, user string, session action.Session) auth.Temporary {
+	session.Issued, session.Ends = s.now, s.now.Add(sessionLife)
+	t, err := auth.SealSession(s.cfg.DB.Stale(), account, user, session)
 	require.NoError(s.t, err)
+	return *t
+}
+
+func (s *school) cookieOf(account, user string) *http.Cookie {
+	return cookieFor(s.keyOf(account, user, action.Session{}))
+}
+
+func cookieFor(t auth.Temporary) *http.Cookie {
 	text, _ := json.Marshal(t)
 	return &http.Cookie{Name: cookieName, Value: base64.RawURLEncoding.EncodeToString(text)}
 }

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"crypto/tls"
 	"crypto/x509"
+	"errors"
 	"fmt"
 	"net/http"
 	"net/url"
@@ -93,7 +94,7 @@ func NewAPI(cmd *cobra.Command) (*API, error) {
 	var serverErr error
 	if !ChoseCloud(cmd) && !prefersProfile {
 		var own operator.Access // with "local", so that commands on the server do not depend on DNS or a proxy
-		if own, serverErr = Get[operator.Access](cmd, "/v1/access?local"); serverErr == nil {
+		if own, serverErr = GetHere[operator.Access](cmd, "/v1/access?local"); serverErr == nil {
 			a, profileErr = Profile{Access: own}, nil
 		} else if a.Endpoint != "" && envKey != "" && envKey != a.AccessKey {
 			// The key may be meant for AWS. Ignoring it is no better, because the profile may have more rights.
@@ -125,6 +126,9 @@ func NewAPI(cmd *cobra.Command) (*API, error) {
 	}
 	return nil, err
 }
+
+// errExpired begins the error for credentials that have run out.
+var errExpired = errors.New("your sign-in has expired")
 
 // awsHost matches AWS's own EC2 endpoints. It does not match the name of an EC2 instance or load balancer, where Mica
 // may run.
@@ -183,6 +187,6 @@ func (a Profile) Connect() (*API, error) {
 // IsLocalOperator reports whether the client has the operator's key of a server on this machine. A profile may also
 // belong to another account or another cloud.
 func (c *API) IsLocalOperator(cmd *cobra.Command) bool {
-	access, err := Get[operator.Access](cmd, "/v1/access")
+	access, err := GetHere[operator.Access](cmd, "/v1/access")
 	return err == nil && access.AccessKey == c.Keys.AccessKey
 }

@@ -1,6 +1,9 @@
 package cli
 
 import (
+	"bytes"
+	"context"
+	"errors"
 	"fmt"
 	"io"
 	"net"
@@ -8,6 +11,11 @@ import (
 	"net/url"
 	"strings"
 	"syscall"
+	"time"
+
+	"github.com/micacloud/mica/controlplane/api/auth"
+	"github.com/micacloud/mica/internal/aws/apierr"
+	"github.com/micacloud/mica/internal/client/useragent"
 
 	"github.com/spf13/cobra"
 
@@ -18,7 +26,10 @@ import (
 // running.
 type Server struct {
 	operator.Client
-	Catalog string // the file that extends the image catalog, or empty
+	// Expected means that the operator's commands are meant for this server, even if it is down: this user can open its socket or
+	// its data, or has named its directories.
+	Expected bool
+	Catalog  string // the file that extends the image catalog, or empty
 	// LinkOf returns the network namespace and the link that an interface has if its guest runs on this machine.
 	LinkOf func(vpc, eni string) (namespace, link string)
 }
@@ -33,15 +44,83 @@ func Path(base string, segments ...string) string {
 	return base + "/" + strings.Join(Map(segments, url.PathEscape), "/")
 }
 
-func request(cmd *cobra.Command, method, path string, in, out any) error {
+// operatorAPI returns the client for the operator's requests. It uses the first of these: the profile or endpoint that a flag
+// names, the server on this machine, and the profile that NewAPI finds. The environment does not override the server, because
+// scripts on a server set AWS_PROFILE for other programs.
+func operatorAPI(cmd *cobra.Command) (*operator.Client, error) {
+	here, hereErr := FindServer(cmd)
+	if hereErr == nil && here.Expected && !ChoseCloudByFlag(cmd) {
+		return &here.Client, nil
+	}
+
+	api, err := NewAPI(cmd)
+	switch {
+	case err == nil && !api.IsLocalOperator(cmd):
+		return &operator.Client{Remote: api.sendToOperator}, nil
+	case err != nil && (hereErr != nil || ChoseCloud(cmd) || errors.Is(err, errExpired)):
+		return nil, err
+	}
+	return &here.Client, nil // without a server, its error says what to do
+}
+
+// sendToOperator sends a request of the operator's API to the endpoint.
+func (c *API) sendToOperator(r *http.Request) (*http.Response, error) {
+	if route, _, _ := operator.FindRoute(r.Method, strings.TrimPrefix(r.URL.Path, "/v1/")); route.SocketOnly != "" {
+		return nil, errors.New(apierr.From(route.Refusal()).Message)
+	}
+	var body []byte
+	if r.Body != nil {
+		var err error
+		if body, err = io.ReadAll(r.Body); err != nil {
+			return nil, err
+		}
+	}
+	signed, err := c.SignedRequest(r.Context(), r.Method, r.URL.RequestURI(), body)
+	if err != nil {
+		return nil, err
+	}
+
+	web := *c.HTTP
+	web.Timeout = 0 // a backup or a stream of events can take hours
+	response, err := web.Do(signed)
+	if failed, ok := errors.AsType[*url.Error](err); ok {
+		return nil, fmt.Errorf("cannot reach %s: %v", c.Endpoint, failed.Err) // not wrapped, because IsNoServer is about this machine
+	}
+	return response, err
+}
+
+// SignedRequest returns a request for a path below operator.RemotePrefix.
+func (c *API) SignedRequest(ctx context.Context, method, path string, body []byte) (*http.Request, error) {
+	r, err := http.NewRequestWithContext(ctx, method, c.Endpoint+operator.RemotePrefix+path, bytes.NewReader(body))
+	if err != nil {
+		return nil, err
+	}
+	r.Header.Set("User-Agent", useragent.CLI+"/"+Version)
+	if c.Keys.Token != "" {
+		r.Header.Set("X-Amz-Security-Token", c.Keys.Token)
+	}
+	signer := auth.Signer{AccessKey: c.Keys.AccessKey, Secret: c.Keys.Secret, Region: c.Region, Service: operator.RemoteService}
+	return r, signer.Sign(r, body, time.Now())
+}
+
+// GetHere is Get for the server on this machine, whatever the flags say.
+func GetHere[T any](cmd *cobra.Command, path string) (out T, err error) {
 	s, err := FindServer(cmd)
+	if err == nil {
+		err = s.Do(cmd.Context(), http.MethodGet, path, nil, &out)
+	}
+	return out, err
+}
+
+func request(cmd *cobra.Command, method, path string, in, out any) error {
+	s, err := operatorAPI(cmd)
 	if err != nil {
 		return err
 	}
 	return s.Do(cmd.Context(), method, path, in, out)
 }
 
-// Call sends a request to the operator's socket, and ignores the response. in is the JSON body, or nil.
+// Call sends a request to the operator's API, and ignores the response. in is the JSON body, or nil.
 func Call(cmd *cobra.Command, method, path string, in any) error {
 	return request(cmd, method, path, in, nil)
 }
@@ -91,7 +170,7 @@ func Watch[T any](cmd *cobra.Command, path string, done func(T) (bool, error)) e
 
 // Stream passes the body of a path's response to read.
 func Stream(cmd *cobra.Command, path string, read func(io.Reader) error) error {
-	s, err := FindServer(cmd)
+	s, err := operatorAPI(cmd)
 	if err != nil {
 		return err
 	}
@@ -102,7 +181,7 @@ func Stream(cmd *cobra.Command, path string, read func(io.Reader) error) error {
 	return s.Send(r, read)
 }
 
-// Join returns the connection to a guest that the server offers at a path.
+// Join returns the connection to a guest that the server on this machine offers at a path.
 func Join(cmd *cobra.Command, path string) (net.Conn, error) {
 	s, err := FindServer(cmd)
 	if err != nil {

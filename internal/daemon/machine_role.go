@@ -8,6 +8,9 @@ import (
 	"path/filepath"
 	"strings"
 
+	"github.com/spf13/pflag"
+	"golang.org/x/sys/unix"
+
 	"github.com/micacloud/mica/hostagent/agent/serverlink"
 )
 
@@ -47,6 +50,12 @@ func (c *Config) UnreachableAdvice(err error) string {
 	}
 	return fmt.Sprintf("There is no cloud in %s. Run `mica up` to start a single-machine cloud, or run the command on a "+
 		"server of your cluster", c.DataDir)
+}
+
+// ExpectsServer reports whether this user can open a server's socket or data on this machine, or has named its directories.
+func (c *Config) ExpectsServer(flags *pflag.FlagSet) bool {
+	named := flags.Changed("config") || flags.Changed("data-dir") || flags.Changed("run-dir")
+	return named || unix.Access(c.AdminSocket(), unix.W_OK) == nil || unix.Access(c.raftDir(), unix.W_OK) == nil
 }
 
 // noSecondCloud refuses to begin a cloud on a host of a cluster: both would work on the same

@@ -135,6 +135,14 @@ func withoutSecrets(row any) any {
 		shown := *r
 		shown.Response = nil
 		return &shown
+	case *model.SingleSignOn:
+		shown := *r
+		shown.ClientSecret = hidden
+		return &shown
+	case *model.ConsoleSession:
+		shown := *r
+		shown.Grant = ""
+		return &shown
 	}
 	return row
 }

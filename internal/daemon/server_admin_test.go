@@ -13,6 +13,8 @@ func TestLogHidesSecrets(t *testing.T) {
 	for _, row := range []any{
 		&model.AccessKey{ID: "AKIA", Secret: "s3cret"},
 		&model.Instance{ID: "i-1", UserData: []byte("password=s3cret")},
+		&model.SingleSignOn{ClientSecret: "s3cret"},
+		&model.ConsoleSession{Grant: "s3cret"},
 		&model.ClientToken{ID: "t", Response: []byte("s3cret")},
 	} {
 		b, err := json.Marshal(withoutSecrets(row))

@@ -8,6 +8,8 @@ import (
 	"slices"
 	"time"
 
+	"github.com/micacloud/mica/internal/client/operator"
+
 	"github.com/micacloud/mica/controlplane/api/server"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/base/backoff"
@@ -74,6 +76,9 @@ func (s *serverProcess) serve(ctx context.Context) error {
 		return err
 	}
 	if err := s.serveSerialConsoles(c); err != nil {
+		return err
+	}
+	if err := operator.CheckRoutes(s.admin.Patterns); err != nil {
 		return err
 	}
 	fronts.wg.Go(func() { s.end(s.admin.Serve(c, admin)) })

@@ -69,6 +69,8 @@ type Session struct {
 	Federated string `json:",omitempty"`
 	// Provider is the ARN of the issuer that vouched for who took on the role.
 	Provider string `json:",omitempty"`
+	// Person names who has signed in with single sign-on, for the audit trail. It passes on to the roles that the session assumes.
+	Person string `json:",omitempty"`
 }
 
 // Nobody is the user of a request that nobody signed. It has no account, and may trade an issuer's token for

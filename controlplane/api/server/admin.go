@@ -21,6 +21,9 @@ type Admin struct {
 	mux     *http.ServeMux
 	handler http.Handler
 	log     *slog.Logger
+
+	// Patterns has what HandleFunc was called with.
+	Patterns []string
 }
 
 // NewAdmin returns an Admin with GET /healthz alone.
@@ -32,7 +35,10 @@ func NewAdmin(log *slog.Logger) *Admin {
 }
 
 // HandleFunc adds a function under a pattern of http.ServeMux.
-func (a *Admin) HandleFunc(pattern string, h http.HandlerFunc) { a.mux.HandleFunc(pattern, h) }
+func (a *Admin) HandleFunc(pattern string, h http.HandlerFunc) {
+	a.mux.HandleFunc(pattern, h)
+	a.Patterns = append(a.Patterns, pattern)
+}
 
 // Through has requests go through what wrap makes of the handler. It is called before
 // Serve.

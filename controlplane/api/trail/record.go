@@ -80,7 +80,7 @@ type SessionContext struct {
 		Created string `json:"creationDate"`
 		MFA     string `json:"mfaAuthenticated"`
 	} `json:"attributes"`
-	// SourceIdentity is OperatorSession for the operator's calls in a student's account.
+	// SourceIdentity is the session's Person, or else OperatorSession for the operator's calls in a student's account.
 	SourceIdentity string `json:"sourceIdentity,omitempty"`
 }
 
@@ -145,7 +145,7 @@ func identityOf(who *action.Identity) UserIdentity {
 	}
 	out.Session = new(SessionContext)
 	out.Session.Attributes.Created, out.Session.Attributes.MFA = s.Issued.UTC().Format(timeForm), "false"
-	if who.IsRoot() && s.Name == OperatorSession {
+	if out.Session.SourceIdentity = s.Person; s.Person == "" && who.IsRoot() && s.Name == OperatorSession {
 		out.Session.SourceIdentity = s.Name
 	}
 	if s.Role != "" {

@@ -103,7 +103,7 @@ func (a assumption) session(c *action.Call) (s action.Session, err error) {
 	if a.sourceIdentity != "" && !sessionName.MatchString(a.sourceIdentity) {
 		return s, invalid("SourceIdentity must consist of 2 to 64 letters, digits and the characters +=,.@_-.")
 	}
-	s = action.Session{Name: a.sessionName, Issued: c.Now()}
+	s = action.Session{Name: a.sessionName, Issued: c.Now(), Person: ptr.Val(c.Identity.Session).Person}
 	if s.Tags, err = sessionTags(a.tags); err != nil {
 		return s, err
 	}

@@ -12,6 +12,8 @@ type Class struct {
 	Ended bool
 	// Deleting is set while the accounts are being deleted. The class is removed after the last account.
 	Deleting bool
+	// Teachers has the IDs of the accounts whose root users run the class. None of them is a student's account.
+	Teachers []string `since:"20"`
 
 	// The remaining fields apply to each student. A zero value is no limit.
 	Quotas     map[string]int // by quota name, in every region
@@ -39,6 +41,8 @@ type ClassMember struct {
 	// LinkHash is the SHA-256, in hexadecimal, of the code in the student's unused sign-in link.
 	LinkHash    string
 	LinkExpires time.Time
-	// Joined is when the student last used a link to set a password.
+	// Joined is when the student last used a link to set a password, or first used single sign-on.
 	Joined time.Time
+	// Subject is the issuer and the subject, with a space between them, of the person who uses the account with single sign-on.
+	Subject string `since:"20"`
 }

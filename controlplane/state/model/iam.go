@@ -120,6 +120,9 @@ type ConsoleSession struct {
 	From    string // the client's address
 	Agent   string // the browser's User-Agent
 	Ended   bool   // its credentials are refused
+	Person  string `since:"20,optional"` // who has signed in with single sign-on
+	// Grant has the encrypted credentials of `mica login`, until that command fetches them.
+	Grant string `since:"20"`
 }
 
 // SessionKey seals the session tokens of temporary credentials. The credentials themselves are not stored in rows.

@@ -6,7 +6,7 @@ package schema
 
 // Newest is the newest schema that this program knows. Raise it for a new table, a new field or a new meaning of a field,
 // unless the newest schema has not been released.
-const Newest = 19
+const Newest = 20
 
 // A Feature is something that a schema added.
 type Feature struct{ since int }
@@ -123,4 +123,7 @@ var (
 	KeptHardware   = Feature{19} // SCSI disks, a chosen UUID and watchdogs
 	MemoryPressure = Feature{19} // hosts that are short of memory
 	NextAddresses  = Feature{19} // the addresses to which servers are about to move
+
+	SingleSignOn = Feature{20} // the organization's OpenID provider, and `mica login`
+	Teachers     = Feature{20} // the teachers of a class
 )

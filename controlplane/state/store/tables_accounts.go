@@ -31,6 +31,8 @@ var (
 	ClassMembersByClass = by(ClassMembers, "class", func(r *model.ClassMember) string { return r.Class })
 	ClassMembersByLink  = unique(ClassMembers, "link", func(r *model.ClassMember) string { return r.LinkHash })
 
+	SingleSignOn = Define("single_sign_on", byOperator, func(r *model.SingleSignOn) string { return r.ID }).Since(20)
+
 	// CourseSteps has the progress of each account in the course. Resetting an account keeps these rows.
 	CourseSteps = Define("course_steps", byQuota,
 		func(r *model.CourseStep) string { return Key(r.Account, r.Step) }).Since(12)

@@ -116,7 +116,7 @@ func (r *Remover) finish(tx *store.Tx, a *model.Account) error {
 		return err
 	}
 	if !a.Removal.Reset {
-		return errors.Join(store.ClassMembers.Delete(tx, a.ID), store.Accounts.Delete(tx, a.ID))
+		return errors.Join(forgetGrants(tx, a.ID), store.ClassMembers.Delete(tx, a.ID), store.Accounts.Delete(tx, a.ID))
 	}
 	fresh := &model.Account{
 		ID: a.ID, Name: a.Name, Alias: a.Alias, Created: a.Created, Limited: a.Limited, QuotaSchema: a.QuotaSchema,
@@ -170,4 +170,26 @@ func (r *Remover) emptyBucket(ctx context.Context, b objects.Bucket) (gone bool,
 		}
 	}
 	return true, b.Remove(ctx)
+}
+
+// forgetGrants removes an account from the classes that it teaches and from single sign-on. A later account can have its ID.
+func forgetGrants(tx *store.Tx, account string) error {
+	for _, class := range slices.Collect(store.Classes.List(tx)) {
+		if n := slices.Index(class.Teachers, account); n >= 0 {
+			next := *class
+			next.Teachers = slices.Delete(slices.Clone(class.Teachers), n, n+1)
+			if err := store.Classes.Put(tx, &next); err != nil {
+				return err
+			}
+		}
+	}
+
+	opens := func(g model.SignOnGroup) bool { return g.Account == account }
+	sso := store.SingleSignOn.Get(tx, model.SingleSignOnID)
+	if sso == nil || !slices.ContainsFunc(sso.Groups, opens) {
+		return nil
+	}
+	next := *sso
+	next.Groups = slices.DeleteFunc(slices.Clone(sso.Groups), opens)
+	return store.SingleSignOn.Put(tx, &next)
 }

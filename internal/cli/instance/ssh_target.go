@@ -50,7 +50,7 @@ func findSSHTarget(cmd *cobra.Command, name string, tunnel bool) (*sshTarget, er
 		return nil, err
 	}
 
-	e, adminErr := cli.Get[*operator.Explanation](cmd, cli.Path("/v1/instances", name))
+	e, adminErr := cli.GetHere[*operator.Explanation](cmd, cli.Path("/v1/instances", name))
 	switch {
 	case adminErr == nil:
 		if err != nil && c != nil && !c.IsLocalOperator(cmd) {
@@ -82,7 +82,7 @@ func serverTarget(cmd *cobra.Command, e *operator.Explanation, tunnel bool) (*ss
 		t.preferUser(e.Record.Tags[model.TagLoginUser])
 	}
 	t.hostKeys = func() []string {
-		on, _ := cli.Get[operator.HostKeys](cmd, cli.Path("/v1/instances", i.ID, "host-keys"))
+		on, _ := cli.GetHere[operator.HostKeys](cmd, cli.Path("/v1/instances", i.ID, "host-keys"))
 		return on.Keys
 	}
 	if t.address != "" && !tunnel {

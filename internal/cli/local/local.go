@@ -35,7 +35,7 @@ func findServer(cmd *cobra.Command) (*cli.Server, error) {
 	linkOf := func(vpc, eni string) (string, string) {
 		return plan.NamespaceName(cfg.NamePrefix, vpc), plan.TapName(cfg.NamePrefix, eni)
 	}
-	return &cli.Server{Client: socket, Catalog: cfg.Catalog, LinkOf: linkOf}, nil
+	return &cli.Server{Client: socket, Expected: cfg.ExpectsServer(cmd.Flags()), Catalog: cfg.Catalog, LinkOf: linkOf}, nil
 }
 
 // OnConfig makes a command run with the settings from its flags, the environment and the files.

@@ -71,7 +71,7 @@ func (o awsConfigOptions) run(cmd *cobra.Command) error {
 	if o.importFrom != "" {
 		a, err = o.importAccess(cmd)
 	} else {
-		a, err = cli.Get[operator.Access](cmd, "/v1/access")
+		a, err = cli.GetHere[operator.Access](cmd, "/v1/access")
 	}
 	if err != nil {
 		return err
@@ -148,7 +148,7 @@ type exportedProfile struct {
 }
 
 func exportProfile(cmd *cobra.Command, endpoint string) error {
-	a, err := cli.Get[operator.Access](cmd, "/v1/access")
+	a, err := cli.GetHere[operator.Access](cmd, "/v1/access")
 	if err != nil {
 		return err
 	}

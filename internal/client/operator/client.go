@@ -19,11 +19,13 @@ import (
 // URL precedes the path of a request. The socket ignores its host.
 const URL = "http://mica"
 
-// Client calls the server on this machine. It keeps no connection between requests. A refusal is an *Error.
+// Client calls the server on this machine, or a server on another machine. It keeps no connection between requests. A refusal is an *Error.
 type Client struct {
 	Socket string
 	// Advice says what to do about an error in connecting to the socket.
 	Advice func(error) string
+	// Remote, if it is set, sends a request in place of the socket.
+	Remote func(*http.Request) (*http.Response, error)
 }
 
 // Do sends in as JSON, and decodes the response into out. Either may be nil.
@@ -51,16 +53,13 @@ func (c *Client) Do(ctx context.Context, method, path string, in, out any) error
 
 // Send sends a request, and passes the body of a successful response to read.
 func (c *Client) Send(r *http.Request, read func(io.Reader) error) error {
-	web := http.Client{Transport: &http.Transport{
-		DisableKeepAlives:     true,
-		ExpectContinueTimeout: time.Minute, // so that a request with Expect is refused before its body is sent
-		DialContext: func(ctx context.Context, _, _ string) (net.Conn, error) {
-			return new(net.Dialer).DialContext(ctx, "unix", c.Socket)
-		},
-	}}
-	response, err := web.Do(r)
+	send := c.overSocket
+	if c.Remote != nil {
+		send = c.Remote
+	}
+	response, err := send(r)
 	if err != nil {
-		return c.unreachable(err)
+		return err
 	}
 	defer response.Body.Close()
 
@@ -70,6 +69,21 @@ func (c *Client) Send(r *http.Request, read func(io.Reader) error) error {
 		return &Error{Code: code, Status: response.StatusCode, Message: strings.TrimSpace(string(text))}
 	}
 	return read(response.Body)
+}
+
+func (c *Client) overSocket(r *http.Request) (*http.Response, error) {
+	web := http.Client{Transport: &http.Transport{
+		DisableKeepAlives:     true,
+		ExpectContinueTimeout: time.Minute, // so that a request with Expect is refused before its body is sent
+		DialContext: func(ctx context.Context, _, _ string) (net.Conn, error) {
+			return new(net.Dialer).DialContext(ctx, "unix", c.Socket)
+		},
+	}}
+	response, err := web.Do(r)
+	if err != nil {
+		return nil, c.unreachable(err)
+	}
+	return response, nil
 }
 
 // Join returns the connection to a guest that the server offers at a path.

@@ -1414,6 +1414,7 @@ export interface Class {
   readonly "currency": string;
   readonly "max_run_time": string;
   readonly "idle_stop": string;
+  readonly "teachers": ReadonlyArray<string> | null;
 }
 
 export interface ClassDetails {
@@ -1429,6 +1430,7 @@ export interface ClassDetails {
   readonly "currency": string;
   readonly "max_run_time": string;
   readonly "idle_stop": string;
+  readonly "teachers": ReadonlyArray<string> | null;
 }
 
 export interface ClassStopped {
@@ -1763,6 +1765,9 @@ export interface Session {
   readonly "ends": string;
   readonly "regions": ReadonlyArray<string> | null;
   readonly "operator": boolean;
+  readonly "account_name"?: string;
+  readonly "person"?: string;
+  readonly "teaches"?: ReadonlyArray<string>;
   readonly "visit"?: Visit;
 }
 
