@@ -14,7 +14,6 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/micacloud/mica/internal/base/units/unitflag"
 	"github.com/micacloud/mica/internal/cli"
 	"github.com/micacloud/mica/internal/cli/account"
 	"github.com/micacloud/mica/internal/cli/backup"
@@ -77,11 +76,9 @@ func root() *cobra.Command {
 		course.Command(account.CourseProgressCommand()), lab.Command(), versionCommand())
 
 	groupCommands(c)
+	c.SetHelpTemplate(helpTemplate)
 	for _, sub := range allCommands(c) {
-		unitflag.Extend(sub.Flags())
-		unitflag.Extend(sub.PersistentFlags())
-		refuseUnknown(sub)
-		completeNames(sub)
+		applyGrammar(sub)
 	}
 	return c
 }

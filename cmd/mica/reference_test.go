@@ -12,6 +12,7 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
+	"github.com/micacloud/mica/internal/cli"
 	"github.com/micacloud/mica/internal/test/require"
 )
 
@@ -42,6 +43,7 @@ func commandsPage(r *cobra.Command) string {
 		fmt.Fprintf(&b, "| [`mica %s`](#mica-%[1]s) | %s |\n", c.Name(), plainText(c.Short))
 	}
 	b.WriteString("\nEvery command accepts these flags:\n\n" + flagTable(r.PersistentFlags()))
+	b.WriteString("\nEvery command also accepts these flags, unless its section says that it cannot use a profile:\n\n" + flagTable(profileFlags))
 	for _, c := range available(r) {
 		describeCommand(&b, c, "##")
 	}
@@ -62,18 +64,38 @@ func describeCommand(b *strings.Builder, c *cobra.Command, level string) {
 		help += "\n\n" + strings.TrimSpace(c.Long)
 	}
 	fmt.Fprintf(b, "\n```text\n%s\n```\n", help)
+	if len(c.Aliases) > 0 {
+		fmt.Fprintf(b, "\nAliases: `%s`\n", strings.Join(c.Aliases, "`, `"))
+	}
+	if restriction := c.Annotations[cli.RestrictionKey]; restriction != "" {
+		fmt.Fprintf(b, "\n%s\n", plainText(restriction))
+	}
 	if c.Example != "" {
 		fmt.Fprintf(b, "\n```sh\n%s\n```\n",
 			strings.TrimPrefix(strings.ReplaceAll("\n"+strings.Trim(c.Example, "\n"), "\n  ", "\n"), "\n"))
 	}
 	if c.Parent() == c.Root() && slices.Contains(daemons, c.Name()) {
 		b.WriteString("\nIts flags are listed in [Settings](settings.md).\n")
-	} else if c.LocalFlags().HasAvailableFlags() {
-		b.WriteString("\n" + flagTable(c.LocalFlags()))
+	} else if own := ownFlags(c); own.HasAvailableFlags() {
+		b.WriteString("\n" + flagTable(own))
 	}
 	for _, sub := range available(c) {
 		describeCommand(b, sub, "###")
 	}
+}
+
+// profileFlags are the flags that choose a cloud.
+var profileFlags = cli.WithProfile(new(cobra.Command)).Flags()
+
+// ownFlags returns a command's flags, without those that the top of the page describes.
+func ownFlags(c *cobra.Command) *pflag.FlagSet {
+	own := pflag.NewFlagSet("", pflag.ContinueOnError)
+	c.LocalFlags().VisitAll(func(f *pflag.Flag) {
+		if common := profileFlags.Lookup(f.Name); common == nil || common.Usage != f.Usage {
+			own.AddFlag(f)
+		}
+	})
+	return own
 }
 
 func flagTable(flags *pflag.FlagSet) string {

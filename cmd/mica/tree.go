@@ -1,7 +1,6 @@
 package main
 
 import (
-	"fmt"
 	"slices"
 	"strings"
 
@@ -93,23 +92,4 @@ func courseNames(*cobra.Command) (names []string) {
 		}
 	}
 	return names
-}
-
-// refuseUnknown makes a mistyped subcommand an error at every level: cobra prints the help
-// and ends with 0 for those below the first, and a script would go on.
-func refuseUnknown(c *cobra.Command) {
-	if c.Runnable() || !c.HasSubCommands() {
-		return
-	}
-	c.RunE = func(c *cobra.Command, args []string) error {
-		if len(args) == 0 {
-			return c.Help()
-		}
-		hint := ""
-		if like := c.SuggestionsFor(args[0]); len(like) > 0 {
-			hint = fmt.Sprintf("; did you mean %q?", like[0])
-		}
-		return fmt.Errorf("%q has no command %q%s (see %s --help)", c.CommandPath(), args[0], hint, c.CommandPath())
-	}
-	c.SuggestionsMinimumDistance = 2
 }

@@ -15,6 +15,7 @@ import (
 	"time"
 
 	"github.com/spf13/cobra"
+	"github.com/spf13/pflag"
 	"gopkg.in/ini.v1"
 
 	"github.com/micacloud/mica/internal/client"
@@ -31,13 +32,14 @@ type API struct {
 	Keys     client.Credentials
 }
 
-// WithProfile adds the flags that choose the endpoint and the credentials.
+// WithProfile adds the flags that choose the endpoint and the credentials. A command keeps its own flags with these names.
 func WithProfile(c *cobra.Command) *cobra.Command {
-	f := c.Flags()
+	var f pflag.FlagSet
 	f.String("profile", "",
 		"`name` of the AWS profile to use (default: AWS_PROFILE, or mica; root on a server needs none)")
 	f.String("endpoint-url", "", "`URL` of the API (default: AWS_ENDPOINT_URL, or the profile's endpoint)")
 	f.String("region", "", "`region` to use (default: AWS_REGION, or the profile's region)")
+	c.Flags().AddFlagSet(&f)
 	return c
 }
 

@@ -32,6 +32,19 @@ func Group(c *cobra.Command, subcommands ...*cobra.Command) *cobra.Command {
 	return c
 }
 
+func annotate(c *cobra.Command, key, value string) {
+	if c.Annotations == nil {
+		c.Annotations = map[string]string{}
+	}
+	c.Annotations[key] = value
+}
+
+// UsageError adds a command's usage line and examples to an error about its command line.
+func UsageError(cmd *cobra.Command, err error) error {
+	example := Either(cmd.Example == "", "  "+cmd.CommandPath(), cmd.Example)
+	return fmt.Errorf("%w\n\nUsage:\n  %s\n\nExamples:\n%s", err, cmd.UseLine(), example)
+}
+
 // String returns a string flag, or "" if the command does not have the flag.
 func String(cmd *cobra.Command, flag string) string {
 	value, _ := cmd.Flags().GetString(flag)

@@ -3,13 +3,11 @@ package cli
 import (
 	"context"
 	"errors"
-	"fmt"
 	"io"
 	"os"
 	"os/user"
 	"path/filepath"
 	"strconv"
-	"strings"
 
 	"github.com/spf13/cobra"
 	"golang.org/x/term"
@@ -50,37 +48,6 @@ func ReadInput(cmd *cobra.Command, name string, limit int64) ([]byte, error) {
 
 // OnTerminal reports whether a person can answer on standard input.
 func OnTerminal() bool { return term.IsTerminal(int(os.Stdin.Fd())) }
-
-// WithYes adds the flag --yes to a command. The shorthand may be empty.
-func WithYes(c *cobra.Command, shorthand string) *cobra.Command {
-	c.Flags().BoolP("yes", shorthand, false, "do not ask for confirmation")
-	return c
-}
-
-// Confirm reports whether the command line has --yes, or the user answers a question with yes. Ctrl-C means no.
-func Confirm(cmd *cobra.Command, question string) bool {
-	if Bool(cmd, "yes") {
-		return true
-	}
-
-	cmd.PrintErrf("%s [yes/no] ", question)
-	answer, _ := Interruptible(cmd, func() (word string, err error) {
-		_, err = fmt.Fscanln(cmd.InOrStdin(), &word)
-		return word, err
-	})
-	return strings.EqualFold(answer, "yes")
-}
-
-// AskToProceed returns nil if the command line has --yes, or the user agrees on a terminal.
-func AskToProceed(cmd *cobra.Command, question string) error {
-	switch {
-	case !Bool(cmd, "yes") && !OnTerminal():
-		return errors.New("nothing was changed, because there is no terminal to ask for confirmation; add --yes")
-	case !Confirm(cmd, question):
-		return errors.New("canceled; nothing was changed")
-	}
-	return nil
-}
 
 // SudoUser returns the user who ran this command through sudo, or nil.
 func SudoUser() *user.User {

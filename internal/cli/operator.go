@@ -10,7 +10,6 @@ import (
 	"net/http"
 	"net/url"
 	"strings"
-	"syscall"
 	"time"
 
 	"github.com/micacloud/mica/controlplane/api/auth"
@@ -35,9 +34,7 @@ type Server struct {
 }
 
 // FindServer reads this machine's settings. A program that can run a server replaces it; see package local.
-var FindServer = func(*cobra.Command) (*Server, error) {
-	return nil, fmt.Errorf("this program cannot reach a server on this machine: %w", syscall.ENOENT)
-}
+var FindServer = func(*cobra.Command) (*Server, error) { return nil, operator.ErrOnlyClient }
 
 // Path appends escaped segments to a path of the operator's API.
 func Path(base string, segments ...string) string {
@@ -48,19 +45,28 @@ func Path(base string, segments ...string) string {
 // names, the server on this machine, and the profile that NewAPI finds. The environment does not override the server, because
 // scripts on a server set AWS_PROFILE for other programs.
 func operatorAPI(cmd *cobra.Command) (*operator.Client, error) {
-	here, hereErr := FindServer(cmd)
-	if hereErr == nil && here.Expected && !ChoseCloudByFlag(cmd) {
+	here, err := FindServer(cmd)
+	switch onlyHere := cmd.Annotations[hereKey] != ""; {
+	case err != nil && onlyHere:
+		return nil, err
+	case err == nil && (onlyHere || here.Expected && !ChoseCloudByFlag(cmd)):
 		return &here.Client, nil
 	}
 
 	api, err := NewAPI(cmd)
 	switch {
-	case err == nil && !api.IsLocalOperator(cmd):
-		return &operator.Client{Remote: api.sendToOperator}, nil
-	case err != nil && (hereErr != nil || ChoseCloud(cmd) || errors.Is(err, errExpired)):
+	case err != nil:
 		return nil, err
+	case api.IsLocalOperator(cmd):
+		return &here.Client, nil
 	}
-	return &here.Client, nil // without a server, its error says what to do
+	return &operator.Client{Remote: api.sendToOperator}, nil
+}
+
+// IsRemote reports whether the operator's requests of a command go to a profile's endpoint, and not to the socket.
+func IsRemote(cmd *cobra.Command) bool {
+	c, err := operatorAPI(cmd)
+	return err == nil && c.Remote != nil
 }
 
 // sendToOperator sends a request of the operator's API to the endpoint.
@@ -80,6 +86,7 @@ func (c *API) sendToOperator(r *http.Request) (*http.Response, error) {
 		return nil, err
 	}
 
+	signed.Close = true // each request has its own client, so an idle connection would never be used again
 	web := *c.HTTP
 	web.Timeout = 0 // a backup or a stream of events can take hours
 	response, err := web.Do(signed)

@@ -43,7 +43,7 @@ func WithJSON(c *cobra.Command) *cobra.Command {
 
 // WithCompactJSON is WithJSON for the commands that have always printed their JSON on one line.
 func WithCompactJSON(c *cobra.Command) *cobra.Command {
-	c.Annotations = map[string]string{"json": "compact"}
+	annotate(c, "json", "compact")
 	return WithJSON(c)
 }
 

@@ -9,6 +9,7 @@ import (
 	"os"
 	"reflect"
 	"slices"
+	"strconv"
 	"strings"
 	"time"
 
@@ -93,6 +94,12 @@ func assignField(field reflect.Value, value pflag.Value) {
 	if value.Type() == "duration" { // unitflag wraps the value
 		d, _ := time.ParseDuration(value.String())
 		field.SetInt(int64(d))
+		return
+	}
+
+	if value.Type() == "float64" { // likewise
+		x, _ := strconv.ParseFloat(value.String(), 64)
+		field.SetFloat(x)
 		return
 	}
 

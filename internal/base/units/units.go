@@ -79,7 +79,7 @@ var sizePattern = regexp.MustCompile(`^(\d{1,9}(?:\.\d+)?)\s*([MGT])(?:I?B|I)?$`
 
 // ParseMiB reads a size such as 512M, 6G, 1.5GiB or "6 GB", and rounds it up to MiB. All units are powers of 1024.
 func ParseMiB(text string) (int64, error) {
-	if m := sizePattern.FindStringSubmatch(strings.ToUpper(strings.TrimSpace(text))); m != nil {
+	if m := sizePattern.FindStringSubmatch(strings.ToUpper(withDecimalPoint(strings.TrimSpace(text)))); m != nil {
 		if n, _ := strconv.ParseFloat(m[1], 64); n > 0 { // the pattern allows only numbers
 			return int64(math.Ceil(n * map[string]float64{"M": 1, "G": 1 << 10, "T": 1 << 20}[m[2]])), nil
 		}
@@ -89,16 +89,23 @@ func ParseMiB(text string) (int64, error) {
 
 // ParseAmount reads an amount of money without a currency. It accepts a decimal comma, unless that could separate thousands.
 func ParseAmount(text string) (float64, error) {
-	number := strings.TrimSpace(text)
-	if whole, fraction, found := strings.Cut(number, ","); found && (whole == "0" || len(fraction) != 3) {
-		number = whole + "." + fraction
-	}
-
-	x, err := strconv.ParseFloat(number, 64)
+	x, err := strconv.ParseFloat(withDecimalPoint(strings.TrimSpace(text)), 64)
 	if err != nil || math.IsNaN(x) || math.IsInf(x, 0) {
 		return 0, fmt.Errorf("%q is not a number without a currency or thousands separator, such as 12.50", text)
 	}
 	return x, nil
+}
+
+var decimalComma = regexp.MustCompile(`\d*,\d*`)
+
+// withDecimalPoint replaces the decimal commas of a text. It keeps a comma that could separate thousands.
+func withDecimalPoint(text string) string {
+	return decimalComma.ReplaceAllStringFunc(text, func(number string) string {
+		if whole, fraction, _ := strings.Cut(number, ","); whole == "0" || len(fraction) != 3 {
+			return whole + "." + fraction
+		}
+		return number
+	})
 }
 
 // Count returns a number with its noun, as in "1 host" and "2 hosts".

@@ -23,7 +23,7 @@ func TestParseDuration(t *testing.T) {
 }
 
 func TestParseSizesAndAmounts(t *testing.T) {
-	for text, want := range map[string]int64{"512M": 512, "1.5GiB": 1536, "6 gb": 6144, "2T": 2 << 20, "6": 0, "": 0, "G": 0, "0G": 0, "-1G": 0} {
+	for text, want := range map[string]int64{"512M": 512, "1.5GiB": 1536, "1,5G": 1536, "1,024M": 0, "6 gb": 6144, "2T": 2 << 20, "6": 0, "": 0, "G": 0, "0G": 0, "-1G": 0} {
 		if got, err := ParseMiB(text); got != want || (err == nil) != (want != 0) {
 			t.Errorf("%q is %d MiB, %v; want %d", text, got, err, want)
 		}

@@ -114,6 +114,7 @@ func accountKeyCommand() *cobra.Command {
 func accountEndKeyCommand() *cobra.Command {
 	return &cobra.Command{
 		Use: "end-key KEY-ID", Short: "Revoke an access key immediately", Args: cobra.ExactArgs(1),
+		Example: "  mica account end-key AKIAIOSFODNN7EXAMPLE",
 		Long: "Revoke a root or IAM user access key without creating a replacement. Every server rejects the key immediately,\n" +
 			"including on open connections.",
 		RunE: func(cmd *cobra.Command, args []string) error {

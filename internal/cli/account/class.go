@@ -104,7 +104,8 @@ func classListCommand() *cobra.Command {
 func classShowCommand() *cobra.Command {
 	return &cobra.Command{
 		Use: "show CLASS", Short: "Show a class's settings, and each student's resources, spending and progress",
-		Args: cobra.ExactArgs(1),
+		Args:    cobra.ExactArgs(1),
+		Example: "  mica class show cloud-101",
 		RunE: func(cmd *cobra.Command, args []string) error {
 			return cli.Show(cmd, classPath(args[0], "students"), printStudents)
 		},

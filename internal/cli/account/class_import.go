@@ -46,7 +46,7 @@ func classImportCommand() *cobra.Command {
 		"suspend the accounts of students who are not in the file")
 	c.Flags().StringVar(&in.ValidFor, "valid-for", "", validForHelp)
 	c.Flags().BoolVar(&in.DryRun, "dry-run", false, "only show the differences")
-	return cli.WithYes(c, "y")
+	return cli.WithYes(c)
 }
 
 func importRoster(cmd *cobra.Command, path string, in adminapi.RosterImport) error {

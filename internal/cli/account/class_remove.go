@@ -16,7 +16,8 @@ import (
 func classStopCommand() *cobra.Command {
 	return &cobra.Command{
 		Use: "stop CLASS", Short: "Stop all instances of a class", Args: cobra.ExactArgs(1),
-		Long: "Stop every student's instances, as `mica account stop` does. The students can start them again.",
+		Example: "  mica class stop cloud-101",
+		Long:    "Stop every student's instances, as `mica account stop` does. The students can start them again.",
 		RunE: func(cmd *cobra.Command, args []string) error {
 			out, err := cli.Post[adminapi.ClassStopped](cmd, classPath(args[0], "stop"), nil)
 			return cli.Result(cmd, out, err, func() { cli.Printf(cmd, "instances stopping: %d\n", len(out.Stopped)) })

@@ -94,6 +94,7 @@ func quotaRequestsCommand() *cobra.Command {
 func quotaAnswerCommand(verb, short string) *cobra.Command {
 	return &cobra.Command{
 		Use: verb + " REQUEST", Short: short, Args: cobra.ExactArgs(1),
+		Example: "  mica quota " + verb + " 5f2b9c1e7a3d4086b1c2d3e4f5a60718",
 		RunE: func(cmd *cobra.Command, args []string) error {
 			return cli.Call(cmd, http.MethodPost, "/v1/quotas",
 				adminapi.QuotaGrant{Request: args[0], Deny: verb == "deny"})

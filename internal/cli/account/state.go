@@ -32,6 +32,7 @@ func accountStateCommands() []*cobra.Command {
 		suspend, stop,
 		changeAccountCommand(&cobra.Command{
 			Use: "resume ACCOUNT", Short: "End an account's suspension, without starting its instances",
+			Example: "  mica account resume research",
 		}),
 		removalCommand(&cobra.Command{
 			Use: "reset ACCOUNT", Short: "Delete all resources of an account, and keep the account",
@@ -71,7 +72,7 @@ func removalCommand(c *cobra.Command, run func(*cobra.Command, []string) error) 
 	c.RunE = run
 	c.Flags().Bool("dry-run", false, "only list what would be deleted")
 	c.Flags().Bool("no-wait", false, "return as soon as the work has begun")
-	return cli.WithJSON(cli.WithYes(c, "y"))
+	return cli.WithJSON(cli.WithYes(c))
 }
 
 // textOutput returns where a removal describes its work. With --json, standard output has only the JSON.

@@ -17,8 +17,8 @@ import (
 
 // DeleteCommand returns `mica image delete`.
 func DeleteCommand() *cobra.Command {
-	return cli.WithYes(cli.OnAPI(&cobra.Command{
-		Use: "delete IMAGE", Aliases: []string{"rm"}, Short: "Delete an image and its snapshots",
+	return cli.WithYesOr(cli.OnAPI(&cobra.Command{
+		Use: "delete IMAGE", Short: "Delete an image and its snapshots",
 		Args: cobra.ExactArgs(1),
 		Long: "Deregister an image of your account, and delete the snapshots that only this image uses. IMAGE is the image's\n" +
 			"name or ID. Existing instances are not affected. The command uses an account's access key, so it works from any\n" +
@@ -34,11 +34,11 @@ func DeleteCommand() *cobra.Command {
 		question := fmt.Sprintf("Delete %s (%s) and its snapshots? %s will no longer be able to launch it. "+
 			"Existing instances are not affected.",
 			*image.Name, *image.ImageId, who)
-		if !cli.Confirm(cmd, question) {
-			return errors.New("the image was not deleted; answer yes, or add --yes")
+		if err := cli.AskToProceed(cmd, question); err != nil {
+			return fmt.Errorf("the image was not deleted: %w", err)
 		}
 		return deleteImage(cmd, api, image)
-	}), "")
+	}), cli.ReadsAnswer)
 }
 
 // ownImage returns the caller's image with an ID or a name.

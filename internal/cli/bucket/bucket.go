@@ -26,7 +26,7 @@ func Command() *cobra.Command {
 
 func listCommand() *cobra.Command {
 	return cli.WithJSON(&cobra.Command{
-		Use: "list", Aliases: []string{"ls"}, Short: "List the buckets with their stores, sizes and damage", Args: cobra.NoArgs,
+		Use: "list", Short: "List the buckets with their stores, sizes and damage", Args: cobra.NoArgs,
 		RunE: func(cmd *cobra.Command, _ []string) error { return cli.Show(cmd, path, printBuckets) },
 	})
 }
@@ -79,6 +79,7 @@ func size(bytes int64) string {
 func scrubCommand() *cobra.Command {
 	return cli.WithJSON(&cobra.Command{
 		Use: "scrub [BUCKET]", Short: "Read all data of a bucket, or of all buckets, and report damage", Args: cobra.MaximumNArgs(1),
+		Example: "  mica bucket scrub photos",
 		Long: "Read all data and compare it with its checksums, at the full speed of the disk. The command fails if it finds\n" +
 			"damage, or cannot read a bucket. An external store checks its own disks.",
 		RunE: func(cmd *cobra.Command, names []string) error {

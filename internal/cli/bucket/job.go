@@ -48,7 +48,7 @@ func moveCommand() *cobra.Command {
 	}
 	c.Flags().StringVar(&to, "to", "", "`store` to move to: a location in this server's settings, or an ID from mica bucket list")
 	_ = c.MarkFlagRequired("to") // the flag exists
-	return WithJobFlags(cli.WithYes(c, "y"))
+	return WithJobFlags(cli.WithYes(c))
 }
 
 // WithJobFlags adds the flags that Follow reads.
@@ -76,7 +76,8 @@ func Follow(cmd *cobra.Command, j backup.BucketJob, err error) error {
 func waitCommand() *cobra.Command {
 	return cli.WithJSON(&cobra.Command{
 		Use: "wait BUCKET", Short: "Follow the move or restore of a bucket, and show its outcome", Args: cobra.ExactArgs(1),
-		RunE: func(cmd *cobra.Command, args []string) error { return wait(cmd, args[0], nil) },
+		Example: "  mica bucket wait photos",
+		RunE:    func(cmd *cobra.Command, args []string) error { return wait(cmd, args[0], nil) },
 	})
 }
 
@@ -128,6 +129,7 @@ func progress(j backup.BucketJob) string {
 func cancelCommand() *cobra.Command {
 	return &cobra.Command{
 		Use: "cancel BUCKET", Short: "Cancel the move or restore of a bucket", Args: cobra.ExactArgs(1),
+		Example: "  mica bucket cancel photos",
 		Long: "A canceled move leaves the bucket in its old store, and deletes the new copy. If a move cannot reach the copy\n" +
 			"that it has to delete, this command leaves that copy behind. A canceled restore keeps what it has added.",
 		RunE: func(cmd *cobra.Command, args []string) error {

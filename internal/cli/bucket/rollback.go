@@ -20,6 +20,7 @@ import (
 func rollBackCommand() *cobra.Command {
 	return local.OnConfig(&cobra.Command{
 		Use: "roll-back [DIRECTORY...]", Short: "Prepare this server's buckets for a release before schema 16, while the server is stopped",
+		Example: "  mica bucket roll-back /srv/buckets",
 		Long: "Turn the buckets in this server's directories back into plain files, before you reinstall the old release.\n" +
 			"Name the directories that are not in the configuration file.\n" +
 			"If a directory is shared, stop all servers first. Multipart uploads that began after the upgrade are dropped.",

@@ -24,7 +24,7 @@ func addressCommand() *cobra.Command {
 		RunE: func(cmd *cobra.Command, args []string) error { return setAddress(cmd, args[0]) },
 	}
 	unset := &cobra.Command{
-		Use: "unset", Short: "Remove the cluster's API address", Args: cobra.NoArgs,
+		Use: "delete", Aliases: []string{"unset"}, Short: "Remove the cluster's API address", Args: cobra.NoArgs,
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			return cli.Report(cmd, host.ExplainOldLeader(cli.Call(cmd, http.MethodDelete, cluster.PathAPIAddress, nil)),
 				"The cluster has no API address. Run `mica aws-config` again to update your profile.\n")

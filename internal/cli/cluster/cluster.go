@@ -46,7 +46,7 @@ func clusterStatusCommand() *cobra.Command {
 
 func clusterMembersCommand() *cobra.Command {
 	return cli.WithJSON(&cobra.Command{
-		Use: "members", Short: "List the servers and hosts that have joined, and whether they may connect",
+		Use: "list", Aliases: []string{"members"}, Short: "List the servers and hosts that have joined, and whether they may connect",
 		Args: cobra.NoArgs,
 		RunE: func(cmd *cobra.Command, _ []string) error { return cli.Show(cmd, "/v1/members", printMembers) },
 	})
@@ -68,8 +68,9 @@ can impersonate a server to hosts and API clients. If you no longer control its 
 func clusterRemoveCommand() *cobra.Command {
 	var force, lost, dryRun bool
 	c := &cobra.Command{
-		Use: "remove SERVER|HOST", Short: "Permanently remove a server or a host from the cluster",
-		Args: cobra.ExactArgs(1),
+		Use: "delete SERVER|HOST", Short: "Permanently remove a server or a host from the cluster",
+		Args:    cobra.ExactArgs(1),
+		Example: "  mica cluster delete s3 --dry-run",
 		Long: "Remove a server or a host from the cluster. Its certificate is rejected immediately, including on open\n" +
 			"connections, and a server loses its vote. A server that is needed for the quorum is removed only with --force.\n" +
 			"A server that has the only copy of S3 buckets or images is removed only with --lost. They then return to their\n" +
@@ -116,7 +117,8 @@ func removeMember(cmd *cobra.Command, path string) (cluster.Removal, error) {
 func forgetKeyCommand() *cobra.Command {
 	return &cobra.Command{
 		Use: "forget-key SERVER|HOST", Short: "Accept a new key from a member that lost its key",
-		Args: cobra.ExactArgs(1),
+		Args:    cobra.ExactArgs(1),
+		Example: "  mica cluster forget-key s2",
 		Long: "Forget a member's key and accept the next key that is presented for that member. Use this for a server that\n" +
 			"lost its pki directory: the server creates a new certificate, which the other servers reject until you run\n" +
 			"this command. Make sure that no other machine can connect as that member first.",

@@ -18,8 +18,9 @@ import (
 
 func tokenCommand() *cobra.Command {
 	revoke := &cobra.Command{
-		Use: "revoke TOKEN-ID", Short: "Revoke a join token; members that already joined are not affected",
-		Args: cobra.ExactArgs(1),
+		Use: "delete TOKEN-ID", Aliases: []string{"revoke"}, Short: "Revoke a join token; members that already joined are not affected",
+		Args:    cobra.ExactArgs(1),
+		Example: "  mica token delete k3j9x2",
 		RunE: func(cmd *cobra.Command, args []string) error {
 			return cli.Call(cmd, http.MethodDelete, cli.Path("/v1/tokens", args[0]), nil)
 		},
@@ -147,7 +148,7 @@ func ensureClusterPort(cmd *cobra.Command, role string) (string, error) {
 		}
 		question := "No other machine can join yet. Open the cluster port on " + address +
 			"? Mica restarts, and instances keep running."
-		if !cli.OnTerminal() || !cli.Confirm(cmd, question) {
+		if cli.AskToProceed(cmd, question) != nil {
 			return "", fmt.Errorf("no other machine can join yet, because the cluster port is closed. To open it, "+
 				"add --cluster-listen %s to this command; Mica then restarts, and instances keep running", address)
 		}

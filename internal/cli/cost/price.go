@@ -21,7 +21,7 @@ func priceCommand() *cobra.Command {
 		Long: "An instance costs its vCPUs and its memory, unless its type has its own price. A change applies from now on.",
 	}
 	c.AddCommand(priceSetCommand(), cli.WithJSON(&cobra.Command{
-		Use: "ls", Aliases: []string{"list"}, Short: "List the prices", Args: cobra.NoArgs,
+		Use: "list", Short: "List the prices", Args: cobra.NoArgs,
 		RunE: func(cmd *cobra.Command, _ []string) error { return requestPrices(cmd, http.MethodGet, nil) },
 	}))
 	return c
@@ -83,7 +83,7 @@ func offeringCommand() *cobra.Command {
 		Long: "An account that buys an offering pays for its whole term, and gets a discount on the instances that it covers.",
 	}
 	return cli.Group(c, offeringAddCommand(),
-		offeringTable(&cobra.Command{Use: "ls", Aliases: []string{"list"}, Short: "List the offerings"},
+		offeringTable(&cobra.Command{Use: "list", Short: "List the offerings"},
 			adminapi.PathOfferings,
 			cli.Row{"id", "offering"}, func(o adminapi.OfferingView) cli.Row { return cli.Row{o.ID, o.Description} }),
 		offeringTable(&cobra.Command{Use: "purchases", Short: "List what all accounts have bought"},
@@ -93,7 +93,7 @@ func offeringCommand() *cobra.Command {
 				return cli.Row{p.ID, cli.Printable(p.AccountName), p.Offering.Description, p.Count,
 					fmt.Sprintf("%.4f", p.Hourly), p.State, p.End.Format(time.RFC3339)}
 			}),
-		offeringAction("rm OFFERING", "Withdraw an offering; its purchases continue", adminapi.PathOfferings, "remove"),
+		offeringAction("delete OFFERING", "Withdraw an offering; its purchases continue", adminapi.PathOfferings, "remove"),
 		offeringAction("end PURCHASE", "End a purchase now, and refund the rest of its upfront fee",
 			adminapi.PathCommitments, "end"))
 }
@@ -150,7 +150,7 @@ func offeringTable[T any](c *cobra.Command, path string, header cli.Row, row fun
 // offeringAction returns a command that posts to a verb below the ID in its argument.
 func offeringAction(use, short, path, verb string) *cobra.Command {
 	return &cobra.Command{
-		Use: use, Short: short, Args: cobra.ExactArgs(1),
+		Use: use, Short: short, Args: cobra.ExactArgs(1), Example: "  mica offering " + strings.Fields(use)[0] + " 7d3f1a52-9c4e-4b8a-a6d1-2f0e5c8b9a47",
 		RunE: func(cmd *cobra.Command, args []string) error {
 			return cli.Call(cmd, http.MethodPost, cli.Path(path, args[0], verb), nil)
 		},

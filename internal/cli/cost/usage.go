@@ -150,7 +150,8 @@ func budgetSetCommand() *cobra.Command {
 
 func budgetRemoveCommand() *cobra.Command {
 	return &cobra.Command{
-		Use: "remove ACCOUNT", Short: "Remove an account's budget", Args: cobra.ExactArgs(1),
+		Use: "delete ACCOUNT", Short: "Remove an account's budget", Args: cobra.ExactArgs(1),
+		Example: "  mica budget delete research",
 		RunE: func(cmd *cobra.Command, args []string) error {
 			return cli.Call(cmd, http.MethodDelete, budgetPath(args[0]), nil)
 		},

@@ -35,17 +35,19 @@ func Command() *cobra.Command {
 	start.Flags().Bool("no-wait", false, "print the experiment's ID and do not wait")
 	stop := onExperiments(&cobra.Command{
 		Use: "stop EXPERIMENT", Short: "Stop an experiment and undo its faults", Args: cobra.ExactArgs(1),
+		Example: "  mica experiment stop EXP0123456789ABCDE",
 	}, experimentClient.stop)
 	stop.Flags().Bool("no-wait", false, "do not wait until the faults are undone")
-	remove := &cobra.Command{Use: "delete TEMPLATE", Short: "Delete an experiment template", Args: cobra.ExactArgs(1)}
+	remove := &cobra.Command{Use: "delete TEMPLATE", Short: "Delete an experiment template", Args: cobra.ExactArgs(1), Example: "  mica experiment delete web-outage"}
 	templates := &cobra.Command{Use: "templates", Short: "List experiment templates", Args: cobra.NoArgs}
 	list := &cobra.Command{Use: "list", Short: "List experiments, newest first", Args: cobra.NoArgs}
 	show := &cobra.Command{
 		Use: "show EXPERIMENT", Short: "Show an experiment's actions and targets", Args: cobra.ExactArgs(1),
+		Example: "  mica experiment show EXP0123456789ABCDE",
 	}
 
-	return cli.Group(c, experimentCreateCommand(), cli.WithJSON(cli.WithYes(start, "")), cli.WithJSON(stop),
-		cli.WithYes(onExperiments(remove, experimentClient.deleteTemplate), ""),
+	return cli.Group(c, experimentCreateCommand(), cli.WithJSON(cli.WithYes(start)), cli.WithJSON(stop),
+		cli.WithYes(onExperiments(remove, experimentClient.deleteTemplate)),
 		cli.WithJSON(onExperiments(templates, experimentClient.listTemplates)),
 		cli.WithJSON(onExperiments(list, experimentClient.list)),
 		cli.WithJSON(onExperiments(show, experimentClient.show)))

@@ -39,7 +39,7 @@ func cephCommand() *cobra.Command {
 
 	remove := removeFromCephCommand()
 	for _, c := range []*cobra.Command{add, replace, remove} {
-		cli.WithYes(c, "").Flags().Bool("dry-run", false, "only show what would be done")
+		cli.WithYes(c).Flags().Bool("dry-run", false, "only show what would be done")
 		c.Flags().Bool("wait", true, "show progress and wait; the server continues either way")
 		if c != remove {
 			c.Flags().Bool("erase", false, "with --yes, also take a disk that has data")
@@ -51,10 +51,10 @@ func cephCommand() *cobra.Command {
 func removeFromCephCommand() *cobra.Command {
 	in := cephcluster.Change{Remove: true}
 	c := &cobra.Command{
-		Use: "remove [HOST] [DISK]", Aliases: []string{"rm", "delete"}, Short: "Remove a disk or a host from Ceph", Args: cobra.MaximumNArgs(2),
+		Use: "delete [HOST] [DISK]", Short: "Remove a disk or a host from Ceph", Args: cobra.MaximumNArgs(2),
 		Long: "Copy a disk's data to the other disks, and remove it. DISK is a device or an OSD. Without DISK, the whole host leaves\n" +
 			"Ceph. Three hosts with enough space must remain, except with --lost.",
-		Example: "  mica storage ceph remove h1 osd.3\n  mica storage ceph remove h2 --lost",
+		Example: "  mica storage ceph delete h1 osd.3\n  mica storage ceph delete h2 --lost",
 		RunE: func(cmd *cobra.Command, args []string) error {
 			if in.All != (len(args) == 0) {
 				return errors.New("specify either a host or --all")

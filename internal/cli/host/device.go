@@ -27,19 +27,21 @@ func deviceCommand() *cobra.Command {
 
 	return cli.Group(&cobra.Command{Use: "device", Short: "Offer a host's GPUs, USB devices and disks to instances"},
 		cli.WithJSON(&cobra.Command{
-			Use: "ls [HOST]", Aliases: []string{"list"},
+			Use:   "list [HOST]",
 			Short: "List the devices that hosts have, and the instances that use them",
-			Args:  cobra.MaximumNArgs(1), RunE: listDevices,
+			Args:  cobra.MaximumNArgs(1), Example: "  mica host device list h1", RunE: listDevices,
 		}),
 		addDeviceCommand(),
 		&cobra.Command{
-			Use: "rm HOST DEVICE", Aliases: []string{"remove"}, Short: "Remove an unused device from the inventory",
-			Args: cobra.ExactArgs(2),
-			Long: "Remove a device from the inventory, together with its grant. No guest may be using the device." + naming,
-			RunE: changeDevice("remove"),
+			Use: "delete HOST DEVICE", Short: "Remove an unused device from the inventory",
+			Args:    cobra.ExactArgs(2),
+			Example: "  mica host device delete h1 0000:01:00.0",
+			Long:    "Remove a device from the inventory, together with its grant. No guest may be using the device." + naming,
+			RunE:    changeDevice("remove"),
 		},
 		&cobra.Command{
 			Use: "disable HOST DEVICE", Short: "Stop giving a device to instances", Args: cobra.ExactArgs(2),
+			Example: "  mica host device disable h1 0000:01:00.0",
 			Long: "Stop giving a device to instances, for example while you wipe it. A running instance keeps the device until it\n" +
 				"stops." + naming,
 			RunE: changeDevice("disable"),

@@ -31,7 +31,8 @@ func hostCommand() *cobra.Command {
 	}
 	show := &cobra.Command{
 		Use: "show HOST", Short: "Show a host's details and instances", Args: cobra.ExactArgs(1),
-		RunE: func(cmd *cobra.Command, args []string) error { return cli.Show(cmd, hostPath(args[0]), printHost) },
+		Example: "  mica host show h1",
+		RunE:    func(cmd *cobra.Command, args []string) error { return cli.Show(cmd, hostPath(args[0]), printHost) },
 	}
 	approve := changeHost("approve", "Accept the zone, storage and size that a host reports")
 	approve.Long = "Accept the zone, storage and size that a host reports, " +
@@ -157,7 +158,7 @@ func ownRatio(n int, format string) string {
 // changeHost returns a command that posts its name to a host.
 func changeHost(verb, short string) *cobra.Command {
 	return &cobra.Command{
-		Use: verb + " HOST", Short: short, Args: cobra.ExactArgs(1),
+		Use: verb + " HOST", Short: short, Args: cobra.ExactArgs(1), Example: "  mica host " + verb + " h1",
 		RunE: func(cmd *cobra.Command, args []string) error {
 			return cli.Call(cmd, http.MethodPost, hostPath(args[0], verb), nil)
 		},

@@ -157,6 +157,7 @@ func followVolumes(cmd *cobra.Command, host string, volumes ...string) error {
 func adoptCommand() *cobra.Command {
 	return &cobra.Command{
 		Use: "adopt ID", Short: "Register an unknown guest as an instance", Args: cobra.ExactArgs(1),
+		Example: "  mica instance adopt i-0123456789abcdef0",
 		Long: "Register a guest that is running on a host but is missing from the cluster's state, for example because it was\n" +
 			"launched after the backup that you restored. The guest keeps running. The command lists any of its resources\n" +
 			"that no longer exist or now belong to something else. `mica host list` shows unknown guests.",
@@ -174,6 +175,7 @@ func endCommand() *cobra.Command {
 	var volume bool
 	c := &cobra.Command{
 		Use: "end ID", Short: "Power off and remove an unknown guest", Args: cobra.ExactArgs(1),
+		Example: "  mica instance end i-0123456789abcdef0",
 		Long: "Power off and remove a guest that is running on a host but is missing from the cluster's state. Its volume\n" +
 			"file stays on the host unless you pass --delete-volume. To terminate a normal instance, use the AWS CLI.",
 		RunE: func(cmd *cobra.Command, args []string) error {

@@ -119,7 +119,7 @@ func JobCommand() *cobra.Command {
 
 func onJob(verb, short string, run func(cmd *cobra.Command, id string) error) *cobra.Command {
 	return &cobra.Command{
-		Use: verb + " [JOB_ID]", Short: short, Args: cobra.MaximumNArgs(1),
+		Use: verb + " [JOB_ID]", Short: short, Args: cobra.MaximumNArgs(1), Example: "  mica cluster job " + verb,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			all, err := cli.Get[[]maintenance.Job](cmd, adminapi.PathJobs)
 			if err != nil {

@@ -2,7 +2,6 @@ package host
 
 import (
 	"cmp"
-	"errors"
 	"fmt"
 	"io"
 	"net/http"
@@ -43,7 +42,7 @@ func PrintLoss(w io.Writer, heading string, loss []copies.Item) {
 // withLossFlags adds the flags of a command that can lose data.
 func withLossFlags(c *cobra.Command) *cobra.Command {
 	c.Flags().Bool("dry-run", false, "only show what would be lost")
-	return cli.WithYes(c, "")
+	return cli.WithYesOr(c, cli.ReadsAnswer)
 }
 
 // lossyChange is a request that can lose a host's data.
@@ -71,8 +70,8 @@ func (c lossyChange) run(cmd *cobra.Command) (err error) {
 			return nil
 		}
 		PrintLoss(cmd.ErrOrStderr(), "This cannot be undone.", planned.Loss)
-		if !cli.Confirm(cmd, "Continue?") {
-			return errors.New("nothing was changed")
+		if err := cli.AskToProceed(cmd, "Continue?"); err != nil {
+			return err
 		}
 	}
 
@@ -84,13 +83,13 @@ func (c lossyChange) run(cmd *cobra.Command) (err error) {
 func removeHostCommand() *cobra.Command {
 	var lost bool
 	c := &cobra.Command{
-		Use: "remove HOST", Short: "Permanently remove an empty or lost host", Args: cobra.ExactArgs(1),
+		Use: "delete HOST", Short: "Permanently remove an empty or lost host", Args: cobra.ExactArgs(1),
 		Long: "Remove a host from the cluster. The host must be cordoned, and have no instances, no volumes and no snapshots\n" +
 			"that only it has; `mica host retire` gets it there. It cannot rejoin with the same ID.\n\n" +
 			"Use --lost for a host that is down and will not return. Its volumes return to their latest snapshots or backups\n" +
 			"on other hosts. An instance whose root volume has neither is terminated. The command first lists all of this.",
-		Example: "  mica host remove h1\n" +
-			"  mica host remove h2 --lost --dry-run",
+		Example: "  mica host delete h1\n" +
+			"  mica host delete h2 --lost --dry-run",
 		RunE: func(cmd *cobra.Command, args []string) error {
 			return lossyChange{
 				preview: hostPath(args[0], "removal"), method: http.MethodDelete, path: hostPath(args[0]),
@@ -132,7 +131,7 @@ func retireHostCommand() *cobra.Command {
 		Long: "Drain a host, and then move its stopped instances, its detached volumes and the snapshots that only it has.\n" +
 			"Afterwards `mica host remove` loses nothing. The server continues if this command ends.\n" +
 			"`mica host uncordon` stops it.",
-		Example: "  mica host retire h1 && mica host remove h1",
+		Example: "  mica host retire h1 && mica host delete h1",
 		RunE: func(cmd *cobra.Command, args []string) error {
 			if cli.Bool(cmd, "dry-run") {
 				return previewDrain(cmd, args[0], false)

@@ -15,7 +15,7 @@ import (
 
 func storageCommand() *cobra.Command {
 	list := &cobra.Command{
-		Use: "list", Aliases: []string{"ls"}, Short: "List the hosts' pools with their free space, and the drives' health", Args: cobra.NoArgs,
+		Use: "list", Short: "List the hosts' pools with their free space, and the drives' health", Args: cobra.NoArgs,
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			if err := cli.Show(cmd, adminapi.PathPools, printPools); err != nil || cli.WantsJSON(cmd) {
 				return err
@@ -115,11 +115,11 @@ func changePool(cmd *cobra.Command, method string, args []string, in adminapi.Po
 func removePoolCommand() *cobra.Command {
 	var lost bool
 	c := &cobra.Command{
-		Use: "remove HOST POOL", Aliases: []string{"rm", "delete"}, Short: "Remove an empty or lost pool", Args: cobra.ExactArgs(2),
+		Use: "delete HOST POOL", Short: "Remove an empty or lost pool", Args: cobra.ExactArgs(2),
 		Long: "Remove a pool that has no volumes.\n\n" +
 			"Use --lost for a pool whose disk has failed. Its volumes are then missing, and `mica host restore` returns them to\n" +
 			"their latest snapshots or backups. The command deletes no data.",
-		Example: "  mica storage remove h1 bulk",
+		Example: "  mica storage delete h1 bulk",
 		RunE: func(cmd *cobra.Command, args []string) error {
 			_, err := cli.Send[adminapi.PoolChange](cmd, http.MethodDelete, hostPath(args[0], "pools", args[1])+fmt.Sprint("?lost=", lost), nil)
 			next := cli.Either(lost, " Add its replacement, if any, and then run `mica host restore "+args[0]+"`.", "")

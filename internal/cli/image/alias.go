@@ -94,8 +94,8 @@ func imageAliasListCommand() *cobra.Command {
 
 func imageAliasRemoveCommand() *cobra.Command {
 	return &cobra.Command{
-		Use: "remove IMAGE [ALIAS]", Short: "Remove one or all aliases of an image", Args: cobra.RangeArgs(1, 2),
-		Example: "  mica image alias remove rocky-9 amazon-linux-2023",
+		Use: "delete IMAGE [ALIAS]", Short: "Remove one or all aliases of an image", Args: cobra.RangeArgs(1, 2),
+		Example: "  mica image alias delete rocky-9 amazon-linux-2023",
 		RunE: func(cmd *cobra.Command, args []string) error {
 			query := url.Values{"image": args[:1], "key": args[1:]}
 			return cli.Call(cmd, http.MethodDelete, adminapi.PathImageAliases+"?"+query.Encode(), nil)

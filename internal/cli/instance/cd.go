@@ -133,6 +133,7 @@ func cdEjectCommand() *cobra.Command {
 	var drive string
 	c := &cobra.Command{
 		Use: "eject INSTANCE", Short: "Eject the CDs of an instance", Args: cobra.ExactArgs(1),
+		Example: "  mica cd eject desktop",
 		Long: "Remove the CDs from an instance's drives, even if the guest has them mounted. A CD's volume is deleted if it would\n" +
 			"be deleted with the instance, as those from a launch and from `mica cd insert` are. The ISO's image remains.",
 	}
@@ -182,6 +183,7 @@ type listedCD struct {
 func cdListCommand() *cobra.Command {
 	c := cli.WithJSON(&cobra.Command{
 		Use: "list INSTANCE", Short: "List the CDs of an instance", Args: cobra.ExactArgs(1),
+		Example: "  mica cd list desktop",
 	})
 	return onInstance(c, func(api *cli.API, i *gen.Instance, _ []string) error {
 		cds, err := cdsOf(c.Context(), api, i, model.CDDevices)

@@ -189,7 +189,7 @@ const (
 )
 
 func rmCommand() *cobra.Command {
-	return cli.WithYes(cli.OnAPI(&cobra.Command{
+	return cli.WithYesOr(cli.OnAPI(&cobra.Command{
 		Use: "rm NAME|ID...", Aliases: []string{"delete", "terminate"}, Short: "Permanently delete instances",
 		Args: cobra.MinimumNArgs(1),
 		Long: "Terminate instances, and delete the volumes that are marked for deletion with them. Also delete the security\n" +
@@ -197,7 +197,7 @@ func rmCommand() *cobra.Command {
 			"and images are kept. On a terminal, the command asks first.",
 		Example: "  mica rm web\n" +
 			"  mica rm web db --yes",
-	}, removeInstances), "y")
+	}, removeInstances), cli.Proceeds)
 }
 
 func removeInstances(cmd *cobra.Command, c *cli.API, names []string) error {
@@ -212,8 +212,8 @@ func removeInstances(cmd *cobra.Command, c *cli.API, names []string) error {
 	}
 
 	describeRemoval(cmd.ErrOrStderr(), c, all, groups)
-	if cli.OnTerminal() && !cli.Confirm(cmd, "Continue?") {
-		return errors.New("nothing was deleted")
+	if err := cli.AskToProceed(cmd, "Continue?"); err != nil {
+		return err
 	}
 
 	err = eachInstance(all, func(i *gen.Instance) error {

@@ -43,7 +43,7 @@ func rollbackCommand() *cobra.Command {
 		return cli.Report(cmd, err, "Rolled %s back to %q.\n", args[0], plan.SnapshotName)
 	})
 	c.Flags().BoolVar(&dryRun, "dry-run", false, "only say what would happen")
-	return cli.WithYes(c, "")
+	return cli.WithYes(c)
 }
 
 func cloneCommand() *cobra.Command {
@@ -87,12 +87,14 @@ func jobCommand() *cobra.Command {
 	return cli.Group(c,
 		cli.WithJSON(onSnapshots(&cobra.Command{
 			Use: "list [INSTANCE]", Short: "List jobs with their progress, the newest first",
-			Args: cobra.MaximumNArgs(1),
+			Args:    cobra.MaximumNArgs(1),
+			Example: "  mica job list web",
 		}, listJobs)),
 		onSnapshots(&cobra.Command{Use: "wait JOB", Short: "Show a job's progress until it ends",
-			Args: cobra.ExactArgs(1)}, awaitJob),
+			Args: cobra.ExactArgs(1), Example: "  mica job wait job-0123456789abcdef0"}, awaitJob),
 		onSnapshots(&cobra.Command{
 			Use: "cancel JOB", Short: "Give up a job and undo what it has done", Args: cobra.ExactArgs(1),
+			Example: "  mica job cancel job-0123456789abcdef0",
 			Long: "Give up a job that is waiting, for example for a host that is down. The job undoes its steps.\n" +
 				"If an undo is stuck too, cancel the job again to skip that step.",
 		}, cancelJob),

@@ -51,7 +51,7 @@ func snapshotCommand() *cobra.Command {
 	})
 	c.Flags().BoolVar(&remove, "delete", false, "delete the snapshot; this also works after the instance is terminated")
 	c.Flags().BoolVar(&noWait, "no-wait", false, "do not wait until the snapshot is complete")
-	return cli.WithYes(c, "")
+	return cli.WithYes(c)
 }
 
 func (c *snapshotClient) take(cmd *cobra.Command, instance, name string, noWait bool) error {

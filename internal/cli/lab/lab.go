@@ -222,6 +222,7 @@ func labKill() *cobra.Command {
 		Args: cobra.RangeArgs(1, 2),
 		Long: "Send SIGKILL to a unit, an instance, all QEMU processes (qemu) or all processes (all) on a node. Without a\n" +
 			"second argument, power off the node. `mica lab status` lists the units.",
+		Example: "  mica lab kill h1 qemu",
 	}, func(cmd *cobra.Command, l *lab.Lab, args []string) error {
 		if len(args) == 1 {
 			return l.PowerOff(cmd.Context(), args[0])
@@ -240,6 +241,7 @@ func labKill() *cobra.Command {
 func labStart() *cobra.Command {
 	return onLab(&cobra.Command{
 		Use: "start NODE [UNIT]", Short: "Power on a node and start its held units", Args: cobra.RangeArgs(1, 2),
+		Example: "  mica lab start h1",
 	}, func(cmd *cobra.Command, l *lab.Lab, args []string) error {
 		if err := l.Release(args[0], strings.Join(args[1:], "")); err != nil {
 			return err
@@ -251,6 +253,7 @@ func labStart() *cobra.Command {
 func labRestart() *cobra.Command {
 	return onLab(&cobra.Command{
 		Use: "restart NODE UNIT", Short: "Restart a unit gracefully, as an upgrade does", Args: cobra.ExactArgs(2),
+		Example: "  mica lab restart h1 agent",
 	}, func(cmd *cobra.Command, l *lab.Lab, args []string) error {
 		return l.Restart(cmd.Context(), args[0], args[1])
 	})
@@ -258,7 +261,7 @@ func labRestart() *cobra.Command {
 
 func labSignal(name, short string, do func(*lab.Lab, string, string) error) *cobra.Command {
 	return onLab(&cobra.Command{
-		Use: name + " NODE [UNIT|INSTANCE|qemu|all]", Short: short, Args: cobra.RangeArgs(1, 2),
+		Use: name + " NODE [UNIT|INSTANCE|qemu|all]", Short: short, Args: cobra.RangeArgs(1, 2), Example: "  mica lab " + name + " h1",
 	}, func(_ *cobra.Command, l *lab.Lab, args []string) error {
 		return do(l, args[0], cli.Either(len(args) == 2, args[len(args)-1], "all"))
 	})

@@ -150,7 +150,7 @@ func LANWarnings(l adminapi.LANView) (lines []string) {
 
 func lanListCommand() *cobra.Command {
 	return cli.WithJSON(&cobra.Command{
-		Use: "ls", Aliases: []string{"list"}, Short: "List the LANs, and the hosts that cannot use them",
+		Use: "list", Short: "List the LANs, and the hosts that cannot use them",
 		Args: cobra.NoArgs,
 		RunE: func(cmd *cobra.Command, _ []string) error { return cli.Show(cmd, adminapi.PathLANs, printLANs) },
 	})
@@ -243,8 +243,8 @@ func lanRevokeCommand() *cobra.Command {
 func lanRemoveCommand() *cobra.Command {
 	var force bool
 	c := &cobra.Command{
-		Use: "rm NAME", Aliases: []string{"remove"}, Short: "Remove a LAN", Args: cobra.ExactArgs(1),
-		Example: "  mica lan rm iot",
+		Use: "delete NAME", Short: "Remove a LAN", Args: cobra.ExactArgs(1),
+		Example: "  mica lan delete iot",
 		RunE: func(cmd *cobra.Command, args []string) error {
 			return cli.Call(cmd, http.MethodPost,
 				cli.Path(adminapi.PathLANs, args[0], "remove")+fmt.Sprint("?force=", force), nil)

@@ -124,7 +124,7 @@ func writeVPNProfile(cmd *cobra.Command, file, profile string) error {
 
 func vpnListCommand() *cobra.Command {
 	return cli.WithJSON(cli.OnAPI(&cobra.Command{
-		Use: "ls", Aliases: []string{"list"}, Short: "List the clients of a VPN", Args: cobra.NoArgs,
+		Use: "list", Short: "List the clients of a VPN", Args: cobra.NoArgs,
 	}, func(cmd *cobra.Command, api *cli.API, _ []string) error {
 		v, err := vpnOf(cmd.Context(), api, cli.String(cmd, "vpc"))
 		if errors.Is(err, errNoVPN) && cli.WantsJSON(cmd) {
@@ -178,8 +178,8 @@ func vpnRevokeCommand() *cobra.Command {
 }
 
 func vpnRemoveCommand() *cobra.Command {
-	return cli.WithYes(cli.OnAPI(&cobra.Command{
-		Use: "rm", Aliases: []string{"delete"}, Short: "Delete a VPN with its certificates", Args: cobra.NoArgs,
+	return cli.WithYesOr(cli.OnAPI(&cobra.Command{
+		Use: "delete", Short: "Delete a VPN with its certificates", Args: cobra.NoArgs,
 		Long: "Delete the endpoint, its server certificate and its certificate authority. No profile works afterwards.\n" +
 			"On a terminal, the command asks first.",
 	}, func(cmd *cobra.Command, api *cli.API, _ []string) error {
@@ -189,9 +189,9 @@ func vpnRemoveCommand() *cobra.Command {
 		}
 		cmd.PrintErrf("This deletes the VPN %s of %s, and all of its clients.\n",
 			*v.ClientVpnEndpointId, *v.VpcId)
-		if cli.OnTerminal() && !cli.Confirm(cmd, "Continue?") {
-			return errors.New("nothing was deleted")
+		if err := cli.AskToProceed(cmd, "Continue?"); err != nil {
+			return err
 		}
 		return cli.Report(cmd, v.remove(cmd.Context()), "Deleted %s.\n", *v.ClientVpnEndpointId)
-	}), "y")
+	}), cli.Proceeds)
 }

@@ -104,8 +104,11 @@ func (c *Client) unreachable(err error) error {
 	return fmt.Errorf("cannot reach mica at %s: %w. %s", c.Socket, cause, c.Advice(err))
 }
 
+// ErrOnlyClient is the error of a program that cannot run a server, and so does not look for one.
+var ErrOnlyClient = errors.New("this machine runs no server")
+
 // IsNoServer reports whether an error means that no server on this machine answers this user.
 func IsNoServer(err error) bool {
 	_, ok := errors.AsType[syscall.Errno](err)
-	return ok
+	return ok || errors.Is(err, ErrOnlyClient)
 }

@@ -2,15 +2,20 @@
 package unitflag
 
 import (
+	"strconv"
+
 	"github.com/spf13/pflag"
 
 	"github.com/micacloud/mica/internal/base/units"
 )
 
-// Extend makes all duration flags of a set accept what units.ParseDuration reads. Their values still print in Go's form,
-// which earlier releases read from stored settings.
+// Extend makes a set's durations accept what units.ParseDuration reads, and its fractions a decimal comma. Their values still
+// print in Go's form, which earlier releases read from stored settings.
 func Extend(flags *pflag.FlagSet) {
 	flags.VisitAll(func(f *pflag.Flag) {
+		if _, done := f.Value.(number); !done && f.Value.Type() == "float64" {
+			f.Value = number{f.Value}
+		}
 		if _, done := f.Value.(duration); done || f.Value.Type() != "duration" {
 			return
 		}
@@ -28,4 +33,14 @@ func (d duration) Set(text string) error {
 		return err
 	}
 	return d.Value.Set(value.String())
+}
+
+type number struct{ pflag.Value }
+
+func (n number) Set(text string) error {
+	value, err := units.ParseAmount(text)
+	if err != nil {
+		return n.Value.Set(text) // the error of an amount would speak of money
+	}
+	return n.Value.Set(strconv.FormatFloat(value, 'g', -1, 64))
 }
