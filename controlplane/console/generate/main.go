@@ -1,6 +1,7 @@
 // Generate writes the pages' types of the server's JSON, and bundles web into dist. Run it with `make generate`.
 // It needs npm for the packages in the lock file. Building Mica needs neither, because dist is committed.
-// With -check it writes nothing. It checks the pages' imports and types, and that the generated files are current.
+// With -check it writes nothing. It checks the pages' imports and types, runs their unit tests, and verifies that the
+// generated files are current.
 package main
 
 import (
@@ -55,11 +56,14 @@ func run(check bool) error {
 	}
 	// The bundle does not depend on this file, because the pages import only types from it.
 	files["web/src/data/types.gen.ts"] = typeScript(reflect.TypeFor[roots]())
+	if files["dist/pages.json"], err = registry(); err != nil {
+		return err
+	}
 
 	if !check {
 		return write(files)
 	}
-	return errors.Join(same(files), checkCycles(os.DirFS("web/src")), checkTypes())
+	return errors.Join(same(files), checkCycles(os.DirFS("web/src")), checkTypes(), runUnitTests())
 }
 
 // bundle returns the files of dist, and NOTICE with the licences of what is in them.

@@ -91,7 +91,7 @@ func (b *Browser) Sees(text string) {
 // Click clicks a button or link by what it says, wherever the page moves it meanwhile.
 func (b *Browser) Click(text string) {
 	b.m.t.Helper()
-	b.click(fmt.Sprintf(`((//button|//a|//summary)[not(@disabled)][normalize-space()=%q])[1]`, text))
+	b.click(fmt.Sprintf(`(//button|//a|//summary)[not(@disabled)][normalize-space()=%q]`, text))
 }
 
 // Launch submits the launch form. Its button moves when the dry run's answer arrives, so a click at its position could miss.
@@ -104,10 +104,10 @@ func (b *Browser) Launch() {
 func (b *Browser) click(what string) {
 	b.m.t.Helper()
 	b.Do(chromedp.Poll(fmt.Sprintf(`(() => {
-		const e = document.evaluate(%q, document, null, XPathResult.FIRST_ORDERED_NODE_TYPE).singleNodeValue;
-		if (e === null || !e.checkVisibility()) return false;
-		e.click();
-		return true;
+		const all = document.evaluate(%q, document, null, XPathResult.ORDERED_NODE_SNAPSHOT_TYPE);
+		const e = Array.from({ length: all.snapshotLength }, (_, n) => all.snapshotItem(n)).find((e) => e.checkVisibility());
+		e?.click();
+		return e !== undefined;
 	})()`, what), nil, chromedp.WithPollingInterval(50*time.Millisecond), chromedp.WithPollingTimeout(0)))
 }
 

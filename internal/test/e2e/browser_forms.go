@@ -32,6 +32,17 @@ func (b *Browser) until(what, function string, args ...any) {
 	}))
 }
 
+// open clicks an entry of the main navigation, after it has expanded the entry's group.
+func (b *Browser) open(page string) {
+	b.m.t.Helper()
+	b.until("the page "+page, `(page) => {
+		const link = [...document.querySelectorAll("nav[aria-label=Main] li a")].find((a) => a.textContent === page);
+		const hidden = link?.closest("ul[hidden]");
+		(hidden?.previousElementSibling ?? link)?.click();
+		return link !== undefined && !hidden;
+	}`, page)
+}
+
 // ClickInRow clicks a button or link in the first table row or list item that contains a text.
 func (b *Browser) ClickInRow(row, button string) {
 	b.m.t.Helper()

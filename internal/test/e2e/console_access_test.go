@@ -82,7 +82,7 @@ func (o *owner) signInWithCode(user, password string, code func() string) {
 
 // createLimitedUser creates amy, who can only read. She signs in, fails to launch, changes her password and adds MFA.
 func (o *owner) createLimitedUser() {
-	o.open("Access")
+	o.open("Users")
 	o.Click("Create user…")
 	o.Submit("User name", "amy", "Policy", "ReadOnlyAccess", "Password", "First-word-1")
 	o.Sees("amy was created")
@@ -100,8 +100,7 @@ func (o *owner) createLimitedUser() {
 	o.Launch()
 	o.Sees("user/amy is not authorized to perform")
 
-	o.open("My account")
-	o.Click("Password and MFA")
+	o.open("Password and MFA")
 	o.Sees("At least 8 characters")
 	o.Click("Change password…")
 	o.Submit("Current password", "Second word 2", "New password", "Third-word-3", "Repeat the new password", "Third-word-3")
@@ -123,7 +122,7 @@ func (o *owner) createLimitedUser() {
 	o.SignOut()
 
 	o.SignIn()
-	o.open("Access")
+	o.open("Users")
 	o.ClickInRow("amy", "amy")
 	o.Sees("ManageOwnSignIn")
 	o.Inspect("user")
@@ -132,7 +131,7 @@ func (o *owner) createLimitedUser() {
 
 // createRole creates the role "reader" for instances.
 func (o *owner) createRole() {
-	o.open("Access")
+	o.open("Roles")
 	o.Click("Create role…")
 	o.Submit("Role name", "reader", "Policy", "AmazonEC2ReadOnlyAccess")
 	o.Sees("reader")
@@ -148,8 +147,7 @@ func (o *owner) createRole() {
 // setOwnPassword gives root a password and an MFA device, and signs in with them.
 func (o *owner) setOwnPassword() {
 	const password = "The owner's 1st"
-	o.open("My account")
-	o.Click("Password and MFA")
+	o.open("Password and MFA")
 	o.Click("Set password…")
 	o.Submit("New password", password, "Repeat the new password", password)
 	o.Click("Done")
@@ -166,7 +164,7 @@ func (o *owner) setOwnPassword() {
 func TestConsoleAccessRefusals(t *testing.T) {
 	testkit.Long(t, testkit.GroupConsole)
 	o := newOwner(t, Start(t, Options{Sim: true}))
-	o.open("Access")
+	o.open("Users")
 	o.Click("Create user…")
 	o.Refused("minimum length of 8", "User name", "bob", "Password", "short")
 	o.Click("Create user…") // the name is free again
@@ -175,8 +173,7 @@ func TestConsoleAccessRefusals(t *testing.T) {
 
 	seed := filepath.Join(t.TempDir(), "seed") // of a device like one left by a closed tab, which the form replaces
 	o.m.MustAWS(nil, "iam", "create-virtual-mfa-device", "--virtual-mfa-device-name", "root", "--bootstrap-method", "Base32StringSeed", "--outfile", seed)
-	o.open("My account")
-	o.Click("Password and MFA")
+	o.open("Password and MFA")
 	o.Click("Add MFA device…")
 	o.Refused("The codes are not valid", "First code", "000 000", "Second code", "000 000")
 	o.Sees("delete-virtual-mfa-device")
@@ -186,7 +183,7 @@ func TestConsoleAccessRefusals(t *testing.T) {
 	o.enterPassword("bob", "First-word-1")
 	o.Click("Change password…")
 	o.Refused("iam:ChangePassword", "Current password", "First-word-1", "New password", "Second-word-2", "Repeat", "Second-word-2")
-	o.open("Access")
+	o.open("Users")
 	for _, text := range []string{"iam:ListUsers", "iam:ListRoles", "No key pairs"} {
 		o.Sees(text)
 	}
@@ -198,7 +195,7 @@ func TestConsoleAccessRefusals(t *testing.T) {
 	o.Submit()
 	o.Sees("No IAM users")
 
-	o.open("Monitoring")
+	o.open("Notification topics")
 	o.Click("Create topic…")
 	o.Refused("Email is not configured", "Topic name", "pages", "Send to", "Email", "Email address", "bob@mail.test")
 	o.Click("Create topic…")

@@ -13,7 +13,7 @@ func TestConsoleWithBothArchitectures(t *testing.T) {
 	o := newOwner(t, Start(t, Options{Sim: true, Flags: append(site.Flags, "--sim-hosts", "2", "--sim-arm64-hosts", "1")}))
 	o.open("Hosts")
 	o.Sees("arm64")
-	o.open("Images")
+	o.open("AMIs")
 	o.Click("Get from catalog…")
 	o.Submit("System", "Demo Linux 1")
 	o.m.awaitImage("demo-1")

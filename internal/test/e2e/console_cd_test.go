@@ -18,7 +18,7 @@ func TestConsoleHandlesCDs(t *testing.T) {
 	require.NoError(t, os.WriteFile(iso, []byte(strings.Repeat("\x00", 32768)+"\x01CD001"), 0o600))
 	m := Start(t, Options{Sim: true})
 	o := newOwner(t, m)
-	o.open("Images")
+	o.open("AMIs")
 	o.Click("Upload file…")
 	o.Submit("Disk file", iso)
 	o.Sees("1 GiB ISO")

@@ -16,8 +16,7 @@ func TestConsoleClientVPN(t *testing.T) {
 	m := Start(t, Options{Sim: true})
 	m.CLI("vpn", "add", "laptop", "--output", filepath.Join(t.TempDir(), "laptop.ovpn"))
 	o := newOwner(t, m)
-	o.open("Network")
-	o.Click("Client VPN")
+	o.open("Client VPN")
 	o.Click("Create endpoint…")
 	o.Submit("Name", "office", "Protocol", "tcp")
 	id := o.describedOne("DescribeClientVpnEndpoints", "clientVpnEndpointId", "tag:Name", "office", "transport-protocol", "tcp")
@@ -48,7 +47,7 @@ func TestConsoleClientVPN(t *testing.T) {
 		return strings.Contains(string(text), " 1194\n")
 	})
 
-	o.Click("Client VPN")
+	o.open("Client VPN")
 	o.ClickInRow("office", "Delete…")
 	o.Submit()
 	if left := o.described("DescribeClientVpnEndpoints", "clientVpnEndpointId", "endpoint-id", id); len(left) != 0 {

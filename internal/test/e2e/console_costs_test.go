@@ -20,7 +20,7 @@ func TestConsoleCosts(t *testing.T) {
 	o.Sees("12.49 USD per month") // 730 hours of 2 vCPUs and 1 GiB at 0.012 and an address at 0.005, and 1 GiB at 0.08
 	o.Inspect("launch price")
 
-	o.open("Costs")
+	o.open("Usage")
 	o.Click("Set cost allocation tags…")
 	o.Submit("Tag keys", "team")
 	m.Python(`ec2.run_instances(ImageId="` + ami + `", InstanceType="t3.large", MinCount=1, MaxCount=1,
@@ -31,7 +31,7 @@ func TestConsoleCosts(t *testing.T) {
 	o.Inspect("costs")
 	o.wantExport(`"' =<b>1",BoxUsage:t3.large`)
 
-	o.Click("Budgets")
+	o.open("Budgets")
 	o.Click("Create budget…")
 	o.Submit("Name", "lab", "Amount", "25", "Email address", "team@mail.test")
 	o.Sees("actual > 80%")
@@ -54,7 +54,7 @@ iam.attach_user_policy(UserName="viewer", PolicyArn="arn:aws:iam::aws:policy/Rea
 	o.SignOut()
 	o.enterPassword("viewer", "Correct-horse-1")
 	o.signedInAs("viewer")
-	o.open("Costs")
+	o.open("Usage")
 	o.Sees("Amazon Elastic Compute Cloud - Compute")
 	o.Sees("Forecast until")
 	o.Set("Period", "Last 12 months")

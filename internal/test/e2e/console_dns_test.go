@@ -10,8 +10,7 @@ import (
 func TestConsoleDNS(t *testing.T) {
 	testkit.Long(t, testkit.GroupConsole)
 	o := newOwner(t, Start(t, Options{Sim: true}))
-	o.open("Network")
-	o.Click("DNS")
+	o.open("DNS")
 	o.Click("Create health check…")
 	o.Submit("IP address or domain name", "127.0.0.1", "Path", "up") // the checker refuses loopback addresses
 	o.Sees("http://127.0.0.1:80/up")
@@ -38,7 +37,7 @@ func TestConsoleDNS(t *testing.T) {
 		o.ClickInRow(row, "Delete")
 		o.Submit()
 	}
-	o.Click("DNS")
+	o.open("DNS")
 	for _, row := range []string{"corp.example", "127.0.0.1"} {
 		o.ClickInRow(row, "Delete")
 		o.Submit()

@@ -16,7 +16,7 @@ func TestConsoleDualStackBalancer(t *testing.T) {
 	for n, subnet := range o.described("DescribeSubnets", "subnetId", "vpc-id", vpc) {
 		o.m.must("AssociateSubnetCidrBlock", "SubnetId", subnet, "Ipv6CidrBlock", testkit.Subnet6(block, n))
 	}
-	o.open("Scaling")
+	o.open("Load balancers")
 	o.Click("Create load balancer…")
 	o.selectAllSubnets()
 	o.Submit("Name", "front", "Dual-stack", "on")

@@ -28,7 +28,7 @@ func TestConsoleEdits(t *testing.T) {
 	b.Sees("run_instances")
 	b.Do(chromedp.Evaluate(`document.querySelector(".same pre").textContent`, &script))
 	id := m.Python(strings.Replace(script, "ec2.run_instances", "print(ec2.run_instances", 1) + `["Instances"][0]["InstanceId"])`)
-	b.Click("Storage")
+	b.open("Volumes")
 	b.Sees(name)
 	b.Sees("7 GiB")
 	var over int

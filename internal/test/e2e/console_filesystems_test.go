@@ -11,7 +11,7 @@ import (
 func TestConsoleFileSystems(t *testing.T) {
 	testkit.Long(t, testkit.GroupConsole)
 	o := newOwner(t, Start(t, Options{Sim: true}))
-	o.open("Storage")
+	o.open("File systems")
 	o.Click("Create file system…")
 	o.Submit("Name", "<b>team", "Size", "5")
 	o.Sees("5GiB")
@@ -32,7 +32,7 @@ func TestConsoleFileSystems(t *testing.T) {
 	o.ClickInRow("available", "Delete")
 	o.Submit()
 	o.Sees("No mount targets.")
-	o.open("Storage")
+	o.open("File systems")
 	o.ClickInRow("<b>team", "Delete")
 	o.Submit()
 	o.Sees("No file systems.")

@@ -143,7 +143,7 @@ func TestConsoleShowsFailedImports(t *testing.T) {
 	site := newImageSite(t)
 	m := Start(t, Options{Sim: true, Flags: site.Flags})
 	o := newOwner(t, m)
-	o.open("Images")
+	o.open("AMIs")
 	o.Click("Get from catalog…")
 	o.Submit("System", "Damaged")
 	o.Sees("does not match the published checksum")

@@ -62,16 +62,6 @@ func newOwner(t *testing.T, m *Mica) *owner {
 	return o
 }
 
-// open clicks an entry of the main navigation.
-func (o *owner) open(place string) {
-	o.t.Helper()
-	o.until("the page "+place, `(place) => {
-		const link = [...document.querySelectorAll("nav[aria-label=Main] li a")].find((a) => a.firstChild.textContent === place);
-		link?.click();
-		return link !== undefined;
-	}`, place)
-}
-
 // openInstance opens the page of the instance with a name.
 func (o *owner) openInstance(name string) {
 	o.t.Helper()

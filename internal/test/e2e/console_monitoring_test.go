@@ -44,7 +44,7 @@ func (o *owner) createAlarm() {
 	o.Click("Create alarm…")
 	o.Submit("Metric", "CPU", "Threshold", "90", "Alarm name", name, "Notification", "webhook", "Webhook URL", url)
 
-	o.open("Monitoring")
+	o.open("Alarms")
 	o.ClickInRow(name, "Edit…")
 	o.Submit("Duration", "10")
 	web := strings.TrimSpace(o.m.query("Reservations[].Instances[].InstanceId", "ec2", "describe-instances",

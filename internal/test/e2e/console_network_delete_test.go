@@ -69,8 +69,7 @@ func (o *owner) refusedWizard() {
 	for range 5 {
 		addresses = append(addresses, member(o.m.must("AllocateAddress"), "allocationId"))
 	}
-	o.open("Network")
-	o.Click("VPCs")
+	o.open("VPCs")
 	o.Click("Create VPC…")
 	o.Refused("AddressLimitExceeded", "Name", "lab", "NAT gateway", "on")
 	for _, id := range addresses {
@@ -89,20 +88,20 @@ func (o *owner) deleteRow(row, button string) {
 // deleteNetworkParts deletes one resource of each kind from the VPC "lab".
 func (o *owner) deleteNetworkParts() {
 	o.t.Helper()
-	o.Click("Gateways")
+	o.open("Gateways")
 	o.Sees("available")
 	o.until("a gateway's row with its region", `(region) => [...document.querySelectorAll("td")].some((td) => td.textContent === region)`, otherRegion)
 	o.Inspect("network gateways")
 	o.deleteRow("lab-nat", "Delete…")
 	o.deleteRow("lab-internet", "Delete…")
-	o.Click("Routes")
+	o.open("Route tables")
 	o.Click("lab-private")
 	o.deleteRow("blackhole", "Delete…")
-	o.Click("Routes")
+	o.open("Route tables")
 	o.deleteRow("lab-private", "Delete…")
-	o.Click("Subnets")
+	o.open("Subnets")
 	o.deleteRow("lab-private-a", "Delete…")
-	o.Click("Rules")
+	o.open("Network ACLs")
 	o.Click("Create network ACL…")
 	o.Submit("Name", "strict", "VPC", "lab")
 	o.Sees("strict")
@@ -120,7 +119,7 @@ func (o *owner) deleteUsedVPC(image string) {
 	for group, source := range map[string]string{a: b, b: a} {
 		m.must("AuthorizeSecurityGroupIngress", "GroupId", group, "IpPermissions.1.IpProtocol", "-1", "IpPermissions.1.Groups.1.GroupId", source)
 	}
-	o.Click("VPCs")
+	o.open("VPCs")
 	o.ClickInRow("lab", "Delete…")
 	o.Sees("subnet lab-public-a")
 	// Someone else launches an instance while the dialog is open.
@@ -135,7 +134,7 @@ func (o *owner) deleteUsedVPC(image string) {
 // deleteBalancerAndGroup creates a network load balancer with an Auto Scaling group, and deletes both.
 func (o *owner) deleteBalancerAndGroup() {
 	o.t.Helper()
-	o.open("Scaling")
+	o.open("Load balancers")
 	o.Click("Create load balancer…")
 	o.selectAllSubnets()
 	o.Submit("Name", "dns", "Type", "Network", "Protocol", "UDP", "Listener port", "53")
@@ -145,7 +144,7 @@ func (o *owner) deleteBalancerAndGroup() {
 	o.Refused("A listener already exists", "Protocol", "UDP", "Listener port", "53")
 	o.wantInventory("after the refused listener", before)
 
-	o.open("Scaling")
+	o.open("Auto Scaling groups")
 	o.Click("Create Auto Scaling group…")
 	o.selectAllSubnets()
 	o.Submit("Name", "name servers", "Instance type", "t3.nano", "Target group", "dns-53")
@@ -159,22 +158,20 @@ func (o *owner) deleteBalancerAndGroup() {
 	o.ClickInRow("network", "Delete…")
 	o.Submit()
 	o.Sees("No load balancers.")
-	o.open("Network")
-	o.Click("Rules")
+	o.open("Security groups")
 	o.deleteRow("scaling-name-servers", "Delete")
 }
 
 // balanceInOtherRegion creates a VPC and a load balancer in the second region, and deletes the load balancer from its page.
 func (o *owner) balanceInOtherRegion() {
 	o.t.Helper()
-	o.open("Network")
-	o.Click("VPCs")
+	o.open("VPCs")
 	o.Click("Create VPC…")
 	o.Set("Region", otherRegion)
 	o.Sees(otherRegion + "a")
 	o.Submit("Name", "far")
 
-	o.open("Scaling")
+	o.open("Load balancers")
 	order := []string{"Region", otherRegion, "Name", "edge", "Type", "Network", "VPC", "far"}
 	o.Click("Create load balancer…")
 	o.Refused("far-private-a has no route to an internet gateway", append(order, "far-private-a", "on")...)
@@ -205,7 +202,7 @@ func (o *owner) deleteWithFewRights(image string) {
 	id := member(m.must("RunInstances", "ImageId", image, "InstanceType", "t3.nano", "MinCount", "2", "MaxCount", "2"), "instanceId")
 	o.open("Instances")
 	o.until("two running instances", `() => [...document.querySelectorAll("#page tr")].filter((r) => /running/.test(r.innerText)).length === 2`)
-	o.open("Scaling")
+	o.open("Load balancers")
 	o.Click("Create load balancer…")
 	o.selectAllSubnets()
 	o.Sees("shares its security group with 1 other instance")
@@ -223,15 +220,14 @@ func (o *owner) deleteWithFewRights(image string) {
 	o.SignOut()
 	o.enterPassword("amy", "First-word-1")
 	o.signedInAs("amy")
-	o.open("Scaling")
+	o.open("Load balancers")
 	o.ClickInRow("application", "Delete…")
 	o.Sees("Security groups are kept. Target groups that an Auto Scaling group may use are kept: shared-80.")
 	o.Submit()
 	o.Sees("No load balancers.")
 	o.describedOne("DescribeSecurityGroups", "groupId", "group-name", "default", "ip-permission.group-id", own)
 
-	o.open("Network")
-	o.Click("Gateways")
+	o.open("Gateways")
 	o.ClickInRow("far-internet", "Delete…")
 	o.Refused("ec2:DeleteInternetGateway")
 	o.wantAnswer("available available", "InternetGateways[].Attachments[].State", "ec2", "describe-internet-gateways", "--region", otherRegion)

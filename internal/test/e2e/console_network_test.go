@@ -35,8 +35,7 @@ func (o *owner) openPort() {
 // createVPC creates the VPC "shop" with the wizard, adds a subnet, a route and a security group, and changes each.
 func (o *owner) createVPC() {
 	o.t.Helper()
-	o.open("Network")
-	o.Click("VPCs")
+	o.open("VPCs")
 	o.Click("Create VPC…")
 	o.Set("Name", "shop")
 	o.Set("CIDR block", "10.40.0.0/16")
@@ -46,7 +45,7 @@ func (o *owner) createVPC() {
 	o.Submit("DNS hostnames", "off")
 	o.Inspect("network VPCs")
 
-	o.Click("Subnets")
+	o.open("Subnets")
 	o.Click("Create subnet…")
 	o.Submit("Name", "shop-data", "VPC", "shop", "CIDR block", "10.40.99.0/24")
 	o.ClickInRow("shop-data", "Edit…")
@@ -54,7 +53,7 @@ func (o *owner) createVPC() {
 	o.Sees("shop database")
 	o.Inspect("network subnets")
 
-	o.Click("Routes")
+	o.open("Route tables")
 	o.Sees("shop-private")
 	o.Inspect("network route tables")
 	o.Click("shop-private")
@@ -65,7 +64,7 @@ func (o *owner) createVPC() {
 	o.Sees("shop-internet")
 	o.Inspect("network route table")
 
-	o.Click("Rules")
+	o.open("Security groups")
 	o.Click("Create security group…")
 	o.Submit("Name", "shop servers", "VPC", "shop")
 	o.ClickInRow("unused", "shop servers")
@@ -97,7 +96,7 @@ func (o *owner) checkShopVPC() {
 // balanceAndScale creates the load balancer "front" and the Auto Scaling group "workers" behind it, and resizes the group.
 func (o *owner) balanceAndScale() {
 	o.t.Helper()
-	o.open("Scaling")
+	o.open("Load balancers")
 	o.Click("Create load balancer…")
 	o.selectAllSubnets()
 	o.Submit("Name", "front", "Target port", "8080")
@@ -116,7 +115,7 @@ func (o *owner) balanceAndScale() {
 	o.Sees("InService")
 	o.Inspect("scaling group")
 
-	o.open("Scaling")
+	o.open("Load balancers")
 	o.until("two healthy targets", `() => [...document.querySelectorAll("tr")].filter((r) => /workers\s+healthy/.test(r.innerText)).length === 2`)
 	o.Inspect("scaling")
 	o.Click("front")

@@ -284,7 +284,7 @@ func TestConsoleOperatorRefusals(t *testing.T) {
 	m.CLI("host", "drain", askAdmin[[]adminapi.HostView](o, "/v1/hosts")[0].Name)
 	o.Sees("drained")
 	o.Inspect("page hosts with an old leader")
-	o.open("My account")
+	o.open("Event history")
 	o.Sees("DrainHost")
 	o.Sees("ScheduleBackups")
 	o.Sees("is a system directory")

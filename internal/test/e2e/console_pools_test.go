@@ -52,7 +52,7 @@ func TestConsolePoolsAndDrives(t *testing.T) {
 	// Another type moves the volume to the pool. The first move fails, because the pool's folder cannot take a file.
 	c.ask("dd if=/dev/urandom of=/dev/vdb bs=1M count=60 conv=fsync; y=ok")
 	changeType := func() {
-		o.open("Storage")
+		o.open("Volumes")
 		o.ClickInRow(c.data, "Resize…")
 		o.Submit("Type", "standard")
 	}

@@ -10,8 +10,7 @@ import (
 func TestConsolePrices(t *testing.T) {
 	testkit.Long(t, testkit.GroupConsole)
 	o := newOwner(t, Start(t, Options{Sim: true}))
-	o.open("Costs")
-	o.Click("Prices")
+	o.open("Prices")
 	o.Click("Set currency…")
 	o.Submit("Currency", "credits")
 	o.Click("Add price…")
@@ -24,7 +23,7 @@ func TestConsolePrices(t *testing.T) {
 	o.Sees("Compute Savings Plan, 365-day term, 30% off")
 	o.Inspect("prices")
 
-	o.Click("Commitments")
+	o.open("Commitments")
 	o.ClickInRow("180 credits upfront and 0.75 credits per hour", "Buy…")
 	o.Submit()
 	o.ClickInRow("You choose the amount", "Buy…")
@@ -32,7 +31,7 @@ func TestConsolePrices(t *testing.T) {
 	o.Sees("0 credits upfront and 1.5 credits per hour")
 	o.Inspect("commitments")
 
-	o.Click("Prices")
+	o.open("Prices")
 	o.ClickInRow("active", "End")
 	o.Submit()
 	o.Sees("retired")

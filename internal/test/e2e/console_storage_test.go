@@ -30,7 +30,7 @@ func (o *owner) addDisk() {
 	o.volumeNamed("data", "<status>attached<")
 	o.volumeNamed("data", o.m.instanceNamed("web"))
 
-	o.open("Storage")
+	o.open("Volumes")
 	o.Click("Create volume…")
 	o.Submit("Name", "spare", "Size (GiB)", "4", "Type", "io2", "IOPS", "200")
 	o.volumeNamed("spare", "<iops>200<")
@@ -64,7 +64,7 @@ func (o *owner) snapshotInstance() {
 
 // restoreDisk attaches a copy of one of web's volumes from snapshotInstance's snapshot, and detaches it again.
 func (o *owner) restoreDisk() {
-	o.open("Storage")
+	o.open("Volumes")
 	o.ClickInRow("web: before upgrade (/dev/xvda)", "Restore…")
 	o.Set("Attach to", o.m.instanceNamed("web"))
 	o.Sees("the same file system UUID")
@@ -172,7 +172,7 @@ func TestConsoleRollbackFailures(t *testing.T) {
 
 	m.must("TerminateInstances", "InstanceId.1", web)
 	m.until("<name>terminated<", "DescribeInstances")
-	o.open("Storage")
+	o.open("Volumes")
 	o.Sees("web (terminated)")
 	o.Inspect("storage with a terminated instance")
 	o.ClickInRow("web (terminated)", "Delete")
@@ -189,7 +189,7 @@ func (o *owner) rollBackRootVolume(id string) {
 	volume := member(o.m.must("DescribeVolumes", root...), "volumeId")
 	snapshot := member(o.m.must("CreateSnapshot", "VolumeId", volume, "Description", "nightly"), "snapshotId")
 	o.m.until("<status>completed<", "DescribeSnapshots", "SnapshotId.1", snapshot)
-	o.open("Storage")
+	o.open("Volumes")
 	o.ClickInRow("nightly", "Roll back…")
 	o.Submit()
 	o.wantMembers(o.m.must("DescribeVolumes", root...), "snapshotId", snapshot)

@@ -64,7 +64,7 @@ func TestConsole(t *testing.T) {
 	// A user who may look, and not launch.
 	m.MustAWS(nil, "iam", "create-user", "--user-name", "amy")
 	m.MustAWS(nil, "iam", "attach-user-policy", "--user-name", "amy", "--policy-arn", "arn:aws:iam::aws:policy/AmazonEC2ReadOnlyAccess")
-	b.Click("Access")
+	b.open("Users")
 	b.Click("amy")
 	b.Click("Create access key…")
 	b.Submit()
@@ -106,7 +106,7 @@ func TestConsole(t *testing.T) {
 		t.Fatalf("console-login printed %q", code)
 	}
 	b.Do(chromedp.Navigate("about:blank"), chromedp.Navigate(b.At("/#code="+code)))
-	b.Sees("Hosts")
+	b.Sees("Administration")
 	b.SignOut()
 	b.Do(chromedp.Navigate("about:blank"), chromedp.Navigate(b.At("/#code="+code)))
 	b.Sees("Password")
@@ -127,7 +127,7 @@ func TestConsole(t *testing.T) {
 func (b *Browser) allows(user string) {
 	b.m.t.Helper()
 	b.SignIn()
-	b.Click("Access")
+	b.open("Users")
 	b.Click(user)
 	b.Sees("AmazonEC2ReadOnlyAccess")
 	const statement = `{"Version": "2012-10-17", "Statement": [{"Effect": "Allow", "Action": "ec2:RunInstances"`
@@ -189,9 +189,9 @@ func (b *Browser) hasDisks(m *Mica, id string) {
 // network: who reaches whom, and a rule that adds nothing to another is marked.
 func (b *Browser) network() {
 	b.m.t.Helper()
-	b.Click("Reachability")
+	b.open("Reachability")
 	b.Do(chromedp.WaitVisible(`.matrix td.yes a[aria-label$="Internet: reachable"]`))
-	b.Click("Rules")
+	b.open("Security groups")
 	b.Do(chromedp.Click(`//a[starts-with(@href, "/network/sg-")][contains(., "launch-")]`))
 	b.Do(chromedp.SendKeys(`.halves .part:first-child [name=ports]`, "20-30"), chromedp.Click(`.halves .part:first-child form .btn`))
 	b.Sees("Redundant: covered by “Any address on TCP ports 20 to 30”")
@@ -201,27 +201,28 @@ func (b *Browser) network() {
 // lists: what there is besides instances, and a snapshot that is made and deleted there.
 func (b *Browser) lists(id string) {
 	b.m.t.Helper()
-	b.Click("Network")
+	b.open("Network map")
 	b.Sees("172.31.0.0/20")
 	b.Sees("igw-")
 	b.network()
-	b.Click("Images")
+	b.open("AMIs")
 	b.Sees("tiny")
-	b.Click("Storage")
+	b.open("Volumes")
 	b.Sees("in-use")
-	const rows = `//section[header/h2="Volume snapshots"]//tbody/tr`
+	const rows = `//section[header/h1="Volume snapshots"]//tbody/tr`
 	snapshots := func(n int) {
 		b.m.t.Helper()
 		b.Do(chromedp.Poll(fmt.Sprintf(`document.evaluate('count(%s[td="completed"])', document).numberValue === %d`, rows, n), nil, chromedp.WithPollingTimeout(0)))
 	}
-	snapshots(1) // the image's
 	b.Click("Create snapshot")
-	snapshots(2)
+	b.Sees("create-snapshot")
+	b.open("Volume snapshots")
+	snapshots(2) // with the image's
 	b.Do(chromedp.Click(rows+`[not(.//*[starts-with(@title, "Imported")])]//button[starts-with(., "Delete")]`), chromedp.Click("dialog .danger"))
 	snapshots(1)
-	b.Click("My account")
+	b.open("Event history")
 	b.Sees("RunInstances")
-	b.Click("Sessions")
+	b.open("Sessions")
 	b.Sees("Current session")
 	b.Do(chromedp.Navigate(b.At("/instances/" + id)))
 }

@@ -32,8 +32,7 @@ func TestConsoleMirroring(t *testing.T) {
 		m.waitState(t, m.launch(t, ami, tag+"ResourceType", "instance", tag+"Tag.1.Key", "Name", tag+"Tag.1.Value", name), "running")
 	}
 	o := newOwner(t, m)
-	o.open("Network")
-	o.Click("Mirroring")
+	o.open("Traffic mirroring")
 	o.Click("Create mirror target…")
 	o.Submit("Name", "detector", "Receiver", "sensor")
 	o.Click("Create mirror filter…")

@@ -42,7 +42,7 @@ func TestConsoleDecryptsAWindowsPassword(t *testing.T) {
 	testkit.NeedProgram(t, "qemu-img")
 	m := Start(t, Options{Sim: true})
 	o := newOwner(t, m)
-	o.open("Images")
+	o.open("AMIs")
 	o.Click("Upload file…")
 	o.Submit("Disk file", guestimg.Tiny(t), "Name", "desktop", "Operating system", "Windows")
 	image := m.awaitImage("desktop").ID

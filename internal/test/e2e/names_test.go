@@ -204,7 +204,7 @@ func TestConsoleCertificates(t *testing.T) {
 	testkit.Long(t, testkit.GroupConsole)
 	flags, _, _ := nameFlags(t)
 	o := newOwner(t, Start(t, Options{Sim: true, Flags: flags}))
-	o.open("Scaling")
+	o.open("Certificates")
 	o.Click("Request certificate…")
 	o.Submit("Domain names", "example.test\n*.example.test")
 	o.Sees("No public hosted zone has the validation record of example.test")

@@ -80,6 +80,7 @@ export class Cloud {
   instances = new Map<string, Instance>();
   /** A leader of an older release omits the newer members of a host. */
   hosts: readonly Host[] = [];
+  hostNames = new Map<string, string>();
   hostsKnown = false;
   hostOf = new Map<string, string>(); // of instances; the operator alone sees it
   /** The instances of all accounts. It is empty for anyone but the operator. Its tag is empty until the first answer. */
@@ -131,6 +132,7 @@ export class Cloud {
     this.session = null;
     this.instances = new Map();
     this.hosts = [];
+    this.hostNames = new Map();
     this.hostsKnown = false;
     this.fleet = noFleet;
     this.hostOf = new Map();
@@ -202,6 +204,7 @@ export class Cloud {
       this.hostOf = new Map(fleet.Instances.map((i) => [i.ID, i.Host]));
     }
     this.hosts = hosts;
+    this.hostNames = new Map(hosts.map((h) => [h.ID, h.Name]));
     this.hostsKnown = true;
     this.operatorFailure = failure;
     announce();
@@ -291,14 +294,18 @@ export function useCloud(): Cloud {
   return cloud;
 }
 
-/** Every word has to be somewhere in the instance. */
+export const hostName = (id: string): string => cloud.hostNames.get(id) ?? "";
+
+/** The text in which filters and search look for an instance. */
+export const searchTextOf = (i: Instance): string => [
+  hostName(cloud.hostOf.get(i.id) ?? ""), i.name, i.id, i.address, i.ipv6, i.publicAddress, states[i.state], i.zone, i.type, i.image, i.vpc, i.subnet,
+  ...i.groups, ...Object.entries(i.tags).map((tag) => tag.join("=")),
+].join(" ");
+
+/** Returns the instances that have every word somewhere. */
 export function matching(list: readonly Instance[], text: string): readonly Instance[] {
-  if (text.trim() === "") return list;
-  const has = hasWords(text), hosts = new Map(cloud.hosts.map((h) => [h.ID, h.Name]));
-  return list.filter((i) => {
-    const all = `${hosts.get(cloud.hostOf.get(i.id) ?? "") ?? ""} ${i.name} ${i.id} ${i.address} ${i.ipv6} ${i.publicAddress} ${states[i.state]} ${i.zone} ${i.type} ${i.image} ${i.vpc} ${i.subnet} ${Object.entries(i.tags).map(([k, v]) => `${k}=${v}`).join(" ")}`;
-    return has(all);
-  });
+  const has = hasWords(text);
+  return text.trim() === "" ? list : list.filter((i) => has(searchTextOf(i)));
 }
 
 const order: readonly State[] = ["failed", "pending", "moving", "stopping", "running", "stopped", "terminated"];

@@ -1,5 +1,5 @@
 /** Calls of S3. A path is BUCKET or BUCKET/KEY. */
-import { Failure, Node, done, json, quoted, send } from "./api.ts";
+import { Failure, Node, done, json, pages, quoted, send } from "./api.ts";
 import { cloud } from "./cloud.ts";
 import { element, type Members } from "./xml-request.ts";
 import { parse } from "./xml.ts";
@@ -26,6 +26,8 @@ export async function s3(...request: Parameters<typeof s3Text>): Promise<Node> {
 /** Reports the equivalent command of a change. */
 export const report = (action: string, options: Query): void =>
   done({ command: `aws s3api ${action} ${Object.entries(options).map(([name, value]) => `--${name}=${quoted(value)}`).join(" ")}` });
+
+export const listBuckets = (): Promise<Node[]> => pages((more) => s3("GET", "", more as Query), "Buckets", "continuation-token", "ContinuationToken");
 
 /** Returns the text of a bucket's setting, or "" if the bucket does not have the setting. */
 export const settingText = (bucket: string, name: string): Promise<string> =>

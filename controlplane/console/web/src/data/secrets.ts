@@ -21,6 +21,7 @@ export const secrets = <T>(region: string, action: string, body: object): Promis
 export const ask = <T>(s: Secret, action: string, body: object = {}): Promise<T> => secrets<T>(regionOf(s), action, { SecretId: s.ARN, ...body });
 
 export const regionOf = (s: Secret): string => s.ARN.split(":")[3] ?? "";
+export const pageOf = (s: Secret): string => `/secrets/${regionOf(s)}?name=${encodeURIComponent(s.Name)}`;
 
 const dashed = (name: string): string => name.replace(/\B[A-Z]/g, "-$&").toLowerCase();
 

@@ -227,7 +227,7 @@ export async function deleteBalancerForm(b: Balancer): Promise<Form> {
     fields: free.length === 0 ? [] : [{ kind: "check", name: "groups", label: w.alsoTargetGroups(free.map(nameOf)), initial: true }],
     run: async (v, work) => {
       await deleteBalancer(b, v.checked("groups") ? free : [], own, work);
-      if (location.pathname !== "/scaling") go("/scaling");
+      if (location.pathname !== "/scaling/load-balancers") go("/scaling/load-balancers");
     },
   };
 }

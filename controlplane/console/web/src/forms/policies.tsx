@@ -87,7 +87,7 @@ export function deleteWithDependents(p: Principal, action: string, text: string,
     action, danger: true, text: <><p>{text}</p>{dependents.length > 0 && list}</>,
     run: async () => {
       await deletePrincipal(p, dependents, removed);
-      if (location.pathname === pageOf(p)) go("/access");
+      if (location.pathname === pageOf(p)) go(p.kind === "User" ? "/access" : "/access/roles");
     },
   };
 }

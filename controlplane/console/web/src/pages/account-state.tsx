@@ -2,14 +2,13 @@
 import type { VNode } from "preact";
 import { contentsOf } from "../data/account-state.ts";
 import { listUsage } from "../data/accounts.ts";
-import { quoted } from "../data/api.ts";
 import { cloud } from "../data/cloud.ts";
 import type { AccountContents, AccountUsage } from "../data/types.gen.ts";
 import { Losses, Resources, removalForm, resumeForm, stopForm } from "../forms/account-state.tsx";
-import { Frame } from "../frame.tsx";
 import { useResource } from "../parts/answer.ts";
 import { Id } from "../parts/cells.tsx";
 import { FormButton } from "../parts/form-button.tsx";
+import { Head } from "../parts/head.tsx";
 import { Part, ErrorMessage } from "../parts/parts.tsx";
 import { Status } from "../parts/status.tsx";
 import { accountStateWords as w } from "../words/account-state.ts";
@@ -36,11 +35,10 @@ export function AccountState({ id }: { id: string }): VNode {
   const [account, failure] = useResource(() => load(id), true);
   const name = account?.name ?? id, state = account?.state ?? "active"; // a leader of an older release reports no state
   return (
-    <Frame title={name} command={`mica account delete ${quoted(id)} --dry-run`}>
-      <div class="head">
-        <h1>{name}</h1>
+    <>
+      <Head title={name}>
         {account && <><Id of={id} /><Status is={state} />{state !== "deleting" && <Buttons account={account} />}</>}
-      </div>
+      </Head>
       <ErrorMessage of={failure} />
       {account === null && <p>{w.missing(id)}</p>}
       {account && (
@@ -53,6 +51,6 @@ export function AccountState({ id }: { id: string }): VNode {
           {(account.losses ?? []).length > 0 && id !== cloud.session?.account && <Part title={w.losses}><Losses of={account} /></Part>}
         </>
       )}
-    </Frame>
+    </>
   );
 }

@@ -1,12 +1,12 @@
 /** One's account: what was done in it, one's password and MFA, its limits, and where one is signed in. */
-import type { ComponentChildren, VNode } from "preact";
+import type { VNode } from "preact";
 import { useEffect, useState } from "preact/hooks";
 import { unlimited } from "../data/accounts.ts";
 import { json } from "../data/api.ts";
 import { lookupEvents, type Details, type Event } from "../data/audit.ts";
 import { cloud, useCloud } from "../data/cloud.ts";
 import type { ListedSession, Quota } from "../data/types.gen.ts";
-import { Frame } from "../frame.tsx";
+import { Head } from "../parts/head.tsx";
 import { List, type Row } from "../parts/list.tsx";
 import { Condition, Mark } from "../parts/mark.tsx";
 import { Meter, ErrorMessage, useWork } from "../parts/parts.tsx";
@@ -16,26 +16,11 @@ import { count, moment, since, words } from "../words.ts";
 import { Security } from "./credentials.tsx";
 
 const w = words.account;
-const tabs = { "": w.log, security: w.security, quotas: w.quotas, sessions: w.sessions } as const;
-const commands: Record<string, string> = { "": "aws cloudtrail lookup-events", quotas: "aws service-quotas list-service-quotas --service-code ec2" };
 
-export function Account({ tab }: { tab: string }): VNode {
-  const c = useCloud();
-  const at = tab in tabs ? tab : "";
-  const user = c.session?.user ?? "";
-  const body: ComponentChildren =
-    at === "quotas" ? <Quotas /> : at === "sessions" ? <Sessions /> : at === "security" ? <Security key={user} user={user} /> : <Log />;
-  return (
-    <Frame title={words.places.account} {...(commands[at] === undefined ? {} : { command: commands[at] })}>
-      <div class="head"><h1>{words.places.account}</h1><span class="quiet">{c.session?.user}, <span class="id">{c.session?.account}</span></span></div>
-      <nav class="tabs" aria-label={words.places.account}>{Object.entries(tabs).map(([k, name]) => <a key={k} href={`/account${k === "" ? "" : `/${k}`}`} {...(k === at ? { "aria-current": "page" as const } : {})}>{name}</a>)}</nav>
-      {body}
-    </Frame>
-  );
-}
+export const OwnSecurity = (): VNode => <><Head /><Security user={cloud.session?.user ?? ""} /></>;
 
 /** The audit log of all regions, newest first. */
-function Log(): VNode {
+export function EventHistory(): VNode {
   const c = useCloud();
   const find = useRoute().searchParams.get("find") ?? "";
   const [events, set] = useState<readonly Event[] | null>(null);
@@ -54,6 +39,7 @@ function Log(): VNode {
   useEffect(() => look(null), [regions.join(" "), find]);
   return (
     <>
+      <Head />
       <div class="row wrap"><DraftInput class="input narrow" value={find} placeholder={w.find} aria-label={w.find} commit={(typed) => setQuery("find", typed.trim())} /><button class="btn" disabled={busy} onClick={() => look(null)}>{w.again}</button></div>
       <ErrorMessage of={error} />
       {events !== null && (events.length === 0 ? <p class="quiet">{w.noEvents}</p> : (
@@ -83,9 +69,9 @@ const share = (q: Quota): number => (q.used ?? 0) / q.limit;
 const totals: Record<string, string> = { "memory-gib": "GiB of memory", "volume-gib": "GiB of all volumes", "snapshot-gib": "GiB of snapshots" };
 const called = (name: string): string => totals[name] ?? name.replace(/-/g, " ").replace(/\b(vpc|vpn|cidr|acl|ip|nat|gib|vcpu)(s?)\b/gi, (_, w: string, s: string) => ({ gib: "GiB of", vcpu: "vCPU" }[w] ?? w.toUpperCase()) + s).replace(/^[a-z](?!CPU)/, (c) => c.toUpperCase());
 
-const Quotas = (): VNode => (
+export const Quotas = (): VNode => (
   <>
-    <List title={w.quotas} none="" columns={[["Name"], [w.used, "num"], [w.share, "p2"], [w.limit, "num"]]} load={async (r) => (await json<Quota[]>(`quotas/${r}`)).filter((q) => q.limit < unlimited || (q.used ?? 0) > 0).sort((a, b) => share(b) - share(a)).map((q): Row => ({
+    <List main title={w.quotas} none="" columns={[["Name"], [w.used, "num"], [w.share, "p2"], [w.limit, "num"]]} load={async (r) => (await json<Quota[]>(`quotas/${r}`)).filter((q) => q.limit < unlimited || (q.used ?? 0) > 0).sort((a, b) => share(b) - share(a)).map((q): Row => ({
       id: q.name, actions: [], cells: [<span class="long">{called(q.name)}</span>, q.used === undefined ? "" : count(q.used), q.used !== undefined && q.limit < unlimited && q.limit > 0 ? <span class="amount one"><Meter share={q.used / q.limit} /></span> : "", q.limit >= unlimited ? <span class="faint">{w.none}</span> : count(q.limit)],
     }))} />
     <p class="quiet">{w.highest} {w.ask}</p>
@@ -96,8 +82,8 @@ const Quotas = (): VNode => (
 const browser = (agent: string): string => agent.match(/(Firefox|Edg|OPR|Chrome|Safari)\//)?.[1]?.replace("Edg", "Edge").replace("OPR", "Opera") ?? agent.slice(0, 40);
 const system = (agent: string): string => agent.match(/Android|iPhone|iPad|Windows|Mac OS X|Linux/)?.[0] ?? "";
 
-const Sessions = (): VNode => (
-  <List global title={w.sessions} none={w.noSessions} columns={[[w.browser], [w.from, "p2"], [w.since], [w.until, "p2"]]} load={async () => (await json<ListedSession[]>("sessions")).map((s): Row => ({
+export const Sessions = (): VNode => (
+  <List main global title={w.sessions} none={w.noSessions} columns={[[w.browser], [w.from, "p2"], [w.since], [w.until, "p2"]]} load={async () => (await json<ListedSession[]>("sessions")).map((s): Row => ({
     id: s.id, cells: [<>{s.here ? <Condition is="running">{w.here}</Condition> : [browser(s.agent), system(s.agent)].filter((t) => t !== "").join(", ")}</>, s.from, <time title={moment(new Date(s.issued))}>{w.ago(since(new Date(s.issued)))}</time>, <time>{moment(new Date(s.ends)).slice(0, 17)}</time>],
     actions: s.here ? [] : [{ name: w.end, sure: w.ends(s.from), run: () => json(`sessions/${s.id}`, "DELETE") }],
   }))} />

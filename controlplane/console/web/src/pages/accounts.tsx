@@ -6,7 +6,6 @@ import { fleetLink } from "../data/fleet.ts";
 import type { AccountUsage, Quota } from "../data/types.gen.ts";
 import { createAccountsForm, quotasForm } from "../forms/accounts.tsx";
 import { runLimitsForm } from "../forms/auto-stop.ts";
-import { Frame } from "../frame.tsx";
 import { Id, Link } from "../parts/cells.tsx";
 import { List, formAction, type Row } from "../parts/list.tsx";
 import { Status } from "../parts/status.tsx";
@@ -46,9 +45,9 @@ export function Accounts(): VNode {
   ] as const;
   const load = async (region: string): Promise<Row[]> => (await listUsage(region)).map((a) => row(a, region, severalRegions));
   return (
-    <Frame title={w.title} command="mica account list">
-      <div class="head"><h1>{w.title}</h1><p class="sum">{c.session?.operator === true ? w.about : w.operatorOnly}</p></div>
-      {c.session?.operator === true && <List polled title={w.list} none={w.none} columns={columns} load={load} create={[createAccountsForm]} />}
-    </Frame>
+    <>
+      <List main polled title={w.list} none={w.none} columns={columns} load={load} create={[createAccountsForm]} />
+      <p class="quiet">{w.about}</p>
+    </>
   );
 }

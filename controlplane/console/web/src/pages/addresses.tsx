@@ -38,7 +38,7 @@ function row(a: Resource): Row {
 
 export const Addresses = (): VNode => (
   <List
-    title={w.title} none={w.none} create={[allocateForm]} columns={[["Public IP"], ["ID", "p3"], ["Associated with", "long reason"], ["Private IP", "p2"]]}
+    main title={w.title} none={w.none} create={[allocateForm]} columns={[["Public IP"], ["ID", "p3"], ["Associated with", "long reason"], ["Private IP", "p2"]]}
     load={async (region) => (await describe(region, "address")).map(row)}
   />
 );

@@ -4,15 +4,15 @@ import { useState } from "preact/hooks";
 import { allAdvice, ownAdvice, type Hint } from "../data/advice.ts";
 import { cloud, useCloud } from "../data/cloud.ts";
 import { Link } from "../parts/cells.tsx";
+import { Head } from "../parts/head.tsx";
 import { List, type Row } from "../parts/list.tsx";
 import { adviceWords as w } from "../words/advice.ts";
-import { CostsFrame } from "./costs-frame.tsx";
 
 /** The page on which the advice can be followed. */
 function pageOf(id: string): string {
   if (id.startsWith("i-")) return `/instances/${id}`;
   if (id.startsWith("eipalloc-")) return "/network/addresses";
-  return `/storage?${id.startsWith("vol-") ? "volumes" : "volume-snapshots"}=${id}`;
+  return `${id.startsWith("vol-") ? "/storage" : "/storage/snapshots"}?find=${id}`;
 }
 
 function Resource({ of }: { of: Hint }): VNode {
@@ -41,10 +41,11 @@ export function AdvicePage(): VNode {
     }));
   };
   return (
-    <CostsFrame command={operator ? "mica advice" : "aws cost-optimization-hub list-recommendations"}>
+    <>
+      <Head />
       <p class="quiet">{w.about}</p>
       <List global title={operator ? w.all : w.own} none={w.none} columns={columns} load={load} more={<span class="quiet">{total}</span>} />
       <p class="quiet">{w.estimate}</p>
-    </CostsFrame>
+    </>
   );
 }

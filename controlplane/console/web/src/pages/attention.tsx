@@ -23,12 +23,12 @@ const sources: Readonly<Record<keyof typeof w.sources, (region: string) => Promi
   certificates: async (r) => (await target<{ CertificateSummaryList: readonly { DomainName: string; CertificateArn: string; NotAfter: number; NotBefore: number; Type: string }[] }>(r, "acm", "CertificateManager.ListCertificates", {})).CertificateSummaryList
     // A requested certificate is renewed when a third of its life is left.
     .filter((c) => c.NotAfter * 1000 < Date.now() + (c.Type === "IMPORTED" ? 30 * day : (c.NotAfter - c.NotBefore) * 250))
-    .map((c) => ({ text: w.certificate(c.DomainName, Math.floor((c.NotAfter * 1000 - Date.now()) / day)), why: c.Type === "IMPORTED" ? w.renew(c.CertificateArn) : w.notRenewed, to: "/scaling" })),
+    .map((c) => ({ text: w.certificate(c.DomainName, Math.floor((c.NotAfter * 1000 - Date.now()) / day)), why: c.Type === "IMPORTED" ? w.renew(c.CertificateArn) : w.notRenewed, to: "/certificates" })),
   snapshots: async (r) => {
     const fresh = (await ec2(r, "DescribeSnapshots", { Owner: ["self"] })).list("snapshotSet").filter((s) => s.text("status") === "completed" && Date.parse(s.text("startTime")) > Date.now() - 7 * day);
     const saved = new Set(fresh.map((s) => s.text("volumeId")));
     const bare = [...cloud.instances.values()].filter((i) => i.region === r && i.state !== "terminated" && i.tags["aws:autoscaling:groupName"] === undefined && i.volumes.some((v) => !saved.has(v.id)));
-    return bare.length === 0 ? [] : [{ text: w.unsaved(bare.length, r), why: w.backUp([...new Set(bare.map((i) => i.name || i.id))]), to: "/storage" }];
+    return bare.length === 0 ? [] : [{ text: w.unsaved(bare.length, r), why: w.backUp([...new Set(bare.map((i) => i.name || i.id))]), to: "/storage/instance-snapshots" }];
   },
 };
 

@@ -5,6 +5,7 @@ import { json } from "../data/api.ts";
 import type { BackupItem } from "../data/types.gen.ts";
 import { restoreForm } from "../forms/backups.tsx";
 import { Called, Id } from "../parts/cells.tsx";
+import { Head } from "../parts/head.tsx";
 import { List, formAction, type Row } from "../parts/list.tsx";
 import { go, useRoute } from "../parts/route.ts";
 import { count } from "../words.ts";
@@ -36,7 +37,7 @@ export function BackupContents({ id }: { id: string }): VNode {
   if (item !== null) return <BackupFiles backup={id} item={item} />;
   return (
     <>
-      <div class="head"><h1>{w.contentsOf(id)}</h1><a href="/backups">{w.back}</a></div>
+      <Head title={w.contentsOf(id)} />
       <List global title={w.contents} none={w.empty}
         columns={[[t.name], [t.kind, "p2"], [t.account, "p2"], [t.size, "num p2"], [t.id, "p3"]]} load={() => contents} />
     </>

@@ -6,15 +6,12 @@ import { useBackups } from "../data/backups.ts";
 import { cloud, useCloud } from "../data/cloud.ts";
 import type { Backup, BackupStatus, BackupVerified } from "../data/types.gen.ts";
 import { scheduleForm, turnOffForm } from "../forms/backups.tsx";
-import { Frame } from "../frame.tsx";
 import { When } from "../parts/cells.tsx";
 import { openForm } from "../parts/form.ts";
 import { Condition } from "../parts/mark.tsx";
 import { Command, Part, ErrorMessage, useWork } from "../parts/parts.tsx";
 import { count, moment, since } from "../words.ts";
-import { accountWords } from "../words/accounts.ts";
 import { backupWords as w, mebibytes } from "../words/backups.ts";
-import { BackupContents } from "./backup-contents.tsx";
 
 /** Runs long work outside a dialog. It shows `text` until the work returns its result. */
 type Run = (text: string, work: () => Promise<string>) => void;
@@ -120,7 +117,7 @@ function Configured({ state, failure }: { state: BackupStatus; failure: unknown 
   );
 }
 
-function Overview(): VNode {
+export function Backups(): VNode {
   const c = useCloud();
   const [state, failure] = useBackups(5, c.refreshed);
   if (state?.place !== undefined) return <Configured state={state} failure={failure} />;
@@ -128,7 +125,6 @@ function Overview(): VNode {
     <>
       <div class="head"><h1>{w.title}</h1></div>
       <ErrorMessage of={failure} />
-      {c.session?.operator !== true && <p>{accountWords.operatorOnly}</p>}
       {state !== undefined && (
         <div class="empty">
           <h2>{w.never}</h2><p>{w.about}</p>
@@ -138,7 +134,3 @@ function Overview(): VNode {
     </>
   );
 }
-
-export const Backups = ({ id }: { id: string }): VNode => (
-  <Frame title={w.title} command="mica backup list">{id === "" ? <Overview /> : <BackupContents key={id} id={id} />}</Frame>
-);

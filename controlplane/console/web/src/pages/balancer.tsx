@@ -1,16 +1,16 @@
 /** The page of a load balancer: its addresses, listeners, target groups and targets. */
 import type { VNode } from "preact";
-import { elb, ignoring, quoted, type Node } from "../data/api.ts";
+import { elb, ignoring, type Node } from "../data/api.ts";
 import { listBalancers, listListeners, listTargetGroups, nameInARN, nodesOf, type Balancer } from "../data/balancers.ts";
 import { cloud } from "../data/cloud.ts";
 import { labelsOf } from "../data/resources.ts";
 import {
   addListenerForm, addressTypeForm, addTargetsForm, clientAddressForm, deleteBalancerForm, healthCheckForm, removeListenerForm,
 } from "../forms/balancers.ts";
-import { Frame } from "../frame.tsx";
 import { useResource } from "../parts/answer.ts";
 import { instance } from "../parts/cells.tsx";
 import { FormButton } from "../parts/form-button.tsx";
+import { Head } from "../parts/head.tsx";
 import { List, formAction, type Row } from "../parts/list.tsx";
 import { Part, ErrorMessage } from "../parts/parts.tsx";
 import { Status } from "../parts/status.tsx";
@@ -118,9 +118,8 @@ const findBalancer = async (region: string, name: string): Promise<Balancer | un
 export function BalancerPage({ region, name }: { region: string; name: string }): VNode {
   const [b, failure] = useResource(() => findBalancer(region, name), true);
   return (
-    <Frame title={name} command={`aws elbv2 describe-load-balancers --names ${quoted(name)}`}>
-      <div class="head">
-        <h1>{name}</h1>
+    <>
+      <Head title={name}>
         {b && (
           <>
             <Status is={b.node.text("State", "Code")} />
@@ -131,9 +130,9 @@ export function BalancerPage({ region, name }: { region: string; name: string })
             </span>
           </>
         )}
-      </div>
+      </Head>
       <ErrorMessage of={failure} />
       {b === null ? <p>{words.rules.missing(name)}</p> : b && <Sections key={b.arn} b={b} />}
-    </Frame>
+    </>
   );
 }

@@ -1,15 +1,15 @@
 /** The list of buckets, and the frame of a bucket's pages. */
 import type { VNode } from "preact";
-import { pages, quoted, type Node } from "../data/api.ts";
+import { type Node } from "../data/api.ts";
 import { bucketSize } from "../data/s3-folders.ts";
 import { useObjectUploads } from "../data/s3-uploads.ts";
-import { report, s3, type Query } from "../data/s3.ts";
+import { listBuckets, report, s3 } from "../data/s3.ts";
 import { calculateSize, emptyBucket } from "../forms/bucket-folders.tsx";
 import { createBucket } from "../forms/buckets.tsx";
-import { Frame } from "../frame.tsx";
 import { useAnswer } from "../parts/answer.ts";
 import { Link, When } from "../parts/cells.tsx";
 import { FormButton } from "../parts/form-button.tsx";
+import { Head } from "../parts/head.tsx";
 import { List, formAction, type Row } from "../parts/list.tsx";
 import { Meter, Part, ErrorMessage } from "../parts/parts.tsx";
 import { useRoute } from "../parts/route.ts";
@@ -28,20 +28,18 @@ async function bucketRow(b: Node): Promise<Row> {
   };
 }
 
-const bucketRows = async (): Promise<Row[]> =>
-  Promise.all((await pages((more) => s3("GET", "", more as Query), "Buckets", "continuation-token", "ContinuationToken")).map(bucketRow));
+const bucketRows = async (): Promise<Row[]> => Promise.all((await listBuckets()).map(bucketRow));
 
 function Heading({ bucket }: { bucket: string }): VNode {
   const [size] = useAnswer(() => bucketSize(bucket));
   return (
-    <div class="head">
-      <h1 class="reason">{bucket}</h1>
+    <Head title={bucket}>
       {size !== undefined && <span class="quiet">{w.bucketSize(size)} ({w.sizeAge[size.source]})</span>}
       <span class="push row wrap">
         <FormButton label={w.calculate} form={() => calculateSize({ bucket, prefix: "", versions: true })} />
         <FormButton label={w.emptyBucket} form={() => emptyBucket(bucket)} />
       </span>
-    </div>
+    </Head>
   );
 }
 
@@ -71,25 +69,24 @@ function Uploads(): VNode | null {
   return items.length === 0 ? null : <Part title={w.uploads} more={summary}><ul class="imports">{items}</ul></Part>;
 }
 
-export function Buckets({ bucket, tab }: { bucket: string; tab: string }): VNode {
+export const Buckets = (): VNode => (
+  <>
+    <List main global title={w.title} none={w.none} create={[createBucket]} load={bucketRows}
+      columns={[[w.name], [w.size, "p2"], [w.region, "p2"], [w.created, "p2"]]} />
+    <Uploads />
+  </>
+);
+
+export function BucketPage({ bucket, tab }: { bucket: string; tab: string }): VNode {
   const at = { bucket, tab, prefix: useRoute().searchParams.get("prefix") ?? "" };
-  if (bucket === "") {
-    return (
-      <Frame heading title={words.places.buckets} command="aws s3 ls">
-        <Uploads />
-        <List global title={w.title} none={w.none} create={[createBucket]} load={bucketRows}
-          columns={[[w.name], [w.size, "p2"], [w.region, "p2"], [w.created, "p2"]]} />
-      </Frame>
-    );
-  }
   return (
-    <Frame title={bucket} command={`aws s3 ls ${quoted(`s3://${bucket}/${at.prefix}`)}`}>
+    <>
       <Heading key={bucket} bucket={bucket} />
       <nav class="tabs" aria-label={w.views}>
         {Object.entries(w.tabs).map(([to, name]) => <a href={addressOf({ ...at, tab: to })} aria-current={to === tab ? "page" : undefined}>{name}</a>)}
       </nav>
       <Uploads />
       {tab === "settings" ? <BucketSettings key={addressOf(at)} bucket={bucket} /> : <BucketObjects key={addressOf(at)} {...at} />}
-    </Frame>
+    </>
   );
 }

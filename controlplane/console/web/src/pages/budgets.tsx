@@ -7,10 +7,11 @@ import { money } from "../data/money.ts";
 import type { AccountBudget } from "../data/types.gen.ts";
 import { accountBudget, addAlert, changeAmount, createBudget, removeAlert } from "../forms/costs.ts";
 import { Called, Link } from "../parts/cells.tsx";
+import { Head } from "../parts/head.tsx";
 import { List, formAction, type Row } from "../parts/list.tsx";
+import { Share } from "../parts/share.tsx";
 import { words } from "../words.ts";
 import { budgetWords as w } from "../words/costs.ts";
-import { CostsFrame, Share } from "./costs-frame.tsx";
 
 const amountColumns = [[w.amount, "num p2"], [w.spent, "num p3"], [w.forecast, "num p3"], [w.used]] as const;
 
@@ -45,9 +46,10 @@ const accountRow = (b: AccountBudget): Row => ({
 });
 
 export function Budgets(): VNode {
-  const s = useCloud().session, operator = s?.operator === true;
+  const operator = useCloud().session?.operator === true;
   return (
-    <CostsFrame command={operator ? "mica budget list" : `aws budgets describe-budgets --account-id ${s?.account}`}>
+    <>
+      <Head />
       {operator && (
         <List global polled title={w.operators} none={w.noneOperators} create={[accountBudget()]}
           columns={[[w.account], [w.period, "p3"], ...amountColumns, [w.state, "p2"]]}
@@ -55,6 +57,6 @@ export function Budgets(): VNode {
       )}
       <List global polled title={w.own} none={w.noneOwn} create={[createBudget]}
         columns={[[w.name], [w.period, "p3"], ...amountColumns, [w.alerts, "tall reason p2"]]} load={async () => (await listBudgets()).map(ownRow)} />
-    </CostsFrame>
+    </>
   );
 }

@@ -25,7 +25,7 @@ async function certificateRow(region: string, c: Summary): Promise<Row> {
 
 export const Certificates = (): VNode => (
   <List
-    polled title={w.title} none={w.none} create={[requestCertificateForm]}
+    main polled title={w.title} none={w.none} create={[requestCertificateForm]}
     columns={[[w.columns.name], [w.columns.status, "tall"], [w.columns.type, "p3"], [w.columns.expires, "p2"]]}
     load={async (r) => Promise.all((await listCertificates(r)).map((c) => certificateRow(r, c)))}
   />

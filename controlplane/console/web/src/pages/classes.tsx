@@ -10,10 +10,10 @@ import { beginVisit, classLink } from "../data/visit.ts";
 import { removalForm, resumeForm } from "../forms/account-state.tsx";
 import { importForm, linksForm } from "../forms/class-roster.tsx";
 import { createClassForm, deleteForm, lastDay, quotaLabels, settingsForm, stopForm } from "../forms/classes.tsx";
-import { Frame } from "../frame.tsx";
 import { useResource } from "../parts/answer.ts";
 import { Called, Link } from "../parts/cells.tsx";
 import { FormButton } from "../parts/form-button.tsx";
+import { Head } from "../parts/head.tsx";
 import { List, formAction, type Action, type Row } from "../parts/list.tsx";
 import { ErrorMessage, useWork } from "../parts/parts.tsx";
 import { count } from "../words.ts";
@@ -72,7 +72,7 @@ function Actions({ of: c }: { of: Class }): VNode {
   );
 }
 
-function ClassPage({ name }: { name: string }): VNode {
+export function ClassPage({ name }: { name: string }): VNode {
   const [c, error] = useResource(async () => (await listClasses()).find((other) => other.name === name), true);
   if (!c) return <><h1>{name}</h1><ErrorMessage of={c === null ? w.gone(name) : error} /></>;
   const settings = [
@@ -81,7 +81,7 @@ function ClassPage({ name }: { name: string }): VNode {
   ];
   return (
     <>
-      <div class="head"><h1>{name}</h1>{c.state !== "deleting" && <Actions of={c} />}</div>
+      <Head title={name}>{c.state !== "deleting" && <Actions of={c} />}</Head>
       {c.state !== "active" && <p class="notice warn">{c.state === "ended" ? w.ended : w.deleting(c.size)}</p>}
       <dl class="facts">{settings.map(([label, value]) => <><dt>{label}</dt><dd>{value || w.unset}</dd></>)}</dl>
       <List global polled title={w.students} none={w.noStudents} columns={studentColumns}
@@ -92,15 +92,13 @@ function ClassPage({ name }: { name: string }): VNode {
   );
 }
 
-export function Classes({ name }: { name: string }): VNode {
+export function Classes(): VNode {
   const operator = useCloud().session?.operator === true;
-  const valid = /^[\p{L}\p{M}\p{N}._-]+$/u.test(name); // the name comes from the address, and goes into a command
-  if (operator && valid) return <Frame title={name} command={`mica class show ${name}`}><ClassPage name={name} /></Frame>;
   const load = async (): Promise<Row[]> => (await listClasses()).map(classRow);
   return (
-    <Frame title={w.title} command="mica class list">
-      <div class="head"><h1>{w.title}</h1><p class="sum">{operator ? w.about : w.operatorOnly}</p></div>
-      {operator && <List global polled title={w.list} none={w.none} columns={classColumns} load={load} create={[createClassForm]} />}
-    </Frame>
+    <>
+      <List main global polled title={w.list} none={w.none} columns={classColumns} load={load} create={operator ? [createClassForm] : []} />
+      <p class="quiet">{w.about}</p>
+    </>
   );
 }

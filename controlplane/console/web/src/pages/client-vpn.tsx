@@ -10,6 +10,7 @@ import {
 import { useResource } from "../parts/answer.ts";
 import { Id, Link, When } from "../parts/cells.tsx";
 import { openForm } from "../parts/form.ts";
+import { Head } from "../parts/head.tsx";
 import { List, formAction, type Action, type Row } from "../parts/list.tsx";
 import { ErrorMessage, useWork } from "../parts/parts.tsx";
 import { resourceRows } from "../parts/resource-rows.ts";
@@ -33,7 +34,7 @@ const endpointRows = resourceRows("clientVpn", (e, label) => ({
 
 export const ClientVpns = (): VNode => (
   <List
-    title={w.title} none={w.none} create={[createEndpointForm]} load={endpointRows}
+    main title={w.title} none={w.none} create={[createEndpointForm]} load={endpointRows}
     columns={[["Name"], ["State"], ["Address", "p2"], ["VPC", "p3"], ["Clients", "p3"]]}
   />
 );
@@ -86,11 +87,10 @@ export function ClientVpn({ id }: { id: string }): VNode {
   const download = async (): Promise<void> => save(`${id}.ovpn`, (await call(e, "ExportClientVpnClientConfiguration")).text("clientConfiguration"));
   return (
     <>
-      <div class="head">
-        <h2>{e.label}</h2>
+      <Head title={e.label}>
         <span class="quiet">{addressOf(e)}</span>
         {e.label !== id && <Id of={id} />}
-      </div>
+      </Head>
       <div class="row wrap">
         <button class="btn small" title={w.downloadHelp} onClick={() => run(download)}>{w.download}</button>
         <button class="btn small" onClick={() => openForm(editEndpointForm(e))}>{w.edit}…</button>

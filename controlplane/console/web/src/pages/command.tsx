@@ -5,6 +5,7 @@ import { runDocument, runShell } from "../forms/commands.ts";
 import { useResource } from "../parts/answer.ts";
 import { Called, instance } from "../parts/cells.tsx";
 import { FormButton } from "../parts/form-button.tsx";
+import { Head } from "../parts/head.tsx";
 import { List } from "../parts/list.tsx";
 import { Condition } from "../parts/mark.tsx";
 import { ErrorMessage } from "../parts/parts.tsx";
@@ -18,7 +19,7 @@ export const Outcome = ({ is, text = is }: { is: string; text?: string }): VNode
 
 const Output = ({ of }: { of: Invocation }): VNode => (
   <section>
-    <div class="head"><h3>{instance(of.InstanceId)}</h3><Outcome is={of.Status} text={of.StatusDetails} /></div>
+    <div class="head"><h2>{instance(of.InstanceId)}</h2><Outcome is={of.Status} text={of.StatusDetails} /></div>
     {of.CommandPlugins.map((step) => (
       <div key={step.Name}><p class="quiet reason">{step.Name}{w.command.code(step.ResponseCode)}</p><pre class="out" tabIndex={0}>{step.Output}</pre></div>
     ))}
@@ -34,7 +35,7 @@ export function CommandPage({ region, id }: { region: string; id: string }): VNo
   const { command, runs } = found, parameters = Object.entries(command.Parameters).map(([name, values]) => `${name}: ${values.join("\n")}`);
   return (
     <>
-      <div class="head"><h2 class="reason">{command.DocumentName}</h2><Outcome is={command.Status} text={command.StatusDetails} /></div>
+      <Head title={command.DocumentName}><Outcome is={command.Status} text={command.StatusDetails} /></Head>
       <ErrorMessage of={failure} />
       {parameters.length > 0 && <pre class="out" tabIndex={0}>{parameters.join("\n")}</pre>}
       {runs.map((run) => <Output key={run.InstanceId} of={run} />)}
@@ -49,7 +50,7 @@ export function ManagedInstancePage({ region, id }: { region: string; id: string
   const row = (name: string, ...rest: string[]) => ({ id: [name, ...rest].join(" "), cells: [<Called name={name} id="" />, ...rest], actions: [] });
   return (
     <>
-      <div class="head"><h2>{instance(id)}</h2><FormButton label={w.command.run} form={() => runShell(region, id)} /></div>
+      <div class="head"><h1>{instance(id)}</h1><FormButton label={w.command.run} form={() => runShell(region, id)} /></div>
       <List global title={w.managed.updates} none={w.managed.noPatches} columns={[[w.name], [w.status]]}
         more={<FormButton label={w.managed.patch} form={() => runDocument(region, "AWS-RunPatchBaseline", id)} />}
         load={async () => (await patches()).map((p) => row(p.Title, p.State))} />

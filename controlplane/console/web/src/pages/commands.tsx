@@ -3,12 +3,12 @@ import type { VNode } from "preact";
 import { cloud } from "../data/cloud.ts";
 import { dateOf, listed, managedInstances, ssm, type Association, type Command, type Compliance, type Document, type Session } from "../data/commands.ts";
 import { editDocument, newDocument, runDocument, runShell, scheduleDocument } from "../forms/commands.ts";
-import { Frame } from "../frame.tsx";
 import { Called, Link, When, instance } from "../parts/cells.tsx";
+import { Head } from "../parts/head.tsx";
 import { List, formAction, type Row } from "../parts/list.tsx";
 import { words } from "../words.ts";
 import { commandWords as w } from "../words/commands.ts";
-import { CommandPage, ManagedInstancePage, Outcome } from "./command.tsx";
+import { Outcome } from "./command.tsx";
 
 async function instanceRows(region: string): Promise<Row[]> {
   const Filters = [{ Key: "ComplianceType", Values: ["Patch"] }];
@@ -65,8 +65,9 @@ const sessionRows = async (region: string): Promise<Row[]> => (await listed<Sess
   actions: [{ name: w.session.end, sure: w.session.goes(s.SessionId), run: () => ssm(region, "TerminateSession", { SessionId: s.SessionId }) }],
 }));
 
-const Lists = (): VNode => (
+export const Commands = (): VNode => (
   <>
+    <Head />
     <List polled title={w.managed.title} none={w.managed.none} load={instanceRows} columns={[[w.instance], [w.status], [w.managed.updates, "p2"], [w.managed.system, "p3"]]} />
     <List polled title={w.command.title} none={w.command.none} load={commandRows} create={[runShell()]}
       columns={[[w.document.one], [w.status], [w.command.done, "p2"], [w.started, "p2"], [w.command.comment, "p3"]]} />
@@ -77,12 +78,3 @@ const Lists = (): VNode => (
     <List title={w.session.title} none={w.session.none} load={sessionRows} columns={[[w.instance], [w.session.user], [w.started, "p2"]]} />
   </>
 );
-
-export function Commands({ region, id }: { region: string; id: string }): VNode {
-  const Page = id.startsWith("i-") ? ManagedInstancePage : CommandPage;
-  return (
-    <Frame heading title={words.places.commands} command="aws ssm list-commands">
-      {id === "" ? <Lists /> : <Page region={region} id={id} />}
-    </Frame>
-  );
-}

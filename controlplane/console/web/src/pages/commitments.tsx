@@ -2,9 +2,9 @@
 import type { VNode } from "preact";
 import { monthlyUse, offerings, purchases } from "../data/commitments.ts";
 import { buyForm } from "../forms/prices.ts";
+import { Head } from "../parts/head.tsx";
 import { List, formAction, type Row } from "../parts/list.tsx";
 import { priceWords } from "../words/prices.ts";
-import { CostsFrame } from "./costs-frame.tsx";
 
 const { prices: w, offerings: o, purchases: p, use: u } = priceWords;
 
@@ -23,9 +23,10 @@ const offeringRows = async (region: string): Promise<Row[]> => (await offerings(
 }));
 
 export const Commitments = (): VNode => (
-  <CostsFrame command="aws ec2 describe-reserved-instances">
+  <>
+    <Head />
     <List global title={u.title} none={p.none} columns={[[o.kind], [u.coverage, "num"], [u.utilization, "num"], [u.savings, "num p2"]]} load={summaryRows} />
     <List polled title={p.title} none={p.none} columns={[[o.offering], [p.count, "num"], [w.price, "p2"], [p.state], [p.ends, "p2"]]} load={purchaseRows} />
     <List title={o.title} none={o.none} columns={[[o.offering], [w.price, "p2"]]} load={offeringRows} />
-  </CostsFrame>
+  </>
 );

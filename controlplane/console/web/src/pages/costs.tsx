@@ -1,20 +1,18 @@
 /** The cost report. The address keeps its period, its grouping, and the operator's choice of a class or an account. */
 import type { VNode } from "preact";
-import { quoted } from "../data/api.ts";
 import { useCloud } from "../data/cloud.ts";
-import {
-  activeTags, exportReport, granularityOf, groupOf, lastDay, loadReport, monthStart, scopesOf, totalOf, type Query, type Report, type Row,
-} from "../data/costs.ts";
+import { activeTags, exportReport, lastDay, loadReport, monthStart, scopesOf, totalOf, type Query, type Report, type Row } from "../data/costs.ts";
 import { save } from "../data/key.ts";
 import { money } from "../data/money.ts";
 import { allocationTags } from "../forms/costs.ts";
 import { useAnswer } from "../parts/answer.ts";
 import { FormButton } from "../parts/form-button.tsx";
+import { Head } from "../parts/head.tsx";
 import { Field, Part, ErrorMessage, useWork } from "../parts/parts.tsx";
 import { setQuery, useRoute } from "../parts/route.ts";
+import { Share } from "../parts/share.tsx";
 import { costWords as w } from "../words/costs.ts";
 import { CostChart } from "./costs-chart.tsx";
-import { CostsFrame, Share } from "./costs-frame.tsx";
 
 /** The first month of each period and the month after it, counted from the current month. */
 const months = new Map<string, readonly [number, number]>([["previous", [-1, 0]], ["quarter", [-2, 1]], ["year", [-11, 1]]]);
@@ -25,13 +23,6 @@ function queryOf(address: URLSearchParams, operator: boolean): Query {
     start: monthStart(first), end: monthStart(after), step: after - first > 3 ? "month" : "day",
     by: address.get("by") ?? (operator ? "account" : "service"), account: address.get("account") ?? "", class: address.get("class") ?? "",
   };
-}
-
-function commandOf(q: Query, operator: boolean): string {
-  const scope = (q.class && ` --class ${quoted(q.class)}`) + (q.account && ` --account ${quoted(q.account)}`);
-  if (operator) return `mica usage --from ${q.start} --to ${lastDay(q)} --by ${quoted(q.by)}${scope}`;
-  const period = `--time-period Start=${q.start},End=${q.end} --granularity ${granularityOf(q)}`;
-  return `aws ce get-cost-and-usage ${period} --metrics UnblendedCost --group-by ${quoted(JSON.stringify([groupOf(q.by)]))}`;
 }
 
 const groupName = (by: string): string => new Map<string, string>(Object.entries(w.groups)).get(by) ?? w.tag(by.slice(4));
@@ -99,7 +90,8 @@ export function Costs(): VNode {
   const [tags = []] = useAnswer(activeTags);
   const groups = [...Object.keys(w.groups).filter((by) => operator || by !== "class"), ...tags.map((key) => `tag:${key}`)];
   return (
-    <CostsFrame command={commandOf(query, operator)}>
+    <>
+      <Head />
       <div class="row wrap cost-menus">
         <Menu label={w.period} name="period" value={address.get("period") ?? "month"} options={Object.entries(w.periods)} />
         <Menu label={w.groupBy} name="by" value={query.by} options={groups.map((by) => [by, groupName(by)])} />
@@ -107,6 +99,6 @@ export function Costs(): VNode {
       </div>
       <Results key={JSON.stringify(query)} query={query} />
       <p class="quiet">{w.about}</p>
-    </CostsFrame>
+    </>
   );
 }

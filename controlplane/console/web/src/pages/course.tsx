@@ -3,8 +3,8 @@ import type { VNode } from "preact";
 import { useState } from "preact/hooks";
 import { useCloud } from "../data/cloud.ts";
 import { checkStep, getExercise, getHostView, listExercises, type Block, type Panel, type Result, type Section, type Step } from "../data/course.ts";
-import { Frame } from "../frame.tsx";
 import { useResource } from "../parts/answer.ts";
+import { useTitle } from "../parts/head.tsx";
 import { Mark } from "../parts/mark.tsx";
 import { Copy, Field, Part, ErrorMessage, useWork } from "../parts/parts.tsx";
 import { setQuery, useRoute } from "../parts/route.ts";
@@ -122,16 +122,16 @@ export function ExercisePage({ id }: { id: string }): VNode {
   const way: Way = searchParams.get("way") === "cli" ? "cli" : "console";
   const [loaded, error] = useResource(() => Promise.all([getExercise(region, id), listExercises(region)]));
   const [passed, setPassed] = useState<readonly string[]>([]);
-  const command = `mica course show ${encodeURIComponent(id)}`;
-  if (!loaded) return <Frame title={learnWords.title} command="mica course list"><ErrorMessage of={error} /></Frame>;
+  useTitle(loaded?.[0].Title ?? learnWords.title);
+  if (!loaded) return <ErrorMessage of={error} />;
   const [exercise, all] = loaded, index = all.findIndex((e) => e.ExerciseId === id), next = all[index + 1];
   const isDone = (s: Step): boolean => s.CompletedAt !== undefined || passed.includes(s.StepId);
   const choice = (name: string, value: string, label: string, on: boolean): VNode =>
     <button class={on ? "chip on" : "chip"} aria-pressed={on} onClick={() => setQuery(name, value)}>{label}</button>;
   return (
-    <Frame title={exercise.Title} command={command}>
+    <>
       <div class="lesson">
-        <p class="faint"><a href="/learn">{learnWords.title}</a> / {index + 1} of {all.length}</p>
+        <p class="faint">{learnWords.position(index + 1, all.length)}</p>
         <h1>{exercise.Title}</h1>
         <Blocks of={exercise.Introduction} sections={["goal"]} />
         <Count done={exercise.Steps.filter(isDone).length} all={exercise.Steps.length} />
@@ -149,6 +149,6 @@ export function ExercisePage({ id }: { id: string }): VNode {
           {next !== undefined && <p><a href={`/learn/${next.ExerciseId}${search}`}>{learnWords.next(next.Title)}</a></p>}
         </div>
       </div>
-    </Frame>
+    </>
   );
 }

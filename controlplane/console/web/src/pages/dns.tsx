@@ -5,6 +5,7 @@ import { get, listChecks, listRecords, listZones, policyOf, post, readable, remo
 import { associateVPC, editRecord, newCheck, newRecord, newZone } from "../forms/dns.ts";
 import { useResource } from "../parts/answer.ts";
 import { Called, Id, Link } from "../parts/cells.tsx";
+import { Head } from "../parts/head.tsx";
 import { List, formAction, type Row } from "../parts/list.tsx";
 import { Condition } from "../parts/mark.tsx";
 import { ErrorMessage } from "../parts/parts.tsx";
@@ -39,6 +40,7 @@ async function checkRow(check: Node): Promise<Row> {
 
 export const Zones = (): VNode => (
   <>
+    <Head />
     <List global title={w.zone.title} none={w.zone.none} create={[newZone]} load={async () => (await listZones()).map(zoneRow)}
       columns={[[w.zone.name], [w.zone.kind], [w.zone.records, "p2"], [w.zone.comment, "p3"], ["ID", "p3"]]} />
     <List global polled title={w.check.title} none={w.check.none} create={[newCheck]} load={async () => Promise.all((await listChecks()).map(checkRow))}
@@ -75,7 +77,7 @@ export function ZonePage({ id }: { id: string }): VNode {
   const zone = zoneOf(found.at("HostedZone"));
   return (
     <>
-      <div class="head"><h2>{zone.name}</h2><Id of={zone.id} /></div>
+      <Head title={zone.name}><Id of={zone.id} /></Head>
       <p class="quiet">{zone.private ? w.zone.privateHelp : w.zone.servers(found.list("DelegationSet", "NameServers").map((n) => n.text()))}</p>
       <List global title={w.record.title} none={w.record.none} create={[newRecord(zone)]} load={async () => (await listRecords(zone)).map((r) => recordRow(zone, r))}
         columns={[[w.record.name], [w.record.type], [w.record.value, "tall"], [w.record.ttl, "p2"], [w.record.policy, "p2"]]} />

@@ -1,19 +1,19 @@
 /** The lists of experiment templates and experiments, and an experiment's page. */
 import type { VNode } from "preact";
-import { ignoring, quoted } from "../data/api.ts";
+import { ignoring } from "../data/api.ts";
 import type { State as Shape } from "../data/cloud.ts";
 import {
   fis, listAll, nameOf, pageOf, startExperiment, stopExperiment,
   type Experiment, type ExperimentSummary, type ResolvedTarget, type State, type TemplateSummary,
 } from "../data/experiments.ts";
 import { createFromJSON, createTemplate, editTemplate, startForm } from "../forms/experiments.ts";
-import { Frame } from "../frame.tsx";
 import { useResource } from "../parts/answer.ts";
 import { Called, Link, When, instance } from "../parts/cells.tsx";
+import { Head } from "../parts/head.tsx";
 import { List, formAction, type Row } from "../parts/list.tsx";
 import { Condition } from "../parts/mark.tsx";
 import { Part, ErrorMessage, useWork } from "../parts/parts.tsx";
-import { go, useRoute } from "../parts/route.ts";
+import { go } from "../parts/route.ts";
 import { natural, words } from "../words.ts";
 import { experimentWords as w } from "../words/experiments.ts";
 
@@ -87,13 +87,14 @@ function Actions({ experiment, targets }: Details): VNode {
   );
 }
 
-function ExperimentPage({ region, id }: { region: string; id: string }): VNode {
+export function ExperimentPage({ region, id }: { region: string; id: string }): VNode {
   const [details, failure] = useResource(() => ignoring(loadDetails(region, id), "ResourceNotFoundException"), true);
   const [busy, error, run] = useWork();
   if (details === undefined || details === null) return <><ErrorMessage of={failure} />{details === null && <p class="quiet">{w.missing}</p>}</>;
   const e = details.experiment, alarms = e.stopConditions.flatMap((s) => s.value?.replace(/^.*?:alarm:/, "") ?? []);
   return (
     <>
+      <Head title={details.template} />
       <dl class="facts">
         <dt>{w.experiment}</dt><dd>{e.id}</dd>
         <dt>{w.template}</dt><dd>{details.template}</dd>
@@ -111,17 +112,11 @@ function ExperimentPage({ region, id }: { region: string; id: string }): VNode {
   );
 }
 
-export function Experiments({ region }: { region: string }): VNode {
-  const id = useRoute().searchParams.get("id");
-  return (
-    <Frame heading title={words.places.experiments} command={`mica experiment ${id === null ? "list" : `show ${quoted(id)} --region ${quoted(region)}`}`}>
-      {id !== null ? <ExperimentPage key={`${region} ${id}`} region={region} id={id} /> : (
-        <>
-          <List title={w.templates} none={w.noTemplates} create={[createTemplate, createFromJSON]} load={templateRows}
-            columns={[[w.name], [w.description, "tall reason p2"], [w.changed, "p3"]]} />
-          <List title={w.history} none={w.noHistory} load={experimentRows} columns={[[w.experiment], [w.template, "p2"], [w.state], [w.started, "p2"]]} />
-        </>
-      )}
-    </Frame>
-  );
-}
+export const Experiments = (): VNode => (
+  <>
+    <Head />
+    <List title={w.templates} none={w.noTemplates} create={[createTemplate, createFromJSON]} load={templateRows}
+      columns={[[w.name], [w.description, "tall reason p2"], [w.changed, "p3"]]} />
+    <List title={w.history} none={w.noHistory} load={experimentRows} columns={[[w.experiment], [w.template, "p2"], [w.state], [w.started, "p2"]]} />
+  </>
+);

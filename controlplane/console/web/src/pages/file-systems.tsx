@@ -1,13 +1,13 @@
 /** The list of file systems, and a file system's page. */
 import type { VNode } from "preact";
-import { ignoring, quoted } from "../data/api.ts";
+import { ignoring } from "../data/api.ts";
 import { asTagged, change, listFileSystems, mountTargets, pageOf, regionOf, sizeOf, type FileSystem, type MountTarget } from "../data/file-systems.ts";
 import { addMountTarget, createFileSystem, editGroups, growFileSystem } from "../forms/file-systems.ts";
 import { setTagForm } from "../forms/tags.ts";
-import { Frame } from "../frame.tsx";
 import { useResource } from "../parts/answer.ts";
 import { Id, Link } from "../parts/cells.tsx";
 import { FormButton } from "../parts/form-button.tsx";
+import { Head } from "../parts/head.tsx";
 import { List, formAction, type Row } from "../parts/list.tsx";
 import { Command, ErrorMessage } from "../parts/parts.tsx";
 import { words } from "../words.ts";
@@ -25,7 +25,7 @@ function fileSystemRow(f: FileSystem): Row {
 }
 
 export const FileSystemList = (): VNode => (
-  <List title={w.title} none={w.none} create={[createFileSystem]} load={async (r) => (await listFileSystems(r)).map(fileSystemRow)}
+  <List main title={w.title} none={w.none} create={[createFileSystem]} load={async (r) => (await listFileSystems(r)).map(fileSystemRow)}
     columns={[[w.name], ["ID", "p3"], [w.used], [w.size, "p2"], [w.state, "p2"], [w.targets, "p3"]]} />
 );
 
@@ -38,11 +38,12 @@ function targetRow(region: string, t: MountTarget): Row {
   };
 }
 
-function Details({ region, id }: { region: string; id: string }): VNode {
+export function FileSystemPage({ region, id }: { region: string; id: string }): VNode {
   const [f, failure] = useResource(async () => (await ignoring(listFileSystems(region, { FileSystemId: id }), "FileSystemNotFound"))?.[0]);
   if (f === undefined || f === null) return <><ErrorMessage of={failure} />{f === null && <p class="quiet">{w.missing}</p>}</>;
   return (
     <>
+      <Head title={f.Name || f.FileSystemId} />
       <dl class="facts">
         <dt>ID</dt><dd>{f.FileSystemId}</dd>
         <dt>{w.state}</dt><dd>{f.LifeCycleState}</dd>
@@ -62,9 +63,3 @@ function Details({ region, id }: { region: string; id: string }): VNode {
     </>
   );
 }
-
-export const FileSystemPage = ({ region, id }: { region: string; id: string }): VNode => (
-  <Frame heading title={w.one} command={`aws efs describe-file-systems --region ${quoted(region)} --file-system-id ${quoted(id)}`}>
-    <Details key={id} region={region} id={id} />
-  </Frame>
-);

@@ -1,110 +1,66 @@
-/** What the search box finds: anything by its id, name, address or tags, and what can be done. */
+/** The results of a search: pages by their titles and keywords, and resources by their IDs, names, addresses and tags. */
 import type { VNode } from "preact";
-import { useEffect } from "preact/hooks";
-import { autoscaling, cloudwatch, ec2, elb, iam, pages, type Node } from "../data/api.ts";
-import { matching, useCloud, type Cloud } from "../data/cloud.ts";
-import { succeeded } from "../data/everywhere.ts";
-import { listFileSystems, pageOf } from "../data/file-systems.ts";
-import { accountName, searchFleet } from "../data/fleet-search.ts";
+import { useMemo } from "preact/hooks";
+import { Failure } from "../data/api.ts";
+import { matching, useCloud } from "../data/cloud.ts";
+import { searchFleet } from "../data/fleet-search.ts";
 import { fleetLink } from "../data/fleet.ts";
 import { useLoaded } from "../data/hooks.ts";
-import type { FleetInstance, Host } from "../data/types.gen.ts";
-import { Frame } from "../frame.tsx";
 import { Id, Link } from "../parts/cells.tsx";
-import { filterOf } from "../parts/list.tsx";
+import { Head } from "../parts/head.tsx";
 import { useRoute } from "../parts/route.ts";
-import { hasWords, words } from "../words.ts";
-import { accountWords } from "../words/accounts.ts";
-import { fileWords } from "../words/file-systems.ts";
+import { maySee, type Page } from "../registry/page.ts";
+import { pages } from "../registry/pages.ts";
+import { finders } from "../search/finders.ts";
+import { pageHits, search, type Hit } from "../search/hits.ts";
+import { searchWords as w } from "../words/search.ts";
 
-const w = words.finding, k = w.kinds;
+const isDenial = (e: unknown): boolean => e instanceof Failure && (e.status === 403 || /^(AccessDenied|UnauthorizedOperation)/.test(e.code));
 
-/** `more` is searched and not shown. */
-interface Hit { readonly kind: string; readonly name: string; readonly id: string; readonly more: string; readonly to: string }
+/** Lists the resources of some pages. `failed` has the kinds that the user may list, but that could not be listed. */
+async function listResources(of: readonly Page[]): Promise<{ hits: Hit[]; failed: string[] }> {
+  const failed: string[] = [];
+  const lists = of.flatMap((page) => (page.finds ?? []).map(async (name): Promise<Hit[]> => {
+    const { kind, list } = finders[name];
+    try {
+      return (await list()).map((found) => ({ kind, more: "", to: `${page.addresses[0]}?find=${encodeURIComponent(found.id)}`, ...found }));
+    } catch (e) {
+      if (!isDenial(e)) failed.push(kind);
+      return [];
+    }
+  }));
+  return { hits: (await Promise.all(lists)).flat(), failed };
+}
 
-const listed = (page: string, list: string) => (id: string): string => `${page}?${filterOf(list)}=${encodeURIComponent(id)}`;
-
-/** Makes hits of items. Each has an id, and the first of its other members names it unless a tag does. */
-const hits = (kind: string, to: (id: string) => string, id: string, ...members: readonly string[]) => (all: readonly Node[]): Hit[] => all.map((n) => ({
-  kind, id: n.text(id), name: n.tags()["Name"] || n.text(members[0] ?? id) || n.text(id), to: to(n.text(id)),
-  more: [...members.map((m) => n.text(m)), ...Object.entries(n.tags()).map((t) => t.join("="))].join(" "),
-}));
-
-const described = async (region: string, action: string, member: string, params = {}): Promise<Node[]> => (await ec2(region, action, params)).list(member);
-
-const inRegion = (r: string): Promise<Hit[]>[] => [
-  described(r, "DescribeVolumes", "volumeSet").then(hits(k.volume, listed("/storage", words.lists.volumes), "volumeId")),
-  described(r, "DescribeSnapshots", "snapshotSet", { Owner: ["self"] }).then(hits(k.snapshot, listed("/storage", words.lists.snapshots), "snapshotId", "description", "volumeId")),
-  listFileSystems(r).then((all) => all.map((f) => (
-    { kind: fileWords.one, name: f.Name || f.FileSystemId, id: f.FileSystemId, more: f.Tags.map((t) => `${t.Key}=${t.Value}`).join(" "), to: pageOf(f) }))),
-  described(r, "DescribeImages", "imagesSet").then(hits(k.image, listed("/images", words.places.images), "imageId", "name", "description")),
-  described(r, "DescribeLaunchTemplates", "launchTemplates").then(hits(k.template, listed("/images", words.templates.title), "launchTemplateId", "launchTemplateName")),
-  described(r, "DescribeVpcs", "vpcSet").then(hits(k.vpc, () => "/network", "vpcId", "cidrBlock")),
-  described(r, "DescribeSubnets", "subnetSet").then(hits(k.subnet, listed("/network/subnets", words.lists.subnets), "subnetId", "cidrBlock")),
-  described(r, "DescribeSecurityGroups", "securityGroupInfo").then(hits(k.group, (id) => `/network/${id}`, "groupId", "groupName", "groupDescription")),
-  described(r, "DescribeNetworkAcls", "networkAclSet").then(hits(k.acl, (id) => `/network/${id}`, "networkAclId")),
-  described(r, "DescribeAddresses", "addressesSet").then(hits(k.address, listed("/network/addresses", words.addresses.title), "allocationId", "publicIp", "privateIpAddress")),
-  described(r, "DescribeKeyPairs", "keySet").then(hits(k.key, listed("/access", words.keys.title), "keyPairId", "keyName")),
-  pages((more) => autoscaling(r, "DescribeAutoScalingGroups", more), "AutoScalingGroups").then(hits(k.scaling, (name) => `/scaling/${r}/${encodeURIComponent(name)}`, "AutoScalingGroupName")),
-  pages((more) => elb(r, "DescribeLoadBalancers", more), "LoadBalancers", "Marker", "NextMarker").then(hits(k.balancer, listed("/scaling", words.scaling.balancers), "DNSName", "LoadBalancerName")),
-  pages((more) => cloudwatch(r, "DescribeAlarms", more), "MetricAlarms").then(hits(k.alarm, listed("/monitoring", words.monitoring.alarms), "AlarmName")),
-];
-
-const inAccount = (r: string): Promise<Hit[]>[] => [
-  pages((more) => iam(r, "ListUsers", more), "Users", "Marker").then(hits(k.user, (name) => `/access/users/${encodeURIComponent(name)}`, "UserName", "UserName", "UserId")),
-  pages((more) => iam(r, "ListRoles", more), "Roles", "Marker").then(hits(k.role, (name) => `/access/roles/${encodeURIComponent(name)}`, "RoleName", "RoleName", "RoleId")),
-];
-
-const accountHits = (c: Cloud): Hit[] =>
-  Object.keys(c.fleet.Accounts).map((id) => ({ kind: k.account, name: accountName(id), id, more: "", to: listed("/accounts", accountWords.list)(id) }));
-
-const foreignHit = (i: FleetInstance): Hit =>
-  ({ kind: k.instance, name: `${i.Name || i.ID} (${accountName(i.Account)})`, id: i.ID, more: "", to: fleetLink({ find: i.ID }) });
-
-const hostDetails = (h: Host): string =>
-  [h.Zone, ...(h.Pools ?? []).map((p) => `pool ${p.Name}`), ...(h.Drives ?? []).map((d) => `drive ${d.Model} ${d.Serial}`)].join(" ");
-
-const operatorPages = ["/hosts", "/backups", "/accounts"];
-
-/** Of one kind no more are shown. */
-const most = 10;
+const resultRow = (h: Hit): VNode => (
+  <tr key={h.kind + h.id + h.to}>
+    <td><Link to={h.to} name={h.name} /></td>
+    <td class="quiet long">{h.kind}</td>
+    <td class="p2 wide cut">{h.id !== h.name && <Id of={h.id} />}</td>
+  </tr>
+);
 
 export function Find(): VNode {
-  const c = useCloud();
-  const text = useRoute().searchParams.get("q") ?? "";
-  const regions = c.regions;
-  useEffect(() => void c.operator(), [text]);
-  const load = (): Promise<Hit[]> => succeeded([...regions.flatMap(inRegion), ...regions.slice(0, 1).flatMap(inAccount)]); // what somebody may not list is not found
-  const [others] = useLoaded(load, [regions.join(" "), text]);
-  const has = hasWords(text), counts = new Map<string, number>();
-  const instances = matching([...c.instances.values()], text);
-  const everyones = searchFleet(c.fleet.Instances, text), foreign = everyones.filter((i) => i.Account !== c.session?.account);
-  const found = [
-    ...instances.slice(0, most).map((i): Hit => ({ kind: k.instance, name: i.name || i.id, id: i.id, more: "", to: `/instances/${i.id}` })),
-    ...foreign.slice(0, most).map(foreignHit),
-    ...[
-      ...accountHits(c),
-      ...c.hosts.map((h): Hit => ({ kind: k.host, name: h.Name, id: h.ID, more: hostDetails(h), to: "/hosts" })),
-      ...(others ?? []),
-      ...Object.entries(w.actions).filter(([to]) => !operatorPages.includes(to) || c.session?.operator === true)
-        .map(([to, [name, more]]): Hit => ({ kind: k.action, name, id: "", more, to })),
-    ].filter((h) => has(`${h.name} ${h.id} ${h.more}`)),
-  ];
-  const shown = found.filter((h) => (counts.set(h.kind, (counts.get(h.kind) ?? 0) + 1).get(h.kind) ?? 0) <= most);
+  const c = useCloud(), text = useRoute().searchParams.get("q") ?? "";
+  const visible = pages.filter((p) => c.session !== null && maySee(p, c.session));
+  const [resources] = useLoaded(() => listResources(visible), [text], { clear: true });
+  const { shown, left } = useMemo(() => search([...pageHits(visible), ...resources?.hits ?? []], text), [resources, text]);
+
+  const own = matching([...c.instances.values()], text).length, everyones = searchFleet(c.fleet.Instances, text);
   return (
-    <Frame title={w.title(text)}>
-      <div class="head">
-        <h1>{w.title(text)}</h1>
-        {instances.length > 0 && <a href={`/instances?find=${encodeURIComponent(text)}`}>{w.asList(instances.length)}</a>}
-        {foreign.length > 0 && <a href={fleetLink({ find: text })}>{w.asFleet(everyones.length)}</a>}
-      </div>
+    <>
+      <Head title={w.title(text)}>
+        {own > 0 && <a href={`/instances?find=${encodeURIComponent(text)}`}>{w.asList(own)}</a>}
+        {everyones.some((i) => i.Account !== c.session?.account) && <a href={fleetLink({ find: text })}>{w.asFleet(everyones.length)}</a>}
+      </Head>
       {shown.length > 0 && (
         <table class="table">
           <thead><tr><th>Name</th><th>Type</th><th class="p2 wide">ID</th></tr></thead>
-          <tbody>{shown.map((h) => <tr key={h.kind + h.id + h.to}><td><Link to={h.to} name={h.name} /></td><td class="quiet">{h.kind}</td><td class="p2 wide cut">{h.id !== h.name && <Id of={h.id} />}</td></tr>)}</tbody>
+          <tbody>{shown.map(resultRow)}</tbody>
         </table>
       )}
-      <p class="quiet" role="status">{others === undefined ? w.looking : found.length === 0 ? w.none : found.length > shown.length ? w.more(found.length - shown.length) : ""}</p>
-    </Frame>
+      <p class="quiet" role="status">{resources === undefined ? w.looking : shown.length === 0 ? w.none : left > 0 ? w.more(left) : ""}</p>
+      {resources !== undefined && resources.failed.length > 0 && <p class="notice warn">{w.incomplete(resources.failed)}</p>}
+    </>
   );
 }

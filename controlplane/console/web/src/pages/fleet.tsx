@@ -1,19 +1,18 @@
 /** The instances of all accounts. For the operator, who can open only the instances of the operator account. */
 import type { VNode } from "preact";
 import { useMemo } from "preact/hooks";
-import { quoted } from "../data/api.ts";
 import { cloud } from "../data/cloud.ts";
 import { accountName, fleetState, searchFleet } from "../data/fleet-search.ts";
 import { fleetLink, useFleet } from "../data/fleet.ts";
 import type { FleetInstance } from "../data/types.gen.ts";
-import { Frame } from "../frame.tsx";
+import { Head } from "../parts/head.tsx";
 import { Condition } from "../parts/mark.tsx";
 import { Copy, ErrorMessage } from "../parts/parts.tsx";
 import { setQuery, useRoute } from "../parts/route.ts";
 import { Rows } from "../parts/rows.tsx";
 import { Heading, csv } from "../parts/sheet.tsx";
 import { natural, states, words } from "../words.ts";
-import { accountWords, fleetWords as w } from "../words/accounts.ts";
+import { fleetWords as w } from "../words/accounts.ts";
 
 /** An instance with the texts of its columns. */
 type Row = Readonly<Record<keyof typeof w.columns, string>> & { readonly of: FleetInstance };
@@ -69,9 +68,8 @@ export function AllInstances(): VNode {
   const table = (): string => csv([columns.map(([key]) => key), ...rows.map((row) => columns.map(([key]) => row[key]))]);
   const head = columns.map(([key, kind]) => <Heading key={key} name="sort" column={key} title={w.columns[key]} kind={kind} />);
   return (
-    <Frame title={title} {...(host === "" ? {} : { command: `mica host show ${quoted(hostName)}` })}>
-      <div class="head"><h1>{title}</h1>{title !== w.title && <a href={fleetLink()}>{w.everything}</a>}<a href="/instances">{w.own}</a></div>
-      {c.session?.operator !== true && <p>{accountWords.operatorOnly}</p>}
+    <>
+      <Head title={title}>{title !== w.title && <a href={fleetLink()}>{w.everything}</a>}<a href="/instances">{w.own}</a></Head>
       {c.operatorFailure !== null && <div><b>{w.unlisted}</b><ErrorMessage of={c.operatorFailure} /></div>}
       {known && <>
         <div class="tools">
@@ -85,6 +83,6 @@ export function AllInstances(): VNode {
         </div>
         {rows.length === 0 ? <p class="quiet">{list.noMatch}</p> : <Rows rows={rows} head={head} line={line} />}
       </>}
-    </Frame>
+    </>
   );
 }

@@ -6,6 +6,7 @@ import {
   createEgressGatewayForm, deleteEgressGatewayForm,
 } from "../forms/gateways.ts";
 import { Called, Id } from "../parts/cells.tsx";
+import { Head } from "../parts/head.tsx";
 import { List, formAction, type Row } from "../parts/list.tsx";
 import { resourceRows } from "../parts/resource-rows.ts";
 import { Status } from "../parts/status.tsx";
@@ -47,6 +48,7 @@ async function natRows(region: string): Promise<Row[]> {
 
 export const Gateways = (): VNode => (
   <>
+    <Head />
     <List
       title={net.internet.title} none={net.internet.none} create={[createInternetGatewayForm]} load={internetRows}
       columns={[["Name"], ["ID", "p3"], ["VPC", "long"]]}

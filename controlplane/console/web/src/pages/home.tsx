@@ -6,7 +6,7 @@ import { useEverywhere } from "../data/everywhere.ts";
 import { fleetLink, useFleet } from "../data/fleet.ts";
 import { lastFailures, snapshotsOf, type Snapshot } from "../data/snapshots.ts";
 import type { Host } from "../data/types.gen.ts";
-import { Frame } from "../frame.tsx";
+import { Head } from "../parts/head.tsx";
 import { Later } from "../parts/later.tsx";
 import { Mark, Named } from "../parts/mark.tsx";
 import { Meter, Part, ErrorMessage, useWork } from "../parts/parts.tsx";
@@ -28,10 +28,10 @@ export function Home(): VNode {
   const operators = useOperatorProblems(c);
   const n = broken.length + down.length + failed.length + operators.length;
   const known = c.failure === null && (c.loaded || all.length > 0);
-  if (known && all.length === 0 && n === 0 && c.fleet.Instances.length === 0) return <Frame title={words.places.home} command="aws ec2 describe-instances"><div class="head"><h1>{words.places.home}</h1></div><Empty /></Frame>;
+  if (known && all.length === 0 && n === 0 && c.fleet.Instances.length === 0) return <><Head /><Empty /></>;
   return (
-    <Frame title={words.places.home} command="aws ec2 describe-instance-status --include-all-instances">
-      <div class="head"><h1>{n > 0 ? words.home.wrong(n) : known ? words.home.well : words.places.home}</h1><p class="sum">{known && <Summary c={c} own={all} />}</p></div>
+    <>
+      <div class="head"><h1>{n > 0 ? words.home.wrong(n) : known ? words.home.well : words.home.title}</h1><p class="sum">{known && <Summary c={c} own={all} />}</p></div>
       <div class={c.hosts.length > 0 ? "home" : "home alone"}>
         <div class="stack">
           {n > 0 && <ul class="events">{operators}{down.map((h) => <Down h={h} />)}{broken.map((i) => <Stopped i={i} />)}{failed.slice(0, written).map((s) => <FailedSnapshot s={s} all={all} />)}</ul>}
@@ -48,13 +48,13 @@ export function Home(): VNode {
         </div>
         {c.hosts.length > 0 && (
           <div class="stack">
-            <Part title={words.home.room} more={<a class="push" href="/hosts">{words.places.hosts}</a>}><ul>{c.hosts.map((h) => <Room h={h} />)}</ul></Part>
+            <Part title={words.home.room} more={<a class="push" href="/hosts">{words.hosts.title}</a>}><ul>{c.hosts.map((h) => <Room h={h} />)}</ul></Part>
             {c.hosts.some((h) => h.CephMiB !== undefined) && <Later load={async () => (await import("./ceph.tsx")).Ceph} with={{ withDisks: false }} />}
             {c.loaded && <Later load={async () => (await import("./outlook.tsx")).IfItDies} with={{}} />}
           </div>
         )}
       </div>
-    </Frame>
+    </>
   );
 }
 
@@ -131,7 +131,7 @@ function FailedSnapshot({ s, all }: { s: Snapshot; all: readonly Instance[] }): 
   return (
     <li class="event">
       <Mark is="failed" />
-      <div><p><a href={i === undefined ? "/storage" : `/instances/${i.id}`}>{words.home.snapshot(i?.name || s.volume)}</a></p><p class="why">{s.reason}</p></div>
+      <div><p><a href={i === undefined ? "/storage/snapshots" : `/instances/${i.id}`}>{words.home.snapshot(i?.name || s.volume)}</a></p><p class="why">{s.reason}</p></div>
     </li>
   );
 }

@@ -6,7 +6,6 @@ import { fleetLink, useFleet } from "../data/fleet.ts";
 import { useLoaded } from "../data/hooks.ts";
 import type { Host, HostCheck, HostDetail } from "../data/types.gen.ts";
 import { changeHost, drainedFrom, startDrainedForm } from "../forms/hosts.ts";
-import { Frame } from "../frame.tsx";
 import { openForm } from "../parts/form.ts";
 import { Condition, Mark } from "../parts/mark.tsx";
 import { Command, Dialog, Meter, ErrorMessage, useWork } from "../parts/parts.tsx";
@@ -34,7 +33,7 @@ export function Hosts(): VNode {
   const chosen = useRoute().searchParams.get("host"), graphed = c.hosts.find((h) => h.ID === chosen) ?? c.hosts[0];
   const cluster = useCluster();
   return (
-    <Frame title={w.title} command="mica host list">
+    <>
       <div class="head"><h1>{w.title}</h1><span class="quiet">{!c.hostsKnown ? "" : c.hosts.length === 0 ? w.none : w.sum(c.hosts.filter((h) => h.Up).length)}</span><AddHost /></div>
       <table class="table hosts">
         <thead><tr><th>Name</th><th>State</th><th>Memory</th><th class="num p3">vCPUs</th><th class="p3">Disk</th><th class="num p2">Instances</th><th class="p2">Zone</th><th class="p4">Version</th><td /></tr></thead>
@@ -52,7 +51,7 @@ export function Hosts(): VNode {
       {c.hosts.length > 1 && <><CPUModels /><Rebalancing /><Encryption /></>}
       {cluster !== "alone" && <Servers of={cluster} />}
       <FoldedLog />
-    </Frame>
+    </>
   );
 }
 

@@ -1,13 +1,12 @@
 /** The page of a user or a role: its policies, and its credentials or trust policy. */
 import type { VNode } from "preact";
-import { quoted } from "../data/api.ts";
 import { attachedPolicies, callIAM, inlineNames, named, trustDocument, type Principal } from "../data/iam.ts";
 import { addInlinePolicy, attachPolicy, editInlinePolicy } from "../forms/policies.tsx";
 import { deleteRole, editTrust } from "../forms/roles.ts";
 import { deleteUser } from "../forms/users.tsx";
-import { Frame } from "../frame.tsx";
 import { useAnswer } from "../parts/answer.ts";
 import { openForm } from "../parts/form.ts";
+import { Head } from "../parts/head.tsx";
 import { List, formAction, type Row } from "../parts/list.tsx";
 import { Part, ErrorMessage, useWork } from "../parts/parts.tsx";
 import { common, policies as w, roles, users } from "../words/access.ts";
@@ -47,21 +46,23 @@ function Trust({ role }: { role: string }): VNode {
   );
 }
 
-export function Identity({ kind, name }: { kind: string; name: string }): VNode {
-  const isUser = kind === "users", p: Principal = { kind: isUser ? "User" : "Role", name };
-  const texts = isUser ? users : roles, noun = p.kind.toLowerCase();
+function Identity(p: Principal): VNode {
+  const { name } = p, isUser = p.kind === "User", texts = isUser ? users : roles;
   const [busy, error, run] = useWork();
   const remove = (): void => run(async () => openForm(await (isUser ? deleteUser(name) : deleteRole(name))));
   return (
-    <Frame title={name} command={`aws iam get-${noun} --${noun}-name ${quoted(name)}`}>
-      <div class="head">
-        <h1 class="cut">{name}</h1><span class="quiet">{texts.kind}</span>
+    <>
+      <Head title={name}>
+        <span class="quiet">{texts.kind}</span>
         <button class="btn push" disabled={busy} onClick={remove}>{texts.delete}…</button>
-      </div>
+      </Head>
       <ErrorMessage of={error} />
       <List global title={w.managed} none={w.noManaged} columns={[[common.name, "tall"]]} create={[attachPolicy(p)]} load={() => attachedRows(p)} />
       <List global title={w.inline} none={w.noInline} columns={[[common.name, "tall"]]} create={[addInlinePolicy(p)]} load={() => inlineRows(p)} />
       {isUser ? <><Password user={name} /><Devices user={name} /><AccessKeys user={name} /></> : <Trust role={name} />}
-    </Frame>
+    </>
   );
 }
+
+export const UserPage = ({ name }: { name: string }): VNode => <Identity kind="User" name={name} />;
+export const RolePage = ({ name }: { name: string }): VNode => <Identity kind="Role" name={name} />;

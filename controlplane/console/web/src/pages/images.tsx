@@ -1,14 +1,12 @@
-/** Images, their imports, and launch templates. */
+/** Images and their imports. */
 import type { VNode } from "preact";
-import { ec2, type Node } from "../data/api.ts";
+import { type Node } from "../data/api.ts";
 import { cloud } from "../data/cloud.ts";
 import { deleteImage, isoSnapshotOf, listImages, setShared } from "../data/images.ts";
 import { catalogForm, uploadForm, urlForm } from "../forms/images.tsx";
-import { Frame } from "../frame.tsx";
 import { Called, Id, When } from "../parts/cells.tsx";
 import { List, type Action, type Row } from "../parts/list.tsx";
 import { go } from "../parts/route.ts";
-import { words } from "../words.ts";
 import { imageWords as w } from "../words/images.ts";
 import { Imports } from "./image-imports.tsx";
 
@@ -45,24 +43,9 @@ const columns = [
 ] as const;
 
 export const Images = (): VNode => (
-  <Frame heading title={words.places.images} command="aws ec2 describe-images --owners self operator">
-    <Imports />
-    <List title={words.places.images} none={w.none} columns={columns} create={[catalogForm(), urlForm(), uploadForm()]}
+  <>
+    <List main title="Images" none={w.none} columns={columns} create={[catalogForm(), urlForm(), uploadForm()]}
       load={async (region) => (await listImages(region)).map((image) => rowOf(region, image))} />
-    <List title={words.templates.title} none={words.templates.none} columns={[["Name"], ["ID", "p2"], ["Version", "num p2"], ["Age", "p2"]]}
-      load={async (r) => (await ec2(r, "DescribeLaunchTemplates")).list("launchTemplates").map((t): Row => {
-        const id = t.text("launchTemplateId"), name = t.text("launchTemplateName");
-        return {
-          id, cells: [<Called name={name} id={id} />, <Id of={id} />, t.text("defaultVersionNumber"), <When at={t.time("createTime")} />],
-          actions: [
-            { name: words.templates.launch, singleRow: true, run: async () => {
-              const made = (await ec2(r, "RunInstances", { "LaunchTemplate.LaunchTemplateId": id, MinCount: 1, MaxCount: 1 })).list("instancesSet")[0]?.text("instanceId") ?? "";
-              await cloud.some([made]);
-              go(`/instances/${made}`);
-            } },
-            { name: words.lists.delete, sure: words.templates.goes(name), run: () => ec2(r, "DeleteLaunchTemplate", { LaunchTemplateId: id }) },
-          ],
-        };
-      })} />
-  </Frame>
+    <Imports />
+  </>
 );

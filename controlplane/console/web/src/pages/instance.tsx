@@ -1,10 +1,11 @@
 import type { VNode } from "preact";
+import { useEffect } from "preact/hooks";
 import { ec2, json } from "../data/api.ts";
 import { useCloud, type Instance } from "../data/cloud.ts";
 import { fromBase64 } from "../data/encoding.ts";
 import { useLoaded } from "../data/hooks.ts";
 import type { LastStart as Start } from "../data/types.gen.ts";
-import { Frame } from "../frame.tsx";
+import { Head, useTitle } from "../parts/head.tsx";
 import { Mark } from "../parts/mark.tsx";
 import { Part, ErrorMessage } from "../parts/parts.tsx";
 import { since, states, words } from "../words.ts";
@@ -27,12 +28,14 @@ const w = words.instance;
 export function InstancePage({ id, tab }: { id: string; tab: string }): VNode {
   const c = useCloud();
   const i = c.instances.get(id);
-  if (i === undefined)
-    return <Frame title={id}><div class="head"><h1>{id}</h1></div>{c.loaded && <div class="empty"><p>{w.missing(id)}</p><a class="btn" href="/instances">{w.back}</a></div>}</Frame>;
+  useTitle(i?.name || id);
+  useEffect(() => void c.some([id]).catch(() => {}), [id]); // the page need not wait for a long list, which reports failures
+  if (i === undefined) return <><Head title={id} />{c.loaded && <p>{w.missing(id)}</p>}</>;
+
   const name = i.name || i.id;
   const host = c.hosts.find((h) => h.ID === c.hostOf.get(id));
   return (
-    <Frame title={name} command={tab === "hood" ? `mica explain instance ${id}` : `aws ec2 describe-instances --instance-ids ${id}`}>
+    <>
       <div class="head">
         <h1 class="row"><Mark is={i.state} /><span class="said">{states[i.state]}: </span><span class="cut" title={name}>{name}</span></h1>
         <span class="quiet">{i.type}{host !== undefined && <> on <a href="/hosts">{host.Name}</a></>}{i.state === "running" ? `, running for ${since(i.since)}` : `, ${states[i.state]}`}</span>
@@ -47,7 +50,7 @@ export function InstancePage({ id, tab }: { id: string; tab: string }): VNode {
         </nav>
       )}
       {tab === "hood" ? <Hood i={i} /> : <Overview i={i} screen={tab === "screen"} />}
-    </Frame>
+    </>
   );
 }
 

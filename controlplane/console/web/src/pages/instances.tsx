@@ -1,10 +1,9 @@
 import type { VNode } from "preact";
-import { useLayoutEffect, useMemo, useState } from "preact/hooks";
+import { useMemo, useState } from "preact/hooks";
 import { ec2, type Params } from "../data/api.ts";
 import { byNeed, cloud, matching, useCloud, type Instance } from "../data/cloud.ts";
 import { fleetLink } from "../data/fleet.ts";
 import { useLoaded } from "../data/hooks.ts";
-import { Frame } from "../frame.tsx";
 import { confirm } from "../parts/form.ts";
 import { Imports } from "../parts/jobs.tsx";
 import { Named } from "../parts/mark.tsx";
@@ -86,19 +85,8 @@ export function Instances(): VNode {
     return by === undefined ? list.sort(byNeed) : list.sort((a, b) => natural(by(a), by(b)) * (sort.startsWith("-") ? -1 : 1));
   }, [c.instances, c.hostOf, find, sort]);
   const selected = shown.filter((i) => chosen.has(i.id)); // never what one does not see
-  useLayoutEffect(() => {
-    const key = (e: KeyboardEvent): void => {
-      if ((e.target as Element).closest("input:not([type=checkbox]), textarea, dialog") !== null || (e.key !== "j" && e.key !== "k")) return;
-      const links = [...document.querySelectorAll<HTMLElement>(".rows tbody .name")];
-      const at = links.indexOf(document.activeElement as HTMLElement);
-      links[Math.min(links.length - 1, Math.max(0, at + (e.key === "j" ? 1 : -1)))]?.focus();
-    };
-    addEventListener("keydown", key);
-    return () => removeEventListener("keydown", key);
-  }, []);
-  const command = `aws ec2 describe-instances${find.startsWith("i-") ? ` --instance-ids ${find}` : " --filters Name=instance-state-name,Values=pending,running,stopping,stopped"}`;
   return (
-    <Frame title={w.title} command={command}>
+    <>
       <div class="head"><h1>{w.title}</h1><span class="quiet">{w.where}</span>{c.session?.operator === true && <a href={fleetLink()}>{w.allAccounts}</a>}</div>
       <Imports />
       {c.failure !== null && c.instances.size === 0 ? null : c.loaded && c.instances.size === 0 ? <Empty /> : <>
@@ -121,7 +109,7 @@ export function Instances(): VNode {
           )} />
         )}
       </>}
-    </Frame>
+    </>
   );
 }
 

@@ -34,12 +34,12 @@ export function LANs(): VNode {
   if (useCloud().session?.operator !== true) {
     const load = async (region: string): Promise<Row[]> =>
       (await grantedLANs(region)).map((l) => ({ id: l.arn, cells: [<Called name={l.name} id="" />, <Arn of={l.arn} />], actions: [] }));
-    return <List polled title={w.title} none={w.noneGranted} columns={[[t.name], [t.arn]]} load={load} />;
+    return <List main polled title={w.title} none={w.noneGranted} columns={[[t.name], [t.arn]]} load={load} />;
   }
   return (
     <>
       <List
-        polled title={w.title} none={w.none} create={[addLANForm()]}
+        main polled title={w.title} none={w.none} create={[addLANForm()]}
         columns={[[t.name], [t.device, "p2"], [t.hosts], [t.accounts, "p2"], [t.instances, "num p2"], [t.arn, "p3"]]}
         load={async (region) => (await operatedLANs()).filter((l) => l.region === region).map(operatedRow)}
       />

@@ -7,7 +7,6 @@ import { offerOf, type Offer } from "../data/launch-offer.ts";
 import { Launcher, addKey, paramsOf, resolve, saveTemplate, whoReaches, type Resolved } from "../data/launch.ts";
 import { namesOf } from "../data/numbering.ts";
 import { tools, type Order, type Tool } from "../data/tools.ts";
-import { Frame } from "../frame.tsx";
 import { Copy, ErrorMessage, useWork } from "../parts/parts.tsx";
 import { go, useRoute } from "../parts/route.ts";
 import { words } from "../words.ts";
@@ -123,7 +122,7 @@ function LaunchForm({ query }: { query: URLSearchParams }): VNode {
     });
   };
   return (
-    <Frame title={w.title}>
+    <>
       <div class="head"><h1>{w.title}</h1>{regions.length > 1 && (
         <select class="input narrow" aria-label={w.region} disabled={busy} value={offer.region} onChange={(e) => load(startIn(e.currentTarget.value))}>
           {regions.map((r) => <option>{r}</option>)}
@@ -148,7 +147,7 @@ function LaunchForm({ query }: { query: URLSearchParams }): VNode {
           <Code order={order} draft={draft} />
         </aside>
       </form>
-    </Frame>
+    </>
   );
 }
 

@@ -4,7 +4,7 @@ import { useEffect, useRef, useState } from "preact/hooks";
 import { cloud, useCloud, type Cloud } from "../data/cloud.ts";
 import { useCluster, type ClusterState } from "../data/cluster.ts";
 import { before, lessons, type Block } from "../data/lab.ts";
-import { Frame } from "../frame.tsx";
+import { Head } from "../parts/head.tsx";
 import { Condition, Mark, Named } from "../parts/mark.tsx";
 import { Copy, Part } from "../parts/parts.tsx";
 import { states, timeOf, words } from "../words.ts";
@@ -25,28 +25,28 @@ const Blocks = ({ of }: { of: readonly Block[] }): VNode => (
   <>{of.map((b) => (b.kind === "text" ? <Sentence text={b.text} /> : b.kind === "output" ? <pre class={b.text.includes("│") ? "out drawn" : "out"} tabIndex={0}>{b.text}</pre> : <div class="cmd long"><code>{b.text}</code><Copy text={() => b.text} /></div>))}</>
 );
 
-export function Learn({ lesson }: { lesson: string }): VNode {
+export function Lesson({ lesson }: { lesson: string }): VNode {
   const n = lessons.findIndex((l) => l.id === lesson);
   const l = lessons[n];
-  if (l === undefined) return lesson === "" ? <Overview /> : <ExercisePage key={lesson} id={lesson} />;
+  if (l === undefined) return <ExercisePage id={lesson} />;
   const next = lessons[n + 1];
   return (
-    <Frame title={l.title} command="mica lab status">
+    <>
       <div class="learn">
         <article class="lesson">
-          <p class="faint"><a href="/learn">{w.title}</a> / {n + 1} of {lessons.length}</p>
-          <h1>{l.title}</h1>
+          <p class="faint">{w.position(n + 1, lessons.length)}</p>
+          <Head title={l.title} />
           <Blocks of={l.blocks} />
           {next !== undefined && <p><a href={`/learn/${next.id}`}>{w.next(next.title)}</a></p>}
         </article>
         <Live />
       </div>
-    </Frame>
+    </>
   );
 }
 
-const Overview = (): VNode => (
-  <Frame title={w.title} command="mica course list">
+export const Learn = (): VNode => (
+  <>
     <div class="head"><h1>{w.title}</h1><p class="sum">{courseWords.about}</p></div>
     <Exercises />
     {cloud.session?.operator === true && <CourseProgress />}
@@ -63,7 +63,7 @@ const Overview = (): VNode => (
       </ol>
     </Part>
     {before !== undefined && <Part title={w.before}><div class="lesson"><Blocks of={before.blocks} /></div></Part>}
-  </Frame>
+  </>
 );
 
 /** The state as short texts, one for each thing that can change; what differs from the last look is an event. */
@@ -96,7 +96,7 @@ function Live(): VNode {
   return (
     <aside class="stack live" aria-label={w.now}>
       <Servers of={cluster} />
-      <Part title={words.places.hosts}>
+      <Part title={words.hosts.title}>
         <ul class="servers">{c.hosts.slice(0, 20).map((h) => <li key={h.ID}><b class="name">{h.Name}</b><Condition is={h.Up ? "running" : "failed"}>{h.Up ? "up" : "down"}</Condition><span class="names">{guests.filter((i) => c.hostOf.get(i.id) === h.ID).map((i) => <Named i={i} />)}</span></li>)}</ul>
       </Part>
       <Part title={w.seen}>

@@ -4,6 +4,7 @@ import { useEffect, useState } from "preact/hooks";
 import { json } from "../data/api.ts";
 import { useCloud, type Cloud } from "../data/cloud.ts";
 import type { ReachEnd, Reaches } from "../data/types.gen.ts";
+import { Head } from "../parts/head.tsx";
 import { Mark } from "../parts/mark.tsx";
 import { ErrorMessage, useWork } from "../parts/parts.tsx";
 import { setQuery, useRoute } from "../parts/route.ts";
@@ -36,6 +37,7 @@ export function Matrix(): VNode {
   };
   return (
     <>
+      <Head />
       <div class="row wrap">
         {regions.length > 1 && <select class="input narrow" aria-label="Region" value={region} onChange={(e) => setQuery("region", e.currentTarget.value)}>{regions.map((r) => <option>{r}</option>)}</select>}
         <select class="input port" aria-label={reach.protocol} value={protocol} onChange={(e) => setQuery("protocol", e.currentTarget.value)}>{Object.entries(reach.protocols).map(([k, name]) => <option key={k} value={k}>{name}</option>)}</select>

@@ -5,6 +5,7 @@ import {
   addRuleForm, createFilterForm, createSessionForm, createTargetForm, deleteFilterForm, deleteSessionForm, deleteTargetForm, interfaceChoices, removeRuleForm, ruleText, rulesOf,
 } from "../forms/mirroring.ts";
 import { Called } from "../parts/cells.tsx";
+import { Head } from "../parts/head.tsx";
 import { List, formAction, type Row } from "../parts/list.tsx";
 import { mirror as w } from "../words/mirroring.ts";
 import { net } from "../words/network.ts";
@@ -51,6 +52,7 @@ async function filterRows(region: string): Promise<Row[]> {
 
 export const Mirroring = (): VNode => (
   <>
+    <Head />
     <List
       title={w.sessions.title} none={w.sessions.none} create={[createSessionForm]} load={sessionRows}
       columns={[["Name"], ["Source", "long"], ["Target", "p2"], ["Filter", "p2"], ["VNI", "p3"]]}

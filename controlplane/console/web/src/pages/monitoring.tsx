@@ -1,20 +1,19 @@
-/** Alarms, notification topics and dashboards. */
+/** Alarms and dashboards. */
 import type { VNode } from "preact";
 import { alarmsIn } from "../data/alarms.ts";
-import { cloudwatch, pages, quoted, type Node } from "../data/api.ts";
+import { cloudwatch, pages, type Node } from "../data/api.ts";
 import { useCloud } from "../data/cloud.ts";
 import { useLoaded } from "../data/hooks.ts";
 import { createAlarm, editAlarm } from "../forms/alarms.tsx";
 import { createDashboard } from "../forms/dashboards.ts";
-import { Frame } from "../frame.tsx";
 import { Called, Link, When } from "../parts/cells.tsx";
 import { Graph, usePeriod, usePoints, type Query } from "../parts/graph.tsx";
+import { Head } from "../parts/head.tsx";
 import { List, formAction, type Row } from "../parts/list.tsx";
 import { Condition } from "../parts/mark.tsx";
 import { ErrorMessage } from "../parts/parts.tsx";
 import { words } from "../words.ts";
 import { alarms as w, dashboards } from "../words/monitoring.ts";
-import { Topics } from "./topics.tsx";
 
 function alarmRow(region: string, a: Node): Row {
   const name = a.text("AlarmName"), state = a.text("StateValue"), acts = a.text("ActionsEnabled") === "true", alarm = { "AlarmNames.member": [name] };
@@ -42,19 +41,16 @@ async function dashboardRows(region: string): Promise<Row[]> {
   });
 }
 
-export function Monitoring({ name }: { name: string }): VNode {
-  if (name !== "") return <Dashboard name={name} />;
-  return (
-    <Frame heading title={words.places.monitoring} command="aws cloudwatch describe-alarms">
-      <List
-        title={words.monitoring.alarms} none={w.none} columns={[["Name"], ["State"], ["State age", "p2"], ["Reason", "p3 tall"]]}
-        create={[createAlarm()]} load={async (region) => (await alarmsIn(region)).map((a) => alarmRow(region, a))}
-      />
-      <Topics />
-      <List global title={dashboards.title} none={dashboards.none} columns={[["Name"], ["Age", "p2"]]} create={[createDashboard]} load={dashboardRows} />
-    </Frame>
-  );
-}
+export const Alarms = (): VNode => (
+  <List
+    main title={words.monitoring.alarms} none={w.none} columns={[["Name"], ["State"], ["State age", "p2"], ["Reason", "p3 tall"]]}
+    create={[createAlarm()]} load={async (region) => (await alarmsIn(region)).map((a) => alarmRow(region, a))}
+  />
+);
+
+export const Dashboards = (): VNode => (
+  <List main global title={dashboards.title} none={dashboards.none} columns={[["Name"], ["Age", "p2"]]} create={[createDashboard]} load={dashboardRows} />
+);
 
 /** A dashboard's body is what somebody wrote: any member may be missing, or of another type. */
 type Written = Readonly<Record<string, unknown>>;
@@ -85,20 +81,20 @@ function Metrics({ widget, region, period }: { widget: Written; region: string; 
   return <div><Graph title={text(widget["title"]) ?? ""} lines={lines.filter((l) => l.visible).map((l) => ({ label: l.label, points: data.get(l.id) ?? [] }))} shown={figure.format} /><ErrorMessage of={error} /></div>;
 }
 
-function Dashboard({ name }: { name: string }): VNode {
+export function Dashboard({ name }: { name: string }): VNode {
   const c = useCloud(), region = c.firstRegion;
   const load = async (): Promise<unknown> => JSON.parse((await cloudwatch(region, "GetDashboard", { DashboardName: name })).text("DashboardBody"));
   const [body, error] = useLoaded(load, [c.rest], { keep: true }), widgets = array(object(body)["widgets"]).map(object);
   const [period, choice] = usePeriod();
   return (
-    <Frame title={name} command={`aws cloudwatch get-dashboard --dashboard-name ${quoted(name)}`}>
-      <div class="head"><h1>{name}</h1>{choice}</div>
+    <>
+      <Head title={name}>{choice}</Head>
       <ErrorMessage of={error} />
       <div class="graphs dashboard"><div class="figures">{widgets.map((x) => {
         const widget = object(x["properties"]);
         if (x["type"] === "text") return <p class="note">{text(widget["markdown"])}</p>;
         return array(widget["metrics"]).length > 0 ? <Metrics widget={widget} region={region} period={period} /> : <p class="faint">{dashboards.notShown(text(x["type"]) ?? "")}</p>;
       })}</div></div>
-    </Frame>
+    </>
   );
 }

@@ -1,30 +1,15 @@
-/** The network: a map of it, who reaches whom, the rules, and the subnets as a list. */
-import type { ComponentChildren, VNode } from "preact";
+/** The map of the network, beside a packet to trace. */
+import type { VNode } from "preact";
 import { useEffect, useMemo, useState } from "preact/hooks";
-import { quoted } from "../data/api.ts";
 import { byNeed, useCloud, type Instance } from "../data/cloud.ts";
 import { networksOf, type Subnet, type Vpc, type Way } from "../data/network.ts";
 import type { Way as PacketWay } from "../data/packet.ts";
-import { Frame } from "../frame.tsx";
+import { Head } from "../parts/head.tsx";
 import { Mark, Named } from "../parts/mark.tsx";
 import { ErrorMessage, useWork } from "../parts/parts.tsx";
 import { useRoute } from "../parts/route.ts";
 import { plural, states, words } from "../words.ts";
-import { net } from "../words/network.ts";
-import { ZonePage, Zones } from "./dns.tsx";
-import { ClientVpn, ClientVpns } from "./client-vpn.tsx";
-import { Gateways } from "./gateways.tsx";
-import { RouteTable, RouteTables } from "./routes.tsx";
-import { Acl, Group } from "./rules.tsx";
-import { SecurityGroups } from "./security-groups.tsx";
-import { LANs } from "./lans.tsx";
-import { Mirroring } from "./mirroring.tsx";
-import { Matrix } from "./matrix.tsx";
 import { Packet } from "./packet.tsx";
-import { PrivateLink } from "./privatelink.tsx";
-import { Addresses } from "./addresses.tsx";
-import { Subnets } from "./subnets.tsx";
-import { Vpcs } from "./vpcs.tsx";
 
 const w = words.network;
 
@@ -33,48 +18,7 @@ const lines = 4;
 /** Up to so many instances of a subnet are written out by name, and so many have a square each. */
 const written = 6, squares = 200;
 
-const paths = {
-  map: "/network", matrix: "/network/reach", vpcs: "/network/vpcs", subnets: "/network/subnets", routes: "/network/routes",
-  gateways: "/network/gateways", groups: "/network/rules", addresses: "/network/addresses", dns: "/network/dns", lans: "/network/lans",
-  vpn: "/network/vpn", privatelink: "/network/privatelink", mirroring: "/network/mirroring",
-} as const;
-
-export function Network({ tab }: { tab: string }): VNode {
-  if (tab === "mirroring") return <Page at="mirroring" command="aws ec2 describe-traffic-mirror-sessions"><Mirroring /></Page>;
-  if (tab === "reach") return <Page at="matrix" command="mica explain path i-... i-... --protocol tcp --port 22"><Matrix /></Page>;
-  if (tab === "rules") return <Page at="groups" command="aws ec2 describe-security-groups"><SecurityGroups /></Page>;
-  if (tab === "addresses") return <Page at="addresses" command="aws ec2 describe-addresses"><Addresses /></Page>;
-  if (tab === "dns") return <Page at="dns" command="aws route53 list-hosted-zones"><Zones /></Page>;
-  if (/^Z\w+$/.test(tab)) return <Page at="dns" command={`aws route53 list-resource-record-sets --hosted-zone-id ${tab}`}><ZonePage key={tab} id={tab} /></Page>;
-  if (tab === "lans") return <Page at="lans" command="aws ec2 describe-local-gateways"><LANs /></Page>;
-  if (tab === "subnets") return <Page at="subnets" command="aws ec2 describe-subnets"><Subnets /></Page>;
-  if (tab === "vpcs") return <Page at="vpcs" command="aws ec2 describe-vpcs"><Vpcs /></Page>;
-  if (tab === "routes") return <Page at="routes" command="aws ec2 describe-route-tables"><RouteTables /></Page>;
-  if (tab === "gateways") return <Page at="gateways" command="aws ec2 describe-internet-gateways"><Gateways /></Page>;
-  if (tab === "privatelink") return <Page at="privatelink" command="aws ec2 describe-vpc-endpoint-service-configurations"><PrivateLink /></Page>;
-  if (tab === "vpn") return <Page at="vpn" command="aws ec2 describe-client-vpn-endpoints"><ClientVpns /></Page>;
-  if (tab.startsWith("cvpn-endpoint-")) {
-    return <Page at="vpn" command={`aws ec2 describe-client-vpn-endpoints --client-vpn-endpoint-ids ${quoted(tab)}`}><ClientVpn key={tab} id={tab} /></Page>;
-  }
-  if (tab.startsWith("rtb-")) {
-    return <Page at="routes" command={`aws ec2 describe-route-tables --route-table-ids ${quoted(tab)}`}><RouteTable key={tab} id={tab} /></Page>;
-  }
-  if (tab.startsWith("sg-")) return <Page at="groups" command={`aws ec2 describe-security-group-rules --filters Name=group-id,Values=${tab}`}><Group key={tab} id={tab} /></Page>;
-  if (tab.startsWith("acl-")) return <Page at="groups" command={`aws ec2 describe-network-acls --network-acl-ids ${tab}`}><Acl key={tab} id={tab} /></Page>;
-  return <Map_ />;
-}
-
-function Page({ at, command, sum, children }: { at: keyof typeof paths; command: string; sum?: string; children: ComponentChildren }): VNode {
-  return (
-    <Frame title={words.places.network} command={command}>
-      <div class="head"><h1>{words.places.network}</h1>{sum !== undefined && <span class="quiet">{sum}</span>}</div>
-      <nav class="tabs wrap" aria-label={words.places.network}>{(Object.keys(paths) as (keyof typeof paths)[]).map((k) => <a key={k} href={paths[k]} {...(k === at ? { "aria-current": "page" as const } : {})}>{net.tabs[k]}</a>)}</nav>
-      {children}
-    </Frame>
-  );
-}
-
-function Map_(): VNode {
+export function NetworkMap(): VNode {
   const c = useCloud();
   const query = useRoute().searchParams;
   const [vpcs, setVpcs] = useState<readonly Vpc[] | null>(null);
@@ -92,13 +36,14 @@ function Map_(): VNode {
   const all = vpcs ?? [];
   const sum = c.failure !== null ? "" : w.sum(all.length, all.reduce((n, v) => n + v.subnets.length, 0), [...inside.values()].reduce((n, l) => n + l.length, 0));
   return (
-    <Page at="map" command="aws ec2 describe-route-tables" {...(vpcs === null ? {} : { sum })}>
+    <>
+      <Head>{vpcs !== null && <span class="quiet">{sum}</span>}</Head>
       <ErrorMessage of={error} />
       <div class="net">
         {vpcs !== null && (all.length === 0 ? <p class="quiet">{w.none}</p> : <table class="map"><caption class="said">{w.caption}</caption>{all.map((v) => <Part key={v.id} v={v} inside={inside} wide={Math.min(lines, Math.max(...all.map((x) => x.ways.length)))} from={from} to={to} way={way} />)}</table>)}
         <aside class="path" aria-label={w.question}><h2>{w.question}</h2><Packet changes={c.rest} onWay={setWay} /></aside>
       </div>
-    </Page>
+    </>
   );
 }
 

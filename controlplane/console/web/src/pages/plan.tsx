@@ -37,7 +37,7 @@ export function Plan({ region, params, takes, names, quiet }: PlanProps): VNode 
   return (
     <>
       <dl class="facts">
-        <dt>{words.places.instances}</dt><dd>{String(params["MaxCount"])}</dd>
+        <dt>{words.instances.title}</dt><dd>{String(params["MaxCount"])}</dd>
         {names.length > 0 && <><dt>{w.names}</dt><dd>{names.length > 3 ? `${names[0]} … ${names.at(-1)}` : names.join(", ")}</dd></>}
         <dt>{w.takes}</dt><dd>{takes}</dd>
         {made !== undefined && <><dt>{words.lists.volumes}</dt><dd>{count(made.volumes)} ({count(made.gib)} GiB in total)</dd><dt>{w.zone}</dt><dd>{made.zone}</dd></>}

@@ -1,12 +1,10 @@
 /** The operator's prices and offerings, and what accounts have bought. */
 import type { VNode } from "preact";
 import { json, operate } from "../data/api.ts";
-import { useCloud } from "../data/cloud.ts";
 import type { Commitment, Offering, Prices as PriceList } from "../data/types.gen.ts";
 import { currencyForm, offeringForm, priceForm, setPrice } from "../forms/prices.ts";
 import { List, formAction, type Row } from "../parts/list.tsx";
 import { priceWords } from "../words/prices.ts";
-import { CostsFrame } from "./costs-frame.tsx";
 
 const { prices: w, offerings: o, purchases: p } = priceWords;
 
@@ -28,13 +26,12 @@ const purchaseRows = async (): Promise<Row[]> => (await json<Commitment[]>("oper
 }));
 
 export function Prices(): VNode {
-  if (useCloud().session?.operator !== true) return <CostsFrame command="mica price ls"><p class="why">{w.operatorOnly}</p></CostsFrame>;
   return (
-    <CostsFrame command="mica price ls">
-      <List global polled title={w.title} none={w.none} create={[priceForm(), currencyForm]} columns={[[w.name], [w.price, "num"], [w.per, "p2"]]} load={priceRows} />
+    <>
+      <List main global polled title={w.title} none={w.none} create={[priceForm(), currencyForm]} columns={[[w.name], [w.price, "num"], [w.per, "p2"]]} load={priceRows} />
       <p class="why">{w.about}</p>
       <List global polled title={o.title} none={o.none} create={[offeringForm]} columns={[[o.offering]]} load={offeringRows} />
       <List global polled title={p.all} none={p.none} columns={[[p.account], [o.offering], [p.count, "num p2"], [p.state], [p.ends, "p2"]]} load={purchaseRows} />
-    </CostsFrame>
+    </>
   );
 }

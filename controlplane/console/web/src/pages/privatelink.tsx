@@ -5,6 +5,7 @@ import { nameInARN } from "../data/balancers.ts";
 import { describe, labelsOf } from "../data/resources.ts";
 import { createEndpointForm, createServiceForm, deleteEndpoint, deleteService, editServiceForm, requireSuccess } from "../forms/privatelink.ts";
 import { Called, Id } from "../parts/cells.tsx";
+import { Head } from "../parts/head.tsx";
 import { List, formAction, type Row } from "../parts/list.tsx";
 import { Status } from "../parts/status.tsx";
 import { net } from "../words/network.ts";
@@ -52,6 +53,7 @@ async function endpointRows(region: string): Promise<Row[]> {
 
 export const PrivateLink = (): VNode => (
   <>
+    <Head />
     <List
       polled title={w.services} none={w.noServices} create={[createServiceForm]} load={serviceRows}
       columns={[["Name"], ["Service name", "long p2"], ["Load balancers", "p2"]]}

@@ -7,6 +7,7 @@ import {
 } from "../forms/routes.ts";
 import { useResource } from "../parts/answer.ts";
 import { Id, Link, instance } from "../parts/cells.tsx";
+import { Head } from "../parts/head.tsx";
 import { List, formAction, type Row } from "../parts/list.tsx";
 import { ErrorMessage } from "../parts/parts.tsx";
 import { resourceRows } from "../parts/resource-rows.ts";
@@ -24,7 +25,7 @@ const tableRows = resourceRows("table", (t, label) => ({
 
 export const RouteTables = (): VNode => (
   <List
-    title={net.table.title} none={net.table.none} create={[createTableForm]} load={tableRows}
+    main title={net.table.title} none={net.table.none} create={[createTableForm]} load={tableRows}
     columns={[["Name"], ["ID", "p3"], ["VPC", "long"], ["Routes", "num p2"], ["Used by", "p2"]]}
   />
 );
@@ -48,11 +49,10 @@ export function RouteTable({ id }: { id: string }): VNode {
   if (table === undefined) return <ErrorMessage of={failure} />;
   return (
     <>
-      <div class="head">
-        <h2>{table.label}</h2>
+      <Head title={table.label}>
         <span class="quiet">{net.table.usedBy(subnetAssociations(table).length, isMainTable(table.node))}</span>
         <Id of={id} />
-      </div>
+      </Head>
       <List
         global title={net.route.title} none="" create={[addRouteForm(table)]}
         columns={[["Destination"], ["Target", "long"]]} load={() => routeRows(table)}

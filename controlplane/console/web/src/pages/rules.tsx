@@ -8,6 +8,7 @@ import { isDualStack } from "../data/ipv6.ts";
 import { covers, ipv6Only, overlap, type Rule } from "../data/rules.ts";
 import { permission } from "../data/security-groups.ts";
 import { confirm } from "../parts/form.ts";
+import { Head } from "../parts/head.tsx";
 import { Mark, Named } from "../parts/mark.tsx";
 import { Part, ErrorMessage, useWork } from "../parts/parts.tsx";
 import { ipv6Words } from "../words/ipv6.ts";
@@ -116,7 +117,7 @@ export function Group({ id }: { id: string }): VNode {
   const side = (egress: boolean): VNode => <Side title={egress ? w.out : w.in} acl={false} lines={group.lines.filter((l) => l.egress === egress)} busy={busy} remove={(l) => remove(l, warning)} add={add(egress)} />;
   return (
     <>
-      <div class="head"><h2>{group.name}</h2><span class="quiet">{group.what}</span><span class="id">{id}</span></div>
+      <Head title={group.name}><span class="quiet">{group.what}</span><span class="id">{id}</span></Head>
       <ErrorMessage of={error} />
       <div class="halves">{side(false)}{side(true)}</div>
       <Part title={w.members}><p class="names">{members.slice(0, 100).map((i) => <Named i={i} />)}{members.length > 100 && <a href={`/instances?find=${id}`}>{plural(members.length, "instance")}</a>}</p></Part>
@@ -150,7 +151,7 @@ export function Acl({ id }: { id: string }): VNode {
   const side = (egress: boolean): VNode => <Side title={egress ? w.out : w.in} acl lines={acl.lines.filter((l) => l.egress === egress)} busy={busy} remove={remove} add={add(egress)} />;
   return (
     <>
-      <div class="head"><h2>{acl.name}</h2><span class="id">{id}</span></div>
+      <Head title={acl.name}><span class="id">{id}</span></Head>
       <ErrorMessage of={error} />
       <div class="halves">{side(false)}{side(true)}</div>
     </>

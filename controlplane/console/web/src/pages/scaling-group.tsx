@@ -1,12 +1,12 @@
 /** The page of an Auto Scaling group: its sizes, its instances, and what it did. */
 import type { VNode } from "preact";
-import { autoscaling, quoted, type Node } from "../data/api.ts";
+import { autoscaling, type Node } from "../data/api.ts";
 import { cpuPolicyOf, listScalingGroups, targetCPU } from "../data/scaling.ts";
 import { deleteScalingGroupForm, editScalingGroupForm } from "../forms/scaling.ts";
-import { Frame } from "../frame.tsx";
 import { useResource } from "../parts/answer.ts";
 import { Id, When, instance } from "../parts/cells.tsx";
 import { FormButton } from "../parts/form-button.tsx";
+import { Head } from "../parts/head.tsx";
 import { List, type Row } from "../parts/list.tsx";
 import { ErrorMessage } from "../parts/parts.tsx";
 import { Status } from "../parts/status.tsx";
@@ -66,14 +66,14 @@ function SuspendedProcesses({ region, group }: { region: string; group: Node }):
 export function ScalingGroupPage({ region, name }: { region: string; name: string }): VNode {
   const [group, failure] = useResource(async () => (await listScalingGroups(region, [name]))[0]);
   return (
-    <Frame title={name} command={`aws autoscaling describe-scaling-activities --auto-scaling-group-name ${quoted(name)}`}>
-      <div class="head"><h1>{name}</h1>{group && <Summary region={region} group={group} />}</div>
+    <>
+      <Head title={name}>{group && <Summary region={region} group={group} />}</Head>
       <ErrorMessage of={failure} />
       {group && <SuspendedProcesses region={region} group={group} />}
       {group === null ? <p>{words.rules.missing(name)}</p> : (
         <>
           <List
-            global polled title={words.places.instances} none={w.noInstances} columns={[["Name"], ["ID", "p2"], ["State"], ["Health", "p2"], ["Zone", "p2"], ["Type", "p3"]]}
+            global polled title={words.instances.title} none={w.noInstances} columns={[["Name"], ["ID", "p2"], ["State"], ["Health", "p2"], ["Zone", "p2"], ["Type", "p3"]]}
             load={async () => (await listScalingGroups(region, [name])).flatMap((g) => g.list("Instances")).map(instanceRow)}
           />
           <List
@@ -82,6 +82,6 @@ export function ScalingGroupPage({ region, name }: { region: string; name: strin
           />
         </>
       )}
-    </Frame>
+    </>
   );
 }

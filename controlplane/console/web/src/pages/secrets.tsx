@@ -1,16 +1,15 @@
 /** The list of secrets, and a secret's page. A value is only fetched when the user asks for it. */
 import type { VNode } from "preact";
-import { ignoring, quoted } from "../data/api.ts";
-import { ask, change, listSecrets, regionOf, secrets, type Secret, type Version } from "../data/secrets.ts";
+import { ignoring } from "../data/api.ts";
+import { ask, change, listSecrets, pageOf, secrets, type Secret, type Version } from "../data/secrets.ts";
 import { createSecret, deleteSecret, editPolicy, editSecret, putValue, showValue } from "../forms/secrets.tsx";
 import { setTagForm } from "../forms/tags.ts";
-import { Frame } from "../frame.tsx";
 import { useResource } from "../parts/answer.ts";
 import { Called, Link, When } from "../parts/cells.tsx";
 import { FormButton } from "../parts/form-button.tsx";
+import { Head } from "../parts/head.tsx";
 import { List, formAction, type Row } from "../parts/list.tsx";
 import { ErrorMessage } from "../parts/parts.tsx";
-import { useRoute } from "../parts/route.ts";
 import { words } from "../words.ts";
 import { secretWords as w } from "../words/secrets.ts";
 import { tagWords } from "../words/tags.ts";
@@ -21,7 +20,7 @@ const stateOf = (s: Secret): string => (active(s) ? w.active : w.scheduled);
 const secretRow = (s: Secret): Row => ({
   id: s.ARN,
   cells: [
-    <Link to={`/secrets/${regionOf(s)}?name=${encodeURIComponent(s.Name)}`} name={s.Name} />,
+    <Link to={pageOf(s)} name={s.Name} />,
     stateOf(s), s.Description ?? "", <When at={new Date(s.LastChangedDate * 1000)} />,
   ],
   actions: [
@@ -40,13 +39,13 @@ async function versionRows(s: Secret): Promise<Row[]> {
   });
 }
 
-function SecretPage({ region, name }: { region: string; name: string }): VNode {
+export function SecretPage({ region, name }: { region: string; name: string }): VNode {
   const [s, failure] = useResource(() => ignoring(secrets<Secret>(region, "DescribeSecret", { SecretId: name }), "ResourceNotFoundException"));
   if (s === undefined || s === null) return <><ErrorMessage of={failure} />{s === null && <p class="quiet">{w.missing}</p>}</>;
   return (
     <>
+      <Head title={s.Name} />
       <dl class="facts">
-        <dt>{w.name}</dt><dd>{s.Name}</dd>
         <dt>ARN</dt><dd>{s.ARN}</dd>
         <dt>{w.state}</dt><dd>{stateOf(s)}</dd>
         <dt>{w.description}</dt><dd>{s.Description}</dd>
@@ -66,15 +65,7 @@ function SecretPage({ region, name }: { region: string; name: string }): VNode {
   );
 }
 
-export function Secrets({ region }: { region: string }): VNode {
-  const name = useRoute().searchParams.get("name");
-  const command = name === null ? "list-secrets" : `describe-secret --region ${quoted(region)} --secret-id ${quoted(name)}`;
-  return (
-    <Frame heading title={words.places.secrets} command={`aws secretsmanager ${command}`}>
-      {name !== null ? <SecretPage key={`${region} ${name}`} region={region} name={name} /> : (
-        <List title={w.title} none={w.none} create={[createSecret]} load={async (r) => (await listSecrets(r)).map(secretRow)}
-          columns={[[w.name], [w.state, "p2"], [w.description, "long p3"], [w.changed, "p2"]]} />
-      )}
-    </Frame>
-  );
-}
+export const Secrets = (): VNode => (
+  <List main title={w.title} none={w.none} create={[createSecret]} load={async (r) => (await listSecrets(r)).map(secretRow)}
+    columns={[[w.name], [w.state, "p2"], [w.description, "long p3"], [w.changed, "p2"]]} />
+);

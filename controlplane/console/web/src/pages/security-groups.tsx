@@ -59,14 +59,15 @@ const aclRows = resourceRows("acl", (a, label) => ({
 }));
 
 export const SecurityGroups = (): VNode => (
-  <>
-    <List
-      title={w.many} none={w.none} create={[createGroupForm]} load={groupRows}
-      columns={[["Name"], ["ID", "p4"], ["Description", "p3"], ["Inbound rules", "p2"], ["Used by", "long"], ["VPC", "p2"]]}
-    />
-    <List
-      title={words.rules.acls} none={net.acl.none} create={[createACLForm]} load={aclRows}
-      columns={[["Name"], ["ID", "p3"], ["Associated with"], ["VPC", "p2"]]}
-    />
-  </>
+  <List
+    main title={w.many} none={w.none} create={[createGroupForm]} load={groupRows}
+    columns={[["Name"], ["ID", "p4"], ["Description", "p3"], ["Inbound rules", "p2"], ["Used by", "long"], ["VPC", "p2"]]}
+  />
+);
+
+export const NetworkACLs = (): VNode => (
+  <List
+    main title={words.rules.acls} none={net.acl.none} create={[createACLForm]} load={aclRows}
+    columns={[["Name"], ["ID", "p3"], ["Associated with"], ["VPC", "p2"]]}
+  />
 );

@@ -3,12 +3,12 @@ import type { VNode } from "preact";
 import { useCloud } from "../data/cloud.ts";
 import { findTagged, type Tagged } from "../data/tags.ts";
 import { removeTagsForm, setTagForm, tagByARN } from "../forms/tags.ts";
-import { Frame } from "../frame.tsx";
 import { FormButton } from "../parts/form-button.tsx";
+import { Head } from "../parts/head.tsx";
 import { List, filterOf, formAction, type Row } from "../parts/list.tsx";
 import { go, useRoute } from "../parts/route.ts";
 import { textOf } from "../parts/sheet.tsx";
-import { hasWords, words } from "../words.ts";
+import { hasWords } from "../words.ts";
 import { tagWords as w } from "../words/tags.ts";
 
 function row(r: Tagged): Row {
@@ -36,7 +36,8 @@ export function Tags(): VNode {
   const visible = hasWords(query.get(filterOf(w.title)) ?? "");
   const shown = async (): Promise<Tagged[]> => (await find()).filter((r) => visible(`${r.ResourceARN} ${row(r).cells.map(textOf).join(" ")}`));
   return (
-    <Frame heading title={words.places.tags} command="aws resourcegroupstaggingapi get-resources">
+    <>
+      <Head />
       <form class="row wrap" onSubmit={search}>
         {filters.map((name) => (
           <input key={`${name} ${query.get(name)}`} class="input narrow" name={name} aria-label={w[name]}
@@ -50,6 +51,6 @@ export function Tags(): VNode {
       </div>
       <List global key={JSON.stringify([key, value, type])} title={w.title} none={w.none} create={[tagByARN]} load={async () => (await find()).map(row)}
         columns={[[w.resource, "tall reason"], [w.tags, "tall reason"], [w.service, "p2"], ["Region", "p3"]]} />
-    </Frame>
+    </>
   );
 }

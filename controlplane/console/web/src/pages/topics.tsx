@@ -41,7 +41,7 @@ async function subscriptionRows(region: string): Promise<Row[]> {
 
 export const Topics = (): VNode => (
   <>
-    <List title={w.title} none={w.none} columns={[["Name"], ["ARN", "p3 tall"]]} create={[newTopic]} load={topicRows} />
+    <List main title={w.title} none={w.none} columns={[["Name"], ["ARN", "p3 tall"]]} create={[newTopic]} load={topicRows} />
     <List title={w.subscriptions} none={w.noSubscriptions} columns={[[w.recipient, "tall"], [w.topic, "p2"], [w.state, "tall"]]} load={subscriptionRows} />
   </>
 );

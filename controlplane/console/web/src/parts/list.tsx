@@ -29,6 +29,8 @@ export interface Row {
 
 interface Props {
   readonly title: string;
+  /** The list is what its page is about, so it has the page's heading. */
+  readonly main?: boolean;
   readonly none: string;
   /** Each column's name, and from which width on it is left out. */
   readonly columns: readonly (readonly [name: string, kind?: string])[];
@@ -66,14 +68,15 @@ function withRegion(columns: Props["columns"], load: Props["load"]): readonly [P
   return [[...columns, ["Region", "p2"]], async (region) => (await load(region)).map((row) => ({ ...row, cells: [...row.cells, region] }))];
 }
 
-export function List({ title, none, columns: own, load: loadOwn, more, create = [], global = false, polled = false }: Props): VNode {
+export function List({ title, main = false, none, columns: own, load: loadOwn, more, create = [], global = false, polled = false }: Props): VNode {
   const c = useCloud();
   const [rows, setRows] = useState<readonly Row[] | null>(null);
   const [changes, count] = useState(0);
   const [, unread, look] = useWork();
   const [busy, error, run] = useWork(); // separate, so that a reload does not clear an action's error
   const [chosen, toggle, choose] = useChoice();
-  const name = filterOf(title), query = useRoute().searchParams, find = query.get(name) ?? "", sort = query.get(`${name}-sort`) ?? "";
+  const name = filterOf(title), query = useRoute().searchParams, sort = query.get(`${name}-sort`) ?? "";
+  const find = query.get(name) ?? query.get("find") ?? ""; // a search result filters all lists of its page
   const regions = c.regions.slice(0, global ? 1 : undefined);
   const [columns, load] = regions.length > 1 ? withRegion(own, loadOwn) : [own, loadOwn];
   const [wanted, menu] = useColumns(name, columns.map(([heading]) => heading));
@@ -104,13 +107,17 @@ export function List({ title, none, columns: own, load: loadOwn, more, create = 
       <td class="num deeds">{row.actions.map((action) => button(action, "btn plain small"))}</td>
     </tr>
   );
+  const filter = (text: string): void => {
+    setQuery("find", "");
+    setQuery(name, text);
+  };
   const creators = create.map((f) => <button key={f.action} class="btn small" onClick={() => openForm(f)}>{f.action}…</button>);
   const w = words.instances;
   return (
-    <Part title={title} more={<>{more}{create.length > 0 && <span class="push row wrap">{creators}</span>}</>}>
+    <Part title={title} main={main} more={<>{more}{create.length > 0 && <span class="push row wrap">{creators}</span>}</>}>
       {tools && (
         <div class="row wrap">
-          <input class="input narrow" type="search" value={find} placeholder={w.filter} aria-label={`${w.filter}: ${title}`} onInput={(e) => setQuery(name, e.currentTarget.value)} />
+          <input class="input narrow" type="search" value={find} placeholder={w.filter} aria-label={`${w.filter}: ${title}`} onInput={(e) => filter(e.currentTarget.value)} />
           <span class="push row"><span class="quiet" role="status">{w.match(shown.length)}</span>{menu}<span class="p2"><Copy text={() => csv([only(columns.map(([heading]) => heading)), ...shown.map((row) => only(row.texts))])}>{w.csv}</Copy></span></span>
         </div>
       )}

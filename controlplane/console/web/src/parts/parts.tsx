@@ -1,12 +1,15 @@
 /** The small components that all pages share. Names are those of components.css. */
 import type { ComponentChildren, VNode } from "preact";
-import { useEffect, useRef, useState } from "preact/hooks";
+import { useContext, useEffect, useRef, useState } from "preact/hooks";
 import { Failure, messageOf } from "../data/api.ts";
 import { words } from "../words.ts";
+import { PageTitle } from "./head.tsx";
 import { Mark } from "./mark.tsx";
 
-export function Part({ title, more, children }: { title: string; more?: ComponentChildren; children: ComponentChildren }): VNode {
-  return <section class="part"><header><h2>{title}</h2>{more}</header>{children}</section>;
+/** A section of a page. The `main` section has the page's title as its heading. */
+export function Part({ title, main = false, more, children }: { title: string; main?: boolean; more?: ComponentChildren; children: ComponentChildren }): VNode {
+  const pageTitle = useContext(PageTitle);
+  return <section class="part"><header>{main ? <h1>{pageTitle}</h1> : <h2>{title}</h2>}{more}</header>{children}</section>;
 }
 
 export function Meter({ share, soon = 0 }: { share: number; soon?: number }): VNode {

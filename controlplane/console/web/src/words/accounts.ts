@@ -6,7 +6,6 @@ export const accountWords = {
   about: "Each account has its own users, networks and instances. Quotas apply to each region separately.",
   list: "Usage and quotas",
   none: "No accounts.",
-  operatorOnly: "Only the root user of the operator account can use this page.",
   operator: "operator",
   columns: { name: "Name", id: "ID", region: "Region", instances: "Instances", vcpus: "vCPUs", storage: "Storage (GiB)", snapshots: "Snapshots" },
   of: (limit: number) => ` of ${count(limit)}`,

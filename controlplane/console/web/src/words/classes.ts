@@ -4,7 +4,6 @@ import { count, plural } from "../words.ts";
 export const classWords = {
   title: "Classes",
   about: "A class gives each student on a roster an account, with the same quotas, budget and end date.",
-  operatorOnly: "Only the operator can manage classes.",
   list: "All classes",
   none: "There are no classes.",
   gone: (name: string) => `The class ${name} does not exist.`,

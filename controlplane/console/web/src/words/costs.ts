@@ -1,7 +1,6 @@
 /** The texts of the Costs pages. */
 
 export const costWords = {
-  tabs: { "/costs": "Usage", "/costs/budgets": "Budgets", "/costs/commitments": "Commitments", "/costs/prices": "Prices", "/costs/advice": "Advice" },
   period: "Period",
   periods: { month: "This month", previous: "Last month", quarter: "Last 3 months", year: "Last 12 months" },
   groupBy: "Group by",

@@ -30,6 +30,7 @@ export const courseWords = {
 
 /** The Learn pages, and the lab's live view. */
 export const learnWords = {
+  position: (n: number, all: number) => `Exercise ${n} of ${all}`,
   title: "Learn",
   what: "Six exercises in which you break a lab cluster and watch how it responds. The lab runs on your own Linux machine and can be removed completely.",
   before: "Before you begin the lab",

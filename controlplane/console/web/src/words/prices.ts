@@ -4,7 +4,6 @@ export const priceWords = {
     title: "Prices",
     none: "There are no prices.",
     about: "An instance costs its vCPUs and its memory, unless its type has its own price. A change applies from now on.",
-    operatorOnly: "Only the operator sets prices. The launch form shows what an instance costs.",
     name: "Name",
     nameHelp: "For example instance:t3.micro, volume:io2, device:gpu or address:idle.",
     price: "Price",

@@ -87,10 +87,10 @@ export const snapshotWords = {
   now: "The current state",
   choice: (name: string) => `Snapshot “${name}”`,
   createImage: "Create image",
-  imageText: (instance: string) => `Creates an image from all volumes of ${instance}. You can launch instances from it, and find it on the Images page.`,
+  imageText: (instance: string) => `Creates an image from all volumes of ${instance}. You can launch instances from it, and find it under Images > AMIs.`,
   imageNameHelp: "3 to 128 letters, digits, spaces and ( ) [ ] . / - ' @ _",
   description: "Description",
   reboot: "Reboot the instance first",
   rebootHelp: "A reboot ends running programs, so that their files are complete in the image.",
-  imageBegun: (name: string, id: string) => `The image “${name}” (${id}) is being created. The Images page shows when it is available.`,
+  imageBegun: (name: string, id: string) => `The image “${name}” (${id}) is being created. The AMIs page shows when it is available.`,
 } as const;

@@ -1,1 +1,0 @@
-import{V as e}from"/console/part-WM4OR3WK.js";var t=(r,n={})=>e(r,"cloudtrail","CloudTrail_20131101.LookupEvents",{MaxResults:50,...n});export{t as a};

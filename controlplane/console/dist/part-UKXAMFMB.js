@@ -1,1 +1,0 @@
-import{c as e}from"/console/part-XVXJ3IEL.js";import{b as r,ba as o,ka as t,oa as m}from"/console/part-WM4OR3WK.js";function l({label:n,form:s}){let[,a,i]=m();return o(r,{children:[o(t,{of:a}),o("button",{class:"btn small",onClick:()=>i(async()=>e(await s())),children:[n,"…"]})]})}export{l as a};

@@ -1,1 +1,0 @@
-import{ba as t,da as n}from"/console/part-WM4OR3WK.js";function i(e){return/^(healthy|active|available|associated|InService|Successful)$/.test(e)?"running":/^(unhealthy|failed|Failed)$/.test(e)?"failed":/^(unused|suspended|closed|terminated|cancelled|Cancelled|Standby)$/.test(e)?"stopped":"pending"}var a=({is:e})=>t(n,{is:i(e),children:e});export{a};

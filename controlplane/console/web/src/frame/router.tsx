@@ -1,0 +1,44 @@
+/** Shows the page of the current address. */
+import type { VNode } from "preact";
+import { useLayoutEffect } from "preact/hooks";
+import type { Session } from "../data/types.gen.ts";
+import { Home } from "../pages/home.tsx";
+import { Instances } from "../pages/instances.tsx";
+import { Head, PageTitle, setTitle } from "../parts/head.tsx";
+import { Later } from "../parts/later.tsx";
+import { useRoute } from "../parts/route.ts";
+import { maySee } from "../registry/page.ts";
+import { pages } from "../registry/pages.ts";
+import { routeOf, type Route } from "../registry/routing.ts";
+import { words } from "../words.ts";
+import { Frame } from "./frame.tsx";
+
+const firstViews = { Home, Instances };
+
+function View({ page, params }: Route): VNode {
+  if (typeof page.view === "function") return <Later load={page.view} with={params} />;
+  const First = firstViews[page.view];
+  return <First />;
+}
+
+/** The current page inside the frame. */
+export function Router({ session }: { session: Session }): VNode {
+  const route = routeOf(pages, useRoute()), { page } = route;
+  const key = JSON.stringify([page.title, { ...route.params, tab: undefined }]); // another tab of a resource keeps the page's state
+  useLayoutEffect(() => setTitle(page.title), [key]);
+
+  const refusal = page.audience === "teachers" ? words.teachersOnly : words.operatorOnly;
+  return (
+    <PageTitle.Provider value={page.title}>
+      <Frame route={route} session={session}>
+        {maySee(page, session) ? <View key={key} {...route} /> : <><Head /><p>{refusal}</p></>}
+      </Frame>
+    </PageTitle.Provider>
+  );
+}
+
+/** Returns the page of the current address if that page needs no session. */
+export function publicPage(): VNode | null {
+  const route = routeOf(pages, new URL(location.href));
+  return route.page.audience === "anyone" ? <View {...route} /> : null;
+}

@@ -1,0 +1,37 @@
+/** The list of volumes. */
+import type { VNode } from "preact";
+import { ec2 } from "../data/api.ts";
+import { labelOf, listVolumes, openModifications, type Volume } from "../data/volumes.ts";
+import { attachVolumeForm, canDetach, createVolumeForm, detachVolumeForm, resizeVolumeForm } from "../forms/volumes.tsx";
+import { Called, Id, When, instance } from "../parts/cells.tsx";
+import { List, formAction, type Action, type Row } from "../parts/list.tsx";
+import { words } from "../words.ts";
+import { volumeWords } from "../words/storage.ts";
+
+const w = words.lists;
+
+function volumeRow(v: Volume, modification: string | undefined): Row {
+  const { id, region } = v, name = labelOf(v);
+  const actions: Action[] = [
+    { name: w.snapshot, run: () => ec2(region, "CreateSnapshot", { VolumeId: id, Description: name || id }) },
+    formAction(volumeWords.resize, () => resizeVolumeForm(v)),
+  ];
+  if (canDetach(v)) actions.push(formAction(volumeWords.detach, () => detachVolumeForm(v)));
+  if (v.state === "available") actions.push(formAction(volumeWords.attach, () => attachVolumeForm(v)));
+  if (v.instance === "" && v.state !== "deleting") {
+    actions.push({ name: w.delete, sure: w.volumeGoes(name || id, String(v.size)), run: () => ec2(region, "DeleteVolume", { VolumeId: id }) });
+  }
+  const note = modification !== undefined && <p class="why reason">{modification}</p>;
+  const cells = [<><Called name={name} id={id} />{note}</>, <Id of={id} />, `${v.size} GiB`, v.type, v.state, instance(v.instance), <When at={v.created} />];
+  return { id, actions, cells };
+}
+
+async function volumeRows(region: string): Promise<Row[]> {
+  const [volumes, modifications] = await Promise.all([listVolumes(region), openModifications(region)]);
+  return volumes.map((v) => volumeRow(v, modifications.get(v.id)));
+}
+
+export const VolumeList = (): VNode => (
+  <List main title={w.volumes} none={w.noVolumes} create={[createVolumeForm]} load={volumeRows}
+    columns={[["Name"], ["ID", "p3"], ["Size"], ["Type", "p3"], ["State", "p2"], ["Attached to", "p2"], ["Age", "p3"]]} />
+);

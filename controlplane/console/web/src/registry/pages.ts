@@ -1,0 +1,419 @@
+/** Every page of the console, in the order of the navigation. */
+import { page, type Page } from "./page.ts";
+
+export const pages: readonly Page[] = [
+  page({
+    title: "Home", addresses: ["/"], group: "top", phone: true, keys: "gh",
+    keywords: "overview problems warnings capacity", command: "listing of instances",
+    view: "Home",
+  }),
+
+  page({
+    title: "Instances", addresses: ["/instances"], group: "Instances", phone: true, keys: "gi",
+    keywords: "start stop reboot terminate delete vm guest", finds: ["instances"], command: "listing of instances",
+    view: "Instances",
+  }),
+  page({
+    title: "Instance", addresses: ["/instances/{id}", "/instances/{id}/{tab:screen}", "/instances/{id}/{tab:hood}"],
+    parent: "/instances",
+    command: "DescribeInstances",
+    view: async () => (await import("../pages/instance.tsx")).InstancePage,
+  }),
+  page({
+    title: "Launch an instance", addresses: ["/launch"], parent: "/instances", keys: "n",
+    keywords: "run create new vm guest",
+    view: async () => (await import("../pages/launch.tsx")).Launch,
+  }),
+  page({
+    title: "Launch templates", addresses: ["/launch-templates"], aliases: ["/images?launch-templates"],
+    group: "Instances",
+    keywords: "version", finds: ["launchTemplates"], command: "DescribeLaunchTemplates",
+    view: async () => (await import("../pages/launch-templates.tsx")).LaunchTemplates,
+  }),
+  page({
+    title: "Spot requests", addresses: ["/spot-requests"], aliases: ["/scaling?spot-requests"], group: "Instances",
+    keywords: "cancel interruption", finds: ["spotRequests"], command: "DescribeSpotInstanceRequests",
+    view: async () => (await import("../pages/spot-requests.tsx")).SpotRequests,
+  }),
+
+  page({
+    title: "AMIs", addresses: ["/images"], group: "Images",
+    keywords: "catalog import upload iso ova share", finds: ["images"], command: "DescribeImages",
+    view: async () => (await import("../pages/images.tsx")).Images,
+  }),
+
+  page({
+    title: "Volumes", addresses: ["/storage"], group: "Elastic Block Store", keys: "gv",
+    keywords: "ebs disk storage attach resize", finds: ["volumes"], command: "DescribeVolumes",
+    view: async () => (await import("../pages/volume-list.tsx")).VolumeList,
+  }),
+  page({
+    title: "Volume snapshots", addresses: ["/storage/snapshots"], aliases: ["/storage?volume-snapshots"],
+    group: "Elastic Block Store",
+    keywords: "ebs backup restore", finds: ["snapshots"], command: "DescribeSnapshots",
+    view: async () => (await import("../pages/snapshot-lists.tsx")).VolumeSnapshots,
+  }),
+  page({
+    title: "Instance snapshots", addresses: ["/storage/instance-snapshots"], aliases: ["/storage?instance-snapshots"],
+    group: "Elastic Block Store",
+    keywords: "roll back rollback clone", finds: ["instanceSnapshots"],
+    view: async () => (await import("../pages/snapshot-lists.tsx")).InstanceSnapshots,
+  }),
+
+  page({
+    title: "Security groups", addresses: ["/network/rules"], group: "Network & Security", keys: "gs",
+    keywords: "open a port firewall rules", finds: ["securityGroups"], command: "DescribeSecurityGroups",
+    view: async () => (await import("../pages/security-groups.tsx")).SecurityGroups,
+  }),
+  page({
+    title: "Security group", addresses: ["/network/{id:sg-}"], parent: "/network/rules",
+    command: "DescribeSecurityGroupRules",
+    view: async () => (await import("../pages/rules.tsx")).Group,
+  }),
+  page({
+    title: "Elastic IPs", addresses: ["/network/addresses"], group: "Network & Security",
+    keywords: "public address allocate associate release", finds: ["addresses"], command: "DescribeAddresses",
+    view: async () => (await import("../pages/addresses.tsx")).Addresses,
+  }),
+  page({
+    title: "Key pairs", addresses: ["/key-pairs"], aliases: ["/access?key-pairs"], group: "Network & Security",
+    keywords: "ssh import public", finds: ["keyPairs"], command: "DescribeKeyPairs",
+    view: async () => (await import("../pages/key-pairs.tsx")).KeyPairs,
+  }),
+
+  page({
+    title: "Load balancers", addresses: ["/scaling/load-balancers"], aliases: ["/scaling?load-balancers"],
+    group: "Load Balancing",
+    keywords: "elb alb nlb listener", finds: ["balancers"], command: "DescribeLoadBalancers",
+    view: async () => (await import("../pages/balancers.tsx")).Balancers,
+  }),
+  page({
+    title: "Load balancer", addresses: ["/scaling/load-balancers/{region}/{name}"], parent: "/scaling/load-balancers",
+    command: "DescribeLoadBalancers",
+    view: async () => (await import("../pages/balancer.tsx")).BalancerPage,
+  }),
+  page({
+    title: "Target groups", addresses: ["/scaling/target-groups"], aliases: ["/scaling?target-groups", "/scaling?targets"],
+    group: "Load Balancing",
+    keywords: "health", finds: ["targetGroups"], command: "DescribeTargetGroups",
+    view: async () => (await import("../pages/balancers.tsx")).TargetGroups,
+  }),
+  page({
+    title: "Certificates", addresses: ["/certificates"], aliases: ["/scaling?certificates"], group: "Load Balancing",
+    keywords: "acm tls https ssl", finds: ["certificates"], command: "ListCertificates",
+    view: async () => (await import("../pages/certificates.tsx")).Certificates,
+  }),
+
+  page({
+    title: "Auto Scaling groups", addresses: ["/scaling"], group: "Auto Scaling",
+    keywords: "asg scale capacity", finds: ["scalingGroups"], command: "DescribeAutoScalingGroups",
+    view: async () => (await import("../pages/scaling.tsx")).ScalingGroups,
+  }),
+  page({
+    title: "Auto Scaling group", addresses: ["/scaling/{region}/{name}"], parent: "/scaling",
+    command: "DescribeScalingActivities",
+    view: async () => (await import("../pages/scaling-group.tsx")).ScalingGroupPage,
+  }),
+
+  page({
+    title: "Network map", addresses: ["/network"], group: "VPC", keys: "gn",
+    keywords: "test reachability path packet", command: "DescribeRouteTables",
+    view: async () => (await import("../pages/network.tsx")).NetworkMap,
+  }),
+  page({
+    title: "Reachability", addresses: ["/network/reach"], group: "VPC",
+    keywords: "matrix port",
+    view: async () => (await import("../pages/matrix.tsx")).Matrix,
+  }),
+  page({
+    title: "VPCs", addresses: ["/network/vpcs"], group: "VPC",
+    keywords: "network wizard cidr", finds: ["vpcs"], command: "DescribeVpcs",
+    view: async () => (await import("../pages/vpcs.tsx")).Vpcs,
+  }),
+  page({
+    title: "Subnets", addresses: ["/network/subnets"], group: "VPC",
+    keywords: "network cidr zone", finds: ["subnets"], command: "DescribeSubnets",
+    view: async () => (await import("../pages/subnets.tsx")).Subnets,
+  }),
+  page({
+    title: "Route tables", addresses: ["/network/routes"], group: "VPC",
+    keywords: "network routes routing", finds: ["routeTables"], command: "DescribeRouteTables",
+    view: async () => (await import("../pages/routes.tsx")).RouteTables,
+  }),
+  page({
+    title: "Route table", addresses: ["/network/{id:rtb-}"], parent: "/network/routes",
+    command: "DescribeRouteTables",
+    view: async () => (await import("../pages/routes.tsx")).RouteTable,
+  }),
+  page({
+    title: "Gateways", addresses: ["/network/gateways"], group: "VPC",
+    keywords: "internet nat egress-only",
+    finds: ["internetGateways", "natGateways", "egressGateways"], command: "DescribeInternetGateways",
+    view: async () => (await import("../pages/gateways.tsx")).Gateways,
+  }),
+  page({
+    title: "Network ACLs", addresses: ["/network/acls"], aliases: ["/network/rules?network-acls"], group: "VPC",
+    keywords: "nacl firewall rules", finds: ["acls"], command: "DescribeNetworkAcls",
+    view: async () => (await import("../pages/security-groups.tsx")).NetworkACLs,
+  }),
+  page({
+    title: "Network ACL", addresses: ["/network/{id:acl-}"], parent: "/network/acls",
+    command: "DescribeNetworkAcls",
+    view: async () => (await import("../pages/rules.tsx")).Acl,
+  }),
+  page({
+    title: "DNS", addresses: ["/network/dns"], group: "VPC",
+    keywords: "route 53 route53 hosted zones records domain health checks",
+    finds: ["zones", "healthChecks"], command: "route53/*/hostedzone",
+    view: async () => (await import("../pages/dns.tsx")).Zones,
+  }),
+  page({
+    title: "Hosted zone", addresses: ["/network/{id:Z}"], parent: "/network/dns",
+    command: "route53/*/rrset",
+    view: async () => (await import("../pages/dns.tsx")).ZonePage,
+  }),
+  page({
+    title: "LANs", addresses: ["/network/lans"], group: "VPC",
+    keywords: "vlan home dhcp mdns outpost bridge", finds: ["lans"], command: "DescribeLocalGateways",
+    view: async () => (await import("../pages/lans.tsx")).LANs,
+  }),
+  page({
+    title: "Client VPN", addresses: ["/network/vpn"], group: "VPC",
+    keywords: "openvpn endpoints remote", finds: ["vpnEndpoints"], command: "DescribeClientVpnEndpoints",
+    view: async () => (await import("../pages/client-vpn.tsx")).ClientVpns,
+  }),
+  page({
+    title: "Client VPN endpoint", addresses: ["/network/{id:cvpn-endpoint-}"], parent: "/network/vpn",
+    command: "DescribeClientVpnEndpoints",
+    view: async () => (await import("../pages/client-vpn.tsx")).ClientVpn,
+  }),
+  page({
+    title: "PrivateLink", addresses: ["/network/privatelink"], group: "VPC",
+    keywords: "interface endpoints services",
+    finds: ["endpointServices", "endpoints"], command: "DescribeVpcEndpointServiceConfigurations",
+    view: async () => (await import("../pages/privatelink.tsx")).PrivateLink,
+  }),
+  page({
+    title: "Traffic mirroring", addresses: ["/network/mirroring"], group: "VPC",
+    keywords: "capture packets ids suricata zeek tcpdump",
+    finds: ["mirrorSessions", "mirrorTargets", "mirrorFilters"], command: "DescribeTrafficMirrorSessions",
+    view: async () => (await import("../pages/mirroring.tsx")).Mirroring,
+  }),
+
+  page({
+    title: "Buckets", addresses: ["/buckets"], group: "Buckets & Files", keys: "gb",
+    keywords: "s3 objects storage upload download", finds: ["buckets"], command: "ListBuckets",
+    view: async () => (await import("../pages/buckets.tsx")).Buckets,
+  }),
+  page({
+    title: "Bucket", addresses: ["/buckets/{bucket}", "/buckets/{bucket}/{tab:versions}", "/buckets/{bucket}/{tab:settings}"],
+    parent: "/buckets",
+    command: "ListObjects",
+    view: async () => (await import("../pages/buckets.tsx")).BucketPage,
+  }),
+  page({
+    title: "File systems", addresses: ["/storage/file-systems"], aliases: ["/storage?file-systems"],
+    group: "Buckets & Files",
+    keywords: "efs nfs mount shared storage", finds: ["fileSystems"], command: "elasticfilesystem/*/file-systems",
+    view: async () => (await import("../pages/file-systems.tsx")).FileSystemList,
+  }),
+  page({
+    title: "File system", addresses: ["/storage/{region}/{id}"], parent: "/storage/file-systems",
+    command: "elasticfilesystem/*/file-systems",
+    view: async () => (await import("../pages/file-systems.tsx")).FileSystemPage,
+  }),
+
+  page({
+    title: "Alarms", addresses: ["/monitoring"], group: "Monitoring",
+    keywords: "cloudwatch metrics mute", finds: ["alarms"], command: "DescribeAlarms",
+    view: async () => (await import("../pages/monitoring.tsx")).Alarms,
+  }),
+  page({
+    title: "Notification topics", addresses: ["/topics"], aliases: ["/monitoring?notification-topics", "/monitoring?subscriptions"],
+    group: "Monitoring",
+    keywords: "sns subscriptions email webhook", finds: ["topics"], command: "ListTopics",
+    view: async () => (await import("../pages/topics.tsx")).Topics,
+  }),
+  page({
+    title: "Dashboards", addresses: ["/dashboards"], aliases: ["/monitoring?dashboards"], group: "Monitoring",
+    keywords: "cloudwatch metrics graphs", finds: ["dashboards"], command: "ListDashboards",
+    view: async () => (await import("../pages/monitoring.tsx")).Dashboards,
+  }),
+  page({
+    title: "Dashboard", addresses: ["/monitoring/{name}"], parent: "/dashboards",
+    command: "GetDashboard",
+    view: async () => (await import("../pages/monitoring.tsx")).Dashboard,
+  }),
+
+  page({
+    title: "Commands", addresses: ["/commands"], group: "Systems Management",
+    keywords: "run command patch ssm systems manager documents associations inventory sessions",
+    finds: ["commands", "documents"], command: "ListCommands",
+    view: async () => (await import("../pages/commands.tsx")).Commands,
+  }),
+  page({
+    title: "Command", addresses: ["/commands/{region}/{id}"], parent: "/commands",
+    command: "ListCommandInvocations",
+    view: async () => (await import("../pages/command.tsx")).CommandPage,
+  }),
+  page({
+    title: "Managed instance", addresses: ["/commands/{region}/{id:i-}"], parent: "/commands",
+    command: "ListInventoryEntries",
+    view: async () => (await import("../pages/command.tsx")).ManagedInstancePage,
+  }),
+  page({
+    title: "Experiments", addresses: ["/experiments"], group: "Systems Management",
+    keywords: "fault injection chaos fis", finds: ["experimentTemplates", "experiments"], command: "fis/experiments",
+    view: async () => (await import("../pages/experiments.tsx")).Experiments,
+  }),
+  page({
+    title: "Experiment", addresses: ["/experiments/{region}?{id}"], parent: "/experiments",
+    command: "fis/experiments/*",
+    view: async () => (await import("../pages/experiments.tsx")).ExperimentPage,
+  }),
+  page({
+    title: "Tags", addresses: ["/tags"], group: "Systems Management",
+    keywords: "editor label clean up", command: "GetResources",
+    view: async () => (await import("../pages/tags.tsx")).Tags,
+  }),
+
+  page({
+    title: "Users", addresses: ["/access"], group: "IAM & Secrets",
+    keywords: "access keys policy check permissions", finds: ["users"], command: "ListUsers",
+    view: async () => (await import("../pages/access.tsx")).Users,
+  }),
+  page({
+    title: "User", addresses: ["/access/users/{name}"], parent: "/access",
+    command: "ListAttachedUserPolicies",
+    view: async () => (await import("../pages/identity.tsx")).UserPage,
+  }),
+  page({
+    title: "Roles", addresses: ["/access/roles"], aliases: ["/access?roles"], group: "IAM & Secrets",
+    keywords: "access trust policy instance profile", finds: ["roles"], command: "ListRoles",
+    view: async () => (await import("../pages/access.tsx")).Roles,
+  }),
+  page({
+    title: "Role", addresses: ["/access/roles/{name}"], parent: "/access/roles",
+    command: "GetRole",
+    view: async () => (await import("../pages/identity.tsx")).RolePage,
+  }),
+  page({
+    title: "Secrets", addresses: ["/secrets"], group: "IAM & Secrets",
+    keywords: "manager token credentials", finds: ["secrets"], command: "ListSecrets",
+    view: async () => (await import("../pages/secrets.tsx")).Secrets,
+  }),
+  page({
+    title: "Secret", addresses: ["/secrets/{region}?{name}"], parent: "/secrets",
+    command: "DescribeSecret",
+    view: async () => (await import("../pages/secrets.tsx")).SecretPage,
+  }),
+
+  page({
+    title: "Usage", addresses: ["/costs"], group: "Costs", keys: "gc",
+    keywords: "bill forecast spend explorer export csv", command: "cost report",
+    view: async () => (await import("../pages/costs.tsx")).Costs,
+  }),
+  page({
+    title: "Budgets", addresses: ["/costs/budgets"], group: "Costs",
+    keywords: "spending limit alert", finds: ["budgets"], command: "DescribeBudgets",
+    view: async () => (await import("../pages/budgets.tsx")).Budgets,
+  }),
+  page({
+    title: "Commitments", addresses: ["/costs/commitments"], group: "Costs",
+    keywords: "reserved instances savings plans", command: "DescribeReservedInstances",
+    view: async () => (await import("../pages/commitments.tsx")).Commitments,
+  }),
+  page({
+    title: "Prices", addresses: ["/costs/prices"], audience: "operator", group: "Costs",
+    keywords: "currency offerings", command: "operator/prices",
+    view: async () => (await import("../pages/prices.tsx")).Prices,
+  }),
+  page({
+    title: "Advice", addresses: ["/costs/advice"], group: "Costs",
+    keywords: "idle unused savings rightsize", command: "cost advice",
+    view: async () => (await import("../pages/advice.tsx")).AdvicePage,
+  }),
+
+  page({
+    title: "Hosts", addresses: ["/hosts"], audience: "operator", group: "Administration", phone: true, keys: "go",
+    keywords: "add join token doctor cordon drain maintenance raft log servers cpu model rebalancing encryption wireguard devices",
+    finds: ["hosts"], command: "operator/hosts",
+    view: async () => (await import("../pages/hosts.tsx")).Hosts,
+  }),
+  page({
+    title: "All instances", addresses: ["/instances?accounts=all"], audience: "operator", group: "Administration",
+    keywords: "accounts fleet", finds: ["foreignInstances"],
+    view: async () => (await import("../pages/fleet.tsx")).AllInstances,
+  }),
+  page({
+    title: "Accounts", addresses: ["/accounts"], audience: "operator", group: "Administration",
+    keywords: "create quotas limits suspend", finds: ["accounts"], command: "operator/accounts/usage",
+    view: async () => (await import("../pages/accounts.tsx")).Accounts,
+  }),
+  page({
+    title: "Account", addresses: ["/accounts/{id}"], audience: "operator", parent: "/accounts",
+    command: "operator/accounts/*/contents",
+    view: async () => (await import("../pages/account-state.tsx")).AccountState,
+  }),
+  page({
+    title: "Backups", addresses: ["/backups"], audience: "operator", group: "Administration",
+    keywords: "back up restore schedule verify", finds: ["backups"], command: "operator/backups/summary",
+    view: async () => (await import("../pages/backups.tsx")).Backups,
+  }),
+  page({
+    title: "Backup", addresses: ["/backups/{id}"], audience: "operator", parent: "/backups",
+    command: "operator/backups/*/contents",
+    view: async () => (await import("../pages/backup-contents.tsx")).BackupContents,
+  }),
+
+  page({
+    title: "Classes", addresses: ["/classes"], audience: "teachers", group: "top",
+    keywords: "students roster teacher grades", finds: ["classes", "students"], command: "operator/classes",
+    view: async () => (await import("../pages/classes.tsx")).Classes,
+  }),
+  page({
+    title: "Class", addresses: ["/classes/{name}"], audience: "teachers", parent: "/classes",
+    command: "operator/classes/*/students",
+    view: async () => (await import("../pages/classes.tsx")).ClassPage,
+  }),
+  page({
+    title: "Learn", addresses: ["/learn"], group: "top", keys: "gl",
+    keywords: "course lab tutorial", finds: ["exercises"], command: "ListExercises",
+    view: async () => (await import("../pages/learn.tsx")).Learn,
+  }),
+  page({
+    title: "Exercise", addresses: ["/learn/{lesson}"], parent: "/learn",
+    command: "GetExercise",
+    view: async () => (await import("../pages/learn.tsx")).Lesson,
+  }),
+
+  page({
+    title: "Event history", addresses: ["/account"], group: "My account",
+    keywords: "audit log trail cloudtrail", command: "LookupEvents",
+    view: async () => (await import("../pages/account.tsx")).EventHistory,
+  }),
+  page({
+    title: "Password and MFA", addresses: ["/account/security"], group: "My account",
+    keywords: "change two-factor authenticator",
+    view: async () => (await import("../pages/account.tsx")).OwnSecurity,
+  }),
+  page({
+    title: "Quotas", addresses: ["/account/quotas"], group: "My account",
+    keywords: "limits",
+    view: async () => (await import("../pages/account.tsx")).Quotas,
+  }),
+  page({
+    title: "Sessions", addresses: ["/account/sessions"], group: "My account",
+    keywords: "sign out browser",
+    view: async () => (await import("../pages/account.tsx")).Sessions,
+  }),
+
+  page({
+    title: "Search", addresses: ["/find"],
+    view: async () => (await import("../pages/find.tsx")).Find,
+  }),
+  page({
+    title: "Join a class", addresses: ["/join"], audience: "anyone",
+    view: async () => (await import("../pages/join.tsx")).Join,
+  }),
+];

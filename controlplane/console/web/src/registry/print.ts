@@ -1,0 +1,4 @@
+/** Prints the registry as JSON. The generator saves it for the browser tests. */
+import { pages } from "./pages.ts";
+
+console.log(JSON.stringify(pages, null, 1));
