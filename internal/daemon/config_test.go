@@ -72,7 +72,7 @@ var samples = map[string]map[string]any{
 	"string":      {"000000000001": "000000000001", "no": "no", "1.10": "1.10", "2026-01-02": "2026-01-02", "": ""},
 	"bool":        {"true": true, "false": false, "2": nil},
 	"int":         {"12": 12, "0x10": 16, "2.5": nil, "true": nil},
-	"float64":     {"1.5": 1.5, "2": 2.0, "1,5": nil, "true": nil},
+	"float64":     {"1.5": 1.5, "2": 2.0, "1,5": 1.5, "1,500": nil, "true": nil},
 	"duration":    {"1h30m": 90 * time.Minute, "0": time.Duration(0), "90": nil, "1.5": nil, "90d": 2160 * time.Hour},
 	"stringSlice": {"a, b": []string{"a", "b"}, "010": []string{"010"}, `a,"b,c"`: []string{"a", "b,c"}, `a"b`: nil, "": []string(nil)},
 }
