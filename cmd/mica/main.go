@@ -33,6 +33,7 @@ import (
 	"github.com/micacloud/mica/internal/cli/network"
 	"github.com/micacloud/mica/internal/cli/profile"
 	"github.com/micacloud/mica/internal/cli/setup"
+	"github.com/micacloud/mica/internal/cli/sso"
 	"github.com/micacloud/mica/internal/cli/vpc"
 	"github.com/micacloud/mica/internal/daemon"
 )
@@ -69,9 +70,9 @@ func root() *cobra.Command {
 	here := instance.Machine{StartCloud: setup.StartFirstCloud, GetImage: image.GetHere}
 	c := local.Root(slices.Concat(
 		instance.Commands(here), vpc.Commands(), account.Commands(), cost.Commands(), host.Commands(),
-		network.Commands(), cluster.Commands(), explain.Commands(), setup.Commands(), machine.Commands(),
+		network.Commands(), cluster.Commands(), explain.Commands(), setup.Commands(), machine.Commands(), profile.Commands(),
 	)...)
-	c.AddCommand(image.Command(), profile.Command(), backup.Command(), backup.PeerCopiesCommand(), bucket.Command(),
+	c.AddCommand(image.Command(), sso.Command(), backup.Command(), backup.PeerCopiesCommand(), bucket.Command(),
 		doctor.Command(), experiment.Command(),
 		course.Command(account.CourseProgressCommand()), lab.Command(), versionCommand())
 

@@ -20,7 +20,7 @@ import (
 var helpGroups = []struct{ title, commands string }{
 	{"Instances", "launch ls ssh exec password console tunnel stop start restart rm snapshot snapshots rollback " +
 		"clone import export job cd hardware auto-stop"},
-	{"Images and access", "image aws-config console-login vpc vpn account class quota"},
+	{"Images and access", "image login logout aws-config console-login sso vpc vpn account class quota"},
 	{"Operate the cloud", "status host storage replication peer-copies lan instance volume bucket rebalance encryption cluster token backup mail"},
 	{"Costs", "usage budget price offering advice"},
 	{"Troubleshoot", "doctor explain events log experiment"},

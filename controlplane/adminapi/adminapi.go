@@ -180,6 +180,7 @@ func (a *API) Register(handle func(pattern string, h http.HandlerFunc)) {
 	handle("GET /v1/endpoints/{id}/tunnel", a.tunnel)
 	handle("GET /v1/ssm-sessions/{id}/channel", a.sessionChannel)
 	a.registerBackups(handle)
+	a.registerSSO(handle)
 	a.registerBuckets(handle)
 	a.registerCosts(handle)
 	handle("GET /v1/strays", answer(a.strays))

@@ -21,6 +21,9 @@ func (c *Console) commandRoutes() http.Handler {
 	mux := http.NewServeMux()
 	mux.HandleFunc(operator.RemotePrefix+"/v1/{path...}", c.withSignature(c.operate))
 	mux.HandleFunc("GET "+operator.RemotePrefix+"/serial/{id}", c.withSignature(c.join(partSerial)))
+	mux.HandleFunc("GET "+operator.RemotePrefix+operator.PathCA, c.serveCA)
+	mux.HandleFunc("POST "+operator.RemotePrefix+operator.PathLogin, c.fetchLogin)
+	mux.HandleFunc("DELETE "+operator.RemotePrefix+operator.PathLogin, c.withSignature(c.endLogin))
 	return mux
 }
 

@@ -44,6 +44,8 @@ type Config struct {
 	IssuerReach []netip.Prefix
 	// EventReach lists the networks that webhooks may be in besides the internet.
 	EventReach []netip.Prefix
+	// CA returns Mica's own CA in PEM.
+	CA func() ([]byte, error)
 	// Until ends what lasts, such as streams, so that the server can go down.
 	Until context.Context
 	Now   func() time.Time // nil is time.Now
@@ -58,6 +60,8 @@ type Console struct {
 	commands   http.Handler
 	signatures *auth.Verifier
 	codes      codes
+	providers  providers
+	exchanges  chan struct{} // has a place for each request to the provider
 	recipes    runningRecipes
 	issuers    issuer.Verifier
 	operator   *httputil.ReverseProxy
@@ -72,7 +76,7 @@ func New(cfg Config) *Console {
 	if cfg.Now == nil {
 		cfg.Now = time.Now
 	}
-	c := &Console{cfg: cfg, sessions: auth.SessionsFrom(cfg.DB), socket: operatorSocket(cfg.Operator)}
+	c := &Console{cfg: cfg, sessions: auth.SessionsFrom(cfg.DB), socket: operatorSocket(cfg.Operator), exchanges: make(chan struct{}, mostExchanges)}
 	c.recipes.count = map[string]int{}
 	c.issuers.Reach, c.issuers.Log = cfg.IssuerReach, cfg.Log
 	c.operator = &httputil.ReverseProxy{
@@ -98,6 +102,11 @@ func New(cfg Config) *Console {
 	mux.HandleFunc("POST "+prefix+"user-data", c.signed(c.computing(checkUserData)))
 	mux.HandleFunc("POST "+prefix+"user-data/password", c.signed(c.computing(addPassword)))
 	mux.HandleFunc("GET "+prefix+"issuer", c.issuerOf)
+	mux.HandleFunc("GET "+prefix+"sso", c.describeSignOn)
+	mux.HandleFunc("POST "+prefix+"sso/begin", c.beginSignOn)
+	mux.HandleFunc("GET "+operator.SSOCallback, c.finishSignOn)
+	mux.HandleFunc("POST "+prefix+"sso/enter", c.enterBySignOn)
+	mux.HandleFunc("POST "+prefix+"approve-login", c.signed(c.approveLogin))
 	mux.HandleFunc("GET "+prefix+"sessions", c.signed(c.listSessions))
 	mux.HandleFunc("DELETE "+prefix+"sessions/{id}", c.signed(c.endSession))
 	mux.HandleFunc("GET "+prefix+"quotas/{region}", c.signed(c.quotas))
@@ -128,7 +137,7 @@ func (c *Console) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		protect(w.Header())
 		c.commands.ServeHTTP(w, r)
 	case strings.HasPrefix(r.URL.Path, prefix):
-		if !sameSite(r) {
+		if !sameSite(r) && r.URL.Path != operator.SSOCallback {
 			http.Error(w, "this endpoint accepts requests only from the web console", http.StatusForbidden)
 			return
 		}

@@ -1,10 +1,15 @@
 package console
 
 import (
+	"cmp"
+	"encoding/base64"
+	"encoding/json"
 	"net/http"
 	"regexp"
 	"strings"
 	"time"
+
+	"github.com/micacloud/mica/controlplane/services/sts/issuer"
 
 	"github.com/micacloud/mica/controlplane/api/accountname"
 	"github.com/micacloud/mica/controlplane/api/auth"
@@ -15,7 +20,7 @@ import (
 )
 
 // byIssuer is what somebody signs in with for whom an issuer of OpenID Connect vouches: a role, and the issuer's token.
-type byIssuer struct{ Role, Name, IDToken string }
+type byIssuer struct{ Role, IDToken string }
 
 // roleNamed returns a role of an account, and those of the account's issuers that its trust policy names.
 func roleNamed(v store.Reader, account, name string) (*model.Identity, []*model.OIDCProvider) {
@@ -57,6 +62,22 @@ func (c *Console) issuerOf(w http.ResponseWriter, r *http.Request) {
 // notInNames are characters that a session's name may not have.
 var notInNames = regexp.MustCompile(`[^\w+=,.@-]+`)
 
+// sessionName returns a valid name of a role's session.
+func sessionName(person string) string {
+	name := notInNames.ReplaceAllString(person, "-")
+	return (name + "--")[:min(64, max(2, len(name)))]
+}
+
+// nameInToken returns whom a token is about. STS then verifies that token.
+func nameInToken(token string) string {
+	var claims map[string]any
+	if parts := strings.Split(token, "."); len(parts) == 3 {
+		_ = json.NewDecoder(base64.NewDecoder(base64.RawURLEncoding, strings.NewReader(parts[1]))).Decode(&claims)
+	}
+	subject, _ := claims["sub"].(string)
+	return cmp.Or(issuer.VerifiedEmail(claims), subject)
+}
+
 // enterByIssuer trades an issuer's token for credentials of a role, as any client does. They are the session.
 func (c *Console) enterByIssuer(w http.ResponseWriter, r *http.Request, account string, in byIssuer) {
 	role, trusted := roleNamed(c.cfg.DB.Stale(), account, in.Role)
@@ -64,10 +85,9 @@ func (c *Console) enterByIssuer(w http.ResponseWriter, r *http.Request, account 
 		http.Error(w, "the role does not exist, or single sign-on is not set up for it", http.StatusForbidden)
 		return
 	}
-	name := notInNames.ReplaceAllString(in.Name, "-")
 	unsigned := c.client(r, auth.Temporary{}, c.cfg.Regions[0])
 	out, err := client.Do(r.Context(), unsigned, &sts.AssumeRoleWithWebIdentityRequest{
-		RoleArn: new(role.ARN()), RoleSessionName: new((name + "--")[:min(64, len(name)+2)]),
+		RoleArn: new(role.ARN()), RoleSessionName: new(sessionName(nameInToken(in.IDToken))),
 		WebIdentityToken: &in.IDToken,
 		DurationSeconds:  new(int64(min(int(sessionLife/time.Second), role.Role.MaxSession))),
 	})

@@ -221,7 +221,9 @@ func (c *Console) enter(w http.ResponseWriter, r *http.Request, account, user st
 		return
 	}
 	now := c.cfg.Now()
-	s.Name, s.Issued, s.Ends = "console", now, now.Add(sessionLife)
+	if s.Issued = now; s.Role == "" { // a role's session has its own name and length
+		s.Name, s.Ends = "console", now.Add(sessionLife)
+	}
 	t, err := auth.SealSession(view, account, user, s)
 	if err != nil {
 		http.Error(w, err.Error(), http.StatusInternalServerError)
@@ -241,9 +243,16 @@ func (c *Console) begin(w http.ResponseWriter, r *http.Request, account string, 
 		http.Error(w, "the session expired immediately: check that the servers' clocks are synchronized", http.StatusServiceUnavailable)
 		return
 	}
-	if err := c.keep(r.Context(), s.row(r, r.UserAgent())); err != nil {
+	if err := c.keep(r.Context(), s.row(r, r.UserAgent())); err != nil && s.Person != "" { // nobody could revoke it
+		http.Error(w, err.Error(), http.StatusServiceUnavailable)
+		return
+	} else if err != nil {
 		c.cfg.Log.Warn("failed to record a web console session", "account", s.Account, "user", s.User, "err", err)
 	}
+	if s.Person != "" {
+		c.recordSignIn(r, s, "ConsoleLogin")
+	}
+
 	text, _ := json.Marshal(s.Temporary) // it is made of texts
 	http.SetCookie(w, cookie(r, base64.RawURLEncoding.EncodeToString(text), int(s.Ends.Sub(c.cfg.Now())/time.Second)))
 	c.welcome(w, s)

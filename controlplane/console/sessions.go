@@ -44,6 +44,9 @@ func (c *Console) KeepSession(w http.ResponseWriter, r *http.Request) {
 			ended.Ended = true
 			return store.ConsoleSessions.Put(tx, &ended)
 		}
+		if old := store.ConsoleSessions.Get(tx, in.ID); old != nil && old.Ended {
+			return errNoSession
+		}
 		for _, old := range slices.Collect(store.ConsoleSessionsByUser.All(tx, store.Key(in.Account, in.User))) {
 			if !tx.Now().Before(old.Ends) {
 				if err := store.ConsoleSessions.Delete(tx, old.ID); err != nil {
@@ -102,6 +105,7 @@ type ListedSession struct {
 	From   string    `json:"from"`
 	Agent  string    `json:"agent"`
 	Here   bool      `json:"here"`
+	Person string    `json:"person,omitempty"`
 }
 
 // listSessions lists where a user is signed in.
@@ -109,7 +113,7 @@ func (c *Console) listSessions(w http.ResponseWriter, r *http.Request) {
 	me, out := of(r), []ListedSession{}
 	for s := range store.ConsoleSessionsByUser.All(c.cfg.DB.Stale(), store.Key(me.Account, me.User)) {
 		if !s.Ended && c.cfg.Now().Before(s.Ends) {
-			out = append(out, ListedSession{s.ID, s.Issued, s.Ends, s.From, s.Agent, s.ID == me.AccessKey})
+			out = append(out, ListedSession{s.ID, s.Issued, s.Ends, s.From, s.Agent, s.ID == me.AccessKey, s.Person})
 		}
 	}
 	slices.SortFunc(out, func(x, y ListedSession) int { return y.Issued.Compare(x.Issued) })

@@ -42,7 +42,7 @@ func (c *Console) withVisits(next http.Handler) http.Handler {
 		if s := c.sessionOf(asStudent); s == nil || !c.mayVisit(operator, s.Account) {
 			asStudent.Header.Del("Cookie")
 		}
-		if r.URL.Path != prefix+"session" && r.URL.Path != prefix+"visit" {
+		if r.URL.Path != prefix+"session" && r.URL.Path != prefix+"visit" && r.URL.Path != prefix+"sso/enter" {
 			next.ServeHTTP(w, asStudent)
 			return
 		}

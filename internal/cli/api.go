@@ -4,12 +4,10 @@ import (
 	"cmp"
 	"crypto/tls"
 	"crypto/x509"
-	"errors"
 	"fmt"
 	"net/http"
 	"net/url"
 	"os"
-	"path/filepath"
 	"regexp"
 	"strings"
 	"time"
@@ -70,6 +68,8 @@ func NamesFrom(list func(*cobra.Command, *API) []string) Names {
 type Profile struct {
 	operator.Access
 	token string
+	// UsesLogin says that the keys come from `mica login`.
+	UsesLogin bool
 }
 
 // ChoseCloudByFlag reports whether the command line names a profile or an endpoint.
@@ -93,6 +93,11 @@ func NewAPI(cmd *cobra.Command) (*API, error) {
 	// The image commands prefer the profile, which scripts on one cloud's server use to reach another cloud.
 	prefersProfile := a.Endpoint != "" && cmd.HasParent() && cmd.Parent().Name() == "image"
 	envKey := os.Getenv("AWS_ACCESS_KEY_ID")
+	if a.UsesLogin && (envKey == "" || String(cmd, "profile") != "") {
+		var l operator.Login
+		l, profileErr = ReadLogin(home, profile)
+		a = a.With(l)
+	}
 	var serverErr error
 	if !ChoseCloud(cmd) && !prefersProfile {
 		var own operator.Access // with "local", so that commands on the server do not depend on DNS or a proxy
@@ -129,9 +134,6 @@ func NewAPI(cmd *cobra.Command) (*API, error) {
 	return nil, err
 }
 
-// errExpired begins the error for credentials that have run out.
-var errExpired = errors.New("your sign-in has expired")
-
 // awsHost matches AWS's own EC2 endpoints. It does not match the name of an EC2 instance or load balancer, where Mica
 // may run.
 var awsHost = regexp.MustCompile(`(^|\.)ec2(-fips)?\.([a-z0-9-]+\.)*(amazonaws\.(com|com\.cn|eu)|api\.aws|amazonwebservices\.com\.cn)\.?$`)
@@ -143,14 +145,11 @@ func isAWS(endpoint string) bool {
 
 // ReadProfile reads a profile from the AWS CLI's files. A missing file or profile is not an error.
 func ReadProfile(home, profile string) (a Profile, err error) {
-	load := func(variable, name string) (*ini.File, error) {
-		return ini.LooseLoad(cmp.Or(os.Getenv(variable), filepath.Join(home, ".aws", name)))
-	}
-	configFile, err := load("AWS_CONFIG_FILE", "config")
+	configFile, err := ini.LooseLoad(ConfigFile(home))
 	if err != nil {
 		return a, fmt.Errorf("read the AWS configuration: %w", err)
 	}
-	secretsFile, err := load("AWS_SHARED_CREDENTIALS_FILE", "credentials")
+	secretsFile, err := ini.LooseLoad(CredentialsFile(home))
 	if err != nil {
 		return a, fmt.Errorf("read the AWS credentials: %w", err)
 	}
@@ -160,6 +159,7 @@ func ReadProfile(home, profile string) (a Profile, err error) {
 	a.Endpoint, a.Region, a.CABundle = config.Key("endpoint_url").String(), config.Key("region").String(),
 		config.Key("ca_bundle").String()
 	a.AccessKey, a.SecretKey = secrets.Key("aws_access_key_id").String(), secrets.Key("aws_secret_access_key").String()
+	a.UsesLogin = a.AccessKey == "" && strings.HasSuffix(config.Key("credential_process").String(), CredentialsCommand+profile)
 	a.token = secrets.Key("aws_session_token").String()
 	return a, nil
 }

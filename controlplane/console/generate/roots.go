@@ -96,6 +96,8 @@ type roots struct {
 	// The console's own routes.
 	Session          console.Welcome
 	Visit            console.Visit
+	SignOn           console.SignOn
+	SignOnChoice     console.SignOnChoice
 	ListedSession    console.ListedSession
 	News             console.News
 	LastStart        console.LastStart

@@ -12,15 +12,16 @@ import (
 	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/api/wire/gen/sts"
 	"github.com/micacloud/mica/controlplane/services/iam"
+	"github.com/micacloud/mica/controlplane/services/sts/issuer"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/internal/aws/arn"
 	"github.com/micacloud/mica/internal/base/ptr"
 )
 
-// keyClaims are the claims that AWS documents as condition keys, ISSUER:claim. Mica sets them for every issuer, because
+// keyClaims are the claims that AWS documents as condition keys, ISSUER:claim, and groups. Mica sets them for every issuer, because
 // a private cloud often has its own GitLab or GitHub.
 var keyClaims = []string{
-	"sub", "amr", "email",
+	"sub", "amr", "groups",
 	// GitHub
 	"actor", "actor_id", "enterprise_id", "environment", "job_workflow_ref", "ref", "repository", "repository_id", "repository_owner_id",
 	"workflow",
@@ -112,6 +113,10 @@ func (t idToken) assumption(in *sts.AssumeRoleWithWebIdentityRequest) assumption
 	for _, name := range keyClaims {
 		a.role = a.role.With(prefix+name, t.texts(name)...)
 	}
+	if address := issuer.VerifiedEmail(t.claims); address != "" { // at many issuers, users can enter any address
+		a.role = a.role.With(prefix+"email", address)
+	}
+
 	// Tags are in one nested claim, or in one flat claim each.
 	tags := claims{}
 	maps.Copy(tags, t.object(awsClaim+"tags").object("principal_tags"))

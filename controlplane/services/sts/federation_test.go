@@ -183,3 +183,16 @@ func TestGetFederationToken(t *testing.T) {
 		}
 	}
 }
+
+func TestConditionsSeeGroupsAndOnlyVerifiedAddresses(t *testing.T) {
+	for verified, want := range map[any]string{true: "amy@example.org", "true": "amy@example.org", false: "", "false": "", nil: ""} {
+		token := idToken{
+			claims:   claims{"email": "amy@example.org", "email_verified": verified, "groups": []any{"a", "b"}},
+			provider: &model.OIDCProvider{URL: "id"},
+		}
+		keys := token.assumption(new(sts.AssumeRoleWithWebIdentityRequest)).role.Keys
+		if strings.Join(keys["id:email"], "") != want || len(keys["id:groups"]) != 2 {
+			t.Errorf("with email_verified %#v: %v", verified, keys)
+		}
+	}
+}

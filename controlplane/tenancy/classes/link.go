@@ -28,13 +28,14 @@ func linkHash(code string) string {
 }
 
 // NewLink replaces a student's sign-in link, and returns its code. The student's password works until the link is used.
+// Single sign-on finds the account by its address again.
 func NewLink(tx *store.Tx, c *model.Class, account string, expires time.Time) (code string, err error) {
 	old := store.ClassMembers.Get(tx, account)
 	if old == nil || old.Class != c.Name {
 		return "", invalid("account %q is not in class %q", apierr.Clip(account), c.Name)
 	}
 	m, code := *old, rand.Text()
-	m.LinkHash, m.LinkExpires = linkHash(code), expires
+	m.LinkHash, m.LinkExpires, m.Subject = linkHash(code), expires, ""
 	return code, store.ClassMembers.Put(tx, &m)
 }
 

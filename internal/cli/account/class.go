@@ -139,6 +139,7 @@ func printClass(cmd *cobra.Command, c adminapi.ClassView) {
 		{"class", c.Name}, {"state", c.State}, {"ends", classEnd(c)},
 		{"quotas", cmp.Or(strings.Join(quotas, " "), "default")},
 		{"budget", classBudget(c)}, {"max run time", c.MaxRunTime}, {"idle stop", c.IdleStop},
+		{"teachers", strings.Join(c.Teachers, ", ")},
 	} {
 		cli.Printf(cmd, "%-14s%s\n", line[0], cmp.Or(line[1], "none"))
 	}
@@ -183,7 +184,7 @@ func classCreateCommand() *cobra.Command {
 
 func classSetCommand() *cobra.Command {
 	return withClassSettings(&cobra.Command{
-		Use: "set CLASS", Short: "Change a class's end date, quotas, budget or run limits", Args: cobra.ExactArgs(1),
+		Use: "set CLASS", Short: "Change a class's end date, quotas, budget, run limits or teachers", Args: cobra.ExactArgs(1),
 		Long:    "Change the specified settings for every student. A later end date resumes the accounts of a class that has ended.",
 		Example: "  mica class set cloud-101 --budget 30 --quota memory-gib=default",
 	}, http.MethodPut)
@@ -196,6 +197,7 @@ func withClassSettings(c *cobra.Command, method string) *cobra.Command {
 	c.Flags().String("budget-period", "", "`period` of the budget: term or month (default for a new class: term)")
 	c.Flags().String("max-run-time", "", "stop an instance this `duration` after each start, or none")
 	c.Flags().String("idle-stop", "", "stop an instance that was idle for this `duration`, or none")
+	c.Flags().StringSlice("teacher", nil, "`accounts` whose root users run the class, in place of the present ones, or none")
 	c.RunE = func(cmd *cobra.Command, args []string) error {
 		in, err := classSettingsOf(cmd)
 		if err != nil {
@@ -217,6 +219,10 @@ func classSettingsOf(cmd *cobra.Command) (adminapi.ClassSettings, error) {
 		Ends: given("ends"), MaxRunTime: given("max-run-time"), IdleStop: given("idle-stop"),
 		BudgetPeriod: cli.String(cmd, "budget-period"), Quotas: map[string]*int{},
 	}
+	teachers, _ := cmd.Flags().GetStringSlice("teacher") // the flag exists
+	teachers = slices.DeleteFunc(cli.Map(teachers, strings.TrimSpace), func(name string) bool { return name == "none" || name == "" })
+	in.Teachers = cli.Given(cmd, "teacher", append([]string{}, teachers...))
+
 	// The server checks other texts.
 	if end, err := runlimit.ParseTime(cli.String(cmd, "ends"), time.Local); err == nil && !end.IsZero() {
 		in.Ends = new(end.Local().Format(time.RFC3339))

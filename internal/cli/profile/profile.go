@@ -1,4 +1,4 @@
-// Package profile has `mica aws-config`, which writes a profile for the commands, the AWS CLI and the SDKs.
+// Package profile has `mica login` and `mica aws-config`, which write a profile for the commands, the AWS CLI and the SDKs.
 package profile
 
 import (
@@ -28,15 +28,19 @@ type awsConfigOptions struct {
 	importFrom   string
 }
 
-// Command returns `mica aws-config`.
-func Command() *cobra.Command {
+// Commands returns the commands that write and use profiles.
+func Commands() []*cobra.Command {
+	return []*cobra.Command{loginCommand(), logoutCommand(), credentialsCommand(), awsConfigCommand()}
+}
+
+func awsConfigCommand() *cobra.Command {
 	var o awsConfigOptions
 	c := &cobra.Command{
 		Use: "aws-config", Short: "Write a profile for mica, the AWS CLI and SDKs", Args: cobra.NoArgs,
 		Long: "Write the endpoint, region, CA bundle and the operator's access key to a profile in the AWS configuration, so\n" +
 			"that `aws --profile mica ec2 describe-instances` calls this cloud. Other profiles are not changed.\n\n" +
-			"To set up another machine, run the command with --export on a server, and pass its output to the command with\n" +
-			"--import on that machine. The output contains the operator's secret key.",
+			"On a person's computer, use `mica login` instead. For a machine that needs the operator's permanent key, run this\n" +
+			"command with --export on a server, and pass its output to the command with --import on that machine.",
 		Example: "  mica aws-config\n" +
 			"  mica aws-config --profile lab --dir ./aws\n" +
 			"  ssh root@server mica aws-config --export | mica aws-config --import -",
@@ -106,16 +110,30 @@ func writeProfile(dir, profile string, a operator.Access) error {
 	if err := os.MkdirAll(dir, 0o700); err != nil {
 		return err
 	}
-	section := cli.Either(profile == "default", profile, "profile "+profile)
-	conf := []string{"region = " + a.Region, "endpoint_url = " + a.Endpoint, "output = json"}
-	if a.CABundle != "" {
-		conf = append(conf, "ca_bundle = "+a.CABundle)
-	}
 	keys := []string{"aws_access_key_id = " + a.AccessKey, "aws_secret_access_key = " + a.SecretKey}
 	return errors.Join(
-		setSection(filepath.Join(dir, "config"), section, conf),
+		setSection(filepath.Join(dir, "config"), configSection(profile), settingsOf(a)),
 		setSection(filepath.Join(dir, "credentials"), profile, keys),
 	)
+}
+
+func configSection(profile string) string {
+	return cli.Either(profile == "default", profile, "profile "+profile)
+}
+
+func settingsOf(a operator.Access) []string {
+	lines := []string{"region = " + a.Region, "endpoint_url = " + a.Endpoint, "output = json"}
+	if a.CABundle != "" {
+		lines = append(lines, "ca_bundle = "+a.CABundle)
+	}
+	return lines
+}
+
+// caPath returns the absolute path of a profile's CA, beside the AWS configuration.
+func caPath(dir, profile string) string {
+	file := filepath.Join(dir, url.PathEscape(profile)+"-ca.pem")
+	absolute, _ := filepath.Abs(file) // it fails only without a working directory
+	return cmp.Or(absolute, file)
 }
 
 // setSection replaces one section of an INI file and leaves the rest untouched.
@@ -134,7 +152,7 @@ func setSection(path, section string, lines []string) error {
 			out.WriteString(line)
 		}
 	}
-	text := strings.TrimRight(out.String(), "\n")
+	text := strings.TrimRight(out.String(), "\r\n")
 	if text != "" {
 		text += "\n\n"
 	}
@@ -181,9 +199,7 @@ func (o awsConfigOptions) importAccess(cmd *cobra.Command) (operator.Access, err
 	if a.CABundle = ""; in.CA == "" {
 		return a, nil
 	}
-	if a.CABundle, err = filepath.Abs(filepath.Join(o.dir, url.PathEscape(o.profile)+"-ca.pem")); err != nil {
-		return a, err
-	}
+	a.CABundle = caPath(o.dir, o.profile)
 	if err := os.MkdirAll(o.dir, 0o700); err != nil {
 		return a, err
 	}

@@ -39,7 +39,7 @@ func issuer(t *testing.T) *httptest.Server {
 			_ = json.NewEncoder(w).Encode(jose.JSONWebKeySet{Keys: []jose.JSONWebKey{key.Public()}})
 		case "/sign-in":
 			now := time.Now()
-			token, err := jwt.Signed(signer).Claims(map[string]any{"iss": s.URL, "sub": "7", "email": "amy@example.com", "aud": q.Get("client_id"), "nonce": q.Get("nonce"), "iat": now.Unix(), "exp": now.Add(time.Hour).Unix()}).Serialize()
+			token, err := jwt.Signed(signer).Claims(map[string]any{"iss": s.URL, "sub": "7", "email": "amy@example.com", "email_verified": true, "aud": q.Get("client_id"), "nonce": q.Get("nonce"), "iat": now.Unix(), "exp": now.Add(time.Hour).Unix()}).Serialize()
 			if err != nil {
 				t.Error(err)
 			}
@@ -61,13 +61,13 @@ func TestConsoleByIssuer(t *testing.T) {
 	m.MustAWS(nil, "iam", "create-role", "--role-name", "readers", "--assume-role-policy-document", trust)
 	m.MustAWS(nil, "iam", "attach-role-policy", "--role-name", "readers", "--policy-arn", "arn:aws:iam::aws:policy/AmazonEC2ReadOnlyAccess")
 	b := m.Browser()
-	b.Click("Single sign-on")
+	b.Click("Web identity")
 	b.Fill("Account", m.Keys.Account)
 	b.Fill("Role", "nobody")
-	b.Click("Continue with SSO")
+	b.Click("Continue at the issuer")
 	b.Sees("single sign-on is not set up for this role")
 	b.Fill("Role", "\b\b\b\b\b\breaders")
-	b.Click("Continue with SSO")
+	b.Click("Continue at the issuer")
 	testkit.Wait(t, patience, "the issuer to send the browser back", func() bool { return strings.Contains(b.text(), "readers/amy@example.com") })
 	b.Sees("No instances yet")
 	b.SignOut()

@@ -2,11 +2,21 @@ package e2e
 
 import (
 	"encoding/json"
+	"errors"
+	"fmt"
+	"net/http"
+	"net/http/cookiejar"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"regexp"
 	"strings"
 	"testing"
 
-	"github.com/micacloud/mica/controlplane/services/iam"
 	"github.com/micacloud/mica/internal/test/require"
+	"github.com/micacloud/mica/internal/test/testkit"
+
+	"github.com/micacloud/mica/controlplane/services/iam"
 )
 
 // codes gives Python the codes of an MFA device. The first two are of the past, so that the next ones need no waiting.
@@ -84,4 +94,111 @@ func TestReplacedKeys(t *testing.T) {
 	if _, err := next.Call("DescribeVpcs"); err == nil {
 		t.Error("an ended key goes on")
 	}
+}
+
+// laptop is a user's computer. It has a home directory, and no access to the server's socket.
+type laptop struct {
+	t         *testing.T
+	bin, home string
+}
+
+func (m *Mica) newLaptop(t *testing.T) laptop { return laptop{t, m.Bin, t.TempDir()} }
+
+func (l laptop) env() []string {
+	return []string{"HOME=" + l.home, "PATH=" + os.Getenv("PATH"), "BROWSER=true", "AWS_EC2_METADATA_DISABLED=true",
+		"MICA_DATA_DIR=" + l.home + "/none", "MICA_RUN_DIR=" + l.home + "/none"}
+}
+
+func (l laptop) command(args ...string) *exec.Cmd {
+	c := exec.CommandContext(l.t.Context(), l.bin, args...)
+	c.Env = l.env()
+	return c
+}
+
+func (l laptop) run(args ...string) (string, error) {
+	out, err := l.command(args...).CombinedOutput()
+	return string(out), err
+}
+
+func (l laptop) must(args ...string) string {
+	l.t.Helper()
+	out, err := l.run(args...)
+	if err != nil {
+		l.t.Fatalf("mica %q: %v: %s", args, err, out)
+	}
+	return out
+}
+
+var loginLink = regexp.MustCompile(`http\S+/login\?challenge=([\w-]+)\S*\s`)
+
+// link returns the link that a running `mica login` prints.
+func (l laptop) link(login *testkit.Interactive) string {
+	return strings.TrimSpace(login.Expect(loginLink.String())[0])
+}
+
+// approveLogin does the browser's part for the link of `mica login --no-browser`, as the user of m.Keys. It returns the code.
+func (m *Mica) approveLogin(link string) string {
+	m.t.Helper()
+	jar, err := cookiejar.New(nil)
+	require.NoError(m.t, err)
+	var approved struct{ Code string }
+	for _, step := range [][2]string{
+		{"session", fmt.Sprintf(`{"AccessKey": %q, "Secret": %q}`, m.Keys.Access, m.Keys.Secret)},
+		{"approve-login", fmt.Sprintf(`{"Challenge": %q}`, loginLink.FindStringSubmatch(link + " ")[1])},
+	} {
+		r, err := http.NewRequest(http.MethodPost, "http://"+m.HTTP+"/console/"+step[0], strings.NewReader(step[1]))
+		require.NoError(m.t, err)
+		r.Header.Set("X-Mica-Console", "1")
+		response, err := (&http.Client{Jar: jar}).Do(r)
+		require.NoError(m.t, err)
+		require.NoError(m.t, errors.Join(json.NewDecoder(response.Body).Decode(&approved), response.Body.Close()))
+	}
+	return approved.Code
+}
+
+func TestLoginGivesTemporaryCredentials(t *testing.T) {
+	t.Parallel()
+	m := Start(t, Options{Sim: true})
+	user, l := m.NewAccount("physics"), m.newLaptop(t)
+	refused := func(want string, args ...string) string {
+		t.Helper()
+		out, err := l.run(args...)
+		if err == nil || !strings.Contains(out, want) {
+			t.Fatalf("mica %q: %v, want %q in: %s", args, err, want, out)
+		}
+		return out
+	}
+	signIn := func(args ...string) {
+		t.Helper()
+		login := testkit.Interact(t, l.command(append(args, "--no-browser")...))
+		login.Type(user.approveLogin(l.link(login)) + "\r\n")
+		login.Expect("account physics as root(?s).*try")
+	}
+
+	fingerprint := regexp.MustCompile(`(\w\w:){31}\w\w`).FindString(refused("--fingerprint", "login", m.HTTPS))
+	refused("another fingerprint", "login", m.HTTPS, "--fingerprint", strings.Repeat("0", 64))
+	refused("HTTPS", "login", "http://cloud.invalid")
+	signIn("login", "https://"+m.HTTPS+"/instances?x=1", "--fingerprint", "sha256 Fingerprint="+fingerprint)
+	l.must("ls")
+	refused("root user of the operator account", "host", "list")
+
+	testkit.NeedProgram(t, "/usr/bin/aws")
+	aws := exec.Command("/usr/bin/aws", "--profile", "mica", "--endpoint-url", "https://"+m.HTTPS, "sts", "get-caller-identity")
+	aws.Env = l.env() // the preloaded CLI has already read its profiles
+	if out, err := aws.CombinedOutput(); !strings.Contains(string(out), user.Keys.Account) {
+		t.Errorf("the AWS CLI: %v: %s", err, out)
+	}
+
+	file := filepath.Join(l.home, ".aws", "mica", "mica.json")
+	copied, err := os.ReadFile(file)
+	require.NoError(t, err)
+	l.must("logout")
+	refused("run `mica login`", "ls")
+	require.NoError(t, os.WriteFile(file, copied, 0o600))
+	refused("AuthFailure", "ls")
+	signIn("login")
+	l.must("ls")
+
+	require.NoError(t, os.WriteFile(filepath.Join(l.home, ".aws", "credentials"), []byte("[work]\naws_access_key_id = AKIA\n"), 0o600))
+	refused("choose another name", "login", m.HTTPS, "--profile", "work")
 }

@@ -19,7 +19,7 @@ export async function leaveFor(Account: string, Role: string): Promise<void> {
   location.assign(url);
 }
 
-interface Claims { readonly nonce?: string; readonly email?: string; readonly sub?: string }
+interface Claims { readonly nonce?: string }
 
 /** What a token says. The server checks who signed it. */
 function claimsOf(token: string): Claims {
@@ -35,5 +35,5 @@ export function comeBack(hash: string): Promise<Session> | null {
   if (failed !== null || token === null) return Promise.reject(new Error(words.signIn.refused(failed ?? "")));
   const said = claimsOf(token);
   if (asked.state === undefined || sent.get("state") !== asked.state || said.nonce !== asked.nonce) return Promise.reject(new Error(words.signIn.stranger));
-  return json<Session>("session", "POST", { Account: asked.Account, Role: asked.Role, Name: said.email ?? said.sub ?? "", IDToken: token });
+  return json<Session>("session", "POST", { Account: asked.Account, Role: asked.Role, IDToken: token });
 }

@@ -1777,6 +1777,22 @@ export interface Visit {
   readonly "account_name": string;
 }
 
+export interface SignOn {
+  readonly "name"?: string;
+  readonly "failure"?: string;
+  readonly "person"?: string;
+  readonly "verified"?: boolean;
+  readonly "choices"?: ReadonlyArray<SignOnChoice>;
+}
+
+export interface SignOnChoice {
+  readonly "account_name": string;
+  readonly "operator"?: boolean;
+  readonly "account": string;
+  readonly "role"?: string;
+  readonly "class"?: string;
+}
+
 export interface ListedSession {
   readonly "id": string;
   readonly "issued": string;
@@ -1784,6 +1800,7 @@ export interface ListedSession {
   readonly "from": string;
   readonly "agent": string;
   readonly "here": boolean;
+  readonly "person"?: string;
 }
 
 export interface News {

@@ -1,8 +1,10 @@
 import type { VNode } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
 import { Failure, json } from "../data/api.ts";
+import { useLoaded } from "../data/hooks.ts";
 import { leaveFor } from "../data/issuer.ts";
-import type { Session } from "../data/types.gen.ts";
+import type { Session, SignOn } from "../data/types.gen.ts";
+import { Later } from "../parts/later.tsx";
 import { Sheets } from "../parts/mark.tsx";
 import { Command, Field, ErrorMessage, useSubmit } from "../parts/parts.tsx";
 import { words } from "../words.ts";
@@ -89,9 +91,12 @@ function IssuerForm(): VNode {
 /** All ways, one at a time. */
 export function Ways(p: Props): VNode {
   const [way, go] = useState<"user" | "key" | "issuer">("user");
+  const [signOn] = useLoaded(() => json<SignOn>("sso"), []);
+  const organization = async () => (await import("./sign-on.tsx")).Organization;
   const tab = (is: typeof way, name: string): VNode => <button role="tab" aria-selected={way === is} onClick={() => go(is)}>{name}</button>;
   return (
     <>
+      {signOn?.name !== undefined && <Later load={organization} with={{ of: signOn, then: p.then }} />}
       <div class="tabs" role="tablist">{tab("user", w.user)}{tab("key", w.key)}{tab("issuer", w.issuer)}</div>
       {way === "key" ? <KeyForm {...p} /> : way === "issuer" ? <IssuerForm /> : <PasswordForm {...p} />}
     </>

@@ -416,4 +416,8 @@ export const pages: readonly Page[] = [
     title: "Join a class", addresses: ["/join"], audience: "anyone",
     view: async () => (await import("../pages/join.tsx")).Join,
   }),
+  page({
+    title: "Sign in the command line", addresses: ["/login"], audience: "anyone",
+    view: async () => (await import("../pages/login.tsx")).Login,
+  }),
 ];

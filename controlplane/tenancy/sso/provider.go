@@ -1,0 +1,195 @@
+package sso
+
+import (
+	"cmp"
+	"context"
+	"crypto/rand"
+	"crypto/tls"
+	"crypto/x509"
+	"errors"
+	"fmt"
+	"io"
+	"maps"
+	"net/http"
+	"net/url"
+	"slices"
+	"strings"
+	"time"
+	"unicode"
+
+	"github.com/coreos/go-oidc/v3/oidc"
+	"golang.org/x/oauth2"
+
+	"github.com/micacloud/mica/controlplane/services/sts/issuer"
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
+)
+
+// Provider is an OpenID provider whose discovery document was read.
+type Provider struct {
+	settings *model.SingleSignOn
+	web      *http.Client
+	oidc     *oidc.Provider
+}
+
+// Discover reads a provider's discovery document.
+func Discover(ctx context.Context, s *model.SingleSignOn) (*Provider, error) {
+	if u, err := url.Parse(s.Issuer); err != nil || u.Scheme != "https" || u.Host == "" {
+		return nil, fmt.Errorf("the issuer %q is not an HTTPS URL", s.Issuer)
+	}
+	if store.Closed(s.ClientSecret) {
+		return nil, errors.New("this server's key file cannot decrypt the client secret")
+	}
+	t := http.DefaultTransport.(*http.Transport).Clone()
+	if s.CA != "" {
+		t.TLSClientConfig = &tls.Config{RootCAs: x509.NewCertPool()}
+		if !t.TLSClientConfig.RootCAs.AppendCertsFromPEM([]byte(s.CA)) {
+			return nil, errors.New("the CA file contains no certificate in PEM format")
+		}
+	}
+
+	p := &Provider{settings: s, web: &http.Client{Transport: guarded{t}, Timeout: 10 * time.Second}}
+	var err error
+	if p.oidc, err = oidc.NewProvider(oidc.ClientContext(ctx, p.web), s.Issuer); err != nil {
+		return nil, fmt.Errorf("read the discovery document of %s: %.300v", s.Issuer, err)
+	}
+	if !strings.HasPrefix(p.oidc.Endpoint().AuthURL, "https://") {
+		return nil, fmt.Errorf("%s publishes no HTTPS authorization_endpoint", s.Issuer)
+	}
+	return p, nil
+}
+
+// guarded refuses plain HTTP, which would reveal the secret and the tokens, and limits the size of a response.
+type guarded struct{ next http.RoundTripper }
+
+func (g guarded) RoundTrip(r *http.Request) (*http.Response, error) {
+	if r.URL.Scheme != "https" {
+		return nil, errors.New("the provider's URLs must use HTTPS")
+	}
+	resp, err := g.next.RoundTrip(r)
+	if err == nil {
+		resp.Body = struct {
+			io.Reader
+			io.Closer
+		}{io.LimitReader(resp.Body, 1<<20), resp.Body}
+	}
+	return resp, err
+}
+
+// UsualScopes returns the scopes to ask for if the operator names none. Some providers refuse a scope that they do not know.
+func (p *Provider) UsualScopes() []string {
+	var about struct {
+		Scopes []string `json:"scopes_supported"`
+	}
+	if p.oidc.Claims(&about) == nil && slices.Contains(about.Scopes, "groups") {
+		return []string{"email", "profile", "groups"}
+	}
+	return []string{"email", "profile"}
+}
+
+// Attempt has the secrets of one sign-in. Only the browser that began it may hold them.
+type Attempt struct{ State, Nonce, Verifier, Redirect string }
+
+func (p *Provider) client(a Attempt) *oauth2.Config {
+	endpoint := p.oidc.Endpoint()
+	if p.settings.ClientSecret == "" { // a provider can count a failed attempt with Basic authentication as a use of the code
+		endpoint.AuthStyle = oauth2.AuthStyleInParams
+	}
+	return &oauth2.Config{
+		ClientID: p.settings.ClientID, ClientSecret: p.settings.ClientSecret, Endpoint: endpoint, RedirectURL: a.Redirect,
+		Scopes: append([]string{oidc.ScopeOpenID}, p.settings.Scopes...),
+	}
+}
+
+// Begin returns where a browser signs in. The provider sends it back to redirect.
+func (p *Provider) Begin(redirect string) (at string, a Attempt) {
+	a = Attempt{State: rand.Text(), Nonce: rand.Text(), Verifier: oauth2.GenerateVerifier(), Redirect: redirect}
+	return p.client(a).AuthCodeURL(a.State, oidc.Nonce(a.Nonce), oauth2.S256ChallengeOption(a.Verifier)), a
+}
+
+// Finish trades the code of an attempt for the person. The caller must have compared the attempt's State.
+func (p *Provider) Finish(ctx context.Context, a Attempt, code string) (Person, error) {
+	ctx = oidc.ClientContext(ctx, p.web)
+	tokens, err := p.client(a).Exchange(ctx, code, oauth2.VerifierOption(a.Verifier))
+	if err != nil {
+		return Person{}, fmt.Errorf("the provider refused the code: %w", err)
+	}
+	raw, _ := tokens.Extra("id_token").(string)
+	token, err := p.oidc.Verifier(&oidc.Config{ClientID: p.settings.ClientID}).Verify(ctx, raw)
+	if err != nil {
+		return Person{}, fmt.Errorf("the provider's ID token is invalid: %w", err)
+	}
+	var said claims
+	if err := token.Claims(&said); err != nil || token.Nonce != a.Nonce || token.Subject == "" {
+		return Person{}, errors.New("the provider's ID token is not for this sign-in")
+	}
+	if party, has := said["azp"]; has && party != p.settings.ClientID {
+		return Person{}, errors.New("the provider's ID token is for another client")
+	}
+
+	// Many providers put only the subject into the token of a code flow.
+	sources := []claims{said}
+	if _, hasGroups := said.at(p.settings.GroupsClaim); (!hasGroups || issuer.VerifiedEmail(said) == "") && p.oidc.UserInfoEndpoint() != "" {
+		info, err := p.oidc.UserInfo(ctx, oauth2.StaticTokenSource(tokens))
+		if err != nil {
+			return Person{}, fmt.Errorf("ask the provider for the user's details: %w", err)
+		}
+		var more claims
+		if info.Claims(&more) != nil || info.Subject != token.Subject {
+			return Person{}, errors.New("the provider's details are about another user than its ID token")
+		}
+		sources = append(sources, more)
+	}
+	return p.person(token.Subject, sources), nil
+}
+
+func (p *Provider) person(subject string, sources []claims) Person {
+	who, username := Person{Subject: p.settings.Issuer + " " + subject}, ""
+	for _, c := range sources {
+		name, _ := c["preferred_username"].(string)
+		who.Email, username = cmp.Or(who.Email, issuer.VerifiedEmail(c)), cmp.Or(username, name)
+		who.Groups = append(who.Groups, c.texts(p.settings.GroupsClaim)...)
+	}
+
+	// Users can often choose their user name, so it does not stand without the subject.
+	if who.Name = cmp.Or(who.Email, subject); who.Email == "" && username != "" {
+		who.Name = fmt.Sprintf("%.64s (%s)", username, subject)
+	}
+	who.Name = strings.Map(func(r rune) rune {
+		if unicode.IsGraphic(r) {
+			return r
+		}
+		return '?'
+	}, fmt.Sprintf("%.256s", who.Name))
+	return who
+}
+
+// claims is an ID token or a UserInfo response.
+type claims map[string]any
+
+// at returns a claim by its name, or by a path such as Keycloak's realm_access.roles.
+func (c claims) at(name string) (any, bool) {
+	value, ok := c[name]
+	if outer, rest, nested := strings.Cut(name, "."); !ok && nested {
+		inner, _ := c[outer].(map[string]any)
+		return claims(inner).at(rest)
+	}
+	return value, ok
+}
+
+// texts returns a claim that is a string, a list of strings, or an object whose keys count.
+func (c claims) texts(name string) (out []string) {
+	switch value, _ := c.at(name); value := value.(type) {
+	case string:
+		return []string{value}
+	case map[string]any:
+		return slices.Collect(maps.Keys(value))
+	case []any:
+		for _, item := range value {
+			if text, ok := item.(string); ok {
+				out = append(out, text)
+			}
+		}
+	}
+	return out
+}
