@@ -13,6 +13,7 @@ import (
 	"net/netip"
 	"slices"
 	"strings"
+	"sync"
 	"time"
 
 	"github.com/micacloud/mica/controlplane/backup"
@@ -98,6 +99,11 @@ type API struct {
 	Maintenance *maintenance.Service
 	// Services has the actions that the operator runs in other accounts.
 	Services *kit.Env
+	// ConsoleURL returns the web console's address, and whether other machines can reach it. It may be nil.
+	ConsoleURL func() (url string, reachable bool)
+	// SendMail is nil if no mail server is set.
+	SendMail func(ctx context.Context, to, subject, text string) error
+	mailed   sync.Map // a *rate.Limiter for each class
 	// Status describes the server, for people.
 	Status func() any
 	Log    *slog.Logger
@@ -167,7 +173,7 @@ func (a *API) Register(handle func(pattern string, h http.HandlerFunc)) {
 	handle("GET "+PathImageAliases, answer(a.imageAliases))
 	handle("POST "+PathImageAliases, answer(a.addImageAlias))
 	handle("DELETE "+PathImageAliases, answer(a.removeImageAliases))
-	handle("GET "+PathCourse, answer(a.courseProgress))
+	handle("GET "+PathCourse, answerOrCSV(a.courseProgress))
 	handle("GET /v1/advice", answer(a.listAdvice))
 	handle("GET /v1/fleet", answer(a.fleet))
 	handle("GET /v1/instances", answer(a.instances))

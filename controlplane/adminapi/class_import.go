@@ -4,6 +4,8 @@ import (
 	"encoding/json"
 	"net/http"
 
+	"golang.org/x/text/unicode/norm"
+
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/controlplane/tenancy/classes"
@@ -16,9 +18,8 @@ type RosterImport struct {
 	Roster []byte `json:"roster"`
 	roster.Options
 	LinkOptions
-	// SuspendMissing suspends the accounts of students whom the roster does not list.
-	SuspendMissing bool `json:"suspend_missing,omitempty"`
-	DryRun         bool `json:"dry_run,omitempty"`
+	classes.Choices
+	DryRun bool `json:"dry_run,omitempty"`
 }
 
 // RosterResult says how a roster was read, and how it differs from the class. A dry run has no links.
@@ -35,6 +36,11 @@ type RosterChange struct {
 	AccountName string         `json:"account_name"`
 	Student
 	Before *Student `json:"before,omitempty"` // if the details change
+
+	Line    int    `json:"line,omitempty"`
+	Warning string `json:"warning,omitempty"`
+	// Namesake is the account that the line gets if the request's Same names the line.
+	Namesake string `json:"namesake,omitempty"`
 }
 
 func (a *API) importRoster(r *http.Request) (any, error) {
@@ -46,7 +52,7 @@ func (a *API) importRoster(r *http.Request) (any, error) {
 	if err != nil {
 		return nil, apierr.New("InvalidRoster", "%v", err)
 	}
-	if _, err := in.life(); err != nil {
+	if err := a.prepareLinks(&in.LinkOptions); err != nil {
 		return nil, err
 	}
 	if in.DryRun {
@@ -54,11 +60,13 @@ func (a *API) importRoster(r *http.Request) (any, error) {
 		if err != nil {
 			return nil, err
 		}
-		differences, err := classes.Compare(v, c, list.Students, in.SuspendMissing)
+		differences, err := classes.Compare(v, c, list.Students, in.Choices)
 		return rosterResult(list, differences), err
 	}
-	return a.updateClass(r, "ImportRoster", func(tx *store.Tx, c *model.Class) (any, error) {
-		differences, err := classes.Compare(tx, c, list.Students, in.SuspendMissing)
+
+	var out RosterResult
+	_, err = a.updateClass(r, "ImportRoster", func(tx *store.Tx, c *model.Class) (any, error) {
+		differences, err := classes.Compare(tx, c, list.Students, in.Choices)
 		if err != nil {
 			return nil, err
 		}
@@ -66,16 +74,22 @@ func (a *API) importRoster(r *http.Request) (any, error) {
 		if err != nil {
 			return nil, err
 		}
-		out := rosterResult(list, differences)
+		out = rosterResult(list, differences)
 		out.SignInLinks, err = a.issueLinks(tx, c, invite, in.LinkOptions)
-		return out, err
+		return nil, err
 	})
+	if err == nil && in.Mail {
+		a.mailLinks(r.Context(), norm.NFC.String(r.PathValue("class")), out.Links)
+	}
+	return out, err
 }
 
 func rosterResult(list *roster.Roster, differences []classes.Difference) RosterResult {
 	out := RosterResult{list.Format, []RosterChange{}, len(list.Students), SignInLinks{Links: []SignInLink{}}}
 	for _, d := range differences {
-		change := RosterChange{Action: d.Action, AccountName: d.AccountName, Student: Student(d.Student)}
+		change := RosterChange{
+			Action: d.Action, AccountName: d.AccountName, Student: Student(d.Student), Line: d.Line, Warning: d.Warning, Namesake: d.Namesake,
+		}
 		if d.Member != nil && d.Member.Student != d.Student {
 			change.Before = new(Student(d.Member.Student))
 		}

@@ -7,6 +7,8 @@ import (
 	"strings"
 	"time"
 
+	"golang.org/x/text/unicode/norm"
+
 	"github.com/micacloud/mica/controlplane/adminapi/safecsv"
 	"github.com/micacloud/mica/controlplane/compute/runlimit"
 	"github.com/micacloud/mica/controlplane/state/model"
@@ -18,10 +20,12 @@ import (
 
 // LinkOptions describe new sign-in links.
 type LinkOptions struct {
-	// Console is the URL at which students reach the web console. The default is the API's endpoint.
+	// Console is the URL at which students reach the web console. The default is the server's own idea of it.
 	Console string `json:"console,omitempty"`
 	// ValidFor is a duration such as "3d". The default is classes.DefaultLinkLife.
 	ValidFor string `json:"valid_for,omitempty"`
+	// Mail also sends each link to its student's address.
+	Mail bool `json:"mail,omitempty"`
 }
 
 // LinkRequest asks for new sign-in links. Without account IDs, it covers the students who have not used a link.
@@ -44,6 +48,9 @@ type SignInLink struct {
 	AccountName string    `json:"account_name"`
 	URL         string    `json:"url"`
 	Expires     time.Time `json:"expires"`
+	// Mailed says that the mail server has accepted the link's mail. Otherwise MailError says why it was not sent.
+	Mailed    bool   `json:"mailed,omitempty"`
+	MailError string `json:"mail_error,omitempty"`
 }
 
 func (o LinkOptions) life() (time.Duration, error) {
@@ -59,7 +66,10 @@ func (o LinkOptions) life() (time.Duration, error) {
 }
 
 func (a *API) reissueLinks(r *http.Request, in LinkRequest) (any, error) {
-	return a.updateClass(r, "CreateSignInLinks", func(tx *store.Tx, c *model.Class) (any, error) {
+	if err := a.prepareLinks(&in.LinkOptions); err != nil {
+		return nil, err
+	}
+	out, err := a.updateClass(r, "CreateSignInLinks", func(tx *store.Tx, c *model.Class) (any, error) {
 		chosen := slices.Compact(slices.Sorted(slices.Values(in.Accounts)))
 		for _, m := range classes.Members(tx, c.Name) {
 			if len(in.Accounts) == 0 && m.Joined.IsZero() && !store.Accounts.Get(tx, m.Account).Locked() {
@@ -68,6 +78,10 @@ func (a *API) reissueLinks(r *http.Request, in LinkRequest) (any, error) {
 		}
 		return a.issueLinks(tx, c, chosen, in.LinkOptions)
 	})
+	if err == nil && in.Mail {
+		a.mailLinks(r.Context(), norm.NFC.String(r.PathValue("class")), out.(SignInLinks).Links)
+	}
+	return out, err
 }
 
 func (a *API) issueLinks(tx *store.Tx, c *model.Class, accounts []string, o LinkOptions) (SignInLinks, error) {
@@ -77,14 +91,14 @@ func (a *API) issueLinks(tx *store.Tx, c *model.Class, accounts []string, o Link
 		return out, err
 	}
 	// Browsers do not send the part after #, so the code appears in no proxy's log.
-	prefix, expires := strings.TrimSuffix(cmp.Or(o.Console, a.Access.Endpoint), "/")+"/join#", tx.Now().Add(life)
+	prefix, expires := strings.TrimSuffix(o.Console, "/")+"/join#", tx.Now().Add(life)
 	for _, id := range accounts {
 		code, err := classes.NewLink(tx, c, id, expires)
 		if err != nil {
 			return out, err
 		}
 		student := Student(store.ClassMembers.Get(tx, id).Student)
-		out.Links = append(out.Links, SignInLink{student, id, store.Accounts.Get(tx, id).Name, prefix + code, expires})
+		out.Links = append(out.Links, SignInLink{Student: student, Account: id, AccountName: store.Accounts.Get(tx, id).Name, URL: prefix + code, Expires: expires})
 	}
 	slices.SortFunc(out.Links, func(x, y SignInLink) int { return cmp.Compare(x.AccountName, y.AccountName) })
 	rows := [][]string{{"name", "email", "username", "student-id", "account", "link", "expires"}}

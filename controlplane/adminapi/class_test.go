@@ -2,7 +2,9 @@ package adminapi
 
 import (
 	"context"
+	"encoding/base64"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"net/http"
 	"strings"
@@ -65,9 +67,14 @@ func (c *classroom) set(settings string) {
 // imports previews and imports a file. Both must report the wanted changes, and only the import may write.
 func (c *classroom) imports(file string, suspend bool, want string) (out RosterResult) {
 	c.Helper()
+	return c.importsWith(file, classes.Choices{SuspendMissing: suspend}, want)
+}
+
+func (c *classroom) importsWith(file string, o classes.Choices, want string) (out RosterResult) {
+	c.Helper()
 	before := c.db.Stale().Version()
 	for _, dryRun := range []bool{true, false} {
-		body, _ := json.Marshal(RosterImport{Roster: []byte(file), SuspendMissing: suspend, DryRun: dryRun})
+		body, _ := json.Marshal(RosterImport{Roster: []byte(file), Choices: o, DryRun: dryRun})
 		c.must("POST", PathClasses+"/c/import", string(body), &out)
 		var got []string
 		for _, change := range out.Changes {
@@ -156,6 +163,122 @@ func TestClassImportGivesNoAccountToAnotherPerson(t *testing.T) {
 	c = newClassroom(t)
 	c.imports("Name,Email\nAa,a@x.test\n", false, "add c-a")
 	c.imports("Name,Email\nAa,z@x.test\n", false, "add c-z, keep c-a")
+}
+
+// join marks every account as used with single sign-on.
+func (c *classroom) join() {
+	c.update(func(tx *store.Tx) (err error) {
+		for _, m := range classes.Members(tx, "c") {
+			next := *m
+			next.Joined, next.Subject, next.LinkHash = tx.Now(), "issuer "+m.Account, ""
+			err = errors.Join(err, store.ClassMembers.Put(tx, &next))
+		}
+		return err
+	})
+}
+
+func TestANameDoesNotMoveAnAccountThatIsInUse(t *testing.T) {
+	const namesake = "Name,Email\nAa One,a@x.test\nBb Two,b@x.test\nCc Three,new@x.test\n"
+	used := func() *classroom {
+		c := newClassroom(t)
+		c.enroll()
+		c.join()
+		return c
+	}
+
+	c := used()
+	c.imports("Name\nAa One\nBb Two\nThree Cc\n", true, "update c-c")
+	out := c.importsWith(namesake, classes.Choices{SuspendMissing: true, Exclude: []int{4}}, "exclude , keep c-c")
+	if out = c.imports(namesake, true, "add c-new, suspend c-c"); out.Changes[0].Namesake != "c-c" || out.Changes[0].Warning == "" || len(out.Links) != 1 {
+		t.Errorf("a namesake: %+v", out)
+	}
+
+	c = used()
+	out = c.importsWith(namesake, classes.Choices{Same: []int{4}}, "update c-c")
+	for _, m := range classes.Members(c.db.Stale(), "c") {
+		if (m.Subject == "") != (m.Student.Email == "new@x.test") {
+			t.Errorf("after the teacher has confirmed line 4: %+v", m)
+		}
+	}
+	for choices, want := range map[string]string{`"exclude": [1]`: "line 1 of the file has no student", `"same": [2]`: "exactly one namesake"} {
+		c.refused(want, "POST", PathClasses+"/c/import", fmt.Sprintf(`{"roster": %q, %s}`, base64.StdEncoding.EncodeToString([]byte("Name\nDd Four\n")), choices))
+	}
+
+	c = newClassroom(t)
+	c.imports("Student no,Name,Email\n1,Aa,a@x.test\n", false, "add c-a")
+	c.join()
+	c.imports("Student no,Name,Email\n1,Aa,z@x.test\n", false, "add c-z, keep c-a")
+}
+
+func TestCanvasExportsDescribeTheSameStudents(t *testing.T) {
+	c := newClassroom(t)
+	c.imports("Student,ID,SIS User ID,SIS Login ID\n\"One, Aa\",5551,0012341,aone\n", false, "add c-aone")
+	c.join()
+	c.imports("Student Name,Student ID,Student SIS ID,Email\nAa One,5551,0012341,a@x.test\n", true, "update c-aone")
+}
+
+func TestDoubtfulLinesHaveAWarning(t *testing.T) {
+	out := newClassroom(t).imports("Name,Email\nAa Testa,a@x.test\nDemo Student,d@x.test\nGroup Blue,\n", false, "add c-a, add c-d, add c-group-blue")
+	for n, change := range out.Changes {
+		if change.Line != n+2 || (change.Warning != "") != (n > 0) {
+			t.Errorf("%+v", change)
+		}
+	}
+}
+
+func TestLinksAreMailed(t *testing.T) {
+	c := newClassroom(t)
+	links := c.imports(threeStudents+"Dd Four,\n", false, "add c-a, add c-b, add c-c, add c-dd-four").Links
+	const request = `{"mail": true, "console": "https://other.test"}`
+	c.refused("--smtp", "POST", PathClasses+"/c/links", request)
+	c.must("POST", "/v1/invitation", linkUse(links[0], ""), new(any))
+
+	var sent sync.Map
+	c.api.ConsoleURL = func() (string, bool) { return "https://cloud.test", true }
+	c.api.SendMail = func(_ context.Context, to, _, text string) error {
+		if to == "b@x.test" {
+			return errors.New("no such mailbox")
+		}
+		sent.Store(to, text)
+		return nil
+	}
+	var out SignInLinks
+	c.must("POST", PathClasses+"/c/links", request, &out)
+	for n, want := range []string{"", "no such mailbox", "", "the roster has no address"} {
+		l := out.Links[n]
+		text, _ := sent.Load(l.Email)
+		if l.MailError != want || l.Mailed != (want == "") || l.Mailed != strings.Contains(fmt.Sprint(text), "\nhttps://cloud.test/join#"+linkCode(l)+"\n") {
+			t.Errorf("%+v was mailed as %q", l, text)
+		}
+	}
+}
+
+func TestExportsNameEveryStudent(t *testing.T) {
+	c := newClassroom(t)
+	c.imports("Name,Email,Student ID\n=Aa One,a@x.test,0012345\n", false, "add c-a")
+	for path, want := range map[string]string{
+		PathCourse + "?class=c":                      `"'=Aa One",a@x.test,,0012345,c-a,0,0,,0,`,
+		"/v1/usage?class=c&by=account&by=usage-type": `,"'=Aa One",a@x.test,,0012345`,
+	} {
+		if _, text := c.call("GET", path+"&format=csv", ""); !strings.Contains(text, want) || !strings.Contains(text, "name,email,username,student-id") {
+			t.Errorf("%s: %q", path, text)
+		}
+	}
+}
+
+func TestAStudentCannotBeATeacher(t *testing.T) {
+	c := newClassroom(t)
+	c.enroll()
+	c.update(func(tx *store.Tx) error { return store.Accounts.Put(tx, &model.Account{ID: "1", Name: "staff"}) })
+	c.refused("belongs to a student", "PUT", PathClasses+"/c/settings", `{"teachers": ["staff", "c-a"]}`)
+	c.set(`{"teachers": ["staff", "1"]}`)
+	c.set(`{"idle_stop": "1h"}`)
+	for teacher, want := range map[string]int{"1": 1, "2": 0} {
+		var listed []ClassView
+		if c.must("GET", PathClasses+"?teacher="+teacher, "", &listed); len(listed) != want || want > 0 && fmt.Sprint(listed[0].Teachers) != "[staff]" {
+			t.Errorf("account %s teaches %+v", teacher, listed)
+		}
+	}
 }
 
 func TestClassSettingsReachEveryStudent(t *testing.T) {

@@ -51,6 +51,11 @@ type Student struct {
 	Number   string `json:"student_id"`
 }
 
+// studentColumns are the headers of cells.
+var studentColumns = []string{"name", "email", "username", "student-id"}
+
+func (s Student) cells() []string { return []string{s.Name, s.Email, s.Username, s.Number} }
+
 // StudentView is a student's row in the teacher's table. The numbers cover all regions.
 type StudentView struct {
 	Student

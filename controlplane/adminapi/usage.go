@@ -40,6 +40,8 @@ type UsageRow struct {
 	Amortized float64           `json:"amortized_cost"`
 	Quantity  float64           `json:"quantity,omitempty"`
 	Unit      string            `json:"unit,omitempty"`
+	// Student is set in the report of a class by account.
+	Student *Student `json:"student,omitempty"`
 }
 
 // UsageGroups are what a report can be grouped by, besides tags.
@@ -53,31 +55,41 @@ var usageDimensions = map[string]string{
 const maxUsageGroups = 20
 
 func (a *API) registerCosts(handle func(string, http.HandlerFunc)) {
-	handle("GET /v1/usage", a.serveUsage)
+	handle("GET /v1/usage", answerOrCSV(a.usageReport))
 	handle("GET /v1/budgets", answer(a.budgets))
 	handle("PUT /v1/accounts/{account}/budget", withBody(a.setBudget))
 	handle("DELETE /v1/accounts/{account}/budget", answer(a.removeBudget))
 }
 
-func (a *API) serveUsage(w http.ResponseWriter, r *http.Request) {
-	out, err := a.usageReport(r)
-	if err != nil || r.FormValue("format") != "csv" {
-		answer(func(*http.Request) (any, error) { return out, err })(w, r)
-		return
+// answerOrCSV is answer for a table that a request can ask for with format=csv.
+func answerOrCSV[T interface{ WriteCSV(io.Writer) error }](fn func(*http.Request) (T, error)) http.HandlerFunc {
+	return func(w http.ResponseWriter, r *http.Request) {
+		out, err := fn(r)
+		if err != nil || r.FormValue("format") != "csv" {
+			answer(func(*http.Request) (any, error) { return out, err })(w, r)
+			return
+		}
+		w.Header().Set("Content-Type", "text/csv; charset=utf-8")
+		_ = out.WriteCSV(w) // it fails only if the caller has left
 	}
-	w.Header().Set("Content-Type", "text/csv; charset=utf-8")
-	_ = out.WriteCSV(w) // it fails only if the caller has left
 }
 
 // WriteCSV writes the rows in a form that is safe to open in a spreadsheet.
 func (u *UsageReport) WriteCSV(w io.Writer) error {
 	lines := [][]string{slices.Concat(u.Columns, []string{"quantity", "unit", "cost", "amortized-cost", "currency"})}
+	if len(u.Rows) > 0 && u.Rows[0].Student != nil { // at the end, so that the other columns keep their places
+		lines[0] = append(lines[0], studentColumns...)
+	}
 	for _, row := range u.Rows {
 		cells, quantity := kit.Map(u.Columns, func(column string) string { return row.Group[column] }), ""
 		if row.Unit != "" {
 			quantity = report.Decimal(row.Quantity)
 		}
-		lines = append(lines, append(cells, quantity, row.Unit, report.Decimal(row.Cost), report.Decimal(row.Amortized), u.Currency))
+		cells = append(cells, quantity, row.Unit, report.Decimal(row.Cost), report.Decimal(row.Amortized), u.Currency)
+		if row.Student != nil {
+			cells = append(cells, row.Student.cells()...)
+		}
+		lines = append(lines, cells)
 	}
 	return safecsv.Write(w, lines)
 }
@@ -112,10 +124,34 @@ func (a *API) usageReport(r *http.Request) (*UsageReport, error) {
 		}
 		out.Rows, out.Cost = append(out.Rows, row), report.Round(out.Cost+row.Cost)
 	}
+	if query.Get("class") != "" && slices.Contains(columns, "account") {
+		out.addStudents(v, scope.Accounts)
+	}
 	if period.End.After(scope.Now) {
 		out.Forecast = new(report.Round(out.Cost + scope.Trend(report.Unblended).Remaining(period, scope.Now)))
 	}
 	return out, nil
+}
+
+// addStudents names each row's student, and adds an empty row for each student without usage.
+func (u *UsageReport) addStudents(r store.Reader, accounts []*model.Account) {
+	used := map[string]bool{}
+	for _, row := range u.Rows {
+		used[row.Group["account-id"]] = true
+	}
+	for _, a := range accounts {
+		if !used[a.ID] {
+			group := map[string]string{}
+			for _, column := range u.Columns {
+				group[column] = map[string]string{"account": a.Name, "account-id": a.ID}[column]
+			}
+			u.Rows = append(u.Rows, UsageRow{Group: group})
+		}
+	}
+
+	for n, row := range u.Rows {
+		u.Rows[n].Student = new(Student(ptr.Val(store.ClassMembers.Get(r, row.Group["account-id"])).Student))
+	}
 }
 
 // usagePeriod by default ends with the current month, and starts with the month in which it ends.

@@ -58,7 +58,7 @@ func TestEveryRouteAdmitsOnlyWhomItNames(t *testing.T) {
 			if route.SocketOnly == "" && (who == "operator" || who == "assistant" && route.Teachers) {
 				status = http.StatusOK
 			}
-			s.expectBoth(key, strings.ReplaceAll(route.Pattern, "*", "c")+"?class=c {}", status, "")
+			s.expectBoth(key, strings.NewReplacer("accounts/*", "accounts/student", "*", "c").Replace(route.Pattern)+"?class=c {}", status, "")
 		}
 	}
 }
@@ -85,7 +85,8 @@ func TestChangesAndSecretsHaveTheirRules(t *testing.T) {
 func TestATeacherReachesOnlyTheirClass(t *testing.T) {
 	s := newSchool(t)
 	key := s.keyOf("assistant", "root", action.Session{})
-	for _, request := range []string{"GET classes/other/students", "POST classes/other/links?class=c {}", "GET usage", "GET course?class=other&class=c"} {
+	for _, request := range []string{"GET classes/other/students", "POST classes/other/links?class=c {}", "GET usage", "GET course?class=other&class=c",
+		"POST accounts/outsider/reset?class=c {}", "GET accounts/c/contents"} {
 		s.expectBoth(key, request, http.StatusForbidden, "a teacher of the class")
 	}
 	s.expectBoth(key, "GET classes?teacher=", http.StatusOK, `"/v1/classes?teacher=assistant"`)

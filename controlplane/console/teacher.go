@@ -4,6 +4,9 @@ import (
 	"errors"
 	"net/url"
 	"slices"
+	"strings"
+
+	"github.com/micacloud/mica/internal/base/ptr"
 
 	"golang.org/x/text/unicode/norm"
 
@@ -44,6 +47,9 @@ func (c *Console) confineToClass(s *session, route operator.Route, ids []string,
 	}
 
 	class := norm.NFC.String(append(ids, query.Get("class"))[0])
+	if strings.Contains(route.Pattern, " accounts/") {
+		class = ptr.Val(store.ClassMembers.Get(c.cfg.DB.Stale(), ids[0])).Class
+	}
 	if !slices.Contains(classes, class) {
 		return errNotTeacher
 	}

@@ -41,6 +41,13 @@ func (s *serverProcess) newOperator(types *ec2.TypeTable, rootKey, rootSecret st
 			Region: cfg.regions[0].Name, Endpoint: s.endpoint(), AccessKey: rootKey, SecretKey: rootSecret, Account: cfg.AccountID,
 		},
 	}
+	api.ConsoleURL = func() (string, bool) {
+		address := s.consoleAddress()
+		return address.URL, address.Loopback == ""
+	}
+	if cfg.mailer != nil {
+		api.SendMail = cfg.mailer.Send
+	}
 	if cfg.Listen != "" {
 		api.Access.CABundle = s.ca.File()
 	}

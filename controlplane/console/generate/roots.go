@@ -68,6 +68,7 @@ type roots struct {
 	Person            adminapi.Student
 	Student           adminapi.StudentView
 	RosterImport      adminapi.RosterImport
+	RosterChange      adminapi.RosterChange
 	RosterResult      adminapi.RosterResult
 	SignInLinks       adminapi.SignInLinks
 	CourseProgress    adminapi.CourseProgress

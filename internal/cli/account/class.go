@@ -248,17 +248,24 @@ func classSettingsOf(cmd *cobra.Command) (adminapi.ClassSettings, error) {
 	return in, nil
 }
 
-// CourseProgressCommand returns `mica course progress`, which is for the operator.
+// CourseProgressCommand returns `mica course progress`, which is for the operator and for teachers.
 func CourseProgressCommand() *cobra.Command {
-	return cli.WithJSON(&cobra.Command{
+	c := cli.WithJSON(&cobra.Command{
 		Use: "progress [CLASS]", Short: "Show the progress of all accounts, or of a class", Args: cobra.MaximumNArgs(1),
 		Long: "Show how many steps of each exercise the students have completed. Without a class, the list has the accounts\n" +
-			"that have completed a step. Run this command on a server.",
-		Example: "  mica course progress", ValidArgsFunction: completeClass,
+			"that have completed a step. The operator sees every class, and a teacher their own.",
+		Example: "  mica course progress\n  mica course progress cloud-101 --csv > grades.csv", ValidArgsFunction: completeClass,
 		RunE: func(cmd *cobra.Command, args []string) error {
-			return cli.Show(cmd, adminapi.PathCourse+"?"+url.Values{"class": args}.Encode(), printCourseProgress)
+			out, err := cli.Get[adminapi.Gradebook](cmd, adminapi.PathCourse+"?"+url.Values{"class": args}.Encode())
+			if err == nil && cli.Bool(cmd, "csv") {
+				return out.WriteCSV(cmd.OutOrStdout())
+			}
+			return cli.Result(cmd, out, err, func() { printCourseProgress(cmd, out) })
 		},
 	})
+	c.Flags().Bool("csv", false, "print CSV, with each student's name, address and ID")
+	c.MarkFlagsMutuallyExclusive("csv", "json")
+	return c
 }
 
 func printCourseProgress(cmd *cobra.Command, all []adminapi.CourseProgress) {

@@ -1,10 +1,14 @@
 package account
 
 import (
+	"cmp"
 	"fmt"
 	"io"
 	"slices"
+	"strconv"
 	"strings"
+
+	"github.com/micacloud/mica/internal/aws/apierr"
 
 	"github.com/spf13/cobra"
 
@@ -15,7 +19,10 @@ import (
 	"github.com/micacloud/mica/internal/daemon"
 )
 
-const validForHelp = "`duration` for which the links are valid, up to 90d (default 14d)"
+const (
+	validForHelp = "`duration` for which the links are valid, up to 90d (default 14d)"
+	mailHelp     = "also send each student their link by mail"
+)
 
 func classImportCommand() *cobra.Command {
 	var in adminapi.RosterImport
@@ -44,6 +51,9 @@ func classImportCommand() *cobra.Command {
 	c.Flags().IntVar(&in.Skip, "skip", 0, "ignore this number of `lines` at the top")
 	c.Flags().BoolVar(&in.SuspendMissing, "suspend-missing", false,
 		"suspend the accounts of students who are not in the file")
+	c.Flags().IntSliceVar(&in.Exclude, "exclude", nil, "leave out these `lines` of the file, as the preview numbers them")
+	c.Flags().IntSliceVar(&in.Same, "same", nil, "give these `lines` the account of the student with the same name")
+	c.Flags().BoolVar(&in.Mail, "mail", false, mailHelp)
 	c.Flags().StringVar(&in.ValidFor, "valid-for", "", validForHelp)
 	c.Flags().BoolVar(&in.DryRun, "dry-run", false, "only show the differences")
 	return cli.WithYes(c)
@@ -61,7 +71,7 @@ func importRoster(cmd *cobra.Command, path string, in adminapi.RosterImport) err
 		printRosterPreview(cli.Either(in.DryRun, cmd.OutOrStdout(), cmd.ErrOrStderr()), out)
 	}
 	if !in.DryRun && slices.ContainsFunc(out.Changes, func(c adminapi.RosterChange) bool {
-		return c.Action != classes.Keep
+		return c.Action != classes.Keep && c.Action != classes.Exclude
 	}) {
 		if err := cli.AskToProceed(cmd, "Apply these changes?"); err != nil {
 			return err
@@ -74,7 +84,7 @@ func importRoster(cmd *cobra.Command, path string, in adminapi.RosterImport) err
 		}
 	}
 	if cli.WantsJSON(cmd) {
-		return cli.PrintJSON(cmd, out)
+		return cmp.Or(cli.PrintJSON(cmd, out), reportMail(cmd, out.Links))
 	}
 	return printLinks(cmd, out.SignInLinks)
 }
@@ -93,12 +103,12 @@ func printRosterPreview(w io.Writer, r adminapi.RosterResult) {
 		fmt.Fprintf(w, "Line %d: %s\n", n.Line, cli.Printable(n.Text))
 	}
 
-	t := cli.NewTable(w, cli.Row{"action", "account", "name", "email", "username", "student ID"})
+	t := cli.NewTable(w, cli.Row{"action", "account", "name", "email", "username", "student ID", "line"})
 	counts := map[classes.Action]int{}
 	for _, c := range r.Changes {
 		counts[c.Action]++
 		t.AppendRow(cli.Row{c.Action, c.AccountName, cli.Printable(c.Name), cli.Printable(c.Email),
-			cli.Printable(c.Username), cli.Printable(c.Number)})
+			cli.Printable(c.Username), cli.Printable(c.Number), cli.Either(c.Line == 0, "", strconv.Itoa(c.Line))})
 		if b := c.Before; b != nil {
 			t.AppendRow(cli.Row{"  (was)", "", cli.Printable(b.Name), cli.Printable(b.Email), cli.Printable(b.Username),
 				cli.Printable(b.Number)})
@@ -110,6 +120,12 @@ func printRosterPreview(w io.Writer, r adminapi.RosterResult) {
 	fmt.Fprintf(w, "%d new, %d changed, %d unchanged, %d not in the file.\n",
 		counts[classes.Add], counts[classes.Update]+counts[classes.Restore], r.Unchanged,
 		counts[classes.Keep]+counts[classes.Suspend])
+	for _, c := range r.Changes {
+		if c.Warning != "" {
+			fmt.Fprintf(w, "Check line %d: %s. --exclude %[1]d leaves it out%[3]s.\n", c.Line, c.Warning,
+				cli.Either(c.Namesake == "", "", fmt.Sprintf(", and --same %d says that it is the same person", c.Line)))
+		}
+	}
 	if counts[classes.Keep] > 0 {
 		fmt.Fprintln(w, "Students who are not in the file keep their accounts. To suspend them, add --suspend-missing.")
 	}
@@ -118,6 +134,9 @@ func printRosterPreview(w io.Writer, r adminapi.RosterResult) {
 // consoleForStudents returns the console's URL, and warns if other machines cannot reach it.
 func consoleForStudents(cmd *cobra.Command) (string, error) {
 	address, err := cli.Get[daemon.ConsoleAddress](cmd, daemon.PathConsoleAddress)
+	if apierr.Is(err, "Forbidden") { // a teacher; the server then uses its own address
+		return "", nil
+	}
 	if address.Loopback != "" {
 		cmd.PrintErrln("The links work only on this machine. To serve the console on your network, run `mica init`.")
 	}
@@ -128,10 +147,30 @@ func printLinks(cmd *cobra.Command, links adminapi.SignInLinks) error {
 	if len(links.Links) == 0 {
 		return nil
 	}
-	cmd.PrintErrln("Send each student only their own link. The links are not shown again; " +
-		"`mica class links` replaces them.")
+	if !cli.Bool(cmd, "mail") {
+		cmd.PrintErrln("Send each student only their own link. The links are not shown again; " +
+			"`mica class links` replaces them.")
+	}
 	_, err := io.WriteString(cmd.OutOrStdout(), links.CSV)
-	return err
+	return cmp.Or(err, reportMail(cmd, links.Links))
+}
+
+// reportMail returns an error if a link was to be mailed and was not.
+func reportMail(cmd *cobra.Command, links []adminapi.SignInLink) error {
+	var mailed, failed int
+	for _, l := range links {
+		if l.Mailed {
+			mailed++
+		} else if l.MailError != "" {
+			failed++
+			cmd.PrintErrf("No mail went to %s: %s\n", l.AccountName, cli.Printable(l.MailError))
+		}
+	}
+
+	if mailed > 0 {
+		cmd.PrintErrf("The mail server has accepted %s.\n", cli.Counted(mailed, "mail"))
+	}
+	return cli.Either(failed == 0, nil, fmt.Errorf("%s could not be sent; those links are valid, so pass them on yourself", cli.Counted(failed, "mail")))
 }
 
 func classLinksCommand() *cobra.Command {
@@ -156,7 +195,7 @@ func classLinksCommand() *cobra.Command {
 			out, err := cli.Post[adminapi.SignInLinks](cmd, classPath(class.Name, "links"), in)
 			switch {
 			case err != nil || cli.WantsJSON(cmd):
-				return cli.Result(cmd, out.Links, err, nil)
+				return cmp.Or(cli.Result(cmd, out.Links, err, nil), reportMail(cmd, out.Links))
 			case len(out.Links) == 0:
 				cmd.PrintErrln("No student is waiting for a link. To replace a password, specify the student.")
 			}
@@ -164,5 +203,6 @@ func classLinksCommand() *cobra.Command {
 		}),
 	}
 	c.Flags().StringVar(&in.ValidFor, "valid-for", "", validForHelp)
+	c.Flags().BoolVar(&in.Mail, "mail", false, mailHelp)
 	return c
 }

@@ -43,7 +43,8 @@ func classDeleteCommand() *cobra.Command {
 	return removalCommand(&cobra.Command{
 		Use: "delete CLASS", Short: "Permanently delete a class with all its accounts", Args: cobra.ExactArgs(1),
 		Long: "List what the students own, ask for confirmation, and delete their accounts and the class. This includes the usage\n" +
-			"records, so run `mica class usage` first if you need them. The deletion continues if you interrupt the command.",
+			"records and the course's progress, so export them first with `mica class usage` and `mica course progress --csv`.\n" +
+			"The deletion continues if you interrupt the command.",
 		Example: "  mica class delete cloud-101 --dry-run",
 	}, onClass(deleteClass))
 }

@@ -150,6 +150,15 @@ func printAccountContents(w io.Writer, account adminapi.AccountContents) {
 // awaitAccount prints what a deletion or a reset is waiting for, until it is complete.
 func awaitAccount(cmd *cobra.Command, id string) (last adminapi.AccountStatus, err error) {
 	show := cli.Changes(cmd.ErrOrStderr())
+	if cmd.Name() == "reset" { // a teacher cannot list the accounts
+		err = cli.Watch(cmd, cli.Path("/v1/accounts", id, "contents"), func(a adminapi.AccountContents) (bool, error) {
+			last = a.AccountStatus
+			show(last.Waiting...)
+			return last.State != model.AccountResetting, nil
+		})
+		return last, err
+	}
+
 	err = cli.Watch(cmd, "/v1/accounts", func(all []adminapi.AccountView) (bool, error) {
 		last = adminapi.AccountStatus{State: accountDeleted}
 		if at := slices.IndexFunc(all, func(a adminapi.AccountView) bool { return a.ID == id }); at >= 0 {

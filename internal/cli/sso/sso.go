@@ -29,7 +29,7 @@ func Command() *cobra.Command {
 				}
 				return cli.Report(cmd, cli.Call(cmd, http.MethodDelete, operator.PathSSO, nil), "Single sign-on is off.\n")
 			},
-		}, "y"),
+		}),
 		groupCommand(),
 	)
 }

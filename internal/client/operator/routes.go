@@ -25,7 +25,7 @@ type Route struct {
 	Audit string
 	// Previews says that a request with the field dry_run changes nothing, so it is not recorded.
 	Previews bool
-	// Teachers opens the route to the teachers of the class that a request names.
+	// Teachers opens the route to the teachers of the class that a request names, or of the student whose account it names.
 	Teachers bool
 	// SocketOnly is the reason why only root on a server may use the route. It continues "because".
 	SocketOnly string
@@ -94,7 +94,7 @@ const (
 
 // Routes lists every route. A server does not start with a route that is missing here.
 var Routes = slices.Concat(reads(
-	"access/explain", "access/findings", "accounts", "accounts/*/contents", "accounts/*/run-limits", "accounts/usage", "advice", "authority",
+	"access/explain", "access/findings", "accounts", "accounts/*/run-limits", "accounts/usage", "advice", "authority",
 	"backups", "backups/*/contents", "backups/files", "backups/progress", "backups/summary", "balancers/findings", "buckets", "buckets/*/job",
 	"budgets", "ceph", "certificate-checks", "client-vpns", "cluster", "commitments", "console-address", "copies", "cpu-models", "devices",
 	"encryption", "events", "file-systems", "fleet", "hosts", "hosts/*", "hosts/*/doctor", "hosts/*/drain", "hosts/*/failover",
@@ -107,6 +107,7 @@ var Routes = slices.Concat(reads(
 	{Pattern: "GET classes/*/contents", Teachers: true},
 	{Pattern: "GET classes/*/students", Teachers: true},
 	{Pattern: "GET course", Teachers: true},
+	{Pattern: "GET accounts/*/contents", Teachers: true},
 	{Pattern: "GET usage", Teachers: true},
 	{Pattern: "POST classes/*/import", Audit: "ImportRoster", Previews: true, Teachers: true},
 	{Pattern: "POST classes/*/links", Audit: "CreateSignInLinks", Teachers: true},
@@ -117,7 +118,7 @@ var Routes = slices.Concat(reads(
 
 	{Pattern: "POST accounts", Audit: "CreateAccount"},
 	{Pattern: "POST accounts/*/delete", Audit: "DeleteAccount"},
-	{Pattern: "POST accounts/*/reset", Audit: "ResetAccount"},
+	{Pattern: "POST accounts/*/reset", Audit: "ResetAccount", Teachers: true},
 	{Pattern: "POST accounts/*/resume", Audit: "ResumeAccount"},
 	{Pattern: "POST accounts/*/stop", Audit: "StopAccountInstances"},
 	{Pattern: "POST accounts/*/suspend", Audit: "SuspendAccount"},

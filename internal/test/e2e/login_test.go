@@ -202,3 +202,40 @@ func TestLoginGivesTemporaryCredentials(t *testing.T) {
 	require.NoError(t, os.WriteFile(filepath.Join(l.home, ".aws", "credentials"), []byte("[work]\naws_access_key_id = AKIA\n"), 0o600))
 	refused("choose another name", "login", m.HTTPS, "--profile", "work")
 }
+
+func TestATeacherRunsAClassFromALaptop(t *testing.T) {
+	t.Parallel()
+	m := Start(t, Options{Sim: true})
+	staff, l := m.NewAccount("staff"), m.newLaptop(t)
+	m.CLI("class", "create", "mine", "--teacher", "staff")
+	m.CLI("class", "create", "other")
+	login := testkit.Interact(t, l.command("login", "http://"+m.HTTP, "--no-browser"))
+	login.Type(staff.approveLogin(l.link(login)) + "\n")
+	login.Expect("try:")
+
+	roster := filepath.Join(l.home, "roster.csv")
+	require.NoError(t, os.WriteFile(roster, []byte("Name,Email\nAmy Adams,amy@campus.example\nTest User,test@campus.example\n"), 0o600))
+	for _, step := range []struct {
+		command, want string
+		fails         bool
+	}{
+		{"class import mine " + roster + " --dry-run", "Check line 3", false},
+		{"class import mine " + roster + " --exclude 3 --yes", "mine-amy,https://", false},
+		{"class set mine --idle-stop 1h", "1h", false},
+		{"class reset mine amy@campus.example --yes", "was reset", false},
+		{"class usage mine", "Amy Adams", false},
+		{"course progress mine --csv", "amy@campus.example", false},
+		{"class stop mine", "stopping: 0", false},
+		{"class set mine --quota memory-gib=999", "ask the operator", true},
+		{"class show other", "a teacher of the class", true},
+		{"class delete mine --yes", "operator account", true},
+		{"backup list", "operator account", true},
+	} {
+		if out, err := l.run(strings.Fields(step.command)...); (err != nil) != step.fails || !strings.Contains(out, step.want) {
+			t.Errorf("mica %s: %v, want %q in:\n%s", step.command, err, step.want, out)
+		}
+	}
+	if out := l.must("class", "list"); !strings.Contains(out, "mine") || strings.Contains(out, "other") {
+		t.Errorf("the teacher lists:\n%s", out)
+	}
+}

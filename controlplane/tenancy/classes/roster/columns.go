@@ -116,7 +116,8 @@ func (t *table) choose(names []string) error {
 
 func (t *table) columnsByHeader() {
 	for column, header := range t.header.cells {
-		if f := fieldOf(header); f != "" && !t.has(f) && len(t.values(column)) > 0 {
+		better := sisIDs[headerKey(header)] && !sisIDs[headerKey(t.get(t.header, Number))]
+		if f := fieldOf(header); f != "" && (!t.has(f) || better) && len(t.values(column)) > 0 {
 			t.columns[f] = column
 		}
 	}

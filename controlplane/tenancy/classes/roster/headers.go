@@ -47,7 +47,7 @@ var headers = vocabulary(map[Field]string{
 	Username: `username, user, login, login name, login id, sis login id, netid, benutzername, anmeldename, nom d'utilisateur,
 		identifiant, usuario, nombre de usuario, nome utente, gebruikersnaam, användarnamn, nazwa użytkownika, kullanıcı adı,
 		логин, логін, имя пользователя, 用户名, 帳號, ユーザ名, ユーザー名, 아이디`,
-	Number: `student id, student number, student no, id number, sis user id, sis id, matriculation number, orgdefinedid,
+	Number: `student id, student number, student no, id number, sis user id, sis id, student sis id, matriculation number, orgdefinedid,
 		matrikelnummer, matrikelnr, matr.-nr., id-nummer, numéro d'identification, numéro étudiant, matricule, número de id,
 		matrícula, matricola, studentnummer, numer albumu, nr indeksu, öğrenci no, mssv, индивидуальный номер,
 		номер зачётной книжки, الرقم الجامعي, 学号, 學號, 学籍番号, 学生番号, idナンバー, 학번`,
@@ -61,6 +61,18 @@ var otherRoles = vocabulary(map[bool]string{true: `teacher, editing teacher, non
 	group administrator, tutor, course tutor, waiting list, kursadministrator, kursadministration, gruppenadministrator,
 	kurstutor, trainer/in, dozent, dozent/in, warteliste, enseignant, profesor, professor, docente, преподаватель, учитель,
 	教师, 教師, 교수`})
+
+// sisIDs has the headers of the school's own student ID. Beside it, Canvas calls its internal ID "Student ID".
+var sisIDs = vocabulary(map[bool]string{true: `sis user id, sis id, student sis id`})
+
+// Blackboard's gradebook keeps dropped students, and says in one column whether the course is available to them.
+var (
+	availability = vocabulary(map[bool]string{true: `availability, verfügbarkeit, disponibilité, disponibilidad, disponibilidade, beschikbaarheid`})
+	unavailable  = vocabulary(map[bool]string{true: `no, nein, non, não, nee`})
+)
+
+// gradebookLabels has the labels of the rows that describe the assignments in Google Classroom's grades.
+var gradebookLabels = vocabulary(map[bool]string{true: `date, points, class average, datum, punkte, fecha, puntos`})
 
 // totals has the labels of a row that sums up a table.
 var totals = vocabulary(map[bool]string{true: `total, totals, grand total, subtotal, count, average, overall average,

@@ -59,6 +59,8 @@ type Note struct {
 type Entry struct {
 	model.Student
 	Line int
+	// Doubt says why the line may not be a student.
+	Doubt string
 }
 
 // Roster is a parsed file. No two of its students share an email address, a username or a student ID.

@@ -42,6 +42,9 @@ func TestLayouts(t *testing.T) {
 			"\"One, Aa\",51,U1001,aone,S1,9\n\"Student, Test\",52,,0f3a9c,S1,\n", "One, Aa||aone|U1001"},
 		{"Blackboard", encoded(t, "utf-16le", "\ufeff\"Last Name\"\t\"First Name\"\t\"Username\"\t\"Student ID\"\t\"Availability\"\n"+
 			"\"One\"\t\"Aa\"\t\"aone\"\t\"\"\t\"Yes\"\n"), "Aa One||aone"},
+		{"Blackboard's dropped students", "Last Name,First Name,Username,Availability\nOne,Aa,aone,Yes\nTwo,Bb,btwo,No\nT_PreviewUser,T,t_previewuser,Yes\n", "Aa One||aone"},
+		{"Canvas's roster", "Student Name,Student ID,Student SIS ID,Email\nAa One,51,U1001,a@x.test\nTest Student,52,,\n", "Aa One|a@x.test||U1001"},
+		{"Google Classroom", "Last Name,First Name,Email Address,Lab\nDate,,,\"Sep 1, 2026\"\nPoints,,,100\nDate,Aa,a@x.test,88\n", "Aa Date|a@x.test"},
 		{"ILIAS", "Rolle/Status,Nachname,Vorname,Anmeldename,E-Mail,Matrikelnummer\nKurstutor,Two,Bb,btwo,b@x.test,\n" +
 			"Kursmitglied,One,Aa,aone,a@x.test,123456\n", "Aa One|a@x.test|aone|123456"},
 		{"family name first", "名,姓,メールアドレス\n太郎,見本,a@x.test\n", "見本 太郎|a@x.test"},

@@ -51,8 +51,16 @@ func Merge(s, other model.Student) model.Student {
 func (r *Roster) readStudents(t *table) error {
 	seen := map[string]int{}
 	canvas := t.has(rowID) && slices.Contains(t.header.cells, "SIS Login ID")
+	canvasRoster := slices.Contains(t.header.cells, "Student SIS ID")
+	available := slices.IndexFunc(t.header.cells, func(header string) bool { return availability[headerKey(header)] })
 	for _, row := range t.rows {
 		reason := t.skipReason(row)
+		if canvasRoster && Key(model.Student{Name: t.name(row)}).Name == "student test" {
+			reason = "it is Canvas's test student"
+		}
+		if available >= 0 && unavailable[headerKey(row.cell(available))] {
+			reason = "the course is not available to this student"
+		}
 		if canvas && (t.get(row, rowID) == "" || Key(model.Student{Name: t.name(row)}).Name == "student test") {
 			reason = "Canvas adds this row to every gradebook"
 		}
@@ -70,7 +78,7 @@ func (r *Roster) readStudents(t *table) error {
 		if s.Email == "" && t.has(Email) {
 			r.note(row.line, "%q has no email address", cmp.Or(s.Name, s.Username, s.Number))
 		}
-		if err := r.add(Entry{s, row.line}, seen); err != nil {
+		if err := r.add(Entry{s, row.line, t.doubt(s)}, seen); err != nil {
 			return err
 		}
 	}
@@ -88,8 +96,12 @@ func (t *table) skipReason(r row) string {
 		return "the role is " + t.get(r, Role)
 	case strings.HasPrefix(values[0], "# "):
 		return "it is a comment"
+	case strings.HasSuffix(strings.ToLower(t.get(r, Username)), "_previewuser"):
+		return "it is a teacher's preview user"
 	case hasEmail(r) && t.get(r, Email) != "":
 		return ""
+	case gradebookLabels[headerKey(t.name(r))] && t.get(r, Username)+t.get(r, Number) == "" && len(t.columns) > 1:
+		return "it describes the assignments"
 	case totals[headerKey(label)]:
 		return "it is a total"
 	case len(values) == 1 && len(t.columns) > 1 && strings.Contains(values[0], " ") &&
@@ -97,6 +109,20 @@ func (t *table) skipReason(r row) string {
 		return "it is a remark"
 	case headerKey(t.name(r)+t.get(r, Email)+t.get(r, Username)+t.get(r, Number)) == "":
 		return "it has no name, email address, username or student ID"
+	}
+	return ""
+}
+
+// placeholder matches the names that platforms and teachers give to users who are not people.
+var placeholder = regexp.MustCompile(`(?i)(^|[\s,_.-])(test|demo|preview|sample|dummy|guest)([\s,_.-]|user|student|$)`)
+
+// doubt says why a row that is not skipped may still be no student, or returns "".
+func (t *table) doubt(s model.Student) string {
+	switch {
+	case s.Email+s.Username+s.Number == "" && (t.has(Email) || t.has(Username) || t.has(Number)):
+		return "the line has only a name, unlike the others"
+	case placeholder.MatchString(s.Name):
+		return "the name looks like a test user's"
 	}
 	return ""
 }

@@ -14,8 +14,8 @@ export const listStudents = async (name: string): Promise<readonly Student[]> =>
   (await json<ClassDetails>(classRoute(name, "students"))).students ?? [];
 
 /** Without accounts, it covers the students who have not used a link. */
-export const newLinks = (name: string, accounts: readonly string[], days: number): Promise<SignInLinks> =>
-  json(classRoute(name, "links"), "POST", { accounts, valid_for: `${days}d`, console: location.origin });
+export const newLinks = (name: string, accounts: readonly string[], days: number, mail: boolean): Promise<SignInLinks> =>
+  json(classRoute(name, "links"), "POST", { accounts, valid_for: `${days}d`, mail, console: location.origin });
 
 const maxRosterBytes = 2 << 20;
 
@@ -27,9 +27,14 @@ export async function importRoster(name: string, file: File, options: ImportOpti
   return json(classRoute(name, "import"), "POST", { ...options, roster, dry_run: dryRun, console: location.origin });
 }
 
-/** Returns the usage of the whole term as CSV, with the byte order mark that Excel needs. */
-export async function classUsage(c: Class): Promise<string> {
-  const query = new URLSearchParams({ class: c.name, from: c.created.slice(0, 7), format: "csv" });
-  const answer = await send(`operator/usage?${query}&by=account&by=usage-type`, { method: "GET" });
+/** Keeps the byte order mark that Excel needs. */
+async function csv(path: string): Promise<string> {
+  const answer = await send(`${path}&format=csv`, { method: "GET" });
   return new TextDecoder("utf-8", { ignoreBOM: true }).decode(await answer.arrayBuffer());
 }
+
+/** Returns the usage of the whole term. */
+export const classUsage = (c: Class): Promise<string> =>
+  csv(`operator/usage?${new URLSearchParams({ class: c.name, from: c.created.slice(0, 7) })}&by=account&by=usage-type`);
+
+export const classProgress = (c: Class): Promise<string> => csv(`operator/course?${new URLSearchParams({ class: c.name })}`);

@@ -1464,13 +1464,29 @@ export interface Student {
 
 export interface RosterImport {
   readonly "roster": string | null;
-  readonly "suspend_missing"?: boolean;
   readonly "dry_run"?: boolean;
   readonly "encoding"?: string;
   readonly "columns"?: ReadonlyArray<string>;
   readonly "skip"?: number;
   readonly "console"?: string;
   readonly "valid_for"?: string;
+  readonly "mail"?: boolean;
+  readonly "suspend_missing"?: boolean;
+  readonly "exclude"?: ReadonlyArray<number>;
+  readonly "same"?: ReadonlyArray<number>;
+}
+
+export interface RosterChange {
+  readonly "action": string;
+  readonly "account_name": string;
+  readonly "before"?: Person;
+  readonly "line"?: number;
+  readonly "warning"?: string;
+  readonly "namesake"?: string;
+  readonly "name": string;
+  readonly "email": string;
+  readonly "username": string;
+  readonly "student_id": string;
 }
 
 export interface RosterResult {
@@ -1488,21 +1504,15 @@ export interface RosterResult {
       readonly "text": string;
     }> | null;
   };
-  readonly "changes": ReadonlyArray<{
-    readonly "action": string;
-    readonly "account_name": string;
-    readonly "before"?: Person;
-    readonly "name": string;
-    readonly "email": string;
-    readonly "username": string;
-    readonly "student_id": string;
-  }> | null;
+  readonly "changes": ReadonlyArray<RosterChange> | null;
   readonly "unchanged": number;
   readonly "links": ReadonlyArray<{
     readonly "account": string;
     readonly "account_name": string;
     readonly "url": string;
     readonly "expires": string;
+    readonly "mailed"?: boolean;
+    readonly "mail_error"?: string;
     readonly "name": string;
     readonly "email": string;
     readonly "username": string;
@@ -1517,6 +1527,8 @@ export interface SignInLinks {
     readonly "account_name": string;
     readonly "url": string;
     readonly "expires": string;
+    readonly "mailed"?: boolean;
+    readonly "mail_error"?: string;
     readonly "name": string;
     readonly "email": string;
     readonly "username": string;
@@ -1529,6 +1541,7 @@ export interface CourseProgress {
   readonly "Account": string;
   readonly "Name": string;
   readonly "Student"?: string;
+  readonly "Details"?: Person;
   readonly "Exercises": ReadonlyArray<ExerciseProgress> | null;
   readonly "Finished": number;
   readonly "Latest"?: string;
@@ -1553,6 +1566,7 @@ export interface UsageReport {
     readonly "amortized_cost": number;
     readonly "quantity"?: number;
     readonly "unit"?: string;
+    readonly "student"?: Person;
   }> | null;
   readonly "cost": number;
   readonly "forecast"?: number;

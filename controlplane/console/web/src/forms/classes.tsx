@@ -29,6 +29,9 @@ function endOf(day: string): string {
 
 const initially = (n?: number): { initial?: number } => (n === undefined ? {} : { initial: n });
 
+/** The fields that a teacher may change too. */
+const teacherFields = ["ends", "run", "idle"];
+
 const settingFields = (c?: Class): FormField[] => [
   { kind: "text", name: "ends", label: w.columns.ends, help: w.endsHelp, placeholder: "YYYY-MM-DD", optional: true, initial: lastDay(c?.ends) },
   ...Object.entries(quotaLabels).map(([name, label]): FormField =>
@@ -40,15 +43,21 @@ const settingFields = (c?: Class): FormField[] => [
   { kind: "select", name: "period", label: w.period, choices: w.periods, initial: c?.budget_period ?? "term", when: (v) => v.text("budget") !== "" },
   { kind: "text", name: "run", label: w.maxRunTime, help: w.maxRunTimeHelp, optional: true, initial: c?.max_run_time ?? "" },
   { kind: "text", name: "idle", label: w.idleStop, help: w.idleStopHelp, optional: true, initial: c?.idle_stop ?? "" },
+  { kind: "text", name: "teachers", label: w.teachers, help: w.teachersHelp, optional: true, initial: c?.teachers?.join(", ") ?? "" },
 ];
 
 /** An unchanged last day is left out, because it may have passed or have a time of day. */
+const timesOf = (v: Values, c?: Class): object => ({
+  ...(v.text("ends") === lastDay(c?.ends) ? {} : { ends: endOf(v.text("ends")) }), max_run_time: v.text("run"), idle_stop: v.text("idle"),
+});
+
 function settingsOf(v: Values, c?: Class): object {
   if (v.text("budget") !== "" && v.number("budget") === 0) throw new Error(w.zeroBudget);
   return {
-    ...(v.text("ends") === lastDay(c?.ends) ? {} : { ends: endOf(v.text("ends")) }),
+    ...timesOf(v, c),
     quotas: Object.fromEntries(Object.keys(quotaLabels).map((name) => [name, v.text(name) === "" ? null : v.number(name)])),
-    budget: v.number("budget"), budget_period: v.text("period"), max_run_time: v.text("run"), idle_stop: v.text("idle"),
+    budget: v.number("budget"), budget_period: v.text("period"),
+    teachers: v.text("teachers").split(/[,;]/).map((name) => name.trim()).filter((name) => name !== ""),
   };
 }
 
@@ -59,11 +68,11 @@ export const createClassForm: Form = {
   run: async (v) => go(classLink((await json<Class>("operator/classes", "POST", { name: v.text("name"), ...settingsOf(v) })).name)),
 };
 
-export const settingsForm = (c: Class): Form => ({
+export const settingsForm = (c: Class, operator: boolean): Form => ({
   action: w.change,
-  text: w.settingsText,
-  fields: settingFields(c),
-  run: async (v) => json(classRoute(c.name, "settings"), "PUT", settingsOf(v, c)),
+  text: operator ? w.settingsText : w.teacherText,
+  fields: settingFields(c).filter((f) => operator || teacherFields.includes(f.name)),
+  run: async (v) => json(classRoute(c.name, "settings"), "PUT", operator ? settingsOf(v, c) : timesOf(v, c)),
 });
 
 export const stopForm = (name: string): Form => ({

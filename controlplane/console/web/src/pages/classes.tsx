@@ -1,7 +1,7 @@
-/** All classes, and one class with its students. For the operator. */
+/** All classes, and one class with its students. For the operator and for teachers. */
 import type { VNode } from "preact";
-import { classUsage, listClasses, listStudents } from "../data/classes.ts";
-import { useCloud } from "../data/cloud.ts";
+import { classProgress, classUsage, listClasses, listStudents } from "../data/classes.ts";
+import { cloud } from "../data/cloud.ts";
 import { fleetLink } from "../data/fleet.ts";
 import { save } from "../data/key.ts";
 import { money } from "../data/money.ts";
@@ -26,6 +26,8 @@ const studentColumns = [
   [t.student], [t.account, "p3"], [t.state, "p2"], [t.running, "num p2"], [t.volumes, "num p3"], [t.spent, "num p2"], [t.budget, "num"],
 ] as const;
 
+const isOperator = (): boolean => cloud.session?.operator === true;
+
 const budgetOf = (c: Class): string => (c.budget === 0 ? w.unset : w.perStudent(money(c.budget, c.currency), c.budget_period));
 
 const classRow = (c: Class): Row =>
@@ -40,6 +42,7 @@ function studentActions(c: Class, s: Student): Action[] {
   if (s.state === "deleting" || s.state === "resetting") return [];
   const account = { id: s.account, name: s.account_name }, reset = formAction(w.reset, () => removalForm(account, "reset"));
   if (s.state === "suspended" || s.state === "dropped") {
+    if (!isOperator()) return [];
     return [formAction(w.resume, () => resumeForm(account)), reset, formAction(w.remove, () => removalForm(account, "delete"))];
   }
   return [
@@ -53,7 +56,8 @@ const studentRow = (c: Class, s: Student): Row => ({
   id: [s.account, s.email, s.student_id].join(" "), // the filter searches it
   cells: [
     <Called name={s.name || s.email} id={s.account_name} />, s.account_name, <span title={s.problem}>{s.state}</span>,
-    <Link to={fleetLink({ account: s.account })} name={w.share(s.running, s.instances)} />, `${count(s.volume_gib)} GiB`,
+    isOperator() ? <Link to={fleetLink({ account: s.account })} name={w.share(s.running, s.instances)} /> : w.share(s.running, s.instances),
+    `${count(s.volume_gib)} GiB`,
     money(s.spent, c.currency), budgetUse(s),
   ],
   actions: studentActions(c, s),
@@ -61,13 +65,16 @@ const studentRow = (c: Class, s: Student): Row => ({
 
 function Actions({ of: c }: { of: Class }): VNode {
   const [busy, error, run] = useWork();
-  const download = (): void => run(async () => save(`${c.name}-usage.csv`, await classUsage(c)));
+  const download = (label: string, what: string, load: (c: Class) => Promise<string>): VNode =>
+    <button class="btn small" disabled={busy} onClick={() => run(async () => save(`${c.name}-${what}.csv`, await load(c)))}>{label}</button>;
   return (
     <span class="push row wrap">
       <FormButton label={w.stop} form={() => stopForm(c.name)} />
-      <ErrorMessage of={error} /><button class="btn small" disabled={busy} onClick={download}>{w.export}</button>
-      <FormButton label={w.change} form={() => settingsForm(c)} />
-      <FormButton label={w.delete} form={() => deleteForm(c.name)} />
+      <ErrorMessage of={error} />
+      {download(w.export, "usage", classUsage)}
+      {download(w.exportProgress, "progress", classProgress)}
+      <FormButton label={w.change} form={() => settingsForm(c, isOperator())} />
+      {isOperator() && <FormButton label={w.delete} form={() => deleteForm(c.name)} />}
     </span>
   );
 }
@@ -77,6 +84,7 @@ export function ClassPage({ name }: { name: string }): VNode {
   if (!c) return <><h1>{name}</h1><ErrorMessage of={c === null ? w.gone(name) : error} /></>;
   const settings = [
     [t.ends, lastDay(c.ends)], [t.budget, budgetOf(c)], [w.maxRunTime, c.max_run_time], [w.idleStop, c.idle_stop],
+    [w.teachers, c.teachers?.join(", ")],
     ...Object.entries(c.quotas ?? {}).map(([quota, limit]) => [quotaLabels[quota] ?? quota, count(limit)]),
   ];
   return (
@@ -93,11 +101,10 @@ export function ClassPage({ name }: { name: string }): VNode {
 }
 
 export function Classes(): VNode {
-  const operator = useCloud().session?.operator === true;
   const load = async (): Promise<Row[]> => (await listClasses()).map(classRow);
   return (
     <>
-      <List main global polled title={w.list} none={w.none} columns={classColumns} load={load} create={operator ? [createClassForm] : []} />
+      <List main global polled title={w.list} none={w.none} columns={classColumns} load={load} create={isOperator() ? [createClassForm] : []} />
       <p class="quiet">{w.about}</p>
     </>
   );
