@@ -19,23 +19,39 @@ func newBuffer() *buffer { return buffers.Get().(*buffer) }
 
 func (b *buffer) free() { buffers.Put(b) }
 
-// directBuffers lends buffers that lie in huge pages, if the kernel has them. A direct write from such a buffer is one segment
-// for the disk instead of 129, which has doubled the speed of a virtual disk.
-var directBuffers = sync.OnceValue(func() chan *buffer {
+// hugeBuffers lie in huge pages, if the kernel has them. A direct write from such a buffer is one segment for the disk instead of
+// 129, which has doubled the speed of a virtual disk.
+var hugeBuffers = sync.OnceValue(func() (all []lentBuffer) {
 	const size = 8 << 20
 	memory, err := unix.Mmap(-1, 0, size, unix.PROT_READ|unix.PROT_WRITE, unix.MAP_PRIVATE|unix.MAP_ANONYMOUS)
 	if err != nil {
-		memory = alignedBytes(size)
-	} else {
-		_ = unix.Madvise(memory, unix.MADV_HUGEPAGE) // only a hint
+		return nil
 	}
+	_ = unix.Madvise(memory, unix.MADV_HUGEPAGE) // only a hint
 
-	free := make(chan *buffer, size/len(buffer{}))
-	for n := range cap(free) {
-		free <- (*buffer)(memory[n*len(buffer{}):])
+	all = make([]lentBuffer, size/len(buffer{}))
+	for n := range all {
+		all[n].buffer = (*buffer)(memory[n*len(buffer{}):])
 	}
-	return free
+	return all
 })
+
+type lentBuffer struct {
+	*buffer
+	inUse sync.Mutex
+}
+
+// newDirectBuffer returns one of hugeBuffers, or an ordinary buffer if all of them are in use.
+func newDirectBuffer() (b *buffer, free func()) {
+	all := hugeBuffers()
+	for n := range all {
+		if all[n].inUse.TryLock() {
+			return all[n].buffer, all[n].inUse.Unlock
+		}
+	}
+	b = newBuffer()
+	return b, b.free
+}
 
 // alignedBytes returns n bytes for O_DIRECT. Go's allocator gives objects above 32 KiB pages of their own, as it
 // does a buffer. If that changed, direct reads would fail with EINVAL and Folder would evict the file instead.

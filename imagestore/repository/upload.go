@@ -65,13 +65,9 @@ func (l *Line) PutTemporaryBlock(ctx context.Context, snapshot string, index int
 	if err != nil {
 		return err
 	}
-	select {
-	case buf := <-directBuffers():
-		defer func() { directBuffers() <- buf }()
-		return l.putSealed(ctx, name, l.sealUncompressed(name, b, buf[:]))
-	case <-ctx.Done():
-		return context.Cause(ctx)
-	}
+	buf, free := newDirectBuffer()
+	defer free()
+	return l.putSealed(ctx, name, l.sealUncompressed(name, b, buf[:]))
 }
 
 // uploadedName checks a block that is put, and returns the name of its blob.
