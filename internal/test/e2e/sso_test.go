@@ -103,11 +103,14 @@ func TestSingleSignOnOfAClass(t *testing.T) {
 	login := testkit.Interact(t, laptop.command("login", "http://"+m.HTTP))
 	bob.Do(chromedp.Navigate(laptop.link(login)))
 	bob.signOn("bob", "Operator of the cloud")
+	bob.Inspect("page choose an account")
 	bob.click(`//button[contains(., "Student in networks")]`)
+	bob.Sees("Approve this only")
+	bob.Inspect("page approve mica login")
 	bob.Click("Approve")
 	bob.arrives("return to the terminal")
 	login.Expect("as bob@campus.example")
-	laptop.must("launch", image, "--name", "bobs-db", "--no-wait")
+	laptop.must("launch", image, "bobs-db")
 	if out := laptop.must("ls"); !strings.Contains(out, "bobs-db") || strings.Contains(out, "amys-web") {
 		t.Errorf("bob lists:\n%s", out)
 	}
@@ -129,6 +132,24 @@ func TestSingleSignOnOfAClass(t *testing.T) {
 	}
 	tom.Click("networks")
 	tom.Sees("Amy Adams")
+	tom.Inspect("page class of a teacher")
+
+	t.Log("the assistant decides about doubtful lines")
+	roster := filepath.Join(t.TempDir(), "new.csv")
+	require.NoError(t, os.WriteFile(roster, []byte("name,email\nAmy Adams,amy@campus.example\nBob Brown,b.brown@campus.example\nDemo User,\n"), 0o600))
+	tom.Click("Import roster…")
+	tom.Set("Roster file", roster)
+	tom.Sees("2 new, 0 changed, 1 unchanged, 1 not in the file")
+	tom.Inspect("form import doubtful roster")
+	tom.click(`//label[contains(., "Line 3 is the same person")]/input`)
+	tom.click(`//label[contains(., "Leave out line 4")]/input`)
+	tom.Sees("0 new, 1 changed, 1 unchanged, 0 not in the file")
+	tom.Submit()
+	tom.Click("Done")
+	if out := m.CLI("class", "show", "networks", "--json"); !strings.Contains(out, "b.brown@") || !strings.Contains(out, `"size": 2`) {
+		t.Errorf("the class is %s", out)
+	}
+
 	tom.ClickInRow("Amy Adams", "Open console")
 	tom.arrives("amys-web")
 	m.wantEvent(t, "tom@campus.example", "OpenStudentConsole")
