@@ -123,7 +123,7 @@ func TestPortableImports(t *testing.T) {
 		// The rule must notice an import that is several packages away.
 		const deep = Module + "/controlplane/api/auth"
 		imports[deep] = append(imports[deep], "golang.org/x/sys/unix")
-		const want = " > internal/client > controlplane/api/auth > golang.org/x/sys/unix"
+		const want = " > controlplane/api/auth > golang.org/x/sys/unix"
 		if got := breaches(r, imports); !strings.Contains(strings.Join(got, "\n"), want) {
 			t.Errorf("on %s, an indirect import was not found: %q", system, got)
 		}

@@ -28,6 +28,7 @@ var ownConnections = map[string]string{
 	"controlplane/monitor/telemetry/remote.go":         "the operator's --remote-write",
 	"controlplane/objects/engine/external.go":          "the operator's --buckets",
 	"controlplane/objects/process.go":                  "the object engine's socket",
+	"controlplane/tenancy/sso/provider.go":             "the provider that root on a server has set",
 	"internal/daemon/agent_process.go":                 "the agent socket",
 	"internal/daemon/certificate_acme.go":              "the operator's --acme-directory",
 	"internal/daemon/instance_connect.go":              "the admin socket",
