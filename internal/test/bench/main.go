@@ -71,6 +71,7 @@ var benches = []bench{
 	{"pages of 1,000 instances a second by boto3, simulated hosts / a server that answers at once", 0.9, "higher", true, botoAlone("describe", botoPage)},
 	{"answers with 1,000 of 2,000 instances a second to boto3, simulated hosts / moto", 10, "higher", true, botoMoto},
 	{"mica ls of 100 instances / aws ec2 describe-instances (s)", 0.2, "lower", true, listInstances},
+	{"console: the first rows of 10,000 instances / of 50 (s)", 2, "lower", true, firstRows},
 	{"a month's cost report, first, 1,000 accounts / 100 accounts (s)", 12, "lower", false, firstReportScale},
 	{"a month's cost report, repeated, 1,000 accounts / 100 accounts (s)", 12, "lower", false, reportScale},
 	{"fairness: p99 of launches beside a greedy account / on an idle server (s)", 3, "lower", true, fairness(func(f *fairnessRun) [2]float64 { return f.launch })},

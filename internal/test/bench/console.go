@@ -1,0 +1,96 @@
+package main
+
+import (
+	"context"
+	"fmt"
+	"os"
+	"os/exec"
+	"time"
+
+	"github.com/chromedp/cdproto/page"
+	"github.com/chromedp/cdproto/runtime"
+	"github.com/chromedp/chromedp"
+)
+
+// watchRows runs before the console's script. It notes the time of the first frame that has a row under the columns
+// State, CPU, Memory and Host.
+const watchRows = `new MutationObserver((_, observer) => {
+	const titles = [...document.querySelectorAll(".rows th")].map((th) => th.textContent);
+	if (document.querySelector(".rows tbody .name") === null || !["State", "CPU", "Memory", "Host"].every((t) => titles.includes(t))) return;
+	observer.disconnect();
+	requestAnimationFrame(() => (window.firstRows = performance.now()));
+}).observe(document, { childList: true, subtree: true })`
+
+// firstRows times the console's list of instances in Chromium, for a cloud of 10,000 instances and a cloud of 50.
+func firstRows(ctx context.Context, _ bool) (ours, baseline float64, err error) {
+	if _, err := exec.LookPath("chromium"); err != nil {
+		return 0, 0, fmt.Errorf("%w: Chromium is not installed", errLeftOut)
+	}
+	withInstances := func(n int, fn func(load func() (time.Duration, error)) error) error {
+		return withSimulatedCloud(ctx, func(c *cloud) error {
+			if _, err := newLauncher(ctx, c, n); err != nil {
+				return err
+			}
+			return c.withConsole(ctx, func(browser context.Context) error {
+				load := func() (time.Duration, error) { return c.loadList(browser, n) }
+				if _, err := load(); err != nil { // this fills the browser's cache, whose misses would hide a difference
+					return err
+				}
+				return fn(load)
+			})
+		}, "--sim-vcpus", "8192", "--sim-memory", "4096G")
+	}
+
+	err = withInstances(10_000, func(many func() (time.Duration, error)) error {
+		return withInstances(50, func(few func() (time.Duration, error)) (err error) {
+			ours, baseline, err = turns(15, many, few)
+			return err
+		})
+	})
+	return ours, baseline, err
+}
+
+// withConsole runs fn with a browser in which the operator has signed in.
+func (c *cloud) withConsole(ctx context.Context, fn func(browser context.Context) error) error {
+	options := append(chromedp.DefaultExecAllocatorOptions[:], chromedp.ExecPath("chromium"), chromedp.WindowSize(1440, 900),
+		chromedp.Flag("disable-quic", true), chromedp.Flag("disable-component-update", true))
+	if os.Geteuid() == 0 { // Chromium does not start as root otherwise
+		options = append(options, chromedp.NoSandbox)
+	}
+	allocator, end := chromedp.NewExecAllocator(ctx, options...)
+	defer end()
+	browser, leave := chromedp.NewContext(allocator, chromedp.WithErrorf(func(string, ...any) {})) // of events that the library lacks
+	defer leave()
+
+	signIn := fmt.Sprintf(`fetch("/console/session", { method: "POST", headers: { "X-Mica-Console": "1" },
+		body: JSON.stringify({ AccessKey: %q, Secret: %q }) }).then((r) => r.ok || Promise.reject(r.status))`, c.signer.AccessKey, c.signer.Secret)
+	err := chromedp.Run(browser,
+		chromedp.Navigate("http://"+c.address),
+		chromedp.Evaluate(signIn, nil, func(p *runtime.EvaluateParams) *runtime.EvaluateParams { return p.WithAwaitPromise(true) }),
+		chromedp.ActionFunc(func(ctx context.Context) error {
+			_, err := page.AddScriptToEvaluateOnNewDocument(watchRows).Do(ctx)
+			return err
+		}))
+	if err != nil {
+		return fmt.Errorf("sign in to the console: %w", err)
+	}
+	return fn(browser)
+}
+
+// loadList returns the time from the start of the navigation to the first rows. It then waits for the whole list and
+// leaves the page, so that the next measurement finds the machine idle.
+func (c *cloud) loadList(browser context.Context, instances int) (time.Duration, error) {
+	ctx, cancel := context.WithTimeout(browser, 2*time.Minute)
+	defer cancel()
+
+	var milliseconds float64
+	complete := fmt.Sprintf(`document.querySelector(".rows")?.ariaRowCount === "%d" && window.firstRows`, instances+1)
+	err := chromedp.Run(ctx,
+		chromedp.Navigate("http://"+c.address+"/instances"),
+		chromedp.Poll(complete, &milliseconds, chromedp.WithPollingInterval(100*time.Millisecond), chromedp.WithPollingTimeout(0)),
+		chromedp.Navigate("about:blank"), chromedp.Sleep(time.Second))
+	if err != nil {
+		return 0, fmt.Errorf("list %d instances in the console: %w", instances, err)
+	}
+	return time.Duration(milliseconds * float64(time.Millisecond)), nil
+}
