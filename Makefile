@@ -114,7 +114,8 @@ soak-all: soak-host build ## (root) repeat the tests with the race detector unti
 SHOTS ?= shots
 console-shots: test-ready ## (root) save screenshots of the web console in the directory SHOTS
 	deploy/install-packages.sh long-console
-	MICA_TEST_GROUP=console MICA_SHOTS=$(abspath $(SHOTS)) $(GO) test -count=1 -timeout 30m -v -run TestConsoleShots ./internal/test/e2e
+	mkdir -p $(SHOTS)
+	MICA_TEST_GROUP=console MICA_SHOTS=$(abspath $(SHOTS)) $(GO) test -count=1 -timeout 30m -v -run 'TestConsoleIsAccessible|TestConsoleShots' ./internal/test/e2e
 
 demo: ## (root) install the required packages, start Mica and launch a Debian instance
 	deploy/demo.sh

@@ -9,6 +9,7 @@ import (
 	"github.com/micacloud/mica/controlplane/compute/lifecycle"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/base/ptr"
 )
 
 // Fleet is the instances of all accounts, except terminated instances.
@@ -26,6 +27,8 @@ type FleetInstance struct {
 	PrivateIP, PublicIP   string
 	// Code and Reason are the state reason.
 	Code, Reason string `json:",omitempty"`
+	// Impaired is why the instance's status check fails, for example because its guest is paused.
+	Impaired string `json:",omitempty"`
 	// DrainedFrom is the host whose drain stopped the instance.
 	DrainedFrom string `json:",omitempty"`
 }
@@ -47,6 +50,7 @@ func (a *API) fleet(r *http.Request) (any, error) {
 		out.Instances = append(out.Instances, FleetInstance{
 			ID: i.ID, Name: view.Name, State: view.State, Type: i.Type, Account: i.Account, Host: view.Host,
 			PrivateIP: view.PrivateIP, PublicIP: view.PublicIP, Code: reason.Code, Reason: reason.Message, DrainedFrom: drainedFrom(v, i),
+			Impaired: ptr.Val(lifecycle.Boot(v, i)).Impaired,
 		})
 	}
 	sum := sha256.New()

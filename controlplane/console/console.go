@@ -95,7 +95,7 @@ func New(cfg Config) *Console {
 	mux.HandleFunc("POST "+prefix+"s3/{region}", c.signed(c.callS3))
 	mux.HandleFunc("GET "+prefix+"bucket-size/{region}", c.signed(c.bucketSize))
 	mux.HandleFunc("POST "+prefix+"share/{region}", c.signed(c.shareObject))
-	mux.HandleFunc("POST "+prefix+"same/{region}/{service}", c.signed(c.computing(c.sameAs)))
+	mux.HandleFunc("POST "+prefix+"equivalent", c.signed(c.computing(c.equivalentOf)))
 	mux.HandleFunc("POST "+prefix+"plan/{region}", c.signed(c.computing(c.planLaunch)))
 	mux.HandleFunc("GET "+prefix+"catalog", c.signed(c.listCatalog))
 	mux.HandleFunc("POST "+prefix+"upload/{region}", c.signed(c.uploadImage))

@@ -8,6 +8,7 @@ import (
 	"strconv"
 
 	"github.com/micacloud/mica/controlplane/api/action"
+	"github.com/micacloud/mica/controlplane/console/equivalent"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/controlplane/tenancy/billing/price"
@@ -16,6 +17,7 @@ import (
 
 // Preview tells what a call means and what it would do, and changes nothing.
 type Preview interface {
+	equivalent.API
 	Decode(service string, form url.Values) (request any, err error)
 	Launch(ctx context.Context, v store.View, who action.Identity, form url.Values) ([]store.Change, error)
 }

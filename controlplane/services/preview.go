@@ -1,11 +1,15 @@
 package services
 
 import (
+	"bytes"
 	"context"
+	"encoding/json"
+	"net/http"
 	"net/url"
 
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/wire"
+	"github.com/micacloud/mica/controlplane/api/wire/protocol"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/aws/apierr"
 )
@@ -38,6 +42,44 @@ func (p Preview) read(signs string, form url.Values) (*wire.Action[*action.Call]
 func (p Preview) Decode(signs string, form url.Values) (any, error) {
 	_, in, err := p.read(signs, form)
 	return in, err
+}
+
+// Read returns the action and the parameters of a request in any protocol. In JSON, the parameters have the names that
+// Amazon's SDKs use. The exception is an operation on S3's objects, which has only those of its query string.
+func (p Preview) Read(signs string, r *http.Request, body []byte) (name string, params any, err error) {
+	of := p.Registry.Signed(signs)
+	if len(of) == 0 {
+		return "", nil, apierr.New("InvalidAction", "The service %q does not exist.", signs)
+	}
+	service, request, err := p.Registry.Route(of, r, body)
+	if err != nil {
+		return "", nil, err
+	}
+
+	members := map[string]any{}
+	for member := range request.Form {
+		members[member] = request.Form.Get(member)
+	}
+	if service.Streams(request.Action) {
+		return request.Action, members, nil
+	}
+
+	a, err := p.Registry.Find(service, request.Action)
+	if err != nil {
+		return "", nil, err
+	}
+	in, err := a.Read(request)
+	if err != nil || request.Protocol <= protocol.AWSQuery || request.Protocol == protocol.RESTXML {
+		return a.Name, in, err
+	}
+
+	// A JSON document already has the SDKs' names, some of which begin in lower case.
+	if len(body) > 0 {
+		d := json.NewDecoder(bytes.NewReader(body))
+		d.UseNumber()
+		err = d.Decode(&members)
+	}
+	return a.Name, members, err
 }
 
 // Launch returns the rows that a RunInstances would write, by the code that launches.

@@ -29,6 +29,21 @@ func TestCheckCycles(t *testing.T) {
 	}
 }
 
+func TestCheckCommands(t *testing.T) {
+	for source, refused := range map[string]bool{
+		"<Command text={`aws ec2 describe-vpcs --vpc-ids ${id}`} />": true,
+		"const flags = ` --account ${name}`;":                        true,
+		`const command = "mica class show " + name;`:                 true,
+		"<Command text={sh`mica host retire ${name}`} />":            false,
+		`<Command text="mica doctor" />`:                             false,
+		"/** Like `mica snapshot`. */ const path = `a/${id}`;":       false,
+	} {
+		if err := checkCommands(fstest.MapFS{"a.tsx": {Data: []byte(source)}}); (err != nil) != refused {
+			t.Errorf("%s: got %v", source, err)
+		}
+	}
+}
+
 func TestTypeScript(t *testing.T) {
 	type embedded struct{ Name, Wait string }
 	type row struct {

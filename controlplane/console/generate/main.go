@@ -63,7 +63,7 @@ func run(check bool) error {
 	if !check {
 		return write(files)
 	}
-	return errors.Join(same(files), checkCycles(os.DirFS("web/src")), checkTypes(), runUnitTests())
+	return errors.Join(same(files), checkCycles(os.DirFS("web/src")), checkCommands(os.DirFS("web/src")), checkTypes(), runUnitTests())
 }
 
 // bundle returns the files of dist, and NOTICE with the licences of what is in them.

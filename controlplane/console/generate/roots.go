@@ -10,6 +10,7 @@ import (
 	"github.com/micacloud/mica/controlplane/compute/rebalance"
 	"github.com/micacloud/mica/controlplane/compute/replication"
 	"github.com/micacloud/mica/controlplane/console"
+	"github.com/micacloud/mica/controlplane/console/equivalent"
 	"github.com/micacloud/mica/controlplane/maintenance"
 	"github.com/micacloud/mica/controlplane/services/course"
 	"github.com/micacloud/mica/controlplane/services/iam"
@@ -104,6 +105,8 @@ type roots struct {
 	LastStart        console.LastStart
 	LaunchPlan       console.LaunchPlan
 	Launched         console.Launched
+	SentRequest      equivalent.Request
+	Tools            equivalent.Tools
 	Finding          console.Finding
 	Reaches          console.Reaches
 	ReachEnd         console.ReachEnd

@@ -135,16 +135,7 @@ func (b *Browser) SignOut() {
 	b.Sees("Password")
 }
 
-// Accessible fails for what axe finds on a page that hinders people who cannot see it, or not well, and if it is wider
-// than a phone.
-func (b *Browser) Accessible(axe, path string) {
-	b.m.t.Helper()
-	b.Do(chromedp.Navigate(b.At(path)), chromedp.Poll(`document.querySelector("h1") !== null`, nil), chromedp.Sleep(500*time.Millisecond))
-	b.accessible(axe, path)
-	b.saveShots("page " + path)
-}
-
-// accessible is Accessible for what the browser shows now. path names it in errors.
+// accessible fails for what axe finds in either theme, and if the page is wider than a phone. path names the page in errors.
 func (b *Browser) accessible(axe, path string) {
 	b.m.t.Helper()
 	for theme, rules := range map[string]string{"light": "{}", "dark": `{runOnly: ["color-contrast"]}`} { // all else is the same in both

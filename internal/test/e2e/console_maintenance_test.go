@@ -42,8 +42,8 @@ func TestConsoleMaintenance(t *testing.T) {
 	b.Inspect("page hosts in maintenance")
 	b.Click("End the job…")
 	b.Submit()
-	b.Sees("it was canceled")
-	b.Sees("failed")
+	b.Sees("canceled")
+	b.lacks("failed")
 
 	b.Click("Maintain hosts…")
 	b.Submit("Hosts", "sim-001", "Stop and restart", "on", "Notice", "0")

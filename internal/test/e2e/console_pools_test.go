@@ -71,8 +71,22 @@ func TestConsolePoolsAndDrives(t *testing.T) {
 	c.until("<modificationState>completed<", "DescribeVolumesModifications", "VolumeId.1", c.data)
 	c.onlyIn(c.data, c.mount)
 
-	require.NoError(t, syscall.Statfs(c.mount, &fs))
-	remount("size=" + strconv.FormatUint((fs.Blocks-fs.Bfree)*uint64(fs.Bsize)+2<<20, 10))
+	fill := func() {
+		require.NoError(t, syscall.Statfs(c.mount, &fs))
+		remount("size=" + strconv.FormatUint((fs.Blocks-fs.Bfree)*uint64(fs.Bsize)+2<<20, 10))
+	}
+	fill()
+
+	// A write that does not fit pauses the guest until the pool has room again.
+	o.open("Instances")
+	c.ask("(sleep 2; dd if=/dev/urandom of=/dev/vdb bs=1M seek=100 count=8 conv=fsync) & y=ok")
+	o.seesCell("State", "^paused$")
+	o.Inspect("instances with a paused guest")
+	remount("size=1G")
+	o.seesCell("State", "^running$")
+	c.ask("wait; y=ok")
+
+	fill()
 	home()
 	o.Sees("The pool bulk on")
 	o.open("Hosts")

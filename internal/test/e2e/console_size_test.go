@@ -69,6 +69,6 @@ func (o *owner) checkViewIsNotLatest(name string) {
 		return strings.Contains(o.m.query("Events[].EventName", "cloudtrail", "lookup-events"), action)
 	})
 	o.open("Home")
-	o.Sees("root called CreateLaunchTemplate")
-	o.lacks(action)
+	o.Sees("root created launch template")
+	o.lacks("serial console")
 }

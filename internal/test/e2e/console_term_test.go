@@ -211,12 +211,21 @@ func (s *schoolTerm) useUpBudget() {
 	s.awaitState("running")
 	s.m.CLI("price", "set", "instance:t2.small=14400")
 	s.awaitState("stopped")
+	s.student.open("Home")
+	s.student.Sees("The account's budget is used up")
+	s.student.lacks("failed", "unexpectedly")
+	s.student.open("Instances")
+	s.student.seesCell("State", "^stopped by a budget$")
 	s.student.openInstance("first")
 	s.student.Click("Start")
 	s.student.Sees("BudgetExceeded")
 	s.seesInRow("used up")
 	s.seesInRow("0 of 1")
 	s.Inspect("page class")
+	s.open("Home")
+	s.Sees(termAccount + " has used up the budget")
+	s.open("Classes")
+	s.Click(termClass)
 }
 
 func (s *schoolTerm) exportUsage() {

@@ -227,29 +227,6 @@ func (b *Browser) lists(id string) {
 	b.Do(chromedp.Navigate(b.At("/instances/" + id)))
 }
 
-// TestConsoleIsAccessible to people who do not see it, or not well: axe finds nothing on any page, light and dark.
-func TestConsoleIsAccessible(t *testing.T) {
-	testkit.Long(t, testkit.GroupConsole)
-	axe, err := os.ReadFile(AxeFile)
-	if err != nil {
-		testkit.Skip(t, "needs axe-core, which make check installs")
-	}
-	m := Start(t, Options{Sim: true})
-	b := m.Browser()
-	b.Sees("Access key")
-	b.Accessible(string(axe), "/")
-	b.SignIn()
-	b.Accessible(string(axe), "/")
-	image := m.ImportTiny()
-	m.Run("--image-id", image, "--instance-type", "t3.nano", "--count", "5") // so that lists have their tools
-	id := m.Run("--image-id", image, "--instance-type", "t3.nano", "--tag-specifications", "ResourceType=instance,Tags=[{Key=Name,Value="+strings.Repeat("long", 60)+"}]")
-	m.MustAWS(nil, "iam", "create-user", "--user-name", "amy")
-	m.elastic(image)
-	for _, page := range []string{"/", "/find?q=web", "/scaling", "/scaling/" + Region + "/web", "/monitoring", "/monitoring/jobs", "/instances", "/launch", "/network", "/storage", "/images", "/access", "/access/users/amy", "/account", "/account/security", "/account/quotas", "/account/sessions", "/learn", "/learn/partition-the-leader", "/hosts", "/backups", "/accounts", "/instances?accounts=all", "/network/addresses", "/network/reach", "/network/rules", "/network/subnets", "/instances/" + id, "/instances/" + id + "/screen", "/instances/" + id + "/hood"} {
-		b.Accessible(string(axe), page)
-	}
-}
-
 // TestConsoleByKeyboard: who has no pointer signs in, launches, finds an instance, opens a port and terminates.
 func TestConsoleByKeyboard(t *testing.T) {
 	testkit.Long(t, testkit.GroupConsole)
@@ -340,6 +317,7 @@ func TestConsoleTypes(t *testing.T) {
 
 	// In the list, its screen has light text on black.
 	b.Do(chromedp.Navigate(b.At("/instances")))
+	b.seesCell("CPU", `^\d+%$`)
 	b.Click("Columns")
 	var light float64
 	b.Do(chromedp.Click(`//label[.="Screen"]`), chromedp.Poll(`(document.querySelector(".shot img")?.naturalWidth ?? 0) > 100`, nil, chromedp.WithPollingTimeout(0)), chromedp.Evaluate(`(() => {

@@ -1,5 +1,5 @@
 /** Suspends, resets and deletes accounts, through the operator's API. */
-import { json, operate, quoted } from "./api.ts";
+import { json } from "./api.ts";
 import type { AccountContents, AccountUsage } from "./types.gen.ts";
 
 export type NamedAccount = Pick<AccountUsage, "id" | "name">;
@@ -10,4 +10,4 @@ export const contentsOf = (id: string, removal: Removal): Promise<AccountContent
   json(`operator/accounts/${encodeURIComponent(id)}/contents?for=${removal}`);
 
 export const changeAccount = ({ id }: NamedAccount, verb: Removal | "suspend" | "resume" | "stop", reason = ""): Promise<void> =>
-  operate(`account ${verb} ${id}${reason === "" ? "" : ` --reason ${quoted(reason)}`}`, "POST", `accounts/${id}/${verb}`, { reason });
+  json(`operator/accounts/${id}/${verb}`, "POST", { reason });

@@ -1,6 +1,5 @@
 /** Accounts and their quotas, through the operator's API. */
-import { Failure, done, json, messageOf, quoted } from "./api.ts";
-import { runLimitsCommand } from "./auto-stop.ts";
+import { Failure, json, messageOf } from "./api.ts";
 import type { AccountUsage, NewAccount, Quota } from "./types.gen.ts";
 
 /** Limits by quota name. A name that ends in "*" stands for all quotas with that prefix. */
@@ -12,14 +11,8 @@ export const unlimited = 1e9;
 export const listUsage = (region = ""): Promise<AccountUsage[]> => json(`operator/accounts/usage?${new URLSearchParams({ region })}`);
 export const listQuotas = (account: string, region: string): Promise<Quota[]> => json(`operator/quotas?${new URLSearchParams({ account, region })}`);
 
-function quotaCommands(account: string, limits: Limits, flags = ""): string[] {
-  const settings = Object.entries(limits).map(([name, limit]) => quoted(`${name}=${limit}`));
-  return settings.length === 0 ? [] : [`mica quota set ${quoted(account)} ${settings.join(" ")}${flags}`];
-}
-
 export async function setQuotas(account: string, region: string, quotas: Limits): Promise<void> {
   await json(`operator/accounts/${account}/quotas`, "PUT", { region, quotas });
-  for (const command of quotaCommands(account, quotas, ` --region ${region}`)) done({ command });
 }
 
 /**
@@ -47,8 +40,6 @@ export async function createAccounts(names: readonly string[], options: Omit<New
     step(n);
     try {
       created.push(await json<NewAccount>("operator/accounts", "POST", { name, ...options }));
-      for (const command of [`mica account create ${quoted(name)}`, ...quotaCommands(name, options.quotas ?? {})]) done({ command });
-      if (options.max_run_time || options.idle_stop) done({ command: `mica ${runLimitsCommand(name, options)}` });
     } catch (e) {
       const reason = messageOf(e).trim().replace(/^[A-Z][A-Za-z]+: /, ""); // without the error code
       if (e instanceof Failure && e.status === 400) {

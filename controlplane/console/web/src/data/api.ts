@@ -1,6 +1,8 @@
 /** Calls of the API. The server signs them with what the session's cookie has. */
 import { words } from "../words.ts";
-import type { Recipes } from "./types.gen.ts";
+import { changeSignal } from "./hooks.ts";
+import { Requests, onlyReads } from "./requests.ts";
+import type { Recipes, SentRequest } from "./types.gen.ts";
 import { find, parse, type Element } from "./xml.ts";
 
 /** An answer's XML as nested values. Members that are lists have one `item` or `member` each. */
@@ -41,6 +43,9 @@ export class Failure extends Error {
 }
 
 export const hasCode = (e: unknown, ...codes: readonly string[]): boolean => e instanceof Failure && codes.includes(e.code);
+
+/** Reports whether a request failed because the user lacks a permission. */
+export const isDenial = (e: unknown): boolean => e instanceof Failure && (e.status === 403 || /^(AccessDenied|UnauthorizedOperation)/.test(e.code));
 
 /** Returns undefined if a request fails with one of the codes. Other failures are thrown. */
 export const ignoring = <T>(request: Promise<T>, ...codes: readonly string[]): Promise<T | undefined> =>
@@ -83,22 +88,49 @@ export const onSessionEnd = (f: () => void): void => {
   whenEnded = f;
 };
 
-/** A call that only reads can be repeated. */
-const asks = (init: RequestInit): boolean => (init.method ?? "GET") === "GET" || /^Action=(Describe|List|Get|ExportClientVpn)/.test(String(init.body));
+const [announce, useChanges] = changeSignal();
+export const requests = new Requests(() => location, announce);
+for (const gesture of ["click", "submit"]) addEventListener(gesture, () => requests.endAction(), true);
 
-/** Sends a request to the console's server. It throws a Failure unless the request succeeds. */
-export async function send(path: string, init: RequestInit, tries = 4): Promise<Response> {
-  let answer: Response;
-  try {
-    answer = await fetch(`/console/${path}`, { ...init, headers: { "X-Mica-Console": "1", ...init.headers } });
-  } catch {
-    if (tries <= 1 || !asks(init)) throw new Failure(words.failed.unreachable, "", 0, "");
-    await sleep(500); // the network changed, or the server starts again
-    return send(path, init, tries - 1);
-  }
+/** Draws a component again whenever the record of requests changes. */
+export function useRequests(): Requests {
+  useChanges();
+  return requests;
+}
+
+interface Init {
+  readonly method?: string;
+  readonly headers?: Readonly<Record<string, string>>;
+  readonly body?: string | URLSearchParams;
+}
+
+const formType = "application/x-www-form-urlencoded";
+
+const sentRequest = (path: string, { method = "GET", headers = {}, body = "" }: Init): SentRequest => ({
+  path, method: headers["X-Mica-Method"] ?? method, body: String(body),
+  content_type: body instanceof URLSearchParams ? formType : headers["Content-Type"] ?? "",
+  ...(headers["X-Amz-Target"] === undefined ? {} : { target: headers["X-Amz-Target"] }),
+});
+
+/** Sends a request to the console's server, and records it. It throws a Failure unless the request succeeds. */
+export async function send(path: string, init: Init): Promise<Response> {
+  const request = sentRequest(path, init), succeeded = requests.begin(request);
+  const answer = await fetchPatiently(path, init, onlyReads(request) ? 4 : 1);
   if (answer.status === 401 && path !== "session") whenEnded();
   if (!answer.ok) throw await failure(answer);
+
+  succeeded();
   return answer;
+}
+
+async function fetchPatiently(path: string, init: Init, tries: number): Promise<Response> {
+  try {
+    return await fetch(`/console/${path}`, { ...init, headers: { "X-Mica-Console": "1", ...init.headers } });
+  } catch {
+    if (tries <= 1) throw new Failure(words.failed.unreachable, "", 0, "");
+    await sleep(500); // the network changed, or the server starts again
+    return fetchPatiently(path, init, tries - 1);
+  }
 }
 
 /** Reads an error of an AWS service, or of the operator's API. */
@@ -115,37 +147,9 @@ export async function failure(answer: Response): Promise<Failure> {
   return new Failure(message, operatorCode ?? said("Code"), answer.status, said("RequestID") || said("RequestId"), operatorCode === null);
 }
 
-/** Quotes a text for a shell, if it needs that. */
-export const quoted = (s: string): string => (/^[\w@%+=:,./-]+$/.test(s) ? s : `'${s.replace(/'/g, "'\\''")}'`);
-
-/** A call that changed something, or the `mica` command that does what a request to the console's server did. */
-export type Done = { readonly region: string; readonly service: string; readonly body: URLSearchParams } | { readonly command: string };
-
-let whenDone = (_: readonly Done[]): void => {};
-export const onDone = (f: (calls: readonly Done[]) => void): void => {
-  whenDone = f;
-};
-
-let collected: Done[] | null = null;
-
-/** Reports a change, so that the page's foot shows its equivalent command. API calls report themselves. */
-export function done(d: Done): void {
-  if (collected === null) whenDone([d]);
-  else collected.push(d);
-}
-
-/** Runs f, and reports its calls together if it succeeds and `report` is true. */
-export async function asOneAction(f: () => Promise<unknown>, report = true): Promise<void> {
-  const calls: Done[] = (collected = []);
-  await f().finally(() => (collected = null));
-  if (report && calls.length > 0) whenDone(calls);
-}
-
 /** Calls an action of a service that speaks the query protocol. */
 async function query(region: string, service: string, version: string, action: string, params: Params): Promise<Node> {
-  const init = { method: "POST", body: form(action, version, params) };
-  const answer = await send(`api/${region}/${service}/`, init);
-  if (!asks(init)) done({ region, service, body: init.body });
+  const answer = await send(`api/${region}/${service}/`, { method: "POST", body: form(action, version, params) });
   return new Node(parse(await answer.text()));
 }
 
@@ -201,20 +205,13 @@ export async function json<T>(path: string, method = "GET", body?: unknown): Pro
   return (answer.status === 204 ? undefined : await answer.json()) as T;
 }
 
-/** Makes a change through the operator's API, and reports the `mica` command that does the same. */
-export async function operate<T = void>(command: string, method: string, path: string, body?: unknown): Promise<T> {
-  const result = await json<T>(`operator/${path}`, method, body);
-  done({ command: `mica ${command}` });
-  return result;
-}
-
 /** Posts a body as it is, and returns the answer's JSON. */
-export const postBody = async <T>(path: string, body: URLSearchParams | string, headers: HeadersInit = {}): Promise<T> =>
+export const postBody = async <T>(path: string, body: URLSearchParams | string, headers: Readonly<Record<string, string>> = {}): Promise<T> =>
   (await send(path, { method: "POST", body, headers })).json();
 
 /** Runs a recipe of internal/client/recipe on the server, which finishes or undoes it even if the page is closed. */
 export async function recipe<Name extends keyof Recipes>(region: string, name: Name, options: Partial<Recipes[Name]>): Promise<unknown> {
   const { result, calls } = await json<{ result: unknown; calls: string[] }>(`recipes/${name}/${region}`, "POST", options);
-  for (const call of calls) done({ region, service: "ec2", body: new URLSearchParams(call) });
+  for (const body of calls) requests.begin({ method: "POST", path: `api/${region}/ec2/`, content_type: formType, body })();
   return result;
 }

@@ -1,5 +1,5 @@
 /** The tags that make an instance expire or stop when idle, and the operator's limits on an account. The server validates them. */
-import { ec2, numbered, operate, quoted, type Params } from "./api.ts";
+import { ec2, json, numbered, type Params } from "./api.ts";
 import type { Instance } from "./cloud.ts";
 import type { RunLimits } from "./types.gen.ts";
 
@@ -49,8 +49,5 @@ export async function ownRunLimits(region: string): Promise<Required<RunLimits>>
   return { max_run_time: value(runTimeTag), idle_stop: value(idleTag) };
 }
 
-export const runLimitsCommand = (account: string, l: RunLimits): string =>
-  `account auto-stop ${quoted(account)} --max-run-time ${quoted(l.max_run_time || "none")} --idle-stop ${quoted(l.idle_stop || "none")}`;
-
 export const setRunLimits = (account: string, limits: RunLimits): Promise<void> =>
-  operate(runLimitsCommand(account, limits), "PUT", `accounts/${account}/run-limits`, limits);
+  json(`operator/accounts/${account}/run-limits`, "PUT", limits);

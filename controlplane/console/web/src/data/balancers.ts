@@ -2,7 +2,7 @@
 import type { Work } from "../parts/form.ts";
 import { net } from "../words/network.ts";
 import { balancing } from "../words/scaling.ts";
-import { done, elb, numbered, pages, target, type Node, type Params } from "./api.ts";
+import { elb, numbered, pages, target, type Node, type Params } from "./api.ts";
 import { cloud } from "./cloud.ts";
 import { randomHex, toBase64 } from "./encoding.ts";
 import { groupToOpen } from "./groups.ts";
@@ -96,7 +96,6 @@ export async function importCertificate(region: string, pem: string, key: string
   const body = { Certificate: toBase64(pem), PrivateKey: toBase64(key) };
   const { CertificateArn } = await target<{ CertificateArn: string }>(region, "acm", "CertificateManager.ImportCertificate", body);
   work.undo(CertificateArn, () => target(region, "acm", "CertificateManager.DeleteCertificate", { CertificateArn }));
-  done({ command: `aws acm import-certificate --region ${region} --certificate fileb://cert.pem --private-key fileb://key.pem` });
   return CertificateArn;
 }
 

@@ -1,8 +1,8 @@
 /** An account's own budgets, and the budgets that the operator sets. */
-import { done, json, jsonPages, operate, quoted, target } from "./api.ts";
+import { json, jsonPages, target } from "./api.ts";
 import { cloud } from "./cloud.ts";
 import type { Amount } from "./costs.ts";
-import type { AccountBudget, BudgetChange } from "./types.gen.ts";
+import type { BudgetChange } from "./types.gen.ts";
 
 /** The name under which an account sees the operator's budget. */
 export const operatorBudget = "operator-budget";
@@ -25,12 +25,7 @@ export interface Budget {
 const call = <T>(action: string, body: object): Promise<T> =>
   target<T>(cloud.firstRegion, "budgets", `AWSBudgetServiceGateway.${action}`, { AccountId: cloud.session?.account, ...body });
 
-/** Calls an action that changes a budget, and reports its equivalent command. */
-export async function changeBudget(action: string, body: object): Promise<void> {
-  await call(action, body);
-  const name = action.replace(/\B[A-Z]/g, "-$&").toLowerCase();
-  done({ command: `aws budgets ${name} --account-id ${cloud.session?.account} --cli-input-json ${quoted(JSON.stringify(body))}` });
-}
+export const changeBudget = (action: string, body: object): Promise<void> => call(action, body);
 
 const listAll = <T>(action: string, member: string): Promise<T[]> => jsonPages((more) => call(action, more), member);
 
@@ -48,9 +43,7 @@ export const alertText = (a: Alert): string =>
   `${a.NotificationType.toLowerCase()} ${signs[a.ComparisonOperator]} ${a.Threshold}${a.ThresholdType === "ABSOLUTE_VALUE" ? "" : "%"}`;
 
 export async function setAccountBudget(account: string, settings: BudgetChange): Promise<void> {
-  const b = await json<AccountBudget>(`operator/accounts/${account}/budget`, "PUT", settings);
-  const flags = `--period ${b.period} --from ${b.from} --to ${b.to ?? "never"} --notify-only=${!b.stops} --notify=${quoted(b.notify?.join(",") ?? "")}`;
-  done({ command: `mica budget set ${account} ${b.amount} ${flags}` });
+  await json(`operator/accounts/${account}/budget`, "PUT", settings);
 }
 
-export const removeAccountBudget = (account: string): Promise<void> => operate(`budget remove ${account}`, "DELETE", `accounts/${account}/budget`);
+export const removeAccountBudget = (account: string): Promise<void> => json(`operator/accounts/${account}/budget`, "DELETE");

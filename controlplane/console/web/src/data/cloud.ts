@@ -1,23 +1,29 @@
 /** What the pages know of the cloud, kept true by the stream of changes. */
 import { useEffect, useReducer } from "preact/hooks";
-import { ec2, filtered, json, sleep, type Node } from "./api.ts";
+import { ec2, filtered, json, requests, sleep, type Node } from "./api.ts";
 import { changeSignal } from "./hooks.ts";
+import { conditionOf, reasonOf, stateOf, type Condition, type State, type Trouble } from "./instance-state.ts";
+import { listTroubles } from "./status-checks.ts";
 import type { Fleet, Host, News, Session } from "./types.gen.ts";
-import { hasWords, natural, states } from "../words.ts";
+import { hasWords, natural } from "../words.ts";
 
-export type State = keyof typeof states;
+export type { State };
 
 export interface Instance {
   readonly id: string;
   readonly name: string;
   readonly state: State;
-  readonly why: string; // why it is not running, if that is not what was asked for
+  /** The code and the message of the state reason. */
+  readonly reasonCode: string;
+  readonly why: string;
   readonly address: string;
   /** The first IPv6 address of the primary interface, or empty. */
   readonly ipv6: string;
   readonly publicAddress: string;
   readonly region: string;
   readonly zone: string;
+  /** The ID of its Dedicated Host, or empty. */
+  readonly dedicatedHost: string;
   readonly type: string;
   readonly image: string;
   readonly key: string;
@@ -34,13 +40,6 @@ export interface Instance {
   readonly tags: Readonly<Record<string, string>>;
 }
 
-/** A stop that nobody asked for has a reason of the server's. */
-export function stateOf(name: string, reason: string): State {
-  if (name === "shutting-down") return "stopping";
-  if (name === "stopped" && reason.startsWith("Server.") && reason !== "Server.SpotInstanceShutdown") return "failed";
-  return name in states ? (name as State) : "pending";
-}
-
 function instanceOf(n: Node, region: string): Instance {
   const tags = n.tags();
   const id = n.text("instanceId");
@@ -48,11 +47,13 @@ function instanceOf(n: Node, region: string): Instance {
     id, region, tags,
     name: tags["Name"] ?? "",
     state: stateOf(n.text("instanceState", "name"), n.text("stateReason", "code")),
-    why: n.text("stateReason", "message").replace(/^(Server|Client)\.[A-Za-z]+: /, ""),
+    reasonCode: n.text("stateReason", "code"),
+    why: reasonOf(n.text("stateReason", "message")),
     address: n.text("privateIpAddress"),
     ipv6: n.text("ipv6Address"),
     publicAddress: n.text("ipAddress"),
     zone: n.text("placement", "availabilityZone"),
+    dedicatedHost: n.text("placement", "hostId"),
     type: n.text("instanceType"),
     image: n.text("imageId"),
     key: n.text("keyName"),
@@ -78,6 +79,8 @@ const [announce, useChanges] = changeSignal();
 export class Cloud {
   session: Session | null = null;
   instances = new Map<string, Instance>();
+  /** The failed status checks by instance. It is empty for a user who may not read them. */
+  troubles = new Map<string, Trouble>();
   /** A leader of an older release omits the newer members of a host. */
   hosts: readonly Host[] = [];
   hostNames = new Map<string, string>();
@@ -97,6 +100,7 @@ export class Cloud {
   refreshed = 0; // counts the changes that this page made
   private operatorLast = Promise.resolve();
   private operatorNext: Promise<void> | null = null;
+  private checksPlanned = false;
   private stream: EventSource | null = null;
 
   get regions(): readonly string[] {
@@ -131,6 +135,7 @@ export class Cloud {
     this.leave();
     this.session = null;
     this.instances = new Map();
+    this.troubles = new Map();
     this.hosts = [];
     this.hostNames = new Map();
     this.hostsKnown = false;
@@ -160,7 +165,8 @@ export class Cloud {
     await Promise.all(this.regions.map(async (region) => {
       let token = "";
       do {
-        const page = await ec2(region, "DescribeInstances", { MaxResults: token === "" ? firstPage : nextPages, NextToken: token || undefined });
+        const params = { MaxResults: token === "" ? firstPage : nextPages, NextToken: token || undefined };
+        const page = await requests.shared("listing of instances", () => ec2(region, "DescribeInstances", params));
         for (const r of page.list("reservationSet")) for (const i of r.list("instancesSet")) found.set(i.text("instanceId"), instanceOf(i, region));
         token = page.text("nextToken");
         if (!this.loaded) {
@@ -174,7 +180,22 @@ export class Cloud {
     this.loaded = true;
     this.failure = null;
     announce();
+    this.planChecks(0);
     await hosts;
+  }
+
+  /** Reads the status checks after a delay, unless that is planned already. A failure keeps the last result. */
+  private planChecks(delay: number): void {
+    if (this.checksPlanned) return;
+    this.checksPlanned = true;
+    const volumesOf = (id: string): string[] => this.instances.get(id)?.volumes.map((v) => v.id) ?? [];
+    void sleep(delay).then(async () => {
+      this.checksPlanned = false;
+      const found = await this.inAllRegions((region) => listTroubles(region, volumesOf));
+      if (found.length + this.troubles.size === 0) return;
+      this.troubles = new Map(found);
+      announce();
+    }).catch(() => {});
   }
 
   /** Lists the hosts and the fleet again. Calls during a listing share the next one. A failure goes to `operatorFailure`. */
@@ -263,6 +284,7 @@ export class Cloud {
       const news = JSON.parse(event.data) as News;
       this.heard = new Date();
       if (news.rest === true) this.rest++;
+      this.planChecks(2000);
       const again = news.many === true || news.instances !== undefined && this.failure !== null;
       const ask = again ? this.all() : news.instances !== undefined ? this.some(news.instances).catch((e: unknown) => this.fail(e)) : Promise.resolve();
       void ask.then(() => (news.rest === true ? this.operator() : undefined)).catch(() => {}).then(announce);
@@ -296,9 +318,11 @@ export function useCloud(): Cloud {
 
 export const hostName = (id: string): string => cloud.hostNames.get(id) ?? "";
 
+export const condition = (i: Instance): Condition => conditionOf(i, cloud.troubles.get(i.id));
+
 /** The text in which filters and search look for an instance. */
 export const searchTextOf = (i: Instance): string => [
-  hostName(cloud.hostOf.get(i.id) ?? ""), i.name, i.id, i.address, i.ipv6, i.publicAddress, states[i.state], i.zone, i.type, i.image, i.vpc, i.subnet,
+  hostName(cloud.hostOf.get(i.id) ?? ""), i.name, i.id, i.address, i.ipv6, i.publicAddress, condition(i).label, i.zone, i.type, i.image, i.vpc, i.subnet,
   ...i.groups, ...Object.entries(i.tags).map((tag) => tag.join("=")),
 ].join(" ");
 
@@ -309,4 +333,7 @@ export function matching(list: readonly Instance[], text: string): readonly Inst
 }
 
 const order: readonly State[] = ["failed", "pending", "moving", "stopping", "running", "stopped", "terminated"];
-export const byNeed = (a: Instance, b: Instance): number => order.indexOf(a.state) - order.indexOf(b.state) || natural(a.name || a.id, b.name || b.id);
+const need = (i: Instance): number => order.indexOf(condition(i).shape);
+
+/** Orders the instances that need attention first. */
+export const byNeed = (a: Instance, b: Instance): number => need(a) - need(b) || natural(a.name || a.id, b.name || b.id);

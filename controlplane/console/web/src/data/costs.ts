@@ -1,5 +1,5 @@
 /** Cost reports. They come from Cost Explorer, except that the operator's come from the route that also knows classes. */
-import { csv } from "../parts/sheet.tsx";
+import { csv } from "../parts/cell-values.ts";
 import { json, jsonPages, send, target } from "./api.ts";
 import { cloud } from "./cloud.ts";
 import type { UsageReport } from "./types.gen.ts";

@@ -1,5 +1,5 @@
 /** Host devices: those that are granted to this account, and the operator's inventory. */
-import { done, ec2, json, quoted } from "./api.ts";
+import { ec2, json } from "./api.ts";
 import type { Device } from "./types.gen.ts";
 
 /** The instance tag that names granted devices. */
@@ -20,12 +20,9 @@ export const listCandidates = async (host: string): Promise<Device[]> =>
   (await json<Device[]>(`operator/devices?${new URLSearchParams({ host })}`)).filter((d) => d.state === "candidate");
 
 export async function addDevice(host: string, device: string, settings: { class: string; account: string; no_wipe: boolean }): Promise<void> {
-  const d = await json<Device>(`operator/hosts/${host}/add-device`, "POST", { device, ...settings });
-  const flags = settings.account !== "" ? ` --account ${settings.account}` : settings.no_wipe ? " --no-wipe" : "";
-  done({ command: `mica host device add ${quoted(d.host_name)} --class ${settings.class} --${d.kind} ${quoted(d.id)}${flags}` });
+  await json(`operator/hosts/${host}/add-device`, "POST", { device, ...settings });
 }
 
 export async function changeDevice(d: Device, verb: "remove" | "disable" | "enable", wiped = false): Promise<void> {
   await json(`operator/hosts/${d.host}/${verb}-device`, "POST", { device: d.id, wiped });
-  done({ command: `mica host device ${verb === "remove" ? "rm" : verb} ${quoted(d.host_name)} ${quoted(d.id)}${wiped ? " --wiped" : ""}` });
 }

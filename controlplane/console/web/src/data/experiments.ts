@@ -1,7 +1,7 @@
 /** Calls of the Fault Injection Service. */
 import type { Work } from "../parts/form.ts";
 import { experimentWords as w } from "../words/experiments.ts";
-import { done, ignoring, jsonPages, postBody } from "./api.ts";
+import { ignoring, jsonPages, postBody } from "./api.ts";
 import { randomHex } from "./encoding.ts";
 import { callIAM, policyDocument } from "./iam.ts";
 
@@ -63,13 +63,11 @@ export const pageOf = (region: string, id: string): string => `/experiments/${re
 export async function startExperiment(region: string, template: string, preview: boolean): Promise<string> {
   const request = { clientToken: randomHex(16), experimentTemplateId: template, experimentOptions: { actionsMode: preview ? "skip-all" : "run-all" } };
   const { experiment } = await fis<{ experiment: Experiment }>(region, "POST", "experiments", request);
-  done({ command: `mica experiment start ${template} --region ${region}${preview ? " --preview" : ""}` });
   return pageOf(region, experiment.id);
 }
 
 export async function stopExperiment(region: string, id: string): Promise<void> {
   await fis(region, "DELETE", `experiments/${id}`);
-  done({ command: `mica experiment stop ${id} --region ${region}` });
 }
 
 /** `mica experiment create` uses the same role. */

@@ -1,5 +1,5 @@
 /** Calls of EFS. */
-import { done, send } from "./api.ts";
+import { send } from "./api.ts";
 import type { Tag, Tagged } from "./tags.ts";
 
 export interface FileSystem {
@@ -29,18 +29,12 @@ export const pageOf = (f: FileSystem): string => `/storage/${regionOf(f)}/${f.Fi
 export const sizeOf = (f: FileSystem): string => f.Tags.find((t) => t.Key === sizeTag)?.Value ?? defaultSize;
 export const asTagged = (f: FileSystem): Tagged[] => [{ region: regionOf(f), ResourceARN: f.FileSystemArn, Tags: f.Tags }];
 
-const call = (region: string, method: string, path: string, body?: object): Promise<Response> =>
+export const efs = (region: string, method: string, path: string, body?: object): Promise<Response> =>
   send(`api/${region}/elasticfilesystem/2015-02-01/${path}`, {
     method: "POST", body: body === undefined ? "" : JSON.stringify(body), headers: { "Content-Type": "application/json", "X-Mica-Method": method },
   });
 
-const get = async <T>(region: string, path: string): Promise<T> => (await call(region, "GET", path)).json();
-
-/** Makes a change, and reports the `aws efs` command that does the same. */
-export async function change(region: string, command: string, method: string, path: string, body?: object): Promise<void> {
-  await call(region, method, path, body);
-  done({ command: `aws efs ${command} --region ${region}` });
-}
+const get = async <T>(region: string, path: string): Promise<T> => (await efs(region, "GET", path)).json();
 
 export async function listFileSystems(region: string, query: Record<string, string> = {}): Promise<FileSystem[]> {
   const page = await get<{ FileSystems: FileSystem[]; NextMarker?: string }>(region, `file-systems?${new URLSearchParams(query)}`);

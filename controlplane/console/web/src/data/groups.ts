@@ -13,5 +13,3 @@ export function sharedWarning(group: string, i?: Instance): string {
   const others = membersOf(group).filter((m) => m.id !== i?.id).map((m) => m.name || m.id);
   return others.length === 0 ? "" : words.reach.shared(others, i !== undefined);
 }
-
-export const groupDescription = "Created by the launch form";

@@ -2,7 +2,7 @@
 import type { Work } from "../parts/form.ts";
 import { states } from "../words.ts";
 import { settingWords } from "../words/instance-settings.ts";
-import { done, ec2, filtered, hasCode, iam, messageOf, pages, sleep, type Node, type Params } from "./api.ts";
+import { ec2, filtered, hasCode, iam, messageOf, pages, sleep, type Node, type Params } from "./api.ts";
 import { cloud, type Instance, type State } from "./cloud.ts";
 import { fromBase64 } from "./encoding.ts";
 
@@ -94,7 +94,6 @@ export async function modifyStopped(i: Instance, work: Work, next: Params, previ
   work.progress(w.stopping);
   await ec2(i.region, "StopInstances", ids);
   await settle(i.id, "stopped", "failed");
-  done({ command: `aws ec2 wait instance-stopped --instance-ids ${i.id}` });
   let changed = false;
   try {
     await modify(next);

@@ -4,12 +4,12 @@ import { launchWords as w } from "../words/launch.ts";
 import { ec2, filtered, messageOf } from "./api.ts";
 import { autoStopOf, noAutoStop, type AutoStop } from "./auto-stop.ts";
 import { cloud, type Instance } from "./cloud.ts";
-import { groupDescription } from "./groups.ts";
 import { describeInstance, profileIn, userDataOf } from "./instance-settings.ts";
 import { anywhere, offerOf, type Group, type Offer } from "./launch-offer.ts";
 import { namesOf, numberingOf } from "./numbering.ts";
 import { portSpec } from "./ports.ts";
 import { defaultSize, typedSize, type TypedSize } from "./sizes.ts";
+import { groupDescription } from "./tools.ts";
 
 /** The values of `Draft.key` for a key pair that does not exist yet. */
 export const newKey = "\0new", pastedKey = "\0pasted";

@@ -6,7 +6,6 @@ import { autoStopTags } from "./auto-stop.ts";
 import { cloud } from "./cloud.ts";
 import { devicesTag } from "./devices.ts";
 import { randomHex, toBase64 } from "./encoding.ts";
-import { groupDescription } from "./groups.ts";
 import { pastedSuffix } from "./key.ts";
 import { createKeyPair, importKeyPair } from "./keypairs.ts";
 import { deviceIndex, lanInterfaces, type LANOrder } from "./lans.ts";
@@ -15,7 +14,7 @@ import { anywhere, type Offer, type Subnet } from "./launch-offer.ts";
 import { namesOf, numberingOf } from "./numbering.ts";
 import { parsePorts, portSpec, sshPort } from "./ports.ts";
 import { sizeFor, type Needs, type Size } from "./sizes.ts";
-import { tagsOf, type Order } from "./tools.ts";
+import { groupDescription, tagsOf, type Order } from "./tools.ts";
 import type { Launched, Recipes } from "./types.gen.ts";
 
 /** Adds a number to a name that is taken. */

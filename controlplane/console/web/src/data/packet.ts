@@ -1,6 +1,6 @@
 /** A packet's way, by EC2's reachability analysis. */
-import { asOneAction, done, ec2, filtered, quoted, sleep, type Node } from "./api.ts";
-import { cloud, type Instance } from "./cloud.ts";
+import { ec2, filtered, sleep, type Node } from "./api.ts";
+import { type Instance } from "./cloud.ts";
 import { randomHex } from "./encoding.ts";
 import { groupToOpen } from "./groups.ts";
 import { words } from "../words.ts";
@@ -48,28 +48,7 @@ function hopOf(h: Node, first: boolean, called: (id: string) => string): Hop {
 /** A packet to test. `source` and `destination` are IDs, and `port` is empty for ICMP. */
 interface Probe { readonly region: string; readonly source: string; readonly destination: string; readonly protocol: string; readonly port: string }
 
-/** The commands that run the same analysis and print its result. */
-function commandFor(p: Probe): string {
-  const aws = cloud.regions.length > 1 ? `aws ec2 --region ${p.region}` : "aws ec2";
-  const packet = `--protocol ${quoted(p.protocol)}${p.port === "" ? "" : ` --destination-port ${quoted(p.port)}`}`;
-  const create = `${aws} create-network-insights-path --source ${p.source} --destination ${p.destination} ${packet}`;
-  return [
-    `id=$(${create} --query NetworkInsightsPath.NetworkInsightsPathId --output text)`,
-    `${aws} start-network-insights-analysis --network-insights-path-id "$id"`,
-    `${aws} describe-network-insights-analyses --network-insights-path-id "$id"`,
-  ].join("\n");
-}
-
-/** Tests a packet. The page's foot shows the commands of the analysis, not those that clean up after it. */
-export async function tryPacket(p: Probe, called: (id: string) => string): Promise<Way> {
-  let way!: Way;
-  await asOneAction(async () => (way = await analyze(p, called)), false);
-  done({ command: commandFor(p) });
-  return way;
-}
-
-/** Runs the analysis, and leaves nothing behind. */
-async function analyze({ region, source, destination, protocol, port }: Probe, called: (id: string) => string): Promise<Way> {
+export async function tryPacket({ region, source, destination, protocol, port }: Probe, called: (id: string) => string): Promise<Way> {
   const path = (await ec2(region, "CreateNetworkInsightsPath", { Source: source, Destination: destination, Protocol: protocol, DestinationPort: port || undefined, ClientToken: randomHex(16) })).text("networkInsightsPath", "networkInsightsPathId");
   let analysis = "";
   try {

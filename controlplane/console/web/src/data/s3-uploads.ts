@@ -70,7 +70,7 @@ export class ObjectUpload {
       this.sent = before + e.loaded;
       changed();
     };
-    await sendFile(request, s3Path(this.path, query), data, w.uploadBroke, "PUT");
+    await sendFile(request, s3Path(this.path, query), data, this.file.webkitRelativePath || this.file.name, w.uploadBroke, "PUT");
     return request.getResponseHeader("ETag") ?? "";
   }
 }

@@ -1,5 +1,5 @@
 /** Calls of S3. A path is BUCKET or BUCKET/KEY. */
-import { Failure, Node, done, json, pages, quoted, send } from "./api.ts";
+import { Failure, Node, json, pages, send } from "./api.ts";
 import { cloud } from "./cloud.ts";
 import { element, type Members } from "./xml-request.ts";
 import { parse } from "./xml.ts";
@@ -23,10 +23,6 @@ export async function s3(...request: Parameters<typeof s3Text>): Promise<Node> {
   return node;
 }
 
-/** Reports the equivalent command of a change. */
-export const report = (action: string, options: Query): void =>
-  done({ command: `aws s3api ${action} ${Object.entries(options).map(([name, value]) => `--${name}=${quoted(value)}`).join(" ")}` });
-
 export const listBuckets = (): Promise<Node[]> => pages((more) => s3("GET", "", more as Query), "Buckets", "continuation-token", "ContinuationToken");
 
 /** Returns the text of a bucket's setting, or "" if the bucket does not have the setting. */
@@ -43,12 +39,9 @@ export const putSetting = (bucket: string, name: string, root: string, members: 
 export interface Stored { readonly bucket: string; readonly key: string; readonly version: string }
 
 const pathOf = (o: Stored): string => `${o.bucket}/${o.key}`;
-const versionOf = (o: Stored, name = "versionId"): Query => (o.version === "" ? {} : { [name]: o.version });
+const versionOf = (o: Stored): Query => (o.version === "" ? {} : { versionId: o.version });
 
-export async function deleteObject(o: Stored): Promise<void> {
-  await s3("DELETE", pathOf(o), versionOf(o));
-  report("delete-object", { bucket: o.bucket, key: o.key, ...versionOf(o, "version-id") });
-}
+export const deleteObject = (o: Stored): Promise<Node> => s3("DELETE", pathOf(o), versionOf(o));
 
 /** Throws if the user cannot read an object. Only the response to a GET has the reason. */
 async function checkReadable(o: Stored): Promise<void> {

@@ -1,5 +1,5 @@
 /** Calls of Secrets Manager. */
-import { done, jsonPages, quoted, target } from "./api.ts";
+import { jsonPages, target } from "./api.ts";
 import type { Tag } from "./tags.ts";
 
 /** Times are seconds since 1970. */
@@ -23,23 +23,9 @@ export const ask = <T>(s: Secret, action: string, body: object = {}): Promise<T>
 export const regionOf = (s: Secret): string => s.ARN.split(":")[3] ?? "";
 export const pageOf = (s: Secret): string => `/secrets/${regionOf(s)}?name=${encodeURIComponent(s.Name)}`;
 
-const dashed = (name: string): string => name.replace(/\B[A-Z]/g, "-$&").toLowerCase();
-
 type Members = Readonly<Record<string, string | number | boolean | undefined>>;
 
-function option([name, value]: [string, Members[string]]): string {
-  if (value === undefined) return "";
-  if (typeof value === "boolean") return ` --${value ? "" : "no-"}${dashed(name)}`;
-  return ` --${dashed(name)} ${name === "SecretString" ? "file://secret.txt" : quoted(String(value))}`;
-}
-
-/** Calls an action that changes something, and reports its equivalent command without the secret value. */
-export async function write(region: string, action: string, body: Members): Promise<void> {
-  await secrets(region, action, body);
-  done({ command: `aws secretsmanager ${dashed(action)} --region ${region}${Object.entries(body).map(option).join("")}` });
-}
-
-export const change = (s: Secret, action: string, body: Members = {}): Promise<void> => write(regionOf(s), action, { SecretId: s.Name, ...body });
+export const change = (s: Secret, action: string, body: Members = {}): Promise<void> => secrets(regionOf(s), action, { SecretId: s.Name, ...body });
 
 export const listSecrets = (region: string): Promise<Secret[]> =>
   jsonPages((more) => secrets(region, "ListSecrets", { IncludePlannedDeletion: true, SortBy: "name", ...more }), "SecretList");

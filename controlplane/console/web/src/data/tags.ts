@@ -1,5 +1,5 @@
 /** Calls of the Resource Groups Tagging API. */
-import { done, jsonPages, quoted, target } from "./api.ts";
+import { jsonPages, target } from "./api.ts";
 
 export interface Tag { readonly Key: string; readonly Value: string }
 export interface Tagged { readonly region: string; readonly ResourceARN: string; readonly Tags: readonly Tag[] }
@@ -21,7 +21,7 @@ export async function findTagged(regions: readonly string[], key: string, value:
 const batch = 20;
 
 /** Changes all resources that it can, and then throws an error that names the others. */
-async function changeAll(resources: readonly Tagged[], verb: "Tag" | "Untag", body: object, options: string): Promise<void> {
+async function changeAll(resources: readonly Tagged[], verb: "Tag" | "Untag", body: object): Promise<void> {
   const failed: string[] = [];
   for (const region of new Set(resources.map((r) => r.region))) {
     const arns = resources.filter((r) => r.region === region).map((r) => r.ResourceARN);
@@ -29,7 +29,6 @@ async function changeAll(resources: readonly Tagged[], verb: "Tag" | "Untag", bo
       const ResourceARNList = arns.splice(0, batch);
       const answer = await tagging<{ FailedResourcesMap: Record<string, { ErrorMessage: string }> }>(region, `${verb}Resources`, { ResourceARNList, ...body });
       failed.push(...Object.entries(answer.FailedResourcesMap).map(([arn, f]) => `${arn}: ${f.ErrorMessage}`));
-      done({ command: `aws resourcegroupstaggingapi ${verb.toLowerCase()}-resources --region ${region} ${options} --resource-arn-list ${ResourceARNList.map(quoted).join(" ")}` });
     }
   }
   if (failed.length > 0) throw new Error(failed.join("\n"));
@@ -37,8 +36,8 @@ async function changeAll(resources: readonly Tagged[], verb: "Tag" | "Untag", bo
 
 export function setTag(resources: readonly Tagged[], key: string, value: string): Promise<void> {
   const Tags = { [key]: value };
-  return changeAll(resources, "Tag", { Tags }, `--tags ${quoted(JSON.stringify(Tags))}`);
+  return changeAll(resources, "Tag", { Tags });
 }
 
 export const removeTags = (resources: readonly Tagged[], TagKeys: readonly string[]): Promise<void> =>
-  changeAll(resources, "Untag", { TagKeys }, `--tag-keys ${TagKeys.map(quoted).join(" ")}`);
+  changeAll(resources, "Untag", { TagKeys });

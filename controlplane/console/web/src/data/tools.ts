@@ -1,9 +1,11 @@
 /** A launch as the tools write it. */
-import { quoted } from "./api.ts";
-import { groupDescription } from "./groups.ts";
 import type { LANOrder } from "./lans.ts";
 import type { Numbering } from "./numbering.ts";
 import { portText, type Ports } from "./ports.ts";
+import { quoted, sh } from "./shell.ts";
+
+/** The description of the security group that a launch creates. */
+export const groupDescription = "Created by the launch form";
 
 export interface Order {
   readonly image: string;
@@ -43,11 +45,11 @@ const ipv6Permissions = (p: Ports): string =>
   JSON.stringify([{ IpProtocol: p.protocol, FromPort: p.from, ToPort: p.to, Ipv6Ranges: [{ CidrIpv6: "::/0" }] }]);
 
 const shellGroup = ({ newGroup: g }: Order): string => (g === null ? "" : lines("", [
-  `group=$(aws ec2 create-security-group \\\n  --group-name ${g.name} \\\n  --description ${quoted(groupDescription)} \\\n  `,
-  g.vpc !== "" && `--vpc-id ${g.vpc} \\\n  `, "--query GroupId --output text)\n",
+  sh`group=$(aws ec2 create-security-group \\\n  --group-name ${g.name} \\\n  --description ${groupDescription} \\\n  `,
+  g.vpc !== "" && sh`--vpc-id ${g.vpc} \\\n  `, "--query GroupId --output text)\n",
   ...g.ports.map((p) => g.ipv6Only
-    ? `aws ec2 authorize-security-group-ingress \\\n  --group-id "$group" \\\n  --ip-permissions '${ipv6Permissions(p)}'\n`
-    : `aws ec2 authorize-security-group-ingress \\\n  --group-id "$group" --protocol ${p.protocol} \\\n  --port ${portText(p)} --cidr 0.0.0.0/0\n`),
+    ? sh`aws ec2 authorize-security-group-ingress \\\n  --group-id "$group" \\\n  --ip-permissions ${ipv6Permissions(p)}\n`
+    : sh`aws ec2 authorize-security-group-ingress \\\n  --group-id "$group" --protocol ${p.protocol} \\\n  --port ${portText(p)} --cidr 0.0.0.0/0\n`),
 ]));
 
 const hclAnywhere = (ipv6: boolean): string => (ipv6 ? 'ipv6_cidr_blocks = ["::/0"]' : 'cidr_blocks = ["0.0.0.0/0"]');
@@ -77,8 +79,8 @@ function interfaces(lan: LANOrder, primary: Members, write: (members: Members, i
 }
 
 const shellInterfaces = (o: Order, lan: LANOrder): string => interfaces(
-  lan, [o.subnet !== "" && `SubnetId=${o.subnet}`, hasGroups(o) && `Groups=${groupIDs(o, '"$group"', quoted).join(",")}`],
-  (members, index, subnet) => lines(",", [`DeviceIndex=${index}`, subnet !== "" && `SubnetId=${subnet}`, ...members]),
+  lan, [o.subnet !== "" && sh`SubnetId=${o.subnet}`, hasGroups(o) && `Groups=${groupIDs(o, '"$group"', quoted).join(",")}`],
+  (members, index, subnet) => lines(",", [`DeviceIndex=${index}`, subnet !== "" && sh`SubnetId=${subnet}`, ...members]),
 ).join(" \\\n    ");
 
 const pyInterfaces = (o: Order, lan: LANOrder): string => interfaces(
@@ -94,17 +96,17 @@ const hclTemplate = (o: Order): string => (o.lan === null ? "" : `resource "aws_
 
 function shellLaunch(o: Order): string {
   const run = lines(" \\\n  ", [
-    "aws ec2 run-instances", `--image-id ${o.image}`, `--instance-type ${o.type}`,
-    o.count > 1 && `--count ${o.count}`,
-    o.key !== "" && `--key-name ${quoted(o.key)}`,
-    o.lan !== null && `--network-interfaces ${shellInterfaces(o, o.lan)}`,
-    o.lan === null && o.subnet !== "" && `--subnet-id ${o.subnet}`,
-    o.ipv6Count !== null && `--ipv6-address-count ${o.ipv6Count}`,
-    o.lan === null && hasGroups(o) && `--security-group-ids ${groupIDs(o, '"$group"', quoted).join(" ")}`,
-    o.profile !== "" && `--iam-instance-profile ${quoted(py({ Name: o.profile }))}`,
-    o.root.size > 0 && `--block-device-mappings ${quoted(disks(o))}`,
-    o.data !== "" && `--user-data ${quoted(o.data)}`,
-    tagsOf(o).length > 0 && `--tag-specifications ${quoted(tags(o))}`,
+    "aws ec2 run-instances", sh`--image-id ${o.image}`, sh`--instance-type ${o.type}`,
+    o.count > 1 && sh`--count ${o.count}`,
+    o.key !== "" && sh`--key-name ${o.key}`,
+    o.lan !== null && "--network-interfaces " + shellInterfaces(o, o.lan),
+    o.lan === null && o.subnet !== "" && sh`--subnet-id ${o.subnet}`,
+    o.ipv6Count !== null && sh`--ipv6-address-count ${o.ipv6Count}`,
+    o.lan === null && hasGroups(o) && ["--security-group-ids", ...groupIDs(o, '"$group"', quoted)].join(" "),
+    o.profile !== "" && sh`--iam-instance-profile ${py({ Name: o.profile })}`,
+    o.root.size > 0 && sh`--block-device-mappings ${disks(o)}`,
+    o.data !== "" && sh`--user-data ${o.data}`,
+    tagsOf(o).length > 0 && sh`--tag-specifications ${tags(o)}`,
     o.numbering !== null && "--query 'Instances[].InstanceId' --output text",
   ]);
   if (o.numbering === null) return run;

@@ -41,7 +41,7 @@ export async function startUpload(region: string, file: File, image: Record<"Nam
     upload.sent = e.loaded;
     changed();
   };
-  sendFile(request, path, file, imageWords.uploadBroke).then(() => {
+  sendFile(request, path, file, file.name, imageWords.uploadBroke).then(() => {
     task = new Node(parse(request.responseText)).text("importTaskId");
     uploads.delete(upload);
     changed();

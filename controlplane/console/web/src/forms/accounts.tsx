@@ -4,9 +4,9 @@ import { createAccounts, listQuotas, parseNames, setQuotas, unlimited, type Limi
 import { cloud } from "../data/cloud.ts";
 import { save } from "../data/key.ts";
 import type { AccountUsage, NewAccount } from "../data/types.gen.ts";
+import { csv } from "../parts/cell-values.ts";
 import type { Form, FormField, Values } from "../parts/form.ts";
 import { Copy, ErrorMessage } from "../parts/parts.tsx";
-import { csv } from "../parts/sheet.tsx";
 import { words } from "../words.ts";
 import { accountWords as w } from "../words/accounts.ts";
 import { enteredRunLimits, runLimitFields } from "./auto-stop.ts";

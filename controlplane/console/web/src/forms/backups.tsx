@@ -1,6 +1,6 @@
 /** Forms that schedule backups and restore from them. */
 import type { VNode } from "preact";
-import { done, json, operate, quoted } from "../data/api.ts";
+import { json } from "../data/api.ts";
 import { save } from "../data/key.ts";
 import type { BackupRestored, BackupStatus } from "../data/types.gen.ts";
 import type { Form } from "../parts/form.ts";
@@ -41,7 +41,6 @@ export const scheduleForm = (now: BackupStatus): Form => ({
     work.progress(w.checking);
     // An empty place keeps the present location, which may be a bucket.
     const { key } = await json<{ key: string }>("operator/backups/schedule", "PUT", { ...settings, place: place === now.place ? "" : place });
-    done({ command: `mica backup on ${quoted(place)} --every ${settings.hours} --at ${settings.at} --keep ${settings.keep}` });
     if (key !== "") work.show(<Key text={key} />);
   },
 });
@@ -50,7 +49,7 @@ export const turnOffForm: Form = {
   action: w.turnOff,
   text: w.turnsOff,
   danger: true,
-  run: () => operate("backup off", "DELETE", "backups"),
+  run: () => json("operator/backups", "DELETE"),
 };
 
 const restoredLines = (r: BackupRestored, inPlace: boolean): string[] => [
@@ -69,7 +68,6 @@ export function restoreForm(backup: string, item: { id: string; name: string; ac
     run: async (_, work) => {
       work.progress(w.restoring);
       const restored = await json<BackupRestored>("operator/backups/restore", "POST", { id: item.id, from: backup, in_place: inPlace });
-      done({ command: `mica backup restore-${kind.replace(" ", "-")} ${item.id} --from ${backup}${inPlace ? " --in-place" : ""}` });
       work.show(restoredLines(restored, inPlace).map((line) => <p key={line}>{line}</p>));
     },
   };

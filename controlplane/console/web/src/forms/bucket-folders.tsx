@@ -1,18 +1,15 @@
 /** Forms that measure and delete a folder, or all of a bucket. */
 import type { VNode } from "preact";
-import { done, messageOf, quoted } from "../data/api.ts";
+import { messageOf } from "../data/api.ts";
 import { Deletion, measure, type Folder } from "../data/s3-folders.ts";
 import type { Form, Work } from "../parts/form.ts";
 import { bucketWords as w, visible } from "../words/buckets.ts";
-
-const urlOf = (f: Folder): string => quoted(`s3://${f.bucket}/${f.prefix}`);
 
 export const calculateSize = (folder: Folder): Form => ({
   action: w.calculate, text: w.calculateHelp(`${folder.bucket}/${folder.prefix}`),
   run: async (_, work) => {
     const stop = work.stoppable();
     const totals = await measure(folder, stop, (t) => work.progress(w.total(t.objects + t.noncurrent, t.bytes + t.noncurrentBytes)));
-    done({ command: `aws s3 ls --recursive --summarize ${urlOf(folder)}` });
     work.show(
       <>
         {stop.aborted && <p>{w.calculationStopped}</p>}
@@ -48,7 +45,6 @@ async function deleteAll(folder: Folder, work: Work): Promise<void> {
     throw new Error(w.deletionFailed(messageOf(e), w.deleted(deletion.deleted, deletion.refused)));
   });
 
-  if (!folder.versions) done({ command: `aws s3 rm --recursive ${urlOf(folder)}` }); // no single command deletes versions
   work.show(<Outcome of={deletion} stopped={stop.aborted} />);
 }
 

@@ -1,6 +1,6 @@
 /** Forms that change a bucket's settings. S3 replaces all rules or tags at once, so each change reads them again first. */
 import type { Node } from "../data/api.ts";
-import { putSetting, report, s3, setting, settingText } from "../data/s3.ts";
+import { putSetting, s3, setting, settingText } from "../data/s3.ts";
 import { membersOf, type Members } from "../data/xml-request.ts";
 import { choicesOf, labelled, type Form, type FormField } from "../parts/form.ts";
 import { bucketWords as w } from "../words/buckets.ts";
@@ -11,7 +11,6 @@ export const editVersioning = (bucket: string): Form => ({
   fields: [{ kind: "select", name: "status", label: w.versioning, choices: choicesOf(["Enabled", "Suspended"]) }],
   run: async (v) => {
     await putSetting(bucket, "versioning", "VersioningConfiguration", { Status: v.text("status") });
-    report("put-bucket-versioning", { bucket, "versioning-configuration": `Status=${v.text("status")}` });
   },
 });
 
@@ -23,7 +22,6 @@ export async function editBlock(bucket: string): Promise<Form> {
     run: async (v) => {
       const block = Object.fromEntries(Object.keys(w.blocks).map((name) => [name, v.checked(name)]));
       await putSetting(bucket, "publicAccessBlock", "PublicAccessBlockConfiguration", block);
-      report("put-public-access-block", { bucket, "public-access-block-configuration": JSON.stringify(block) });
     },
   };
 }
@@ -34,8 +32,6 @@ export const editPolicy = async (bucket: string): Promise<Form> => ({
   run: async (v) => {
     const policy = v.text("policy");
     await s3(policy === "" ? "DELETE" : "PUT", bucket, { policy: "" }, policy, "application/json");
-    if (policy === "") report("delete-bucket-policy", { bucket });
-    else report("put-bucket-policy", { bucket, policy });
   },
 });
 
@@ -51,7 +47,7 @@ export async function editEncryption(bucket: string): Promise<Form> {
       },
     ],
     run: async (v) => {
-      if (v.text("algorithm") === "") return s3("DELETE", bucket, { encryption: "" }).then(() => report("delete-bucket-encryption", { bucket }));
+      if (v.text("algorithm") === "") return s3("DELETE", bucket, { encryption: "" });
 
       // The form does not show the rule's other members, so it keeps them.
       const blocked = old.list("BlockedEncryptionTypes").map((type) => type.text());
@@ -59,24 +55,22 @@ export async function editEncryption(bucket: string): Promise<Form> {
         ApplyServerSideEncryptionByDefault: { SSEAlgorithm: v.text("algorithm"), KMSMasterKeyID: v.text("key") || undefined },
         BucketKeyEnabled: old.text("BucketKeyEnabled") === "true", BlockedEncryptionTypes: blocked.length > 0 ? { EncryptionType: blocked } : undefined,
       };
-      await putSetting(bucket, "encryption", "ServerSideEncryptionConfiguration", { Rule });
-      report("put-bucket-encryption", { bucket, "server-side-encryption-configuration": JSON.stringify({ Rules: [Rule] }) });
+      return putSetting(bucket, "encryption", "ServerSideEncryptionConfiguration", { Rule });
     },
   };
 }
 
 export const rulesOf = async (bucket: string): Promise<Node[]> => (await setting(bucket, "lifecycle")).all("Rule");
 
-async function putRules(bucket: string, Rule: readonly Members[]): Promise<void> {
-  if (Rule.length === 0) return s3("DELETE", bucket, { lifecycle: "" }).then(() => report("delete-bucket-lifecycle", { bucket }));
-  await putSetting(bucket, "lifecycle", "LifecycleConfiguration", { Rule });
-  report("put-bucket-lifecycle-configuration", { bucket, "lifecycle-configuration": "file://rules.json" });
+async function putRules(bucket: string, Rule: readonly Members[]): Promise<Node> {
+  if (Rule.length === 0) return s3("DELETE", bucket, { lifecycle: "" });
+  return putSetting(bucket, "lifecycle", "LifecycleConfiguration", { Rule });
 }
 
-export const deleteRule = async (bucket: string, id: string): Promise<void> =>
+export const deleteRule = async (bucket: string, id: string): Promise<Node> =>
   putRules(bucket, (await rulesOf(bucket)).filter((r) => r.text("ID") !== id).map(membersOf));
 
-export const setRuleStatus = async (bucket: string, id: string, Status: string): Promise<void> =>
+export const setRuleStatus = async (bucket: string, id: string, Status: string): Promise<Node> =>
   putRules(bucket, (await rulesOf(bucket)).map((r) => (r.text("ID") === id ? { ...membersOf(r), Status } : membersOf(r))));
 
 const daysField = (name: string, label: string): FormField => ({ kind: "number", name, label, min: 1, optional: true });
@@ -100,11 +94,10 @@ export const tagsOf = async (bucket: string): Promise<{ Key: string; Value: stri
   (await setting(bucket, "tagging")).list("TagSet").map((t) => ({ Key: t.text("Key"), Value: t.text("Value") }));
 
 /** A null value deletes the tag. */
-export async function changeTag(bucket: string, Key: string, Value: string | null): Promise<void> {
+export async function changeTag(bucket: string, Key: string, Value: string | null): Promise<Node> {
   const tags = [...(await tagsOf(bucket)).filter((t) => t.Key !== Key), ...(Value === null ? [] : [{ Key, Value }])];
-  if (tags.length === 0) return s3("DELETE", bucket, { tagging: "" }).then(() => report("delete-bucket-tagging", { bucket }));
-  await putSetting(bucket, "tagging", "Tagging", { TagSet: { Tag: tags } });
-  report("put-bucket-tagging", { bucket, tagging: JSON.stringify({ TagSet: tags }) });
+  if (tags.length === 0) return s3("DELETE", bucket, { tagging: "" });
+  return putSetting(bucket, "tagging", "Tagging", { TagSet: { Tag: tags } });
 }
 
 export const setTag = (bucket: string): Form => ({

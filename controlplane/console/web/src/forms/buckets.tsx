@@ -1,7 +1,6 @@
 /** Forms that create a bucket, and upload and share objects. */
-import { done, quoted } from "../data/api.ts";
 import { ObjectUpload } from "../data/s3-uploads.ts";
-import { report, s3, shareLink, type Stored } from "../data/s3.ts";
+import { s3, shareLink, type Stored } from "../data/s3.ts";
 import { element } from "../data/xml-request.ts";
 import type { Form, FormField, Values } from "../parts/form.ts";
 import { Copy } from "../parts/parts.tsx";
@@ -14,7 +13,6 @@ export const createBucket: Form = {
     const bucket = v.text("name");
     if (!/^[^/]+$/.test(bucket)) throw new Error(w.nameHelp); // with a slash, the request would write an object
     await s3("PUT", bucket, {}, element("CreateBucketConfiguration", { LocationConstraint: v.region }));
-    report("create-bucket", { bucket, "create-bucket-configuration": `LocationConstraint=${v.region}` });
   },
 };
 
@@ -25,11 +23,7 @@ export const uploadFiles = (bucket: string, folder: string): Form => ({
   action: w.upload, text: w.uploadHelp,
   fields: [{ kind: "file", name: "files", label: w.files, multiple: true }, folderField(folder)],
   run: async (v) => {
-    for (const file of v.files("files")) {
-      const key = keyIn(v, file.name);
-      new ObjectUpload(`${bucket}/${key}`, file).start();
-      report("put-object", { bucket, key, body: file.name });
-    }
+    for (const file of v.files("files")) new ObjectUpload(`${bucket}/${keyIn(v, file.name)}`, file).start();
   },
 });
 
@@ -37,9 +31,7 @@ export const uploadFolder = (bucket: string, folder: string): Form => ({
   action: w.uploadFolder, text: w.uploadHelp,
   fields: [{ kind: "file", name: "files", label: w.localFolder, help: w.localFolderHelp, multiple: true, directory: true }, folderField(folder)],
   run: async (v) => {
-    const files = v.files("files"), name = files[0]?.webkitRelativePath.split("/")[0] ?? "";
-    for (const file of files) new ObjectUpload(`${bucket}/${keyIn(v, file.webkitRelativePath)}`, file).start();
-    done({ command: `aws s3 cp --recursive ${quoted(name)} ${quoted(`s3://${bucket}/${keyIn(v, name)}/`)}` });
+    for (const file of v.files("files")) new ObjectUpload(`${bucket}/${keyIn(v, file.webkitRelativePath)}`, file).start();
   },
 });
 

@@ -1,5 +1,4 @@
 /** Forms that request a certificate and validate its names. */
-import { done, quoted } from "../data/api.ts";
 import { acm, createValidationRecords, describeCertificate } from "../data/certificates.ts";
 import { labelled, type Form } from "../parts/form.ts";
 import { Condition } from "../parts/mark.tsx";
@@ -14,8 +13,6 @@ export const requestCertificateForm: Form = {
   run: async (v) => {
     const [DomainName = "", ...others] = v.text("names").split(/[\s,]+/).filter((name) => name !== ""), KeyAlgorithm = v.text("key");
     await acm(v.region, "RequestCertificate", { DomainName, SubjectAlternativeNames: others.length > 0 ? others : undefined, KeyAlgorithm, ValidationMethod: "DNS" });
-    const more = others.length > 0 ? ` --subject-alternative-names ${others.map(quoted).join(" ")}` : "";
-    done({ command: `aws acm request-certificate --region ${v.region} --validation-method DNS --key-algorithm ${KeyAlgorithm} --domain-name ${quoted(DomainName)}${more}` });
   },
 };
 

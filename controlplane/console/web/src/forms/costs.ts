@@ -1,6 +1,5 @@
 /** Forms for budgets and cost allocation tags. */
 import { listUsage } from "../data/accounts.ts";
-import { done, quoted } from "../data/api.ts";
 import { alertText, changeBudget, setAccountBudget, type Alert, type Budget } from "../data/budgets.ts";
 import { activeTags, costExplorer, monthForecast } from "../data/costs.ts";
 import { topicName, topicsIn } from "../data/topics.ts";
@@ -106,7 +105,6 @@ export async function allocationTags(): Promise<Form> {
       const changes = [...new Set([...active, ...wanted])].map((TagKey) => ({ TagKey, Status: wanted.includes(TagKey) ? "Active" : "Inactive" }));
       if (changes.length === 0) return;
       await costExplorer("UpdateCostAllocationTagsStatus", { CostAllocationTagsStatus: changes });
-      done({ command: `aws ce update-cost-allocation-tags-status --cost-allocation-tags-status ${quoted(JSON.stringify(changes))}` });
     },
   };
 }

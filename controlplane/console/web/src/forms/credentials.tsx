@@ -2,6 +2,7 @@
 import type { VNode } from "preact";
 import { cloud } from "../data/cloud.ts";
 import { callIAM } from "../data/iam.ts";
+import { sh } from "../data/shell.ts";
 import type { Form, FormField, Values } from "../parts/form.ts";
 import { Command, Copy } from "../parts/parts.tsx";
 import { accessKeys, passwords as w } from "../words/access.ts";
@@ -61,7 +62,7 @@ export const createAccessKey = (user: string): Form => ({
   text: accessKeys.about(user),
   run: async (_, work) => {
     const key = (await callIAM("CreateAccessKey", { UserName: user })).at("AccessKey");
-    const command = `export AWS_ACCESS_KEY_ID=${key.text("AccessKeyId")} AWS_SECRET_ACCESS_KEY=${key.text("SecretAccessKey")}`;
+    const command = sh`export AWS_ACCESS_KEY_ID=${key.text("AccessKeyId")} AWS_SECRET_ACCESS_KEY=${key.text("SecretAccessKey")}`;
     work.show(<><p>{accessKeys.once}</p><Command text={command} /></>);
   },
 });

@@ -4,6 +4,7 @@ import { listBalancers } from "../data/balancers.ts";
 import { cloud } from "../data/cloud.ts";
 import { listChecks, policyOf, post, readable, reference, replaceRecord, targetOf, valuesOf, type Zone } from "../data/dns.ts";
 import { describe, ifPermitted } from "../data/resources.ts";
+import { recordValues } from "../data/txt-records.ts";
 import type { Members } from "../data/xml-request.ts";
 import { choicesOf, labelled, type Choice, type Form, type FormField, type Values } from "../parts/form.ts";
 import { dnsWords as w } from "../words/dns.ts";
@@ -73,10 +74,10 @@ function policyFields(old?: Node): FormField[] {
   ];
 }
 
-function recordOf(zone: Zone, v: Values): Members {
+function recordOf(zone: Zone, type: string, v: Values): Members {
   const policy = v.text("policy"), check = v.text("check");
   const [HostedZoneId, DNSName] = v.text("target") === "record" ? [zone.id, v.text("other")] : v.text("balancer").split(" ");
-  const lines = v.text("values").split("\n").map((line) => line.trim()).filter((line) => line !== "");
+  const lines = recordValues(type, v.text("values"));
   return {
     ...(v.text("target") === "values"
       ? { TTL: v.number("ttl"), ResourceRecords: { ResourceRecord: lines.map((Value) => ({ Value })) } }
@@ -103,13 +104,13 @@ export const newRecord = (zone: Zone): Form => ({
     { kind: "select", name: "type", label: w.record.type, initial: "A", choices: choicesOf(recordTypes) },
     ...dataFields(zone), ...policyFields(),
   ],
-  run: (v) => replaceRecord(zone, undefined, { Name: fullName(zone, v.text("name")), Type: v.text("type"), ...recordOf(zone, v) }),
+  run: (v) => replaceRecord(zone, undefined, { Name: fullName(zone, v.text("name")), Type: v.text("type"), ...recordOf(zone, v.text("type"), v) }),
 });
 
 export const editRecord = (zone: Zone, old: Node): Form => ({
   action: w.record.save, text: `${readable(old.text("Name"))} ${old.text("Type")}`,
   fields: [...dataFields(zone, old), ...policyFields(old)],
-  run: (v) => replaceRecord(zone, old, { Name: old.text("Name"), Type: old.text("Type"), ...recordOf(zone, v) }),
+  run: (v) => replaceRecord(zone, old, { Name: old.text("Name"), Type: old.text("Type"), ...recordOf(zone, old.text("Type"), v) }),
 });
 
 const speaksHTTP = (v: Values): boolean => v.text("protocol") !== "TCP";

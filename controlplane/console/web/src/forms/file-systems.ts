@@ -1,7 +1,7 @@
 /** Forms that create and change file systems and their mount targets. */
-import { ec2, filtered, quoted } from "../data/api.ts";
+import { ec2, filtered } from "../data/api.ts";
 import { randomHex } from "../data/encoding.ts";
-import { asTagged, change, defaultSize, groupsOf, regionOf, sizeOf, sizeTag, type FileSystem, type MountTarget } from "../data/file-systems.ts";
+import { asTagged, efs, defaultSize, groupsOf, regionOf, sizeOf, sizeTag, type FileSystem, type MountTarget } from "../data/file-systems.ts";
 import { setTag } from "../data/tags.ts";
 import type { Choice, Form, Values } from "../parts/form.ts";
 import { fileWords as w } from "../words/file-systems.ts";
@@ -18,8 +18,7 @@ export const createFileSystem: Form = {
   ],
   run: (v) => {
     const Tags = [{ Key: "Name", Value: v.text("name") }, { Key: sizeTag, Value: typedSize(v) }], Encrypted = v.checked("encrypt");
-    const command = `create-file-system${Encrypted ? " --encrypted" : ""} --tags ${quoted(JSON.stringify(Tags))}`;
-    return change(v.region, command, "POST", "file-systems", { CreationToken: randomHex(16), Encrypted, Tags });
+    return efs(v.region, "POST", "file-systems", { CreationToken: randomHex(16), Encrypted, Tags });
   },
 };
 
@@ -49,8 +48,7 @@ export function addMountTarget(f: FileSystem): Form {
     ],
     run: (v) => {
       const { FileSystemId } = f, SubnetId = v.text("subnet"), SecurityGroups = v.list("groups");
-      const command = `create-mount-target --file-system-id ${FileSystemId} --subnet-id ${SubnetId} --security-groups ${SecurityGroups.join(" ")}`;
-      return change(region, command, "POST", "mount-targets", { FileSystemId, SubnetId, SecurityGroups });
+      return efs(region, "POST", "mount-targets", { FileSystemId, SubnetId, SecurityGroups });
     },
   };
 }
@@ -58,6 +56,5 @@ export function addMountTarget(f: FileSystem): Form {
 export const editGroups = async (region: string, t: MountTarget): Promise<Form> => ({
   action: w.editGroups,
   fields: [{ kind: "several", name: "groups", label: w.groups, help: w.groupsHelp, initial: await groupsOf(region, t), choices: () => groupChoices(region, t.VpcId) }],
-  run: (v) => change(region, `modify-mount-target-security-groups --mount-target-id ${t.MountTargetId} --security-groups ${v.list("groups").join(" ")}`,
-    "PUT", `mount-targets/${t.MountTargetId}/security-groups`, { SecurityGroups: v.list("groups") }),
+  run: (v) => efs(region, "PUT", `mount-targets/${t.MountTargetId}/security-groups`, { SecurityGroups: v.list("groups") }),
 });

@@ -1,5 +1,5 @@
 /** Forms that drain a host and undo the drain. */
-import { json, operate, quoted } from "../data/api.ts";
+import { json } from "../data/api.ts";
 import { cloud } from "../data/cloud.ts";
 import { accountName } from "../data/fleet-search.ts";
 import type { FleetInstance, Host, Started } from "../data/types.gen.ts";
@@ -8,7 +8,7 @@ import { hostWords as w } from "../words/hosts.ts";
 
 /** Changes a host, and waits until the page shows the result. */
 export async function changeHost(h: Host, action: "cordon" | "uncordon" | "drain"): Promise<void> {
-  await operate(`host ${action} ${quoted(h.Name)}`, "POST", `hosts/${h.ID}/${action}`);
+  await json(`operator/hosts/${h.ID}/${action}`, "POST");
   await cloud.operator();
 }
 

@@ -1,6 +1,5 @@
 /** The three ways to get an image. Each starts an import, which the Images page then shows. */
 import type { VNode } from "preact";
-import { done, quoted } from "../data/api.ts";
 import { offeredArchitectures } from "../data/architectures.ts";
 import { cloud } from "../data/cloud.ts";
 import { importImage, loadCatalog, nameOfFile, type CatalogEntry } from "../data/images.ts";
@@ -84,8 +83,5 @@ export const uploadForm = (): Form => ({
     if (file === null) return;
     const name = v.text("name") || nameOfFile(file.name);
     await startUpload(v.region, file, { Name: name, Architecture: v.text("arch"), Platform: platform(v), LoginUser: user, Public: shared(v) });
-    const command = ["mica", "image", v.checked("share") ? "import" : "upload", `./${file.name}`, "--name", name, "--region", v.region, "--arch", v.text("arch")];
-    if (platform(v) !== "") command.push("--platform", platform(v).toLowerCase());
-    done({ command: [...command, ...(user === "" ? [] : ["--user", user])].map(quoted).join(" ") });
   },
 });

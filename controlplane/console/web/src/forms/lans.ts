@@ -1,6 +1,6 @@
 /** The operator's forms that add, edit and remove a LAN. */
 import { listUsage } from "../data/accounts.ts";
-import { done, json, operate, quoted } from "../data/api.ts";
+import { json } from "../data/api.ts";
 import { cloud } from "../data/cloud.ts";
 import type { OperatedLAN } from "../data/types.gen.ts";
 import type { Form, FormField, Values } from "../parts/form.ts";
@@ -32,9 +32,6 @@ function settingsOf(v: Values): Settings {
   return { device: v.text("device") || "none", vlan: v.number("vlan"), host_devices: Object.fromEntries(exceptions) };
 }
 
-const flagsOf = (s: Settings): string =>
-  [`--device ${quoted(s.device)} --vlan ${s.vlan}`, ...pairs(s.host_devices).map((pair) => `--host ${quoted(pair)}`)].join(" ");
-
 export const addLANForm = (): Form => ({
   action: w.add,
   regional: true,
@@ -42,7 +39,6 @@ export const addLANForm = (): Form => ({
   run: async (v) => {
     const settings = settingsOf(v), grant = v.list("accounts");
     await json("operator/lans", "POST", { name: v.text("name"), region: v.region, ...settings, grant });
-    done({ command: `mica lan add ${quoted(v.text("name"))} --region ${v.region} ${flagsOf(settings)} --account ${grant.join(",")}` });
   },
 });
 
@@ -56,9 +52,7 @@ export const editLANForm = (l: OperatedLAN): Form => ({
     const reset = Object.fromEntries(Object.keys(l.host_devices ?? {}).map((host) => [host, "default"]));
     const settings = { ...typed, host_devices: { ...reset, ...typed.host_devices } };
     const grant = chosen.filter((id) => !had.includes(id)), revoke = had.filter((id) => !chosen.includes(id));
-    await operate(`lan set ${l.name} ${flagsOf(settings)}`, "POST", `lans/${l.name}/change`, { ...settings, grant, revoke });
-    if (grant.length > 0) done({ command: `mica lan grant ${l.name} ${grant.join(" ")}` });
-    if (revoke.length > 0) done({ command: `mica lan revoke ${l.name} ${revoke.join(" ")}` });
+    await json(`operator/lans/${l.name}/change`, "POST", { ...settings, grant, revoke });
   },
 });
 
@@ -68,6 +62,6 @@ export const removeLANForm = (l: OperatedLAN): Form => ({
   text: w.removes(l.name, l.instances?.length ?? 0),
   run: async () => {
     const force = (l.instances ?? []).length > 0;
-    await operate(`lan rm ${l.name}${force ? " --force" : ""}`, "POST", `lans/${l.name}/remove?force=${force}`);
+    await json(`operator/lans/${l.name}/remove?force=${force}`, "POST");
   },
 });

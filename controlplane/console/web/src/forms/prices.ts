@@ -1,5 +1,5 @@
 /** The operator's forms for prices and offerings, and the form that buys an offering. */
-import { done, ec2, json, operate, quoted } from "../data/api.ts";
+import { ec2, json } from "../data/api.ts";
 import { savingsPlans, type Offering } from "../data/commitments.ts";
 import type { Price } from "../data/types.gen.ts";
 import type { Form, FormField, Values } from "../parts/form.ts";
@@ -9,7 +9,7 @@ const { prices: w, offerings: o } = priceWords;
 
 /** A price of null returns to its default. */
 export const setPrice = (name: string, price: number | null): Promise<void> =>
-  operate(`price set ${quoted(`${name}=${price ?? "default"}`)}`, "PUT", "prices", { prices: { [name]: price } });
+  json("operator/prices", "PUT", { prices: { [name]: price } });
 
 const nameField: FormField = { kind: "text", name: "name", label: w.name, help: w.nameHelp };
 
@@ -22,7 +22,7 @@ export const priceForm = (p?: Price): Form => ({
 export const currencyForm: Form = {
   action: w.setCurrency,
   fields: [{ kind: "text", name: "currency", label: w.currency, help: w.currencyHelp }],
-  run: (v) => operate(`price set --currency ${quoted(v.text("currency"))}`, "PUT", "prices", { currency: v.text("currency") }),
+  run: (v) => json("operator/prices", "PUT", { currency: v.text("currency") }),
 };
 
 const isReserved = (v: Values): boolean => v.text("kind") === "reserved";
@@ -46,8 +46,6 @@ export const offeringForm: Form = {
     const type = v.text("type"), family = v.text("family"), days = v.number("days");
     const terms = { zone: v.text("zone"), family, region: type + family === "" ? "" : v.region, discount: v.number("discount"), upfront: v.number("upfront") };
     await json("operator/offerings", "POST", { ...terms, instance_type: type, term_hours: days * 24 });
-    const flags = Object.entries({ type, ...terms, term: `${days}d` }).filter(([, value]) => value !== "");
-    done({ command: `mica offering add ${flags.map(([flag, value]) => `--${flag} ${quoted(String(value))}`).join(" ")}` });
   },
 };
 
@@ -65,6 +63,5 @@ export const buyForm = ({ id, region, description, price, fixedPrice }: Offering
       return;
     }
     await savingsPlans(region, "CreateSavingsPlan", { savingsPlanOfferingId: id, commitment: String(amount) });
-    done({ command: `aws savingsplans create-savings-plan --savings-plan-offering-id ${id} --commitment ${amount}` });
   },
 });

@@ -1,5 +1,5 @@
 /** Forms that create, read, change and delete a secret. */
-import { ask, change, secrets, write, type Secret } from "../data/secrets.ts";
+import { ask, change, secrets, type Secret } from "../data/secrets.ts";
 import type { Form, FormField, Values } from "../parts/form.ts";
 import { Command } from "../parts/parts.tsx";
 import { secretWords as w } from "../words/secrets.ts";
@@ -20,7 +20,7 @@ const settings = (s?: Secret): FormField[] => [
 export const createSecret: Form = {
   action: w.create, regional: true,
   fields: [{ kind: "text", name: "name", label: w.name }, ...valueFields, ...settings()],
-  run: async (v) => write(v.region, "CreateSecret", {
+  run: async (v) => secrets(v.region, "CreateSecret", {
     Name: v.text("name"), SecretString: await valueOf(v), Description: v.text("description") || undefined, KmsKeyId: v.text("key") || undefined,
   }),
 };

@@ -99,7 +99,10 @@ export const resizeVolumeForm = (volume: Volume): Form => ({
   run: (v) => ec2(volume.region, "ModifyVolume", { VolumeId: volume.id, ...shape(v), Size: v.text("size") || undefined }),
 });
 
-/** Creates a volume from one of some snapshots, and optionally attaches it. `to` is the instance that is selected at first. */
+/**
+ * Creates a volume from one of some snapshots, and optionally attaches it. `to` is the instance that is selected at first.
+ * Leave it out for a root volume's snapshots, because the guest could boot from the copy.
+ */
 export const restoreVolumeForm = (region: string, snapshots: readonly Choice[], to?: Instance): Form => ({
   action: w.restore,
   text: (v) => <><p>{w.restoreText}</p>{v.text("instance") !== "" && <p class="notice warn">{w.sameUUID}</p>}</>,

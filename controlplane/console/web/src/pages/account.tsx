@@ -12,6 +12,7 @@ import { Condition, Mark } from "../parts/mark.tsx";
 import { Meter, ErrorMessage, useWork } from "../parts/parts.tsx";
 import { setQuery, useRoute } from "../parts/route.ts";
 import { DraftInput } from "../parts/draft.tsx";
+import { useSorted } from "../parts/sorted.tsx";
 import { count, moment, since, words } from "../words.ts";
 import { Security } from "./credentials.tsx";
 
@@ -36,6 +37,10 @@ export function EventHistory(): VNode {
     set([...all.values()].sort((a, b) => b.EventTime - a.EventTime));
     setMore(Object.fromEntries(got.flatMap((g) => (g.NextToken === undefined ? [] : [[g.region, g.NextToken]]))));
   });
+  const [headings, sorted] = useSorted("events", events ?? [], [
+    [w.when, (e) => -e.EventTime], [w.what, (e) => e.EventName], [w.who, (e) => e.Username, "p2"],
+    [w.with, (e) => e.Resources?.[0]?.ResourceName, "p2"], [w.from, (e) => (JSON.parse(e.CloudTrailEvent) as Details).sourceIPAddress, "p3"],
+  ]);
   useEffect(() => look(null), [regions.join(" "), find]);
   return (
     <>
@@ -44,8 +49,8 @@ export function EventHistory(): VNode {
       <ErrorMessage of={error} />
       {events !== null && (events.length === 0 ? <p class="quiet">{w.noEvents}</p> : (
         <table class="table">
-          <thead><tr><th>{w.when}</th><th>{w.what}</th><th class="p2">{w.who}</th><th class="p2">{w.with}</th><th class="p3">{w.from}</th></tr></thead>
-          <tbody>{events.map((e) => {
+          <thead><tr>{headings}</tr></thead>
+          <tbody>{sorted.map((e) => {
             const details = JSON.parse(e.CloudTrailEvent) as Details, at = new Date(e.EventTime * 1000);
             const resources = (e.Resources ?? []).map((r) => r.ResourceName ?? "").filter((r) => r !== "");
             return (
@@ -72,7 +77,7 @@ const called = (name: string): string => totals[name] ?? name.replace(/-/g, " ")
 export const Quotas = (): VNode => (
   <>
     <List main title={w.quotas} none="" columns={[["Name"], [w.used, "num"], [w.share, "p2"], [w.limit, "num"]]} load={async (r) => (await json<Quota[]>(`quotas/${r}`)).filter((q) => q.limit < unlimited || (q.used ?? 0) > 0).sort((a, b) => share(b) - share(a)).map((q): Row => ({
-      id: q.name, actions: [], cells: [<span class="long">{called(q.name)}</span>, q.used === undefined ? "" : count(q.used), q.used !== undefined && q.limit < unlimited && q.limit > 0 ? <span class="amount one"><Meter share={q.used / q.limit} /></span> : "", q.limit >= unlimited ? <span class="faint">{w.none}</span> : count(q.limit)],
+      id: q.name, actions: [], cells: [<span class="long">{called(q.name)}</span>, q.used === undefined ? "" : count(q.used), q.used !== undefined && q.limit < unlimited && q.limit > 0 ? <data class="amount one" value={share(q)}><Meter share={share(q)} /></data> : "", q.limit >= unlimited ? <data class="faint" value={q.limit}>{w.none}</data> : count(q.limit)],
     }))} />
     <p class="quiet">{w.highest} {w.ask}</p>
   </>
@@ -84,7 +89,7 @@ const system = (agent: string): string => agent.match(/Android|iPhone|iPad|Windo
 
 export const Sessions = (): VNode => (
   <List main global title={w.sessions} none={w.noSessions} columns={[[w.browser], [w.from, "p2"], [w.since], [w.until, "p2"]]} load={async () => (await json<ListedSession[]>("sessions")).map((s): Row => ({
-    id: s.id, cells: [<>{s.here ? <Condition is="running">{w.here}</Condition> : [browser(s.agent), system(s.agent)].filter((t) => t !== "").join(", ")}</>, s.from, <time title={moment(new Date(s.issued))}>{w.ago(since(new Date(s.issued)))}</time>, <time>{moment(new Date(s.ends)).slice(0, 17)}</time>],
+    id: s.id, cells: [<>{s.here ? <Condition is="running">{w.here}</Condition> : [browser(s.agent), system(s.agent)].filter((t) => t !== "").join(", ")}</>, s.from, <time dateTime={s.issued} title={moment(new Date(s.issued))}>{w.ago(since(new Date(s.issued)))}</time>, <data value={Date.parse(s.ends)}>{moment(new Date(s.ends)).slice(0, 17)}</data>],
     actions: s.here ? [] : [{ name: w.end, sure: w.ends(s.from), run: () => json(`sessions/${s.id}`, "DELETE") }],
   }))} />
 );

@@ -1,10 +1,11 @@
 /** Adding a host: opens the cluster port if necessary, creates a token, and waits for the host. */
 import type { VNode } from "preact";
 import { useEffect } from "preact/hooks";
-import { done, json } from "../data/api.ts";
+import { json } from "../data/api.ts";
 import { cloud } from "../data/cloud.ts";
 import { useLoaded } from "../data/hooks.ts";
 import { createToken, joining, openClusterPort } from "../data/joining.ts";
+import { sh } from "../data/shell.ts";
 import type { Host, Joining, JoinToken } from "../data/types.gen.ts";
 import { openForm, type Form, type FormField } from "../parts/form.ts";
 import { Condition } from "../parts/mark.tsx";
@@ -35,18 +36,17 @@ function addHostForm(before: Joining): Form {
       if (closed) work.progress(w.restarting);
       const server = closed ? await openClusterPort(address) : before;
       work.show(<Commands server={server} token={await createToken()} />);
-      done({ command: `mica token create --role agent${closed ? ` --cluster-listen ${address}` : ""}` });
     },
   };
 }
 
 function Commands({ server, token }: { server: Joining; token: JoinToken }): VNode {
-  const flags = `--join https://${server.Address} --token ${token.Token}`;
+  const url = `https://${server.Address}`;
   return (
     <>
       <div class="field"><p>{w.install(server.Version)}</p><Command text="apt install ./mica_*.deb" /></div>
-      <div class="field"><p>{w.join}</p><Command text={`mica init --start ${flags}`} /></div>
-      <div class="field"><p>{w.foreground}</p><Command text={`mica agent ${flags}`} /></div>
+      <div class="field"><p>{w.join}</p><Command text={sh`mica init --start --join ${url} --token ${token.Token}`} /></div>
+      <div class="field"><p>{w.foreground}</p><Command text={sh`mica agent --join ${url} --token ${token.Token}`} /></div>
       <p class="quiet">{w.expires(moment(new Date(token.Expires)))}</p>
       <Arrival token={token.ID} />
     </>

@@ -29,7 +29,7 @@ export function AdvicePage(): VNode {
   ] as const;
   const load = async (region: string): Promise<Row[]> => {
     const advice = await (operator ? allAdvice() : ownAdvice(region)), items: readonly Hint[] = advice.items ?? [];
-    const amount = (n: number): string => `${n.toFixed(2)} ${advice.currency}`; // without separators, so that the column sorts by value
+    const amount = (n: number): string => `${n.toFixed(2)} ${advice.currency}`;
     setTotal(items.length === 0 ? "" : w.total(amount(items.reduce((sum, x) => sum + x.monthly_saving, 0))));
     return items.map((x) => ({
       id: x.resource, actions: [],

@@ -1,10 +1,10 @@
 /** For the home page: what will go wrong if nobody looks, and what was done last. A listing that fails is a warning too. */
 import type { VNode } from "preact";
-import { cloudwatch, ec2, messageOf, target } from "../data/api.ts";
+import { cloudwatch, ec2, json, messageOf, target } from "../data/api.ts";
 import { lookupEvents, type Details, type Event } from "../data/audit.ts";
 import { cloud, useCloud } from "../data/cloud.ts";
 import { useEverywhere } from "../data/everywhere.ts";
-import type { Host } from "../data/types.gen.ts";
+import type { AccountBudget, Host } from "../data/types.gen.ts";
 import { When } from "../parts/cells.tsx";
 import { Mark } from "../parts/mark.tsx";
 import { Part } from "../parts/parts.tsx";
@@ -28,7 +28,12 @@ const sources: Readonly<Record<keyof typeof w.sources, (region: string) => Promi
     const fresh = (await ec2(r, "DescribeSnapshots", { Owner: ["self"] })).list("snapshotSet").filter((s) => s.text("status") === "completed" && Date.parse(s.text("startTime")) > Date.now() - 7 * day);
     const saved = new Set(fresh.map((s) => s.text("volumeId")));
     const bare = [...cloud.instances.values()].filter((i) => i.region === r && i.state !== "terminated" && i.tags["aws:autoscaling:groupName"] === undefined && i.volumes.some((v) => !saved.has(v.id)));
-    return bare.length === 0 ? [] : [{ text: w.unsaved(bare.length, r), why: w.backUp([...new Set(bare.map((i) => i.name || i.id))]), to: "/storage/instance-snapshots" }];
+    return bare.length === 0 ? [] : [{ text: w.unsaved(bare.length, r), why: w.backUp([...new Set(bare.map((i) => i.name || i.id))], cloud.session?.operator === true), to: "/storage/instance-snapshots" }];
+  },
+  budgets: async (r) => {
+    if (cloud.session?.operator !== true || r !== cloud.firstRegion) return [];
+    const blocked = (await json<AccountBudget[]>("operator/budgets")).filter((b) => b.state === "blocked").map((b) => b.name || b.account);
+    return blocked.length === 0 ? [] : [{ text: w.overBudget(blocked), why: w.blocked, to: "/costs/budgets" }];
   },
 };
 

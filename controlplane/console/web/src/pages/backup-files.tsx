@@ -3,12 +3,11 @@ import type { VNode } from "preact";
 import { json } from "../data/api.ts";
 import { useLoaded } from "../data/hooks.ts";
 import type { BackupFile, BackupListing } from "../data/types.gen.ts";
-import { When } from "../parts/cells.tsx";
+import { Size, When } from "../parts/cells.tsx";
 import { List, type Row } from "../parts/list.tsx";
 import { ErrorMessage } from "../parts/parts.tsx";
 import { useRoute } from "../parts/route.ts";
 import { fileWords as w } from "../words/backups.ts";
-import { bytes } from "../words/buckets.ts";
 
 /** `path` is escaped as in BackupFile.query, because a file's name need not be UTF-8. */
 export const filesLink = (backup: string, item: string, filesystem = "", path = ""): string =>
@@ -36,7 +35,7 @@ export function BackupFiles({ backup, item }: { backup: string; item: string }):
       id: f.query,
       cells: [
         opens ? <a class="link name" href={filesLink(backup, item, filesystem, f.query)}>{name}</a> : <span class="name">{name}</span>,
-        f.kind, f.kind === "file" ? bytes(f.size) : "", <When at={new Date(f.modified)} />,
+        f.kind, f.kind === "file" ? <Size of={f.size} /> : "", <When at={new Date(f.modified)} />,
       ],
       actions: opens || f.kind === "file" ? [{ name: w.download, singleRow: true, run: () => download(f) }] : [],
     };

@@ -1,15 +1,17 @@
 /** The cloud's backups: their health, schedule and history. For the operator. */
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
-import { operate, quoted } from "../data/api.ts";
+import { json } from "../data/api.ts";
 import { useBackups } from "../data/backups.ts";
 import { cloud, useCloud } from "../data/cloud.ts";
+import { sh } from "../data/shell.ts";
 import type { Backup, BackupStatus, BackupVerified } from "../data/types.gen.ts";
 import { scheduleForm, turnOffForm } from "../forms/backups.tsx";
 import { When } from "../parts/cells.tsx";
 import { openForm } from "../parts/form.ts";
 import { Condition } from "../parts/mark.tsx";
 import { Command, Part, ErrorMessage, useWork } from "../parts/parts.tsx";
+import { useSorted } from "../parts/sorted.tsx";
 import { count, moment, since } from "../words.ts";
 import { backupWords as w, mebibytes } from "../words/backups.ts";
 
@@ -17,13 +19,13 @@ import { backupWords as w, mebibytes } from "../words/backups.ts";
 type Run = (text: string, work: () => Promise<string>) => void;
 
 async function backUpNow(): Promise<string> {
-  const b = await operate<Backup>("backup now", "POST", "backups/now");
+  const b = await json<Backup>("operator/backups/now", "POST");
   if (b.state !== "complete") throw new Error(w.notComplete(b.id, b.state, b.reasons ?? []));
   return w.backedUp(b.id, b.volumes, b.images, b.buckets ?? 0); // a leader of an older release counts no buckets
 }
 
 async function verify(id: string): Promise<string> {
-  const { bytes } = await operate<BackupVerified>(`backup verify ${id}`, "POST", `backups/verify?volume=${id}`);
+  const { bytes } = await json<BackupVerified>(`operator/backups/verify?volume=${id}`, "POST");
   return w.verified(id, bytes);
 }
 
@@ -71,15 +73,16 @@ function Line({ b, busy, run }: { b: Backup; busy: boolean; run: Run }): VNode {
 
 function History({ all, busy, run }: { all: readonly Backup[]; busy: boolean; run: Run }): VNode {
   const t = w.columns;
+  const [headings, sorted] = useSorted("backups", all, [
+    [t.begun, (b) => Date.parse(b.begun)], [t.state, (b) => b.state], [t.volumes, (b) => b.volumes, "num p2"], [t.images, (b) => b.images, "num p3"],
+    [t.buckets, (b) => b.buckets, "num p3"], [t.stored, (b) => b.stored, "num p2"], [t.verified, (b) => b.verified && -Date.parse(b.verified), "p2"],
+  ]);
   return (
     <Part title={w.history}>
       {all.length === 0 ? <p class="quiet">{w.noBackups}</p> : (
         <table class="table">
-          <thead><tr>
-            <th>{t.begun}</th><th>{t.state}</th><th class="num p2">{t.volumes}</th><th class="num p3">{t.images}</th><th class="num p3">{t.buckets}</th>
-            <th class="num p2">{t.stored}</th><th class="p2">{t.verified}</th><td />
-          </tr></thead>
-          <tbody>{all.map((b) => <Line key={b.id} b={b} busy={busy} run={run} />)}</tbody>
+          <thead><tr>{headings}<td /></tr></thead>
+          <tbody>{sorted.map((b) => <Line key={b.id} b={b} busy={busy} run={run} />)}</tbody>
         </table>
       )}
     </Part>
@@ -112,7 +115,7 @@ function Configured({ state, failure }: { state: BackupStatus; failure: unknown 
         <ErrorMessage of={error} />
       </div>
       <History all={state.records ?? []} busy={busy} run={run} />
-      <Part title={w.whole}><p>{w.wholeText}</p><Command text={`mica backup restore ${quoted(state.place ?? "")} --key @backup.key --up`} /></Part>
+      <Part title={w.whole}><p>{w.wholeText}</p><Command text={sh`mica backup restore ${state.place ?? ""} --key @backup.key --up`} /></Part>
     </>
   );
 }

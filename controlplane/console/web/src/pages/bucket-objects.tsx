@@ -5,11 +5,12 @@ import type { Node } from "../data/api.ts";
 import { deleteObject, download, keyOf, listPage, type Query } from "../data/s3.ts";
 import { calculateSize, deleteFolder } from "../forms/bucket-folders.tsx";
 import { shareObject, uploadFiles, uploadFolder } from "../forms/buckets.tsx";
-import { Called, Id, Link, When } from "../parts/cells.tsx";
+import { Called, Id, Link, Size, When } from "../parts/cells.tsx";
 import { List, formAction, type Row } from "../parts/list.tsx";
 import { go } from "../parts/route.ts";
 import { since, words } from "../words.ts";
-import { bucketWords as w, bytes, visible } from "../words/buckets.ts";
+import { bucketWords as w, visible } from "../words/buckets.ts";
+import { bytes } from "../words/sizes.ts";
 
 interface Place { readonly bucket: string; readonly tab: string; readonly prefix: string }
 
@@ -28,7 +29,7 @@ function objectRow(at: Place, node: Node): Row {
   const summary = [state, size, since(modified)].filter((text) => text !== "").join(", "); // a phone has only the first column
   return {
     id: `${key} ${version}`, actions: [...(marker ? [] : reads), { name: words.lists.delete, sure, run: () => deleteObject(o) }],
-    cells: [<Called name={nameIn(at, key)} id={summary} />, size, <When at={modified} />, state, <Id of={version} />],
+    cells: [<Called name={nameIn(at, key)} id={summary} />, !marker && <Size of={Number(node.text("Size"))} />, <When at={modified} />, state, <Id of={version} />],
   };
 }
 

@@ -3,7 +3,7 @@ import type { VNode } from "preact";
 import { type Node } from "../data/api.ts";
 import { bucketSize } from "../data/s3-folders.ts";
 import { useObjectUploads } from "../data/s3-uploads.ts";
-import { listBuckets, report, s3 } from "../data/s3.ts";
+import { listBuckets, s3 } from "../data/s3.ts";
 import { calculateSize, emptyBucket } from "../forms/bucket-folders.tsx";
 import { createBucket } from "../forms/buckets.tsx";
 import { useAnswer } from "../parts/answer.ts";
@@ -20,8 +20,8 @@ import { BucketSettings } from "./bucket-settings.tsx";
 
 async function bucketRow(b: Node): Promise<Row> {
   const bucket = b.text("Name");
-  const size = await bucketSize(bucket).then((s) => <>{w.bucketSize(s)} <span class="faint">({w.sizeAge[s.source]})</span></>, () => w.unknownSize);
-  const remove = (): Promise<void> => s3("DELETE", bucket).then(() => report("delete-bucket", { bucket }));
+  const size = await bucketSize(bucket).then((s) => <data value={s.bytes}>{w.bucketSize(s)} <span class="faint">({w.sizeAge[s.source]})</span></data>, () => w.unknownSize);
+  const remove = (): Promise<Node> => s3("DELETE", bucket);
   return {
     id: bucket, cells: [<Link to={`/buckets/${bucket}`} name={bucket} />, size, b.text("BucketRegion"), <When at={b.time("CreationDate")} />],
     actions: [formAction(w.empty, () => emptyBucket(bucket)), { name: words.lists.delete, sure: w.bucketGoes(bucket), run: remove }],

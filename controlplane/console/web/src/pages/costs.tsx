@@ -11,6 +11,7 @@ import { Head } from "../parts/head.tsx";
 import { Field, Part, ErrorMessage, useWork } from "../parts/parts.tsx";
 import { setQuery, useRoute } from "../parts/route.ts";
 import { Share } from "../parts/share.tsx";
+import { useSorted } from "../parts/sorted.tsx";
 import { costWords as w } from "../words/costs.ts";
 import { CostChart } from "./costs-chart.tsx";
 
@@ -53,12 +54,30 @@ function totalsOf(report: Report): Row[] {
   return [...totals.values()].sort((a, b) => b.cost - a.cost);
 }
 
+function Breakdown({ query, groups, currency }: { query: Query; groups: readonly Row[]; currency: string }): VNode {
+  const total = totalOf(groups), quantities = query.by === "usage-type";
+  const [[group, quantity, ...amounts], sorted] = useSorted("breakdown", groups, [
+    [groupName(query.by), (g) => g.group], [w.quantity, (g) => g.quantity, "num p2"], [w.cost, (g) => g.cost, "num"], [w.share, (g) => g.cost, "p2"],
+  ]);
+  return (
+    <table class="table breakdown">
+      <thead><tr>{group}{quantities && quantity}{amounts}</tr></thead>
+      <tbody>{sorted.map((g) => (
+        <tr key={g.group}>
+          <td class="tall reason">{g.group || w.unset}</td>{quantities && <td class="num p2">{money(g.quantity, g.unit)}</td>}
+          <td class="num">{money(g.cost, currency)}</td><td class="p2"><Share of={total > 0 ? g.cost / total : 0} /></td>
+        </tr>
+      ))}</tbody>
+    </table>
+  );
+}
+
 function Results({ query }: { query: Query }): VNode {
   const [report, failure] = useAnswer(() => loadReport(query));
   const [busy, error, run] = useWork();
   if (report === undefined) return <ErrorMessage of={failure} />;
   if (report.rows.length === 0) return <p class="quiet">{w.none}</p>;
-  const { currency, forecast } = report, groups = totalsOf(report), total = totalOf(groups), quantities = query.by === "usage-type";
+  const { currency, forecast } = report, groups = totalsOf(report), total = totalOf(groups);
   const download = (): void => run(async () => save(`usage-${query.start}-${lastDay(query)}.csv`, await exportReport(report)));
   return (
     <>
@@ -69,17 +88,7 @@ function Results({ query }: { query: Query }): VNode {
       <CostChart report={report} groups={groups.map((g) => g.group)} />
       <Part title={w.breakdown} more={<button class="btn small push" disabled={busy} onClick={download}>{w.export}</button>}>
         <ErrorMessage of={error} />
-        <table class="table breakdown">
-          <thead>
-            <tr><th>{groupName(query.by)}</th>{quantities && <th class="num p2">{w.quantity}</th>}<th class="num">{w.cost}</th><th class="p2">{w.share}</th></tr>
-          </thead>
-          <tbody>{groups.map((g) => (
-            <tr key={g.group}>
-              <td class="tall reason">{g.group || w.unset}</td>{quantities && <td class="num p2">{money(g.quantity, g.unit)}</td>}
-              <td class="num">{money(g.cost, currency)}</td><td class="p2"><Share of={total > 0 ? g.cost / total : 0} /></td>
-            </tr>
-          ))}</tbody>
-        </table>
+        <Breakdown query={query} groups={groups} currency={currency} />
       </Part>
     </>
   );

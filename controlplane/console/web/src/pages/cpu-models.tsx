@@ -1,6 +1,6 @@
 /** The CPU model of each zone, on the Hosts page. */
 import type { VNode } from "preact";
-import { done, json, quoted } from "../data/api.ts";
+import { json } from "../data/api.ts";
 import { cloud } from "../data/cloud.ts";
 import type { CPUModelGroup } from "../data/types.gen.ts";
 import { useResource } from "../parts/answer.ts";
@@ -24,8 +24,6 @@ function modelForm(g: CPUModelGroup): Form {
     run: async (v) => {
       const model = v.text("model"), features = v.text("features").split(/[\s,]+/).filter((f) => f !== "");
       await json("operator/cpu-models", "PUT", { zone: g.Zone, vendor: g.Vendor, model, features });
-      const more = features.length > 0 ? ` --feature ${quoted(features.join(","))}` : "";
-      done({ command: `mica host cpu-model set ${quoted(g.Zone)} ${quoted(model)} --vendor ${quoted(g.Vendor)}${more}` });
     },
   };
 }

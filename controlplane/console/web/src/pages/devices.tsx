@@ -10,6 +10,7 @@ import { FormButton } from "../parts/form-button.tsx";
 import { openForm } from "../parts/form.ts";
 import { Condition, Mark } from "../parts/mark.tsx";
 import { Part, ErrorMessage, Tick, useWork } from "../parts/parts.tsx";
+import { useSorted } from "../parts/sorted.tsx";
 import { deviceWords as w } from "../words/devices.ts";
 
 /** The live stream has no events for devices, so the inventory is polled. */
@@ -22,19 +23,21 @@ function State({ d }: { d: Device }): VNode {
   return <Condition is={mark}>{text}</Condition>;
 }
 
+const userOf = (d: Device): string =>
+  d.instance === undefined ? accountName(d.used_by ?? "") : cloud.fleet.Instances.find((i) => i.ID === d.instance)?.Name || d.instance;
+
 function Line({ d }: { d: Device }): VNode {
   const [busy, error, run] = useWork();
   const unused = d.state !== "in-use" && d.state !== "releasing";
   const wipeable = unused && d.used_by !== undefined && d.account === undefined && d.no_wipe !== true;
   const toggle = (): void => run(() => changeDevice(d, d.disabled === true ? "enable" : "disable").then(() => cloud.refresh()));
-  const user = d.instance === undefined ? accountName(d.used_by ?? "") : cloud.fleet.Instances.find((i) => i.ID === d.instance)?.Name || d.instance;
   return (
     <tr>
       <td class="tall">{d.description}<p class="why">{d.id}</p></td>
       <td class="p2">{d.host_name}</td>
       <td class="tall">{d.class}{d.account !== undefined && <p class="why">{w.grantedTo(accountName(d.account))}</p>}</td>
       <td class="tall"><State d={d} />{d.reason !== undefined && <p class="why">{d.reason}</p>}<ErrorMessage of={error} /></td>
-      <td class="p3">{user}</td>
+      <td class="p3">{userOf(d)}</td>
       <td class="num"><span class="row">
         {wipeable && <button class="btn small" onClick={() => openForm(wipedForm(d))}>{w.wiped.label}…</button>}
         <button class="btn small p2" disabled={busy} onClick={toggle}>{d.disabled === true ? w.enable : w.disable}</button>
@@ -48,14 +51,17 @@ function Line({ d }: { d: Device }): VNode {
 export function Inventory(): VNode {
   const [devices, failure] = useLoaded(listInventory, [useCloud().refreshed], { keep: true, pause: () => pollMillis, whileHidden: true });
   const c = w.columns;
+  const [headings, sorted] = useSorted("devices", devices ?? [], [
+    [c.device, (d) => d.description], [c.host, (d) => d.host_name, "p2"], [c.class, (d) => d.class], [c.state, (d) => d.state], [c.user, userOf, "p3"],
+  ]);
   return (
     <Part title={w.title} more={<span class="push"><FormButton label={w.add.action} form={addDeviceForm} /></span>}>
       <ErrorMessage of={failure} />
       {devices?.length === 0 && <p class="quiet">{w.none}</p>}
       {devices !== undefined && devices.length > 0 && (
         <table class="table devices">
-          <thead><tr><th>{c.device}</th><th class="p2">{c.host}</th><th>{c.class}</th><th>{c.state}</th><th class="p3">{c.user}</th><td /></tr></thead>
-          <tbody>{devices.map((d) => <Line key={`${d.host}/${d.id}`} d={d} />)}</tbody>
+          <thead><tr>{headings}<td /></tr></thead>
+          <tbody>{sorted.map((d) => <Line key={`${d.host}/${d.id}`} d={d} />)}</tbody>
         </table>
       )}
     </Part>

@@ -1,6 +1,6 @@
 /** The encryption of the tunnels between hosts, on the Hosts page. */
 import type { VNode } from "preact";
-import { json, operate } from "../data/api.ts";
+import { json } from "../data/api.ts";
 import { cloud } from "../data/cloud.ts";
 import type { Encryption as State, HostEncryption } from "../data/types.gen.ts";
 import { useResource } from "../parts/answer.ts";
@@ -12,7 +12,7 @@ import { encryptionWords as w } from "../words/encryption.ts";
 const day = 86400;
 const daysOf = (s: State): number => Math.round((s.RotateEverySeconds / day) * 100) / 100;
 
-const change = (body: object, command: string): Promise<void> => operate(`encryption ${command}`, "PUT", "encryption", body);
+const change = (body: object): Promise<void> => json("operator/encryption", "PUT", body);
 
 const onForm = (now: State): Form => ({
   action: w.turnOn,
@@ -20,11 +20,11 @@ const onForm = (now: State): Form => ({
   fields: [{ kind: "number", name: "days", label: w.every, help: w.everyHelp, min: 0, max: 3650, step: "any", initial: daysOf(now) }],
   run: (v) => {
     const hours = Math.round(v.number("days") * 24);
-    return change({ enabled: true, rotate_every_seconds: hours * 3600 }, `on --rotate-every ${hours}h`);
+    return change({ enabled: true, rotate_every_seconds: hours * 3600 });
   },
 });
 
-const offForm: Form = { action: w.turnOff, text: w.turnOffText, fields: [], run: () => change({ enabled: false }, "off") };
+const offForm: Form = { action: w.turnOff, text: w.turnOffText, fields: [], run: () => change({ enabled: false }) };
 
 function Status({ of }: { of: HostEncryption }): VNode {
   if (of.Problem !== "") return <Condition is="failed">{of.Problem}</Condition>;
@@ -39,7 +39,7 @@ export function Encryption(): VNode | null {
   return (
     <Part title={w.title} more={
       <span class="push row wrap">
-        {state.State === "on" && <button class="btn small" disabled={busy} onClick={() => run(() => change({ rotate: true }, "rotate").then(() => cloud.refresh()))}>{w.rotate}</button>}
+        {state.State === "on" && <button class="btn small" disabled={busy} onClick={() => run(() => change({ rotate: true }).then(() => cloud.refresh()))}>{w.rotate}</button>}
         <button class="btn small" onClick={() => openForm(enabled ? offForm : onForm(state))}>{enabled ? w.turnOff : w.turnOn}…</button>
       </span>
     }>

@@ -1,25 +1,26 @@
 /** The list of file systems, and a file system's page. */
 import type { VNode } from "preact";
 import { ignoring } from "../data/api.ts";
-import { asTagged, change, listFileSystems, mountTargets, pageOf, regionOf, sizeOf, type FileSystem, type MountTarget } from "../data/file-systems.ts";
+import { asTagged, efs, listFileSystems, mountTargets, pageOf, regionOf, sizeOf, type FileSystem, type MountTarget } from "../data/file-systems.ts";
+import { sh } from "../data/shell.ts";
 import { addMountTarget, createFileSystem, editGroups, growFileSystem } from "../forms/file-systems.ts";
 import { setTagForm } from "../forms/tags.ts";
 import { useResource } from "../parts/answer.ts";
-import { Id, Link } from "../parts/cells.tsx";
+import { Id, Link, Size } from "../parts/cells.tsx";
 import { FormButton } from "../parts/form-button.tsx";
 import { Head } from "../parts/head.tsx";
 import { List, formAction, type Row } from "../parts/list.tsx";
 import { Command, ErrorMessage } from "../parts/parts.tsx";
 import { words } from "../words.ts";
-import { bytes } from "../words/buckets.ts";
 import { fileWords as w } from "../words/file-systems.ts";
+import { bytes } from "../words/sizes.ts";
 import { tagWords } from "../words/tags.ts";
 
 function fileSystemRow(f: FileSystem): Row {
   const id = f.FileSystemId, name = f.Name || id;
-  const run = (): Promise<void> => change(regionOf(f), `delete-file-system --file-system-id ${id}`, "DELETE", `file-systems/${id}`);
+  const run = (): Promise<unknown> => efs(regionOf(f), "DELETE", `file-systems/${id}`);
   return {
-    id, cells: [<Link to={pageOf(f)} name={name} />, <Id of={id} />, bytes(f.SizeInBytes.Value), sizeOf(f), f.LifeCycleState, String(f.NumberOfMountTargets)],
+    id, cells: [<Link to={pageOf(f)} name={name} />, <Id of={id} />, <Size of={f.SizeInBytes.Value} />, sizeOf(f), f.LifeCycleState, String(f.NumberOfMountTargets)],
     actions: [formAction(w.grow, () => growFileSystem(f)), { name: words.lists.delete, sure: w.goes(name), run }],
   };
 }
@@ -31,7 +32,7 @@ export const FileSystemList = (): VNode => (
 
 function targetRow(region: string, t: MountTarget): Row {
   const id = t.MountTargetId;
-  const run = (): Promise<void> => change(region, `delete-mount-target --mount-target-id ${id}`, "DELETE", `mount-targets/${id}`);
+  const run = (): Promise<unknown> => efs(region, "DELETE", `mount-targets/${id}`);
   return {
     id, cells: [t.IpAddress, t.AvailabilityZoneName, <Id of={t.SubnetId} />, t.LifeCycleState],
     actions: [formAction(w.editGroups, () => editGroups(region, t)), { name: words.lists.delete, sure: w.targetGoes(t.IpAddress), run }],
@@ -57,7 +58,7 @@ export function FileSystemPage({ region, id }: { region: string; id: string }): 
         <FormButton label={tagWords.set} form={() => setTagForm(asTagged(f))} />
       </div>
       <p>{w.mount}</p>
-      <Command text={`sudo mount -t nfs4 -o nfsvers=4.1,noresvport ${f.FileSystemId}.efs.${regionOf(f)}.amazonaws.com:/ /mnt`} />
+      <Command text={sh`sudo mount -t nfs4 -o nfsvers=4.1,noresvport ${f.FileSystemId}.efs.${regionOf(f)}.amazonaws.com:/ /mnt`} />
       <List global title={w.targets} none={w.noTargets} create={[addMountTarget(f)]} load={async () => (await mountTargets(f)).map((t) => targetRow(region, t))}
         columns={[[w.address], [w.zone, "p2"], [w.subnet, "p3"], [w.state]]} />
     </>

@@ -1,7 +1,7 @@
 /** The results of a search: pages by their titles and keywords, and resources by their IDs, names, addresses and tags. */
 import type { VNode } from "preact";
 import { useMemo } from "preact/hooks";
-import { Failure } from "../data/api.ts";
+import { isDenial } from "../data/api.ts";
 import { matching, useCloud } from "../data/cloud.ts";
 import { searchFleet } from "../data/fleet-search.ts";
 import { fleetLink } from "../data/fleet.ts";
@@ -14,8 +14,6 @@ import { pages } from "../registry/pages.ts";
 import { finders } from "../search/finders.ts";
 import { pageHits, search, type Hit } from "../search/hits.ts";
 import { searchWords as w } from "../words/search.ts";
-
-const isDenial = (e: unknown): boolean => e instanceof Failure && (e.status === 403 || /^(AccessDenied|UnauthorizedOperation)/.test(e.code));
 
 /** Lists the resources of some pages. `failed` has the kinds that the user may list, but that could not be listed. */
 async function listResources(of: readonly Page[]): Promise<{ hits: Hit[]; failed: string[] }> {

@@ -1,17 +1,19 @@
 /** The instances of all accounts. For the operator, who can open only the instances of the operator account. */
 import type { VNode } from "preact";
 import { useMemo } from "preact/hooks";
-import { cloud } from "../data/cloud.ts";
-import { accountName, fleetState, searchFleet } from "../data/fleet-search.ts";
+import { cloud, hostName } from "../data/cloud.ts";
+import { accountName, fleetCondition, searchFleet } from "../data/fleet-search.ts";
 import { fleetLink, useFleet } from "../data/fleet.ts";
+import { sortedBy } from "../data/sorting.ts";
 import type { FleetInstance } from "../data/types.gen.ts";
+import { csv } from "../parts/cell-values.ts";
 import { Head } from "../parts/head.tsx";
 import { Condition } from "../parts/mark.tsx";
 import { Copy, ErrorMessage } from "../parts/parts.tsx";
 import { setQuery, useRoute } from "../parts/route.ts";
 import { Rows } from "../parts/rows.tsx";
-import { Heading, csv } from "../parts/sheet.tsx";
-import { natural, states, words } from "../words.ts";
+import { Heading } from "../parts/sheet.tsx";
+import { natural, words } from "../words.ts";
 import { fleetWords as w } from "../words/accounts.ts";
 
 /** An instance with the texts of its columns. */
@@ -23,13 +25,12 @@ const columns = [
 ] as const;
 
 function rowsOf(list: readonly FleetInstance[], sort: string): Row[] {
-  const hosts = new Map(cloud.hosts.map((h) => [h.ID, h.Name]));
   const rows = list.map((i): Row => ({
-    of: i, name: i.Name || i.ID, account: accountName(i.Account), state: states[fleetState(i)], host: hosts.get(i.Host) ?? "",
+    of: i, name: i.Name || i.ID, account: accountName(i.Account), state: fleetCondition(i).label, host: hostName(i.Host),
     type: i.Type, address: i.PrivateIP, public: i.PublicIP, id: i.ID,
   }));
-  const by = columns.find(([key]) => key === sort.replace("-", ""))?.[0] ?? "account", sign = sort.startsWith("-") ? -1 : 1;
-  return rows.sort((a, b) => (a[by] === b[by] ? natural(a.name, b.name) : sign * natural(a[by], b[by])));
+  const by = columns.find(([key]) => key === sort.replace("-", ""))?.[0] ?? "account";
+  return sortedBy(rows.sort((a, b) => natural(a.name, b.name)), (row) => row[by], sort.startsWith("-"));
 }
 
 function Cell({ row, column }: { row: Row; column: keyof typeof w.columns }): VNode {
@@ -45,7 +46,7 @@ function Cell({ row, column }: { row: Row; column: keyof typeof w.columns }): VN
     case "account":
       return <a class="link name" href={fleetLink({ account: i.Account })} title={`${row.account}, ${i.Account}`}>{row.account}</a>;
     case "state":
-      return <span title={i.Reason}><Condition is={fleetState(i)} /></span>;
+      return <span title={fleetCondition(i).why}><Condition is={fleetCondition(i).shape}>{row.state}</Condition></span>;
     default:
       return <span class={column === "id" ? "id" : ""}>{row[column]}</span>;
   }
@@ -62,9 +63,9 @@ export function AllInstances(): VNode {
   const rows = useMemo(() => {
     const wanted = (i: FleetInstance): boolean => (host === "" || i.Host === host && i.State !== "stopped") && (account === "" || i.Account === account);
     return rowsOf(searchFleet(c.fleet.Instances.filter(wanted), find), sort);
-  }, [c.fleet, c.hosts.length, find, sort, host, account]);
-  const hostName = c.hosts.find((h) => h.ID === host)?.Name ?? host, known = c.fleet.Tag !== "", list = words.instances;
-  const title = host !== "" ? `${list.title} ${w.onHost(hostName)}` : account !== "" ? `${list.title} ${w.ofAccount(accountName(account))}` : w.title;
+  }, [c.fleet, c.hosts, find, sort, host, account]);
+  const known = c.fleet.Tag !== "", list = words.instances;
+  const title = host !== "" ? `${list.title} ${w.onHost(hostName(host) || host)}` : account !== "" ? `${list.title} ${w.ofAccount(accountName(account))}` : w.title;
   const table = (): string => csv([columns.map(([key]) => key), ...rows.map((row) => columns.map(([key]) => row[key]))]);
   const head = columns.map(([key, kind]) => <Heading key={key} name="sort" column={key} title={w.columns[key]} kind={kind} />);
   return (

@@ -1,7 +1,7 @@
 import type { VNode } from "preact";
 import { ec2, messageOf } from "../data/api.ts";
 import { useBackups } from "../data/backups.ts";
-import { byNeed, type Cloud, type Instance } from "../data/cloud.ts";
+import { byNeed, condition, type Cloud, type Instance } from "../data/cloud.ts";
 import { useEverywhere } from "../data/everywhere.ts";
 import { fleetLink, useFleet } from "../data/fleet.ts";
 import { lastFailures, snapshotsOf, type Snapshot } from "../data/snapshots.ts";
@@ -22,11 +22,12 @@ export function Home(): VNode {
   const c = useFleet();
   const all = [...c.instances.values()].filter((i) => i.state !== "terminated").sort(byNeed);
   const broken = all.filter((i) => i.state === "failed");
+  const impaired = all.filter((i) => i.state === "running" && c.troubles.has(i.id));
   const moving = all.filter((i) => i.state === "pending" || i.state === "stopping" || i.state === "moving");
   const down = c.hosts.filter((h) => !h.Up || h.Trouble !== "");
   const failed = useEverywhere((r) => [snapshotsOf(r).then(lastFailures)]);
   const operators = useOperatorProblems(c);
-  const n = broken.length + down.length + failed.length + operators.length;
+  const n = broken.length + impaired.length + down.length + failed.length + operators.length;
   const known = c.failure === null && (c.loaded || all.length > 0);
   if (known && all.length === 0 && n === 0 && c.fleet.Instances.length === 0) return <><Head /><Empty /></>;
   return (
@@ -34,7 +35,8 @@ export function Home(): VNode {
       <div class="head"><h1>{n > 0 ? words.home.wrong(n) : known ? words.home.well : words.home.title}</h1><p class="sum">{known && <Summary c={c} own={all} />}</p></div>
       <div class={c.hosts.length > 0 ? "home" : "home alone"}>
         <div class="stack">
-          {n > 0 && <ul class="events">{operators}{down.map((h) => <Down h={h} />)}{broken.map((i) => <Stopped i={i} />)}{failed.slice(0, written).map((s) => <FailedSnapshot s={s} all={all} />)}</ul>}
+          {n > 0 && <ul class="events">{operators}{down.map((h) => <Down h={h} />)}{broken.map((i) => <Stopped i={i} />)}{impaired.slice(0, written).map((i) => <Impaired i={i} />)}{failed.slice(0, written).map((s) => <FailedSnapshot s={s} all={all} />)}</ul>}
+          <PlannedStops all={all} />
           {c.loaded && <Later load={async () => (await import("./attention.tsx")).Attention} with={{}} />}
           {moving.length > 0 && (
             <Part title={words.home.motion}>
@@ -109,7 +111,7 @@ function Kind({ name, list }: { name: string; list: readonly Instance[] }): VNod
       <a class="name" href={`/instances?find=${encodeURIComponent(name)}`} title={name}><b>{name}</b></a>
       <span class="num">{count(up)}<span class="faint"> of {count(list.length)}</span></span>
       {list.length > written
-        ? <span class="cells" role="img" aria-label={plural(list.length, "instance")}>{list.slice(0, squares).map((i) => <i class={i.state} title={`${i.name || i.id}: ${states[i.state]}`} />)}{list.length > squares && <span class="faint others">{words.home.others(list.length - squares)}</span>}</span>
+        ? <span class="cells" role="img" aria-label={plural(list.length, "instance")}>{list.slice(0, squares).map((i) => <i class={condition(i).shape} title={`${i.name || i.id}: ${condition(i).label}`} />)}{list.length > squares && <span class="faint others">{words.home.others(list.length - squares)}</span>}</span>
         : <span class="names">{list.map((i) => <Named i={i} />)}</span>}
     </li>
   );
@@ -123,6 +125,30 @@ function Stopped({ i }: { i: Instance }): VNode {
       <div><p><a class="name" href={`/instances/${i.id}`}><b>{i.name || i.id}</b></a> {words.home.stopped}</p><p class="why">{i.why}</p><ErrorMessage of={error} /></div>
       <button class="btn" disabled={busy} onClick={() => run(async () => void await ec2(i.region, "StartInstances", { InstanceId: [i.id] }))}>{words.home.start}</button>
     </li>
+  );
+}
+
+function Impaired({ i }: { i: Instance }): VNode {
+  const { label, why } = condition(i);
+  return (
+    <li class="event">
+      <Mark is="failed" />
+      <div><p><a class="name" href={`/instances/${i.id}`}><b>{i.name || i.id}</b></a>: {label}</p><p class="why">{why || words.home.failsCheck}</p></div>
+    </li>
+  );
+}
+
+/** Says why somebody else has stopped instances, such as a teacher or a budget. That is not a problem. */
+function PlannedStops({ all }: { all: readonly Instance[] }): VNode | null {
+  const counts = new Map<string, number>();
+  for (const i of all) if (i.state === "stopped" && i.reasonCode.startsWith("Server.")) counts.set(i.why, (counts.get(i.why) ?? 0) + 1);
+  if (counts.size === 0) return null;
+  return (
+    <ul class="events">
+      {[...counts].map(([why, n]) => (
+        <li key={why} class="event"><Mark is="stopped" /><div><p>{words.home.plannedStop(n)}</p><p class="why">{why}</p></div></li>
+      ))}
+    </ul>
   );
 }
 

@@ -3,6 +3,7 @@ import type { ComponentChildren, VNode } from "preact";
 import { json } from "../data/api.ts";
 import type { Instance } from "../data/cloud.ts";
 import { useLoaded } from "../data/hooks.ts";
+import { sh } from "../data/shell.ts";
 import type { InstanceExplanation, OnHost } from "../data/types.gen.ts";
 import { Mark } from "../parts/mark.tsx";
 import { Command, ErrorMessage } from "../parts/parts.tsx";
@@ -38,8 +39,8 @@ export function Hood({ i }: { i: Instance }): VNode {
       </div>
       <ErrorMessage of={error} />
       <ol class="layers">
-        <Layer n={1} title={w.call} what={w.callWhat}><Log key={i.state} row={i.id} /><Command text={`mica log show | grep ${i.id}`} /></Layer>
-        <Layer n={2} title={w.place} what={e.Host === null ? w.nowhere : w.on(e.Host.Name)}><p>{boot?.Placement}</p><Command text="mica host list" /></Layer>
+        <Layer n={1} title={w.call} what={w.callWhat}><Log key={i.state} row={i.id} /><Command text={sh`mica log show | grep ${i.id}`} /></Layer>
+        <Layer n={2} title={w.place} what={e.Host === null ? w.nowhere : w.on(e.Host.Name)}><p>{boot?.Placement}</p><Command text={sh`mica explain instance ${i.id}`} /></Layer>
         {on === undefined ? <Layer n={3} title={w.guest} what={e.OnHostErr ?? w.nowhere}>{null}</Layer> : <>
           <Layer n={3} title={w.guest} what={w.guestWhat}>
             {on.domain.Definition !== "" && <pre class="out" tabIndex={0}>{t(on.domain.Definition)}</pre>}

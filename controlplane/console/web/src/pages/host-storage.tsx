@@ -1,8 +1,10 @@
 /** On the Hosts page: each host's pools and drives. */
 import type { VNode } from "preact";
 import type { Host } from "../data/types.gen.ts";
+import { textOf } from "../parts/cell-values.ts";
 import { Condition, Mark } from "../parts/mark.tsx";
 import { Meter } from "../parts/parts.tsx";
+import { useSorted } from "../parts/sorted.tsx";
 import { poolWords as w } from "../words/hosts.ts";
 
 type Pool = NonNullable<Host["Pools"]>[number];
@@ -20,14 +22,18 @@ function poolState(h: Host, p: Pool): VNode {
 
 /** It is empty unless a host has added a pool, because the list of hosts shows the default pools. */
 export function Pools({ hosts }: { hosts: readonly Host[] }): VNode | null {
+  const [headings, pools] = useSorted("pools", hosts.flatMap((h) => [defaultPool(h), ...h.Pools ?? []].map((p) => ({ h, p }))), [
+    [w.pool, ({ h, p }) => w.on(p.Name, h.Name)], [w.state, ({ h, p }) => textOf(poolState(h, p))], [w.space, ({ p }) => p.FreeMiB],
+    [w.types, ({ p }) => p.Types?.join(), "p2"], [w.path, ({ p }) => p.Path, "p3"],
+  ]);
   if (hosts.every((h) => h.Pools === undefined)) return null;
   return (
     <section>
       <h2>{w.pools}</h2>
       <table class="table">
-        <thead><tr><th>{w.pool}</th><th>{w.state}</th><th>{w.space}</th><th class="p2">{w.types}</th><th class="p3">{w.path}</th></tr></thead>
+        <thead><tr>{headings}</tr></thead>
         <tbody>
-          {hosts.flatMap((h) => [defaultPool(h), ...h.Pools ?? []].map((p) => (
+          {pools.map(({ h, p }) => (
             <tr key={`${h.ID}/${p.Name}`}>
               <td class="tall">{w.on(p.Name, h.Name)}</td>
               <td class="tall">{poolState(h, p)}</td>
@@ -35,7 +41,7 @@ export function Pools({ hosts }: { hosts: readonly Host[] }): VNode | null {
               <td class="p2">{p.Path === "" ? w.otherTypes : p.Types?.join(", ")}</td>
               <td class="p3 quiet tall"><p class="reason">{p.Path}</p></td>
             </tr>
-          )))}
+          ))}
         </tbody>
       </table>
     </section>
@@ -46,21 +52,24 @@ const driveHealth = (health: string): VNode => (health === "warning" ? <Warning 
   : <Condition is={health === "ok" ? "running" : health === "failing" ? "failed" : "stopped"}>{health}</Condition>);
 
 export function Drives({ hosts }: { hosts: readonly Host[] }): VNode | null {
+  const [headings, drives] = useSorted("drives", hosts.flatMap((h) => (h.Drives ?? []).map((d) => ({ h, d }))), [
+    [w.drive, ({ h, d }) => w.on(d.Device, h.Name)], [w.health, ({ d }) => d.Health], [w.model, ({ d }) => d.Model, "p2"], [w.serial, ({ d }) => d.Serial, "p3"],
+  ]);
   if (hosts.every((h) => h.Drives === undefined)) return null;
   return (
     <section>
       <h2>{w.drives}</h2>
       <table class="table">
-        <thead><tr><th>{w.drive}</th><th>{w.health}</th><th class="p2">{w.model}</th><th class="p3">{w.serial}</th></tr></thead>
+        <thead><tr>{headings}</tr></thead>
         <tbody>
-          {hosts.flatMap((h) => (h.Drives ?? []).map((d) => (
+          {drives.map(({ h, d }) => (
             <tr key={`${h.ID}/${d.Device}`}>
               <td class="tall">{w.on(d.Device, h.Name)}</td>
               <td class="tall">{driveHealth(d.Health)}{d.Detail !== "" && <p class="why">{d.Detail}</p>}</td>
               <td class="p2">{d.Model}</td>
               <td class="p3 quiet">{d.Serial}</td>
             </tr>
-          )))}
+          ))}
         </tbody>
       </table>
     </section>

@@ -1,15 +1,18 @@
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
-import { json, quoted } from "../data/api.ts";
+import { json } from "../data/api.ts";
 import { useCluster } from "../data/cluster.ts";
 import { fleetLink, useFleet } from "../data/fleet.ts";
 import { useLoaded } from "../data/hooks.ts";
+import { sh } from "../data/shell.ts";
 import type { Host, HostCheck, HostDetail } from "../data/types.gen.ts";
 import { changeHost, drainedFrom, startDrainedForm } from "../forms/hosts.ts";
+import { textOf } from "../parts/cell-values.ts";
 import { openForm } from "../parts/form.ts";
 import { Condition, Mark } from "../parts/mark.tsx";
 import { Command, Dialog, Meter, ErrorMessage, useWork } from "../parts/parts.tsx";
 import { useRoute } from "../parts/route.ts";
+import { useSorted, type SortColumn } from "../parts/sorted.tsx";
 import { count, since, words } from "../words.ts";
 import { AddHost } from "./add-host.tsx";
 import { Ceph } from "./ceph.tsx";
@@ -28,16 +31,23 @@ import { Servers } from "./servers.tsx";
 
 const w = words.hosts;
 
+const columns: readonly SortColumn<Host>[] = [
+  ["Name", (h) => h.Name], ["State", (h) => textOf(state(h))], ["Memory", (h) => h.MemoryMiB - (h.CephMiB ?? 0) - h.UsedMemoryMiB],
+  ["vCPUs", (h) => h.UsedVCPUs, "num p3"], ["Disk", (h) => h.FreeMiB, "p3"], ["Instances", (h) => h.Guests, "num p2"],
+  ["Zone", (h) => `${h.Zone} ${h.Rack}`, "p2"], ["Version", (h) => h.Program, "p4"],
+];
+
 export function Hosts(): VNode {
   const c = useFleet();
   const chosen = useRoute().searchParams.get("host"), graphed = c.hosts.find((h) => h.ID === chosen) ?? c.hosts[0];
   const cluster = useCluster();
+  const [headings, hosts] = useSorted("hosts", c.hosts, columns);
   return (
     <>
       <div class="head"><h1>{w.title}</h1><span class="quiet">{!c.hostsKnown ? "" : c.hosts.length === 0 ? w.none : w.sum(c.hosts.filter((h) => h.Up).length)}</span><AddHost /></div>
       <table class="table hosts">
-        <thead><tr><th>Name</th><th>State</th><th>Memory</th><th class="num p3">vCPUs</th><th class="p3">Disk</th><th class="num p2">Instances</th><th class="p2">Zone</th><th class="p4">Version</th><td /></tr></thead>
-        <tbody>{c.hosts.map((h) => <Line key={h.ID} h={h} />)}</tbody>
+        <thead><tr>{headings}<td /></tr></thead>
+        <tbody>{hosts.map((h) => <Line key={h.ID} h={h} />)}</tbody>
       </table>
       {c.operatorFailure !== null && <div><b>{words.home.hostsUnknown}</b><ErrorMessage of={c.operatorFailure} /></div>}
       {c.hosts.length > 0 && <Maintenance />}
@@ -90,7 +100,7 @@ function HostData({ h, close }: { h: Host; close: () => void }): VNode {
           </div>
         ))}
         {all.length > listed && <p class="why">{dataWords.more(all.length - listed)}</p>}
-        {all.length > 0 && <><p>{h.Up ? dataWords.retire : dataWords.remove}</p><Command text={`mica host ${h.Up ? "retire" : "remove --lost"} ${quoted(h.Name)}`} /></>}
+        {all.length > 0 && <><p>{h.Up ? dataWords.retire : dataWords.remove}</p><Command text={h.Up ? sh`mica host retire ${h.Name}` : sh`mica host remove --lost ${h.Name}`} /></>}
         <button class="btn" onClick={close}>{words.close}</button>
       </div>
     </Dialog>

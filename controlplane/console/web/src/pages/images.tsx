@@ -25,12 +25,13 @@ function actionsOf(region: string, image: Node): Action[] {
 function rowOf(region: string, image: Node): Row {
   const id = image.text("imageId"), owner = image.text("imageOwnerId");
   const gib = image.list("blockDeviceMapping").reduce((sum, device) => sum + Number(device.text("ebs", "volumeSize")), 0);
-  const size = isoSnapshotOf(image) === "" ? `${gib} GiB` : w.isoSize(image.list("blockDeviceMapping")[1]?.text("ebs", "volumeSize") ?? "");
+  const isoGiB = isoSnapshotOf(image) === "" ? "" : image.list("blockDeviceMapping")[1]?.text("ebs", "volumeSize") ?? "";
   const access = owner !== cloud.session?.account ? w.sharedBy(owner) : image.text("isPublic") === "true" ? w.everyone : w.private;
   return {
     id,
     cells: [
-      <Called name={image.text("name")} id={id} />, <Id of={id} />, size, image.tags()["mica:login-user"] ?? <span class="faint">{w.unknownUser}</span>,
+      <Called name={image.text("name")} id={id} />, <Id of={id} />, <data value={isoGiB === "" ? gib : Number(isoGiB)}>{isoGiB === "" ? `${gib} GiB` : w.isoSize(isoGiB)}</data>,
+      image.tags()["mica:login-user"] ?? <span class="faint">{w.unknownUser}</span>,
       access, image.text("architecture"), image.text("bootMode") || "BIOS", image.text("imageState"), <When at={image.time("creationDate")} />,
     ],
     actions: actionsOf(region, image),

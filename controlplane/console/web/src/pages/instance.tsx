@@ -1,15 +1,15 @@
 import type { VNode } from "preact";
 import { useEffect } from "preact/hooks";
 import { ec2, json } from "../data/api.ts";
-import { useCloud, type Instance } from "../data/cloud.ts";
+import { condition, useCloud, type Instance } from "../data/cloud.ts";
 import { fromBase64 } from "../data/encoding.ts";
 import { useLoaded } from "../data/hooks.ts";
 import type { LastStart as Start } from "../data/types.gen.ts";
 import { Head, useTitle } from "../parts/head.tsx";
 import { Mark } from "../parts/mark.tsx";
 import { Part, ErrorMessage } from "../parts/parts.tsx";
-import { since, states, words } from "../words.ts";
-import { Actions, toInstances } from "./instances.tsx";
+import { since, words } from "../words.ts";
+import { Actions, toInstances } from "./instance-actions.tsx";
 import { Details } from "./details.tsx";
 import { Graphs } from "./graphs.tsx";
 import { Hood } from "./hood.tsx";
@@ -32,16 +32,17 @@ export function InstancePage({ id, tab }: { id: string; tab: string }): VNode {
   useEffect(() => void c.some([id]).catch(() => {}), [id]); // the page need not wait for a long list, which reports failures
   if (i === undefined) return <><Head title={id} />{c.loaded && <p>{w.missing(id)}</p>}</>;
 
-  const name = i.name || i.id;
+  const name = i.name || i.id, { shape, label, why } = condition(i);
   const host = c.hosts.find((h) => h.ID === c.hostOf.get(id));
   return (
     <>
       <div class="head">
-        <h1 class="row"><Mark is={i.state} /><span class="said">{states[i.state]}: </span><span class="cut" title={name}>{name}</span></h1>
-        <span class="quiet">{i.type}{host !== undefined && <> on <a href="/hosts">{host.Name}</a></>}{i.state === "running" ? `, running for ${since(i.since)}` : `, ${states[i.state]}`}</span>
+        <h1 class="row"><Mark is={shape} /><span class="said">{label}: </span><span class="cut" title={name}>{name}</span></h1>
+        <span class="quiet">{i.type}{host !== undefined && <> on <a href="/hosts">{host.Name}</a></>}{shape === "running" ? `, running for ${since(i.since)}` : `, ${label}`}</span>
         <span class="row addresses">{i.publicAddress !== "" && <>{i.publicAddress}<span class="faint">{w.outside}</span></>}{!i.lanOnly && <>{i.address || i.ipv6}<span class="faint">{w.inside}</span></>}</span>
         <span class="push row wrap"><CopyActions i={i} /><Actions on={[i]} gone={toInstances} /></span>
       </div>
+      {shape !== "running" && why !== "" && <p class="why">{why}</p>}
       <Jobs i={i} />
       {c.session?.operator === true && (
         <nav class="tabs" aria-label={name}>
@@ -59,7 +60,6 @@ function Overview({ i, screen }: { i: Instance; screen: boolean }): VNode {
   const id = i.id;
   return (
     <>
-      {i.state !== "running" && i.why !== "" && <p class="why">{i.why}</p>}
       <div class="watch">
         {i.state === "running" && (screen ? <Screen key={id} id={id} otherwise={<Output i={i} />} />
           : <Terminal key={id} id={id} otherwise={<Output i={i} />} />)}

@@ -1,15 +1,17 @@
 /** The server's plans for draining and maintaining hosts, and the operator's jobs, on the Hosts page. */
 import type { VNode } from "preact";
-import { hasCode, json, operate, quoted } from "../data/api.ts";
+import { hasCode, json } from "../data/api.ts";
 import { cloud } from "../data/cloud.ts";
 import { accountName } from "../data/fleet-search.ts";
 import { useLoaded } from "../data/hooks.ts";
+import { isCanceled, jobState } from "../data/job-state.ts";
 import type { Departure, Host, HostPlan, OperatorJob } from "../data/types.gen.ts";
 import { changeHost } from "../forms/hosts.ts";
 import { When } from "../parts/cells.tsx";
 import { confirm, openForm, type Form, type Values } from "../parts/form.ts";
 import { Condition, Mark } from "../parts/mark.tsx";
 import { ErrorMessage, Part } from "../parts/parts.tsx";
+import { Status } from "../parts/status.tsx";
 import { words } from "../words.ts";
 import { maintenanceWords as w } from "../words/maintenance.ts";
 
@@ -81,21 +83,20 @@ const maintainForm = (): Form => ({
   ],
   run: (v) => {
     const host = v.text("host"), all = host === allHosts, reboot = v.checked("reboot"), stop = v.checked("stop"), minutes = v.number("notice");
-    const command = `host maintain ${all ? "--all" : quoted(host)}${reboot ? " --reboot" : ""}${stop ? ` --allow-stop --notice ${minutes}m` : ""}`;
-    return operate(command, "POST", "maintenance", { all, hosts: all ? [] : [host], reboot, allow_stop: stop, notice: minutes * 60e9 });
+    return json("operator/maintenance", "POST", { all, hosts: all ? [] : [host], reboot, allow_stop: stop, notice: minutes * 60e9 });
   },
 });
 
 function JobLine({ j }: { j: OperatorJob }): VNode {
   const running = j.state === "running", again = j.ending === true;
-  const cancel = (): void => confirm({ action: w.cancel(again), text: w.cancels(again), run: () => operate(`cluster job cancel ${j.id}`, "POST", `jobs/${j.id}/cancel`) });
+  const cancel = (): void => confirm({ action: w.cancel(again), text: w.cancels(again), run: () => json(`operator/jobs/${j.id}/cancel`, "POST") });
   return (
     <tr>
       <td class="p2"><When at={new Date(j.created)} /></td>
       <td class="tall">{w.job(j.kind, j.subject)}</td>
       <td class="tall">
-        <Condition is={j.state === "succeeded" ? "running" : j.state === "failed" ? "failed" : "moving"}>{running ? w.step(j.done, j.steps) : j.state}</Condition>
-        <p>{j.progress ?? j.error} {again && w.ending}</p>
+        {running ? <Condition is="moving">{w.step(j.done, j.steps)}</Condition> : <Status is={jobState(j.state, j.error)} />}
+        <p>{j.progress ?? (isCanceled(j.error) || j.error)} {again && w.ending}</p>
         {j.log?.slice(-shownLines).map((line) => <p key={line} class="why">{line}</p>)}
         {running && <button class="btn small" onClick={cancel}>{w.cancel(again)}…</button>}
       </td>

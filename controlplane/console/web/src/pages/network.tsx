@@ -1,14 +1,14 @@
 /** The map of the network, beside a packet to trace. */
 import type { VNode } from "preact";
 import { useEffect, useMemo, useState } from "preact/hooks";
-import { byNeed, useCloud, type Instance } from "../data/cloud.ts";
+import { byNeed, condition, useCloud, type Instance } from "../data/cloud.ts";
 import { networksOf, type Subnet, type Vpc, type Way } from "../data/network.ts";
 import type { Way as PacketWay } from "../data/packet.ts";
 import { Head } from "../parts/head.tsx";
 import { Mark, Named } from "../parts/mark.tsx";
 import { ErrorMessage, useWork } from "../parts/parts.tsx";
 import { useRoute } from "../parts/route.ts";
-import { plural, states, words } from "../words.ts";
+import { plural, words } from "../words.ts";
 import { Packet } from "./packet.tsx";
 
 const w = words.network;
@@ -101,8 +101,8 @@ function Squares({ list, ends, to }: { list: readonly Instance[]; ends: readonly
   const called = (i: Instance | undefined): string => i?.name || (i?.id ?? "");
   return (
     <a class="cells" href={to} aria-label={plural(list.length, "instance")}>{parts.map((p) => {
-      const worst = [...p].sort(byNeed)[0];
-      return <i class={`${worst?.state ?? ""}${p.some((i) => ends.includes(i)) ? " here" : ""}`} title={p.length === 1 ? `${called(p[0])}: ${states[worst?.state ?? "running"]}` : w.from(called(p[0]), called(p.at(-1)))} />;
+      const [first] = [...p].sort(byNeed), worst = first && condition(first);
+      return <i class={`${worst?.shape ?? ""}${p.some((i) => ends.includes(i)) ? " here" : ""}`} title={p.length === 1 ? `${called(p[0])}: ${worst?.label}` : w.from(called(p[0]), called(p.at(-1)))} />;
     })}{each > 1 && <span class="faint">{plural(list.length, "instance")}</span>}</a>
   );
 }

@@ -1,6 +1,6 @@
 /** The operator's prices and offerings, and what accounts have bought. */
 import type { VNode } from "preact";
-import { json, operate } from "../data/api.ts";
+import { json } from "../data/api.ts";
 import type { Commitment, Offering, Prices as PriceList } from "../data/types.gen.ts";
 import { currencyForm, offeringForm, priceForm, setPrice } from "../forms/prices.ts";
 import { List, formAction, type Row } from "../parts/list.tsx";
@@ -17,12 +17,12 @@ async function priceRows(): Promise<Row[]> {
 }
 
 const offeringRows = async (): Promise<Row[]> => (await json<Offering[]>("operator/offerings")).map(({ id, description }) => ({
-  id, cells: [<span class="reason">{description}</span>], actions: [{ name: o.withdraw, sure: o.withdraws, run: () => operate(`offering rm ${id}`, "POST", `offerings/${id}/remove`) }],
+  id, cells: [<span class="reason">{description}</span>], actions: [{ name: o.withdraw, sure: o.withdraws, run: () => json(`operator/offerings/${id}/remove`, "POST") }],
 }));
 
 const purchaseRows = async (): Promise<Row[]> => (await json<Commitment[]>("operator/commitments")).map((x) => ({
   id: x.id, cells: [x.account_name, <span class="reason">{x.offering.description}</span>, String(x.count), x.state, x.end.slice(0, 10)],
-  actions: x.state === "active" ? [{ name: p.end, sure: p.endsNow, run: () => operate(`offering end ${x.id}`, "POST", `commitments/${x.id}/end`) }] : [],
+  actions: x.state === "active" ? [{ name: p.end, sure: p.endsNow, run: () => json(`operator/commitments/${x.id}/end`, "POST") }] : [],
 }));
 
 export function Prices(): VNode {

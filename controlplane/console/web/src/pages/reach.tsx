@@ -1,7 +1,7 @@
 /** Who reaches an instance: its groups' rules as sentences, to open and close ports, and a packet to try. */
 import type { VNode } from "preact";
 import { useEffect, useState } from "preact/hooks";
-import { ec2, filtered, quoted, type Node } from "../data/api.ts";
+import { ec2, filtered, type Node } from "../data/api.ts";
 import { parsePorts, toCIDR } from "../data/cidr.ts";
 import { useCloud, type Instance } from "../data/cloud.ts";
 import { groupToOpen, sharedWarning } from "../data/groups.ts";
@@ -9,6 +9,7 @@ import { useLoaded } from "../data/hooks.ts";
 import { isImported } from "../data/keypairs.ts";
 import { ipv6Only } from "../data/rules.ts";
 import { permission } from "../data/security-groups.ts";
+import { quoted, sh } from "../data/shell.ts";
 import { changeGroupsForm } from "../forms/security-groups.ts";
 import { confirm, openForm } from "../parts/form.ts";
 import { Mark } from "../parts/mark.tsx";
@@ -54,10 +55,11 @@ function SSH({ i, closed }: { i: Instance; closed: boolean }): VNode | null {
   const [imported] = useLoaded(() => isImported(i.region, i.key), [i.region, i.key]);
   if (ofImage === undefined || imported === undefined) return null;
   const user = [i.tags["mica:login-user"] ?? "", ofImage].find((name) => /^\w[\w.-]*$/.test(name)) ?? ""; // the text is pasted into a shell
+  const login = `${user || "USER"}@${i.publicAddress}`, keyFile = `${i.key}.pem`;
   return (
     <>
-      <Command text={`ssh ${imported ? "" : `-i ${quoted(`${i.key}.pem`)} `}${user || "USER"}@${i.publicAddress}`} />
-      {!imported && <p class="why">{w.sshKeyMode(quoted(`${i.key}.pem`))}</p>}
+      <Command text={imported ? sh`ssh ${login}` : sh`ssh -i ${keyFile} ${login}`} />
+      {!imported && <p class="why">{w.sshKeyMode(quoted(keyFile))}</p>}
       {user === "" && <p class="why">{w.sshUser}</p>}
       {closed && <p class="error"><Mark is="warn" /><span>{w.sshClosed}</span></p>}
     </>

@@ -1,7 +1,7 @@
 /** The settings and the moves of rebalancing, on the Hosts page. */
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
-import { done, json, operate } from "../data/api.ts";
+import { json } from "../data/api.ts";
 import { cloud } from "../data/cloud.ts";
 import { fleetLink } from "../data/fleet.ts";
 import type { RebalanceMove, RebalancePlan, Rebalancing as State } from "../data/types.gen.ts";
@@ -27,7 +27,6 @@ const settingsForm = (now: State): Form => ({
   run: async (v) => {
     const cpu = v.number("cpu"), memory = v.number("memory"), seconds = Math.round(v.number("period") * 60), moves = v.number("moves");
     await json("operator/rebalancing", "PUT", { enabled: true, cpu_percent: cpu, memory_percent: memory, period_seconds: seconds, max_moves: moves });
-    done({ command: `mica rebalance on --cpu ${cpu} --memory ${memory} --period ${seconds}s --max-moves ${moves}` });
   },
 });
 
@@ -79,7 +78,7 @@ export function Rebalancing(): VNode | null {
   const [busy, error, run] = useWork();
   const [planning, plan] = useState(false);
   if (state === undefined || state === null) return failure === null ? null : <Part title={w.title}><ErrorMessage of={failure} /></Part>;
-  const turnOff = (): Promise<void> => operate("rebalance off", "PUT", "rebalancing", { enabled: false }).then(() => cloud.refresh());
+  const turnOff = (): Promise<void> => json("operator/rebalancing", "PUT", { enabled: false }).then(() => cloud.refresh());
   return (
     <Part title={w.title} more={
       <span class="push row wrap">

@@ -3,11 +3,11 @@ import type { VNode } from "preact";
 import { useCloud } from "../data/cloud.ts";
 import { findTagged, type Tagged } from "../data/tags.ts";
 import { removeTagsForm, setTagForm, tagByARN } from "../forms/tags.ts";
+import { textOf } from "../parts/cell-values.ts";
 import { FormButton } from "../parts/form-button.tsx";
 import { Head } from "../parts/head.tsx";
 import { List, filterOf, formAction, type Row } from "../parts/list.tsx";
 import { go, useRoute } from "../parts/route.ts";
-import { textOf } from "../parts/sheet.tsx";
 import { hasWords } from "../words.ts";
 import { tagWords as w } from "../words/tags.ts";
 

@@ -79,7 +79,7 @@ function VolumeItem({ i, v, snapshots, modification }: VolumeProps): VNode {
         <button class="btn plain small" disabled={busy} onClick={snapshot}>{w.snapshot}</button>
         <button class="btn plain small" onClick={() => openForm(resizeVolumeForm(v))}>{w.resize}…</button>
         {canDetach(v) && <button class="btn plain small" onClick={() => openForm(detachVolumeForm(v))}>{w.detach}…</button>}
-        {sources.length > 0 && <button class="btn plain small" onClick={() => openForm(restoreVolumeForm(i.region, sources, i))}>{w.restore}…</button>}
+        {sources.length > 0 && <button class="btn plain small" onClick={() => openForm(restoreVolumeForm(i.region, sources, isRootDevice(v.device) ? undefined : i))}>{w.restore}…</button>}
       </span>
       <ErrorMessage of={error} />
     </li>

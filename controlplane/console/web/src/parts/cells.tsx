@@ -2,9 +2,12 @@
 import type { VNode } from "preact";
 import { cloud } from "../data/cloud.ts";
 import { moment, since } from "../words.ts";
+import { bytes } from "../words/sizes.ts";
 
 export const Id = ({ of }: { of: string }): VNode => <span class="id">{of}</span>;
 export const When = ({ at }: { at: Date | null }): VNode | null => (at === null ? null : <time class="faint" dateTime={at.toISOString()} title={moment(at)}>{since(at)}</time>);
+/** A rounded size that sorts by its exact value. */
+export const Size = ({ of }: { of: number }): VNode => <data value={of}>{bytes(of)}</data>;
 /** A name with its id below it where there is no room for a column. */
 export const Called = ({ name, id }: { name: string; id: string }): VNode => <><span class="name" title={name}>{name || id}</span>{name !== "" && id !== "" && <span class="sub">{id}</span>}</>;
 export const Link = ({ to, name }: { to: string; name: string }): VNode => <a class="link name" title={name} href={to}>{name}</a>;

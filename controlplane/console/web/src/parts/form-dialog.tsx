@@ -1,7 +1,7 @@
 /** The dialog that draws and runs a form. */
 import type { ComponentChildren, VNode } from "preact";
 import { useEffect, useLayoutEffect, useRef, useState } from "preact/hooks";
-import { asOneAction, messageOf } from "../data/api.ts";
+import { messageOf, requests } from "../data/api.ts";
 import { cloud } from "../data/cloud.ts";
 import { words } from "../words.ts";
 import { FormInput, initialValue } from "./form-fields.tsx";
@@ -31,11 +31,11 @@ async function runForm(form: Form, values: Values, work: Omit<Work, "undo">): Pr
   if (missing !== undefined) throw new Error(words.form.selectOne(missing.label));
   const created: { what: string; remove: () => Promise<unknown> }[] = [];
   try {
-    await asOneAction(() => form.run(values, { ...work, undo: (what, remove) => created.unshift({ what, remove }) }));
+    await requests.asOneAction(() => form.run(values, { ...work, undo: (what, remove) => created.unshift({ what, remove }) }));
   } catch (e) {
     const left: string[] = [];
     if (created.length > 0) work.progress(words.form.undoing);
-    await asOneAction(async () => {
+    await requests.asOneAction(async () => {
       for (const c of created) await c.remove().catch(() => left.push(c.what));
     }, false);
     throw left.length === 0 ? e : new Error(words.form.leftOver(messageOf(e), left));

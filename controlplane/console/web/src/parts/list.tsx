@@ -2,12 +2,14 @@
 import type { ComponentChildren, VNode } from "preact";
 import { useEffect, useMemo, useState } from "preact/hooks";
 import { useCloud } from "../data/cloud.ts";
-import { hasWords, natural, words } from "../words.ts";
+import { sortedBy } from "../data/sorting.ts";
+import { hasWords, words } from "../words.ts";
+import { csv, textOf, valueOf } from "./cell-values.ts";
 import { confirm, openForm, type Form } from "./form.ts";
 import { Copy, Part, ErrorMessage, useWork } from "./parts.tsx";
 import { setQuery, useRoute } from "./route.ts";
 import { Rows } from "./rows.tsx";
-import { Heading, csv, textOf, useChoice, useColumns } from "./sheet.tsx";
+import { Heading, useChoice, useColumns } from "./sheet.tsx";
 
 export interface Action {
   readonly name: string;
@@ -88,7 +90,7 @@ export function List({ title, main = false, none, columns: own, load: loadOwn, m
   const shown = useMemo(() => {
     const has = hasWords(find), by = columns.findIndex(([heading]) => heading === sort.replace(/^-/, ""));
     const matches = (rows ?? []).map((row) => ({ ...row, texts: row.cells.map(textOf) })).filter((row) => has(`${row.id} ${row.texts.join(" ")}`));
-    return by < 0 ? matches : matches.sort((a, b) => natural(a.texts[by] ?? "", b.texts[by] ?? "") * (sort.startsWith("-") ? -1 : 1));
+    return by < 0 ? matches : sortedBy(matches, (row) => valueOf(row.cells[by]), sort.startsWith("-"));
   }, [rows, find, sort]);
   const selected = shown.filter((row) => chosen.has(row.id)); // never what one does not see
   const common = (selected[0]?.actions ?? []).filter((action) => action.singleRow !== true && selected.every((row) => row.actions.some((x) => x.name === action.name)));

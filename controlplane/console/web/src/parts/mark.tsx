@@ -1,6 +1,6 @@
 /** States: a shape, a word, then a colour. */
 import type { ComponentChildren, VNode } from "preact";
-import type { Instance, State } from "../data/cloud.ts";
+import { condition, type Instance, type State } from "../data/cloud.ts";
 import { states } from "../words.ts";
 
 type Shape = State | "warn" | "no" | "done";
@@ -24,8 +24,8 @@ export const Condition = ({ is, children }: { is: State; children?: ComponentChi
 
 /** A link to an instance, with its state before it. */
 export function Named({ i }: { i: Instance }): VNode {
-  const name = i.name || i.id;
-  return <span class="row"><Mark is={i.state} /><span class="said">{states[i.state]}</span><a class="name" href={`/instances/${i.id}`} title={name}>{name}</a></span>;
+  const name = i.name || i.id, { shape, label } = condition(i);
+  return <span class="row"><Mark is={shape} /><span class="said">{label}</span><a class="name" href={`/instances/${i.id}`} title={name}>{name}</a></span>;
 }
 
 /** Three sheets of mica, seen from the side. */

@@ -1,7 +1,13 @@
 /** Where one is: the address, which links, Back and a reload keep. */
+import { requests } from "../data/api.ts";
 import { changeSignal } from "../data/hooks.ts";
 
-const [moved, useMoves] = changeSignal();
+const [announce, useMoves] = changeSignal();
+
+function moved(): void {
+  requests.moved();
+  announce();
+}
 addEventListener("popstate", moved);
 
 export function go(to: string, replace = false): void {

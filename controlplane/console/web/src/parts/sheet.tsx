@@ -1,22 +1,9 @@
 /** What makes a table behave like a spreadsheet. */
-import { isValidElement, type ComponentChildren, type VNode } from "preact";
+import { type VNode } from "preact";
 import { useState } from "preact/hooks";
 import { words } from "../words.ts";
 import { Tick } from "./parts.tsx";
 import { setQuery, useRoute } from "./route.ts";
-
-/** A cell of a spreadsheet: quoted, and never taken for a formula, even if an import trims leading spaces. */
-const cell = (text: string): string => `"${text.replace(/"/g, '""').replace(/^["\s]*[=+\-@\t\r]/, "'$&")}"`;
-export const csv = (rows: readonly (readonly string[])[]): string => rows.map((r) => r.map(cell).join(",")).join("\r\n");
-
-/** What a cell says, to be sorted, filtered and copied. Components in cells have no state, so they can be called here. */
-export function textOf(c: ComponentChildren): string {
-  if (Array.isArray(c)) return c.map(textOf).join("");
-  if (!isValidElement(c)) return typeof c === "string" || typeof c === "number" ? String(c) : "";
-  const props = c.props as { children?: ComponentChildren; class?: string; dateTime?: string };
-  if (typeof c.type === "function") return textOf((c.type as (p: object) => ComponentChildren)(props));
-  return props.class === "sub" ? "" : (props.dateTime ?? textOf(props.children));
-}
 
 /** A column's heading. The order is kept in the address, under `name`: ascending, descending, or as usual. */
 export function Heading({ name, column, title, kind }: { name: string; column: string; title: string; kind: string }): VNode {

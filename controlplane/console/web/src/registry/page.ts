@@ -49,9 +49,9 @@ export interface Page<Address extends string = string> {
 
   /**
    * The request whose equivalent command the page shows, once the page has sent it. It is the name of an action, or else a
-   * path in which * stands for any text. See `nameOf` in data/requests.ts.
+   * path in which * stands for any text. Of several, the page sends one. See `nameOf` in data/requests.ts.
    */
-  readonly command?: string;
+  readonly command?: string | readonly string[];
 }
 
 /** Checks that a view takes the names in its addresses. */

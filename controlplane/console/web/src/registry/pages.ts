@@ -56,7 +56,7 @@ export const pages: readonly Page[] = [
   page({
     title: "Instance snapshots", addresses: ["/storage/instance-snapshots"], aliases: ["/storage?instance-snapshots"],
     group: "Elastic Block Store",
-    keywords: "roll back rollback clone", finds: ["instanceSnapshots"],
+    keywords: "roll back rollback clone", finds: ["instanceSnapshots"], command: "instance-snapshots/*",
     view: async () => (await import("../pages/snapshot-lists.tsx")).InstanceSnapshots,
   }),
 
@@ -174,7 +174,7 @@ export const pages: readonly Page[] = [
   }),
   page({
     title: "LANs", addresses: ["/network/lans"], group: "VPC",
-    keywords: "vlan home dhcp mdns outpost bridge", finds: ["lans"], command: "DescribeLocalGateways",
+    keywords: "vlan home dhcp mdns outpost bridge", finds: ["lans"], command: ["DescribeLocalGateways", "operator/lans"],
     view: async () => (await import("../pages/lans.tsx")).LANs,
   }),
   page({
@@ -246,6 +246,11 @@ export const pages: readonly Page[] = [
   }),
 
   page({
+    title: "Jobs", addresses: ["/jobs"], group: "Systems Management", keys: "gj",
+    keywords: "tasks running background progress rollback clone import maintenance upgrade", finds: ["jobs"], command: "ListJobs",
+    view: async () => (await import("../pages/jobs.tsx")).Jobs,
+  }),
+  page({
     title: "Commands", addresses: ["/commands"], group: "Systems Management",
     keywords: "run command patch ssm systems manager documents associations inventory sessions",
     finds: ["commands", "documents"], command: "ListCommands",
@@ -258,7 +263,7 @@ export const pages: readonly Page[] = [
   }),
   page({
     title: "Managed instance", addresses: ["/commands/{region}/{id:i-}"], parent: "/commands",
-    command: "ListInventoryEntries",
+    command: "DescribeInstancePatches",
     view: async () => (await import("../pages/command.tsx")).ManagedInstancePage,
   }),
   page({
@@ -310,7 +315,7 @@ export const pages: readonly Page[] = [
 
   page({
     title: "Usage", addresses: ["/costs"], group: "Costs", keys: "gc",
-    keywords: "bill forecast spend explorer export csv", command: "cost report",
+    keywords: "bill forecast spend explorer export csv", command: ["GetCostAndUsage", "operator/usage?*by=day*", "operator/usage?*by=month*"],
     view: async () => (await import("../pages/costs.tsx")).Costs,
   }),
   page({
@@ -330,7 +335,7 @@ export const pages: readonly Page[] = [
   }),
   page({
     title: "Advice", addresses: ["/costs/advice"], group: "Costs",
-    keywords: "idle unused savings rightsize", command: "cost advice",
+    keywords: "idle unused savings rightsize", command: ["ListRecommendations", "operator/advice"],
     view: async () => (await import("../pages/advice.tsx")).AdvicePage,
   }),
 
@@ -362,7 +367,6 @@ export const pages: readonly Page[] = [
   }),
   page({
     title: "Backup", addresses: ["/backups/{id}"], audience: "operator", parent: "/backups",
-    command: "operator/backups/*/contents",
     view: async () => (await import("../pages/backup-contents.tsx")).BackupContents,
   }),
 

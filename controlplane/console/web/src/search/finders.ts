@@ -16,6 +16,7 @@ import { fleetLink } from "../data/fleet.ts";
 import * as iam from "../data/iam.ts";
 import { listImages } from "../data/images.ts";
 import { instanceSnapshots } from "../data/instance-snapshots.ts";
+import { listJobs } from "../data/jobs.ts";
 import { lessons } from "../data/lab.ts";
 import { grantedLANs, operatedLANs } from "../data/lans.ts";
 import { describe, type Kind } from "../data/resources.ts";
@@ -130,6 +131,7 @@ export const finders = {
   topics: regional("topic", topicsIn, (arn) => ({ id: arn, name: topicName(arn) })),
   dashboards: global("dashboard", () => pages((more) => cloudwatch(cloud.firstRegion, "ListDashboards", more), "DashboardEntries"), (d) => (
     { ...byName(d.text("DashboardName")), to: `/monitoring/${encodeURIComponent(d.text("DashboardName"))}` })),
+  jobs: regional("job", listJobs, (j) => ({ id: j.JobId, name: j.Name, more: j.Kind })),
   commands: regional("command", (r) => listed<Command>(r, "ListCommands", "Commands", { MaxResults: 50 }, 50), (c, region) => (
     { id: c.CommandId, name: c.Comment || c.DocumentName, to: `/commands/${region}/${c.CommandId}` })),
   documents: regional("document", (r) => listed<Document>(r, "ListDocuments", "DocumentIdentifiers"), (d) => byName(d.Name)),

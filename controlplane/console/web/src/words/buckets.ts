@@ -1,11 +1,7 @@
 /** The texts of the pages for S3. */
 import type { BucketSize } from "../data/s3-folders.ts";
 import { count, moment, plural } from "../words.ts";
-
-export function bytes(n: number): string {
-  const power = Math.min(4, Math.floor(Math.log2(Math.max(n, 1)) / 10));
-  return power === 0 ? `${n} B` : `${(n / 1024 ** power).toFixed(1)} ${"KMGT".charAt(power - 1)}iB`;
-}
+import { bytes } from "./sizes.ts";
 
 /** Writes the control characters of a key as escapes, such as \x0a. */
 export const visible = (key: string): string => key.replace(/[\0-\x1f]/g, (c) => `\\x${c.charCodeAt(0).toString(16).padStart(2, "0")}`);

@@ -19,7 +19,7 @@ export const dnsWords = {
     name: "Name", nameHelp: (zone: string): string => `The part before ${zone}, such as www or *. Leave it empty for the domain itself.`,
     type: "Type", value: "Value", ttl: "TTL", ttlLabel: "TTL in seconds", policy: "Routing policy", target: "Answer with",
     targets: { values: "Values", balancer: "A load balancer", record: "Another record of this zone" },
-    values: "Values", valuesHelp: "One value on each line. Put TXT values in double quotes.",
+    values: "Values", valuesHelp: "One value on each line. A TXT value is quoted and split for you.",
     balancer: "Load balancer", noBalancers: "Create a load balancer first.", other: "Record name", otherHelp: "The full name of a record of the same type.",
     evaluate: "Evaluate the target's health", identifier: "Record ID", identifierHelp: "It distinguishes records with the same name and type.",
     weight: "Weight", check: "Health check", noCheck: "None",

@@ -48,6 +48,10 @@ const phrases: Readonly<Record<string, readonly [verb: string, object?: string]>
   UseSignInLink: ["set a password with a sign-in link"],
   OpenStudentConsole: ["opened the console of", "a student"],
   CloseStudentConsole: ["left the console of", "a student"],
+  CheckStep: ["checked a step of an exercise"],
+  SetBudget: ["set the budget of", "an account"],
+  RemoveBudget: ["removed the budget of", "an account"],
+  StopAccountInstances: ["stopped the instances of", "an account"],
   CreateJoinToken: ["created a token to add a host"],
   CordonHost: ["cordoned", "a host"],
   UncordonHost: ["uncordoned", "a host"],
@@ -71,10 +75,26 @@ const phrases: Readonly<Record<string, readonly [verb: string, object?: string]>
   RestoreFromBackup: ["restored", "an instance or a volume"],
 };
 
-/** Says what a user did. Failed calls and uncommon actions keep the API's name, which is what people search for. */
+const irregular: Readonly<Record<string, string>> = {
+  begin: "began", get: "read", put: "saved", reset: "reset", run: "ran", send: "sent", set: "set", take: "took",
+  cancel: "canceled", stop: "stopped", tag: "tagged", untag: "untagged", scrub: "scrubbed", plan: "planned",
+};
+
+const acronyms = /^(acl|api|cidr|cpu|dhcp|dns|ebs|iam|ip|lan|mfa|nat|ssh|vpc|vpn)(s?)$/;
+
+/** Turns the name of any action into words: PutBucketPolicy becomes "saved bucket policy". */
+function wordsOf(action: string): string {
+  const [verb = "", ...rest] = action.split(/(?<=[a-z\d])(?=[A-Z])|(?<=[A-Z])(?=[A-Z][a-z]{2})/).map((word) => word.toLowerCase());
+  const past = irregular[verb] ?? `${verb.replace(/([^aeiou])y$/, "$1i").replace(/e$/, "")}ed`;
+  return [past, ...rest.map((word) => word.replace(acronyms, (_, short: string, plural: string) => short.toUpperCase() + plural))].join(" ");
+}
+
+/** Says what a user did. A failed call keeps the API's name, which is what people search for. */
 export function eventSentence(user: string, action: string, object: string, failed: boolean): string {
+  if (failed) return `${user} failed to call ${action}`;
   const phrase = phrases[action];
-  if (failed || phrase === undefined) return `${user} ${failed ? "failed to call" : "called"} ${action}`;
+  if (phrase === undefined) return `${user} ${wordsOf(action)}${object === "" ? "" : ` (${object})`}`;
+
   const [verb, usual] = phrase;
   return usual === undefined ? `${user} ${verb}` : `${user} ${verb} ${object || usual}`;
 }

@@ -1,17 +1,14 @@
-package console
+package equivalent
 
 import (
-	"encoding/json"
-	"net/http"
-	"net/http/httptest"
 	"strings"
 	"testing"
 
-	"github.com/micacloud/mica/controlplane/services"
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 func TestEquivalentCommandsHaveNoSecrets(t *testing.T) {
-	c := &Console{cfg: Config{Preview: services.Preview{Registry: services.New(services.Config{}).Registry}}}
+	translator := newTranslator()
 	const secret = "314159" // also valid as an MFA code and, with two more digits, as base64
 	const topic, device = "&TopicArn=arn:aws:sns:r:111111111111:t", "&SerialNumber=arn:aws:iam::111111111111:mfa/amy"
 	for _, s := range []struct{ service, request, want string }{
@@ -26,18 +23,14 @@ func TestEquivalentCommandsHaveNoSecrets(t *testing.T) {
 		{"sns", "ConfirmSubscription&Token=%" + topic, "--token '<token>'"},
 		{"ec2", "ModifyInstanceAttribute&InstanceId=i-1&UserData.Value=%00", `--user-data '{"Value":"<user-data>"}'`},
 		{"ec2", "ModifyInstanceAttribute&InstanceId=i-1&Attribute=userData&Value=%00", "--value '<value>'"},
-		{"ec2", "CreateLaunchTemplate&LaunchTemplateName=web&LaunchTemplateData.UserData=%00&ClientToken=abc", "--client-token abc"},
+		{"ec2", "CreateLaunchTemplate&LaunchTemplateName=web&LaunchTemplateData.UserData=%00&ClientToken=abc", `'{"UserData":"<user-data>"}' --launch-template-name web`},
 		{"ec2", "CreateTags&ResourceId.1=i-1&Tag.1.Key=k&Tag.1.Value=-----BEGIN+PRIVATE+KEY-----%", `"Value":"<value>"`},
 		{"iam", "CreateVirtualMFADevice&VirtualMFADeviceName=amy", "--bootstrap-method QRCodePNG --outfile mfa.png"},
 	} {
-		r := httptest.NewRequest(http.MethodPost, "/", strings.NewReader("Action="+strings.ReplaceAll(s.request, "%", secret)))
-		r.Header.Set("Content-Type", "application/x-www-form-urlencoded")
-		r.SetPathValue("service", s.service)
-		w := httptest.NewRecorder()
-		c.sameAs(w, r)
-		var got tools
-		if err := json.Unmarshal(w.Body.Bytes(), &got); err != nil || strings.Contains(w.Body.String(), secret) || !strings.Contains(got.CLI, s.want) {
-			t.Errorf("%s: got %s, want %s and no secret", s.request, w.Body, s.want)
+		got, err := translator.Translate([]Request{query(s.service, "Action="+strings.ReplaceAll(s.request, "%", secret))})
+		require.NoError(t, err)
+		if strings.Contains(got.CLI+got.Boto3+got.Terraform, secret) || !strings.Contains(got.CLI, s.want) {
+			t.Errorf("%s: got %+v, want %s and no secret", s.request, got, s.want)
 		}
 	}
 }

@@ -1,4 +1,4 @@
-package console
+package equivalent
 
 import (
 	"regexp"
@@ -7,7 +7,7 @@ import (
 
 // secretName matches the request members whose text is a secret. User data often contains a password.
 var secretName = regexp.MustCompile(`(?i)^token$|(password|passphrase|secret|secretaccesskey|privatekey|presharedkey|plaintext|userdata|` +
-	`authenticationcode\d|tokencode|sessiontoken|identitytoken|samlassertion)$`)
+	`secretstring|secretbinary|authenticationcode\d|tokencode|sessiontoken|identitytoken|samlassertion)$`)
 
 // hideSecrets replaces the secrets in a request with placeholders, so that its equivalent command is safe to show.
 func hideSecrets(action string, params map[string]any) {

@@ -1,0 +1,22 @@
+/** The account's rollbacks, clones and imports of machines. */
+import { target } from "./api.ts";
+
+export interface AccountJob {
+  readonly JobId: string;
+  readonly Kind: string;
+  /** The ID of an instance. */
+  readonly Subject?: string;
+  readonly Name: string;
+  readonly State: string;
+  readonly Progress?: string;
+  readonly Error?: string;
+  /** The ID of the instance that the job has created. */
+  readonly Result?: string;
+  readonly StartedBy: string;
+  readonly Created: string;
+}
+
+export const listJobs = async (region: string): Promise<AccountJob[]> =>
+  (await target<{ Jobs?: AccountJob[] }>(region, "jobs", "MicaJobs.ListJobs", {})).Jobs ?? [];
+
+export const cancelJob = (region: string, JobId: string): Promise<unknown> => target(region, "jobs", "MicaJobs.CancelJob", { JobId });

@@ -1,0 +1,259 @@
+package e2e
+
+import (
+	"context"
+	"encoding/json"
+	"fmt"
+	"os"
+	"path"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/chromedp/cdproto/emulation"
+	"github.com/chromedp/cdproto/page"
+	"github.com/chromedp/chromedp"
+
+	"github.com/micacloud/mica/internal/test/require"
+	"github.com/micacloud/mica/internal/test/testkit"
+)
+
+// declaredPage is a page of the console's registry.
+type declaredPage struct {
+	Title     string
+	Addresses []string
+	Command   any
+}
+
+func declaredPages(t *testing.T) (pages []declaredPage) {
+	text, err := os.ReadFile("../../../controlplane/console/dist/pages.json")
+	require.NoError(t, err)
+	require.NoError(t, json.Unmarshal(text, &pages))
+	return pages
+}
+
+// needRealGuests are the pages for which a simulated cloud has no resource. The named tests inspect them.
+var needRealGuests = map[string]string{"Backup": "TestConsoleWithARealGuest"}
+
+// TestConsoleIsAccessible visits every address of the registry. It checks each page with axe in both themes, and at the
+// widths of a laptop and a phone. A page about a resource must be linked from the search results or from another page.
+// `make console-shots` keeps a picture of each page.
+func TestConsoleIsAccessible(t *testing.T) {
+	testkit.Long(t, testkit.GroupConsole)
+	m := Start(t, Options{Sim: true, Flags: []string{"--sim-hosts", "3"}})
+	b := m.Browser()
+	b.Do(chromedp.ActionFunc(countRequests), chromedp.Reload())
+	b.Sees("Access key")
+	b.Inspect("page sign-in")
+	b.SignIn()
+	b.Sees("No instances yet")
+	b.Inspect("page empty Home")
+
+	instance := m.createOneOfEverything()
+	b.load("/find?q=demo")
+	links := append(b.links(), "/commands/"+Region+"/"+instance) // a simulated guest is not managed, so no page links to this
+	for _, page := range declaredPages(t) {
+		for n, address := range page.Addresses {
+			if needRealGuests[page.Title] != "" {
+				continue
+			}
+			if !b.visit(address, links) {
+				t.Errorf("no link leads to %s: create such a resource in createOneOfEverything", address)
+				continue
+			}
+			if page.Command != nil && n == 0 {
+				b.until("the command of "+page.Title, `() => /^(aws|mica) /.test(document.querySelector("footer code")?.textContent)`)
+			}
+			b.fitsLaptop(address)
+			b.Inspect("page " + page.Title + " " + strings.Repeat(path.Base(address), min(n, 1)))
+			links = append(links, b.links()...)
+		}
+	}
+	for _, s := range b.Trouble {
+		t.Error(s)
+	}
+}
+
+var addressVariable = regexp.MustCompile(`\\\{\w+:?(.*?)\\\}`)
+
+// visit opens an address of the registry. If the address has variables, it takes the first of the links that fits.
+func (b *Browser) visit(address string, links []string) bool {
+	b.m.t.Helper()
+	if !strings.Contains(address, "{") {
+		b.load(strings.Replace(address, "/find", "/find?q=demo", 1))
+		return true
+	}
+
+	fits := regexp.MustCompile("^" + addressVariable.ReplaceAllString(regexp.QuoteMeta(address), "$1[^/?]*") + "$")
+	return slices.ContainsFunc(links, func(link string) bool {
+		if !fits.MatchString(link) {
+			return false
+		}
+		var shown string
+		b.load(link)
+		b.Do(chromedp.Evaluate(`document.querySelector("#page").dataset.address`, &shown))
+		return shown == address
+	})
+}
+
+// countRequests makes every later page count its open requests.
+func countRequests(ctx context.Context) error {
+	_, err := page.AddScriptToEvaluateOnNewDocument(`{
+		const send = fetch;
+		window.openRequests = window.lastAnswer = 0;
+		window.fetch = (...request) => (openRequests++, send(...request).finally(() => (openRequests--, lastAnswer = performance.now())));
+	}`).Do(ctx)
+	return err
+}
+
+// load opens a page, and waits until it has a heading and all its requests have been answered.
+func (b *Browser) load(address string) {
+	b.m.t.Helper()
+	b.Do(chromedp.Navigate(b.At(address)))
+	b.until("the page "+address, `() => document.querySelector("h1") !== null && openRequests === 0 && performance.now() > lastAnswer + 300`)
+}
+
+func (b *Browser) links() (links []string) {
+	b.m.t.Helper()
+	b.Do(chromedp.Evaluate(`[...document.querySelectorAll("main a[href^='/']")].map((a) => a.getAttribute("href"))`, &links))
+	return links
+}
+
+// fitsLaptop fails if the page scrolls sideways in a window of a usual size.
+func (b *Browser) fitsLaptop(name string) {
+	b.m.t.Helper()
+	for _, width := range []int64{1024, 1280, 1366} {
+		var content int64
+		b.Do(emulation.SetDeviceMetricsOverride(width, 625, 1, false), chromedp.Evaluate(`document.documentElement.scrollWidth`, &content))
+		if content > width {
+			b.m.t.Errorf("%s needs %d pixels in a window of %d", name, content, width)
+		}
+	}
+	b.Do(emulation.ClearDeviceMetricsOverride())
+}
+
+// createOneOfEverything creates a resource for each page, mostly with "demo" in its name. It returns an instance's ID.
+func (m *Mica) createOneOfEverything() string {
+	m.t.Helper()
+	image := m.ImportTiny()
+	launch := func(name string, more ...string) string {
+		return m.Run(append(more, "--image-id", image, "--instance-type", "t3.nano", "--tag-specifications", "ResourceType=instance,Tags=[{Key=Name,Value="+name+"}]")...)
+	}
+	instance := launch("demo")
+	launch("worker", "--count", "5") // so that lists have their tools
+	launch(strings.Repeat("long", 60))
+	stopped := launch("staging")
+	m.WaitState(stopped, "running")
+	m.must("StopInstances", "InstanceId.1", stopped)
+	m.elastic(image)
+
+	dir := m.t.TempDir()
+	require.NoError(m.t, os.WriteFile(dir+"/roster.csv", []byte("Name,Email\nDemo Student,demo@example.edu\nAda Lovelace,ada@example.edu\n"), 0o600))
+	m.CLI("class", "create", "demo", "--budget", "20")
+	m.CLI("class", "import", "demo", dir+"/roster.csv", "--yes")
+	m.CLI("vpn", "add", "demo", "--output", filepath.Join(dir, "demo.ovpn"))
+	m.CLI("snapshot", instance, "demo")
+	m.CLI("clone", instance, "copy")
+
+	m.Python(fmt.Sprintf(`
+instance = %q
+of = lambda service: boto3.client(service, endpoint_url=os.environ["MICA_ENDPOINT"])
+named = lambda kind: [{"ResourceType": kind, "Tags": [{"Key": "Name", "Value": "demo"}]}]
+ec2.create_key_pair(KeyName="demo")
+ec2.allocate_address(TagSpecifications=named("elastic-ip"))
+of("s3").create_bucket(Bucket="demo", CreateBucketConfiguration={"LocationConstraint": ec2.meta.region_name})
+for key, size in (("small.txt", 900), ("large.bin", 3 << 20), ("photos/cat.jpg", 40 << 10)):
+    of("s3").put_object(Bucket="demo", Key=key, Body=bytes(size))
+of("efs").create_file_system(CreationToken="demo", Tags=[{"Key": "Name", "Value": "demo"}])
+of("route53").create_hosted_zone(Name="demo.example", CallerReference="demo")
+of("secretsmanager").create_secret(Name="demo", SecretString="x")
+of("sns").create_topic(Name="demo")
+of("ssm").send_command(DocumentName="AWS-RunShellScript", Targets=[{"Key": "tag:team", "Values": ["a"]}], Parameters={"commands": ["uptime"]})
+of("iam").create_user(UserName="demo")
+trust = {"Version": "2012-10-17", "Statement": [{"Effect": "Allow", "Action": "sts:AssumeRole", "Principal": {"Service": "fis.amazonaws.com"}}]}
+role = of("iam").create_role(RoleName="demo", AssumeRolePolicyDocument=json.dumps(trust))["Role"]["Arn"]
+template = of("fis").create_experiment_template(description="demo", roleArn=role, stopConditions=[{"source": "none"}],
+    actions={"wait": {"actionId": "aws:fis:wait", "parameters": {"duration": "PT1M"}}})
+of("fis").start_experiment(experimentTemplateId=template["experimentTemplate"]["id"])
+`, instance))
+	return instance
+}
+
+// TestConsoleSearch finds resources of the newer services, a student and a page. A student finds nothing of the operator's.
+func TestConsoleSearch(t *testing.T) {
+	testkit.Long(t, testkit.GroupConsole)
+	m := Start(t, Options{Sim: true})
+	m.createOneOfEverything()
+	kinds := func(b *Browser, text string) (found []string) {
+		t.Helper()
+		b.Do(chromedp.SendKeys(".find", text+"\r"))
+		b.until("the results", `(text) => document.querySelector("h1")?.innerText.includes(text) && !document.body.innerText.includes("Searching…")`, text)
+		b.lacks("incomplete")
+		b.Do(chromedp.Evaluate(`[...document.querySelectorAll("tbody td:nth-child(2)")].map((td) => td.textContent)`, &found))
+		return found
+	}
+
+	o := newOwner(t, m)
+	found := kinds(o.Browser, "dem")
+	for _, kind := range []string{
+		"instance", "instance snapshot", "key pair", "Elastic IP", "bucket", "file system", "hosted zone", "secret", "topic", "user", "role",
+		"experiment template", "class", "student", "account",
+	} {
+		if !slices.Contains(found, kind) {
+			t.Errorf("search finds no %s, only %q", kind, found)
+		}
+	}
+	kinds(o.Browser, "ada@example.edu")
+	o.Click("Ada Lovelace (demo)")
+	o.Sees("1 match")
+	kinds(o.Browser, "vpn")
+	o.ClickInRow("page", "Client VPN")
+	o.Sees("Create endpoint")
+
+	student := m.NewAccount("amy").Browser()
+	student.SignIn()
+	student.Sees("root · amy")
+	student.lacks("Administration", "Classes")
+	if found := append(kinds(student, "dem"), kinds(student, "drain")...); len(found) > 0 {
+		t.Errorf("another account finds %q", found)
+	}
+	student.Do(chromedp.Navigate(student.At("/hosts")))
+	student.Sees("Only the root user of the operator account")
+}
+
+// TestConsoleNavigation reaches the last page of the navigation on a small laptop and on a phone, and by keyboard.
+func TestConsoleNavigation(t *testing.T) {
+	testkit.Long(t, testkit.GroupConsole)
+	o := newOwner(t, Start(t, Options{Sim: true}))
+	entry := func(name string) chromedp.Action { // this scrolls, and clicks at a position, so a covered entry is missed
+		return chromedp.Click(fmt.Sprintf(`//nav[@aria-label="Main"]//*[self::a or self::button][.=%q]`, name))
+	}
+
+	o.Do(emulation.SetDeviceMetricsOverride(1366, 625, 1, false), chromedp.Navigate(o.At("/launch")))
+	o.Do(entry("VPC"), entry("Costs"), entry("My account"), entry("Sessions"))
+	o.Sees("Current session")
+
+	o.Keys("gs")
+	o.Sees("Create security group")
+	o.Sees("Inbound rules")
+	o.Keys("j\r")
+	o.Sees("Outbound rules")
+	o.Keys("/")
+	o.Tab("Launch")
+	o.Tab("Elastic Block Store")
+	o.Keys("\r")
+	o.Tab("Volume snapshots")
+	o.Keys("\r")
+	o.Sees("No volume snapshots")
+	o.holds(`document.activeElement.id === "page"`)
+
+	o.Do(emulation.SetDeviceMetricsOverride(390, 664, 1, true))
+	o.Click("Menu")
+	o.Do(entry("Quotas"))
+	o.Sees("Used is the highest count")
+	o.holds(`!document.querySelector("nav[aria-label=Main]").checkVisibility()`)
+	o.Click("Menu")
+	o.Inspect("phone menu")
+}
