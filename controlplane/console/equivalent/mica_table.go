@@ -18,10 +18,11 @@ var operatorRoutes = map[string]recipe{
 	"POST classes/*/stop":    plain("class stop"),
 	"POST classes/*/delete":  plain("class delete"),
 	"POST classes/*/import": one(func(in input) *command {
-		return mica("class import", in.ids[0], "roster.csv").from(in, "encoding", "columns", "skip", "suspend-missing", "valid-for")
+		return mica("class import", in.ids[0], "roster.csv").
+			from(in, "encoding", "columns", "skip", "exclude", "same", "suspend-missing", "valid-for", "mail")
 	}),
 	"POST classes/*/links": one(func(in input) *command {
-		return mica("class links", slices.Concat(in.ids, in.list("accounts"))...).from(in, "valid-for")
+		return mica("class links", slices.Concat(in.ids, in.list("accounts"))...).from(in, "valid-for", "mail")
 	}),
 
 	"GET accounts/usage":      one(func(input) *command { return mica("account list") }),
@@ -125,7 +126,7 @@ var operatorRoutes = map[string]recipe{
 
 func classSettings(c *command, in input) *command {
 	return c.from(in, "ends").flag("quota", in.list("quotas")...).flag("budget", in.orNone("budget")).from(in, "budget-period").
-		flag("max-run-time", in.orNone("max_run_time")).flag("idle-stop", in.orNone("idle_stop"))
+		flag("max-run-time", in.orNone("max_run_time")).flag("idle-stop", in.orNone("idle_stop")).flag("teacher", in.orNone("teachers"))
 }
 
 func setQuotas(account string, in input) *command {

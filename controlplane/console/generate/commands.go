@@ -12,11 +12,12 @@ import (
 // handMadeCommand matches a command, or a flag, that a value is put into without the tag sh.
 var handMadeCommand = regexp.MustCompile("[\\s({\\[]`((aws|mica|ssh|sudo|export) | ?--\\w)[^`]*\\$\\{|\"(aws|mica|ssh|sudo) [^\"]*\" *\\+")
 
-// checkCommands returns an error for each command that the pages build without quoting its values.
+// checkCommands returns an error for each command that the pages build without quoting its values. The files of
+// words have only sentences.
 func checkCommands(sources fs.FS) error {
 	var found []error
 	err := fs.WalkDir(sources, ".", func(name string, entry fs.DirEntry, err error) error {
-		if err != nil || entry.IsDir() || strings.HasSuffix(name, ".test.ts") {
+		if err != nil || entry.IsDir() || strings.HasSuffix(name, ".test.ts") || strings.HasPrefix(name, "words") {
 			return err
 		}
 		text, err := fs.ReadFile(sources, name)

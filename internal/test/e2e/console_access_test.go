@@ -183,9 +183,9 @@ func TestConsoleAccessRefusals(t *testing.T) {
 	o.enterPassword("bob", "First-word-1")
 	o.Click("Change password…")
 	o.Refused("iam:ChangePassword", "Current password", "First-word-1", "New password", "Second-word-2", "Repeat", "Second-word-2")
-	o.open("Users")
-	for _, text := range []string{"iam:ListUsers", "iam:ListRoles", "No key pairs"} {
-		o.Sees(text)
+	for _, page := range [][2]string{{"Roles", "iam:ListRoles"}, {"Key pairs", "No key pairs"}, {"Users", "iam:ListUsers"}} {
+		o.open(page[0])
+		o.Sees(page[1])
 	}
 	o.SignOut()
 

@@ -53,6 +53,7 @@ func (o *owner) createAlarm() {
 		"MetricAlarms[].[MetricName, Dimensions[0].Value, ComparisonOperator, Threshold, Period, EvaluationPeriods]",
 		"cloudwatch", "describe-alarms", "--alarm-names", name)
 
+	o.open("Notification topics")
 	o.Sees("Confirmed") // a webhook needs no confirmation
 	o.ClickInRow("web-is-busy", "Test…")
 	o.Submit("Message", "Can you hear me?")

@@ -102,6 +102,7 @@ func (o *owner) balanceAndScale() {
 	o.Submit("Name", "front", "Target port", "8080")
 	o.Sees("aws elbv2 create-load-balancer")
 
+	o.open("Auto Scaling groups")
 	o.Click("Create Auto Scaling group…")
 	o.selectAllSubnets()
 	o.Submit("Name", "workers", "Image", "tiny", "Instance type", "t3.nano", "User data", "#!/bin/sh\necho héllo",
@@ -115,9 +116,10 @@ func (o *owner) balanceAndScale() {
 	o.Sees("InService")
 	o.Inspect("scaling group")
 
-	o.open("Load balancers")
+	o.open("Target groups")
 	o.until("two healthy targets", `() => [...document.querySelectorAll("tr")].filter((r) => /workers\s+healthy/.test(r.innerText)).length === 2`)
 	o.Inspect("scaling")
+	o.open("Load balancers")
 	o.Click("front")
 	o.Sees(o.describedOne("DescribeNetworkInterfaces", "publicIp", "description", "ELB app/front/*", "availability-zone", Region+"a"))
 	o.Sees("healthy")

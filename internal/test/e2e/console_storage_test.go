@@ -64,7 +64,13 @@ func (o *owner) snapshotInstance() {
 
 // restoreDisk attaches a copy of one of web's volumes from snapshotInstance's snapshot, and detaches it again.
 func (o *owner) restoreDisk() {
-	o.open("Volumes")
+	o.openInstance("web")
+	o.ClickInRow("/dev/xvda", "Restore as a new volume…")
+	o.Sees("Zone")
+	o.lacks("the same file system UUID") // the guest could boot from a copy of its root volume, so that is not the default
+	o.Click("Cancel")
+
+	o.open("Volume snapshots")
 	o.ClickInRow("web: before upgrade (/dev/xvda)", "Restore…")
 	o.Set("Attach to", o.m.instanceNamed("web"))
 	o.Sees("the same file system UUID")
@@ -74,6 +80,7 @@ func (o *owner) restoreDisk() {
 	if source == "" || !strings.Contains(o.m.must("DescribeImages", named("before upgrade")...), source) {
 		o.t.Errorf("the volume was created from %q, which is not part of the snapshot", source)
 	}
+	o.open("Volumes")
 	o.ClickInRow("old files", "Detach…")
 	o.Submit()
 	o.volumeNamed("old files", "<status>available<")
@@ -172,7 +179,7 @@ func TestConsoleRollbackFailures(t *testing.T) {
 
 	m.must("TerminateInstances", "InstanceId.1", web)
 	m.until("<name>terminated<", "DescribeInstances")
-	o.open("Volumes")
+	o.open("Instance snapshots")
 	o.Sees("web (terminated)")
 	o.Inspect("storage with a terminated instance")
 	o.ClickInRow("web (terminated)", "Delete")
@@ -189,7 +196,7 @@ func (o *owner) rollBackRootVolume(id string) {
 	volume := member(o.m.must("DescribeVolumes", root...), "volumeId")
 	snapshot := member(o.m.must("CreateSnapshot", "VolumeId", volume, "Description", "nightly"), "snapshotId")
 	o.m.until("<status>completed<", "DescribeSnapshots", "SnapshotId.1", snapshot)
-	o.open("Volumes")
+	o.open("Volume snapshots")
 	o.ClickInRow("nightly", "Roll back…")
 	o.Submit()
 	o.wantMembers(o.m.must("DescribeVolumes", root...), "snapshotId", snapshot)

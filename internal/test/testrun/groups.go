@@ -120,7 +120,7 @@ var slowTests = map[string]time.Duration{
 	"TestCephUnderSystemd":                   58 * time.Minute,
 	"TestCommandsForAHostsData":              7 * time.Minute,
 	"TestConsoleJobs":                        2 * time.Minute,
-	"TestConsoleShots":                       4 * time.Minute,
+	"TestConsoleIsAccessible":                5 * time.Minute,
 	"TestCourseWithDebian":                   14 * time.Minute,
 	"TestDaemonsAreAdoptedAfterAnUpgrade":    6 * time.Minute, // it may have to build the release
 	"TestExportBootsInPlainLibvirt":          4 * time.Minute,

@@ -766,6 +766,7 @@ export interface FleetInstance {
   readonly "PublicIP": string;
   readonly "Code"?: string;
   readonly "Reason"?: string;
+  readonly "Impaired"?: string;
   readonly "DrainedFrom"?: string;
 }
 
@@ -1850,6 +1851,21 @@ export interface LaunchPlan {
 export interface Launched {
   readonly "ids": ReadonlyArray<string> | null;
   readonly "unnamed": string;
+}
+
+export interface SentRequest {
+  readonly "method": string;
+  readonly "path": string;
+  readonly "content_type"?: string;
+  readonly "target"?: string;
+  readonly "body"?: string;
+  readonly "file"?: string;
+}
+
+export interface Tools {
+  readonly "AWS CLI"?: string;
+  readonly "Terraform"?: string;
+  readonly "boto3"?: string;
 }
 
 export interface Finding {

@@ -16,15 +16,15 @@ const Entries = ({ pages, current }: Props): VNode => (
   <>{pages.map((p) => <li key={p.title}><a href={p.addresses[0]} aria-current={p === current ? "page" : undefined}>{p.title}</a></li>)}</>
 );
 
-/** A group is open while it has the current page. The browser remembers the groups that the user has opened. */
+/** A group opens when it has the current page. Otherwise the browser remembers the user's choice. */
 function Group({ name, pages, current }: Props & { name: string }): VNode {
   const key = `mica-open-${name}`, hasCurrent = current !== undefined && pages.includes(current);
-  const [open, setOpen] = useState(false);
-  useLayoutEffect(() => setOpen(hasCurrent || localStorage.getItem(key) !== null), [hasCurrent]);
+  const chosen = (): boolean => (localStorage.getItem(key) ?? String(name === "Instances")) === "true";
+  const [open, setOpen] = useState(() => hasCurrent || chosen());
+  useLayoutEffect(() => setOpen(hasCurrent || chosen()), [hasCurrent]);
 
   const toggle = (): void => {
-    if (open) localStorage.removeItem(key);
-    else localStorage.setItem(key, "");
+    localStorage.setItem(key, String(!open));
     setOpen(!open);
   };
   return (

@@ -39,7 +39,7 @@ export const coreWords = {
   nodeOf: (host: string, node: number) => `${host}, node ${node}`,
   used: (used: number, of: number) => `${count(used)} of ${count(of)}`,
   pinned: (instance: string, cpus: string) => `${instance} on CPUs ${cpus}`,
-  problem: (detail: string) => `The setting --dedicated-cpus: ${detail}.`,
+  problem: (detail: string) => `--dedicated-cpus: ${detail}.`,
 };
 
 export const edgeWords = {

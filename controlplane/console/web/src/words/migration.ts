@@ -40,7 +40,7 @@ export const rebalanceWords = {
   wouldMove: (instance: string, from: string, to: string) => `Would move ${instance} from ${from} to ${to}.`,
   nothing: "No instance would move now.",
   noMoves: "No instance was moved in the last week.",
-  older: (n: number) => `The command mica rebalance status also lists ${plural(n, "older move")}.`,
+  older: (n: number) => `mica rebalance status also lists ${plural(n, "older move")}.`,
   columns: { started: "Started", instance: "Instance", move: "Move" },
   route: (from: string, to: string) => `from ${from} to ${to}`,
 };

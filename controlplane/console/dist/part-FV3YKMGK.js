@@ -1,1 +1,0 @@
-import{c as a}from"/console/part-EME54AKI.js";import{b as u}from"/console/part-5R47EY64.js";import{Y as t}from"/console/part-RB4S4MK4.js";function c(r,s=0){let e=a(),o=e.session?.operator===!0&&(e.loaded||e.failure!==null);return u(async()=>o?t("operator/backups/summary"):void 0,[o,s],{keep:!0,pause:()=>o?r*1e3:null})}export{c as a};

@@ -1,0 +1,1 @@
+var t=/[\0-\x09\x0b-\x1f\x7f-\x9f]/,o=n=>[...new TextEncoder().encode(n)].map(r=>`\\${r.toString(8).padStart(3,"0")}`).join("");function a(n){return/^[\w@%+:,./-][\w@%+=:,./-]*$/.test(n)?n:t.test(n)?`$'${[...n].map(r=>t.test(r)||"'\\!".includes(r)?o(r):r).join("")}'`:`'${n.replaceAll("'","'\\''")}'`}var g=(n,...r)=>n.reduce((e,s,i)=>e+a(String(r[i-1]))+s);export{a,g as b};

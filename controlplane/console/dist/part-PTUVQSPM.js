@@ -1,1 +1,0 @@
-import{c as s}from"/console/part-EME54AKI.js";import{b as r}from"/console/part-5R47EY64.js";import{_ as t}from"/console/part-RB4S4MK4.js";var u=e=>r(e,[s().rest]),i=(e,o=!1)=>r(async()=>await e()??null,[s().rest],{keep:!0,pause:()=>o?5e3:null}),p=(e,o)=>r(()=>t(e,o),[e,String(o)],{delay:300});export{u as a,i as b,p as c};
