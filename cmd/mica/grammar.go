@@ -68,6 +68,16 @@ func argumentsOf(c *cobra.Command) []string {
 	return slices.DeleteFunc(usageWord.FindAllString(c.Use, -1)[1:], func(word string) bool { return strings.HasPrefix(word, "--") })
 }
 
+// requiredArguments returns the words of a command's usage line that have no brackets.
+func requiredArguments(c *cobra.Command) []string {
+	return slices.DeleteFunc(argumentsOf(c), func(word string) bool { return word[0] == '[' })
+}
+
+// repeats reports whether a command takes any number of arguments. The dots in A[,A...] are inside one argument.
+func repeats(c *cobra.Command) bool {
+	return strings.Contains(c.Use, "...") && !strings.Contains(c.Use, "[,")
+}
+
 // explainArguments makes a command say which argument is missing or surplus, with its usage and its examples.
 func explainArguments(c *cobra.Command) {
 	check := c.Args
@@ -80,12 +90,10 @@ func explainArguments(c *cobra.Command) {
 			return nil
 		}
 
-		words := argumentsOf(c)
-		required := slices.DeleteFunc(slices.Clone(words), func(word string) bool { return word[0] == '[' })
+		words, required := argumentsOf(c), requiredArguments(c)
 		if len(args) < len(required) {
-			missing := strings.ReplaceAll(strings.Join(required[len(args):], " and "), "...", "")
-			err = fmt.Errorf("missing %s", missing)
-		} else if len(args) > len(words) && !strings.Contains(c.Use, "...") {
+			err = fmt.Errorf("missing %s", strings.TrimSuffix(strings.Join(required[len(args):], " and "), "..."))
+		} else if len(args) > len(words) && !repeats(c) {
 			err = fmt.Errorf("unexpected argument %q", args[len(words)])
 		}
 		return cli.UsageError(c, err)

@@ -34,6 +34,7 @@ import (
 	"github.com/micacloud/mica/internal/cli/profile"
 	"github.com/micacloud/mica/internal/cli/setup"
 	"github.com/micacloud/mica/internal/cli/sso"
+	"github.com/micacloud/mica/internal/cli/volume"
 	"github.com/micacloud/mica/internal/cli/vpc"
 	"github.com/micacloud/mica/internal/daemon"
 )
@@ -73,7 +74,7 @@ func root() *cobra.Command {
 		network.Commands(), cluster.Commands(), explain.Commands(), setup.Commands(), machine.Commands(), profile.Commands(),
 	)...)
 	c.AddCommand(image.Command(), sso.Command(), backup.Command(), backup.PeerCopiesCommand(), bucket.Command(),
-		doctor.Command(), experiment.Command(),
+		doctor.Command(), experiment.Command(), host.InstanceCommand(instance.Verbs()...), volume.Command(host.MoveVolumeCommand()),
 		course.Command(account.CourseProgressCommand()), lab.Command(), versionCommand())
 
 	groupCommands(c)

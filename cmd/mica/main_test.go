@@ -71,7 +71,7 @@ func TestFlagsNameTheirValues(t *testing.T) {
 func TestMistypedCommandsAreErrors(t *testing.T) {
 	groups := 0
 	for _, c := range allCommands(root()) {
-		if !c.HasSubCommands() || c.Name() == "completion" {
+		if !c.HasSubCommands() || c.Name() == "completion" || len(argumentsOf(c)) > 0 { // the typo would be its argument
 			continue
 		}
 		groups++

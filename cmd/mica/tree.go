@@ -14,14 +14,16 @@ import (
 	"github.com/micacloud/mica/internal/cli/experiment"
 	"github.com/micacloud/mica/internal/cli/host"
 	"github.com/micacloud/mica/internal/cli/instance"
+	"github.com/micacloud/mica/internal/cli/volume"
+	"github.com/micacloud/mica/internal/cli/vpc"
 )
 
 // helpGroups are the headings of mica --help. Every top-level command that is not hidden belongs under one of them.
 var helpGroups = []struct{ title, commands string }{
-	{"Instances", "launch ls ssh exec password console tunnel stop start restart rm snapshot snapshots rollback " +
+	{"Instances", "launch ls show ssh exec password console tunnel stop start restart resize rename rm volume snapshot snapshots rollback " +
 		"clone import export job cd hardware auto-stop"},
 	{"Images and access", "image login logout aws-config console-login sso vpc vpn account class quota"},
-	{"Operate the cloud", "status host storage replication peer-copies lan instance volume bucket rebalance encryption cluster token backup mail"},
+	{"Operate the cloud", "status host storage replication peer-copies lan instance bucket rebalance encryption cluster token backup mail"},
 	{"Costs", "usage budget price offering advice"},
 	{"Troubleshoot", "doctor explain events log experiment"},
 	{"Set up and run Mica", "init up down server agent guardian lab"},
@@ -47,7 +49,7 @@ func groupCommands(root *cobra.Command) {
 var argumentSources = map[string]cli.Names{
 	"NAME|ID": instance.Names, "INSTANCE": instance.Names, "[INSTANCE]": instance.Names,
 	"HOST": host.Names, "ACCOUNT": account.Names, "[ACCOUNT]": account.Names,
-	"IMAGE": ami.Names, "AMI": ami.IDs, "EXERCISE[/STEP]": courseNames,
+	"IMAGE": ami.Names, "VOLUME": volume.Names, "[VOLUME]": volume.Names, "VPC": vpc.Names, "EXERCISE[/STEP]": courseNames,
 	"BUCKET": bucket.Names, "[BUCKET]": bucket.Names,
 	"TEMPLATE": experiment.TemplateNames, "EXPERIMENT": experiment.IDs,
 }
@@ -73,7 +75,7 @@ func completeNames(c *cobra.Command) {
 	}
 
 	c.ValidArgsFunction = func(cmd *cobra.Command, args []string, _ string) ([]string, cobra.ShellCompDirective) {
-		if len(args) > 0 && word == "AMI" {
+		if len(args) > 0 && strings.HasSuffix(c.Use, " FILE") {
 			return nil, cobra.ShellCompDirectiveDefault // a file follows
 		}
 		if len(args) > 0 && !repeats {

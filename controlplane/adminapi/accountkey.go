@@ -4,9 +4,11 @@ import (
 	"cmp"
 	"net/http"
 	"strconv"
+	"strings"
 	"time"
 
 	"github.com/micacloud/mica/controlplane/api/auth"
+	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/schema"
 	"github.com/micacloud/mica/controlplane/state/store"
@@ -110,18 +112,30 @@ func (a *API) removeKey(r *http.Request) (any, error) {
 	return out, nil
 }
 
-// accountNamed returns the account of an id or a name.
+// accountNamed returns the account with an ID or a name, or else the only account of the student with an email address.
 func accountNamed(r store.Reader, name string) (*model.Account, error) {
 	if a := store.Accounts.Get(r, name); a != nil {
 		return a, nil
 	}
+	var students []*model.Account
 	for a := range store.Accounts.List(r) {
-		if a.Name == name {
+		if a.Name == name && name != "" {
 			return a, nil
 		}
+		if m := store.ClassMembers.Get(r, a.ID); m != nil && name != "" && strings.EqualFold(m.Student.Email, name) {
+			students = append(students, a)
+		}
 	}
-	return nil, apierr.WithStatus(http.StatusNotFound, "NoSuchEntity", "no account has the ID or name %s; "+
-		"`mica account list` shows the accounts", strconv.Quote(name))
+
+	switch len(students) {
+	case 0:
+		return nil, apierr.WithStatus(http.StatusNotFound, "NoSuchEntity", "no account has the ID or name %s; "+
+			"`mica account list` shows the accounts", strconv.Quote(name))
+	case 1:
+		return students[0], nil
+	}
+	names := kit.Map(students, func(a *model.Account) string { return a.Name })
+	return nil, apierr.New("InvalidParameterValue", "the student %q has %d accounts; specify one: %s", name, len(names), strings.Join(names, ", "))
 }
 
 // access returns how clients reach the API, with the operator's key that is good now: the

@@ -9,6 +9,7 @@ import (
 	"maps"
 	"net/http"
 	"slices"
+	"strings"
 
 	"github.com/micacloud/mica/controlplane/compute/copies"
 	"github.com/micacloud/mica/controlplane/compute/lifecycle"
@@ -146,16 +147,38 @@ type VolumePlace struct {
 	ToPool      string `json:"to_pool,omitempty"`
 	Percent     int    `json:"percent,omitempty"`
 	PoolFailure string `json:"pool_failure,omitempty"`
+	// FileSystem is set if the volume has the data of a file system.
+	FileSystem string `json:"file_system,omitempty"`
 }
 
-func findVolume(r store.Reader, id string) (*model.Volume, error) {
-	if f := store.FileSystems.Get(r, id); f != nil {
+// findVolume returns the volume with an ID or a Name tag, or the volume of such a file system.
+func findVolume(r store.Reader, name string) (*model.Volume, error) {
+	id := name
+	if f := store.FileSystems.Get(r, name); f != nil {
 		id = f.Volume
 	}
 	if v := store.Volumes.Get(r, id); v != nil && v.State != model.VolumeDeleting {
 		return v, nil
 	}
-	return nil, apierr.WithStatus(http.StatusNotFound, "InvalidVolume.NotFound", "no volume has the ID %q", id)
+
+	var named []string
+	for v := range store.Volumes.List(r) {
+		if v.Tags["Name"] == name && v.State != model.VolumeDeleting {
+			named = append(named, v.ID)
+		}
+	}
+	for f := range store.FileSystems.List(r) {
+		if f.Tags["Name"] == name {
+			named = append(named, f.ID)
+		}
+	}
+	switch {
+	case len(named) == 0 || name == "" || named[0] == name:
+		return nil, apierr.WithStatus(http.StatusNotFound, "InvalidVolume.NotFound", "no volume has the ID or Name tag %q", name)
+	case len(named) > 1:
+		return nil, apierr.New("InvalidParameterValue", "%d volumes are named %q; specify one by ID: %s", len(named), name, strings.Join(named, ", "))
+	}
+	return findVolume(r, named[0])
 }
 
 func (a *API) volumePlace(r *http.Request) (any, error) {
@@ -175,8 +198,10 @@ func placeOf(r store.Reader, v *model.Volume) VolumePlace {
 	if v.PoolMove.Running {
 		out.ToPool, out.Percent = v.PoolMove.To, v.PoolMove.Percent
 	}
-	if f := lifecycle.FileSystemOf(r, v); f != nil && f.MoveTo != "" {
-		out.Host, out.From = f.MoveTo, v.Host
+	if f := lifecycle.FileSystemOf(r, v); f != nil {
+		if out.FileSystem = f.ID; f.MoveTo != "" {
+			out.Host, out.From = f.MoveTo, v.Host
+		}
 	}
 	if h := store.Hosts.Get(r, out.Host); h != nil {
 		out.HostName = h.Name

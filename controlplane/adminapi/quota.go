@@ -10,6 +10,7 @@ import (
 	"github.com/micacloud/mica/controlplane/compute/quota"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/aws/apierr"
+	"github.com/micacloud/mica/internal/base/ptr"
 )
 
 // Quotas is what the operator may grant.
@@ -67,15 +68,11 @@ func (a *API) quotaPlace(r store.Reader, account, region string) (string, string
 	} else if !slices.Contains(a.Quotas.Regions, region) {
 		return "", "", apierr.New("InvalidParameterValue", "this cloud has no region %q; its regions are %v", region, a.Quotas.Regions)
 	}
-	if store.Accounts.Get(r, account) != nil {
-		return account, region, nil
+	row, err := accountNamed(r, account)
+	if apierr.Is(err, "NoSuchEntity") {
+		err = apierr.New("InvalidParameterValue", "account %q does not exist; `mica account list` shows the accounts", account)
 	}
-	for row := range store.Accounts.List(r) {
-		if row.Name == account && account != "" {
-			return row.ID, region, nil
-		}
-	}
-	return "", "", apierr.New("InvalidParameterValue", "account %q does not exist; `mica account list` shows the accounts", account)
+	return ptr.Val(row).ID, region, err
 }
 
 func (a *API) quotas(r *http.Request) (any, error) {

@@ -47,7 +47,8 @@ type UsageRow struct {
 // UsageGroups are what a report can be grouped by, besides tags.
 var UsageGroups = []string{"account", "class", "service", "usage-type", "instance-type", "purchase", "region", "day", "month"}
 
-var usageDimensions = map[string]string{
+// UsageDimensions has Cost Explorer's name of each group that is a dimension.
+var UsageDimensions = map[string]string{
 	"account": "LINKED_ACCOUNT_NAME", "account-id": "LINKED_ACCOUNT", "service": "SERVICE", "usage-type": "USAGE_TYPE",
 	"instance-type": "INSTANCE_TYPE", "purchase": "PURCHASE_TYPE", "region": "REGION",
 }
@@ -103,7 +104,7 @@ func (a *API) usageReport(r *http.Request) (*UsageReport, error) {
 		return nil, store.ErrUpgrading
 	}
 	query, scope := r.URL.Query(), report.Scope{State: v, Now: time.Now()}
-	period, periodErr := usagePeriod(query.Get("from"), query.Get("to"), scope.Now)
+	period, periodErr := UsagePeriod(query.Get("from"), query.Get("to"), scope.Now)
 	columns, keys, keyErr := usageKeys(v, query["by"])
 	scope.Accounts, err = a.usageAccounts(v, query.Get("account"), query.Get("class"))
 	if err := cmp.Or(periodErr, keyErr, err); err != nil {
@@ -154,8 +155,8 @@ func (u *UsageReport) addStudents(r store.Reader, accounts []*model.Account) {
 	}
 }
 
-// usagePeriod by default ends with the current month, and starts with the month in which it ends.
-func usagePeriod(from, to string, now time.Time) (report.Period, error) {
+// UsagePeriod by default ends with the current month, and starts with the month in which it ends.
+func UsagePeriod(from, to string, now time.Time) (report.Period, error) {
 	last, lastErr := parseDays(cmp.Or(to, now.UTC().Format(yearAndMonth)))
 	first, firstErr := parseDays(cmp.Or(from, last.Start.Format(yearAndMonth)))
 	p, err := report.Period{Start: first.Start, End: last.End}, cmp.Or(firstErr, lastErr)
@@ -235,8 +236,8 @@ func usageKey(r store.Reader, column string) (report.Key, error) {
 			classOf[m.Account] = m.Class
 		}
 		return func(i *report.Item) string { return classOf[i.Account.ID] }, nil
-	case usageDimensions[column] != "":
-		return report.Dimension(usageDimensions[column])
+	case UsageDimensions[column] != "":
+		return report.Dimension(UsageDimensions[column])
 	}
 	return nil, apierr.New("InvalidParameterValue",
 		"cannot group by %q: expected %s or tag:KEY", apierr.Clip(column), strings.Join(UsageGroups, ", "))

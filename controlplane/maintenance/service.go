@@ -79,7 +79,7 @@ type step = job.Step[record]
 
 var (
 	errRestored = errors.New("the servers were restored or recovered while it ran, so it does not continue")
-	errCanceled = errors.New("it was canceled")
+	errCanceled = errors.New(model.JobCanceled)
 )
 
 func (s *Service) generation() int64 { return s.DB.Stale().Version().Epoch / store.Generation }

@@ -1,16 +1,15 @@
 package cli
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
-	"net/netip"
 	"regexp"
 	"strings"
+	"unicode"
 
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
-	"github.com/micacloud/mica/internal/base/ptr"
+	"github.com/micacloud/mica/internal/aws/ids"
 	"github.com/micacloud/mica/internal/client"
 )
 
@@ -48,33 +47,10 @@ func (c *API) Images(ctx context.Context, request *gen.DescribeImagesRequest) ([
 	return out.Images, err
 }
 
-// FindVPC returns a VPC, or the default VPC if the ID is empty. advice says what to do if there is no default VPC.
-func (c *API) FindVPC(ctx context.Context, id, advice string) (*gen.Vpc, error) {
-	request := &gen.DescribeVpcsRequest{VpcIds: []string{id}}
-	if id == "" {
-		request = &gen.DescribeVpcsRequest{Filters: []*gen.Filter{client.Filter("is-default", "true")}}
+// CheckName returns an error if a new name could not be used as an argument. prefix is that of the resource's IDs.
+func CheckName(name, prefix string) error {
+	if name == "" || ids.Valid(prefix, name) || strings.HasPrefix(name, "-") || strings.ContainsFunc(name, unicode.IsControl) {
+		return fmt.Errorf("invalid name %q: it must not be empty, be an ID, begin with a dash or contain control characters", name)
 	}
-	out, err := client.Do(ctx, c.Client, request)
-	if len(out.Vpcs) == 0 {
-		return nil, cmp.Or(err, errors.New("the account has no default VPC; "+advice))
-	}
-	return out.Vpcs[0], nil
-}
-
-// BlocksOf returns the IPv4 blocks of a VPC.
-func BlocksOf(vpc *gen.Vpc) (blocks []netip.Prefix) {
-	for _, a := range vpc.CidrBlockAssociationSet {
-		if block, err := netip.ParsePrefix(ptr.Val(a.CidrBlock)); err == nil && ptr.Val(ptr.Val(a.CidrBlockState).State) != "disassociated" {
-			blocks = append(blocks, block)
-		}
-	}
-	return blocks
-}
-
-// Subnets returns the subnets that match a filter.
-func (c *API) Subnets(ctx context.Context, filter, value string) ([]*gen.Subnet, error) {
-	out, err := client.Do(ctx, c.Client, &gen.DescribeSubnetsRequest{
-		Filters: []*gen.Filter{client.Filter(filter, value)},
-	})
-	return out.Subnets, err
+	return nil
 }

@@ -12,13 +12,12 @@ import (
 	"strings"
 	"time"
 
-	"github.com/micacloud/mica/controlplane/api/auth"
-	"github.com/micacloud/mica/internal/aws/apierr"
-	"github.com/micacloud/mica/internal/client/useragent"
-
 	"github.com/spf13/cobra"
 
+	"github.com/micacloud/mica/controlplane/api/auth"
+	"github.com/micacloud/mica/internal/aws/apierr"
 	"github.com/micacloud/mica/internal/client/operator"
+	"github.com/micacloud/mica/internal/client/useragent"
 )
 
 // Server is the place of a server on this machine, with the settings that commands share with it. It may not be
@@ -63,10 +62,11 @@ func operatorAPI(cmd *cobra.Command) (*operator.Client, error) {
 	return &operator.Client{Remote: api.sendToOperator}, nil
 }
 
-// IsRemote reports whether the operator's requests of a command go to a profile's endpoint, and not to the socket.
-func IsRemote(cmd *cobra.Command) bool {
+// UsesSocket reports whether a command's requests to the operator's API go to the server on this machine. Otherwise they go to a
+// profile's endpoint, or NewAPI says what is missing.
+func UsesSocket(cmd *cobra.Command) bool {
 	c, err := operatorAPI(cmd)
-	return err == nil && c.Remote != nil
+	return err == nil && c.Remote == nil
 }
 
 // sendToOperator sends a request of the operator's API to the endpoint.
@@ -141,6 +141,28 @@ func Send[T any](cmd *cobra.Command, method, path string, in any) (out T, err er
 // Get is Send with the method GET.
 func Get[T any](cmd *cobra.Command, path string) (T, error) {
 	return Send[T](cmd, http.MethodGet, path, nil)
+}
+
+// GetOrOwn is Get. For a caller who is not the operator, it returns what own gets from the ordinary API.
+func GetOrOwn[T any](cmd *cobra.Command, path string, own func(*API) (T, error)) (T, error) {
+	out, err := Get[T](cmd, path)
+	err = OrOwn(cmd, err, func(_ *cobra.Command, api *API) (err error) {
+		out, err = own(api)
+		return err
+	})
+	return out, err
+}
+
+// OrOwn returns the error of a request to the operator's API. If the caller is not the operator, it runs own instead.
+func OrOwn(cmd *cobra.Command, err error, own func(*cobra.Command, *API) error) error {
+	if !apierr.Is(err, "Forbidden") {
+		return err
+	}
+	api, err := NewAPI(cmd)
+	if err != nil {
+		return err
+	}
+	return own(cmd, api)
 }
 
 // Post is Send with the method POST.

@@ -12,6 +12,7 @@ import (
 	"github.com/jedib0t/go-pretty/v6/table"
 	"github.com/spf13/cobra"
 
+	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/internal/base/units"
 	"github.com/micacloud/mica/internal/client"
 )
@@ -128,6 +129,17 @@ func Changes(w io.Writer) func(status ...string) {
 
 // Printable replaces the control characters in another user's text.
 func Printable(text string) string { return client.Printable(text) }
+
+// Label names a resource in a message.
+func Label(name, id string) string { return Either(name == "", id, Printable(name)+" ("+id+")") }
+
+// JobState returns a job's state for a table. The servers record a canceled job as failed, with that reason.
+func JobState(state, reason string) string {
+	if !strings.Contains(reason, model.JobCanceled) {
+		return state
+	}
+	return Either(state == string(model.JobFailed), "canceled", "canceling")
+}
 
 // Counted returns "1 volume" or "2 volumes".
 func Counted(n int, noun string) string { return units.Count(n, noun) }

@@ -29,6 +29,9 @@ type Job struct {
 	Ended  time.Time
 }
 
+// JobCanceled is the Error of a job that a user has canceled.
+const JobCanceled = "it was canceled"
+
 // JobStep is one step of a Job.
 type JobStep struct {
 	Name string // stable, because a later release must continue the job

@@ -28,7 +28,7 @@ func Commands() []*cobra.Command {
 
 func accountCommand() *cobra.Command {
 	c := cli.Group(&cobra.Command{Use: "account", Short: "Manage accounts and their access keys"},
-		accountCreateCommand(), accountListCommand(), accountKeyCommand(), accountEndKeyCommand(),
+		accountCreateCommand(), accountListCommand(), accountShowCommand(), accountKeyCommand(), accountEndKeyCommand(),
 		accountAutoStopCommand())
 	return cli.Group(c, accountStateCommands()...)
 }
@@ -51,6 +51,42 @@ func accountListCommand() *cobra.Command {
 	return cli.WithCompactJSON(&cobra.Command{
 		Use: "list", Short: "List accounts and their access key IDs", Args: cobra.NoArgs,
 		RunE: func(cmd *cobra.Command, _ []string) error { return cli.Show(cmd, "/v1/accounts", printAccounts) },
+	})
+}
+
+// Find returns the account with an ID, a name or a student's email address.
+func Find(cmd *cobra.Command, name string) (adminapi.AccountContents, error) {
+	return cli.Get[adminapi.AccountContents](cmd, cli.Path("/v1/accounts", name, "contents"))
+}
+
+// shownAccount is the output of `mica account show`.
+type shownAccount struct {
+	adminapi.AccountView
+	Operator  bool           `json:"operator"`
+	Resources map[string]int `json:"resources"` // by kind
+}
+
+func accountShowCommand() *cobra.Command {
+	return cli.WithJSON(&cobra.Command{
+		Use: "show ACCOUNT", Short: "Show an account's state, keys and resources", Args: cobra.ExactArgs(1),
+		Example: "  mica account show research",
+		RunE: func(cmd *cobra.Command, args []string) error {
+			contents, err := Find(cmd, args[0])
+			if err != nil {
+				return err
+			}
+			all, err := cli.Get[[]adminapi.AccountView](cmd, "/v1/accounts")
+			if err != nil {
+				return err
+			}
+
+			out := shownAccount{Operator: contents.Operator, Resources: map[string]int{}}
+			for _, r := range contents.Resources {
+				out.Resources[r.Kind] = r.Count
+			}
+			out.AccountView, err = cli.Pick(all, contents.ID, "account", "mica account list", func(a adminapi.AccountView) []string { return []string{a.ID} })
+			return cli.Fields(cmd, out, err)
+		},
 	})
 }
 

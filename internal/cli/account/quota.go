@@ -11,8 +11,11 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/micacloud/mica/controlplane/adminapi"
+	"github.com/micacloud/mica/controlplane/api/wire/gen/servicequotas"
 	"github.com/micacloud/mica/controlplane/compute/quota"
+	"github.com/micacloud/mica/internal/base/ptr"
 	"github.com/micacloud/mica/internal/cli"
+	"github.com/micacloud/mica/internal/client"
 )
 
 func quotaCommand() *cobra.Command {
@@ -26,9 +29,12 @@ func limitText(n int) string { return cli.Either(n >= quota.Unlimited, "unlimite
 
 func quotaListCommand() *cobra.Command {
 	c := &cobra.Command{
-		Use: "list ACCOUNT", Short: "List an account's quotas and usage", Args: cobra.ExactArgs(1),
+		Use: "list [ACCOUNT]", Aliases: []string{"show"}, Short: "List your quotas, or an account's quotas and usage", Args: cobra.MaximumNArgs(1),
 		Example: "  mica quota list research",
 		RunE: func(cmd *cobra.Command, args []string) error {
+			if len(args) == 0 {
+				return listOwnQuotas(cmd)
+			}
 			query := url.Values{"account": args, "region": {cli.String(cmd, "region")}}
 			header := cli.Row{"quota", "limit", "used", ""}
 			return cli.List(cmd, "/v1/quotas?"+query.Encode(), header, func(q adminapi.QuotaView) cli.Row {
@@ -42,6 +48,40 @@ func quotaListCommand() *cobra.Command {
 	}
 	c.Flags().String("region", "", "`region` of the quotas (default: the first region)")
 	return cli.WithCompactJSON(c)
+}
+
+// ownQuota is a quota as Service Quotas shows it to any account.
+type ownQuota struct {
+	Service string  `json:"service"`
+	Code    string  `json:"code"`
+	Name    string  `json:"name"`
+	Limit   float64 `json:"limit"`
+}
+
+func listOwnQuotas(cmd *cobra.Command) error {
+	api, err := cli.NewAPI(cmd)
+	if err != nil {
+		return err
+	}
+	services, err := client.All(cmd.Context(), api.Client, &servicequotas.ListServicesRequest{},
+		func(page *servicequotas.ListServicesResponse) []*servicequotas.ServiceInfo { return page.Services })
+
+	var rows []ownQuota
+	for _, s := range services {
+		all, err := client.All(cmd.Context(), api.Client, &servicequotas.ListServiceQuotasRequest{ServiceCode: s.ServiceCode},
+			func(page *servicequotas.ListServiceQuotasResponse) []*servicequotas.ServiceQuota { return page.Quotas })
+		if err != nil {
+			return err
+		}
+		for _, q := range all {
+			rows = append(rows, ownQuota{*s.ServiceCode, *q.QuotaCode, *q.QuotaName, ptr.Val(q.Value)})
+		}
+	}
+	return cli.Result(cmd, rows, err, func() {
+		cli.Table(cmd, rows, cli.Row{"service", "quota", "limit", "code"}, func(q ownQuota) cli.Row {
+			return cli.Row{q.Service, q.Name, cli.Either(q.Limit >= quota.Unlimited, "unlimited", strconv.FormatFloat(q.Limit, 'f', -1, 64)), q.Code}
+		})
+	})
 }
 
 func quotaSetCommand() *cobra.Command {

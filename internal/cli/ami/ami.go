@@ -127,9 +127,6 @@ func CatalogNames(cmd *cobra.Command) []string {
 // Names completes the names of the images that the caller can see.
 var Names = completeImages(func(i *gen.Image) string { return ptr.Val(i.Name) })
 
-// IDs completes the IDs of the images that the caller can see.
-var IDs = completeImages(func(i *gen.Image) string { return *i.ImageId })
-
 func completeImages(name func(*gen.Image) string) cli.Names {
 	return cli.NamesFrom(func(cmd *cobra.Command, api *cli.API) []string {
 		all, _ := api.Images(cmd.Context(), &gen.DescribeImagesRequest{})

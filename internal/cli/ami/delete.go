@@ -5,7 +5,6 @@ import (
 	"errors"
 	"fmt"
 	"slices"
-	"strings"
 
 	"github.com/spf13/cobra"
 
@@ -47,7 +46,7 @@ func ownImage(ctx context.Context, c *cli.API, name string) (*gen.Image, error) 
 	if err != nil {
 		return nil, err
 	}
-	for _, wanted := range []string{name, strings.ReplaceAll(name, "/", "-")} {
+	for _, wanted := range []string{name, dashed(name)} {
 		at := slices.IndexFunc(all, func(i *gen.Image) bool { return *i.ImageId == wanted || *i.Name == wanted })
 		if at >= 0 {
 			return all[at], nil

@@ -42,7 +42,7 @@ func resolveImage(cmd *cobra.Command, c *cli.API, q Query) (*gen.Image, error) {
 		return imageByID(ctx, c, name)
 	}
 
-	names := []string{name, strings.ReplaceAll(name, "/", "-")}
+	names := []string{name, dashed(name)}
 	list, unread := LoadCatalog(cmd, CatalogVariable())
 	for _, entry := range list {
 		if entry.ImageName() == name { // debian-12 is the catalog's debian/12
@@ -78,7 +78,7 @@ func resolveImage(cmd *cobra.Command, c *cli.API, q Query) (*gen.Image, error) {
 		}
 		return imageByID(ctx, c, id)
 	}
-	id, err := importFromCatalog(cmd, c, name, arch)
+	id, err := ImportFromCatalog(cmd, c, name, arch)
 	if err == nil {
 		return imageByID(ctx, c, id)
 	}
@@ -168,6 +168,19 @@ func Choose(cmd *cobra.Command, api *cli.API, q Query) (*gen.Image, error) {
 	return image, err
 }
 
+// Find returns the image with an ID, or else the caller's or the operator's available image with a name.
+func Find(ctx context.Context, c *cli.API, name string) (*gen.Image, error) {
+	if strings.HasPrefix(name, "ami-") {
+		return imageByID(ctx, c, name)
+	}
+	for _, owner := range []string{"self", "operator"} {
+		if found, err := newestImage(ctx, c, owner, []string{name, dashed(name)}, "", ""); found != nil || err != nil {
+			return found, err
+		}
+	}
+	return nil, fmt.Errorf("no image has the ID or name %q; run `mica image list` for a list", name)
+}
+
 // FindISO returns the ISO with an ID, or the caller's or the operator's ISO with a name.
 func FindISO(ctx context.Context, c *cli.API, name string) (iso *gen.Image, err error) {
 	if strings.HasPrefix(name, "ami-") {
@@ -190,9 +203,9 @@ func FindISO(ctx context.Context, c *cli.API, name string) (iso *gen.Image, err 
 	return iso, nil
 }
 
-// importFromCatalog imports an image from the server's catalog, shows the progress, and returns the image's ID. The
+// ImportFromCatalog imports an image from the server's catalog, shows the progress, and returns the image's ID. The
 // server reuses an import that is running or has completed. With an empty arch, the server chooses the architecture.
-func importFromCatalog(cmd *cobra.Command, c *cli.API, name, arch string) (string, error) {
+func ImportFromCatalog(cmd *cobra.Command, c *cli.API, name, arch string) (string, error) {
 	ctx := cmd.Context()
 	begun, err := client.Do(ctx, c.Client, &gen.ImportImageRequest{
 		Architecture:      ptr.NonZero(arch),

@@ -8,12 +8,16 @@ import (
 	"net/http"
 	"net/url"
 	"path/filepath"
+	"regexp"
+	"slices"
 	"strings"
 
 	"github.com/spf13/cobra"
 
+	"github.com/micacloud/mica/controlplane/adminapi"
 	"github.com/micacloud/mica/controlplane/backup"
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/internal/aws/apierr"
 	"github.com/micacloud/mica/internal/cli"
 )
 
@@ -25,7 +29,7 @@ func Command() *cobra.Command {
 			"repository, which is a directory or an S3 bucket. Backups are incremental, and a backup is complete only after\n" +
 			"Mica has read it back. See docs/how-to/backups.md.",
 	}
-	return cli.Group(c, backupOnCommand(), backupOffCommand(), backupNowCommand(), backupListCommand(),
+	return cli.Group(c, backupOnCommand(), backupOffCommand(), backupNowCommand(), backupListCommand(), backupShowCommand(),
 		backupKeyCommand(), backupVerifyCommand(), backupCopyCommand(),
 		backupRestoreCommand(), backupProgressCommand(), restoreOneCommand("instance"), restoreOneCommand("volume"),
 		restoreOneCommand("file system"),
@@ -150,7 +154,10 @@ func backupVerifyCommand() *cobra.Command {
 		Example: "  mica backup verify\n" +
 			"  mica backup verify vol-0123456789abcdef0",
 		RunE: func(cmd *cobra.Command, args []string) error {
-			what := strings.Join(args, "")
+			what, err := volumeID(cmd, strings.Join(args, ""))
+			if err != nil {
+				return err
+			}
 			if all && what != "" {
 				return errors.New("specify either --all or an ID, not both")
 			} else if all {
@@ -215,6 +222,42 @@ func backupListCommand() *cobra.Command {
 		},
 	})
 }
+
+// shownBackup is the output of `mica backup show`.
+type shownBackup struct {
+	backup.View
+	Snapshots []backup.SnapshotView `json:"snapshots"`
+}
+
+func backupShowCommand() *cobra.Command {
+	return cli.WithJSON(&cobra.Command{
+		Use: "show BACKUP", Short: "Show a backup and its snapshots", Args: cobra.ExactArgs(1),
+		Example: "  mica backup show backup-0123456789abcdef0",
+		RunE: func(cmd *cobra.Command, args []string) error {
+			s, err := cli.Get[backup.Status](cmd, "/v1/backups")
+			if err != nil {
+				return err
+			}
+			b, err := cli.Pick(s.Backups, args[0], "backup", "mica backup list", func(b backup.View) []string { return []string{b.ID} })
+			own := slices.DeleteFunc(append([]backup.SnapshotView{}, s.Snapshots...), func(x backup.SnapshotView) bool { return x.Backup != b.ID })
+			return cli.Fields(cmd, shownBackup{b, own}, err)
+		},
+	})
+}
+
+// volumeID returns the ID of the volume or the file system with a name. It returns any other text unchanged.
+func volumeID(cmd *cobra.Command, name string) (string, error) {
+	if name == "" || anyID.MatchString(name) {
+		return name, nil
+	}
+	place, err := cli.Get[adminapi.VolumePlace](cmd, cli.Path("/v1/volumes", name, "move"))
+	if apierr.Is(err, "InvalidVolume.NotFound") {
+		return name, nil
+	}
+	return cmp.Or(place.FileSystem, place.Volume), err
+}
+
+var anyID = regexp.MustCompile(`^[a-z]+-[0-9a-f]{8,}$`)
 
 func printBackups(cmd *cobra.Command, s *backup.Status) {
 	out := cmd.OutOrStdout()

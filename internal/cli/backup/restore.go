@@ -369,12 +369,17 @@ func restoreOneCommand(kind string) *cobra.Command {
 				return err
 			}
 			in.ID = strings.TrimSpace(args[0])
+			if kind != "instance" {
+				if in.ID, err = volumeID(cmd, in.ID); err != nil {
+					return err
+				}
+			}
 			isName := kind == "instance" && in.ID != "" && !strings.HasPrefix(in.ID, "vol-")
 			switch {
 			case ids.Valid(ids.FileSystem, in.ID) && prefix != "fs-":
 				return fmt.Errorf("%s is a file system; use `mica backup restore-file-system`", in.ID)
 			case !strings.HasPrefix(in.ID, prefix) && !isName:
-				return fmt.Errorf("%q is not a valid %s ID", in.ID, kind)
+				return fmt.Errorf("%q is not a valid %s ID, and no %[2]s has that name", in.ID, kind)
 			case in.Discard && !in.InPlace:
 				return errors.New("--discard requires --in-place")
 			case in.Zone != "" && in.InPlace:

@@ -3,8 +3,12 @@ package bucket
 
 import (
 	"cmp"
+	"crypto/sha256"
+	"encoding/xml"
 	"fmt"
+	"net/http"
 	"strings"
+	"time"
 
 	"github.com/spf13/cobra"
 
@@ -21,14 +25,53 @@ var Names = cli.NamesAt(path, func(b adminapi.BucketView) string { return b.Name
 // Command returns `mica bucket`.
 func Command() *cobra.Command {
 	return cli.Group(&cobra.Command{Use: "bucket", Short: "List, check, move and export the S3 buckets of all accounts"},
-		listCommand(), scrubCommand(), moveCommand(), waitCommand(), cancelCommand(), exportCommand(), rollBackCommand())
+		listCommand(), showCommand(), scrubCommand(), moveCommand(), waitCommand(), cancelCommand(), exportCommand(), rollBackCommand())
 }
 
 func listCommand() *cobra.Command {
 	return cli.WithJSON(&cobra.Command{
 		Use: "list", Short: "List the buckets with their stores, sizes and damage", Args: cobra.NoArgs,
-		RunE: func(cmd *cobra.Command, _ []string) error { return cli.Show(cmd, path, printBuckets) },
+		RunE: func(cmd *cobra.Command, _ []string) error {
+			return cli.OrOwn(cmd, cli.Show(cmd, path, printBuckets), listOwnBuckets)
+		},
 	})
+}
+
+// ownBucket is a bucket as S3 lists it for its account.
+type ownBucket struct {
+	Name    string    `json:"name"`
+	Created time.Time `json:"created" xml:"CreationDate"`
+}
+
+// listOwnBuckets sends its own request, because package client does not speak S3's protocol.
+func listOwnBuckets(cmd *cobra.Command, api *cli.API) error {
+	r, err := http.NewRequestWithContext(cmd.Context(), http.MethodGet, "/", nil)
+	if err != nil {
+		return err
+	}
+	r.Header.Set("X-Amz-Content-Sha256", fmt.Sprintf("%x", sha256.Sum256(nil)))
+	response, err := api.Send(r, "s3", nil)
+	if err != nil {
+		return err
+	}
+	defer response.Body.Close()
+
+	var out struct {
+		Buckets []ownBucket `xml:"Buckets>Bucket"`
+		Message string      // of an error
+	}
+	if err = xml.NewDecoder(response.Body).Decode(&out); response.StatusCode != http.StatusOK {
+		err = fmt.Errorf("cannot list your buckets: %s", cmp.Or(out.Message, response.Status))
+	}
+	return cli.Result(cmd, out.Buckets, err, func() {
+		cli.Table(cmd, out.Buckets, cli.Row{"bucket", "created"}, func(b ownBucket) cli.Row { return cli.Row{b.Name, cli.UTC(b.Created)} })
+	})
+}
+
+func showCommand() *cobra.Command {
+	return cli.ShowFromList(&cobra.Command{
+		Use: "show BUCKET", Short: "Show a bucket's store, size and damage", Example: "  mica bucket show photos",
+	}, "bucket", path, func(b adminapi.BucketView) []string { return []string{b.Name} })
 }
 
 func printBuckets(cmd *cobra.Command, all []adminapi.BucketView) {

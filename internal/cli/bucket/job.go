@@ -16,9 +16,11 @@ import (
 func moveCommand() *cobra.Command {
 	var to string
 	request := func(cmd *cobra.Command, name string, dryRun bool) (backup.BucketJob, error) {
-		id, err := cli.Post[string](cmd, adminapi.PathBucketStore, adminapi.StoreRequest{Name: to, Create: !dryRun})
-		if err != nil {
-			return backup.BucketJob{}, err
+		id, err := to, error(nil)
+		if cli.UsesSocket(cmd) { // otherwise the leader looks in its own settings
+			if id, err = cli.Post[string](cmd, adminapi.PathBucketStore, adminapi.StoreRequest{Name: to, Create: !dryRun}); err != nil {
+				return backup.BucketJob{}, err
+			}
 		}
 		return cli.Post[backup.BucketJob](cmd, path+"/move", backup.MoveRequest{Bucket: name, To: id, DryRun: dryRun})
 	}
@@ -46,7 +48,7 @@ func moveCommand() *cobra.Command {
 			return wait(cmd, j.Bucket, plan.Notes)
 		},
 	}
-	c.Flags().StringVar(&to, "to", "", "`store` to move to: a location in this server's settings, or an ID from mica bucket list")
+	c.Flags().StringVar(&to, "to", "", "`store` to move to: a location in this server's settings (with a profile: the leader's), or an ID from mica bucket list")
 	_ = c.MarkFlagRequired("to") // the flag exists
 	return WithJobFlags(cli.WithYes(c))
 }

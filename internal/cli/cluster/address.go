@@ -31,7 +31,15 @@ func addressCommand() *cobra.Command {
 		},
 	}
 	return cli.Group(&cobra.Command{Use: "address", Short: "Manage the cluster's address for the API and the web console"},
-		set, unset)
+		set, unset, cli.WithJSON(&cobra.Command{Use: "show", Short: "Show the address and the server that holds it", Args: cobra.NoArgs, RunE: showAddress}))
+}
+
+func showAddress(cmd *cobra.Command, _ []string) error {
+	o, err := cli.Get[cluster.Overview](cmd, "/v1/cluster")
+	text, _ := DescribeAddress(&o)
+	return cli.Result(cmd, map[string]string{"address": o.APIAddress, "server": o.APIHolder}, err, func() {
+		cli.Println(cmd, cli.Either(o.APIAddress == "", "The cluster has no API address.", text))
+	})
 }
 
 // setAddress returns when a server answers at the address.

@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"net/http"
+	"slices"
 	"strings"
 	"time"
 
@@ -60,6 +61,25 @@ func printMembers(cmd *cobra.Command, all []cluster.MemberView) {
 	})
 }
 
+// memberID returns the ID of the member with a name, and with a role unless that is empty. A removed member counts only if no
+// other member has its name. Any other text is returned unchanged, so that the server says what is wrong with it.
+func memberID(cmd *cobra.Command, name, role string) (string, error) {
+	all, _ := cli.Get[[]cluster.MemberView](cmd, "/v1/members") // the next request reports an error
+	if slices.ContainsFunc(all, func(m cluster.MemberView) bool { return m.ID == name }) {
+		return name, nil
+	}
+
+	named := slices.DeleteFunc(all, func(m cluster.MemberView) bool { return m.Name != name || role != "" && m.Role != role })
+	if current := slices.DeleteFunc(slices.Clone(named), func(m cluster.MemberView) bool { return !m.Removed.IsZero() }); len(current) > 0 {
+		named = current
+	}
+	if len(named) == 0 || name == "" {
+		return name, nil
+	}
+	m, err := cli.Pick(named, name, "member", "mica cluster list", func(m cluster.MemberView) []string { return []string{m.ID, m.Name} })
+	return m.ID, err
+}
+
 const keepsAuthority = `%s still has the cluster's CA key. The servers accept only listed members, but anyone with that key
 can impersonate a server to hosts and API clients. If you no longer control its disk, run:
     mica cluster authority replace
@@ -79,7 +99,11 @@ func clusterRemoveCommand() *cobra.Command {
 			"Instances on a removed host keep running, so stop or migrate them first. A removed server still has the CA key\n" +
 			"on its disk. Run `mica cluster authority replace` to invalidate that key.",
 		RunE: func(cmd *cobra.Command, args []string) error {
-			path := cli.Path("/v1/members", args[0])
+			id, err := memberID(cmd, args[0], "")
+			if err != nil {
+				return err
+			}
+			path := cli.Path("/v1/members", id)
 			if dryRun {
 				out, err := cli.Get[cluster.Removal](cmd, path+"/removal")
 				return cli.Result(cmd, out, err, func() {
@@ -123,7 +147,11 @@ func forgetKeyCommand() *cobra.Command {
 			"lost its pki directory: the server creates a new certificate, which the other servers reject until you run\n" +
 			"this command. Make sure that no other machine can connect as that member first.",
 		RunE: func(cmd *cobra.Command, args []string) error {
-			return cli.Call(cmd, http.MethodPost, cli.Path("/v1/members", args[0], "forget-key"), nil)
+			id, err := memberID(cmd, args[0], "")
+			if err != nil {
+				return err
+			}
+			return cli.Call(cmd, http.MethodPost, cli.Path("/v1/members", id, "forget-key"), nil)
 		},
 	}
 }

@@ -22,7 +22,8 @@ func authorityCommand() *cobra.Command {
 			"have a certificate from the new CA.",
 		RunE: func(cmd *cobra.Command, _ []string) error { return cli.Show(cmd, "/v1/authority", printSuccession) },
 	}
-	return cli.Group(cli.WithJSON(c), replaceAuthorityCommand(), dropAuthorityCommand())
+	show := &cobra.Command{Use: "show", Short: "Show the cluster's CA, and the progress of its replacement", Args: cobra.NoArgs, RunE: c.RunE}
+	return cli.Group(cli.WithJSON(c), cli.WithJSON(show), replaceAuthorityCommand(), dropAuthorityCommand())
 }
 
 func replaceAuthorityCommand() *cobra.Command {
@@ -89,7 +90,8 @@ func sealKeysCommand() *cobra.Command {
 			"`mica cluster keys rotate`.",
 		RunE: printSealKeys(http.MethodGet),
 	}
-	return cli.Group(cli.WithJSON(c), &cobra.Command{
+	list := &cobra.Command{Use: "list", Aliases: []string{"show"}, Short: "List the IDs of the keys", Args: cobra.NoArgs, RunE: c.RunE}
+	return cli.Group(cli.WithJSON(c), cli.WithJSON(list), &cobra.Command{
 		Use: "rotate", Short: "Create a new encryption key", Args: cobra.NoArgs,
 		Long: "Create a new encryption key. Mica starts to use it when a majority of the servers has it. Older keys stay in\n" +
 			"the key files, because backups need them.\n\n" +

@@ -18,15 +18,15 @@ import (
 
 func tokenCommand() *cobra.Command {
 	revoke := &cobra.Command{
-		Use: "delete TOKEN-ID", Aliases: []string{"revoke"}, Short: "Revoke a join token; members that already joined are not affected",
+		Use: "delete TOKEN", Aliases: []string{"revoke"}, Short: "Revoke a join token; members that already joined are not affected",
 		Args:    cobra.ExactArgs(1),
-		Example: "  mica token delete k3j9x2",
+		Example: "  mica token delete token-k3j5x2abcd",
 		RunE: func(cmd *cobra.Command, args []string) error {
 			return cli.Call(cmd, http.MethodDelete, cli.Path("/v1/tokens", args[0]), nil)
 		},
 	}
 	return cli.Group(&cobra.Command{Use: "token", Short: "Manage join tokens for servers and hosts"},
-		tokenCreateCommand(), tokenListCommand(), revoke)
+		tokenCreateCommand(), tokenListCommand(), tokenShowCommand(), revoke)
 }
 
 func tokenCreateCommand() *cobra.Command {
@@ -55,6 +55,11 @@ func tokenCreateCommand() *cobra.Command {
 			if err != nil {
 				return err
 			}
+			if in.Host != "" {
+				if in.Host, err = memberID(cmd, in.Host, "host"); err != nil {
+					return err
+				}
+			}
 			out, err := cli.Post[cluster.NewToken](cmd, "/v1/tokens", in)
 			if err != nil {
 				return err
@@ -76,7 +81,7 @@ func tokenCreateCommand() *cobra.Command {
 	c.Flags().DurationVar(&in.TTL, "ttl", time.Hour, "how long the token is valid; at most 720h")
 	c.Flags().BoolVar(&in.Reusable, "reusable", false, "let any number of servers use the token until it expires")
 	c.Flags().StringVar(&in.Host, "host", "",
-		"`ID` of the only host that may use the token; use it to let an existing host rejoin")
+		"`name` or ID of the only host that may use the token; use it to let an existing host rejoin")
 	c.Flags().StringVar(&in.Fixed.Zone, "zone", "", "availability `zone` of the host, overriding what the host reports")
 	c.Flags().StringVar(&in.Fixed.Storage, "storage-name", "",
 		"`name` of the host's shared storage, overriding what the host reports; none means local storage only")
@@ -104,16 +109,45 @@ func tokenListCommand() *cobra.Command {
 
 func printTokens(cmd *cobra.Command, all []model.JoinToken) {
 	cli.Table(cmd, all, cli.Row{"token", "role", "expires", "state", "used by"}, func(k model.JoinToken) cli.Row {
-		state := "open"
-		switch {
-		case k.Revoked:
-			state = "revoked"
-		case !time.Now().Before(k.Expires):
-			state = "expired"
-		case k.Spent():
-			state = "used"
-		}
-		return cli.Row{k.ID, k.Role, cli.Local(k.Expires), state, k.UsedBy}
+		return cli.Row{k.ID, k.Role, cli.Local(k.Expires), tokenState(k), k.UsedBy}
+	})
+}
+
+func tokenState(k model.JoinToken) string {
+	switch {
+	case k.Revoked:
+		return "revoked"
+	case !time.Now().Before(k.Expires):
+		return "expired"
+	case k.Spent():
+		return "used"
+	}
+	return "open"
+}
+
+// shownToken is the output of `mica token show`.
+type shownToken struct {
+	ID      string    `json:"id"`
+	Role    string    `json:"role"`
+	State   string    `json:"state"`
+	Host    string    `json:"host,omitempty"`
+	Created time.Time `json:"created"`
+	Expires time.Time `json:"expires"`
+	UsedBy  string    `json:"used_by,omitempty"`
+}
+
+func tokenShowCommand() *cobra.Command {
+	return cli.WithJSON(&cobra.Command{
+		Use: "show TOKEN", Short: "Show a join token, without its secret", Args: cobra.ExactArgs(1),
+		Example: "  mica token show token-k3j5x2abcd",
+		RunE: func(cmd *cobra.Command, args []string) error {
+			all, err := cli.Get[[]model.JoinToken](cmd, "/v1/tokens")
+			if err != nil {
+				return err
+			}
+			k, err := cli.Pick(all, args[0], "token", "mica token list", func(k model.JoinToken) []string { return []string{k.ID} })
+			return cli.Fields(cmd, shownToken{k.ID, k.Role, tokenState(k), k.Host, k.Created, k.Expires, k.UsedBy}, err)
+		},
 	})
 }
 

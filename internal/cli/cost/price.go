@@ -21,7 +21,7 @@ func priceCommand() *cobra.Command {
 		Long: "An instance costs its vCPUs and its memory, unless its type has its own price. A change applies from now on.",
 	}
 	c.AddCommand(priceSetCommand(), cli.WithJSON(&cobra.Command{
-		Use: "list", Short: "List the prices", Args: cobra.NoArgs,
+		Use: "list", Aliases: []string{"show"}, Short: "List the prices", Args: cobra.NoArgs,
 		RunE: func(cmd *cobra.Command, _ []string) error { return requestPrices(cmd, http.MethodGet, nil) },
 	}))
 	return c
@@ -77,12 +77,17 @@ func requestPrices(cmd *cobra.Command, method string, body any) error {
 	})
 }
 
+const exampleID = "7d3f1a52-9c4e-4b8a-a6d1-2f0e5c8b9a47"
+
 func offeringCommand() *cobra.Command {
 	c := &cobra.Command{
 		Use: "offering", Short: "Offer Reserved Instances and Savings Plans",
 		Long: "An account that buys an offering pays for its whole term, and gets a discount on the instances that it covers.",
 	}
-	return cli.Group(c, offeringAddCommand(),
+	show := cli.ShowFromList(&cobra.Command{
+		Use: "show OFFERING", Short: "Show an offering", Example: "  mica offering show " + exampleID,
+	}, "offering", adminapi.PathOfferings, func(o adminapi.OfferingView) []string { return []string{o.ID} })
+	return cli.Group(c, offeringAddCommand(), show,
 		offeringTable(&cobra.Command{Use: "list", Short: "List the offerings"},
 			adminapi.PathOfferings,
 			cli.Row{"id", "offering"}, func(o adminapi.OfferingView) cli.Row { return cli.Row{o.ID, o.Description} }),
@@ -150,7 +155,7 @@ func offeringTable[T any](c *cobra.Command, path string, header cli.Row, row fun
 // offeringAction returns a command that posts to a verb below the ID in its argument.
 func offeringAction(use, short, path, verb string) *cobra.Command {
 	return &cobra.Command{
-		Use: use, Short: short, Args: cobra.ExactArgs(1), Example: "  mica offering " + strings.Fields(use)[0] + " 7d3f1a52-9c4e-4b8a-a6d1-2f0e5c8b9a47",
+		Use: use, Short: short, Args: cobra.ExactArgs(1), Example: "  mica offering " + strings.Fields(use)[0] + " " + exampleID,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			return cli.Call(cmd, http.MethodPost, cli.Path(path, args[0], verb), nil)
 		},

@@ -1,10 +1,10 @@
-// Package cost has the operator's commands for usage, budgets, prices and savings.
+// Package cost has the commands for usage, budgets, prices and savings. Most are for the operator.
 package cost
 
 import (
 	"cmp"
+	"errors"
 	"fmt"
-	"math"
 	"net/http"
 	"net/url"
 	"slices"
@@ -30,7 +30,8 @@ func usageCommand() *cobra.Command {
 	c := cli.WithJSON(&cobra.Command{
 		Use: "usage", Short: "Report what accounts have used, and its cost", Args: cobra.NoArgs,
 		Long: "Report usage and its cost at your prices, by default for each account in the current month. Days are in UTC.\n" +
-			"You can group by " + strings.Join(adminapi.UsageGroups, ", ") + " and tag:KEY.",
+			"You can group by " + strings.Join(adminapi.UsageGroups, ", ") + " and tag:KEY.\n" +
+			"Unless you are the operator, the report has only your own account, and at most two groups besides day and month.",
 		Example: "  mica usage --account research --by day,service\n  mica usage --from 2026-09 --to 2026-12 --by class,account --csv",
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			query := url.Values{}
@@ -41,7 +42,12 @@ func usageCommand() *cobra.Command {
 				query.Set(name, cli.String(cmd, name))
 			}
 
-			out, err := cli.Get[adminapi.UsageReport](cmd, "/v1/usage?"+query.Encode())
+			out, err := cli.GetOrOwn(cmd, "/v1/usage?"+query.Encode(), func(api *cli.API) (adminapi.UsageReport, error) {
+				if query.Get("account")+query.Get("class") != "" {
+					return adminapi.UsageReport{}, errors.New("--account needs the operator, and --class needs the operator or a teacher of that class")
+				}
+				return ownUsage(cmd, api, query["by"])
+			})
 			if err == nil && asCSV {
 				return out.WriteCSV(cmd.OutOrStdout())
 			}
@@ -88,15 +94,35 @@ func printUsageReport(cmd *cobra.Command, u *adminapi.UsageReport) {
 
 func budgetCommand() *cobra.Command {
 	return cli.Group(&cobra.Command{Use: "budget", Short: "Limit what accounts can spend"},
-		budgetListCommand(), budgetSetCommand(), budgetRemoveCommand())
+		budgetListCommand(), budgetShowCommand(), budgetSetCommand(), budgetRemoveCommand())
 }
 
 func budgetPath(account string) string { return cli.Path("/v1/accounts", account, "budget") }
 
 func budgetListCommand() *cobra.Command {
 	return cli.WithJSON(&cobra.Command{
-		Use: "list", Short: "List the operator's budgets and what is spent", Args: cobra.NoArgs,
-		RunE: func(cmd *cobra.Command, _ []string) error { return cli.Show(cmd, "/v1/budgets", printBudgets) },
+		Use: "list", Short: "List the budgets that the operator has set, and what is spent", Args: cobra.NoArgs,
+		RunE: func(cmd *cobra.Command, _ []string) error {
+			return cli.OrOwn(cmd, cli.Show(cmd, "/v1/budgets", printBudgets), listOwnBudget)
+		},
+	})
+}
+
+func budgetShowCommand() *cobra.Command {
+	return cli.WithJSON(&cobra.Command{
+		Use: "show ACCOUNT", Short: "Show an account's budget", Args: cobra.ExactArgs(1), Example: "  mica budget show research",
+		RunE: func(cmd *cobra.Command, args []string) error {
+			owner, err := account.Find(cmd, args[0])
+			if err != nil {
+				return err
+			}
+			all, err := cli.Get[[]adminapi.BudgetView](cmd, "/v1/budgets")
+			n := slices.IndexFunc(all, func(b adminapi.BudgetView) bool { return b.Account == owner.ID })
+			if n < 0 {
+				return cmp.Or(err, fmt.Errorf("the account %s has no budget; set one with `mica budget set`", owner.Name))
+			}
+			return cli.Fields(cmd, all[n], nil)
+		},
 	})
 }
 
@@ -127,7 +153,7 @@ func budgetSetCommand() *cobra.Command {
 		Example: "  mica budget set research 200\n  mica budget set research 900 --period term --from 2027-01 --to 2027-06",
 		RunE: func(cmd *cobra.Command, args []string) error {
 			amount, err := units.ParseAmount(args[1])
-			if err != nil || math.IsNaN(amount) || math.IsInf(amount, 0) {
+			if err != nil {
 				return fmt.Errorf("invalid amount %q: expected a number without a currency or thousands separator, such as 12.50", args[1])
 			}
 
@@ -166,7 +192,11 @@ func adviceCommand() *cobra.Command {
 			"for one account or for all accounts. Savings are for a month at the current prices. The command changes nothing.",
 		Example: "  mica advice\n  mica advice research",
 		RunE: func(cmd *cobra.Command, args []string) error {
-			return cli.Show(cmd, "/v1/advice?"+url.Values{"account": args}.Encode(), printAdvice)
+			err := cli.Show(cmd, "/v1/advice?"+url.Values{"account": args}.Encode(), printAdvice)
+			if len(args) > 0 {
+				return err
+			}
+			return cli.OrOwn(cmd, err, listOwnAdvice)
 		},
 	})
 }

@@ -61,7 +61,7 @@ func experimentCreateCommand() *cobra.Command {
 		"the `fault`: stop, reboot, terminate, interrupt (Spot Instances) or disconnect (subnets)")
 	flags.StringArrayVar(&f.tags, "tag", nil, "select the resources that have the tag `KEY=VALUE` (repeatable)")
 	flags.StringArrayVar(&f.targets, "target", nil,
-		"select an instance by `name` or ID, or a subnet by ID (repeatable)")
+		"select an instance or a subnet by `name` or ID (repeatable)")
 	flags.IntVar(&f.count, "count", 0, "choose this `number` of the selected resources at random (default: all)")
 	flags.IntVar(&f.percent, "percent", 0, "choose this `percentage` of the selected resources at random")
 	flags.DurationVar(&f.duration, "duration", 2*time.Minute,
@@ -216,19 +216,23 @@ func (f *templateFlags) target(
 		return target, nil
 	}
 	for _, name := range f.targets {
-		resource := "subnet/" + name
-		if kind != "subnet" {
-			i, err := c.FindInstance(c.cmd.Context(), name)
-			if err != nil {
-				return nil, err
-			}
-			resource = "instance/" + *i.InstanceId
-		} else if !strings.HasPrefix(name, "subnet-") {
-			return nil, fmt.Errorf("%q is not a subnet ID; to select a subnet by name, use --tag Name=NAME", name)
+		resource, err := c.resource(kind, name)
+		if err != nil {
+			return nil, err
 		}
 		target.ResourceArns = append(target.ResourceArns, arn.Of("ec2", c.Region, account, resource))
 	}
 	return target, nil
+}
+
+// resource returns the end of the ARN of a subnet or an instance.
+func (c experimentClient) resource(kind, name string) (string, error) {
+	if kind == "subnet" {
+		id, err := c.SubnetID(c.cmd.Context(), name)
+		return "subnet/" + id, err
+	}
+	i, err := c.FindInstance(c.cmd.Context(), name)
+	return "instance/" + ptr.Val(ptr.Val(i).InstanceId), err
 }
 
 // roleARN returns the ARN of a role. It creates the default role if that is missing, and never changes an existing

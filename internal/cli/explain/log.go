@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"strings"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -12,6 +13,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/consensus"
 	"github.com/micacloud/mica/internal/base/backoff"
 	"github.com/micacloud/mica/internal/cli"
+	"github.com/micacloud/mica/internal/cli/account"
 )
 
 func logCommand() *cobra.Command {
@@ -61,15 +63,22 @@ func printResponse(cmd *cobra.Command, path string) error {
 
 func eventsCommand() *cobra.Command {
 	var follow bool
-	var account string
+	var owner string
 	c := &cobra.Command{
 		Use: "events", Short: "Show undelivered events, or follow new events", Args: cobra.NoArgs,
 		Long: "Show the events that have not yet been delivered to their targets, with the reason. With --follow, print new\n" +
 			"events as they occur.",
 		Example: "  mica events\n" +
-			"  mica events --follow --account 000000000001",
+			"  mica events --follow --account research",
 		RunE: func(cmd *cobra.Command, _ []string) error {
-			path := "/v1/events?account=" + account + cli.Either(follow, "&follow=1", "")
+			if strings.Trim(owner, "0123456789") != "" {
+				found, err := account.Find(cmd, owner)
+				if err != nil {
+					return err
+				}
+				owner = found.ID
+			}
+			path := "/v1/events?account=" + owner + cli.Either(follow, "&follow=1", "")
 			for again := false; ; again = true {
 				err := printResponse(cmd, path)
 				switch {
@@ -87,6 +96,6 @@ func eventsCommand() *cobra.Command {
 	}
 	c.Flags().BoolVarP(&follow, "follow", "f", false, "print new events as they occur")
 	c.Flags().Bool("json", false, "print one JSON record per line, which is also the default")
-	c.Flags().StringVar(&account, "account", "", "show only the events of the account with this `ID`")
+	c.Flags().StringVar(&owner, "account", "", "show only the events of the account with this `name` or ID")
 	return c
 }

@@ -15,7 +15,7 @@ import (
 
 func cpuModelCommand() *cobra.Command {
 	list := &cobra.Command{
-		Use: "list", Short: "List each zone's CPU model and the hosts that limit it", Args: cobra.NoArgs,
+		Use: "list", Aliases: []string{"show"}, Short: "List each zone's CPU model and the hosts that limit it", Args: cobra.NoArgs,
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			return cli.Show(cmd, adminapi.PathCPUModels, printCPUModels)
 		},

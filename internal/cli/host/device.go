@@ -31,6 +31,10 @@ func deviceCommand() *cobra.Command {
 			Short: "List the devices that hosts have, and the instances that use them",
 			Args:  cobra.MaximumNArgs(1), Example: "  mica host device list h1", RunE: listDevices,
 		}),
+		cli.WithJSON(&cobra.Command{
+			Use: "show HOST DEVICE", Short: "Show a device", Args: cobra.ExactArgs(2),
+			Long: "Show a device of a host." + naming, Example: "  mica host device show h1 0000:01:00.0", RunE: showDevice,
+		}),
 		addDeviceCommand(),
 		&cobra.Command{
 			Use: "delete HOST DEVICE", Short: "Remove an unused device from the inventory",
@@ -63,6 +67,17 @@ func listDevices(cmd *cobra.Command, args []string) error {
 			}
 		}
 	})
+}
+
+func showDevice(cmd *cobra.Command, args []string) error {
+	all, err := cli.Get[[]adminapi.DeviceView](cmd, "/v1/devices?"+url.Values{"host": args[:1]}.Encode())
+	if err != nil {
+		return err
+	}
+	d, err := cli.Pick(all, args[1], "device", "mica host device list", func(d adminapi.DeviceView) []string {
+		return append([]string{d.ID, d.Class}, d.Aliases...)
+	})
+	return cli.Fields(cmd, d, err)
 }
 
 func addDeviceCommand() *cobra.Command {

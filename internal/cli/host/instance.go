@@ -20,11 +20,12 @@ import (
 	"github.com/micacloud/mica/internal/daemon"
 )
 
-func instanceCommand() *cobra.Command {
+// InstanceCommand returns `mica instance`, with the operator's subcommands and the users' verbs.
+func InstanceCommand(verbs ...*cobra.Command) *cobra.Command {
 	return cli.Group(&cobra.Command{
-		Use: "instance", Short: "Instance operations that the AWS CLI lacks, such as live migration",
+		Use: "instance", Short: "List, migrate and adopt instances",
 	},
-		migrateCommand(), adoptCommand(), endCommand())
+		append(verbs, migrateCommand(), adoptCommand(), endCommand())...)
 }
 
 func migrateCommand() *cobra.Command {
@@ -89,7 +90,8 @@ func followMove(cmd *cobra.Command, m adminapi.Migration) error {
 	})
 }
 
-func volumeCommand() *cobra.Command {
+// MoveVolumeCommand returns `mica volume move`.
+func MoveVolumeCommand() *cobra.Command {
 	var to, pool string
 	var wait bool
 	move := &cobra.Command{
@@ -98,7 +100,7 @@ func volumeCommand() *cobra.Command {
 			"`mica instance migrate` moves an instance with all its volumes.\n\n" +
 			"With --pool, the volume moves to another pool of its host, also while a guest uses it. Naming the pool\n" +
 			"that still has the volume cancels such a move.\n\n" +
-			"VOLUME can also be the ID of a file system. Its clients wait while it moves.",
+			"VOLUME can also be a file system. Its clients wait while it moves.",
 		Example: "  mica volume move vol-0123456789abcdef0 --to h2\n" +
 			"  mica volume move vol-0123456789abcdef0 --pool bulk",
 		RunE: func(cmd *cobra.Command, args []string) error {
@@ -127,7 +129,7 @@ func volumeCommand() *cobra.Command {
 	move.Flags().BoolVar(&wait, "wait", true, "wait until the volume has arrived")
 	move.MarkFlagsMutuallyExclusive("to", "pool")
 
-	return cli.Group(&cobra.Command{Use: "volume", Short: "Volume operations that the AWS CLI lacks"}, move)
+	return move
 }
 
 func volumeMovePath(id string) string { return cli.Path("/v1/volumes", id, "move") }
@@ -156,13 +158,17 @@ func followVolumes(cmd *cobra.Command, host string, volumes ...string) error {
 
 func adoptCommand() *cobra.Command {
 	return &cobra.Command{
-		Use: "adopt ID", Short: "Register an unknown guest as an instance", Args: cobra.ExactArgs(1),
+		Use: "adopt GUEST", Short: "Register an unknown guest as an instance", Args: cobra.ExactArgs(1),
 		Example: "  mica instance adopt i-0123456789abcdef0",
 		Long: "Register a guest that is running on a host but is missing from the cluster's state, for example because it was\n" +
 			"launched after the backup that you restored. The guest keeps running. The command lists any of its resources\n" +
 			"that no longer exist or now belong to something else. `mica host list` shows unknown guests.",
 		RunE: func(cmd *cobra.Command, args []string) error {
-			out, err := cli.Post[adminapi.Adopted](cmd, cli.Path("/v1/strays", args[0], "adopt"), nil)
+			id, err := strayID(cmd, args[0])
+			if err != nil {
+				return err
+			}
+			out, err := cli.Post[adminapi.Adopted](cmd, cli.Path("/v1/strays", id, "adopt"), nil)
 			return cli.Result(cmd, out, err, func() {
 				cli.Printf(cmd, "%s is an instance again\n", out.Instance)
 				cli.Lines(cmd.OutOrStdout(), "  %s", out.Notes)
@@ -174,17 +180,34 @@ func adoptCommand() *cobra.Command {
 func endCommand() *cobra.Command {
 	var volume bool
 	c := &cobra.Command{
-		Use: "end ID", Short: "Power off and remove an unknown guest", Args: cobra.ExactArgs(1),
+		Use: "end GUEST", Short: "Power off and remove an unknown guest", Args: cobra.ExactArgs(1),
 		Example: "  mica instance end i-0123456789abcdef0",
 		Long: "Power off and remove a guest that is running on a host but is missing from the cluster's state. Its volume\n" +
 			"file stays on the host unless you pass --delete-volume. To terminate a normal instance, use the AWS CLI.",
 		RunE: func(cmd *cobra.Command, args []string) error {
+			id, err := strayID(cmd, args[0])
+			if err != nil {
+				return err
+			}
 			return cli.Call(cmd, http.MethodDelete,
-				fmt.Sprintf("/v1/strays/%s?volume=%t", url.PathEscape(args[0]), volume), nil)
+				fmt.Sprintf("/v1/strays/%s?volume=%t", url.PathEscape(id), volume), nil)
 		},
 	}
 	c.Flags().BoolVar(&volume, "delete-volume", false, "also delete the guest's root volume")
 	return c
+}
+
+// strayID returns the ID of the unknown guest with a name or an ID.
+func strayID(cmd *cobra.Command, name string) (string, error) {
+	if cli.InstanceID.MatchString(name) {
+		return name, nil
+	}
+	all, err := cli.Get[[]adminapi.StrayView](cmd, "/v1/strays")
+	if err != nil {
+		return "", err
+	}
+	s, err := cli.Pick(all, name, "unknown guest", "mica host list", func(s adminapi.StrayView) []string { return []string{s.Instance, s.Name} })
+	return s.Instance, err
 }
 
 // listStrays prints the guests that no state knows, and what can be done.

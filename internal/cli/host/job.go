@@ -101,7 +101,7 @@ func JobCommand() *cobra.Command {
 		Use: "list", Short: "List the maintenance and upgrade jobs of the last seven days", Args: cobra.NoArgs,
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			return cli.List(cmd, adminapi.PathJobs, cli.Row{"job", "kind", "of", "started", "state", "detail"}, func(j maintenance.Job) cli.Row {
-				return cli.Row{j.ID, j.Kind, j.Subject, cli.Local(j.Created), j.State, cli.Printable(j.Progress + j.Error)}
+				return cli.Row{j.ID, j.Kind, j.Subject, cli.Local(j.Created), cli.JobState(string(j.State), j.Error), cli.Printable(j.Progress + j.Error)}
 			})
 		},
 	}
@@ -113,13 +113,16 @@ func JobCommand() *cobra.Command {
 		return cli.Report(cmd, err, "Canceled %s.\n", id)
 	})
 
+	show := cli.ShowFromList(&cobra.Command{
+		Use: "show JOB", Short: "Show a job and its log", Example: "  mica cluster job show job-0123456789abcdef0",
+	}, "job", adminapi.PathJobs, func(j maintenance.Job) []string { return []string{j.ID} })
 	return cli.Group(&cobra.Command{Use: "job", Short: "Follow or cancel maintenance and upgrades"},
-		cli.WithJSON(list), onJob("wait", "Show a job's progress until it has ended; by default the newest", followJob), cancel)
+		cli.WithJSON(list), show, onJob("wait", "Show a job's progress until it has ended; by default the newest", followJob), cancel)
 }
 
 func onJob(verb, short string, run func(cmd *cobra.Command, id string) error) *cobra.Command {
 	return &cobra.Command{
-		Use: verb + " [JOB_ID]", Short: short, Args: cobra.MaximumNArgs(1), Example: "  mica cluster job " + verb,
+		Use: verb + " [JOB]", Short: short, Args: cobra.MaximumNArgs(1), Example: "  mica cluster job " + verb,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			all, err := cli.Get[[]maintenance.Job](cmd, adminapi.PathJobs)
 			if err != nil {

@@ -24,7 +24,23 @@ func storageCommand() *cobra.Command {
 		},
 	}
 	return cli.Group(&cobra.Command{Use: "storage", Short: "Keep volumes on a host's further disks, or in Ceph"},
-		cli.WithJSON(list), addPoolCommand(), setPoolCommand(), removePoolCommand(), cephCommand())
+		cli.WithJSON(list), showPoolCommand(), addPoolCommand(), setPoolCommand(), removePoolCommand(), cephCommand())
+}
+
+func showPoolCommand() *cobra.Command {
+	return cli.WithJSON(&cobra.Command{
+		Use: "show HOST POOL", Short: "Show a pool and its volumes", Args: cobra.ExactArgs(2), Example: "  mica storage show h1 bulk",
+		RunE: func(cmd *cobra.Command, args []string) error {
+			all, err := cli.Get[[]adminapi.PoolView](cmd, adminapi.PathPools)
+			n := slices.IndexFunc(all, func(p adminapi.PoolView) bool {
+				return (p.Host == args[0] || p.HostName == args[0]) && p.Name == args[1]
+			})
+			if n < 0 {
+				return cmp.Or(err, fmt.Errorf("no host %q has a pool %q; run `mica storage list` for a list", args[0], args[1]))
+			}
+			return cli.Fields(cmd, all[n], nil)
+		},
+	})
 }
 
 func printPools(cmd *cobra.Command, all []adminapi.PoolView) {

@@ -79,7 +79,7 @@ func addAlias(cmd *cobra.Command, in adminapi.NewImageAlias, out io.Writer) erro
 
 func imageAliasListCommand() *cobra.Command {
 	return cli.WithJSON(&cobra.Command{
-		Use: "list", Short: "List the images that answer to a publisher's owner, name or parameters",
+		Use: "list", Aliases: []string{"show"}, Short: "List the images that answer to a publisher's owner, name or parameters",
 		Args: cobra.NoArgs,
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			header := cli.Row{"name", "alias", "image", "region", "arch", "log in as", "owner", "found as"}

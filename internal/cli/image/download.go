@@ -10,11 +10,13 @@ import (
 	"net/http"
 	"net/url"
 	"os"
+	"slices"
 	"strings"
 	"sync/atomic"
 	"time"
 
 	"github.com/spf13/cobra"
+	"github.com/spf13/pflag"
 	"github.com/vbauerster/mpb/v8"
 	"github.com/vbauerster/mpb/v8/decor"
 	"golang.org/x/term"
@@ -78,9 +80,13 @@ func imageGetCommand() *cobra.Command {
 		Use: "get NAME", Short: "Download a distribution's official cloud image and import it as an AMI",
 		Args: cobra.ExactArgs(1),
 		Long: "Download a distribution's official cloud image, verify it against the published checksums, and register it as\n" +
-			"an AMI. `mica image catalog` lists the available names.",
+			"an AMI. `mica image catalog` lists the available names.\n\n" +
+			"With a profile, a host downloads the image from the server's catalog, and only --arch and --region apply.",
 		Example: "  mica image get debian/13\n  mica image get fedora",
 		RunE: func(cmd *cobra.Command, args []string) error {
+			if !cli.UsesSocket(cmd) {
+				return getThroughAPI(cmd, args[0], in.Arch)
+			}
 			list, err := ami.LoadCatalog(cmd, file)
 			if err != nil {
 				return err
@@ -95,6 +101,25 @@ func imageGetCommand() *cobra.Command {
 	imageFlags(c, &in)
 	catalogFlag(c, &file)
 	return c
+}
+
+// getThroughAPI lets a host import an image for the caller's account.
+func getThroughAPI(cmd *cobra.Command, name, arch string) (err error) {
+	cmd.LocalFlags().VisitAll(func(f *pflag.Flag) {
+		if f.Changed && !slices.Contains([]string{"arch", "region", "profile", "endpoint-url"}, f.Name) {
+			err = fmt.Errorf("--%s needs root on a server; with a profile, only --arch and --region apply", f.Name)
+		}
+	})
+	if err != nil {
+		return err
+	}
+
+	api, err := cli.NewAPI(cmd)
+	if err != nil {
+		return err
+	}
+	id, err := ami.ImportFromCatalog(cmd, api, name, arch)
+	return cli.Report(cmd, err, "%s\n", id)
 }
 
 // getImage makes an AMI of what a distribution publishes now. Mica's own state is looked at

@@ -14,7 +14,6 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/micacloud/mica/controlplane/api/wire/gen"
 	"github.com/micacloud/mica/controlplane/api/wire/gen/ebs"
 	"github.com/micacloud/mica/imagestore"
 	"github.com/micacloud/mica/internal/base/ptr"
@@ -31,27 +30,25 @@ var exportEndings = map[string]imagestore.Format{".qcow2": imagestore.FormatQcow
 func imageExportCommand() *cobra.Command {
 	var format string
 	c := cli.OnAPI(&cobra.Command{
-		Use: "export AMI FILE", Short: "Download an AMI's disk to a local file through the API",
+		Use: "export IMAGE FILE", Short: "Download an AMI's disk to a local file through the API",
 		Args: cobra.ExactArgs(2),
 		Long: "Download an AMI's disk with the EBS direct APIs. The command uses an account's access key, so it works from\n" +
 			"any machine. The file extension selects the format: .qcow2, .raw, .img, .vmdk, .vhd or .ova. All formats\n" +
 			"except raw require qemu-img on this machine.",
-		Example: "  mica image export ami-0123456789abcdef0 web.qcow2",
+		Example: "  mica image export web web.qcow2",
 	}, func(cmd *cobra.Command, api *cli.API, args []string) error {
 		as := cmp.Or(imagestore.Format(format), exportEndings[strings.ToLower(filepath.Ext(args[1]))])
 		if !slices.Contains(slices.Collect(maps.Values(exportEndings)), as) {
 			return fmt.Errorf("%s: cannot tell the format from the file name; use the extension .qcow2, .raw, .vmdk, "+
 				".vhd or .ova, or specify --format", args[1])
 		}
-		found, err := api.Images(cmd.Context(), &gen.DescribeImagesRequest{ImageIds: args[:1]})
+		image, err := ami.Find(cmd.Context(), api, args[0])
 		if err != nil {
 			return err
 		}
 		snapshot := ""
-		for _, image := range found {
-			for _, m := range image.BlockDeviceMappings {
-				snapshot = cmp.Or(snapshot, ami.SnapshotOf(m))
-			}
+		for _, m := range image.BlockDeviceMappings {
+			snapshot = cmp.Or(snapshot, ami.SnapshotOf(m))
 		}
 		if snapshot == "" {
 			return fmt.Errorf("the image %s has no snapshot", args[0])

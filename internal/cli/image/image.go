@@ -29,7 +29,7 @@ import (
 // Command returns `mica image`.
 func Command() *cobra.Command {
 	return cli.Group(&cobra.Command{Use: "image", Short: "Download, build, import, export, list and delete images"},
-		imageGetCommand(), imageCatalogCommand(), imageImportCommand(), imageListCommand(), imageBuildCommand(),
+		imageGetCommand(), imageCatalogCommand(), imageImportCommand(), ami.ListCommand(), ami.ShowCommand(), imageBuildCommand(),
 		imageUploadCommand(), imageExportCommand(), imageAliasCommand(), ami.DeleteCommand())
 }
 
@@ -205,19 +205,6 @@ func notePublic(cmd *cobra.Command, id string) {
 		cmd.PrintErrf("%s is public, so every account in this cloud can launch it. "+
 			"To keep an image private, import it with --public=false\n", id)
 	}
-}
-
-func imageListCommand() *cobra.Command {
-	return cli.WithJSON(&cobra.Command{
-		Use: "list", Short: "List images", Args: cobra.NoArgs,
-		RunE: func(cmd *cobra.Command, _ []string) error {
-			header := cli.Row{"image", "name", "region", "arch", "state", "size", "disk", "digest"}
-			return cli.List(cmd, "/v1/images", header, func(i *model.Image) cli.Row {
-				return cli.Row{i.ID, i.Name, i.Region, i.Arch, i.State, mib(i.SizeBytes), mib(i.VirtualBytes),
-					i.Digest[:min(12, len(i.Digest))]}
-			})
-		},
-	})
 }
 
 // cloudKernel describes Debian's cloud kernel, which the built images have. It has neither USB nor DRM.

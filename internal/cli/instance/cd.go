@@ -13,7 +13,6 @@ import (
 
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
 	"github.com/micacloud/mica/controlplane/state/model"
-	"github.com/micacloud/mica/internal/base/backoff"
 	"github.com/micacloud/mica/internal/base/ptr"
 	"github.com/micacloud/mica/internal/cli"
 	"github.com/micacloud/mica/internal/cli/ami"
@@ -96,7 +95,7 @@ func insertCD(ctx context.Context, c *cli.API, i *gen.Instance, iso *gen.Image, 
 		return fmt.Errorf("the CD was inserted, but its volume %s will remain after it is ejected: %w",
 			*v.VolumeId, err)
 	}
-	return awaitVolume(ctx, c, *v.VolumeId, func(v *gen.Volume) bool {
+	return c.AwaitVolume(ctx, *v.VolumeId, func(v *gen.Volume) bool {
 		return len(v.Attachments) == 0 || *v.Attachments[0].State != "attaching"
 	})
 }
@@ -113,20 +112,6 @@ func cdsOf(ctx context.Context, c *cli.API, i *gen.Instance, drives []string) (c
 		}
 	}
 	return cds, err
-}
-
-func awaitVolume(ctx context.Context, c *cli.API, id string, done func(*gen.Volume) bool) error {
-	err := backoff.Quick.Poll(ctx, func() (bool, error) {
-		out, err := client.Do(ctx, c.Client, &gen.DescribeVolumesRequest{VolumeIds: []string{id}})
-		if len(out.Volumes) == 0 || *out.Volumes[0].State == "error" {
-			return false, cmp.Or(err, errors.New("it failed or was deleted"))
-		}
-		return done(out.Volumes[0]), nil
-	})
-	if err != nil {
-		return fmt.Errorf("wait for the volume %s: %w", id, err)
-	}
-	return nil
 }
 
 func cdEjectCommand() *cobra.Command {
@@ -162,7 +147,7 @@ func ejectCD(ctx context.Context, c *cli.API, i *gen.Instance, v *gen.Volume) er
 	if err := client.Call(ctx, c.Client, detach); err != nil {
 		return err
 	}
-	err := awaitVolume(ctx, c, *v.VolumeId, func(v *gen.Volume) bool { return *v.State == "available" })
+	err := c.AwaitVolume(ctx, *v.VolumeId, func(v *gen.Volume) bool { return *v.State == "available" })
 	if err != nil || !ptr.Val(v.Attachments[0].DeleteOnTermination) { // a launch and `mica cd insert` set this
 		return err
 	}
@@ -182,7 +167,7 @@ type listedCD struct {
 
 func cdListCommand() *cobra.Command {
 	c := cli.WithJSON(&cobra.Command{
-		Use: "list INSTANCE", Short: "List the CDs of an instance", Args: cobra.ExactArgs(1),
+		Use: "list INSTANCE", Aliases: []string{"show"}, Short: "List the CDs of an instance", Args: cobra.ExactArgs(1),
 		Example: "  mica cd list desktop",
 	})
 	return onInstance(c, func(api *cli.API, i *gen.Instance, _ []string) error {

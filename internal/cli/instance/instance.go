@@ -23,11 +23,23 @@ import (
 // Commands returns the package's top-level commands.
 func Commands(here Machine) []*cobra.Command {
 	return []*cobra.Command{
-		launchCommand(here), lsCommand(), sshCommand(), execCommand(), passwordCommand(), consoleCommand(),
+		launchCommand(here), lsCommand(), showCommand(), resizeCommand(), renameCommand(), sshCommand(), execCommand(), passwordCommand(), consoleCommand(),
 		tunnelCommand(), stopCommand(), startCommand(), restartCommand(), rmCommand(), snapshotCommand(),
 		snapshotsCommand(), rollbackCommand(), cloneCommand(), jobCommand(), cdCommand(), hardwareCommand(),
 		autoStopCommand(),
 	}
+}
+
+// Verbs returns the commands list, show and delete for `mica instance`.
+func Verbs() []*cobra.Command {
+	list, show := lsCommand(), showCommand()
+	list.Use, list.Aliases, list.Example = "list", nil, "  mica instance list --json"
+	show.Example = "  mica instance show web"
+	return []*cobra.Command{list, show, cli.WithYes(cli.OnAPI(&cobra.Command{
+		Use: "delete NAME|ID...", Short: "Permanently delete instances", Args: cobra.MinimumNArgs(1),
+		Long:    "Delete instances as `mica rm` does. Without a terminal, this command needs --yes.",
+		Example: "  mica instance delete web db",
+	}, removeInstances))}
 }
 
 // Machine is what a launch can do on a machine that can run a server. Elsewhere, its fields are nil.
@@ -61,16 +73,45 @@ func eachInstance(all []*gen.Instance, run func(*gen.Instance) error) error {
 }
 
 func stopCommand() *cobra.Command {
-	var force bool
-	c := onInstances(&cobra.Command{
+	c := cli.OnAPI(&cobra.Command{
 		Use: "stop NAME|ID...", Short: "Shut down instances and keep their volumes",
 		Long: "Ask the guests to shut down, and wait until they have stopped. A stopped instance loses its instance store and\n" +
-			"its public address, unless that is an Elastic IP.",
-		Example: "  mica stop web db",
-	}, func(cmd *cobra.Command, c *cli.API, i *gen.Instance) error { return stopInstance(cmd, c, i, force) })
-	c.Flags().BoolVarP(&force, "force", "f", false,
-		"power off immediately; data that the guest has not written is lost")
-	return c
+			"its public address, unless that is an Elastic IP. With --all, the command asks first.",
+		Example: "  mica stop web db\n  mica stop --all",
+		Args: func(cmd *cobra.Command, args []string) error {
+			if !cli.Bool(cmd, "all") {
+				return cobra.MinimumNArgs(1)(cmd, args)
+			} else if len(args) > 0 {
+				return errors.New("specify either instances or --all")
+			}
+			return nil
+		},
+	}, stopInstances)
+	c.Flags().BoolP("force", "f", false, "power off immediately; data that the guest has not written is lost")
+	c.Flags().Bool("all", false, "stop all of your running instances in the region")
+	return cli.WithYes(c)
+}
+
+func stopInstances(cmd *cobra.Command, c *cli.API, names []string) error {
+	all, err := findInstances(cmd.Context(), c, names)
+	if cli.Bool(cmd, "all") {
+		all, err = agreeToStopAll(cmd, c)
+	}
+	if err != nil {
+		return err
+	}
+	force := cli.Bool(cmd, "force")
+	return eachInstance(all, func(i *gen.Instance) error { return stopInstance(cmd, c, i, force) })
+}
+
+func agreeToStopAll(cmd *cobra.Command, c *cli.API) ([]*gen.Instance, error) {
+	all, err := c.Instances(cmd.Context(), client.Filter("instance-state-name", "pending", "running"))
+	if len(all) == 0 {
+		return nil, cli.Report(cmd, err, "You have no running instances in %s.\n", c.Region)
+	}
+	cmd.PrintErrf("This stops, in %s at %s:\n", c.Region, c.Endpoint)
+	cli.Lines(cmd.ErrOrStderr(), "  %s", cli.Map(all, client.Label))
+	return all, cli.AskToProceed(cmd, "Continue?")
 }
 
 func stopInstance(cmd *cobra.Command, c *cli.API, i *gen.Instance, force bool) error {

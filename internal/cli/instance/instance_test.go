@@ -33,7 +33,7 @@ func TestLaunchSizes(t *testing.T) {
 		}
 	}
 	for text, want := range map[string]int{"40": 40, "40G": 40, "1500M": 2, "0": 0} {
-		if got, err := parseDiskGiB(text); got != want || (err != nil) != (want == 0) {
+		if got, err := cli.ParseGiB(text); got != want || (err != nil) != (want == 0) {
 			t.Errorf("disk %q: got %d, %v; want %d", text, got, err, want)
 		}
 	}
@@ -288,7 +288,7 @@ func TestLastFreeBlock(t *testing.T) {
 func FuzzFlagValues(f *testing.F) {
 	boundedtest.Fuzz(f, func(_ *testing.T, text string) {
 		_, _ = parseMiB(text)
-		_, _ = parseDiskGiB(text)
+		_, _ = cli.ParseGiB(text)
 		_, _ = parsePorts(text)
 	}, "1.5G", "22,8000-8080,53/udp")
 }

@@ -3,6 +3,7 @@ package instance
 import (
 	"cmp"
 	"strings"
+	"time"
 
 	"github.com/spf13/cobra"
 
@@ -98,6 +99,13 @@ func jobCommand() *cobra.Command {
 			Long: "Give up a job that is waiting, for example for a host that is down. The job undoes its steps.\n" +
 				"If an undo is stuck too, cancel the job again to skip that step.",
 		}, cancelJob),
+		cli.WithJSON(onSnapshots(&cobra.Command{
+			Use: "show JOB", Short: "Show a job", Args: cobra.ExactArgs(1), Example: "  mica job show job-0123456789abcdef0",
+		}, showJob)),
+		cli.WithYes(onSnapshots(&cobra.Command{
+			Use: "delete JOB", Short: "Remove a job that has ended from the list", Args: cobra.ExactArgs(1),
+			Example: "  mica job delete job-0123456789abcdef0",
+		}, deleteJob)),
 	)
 }
 
@@ -114,7 +122,7 @@ func listJobs(cmd *cobra.Command, c *snapshotClient, args []string) error {
 	return cli.Result(cmd, all, err, func() {
 		header := cli.Row{"job", "kind", "instance", "name", "state", "started", "detail"}
 		cli.Table(cmd, all, header, func(j *instancesnapshot.Job) cli.Row {
-			return cli.Row{j.ID, j.Kind, j.Subject, j.Name, j.State, cli.Local(j.Created),
+			return cli.Row{j.ID, j.Kind, j.Subject, j.Name, cli.JobState(j.State, j.Error), cli.Local(j.Created),
 				cmp.Or(j.Error, j.Progress, j.Result)}
 		})
 	})
@@ -131,4 +139,41 @@ func awaitJob(cmd *cobra.Command, c *snapshotClient, args []string) error {
 func cancelJob(cmd *cobra.Command, c *snapshotClient, args []string) error {
 	err := c.CancelJob(cmd.Context(), args[0])
 	return cli.Report(cmd, err, "Canceled %s. `mica job list` shows when its steps are undone.\n", args[0])
+}
+
+// shownJob is the output of `mica job show`.
+type shownJob struct {
+	ID        string    `json:"id"`
+	Kind      string    `json:"kind"`
+	Instance  string    `json:"instance_id"`
+	Name      string    `json:"name"` // of the snapshot or the clone
+	State     string    `json:"state"`
+	Progress  string    `json:"progress,omitempty"`
+	Error     string    `json:"error,omitempty"`
+	Result    string    `json:"result,omitempty"`
+	StartedBy string    `json:"started_by"`
+	Created   time.Time `json:"created"`
+	Ended     time.Time `json:"ended,omitzero"`
+}
+
+func showJob(cmd *cobra.Command, c *snapshotClient, args []string) error {
+	all, err := c.ListJobs(cmd.Context(), "")
+	if err != nil {
+		return err
+	}
+	j, err := cli.Pick(all, args[0], "job", "mica job list", func(j *instancesnapshot.Job) []string { return []string{j.ID} })
+	if err != nil {
+		return err
+	}
+	return cli.Fields(cmd, shownJob{
+		ID: j.ID, Kind: j.Kind, Instance: j.Subject, Name: j.Name, State: cli.JobState(j.State, j.Error), Progress: j.Progress,
+		Error: j.Error, Result: j.Result, StartedBy: j.StartedBy, Created: j.Created, Ended: j.Ended,
+	}, nil)
+}
+
+func deleteJob(cmd *cobra.Command, c *snapshotClient, args []string) error {
+	if err := cli.AskToProceed(cmd, "Remove the record of "+args[0]+"?"); err != nil {
+		return err
+	}
+	return cli.Report(cmd, c.DeleteJob(cmd.Context(), args[0]), "Removed %s.\n", args[0])
 }

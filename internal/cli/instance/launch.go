@@ -56,7 +56,7 @@ func launchCommand(here Machine) *cobra.Command {
 	c.Flags().BoolVar(&f.watchdog, "watchdog", false, "add a watchdog device, which resets the guest when its watchdog service stops responding")
 	c.Flags().StringVar(&f.requirements, "requirements", "",
 		"`list` that overrides the image's requirements, such as memory=512M,usb-drivers=included")
-	c.Flags().StringVar(&f.subnet, "subnet", "", "`ID` of the subnet (default: a subnet of the default VPC)")
+	c.Flags().StringVar(&f.subnet, "subnet", "", "`name` or ID of the subnet (default: a subnet of the default VPC)")
 	c.Flags().StringVar(&f.lan, "lan", "", "`name` of a LAN on which the instance gets a second interface")
 	c.Flags().BoolVar(&f.lanOnly, "lan-only", false,
 		"with --lan: no interface in the VPC, and so no SSH key or user data; for appliances")
@@ -115,6 +115,9 @@ func (l *launch) prepare(ctx context.Context, image ami.Query) (err error) {
 		if err := recipe.CheckName(ctx, l.api.Client, l.name, nil); err != nil {
 			return err
 		}
+	}
+	if l.subnet, err = l.api.SubnetID(ctx, l.subnet); err != nil {
+		return err
 	}
 	if l.subnet != "" {
 		out, err := client.Do(ctx, l.api.Client, &gen.DescribeSubnetsRequest{SubnetIds: []string{l.subnet}})

@@ -11,11 +11,11 @@ import (
 	"strconv"
 	"strings"
 	"time"
-	"unicode"
 
 	"github.com/spf13/cobra"
 
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/internal/aws/ids"
 	"github.com/micacloud/mica/internal/base/units"
 	"github.com/micacloud/mica/internal/cli"
 	"github.com/micacloud/mica/internal/client/recipe"
@@ -57,11 +57,9 @@ type launchSpec struct {
 func (f *launchFlags) parse(cmd *cobra.Command, name string) (s launchSpec, err error) {
 	s = launchSpec{name: strings.TrimSpace(name), arch: f.arch, instanceType: f.instanceType, cpus: f.cpus,
 		memoryMiB: f.cpus << 10, memoryChosen: f.memory != "", subnet: f.subnet, role: f.role, requirements: f.requirements, watchdog: f.watchdog}
-	switch {
-	case cli.InstanceID.MatchString(s.name) || strings.HasPrefix(s.name, "-") ||
-		strings.ContainsFunc(s.name, unicode.IsControl):
-		return s, fmt.Errorf("invalid name %q: it must not be an instance ID, "+
-			"begin with a dash or contain control characters", name)
+	switch badName := cli.CheckName(s.name, ids.Instance); {
+	case s.name != "" && badName != nil:
+		return s, badName
 	case f.instanceType != "" && (cmd.Flags().Changed("cpus") || f.memory != ""):
 		return s, errors.New("--type sets the size, so it cannot be combined with --cpus or --memory")
 	case f.cpus < 1:
@@ -73,7 +71,7 @@ func (f *launchFlags) parse(cmd *cobra.Command, name string) (s launchSpec, err 
 		}
 	}
 	if f.disk != "" {
-		if s.diskGiB, err = parseDiskGiB(f.disk); err != nil {
+		if s.diskGiB, err = cli.ParseGiB(f.disk); err != nil {
 			return s, fmt.Errorf("--disk: %w", err)
 		}
 	}
@@ -103,15 +101,6 @@ func (f *launchFlags) parse(cmd *cobra.Command, name string) (s launchSpec, err 
 func parseMiB(text string) (int, error) {
 	mib, err := units.ParseMiB(text)
 	return int(mib), err
-}
-
-// parseDiskGiB rounds a size up to whole GiB. As in EC2, a number without a unit means GiB.
-func parseDiskGiB(text string) (int, error) {
-	if n, err := strconv.Atoi(strings.TrimSpace(text)); err == nil && n > 0 {
-		return n, nil
-	}
-	size, err := parseMiB(text)
-	return (size + 1023) >> 10, err
 }
 
 var portPattern = regexp.MustCompile(`^(\d{1,5})(?:\s*-\s*(\d{1,5}))?(?:/(tcp|udp))?$`)

@@ -36,11 +36,11 @@ func newSnapshotClient(cmd *cobra.Command, api *cli.API) *snapshotClient {
 func snapshotCommand() *cobra.Command {
 	var remove, noWait bool
 	c := onSnapshots(&cobra.Command{
-		Use: "snapshot INSTANCE [NAME]", Short: "Take or delete a snapshot of an instance", Args: cobra.RangeArgs(1, 2),
+		Use: "snapshot INSTANCE [NAME]", Short: "Take, list and delete snapshots of an instance", Args: cobra.RangeArgs(1, 2),
 		Long: "Save all volumes of an instance at one moment, without stopping it. The default name is the time in UTC.\n" +
-			"`mica snapshots` lists the snapshots. `mica rollback` and `mica clone` restore them.",
+			"`mica rollback` and `mica clone` restore a snapshot. For an instance with the name of a subcommand, use `mica snapshot create`.",
 		Example: "  mica snapshot web before-upgrade\n" +
-			"  mica snapshot web before-upgrade --delete",
+			"  mica snapshot list web",
 		ValidArgsFunction: completeInstanceAndSnapshot,
 	}, func(cmd *cobra.Command, c *snapshotClient, args []string) error {
 		name := strings.Join(args[1:], "")
@@ -51,7 +51,44 @@ func snapshotCommand() *cobra.Command {
 	})
 	c.Flags().BoolVar(&remove, "delete", false, "delete the snapshot; this also works after the instance is terminated")
 	c.Flags().BoolVar(&noWait, "no-wait", false, "do not wait until the snapshot is complete")
-	return cli.WithYes(c)
+	return cli.Group(cli.WithYes(c), snapshotVerbs()...)
+}
+
+func snapshotVerbs() []*cobra.Command {
+	create := onSnapshots(&cobra.Command{
+		Use: "create INSTANCE [NAME]", Short: "Take a snapshot of an instance", Args: cobra.RangeArgs(1, 2),
+		Example: "  mica snapshot create web before-upgrade",
+	}, func(cmd *cobra.Command, c *snapshotClient, args []string) error {
+		return c.take(cmd, args[0], strings.Join(args[1:], ""), cli.Bool(cmd, "no-wait"))
+	})
+	create.Flags().Bool("no-wait", false, "do not wait until the snapshot is complete")
+
+	list := snapshotsCommand()
+	list.Use, list.Example = "list [INSTANCE]", "  mica snapshot list web"
+
+	show := onSnapshots(&cobra.Command{
+		Use: "show INSTANCE SNAPSHOT", Short: "Show a snapshot and its volumes", Args: cobra.ExactArgs(2),
+		Example: "  mica snapshot show web before-upgrade", ValidArgsFunction: completeInstanceAndSnapshot,
+	}, func(cmd *cobra.Command, c *snapshotClient, args []string) error {
+		s, err := c.named(cmd.Context(), args[0], args[1])
+		return cli.Fields(cmd, s, err)
+	})
+	remove := onSnapshots(&cobra.Command{
+		Use: "delete INSTANCE SNAPSHOT", Short: "Delete a snapshot, also of a terminated instance", Args: cobra.ExactArgs(2),
+		Example: "  mica snapshot delete web before-upgrade", ValidArgsFunction: completeInstanceAndSnapshot,
+	}, func(cmd *cobra.Command, c *snapshotClient, args []string) error {
+		return c.deleteNamed(cmd, args[0], args[1])
+	})
+	return []*cobra.Command{create, list, cli.WithJSON(show), cli.WithYes(remove)}
+}
+
+// named returns an instance's only snapshot with a name or ID.
+func (c *snapshotClient) named(ctx context.Context, instance, name string) (*instancesnapshot.Snapshot, error) {
+	all, err := c.listed(ctx, instance)
+	if err != nil {
+		return nil, err
+	}
+	return pickSnapshot(all, instance, name)
 }
 
 func (c *snapshotClient) take(cmd *cobra.Command, instance, name string, noWait bool) error {
@@ -83,11 +120,7 @@ func (c *snapshotClient) deleteNamed(cmd *cobra.Command, instance, name string) 
 	if name == "" {
 		return errors.New("name the snapshot to delete: mica snapshot INSTANCE NAME --delete")
 	}
-	all, err := c.listed(cmd.Context(), instance)
-	if err != nil {
-		return err
-	}
-	s, err := pickSnapshot(all, instance, name)
+	s, err := c.named(cmd.Context(), instance, name)
 	if err != nil {
 		return err
 	}

@@ -17,3 +17,6 @@ func belongsTo(file fs.FileInfo, u *user.User) bool {
 
 // replaceProcess runs a program in place of this process.
 func replaceProcess(path string, argv []string) error { return syscall.Exec(path, argv, os.Environ()) }
+
+// enableEscapeSequences has nothing to do, because this system's terminals always interpret them.
+func enableEscapeSequences(*os.File) (restore func()) { return func() {} }

@@ -1,7 +1,6 @@
 package instance
 
 import (
-	"bytes"
 	"cmp"
 	"context"
 	"errors"
@@ -10,13 +9,11 @@ import (
 	"net"
 	"net/http"
 	"net/url"
-	"os"
 	"strings"
 	"time"
 
 	"github.com/coder/websocket"
 	"github.com/spf13/cobra"
-	"golang.org/x/term"
 
 	"github.com/micacloud/mica/controlplane/api/auth"
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
@@ -117,62 +114,24 @@ func dialTunnel(ctx context.Context, c *cli.API, query url.Values) (net.Conn, er
 	if err := signer.Presign(r, time.Now(), time.Minute); err != nil {
 		return nil, err
 	}
-	ws, refused, err := websocket.Dial(ctx, r.URL.String(), &websocket.DialOptions{HTTPClient: c.HTTP}) //nolint:bodyclose // the library closes it
-	if err != nil && refused != nil && refused.Body != nil {
-		body, _ := io.ReadAll(refused.Body) // the status is reported in any case
-		reason := cmp.Or(ptr.Val(apierr.FromResponse(0, body)).Message, strings.TrimSpace(string(body)))
-		return nil, fmt.Errorf("cannot open the tunnel: %s: %s", refused.Status, reason)
-	}
-	if failed, ok := errors.AsType[*url.Error](err); ok {
-		err = failed.Err // the URL is signed, so it stays out of the message
-	}
+	ws, err := dialWebSocket(ctx, c, r)
 	if err != nil {
 		return nil, fmt.Errorf("cannot open the tunnel: %w", err)
 	}
 	return websocket.NetConn(ctx, ws, websocket.MessageBinary), nil
 }
 
-func consoleCommand() *cobra.Command {
-	return &cobra.Command{
-		Use: "console NAME|ID", Short: "Connect to an instance's serial console", Args: cobra.ExactArgs(1),
-		Long:    "Connect to the serial console of a running instance. Recent output is shown first. Press Ctrl-] to disconnect.",
-		Example: "  mica console web",
-		RunE:    joinConsole,
+// dialWebSocket sends a signed request for a WebSocket.
+func dialWebSocket(ctx context.Context, c *cli.API, r *http.Request) (*websocket.Conn, error) {
+	options := &websocket.DialOptions{HTTPClient: c.HTTP, HTTPHeader: r.Header}
+	ws, refused, err := websocket.Dial(ctx, r.URL.String(), options) //nolint:bodyclose // the library closes it
+	if err != nil && refused != nil && refused.Body != nil {
+		body, _ := io.ReadAll(refused.Body) // the status is reported in any case
+		reason := cmp.Or(ptr.Val(apierr.FromResponse(0, body)).Message, strings.TrimSpace(string(body)))
+		return nil, fmt.Errorf("%s: %s", refused.Status, reason)
 	}
-}
-
-// joinConsole joins terminal and guest.
-func joinConsole(cmd *cobra.Command, args []string) error {
-	conn, err := cli.Join(cmd, cli.Path("/v1/instances", args[0], "console"))
-	if err != nil {
-		return err
+	if failed, ok := errors.AsType[*url.Error](err); ok {
+		err = failed.Err // the URL may be signed, so it stays out of the message
 	}
-	defer conn.Close()
-	if fd := int(os.Stdin.Fd()); term.IsTerminal(fd) {
-		old, err := term.MakeRaw(fd)
-		if err != nil {
-			return err
-		}
-		defer term.Restore(fd, old)
-	}
-	done := make(chan struct{}, 2)
-	go func() { _, _ = io.Copy(cmd.OutOrStdout(), conn); done <- struct{}{} }()
-	go func() { _ = copyUntilEscape(conn, cmd.InOrStdin()); done <- struct{}{} }()
-	select {
-	case <-done:
-	case <-cmd.Context().Done():
-	}
-	return nil
-}
-
-// copyUntilEscape copies until the source ends or has Ctrl-].
-func copyUntilEscape(w io.Writer, r io.Reader) error {
-	buf := make([]byte, 4096)
-	for {
-		n, err := r.Read(buf)
-		typed, _, escaped := bytes.Cut(buf[:n], []byte{0x1d})
-		if _, failed := w.Write(typed); escaped || failed != nil || err != nil {
-			return cli.Either(escaped, nil, cmp.Or(failed, err))
-		}
-	}
+	return ws, err
 }

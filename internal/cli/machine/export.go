@@ -75,7 +75,7 @@ func runExport(cmd *cobra.Command, api *cli.API, f exportFlags, name, dir string
 	if !cli.WantsJSON(cmd) {
 		printExport(cmd, e.state.Plan)
 	}
-	if err := e.check(); err != nil || f.dryRun {
+	if err := e.check(ctx); err != nil || f.dryRun {
 		return cli.Result(cmd, e.state.Plan, err, nil)
 	}
 

@@ -13,9 +13,11 @@ import (
 	"strings"
 
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
+	"github.com/micacloud/mica/controlplane/api/wire/gen/servicequotas"
 	"github.com/micacloud/mica/internal/base/atomicfile"
 	"github.com/micacloud/mica/internal/base/failpoint"
 	"github.com/micacloud/mica/internal/base/filelock"
+	"github.com/micacloud/mica/internal/base/ptr"
 	"github.com/micacloud/mica/internal/cli"
 	"github.com/micacloud/mica/internal/client"
 	"github.com/micacloud/mica/internal/client/instancesnapshot"
@@ -136,7 +138,7 @@ func (e *exporter) prepare(ctx context.Context) (err error) {
 }
 
 // check finds the problems that can be known before a snapshot is taken.
-func (e *exporter) check() error {
+func (e *exporter) check(ctx context.Context) error {
 	p := e.state.Plan
 	if e.state.Written {
 		return nil
@@ -160,6 +162,21 @@ func (e *exporter) check() error {
 
 	if !e.flags.decrypt && slices.ContainsFunc(p.Disks, func(d exportDisk) bool { return d.Encrypted }) {
 		return errors.New("the instance has encrypted volumes, and their files would not be encrypted; add --decrypt to allow that")
+	}
+	return e.checkQuota(ctx)
+}
+
+// checkQuota refuses an export whose temporary snapshot would exceed the quota snapshots-per-region. It finds nothing for a user
+// who may not read quotas.
+func (e *exporter) checkQuota(ctx context.Context) error {
+	quota, err := client.Do(ctx, e.API, &servicequotas.GetServiceQuotaRequest{ServiceCode: new("ebs"), QuotaCode: new("L-309BACF6")})
+	if err != nil || e.snapshot != nil {
+		return nil
+	}
+	own, _ := client.Do(ctx, e.API, &gen.DescribeSnapshotsRequest{OwnerIds: []string{"self"}})
+	if limit, needed := int(ptr.Val(quota.Quota.Value)), len(e.state.Plan.Disks); len(own.Snapshots)+needed > limit {
+		return fmt.Errorf("the export needs %s, but the account has %d of the %d that its quota snapshots-per-region allows; "+
+			"delete snapshots, or ask for a higher quota", cli.Counted(needed, "temporary snapshot"), len(own.Snapshots), limit)
 	}
 	return nil
 }

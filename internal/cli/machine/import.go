@@ -70,8 +70,8 @@ func importCommand() *cobra.Command {
 	f.StringVar(&o.rename, "name", "", "`name` of the instance (default: the machine's name)")
 	f.StringVar(&o.instanceType, "type", "", "instance `type` (default: a custom type of the machine's size)")
 	f.StringVar(&o.volumeType, "volume-type", "", "`type` of the volumes")
-	f.StringToStringVar(&o.networks, "network", nil, "connect a bridge's interfaces to a LAN or a subnet ID, as `BRIDGE=TARGET` (repeatable)")
-	f.StringSliceVar(&o.groups, "security-group", nil, "`ID` of a security group (repeatable; default: the VPC's default group)")
+	f.StringToStringVar(&o.networks, "network", nil, "connect a bridge's interfaces to a LAN or a subnet, as `BRIDGE=TARGET` (repeatable)")
+	f.StringSliceVar(&o.groups, "security-group", nil, "`name` or ID of a security group (repeatable; default: the VPC's default group)")
 	f.BoolVar(&o.newMACs, "new-macs", false, "give the interfaces new MAC addresses")
 	f.StringSliceVar(&o.skipped, "skip-disk", nil, "`name` of a disk to leave out, as the plan shows it (repeatable)")
 	f.StringArrayVar(&o.sshOptions, "ssh-option", nil, "`option` for ssh -o, such as IdentityFile=KEY (repeatable)")
@@ -90,6 +90,9 @@ func (o *importer) run(cmd *cobra.Command, api *cli.API, args []string) error {
 	defer remove()
 	o.cmd, o.api, o.from, o.host = cmd, api, args[0], &sourceHost{dir: dir}
 	defer o.host.close()
+	if err := o.findSubnets(ctx); err != nil {
+		return err
+	}
 	names, err := o.choose(ctx, args[1:])
 	if err != nil {
 		return err

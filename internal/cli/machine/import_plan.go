@@ -5,7 +5,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"regexp"
 	"slices"
 	"strings"
 
@@ -40,7 +39,7 @@ func (i *machineImport) fit() error {
 		switch target := i.networks[nic.Bridge]; {
 		case target == "" && len(i.networks) > 0 && nic.Bridge != "": // probably a typing error, or a VLAN
 			err = errors.Join(err, fmt.Errorf("no --network names %q; map every bridge of the machine, or none", nic.Bridge))
-		case target == "" || subnetID.MatchString(target):
+		case target == "" || cli.SubnetID.MatchString(target):
 			m.Lose("In a subnet, the guest must get its address by DHCP. To keep its address, connect it to a LAN with --network.")
 		}
 	}
@@ -98,16 +97,51 @@ func (i *machineImport) request(ctx context.Context) (*jobs.Machine, error) {
 		tags[model.TagWatchdog] = model.WatchdogReset
 	}
 
+	groups, err := i.groupIDs(ctx)
+	if err != nil {
+		return nil, err
+	}
 	interfaces, err := i.interfaces(ctx)
 	return &jobs.Machine{
 		Name: &m.Name, Architecture: &m.Arch, InstanceType: new(cmp.Or(i.instanceType, m.Size().Name())), Windows: &m.Windows,
 		Uefi: &m.UEFI, UefiData: ptr.NonZero(i.uefiData), SecureBoot: &m.SecureBoot, Tpm: &m.TPM,
 		DiskSizes: cli.Map(m.Disks, volumeGiB), VolumeType: ptr.NonZero(i.volumeType),
-		Interfaces: interfaces, SecurityGroupIds: i.groups, InstanceTags: tags,
+		Interfaces: interfaces, SecurityGroupIds: groups, InstanceTags: tags,
 	}, err
 }
 
-var subnetID = regexp.MustCompile(`^subnet-[0-9a-f]{8,17}$`)
+// findSubnets replaces the names of subnets in --network by their IDs. A LAN with the same name takes precedence.
+func (o *importer) findSubnets(ctx context.Context) error {
+	for bridge, target := range o.networks {
+		if target == "" || cli.SubnetID.MatchString(target) {
+			continue
+		}
+		if _, noLAN := o.api.FindLAN(ctx, target); noLAN != nil {
+			id, err := o.api.SubnetID(ctx, target)
+			if err != nil {
+				return errors.Join(noLAN, err)
+			}
+			o.networks[bridge] = id
+		}
+	}
+	return nil
+}
+
+// groupIDs returns the security groups that the flags name in the machine's VPC.
+func (i *machineImport) groupIDs(ctx context.Context) (all []string, _ error) {
+	for _, name := range i.groups {
+		home, _, err := i.homeSubnet(ctx)
+		if err != nil {
+			return nil, err
+		}
+		id, err := i.api.GroupID(ctx, *home.VpcId, name)
+		if err != nil {
+			return nil, err
+		}
+		all = append(all, id)
+	}
+	return all, nil
+}
 
 // interfaces chooses the subnets, which must all be in one VPC and zone.
 func (i *machineImport) interfaces(ctx context.Context) (out []*jobs.Interface, _ error) {
@@ -118,7 +152,7 @@ func (i *machineImport) interfaces(ctx context.Context) (out []*jobs.Interface, 
 	beside := cli.Either(named, *home.SubnetId, "")
 	for n, nic := range i.Machine.Interfaces {
 		target := i.networks[nic.Bridge]
-		if target != "" && !subnetID.MatchString(target) {
+		if target != "" && !cli.SubnetID.MatchString(target) {
 			lan := cli.LANSubnet{Name: target, DeviceIndex: int64(n), VPC: *home.VpcId, Beside: beside, OnlyFind: i.dryRun}
 			if lan.Outpost, err = i.api.FindLAN(ctx, target); err != nil {
 				return nil, err
@@ -141,7 +175,7 @@ func (i *machineImport) homeSubnet(ctx context.Context) (_ *gen.Subnet, named bo
 	filter, value := "default-for-az", "true"
 	missing := errors.New("the account has no default subnet; pass --network BRIDGE=SUBNET, or run `aws ec2 create-default-vpc`")
 	for _, nic := range i.Machine.Interfaces {
-		if id := i.networks[nic.Bridge]; subnetID.MatchString(id) && !named {
+		if id := i.networks[nic.Bridge]; cli.SubnetID.MatchString(id) && !named {
 			filter, value, named, missing = "subnet-id", id, true, fmt.Errorf("the subnet %s does not exist", id)
 		}
 	}

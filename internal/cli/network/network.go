@@ -15,8 +15,10 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/micacloud/mica/controlplane/adminapi"
+	"github.com/micacloud/mica/controlplane/api/wire/gen"
 	"github.com/micacloud/mica/internal/base/backoff"
 	"github.com/micacloud/mica/internal/cli"
+	"github.com/micacloud/mica/internal/client"
 )
 
 // Commands returns the package's top-level commands.
@@ -31,7 +33,7 @@ func lanCommand() *cobra.Command {
 			"mDNS and IPv6 like any other machine there. Security groups do not apply on a LAN, so only the accounts that\n" +
 			"you grant it to can use it. Launch an instance on a LAN with `mica launch --lan NAME`.",
 	}
-	return cli.Group(c, lanAddCommand(), lanListCommand(), lanSetCommand(), lanGrantCommand(), lanRevokeCommand(),
+	return cli.Group(c, lanAddCommand(), lanListCommand(), lanShowCommand(), lanSetCommand(), lanGrantCommand(), lanRevokeCommand(),
 		lanRemoveCommand())
 }
 
@@ -64,7 +66,7 @@ func lanAddCommand() *cobra.Command {
 			"  mica lan add iot --device eth0 --vlan 20 --host pi=end0 --account lab",
 	}
 	devices := lanDeviceFlags(c)
-	c.Flags().StringSliceVar(&in.Grant, "account", nil,
+	accounts := c.Flags().StringSlice("account", nil,
 		"name or ID of an `account` that may use the LAN; can be repeated (default: the operator's)")
 	c.Flags().StringVar(&in.Region, "region", "", "`region` of the hosts that have the LAN (default: the first region)")
 	c.RunE = func(cmd *cobra.Command, args []string) (err error) {
@@ -76,7 +78,7 @@ func lanAddCommand() *cobra.Command {
 				"`ip -br link` lists the devices")
 		}
 
-		in.Name = args[0]
+		in.Name, in.Grant = args[0], *accounts
 		l, err := cli.Post[adminapi.LANView](cmd, adminapi.PathLANs, in)
 		if err != nil {
 			return err
@@ -152,8 +154,30 @@ func lanListCommand() *cobra.Command {
 	return cli.WithJSON(&cobra.Command{
 		Use: "list", Short: "List the LANs, and the hosts that cannot use them",
 		Args: cobra.NoArgs,
-		RunE: func(cmd *cobra.Command, _ []string) error { return cli.Show(cmd, adminapi.PathLANs, printLANs) },
+		RunE: func(cmd *cobra.Command, _ []string) error {
+			return cli.OrOwn(cmd, cli.Show(cmd, adminapi.PathLANs, printLANs), listOwnLANs)
+		},
 	})
+}
+
+// ownLAN is a LAN as an account that may use it sees it.
+type ownLAN struct {
+	Name string `json:"name"`
+	ARN  string `json:"outpost_arn"`
+}
+
+func listOwnLANs(cmd *cobra.Command, api *cli.API) error {
+	out, err := client.Do(cmd.Context(), api.Client, &gen.DescribeLocalGatewaysRequest{})
+	rows := cli.Map(out.LocalGateways, func(g *gen.LocalGateway) ownLAN { return ownLAN{client.Tag(g.Tags, "Name"), *g.OutpostArn} })
+	return cli.Result(cmd, rows, err, func() {
+		cli.Table(cmd, rows, cli.Row{"name", "outpost arn"}, func(l ownLAN) cli.Row { return cli.Row{l.Name, l.ARN} })
+	})
+}
+
+func lanShowCommand() *cobra.Command {
+	return cli.ShowFromList(&cobra.Command{
+		Use: "show NAME", Short: "Show a LAN with its accounts, instances and hosts", Example: "  mica lan show home",
+	}, "LAN", adminapi.PathLANs, func(l adminapi.LANView) []string { return []string{l.ID, l.Name} })
 }
 
 func printLANs(cmd *cobra.Command, all []adminapi.LANView) {

@@ -1,4 +1,4 @@
-// Package vpc has the users' commands that create a VPC and reach it by VPN. They work from any machine.
+// Package vpc has the users' commands for VPCs, and for reaching them by VPN. They work from any machine.
 package vpc
 
 import (
@@ -8,6 +8,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
+	"github.com/micacloud/mica/internal/base/ptr"
 	"github.com/micacloud/mica/internal/cli"
 	"github.com/micacloud/mica/internal/client"
 	"github.com/micacloud/mica/internal/client/recipe"
@@ -37,7 +38,7 @@ func vpcCommand() *cobra.Command {
 	create.Flags().BoolVar(&o.NAT, "nat", false, "let the private subnets reach the internet through a NAT gateway")
 	create.Flags().BoolVar(&o.IPv6, "ipv6", false, "give the VPC and its subnets IPv6 blocks")
 
-	return cli.Group(&cobra.Command{Use: "vpc", Short: "Create a VPC"}, create)
+	return cli.Group(&cobra.Command{Use: "vpc", Short: "Create, list and delete VPCs"}, create, listCommand(), showCommand(), deleteCommand())
 }
 
 func createVPC(cmd *cobra.Command, api *cli.API, o recipe.VPCOptions, zones int) error {
@@ -58,4 +59,28 @@ func createVPC(cmd *cobra.Command, api *cli.API, o recipe.VPCOptions, zones int)
 
 	id, err := recipe.CreateVPC(cmd.Context(), api.Client, o, cli.Steps(cmd))
 	return cli.Report(cmd, err, "%s\n", id)
+}
+
+func deleteCommand() *cobra.Command {
+	return cli.WithYes(onVPC(&cobra.Command{
+		Use: "delete VPC", Short: "Delete a VPC with its subnets, gateways and security groups",
+		Long:    "List the parts of a VPC, ask for confirmation, and delete them. The command changes nothing while an instance or\nanother resource uses the VPC.",
+		Example: "  mica vpc delete shop",
+	}, func(cmd *cobra.Command, api *cli.API, v *gen.Vpc) error {
+		plan, err := recipe.PlanVPCDeletion(cmd.Context(), api.Client, *v.VpcId)
+		if err != nil {
+			return err
+		}
+
+		label := cli.Label(cli.VPCName(v), *v.VpcId)
+		cmd.PrintErrf("This permanently deletes the VPC %s%s\n", label, cli.Either(len(plan.Parts) > 0, ", with:", "."))
+		cli.Lines(cmd.ErrOrStderr(), "  %s", plan.Parts)
+		if ptr.Val(v.IsDefault) {
+			cmd.PrintErrln("It is the default VPC, so `mica launch` will need --subnet.")
+		}
+		if err := cli.AskToProceed(cmd, "Continue?"); err != nil {
+			return err
+		}
+		return cli.Report(cmd, plan.Run(cmd.Context(), api.Client), "Deleted %s.\n", label)
+	}))
 }

@@ -37,9 +37,9 @@ func vpnCommand() *cobra.Command {
 			"certificate authority is kept in Parameter Store, below " + recipe.VPNParameters +
 			". A host needs the package openvpn.",
 	}
-	c.AddCommand(vpnAddCommand(), vpnListCommand(), vpnRevokeCommand(), vpnRemoveCommand())
+	c.AddCommand(vpnAddCommand(), vpnListCommand(), vpnShowCommand(), vpnRevokeCommand(), vpnRemoveCommand())
 	for _, sub := range c.Commands() {
-		sub.Flags().String("vpc", "", "`ID` of the VPC (default: the only VPC with a VPN, or else the default VPC)")
+		sub.Flags().String("vpc", "", "`name` or ID of the VPC (default: the only VPC with a VPN, or else the default VPC)")
 	}
 	return c
 }
@@ -61,9 +61,9 @@ func vpnAddCommand() *cobra.Command {
 	c.Flags().StringVar(&remote, "remote", "",
 		"`HOST:PORT` that your router forwards to the endpoint (default: the endpoint's address)")
 	c.Flags().StringVar(&options.subnet, "subnet", "",
-		"for a new endpoint: `ID` of its subnet (default: the VPC's first)")
+		"for a new endpoint: `name` or ID of its subnet (default: the VPC's first)")
 	c.Flags().StringVar(&options.group, "security-group", "",
-		"for a new endpoint: `ID` of its security group (default: the VPC's default group)")
+		"for a new endpoint: `name` or ID of its security group (default: the VPC's default group)")
 	c.Flags().StringVar(&options.clients, "client-cidr", "",
 		"for a new endpoint: `block` of the clients' addresses (default: "+vpnClientBlocks[0]+")")
 	c.Flags().StringVar(&options.protocol, "protocol", "",
@@ -147,6 +147,33 @@ func vpnListCommand() *cobra.Command {
 					cli.Printable(strings.Join(c.Addresses, " "))}
 			})
 		})
+	}))
+}
+
+// shownVPN is the output of `mica vpn show`.
+type shownVPN struct {
+	ID       string `json:"id"`
+	VPC      string `json:"vpc_id"`
+	State    string `json:"state"`
+	Reason   string `json:"state_reason,omitempty"`
+	Address  string `json:"address"`
+	Protocol string `json:"protocol"`
+	Port     int64  `json:"port"`
+	Clients  string `json:"client_cidr"`
+}
+
+func vpnShowCommand() *cobra.Command {
+	return cli.WithJSON(cli.OnAPI(&cobra.Command{
+		Use: "show", Short: "Show the endpoint of a VPN", Args: cobra.NoArgs,
+	}, func(cmd *cobra.Command, api *cli.API, _ []string) error {
+		v, err := vpnOf(cmd.Context(), api, cli.String(cmd, "vpc"))
+		if err != nil {
+			return err
+		}
+		return cli.Fields(cmd, shownVPN{
+			ID: *v.ClientVpnEndpointId, VPC: ptr.Val(v.VpcId), State: *v.Status.Code, Reason: v.unavailable(), Address: ptr.Val(v.DnsName),
+			Protocol: ptr.Val(v.TransportProtocol), Port: ptr.Val(v.VpnPort), Clients: ptr.Val(v.ClientCidrBlock),
+		}, nil)
 	}))
 }
 

@@ -46,6 +46,9 @@ func vpnOf(ctx context.Context, c *cli.API, vpc string) (*vpn, error) {
 	if err != nil {
 		return nil, err
 	}
+	if vpc, err = c.VPCID(ctx, vpc); err != nil {
+		return nil, err
+	}
 	if vpc == "" && len(all) > 1 {
 		network, err := c.FindVPC(ctx, "", nameVPC)
 		if err != nil {
@@ -73,8 +76,11 @@ func firstSubnet(ctx context.Context, c *cli.API, filter, value string) (*gen.Su
 	return all[0], nil
 }
 
-func findOrCreateVPN(cmd *cobra.Command, c *cli.API, o vpnOptions) (*vpn, error) {
+func findOrCreateVPN(cmd *cobra.Command, c *cli.API, o vpnOptions) (_ *vpn, err error) {
 	ctx, vpc := cmd.Context(), cli.String(cmd, "vpc")
+	if o.subnet, err = c.SubnetID(ctx, o.subnet); err != nil {
+		return nil, err
+	}
 	if vpc == "" && o.subnet != "" {
 		subnet, err := firstSubnet(ctx, c, "subnet-id", o.subnet)
 		if err != nil {
@@ -107,6 +113,9 @@ func findOrCreateVPN(cmd *cobra.Command, c *cli.API, o vpnOptions) (*vpn, error)
 func vpnSettings(ctx context.Context, c *cli.API, vpcID string, flags vpnOptions) (o recipe.VPNOptions, _ error) {
 	vpc, err := c.FindVPC(ctx, vpcID, nameVPC)
 	if err != nil {
+		return o, err
+	}
+	if flags.group, err = c.GroupID(ctx, *vpc.VpcId, flags.group); err != nil {
 		return o, err
 	}
 	o = recipe.VPNOptions{

@@ -111,23 +111,26 @@ func (o NATGatewayOptions) create(r *run) string {
 	id := ptr.Val(step(r, &gen.CreateNatGatewayRequest{
 		SubnetId: &o.Subnet, AllocationId: address, TagSpecifications: named("natgateway", o.Name),
 	}).NatGateway).NatGatewayId
-	inState := func(state string) *gen.DescribeNatGatewaysRequest {
-		filters := []*gen.Filter{client.Filter("nat-gateway-id", ptr.Val(id)), client.Filter("state", state)}
-		return &gen.DescribeNatGatewaysRequest{Filter: filters}
-	}
-	r.undoFunc("NAT gateway", id, func(ctx context.Context) error {
-		if err := client.Call(ctx, r.api, &gen.DeleteNatGatewayRequest{NatGatewayId: id}); err != nil {
-			return err
-		}
-		return backoff.Quick.Poll(ctx, func() (bool, error) { // until it has freed its subnet and its address
-			out, err := client.Do(ctx, r.api, inState("deleting"))
-			return len(out.NatGateways) == 0, err
-		})
-	})
+	r.undoFunc("NAT gateway", id, func(ctx context.Context) error { return deleteNATGateway(ctx, r.api, id) })
 
 	// CreateNatGateway answers "pending" even for a gateway that has already failed.
-	for _, failed := range step(r, inState("failed")).NatGateways {
+	for _, failed := range step(r, natInState(id, "failed")).NatGateways {
 		r.err = fmt.Errorf("the NAT gateway failed: %s", ptr.Val(failed.FailureMessage))
 	}
 	return ptr.Val(id)
+}
+
+func natInState(id *string, state string) *gen.DescribeNatGatewaysRequest {
+	return &gen.DescribeNatGatewaysRequest{Filter: []*gen.Filter{client.Filter("nat-gateway-id", ptr.Val(id)), client.Filter("state", state)}}
+}
+
+// deleteNATGateway returns when the gateway has freed its subnet and its address.
+func deleteNATGateway(ctx context.Context, api *client.Client, id *string) error {
+	if err := client.Call(ctx, api, &gen.DeleteNatGatewayRequest{NatGatewayId: id}); err != nil {
+		return err
+	}
+	return backoff.Quick.Poll(ctx, func() (bool, error) {
+		out, err := client.Do(ctx, api, natInState(id, "deleting"))
+		return len(out.NatGateways) == 0, err
+	})
 }

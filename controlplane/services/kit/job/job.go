@@ -280,7 +280,7 @@ func (e *Engine) Cancel(tx *store.Tx, j *model.Job) error {
 	case j.State == model.JobUndoing:
 		return nil
 	case e.step(j, n).Cancelable:
-		next.State, next.Error = model.JobUndoing, "it was canceled"
+		next.State, next.Error = model.JobUndoing, model.JobCanceled
 	default:
 		return apierr.New("ConflictException", "The job %s cannot be canceled in its step %q.", j.ID, e.step(j, n).Title)
 	}

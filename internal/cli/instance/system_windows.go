@@ -1,5 +1,3 @@
-//go:build !unix
-
 package instance
 
 import (
@@ -8,6 +6,8 @@ import (
 	"os"
 	"os/exec"
 	"os/user"
+
+	"golang.org/x/sys/windows"
 
 	"github.com/micacloud/mica/internal/cli"
 )
@@ -24,4 +24,14 @@ func replaceProcess(path string, argv []string) error {
 		return cli.ExitStatus(exit.ExitCode())
 	}
 	return err
+}
+
+// enableEscapeSequences makes a console interpret a guest's colors and cursor movements. It ignores other files.
+func enableEscapeSequences(out *os.File) (restore func()) {
+	console, mode := windows.Handle(out.Fd()), uint32(0)
+	if windows.GetConsoleMode(console, &mode) != nil {
+		return func() {}
+	}
+	_ = windows.SetConsoleMode(console, mode|windows.ENABLE_VIRTUAL_TERMINAL_PROCESSING) // an old console shows the sequences as text
+	return func() { _ = windows.SetConsoleMode(console, mode) }
 }

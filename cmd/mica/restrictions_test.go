@@ -1,0 +1,61 @@
+package main
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/micacloud/mica/internal/cli"
+)
+
+func TestRestrictionsNameCommands(t *testing.T) {
+	r := root()
+	for path, restriction := range restrictions {
+		if c, _, err := r.Find(strings.Fields(path)); err != nil || pathOf(c) != path {
+			t.Errorf("mica %s does not exist: %v", path, err)
+		}
+		if restriction.Local+restriction.Socket+restriction.Linux == "" {
+			t.Errorf("mica %s has no reason; its route may be open to profiles by now", path)
+		}
+	}
+}
+
+// TestCommandsTakeAProfileOrSayWhyNot runs each restricted command with --profile. TestCommandsFromAnotherMachine in
+// internal/test/e2e runs the others.
+func TestCommandsTakeAProfileOrSayWhyNot(t *testing.T) {
+	var ownFlag []string
+	for _, c := range allCommands(root()) {
+		if c.HasSubCommands() && c.Args == nil || c.Hidden {
+			continue
+		}
+		reason, restricted := strings.CutPrefix(c.Annotations[cli.RestrictionKey], "This command ")
+		restricted = restricted && strings.Contains(reason, "cannot use a profile")
+
+		switch hasFlag := c.Flags().Lookup("profile") != nil; {
+		case !restricted && (!hasFlag || c.Flags().Lookup("endpoint-url") == nil || c.Flags().Lookup("region") == nil):
+			t.Errorf("%s has neither the flags of a profile nor a restriction", c.CommandPath())
+		case restricted && hasFlag:
+			ownFlag = append(ownFlag, pathOf(c))
+		case restricted:
+			for _, flag := range []string{"--profile=lab", "--endpoint-url=http://127.0.0.1:1"} {
+				// --help keeps the command from acting on this machine if the flag is accepted by mistake.
+				err := execute(t, slices.Concat(strings.Fields(pathOf(c)), []string{flag, "--help"})...)
+				if err == nil || !strings.Contains(err.Error()+".", reason) {
+					t.Errorf("%s %s: %v", c.CommandPath(), flag, err)
+				}
+			}
+		}
+	}
+	exceptions{"aws-config": "the flag names the profile to write"}.check(t, "remove the flag --profile", ownFlag)
+}
+
+func TestAUserWithoutACloudIsToldWhatToDo(t *testing.T) {
+	for line, want := range map[string]string{
+		"ls": "mica aws-config", "host list": "mica aws-config", "image list": "mica aws-config", "console web": "mica aws-config",
+		"backup on /mnt": "needs root on a server",
+	} {
+		if err := execute(t, strings.Fields(line)...); err == nil || !strings.Contains(err.Error(), want) {
+			t.Errorf("mica %s: %v", line, err)
+		}
+	}
+}
