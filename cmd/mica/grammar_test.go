@@ -54,7 +54,7 @@ func TestGroupsHaveTheSameVerbs(t *testing.T) {
 	withoutItems := exceptions{
 		"cluster address": "a cluster has one address", "cluster authority": "a cluster has one CA", "encryption": setting,
 		"explain": reports, "lab": "a machine has one lab", "log": "a cluster has one log", "mail": reports, "peer-copies": setting,
-		"rebalance": setting, "replication": setting, "storage ceph": "a cloud has one Ceph cluster",
+		"rebalance": setting, "replication": setting, "sso": "a cloud has one provider", "storage ceph": "a cloud has one Ceph cluster",
 	}
 	missingVerbs := exceptions{
 		"backup delete":         "backups expire by their schedule",
@@ -67,6 +67,7 @@ func TestGroupsHaveTheSameVerbs(t *testing.T) {
 		"host cpu-model delete": "the model auto restores the default",
 		"mail show":             "the mail server is a setting of each server",
 		"price delete":          "the price default restores the default",
+		"sso group show":        "the list has all of a group's settings",
 		"quota delete":          "every account has every quota",
 	}
 
@@ -157,6 +158,7 @@ func TestNamesWorkWhereIDsDo(t *testing.T) {
 	exceptions{
 		"account end-key": "an access key has no name", "image alias --owner": "the account is at AWS",
 		"lan add --vlan": "a VLAN's ID is its number", "lan set --vlan": "a VLAN's ID is its number",
+		"sso set --client-id": "the provider chooses it",
 	}.check(t, "accept a name too", found)
 }
 
@@ -185,6 +187,7 @@ func TestConfirmations(t *testing.T) {
 	exceptions{
 		"budget delete": old, "cluster address delete": old, "cluster delete": old, "host device delete": old, "image alias delete": old,
 		"lan delete": old, "offering delete": old, "storage delete": old, "token delete": old,
+		"sso group delete": "it deletes no data, and `mica sso group add` undoes it",
 	}.check(t, "ask with cli.WithYes and cli.AskToProceed", silent)
 	exceptions{
 		"cluster begin-anew": "an answer is too easy to give for losing a cloud, so only --yes confirms",

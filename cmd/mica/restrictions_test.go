@@ -46,12 +46,14 @@ func TestCommandsTakeAProfileOrSayWhyNot(t *testing.T) {
 			}
 		}
 	}
-	exceptions{"aws-config": "the flag names the profile to write"}.check(t, "remove the flag --profile", ownFlag)
+	const own = "the flag names the profile that the command changes"
+	exceptions{"aws-config": own, "login": own, "logout": own}.check(t, "remove the flag --profile", ownFlag)
 }
 
 func TestAUserWithoutACloudIsToldWhatToDo(t *testing.T) {
+	const login = "run `mica login URL`"
 	for line, want := range map[string]string{
-		"ls": "mica aws-config", "host list": "mica aws-config", "image list": "mica aws-config", "console web": "mica aws-config",
+		"ls": login, "host list": login, "image list": login, "console web": login,
 		"backup on /mnt": "needs root on a server",
 	} {
 		if err := execute(t, strings.Fields(line)...); err == nil || !strings.Contains(err.Error(), want) {

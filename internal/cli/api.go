@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"crypto/tls"
 	"crypto/x509"
+	"errors"
 	"fmt"
 	"net/http"
 	"net/url"
@@ -126,9 +127,9 @@ func NewAPI(cmd *cobra.Command) (*API, error) {
 		return a.Connect()
 	}
 
-	err := fmt.Errorf("profile %q is missing endpoint_url, region or keys; to get a profile from a server, run "+
-		"`ssh root@SERVER mica aws-config --export | mica aws-config --import -`", profile)
-	if serverErr != nil {
+	err := fmt.Errorf("profile %q is missing endpoint_url, region or keys; run `mica login URL` with the address of your cloud's web "+
+		"console, or import the operator's key with `ssh root@SERVER mica aws-config --export | mica aws-config --import -`", profile)
+	if serverErr != nil && !errors.Is(serverErr, operator.ErrOnlyClient) {
 		err = fmt.Errorf("%w.\nYou can also use a profile, but %w", serverErr, err)
 	}
 	return nil, err

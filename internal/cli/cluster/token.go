@@ -4,16 +4,16 @@ import (
 	"errors"
 	"fmt"
 	"net/http"
+	"net/netip"
 	"time"
 
 	"github.com/spf13/cobra"
 
 	"github.com/micacloud/mica/controlplane/cluster"
 	"github.com/micacloud/mica/controlplane/state/model"
-	"github.com/micacloud/mica/hostagent/host/doctor"
 	"github.com/micacloud/mica/internal/base/units"
 	"github.com/micacloud/mica/internal/cli"
-	"github.com/micacloud/mica/internal/daemon"
+	"github.com/micacloud/mica/internal/client/operator"
 )
 
 func tokenCommand() *cobra.Command {
@@ -151,11 +151,23 @@ func tokenShowCommand() *cobra.Command {
 	})
 }
 
+const pathJoining = "/v1/joining"
+
+// joining is the part of daemon.Joining that the command reads. That type needs Linux.
+type joining struct {
+	Address, Failure string
+	Choices          []struct{ Address netip.Addr }
+	Firewall         *struct {
+		Status, Detail, Fix string
+		Commands            []any
+	}
+}
+
 // warnOfClosedPorts tells the operator if the server's firewall would keep the new member out.
 func warnOfClosedPorts(cmd *cobra.Command) {
-	now, _ := cli.Get[daemon.Joining](cmd, daemon.PathJoining+"?firewall") // an earlier release does not answer this
-	if c := now.Firewall; c != nil && c.Status != doctor.Pass {
-		cmd.PrintErrf("warning: on the server, %s\n%s: %s\n", c.Detail, c.FixKind(), c.Fix)
+	now, _ := cli.Get[joining](cmd, pathJoining+"?firewall") // an earlier release does not answer this
+	if c := now.Firewall; c != nil && c.Status != "PASS" {
+		cmd.PrintErrf("warning: on the server, %s\n%s: %s\n", c.Detail, cli.Either(len(c.Commands) > 0, "fix", "advice"), c.Fix)
 	}
 }
 
@@ -165,7 +177,7 @@ func ensureClusterPort(cmd *cobra.Command, role string) (string, error) {
 	if role != "agent" && role != "host" && role != "server" { // before anything is opened
 		return "", fmt.Errorf("invalid role %q: expected server or agent", role)
 	}
-	now, err := cli.Get[daemon.Joining](cmd, daemon.PathJoining)
+	now, err := cli.Get[joining](cmd, pathJoining)
 	if err != nil {
 		// An earlier release does not have this path; any other problem also fails the request for the token.
 		return "", nil
@@ -188,13 +200,14 @@ func ensureClusterPort(cmd *cobra.Command, role string) (string, error) {
 		}
 	}
 
-	opened, err := cli.Post[daemon.OpenPort](cmd, daemon.PathJoining, daemon.OpenPort{Address: address})
-	if err != nil {
+	// From another machine, the restart can cut off the response.
+	err = cli.Call(cmd, http.MethodPost, pathJoining, struct{ Address string }{address})
+	if refusal, ok := errors.AsType[*operator.Error](err); ok && refusal.Status != http.StatusBadGateway {
 		return "", err
 	}
 	defer cli.Limit(cmd, 3*time.Minute)()
 	err = cli.Poll(cmd, func() (bool, error) {
-		now, _ = cli.Get[daemon.Joining](cmd, daemon.PathJoining) // the server does not answer while it restarts
+		now, _ = cli.Get[joining](cmd, pathJoining) // the server does not answer while it restarts
 		return now.Address != "" || now.Failure != "", nil
 	})
 
@@ -203,6 +216,6 @@ func ensureClusterPort(cmd *cobra.Command, role string) (string, error) {
 	} else if now.Address == "" {
 		return "", errors.New(now.Failure)
 	}
-	cmd.PrintErrf("Mica now listens for other machines on %s\n", opened.Address)
+	cmd.PrintErrf("Mica now listens for other machines on %s\n", now.Address)
 	return now.Address, nil
 }

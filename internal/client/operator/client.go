@@ -4,6 +4,7 @@ package operator
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
@@ -66,7 +67,7 @@ func (c *Client) Send(r *http.Request, read func(io.Reader) error) error {
 	if response.StatusCode >= http.StatusBadRequest {
 		text, _ := io.ReadAll(io.LimitReader(response.Body, 64<<10)) // a part is better than none
 		code := response.Header.Get(CodeHeader)
-		return &Error{Code: code, Status: response.StatusCode, Message: strings.TrimSpace(string(text))}
+		return &Error{Code: code, Status: response.StatusCode, Message: cmp.Or(strings.TrimSpace(string(text)), response.Status)}
 	}
 	return read(response.Body)
 }

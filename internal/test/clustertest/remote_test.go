@@ -7,6 +7,7 @@ import (
 	"sync/atomic"
 	"testing"
 
+	"github.com/micacloud/mica/controlplane/cluster"
 	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
@@ -14,7 +15,9 @@ import (
 // TestCommandsThroughAFollower runs the operator's commands on a machine that reaches only a follower's API.
 func TestCommandsThroughAFollower(t *testing.T) {
 	t.Parallel()
-	c := Start(t, 2, 1)
+	c := Start(t, 3, 0)
+	c.Agent("a1", "--host-name", "a1", "--zone", "a", "--join", c.Servers[0].Address, "--token", c.Token("agent")).Up()
+	c.Wait("the host to be up", func(o *cluster.Overview) bool { return o.Up == 1 })
 	leader, follower := c.Leader()
 	home := t.TempDir()
 	laptop := func(args ...string) *exec.Cmd {

@@ -1,7 +1,6 @@
 package e2e
 
 import (
-	"bufio"
 	"encoding/json"
 	"maps"
 	"os"
@@ -11,7 +10,6 @@ import (
 	"slices"
 	"strings"
 	"testing"
-	"time"
 
 	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
@@ -141,42 +139,21 @@ func TestAStudentUsesARealGuest(t *testing.T) {
 	amy := studentTerminal(t, m, m.NewAccount("amy").Keys)
 	amy.run("launch", "tiny", "web", "--memory", "256M")
 	amy.run("volume", "create", "data", "--size", "1G", "--attach", "web")
-	amy.run("resize", "web", "--cpus", "2", "--yes")
+	amy.run("resize", "web", "--memory", "512M", "--yes")
 
-	keys, expect := amy.start("console", "web")
-	expect("instance-type=custom.2cpu") // the console also has the first boot
-	expect("built-in shell")
+	console := amy.start("console", "web")
+	console.Expect("instance-type=custom.1cpu-512mib(?s).*built-in shell") // the console also has the first boot
 	amy.run("volume", "resize", "data", "3G")
-	_, err := keys.WriteString("\nuntil [ $(cat /sys/block/vdb/size) = 6291456 ]; do sleep 1; done; echo cpus=$(nproc)\n")
-	require.NoError(t, err)
-	expect("cpus=2")
+	console.Type("until [ $(cat /sys/block/vdb/size) = 6291456 ]; do sleep 1; done; grep MemTotal /proc/meminfo\n")
+	console.Expect(`MemTotal: +4\d{5} kB`)
 
 	amy.run("stop", "web", "--force")
-	_, expect = amy.start("console", "web")
-	expect("mica: cannot use the console")
+	amy.start("console", "web").Expect("mica: cannot use the console")
 }
 
-// start runs a command that does not end by itself, and returns its input and a function that reads its output up to a text.
-func (s *terminal) start(args ...string) (stdin *os.File, expect func(string)) {
-	input, stdin, err := os.Pipe()
-	require.NoError(s.t, err)
-	cmd := exec.CommandContext(s.t.Context(), s.bin, args...)
-	cmd.Env, cmd.Stdin = s.env, input
-	output, err := cmd.StdoutPipe()
-	require.NoError(s.t, err)
-	cmd.Stderr = cmd.Stdout
-	require.NoError(s.t, cmd.Start())
-	s.t.Cleanup(func() { _, _, _ = cmd.Wait(), input.Close(), stdin.Close() })
-
-	reader := bufio.NewReader(output)
-	return stdin, func(want string) {
-		s.t.Helper()
-		require.NoError(s.t, output.(*os.File).SetReadDeadline(time.Now().Add(patience)))
-		for seen := ""; !strings.HasSuffix(seen, want); {
-			b, err := reader.ReadByte()
-			if seen += string(b); err != nil {
-				s.t.Fatalf("mica %v has printed %q, want %q in it: %v", args, seen, want, err)
-			}
-		}
-	}
+// start runs a command that does not end by itself.
+func (s *terminal) start(args ...string) *testkit.Interactive {
+	cmd := exec.Command(s.bin, args...)
+	cmd.Env = s.env
+	return testkit.Interact(s.t, cmd)
 }
