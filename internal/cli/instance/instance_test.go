@@ -195,7 +195,7 @@ func TestLaunchOpensIPv6OnlyWithAnAssociatedBlock(t *testing.T) {
 			"CreateSecurityGroup": {"<groupId>sg-1</groupId>"},
 			"RunInstances":        {"<Errors><Error><Code>InsufficientInstanceCapacity</Code></Error></Errors>"}, // ends the command
 		}}
-		err := runAgainst(t, ec2, "launch", "ami-1", "web", "--subnet", "subnet-1")
+		err := runAgainst(t, ec2, "launch", "ami-1", "web", "--subnet", "subnet-00000001")
 
 		if rules := ec2.rules.Encode(); rules == "" || strings.Contains(rules, "CidrIpv6") != want {
 			t.Errorf("with a block that is %s, the rules are %q (%v)", state, rules, err)
