@@ -47,12 +47,19 @@ func (c *Console) KeepSession(w http.ResponseWriter, r *http.Request) {
 		if old := store.ConsoleSessions.Get(tx, in.ID); old != nil && old.Ended {
 			return errNoSession
 		}
+
+		others := 0
 		for _, old := range slices.Collect(store.ConsoleSessionsByUser.All(tx, store.Key(in.Account, in.User))) {
 			if !tx.Now().Before(old.Ends) {
 				if err := store.ConsoleSessions.Delete(tx, old.ID); err != nil {
 					return err
 				}
+			} else if old.Person == in.Person && old.ID != in.ID {
+				others++
 			}
+		}
+		if others >= maxSessions {
+			return fmt.Errorf("you have signed in %d times within twelve hours; try again later", maxSessions)
 		}
 		return store.ConsoleSessions.Put(tx, &in)
 	})
@@ -63,6 +70,9 @@ func (c *Console) KeepSession(w http.ResponseWriter, r *http.Request) {
 		http.Error(w, err.Error(), http.StatusServiceUnavailable)
 	}
 }
+
+// maxSessions bounds the rows of one person in one account. An ended session keeps its row until it expires.
+const maxSessions = 500
 
 var errNoSession = errors.New("the session does not exist or belongs to another user")
 

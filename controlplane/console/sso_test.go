@@ -7,6 +7,7 @@ import (
 	"encoding/json"
 	"encoding/pem"
 	"errors"
+	"fmt"
 	"maps"
 	"net/http"
 	"net/http/httptest"
@@ -271,5 +272,22 @@ func TestACommandFetchesItsSessionOnce(t *testing.T) {
 	root := s.cookieOf("teacher", "root")
 	if approve(root, s.expect("POST visit/student", http.StatusNoContent, "", root)[0]) != "" {
 		t.Error("a visit gives credentials that outlast it")
+	}
+}
+
+func TestAPersonsSessionsAreBounded(t *testing.T) {
+	s := newSchool(t)
+	s.update(func(tx *store.Tx) (err error) {
+		for n := range maxSessions {
+			row := &model.ConsoleSession{ID: fmt.Sprint(n), Account: "outsider", User: "root", Person: "amy", Ends: s.now.Add(time.Hour)}
+			err = errors.Join(err, store.ConsoleSessions.Put(tx, row))
+		}
+		return err
+	})
+	for person, want := range map[string]int{"amy": http.StatusServiceUnavailable, "bob": http.StatusOK} {
+		browser := cookieFor(s.keyOf("outsider", "root", action.Session{Person: person}))
+		if got := s.send("POST", prefix+"approve-login", `{"Challenge": "`+oauth2.S256ChallengeFromVerifier("v")+`"}`, browser); got.Code != want {
+			t.Errorf("%s: %d %s", person, got.Code, got.Body)
+		}
 	}
 }
