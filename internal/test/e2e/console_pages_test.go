@@ -63,8 +63,8 @@ func TestConsoleIsAccessible(t *testing.T) {
 				t.Errorf("no link leads to %s: create such a resource in createOneOfEverything", address)
 				continue
 			}
-			if page.Command != nil && n == 0 {
-				b.until("the command of "+page.Title, `() => /^(aws|mica) /.test(document.querySelector("footer code")?.textContent)`)
+			if page.Title != "Managed instance" { // it shows that the guest is not managed
+				b.hasLoaded(page, n == 0)
 			}
 			b.fitsLaptop(address)
 			b.Inspect("page " + page.Title + " " + strings.Repeat(path.Base(address), min(n, 1)))
@@ -73,6 +73,19 @@ func TestConsoleIsAccessible(t *testing.T) {
 	}
 	for _, s := range b.Trouble {
 		t.Error(s)
+	}
+}
+
+// hasLoaded fails if the page shows an error, or lacks the command that it declares for its first address.
+func (b *Browser) hasLoaded(page declaredPage, first bool) {
+	b.m.t.Helper()
+	var errors []string
+	b.Do(chromedp.Evaluate(`[...document.querySelectorAll("#page [role=alert]")].map((e) => e.textContent)`, &errors))
+	if len(errors) > 0 {
+		b.m.t.Errorf("%s shows %q", page.Title, errors)
+	}
+	if page.Command != nil && first {
+		b.until("the command of "+page.Title, `() => /^(aws|mica) /.test(document.querySelector("footer code")?.textContent)`)
 	}
 }
 

@@ -176,7 +176,7 @@ func (b *Browser) checkFailedSnapshot(id string) {
 	}
 	good, failed := snapshot(), snapshot()
 	b.Do(chromedp.Evaluate(fmt.Sprintf("sessionStorage.failed = %q", failed), nil))
-	for _, path := range []string{"/", "/storage", "/instances/" + id} {
+	for _, path := range []string{"/", "/storage/snapshots", "/instances/" + id} {
 		b.Do(chromedp.Navigate(b.At(path)))
 		b.Sees("the repository does not exist")
 		b.lacks("No failures", "Snapshot in progress")

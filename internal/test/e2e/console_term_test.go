@@ -136,7 +136,7 @@ func (s *schoolTerm) join(link string) {
 	b.Do(chromedp.Navigate(link))
 	b.Sees("This link was already used")
 	b.Do(chromedp.Navigate(b.At("/classes")))
-	b.Sees("Only the operator can manage classes.")
+	b.Sees("Only the operator and teachers can use this page.")
 }
 
 func (s *schoolTerm) awaitState(state string) {

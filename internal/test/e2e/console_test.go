@@ -294,7 +294,7 @@ func TestConsoleTypes(t *testing.T) {
 	b.Click("Send text")
 	b.Do(chromedp.WaitNotPresent(".paste"), chromedp.KeyEvent("\r"))
 	if dir := os.Getenv("MICA_SHOTS"); dir != "" {
-		b.Shot(filepath.Join(dir, "screen.png"), 1100, 760, false)
+		b.Shot(filepath.Join(dir, "console-screen.png"), 1100, 760, false)
 	}
 	b.Click("Serial console")
 	b.Sees("screen: Hello, World! {42} ~/a_B")

@@ -83,7 +83,7 @@ export class Cloud {
   troubles = new Map<string, Trouble>();
   /** A leader of an older release omits the newer members of a host. */
   hosts: readonly Host[] = [];
-  hostNames = new Map<string, string>();
+  hostsByID = new Map<string, Host>();
   hostsKnown = false;
   hostOf = new Map<string, string>(); // of instances; the operator alone sees it
   /** The instances of all accounts. It is empty for anyone but the operator. Its tag is empty until the first answer. */
@@ -133,11 +133,12 @@ export class Cloud {
 
   end(): void {
     this.leave();
+    requests.clear();
     this.session = null;
     this.instances = new Map();
     this.troubles = new Map();
     this.hosts = [];
-    this.hostNames = new Map();
+    this.hostsByID = new Map();
     this.hostsKnown = false;
     this.fleet = noFleet;
     this.hostOf = new Map();
@@ -225,7 +226,7 @@ export class Cloud {
       this.hostOf = new Map(fleet.Instances.map((i) => [i.ID, i.Host]));
     }
     this.hosts = hosts;
-    this.hostNames = new Map(hosts.map((h) => [h.ID, h.Name]));
+    this.hostsByID = new Map(hosts.map((h) => [h.ID, h]));
     this.hostsKnown = true;
     this.operatorFailure = failure;
     announce();
@@ -316,7 +317,7 @@ export function useCloud(): Cloud {
   return cloud;
 }
 
-export const hostName = (id: string): string => cloud.hostNames.get(id) ?? "";
+export const hostName = (id: string): string => cloud.hostsByID.get(id)?.Name ?? "";
 
 export const condition = (i: Instance): Condition => conditionOf(i, cloud.troubles.get(i.id));
 

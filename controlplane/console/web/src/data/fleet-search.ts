@@ -5,7 +5,7 @@ import { conditionOf, impairment, lostHost, reasonOf, stateOf, type Condition } 
 import type { FleetInstance } from "./types.gen.ts";
 
 export function fleetCondition(i: FleetInstance): Condition {
-  const reasonCode = i.Code ?? "", hostIsDown = cloud.hosts.some((h) => h.ID === i.Host && !h.Up);
+  const reasonCode = i.Code ?? "", hostIsDown = cloud.hostsByID.get(i.Host)?.Up === false;
   const trouble = hostIsDown ? lostHost : i.Impaired === undefined ? undefined : impairment(i.Impaired);
   return conditionOf({ state: stateOf(i.State, reasonCode), reasonCode, why: reasonOf(i.Reason ?? "") }, trouble);
 }

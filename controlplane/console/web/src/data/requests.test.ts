@@ -75,6 +75,13 @@ test("an action has all changes of one click, and nothing of a failed form or a 
   deepEqual(requests.action?.changes, [ec2("DeleteVpc")]);
 });
 
+test("signing out forgets all requests", () => {
+  const { requests, send } = tab();
+  [ec2("CreateVpc"), ec2("DescribeVpcs")].forEach(send);
+  requests.clear();
+  deepEqual([requests.action, requests.readsOf(["DescribeVpcs"])], [null, []]);
+});
+
 test("a roster is not sent again, and a huge action is cut", () => {
   const roster = { method: "POST", path: "operator/classes/a/import", body: `{"roster":"${"QUJD".repeat(600_000)}","skip":1}` };
   equal(fitting([roster])[0]?.body, '{"roster":"","skip":1}');

@@ -1,8 +1,8 @@
 /** The record of the requests that this tab has sent. The server translates them into the commands that pages show. */
 import type { SentRequest } from "./types.gen.ts";
 
-/** Other routes, such as the sign-in and the previews, have no command. */
-const hasCommand = /^(api|s3|operator|instance-snapshots|rollback|clone|upload)\//;
+/** Other routes, such as the sign-in, the previews and the polling of the fleet, have no command. */
+const hasCommand = /^(?!operator\/fleet)(api|s3|operator|instance-snapshots|rollback|clone|upload)\//;
 
 /** Returns the action of a request that names one. */
 const actionOf = (r: SentRequest): string | undefined =>
@@ -83,6 +83,12 @@ export class Requests {
     const { pathname } = this.address();
     for (const [key, { at }] of this.reads) if (at !== null && at.pathname !== pathname) this.reads.delete(key);
     if (this.action?.path !== pathname) this.action = null;
+  }
+
+  /** Forgets everything, so that the next user of the tab sees nothing of it. */
+  clear(): void {
+    this.reads.clear();
+    this.action = null;
   }
 
   /** The next change begins a new action. Until then, changes add to the last action. */

@@ -2,7 +2,6 @@
 import { count, plural } from "../words.ts";
 
 export const accountWords = {
-  title: "Accounts",
   about: "Each account has its own users, networks and instances. Quotas apply to each region separately.",
   list: "Usage and quotas",
   none: "No accounts.",

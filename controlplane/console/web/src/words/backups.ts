@@ -54,7 +54,6 @@ export const backupWords = {
   restore: "Restore",
   contents: "Instances and volumes",
   contentsOf: (id: string) => `Restore from ${id}`,
-  back: "All backups",
   empty: "This backup contains no volumes.",
   itemColumns: { name: "Name", kind: "Type", account: "Account", size: "Size (GiB)", id: "ID" },
   kindOf: (id: string) => (id.startsWith("i-") ? "instance" : id.startsWith("fs-") ? "file system" : "volume"),
