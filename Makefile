@@ -136,12 +136,16 @@ update-keys: ## update the condition keys of all actions, and the actions of AWS
 docs: generate ## regenerate the generated documentation
 	MICA_UPDATE=1 $(GO) test -count=1 -run 'TestRulesPage|TestCoveragePage|TestQuotasPage|TestReferencePages' ./internal/test/archtest ./controlplane/services/conformance ./cmd/mica
 
-dist: build ## build the binary and a Debian package in dist/; DIST_ARCH=arm64 or amd64 cross-compiles
+DIST_CLIENTS ?= darwin/arm64 darwin/amd64 windows/amd64
+dist: build ## build a Debian package and the clients for macOS and Windows in dist/; DIST_ARCH=arm64 or amd64 cross-compiles the package
 ifeq ($(DIST_ARCH),)
 	deploy/build-deb.sh bin/mica dist $(VERSION)
 else
 	GOARCH=$(DIST_ARCH) $(GO) build $(BUILD_FLAGS) -ldflags '$(LDFLAGS)' -o bin/mica-$(DIST_ARCH) ./cmd/mica
 	deploy/build-deb.sh bin/mica-$(DIST_ARCH) dist $(VERSION) bin/mica
+endif
+ifneq ($(DIST_CLIENTS),)
+	GO=$(GO) deploy/build-clients.sh dist $(VERSION) $(DIST_CLIENTS)
 endif
 
 clean: ## remove bin/ and dist/

@@ -1,5 +1,6 @@
 // Command mica is the whole of Mica: server, agent and the tools for both. This package assembles the commands, which
-// are in internal/cli. The settings and the long-running processes are in internal/daemon.
+// are in internal/cli. The settings and the long-running processes are in internal/daemon. For macOS and Windows, it
+// builds only the client.
 package main
 
 import (
@@ -21,22 +22,17 @@ import (
 	"github.com/micacloud/mica/internal/cli/cluster"
 	"github.com/micacloud/mica/internal/cli/cost"
 	"github.com/micacloud/mica/internal/cli/course"
-	"github.com/micacloud/mica/internal/cli/doctor"
 	"github.com/micacloud/mica/internal/cli/experiment"
 	"github.com/micacloud/mica/internal/cli/explain"
 	"github.com/micacloud/mica/internal/cli/host"
 	"github.com/micacloud/mica/internal/cli/image"
 	"github.com/micacloud/mica/internal/cli/instance"
-	"github.com/micacloud/mica/internal/cli/lab"
-	"github.com/micacloud/mica/internal/cli/local"
-	"github.com/micacloud/mica/internal/cli/machine"
+	"github.com/micacloud/mica/internal/cli/mail"
 	"github.com/micacloud/mica/internal/cli/network"
 	"github.com/micacloud/mica/internal/cli/profile"
-	"github.com/micacloud/mica/internal/cli/setup"
 	"github.com/micacloud/mica/internal/cli/sso"
 	"github.com/micacloud/mica/internal/cli/volume"
 	"github.com/micacloud/mica/internal/cli/vpc"
-	"github.com/micacloud/mica/internal/daemon"
 )
 
 // version is set by the Makefile from the repository's tags. In other builds, main sets it from Go's build information.
@@ -54,7 +50,7 @@ func builtVersion(linked string, info *debug.BuildInfo) string {
 func main() {
 	info, _ := debug.ReadBuildInfo()
 	version = builtVersion(version, info)
-	daemon.Version, cli.Version = version, version
+	cli.Version = version
 
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
 	defer stop()
@@ -67,15 +63,23 @@ func main() {
 	}
 }
 
-func root() *cobra.Command {
-	here := instance.Machine{StartCloud: setup.StartFirstCloud, GetImage: image.GetHere}
-	c := local.Root(slices.Concat(
+// root returns the commands of this system.
+func root() *cobra.Command { return newRoot(thisMachine, addLinuxCommands) }
+
+// newRoot returns the commands that work on every system, and those that addMore adds.
+func newRoot(here instance.Machine, addMore func(root *cobra.Command)) *cobra.Command {
+	c := &cobra.Command{
+		Use: "mica", Short: "A private cloud with the EC2 API, for your own Linux hosts",
+		Version: cli.Version, SilenceUsage: true, SilenceErrors: true,
+	}
+	c.AddCommand(slices.Concat(
 		instance.Commands(here), vpc.Commands(), account.Commands(), cost.Commands(), host.Commands(),
-		network.Commands(), cluster.Commands(), explain.Commands(), setup.Commands(), machine.Commands(), profile.Commands(),
+		network.Commands(), cluster.Commands(), explain.Commands(), profile.Commands(),
 	)...)
-	c.AddCommand(image.Command(), sso.Command(), backup.Command(), backup.PeerCopiesCommand(), bucket.Command(),
-		doctor.Command(), experiment.Command(), host.InstanceCommand(instance.Verbs()...), volume.Command(host.MoveVolumeCommand()),
-		course.Command(account.CourseProgressCommand()), lab.Command(), versionCommand())
+	c.AddCommand(image.Command(), sso.Command(), backup.Command(), backup.PeerCopiesCommand(), bucket.Command(), experiment.Command(),
+		host.InstanceCommand(instance.Verbs()...), volume.Command(host.MoveVolumeCommand()),
+		course.Command(account.CourseProgressCommand()), mail.Command(), versionCommand())
+	addMore(c)
 
 	groupCommands(c)
 	c.SetHelpTemplate(helpTemplate)

@@ -1,6 +1,8 @@
 package main
 
 import (
+	"cmp"
+	"fmt"
 	"strings"
 
 	"github.com/spf13/cobra"
@@ -87,6 +89,9 @@ func pathOf(c *cobra.Command) string {
 
 // restrictOrAddProfile gives a command either its restriction or the flags that choose a cloud.
 func restrictOrAddProfile(c *cobra.Command) {
+	if c.DisableFlagParsing {
+		return // it is a child process of Mica, or one of addRefusals
+	}
 	for above := c; above != nil; above = above.Parent() {
 		if r, ok := restrictions[pathOf(above)]; ok {
 			r.Apply(c)
@@ -95,6 +100,21 @@ func restrictOrAddProfile(c *cobra.Command) {
 	}
 	if c.Runnable() {
 		cli.WithProfile(c)
+	}
+}
+
+// addRefusals adds a hidden command in the place of each restricted command that the client lacks. It says why it needs Linux.
+func addRefusals(root *cobra.Command) {
+	for path, r := range restrictions {
+		group, missing, _ := root.Find(strings.Fields(path)) // the error is about the missing word
+		if len(missing) == 0 {
+			continue
+		}
+		refusal := fmt.Errorf("`mica %s` needs Linux, because %s", path, cmp.Or(r.Local, r.Socket, r.Linux))
+		group.AddCommand(&cobra.Command{
+			Use: missing[0], Short: "This command needs Linux", Hidden: true, DisableFlagParsing: true,
+			RunE: func(*cobra.Command, []string) error { return refusal },
+		})
 	}
 }
 

@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"github.com/micacloud/mica/internal/cli"
+	"github.com/micacloud/mica/internal/cli/instance"
 )
 
 func TestRestrictionsNameCommands(t *testing.T) {
@@ -59,5 +60,27 @@ func TestAUserWithoutACloudIsToldWhatToDo(t *testing.T) {
 		if err := execute(t, strings.Fields(line)...); err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("mica %s: %v", line, err)
 		}
+	}
+}
+
+// TestTheClientLacksOnlyRestrictedCommands builds the tree as it is on macOS and Windows.
+func TestTheClientLacksOnlyRestrictedCommands(t *testing.T) {
+	client, refusals := newRoot(instance.Machine{}, addRefusals), 0
+	for _, c := range allCommands(root()) {
+		found, rest, _ := client.Find(strings.Fields(pathOf(c)))
+		switch {
+		case found.Hidden && found.DisableFlagParsing:
+			refusals++
+			if err := found.RunE(found, nil); err == nil || !strings.Contains(err.Error(), "needs Linux") {
+				t.Errorf("%s does not say that it needs Linux: %v", c.CommandPath(), err)
+			}
+		case len(rest) > 0:
+			t.Errorf("the client lacks %s; add it in newRoot, or give it a restriction", c.CommandPath())
+		case restrictions[pathOf(c)].Linux != "":
+			t.Errorf("the client has %s, so it does not need Linux", c.CommandPath())
+		}
+	}
+	if refusals == 0 {
+		t.Error("the client has the commands that need Linux")
 	}
 }

@@ -34,11 +34,14 @@ const otherGroup = "Other commands"
 
 func groupCommands(root *cobra.Command) {
 	for _, g := range helpGroups {
-		root.AddGroup(&cobra.Group{ID: g.title, Title: g.title + ":"})
 		for _, c := range root.Commands() {
-			if slices.Contains(strings.Fields(g.commands), c.Name()) {
+			if slices.Contains(strings.Fields(g.commands), c.Name()) && !c.Hidden {
 				c.GroupID = g.title
 			}
+		}
+		// The client for macOS and Windows has no commands under some headings.
+		if slices.ContainsFunc(root.Commands(), func(c *cobra.Command) bool { return c.GroupID == g.title }) {
+			root.AddGroup(&cobra.Group{ID: g.title, Title: g.title + ":"})
 		}
 	}
 	root.SetHelpCommandGroupID(otherGroup)

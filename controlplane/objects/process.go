@@ -13,7 +13,6 @@ import (
 	"net/http"
 	"os/exec"
 	"sync"
-	"syscall"
 	"time"
 
 	"github.com/micacloud/mica/internal/ceph"
@@ -114,7 +113,7 @@ func (p *Process) start() error {
 		return worker.Err
 	case <-ready:
 	}
-	_ = syscall.Setpriority(syscall.PRIO_PGRP, worker.Pid, engineNice) // only a preference
+	_ = worker.SetNice(engineNice) // only a preference
 	p.worker = worker
 	return nil
 }

@@ -12,7 +12,6 @@ import (
 	"runtime"
 	"slices"
 	"strings"
-	"syscall"
 )
 
 // Self returns a command that runs this program under a name. It runs the same release as the caller, even if the file on
@@ -44,7 +43,7 @@ type Worker struct {
 // StartWorker starts a command in its own process group. It then calls wait in a goroutine, which reads what it needs of the
 // command's pipes and calls the command's Wait.
 func StartWorker(c *exec.Cmd, wait func() error) (*Worker, error) {
-	c.SysProcAttr = &syscall.SysProcAttr{Pdeathsig: syscall.SIGKILL, Setpgid: true}
+	c.SysProcAttr = endingWithParent()
 	if c.Env == nil {
 		c.Env = environment("PATH=")
 	}

@@ -14,8 +14,6 @@ import (
 	"syscall"
 	"time"
 
-	"golang.org/x/sys/unix"
-
 	"github.com/micacloud/mica/internal/child/systemd"
 )
 
@@ -68,7 +66,7 @@ func (d Daemon) Start(c *exec.Cmd) (<-chan error, error) {
 	}
 	defer log.Close()
 
-	c.Dir, c.Stdout, c.Stderr, c.SysProcAttr = cmp.Or(c.Dir, d.Dir), log, log, &syscall.SysProcAttr{Setsid: true}
+	c.Dir, c.Stdout, c.Stderr, c.SysProcAttr = cmp.Or(c.Dir, d.Dir), log, log, inOwnSession()
 	if c.Env == nil {
 		c.Env = environment("PATH=")
 	}
@@ -135,11 +133,7 @@ func (d Daemon) listener() (pid int) {
 	defer c.Close()
 
 	if raw, err := c.SyscallConn(); err == nil {
-		_ = raw.Control(func(fd uintptr) { // after an error, the ID stays 0
-			if peer, err := unix.GetsockoptUcred(int(fd), unix.SOL_SOCKET, unix.SO_PEERCRED); err == nil {
-				pid = int(peer.Pid)
-			}
-		})
+		_ = raw.Control(func(fd uintptr) { pid = peerPID(fd) }) // after an error, the ID stays 0
 	}
 	return pid
 }

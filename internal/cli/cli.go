@@ -1,7 +1,7 @@
 // Package cli has what mica's commands share: their flags, input and output, and their clients of the API and of the
 // operator's socket. The commands are in the packages below it, by topic.
 //
-// This package and the users' commands compile on any system, which an import rule checks. They reach a server on the
+// This package and most commands compile on any system, which archtest checks. They reach a server on the
 // same machine only through FindServer.
 package cli
 

@@ -19,3 +19,15 @@ func TestNamesCannotControlTheTerminal(t *testing.T) {
 		t.Errorf("got %q", got)
 	}
 }
+
+func TestQuote(t *testing.T) {
+	for _, c := range []struct{ word, system, want string }{
+		{"web-1", "linux", "web-1"}, {"", "darwin", "''"}, {"it's a $1", "linux", `'it'\''s a $1'`},
+		{"web-1", "windows", "web-1"}, {`C:\Program Files\mica.exe`, "windows", `"C:\Program Files\mica.exe"`},
+		{`C:\keys\`, "windows", `"C:\keys\\"`}, {`a "b"`, "windows", `"a ""b"""`},
+	} {
+		if got := quote(c.word, c.system); got != c.want {
+			t.Errorf("%s on %s: got %s, want %s", c.word, c.system, got, c.want)
+		}
+	}
+}

@@ -11,6 +11,8 @@ import (
 
 	"github.com/spf13/cobra"
 	"golang.org/x/term"
+
+	"github.com/micacloud/mica/internal/base/atomicfile"
 )
 
 // Interruptible returns the result of read, or an error if the command is interrupted first. Ctrl-C does not end a
@@ -75,7 +77,10 @@ func WriteNewFile(file string, data []byte, owner *user.User) error {
 	}
 	defer os.Remove(f.Name())
 
-	if _, err = f.Write(data); err == nil && owner != nil {
+	if err = atomicfile.Chmod(f, 0o600); err == nil {
+		_, err = f.Write(data)
+	}
+	if err == nil && owner != nil {
 		err = f.Chown(IDs(owner))
 	}
 	if err := errors.Join(err, f.Sync(), f.Close()); err != nil {

@@ -26,8 +26,9 @@ type Server struct {
 	operator.Client
 	// Expected means that the operator's commands are meant for this server, even if it is down: this user can open its socket or
 	// its data, or has named its directories.
-	Expected bool
-	Catalog  string // the file that extends the image catalog, or empty
+	Expected   bool
+	Catalog    string // the file that extends the image catalog, or empty
+	NamePrefix string // of its network namespaces and links
 	// LinkOf returns the network namespace and the link that an interface has if its guest runs on this machine.
 	LinkOf func(vpc, eni string) (namespace, link string)
 }

@@ -5,6 +5,8 @@ import (
 	"fmt"
 	"io"
 	"reflect"
+	"regexp"
+	"runtime"
 	"slices"
 	"strings"
 	"time"
@@ -161,14 +163,21 @@ func CommandLine(cmd *cobra.Command, words ...string) string {
 		}
 	}
 
-	quoted := make([]string, len(words))
-	for n, word := range words {
-		quoted[n] = word
-		if word == "" || strings.Trim(word, shellSafe) != "" {
-			quoted[n] = "'" + strings.ReplaceAll(word, "'", `'\''`) + "'"
-		}
-	}
-	return strings.Join(quoted, " ")
+	return strings.Join(Map(words, func(word string) string { return quote(word, runtime.GOOS) }), " ")
 }
+
+// quote protects a word from a system's shell. On Windows, double quotes suit cmd, PowerShell and ssh's ProxyCommand. A backslash
+// escapes there only before a double quote.
+func quote(word, system string) string {
+	switch {
+	case word != "" && strings.Trim(word, shellSafe) == "":
+		return word
+	case system == "windows":
+		return `"` + beforeQuote.ReplaceAllString(strings.ReplaceAll(word, `"`, `""`), "$1$1$2") + `"`
+	}
+	return "'" + strings.ReplaceAll(word, "'", `'\''`) + "'"
+}
+
+var beforeQuote = regexp.MustCompile(`(\\+)("|$)`)
 
 const shellSafe = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789-_./:@,+"

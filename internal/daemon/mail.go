@@ -11,19 +11,6 @@ import (
 	"github.com/micacloud/mica/internal/client/operator"
 )
 
-// PathTestMail is not forwarded to the leader, because each server has its own --smtp.
-const PathTestMail = "/v1/mail/test"
-
-// TestMailRequest is the body of a POST to PathTestMail.
-type TestMailRequest struct {
-	To string `json:"to"`
-}
-
-// TestMailResult is the answer when the mail server has accepted the mail.
-type TestMailResult struct {
-	Server string `json:"server"` // host and port of the mail server
-}
-
 // newMailer returns nil without a mail server.
 func (c *Config) newMailer() (*eventbus.Mailer, error) {
 	server, err := SecretText("smtp", c.SMTP)
@@ -39,7 +26,7 @@ func (c *Config) newMailer() (*eventbus.Mailer, error) {
 
 // sendTestMail sends one mail in the way that topics do, and answers with the outcome.
 func (s *serverProcess) sendTestMail(w http.ResponseWriter, r *http.Request) {
-	var in TestMailRequest
+	var in operator.TestMailRequest
 	if err := json.NewDecoder(r.Body).Decode(&in); err != nil {
 		operator.Refuse(w, http.StatusBadRequest, err)
 		return
@@ -55,5 +42,5 @@ func (s *serverProcess) sendTestMail(w http.ResponseWriter, r *http.Request) {
 		operator.Refuse(w, http.StatusBadGateway, err)
 		return
 	}
-	_ = json.NewEncoder(w).Encode(TestMailResult{s.cfg.mailer.Server()})
+	_ = json.NewEncoder(w).Encode(operator.TestMailResult{Server: s.cfg.mailer.Server()})
 }

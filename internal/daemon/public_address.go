@@ -18,23 +18,12 @@ import (
 	"github.com/micacloud/mica/controlplane/adminapi"
 	"github.com/micacloud/mica/hostagent/network/dns"
 	"github.com/micacloud/mica/internal/base/atomicfile"
+	"github.com/micacloud/mica/internal/client/operator"
 )
-
-// PathConsoleAddress is where the operator's socket says at which address a browser finds the web console.
-const PathConsoleAddress = "/v1/console-address"
-
-// ConsoleAddress says how a browser on another machine reaches the web console.
-type ConsoleAddress struct {
-	URL string
-	// Loopback is the listening address if only this machine can reach the URL.
-	Loopback string
-	// CA is the file with Mica's CA if the URL has a certificate from that CA, which browsers do not know.
-	CA string
-}
 
 // serveRemoteAccess adds the operator's handlers for addresses and certificates, and puts the proxy's headers into effect.
 func (s *serverProcess) serveRemoteAccess() {
-	s.admin.HandleFunc("GET "+PathConsoleAddress, func(w http.ResponseWriter, _ *http.Request) { writeJSON(w, s.consoleAddress()) })
+	s.admin.HandleFunc("GET "+operator.PathConsoleAddress, func(w http.ResponseWriter, _ *http.Request) { writeJSON(w, s.consoleAddress()) })
 	s.admin.HandleFunc("GET "+PathCertificateChecks, func(w http.ResponseWriter, _ *http.Request) { writeJSON(w, s.certs.checks(time.Now())) })
 	currentAccess := adminapi.AccessHandler(s.bus, func(r *http.Request) adminapi.Access {
 		access := s.operator.Access
@@ -160,9 +149,9 @@ func (s *serverProcess) isProxied(address string) bool {
 	return address == s.cfg.PublicURL && (len(s.cfg.proxies) > 0 || s.cfg.Listen == "")
 }
 
-func (s *serverProcess) consoleAddress() ConsoleAddress {
+func (s *serverProcess) consoleAddress() operator.ConsoleAddress {
 	cfg := s.cfg
-	out := ConsoleAddress{URL: cmp.Or(cfg.PublicURL, s.apiURL())}
+	out := operator.ConsoleAddress{URL: cmp.Or(cfg.PublicURL, s.apiURL())}
 	if listen := cmp.Or(cfg.Listen, cfg.ListenHTTP); out.URL == "" && IsLoopback(listen) {
 		out.URL, out.Loopback = cfg.urlFor(cfg.localHost()), listen
 	} else if out.URL == "" {

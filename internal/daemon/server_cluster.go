@@ -238,8 +238,8 @@ func (s *serverProcess) leadership() <-chan struct{} {
 // answeredHere names what each server says for itself.
 func answeredHere(r *http.Request) bool {
 	return slices.Contains([]string{
-		"/healthz", "/v1/status", "/v1/access", adminapi.PathImageFile, adminapi.PathPackage, adminapi.PathBucketStore, PathLogin, PathTestMail,
-		PathJoining, PathConsoleAddress, PathCertificateChecks, PathNameChecks, PathRecover, PathReaddress,
+		"/healthz", "/v1/status", "/v1/access", adminapi.PathImageFile, adminapi.PathPackage, adminapi.PathBucketStore, PathLogin, operator.PathTestMail,
+		PathJoining, operator.PathConsoleAddress, PathCertificateChecks, PathNameChecks, PathRecover, PathReaddress,
 	}, r.URL.Path)
 }
 

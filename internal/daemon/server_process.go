@@ -34,6 +34,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/imagestore"
+	"github.com/micacloud/mica/internal/client/operator"
 	"github.com/micacloud/mica/internal/crypto/pki"
 	"github.com/micacloud/mica/internal/crypto/seal"
 	"github.com/micacloud/mica/internal/net/upload"
@@ -225,7 +226,7 @@ func (s *serverProcess) startLoops(ctx context.Context, parts *assembly.Server, 
 	s.mirror(c, "/v1/peer/log-events", &stores.logEvents.Mirror)
 	bg.wg.Go(func() { s.sweepRemovedAccounts(c, stores) })
 	s.admin.HandleFunc("GET /v1/events", func(w http.ResponseWriter, r *http.Request) { s.events(ctx, w, r) })
-	s.admin.HandleFunc("POST "+PathTestMail, s.sendTestMail)
+	s.admin.HandleFunc("POST "+operator.PathTestMail, s.sendTestMail)
 	bg.wg.Go(func() { s.sweepUploads(c) })
 	bg.wg.Go(func() { parts.AccessLogs.Run(c) })
 	s.leaderParts.Backups, s.leaderParts.Maintenance, s.leaderParts.Witness = s.operator.Backups, s.operator.Maintenance, cfg.Witness

@@ -11,8 +11,6 @@ import (
 	"os"
 	"path/filepath"
 	"time"
-
-	"golang.org/x/sys/unix"
 )
 
 // Admin is HTTP on a unix socket for the operator's tools on this machine. Other
@@ -100,28 +98,6 @@ type peerKey struct{}
 type peer struct {
 	uid uint32
 	err error
-}
-
-func peerOf(c net.Conn) peer {
-	u, ok := c.(*net.UnixConn)
-	if !ok {
-		return peer{err: errors.New("not a unix socket")}
-	}
-	raw, err := u.SyscallConn()
-	if err != nil {
-		return peer{err: err}
-	}
-	var p peer
-	err = raw.Control(func(fd uintptr) {
-		cred, err := unix.GetsockoptUcred(int(fd), unix.SOL_SOCKET, unix.SO_PEERCRED)
-		if err != nil {
-			p.err = err
-			return
-		}
-		p.uid = cred.Uid
-	})
-	p.err = errors.Join(p.err, err)
-	return p
 }
 
 func (a *Admin) serveHTTP(w http.ResponseWriter, r *http.Request) {

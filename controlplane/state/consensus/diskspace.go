@@ -2,8 +2,6 @@ package consensus
 
 import (
 	"time"
-
-	"golang.org/x/sys/unix"
 )
 
 const (
@@ -57,12 +55,4 @@ func (n *Node) makeRoom(keep uint64) error {
 	}
 	n.cfg.Logger.Warn("the Raft log's disk is almost full; deleted old entries, which shortens the audit trail")
 	return nil
-}
-
-func freeSpace(dir string) (int64, error) {
-	var s unix.Statfs_t
-	if err := unix.Statfs(dir, &s); err != nil {
-		return 0, err
-	}
-	return int64(s.Bavail) * s.Bsize, nil
 }

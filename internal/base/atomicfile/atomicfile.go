@@ -28,19 +28,12 @@ func write(path string, data []byte, mode os.FileMode, sync func(*os.File) error
 		return err
 	}
 	defer os.Remove(f.Name()) // gone already if all went well
-	_, err = f.Write(data)
-	err = errors.Join(err, f.Chmod(mode), sync(f), f.Close())
+	if err = Chmod(f, mode); err == nil {
+		_, err = f.Write(data)
+	}
+	err = errors.Join(err, sync(f), f.Close())
 	if err != nil {
 		return err
 	}
 	return os.Rename(f.Name(), path)
-}
-
-// SyncDir makes the names in a directory durable.
-func SyncDir(dir string) error {
-	d, err := os.Open(dir)
-	if err != nil {
-		return err
-	}
-	return errors.Join(d.Sync(), d.Close())
 }

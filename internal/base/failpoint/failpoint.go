@@ -5,7 +5,6 @@ package failpoint
 import (
 	"os"
 	"strings"
-	"syscall"
 )
 
 // point and armed are of MICA_FAILPOINT=NAME@FILE: the point counts once FILE is there,
@@ -24,6 +23,8 @@ func Hit(name string) {
 	if point == "" {
 		_ = os.Remove(armed) // the process that is started next goes past it
 	}
-	_ = syscall.Kill(os.Getpid(), syscall.SIGKILL)
+	if self, err := os.FindProcess(os.Getpid()); err == nil {
+		_ = self.Kill()
+	}
 	select {} // the signal is on its way: nothing more is done here
 }

@@ -7,7 +7,6 @@ package filelock
 import (
 	"errors"
 	"os"
-	"syscall"
 )
 
 // Create is the open flag for a lock file that may not exist yet. Only its owner can open the new file.
@@ -21,14 +20,14 @@ type Lock struct{ *os.File }
 
 // Try opens a path with a flag of os.OpenFile, and locks it. The error wraps ErrLocked if the lock is taken.
 func Try(path string, flag int) (*Lock, error) {
-	return open(path, flag, syscall.LOCK_EX|syscall.LOCK_NB)
+	return open(path, flag, exclusive|nonblocking)
 }
 
 // Wait is like Try, but waits until the lock is free.
-func Wait(path string, flag int) (*Lock, error) { return open(path, flag, syscall.LOCK_EX) }
+func Wait(path string, flag int) (*Lock, error) { return open(path, flag, exclusive) }
 
 // Share is like Wait, but excludes only Try and Wait.
-func Share(path string, flag int) (*Lock, error) { return open(path, flag, syscall.LOCK_SH) }
+func Share(path string, flag int) (*Lock, error) { return open(path, flag, shared) }
 
 func open(path string, flag, how int) (*Lock, error) {
 	f, err := os.OpenFile(path, flag, 0o600)
@@ -42,15 +41,4 @@ func open(path string, flag, how int) (*Lock, error) {
 }
 
 // Close releases the lock and closes the file. The lock is free when Close returns.
-func (l *Lock) Close() error { return errors.Join(flock(l.File, syscall.LOCK_UN), l.File.Close()) }
-
-func flock(f *os.File, how int) error {
-	err := syscall.Flock(int(f.Fd()), how)
-	if err == nil {
-		return nil
-	}
-	if errors.Is(err, syscall.EWOULDBLOCK) {
-		err = ErrLocked
-	}
-	return &os.PathError{Op: "flock", Path: f.Name(), Err: err}
-}
+func (l *Lock) Close() error { return errors.Join(flock(l.File, unlock), l.File.Close()) }

@@ -8,15 +8,14 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/micacloud/mica/internal/aws/apierr"
-
 	"github.com/spf13/cobra"
 
 	"github.com/micacloud/mica/controlplane/adminapi"
 	"github.com/micacloud/mica/controlplane/tenancy/classes"
 	"github.com/micacloud/mica/controlplane/tenancy/classes/roster"
+	"github.com/micacloud/mica/internal/aws/apierr"
 	"github.com/micacloud/mica/internal/cli"
-	"github.com/micacloud/mica/internal/daemon"
+	"github.com/micacloud/mica/internal/client/operator"
 )
 
 const (
@@ -133,7 +132,7 @@ func printRosterPreview(w io.Writer, r adminapi.RosterResult) {
 
 // consoleForStudents returns the console's URL, and warns if other machines cannot reach it.
 func consoleForStudents(cmd *cobra.Command) (string, error) {
-	address, err := cli.Get[daemon.ConsoleAddress](cmd, daemon.PathConsoleAddress)
+	address, err := cli.Get[operator.ConsoleAddress](cmd, operator.PathConsoleAddress)
 	if apierr.Is(err, "Forbidden") { // a teacher; the server then uses its own address
 		return "", nil
 	}

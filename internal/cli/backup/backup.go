@@ -31,7 +31,7 @@ func Command() *cobra.Command {
 	}
 	return cli.Group(c, backupOnCommand(), backupOffCommand(), backupNowCommand(), backupListCommand(), backupShowCommand(),
 		backupKeyCommand(), backupVerifyCommand(), backupCopyCommand(),
-		backupRestoreCommand(), backupProgressCommand(), restoreOneCommand("instance"), restoreOneCommand("volume"),
+		backupProgressCommand(), restoreOneCommand("instance"), restoreOneCommand("volume"),
 		restoreOneCommand("file system"),
 		restoreBucketCommand(), filesCommand())
 }

@@ -25,7 +25,7 @@ var Names = cli.NamesAt(path, func(b adminapi.BucketView) string { return b.Name
 // Command returns `mica bucket`.
 func Command() *cobra.Command {
 	return cli.Group(&cobra.Command{Use: "bucket", Short: "List, check, move and export the S3 buckets of all accounts"},
-		listCommand(), showCommand(), scrubCommand(), moveCommand(), waitCommand(), cancelCommand(), exportCommand(), rollBackCommand())
+		listCommand(), showCommand(), scrubCommand(), moveCommand(), waitCommand(), cancelCommand())
 }
 
 func listCommand() *cobra.Command {

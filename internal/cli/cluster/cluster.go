@@ -29,8 +29,7 @@ func Commands() []*cobra.Command {
 func clusterCommand() *cobra.Command {
 	return cli.Group(&cobra.Command{Use: "cluster", Short: "Manage the cluster's servers, membership and keys"},
 		clusterStatusCommand(), clusterMembersCommand(), clusterRemoveCommand(), forgetKeyCommand(), authorityCommand(),
-		clusterBackupCommand(), clusterRestoreCommand(), clusterRecoverCommand(), sealKeysCommand(), beginAnewCommand(),
-		upgradeCommand(), host.JobCommand(), addressCommand(), readdressCommand())
+		sealKeysCommand(), upgradeCommand(), host.JobCommand(), addressCommand())
 }
 
 func clusterStatusCommand() *cobra.Command {

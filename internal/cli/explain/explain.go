@@ -15,7 +15,7 @@ import (
 	"github.com/micacloud/mica/controlplane/adminapi"
 	"github.com/micacloud/mica/controlplane/services/iam"
 	"github.com/micacloud/mica/controlplane/state/model"
-	"github.com/micacloud/mica/hostagent/agent"
+	"github.com/micacloud/mica/hostagent/hypervisor"
 	"github.com/micacloud/mica/internal/cli"
 	"github.com/micacloud/mica/internal/cli/host"
 )
@@ -129,6 +129,19 @@ func printBoot(w io.Writer, b *model.Boot) {
 	}
 }
 
+// onHostReport is what the command reads of agent.OnHost. That type needs Linux.
+type onHostReport struct {
+	Host, Dir string
+	Guest     []hypervisor.Guest
+	Domain    hypervisor.Description
+	Network   []struct {
+		Kind, Name, Command string
+		Present             bool
+	}
+	Leases, Problems []string
+	Steps            []string `json:"next_steps"`
+}
+
 func printOnHost(w io.Writer, e *adminapi.Explanation) {
 	if e.OnHostErr != "" {
 		fmt.Fprintf(w, "\nOn the host: unknown: %s\n", e.OnHostErr)
@@ -136,7 +149,7 @@ func printOnHost(w io.Writer, e *adminapi.Explanation) {
 	if e.OnHost == nil {
 		return
 	}
-	var h agent.OnHost
+	var h onHostReport
 	if err := json.Unmarshal(e.OnHost, &h); err != nil {
 		fmt.Fprintf(w, "\nOn the host: cannot parse the agent's response: %v\n", err)
 		return

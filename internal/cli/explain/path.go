@@ -17,15 +17,13 @@ import (
 	"github.com/micacloud/mica/controlplane/adminapi"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/internal/cli"
-	"github.com/micacloud/mica/internal/cli/local"
-	"github.com/micacloud/mica/internal/daemon"
 	"github.com/micacloud/mica/netplane/plan"
 )
 
 func explainPathCommand() *cobra.Command {
 	var protocol, port string
 	var live, ipv6 bool
-	c := local.OnConfig(&cobra.Command{
+	c := &cobra.Command{
 		Use: "path FROM TO", Short: "Trace a network path and show the rule that decides each hop",
 		Args: cobra.ExactArgs(2),
 		Long: "Show whether FROM can reach TO according to the VPC configuration (the model). FROM and TO are instances (by\n" +
@@ -38,7 +36,8 @@ func explainPathCommand() *cobra.Command {
 		Example: "  mica explain path web db --port 5432\n" +
 			"  mica explain path web db --port 5432 --ipv6\n" +
 			"  mica explain path web 203.0.113.10 --protocol icmp --live",
-	}, func(cmd *cobra.Command, cfg *daemon.Config, args []string) error {
+	}
+	c.RunE = func(cmd *cobra.Command, args []string) error {
 		query := url.Values{"from": {args[0]}, "to": {args[1]}, "protocol": {protocol}, "port": {port},
 			"ipv6": {strconv.FormatBool(ipv6)}}
 		method := cli.Either(live, http.MethodPost, http.MethodGet)
@@ -46,9 +45,14 @@ func explainPathCommand() *cobra.Command {
 		if err != nil {
 			return err
 		}
-		printPath(cmd.OutOrStdout(), &p, cfg.NamePrefix)
-		return printLive(cmd.OutOrStdout(), &p, cfg.NamePrefix)
-	})
+
+		prefix := "mica" // the default, because only a server knows its setting
+		if here, err := cli.FindServer(cmd); err == nil {
+			prefix = here.NamePrefix
+		}
+		printPath(cmd.OutOrStdout(), &p, prefix)
+		return printLive(cmd.OutOrStdout(), &p, prefix)
+	}
 	c.Flags().StringVar(&protocol, "protocol", "tcp", "`protocol` to trace: tcp, udp or icmp")
 	c.Flags().BoolVar(&ipv6, "ipv6", false, "trace the IPv6 path (the default if TO is an IPv6 address)")
 	c.Flags().BoolVar(&live, "live", false, "also send a real packet and show how the kernel handles it")

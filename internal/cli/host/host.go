@@ -44,7 +44,7 @@ func hostCommand() *cobra.Command {
 		changeHost("cordon", "Stop placing new instances on a host"),
 		changeHost("uncordon", "Allow new instances on a host again"),
 		deviceCommand(), cpuModelCommand(), drainCommand(), maintainCommand(), setHostCommand(), retireHostCommand(), removeHostCommand(),
-		restoreHostCommand(), failoverCommand(), followCommand())
+		restoreHostCommand(), failoverCommand())
 }
 
 func hostPath(segments ...string) string { return cli.Path("/v1/hosts", segments...) }

@@ -15,9 +15,7 @@ import (
 	"github.com/micacloud/mica/controlplane/adminapi"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/internal/cli"
-	"github.com/micacloud/mica/internal/cli/local"
 	"github.com/micacloud/mica/internal/client/operator"
-	"github.com/micacloud/mica/internal/daemon"
 )
 
 // InstanceCommand returns `mica instance`, with the operator's subcommands and the users' verbs.
@@ -226,16 +224,4 @@ func listStrays(cmd *cobra.Command) error {
 func PrintStray(w io.Writer, s *adminapi.StrayView) {
 	fmt.Fprintf(w, "unknown guest %s %q at %s is on %s (%s); run mica instance adopt %s or mica instance end %s\n",
 		s.Instance, s.Name, strings.TrimSpace(s.PrivateIP+" "+s.PublicIP), s.Host, s.Phase, s.Instance, s.Instance)
-}
-
-func followCommand() *cobra.Command {
-	return local.OnConfig(&cobra.Command{
-		Use: "follow", Short: "Let this host accept a server whose state is older than the host's", Args: cobra.NoArgs,
-		Long: "A host normally rejects a server whose state is older than what the host has already received, because that\n" +
-			"usually means that the server lost its log. This command makes the host accept the next server that responds.\n" +
-			"The host's guests keep running, even if that server has no record of them.",
-	}, func(cmd *cobra.Command, cfg *daemon.Config, _ []string) error {
-		err := daemon.FollowNextServer(cfg)
-		return cli.Report(cmd, err, "this host will accept the next server that responds, even if its state is older\n")
-	})
 }

@@ -23,6 +23,7 @@ import (
 
 	"github.com/micacloud/mica/controlplane/adminapi"
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/internal/cli"
 	"github.com/micacloud/mica/internal/cli/local"
 	"github.com/micacloud/mica/internal/daemon"
 	"github.com/micacloud/mica/internal/test/require"
@@ -308,4 +309,6 @@ func TestImportSaysThatItIsPublic(t *testing.T) {
 	}
 }
 
-func root() *cobra.Command { return local.Root(Command()) }
+func root() *cobra.Command {
+	return local.Attach(cli.Group(&cobra.Command{Use: "mica", SilenceUsage: true, SilenceErrors: true}, cli.Group(Command(), LocalCommands()...)))
+}

@@ -55,6 +55,7 @@ func TestUserDataFromWindows(t *testing.T) {
 	for in, want := range map[string]string{
 		"\ufeff#cloud-config\r\na: b\r\n": "#cloud-config\na: b\n",
 		"#!/bin/sh\necho '\r\n'":          "#!/bin/sh\necho '\r\n'",
+		"\xff\xfe#\x00!\x00\r\x00\n\x00":  "#!\n",
 		"\x1f\x8b\r\n":                    "\x1f\x8b\r\n",
 	} {
 		if got := string(normalizeUserData([]byte(in))); got != want {

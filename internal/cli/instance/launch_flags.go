@@ -19,6 +19,7 @@ import (
 	"github.com/micacloud/mica/internal/base/units"
 	"github.com/micacloud/mica/internal/cli"
 	"github.com/micacloud/mica/internal/client/recipe"
+	"github.com/micacloud/mica/internal/crypto/pasted"
 	"github.com/micacloud/mica/internal/guest/requirements"
 )
 
@@ -130,8 +131,11 @@ func parsePorts(list string) (ports []recipe.Ports, err error) {
 func allowsSSH(p recipe.Ports) bool { return p.Protocol == "tcp" && p.From <= 22 && 22 <= p.To }
 
 // normalizeUserData removes the BOM and the CRLF line ends of a script or cloud-config, which would not run with them.
-// Other formats, such as gzip, are not changed.
+// It converts such a file from UTF-16, which Windows PowerShell writes. Other formats, such as gzip, are not changed.
 func normalizeUserData(data []byte) []byte {
+	if bytes.HasPrefix(data, []byte("\xff\xfe#\x00")) {
+		return []byte(pasted.Text(data))
+	}
 	if text := bytes.TrimPrefix(data, []byte("\ufeff")); bytes.HasPrefix(text, []byte("#")) {
 		if first, _, _ := bytes.Cut(text, []byte("\n")); bytes.HasSuffix(first, []byte("\r")) {
 			return bytes.ReplaceAll(text, []byte("\r\n"), []byte("\n"))

@@ -99,7 +99,7 @@ func (t *sshTarget) command(o sshOptions, knownHosts string) []string {
 	argv := []string{
 		"ssh", "-l", cmp.Or(o.user, t.user, "debian"), "-o", "HostKeyAlias=" + t.id, "-o", "CheckHostIP=no", "-o",
 		"HashKnownHosts=no",
-		"-o", "UserKnownHostsFile=\"" + knownHosts + "\"", "-o", "StrictHostKeyChecking=accept-new",
+		"-o", "UserKnownHostsFile=\"" + filepath.ToSlash(knownHosts) + "\"", "-o", "StrictHostKeyChecking=accept-new",
 	}
 	if identity := cmp.Or(o.identity, identityFor(t.keyName)); identity != "" {
 		argv = append(argv, "-i", identity)

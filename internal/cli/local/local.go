@@ -14,16 +14,11 @@ import (
 	"github.com/micacloud/mica/netplane/plan"
 )
 
-// Root returns the command mica, with the flags that say where this machine's server is. It also lets all commands find
-// that server.
-func Root(commands ...*cobra.Command) *cobra.Command {
+// Attach gives the command mica the flags that say where this machine's server is, and lets all commands find that server.
+func Attach(root *cobra.Command) *cobra.Command {
 	cli.FindServer = findServer
-	c := &cobra.Command{
-		Use: "mica", Short: "A private cloud with the EC2 API, for your own Linux hosts",
-		Version: cli.Version, SilenceUsage: true, SilenceErrors: true,
-	}
-	daemon.GlobalFlags(c.PersistentFlags())
-	return cli.Group(c, commands...)
+	daemon.GlobalFlags(root.PersistentFlags())
+	return root
 }
 
 func findServer(cmd *cobra.Command) (*cli.Server, error) {
@@ -35,7 +30,7 @@ func findServer(cmd *cobra.Command) (*cli.Server, error) {
 	linkOf := func(vpc, eni string) (string, string) {
 		return plan.NamespaceName(cfg.NamePrefix, vpc), plan.TapName(cfg.NamePrefix, eni)
 	}
-	return &cli.Server{Client: socket, Expected: cfg.ExpectsServer(cmd.Flags()), Catalog: cfg.Catalog, LinkOf: linkOf}, nil
+	return &cli.Server{Client: socket, Expected: cfg.ExpectsServer(cmd.Flags()), Catalog: cfg.Catalog, NamePrefix: cfg.NamePrefix, LinkOf: linkOf}, nil
 }
 
 // OnConfig makes a command run with the settings from its flags, the environment and the files.

@@ -22,7 +22,7 @@ import (
 func Commands() []*cobra.Command {
 	return []*cobra.Command{
 		initCommand(), upCommand(), downCommand(), serverCommand(), agentCommand(), guardianCommand(), blocksCommand(), nfsCommand(), upkeepCommand(),
-		objectsCommand(), mailCommand(),
+		objectsCommand(),
 	}
 }
 
@@ -172,18 +172,4 @@ func restartIfAsked(ctx context.Context, program string, err error) error {
 	// The program's file may have been moved or deleted since the start.
 	return fmt.Errorf("restart %s: %w",
 		program, errors.Join(err, syscall.Exec("/proc/self/exe", os.Args, os.Environ())))
-}
-
-func mailCommand() *cobra.Command {
-	test := &cobra.Command{
-		Use: "test ADDRESS", Short: "Send a test email from the running server and report any error",
-		Args:    cobra.ExactArgs(1),
-		Example: "  mica mail test amy@example.org",
-		RunE: func(cmd *cobra.Command, args []string) error {
-			result, err := cli.Post[daemon.TestMailResult](cmd, daemon.PathTestMail,
-				daemon.TestMailRequest{To: args[0]})
-			return cli.Report(cmd, err, "%s accepted the email for %s\n", result.Server, args[0])
-		},
-	}
-	return cli.Group(&cobra.Command{Use: "mail", Short: "Test the mail server that alarms and topics use"}, test)
 }

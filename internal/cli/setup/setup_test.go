@@ -12,6 +12,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/micacloud/mica/internal/cli"
 	"github.com/micacloud/mica/internal/cli/local"
 	"github.com/micacloud/mica/internal/crypto/pki"
 	"github.com/micacloud/mica/internal/daemon"
@@ -45,7 +46,7 @@ func (h *initHost) read(name string) string {
 
 func (h *initHost) init(answers string, flags ...string) (string, error) {
 	var out bytes.Buffer
-	c := local.Root(initCommand())
+	c := local.Attach(cli.Group(&cobra.Command{Use: "mica", SilenceUsage: true, SilenceErrors: true}, initCommand()))
 	c.SetIn(strings.NewReader(strings.ReplaceAll(answers, "DIR", h.dir)))
 	c.SetOut(&out)
 	c.SetArgs(append([]string{"init", "--config", h.config}, flags...))

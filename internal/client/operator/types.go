@@ -106,3 +106,28 @@ func HostKeysOn(console []byte) (keys []string) {
 	}
 	return keys
 }
+
+// PathConsoleAddress is where the operator's socket says at which address a browser finds the web console.
+const PathConsoleAddress = "/v1/console-address"
+
+// ConsoleAddress says how a browser on another machine reaches the web console.
+type ConsoleAddress struct {
+	URL string
+	// Loopback is the listening address if only this machine can reach the URL.
+	Loopback string
+	// CA is the file with Mica's CA if the URL has a certificate from that CA, which browsers do not know.
+	CA string
+}
+
+// PathTestMail is not forwarded to the leader, because each server has its own --smtp.
+const PathTestMail = "/v1/mail/test"
+
+// TestMailRequest is the body of a POST to PathTestMail.
+type TestMailRequest struct {
+	To string `json:"to"`
+}
+
+// TestMailResult is the answer when the mail server has accepted the mail.
+type TestMailResult struct {
+	Server string `json:"server"` // host and port of the mail server
+}

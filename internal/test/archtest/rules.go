@@ -25,13 +25,6 @@ type Rule struct {
 
 const layers = "the control plane's layers are state, monitor, compute, api and services, and each imports only the earlier ones"
 
-// linuxCommands are the packages of commands that need a server or a host on the same machine.
-var linuxCommands = []string{
-	"internal/cli/account", "internal/cli/backup", "internal/cli/bucket", "internal/cli/cluster", "internal/cli/cost", "internal/cli/doctor",
-	"internal/cli/explain", "internal/cli/host", "internal/cli/image", "internal/cli/lab", "internal/cli/local",
-	"internal/cli/machine", "internal/cli/network", "internal/cli/setup",
-}
-
 // typeGenerator is a tool, and reads the types of all that the console receives as JSON.
 const typeGenerator = "controlplane/console/generate"
 
@@ -80,13 +73,10 @@ var Rules = []Rule{
 		Reason: "the network plan is a pure function of the desired state"},
 	{From: []string{"..."}, Except: []string{"cmd/mica", "internal/cli/...", typeGenerator}, Deny: []string{"internal/daemon"},
 		Reason: "the daemon connects all subsystems, so a subsystem that imported it would depend on all the others"},
-	{From: []string{"internal/cli/...", "internal/client/..."}, Except: linuxCommands, Portable: true,
-		Deny: []string{
-			"internal/daemon", "internal/child/...", "controlplane/adminapi/...", "controlplane/cluster/...",
-			"hostagent/...", "netplane/...", "imagestore/...", "golang.org/x/sys/unix", "github.com/vishvananda/...",
-			"github.com/digitalocean/go-libvirt/...", "libvirt.org/...",
-		},
-		Reason: "users' commands must compile on a laptop without Linux; they find a server through cli.FindServer"},
+	{From: []string{"cmd/mica"}, Portable: true,
+		Deny:   []string{"internal/daemon", "hostagent/...", "netplane/...", "imagestore/...", "golang.org/x/sys/unix"},
+		Allow:  []string{"hostagent/hypervisor", "netplane/plan"},
+		Reason: "the client must compile on a laptop without Linux; its commands find a server through cli.FindServer"},
 	{From: []string{"internal/daemon"}, Deny: []string{"github.com/spf13/cobra", "github.com/jedib0t/go-pretty/..."},
 		Reason: "commands and their output belong in internal/cli"},
 	{From: []string{"deploy/lab"}, Deny: []string{"controlplane/...", "hostagent/...", "netplane/...", "imagestore/...", "proto/..."},

@@ -28,6 +28,7 @@ const (
 	GroupScaling   Group = "scaling"
 	GroupStorage   Group = "storage"
 	GroupUpgrade   Group = "upgrade"
+	GroupWindows   Group = "windows"
 )
 
 // InGroup reports whether this run includes the group. A test that runs in both `make test` and a group can use it to

@@ -110,6 +110,11 @@ var groups = []group{
 		name: testkit.GroupUpgrade, about: "upgrades from every released schema, and the largest requests on three servers",
 		typical: 4 * time.Minute,
 	},
+	{
+		name: testkit.GroupWindows, about: "the Windows client under Wine",
+		typical: 6 * time.Minute, // most of it is the cross-compilation
+		prepare: []string{install + "long-windows"},
+	},
 }
 
 // slowTests has the estimates of tests that take much more or less time than is typical of their group, on two cores without KVM.

@@ -33,7 +33,7 @@ func imageExportCommand() *cobra.Command {
 		Use: "export IMAGE FILE", Short: "Download an AMI's disk to a local file through the API",
 		Args: cobra.ExactArgs(2),
 		Long: "Download an AMI's disk with the EBS direct APIs. The command uses an account's access key, so it works from\n" +
-			"any machine. The file extension selects the format: .qcow2, .raw, .img, .vmdk, .vhd or .ova. All formats\n" +
+			"another machine. The file extension selects the format: .qcow2, .raw, .img, .vmdk, .vhd or .ova. All formats\n" +
 			"except raw require qemu-img on this machine.",
 		Example: "  mica image export web web.qcow2",
 	}, func(cmd *cobra.Command, api *cli.API, args []string) error {

@@ -16,6 +16,9 @@ import (
 	"github.com/micacloud/mica/internal/daemon"
 )
 
+// LocalCommands returns the subcommands of `mica bucket` that work on this machine's files.
+func LocalCommands() []*cobra.Command { return []*cobra.Command{exportCommand(), rollBackCommand()} }
+
 func exportCommand() *cobra.Command {
 	c := &cobra.Command{
 		Use: "export BUCKET FOLDER", Short: "Write a bucket's objects into a folder, while the server is stopped", Args: cobra.ExactArgs(2),

@@ -19,6 +19,11 @@ import (
 	"github.com/micacloud/mica/internal/daemon"
 )
 
+// LocalCommands returns the subcommands of `mica cluster` that need this machine's settings.
+func LocalCommands() []*cobra.Command {
+	return []*cobra.Command{clusterBackupCommand(), clusterRestoreCommand(), clusterRecoverCommand(), beginAnewCommand(), readdressCommand()}
+}
+
 func clusterBackupCommand() *cobra.Command {
 	return local.OnConfig(&cobra.Command{
 		Use: "backup FILE|FOLDER", Short: "Save the cluster's state to a file", Args: cobra.ExactArgs(1),

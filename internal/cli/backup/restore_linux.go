@@ -8,7 +8,6 @@ import (
 	"maps"
 	"slices"
 	"strings"
-	"time"
 
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
@@ -17,7 +16,6 @@ import (
 	"github.com/micacloud/mica/controlplane/cluster"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/hostagent/storage/snapshot"
-	"github.com/micacloud/mica/internal/aws/ids"
 	"github.com/micacloud/mica/internal/cli"
 	"github.com/micacloud/mica/internal/cli/local"
 	"github.com/micacloud/mica/internal/crypto/backupkey"
@@ -36,7 +34,8 @@ type cloudRestore struct {
 	infos map[string]cluster.BackupInfo // by the name of the state
 }
 
-func backupRestoreCommand() *cobra.Command {
+// RestoreCommand returns `mica backup restore`.
+func RestoreCommand() *cobra.Command {
 	r := &cloudRestore{infos: map[string]cluster.BackupInfo{}}
 	c := &cobra.Command{
 		Use: "restore PLACE", Short: "Restore the whole cloud on a new machine", Args: cobra.ExactArgs(1),
@@ -75,25 +74,6 @@ func backupRestoreCommand() *cobra.Command {
 	c.MarkFlagsMutuallyExclusive("keep-hosts", "trial")
 	c.MarkFlagsMutuallyExclusive("keep-hosts", "stopped")
 	return c
-}
-
-// parseBackupTime reads a time as people type it. It is UTC unless it says otherwise, and stands for its last moment:
-// a date includes that whole day.
-func parseBackupTime(typed string) (time.Time, error) {
-	text := strings.ToUpper(strings.Replace(strings.TrimSpace(typed), " ", "T", 1))
-	if text == "" {
-		return time.Time{}, nil
-	}
-	for layout, span := range map[string]time.Duration{
-		time.RFC3339: time.Second, "2006-01-02T15:04:05": time.Second, "2006-01-02T15:04Z07:00": time.Minute,
-		"2006-01-02T15:04": time.Minute, time.DateOnly: 24 * time.Hour,
-	} {
-		if t, err := time.Parse(layout, text); err == nil {
-			return t.Truncate(time.Second).Add(span - 1), nil
-		}
-	}
-	return time.Time{}, fmt.Errorf("invalid --at %q: expected a time such as 2026-03-01, "+
-		"2026-03-01T12:00 or 2026-03-01T12:00:00+01:00", typed)
 }
 
 func (r *cloudRestore) source(place string) (*backup.Source, error) {
@@ -267,59 +247,6 @@ func (r *cloudRestore) prepare(plan *backup.RestorePlan) error {
 	return local.NameMissingKeys(r.cmd, r.cfg, plan.DB().Stale())
 }
 
-func backupProgressCommand() *cobra.Command {
-	var wait bool
-	c := &cobra.Command{
-		Use: "progress", Short: "Show the progress of a restore", Args: cobra.NoArgs,
-		Long: "Show the progress of a restore. The command fails if the restore is still running or if anything could not be\n" +
-			"restored.",
-		RunE: func(cmd *cobra.Command, _ []string) error { return followRestore(cmd, wait) },
-	}
-	c.Flags().BoolVar(&wait, "wait", false, "wait until the restore finishes")
-	return c
-}
-
-// followRestore prints the progress whenever it changes, and returns an error unless everything is back.
-func followRestore(cmd *cobra.Command, wait bool) error {
-	show := cli.Changes(cmd.OutOrStdout())
-	return cli.Watch(cmd, "/v1/backups/progress", func(p backup.Progress) (bool, error) {
-		switch show(describeProgress(p)); {
-		case p.Done && len(p.Missing) > 0:
-			return true, fmt.Errorf("%s could not be restored:%s",
-				cli.Counted(len(p.Missing), "item"), indented(p.Missing))
-		case !p.Done && !wait:
-			return false, errors.New("the restore has not finished")
-		}
-		return p.Done, nil
-	})
-}
-
-func describeProgress(p backup.Progress) string {
-	switch {
-	case p.Done && p.From == "":
-		return "No restore is running."
-	case p.Done:
-		done := fmt.Sprintf("Restored %s from %s. Missing: %d.",
-			withBuckets(p.Buckets, cli.Counted(p.Volumes, "volume"), cli.Counted(p.Instances, "instance"),
-				cli.Counted(p.Images, "image")), p.From, len(p.Missing))
-		return strings.Join(append([]string{done}, p.Notes...), "\n  ")
-	}
-	text := fmt.Sprintf("Still to restore: %s.",
-		withBuckets(p.BucketsLeft, cli.Counted(p.VolumesLeft, "volume"), cli.Counted(p.InstancesLeft, "instance"),
-			cli.Counted(p.ImagesLeft, "image")))
-	if p.BucketsLeft+p.VolumesLeft+p.InstancesLeft+p.ImagesLeft == 0 {
-		text = "The restore needs its hosts."
-	}
-	const shown = 10
-	if len(p.Waiting) > shown {
-		p.Waiting = append(slices.Clone(p.Waiting[:shown]), fmt.Sprintf("and %d more", len(p.Waiting)-shown))
-	}
-	if len(p.Waiting) > 0 {
-		text += " Waiting:" + indented(p.Waiting)
-	}
-	return text
-}
-
 // runRestored runs `mica up` on a prepared data directory until the restore has ended.
 func runRestored(cmd *cobra.Command) error {
 	cfg, err := daemon.Load(cmd.Flags()) // again, for the settings that the restore has written
@@ -343,88 +270,4 @@ func runRestored(cmd *cobra.Command) error {
 	}
 	cli.Printf(cmd, "Guests keep running. Start the cloud now: mica up --data-dir %s\n", cfg.DataDir)
 	return <-outcome
-}
-
-// restoreOneCommand returns `mica backup restore-instance`, `restore-volume` or `restore-file-system`.
-func restoreOneCommand(kind string) *cobra.Command {
-	var in backup.Request
-	var at string
-	prefix := map[string]string{"instance": "i-", "volume": "vol-", "file system": "fs-"}[kind]
-	name, exampleID := strings.ReplaceAll(kind, " ", "-"), prefix+"0123456789abcdef0"
-	first, keeper := "The instance must be stopped.", "a snapshot"
-	if prefix == "fs-" {
-		first, keeper = "Unmount it first.", "a new file system"
-	}
-	c := &cobra.Command{
-		Use:   "restore-" + name + " " + strings.ToUpper(name),
-		Short: "Restore one " + kind + " from a backup, as a copy or in place", Args: cobra.ExactArgs(1),
-		Long: "Create a copy of the " + kind + " in the same account from the newest intact backup. This works even if the\n" +
-			"original was deleted.\n\n" +
-			"With --in-place, the " + kind + " keeps its ID and its data is replaced. " + first + " The current\n" +
-			"data is first saved in " + keeper + ".",
-		Example: "  mica backup restore-" + name + " " + exampleID + "\n" +
-			"  mica backup restore-" + name + " " + exampleID + " --in-place --at 2026-03-01T12:00",
-		RunE: func(cmd *cobra.Command, args []string) (err error) {
-			if in.At, err = parseBackupTime(at); err != nil {
-				return err
-			}
-			in.ID = strings.TrimSpace(args[0])
-			if kind != "instance" {
-				if in.ID, err = volumeID(cmd, in.ID); err != nil {
-					return err
-				}
-			}
-			isName := kind == "instance" && in.ID != "" && !strings.HasPrefix(in.ID, "vol-")
-			switch {
-			case ids.Valid(ids.FileSystem, in.ID) && prefix != "fs-":
-				return fmt.Errorf("%s is a file system; use `mica backup restore-file-system`", in.ID)
-			case !strings.HasPrefix(in.ID, prefix) && !isName:
-				return fmt.Errorf("%q is not a valid %s ID, and no %[2]s has that name", in.ID, kind)
-			case in.Discard && !in.InPlace:
-				return errors.New("--discard requires --in-place")
-			case in.Zone != "" && in.InPlace:
-				return errors.New("--zone cannot be used with --in-place")
-			}
-			out, err := cli.Post[backup.Restored](cmd, "/v1/backups/restore", in)
-			return cli.Result(cmd, out, err, func() { printRestored(cmd, in, &out) })
-		},
-	}
-	f := c.Flags()
-	f.StringVar(&in.From, "from", "", "`backup` to restore from (default: the newest intact backup)")
-	f.StringVar(&at, "at", "",
-		"restore from the newest backup at or before this `time` in UTC, such as 2026-03-01T12:00")
-	f.BoolVar(&in.InPlace, "in-place", false, "replace the data of the existing "+kind)
-	f.BoolVar(&in.Discard, "discard", false, "with --in-place, do not save the current data in "+keeper)
-	f.BoolVar(&in.DryRun, "dry-run", false,
-		"check the backup and show what would be restored, without changing anything")
-	if kind != "instance" {
-		f.StringVar(&in.Zone, "zone", "", "availability `zone` of the copy (default: the zone of the original)")
-	}
-	return c
-}
-
-func printRestored(cmd *cobra.Command, in backup.Request, r *backup.Restored) {
-	out := cmd.OutOrStdout()
-	fmt.Fprintf(out, "From %s of %s:\n", r.Backup, cli.UTC(r.Made))
-	for _, v := range r.Volumes {
-		switch {
-		case in.DryRun:
-			fmt.Fprintf(out, "  %s would be restored from %s\n", v.Original, v.Snapshot)
-		case !in.InPlace:
-			fmt.Fprintf(out, "  %s is a copy of %s\n", v.Volume, v.Original)
-		case v.Replaced != "":
-			fmt.Fprintf(out, "  %s was restored; its previous data is in %s\n", v.Volume, v.Replaced)
-		default:
-			fmt.Fprintf(out, "  %s was restored\n", v.Volume)
-		}
-	}
-	cli.Lines(out, "Note: %s", r.Notes)
-	switch {
-	case in.DryRun:
-		fmt.Fprintln(out, "This was a dry run: nothing was changed.")
-	case r.Instance != "" && in.InPlace:
-		fmt.Fprintf(out, "%s can be started now.\n", r.Instance)
-	case r.Instance != "":
-		fmt.Fprintf(out, "%s is a copy of %s, and is starting.\n", r.Instance, in.ID)
-	}
 }

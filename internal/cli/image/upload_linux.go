@@ -48,7 +48,7 @@ func imageUploadCommand() *cobra.Command {
 	c := cli.OnAPI(&cobra.Command{
 		Use: "upload FILE", Short: "Upload a local disk image as an AMI through the API", Args: cobra.ExactArgs(1),
 		Long: "Validate a disk image as `mica image import` does, upload it with the EBS direct APIs, and register it as an\n" +
-			"AMI. The command uses an account's access key, so it works from any machine. It requires qemu-img on this\n" +
+			"AMI. The command uses an account's access key, so it works from another machine. It requires qemu-img on this\n" +
 			"machine.\n\n" +
 			"If the upload is interrupted, run the same command again to resume it.",
 		Example: "  mica image upload disk.vmdk --name web --profile research",

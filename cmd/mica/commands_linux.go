@@ -1,0 +1,38 @@
+package main
+
+import (
+	"slices"
+
+	"github.com/spf13/cobra"
+
+	"github.com/micacloud/mica/internal/cli"
+	"github.com/micacloud/mica/internal/cli/account"
+	"github.com/micacloud/mica/internal/cli/backup"
+	"github.com/micacloud/mica/internal/cli/bucket"
+	"github.com/micacloud/mica/internal/cli/cluster"
+	"github.com/micacloud/mica/internal/cli/doctor"
+	"github.com/micacloud/mica/internal/cli/host"
+	"github.com/micacloud/mica/internal/cli/image"
+	"github.com/micacloud/mica/internal/cli/instance"
+	"github.com/micacloud/mica/internal/cli/lab"
+	"github.com/micacloud/mica/internal/cli/local"
+	"github.com/micacloud/mica/internal/cli/machine"
+	"github.com/micacloud/mica/internal/cli/setup"
+	"github.com/micacloud/mica/internal/daemon"
+)
+
+var thisMachine = instance.Machine{StartCloud: setup.StartFirstCloud, GetImage: image.GetHere}
+
+// addLinuxCommands adds the server, the agent and the commands that need Linux. Each has an entry in restrictions.
+func addLinuxCommands(root *cobra.Command) {
+	daemon.Version = cli.Version
+	local.Attach(root)
+
+	root.AddCommand(slices.Concat(setup.Commands(), machine.Commands())...)
+	root.AddCommand(doctor.Command(), lab.Command(), account.ConsoleLoginCommand())
+	subcommand(root, "backup").AddCommand(backup.RestoreCommand())
+	subcommand(root, "bucket").AddCommand(bucket.LocalCommands()...)
+	subcommand(root, "cluster").AddCommand(cluster.LocalCommands()...)
+	subcommand(root, "host").AddCommand(host.FollowCommand())
+	subcommand(root, "image").AddCommand(image.LocalCommands()...)
+}

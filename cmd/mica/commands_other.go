@@ -1,0 +1,13 @@
+//go:build !linux
+
+package main
+
+import (
+	"github.com/spf13/cobra"
+
+	"github.com/micacloud/mica/internal/cli/instance"
+)
+
+var thisMachine instance.Machine
+
+func addLinuxCommands(root *cobra.Command) { addRefusals(root) }
