@@ -20,13 +20,19 @@ func Chmod(f *os.File, mode os.FileMode) error {
 	if err != nil {
 		return err
 	}
-	acl, _, err := private.DACL()
+
+	// The file's own handle lacks the right to change its ACL.
+	name, err := windows.UTF16PtrFromString(f.Name())
 	if err != nil {
 		return err
 	}
-
-	const withoutInherited = windows.DACL_SECURITY_INFORMATION | windows.PROTECTED_DACL_SECURITY_INFORMATION
-	return windows.SetNamedSecurityInfo(f.Name(), windows.SE_FILE_OBJECT, withoutInherited, nil, nil, acl, nil)
+	const share = windows.FILE_SHARE_READ | windows.FILE_SHARE_WRITE | windows.FILE_SHARE_DELETE
+	handle, err := windows.CreateFile(name, windows.READ_CONTROL|windows.WRITE_DAC, share, nil, windows.OPEN_EXISTING, 0, 0)
+	if err != nil {
+		return err
+	}
+	defer windows.CloseHandle(handle)
+	return windows.SetKernelObjectSecurity(handle, windows.DACL_SECURITY_INFORMATION, private)
 }
 
 // SyncDir does nothing, because Windows cannot sync a directory.

@@ -98,11 +98,11 @@ func TestWindowsClient(t *testing.T) {
 	countIn(t, amy, 1, base64.StdEncoding.EncodeToString([]byte("#!/bin/sh\necho hello\n")),
 		"DescribeInstanceAttribute", "InstanceId", web.ID, "Attribute", "userData")
 
-	// Wine maps an ACL to the file's mode.
+	// Wine maps an ACL to the file's mode, and gives the group what the user has.
 	for _, private := range []string{".ssh/id_ed25519", ".aws/mica/mica.json"} {
 		info, err := os.Stat(filepath.Join(windows.home, private))
 		require.NoError(t, err)
-		if info.Mode()&0o077 != 0 {
+		if info.Mode()&0o007 != 0 {
 			t.Errorf("other users can read %s: %v", private, info.Mode())
 		}
 	}
