@@ -1,6 +1,10 @@
 package cli
 
-import "testing"
+import (
+	"testing"
+
+	"github.com/micacloud/mica/controlplane/state/model"
+)
 
 func TestAWSEndpointsAreRecognized(t *testing.T) {
 	for host, want := range map[string]bool{
@@ -28,6 +32,16 @@ func TestQuote(t *testing.T) {
 	} {
 		if got := quote(c.word, c.system); got != c.want {
 			t.Errorf("%s on %s: got %s, want %s", c.word, c.system, got, c.want)
+		}
+	}
+}
+
+func TestACanceledJobHasNotFailed(t *testing.T) {
+	for _, c := range []struct{ state, reason, want string }{
+		{"failed", model.JobCanceled, "canceled"}, {"undoing", model.JobCanceled, "canceling"}, {"failed", "the host is full", "failed"},
+	} {
+		if got := JobState(c.state, c.reason); got != c.want {
+			t.Errorf("%+v: got %s", c, got)
 		}
 	}
 }

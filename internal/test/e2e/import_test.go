@@ -13,7 +13,6 @@ import (
 
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
 	"github.com/micacloud/mica/controlplane/api/wire/gen/iam"
-
 	"github.com/micacloud/mica/controlplane/api/wire/gen/jobs"
 	"github.com/micacloud/mica/internal/client"
 	"github.com/micacloud/mica/internal/test/guestimg"
@@ -142,6 +141,9 @@ func TestImportContinues(t *testing.T) {
 	canceled.Expect("Copying the disks")
 	m.CLI("job", "cancel", *harness.Must(t, m.API(), &jobs.ListJobsRequest{}).Jobs[0].JobId)
 	canceled.Expect("it was canceled")
+	if list := m.CLI("job", "list"); !strings.Contains(list, "│ canceled ") {
+		t.Errorf("the job's state is not canceled:\n%s", list)
+	}
 	testkit.Wait(t, patience, "the blocks to be removed", func() bool {
 		return len(kept) > 0 && !slices.ContainsFunc(snapshots(), func(name string) bool { return !slices.Contains(kept, name) })
 	})
