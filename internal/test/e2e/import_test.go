@@ -275,7 +275,8 @@ func TestImportChecksBeforeUploading(t *testing.T) {
 	m.imports(false, "container", "vzdump-lxc-101.tar.zst")
 	m.imports(false, "InsufficientInstanceCapacity", file, "--type", "custom.192cpu-1536gib")
 	m.imports(false, "floppy", file, "--volume-type", "floppy")
-	m.imports(false, `no --network names "vmbr0"`, file, "--network", "vmbr9=home")
+	subnet := *harness.Must(t, m.API(), new(gen.DescribeSubnetsRequest)).Subnets[0].SubnetId
+	m.imports(false, `no --network names "vmbr0"`, file, "--network", "vmbr9="+subnet)
 	m.imports(false, "has no LAN", file, "--network", "vmbr0=home")
 	m.imports(true, "dry run", file, "--dry-run")
 
