@@ -48,7 +48,8 @@ func TestConsoleEdits(t *testing.T) {
 
 	b.Click("Create snapshot")
 	b.Click("Restore as a new volume…")
-	b.Submit()
+	b.Sees("only to instances in its zone") // no instance is preselected for the copy of a root volume
+	b.Submit("Attach to", id)
 	b.Sees("/dev/sdf, 7 GiB")
 
 	// A form outlives its server.

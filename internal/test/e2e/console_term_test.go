@@ -231,11 +231,16 @@ func (s *schoolTerm) useUpBudget() {
 func (s *schoolTerm) exportUsage() {
 	s.Click("Export usage")
 	rows, total := s.table(termClass+"-usage.csv"), 0.0
+	listed := map[string]bool{}
 	for _, row := range rows[1:] {
 		cost, err := strconv.ParseFloat(row[slices.Index(rows[0], "cost")], 64)
-		if total += cost; err != nil || row[0] != termAccount {
+		if total += cost; err != nil || cost > 0 && row[0] != termAccount {
 			s.t.Errorf("the export has the row %q", row)
 		}
+		listed[row[slices.Index(rows[0], "email")]] = true
+	}
+	if len(listed) != len(s.students()) {
+		s.t.Errorf("the export names %d of %d students", len(listed), len(s.students()))
 	}
 	if spent := s.students()[0].Spent; total < 20 || math.Abs(total-spent) > 0.01 {
 		s.t.Errorf("the export adds up to %v, and the student has spent %v of 20: %q", total, spent, rows)

@@ -241,10 +241,6 @@ func TestImportThroughVirtV2V(t *testing.T) {
 	for name, value := range guestimg.ApplianceEnv(t) {
 		t.Setenv(name, value)
 	}
-	if guestimg.Accel(t) == "tcg" {
-		t.Setenv("LIBGUESTFS_BACKEND_SETTINGS", "force_tcg")
-		t.Setenv("LIBGUESTFS_APPEND", "norandmaps mitigations=off init_on_alloc=0 no5lvl clearcpuid=erms") // see build-debian-no-aslr.sh
-	}
 	m, p := startForImport(t, "imv"), newPlainMachine(t, guestimg.Debian(t))
 
 	// The conversion needs no network, so it gets none.
@@ -328,7 +324,7 @@ func TestConsoleShowsImports(t *testing.T) {
 	o.Sees("Importing web. Copying the disks: 100%")
 
 	m.CLI("job", "cancel", *harness.Must(t, m.API(), &jobs.ListJobsRequest{}).Jobs[0].JobId)
-	o.Sees("The import of web failed: it was canceled")
+	o.Sees("The import of web was canceled")
 	m.imports(true, "is imported", file)
 	o.Click("Open web")
 	o.Sees("web was imported.")

@@ -15,8 +15,13 @@ import (
 func ApplianceEnv(t testing.TB) map[string]string {
 	t.Helper()
 	testkit.NeedProgram(t, "guestfish")
+	env := map[string]string{}
+	if Accel(t) == "tcg" { // these settings make an emulated appliance faster; see build-debian-no-aslr.sh
+		env["LIBGUESTFS_BACKEND_SETTINGS"] = "force_tcg"
+		env["LIBGUESTFS_APPEND"] = "norandmaps mitigations=off init_on_alloc=0 no5lvl clearcpuid=erms"
+	}
 	if kernels, _ := filepath.Glob("/boot/vmlinuz-*"); len(kernels) > 0 {
-		return nil
+		return env
 	}
 
 	file, err := testkit.RepositoryFile("deploy/cached-kernel.sh")
@@ -27,7 +32,6 @@ func ApplianceEnv(t testing.TB) map[string]string {
 	require.NoError(t, err)
 	require.NoError(t, os.MkdirAll("/lib/modules", 0o755)) // supermin requires it, even if it is empty
 
-	env := map[string]string{}
 	for name, pattern := range map[string]string{"SUPERMIN_KERNEL": "/boot/vmlinuz-*", "SUPERMIN_MODULES": "/lib/modules/*"} {
 		found, _ := filepath.Glob(strings.TrimSpace(string(out)) + pattern)
 		env[name] = strings.Join(found, "")
