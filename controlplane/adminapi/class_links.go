@@ -28,7 +28,7 @@ type LinkOptions struct {
 	Mail bool `json:"mail,omitempty"`
 }
 
-// LinkRequest asks for new sign-in links. Without account IDs, it covers the students who have not used a link.
+// LinkRequest asks for new sign-in links. Without account IDs, it covers the students who have not signed in or have an unused link.
 type LinkRequest struct {
 	Accounts []string `json:"accounts,omitempty"`
 	LinkOptions
@@ -72,7 +72,8 @@ func (a *API) reissueLinks(r *http.Request, in LinkRequest) (any, error) {
 	out, err := a.updateClass(r, "CreateSignInLinks", func(tx *store.Tx, c *model.Class) (any, error) {
 		chosen := slices.Compact(slices.Sorted(slices.Values(in.Accounts)))
 		for _, m := range classes.Members(tx, c.Name) {
-			if len(in.Accounts) == 0 && m.Joined.IsZero() && !store.Accounts.Get(tx, m.Account).Locked() {
+			unused := m.Joined.IsZero() || tx.Now().Before(m.LinkExpires) // a student who has joined can have a link for a lost password
+			if len(in.Accounts) == 0 && unused && !store.Accounts.Get(tx, m.Account).Locked() {
 				chosen = append(chosen, m.Account)
 			}
 		}

@@ -46,7 +46,7 @@ func (a *API) ssoView(r store.Reader) (operator.SSO, error) {
 	for _, g := range s.Groups {
 		out.Groups = append(out.Groups, operator.SSOGroup{
 			Group: g.Group, Account: g.Account, AccountName: ptr.Val(store.Accounts.Get(r, g.Account)).Name, Role: g.Role,
-			Operator: g.Account == a.Access.Account && g.Role == "",
+			Operator: g.Account == a.Access.Account && g.Role == "", RoleMissing: g.Role != "" && sso.Role(r, g.Account, g.Role) == nil,
 		})
 	}
 	return out, nil

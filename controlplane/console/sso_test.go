@@ -184,12 +184,16 @@ func TestAStudentIsKnownByTheSubject(t *testing.T) {
 		t.Error("the next owner of an address gets the account")
 	}
 
-	c.update(func(tx *store.Tx) error {
-		_, err := classes.NewLink(tx, store.Classes.Get(tx, "c"), "student", tx.Now())
+	var link string
+	c.update(func(tx *store.Tx) (err error) {
+		link, err = classes.NewLink(tx, store.Classes.Get(tx, "c"), "student", tx.Now().Add(time.Hour))
 		return err
 	})
 	if c.enter(heir, asStudent) == nil {
 		t.Error("the teacher cannot hand the account over")
+	}
+	if _, err := classes.LinkOwner(c.cfg.DB.Stale(), link, time.Now()); err == nil {
+		t.Error("the sign-in link still opens the account")
 	}
 }
 

@@ -2,16 +2,16 @@ package console
 
 import (
 	"errors"
+	"fmt"
 	"net/url"
 	"slices"
 	"strings"
-
-	"github.com/micacloud/mica/internal/base/ptr"
 
 	"golang.org/x/text/unicode/norm"
 
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/base/ptr"
 	"github.com/micacloud/mica/internal/client/operator"
 )
 
@@ -39,8 +39,10 @@ func (c *Console) classesOf(s *session) (names []string) {
 func (c *Console) confineToClass(s *session, route operator.Route, ids []string, query url.Values) error {
 	classes := c.classesOf(s)
 	switch {
-	case !route.Teachers || len(classes) == 0:
+	case !route.Teachers:
 		return errNotOperator
+	case len(classes) == 0:
+		return fmt.Errorf("%w, or of an account that teaches a class", errNotOperator)
 	case route.Pattern == "GET classes":
 		query.Set("teacher", s.Account)
 		return nil
@@ -51,7 +53,7 @@ func (c *Console) confineToClass(s *session, route operator.Route, ids []string,
 		class = ptr.Val(store.ClassMembers.Get(c.cfg.DB.Stale(), ids[0])).Class
 	}
 	if !slices.Contains(classes, class) {
-		return errNotTeacher
+		return fmt.Errorf("%w; you teach %s", errNotTeacher, strings.Join(classes, ", "))
 	}
 	if len(ids) == 0 {
 		query.Set("class", class)

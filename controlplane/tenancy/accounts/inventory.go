@@ -10,6 +10,7 @@ import (
 	"github.com/micacloud/mica/controlplane/compute/lifecycle"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/base/ptr"
 )
 
 // Contents is what the deletion or reset of an account would remove, in all regions.
@@ -27,7 +28,7 @@ type Count struct {
 // Loss is a resource that other accounts use or may use.
 type Loss struct {
 	Resource string   `json:"resource"`
-	Accounts []string `json:"accounts"` // their names, or "all accounts"
+	Accounts []string `json:"accounts"` // their names, or words such as "all accounts"
 	Effect   string   `json:"effect"`   // a sentence
 }
 
@@ -60,6 +61,7 @@ func inventory(r store.Reader, account string, reset bool) Contents {
 	l.addDisks()
 	l.addNetworks()
 	l.addPolicies()
+	l.addPeople(reset)
 	return Contents{counts, l.list}
 }
 
@@ -162,6 +164,21 @@ func (l *losses) addPolicies() {
 	}
 	for role := range identities(model.IAMRole, "").find(l.r, l.account) {
 		l.add("role/"+role.Name, false, principalsIn(role.Role.Trust), "The role can no longer be assumed.")
+	}
+}
+
+// addPeople lists the classes that the account teaches, and the groups that open it with single sign-on. A reset keeps both,
+// but deletes the groups' roles.
+func (l *losses) addPeople(reset bool) {
+	for class := range store.Classes.List(l.r) {
+		if !reset && slices.Contains(class.Teachers, l.account) {
+			l.list = append(l.list, Loss{"class/" + class.Name, []string{"its students"}, "The class loses this teacher."})
+		}
+	}
+	for _, g := range ptr.Val(store.SingleSignOn.Get(l.r, model.SingleSignOnID)).Groups {
+		if g.Account == l.account && (!reset || g.Role != "") {
+			l.list = append(l.list, Loss{"group/" + g.Group, []string{"its members"}, "The group can no longer open this account with single sign-on."})
+		}
 	}
 }
 

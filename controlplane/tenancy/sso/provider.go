@@ -51,6 +51,9 @@ func Discover(ctx context.Context, s *model.SingleSignOn) (*Provider, error) {
 	p := &Provider{settings: s, web: &http.Client{Transport: guarded{t}, Timeout: 10 * time.Second}}
 	var err error
 	if p.oidc, err = oidc.NewProvider(oidc.ClientContext(ctx, p.web), s.Issuer); err != nil {
+		if _, unknown := errors.AsType[x509.UnknownAuthorityError](err); unknown {
+			return nil, fmt.Errorf("the certificate of %s is from an unknown CA; name that CA with `mica sso set --ca-file`", s.Issuer)
+		}
 		return nil, fmt.Errorf("read the discovery document of %s: %.300v", s.Issuer, err)
 	}
 	if !strings.HasPrefix(p.oidc.Endpoint().AuthURL, "https://") {

@@ -5,6 +5,7 @@ import (
 	"cmp"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/micacloud/mica/controlplane/api/auth"
 	"github.com/micacloud/mica/controlplane/state/model"
@@ -98,7 +99,8 @@ type ClaimRequest struct {
 	Account string
 }
 
-// Claim records that a person has signed in to a student's account.
+// Claim records that a person has signed in to a student's account. It invalidates the sign-in link, which would otherwise let its
+// holder set a password in an account that is in use.
 func Claim(tx *store.Tx, p Person, account string) error {
 	m := store.ClassMembers.Get(tx, account)
 	if m == nil || !owns(p, m) {
@@ -106,6 +108,7 @@ func Claim(tx *store.Tx, p Person, account string) error {
 	}
 	next := *m
 	next.Subject, next.Joined = p.Subject, cmp.Or(m.Joined, tx.Now())
+	next.LinkHash, next.LinkExpires = "", time.Time{}
 	return store.ClassMembers.Put(tx, &next)
 }
 

@@ -104,7 +104,8 @@ func access(g operator.SSOGroup) string {
 	if g.Operator {
 		return "operators"
 	}
-	return cli.Either(g.Role == "", "the root user", "the role "+g.Role) + " of " + cmp.Or(g.AccountName, g.Account)
+	return cli.Either(g.Role == "", "the root user", "the role "+g.Role) + " of " + cmp.Or(g.AccountName, g.Account) +
+		cli.Either(g.RoleMissing, " (the role no longer exists)", "")
 }
 
 func groupCommand() *cobra.Command {

@@ -40,6 +40,8 @@ type SSOGroup struct {
 	AccountName string `json:"account_name,omitempty"`
 	Role        string `json:"role,omitempty"`
 	Operator    bool   `json:"operator,omitempty"`
+	// RoleMissing says that the role was deleted. Requests ignore it.
+	RoleMissing bool `json:"role_missing,omitempty"`
 }
 
 // SSOCallback is the path of the redirect URI that the provider must know.

@@ -40,8 +40,8 @@ func (m *Mica) useProvider(t *testing.T, users string) {
 	testkit.Wait(t, patience, "the provider to listen", func() bool { return strings.Contains(harness.Tail(log, 1000), "listening") })
 
 	set := []string{"sso", "set", "--issuer", "https://localhost:" + port, "--client-id", "mica", "--client-secret-file", dir + "/secret", "--name", "Campus ID"}
-	if out, err := m.tryCLI(set...); err == nil {
-		t.Errorf("a provider with an unknown CA is accepted: %s", out)
+	if out, err := m.tryCLI(set...); err == nil || !strings.Contains(out, "--ca-file") {
+		t.Errorf("a provider with an unknown CA: %v: %s", err, out)
 	}
 	m.CLI(append(set, "--ca-file", dir+"/cert.pem")...)
 }
@@ -84,6 +84,9 @@ func TestSingleSignOnOfAClass(t *testing.T) {
 	m.CLI("class", "set", "networks", "--teacher", "staff")
 	m.CLI("sso", "group", "add", "networks-staff", "--account", "staff")
 	m.CLI("sso", "group", "add", "cloud-admins", "--operator")
+	if out, _ := m.tryCLI("account", "delete", "staff", "--dry-run"); !strings.Contains(out, "class/networks") || !strings.Contains(out, "group/networks-staff") {
+		t.Errorf("the preview of a teacher's deletion:\n%s", out)
+	}
 
 	t.Log("an unverified address opens nothing")
 	m.Browser().signOn("eve", "has not verified your email address")
