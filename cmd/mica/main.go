@@ -54,11 +54,11 @@ func main() {
 
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
 	defer stop()
-	if err := root().ExecuteContext(ctx); err != nil {
+	if cmd, err := root().ExecuteContextC(ctx); err != nil {
 		if status, ok := errors.AsType[cli.ExitStatus](err); ok {
 			os.Exit(int(status))
 		}
-		fmt.Fprintln(os.Stderr, "mica:", err)
+		fmt.Fprintln(os.Stderr, "mica:", cli.AdviseLogin(cmd, err))
 		os.Exit(1)
 	}
 }

@@ -83,10 +83,14 @@ func ChoseCloud(cmd *cobra.Command) bool {
 	return ChoseCloudByFlag(cmd) || os.Getenv("AWS_PROFILE") != "" || os.Getenv("AWS_ENDPOINT_URL") != ""
 }
 
+func profileName(cmd *cobra.Command) string {
+	return cmp.Or(String(cmd, "profile"), os.Getenv("AWS_PROFILE"), "mica")
+}
+
 // NewAPI returns a client with the first of these that applies: the profile or endpoint that the user named, the
 // server on this machine, and the profile "mica". Keys in the environment replace the keys, except those of --profile.
 func NewAPI(cmd *cobra.Command) (*API, error) {
-	profile := cmp.Or(String(cmd, "profile"), os.Getenv("AWS_PROFILE"), "mica")
+	profile := profileName(cmd)
 	home, _ := os.UserHomeDir() // without a home directory, the files are not found
 	a, profileErr := ReadProfile(home, profile)
 	a.CABundle = cmp.Or(os.Getenv("AWS_CA_BUNDLE"), a.CABundle)

@@ -2,14 +2,19 @@ package cli
 
 import (
 	"cmp"
+	"crypto/x509"
 	"encoding/json"
 	"errors"
 	"fmt"
 	"net/url"
 	"os"
 	"path/filepath"
+	"slices"
 	"time"
 
+	"github.com/spf13/cobra"
+
+	"github.com/micacloud/mica/internal/aws/apierr"
 	"github.com/micacloud/mica/internal/client/operator"
 )
 
@@ -41,9 +46,31 @@ func ReadLogin(home, profile string) (l operator.Login, _ error) {
 		return l, err
 	}
 	if json.Unmarshal(text, &l) != nil || !time.Now().Before(l.Ends) {
-		return l, fmt.Errorf("%w; run `mica login%s`", errExpired, Either(profile == "mica", "", " --profile "+profile))
+		return l, fmt.Errorf("%w; run %s", errExpired, loginCommand(profile))
 	}
 	return l, nil
+}
+
+func loginCommand(profile string) string {
+	return "`mica login" + Either(profile == "mica", "", " --profile "+profile) + "`"
+}
+
+// unknownKeyCodes are what the services answer to credentials that they do not know.
+var unknownKeyCodes = []string{"AuthFailure", "InvalidClientTokenId", "UnrecognizedClientException", "InvalidAccessKeyId"}
+
+// AdviseLogin adds advice to a command's error if a new sign-in would cure it: the cloud has revoked the profile's credentials,
+// or has another CA.
+func AdviseLogin(cmd *cobra.Command, err error) error {
+	_, otherCA := errors.AsType[x509.UnknownAuthorityError](err)
+	revoked := slices.ContainsFunc(unknownKeyCodes, func(code string) bool { return apierr.Is(err, code) })
+	if cmd.Name() == "login" || !otherCA && !revoked {
+		return err
+	}
+	home, _ := os.UserHomeDir() // without a home directory, the profile is not found
+	if p, _ := ReadProfile(home, profileName(cmd)); !p.UsesLogin {
+		return err
+	}
+	return fmt.Errorf("%w\nYour sign-in may no longer be valid; run %s", err, loginCommand(profileName(cmd)))
 }
 
 // With returns the profile with the credentials of a login.

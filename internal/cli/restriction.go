@@ -79,7 +79,7 @@ func (r Restriction) runOnServer(cmd *cobra.Command, args []string, run func(*co
 	}
 
 	if err = run(cmd, args); operator.IsNoServer(err) && here != nil && !here.Expected {
-		return fmt.Errorf("%w.\n%s", err, r.String())
+		return fmt.Errorf("%v.\nOn this machine: %w", r, err)
 	}
 	return err
 }

@@ -41,7 +41,7 @@ func FromTags(tags model.Tags) (l Limits, err error) {
 	l.MaxRunTime, l.IdleStop = duration(model.TagMaxRunTime, minRunTime, maxRunTime), duration(model.TagIdleStop, minIdle, maxIdle)
 	var invalid error
 	if l.ExpiresAt, invalid = ParseTime(tags[model.TagExpiresAt], time.UTC); invalid != nil {
-		refuse(model.TagExpiresAt, "a time such as 2030-06-30T18:00:00Z. For a duration, use the tag "+model.TagMaxRunTime)
+		refuse(model.TagExpiresAt, "a day such as 2030-06-30, or a time such as 2030-06-30T18:00:00Z. For a duration, use the tag "+model.TagMaxRunTime)
 	}
 	switch strings.ToLower(strings.TrimSpace(tags[model.TagExpiryAction])) {
 	case "", "stop":

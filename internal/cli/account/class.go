@@ -225,6 +225,9 @@ func classSettingsOf(cmd *cobra.Command) (adminapi.ClassSettings, error) {
 
 	// The server checks other texts.
 	if end, err := runlimit.ParseTime(cli.String(cmd, "ends"), time.Local); err == nil && !end.IsZero() {
+		if end.Before(time.Now()) {
+			return in, fmt.Errorf(`invalid end date %q: it has passed; to end the class at once, specify "now"`, *in.Ends)
+		}
 		in.Ends = new(end.Local().Format(time.RFC3339))
 	}
 	if text := given("budget"); text != nil {

@@ -1,6 +1,7 @@
 package volume
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -11,6 +12,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
+	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/internal/aws/ids"
 	"github.com/micacloud/mica/internal/base/ptr"
 	"github.com/micacloud/mica/internal/cli"
@@ -27,6 +29,8 @@ type listedSnapshot struct {
 	GiB         int64     `json:"size_gib"`
 	Description string    `json:"description,omitempty"`
 	Created     time.Time `json:"created"`
+
+	origin string // the volume's model.TagOrigin, or else its ID
 }
 
 func snapshotCommand() *cobra.Command {
@@ -65,6 +69,7 @@ func snapshots(ctx context.Context, api *cli.API, filters ...*gen.Filter) ([]lis
 		return listedSnapshot{
 			Name: client.Tag(s.Tags, "Name"), ID: *s.SnapshotId, State: *s.State, Reason: ptr.Val(s.StateMessage), Volume: ptr.Val(s.VolumeId),
 			GiB: ptr.Val(s.VolumeSize), Description: ptr.Val(s.Description), Created: ptr.Val(s.StartTime),
+			origin: cmp.Or(client.Tag(s.Tags, model.TagOrigin), ptr.Val(s.VolumeId)),
 		}
 	})
 	slices.SortStableFunc(rows, func(a, b listedSnapshot) int { return b.Created.Compare(a.Created) })
@@ -87,9 +92,12 @@ func createSnapshot(cmd *cobra.Command, api *cli.API, v *gen.Volume, args []stri
 	if others, _ := snapshots(ctx, api, client.Filter("tag:Name", client.Literal(name))); len(others) > 0 {
 		return fmt.Errorf("the name %q is in use by %s; choose another name", name, others[0].ID)
 	}
-	begun, err := client.DoOnce(ctx, api.Client, &gen.CreateSnapshotRequest{
-		VolumeId: v.VolumeId, TagSpecifications: client.TagSpecs("snapshot", map[string]string{"Name": name}),
-	})
+
+	tags := map[string]string{"Name": name}
+	if origin := client.Tag(v.Tags, model.TagOrigin); origin != "" {
+		tags[model.TagOrigin] = origin
+	}
+	begun, err := client.DoOnce(ctx, api.Client, &gen.CreateSnapshotRequest{VolumeId: v.VolumeId, TagSpecifications: client.TagSpecs("snapshot", tags)})
 	if err != nil {
 		return err
 	}
@@ -108,19 +116,19 @@ func createSnapshot(cmd *cobra.Command, api *cli.API, v *gen.Volume, args []stri
 }
 
 func listSnapshots(cmd *cobra.Command, api *cli.API, args []string) error {
-	var filters []*gen.Filter
+	all, err := snapshots(cmd.Context(), api)
 	for _, id := range args {
+		origin := id                    // a rollback gives a volume a new ID, but keeps its origin
 		if !ids.Valid(ids.Volume, id) { // the snapshots of a deleted volume still have its ID
 			v, err := find(cmd.Context(), api, id)
 			if err != nil {
 				return err
 			}
-			id = *v.VolumeId
+			id, origin = *v.VolumeId, cmp.Or(client.Tag(v.Tags, model.TagOrigin), *v.VolumeId)
 		}
-		filters = append(filters, client.Filter("volume-id", id))
+		all = slices.DeleteFunc(all, func(s listedSnapshot) bool { return s.Volume != id && s.origin != origin })
 	}
 
-	all, err := snapshots(cmd.Context(), api, filters...)
 	return cli.Result(cmd, all, err, func() {
 		cli.Table(cmd, all, cli.Row{"name", "state", "size", "volume", "created", "id"}, func(s listedSnapshot) cli.Row {
 			return cli.Row{cli.Printable(s.Name), s.State, fmt.Sprint(s.GiB, " GiB"), s.Volume, cli.UTC(s.Created), s.ID}

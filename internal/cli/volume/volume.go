@@ -99,6 +99,8 @@ func create(cmd *cobra.Command, api *cli.API, args []string) error {
 			return cmp.Or(err, errors.New("the region has no zone"))
 		}
 		request.AvailabilityZone = out.AvailabilityZones[0].ZoneName
+	} else if len(*request.AvailabilityZone) == 1 { // as in the settings
+		request.AvailabilityZone = new(api.Region + *request.AvailabilityZone)
 	}
 
 	v, err := client.Do(ctx, api.Client, request)

@@ -196,6 +196,8 @@ func TestLoginGivesTemporaryCredentials(t *testing.T) {
 	refused("run `mica login`", "ls")
 	require.NoError(t, os.WriteFile(file, copied, 0o600))
 	refused("AuthFailure", "ls")
+	refused("run `mica login`", "ls")
+	refused("run `mica login`", "host", "ls")
 	signIn("login")
 	l.must("ls")
 
