@@ -11,11 +11,11 @@ import (
 // jobShown is how long an instance's page shows the result of a job that the user does not dismiss.
 const jobShown = 24 * time.Hour
 
-// InstanceJob is a rollback or a clone as an instance's page shows it.
+// InstanceJob is a job as an instance's page shows it.
 type InstanceJob struct {
 	ID     string `json:"id"`
-	Kind   string `json:"kind"` // rollback or clone
-	Name   string `json:"name"` // of the rollback's snapshot, or of the clone
+	Kind   string `json:"kind"` // rollback, clone or resize
+	Name   string `json:"name"` // of the rollback's snapshot, the clone or the new type
 	Step   string `json:"step"`
 	Done   bool   `json:"done"`
 	Error  string `json:"error"`

@@ -200,4 +200,7 @@ var micaServices = map[string]recipe{
 	}),
 	"jobs:ListJobs":  plain("job list"),
 	"jobs:CancelJob": one(func(in input) *command { return mica("job cancel", in.text("JobId")) }),
+	"jobs:StartResize": one(func(in input) *command {
+		return mica("resize", in.text("InstanceId")).flag("type", in.text("InstanceType"))
+	}),
 }

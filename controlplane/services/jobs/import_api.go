@@ -20,10 +20,8 @@ func (s *service) planImport(c *action.Call, in *api.PlanImportRequest) (*api.Pl
 	if err := s.mayLook(c); err != nil {
 		return nil, err
 	}
-	_, err := store.Rehearse(c.View, func(tx *store.Tx) error {
-		rehearsal := *c
-		rehearsal.Tx = tx
-		_, err := s.importPlan(&rehearsal, &machineImport{Machine: in.Machine})
+	err := onCopy(c, func(c *action.Call) error {
+		_, err := s.importPlan(c, &machineImport{Machine: in.Machine})
 		return err
 	})
 	return &api.PlanImportResponse{}, err

@@ -56,14 +56,6 @@ func (p *rollback) replaceRootCall() call {
 	return call{"CreateReplaceRootVolumeTask", &gen.CreateReplaceRootVolumeTaskRequest{InstanceId: &p.Instance, ImageId: &p.Image}}
 }
 
-func (p *rollback) stopCall() call {
-	return call{"StopInstances", &gen.StopInstancesRequest{InstanceIds: []string{p.Instance}}}
-}
-
-func (p *rollback) startCall() call {
-	return call{"StartInstances", &gen.StartInstancesRequest{InstanceIds: []string{p.Instance}}}
-}
-
 func (p *rollback) detachCall(v placed) call {
 	return call{"DetachVolume", &gen.DetachVolumeRequest{VolumeId: &v.ID, InstanceId: &p.Instance}}
 }
@@ -204,19 +196,10 @@ func (p *rollback) stop(r *job.Run) error {
 		return err
 	}
 	p.Stopped = true
-	return run(r, p.stopCall())
+	return run(r, stopCall(p.Instance))
 }
 
-// restart starts the instance that the job has stopped.
-func (p *rollback) restart(r *job.Run) error {
-	if _, err := living(r.Call, p.Instance); err != nil || !p.Stopped {
-		return nil
-	}
-	if _, running, err := settled(r, p.Instance); err != nil || running {
-		return err
-	}
-	return run(r, p.startCall())
-}
+func (p *rollback) restart(r *job.Run) error { return undoStop(r, p.Instance, p.Stopped) }
 
 // swap exchanges all volumes in one transaction, so the instance never has a part of them.
 func (p *rollback) swap(r *job.Run) error {
@@ -255,31 +238,10 @@ func (p *rollback) exchange(r *job.Run, detach, attach []placed) error {
 	return run(r, calls...)
 }
 
-// startPatience covers a host that has just reconnected, or is still ending the old guest.
-const startPatience = time.Minute
-
-func (p *rollback) start(r *job.Run) error {
-	if _, err := living(r.Call, p.Instance); err != nil {
-		return err
-	}
-	if err := run(r, p.startCall()); err != nil {
-		return job.Trouble(startPatience, "%v", err)
-	}
-	return nil
-}
+func (p *rollback) start(r *job.Run) error { return startPatiently(r, p.Instance) }
 
 func (p *rollback) awaitStart(r *job.Run) error {
-	i, err := living(r.Call, p.Instance)
-	if err != nil {
-		return err
-	}
-	switch b := lifecycle.Boot(r, i); {
-	case b.Phase >= model.PhaseRunning && b.Cause != model.EndFailed:
-		return nil
-	case lifecycle.State(r, i) == model.StateStopped:
-		return fmt.Errorf("%s did not start with the restored volumes: %s", nameOf(i), model.StateReasonOf(i).Message)
-	}
-	return job.Wait("the guest has not started yet")
+	return awaitBoot(r, p.Instance, "the restored volumes")
 }
 
 // deleteOld deletes the replaced volumes, and the traces of an earlier release's unfinished rollback.

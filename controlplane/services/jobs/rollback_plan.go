@@ -218,7 +218,7 @@ func (r *rollback) calls() (calls []call) {
 	if r.InPlace {
 		calls = append(calls, r.replaceRootCall())
 	} else if r.Start {
-		calls = append(calls, r.stopCall(), r.startCall())
+		calls = append(calls, stopCall(r.Instance), startCall(r.Instance))
 	}
 	for _, w := range r.Swaps {
 		calls = append(calls, r.createCall(w))
@@ -274,10 +274,7 @@ func (r *rollback) effects(i *model.Instance, s *snapshot, untouched []*model.Vo
 	case !r.Running:
 		say("%s will start, because it ran before the unfinished rollback.", name)
 	default:
-		say("%s will stop and start again. An auto-assigned public address changes, and data on an instance store is lost.", name)
-		if group := i.Tags["aws:autoscaling:groupName"]; group != "" {
-			say("The Auto Scaling group %s may replace %s while it is stopped.", group, name)
-		}
+		out = append(out, restartEffects(i)...)
 	}
 	return out
 }

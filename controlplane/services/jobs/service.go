@@ -1,5 +1,5 @@
-// Package jobs is Mica's own API for rollbacks, clones and imports, which run as durable jobs on the server (see package job). It has no
-// permissions of its own: a job calls EC2's actions for the user who started it.
+// Package jobs is Mica's own API for rollbacks, clones, resizes and imports, which run as durable jobs on the server (see package job).
+// It has no permissions of its own: a job calls EC2's actions for the user who started it.
 package jobs
 
 import (
@@ -22,7 +22,7 @@ type service struct{ job.Engine }
 
 // New returns the service.
 func New(env *kit.Env) kit.Service {
-	s := &service{job.Engine{Env: env, Kinds: []*job.Kind{rollbackKind, cloneKind, importKind}}}
+	s := &service{job.Engine{Env: env, Kinds: []*job.Kind{rollbackKind, cloneKind, resizeKind, importKind}}}
 	spec := func(name string, mutates bool) wire.Spec {
 		return wire.Spec{Service: api.Service.Name, Name: name, Resource: "job", Mutates: mutates}
 	}
@@ -32,6 +32,8 @@ func New(env *kit.Env) kit.Service {
 		wire.Handle(r, spec("StartRollback", true), s.startRollback)
 		wire.Handle(r, spec("PlanClone", false), s.planClone)
 		wire.Handle(r, spec("StartClone", true), s.startClone)
+		wire.Handle(r, spec("PlanResize", false), s.planResize)
+		wire.Handle(r, spec("StartResize", true), s.startResize)
 		wire.Handle(r, spec("PlanImport", false), s.planImport)
 		wire.Handle(r, spec("StartImport", true), s.startImport)
 		wire.Handle(r, spec("GetImport", false), s.getImport)
@@ -104,6 +106,16 @@ func (s *service) deleteJob(c *action.Call, in *api.DeleteJobRequest) (*api.Dele
 		return nil, apierr.New("ConflictException", "The job %s has not ended.", j.ID)
 	}
 	return &api.DeleteJobResponse{}, store.Jobs.Delete(c.Tx, j.ID)
+}
+
+// onCopy lets a read-only action run fn with a transaction, whose changes are discarded.
+func onCopy(c *action.Call, fn func(*action.Call) error) error {
+	_, err := store.Rehearse(c.View, func(tx *store.Tx) error {
+		rehearsal := *c
+		rehearsal.Tx = tx
+		return fn(&rehearsal)
+	})
+	return err
 }
 
 // begin starts the job that plan returns, unless a request with the same token has started one.

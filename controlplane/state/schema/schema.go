@@ -126,4 +126,5 @@ var (
 
 	SingleSignOn = Feature{20} // the organization's OpenID provider, and `mica login`
 	Teachers     = Feature{20} // the teachers of a class
+	ResizeJobs   = Feature{20} // jobs that restart an instance with another type
 )

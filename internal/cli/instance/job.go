@@ -81,8 +81,8 @@ func cloneCommand() *cobra.Command {
 
 func jobCommand() *cobra.Command {
 	c := &cobra.Command{
-		Use: "job", Short: "List, await and cancel rollbacks, clones and imports",
-		Long: "Rollbacks, clones and imports run on the server as jobs. A job continues when its command ends or the server restarts.\n" +
+		Use: "job", Short: "List, await and cancel rollbacks, clones, resizes and imports",
+		Long: "Rollbacks, clones, resizes and imports run on the server as jobs. A job continues when its command ends or the server restarts.\n" +
 			"An import needs its command until the disks are copied.",
 	}
 	return cli.Group(c,

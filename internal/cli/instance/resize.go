@@ -10,12 +10,12 @@ import (
 
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
 	"github.com/micacloud/mica/controlplane/state/model"
-	"github.com/micacloud/mica/internal/aws/apierr"
 	"github.com/micacloud/mica/internal/aws/ids"
 	"github.com/micacloud/mica/internal/base/ptr"
 	"github.com/micacloud/mica/internal/cli"
 	"github.com/micacloud/mica/internal/cli/ami"
 	"github.com/micacloud/mica/internal/client"
+	"github.com/micacloud/mica/internal/client/instancesnapshot"
 	"github.com/micacloud/mica/internal/client/recipe"
 )
 
@@ -23,8 +23,9 @@ func resizeCommand() *cobra.Command {
 	c := cli.WithYes(&cobra.Command{
 		Use: "resize NAME|ID", Short: "Change an instance's CPUs, memory or root volume", Args: cobra.ExactArgs(1),
 		Long: "Change an instance's type, or enlarge its root volume. Sizes that you omit stay as they are.\n\n" +
-			"For a new type, a running instance is stopped and started, so the command asks first. If the new type cannot start,\n" +
-			"the instance starts with its old type. A volume grows while the instance runs; cloud-init grows its file system at the next boot.",
+			"For a new type, a running instance is stopped and started, so the command checks that it can start, and asks first.\n" +
+			"The restart runs on the server, and continues if this command ends; `mica job list` shows it.\n\n" +
+			"A volume grows while the instance runs; cloud-init grows its file system at the next boot.",
 		Example: "  mica resize web --cpus 4 --memory 8G\n  mica resize web --disk 40G",
 	})
 	f := c.Flags()
@@ -53,12 +54,24 @@ func resize(cmd *cobra.Command, api *cli.API, i *gen.Instance) error {
 		return err
 	}
 
-	if newType != *i.InstanceType && state == "running" {
-		question := fmt.Sprintf("Stop %s, and start it as %s instead of %s? Its public address may change, and any instance store is erased.",
-			client.Label(i), newType, *i.InstanceType)
-		if err := cli.AskToProceed(cmd, question); err != nil {
-			return err
+	// A volume cannot shrink again, so it grows only after the type was accepted.
+	jobs := newSnapshotClient(cmd, api)
+	var restart *instancesnapshot.Plan
+	switch {
+	case newType == *i.InstanceType:
+	case state == "running":
+		if restart, err = jobs.PlanResize(cmd.Context(), *i.InstanceId, newType); err != nil {
+			return fmt.Errorf("%s was not changed: %w", client.Label(i), err)
 		}
+		cli.Lines(cmd.ErrOrStderr(), "%s", restart.Effects)
+		err = cli.AskToProceed(cmd, fmt.Sprintf("Change the type from %s to %s?", *i.InstanceType, newType))
+	default:
+		err = client.Call(cmd.Context(), api.Client, &gen.ModifyInstanceAttributeRequest{
+			InstanceId: i.InstanceId, InstanceType: &gen.AttributeValue{Value: &newType},
+		})
+	}
+	if err != nil {
+		return err
 	}
 
 	if root != nil {
@@ -69,8 +82,8 @@ func resize(cmd *cobra.Command, api *cli.API, i *gen.Instance) error {
 		}
 		cli.Printf(cmd, "The root volume of %s has %d GiB.\n", client.Label(i), gib)
 	}
-	if newType != *i.InstanceType {
-		err = changeType(cmd, api, i, newType)
+	if restart != nil {
+		_, err = jobs.Run(cmd.Context(), restart)
 	}
 	return cli.Report(cmd, err, "%s has the type %s.\n", client.Label(i), newType)
 }
@@ -132,40 +145,6 @@ func chosenDisk(cmd *cobra.Command, api *cli.API, i *gen.Instance) (*gen.Volume,
 		return nil, 0, fmt.Errorf("the root volume of %s has %d GiB, and a volume cannot shrink", client.Label(i), *found[0].Size)
 	}
 	return found[0], int64(gib), nil
-}
-
-// changeType leaves a running instance running, with its old type if the new type fails.
-func changeType(cmd *cobra.Command, api *cli.API, i *gen.Instance, newType string) error {
-	setType := func(name string) error {
-		return client.Call(cmd.Context(), api.Client, &gen.ModifyInstanceAttributeRequest{
-			InstanceId: i.InstanceId, InstanceType: &gen.AttributeValue{Value: &name},
-		})
-	}
-	if client.State(i) == "stopped" {
-		return setType(newType)
-	}
-
-	// A user who may stop the instance but not modify it should not cause an outage.
-	dryRun := &gen.ModifyInstanceAttributeRequest{DryRun: new(true), InstanceId: i.InstanceId, InstanceType: &gen.AttributeValue{Value: &newType}}
-	if err := client.Call(cmd.Context(), api.Client, dryRun); apierr.Is(err, "UnauthorizedOperation") {
-		return err
-	}
-	if err := stopInstance(cmd, api, i, false); err != nil {
-		return err
-	}
-
-	stopped := *i
-	stopped.State = &gen.InstanceState{Name: new("stopped")}
-	err := setType(newType)
-	if err == nil {
-		if err = startInstance(cmd, api, &stopped); err == nil {
-			return nil
-		}
-		if undo := setType(*i.InstanceType); undo != nil {
-			return errors.Join(err, fmt.Errorf("cannot return to the type %s: %w", *i.InstanceType, undo))
-		}
-	}
-	return errors.Join(fmt.Errorf("%s keeps the type %s: %w", client.Label(i), *i.InstanceType, err), startInstance(cmd, api, &stopped))
 }
 
 func renameCommand() *cobra.Command {

@@ -14,7 +14,7 @@ import (
 	"github.com/micacloud/mica/internal/client"
 )
 
-// Job is a rollback or a clone on the server.
+// Job is a rollback, a clone, a resize or an import on the server.
 type Job struct {
 	ID        string `json:"JobId"`
 	Kind      string
@@ -30,7 +30,7 @@ type Job struct {
 	Ended     time.Time `json:",omitzero"`
 }
 
-// Plan is a rollback or a clone that the server has checked, and that has not begun.
+// Plan is a job that the server has checked, and that has not begun.
 type Plan struct {
 	// SnapshotName is what a rollback returns to.
 	SnapshotName string
@@ -76,6 +76,16 @@ func (c Client) PlanClone(ctx context.Context, instanceID, snapshotID, name stri
 	plan, err := client.Do(ctx, c.API, &jobs.PlanCloneRequest{
 		InstanceId: &instanceID, SnapshotId: snapshot, Name: &name,
 	})
+	return &Plan{Effects: plan.Effects, start: start}, err
+}
+
+// PlanResize checks that a running instance can restart with another type.
+func (c Client) PlanResize(ctx context.Context, instanceID, instanceType string) (*Plan, error) {
+	start := func(ctx context.Context, api *client.Client, token *string) (*jobs.Job, error) {
+		out, err := client.Do(ctx, api, &jobs.StartResizeRequest{InstanceId: &instanceID, InstanceType: &instanceType, ClientToken: token})
+		return out.Job, err
+	}
+	plan, err := client.Do(ctx, c.API, &jobs.PlanResizeRequest{InstanceId: &instanceID, InstanceType: &instanceType})
 	return &Plan{Effects: plan.Effects, start: start}, err
 }
 

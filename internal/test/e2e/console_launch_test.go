@@ -75,6 +75,8 @@ func (o *owner) resize() {
 	o.Click("Change size…")
 	o.Sees("web will shut down and start again")
 	o.Submit("vCPUs", "4", "Memory (GiB)", "3G")
+	o.Sees("Resized to custom.4cpu-3gib")
+	o.Click("Dismiss")
 	o.Sees("4 vCPUs, 3 GiB")
 	o.wantMembers(o.describeNamed("web"), "name", "running", "instanceType", "custom.4cpu-3gib")
 }
@@ -166,7 +168,7 @@ func (o *owner) changeSettings() {
 	o.Click("Change size…")
 	o.Refused("1 to 192 vCPUs", "vCPUs", "500")
 	o.Click("Change size…")
-	o.Refused("runs again with its previous setting", "Memory (GiB)", "1500")
+	o.Refused("capacity", "Memory (GiB)", "1500")
 	o.wantMembers(o.describeNamed("web-24"), "name", "running", "instanceType", "custom.2cpu-512mib")
 
 	o.Click("Change role…")

@@ -328,10 +328,14 @@ func TestJobsSurviveKills(t *testing.T) {
 
 	plan, err = m.jobs().PlanClone(t.Context(), web, "", "web2")
 	m.finishDespiteKills(armed, plan, err)
+
+	plan, err = m.jobs().PlanResize(t.Context(), web, "t3.medium")
+	m.finishDespiteKills(armed, plan, err)
+	m.checkCommand(true, []string{"show", "web"}, "t3.medium")
 	if volumes := strings.Count(m.must("DescribeVolumes"), "<size>"); volumes != 4 || m.state(web) != "running" {
 		t.Errorf("there are %d volumes, and web is %s", volumes, m.state(web))
 	}
-	if out := m.checkCommand(true, []string{"job", "list", "web"}, m.instanceNamed("web2")); strings.Count(out, "succeeded") != 2 {
+	if out := m.checkCommand(true, []string{"job", "list", "web"}, m.instanceNamed("web2")); strings.Count(out, "succeeded") != 3 {
 		t.Errorf("the jobs:\n%s", out)
 	}
 }
@@ -349,5 +353,20 @@ func TestOutdatedRollbackPlan(t *testing.T) {
 	m.checkCommand(true, []string{"rollback", "web", "--dry-run", "--yes"}, "will be lost", "nothing was changed")
 	if _, err := m.jobs().Run(t.Context(), plan); err == nil || root == "" || m.disksOf(web)["/dev/xvda"].ID != root {
 		t.Errorf("the root volume %q was replaced, or the outdated plan was not refused: %v", root, err)
+	}
+}
+
+func TestAVolumeKeepsItsSnapshotsAcrossRollbacks(t *testing.T) {
+	m := Start(t, Options{Sim: true})
+	m.launchWeb()
+	for _, command := range []string{
+		"volume create data --size 1 --zone a", "volume attach data web", "snapshot web saved",
+		"volume snapshot create data first", "rollback web --yes", "volume snapshot create data second", "rollback web --yes",
+		"volume create other --size 1", "volume snapshot create other unrelated",
+	} {
+		m.checkCommand(true, strings.Fields(command))
+	}
+	if out := m.checkCommand(true, strings.Fields("volume snapshot list data"), "first", "second"); strings.Contains(out, "unrelated") {
+		t.Errorf("the list has another volume's snapshot:\n%s", out)
 	}
 }

@@ -1079,6 +1079,8 @@ var services = []service{
 		"StartRollback": func() (input, output) { return new(jobs.StartRollbackRequest), new(jobs.StartRollbackResponse) },
 		"PlanClone":     func() (input, output) { return new(jobs.PlanCloneRequest), new(jobs.PlanCloneResponse) },
 		"StartClone":    func() (input, output) { return new(jobs.StartCloneRequest), new(jobs.StartCloneResponse) },
+		"PlanResize":    func() (input, output) { return new(jobs.PlanResizeRequest), new(jobs.PlanResizeResponse) },
+		"StartResize":   func() (input, output) { return new(jobs.StartResizeRequest), new(jobs.StartResizeResponse) },
 		"PlanImport":    func() (input, output) { return new(jobs.PlanImportRequest), new(jobs.PlanImportResponse) },
 		"StartImport":   func() (input, output) { return new(jobs.StartImportRequest), new(jobs.StartImportResponse) },
 		"GetImport":     func() (input, output) { return new(jobs.GetImportRequest), new(jobs.GetImportResponse) },

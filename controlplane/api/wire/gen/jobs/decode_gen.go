@@ -205,6 +205,25 @@ func (v *PlanImportRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 }
 
 // DecodeQuery implements query.Decodable.
+func (v *PlanResizeRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "InstanceId":
+			v.InstanceId = d.Text(k)
+			d.Length(k, v.InstanceId, 1, 64)
+		case "InstanceType":
+			v.InstanceType = d.Text(k)
+			d.Length(k, v.InstanceType, 1, 64)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.InstanceId != nil, n, "InstanceId")
+	d.Require(v.InstanceType != nil, n, "InstanceType")
+}
+
+// DecodeQuery implements query.Decodable.
 func (v *PlanRollbackRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 	d.Struct(n)
 	for _, k := range n.Kids() {
@@ -267,6 +286,28 @@ func (v *StartImportRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 		}
 	}
 	d.Require(v.Machine != nil, n, "Machine")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *StartResizeRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "InstanceId":
+			v.InstanceId = d.Text(k)
+			d.Length(k, v.InstanceId, 1, 64)
+		case "InstanceType":
+			v.InstanceType = d.Text(k)
+			d.Length(k, v.InstanceType, 1, 64)
+		case "ClientToken":
+			v.ClientToken = d.Text(k)
+			d.Length(k, v.ClientToken, 1, 64)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.InstanceId != nil, n, "InstanceId")
+	d.Require(v.InstanceType != nil, n, "InstanceType")
 }
 
 // DecodeQuery implements query.Decodable.
@@ -361,6 +402,12 @@ func (v *PlanImportRequest) AsksDryRun() (asked, has bool) { return false, false
 func (v *PlanImportRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *PlanResizeRequest) AsksDryRun() (asked, has bool) { return false, false }
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *PlanResizeRequest) Idempotency() (token *string, has bool) { return nil, false }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *PlanRollbackRequest) AsksDryRun() (asked, has bool) { return false, false }
 
 // Idempotency returns the client token, and whether the action has such a parameter.
@@ -377,6 +424,12 @@ func (v *StartImportRequest) AsksDryRun() (asked, has bool) { return false, fals
 
 // Idempotency returns the client token, and whether the action has such a parameter.
 func (v *StartImportRequest) Idempotency() (token *string, has bool) { return v.ClientToken, true }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *StartResizeRequest) AsksDryRun() (asked, has bool) { return false, false }
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *StartResizeRequest) Idempotency() (token *string, has bool) { return v.ClientToken, true }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *StartRollbackRequest) AsksDryRun() (asked, has bool) { return false, false }

@@ -151,6 +151,22 @@ func (v *PlanImportResponse) AppendDocument(w *document.Writer) {
 }
 
 // AppendDocument implements document.Appender.
+func (v *PlanResizeResponse) AppendDocument(w *document.Writer) {
+	w.Map()
+	if v != nil {
+		if v.Effects != nil {
+			w.Name("Effects")
+			w.List()
+			for _, e := range v.Effects {
+				w.String(e)
+			}
+			w.EndList()
+		}
+	}
+	w.EndMap()
+}
+
+// AppendDocument implements document.Appender.
 func (v *PlanRollbackResponse) AppendDocument(w *document.Writer) {
 	w.Map()
 	if v != nil {
@@ -192,6 +208,18 @@ func (v *StartCloneResponse) AppendDocument(w *document.Writer) {
 
 // AppendDocument implements document.Appender.
 func (v *StartImportResponse) AppendDocument(w *document.Writer) {
+	w.Map()
+	if v != nil {
+		if v.Job != nil {
+			w.Name("Job")
+			v.Job.AppendDocument(w)
+		}
+	}
+	w.EndMap()
+}
+
+// AppendDocument implements document.Appender.
+func (v *StartResizeResponse) AppendDocument(w *document.Writer) {
 	w.Map()
 	if v != nil {
 		if v.Job != nil {

@@ -30,6 +30,12 @@ func (*PlanCloneRequest) Operation() (*protocol.Service, string, *PlanCloneRespo
 func (*StartCloneRequest) Operation() (*protocol.Service, string, *StartCloneResponse) {
 	return Service, "StartClone", new(StartCloneResponse)
 }
+func (*PlanResizeRequest) Operation() (*protocol.Service, string, *PlanResizeResponse) {
+	return Service, "PlanResize", new(PlanResizeResponse)
+}
+func (*StartResizeRequest) Operation() (*protocol.Service, string, *StartResizeResponse) {
+	return Service, "StartResize", new(StartResizeResponse)
+}
 func (*PlanImportRequest) Operation() (*protocol.Service, string, *PlanImportResponse) {
 	return Service, "PlanImport", new(PlanImportResponse)
 }
@@ -64,9 +70,11 @@ var Operations = []string{
 	"ListJobs",
 	"PlanClone",
 	"PlanImport",
+	"PlanResize",
 	"PlanRollback",
 	"StartClone",
 	"StartImport",
+	"StartResize",
 	"StartRollback",
 	"UpdateImport",
 }
@@ -77,6 +85,8 @@ var Generated = []string{
 	"StartRollback",
 	"PlanClone",
 	"StartClone",
+	"PlanResize",
+	"StartResize",
 	"PlanImport",
 	"StartImport",
 	"GetImport",
@@ -94,6 +104,8 @@ var Minimal = map[string]string{
 	"StartRollback": "{\"InstanceId\":\"x\"}",
 	"PlanClone":     "{\"InstanceId\":\"x\",\"Name\":\"x\"}",
 	"StartClone":    "{\"InstanceId\":\"x\",\"Name\":\"x\"}",
+	"PlanResize":    "{\"InstanceId\":\"x\",\"InstanceType\":\"x\"}",
+	"StartResize":   "{\"InstanceId\":\"x\",\"InstanceType\":\"x\"}",
 	"PlanImport":    "{\"Machine\":{\"Architecture\":\"x86_64\",\"DiskSizes\":[1],\"InstanceType\":\"x\",\"Interfaces\":[{\"SubnetId\":\"x\"}],\"Name\":\"x\"}}",
 	"StartImport":   "{\"Machine\":{\"Architecture\":\"x86_64\",\"DiskSizes\":[1],\"InstanceType\":\"x\",\"Interfaces\":[{\"SubnetId\":\"x\"}],\"Name\":\"x\"}}",
 	"GetImport":     "{\"JobId\":\"x\"}",

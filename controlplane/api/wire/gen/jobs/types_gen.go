@@ -113,6 +113,17 @@ type PlanImportRequest struct {
 type PlanImportResponse struct {
 }
 
+// PlanResizeRequest is the structure of that name in the model.
+type PlanResizeRequest struct {
+	InstanceId   *string
+	InstanceType *string
+}
+
+// PlanResizeResponse is the structure of that name in the model.
+type PlanResizeResponse struct {
+	Effects []string
+}
+
 // PlanRollbackRequest is the structure of that name in the model.
 type PlanRollbackRequest struct {
 	InstanceId *string
@@ -149,6 +160,18 @@ type StartImportRequest struct {
 
 // StartImportResponse is the structure of that name in the model.
 type StartImportResponse struct {
+	Job *Job
+}
+
+// StartResizeRequest is the structure of that name in the model.
+type StartResizeRequest struct {
+	InstanceId   *string
+	InstanceType *string
+	ClientToken  *string
+}
+
+// StartResizeResponse is the structure of that name in the model.
+type StartResizeResponse struct {
 	Job *Job
 }
 

@@ -1,5 +1,5 @@
-/** The account's rollbacks, clones and imports of machines. */
-import { target } from "./api.ts";
+/** The account's rollbacks, clones, resizes and imports of machines. */
+import { hasCode, target } from "./api.ts";
 
 export interface AccountJob {
   readonly JobId: string;
@@ -20,3 +20,13 @@ export const listJobs = async (region: string): Promise<AccountJob[]> =>
   (await target<{ Jobs?: AccountJob[] }>(region, "jobs", "MicaJobs.ListJobs", {})).Jobs ?? [];
 
 export const cancelJob = (region: string, JobId: string): Promise<unknown> => target(region, "jobs", "MicaJobs.CancelJob", { JobId });
+
+/**
+ * Begins to restart a running instance with another type, unless it could not start. Returns false during an upgrade from a
+ * release without that job.
+ */
+export const startResize = (region: string, InstanceId: string, InstanceType: string): Promise<boolean> =>
+  target(region, "jobs", "MicaJobs.StartResize", { InstanceId, InstanceType }).then(() => true, (e: unknown) => {
+    if (hasCode(e, "UpgradeInProgress")) return false;
+    throw e;
+  });

@@ -3,11 +3,13 @@ import type { VNode } from "preact";
 import type { Instance } from "../data/cloud.ts";
 import { toBase64 } from "../data/encoding.ts";
 import { describeInstance, listProfiles, modifyStopped, setProfile, userDataOf } from "../data/instance-settings.ts";
+import { startResize } from "../data/jobs.ts";
 import { hasCustomTypes, listSizes, memoryText, sizeFor, sizeLabel, suitable, type Size } from "../data/sizes.ts";
 import { Findings } from "../pages/plan.tsx";
 import type { Form, Values } from "../parts/form.ts";
 import { words } from "../words.ts";
 import { settingWords as w, sizeWords } from "../words/instance-settings.ts";
+import { showProgress } from "./snapshots.tsx";
 
 /** The title of a form whose change restarts a running instance. */
 const titleOf = (i: Instance, action: string): Pick<Form, "action" | "danger"> =>
@@ -49,6 +51,7 @@ export async function sizeForm(i: Instance): Promise<Form> {
       const size = chosen(v);
       if (size instanceof Error) throw size;
       if (size.name === i.type) throw new Error(w.size.unchanged);
+      if (i.state === "running" && await startResize(i.region, i.id, size.name)) return showProgress(i);
       await listSizes(i.region, { InstanceType: [size.name] }); // refuses an invalid size before the instance stops
       await modifyStopped(i, work, { "InstanceType.Value": size.name }, { "InstanceType.Value": i.type });
     },

@@ -8,7 +8,7 @@ import { go } from "../parts/route.ts";
 import { snapshotWords as w } from "../words/storage.ts";
 
 /** Opens the instance's page, whose top shows the progress. */
-function showProgress(i: Instance): void {
+export function showProgress(i: Instance): void {
   if (location.pathname.split("/")[2] === i.id) scrollTo(0, 0);
   else go(`/instances/${i.id}`);
 }

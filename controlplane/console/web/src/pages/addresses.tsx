@@ -33,12 +33,12 @@ function actionsOf(a: Resource): Action[] {
 
 function row(a: Resource): Row {
   const user = instance(a.node.text("instanceId")) || <Id of={a.node.text("networkInterfaceId")} />;
-  return { id: a.id, cells: [a.node.text("publicIp"), <Id of={a.id} />, user, a.node.text("privateIpAddress")], actions: actionsOf(a) };
+  return { id: a.id, cells: [a.node.text("publicIp"), a.name, <Id of={a.id} />, user, a.node.text("privateIpAddress")], actions: actionsOf(a) };
 }
 
 export const Addresses = (): VNode => (
   <List
-    main title={w.title} none={w.none} create={[allocateForm]} columns={[["Public IP"], ["ID", "p3"], ["Associated with", "long reason"], ["Private IP", "p2"]]}
+    main title={w.title} none={w.none} create={[allocateForm]} columns={[["Public IP"], ["Name", "long reason p2"], ["ID", "p3"], ["Associated with", "long reason"], ["Private IP", "p2"]]}
     load={async (region) => (await describe(region, "address")).map(row)}
   />
 );

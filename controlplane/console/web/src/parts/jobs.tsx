@@ -9,7 +9,7 @@ import { jobWords as w } from "../words/jobs.ts";
 import { ErrorMessage, useWork } from "./parts.tsx";
 
 export function JobNotice({ job, dismiss }: { job: Job; dismiss: () => void }): VNode {
-  const says = job.kind === "clone" || job.kind === "import" ? w.jobs[job.kind] : w.jobs.rollback;
+  const says = job.kind === "clone" || job.kind === "resize" || job.kind === "import" ? w.jobs[job.kind] : w.jobs.rollback;
   if (!job.done) return <p class="notice" role="status">{says.running(job.name)} {job.step !== "" && `${job.step}. `}{w.continues}</p>;
   const canceled = isCanceled(job.error), failed = job.error !== "" && !canceled;
   return (

@@ -421,7 +421,7 @@ export const pages: readonly Page[] = [
     view: async () => (await import("../pages/join.tsx")).Join,
   }),
   page({
-    title: "Sign in the command line", addresses: ["/login"], audience: "anyone",
+    title: "Command-line sign-in", addresses: ["/login"], audience: "anyone",
     view: async () => (await import("../pages/login.tsx")).Login,
   }),
 ];

@@ -80,7 +80,7 @@ export const classWords = {
 
   links: "New links",
   link: "New link",
-  linksText: "Students who have not used a sign-in link get a new link. Their earlier links stop working.",
+  linksText: "Students who have not signed in, or who have an unused link, get a new link. Their earlier links stop working.",
   linkText: (name: string) => `The link lets ${name} choose a new password, and turns off their MFA. An earlier link stops working.`,
   validFor: "Valid for (days)",
   nobodyWaits: "No student is waiting for a link.",

@@ -1,9 +1,9 @@
 /** The texts of the list of jobs. */
-const kinds: Readonly<Record<string, string>> = { rollback: "Rollback to", clone: "Clone", import: "Import of" };
+const kinds: Readonly<Record<string, string>> = { rollback: "Rollback to", clone: "Clone", resize: "Resize to", import: "Import of" };
 
 export const jobListWords = {
   title: "Jobs",
-  none: "No rollback, clone or import of a machine has run recently.",
+  none: "No rollback, clone, resize or import of a machine has run recently.",
   job: (kind: string, name: string) => `${kinds[kind] ?? kind} “${name}”`,
   cancel: "Cancel job",
   cancels: (job: string) => `${job} will end, and its steps so far will be undone.`,

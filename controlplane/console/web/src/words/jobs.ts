@@ -1,4 +1,4 @@
-/** The notices of rollbacks, clones and imports. */
+/** The notices of rollbacks, clones, resizes and imports. */
 export const jobWords = {
   jobs: {
     rollback: {
@@ -6,6 +6,12 @@ export const jobWords = {
       done: (name: string) => `Rolled back to “${name}”.`,
       failed: (name: string) => `The rollback to “${name}” failed:`,
       canceled: (name: string) => `The rollback to “${name}” was canceled.`,
+    },
+    resize: {
+      running: (type: string) => `Resizing to ${type}.`,
+      done: (type: string) => `Resized to ${type}.`,
+      failed: (type: string) => `The resize to ${type} failed:`,
+      canceled: (type: string) => `The resize to ${type} was canceled.`,
     },
     import: {
       running: (name: string) => `Importing ${name}.`,

@@ -10,7 +10,7 @@ export const signOnWords = {
 } as const;
 
 export const loginWords = {
-  title: "Sign in the command line",
+  title: "Command-line sign-in",
   grants: (until: string) => `mica and the AWS CLI on your computer will have all your permissions until ${until}.`,
   account: "Account",
   user: "User",
