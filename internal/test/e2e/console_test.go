@@ -294,7 +294,8 @@ func TestConsoleTypes(t *testing.T) {
 	b.Click("Send text")
 	b.Do(chromedp.WaitNotPresent(".paste"), chromedp.KeyEvent("\r"))
 	if dir := os.Getenv("MICA_SHOTS"); dir != "" {
-		b.Shot(filepath.Join(dir, "console-screen.png"), 1100, 760, false)
+		b.Do(chromedp.Evaluate(`scrollTo(0, 0)`, nil))
+		b.Shot(filepath.Join(dir, "console-screen.png"), 1300, 785, false)
 	}
 	b.Click("Serial console")
 	b.Sees("screen: Hello, World! {42} ~/a_B")
