@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"io/fs"
 	"net"
 	"net/http"
 	"net/url"
@@ -36,6 +37,12 @@ type Server struct {
 // FindServer reads this machine's settings. A program that can run a server replaces it; see package local.
 var FindServer = func(*cobra.Command) (*Server, error) { return nil, operator.ErrOnlyClient }
 
+// badSettings reports whether an error of FindServer is a mistake in this machine's settings. The command was then probably meant
+// for this machine, and must not go to a profile's cloud.
+func badSettings(err error) bool {
+	return !errors.Is(err, operator.ErrOnlyClient) && !errors.Is(err, fs.ErrPermission)
+}
+
 // Path appends escaped segments to a path of the operator's API.
 func Path(base string, segments ...string) string {
 	return base + "/" + strings.Join(Map(segments, url.PathEscape), "/")
@@ -47,7 +54,7 @@ func Path(base string, segments ...string) string {
 func operatorAPI(cmd *cobra.Command) (*operator.Client, error) {
 	here, err := FindServer(cmd)
 	switch onlyHere := cmd.Annotations[hereKey] != ""; {
-	case err != nil && onlyHere:
+	case err != nil && (onlyHere || badSettings(err) && !ChoseCloudByFlag(cmd)):
 		return nil, err
 	case err == nil && (onlyHere || here.Expected && !ChoseCloudByFlag(cmd)):
 		return &here.Client, nil

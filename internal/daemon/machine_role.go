@@ -52,10 +52,12 @@ func (c *Config) UnreachableAdvice(err error) string {
 		"server of your cluster", c.DataDir)
 }
 
-// ExpectsServer reports whether this user can open a server's socket or data on this machine, or has named its directories.
+// ExpectsServer reports whether this user has named Mica's directories, or can open the socket or the data of a server or a host
+// on this machine. The user's profile may be for another cloud.
 func (c *Config) ExpectsServer(flags *pflag.FlagSet) bool {
+	writable := func(path string) bool { return unix.Access(path, unix.W_OK) == nil }
 	named := flags.Changed("config") || flags.Changed("data-dir") || flags.Changed("run-dir")
-	return named || unix.Access(c.AdminSocket(), unix.W_OK) == nil || unix.Access(c.raftDir(), unix.W_OK) == nil
+	return named || writable(c.AdminSocket()) || writable(c.raftDir()) || writable(c.agentDir())
 }
 
 // noSecondCloud refuses to begin a cloud on a host of a cluster: both would work on the same

@@ -182,6 +182,15 @@ func TestLoginGivesTemporaryCredentials(t *testing.T) {
 	l.must("ls")
 	refused("root user of the operator account", "host", "list")
 
+	// A command that is meant for this machine does not go to the profile's cloud.
+	refused("typo.yaml", "host", "list", "--config", "typo.yaml")
+	onHost, hostData := l.command("host", "list"), t.TempDir()
+	require.NoError(t, os.Mkdir(filepath.Join(hostData, "agent"), 0o700))
+	onHost.Env = append(onHost.Env, "MICA_DATA_DIR="+hostData)
+	if out, _ := onHost.CombinedOutput(); !strings.Contains(string(out), "cannot reach mica at") {
+		t.Errorf("mica host list on a host: %s", out)
+	}
+
 	testkit.NeedProgram(t, "/usr/bin/aws")
 	aws := exec.Command("/usr/bin/aws", "--profile", "mica", "--endpoint-url", "https://"+m.HTTPS, "sts", "get-caller-identity")
 	aws.Env = l.env() // the preloaded CLI has already read its profiles
