@@ -110,13 +110,16 @@ func (c Config) withDefaults() Config {
 	return c
 }
 
+// lease is how long a leader goes on without hearing from a quorum. Raft allows no shorter heartbeat timeout.
+func (c Config) lease() time.Duration { return c.Heartbeat / 2 }
+
 // raftConfig is Raft's own configuration.
 func (c Config) raftConfig() *raft.Config {
 	rc := raft.DefaultConfig()
 	rc.LocalID = raft.ServerID(c.ID)
 	rc.Logger = newRaftLogger(c.Logger)
 	rc.HeartbeatTimeout, rc.ElectionTimeout = c.Heartbeat, c.Heartbeat
-	rc.LeaderLeaseTimeout = c.Heartbeat / 2
+	rc.LeaderLeaseTimeout = c.lease()
 	rc.CommitTimeout = min(rc.CommitTimeout, c.Heartbeat/10)
 	rc.SnapshotThreshold, rc.TrailingLogs = c.SnapshotEvery, c.KeepEntries
 	rc.BatchApplyCh = true // else handing an entry to Raft waits for the disk

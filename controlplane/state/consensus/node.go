@@ -62,6 +62,9 @@ func Open(cfg Config) (*Node, error) {
 		return nil, errors.Join(fmt.Errorf("consensus: %w", err), n.disk.close())
 	}
 	n.wg.Go(n.run)
+	if cfg.Stream != nil {
+		n.wg.Go(n.watchLeader)
+	}
 	if cfg.disk == nil { // it has files
 		n.wg.Go(n.watchRoom)
 	}
@@ -73,7 +76,7 @@ func (n *Node) startRaft(rc *raft.Config) error {
 	switch {
 	case n.trans != nil:
 	case n.cfg.Stream != nil:
-		n.trans = n.network(rc)
+		n.trans = askingTwice{n.network(rc), n.cfg.Heartbeat / 3, n.stop}
 	default:
 		_, n.trans = raft.NewInmemTransport(raft.ServerAddress(n.cfg.ID))
 	}
@@ -227,7 +230,7 @@ func (n *Node) address(id, configured string) string {
 	return configured
 }
 
-func (n *Node) network(rc *raft.Config) raft.Transport {
+func (n *Node) network(rc *raft.Config) inOrder {
 	if n.cfg.Resolve == nil { // Raft logs each time that it does not know
 		return network(n.cfg.Stream, rc.Logger, nil)
 	}
@@ -235,7 +238,7 @@ func (n *Node) network(rc *raft.Config) raft.Transport {
 }
 
 // network is Raft's transport over a stream; addresses may be nil.
-func network(stream *Stream, logger hclog.Logger, addresses raft.ServerAddressProvider) raft.Transport {
+func network(stream *Stream, logger hclog.Logger, addresses raft.ServerAddressProvider) inOrder {
 	return inOrder{raft.NewNetworkTransportWithConfig(&raft.NetworkTransportConfig{
 		Stream: stream, MaxPool: 3, Timeout: 10 * time.Second, Logger: logger, ServerAddressProvider: addresses,
 		// One at a time: with more, Raft sends by a pipeline. When a follower refuses what comes
