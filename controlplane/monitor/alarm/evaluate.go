@@ -20,6 +20,8 @@ import (
 type Evaluator struct {
 	Metrics metric.Reader // nil has no samples
 	Actions *Actions
+
+	screenings screenings
 }
 
 // lag is how long after a period's end its samples are taken to be readable.
@@ -63,13 +65,15 @@ func (e *Evaluator) Do(ctx context.Context, db store.DB, id string, now time.Tim
 		})
 		return again, err
 	}
-	step := time.Minute
-	if (metric.Request{Queries: a.Queries}).Period() < 60 {
-		step = 10 * time.Second
-	}
+
+	step := stepOf(a)
 	end := now.Add(-lag).Truncate(step)
 	again = end.Add(step + lag).Sub(now)
-	to, err := e.state(ctx, a, end)
+	if e.steady(ctx, db.Stale(), a, end) {
+		return again, nil
+	}
+
+	to, err := stateOf(ctx, e.Metrics, a, end)
 	if err != nil || to.Value == a.State && !e.Actions.Repeats(a) {
 		return again, err
 	}
@@ -85,16 +89,28 @@ func (e *Evaluator) Do(ctx context.Context, db store.DB, id string, now time.Tim
 	})
 }
 
-// state returns what an alarm's state is by the periods up to a time.
-func (e *Evaluator) state(ctx context.Context, a *model.Alarm, end time.Time) (State, error) {
-	r := metric.Request{Owner: a.Owned, Queries: a.Queries, To: end}
+// stepOf returns the time between two evaluations of a metric alarm.
+func stepOf(a *model.Alarm) time.Duration {
+	if (metric.Request{Queries: a.Queries}).Period() < 60 {
+		return 10 * time.Second
+	}
+	return time.Minute
+}
+
+// windowOf returns how far an evaluation looks back.
+func windowOf(a *model.Alarm) time.Duration {
+	return time.Duration((a.N+extraPeriods)*metric.Request{Queries: a.Queries}.Period()) * time.Second
+}
+
+// stateOf returns an alarm's state according to the periods up to a time.
+func stateOf(ctx context.Context, samples metric.Reader, a *model.Alarm, end time.Time) (State, error) {
+	r := metric.Request{Owner: a.Owned, Queries: a.Queries, From: end.Add(-windowOf(a)), To: end}
 	period, points := int64(r.Period()), slices.Repeat([]byte{pointMissing}, a.N+extraPeriods)
-	r.From = end.Add(-time.Duration(int64(len(points))*period) * time.Second)
 	counts := a.Queries[0]
 	if counts.ID, counts.Stat = "counts", "SampleCount"; a.Few == "ignore" && a.Of == "" {
 		r.Queries = append(slices.Clone(r.Queries), counts)
 	}
-	lines, err := r.Answer(ctx, e.Metrics)
+	lines, err := r.Answer(ctx, samples)
 	switch {
 	case errors.Is(err, metric.ErrQuery):
 		return State{Value: model.AlarmNoData, Reason: "Insufficient Data: " + err.Error()}, nil

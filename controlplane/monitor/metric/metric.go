@@ -55,6 +55,12 @@ type Reader interface {
 	Read(ctx context.Context, owner model.Owned, m model.Metric, from, to time.Time) ([]Series, error)
 }
 
+// BatchReader reads several metrics faster than one after the other. The result has an entry for each metric. Entries for the
+// same metric share their samples.
+type BatchReader interface {
+	ReadEach(ctx context.Context, owner model.Owned, metrics []model.Metric, from, to time.Time) ([][]Series, error)
+}
+
 // Store keeps samples.
 type Store interface {
 	Reader

@@ -19,9 +19,13 @@ func Periods(series []Series, unit string, from time.Time, seconds int) map[int6
 		if unit != "" && s.Unit != unit {
 			continue
 		}
-		for _, x := range s.Samples {
-			at := first + (x.At/1000-first)/step*step
-			out[at] = append(out[at], x)
+		// Samples are usually in order, so those of one period are copied together.
+		for rest := s.Samples; len(rest) > 0; {
+			at, n := first+(rest[0].At/1000-first)/step*step, 1
+			for n < len(rest) && at <= rest[n].At/1000 && rest[n].At/1000 < at+step {
+				n++
+			}
+			out[at], rest = append(out[at], rest[:n]...), rest[n:]
 		}
 	}
 	return out

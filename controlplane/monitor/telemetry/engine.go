@@ -66,7 +66,7 @@ type operation int
 const (
 	opWrite   operation = iota // Batch, Again
 	opFlush                    // makes everything that was written readable
-	opSearch                   // samples of the metric Text, or of all metrics, in [From, To)
+	opSearch                   // samples of the metrics Names, or of all metrics, in [From, To)
 	opList                     // metrics of the scope Text in [From, To]
 	opEvents                   // log events that the query Text selects
 	opExtents                  // extents of the streams that the filter Text selects
@@ -84,6 +84,7 @@ type request struct {
 	Batch    []byte
 	Again    bool // part of Batch may be stored already
 	Text     string
+	Names    []string
 	From, To int64 // milliseconds since 1970
 }
 

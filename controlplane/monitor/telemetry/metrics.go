@@ -138,15 +138,43 @@ func (m *Metrics) spread(s metric.Series) (out []metric.Series) {
 	return out
 }
 
-// Read implements metric.Store. Each stretch of time comes from the finest tier that keeps it.
-func (m *Metrics) Read(ctx context.Context, owner model.Owned, of model.Metric, from, to time.Time) (out []metric.Series, err error) {
+// Read implements metric.Store.
+func (m *Metrics) Read(ctx context.Context, owner model.Owned, of model.Metric, from, to time.Time) ([]metric.Series, error) {
+	return m.read(ctx, []string{fullName(owner, of)}, from, to)
+}
+
+// ReadEach implements metric.BatchReader. The limit on the samples of one read applies to all metrics together.
+func (m *Metrics) ReadEach(ctx context.Context, owner model.Owned, metrics []model.Metric, from, to time.Time) ([][]metric.Series, error) {
+	if len(metrics) == 0 {
+		return nil, nil
+	}
+	names := make([]string, len(metrics))
+	for n, of := range metrics {
+		names[n] = fullName(owner, of)
+	}
+	found, err := m.read(ctx, names, from, to)
+
+	byName := make(map[string][]metric.Series, len(names))
+	for _, s := range found {
+		name := fullName(s.Owner, s.Metric)
+		byName[name] = append(byName[name], s)
+	}
+	out := make([][]metric.Series, len(names))
+	for n, name := range names {
+		out[n] = byName[name]
+	}
+	return out, err
+}
+
+// read takes each stretch of time from the finest tier that keeps it.
+func (m *Metrics) read(ctx context.Context, names []string, from, to time.Time) (out []metric.Series, err error) {
 	end := min(to.UnixMilli(), m.now().Add(2*metric.MaxAhead).UnixMilli())
 	for i, t := range tiers {
 		begin := max(from.UnixMilli(), m.now().Add(-t.keep).Truncate(time.Hour).UnixMilli())
 		if begin >= end {
 			continue
 		}
-		found, err := m.search(ctx, i, fullName(owner, of), begin, end)
+		found, err := m.search(ctx, i, names, begin, end)
 		if err != nil {
 			return nil, err
 		}
@@ -155,8 +183,8 @@ func (m *Metrics) Read(ctx context.Context, owner model.Owned, of model.Metric, 
 	return out, nil
 }
 
-func (m *Metrics) search(ctx context.Context, tier int, name string, from, to int64) ([]metric.Series, error) {
-	r, err := m.engines[tier].read(ctx, request{Op: opSearch, Text: name, From: from, To: to})
+func (m *Metrics) search(ctx context.Context, tier int, names []string, from, to int64) ([]metric.Series, error) {
+	r, err := m.engines[tier].read(ctx, request{Op: opSearch, Names: names, From: from, To: to})
 	return unpack(r.Series), err
 }
 
@@ -210,7 +238,7 @@ func (m *Metrics) export(ctx context.Context, window string) ([]byte, string, er
 	if err := m.flush(ctx, tier); err != nil {
 		return nil, "", err
 	}
-	series, err := m.search(ctx, tier, "", from, from+tiers[tier].window)
+	series, err := m.search(ctx, tier, nil, from, from+tiers[tier].window)
 	if err != nil {
 		return nil, "", err
 	}
@@ -257,7 +285,7 @@ func (m *Metrics) sumUpHours(ctx context.Context) error {
 
 // sumUp writes an hour's samples to the other tiers, all sources of a metric as one.
 func (m *Metrics) sumUp(ctx context.Context, hour int64) error {
-	all, err := m.search(ctx, 0, "", hour, hour+hourMillis)
+	all, err := m.search(ctx, 0, nil, hour, hour+hourMillis)
 	if err != nil {
 		return err
 	}

@@ -58,7 +58,7 @@ func (e *metricsEngine) handle(ctx context.Context, q *request) (r reply, err er
 		e.flush()
 	case opSearch:
 		var found []metric.Series
-		found, err = e.search(ctx, q.Text, q.From, q.To)
+		found, err = e.search(ctx, q.Names, q.From, q.To)
 		r.Series = pack(found)
 	case opList:
 		r.Metrics, err = e.list(ctx, labelScope, q.Text, q.From, q.To)
@@ -132,7 +132,7 @@ func (e *metricsEngine) verify(merge bool) error {
 				return suspect(ctx, err)
 			}
 		}
-		if err := e.scan(ctx, "", month.UnixMilli(), end.UnixMilli(), func(seriesKey, int, []int64, []float64) error { return nil }); err != nil {
+		if err := e.scan(ctx, nil, month.UnixMilli(), end.UnixMilli(), func(seriesKey, int, []int64, []float64) error { return nil }); err != nil {
 			return suspect(ctx, err)
 		}
 	}

@@ -27,7 +27,7 @@ func TestSearchDuringAFlushHidesNoSeries(t *testing.T) {
 
 	for n := range 300 {
 		s.Metric.Name = fmt.Sprint("heat", n)
-		query := request{Op: opSearch, Text: fullName(s.Owner, s.Metric), From: now - 48*hourMillis, To: now + 1}
+		query := request{Op: opSearch, Names: []string{fullName(s.Owner, s.Metric)}, From: now - 48*hourMillis, To: now + 1}
 		e.db.AddRows(rows([]metric.Series{s}), 64)
 		var both sync.WaitGroup
 		both.Go(func() { do(request{Op: opFlush}) })

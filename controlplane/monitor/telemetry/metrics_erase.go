@@ -83,7 +83,7 @@ func (e *metricsEngine) split(ctx context.Context, scope string, from, to int64)
 	}
 	for _, of := range all {
 		name, earlier := fullName(model.Owned{Account: account, Region: region}, of), 0
-		err := e.scan(ctx, name, 0, from, func(_ seriesKey, _ int, times []int64, _ []float64) error {
+		err := e.scan(ctx, []string{name}, 0, from, func(_ seriesKey, _ int, times []int64, _ []float64) error {
 			earlier += len(times)
 			return nil
 		})
@@ -94,7 +94,7 @@ func (e *metricsEngine) split(ctx context.Context, scope string, from, to int64)
 			continue
 		}
 		filter, invalid := where("", name)
-		series, err := e.search(ctx, name, from, to)
+		series, err := e.search(ctx, []string{name}, from, to)
 		if err = errors.Join(err, invalid); err != nil {
 			return nil, nil, err
 		}

@@ -82,6 +82,21 @@ func where(label, value string) ([]*storage.TagFilters, error) {
 	return []*storage.TagFilters{f}, f.Add([]byte(label), []byte(cmp.Or(value, ".+")), false, value == "")
 }
 
+// named matches the series of some metrics, or all series if there are no names.
+func named(names []string) (filters []*storage.TagFilters, _ error) {
+	if len(names) == 0 {
+		return where("", "")
+	}
+	for _, name := range names {
+		one, err := where("", name)
+		if err != nil {
+			return nil, err
+		}
+		filters = append(filters, one...)
+	}
+	return filters, nil
+}
+
 // deadline returns the deadline of ctx in the engine's form.
 func deadline(ctx context.Context) uint64 {
 	if at, ok := ctx.Deadline(); ok {
@@ -100,9 +115,9 @@ type row struct {
 // seriesKey identifies the series in the engine that together make up a metric.Series.
 type seriesKey struct{ name, unit, source string }
 
-// scan passes on each block of a metric in [from, to), or of all metrics if the name is empty.
-func (e *metricsEngine) scan(ctx context.Context, name string, from, to int64, each func(key seriesKey, field int, times []int64, values []float64) error) error {
-	filter, err := where("", name)
+// scan passes on each block of some metrics in [from, to), or of all metrics if there are no names.
+func (e *metricsEngine) scan(ctx context.Context, names []string, from, to int64, each func(key seriesKey, field int, times []int64, values []float64) error) error {
+	filter, err := named(names)
 	if err != nil {
 		return err
 	}
@@ -136,14 +151,14 @@ func (e *metricsEngine) scan(ctx context.Context, name string, from, to int64, e
 	return q.Error()
 }
 
-// search returns the samples of a metric in [from, to), or those of all if the name is empty.
-func (e *metricsEngine) search(ctx context.Context, name string, from, to int64) (out []metric.Series, err error) {
+// search returns the samples of some metrics in [from, to), or of all metrics if there are no names.
+func (e *metricsEngine) search(ctx context.Context, names []string, from, to int64) (out []metric.Series, err error) {
 	found, n := map[seriesKey][]row{}, 0
-	err = e.scan(ctx, name, from, to, func(key seriesKey, field int, times []int64, values []float64) error {
-		if n += len(times); n > maxRows && name != "" {
+	err = e.scan(ctx, names, from, to, func(key seriesKey, field int, times []int64, values []float64) error {
+		if n += len(times); n > maxRows && len(names) > 0 {
 			return fmt.Errorf("%w: the metric has more than %d samples in that time range: use a shorter range", metric.ErrQuery, maxRows)
 		}
-		have := found[key]
+		have := slices.Grow(found[key], len(times))
 		for i, at := range times {
 			have = append(have, row{at, field, values[i]})
 		}
@@ -165,6 +180,7 @@ func (e *metricsEngine) search(ctx context.Context, name string, from, to int64)
 // samples puts rows together. Those that were written twice are there twice until the engine merges them.
 func samples(of []row) (out []metric.Sample) {
 	slices.SortFunc(of, func(a, b row) int { return cmp.Or(cmp.Compare(a.at, b.at), a.field-b.field) })
+	out = make([]metric.Sample, 0, len(of))
 	for _, r := range of {
 		if n := len(out) - 1; n >= 0 && out[n].At == r.at {
 			*[...]*float64{&out[n].Sum, &out[n].Count, &out[n].Min, &out[n].Max}[r.field] = r.value

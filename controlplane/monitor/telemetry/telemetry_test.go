@@ -59,6 +59,28 @@ func TestEveryValueCountsOnce(t *testing.T) {
 	}
 }
 
+func TestReadEachKeepsMetricsAndAccountsApart(t *testing.T) {
+	m, now, cold := metricsIn(t, t.TempDir()), time.Now(), metric.Named("Lab", "cold")
+	put(t, m, "i-1", metric.One(now, 1))
+	put(t, m, "i-2", metric.One(now, 2))
+	require.NoError(t, m.Put([]metric.Series{
+		{Owner: owner, Metric: cold, Source: "i-1", Samples: []metric.Sample{metric.One(now, 10), metric.One(now.Add(-time.Hour), 20)}},
+		{Owner: model.Owned{Account: "2", Region: "r"}, Metric: cold, Source: "i-3", Samples: []metric.Sample{metric.One(now, 100)}},
+	}))
+	require.NoError(t, m.Flush())
+
+	asked := []model.Metric{heat, metric.Named("Lab", "none"), cold, heat}
+	found, err := metric.BatchReader(m).ReadEach(t.Context(), owner, asked, now.Add(-time.Minute), now.Add(time.Minute))
+	require.NoError(t, err)
+	var sums []float64
+	for _, series := range found {
+		sums = append(sums, metric.Periods(series, "", time.Unix(0, 0), 1<<40)[0].Total().Sum)
+	}
+	if !slices.Equal(sums, []float64{3, 0, 10, 3}) {
+		t.Errorf("the sums are %v", sums)
+	}
+}
+
 // TestPowerCut: of what was acknowledged only the journal has reached the disk, and its end is torn.
 func TestPowerCut(t *testing.T) {
 	m, after := metricsIn(t, t.TempDir()), t.TempDir()
