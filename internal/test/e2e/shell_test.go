@@ -25,6 +25,12 @@ func (m *Mica) withShell(more ...string) []string {
 func (m *Mica) sh(t *testing.T, id, command string) string {
 	t.Helper()
 	var c net.Conn
+	defer func() {
+		if c == nil {
+			console := m.Console(id)
+			t.Logf("%s is %s. Its processors: %s\nIts console ends with:\n%s", id, m.state(id), m.processors(id), console[max(0, len(console)-3000):])
+		}
+	}()
 	testkit.Wait(t, patience, "the shell of "+id, func() bool {
 		if i := m.describe(t, id)[0]; i.State == "running" && i.Public != "" {
 			c, _ = net.DialTimeout("tcp", i.Public+":2323", time.Second)

@@ -119,6 +119,7 @@ var groups = []group{
 
 // slowTests has the estimates of tests that take much more or less time than is typical of their group, on two cores without KVM.
 var slowTests = map[string]time.Duration{
+	"TestAFullHostLeaksNothing":              3 * time.Minute,
 	"TestAlertsFireAndStayQuiet":             time.Minute,
 	"TestCephOutageIsReported":               5 * time.Minute,
 	"TestCephSurvivesAHost":                  14 * time.Minute,
@@ -132,7 +133,7 @@ var slowTests = map[string]time.Duration{
 	"TestFastLaunch":                         11 * time.Minute,
 	"TestFaultsInBackupAndRestore":           6 * time.Minute,
 	"TestFileSystemUnderSystemd":             12 * time.Minute,
-	"TestFilesFromABackup":                   4 * time.Minute,
+	"TestFilesFromABackup":                   8 * time.Minute,
 	"TestFixes":                              5 * time.Minute,
 	"TestFixesOnAMachine":                    6 * time.Minute,
 	"TestHostInUseWithFirewalldAndDocker":    25 * time.Minute,
