@@ -72,9 +72,9 @@ test-ci: test-ready
 test-short: ## run the tests that need neither root nor guests
 	$(GO) test -short $(TEST_FLAGS) $(PACKAGES)
 
-bench: guests build ## (root) run the benchmarks against their baselines, and print one JSON line each
+bench: guests build ## (root) run the benchmarks against their baselines, and print one JSON line each; ONLY=REGEXP, AGAINST=COMMIT
 	@deploy/install-packages.sh bench >&2
-	@$(GO) run ./internal/test/bench
+	@$(GO) run ./internal/test/bench -only "$$ONLY" -against "$$AGAINST"
 
 # A seed is a cluster of its own under faults and calls that follow from the seed; MICA_SEED=n runs one alone.
 SEEDS   ?= 1000
@@ -92,6 +92,7 @@ soak: soak-host ## (root) run the fault tests: up to SEEDS clusters within MINUT
 	MICA_DECISIONS=100000 $(GO) test -count=1 -timeout 0 -run TestTwoImplementationsAgree -v ./controlplane/services/iam/policy
 	$(GO) test -count=1 -timeout 0 -run TestTheLargest -v ./controlplane/services/conformance
 	MICA_ISOLATED_RUNS=$(RUNS) MICA_LAB_GUESTS=$(GUESTS) $(GO) test -count=1 -timeout 0 -v ./internal/test/labtest
+	MICA_FULL_GUESTS=100 MICA_FULL_MINUTES=$(or $(MINUTES),60) $(GO) test -count=1 -timeout 0 -run TestAFullHostLeaksNothing -v ./internal/test/e2e
 	$(GO) test -count=1 -timeout 0 -run 'TestFastLaunch|TestPackerBuildsDebian' -v ./internal/test/e2e
 	$(GO) test -count=1 -timeout 0 -run TestSDKs -v ./internal/test/e2e
 	$(GO) test -count=5 -timeout 0 -run 'TestVolumeIsUsedBeforeItIsLoaded|TestGuestMetrics|TestLoad$$' -v ./internal/test/e2e ./hostagent/hypervisor/libvirt

@@ -9,7 +9,7 @@ import (
 )
 
 // heartbeats is the share of a core that idle hosts take, server and agents together.
-func heartbeats(ctx context.Context, quick bool) (ours, baseline float64, err error) {
+func heartbeats(ctx context.Context, quick bool) (ours float64, err error) {
 	err = scratch(func(dir string) error {
 		r, err := agentbench.Agents(ctx, dir, pick(quick, 50, 10_000), pick(quick, time.Second, 30*time.Second))
 		if err == nil && r.Entries != 0 {
@@ -18,5 +18,5 @@ func heartbeats(ctx context.Context, quick bool) (ours, baseline float64, err er
 		ours = r.Share
 		return err
 	})
-	return ours, 1, err
+	return ours, err
 }

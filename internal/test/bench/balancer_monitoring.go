@@ -114,7 +114,7 @@ func (c *cloud) balance(ctx context.Context) error {
 }
 
 // idleMetrics is the share of a core that Mica, libvirt and QEMU use more for each idle guest when it is measured.
-func idleMetrics(ctx context.Context, _ bool) (share, core float64, err error) {
+func idleMetrics(ctx context.Context, _ bool) (share float64, err error) {
 	const guests, span = 4, time.Minute
 	err = withCloud(ctx, func(c *cloud) error {
 		image, err := c.importGuest(ctx, "tiny")
@@ -139,7 +139,7 @@ func idleMetrics(ctx context.Context, _ bool) (share, core float64, err error) {
 		share = (with - spent()) / span.Seconds() / guests
 		return nil
 	})
-	return share, 1, err
+	return share, err
 }
 
 // ticksOfGuests is the processor time of Mica, its telemetry engines, libvirtd and all QEMUs, in hundredths of a second.
@@ -158,10 +158,10 @@ func ticksOfGuests(mica int) (sum int) {
 }
 
 // alarmRound is how long one goroutine takes to evaluate 10,000 alarms that keep their states, each over a series of its own.
-func alarmRound(ctx context.Context, _ bool) (seconds, one float64, err error) {
+func alarmRound(ctx context.Context, _ bool) (seconds float64, err error) {
 	dir, err := os.MkdirTemp("", "alarms")
 	if err != nil {
-		return 0, 0, err
+		return 0, err
 	}
 	defer os.RemoveAll(dir)
 	samples, db, now := telemetry.OpenMetrics(dir, slog.New(slog.DiscardHandler)), store.NewMemory(), time.Now()
@@ -178,17 +178,18 @@ func alarmRound(ctx context.Context, _ bool) (seconds, one float64, err error) {
 		})
 	}
 	if err := cmp.Or(err, samples.Put(all), samples.Flush()); err != nil {
-		return 0, 0, err
+		return 0, err
 	}
 	var rounds []time.Duration
-	for e := (alarm.Evaluator{Metrics: samples, Actions: new(alarm.Actions)}); len(rounds) < 5; {
+	for range 5 {
+		e := alarm.Evaluator{Metrics: samples, Actions: new(alarm.Actions)} // it must remember nothing of the last round
 		began := time.Now()
 		for id := range e.Keys(db.Stale()) {
 			if _, err := e.Do(ctx, db, id, now); err != nil || store.Alarms.Get(db.Stale(), id).State != model.AlarmOK {
-				return 0, 0, errors.Join(err, errors.New("an alarm has not seen its samples"))
+				return 0, errors.Join(err, errors.New("an alarm has not seen its samples"))
 			}
 		}
 		rounds = append(rounds, time.Since(began))
 	}
-	return median(rounds), 1, nil
+	return median(rounds), nil
 }

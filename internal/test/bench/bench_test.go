@@ -28,13 +28,15 @@ func TestQuick(t *testing.T) {
 		if err := json.Unmarshal(line, &r); err != nil {
 			t.Errorf("%s: %v", line, err)
 		}
-		if r.Ours <= 0 || r.Baseline <= 0 || r.Ratio != r.Ours/r.Baseline {
+		if r.Ours <= 0 || r.Unit == "" && (r.Baseline <= 0 || r.Ratio != r.Ours/r.Baseline) {
 			t.Errorf("no measurement: %s", line)
 		}
 		got = append(got, r.Name)
 		return len(line), nil
 	}
-	require.NoError(t, run(t.Context(), "", true, write))
+	chosen, err := choose("", true)
+	require.NoError(t, err)
+	require.NoError(t, run(t.Context(), chosen, true, write))
 	if !slices.Equal(got, want) {
 		t.Errorf("measured %q, want %q", got, want)
 	}
@@ -50,8 +52,17 @@ func TestJudge(t *testing.T) {
 		{"higher", 1.1, 1, true}, {"higher", 1.2, 1, true}, {"higher", 1, 1, false},
 	} {
 		r := bench{bar: 1.1, better: c.better}.judge(c.ours, c.baseline)
-		if r.OK != c.ok || r.Ratio != c.ours/c.baseline {
+		if *r.OK != c.ok || r.Ratio != c.ours/c.baseline {
 			t.Errorf("%s is better, bar 1.1: %+v, want ok %t", c.better, r, c.ok)
+		}
+	}
+
+	for want, b := range map[string]bench{
+		`{"name":"pause (s)","ours":3,"unit":"s","bar":2,"better":"lower","ok":false}`: {name: "pause (s)", bar: 2, better: "lower"},
+		`{"name":"a / b (s)","ours":3,"baseline":2,"ratio":1.5,"better":"lower"}`:      {name: "a / b (s)", better: "lower"},
+	} {
+		if got, _ := json.Marshal(b.judge(3, 2)); string(got) != want {
+			t.Errorf("got %s, want %s", got, want)
 		}
 	}
 }

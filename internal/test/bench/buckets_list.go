@@ -33,12 +33,12 @@ func listingTime(ctx context.Context, _ bool) (float64, float64, error) {
 	return listings.many, listings.few, listings.err
 }
 
-func engineHeap(ctx context.Context, _ bool) (float64, float64, error) {
+func engineHeap(ctx context.Context, _ bool) (float64, error) {
 	measureListings(ctx)
 	if listings.err == nil && listings.heap == 0 {
-		return 0, 0, errors.New("the engine's process was not found")
+		return 0, errors.New("the engine's process was not found")
 	}
-	return listings.heap, 200, listings.err
+	return listings.heap, listings.err
 }
 
 func measureListings(ctx context.Context) {

@@ -2,14 +2,12 @@ package main
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"io"
 	"net"
 	"os"
 	"os/exec"
 	"path/filepath"
-	"regexp"
 	"strings"
 	"time"
 
@@ -40,105 +38,6 @@ func (c *cloud) importGuest(ctx context.Context, name string) (string, error) {
 		return "", err
 	}
 	return c.mica(ctx, "image", "import", path, "--name", name+"-guest", "--root-size", "1")
-}
-
-// domainRunning launches tiny guests through Mica and, by turns, has virsh define and
-// start the same domain under another name, with a disk and a tap made before.
-func domainRunning(ctx context.Context, quick bool) (ours, baseline float64, err error) {
-	err = withCloud(ctx, func(c *cloud) error {
-		ami, err := c.importGuest(ctx, "tiny")
-		if err != nil {
-			return err
-		}
-		// One instance stays: VPC, subnet and group are on the host, as on any host in
-		// use, and its domain is the pattern for virsh's.
-		first, err := c.run(ctx, "ImageId", ami, "InstanceType", "t3.nano")
-		if err != nil {
-			return err
-		}
-		if _, err := c.await(ctx, first.ID, "running"); err != nil {
-			return err
-		}
-		pattern, err := exec.CommandContext(ctx, "virsh", "-c", "qemu:///system", "dumpxml", "--inactive", prefix+"-"+first.ID).Output()
-		if err != nil {
-			return err
-		}
-		n := 0
-		ours, baseline, err = turns(pick(quick, 1, 12),
-			func() (time.Duration, error) {
-				began := time.Now()
-				i, err := c.run(ctx, "ImageId", ami, "InstanceType", "t3.nano")
-				if err != nil {
-					return 0, err
-				}
-				if _, err := c.await(ctx, i.ID, "running"); err != nil {
-					return 0, err
-				}
-				took := time.Since(began)
-				return took, c.terminate(ctx, i.ID)
-			},
-			func() (time.Duration, error) {
-				n++
-				return c.virsh(ctx, string(pattern), n)
-			})
-		return errors.Join(err, c.terminate(ctx, first.ID))
-	})
-	return ours, baseline, err
-}
-
-var (
-	nameTag   = regexp.MustCompile(`<name>[^<]*</name>`)
-	uuids     = regexp.MustCompile(`ec2[0-9a-f]{5}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{12}`)
-	tapTag    = regexp.MustCompile(`dev='[a-z0-9]+' managed='no'`)
-	overlay   = regexp.MustCompile(`[^']*/volumes/vol-[0-9a-f]+\.qcow2`)
-	socketTag = regexp.MustCompile(`path='[^']*\.sock'`)
-	logTag    = regexp.MustCompile(`<log file='[^']*'`)
-	macTag    = regexp.MustCompile(`<mac address='[^']*'`)
-)
-
-// virsh times define and start of the pattern as a domain of its own.
-func (c *cloud) virsh(ctx context.Context, pattern string, n int) (took time.Duration, err error) {
-	name, tap := fmt.Sprintf("mbench-virsh-%d", n), fmt.Sprintf("mbv%d", n)
-	disk := filepath.Join(c.dir, name+".qcow2")
-	backing := regexp.MustCompile(`[^']*/images/[0-9a-f]+\.qcow2`).FindString(pattern)
-	x := nameTag.ReplaceAllString(pattern, "<name>"+name+"</name>")
-	x = uuids.ReplaceAllString(x, fmt.Sprintf("ec2bbbbb-0000-4000-8000-%012x", n))
-	x = tapTag.ReplaceAllString(x, "dev='"+tap+"' managed='no'")
-	x = overlay.ReplaceAllString(x, disk)
-	x = socketTag.ReplaceAllString(x, "path='"+filepath.Join(c.dir, name+".sock")+"'")
-	x = logTag.ReplaceAllString(x, "<log file='"+filepath.Join(c.dir, name+".log")+"'")
-	x = macTag.ReplaceAllString(x, fmt.Sprintf("<mac address='02:bb:00:00:00:%02x'", n))
-	file := filepath.Join(c.dir, name+".xml")
-	if err := os.WriteFile(file, []byte(x), 0o644); err != nil {
-		return 0, err
-	}
-	addTap := []string{"tuntap", "add", tap, "mode", "tap", "vnet_hdr"}
-	if strings.Contains(pattern, "<driver queues=") {
-		addTap = append(addTap, "multi_queue")
-	}
-	c.clearVirsh(ctx, name, tap) // what a bench that was killed left
-	defer c.clearVirsh(ctx, name, tap)
-	if err := errors.Join(
-		command(ctx, "qemu-img", "create", "-q", "-f", "qcow2", "-F", "qcow2", "-b", backing, disk, "1G"),
-		command(ctx, "ip", addTap...),
-	); err != nil {
-		return 0, err
-	}
-	return timed(func() error {
-		if err := command(ctx, "virsh", "-c", "qemu:///system", "define", file); err != nil {
-			return err
-		}
-		return command(ctx, "virsh", "-c", "qemu:///system", "start", name)
-	})
-}
-
-// clearVirsh removes what virsh may have made, however far it came.
-func (c *cloud) clearVirsh(ctx context.Context, name, tap string) {
-	ctx = context.WithoutCancel(ctx)
-	for _, args := range [][]string{{"destroy", name}, {"undefine", name}} {
-		_ = command(ctx, "virsh", append([]string{"-c", "qemu:///system"}, args...)...)
-	}
-	_ = command(ctx, "ip", "link", "del", tap)
 }
 
 // banner waits for an SSH server's first words. It gives up on a connection early: TCP

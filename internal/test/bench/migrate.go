@@ -16,13 +16,10 @@ import (
 	"github.com/micacloud/mica/internal/test/harness"
 )
 
-// pauseBar is the pause that a live migration may cost.
-const pauseBar = 500 * time.Millisecond
-
 // migrationPause moves an idle guest of 256 MiB there and back between two hosts of a lab,
 // whose disks are their own, and returns the median of the longest times in which it did
 // not answer, and the bar. It is polled every five milliseconds, from outside.
-func migrationPause(ctx context.Context, _ bool) (ours, baseline float64, err error) {
+func migrationPause(ctx context.Context, _ bool) (seconds float64, err error) {
 	var pauses []time.Duration
 	err = withLab(ctx, func(l *lab.Lab) error {
 		g, err := launchIn(ctx, l)
@@ -34,10 +31,10 @@ func migrationPause(ctx context.Context, _ bool) (ours, baseline float64, err er
 		return err
 	})
 	if err != nil {
-		return 0, 0, err
+		return 0, err
 	}
 	fmt.Fprintf(os.Stderr, "  pauses   %s\n", spread(pauses))
-	return median(pauses), pauseBar.Seconds(), nil
+	return median(pauses), nil
 }
 
 // withLab calls use with a lab of one server and two hosts.

@@ -206,7 +206,7 @@ var ruleChange = changes(func(v *plan.VPC, round int) {
 
 // movedAddress is how long a host with 1,000 interfaces, 500 of them elsewhere, needs to know
 // that one of those is on another host now.
-func movedAddress(ctx context.Context, quick bool) (ours, baseline float64, err error) {
+func movedAddress(ctx context.Context, quick bool) (seconds float64, err error) {
 	v := crowd(pick(quick, 50, 1000))
 	for _, i := range v.Interfaces[len(v.Interfaces)/2:] {
 		v.Remotes = append(v.Remotes, plan.Remote{ID: i.ID, SubnetID: i.SubnetID, MAC: i.MAC, PrivateIP: i.PrivateIP, Host: netip.MustParseAddr("127.9.0.2")})
@@ -214,13 +214,13 @@ func movedAddress(ctx context.Context, quick bool) (ours, baseline float64, err 
 	v.Interfaces = v.Interfaces[:len(v.Interfaces)/2]
 	n, err := newNetwork(v)
 	if err != nil {
-		return 0, 0, err
+		return 0, err
 	}
 	defer n.cleanup(ctx, &err)
 	n.host.Underlay = netip.MustParseAddr("127.9.0.1")
 	for range 2 {
 		if err := n.apply(ctx); err != nil {
-			return 0, 0, err
+			return 0, err
 		}
 	}
 	var took []time.Duration
@@ -228,11 +228,11 @@ func movedAddress(ctx context.Context, quick bool) (ours, baseline float64, err 
 		n.host.VPCs[0].Remotes[3].Host = netip.AddrFrom4([4]byte{127, 9, 0, byte(3 + round%2)})
 		d, err := timed(func() error { return n.apply(ctx) })
 		if err != nil {
-			return 0, 0, err
+			return 0, err
 		}
 		took = append(took, d)
 	}
-	return median(took), 1, nil
+	return median(took), nil
 }
 
 // inNamespace runs fn on a thread in a named namespace.

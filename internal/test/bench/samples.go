@@ -62,11 +62,11 @@ func samplesTakenIn(context.Context, bool) (ours, engine float64, err error) {
 }
 
 // samplesOfADay is of busy guests, whose values are random: the processor every ten seconds, and twenty counts every minute.
-func samplesOfADay(context.Context, bool) (bytes, kB float64, err error) {
+func samplesOfADay(context.Context, bool) (bytes float64, err error) {
 	const guests = 100
 	dir, err := os.MkdirTemp("", "samples")
 	if err != nil {
-		return 0, 0, err
+		return 0, err
 	}
 	defer os.RemoveAll(dir)
 	m, now := telemetry.OpenMetrics(dir, slog.New(slog.DiscardHandler)), time.Now().Truncate(time.Minute)
@@ -83,5 +83,5 @@ func samplesOfADay(context.Context, bool) (bytes, kB float64, err error) {
 		}
 		return err
 	}))
-	return bytes / guests, 1000, err
+	return bytes / guests, err
 }

@@ -31,12 +31,10 @@ func placements(quick bool, hosts, others int) (ours, baseline float64, err erro
 	return float64(n) / o, float64(n) / b, err
 }
 
-// placementRate compares with a number that the project set itself: it depends on the
-// machine, unlike all other comparisons.
-func placementRate(hosts int, wanted float64) func(context.Context, bool) (float64, float64, error) {
-	return func(_ context.Context, quick bool) (float64, float64, error) {
+func placementRate(hosts int) func(context.Context, bool) (float64, error) {
+	return func(_ context.Context, quick bool) (float64, error) {
 		rate, _, err := placements(quick, hosts, 1000)
-		return rate, wanted, err
+		return rate, err
 	}
 }
 
@@ -113,9 +111,9 @@ func describeScale(_ context.Context, quick bool) (float64, float64, error) {
 	return f.page, f.few, f.err
 }
 
-func instanceMemory(_ context.Context, quick bool) (float64, float64, error) {
+func instanceMemory(_ context.Context, quick bool) (float64, error) {
 	f := instances(quick)
-	return f.each, 1024, f.err
+	return f.each, f.err
 }
 
 func restore(_ context.Context, quick bool) (float64, float64, error) {
