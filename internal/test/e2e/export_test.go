@@ -31,7 +31,7 @@ func TestExportBootsInPlainLibvirt(t *testing.T) {
 	m := real(t, "expo")
 	shell := m.withShell("BlockDeviceMapping.1.DeviceName", "/dev/sdg", "BlockDeviceMapping.1.Ebs.VolumeSize", "100",
 		"BlockDeviceMapping.2.DeviceName", "/dev/xvdf", "BlockDeviceMapping.2.Ebs.VolumeSize", "2", "BlockDeviceMapping.2.Ebs.Encrypted", "true",
-		"InstanceType", "t2.nano") // under QEMU 7.2, an emulated guest with two vCPUs can hang while it boots
+		"InstanceType", "custom.1cpu-512mib") // under QEMU 7.2, an emulated guest with two vCPUs can hang while it boots
 	id := m.launch(t, m.importGeneric("--boot-mode", "uefi"), withInstanceTags(shell, "Name=<shop> & café", "mica:watchdog=reset")...)
 
 	// The last disk has more blocks than one page lists.
