@@ -153,7 +153,7 @@ func (k *Kernel) applyNATBox(ctx context.Context, b plan.NATBox) error {
 		}
 		s := k.state(b.Name)
 		s.keepsNAT = b.Relays
-		_, err := k.applyTables(ctx, b.Name, slices.Concat(b.Tables, s.udp), nil)
+		_, err := k.applyTables(ctx, b.Name, slices.Concat(b.Tables, s.nat), nil)
 		return err
 	})
 	if err != nil {

@@ -34,6 +34,8 @@ type balancedSite struct {
 	t        *testing.T
 	runDir   string
 	stopNode func()
+	edit     func(*agentpb.Balancer) // changes the description for runNode
+	measured func(*agentpb.Measurement)
 }
 
 // The interfaces and groups of a balancedSite. An interface's number is the last byte of its address.
@@ -46,6 +48,7 @@ const (
 func newBalancedSite(t *testing.T) *balancedSite {
 	testkit.NeedProgram(t, "haproxy")
 	s := &balancedSite{site: newSite(t), t: t, runDir: t.TempDir()}
+	s.edit, s.measured = func(*agentpb.Balancer) {}, func(*agentpb.Measurement) {}
 	out := []plan.Rule{allowAll()}
 	s.vpcs = []plan.VPC{{
 		ID: vpcID(7), CIDRs: []netip.Prefix{prefix("10.7.0.0/16")}, InternetGateway: true,
@@ -117,6 +120,7 @@ func (s *balancedSite) runNode(farSeesClient bool) {
 		{Protocol: "TCP_UDP", Port: 80, Routes: to("far")}, {Protocol: "TCP_UDP", Port: 81, Routes: to("near")},
 		{Protocol: "TLS", Port: 443, Routes: to("far"), Certificates: [][]byte{testkit.Certificate(s.t, "web.test")}},
 	}
+	s.edit(b)
 	ctx, cancel := context.WithCancel(context.Background())
 	var done sync.WaitGroup
 	s.stopNode = func() { cancel(); done.Wait() }
@@ -126,7 +130,8 @@ func (s *balancedSite) runNode(farSeesClient bool) {
 			Dir: balancer.Dir(s.runDir, eni), Log: slog.New(slog.DiscardHandler), Wanted: func() *agentpb.Balancer { return b },
 			InNamespace: func(fn func() error) error { return k.AtEndpoint(eni, fn) },
 			Spread:      func(spread plan.Spread) error { return k.Spread(ctx, eni, spread) },
-			Report:      func(status *agentpb.NodeStatus) { reports <- status.Failure }, Measured: func(*agentpb.Measurement) {},
+			Report:      func(status *agentpb.NodeStatus) { reports <- status.Failure }, Measured: s.measured,
+			Forwarded: func() (plan.Forwarded, error) { return k.Forwarded(ctx, eni) },
 		}))
 	})
 	if failure := <-reports; failure != "" {

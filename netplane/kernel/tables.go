@@ -17,8 +17,9 @@ import (
 
 // tableState is what is known of one namespace's rules without looking.
 type tableState struct {
-	udp []plan.Table // what Spread has added to the plan
-	// keepsNAT says that a nat table stays even if udp is nil. An earlier process wrote it, and HAProxy cannot connect without it.
+	nat    []plan.Table // what Spread has added to the plan
+	spread plan.Spread  // the source of nat
+	// keepsNAT says that a nat table stays even if nat is nil. An earlier process wrote it, and HAProxy cannot connect without it.
 	keepsNAT bool
 	// generation of nf_tables when the rules were last known to be the wanted ones.
 	generation uint32

@@ -99,8 +99,8 @@ func boxTables(i Interface) []Table {
 	}
 }
 
-// UDPTable sends each new flow to a port of a load balancer's node to one of that port's targets, by chance.
-func UDPTable(targets map[uint16][]netip.AddrPort) Table {
+// udpTable sends each new flow to a port of a load balancer's node to one of that port's targets, by chance.
+func udpTable(targets map[uint16][]netip.AddrPort) Table {
 	var rules []string
 	for _, port := range slices.Sorted(maps.Keys(targets)) {
 		for k, to := range targets[port] {
@@ -111,7 +111,7 @@ func UDPTable(targets map[uint16][]netip.AddrPort) Table {
 		{Name: "PREROUTING", Policy: "ACCEPT", Rules: rules},
 		{Name: "INPUT", Policy: "ACCEPT"},
 		{Name: "OUTPUT", Policy: "ACCEPT"},
-		{Name: "POSTROUTING", Policy: "ACCEPT", Rules: []string{"-p udp -j MASQUERADE"}},
+		{Name: "POSTROUTING", Policy: "ACCEPT"},
 	}}
 }
 

@@ -31,18 +31,30 @@ type Spread struct {
 	Relayed []netip.Addr
 	// SeeClient are the targets whose hosts return replies to the node. All others see the node's address.
 	SeeClient []netip.Addr
+
+	TCP         []TCPGroup
+	IdleSeconds int // the longest idle timeout of its listeners
 }
 
 // Empty reports whether the node needs no rules.
-func (s Spread) Empty() bool { return len(s.UDP)+len(s.Relayed) == 0 }
+func (s Spread) Empty() bool { return len(s.UDP)+len(s.Relayed)+len(s.TCP) == 0 }
 
-// Table returns the node's nat table.
-func (s Spread) Table() Table {
-	const chainClient = "client"
-	t := UDPTable(s.UDP)
-	if len(s.Relayed)+len(s.KeptUDP) == 0 {
-		return t
+// chainClient has the exceptions to masquerading.
+const chainClient = "client"
+
+// Table returns the nat table of the node with a private address.
+func (s Spread) Table(node netip.Addr) Table {
+	t, masquerade := udpTable(s.UDP), "-p udp -j MASQUERADE"
+	if len(s.Relayed)+len(s.KeptUDP) > 0 {
+		s.keepClients(&t)
+		masquerade = "-o eth0 -j MASQUERADE"
 	}
+	s.addTCP(&t, node)
+	t.add("POSTROUTING", masquerade)
+	return t
+}
+
+func (s Spread) keepClients(t *Table) {
 	for _, a := range s.Relayed {
 		t.add("OUTPUT",
 			fmt.Sprintf("-s %s/32 -j CONNMARK --set-xmark %#x/0xffffffff", RelayAddress(a), markRelayed),
@@ -51,15 +63,12 @@ func (s Spread) Table() Table {
 	for _, a := range s.SeeClient { // unless the target is its own client: it would drop a packet from its own address
 		t.add("POSTROUTING", fmt.Sprintf("-d %[1]s/32 -m conntrack ! --ctorigsrc %[1]s ! --ctorigdst %[1]s -j %s", a, chainClient))
 	}
-	post := t.chain("POSTROUTING")
-	post.Rules = append(post.Rules[1:], "-o eth0 -j MASQUERADE")
 	t.add(chainClient,
 		fmt.Sprintf("-m conntrack --ctorigdst %s -j RETURN", linkLocal), // from a ServiceLink
 		fmt.Sprintf("-s %s -j ACCEPT", RelayRange))                      // see NATBox.Relays
 	for _, port := range s.KeptUDP { // with the client's own port, its flows through two nodes would be one flow to the target
 		t.add(chainClient, fmt.Sprintf("-p udp -m conntrack --ctorigdstport %d -j SNAT --to-source :1024-65535 --random", port))
 	}
-	return t
 }
 
 // finishNodes adds to the boxes of a plan what forwarders and service links need.

@@ -91,7 +91,7 @@ func configure(b *agentpb.Balancer, health findings) configuration {
 	w.spread.UDP, w.relays = map[uint16][]netip.AddrPort{}, map[netip.Addr]netip.Addr{}
 	idle := number(b.Attributes, "idle_timeout.timeout_seconds", 60)
 	if strings.Contains(b.Arn, ":loadbalancer/net/") {
-		idle = 350
+		idle = defaultIdleTimeout
 	}
 	w.line(`global
   chroot %s
@@ -122,6 +122,7 @@ defaults
 	for _, g := range b.Groups {
 		w.backend(g, health)
 	}
+	w.forwardInKernel()
 	w.version = fmt.Sprintf("%.8x", w.digest.Sum(nil))
 	w.line("global\n  description %s", w.version)
 	w.files[configFile] = w.text.Bytes()

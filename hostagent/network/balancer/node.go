@@ -31,7 +31,8 @@ type Config struct {
 	Wanted func() *agentpb.Balancer
 	// InNamespace calls a function in the node's network namespace.
 	InNamespace func(func() error) error
-	Spread      func(plan.Spread) error // sets the kernel's rules for the targets
+	Spread      func(plan.Spread) error        // sets the kernel's rules for the targets
+	Forwarded   func() (plan.Forwarded, error) // reads the counters of those rules
 	Report      func(*agentpb.NodeStatus)
 	Measured    func(*agentpb.Measurement)
 	WriteLog    func(folder string, lines []string) error
@@ -71,6 +72,7 @@ func Run(ctx context.Context, cfg Config) error {
 		return err
 	}
 	n := &node{Config: cfg, proxy: haproxyIn(cfg.Dir), checks: map[string]*checker{}, peers: map[string]*peer{}}
+	n.traffic.grown = map[[2]string]float64{}
 	defer n.running.Wait()
 	if err := n.startLogs(ctx); err != nil {
 		return err
@@ -109,6 +111,11 @@ func (n *node) apply(ctx context.Context, b *agentpb.Balancer, health findings) 
 		}
 	}
 	want := configure(b, health)
+	if !want.spread.Empty() {
+		if counted, err := n.Forwarded(); err == nil { // otherwise the next reading has this traffic too
+			n.traffic.readKernel(counted, want.spread.TCP)
+		}
+	}
 	spreadErr := n.Spread(want.spread) // before HAProxy connects to a new target
 	var err error
 	if n.proxy.PID() == 0 {

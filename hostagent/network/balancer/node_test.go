@@ -88,9 +88,10 @@ func (s *site) start() {
 	done.Go(func() {
 		err := Run(ctx, Config{
 			Dir: s.dir, InNamespace: s.ns.Do, Log: slog.New(slog.NewTextHandler(s.Output(), nil)),
-			Wanted: func() *agentpb.Balancer { last = s.wanted.Load(); return last },
-			Report: func(x *agentpb.NodeStatus) { s.status.Store(x); s.taken.Store(last) },
-			Spread: func(plan.Spread) error { return nil },
+			Wanted:    func() *agentpb.Balancer { last = s.wanted.Load(); return last },
+			Report:    func(x *agentpb.NodeStatus) { s.status.Store(x); s.taken.Store(last) },
+			Forwarded: func() (plan.Forwarded, error) { return plan.Forwarded{}, nil },
+			Spread:    func(plan.Spread) error { return nil },
 			WriteLog: func(folder string, lines []string) error {
 				for _, line := range lines {
 					s.logged.Store(folder+" "+line, true)

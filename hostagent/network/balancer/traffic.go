@@ -1,9 +1,11 @@
 package balancer
 
 import (
+	"cmp"
 	"fmt"
 	"time"
 
+	"github.com/micacloud/mica/netplane/plan"
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
@@ -15,15 +17,14 @@ type traffic struct {
 	last map[string]stat // nil if a worker was found running: what it has counted so far is of unknown age
 	// grown is by column, and by "FRONTEND" for all listeners, a backend's name for its servers, or that with "/BACKEND" for itself.
 	grown map[[2]string]float64
+
+	forwarded *plan.Forwarded // the last reading of the kernel's counters, or nil
 }
 
 // restart notes that a new worker counts from zero.
 func (t *traffic) restart() { t.last = map[string]stat{} }
 
 func (t *traffic) read(stats map[string]stat) {
-	if t.grown == nil {
-		t.grown = map[[2]string]float64{}
-	}
 	if t.last == nil {
 		t.last = stats
 	}
@@ -39,6 +40,23 @@ func (t *traffic) read(stats map[string]stat) {
 		}
 	}
 	t.last = stats
+}
+
+// readKernel adds what the kernel has forwarded, under the names of HAProxy's counters.
+func (t *traffic) readKernel(now plan.Forwarded, groups []plan.TCPGroup) {
+	last := cmp.Or(t.forwarded, &now)
+	growth := func(now, last uint64) float64 {
+		if now < last { // its rule was rewritten
+			return float64(now)
+		}
+		return float64(now - last)
+	}
+
+	t.grown[[2]string{"bin", "FRONTEND"}] += growth(now.Bytes, last.Bytes)
+	for _, g := range groups {
+		t.grown[[2]string{"stot", g.Name + "/BACKEND"}] += growth(now.Connections[g.Chain()], last.Connections[g.Chain()])
+	}
+	t.forwarded = &now
 }
 
 // measure reports the traffic of a period, under CloudWatch's names.

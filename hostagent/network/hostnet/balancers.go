@@ -25,6 +25,7 @@ func (n *Network) balance(ctx context.Context, vpc, eni string) error {
 		Wanted:      func() *agentpb.Balancer { return n.cfg.Set.Item("nat/" + eni).GetNat().GetBalancer() },
 		InNamespace: func(fn func() error) error { return n.kernel.AtEndpoint(eni, fn) },
 		Spread:      func(s plan.Spread) error { return n.kernel.Spread(ctx, eni, s) },
+		Forwarded:   func() (plan.Forwarded, error) { return n.kernel.Forwarded(ctx, eni) },
 		Report:      func(s *agentpb.NodeStatus) { n.cfg.ReportNode(eni, s) },
 		Measured:    n.cfg.Measured,
 		WriteLog: func(folder string, lines []string) error {

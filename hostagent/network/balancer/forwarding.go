@@ -1,0 +1,63 @@
+package balancer
+
+// This file decides which TCP listeners the kernel serves instead of HAProxy.
+
+import (
+	"cmp"
+	"net/netip"
+	"strings"
+
+	"github.com/micacloud/mica/netplane/plan"
+	"github.com/micacloud/mica/proto/agentpb"
+)
+
+// defaultIdleTimeout of a network load balancer's listeners, in seconds.
+const defaultIdleTimeout = 350
+
+// forwardInKernel runs after the backends are written. It lists a group even if HAProxy serves it now, because the kernel
+// may still have older connections to its targets.
+func (w *writer) forwardInKernel() {
+	timeout := func(l *agentpb.Balancer_Listener) int { return cmp.Or(idleTimeout(l), defaultIdleTimeout) }
+	for _, l := range w.Listeners {
+		w.spread.IdleSeconds = max(w.spread.IdleSeconds, timeout(l))
+	}
+
+	for _, g := range w.Groups {
+		if isHTTP(g.Protocol) || g.Protocol == "UDP" {
+			continue
+		}
+		group := w.tcpGroup(g)
+		for _, l := range w.Listeners {
+			plain := strings.HasPrefix(l.Protocol, "TCP") && timeout(l) == w.spread.IdleSeconds // the kernel has one timeout for a node
+			if plain && defaultGroup(l) == g.Arn && len(group.Serving) > 0 && !w.needsProxy(g) {
+				group.Ports = append(group.Ports, uint16(l.Port))
+			}
+		}
+		w.spread.TCP = append(w.spread.TCP, group)
+	}
+}
+
+// needsProxy reports whether a group uses something that only HAProxy does.
+func (w *writer) needsProxy(g *agentpb.Balancer_TargetGroup) bool {
+	return g.Protocol == "TLS" || g.Attributes["proxy_protocol_v2.enabled"] == "true" || g.Attributes["stickiness.enabled"] == "true" ||
+		w.on("access_logs.s3.enabled")
+}
+
+// tcpGroup returns a group's IPv4 targets, in the states that HAProxy has for them.
+func (w *writer) tcpGroup(g *agentpb.Balancer_TargetGroup) plan.TCPGroup {
+	group := plan.TCPGroup{Name: backend(g.Arn), KeepsClient: w.keepsClient(g)}
+	for _, t := range g.Targets {
+		to, _ := netip.ParseAddrPort(t.Address)
+		if !to.Addr().Is4() {
+			continue
+		}
+		s := w.servers[group.Name+"/"+serverName(to)]
+		if s.serves {
+			group.Serving = append(group.Serving, to)
+		}
+		if s.serves || !s.cut {
+			group.Connected = append(group.Connected, to)
+		}
+	}
+	return group
+}
