@@ -14,6 +14,7 @@ import (
 	"net/netip"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"sync"
 	"sync/atomic"
@@ -423,7 +424,7 @@ func (a *Agent) boot(ctx context.Context, id string) (time.Duration, error) {
 	return again, err
 }
 
-// runSteps reconciles one instance until no step can be taken immediately.
+// runSteps reconciles one instance until no step can be taken immediately, or until it should give up its worker.
 func (a *Agent) runSteps(ctx context.Context, id string) (time.Duration, error) {
 	for {
 		want := a.set.Boot(id)
@@ -475,5 +476,15 @@ func (a *Agent) runSteps(ctx context.Context, id string) (time.Duration, error) 
 		if err := ctx.Err(); err != nil {
 			return 0, fmt.Errorf("boot of %s: %w", id, err)
 		}
+		if takesTurns(status) {
+			return boot.Again, nil
+		}
 	}
+}
+
+// takesTurns reports whether a boot has a new QEMU that has not run yet. Such a boot lets the boots that wait for a worker go
+// first, because a booting guest is busy and would slow down the starts of their QEMUs.
+func takesTurns(status *agentpb.BootStatus) bool {
+	started := func(s *agentpb.Step) bool { return s.Name == boot.StepStarted }
+	return status.GetPhase() == boot.PhasePreparing && slices.ContainsFunc(status.Steps, started)
 }
