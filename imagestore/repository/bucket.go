@@ -3,6 +3,7 @@ package repository
 import (
 	"bytes"
 	"context"
+	"crypto/tls"
 	"errors"
 	"fmt"
 	"io"
@@ -84,6 +85,9 @@ func (b *Bucket) makeClients(secure bool, region string) error {
 		return err
 	}
 	t.MaxIdleConnsPerHost, t.MaxIdleConns = 2*bucketRequests, 2*bucketRequests
+	if secure { // a backup opens hundreds of connections, and sends large bodies on each
+		t.TLSClientConfig.ClientSessionCache, t.TLSClientConfig.DynamicRecordSizingDisabled = tls.NewLRUClientSessionCache(0), true
+	}
 	b.transport = &transport{RoundTripper: t}
 	b.options = minio.Options{
 		Secure: secure, Region: region, MaxRetries: 1, Transport: b.transport,
