@@ -6,6 +6,8 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"regexp"
+	"slices"
 	"strings"
 	"syscall"
 	"testing"
@@ -170,8 +172,14 @@ func TestBrokenDisk(t *testing.T) {
 			old := c.pid(server, "server")
 			said := c.inject(t, old, broken.inject)
 			testkit.Wait(t, deadline, server+" to end", func() bool { return dead(old) })
-			if out := said(); strings.Count(out, "(INJECTED)") != 1 {
-				t.Errorf("not one call failed:\n%s", out)
+			// strace counts for each thread, so a call on another file can fail too.
+			out := said()
+			var files []string
+			for _, call := range regexp.MustCompile(`\((\d+).*\(INJECTED\)`).FindAllStringSubmatch(out, -1) {
+				files = append(files, call[1])
+			}
+			if slices.Sort(files); !strings.Contains(out, "(INJECTED)") || len(slices.Compact(files)) < len(files) {
+				t.Errorf("no call failed, or a failed call was repeated:\n%s", out)
 			}
 			testkit.Wait(t, deadline, server+" to be started again", func() bool { pid := c.pid(server, "server"); return pid != 0 && pid != old })
 			c.whole(t)
