@@ -20,7 +20,7 @@ CORES := $(shell nproc)
 BUILD = $(if $(filter 2 3 4,$(CORES)),env GOMAXPROCS=1) $(TOOL) build -p $(CORES)
 
 .DEFAULT_GOAL := help
-.PHONY: help build check test test-long test-status test-ci test-short test-host test-ready node host guests bench soak soak-all soak-host fuzz mutants demo demo-down generate update-models update-keys docs dist clean console-shots
+.PHONY: help build check test test-long test-status test-ci test-short test-host test-ready node host guests bench bench-publish soak soak-all soak-host fuzz mutants demo demo-down generate update-models update-keys docs dist clean console-shots
 
 help: ## show this list
 	@awk -F':.*## ' '/^[a-z-]+:.*## /{printf "  make %-13s %s\n", $$1, $$2}' $(MAKEFILE_LIST)
@@ -75,6 +75,10 @@ test-short: ## run the tests that need neither root nor guests
 bench: guests build ## (root) run the benchmarks against their baselines, and print one JSON line each; ONLY=REGEXP, AGAINST=COMMIT
 	@deploy/install-packages.sh bench >&2
 	@$(GO) run ./internal/test/bench -only "$$ONLY" -against "$$AGAINST"
+
+bench-publish: guests build ## (root) measure the figures of the manual and the README in one run, and rewrite their tables
+	@deploy/install-packages.sh bench >&2
+	@MICA_TEST_BINARY=$(abspath bin/mica) $(GO) run ./internal/test/bench -publish
 
 # A seed is a cluster of its own under faults and calls that follow from the seed; MICA_SEED=n runs one alone.
 SEEDS   ?= 1000
@@ -135,7 +139,8 @@ update-keys: ## update the condition keys of all actions, and the actions of AWS
 	cd controlplane/services/kit/authref && $(GO) run ./generate -out keys.txt -policies ../../iam/testdata/aws_managed.tsv
 
 docs: generate ## regenerate the generated documentation
-	MICA_UPDATE=1 $(GO) test -count=1 -run 'TestRulesPage|TestCoveragePage|TestQuotasPage|TestReferencePages' ./internal/test/archtest ./controlplane/services/conformance ./cmd/mica
+	MICA_UPDATE=1 $(GO) test -count=1 -run 'TestRulesPage|TestCoveragePage|TestQuotasPage|TestReferencePages|TestTablesShow' \
+		./internal/test/bench ./internal/test/archtest ./controlplane/services/conformance ./cmd/mica
 
 DIST_CLIENTS ?= darwin/arm64 darwin/amd64 windows/amd64
 dist: build ## build a Debian package and the clients for macOS and Windows in dist/; DIST_ARCH=arm64 or amd64 cross-compiles the package

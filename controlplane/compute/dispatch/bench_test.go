@@ -16,7 +16,7 @@ import (
 
 // BenchmarkCommit is the processor time that a change takes of the leader: the update of the store,
 // and finding and making what its hosts are sent for it. There is an instance a host, and ten to
-// a VPC: more hosts are more that it does not concern. docs/reference/benchmarks.md has the figures.
+// a VPC: more hosts are more that it does not concern. docs/development/benchmarks.md has the figures.
 func BenchmarkCommit(b *testing.B) {
 	for _, hosts := range []int{10, 1000, 10_000} {
 		f := newBenchFleet(b, hosts)

@@ -15,6 +15,8 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+
+	"github.com/micacloud/mica/internal/test/harness"
 )
 
 // A version measures the benchmarks whose names match a pattern.
@@ -42,7 +44,7 @@ func against(ctx context.Context, commit string, chosen []bench, rounds int, fla
 			return fmt.Errorf("build the benchmarks of %s: %w", commit, err)
 		}
 
-		old := program(filepath.Join(dir, "bench"), dir, flags, "GOFLAGS="+string(goFlags))
+		old := program(filepath.Join(dir, "bench"), dir, flags, "GOFLAGS="+string(goFlags), harness.BinaryVariable+"=")
 		changes, err := alternate(ctx, chosen, rounds, program(self, "", flags), old)
 		printChanges(os.Stdout, commit, changes)
 		return err

@@ -23,9 +23,10 @@ var (
 
 // The sides that are compared.
 const (
-	toFolder = "folder"
-	toBucket = "bucket"
-	byRestic = "restic"
+	toFolder         = "folder"
+	toBucket         = "bucket"
+	byRestic         = "restic"
+	byResticToBucket = "restic to a bucket"
 )
 
 // The steps of a round. Restic's restore is its stepFetch, and it has no stepCheck.
@@ -70,7 +71,7 @@ func backupSpeed(ours, baseline string, steps ...string) func(context.Context, b
 func measureBackups(ctx context.Context) (map[string][]round, error) {
 	sides := []string{toFolder, toBucket}
 	if _, err := exec.LookPath("restic"); err == nil {
-		sides = append(sides, byRestic)
+		sides = append(sides, byRestic, byResticToBucket)
 	}
 	results := map[string][]round{}
 	err := scratch(func(dir string) error {
@@ -81,8 +82,8 @@ func measureBackups(ctx context.Context) (map[string][]round, error) {
 			results[side] = append(results[side], r)
 			fmt.Fprintf(os.Stderr, "  %s:", side)
 			err = scratch(func(dir string) error {
-				if side == byRestic {
-					return r.restic(ctx, v, dir)
+				if side == byRestic || side == byResticToBucket {
+					return r.restic(ctx, v, side, dir)
 				}
 				return withLine(ctx, side, dir, func(line *repository.Line) error { return r.mica(ctx, v, line, dir) })
 			})
@@ -120,12 +121,12 @@ func withLine(ctx context.Context, side, dir string, fn func(*repository.Line) e
 		return err
 	}
 	if side == toBucket {
-		url, stop, err := startBucket(ctx, location)
+		endpoint, stop, err := startBucket(ctx, location)
 		if err != nil {
 			return err
 		}
 		defer stop()
-		location = url
+		location = "s3://bench?region=r&endpoint=" + endpoint
 	}
 	line, err := newLine(ctx, location)
 	if err != nil {
@@ -189,10 +190,23 @@ func writeAndCheck(ctx context.Context, line *repository.Line, n repository.New,
 
 // restic runs restic with its defaults on the raw file. It reads nothing back. Its restore is followed by an
 // fsync, as Mica's is.
-func (r round) restic(ctx context.Context, v realVolume, dir string) error {
+func (r round) restic(ctx context.Context, v realVolume, side, dir string) error {
 	folder, password, target := filepath.Join(dir, "repository"), filepath.Join(dir, "password"), filepath.Join(dir, "restored")
+	location := folder
+	if err := os.Mkdir(folder, 0o700); err != nil {
+		return err
+	}
+	if side == byResticToBucket {
+		endpoint, stop, err := startBucket(ctx, dir) // outside the folder: as for Mica, the bucket's file stays cached
+		if err != nil {
+			return err
+		}
+		defer stop()
+		location = "s3:" + endpoint + "/bench"
+	}
+
 	run := func(args ...string) error {
-		return command(ctx, "restic", append(args, "--quiet", "--repo", folder, "--password-file", password, "--cache-dir", filepath.Join(dir, "cache"))...)
+		return command(ctx, "restic", append(args, "--quiet", "--repo", location, "--password-file", password, "--cache-dir", filepath.Join(dir, "cache"))...)
 	}
 	backUp := func(step, state string) error {
 		if err := warm(v.raw(state)); err != nil {

@@ -24,7 +24,7 @@ import (
 const bucketLatency = 50 * time.Millisecond
 
 // startBucket runs a bucket in a child process, whose memory and processor time are not counted as Mica's.
-func startBucket(ctx context.Context, dir string) (location string, stop func(), err error) {
+func startBucket(ctx context.Context, dir string) (endpoint string, stop func(), err error) {
 	self, err := os.Executable()
 	if err != nil {
 		return "", nil, err
@@ -38,7 +38,10 @@ func startBucket(ctx context.Context, dir string) (location string, stop func(),
 	if err != nil {
 		return "", nil, err
 	}
-	env := map[string]string{"AWS_ACCESS_KEY_ID": "bench", "AWS_SECRET_ACCESS_KEY": "bench", "SSL_CERT_FILE": filepath.Join(dir, "ca.pem")}
+	env := map[string]string{
+		"AWS_ACCESS_KEY_ID": "bench", "AWS_SECRET_ACCESS_KEY": "bench", "AWS_DEFAULT_REGION": "r", "AWS_EC2_METADATA_DISABLED": "true",
+		"SSL_CERT_FILE": filepath.Join(dir, "ca.pem"),
+	}
 	for name, value := range env {
 		env[name] = os.Getenv(name)
 		err = errors.Join(err, os.Setenv(name, value))
@@ -57,7 +60,7 @@ func startBucket(ctx context.Context, dir string) (location string, stop func(),
 		stop()
 		return "", nil, err
 	}
-	return "s3://bench?region=r&endpoint=" + strings.TrimSpace(endpoint), stop, nil
+	return strings.TrimSpace(endpoint), stop, nil
 }
 
 // serveBucket serves one bucket by HTTPS and prints its endpoint. It returns only if it cannot start.
@@ -75,7 +78,7 @@ func serveBucket(dir string) error {
 	select {}
 }
 
-// slowBucket implements as much of S3 as a backup and a restore use. It shares the processors with its client, so
+// slowBucket implements as much of S3 as Mica and restic use. It shares the processors with its client, so
 // it does little: it appends objects to one file, and computes no checksums.
 type slowBucket struct {
 	data *os.File
@@ -94,14 +97,20 @@ func (b *slowBucket) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	case r.Method == http.MethodPut:
 		err = b.put(key, r)
 		time.Sleep(bucketLatency)
-	case r.Method != http.MethodGet:
+	case r.Method == http.MethodDelete:
+		time.Sleep(bucketLatency)
+		b.mu.Lock()
+		delete(b.objects, key)
+		b.mu.Unlock()
+		w.WriteHeader(http.StatusNoContent)
+	case r.Method != http.MethodGet && r.Method != http.MethodHead:
 		w.WriteHeader(http.StatusNotImplemented)
 	case key == "":
 		time.Sleep(bucketLatency)
 		err = b.list(w, r.FormValue("prefix"), r.FormValue("continuation-token"))
 	default:
 		time.Sleep(bucketLatency)
-		err = b.get(w, key)
+		err = b.get(w, r, key)
 	}
 	if err != nil {
 		http.Error(w, err.Error(), http.StatusInternalServerError)
@@ -140,7 +149,7 @@ func (b *slowBucket) put(key string, r *http.Request) error {
 	return nil
 }
 
-func (b *slowBucket) get(w http.ResponseWriter, key string) error {
+func (b *slowBucket) get(w http.ResponseWriter, r *http.Request, key string) error {
 	b.mu.Lock()
 	at, ok := b.objects[key]
 	b.mu.Unlock()
@@ -148,22 +157,30 @@ func (b *slowBucket) get(w http.ResponseWriter, key string) error {
 		w.WriteHeader(http.StatusNotFound)
 		return nil
 	}
+	content := io.NewSectionReader(b.data, at.offset, at.length)
+	if r.Method == http.MethodHead || r.Header.Get("Range") != "" {
+		http.ServeContent(w, r, "", time.Now(), content)
+		return nil
+	}
 	w.Header().Set("Content-Length", strconv.FormatInt(at.length, 10))
 	w.Header().Set("Last-Modified", time.Now().UTC().Format(http.TimeFormat))
-	return pooledCopy(w, io.NewSectionReader(b.data, at.offset, at.length))
+	return pooledCopy(w, content)
 }
 
 func (b *slowBucket) list(w io.Writer, prefix, token string) error {
 	var keys []string
 	b.mu.Lock()
+	defer b.mu.Unlock()
 	for key := range b.objects {
 		if strings.HasPrefix(key, prefix) && key > token {
 			keys = append(keys, key)
 		}
 	}
-	b.mu.Unlock()
 	slices.Sort(keys)
-	type entry struct{ Key string }
+	type entry struct {
+		Key  string
+		Size int64
+	}
 	var page struct {
 		XMLName               xml.Name `xml:"ListBucketResult"`
 		IsTruncated           bool
@@ -174,7 +191,7 @@ func (b *slowBucket) list(w io.Writer, prefix, token string) error {
 		keys, page.NextContinuationToken = keys[:1000], keys[999]
 	}
 	for _, key := range keys {
-		page.Contents = append(page.Contents, entry{key})
+		page.Contents = append(page.Contents, entry{key, b.objects[key].length})
 	}
 	return xml.NewEncoder(w).Encode(page)
 }

@@ -6,16 +6,12 @@ import (
 	"io"
 	"log/slog"
 	"os"
-	"runtime"
-	"runtime/metrics"
-	"sync"
-	"time"
 
 	"github.com/micacloud/mica/imagestore/blocks"
 	"github.com/micacloud/mica/imagestore/repository"
 )
 
-// backupMemory compares the peak heap of a backup and a restore of the volume ten times over with that of the
+// backupMemory compares the peak memory of a backup and a restore of the volume ten times over with that of the
 // volume itself. Mica does not deduplicate, so the copies are stored like any other data.
 func backupMemory(side string) func(context.Context, bool) (float64, float64, error) {
 	return func(ctx context.Context, _ bool) (tenfold, once float64, err error) {
@@ -24,27 +20,28 @@ func backupMemory(side string) func(context.Context, bool) (float64, float64, er
 			if err != nil {
 				return err
 			}
-			raw, err := os.Open(v.raw(stateBefore))
-			if err != nil {
-				return err
-			}
-			defer raw.Close()
-			if once, err = cycleMemory(ctx, side, repeated{raw, v.size}, v.size); err != nil {
-				return err
-			}
-			tenfold, err = cycleMemory(ctx, side, repeated{raw, v.size}, 10*v.size)
+			tenfold, once, err = memoryJob{Kind: "backup", Side: side, File: v.raw(stateBefore)}.peaks(ctx, 10*v.size, v.size)
 			return err
 		})
 		return tenfold, once, err
 	}
 }
 
-// cycleMemory returns the peak heap of a backup, its read-back, and a restore whose data QEMU discards.
-func cycleMemory(ctx context.Context, side string, from repository.Source, size int64) (peak float64, err error) {
-	err = scratch(func(dir string) error {
+// backUpAndRestore backs up a disk that repeats a file, and restores it to a QEMU that discards the data.
+func backUpAndRestore(ctx context.Context, side, file string, size int64) error {
+	raw, err := os.Open(file)
+	if err != nil {
+		return err
+	}
+	defer raw.Close()
+	info, err := raw.Stat()
+	if err != nil {
+		return err
+	}
+
+	from := repeated{raw, info.Size()}
+	return scratch(func(dir string) error {
 		return withLine(ctx, side, dir, func(line *repository.Line) error {
-			stop := watchMemory()
-			defer func() { peak = stop() }()
 			if err := writeAndCheck(ctx, line, repository.New{Snapshot: "snap", Size: size}, from); err != nil {
 				return err
 			}
@@ -53,34 +50,6 @@ func cycleMemory(ctx context.Context, side string, from repository.Source, size 
 			})
 		})
 	})
-	return peak, err
-}
-
-// watchMemory samples the live heap, and stop returns the highest sample. Garbage is left out, because a short run
-// ends before it has as much as the collector allows.
-func watchMemory() (stop func() float64) {
-	runtime.GC() // with the first collection below, this empties the pools of earlier runs
-	live := []metrics.Sample{{Name: "/gc/heap/live:bytes"}}
-	var peak uint64
-	var wg sync.WaitGroup
-	done := make(chan struct{})
-	wg.Go(func() {
-		for {
-			runtime.GC()
-			metrics.Read(live)
-			peak = max(peak, live[0].Value.Uint64())
-			select {
-			case <-done:
-				return
-			case <-time.After(200 * time.Millisecond):
-			}
-		}
-	})
-	return func() float64 {
-		close(done)
-		wg.Wait()
-		return float64(peak)
-	}
 }
 
 // repeated is a disk that repeats a file whose size is a multiple of the block size.

@@ -4,10 +4,10 @@ import (
 	"encoding/json"
 	"errors"
 	"slices"
-	"strings"
 	"testing"
 	"time"
 
+	"github.com/micacloud/mica/internal/test/harness"
 	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
@@ -17,6 +17,7 @@ import (
 func TestQuick(t *testing.T) {
 	testkit.NeedRoot(t)
 	testkit.NeedProgram(t, "ip", "qemu-img")
+	t.Cleanup(harness.RemoveShared)
 	var want, got []string
 	for _, b := range benches {
 		if !b.guests {
@@ -96,46 +97,6 @@ func TestTurns(t *testing.T) {
 	broken := func() (time.Duration, error) { return 0, errors.New("no") }
 	if _, _, err := turns(4, broken, side("b")); err == nil || order != "" {
 		t.Errorf("went on after a failure: %q, %v", order, err)
-	}
-}
-
-// TestHandArgs: the QEMU of our own is the same machine, and takes over nothing that
-// libvirt opened for its own.
-func TestHandArgs(t *testing.T) {
-	from := []string{"/usr/bin/qemu-system-x86_64", "-name", "guest=mica-i-1", "-S",
-		"-object", `{"qom-type":"secret","id":"masterKey0","file":"/var/lib/libvirt/qemu/domain-1/master-key.aes"}`,
-		"-object", `{"qom-type":"memory-backend-ram","id":"pc.ram","size":2147483648}`,
-		"-accel", "tcg", "-uuid", "ec2bf4ca-a31d-880e-8641-3e726b2a6c4f", "-nodefaults",
-		"-chardev", "socket,id=charmonitor,fd=36,server=on,wait=off", "-mon", "chardev=charmonitor,id=monitor,mode=control",
-		"-blockdev", `{"driver":"file","filename":"/d/images/0a.qcow2","node-name":"b"}`,
-		"-blockdev", `{"driver":"file","filename":"/d/volumes/vol-88383f3766b7209a7.qcow2","node-name":"a"}`,
-		"-netdev", `{"type":"tap","fd":"38","id":"hostnet0"}`, "-add-fd", "set=0,fd=37,opaque=serial0-log",
-		"-device", `{"driver":"isa-serial","chardev":"charserial0"}`}
-	out := handArgs(from, "/b/raw.qcow2", "mbtap", "/b")
-	got := strings.Join(out, " ")
-	for _, s := range []string{"-S", "-accel tcg", "-nodefaults", "-uuid ec2bf4ca", "pc.ram", "/d/images/0a.qcow2", `"/b/raw.qcow2"`, "ifname=mbtap", "isa-serial"} {
-		if !strings.Contains(got, s) {
-			t.Errorf("no %s in %s", s, got)
-		}
-	}
-	for _, s := range []string{"masterKey0", "fd=", `"fd"`, "charmonitor", "/volumes/", "guest="} {
-		if strings.Contains(got, s) {
-			t.Errorf("%s in %s", s, got)
-		}
-	}
-}
-
-// TestHandArgsKeepQueues: the baseline's tap has the queues and the vhost setting of libvirt's tap.
-func TestHandArgsKeepQueues(t *testing.T) {
-	for netdev, want := range map[string]string{
-		`{"type":"tap","fd":"38","id":"hostnet0"}`:                                     "",
-		`{"type":"tap","fds":"38:39","id":"hostnet0"}`:                                 ",queues=2",
-		`{"type":"tap","fds":"3:4:5","vhost":true,"vhostfds":"6:7:8","id":"hostnet0"}`: ",queues=3,vhost=on",
-	} {
-		got := handArgs([]string{"qemu", "-netdev", netdev}, "/b/raw.qcow2", "mbtap", "/b")
-		if want = "tap,id=hostnet0,ifname=mbtap,script=no,downscript=no" + want; !slices.Contains(got, want) {
-			t.Errorf("%s: no %s in %q", netdev, want, got)
-		}
 	}
 }
 

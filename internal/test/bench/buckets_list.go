@@ -24,7 +24,7 @@ const fewKeys, manyKeys = 10_000, 1_000_000
 var listings struct {
 	sync.Once
 	few, many float64 // seconds for a page
-	heap      float64 // MiB
+	peak      float64 // MiB
 	err       error
 }
 
@@ -33,12 +33,12 @@ func listingTime(ctx context.Context, _ bool) (float64, float64, error) {
 	return listings.many, listings.few, listings.err
 }
 
-func engineHeap(ctx context.Context, _ bool) (float64, error) {
+func engineMemory(ctx context.Context, _ bool) (float64, error) {
 	measureListings(ctx)
-	if listings.err == nil && listings.heap == 0 {
+	if listings.err == nil && listings.peak == 0 {
 		return 0, errors.New("the engine's process was not found")
 	}
-	return listings.heap, listings.err
+	return listings.peak, listings.err
 }
 
 func measureListings(ctx context.Context) {
@@ -48,14 +48,13 @@ func measureListings(ctx context.Context) {
 				if _, err := (harness.Raw{Service: "s3", Method: http.MethodPut, Path: "/few"}).Call(ctx, c.api()); err != nil {
 					return err
 				}
-				sample := func() { listings.heap = max(listings.heap, anonymousMiB(filepath.Join(dir, "mica"), "objects")) }
 				for bucket, count := range map[string]int{"few": fewKeys, "bench": manyKeys} {
-					if err := fillBucket(bucketTransfer(ctx, c.address, bucket, nil), count, sample); err != nil {
+					if err := fillBucket(bucketTransfer(ctx, c.address, bucket, nil), count); err != nil {
 						return err
 					}
 				}
 				listings.many, listings.few, err = turns(7, listPages(ctx, c, "bench", manyKeys), listPages(ctx, c, "few", fewKeys))
-				sample()
+				listings.peak = peakMiB(filepath.Join(dir, "mica"), "objects")
 				return err
 			})
 		})
@@ -65,13 +64,11 @@ func measureListings(ctx context.Context) {
 func listedKey(n int) string { return fmt.Sprintf("folder/%08d", n) }
 
 // fillBucket writes the keys in random order.
-func fillBucket(do transfer, count int, sample func()) error {
+func fillBucket(do transfer, count int) error {
 	var all errgroup.Group
 	all.SetLimit(64)
-	for i, n := range rand.Perm(count) {
-		if all.Go(func() error { return do(http.MethodPut, listedKey(n), []byte("x")) }); i%1000 == 0 {
-			sample()
-		}
+	for _, n := range rand.Perm(count) {
+		all.Go(func() error { return do(http.MethodPut, listedKey(n), []byte("x")) })
 	}
 	return all.Wait()
 }
@@ -94,17 +91,15 @@ func listPages(ctx context.Context, c *cloud, bucket string, count int) func() (
 	}
 }
 
-// anonymousMiB returns the resident memory of the process that runs a program with one argument, without mapped files.
-func anonymousMiB(program, argument string) (mib float64) {
+// peakMiB returns the peak resident memory of the process that runs a program with one argument.
+func peakMiB(program, argument string) (mib float64) {
 	all, _ := filepath.Glob("/proc/[0-9]*") // the pattern is valid
 	for _, dir := range all {
 		exe, _ := os.Readlink(dir + "/exe") // the process may have ended
 		if line, _ := os.ReadFile(dir + "/cmdline"); exe != program || !bytes.HasSuffix(line, []byte("\x00"+argument+"\x00")) {
 			continue
 		}
-		status, _ := os.ReadFile(dir + "/status")
-		_, rest, _ := strings.Cut(string(status), "RssAnon:")
-		_, _ = fmt.Sscan(rest, &mib)
+		mib = statusBytes(dir, "VmHWM") / (1 << 20)
 	}
-	return mib / 1024
+	return mib
 }

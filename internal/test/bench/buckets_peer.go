@@ -16,7 +16,6 @@ import (
 	"golang.org/x/sync/errgroup"
 
 	"github.com/micacloud/mica/controlplane/objects"
-	"github.com/micacloud/mica/internal/test/harness"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
@@ -70,7 +69,7 @@ func compareTransfers(write, load workload, ours, baseline transfer) (float64, f
 // withBucket runs fn with a cloud that has the bucket "bench".
 func withBucket(ctx context.Context, dir string, fn func(*cloud) error, settings ...string) (err error) {
 	c := &cloud{dir: dir, bin: filepath.Join(dir, "mica"), signer: signer, sim: []string{"--hypervisor", "sim", "--log-level", "warn"}, settings: settings}
-	if err := harness.Build(ctx, c.bin); err != nil {
+	if err := installMica(ctx, c.bin); err != nil {
 		return err
 	}
 	defer func() { err = errors.Join(err, c.down()) }()

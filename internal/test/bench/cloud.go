@@ -65,7 +65,7 @@ func withCloud(ctx context.Context, fn func(*cloud) error, settings ...string) e
 		}
 		c := &cloud{dir: dir, bin: filepath.Join(dir, "mica"), signer: signer}
 		c.settings = append([]string{"--accel", string(mode)}, settings...)
-		if err := harness.Build(ctx, c.bin); err != nil {
+		if err := installMica(ctx, c.bin); err != nil {
 			return err
 		}
 		// What a bench that was killed left has the same names.
@@ -78,6 +78,15 @@ func withCloud(ctx context.Context, fn func(*cloud) error, settings ...string) e
 		}
 		return errors.Join(err, c.down())
 	})
+}
+
+// installMica copies the program, which is built once in a run, to a path.
+func installMica(ctx context.Context, path string) error {
+	built, err := harness.Shared()
+	if err != nil {
+		return err
+	}
+	return command(ctx, "cp", built, path)
 }
 
 func command(ctx context.Context, name string, args ...string) error {
@@ -168,6 +177,13 @@ func (c *cloud) run(ctx context.Context, params ...string) (instance, error) {
 
 // await polls until an instance is in a state.
 func (c *cloud) await(ctx context.Context, id, state string) (instance, error) {
+	return c.poll(ctx, id, state, pollPause)
+}
+
+// pollPause adds half its length to a measured time. With 2 ms, the polling took a quarter of two cores from the launch.
+const pollPause = 10 * time.Millisecond
+
+func (c *cloud) poll(ctx context.Context, id, state string, pause time.Duration) (instance, error) {
 	ctx, cancel := context.WithTimeout(ctx, 3*time.Minute)
 	defer cancel()
 	for {
@@ -182,7 +198,7 @@ func (c *cloud) await(ctx context.Context, id, state string) (instance, error) {
 		} else if i.State == "terminated" {
 			return i, fmt.Errorf("%s is terminated, not %s", id, state)
 		}
-		if !backoff.Sleep(ctx, 2*time.Millisecond) {
+		if !backoff.Sleep(ctx, pause) {
 			return instance{}, fmt.Errorf("%s is not %s: %w", id, state, ctx.Err())
 		}
 	}

@@ -50,7 +50,7 @@ func failover(ctx context.Context, quick bool) (p99 float64, err error) {
 func p99OfKills(took []time.Duration) float64 {
 	slices.Sort(took)
 	fmt.Fprintf(os.Stderr, "  %d times: median %v, longest %v\n", len(took), took[len(took)/2], took[len(took)-1])
-	return took[(len(took)*99+99)/100-1].Seconds()
+	return percentile99(took)
 }
 
 // firstWrite returns when the first write was acknowledged by one of the servers but one.

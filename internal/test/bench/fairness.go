@@ -148,5 +148,5 @@ func (l *latencies) collect(ctx context.Context, done <-chan struct{}, c *cloud,
 }
 
 func percentile99(all []time.Duration) float64 {
-	return slices.Sorted(slices.Values(all))[len(all)*99/100].Seconds()
+	return slices.Sorted(slices.Values(all))[(len(all)*99+99)/100-1].Seconds()
 }

@@ -4,21 +4,13 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"os"
-	"os/exec"
-	"path/filepath"
-	"regexp"
-	"strings"
 	"time"
-
-	"golang.org/x/sync/errgroup"
 )
 
 // hostInUse has one running tiny guest, so the default VPC already exists on the host.
 type hostInUse struct {
 	*cloud
-	image   string
-	pattern string // that guest's domain
+	image string
 }
 
 func withHostInUse(ctx context.Context, fn func(hostInUse) error, settings ...string) error {
@@ -34,12 +26,7 @@ func withHostInUse(ctx context.Context, fn func(hostInUse) error, settings ...st
 		if _, err := c.await(ctx, first.ID, "running"); err != nil {
 			return err
 		}
-
-		pattern, err := exec.CommandContext(ctx, "virsh", "-c", "qemu:///system", "dumpxml", "--inactive", prefix+"-"+first.ID).Output()
-		if err != nil {
-			return err
-		}
-		return fn(hostInUse{c, image, string(pattern)})
+		return fn(hostInUse{c, image})
 	}, settings...)
 }
 
@@ -50,7 +37,7 @@ func (h hostInUse) launch(ctx context.Context, count int, params ...string) (tim
 	}
 	awaitAll := func(state string) error {
 		for _, i := range out.Instances {
-			if _, err := h.await(ctx, i.ID, state); err != nil {
+			if _, err := h.poll(ctx, i.ID, state, time.Duration(count)*pollPause); err != nil {
 				return err
 			}
 		}
@@ -65,12 +52,12 @@ func (h hostInUse) launch(ctx context.Context, count int, params ...string) (tim
 	return took, errors.Join(err, awaitAll("terminated"))
 }
 
-// againstVirsh launches tiny guests through Mica. By turns, virsh defines and starts copies of the same domain.
+// againstVirsh launches tiny guests through Mica. By turns, virsh defines and starts as many plain domains.
 func againstVirsh(ctx context.Context, count, rounds int, settings ...string) (ours, baseline float64, err error) {
 	err = withHostInUse(ctx, func(h hostInUse) (err error) {
 		ours, baseline, err = turns(rounds,
 			func() (time.Duration, error) { return h.launch(ctx, count) },
-			func() (time.Duration, error) { return h.virsh(ctx, count) })
+			func() (time.Duration, error) { return startWithVirsh(ctx, h.dir, count) })
 		return err
 	}, settings...)
 	return ours, baseline, err
@@ -100,75 +87,4 @@ func intoNewVPC(ctx context.Context, _ bool) (ours, baseline float64, err error)
 		return err
 	})
 	return ours, baseline, err
-}
-
-// virsh times the parallel definition and start of some domains, whose disks and taps already exist.
-func (h hostInUse) virsh(ctx context.Context, count int) (time.Duration, error) {
-	files := map[string]string{}
-	for n := range count {
-		name, tap := fmt.Sprintf("mbench-virsh-%d", n), fmt.Sprintf("mbv%d", n)
-		h.clearVirsh(ctx, name, tap) // a killed run may have left them
-		defer h.clearVirsh(ctx, name, tap)
-		var err error
-		if files[name], err = h.copyDomain(ctx, h.pattern, name, tap, n); err != nil {
-			return 0, err
-		}
-	}
-
-	return timed(func() error {
-		var all errgroup.Group
-		for name, file := range files {
-			all.Go(func() error {
-				if err := command(ctx, "virsh", "-c", "qemu:///system", "define", file); err != nil {
-					return err
-				}
-				return command(ctx, "virsh", "-c", "qemu:///system", "start", name)
-			})
-		}
-		return all.Wait()
-	})
-}
-
-var (
-	nameTag   = regexp.MustCompile(`<name>[^<]*</name>`)
-	uuids     = regexp.MustCompile(`ec2[0-9a-f]{5}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{12}`)
-	tapTag    = regexp.MustCompile(`dev='[a-z0-9]+' managed='no'`)
-	overlay   = regexp.MustCompile(`[^']*/volumes/vol-[0-9a-f]+\.qcow2`)
-	socketTag = regexp.MustCompile(`path='[^']*\.sock'`)
-	logTag    = regexp.MustCompile(`<log file='[^']*'`)
-	macTag    = regexp.MustCompile(`<mac address='[^']*'`)
-)
-
-// copyDomain creates a disk and a tap for a copy of a domain, and returns the file with its definition.
-func (c *cloud) copyDomain(ctx context.Context, pattern, name, tap string, n int) (string, error) {
-	disk := filepath.Join(c.dir, name+".qcow2")
-	backing := regexp.MustCompile(`[^']*/images/[0-9a-f]+\.qcow2`).FindString(pattern)
-	x := nameTag.ReplaceAllString(pattern, "<name>"+name+"</name>")
-	x = uuids.ReplaceAllString(x, fmt.Sprintf("ec2bbbbb-0000-4000-8000-%012x", n))
-	x = tapTag.ReplaceAllString(x, "dev='"+tap+"' managed='no'")
-	x = overlay.ReplaceAllString(x, disk)
-	x = socketTag.ReplaceAllString(x, "path='"+filepath.Join(c.dir, name+".sock")+"'")
-	x = logTag.ReplaceAllString(x, "<log file='"+filepath.Join(c.dir, name+".log")+"'")
-	x = macTag.ReplaceAllString(x, fmt.Sprintf("<mac address='02:bb:00:00:00:%02x'", n))
-	file := filepath.Join(c.dir, name+".xml")
-	if err := os.WriteFile(file, []byte(x), 0o644); err != nil {
-		return "", err
-	}
-	addTap := []string{"tuntap", "add", tap, "mode", "tap", "vnet_hdr"}
-	if strings.Contains(pattern, "<driver queues=") {
-		addTap = append(addTap, "multi_queue")
-	}
-	return file, errors.Join(
-		command(ctx, "qemu-img", "create", "-q", "-f", "qcow2", "-F", "qcow2", "-b", backing, disk, "1G"),
-		command(ctx, "ip", addTap...),
-	)
-}
-
-// clearVirsh removes what virsh may have made, however far it came.
-func (c *cloud) clearVirsh(ctx context.Context, name, tap string) {
-	ctx = context.WithoutCancel(ctx)
-	for _, args := range [][]string{{"destroy", name}, {"undefine", name}} {
-		_ = command(ctx, "virsh", append([]string{"-c", "qemu:///system"}, args...)...)
-	}
-	_ = command(ctx, "ip", "link", "del", tap)
 }

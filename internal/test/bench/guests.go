@@ -62,8 +62,7 @@ func banner(ctx context.Context, address string) error {
 	return fmt.Errorf("no SSH banner from %s: %w", address, ctx.Err())
 }
 
-// sshBanner boots Debian through Mica and, by turns, with QEMU started by hand with the
-// arguments that Mica's guest was seen to have.
+// sshBanner boots Debian through Mica and, by turns, in plain QEMU.
 func sshBanner(ctx context.Context, _ bool) (ours, baseline float64, err error) {
 	err = withCloud(ctx, func(c *cloud) error {
 		ami, err := c.importGuest(ctx, "debian")
@@ -74,7 +73,7 @@ func sshBanner(ctx context.Context, _ bool) (ours, baseline float64, err error) 
 		if err != nil {
 			return err
 		}
-		var args []string
+		plain := plainGuest{image: "debian", memoryMiB: 2048, diskGiB: 2}
 		ours, baseline, err = turns(2,
 			func() (time.Duration, error) {
 				began := time.Now()
@@ -86,18 +85,13 @@ func sshBanner(ctx context.Context, _ bool) (ours, baseline float64, err error) 
 				if err != nil {
 					return 0, err
 				}
-				if args == nil {
-					if args, err = qemuArgs(prefix + "-" + i.ID); err != nil {
-						return 0, err
-					}
-				}
 				if err := banner(ctx, up.Public); err != nil {
 					return 0, err
 				}
 				took := time.Since(began)
 				return took, c.terminate(ctx, i.ID)
 			},
-			func() (time.Duration, error) { return c.rawQEMU(ctx, &args, "", banner) })
+			func() (time.Duration, error) { return c.rawQEMU(ctx, plain, banner) })
 		return err
 	})
 	return ours, baseline, err

@@ -10,8 +10,6 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
-	"runtime"
-	"sync"
 	"time"
 
 	"github.com/klauspost/compress/zstd"
@@ -135,14 +133,11 @@ func serveDisk(ctx context.Context, disk, bitmap string, args ...string) (from *
 	return from, func() { _ = from.Close(); kill() }, nil
 }
 
-// scattered is a disk with data at the start of each GiB. It notes the most memory in use while it is read.
-type scattered struct {
-	mu   sync.Mutex
-	peak uint64
-}
+// scattered is a disk with data at the start of each GiB.
+type scattered struct{}
 
 // Changes implements repository.Source.
-func (s *scattered) Changes(_ context.Context, off, length int64) (out []repository.Extent, err error) {
+func (scattered) Changes(_ context.Context, off, length int64) (out []repository.Extent, err error) {
 	for at := (off + 1<<30 - 1) >> 30 << 30; at < off+length; at += 1 << 30 {
 		out = append(out, repository.Extent{Off: at, Len: 1 << 20})
 	}
@@ -150,32 +145,24 @@ func (s *scattered) Changes(_ context.Context, off, length int64) (out []reposit
 }
 
 // ReadAt implements repository.Source.
-func (s *scattered) ReadAt(p []byte, off int64) (int, error) {
-	if off%(8<<30) == 0 {
-		s.mu.Lock()
-		defer s.mu.Unlock()
-		var m runtime.MemStats
-		runtime.GC()
-		runtime.ReadMemStats(&m)
-		s.peak = max(s.peak, m.HeapAlloc)
-	}
+func (scattered) ReadAt(p []byte, _ int64) (int, error) {
 	crand.Read(p[:64])
 	return len(p), nil
 }
 
-// snapshotMemory compares the heap during a first and a second snapshot of 1 TiB with that of 100 GiB.
 func snapshotMemory(ctx context.Context, _ bool) (ours, baseline float64, err error) {
-	var disks [2]scattered
-	for i, gib := range []int64{100, 1024} {
-		err = errors.Join(err, scratch(func(dir string) error {
-			line, err := newLine(ctx, dir)
-			for _, n := range []repository.New{{Snapshot: "snap-1"}, {Snapshot: "snap-2", Parent: "snap-1", Compare: true}} {
-				if n.Size = gib << 30; err == nil {
-					_, err = line.Write(ctx, n, &disks[i])
-				}
+	return memoryJob{Kind: "snapshots"}.peaks(ctx, 1<<40, 100<<30)
+}
+
+// twoSnapshots takes a first and an incremental snapshot of a scattered disk.
+func twoSnapshots(ctx context.Context, size int64) error {
+	return scratch(func(dir string) error {
+		line, err := newLine(ctx, dir)
+		for _, n := range []repository.New{{Snapshot: "snap-1"}, {Snapshot: "snap-2", Parent: "snap-1", Compare: true}} {
+			if n.Size = size; err == nil {
+				_, err = line.Write(ctx, n, scattered{})
 			}
-			return err
-		}))
-	}
-	return float64(disks[1].peak), float64(disks[0].peak), err
+		}
+		return err
+	})
 }

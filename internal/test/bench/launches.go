@@ -16,7 +16,6 @@ import (
 	"time"
 
 	"github.com/micacloud/mica/internal/base/backoff"
-	"github.com/micacloud/mica/internal/test/harness"
 )
 
 // filled is how many instances the full VPC has.
@@ -54,7 +53,7 @@ var launched = func() func(context.Context, bool) launchRates {
 // measure has two clouds of simulated hosts, each a process of its own, and launches by turns.
 func (f *launchRates) measure(ctx context.Context, dir string, quick bool) (err error) {
 	bin := filepath.Join(dir, "mica")
-	if err := harness.Build(ctx, bin); err != nil {
+	if err := installMica(ctx, bin); err != nil {
 		return err
 	}
 	var clouds [2]*launcher

@@ -19,6 +19,7 @@ import (
 	"time"
 
 	"github.com/micacloud/mica/hostagent/hypervisor/accel"
+	"github.com/micacloud/mica/internal/test/harness"
 )
 
 // result is one comparison, as printed.
@@ -70,6 +71,8 @@ func main() {
 	commit := flag.String("against", "", "run this `commit`'s benchmarks and ours alternately, and name what became slower")
 	rounds := flag.Int("rounds", 3, "`runs` of each version for -against")
 	bucket := flag.String("serve-bucket", "", "internal: serve the bucket of \"backup\" from this `folder`")
+	job := flag.String("memory-job", "", "internal: run this `job`, and print the peak memory")
+	publishing := flag.Bool("publish", false, "measure the figures of the manual and the README, and rewrite their tables")
 	flag.Parse()
 	if *bucket != "" {
 		fmt.Fprintln(os.Stderr, "bench:", serveBucket(*bucket))
@@ -84,11 +87,18 @@ func main() {
 	chosen, err := choose(*only, *quick)
 	switch {
 	case err != nil:
+	case *job != "":
+		err = runMemoryJob(ctx, *job)
+	case *publishing && flag.NFlag() > 1:
+		err = errors.New("-publish takes no other flags, because the manual describes one whole run with the default workloads")
+	case *publishing:
+		err = publish(ctx)
 	case *commit != "":
 		err = against(ctx, *commit, chosen, *rounds, workloadFlags())
 	default:
 		err = run(ctx, chosen, *quick, os.Stdout.Write)
 	}
+	harness.RemoveShared()
 	if err != nil {
 		fmt.Fprintln(os.Stderr, "bench:", err)
 		os.Exit(1)

@@ -13,7 +13,6 @@ import (
 
 	"github.com/micacloud/mica/deploy/lab"
 	"github.com/micacloud/mica/internal/base/backoff"
-	"github.com/micacloud/mica/internal/test/harness"
 )
 
 // migrationPause moves an idle guest of 256 MiB there and back between two hosts of a lab,
@@ -78,7 +77,7 @@ func moveLab(ctx context.Context, dir string, reserved lab.Spec) (*lab.Lab, erro
 		Binary: filepath.Join(dir, "mica"), Servers: 1, Hosts: 2, Region: "eu-central-1", Lease: time.Minute, Accel: string(mode),
 		Flags: []string{"--root-access-key", signer.AccessKey, "--root-secret-key", signer.Secret, "--throttle=false", "--instance-types", types, "--cpu-overcommit", "32"},
 	}
-	if err := harness.Build(ctx, s.Binary); err != nil {
+	if err := installMica(ctx, s.Binary); err != nil {
 		return nil, err
 	}
 	l, err := lab.Create(filepath.Join(dir, "lab"), s, nil)

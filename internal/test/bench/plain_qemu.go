@@ -12,11 +12,10 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
-	"regexp"
-	"strconv"
 	"strings"
 	"time"
 
+	"github.com/micacloud/mica/hostagent/hypervisor/accel"
 	"github.com/micacloud/mica/hostagent/network/dhcp"
 	"github.com/micacloud/mica/hostagent/network/dns"
 	"github.com/micacloud/mica/hostagent/network/imds"
@@ -25,22 +24,13 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// qemuArgs returns the arguments that a domain's QEMU runs with.
-func qemuArgs(domain string) ([]string, error) {
-	pid, err := os.ReadFile("/run/libvirt/qemu/" + domain + ".pid")
-	if err != nil {
-		return nil, err
-	}
-	b, err := os.ReadFile("/proc/" + strings.TrimSpace(string(pid)) + "/cmdline")
-	return strings.Split(strings.TrimRight(string(b), "\x00"), "\x00"), err
-}
-
-// The world of the guest that is started by hand: a network as Mica plans one, of the
-// bench's own.
+// The plain guest's network. The test images need a metadata service, so it comes from Mica's packages.
 const (
 	rawPrefix = "mbraw"
 	rawVPC    = "vpc-0000000000000beef"
 	rawENI    = "eni-0000000000000beef"
+	rawMAC    = "02:00:00:00:be:ef"
+	rawUUID   = "ec2bbbbb-0000-4000-8000-00000000beef" // cloud-init recognizes EC2 by its first letters
 	rawIP     = "172.30.0.10"
 	rawPublic = "100.126.254.10"
 )
@@ -60,67 +50,41 @@ func (l lone) Names(string, uint64) (gone, come []*agentpb.Name, now uint64, all
 	return nil, nil, 1, false
 }
 
-// handArgs turns libvirt's arguments into ones for a QEMU of our own: the same machine,
-// with its own disk, tap and files instead of what libvirt hands over.
-func handArgs(from []string, disk, tap, dir string) []string {
-	ours := map[string]string{
-		"-name": "", "-object": "", "-mon": "", "-add-fd": "", "-chardev": "", "-netdev": "",
-	}
-	var out []string
-	for i := 1; i < len(from); i++ {
-		flag := from[i]
-		if !strings.HasPrefix(flag, "-") {
-			continue
-		}
-		value, has := "", i+1 < len(from) && !strings.HasPrefix(from[i+1], "-")
-		if has {
-			i++
-			value = from[i]
-		}
-		if _, drop := ours[flag]; drop && !(flag == "-object" && !strings.Contains(value, "secret")) {
-			continue
-		}
-		value = overlayPath.ReplaceAllString(value, disk)
-		out = append(out, flag)
-		if has {
-			out = append(out, value)
-		}
-	}
-	netdev := "tap,id=hostnet0,ifname=" + tap + ",script=no,downscript=no"
-	if queues := tapQueues(from); queues > 1 {
-		netdev += ",queues=" + strconv.Itoa(queues)
-	}
-	if strings.Contains(strings.Join(from, " "), `"vhost":true`) {
-		netdev += ",vhost=on"
-	}
-	return append(out,
-		"-netdev", netdev,
-		"-chardev", "file,id=charserial0,path="+filepath.Join(dir, "raw-console.log"),
-		"-chardev", "null,id=charchannel0",
-		"-qmp", "unix:"+filepath.Join(dir, "qmp.sock")+",server=on,wait=off")
+// plainGuest is a guest with two vCPUs that QEMU runs without libvirt.
+type plainGuest struct {
+	image              string // the name of a test guest
+	memoryMiB, diskGiB int
+	diskOptions        string // each begins with a comma
+	userData           string
 }
 
-var tapDescriptors = regexp.MustCompile(`"fds":"[0-9:]+"`)
-
-// tapQueues returns the number of queues of the tap in QEMU's arguments. libvirt passes a descriptor for each.
-func tapQueues(args []string) int {
-	return max(1, strings.Count(tapDescriptors.FindString(strings.Join(args, " ")), ":"))
+// args returns an ordinary command line with virtio devices. It takes nothing from Mica's domains.
+func (g plainGuest) args(mode accel.Mode, disk, tap, dir string) []string {
+	return []string{"-S", "-nodefaults", "-display", "none", "-machine", "q35", "-accel", string(mode), "-cpu", "max",
+		"-smp", "2", "-m", fmt.Sprint(g.memoryMiB), "-uuid", rawUUID, "-smbios", "type=1,serial=" + rawUUID,
+		"-drive", "if=virtio,format=qcow2,file=" + disk + g.diskOptions,
+		"-netdev", "tap,id=net,script=no,downscript=no,ifname=" + tap, "-device", "virtio-net-pci,netdev=net,romfile=,mac=" + rawMAC,
+		"-device", "virtio-rng-pci", "-serial", "file:" + filepath.Join(dir, "raw-console.log"),
+		"-qmp", "unix:" + filepath.Join(dir, "qmp.sock") + ",server=on,wait=off",
+	}
 }
 
-var overlayPath = regexp.MustCompile(`[^":,=]*/volumes/vol-[0-9a-f]+\.qcow2`)
-
-// rawQEMU times a guest started by hand, from exec to the end of use, with the network,
-// the metadata and the disk made before. The commands are given to QEMU's monitor before the guest runs.
-func (c *cloud) rawQEMU(ctx context.Context, args *[]string, userData string, use func(ctx context.Context, address string) error, commands ...string) (took time.Duration, err error) {
-	if *args == nil {
-		return 0, errors.New("no arguments to take over")
+// createDisk writes an uncompressed copy of the image, and an overlay on it.
+func (g plainGuest) createDisk(ctx context.Context, disk string) error {
+	image, err := guestImage(ctx, g.image)
+	if err != nil {
+		return err
 	}
-	joined := strings.Join(*args, " ")
-	mac := regexp.MustCompile(`02(:[0-9a-f]{2}){5}`).FindString(joined)
-	backing := regexp.MustCompile(`[^":,= ]*/images/[0-9a-f]+\.qcow2`).FindString(joined)
+	return errors.Join(
+		command(ctx, "qemu-img", "convert", "-t", "writeback", "-O", "qcow2", image, disk+".base"),
+		command(ctx, "qemu-img", "create", "-q", "-f", "qcow2", "-F", "qcow2", "-b", disk+".base", disk, fmt.Sprint(g.diskGiB, "G")))
+}
+
+// rawQEMU times a plain guest from the start of QEMU until use returns. Its network, metadata and disk are prepared before.
+func (c *cloud) rawQEMU(ctx context.Context, g plainGuest, use func(ctx context.Context, address string) error) (took time.Duration, err error) {
 	disk := filepath.Join(c.dir, "raw.qcow2")
-	os.Remove(disk)
-	if err := command(ctx, "qemu-img", "create", "-q", "-f", "qcow2", "-F", "qcow2", "-b", backing, disk, "2G"); err != nil {
+	mode, err := acceleration()
+	if err := errors.Join(err, g.createDisk(ctx, disk)); err != nil {
 		return 0, err
 	}
 	k, err := kernel.New(kernel.Config{Prefix: rawPrefix, Logger: slog.New(slog.DiscardHandler)})
@@ -129,23 +93,19 @@ func (c *cloud) rawQEMU(ctx context.Context, args *[]string, userData string, us
 	}
 	defer func() { err = errors.Join(err, k.Cleanup(context.WithoutCancel(ctx))) }()
 	tap := plan.TapName(rawPrefix, rawENI)
-	createTap := k.CreateTap
-	if tapQueues(*args) > 1 {
-		createTap = k.CreateMultiqueueTap
-	}
-	if err := errors.Join(layNetwork(ctx, k, mac), createTap(ctx, tap)); err != nil {
+	if err := errors.Join(layNetwork(ctx, k, rawMAC), k.CreateTap(ctx, tap)); err != nil {
 		return 0, err
 	}
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
-	if err := c.serveGuest(ctx, k, mac, userData); err != nil {
+	if err := c.serveGuest(ctx, k, rawMAC, g.userData); err != nil {
 		return 0, err
 	}
 
 	began := time.Now()
 	os.Remove(filepath.Join(c.dir, "qmp.sock")) // of the round before
 	// Not CommandContext: its kill is for runs that fail; a good one ends below.
-	qemu := exec.Command((*args)[0], handArgs(*args, disk, tap, c.dir)...)
+	qemu := exec.Command(qemuProgram, g.args(mode, disk, tap, c.dir)...)
 	var stderr strings.Builder
 	qemu.Stderr = &stderr
 	if err := qemu.Start(); err != nil {
@@ -164,13 +124,6 @@ func (c *cloud) rawQEMU(ctx context.Context, args *[]string, userData string, us
 	defer qmp.Close()
 	if err := k.MoveTap(ctx, tap, rawVPC); err != nil {
 		return 0, err
-	}
-	for _, command := range commands {
-		var answer struct{ Return, Error any }
-		_, err := fmt.Fprintln(qmp, command)
-		if err := errors.Join(err, json.NewDecoder(qmp).Decode(&answer)); err != nil || answer.Return == nil {
-			return 0, errors.Join(err, fmt.Errorf("%s: %v", command, answer.Error))
-		}
 	}
 	if _, err := fmt.Fprintln(qmp, `{"execute":"cont"}`); err != nil {
 		return 0, err
@@ -235,7 +188,7 @@ func (c *cloud) serveGuest(ctx context.Context, k *kernel.Kernel, mac, userData 
 	return nil
 }
 
-// openQMP connects to QEMU's monitor and takes its leave to command.
+// openQMP connects to QEMU's monitor and negotiates its capabilities.
 func openQMP(path string, exited <-chan struct{}) (net.Conn, error) {
 	for deadline := time.Now().Add(20 * time.Second); time.Now().Before(deadline); time.Sleep(2 * time.Millisecond) {
 		select {

@@ -41,6 +41,14 @@ func reportScale(ctx context.Context, quick bool) (float64, float64, error) {
 	return ours, tenSmall / 10, err
 }
 
+// reportRow is the time for each row of the large cloud's repeated report. A slower small cloud cannot improve this figure.
+func reportRow(ctx context.Context, quick bool) (float64, error) {
+	large, _, err := reportScale(ctx, quick)
+	return large / pick(quick, 100.0, 1000) / reportDays, err
+}
+
+const reportDays = 30
+
 // firstReportScale is reportScale with a new cloud for each report. The store's cache of decoded rows is then empty in
 // both sizes, whereas a repeated report finds a larger share of the small cloud's rows there.
 func firstReportScale(ctx context.Context, quick bool) (float64, float64, error) {
@@ -68,9 +76,9 @@ func firstReportScale(ctx context.Context, quick bool) (float64, float64, error)
 
 // monthReport fills a cloud with 30 days of usage up to today, and returns a function that reports it to the operator.
 func monthReport(ctx context.Context, accounts int) (func() error, error) {
-	const operator, days = "000000000000", 30
+	const operator = "000000000000"
 	db, end := store.NewMemory(), report.DayOf(time.Now()).Add(report.Day)
-	month := report.Period{Start: end.AddDate(0, 0, -days), End: end}
+	month := report.Period{Start: end.AddDate(0, 0, -reportDays), End: end}
 	for n := range accounts {
 		if err := db.Update(ctx, store.Meta{}, func(tx *store.Tx) error { return fillUsage(tx, fmt.Sprintf("%012d", n), month) }); err != nil {
 			return nil, err
@@ -95,8 +103,8 @@ func monthReport(ctx context.Context, accounts int) (func() error, error) {
 			}
 			in.NextPageToken = page.NextPageToken
 		}
-		if groups != accounts*days {
-			return fmt.Errorf("the report has %d groups, expected %d", groups, accounts*days)
+		if groups != accounts*reportDays {
+			return fmt.Errorf("the report has %d groups, expected %d", groups, accounts*reportDays)
 		}
 		return nil
 	}, nil

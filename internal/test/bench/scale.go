@@ -111,7 +111,14 @@ func describeScale(_ context.Context, quick bool) (float64, float64, error) {
 	return f.page, f.few, f.err
 }
 
-func instanceMemory(_ context.Context, quick bool) (float64, error) {
+// instanceMemory is the peak resident memory that each instance adds to a process with the state and the EC2 service.
+func instanceMemory(ctx context.Context, _ bool) (float64, error) {
+	const many, few = 1_000_000, 10_000
+	large, small, err := memoryJob{Kind: "instances"}.peaks(ctx, many, few)
+	return (large - small) / (many - few), err
+}
+
+func instanceHeap(_ context.Context, quick bool) (float64, error) {
 	f := instances(quick)
 	return f.each, f.err
 }

@@ -23,7 +23,7 @@ func withSimulatedCloud(ctx context.Context, fn func(*cloud) error, settings ...
 		c := &cloud{dir: dir, bin: filepath.Join(dir, "mica"), signer: signer, settings: settings, sim: []string{
 			"--hypervisor", "sim", "--sim-hosts", "4", "--log-level", "warn",
 		}}
-		if err := harness.Build(ctx, c.bin); err != nil {
+		if err := installMica(ctx, c.bin); err != nil {
 			return err
 		}
 		defer func() { err = errors.Join(err, c.down()) }()
@@ -57,12 +57,8 @@ func (c *cloud) memory(field string) (bytes float64, err error) {
 	files, _ := filepath.Glob("/proc/[0-9]*/status") // the pattern is valid
 	for _, file := range files {
 		status, _ := os.ReadFile(file) // the process may have ended
-		if text := string(status); strings.Contains(text, "Pid:\t"+server+"\n") {
-			var kib float64
-			_, rest, _ := strings.Cut(text, field+":")
-			if _, err := fmt.Sscan(rest, &kib); err == nil {
-				bytes += 1024 * kib
-			}
+		if strings.Contains(string(status), "Pid:\t"+server+"\n") {
+			bytes += statusBytes(filepath.Dir(file), field)
 		}
 	}
 	if bytes == 0 {

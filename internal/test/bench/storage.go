@@ -13,9 +13,8 @@ import (
 	"github.com/micacloud/mica/imagestore"
 )
 
-// guestIO compares the disk of Mica's guest with that of a QEMU that is started by hand with the same arguments and limits.
-// Those are not among the arguments: libvirt sets them through the monitor.
-func guestIO(pattern string) func(context.Context, bool) (float64, float64, error) {
+// guestIO compares the disk of Mica's guest with that of a plain QEMU, with or without the volume's rate limits.
+func guestIO(pattern string, limited bool) func(context.Context, bool) (float64, float64, error) {
 	return func(ctx context.Context, _ bool) (ours, baseline float64, err error) {
 		err = withCloud(ctx, func(c *cloud) error {
 			const root = "BlockDeviceMapping.1."
@@ -23,10 +22,12 @@ func guestIO(pattern string) func(context.Context, bool) (float64, float64, erro
 			if err != nil {
 				return err
 			}
-			args, err := qemuArgs(prefix + "-" + g.ID)
-			limits, unknown := diskLimits(ctx, prefix+"-"+g.ID)
+			plain := plainGuest{image: "tiny", memoryMiB: 512, diskGiB: 64, userData: shellData}
+			if limited {
+				plain.diskOptions, err = diskLimits(ctx, prefix+"-"+g.ID)
+			}
 			path := filepath.Join(c.dir, "guestload")
-			if err := errors.Join(err, unknown, buildGuestLoad(ctx, path)); err != nil {
+			if err := errors.Join(err, buildGuestLoad(ctx, path)); err != nil {
 				return err
 			}
 			program, err := os.ReadFile(path)
@@ -42,7 +43,7 @@ func guestIO(pattern string) func(context.Context, bool) (float64, float64, erro
 					return time.ParseDuration(out)
 				}
 			}
-			_, err = c.rawQEMU(ctx, &args, shellData, func(ctx context.Context, raw string) (err error) {
+			_, err = c.rawQEMU(ctx, plain, func(ctx context.Context, raw string) (err error) {
 				for _, address := range []string{g.Public, raw} {
 					if _, err := send(ctx, address+":2324", program); err != nil {
 						return err
@@ -53,14 +54,14 @@ func guestIO(pattern string) func(context.Context, bool) (float64, float64, erro
 				}
 				ours, baseline, err = turns(80, side(g.Public, pattern), side(raw, pattern)) // many and short: the speed of emulation drifts
 				return err
-			}, limits)
+			})
 			return err
 		})
 		return 1 / ours, 1 / baseline, err
 	}
 }
 
-// diskLimits returns the monitor's command that sets the limits of a domain's first disk.
+// diskLimits returns the rate limits of a domain's disk as options of -drive.
 func diskLimits(ctx context.Context, domain string) (string, error) {
 	out, err := exec.CommandContext(ctx, "virsh", "-c", "qemu:///system", "dumpxml", domain).Output()
 	var d struct {
@@ -70,8 +71,7 @@ func diskLimits(ctx context.Context, domain string) (string, error) {
 	}
 	err = errors.Join(err, xml.Unmarshal(out, &d))
 	fmt.Fprintf(os.Stderr, "  limits of both disks: %+v\n", d)
-	return fmt.Sprintf(`{"execute":"block_set_io_throttle","arguments":{"id":"/machine/peripheral/virtio-disk0/virtio-backend",`+
-		`"bps":%d,"iops":%d,"iops_size":%d,"bps_rd":0,"bps_wr":0,"iops_rd":0,"iops_wr":0}}`, d.Bytes, d.IOPS, d.Size), err
+	return fmt.Sprintf(",throttling.bps-total=%d,throttling.iops-total=%d,throttling.iops-size=%d", d.Bytes, d.IOPS, d.Size), err
 }
 
 // importTime imports Debian as a VMDK and, by turns, converts and hashes the same file by hand.

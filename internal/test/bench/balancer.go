@@ -1,26 +1,17 @@
 package main
 
 import (
-	"bytes"
 	"cmp"
 	"context"
 	"errors"
 	"fmt"
-	"log/slog"
 	"os"
 	"os/exec"
-	"path/filepath"
 	"regexp"
 	"strconv"
-	"strings"
 	"time"
 
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
-	"github.com/micacloud/mica/controlplane/monitor/alarm"
-	"github.com/micacloud/mica/controlplane/monitor/metric"
-	"github.com/micacloud/mica/controlplane/monitor/telemetry"
-	"github.com/micacloud/mica/controlplane/state/model"
-	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/base/ptr"
 	"github.com/micacloud/mica/internal/client"
 	"github.com/micacloud/mica/internal/test/harness"
@@ -78,18 +69,31 @@ func (c *cloud) balancer(ctx context.Context, name, kind, protocol, to string) (
 		"--retry", "30", "--retry-delay", "1", "--retry-all-errors", node.Public)
 }
 
+// plainHAProxy is what an operator would write for one web server. It runs beside the ALB's node, so both have the same network path.
+const plainHAProxy = `global
+  maxconn 4000
+defaults
+  mode http
+  timeout connect 5s
+  timeout client 50s
+  timeout server 50s
+listen web
+  bind :81
+  option forwardfor
+  server web %s:80
+`
+
 func (c *cloud) balance(ctx context.Context) error {
 	opened := c.call(ctx, nil, "AuthorizeSecurityGroupIngress", "GroupName", "default", "IpProtocol", "tcp", "FromPort", "80", "ToPort", "81", "CidrIp", "0.0.0.0/0")
 	target, err1 := c.balancer(ctx, "target", "application", "HTTP", "")
 	alb, err2 := c.balancer(ctx, "alb", "application", "HTTP", target.Private)
 	nlb, err3 := c.balancer(ctx, "nlb", "network", "TCP", target.Private)
-	config, err := os.ReadFile(filepath.Join(c.dir, "run/balancers", alb.ENI, "haproxy.cfg"))
-	if err := errors.Join(opened, err1, err2, err3, err); err != nil {
+	if err := errors.Join(opened, err1, err2, err3); err != nil {
 		return err
 	}
 	hand := exec.CommandContext(ctx, "ip", "netns", "exec", prefix+"-"+alb.ENI, "haproxy", "-db", "-f", "hand.cfg")
 	hand.Dir = c.dir
-	if err := cmp.Or(os.Mkdir(c.dir+"/jail", 0o711), os.WriteFile(c.dir+"/hand.cfg", bytes.Replace(config, []byte("bind :80"), []byte("bind :81"), 1), 0o600), hand.Start()); err != nil {
+	if err := cmp.Or(os.WriteFile(c.dir+"/hand.cfg", fmt.Appendf(nil, plainHAProxy, target.Private), 0o600), hand.Start()); err != nil {
 		return err
 	}
 	defer func() { _, _ = hand.Process.Kill(), hand.Wait() }()
@@ -111,85 +115,4 @@ func (c *cloud) balance(ctx context.Context) error {
 		balanced[way] = served{1 / median(each[way]), median(slow[way])}
 	}
 	return nil
-}
-
-// idleMetrics is the share of a core that Mica, libvirt and QEMU use more for each idle guest when it is measured.
-func idleMetrics(ctx context.Context, _ bool) (share float64, err error) {
-	const guests, span = 4, time.Minute
-	err = withCloud(ctx, func(c *cloud) error {
-		image, err := c.importGuest(ctx, "tiny")
-		for n := 0; n < guests && err == nil; n++ {
-			_, err = c.run(ctx, "ImageId", image, "InstanceType", "t3.nano")
-		}
-		if err != nil {
-			return err
-		}
-		spent := func() float64 {
-			time.Sleep(span / 2) // guests have booted, and the engine has started
-			before := ticksOfGuests(c.process.Pid())
-			time.Sleep(span)
-			return float64(ticksOfGuests(c.process.Pid())-before) / 100
-		}
-		with := spent()
-		c.stop()
-		defer os.Unsetenv("MICA_GUEST_METRICS")
-		if err := cmp.Or(os.Setenv("MICA_GUEST_METRICS", "false"), c.up()); err != nil {
-			return err
-		}
-		share = (with - spent()) / span.Seconds() / guests
-		return nil
-	})
-	return share, err
-}
-
-// ticksOfGuests is the processor time of Mica, its telemetry engines, libvirtd and all QEMUs, in hundredths of a second.
-func ticksOfGuests(mica int) (sum int) {
-	files, _ := filepath.Glob("/proc/[0-9]*/stat")
-	for _, file := range files {
-		text, _ := os.ReadFile(file) // it may have ended
-		if f := strings.Fields(string(text)); len(f) > 14 && (f[0] == strconv.Itoa(mica) || f[1] == "(mica-telemetry)" && f[3] == strconv.Itoa(mica) ||
-			f[1] == "(libvirtd)" || strings.HasPrefix(f[1], "(qemu-system")) {
-			user, _ := strconv.Atoi(f[13])
-			system, _ := strconv.Atoi(f[14])
-			sum += user + system
-		}
-	}
-	return sum
-}
-
-// alarmRound is how long one goroutine takes to evaluate 10,000 alarms that keep their states, each over a series of its own.
-func alarmRound(ctx context.Context, _ bool) (seconds float64, err error) {
-	dir, err := os.MkdirTemp("", "alarms")
-	if err != nil {
-		return 0, err
-	}
-	defer os.RemoveAll(dir)
-	samples, db, now := telemetry.OpenMetrics(dir, slog.New(slog.DiscardHandler)), store.NewMemory(), time.Now()
-	defer samples.Close()
-	var all []metric.Series
-	for n := 0; n < 10_000 && err == nil; n++ {
-		s := metric.Series{Owner: model.Owned{Account: strconv.Itoa(n % 10), Region: "r"}, Metric: metric.Named("AWS/EC2", "CPUUtilization", "InstanceId", strconv.Itoa(n)), Source: "bench"}
-		for k := range 40 {
-			s.Samples = append(s.Samples, metric.One(now.Add(time.Duration(k-40)*10*time.Second), float64(k)))
-		}
-		all = append(all, s)
-		err = db.Update(ctx, store.Meta{}, func(tx *store.Tx) error {
-			return alarm.Put(tx, model.Alarm{Owned: s.Owner, Name: strconv.Itoa(n), N: 3, Compare: "GreaterThanThreshold", Limit: 80, Queries: []model.MetricQuery{{Metric: s.Metric, Stat: "Average", Period: 60}}})
-		})
-	}
-	if err := cmp.Or(err, samples.Put(all), samples.Flush()); err != nil {
-		return 0, err
-	}
-	var rounds []time.Duration
-	for range 5 {
-		e := alarm.Evaluator{Metrics: samples, Actions: new(alarm.Actions)} // it must remember nothing of the last round
-		began := time.Now()
-		for id := range e.Keys(db.Stale()) {
-			if _, err := e.Do(ctx, db, id, now); err != nil || store.Alarms.Get(db.Stale(), id).State != model.AlarmOK {
-				return 0, errors.Join(err, errors.New("an alarm has not seen its samples"))
-			}
-		}
-		rounds = append(rounds, time.Since(began))
-	}
-	return median(rounds), nil
 }
