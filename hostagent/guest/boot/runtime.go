@@ -92,6 +92,9 @@ func (e *Executor) SawProcess(instance string) {
 
 // runTime returns how long the guest of a record ran, now that it has ended, or 0 if that is not known.
 func (e *Executor) runTime(r *Record) time.Duration {
+	if r.Incoming != nil && !r.Resuming {
+		return time.Nanosecond // the servers charge from the handover, but the guest never ran here
+	}
 	if r.Stopwatch == (Stopwatch{}) {
 		return 0
 	}

@@ -38,3 +38,11 @@ func TestRunTime(t *testing.T) {
 		}
 	}
 }
+
+// Without a run time, the servers would charge from the handover until the boot's end.
+func TestRunTimeOfAMigratedGuestThatNeverResumed(t *testing.T) {
+	e := &Executor{DataDir: t.TempDir()}
+	if got := e.runTime(&Record{Instance: "i-1", Epoch: 2, Incoming: new(IncomingMigration)}); got != time.Nanosecond {
+		t.Errorf("the run time is %v, want the least that counts as measured", got)
+	}
+}
