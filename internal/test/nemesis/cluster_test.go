@@ -60,6 +60,7 @@ type cluster struct {
 	states  *states
 
 	timekeeper *timekeeper
+	killed     sync.Map // the instances that had a QEMU killed
 
 	garbled [3]atomic.Int64 // updates that were lost, came twice, or late
 

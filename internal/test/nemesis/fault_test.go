@@ -279,6 +279,7 @@ func (n *nemesis) guest() (*machine, string) {
 
 func (n *nemesis) killGuest() {
 	if m, i := n.guest(); m != nil {
+		n.c.killed.Store(i, true)
 		m.Crash(i)
 	}
 }

@@ -75,7 +75,9 @@ func (c *cluster) unsettled() string {
 				why = append(why, fmt.Sprintf("%s is running, and its host has no guest of boot %d, which is %+v", i.ID, i.Epoch, *b))
 			}
 		case model.StateStopped, model.StateTerminated:
-			if state == model.StateStopped && i.Desired == model.WantRunning && i.Outcome.Reason != lifecycle.ShutByItself {
+			_, killed := c.killed.Load(i.ID)
+			lost := killed && model.StateReasonOf(i).Code == "Server.MigrationFailed" // after the handover: see ADR 125
+			if state == model.StateStopped && i.Desired == model.WantRunning && i.Outcome.Reason != lifecycle.ShutByItself && !lost {
 				c.fail("%s was stopped, and nobody wanted that: %+v", i.ID, i.Outcome)
 			}
 			if h != nil {
