@@ -4,7 +4,9 @@ import (
 	"bufio"
 	"errors"
 	"fmt"
+	"io"
 	"net"
+	"sync"
 	"sync/atomic"
 	"syscall"
 	"testing"
@@ -150,4 +152,49 @@ func TestForwardedTCPIsCountedAndExpires(t *testing.T) {
 	if flows.Load() != 5 || bytes.Load() > 2*payload {
 		t.Errorf("counted %d flows and %d bytes, want 5 and about %d", flows.Load(), bytes.Load(), payload)
 	}
+}
+
+// The node has about 28,000 source ports for a target. It must reuse them while the target still has them in TIME_WAIT.
+func TestMoreShortConnectionsThanPorts(t *testing.T) {
+	testkit.Long(t, testkit.GroupNetwork)
+	s := newBalancedSite(t)
+	s.spreadOver("web", false, target(nearTarget, false))
+	s.start()
+	s.guest(nearTarget).in(func() {
+		l, err := net.Listen("tcp4", ":8")
+		require.NoError(t, err)
+		t.Cleanup(func() { l.Close() })
+		go func() {
+			for c, err := l.Accept(); err == nil; c, err = l.Accept() {
+				fmt.Fprint(c, "hello")
+				c.Close()
+			}
+		}()
+	})
+
+	const workers, each = 32, 1100
+	var all sync.WaitGroup
+	for n := range workers {
+		all.Go(func() {
+			s.guest([]int{nearClient, farClient, neighbour}[n%3]).in(func() {
+				for i := 0; i < each && !t.Failed(); i++ {
+					if text, err := readAll(nodeIP + ":80"); text != "hello" {
+						t.Errorf("connection %d of worker %d: %q, %v", i, n, text, err)
+					}
+				}
+			})
+		})
+	}
+	all.Wait()
+}
+
+func readAll(address string) (string, error) {
+	c, err := net.DialTimeout("tcp4", address, patient)
+	if err != nil {
+		return "", err
+	}
+	defer c.Close()
+	_ = c.SetDeadline(time.Now().Add(patient))
+	text, err := io.ReadAll(c)
+	return string(text), err
 }
