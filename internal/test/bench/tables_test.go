@@ -1,0 +1,58 @@
+package main
+
+import (
+	"encoding/json"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"github.com/micacloud/mica/internal/test/require"
+)
+
+func TestTablesShowThePublishedRun(t *testing.T) {
+	const root = "../../.."
+	text, err := os.ReadFile(filepath.Join(root, publishedFile))
+	require.NoError(t, err)
+	var p publishedRun
+	require.NoError(t, json.Unmarshal(text, &p))
+	if os.Getenv("MICA_UPDATE") != "" {
+		require.NoError(t, p.writeTables(root))
+	}
+
+	for name, table := range p.tables() {
+		text, err := os.ReadFile(filepath.Join(root, name))
+		require.NoError(t, err)
+		if !strings.Contains(string(text), tableBegins+table+tableEnds) {
+			t.Errorf("%s differs from %s: run make docs", name, publishedFile)
+		}
+	}
+}
+
+func TestEachFigureIsOneBenchmark(t *testing.T) {
+	for _, f := range figures {
+		if found := f.benches(); len(found) != 1 {
+			t.Errorf("%q matches %d benchmarks", f.prefix, len(found))
+		} else if (found[0].unit() == "") != (f.baseline != "") {
+			t.Errorf("%q has the baseline %q", found[0].name, f.baseline)
+		}
+	}
+}
+
+func TestRowsShowMissesAndGaps(t *testing.T) {
+	results := []result{
+		bench{name: "rate / direct", bar: 0.85, better: "higher"}.judge(41_640, 1_278_300),
+		bench{name: "pause (s)", bar: 0.5, better: "lower"}.judge(0.29, 0),
+		bench{name: "copy / cp", better: "higher"}.judge(999.6, 99.96),
+	}
+	for want, f := range map[string]figure{
+		"|41,600/s|Direct: 1,280,000/s|0.0326|≥0.85, **missed**": {prefix: "rate", baseline: "Direct", unit: "/s"},
+		"|0.290 s|||≤0.5 s":                {prefix: "pause", unit: "s"},
+		"|1,000 MiB/s|cp: 100 MiB/s|10.0|": {prefix: "copy", baseline: "cp", unit: "MiB/s"},
+		"|Not measured|etcd||":             {prefix: "failover", baseline: "etcd"},
+	} {
+		if got := strings.Join(f.cells(results), "|"); got != want {
+			t.Errorf("got %s, want %s", got, want)
+		}
+	}
+}
