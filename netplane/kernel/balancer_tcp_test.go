@@ -12,6 +12,8 @@ import (
 	"testing"
 	"time"
 
+	"github.com/vishvananda/netlink"
+
 	"github.com/micacloud/mica/hostagent/network/balancer"
 	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
@@ -144,7 +146,14 @@ func TestForwardedTCPIsCountedAndExpires(t *testing.T) {
 		c = s.open(s.outside, "tcp", s.publicPort(80), patient)
 		s.expectOn("a new connection", c, outsideIP)
 	}
-	time.Sleep(7 * time.Second)
+	testkit.Wait(t, time.Minute, "the node to forget its idle connections", func() bool {
+		var tracked []*netlink.ConntrackFlow
+		require.NoError(t, s.hosts[0].k.AtEndpoint(eniID(theNode), func() (err error) {
+			tracked, err = netlink.ConntrackTableList(netlink.ConntrackTable, syscall.AF_INET)
+			return err
+		}))
+		return len(tracked) == 0
+	})
 	expectReset(t, "an idle connection", c)
 
 	const payload = 5 * 2 * 3000
