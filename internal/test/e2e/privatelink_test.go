@@ -18,6 +18,7 @@ func TestPrivateLinkAndClientAddress(t *testing.T) {
 	shell := m.withShell()
 	target := m.launch(t, image, shell...)
 	out := strings.Fields(m.Python(balanced + fmt.Sprintf("i, front = %q, %q", target, m.Group("front", TCP(80))) + `
+subnets.sort(key=lambda s: s["AvailabilityZone"])  # the host is in the first zone
 net, group = balancer("net", Type="network", SecurityGroups=[front]), targets("TCP", 8080, i)
 listen(net, "TCP", 80, group)
 ec2.authorize_security_group_ingress(GroupName="default",
