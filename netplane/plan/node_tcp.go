@@ -17,7 +17,7 @@ type TCPGroup struct {
 	KeepsClient bool
 }
 
-// ChainListeners is the nat chain whose rules count new connections. Changes of targets leave it alone, and so keep its counters.
+// ChainListeners is the nat chain whose rules count new connections. It is not rewritten when targets change, so its counters continue.
 const ChainListeners = "listeners"
 
 // markGroup is set in the mark of every TCPGroup, and in no other mark of a node.

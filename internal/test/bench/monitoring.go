@@ -62,7 +62,7 @@ func ticksOfGuests(mica int) (sum int) {
 	return sum
 }
 
-// alarmRound is how long one goroutine takes to evaluate 10,000 alarms that keep their states, each over a series of its own.
+// alarmRound times the evaluation of 10,000 alarms in one goroutine. Each alarm reads one series, and none changes its state.
 func alarmRound(ctx context.Context, _ bool) (seconds float64, err error) {
 	dir, err := os.MkdirTemp("", "alarms")
 	if err != nil {
