@@ -112,8 +112,10 @@ func (n *node) apply(ctx context.Context, b *agentpb.Balancer, health findings) 
 	}
 	want := configure(b, health)
 	if !want.spread.Empty() {
-		if counted, err := n.Forwarded(); err == nil { // otherwise the next reading has this traffic too
+		if counted, err := n.Forwarded(); err == nil {
 			n.traffic.readKernel(counted, want.spread.TCP)
+		} else if ctx.Err() == nil { // the next reading has this traffic too
+			n.Log.Warn("cannot read the traffic counters of a load balancer node", "node", n.ID, "err", err)
 		}
 	}
 	spreadErr := n.Spread(want.spread) // before HAProxy connects to a new target
