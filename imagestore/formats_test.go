@@ -109,7 +109,7 @@ func TestEveryFormatInEveryPacking(t *testing.T) {
 			t.Run(f.Name+string(p), func(t *testing.T) {
 				packed, err := p.Pack(file)
 				require.NoError(t, err)
-				info, err := s.ImportFile(t.Context(), packed, Options{Bootable: true})
+				info, err := s.ImportFile(t.Context(), packed, Options{Bootable: true, AllDisks: true})
 				require.NoError(t, err)
 				if !stored[info.Digest] {
 					run(t, "qemu-img", "compare", "-f", "raw", "-F", "qcow2", raw, info.Path)

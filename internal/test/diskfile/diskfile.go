@@ -54,10 +54,21 @@ func (f Format) Make(disk, from, dir string) (string, error) {
 	return out, write(out, func(w io.Writer) error { return ova(w, to) })
 }
 
+// descriptor describes a machine with one disk. It is a format for the name of the disk's file.
+const descriptor = `<?xml version="1.0"?>
+<Envelope xmlns="http://schemas.dmtf.org/ovf/envelope/1" xmlns:ovf="http://schemas.dmtf.org/ovf/envelope/1"
+    xmlns:rasd="http://schemas.dmtf.org/wbem/wscim/1/cim-schema/2/CIM_ResourceAllocationSettingData">
+  <References><File ovf:id="file1" ovf:href="%s"/></References>
+  <DiskSection><Disk ovf:diskId="disk1" ovf:fileRef="file1"/></DiskSection>
+  <VirtualSystem ovf:id="box"><VirtualHardwareSection>
+    <Item><rasd:HostResource>ovf:/disk/disk1</rasd:HostResource><rasd:ResourceType>17</rasd:ResourceType></Item>
+  </VirtualHardwareSection></VirtualSystem>
+</Envelope>`
+
 // ova writes an appliance with one disk.
 func ova(w io.Writer, disk string) error {
 	t := tar.NewWriter(w)
-	const about = `<?xml version="1.0"?><Envelope xmlns="http://schemas.dmtf.org/ovf/envelope/1"/>`
+	about := fmt.Sprintf(descriptor, filepath.Base(disk))
 	err := t.WriteHeader(&tar.Header{Name: "box.ovf", Mode: 0o644, Size: int64(len(about))})
 	if err == nil {
 		_, err = io.WriteString(t, about)
