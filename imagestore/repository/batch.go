@@ -2,7 +2,6 @@ package repository
 
 import (
 	"context"
-	"encoding/binary"
 	"errors"
 	"fmt"
 	"io"
@@ -139,14 +138,14 @@ func (b *batch) isNew(i int64, plain []byte) bool {
 		b.x.owner[i] = 0
 		return false
 	}
-	h := b.hash(plain)
-	if k, ok := b.known[i]; ok && k == h {
+	h := b.hasher.sum(plain)
+	if k, ok := b.known[i]; ok && (k == h || k.legacy && k == b.hasher.legacySum(plain)) {
 		return false
 	}
 	b.x.owner[i] = b.me
 	b.mu.Lock()
 	defer b.mu.Unlock()
-	b.hashes = append(binary.LittleEndian.AppendUint16(b.hashes, uint16(i)), h[:]...)
+	b.hashes = appendHash(b.hashes, i, h)
 	return true
 }
 

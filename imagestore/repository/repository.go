@@ -150,8 +150,8 @@ func (r *Repository) Snapshots(ctx context.Context) ([]string, error) { return r
 // these are sealed with.
 type Line struct {
 	*Repository
-	aead cipher.AEAD
-	mac  []byte
+	aead   cipher.AEAD
+	hasher hasher
 
 	uncached bool        // reads bypass the page cache
 	spare    *Repository // see Check.Spare
@@ -160,15 +160,23 @@ type Line struct {
 
 // Line returns the line that has a key, of 32 bytes.
 func (r *Repository) Line(key []byte) (*Line, error) {
+	aead, err := newGCM(key)
+	if err != nil {
+		return nil, err
+	}
+	hasher, err := newHasher(key)
+	if err != nil {
+		return nil, err
+	}
+	return &Line{Repository: r, aead: aead, hasher: hasher}, nil
+}
+
+func newGCM(key []byte) (cipher.AEAD, error) {
 	c, err := aes.NewCipher(key)
 	if err != nil {
 		return nil, err
 	}
-	g, err := cipher.NewGCM(c)
-	if err != nil {
-		return nil, err
-	}
-	return &Line{Repository: r, aead: g, mac: append([]byte("hash of a block"), key...)}, nil
+	return cipher.NewGCM(c)
 }
 
 func valid(snapshot string) error {

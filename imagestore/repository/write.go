@@ -3,14 +3,10 @@ package repository
 import (
 	"bytes"
 	"context"
-	"crypto/hmac"
-	"crypto/sha256"
-	"encoding/binary"
 	"encoding/json"
 	"fmt"
 	"maps"
 	"slices"
-	"sync"
 	"sync/atomic"
 )
 
@@ -31,15 +27,6 @@ type New struct {
 	Files map[string][]byte
 
 	sent *upload // the disk, if its blocks are in the snapshot's folder already
-}
-
-type hash [16]byte
-
-func (l *Line) hash(b []byte) (h hash) {
-	m := hmac.New(sha256.New, l.mac)
-	m.Write(b)
-	copy(h[:], m.Sum(nil))
-	return h
 }
 
 // Write makes a snapshot. Until its manifest is there, which comes last, it is none: what is left of
@@ -185,27 +172,6 @@ func (w *writer) piece(ctx context.Context, p int64) (*piece, error) {
 		_, err = w.put(ctx, hashName(w.Snapshot, p), b.hashes)
 	}
 	return x, err
-}
-
-// hashes returns those of a piece's blocks. Blocks whose hash is lost are stored again.
-func (w *writer) hashes(ctx context.Context, x *piece, p int64) (map[int64]hash, error) {
-	var mu sync.Mutex
-	out := map[int64]hash{}
-	return out, each(ctx, w.window, x.owners, func(ctx context.Context, owner string) error {
-		b, err := w.part(ctx, hashName(owner, p))
-		if is[*DamagedError](err) {
-			return nil
-		}
-		number := uint16(slices.Index(x.owners, owner) + 1)
-		mu.Lock()
-		defer mu.Unlock()
-		for ; len(b) >= 18; b = b[18:] {
-			if i := binary.LittleEndian.Uint16(b); int(i) < len(x.owner) && x.owner[i] == number {
-				out[int64(i)] = hash(b[2:18])
-			}
-		}
-		return err
-	})
 }
 
 var zeros [4096]byte

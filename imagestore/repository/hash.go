@@ -1,0 +1,78 @@
+package repository
+
+import (
+	"context"
+	"crypto/cipher"
+	"crypto/hkdf"
+	"crypto/hmac"
+	"crypto/sha256"
+	"encoding/binary"
+	"slices"
+	"sync"
+)
+
+// A hash identifies the content of a block for New.Compare. Restores do not use hashes.
+type hash struct {
+	sum    [16]byte
+	legacy bool // HMAC-SHA256, which older releases wrote
+}
+
+// A stored record is a block's number in its piece, and its hash.
+const (
+	hashRecord = 2 + 16
+	// gmacFlag marks the number unless the hash is legacy. It is above all real numbers, so older releases skip the record.
+	gmacFlag = 1 << 15
+)
+
+// A hasher computes GMAC with a fixed nonce, which is much faster than SHA-256. Nobody can make two blocks collide as long as both
+// the key and the hashes are secret. So hashes must only be stored in sealed blobs, and never be shown.
+type hasher struct {
+	gmac      cipher.AEAD
+	legacyKey []byte
+}
+
+func newHasher(lineKey []byte) (hasher, error) {
+	key, err := hkdf.Expand(sha256.New, lineKey, "GMAC of a block", 32)
+	if err != nil {
+		return hasher{}, err
+	}
+	gmac, err := newGCM(key)
+	return hasher{gmac, append([]byte("hash of a block"), lineKey...)}, err
+}
+
+func (h hasher) sum(block []byte) hash {
+	return hash{sum: [16]byte(h.gmac.Seal(nil, zeros[:h.gmac.NonceSize()], nil, block))}
+}
+
+func (h hasher) legacySum(block []byte) hash {
+	m := hmac.New(sha256.New, h.legacyKey)
+	m.Write(block)
+	return hash{sum: [16]byte(m.Sum(nil)), legacy: true}
+}
+
+// appendHash appends the record for a result of hasher.sum.
+func appendHash(records []byte, block int64, h hash) []byte {
+	return append(binary.LittleEndian.AppendUint16(records, uint16(block)|gmacFlag), h.sum[:]...)
+}
+
+// hashes returns the hashes of a piece's blocks. Blocks whose hash is lost are stored again.
+func (w *writer) hashes(ctx context.Context, x *piece, p int64) (map[int64]hash, error) {
+	var mu sync.Mutex
+	out := map[int64]hash{}
+	return out, each(ctx, w.window, x.owners, func(ctx context.Context, owner string) error {
+		b, err := w.part(ctx, hashName(owner, p))
+		if is[*DamagedError](err) {
+			return nil
+		}
+		number := uint16(slices.Index(x.owners, owner) + 1)
+		mu.Lock()
+		defer mu.Unlock()
+		for ; len(b) >= hashRecord; b = b[hashRecord:] {
+			marked := binary.LittleEndian.Uint16(b)
+			if i := marked &^ gmacFlag; int(i) < len(x.owner) && x.owner[i] == number {
+				out[int64(i)] = hash{sum: [16]byte(b[2:]), legacy: marked&gmacFlag == 0}
+			}
+		}
+		return err
+	})
+}
