@@ -159,6 +159,7 @@ var slowTests = map[string]time.Duration{
 	"TestSDKs":                               3 * time.Minute,
 	"TestSyncInBoundedMemory":                8 * time.Minute,
 	"TestTerraform":                          7 * time.Minute,
+	"TestTerraformConfigurations":            5 * time.Minute,
 	"TestTerraformRequestsCertificate":       3 * time.Minute,
 	"TestUpgradeSurvivesTheLeader":           4 * time.Minute,
 	"TestVolumesAreReplacedInCeph":           12 * time.Minute,

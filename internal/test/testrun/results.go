@@ -21,6 +21,7 @@ type event struct {
 	Action, Package, Test, Output string
 	Key, Value                    string
 	Elapsed                       float64
+	Time                          time.Time
 }
 
 // results is what one run of go test reported.
@@ -30,8 +31,9 @@ type results struct {
 	began   time.Time
 	ended   func(testID) // called for each top-level test and package
 
-	order   []testID          // packages, tests and subtests as they started
-	action  map[testID]string // "pass", "fail" or "skip"; empty if it never ended
+	order   []testID             // packages, tests and subtests as they started
+	action  map[testID]string    // "pass", "fail" or "skip"; empty if it never ended
+	resumed map[testID]time.Time // when a test started, or continued after t.Parallel
 	elapsed map[testID]time.Duration
 	output  map[testID][]string // by top-level test or package
 	reasons map[testID][]reason // likewise
@@ -56,7 +58,7 @@ func newResults(out io.Writer, verbose bool) *results {
 	return &results{
 		out: out, verbose: verbose, began: time.Now(),
 		action: map[testID]string{}, elapsed: map[testID]time.Duration{}, output: map[testID][]string{}, reasons: map[testID][]reason{},
-		attrs: map[testID]map[string]string{}, guests: map[testID]bool{}, crashed: map[string]bool{},
+		attrs: map[testID]map[string]string{}, guests: map[testID]bool{}, crashed: map[string]bool{}, resumed: map[testID]time.Time{},
 	}
 }
 
@@ -92,7 +94,9 @@ func (r *results) note(e event) {
 	case "build-output":
 		fmt.Fprint(r.out, e.Output)
 	case "start", "run":
-		r.order = append(r.order, id)
+		r.order, r.resumed[id] = append(r.order, id), e.Time
+	case "cont":
+		r.resumed[id] = e.Time
 	case "attr":
 		if r.attrs[id] == nil {
 			r.attrs[id] = map[string]string{}
@@ -111,6 +115,9 @@ func (r *results) note(e event) {
 		}
 	case "pass", "fail", "skip":
 		r.action[id], r.elapsed[id] = e.Action, seconds(e.Elapsed)
+		if since := r.resumed[id]; id.name != "" && !since.IsZero() { // go test does not count the time of parallel subtests
+			r.elapsed[id] = max(r.elapsed[id], e.Time.Sub(since))
+		}
 		if id.name == "" {
 			r.endPackage(id)
 		} else if id == id.top() && (e.Action == "fail" || r.verbose) {
