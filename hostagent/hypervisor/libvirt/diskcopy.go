@@ -137,7 +137,8 @@ func (d *Driver) cancelCopies(ctx context.Context, instance string, dom golibvir
 	return nil
 }
 
-// stopJobs is stopPulls for an operation that cannot run beside a copy either.
+// stopJobs is stopPulls for an operation that cannot run beside a copy either. Such operations can make QEMU reopen
+// the guest's files, so it also repairs their owner.
 func (d *Driver) stopJobs(ctx context.Context, instance string, dom golibvirt.Domain) (allow func(), err error) {
 	if allow, err = d.stopPulls(ctx, instance, dom, d.opt.CallLimit); err != nil {
 		return nil, err
@@ -149,6 +150,10 @@ func (d *Driver) stopJobs(ctx context.Context, instance string, dom golibvirt.Do
 	if err != nil {
 		allow()
 		return nil, noGuest(err)
+	}
+
+	if _, err := d.takeDisks(ctx, dom); err != nil { // QEMU may have access anyway
+		d.opt.Log.Warn("cannot give a guest's files to QEMU's user", "instance_id", instance, "err", err)
 	}
 	return allow, nil
 }

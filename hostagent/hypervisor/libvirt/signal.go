@@ -72,33 +72,18 @@ func (d *Driver) Signal(ctx context.Context, instance string, epoch int64, s hyp
 	return nil
 }
 
-// takeDisks gives a guest's disks to the user that QEMU runs as, and says whether any was not
-// its own. On storage that hosts share, libvirt of another host that ended the guest there,
-// or its attempt to come, gave the files back to root: QEMU here has them open, and needs
-// to open them again when the guest goes on after a migration.
+// takeDisks gives a guest's files to QEMU's user, and reports whether any had another owner. On shared storage, the other host of
+// a migration can return them to root. QEMU keeps running then, but fails when it reopens them to gain or give up write access.
 func (d *Driver) takeDisks(ctx context.Context, dom golibvirt.Domain) (took bool, err error) {
-	var text string
-	err = d.conn.call(ctx, d.opt.CallLimit, func(l *golibvirt.Libvirt) (err error) {
-		text, err = l.DomainGetXMLDesc(dom, 0)
-		return err
-	})
+	def, err := d.liveDomain(ctx, dom)
 	if err != nil {
 		return false, err
 	}
-	var def libvirtxml.Domain
-	if err := def.Unmarshal(text); err != nil || def.Devices == nil {
-		return false, err
-	}
-	s, err := d.own(ctx)
+	uid, gid, err := d.rememberedUser(ctx)
 	if err != nil {
 		return false, err
 	}
-	defer s.conn.Close()
-	uid, gid, err := d.qemuUser(ctx, s)
-	if err != nil {
-		return false, err
-	}
-	for _, path := range written(&def) {
+	for _, path := range written(def) {
 		f, err := os.Stat(path)
 		if err != nil {
 			return took, err
