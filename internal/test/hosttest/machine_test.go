@@ -106,7 +106,8 @@ func (m *machine) start(t *testing.T) {
 	_ = os.WriteFile(fmt.Sprintf("/proc/%d/autogroup", m.PID), []byte(niceness), 0)
 	ended := make(chan error, 1)
 	go func() { ended <- cmd.Wait() }()
-	// A new process has no command line for a moment. awaitBoot reports a QEMU that ended.
+	// The process has no command line for a moment when it starts, and again when nice becomes QEMU.
+	// awaitBoot reports a QEMU that ended.
 	testkit.Wait(t, patience, "QEMU to start", func() bool { return m.running() || len(ended) > 0 })
 }
 
@@ -159,7 +160,7 @@ func (m *machine) arguments(t *testing.T) []string {
 // running reports whether the machine's QEMU exists. It compares the command line, because process IDs are reused.
 func (m *machine) running() bool {
 	cmdline, _ := os.ReadFile(fmt.Sprintf("/proc/%d/cmdline", m.PID))
-	return bytes.Contains(cmdline, []byte(m.path(rootDisk)))
+	return bytes.HasPrefix(cmdline, []byte(qemu)) && bytes.Contains(cmdline, []byte(m.path(rootDisk)))
 }
 
 func (m *machine) console() []byte {
