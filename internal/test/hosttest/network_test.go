@@ -17,6 +17,7 @@ func (h *host) kernelNetwork(t *testing.T) {
 	h.run(t, "%s; mkdir -p /srv/tests; cp /mnt/kernel.test /mnt/busybox /srv/tests", mountShared)
 	for _, name := range []string{
 		"TestEncryptedTunnels", "TestMirroring", "TestIPv6BetweenGuests", "TestForgedIPv6ReachesNobody", "TestTargetsSeeTheClientsAddress",
+		"TestKernelForwardsTCP",
 	} {
 		out, err := h.try("PATH=$PATH:/srv/tests MICA_TEST_GROUP=network kernel.test -test.v -test.run '^" + name + "$'")
 		if err != nil || !strings.Contains(out, "--- PASS: "+name+" ") {
