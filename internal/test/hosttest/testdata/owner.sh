@@ -84,6 +84,10 @@ END
   <rule ipv="ipv4" table="filter" chain="FORWARD" priority="1">-i to-private -j ACCEPT</rule>
 </direct>
 END
+    # Under emulation, a reload can take longer than the 25 seconds that firewall-cmd waits for D-Bus. It has no option for that.
+    client=/usr/lib/python3/dist-packages/dbus/connection.py
+    sed -i 's/timeout=-1\.0/timeout=600/' $client
+    grep -q timeout=600 $client
     services='firewalld docker'
     ;;
 esac
