@@ -82,6 +82,9 @@ func (c *Ceph) Key(ctx context.Context) ([]byte, error) {
 func output(ctx context.Context, name string, args ...string) ([]byte, error) {
 	out, err := exec.CommandContext(ctx, name, args...).Output()
 	if exit, ok := errors.AsType[*exec.ExitError](err); ok {
+		if !exit.Exited() && errors.Is(ctx.Err(), context.DeadlineExceeded) {
+			name += " timed out"
+		}
 		err = fmt.Errorf("%s: %w: %s", name, err, brief(string(exit.Stderr)))
 	}
 	return bytes.TrimSpace(out), err

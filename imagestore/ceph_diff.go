@@ -28,9 +28,12 @@ func (l Location) Marks() *Marks {
 	return &Marks{&cephDriver{Ceph: *l.Ceph}, l.Path}
 }
 
-// Add creates a temporary mark. It gives up soon, because it would wait for as long as the pool is full.
-func (m *Marks) Add(ctx context.Context) (name string, err error) {
-	ctx, cancel := context.WithTimeout(ctx, 12*time.Second)
+// Add creates a temporary mark. It gives up soon, because it delays the snapshot's moment.
+func (m *Marks) Add(ctx context.Context) (name string, err error) { return m.add(ctx, 12*time.Second) }
+
+// add needs a limit, because rbd would wait for as long as the pool is full.
+func (m *Marks) add(ctx context.Context, limit time.Duration) (name string, err error) {
+	ctx, cancel := context.WithTimeout(ctx, limit)
 	defer cancel()
 	name = markPrefix + "tmp-" + rand.Text()
 	if _, err := m.c.rbd(ctx, "snap", "create", "--no-progress", m.image+"@"+name); err != nil {
@@ -87,7 +90,8 @@ const (
 
 // Diff describes each unit of the volume. Nothing is Unchanged if the parent snapshot has no mark. Diff leaves a temporary mark.
 func (m *Marks) Diff(ctx context.Context, parent string) ([]Unit, error) {
-	name, err := m.Add(ctx) // which also flushes the guest's cache
+	// This also flushes the guest's cache. It waits longer than Add, because a busy Ceph would otherwise have to read the whole volume.
+	name, err := m.add(ctx, time.Minute)
 	if err != nil {
 		return nil, err
 	}

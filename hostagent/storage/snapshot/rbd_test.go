@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"io"
 	"log/slog"
+	"os"
 	"os/exec"
 	"path/filepath"
 	"strings"
@@ -88,6 +89,13 @@ func (q *qemu) EndBackup(context.Context, string, int64, string, bool, []string)
 	return "", nil
 }
 
+// delayNextRBD makes one call of rbd take longer than Marks.Add waits.
+func delayNextRBD(t *testing.T) {
+	dir := t.TempDir()
+	require.NoError(t, os.WriteFile(filepath.Join(dir, "rbd"), []byte("#!/bin/sh\nrm \"$0\"; sleep 13; exec rbd \"$@\"\n"), 0o755))
+	t.Setenv("PATH", dir+":"+os.Getenv("PATH"))
+}
+
 func TestSnapshotsOfRBDReadOnlyChanges(t *testing.T) {
 	testkit.Long(t, testkit.GroupStorage)
 	config, start := testkit.Ceph(t, "127.0.0.1")
@@ -126,6 +134,7 @@ func TestSnapshotsOfRBDReadOnlyChanges(t *testing.T) {
 		{"the first snapshot", change("write -P 1 100M 32M"), nothing, 64},
 		{"no change", nothing, nothing, 0},
 		{"a write over the base", change("write -P 2 5M 4k"), nothing, 4},
+		{"a busy Ceph", nothing, func() { delayNextRBD(t) }, 0},
 		{"a discard over the base", change("discard 8M 4M"), nothing, 4},
 		{"a discard", change("discard 104M 6M"), nothing, 8},
 		{"a write between the mark and the moment", nothing, change("write -P 3 500M 4M"), 4},
