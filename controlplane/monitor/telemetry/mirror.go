@@ -60,6 +60,7 @@ type Mirror struct {
 	journal journal
 	recent  [][]byte // accepted here; the first has the number first
 	first   int
+	fresh   int // the number of the first batch since the last turn
 	size    int
 	saved   []byte
 	marks   marks
@@ -224,11 +225,16 @@ func (m *Mirror) record(encoded []byte, durable bool) error {
 	defer m.mu.Unlock()
 	m.recent, m.size = append(m.recent, encoded), m.size+len(encoded)
 	for m.size > maxRecent {
-		m.size -= len(m.recent[0])
-		m.recent[0] = nil
-		m.recent, m.first = m.recent[1:], m.first+1
+		m.dropOldest()
 	}
 	return m.journal.append(encoded, durable)
+}
+
+// dropOldest frees a recent batch. A server that still lacks it copies its window instead. It needs m.mu.
+func (m *Mirror) dropOldest() {
+	m.size -= len(m.recent[0])
+	m.recent[0] = nil
+	m.recent, m.first = m.recent[1:], m.first+1
 }
 
 // Question is what one server asks another: for a window, or else for the batches from Next on.
@@ -357,11 +363,17 @@ func (m *Mirror) warn(ctx context.Context, err error) {
 	}
 }
 
-// turn saves the marks, and drops the part of the journal that the engines have long written.
+// turn saves the marks, and drops the part of the journal that the engines have long written. It also frees the recent
+// batches from before the last turn: other servers ask for them every second.
 func (m *Mirror) turn() error {
 	unsettled := slices.ContainsFunc(m.engines, func(e *supervisor) bool { return !e.settled() })
 	m.mu.Lock()
 	defer m.mu.Unlock()
+	for m.first < m.fresh {
+		m.dropOldest()
+	}
+	m.fresh = m.first + len(m.recent)
+
 	if err := m.saveMarks(); err != nil || unsettled {
 		m.journal.end() // keeps each file small
 		return err
