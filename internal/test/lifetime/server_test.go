@@ -176,7 +176,10 @@ func (c *cloud) RestoreServer(text, peer string, keepHosts bool) time.Time {
 		source.Place = filepath.Join(filepath.Dir(c.hosts[peer].repository()), "peer-copies")
 	}
 	plan, err := source.Plan(context.Background())
-	c.must(err)
+	if err != nil {
+		c.server.start() // close needs a running server
+		panic(&Violation{Usable, "mica backup restore", err.Error()})
+	}
 	c.log.note("the state is from %v; warnings %q, lost %q, unsaved %q", plan.State.Saved, plan.Warnings, plan.Lost, plan.Unsaved)
 	c.must(plan.Apply(context.Background(), backup.RestoreOptions{Operator: model.Owned{Account: account, Region: region}, ShutOut: cluster.ShutOut}))
 

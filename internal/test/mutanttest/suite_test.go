@@ -33,7 +33,7 @@ func (s suite) mustFind(t *testing.T, mutants []mutant, tests ...string) {
 			out, err := s.command(m.name, pattern).CombinedOutput()
 			found := failedTest.Find(out)
 			if found == nil {
-				t.Fatalf("no test found the mistake; the run ended with the error %v", err)
+				t.Fatalf("no test found the mistake; the run ended with the error %v\n%s", err, out)
 			}
 			t.Logf("found: %.400s", found)
 		})
