@@ -57,7 +57,7 @@ func (c *cluster) show(t *testing.T) {
 		}
 		fmt.Fprintln(&out)
 		for _, g := range n.Guests {
-			said := c.consoleOf(guest{ID: g.Guest, Host: n.Name})
+			said, _ := os.ReadFile(filepath.Join(c.data(n.Name), "instances", g.Guest, "console.log"))
 			fmt.Fprintf(&out, "  console of %s ends: %q\n", g.Guest, said[max(0, len(said)-1500):])
 		}
 		if !n.Host {

@@ -1,6 +1,7 @@
 package labtest
 
 import (
+	"errors"
 	"fmt"
 	"io"
 	"net"
@@ -8,6 +9,7 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+	"syscall"
 	"testing"
 	"time"
 
@@ -15,9 +17,21 @@ import (
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
+// dialShell connects to the guest's shell. User data starts it in the background, so it may not listen yet when the guest
+// first answers on port 80.
+func (g guest) dialShell() (net.Conn, error) {
+	retry := time.Tick(200 * time.Millisecond)
+	for end := time.Now().Add(time.Minute); ; <-retry {
+		c, err := net.DialTimeout("tcp", g.Address+":2323", 10*time.Second)
+		if !errors.Is(err, syscall.ECONNREFUSED) || time.Now().After(end) {
+			return c, err
+		}
+	}
+}
+
 // sh runs a command in one of the guests that were launched first, and returns what it printed.
 func (g guest) sh(command string) (string, error) {
-	c, err := net.DialTimeout("tcp", g.Address+":2323", 10*time.Second)
+	c, err := g.dialShell()
 	if err != nil {
 		return "", err
 	}
