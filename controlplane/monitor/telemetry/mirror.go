@@ -60,7 +60,7 @@ type Mirror struct {
 	journal journal
 	recent  [][]byte // accepted here; the first has the number first
 	first   int
-	fresh   int // the number of the first batch since the last turn
+	fresh   int // the number of the first batch that the next turn keeps
 	size    int
 	saved   []byte
 	marks   marks
@@ -237,6 +237,13 @@ func (m *Mirror) dropOldest() {
 	m.recent, m.first = m.recent[1:], m.first+1
 }
 
+// keepRecent makes the next turn free no batches. A server that copies windows needs them afterwards, or it starts again.
+func (m *Mirror) keepRecent() {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	m.fresh = m.first
+}
+
 // Question is what one server asks another: for a window, or else for the batches from Next on.
 type Question struct {
 	Window string
@@ -262,6 +269,7 @@ type Peer func(context.Context, Question) (Answer, error)
 // Answer answers another server.
 func (m *Mirror) Answer(ctx context.Context, q Question) (Answer, error) {
 	if q.Window != "" {
+		m.keepRecent()
 		encoded, next, err := m.content.export(ctx, q.Window)
 		out := Answer{Batches: [][]byte{encoded}}
 		if next != "" {
