@@ -1,9 +1,11 @@
 package engine
 
 import (
+	"cmp"
 	"context"
 	"crypto/tls"
 	"errors"
+	"fmt"
 	"net"
 	"net/http"
 	"sync/atomic"
@@ -15,28 +17,63 @@ import (
 	"github.com/micacloud/mica/internal/ceph"
 )
 
-// useGateways has a transport connect to whichever of Ceph's gateways answers. It stays with a gateway until that fails.
+// useGateways has a transport connect to whichever of Ceph's gateways answers.
 func useGateways(t *http.Transport, g *ceph.Gateways) {
-	dialer := &tls.Dialer{Config: g.TLS(), NetDialer: &net.Dialer{
+	tcp := &net.Dialer{
 		Timeout: 5 * time.Second, Control: limitSilence,
 		KeepAliveConfig: net.KeepAliveConfig{Enable: true, Idle: 5 * time.Second, Interval: 5 * time.Second},
-	}}
-
-	var current atomic.Int64
-	t.Proxy, t.IdleConnTimeout = nil, 10*time.Second
-	t.DialTLSContext = func(ctx context.Context, network, _ string) (net.Conn, error) {
-		failed, first := errors.New("no gateway of Ceph answers"), int(current.Load())
-		for n := range g.Addresses {
-			n = (first + n) % len(g.Addresses)
-			c, err := dialer.DialContext(ctx, network, g.Addresses[n])
-			if err == nil {
-				current.Store(int64(n))
-				return c, nil
-			}
-			failed = errors.Join(failed, err)
-		}
-		return nil, failed
 	}
+	d := &gatewayDialer{addresses: g.Addresses, config: g.TLS(), connect: tcp.DialContext}
+	t.Proxy, t.IdleConnTimeout, t.DialTLSContext = nil, 10*time.Second, d.dial
+}
+
+// gatewayDialer stays with a gateway until that fails.
+type gatewayDialer struct {
+	addresses []string
+	config    *tls.Config
+	connect   func(ctx context.Context, network, address string) (net.Conn, error)
+	current   atomic.Int64
+}
+
+var errSlowHandshake = errors.New("the TLS handshake timed out")
+
+// dial prefers a gateway that answers quickly. If none does, it waits longer for one that accepts connections, because all hosts
+// can be busy at once, for example after a power cut.
+func (d *gatewayDialer) dial(ctx context.Context, _, _ string) (net.Conn, error) {
+	failed, first, slow := errors.New("no gateway of Ceph answers"), int(d.current.Load()), -1
+	for n := range d.addresses {
+		n = (first + n) % len(d.addresses)
+		c, err := d.try(ctx, n, 5*time.Second)
+		if err == nil {
+			return c, nil
+		}
+		if errors.Is(err, errSlowHandshake) {
+			slow = n
+		}
+		failed = errors.Join(failed, err)
+	}
+	if slow >= 0 {
+		if c, err := d.try(ctx, slow, 30*time.Second); err == nil {
+			return c, nil
+		}
+	}
+	return nil, failed
+}
+
+func (d *gatewayDialer) try(ctx context.Context, n int, handshake time.Duration) (net.Conn, error) {
+	plain, err := d.connect(ctx, "tcp", d.addresses[n])
+	if err != nil {
+		return nil, err
+	}
+	ctx, cancel := context.WithTimeoutCause(ctx, handshake, errSlowHandshake)
+	defer cancel()
+	c := tls.Client(plain, d.config)
+	if err := c.HandshakeContext(ctx); err != nil {
+		plain.Close()
+		return nil, fmt.Errorf("%s: %w", d.addresses[n], cmp.Or(context.Cause(ctx), err))
+	}
+	d.current.Store(int64(n))
+	return c, nil
 }
 
 // limitSilence ends a connection to a lost host after 40 seconds instead of 15 minutes. A working gateway stops reading for about
