@@ -70,7 +70,7 @@ func gatewayOf(r store.Reader, id string) (string, error) {
 	} else if n := store.Interfaces.Get(r, id); n != nil {
 		vpc = n.VPC
 	} else {
-		return "", apierr.New("InvalidParameterValue", "if FROM is an IP address, TO must be an instance or a network interface")
+		return "", apierr.New("InvalidParameterValue", "if FROM is an IP address, TO must be an instance, a network interface or a public address of one")
 	}
 	for g := range store.InternetGatewaysByVPC.All(r, vpc) {
 		return g.ID, nil
@@ -90,7 +90,7 @@ type outsideWalk struct {
 // walkOutside is reach.Walk with the hosts' ways to the outside. The notes are for people.
 func walkOutside(r store.Reader, q reach.Query) (model.Reachability, []string) {
 	w := &outsideWalk{r: r}
-	q.PrivateOutside = true // a host also routes to unique local addresses
+	q.PrivateOutside = true
 	if n, inside := w.owner(q.Header.Destination); n != nil && store.InternetGateways.Get(r, q.Source) != nil {
 		q.Destination, q.Header.Destination = n.ID, inside
 	}

@@ -61,6 +61,7 @@ func (a *API) walk(r *http.Request) (store.View, *Path, error) {
 			out.Notes = append(out.Notes, end+" is in an IPv6-only subnet, so it cannot exchange packets with an IPv4 address. Mica has no NAT64.")
 		}
 	}
+	out.notePrivateDestination()
 	out.Balanced = balanced(v, out.Result)
 	hops := append(append([]model.Hop{}, out.Result.Forward...), out.Result.Return...)
 	for _, o := range out.Result.Obstacles {
@@ -83,6 +84,16 @@ func (a *API) walk(r *http.Request) (store.View, *Path, error) {
 	out.addTunnelsAndMirrors(v)
 	out.addBGPNotes(v)
 	return v, out, nil
+}
+
+// notePrivateDestination explains a path that leaves for a private IPv4 address. Only the host knows which networks it permits.
+func (p *Path) notePrivateDestination() {
+	to, hops := p.Query.Header.Destination, p.Result.Forward
+	if p.Result.Found && to.Is4() && to.IsPrivate() && hops[len(hops)-1].Kind == model.HopInternet {
+		p.Notes = append(p.Notes, "The packet leaves through the internet gateway, so it reaches no private address of a VPC. "+
+			"The host blocks the cluster's machines and all networks but those of its default route, unless --guest-reach lists them. "+
+			"That was not checked.")
+	}
 }
 
 // hostOf is the host that an interface is on now, empty if on none.
@@ -127,6 +138,8 @@ func pathQuery(v store.Reader, r *http.Request) (q reach.Query, err error) {
 		q.Source = n.ID
 	} else if q.Header.Source.IsValid() {
 		if n, _ := (&outsideWalk{r: v}).owner(q.Header.Destination); n != nil {
+			q.Destination = n.ID
+		} else if n := store.InterfacesByPublic.First(v, q.Header.Destination.String()); q.Header.Destination.Is4() && n != nil {
 			q.Destination = n.ID
 		}
 		if q.Source, err = gatewayOf(v, q.Destination); err != nil {

@@ -22,7 +22,7 @@ type Query struct {
 	Header model.Header
 	// IPv6 asks about the IPv6 addresses of the two ends. An IPv6 address in Header implies it.
 	IPv6 bool `json:",omitempty"`
-	// PrivateOutside lets unique local IPv6 destinations through a gateway, as hosts do. EC2's analysis refuses them.
+	// PrivateOutside lets private outside addresses, such as those of a LAN, through a gateway, as hosts do. EC2's analysis refuses them.
 	PrivateOutside bool `json:"-"`
 }
 

@@ -65,7 +65,7 @@ func (w *walker) enter(g *model.InternetGateway, h model.Header) bool {
 	i := store.InterfacesByPublic.First(w.r, h.Destination.String())
 	if i != nil && i.VPC == g.VPC && (i.Instance != "" || i.Kind != "") {
 		k := slices.IndexFunc(i.PrivateIPs(), func(a netip.Addr) bool { return publicOf(i, a) == h.Destination })
-		if h.Source.IsPrivate() {
+		if h.Source.IsPrivate() && (!w.privateOutside || w.inVPC(g.VPC, h.Source)) {
 			return w.stop("IGW_SOURCE_ADDRESS_NOT_IN_RFC1918_INGRESS", here)
 		}
 		if w.blockMode(i) != model.BlockOff {
@@ -77,6 +77,11 @@ func (w *walker) enter(g *model.InternetGateway, h model.Header) bool {
 		return w.deliver(i, h, nil, "", g.ID)
 	}
 	return w.stop("IGW_PRIVATE_IP_ASSOCIATION_FOR_INGRESS", here)
+}
+
+func (w *walker) inVPC(id string, a netip.Addr) bool {
+	v := store.VPCs.Get(w.r, id)
+	return v != nil && slices.ContainsFunc(v.CIDRs(), func(p netip.Prefix) bool { return p.Contains(a) })
 }
 
 // publicOf is the public address of a private one, or the zero Addr.
@@ -164,7 +169,7 @@ func (w *walker) toInternet(i *model.Interface, id string, here model.Hop) bool 
 	}
 	public := publicOf(i, h.Source)
 	switch {
-	case h.Destination.IsPrivate():
+	case h.Destination.IsPrivate() && (!w.privateOutside || w.to.eni != nil):
 		return w.stop("IGW_DESTINATION_ADDRESS_NOT_IN_RFC1918_EGRESS", gate)
 	case !public.IsValid():
 		return w.stop("IGW_PUBLIC_IP_ASSOCIATION_FOR_EGRESS", gate)

@@ -13,8 +13,8 @@ import (
 	"github.com/micacloud/mica/internal/test/require"
 )
 
-func TestPathsThroughAGatewayNameTheBGPSessions(t *testing.T) {
-	const gateway = "igw-0123456789abcdef0"
+// twoPublicGuests returns an API whose guests i-a and i-b have public addresses and open security groups.
+func twoPublicGuests(t *testing.T, gateway string) *API {
 	addr, everywhere := netip.MustParseAddr, netip.MustParsePrefix("0.0.0.0/0")
 	db := store.NewMemory()
 	err := db.Update(t.Context(), store.Meta{}, func(tx *store.Tx) error {
@@ -39,12 +39,37 @@ func TestPathsThroughAGatewayNameTheBGPSessions(t *testing.T) {
 			guest("b", "5", model.BGPSession{Peer: "192.168.1.1", State: "Down"}))
 	})
 	require.NoError(t, err)
+	return &API{DB: db}
+}
+
+func TestPathsBetweenGuestsAndALAN(t *testing.T) {
+	api := twoPublicGuests(t, "igw-0123456789abcdef0")
+	for _, c := range []struct {
+		from, to     string
+		found, noted bool
+	}{
+		{"192.168.1.20", "i-a", true, false},
+		{"192.168.1.20", "203.0.113.4", true, false},
+		{"10.0.7.7", "i-a", false, false}, // a gateway drops the VPC's own addresses
+		{"i-a", "192.168.1.20", true, true},
+		{"i-a", "10.0.0.5", true, false},
+	} {
+		_, p, err := api.walk(httptest.NewRequest(http.MethodGet, "/v1/path?protocol=tcp&port=443&from="+c.from+"&to="+c.to, nil))
+		if err != nil || p.Result.Found != c.found || strings.Contains(strings.Join(p.Notes, " "), "--guest-reach") != c.noted {
+			t.Errorf("%+v: got %+v, %v", c, p, err)
+		}
+	}
+}
+
+func TestPathsThroughAGatewayNameTheBGPSessions(t *testing.T) {
+	const gateway = "igw-0123456789abcdef0"
+	api := twoPublicGuests(t, gateway)
 	for _, c := range []struct{ from, to, want string }{
 		{"i-a", "198.51.100.7", "Host a announces its public addresses to 192.168.1.1 by BGP."},
 		{gateway, "i-b", "The BGP session of host b with 192.168.1.1 is down, so that router learns no route to the host."},
 		{"i-a", "i-b", ""},
 	} {
-		_, p, err := (&API{DB: db}).walk(httptest.NewRequest(http.MethodGet, "/v1/path?protocol=tcp&port=443&from="+c.from+"&to="+c.to, nil))
+		_, p, err := api.walk(httptest.NewRequest(http.MethodGet, "/v1/path?protocol=tcp&port=443&from="+c.from+"&to="+c.to, nil))
 		if err != nil || !p.Result.Found || strings.Join(p.Notes, "\n") != c.want {
 			t.Errorf("%+v: got %+v, %v", c, p, err)
 		}
