@@ -86,7 +86,7 @@ func (o awsConfigOptions) run(cmd *cobra.Command) error {
 	}
 	cmd.PrintErrf("wrote profile %q to %s; try:  aws --profile %s --endpoint-url %s ec2 describe-instances\n(AWS CLI "+
 		"2.13 and later do not need --endpoint-url)\n", o.profile, o.dir, o.profile, a.Endpoint)
-	cmd.PrintErr(otherBundle(a))
+	cmd.PrintErr(otherBundle(a), otherFile("AWS_CONFIG_FILE", o.dir, "config"), otherFile("AWS_SHARED_CREDENTIALS_FILE", o.dir, "credentials"))
 	if o.importFrom != "" {
 		cmd.PrintErr(loopbackAdvice(a.Endpoint))
 	}
@@ -102,6 +102,17 @@ func otherBundle(a operator.Access) string {
 	}
 	return fmt.Sprintf("AWS_CA_BUNDLE is set to %s, which overrides the profile's %s; "+
 		"unset it, or clients will not trust this cloud\n", other, a.CABundle)
+}
+
+// otherFile warns of a variable that makes clients read another file than the one that was written.
+func otherFile(variable, dir, name string) string {
+	other, written := os.Getenv(variable), filepath.Join(dir, name)
+	a, _ := os.Stat(other) // SameFile is false for a missing file
+	b, _ := os.Stat(written)
+	if other == "" || os.SameFile(a, b) {
+		return ""
+	}
+	return fmt.Sprintf("%s is set to %s; set it to %s, or clients will not find the profile\n", variable, other, written)
 }
 
 // writeProfile puts a profile into config and credentials. An AWS CLI older than 2.13,

@@ -35,6 +35,12 @@ func TestWriteProfile(t *testing.T) {
 	if st, _ := os.Stat(filepath.Join(dir, "credentials")); st == nil || st.Mode().Perm() != 0o600 {
 		t.Errorf("credentials: %v", st)
 	}
+	for file, warns := range map[string]bool{"": false, dir + "/./config": false, dir + "/credentials": true, dir + "/missing": true} {
+		t.Setenv("AWS_CONFIG_FILE", file)
+		if got := otherFile("AWS_CONFIG_FILE", dir, "config"); (got != "") != warns {
+			t.Errorf("with AWS_CONFIG_FILE=%s: %q", file, got)
+		}
+	}
 	for bundle, warns := range map[string]bool{
 		"": false, "/ca.pem": false, "/etc/ssl/certs/ca-certificates.crt": true,
 	} {
