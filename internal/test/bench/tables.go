@@ -70,7 +70,7 @@ func (f figure) cells(results []result) []string {
 		baseline, ratio = f.baseline+": "+threeDigits(r.Baseline)+unit, threeDigits(r.Ratio)
 	}
 	if r.OK != nil {
-		target = fmt.Sprint(pick(r.Better == "lower", "≤", "≥"), r.Bar, pick(r.Unit == "", "", unit), pick(*r.OK, "", ", **missed**"))
+		target = fmt.Sprint(pick(r.Better == "lower", "≤", "≥"), r.Bar, pick(r.Unit == "", "×", unit), pick(*r.OK, "", ", **missed**"))
 	}
 	return []string{f.label, threeDigits(r.Ours) + unit, baseline, ratio, target}
 }

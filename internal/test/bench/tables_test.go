@@ -46,7 +46,7 @@ func TestRowsShowMissesAndGaps(t *testing.T) {
 		bench{name: "copy / cp", better: "higher"}.judge(999.6, 99.96),
 	}
 	for want, f := range map[string]figure{
-		"|41,600/s|Direct: 1,280,000/s|0.0326|≥0.85, **missed**": {prefix: "rate", baseline: "Direct", unit: "/s"},
+		"|41,600/s|Direct: 1,280,000/s|0.0326|≥0.85×, **missed**": {prefix: "rate", baseline: "Direct", unit: "/s"},
 		"|0.290 s|||≤0.5 s":                {prefix: "pause", unit: "s"},
 		"|1,000 MiB/s|cp: 100 MiB/s|10.0|": {prefix: "copy", baseline: "cp", unit: "MiB/s"},
 		"|Not measured|etcd||":             {prefix: "failover", baseline: "etcd"},
