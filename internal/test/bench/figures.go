@@ -27,7 +27,7 @@ var figures = []figure{
 	{"elastic: evaluating 10,000 alarms", "Evaluating 10,000 alarms", "", "s", false},
 
 	{"elastic: requests a second through an ALB", "Requests through an Application Load Balancer", "HAProxy", "/s", false},
-	{"elastic: requests a second through an NLB", "Requests through a Network Load Balancer", "No load balancer", "/s", true},
+	{"elastic: requests a second through an NLB", "Requests through a Network Load Balancer", "No load balancer", "/s", false},
 
 	{"backup: first, with read-back", "First backup to a folder", "restic", "MiB/s", false},
 	{"backup: restore, with check / restic", "Verified restore from a folder", "restic", "MiB/s", false},
