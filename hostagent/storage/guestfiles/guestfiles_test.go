@@ -19,6 +19,7 @@ func TestMissingLibguestfs(t *testing.T) {
 }
 
 func TestArgumentsReachGuestfishUnchanged(t *testing.T) {
+	testkit.Long(t, testkit.GroupConsole) // which installs guestfish
 	testkit.NeedProgram(t, "guestfish")
 	g, err := startGuestfish(t.Context(), t.TempDir())
 	require.NoError(t, err)
