@@ -6,7 +6,7 @@ package schema
 
 // Newest is the newest schema that this program knows. Raise it for a new table, a new field or a new meaning of a field,
 // unless the newest schema has not been released.
-const Newest = 20
+const Newest = 21
 
 // A Feature is something that a schema added.
 type Feature struct{ since int }
@@ -127,4 +127,6 @@ var (
 	SingleSignOn = Feature{20} // the organization's OpenID provider, and `mica login`
 	Teachers     = Feature{20} // the teachers of a class
 	ResizeJobs   = Feature{20} // jobs that restart an instance with another type
+
+	Stacks = Feature{21} // CloudFormation
 )
