@@ -301,6 +301,11 @@ func (a *Action[C]) Read(r *Request) (Input, error) {
 	if err != nil {
 		return nil, err
 	}
+	return a.ReadTree(tree)
+}
+
+// ReadTree is Read for a request that is already parsed.
+func (a *Action[C]) ReadTree(tree *query.Node) (Input, error) {
 	in := a.newInput()
 	if err := query.DecodeSensitive(tree, in, a.IsSensitive); err != nil {
 		return nil, err
@@ -357,6 +362,9 @@ func (a *Action[C]) IsPoll() bool { return a.poll != nil }
 
 // Poll calls the function that was given to Polls.
 func (a *Action[C]) Poll(c C, in Input) (Poll, error) { return a.poll(c, in) }
+
+// Prepares reports whether the action has a part that runs before the transaction.
+func (a *Action[C]) Prepares() bool { return a.prepare != nil }
 
 // Prepare runs what the action does ahead of the transaction.
 func (a *Action[C]) Prepare(ctx context.Context, in Input) (any, error) {

@@ -8,6 +8,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/wire/gen/autoscaling"
 	"github.com/micacloud/mica/controlplane/api/wire/gen/budgets"
 	"github.com/micacloud/mica/controlplane/api/wire/gen/ce"
+	"github.com/micacloud/mica/controlplane/api/wire/gen/cloudformation"
 	"github.com/micacloud/mica/controlplane/api/wire/gen/cloudtrail"
 	"github.com/micacloud/mica/controlplane/api/wire/gen/cloudwatch"
 	"github.com/micacloud/mica/controlplane/api/wire/gen/costoptimizationhub"
@@ -1467,6 +1468,104 @@ var services = []service{
 		"AddTags":    func() (input, output) { return new(cloudtrail.AddTagsRequest), new(cloudtrail.AddTagsResponse) },
 		"RemoveTags": func() (input, output) { return new(cloudtrail.RemoveTagsRequest), new(cloudtrail.RemoveTagsResponse) },
 		"ListTags":   func() (input, output) { return new(cloudtrail.ListTagsRequest), new(cloudtrail.ListTagsResponse) },
+	}},
+	{cloudformation.Service, table{
+		"CreateStack": func() (input, output) {
+			return new(cloudformation.CreateStackInput), new(cloudformation.CreateStackOutput)
+		},
+		"UpdateStack": func() (input, output) {
+			return new(cloudformation.UpdateStackInput), new(cloudformation.UpdateStackOutput)
+		},
+		"DeleteStack": func() (input, output) {
+			return new(cloudformation.DeleteStackInput), new(cloudformation.DeleteStackResult)
+		},
+		"DescribeStacks": func() (input, output) {
+			return new(cloudformation.DescribeStacksInput), new(cloudformation.DescribeStacksOutput)
+		},
+		"ListStacks": func() (input, output) {
+			return new(cloudformation.ListStacksInput), new(cloudformation.ListStacksOutput)
+		},
+		"CancelUpdateStack": func() (input, output) {
+			return new(cloudformation.CancelUpdateStackInput), new(cloudformation.CancelUpdateStackResult)
+		},
+		"ContinueUpdateRollback": func() (input, output) {
+			return new(cloudformation.ContinueUpdateRollbackInput), new(cloudformation.ContinueUpdateRollbackOutput)
+		},
+		"RollbackStack": func() (input, output) {
+			return new(cloudformation.RollbackStackInput), new(cloudformation.RollbackStackOutput)
+		},
+		"DescribeStackEvents": func() (input, output) {
+			return new(cloudformation.DescribeStackEventsInput), new(cloudformation.DescribeStackEventsOutput)
+		},
+		"DescribeEvents": func() (input, output) {
+			return new(cloudformation.DescribeEventsInput), new(cloudformation.DescribeEventsOutput)
+		},
+		"DescribeStackResource": func() (input, output) {
+			return new(cloudformation.DescribeStackResourceInput), new(cloudformation.DescribeStackResourceOutput)
+		},
+		"DescribeStackResources": func() (input, output) {
+			return new(cloudformation.DescribeStackResourcesInput), new(cloudformation.DescribeStackResourcesOutput)
+		},
+		"ListStackResources": func() (input, output) {
+			return new(cloudformation.ListStackResourcesInput), new(cloudformation.ListStackResourcesOutput)
+		},
+		"GetTemplate": func() (input, output) {
+			return new(cloudformation.GetTemplateInput), new(cloudformation.GetTemplateOutput)
+		},
+		"GetTemplateSummary": func() (input, output) {
+			return new(cloudformation.GetTemplateSummaryInput), new(cloudformation.GetTemplateSummaryOutput)
+		},
+		"ValidateTemplate": func() (input, output) {
+			return new(cloudformation.ValidateTemplateInput), new(cloudformation.ValidateTemplateOutput)
+		},
+		"CreateChangeSet": func() (input, output) {
+			return new(cloudformation.CreateChangeSetInput), new(cloudformation.CreateChangeSetOutput)
+		},
+		"DescribeChangeSet": func() (input, output) {
+			return new(cloudformation.DescribeChangeSetInput), new(cloudformation.DescribeChangeSetOutput)
+		},
+		"ExecuteChangeSet": func() (input, output) {
+			return new(cloudformation.ExecuteChangeSetInput), new(cloudformation.ExecuteChangeSetOutput)
+		},
+		"DeleteChangeSet": func() (input, output) {
+			return new(cloudformation.DeleteChangeSetInput), new(cloudformation.DeleteChangeSetOutput)
+		},
+		"ListChangeSets": func() (input, output) {
+			return new(cloudformation.ListChangeSetsInput), new(cloudformation.ListChangeSetsOutput)
+		},
+		"ListExports": func() (input, output) {
+			return new(cloudformation.ListExportsInput), new(cloudformation.ListExportsOutput)
+		},
+		"ListImports": func() (input, output) {
+			return new(cloudformation.ListImportsInput), new(cloudformation.ListImportsOutput)
+		},
+		"GetStackPolicy": func() (input, output) {
+			return new(cloudformation.GetStackPolicyInput), new(cloudformation.GetStackPolicyOutput)
+		},
+		"SetStackPolicy": func() (input, output) {
+			return new(cloudformation.SetStackPolicyInput), new(cloudformation.SetStackPolicyResult)
+		},
+		"UpdateTerminationProtection": func() (input, output) {
+			return new(cloudformation.UpdateTerminationProtectionInput), new(cloudformation.UpdateTerminationProtectionOutput)
+		},
+		"SignalResource": func() (input, output) {
+			return new(cloudformation.SignalResourceInput), new(cloudformation.SignalResourceResult)
+		},
+		"DetectStackDrift": func() (input, output) {
+			return new(cloudformation.DetectStackDriftInput), new(cloudformation.DetectStackDriftOutput)
+		},
+		"DetectStackResourceDrift": func() (input, output) {
+			return new(cloudformation.DetectStackResourceDriftInput), new(cloudformation.DetectStackResourceDriftOutput)
+		},
+		"DescribeStackDriftDetectionStatus": func() (input, output) {
+			return new(cloudformation.DescribeStackDriftDetectionStatusInput), new(cloudformation.DescribeStackDriftDetectionStatusOutput)
+		},
+		"DescribeStackResourceDrifts": func() (input, output) {
+			return new(cloudformation.DescribeStackResourceDriftsInput), new(cloudformation.DescribeStackResourceDriftsOutput)
+		},
+		"DescribeAccountLimits": func() (input, output) {
+			return new(cloudformation.DescribeAccountLimitsInput), new(cloudformation.DescribeAccountLimitsOutput)
+		},
 	}},
 	{events.Service, table{
 		"PutRule":       func() (input, output) { return new(events.PutRuleRequest), new(events.PutRuleResponse) },

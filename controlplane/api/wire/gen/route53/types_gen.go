@@ -26,7 +26,7 @@ type AliasTarget struct {
 
 // AssociateVPCWithHostedZoneRequest is the structure of that name in the model.
 type AssociateVPCWithHostedZoneRequest struct {
-	HostedZoneId *string
+	HostedZoneId *string `wire:"Id,uri"`
 	VPC          *VPC
 	Comment      *string
 }
@@ -58,7 +58,7 @@ type ChangeInfo struct {
 
 // ChangeResourceRecordSetsRequest is the structure of that name in the model.
 type ChangeResourceRecordSetsRequest struct {
-	HostedZoneId *string
+	HostedZoneId *string `wire:"Id,uri"`
 	ChangeBatch  *ChangeBatch
 }
 
@@ -69,8 +69,8 @@ type ChangeResourceRecordSetsResponse struct {
 
 // ChangeTagsForResourceRequest is the structure of that name in the model.
 type ChangeTagsForResourceRequest struct {
-	ResourceType  *string
-	ResourceId    *string
+	ResourceType  *string `wire:"ResourceType,uri"`
+	ResourceId    *string `wire:"ResourceId,uri"`
 	AddTags       []*Tag
 	RemoveTagKeys []string
 }
@@ -147,7 +147,7 @@ type CreateReusableDelegationSetResponse struct {
 
 // CreateVPCAssociationAuthorizationRequest is the structure of that name in the model.
 type CreateVPCAssociationAuthorizationRequest struct {
-	HostedZoneId *string
+	HostedZoneId *string `wire:"Id,uri"`
 	VPC          *VPC
 }
 
@@ -172,7 +172,7 @@ type DelegationSet struct {
 
 // DeleteHealthCheckRequest is the structure of that name in the model.
 type DeleteHealthCheckRequest struct {
-	HealthCheckId *string
+	HealthCheckId *string `wire:"HealthCheckId,uri"`
 }
 
 // DeleteHealthCheckResponse is the structure of that name in the model.
@@ -181,7 +181,7 @@ type DeleteHealthCheckResponse struct {
 
 // DeleteHostedZoneRequest is the structure of that name in the model.
 type DeleteHostedZoneRequest struct {
-	Id *string
+	Id *string `wire:"Id,uri"`
 }
 
 // DeleteHostedZoneResponse is the structure of that name in the model.
@@ -191,7 +191,7 @@ type DeleteHostedZoneResponse struct {
 
 // DeleteReusableDelegationSetRequest is the structure of that name in the model.
 type DeleteReusableDelegationSetRequest struct {
-	Id *string
+	Id *string `wire:"Id,uri"`
 }
 
 // DeleteReusableDelegationSetResponse is the structure of that name in the model.
@@ -200,7 +200,7 @@ type DeleteReusableDelegationSetResponse struct {
 
 // DeleteVPCAssociationAuthorizationRequest is the structure of that name in the model.
 type DeleteVPCAssociationAuthorizationRequest struct {
-	HostedZoneId *string
+	HostedZoneId *string `wire:"Id,uri"`
 	VPC          *VPC
 }
 
@@ -216,7 +216,7 @@ type Dimension struct {
 
 // DisassociateVPCFromHostedZoneRequest is the structure of that name in the model.
 type DisassociateVPCFromHostedZoneRequest struct {
-	HostedZoneId *string
+	HostedZoneId *string `wire:"Id,uri"`
 	VPC          *VPC
 	Comment      *string
 }
@@ -243,7 +243,7 @@ type GeoProximityLocation struct {
 
 // GetAccountLimitRequest is the structure of that name in the model.
 type GetAccountLimitRequest struct {
-	Type *string
+	Type *string `wire:"Type,uri"`
 }
 
 // GetAccountLimitResponse is the structure of that name in the model.
@@ -254,7 +254,7 @@ type GetAccountLimitResponse struct {
 
 // GetChangeRequest is the structure of that name in the model.
 type GetChangeRequest struct {
-	Id *string
+	Id *string `wire:"Id,uri"`
 }
 
 // GetChangeResponse is the structure of that name in the model.
@@ -264,7 +264,7 @@ type GetChangeResponse struct {
 
 // GetDNSSECRequest is the structure of that name in the model.
 type GetDNSSECRequest struct {
-	HostedZoneId *string
+	HostedZoneId *string `wire:"Id,uri"`
 }
 
 // GetDNSSECResponse is the structure of that name in the model.
@@ -284,7 +284,7 @@ type GetHealthCheckCountResponse struct {
 
 // GetHealthCheckLastFailureReasonRequest is the structure of that name in the model.
 type GetHealthCheckLastFailureReasonRequest struct {
-	HealthCheckId *string
+	HealthCheckId *string `wire:"HealthCheckId,uri"`
 }
 
 // GetHealthCheckLastFailureReasonResponse is the structure of that name in the model.
@@ -294,7 +294,7 @@ type GetHealthCheckLastFailureReasonResponse struct {
 
 // GetHealthCheckRequest is the structure of that name in the model.
 type GetHealthCheckRequest struct {
-	HealthCheckId *string
+	HealthCheckId *string `wire:"HealthCheckId,uri"`
 }
 
 // GetHealthCheckResponse is the structure of that name in the model.
@@ -304,7 +304,7 @@ type GetHealthCheckResponse struct {
 
 // GetHealthCheckStatusRequest is the structure of that name in the model.
 type GetHealthCheckStatusRequest struct {
-	HealthCheckId *string
+	HealthCheckId *string `wire:"HealthCheckId,uri"`
 }
 
 // GetHealthCheckStatusResponse is the structure of that name in the model.
@@ -323,8 +323,8 @@ type GetHostedZoneCountResponse struct {
 
 // GetHostedZoneLimitRequest is the structure of that name in the model.
 type GetHostedZoneLimitRequest struct {
-	Type         *string
-	HostedZoneId *string
+	Type         *string `wire:"Type,uri"`
+	HostedZoneId *string `wire:"Id,uri"`
 }
 
 // GetHostedZoneLimitResponse is the structure of that name in the model.
@@ -335,7 +335,7 @@ type GetHostedZoneLimitResponse struct {
 
 // GetHostedZoneRequest is the structure of that name in the model.
 type GetHostedZoneRequest struct {
-	Id *string
+	Id *string `wire:"Id,uri"`
 }
 
 // GetHostedZoneResponse is the structure of that name in the model.
@@ -347,8 +347,8 @@ type GetHostedZoneResponse struct {
 
 // GetReusableDelegationSetLimitRequest is the structure of that name in the model.
 type GetReusableDelegationSetLimitRequest struct {
-	Type            *string
-	DelegationSetId *string
+	Type            *string `wire:"Type,uri"`
+	DelegationSetId *string `wire:"Id,uri"`
 }
 
 // GetReusableDelegationSetLimitResponse is the structure of that name in the model.
@@ -359,7 +359,7 @@ type GetReusableDelegationSetLimitResponse struct {
 
 // GetReusableDelegationSetRequest is the structure of that name in the model.
 type GetReusableDelegationSetRequest struct {
-	Id *string
+	Id *string `wire:"Id,uri"`
 }
 
 // GetReusableDelegationSetResponse is the structure of that name in the model.
@@ -481,8 +481,8 @@ type LinkedService struct {
 
 // ListHealthChecksRequest is the structure of that name in the model.
 type ListHealthChecksRequest struct {
-	Marker   *string
-	MaxItems *string
+	Marker   *string `wire:"marker,querystring"`
+	MaxItems *string `wire:"maxitems,querystring"`
 }
 
 // ListHealthChecksResponse is the structure of that name in the model.
@@ -496,9 +496,9 @@ type ListHealthChecksResponse struct {
 
 // ListHostedZonesByNameRequest is the structure of that name in the model.
 type ListHostedZonesByNameRequest struct {
-	DNSName      *string
-	HostedZoneId *string
-	MaxItems     *string
+	DNSName      *string `wire:"dnsname,querystring"`
+	HostedZoneId *string `wire:"hostedzoneid,querystring"`
+	MaxItems     *string `wire:"maxitems,querystring"`
 }
 
 // ListHostedZonesByNameResponse is the structure of that name in the model.
@@ -514,10 +514,10 @@ type ListHostedZonesByNameResponse struct {
 
 // ListHostedZonesByVPCRequest is the structure of that name in the model.
 type ListHostedZonesByVPCRequest struct {
-	VPCId     *string
-	VPCRegion *string
-	MaxItems  *string
-	NextToken *string
+	VPCId     *string `wire:"vpcid,querystring"`
+	VPCRegion *string `wire:"vpcregion,querystring"`
+	MaxItems  *string `wire:"maxitems,querystring"`
+	NextToken *string `wire:"nexttoken,querystring"`
 }
 
 // ListHostedZonesByVPCResponse is the structure of that name in the model.
@@ -529,10 +529,10 @@ type ListHostedZonesByVPCResponse struct {
 
 // ListHostedZonesRequest is the structure of that name in the model.
 type ListHostedZonesRequest struct {
-	Marker          *string
-	MaxItems        *string
-	DelegationSetId *string
-	HostedZoneType  *string
+	Marker          *string `wire:"marker,querystring"`
+	MaxItems        *string `wire:"maxitems,querystring"`
+	DelegationSetId *string `wire:"delegationsetid,querystring"`
+	HostedZoneType  *string `wire:"hostedzonetype,querystring"`
 }
 
 // ListHostedZonesResponse is the structure of that name in the model.
@@ -546,9 +546,9 @@ type ListHostedZonesResponse struct {
 
 // ListQueryLoggingConfigsRequest is the structure of that name in the model.
 type ListQueryLoggingConfigsRequest struct {
-	HostedZoneId *string
-	NextToken    *string
-	MaxResults   *string
+	HostedZoneId *string `wire:"hostedzoneid,querystring"`
+	NextToken    *string `wire:"nexttoken,querystring"`
+	MaxResults   *string `wire:"maxresults,querystring"`
 }
 
 // ListQueryLoggingConfigsResponse is the structure of that name in the model.
@@ -559,11 +559,11 @@ type ListQueryLoggingConfigsResponse struct {
 
 // ListResourceRecordSetsRequest is the structure of that name in the model.
 type ListResourceRecordSetsRequest struct {
-	HostedZoneId          *string
-	StartRecordName       *string
-	StartRecordType       *string
-	StartRecordIdentifier *string
-	MaxItems              *string
+	HostedZoneId          *string `wire:"Id,uri"`
+	StartRecordName       *string `wire:"name,querystring"`
+	StartRecordType       *string `wire:"type,querystring"`
+	StartRecordIdentifier *string `wire:"identifier,querystring"`
+	MaxItems              *string `wire:"maxitems,querystring"`
 }
 
 // ListResourceRecordSetsResponse is the structure of that name in the model.
@@ -578,8 +578,8 @@ type ListResourceRecordSetsResponse struct {
 
 // ListReusableDelegationSetsRequest is the structure of that name in the model.
 type ListReusableDelegationSetsRequest struct {
-	Marker   *string
-	MaxItems *string
+	Marker   *string `wire:"marker,querystring"`
+	MaxItems *string `wire:"maxitems,querystring"`
 }
 
 // ListReusableDelegationSetsResponse is the structure of that name in the model.
@@ -593,8 +593,8 @@ type ListReusableDelegationSetsResponse struct {
 
 // ListTagsForResourceRequest is the structure of that name in the model.
 type ListTagsForResourceRequest struct {
-	ResourceType *string
-	ResourceId   *string
+	ResourceType *string `wire:"ResourceType,uri"`
+	ResourceId   *string `wire:"ResourceId,uri"`
 }
 
 // ListTagsForResourceResponse is the structure of that name in the model.
@@ -604,7 +604,7 @@ type ListTagsForResourceResponse struct {
 
 // ListTagsForResourcesRequest is the structure of that name in the model.
 type ListTagsForResourcesRequest struct {
-	ResourceType *string
+	ResourceType *string `wire:"ResourceType,uri"`
 	ResourceIds  []string
 }
 
@@ -615,9 +615,9 @@ type ListTagsForResourcesResponse struct {
 
 // ListVPCAssociationAuthorizationsRequest is the structure of that name in the model.
 type ListVPCAssociationAuthorizationsRequest struct {
-	HostedZoneId *string
-	NextToken    *string
-	MaxResults   *string
+	HostedZoneId *string `wire:"Id,uri"`
+	NextToken    *string `wire:"nexttoken,querystring"`
+	MaxResults   *string `wire:"maxresults,querystring"`
 }
 
 // ListVPCAssociationAuthorizationsResponse is the structure of that name in the model.
@@ -685,12 +685,12 @@ type Tag struct {
 
 // TestDNSAnswerRequest is the structure of that name in the model.
 type TestDNSAnswerRequest struct {
-	HostedZoneId          *string
-	RecordName            *string
-	RecordType            *string
-	ResolverIP            *string
-	EDNS0ClientSubnetIP   *string
-	EDNS0ClientSubnetMask *string
+	HostedZoneId          *string `wire:"hostedzoneid,querystring"`
+	RecordName            *string `wire:"recordname,querystring"`
+	RecordType            *string `wire:"recordtype,querystring"`
+	ResolverIP            *string `wire:"resolverip,querystring"`
+	EDNS0ClientSubnetIP   *string `wire:"edns0clientsubnetip,querystring"`
+	EDNS0ClientSubnetMask *string `wire:"edns0clientsubnetmask,querystring"`
 }
 
 // TestDNSAnswerResponse is the structure of that name in the model.
@@ -705,7 +705,7 @@ type TestDNSAnswerResponse struct {
 
 // UpdateHealthCheckRequest is the structure of that name in the model.
 type UpdateHealthCheckRequest struct {
-	HealthCheckId                *string
+	HealthCheckId                *string `wire:"HealthCheckId,uri"`
 	HealthCheckVersion           *int64
 	IPAddress                    *string
 	Port                         *int64
@@ -731,7 +731,7 @@ type UpdateHealthCheckResponse struct {
 
 // UpdateHostedZoneCommentRequest is the structure of that name in the model.
 type UpdateHostedZoneCommentRequest struct {
-	Id      *string
+	Id      *string `wire:"Id,uri"`
 	Comment *string
 }
 
@@ -742,7 +742,7 @@ type UpdateHostedZoneCommentResponse struct {
 
 // UpdateHostedZoneFeaturesRequest is the structure of that name in the model.
 type UpdateHostedZoneFeaturesRequest struct {
-	HostedZoneId *string
+	HostedZoneId *string `wire:"Id,uri"`
 }
 
 // UpdateHostedZoneFeaturesResponse is the structure of that name in the model.

@@ -12,7 +12,7 @@ type AbortIncompleteMultipartUpload struct {
 
 // AccessControlPolicy is the structure of that name in the model.
 type AccessControlPolicy struct {
-	Grants []*Grant
+	Grants []*Grant `wire:"AccessControlList"`
 	Owner  *Owner
 }
 
@@ -36,7 +36,7 @@ type Bucket struct {
 
 // BucketLifecycleConfiguration is the structure of that name in the model.
 type BucketLifecycleConfiguration struct {
-	Rules []*LifecycleRule
+	Rules []*LifecycleRule `wire:"Rule"`
 }
 
 // BucketLoggingStatus is the structure of that name in the model.
@@ -46,16 +46,16 @@ type BucketLoggingStatus struct {
 
 // CORSConfiguration is the structure of that name in the model.
 type CORSConfiguration struct {
-	CORSRules []*CORSRule
+	CORSRules []*CORSRule `wire:"CORSRule"`
 }
 
 // CORSRule is the structure of that name in the model.
 type CORSRule struct {
 	ID             *string
-	AllowedHeaders []string
-	AllowedMethods []string
-	AllowedOrigins []string
-	ExposeHeaders  []string
+	AllowedHeaders []string `wire:"AllowedHeader"`
+	AllowedMethods []string `wire:"AllowedMethod"`
+	AllowedOrigins []string `wire:"AllowedOrigin"`
+	ExposeHeaders  []string `wire:"ExposeHeader"`
 	MaxAgeSeconds  *int64
 }
 
@@ -79,12 +79,12 @@ type CreateBucketOutput struct {
 
 // CreateBucketRequest is the structure of that name in the model.
 type CreateBucketRequest struct {
-	ACL                        *string
-	Bucket                     *string
+	ACL                        *string `wire:"x-amz-acl,header"`
+	Bucket                     *string `wire:"Bucket,uri"`
 	CreateBucketConfiguration  *CreateBucketConfiguration
-	GrantFullControl           *string
-	ObjectLockEnabledForBucket *bool
-	ObjectOwnership            *string
+	GrantFullControl           *string `wire:"x-amz-grant-full-control,header"`
+	ObjectLockEnabledForBucket *bool   `wire:"x-amz-bucket-object-lock-enabled,header"`
+	ObjectOwnership            *string `wire:"x-amz-object-ownership,header"`
 }
 
 // DefaultRetention is the structure of that name in the model.
@@ -97,50 +97,50 @@ type DefaultRetention struct {
 
 // DeleteBucketCorsRequest is the structure of that name in the model.
 type DeleteBucketCorsRequest struct {
-	Bucket              *string
-	ExpectedBucketOwner *string
+	Bucket              *string `wire:"Bucket,uri"`
+	ExpectedBucketOwner *string `wire:"x-amz-expected-bucket-owner,header"`
 }
 
 // DeleteBucketEncryptionRequest is the structure of that name in the model.
 type DeleteBucketEncryptionRequest struct {
-	Bucket              *string
-	ExpectedBucketOwner *string
+	Bucket              *string `wire:"Bucket,uri"`
+	ExpectedBucketOwner *string `wire:"x-amz-expected-bucket-owner,header"`
 }
 
 // DeleteBucketLifecycleRequest is the structure of that name in the model.
 type DeleteBucketLifecycleRequest struct {
-	Bucket              *string
-	ExpectedBucketOwner *string
+	Bucket              *string `wire:"Bucket,uri"`
+	ExpectedBucketOwner *string `wire:"x-amz-expected-bucket-owner,header"`
 }
 
 // DeleteBucketOwnershipControlsRequest is the structure of that name in the model.
 type DeleteBucketOwnershipControlsRequest struct {
-	Bucket              *string
-	ExpectedBucketOwner *string
+	Bucket              *string `wire:"Bucket,uri"`
+	ExpectedBucketOwner *string `wire:"x-amz-expected-bucket-owner,header"`
 }
 
 // DeleteBucketPolicyRequest is the structure of that name in the model.
 type DeleteBucketPolicyRequest struct {
-	Bucket              *string
-	ExpectedBucketOwner *string
+	Bucket              *string `wire:"Bucket,uri"`
+	ExpectedBucketOwner *string `wire:"x-amz-expected-bucket-owner,header"`
 }
 
 // DeleteBucketReplicationRequest is the structure of that name in the model.
 type DeleteBucketReplicationRequest struct {
-	Bucket              *string
-	ExpectedBucketOwner *string
+	Bucket              *string `wire:"Bucket,uri"`
+	ExpectedBucketOwner *string `wire:"x-amz-expected-bucket-owner,header"`
 }
 
 // DeleteBucketRequest is the structure of that name in the model.
 type DeleteBucketRequest struct {
-	Bucket              *string
-	ExpectedBucketOwner *string
+	Bucket              *string `wire:"Bucket,uri"`
+	ExpectedBucketOwner *string `wire:"x-amz-expected-bucket-owner,header"`
 }
 
 // DeleteBucketTaggingRequest is the structure of that name in the model.
 type DeleteBucketTaggingRequest struct {
-	Bucket              *string
-	ExpectedBucketOwner *string
+	Bucket              *string `wire:"Bucket,uri"`
+	ExpectedBucketOwner *string `wire:"x-amz-expected-bucket-owner,header"`
 }
 
 // DeleteMarkerReplication is the structure of that name in the model.
@@ -150,8 +150,8 @@ type DeleteMarkerReplication struct {
 
 // DeletePublicAccessBlockRequest is the structure of that name in the model.
 type DeletePublicAccessBlockRequest struct {
-	Bucket              *string
-	ExpectedBucketOwner *string
+	Bucket              *string `wire:"Bucket,uri"`
+	ExpectedBucketOwner *string `wire:"x-amz-expected-bucket-owner,header"`
 }
 
 // Destination is the structure of that name in the model.
@@ -204,9 +204,9 @@ type GetBucketAccelerateConfigurationOutput struct {
 
 // GetBucketAccelerateConfigurationRequest is the structure of that name in the model.
 type GetBucketAccelerateConfigurationRequest struct {
-	Bucket              *string
-	ExpectedBucketOwner *string
-	RequestPayer        *string
+	Bucket              *string `wire:"Bucket,uri"`
+	ExpectedBucketOwner *string `wire:"x-amz-expected-bucket-owner,header"`
+	RequestPayer        *string `wire:"x-amz-request-payer,header"`
 }
 
 // GetBucketAclOutput is the structure of that name in the model.
@@ -217,8 +217,8 @@ type GetBucketAclOutput struct {
 
 // GetBucketAclRequest is the structure of that name in the model.
 type GetBucketAclRequest struct {
-	Bucket              *string
-	ExpectedBucketOwner *string
+	Bucket              *string `wire:"Bucket,uri"`
+	ExpectedBucketOwner *string `wire:"x-amz-expected-bucket-owner,header"`
 }
 
 // GetBucketCorsOutput is the structure of that name in the model.
@@ -228,8 +228,8 @@ type GetBucketCorsOutput struct {
 
 // GetBucketCorsRequest is the structure of that name in the model.
 type GetBucketCorsRequest struct {
-	Bucket              *string
-	ExpectedBucketOwner *string
+	Bucket              *string `wire:"Bucket,uri"`
+	ExpectedBucketOwner *string `wire:"x-amz-expected-bucket-owner,header"`
 }
 
 // GetBucketEncryptionOutput is the structure of that name in the model.
@@ -239,8 +239,8 @@ type GetBucketEncryptionOutput struct {
 
 // GetBucketEncryptionRequest is the structure of that name in the model.
 type GetBucketEncryptionRequest struct {
-	Bucket              *string
-	ExpectedBucketOwner *string
+	Bucket              *string `wire:"Bucket,uri"`
+	ExpectedBucketOwner *string `wire:"x-amz-expected-bucket-owner,header"`
 }
 
 // GetBucketLifecycleConfigurationOutput is the structure of that name in the model.
@@ -251,8 +251,8 @@ type GetBucketLifecycleConfigurationOutput struct {
 
 // GetBucketLifecycleConfigurationRequest is the structure of that name in the model.
 type GetBucketLifecycleConfigurationRequest struct {
-	Bucket              *string
-	ExpectedBucketOwner *string
+	Bucket              *string `wire:"Bucket,uri"`
+	ExpectedBucketOwner *string `wire:"x-amz-expected-bucket-owner,header"`
 }
 
 // GetBucketLocationOutput is the structure of that name in the model.
@@ -262,8 +262,8 @@ type GetBucketLocationOutput struct {
 
 // GetBucketLocationRequest is the structure of that name in the model.
 type GetBucketLocationRequest struct {
-	Bucket              *string
-	ExpectedBucketOwner *string
+	Bucket              *string `wire:"Bucket,uri"`
+	ExpectedBucketOwner *string `wire:"x-amz-expected-bucket-owner,header"`
 }
 
 // GetBucketLoggingOutput is the structure of that name in the model.
@@ -273,14 +273,14 @@ type GetBucketLoggingOutput struct {
 
 // GetBucketLoggingRequest is the structure of that name in the model.
 type GetBucketLoggingRequest struct {
-	Bucket              *string
-	ExpectedBucketOwner *string
+	Bucket              *string `wire:"Bucket,uri"`
+	ExpectedBucketOwner *string `wire:"x-amz-expected-bucket-owner,header"`
 }
 
 // GetBucketNotificationConfigurationRequest is the structure of that name in the model.
 type GetBucketNotificationConfigurationRequest struct {
-	Bucket              *string
-	ExpectedBucketOwner *string
+	Bucket              *string `wire:"Bucket,uri"`
+	ExpectedBucketOwner *string `wire:"x-amz-expected-bucket-owner,header"`
 }
 
 // GetBucketOwnershipControlsOutput is the structure of that name in the model.
@@ -290,8 +290,8 @@ type GetBucketOwnershipControlsOutput struct {
 
 // GetBucketOwnershipControlsRequest is the structure of that name in the model.
 type GetBucketOwnershipControlsRequest struct {
-	Bucket              *string
-	ExpectedBucketOwner *string
+	Bucket              *string `wire:"Bucket,uri"`
+	ExpectedBucketOwner *string `wire:"x-amz-expected-bucket-owner,header"`
 }
 
 // GetBucketPolicyOutput is the structure of that name in the model.
@@ -301,8 +301,8 @@ type GetBucketPolicyOutput struct {
 
 // GetBucketPolicyRequest is the structure of that name in the model.
 type GetBucketPolicyRequest struct {
-	Bucket              *string
-	ExpectedBucketOwner *string
+	Bucket              *string `wire:"Bucket,uri"`
+	ExpectedBucketOwner *string `wire:"x-amz-expected-bucket-owner,header"`
 }
 
 // GetBucketPolicyStatusOutput is the structure of that name in the model.
@@ -312,8 +312,8 @@ type GetBucketPolicyStatusOutput struct {
 
 // GetBucketPolicyStatusRequest is the structure of that name in the model.
 type GetBucketPolicyStatusRequest struct {
-	Bucket              *string
-	ExpectedBucketOwner *string
+	Bucket              *string `wire:"Bucket,uri"`
+	ExpectedBucketOwner *string `wire:"x-amz-expected-bucket-owner,header"`
 }
 
 // GetBucketReplicationOutput is the structure of that name in the model.
@@ -323,8 +323,8 @@ type GetBucketReplicationOutput struct {
 
 // GetBucketReplicationRequest is the structure of that name in the model.
 type GetBucketReplicationRequest struct {
-	Bucket              *string
-	ExpectedBucketOwner *string
+	Bucket              *string `wire:"Bucket,uri"`
+	ExpectedBucketOwner *string `wire:"x-amz-expected-bucket-owner,header"`
 }
 
 // GetBucketRequestPaymentOutput is the structure of that name in the model.
@@ -334,8 +334,8 @@ type GetBucketRequestPaymentOutput struct {
 
 // GetBucketRequestPaymentRequest is the structure of that name in the model.
 type GetBucketRequestPaymentRequest struct {
-	Bucket              *string
-	ExpectedBucketOwner *string
+	Bucket              *string `wire:"Bucket,uri"`
+	ExpectedBucketOwner *string `wire:"x-amz-expected-bucket-owner,header"`
 }
 
 // GetBucketTaggingOutput is the structure of that name in the model.
@@ -345,8 +345,8 @@ type GetBucketTaggingOutput struct {
 
 // GetBucketTaggingRequest is the structure of that name in the model.
 type GetBucketTaggingRequest struct {
-	Bucket              *string
-	ExpectedBucketOwner *string
+	Bucket              *string `wire:"Bucket,uri"`
+	ExpectedBucketOwner *string `wire:"x-amz-expected-bucket-owner,header"`
 }
 
 // GetBucketVersioningOutput is the structure of that name in the model.
@@ -357,8 +357,8 @@ type GetBucketVersioningOutput struct {
 
 // GetBucketVersioningRequest is the structure of that name in the model.
 type GetBucketVersioningRequest struct {
-	Bucket              *string
-	ExpectedBucketOwner *string
+	Bucket              *string `wire:"Bucket,uri"`
+	ExpectedBucketOwner *string `wire:"x-amz-expected-bucket-owner,header"`
 }
 
 // GetBucketWebsiteOutput is the structure of that name in the model.
@@ -371,8 +371,8 @@ type GetBucketWebsiteOutput struct {
 
 // GetBucketWebsiteRequest is the structure of that name in the model.
 type GetBucketWebsiteRequest struct {
-	Bucket              *string
-	ExpectedBucketOwner *string
+	Bucket              *string `wire:"Bucket,uri"`
+	ExpectedBucketOwner *string `wire:"x-amz-expected-bucket-owner,header"`
 }
 
 // GetObjectLockConfigurationOutput is the structure of that name in the model.
@@ -382,8 +382,8 @@ type GetObjectLockConfigurationOutput struct {
 
 // GetObjectLockConfigurationRequest is the structure of that name in the model.
 type GetObjectLockConfigurationRequest struct {
-	Bucket              *string
-	ExpectedBucketOwner *string
+	Bucket              *string `wire:"Bucket,uri"`
+	ExpectedBucketOwner *string `wire:"x-amz-expected-bucket-owner,header"`
 }
 
 // GetPublicAccessBlockOutput is the structure of that name in the model.
@@ -393,8 +393,8 @@ type GetPublicAccessBlockOutput struct {
 
 // GetPublicAccessBlockRequest is the structure of that name in the model.
 type GetPublicAccessBlockRequest struct {
-	Bucket              *string
-	ExpectedBucketOwner *string
+	Bucket              *string `wire:"Bucket,uri"`
+	ExpectedBucketOwner *string `wire:"x-amz-expected-bucket-owner,header"`
 }
 
 // Grant is the structure of that name in the model.
@@ -408,7 +408,7 @@ type Grantee struct {
 	DisplayName  *string
 	EmailAddress *string
 	ID           *string
-	Type         *string
+	Type         *string `wire:"xsi:type"`
 	URI          *string
 }
 
@@ -423,8 +423,8 @@ type HeadBucketOutput struct {
 
 // HeadBucketRequest is the structure of that name in the model.
 type HeadBucketRequest struct {
-	Bucket              *string
-	ExpectedBucketOwner *string
+	Bucket              *string `wire:"Bucket,uri"`
+	ExpectedBucketOwner *string `wire:"x-amz-expected-bucket-owner,header"`
 }
 
 // IndexDocument is the structure of that name in the model.
@@ -454,8 +454,8 @@ type LifecycleRule struct {
 	Prefix                         *string
 	Filter                         *LifecycleRuleFilter
 	Status                         *string
-	Transitions                    []*Transition
-	NoncurrentVersionTransitions   []*NoncurrentVersionTransition
+	Transitions                    []*Transition                  `wire:"Transition"`
+	NoncurrentVersionTransitions   []*NoncurrentVersionTransition `wire:"NoncurrentVersionTransition"`
 	NoncurrentVersionExpiration    *NoncurrentVersionExpiration
 	AbortIncompleteMultipartUpload *AbortIncompleteMultipartUpload
 }
@@ -463,7 +463,7 @@ type LifecycleRule struct {
 // LifecycleRuleAndOperator is the structure of that name in the model.
 type LifecycleRuleAndOperator struct {
 	Prefix                *string
-	Tags                  []*Tag
+	Tags                  []*Tag `wire:"Tag"`
 	ObjectSizeGreaterThan *int64
 	ObjectSizeLessThan    *int64
 }
@@ -487,10 +487,10 @@ type ListBucketsOutput struct {
 
 // ListBucketsRequest is the structure of that name in the model.
 type ListBucketsRequest struct {
-	MaxBuckets        *int64
-	ContinuationToken *string
-	Prefix            *string
-	BucketRegion      *string
+	MaxBuckets        *int64  `wire:"max-buckets,querystring"`
+	ContinuationToken *string `wire:"continuation-token,querystring"`
+	Prefix            *string `wire:"prefix,querystring"`
+	BucketRegion      *string `wire:"bucket-region,querystring"`
 }
 
 // LoggingEnabled is the structure of that name in the model.
@@ -522,15 +522,15 @@ type NoncurrentVersionTransition struct {
 
 // NotificationConfiguration is the structure of that name in the model.
 type NotificationConfiguration struct {
-	TopicConfigurations          []*TopicConfiguration
-	QueueConfigurations          []*QueueConfiguration
-	LambdaFunctionConfigurations []*LambdaFunctionConfiguration
+	TopicConfigurations          []*TopicConfiguration          `wire:"TopicConfiguration"`
+	QueueConfigurations          []*QueueConfiguration          `wire:"QueueConfiguration"`
+	LambdaFunctionConfigurations []*LambdaFunctionConfiguration `wire:"CloudFunctionConfiguration"`
 	EventBridgeConfiguration     *EventBridgeConfiguration
 }
 
 // NotificationConfigurationFilter is the structure of that name in the model.
 type NotificationConfigurationFilter struct {
-	Key *S3KeyFilter
+	Key *S3KeyFilter `wire:"S3Key"`
 }
 
 // ObjectLockConfiguration is the structure of that name in the model.
@@ -552,7 +552,7 @@ type Owner struct {
 
 // OwnershipControls is the structure of that name in the model.
 type OwnershipControls struct {
-	Rules []*OwnershipControlsRule
+	Rules []*OwnershipControlsRule `wire:"Rule"`
 }
 
 // OwnershipControlsRule is the structure of that name in the model.
@@ -580,31 +580,31 @@ type PublicAccessBlockConfiguration struct {
 
 // PutBucketAclRequest is the structure of that name in the model.
 type PutBucketAclRequest struct {
-	ACL                 *string
+	ACL                 *string `wire:"x-amz-acl,header"`
 	AccessControlPolicy *AccessControlPolicy
-	Bucket              *string
-	ContentMD5          *string
-	ChecksumAlgorithm   *string
-	GrantFullControl    *string
-	ExpectedBucketOwner *string
+	Bucket              *string `wire:"Bucket,uri"`
+	ContentMD5          *string `wire:"Content-MD5,header"`
+	ChecksumAlgorithm   *string `wire:"x-amz-sdk-checksum-algorithm,header"`
+	GrantFullControl    *string `wire:"x-amz-grant-full-control,header"`
+	ExpectedBucketOwner *string `wire:"x-amz-expected-bucket-owner,header"`
 }
 
 // PutBucketCorsRequest is the structure of that name in the model.
 type PutBucketCorsRequest struct {
-	Bucket              *string
+	Bucket              *string `wire:"Bucket,uri"`
 	CORSConfiguration   *CORSConfiguration
-	ContentMD5          *string
-	ChecksumAlgorithm   *string
-	ExpectedBucketOwner *string
+	ContentMD5          *string `wire:"Content-MD5,header"`
+	ChecksumAlgorithm   *string `wire:"x-amz-sdk-checksum-algorithm,header"`
+	ExpectedBucketOwner *string `wire:"x-amz-expected-bucket-owner,header"`
 }
 
 // PutBucketEncryptionRequest is the structure of that name in the model.
 type PutBucketEncryptionRequest struct {
-	Bucket                            *string
-	ContentMD5                        *string
-	ChecksumAlgorithm                 *string
+	Bucket                            *string `wire:"Bucket,uri"`
+	ContentMD5                        *string `wire:"Content-MD5,header"`
+	ChecksumAlgorithm                 *string `wire:"x-amz-sdk-checksum-algorithm,header"`
 	ServerSideEncryptionConfiguration *ServerSideEncryptionConfiguration
-	ExpectedBucketOwner               *string
+	ExpectedBucketOwner               *string `wire:"x-amz-expected-bucket-owner,header"`
 }
 
 // PutBucketLifecycleConfigurationOutput is the structure of that name in the model.
@@ -614,75 +614,75 @@ type PutBucketLifecycleConfigurationOutput struct {
 
 // PutBucketLifecycleConfigurationRequest is the structure of that name in the model.
 type PutBucketLifecycleConfigurationRequest struct {
-	Bucket                             *string
-	ChecksumAlgorithm                  *string
+	Bucket                             *string `wire:"Bucket,uri"`
+	ChecksumAlgorithm                  *string `wire:"x-amz-sdk-checksum-algorithm,header"`
 	LifecycleConfiguration             *BucketLifecycleConfiguration
-	ExpectedBucketOwner                *string
-	TransitionDefaultMinimumObjectSize *string
+	ExpectedBucketOwner                *string `wire:"x-amz-expected-bucket-owner,header"`
+	TransitionDefaultMinimumObjectSize *string `wire:"x-amz-transition-default-minimum-object-size,header"`
 }
 
 // PutBucketLoggingRequest is the structure of that name in the model.
 type PutBucketLoggingRequest struct {
-	Bucket              *string
+	Bucket              *string `wire:"Bucket,uri"`
 	BucketLoggingStatus *BucketLoggingStatus
-	ContentMD5          *string
-	ChecksumAlgorithm   *string
-	ExpectedBucketOwner *string
+	ContentMD5          *string `wire:"Content-MD5,header"`
+	ChecksumAlgorithm   *string `wire:"x-amz-sdk-checksum-algorithm,header"`
+	ExpectedBucketOwner *string `wire:"x-amz-expected-bucket-owner,header"`
 }
 
 // PutBucketNotificationConfigurationRequest is the structure of that name in the model.
 type PutBucketNotificationConfigurationRequest struct {
-	Bucket                    *string
+	Bucket                    *string `wire:"Bucket,uri"`
 	NotificationConfiguration *NotificationConfiguration
-	ExpectedBucketOwner       *string
-	SkipDestinationValidation *bool
+	ExpectedBucketOwner       *string `wire:"x-amz-expected-bucket-owner,header"`
+	SkipDestinationValidation *bool   `wire:"x-amz-skip-destination-validation,header"`
 }
 
 // PutBucketOwnershipControlsRequest is the structure of that name in the model.
 type PutBucketOwnershipControlsRequest struct {
-	Bucket              *string
-	ContentMD5          *string
-	ExpectedBucketOwner *string
+	Bucket              *string `wire:"Bucket,uri"`
+	ContentMD5          *string `wire:"Content-MD5,header"`
+	ExpectedBucketOwner *string `wire:"x-amz-expected-bucket-owner,header"`
 	OwnershipControls   *OwnershipControls
-	ChecksumAlgorithm   *string
+	ChecksumAlgorithm   *string `wire:"x-amz-sdk-checksum-algorithm,header"`
 }
 
 // PutBucketPolicyRequest is the structure of that name in the model.
 type PutBucketPolicyRequest struct {
-	Bucket                        *string
-	ContentMD5                    *string
-	ChecksumAlgorithm             *string
-	ConfirmRemoveSelfBucketAccess *bool
+	Bucket                        *string `wire:"Bucket,uri"`
+	ContentMD5                    *string `wire:"Content-MD5,header"`
+	ChecksumAlgorithm             *string `wire:"x-amz-sdk-checksum-algorithm,header"`
+	ConfirmRemoveSelfBucketAccess *bool   `wire:"x-amz-confirm-remove-self-bucket-access,header"`
 	Policy                        *string
-	ExpectedBucketOwner           *string
+	ExpectedBucketOwner           *string `wire:"x-amz-expected-bucket-owner,header"`
 }
 
 // PutBucketReplicationRequest is the structure of that name in the model.
 type PutBucketReplicationRequest struct {
-	Bucket                   *string
-	ContentMD5               *string
-	ChecksumAlgorithm        *string
+	Bucket                   *string `wire:"Bucket,uri"`
+	ContentMD5               *string `wire:"Content-MD5,header"`
+	ChecksumAlgorithm        *string `wire:"x-amz-sdk-checksum-algorithm,header"`
 	ReplicationConfiguration *ReplicationConfiguration
-	Token                    *string
-	ExpectedBucketOwner      *string
+	Token                    *string `wire:"x-amz-bucket-object-lock-token,header"`
+	ExpectedBucketOwner      *string `wire:"x-amz-expected-bucket-owner,header"`
 }
 
 // PutBucketTaggingRequest is the structure of that name in the model.
 type PutBucketTaggingRequest struct {
-	Bucket              *string
-	ContentMD5          *string
-	ChecksumAlgorithm   *string
+	Bucket              *string `wire:"Bucket,uri"`
+	ContentMD5          *string `wire:"Content-MD5,header"`
+	ChecksumAlgorithm   *string `wire:"x-amz-sdk-checksum-algorithm,header"`
 	Tagging             *Tagging
-	ExpectedBucketOwner *string
+	ExpectedBucketOwner *string `wire:"x-amz-expected-bucket-owner,header"`
 }
 
 // PutBucketVersioningRequest is the structure of that name in the model.
 type PutBucketVersioningRequest struct {
-	Bucket                  *string
-	ContentMD5              *string
-	ChecksumAlgorithm       *string
+	Bucket                  *string `wire:"Bucket,uri"`
+	ContentMD5              *string `wire:"Content-MD5,header"`
+	ChecksumAlgorithm       *string `wire:"x-amz-sdk-checksum-algorithm,header"`
 	VersioningConfiguration *VersioningConfiguration
-	ExpectedBucketOwner     *string
+	ExpectedBucketOwner     *string `wire:"x-amz-expected-bucket-owner,header"`
 }
 
 // PutObjectLockConfigurationOutput is the structure of that name in the model.
@@ -692,29 +692,29 @@ type PutObjectLockConfigurationOutput struct {
 
 // PutObjectLockConfigurationRequest is the structure of that name in the model.
 type PutObjectLockConfigurationRequest struct {
-	Bucket                  *string
+	Bucket                  *string `wire:"Bucket,uri"`
 	ObjectLockConfiguration *ObjectLockConfiguration
-	RequestPayer            *string
-	Token                   *string
-	ContentMD5              *string
-	ChecksumAlgorithm       *string
-	ExpectedBucketOwner     *string
+	RequestPayer            *string `wire:"x-amz-request-payer,header"`
+	Token                   *string `wire:"x-amz-bucket-object-lock-token,header"`
+	ContentMD5              *string `wire:"Content-MD5,header"`
+	ChecksumAlgorithm       *string `wire:"x-amz-sdk-checksum-algorithm,header"`
+	ExpectedBucketOwner     *string `wire:"x-amz-expected-bucket-owner,header"`
 }
 
 // PutPublicAccessBlockRequest is the structure of that name in the model.
 type PutPublicAccessBlockRequest struct {
-	Bucket                         *string
-	ContentMD5                     *string
-	ChecksumAlgorithm              *string
+	Bucket                         *string `wire:"Bucket,uri"`
+	ContentMD5                     *string `wire:"Content-MD5,header"`
+	ChecksumAlgorithm              *string `wire:"x-amz-sdk-checksum-algorithm,header"`
 	PublicAccessBlockConfiguration *PublicAccessBlockConfiguration
-	ExpectedBucketOwner            *string
+	ExpectedBucketOwner            *string `wire:"x-amz-expected-bucket-owner,header"`
 }
 
 // QueueConfiguration is the structure of that name in the model.
 type QueueConfiguration struct {
 	Id       *string
-	QueueArn *string
-	Events   []string
+	QueueArn *string  `wire:"Queue"`
+	Events   []string `wire:"Event"`
 	Filter   *NotificationConfigurationFilter
 }
 
@@ -741,7 +741,7 @@ type ReplicaModifications struct {
 // ReplicationConfiguration is the structure of that name in the model.
 type ReplicationConfiguration struct {
 	Role  *string
-	Rules []*ReplicationRule
+	Rules []*ReplicationRule `wire:"Rule"`
 }
 
 // ReplicationRule is the structure of that name in the model.
@@ -760,7 +760,7 @@ type ReplicationRule struct {
 // ReplicationRuleAndOperator is the structure of that name in the model.
 type ReplicationRuleAndOperator struct {
 	Prefix *string
-	Tags   []*Tag
+	Tags   []*Tag `wire:"Tag"`
 }
 
 // ReplicationRuleFilter is the structure of that name in the model.
@@ -789,7 +789,7 @@ type RoutingRule struct {
 
 // S3KeyFilter is the structure of that name in the model.
 type S3KeyFilter struct {
-	FilterRules []*FilterRule
+	FilterRules []*FilterRule `wire:"FilterRule"`
 }
 
 // ServerSideEncryptionByDefault is the structure of that name in the model.
@@ -800,7 +800,7 @@ type ServerSideEncryptionByDefault struct {
 
 // ServerSideEncryptionConfiguration is the structure of that name in the model.
 type ServerSideEncryptionConfiguration struct {
-	Rules []*ServerSideEncryptionRule
+	Rules []*ServerSideEncryptionRule `wire:"Rule"`
 }
 
 // ServerSideEncryptionRule is the structure of that name in the model.
@@ -851,8 +851,8 @@ type TargetObjectKeyFormat struct {
 // TopicConfiguration is the structure of that name in the model.
 type TopicConfiguration struct {
 	Id       *string
-	TopicArn *string
-	Events   []string
+	TopicArn *string  `wire:"Topic"`
+	Events   []string `wire:"Event"`
 	Filter   *NotificationConfigurationFilter
 }
 

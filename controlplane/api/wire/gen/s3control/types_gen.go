@@ -5,8 +5,8 @@ package s3control
 
 // ListTagsForResourceRequest is the structure of that name in the model.
 type ListTagsForResourceRequest struct {
-	AccountId   *string
-	ResourceArn *string
+	AccountId   *string `wire:"x-amz-account-id,header"`
+	ResourceArn *string `wire:"resourceArn,uri"`
 }
 
 // ListTagsForResourceResult is the structure of that name in the model.
@@ -22,8 +22,8 @@ type Tag struct {
 
 // TagResourceRequest is the structure of that name in the model.
 type TagResourceRequest struct {
-	AccountId   *string
-	ResourceArn *string
+	AccountId   *string `wire:"x-amz-account-id,header"`
+	ResourceArn *string `wire:"resourceArn,uri"`
 	Tags        []*Tag
 }
 
@@ -33,9 +33,9 @@ type TagResourceResult struct {
 
 // UntagResourceRequest is the structure of that name in the model.
 type UntagResourceRequest struct {
-	AccountId   *string
-	ResourceArn *string
-	TagKeys     []string
+	AccountId   *string  `wire:"x-amz-account-id,header"`
+	ResourceArn *string  `wire:"resourceArn,uri"`
+	TagKeys     []string `wire:"tagKeys,querystring"`
 }
 
 // UntagResourceResult is the structure of that name in the model.
