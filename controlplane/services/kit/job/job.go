@@ -34,10 +34,17 @@ type Run struct {
 	Found any
 	// Target is the machine that the step works on, if any.
 	Target string
+	// Again keeps the changes of Do, but runs the step once more. A step with much to do works in portions that way.
+	Again bool
+	// Committed is called after the step's transaction has been committed, if Do sets it.
+	Committed func()
 }
 
-// Place says for which job and target a step's Ask is called.
-type Place struct{ Job, Target string }
+// Place says for which job and target a step's Ask is called, and has a recent version of the state.
+type Place struct {
+	Job, Target string
+	View        store.View
+}
 
 // Step is one step of a kind of job whose plan and record is a *D.
 //
@@ -128,6 +135,10 @@ type Plan struct {
 	Locks   []string
 	Steps   []string
 	Data    any
+	// Part says that another job waits for this one, so that the account's limit must not hold it back.
+	Part bool
+	// AsRoot runs the steps as the account's root. It is for steps that choose for themselves whom they act for.
+	AsRoot bool
 
 	targeted []model.JobStep
 }
@@ -179,7 +190,7 @@ func Admit(c *action.Call, p *Plan) error {
 			return apierr.New("ConflictException", "The %s %s of %s is in progress. Try again when it has ended.", other.Kind, other.ID, other.Subject)
 		}
 	}
-	if active := len(slices.Collect(store.JobsByActive.All(c, c.Account))); active >= maxActive {
+	if active := len(slices.Collect(store.JobsByActive.All(c, c.Account))); active >= maxActive && !p.Part {
 		return apierr.New("ServiceQuotaExceededException", "This account already runs %d jobs. Try again when one has ended.", active)
 	}
 	return nil
@@ -203,10 +214,20 @@ func (e *Engine) Begin(c *action.Call, p *Plan, token string) (*model.Job, error
 	if j.Data, err = json.Marshal(p.Data); err != nil {
 		return nil, err
 	}
-	if j.Delegation, err = e.Env.Delegate(c, principal, "", arnOf(j)); err != nil {
-		return nil, err
+	if !p.AsRoot {
+		if j.Delegation, err = e.Env.Delegate(c, principal, "", arnOf(j)); err != nil {
+			return nil, err
+		}
 	}
 	return j, errors.Join(forgetOldest(c), store.Jobs.Put(c.Tx, j))
+}
+
+// Wake makes a waiting job try its step at once.
+func Wake(tx *store.Tx, id string) error {
+	if j := store.Jobs.Get(tx, id); j != nil && j.Active() {
+		return store.Jobs.Put(tx, j)
+	}
+	return nil
 }
 
 func arnOf(j *model.Job) string { return j.ARNOf("jobs", "job/"+j.ID) }

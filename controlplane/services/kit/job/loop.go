@@ -60,16 +60,20 @@ func forget(ctx context.Context, db store.DB, _ string, now time.Time) (time.Dur
 func (e *Engine) advance(ctx context.Context, db store.DB, id string, _ time.Time) (time.Duration, error) {
 	var tried *model.Job
 	var outcome error
+	var run Run
 	meta := store.Meta{Action: "RunJob", Actor: id}
 	ahead := e.prepare(ctx, db.Stale(), id)
 	err := db.Update(ctx, meta, func(tx *store.Tx) error {
 		if tried = store.Jobs.Get(tx, id); tried == nil || !tried.Active() {
 			return nil
 		}
-		outcome = e.attempt(ctx, tx, clone(tried), ahead)
+		outcome = e.attempt(ctx, tx, clone(tried), ahead, &run)
 		return outcome
 	})
 	if outcome == nil {
+		if err == nil && run.Committed != nil {
+			run.Committed()
+		}
 		e.waits.Delete(id)
 		failpoint.Hit("job.step")
 		return 0, err
@@ -120,7 +124,7 @@ func (e *Engine) prepare(ctx context.Context, v store.View, id string) *preparat
 	if ask := e.step(j, p.step).Ask; ask != nil {
 		ctx, cancel := context.WithTimeout(ctx, askLimit)
 		defer cancel()
-		p.found, p.err = ask(ctx, &j.Data, Place{j.ID, j.Steps[p.step].Target})
+		p.found, p.err = ask(ctx, &j.Data, Place{j.ID, j.Steps[p.step].Target, v})
 	}
 	if p.err != nil || e.step(j, p.step).Request == nil {
 		return p
@@ -139,7 +143,7 @@ func (e *Engine) prepares(j *model.Job, n int) bool {
 }
 
 // attempt does or undoes a job's next step, and records its success.
-func (e *Engine) attempt(ctx context.Context, tx *store.Tx, j *model.Job, ahead *preparation) error {
+func (e *Engine) attempt(ctx context.Context, tx *store.Tx, j *model.Job, ahead *preparation, run *Run) error {
 	n := current(j)
 	do, who := e.step(j, n).Do, j.Delegation
 	if j.State == model.JobUndoing { // losing a permission must not leave a job half done
@@ -150,7 +154,7 @@ func (e *Engine) attempt(ctx context.Context, tx *store.Tx, j *model.Job, ahead 
 		return err
 	}
 
-	run := &Run{Call: call, Env: e.Env, Job: j, Target: j.Steps[n].Target}
+	*run = Run{Call: call, Env: e.Env, Job: j, Target: j.Steps[n].Target}
 	switch {
 	case j.State == model.JobUndoing || !e.prepares(j, n):
 	case ahead == nil || ahead.step != n: // the view was behind
@@ -168,7 +172,7 @@ func (e *Engine) attempt(ctx context.Context, tx *store.Tx, j *model.Job, ahead 
 	if err := do(&j.Data, run); err != nil {
 		return err
 	}
-	j.Steps[n] = model.JobStep{Name: j.Steps[n].Name, Target: j.Steps[n].Target, Done: j.State == model.JobRunning}
+	j.Steps[n] = model.JobStep{Name: j.Steps[n].Name, Target: j.Steps[n].Target, Done: j.State == model.JobRunning && !run.Again}
 	return save(tx, j)
 }
 
