@@ -20,7 +20,7 @@ CORES := $(shell nproc)
 BUILD = $(if $(filter 2 3 4,$(CORES)),env GOMAXPROCS=1) $(TOOL) build -p $(CORES)
 
 .DEFAULT_GOAL := help
-.PHONY: help build check test test-long test-status test-ci test-short test-host test-ready node host guests bench bench-publish soak soak-all soak-host fuzz mutants demo demo-down generate update-models update-keys docs dist clean console-shots
+.PHONY: help build check test test-long test-status test-ci test-short test-host test-ready node host guests bench bench-publish soak soak-all soak-host fuzz mutants demo demo-down generate update-models update-types update-keys docs dist clean console-shots
 
 help: ## show this list
 	@awk -F':.*## ' '/^[a-z-]+:.*## /{printf "  make %-13s %s\n", $$1, $$2}' $(MAKEFILE_LIST)
@@ -134,6 +134,9 @@ generate: ## regenerate code; the result must match the committed files
 update-models: ## update AWS's API models from a botocore release: BOTOCORE=1.43.107 (needs micromamba)
 	controlplane/api/wire/gen/models/update.py $(BOTOCORE)
 	$(MAKE) docs
+
+update-types: ## copy the schemas of CloudFormation's resource types (needs micromamba and npm)
+	controlplane/services/kit/provider/spec/update.py
 
 update-keys: ## update the condition keys of all actions, and the actions of AWS's managed policies (needs npm)
 	cd controlplane/services/kit/authref && $(GO) run ./generate -out keys.txt -policies ../../iam/testdata/aws_managed.tsv

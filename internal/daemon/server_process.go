@@ -170,6 +170,7 @@ func (s *serverProcess) assemble(ctx context.Context) error {
 			Env: kit.Env{
 				Operator: cfg.AccountID, Keys: s.keys, Metrics: stores.samples, Mail: cfg.mailer != nil, Objects: s.objects,
 				CheckTarget: targets.Check, IssuerReach: cfg.issuerReach, LookupCalls: s.lookupCalls, Command: s.dispatch.Command,
+				Audit: func(c trail.Call) { s.journal.Add(c) },
 			},
 			EC2: ec2.Deps{
 				Regions: s.regions(), Types: types, PublicPool: cfg.pool, IPv6Pool: cfg.pool6, Placement: cfg.policy(), Quotas: cfg.quotas,

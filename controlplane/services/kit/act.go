@@ -135,7 +135,8 @@ func (e *Env) Check(c *action.Call, name string, in wire.Input) error {
 	return err
 }
 
-func (e *Env) find(name string) (*wire.Action[*action.Call], error) {
+// Action returns a registered action, such as "ec2:RunInstances".
+func (e *Env) Action(name string) (*wire.Action[*action.Call], error) {
 	service, name, _ := strings.Cut(name, ":")
 	of := e.Registry.Service(service)
 	if of == nil {
@@ -145,7 +146,7 @@ func (e *Env) find(name string) (*wire.Action[*action.Call], error) {
 }
 
 func (e *Env) authorize(c *action.Call, name string, in wire.Input) (*wire.Action[*action.Call], error) {
-	a, err := e.find(name)
+	a, err := e.Action(name)
 	if err != nil {
 		return nil, err
 	}
@@ -177,7 +178,7 @@ type Prepared struct {
 // Prepare decodes a request as if a client had sent it, authorizes it, and runs the part of its action that comes before the
 // transaction. The call must be on a view.
 func (e *Env) Prepare(c *action.Call, name string, form url.Values) (*Prepared, error) {
-	a, err := e.find(name)
+	a, err := e.Action(name)
 	if err != nil {
 		return nil, err
 	}

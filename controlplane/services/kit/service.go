@@ -101,6 +101,8 @@ type Env struct {
 	IssuerReach []netip.Prefix
 	// LookupCalls searches the audit trails of all servers.
 	LookupCalls func(ctx context.Context, q trail.Query) (trail.Found, error)
+	// Audit adds a call that a service has made for a user to the audit trail. It may be nil.
+	Audit func(trail.Call)
 	// Command sends a command to a host and waits for the reply.
 	Command func(ctx context.Context, host string, c *agentpb.Command) (*agentpb.Reply, error)
 	// Objects reaches the stores of S3 objects.

@@ -1,0 +1,119 @@
+package provider
+
+import (
+	"cmp"
+	"reflect"
+	"strings"
+	"time"
+
+	"github.com/micacloud/mica/controlplane/api/action"
+	"github.com/micacloud/mica/controlplane/api/trail"
+	"github.com/micacloud/mica/controlplane/api/wire"
+	"github.com/micacloud/mica/controlplane/api/wire/protocol"
+	"github.com/micacloud/mica/controlplane/api/wire/query"
+	"github.com/micacloud/mica/controlplane/services/kit/provider/value"
+	"github.com/micacloud/mica/internal/aws/ids"
+)
+
+// Call decodes, authorizes and runs an action, such as "ec2:CreateVpc", as if a client had sent it. The members of the
+// request and of the response have the names of the generated Go fields. The response is never nil.
+//
+// A request is converted as its members require: a single value becomes a list, an object becomes JSON text, and a list of
+// Key and Value becomes a map or the reverse. Names match in any case, and nil members are left out.
+func (r *Resource) Call(name string, request Map) Map {
+	a, err := r.Env.Action(name)
+	if r.Check(err); r.Stopped() {
+		return Map{}
+	}
+	members := toWire(value.Of(request), reflect.TypeOf(a.NewInput()))
+	in, err := a.ReadTree(query.FromValue(members))
+	r.Check(err)
+
+	call := *r.As
+	if a.Prepares() && !r.Stopped() {
+		r.Check(r.Env.Check(&call, name, in))
+		call.Prepared = r.Outside(name+value.JSON(members), func(view *action.Call) (any, error) {
+			view.Context, view.Identity = call.Context, call.Identity
+			return a.Prepare(view.Within(view.Context), in)
+		})
+	}
+	if r.Stopped() {
+		return Map{}
+	}
+
+	before := call.Savepoint()
+	out, err := r.Env.Run(&call, name, in)
+	if err != nil {
+		r.Check(cmp.Or(call.RollBack(before), err))
+		return Map{}
+	}
+	response := value.Of(out).(Map)
+	if a.Mutates {
+		r.Calls = append(r.Calls, trail.Call{
+			Who: call.Identity, Signs: a.Of.Signs, Action: a.Name, Sensitive: a.Sensitive, ID: ids.UUID(),
+			Request: &wire.Request{Protocol: protocol.JSON11, Document: []byte(value.JSON(members))}, Answer: []byte(value.JSON(response)),
+		})
+	}
+	return response
+}
+
+// Try is Call within Tolerate.
+func (r *Resource) Try(name string, request Map, codes ...string) Map {
+	response := Map{}
+	r.Tolerate(func() { response = r.Call(name, request) }, codes...)
+	return response
+}
+
+func fieldNamed(t reflect.Type, name string) (reflect.StructField, bool) {
+	return t.FieldByNameFunc(func(field string) bool { return strings.EqualFold(field, name) })
+}
+
+// toWire returns a value in the form that the decoder of type t reads. What does not fit is left for the decoder to refuse.
+func toWire(v any, t reflect.Type) any {
+	if t.Kind() == reflect.Pointer {
+		t = t.Elem()
+	}
+	if t == reflect.TypeFor[[]byte]() || t == reflect.TypeFor[time.Time]() {
+		return value.Text(v)
+	}
+
+	object, isObject := v.(Map)
+	list, isList := v.([]any)
+	switch kind := t.Kind(); {
+	case kind == reflect.Slice:
+		if !isList {
+			list = []any{v}
+		}
+		if isObject && t.Elem().Kind() == reflect.Pointer && t.Elem().Elem().Name() == "Tag" {
+			list = TagList(TagsIn(v))
+		}
+		return value.Each(list, func(item any) any { return toWire(item, t.Elem()) })
+	case kind == reflect.Map && isList:
+		return toWire(value.Of(TagsIn(v)), t)
+	case kind == reflect.Interface && isList:
+		return value.Each(list, func(item any) any { return toWire(item, t) })
+	case !isObject || kind != reflect.Map && kind != reflect.Struct && kind != reflect.Interface:
+		return value.Text(v)
+	}
+
+	out := map[string]any{}
+	for name, member := range object {
+		name, of := memberOf(t, name)
+		out[name] = toWire(member, of)
+	}
+	return out
+}
+
+// memberOf returns the name on the wire and the type of a member. A member that Mica refuses has no field.
+func memberOf(t reflect.Type, name string) (string, reflect.Type) {
+	switch t.Kind() {
+	case reflect.Map:
+		return name, t.Elem()
+	case reflect.Struct:
+		if f, ok := fieldNamed(t, name); ok {
+			tag := cmp.Or(f.Tag.Get("wire"), f.Name) + ","
+			return tag[:strings.IndexAny(tag, ".,")], f.Type
+		}
+	}
+	return name, reflect.TypeFor[any]()
+}
