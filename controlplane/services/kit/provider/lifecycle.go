@@ -15,12 +15,12 @@ import (
 func (r *Resource) Apply() {
 	p := r.Provider
 	r.addName(r.Props)
-	if p.DeleteFirst && len(r.From) > 0 && len(p.Replacing(r.From, r.Definition.Properties)) > 0 {
+	if r.Removing || p.DeleteFirst && len(r.From) > 0 && len(p.Replacing(r.From, r.Definition.Properties)) > 0 {
 		r.Step("replace", func() {
 			next := r.Props
-			r.Props = r.Old
+			r.Props, r.Removing = r.Old, true
 			r.Remove(false)
-			r.Props, r.ID, r.Attributes, r.Applied = next, "", nil, Map{}
+			r.Props, r.ID, r.Attributes, r.Applied, r.Removing = next, "", nil, Map{}, false
 		})
 	}
 
@@ -54,7 +54,7 @@ func (r *Resource) Changed(properties ...string) bool {
 		if r.Creating() {
 			return r.Props.Has(name)
 		}
-		return !value.Equal(r.From[name], r.Definition.Properties[name])
+		return !value.Equal(r.From[name], r.Definition.Properties[name]) || slices.Contains(r.Unfinished, name)
 	})
 }
 
@@ -153,6 +153,11 @@ func (r *Resource) awaitReady() {
 
 func (r *Resource) set(s Setting) {
 	r.noteApplied(s.Properties...)
+	changed := slices.DeleteFunc(slices.Clone(s.Properties), func(name string) bool { return !r.Changed(name) })
+	others := slices.DeleteFunc(slices.Clone(r.Unfinished), func(name string) bool { return slices.Contains(s.Properties, name) })
+	r.Unfinished = append(changed, others...) // this is stored only if the Setting waits after a step
+	defer func() { r.Unfinished = others }()
+
 	given := r.Props.Pick(s.Properties...)
 	if len(given) == 0 && s.Unset.given() {
 		r.run(s.Unset, Map{})

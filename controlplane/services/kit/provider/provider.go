@@ -4,6 +4,7 @@ package provider
 
 import (
 	"cmp"
+	"maps"
 	"reflect"
 	"slices"
 	"strings"
@@ -104,6 +105,22 @@ type Setting struct {
 	Set, Unset Op
 	// Get reads the Properties for drift detection, if the provider's Read does not.
 	Get Op
+}
+
+// SetBy returns a Setting that a function applies.
+func SetBy(set func(*Resource), properties ...string) Setting {
+	return Setting{Properties: properties, Set: Op{Func: func(r *Resource, _ Map) { set(r) }}}
+}
+
+// ReadBy returns the Setting with a function as its Get. The function returns all of the Properties.
+func (s Setting) ReadBy(get func(*Resource) Map) Setting {
+	s.Get = Op{Func: func(r *Resource, found Map) { maps.Copy(found, get(r)) }}
+	return s
+}
+
+// With returns an Edit that adds some properties to the request.
+func With(properties ...string) func(*Resource, Map) {
+	return func(r *Resource, request Map) { maps.Copy(request, r.Props.Pick(properties...)) }
 }
 
 // Tags connects a type to its service's kit.TagIndex.

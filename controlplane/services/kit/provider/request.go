@@ -47,7 +47,7 @@ func (r *Resource) Call(name string, request Map) Map {
 		r.Check(cmp.Or(call.RollBack(before), err))
 		return Map{}
 	}
-	response := value.Of(out).(Map)
+	response := Map{"out": value.Of(out)}.Map("out") // a handler may return nil
 	if a.Mutates {
 		r.Calls = append(r.Calls, trail.Call{
 			Who: call.Identity, Signs: a.Of.Signs, Action: a.Name, Sensitive: a.Sensitive, ID: ids.UUID(),

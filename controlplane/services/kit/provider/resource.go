@@ -34,6 +34,10 @@ type Record struct {
 	From    Map      `json:",omitzero"`
 	Applied Map      `json:",omitzero"`
 	Steps   []string `json:",omitempty"`
+	// Unfinished are the changed properties of Settings that were interrupted. The next update applies them in any case.
+	Unfinished []string `json:",omitempty"`
+	// Removing says that DeleteFirst has begun to delete the resource. The next update creates it again in any case.
+	Removing bool `json:",omitempty"`
 }
 
 // Definition is a resource of a template, with its functions evaluated.
@@ -217,6 +221,18 @@ func (r *Resource) Tolerate(calls func(), codes ...string) bool {
 	}
 	calls()
 	if IsMissing(r.err) || slices.ContainsFunc(codes, func(code string) bool { return apierr.Is(r.err, code) }) {
+		r.err = nil
+		return false
+	}
+	return !r.Stopped()
+}
+
+// Except is like Tolerate, but goes on only after an error with the code.
+func (r *Resource) Except(calls func(), code string) bool {
+	if r.Stopped() {
+		return false
+	}
+	if calls(); apierr.Is(r.err, code) {
 		r.err = nil
 		return false
 	}

@@ -242,6 +242,13 @@ func (m Map) Pick(names ...string) Map {
 	return out.Clone()
 }
 
+// With returns a deep copy that also has the members of another object. Those win, unless they are nil.
+func (m Map) With(other Map) Map {
+	out := m.Clone()
+	maps.Copy(out, other.Clone())
+	return out
+}
+
 // Names returns the names of the members in order.
 func (m Map) Names() []string { return slices.Sorted(maps.Keys(m)) }
 
