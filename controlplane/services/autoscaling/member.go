@@ -3,6 +3,7 @@ package autoscaling
 import (
 	"cmp"
 	"errors"
+	"slices"
 	"strings"
 	"time"
 
@@ -62,18 +63,28 @@ func record(tx *store.Tx, g *model.ScalingGroup, m *model.ScalingInstance, what,
 // join makes an instance one of a group.
 func join(tx *store.Tx, g *model.ScalingGroup, i *model.Instance, m model.ScalingInstance, what, cause string) error {
 	m.ID, m.Owned, m.Group, m.Zone, m.Type, m.Protected = i.ID, g.Owned, g.ID, i.Zone, i.Type, g.Protect
-	return errors.Join(setGroupTag(tx, i.ID, g.Name), record(tx, g, &m, what, cause))
+	return errors.Join(setGroupTags(tx, g, i.ID, true), record(tx, g, &m, what, cause))
 }
 
-// setGroupTag tags an instance with its group's name; no name takes the tag away.
-func setGroupTag(tx *store.Tx, instance, name string) error {
+// setGroupTags adds or removes the tags that name an instance's group, and the group's stack. An attached instance that is a
+// resource of a stack keeps that stack's tags.
+func setGroupTags(tx *store.Tx, g *model.ScalingGroup, instance string, member bool) error {
 	i := ptr.Val(store.Instances.Get(tx, instance))
 	if i.ID == "" {
 		return nil
 	}
 	i.Tags = i.Tags.Clone()
-	if i.Tags[GroupTag] = name; name == "" {
+	if i.Tags[GroupTag] = g.Name; !member {
 		delete(i.Tags, GroupTag)
+	}
+
+	marks := without(g.Tags, func(t model.ScalingTag) bool { return !isStackTag(t) })
+	if !slices.ContainsFunc(marks, func(t model.ScalingTag) bool { return cmp.Or(i.Tags[t.Key], t.Value) != t.Value }) {
+		for _, t := range marks {
+			if i.Tags[t.Key] = t.Value; !member {
+				delete(i.Tags, t.Key)
+			}
+		}
 	}
 	return store.Instances.Put(tx, &i)
 }

@@ -175,7 +175,7 @@ func changeMember(control memberControl, g *rules.Group, s rules.Step, now time.
 	case rules.Forget:
 		var err error
 		if m.State == model.MemberDetaching {
-			err = setGroupTag(tx, m.ID, "")
+			err = setGroupTags(tx, &row, m.ID, false)
 		} else {
 			err = announce(tx, &row, &m, "EC2 Instance Terminate Successful", map[string]string{"ActivityId": m.Activity})
 		}

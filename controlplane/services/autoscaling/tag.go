@@ -36,12 +36,15 @@ func groupTags(c *action.Call, resource arn.ARN) model.Tags {
 // must not ask for devices: that would bypass a policy that denies the user that tag.
 func propagatedTags(g *model.ScalingGroup) (out []*gen.Tag) {
 	for _, t := range g.Tags {
-		if t.Propagate && t.Key != model.TagDevices {
+		if t.Propagate && t.Key != model.TagDevices && !isStackTag(t) {
 			out = append(out, &gen.Tag{Key: &t.Key, Value: &t.Value})
 		}
 	}
 	return out
 }
+
+// isStackTag reports whether CloudFormation has set a tag. No action accepts such a tag, so setGroupTags passes it on.
+func isStackTag(t model.ScalingTag) bool { return strings.HasPrefix(t.Key, "aws:cloudformation:") }
 
 // requirementsTag returns the propagated tag that overrides the image's requirements, if the group has it. Unlike the other
 // tags, it must be part of the launch, which checks it.
@@ -58,6 +61,9 @@ func registerTags(r *registry) {
 	})
 	wire.Handle(r, writes("DeleteTags", groupResource), func(c *action.Call, in *autoscaling.DeleteTagsType) (*autoscaling.DeleteTagsResult, error) {
 		return nil, eachTag(c, in.Tags, func(g *model.ScalingGroup, t *autoscaling.Tag) error {
+			if isStackTag(model.ScalingTag{Key: *t.Key}) {
+				return tagRule.Check(*t.Key, "")
+			}
 			g.Tags = without(g.Tags, func(o model.ScalingTag) bool { return o.Key == *t.Key })
 			return nil
 		})
@@ -114,7 +120,7 @@ func tagged(tags []model.ScalingTag, said []*autoscaling.Tag, group string) ([]m
 		out = slices.DeleteFunc(out, func(o model.ScalingTag) bool { return o.Key == key })
 		out = append(out, model.ScalingTag{Key: key, Value: value, Propagate: ptr.Val(t.PropagateAtLaunch)})
 	}
-	if len(out) > kit.MaxTags {
+	if len(without(out, isStackTag)) > kit.MaxTags {
 		return nil, invalid("A group may have at most %d tags.", kit.MaxTags)
 	}
 	slices.SortFunc(out, func(a, b model.ScalingTag) int { return strings.Compare(a.Key, b.Key) })

@@ -78,7 +78,7 @@ func (a *API) createSnapshots(c *action.Call, in *gen.CreateSnapshotsRequest) (*
 	for _, v := range volumes {
 		s := model.Snapshot{Description: ptr.Val(in.Description), Tags: tags["snapshot"].Clone(), Moment: moment}
 		if in.CopyTagsFromSource != nil {
-			s.Tags = v.Tags.Clone()
+			s.Tags = userTagsOf(v.Tags)
 			maps.Copy(s.Tags, tags["snapshot"])
 		}
 		made, err := beginSnapshot(c, v, s)

@@ -1,0 +1,99 @@
+package cfn
+
+import (
+	"maps"
+	"strings"
+
+	"github.com/micacloud/mica/controlplane/services/kit/provider"
+	"github.com/micacloud/mica/controlplane/services/kit/provider/value"
+)
+
+const privateLinkRules = "EnforceSecurityGroupInboundRulesOnPrivateLinkTraffic"
+
+var loadBalancer = &provider.Provider{
+	Type: "AWS::ElasticLoadBalancingV2::LoadBalancer", Key: "LoadBalancerArn", Tags: provider.ByID,
+	Name:     provider.Name{Property: "Name", Max: 32},
+	Create:   provider.Op{Action: elb + "CreateLoadBalancer", Result: "LoadBalancers.0.LoadBalancerArn"},
+	Existing: named("LoadBalancer"),
+	Read: provider.Op{
+		Action: elb + "DescribeLoadBalancers", Key: "LoadBalancerArns", Result: "LoadBalancers.0",
+		Func: func(r *provider.Resource, found Map) {
+			_, found["LoadBalancerFullName"], _ = strings.Cut(r.ID, ":loadbalancer/")
+			found["Name"], found["Subnets"] = found["LoadBalancerName"], found.Get("AvailabilityZones.*.SubnetId")
+			found["SecurityGroups"] = append([]any{}, found.List("SecurityGroups")...)
+			found["SubnetMappings"] = value.Each(found.Maps("AvailabilityZones"), func(zone Map) any {
+				return zone.With(zone.Map("LoadBalancerAddresses.0"))
+			})
+		},
+	},
+	Ready: func(r *provider.Resource, found Map) {
+		switch state := found.Text("State.Code"); {
+		case !r.Creating():
+		case state == "provisioning":
+			r.Wait("the load balancer is provisioning")
+		case state == "failed":
+			r.Fail("The load balancer has failed. %s", found.Text("State.Reason"))
+		}
+	},
+	Delete: provider.Op{Action: elb + "DeleteLoadBalancer"},
+	Fixed:  map[string]string{"EnablePrefixForIpv6SourceNat": "off"},
+	Settings: []provider.Setting{
+		{
+			Properties: []string{"Subnets", "SubnetMappings", "IpAddressType"}, Defaults: Map{"IpAddressType": "ipv4"},
+			Set: provider.Op{Action: elb + "SetSubnets"},
+		},
+		{
+			Properties: []string{"SecurityGroups", privateLinkRules}, Defaults: Map{"SecurityGroups": []any{}, privateLinkRules: "on"},
+			Set: provider.Op{Action: elb + "SetSecurityGroups"},
+		},
+		attributes("LoadBalancer"),
+	},
+}
+
+var listener = &provider.Provider{
+	Type: "AWS::ElasticLoadBalancingV2::Listener", Key: "ListenerArn",
+	Create: provider.Op{Action: elb + "CreateListener", Result: "Listeners.0.ListenerArn"},
+	Existing: func(r *provider.Resource) string {
+		for _, found := range r.Call(elb+"DescribeListeners", r.Props.Pick("LoadBalancerArn")).Maps("Listeners") {
+			if value.Equal(found.Pick("Port", "Protocol"), r.Props.Pick("Port", "Protocol")) {
+				return found.Text("ListenerArn")
+			}
+		}
+		return ""
+	},
+	Read:   provider.Op{Action: elb + "DescribeListeners", Key: "ListenerArns", Result: "Listeners.0"},
+	Delete: provider.Op{Action: elb + "DeleteListener"},
+	Settings: []provider.Setting{
+		{
+			Properties: []string{"Port", "Protocol", "DefaultActions", "Certificates", "SslPolicy", "AlpnPolicy", "MutualAuthentication"},
+			Set: provider.Op{Action: elb + "ModifyListener", Edit: func(r *provider.Resource, request Map) {
+				const policy = "ELBSecurityPolicy-2016-08"
+				defaults := map[string]Map{
+					"HTTPS": {"SslPolicy": policy, "MutualAuthentication": Map{"Mode": "off"}},
+					"TLS":   {"SslPolicy": policy, "AlpnPolicy": "None"},
+				}
+				maps.Copy(request, defaults[request.Text("Protocol")].Pick(r.Old.Names()...).With(request))
+			}},
+		},
+		attributes("Listener"),
+	},
+}
+
+var rule = &provider.Provider{
+	Type: "AWS::ElasticLoadBalancingV2::ListenerRule", Key: "RuleArn",
+	Create: provider.Op{Action: elb + "CreateRule", Result: "Rules.0.RuleArn"},
+	Read:   provider.Op{Action: elb + "DescribeRules", Key: "RuleArns", Result: "Rules.0"},
+	Delete: provider.Op{Action: elb + "DeleteRule"},
+	Unread: []string{"ListenerArn"},
+	Settings: []provider.Setting{
+		{
+			Properties: []string{"Actions", "Conditions", "Transforms"},
+			Set: provider.Op{Action: elb + "ModifyRule", Edit: func(_ *provider.Resource, request Map) {
+				request["ResetTransforms"] = !request.Has("Transforms.0")
+			}},
+		},
+		provider.SetBy(func(r *provider.Resource) {
+			r.Call(elb+"SetRulePriorities", Map{"RulePriorities": Map{"RuleArn": r.ID, "Priority": r.Props["Priority"]}})
+		}, "Priority"),
+	},
+}
