@@ -2,6 +2,7 @@ package logs
 
 import (
 	"cmp"
+	"context"
 	"crypto/rand"
 	"fmt"
 	"regexp"
@@ -183,6 +184,15 @@ func deleteGroup(c *action.Call, in *logs.DeleteLogGroupRequest) (*logs.DeleteLo
 	return nil, store.LogGroups.Delete(c.Tx, g.ID)
 }
 
+type withoutSizes struct{}
+
+// WithoutSizes returns a call in which DescribeLogGroups does not ask the store of events, so that it can run in a transaction.
+func WithoutSizes(c *action.Call) *action.Call {
+	next := *c
+	next.Context = context.WithValue(c.Context, withoutSizes{}, true)
+	return &next
+}
+
 func (a *api) describeGroups(c *action.Call, in *logs.DescribeLogGroupsRequest) (*logs.DescribeLogGroupsResponse, error) {
 	names := kit.Map(in.LogGroupIdentifiers, func(identifier string) string { return nameIn(c, identifier) })
 	if len(names) > 0 && cmp.Or(in.LogGroupNamePrefix, in.LogGroupNamePattern) != nil {
@@ -203,6 +213,10 @@ func (a *api) describeGroups(c *action.Call, in *logs.DescribeLogGroupsRequest) 
 			LogGroupClass: new(classOf(g)), MetricFilterCount: new(int64(len(g.Filters))), StoredBytes: new(int64),
 			RetentionInDays: ptr.NonZero(int64(g.Days)), KmsKeyId: ptr.NonZero(g.KMSKey), DeletionProtectionEnabled: &g.Protected,
 		}
+		if out.LogGroups = append(out.LogGroups, x); c.Value(withoutSizes{}) != nil {
+			continue
+		}
+
 		extents, err := a.events.Extents(c, g.ID)
 		if err != nil {
 			return nil, err
@@ -210,7 +224,6 @@ func (a *api) describeGroups(c *action.Call, in *logs.DescribeLogGroupsRequest) 
 		for _, e := range extents {
 			*x.StoredBytes += e.Bytes
 		}
-		out.LogGroups = append(out.LogGroups, x)
 	}
 	return out, err
 }

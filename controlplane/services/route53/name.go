@@ -116,3 +116,10 @@ func showName(name string) string {
 }
 
 func isWildcard(name string) bool { return strings.HasPrefix(name, "*.") }
+
+// SameName reports whether two texts are spellings of one valid domain name.
+func SameName(a, b string) bool {
+	x, errA := parseName(a)
+	y, errB := parseName(b)
+	return errA == nil && errB == nil && x == y
+}

@@ -34,7 +34,7 @@ type providerCase struct {
 	Changes []map[string]any
 
 	// Ref and Attributes are regular expressions for the whole values after Create. A list is joined with commas. Attributes
-	// that are not listed must have some value, and "-" says that the resource has none.
+	// that are not listed must have some value, and "-" says that the resource has none. The name A also stands for A.B.
 	Ref        string
 	Attributes map[string]string
 

@@ -182,7 +182,8 @@ func (c *caseRun) checkValues() {
 	attributes := c.now().Attributes
 	for _, name := range c.provider.Schema().Attributes {
 		got := Map{"value": attributes[name]}
-		switch want := cmp.Or(c.Attributes[name], ".*"); {
+		group, _, _ := strings.Cut(name, ".")
+		switch want := cmp.Or(c.Attributes[name], c.Attributes[group], ".*"); {
 		case want == "-":
 		case !got.Has("value"):
 			c.errorf("the attribute %s has no value", name)
