@@ -8,6 +8,7 @@ import (
 	"github.com/micacloud/mica/controlplane/services/admission"
 	"github.com/micacloud/mica/controlplane/services/autoscaling"
 	"github.com/micacloud/mica/controlplane/services/budgets"
+	"github.com/micacloud/mica/controlplane/services/cloudformation"
 	"github.com/micacloud/mica/controlplane/services/cloudtrail"
 	"github.com/micacloud/mica/controlplane/services/cloudwatch"
 	"github.com/micacloud/mica/controlplane/services/costexplorer"
@@ -55,10 +56,12 @@ type Config struct {
 // New installs all services.
 func New(c Config) *kit.Env {
 	regions := kit.Map(c.EC2.Regions, func(r ec2.Region) string { return r.Name })
+	stacks := cloudformation.New(Providers, c.EC2.Quotas)
 	env := kit.Install(c.Env,
 		acm.With(c.ACM),
 		autoscaling.New,
 		budgets.With(regions, c.EC2.Quotas),
+		stacks.Install,
 		cloudtrail.New,
 		cloudwatch.New,
 		costexplorer.New,
@@ -74,7 +77,7 @@ func New(c Config) *kit.Env {
 		fis.With(c.EC2.Quotas, c.Logs),
 		iam.New,
 		instanceconnect.New,
-		jobs.New,
+		jobs.With(stacks.Job()),
 		kms.New,
 		logs.With(c.Logs, regions, c.EC2.Quotas),
 		rbin.New,

@@ -54,7 +54,7 @@ func (c *cloud) request(action, newType string) string {
 // finish runs a job to its end, and checks its error and the instance.
 func (c *cloud) finish(id, wantError, wantInstance string) {
 	c.t.Helper()
-	loop := jobs.New(c.Env).Loops[0]
+	loop := jobs.With()(c.Env).Loops[0]
 	for range 20 {
 		_, err := loop.Do(c.t.Context(), c.DB, id, time.Now())
 		require.NoError(c.t, err)

@@ -20,9 +20,13 @@ import (
 
 type service struct{ job.Engine }
 
-// New returns the service.
-func New(env *kit.Env) kit.Service {
-	s := &service{job.Engine{Env: env, Kinds: []*job.Kind{rollbackKind, cloneKind, resizeKind, importKind}}}
+// With returns the service's constructor. The service also runs some kinds of job that other services begin.
+func With(others ...*job.Kind) func(*kit.Env) kit.Service {
+	return func(env *kit.Env) kit.Service { return newService(env, others) }
+}
+
+func newService(env *kit.Env, others []*job.Kind) kit.Service {
+	s := &service{job.Engine{Env: env, Kinds: append([]*job.Kind{rollbackKind, cloneKind, resizeKind, importKind}, others...)}}
 	spec := func(name string, mutates bool) wire.Spec {
 		return wire.Spec{Service: api.Service.Name, Name: name, Resource: "job", Mutates: mutates}
 	}

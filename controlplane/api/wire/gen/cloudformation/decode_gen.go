@@ -324,7 +324,7 @@ func (v *DescribeEventsInput) DecodeQuery(d *query.Decoder, n *query.Node) {
 			v.ChangeSetName = d.Text(k)
 			d.Length(k, v.ChangeSetName, 1, 1600)
 		case "OperationId":
-			v.OperationId = d.Text(k)
+			d.Refuse(k)
 		case "Filters":
 			if e := new(EventFilter); d.Given(e, k) {
 				v.Filters = e

@@ -185,7 +185,6 @@ type DescribeChangeSetOutput struct {
 type DescribeEventsInput struct {
 	StackName     *string
 	ChangeSetName *string
-	OperationId   *string
 	Filters       *EventFilter
 	NextToken     *string
 }

@@ -1,0 +1,124 @@
+package cloudformation
+
+import (
+	"context"
+	"errors"
+	"maps"
+	"net/http"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/micacloud/mica/controlplane/api/action"
+	"github.com/micacloud/mica/controlplane/services/cloudformation/template"
+	"github.com/micacloud/mica/controlplane/services/kit/provider"
+	"github.com/micacloud/mica/controlplane/services/kit/provider/value"
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/aws/apierr"
+)
+
+// patience is how long an operation is repeated after an error that may pass.
+const patience = 2 * time.Minute
+
+// attempt is one run of a provider, and its outcome.
+type attempt struct {
+	*provider.Resource
+	revealer template.Revealer
+	// secrets are the resolved dynamic references.
+	secrets template.Secrets
+
+	// At most one of waiting and failure is set. progressed says that a step was finished.
+	waiting, failure string
+	progressed       bool
+}
+
+// open returns an attempt that has a resource's properties with their secrets. The error is about those secrets.
+func (s *Service) open(as *action.Call, stack *model.Stack, row *model.StackResource) (a *attempt, err error) {
+	a = &attempt{
+		Resource: &provider.Resource{Record: recordOf(row), Provider: s.Providers[row.Type], Env: s.env, As: as, Stack: stack, Row: row},
+		revealer: template.Revealer{Fetch: s.world(as).secret},
+	}
+	if row.Type == stackType { // a nested stack gets the references, because it stores its parameters
+		a.Props, a.Old = a.Definition.Properties.Clone(), a.From.Clone()
+		return a, nil
+	}
+
+	a.Old, _ = a.revealer.Reveal(a.From) // an old secret may have been deleted
+	a.Props, err = a.revealer.Reveal(a.Definition.Properties)
+	a.secrets.Add(slices.Collect(maps.Keys(a.revealer.References))...)
+	return a, err
+}
+
+// try runs the operation that a resource's status names.
+func (s *Service) try(
+	ctx context.Context, tx *store.Tx, stack *model.Stack, row *model.StackResource, fetched map[string]provider.Fetched,
+) *attempt {
+	as, err := s.actFor(ctx, tx, stack)
+	if err != nil {
+		return &attempt{failure: reasonOf(err)}
+	}
+	a, unresolved := s.open(as, stack, row)
+	a.Fetched = fetched
+	steps := a.Steps
+
+	err = a.Attempt(func() {
+		if row.Status == model.StackDeleting {
+			a.Remove(disposalOf(stack, row) == template.Snapshot)
+			return
+		}
+		if name := a.Provider.Name.Property; template.HasReference(a.Definition.Properties[name]) {
+			a.Fail("%s must not refer to a secret, because it is shown as the resource's ID.", name)
+		}
+		a.Check(unresolved)
+		if a.Apply(); row.Status == model.StackCreating {
+			a.AwaitCreationPolicy()
+		}
+	})
+	a.Attributes = value.Walk(a.Attributes, a.revealer.Conceal).(value.Map)
+	a.progressed = !slices.Equal(steps, a.Steps)
+
+	_, waits := errors.AsType[provider.Waiting](err)
+	switch {
+	case err == nil:
+	case waits, mayPass(err, row) && tx.Now().Sub(row.Updated) < patience:
+		a.waiting = a.secrets.Mask(reasonOf(err))
+	default:
+		a.failure = a.secrets.Mask(reasonOf(err))
+	}
+	return a
+}
+
+// mayPass reports whether an error can go away by itself. A deleted resource may use another one for a little longer.
+func mayPass(err error, row *model.StackResource) bool {
+	e := apierr.From(err)
+	inUse := e.Code == "DependencyViolation" || strings.Contains(e.Code, "InUse")
+	return e.Status == http.StatusServiceUnavailable || inUse && row.Status == model.StackDeleting
+}
+
+// reasonOf returns the text of an error for an event.
+func reasonOf(err error) string {
+	e, ok := errors.AsType[*apierr.Error](err)
+	switch {
+	case !ok:
+		return err.Error()
+	case e.Code == "ValidationError":
+		return e.Message
+	}
+	message, _, _ := strings.Cut(e.Message, " Encoded authorization failure message")
+	return message + " (" + e.Code + ")"
+}
+
+// redirect begins an operation on a resource, although an earlier one may be unfinished.
+func redirect(p *provider.Provider, record *provider.Record, aim provider.Definition) {
+	// A setting that stopped halfway counts as applied. If the aim is still the same, it has to run again.
+	for _, setting := range p.Settings {
+		halfway := slices.ContainsFunc(record.Steps, func(step string) bool { return strings.HasPrefix(step, "/"+setting.Properties[0]+"/") })
+		if halfway && value.Equal(record.Applied.Pick(setting.Properties...), aim.Properties.Pick(setting.Properties...)) {
+			for _, name := range setting.Properties {
+				record.Applied[name] = record.From[name]
+			}
+		}
+	}
+	record.Begin(aim)
+}

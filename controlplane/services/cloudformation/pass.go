@@ -1,0 +1,246 @@
+package cloudformation
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"strings"
+	"time"
+
+	"github.com/micacloud/mica/controlplane/api/trail"
+	"github.com/micacloud/mica/controlplane/services/cloudformation/template"
+	"github.com/micacloud/mica/controlplane/services/kit/job"
+	"github.com/micacloud/mica/controlplane/services/kit/provider"
+	"github.com/micacloud/mica/controlplane/services/kit/provider/value"
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
+)
+
+const jobStep = "run"
+
+// jobData is the plan of a stack's job. The progress is in the rows of the stack.
+type jobData struct{ Stack string }
+
+// A transaction works on at most so many resources, and begins no further one after portionTime.
+const (
+	portion     = 50
+	portionTime = 20 * time.Millisecond
+	// lookTime limits the work outside of the transaction in the same way.
+	lookTime = 2 * time.Second
+)
+
+// outlook is what look has found out for work.
+type outlook struct {
+	phase   int
+	plan    *template.Plan
+	planErr error
+	masked  template.Secrets
+	// due has the waiting resources that can go on, by their keys, with the results of their work outside the transaction.
+	due map[string]map[string]provider.Fetched
+	// waiting describes one of the others.
+	waiting string
+}
+
+// pass is one transaction of an operation.
+type pass struct {
+	*editor
+	*outlook
+	ctx context.Context
+
+	rows    []*model.StackResource
+	current map[string]*model.StackResource // by logical ID
+	began   time.Time
+	started int
+	calls   []trail.Call
+}
+
+// look runs before each transaction. It parses the template, and tries the waiting resources on a copy of the state, so that
+// waiting does not occupy the store's writer.
+func (s *Service) look(ctx context.Context, d *jobData, at job.Place) (any, error) {
+	stack := store.Stacks.Get(at.View, d.Stack)
+	if stack == nil {
+		return &outlook{}, nil
+	}
+	if store.Accounts.Get(at.View, stack.Account).Locked() {
+		return nil, job.Wait("the account is suspended")
+	}
+
+	o := &outlook{phase: stack.Phase, masked: s.secretsOf(at.View, stack), due: map[string]map[string]provider.Fetched{}}
+	version := stack.Version
+	if stack.Status == model.StackReverting {
+		version = stack.Previous
+	}
+	if o.plan, o.planErr = s.planOf(at.View, stack, version); errors.Is(o.planErr, errSealed) {
+		return nil, job.Wait("%s", errSealed.Message)
+	}
+
+	began := time.Now()
+	for row := range store.StackResources.Prefix(at.View, keyIn(stack, "")) {
+		switch {
+		case store.Closed(row.Record), store.Closed(row.Before):
+			return nil, job.Wait("%s", errSealed.Message)
+		case s.Providers[row.Type] == nil:
+			return nil, job.Wait("this server does not know the type %s; upgrade it", row.Type)
+		case row.Status.Busy() && len(o.due) < portion && (len(o.due) == 0 || time.Since(began) < lookTime):
+			s.rehearse(ctx, at.View, stack, row, o)
+		}
+	}
+	return o, nil
+}
+
+// rehearse finds out whether a waiting resource can go on, and does the work that it needs outside the transaction.
+func (s *Service) rehearse(ctx context.Context, v store.View, stack *model.Stack, row *model.StackResource, o *outlook) {
+	fetched := map[string]provider.Fetched{}
+	for {
+		var a *attempt
+		_, err := store.Rehearse(v, func(tx *store.Tx) error {
+			a = s.try(ctx, tx, stack, row, fetched)
+			return nil
+		})
+		switch {
+		case err != nil, a.waiting == "", a.progressed:
+			o.due[row.ID] = fetched
+			return
+		case a.Need == nil || ctx.Err() != nil:
+			o.waiting = cmp.Or(o.waiting, row.Logical+": "+o.masked.Mask(a.waiting))
+			return
+		}
+
+		view := *a.As
+		view.Tx = v.ReadOnly()
+		result, err := a.Need.Run(&view)
+		fetched[a.Need.Key] = provider.Fetched{Result: result, Err: err}
+	}
+}
+
+// work does a portion of a stack's operation. It never fails the job, because that would leave the stack in progress.
+func (s *Service) work(d *jobData, run *job.Run) error {
+	stack, o := store.Stacks.Get(run, d.Stack), run.Found.(*outlook)
+	if stack == nil {
+		return nil
+	}
+	if stack.Phase != o.phase {
+		return job.Wait("")
+	}
+
+	p := &pass{editor: s.edit(run.Tx, new(*stack)), outlook: o, ctx: run.Context}
+	p.secrets = o.masked
+	p.advance()
+	if run.Again = p.stack.Status.Busy() && !held(p.stack); run.Again && !p.changed {
+		return job.Wait("%s", o.waiting)
+	}
+	if err := p.save(); err != nil {
+		return job.Wait("%v", err)
+	}
+
+	if cause := p.stack.Operation.Cause; !run.Again && cause != "" {
+		run.Job.State, run.Job.Error = model.JobFailed, cause
+	}
+	if s.env.Audit != nil {
+		run.Committed = func() {
+			for _, call := range p.calls {
+				s.env.Audit(call)
+			}
+		}
+	}
+	return nil
+}
+
+func (p *pass) advance() {
+	p.load()
+	for _, row := range p.rows {
+		if _, due := p.due[row.ID]; due && row.Status.Busy() {
+			p.proceed(row)
+		}
+	}
+
+	switch status := p.stack.Status; {
+	case !status.Busy(), held(p.stack):
+	case status != model.StackCreating && status != model.StackUpdating && status != model.StackReverting:
+		p.remove()
+	case p.planErr != nil:
+		p.fail(reasonOf(p.planErr))
+	default:
+		p.apply()
+	}
+}
+
+func (p *pass) load() {
+	p.rows, p.current = resourcesIn(p.tx, p.stack), map[string]*model.StackResource{}
+	for _, row := range p.rows {
+		if row.Current() {
+			p.current[row.Logical] = row
+		}
+	}
+	p.began = time.Now()
+}
+
+// hasRoom reports whether the transaction can begin one more resource, and counts it.
+func (p *pass) hasRoom() bool {
+	p.started++
+	return !p.changed || p.started <= portion && time.Since(p.began) < portionTime
+}
+
+// reached reports whether the current phase has begun to work on a resource.
+func (p *pass) reached(row *model.StackResource) bool {
+	return row != nil && row.Phase == p.stack.Phase && !gone(row)
+}
+
+func (p *pass) failed(row *model.StackResource) bool { return p.reached(row) && row.Status.Failed() }
+
+// failures describes the resources that have failed in this phase, or returns "".
+func (p *pass) failures() string {
+	var first *model.StackResource
+	var names []string
+	for _, row := range p.rows {
+		if p.failed(row) {
+			if names = append(names, row.Logical); first == nil || row.Updated.Before(first.Updated) {
+				first = row
+			}
+		}
+	}
+	if first == nil {
+		return ""
+	}
+	verb := strings.ToLower(strings.TrimSuffix(string(first.Status), "_FAILED"))
+	return fmt.Sprintf("The following resource(s) failed to %s: [%.300s]. %s: %s", verb, strings.Join(names, ", "), first.Logical, first.Reason)
+}
+
+// proceed makes an attempt at a resource that is in progress, and records the outcome.
+func (p *pass) proceed(row *model.StackResource) {
+	a := p.try(p.ctx, p.tx, p.stack, row, p.due[row.ID])
+	delete(p.due, row.ID)
+	if a.waiting != "" && !a.progressed {
+		return
+	}
+	if a.failure != "" {
+		p.setStatus(row, row.Status.Stopped(), a.failure)
+		return
+	}
+
+	if a.waiting == "" {
+		a.From, a.Applied, a.Steps = nil, nil, nil
+	}
+	initiated := row.Physical == "" && a.ID != ""
+	row.Record, row.Physical = encode(a.Record), a.Provider.Physical(&a.Record)
+	if initiated && a.waiting != "" {
+		p.report(row, "Resource creation Initiated")
+	}
+	for _, text := range a.Events {
+		p.report(row, a.secrets.Mask(text))
+	}
+	for _, call := range a.Calls {
+		mask := func(text string) string { return p.secrets.Mask(a.secrets.Mask(text)) }
+		if len(p.secrets)+len(a.secrets) > 0 {
+			call.Request.Document = encode(value.Walk(decode[value.Map](call.Request.Document), mask))
+		}
+		p.calls = append(p.calls, call)
+	}
+
+	if a.waiting != "" {
+		p.put(row)
+		return
+	}
+	p.setStatus(row, model.StackStatus(strings.Replace(string(row.Status), "IN_PROGRESS", "COMPLETE", 1)), a.Provider.Placeholder)
+}

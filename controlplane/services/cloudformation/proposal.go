@@ -1,0 +1,250 @@
+package cloudformation
+
+import (
+	"cmp"
+	"crypto/sha256"
+	"fmt"
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/micacloud/mica/controlplane/api/action"
+	"github.com/micacloud/mica/controlplane/api/wire"
+	api "github.com/micacloud/mica/controlplane/api/wire/gen/cloudformation"
+	"github.com/micacloud/mica/controlplane/services/cloudformation/template"
+	"github.com/micacloud/mica/controlplane/services/kit"
+	"github.com/micacloud/mica/controlplane/services/kit/provider/value"
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/schema"
+	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/aws/apierr"
+	"github.com/micacloud/mica/internal/aws/ids"
+	"github.com/micacloud/mica/internal/base/ptr"
+)
+
+// input has the members that CreateStack, UpdateStack and CreateChangeSet share. A nil list keeps the stack's value.
+type input struct {
+	body, url, role             *string
+	usePrevious                 bool
+	parameters                  []*api.Parameter
+	tags                        []wire.Tag
+	setsTags                    bool
+	capabilities, topics, types []string
+}
+
+// proposal is a checked version of a stack. It is built before the transaction, because that takes time.
+type proposal struct {
+	// stack is the stack that it was compared with, or a new one.
+	stack *model.Stack
+	// version is nil if the request was not checked, because it repeats an earlier one or its stack exists.
+	version *model.StackVersion
+	body    string
+	changes []*api.Change
+	// unchanged says that it would have no effect.
+	unchanged bool
+	// policy and override are the request's stack policies.
+	policy, override string
+}
+
+var validName = regexp.MustCompile(`^[A-Za-z][A-Za-z0-9-]{0,127}$`)
+
+func checkName(member, name string) error {
+	if !validName.MatchString(name) {
+		return invalid("The %s %q must begin with a letter, and have at most 128 letters, digits and hyphens.", member, apierr.Clip(name))
+	}
+	return nil
+}
+
+func newStack(c *action.Call, name string) *model.Stack {
+	return &model.Stack{ID: c.ARN(serviceName, "stack/"+name+"/"+ids.UUID()), Owned: c.Owner(), Name: name}
+}
+
+// propose checks a template and its input, and compares them with a stack.
+func (s *Service) propose(c *action.Call, stack *model.Stack, in input) (*proposal, error) {
+	if !c.Knows(schema.Stacks) {
+		return nil, store.ErrUpgrading
+	}
+	if err := cmp.Or(checkName("StackName", stack.Name), s.delegate(c, stack, ptr.Val(in.role))); err != nil {
+		return nil, err
+	}
+	as, err := s.actFor(c.Context, c.Tx, stack)
+	if err != nil {
+		return nil, err
+	}
+
+	old := versionOf(c, stack.Version)
+	if in.usePrevious {
+		if in.body != nil || in.url != nil {
+			return nil, invalid("Specify either a template or UsePreviousTemplate, not both.")
+		}
+		body, err := bodyOf(c, old)
+		if in.body = &body; err != nil {
+			return nil, err
+		}
+	}
+	t, body, err := s.readTemplate(c, in.body, in.url)
+	if err != nil {
+		return nil, err
+	}
+
+	w := s.world(as)
+	p := &proposal{stack: stack, body: body, version: &model.StackVersion{
+		ID: keyIn(stack, ids.UUID()), Owned: stack.Owned, Stack: stack.ID, Description: t.Description,
+		Template: store.Key(stack.Account, fmt.Sprintf("%x", sha256.Sum256([]byte(body)))),
+	}}
+	var inherited template.Secrets
+	if parent := parentOf(c); parent != nil {
+		inherited = s.secretsOf(c, parent)
+	}
+	arguments, err := w.arguments(t, in.parameters, argumentsOf(old), inherited)
+	if err := cmp.Or(err, s.setOptions(as, p.version, old, in)); err != nil {
+		return nil, err
+	}
+	p.version.Parameters = encode(arguments)
+
+	plan, err := bind(t, stack, p.version)
+	if err != nil {
+		return nil, err
+	}
+	if err := s.checkPlan(w, plan, in); err != nil {
+		return nil, err
+	}
+	return p, s.preview(w, plan, p)
+}
+
+// setOptions sets a version's tags, topics and capabilities.
+func (s *Service) setOptions(as *action.Call, v, old *model.StackVersion, in input) (err error) {
+	v.Tags, v.Topics, v.Capabilities = old.Tags, old.Topics, slices.Compact(slices.Sorted(slices.Values(in.capabilities)))
+	if in.topics != nil {
+		v.Topics = in.topics
+	}
+	for _, topic := range in.topics {
+		if t := store.Topics.Get(as, topic); t == nil || t.Owned != v.Owned {
+			return invalid("The topic %s does not exist in this account and region.", apierr.Clip(topic))
+		}
+		if err := s.env.Require(as, wire.Resource{ARN: topic, Action: "sns:Publish"}); err != nil {
+			return err
+		}
+	}
+	if in.setsTags {
+		v.Tags, err = kit.TagRule{Invalid: "ValidationError"}.Add(nil, in.tags)
+	}
+	return err
+}
+
+// arguments returns the checked value of each parameter. A value is also secret if it has one of a parent stack's secrets.
+func (w *world) arguments(
+	t *template.Template, given []*api.Parameter, old map[string]template.Argument, inherited template.Secrets,
+) (map[string]template.Argument, error) {
+	all, err := givenArguments(t, given, old)
+	if err != nil {
+		return nil, err
+	}
+	if err := t.CheckArguments(all); err != nil {
+		return nil, err
+	}
+
+	for _, p := range t.Parameters {
+		a := all[p.Name]
+		a.Secret = a.Secret || p.NoEcho || inherited.In(a.Value)
+		if p.FromSSM {
+			var resolved any
+			resolved, err = w.parameter(a.Value)
+			a.Resolved = value.Text(resolved)
+		}
+		// An image that was deregistered since must not block other updates.
+		if previous, ok := old[p.Name]; err == nil && (!ok || a != previous) {
+			err = w.checkExists(p, a)
+		}
+		if all[p.Name] = a; err != nil && a.Secret {
+			return nil, invalid("Parameter '%s' does not name a readable %s.", p.Name, p.Type)
+		} else if err != nil {
+			return nil, err
+		}
+	}
+	return all, nil
+}
+
+func givenArguments(t *template.Template, given []*api.Parameter, old map[string]template.Argument) (map[string]template.Argument, error) {
+	all := map[string]template.Argument{}
+	for _, g := range given {
+		name := ptr.Val(g.ParameterKey)
+		previous, had := old[name]
+		switch {
+		case !slices.ContainsFunc(t.Parameters, func(p *template.Parameter) bool { return p.Name == name }):
+			return nil, invalid("Parameters: [%s] do not exist in the template", apierr.Clip(name))
+		case !ptr.Val(g.UsePreviousValue):
+			all[name] = template.Argument{Value: ptr.Val(g.ParameterValue)}
+		case ptr.Val(g.ParameterValue) != "":
+			return nil, invalid("Parameter '%s' has both a value and UsePreviousValue.", name)
+		case !had:
+			return nil, invalid("Parameter '%s' has no previous value.", name)
+		default:
+			all[name] = template.Argument{Value: previous.Value, Secret: previous.Secret}
+		}
+	}
+
+	var missing []string
+	for _, p := range t.Parameters {
+		if _, ok := all[p.Name]; !ok && p.Default == nil {
+			missing = append(missing, p.Name)
+		} else if !ok {
+			all[p.Name] = template.Argument{Value: *p.Default}
+		}
+	}
+	if missing != nil {
+		return nil, invalid("Parameters: [%s] must have values", strings.Join(missing, ", "))
+	}
+	return all, nil
+}
+
+// checkPlan checks the rules, the resources' types and the capabilities.
+func (s *Service) checkPlan(w *world, plan *template.Plan, in input) error {
+	rules := plan.Evaluator(template.World{Describe: w.describe})
+	if rules.CheckRules(); rules.Err() != nil {
+		return rules.Err()
+	}
+
+	for _, r := range plan.Resources {
+		if err := s.checkType(r); err != nil {
+			return err
+		}
+		if len(in.types) > 0 && r.Type == stackType {
+			return template.ErrorAt(r.Line, "ResourceTypes cannot be used with nested stacks")
+		}
+		if len(in.types) > 0 && !wire.Matches(in.types, r.Type) {
+			return template.ErrorAt(r.Line, "the type %s is not among the request's ResourceTypes", r.Type)
+		}
+	}
+
+	needed, _ := s.capabilityFor(plan.Resources)
+	if needed != "" && !slices.Contains(in.capabilities, needed) && !slices.Contains(in.capabilities, capabilityNamedIAM) {
+		return apierr.New("InsufficientCapabilitiesException", "Requires capabilities : [%s]", needed)
+	}
+	return checkFunctions(plan)
+}
+
+// accept stores the proposal's version, and returns its stack as it is now.
+func (s *Service) accept(c *action.Call, p *proposal) (*model.Stack, error) {
+	stack, err := findStack(c, p.stack.Name)
+	switch isNew := p.stack.Status == ""; {
+	case isNew && err == nil:
+		return nil, apierr.New("AlreadyExistsException", "Stack [%s] already exists", stack.Name)
+	case isNew && p.version != nil:
+		limit := s.limits.Of(c, c.Account, c.Region, &quotaStacks)
+		if store.StacksByName.Count(c, nameKey(c.Owner(), "")) >= limit {
+			return nil, apierr.New("LimitExceededException", "The account has reached its quota of %d stacks.", limit)
+		}
+		stack = new(*p.stack)
+		stack.Created = c.Now()
+	case err != nil || p.version == nil || stack.ID != p.stack.ID || stack.Phase != p.stack.Phase:
+		return nil, invalid("Another request has just changed the stack %s. Try again.", p.stack.Name)
+	}
+
+	if !store.StackVersionsByTemplate.Has(c, p.version.Template) {
+		if err := store.StackTemplates.Put(c.Tx, &model.StackTemplate{ID: p.version.Template, Owned: c.Owner(), Body: p.body}); err != nil {
+			return nil, err
+		}
+	}
+	return stack, store.StackVersions.Put(c.Tx, p.version)
+}
