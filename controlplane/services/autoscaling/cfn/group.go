@@ -183,7 +183,8 @@ func setHooks(r *provider.Resource) {
 
 // updateRequest returns the changed properties as a request of UpdateAutoScalingGroup.
 func updateRequest(r *provider.Resource) Map {
-	request, wanted := Map{}, options.With(Map{"PlacementGroup": ""}).With(r.Props)
+	role := "arn:aws:iam::" + r.As.Account + ":role/aws-service-role/autoscaling.amazonaws.com/AWSServiceRoleForAutoScaling"
+	request, wanted := Map{}, options.With(Map{"PlacementGroup": "", "ServiceLinkedRoleARN": role}).With(r.Props)
 	for _, property := range slices.Concat(sizes, launchSettings, options.Names()) {
 		if r.Changed(property) {
 			request.Set(property, wanted[property])
