@@ -76,7 +76,7 @@ func toConfiguration(l *model.LaunchConfiguration, in *autoscaling.CreateLaunchC
 		LaunchConfigurationName: &l.Name, LaunchConfigurationARN: new(configurationARN(l)), CreatedTime: &l.Created,
 		ImageId: in.ImageId, InstanceType: in.InstanceType, IamInstanceProfile: in.IamInstanceProfile, MetadataOptions: in.MetadataOptions,
 		AssociatePublicIpAddress: in.AssociatePublicIpAddress, PlacementTenancy: in.PlacementTenancy, EbsOptimized: new(ptr.Val(in.EbsOptimized)),
-		KeyName: new(ptr.Val(in.KeyName)), UserData: new(ptr.Val(in.UserData)),
+		KeyName: new(ptr.Val(in.KeyName)), UserData: new(ptr.Val(in.UserData)), SpotPrice: in.SpotPrice,
 		KernelId: new(ptr.Val(in.KernelId)), RamdiskId: new(ptr.Val(in.RamdiskId)),
 		SecurityGroups: append([]string{}, in.SecurityGroups...), ClassicLinkVPCSecurityGroups: []string{},
 		BlockDeviceMappings: append([]*autoscaling.BlockDeviceMapping{}, in.BlockDeviceMappings...),

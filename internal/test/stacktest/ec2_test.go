@@ -112,7 +112,7 @@ func TestVolumeKeepsItsData(t *testing.T) {
 		id := s.Physical("Disk")
 
 		s.Update(template("a", "5", "/dev/sdf")).Want(model.StackReverted, "cannot be smaller")
-		s.Update(template("b", "10", "/dev/sdf")).Want(model.StackReverted, "AvailabilityZone")
+		c.Refused("ValidationError: AvailabilityZone", "UpdateStack", Request(s.ID, template("b", "10", "/dev/sdf")))
 		s.Update(template("a", "20", "/dev/xvda")).Want(model.StackReverted, "already in use", "keeps its size of 20 GiB")
 		wantTexts(t, c.Do("ec2:DescribeVolumes", Map{"VolumeIds": id}).Map("Volumes.0"), "Size", "20", "Attachments.0.Device", "/dev/sdf")
 		s.Update(template("a", "20", "/dev/sdf")).Want(model.StackUpdated)

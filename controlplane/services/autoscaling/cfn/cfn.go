@@ -72,18 +72,20 @@ var scheduledAction = &provider.Provider{
 	}},
 }
 
-var hookDefaults = Map{
-	"DefaultResult": "ABANDON", "HeartbeatTimeout": 3600, "NotificationMetadata": "", "NotificationTargetARN": "",
-}
-
 var lifecycleHook = &provider.Provider{
 	Type: "AWS::AutoScaling::LifecycleHook", Key: "LifecycleHookName",
 	Name:   provider.Name{Property: "LifecycleHookName", Max: 255},
 	Create: provider.Op{Action: "autoscaling:PutLifecycleHook"},
 	Read:   provider.Op{Action: "autoscaling:DescribeLifecycleHooks", Key: "LifecycleHookNames", Result: "LifecycleHooks.0", Edit: inGroup},
 	Delete: provider.Op{Action: "autoscaling:DeleteLifecycleHook", Edit: inGroup},
-	Settings: []provider.Setting{{
-		Properties: append([]string{"LifecycleTransition", "RoleARN"}, hookDefaults.Names()...), Defaults: hookDefaults,
-		Set: provider.Op{Action: "autoscaling:PutLifecycleHook", Edit: inGroup},
-	}},
+	Settings: []provider.Setting{provider.SetBy(func(r *provider.Resource) { putHook(r, r.Old, r.Props) },
+		"LifecycleTransition", "DefaultResult", "HeartbeatTimeout", "NotificationMetadata", "NotificationTargetARN", "RoleARN")},
+}
+
+// putHook changes a hook. No request can remove its metadata or its role, so in that case it is created again.
+func putHook(r *provider.Resource, old, next Map) {
+	if old.Has("NotificationMetadata") && !next.Has("NotificationMetadata") || old.Has("RoleARN") && !next.Has("RoleARN") {
+		r.Call("autoscaling:DeleteLifecycleHook", next.Pick("AutoScalingGroupName", "LifecycleHookName"))
+	}
+	r.Call("autoscaling:PutLifecycleHook", Map{"DefaultResult": "ABANDON", "HeartbeatTimeout": 3600, "NotificationTargetARN": ""}.With(next))
 }

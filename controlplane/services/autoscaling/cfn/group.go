@@ -170,14 +170,18 @@ func hooksOf(r *provider.Resource, properties Map) []Map {
 }
 
 func setHooks(r *provider.Resource) {
+	old := map[string]Map{}
 	for _, hook := range hooksOf(r, r.Old) {
+		old[hook.Text("LifecycleHookName")] = hook
 		if !slices.Contains(r.Props.Texts(hookNames), hook.Text("LifecycleHookName")) {
 			call(r, "DeleteLifecycleHook", hook.Pick("LifecycleHookName"))
 		}
 	}
+
 	added, _ := r.Diff("LifecycleHookSpecificationList")
 	for _, hook := range added {
-		call(r, "PutLifecycleHook", hookDefaults.With(hook.(Map)))
+		next := hook.(Map).With(Map{"AutoScalingGroupName": r.ID})
+		putHook(r, old[next.Text("LifecycleHookName")], next)
 	}
 }
 

@@ -12,6 +12,7 @@ import (
 
 var instance = &provider.Provider{
 	Type: "AWS::EC2::Instance", Key: "InstanceIds", Tags: tags("instance"), Lingers: true,
+	Live: []string{"PublicIp", "PublicDnsName"},
 	Rename: map[string]string{
 		"AvailabilityZone": "Placement.AvailabilityZone", "PlacementGroupName": "Placement.GroupName",
 		"Tenancy": "Placement.Tenancy", "HostId": "Placement.HostId", "Affinity": "Placement.Affinity",

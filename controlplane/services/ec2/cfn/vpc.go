@@ -14,7 +14,7 @@ import (
 var ipam = []string{"Ipv4IpamPoolId", "Ipv4NetmaskLength", "Ipv6IpamPoolId", "Ipv6NetmaskLength"}
 
 var vpc = &provider.Provider{
-	Type: "AWS::EC2::VPC", Key: "VpcId", Tags: tags("vpc"),
+	Type: "AWS::EC2::VPC", Key: "VpcId", Tags: tags("vpc"), Live: []string{"Ipv6CidrBlocks", "CidrBlockAssociations"},
 	Create: provider.Op{Action: "ec2:CreateVpc", Result: "Vpc.VpcId", Skips: ipam[:2]},
 	Read: provider.Op{Action: "ec2:DescribeVpcs", Key: "VpcIds", Result: "Vpcs.0", Func: func(r *provider.Resource, found Map) {
 		found["DefaultNetworkAcl"], found["DefaultSecurityGroup"] = defaultACL(r, r.ID), defaultGroup(r, r.ID)
@@ -39,7 +39,7 @@ var vpc = &provider.Provider{
 }
 
 var subnet = &provider.Provider{
-	Type: "AWS::EC2::Subnet", Key: "SubnetId", Tags: tags("subnet"),
+	Type: "AWS::EC2::Subnet", Key: "SubnetId", Tags: tags("subnet"), Live: []string{"Ipv6CidrBlocks", "NetworkAclAssociationId"},
 	Create: provider.Op{Action: "ec2:CreateSubnet", Result: "Subnet.SubnetId", Skips: ipam},
 	Read: provider.Op{Action: "ec2:DescribeSubnets", Key: "SubnetIds", Result: "Subnets.0", Func: func(r *provider.Resource, found Map) {
 		found["NetworkAclAssociationId"] = aclOfSubnet(r, r.ID).Get("NetworkAclAssociationId")

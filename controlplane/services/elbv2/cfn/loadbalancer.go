@@ -43,8 +43,13 @@ var loadBalancer = &provider.Provider{
 			Set: provider.Op{Action: elb + "SetSubnets"},
 		},
 		{
-			Properties: []string{"SecurityGroups", privateLinkRules}, Defaults: Map{"SecurityGroups": []any{}, privateLinkRules: "on"},
-			Set: provider.Op{Action: elb + "SetSecurityGroups"},
+			Properties: []string{"SecurityGroups", privateLinkRules}, Defaults: Map{privateLinkRules: "on"},
+			Set: provider.Op{Action: elb + "SetSecurityGroups", Edit: func(r *provider.Resource, request Map) {
+				if !request.Has("SecurityGroups.0") {
+					filters := []Map{{"Name": "vpc-id", "Values": r.Find()["VpcId"]}, {"Name": "group-name", "Values": "default"}}
+					request["SecurityGroups"] = r.Call("ec2:DescribeSecurityGroups", Map{"Filters": filters}).Get("SecurityGroups.*.GroupId")
+				}
+			}},
 		},
 		attributes("LoadBalancer"),
 	},

@@ -11,6 +11,7 @@ import (
 
 var targetGroup = &provider.Provider{
 	Type: "AWS::ElasticLoadBalancingV2::TargetGroup", Key: "TargetGroupArn", Tags: provider.ByID,
+	Live:     []string{"LoadBalancerArns"},
 	Name:     provider.Name{Property: "Name", Max: 32},
 	Create:   provider.Op{Action: elb + "CreateTargetGroup", Result: "TargetGroups.0.TargetGroupArn"},
 	Existing: named("TargetGroup"),

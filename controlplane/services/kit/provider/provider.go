@@ -30,6 +30,8 @@ type Provider struct {
 	Key string
 	// Ref is the attribute that the function Ref returns, if that is not the ID.
 	Ref string
+	// Live are the attributes that other resources change, such as a VPC's IPv6 blocks. Fn::GetAtt reads them each time.
+	Live []string
 	// Rename has the path in requests and responses of each property or attribute whose name differs by more than case.
 	Rename map[string]string
 

@@ -33,6 +33,19 @@ func (p *Provider) Physical(r *Record) string {
 	return r.ID
 }
 
+// LiveAttribute returns the current value of one of the provider's Live attributes. It returns nil for any other attribute, and
+// if the resource cannot be read. The recorded value then applies.
+func (r *Resource) LiveAttribute(name string) any {
+	if r.ID == "" || !slices.Contains(r.Provider.Live, name) {
+		return nil
+	}
+	r.Props = r.Actual().Clone()
+	if found := r.Find(); !r.Stopped() {
+		return r.Provider.lookUp(found, name)
+	}
+	return nil
+}
+
 // Readable reports whether drift detection supports the type.
 func (p *Provider) Readable() bool { return p.Read.given() && p.Placeholder == "" }
 

@@ -9,6 +9,7 @@ Cases:
       CidrBlockAssociations: vpc-cidr-assoc-\w+
       DefaultNetworkAcl: acl-\w+
       DefaultSecurityGroup: sg-\w+
+      VpcEncryptionControl: "-"
     Changes:
       - {EnableDnsHostnames: true, InstanceTenancy: default, Tags: &tags [{Key: team, Value: web}]}
       - {EnableDnsHostnames: null, EnableDnsSupport: false, Tags: null}
