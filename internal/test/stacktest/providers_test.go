@@ -60,6 +60,7 @@ func (c *caseRun) run() {
 
 	// Creating a resource with a property is other code than adding that property.
 	c.create(fullest)
+	c.lose()
 	c.delete(empty)
 }
 
@@ -81,7 +82,7 @@ func (c *caseRun) template(properties Map, others ...Map) string {
 func (c *caseRun) create(properties Map) {
 	c.step = "create " + value.JSON(properties)
 	c.stack = c.cloud.Create("test", c.template(properties, c.Given)).Want(model.StackCreated)
-	c.checkDrift()
+	c.wantDrift("IN_SYNC")
 	if c.Shared != "" {
 		return
 	}
@@ -91,7 +92,17 @@ func (c *caseRun) create(properties Map) {
 	twin := c.cloud.Create("twin", c.template(c.now().Definition.Properties))
 	twin.Wait()
 	twin.Delete().Want(model.StackDeleted)
-	c.checkDrift()
+	c.wantDrift("IN_SYNC")
+}
+
+// lose has the stack delete only the resource, and then makes the stack forget that, as if a user had deleted it. This also checks the
+// deletion of rules and policies, which have no rows in the inventory.
+func (c *caseRun) lose() {
+	c.step = "remove the resource from the template"
+	row, rest := c.now().row, merged(c.Given, Map{"Filler": Map{"Type": "AWS::IAM::Group"}})
+	c.stack.Update(value.JSON(Map{"Resources": rest})).Want(model.StackUpdated)
+	c.cloud.Write(func(tx *store.Tx) error { return store.StackResources.Put(tx, row) })
+	c.wantDrift("DELETED")
 }
 
 func (c *caseRun) delete(empty []string) {
@@ -106,13 +117,16 @@ func (c *caseRun) update(properties, change Map) {
 	if !slices.ContainsFunc(change.Names(), func(name string) bool { return c.OneWay[name] != "" }) {
 		c.step = "roll back " + value.JSON(change)
 		c.stack.Update(c.template(properties, c.Given, failing)).Want(model.StackReverted)
-		c.checkDrift()
+		if cause := c.stack.Row().Operation.Cause; !strings.Contains(cause, "Failing") {
+			c.t.Fatalf("the update failed too early: %s", cause)
+		}
+		c.wantDrift("IN_SYNC")
 	}
 	reverted := c.now()
 
 	c.step = "change " + value.JSON(change)
 	c.stack.Update(c.template(properties, c.Given)).Want(model.StackUpdated)
-	c.checkDrift()
+	c.wantDrift("IN_SYNC")
 	after := c.now()
 
 	old, next := before.Definition.Properties, after.Definition.Properties
@@ -154,18 +168,20 @@ func sameOrEmpty(a, b any) bool {
 	return value.Equal(a, b) || slices.Contains(empty, value.Text(a)) && slices.Contains(empty, value.Text(b))
 }
 
-func (c *caseRun) checkDrift() {
+func (c *caseRun) wantDrift(want string) {
 	c.t.Helper()
-	if slices.ContainsFunc(c.stack.Events(), func(e string) bool { return strings.HasPrefix(e, "It DELETE_FAILED") }) {
-		c.t.Fatalf("a replaced resource was not deleted:\n%s", c.stack.lastEvents())
+	for e := range store.StackEvents.List(c.cloud.DB.Stale()) {
+		if e.Status == model.StackDeleteFailed {
+			c.t.Fatalf("%s was not deleted: %s", e.Physical, e.Reason)
+		}
 	}
 	if !c.provider.Readable() {
 		return
 	}
 
 	drift := c.stack.Do("DetectStackResourceDrift", Map{"LogicalResourceId": "It"}).Map("StackResourceDrift")
-	if status := drift.Text("StackResourceDriftStatus"); status != "IN_SYNC" {
-		c.t.Fatalf("the resource is %s: %s %s", status, drift.Text("PropertyDifferences"), drift.Text("DriftStatusReason"))
+	if status := drift.Text("StackResourceDriftStatus"); status != want {
+		c.t.Fatalf("the resource is %s, want %s: %s %s", status, want, drift.Text("PropertyDifferences"), drift.Text("DriftStatusReason"))
 	}
 }
 

@@ -18,9 +18,11 @@ var fileSystem = &provider.Provider{
 	Rename:  map[string]string{"FileSystemTags": "Tags", "FileSystemPolicy": "Policy", "Arn": "FileSystemArn"},
 	Ignored: []string{"BypassPolicyLockoutSafetyCheck"}, // the policy applies only to NFS clients
 	Unread:  []string{"KmsKeyId"},                       // it cannot change, and may be an alias
-	Create:  provider.Op{Action: efs + "CreateFileSystem", Result: "FileSystemId"},
-	Read:    provider.Op{Action: efs + "DescribeFileSystems", Result: "FileSystems.0"},
-	Delete:  provider.Op{Action: efs + "DeleteFileSystem"},
+	Create: provider.Op{Action: efs + "CreateFileSystem", Result: "FileSystemId", Edit: func(r *provider.Resource, request provider.Map) {
+		request["CreationToken"] = r.GeneratedName(provider.Name{Max: 64})
+	}},
+	Read:   provider.Op{Action: efs + "DescribeFileSystems", Result: "FileSystems.0"},
+	Delete: provider.Op{Action: efs + "DeleteFileSystem"},
 	Settings: []provider.Setting{{
 		Properties: []string{"ThroughputMode", "ProvisionedThroughputInMibps"}, Defaults: provider.Map{"ThroughputMode": "bursting"},
 		Set: provider.Op{Action: efs + "UpdateFileSystem"},

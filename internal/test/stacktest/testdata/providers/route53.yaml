@@ -30,7 +30,7 @@ Cases:
   - {Name: "*.app.example.", HostedZoneId: null, HostedZoneName: app.example.}
   - {SetIdentifier: a, Weight: 5}
   - SetIdentifier: b
-  - {Weight: null, Failover: PRIMARY}
+  - {Weight: null, Failover: SECONDARY}
   - {Failover: null, MultiValueAnswer: true}
   - {MultiValueAnswer: null, Region: eu-central-1}
   - {Region: null, GeoLocation: {CountryCode: "*"}}
