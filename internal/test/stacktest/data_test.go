@@ -4,12 +4,15 @@ import (
 	"context"
 	"errors"
 	"regexp"
+	"strings"
 	"testing"
+	"time"
 
 	"github.com/micacloud/mica/controlplane/services"
 	"github.com/micacloud/mica/controlplane/services/kit/provider/value"
 	"github.com/micacloud/mica/controlplane/services/logs"
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
 )
 
 // These tests check what drift detection cannot see, above all that providers lose no data.
@@ -84,6 +87,16 @@ func TestBucketVersioningRollsBack(t *testing.T) {
 	})
 }
 
+func TestBucketPolicyWaitsForItsBucket(t *testing.T) {
+	Run(t, func(_ *testing.T, c *Cloud) {
+		deny := Map{"Effect": "Deny", "Principal": "*", "Action": "s3:GetObject", "Resource": "arn:aws:s3:::late/*"}
+		s := c.Create("test", single("AWS::S3::BucketPolicy", Map{"Bucket": "late", "PolicyDocument": Map{"Statement": deny}}))
+		c.Pass(10 * time.Second)
+		c.Do("s3:CreateBucket", Map{"Bucket": "late"})
+		s.Want(model.StackCreated)
+	})
+}
+
 func TestKeyCanBeRecovered(t *testing.T) {
 	Run(t, func(t *testing.T, c *Cloud) {
 		s := c.Create("test", single("AWS::KMS::Key", Map{"PendingWindowInDays": 7})).Want(model.StackCreated)
@@ -118,4 +131,60 @@ func TestLogGroupDoesNotAskTheStoreOfEvents(t *testing.T) {
 	Run(t, func(_ *testing.T, c *Cloud) {
 		c.Create("test", single("AWS::Logs::LogGroup", nil)).Want(model.StackCreated).Delete().Want(model.StackDeleted)
 	}, func(config *services.Config) { config.Logs = &logs.Writer{Events: unreachableEvents{}} })
+}
+
+func TestImportKeepsData(t *testing.T) {
+	const template = `Resources:
+  Secret: {Type: AWS::SecretsManager::Secret, DeletionPolicy: Retain, Properties: {Name: db, GenerateSecretString: {}}}
+  Bucket: {Type: AWS::S3::Bucket, DeletionPolicy: Retain, Properties: {BucketName: data, VersioningConfiguration: {Status: Enabled}}}`
+	Run(t, func(t *testing.T, c *Cloud) {
+		c.Do("secretsmanager:CreateSecret", Map{"Name": "db", "SecretString": "earlier"})
+		c.PutObject("data", "key", "body")
+		options := Map{"ChangeSetName": "import", "ChangeSetType": "CREATE", "ImportExistingResources": true}
+		s := Stack{c.Do("CreateChangeSet", Request("test", template, options)).Text("StackId"), c.Caller}
+		s.Do("ExecuteChangeSet", options.Pick("ChangeSetName"))
+		s.Want(model.StackCreated)
+
+		wantMatch(t, "the secret", c.Do("secretsmanager:GetSecretValue", Map{"SecretId": "db"}).Text("SecretString"), "earlier")
+		wantMatch(t, "versioning", c.Do("s3:GetBucketVersioning", Map{"Bucket": "data"}).Text("Status"), "Enabled")
+		c.Refused("BucketNotEmpty", "s3:DeleteBucket", Map{"Bucket": "data"})
+	})
+}
+
+func TestParameterAttributeHasNoSecret(t *testing.T) {
+	Run(t, func(t *testing.T, c *Cloud) {
+		c.Do("secretsmanager:CreateSecret", Map{"Name": "db", "SecretString": "hidden-value"})
+		properties := Map{"Name": "copy", "Type": "String", "Value": "{{resolve:secretsmanager:db}}"}
+		c.Create("test", single("AWS::SSM::Parameter", properties)).Want(model.StackCreated)
+
+		wantMatch(t, "the parameter", c.Do("ssm:GetParameter", Map{"Name": "copy"}).Text("Parameter.Value"), "hidden-value")
+		for row := range store.StackResources.List(c.DB.Stale()) {
+			if strings.Contains(string(row.Record), "hidden-value") {
+				t.Errorf("the stack has stored the secret: %s", row.Record)
+			}
+		}
+	})
+}
+
+func TestProvidersRefuseBadProperties(t *testing.T) {
+	Run(t, func(_ *testing.T, c *Cloud) {
+		for _, bad := range []struct{ kind, properties, want string }{
+			{"IAM::Policy", `PolicyName: a, PolicyDocument: {}`, "applies to nothing"},
+			{"KMS::Key", `PendingWindowInDays: 3`, "between 7 and 30"},
+			{"Route53::RecordSet", `Name: a.example, Type: A`, "either HostedZoneId or HostedZoneName"},
+			{"Route53::RecordSet", `Name: a.example, Type: A, HostedZoneName: example.`, "no hosted zone"},
+			{"S3::Bucket", `AccessControl: PublicRead`, "Use a bucket policy"},
+			{"S3::Bucket", `LifecycleConfiguration: {Rules: [{Status: Enabled, ExpirationInDays: 9, Transition: {StorageClass: GLACIER}}]}`, "Transition"},
+			{"S3::Bucket", `NotificationConfiguration: {LambdaConfigurations: [{Event: "s3:ObjectCreated:*", Function: f}]}`, "Function"},
+			{"S3::BucketPolicy", `Bucket: absent, PolicyDocument: {}`, "NoSuchBucket"},
+			{"SSM::Parameter", `Type: SecureString, Value: a`, "cannot create a SecureString"},
+			{"SecretsManager::Secret", `SecretString: a, GenerateSecretString: {}`, "not both"},
+			{"SecretsManager::Secret", `GenerateSecretString: {GenerateStringKey: a}`, "must be a JSON object"},
+		} {
+			before := c.Inventory()
+			c.Create("test", "Resources: {It: {Type: AWS::"+bad.kind+", Properties: {"+bad.properties+"}}}").
+				Want(model.StackRolledBack, bad.want).Delete().Want(model.StackDeleted)
+			c.WantInventory(before)
+		}
+	})
 }

@@ -34,6 +34,7 @@ type caseRun struct {
 	providerCase
 	t     *testing.T
 	cloud *Cloud
+	user  *Caller
 	stack Stack
 	step  string // for messages
 }
@@ -44,6 +45,7 @@ func (c *caseRun) run() {
 			c.t.Log("the last step was:", c.step)
 		}
 	}()
+	c.user = c.cloud.User("deployer", AllowAll) // the root user would skip most of the authorization
 	empty := c.cloud.Inventory()
 
 	c.create(c.Create)
@@ -81,7 +83,7 @@ func (c *caseRun) template(properties Map, others ...Map) string {
 
 func (c *caseRun) create(properties Map) {
 	c.step = "create " + value.JSON(properties)
-	c.stack = c.cloud.Create("test", c.template(properties, c.Given)).Want(model.StackCreated)
+	c.stack = c.user.Create("test", c.template(properties, c.Given)).Want(model.StackCreated)
 	c.wantDrift("IN_SYNC")
 	if c.Shared != "" {
 		return
@@ -89,7 +91,7 @@ func (c *caseRun) create(properties Map) {
 
 	// The twin may fail. If it took over the resource instead, its deletion would delete that resource.
 	c.step = "create and delete a second resource with the same properties"
-	twin := c.cloud.Create("twin", c.template(c.now().Definition.Properties))
+	twin := c.user.Create("twin", c.template(c.now().Definition.Properties))
 	twin.Wait()
 	twin.Delete().Want(model.StackDeleted)
 	c.wantDrift("IN_SYNC")

@@ -2,6 +2,8 @@
 package cfn
 
 import (
+	"time"
+
 	"github.com/micacloud/mica/controlplane/services/kit/provider"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
@@ -67,8 +69,17 @@ var cannedACLs = map[string]string{
 var bucketPolicy = &provider.Provider{
 	Type: "AWS::S3::BucketPolicy", Key: "Bucket", Rename: map[string]string{"PolicyDocument": "Policy"},
 	Existing: func(r *provider.Resource) string { return r.Props.Text("Bucket") },
-	Create:   provider.Op{Action: "s3:PutBucketPolicy", Func: func(r *provider.Resource, _ provider.Map) { r.ID = r.Props.Text("Bucket") }},
+	Create: provider.Op{Action: "s3:PutBucketPolicy", Edit: awaitBucket, Func: func(r *provider.Resource, _ provider.Map) {
+		r.ID = r.Props.Text("Bucket")
+	}},
 	Read:     provider.Op{Action: "s3:GetBucketPolicy", Func: func(r *provider.Resource, found provider.Map) { found["Bucket"] = r.ID }},
 	Delete:   provider.Op{Action: "s3:DeleteBucketPolicy"},
 	Settings: []provider.Setting{{Properties: []string{"PolicyDocument"}, Set: provider.Op{Action: "s3:PutBucketPolicy"}}},
+}
+
+// awaitBucket is for templates that repeat the bucket's name instead of referring to the bucket, as some of AWS's samples do.
+func awaitBucket(r *provider.Resource, request provider.Map) {
+	if store.Buckets.Get(r.As, request.Text("Bucket")) == nil && r.Elapsed() < time.Minute {
+		r.Wait("the bucket does not exist yet")
+	}
 }

@@ -20,7 +20,7 @@ var topic = &provider.Provider{
 	Type: "AWS::SNS::Topic", Key: "TopicArn", Name: provider.Name{Property: "TopicName", Max: 256}, Tags: provider.ByID,
 	Rename: map[string]string{"TopicName": "Name", "DisplayName": "Attributes.DisplayName"},
 	Fixed: map[string]string{
-		"FifoTopic": "false", "ContentBasedDeduplication": "false", "KmsMasterKeyId": "", "TracingConfig": "PassThrough",
+		"FifoTopic": "false", "ContentBasedDeduplication": "false", "TracingConfig": "PassThrough",
 	},
 	Existing: func(r *provider.Resource) string { return r.As.ARN("sns", r.Props.Text("TopicName")) },
 	Create:   provider.Op{Action: "sns:CreateTopic", Result: "TopicArn"},

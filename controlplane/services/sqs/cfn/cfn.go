@@ -28,7 +28,7 @@ var defaults = provider.Map{
 var queue = &provider.Provider{
 	Type: "AWS::SQS::Queue", Key: "QueueUrl", Name: provider.Name{Property: "QueueName", Max: 80}, Tags: provider.ByAttribute("Arn"),
 	Fixed: map[string]string{
-		"FifoQueue": "false", "ContentBasedDeduplication": "false", "KmsMasterKeyId": "", "KmsDataKeyReusePeriodSeconds": "300",
+		"FifoQueue": "false", "ContentBasedDeduplication": "false", "KmsDataKeyReusePeriodSeconds": "300",
 	},
 	Existing: func(r *provider.Resource) string {
 		return r.Try("sqs:GetQueueUrl", r.Props.Pick("QueueName")).Text("QueueUrl")
