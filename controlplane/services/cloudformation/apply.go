@@ -94,7 +94,7 @@ func (p *pass) evaluator() (*template.Evaluator, error) {
 	w := p.world(as).forTemplate()
 	w.Resource = func(r *template.Resource, attribute string) (any, error) {
 		if row := p.current[r.Name]; row != nil {
-			return p.attributeOf(row, attribute)
+			return p.attributeOf(as, row, attribute)
 		}
 		return nil, fmt.Errorf("the stack has no resource %s", r.Name)
 	}
@@ -188,9 +188,9 @@ func (p *pass) change(r *template.Resource, row *model.StackResource, next aim) 
 // update gives a resource a definition without a new row. It calls the provider only if properties differ.
 func (p *pass) update(row *model.StackResource, next aim) {
 	of, record := p.Providers[row.Type], recordOf(row)
-	unfinished := len(record.Steps) > 0
+	unfinished := len(record.Steps)+len(record.Unfinished) > 0 || record.Removing
 	sameMetadata := value.Equal(record.Definition.Metadata, next.Definition.Metadata)
-	redirect(of, &record, next.Definition)
+	record.Begin(next.Definition)
 	next.setOn(row)
 
 	if unfinished || of.AlwaysUpdate || !value.Equal(record.From, next.Definition.Properties) {
@@ -225,7 +225,7 @@ func (p *pass) revert(row *model.StackResource) {
 	case slices.Contains(p.stack.Operation.Skip, row.Logical):
 		before, record := decode[aim](row.Before), recordOf(row)
 		before.setOn(row)
-		redirect(p.Providers[row.Type], &record, before.Definition) // the next update starts from the actual properties
+		record.Begin(before.Definition) // the next update starts from the actual properties
 		row.Record, row.Before = encode(record), nil
 		p.setStatus(row, model.StackUpdated, "Resource skipped during UpdateRollback")
 	default:

@@ -108,17 +108,3 @@ func reasonOf(err error) string {
 	message, _, _ := strings.Cut(e.Message, " Encoded authorization failure message")
 	return message + " (" + e.Code + ")"
 }
-
-// redirect begins an operation on a resource, although an earlier one may be unfinished.
-func redirect(p *provider.Provider, record *provider.Record, aim provider.Definition) {
-	// A setting that stopped halfway counts as applied. If the aim is still the same, it has to run again.
-	for _, setting := range p.Settings {
-		halfway := slices.ContainsFunc(record.Steps, func(step string) bool { return strings.HasPrefix(step, "/"+setting.Properties[0]+"/") })
-		if halfway && value.Equal(record.Applied.Pick(setting.Properties...), aim.Properties.Pick(setting.Properties...)) {
-			for _, name := range setting.Properties {
-				record.Applied[name] = record.From[name]
-			}
-		}
-	}
-	record.Begin(aim)
-}

@@ -18,6 +18,7 @@ func differences(path string, expected, actual any) (all []*api.PropertyDifferen
 	if value.Equal(expected, actual) {
 		return nil
 	}
+	_, isText := actual.(string)
 	expected, actual = parsed(expected), parsed(actual)
 	want, isObject := expected.(value.Map)
 	have, hasObject := actual.(value.Map)
@@ -28,6 +29,10 @@ func differences(path string, expected, actual any) (all []*api.PropertyDifferen
 	case isObject && (hasObject || actual == nil):
 		for _, name := range want.Names() {
 			all = append(all, differences(path+"/"+name, want[name], have[name])...)
+		}
+		// A document, such as a policy, has no defaults, so an added member is a difference too.
+		if all == nil && isText && differences(path, actual, expected) != nil {
+			return difference(path, expected, actual)
 		}
 		return all
 	case isList || hasList: // a policy can write a list of one item as that item

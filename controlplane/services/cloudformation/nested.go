@@ -87,7 +87,9 @@ func readChild(r *provider.Resource, found value.Map) {
 func awaitChild(r *provider.Resource, _ value.Map) {
 	switch child := store.Stacks.Get(r.As, r.ID); {
 	case child.Status.Failed(), child.Status == model.StackRolledBack:
-		r.Fail("The nested stack %s is in %s. %s", child.Name, child.Status, child.Reason)
+		// Without the list of failed resources, the cause stays readable through several levels.
+		_, cause, _ := strings.Cut(child.Reason, "]. ")
+		r.Fail("Embedded stack is in %s: %s", child.Status, cmp.Or(cause, child.Reason))
 	case child.Status.Busy() && !held(child):
 		r.Wait("the nested stack is in %s", child.Status)
 	}

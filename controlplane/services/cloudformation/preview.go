@@ -78,7 +78,15 @@ func (p *previewer) connect(w *world) {
 		if err := p.checkAttribute(r, attribute); err != nil || p.mayChange(r.Name, attribute) {
 			return template.Unknown, err
 		}
-		return p.attributeOf(p.rows[r.Name], attribute)
+		v, err := p.attributeOf(w.as, p.rows[r.Name], attribute)
+
+		// Another resource, such as an IPv6 block, can change a live attribute.
+		if slices.Contains(p.Providers[r.Type].Live, attribute) && slices.ContainsFunc(p.Resources, func(other *template.Resource) bool {
+			return p.planned[other.Name] != nil && slices.Contains(other.Needs, r.Name)
+		}) {
+			return template.Unknown, nil
+		}
+		return v, err
 	}
 	p.World.Export = func(name string) (any, error) {
 		if _, own := exportsIn(p.stack.Outputs)[name]; own {

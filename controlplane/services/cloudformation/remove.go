@@ -70,7 +70,7 @@ func (p *pass) remove() {
 	case failures == "":
 		p.enter(next, p.stack.Operation.Cause)
 	case cleansUp(p.stack):
-		p.enter(next, strings.TrimSpace(p.stack.Operation.Cause+" "+failures))
+		p.enter(next, strings.TrimSpace(p.stack.Operation.Cause+" "+failures+" The next update or deletion of the stack tries again."))
 	default:
 		p.fail(failures)
 	}

@@ -37,7 +37,14 @@ type editor struct {
 
 // edit returns an editor that owns the given copy of a stack.
 func (s *Service) edit(tx *store.Tx, stack *model.Stack) *editor {
-	return &editor{Service: s, tx: tx, stack: stack, topics: versionOf(tx, stack.Version).Topics}
+	v := versionOf(tx, stack.Version)
+	e := &editor{Service: s, tx: tx, stack: stack, topics: v.Topics}
+	for _, a := range argumentsOf(v) {
+		if a.Secret {
+			e.secrets.Add(a.Value, a.Resolved)
+		}
+	}
+	return e
 }
 
 func (e *editor) wrote(err error) { e.changed, e.err = true, cmp.Or(e.err, err) }

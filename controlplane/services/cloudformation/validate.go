@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/services/cloudformation/template"
 	"github.com/micacloud/mica/controlplane/services/kit/provider"
 	"github.com/micacloud/mica/controlplane/services/kit/provider/spec"
@@ -93,11 +94,15 @@ func (s *Service) checkAttribute(r *template.Resource, attribute string) error {
 }
 
 // attributeOf returns an attribute of an existing resource, or its Ref.
-func (s *Service) attributeOf(row *model.StackResource, attribute string) (any, error) {
+func (s *Service) attributeOf(as *action.Call, row *model.StackResource, attribute string) (any, error) {
 	if attribute == "" {
 		return row.Physical, nil
 	}
-	if v := recordOf(row).Attributes.Get(attribute); v != nil {
+	r := &provider.Resource{Record: recordOf(row), Provider: s.Providers[row.Type], Env: s.env, As: as, Row: row}
+	if v := r.LiveAttribute(attribute); v != nil {
+		return v, nil
+	}
+	if v := r.Attributes.Get(attribute); v != nil {
 		return v, nil
 	}
 	return nil, fmt.Errorf("the attribute %s of %s has no value", attribute, row.Logical)

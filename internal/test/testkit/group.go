@@ -26,6 +26,7 @@ const (
 	GroupNetwork   Group = "network"
 	GroupPacker    Group = "packer"
 	GroupScaling   Group = "scaling"
+	GroupStacks    Group = "stacks"
 	GroupStorage   Group = "storage"
 	GroupUpgrade   Group = "upgrade"
 	GroupWindows   Group = "windows"

@@ -102,6 +102,11 @@ var groups = []group{
 		prepare: []string{install + "long-monitoring"},
 	},
 	{
+		name: testkit.GroupStacks, about: "CloudFormation: a fault in every step, the CDK, and guests that signal",
+		typical: 90 * time.Second,
+		prepare: []string{"make -s node"},
+	},
+	{
 		name: testkit.GroupStorage, about: "Ceph, volumes that load from snapshots, and volumes and buckets under faults",
 		typical: 2 * time.Minute,
 		prepare: []string{install + "long-storage"},

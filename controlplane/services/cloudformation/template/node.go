@@ -127,14 +127,15 @@ func parse(body string) (*node, error) {
 // jsonParser reads valid JSON.
 type jsonParser struct {
 	*json.Decoder
-	text []byte
-	line int
+	text    []byte
+	line    int
+	counted int64 // the offset that line is for
 }
 
 func (p *jsonParser) next() json.Token {
-	from := p.InputOffset()
 	token, _ := p.Token() // the text is valid
-	p.line += bytes.Count(p.text[from:p.InputOffset()], []byte("\n"))
+	p.line += bytes.Count(p.text[p.counted:p.InputOffset()], []byte("\n"))
+	p.counted = p.InputOffset()
 	return token
 }
 

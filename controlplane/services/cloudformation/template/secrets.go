@@ -28,6 +28,11 @@ func (s *Secrets) Add(texts ...string) {
 		*s = Secrets{}
 	}
 	for _, text := range texts {
+		if parts := reference.Split(text, -1); len(parts) > 1 { // providers see something else in place of the references
+			for _, part := range parts {
+				s.Add(strings.TrimSpace(part))
+			}
+		}
 		for _, quoted := range []string{`"` + text + `"`, strconv.Quote(text), value.JSON(text)} {
 			if text != "" {
 				(*s)[quoted[1:len(quoted)-1]] = true
