@@ -88,7 +88,8 @@ func findRecord(r *provider.Resource) provider.Map {
 	}
 
 	first := r.Call("route53:ListResourceRecordSets", request).Map("ResourceRecordSets.0")
-	if !route53.SameName(first.Text("Name"), name) || first.Text("Type") != r.Notes["type"] || first.Text("SetIdentifier") != r.Notes["set"] {
+	if !route53.SameName(first.Text("Name"), name) || first.Text("Type") != r.Notes["type"] ||
+		first.Text("SetIdentifier") != r.Notes["set"] {
 		r.Missing()
 	}
 	return first

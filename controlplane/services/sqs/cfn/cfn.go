@@ -33,9 +33,12 @@ var queue = &provider.Provider{
 	Existing: func(r *provider.Resource) string {
 		return r.Try("sqs:GetQueueUrl", r.Props.Pick("QueueName")).Text("QueueUrl")
 	},
-	Create: provider.Op{Action: "sqs:CreateQueue", Result: "QueueUrl", Uses: defaults.Names(), Edit: func(r *provider.Resource, request provider.Map) {
-		request["Attributes"] = r.Props.Pick(defaults.Names()...)
-	}},
+	Create: provider.Op{
+		Action: "sqs:CreateQueue", Result: "QueueUrl", Uses: defaults.Names(),
+		Edit: func(r *provider.Resource, request provider.Map) {
+			request["Attributes"] = r.Props.Pick(defaults.Names()...)
+		},
+	},
 	Read: provider.Op{Func: func(r *provider.Resource, found provider.Map) {
 		maps.Copy(found, attributes(r, r.ID, append(defaults.Names(), "QueueArn")...))
 		found["Arn"], found["QueueUrl"], found["QueueName"] = found["QueueArn"], r.ID, path.Base(r.ID)
