@@ -128,6 +128,30 @@ func TestVolumeKeepsItsData(t *testing.T) {
 	})
 }
 
+func TestRollbackRestoresDeleteOnTermination(t *testing.T) {
+	template := func(root, data string) string {
+		return serverTemplate(fmt.Sprintf("t3.micro, BlockDeviceMappings: ["+
+			"{DeviceName: /dev/sda1, Ebs: {VolumeSize: 4, %s}}, {DeviceName: /dev/sdf, Ebs: {VolumeSize: 1, %s}}]", root, data))
+	}
+	Run(t, func(t *testing.T, c *Cloud) {
+		const flags = "BlockDeviceMappings.*.Ebs.DeleteOnTermination"
+		s := c.Create("web", template("", "")).Want(model.StackCreated)
+		id, changed := s.Physical("Server"), template("DeleteOnTermination: false", "DeleteOnTermination: true")
+		wantTexts(t, describeServer(s.Update(changed+ec2FailureAfter("Server")).Want(model.StackReverted)), flags, "[true,false]")
+		wantTexts(t, describeServer(s.Update(changed).Want(model.StackUpdated)), flags, "[false,true]", "InstanceId", id)
+	})
+}
+
+func TestRouteWaitsForItsGateway(t *testing.T) {
+	template := serverTemplate("t3.micro") + ec2Resource("Vpc", "VPC", "CidrBlock: 10.0.0.0/16") +
+		ec2Resource("Gateway", "InternetGateway", "") + ec2Resource("Table", "RouteTable", "VpcId: !Ref Vpc") +
+		ec2Resource("Attached", "VPCGatewayAttachment", "VpcId: !Ref Vpc, InternetGatewayId: !Ref Gateway", "DependsOn: Server") +
+		ec2Resource("Route", "Route", "RouteTableId: !Ref Table, DestinationCidrBlock: 0.0.0.0/0, GatewayId: !Ref Gateway")
+	Run(t, func(_ *testing.T, c *Cloud) {
+		c.Create("web", template).Want(model.StackCreated).Delete().Want(model.StackDeleted)
+	})
+}
+
 func TestDefaultEgressRule(t *testing.T) {
 	group := func(rules string) string {
 		return "Resources:" + ec2Resource("Group", "SecurityGroup", "GroupDescription: web, SecurityGroupEgress: ["+rules+"]")

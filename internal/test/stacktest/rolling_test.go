@@ -130,6 +130,18 @@ func TestGroupThatCannotLaunchRollsBack(t *testing.T) {
 	})
 }
 
+func TestGroupIsReplacedInsteadOfRolled(t *testing.T) {
+	Run(t, func(t *testing.T, c *Cloud) {
+		const policy = "AutoScalingReplacingUpdate: {WillReplace: true}, AutoScalingRollingUpdate: {}"
+		s := c.Create("web", groupTemplate("t3.micro", policy)).Want(model.StackCreated)
+		first := s.Physical("Group")
+		s.Update(groupTemplate("t3.small", policy)).Want(model.StackUpdated)
+		if _, types := servingIn(c); s.Physical("Group") == first || fmt.Sprint(types) != "[t3.small t3.small t3.small]" {
+			t.Errorf("the group %s became %s with %v", first, s.Physical("Group"), types)
+		}
+	})
+}
+
 func TestGroupSizeOfScheduledActions(t *testing.T) {
 	Run(t, func(t *testing.T, c *Cloud) {
 		s := c.Create("web", groupTemplate("t3.micro", "")).Want(model.StackCreated)

@@ -18,7 +18,9 @@ var launchConfiguration = &provider.Provider{
 	Name:   provider.Name{Property: "LaunchConfigurationName", Max: 255},
 	Rename: map[string]string{"InstanceMonitoring": "InstanceMonitoring.Enabled"},
 	Create: provider.Op{Action: "autoscaling:CreateLaunchConfiguration", Skips: []string{"InstanceId", "KernelId", "RamDiskId"}},
-	Read:   provider.Op{Action: "autoscaling:DescribeLaunchConfigurations", Key: "LaunchConfigurationNames", Result: "LaunchConfigurations.0"},
+	Read: provider.Op{
+		Action: "autoscaling:DescribeLaunchConfigurations", Key: "LaunchConfigurationNames", Result: "LaunchConfigurations.0",
+	},
 	Delete: provider.Op{Action: "autoscaling:DeleteLaunchConfiguration"},
 }
 
@@ -76,7 +78,9 @@ var lifecycleHook = &provider.Provider{
 	Type: "AWS::AutoScaling::LifecycleHook", Key: "LifecycleHookName",
 	Name:   provider.Name{Property: "LifecycleHookName", Max: 255},
 	Create: provider.Op{Action: "autoscaling:PutLifecycleHook"},
-	Read:   provider.Op{Action: "autoscaling:DescribeLifecycleHooks", Key: "LifecycleHookNames", Result: "LifecycleHooks.0", Edit: inGroup},
+	Read: provider.Op{
+		Action: "autoscaling:DescribeLifecycleHooks", Key: "LifecycleHookNames", Result: "LifecycleHooks.0", Edit: inGroup,
+	},
 	Delete: provider.Op{Action: "autoscaling:DeleteLifecycleHook", Edit: inGroup},
 	Settings: []provider.Setting{provider.SetBy(func(r *provider.Resource) { putHook(r, r.Old, r.Props) },
 		"LifecycleTransition", "DefaultResult", "HeartbeatTimeout", "NotificationMetadata", "NotificationTargetARN", "RoleARN")},
@@ -87,5 +91,6 @@ func putHook(r *provider.Resource, old, next Map) {
 	if old.Has("NotificationMetadata") && !next.Has("NotificationMetadata") || old.Has("RoleARN") && !next.Has("RoleARN") {
 		r.Call("autoscaling:DeleteLifecycleHook", next.Pick("AutoScalingGroupName", "LifecycleHookName"))
 	}
-	r.Call("autoscaling:PutLifecycleHook", Map{"DefaultResult": "ABANDON", "HeartbeatTimeout": 3600, "NotificationTargetARN": ""}.With(next))
+	defaults := Map{"DefaultResult": "ABANDON", "HeartbeatTimeout": 3600, "NotificationTargetARN": ""}
+	r.Call("autoscaling:PutLifecycleHook", defaults.With(next))
 }

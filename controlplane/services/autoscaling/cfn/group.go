@@ -35,7 +35,9 @@ var group = &provider.Provider{
 		Action: "autoscaling:CreateAutoScalingGroup", Edit: joinSubnets, Skips: []string{"InstanceId", "LoadBalancerNames"},
 		Uses: notifications, Func: func(r *provider.Resource, _ Map) { setNotifications(r) }, // before the first launch
 	},
-	Read: provider.Op{Action: "autoscaling:DescribeAutoScalingGroups", Key: "AutoScalingGroupNames", Result: "AutoScalingGroups.0", Func: readGroup},
+	Read: provider.Op{
+		Action: "autoscaling:DescribeAutoScalingGroups", Key: "AutoScalingGroupNames", Result: "AutoScalingGroups.0", Func: readGroup,
+	},
 	Ready: func(r *provider.Resource, _ Map) {
 		if r.Creating() {
 			awaitCapacity(r, nil)

@@ -48,7 +48,9 @@ func rollingPolicy(r *provider.Resource) Map {
 
 // members returns the instances that count towards a group's capacity.
 func members(found Map) []Map {
-	return slices.DeleteFunc(found.Maps("Instances"), func(i Map) bool { return !model.LifecycleState(i.Text("LifecycleState")).Counts() })
+	return slices.DeleteFunc(found.Maps("Instances"), func(i Map) bool {
+		return !model.LifecycleState(i.Text("LifecycleState")).Counts()
+	})
 }
 
 func idsOf(instances []Map) (ids []string) {
@@ -149,7 +151,8 @@ func nextBatch(r *provider.Resource) bool {
 		return false
 	}
 
-	size, spare := min(policy.Int("MaxBatchSize", 1), len(left)), len(slices.DeleteFunc(members(found), func(i Map) bool { return !inService(i) }))
+	size := min(policy.Int("MaxBatchSize", 1), len(left))
+	spare := len(slices.DeleteFunc(members(found), func(i Map) bool { return !inService(i) }))
 	if final > 0 {
 		spare -= policy.Int("MinInstancesInService", 0)
 	}
@@ -180,7 +183,8 @@ func nextBatch(r *provider.Resource) bool {
 		if remaining -= units(i); shrink {
 			desired -= units(i)
 		}
-		r.Call("autoscaling:TerminateInstanceInAutoScalingGroup", Map{"InstanceId": i["InstanceId"], "ShouldDecrementDesiredCapacity": shrink})
+		request := Map{"InstanceId": i["InstanceId"], "ShouldDecrementDesiredCapacity": shrink}
+		r.Call("autoscaling:TerminateInstanceInAutoScalingGroup", request)
 	}
 	r.Event("Terminating instance(s) %v", idsOf(batch))
 	return true
@@ -229,7 +233,9 @@ func pause(r *provider.Resource) {
 // awaitCapacity waits until the group's desired capacity is in service. Obsolete instances count even if they are pending.
 func awaitCapacity(r *provider.Resource, obsolete []string) {
 	found := r.Find()
-	ready := slices.DeleteFunc(members(found), func(i Map) bool { return !inService(i) && !slices.Contains(obsolete, i.Text("InstanceId")) })
+	ready := slices.DeleteFunc(members(found), func(i Map) bool {
+		return !inService(i) && !slices.Contains(obsolete, i.Text("InstanceId"))
+	})
 	has, desired := units(ready...), found.Int("DesiredCapacity", 0)
 	if has >= desired || r.Notes[noteRound] == "" && slices.Contains(suspended(found), "Launch") {
 		return

@@ -49,7 +49,8 @@ func gatewayKind(r *provider.Resource) (noun, attachmentType string) {
 
 // awaitGateway waits briefly until an internet gateway is attached. Many templates lack that DependsOn, and work on AWS.
 func awaitGateway(r *provider.Resource, filter, id string) {
-	if !r.Call("ec2:DescribeInternetGateways", filters(filter, id)).Has("InternetGateways.0.Attachments.0") && r.Elapsed() < 30*time.Second {
+	found := r.Call("ec2:DescribeInternetGateways", filters(filter, id))
+	if !found.Has("InternetGateways.0.Attachments.0") && r.Elapsed() < 30*time.Second {
 		r.Wait("the internet gateway is not attached")
 	}
 }

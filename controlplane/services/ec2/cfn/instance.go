@@ -36,7 +36,8 @@ var instance = &provider.Provider{
 			property == "Tenancy" && isShared(old) != isShared(next)
 	},
 	Unread: []string{
-		"BlockDeviceMappings", "Ipv6AddressCount", "Ipv6Addresses", "LaunchTemplate", "NetworkInterfaces", "PropagateTagsToVolumeOnCreation",
+		"BlockDeviceMappings", "Ipv6AddressCount", "Ipv6Addresses", "LaunchTemplate", "NetworkInterfaces",
+		"PropagateTagsToVolumeOnCreation",
 	},
 	Settings: []provider.Setting{
 		provider.SetBy(func(*provider.Resource) {}, "PropagateTagsToVolumeOnCreation"), // it applies only to the launch

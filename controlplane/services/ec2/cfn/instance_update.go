@@ -136,11 +136,27 @@ func setMonitoring(r *provider.Resource) {
 	r.Call(action, Map{"InstanceIds": r.ID})
 }
 
+// setDeleteOnTermination returns a removed value to what it was before, or else to EC2's default, which keeps data volumes.
 func setDeleteOnTermination(r *provider.Resource) {
-	changed, _ := r.Diff("BlockDeviceMappings")
-	for _, v := range changed {
-		mapping := v.(Map).Pick("DeviceName")
-		mapping.Set("Ebs.DeleteOnTermination", cmp.Or(v.(Map).Text("Ebs.DeleteOnTermination"), "true"))
+	const flag = "Ebs.DeleteOnTermination"
+	found := r.Find()
+	for _, next := range r.Props.Maps("BlockDeviceMappings") {
+		device := next.Text("DeviceName")
+		old := item(r.Old.Maps("BlockDeviceMappings"), "DeviceName", device)
+		if old.Text(flag) == next.Text(flag) {
+			continue
+		}
+
+		actual := item(found.Maps("BlockDeviceMappings"), "DeviceName", device)
+		if actual == nil { // the root device has several names
+			actual = found.Map("BlockDeviceMappings.0")
+		}
+		if !old.Has(flag) {
+			r.Notes[device] = actual.Text(flag)
+		}
+
+		mapping, isRoot := Map{"DeviceName": device}, actual.Text("DeviceName") == found.Text("RootDeviceName")
+		mapping.Set(flag, cmp.Or(next.Text(flag), r.Notes[device], value.Text(isRoot)))
 		r.Call("ec2:ModifyInstanceAttribute", Map{"InstanceId": r.ID, "BlockDeviceMappings": mapping})
 	}
 }

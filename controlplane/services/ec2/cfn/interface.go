@@ -18,11 +18,11 @@ var address = &provider.Provider{
 	},
 	Delete:  provider.Op{Action: "ec2:ReleaseAddress", Edit: func(r *provider.Resource, _ Map) { disassociate(r, r.Props) }},
 	Ignored: []string{"Domain"},
-	Settings: []provider.Setting{{
-		Properties: []string{"InstanceId"},
-		Set:        provider.Op{Action: "ec2:AssociateAddress"},
-		Unset:      provider.Op{Func: func(r *provider.Resource, _ Map) { disassociate(r, r.Old) }},
-	}},
+	Settings: []provider.Setting{provider.SetBy(func(r *provider.Resource) {
+		if disassociate(r, r.Old); r.Props.Has("InstanceId") { // a rollback could not restore an address that this one displaced
+			r.Call("ec2:AssociateAddress", Map{"AllocationId": r.ID, "InstanceId": r.Props["InstanceId"], "AllowReassociation": false})
+		}
+	}, "InstanceId")},
 }
 
 // disassociate takes an address from the instance that its properties name, but not from another.
@@ -54,7 +54,10 @@ var addressAssociation = &provider.Provider{
 var networkInterface = &provider.Provider{
 	Type: "AWS::EC2::NetworkInterface", Key: "NetworkInterfaceId", Tags: tags("network-interface"),
 	Rename: map[string]string{"GroupSet": "Groups", "PrimaryPrivateIpAddress": "PrivateIpAddress", "PrimaryIpv6Address": "Ipv6Address"},
-	Create: provider.Op{Action: "ec2:CreateNetworkInterface", Result: "NetworkInterface.NetworkInterfaceId"},
+	Create: provider.Op{
+		Action: "ec2:CreateNetworkInterface", Result: "NetworkInterface.NetworkInterfaceId",
+		Skips: []string{"Ipv4Prefixes", "Ipv4PrefixCount"},
+	},
 	Read: provider.Op{
 		Action: "ec2:DescribeNetworkInterfaces", Key: "NetworkInterfaceIds", Result: "NetworkInterfaces.0",
 		Func: func(r *provider.Resource, found Map) {
@@ -79,7 +82,7 @@ var networkInterface = &provider.Provider{
 		attribute("NetworkInterface", "Description", ""),
 		attribute("NetworkInterface", "SourceDestCheck", true),
 		provider.SetBy(func(r *provider.Resource) { setGroups(r, r.Find(), r.Props.Texts("GroupSet")) }, "GroupSet"),
-		addressKinds[0].setting(), addressKinds[1].setting(), addressKinds[2].setting(), addressKinds[3].setting(),
+		addressKinds[0].setting(), addressKinds[1].setting(), addressKinds[2].setting(),
 		provider.SetBy(func(r *provider.Resource) {
 			if r.Props.Bool("EnablePrimaryIpv6") { // not even a rollback can turn it off
 				r.Call("ec2:ModifyNetworkInterfaceAttribute", Map{"NetworkInterfaceId": r.ID, "EnablePrimaryIpv6": true})
@@ -118,7 +121,6 @@ type addressKind struct{ list, member, count, action string }
 
 var addressKinds = []addressKind{
 	{"PrivateIpAddresses", "PrivateIpAddress", "SecondaryPrivateIpAddressCount", "PrivateIpAddresses"},
-	{"Ipv4Prefixes", "Ipv4Prefix", "Ipv4PrefixCount", "PrivateIpAddresses"},
 	{"Ipv6Addresses", "Ipv6Address", "Ipv6AddressCount", "Ipv6Addresses"},
 	{"Ipv6Prefixes", "Ipv6Prefix", "Ipv6PrefixCount", "Ipv6Addresses"},
 }
@@ -150,7 +152,8 @@ func (k addressKind) setting() provider.Setting {
 var interfaceAttachment = &provider.Provider{
 	Type: "AWS::EC2::NetworkInterfaceAttachment", Key: "AttachmentId", DeleteFirst: true, Lingers: true,
 	Create: provider.Op{
-		Action: "ec2:AttachNetworkInterface", Result: "AttachmentId", Uses: []string{"DeleteOnTermination"}, Skips: []string{"EnaSrdSpecification"},
+		Action: "ec2:AttachNetworkInterface", Result: "AttachmentId",
+		Uses: []string{"DeleteOnTermination"}, Skips: []string{"EnaSrdSpecification"},
 		Func: func(r *provider.Resource, _ Map) { setAttachment(r) },
 	},
 	Read: readPart(func(r *provider.Resource) Map {

@@ -17,9 +17,12 @@ var versioned = []string{"LaunchTemplateData", "VersionDescription"}
 var launchTemplate = &provider.Provider{
 	Type: "AWS::EC2::LaunchTemplate", Key: "LaunchTemplateId", Tags: provider.Tags{Mark: tags("launch-template").Mark},
 	Name: provider.Name{Property: "LaunchTemplateName", Max: 128},
-	Create: provider.Op{Action: "ec2:CreateLaunchTemplate", Result: "LaunchTemplate.LaunchTemplateId", Func: func(r *provider.Resource, _ Map) {
-		r.Notes["versions"] = "1" + versionDigest(r)
-	}},
+	Create: provider.Op{
+		Action: "ec2:CreateLaunchTemplate", Result: "LaunchTemplate.LaunchTemplateId",
+		Func: func(r *provider.Resource, _ Map) {
+			r.Notes["versions"] = "1" + versionDigest(r)
+		},
+	},
 	Read: provider.Op{
 		Action: "ec2:DescribeLaunchTemplates", Key: "LaunchTemplateIds", Result: "LaunchTemplates.0",
 		Func: func(r *provider.Resource, found Map) {
@@ -98,9 +101,12 @@ var keyPair = &provider.Provider{
 
 var placementGroup = &provider.Provider{
 	Type: "AWS::EC2::PlacementGroup", Key: "GroupName", Tags: namedTags("placement-group", "GroupId"),
-	Create: provider.Op{Action: "ec2:CreatePlacementGroup", Result: "PlacementGroup.GroupName", Edit: func(r *provider.Resource, request Map) {
-		request["GroupName"], request["Strategy"] = r.GeneratedName(provider.Name{Max: 255}), cmp.Or(request.Text("Strategy"), "cluster")
-	}},
+	Create: provider.Op{
+		Action: "ec2:CreatePlacementGroup", Result: "PlacementGroup.GroupName",
+		Edit: func(r *provider.Resource, request Map) {
+			request["GroupName"], request["Strategy"] = r.GeneratedName(provider.Name{Max: 255}), cmp.Or(request.Text("Strategy"), "cluster")
+		},
+	},
 	Read: readPart(func(r *provider.Resource) Map {
 		return r.Call("ec2:DescribePlacementGroups", filters("group-name", r.ID)).Map("PlacementGroups.0")
 	}),

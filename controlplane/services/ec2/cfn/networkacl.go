@@ -19,7 +19,8 @@ var networkACLEntry = &provider.Provider{
 	Rename: map[string]string{"Icmp": "IcmpTypeCode"},
 	Create: provider.Op{Action: "ec2:CreateNetworkAclEntry", Edit: nameEntry},
 	Read: readPart(func(r *provider.Resource) Map {
-		for _, entry := range r.Call("ec2:DescribeNetworkAcls", Map{"NetworkAclIds": r.Props["NetworkAclId"]}).Maps("NetworkAcls.0.Entries") {
+		found := r.Call("ec2:DescribeNetworkAcls", Map{"NetworkAclIds": r.Props["NetworkAclId"]})
+		for _, entry := range found.Maps("NetworkAcls.0.Entries") {
 			if entry.Int("RuleNumber", 0) == r.Props.Int("RuleNumber", 0) && entry.Bool("Egress") == r.Props.Bool("Egress") {
 				return r.Props.Pick("NetworkAclId", "PortRange", "Icmp").With(entry) // EC2 drops what the protocol does not have
 			}

@@ -19,7 +19,8 @@ var nameRoute = provider.With("RouteTableId", "DestinationCidrBlock", "Destinati
 var route = &provider.Provider{
 	Type: "AWS::EC2::Route",
 	Create: provider.Op{
-		Action: "ec2:CreateRoute", Skips: []string{"CarrierGatewayId", "CoreNetworkArn", "LocalGatewayId", "TransitGatewayId", "VpcEndpointId"},
+		Action: "ec2:CreateRoute",
+		Skips:  []string{"CarrierGatewayId", "CoreNetworkArn", "LocalGatewayId", "TransitGatewayId", "VpcEndpointId"},
 		Edit: func(r *provider.Resource, request Map) {
 			if id := request.Text("GatewayId"); strings.HasPrefix(id, "igw-") {
 				awaitGateway(r, "internet-gateway-id", id)

@@ -53,9 +53,12 @@ func (d direction) provider() *provider.Provider {
 			}
 			r.ID = d.call(r, "Authorize", group(r), r.Props).Text("SecurityGroupRules.0.SecurityGroupRuleId")
 		}},
-		Read: provider.Op{Action: "ec2:DescribeSecurityGroupRules", Result: "SecurityGroupRules.0", Func: func(r *provider.Resource, found Map) {
-			maps.Copy(found, d.asStated(r, found, []Map{r.Props}))
-		}},
+		Read: provider.Op{
+			Action: "ec2:DescribeSecurityGroupRules", Result: "SecurityGroupRules.0",
+			Func: func(r *provider.Resource, found Map) {
+				maps.Copy(found, d.asStated(r, found, []Map{r.Props}))
+			},
+		},
 		Delete: provider.Op{
 			Action: "ec2:RevokeSecurityGroup" + d.name, Edit: provider.With("GroupId", "GroupName"),
 			Func: func(r *provider.Resource, _ Map) {
@@ -100,7 +103,8 @@ func (d direction) inline() provider.Setting {
 	s.Get.Func = func(r *provider.Resource, found Map) {
 		stated := r.Props.Maps(property)
 		found[property] = value.Each(d.rules(r, r.ID), func(rule Map) any {
-			if separate := provider.TagsIn(rule["Tags"])[provider.TagLogicalID] != ""; separate || len(stated) == 0 && isDefaultEgress(rule) {
+			separate := provider.TagsIn(rule["Tags"])[provider.TagLogicalID] != ""
+			if separate || len(stated) == 0 && isDefaultEgress(rule) {
 				return nil
 			}
 			return d.asStated(r, rule, stated)
@@ -147,7 +151,8 @@ func (d direction) asStated(r *provider.Resource, rule Map, stated []Map) Map {
 		case "GroupName", "SourceSecurityGroupOwnerId":
 			return true
 		case "SourceSecurityGroupName":
-			return r.Call("ec2:DescribeSecurityGroups", filters("group-id", peer.Text("GroupId"))).Text("SecurityGroups.0.GroupName") == text
+			found := r.Call("ec2:DescribeSecurityGroups", filters("group-id", peer.Text("GroupId")))
+			return found.Text("SecurityGroups.0.GroupName") == text
 		case "IpProtocol":
 			return strings.EqualFold(text, protocol) || text == protocolNumbers[protocol]
 		case "FromPort", "ToPort":

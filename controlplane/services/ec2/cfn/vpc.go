@@ -41,11 +41,14 @@ var vpc = &provider.Provider{
 var subnet = &provider.Provider{
 	Type: "AWS::EC2::Subnet", Key: "SubnetId", Tags: tags("subnet"), Live: []string{"Ipv6CidrBlocks", "NetworkAclAssociationId"},
 	Create: provider.Op{Action: "ec2:CreateSubnet", Result: "Subnet.SubnetId", Skips: ipam},
-	Read: provider.Op{Action: "ec2:DescribeSubnets", Key: "SubnetIds", Result: "Subnets.0", Func: func(r *provider.Resource, found Map) {
-		found["NetworkAclAssociationId"] = aclOfSubnet(r, r.ID).Get("NetworkAclAssociationId")
-		found["Ipv6CidrBlocks"] = pluck(blocks(found, "Ipv6CidrBlock"), "Ipv6CidrBlock")
-		found["Ipv6CidrBlock"] = found.Get("Ipv6CidrBlocks.0")
-	}},
+	Read: provider.Op{
+		Action: "ec2:DescribeSubnets", Key: "SubnetIds", Result: "Subnets.0",
+		Func: func(r *provider.Resource, found Map) {
+			found["NetworkAclAssociationId"] = aclOfSubnet(r, r.ID).Get("NetworkAclAssociationId")
+			found["Ipv6CidrBlocks"] = pluck(blocks(found, "Ipv6CidrBlock"), "Ipv6CidrBlock")
+			found["Ipv6CidrBlock"] = found.Get("Ipv6CidrBlocks.0")
+		},
+	},
 	Delete: provider.Op{Action: "ec2:DeleteSubnet"},
 	Replaces: func(property string, old, next Map) bool {
 		return property == "Ipv6CidrBlock" && old.Has(property) && next.Bool("Ipv6Native")
@@ -125,7 +128,9 @@ func readBlock(noun string) provider.Op {
 
 // blocks returns the current associations of a VPC or a subnet. kind is CidrBlock or Ipv6CidrBlock.
 func blocks(network Map, kind string) []Map {
-	return slices.DeleteFunc(network.Maps(kind+"AssociationSet"), func(b Map) bool { return b.Text(kind+"State.State") != "associated" })
+	return slices.DeleteFunc(network.Maps(kind+"AssociationSet"), func(b Map) bool {
+		return b.Text(kind+"State.State") != "associated"
+	})
 }
 
 func pluck(list []Map, member string) []any {
@@ -168,12 +173,17 @@ var peering = &provider.Provider{
 
 var endpoint = &provider.Provider{
 	Type: "AWS::EC2::VPCEndpoint", Key: "VpcEndpointIds", Tags: tags("vpc-endpoint"), Lingers: true,
-	Create: provider.Op{Action: "ec2:CreateVpcEndpoint", Result: "VpcEndpoint.VpcEndpointId", Edit: func(r *provider.Resource, request Map) {
-		request["PrivateDnsEnabled"] = r.Props.Bool("PrivateDnsEnabled") // EC2 has the opposite default
-	}},
+	Create: provider.Op{
+		Action: "ec2:CreateVpcEndpoint", Result: "VpcEndpoint.VpcEndpointId",
+		Edit: func(r *provider.Resource, request Map) {
+			request["PrivateDnsEnabled"] = r.Props.Bool("PrivateDnsEnabled") // EC2 has the opposite default
+		},
+	},
 	Read: provider.Op{Action: "ec2:DescribeVpcEndpoints", Result: "VpcEndpoints.0", Func: func(_ *provider.Resource, found Map) {
 		found["SecurityGroupIds"] = found.Get("Groups.*.GroupId")
-		found["DnsEntries"] = value.Each(found.Maps("DnsEntries"), func(e Map) any { return e.Text("HostedZoneId") + ":" + e.Text("DnsName") })
+		found["DnsEntries"] = value.Each(found.Maps("DnsEntries"), func(e Map) any {
+			return e.Text("HostedZoneId") + ":" + e.Text("DnsName")
+		})
 	}},
 	Ready: func(r *provider.Resource, found Map) {
 		switch state := found.Text("State"); strings.ToLower(state) {
@@ -210,7 +220,9 @@ func editEndpoint(r *provider.Resource, request Map) {
 var flowLog = &provider.Provider{
 	Type: "AWS::EC2::FlowLog", Key: "FlowLogIds", Tags: tags("vpc-flow-log"), DeleteFirst: true,
 	Rename: map[string]string{"ResourceId": "ResourceIds"},
-	Create: provider.Op{Action: "ec2:CreateFlowLogs", Result: "FlowLogIds.0", Func: checkBatch, Skips: []string{"DeliverCrossAccountRole"}},
+	Create: provider.Op{
+		Action: "ec2:CreateFlowLogs", Result: "FlowLogIds.0", Func: checkBatch, Skips: []string{"DeliverCrossAccountRole"},
+	},
 	Read:   provider.Op{Action: "ec2:DescribeFlowLogs", Result: "FlowLogs.0"},
 	Delete: provider.Op{Action: "ec2:DeleteFlowLogs", Func: checkBatch},
 	Unread: []string{"ResourceType"},

@@ -39,7 +39,9 @@ func attributes(noun string) provider.Setting {
 		}
 	}, property).ReadBy(func(r *provider.Resource) Map {
 		actual := read(r)
-		return Map{property: value.Each(r.Props.Texts(property+".*.Key"), func(key string) any { return Map{"Key": key, "Value": actual[key]} })}
+		return Map{property: value.Each(r.Props.Texts(property+".*.Key"), func(key string) any {
+			return Map{"Key": key, "Value": actual[key]}
+		})}
 	})
 }
 

@@ -3,6 +3,7 @@ package cfn
 import (
 	"maps"
 	"strings"
+	"time"
 
 	"github.com/micacloud/mica/controlplane/services/kit/provider"
 	"github.com/micacloud/mica/controlplane/services/kit/provider/value"
@@ -35,7 +36,7 @@ var loadBalancer = &provider.Provider{
 			r.Fail("The load balancer has failed. %s", found.Text("State.Reason"))
 		}
 	},
-	Delete: provider.Op{Action: elb + "DeleteLoadBalancer"},
+	Delete: provider.Op{Func: deleteLoadBalancer},
 	Fixed:  map[string]string{"EnablePrefixForIpv6SourceNat": "off"},
 	Settings: []provider.Setting{
 		{
@@ -47,12 +48,24 @@ var loadBalancer = &provider.Provider{
 			Set: provider.Op{Action: elb + "SetSecurityGroups", Edit: func(r *provider.Resource, request Map) {
 				if !request.Has("SecurityGroups.0") {
 					filters := []Map{{"Name": "vpc-id", "Values": r.Find()["VpcId"]}, {"Name": "group-name", "Values": "default"}}
-					request["SecurityGroups"] = r.Call("ec2:DescribeSecurityGroups", Map{"Filters": filters}).Get("SecurityGroups.*.GroupId")
+					found := r.Call("ec2:DescribeSecurityGroups", Map{"Filters": filters})
+					request["SecurityGroups"] = found.Get("SecurityGroups.*.GroupId")
 				}
 			}},
 		},
 		attributes("LoadBalancer"),
 	},
+}
+
+// deleteLoadBalancer also waits a while for the network interfaces to go, so that their addresses can be used again.
+func deleteLoadBalancer(r *provider.Resource, _ Map) {
+	r.Step("call", func() { r.Call(elb+"DeleteLoadBalancer", Map{"LoadBalancerArn": r.ID}) })
+
+	_, name, _ := strings.Cut(r.ID, ":loadbalancer/")
+	request := Map{"Filters": Map{"Name": "description", "Values": "ELB " + name}}
+	if r.Try("ec2:DescribeNetworkInterfaces", request, "UnauthorizedOperation").Has("NetworkInterfaces.0") && r.Elapsed() < time.Minute {
+		r.Wait("its network interfaces are being deleted")
+	}
 }
 
 var listener = &provider.Provider{

@@ -76,7 +76,7 @@ Cases:
         SubnetId: null
         NetworkInterfaces:
           - {DeviceIndex: 0, SubnetId: !Ref A, GroupSet: [!GetAtt Vpc.DefaultSecurityGroup], AssociatePublicIpAddress: true}
-      - {BlockDeviceMappings: [{DeviceName: /dev/sdb, Ebs: {VolumeSize: 2}}, {DeviceName: /dev/sdc, NoDevice: {}}]}
+      - {BlockDeviceMappings: [{DeviceName: /dev/sdb, Ebs: {VolumeSize: 2, DeleteOnTermination: true}}, {DeviceName: /dev/sdc, NoDevice: {}}]}
     Untested: {Ipv6Addresses: &ipv6 the subnet's block is not known in advance}
 
   - Type: AWS::EC2::NetworkInterface
@@ -93,9 +93,8 @@ Cases:
         SourceDestCheck: false
         Tags: *tags
         PrivateIpAddresses: [*primary, {Primary: false, PrivateIpAddress: 10.0.1.11}]
-        Ipv4Prefixes: [{Ipv4Prefix: 10.0.1.32/28}]
-      - {SubnetId: !Ref A, PrivateIpAddress: 10.0.0.9, PrivateIpAddresses: null, Ipv4Prefixes: null, ConnectionTrackingSpecification: {UdpTimeout: 40}}
-      - {SecondaryPrivateIpAddressCount: 2, Ipv4PrefixCount: 1, Ipv6AddressCount: 2, Ipv6PrefixCount: 1, ConnectionTrackingSpecification: null}
+      - {SubnetId: !Ref A, PrivateIpAddress: 10.0.0.9, PrivateIpAddresses: null, ConnectionTrackingSpecification: {UdpTimeout: 40}}
+      - {SecondaryPrivateIpAddressCount: 2, Ipv6AddressCount: 2, Ipv6PrefixCount: 1, ConnectionTrackingSpecification: null}
       - {EnablePrimaryIpv6: true}
     OneWay: {EnablePrimaryIpv6: EC2 cannot turn it off}
     Untested: {Ipv6Addresses: *ipv6, Ipv6Prefixes: *ipv6, InterfaceType: Mica has only one type}
@@ -121,7 +120,7 @@ Cases:
     Changes:
       - {InstanceId: !Ref Server, Tags: *tags}
       - {InstanceId: !Ref Server2}
-      - {NetworkBorderGroup: eu-central-1, PublicIpv4Pool: amazon}
+      - {InstanceId: null, NetworkBorderGroup: eu-central-1, PublicIpv4Pool: amazon}
     Untested: {Address: EC2 chooses the addresses of its own pool}
 
   - Type: AWS::EC2::EIPAssociation

@@ -57,7 +57,7 @@ Cases:
         DefaultActions: &refuse [{Type: fixed-response, FixedResponseConfig: {StatusCode: 404}}]
         ListenerAttributes: [{Key: routing.http.response.x_frame_options.header_value, Value: DENY}]
       - {LoadBalancerArn: !Ref Network, Protocol: TCP, DefaultActions: [{Type: forward, TargetGroupArn: !Ref Plain}], ListenerAttributes: null}
-    Untested: {Certificates: &tls no template can create a certificate, SslPolicy: *tls, AlpnPolicy: *tls, MutualAuthentication: *tls}
+    Untested: {Certificates: &tls see TestListenerWithTLS, SslPolicy: *tls, AlpnPolicy: *tls, MutualAuthentication: *tls}
 
   - Type: AWS::ElasticLoadBalancingV2::ListenerRule
     Given:
