@@ -22,6 +22,8 @@ type Identity struct {
 
 	// Session is set if the caller has temporary credentials.
 	Session *Session `json:",omitempty"`
+	// Stack is set if the caller has no credentials, and is known only as a part of a CloudFormation stack.
+	Stack *StackCaller `json:",omitempty"`
 
 	// Where the request came from, for policies that look at it.
 	From   string // the client's address
@@ -38,6 +40,13 @@ type Identity struct {
 	Via string `json:",omitempty"`
 	// Signature is set in requests to S3, whose policies can look at it.
 	Signature Signature `json:",omitzero"`
+}
+
+// StackCaller is an instance of a stack, or the holder of the URL of a wait condition handle.
+type StackCaller struct {
+	ID string // of the stack
+	// Handle is the key of the handle's row. Reason and Data are the parts of its signal that SignalResource has no members for.
+	Handle, Reason, Data string
 }
 
 // Signature says how a request was signed and sent.
@@ -89,6 +98,9 @@ func (i Identity) IsRoot() bool {
 func (i Identity) ARN() string {
 	if i.IsNobody() {
 		return Nobody
+	}
+	if i.Stack != nil {
+		return arn.Of("sts", "", i.Account, "assumed-role/"+i.User)
 	}
 	if i.Session != nil && i.Session.Role != "" {
 		return arn.Of("sts", "", i.Account, "assumed-role/"+i.Session.RoleName+"/"+i.Session.Name)

@@ -65,6 +65,9 @@ func (c *exchange) authenticate(ctx context.Context, body []byte) (action.Identi
 	if c.s3 != nil {
 		return c.who, c.s3.CheckBody(body)
 	}
+	if c.who.Stack != nil { // by receive
+		return c.who, nil
+	}
 	who, err := c.s.auth.Authenticate(c.r, body)
 	if err == nil || c.s.caughtUp.Load() {
 		return who, err
@@ -78,18 +81,30 @@ func (c *exchange) authenticate(ctx context.Context, body []byte) (action.Identi
 
 // receive checks the head, waits for the account's turn, and then reads the body.
 func (c *exchange) receive(ctx context.Context) (body []byte, err error) {
+	if c.s3 == nil && claimsInstance(c.r) {
+		if c.who, err = c.authenticateInstance(ctx); err != nil {
+			return nil, err
+		}
+	}
 	claimed := c.who.Account
-	if c.s3 == nil {
+	if c.s3 == nil && c.who.Stack == nil {
 		if claimed, err = c.s.auth.Head(c.r); err != nil {
 			return nil, err
 		}
 	}
-	done, err := c.s.work.wait(ctx, claimed)
-	if err != nil {
+	if err := c.awaitTurn(ctx, claimed); err != nil {
 		return nil, err
 	}
-	c.held = append(c.held, done)
 	return c.readBody(claimed, c.maxBody())
+}
+
+// awaitTurn waits while an account has used up its share of the server.
+func (c *exchange) awaitTurn(ctx context.Context, account string) error {
+	done, err := c.s.work.wait(ctx, account)
+	if err == nil {
+		c.held = append(c.held, done)
+	}
+	return err
 }
 
 // maxBody returns the limit of the request's body. Clients of CloudWatch Logs and SQS fill a batch to 1 MiB of messages, and
@@ -113,6 +128,10 @@ func (c *exchange) abandonBody() {
 
 // admit reads the request, checks who sent it, takes the caller through the gate, and finds the service and the action.
 func (c *exchange) admit(ctx context.Context) error {
+	if c.s3 == nil && isForHandle(c.r) {
+		return c.admitToHandle(ctx)
+	}
+
 	// This comes before the signature is checked, because some services have other rules for signatures.
 	if signs := claimedService(c.r); signs != "" && len(c.s.registry.Signed(signs)) == 0 {
 		c.abandonBody()
@@ -209,6 +228,10 @@ func (c *exchange) route(services []*wire.Service, body []byte) error {
 	if c.who.IsNobody() && request.Action != withoutKey {
 		return apierr.WithStatus(http.StatusForbidden, "MissingAuthenticationToken", "Request is missing Authentication Token. Sign it with Signature Version 4.")
 	}
+	if service.Name == cloudFormation && request.Form.Get("ContentType") == "JSON" {
+		request.Form.Del("ContentType")
+		c.askedForJSON = true
+	}
 	c.s.used(c.who, c.began)
 	if service.Knows(request.Action) {
 		c.name = request.Action
@@ -240,6 +263,9 @@ func claimedService(r *http.Request) string {
 func (c *exchange) guess() *wire.Service {
 	if c.s3 != nil {
 		return c.service
+	}
+	if s := c.s.registry.Service(cloudFormation); s != nil && (claimsInstance(c.r) || isForHandle(c.r)) {
+		return s
 	}
 	if signs := claimedService(c.r); signs != "" {
 		if of := c.s.registry.Signed(signs); len(of) > 0 {

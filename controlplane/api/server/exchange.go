@@ -43,6 +43,7 @@ type exchange struct {
 	body    *bodyOf
 	// slowPolicies says that the last authorization took longer than quickAuthorization.
 	slowPolicies bool
+	askedForJSON bool              // with the parameter ContentType
 	s3           *auth.S3Signature // set if the request is for S3; who is then known before the body is read
 }
 

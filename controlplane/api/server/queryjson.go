@@ -11,7 +11,11 @@ import (
 )
 
 // wantsJSON reports whether the client asks STS or IAM for JSON instead of XML, as Kubernetes' aws-iam-authenticator does.
+// CloudFormation's helper scripts ask with a parameter, which also counts if the request is refused before it is parsed.
 func (c *exchange) wantsJSON() bool {
+	if c.service.Name == cloudFormation {
+		return c.askedForJSON || c.r.URL.Query().Get("ContentType") == "JSON"
+	}
 	return (c.service == wire.STS || c.service.Name == "iam") && strings.HasPrefix(c.r.Header.Get("Accept"), "application/json")
 }
 

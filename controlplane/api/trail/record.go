@@ -14,6 +14,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/wire/protocol"
 	"github.com/micacloud/mica/controlplane/api/wire/query"
 	"github.com/micacloud/mica/internal/aws/arn"
+	"github.com/micacloud/mica/internal/guest/stacksignal"
 )
 
 // Call is a call as the front leaves it: what becomes a record is worked out later.
@@ -58,7 +59,7 @@ type Record struct {
 
 // UserIdentity says who made a call.
 type UserIdentity struct {
-	Type      string          `json:"type"` // Root, IAMUser or AssumedRole
+	Type      string          `json:"type"` // Root, IAMUser, AssumedRole or Unknown
 	Principal string          `json:"principalId,omitempty"`
 	ARN       string          `json:"arn"`
 	Account   string          `json:"accountId"`
@@ -113,7 +114,7 @@ func record(c *Call, at time.Time) *Record {
 	h := hex.EncodeToString(id[:])
 	out := &Record{
 		Version: "1.08", Identity: identityOf(&c.Who), Time: at.UTC().Format(timeForm), Source: c.Signs + ".amazonaws.com", Name: c.Action, Region: c.Who.Region,
-		From: c.Who.From, Agent: clip(c.Who.Agent), ErrorCode: c.Code, ErrorMessage: clip(c.Message),
+		From: c.Who.From, Agent: clip(c.Who.Agent), ErrorCode: c.Code, ErrorMessage: clip(stacksignal.Redact(c.Message)),
 		RequestID: c.ID, ID: h[:8] + "-" + h[8:12] + "-" + h[12:16] + "-" + h[16:20] + "-" + h[20:],
 		ReadOnly: c.Reads, Type: "AwsApiCall", Management: true, Recipient: c.Who.Account, Category: "Management", Endpoint: c.Who.Endpoint,
 	}
@@ -138,6 +139,9 @@ func identityOf(who *action.Identity) UserIdentity {
 	out := UserIdentity{Type: "IAMUser", Principal: who.AccessKey, ARN: who.ARN(), Account: who.Account, AccessKey: who.AccessKey, Name: who.User}
 	if who.IsRoot() {
 		out.Type, out.Principal, out.Name = "Root", who.Account, ""
+	}
+	if who.Stack != nil {
+		out.Type = "Unknown"
 	}
 	s := who.Session
 	if s == nil {
@@ -294,7 +298,7 @@ func (r *resources) value(n *query.Node, sensitive []string) any {
 			return len(n.Value)
 		}
 		r.size += len(n.Value)
-		return n.Value
+		return stacksignal.Redact(n.Value)
 	}
 	if n.Kind == query.List || n.Kind == query.Form && len(kids) > 0 && kids[0].Name != "" && strings.Trim(kids[0].Name, "0123456789") == "" {
 		out := []any{}

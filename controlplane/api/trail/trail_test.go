@@ -21,6 +21,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/wire/protocol"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/guest/stacksignal"
 	"github.com/micacloud/mica/internal/test/require"
 )
 
@@ -233,4 +234,15 @@ func TestIDsAreFound(t *testing.T) {
 			t.Fatalf("in %q: %q, want %q", text, got, want)
 		}
 	})
+}
+
+func TestWaitConditionHandlesAreRedacted(t *testing.T) {
+	url := stacksignal.NewURL("111111111111", "eu-central-1")
+	c := call("111111111111", "CreateTags", map[string][]string{"Tag.1.Value": {"see " + url}})
+	c.Message = url + " is not valid"
+
+	r := record(&c, time.Now())
+	if text := string(r.Parameters) + r.ErrorMessage; strings.Count(text, "eu-central-1/***") != 2 || strings.Contains(text, url[len(url)-8:]) {
+		t.Error(text)
+	}
 }

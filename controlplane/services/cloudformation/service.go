@@ -50,7 +50,9 @@ func New(providers []*provider.Provider, quotas map[string]int) *Service {
 	return s
 }
 
-func (s *Service) ownProviders() []*provider.Provider { return []*provider.Provider{s.nestedStack()} }
+func (s *Service) ownProviders() []*provider.Provider {
+	return []*provider.Provider{s.nestedStack(), waitHandle, waitCondition}
+}
 
 // Job returns the kind of job that carries out the operations on stacks.
 func (s *Service) Job() *job.Kind { return s.kind }

@@ -3,50 +3,67 @@ package cloudformation
 import (
 	"cmp"
 	"slices"
+	"strings"
 
 	"github.com/micacloud/mica/controlplane/api/action"
 	api "github.com/micacloud/mica/controlplane/api/wire/gen/cloudformation"
 	"github.com/micacloud/mica/controlplane/services/kit/job"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/base/ptr"
 )
 
-// maxSignals limits the signals of one operation on a resource.
-const maxSignals = 2000
+// The limits on the signals of one operation on a resource, or of a handle. They are all in one row.
+const (
+	maxSignals     = 2000
+	maxSignalBytes = 128 << 10
+)
 
 func (s *Service) signalResource(c *action.Call, in *api.SignalResourceInput) (*api.SignalResourceResult, error) {
 	stack, row, err := findResource(c, *in.StackName, *in.LogicalResourceId)
 	if err != nil {
 		return nil, err
 	}
-	if row.Status != model.StackCreating && row.Status != model.StackUpdating {
+	caller := ptr.Val(c.Identity.Stack)
+	toHandle := caller.Handle == row.ID
+	if !toHandle && (caller.Handle != "" || row.Status != model.StackCreating && row.Status != model.StackUpdating) {
 		return nil, invalid("Resource %s is in %s state and cannot be signaled", row.Logical, row.Status)
 	}
-	return &api.SignalResourceResult{}, s.signal(c.Tx, stack, row, model.StackSignal{ID: *in.UniqueId, Success: *in.Status == "SUCCESS"})
+
+	out := &api.SignalResourceResult{}
+	signal := model.StackSignal{ID: *in.UniqueId, Success: *in.Status == "SUCCESS", Reason: caller.Reason, Data: caller.Data}
+	if hasSignal(row, signal.ID) {
+		return out, nil
+	}
+	if err := addSignal(row, signal); err != nil {
+		return nil, err
+	}
+	if !toHandle { // clients would take an event of a handle for another completed resource
+		e := s.edit(c.Tx, stack)
+		e.report(row, "Received "+*in.Status+" signal with UniqueId "+signal.ID)
+		err = e.save()
+	}
+	return out, cmp.Or(err, store.StackResources.Put(c.Tx, row), job.Wake(c.Tx, stack.Operation.Job))
 }
 
-// signal records a signal for a resource, unless it has arrived before.
-func (s *Service) signal(tx *store.Tx, stack *model.Stack, row *model.StackResource, signal model.StackSignal) error {
-	if slices.ContainsFunc(row.Signals, func(other model.StackSignal) bool { return other.ID == signal.ID }) {
-		return nil
-	}
-	if len(row.Signals) >= maxSignals {
-		return invalid("A resource can receive at most %d signals.", maxSignals)
+func hasSignal(row *model.StackResource, id string) bool {
+	return slices.ContainsFunc(row.Signals, func(s model.StackSignal) bool { return s.ID == id })
+}
+
+// addSignal adds a signal to a copy of a row.
+func addSignal(row *model.StackResource, signal model.StackSignal) error {
+	// The attribute Data can become a property. A reference in it would be resolved with the stack's permissions.
+	if strings.Contains(signal.ID+signal.Data, "{{resolve:") {
+		return invalid("A signal must not contain a dynamic reference.")
 	}
 
-	e := s.edit(tx, stack)
-	for _, a := range argumentsOf(versionOf(tx, stack.Version)) {
-		if a.Secret {
-			e.secrets.Add(a.Value)
-		}
-	}
 	row.Signals = append(slices.Clip(row.Signals), signal)
-	e.put(row)
-
-	status := "FAILURE"
-	if signal.Success {
-		status = "SUCCESS"
+	size := 0
+	for _, s := range row.Signals {
+		size += len(s.ID) + len(s.Reason) + len(s.Data)
 	}
-	e.report(row, "Received "+status+" signal with UniqueId "+signal.ID)
-	return cmp.Or(job.Wake(tx, stack.Operation.Job), e.save())
+	if len(row.Signals) > maxSignals || size > maxSignalBytes {
+		return invalid("A resource can receive at most %d signals, with %d KiB in all.", maxSignals, maxSignalBytes>>10)
+	}
+	return nil
 }

@@ -60,6 +60,9 @@ func (a *Access) Authorize(c *action.Call, want wire.Access) error {
 	if err := checkEndpointPolicy(c, want); err != nil {
 		return err
 	}
+	if c.Identity.Stack != nil {
+		return authorizeStackCaller(c, want)
+	}
 	if c.Identity.IsRoot() && !want.ResourcePolicies && !someKeyBindsRoot(c) || unasked[want.Action] || strings.HasPrefix(want.Action, asksForItself) {
 		return nil
 	}

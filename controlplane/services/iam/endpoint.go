@@ -65,7 +65,7 @@ func isEndpointAction(e *model.VPCEndpoint, name string) bool {
 
 // CallerContext returns the caller and its condition keys. Only the principal "*" matches an unsigned request.
 func CallerContext(c *action.Call) (policy.Principal, policy.Context, error) {
-	if c.Identity.IsNobody() {
+	if c.Identity.IsNobody() || c.Identity.Stack != nil {
 		keys := policy.Context{}
 		keys.SetTime()
 		setNetworkKeys(keys, c)

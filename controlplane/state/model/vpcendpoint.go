@@ -55,6 +55,7 @@ type EndpointService struct {
 var EndpointServices = []EndpointService{
 	ownService("acm"),
 	ownService("autoscaling"),
+	{Name: "cloudformation", Signs: "cloudformation", Interface: true},
 	ownService("cloudtrail"),
 	ownService("dlm"),
 	{Name: "dynamodb", Signs: "dynamodb", Gateway: true},
