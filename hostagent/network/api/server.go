@@ -40,6 +40,8 @@ type Config struct {
 	InNamespace func(vpcID string, fn func() error) error
 	// Visit opens a guest's way to a server.
 	Visit func(ctx context.Context, who *agentpb.Visitor) (agentpb.Control_VisitClient, error)
+	// Trust returns the certificates of the API's CAs in PEM, for Put.
+	Trust func(context.Context) ([]byte, error)
 	Log   *slog.Logger // nil is slog.Default()
 }
 
@@ -57,7 +59,11 @@ func New(cfg Config) *Server {
 // Serve listens in the VPC's namespace until ctx ends (then nil) or listening fails. All
 // connections have ended when it returns.
 func (s *Server) Serve(ctx context.Context, vpcID string) error {
-	return s.serve(ctx, site{
+	return s.serve(ctx, s.siteOf(vpcID))
+}
+
+func (s *Server) siteOf(vpcID string) site {
+	return site{
 		name: vpcID, address: Address, enter: func(fn func() error) error { return s.cfg.InNamespace(vpcID, fn) },
 		visitor: func(from netip.Addr) *agentpb.Visitor {
 			if boot := s.cfg.Boot(vpcID, from); boot != nil {
@@ -65,7 +71,7 @@ func (s *Server) Serve(ctx context.Context, vpcID string) error {
 			}
 			return nil
 		},
-	})
+	}
 }
 
 // ServeEndpoint is like Serve, for the node of a VPC endpoint. enter runs a function in the node's namespace. Every

@@ -28,6 +28,7 @@ type handler struct {
 	limits   limits
 	rates    rates
 	answered func(rcode string, private bool)
+	boot     func(netip.Addr) *agentpb.Boot // may be nil
 	// interfaceAt is the interface that has an address, "" if none is known.
 	interfaceAt func(netip.Addr) string
 	ctx         context.Context //nolint:containedctx // dns.Handler has none; it is Serve's
@@ -40,7 +41,10 @@ func (h *handler) ServeDNS(w dns.ResponseWriter, r *dns.Msg) {
 		return // as EC2: what is too much is dropped
 	}
 	h.zones.set(h.vpc(), h.names)
-	m := h.answer(r, from)
+	m := h.answerStackGuest(r, sender(w.RemoteAddr()))
+	if m == nil {
+		m = h.answer(r, from)
+	}
 	h.preferZone(m, sender(w.RemoteAddr()))
 	size := dns.MaxMsgSize
 	if _, ok := w.RemoteAddr().(*net.UDPAddr); ok {

@@ -53,6 +53,8 @@ type VPCs interface {
 // Config is what a Server needs from its agent.
 type Config struct {
 	VPCs VPCs
+	// Boot returns the boot whose interface has an address in a VPC, or nil. May be nil.
+	Boot func(vpcID string, a netip.Addr) *agentpb.Boot
 	// Records has the contents of the VPCs' hosted zones. May be nil.
 	Records Records
 	// InNamespace runs fn on a thread inside the VPC's network namespace; sockets
@@ -100,6 +102,9 @@ func (s *Server) Serve(ctx context.Context, vpcID string) error {
 			return s.cfg.VPCs.Names(vpcID, since)
 		}, interfaceAt: func(a netip.Addr) string { return s.cfg.VPCs.InterfaceAt(vpcID, a) },
 		cache: newCache(), upstream: s.upstream, answered: s.cfg.Answered, records: s.cfg.Records, ctx: ctx,
+	}
+	if s.cfg.Boot != nil {
+		h.boot = func(a netip.Addr) *agentpb.Boot { return s.cfg.Boot(vpcID, a) }
 	}
 	ticker := time.NewTicker(refreshEvery)
 	defer ticker.Stop()

@@ -79,10 +79,13 @@ func New(cfg Config) (*Network, error) {
 	n.speaker = newSpeaker(&n.cfg)
 	n.missed = metrics.Missed(cfg.Metrics)
 	counted := metrics.NewServices(cfg.Metrics)
+	n.api = api.New(api.Config{
+		Boot: n.holders.Boot, InNamespace: n.kernel.InNamespace, Visit: cfg.Servers.Visit, Trust: cfg.Servers.Trust, Log: cfg.Log,
+	})
 	var err error
 	n.imds, err = imds.New(imds.Config{
 		Guests: &n.holders, InNamespace: n.kernel.InNamespace, Dir: filepath.Join(cfg.DataDir, "agent"), Step: cfg.Step, Answered: counted.IMDS, Log: cfg.Log,
-		Credentials: cfg.Servers.Credentials, ConnectKeys: cfg.Servers.ConnectKeys, Trust: cfg.Servers.Trust,
+		Credentials: cfg.Servers.Credentials, ConnectKeys: cfg.Servers.ConnectKeys, Trust: cfg.Servers.Trust, Put: n.api.Put,
 	})
 	if err != nil {
 		return nil, err
@@ -92,8 +95,10 @@ func New(cfg Config) (*Network, error) {
 		Step: cfg.Step, Answered: counted.DHCP, MTU: cfg.MTU, MaxMTU: n.encryptedMTU, Log: cfg.Log,
 	})
 	n.ntp = ntp.New(ntp.Config{InNamespace: n.kernel.InNamespace, Answered: counted.NTP, Log: cfg.Log})
-	n.api = api.New(api.Config{Boot: n.holders.Boot, InNamespace: n.kernel.InNamespace, Visit: cfg.Servers.Visit, Log: cfg.Log})
-	n.dns = dns.New(dns.Config{VPCs: names{guests{cfg.Set}}, Records: cfg.Set.Records, Resolvers: cfg.Resolvers, InNamespace: n.kernel.InNamespace, Answered: counted.DNS, Log: cfg.Log})
+	n.dns = dns.New(dns.Config{
+		VPCs: names{guests{cfg.Set}}, Boot: n.holders.Boot, Records: cfg.Set.Records, Resolvers: cfg.Resolvers,
+		InNamespace: n.kernel.InNamespace, Answered: counted.DNS, Log: cfg.Log,
+	})
 	return n, nil
 }
 

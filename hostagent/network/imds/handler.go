@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/micacloud/mica/internal/guest/guestexec"
+	"github.com/micacloud/mica/internal/guest/stacksignal"
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
@@ -58,6 +59,8 @@ func (v *vpc) serve(w http.ResponseWriter, r *http.Request) {
 		fail(w, http.StatusServiceUnavailable)
 	case r.URL.Path == guestexec.StreamPath:
 		v.acceptStream(w, r, t.boot.GetInstanceId())
+	case r.Method == http.MethodPut && strings.HasPrefix(r.URL.Path, stacksignal.Path) && v.cfg.Put != nil:
+		v.relaySignal(w, r, t.boot.GetInstanceId())
 	case t.boot.GetMetadata().GetHttpEndpoint() == "disabled", !admits(t.boot, callerIP(r)): // the latter on a connection that was open before
 		fail(w, http.StatusForbidden)
 	case r.Method == http.MethodPut:

@@ -50,6 +50,8 @@ type Config struct {
 	Credentials func(ctx context.Context, instanceID string) (*agentpb.RoleCredentials, error)
 	// ConnectKeys returns the SSH keys that were sent to an instance's guest. May be nil.
 	ConnectKeys func(ctx context.Context, instanceID string) (*agentpb.ConnectKeysReply, error)
+	// Put relays a signal for a wait condition handle to the API. It may be nil.
+	Put func(ctx context.Context, vpcID string, from netip.Addr, path string, body []byte) (status int, response []byte, err error)
 	// Trust returns the certificates that clients of the API are to trust (PEM). May be nil.
 	Trust func(ctx context.Context) ([]byte, error)
 	// Rate is how many requests a second an interface may make, and how many at

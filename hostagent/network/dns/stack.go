@@ -1,0 +1,34 @@
+package dns
+
+import (
+	"net/netip"
+
+	"github.com/miekg/dns"
+
+	"github.com/micacloud/mica/internal/guest/stacksignal"
+)
+
+// answerStackGuest leads the instances of a CloudFormation stack to Mica's API when they ask for Amazon's name of that service.
+// It returns nil for other questions and guests, and if an interface endpoint or a hosted zone has the name.
+func (h *handler) answerStackGuest(r *dns.Msg, from netip.Addr) *dns.Msg {
+	vpc := h.zones.currentVPC()
+	if len(r.Question) != 1 || h.boot == nil {
+		return nil
+	}
+	q, guest := r.Question[0], h.boot(from).GetMetadata()
+	if guest.GetTags()[stacksignal.StackTag] == "" || dns.CanonicalName(q.Name) != stacksignal.Host(guest.GetRegion())+"." {
+		return nil
+	}
+	if _, known := h.lookup(vpc, q.Name, q.Qtype, h.asker(from)); known {
+		return nil
+	}
+
+	alias := r.Copy()
+	alias.Question[0].Name = API + "."
+	m := h.answer(alias, h.asker(from))
+	m.Question, m.Ns = r.Question, nil
+	for _, rr := range m.Answer {
+		rr.Header().Name = q.Name
+	}
+	return m
+}
