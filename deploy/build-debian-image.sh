@@ -176,6 +176,9 @@ if [ -n "$files" ]; then
     install -D -m 644 "$files/hotplugged-interface@.service" tree/etc/systemd/system/hotplugged-interface@.service
     install -D -m 644 "$files/70-hotplugged-interface.rules" tree/etc/udev/rules.d/70-hotplugged-interface.rules
     install -D -m 644 "$files/70-ebs-links.rules" tree/etc/udev/rules.d/70-ebs-links.rules
+    install -D -m 755 "$files/cfn-signal" tree/usr/local/bin/cfn-signal
+    install -d -m 755 tree/opt/aws/bin
+    ln -s /usr/local/bin/cfn-signal tree/opt/aws/bin/
     install -D -m 755 "$files/mica-fast-launch" tree/usr/local/lib/mica-fast-launch
     install -D -m 644 "$files/mica-fast-launch.service" tree/etc/systemd/system/mica-fast-launch.service
     sed -i "s/ttyS0/$serial/" tree/usr/local/lib/mica-fast-launch tree/etc/systemd/system/mica-fast-launch.service
