@@ -142,7 +142,7 @@ update-keys: ## update the condition keys of all actions, and the actions of AWS
 	cd controlplane/services/kit/authref && $(GO) run ./generate -out keys.txt -policies ../../iam/testdata/aws_managed.tsv
 
 docs: generate ## regenerate the generated documentation
-	MICA_UPDATE=1 $(GO) test -count=1 -run 'TestRulesPage|TestCoveragePage|TestQuotasPage|TestReferencePages|TestTablesShow' \
+	MICA_UPDATE=1 $(GO) test -count=1 -run 'TestRulesPage|TestCoveragePage|TestQuotasPage|TestTypesPage|TestReferencePages|TestTablesShow' \
 		./internal/test/bench ./internal/test/archtest ./controlplane/services/conformance ./cmd/mica
 
 DIST_CLIENTS ?= darwin/arm64 darwin/amd64 windows/amd64

@@ -9,6 +9,7 @@ import (
 
 	"github.com/micacloud/mica/controlplane/api/action"
 	api "github.com/micacloud/mica/controlplane/api/wire/gen/cloudformation"
+	"github.com/micacloud/mica/controlplane/services/cloudformation/template"
 	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
@@ -199,6 +200,9 @@ func checkDeletion(c *action.Call, stack *model.Stack) error {
 
 // checkLogicalIDs refuses a misspelled name, because the resource that it meant would be deleted or changed.
 func checkLogicalIDs(c *action.Call, stack *model.Stack, names []string) error {
+	if len(names) > template.MaxResources {
+		return invalid("A request can name at most %d resources.", template.MaxResources)
+	}
 	known := kit.Map(resourcesIn(c, stack), func(row *model.StackResource) string { return row.Logical })
 	for _, name := range names {
 		if !slices.Contains(known, name) {

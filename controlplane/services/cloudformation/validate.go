@@ -203,7 +203,7 @@ var (
 		"AutoScalingScheduledAction": objectOf(members{"IgnoreUnmodifiedGroupSizeProperties": aBoolean}),
 		"AutoScalingRollingUpdate": objectOf(members{
 			"MaxBatchSize": aNumber, "MinInstancesInService": aNumber, "MinSuccessfulInstancesPercent": aNumber,
-			"MinActiveInstancesPercent": aNumber, "PauseTime": aString, "WaitOnResourceSignals": aBoolean,
+			"PauseTime": aString, "WaitOnResourceSignals": aBoolean,
 			"SuspendProcesses": {Kind: spec.List, Item: aString},
 		}),
 	})

@@ -155,6 +155,7 @@ func TestLaws(t *testing.T) {
 			"ce":             {{"UpdateCostAllocationTagsStatus", `{"CostAllocationTagsStatus": [{"TagKey": "team", "Status": "Inactive"}]}`}},
 			"secretsmanager": {{"CreateSecret", `{"Name": "db", "SecretString": "first", "Tags": [{"Key": "team", "Value": "a"}]}`}},
 			"tagging":        {{"TagResources", `{"ResourceARNList": ["` + caretaker + `"], "Tags": {"course": "a"}}`}},
+			"cloudformation": {{"CreateStack", "StackName=web&" + anyTemplate}, {"CreateChangeSet", newChangeSet}},
 			"sqs": {
 				{"CreateQueue", "QueueName=jobs&Tag.1.Key=team&Tag.1.Value=a"},
 				{"SendMessage", "QueueUrl=jobs&MessageBody=hello"},
@@ -281,6 +282,12 @@ func plausible(v store.View) map[string]string {
 	}
 	for x := range store.Experiments.List(v) {
 		out["fis.experimentId"] = x.ID
+	}
+	for x := range store.Stacks.List(v) {
+		out["cloudformation.StackName"] = x.ID
+	}
+	for x := range store.ChangeSets.List(v) {
+		out["cloudformation.ChangeSetName"] = x.ID
 	}
 	for x := range store.Queues.List(v) {
 		out["sqs.QueueUrl"], out["sqs.QueueName"] = "/"+x.Account+"/"+x.Name, x.Name

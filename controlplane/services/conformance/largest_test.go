@@ -99,6 +99,9 @@ func bulk(request reflect.Type) string {
 
 // few are actions whose lists can only be short, and why.
 var few = map[string]string{
+	"CreateStack": "200 parameters of 4 KiB", "UpdateStack": "as CreateStack", "CreateChangeSet": "as CreateStack",
+	"DeleteStack": "a stack's 500 logical IDs", "ContinueUpdateRollback": "as DeleteStack", "DetectStackDrift": "as DeleteStack",
+
 	"CreateFileSystem": "50 tags", "CreateMountTarget": "5 groups", "ModifyMountTargetSecurityGroups": "5 groups", "PutLifecycleConfiguration": "3 policies",
 	"AddPermission": "one policy", "UntagQueue": fiftyTags, "ReceiveMessage": "ten messages", "SendMessageBatch": "ten messages",
 	"DeleteMessageBatch": "ten messages", "ChangeMessageVisibilityBatch": "ten messages",

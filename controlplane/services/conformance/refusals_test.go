@@ -25,6 +25,7 @@ func TestViolationsHaveTheServicesCode(t *testing.T) {
 		"autoscaling":          {"DeleteAutoScalingGroup", "AutoScalingGroupName=" + long, "ValidationError"},
 		"budgets":              {"DescribeBudgets", `{"AccountId": "1"}`, "InvalidParameterException"},
 		"ce":                   {"ListCostAllocationTags", `{"MaxResults": 1001}`, "ValidationException"},
+		"cloudformation":       {"CreateStack", "StackName=a&OnFailure=PANIC", "ValidationError"},
 		"cloudtrail":           {"LookupEvents", `{"MaxResults": 51}`, "InvalidParameterException"},
 		"cloudwatch":           {"DescribeAlarms", "StateValue=WARM", "InvalidParameterValue"},
 		"course":               {"CheckStep", `{"StepId": "` + long + `"}`, "ValidationException"},

@@ -9,6 +9,11 @@ import (
 	"github.com/micacloud/mica/internal/crypto/vpnca"
 )
 
+const (
+	anyTemplate  = "TemplateBody=Resources:%0A Queue:%0A  Type: AWS::SQS::Queue"
+	newChangeSet = "StackName=planned&ChangeSetName=first&ChangeSetType=CREATE&" + anyTemplate
+)
+
 // preparedEffects are the requests with a client token that need other resources first.
 var preparedEffects = map[string]func(Setup) string{
 	"CreateTrafficMirrorFilter":     func(Setup) string { return "" },
@@ -19,6 +24,8 @@ var preparedEffects = map[string]func(Setup) string{
 		target := s.create("tmt", "CreateTrafficMirrorTarget", s.mirrorTarget())
 		return fmt.Sprintf("NetworkInterfaceId=%s&TrafficMirrorTargetId=%s&SessionNumber=1&%s", source, target, s.mirrorFilter())
 	},
+
+	"CreateChangeSet": func(Setup) string { return newChangeSet },
 
 	"CreateClientVpnEndpoint":         Setup.newVPN,
 	"AssociateClientVpnTargetNetwork": func(s Setup) string { return s.vpn() + "&SubnetId=" + s.subnet() },

@@ -40,7 +40,8 @@ func TestReadOnlyPoliciesAllowNoChange(t *testing.T) {
 	var changes []string
 	for a := range c.Registry.Actions() {
 		// These actions store a query or a report, and change no resource.
-		if a.Mutates && !strings.HasPrefix(a.Name, "Get") && !strings.HasPrefix(a.Name, "Generate") && !strings.HasSuffix(a.Name, "Query") {
+		reports := strings.HasPrefix(a.Name, "Get") || strings.HasPrefix(a.Name, "Generate") || strings.HasPrefix(a.Name, "Detect")
+		if a.Mutates && !reports && !strings.HasSuffix(a.Name, "Query") {
 			changes = append(changes, a.Of.Action(a.Name))
 		}
 	}

@@ -60,6 +60,7 @@ func (c *cloud) background(a tenant) {
 			store.ACMEAccounts.Put(tx, &model.ACMEAccount{ID: store.Key(a.id, c.config.ACM.Directory), Account: a.id}),
 			store.Inheritances.Put(tx, &model.Inheritance{ID: instance, TPM: []byte("state")}),
 			store.Jobs.Put(tx, &model.Job{ID: "job-" + a.id, Owned: owner, Subject: instance, State: model.JobSucceeded, Ended: tx.Now()}),
+			store.StackResources.Put(tx, &model.StackResource{ID: store.Key(a.id, "stack", "Queue"), Owned: owner}),
 			store.RebalanceMoves.Put(tx, &model.RebalanceMove{ID: model.BootID(instance, 1), Instance: instance}),
 			store.BucketSizes.Put(tx, &model.BucketSize{Name: "data-" + a.id, Owned: owner, Bytes: 1000}),
 

@@ -40,6 +40,9 @@ func TestTaggingAPICoversEveryService(t *testing.T) {
 				}
 			}
 		}
+		if s.API.Name == "cloudformation" { // only an update changes a stack's tags
+			return
+		}
 		do[iam.CreateUserResponse](w, "iam:CreateUser", &iam.CreateUserRequest{UserName: new("tagger")})
 		do[iam.AttachUserPolicyResult](w, "iam:AttachUserPolicy",
 			&iam.AttachUserPolicyRequest{UserName: new("tagger"), PolicyArn: new("arn:aws:iam::aws:policy/ResourceGroupsandTagEditorFullAccess")})
