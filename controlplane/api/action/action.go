@@ -32,7 +32,7 @@ type Identity struct {
 	Secure bool   // it came by TLS
 	// Referer is the header of that name.
 	Referer string `json:",omitempty"`
-	// Origin is the scheme and host by which the client reached the API. It is set only for SSM and SQS, which return URLs.
+	// Origin is the scheme and host by which the client reached the API. It is set only for the services that return URLs.
 	Origin string `json:",omitempty"`
 	// Endpoint is the VPC endpoint that the request came through. VPC is then the endpoint's VPC.
 	Endpoint string `json:",omitempty"`

@@ -94,7 +94,7 @@ func identityOf(r *http.Request, id *auth.Identity) action.Identity {
 	if _, user, ok := strings.Cut(id.ARN, ":user/"); ok {
 		who.User = user
 	}
-	if id.Service == "ssm" || id.Service == "sqs" {
+	if id.Service == "ssm" || id.Service == "sqs" || id.Service == cloudFormation {
 		who.Origin = baseURL(r)
 	}
 	if id.Session != nil {

@@ -32,7 +32,7 @@ func resourcesOf(c *action.Call, _ string, in wire.Input) []wire.Resource {
 	about := wire.Resource{ARN: "*"}
 	stack, _ := findStack(c, name)
 	if _, creates := in.(*api.CreateChangeSetInput); !creates {
-		if set, of, err := findChangeSet(c, name, setName); err == nil {
+		if set, of, err := findChangeSet(c, name, rootChangeSet(setName)); err == nil {
 			stack, setName = of, set.Name
 		}
 	}
@@ -70,6 +70,7 @@ func resourcesOf(c *action.Call, _ string, in wire.Input) []wire.Resource {
 
 // delegate records whom a stack acts for from now on: the given role, its earlier role, or the caller.
 func (s *Service) delegate(c *action.Call, stack *model.Stack, role string) (err error) {
+	stack.Origin = c.Identity.Origin
 	if parent := parentOf(c); parent != nil {
 		stack.Role, stack.Delegation = parent.Role, parent.Delegation
 		return nil
@@ -83,7 +84,7 @@ func (s *Service) delegate(c *action.Call, stack *model.Stack, role string) (err
 func (s *Service) actFor(ctx context.Context, tx *store.Tx, stack *model.Stack) (*action.Call, error) {
 	as, err := s.env.ActFor(ctx, tx, stack.Owned, stack.Delegation, stack.ID)
 	if err == nil {
-		as.Identity.Agent = principal
+		as.Identity.Agent, as.Identity.Origin = principal, stack.Origin
 	}
 	return as, err
 }

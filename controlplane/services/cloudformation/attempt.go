@@ -3,6 +3,7 @@ package cloudformation
 import (
 	"context"
 	"errors"
+	"fmt"
 	"maps"
 	"net/http"
 	"slices"
@@ -20,6 +21,9 @@ import (
 
 // patience is how long an operation is repeated after an error that may pass.
 const patience = 2 * time.Minute
+
+// longestWait is how long a resource may wait without progress, for example for a host that is down.
+const longestWait = provider.MaxSignalWait + time.Hour
 
 // attempt is one run of a provider, and its outcome.
 type attempt struct {
@@ -81,6 +85,8 @@ func (s *Service) try(
 	_, waits := errors.AsType[provider.Waiting](err)
 	switch {
 	case err == nil:
+	case waits && !a.progressed && a.Need == nil && row.Type != stackType && tx.Now().Sub(row.Updated) > longestWait:
+		a.failure = fmt.Sprintf("There was no progress for %.0f hours: %s.", longestWait.Hours(), a.secrets.Mask(reasonOf(err)))
 	case waits, mayPass(err, row) && tx.Now().Sub(row.Updated) < patience:
 		a.waiting = a.secrets.Mask(reasonOf(err))
 	default:

@@ -63,11 +63,21 @@ func (s *Service) proposeChangeSet(ctx context.Context, in *api.CreateChangeSetI
 		return nil, err
 	}
 
+	nested := &nesting{changes: map[string]nestedChanges{}}
+	if ptr.Val(in.IncludeNestedStacks) {
+		nested.changeSet = newChangeSetID(c, *in.ChangeSetName)
+	}
+
 	// The AWS CLI's deploy always sends a list of tags, and an empty one does not mean to remove them.
 	return s.propose(c, stack, input{
 		body: in.TemplateBody, url: in.TemplateURL, role: in.RoleARN, parameters: in.Parameters, tags: in.RequestTags(), setsTags: len(in.Tags) > 0,
 		capabilities: in.Capabilities, topics: in.NotificationARNs, types: in.ResourceTypes, usePrevious: ptr.Val(in.UsePreviousTemplate),
+		nesting: nested,
 	})
+}
+
+func newChangeSetID(c *action.Call, name string) string {
+	return c.ARN(serviceName, "changeSet/"+name+"/"+ids.UUID())
 }
 
 func (s *Service) createChangeSet(c *action.Call, in *api.CreateChangeSetInput) (*api.CreateChangeSetOutput, error) {
@@ -77,8 +87,9 @@ func (s *Service) createChangeSet(c *action.Call, in *api.CreateChangeSetInput) 
 		return nil, err
 	}
 	set := &model.ChangeSet{
-		ID: c.ARN(serviceName, "changeSet/"+*in.ChangeSetName+"/"+ids.UUID()), Owned: c.Owner(), Stack: stack.ID, Name: *in.ChangeSetName,
-		Description: ptr.Val(in.Description), Created: c.Now(), Version: p.version.ID, Role: p.stack.Role, Changes: encode(value.Of(p.changes)),
+		ID: cmp.Or(p.in.nesting.changeSet, newChangeSetID(c, *in.ChangeSetName)), Owned: c.Owner(), Stack: stack.ID, Name: *in.ChangeSetName,
+		Description: ptr.Val(in.Description), Created: c.Now(), Version: p.version.ID, Role: p.stack.Role,
+		Changes:   encode(value.Of(storedChanges{p.changes, p.in.nesting.changes})),
 		OnFailure: ptr.Val(in.OnStackFailure), Adopt: ptr.Val(in.ImportExistingResources), IncludeNested: ptr.Val(in.IncludeNestedStacks),
 	}
 	if p.unchanged {
@@ -170,17 +181,29 @@ func deleteChangeSet(c *action.Call, in *api.DeleteChangeSetInput) (*api.DeleteC
 }
 
 func describeChangeSet(c *action.Call, in *api.DescribeChangeSetInput) (*api.DescribeChangeSetOutput, error) {
-	set, stack, err := findChangeSet(c, ptr.Val(in.StackName), *in.ChangeSetName)
+	set, stack, err := findChangeSet(c, ptr.Val(in.StackName), rootChangeSet(*in.ChangeSetName))
 	if err != nil {
 		return nil, err
 	}
-	changes := append([]*api.Change{}, decode[[]*api.Change](set.Changes)...)
+	stored := decode[storedChanges](set.Changes)
+	nested, isNested := stored.Nested[*in.ChangeSetName]
+	if isNested {
+		stored.Changes = nested.Changes
+	}
+	changes := append([]*api.Change{}, stored.Changes...)
 	for _, change := range changes {
 		for _, detail := range change.ResourceChange.Details {
 			if !ptr.Val(in.IncludePropertyValues) {
 				detail.Target.BeforeValue, detail.Target.AfterValue = nil, nil
 			}
 		}
+	}
+
+	if isNested {
+		return &api.DescribeChangeSetOutput{
+			ChangeSetId: in.ChangeSetName, ChangeSetName: &set.Name, StackId: &nested.StackID, StackName: &nested.StackName, Changes: changes,
+			CreationTime: &set.Created, Status: statusOf(set), ExecutionStatus: new("UNAVAILABLE"), RootChangeSetId: &set.ID,
+		}, nil
 	}
 
 	v := versionOf(c, set.Version)

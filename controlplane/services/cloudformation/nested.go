@@ -23,6 +23,12 @@ func parentOf(c *action.Call) *model.Stack {
 	return parent
 }
 
+func asParent(c *action.Call, parent *model.Stack) *action.Call {
+	c = new(*c)
+	c.Context = context.WithValue(c.Context, parentKey{}, parent)
+	return c
+}
+
 // held reports whether a nested stack waits for its parent's permission to delete resources.
 func held(stack *model.Stack) bool { return stack.Operation.Held && cleansUp(stack) }
 
@@ -41,24 +47,28 @@ func (s *Service) nestedStack() *provider.Provider {
 
 // callForChild calls one of this service's actions as the parent.
 func callForChild(r *provider.Resource, name string, request value.Map) value.Map {
-	r.As.Context = context.WithValue(r.As.Context, parentKey{}, r.Stack)
+	r.As = asParent(r.As, r.Stack)
 	return r.Call(serviceName+":"+name, request)
 }
 
 func childRequest(r *provider.Resource, name string) value.Map {
-	parameters := r.Props.Map("Parameters")
 	return value.Map{
 		"StackName": name, "TemplateURL": r.Props["TemplateURL"], "Capabilities": versionOf(r.As, r.Stack.Version).Capabilities,
 		"Tags": append([]any{}, r.Props.List("Tags")...), "NotificationARNs": append([]any{}, r.Props.List("NotificationARNs")...),
 		"DisableRollback": r.Stack.Operation.OnFailure == doNothing, "RetainExceptOnCreate": r.Stack.Operation.RetainExceptOnCreate,
-		"Parameters": value.Each(parameters.Names(), func(name string) any {
-			text := value.Text(parameters[name])
-			if parameters.List(name) != nil {
-				text = strings.Join(parameters.Texts(name), ",")
-			}
-			return value.Map{"ParameterKey": name, "ParameterValue": text}
-		}),
+		"Parameters": childParameters(r.Props),
 	}
+}
+
+func childParameters(properties value.Map) []any {
+	parameters := properties.Map("Parameters")
+	return value.Each(parameters.Names(), func(name string) any {
+		text := value.Text(parameters[name])
+		if parameters.List(name) != nil {
+			text = strings.Join(parameters.Texts(name), ",")
+		}
+		return value.Map{"ParameterKey": name, "ParameterValue": text}
+	})
 }
 
 func createChild(r *provider.Resource, _ value.Map) {

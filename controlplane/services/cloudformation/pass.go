@@ -239,6 +239,7 @@ func (p *pass) proceed(row *model.StackResource) {
 	}
 
 	if a.waiting != "" {
+		row.Updated = p.tx.Now()
 		p.put(row)
 		return
 	}

@@ -23,6 +23,8 @@ type previewer struct {
 	*template.Evaluator
 	rows    map[string]*model.StackResource
 	planned map[string]*api.ResourceChange
+	// childOutputs has the previewed outputs of nested stacks, by names such as Network.Outputs.Vpc.
+	childOutputs map[string]string
 	// changedArguments are the names of the parameters that get another value.
 	changedArguments []string
 }
@@ -32,7 +34,7 @@ func (s *Service) preview(w *world, plan *template.Plan, to *proposal) error {
 	old := versionOf(w.as, to.stack.Version)
 	p := &previewer{
 		Service: s, proposal: to, Evaluator: plan.Evaluator(w.forTemplate()),
-		rows: map[string]*model.StackResource{}, planned: map[string]*api.ResourceChange{},
+		rows: map[string]*model.StackResource{}, planned: map[string]*api.ResourceChange{}, childOutputs: map[string]string{},
 		changedArguments: value.Changed(decode[value.Map](old.Parameters), decode[value.Map](to.version.Parameters)),
 	}
 	secrets := s.secretsOf(w.as, to.stack)
@@ -57,6 +59,9 @@ func (s *Service) preview(w *world, plan *template.Plan, to *proposal) error {
 		if err == nil {
 			err = p.compare(r, d)
 		}
+		if err == nil && r.Type == stackType {
+			err = p.previewChild(w.as, r, d.Properties)
+		}
 		if err != nil {
 			return err
 		}
@@ -66,6 +71,7 @@ func (s *Service) preview(w *world, plan *template.Plan, to *proposal) error {
 	slices.SortStableFunc(to.changes, func(a, b *api.Change) int {
 		return strings.Compare(*a.ResourceChange.LogicalResourceId, *b.ResourceChange.LogicalResourceId)
 	})
+	to.outputs = outputs
 	to.unchanged = old.ID != "" && len(to.changes)+len(p.changedArguments) == 0 && slices.Equal(outputs, to.stack.Outputs) &&
 		maps.Equal(old.Tags, to.version.Tags) && slices.Equal(old.Topics, to.version.Topics) && old.Template == to.version.Template &&
 		!to.stack.Status.Failed() && to.stack.Role == store.Stacks.Get(w.as, to.stack.ID).Role
@@ -75,6 +81,9 @@ func (s *Service) preview(w *world, plan *template.Plan, to *proposal) error {
 // connect gives the evaluator the answers that are known before the operation.
 func (p *previewer) connect(w *world) {
 	p.World.Resource = func(r *template.Resource, attribute string) (any, error) {
+		if v, ok := p.childOutputs[r.Name+"."+attribute]; ok {
+			return v, nil
+		}
 		if err := p.checkAttribute(r, attribute); err != nil || p.mayChange(r.Name, attribute) {
 			return template.Unknown, err
 		}

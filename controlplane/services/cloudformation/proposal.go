@@ -30,6 +30,12 @@ type input struct {
 	tags                        []wire.Tag
 	setsTags                    bool
 	capabilities, topics, types []string
+
+	// inherited are the secrets of a parent stack.
+	inherited template.Secrets
+	nesting   *nesting
+	// tentative says that parameters can be unknown, because it is the preview of a nested stack.
+	tentative bool
 }
 
 // proposal is a checked version of a stack. It is built before the transaction, because that takes time.
@@ -38,8 +44,10 @@ type proposal struct {
 	stack *model.Stack
 	// version is nil if the request was not checked, because it repeats an earlier one or its stack exists.
 	version *model.StackVersion
+	in      input
 	body    string
 	changes []*api.Change
+	outputs []model.StackOutput
 	// unchanged says that it would have no effect.
 	unchanged bool
 	// policy and override are the request's stack policies.
@@ -87,16 +95,17 @@ func (s *Service) propose(c *action.Call, stack *model.Stack, in input) (*propos
 		return nil, err
 	}
 
+	if parent := parentOf(c); parent != nil && in.inherited == nil {
+		in.inherited = s.secretsOf(c, parent)
+	}
+	in.nesting = cmp.Or(in.nesting, &nesting{})
+
 	w := s.world(as)
-	p := &proposal{stack: stack, body: body, version: &model.StackVersion{
+	p := &proposal{stack: stack, in: in, body: body, version: &model.StackVersion{
 		ID: keyIn(stack, ids.UUID()), Owned: stack.Owned, Stack: stack.ID, Description: t.Description,
 		Template: store.Key(stack.Account, fmt.Sprintf("%x", sha256.Sum256([]byte(body)))),
 	}}
-	var inherited template.Secrets
-	if parent := parentOf(c); parent != nil {
-		inherited = s.secretsOf(c, parent)
-	}
-	arguments, err := w.arguments(t, in.parameters, argumentsOf(old), inherited)
+	arguments, err := w.arguments(t, in, argumentsOf(old))
 	if err := cmp.Or(err, s.setOptions(as, p.version, old, in)); err != nil {
 		return nil, err
 	}
@@ -133,12 +142,13 @@ func (s *Service) setOptions(as *action.Call, v, old *model.StackVersion, in inp
 }
 
 // arguments returns the checked value of each parameter. A value is also secret if it has one of a parent stack's secrets.
-func (w *world) arguments(
-	t *template.Template, given []*api.Parameter, old map[string]template.Argument, inherited template.Secrets,
-) (map[string]template.Argument, error) {
-	all, err := givenArguments(t, given, old)
+func (w *world) arguments(t *template.Template, in input, old map[string]template.Argument) (map[string]template.Argument, error) {
+	all, err := givenArguments(t, in.parameters, old)
 	if err != nil {
 		return nil, err
+	}
+	if !in.tentative && !template.IsKnown(all) {
+		return nil, invalid("A parameter must not contain the text %s.", template.Unknown)
 	}
 	if err := t.CheckArguments(all); err != nil {
 		return nil, err
@@ -146,14 +156,14 @@ func (w *world) arguments(
 
 	for _, p := range t.Parameters {
 		a := all[p.Name]
-		a.Secret = a.Secret || p.NoEcho || inherited.In(a.Value)
+		a.Secret = a.Secret || p.NoEcho || in.inherited.In(a.Value)
 		if p.FromSSM {
 			var resolved any
 			resolved, err = w.parameter(a.Value)
 			a.Resolved = value.Text(resolved)
 		}
 		// An image that was deregistered since must not block other updates.
-		if previous, ok := old[p.Name]; err == nil && (!ok || a != previous) {
+		if previous, ok := old[p.Name]; err == nil && (!ok || a != previous) && template.IsKnown(a.Value) {
 			err = w.checkExists(p, a)
 		}
 		if all[p.Name] = a; err != nil && a.Secret {

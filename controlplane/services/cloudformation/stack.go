@@ -163,11 +163,17 @@ func (s *Service) updateStack(c *action.Call, in *api.UpdateStackInput) (*api.Up
 
 func (s *Service) deleteStack(c *action.Call, in *api.DeleteStackInput) (*api.DeleteStackResult, error) {
 	stack, _ := findStack(c, *in.StackName)
-	if stack == nil || isDeleted(stack) || stack.Status == model.StackDeleting || repeats(stack, "DeleteStack", in.ClientRequestToken) {
+	if stack == nil || isDeleted(stack) || repeats(stack, "DeleteStack", in.ClientRequestToken) ||
+		stack.Status == model.StackDeleting && len(in.RetainResources) == 0 {
 		return &api.DeleteStackResult{}, nil
 	}
 	if err := cmp.Or(checkDeletion(c, stack), checkExports(c, stack, nil), checkLogicalIDs(c, stack, in.RetainResources)); err != nil {
 		return nil, err
+	}
+
+	retained := in.RetainResources
+	if stack.Status == model.StackDeleting {
+		retained = slices.Compact(slices.Sorted(slices.Values(slices.Concat(retained, stack.Operation.Skip))))
 	}
 
 	// A role cannot delete itself, and a deleted role must not make a stack permanent.
@@ -181,7 +187,7 @@ func (s *Service) deleteStack(c *action.Call, in *api.DeleteStackInput) (*api.De
 		return nil, err
 	}
 	return &api.DeleteStackResult{}, s.begin(c, stack, model.StackDeleting, model.StackOperation{
-		Action: "DeleteStack", Token: ptr.Val(in.ClientRequestToken), Skip: in.RetainResources,
+		Action: "DeleteStack", Token: ptr.Val(in.ClientRequestToken), Skip: retained,
 		Force: ptr.Val(in.DeletionMode) == "FORCE_DELETE_STACK",
 	})
 }

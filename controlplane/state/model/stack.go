@@ -19,8 +19,10 @@ type Stack struct {
 	// Role is the ARN of the service role, if it has one. Each operation renews Delegation.
 	Role       string
 	Delegation Delegation
-	Protected  bool
-	Policy     string // the stack policy
+	// Origin is the scheme and host by which the latest operation's client reached the API. The URLs of queues begin with it.
+	Origin    string
+	Protected bool
+	Policy    string // the stack policy
 
 	// Version is the StackVersion that the stack has or is getting. Previous is the version that a rollback returns to.
 	Version, Previous string
@@ -194,6 +196,6 @@ type ChangeSet struct {
 	Adopt, IncludeNested     bool
 	// Failure says why it cannot be executed.
 	Failure string
-	// Changes is JSON, in the form of DescribeChangeSet's member. Secrets are masked.
+	// Changes is JSON: its changes and those of nested stacks. Secrets are masked.
 	Changes []byte
 }

@@ -357,3 +357,50 @@ func TestEventsReachATopic(t *testing.T) {
 		wantMatch(t, "the messages", queued, "(?s).*ResourceStatus='CREATE_COMPLETE'.*")
 	})
 }
+
+func TestChangeSetsLookIntoNestedStacks(t *testing.T) {
+	Run(t, func(t *testing.T, c *Cloud) {
+		child := resources(queueLine("A", "QueueName: !Sub '${P}-x'")) + "Parameters: {P: {Type: String, MaxLength: 9}}\nOutputs: {O: {Value: !GetAtt A.QueueName}}"
+		nested := func(name, parameter string) string {
+			return name + `: {Type: AWS::CloudFormation::Stack, Properties: {TemplateURL: "s3://templates/child", Parameters: {P: ` + parameter + "}}}"
+		}
+		parent := func(name string) string { return resources(nested("A", name), nested("B", "!GetAtt A.Outputs.O")) }
+
+		c.PutObject("templates", "child", strings.Replace(child, "QueueName", "Name", 1))
+		c.Refused("ValidationError: nested stack A: Template error in line 2", "CreateStack", Request("test", parent("a")))
+		c.PutObject("templates", "child", child)
+		s := c.Create("test", parent("a")).Want(model.StackCreated)
+
+		for name, want := range map[string]string{"a": "[][]", "b": `["True"]["Conditional"]`} {
+			c.Do("CreateChangeSet", Request("test", parent(name), Map{"ChangeSetName": name, "IncludeNestedStacks": true}))
+			got := ""
+			for _, id := range s.Do("DescribeChangeSet", Map{"ChangeSetName": name}).Texts("Changes.*.ResourceChange.ChangeSetId") {
+				got += c.Do("DescribeChangeSet", Map{"ChangeSetName": id}).Text("Changes.*.ResourceChange.Replacement")
+				c.Refused("ChangeSetNotFound", "ExecuteChangeSet", Map{"ChangeSetName": id})
+			}
+			wantText(t, got, want)
+		}
+		s.Do("ExecuteChangeSet", Map{"ChangeSetName": "b"})
+		s.Want(model.StackUpdated)
+		wantQueues(c, "b-x b-x-x")
+	})
+}
+
+func TestAStackDoesNotWaitForALostHostForever(t *testing.T) {
+	Run(t, func(_ *testing.T, c *Cloud) {
+		template := resources("A: {Type: AWS::EC2::Instance, Properties: {InstanceType: t3.nano, ImageId: " + Image + "}}")
+		first, second := c.Create("first", template).Want(model.StackCreated), c.Create("second", template).Want(model.StackCreated)
+		c.HostsPaused.Store(true)
+		first.Delete()
+		second.Delete()
+		c.Pass(time.Minute)
+		first.Delete(Map{"RetainResources": "A"}).Want(model.StackDeleted)
+
+		c.Write(func(tx *store.Tx) error { // simulating that time would take seconds
+			row := *slices.Collect(store.StackResources.List(tx))[0]
+			row.Updated = row.Updated.Add(-13 * time.Hour)
+			return store.StackResources.Put(tx, &row)
+		})
+		second.Want(model.StackDeleteFailed, "no progress for 13 hours")
+	})
+}

@@ -98,6 +98,9 @@ func (p *Parameter) Items(a Argument) []string {
 }
 
 func (p *Parameter) value(a Argument) any {
+	if !IsKnown(a.Value) {
+		return Unknown
+	}
 	if !p.List {
 		return p.Items(a)[0]
 	}
@@ -106,6 +109,9 @@ func (p *Parameter) value(a Argument) any {
 
 // check returns an error unless an argument meets the constraints. The error does not have the value.
 func (p *Parameter) check(a Argument, patterns *patterns) error {
+	if !IsKnown(a.Value) {
+		return nil
+	}
 	if len(a.Value) > maxParameter {
 		return apierr.New("ValidationError", "Parameter '%s' is longer than %d bytes.", p.Name, maxParameter)
 	}

@@ -33,6 +33,11 @@ func (s *Secrets) Add(texts ...string) {
 				s.Add(strings.TrimSpace(part))
 			}
 		}
+		// Within a longer text in base64, a secret has one of three forms.
+		for shift := 0; shift < 3 && len(text) > 5; shift++ {
+			encoded := base64.StdEncoding.EncodeToString(append(make([]byte, shift), text...))
+			(*s)[encoded[(8*shift+5)/6:8*(shift+len(text))/6]] = true
+		}
 		for _, quoted := range []string{`"` + text + `"`, strconv.Quote(text), value.JSON(text)} {
 			if text != "" {
 				(*s)[quoted[1:len(quoted)-1]] = true

@@ -1,6 +1,7 @@
 package template
 
 import (
+	"encoding/base64"
 	"fmt"
 	"strings"
 	"testing"
@@ -193,7 +194,8 @@ func TestSecretsAreMaskedInEveryForm(t *testing.T) {
 	for text, want := range map[string]string{
 		all.Text("It.P"):                 `["****","****"]`,
 		`"a \"long\" secret that..." is`: `"****..." is`,
-		"vol-0ab1 (ab)":                  "vol-0ab1 (****)",
+		base64.StdEncoding.EncodeToString([]byte("i-1 hunter2:tiger!")): "aS0xIG****Ih",
+		"vol-0ab1 (ab)": "vol-0ab1 (****)",
 	} {
 		if got := secrets.Mask(text); got != want {
 			t.Errorf("got %s, want %s", got, want)

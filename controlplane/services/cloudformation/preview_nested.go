@@ -1,0 +1,86 @@
+package cloudformation
+
+import (
+	"fmt"
+	"strings"
+
+	"github.com/micacloud/mica/controlplane/api/action"
+	"github.com/micacloud/mica/controlplane/api/wire"
+	api "github.com/micacloud/mica/controlplane/api/wire/gen/cloudformation"
+	"github.com/micacloud/mica/controlplane/services/cloudformation/template"
+	"github.com/micacloud/mica/controlplane/services/kit/provider"
+	"github.com/micacloud/mica/controlplane/services/kit/provider/value"
+	"github.com/micacloud/mica/internal/aws/apierr"
+	"github.com/micacloud/mica/internal/base/ptr"
+)
+
+// One request looks at nested templates of at most this size in total. Each counts as at least nestedMinimum.
+const (
+	nestedBudget  = 8 << 20
+	nestedMinimum = 64 << 10
+)
+
+// nesting is what the previews of a stack and its nested stacks share.
+type nesting struct {
+	spent int
+	// changeSet is the ARN of the change set that includes nested stacks, if there is one.
+	changeSet string
+	changes   map[string]nestedChanges
+}
+
+// nestedChanges is the change set of a nested stack. It is stored within its root's, and cannot be executed by itself.
+type nestedChanges struct {
+	StackID, StackName string
+	Changes            []*api.Change
+}
+
+// storedChanges is the JSON in model.ChangeSet.
+type storedChanges struct {
+	Changes []*api.Change
+	Nested  map[string]nestedChanges // by their ARNs
+}
+
+// previewChild checks the template of a nested stack. For a change set, it also finds the nested stack's changes.
+func (p *previewer) previewChild(as *action.Call, r *template.Resource, properties value.Map) error {
+	n, address := p.in.nesting, properties.Text("TemplateURL")
+	if !template.IsKnown(address) || n.spent > nestedBudget {
+		return nil // the operation checks it
+	}
+	_, body, err := p.readTemplate(as, nil, &address)
+	if n.spent += max(len(body), nestedMinimum); apierr.Is(err, "ValidationError") {
+		return invalid("In the nested stack %s: %s", r.Name, p.Secrets.Mask(reasonOf(err)))
+	}
+	if err != nil || n.changeSet == "" {
+		return err
+	}
+
+	child, err := findStack(as, ptr.Val(p.rows[r.Name]).Physical)
+	if err != nil {
+		child = newStack(as, "nested")
+	}
+	in := input{
+		body: &body, capabilities: p.version.Capabilities, inherited: p.Secrets, nesting: n, setsTags: true, tentative: true,
+		parameters: decode[[]*api.Parameter](encode(childParameters(properties))),
+		tags:       decode[[]wire.Tag](encode(provider.TagList(provider.TagsIn(properties["Tags"])))),
+	}
+
+	// The child can depend on values that do not exist yet. Its changes then stay unknown.
+	if proposed, err := p.propose(asParent(as, p.stack), child, in); err == nil {
+		id := fmt.Sprint(n.changeSet, nestedSeparator, len(n.changes))
+		n.changes[id], p.planned[r.Name].ChangeSetId = nestedChanges{child.ID, child.Name, proposed.changes}, &id
+		for _, o := range proposed.outputs {
+			if child.Status != "" { // a new stack's name is not known yet
+				p.childOutputs[r.Name+".Outputs."+o.Key] = o.Value
+			}
+		}
+	}
+	return nil
+}
+
+// nestedSeparator follows the root's ARN in the ARN of a nested change set. A name cannot contain it.
+const nestedSeparator = "/nested:"
+
+func rootChangeSet(name string) string {
+	root, _, _ := strings.Cut(name, nestedSeparator)
+	return root
+}
