@@ -22,7 +22,7 @@ for service in "ec2", "iam", "sts":  # loads the models; explicit keys keep the 
 
 # "aws ec2 wait" polls every 15 seconds. Poll more often, for five minutes.
 wait = botocore.waiter.Waiter.wait
-botocore.waiter.Waiter.wait = lambda self, **kw: wait(self, **kw, WaiterConfig={"Delay": 0.25, "MaxAttempts": 1200})
+botocore.waiter.Waiter.wait = lambda self, **kw: wait(self, **dict(kw, WaiterConfig={"Delay": 0.25, "MaxAttempts": 1200}))
 
 
 def run(request):
