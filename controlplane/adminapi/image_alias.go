@@ -24,6 +24,8 @@ const PathImageAliases = "/v1/image-aliases"
 // NewImageAlias is a request to save an alias. Its Image may be an image ID, and its Owner an owner alias.
 type NewImageAlias struct {
 	model.ImageAlias
+	// ForeignID is an AMI ID of another cloud. Check turns it into a parameter.
+	ForeignID string `json:",omitempty"`
 	// AllRegions also registers the image in each region that does not have it.
 	AllRegions bool
 }
@@ -53,12 +55,19 @@ func (in *NewImageAlias) Check() error {
 	entry, known := publisher.Find(in.As)
 	sample := publisher.Entry{Names: []string{in.Name}, Parameters: in.Parameters}.For(&model.Image{Arch: "x86_64"})
 	switch {
+	case in.ForeignID != "" && !ids.Valid(ids.Image, in.ForeignID):
+		return invalidAlias("invalid --id %q: expected an AMI ID", apierr.Clip(in.ForeignID))
+	case in.ForeignID != "" && in.Key() != "":
+		return invalidAlias("--id cannot be combined with --as, --name or --parameter; create a second alias")
+	case in.ForeignID != "":
+		in.Parameters, in.ForeignID = []string{publisher.ForeignIDParameter(in.ForeignID)}, ""
+		return in.Check()
 	case in.As != "" && !known:
 		return invalidAlias("unknown --as %q: expected one of %s", apierr.Clip(in.As), publisher.Keys())
 	case in.As != "" && (in.Owner != "" || in.Name != "" || len(in.Parameters) > 0):
 		return invalidAlias("--as cannot be combined with --owner, --name or --parameter; create a second alias")
 	case in.Key() == "" && in.Owner == "" && in.User == "" && in.RootDevice == "":
-		return invalidAlias("nothing to set for the image %q: specify --as, --owner with --name, --parameter, --user or --root-device",
+		return invalidAlias("nothing to set for the image %q: specify --as, --owner with --name, --parameter, --id, --user or --root-device",
 			apierr.Clip(in.Image))
 	case (in.Owner == "") != (in.Name == ""):
 		return invalidAlias("specify --owner and --name together")
@@ -235,6 +244,9 @@ func (a *API) imageAliases(r *http.Request) (any, error) {
 // removeImageAliases removes an image's alias with a key, or all of its aliases.
 func (a *API) removeImageAliases(r *http.Request) (any, error) {
 	image, key := r.URL.Query().Get("image"), r.URL.Query().Get("key")
+	if ids.Valid(ids.Image, key) {
+		key = publisher.ForeignIDParameter(key)
+	}
 	return struct{}{}, a.DB.Update(r.Context(), store.Meta{Action: "DeleteImageAlias", Actor: "operator"}, func(tx *store.Tx) error {
 		name, found := a.aliasTarget(tx, image), false
 		entry, _ := publisher.Find(key)

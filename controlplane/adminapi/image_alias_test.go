@@ -29,6 +29,7 @@ func TestImageAliases(t *testing.T) {
 	for body, says := range map[string]string{
 		`{"Image":"ami-2","As":"fck-nat"}`:                 "no available image",
 		`{"Image":"base","As":"windows"}`:                  "expected one of amazon-linux-2023",
+		`{"Image":"base","ForeignID":"centos"}`:            "invalid --id",
 		`{"Image":"base"}`:                                 "specify --as",
 		`{"Image":"base","Owner":"amazon"}`:                "together",
 		`{"Image":"base","Owner":"self","Name":"web"}`:     "invalid --owner",

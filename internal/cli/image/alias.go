@@ -48,6 +48,7 @@ func imageAliasCommand() *cobra.Command {
 	f.StringVar(&in.Name, "name", "", "publisher's AMI `name`; requires --owner")
 	f.StringArrayVar(&in.Parameters, "parameter", nil,
 		"`path` of a public parameter below /aws/service/; can be repeated")
+	f.StringVar(&in.ForeignID, "id", "", "AMI `ID` from AWS that means this image in CloudFormation templates")
 	f.StringVar(&in.User, "user", "", userHelp)
 	f.StringVar(&in.RootDevice, "root-device", "", rootDeviceHelp)
 	f.BoolVar(&in.AllRegions, "all-regions", true,
