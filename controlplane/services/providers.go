@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	autoscaling "github.com/micacloud/mica/controlplane/services/autoscaling/cfn"
+	"github.com/micacloud/mica/controlplane/services/cloudformation/cdk"
 	cloudwatch "github.com/micacloud/mica/controlplane/services/cloudwatch/cfn"
 	ec2 "github.com/micacloud/mica/controlplane/services/ec2/cfn"
 	efs "github.com/micacloud/mica/controlplane/services/efs/cfn"
@@ -23,6 +24,7 @@ import (
 // Providers are the CloudFormation resource types of all services.
 var Providers = slices.Concat(
 	autoscaling.Providers,
+	cdk.Providers,
 	cloudwatch.Providers,
 	ec2.Providers,
 	efs.Providers,

@@ -99,10 +99,10 @@ func (c *Caller) PutObject(bucket, key, body string) string {
 	t, env := c.cloud.t, c.cloud.Env()
 	t.Helper()
 	if env.Bucket(c.cloud.DB.Stale(), bucket) == nil {
-		c.Do("s3:CreateBucket", Map{"Bucket": bucket, "CreateBucketConfiguration": Map{"LocationConstraint": Region}})
+		c.Do("s3:CreateBucket", Map{"Bucket": bucket, "CreateBucketConfiguration": Map{"LocationConstraint": c.Identity.Region}})
 	}
 
 	b := env.Bucket(c.cloud.DB.Stale(), bucket)
 	require.NoError(t, b.Put(t.Context(), key, http.Header{}, strings.NewReader(body), int64(len(body))))
-	return "https://" + bucket + ".s3." + Region + ".amazonaws.com/" + key
+	return "https://" + bucket + ".s3." + c.Identity.Region + ".amazonaws.com/" + key
 }

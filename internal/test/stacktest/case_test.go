@@ -13,6 +13,7 @@ import (
 	"go.yaml.in/yaml/v3"
 
 	"github.com/micacloud/mica/controlplane/services"
+	"github.com/micacloud/mica/controlplane/services/cloudformation/cdk"
 	"github.com/micacloud/mica/controlplane/services/kit/provider"
 	"github.com/micacloud/mica/controlplane/services/kit/provider/value"
 	"github.com/micacloud/mica/internal/test/require"
@@ -127,6 +128,9 @@ func TestCasesAreComplete(t *testing.T) {
 
 	env := services.New(newConfig(t))
 	for _, p := range services.Providers {
+		if slices.Contains(cdk.Providers, p) { // they cannot be read back, so cdk_test.go checks their effects
+			continue
+		}
 		if !covered[p.Type] {
 			t.Errorf("%s has no case in testdata/providers", p.Type)
 			continue
@@ -139,7 +143,7 @@ func TestCasesAreComplete(t *testing.T) {
 				missing = append(missing, name)
 			}
 		}
-		if slices.Sort(missing); len(missing) > 0 && p.Placeholder == "" {
+		if slices.Sort(missing); len(missing) > 0 {
 			t.Errorf("%s: add %s to the Changes of a case, or to Untested with a reason", p.Type, strings.Join(missing, ", "))
 		}
 	}

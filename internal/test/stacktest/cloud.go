@@ -72,11 +72,11 @@ func Run(t *testing.T, test func(t *testing.T, c *Cloud), changes ...func(*servi
 	objects := objectstest.NewOutside(t)
 	synctest.Test(t, func(t *testing.T) {
 		c := &Cloud{t: t, config: newConfig(t)}
-		c.Caller = c.Root(Account)
 		c.config.Objects = objects
 		for _, change := range changes {
 			change(&c.config)
 		}
+		c.Caller = c.Root(Account)
 
 		memory := store.NewMemory()
 		memory.SealWith(c.config.Keys)
@@ -91,18 +91,22 @@ func Run(t *testing.T, test func(t *testing.T, c *Cloud), changes ...func(*servi
 	})
 }
 
-func newConfig(t *testing.T) services.Config {
-	region := ec2.Region{Name: Region}
-	for _, zone := range []string{Region + "a", Region + "b", Region + "c"} {
+func newRegion(name string) ec2.Region {
+	region := ec2.Region{Name: name}
+	for _, zone := range []string{name + "a", name + "b", name + "c"} {
 		region.Zones = append(region.Zones, ec2.Zone{Name: zone, ID: model.ZoneID(zone)})
 	}
+	return region
+}
+
+func newConfig(t *testing.T) services.Config {
 	return services.Config{
 		Env: kit.Env{
 			Log:      slog.New(slog.NewTextHandler(t.Output(), &slog.HandlerOptions{Level: slog.LevelWarn})),
 			Operator: Operator, Keys: seal.New(), Metrics: noMetrics{}, Mail: true, CheckTarget: new(eventbus.Targets).Check,
 		},
 		EC2: ec2.Deps{
-			Regions: []ec2.Region{region}, Types: instanceTypes(),
+			Regions: []ec2.Region{newRegion(Region)}, Types: instanceTypes(),
 			PublicPool: netip.MustParsePrefix("100.127.0.0/24"), IPv6Pool: netip.MustParsePrefix("2001:db8::/48"),
 		},
 	}
@@ -115,7 +119,7 @@ func (c *Cloud) populate(tx *store.Tx) (err error) {
 	}
 	for _, id := range []string{Image, SecondImage} {
 		err = errors.Join(err, store.Images.Put(tx, &model.Image{
-			ID: id, Owned: model.Owned{Account: Operator, Region: Region}, Name: id, Digest: "00", VirtualBytes: 1 << 30, Public: true,
+			ID: id, Owned: model.Owned{Account: Operator, Region: c.Identity.Region}, Name: id, Digest: "00", VirtualBytes: 1 << 30, Public: true,
 			Arch: "x86_64", RootDevice: "/dev/xvda", State: "available", BootMode: "legacy-bios", SnapshotID: "snap" + id[len("ami"):],
 		}))
 	}
@@ -186,7 +190,8 @@ func (c *Cloud) Write(change func(*store.Tx) error) {
 
 // Root returns the root user of an account.
 func (c *Cloud) Root(account string) *Caller {
-	return &Caller{cloud: c, Identity: action.Identity{Account: account, Region: Region, User: "root", Secure: true}}
+	region := c.config.EC2.Regions[0].Name
+	return &Caller{cloud: c, Identity: action.Identity{Account: account, Region: region, User: "root", Secure: true}}
 }
 
 // Await lets time pass until a condition on the state holds. It ends the test if that takes hours.

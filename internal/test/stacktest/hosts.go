@@ -25,13 +25,16 @@ var hostFeatures = []string{
 // addHosts adds a host to each zone.
 func (c *Cloud) addHosts(tx *store.Tx) (err error) {
 	for n, zone := range c.config.EC2.Regions[0].Zones {
-		id := fmt.Sprint("host-", n+1)
-		err = errors.Join(err, store.Hosts.Put(tx, &model.Host{
-			ID: id, Name: id, Region: Region, Zone: zone.Name, Arch: "x86_64", VCPUs: 256, MemoryMiB: 1 << 20, Disks: 26,
-			Up: true, UpChanged: tx.Now(), Repository: "repository", Transfers: true, Features: hostFeatures,
-		}), lifecycle.Index(tx, c.config.EC2.Placement, id))
+		err = errors.Join(err, c.addHost(tx, fmt.Sprint("host-", n+1), zone.Name, "x86_64"))
 	}
 	return err
+}
+
+func (c *Cloud) addHost(tx *store.Tx, id, zone, arch string) error {
+	return errors.Join(store.Hosts.Put(tx, &model.Host{
+		ID: id, Name: id, Region: c.Identity.Region, Zone: zone, Arch: arch, VCPUs: 256, MemoryMiB: 1 << 20, Disks: 26,
+		Up: true, UpChanged: tx.Now(), Repository: "repository", Transfers: true, Features: hostFeatures,
+	}), lifecycle.Index(tx, c.config.EC2.Placement, id))
 }
 
 // runHosts reports for all hosts after each change of the state.

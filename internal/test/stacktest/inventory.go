@@ -12,7 +12,7 @@ import (
 // records are the tables that have history or bookkeeping instead of resources.
 var records = strings.Fields(`stack_events stack_resources stack_templates stack_versions jobs boots client_tokens deliveries
 	events usage_days open_usage usage_marks alarm_history scaling_activities zone_changes reservations host_usage spot_prices
-	bucket_sizes usage_settings commands invocations inheritances`)
+	bucket_sizes usage_settings commands invocations inheritances session_keys`)
 
 // Inventory returns the resources in all of the store's tables, as sorted lines of "TABLE KEY".
 func (c *Cloud) Inventory() (lines []string) {

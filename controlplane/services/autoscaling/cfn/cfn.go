@@ -17,9 +17,13 @@ var launchConfiguration = &provider.Provider{
 	Type: "AWS::AutoScaling::LaunchConfiguration", Key: "LaunchConfigurationName",
 	Name:   provider.Name{Property: "LaunchConfigurationName", Max: 255},
 	Rename: map[string]string{"InstanceMonitoring": "InstanceMonitoring.Enabled"},
-	Create: provider.Op{Action: "autoscaling:CreateLaunchConfiguration", Skips: []string{"InstanceId", "KernelId", "RamDiskId"}},
+	Create: provider.Op{
+		Action: "autoscaling:CreateLaunchConfiguration", Skips: []string{"InstanceId", "KernelId", "RamDiskId"},
+		Edit: (*provider.Resource).ResolveImage,
+	},
 	Read: provider.Op{
 		Action: "autoscaling:DescribeLaunchConfigurations", Key: "LaunchConfigurationNames", Result: "LaunchConfigurations.0",
+		Func: func(r *provider.Resource, found Map) { r.RestateImage(found, r.Props.Text("ImageId")) },
 	},
 	Delete: provider.Op{Action: "autoscaling:DeleteLaunchConfiguration"},
 }

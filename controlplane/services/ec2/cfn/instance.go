@@ -63,6 +63,7 @@ var instance = &provider.Provider{
 
 func editLaunch(r *provider.Resource, request Map) {
 	request["MinCount"], request["MaxCount"] = 1, 1
+	r.ResolveImage(request)
 	for _, eni := range request.Maps("NetworkInterfaces") {
 		eni.Move("GroupSet", "Groups")
 	}
@@ -99,6 +100,7 @@ func readInstance(r *provider.Resource, found Map) {
 	if arn := found.Text("IamInstanceProfile.Arn"); arn != "" {
 		found.Set("IamInstanceProfile.Name", path.Base(arn))
 	}
+	r.RestateImage(found, r.Props.Text("ImageId"))
 	if strings.HasPrefix(r.Props.Text("ImageId"), "resolve:") {
 		found["ImageId"] = r.Props["ImageId"]
 	}

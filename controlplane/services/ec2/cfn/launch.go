@@ -19,6 +19,7 @@ var launchTemplate = &provider.Provider{
 	Name: provider.Name{Property: "LaunchTemplateName", Max: 128},
 	Create: provider.Op{
 		Action: "ec2:CreateLaunchTemplate", Result: "LaunchTemplate.LaunchTemplateId",
+		Edit: func(r *provider.Resource, request Map) { r.ResolveImage(request.Map("LaunchTemplateData")) },
 		Func: func(r *provider.Resource, _ Map) {
 			r.Notes["versions"] = "1" + versionDigest(r)
 		},
@@ -36,7 +37,9 @@ var launchTemplate = &provider.Provider{
 	Settings: []provider.Setting{
 		provider.SetBy(setVersion, versioned...).ReadBy(func(r *provider.Resource) Map {
 			request := Map{"LaunchTemplateId": r.ID, "Versions": "$Latest"}
-			return r.Call("ec2:DescribeLaunchTemplateVersions", request).Map("LaunchTemplateVersions.0")
+			found := r.Call("ec2:DescribeLaunchTemplateVersions", request).Map("LaunchTemplateVersions.0")
+			r.RestateImage(found.Map("LaunchTemplateData"), r.Props.Text("LaunchTemplateData.ImageId"))
+			return found
 		}),
 		provider.SetBy(setTemplateTags, "TagSpecifications"),
 	},
@@ -56,7 +59,9 @@ func setVersion(r *provider.Resource) {
 		}
 		versions = versions[earlier:]
 	} else {
-		added := r.Call("ec2:CreateLaunchTemplateVersion", r.Props.Pick(versioned...).With(Map{"LaunchTemplateId": r.ID}))
+		request := r.Props.Pick(versioned...).With(Map{"LaunchTemplateId": r.ID})
+		r.ResolveImage(request.Map("LaunchTemplateData"))
+		added := r.Call("ec2:CreateLaunchTemplateVersion", request)
 		versions = slices.Insert(versions, 0, added.Text("LaunchTemplateVersion.VersionNumber")+digest)
 	}
 	r.Notes["versions"] = strings.Join(versions[:min(len(versions), 20)], " ")

@@ -6,8 +6,10 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/services/kit/provider"
 	"github.com/micacloud/mica/controlplane/services/kit/provider/value"
+	"github.com/micacloud/mica/controlplane/state/model"
 )
 
 // ipam are the properties of IP Address Manager, which Mica does not have.
@@ -148,13 +150,7 @@ var peering = &provider.Provider{
 	Type: "AWS::EC2::VPCPeeringConnection", Key: "VpcPeeringConnectionId", Tags: tags("vpc-peering-connection"),
 	Create: provider.Op{
 		Action: "ec2:CreateVpcPeeringConnection", Result: "VpcPeeringConnection.VpcPeeringConnectionId",
-		Func: func(r *provider.Resource, _ Map) {
-			if owner := r.Find().Text("PeerOwnerId"); owner != r.As.Account {
-				r.Event("The account %s must accept the connection", owner)
-				return
-			}
-			r.Call("ec2:AcceptVpcPeeringConnection", Map{"VpcPeeringConnectionId": r.ID})
-		},
+		Func: acceptPeering, Uses: []string{"PeerRoleArn"},
 	},
 	Read: provider.Op{
 		Action: "ec2:DescribeVpcPeeringConnections", Key: "VpcPeeringConnectionIds", Result: "VpcPeeringConnections.0",
@@ -169,6 +165,34 @@ var peering = &provider.Provider{
 		},
 	},
 	Delete: provider.Op{Action: "ec2:DeleteVpcPeeringConnection"},
+	Unread: []string{"PeerRoleArn"},
+}
+
+// acceptPeering accepts a new connection. For another account, the stack must be allowed to assume one of that account's roles.
+func acceptPeering(r *provider.Resource, _ Map) {
+	accept := func() { r.Call("ec2:AcceptVpcPeeringConnection", Map{"VpcPeeringConnectionId": r.ID}) }
+	owner, arn := r.Find().Text("PeerOwnerId"), r.Props.Text("PeerRoleArn")
+	switch {
+	case arn == "" && owner == r.As.Account:
+		accept()
+		return
+	case arn == "":
+		r.Event("The account %s must accept the connection", owner)
+		return
+	}
+
+	const session = "AWSCloudFormation"
+	if r.Call("sts:AssumeRole", Map{"RoleArn": arn, "RoleSessionName": session}); r.Stopped() {
+		return
+	}
+	r.Calls[len(r.Calls)-1].Answer = nil // the credentials are not used
+
+	role := kit.Role(r.As, owner, arn)
+	if role == nil {
+		r.Fail("The PeerRoleArn must be a role of the account %s.", owner)
+		return
+	}
+	r.ActFor(model.Owned{Account: owner, Region: r.As.Region}, model.Delegation{Principal: role.ID, Session: session}, r.Stack.ID, accept)
 }
 
 var endpoint = &provider.Provider{

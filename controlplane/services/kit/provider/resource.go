@@ -185,6 +185,19 @@ func (r *Resource) Outside(key string, work func(view *action.Call) (any, error)
 	return fetched.Result
 }
 
+// ActFor runs some calls with other permissions than the stack's. The caller must have checked that the stack may use them.
+func (r *Resource) ActFor(owner model.Owned, d model.Delegation, source string, calls func()) {
+	stack := r.As
+	other, err := r.Env.ActFor(stack.Context, stack.Tx, owner, d, source)
+	if r.Check(err); r.Stopped() {
+		return
+	}
+
+	other.Identity.Agent, r.As = stack.Identity.Agent, other
+	defer func() { r.As = stack }()
+	calls()
+}
+
 // Stopped reports whether the attempt has failed or waits. A loop that does not end by itself must check it.
 func (r *Resource) Stopped() bool { return r.err != nil }
 

@@ -56,6 +56,7 @@ Cases:
     Changes:
       - {Tags: *tags}
       - {VpcId: !Ref Vpc2, PeerVpcId: !Ref Vpc3, PeerOwnerId: !Ref AWS::AccountId, PeerRegion: !Ref AWS::Region}
+    Untested: {PeerRoleArn: TestPeeringWithAnotherAccount has it}
 
   - Type: AWS::EC2::VPCEndpoint
     Given:
