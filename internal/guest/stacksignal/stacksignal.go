@@ -9,10 +9,10 @@ import (
 )
 
 const (
-	// Origin and Path begin the URL of a wait condition handle, and ACCOUNT/REGION/TOKEN follows. Servers accept the same path.
-	// It cannot name a bucket, because of the underscore.
+	// Origin begins the URL of a wait condition handle. Path and ACCOUNT/REGION/TOKEN follow.
 	Origin = "http://169.254.169.254"
-	Path   = "/_waitcondition/"
+	// Path is also accepted by the servers. It cannot name a bucket, because of the underscore.
+	Path = "/_waitcondition/"
 	// HandleType is the resource type of handles.
 	HandleType = "AWS::CloudFormation::WaitConditionHandle"
 	// MaxBody limits a signal to a handle, in bytes.
