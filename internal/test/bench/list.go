@@ -99,6 +99,8 @@ var benches = []bench{
 	{"buckets: the engine's peak memory with a million keys (MiB)", 200, "lower", true, value(engineMemory)},
 	{"buckets: EC2 read p50 during uploads / idle (s)", 2, "lower", true, latencyDuringUploads(readCall)},
 	{"buckets: EC2 write p50 during uploads / idle (s)", 2, "lower", true, latencyDuringUploads(writeCall)},
+	{"stacks: creating 50 resources / OpenTofu (s)", 0.5, "lower", true, stackAgainstOpenTofu},
+	{"stacks: creating 500 resources / 50 (s)", 12, "lower", true, stackAtTenTimes},
 	{"storage: import / qemu-img convert + sha256sum (s)", 1.2, "lower", true, importTime},
 	{"mica import: time / qemu-img convert and sync (s)", 1.3, "lower", true, machineImport(func(r *importRun) [2]float64 { return r.durable })},
 	{"mica import: time at ten times the size / qemu-img convert and sync (s)", 1.3, "lower", true, machineImport(func(r *importRun) [2]float64 { return r.large })},
