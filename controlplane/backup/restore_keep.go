@@ -25,13 +25,6 @@ func keepHosts(v store.View, o RestoreOptions) (steps []func(*store.Tx) error) {
 			})
 		}
 	}
-	for s := range store.Stacks.List(v) {
-		if s.Status.Busy() {
-			steps = append(steps, func(tx *store.Tx) error {
-				return edit(tx, store.Stacks, s.ID, func(s *model.Stack) { s.Status, s.Reason = s.Status.Stopped(), interrupted })
-			})
-		}
-	}
 	for t := range store.RootTasks.List(v) {
 		if t.Busy() {
 			steps = append(steps, func(tx *store.Tx) error {
