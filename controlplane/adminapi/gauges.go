@@ -129,7 +129,8 @@ func jobGauges(v store.Reader, set gauge.Set) {
 	states := map[model.JobState]float64{model.JobRunning: 0, model.JobUndoing: 0, model.JobSucceeded: 0, model.JobFailed: 0}
 	lastFailure := 0.0
 	for j := range store.Jobs.List(v) {
-		if states[j.State]++; j.State == model.JobFailed {
+		// A stack usually fails because of its template, which is no reason to alert the operator.
+		if states[j.State]++; j.State == model.JobFailed && j.Kind != "stack" {
 			lastFailure = max(lastFailure, gauge.Time(j.Ended))
 		}
 	}

@@ -27,6 +27,7 @@ func TestGaugesShowTrouble(t *testing.T) {
 			store.Volumes.Put(tx, &model.Volume{ID: "v", Host: "h1", Made: true, Fault: "the disk is full"}),
 			store.Jobs.Put(tx, &model.Job{ID: "job-1", State: model.JobFailed, Ended: time.Unix(1000, 0)}),
 			store.Jobs.Put(tx, &model.Job{ID: "job-2", State: model.JobSucceeded, Ended: time.Unix(2000, 0)}),
+			store.Jobs.Put(tx, &model.Job{ID: "job-3", Kind: "stack", State: model.JobFailed, Ended: time.Unix(3000, 0)}),
 			store.Ceph.Put(tx, &model.Ceph{ID: model.CephID, Status: ceph}))
 	}))
 
@@ -39,7 +40,7 @@ func TestGaugesShowTrouble(t *testing.T) {
 	want := map[string]float64{
 		"host_drives[host a host_id h1 zone z health failing]": 1, "host_volumes_impaired[host a host_id h1 zone z]": 1,
 		"single_copy_items[machine a kind bucket]": 1, "single_copy_items[machine a kind volume]": 1,
-		"jobs[state failed]": 1, "jobs[state succeeded]": 1, "job_last_failure_timestamp_seconds[]": 1000,
+		"jobs[state failed]": 2, "jobs[state succeeded]": 1, "job_last_failure_timestamp_seconds[]": 1000,
 		"ceph_health[health err]": 1, "ceph_unavailable[]": 1, "ceph_disks[state down]": 1, "ceph_bytes[]": 4 << 20, "ceph_used_bytes[]": 3 << 20,
 	}
 	if !maps.Equal(got, want) {

@@ -54,12 +54,20 @@ func (s *service) mayLook(c *action.Call) error {
 	return s.Env.Check(c, "ec2:DescribeInstances", &gen.DescribeInstancesRequest{})
 }
 
+// stackKind is the kind of CloudFormation's jobs, whose subject is the ARN of a stack.
+const stackKind = "stack"
+
+// hides reports whether a job is about a stack that the caller may not see.
+func (s *service) hides(c *action.Call, j *model.Job) bool {
+	return j.Kind == stackKind && s.Env.Require(c, wire.Resource{ARN: j.Subject, Action: "cloudformation:DescribeStacks"}) != nil
+}
+
 func (s *service) listJobs(c *action.Call, in *api.ListJobsRequest) (*api.ListJobsResponse, error) {
 	if err := s.mayLook(c); err != nil {
 		return nil, err
 	}
 	all := slices.DeleteFunc(slices.Collect(store.JobsByAccount.All(c, c.Account)), func(j *model.Job) bool {
-		return j.Region != c.Region || in.Subject != nil && *in.Subject != j.Subject
+		return j.Region != c.Region || in.Subject != nil && *in.Subject != j.Subject || s.hides(c, j)
 	})
 	slices.SortFunc(all, func(a, b *model.Job) int { return b.Created.Compare(a.Created) })
 	return &api.ListJobsResponse{Jobs: kit.Map(all, func(j *model.Job) *api.Job { return s.toJob(c, j) })}, nil
@@ -70,7 +78,7 @@ func (s *service) find(c *action.Call, id string) (*model.Job, error) {
 		return nil, err
 	}
 	j := store.Jobs.Get(c, id)
-	if j == nil || j.Owned != c.Owner() {
+	if j == nil || j.Owned != c.Owner() || s.hides(c, j) {
 		return nil, apierr.New("ResourceNotFoundException", "The job '%s' does not exist.", id)
 	}
 	return j, nil
@@ -97,6 +105,9 @@ func (s *service) cancelJob(c *action.Call, in *api.CancelJobRequest) (*api.Canc
 	j, err := s.findOwn(c, *in.JobId)
 	if err != nil {
 		return nil, err
+	}
+	if j.Kind == stackKind {
+		return nil, apierr.New("ConflictException", "To stop the stack %s, use aws cloudformation cancel-update-stack or delete-stack.", j.Name)
 	}
 	return &api.CancelJobResponse{}, s.Cancel(c.Tx, j)
 }

@@ -83,7 +83,7 @@ func jobCommand() *cobra.Command {
 	c := &cobra.Command{
 		Use: "job", Short: "List, await and cancel rollbacks, clones, resizes and imports",
 		Long: "Rollbacks, clones, resizes and imports run on the server as jobs. A job continues when its command ends or the server restarts.\n" +
-			"An import needs its command until the disks are copied.",
+			"An import needs its command until the disks are copied. Operations on CloudFormation stacks are listed too.",
 	}
 	return cli.Group(c,
 		cli.WithJSON(onSnapshots(&cobra.Command{
@@ -122,10 +122,18 @@ func listJobs(cmd *cobra.Command, c *snapshotClient, args []string) error {
 	return cli.Result(cmd, all, err, func() {
 		header := cli.Row{"job", "kind", "instance", "name", "state", "started", "detail"}
 		cli.Table(cmd, all, header, func(j *instancesnapshot.Job) cli.Row {
-			return cli.Row{j.ID, j.Kind, j.Subject, j.Name, cli.JobState(j.State, j.Error), cli.Local(j.Created),
+			return cli.Row{j.ID, j.Kind, instanceOf(j), j.Name, cli.JobState(j.State, j.Error), cli.Local(j.Created),
 				cmp.Or(j.Error, j.Progress, j.Result)}
 		})
 	})
+}
+
+// instanceOf returns the instance that a job is about, or "" for a stack.
+func instanceOf(j *instancesnapshot.Job) string {
+	if j.Kind == "stack" {
+		return ""
+	}
+	return j.Subject
 }
 
 func awaitJob(cmd *cobra.Command, c *snapshotClient, args []string) error {
@@ -166,7 +174,7 @@ func showJob(cmd *cobra.Command, c *snapshotClient, args []string) error {
 		return err
 	}
 	return cli.Fields(cmd, shownJob{
-		ID: j.ID, Kind: j.Kind, Instance: j.Subject, Name: j.Name, State: cli.JobState(j.State, j.Error), Progress: j.Progress,
+		ID: j.ID, Kind: j.Kind, Instance: instanceOf(j), Name: j.Name, State: cli.JobState(j.State, j.Error), Progress: j.Progress,
 		Error: j.Error, Result: j.Result, StartedBy: j.StartedBy, Created: j.Created, Ended: j.Ended,
 	}, nil)
 }

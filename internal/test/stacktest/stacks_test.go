@@ -79,6 +79,9 @@ func TestIndependentResourcesAreCreatedTogether(t *testing.T) {
 		c.Pass(time.Minute)
 		wantText(t, s.Do("DescribeStackResources").Text("StackResources.*.ResourceStatus"), `["CREATE_COMPLETE","CREATE_IN_PROGRESS","CREATE_IN_PROGRESS"]`)
 
+		wantMatch(t, "the job", c.Do("jobs:ListJobs", nil).Text("Jobs.0.Progress"), ".*Slow: 0 of 1 signals.*")
+		wantText(t, c.User("amy", AllowAll, Deny("cloudformation:*")).Do("jobs:ListJobs", nil).Text("Jobs"), "[]")
+
 		waiting := c.DB.Stale()
 		c.Pass(time.Minute)
 		if now := c.DB.Stale(); !store.Jobs.Same(waiting, now) || !store.Stacks.Same(waiting, now) {
