@@ -31,6 +31,7 @@ var releasing = []string{
 	"Cancel", "Deactivate", "Delete", "Deregister", "Detach", "Disable", "Disassociate", "Reject", "Release", "Remove", "Retire",
 	"Revoke", "ScheduleKeyDeletion", "Stop", "Suspend", "Terminate", "Unassign", "Unlock", "Unsubscribe", "Untag",
 	"ChangeMessageVisibility", "PurgeQueue", "ReceiveMessage", // they are the way to empty a queue
+	"ContinueUpdateRollback", "RollbackStack", // the calls of the rollback are checked one by one
 	"RequestServiceQuotaIncrease", // it is the way out of a full quota
 }
 

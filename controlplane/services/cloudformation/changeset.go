@@ -210,7 +210,8 @@ func describeChangeSet(c *action.Call, in *api.DescribeChangeSetInput) (*api.Des
 	return &api.DescribeChangeSetOutput{
 		ChangeSetId: &set.ID, ChangeSetName: &set.Name, StackId: &stack.ID, StackName: &stack.Name, Description: ptr.NonZero(set.Description),
 		CreationTime: &set.Created, Status: statusOf(set), StatusReason: ptr.NonZero(set.Failure), ExecutionStatus: new(executionOf(set, stack)),
-		Parameters: toParameters(v), Tags: toTags(v), Capabilities: v.Capabilities, NotificationARNs: v.Topics, Changes: changes,
+		Parameters: toParameters(v), Tags: toTags(v), Changes: changes,
+		Capabilities: append([]string{}, v.Capabilities...), NotificationARNs: append([]string{}, v.Topics...),
 		OnStackFailure: ptr.NonZero(set.OnFailure), IncludeNestedStacks: &set.IncludeNested, ImportExistingResources: &set.Adopt,
 	}, nil
 }

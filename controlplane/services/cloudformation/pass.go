@@ -36,6 +36,9 @@ type outlook struct {
 	plan    *template.Plan
 	planErr error
 	masked  template.Secrets
+	// loaded has copies of the resources. It saves reading them again if the table still has that edition.
+	loaded  []*model.StackResource
+	edition store.Edition
 	// due has the waiting resources that can go on, by their keys, with the results of their work outside the transaction.
 	due map[string]map[string]provider.Fetched
 	// waiting describes one of the others.
@@ -76,8 +79,10 @@ func (s *Service) look(ctx context.Context, d *jobData, at job.Place) (any, erro
 	}
 
 	began := time.Now()
-	for row := range store.StackResources.Prefix(at.View, keyIn(stack, "")) {
+	o.loaded, o.edition = resourcesIn(at.View, stack), store.StackResources.Edition(at.View)
+	for _, row := range o.loaded {
 		switch {
+		case !stack.Status.Busy(): // a restore has stopped it
 		case store.Closed(row.Record), store.Closed(row.Before):
 			return nil, job.Wait("%s", errSealed.Message)
 		case s.Providers[row.Type] == nil:
@@ -167,7 +172,10 @@ func (p *pass) advance() {
 }
 
 func (p *pass) load() {
-	p.rows, p.current = resourcesIn(p.tx, p.stack), map[string]*model.StackResource{}
+	p.rows, p.current, p.loaded = p.loaded, map[string]*model.StackResource{}, nil
+	if p.rows == nil || store.StackResources.Edition(p.tx) != p.edition {
+		p.rows = resourcesIn(p.tx, p.stack)
+	}
 	for _, row := range p.rows {
 		if row.Current() {
 			p.current[row.Logical] = row

@@ -114,7 +114,8 @@ func (s *Service) getSummary(c *action.Call, in *api.GetTemplateSummaryInput) (*
 
 	out := &api.GetTemplateSummaryOutput{
 		Description: ptr.NonZero(t.Description), Metadata: ptr.NonZero(t.Metadata()), Version: new("2010-09-09"),
-		DeclaredTransforms: t.Transforms, ResourceTypes: kit.Map(t.Declared(), func(r *template.Resource) string { return r.Type }),
+		Capabilities: []string{}, DeclaredTransforms: t.Transforms,
+		ResourceTypes: kit.Map(t.Declared(), func(r *template.Resource) string { return r.Type }),
 		Parameters: kit.Map(t.Parameters, func(p *template.Parameter) *api.ParameterDeclaration {
 			return &api.ParameterDeclaration{
 				ParameterKey: &p.Name, ParameterType: &p.Type, Description: ptr.NonZero(p.Description), DefaultValue: p.Default,

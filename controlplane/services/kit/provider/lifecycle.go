@@ -40,7 +40,9 @@ func (r *Resource) Apply() {
 	if p.Tags.ARN != nil && r.pending(p.tagProperty()) {
 		r.Step("tags", r.setTags)
 	}
-	r.Step("read", r.awaitReady)
+	if n := len(r.Steps); n == 0 || r.Steps[n-1] != "/ready" {
+		r.Step("read", r.awaitReady)
+	}
 }
 
 // Creating reports whether the operation creates the resource.
