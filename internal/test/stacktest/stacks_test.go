@@ -278,6 +278,7 @@ func TestDrift(t *testing.T) {
 	Run(t, func(t *testing.T, c *Cloud) {
 		s := c.Create("test", resources(queueLine("A", "DelaySeconds: 1"), queueLine("B", ""), queueLine("C", "")), Map{"Tags": Map{"team": "x"}})
 		s.Want(model.StackCreated)
+		wantText(t, c.Do("DescribeStackResources", Map{"PhysicalResourceId": s.Physical("A")}).Text("StackResources.2.StackId"), s.ID)
 		c.Do("sqs:SetQueueAttributes", Map{"QueueUrl": s.Physical("A"), "Attributes": Map{"DelaySeconds": 2}})
 		c.Do("sqs:UntagQueue", Map{"QueueUrl": s.Physical("A"), "TagKeys": "team"})
 		c.Do("sqs:DeleteQueue", Map{"QueueUrl": s.Physical("B")})
