@@ -89,8 +89,8 @@ func TestBucketVersioningRollsBack(t *testing.T) {
 
 func TestBucketPolicyWaitsForItsBucket(t *testing.T) {
 	Run(t, func(_ *testing.T, c *Cloud) {
-		deny := Map{"Effect": "Deny", "Principal": "*", "Action": "s3:GetObject", "Resource": "arn:aws:s3:::late/*"}
-		s := c.Create("test", single("AWS::S3::BucketPolicy", Map{"Bucket": "late", "PolicyDocument": Map{"Statement": deny}}))
+		deny := Map{"Sid": "Repeated", "Effect": "Deny", "Principal": "*", "Action": "s3:GetObject", "Resource": "arn:aws:s3:::late/*"}
+		s := c.Create("test", single("AWS::S3::BucketPolicy", Map{"Bucket": "late", "PolicyDocument": Map{"Statement": []any{deny, deny}}}))
 		c.Pass(10 * time.Second)
 		c.Do("s3:CreateBucket", Map{"Bucket": "late"})
 		s.Want(model.StackCreated)

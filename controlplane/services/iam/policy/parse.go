@@ -178,7 +178,7 @@ func (p *parser) sid(s *Statement, n *node) error {
 		return p.about(n, "a Sid must be a string, not %s", n.says())
 	case p.kind != Resource && p.kind != FileSystem && !sidForm.MatchString(n.text):
 		return p.about(n, "invalid Sid %q: only A-Z, a-z and 0-9 are allowed", n.text)
-	case n.text != "" && slices.Contains(p.sids, n.text):
+	case p.kind != Resource && n.text != "" && slices.Contains(p.sids, n.text): // a bucket policy in AWS's samples repeats a Sid
 		return p.about(n, "duplicate Sid %q: each Sid must be unique", n.text)
 	}
 	s.Sid = n.text
