@@ -43,8 +43,15 @@ func removePermission(c *action.Call, in *sqs.RemovePermissionRequest) (*sqs.Rem
 		if at < 0 {
 			return nil, invalid("The queue's policy has no statement with this label.")
 		}
-		return slices.Delete(all, at, at+1), nil
+		return slices.DeleteFunc(all, hasLabel(*in.Label)), nil // a policy can repeat a Sid
 	})
+}
+
+func hasLabel(label string) func(any) bool {
+	return func(s any) bool {
+		statement, _ := s.(map[string]any)
+		return statement["Sid"] == label
+	}
 }
 
 // editPolicy changes the statements of a queue's policy. edit also gets the position of the statement with a label, or -1.
@@ -63,10 +70,7 @@ func editPolicy(c *action.Call, url, label string, edit func(statements []any, a
 		statements = []any{document["Statement"]}
 	}
 
-	statements, err = edit(statements, slices.IndexFunc(statements, func(s any) bool {
-		statement, _ := s.(map[string]any)
-		return statement["Sid"] == label
-	}))
+	statements, err = edit(statements, slices.IndexFunc(statements, hasLabel(label)))
 	if err != nil {
 		return err
 	}
