@@ -27,11 +27,16 @@ func rerunWithoutNetwork(t *testing.T) {
 	if out, err := exec.CommandContext(t.Context(), "../../../deploy/build-clients.sh", dist, "1.2.3", "windows/amd64").CombinedOutput(); err != nil {
 		t.Fatalf("build the client: %v\n%s", err, out)
 	}
+	rerunInNamespace(t, clientVariable+"="+filepath.Join(dist, "mica-windows-amd64.exe"))
+}
+
+// rerunInNamespace repeats the test with one more environment variable, in a network namespace that has only loopback.
+func rerunInNamespace(t *testing.T, variable string) {
 	server, err := harness.Shared()
 	require.NoError(t, err)
 
 	cmd := exec.CommandContext(t.Context(), "sh", "-ec", `ip link set lo up; exec "$@"`, "-", os.Args[0], "-test.v", "-test.run=^"+t.Name()+"$")
-	cmd.Env = append(os.Environ(), clientVariable+"="+filepath.Join(dist, "mica-windows-amd64.exe"), harness.BinaryVariable+"="+server)
+	cmd.Env = append(os.Environ(), variable, harness.BinaryVariable+"="+server)
 	cmd.SysProcAttr = &syscall.SysProcAttr{Cloneflags: syscall.CLONE_NEWNET}
 	if out, err := cmd.CombinedOutput(); err != nil || !strings.Contains(string(out), "--- PASS: "+t.Name()) {
 		t.Fatalf("%v\n%s", err, out)
