@@ -154,6 +154,8 @@ var others = []func(store.Write) string{
 	accountOf(store.SSMDocuments, func(r *model.SSMDocument) string { return r.Account }),
 	accountOf(store.SSMAssociations, func(r *model.SSMAssociation) string { return r.Account }),
 	accountOf(store.SSMSessions, func(r *model.SSMSession) string { return r.Account }),
+	accountOf(store.Stacks, func(r *model.Stack) string { return r.Account }),
+	accountOf(store.ChangeSets, func(r *model.ChangeSet) string { return r.Account }),
 	accountOf(store.Hosts, func(*model.Host) string { return everybody }),
 }
 

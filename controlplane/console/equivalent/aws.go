@@ -129,6 +129,9 @@ func (c call) options() (options []string) {
 	if slices.ContainsFunc(options, namesFile.MatchString) {
 		options = []string{"--cli-input-json", literal(c.params)}
 	}
+	if n := slices.Index(options, "--template-body"); n >= 0 {
+		options[n+1] = "file://template.yaml"
+	}
 	if c.action == "CreateVirtualMFADevice" { // the CLI requires a file for the device's secret
 		options = append(options, "--bootstrap-method", "QRCodePNG", "--outfile", "mfa.png")
 	}

@@ -21,6 +21,8 @@ func secretInContext(action, name string, params map[string]any) bool {
 	switch action {
 	case "Subscribe": // the URL of a webhook is often its only credential
 		return name == "Endpoint" && (params["Protocol"] == "http" || params["Protocol"] == "https")
+	case "CreateChangeSet": // a template has the defaults of NoEcho parameters
+		return name == "TemplateBody"
 	case "ModifyInstanceAttribute":
 		return name == "Value" && params["Attribute"] == "userData"
 	}

@@ -25,6 +25,7 @@ func TestEquivalentCommandsHaveNoSecrets(t *testing.T) {
 		{"ec2", "ModifyInstanceAttribute&InstanceId=i-1&Attribute=userData&Value=%00", "--value '<value>'"},
 		{"ec2", "CreateLaunchTemplate&LaunchTemplateName=web&LaunchTemplateData.UserData=%00&ClientToken=abc", `'{"UserData":"<user-data>"}' --launch-template-name web`},
 		{"ec2", "CreateTags&ResourceId.1=i-1&Tag.1.Key=k&Tag.1.Value=-----BEGIN+PRIVATE+KEY-----%", `"Value":"<value>"`},
+		{"cloudformation", "CreateChangeSet&StackName=s&ChangeSetName=c&TemplateBody=%", "--template-body file://template.yaml"},
 		{"iam", "CreateVirtualMFADevice&VirtualMFADeviceName=amy", "--bootstrap-method QRCodePNG --outfile mfa.png"},
 	} {
 		got, err := translator.Translate([]Request{query(s.service, "Action="+strings.ReplaceAll(s.request, "%", secret))})

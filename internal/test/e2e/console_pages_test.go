@@ -182,6 +182,7 @@ for key, size in (("small.txt", 900), ("large.bin", 3 << 20), ("photos/cat.jpg",
 of("efs").create_file_system(CreationToken="demo", Tags=[{"Key": "Name", "Value": "demo"}])
 of("route53").create_hosted_zone(Name="demo.example", CallerReference="demo")
 of("secretsmanager").create_secret(Name="demo", SecretString="x")
+of("cloudformation").create_stack(StackName="demo", TemplateBody="Resources: {News: {Type: AWS::SNS::Topic}}")
 of("sns").create_topic(Name="demo")
 of("ssm").send_command(DocumentName="AWS-RunShellScript", Targets=[{"Key": "tag:team", "Values": ["a"]}], Parameters={"commands": ["uptime"]})
 of("iam").create_user(UserName="demo")
@@ -212,7 +213,7 @@ func TestConsoleSearch(t *testing.T) {
 	found := kinds(o.Browser, "dem")
 	for _, kind := range []string{
 		"instance", "instance snapshot", "key pair", "Elastic IP", "bucket", "file system", "hosted zone", "secret", "topic", "user", "role",
-		"experiment template", "class", "student", "account",
+		"experiment template", "class", "student", "account", "stack",
 	} {
 		if !slices.Contains(found, kind) {
 			t.Errorf("search finds no %s, only %q", kind, found)

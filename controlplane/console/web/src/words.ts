@@ -41,6 +41,7 @@ export const words = {
   moreRequests: (n: number) => `This is incomplete: the action had ${plural(n, "more request")}.`,
   close: "Close",
   form: {
+    back: "Back",
     region: "Region",
     cancel: "Cancel", stop: "Stop",
     done: "Done",

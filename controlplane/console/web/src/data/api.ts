@@ -112,9 +112,9 @@ const sentRequest = (path: string, { method = "GET", headers = {}, body = "" }: 
   ...(headers["X-Amz-Target"] === undefined ? {} : { target: headers["X-Amz-Target"] }),
 });
 
-/** Sends a request to the console's server, and records it. It throws a Failure unless the request succeeds. */
-export async function send(path: string, init: Init): Promise<Response> {
-  const request = sentRequest(path, init), succeeded = requests.begin(request);
+/** Sends a request to the console's server, and records it as `recorded`. It throws a Failure unless the request succeeds. */
+export async function send(path: string, init: Init, recorded = init): Promise<Response> {
+  const request = sentRequest(path, recorded), succeeded = requests.begin(request);
   const answer = await fetchPatiently(path, init, onlyReads(request) ? 4 : 1);
   if (answer.status === 401 && path !== "session") whenEnded();
   if (!answer.ok) throw await failure(answer);
@@ -147,9 +147,10 @@ export async function failure(answer: Response): Promise<Failure> {
   return new Failure(message, operatorCode ?? said("Code"), answer.status, said("RequestID") || said("RequestId"), operatorCode === null);
 }
 
-/** Calls an action of a service that speaks the query protocol. */
-async function query(region: string, service: string, version: string, action: string, params: Params): Promise<Node> {
-  const answer = await send(`api/${region}/${service}/`, { method: "POST", body: form(action, version, params) });
+/** Calls an action of a service that speaks the query protocol. `recorded` lacks secrets that only the page can recognize. */
+async function query(region: string, service: string, version: string, action: string, params: Params, recorded = params): Promise<Node> {
+  const post = (p: Params): Init => ({ method: "POST", body: form(action, version, p) });
+  const answer = await send(`api/${region}/${service}/`, post(params), post(recorded));
   return new Node(parse(await answer.text()));
 }
 
@@ -158,11 +159,13 @@ export const ec2 = (region: string, action: string, params: Params = {}): Promis
 export const ec2Version = "2016-11-15";
 
 /** Makes what calls the actions of another service, and returns their results. */
-const client = (service: string, version: string) => async (region: string, action: string, params: Params = {}): Promise<Node> => (await query(region, service, version, action, params)).at(`${action}Result`);
+const client = (service: string, version: string) => async (region: string, action: string, params: Params = {}, recorded = params): Promise<Node> =>
+  (await query(region, service, version, action, params, recorded)).at(`${action}Result`);
 export const iam = client("iam", "2010-05-08");
 export const cloudwatch = client("monitoring", "2010-08-01");
 export const sns = client("sns", "2010-03-31");
 export const autoscaling = client("autoscaling", "2011-01-01");
+export const cloudformation = client("cloudformation", "2010-05-15");
 export const elb = client("elasticloadbalancing", "2015-12-01");
 
 /** Returns the items of all pages of a listing. `token` is the parameter that asks for the next, and `next` the member that names it. */

@@ -1,10 +1,10 @@
-/** The account's rollbacks, clones, resizes and imports of machines. */
+/** The account's rollbacks, clones, resizes, imports of machines and stack operations. */
 import { hasCode, target } from "./api.ts";
 
 export interface AccountJob {
   readonly JobId: string;
   readonly Kind: string;
-  /** The ID of an instance. */
+  /** The ID of an instance, or the ARN of a stack. */
   readonly Subject?: string;
   readonly Name: string;
   readonly State: string;

@@ -86,7 +86,7 @@ function StepRow({ step, n, region, way, done, onPassed }: StepProps): VNode {
       if (r.Passed || panels !== null) view();
     });
   };
-  const wide = way === "cli" || step.Blocks.some((b) => b.Section === "guest"); // commands need the whole width
+  const wide = way === "cli" || step.Blocks.some((b) => b.Section === "guest" || b.Section === "goal" && b.Code); // commands need the whole width
   return (
     <section class={wide ? "learn course-step wide" : "learn course-step"} aria-label={step.Title}>
       <form class="lesson" onSubmit={check}>

@@ -3,6 +3,8 @@ import type { ComponentChildren, VNode } from "preact";
 import { useState } from "preact/hooks";
 import { ec2, json } from "../data/api.ts";
 import { cloud, useCloud, type Instance } from "../data/cloud.ts";
+import { stackName, stackPage } from "../data/stack-values.ts";
+import { Link } from "../parts/cells.tsx";
 import { confirm } from "../parts/form.ts";
 import { Part, ErrorMessage, useSubmit, useWork } from "../parts/parts.tsx";
 import { moment, words } from "../words.ts";
@@ -69,6 +71,7 @@ export function Details({ i }: { i: Instance }): VNode {
   const untag = (key: string): void => confirm({ action: w.removeTag, text: w.tagGoes(key), run: () => ec2(i.region, "DeleteTags", { ResourceId: [i.id], "Tag.1.Key": key }) });
   const move = (host: string): Promise<void> => json(`operator/instances/${i.id}/migrate?to=${encodeURIComponent(host)}`, "POST").then(() => setTo(host));
   const host = (): string => c.hosts.find((h) => h.ID === c.hostOf.get(i.id))?.Name ?? "";
+  const stack = i.tags["aws:cloudformation:stack-id"];
   const near = c.hosts.filter((h) => h.Zone === i.zone && h.Up).map((h) => h.Name);
   const [busy, error, add] = useSubmit(() => {
     const [key = "", ...value] = typed.split("=");
@@ -86,6 +89,7 @@ export function Details({ i }: { i: Instance }): VNode {
         <UserDataSetting i={i} />
         {host() !== "" && <Setting i={i} label={w.host} read={host} write={i.state === "running" && near.length > 1 ? move : null} choices={near}>{to !== "" && to !== host() && <span role="status">{w.moves(to)}</span>}</Setting>}
         <dt>ID</dt><dd class="id">{i.id}</dd><dt>Image</dt><dd class="id">{i.image}</dd><dt>Zone</dt><dd>{i.zone}</dd><dt>VPC</dt><dd class="id">{i.vpc}</dd><dt>Subnet</dt><dd class="id">{i.subnet}</dd>
+        {stack !== undefined && <><dt>Stack</dt><dd><Link to={stackPage(stack)} name={stackName(stack)} /></dd></>}
         <dt>Launch time</dt><dd><time title={moment(i.since)}>{moment(i.since)}</time></dd>
         {Object.keys(i.tags).filter((k) => k !== "Name").map((k) => (
           <Setting key={k} i={i} label={k} read={(x) => x.tags[k] ?? ""} write={k.startsWith("aws:") ? null : tag(k)}>

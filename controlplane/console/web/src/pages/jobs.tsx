@@ -3,7 +3,8 @@ import type { VNode } from "preact";
 import { cloud } from "../data/cloud.ts";
 import { isCanceled, jobState } from "../data/job-state.ts";
 import { cancelJob, listJobs, type AccountJob } from "../data/jobs.ts";
-import { When, instance } from "../parts/cells.tsx";
+import { stackPage } from "../data/stack-values.ts";
+import { Link, When, instance } from "../parts/cells.tsx";
 import { List, type Row } from "../parts/list.tsx";
 import { Status } from "../parts/status.tsx";
 import { jobListWords as w } from "../words/job-list.ts";
@@ -13,20 +14,22 @@ import { Maintenance } from "./maintenance.tsx";
 function row(region: string, j: AccountJob): Row {
   const title = w.job(j.Kind, j.Name), running = j.State === "running";
   const detail = running ? j.Progress : isCanceled(j.Error) ? "" : j.Error;
+  const ofStack = j.Kind === "stack"; // only CloudFormation can cancel such a job
+  const subject = ofStack ? <Link to={stackPage(j.Subject ?? "")} name={j.Name} /> : instance(j.Result || j.Subject || "");
   return {
     id: j.JobId,
     cells: [
       title, <><Status is={jobState(j.State, j.Error)} />{detail && <p class="why reason">{detail}</p>}</>,
-      instance(j.Result || j.Subject || ""), j.StartedBy.replace(/.*[:/]/, ""), <When at={new Date(j.Created)} />,
+      subject, j.StartedBy.replace(/.*[:/]/, ""), <When at={new Date(j.Created)} />,
     ],
-    actions: running ? [{ name: w.cancel, sure: w.cancels(title), run: () => cancelJob(region, j.JobId) }] : [],
+    actions: running && !ofStack ? [{ name: w.cancel, sure: w.cancels(title), run: () => cancelJob(region, j.JobId) }] : [],
   };
 }
 
 export const Jobs = (): VNode => (
   <>
     <List main polled title={w.title} none={w.none} load={async (region) => (await listJobs(region)).map((j) => row(region, j))}
-      columns={[["Job", "tall reason"], ["State", "tall"], ["Instance", "p2"], ["Started by", "p3"], ["Age", "p2"]]} />
+      columns={[["Job", "tall reason"], ["State", "tall"], ["Resource", "p2"], ["Started by", "p3"], ["Age", "p2"]]} />
     <Imports />
     {cloud.session?.operator === true && <Maintenance />}
   </>

@@ -5,7 +5,7 @@ import { messageOf, requests } from "../data/api.ts";
 import { cloud } from "../data/cloud.ts";
 import { words } from "../words.ts";
 import { FormInput, initialValue } from "./form-fields.tsx";
-import { Values, choicesOf, onOpenForm, type Form, type FormField, type Value, type Work } from "./form.ts";
+import { Values, choicesOf, onOpenForm, openForm, type Form, type FormField, type Value, type Work } from "./form.ts";
 import { Dialog, Meter, ErrorMessage, useWork } from "./parts.tsx";
 
 type Entered = Readonly<Record<string, Value | undefined>>;
@@ -79,10 +79,11 @@ function FormDialog({ form, close }: { form: Form; close: () => void }): VNode {
     const done = <div class="outcome"><div><button class="btn main" autofocus onClick={close}>{words.form.done}</button></div></div>;
     return <Dialog key="result" label={form.action} onClose={close}><div class="again"><h2>{form.action}</h2>{result}{done}</div></Dialog>;
   }
+  const { back } = form;
   const text = typeof form.text === "function" ? (form.text as (v: Values) => ComponentChildren)(values) : form.text;
   return (
     <Dialog label={form.action} onClose={() => busy || close()}>
-      <form class="again" onSubmit={submit}>
+      <form class={form.wide === true ? "again document" : "again"} onSubmit={submit}>
         <h2>{form.action}{form.danger === true && "?"}</h2>
         {typeof text === "string" ? text !== "" && <p>{text}</p> : text}
         {fields.map((f) => <FormInput key={f.name} field={f} values={values} set={(v) => setEntered((was) => ({ ...was, [f.name]: v }))} />)}
@@ -90,7 +91,8 @@ function FormDialog({ form, close }: { form: Form; close: () => void }): VNode {
           {busy && step !== null && <div class="field" role="status">{step.text}{step.share !== undefined && <Meter share={0} soon={step.share} />}</div>}
           <ErrorMessage of={error} />
           <div class="row wrap">
-            <button class={form.danger === true ? "btn main danger" : "btn main"} disabled={busy}>{form.action}</button>
+            <button class={form.danger === true ? "btn main danger" : "btn main"} disabled={busy}>{form.submit ?? form.action}</button>
+            {back !== undefined && <button type="button" class="btn" disabled={busy} onClick={() => openForm(back())}>{words.form.back}</button>}
             <button type="button" class="btn" disabled={busy} autofocus={startsAtCancel(form, fields)} onClick={close}>{words.form.cancel}</button>
             {busy && stopper !== null && <button type="button" class="btn" onClick={() => stopper.abort()}>{words.form.stop}</button>}
           </div>

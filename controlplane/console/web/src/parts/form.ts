@@ -81,6 +81,12 @@ export interface Work {
 export interface Form {
   /** The heading and the submit button: "Create subnet", "Stop 2 instances". */
   readonly action: string;
+  /** The submit button, if it differs from the heading. */
+  readonly submit?: string;
+  /** Returns the form of the previous step, for a Back button. */
+  readonly back?: () => Form;
+  /** The dialog has room to edit a document. */
+  readonly wide?: boolean;
   /** What will happen. */
   readonly text?: ComponentChildren | ((v: Values) => ComponentChildren);
   /** The action stops or deletes something, or cannot be undone. */

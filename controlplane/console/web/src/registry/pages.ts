@@ -246,6 +246,16 @@ export const pages: readonly Page[] = [
   }),
 
   page({
+    title: "Stacks", addresses: ["/stacks"], group: "Systems Management",
+    keywords: "cloudformation template change set drift deploy cdk", finds: ["stacks"], command: "DescribeStacks",
+    view: async () => (await import("../pages/stacks.tsx")).Stacks,
+  }),
+  page({
+    title: "Stack", addresses: ["/stacks/{region}?{id}", "/stacks/{region}/{tab:template}?{id}"], parent: "/stacks",
+    command: "DescribeStacks",
+    view: async () => (await import("../pages/stack.tsx")).StackPage,
+  }),
+  page({
     title: "Jobs", addresses: ["/jobs"], group: "Systems Management", keys: "gj",
     keywords: "tasks running background progress rollback clone import maintenance upgrade", finds: ["jobs"], command: "ListJobs",
     view: async () => (await import("../pages/jobs.tsx")).Jobs,

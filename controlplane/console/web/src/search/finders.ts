@@ -23,6 +23,8 @@ import { describe, type Kind } from "../data/resources.ts";
 import { listBuckets } from "../data/s3.ts";
 import { listScalingGroups } from "../data/scaling.ts";
 import * as secrets from "../data/secrets.ts";
+import { stackPage } from "../data/stack-values.ts";
+import { listStacks } from "../data/stacks.ts";
 import type { Tag } from "../data/tags.ts";
 import { topicName, topicsIn } from "../data/topics.ts";
 import type { BackupStatus } from "../data/types.gen.ts";
@@ -131,6 +133,10 @@ export const finders = {
   topics: regional("topic", topicsIn, (arn) => ({ id: arn, name: topicName(arn) })),
   dashboards: global("dashboard", () => pages((more) => cloudwatch(cloud.firstRegion, "ListDashboards", more), "DashboardEntries"), (d) => (
     { ...byName(d.text("DashboardName")), to: `/monitoring/${encodeURIComponent(d.text("DashboardName"))}` })),
+  stacks: regional("stack", (r) => listStacks(r), (s) => {
+    const tags = s.node.list("Tags").map((t) => ({ Key: t.text("Key"), Value: t.text("Value") }));
+    return { ...byName(s.name), more: `${s.id} ${s.node.text("Description")} ${tagText(tags)}`, to: stackPage(s.id) };
+  }),
   jobs: regional("job", listJobs, (j) => ({ id: j.JobId, name: j.Name, more: j.Kind })),
   commands: regional("command", (r) => listed<Command>(r, "ListCommands", "Commands", { MaxResults: 50 }, 50), (c, region) => (
     { id: c.CommandId, name: c.Comment || c.DocumentName, to: `/commands/${region}/${c.CommandId}` })),

@@ -1,1 +1,0 @@
-import{c as e}from"/console/part-XVXJ3IEL.js";import{i as t,m}from"/console/part-MWDRWX2Q.js";import{b as r,ma as o}from"/console/part-VLQPC547.js";function l({label:n,form:s}){let[,a,i]=m();return o(r,{children:[o(t,{of:a}),o("button",{class:"btn small",onClick:()=>i(async()=>e(await s())),children:[n,"…"]})]})}export{l as a};

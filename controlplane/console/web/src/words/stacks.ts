@@ -1,0 +1,55 @@
+/** The texts of the pages for CloudFormation stacks. */
+import { plural, since } from "../words.ts";
+
+export const stackWords = {
+  title: "Stacks", none: "No stacks. A stack creates, updates and deletes the resources of a CloudFormation template together.",
+  missing: "This stack does not exist.", nestedIn: "Nested in", role: "Service role", protection: "Termination protection",
+  on: "On", off: "Off", overview: "Overview", input: "Parameters and template",
+  resources: "Resources", noResources: "The stack has no resources.", events: "Latest events", noEvents: "The stack has no events.",
+  outputs: "Outputs", exportedAs: (name: string) => `Exported as ${name}`, parameters: "Parameters",
+  noTemplate: "A stack has no template before its creation or after its deletion.",
+  advice: {
+    ROLLBACK_COMPLETE: "The creation was rolled back. Delete the stack, and create it again.",
+    UPDATE_ROLLBACK_COMPLETE: "The update was rolled back, so the stack has its earlier template and parameters.",
+    UPDATE_ROLLBACK_FAILED: "Fix the cause, and continue the rollback.",
+    CREATE_FAILED: "Update the stack, or roll it back.", UPDATE_FAILED: "Update the stack, or roll it back.",
+    ROLLBACK_FAILED: "Fix the cause, and delete the stack.", DELETE_FAILED: "Fix the cause, and delete the stack again.",
+  } as Readonly<Record<string, string>>,
+
+  create: "Create stack", update: "Update stack", next: "Next", save: "Save",
+  steps: "You will enter the parameters and see a preview before anything changes.",
+  name: "Stack name", nameRule: "A name begins with a letter, and has up to 128 letters, digits and hyphens.",
+  file: "Template file", template: "Template", templateHelp: "Choose a file, or enter YAML or JSON here.",
+  notText: (file: string) => `${file} is not UTF-8 or UTF-16 text. Save it as UTF-8.`,
+  tooLarge: "The template is too large for the console. Deploy it from a bucket with the AWS CLI.",
+  preview: "Preview changes", noParameters: "The template has no parameters.",
+  keepsSecret: "Leave it empty to keep the current value.", defaultSecret: "Leave it empty to use the default.",
+  commas: "Separate the values with commas.", fromSSM: "Enter the name of an SSM parameter.",
+  empty: "(empty)", unavailable: (value: string) => `${value} (not available)`,
+  iam: "Allow changes to IAM resources", iamHelp: "IAM resources grant access to your account. Allow them only in a template that you trust.",
+  needsIAM: "The template has IAM resources. Select “Allow changes to IAM resources” to continue.",
+
+  changeSets: "Change sets", changes: "Changes",
+  noChanges: "No resource changes.", notYet: "Nothing changes until you execute this change set.",
+  unavailableSet: "This change set can no longer be executed.", discard: "Discard change set", execute: "Execute change set",
+  discards: (name: string) => `${name} will be deleted without changing any resource.`,
+  executes: (n: number, stack: string) => `This changes ${plural(n, "resource")} of ${stack}.`,
+  destroys: (paths: readonly string[]) => `Replacing or deleting a resource can lose its data. This affects ${paths.join(", ")}.`,
+  nestedUnknown: "The changes inside this nested stack are not shown.",
+  kinds: {
+    add: "Add", import: "Import", modify: "Modify", replace: "Replace", mayReplace: "May replace", delete: "Delete", retain: "Retain",
+  },
+  kept: "The existing resource leaves the stack, but is not deleted.", saved: "A snapshot is taken before the deletion.",
+  unset: "(not set)", later: "(known during the update)", causesReplacement: "requires a replacement",
+
+  cancel: "Cancel update", cancels: "The stack will return to its earlier template and parameters.",
+  rollBack: "Roll back", rollsBack: "The resources that the failed operations created will be deleted, and their changes undone.",
+  continueRollback: "Continue rollback", skip: "Resources to skip", skipHelp: "They stay as they are, and may differ from the template.",
+  protect: "Protect the stack from deletion", delete: "Delete stack",
+  goes: (name: string) => `${name} and its resources will be deleted with their data, unless a DeletionPolicy keeps them.`,
+  retain: "Resources to retain", retainHelp: "They could not be deleted. Selected resources stay in your account.",
+  detect: "Detect drift", detects: "This compares the resources with the template, and changes nothing. Check nested stacks separately.",
+  drift: "Drift", drifted: "Drifted resources", noDrift: "No resource differs from the template.",
+  checked: (at: Date) => `checked ${since(at)} ago`,
+  differs: (path: string, expected: string, actual: string) => `${path}: expected ${expected}, found ${actual}`,
+} as const;
