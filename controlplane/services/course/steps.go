@@ -7,6 +7,7 @@ const (
 	vpcName    = "course"
 	volumeName = "data"
 	shopName   = "shop"
+	stackName  = "site"
 )
 
 // behavior is the code behind a step's text.
@@ -57,4 +58,9 @@ var steps = map[string]behavior{
 	"bill/read":      {check: checkLargestCost, panels: []panel{usage}, question: "Usage type with the largest cost"},
 	"bill/budget":    {check: checkBudget, panels: []panel{usage}},
 	"bill/leftovers": {check: checkLeftovers, panels: []panel{usage}},
+
+	"stacks/deploy":  {check: checkStack, panels: []panel{stackEvents}},
+	"stacks/preview": {check: checkChangeSet, panels: []panel{stackEvents}},
+	"stacks/execute": {check: checkExecution, panels: []panel{stackEvents}},
+	"stacks/delete":  {check: checkStackDeleted, panels: []panel{stackEvents}},
 }

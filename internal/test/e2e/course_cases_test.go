@@ -39,6 +39,24 @@ func earlySnapshot(guest, want string) mistake {
 
 const retarget = `aws fis update-experiment-template --id $template --targets '{"one": {"resourceType": "aws:ec2:instance", `
 
+// wrongStack is a stack that has only a VPC.
+func wrongStack(command, cidr, want string) mistake {
+	return mistake{
+		do: "aws cloudformation " + command + ` --stack-name site \
+			--template-body 'Resources: {Network: {Type: "AWS::EC2::VPC", Properties: {CidrBlock: ` + cidr + `}}}'`,
+		want: want, undo: deleteSite,
+	}
+}
+
+const deleteSite = `aws cloudformation delete-stack --stack-name site; aws cloudformation wait stack-delete-complete --stack-name site`
+
+// moveSite changes the stack's range without waiting for the result.
+func moveSite(cidr string) string {
+	return `aws cloudformation create-change-set --stack-name site --change-set-name again --use-previous-template \
+			--parameters ParameterKey=Range,ParameterValue=` + cidr + `
+		aws cloudformation execute-change-set --stack-name site --change-set-name again`
+}
+
 var courseCases = map[string]courseCase{
 	"first-instance/launch": {unsolved: "no instance named first", view: "Boot 1 of i-", realView: `vcpu.*vol-\w+\.qcow2`, after: []mistake{
 		swapped(`aws ec2 create-tags --resources $instance --tags Key=Name,Value=%s`, "frist", "first", "no instance named first"),
@@ -131,5 +149,22 @@ var courseCases = map[string]courseCase{
 	}},
 	"bill/leftovers": {unsolved: "group shop, the load balancer shop.", view: "Hrs", before: []mistake{
 		{do: `aws autoscaling update-auto-scaling-group --auto-scaling-group-name shop --min-size 0 --max-size 0`, want: "load balancer"},
+	}},
+
+	"stacks/deploy": {unsolved: "no stack named site", view: "Network +CREATE_COMPLETE.*Firewall +CREATE_IN_PROGRESS", before: []mistake{
+		wrongStack("create-change-set --change-set-type CREATE --change-set-name new", "10.50.0.0/16", "only a preview"),
+		wrongStack("create-stack", "10.0.0.0/8", "ROLLBACK_COMPLETE"),
+		wrongStack("create-stack", "10.50.0.0/16", "no resource of the type AWS::EC2::SecurityGroup"),
+	}},
+	"stacks/preview": {unsolved: "no change set that replaces", view: "site +CREATE_COMPLETE", before: []mistake{{
+		do:   `aws cloudformation create-change-set --stack-name site --change-set-name tag --use-previous-template --tags Key=a,Value=b`,
+		want: "no change set that replaces",
+	}}},
+	"stacks/execute": {unsolved: "not executed", view: "CLEANUP_IN_PROGRESS.*Network +DELETE_COMPLETE", after: []mistake{
+		{do: moveSite("10.0.0.0/8"), want: "was rolled back", undo: moveSite("10.70.0.0/16")},
+	}},
+	"stacks/delete": {unsolved: "still exists", view: "site +DELETE_IN_PROGRESS.*Firewall.*Network", before: []mistake{
+		swapped(`aws cloudformation update-termination-protection --stack-name site --%s-termination-protection`,
+			"enable", "no-enable", "termination protection"),
 	}},
 }

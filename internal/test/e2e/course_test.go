@@ -95,7 +95,7 @@ func (l *learner) await(step, want string) {
 // follow runs the commands of the instructions. Those for a guest run only in a real guest.
 func (l *learner) follow(blocks []course.Block) (output string) {
 	for _, b := range blocks {
-		if b.Code && b.Section == course.SectionCLI {
+		if b.Code && (b.Section == course.SectionCLI || b.Section == course.SectionGoal) {
 			output += l.shell(b.Text)
 		} else if b.Code && b.Section == course.SectionGuest && !l.m.opt.Sim {
 			output += l.guest(b.Text)
@@ -184,7 +184,7 @@ func TestCourseOnSimulatedHosts(t *testing.T) {
 	}
 	m.Kill()
 	m.Up()
-	const want = "3/3 1/3 3/3 4/4 2/3 3/3 2/2 3/3" // three steps need a real guest
+	const want = "3/3 1/3 3/3 4/4 2/3 3/3 2/2 3/3 4/4" // three steps need a real guest
 	own, _ := l.course("list")
 	for _, out := range []string{own, m.CLI("course", "progress")} {
 		if got := strings.Join(regexp.MustCompile(`\d/\d`).FindAllString(out, -1), " "); got != want {
