@@ -14,6 +14,7 @@ import (
 	"github.com/micacloud/mica/controlplane/services/kit/provider/value"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/base/ptr"
 )
 
 // The values of OnFailure besides ROLLBACK.
@@ -31,6 +32,7 @@ type editor struct {
 	secrets template.Secrets
 
 	topics  []string
+	latest  time.Time // of the newest event
 	changed bool
 	err     error
 }
@@ -58,8 +60,17 @@ func (e *editor) put(row *model.StackResource) { e.wrote(store.StackResources.Pu
 // event adds an event, and sends it to the stack's topics.
 func (e *editor) event(event model.StackEvent) {
 	stack := e.stack
+
+	// Clients sort events by their times, which have milliseconds.
+	if e.latest.IsZero() {
+		e.latest = ptr.Val(store.StackEvents.Get(e.tx, eventKey(stack, stack.Events))).Time
+	}
+	if e.latest = e.latest.Add(time.Millisecond); e.latest.Before(e.tx.Now()) {
+		e.latest = e.tx.Now()
+	}
+
 	stack.Events++
-	event.ID, event.Owned, event.Time = eventKey(stack, stack.Events), stack.Owned, e.tx.Now()
+	event.ID, event.Owned, event.Time = eventKey(stack, stack.Events), stack.Owned, e.latest
 	event.Token, event.Job = stack.Operation.Token, stack.Operation.Job
 	e.wrote(store.StackEvents.Put(e.tx, &event))
 

@@ -82,6 +82,10 @@ func TestIndependentResourcesAreCreatedTogether(t *testing.T) {
 		wantMatch(t, "the job", c.Do("jobs:ListJobs", nil).Text("Jobs.0.Progress"), ".*Slow: 0 of 1 signals.*")
 		wantText(t, c.User("amy", AllowAll, Deny("cloudformation:*")).Do("jobs:ListJobs", nil).Text("Jobs"), "[]")
 
+		if times := s.Do("DescribeStackEvents").Texts("StackEvents.*.Timestamp"); len(slices.Compact(slices.Clone(times))) < len(times) {
+			t.Errorf("clients cannot order the events by their times: %v", times)
+		}
+
 		waiting := c.DB.Stale()
 		c.Pass(time.Minute)
 		if now := c.DB.Stale(); !store.Jobs.Same(waiting, now) || !store.Stacks.Same(waiting, now) {
