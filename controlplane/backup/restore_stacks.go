@@ -1,6 +1,10 @@
 package backup
 
 import (
+	"bytes"
+	"context"
+	"io"
+
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 )
@@ -19,4 +23,26 @@ func StopStacks(v store.View) (steps []func(*store.Tx) error) {
 		}
 	}
 	return steps
+}
+
+// WithStacksStopped applies StopStacks to a saved state.
+func WithStacksStopped(state io.Reader) (io.Reader, error) {
+	saved, replica := new(bytes.Buffer), store.NewReplica()
+	if err := replica.Restore(io.TeeReader(state, saved)); err != nil {
+		return nil, err
+	}
+	db := store.MemoryOf(replica)
+	steps := StopStacks(db.Stale())
+	if steps == nil {
+		return saved, nil
+	}
+
+	for _, step := range steps {
+		if err := db.Update(context.Background(), store.Meta{Action: "RestoreBackup", Actor: "operator"}, step); err != nil {
+			return nil, err
+		}
+	}
+	saved = new(bytes.Buffer)
+	_, err := db.Snapshot().WriteTo(saved)
+	return saved, err
 }

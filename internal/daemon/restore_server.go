@@ -9,6 +9,7 @@ import (
 	"path/filepath"
 	"strings"
 
+	"github.com/micacloud/mica/controlplane/backup"
 	"github.com/micacloud/mica/controlplane/cluster"
 	"github.com/micacloud/mica/controlplane/state/consensus"
 	"github.com/micacloud/mica/controlplane/state/store"
@@ -45,6 +46,9 @@ func RestoreServer(cfg *Config, info cluster.BackupInfo, state io.Reader) error 
 		return err
 	}
 	if err := errors.Join(cluster.MarkAlone(cfg.DataDir), cfg.restoreSettings(info)); err != nil {
+		return err
+	}
+	if state, err = backup.WithStacksStopped(state); err != nil {
 		return err
 	}
 	err = consensus.Restore(consensus.Config{ID: member.Identity().ID, Dir: cfg.raftDir(), Logger: slog.New(slog.DiscardHandler)}, address, state)

@@ -2,11 +2,16 @@ package clustertest
 
 import (
 	"fmt"
+	"os"
+	"path/filepath"
+	"strings"
 	"testing"
 
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
 	api "github.com/micacloud/mica/controlplane/api/wire/gen/cloudformation"
 	"github.com/micacloud/mica/internal/client"
+	"github.com/micacloud/mica/internal/test/harness"
+	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
@@ -45,4 +50,26 @@ func TestAStackSurvivesAFailover(t *testing.T) {
 		}
 		return err
 	})
+}
+
+// The operation has probably ended since the backup, so its rollback could delete resources that are in use.
+func TestARestoredStateStopsItsStacks(t *testing.T) {
+	t.Parallel()
+	c := Start(t, 1, 0)
+	old, name, file := c.Servers[0], new("test"), filepath.Join(t.TempDir(), "state")
+	harness.Must(t, old.API(), &api.CreateStackInput{StackName: name, TemplateBody: new(
+		"Resources: {Gate: {Type: AWS::CloudFormation::WaitCondition, CreationPolicy: {ResourceSignal: {Timeout: PT1H}}}}")})
+	old.MustCLI("cluster", "backup", file)
+	old.Kill()
+
+	require.NoError(t, os.RemoveAll(filepath.Join(old.Data(), "raft")))
+	old.MustCLI("cluster", "restore", file, "--cluster-listen", old.Address)
+	old.Up()
+	old.Ready()
+	if got := *harness.Must(t, old.API(), &api.DescribeStacksInput{StackName: name}).Stacks[0].StackStatus; got != "CREATE_FAILED" {
+		t.Errorf("the restored stack is %s", got)
+	}
+	if body := *harness.Must(t, old.API(), &api.GetTemplateInput{StackName: name}).TemplateBody; !strings.Contains(body, "Gate") {
+		t.Errorf("the restored template is %q", body)
+	}
 }
