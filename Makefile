@@ -33,8 +33,8 @@ bin/mica:
 
 check: node ## run gofmt, go vet and staticcheck; check the import rules and the console's types and bundle
 	@out=$$(gofmt -l $$(git ls-files -co --exclude-standard '*.go')); if [ -n "$$out" ]; then echo "gofmt -w these:"; echo "$$out"; exit 1; fi
-	deploy/timed.sh vet $(TOOL) vet $(PACKAGES)
-	deploy/timed.sh staticcheck $(GO) run $(STATICCHECK) $(PACKAGES)
+	deploy/timed.sh vet $(TOOL) vet -tags samples $(PACKAGES)
+	deploy/timed.sh staticcheck $(GO) run $(STATICCHECK) -tags samples $(PACKAGES)
 	$(GO) test -count=1 ./internal/test/archtest
 	cd controlplane/console && $(GO) run ./generate -check
 
