@@ -27,6 +27,17 @@ func (a aim) setOn(row *model.StackResource) {
 	row.Needs, row.OnDelete, row.OnReplace = a.Needs, a.OnDelete, a.OnReplace
 }
 
+func aimOf(row *model.StackResource) aim {
+	return aim{recordOf(row).Definition, row.Needs, row.OnDelete, row.OnReplace}
+}
+
+// remember keeps what a rollback returns a resource to.
+func remember(row *model.StackResource) {
+	if row.Before == nil && !row.New {
+		row.Before = encode(aimOf(row))
+	}
+}
+
 // apply begins the resources whose dependencies are finished, in a create, an update or the rollback of an update.
 func (p *pass) apply() {
 	op, reverts := p.stack.Operation, p.stack.Status == model.StackReverting
@@ -49,7 +60,7 @@ func (p *pass) apply() {
 		}
 		if !p.reached(p.current[r.Name]) && p.hasRoom() {
 			if reverts {
-				p.revert(p.current[r.Name])
+				p.revert(r)
 			} else {
 				p.start(r)
 			}
@@ -108,7 +119,7 @@ func (p *pass) aimFor(r *template.Resource) (aim, error) {
 	if err = cmp.Or(err, p.checkType(r)); err != nil {
 		return next, err
 	}
-	next.Definition, err = p.define(e, r, versionOf(p.tx, p.stack.Version).Tags)
+	next.Definition, err = p.define(e, r, versionOf(p.tx, p.version).Tags)
 	maps.Copy(p.secrets, e.Secrets)
 	return next, err
 }
@@ -122,6 +133,10 @@ func (p *pass) start(r *template.Resource) {
 	}
 
 	next, err := p.aimFor(r)
+	if err == nil && p.stack.Status == model.StackUpdating {
+		err = p.reclaim(r, next)
+		row = p.current[r.Name]
+	}
 	switch exists := row != nil && !gone(row); {
 	case exists && err == nil:
 		err = p.change(r, row, next)
@@ -170,9 +185,8 @@ func (p *pass) change(r *template.Resource, row *model.StackResource, next aim) 
 		return err
 	}
 
-	before := encode(aim{record.Definition, row.Needs, row.OnDelete, row.OnReplace})
-	if row.Before == nil && !row.New && (!bytes.Equal(before, encode(next)) || p.Providers[row.Type].AlwaysUpdate) {
-		row.Before = before
+	if !bytes.Equal(encode(aimOf(row)), encode(next)) || p.Providers[row.Type].AlwaysUpdate {
+		remember(row)
 	}
 	if len(replacing) == 0 || p.Providers[row.Type].DeleteFirst {
 		p.update(row, next)
@@ -217,20 +231,51 @@ func (p *pass) finish(row *model.StackResource, report bool) {
 
 // revert returns a resource to its stored definition. Evaluating the old template again could give other values, and so
 // replace a resource that has data.
-func (p *pass) revert(row *model.StackResource) {
-	switch {
-	case row == nil:
-	case row.Before == nil:
+func (p *pass) revert(r *template.Resource) {
+	row := p.current[r.Name]
+	if row == nil {
+		return
+	}
+	before := aimOf(row)
+	if row.Before != nil {
+		before = decode[aim](row.Before)
+	}
+
+	switch moved := p.followLiveAttributes(r, before.Definition.Properties); {
+	case row.Before == nil && !moved:
 		p.finish(row, false)
 	case slices.Contains(p.stack.Operation.Skip, row.Logical):
-		before, record := decode[aim](row.Before), recordOf(row)
+		record := recordOf(row)
 		before.setOn(row)
 		record.Begin(before.Definition) // the next update starts from the actual properties
 		row.Record, row.Before = encode(record), nil
 		p.setStatus(row, model.StackUpdated, "Resource skipped during UpdateRollback")
 	default:
-		p.update(row, decode[aim](row.Before))
+		remember(row)
+		p.update(row, before)
 	}
+}
+
+// followLiveAttributes refreshes the properties that have an attribute such as a public IP address, which a rollback cannot
+// restore. It never causes a replacement, and reports whether anything has changed.
+func (p *pass) followLiveAttributes(r *template.Resource, properties value.Map) (changed bool) {
+	isLive := func(use string) bool {
+		name, attribute, _ := strings.Cut(use, ".")
+		other := p.current[name]
+		return other != nil && other.Before != nil && slices.Contains(p.Providers[other.Type].Live, attribute)
+	}
+	of := p.Providers[r.Type]
+	for _, name := range properties.Names() {
+		if of.AlwaysUpdate || !of.Updates(name) || !slices.ContainsFunc(r.Uses(name), isLive) {
+			continue
+		}
+		now, err := p.aimFor(r)
+		next := properties.With(now.Definition.Properties.Pick(name))
+		if err == nil && !value.Equal(next, properties) && len(of.Replacing(properties, next)) == 0 {
+			properties[name], changed = next[name], true
+		}
+	}
+	return changed
 }
 
 // conclude sets the outputs, after all resources have their definitions.
@@ -259,5 +304,12 @@ func (p *pass) checkOutputs(outputs []model.StackOutput) error {
 	if !template.IsKnown(outputs) {
 		return invalid("An output must not contain the text %s.", template.Unknown)
 	}
-	return checkExports(p.tx, p.stack, outputs)
+	stack := *p.stack
+	if stack.Status == model.StackReverting { // an address may have changed, whether or not it is imported
+		stack.Outputs = slices.DeleteFunc(slices.Clone(stack.Outputs), func(o model.StackOutput) bool {
+			_, stays := exportsIn(outputs)[o.Export]
+			return stays
+		})
+	}
+	return checkExports(p.tx, &stack, outputs)
 }

@@ -72,7 +72,7 @@ func (s *Service) proposeChangeSet(ctx context.Context, in *api.CreateChangeSetI
 	return s.propose(c, stack, input{
 		body: in.TemplateBody, url: in.TemplateURL, role: in.RoleARN, parameters: in.Parameters, tags: in.RequestTags(), setsTags: len(in.Tags) > 0,
 		capabilities: in.Capabilities, topics: in.NotificationARNs, types: in.ResourceTypes, usePrevious: ptr.Val(in.UsePreviousTemplate),
-		nesting: nested,
+		nesting: nested, adopts: ptr.Val(in.ImportExistingResources),
 	})
 }
 

@@ -150,10 +150,11 @@ func describeEvents(c *action.Call, in *api.DescribeEventsInput) (*api.DescribeE
 	})}, err
 }
 
-func toResource(stack *model.Stack, row *model.StackResource) *api.StackResource {
+func toResource(r store.Reader, stack *model.Stack, row *model.StackResource) *api.StackResource {
 	return &api.StackResource{
 		StackId: &stack.ID, StackName: &stack.Name, LogicalResourceId: &row.Logical, PhysicalResourceId: ptr.NonZero(row.Physical),
-		ResourceType: &row.Type, ResourceStatus: new(string(row.Status)), ResourceStatusReason: ptr.NonZero(row.Reason), Timestamp: &row.Updated,
+		ResourceType: &row.Type, ResourceStatus: new(string(shownStatus(r, stack, row))),
+		ResourceStatusReason: ptr.NonZero(row.Reason), Timestamp: &row.Updated,
 		DriftInformation: &api.StackResourceDriftInformation{
 			StackResourceDriftStatus: new(cmp.Or(row.DriftStatus, notChecked)), LastCheckTimestamp: ptr.NonZero(row.DriftTime),
 		},
@@ -170,7 +171,7 @@ func describeResource(c *action.Call, in *api.DescribeStackResourceInput) (*api.
 	if err != nil {
 		return nil, err
 	}
-	r := toResource(stack, row)
+	r := toResource(c, stack, row)
 	return &api.DescribeStackResourceOutput{StackResourceDetail: &api.StackResourceDetail{
 		StackId: r.StackId, StackName: r.StackName, LogicalResourceId: r.LogicalResourceId, PhysicalResourceId: r.PhysicalResourceId,
 		ResourceType: r.ResourceType, ResourceStatus: r.ResourceStatus, ResourceStatusReason: r.ResourceStatusReason,
@@ -195,7 +196,7 @@ func describeResources(c *action.Call, in *api.DescribeStackResourcesInput) (*ap
 	out := &api.DescribeStackResourcesOutput{StackResources: []*api.StackResource{}}
 	for _, row := range listed(c, stack) {
 		if ptr.Or(in.LogicalResourceId, row.Logical) == row.Logical {
-			out.StackResources = append(out.StackResources, toResource(stack, row))
+			out.StackResources = append(out.StackResources, toResource(c, stack, row))
 		}
 	}
 	return out, nil
@@ -208,7 +209,7 @@ func listResources(c *action.Call, in *api.ListStackResourcesInput) (*api.ListSt
 	}
 	page, next, err := pageOf(c, "ListStackResources", in.NextToken, listed(c, stack), store.StackResources.KeyOf)
 	return &api.ListStackResourcesOutput{NextToken: next, StackResourceSummaries: kit.Map(page, func(row *model.StackResource) *api.StackResourceSummary {
-		r := toResource(stack, row)
+		r := toResource(c, stack, row)
 		return &api.StackResourceSummary{
 			LogicalResourceId: r.LogicalResourceId, PhysicalResourceId: r.PhysicalResourceId, ResourceType: r.ResourceType,
 			ResourceStatus: r.ResourceStatus, ResourceStatusReason: r.ResourceStatusReason, LastUpdatedTimestamp: r.Timestamp,

@@ -33,6 +33,7 @@ const (
 // outlook is what look has found out for work.
 type outlook struct {
 	phase   int
+	version string // of plan
 	plan    *template.Plan
 	planErr error
 	masked  template.Secrets
@@ -70,11 +71,11 @@ func (s *Service) look(ctx context.Context, d *jobData, at job.Place) (any, erro
 	}
 
 	o := &outlook{phase: stack.Phase, masked: s.secretsOf(at.View, stack), due: map[string]map[string]provider.Fetched{}}
-	version := stack.Version
+	o.version = stack.Version
 	if stack.Status == model.StackReverting {
-		version = stack.Previous
+		o.version = stack.Previous
 	}
-	if o.plan, o.planErr = s.planOf(at.View, stack, version); errors.Is(o.planErr, errSealed) {
+	if o.plan, o.planErr = s.planOf(at.View, stack, o.version); errors.Is(o.planErr, errSealed) {
 		return nil, job.Wait("%s", errSealed.Message)
 	}
 
@@ -139,7 +140,8 @@ func (s *Service) work(d *jobData, run *job.Run) error {
 		return job.Wait("%v", err)
 	}
 
-	if cause := p.stack.Operation.Cause; !run.Again && cause != "" {
+	resumed := p.stack.Operation.Action == "ContinueUpdateRollback" && p.stack.Status == model.StackReverted
+	if cause := p.stack.Operation.Cause; !run.Again && cause != "" && !resumed {
 		run.Job.State, run.Job.Error = model.JobFailed, cause
 	}
 	if s.env.Audit != nil {

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/micacloud/mica/controlplane/api/action"
 	api "github.com/micacloud/mica/controlplane/api/wire/gen/cloudformation"
 	"github.com/micacloud/mica/controlplane/services/cloudformation/template"
 	"github.com/micacloud/mica/controlplane/services/kit/provider"
@@ -42,11 +43,10 @@ func (s *Service) preview(w *world, plan *template.Plan, to *proposal) error {
 	p.Secrets = secrets
 	p.connect(w)
 
-	for _, row := range resourcesIn(w.as, to.stack) {
+	rows := resourcesIn(w.as, to.stack)
+	for _, row := range rows {
 		if row.Current() && plan.ByName[row.Logical] != nil {
 			p.rows[row.Logical] = row
-		} else {
-			p.add(p.removal(row))
 		}
 	}
 
@@ -57,13 +57,19 @@ func (s *Service) preview(w *world, plan *template.Plan, to *proposal) error {
 			err = template.ErrorAt(r.Line, "the stack's resources are larger than %d MiB in total", maxDefinitions>>20)
 		}
 		if err == nil {
-			err = p.compare(r, d)
+			err = p.compare(w.as, r, d)
 		}
 		if err == nil && r.Type == stackType {
 			err = p.previewChild(w.as, r, d.Properties)
 		}
 		if err != nil {
 			return err
+		}
+	}
+
+	for _, row := range rows {
+		if kept := p.rows[row.Logical]; kept == nil || kept.ID != row.ID {
+			p.add(p.removal(row))
 		}
 	}
 
@@ -136,6 +142,8 @@ func (p *previewer) add(change *api.ResourceChange) {
 }
 
 func (p *previewer) removal(row *model.StackResource) *api.ResourceChange {
+	row.Replaced = row.Replaced || row.Current() && p.ByName[row.Logical] != nil // by a reclaimed resource
+	protect(&model.Stack{}, p.Plan, row)                                         // the stack policy can still change, so it is left out
 	policy := row.OnDelete
 	if row.Replaced {
 		policy = row.OnReplace
@@ -147,7 +155,7 @@ func (p *previewer) removal(row *model.StackResource) *api.ResourceChange {
 }
 
 // compare adds the change that gives a resource its new definition, if it needs one.
-func (p *previewer) compare(r *template.Resource, next provider.Definition) error {
+func (p *previewer) compare(as *action.Call, r *template.Resource, next provider.Definition) error {
 	change := &api.ResourceChange{
 		Action: new("Add"), LogicalResourceId: &r.Name, ResourceType: &r.Type, Scope: []string{}, Details: []*api.ResourceChangeDetail{},
 	}
@@ -155,7 +163,15 @@ func (p *previewer) compare(r *template.Resource, next provider.Definition) erro
 	if row != nil && row.Type != r.Type {
 		return r.Error([]string{"Type"}, "cannot change from %s. Give the new resource another logical ID", row.Type)
 	}
-	if row != nil && !uncreated(row) {
+	if back := p.reclaimable(as, p.stack, r, next); back != nil {
+		p.rows[r.Name] = back
+		if err := p.modification(change, r, back, next); err != nil {
+			return err
+		}
+		change.Action = new("Import")
+	} else if row == nil && p.in.adopts {
+		p.findImport(as, change, r, next)
+	} else if row != nil && !uncreated(row) {
 		if err := p.modification(change, r, row, next); err != nil || len(change.Details) == 0 {
 			return err
 		}
@@ -163,6 +179,16 @@ func (p *previewer) compare(r *template.Resource, next provider.Definition) erro
 	p.planned[r.Name] = change
 	p.add(change)
 	return nil
+}
+
+// findImport turns an addition into an import if the resource exists.
+func (p *previewer) findImport(as *action.Call, change *api.ResourceChange, r *template.Resource, next provider.Definition) {
+	stack := *p.stack
+	stack.Operation.Adopt = true
+	a, _ := p.open(as, &stack, &model.StackResource{Type: r.Type, OnDelete: r.OnDelete, Record: encode(provider.Record{Definition: next})})
+	if a.Attempt(func() { a.Adopt() }) == nil && a.Adopted {
+		change.Action, change.PhysicalResourceId = new("Import"), p.show(a.ID)
+	}
 }
 
 func (p *previewer) modification(change *api.ResourceChange, r *template.Resource, row *model.StackResource, next provider.Definition) error {

@@ -25,7 +25,7 @@ import (
 // input has the members that CreateStack, UpdateStack and CreateChangeSet share. A nil list keeps the stack's value.
 type input struct {
 	body, url, role             *string
-	usePrevious                 bool
+	usePrevious, adopts         bool
 	parameters                  []*api.Parameter
 	tags                        []wire.Tag
 	setsTags                    bool

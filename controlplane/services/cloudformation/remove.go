@@ -1,6 +1,7 @@
 package cloudformation
 
 import (
+	"maps"
 	"slices"
 	"strings"
 
@@ -91,6 +92,9 @@ func (p *pass) retire() bool {
 	for _, row := range p.rows {
 		if row.Current() && p.plan.ByName[row.Logical] == nil {
 			row.Obsolete = true
+		}
+		if !row.Current() {
+			protect(p.stack, p.plan, row)
 			p.put(row)
 		}
 	}
@@ -116,14 +120,16 @@ func (p *pass) removeOne(row *model.StackResource) {
 // discard begins to delete a resource, or lets it go if it is to be retained.
 func (p *pass) discard(row *model.StackResource) {
 	record := recordOf(row)
-	// A policy that was moved to another logical ID is still the same policy.
-	shared := !row.Current() && slices.ContainsFunc(p.rows, func(other *model.StackResource) bool {
-		return other.Current() && other.Physical == row.Physical && other.Type == row.Type && recordOf(other).ID == record.ID
-	})
+	if row.Status == model.StackCreateFailed {
+		record.Notes = maps.Collect(maps.All(record.Notes))
+		record.Notes[noteIncomplete] = "true"
+	}
 
 	switch {
-	case record.ID == "" || shared:
+	case record.ID == "":
 		p.setStatus(row, model.StackDeleted, "")
+	case otherOwner(p.tx, row) != nil:
+		p.setStatus(row, model.StackDeleteSkipped, "The resource belongs to another logical ID or stack now")
 	case disposalOf(p.stack, row) == template.Retain, record.Adopted && row.New:
 		p.setStatus(row, model.StackDeleteSkipped, "")
 	default:

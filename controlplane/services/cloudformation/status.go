@@ -91,19 +91,35 @@ func (e *editor) event(event model.StackEvent) {
 // report adds an event about a resource.
 func (e *editor) report(row *model.StackResource, reason string) {
 	e.event(model.StackEvent{
-		Logical: row.Logical, Type: row.Type, Physical: e.secrets.Mask(row.Physical), Status: row.Status, Reason: clip(e.secrets.Mask(reason)),
+		Logical: row.Logical, Type: row.Type, Physical: e.secrets.Mask(row.Physical), Status: shownStatus(e.tx, e.stack, row),
+		Reason: clip(e.secrets.Mask(reason)),
 	})
 }
 
 // setStatus changes the status of a resource. The row of a resource that has left the stack is deleted.
 func (e *editor) setStatus(row *model.StackResource, status model.StackStatus, reason string) {
 	row.Status, row.Reason, row.Updated, row.Phase = status, clip(e.secrets.Mask(reason)), e.tx.Now(), e.stack.Phase
+	if status == model.StackCreated {
+		row.Status = shownStatus(e.tx, e.stack, row)
+	}
 	row.Signals, row.DriftStatus, row.DriftTime, row.Drift = nil, "", time.Time{}, nil
 	if e.report(row, reason); gone(row) {
 		e.wrote(store.StackResources.Delete(e.tx, row.ID))
 	} else {
 		e.put(row)
 	}
+}
+
+// shownStatus returns a resource's status for clients, to whom the creation of a replacement is an update.
+func shownStatus(r store.Reader, stack *model.Stack, row *model.StackResource) model.StackStatus {
+	if rest, creates := strings.CutPrefix(string(row.Status), "CREATE_"); creates && row.New && stack.Previous != "" {
+		for other := range store.StackResources.Prefix(r, keyIn(stack, store.Key(row.Logical, ""))) {
+			if other.Replaced && !other.Obsolete {
+				return model.StackStatus("UPDATE_" + rest)
+			}
+		}
+	}
+	return row.Status
 }
 
 func gone(row *model.StackResource) bool {

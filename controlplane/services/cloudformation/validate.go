@@ -136,7 +136,7 @@ func (s *Service) define(e *template.Evaluator, r *template.Resource, tags model
 
 	switch {
 	case p.Snapshot == nil && (r.OnDelete == template.Snapshot || r.OnReplace == template.Snapshot):
-		return d, r.Error([]string{"Type"}, "has no snapshots, so its policy cannot be Snapshot")
+		return d, template.ErrorAt(r.Line, "%s has no snapshots, so the policy of %s cannot be Snapshot", r.Type, r.Name)
 	case len(encode(d)) > maxDefinition:
 		return d, template.ErrorAt(r.Line, "the resource %s is larger than %d KiB", r.Name, maxDefinition>>10)
 	}
@@ -162,7 +162,7 @@ func (s *Service) replacing(r *template.Resource, old value.Map, next provider.D
 		case keepsName && slices.Contains(replacing, name):
 			return nil, r.Error(path, "can be changed only by replacing the resource, so change its %s too", p.Name.Property)
 		case len(replacing) == 0 && !p.Updates(name):
-			return nil, r.Error(path, "cannot be changed in Mica. To replace the resource, give it another logical ID")
+			return nil, r.Error(path, "cannot be changed in Mica. Another logical ID would create a new resource, and delete this one with its data")
 		}
 	}
 	return replacing, nil

@@ -124,7 +124,7 @@ func (s *service) rollbackPlan(c *action.Call, instance, image string) (*rollbac
 	if r.Running && !r.InPlace && i.NoAPIStop {
 		return nil, refuse("%s was not changed: it has stop protection; turn that off and try again", nameOf(i))
 	}
-	p.Name, p.Data, p.Steps, p.effects = p.snapshot.name, r, r.steps(), r.effects(i, p.snapshot, untouched)
+	p.Name, p.Data, p.Steps, p.effects = p.snapshot.name, r, r.steps(), append(r.effects(i, p.snapshot, untouched), r.stackEffects(c)...)
 	return p, s.permitted(c, r.calls()...)
 }
 
@@ -230,6 +230,16 @@ func (r *rollback) calls() (calls []call) {
 		}
 	}
 	return calls
+}
+
+// stackEffects warns about volumes that a CloudFormation stack knows by their IDs.
+func (r *rollback) stackEffects(c *action.Call) (out []string) {
+	for _, w := range r.Swaps {
+		if w.Old.ID != "" && store.StackResourcesByPhysical.Has(c, store.Key(c.Account, c.Region, w.Old.ID)) {
+			out = append(out, w.Old.ID+" belongs to a CloudFormation stack, but the new volume will not. Remove it from the template afterwards.")
+		}
+	}
+	return out
 }
 
 // effects says what the rollback will do, in sentences for the user to confirm.

@@ -49,7 +49,7 @@ var instance = &provider.Provider{
 		provider.SetBy(setMonitoring, "Monitoring"),
 		provider.SetBy(setMetadataOptions, "MetadataOptions"),
 		provider.SetBy(setDeleteOnTermination, "BlockDeviceMappings"),
-		provider.SetBy(modifyStopped, "InstanceType", "UserData", "EbsOptimized", "PrivateDnsNameOptions", "Tenancy", "HostId", "Affinity").
+		provider.SetBy(modifyStopped, needStop...).
 			ReadBy(func(r *provider.Resource) Map {
 				return r.Find().With(Map{"UserData": readAttribute(r, "Instance", "UserData")})
 			}),

@@ -33,10 +33,21 @@ func modifyInstance(r *provider.Resource, property string) {
 	}
 }
 
+var needStop = []string{"InstanceType", "UserData", "EbsOptimized", "PrivateDnsNameOptions", "Tenancy", "HostId", "Affinity"}
+
 // modifyStopped makes the changes that need a stopped instance. The note "restart" lasts until the instance runs again, so
 // a rollback starts an instance that the update has stopped, but not one that its user has stopped.
 func modifyStopped(r *provider.Resource) {
+	// A restart changes the public address, so avoid it for a default that is only written out, and for a misspelled type.
+	defaults := Map{"Tenancy": "default", "EbsOptimized": false}
+	same := value.Equal(defaults.With(r.Old.Pick(needStop...)), defaults.With(r.Props.Pick(needStop...)))
+	if same && r.Notes["restart"] == "" && !r.Props.Has("LaunchTemplate") && !r.Changed("InstanceType", "UserData") {
+		return
+	}
 	r.Step("stop", func() {
+		if r.Changed("InstanceType") && r.Props.Has("InstanceType") {
+			r.Try("ec2:DescribeInstanceTypes", Map{"InstanceTypes": r.Props["InstanceType"]}, "UnauthorizedOperation")
+		}
 		if state := r.Find().Text("State.Name"); state == "running" || state == "pending" {
 			r.Notes["restart"] = "true"
 			r.Call("ec2:StopInstances", Map{"InstanceIds": r.ID})

@@ -72,13 +72,14 @@ func (r *Resource) pending(property string) bool {
 	if !r.Creating() {
 		return r.Changed(property) || p.AlwaysUpdate
 	}
-	return r.Changed(property) && (r.Adopted || !p.creates(r.Env, property) && !(p.isTags(property) && r.specifiesTags()))
+	// An import changes nothing, because a rollback would not know what to restore.
+	return r.Changed(property) && !r.Adopted && !p.creates(r.Env, property) && !(p.isTags(property) && r.specifiesTags())
 }
 
 func (r *Resource) create() {
 	p := r.Provider
 	r.Applied = r.Definition.Properties.Clone()
-	if r.ID == "" && r.adopt() {
+	if r.ID == "" && r.Adopt() {
 		return
 	}
 
@@ -107,8 +108,8 @@ func (r *Resource) create() {
 	r.mark()
 }
 
-// adopt looks for a resource that already has the ID. It fails the attempt, unless the stack may import that resource.
-func (r *Resource) adopt() bool {
+// Adopt looks for a resource that already has the ID. It fails the attempt, unless the stack may import that resource.
+func (r *Resource) Adopt() bool {
 	p := r.Provider
 	named := r.Definition.Properties[p.Name.Property] != nil
 	switch {

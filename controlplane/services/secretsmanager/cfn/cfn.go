@@ -74,9 +74,6 @@ func newValue(r *provider.Resource) any {
 // setValue adds a version. A rollback makes the earlier version current again, because the template cannot reproduce a value
 // that was generated or changed later.
 func setValue(r *provider.Resource, _ provider.Map) {
-	if r.Creating() { // an imported secret keeps its value
-		return
-	}
 	version := currentVersion(r)
 	if r.RollingBack() {
 		if before := r.Notes["version"]; before != "" && before != version {
