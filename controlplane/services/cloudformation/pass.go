@@ -8,7 +8,6 @@ import (
 	"strings"
 	"time"
 
-	"github.com/micacloud/mica/controlplane/api/trail"
 	"github.com/micacloud/mica/controlplane/services/cloudformation/template"
 	"github.com/micacloud/mica/controlplane/services/kit/job"
 	"github.com/micacloud/mica/controlplane/services/kit/provider"
@@ -56,7 +55,7 @@ type pass struct {
 	current map[string]*model.StackResource // by logical ID
 	began   time.Time
 	started int
-	calls   []trail.Call
+	audited []*attempt
 }
 
 // look runs before each transaction. It parses the template, and tries the waiting resources on a copy of the state, so that
@@ -145,13 +144,22 @@ func (s *Service) work(d *jobData, run *job.Run) error {
 		run.Job.State, run.Job.Error = model.JobFailed, cause
 	}
 	if s.env.Audit != nil {
-		run.Committed = func() {
-			for _, call := range p.calls {
-				s.env.Audit(call)
-			}
-		}
+		run.Committed = p.audit
 	}
 	return nil
+}
+
+// audit adds the providers' calls to the audit trail, without secrets.
+func (p *pass) audit() {
+	for _, a := range p.audited {
+		mask := func(text string) string { return p.secrets.Mask(a.secrets.Mask(text)) }
+		for _, call := range a.Calls {
+			if len(p.secrets)+len(a.secrets) > 0 {
+				call.Request.Document = encode(value.Walk(decode[value.Map](call.Request.Document), mask))
+			}
+			p.env.Audit(call)
+		}
+	}
 }
 
 func (p *pass) advance() {
@@ -240,13 +248,7 @@ func (p *pass) proceed(row *model.StackResource) {
 	for _, text := range a.Events {
 		p.report(row, a.secrets.Mask(text))
 	}
-	for _, call := range a.Calls {
-		mask := func(text string) string { return p.secrets.Mask(a.secrets.Mask(text)) }
-		if len(p.secrets)+len(a.secrets) > 0 {
-			call.Request.Document = encode(value.Walk(decode[value.Map](call.Request.Document), mask))
-		}
-		p.calls = append(p.calls, call)
-	}
+	p.audited = append(p.audited, a)
 
 	if a.waiting != "" {
 		row.Updated = p.tx.Now()

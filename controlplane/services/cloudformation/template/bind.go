@@ -62,6 +62,9 @@ func (t *Template) Bind(arguments map[string]Argument, pseudo value.Map) (*Plan,
 		if p.values[parameter.Name] = parameter.value(a); a.Secret {
 			p.secrets.Add(parameter.Items(a)...)
 		}
+		if len(p.secrets) > maxSecrets {
+			return nil, ErrorAt(parameter.Line, tooManySecrets)
+		}
 	}
 
 	e := p.Evaluator(World{})

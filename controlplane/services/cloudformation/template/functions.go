@@ -168,7 +168,7 @@ func (e *Evaluator) derive(at *node, source string, results ...string) {
 		e.Secrets.Add(results...)
 	}
 	if len(e.Secrets) > maxSecrets {
-		e.fail(at, "more than %d values come from NoEcho parameters", maxSecrets)
+		e.fail(at, tooManySecrets)
 	}
 }
 

@@ -17,7 +17,11 @@ import (
 // Masked is shown instead of a secret.
 const Masked = "****"
 
-const maxSecrets = 5000
+// Masking searches for each form of each secret, so their number is limited.
+const (
+	maxSecrets     = 5000
+	tooManySecrets = "too many values come from NoEcho parameters; use fewer than 800"
+)
 
 // Secrets is a set of texts that must not be shown.
 type Secrets map[string]bool

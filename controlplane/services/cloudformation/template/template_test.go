@@ -3,6 +3,7 @@ package template
 import (
 	"encoding/base64"
 	"fmt"
+	"strconv"
 	"strings"
 	"testing"
 
@@ -213,4 +214,17 @@ func FuzzTemplate(f *testing.F) {
 			t.Errorf("the client would get an internal error: %v", err)
 		}
 	})
+}
+
+func TestTheNumberOfSecretsIsLimited(t *testing.T) {
+	parsed, err := Parse("Resources: {A: {}}\nParameters: {P: {Type: CommaDelimitedList}}")
+	require.NoError(t, err)
+	var items []string
+	for i := range maxSecrets + 1 {
+		items = append(items, strconv.Itoa(i))
+	}
+	_, err = parsed.Bind(map[string]Argument{"P": {Value: strings.Join(items, ","), Secret: true}}, value.Map{})
+	if !strings.Contains(fmt.Sprint(err), tooManySecrets) {
+		t.Errorf("got %v", err)
+	}
 }
