@@ -62,6 +62,7 @@ func (s *Service) try(
 	if err != nil {
 		return &attempt{failure: reasonOf(err)}
 	}
+	as.RequestID = fmt.Sprintf("%s-%d-%s", stack.Operation.Job, stack.Phase, row.Logical) // the same in each attempt
 	a, unresolved := s.open(as, stack, row)
 	a.Fetched = fetched
 	steps := a.Steps

@@ -3,6 +3,8 @@ package s3
 import (
 	"cmp"
 	"context"
+	"crypto/sha256"
+	"fmt"
 	"net/http"
 	"net/netip"
 	"regexp"
@@ -114,7 +116,10 @@ func (a *API) createInStore(ctx context.Context, in *s3.CreateBucketRequest) (an
 	if b.Store, err = objects.ChooseStore(ctx, a.env.Objects, c); err != nil {
 		return nil, objects.Unavailable(err)
 	}
-	b.ID = objects.NewBucketID(b.Store, b.Account)
+	if b.ID = objects.NewBucketID(b.Store, b.Account); c.RequestID != "" {
+		// If a new leader repeats the request, it must find the same directory.
+		b.ID = fmt.Sprintf("%s%.8x", objects.AccountPrefix(b.ID), sha256.Sum256([]byte(c.RequestID+" "+b.Name)))
+	}
 	if err := a.client(b).Create(ctx); err != nil || !b.Lock.Enabled {
 		return b, err
 	}

@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"maps"
+	"net/http"
 	"os"
 	"slices"
 	"strings"
@@ -17,6 +18,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/trail"
 	"github.com/micacloud/mica/controlplane/api/wire"
+	"github.com/micacloud/mica/controlplane/objects"
 	"github.com/micacloud/mica/controlplane/services"
 	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
@@ -190,6 +192,20 @@ func (r *trialRun) play(template string) {
 	}
 	s.Delete().Want(model.StackDeleted)
 	c.WantInventory(empty)
+	if r.fault == killedEarly || r.fault == killedLate {
+		r.checkObjectStore()
+	}
+}
+
+// checkObjectStore looks for directories without a row. A bucket's directory is created before its transaction.
+func (r *trialRun) checkObjectStore() {
+	var listing objects.StoreListing
+	templates := r.cloud.Env().Bucket(r.cloud.DB.Stale(), "templates")
+	_, err := templates.Call(r.t.Context(), objects.Request{Ticket: objects.Ticket{Operation: "ListStore"}, Method: http.MethodGet}, &listing)
+	require.NoError(r.t, err)
+	if own := slices.DeleteFunc(listing.Paths, func(path string) bool { return !strings.Contains(path, Account) }); len(own) != 1 {
+		r.t.Errorf("the store should have only the bucket of templates: %v", own)
+	}
 }
 
 // operate runs the operation with its fault, and then removes the fault. It also returns the status that means success.
