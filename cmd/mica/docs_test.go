@@ -193,6 +193,8 @@ func TestDocumentedCommandsExist(t *testing.T) {
 
 // notMica are flags and variables in the documentation that are others'.
 var notMica = []string{"--endpoint-url", "--group-names", "--resource-tags", "--wait-time-seconds", "--notification-target-arn",
+	"--capabilities", "--disable-rollback", "--import-existing-resources", "--include-nested-stacks", "--no-notices",
+	"--resources-to-skip", "--retain-resources", "--role-arn", "--url",
 	"MICA_UPDATE", "MICA_SEED", "MICA_SEEDS", "MICA_TEST_STRICT", "MICA_TERRAFORM_MIRROR", "MICA_CI_BASE", "MICA_CACHE", "MICA_AWS_EXAMPLES"}
 
 // TestDocumentedSettingsExist: a flag that is named alone belongs to some command, and a

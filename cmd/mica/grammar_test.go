@@ -158,7 +158,7 @@ func TestNamesWorkWhereIDsDo(t *testing.T) {
 	exceptions{
 		"account end-key": "an access key has no name", "image alias --owner": "the account is at AWS",
 		"lan add --vlan": "a VLAN's ID is its number", "lan set --vlan": "a VLAN's ID is its number",
-		"sso set --client-id": "the provider chooses it",
+		"sso set --client-id": "the provider chooses it", "image alias --id": "the image is at AWS",
 	}.check(t, "accept a name too", found)
 }
 

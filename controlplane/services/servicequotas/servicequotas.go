@@ -73,6 +73,7 @@ func (a *API) resources(c *action.Call, name string, in wire.Input) []wire.Resou
 var serviceNames = map[string]string{
 	"elasticfilesystem": "Amazon Elastic File System (EFS)",
 	"budgets":           "AWS Budgets",
+	"cloudformation":    "AWS CloudFormation",
 	"ebs":               "Amazon Elastic Block Store (Amazon EBS)",
 	"ec2":               "Amazon Elastic Compute Cloud (Amazon EC2)",
 	"logs":              "Amazon CloudWatch Logs",
