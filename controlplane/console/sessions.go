@@ -146,7 +146,11 @@ const recheck = 5 * time.Second
 // whileSigned returns a context that ends with the session, and with the server.
 func (c *Console) whileSigned(r *http.Request) (context.Context, context.CancelFunc) {
 	ctx, cancel := context.WithCancel(r.Context())
-	stop := context.AfterFunc(c.cfg.Until, cancel)
+	grace := 2 * time.Second // a change can itself restart the server, and its response must still arrive
+	if r.Method == http.MethodGet {
+		grace = 0
+	}
+	stop := context.AfterFunc(c.cfg.Until, func() { time.AfterFunc(grace, cancel) })
 	go func() {
 		tick := time.NewTicker(recheck)
 		defer tick.Stop()
