@@ -74,7 +74,7 @@ func (d direction) provider() *provider.Provider {
 	}
 }
 
-// inline returns the Setting of the rules that are a property of their group. It leaves the group's other rules alone.
+// inline returns the Setting of the rules that are a property of their group. It does not change the group's other rules.
 func (d direction) inline() provider.Setting {
 	property := "SecurityGroup" + d.name
 	s := provider.SetBy(func(r *provider.Resource) {
