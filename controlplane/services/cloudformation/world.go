@@ -48,7 +48,16 @@ func (w *world) export(name string) (any, error) {
 	if stack == nil {
 		return nil, invalid("No export named %s found.", apierr.Clip(name))
 	}
-	return exportsIn(stack.Outputs)[name], nil
+	return plainValue("export", name, exportsIn(stack.Outputs)[name])
+}
+
+// plainValue refuses a dynamic reference in a value that another user may have written. The stack would resolve it with
+// permissions that this user lacks.
+func plainValue(kind, name, text string) (any, error) {
+	if template.HasReference(text) {
+		return nil, invalid("The %s %s contains a dynamic reference. Write that reference in the template instead.", kind, apierr.Clip(name))
+	}
+	return text, nil
 }
 
 func (w *world) zones(region string) (any, error) {
@@ -64,7 +73,10 @@ func (w *world) parameter(name string) (any, error) {
 	if p.Text("Type") == "SecureString" {
 		return nil, invalid("The SSM parameter %s is a SecureString. Refer to it as {{resolve:ssm-secure:NAME}}.", apierr.Clip(name))
 	}
-	return p.Text("Value"), err
+	if err != nil {
+		return nil, err
+	}
+	return plainValue("SSM parameter", name, p.Text("Value"))
 }
 
 func (w *world) getParameter(name string, decrypt bool) (value.Map, error) {

@@ -412,3 +412,13 @@ func TestAStackDoesNotWaitForALostHostForever(t *testing.T) {
 		second.Want(model.StackDeleteFailed, "no progress for 13 hours")
 	})
 }
+
+func TestAnExportCannotMakeAStackReadASecret(t *testing.T) {
+	Run(t, func(_ *testing.T, c *Cloud) {
+		c.Do("secretsmanager:CreateSecret", Map{"Name": "db", "SecretString": "hush"})
+		exporting := resources(queueLine("A", "")) + `Outputs: {O: {Value: "{{resolve:secretsmanager:db}}", Export: {Name: team}}}`
+		c.User("amy", AllowAll, Deny("secretsmanager:*")).Create("base", exporting).Want(model.StackCreated)
+		c.Refused("ValidationError: export team contains a dynamic reference", "CreateStack",
+			Request("test", resources(queueLine("A", "Tags: [{Key: team, Value: !ImportValue team}]"))))
+	})
+}
