@@ -3,17 +3,11 @@ package adminapi
 import (
 	"cmp"
 	"context"
-	"crypto/rand"
 	"encoding/json"
-	"fmt"
 	"io"
-	"math/big"
 	"net/http"
 	"slices"
-	"strings"
 	"time"
-	"unicode"
-	"unicode/utf8"
 
 	"golang.org/x/text/unicode/norm"
 
@@ -22,6 +16,7 @@ import (
 	"github.com/micacloud/mica/controlplane/services/iam"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/controlplane/tenancy/accounts"
 	"github.com/micacloud/mica/internal/aws/apierr"
 )
 
@@ -60,7 +55,7 @@ func (a *API) addAccount(r *http.Request) (any, error) {
 	if err := d.Decode(&in); err != nil {
 		return nil, apierr.New("InvalidParameterValue", "invalid account request: %v", err)
 	}
-	if in.Name = norm.NFC.String(in.Name); !validAccountName(in.Name) { // keyboards produce NFC, so the name can be typed at sign-in
+	if in.Name = norm.NFC.String(in.Name); !accounts.ValidName(in.Name) { // keyboards produce NFC, so the name can be typed at sign-in
 		return nil, apierr.New("InvalidParameterValue", "invalid account name %q: expected 1 to 50 printable characters without "+
 			"leading or trailing spaces", in.Name)
 	}
@@ -79,7 +74,11 @@ func (a *API) addAccount(r *http.Request) (any, error) {
 		if other := accountname.Resolve(tx, in.Name); admin != nil && other != "" && store.Accounts.Get(tx, other).Name != in.Name {
 			return apierr.New("InvalidParameterValue", "%q is the ID or alias of account %s, so nobody could sign in with this name", in.Name, other)
 		}
-		if out, err = makeAccount(tx, in.Name); err != nil {
+		if err := accounts.CheckNameFree(tx, in.Name); err != nil {
+			return err
+		}
+		out = NewAccount{Name: in.Name}
+		if out.ID, err = accounts.Create(tx, in.Name); err != nil {
 			return err
 		}
 		if err := addCredentials(r.Context(), tx, &out, admin); err != nil {
@@ -112,33 +111,6 @@ func addCredentials(ctx context.Context, tx *store.Tx, out *NewAccount, admin *i
 	}
 	out.AccessKey, out.SecretKey = auth.NewKey()
 	return store.AccessKeys.Put(tx, &model.AccessKey{ID: out.AccessKey, Secret: out.SecretKey, Account: out.ID, User: "root", Created: tx.Now()})
-}
-
-// makeAccount writes an account. Names are unique, so that asking again
-// after a lost answer makes no second account.
-func makeAccount(tx *store.Tx, name string) (NewAccount, error) {
-	for other := range store.Accounts.List(tx) {
-		if other.Name == name {
-			return NewAccount{}, apierr.New("DuplicateAccountName", "account %s is already named %q", other.ID, name)
-		}
-	}
-	if owner := accountname.Resolve(tx, name); owner != "" { // users could not sign in with the name
-		return NewAccount{}, apierr.New("DuplicateAccountName", "%q is the ID or alias of account %s: choose another name", name, owner)
-	}
-	out := NewAccount{Name: name}
-	for out.ID == "" || store.Accounts.Get(tx, out.ID) != nil {
-		n, err := rand.Int(rand.Reader, big.NewInt(1e12))
-		if err != nil {
-			return NewAccount{}, err
-		}
-		out.ID = fmt.Sprintf("%012d", n)
-	}
-	return out, store.Accounts.Put(tx, &model.Account{ID: out.ID, Name: name, Created: tx.Now(), Limited: true, QuotaSchema: store.Schema})
-}
-
-func validAccountName(s string) bool {
-	unprintable := func(r rune) bool { return !unicode.IsPrint(r) || r == utf8.RuneError }
-	return s != "" && utf8.RuneCountInString(s) <= 50 && s == strings.TrimSpace(s) && !strings.ContainsFunc(s, unprintable)
 }
 
 func (a *API) accounts(r *http.Request) (any, error) {

@@ -2,6 +2,7 @@ package services
 
 import (
 	"github.com/micacloud/mica/controlplane/services/ec2"
+	"github.com/micacloud/mica/controlplane/services/iam"
 	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/controlplane/tenancy/accounts"
@@ -16,6 +17,6 @@ func Remover(c Config) *accounts.Remover {
 				return err
 			}
 		}
-		return nil
+		return iam.AddAccessRole(tx, account)
 	}}
 }

@@ -27,6 +27,7 @@ import (
 	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/services/kms"
 	"github.com/micacloud/mica/controlplane/services/logs"
+	"github.com/micacloud/mica/controlplane/services/organizations"
 	"github.com/micacloud/mica/controlplane/services/rbin"
 	"github.com/micacloud/mica/controlplane/services/route53"
 	"github.com/micacloud/mica/controlplane/services/s3"
@@ -80,6 +81,7 @@ func New(c Config) *kit.Env {
 		jobs.With(stacks.Job()),
 		kms.New,
 		logs.With(c.Logs, regions, c.EC2.Quotas),
+		organizations.With(Remover(c).EnsureAccount),
 		rbin.New,
 		route53.With(c.Route53, regions, c.EC2.Quotas),
 		s3.With(regions, c.EC2.Quotas, delivery.CheckAccessLog),

@@ -25,6 +25,9 @@ type Identity struct {
 	// Stack is set if the caller has no credentials, and is known only as a part of a CloudFormation stack.
 	Stack *StackCaller `json:",omitempty"`
 
+	// Cloud is set if Mica acts as the account's root for its own purposes. Service control policies do not apply then.
+	Cloud bool `json:"-"`
+
 	// Where the request came from, for policies that look at it.
 	From   string // the client's address
 	VPC    string `json:",omitempty"` // that this is an address in, if the client is a guest

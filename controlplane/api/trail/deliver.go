@@ -161,7 +161,8 @@ func objectName(t *model.Trail, region string, at time.Time, b []byte) string {
 
 // wants reports whether a trail is about a call.
 func wants(t *model.Trail, r *Record) bool {
-	global := r.Source == "iam.amazonaws.com" || r.Source == "sts.amazonaws.com" || r.Source == "route53.amazonaws.com"
+	global := r.Source == "iam.amazonaws.com" || r.Source == "sts.amazonaws.com" || r.Source == "route53.amazonaws.com" ||
+		r.Source == "organizations.amazonaws.com"
 	if !t.MultiRegion && r.Region != t.Region && !global || global && !t.Global {
 		return false
 	}

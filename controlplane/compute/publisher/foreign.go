@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/org"
 	"github.com/micacloud/mica/controlplane/state/store"
 )
 
@@ -24,7 +25,7 @@ func ByForeignID(r store.Reader, operator string, user model.Owned, id string) *
 			continue
 		}
 		for i := range store.ImagesByAccount.All(r, operator) {
-			if Covers(a, i.Name) && i.State == "available" && i.VisibleTo(user.Account, user.Region) {
+			if Covers(a, i.Name) && i.State == "available" && org.SeesImage(r, i, user.Account, user.Region) {
 				images = append(images, i)
 			}
 		}

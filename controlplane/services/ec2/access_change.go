@@ -66,10 +66,12 @@ func (r *accessOf) knownZones(names, zoneIDs []string) (known []string) {
 var attributeOf = map[string]string{
 	"BlockDeviceMappings": "BlockDeviceMapping",
 
-	"ModifyImageAttribute.UserIds":       "LaunchPermission",
-	"ModifyImageAttribute.UserGroups":    "LaunchPermission",
-	"ModifySnapshotAttribute.UserIds":    "CreateVolumePermission",
-	"ModifySnapshotAttribute.GroupNames": "CreateVolumePermission",
+	"ModifyImageAttribute.UserIds":                "LaunchPermission",
+	"ModifyImageAttribute.UserGroups":             "LaunchPermission",
+	"ModifyImageAttribute.OrganizationArns":       "LaunchPermission",
+	"ModifyImageAttribute.OrganizationalUnitArns": "LaunchPermission",
+	"ModifySnapshotAttribute.UserIds":             "CreateVolumePermission",
+	"ModifySnapshotAttribute.GroupNames":          "CreateVolumePermission",
 
 	"Attribute": "", "Value": "", "OperationType": "", "DryRun": "", "ClientToken": "", "CurrentVersion": "",
 

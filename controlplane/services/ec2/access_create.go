@@ -10,6 +10,7 @@ import (
 	"github.com/micacloud/mica/controlplane/services/ec2/internal/resource"
 	"github.com/micacloud/mica/controlplane/services/ec2/vpc"
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/org"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/base/ptr"
 )
@@ -193,7 +194,7 @@ func (r *accessOf) copied(in wire.Input) (e encryption, sources []*model.Snapsho
 		}
 	case *gen.CopyImageRequest:
 		e = encryptionOf(in.Encrypted, in.KmsKeyId)
-		if i := store.Images.Get(r, ptr.Val(in.SourceImageId)); i != nil && i.VisibleTo(r.Account, region) {
+		if i := store.Images.Get(r, ptr.Val(in.SourceImageId)); i != nil && org.SeesImage(r, i, r.Account, region) {
 			sources = r.snapshotsOf(i)
 		}
 	}

@@ -9,6 +9,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
 	"github.com/micacloud/mica/controlplane/services/ec2/internal/resource"
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/org"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/controlplane/tenancy/billing/commitment"
 	"github.com/micacloud/mica/internal/base/ptr"
@@ -323,7 +324,7 @@ func lockKeys(l model.SnapshotLock, start time.Time, k conditionKeys) {
 
 // describeImage also finds a shared image and an image in the Recycle Bin.
 func (r *accessOf) describeImage(id string, k conditionKeys) {
-	if i := store.Images.Get(r, id); i != nil && i.VisibleTo(r.Account, r.Region) {
+	if i := store.Images.Get(r, id); i != nil && org.SeesImage(r, i, r.Account, r.Region) {
 		imageKeys(i, k)
 		if i.Bin.Holds() && i.Account == r.Account {
 			k.setResourceTags(i.Tags)

@@ -16,6 +16,7 @@ import (
 	"github.com/micacloud/mica/controlplane/services/ec2/internal/resource"
 	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/org"
 	"github.com/micacloud/mica/controlplane/state/schema"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/aws/apierr"
@@ -149,7 +150,7 @@ func notInImageName(r rune) bool {
 
 // imageVisible reports whether the caller may see and launch an image.
 func imageVisible(c *action.Call, i *model.Image) bool {
-	return i.VisibleTo(c.Account, c.Region) && !imageBarred(c, i)
+	return org.SeesImage(c, i, c.Account, c.Region) && !imageBarred(c, i)
 }
 
 func noImage(missing ...string) error {
@@ -330,7 +331,7 @@ func executableByAny(c *action.Call, i *imageRow, users []string) bool {
 			u = c.Account
 		}
 		// With whom an image is shared is known to its owner, and to each for itself.
-		return i.Account == u || (i.Account == c.Account || u == c.Account) && slices.Contains(i.LaunchUsers, u)
+		return i.Account == u || (i.Account == c.Account || u == c.Account) && org.ImageSharedWith(c, i.Image, u)
 	})
 }
 

@@ -5,14 +5,17 @@ import (
 	"encoding/base64"
 	"slices"
 	"strconv"
+	"strings"
 	"time"
 
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
 	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/org"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/aws/apierr"
+	"github.com/micacloud/mica/internal/aws/arn"
 	"github.com/micacloud/mica/internal/base/ptr"
 )
 
@@ -69,6 +72,13 @@ func launchPermissions(i *model.Image) []*gen.LaunchPermission {
 	for _, u := range i.LaunchUsers {
 		out = append(out, &gen.LaunchPermission{UserId: &u})
 	}
+	for _, u := range i.LaunchUnits {
+		if strings.Contains(u, ":organization/") {
+			out = append(out, &gen.LaunchPermission{OrganizationArn: &u})
+		} else {
+			out = append(out, &gen.LaunchPermission{OrganizationalUnitArn: &u})
+		}
+	}
 	return out
 }
 
@@ -86,7 +96,7 @@ func lastLaunched(c *action.Call, i *model.Image) string {
 }
 
 func (a *API) modifyImageAttribute(c *action.Call, in *gen.ModifyImageAttributeRequest) (*gen.ModifyImageAttributeResult, error) {
-	change, err := imageChange(in)
+	change, err := imageChange(c, in)
 	if err != nil {
 		return nil, err
 	}
@@ -95,7 +105,7 @@ func (a *API) modifyImageAttribute(c *action.Call, in *gen.ModifyImageAttributeR
 		return nil, err
 	}
 	next := *i
-	next.LaunchUsers = slices.Clone(i.LaunchUsers)
+	next.LaunchUsers, next.LaunchUnits = slices.Clone(i.LaunchUsers), slices.Clone(i.LaunchUnits)
 	change(&next)
 	return &gen.ModifyImageAttributeResult{}, store.Images.Put(c.Tx, &next)
 }
@@ -103,7 +113,7 @@ func (a *API) modifyImageAttribute(c *action.Call, in *gen.ModifyImageAttributeR
 // imageChange reads which attribute a request changes, in its new form (a member of the
 // attribute's name) or its old one (Attribute with Value, or with OperationType and
 // lists).
-func imageChange(in *gen.ModifyImageAttributeRequest) (func(*model.Image), error) {
+func imageChange(r store.Reader, in *gen.ModifyImageAttributeRequest) (func(*model.Image), error) {
 	add, remove := []*gen.LaunchPermission{}, []*gen.LaunchPermission{}
 	if p := in.LaunchPermission; p != nil {
 		add, remove = p.Add, p.Remove
@@ -111,6 +121,8 @@ func imageChange(in *gen.ModifyImageAttributeRequest) (func(*model.Image), error
 	old := slices.Concat(
 		kit.Map(in.UserIds, func(u string) *gen.LaunchPermission { return &gen.LaunchPermission{UserId: &u} }),
 		kit.Map(in.UserGroups, func(g string) *gen.LaunchPermission { return &gen.LaunchPermission{Group: &g} }),
+		kit.Map(in.OrganizationArns, func(o string) *gen.LaunchPermission { return &gen.LaunchPermission{OrganizationArn: &o} }),
+		kit.Map(in.OrganizationalUnitArns, func(u string) *gen.LaunchPermission { return &gen.LaunchPermission{OrganizationalUnitArn: &u} }),
 	)
 	switch op := ptr.Val(in.OperationType); {
 	case len(old) > 0 && op == "add":
@@ -135,10 +147,8 @@ func imageChange(in *gen.ModifyImageAttributeRequest) (func(*model.Image), error
 	switch {
 	case len(in.ProductCodes) > 0:
 		return nil, apierr.New("UnsupportedOperation", "Product codes are not supported.")
-	case len(in.OrganizationArns)+len(in.OrganizationalUnitArns) > 0:
-		return nil, apierr.New("UnsupportedOperation", "Launch permissions for organizations are not supported.")
 	case len(add)+len(remove) > 0:
-		return permissionChange(add, remove)
+		return permissionChange(r, add, remove)
 	case description != nil:
 		return func(i *model.Image) { i.Description = ptr.Val(description.Value) }, nil
 	case in.ImdsSupport != nil:
@@ -151,27 +161,51 @@ func imageChange(in *gen.ModifyImageAttributeRequest) (func(*model.Image), error
 	return nil, apierr.New("InvalidParameterCombination", "No attributes specified.")
 }
 
-func permissionChange(add, remove []*gen.LaunchPermission) (func(*model.Image), error) {
+func permissionChange(r store.Reader, add, remove []*gen.LaunchPermission) (func(*model.Image), error) {
 	for _, p := range slices.Concat(add, remove) {
 		switch {
-		case p == nil || p.OrganizationArn != nil || p.OrganizationalUnitArn != nil:
-			return nil, apierr.New("UnsupportedOperation", "Launch permissions for organizations are not supported.")
+		case p == nil || cmp.Or(p.Group, p.UserId, p.OrganizationArn, p.OrganizationalUnitArn) == nil:
+			return nil, apierr.New("MissingParameter", "The request must contain the parameter UserId or Group")
 		case p.Group != nil && *p.Group != "all":
 			return nil, apierr.New("InvalidAMIAttributeItemValue", "Invalid attribute item value \"%s\" for group item type.", apierr.Clip(*p.Group))
 		case p.UserId != nil && !accountID(*p.UserId):
 			return nil, apierr.New("InvalidAMIAttributeItemValue", "Invalid attribute item value \"%s\" for userId item type.", apierr.Clip(*p.UserId))
-		case p.Group == nil && p.UserId == nil:
-			return nil, apierr.New("MissingParameter", "The request must contain the parameter UserId or Group")
 		}
+	}
+	for _, p := range add { // a permission for a deleted unit can still be removed
+		if err := checkLaunchUnits(r, p); err != nil {
+			return nil, err
+		}
+	}
+
+	change := func(i *model.Image, p *gen.LaunchPermission, grant bool) {
+		share(&i.Public, &i.LaunchUsers, p.Group, p.UserId, grant)
+		share(nil, &i.LaunchUnits, nil, p.OrganizationArn, grant)
+		share(nil, &i.LaunchUnits, nil, p.OrganizationalUnitArn, grant)
 	}
 	return func(i *model.Image) {
 		for _, p := range add {
-			share(&i.Public, &i.LaunchUsers, p.Group, p.UserId, true)
+			change(i, p, true)
 		}
 		for _, p := range remove {
-			share(&i.Public, &i.LaunchUsers, p.Group, p.UserId, false)
+			change(i, p, false)
 		}
 	}, nil
+}
+
+// checkLaunchUnits refuses a permission for an organization or a unit that this cloud does not have.
+func checkLaunchUnits(r store.Reader, p *gen.LaunchPermission) error {
+	o := org.Get(r)
+	if name := p.OrganizationArn; name != nil && (o == nil || *name != o.ARN()) {
+		return apierr.New("InvalidAMIAttributeItemValue", "'%s' is not the ARN of this cloud's organization.", apierr.Clip(*name))
+	}
+	if name := p.OrganizationalUnitArn; name != nil {
+		a, _ := arn.Parse(*name)
+		if id := a.Name(); org.Node(r, id) == nil || org.Kind(id) != org.Unit || *name != o.ARNOf(org.Unit, id) {
+			return apierr.New("InvalidAMIAttributeItemValue", "'%s' is not the ARN of an organizational unit in this cloud.", apierr.Clip(*name))
+		}
+	}
+	return nil
 }
 
 // accountID reports whether s looks like an account's id.

@@ -12,6 +12,7 @@ import (
 	"github.com/micacloud/mica/controlplane/compute/lifecycle"
 	"github.com/micacloud/mica/controlplane/services/ec2/internal/resource"
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/org"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/aws/apierr"
 	"github.com/micacloud/mica/internal/aws/ids"
@@ -43,7 +44,7 @@ func (a *API) copyImage(c *action.Call, in *gen.CopyImageRequest) (*gen.CopyImag
 	}
 	of := store.Images.Get(c, *in.SourceImageId)
 	switch {
-	case of == nil || !of.VisibleTo(c.Account, ptr.Val(in.SourceRegion)) || imageBarred(c, of):
+	case of == nil || !org.SeesImage(c, of, c.Account, ptr.Val(in.SourceRegion)) || imageBarred(c, of):
 		return nil, noImage(*in.SourceImageId)
 	case of.State != imageAvailable:
 		return nil, apierr.New("InvalidAMIID.Unavailable", "The image ID '%s' is no longer available", of.ID)
@@ -54,7 +55,7 @@ func (a *API) copyImage(c *action.Call, in *gen.CopyImageRequest) (*gen.CopyImag
 	next := *of
 	next.ID, next.Owned, next.Name, next.Description, next.Created = ids.New(ids.Image), c.Owner(), *in.Name, ptr.Or(in.Description, of.Description), c.Now()
 	next.OfImage, next.OfRegion, next.OfInstance = of.ID, of.Region, ""
-	next.Public, next.LaunchUsers, next.Tags = false, nil, tags["image"].Clone()
+	next.Public, next.LaunchUsers, next.LaunchUnits, next.Tags = false, nil, nil, tags["image"].Clone()
 	next.Protection, next.ProtectedUntil, next.Deprecated = "", time.Time{}, time.Time{}
 	if ptr.Val(in.CopyImageTags) && of.Account == c.Account {
 		next.Tags = userTagsOf(of.Tags)

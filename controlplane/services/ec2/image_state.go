@@ -30,7 +30,7 @@ func (a *API) registerImageStates(r *wire.Registry[*action.Call]) {
 	wire.Handle(r, wire.Spec{Name: "DisableImage", Resource: "image", Mutates: true}, func(c *action.Call, in *gen.DisableImageRequest) (*gen.DisableImageResult, error) {
 		return &gen.DisableImageResult{Return: new(true)}, changeImage(c, in.ImageId, func(i *model.Image) error {
 			i.State = imageDisabled
-			i.Public, i.LaunchUsers = false, nil // as EC2 does
+			i.Public, i.LaunchUsers, i.LaunchUnits = false, nil, nil // as EC2 does
 			return nil
 		})
 	})

@@ -21,11 +21,13 @@ import (
 )
 
 // Access decides what callers may do, by the policies of their account. An account's root may do
-// everything that no resource policy prevents. It implements the server's Authorizer.
+// everything that no resource policy or service control policy prevents. It implements the server's Authorizer.
 type Access struct {
 	mu   sync.Mutex
 	made editions
 	all  map[wanted]*policy.Policies
+
+	levels levelCache
 }
 
 // editions say which state the policies that are kept were made of.
@@ -63,7 +65,8 @@ func (a *Access) Authorize(c *action.Call, want wire.Access) error {
 	if c.Identity.Stack != nil {
 		return authorizeStackCaller(c, want)
 	}
-	if c.Identity.IsRoot() && !want.ResourcePolicies && !someKeyBindsRoot(c) || unasked[want.Action] || strings.HasPrefix(want.Action, asksForItself) {
+	unlimited := c.Identity.IsRoot() && !want.ResourcePolicies && !someKeyBindsRoot(c) && !controlled(c)
+	if unlimited || unasked[want.Action] || strings.HasPrefix(want.Action, asksForItself) {
 		return nil
 	}
 	who, err := callerOf(c)
@@ -71,7 +74,7 @@ func (a *Access) Authorize(c *action.Call, want wire.Access) error {
 		return err
 	}
 	v, err := a.decide(c, who, want)
-	if err != nil || v.Effect == policy.Allowed || v.Effect == policy.ImplicitDeny && ownPassword(c, who, want.Action) {
+	if err != nil || v.Effect == policy.Allowed || v.Effect == policy.ImplicitDeny && v.Level == "" && ownPassword(c, who, want.Action) {
 		return err
 	}
 	err = refusal("UnauthorizedOperation", who.Principal, v.about, v.Decision)
@@ -121,7 +124,12 @@ func (a *Access) decide(c *action.Call, who *caller, want wire.Access) (worst ve
 	common := who.context(c)
 	for _, r := range about {
 		r.Action = cmp.Or(r.Action, want.Action)
-		if c.Identity.IsRoot() && !(want.ResourcePolicies && limitsRoot(c, r)) && !keyLimitsRoot(c, r) {
+		levels, err := a.levels.of(c, r.Action)
+		if err != nil {
+			return worst, err
+		}
+		rootMay := c.Identity.IsRoot() && !(want.ResourcePolicies && limitsRoot(c, r)) && !keyLimitsRoot(c, r)
+		if rootMay && len(levels) == 0 {
 			continue
 		}
 		if c.Context != nil && c.Err() != nil { // large policies can take long for many resources
@@ -148,15 +156,19 @@ func (a *Access) decide(c *action.Call, who *caller, want wire.Access) (worst ve
 		for _, keys := range cases {
 			ctx := common
 			if len(keys) > 0 {
-				ctx = common.With(keys)
+				ctx = withResourceOrg(c, common.With(keys))
 			}
-			d := policy.Decide(&policy.Request{Principal: who.Principal, Action: r.Action, Resource: r.ARN, Owner: owner, Context: ctx}, policies)
+			request := &policy.Request{Principal: who.Principal, Action: r.Action, Resource: r.ARN, Owner: owner, Context: ctx}
+			var d policy.Decision
+			if !rootMay {
+				d = policy.Decide(request, policies)
+			}
 			if key != nil && d.Effect == policy.ImplicitDeny {
 				if g := grantOf(c.Tx, key, who.Principal, r); g != nil {
 					d = policy.Decision{By: []policy.Match{{Policy: "the grant " + g.ID, Sort: policy.OfResource, Statement: new(policy.Statement)}}}
 				}
 			}
-			if d.Effect > worst.Effect || worst.about.ARN == "" {
+			if d = levels.Limit(request, d); d.Effect > worst.Effect || worst.about.ARN == "" {
 				worst = verdict{d, r, ctx, policies}
 			}
 		}

@@ -68,11 +68,18 @@ func assumable(c *action.Call, who *caller, permissions []wire.Resource) (*model
 	if err != nil {
 		return nil, v, err
 	}
+	levels, err := levelsOf(c)
+	if err != nil {
+		return nil, v, err
+	}
+
 	v.policies = policies.Under(trust)
 	for _, v.about = range permissions {
 		v.context = who.context(c).With(contextOf(v.about.Keys))
 		setRoleKeys(v.context, role)
-		v.Decision = policy.Decide(&policy.Request{Principal: who.Principal, Action: v.about.Action, Resource: role.ARN(), Context: v.context}, v.policies)
+		v.context = withResourceOrg(c, v.context)
+		request := &policy.Request{Principal: who.Principal, Action: v.about.Action, Resource: role.ARN(), Context: v.context}
+		v.Decision = levels.Limit(request, policy.Decide(request, v.policies))
 		if v.Effect != policy.Allowed {
 			break
 		}

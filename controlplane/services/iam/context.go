@@ -20,6 +20,8 @@ var CallerKeys = []string{
 	// The principal.
 	"aws:PrincipalAccount", "aws:PrincipalArn", "aws:PrincipalIsAWSService", "aws:PrincipalTag/*", "aws:PrincipalType",
 	"aws:userid", "aws:username",
+	// The organization.
+	"aws:PrincipalOrgID", "aws:PrincipalOrgPaths", "aws:ResourceOrgID", "aws:ResourceOrgPaths",
 	// Its session.
 	"aws:Ec2InstanceSourcePrivateIPv4", "aws:Ec2InstanceSourceVpc", "aws:FederatedProvider", "aws:MultiFactorAuthAge",
 	"aws:MultiFactorAuthPresent", "aws:SourceIdentity", "aws:TokenIssueTime", "ec2:SourceInstanceARN",
@@ -88,6 +90,8 @@ func (who *caller) context(c *action.Call) policy.Context {
 	out.Set("aws:RequestedRegion", c.Region)
 	out.Set("ec2:Region", c.Region)
 	out.Set("aws:ResourceAccount", c.Account)
+	maps.Copy(out, orgKeys(c, "aws:Principal", who.Principal.Account))
+	maps.Copy(out, orgKeys(c, "aws:Resource", c.Account))
 	out.Set("aws:PrincipalIsAWSService", "false")
 	out.Set("aws:ViaAWSService", strconv.FormatBool(c.Identity.Via != ""))
 	if via := c.Identity.Via; via != "" {

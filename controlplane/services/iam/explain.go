@@ -69,9 +69,10 @@ func (a *Access) Explain(c *action.Call, who string, resource func(*action.Call)
 		_, v, err = assumable(c, caller, []wire.Resource{about})
 	case unasked[about.Action]:
 		out.Because = "this action requires no permission"
-	case !c.Identity.IsRoot() || limitsRoot(c, about):
-		v, err = a.decide(c, caller, wire.Access{Action: about.Action, Resources: func() []wire.Resource { return []wire.Resource{about} }})
-		if v.Effect == policy.ImplicitDeny && ownPassword(c, caller, about.Action) {
+	case !c.Identity.IsRoot() || limitsRoot(c, about) || controlled(c):
+		v, err = a.decide(c, caller, wire.Access{Action: about.Action, ResourcePolicies: true,
+			Resources: func() []wire.Resource { return []wire.Resource{about} }})
+		if v.Effect == policy.ImplicitDeny && v.Level == "" && ownPassword(c, caller, about.Action) {
 			v.Decision, out.Because = policy.Decision{}, "the account's password policy allows users to change their own password"
 		}
 	}

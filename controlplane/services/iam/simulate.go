@@ -77,6 +77,7 @@ func keysIn(all []policy.Attached) []string {
 // simulation is what both actions of the simulator ask.
 type simulation struct {
 	policies  policy.Policies
+	levels    policy.Levels
 	principal policy.Principal
 	owner     string // the request's ResourceOwner, or empty
 	context   policy.Context
@@ -120,6 +121,9 @@ func simulatePrincipal(c *action.Call, in *iam.SimulatePrincipalPolicyRequest) (
 	}
 	s := &simulation{policies: *own, principal: principalOf(i)}
 	s.policies.Identity = append(slices.Clip(own.Identity), more...)
+	if s.levels, err = levelsOf(c); err != nil {
+		return nil, err
+	}
 	return s.run(c, in)
 }
 
@@ -213,7 +217,8 @@ func (s *simulation) ownerOf(resource string) string {
 func (s *simulation) decide(name, resource string) *iam.EvaluationResult {
 	p := s.policies
 	p.Required = p.Required || p.Resource != nil && strings.HasPrefix(folded(name), "kms:")
-	d := policy.Decide(&policy.Request{Principal: s.principal, Action: name, Resource: resource, Owner: s.ownerOf(resource), Context: s.context}, &p)
+	request := &policy.Request{Principal: s.principal, Action: name, Resource: resource, Owner: s.ownerOf(resource), Context: s.context}
+	d := policy.Decide(request, &p)
 	out := &iam.EvaluationResult{EvalActionName: &name, EvalResourceName: &resource, EvalDecision: new(d.Effect.String()), MissingContextValues: []string{}, MatchedStatements: []*iam.Statement{}}
 	for _, key := range s.keys {
 		if _, ok := s.context[folded(key)]; !ok {
@@ -226,6 +231,11 @@ func (s *simulation) decide(name, resource string) *iam.EvaluationResult {
 	if p.Boundary != nil {
 		allowed := d.Missing != policy.OfBoundary && (len(d.By) == 0 || d.Effect != policy.ExplicitDeny || d.By[0].Sort != policy.OfBoundary)
 		out.PermissionsBoundaryDecisionDetail = &iam.PermissionsBoundaryDecisionDetail{AllowedByPermissionsBoundary: &allowed}
+	}
+	if len(s.levels) > 0 {
+		limit := s.levels.Limit(request, policy.Decision{}).Effect
+		out.EvalDecision = new(max(d.Effect, limit).String())
+		out.OrganizationsDecisionDetail = &iam.OrganizationsDecisionDetail{AllowedByOrganizations: new(limit == policy.Allowed)}
 	}
 	return out
 }

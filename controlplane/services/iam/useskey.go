@@ -31,5 +31,9 @@ func (a *Access) UsesKey(c *action.Call, about wire.Resource, prefix string) boo
 			}
 		}
 	}
+	levels, _ := a.levels.of(c, about.Action)
+	for _, l := range levels {
+		all = append(all, l.Policies...)
+	}
 	return slices.ContainsFunc(all, func(p policy.Attached) bool { return p.UsesKey(prefix) })
 }

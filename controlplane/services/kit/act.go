@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"net/http"
 	"net/url"
+	"reflect"
 	"strings"
 	"time"
 
@@ -78,9 +79,10 @@ func denied(format string, args ...any) error {
 // authorizes each action by the policies of that moment. It fails if the user or role is gone, or if a passed role no
 // longer trusts the service.
 //
-// A zero Delegation acts as the account's root. Rows from before schema 8 have it, and so does the operator.
+// A zero Delegation acts as the account's root, without service control policies. Rows from before schema 8 have it,
+// and so does the operator.
 func (e *Env) ActFor(ctx context.Context, tx *store.Tx, owner model.Owned, d model.Delegation, source string) (*action.Call, error) {
-	who := action.Identity{Account: owner.Account, Region: owner.Region, User: "root", Secure: true}
+	who := action.Identity{Account: owner.Account, Region: owner.Region, User: "root", Secure: true, Cloud: reflect.ValueOf(d).IsZero()}
 	if d.Service != "" && !d.Passed {
 		who.Via, who.From, who.VPC, who.Secure = d.Service, d.From, d.VPC, d.Secure
 	}

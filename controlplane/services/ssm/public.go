@@ -13,6 +13,7 @@ import (
 	"github.com/micacloud/mica/controlplane/compute/publisher"
 	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/org"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/aws/apierr"
 )
@@ -29,7 +30,7 @@ func (a *API) published(c *action.Call, prefix string) iter.Seq[*ssm.Parameter] 
 	newest := map[string]*model.Image{}
 	for _, owner := range slices.Compact([]string{c.Account, cmp.Or(a.env.Operator, c.Account)}) {
 		for i := range store.ImagesByAccount.All(c, owner) {
-			if i.State != "available" || !i.VisibleTo(c.Account, c.Region) {
+			if i.State != "available" || !org.SeesImage(c, i, c.Account, c.Region) {
 				continue
 			}
 			for _, name := range a.parametersOf(c, i) {

@@ -7,6 +7,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/wire/gen/ssm"
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/org"
 	"github.com/micacloud/mica/controlplane/state/schema"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/aws/apierr"
@@ -139,7 +140,7 @@ func newVersion(c *action.Call, in *ssm.PutParameterRequest, was *model.Paramete
 	case dataText, "":
 		v.DataType = dataText
 	case dataImage:
-		if i := store.Images.Get(c, v.Value); !ids.Valid(ids.Image, v.Value) || i == nil || !i.VisibleTo(c.Account, c.Region) {
+		if i := store.Images.Get(c, v.Value); !ids.Valid(ids.Image, v.Value) || i == nil || !org.SeesImage(c, i, c.Account, c.Region) {
 			return nil, invalid("The value %q is not the ID of an image that you can use, as the data type %s requires.", apierr.Clip(v.Value), dataImage)
 		}
 	case dataIntegration:

@@ -286,6 +286,7 @@ type Image struct {
 	IMDSSupport  string // "v2.0" or empty
 	Public       bool
 	LaunchUsers  []string // accounts with launch permission, sorted
+	LaunchUnits  []string `since:"22"` // the ARNs of the organization and units with launch permission, sorted
 	State        string   // available, deregistered
 	Created      time.Time
 	Deregistered time.Time

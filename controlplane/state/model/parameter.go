@@ -2,7 +2,6 @@ package model
 
 import (
 	"cmp"
-	"slices"
 	"time"
 )
 
@@ -39,8 +38,3 @@ type ParameterVersion struct {
 
 // TypeOf returns the type of one of the parameter's versions.
 func (p *Parameter) TypeOf(v *ParameterVersion) string { return cmp.Or(v.Type, p.Type) }
-
-// VisibleTo reports whether an account may see and launch an image in a region.
-func (i *Image) VisibleTo(account, region string) bool {
-	return i.Region == region && (i.Account == account || i.Public || slices.Contains(i.LaunchUsers, account))
-}

@@ -6,7 +6,7 @@ package schema
 
 // Newest is the newest schema that this program knows. Raise it for a new table, a new field or a new meaning of a field,
 // unless the newest schema has not been released.
-const Newest = 21
+const Newest = 22
 
 // A Feature is something that a schema added.
 type Feature struct{ since int }
@@ -129,4 +129,6 @@ var (
 	ResizeJobs   = Feature{20} // jobs that restart an instance with another type
 
 	Stacks = Feature{21} // CloudFormation
+
+	Organizations = Feature{22} // units, service control policies, and images that are shared with them
 )

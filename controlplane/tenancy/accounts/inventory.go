@@ -9,6 +9,7 @@ import (
 
 	"github.com/micacloud/mica/controlplane/compute/lifecycle"
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/org"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/base/ptr"
 )
@@ -106,7 +107,9 @@ func (l *losses) add(resource string, public bool, principals []string, effect s
 func (l *losses) addDisks() {
 	for i := range store.ImagesByAccount.All(l.r, l.account) {
 		if i.State != lifecycle.ImageDeregistered {
-			l.add(i.ID, i.Public, i.LaunchUsers, "The image can no longer be launched. Existing instances keep working.")
+			shared := where(store.Accounts.List(l.r), func(a *model.Account) bool { return org.ImageSharedWith(l.r, i, a.ID) })
+			users := collect(shared, func(a *model.Account) string { return a.ID })
+			l.add(i.ID, i.Public, users, "The image can no longer be launched. Existing instances keep working.")
 		}
 	}
 	for s := range store.SnapshotsByAccount.All(l.r, l.account) {

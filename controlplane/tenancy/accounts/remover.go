@@ -12,6 +12,7 @@ import (
 
 	"github.com/micacloud/mica/controlplane/objects"
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/org"
 	"github.com/micacloud/mica/controlplane/state/reconcile"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/aws/apierr"
@@ -28,7 +29,7 @@ const (
 type Remover struct {
 	// Objects reaches the stores of S3 objects.
 	Objects objects.Stores
-	// EnsureAccount creates the default VPCs of an account that was reset.
+	// EnsureAccount creates the default VPCs and the organization's access role of an account that was reset.
 	EnsureAccount func(tx *store.Tx, account string) error
 	// Batch limits the resources that one transaction changes, and the objects that one Step deletes. Zero is 200.
 	Batch int
@@ -116,7 +117,8 @@ func (r *Remover) finish(tx *store.Tx, a *model.Account) error {
 		return err
 	}
 	if !a.Removal.Reset {
-		return errors.Join(forgetGrants(tx, a.ID), store.ClassMembers.Delete(tx, a.ID), store.Accounts.Delete(tx, a.ID))
+		return errors.Join(forgetGrants(tx, a.ID), org.RemoveAccount(tx, a.ID),
+			store.ClassMembers.Delete(tx, a.ID), store.Accounts.Delete(tx, a.ID))
 	}
 	fresh := &model.Account{
 		ID: a.ID, Name: a.Name, Alias: a.Alias, Created: a.Created, Limited: a.Limited, QuotaSchema: a.QuotaSchema,

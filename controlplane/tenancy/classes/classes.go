@@ -10,6 +10,7 @@ import (
 
 	"github.com/micacloud/mica/controlplane/compute/quota"
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/org"
 	"github.com/micacloud/mica/controlplane/state/schema"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/controlplane/tenancy/accounts"
@@ -37,6 +38,9 @@ func Create(tx *store.Tx, name string) error {
 		return invalid("invalid class name %q: use up to 24 letters, digits, dots, hyphens and underscores, as in cloud-101", apierr.Clip(name))
 	case store.Classes.Get(tx, name) != nil:
 		return invalid("class %q already exists", name)
+	}
+	if err := org.AddClass(tx, name); err != nil {
+		return err
 	}
 	return store.Classes.Put(tx, &model.Class{Name: name, Created: tx.Now(), BudgetUnit: model.BudgetCustom})
 }

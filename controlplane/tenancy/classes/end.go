@@ -2,10 +2,12 @@ package classes
 
 import (
 	"context"
+	"errors"
 	"iter"
 	"time"
 
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/org"
 	"github.com/micacloud/mica/controlplane/state/reconcile"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/controlplane/tenancy/accounts"
@@ -37,7 +39,7 @@ func advance(ctx context.Context, db store.DB, name string, now time.Time) (time
 		case c == nil:
 			return nil
 		case c.Deleting:
-			return store.Classes.Delete(tx, name)
+			return errors.Join(org.RemoveClass(tx, name), store.Classes.Delete(tx, name))
 		default:
 			return setEnded(tx, *c, true)
 		}

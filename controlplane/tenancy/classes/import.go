@@ -2,15 +2,14 @@ package classes
 
 import (
 	"cmp"
-	"crypto/rand"
 	"fmt"
-	"math/big"
 	"slices"
 	"strings"
 	"unicode"
 
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/controlplane/tenancy/accounts"
 	"github.com/micacloud/mica/controlplane/tenancy/classes/roster"
 )
 
@@ -163,14 +162,7 @@ func (cl Cloud) Import(tx *store.Tx, c *model.Class, differences []Difference) (
 
 // createAccount creates an account without credentials, and returns its ID.
 func (cl Cloud) createAccount(tx *store.Tx, c *model.Class, name string) (id string, err error) {
-	for id == "" || store.Accounts.Get(tx, id) != nil {
-		n, err := rand.Int(rand.Reader, big.NewInt(1e12))
-		if err != nil {
-			return "", err
-		}
-		id = fmt.Sprintf("%012d", n)
-	}
-	if err := store.Accounts.Put(tx, &model.Account{ID: id, Name: name, Created: tx.Now(), Limited: true, QuotaSchema: store.Schema}); err != nil {
+	if id, err = accounts.Create(tx, name); err != nil {
 		return "", err
 	}
 	if err := cl.EnsureAccount(tx, id); err != nil {

@@ -57,6 +57,7 @@ const (
 	OfBoundary Sort = "permissions boundary"
 	OfSession  Sort = "session policy"
 	OfResource Sort = "resource-based policy"
+	OfControl  Sort = "service control policy"
 )
 
 // Match is a statement that had a part in a decision.
@@ -82,6 +83,8 @@ type Decision struct {
 	By []Match
 	// Missing is the sort of policy that did not allow, of an implicit denial.
 	Missing Sort
+	// Level names the level of the organization that refused, if one did.
+	Level string
 }
 
 // String says why, as the end of a sentence about the request.
@@ -91,6 +94,8 @@ func (d Decision) String() string {
 		by = append(by, m.String())
 	}
 	switch {
+	case d.Effect == ExplicitDeny && d.Level != "":
+		return "denied by " + by[0] + " on " + d.Level
 	case d.Effect == ExplicitDeny:
 		return "denied by " + strings.Join(by, " and ")
 	case d.Effect == ImplicitDeny:

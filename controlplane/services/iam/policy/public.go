@@ -37,6 +37,9 @@ func identifies(key, value string) bool {
 		return accountForm.MatchString(value) // an unsigned request has the account "anonymous"
 	case "aws:principalorgid", "aws:sourcevpc", "aws:sourcevpce":
 		return fixed(value)
+	case "aws:principalorgpaths":
+		organization, _, _ := strings.Cut(value, "/")
+		return fixed(organization)
 	case "aws:principalarn", "aws:sourcearn":
 		a, isARN := arn.Parse(value)
 		return isARN && (fixed(value) || fixed(a.Account))

@@ -24,6 +24,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/wire/gen/jobs"
 	"github.com/micacloud/mica/controlplane/api/wire/gen/kms"
 	"github.com/micacloud/mica/controlplane/api/wire/gen/logs"
+	"github.com/micacloud/mica/controlplane/api/wire/gen/organizations"
 	"github.com/micacloud/mica/controlplane/api/wire/gen/rbin"
 	"github.com/micacloud/mica/controlplane/api/wire/gen/route53"
 	"github.com/micacloud/mica/controlplane/api/wire/gen/s3"
@@ -1979,6 +1980,107 @@ var services = []service{
 		},
 		"ListTagsForCertificate": func() (input, output) {
 			return new(acm.ListTagsForCertificateRequest), new(acm.ListTagsForCertificateResponse)
+		},
+	}},
+	{organizations.Service, table{
+		"CreateOrganization": func() (input, output) {
+			return new(organizations.CreateOrganizationRequest), new(organizations.CreateOrganizationResponse)
+		},
+		"DeleteOrganization": func() (input, output) {
+			return new(organizations.DeleteOrganizationRequest), new(organizations.DeleteOrganizationResult)
+		},
+		"DescribeOrganization": func() (input, output) {
+			return new(organizations.DescribeOrganizationRequest), new(organizations.DescribeOrganizationResponse)
+		},
+		"ListRoots": func() (input, output) {
+			return new(organizations.ListRootsRequest), new(organizations.ListRootsResponse)
+		},
+		"EnablePolicyType": func() (input, output) {
+			return new(organizations.EnablePolicyTypeRequest), new(organizations.EnablePolicyTypeResponse)
+		},
+		"DisablePolicyType": func() (input, output) {
+			return new(organizations.DisablePolicyTypeRequest), new(organizations.DisablePolicyTypeResponse)
+		},
+		"CreateOrganizationalUnit": func() (input, output) {
+			return new(organizations.CreateOrganizationalUnitRequest), new(organizations.CreateOrganizationalUnitResponse)
+		},
+		"UpdateOrganizationalUnit": func() (input, output) {
+			return new(organizations.UpdateOrganizationalUnitRequest), new(organizations.UpdateOrganizationalUnitResponse)
+		},
+		"DeleteOrganizationalUnit": func() (input, output) {
+			return new(organizations.DeleteOrganizationalUnitRequest), new(organizations.DeleteOrganizationalUnitResult)
+		},
+		"DescribeOrganizationalUnit": func() (input, output) {
+			return new(organizations.DescribeOrganizationalUnitRequest), new(organizations.DescribeOrganizationalUnitResponse)
+		},
+		"ListOrganizationalUnitsForParent": func() (input, output) {
+			return new(organizations.ListOrganizationalUnitsForParentRequest), new(organizations.ListOrganizationalUnitsForParentResponse)
+		},
+		"ListChildren": func() (input, output) {
+			return new(organizations.ListChildrenRequest), new(organizations.ListChildrenResponse)
+		},
+		"ListParents": func() (input, output) {
+			return new(organizations.ListParentsRequest), new(organizations.ListParentsResponse)
+		},
+		"CreateAccount": func() (input, output) {
+			return new(organizations.CreateAccountRequest), new(organizations.CreateAccountResponse)
+		},
+		"DescribeCreateAccountStatus": func() (input, output) {
+			return new(organizations.DescribeCreateAccountStatusRequest), new(organizations.DescribeCreateAccountStatusResponse)
+		},
+		"ListCreateAccountStatus": func() (input, output) {
+			return new(organizations.ListCreateAccountStatusRequest), new(organizations.ListCreateAccountStatusResponse)
+		},
+		"DescribeAccount": func() (input, output) {
+			return new(organizations.DescribeAccountRequest), new(organizations.DescribeAccountResponse)
+		},
+		"ListAccounts": func() (input, output) {
+			return new(organizations.ListAccountsRequest), new(organizations.ListAccountsResponse)
+		},
+		"ListAccountsForParent": func() (input, output) {
+			return new(organizations.ListAccountsForParentRequest), new(organizations.ListAccountsForParentResponse)
+		},
+		"MoveAccount": func() (input, output) {
+			return new(organizations.MoveAccountRequest), new(organizations.MoveAccountResult)
+		},
+		"CloseAccount": func() (input, output) {
+			return new(organizations.CloseAccountRequest), new(organizations.CloseAccountResult)
+		},
+		"CreatePolicy": func() (input, output) {
+			return new(organizations.CreatePolicyRequest), new(organizations.CreatePolicyResponse)
+		},
+		"UpdatePolicy": func() (input, output) {
+			return new(organizations.UpdatePolicyRequest), new(organizations.UpdatePolicyResponse)
+		},
+		"DeletePolicy": func() (input, output) {
+			return new(organizations.DeletePolicyRequest), new(organizations.DeletePolicyResult)
+		},
+		"DescribePolicy": func() (input, output) {
+			return new(organizations.DescribePolicyRequest), new(organizations.DescribePolicyResponse)
+		},
+		"ListPolicies": func() (input, output) {
+			return new(organizations.ListPoliciesRequest), new(organizations.ListPoliciesResponse)
+		},
+		"AttachPolicy": func() (input, output) {
+			return new(organizations.AttachPolicyRequest), new(organizations.AttachPolicyResult)
+		},
+		"DetachPolicy": func() (input, output) {
+			return new(organizations.DetachPolicyRequest), new(organizations.DetachPolicyResult)
+		},
+		"ListPoliciesForTarget": func() (input, output) {
+			return new(organizations.ListPoliciesForTargetRequest), new(organizations.ListPoliciesForTargetResponse)
+		},
+		"ListTargetsForPolicy": func() (input, output) {
+			return new(organizations.ListTargetsForPolicyRequest), new(organizations.ListTargetsForPolicyResponse)
+		},
+		"TagResource": func() (input, output) {
+			return new(organizations.TagResourceRequest), new(organizations.TagResourceResult)
+		},
+		"UntagResource": func() (input, output) {
+			return new(organizations.UntagResourceRequest), new(organizations.UntagResourceResult)
+		},
+		"ListTagsForResource": func() (input, output) {
+			return new(organizations.ListTagsForResourceRequest), new(organizations.ListTagsForResourceResponse)
 		},
 	}},
 	{route53.Service, table{

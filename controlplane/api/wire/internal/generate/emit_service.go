@@ -72,7 +72,7 @@ func (g *generator) operations() error {
 var protocols = map[string]string{"ec2": "protocol.EC2Query", "query": "protocol.AWSQuery", "json1.0": "protocol.JSON10", "json1.1": "protocol.JSON11", "smithy-rpc-v2-cbor": "protocol.CBOR", "rest-json": "protocol.RESTJSON", "rest-xml": "protocol.RESTXML"}
 
 // globalServices have one endpoint for all regions, although their models do not say so.
-var globalServices = []string{"budgets", "ce", "costoptimizationhub"}
+var globalServices = []string{"budgets", "ce", "costoptimizationhub", "organizations"}
 
 // policyNames are the services that policies call otherwise than signatures do.
 var policyNames = map[string]string{"monitoring": "cloudwatch", "tagging": "tag"}
