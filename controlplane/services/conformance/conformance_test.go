@@ -156,6 +156,7 @@ func TestLaws(t *testing.T) {
 			"secretsmanager": {{"CreateSecret", `{"Name": "db", "SecretString": "first", "Tags": [{"Key": "team", "Value": "a"}]}`}},
 			"tagging":        {{"TagResources", `{"ResourceARNList": ["` + caretaker + `"], "Tags": {"course": "a"}}`}},
 			"cloudformation": {{"CreateStack", "StackName=web&" + anyTemplate}, {"CreateChangeSet", newChangeSet}},
+			"organizations":  {{"CreateOrganizationalUnit", `{"ParentId": "r-root", "Name": "staff", "Tags": [{"Key": "team", "Value": "a"}]}`}},
 			"sqs": {
 				{"CreateQueue", "QueueName=jobs&Tag.1.Key=team&Tag.1.Value=a"},
 				{"SendMessage", "QueueUrl=jobs&MessageBody=hello"},
@@ -283,6 +284,11 @@ func plausible(v store.View) map[string]string {
 	for x := range store.Experiments.List(v) {
 		out["fis.experimentId"] = x.ID
 	}
+	for x := range store.OrgNodesByParent.All(v, "r-root") {
+		for _, member := range []string{"OrganizationalUnitId", "ParentId", "ChildId", "TargetId", "ResourceId"} {
+			out["organizations."+member] = x.ID
+		}
+	}
 	for x := range store.Stacks.List(v) {
 		out["cloudformation.StackName"] = x.ID
 	}
@@ -386,6 +392,10 @@ func furnish(t testing.TB, db store.DB, vcpus int) {
 			return err
 		}
 		if err := store.Offerings.Put(tx, &model.Offering{ID: planOffering, Purchase: model.PurchaseSavingsPlan, Term: time.Hour}); err != nil {
+			return err
+		}
+		if err := errors.Join(store.Organizations.Put(tx, &model.Organization{ID: "o-0123456789", Root: "r-root", Management: account}),
+			store.OrgNodes.Put(tx, &model.OrgNode{ID: "r-root"})); err != nil {
 			return err
 		}
 		// A service that acts for the caller checks that the caller's key still exists.

@@ -99,6 +99,8 @@ func bulk(request reflect.Type) string {
 
 // few are actions whose lists can only be short, and why.
 var few = map[string]string{
+	"CreateAccount": fiftyTags, "CreateOrganizationalUnit": fiftyTags,
+
 	"CreateStack": "200 parameters of 4 KiB", "UpdateStack": "as CreateStack", "CreateChangeSet": "as CreateStack",
 	"DeleteStack": "a stack's 500 logical IDs", "ContinueUpdateRollback": "as DeleteStack", "DetectStackDrift": "as DeleteStack",
 

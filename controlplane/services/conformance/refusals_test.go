@@ -42,6 +42,7 @@ func TestViolationsHaveTheServicesCode(t *testing.T) {
 		"kms":                  {"ListKeys", `{"Limit": 0}`, "ValidationException"},
 		"logs":                 {"CreateLogGroup", `{"logGroupName": "` + long + `"}`, "InvalidParameterException"},
 		"elasticfilesystem":    {"CreateFileSystem", `{"CreationToken": "a", "PerformanceMode": "fast"}`, "BadRequest"},
+		"organizations":        {"ListRoots", `{"MaxResults": 21}`, "InvalidInputException"},
 		"rbin":                 {"ListRules", `{"ResourceType": "TAPE"}`, "ValidationException"},
 		"route53":              {"CreateHostedZone", `{"Name": "` + long + `"}`, "InvalidInput"},
 		"savingsplans":         {"DescribeSavingsPlans", `{"maxResults": 0}`, "ValidationException"},

@@ -159,7 +159,7 @@ func TestImageAttributes(t *testing.T) {
 		{"InvalidParameterValue", []string{"ImdsSupport.Value", "v1"}},
 		{"InvalidParameterValue", []string{"Attribute", "colour", "Value", "red"}},
 		{"UnsupportedOperation", []string{"ProductCode.1", "x"}},
-		{"UnsupportedOperation", []string{"OrganizationArn.1", "x"}},
+		{"InvalidAMIAttributeItemValue", []string{"OrganizationArn.1", "x", "OperationType", "add"}},
 		{"InvalidParameterCombination", nil},
 	} {
 		c.fails(x.code, "", "ModifyImageAttribute", append([]string{"ImageId", c.image}, x.params...)...)

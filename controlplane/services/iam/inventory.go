@@ -1,11 +1,13 @@
 package iam
 
 import (
+	"cmp"
 	"iter"
 	"slices"
 
 	"github.com/micacloud/mica/controlplane/services/iam/policy"
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/org"
 	"github.com/micacloud/mica/controlplane/state/store"
 )
 
@@ -17,7 +19,7 @@ type PolicyKeys struct {
 	Keys     []string // as the policy spells them
 }
 
-// StoredPolicies yields the inline, trust and key policies of an account, and the default versions of its managed
+// StoredPolicies yields the inline, trust, key and service control policies of an account, and the default versions of its managed
 // policies. An empty account means all accounts. It leaves out key policies of old releases that cannot be parsed.
 func StoredPolicies(r store.Reader, account string) iter.Seq[PolicyKeys] {
 	return func(yield func(PolicyKeys) bool) {
@@ -40,6 +42,13 @@ func StoredPolicies(r store.Reader, account string) iter.Seq[PolicyKeys] {
 		}
 		for p := range store.ManagedPolicies.List(r) {
 			if v := p.Version(p.Default); v != nil && !one(policy.Identity, p.Account, p.ARN(), "the managed policy "+p.Name, v.Document) {
+				return
+			}
+		}
+		for p := range store.ControlPolicies.List(r) {
+			o := org.Get(r)
+			resource := o.ARNOf("policy", "service_control_policy/"+p.ID)
+			if !one(policy.Identity, cmp.Or(p.Teacher, o.Management), resource, "the service control policy "+p.Name, p.Content) {
 				return
 			}
 		}

@@ -1,6 +1,8 @@
 package iam
 
-import "github.com/micacloud/mica/controlplane/services/kit"
+import (
+	"github.com/micacloud/mica/controlplane/services/kit"
+)
 
 // managedPolicies are IAM's own AWS managed policies, and those that cover several services.
 var managedPolicies = []kit.Policy{
@@ -49,7 +51,7 @@ var managedPolicies = []kit.Policy{
 				"servicequotas:List*", "sns:Get*", "sns:List*", "sqs:Get*", "sqs:List*",
 				"dlm:Get*", "dlm:List*", "route53:Get*", "route53:List*",
 				"cost-optimization-hub:Get*", "cost-optimization-hub:List*",
-				"fis:Get*", "fis:List*",
+				"fis:Get*", "fis:List*", "organizations:Describe*", "organizations:List*",
 				"cloudformation:Describe*", "cloudformation:Get*", "cloudformation:List*",
 				"s3:Get*", "s3:List*",
 				"budgets:ViewBudget", "budgets:ListTagsForResource", "ce:Get*", "ce:List*",
@@ -68,6 +70,7 @@ var managedPolicies = []kit.Policy{
 				"events:List*", "ssm:Describe*", "ssm:ListDocuments", "route53:Get*", "route53:List*",
 				"s3:GetBucket*", "s3:Get*Configuration", "s3:ListAllMyBuckets", "sqs:GetQueueAttributes", "sqs:List*",
 				"cloudformation:DescribeStack*", "cloudformation:GetStackPolicy", "cloudformation:GetTemplate", "cloudformation:ListStack*",
+				"organizations:Describe*", "organizations:List*",
 				"secretsmanager:Describe*", "secretsmanager:GetResourcePolicy", "secretsmanager:List*", "tag:Get*",
 			),
 		},
@@ -80,6 +83,7 @@ var managedPolicies = []kit.Policy{
 				"elasticfilesystem:DescribeFileSystems",
 				"cloudwatch:Describe*", "cloudwatch:List*", "logs:Describe*", "events:List*", "ssm:Describe*", "ssm:List*", "sns:List*",
 				"route53:Get*", "route53:List*", "sqs:Get*", "sqs:List*", "cloudformation:DescribeStacks", "cloudformation:List*",
+				"organizations:List*",
 			),
 		},
 	},

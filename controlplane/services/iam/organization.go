@@ -119,7 +119,8 @@ func withResourceOrg(c *action.Call, ctx policy.Context) policy.Context {
 // for other accounts.
 func AddAccessRole(tx *store.Tx, account string) error {
 	n := store.OrgNodes.Get(tx, account)
-	if n == nil || n.AccessRole == "" {
+	if n == nil || n.AccessRole == "" || store.Accounts.Get(tx, account).Removing() ||
+		store.IdentitiesByName.Has(tx, store.IAMName(account, model.IAMRole, n.AccessRole)) {
 		return nil
 	}
 

@@ -128,6 +128,9 @@ func resources(call *action.Call, name string, in wire.Input) (out []wire.Resour
 	}
 	named := kit.Members(in, "PolicyId", "TargetId", "ResourceId", "AccountId", "ChildId", "OrganizationalUnitId", "RootId",
 		"ParentId", "SourceParentId", "DestinationParentId")
+	if name == "CreatePolicy" {
+		named = []string{"p-*"}
+	}
 	for _, id := range named {
 		out = append(out, wire.Resource{ARN: c.arnOf(id)})
 	}

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/schema"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/aws/apierr"
 )
@@ -155,15 +156,19 @@ func RemoveClass(tx *store.Tx, class string) error {
 	return nil
 }
 
-// RemoveAccount deletes an account's node. A teacher's policies stay in force, and pass to the operator.
+// RemoveAccount deletes an account's node and its unused policies. Its attached policies stay in force, and pass to the operator.
 func RemoveAccount(tx *store.Tx, account string) error {
-	if Get(tx) == nil {
+	if !tx.Knows(schema.Organizations) {
 		return nil
 	}
 	for _, p := range slices.Collect(store.ControlPoliciesByTeacher.All(tx, account)) {
 		next := *p
 		next.Teacher = ""
-		if err := store.ControlPolicies.Put(tx, &next); err != nil {
+		err := store.ControlPolicies.Put(tx, &next)
+		if !store.OrgNodesByPolicy.Has(tx, p.ID) {
+			err = store.ControlPolicies.Delete(tx, p.ID)
+		}
+		if err != nil {
 			return err
 		}
 	}

@@ -71,6 +71,8 @@ func (c *cloud) background(a tenant) {
 			store.RunLimits.Put(tx, &model.RunLimit{Account: a.id, IdleStop: time.Hour}),
 			store.Budgets.Put(tx, &model.Budget{Account: a.id, Name: model.OperatorBudget, Operator: true, TimeUnit: model.BudgetMonthly}),
 			store.ClassMembers.Put(tx, &model.ClassMember{Account: a.id, Class: "class"}),
+			store.OrgNodes.Put(tx, &model.OrgNode{ID: a.id}),
+			store.ControlPolicies.Put(tx, &model.ControlPolicy{ID: "p-" + a.id, Teacher: a.id}),
 			store.ImageAliases.Put(tx, &model.ImageAlias{ID: store.Key(v["image"], "web"), Image: v["image"]}),
 			ledger.Commit(tx, &model.Commitment{
 				ID: "plan-" + a.id, Owned: owner, Count: 1, Hourly: 1, Start: tx.Now(), End: tx.Now().Add(time.Hour),

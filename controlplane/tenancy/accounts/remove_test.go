@@ -28,7 +28,7 @@ var notOfAccounts = map[string]string{
 	"the cluster's members and keys": "servers memberships join_tokens authorities seal_keys session_keys",
 	"hosts":                          "hosts host_usage host_devices removed_hosts spot_prices ceph",
 	"the operator's settings": "tunnel_encryption cpu_settings rebalance_settings cloud_domains ipv6_ranges " +
-		"classes single_sign_on usage_settings price_lists offerings replication_settings api_addresses",
+		"classes organizations single_sign_on usage_settings price_lists offerings replication_settings api_addresses",
 	"backups keep a deleted account until they expire":       "backup_plans backups",
 	"the operator's, and they end when their bucket is gone": "bucket_jobs",
 	"the operator's, and they end when their data is gone":   "peer_copies",
@@ -176,7 +176,8 @@ func TestResetLeavesANewAccount(t *testing.T) {
 		}
 	}
 	maps.DeleteFunc(extra, func(_ string, n int) bool { return n == 0 })
-	const kept = "budgets class_members commitments console_sessions course_steps open_usage quotas run_limits usage_days usage_marks"
+	const kept = "budgets class_members commitments console_sessions control_policies course_steps open_usage org_nodes " +
+		"quotas run_limits usage_days usage_marks"
 	if got := strings.Join(slices.Sorted(maps.Keys(extra)), " "); got != kept || extra["budgets"] != 1 {
 		t.Errorf("the account differs from a new one by %v, want the tables %s", extra, kept)
 	}
