@@ -54,11 +54,18 @@ func (a *API) checkSpotLaunch(c *action.Call, in gen.RunInstancesRequest) error 
 	if err == nil {
 		return nil
 	}
-	resources := func() []wire.Resource { return a.env.Registry.WithResourceTags(c, a.resources(c, "RunInstances", &in)) }
-	if a.env.Access.Authorize(c, wire.Access{Action: "ec2:RequestSpotInstances", Resources: resources}) == nil {
-		return nil
+	if a.env.Access.Authorize(c, a.launchAccess(c, "ec2:RequestSpotInstances", &in)) == nil {
+		// The organization's limits on launches apply in any case.
+		return a.env.Access.CheckControl(c, a.launchAccess(c, "ec2:RunInstances", &in))
 	}
 	return err
+}
+
+// launchAccess returns a permission on the resources of a launch.
+func (a *API) launchAccess(c *action.Call, permission string, in *gen.RunInstancesRequest) wire.Access {
+	return wire.Access{Action: permission, Resources: func() []wire.Resource {
+		return a.env.Registry.WithResourceTags(c, a.resources(c, "RunInstances", in))
+	}}
 }
 
 // fleetFindings lists the active fleets that launch as the account's root, and those that may no longer launch.

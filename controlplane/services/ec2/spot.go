@@ -190,7 +190,8 @@ func (a *API) requestSpot(c *action.Call, in *gen.RequestSpotInstancesRequest) (
 		return nil, err
 	}
 	tags, err := resource.ParseTagSpecs(in.TagSpecifications, resource.SpotRequests.Name)
-	if err := cmp.Or(err, a.settleNetwork(l, c, l.zones[0]), a.moreOpenRequests(c, l.instanceType, n)); err != nil {
+	if err := cmp.Or(err, a.settleNetwork(l, c, l.zones[0]), a.moreOpenRequests(c, l.instanceType, n),
+		a.env.Access.CheckControl(c, a.launchAccess(c, "ec2:RunInstances", spotLaunch(in)))); err != nil {
 		return nil, err
 	}
 	out := new(gen.RequestSpotInstancesResult)

@@ -128,8 +128,8 @@ func (a *Access) decide(c *action.Call, who *caller, want wire.Access) (worst ve
 		if err != nil {
 			return worst, err
 		}
-		rootMay := c.Identity.IsRoot() && !(want.ResourcePolicies && limitsRoot(c, r)) && !keyLimitsRoot(c, r)
-		if rootMay && len(levels) == 0 {
+		granted := who.onlyControl || c.Identity.IsRoot() && !(want.ResourcePolicies && limitsRoot(c, r)) && !keyLimitsRoot(c, r)
+		if granted && len(levels) == 0 {
 			continue
 		}
 		if c.Context != nil && c.Err() != nil { // large policies can take long for many resources
@@ -160,7 +160,7 @@ func (a *Access) decide(c *action.Call, who *caller, want wire.Access) (worst ve
 			}
 			request := &policy.Request{Principal: who.Principal, Action: r.Action, Resource: r.ARN, Owner: owner, Context: ctx}
 			var d policy.Decision
-			if !rootMay {
+			if !granted {
 				d = policy.Decide(request, policies)
 			}
 			if key != nil && d.Effect == policy.ImplicitDeny {
@@ -206,6 +206,8 @@ type caller struct {
 	policy.Principal
 	*model.Identity
 	session *action.Session
+	// onlyControl leaves out all policies except the service control policies.
+	onlyControl bool
 }
 
 func callerOf(c *action.Call) (*caller, error) {

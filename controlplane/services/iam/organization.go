@@ -7,6 +7,7 @@ import (
 	"sync"
 
 	"github.com/micacloud/mica/controlplane/api/action"
+	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/services/iam/policy"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/org"
@@ -18,6 +19,21 @@ import (
 func controlled(c *action.Call) bool {
 	o := org.Get(c)
 	return o != nil && o.Enforcing && c.Identity.Account != o.Management && !c.Identity.Cloud
+}
+
+// CheckControl implements kit.Access.
+func (a *Access) CheckControl(c *action.Call, want wire.Access) error {
+	who, err := callerOf(c)
+	if err != nil || !controlled(c) {
+		return err
+	}
+
+	who.onlyControl = true
+	v, err := a.decide(c, who, want)
+	if err != nil || v.Effect == policy.Allowed {
+		return err
+	}
+	return refusal("UnauthorizedOperation", who.Principal, v.about, v.Decision)
 }
 
 // levelsOf returns the service control policies that apply to a call.

@@ -14,6 +14,8 @@ type Access interface {
 	Authorize(c *action.Call, want wire.Access) error
 	// Denies reports whether a statement denies a permission. It is for permissions that need no Allow.
 	Denies(c *action.Call, permission wire.Resource) (bool, error)
+	// CheckControl is like Authorize, but evaluates only the service control policies.
+	CheckControl(c *action.Call, want wire.Access) error
 	// Trusts reports whether a role's trust policy lets a service, such as dlm.amazonaws.com, assume the role on behalf
 	// of the resource with the ARN source.
 	Trusts(r store.Reader, role *model.Identity, service, source string) (bool, error)

@@ -160,3 +160,16 @@ func TestAnAccountFollowsItsUnit(t *testing.T) {
 	op.Do(`DescribeAccount {"AccountId":"$new"}`).Want("Account.State", "ACTIVE")
 	member.Refused(byPolicy, `iam:ListUsers {}`)
 }
+
+func TestASpotRequestCannotAvoidALimitOnLaunches(t *testing.T) {
+	s := newSchool(t)
+	onlySpot := s.student.User(allowAll, servicetest.DenyOn("ec2:RunInstances", "*"))
+	attach(s.teacher, "small", "web", `{"Effect":"Deny","Action":"ec2:RunInstances","Resource":"arn:aws:ec2:*:*:instance/*",
+		"Condition":{"StringNotEquals":{"ec2:InstanceType":"t3.nano"}}}`)
+
+	const request = `ec2:RequestSpotInstances {"LaunchSpecification":{"ImageId":%q,"InstanceType":%q}}`
+	for _, c := range []*servicetest.Caller{s.student, onlySpot} {
+		c.Do(request, servicetest.Image, "t3.nano")
+		c.Refused(byPolicy, request, servicetest.Image, "t3.large")
+	}
+}
