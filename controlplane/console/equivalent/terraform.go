@@ -33,6 +33,9 @@ var resources = map[string]string{
 	"PutRolePolicy":    "aws_iam_role_policy role=RoleName name=PolicyName policy=PolicyDocument",
 	"AttachUserPolicy": "aws_iam_user_policy_attachment user=UserName policy_arn=PolicyArn",
 	"AttachRolePolicy": "aws_iam_role_policy_attachment role=RoleName policy_arn=PolicyArn",
+
+	"CreateOrganizationalUnit": "aws_organizations_organizational_unit name=Name parent_id=ParentId",
+	"AttachPolicy":             "aws_organizations_policy_attachment policy_id=PolicyId target_id=TargetId",
 }
 
 var notATemplate = strings.NewReplacer("${", "$${", "%{", "%%{")

@@ -183,6 +183,9 @@ of("efs").create_file_system(CreationToken="demo", Tags=[{"Key": "Name", "Value"
 of("route53").create_hosted_zone(Name="demo.example", CallerReference="demo")
 of("secretsmanager").create_secret(Name="demo", SecretString="x")
 of("cloudformation").create_stack(StackName="demo", TemplateBody="Resources: {News: {Type: AWS::SNS::Topic}}")
+of("organizations").create_organization()
+of("organizations").create_policy(Name="demo", Description="", Type="SERVICE_CONTROL_POLICY",
+    Content=json.dumps({"Version": "2012-10-17", "Statement": [{"Effect": "Deny", "Action": "s3:*", "Resource": "*"}]}))
 of("sns").create_topic(Name="demo")
 of("ssm").send_command(DocumentName="AWS-RunShellScript", Targets=[{"Key": "tag:team", "Values": ["a"]}], Parameters={"commands": ["uptime"]})
 of("iam").create_user(UserName="demo")
@@ -213,7 +216,7 @@ func TestConsoleSearch(t *testing.T) {
 	found := kinds(o.Browser, "dem")
 	for _, kind := range []string{
 		"instance", "instance snapshot", "key pair", "Elastic IP", "bucket", "file system", "hosted zone", "secret", "topic", "user", "role",
-		"experiment template", "class", "student", "account", "stack",
+		"experiment template", "class", "student", "account", "stack", "organizational unit", "service control policy",
 	} {
 		if !slices.Contains(found, kind) {
 			t.Errorf("search finds no %s, only %q", kind, found)

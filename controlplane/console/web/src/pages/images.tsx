@@ -4,10 +4,12 @@ import { type Node } from "../data/api.ts";
 import { cloud } from "../data/cloud.ts";
 import { deleteImage, isoSnapshotOf, listImages, setShared } from "../data/images.ts";
 import { catalogForm, uploadForm, urlForm } from "../forms/images.tsx";
+import { shareImage } from "../forms/organization.ts";
 import { Called, Id, When } from "../parts/cells.tsx";
-import { List, type Action, type Row } from "../parts/list.tsx";
+import { List, formAction, type Action, type Row } from "../parts/list.tsx";
 import { go } from "../parts/route.ts";
 import { imageWords as w } from "../words/images.ts";
+import { organizationWords } from "../words/organization.ts";
 import { Imports } from "./image-imports.tsx";
 
 function actionsOf(region: string, image: Node): Action[] {
@@ -17,6 +19,9 @@ function actionsOf(region: string, image: Node): Action[] {
   const actions: Action[] = available ? [{ name: w.launch, singleRow: true, run: async () => go(`/launch?image=${id}${inRegion}`) }] : [];
   if (mine && available && cloud.session?.operator === true) {
     actions.push({ name: shared ? w.unshare : w.share, sure: (shared ? w.unshareText : w.shareText)(name), run: () => setShared(region, id, !shared) });
+  }
+  if (mine && available && !shared && (cloud.session?.operator || cloud.session?.teaches?.length)) {
+    actions.push(formAction(organizationWords.share, () => shareImage(region, id, name)));
   }
   if (mine) actions.push({ name: w.delete, sure: w.deleteText(name, shared), run: () => deleteImage(region, id) });
   return actions;

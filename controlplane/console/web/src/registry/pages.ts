@@ -391,6 +391,22 @@ export const pages: readonly Page[] = [
     view: async () => (await import("../pages/classes.tsx")).ClassPage,
   }),
   page({
+    title: "Organization", addresses: ["/organization"], audience: "teachers", group: "top",
+    keywords: "organizations units ou scp service control policies restrict instance types",
+    finds: ["units", "controlPolicies"], command: "ListPolicies",
+    view: async () => (await import("../pages/organization.tsx")).Organization,
+  }),
+  page({
+    title: "Service control policy", addresses: ["/organization/{id:p-}"], audience: "teachers", parent: "/organization",
+    command: "DescribePolicy",
+    view: async () => (await import("../pages/organization.tsx")).PolicyPage,
+  }),
+  page({
+    title: "Unit or member account", addresses: ["/organization/{id}"], audience: "teachers", parent: "/organization",
+    command: ["ListAccountsForParent", "DescribeAccount"],
+    view: async () => (await import("../pages/organization.tsx")).TargetPage,
+  }),
+  page({
     title: "Learn", addresses: ["/learn"], group: "top", keys: "gl",
     keywords: "course lab tutorial", finds: ["exercises"], command: "ListExercises",
     view: async () => (await import("../pages/learn.tsx")).Learn,

@@ -19,6 +19,7 @@ import { instanceSnapshots } from "../data/instance-snapshots.ts";
 import { listJobs } from "../data/jobs.ts";
 import { lessons } from "../data/lab.ts";
 import { grantedLANs, operatedLANs } from "../data/lans.ts";
+import * as org from "../data/organization.ts";
 import { describe, type Kind } from "../data/resources.ts";
 import { listBuckets } from "../data/s3.ts";
 import { listScalingGroups } from "../data/scaling.ts";
@@ -166,4 +167,7 @@ export const finders = {
     { ...byName(b.id), more: `backup ${b.begun}`, to: `/backups/${b.id}` })),
   classes: global("class", listClasses, (c) => ({ ...byName(c.name), to: classLink(c.name) })),
   students: { kind: "student", list: allStudents },
+  units: global("organizational unit", org.listUnits, (u) => ({ id: u.Id, name: org.pathOf(u), to: org.pageOf(u.Id) })),
+  controlPolicies: global("service control policy", org.listPolicies, (p) => (
+    { id: p.Id, name: p.Name, more: p.Description, to: org.pageOf(p.Id) })),
 } satisfies Record<string, Finder>;

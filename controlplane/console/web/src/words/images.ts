@@ -17,9 +17,9 @@ export const imageWords = {
   share: "Share",
   shareText: (name: string) => `All accounts will be able to launch ${name}, and so to read everything on its disk.`,
   unshare: "Stop sharing",
-  unshareText: (name: string) => `Other accounts will no longer be able to launch ${name}. Their existing instances are not affected.`,
+  unshareText: (name: string) => `${name} will no longer be public. Sharing with units and existing instances are not affected.`,
   everyone: "All accounts",
-  private: "This account",
+  private: "Not public", // DescribeImages does not say whether an image is shared with accounts or units
   sharedBy: (account: string) => `From ${account}`,
   isoSize: (gib: string) => `${gib} GiB ISO`,
   unknownUser: "unknown",
