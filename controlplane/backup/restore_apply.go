@@ -49,7 +49,7 @@ func (p *RestorePlan) Apply(ctx context.Context, o RestoreOptions) error {
 		}
 	}
 	steps = append(steps, cancelCommands(v)...)
-	steps = append(steps, StopStacks(v)...)
+	steps = append(steps, StopOperations(v)...)
 	steps = append(steps, func(tx *store.Tx) error { return p.notePlan(tx, o, whole) })
 	steps = append(steps, func(tx *store.Tx) error { return p.noteBuckets(tx, o.Trial) })
 	for some := range slices.Chunk(steps, 100) { // one update has a limited size

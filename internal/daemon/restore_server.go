@@ -48,7 +48,7 @@ func RestoreServer(cfg *Config, info cluster.BackupInfo, state io.Reader) error 
 	if err := errors.Join(cluster.MarkAlone(cfg.DataDir), cfg.restoreSettings(info)); err != nil {
 		return err
 	}
-	if state, err = backup.WithStacksStopped(state); err != nil {
+	if state, err = backup.WithOperationsStopped(state); err != nil {
 		return err
 	}
 	err = consensus.Restore(consensus.Config{ID: member.Identity().ID, Dir: cfg.raftDir(), Logger: slog.New(slog.DiscardHandler)}, address, state)

@@ -3,6 +3,7 @@ package kit
 import (
 	"cmp"
 	"iter"
+	"slices"
 
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/wire"
@@ -34,6 +35,12 @@ type Listing[R any] struct {
 	Key  func(R) string
 	// Match selects rows. Nil selects all.
 	Match func(R) bool
+}
+
+// Sorted returns the listing of some rows in the order of their keys.
+func Sorted[R any](name string, rows []R, key func(R) string) Listing[R] {
+	rows = slices.SortedFunc(slices.Values(rows), func(a, b R) int { return cmp.Compare(key(a), key(b)) })
+	return Listing[R]{Name: name, Rows: slices.Values(rows), Key: key}
 }
 
 // Page returns the rows that a request's size and token ask for, and the next token, which is nil on the last page.

@@ -1,6 +1,7 @@
 package kit
 
 import (
+	"encoding/json"
 	"reflect"
 
 	"github.com/micacloud/mica/controlplane/api/wire"
@@ -40,5 +41,21 @@ func Map[R, T any](rows []R, convert func(R) T) []T {
 	for i, row := range rows {
 		out[i] = convert(row)
 	}
+	return out
+}
+
+// Alike copies a value of an API into another type that has members of the same names. Members of other types stay empty.
+func Alike[T any](from any) *T { return Unpack[T](Pack(from)) }
+
+// Pack returns the JSON of a value that always has an encoding, such as a part of a request.
+func Pack(v any) string {
+	text, _ := json.Marshal(v)
+	return string(text)
+}
+
+// Unpack reads what Pack has returned. The result is empty for an empty text.
+func Unpack[T any](text string) *T {
+	out := new(T)
+	_ = json.Unmarshal([]byte(text), out) // this program wrote it
 	return out
 }

@@ -1,6 +1,8 @@
 package ssm
 
-import "github.com/micacloud/mica/controlplane/services/kit"
+import (
+	"github.com/micacloud/mica/controlplane/services/kit"
+)
 
 // managedPolicies are the AWS managed policies of SSM.
 var managedPolicies = []kit.Policy{
@@ -14,6 +16,21 @@ var managedPolicies = []kit.Policy{
 				"ssm:UpdateInstanceAssociationStatus", "ssm:UpdateInstanceInformation",
 			),
 			kit.AllowAll("ssmmessages:*", "ec2messages:*"),
+		},
+	},
+	{
+		Name: "AmazonSSMMaintenanceWindowRole", Path: "/service-role/", Description: "Allows a maintenance window to run its tasks.",
+		Statements: []string{
+			kit.AllowAll("ssm:GetAutomationExecution", "ssm:GetParameters", "ssm:ListCommands", "ssm:SendCommand", "ssm:StartAutomationExecution"),
+		},
+	},
+	{
+		Name: "AmazonSSMAutomationRole", Path: "/service-role/", Description: "Allows runbooks to manage instances and images.",
+		Statements: []string{
+			kit.AllowAll("ssm:*", "ec2:CopyImage", "ec2:CreateImage", "ec2:CreateTags", "ec2:DeleteSnapshot", "ec2:DeleteTags",
+				"ec2:DeregisterImage", "ec2:DescribeImages", "ec2:DescribeInstanceStatus", "ec2:DescribeTags", "ec2:RunInstances",
+				"ec2:StartInstances", "ec2:StopInstances", "ec2:TerminateInstances"),
+			`{"Effect":"Allow","Action":"sns:Publish","Resource":"arn:aws:sns:*:*:Automation*"}`,
 		},
 	},
 	{

@@ -10,7 +10,7 @@ import (
 	"github.com/micacloud/mica/controlplane/services/ssm/nodes"
 )
 
-const taggedKinds = "parameters, documents and associations"
+const taggedKinds = "parameters, documents, associations, maintenance windows and automations"
 
 // With returns the constructor of the whole service. quotas replace the default values of quotas, by name. lines
 // receives the output of commands that ask for CloudWatch Logs, and may be nil.
@@ -28,6 +28,9 @@ func tagActions(kind string) nodes.TagActions {
 
 // allResources returns the resources of any request of the service.
 func allResources(c *action.Call, name string, in wire.Input) []wire.Resource {
+	if strings.Contains(name, "MaintenanceWindow") {
+		return nodes.WindowResources(c, in)
+	}
 	kind := kit.Member(in, "ResourceType")
 	if strings.Contains(name, "Parameter") || kind != "" && nodes.Taggable[kind] == nil {
 		return resources(c, name, in)

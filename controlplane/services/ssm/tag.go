@@ -17,7 +17,8 @@ func taggable(kind string) kit.Taggable[model.Parameter] {
 		Rule: tagRule, Table: store.Parameters, Tags: func(p *model.Parameter) *model.Tags { return &p.Tags },
 		Find: func(c *action.Call, id string) (*model.Parameter, error) {
 			if kind != ssm.ResourceTypeForTaggingParameter {
-				return nil, apierr.New("InvalidResourceType", "The resource type %s is not supported. Use Parameter, Document or Association.", kind)
+				return nil, apierr.New("InvalidResourceType",
+					"The resource type %s is not supported. Use Parameter, Document, Association, MaintenanceWindow or Automation.", kind)
 			}
 			if p, _, err := lookUp(c, id); err == nil {
 				return p, nil

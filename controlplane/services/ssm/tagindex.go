@@ -30,11 +30,8 @@ var tagIndex = kit.TagIndex{
 
 // taggedResource returns the ResourceType and ResourceId by which the tag actions know a resource.
 func taggedResource(t kit.TagTarget) (kind, id string) {
-	switch prefix, name := t.Parsed().Split(); prefix {
-	case "document":
-		return "Document", name
-	case "association":
-		return "Association", name
+	if prefix, name := t.Parsed().Split(); nodes.TaggedKinds[prefix] != "" {
+		return nodes.TaggedKinds[prefix], name
 	}
 	return ssm.ResourceTypeForTaggingParameter, t.ARN
 }

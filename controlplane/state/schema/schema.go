@@ -131,4 +131,5 @@ var (
 	Stacks = Feature{21} // CloudFormation
 
 	Organizations = Feature{22} // units, service control policies, and images that are shared with them
+	Automation    = Feature{22} // runbooks and maintenance windows
 )

@@ -55,6 +55,7 @@ func (c *cloud) background(a tenant) {
 			store.AssociationResults.Put(tx, &model.AssociationResult{
 				ID: store.Key(v["association"], instance), Association: v["association"], Instance: instance,
 			}),
+			store.WindowOpenings.Put(tx, &model.WindowOpening{ID: "opening-" + a.id, Owned: owner, Ended: tx.Now()}),
 			store.DNSHealth.Put(tx, &model.DNSHealth{ID: v["check"]}),
 			store.DNSChallenges.Put(tx, &model.DNSChallenge{ID: store.Key(v["requested"], "value"), Certificate: v["requested"]}),
 			store.ACMEAccounts.Put(tx, &model.ACMEAccount{ID: store.Key(a.id, c.config.ACM.Directory), Account: a.id}),

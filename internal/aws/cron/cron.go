@@ -1,5 +1,5 @@
 // Package cron parses AWS's schedule expressions, such as rate(5 minutes) and cron(0 12 * * ? *), and computes when
-// they are due (EventBridge user guide, "Schedule patterns"). Times are UTC.
+// they are due (EventBridge user guide, "Schedule patterns"). Times are UTC, except in NextIn.
 package cron
 
 import (
@@ -35,6 +35,14 @@ func Parse(text string) (*Schedule, error) {
 		return dialect{wrappedRanges: true, lastWeekday: true}.parse(fields)
 	}
 	return nil, errors.New("the expression must be rate(VALUE UNIT) or " + cronForm)
+}
+
+// ParseSSM is like Parse, but a cron expression may begin with a field for seconds, which must be 0.
+func ParseSSM(text string) (*Schedule, error) {
+	if rest, ok := strings.CutPrefix(text, "cron(0 "); ok && len(strings.Fields(rest)) == 6 {
+		text = "cron(" + rest
+	}
+	return Parse(text)
 }
 
 // ParseDLM reads a cron expression of Data Lifecycle Manager, which has no rates.

@@ -17,7 +17,7 @@ func TestARestoreStopsAnUpdate(t *testing.T) {
 		s := c.Create("test", resources(queueLine("A", "QueueName: a"))).Want(model.StackCreated)
 		s.Update(resources(queueLine("A", "QueueName: b", "CreationPolicy: {ResourceSignal: {Timeout: PT2M}}")))
 		c.Pass(time.Minute)
-		for _, step := range backup.StopStacks(c.DB.Stale()) {
+		for _, step := range backup.StopOperations(c.DB.Stale()) {
 			c.Write(step)
 		}
 		c.ReplaceLeader()

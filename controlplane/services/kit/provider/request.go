@@ -25,14 +25,13 @@ func (r *Resource) Call(name string, request Map) Map {
 	if r.Check(err); r.Stopped() {
 		return Map{}
 	}
-	members := toWire(value.Of(request), reflect.TypeOf(a.NewInput()))
-	in, err := a.ReadTree(query.FromValue(members))
+	in, members, err := Decode(a, request)
 	r.Check(err)
 
 	call := *r.As
 	if a.Prepares() && !r.Stopped() {
 		r.Check(r.Env.Check(&call, name, in))
-		call.Prepared = r.Outside(name+value.JSON(members), func(view *action.Call) (any, error) {
+		call.Prepared = r.Outside(name+members, func(view *action.Call) (any, error) {
 			view.Context, view.Identity = call.Context, call.Identity
 			return a.Prepare(view.Within(view.Context), in)
 		})
@@ -49,12 +48,24 @@ func (r *Resource) Call(name string, request Map) Map {
 	}
 	response := Map{"out": value.Of(out)}.Map("out") // a handler may return nil
 	if a.Mutates {
-		r.Calls = append(r.Calls, trail.Call{
-			Who: call.Identity, Signs: a.Of.Signs, Action: a.Name, Sensitive: a.Sensitive, ID: ids.UUID(),
-			Request: &wire.Request{Protocol: protocol.JSON11, Document: []byte(value.JSON(members))}, Answer: []byte(value.JSON(response)),
-		})
+		r.Calls = append(r.Calls, AuditRecord(call.Identity, a, members, response))
 	}
 	return response
+}
+
+// Decode converts a request as Call does, and decodes it. It also returns the request as JSON.
+func Decode(a *wire.Action[*action.Call], request Map) (in wire.Input, document string, err error) {
+	members := toWire(value.Of(request), reflect.TypeOf(a.NewInput()))
+	in, err = a.ReadTree(query.FromValue(members))
+	return in, value.JSON(members), err
+}
+
+// AuditRecord describes a successful call for the audit trail. document is the result of Decode.
+func AuditRecord(who action.Identity, a *wire.Action[*action.Call], document string, response Map) trail.Call {
+	return trail.Call{
+		Who: who, Signs: a.Of.Signs, Action: a.Name, Sensitive: a.Sensitive, ID: ids.UUID(),
+		Request: &wire.Request{Protocol: protocol.JSON11, Document: []byte(document)}, Answer: []byte(value.JSON(response)),
+	}
 }
 
 // Try is Call within Tolerate.

@@ -18,6 +18,9 @@ func Builtin(name string) (kind, content string, ok bool) {
 	if bytes.Contains(text, []byte("\nsessionType:")) {
 		return TypeSession, string(text), true
 	}
+	if bytes.Contains(text, []byte("\nassumeRole:")) {
+		return TypeAutomation, string(text), true
+	}
 	return TypeCommand, string(text), err == nil
 }
 

@@ -17,8 +17,9 @@ import (
 
 // The supported types of document.
 const (
-	TypeCommand = "Command"
-	TypeSession = "Session"
+	TypeCommand    = "Command"
+	TypeSession    = "Session"
+	TypeAutomation = "Automation"
 )
 
 // MaxSize limits a document, and also the text that results from filling in its parameters.
@@ -33,6 +34,9 @@ type Document struct {
 	// Command documents have MainSteps, or RuntimeConfig in schema 1.2.
 	MainSteps     []stepSource
 	RuntimeConfig map[string]struct{ Properties []json.RawMessage }
+
+	// Runbook is set in Automation documents.
+	Runbook *Runbook `json:"-"`
 
 	// Session documents have the remaining fields.
 	SessionType string
@@ -79,6 +83,9 @@ func parse(kind, format, content string) (*Document, error) {
 	if err != nil {
 		return nil, err
 	}
+	if kind == TypeAutomation {
+		return parseRunbook([]byte(text))
+	}
 	d := new(Document)
 	if err := decode([]byte(text), d); err != nil {
 		return nil, err
@@ -92,7 +99,7 @@ func parse(kind, format, content string) (*Document, error) {
 	case TypeSession:
 		return d, d.checkSession()
 	}
-	return nil, fmt.Errorf("the document type %s is not supported; use Command or Session", kind)
+	return nil, fmt.Errorf("the document type %s is not supported; use Command, Automation or Session", kind)
 }
 
 func decode(text []byte, into any) error {

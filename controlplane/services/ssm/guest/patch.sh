@@ -41,7 +41,8 @@ if [ "$operation" = Install ]; then
         if [ -n "$updates" ]; then status=1; fi
     fi
     if [ -s "$pending" ] && [ "$reboot" = RebootIfNeeded ]; then
-        if shutdown -r +1 2>&1; then installed=INSTALLED; else status=1; fi
+        # With this file, step.sh holds back the result until the guest is up again.
+        if shutdown -r +1 2>&1; then installed=INSTALLED && : >"${MICA_REPORT%/*}/reboot"; else status=1; fi
     fi
 fi
 {

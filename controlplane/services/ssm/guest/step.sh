@@ -24,6 +24,11 @@ alive() {
     kill -0 "$pid"
 } 2>/dev/null
 
+rebooted() {
+    read -r started_in <"$dir/boot" && [ "$started_in" != "$boot" ] || return
+    case $(systemctl is-system-running) in initializing | starting | stopping) return 1 ;; esac
+} 2>/dev/null
+
 [ -d "$base" ] || (umask 022 && mkdir -p "$base") || exit
 if [ ! -d "$dir" ]; then
     mkdir "$dir" || exit
@@ -40,6 +45,14 @@ if alive && [ ! -s "$dir/result" ]; then
     exit
 fi
 { read -r result <"$dir/result"; } 2>/dev/null || result='lost -1'
+if [ -e "$dir/reboot" ] && ! rebooted; then
+    if [ -z "$(find "$dir/reboot" -mmin +30)" ]; then
+        echo running
+        exit
+    fi
+    result='timeout -1'
+    echo 'The guest did not finish its reboot within 30 minutes.' >"$dir/stderr"
+fi
 echo "$result"
 for file in stdout stderr report; do
     echo .

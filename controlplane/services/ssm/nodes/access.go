@@ -1,6 +1,8 @@
 package nodes
 
 import (
+	"cmp"
+
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/api/wire/gen/ssm"
@@ -23,6 +25,8 @@ func Resources(c *action.Call, in wire.Input) (out []wire.Resource) {
 		return nil // AWS authorizes these on "*"
 	case *ssm.SendCommandRequest:
 		return runResources(c, model.RunRequest{Document: *in.DocumentName, InstanceIDs: in.InstanceIds, Targets: targetsOf(in.Targets)})
+	case *ssm.StartAutomationExecutionRequest:
+		return append(runbookResources(c, *in.DocumentName, ptr.Val(in.DocumentVersion)), withTagging(automationResource(c, "*"), in.Tags)[1:]...)
 	case *ssm.CreateDocumentRequest:
 		res := wire.Resource{ARN: c.ARN("ssm", "document/"+*in.Name)}
 		return withTagging(res.With("ssm:DocumentType", ptr.Or(in.DocumentType, document.TypeCommand)), in.Tags)
@@ -47,9 +51,15 @@ func Resources(c *action.Call, in wire.Input) (out []wire.Resource) {
 	add(associationResource, "AssociationId", "AssociationIds")
 	add(instanceResource, "InstanceId", "InstanceIds", "Target")
 	add(sessionResource, "SessionId")
-	if kit.Member(in, "ResourceType") == "Document" {
+	add(automationResource, "AutomationExecutionId")
+	switch kit.Member(in, "ResourceType") {
+	case "Document":
 		add(documentResource, "ResourceId")
-	} else {
+	case "MaintenanceWindow":
+		add(windowResource, "ResourceId")
+	case "Automation":
+		add(automationResource, "ResourceId")
+	default:
 		add(associationResource, "ResourceId")
 	}
 	return out
@@ -107,4 +117,33 @@ func sessionResource(c *action.Call, id string) wire.Resource {
 	const key = "ssm:resourceTag/aws:ssmmessages:"
 	row := ptr.Val(ownSession(c, id))
 	return wire.Resource{ARN: c.ARN("ssm", "session/"+id)}.With(key+"session-id", row.CallerID).With(key+"target-id", row.Instance)
+}
+
+func automationResource(c *action.Call, id string) wire.Resource {
+	return wire.Resource{ARN: c.ARN("ssm", "automation-execution/"+id)}
+}
+
+func runbookResources(c *action.Call, name, version string) []wire.Resource {
+	return []wire.Resource{documentResource(c, name).With("ssm:DocumentVersion", cmp.Or(version, "$DEFAULT"))}
+}
+
+func windowResource(c *action.Call, id string) wire.Resource {
+	return wire.Resource{ARN: c.ARN("ssm", "maintenancewindow/"+id)}
+}
+
+// WindowResources returns the resources of a request about maintenance windows.
+func WindowResources(c *action.Call, in wire.Input) (out []wire.Resource) {
+	if in, ok := in.(*ssm.CreateMaintenanceWindowRequest); ok {
+		return withTagging(windowResource(c, "*"), in.Tags)
+	}
+	window := kit.Member(in, "WindowId")
+	if e, err := findOpening(c, kit.Member(in, "WindowExecutionId")); err == nil {
+		window = e.Window
+	}
+
+	out = append(out, windowResource(c, cmp.Or(window, "*")))
+	if role := kit.Member(in, "ServiceRoleArn"); role != "" {
+		out = append(out, kit.PassRole(role, principal, out[0].ARN))
+	}
+	return out
 }

@@ -51,10 +51,7 @@ func nextRun(schedule string, after time.Time) (time.Time, error) {
 	if schedule == "" {
 		return time.Time{}, nil
 	}
-	if rest, ok := strings.CutPrefix(schedule, "cron(0 "); ok && len(strings.Fields(rest)) == 6 { // the optional field for seconds
-		schedule = "cron(" + rest
-	}
-	parsed, err := cron.Parse(schedule)
+	parsed, err := cron.ParseSSM(schedule)
 	if err != nil {
 		return time.Time{}, apierr.New("InvalidSchedule", "The schedule is not valid: %v.", err)
 	}
@@ -92,7 +89,7 @@ func (s *service) createAssociation(c *action.Call, in *ssm.CreateAssociationReq
 		Name: ptr.Val(in.AssociationName), Schedule: ptr.Val(in.ScheduleExpression), Severity: ptr.Val(in.ComplianceSeverity),
 		OnlyOnSchedule: ptr.Val(in.ApplyOnlyAtCronInterval),
 		RunRequest: model.RunRequest{
-			Document: documentName(c, *in.Name), DocumentVersion: ptr.Or(in.DocumentVersion, "$DEFAULT"), Parameters: encode(in.Parameters),
+			Document: documentName(c, *in.Name), DocumentVersion: ptr.Or(in.DocumentVersion, "$DEFAULT"), Parameters: kit.Pack(in.Parameters),
 			InstanceIDs: kit.Members(in, "InstanceId"), Targets: targetsOf(in.Targets),
 			MaxConcurrency: ptr.Val(in.MaxConcurrency), MaxErrors: ptr.Val(in.MaxErrors),
 		},
@@ -113,7 +110,7 @@ func (s *service) updateAssociation(c *action.Call, in *ssm.UpdateAssociationReq
 	a.Permission, a.Name, a.Severity = "ssm:UpdateAssociation", ptr.Val(in.AssociationName), ptr.Val(in.ComplianceSeverity)
 	a.Schedule, a.OnlyOnSchedule = ptr.Val(in.ScheduleExpression), ptr.Val(in.ApplyOnlyAtCronInterval)
 	a.Document, a.DocumentVersion = documentName(c, ptr.Or(in.Name, a.Document)), ptr.Or(in.DocumentVersion, "$DEFAULT")
-	a.Parameters, a.MaxConcurrency, a.MaxErrors = encode(in.Parameters), ptr.Val(in.MaxConcurrency), ptr.Val(in.MaxErrors)
+	a.Parameters, a.MaxConcurrency, a.MaxErrors = kit.Pack(in.Parameters), ptr.Val(in.MaxConcurrency), ptr.Val(in.MaxErrors)
 	if len(in.Targets) > 0 {
 		a.InstanceIDs, a.Targets = nil, targetsOf(in.Targets)
 	}

@@ -28,7 +28,7 @@ func (s *service) sendCommand(c *action.Call, in *ssm.SendCommandRequest) (*ssm.
 	cmd := &model.Command{
 		Comment: ptr.Val(in.Comment), Delivery: time.Duration(ptr.Or(in.TimeoutSeconds, defaultDelivery)) * time.Second,
 		RunRequest: model.RunRequest{
-			Document: documentName(c, *in.DocumentName), DocumentVersion: ptr.Or(in.DocumentVersion, "$DEFAULT"), Parameters: encode(in.Parameters),
+			Document: documentName(c, *in.DocumentName), DocumentVersion: ptr.Or(in.DocumentVersion, "$DEFAULT"), Parameters: kit.Pack(in.Parameters),
 			InstanceIDs: in.InstanceIds, Targets: targetsOf(in.Targets),
 			MaxConcurrency: ptr.Or(in.MaxConcurrency, "50"), MaxErrors: ptr.Or(in.MaxErrors, "0"),
 		},
@@ -74,7 +74,7 @@ func (s *service) plan(c *action.Call, run model.RunRequest, hash string) ([]doc
 	case hash != "" && !strings.EqualFold(hash, d.hash()):
 		return nil, apierr.New("InvalidDocument", "The document %s does not match DocumentHash.", d.Name)
 	case store.Closed(run.Parameters):
-		return nil, errors.New("this server lacks the key that seals the parameters")
+		return nil, errSealed
 	}
 	steps, err := d.parsed.Steps(parametersOf(run), s.lookup(c))
 	return steps, parameterError(err)
@@ -118,7 +118,7 @@ func (s *service) createCommand(c *action.Call, cmd *model.Command, steps []docu
 	if err := s.checkQuota(c, &quotaCommands, store.CommandsByEnded.Count(c, unfinished(c.Owner()))); err != nil {
 		return err
 	}
-	cmd.ID, cmd.Owned, cmd.Steps = ids.UUID(), c.Owner(), encode(steps)
+	cmd.ID, cmd.Owned, cmd.Steps = ids.UUID(), c.Owner(), kit.Pack(steps)
 	cmd.Requested, cmd.Expires = c.Now(), c.Now().Add(cmd.Delivery)
 	var results []model.StepResult
 	for _, step := range steps {
@@ -151,19 +151,27 @@ func cancelCommand(c *action.Call, in *ssm.CancelCommandRequest) (*ssm.CancelCom
 			return nil, apierr.New("InvalidInstanceId", "The command %s was not sent to %s.", cmd.ID, apierr.Clip(id))
 		}
 	}
-	for inv := range invocations(c, cmd.ID) {
+	return nil, cancelInvocations(c.Tx, cmd, in.InstanceIds)
+}
+
+// cancelInvocations cancels a command on some instances, or on all if none is given. The command may be nil.
+func cancelInvocations(tx *store.Tx, cmd *model.Command, instances []string) (err error) {
+	if cmd == nil {
+		return nil
+	}
+	for inv := range invocations(tx, cmd.ID) {
 		switch {
-		case len(in.InstanceIds) > 0 && !slices.Contains(in.InstanceIds, inv.Instance):
+		case len(instances) > 0 && !slices.Contains(instances, inv.Instance):
 		case inv.Status == model.RunPending:
-			err = putInvocation(c.Tx, cmd, aborted(inv, model.RunCancelled, ""))
+			err = putInvocation(tx, cmd, aborted(inv, model.RunCancelled, ""))
 		case inv.Status == model.RunInProgress:
 			next := *inv
 			next.Cancel = true
-			err = store.Invocations.Put(c.Tx, &next)
+			err = store.Invocations.Put(tx, &next)
 		}
 		if err != nil {
-			return nil, err
+			return err
 		}
 	}
-	return nil, advance(c.Tx, cmd)
+	return advance(tx, cmd)
 }

@@ -13,7 +13,9 @@ import (
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/wire/gen/ssm"
 	"github.com/micacloud/mica/controlplane/services/ssm/document"
+	"github.com/micacloud/mica/controlplane/services/ssm/runbook"
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/schema"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/aws/apierr"
 	"github.com/micacloud/mica/internal/aws/arn"
@@ -163,6 +165,8 @@ func updateDocument(c *action.Call, in *ssm.UpdateDocumentRequest) (*ssm.UpdateD
 
 func addVersion(c *action.Call, d model.SSMDocument, v *model.SSMDocumentVersion) (*ssm.DocumentDescription, error) {
 	switch {
+	case d.Type == document.TypeAutomation && !c.Knows(schema.Automation):
+		return nil, store.ErrUpgrading
 	case len(v.Content) > document.MaxSize:
 		return nil, apierr.New("MaxDocumentSizeExceeded", "A document can have at most %d KiB.", document.MaxSize>>10)
 	case !validVersion.MatchString(v.Name):
@@ -171,6 +175,9 @@ func addVersion(c *action.Call, d model.SSMDocument, v *model.SSMDocumentVersion
 		return nil, apierr.New("DocumentVersionLimitExceeded", "Your documents have %d versions in total. Delete some versions first.", maxVersions)
 	}
 	parsed, err := document.Parse(d.Type, v.Format, v.Content)
+	if err == nil && parsed.Runbook != nil {
+		err = runbook.Check(parsed.Runbook)
+	}
 	if err != nil {
 		return nil, apierr.New("InvalidDocumentContent", "The document is not valid: %.500s.", err.Error())
 	}

@@ -20,6 +20,7 @@ var pager = kit.Pager{Max: 100, Default: 50, Clamp: true, Invalid: "ValidationEx
 type filter[R any] struct {
 	fields map[string]func(R) string // by the filter's key
 	tags   func(R) model.Tags        // nil if the rows have no tags
+	time   func(R) time.Time         // for the keys in timeOrder, or nil
 	tests  []func(R) bool
 	err    error
 }
@@ -44,6 +45,8 @@ func (f *filter[R]) add(key, operator string, values ...string) {
 			have := field(r)
 			return slices.ContainsFunc(values, func(want string) bool { return operators[operator](have, want) }) != (operator == "notequal")
 		})
+	case f.time != nil && timeOrder[key] != 0 && len(values) == 1:
+		f.addTime(f.time, timeOrder[key], values[0])
 	case f.tags != nil && isTagKey(key):
 		f.tests = append(f.tests, func(r R) bool { return matchesTags(f.tags(r), key, values) })
 	default:
@@ -64,6 +67,7 @@ func (f *filter[R]) addTime(field func(R) time.Time, order int, value string) {
 // timeOrder has the order for addTime, by a filter's key or type.
 var timeOrder = map[string]int{
 	"InvokedBefore": -1, "InvokedAfter": 1, "LastExecutedBefore": -1, "LastExecutedAfter": 1, "LESS_THAN": -1, "GREATER_THAN": 1,
+	"StartTimeBefore": -1, "StartTimeAfter": 1, "ExecutedBefore": -1, "ExecutedAfter": 1, "ScheduledBefore": -1, "ScheduledAfter": 1,
 }
 
 func (f *filter[R]) page(c *action.Call, size *int64, token *string, l kit.Listing[R]) ([]R, *string, error) {

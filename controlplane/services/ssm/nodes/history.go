@@ -16,17 +16,20 @@ import (
 
 // The history of an account in a region is limited by age, as at AWS, and also by size.
 const (
-	keepFor         = 30 * 24 * time.Hour
-	keptCommands    = 1000
-	keptInvocations = 10_000
-	keptSessions    = 1000
+	keepFor             = 30 * 24 * time.Hour
+	keptCommands        = 1000
+	keptInvocations     = 10_000
+	keptSessions        = 1000
+	keptAutomations     = 1000
+	keptAutomationBytes = 16 << 20
+	keptOpenings        = 100 // of each window
 )
 
 // unfinished and finished return an owner's prefixes in the indexes "ended".
 func unfinished(o model.Owned) string { return store.Key("no", o.Account, o.Region, "") }
 func finished(o model.Owned) string   { return store.Key("yes", o.Account, o.Region, "") }
 
-// historyLoop deletes old commands and sessions. Its keys are ownerKeys.
+// historyLoop deletes old commands, sessions and automations. Its keys are ownerKeys.
 func historyLoop() reconcile.Loop {
 	return reconcile.Loop{
 		Name: "ssm-history", Interval: time.Hour,
@@ -38,13 +41,16 @@ func historyLoop() reconcile.Loop {
 			for row := range store.SSMSessions.List(v) {
 				owners[ownerKey(row.Owned)] = true
 			}
+			for row := range store.Automations.List(v) {
+				owners[ownerKey(row.Owned)] = true
+			}
 			return maps.Keys(owners)
 		},
 		Do: func(ctx context.Context, db store.DB, key string, now time.Time) (time.Duration, error) {
 			var o model.Owned
 			o.Account, o.Region, _ = strings.Cut(key, store.Key("", ""))
 			return 0, db.Update(ctx, store.Meta{Action: "ssm:ExpireHistory"}, func(tx *store.Tx) error {
-				return errors.Join(pruneCommands(tx, o, now), pruneSessions(tx, o, now))
+				return errors.Join(pruneCommands(tx, o, now), pruneSessions(tx, o, now), pruneAutomations(tx, o, now))
 			})
 		},
 	}
@@ -73,6 +79,17 @@ func pruneSessions(tx *store.Tx, o model.Owned, now time.Time) (err error) {
 			break
 		}
 		err = cmp.Or(err, store.SSMSessions.Delete(tx, row.ID))
+	}
+	return err
+}
+
+func pruneAutomations(tx *store.Tx, o model.Owned, now time.Time) (err error) {
+	for row := range store.AutomationsByEnded.Prefix(tx, finished(o)) {
+		if now.Sub(row.Ended) < keepFor && store.AutomationsByEnded.Count(tx, finished(o)) <= keptAutomations &&
+			store.Automations.Bytes(tx, o.Account) <= keptAutomationBytes {
+			break
+		}
+		err = cmp.Or(err, store.Automations.Delete(tx, row.ID))
 	}
 	return err
 }

@@ -86,6 +86,8 @@ type attempt struct {
 	now    time.Time
 	answer guest.Answer
 	err    error // why there is no answer
+	// unhealthy is a target group in which the patched instance must recover before the next instance is patched.
+	unhealthy string
 }
 
 func (a *attempt) step() document.Step { return a.steps[a.inv.Current] }
@@ -124,6 +126,7 @@ func (s *service) invoke(ctx context.Context, db store.DB, id string, now time.T
 	}
 	if !a.step().Skip {
 		a.answer, a.err = s.ask(ctx, v, a)
+		a.unhealthy = a.awaitedGroup(v)
 	}
 	result := a.result()
 	if final(result.Status) && a.cmd.LogGroup != "" {
@@ -178,6 +181,11 @@ func (a *attempt) result() model.StepResult {
 	switch {
 	case a.step().Skip:
 		r.Status, r.Note = model.RunSuccess, "The step was skipped, because its precondition is false."
+	case state == guest.Exited && a.answer.Code == 0 && a.unhealthy != "":
+		r.Note = note("The updates are installed, but the instance is not healthy in the target group %s.", a.unhealthy)
+		if a.now.Sub(r.Started) > a.step().Timeout {
+			r.Status = model.RunExecutionTimedOut
+		}
 	case state == guest.Exited && a.answer.Code == 0:
 		r.Status, r.Code = model.RunSuccess, 0
 	case state == guest.Exited:

@@ -1,9 +1,10 @@
 // Package nodes has the parts of Systems Manager that work on instances: Run Command, documents, associations,
-// inventory, patch compliance and Session Manager. DESIGN.md explains how they reach a guest.
+// inventory, patch compliance, Automation, maintenance windows and Session Manager.
+// DESIGN.md explains how they reach a guest.
 package nodes
 
 import (
-	"encoding/json"
+	"context"
 	"iter"
 	"strings"
 	"sync"
@@ -36,21 +37,25 @@ func Extend(base kit.Service, env *kit.Env, quotas map[string]int, lines *logs.W
 	out.Register = func(r *kit.Registry) {
 		base.Register(r)
 		s.register(r)
+		s.registerAutomation(r)
+		s.registerWindows(r)
 	}
 	out.Tags = func(c *action.Call, a arn.ARN) model.Tags {
 		switch kind, id, _ := strings.Cut(a.Resource, "/"); kind {
 		case "document":
 			return documentTags.Of(c, a)
-		case "association":
-			tags, _ := associationTags.Get(c, id)
+		case "association", "maintenancewindow", "automation-execution":
+			tags, _ := Taggable[TaggedKinds[kind]].Get(c, id)
 			return tags
 		}
 		return base.Tags(c, a)
 	}
-	out.Loops = append(out.Loops, s.pingLoop(), s.invocationLoop(), s.associationLoop(), s.sessionLoop(), historyLoop())
-	out.Quotas = append(out.Quotas, quotaDocuments, quotaAssociations, quotaCommands, quotaSessions)
-	out.Findings, out.UnsetKeys = associationFindings, unsetKeys
-	for _, name := range []string{"SendCommand", "CreateAssociation", "UpdateAssociation", "StartSession"} {
+	out.Loops = append(out.Loops, s.pingLoop(), s.invocationLoop(), s.associationLoop(), s.sessionLoop(), historyLoop(),
+		s.automationLoop(), s.windowLoop(), s.openingLoop())
+	out.Quotas = append(out.Quotas, quotaDocuments, quotaAssociations, quotaCommands, quotaSessions, quotaAutomations, quotaWindows)
+	out.Findings, out.UnsetKeys = findings, unsetKeys
+	for _, name := range []string{"SendCommand", "CreateAssociation", "UpdateAssociation", "StartSession", "StartAutomationExecution",
+		"RegisterTaskWithMaintenanceWindow", "UpdateMaintenanceWindowTask"} {
 		out.Sensitive[name] = "Parameters"
 	}
 	out.Sensitive["CreateDocument"], out.Sensitive["UpdateDocument"] = "Content", "Content"
@@ -62,7 +67,7 @@ var partial = map[string]string{
 	"SendCommand":                "Linux guests with qemu-guest-agent",
 	"StartSession":               "Linux guests with qemu-guest-agent; sessions are not recorded",
 	"ResumeSession":              "ends the session, because a session does not outlive its connection",
-	"CreateDocument":             "Command documents with shell steps, and Session documents",
+	"CreateDocument":             "Command documents with shell steps, Automation runbooks without scripts, and Session documents",
 	"DescribeDocumentPermission": "documents cannot be shared",
 	"DescribeAssociation":        "only the latest version",
 	"ListInventoryEntries":       "AWS:Application and AWS:InstanceInformation",
@@ -134,11 +139,12 @@ func optional[T comparable](value T) *T {
 	return &value
 }
 
-// encode returns the JSON of a value that always has an encoding.
-func encode(value any) string {
-	text, _ := json.Marshal(value)
-	return string(text)
+func findings(ctx context.Context, tx *store.Tx) []kit.Finding {
+	return append(associationFindings(ctx, tx), windowFindings(tx)...)
 }
+
+// reason returns an error as a text for a status.
+func reason(err error) string { return note("%v", err) }
 
 func ownerKey(o model.Owned) string { return store.Key(o.Account, o.Region) }
 

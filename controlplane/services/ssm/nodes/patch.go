@@ -7,7 +7,9 @@ import (
 
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/wire/gen/ssm"
+	"github.com/micacloud/mica/controlplane/compute/balancing"
 	"github.com/micacloud/mica/controlplane/services/kit"
+	"github.com/micacloud/mica/controlplane/services/ssm/document"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/base/ptr"
@@ -64,4 +66,20 @@ func describeInstancePatches(c *action.Call, in *ssm.DescribeInstancePatchesRequ
 			Classification: new("Security"), Severity: new("Unspecified"),
 		}
 	})}, err
+}
+
+// patchDocument is the built-in document that installs updates.
+const patchDocument = "AWS-RunPatchBaseline"
+
+// awaitedGroup returns a target group that sends no requests to an instance that has been patched, while others wait for their turn.
+func (a *attempt) awaitedGroup(r store.Reader) string {
+	if a.step().Action != document.ActionPatch || a.step().Operation != "Install" || a.inv.Cancel || count(r, a.cmd, model.RunPending) == 0 {
+		return ""
+	}
+	for t := range store.TargetsByTarget.All(r, a.inv.Instance) {
+		if state := balancing.Of(r, t).State; state == "unhealthy" || state == "initial" {
+			return t.Group
+		}
+	}
+	return ""
 }

@@ -101,6 +101,8 @@ func advance(tx *store.Tx, cmd *model.Command) error {
 		next.Status, next.StartBy = model.RunInProgress, cmd.Requested.Add(cmd.Delivery)
 		if cmd.Association != "" { // it has no TimeoutSeconds that could allow for a long queue
 			next.StartBy = tx.Now().Add(cmd.Delivery)
+		} else if cmd.Document == patchDocument && tx.Now().Before(cmd.Expires) { // the reboots of other instances do not count
+			next.StartBy = tx.Now().Add(cmd.Delivery)
 		}
 		if exceeded {
 			next = aborted(inv, model.RunTerminated, "The command was not started here, because it exceeded MaxErrors.")

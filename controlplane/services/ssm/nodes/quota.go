@@ -18,6 +18,14 @@ var (
 		Name: "ssm-active-commands", Default: 100, Error: "ResourceLimitExceededException", Noun: "unfinished commands",
 		AWS: "ssm", Title: "Unfinished commands",
 	}
+	quotaAutomations = quota.Quota{
+		Name: "ssm-active-automations", Default: 100, Error: "AutomationExecutionLimitExceededException", Noun: "unfinished automations",
+		AWS: "ssm", Title: "Concurrently running automations",
+	}
+	quotaWindows = quota.Quota{
+		Name: "ssm-maintenance-windows", Default: 50, Error: "ResourceLimitExceededException", Noun: "maintenance windows",
+		AWS: "ssm", Title: "Maintenance windows",
+	}
 	quotaSessions = quota.Quota{
 		Name: "ssm-active-sessions", Default: 100, Error: "ResourceLimitExceededException", Noun: "active sessions",
 		AWS: "ssm", Title: "Active sessions",

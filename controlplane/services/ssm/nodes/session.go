@@ -90,7 +90,7 @@ func (s *service) startSession(c *action.Call, in *ssm.StartSessionRequest) (*ss
 	digest := sha256.Sum256([]byte(token))
 	row := &model.SSMSession{
 		ID: name + "-" + strings.ToLower(rand.Text()), Owned: c.Owner(), Instance: *in.Target, Document: d.Name, Reason: ptr.Val(in.Reason),
-		Caller: c.Actor, CallerID: callerID, Settings: encode(settings), TokenDigest: digest[:], Status: ssm.SessionStatusConnecting, Started: c.Now(),
+		Caller: c.Actor, CallerID: callerID, Settings: kit.Pack(settings), TokenDigest: digest[:], Status: ssm.SessionStatusConnecting, Started: c.Now(),
 	}
 	stream := strings.Replace(c.Identity.Origin, "http", "ws", 1) + datachannel.Path + url.PathEscape(row.ID) + "?role=publish_subscribe"
 	return &ssm.StartSessionResponse{SessionId: &row.ID, TokenValue: &token, StreamUrl: &stream},

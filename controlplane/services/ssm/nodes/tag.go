@@ -17,7 +17,20 @@ type TagActions interface {
 }
 
 // Taggable has this package's resources that have tags, by ResourceType.
-var Taggable = map[string]TagActions{"Document": documentTags, "Association": associationTags}
+var Taggable = map[string]TagActions{
+	"Document": documentTags, "Association": associationTags,
+	"MaintenanceWindow": kit.Taggable[model.MaintenanceWindow]{
+		Rule: tagRule, Table: store.MaintenanceWindows, Find: forTags(findWindow), Tags: func(w *model.MaintenanceWindow) *model.Tags { return &w.Tags },
+	},
+	"Automation": kit.Taggable[model.Automation]{
+		Rule: tagRule, Table: store.Automations, Find: forTags(findAutomation), Tags: func(a *model.Automation) *model.Tags { return &a.Tags },
+	},
+}
+
+// TaggedKinds has the keys of Taggable by the names in ARNs.
+var TaggedKinds = map[string]string{
+	"document": "Document", "association": "Association", "maintenancewindow": "MaintenanceWindow", "automation-execution": "Automation",
+}
 
 var (
 	tagRule      = kit.TagRule{Invalid: "ValidationException", TooMany: "TooManyTagsError"}
@@ -45,12 +58,18 @@ func tagList(tags model.Tags) []*ssm.Tag {
 	return kit.TagList(tags, func(key, value *string) *ssm.Tag { return &ssm.Tag{Key: key, Value: value} })
 }
 
-// ListTagged adds the caller's documents and associations for the tagging API.
+// ListTagged adds the caller's resources for the tagging API.
 func ListTagged(c *action.Call, all kit.Tagged) {
 	for d := range store.SSMDocumentsByKey.Prefix(c, store.Key(c.Account, c.Region, "")) {
 		all[c.ARN("ssm", "document/"+d.Name)] = d.Tags
 	}
 	for a := range store.SSMAssociationsByOwner.All(c, store.Key(c.Account, c.Region)) {
 		all[c.ARN("ssm", "association/"+a.ID)] = a.Tags
+	}
+	for w := range store.MaintenanceWindowsByOwner.All(c, ownerKey(c.Owner())) {
+		all[w.ARN()] = w.Tags
+	}
+	for a := range automations(c) {
+		all[a.ARN()] = a.Tags
 	}
 }

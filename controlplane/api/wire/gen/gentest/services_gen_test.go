@@ -924,6 +924,93 @@ var services = []service{
 		"GetConnectionStatus": func() (input, output) {
 			return new(ssm.GetConnectionStatusRequest), new(ssm.GetConnectionStatusResponse)
 		},
+		"CancelMaintenanceWindowExecution": func() (input, output) {
+			return new(ssm.CancelMaintenanceWindowExecutionRequest), new(ssm.CancelMaintenanceWindowExecutionResult)
+		},
+		"CreateMaintenanceWindow": func() (input, output) {
+			return new(ssm.CreateMaintenanceWindowRequest), new(ssm.CreateMaintenanceWindowResult)
+		},
+		"DeleteMaintenanceWindow": func() (input, output) {
+			return new(ssm.DeleteMaintenanceWindowRequest), new(ssm.DeleteMaintenanceWindowResult)
+		},
+		"DeregisterTargetFromMaintenanceWindow": func() (input, output) {
+			return new(ssm.DeregisterTargetFromMaintenanceWindowRequest), new(ssm.DeregisterTargetFromMaintenanceWindowResult)
+		},
+		"DeregisterTaskFromMaintenanceWindow": func() (input, output) {
+			return new(ssm.DeregisterTaskFromMaintenanceWindowRequest), new(ssm.DeregisterTaskFromMaintenanceWindowResult)
+		},
+		"DescribeAutomationExecutions": func() (input, output) {
+			return new(ssm.DescribeAutomationExecutionsRequest), new(ssm.DescribeAutomationExecutionsResult)
+		},
+		"DescribeAutomationStepExecutions": func() (input, output) {
+			return new(ssm.DescribeAutomationStepExecutionsRequest), new(ssm.DescribeAutomationStepExecutionsResult)
+		},
+		"DescribeMaintenanceWindowExecutionTaskInvocations": func() (input, output) {
+			return new(ssm.DescribeMaintenanceWindowExecutionTaskInvocationsRequest), new(ssm.DescribeMaintenanceWindowExecutionTaskInvocationsResult)
+		},
+		"DescribeMaintenanceWindowExecutionTasks": func() (input, output) {
+			return new(ssm.DescribeMaintenanceWindowExecutionTasksRequest), new(ssm.DescribeMaintenanceWindowExecutionTasksResult)
+		},
+		"DescribeMaintenanceWindowExecutions": func() (input, output) {
+			return new(ssm.DescribeMaintenanceWindowExecutionsRequest), new(ssm.DescribeMaintenanceWindowExecutionsResult)
+		},
+		"DescribeMaintenanceWindowSchedule": func() (input, output) {
+			return new(ssm.DescribeMaintenanceWindowScheduleRequest), new(ssm.DescribeMaintenanceWindowScheduleResult)
+		},
+		"DescribeMaintenanceWindowTargets": func() (input, output) {
+			return new(ssm.DescribeMaintenanceWindowTargetsRequest), new(ssm.DescribeMaintenanceWindowTargetsResult)
+		},
+		"DescribeMaintenanceWindowTasks": func() (input, output) {
+			return new(ssm.DescribeMaintenanceWindowTasksRequest), new(ssm.DescribeMaintenanceWindowTasksResult)
+		},
+		"DescribeMaintenanceWindows": func() (input, output) {
+			return new(ssm.DescribeMaintenanceWindowsRequest), new(ssm.DescribeMaintenanceWindowsResult)
+		},
+		"DescribeMaintenanceWindowsForTarget": func() (input, output) {
+			return new(ssm.DescribeMaintenanceWindowsForTargetRequest), new(ssm.DescribeMaintenanceWindowsForTargetResult)
+		},
+		"GetAutomationExecution": func() (input, output) {
+			return new(ssm.GetAutomationExecutionRequest), new(ssm.GetAutomationExecutionResult)
+		},
+		"GetMaintenanceWindow": func() (input, output) {
+			return new(ssm.GetMaintenanceWindowRequest), new(ssm.GetMaintenanceWindowResult)
+		},
+		"GetMaintenanceWindowExecution": func() (input, output) {
+			return new(ssm.GetMaintenanceWindowExecutionRequest), new(ssm.GetMaintenanceWindowExecutionResult)
+		},
+		"GetMaintenanceWindowExecutionTask": func() (input, output) {
+			return new(ssm.GetMaintenanceWindowExecutionTaskRequest), new(ssm.GetMaintenanceWindowExecutionTaskResult)
+		},
+		"GetMaintenanceWindowExecutionTaskInvocation": func() (input, output) {
+			return new(ssm.GetMaintenanceWindowExecutionTaskInvocationRequest), new(ssm.GetMaintenanceWindowExecutionTaskInvocationResult)
+		},
+		"GetMaintenanceWindowTask": func() (input, output) {
+			return new(ssm.GetMaintenanceWindowTaskRequest), new(ssm.GetMaintenanceWindowTaskResult)
+		},
+		"RegisterTargetWithMaintenanceWindow": func() (input, output) {
+			return new(ssm.RegisterTargetWithMaintenanceWindowRequest), new(ssm.RegisterTargetWithMaintenanceWindowResult)
+		},
+		"RegisterTaskWithMaintenanceWindow": func() (input, output) {
+			return new(ssm.RegisterTaskWithMaintenanceWindowRequest), new(ssm.RegisterTaskWithMaintenanceWindowResult)
+		},
+		"SendAutomationSignal": func() (input, output) {
+			return new(ssm.SendAutomationSignalRequest), new(ssm.SendAutomationSignalResult)
+		},
+		"StartAutomationExecution": func() (input, output) {
+			return new(ssm.StartAutomationExecutionRequest), new(ssm.StartAutomationExecutionResult)
+		},
+		"StopAutomationExecution": func() (input, output) {
+			return new(ssm.StopAutomationExecutionRequest), new(ssm.StopAutomationExecutionResult)
+		},
+		"UpdateMaintenanceWindow": func() (input, output) {
+			return new(ssm.UpdateMaintenanceWindowRequest), new(ssm.UpdateMaintenanceWindowResult)
+		},
+		"UpdateMaintenanceWindowTarget": func() (input, output) {
+			return new(ssm.UpdateMaintenanceWindowTargetRequest), new(ssm.UpdateMaintenanceWindowTargetResult)
+		},
+		"UpdateMaintenanceWindowTask": func() (input, output) {
+			return new(ssm.UpdateMaintenanceWindowTaskRequest), new(ssm.UpdateMaintenanceWindowTaskResult)
+		},
 	}},
 	{cloudwatch.Service, table{
 		"PutDashboard": func() (input, output) { return new(cloudwatch.PutDashboardInput), new(cloudwatch.PutDashboardOutput) },

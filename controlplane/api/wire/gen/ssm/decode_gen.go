@@ -88,6 +88,29 @@ func (v *AssociationFilter) DecodeQuery(d *query.Decoder, n *query.Node) {
 }
 
 // DecodeQuery implements query.Decodable.
+func (v *AutomationExecutionFilter) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "Key":
+			v.Key = d.Enum(k, valuesAutomationExecutionFilterKey)
+		case "Values":
+			v.Values = []string{}
+			for k := range d.Items(k, "member") {
+				if e := d.Text(k); e != nil {
+					v.Values = append(v.Values, *e)
+				}
+			}
+			d.Count(k, len(v.Values), 1, 10)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.Key != nil, n, "Key")
+	d.Require(v.Values != nil, n, "Values")
+}
+
+// DecodeQuery implements query.Decodable.
 func (v *CancelCommandRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 	d.Struct(n)
 	for _, k := range n.Kids() {
@@ -108,6 +131,21 @@ func (v *CancelCommandRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 		}
 	}
 	d.Require(v.CommandId != nil, n, "CommandId")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *CancelMaintenanceWindowExecutionRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "WindowExecutionId":
+			v.WindowExecutionId = d.Text(k)
+			d.Length(k, v.WindowExecutionId, 36, 36)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.WindowExecutionId != nil, n, "WindowExecutionId")
 }
 
 // DecodeQuery implements query.Decodable.
@@ -292,6 +330,59 @@ func (v *CreateDocumentRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 }
 
 // DecodeQuery implements query.Decodable.
+func (v *CreateMaintenanceWindowRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "Name":
+			v.Name = d.Text(k)
+			d.Length(k, v.Name, 3, 128)
+		case "Description":
+			v.Description = d.Text(k)
+			d.Length(k, v.Description, 1, 128)
+		case "StartDate":
+			v.StartDate = d.Text(k)
+		case "EndDate":
+			v.EndDate = d.Text(k)
+		case "Schedule":
+			v.Schedule = d.Text(k)
+			d.Length(k, v.Schedule, 1, 256)
+		case "ScheduleTimezone":
+			v.ScheduleTimezone = d.Text(k)
+		case "ScheduleOffset":
+			v.ScheduleOffset = d.Int(k, 32)
+			d.InRange(k, v.ScheduleOffset, 1, 6)
+		case "Duration":
+			v.Duration = d.Int(k, 32)
+			d.InRange(k, v.Duration, 1, 24)
+		case "Cutoff":
+			v.Cutoff = d.Int(k, 32)
+			d.InRange(k, v.Cutoff, 0, 23)
+		case "AllowUnassociatedTargets":
+			v.AllowUnassociatedTargets = d.Bool(k)
+		case "ClientToken":
+			v.ClientToken = d.Text(k)
+			d.Length(k, v.ClientToken, 1, 64)
+		case "Tags":
+			v.Tags = []*Tag{}
+			for k := range d.Items(k, "member") {
+				e := new(Tag)
+				e.DecodeQuery(d, k)
+				v.Tags = append(v.Tags, e)
+			}
+			d.Count(k, len(v.Tags), 0, 1000)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.Name != nil, n, "Name")
+	d.Require(v.Schedule != nil, n, "Schedule")
+	d.Require(v.Duration != nil, n, "Duration")
+	d.Require(v.Cutoff != nil, n, "Cutoff")
+	d.Require(v.AllowUnassociatedTargets != nil, n, "AllowUnassociatedTargets")
+}
+
+// DecodeQuery implements query.Decodable.
 func (v *DeleteAssociationRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 	d.Struct(n)
 	for _, k := range n.Kids() {
@@ -329,6 +420,21 @@ func (v *DeleteDocumentRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 }
 
 // DecodeQuery implements query.Decodable.
+func (v *DeleteMaintenanceWindowRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "WindowId":
+			v.WindowId = d.Text(k)
+			d.Length(k, v.WindowId, 20, 20)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.WindowId != nil, n, "WindowId")
+}
+
+// DecodeQuery implements query.Decodable.
 func (v *DeleteParameterRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 	d.Struct(n)
 	for _, k := range n.Kids() {
@@ -361,6 +467,46 @@ func (v *DeleteParametersRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 		}
 	}
 	d.Require(v.Names != nil, n, "Names")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *DeregisterTargetFromMaintenanceWindowRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "WindowId":
+			v.WindowId = d.Text(k)
+			d.Length(k, v.WindowId, 20, 20)
+		case "WindowTargetId":
+			v.WindowTargetId = d.Text(k)
+			d.Length(k, v.WindowTargetId, 36, 36)
+		case "Safe":
+			v.Safe = d.Bool(k)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.WindowId != nil, n, "WindowId")
+	d.Require(v.WindowTargetId != nil, n, "WindowTargetId")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *DeregisterTaskFromMaintenanceWindowRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "WindowId":
+			v.WindowId = d.Text(k)
+			d.Length(k, v.WindowId, 20, 20)
+		case "WindowTaskId":
+			v.WindowTaskId = d.Text(k)
+			d.Length(k, v.WindowTaskId, 36, 36)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.WindowId != nil, n, "WindowId")
+	d.Require(v.WindowTaskId != nil, n, "WindowTaskId")
 }
 
 // DecodeQuery implements query.Decodable.
@@ -437,6 +583,60 @@ func (v *DescribeAssociationRequest) DecodeQuery(d *query.Decoder, n *query.Node
 			d.Unknown(k)
 		}
 	}
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *DescribeAutomationExecutionsRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "Filters":
+			v.Filters = []*AutomationExecutionFilter{}
+			for k := range d.Items(k, "member") {
+				e := new(AutomationExecutionFilter)
+				e.DecodeQuery(d, k)
+				v.Filters = append(v.Filters, e)
+			}
+			d.Count(k, len(v.Filters), 1, 10)
+		case "MaxResults":
+			v.MaxResults = d.Int(k, 32)
+			d.InRange(k, v.MaxResults, 1, 50)
+		case "NextToken":
+			v.NextToken = d.Text(k)
+		default:
+			d.Unknown(k)
+		}
+	}
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *DescribeAutomationStepExecutionsRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "AutomationExecutionId":
+			v.AutomationExecutionId = d.Text(k)
+			d.Length(k, v.AutomationExecutionId, 36, 36)
+		case "Filters":
+			v.Filters = []*StepExecutionFilter{}
+			for k := range d.Items(k, "member") {
+				e := new(StepExecutionFilter)
+				e.DecodeQuery(d, k)
+				v.Filters = append(v.Filters, e)
+			}
+			d.Count(k, len(v.Filters), 1, 6)
+		case "NextToken":
+			v.NextToken = d.Text(k)
+		case "MaxResults":
+			v.MaxResults = d.Int(k, 32)
+			d.InRange(k, v.MaxResults, 1, 50)
+		case "ReverseOrder":
+			v.ReverseOrder = d.Bool(k)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.AutomationExecutionId != nil, n, "AutomationExecutionId")
 }
 
 // DecodeQuery implements query.Decodable.
@@ -562,6 +762,239 @@ func (v *DescribeInstancePatchesRequest) DecodeQuery(d *query.Decoder, n *query.
 }
 
 // DecodeQuery implements query.Decodable.
+func (v *DescribeMaintenanceWindowExecutionTaskInvocationsRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "WindowExecutionId":
+			v.WindowExecutionId = d.Text(k)
+			d.Length(k, v.WindowExecutionId, 36, 36)
+		case "TaskId":
+			v.TaskId = d.Text(k)
+			d.Length(k, v.TaskId, 36, 36)
+		case "Filters":
+			v.Filters = []*MaintenanceWindowFilter{}
+			for k := range d.Items(k, "member") {
+				e := new(MaintenanceWindowFilter)
+				e.DecodeQuery(d, k)
+				v.Filters = append(v.Filters, e)
+			}
+			d.Count(k, len(v.Filters), 0, 5)
+		case "MaxResults":
+			v.MaxResults = d.Int(k, 32)
+			d.InRange(k, v.MaxResults, 10, 100)
+		case "NextToken":
+			v.NextToken = d.Text(k)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.WindowExecutionId != nil, n, "WindowExecutionId")
+	d.Require(v.TaskId != nil, n, "TaskId")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *DescribeMaintenanceWindowExecutionTasksRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "WindowExecutionId":
+			v.WindowExecutionId = d.Text(k)
+			d.Length(k, v.WindowExecutionId, 36, 36)
+		case "Filters":
+			v.Filters = []*MaintenanceWindowFilter{}
+			for k := range d.Items(k, "member") {
+				e := new(MaintenanceWindowFilter)
+				e.DecodeQuery(d, k)
+				v.Filters = append(v.Filters, e)
+			}
+			d.Count(k, len(v.Filters), 0, 5)
+		case "MaxResults":
+			v.MaxResults = d.Int(k, 32)
+			d.InRange(k, v.MaxResults, 10, 100)
+		case "NextToken":
+			v.NextToken = d.Text(k)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.WindowExecutionId != nil, n, "WindowExecutionId")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *DescribeMaintenanceWindowExecutionsRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "WindowId":
+			v.WindowId = d.Text(k)
+			d.Length(k, v.WindowId, 20, 20)
+		case "Filters":
+			v.Filters = []*MaintenanceWindowFilter{}
+			for k := range d.Items(k, "member") {
+				e := new(MaintenanceWindowFilter)
+				e.DecodeQuery(d, k)
+				v.Filters = append(v.Filters, e)
+			}
+			d.Count(k, len(v.Filters), 0, 5)
+		case "MaxResults":
+			v.MaxResults = d.Int(k, 32)
+			d.InRange(k, v.MaxResults, 10, 100)
+		case "NextToken":
+			v.NextToken = d.Text(k)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.WindowId != nil, n, "WindowId")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *DescribeMaintenanceWindowScheduleRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "WindowId":
+			v.WindowId = d.Text(k)
+			d.Length(k, v.WindowId, 20, 20)
+		case "Targets":
+			v.Targets = []*Target{}
+			for k := range d.Items(k, "member") {
+				e := new(Target)
+				e.DecodeQuery(d, k)
+				v.Targets = append(v.Targets, e)
+			}
+			d.Count(k, len(v.Targets), 0, 5)
+		case "ResourceType":
+			v.ResourceType = d.Enum(k, valuesMaintenanceWindowResourceType, "RESOURCE_GROUP")
+		case "Filters":
+			v.Filters = []*PatchOrchestratorFilter{}
+			for k := range d.Items(k, "member") {
+				e := new(PatchOrchestratorFilter)
+				e.DecodeQuery(d, k)
+				v.Filters = append(v.Filters, e)
+			}
+			d.Count(k, len(v.Filters), 0, 5)
+		case "MaxResults":
+			v.MaxResults = d.Int(k, 32)
+			d.InRange(k, v.MaxResults, 1, 9223372036854775807)
+		case "NextToken":
+			v.NextToken = d.Text(k)
+		default:
+			d.Unknown(k)
+		}
+	}
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *DescribeMaintenanceWindowTargetsRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "WindowId":
+			v.WindowId = d.Text(k)
+			d.Length(k, v.WindowId, 20, 20)
+		case "Filters":
+			v.Filters = []*MaintenanceWindowFilter{}
+			for k := range d.Items(k, "member") {
+				e := new(MaintenanceWindowFilter)
+				e.DecodeQuery(d, k)
+				v.Filters = append(v.Filters, e)
+			}
+			d.Count(k, len(v.Filters), 0, 5)
+		case "MaxResults":
+			v.MaxResults = d.Int(k, 32)
+			d.InRange(k, v.MaxResults, 10, 100)
+		case "NextToken":
+			v.NextToken = d.Text(k)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.WindowId != nil, n, "WindowId")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *DescribeMaintenanceWindowTasksRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "WindowId":
+			v.WindowId = d.Text(k)
+			d.Length(k, v.WindowId, 20, 20)
+		case "Filters":
+			v.Filters = []*MaintenanceWindowFilter{}
+			for k := range d.Items(k, "member") {
+				e := new(MaintenanceWindowFilter)
+				e.DecodeQuery(d, k)
+				v.Filters = append(v.Filters, e)
+			}
+			d.Count(k, len(v.Filters), 0, 5)
+		case "MaxResults":
+			v.MaxResults = d.Int(k, 32)
+			d.InRange(k, v.MaxResults, 10, 100)
+		case "NextToken":
+			v.NextToken = d.Text(k)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.WindowId != nil, n, "WindowId")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *DescribeMaintenanceWindowsForTargetRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "Targets":
+			v.Targets = []*Target{}
+			for k := range d.Items(k, "member") {
+				e := new(Target)
+				e.DecodeQuery(d, k)
+				v.Targets = append(v.Targets, e)
+			}
+			d.Count(k, len(v.Targets), 0, 5)
+		case "ResourceType":
+			v.ResourceType = d.Enum(k, valuesMaintenanceWindowResourceType, "RESOURCE_GROUP")
+		case "MaxResults":
+			v.MaxResults = d.Int(k, 32)
+			d.InRange(k, v.MaxResults, 1, 9223372036854775807)
+		case "NextToken":
+			v.NextToken = d.Text(k)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.Targets != nil, n, "Targets")
+	d.Require(v.ResourceType != nil, n, "ResourceType")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *DescribeMaintenanceWindowsRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "Filters":
+			v.Filters = []*MaintenanceWindowFilter{}
+			for k := range d.Items(k, "member") {
+				e := new(MaintenanceWindowFilter)
+				e.DecodeQuery(d, k)
+				v.Filters = append(v.Filters, e)
+			}
+			d.Count(k, len(v.Filters), 0, 5)
+		case "MaxResults":
+			v.MaxResults = d.Int(k, 32)
+			d.InRange(k, v.MaxResults, 10, 100)
+		case "NextToken":
+			v.NextToken = d.Text(k)
+		default:
+			d.Unknown(k)
+		}
+	}
+}
+
+// DecodeQuery implements query.Decodable.
 func (v *DescribeParametersRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 	d.Struct(n)
 	for _, k := range n.Kids() {
@@ -660,6 +1093,21 @@ func (v *DocumentKeyValuesFilter) DecodeQuery(d *query.Decoder, n *query.Node) {
 }
 
 // DecodeQuery implements query.Decodable.
+func (v *GetAutomationExecutionRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "AutomationExecutionId":
+			v.AutomationExecutionId = d.Text(k)
+			d.Length(k, v.AutomationExecutionId, 36, 36)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.AutomationExecutionId != nil, n, "AutomationExecutionId")
+}
+
+// DecodeQuery implements query.Decodable.
 func (v *GetCommandInvocationRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 	d.Struct(n)
 	for _, k := range n.Kids() {
@@ -713,6 +1161,97 @@ func (v *GetDocumentRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 		}
 	}
 	d.Require(v.Name != nil, n, "Name")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *GetMaintenanceWindowExecutionRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "WindowExecutionId":
+			v.WindowExecutionId = d.Text(k)
+			d.Length(k, v.WindowExecutionId, 36, 36)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.WindowExecutionId != nil, n, "WindowExecutionId")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *GetMaintenanceWindowExecutionTaskInvocationRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "WindowExecutionId":
+			v.WindowExecutionId = d.Text(k)
+			d.Length(k, v.WindowExecutionId, 36, 36)
+		case "TaskId":
+			v.TaskId = d.Text(k)
+			d.Length(k, v.TaskId, 36, 36)
+		case "InvocationId":
+			v.InvocationId = d.Text(k)
+			d.Length(k, v.InvocationId, 36, 36)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.WindowExecutionId != nil, n, "WindowExecutionId")
+	d.Require(v.TaskId != nil, n, "TaskId")
+	d.Require(v.InvocationId != nil, n, "InvocationId")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *GetMaintenanceWindowExecutionTaskRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "WindowExecutionId":
+			v.WindowExecutionId = d.Text(k)
+			d.Length(k, v.WindowExecutionId, 36, 36)
+		case "TaskId":
+			v.TaskId = d.Text(k)
+			d.Length(k, v.TaskId, 36, 36)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.WindowExecutionId != nil, n, "WindowExecutionId")
+	d.Require(v.TaskId != nil, n, "TaskId")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *GetMaintenanceWindowRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "WindowId":
+			v.WindowId = d.Text(k)
+			d.Length(k, v.WindowId, 20, 20)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.WindowId != nil, n, "WindowId")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *GetMaintenanceWindowTaskRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "WindowId":
+			v.WindowId = d.Text(k)
+			d.Length(k, v.WindowId, 20, 20)
+		case "WindowTaskId":
+			v.WindowTaskId = d.Text(k)
+			d.Length(k, v.WindowTaskId, 36, 36)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.WindowId != nil, n, "WindowId")
+	d.Require(v.WindowTaskId != nil, n, "WindowTaskId")
 }
 
 // DecodeQuery implements query.Decodable.
@@ -1152,6 +1691,142 @@ func (v *ListTagsForResourceRequest) DecodeQuery(d *query.Decoder, n *query.Node
 }
 
 // DecodeQuery implements query.Decodable.
+func (v *MaintenanceWindowAutomationParameters) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "DocumentVersion":
+			v.DocumentVersion = d.Text(k)
+		case "Parameters":
+			v.Parameters = map[string][]string{}
+			for name, k := range d.Entries(k, "entry", "key", "value") {
+				var itemsAutomationParameterValueList []string
+				itemsAutomationParameterValueList = []string{}
+				for k := range d.Items(k, "member") {
+					if e := d.Text(k); e != nil {
+						itemsAutomationParameterValueList = append(itemsAutomationParameterValueList, *e)
+					}
+				}
+				v.Parameters[name] = itemsAutomationParameterValueList
+			}
+			d.Count(k, len(v.Parameters), 1, 200)
+		default:
+			d.Unknown(k)
+		}
+	}
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *MaintenanceWindowFilter) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "Key":
+			v.Key = d.Text(k)
+			d.Length(k, v.Key, 1, 128)
+		case "Values":
+			v.Values = []string{}
+			for k := range d.Items(k, "member") {
+				if e := d.Text(k); e != nil {
+					v.Values = append(v.Values, *e)
+				}
+			}
+		default:
+			d.Unknown(k)
+		}
+	}
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *MaintenanceWindowRunCommandParameters) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "Comment":
+			v.Comment = d.Text(k)
+			d.Length(k, v.Comment, 0, 100)
+		case "CloudWatchOutputConfig":
+			if e := new(CloudWatchOutputConfig); d.Given(e, k) {
+				v.CloudWatchOutputConfig = e
+			}
+		case "DocumentHash":
+			v.DocumentHash = d.Text(k)
+			d.Length(k, v.DocumentHash, 0, 256)
+		case "DocumentHashType":
+			d.Default(k, "Sha256")
+		case "DocumentVersion":
+			v.DocumentVersion = d.Text(k)
+		case "NotificationConfig":
+			d.Refuse(k, "false", "0")
+		case "OutputS3BucketName":
+			d.Refuse(k)
+		case "OutputS3KeyPrefix":
+			d.Refuse(k)
+		case "Parameters":
+			v.Parameters = map[string][]string{}
+			for name, k := range d.Entries(k, "entry", "key", "value") {
+				var itemsParameterValueList []string
+				itemsParameterValueList = []string{}
+				for k := range d.Items(k, "member") {
+					if e := d.Text(k); e != nil {
+						itemsParameterValueList = append(itemsParameterValueList, *e)
+					}
+				}
+				v.Parameters[name] = itemsParameterValueList
+			}
+		case "ServiceRoleArn":
+			d.Refuse(k)
+		case "TimeoutSeconds":
+			v.TimeoutSeconds = d.Int(k, 32)
+			d.InRange(k, v.TimeoutSeconds, 30, 2592000)
+		default:
+			d.Unknown(k)
+		}
+	}
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *MaintenanceWindowTaskInvocationParameters) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "RunCommand":
+			if e := new(MaintenanceWindowRunCommandParameters); d.Given(e, k) {
+				v.RunCommand = e
+			}
+		case "Automation":
+			if e := new(MaintenanceWindowAutomationParameters); d.Given(e, k) {
+				v.Automation = e
+			}
+		case "StepFunctions":
+			d.Refuse(k, "false", "0")
+		case "Lambda":
+			d.Refuse(k, "false", "0")
+		default:
+			d.Unknown(k)
+		}
+	}
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *MaintenanceWindowTaskParameterValueExpression) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "Values":
+			v.Values = []string{}
+			for k := range d.Items(k, "member") {
+				if e := d.Text(k); e != nil {
+					v.Values = append(v.Values, *e)
+				}
+			}
+		default:
+			d.Unknown(k)
+		}
+	}
+}
+
+// DecodeQuery implements query.Decodable.
 func (v *ParameterStringFilter) DecodeQuery(d *query.Decoder, n *query.Node) {
 	d.Struct(n)
 	for _, k := range n.Kids() {
@@ -1269,6 +1944,112 @@ func (v *PutParameterRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 }
 
 // DecodeQuery implements query.Decodable.
+func (v *RegisterTargetWithMaintenanceWindowRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "WindowId":
+			v.WindowId = d.Text(k)
+			d.Length(k, v.WindowId, 20, 20)
+		case "ResourceType":
+			v.ResourceType = d.Enum(k, valuesMaintenanceWindowResourceType, "RESOURCE_GROUP")
+		case "Targets":
+			v.Targets = []*Target{}
+			for k := range d.Items(k, "member") {
+				e := new(Target)
+				e.DecodeQuery(d, k)
+				v.Targets = append(v.Targets, e)
+			}
+			d.Count(k, len(v.Targets), 0, 5)
+		case "OwnerInformation":
+			v.OwnerInformation = d.Text(k)
+			d.Length(k, v.OwnerInformation, 1, 128)
+		case "Name":
+			v.Name = d.Text(k)
+			d.Length(k, v.Name, 3, 128)
+		case "Description":
+			v.Description = d.Text(k)
+			d.Length(k, v.Description, 1, 128)
+		case "ClientToken":
+			v.ClientToken = d.Text(k)
+			d.Length(k, v.ClientToken, 1, 64)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.WindowId != nil, n, "WindowId")
+	d.Require(v.ResourceType != nil, n, "ResourceType")
+	d.Require(v.Targets != nil, n, "Targets")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *RegisterTaskWithMaintenanceWindowRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "WindowId":
+			v.WindowId = d.Text(k)
+			d.Length(k, v.WindowId, 20, 20)
+		case "Targets":
+			v.Targets = []*Target{}
+			for k := range d.Items(k, "member") {
+				e := new(Target)
+				e.DecodeQuery(d, k)
+				v.Targets = append(v.Targets, e)
+			}
+			d.Count(k, len(v.Targets), 0, 5)
+		case "TaskArn":
+			v.TaskArn = d.Text(k)
+			d.Length(k, v.TaskArn, 1, 1600)
+		case "ServiceRoleArn":
+			v.ServiceRoleArn = d.Text(k)
+		case "TaskType":
+			v.TaskType = d.Enum(k, valuesMaintenanceWindowTaskType, "STEP_FUNCTIONS", "LAMBDA")
+		case "TaskParameters":
+			v.TaskParameters = map[string]*MaintenanceWindowTaskParameterValueExpression{}
+			for name, k := range d.Entries(k, "entry", "key", "value") {
+				e := new(MaintenanceWindowTaskParameterValueExpression)
+				e.DecodeQuery(d, k)
+				v.TaskParameters[name] = e
+			}
+		case "TaskInvocationParameters":
+			if e := new(MaintenanceWindowTaskInvocationParameters); d.Given(e, k) {
+				v.TaskInvocationParameters = e
+			}
+		case "Priority":
+			v.Priority = d.Int(k, 32)
+			d.InRange(k, v.Priority, 0, 9223372036854775807)
+		case "MaxConcurrency":
+			v.MaxConcurrency = d.Text(k)
+			d.Length(k, v.MaxConcurrency, 1, 7)
+		case "MaxErrors":
+			v.MaxErrors = d.Text(k)
+			d.Length(k, v.MaxErrors, 1, 7)
+		case "LoggingInfo":
+			d.Refuse(k, "false", "0")
+		case "Name":
+			v.Name = d.Text(k)
+			d.Length(k, v.Name, 3, 128)
+		case "Description":
+			v.Description = d.Text(k)
+			d.Length(k, v.Description, 1, 128)
+		case "ClientToken":
+			v.ClientToken = d.Text(k)
+			d.Length(k, v.ClientToken, 1, 64)
+		case "CutoffBehavior":
+			v.CutoffBehavior = d.Enum(k, valuesMaintenanceWindowTaskCutoffBehavior)
+		case "AlarmConfiguration":
+			d.Refuse(k, "false", "0")
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.WindowId != nil, n, "WindowId")
+	d.Require(v.TaskArn != nil, n, "TaskArn")
+	d.Require(v.TaskType != nil, n, "TaskType")
+}
+
+// DecodeQuery implements query.Decodable.
 func (v *RemoveTagsFromResourceRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 	d.Struct(n)
 	for _, k := range n.Kids() {
@@ -1306,6 +2087,37 @@ func (v *ResumeSessionRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 		}
 	}
 	d.Require(v.SessionId != nil, n, "SessionId")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *SendAutomationSignalRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "AutomationExecutionId":
+			v.AutomationExecutionId = d.Text(k)
+			d.Length(k, v.AutomationExecutionId, 36, 36)
+		case "SignalType":
+			v.SignalType = d.Enum(k, valuesSignalType, "StartStep", "StopStep", "Resume", "Revoke")
+		case "Payload":
+			v.Payload = map[string][]string{}
+			for name, k := range d.Entries(k, "entry", "key", "value") {
+				var itemsAutomationParameterValueList []string
+				itemsAutomationParameterValueList = []string{}
+				for k := range d.Items(k, "member") {
+					if e := d.Text(k); e != nil {
+						itemsAutomationParameterValueList = append(itemsAutomationParameterValueList, *e)
+					}
+				}
+				v.Payload[name] = itemsAutomationParameterValueList
+			}
+			d.Count(k, len(v.Payload), 1, 200)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.AutomationExecutionId != nil, n, "AutomationExecutionId")
+	d.Require(v.SignalType != nil, n, "SignalType")
 }
 
 // DecodeQuery implements query.Decodable.
@@ -1425,6 +2237,73 @@ func (v *StartAssociationsOnceRequest) DecodeQuery(d *query.Decoder, n *query.No
 }
 
 // DecodeQuery implements query.Decodable.
+func (v *StartAutomationExecutionRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "DocumentName":
+			v.DocumentName = d.Text(k)
+		case "DocumentVersion":
+			v.DocumentVersion = d.Text(k)
+		case "Parameters":
+			v.Parameters = map[string][]string{}
+			for name, k := range d.Entries(k, "entry", "key", "value") {
+				var itemsAutomationParameterValueList []string
+				itemsAutomationParameterValueList = []string{}
+				for k := range d.Items(k, "member") {
+					if e := d.Text(k); e != nil {
+						itemsAutomationParameterValueList = append(itemsAutomationParameterValueList, *e)
+					}
+				}
+				v.Parameters[name] = itemsAutomationParameterValueList
+			}
+			d.Count(k, len(v.Parameters), 1, 200)
+		case "ClientToken":
+			v.ClientToken = d.Text(k)
+			d.Length(k, v.ClientToken, 36, 36)
+		case "Mode":
+			d.Default(k, "Auto")
+		case "TargetParameterName":
+			v.TargetParameterName = d.Text(k)
+			d.Length(k, v.TargetParameterName, 1, 50)
+		case "Targets":
+			v.Targets = []*Target{}
+			for k := range d.Items(k, "member") {
+				e := new(Target)
+				e.DecodeQuery(d, k)
+				v.Targets = append(v.Targets, e)
+			}
+			d.Count(k, len(v.Targets), 0, 1)
+		case "TargetMaps":
+			d.Refuse(k, "false", "0")
+		case "MaxConcurrency":
+			v.MaxConcurrency = d.Text(k)
+			d.Length(k, v.MaxConcurrency, 1, 7)
+		case "MaxErrors":
+			v.MaxErrors = d.Text(k)
+			d.Length(k, v.MaxErrors, 1, 7)
+		case "TargetLocations":
+			d.Refuse(k, "false", "0")
+		case "Tags":
+			v.Tags = []*Tag{}
+			for k := range d.Items(k, "member") {
+				e := new(Tag)
+				e.DecodeQuery(d, k)
+				v.Tags = append(v.Tags, e)
+			}
+			d.Count(k, len(v.Tags), 0, 1000)
+		case "AlarmConfiguration":
+			d.Refuse(k, "false", "0")
+		case "TargetLocationsURL":
+			d.Refuse(k)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.DocumentName != nil, n, "DocumentName")
+}
+
+// DecodeQuery implements query.Decodable.
 func (v *StartSessionRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 	d.Struct(n)
 	for _, k := range n.Kids() {
@@ -1454,6 +2333,46 @@ func (v *StartSessionRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 		}
 	}
 	d.Require(v.Target != nil, n, "Target")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *StepExecutionFilter) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "Key":
+			v.Key = d.Enum(k, valuesStepExecutionFilterKey)
+		case "Values":
+			v.Values = []string{}
+			for k := range d.Items(k, "member") {
+				if e := d.Text(k); e != nil {
+					v.Values = append(v.Values, *e)
+				}
+			}
+			d.Count(k, len(v.Values), 1, 10)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.Key != nil, n, "Key")
+	d.Require(v.Values != nil, n, "Values")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *StopAutomationExecutionRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "AutomationExecutionId":
+			v.AutomationExecutionId = d.Text(k)
+			d.Length(k, v.AutomationExecutionId, 36, 36)
+		case "Type":
+			d.Default(k, "Cancel")
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.AutomationExecutionId != nil, n, "AutomationExecutionId")
 }
 
 // DecodeQuery implements query.Decodable.
@@ -1663,6 +2582,155 @@ func (v *UpdateDocumentRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 	d.Require(v.Name != nil, n, "Name")
 }
 
+// DecodeQuery implements query.Decodable.
+func (v *UpdateMaintenanceWindowRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "WindowId":
+			v.WindowId = d.Text(k)
+			d.Length(k, v.WindowId, 20, 20)
+		case "Name":
+			v.Name = d.Text(k)
+			d.Length(k, v.Name, 3, 128)
+		case "Description":
+			v.Description = d.Text(k)
+			d.Length(k, v.Description, 1, 128)
+		case "StartDate":
+			v.StartDate = d.Text(k)
+		case "EndDate":
+			v.EndDate = d.Text(k)
+		case "Schedule":
+			v.Schedule = d.Text(k)
+			d.Length(k, v.Schedule, 1, 256)
+		case "ScheduleTimezone":
+			v.ScheduleTimezone = d.Text(k)
+		case "ScheduleOffset":
+			v.ScheduleOffset = d.Int(k, 32)
+			d.InRange(k, v.ScheduleOffset, 1, 6)
+		case "Duration":
+			v.Duration = d.Int(k, 32)
+			d.InRange(k, v.Duration, 1, 24)
+		case "Cutoff":
+			v.Cutoff = d.Int(k, 32)
+			d.InRange(k, v.Cutoff, 0, 23)
+		case "AllowUnassociatedTargets":
+			v.AllowUnassociatedTargets = d.Bool(k)
+		case "Enabled":
+			v.Enabled = d.Bool(k)
+		case "Replace":
+			v.Replace = d.Bool(k)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.WindowId != nil, n, "WindowId")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *UpdateMaintenanceWindowTargetRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "WindowId":
+			v.WindowId = d.Text(k)
+			d.Length(k, v.WindowId, 20, 20)
+		case "WindowTargetId":
+			v.WindowTargetId = d.Text(k)
+			d.Length(k, v.WindowTargetId, 36, 36)
+		case "Targets":
+			v.Targets = []*Target{}
+			for k := range d.Items(k, "member") {
+				e := new(Target)
+				e.DecodeQuery(d, k)
+				v.Targets = append(v.Targets, e)
+			}
+			d.Count(k, len(v.Targets), 0, 5)
+		case "OwnerInformation":
+			v.OwnerInformation = d.Text(k)
+			d.Length(k, v.OwnerInformation, 1, 128)
+		case "Name":
+			v.Name = d.Text(k)
+			d.Length(k, v.Name, 3, 128)
+		case "Description":
+			v.Description = d.Text(k)
+			d.Length(k, v.Description, 1, 128)
+		case "Replace":
+			v.Replace = d.Bool(k)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.WindowId != nil, n, "WindowId")
+	d.Require(v.WindowTargetId != nil, n, "WindowTargetId")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *UpdateMaintenanceWindowTaskRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "WindowId":
+			v.WindowId = d.Text(k)
+			d.Length(k, v.WindowId, 20, 20)
+		case "WindowTaskId":
+			v.WindowTaskId = d.Text(k)
+			d.Length(k, v.WindowTaskId, 36, 36)
+		case "Targets":
+			v.Targets = []*Target{}
+			for k := range d.Items(k, "member") {
+				e := new(Target)
+				e.DecodeQuery(d, k)
+				v.Targets = append(v.Targets, e)
+			}
+			d.Count(k, len(v.Targets), 0, 5)
+		case "TaskArn":
+			v.TaskArn = d.Text(k)
+			d.Length(k, v.TaskArn, 1, 1600)
+		case "ServiceRoleArn":
+			v.ServiceRoleArn = d.Text(k)
+		case "TaskParameters":
+			v.TaskParameters = map[string]*MaintenanceWindowTaskParameterValueExpression{}
+			for name, k := range d.Entries(k, "entry", "key", "value") {
+				e := new(MaintenanceWindowTaskParameterValueExpression)
+				e.DecodeQuery(d, k)
+				v.TaskParameters[name] = e
+			}
+		case "TaskInvocationParameters":
+			if e := new(MaintenanceWindowTaskInvocationParameters); d.Given(e, k) {
+				v.TaskInvocationParameters = e
+			}
+		case "Priority":
+			v.Priority = d.Int(k, 32)
+			d.InRange(k, v.Priority, 0, 9223372036854775807)
+		case "MaxConcurrency":
+			v.MaxConcurrency = d.Text(k)
+			d.Length(k, v.MaxConcurrency, 1, 7)
+		case "MaxErrors":
+			v.MaxErrors = d.Text(k)
+			d.Length(k, v.MaxErrors, 1, 7)
+		case "LoggingInfo":
+			d.Refuse(k, "false", "0")
+		case "Name":
+			v.Name = d.Text(k)
+			d.Length(k, v.Name, 3, 128)
+		case "Description":
+			v.Description = d.Text(k)
+			d.Length(k, v.Description, 1, 128)
+		case "Replace":
+			v.Replace = d.Bool(k)
+		case "CutoffBehavior":
+			v.CutoffBehavior = d.Enum(k, valuesMaintenanceWindowTaskCutoffBehavior)
+		case "AlarmConfiguration":
+			d.Refuse(k, "false", "0")
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.WindowId != nil, n, "WindowId")
+	d.Require(v.WindowTaskId != nil, n, "WindowTaskId")
+}
+
 var valuesAssociationComplianceSeverity = []string{"CRITICAL", "HIGH", "MEDIUM", "LOW", "UNSPECIFIED"}
 
 var valuesAssociationExecutionFilterKey = []string{"ExecutionId", "Status", "CreatedTime"}
@@ -1672,6 +2740,8 @@ var valuesAssociationExecutionTargetsFilterKey = []string{"Status", "ResourceId"
 var valuesAssociationFilterKey = []string{"InstanceId", "Name", "AssociationId", "AssociationStatusName", "LastExecutedBefore", "LastExecutedAfter", "AssociationName", "ResourceGroupName", "CloudConnectorId"}
 
 var valuesAssociationFilterOperatorType = []string{"EQUAL", "LESS_THAN", "GREATER_THAN"}
+
+var valuesAutomationExecutionFilterKey = []string{"DocumentNamePrefix", "ExecutionStatus", "ExecutionId", "ParentExecutionId", "CurrentAction", "StartTimeBefore", "StartTimeAfter", "AutomationType", "TagKey", "TargetResourceGroup", "AutomationSubtype", "OpsItemId"}
 
 var valuesCommandFilterKey = []string{"InvokedAfter", "InvokedBefore", "Status", "ExecutionStage", "DocumentName"}
 
@@ -1689,6 +2759,12 @@ var valuesInstanceInformationFilterKey = []string{"InstanceIds", "AgentVersion",
 
 var valuesInventoryQueryOperatorType = []string{"Equal", "NotEqual", "BeginWith", "LessThan", "GreaterThan", "Exists"}
 
+var valuesMaintenanceWindowResourceType = []string{"INSTANCE"}
+
+var valuesMaintenanceWindowTaskCutoffBehavior = []string{"CONTINUE_TASK", "CANCEL_TASK"}
+
+var valuesMaintenanceWindowTaskType = []string{"RUN_COMMAND", "AUTOMATION"}
+
 var valuesParameterTier = []string{"Standard", "Advanced", "Intelligent-Tiering"}
 
 var valuesParameterType = []string{"String", "StringList", "SecureString"}
@@ -1700,6 +2776,10 @@ var valuesResourceTypeForTagging = []string{"Document", "ManagedInstance", "Main
 var valuesSessionFilterKey = []string{"InvokedAfter", "InvokedBefore", "Target", "Owner", "Status", "SessionId", "AccessType"}
 
 var valuesSessionState = []string{"Active", "History"}
+
+var valuesSignalType = []string{"Approve", "Reject"}
+
+var valuesStepExecutionFilterKey = []string{"StartTimeBefore", "StartTimeAfter", "StepExecutionStatus", "StepExecutionId", "StepName", "Action", "ParentStepExecutionId", "ParentStepIteration", "ParentStepIteratorValue"}
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *AddTagsToResourceRequest) AsksDryRun() (asked, has bool) { return false, false }
@@ -1720,6 +2800,14 @@ func (v *CancelCommandRequest) AsksDryRun() (asked, has bool) { return false, fa
 
 // Idempotency returns the client token, and whether the action has such a parameter.
 func (v *CancelCommandRequest) Idempotency() (token *string, has bool) { return nil, false }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *CancelMaintenanceWindowExecutionRequest) AsksDryRun() (asked, has bool) { return false, false }
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *CancelMaintenanceWindowExecutionRequest) Idempotency() (token *string, has bool) {
+	return nil, false
+}
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *CreateAssociationRequest) AsksDryRun() (asked, has bool) { return false, false }
@@ -1750,6 +2838,22 @@ func (v *CreateDocumentRequest) RequestTags() (out []query.Tag) {
 }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *CreateMaintenanceWindowRequest) AsksDryRun() (asked, has bool) { return false, false }
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *CreateMaintenanceWindowRequest) Idempotency() (token *string, has bool) {
+	return v.ClientToken, true
+}
+
+// RequestTags implements wire.Tagging.
+func (v *CreateMaintenanceWindowRequest) RequestTags() (out []query.Tag) {
+	for _, t := range v.Tags {
+		out = append(out, query.Tag{Key: t.Key, Value: t.Value})
+	}
+	return out
+}
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *DeleteAssociationRequest) AsksDryRun() (asked, has bool) { return false, false }
 
 // Idempotency returns the client token, and whether the action has such a parameter.
@@ -1762,6 +2866,12 @@ func (v *DeleteDocumentRequest) AsksDryRun() (asked, has bool) { return false, f
 func (v *DeleteDocumentRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *DeleteMaintenanceWindowRequest) AsksDryRun() (asked, has bool) { return false, false }
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DeleteMaintenanceWindowRequest) Idempotency() (token *string, has bool) { return nil, false }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *DeleteParameterRequest) AsksDryRun() (asked, has bool) { return false, false }
 
 // Idempotency returns the client token, and whether the action has such a parameter.
@@ -1772,6 +2882,26 @@ func (v *DeleteParametersRequest) AsksDryRun() (asked, has bool) { return false,
 
 // Idempotency returns the client token, and whether the action has such a parameter.
 func (v *DeleteParametersRequest) Idempotency() (token *string, has bool) { return nil, false }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *DeregisterTargetFromMaintenanceWindowRequest) AsksDryRun() (asked, has bool) {
+	return false, false
+}
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DeregisterTargetFromMaintenanceWindowRequest) Idempotency() (token *string, has bool) {
+	return nil, false
+}
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *DeregisterTaskFromMaintenanceWindowRequest) AsksDryRun() (asked, has bool) {
+	return false, false
+}
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DeregisterTaskFromMaintenanceWindowRequest) Idempotency() (token *string, has bool) {
+	return nil, false
+}
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *DescribeAssociationExecutionTargetsRequest) AsksDryRun() (asked, has bool) {
@@ -1796,6 +2926,22 @@ func (v *DescribeAssociationRequest) AsksDryRun() (asked, has bool) { return fal
 
 // Idempotency returns the client token, and whether the action has such a parameter.
 func (v *DescribeAssociationRequest) Idempotency() (token *string, has bool) { return nil, false }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *DescribeAutomationExecutionsRequest) AsksDryRun() (asked, has bool) { return false, false }
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DescribeAutomationExecutionsRequest) Idempotency() (token *string, has bool) {
+	return nil, false
+}
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *DescribeAutomationStepExecutionsRequest) AsksDryRun() (asked, has bool) { return false, false }
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DescribeAutomationStepExecutionsRequest) Idempotency() (token *string, has bool) {
+	return nil, false
+}
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *DescribeDocumentPermissionRequest) AsksDryRun() (asked, has bool) { return false, false }
@@ -1834,6 +2980,80 @@ func (v *DescribeInstancePatchesRequest) AsksDryRun() (asked, has bool) { return
 func (v *DescribeInstancePatchesRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *DescribeMaintenanceWindowExecutionTaskInvocationsRequest) AsksDryRun() (asked, has bool) {
+	return false, false
+}
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DescribeMaintenanceWindowExecutionTaskInvocationsRequest) Idempotency() (token *string, has bool) {
+	return nil, false
+}
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *DescribeMaintenanceWindowExecutionTasksRequest) AsksDryRun() (asked, has bool) {
+	return false, false
+}
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DescribeMaintenanceWindowExecutionTasksRequest) Idempotency() (token *string, has bool) {
+	return nil, false
+}
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *DescribeMaintenanceWindowExecutionsRequest) AsksDryRun() (asked, has bool) {
+	return false, false
+}
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DescribeMaintenanceWindowExecutionsRequest) Idempotency() (token *string, has bool) {
+	return nil, false
+}
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *DescribeMaintenanceWindowScheduleRequest) AsksDryRun() (asked, has bool) {
+	return false, false
+}
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DescribeMaintenanceWindowScheduleRequest) Idempotency() (token *string, has bool) {
+	return nil, false
+}
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *DescribeMaintenanceWindowTargetsRequest) AsksDryRun() (asked, has bool) { return false, false }
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DescribeMaintenanceWindowTargetsRequest) Idempotency() (token *string, has bool) {
+	return nil, false
+}
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *DescribeMaintenanceWindowTasksRequest) AsksDryRun() (asked, has bool) { return false, false }
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DescribeMaintenanceWindowTasksRequest) Idempotency() (token *string, has bool) {
+	return nil, false
+}
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *DescribeMaintenanceWindowsForTargetRequest) AsksDryRun() (asked, has bool) {
+	return false, false
+}
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DescribeMaintenanceWindowsForTargetRequest) Idempotency() (token *string, has bool) {
+	return nil, false
+}
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *DescribeMaintenanceWindowsRequest) AsksDryRun() (asked, has bool) { return false, false }
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DescribeMaintenanceWindowsRequest) Idempotency() (token *string, has bool) {
+	return nil, false
+}
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *DescribeParametersRequest) AsksDryRun() (asked, has bool) { return false, false }
 
 // Idempotency returns the client token, and whether the action has such a parameter.
@@ -1844,6 +3064,12 @@ func (v *DescribeSessionsRequest) AsksDryRun() (asked, has bool) { return false,
 
 // Idempotency returns the client token, and whether the action has such a parameter.
 func (v *DescribeSessionsRequest) Idempotency() (token *string, has bool) { return nil, false }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *GetAutomationExecutionRequest) AsksDryRun() (asked, has bool) { return false, false }
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *GetAutomationExecutionRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *GetCommandInvocationRequest) AsksDryRun() (asked, has bool) { return false, false }
@@ -1862,6 +3088,46 @@ func (v *GetDocumentRequest) AsksDryRun() (asked, has bool) { return false, fals
 
 // Idempotency returns the client token, and whether the action has such a parameter.
 func (v *GetDocumentRequest) Idempotency() (token *string, has bool) { return nil, false }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *GetMaintenanceWindowExecutionRequest) AsksDryRun() (asked, has bool) { return false, false }
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *GetMaintenanceWindowExecutionRequest) Idempotency() (token *string, has bool) {
+	return nil, false
+}
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *GetMaintenanceWindowExecutionTaskInvocationRequest) AsksDryRun() (asked, has bool) {
+	return false, false
+}
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *GetMaintenanceWindowExecutionTaskInvocationRequest) Idempotency() (token *string, has bool) {
+	return nil, false
+}
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *GetMaintenanceWindowExecutionTaskRequest) AsksDryRun() (asked, has bool) {
+	return false, false
+}
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *GetMaintenanceWindowExecutionTaskRequest) Idempotency() (token *string, has bool) {
+	return nil, false
+}
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *GetMaintenanceWindowRequest) AsksDryRun() (asked, has bool) { return false, false }
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *GetMaintenanceWindowRequest) Idempotency() (token *string, has bool) { return nil, false }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *GetMaintenanceWindowTaskRequest) AsksDryRun() (asked, has bool) { return false, false }
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *GetMaintenanceWindowTaskRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *GetParameterHistoryRequest) AsksDryRun() (asked, has bool) { return false, false }
@@ -1964,6 +3230,26 @@ func (v *PutParameterRequest) RequestTags() (out []query.Tag) {
 }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *RegisterTargetWithMaintenanceWindowRequest) AsksDryRun() (asked, has bool) {
+	return false, false
+}
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *RegisterTargetWithMaintenanceWindowRequest) Idempotency() (token *string, has bool) {
+	return v.ClientToken, true
+}
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *RegisterTaskWithMaintenanceWindowRequest) AsksDryRun() (asked, has bool) {
+	return false, false
+}
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *RegisterTaskWithMaintenanceWindowRequest) Idempotency() (token *string, has bool) {
+	return v.ClientToken, true
+}
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *RemoveTagsFromResourceRequest) AsksDryRun() (asked, has bool) { return false, false }
 
 // Idempotency returns the client token, and whether the action has such a parameter.
@@ -1979,6 +3265,12 @@ func (v *ResumeSessionRequest) AsksDryRun() (asked, has bool) { return false, fa
 func (v *ResumeSessionRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *SendAutomationSignalRequest) AsksDryRun() (asked, has bool) { return false, false }
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *SendAutomationSignalRequest) Idempotency() (token *string, has bool) { return nil, false }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *SendCommandRequest) AsksDryRun() (asked, has bool) { return false, false }
 
 // Idempotency returns the client token, and whether the action has such a parameter.
@@ -1991,10 +3283,32 @@ func (v *StartAssociationsOnceRequest) AsksDryRun() (asked, has bool) { return f
 func (v *StartAssociationsOnceRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *StartAutomationExecutionRequest) AsksDryRun() (asked, has bool) { return false, false }
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *StartAutomationExecutionRequest) Idempotency() (token *string, has bool) {
+	return v.ClientToken, true
+}
+
+// RequestTags implements wire.Tagging.
+func (v *StartAutomationExecutionRequest) RequestTags() (out []query.Tag) {
+	for _, t := range v.Tags {
+		out = append(out, query.Tag{Key: t.Key, Value: t.Value})
+	}
+	return out
+}
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *StartSessionRequest) AsksDryRun() (asked, has bool) { return false, false }
 
 // Idempotency returns the client token, and whether the action has such a parameter.
 func (v *StartSessionRequest) Idempotency() (token *string, has bool) { return nil, false }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *StopAutomationExecutionRequest) AsksDryRun() (asked, has bool) { return false, false }
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *StopAutomationExecutionRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *TerminateSessionRequest) AsksDryRun() (asked, has bool) { return false, false }
@@ -2027,3 +3341,25 @@ func (v *UpdateDocumentRequest) AsksDryRun() (asked, has bool) { return false, f
 
 // Idempotency returns the client token, and whether the action has such a parameter.
 func (v *UpdateDocumentRequest) Idempotency() (token *string, has bool) { return nil, false }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *UpdateMaintenanceWindowRequest) AsksDryRun() (asked, has bool) { return false, false }
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *UpdateMaintenanceWindowRequest) Idempotency() (token *string, has bool) { return nil, false }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *UpdateMaintenanceWindowTargetRequest) AsksDryRun() (asked, has bool) { return false, false }
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *UpdateMaintenanceWindowTargetRequest) Idempotency() (token *string, has bool) {
+	return nil, false
+}
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *UpdateMaintenanceWindowTaskRequest) AsksDryRun() (asked, has bool) { return false, false }
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *UpdateMaintenanceWindowTaskRequest) Idempotency() (token *string, has bool) {
+	return nil, false
+}

@@ -512,8 +512,408 @@ func (v *AttachmentInformation) AppendDocument(w *document.Writer) {
 }
 
 // AppendDocument implements document.Appender.
+func (v *AutomationExecution) AppendDocument(w *document.Writer) {
+	w.Map()
+	if v != nil {
+		if v.AutomationExecutionId != nil {
+			w.Name("AutomationExecutionId")
+			w.String(*v.AutomationExecutionId)
+		}
+		if v.DocumentName != nil {
+			w.Name("DocumentName")
+			w.String(*v.DocumentName)
+		}
+		if v.DocumentVersion != nil {
+			w.Name("DocumentVersion")
+			w.String(*v.DocumentVersion)
+		}
+		if v.ExecutionStartTime != nil {
+			w.Name("ExecutionStartTime")
+			w.Time(*v.ExecutionStartTime)
+		}
+		if v.ExecutionEndTime != nil {
+			w.Name("ExecutionEndTime")
+			w.Time(*v.ExecutionEndTime)
+		}
+		if v.AutomationExecutionStatus != nil {
+			w.Name("AutomationExecutionStatus")
+			w.String(*v.AutomationExecutionStatus)
+		}
+		if v.StepExecutions != nil {
+			w.Name("StepExecutions")
+			w.List()
+			for _, e := range v.StepExecutions {
+				e.AppendDocument(w)
+			}
+			w.EndList()
+		}
+		if v.StepExecutionsTruncated != nil {
+			w.Name("StepExecutionsTruncated")
+			w.Bool(*v.StepExecutionsTruncated)
+		}
+		if v.Parameters != nil {
+			w.Name("Parameters")
+			w.Map()
+			for _, k := range slices.Sorted(maps.Keys(v.Parameters)) {
+				e := v.Parameters[k]
+				w.Name(k)
+				w.List()
+				for _, e := range e {
+					w.String(e)
+				}
+				w.EndList()
+			}
+			w.EndMap()
+		}
+		if v.Outputs != nil {
+			w.Name("Outputs")
+			w.Map()
+			for _, k := range slices.Sorted(maps.Keys(v.Outputs)) {
+				e := v.Outputs[k]
+				w.Name(k)
+				w.List()
+				for _, e := range e {
+					w.String(e)
+				}
+				w.EndList()
+			}
+			w.EndMap()
+		}
+		if v.FailureMessage != nil {
+			w.Name("FailureMessage")
+			w.String(*v.FailureMessage)
+		}
+		if v.WarningMessage != nil {
+			w.Name("WarningMessage")
+			w.String(*v.WarningMessage)
+		}
+		if v.Mode != nil {
+			w.Name("Mode")
+			w.String(*v.Mode)
+		}
+		if v.ParentAutomationExecutionId != nil {
+			w.Name("ParentAutomationExecutionId")
+			w.String(*v.ParentAutomationExecutionId)
+		}
+		if v.ExecutedBy != nil {
+			w.Name("ExecutedBy")
+			w.String(*v.ExecutedBy)
+		}
+		if v.CurrentStepName != nil {
+			w.Name("CurrentStepName")
+			w.String(*v.CurrentStepName)
+		}
+		if v.CurrentAction != nil {
+			w.Name("CurrentAction")
+			w.String(*v.CurrentAction)
+		}
+		if v.TargetParameterName != nil {
+			w.Name("TargetParameterName")
+			w.String(*v.TargetParameterName)
+		}
+		if v.Targets != nil {
+			w.Name("Targets")
+			w.List()
+			for _, e := range v.Targets {
+				e.AppendDocument(w)
+			}
+			w.EndList()
+		}
+		if v.TargetMaps != nil {
+			w.Name("TargetMaps")
+			w.List()
+			for _, e := range v.TargetMaps {
+				w.Map()
+				for _, k := range slices.Sorted(maps.Keys(e)) {
+					e := e[k]
+					w.Name(k)
+					w.List()
+					for _, e := range e {
+						w.String(e)
+					}
+					w.EndList()
+				}
+				w.EndMap()
+			}
+			w.EndList()
+		}
+		if v.ResolvedTargets != nil {
+			w.Name("ResolvedTargets")
+			v.ResolvedTargets.AppendDocument(w)
+		}
+		if v.MaxConcurrency != nil {
+			w.Name("MaxConcurrency")
+			w.String(*v.MaxConcurrency)
+		}
+		if v.MaxErrors != nil {
+			w.Name("MaxErrors")
+			w.String(*v.MaxErrors)
+		}
+		if v.Target != nil {
+			w.Name("Target")
+			w.String(*v.Target)
+		}
+		if v.TargetLocations != nil {
+			w.Name("TargetLocations")
+			w.List()
+			for _, e := range v.TargetLocations {
+				e.AppendDocument(w)
+			}
+			w.EndList()
+		}
+		if v.ProgressCounters != nil {
+			w.Name("ProgressCounters")
+			v.ProgressCounters.AppendDocument(w)
+		}
+		if v.AlarmConfiguration != nil {
+			w.Name("AlarmConfiguration")
+			v.AlarmConfiguration.AppendDocument(w)
+		}
+		if v.TriggeredAlarms != nil {
+			w.Name("TriggeredAlarms")
+			w.List()
+			for _, e := range v.TriggeredAlarms {
+				e.AppendDocument(w)
+			}
+			w.EndList()
+		}
+		if v.TargetLocationsURL != nil {
+			w.Name("TargetLocationsURL")
+			w.String(*v.TargetLocationsURL)
+		}
+		if v.AutomationSubtype != nil {
+			w.Name("AutomationSubtype")
+			w.String(*v.AutomationSubtype)
+		}
+		if v.ScheduledTime != nil {
+			w.Name("ScheduledTime")
+			w.Time(*v.ScheduledTime)
+		}
+		if v.Runbooks != nil {
+			w.Name("Runbooks")
+			w.List()
+			for _, e := range v.Runbooks {
+				e.AppendDocument(w)
+			}
+			w.EndList()
+		}
+		if v.OpsItemId != nil {
+			w.Name("OpsItemId")
+			w.String(*v.OpsItemId)
+		}
+		if v.AssociationId != nil {
+			w.Name("AssociationId")
+			w.String(*v.AssociationId)
+		}
+		if v.ChangeRequestName != nil {
+			w.Name("ChangeRequestName")
+			w.String(*v.ChangeRequestName)
+		}
+		if v.Variables != nil {
+			w.Name("Variables")
+			w.Map()
+			for _, k := range slices.Sorted(maps.Keys(v.Variables)) {
+				e := v.Variables[k]
+				w.Name(k)
+				w.List()
+				for _, e := range e {
+					w.String(e)
+				}
+				w.EndList()
+			}
+			w.EndMap()
+		}
+	}
+	w.EndMap()
+}
+
+// AppendDocument implements document.Appender.
+func (v *AutomationExecutionMetadata) AppendDocument(w *document.Writer) {
+	w.Map()
+	if v != nil {
+		if v.AutomationExecutionId != nil {
+			w.Name("AutomationExecutionId")
+			w.String(*v.AutomationExecutionId)
+		}
+		if v.DocumentName != nil {
+			w.Name("DocumentName")
+			w.String(*v.DocumentName)
+		}
+		if v.DocumentVersion != nil {
+			w.Name("DocumentVersion")
+			w.String(*v.DocumentVersion)
+		}
+		if v.AutomationExecutionStatus != nil {
+			w.Name("AutomationExecutionStatus")
+			w.String(*v.AutomationExecutionStatus)
+		}
+		if v.ExecutionStartTime != nil {
+			w.Name("ExecutionStartTime")
+			w.Time(*v.ExecutionStartTime)
+		}
+		if v.ExecutionEndTime != nil {
+			w.Name("ExecutionEndTime")
+			w.Time(*v.ExecutionEndTime)
+		}
+		if v.ExecutedBy != nil {
+			w.Name("ExecutedBy")
+			w.String(*v.ExecutedBy)
+		}
+		if v.LogFile != nil {
+			w.Name("LogFile")
+			w.String(*v.LogFile)
+		}
+		if v.Outputs != nil {
+			w.Name("Outputs")
+			w.Map()
+			for _, k := range slices.Sorted(maps.Keys(v.Outputs)) {
+				e := v.Outputs[k]
+				w.Name(k)
+				w.List()
+				for _, e := range e {
+					w.String(e)
+				}
+				w.EndList()
+			}
+			w.EndMap()
+		}
+		if v.Mode != nil {
+			w.Name("Mode")
+			w.String(*v.Mode)
+		}
+		if v.ParentAutomationExecutionId != nil {
+			w.Name("ParentAutomationExecutionId")
+			w.String(*v.ParentAutomationExecutionId)
+		}
+		if v.CurrentStepName != nil {
+			w.Name("CurrentStepName")
+			w.String(*v.CurrentStepName)
+		}
+		if v.CurrentAction != nil {
+			w.Name("CurrentAction")
+			w.String(*v.CurrentAction)
+		}
+		if v.FailureMessage != nil {
+			w.Name("FailureMessage")
+			w.String(*v.FailureMessage)
+		}
+		if v.WarningMessage != nil {
+			w.Name("WarningMessage")
+			w.String(*v.WarningMessage)
+		}
+		if v.TargetParameterName != nil {
+			w.Name("TargetParameterName")
+			w.String(*v.TargetParameterName)
+		}
+		if v.Targets != nil {
+			w.Name("Targets")
+			w.List()
+			for _, e := range v.Targets {
+				e.AppendDocument(w)
+			}
+			w.EndList()
+		}
+		if v.TargetMaps != nil {
+			w.Name("TargetMaps")
+			w.List()
+			for _, e := range v.TargetMaps {
+				w.Map()
+				for _, k := range slices.Sorted(maps.Keys(e)) {
+					e := e[k]
+					w.Name(k)
+					w.List()
+					for _, e := range e {
+						w.String(e)
+					}
+					w.EndList()
+				}
+				w.EndMap()
+			}
+			w.EndList()
+		}
+		if v.ResolvedTargets != nil {
+			w.Name("ResolvedTargets")
+			v.ResolvedTargets.AppendDocument(w)
+		}
+		if v.MaxConcurrency != nil {
+			w.Name("MaxConcurrency")
+			w.String(*v.MaxConcurrency)
+		}
+		if v.MaxErrors != nil {
+			w.Name("MaxErrors")
+			w.String(*v.MaxErrors)
+		}
+		if v.Target != nil {
+			w.Name("Target")
+			w.String(*v.Target)
+		}
+		if v.AutomationType != nil {
+			w.Name("AutomationType")
+			w.String(*v.AutomationType)
+		}
+		if v.AlarmConfiguration != nil {
+			w.Name("AlarmConfiguration")
+			v.AlarmConfiguration.AppendDocument(w)
+		}
+		if v.TriggeredAlarms != nil {
+			w.Name("TriggeredAlarms")
+			w.List()
+			for _, e := range v.TriggeredAlarms {
+				e.AppendDocument(w)
+			}
+			w.EndList()
+		}
+		if v.TargetLocationsURL != nil {
+			w.Name("TargetLocationsURL")
+			w.String(*v.TargetLocationsURL)
+		}
+		if v.AutomationSubtype != nil {
+			w.Name("AutomationSubtype")
+			w.String(*v.AutomationSubtype)
+		}
+		if v.ScheduledTime != nil {
+			w.Name("ScheduledTime")
+			w.Time(*v.ScheduledTime)
+		}
+		if v.Runbooks != nil {
+			w.Name("Runbooks")
+			w.List()
+			for _, e := range v.Runbooks {
+				e.AppendDocument(w)
+			}
+			w.EndList()
+		}
+		if v.OpsItemId != nil {
+			w.Name("OpsItemId")
+			w.String(*v.OpsItemId)
+		}
+		if v.AssociationId != nil {
+			w.Name("AssociationId")
+			w.String(*v.AssociationId)
+		}
+		if v.ChangeRequestName != nil {
+			w.Name("ChangeRequestName")
+			w.String(*v.ChangeRequestName)
+		}
+	}
+	w.EndMap()
+}
+
+// AppendDocument implements document.Appender.
 func (v *CancelCommandResult) AppendDocument(w *document.Writer) {
 	w.Map()
+	w.EndMap()
+}
+
+// AppendDocument implements document.Appender.
+func (v *CancelMaintenanceWindowExecutionResult) AppendDocument(w *document.Writer) {
+	w.Map()
+	if v != nil {
+		if v.WindowExecutionId != nil {
+			w.Name("WindowExecutionId")
+			w.String(*v.WindowExecutionId)
+		}
+	}
 	w.EndMap()
 }
 
@@ -910,6 +1310,18 @@ func (v *CreateDocumentResult) AppendDocument(w *document.Writer) {
 }
 
 // AppendDocument implements document.Appender.
+func (v *CreateMaintenanceWindowResult) AppendDocument(w *document.Writer) {
+	w.Map()
+	if v != nil {
+		if v.WindowId != nil {
+			w.Name("WindowId")
+			w.String(*v.WindowId)
+		}
+	}
+	w.EndMap()
+}
+
+// AppendDocument implements document.Appender.
 func (v *DeleteAssociationResult) AppendDocument(w *document.Writer) {
 	w.Map()
 	w.EndMap()
@@ -918,6 +1330,18 @@ func (v *DeleteAssociationResult) AppendDocument(w *document.Writer) {
 // AppendDocument implements document.Appender.
 func (v *DeleteDocumentResult) AppendDocument(w *document.Writer) {
 	w.Map()
+	w.EndMap()
+}
+
+// AppendDocument implements document.Appender.
+func (v *DeleteMaintenanceWindowResult) AppendDocument(w *document.Writer) {
+	w.Map()
+	if v != nil {
+		if v.WindowId != nil {
+			w.Name("WindowId")
+			w.String(*v.WindowId)
+		}
+	}
 	w.EndMap()
 }
 
@@ -946,6 +1370,38 @@ func (v *DeleteParametersResult) AppendDocument(w *document.Writer) {
 				w.String(e)
 			}
 			w.EndList()
+		}
+	}
+	w.EndMap()
+}
+
+// AppendDocument implements document.Appender.
+func (v *DeregisterTargetFromMaintenanceWindowResult) AppendDocument(w *document.Writer) {
+	w.Map()
+	if v != nil {
+		if v.WindowId != nil {
+			w.Name("WindowId")
+			w.String(*v.WindowId)
+		}
+		if v.WindowTargetId != nil {
+			w.Name("WindowTargetId")
+			w.String(*v.WindowTargetId)
+		}
+	}
+	w.EndMap()
+}
+
+// AppendDocument implements document.Appender.
+func (v *DeregisterTaskFromMaintenanceWindowResult) AppendDocument(w *document.Writer) {
+	w.Map()
+	if v != nil {
+		if v.WindowId != nil {
+			w.Name("WindowId")
+			w.String(*v.WindowId)
+		}
+		if v.WindowTaskId != nil {
+			w.Name("WindowTaskId")
+			w.String(*v.WindowTaskId)
 		}
 	}
 	w.EndMap()
@@ -998,6 +1454,46 @@ func (v *DescribeAssociationResult) AppendDocument(w *document.Writer) {
 		if v.AssociationDescription != nil {
 			w.Name("AssociationDescription")
 			v.AssociationDescription.AppendDocument(w)
+		}
+	}
+	w.EndMap()
+}
+
+// AppendDocument implements document.Appender.
+func (v *DescribeAutomationExecutionsResult) AppendDocument(w *document.Writer) {
+	w.Map()
+	if v != nil {
+		if v.AutomationExecutionMetadataList != nil {
+			w.Name("AutomationExecutionMetadataList")
+			w.List()
+			for _, e := range v.AutomationExecutionMetadataList {
+				e.AppendDocument(w)
+			}
+			w.EndList()
+		}
+		if v.NextToken != nil {
+			w.Name("NextToken")
+			w.String(*v.NextToken)
+		}
+	}
+	w.EndMap()
+}
+
+// AppendDocument implements document.Appender.
+func (v *DescribeAutomationStepExecutionsResult) AppendDocument(w *document.Writer) {
+	w.Map()
+	if v != nil {
+		if v.StepExecutions != nil {
+			w.Name("StepExecutions")
+			w.List()
+			for _, e := range v.StepExecutions {
+				e.AppendDocument(w)
+			}
+			w.EndList()
+		}
+		if v.NextToken != nil {
+			w.Name("NextToken")
+			w.String(*v.NextToken)
 		}
 	}
 	w.EndMap()
@@ -1091,6 +1587,166 @@ func (v *DescribeInstancePatchesResult) AppendDocument(w *document.Writer) {
 			w.Name("Patches")
 			w.List()
 			for _, e := range v.Patches {
+				e.AppendDocument(w)
+			}
+			w.EndList()
+		}
+		if v.NextToken != nil {
+			w.Name("NextToken")
+			w.String(*v.NextToken)
+		}
+	}
+	w.EndMap()
+}
+
+// AppendDocument implements document.Appender.
+func (v *DescribeMaintenanceWindowExecutionTaskInvocationsResult) AppendDocument(w *document.Writer) {
+	w.Map()
+	if v != nil {
+		if v.WindowExecutionTaskInvocationIdentities != nil {
+			w.Name("WindowExecutionTaskInvocationIdentities")
+			w.List()
+			for _, e := range v.WindowExecutionTaskInvocationIdentities {
+				e.AppendDocument(w)
+			}
+			w.EndList()
+		}
+		if v.NextToken != nil {
+			w.Name("NextToken")
+			w.String(*v.NextToken)
+		}
+	}
+	w.EndMap()
+}
+
+// AppendDocument implements document.Appender.
+func (v *DescribeMaintenanceWindowExecutionTasksResult) AppendDocument(w *document.Writer) {
+	w.Map()
+	if v != nil {
+		if v.WindowExecutionTaskIdentities != nil {
+			w.Name("WindowExecutionTaskIdentities")
+			w.List()
+			for _, e := range v.WindowExecutionTaskIdentities {
+				e.AppendDocument(w)
+			}
+			w.EndList()
+		}
+		if v.NextToken != nil {
+			w.Name("NextToken")
+			w.String(*v.NextToken)
+		}
+	}
+	w.EndMap()
+}
+
+// AppendDocument implements document.Appender.
+func (v *DescribeMaintenanceWindowExecutionsResult) AppendDocument(w *document.Writer) {
+	w.Map()
+	if v != nil {
+		if v.WindowExecutions != nil {
+			w.Name("WindowExecutions")
+			w.List()
+			for _, e := range v.WindowExecutions {
+				e.AppendDocument(w)
+			}
+			w.EndList()
+		}
+		if v.NextToken != nil {
+			w.Name("NextToken")
+			w.String(*v.NextToken)
+		}
+	}
+	w.EndMap()
+}
+
+// AppendDocument implements document.Appender.
+func (v *DescribeMaintenanceWindowScheduleResult) AppendDocument(w *document.Writer) {
+	w.Map()
+	if v != nil {
+		if v.ScheduledWindowExecutions != nil {
+			w.Name("ScheduledWindowExecutions")
+			w.List()
+			for _, e := range v.ScheduledWindowExecutions {
+				e.AppendDocument(w)
+			}
+			w.EndList()
+		}
+		if v.NextToken != nil {
+			w.Name("NextToken")
+			w.String(*v.NextToken)
+		}
+	}
+	w.EndMap()
+}
+
+// AppendDocument implements document.Appender.
+func (v *DescribeMaintenanceWindowTargetsResult) AppendDocument(w *document.Writer) {
+	w.Map()
+	if v != nil {
+		if v.Targets != nil {
+			w.Name("Targets")
+			w.List()
+			for _, e := range v.Targets {
+				e.AppendDocument(w)
+			}
+			w.EndList()
+		}
+		if v.NextToken != nil {
+			w.Name("NextToken")
+			w.String(*v.NextToken)
+		}
+	}
+	w.EndMap()
+}
+
+// AppendDocument implements document.Appender.
+func (v *DescribeMaintenanceWindowTasksResult) AppendDocument(w *document.Writer) {
+	w.Map()
+	if v != nil {
+		if v.Tasks != nil {
+			w.Name("Tasks")
+			w.List()
+			for _, e := range v.Tasks {
+				e.AppendDocument(w)
+			}
+			w.EndList()
+		}
+		if v.NextToken != nil {
+			w.Name("NextToken")
+			w.String(*v.NextToken)
+		}
+	}
+	w.EndMap()
+}
+
+// AppendDocument implements document.Appender.
+func (v *DescribeMaintenanceWindowsForTargetResult) AppendDocument(w *document.Writer) {
+	w.Map()
+	if v != nil {
+		if v.WindowIdentities != nil {
+			w.Name("WindowIdentities")
+			w.List()
+			for _, e := range v.WindowIdentities {
+				e.AppendDocument(w)
+			}
+			w.EndList()
+		}
+		if v.NextToken != nil {
+			w.Name("NextToken")
+			w.String(*v.NextToken)
+		}
+	}
+	w.EndMap()
+}
+
+// AppendDocument implements document.Appender.
+func (v *DescribeMaintenanceWindowsResult) AppendDocument(w *document.Writer) {
+	w.Map()
+	if v != nil {
+		if v.WindowIdentities != nil {
+			w.Name("WindowIdentities")
+			w.List()
+			for _, e := range v.WindowIdentities {
 				e.AppendDocument(w)
 			}
 			w.EndList()
@@ -1500,6 +2156,48 @@ func (v *DocumentVersionInfo) AppendDocument(w *document.Writer) {
 }
 
 // AppendDocument implements document.Appender.
+func (v *FailureDetails) AppendDocument(w *document.Writer) {
+	w.Map()
+	if v != nil {
+		if v.FailureStage != nil {
+			w.Name("FailureStage")
+			w.String(*v.FailureStage)
+		}
+		if v.FailureType != nil {
+			w.Name("FailureType")
+			w.String(*v.FailureType)
+		}
+		if v.Details != nil {
+			w.Name("Details")
+			w.Map()
+			for _, k := range slices.Sorted(maps.Keys(v.Details)) {
+				e := v.Details[k]
+				w.Name(k)
+				w.List()
+				for _, e := range e {
+					w.String(e)
+				}
+				w.EndList()
+			}
+			w.EndMap()
+		}
+	}
+	w.EndMap()
+}
+
+// AppendDocument implements document.Appender.
+func (v *GetAutomationExecutionResult) AppendDocument(w *document.Writer) {
+	w.Map()
+	if v != nil {
+		if v.AutomationExecution != nil {
+			w.Name("AutomationExecution")
+			v.AutomationExecution.AppendDocument(w)
+		}
+	}
+	w.EndMap()
+}
+
+// AppendDocument implements document.Appender.
 func (v *GetCommandInvocationResult) AppendDocument(w *document.Writer) {
 	w.Map()
 	if v != nil {
@@ -1654,6 +2352,330 @@ func (v *GetDocumentResult) AppendDocument(w *document.Writer) {
 		if v.ReviewStatus != nil {
 			w.Name("ReviewStatus")
 			w.String(*v.ReviewStatus)
+		}
+	}
+	w.EndMap()
+}
+
+// AppendDocument implements document.Appender.
+func (v *GetMaintenanceWindowExecutionResult) AppendDocument(w *document.Writer) {
+	w.Map()
+	if v != nil {
+		if v.WindowExecutionId != nil {
+			w.Name("WindowExecutionId")
+			w.String(*v.WindowExecutionId)
+		}
+		if v.TaskIds != nil {
+			w.Name("TaskIds")
+			w.List()
+			for _, e := range v.TaskIds {
+				w.String(e)
+			}
+			w.EndList()
+		}
+		if v.Status != nil {
+			w.Name("Status")
+			w.String(*v.Status)
+		}
+		if v.StatusDetails != nil {
+			w.Name("StatusDetails")
+			w.String(*v.StatusDetails)
+		}
+		if v.StartTime != nil {
+			w.Name("StartTime")
+			w.Time(*v.StartTime)
+		}
+		if v.EndTime != nil {
+			w.Name("EndTime")
+			w.Time(*v.EndTime)
+		}
+	}
+	w.EndMap()
+}
+
+// AppendDocument implements document.Appender.
+func (v *GetMaintenanceWindowExecutionTaskInvocationResult) AppendDocument(w *document.Writer) {
+	w.Map()
+	if v != nil {
+		if v.WindowExecutionId != nil {
+			w.Name("WindowExecutionId")
+			w.String(*v.WindowExecutionId)
+		}
+		if v.TaskExecutionId != nil {
+			w.Name("TaskExecutionId")
+			w.String(*v.TaskExecutionId)
+		}
+		if v.InvocationId != nil {
+			w.Name("InvocationId")
+			w.String(*v.InvocationId)
+		}
+		if v.ExecutionId != nil {
+			w.Name("ExecutionId")
+			w.String(*v.ExecutionId)
+		}
+		if v.TaskType != nil {
+			w.Name("TaskType")
+			w.String(*v.TaskType)
+		}
+		if v.Parameters != nil {
+			w.Name("Parameters")
+			w.String(*v.Parameters)
+		}
+		if v.Status != nil {
+			w.Name("Status")
+			w.String(*v.Status)
+		}
+		if v.StatusDetails != nil {
+			w.Name("StatusDetails")
+			w.String(*v.StatusDetails)
+		}
+		if v.StartTime != nil {
+			w.Name("StartTime")
+			w.Time(*v.StartTime)
+		}
+		if v.EndTime != nil {
+			w.Name("EndTime")
+			w.Time(*v.EndTime)
+		}
+		if v.OwnerInformation != nil {
+			w.Name("OwnerInformation")
+			w.String(*v.OwnerInformation)
+		}
+		if v.WindowTargetId != nil {
+			w.Name("WindowTargetId")
+			w.String(*v.WindowTargetId)
+		}
+	}
+	w.EndMap()
+}
+
+// AppendDocument implements document.Appender.
+func (v *GetMaintenanceWindowExecutionTaskResult) AppendDocument(w *document.Writer) {
+	w.Map()
+	if v != nil {
+		if v.WindowExecutionId != nil {
+			w.Name("WindowExecutionId")
+			w.String(*v.WindowExecutionId)
+		}
+		if v.TaskExecutionId != nil {
+			w.Name("TaskExecutionId")
+			w.String(*v.TaskExecutionId)
+		}
+		if v.TaskArn != nil {
+			w.Name("TaskArn")
+			w.String(*v.TaskArn)
+		}
+		if v.ServiceRole != nil {
+			w.Name("ServiceRole")
+			w.String(*v.ServiceRole)
+		}
+		if v.Type != nil {
+			w.Name("Type")
+			w.String(*v.Type)
+		}
+		if v.TaskParameters != nil {
+			w.Name("TaskParameters")
+			w.List()
+			for _, e := range v.TaskParameters {
+				w.Map()
+				for _, k := range slices.Sorted(maps.Keys(e)) {
+					e := e[k]
+					w.Name(k)
+					e.AppendDocument(w)
+				}
+				w.EndMap()
+			}
+			w.EndList()
+		}
+		if v.Priority != nil {
+			w.Name("Priority")
+			w.Int(*v.Priority)
+		}
+		if v.MaxConcurrency != nil {
+			w.Name("MaxConcurrency")
+			w.String(*v.MaxConcurrency)
+		}
+		if v.MaxErrors != nil {
+			w.Name("MaxErrors")
+			w.String(*v.MaxErrors)
+		}
+		if v.Status != nil {
+			w.Name("Status")
+			w.String(*v.Status)
+		}
+		if v.StatusDetails != nil {
+			w.Name("StatusDetails")
+			w.String(*v.StatusDetails)
+		}
+		if v.StartTime != nil {
+			w.Name("StartTime")
+			w.Time(*v.StartTime)
+		}
+		if v.EndTime != nil {
+			w.Name("EndTime")
+			w.Time(*v.EndTime)
+		}
+		if v.AlarmConfiguration != nil {
+			w.Name("AlarmConfiguration")
+			v.AlarmConfiguration.AppendDocument(w)
+		}
+		if v.TriggeredAlarms != nil {
+			w.Name("TriggeredAlarms")
+			w.List()
+			for _, e := range v.TriggeredAlarms {
+				e.AppendDocument(w)
+			}
+			w.EndList()
+		}
+	}
+	w.EndMap()
+}
+
+// AppendDocument implements document.Appender.
+func (v *GetMaintenanceWindowResult) AppendDocument(w *document.Writer) {
+	w.Map()
+	if v != nil {
+		if v.WindowId != nil {
+			w.Name("WindowId")
+			w.String(*v.WindowId)
+		}
+		if v.Name != nil {
+			w.Name("Name")
+			w.String(*v.Name)
+		}
+		if v.Description != nil {
+			w.Name("Description")
+			w.String(*v.Description)
+		}
+		if v.StartDate != nil {
+			w.Name("StartDate")
+			w.String(*v.StartDate)
+		}
+		if v.EndDate != nil {
+			w.Name("EndDate")
+			w.String(*v.EndDate)
+		}
+		if v.Schedule != nil {
+			w.Name("Schedule")
+			w.String(*v.Schedule)
+		}
+		if v.ScheduleTimezone != nil {
+			w.Name("ScheduleTimezone")
+			w.String(*v.ScheduleTimezone)
+		}
+		if v.ScheduleOffset != nil {
+			w.Name("ScheduleOffset")
+			w.Int(*v.ScheduleOffset)
+		}
+		if v.NextExecutionTime != nil {
+			w.Name("NextExecutionTime")
+			w.String(*v.NextExecutionTime)
+		}
+		if v.Duration != nil {
+			w.Name("Duration")
+			w.Int(*v.Duration)
+		}
+		if v.Cutoff != nil {
+			w.Name("Cutoff")
+			w.Int(*v.Cutoff)
+		}
+		if v.AllowUnassociatedTargets != nil {
+			w.Name("AllowUnassociatedTargets")
+			w.Bool(*v.AllowUnassociatedTargets)
+		}
+		if v.Enabled != nil {
+			w.Name("Enabled")
+			w.Bool(*v.Enabled)
+		}
+		if v.CreatedDate != nil {
+			w.Name("CreatedDate")
+			w.Time(*v.CreatedDate)
+		}
+		if v.ModifiedDate != nil {
+			w.Name("ModifiedDate")
+			w.Time(*v.ModifiedDate)
+		}
+	}
+	w.EndMap()
+}
+
+// AppendDocument implements document.Appender.
+func (v *GetMaintenanceWindowTaskResult) AppendDocument(w *document.Writer) {
+	w.Map()
+	if v != nil {
+		if v.WindowId != nil {
+			w.Name("WindowId")
+			w.String(*v.WindowId)
+		}
+		if v.WindowTaskId != nil {
+			w.Name("WindowTaskId")
+			w.String(*v.WindowTaskId)
+		}
+		if v.Targets != nil {
+			w.Name("Targets")
+			w.List()
+			for _, e := range v.Targets {
+				e.AppendDocument(w)
+			}
+			w.EndList()
+		}
+		if v.TaskArn != nil {
+			w.Name("TaskArn")
+			w.String(*v.TaskArn)
+		}
+		if v.ServiceRoleArn != nil {
+			w.Name("ServiceRoleArn")
+			w.String(*v.ServiceRoleArn)
+		}
+		if v.TaskType != nil {
+			w.Name("TaskType")
+			w.String(*v.TaskType)
+		}
+		if v.TaskParameters != nil {
+			w.Name("TaskParameters")
+			w.Map()
+			for _, k := range slices.Sorted(maps.Keys(v.TaskParameters)) {
+				e := v.TaskParameters[k]
+				w.Name(k)
+				e.AppendDocument(w)
+			}
+			w.EndMap()
+		}
+		if v.TaskInvocationParameters != nil {
+			w.Name("TaskInvocationParameters")
+			v.TaskInvocationParameters.AppendDocument(w)
+		}
+		if v.Priority != nil {
+			w.Name("Priority")
+			w.Int(*v.Priority)
+		}
+		if v.MaxConcurrency != nil {
+			w.Name("MaxConcurrency")
+			w.String(*v.MaxConcurrency)
+		}
+		if v.MaxErrors != nil {
+			w.Name("MaxErrors")
+			w.String(*v.MaxErrors)
+		}
+		if v.LoggingInfo != nil {
+			w.Name("LoggingInfo")
+			v.LoggingInfo.AppendDocument(w)
+		}
+		if v.Name != nil {
+			w.Name("Name")
+			w.String(*v.Name)
+		}
+		if v.Description != nil {
+			w.Name("Description")
+			w.String(*v.Description)
+		}
+		if v.CutoffBehavior != nil {
+			w.Name("CutoffBehavior")
+			w.String(*v.CutoffBehavior)
+		}
+		if v.AlarmConfiguration != nil {
+			w.Name("AlarmConfiguration")
+			v.AlarmConfiguration.AppendDocument(w)
 		}
 	}
 	w.EndMap()
@@ -2184,6 +3206,520 @@ func (v *ListTagsForResourceResult) AppendDocument(w *document.Writer) {
 }
 
 // AppendDocument implements document.Appender.
+func (v *LoggingInfo) AppendDocument(w *document.Writer) {
+	w.Map()
+	if v != nil {
+		if v.S3BucketName != nil {
+			w.Name("S3BucketName")
+			w.String(*v.S3BucketName)
+		}
+		if v.S3KeyPrefix != nil {
+			w.Name("S3KeyPrefix")
+			w.String(*v.S3KeyPrefix)
+		}
+		if v.S3Region != nil {
+			w.Name("S3Region")
+			w.String(*v.S3Region)
+		}
+	}
+	w.EndMap()
+}
+
+// AppendDocument implements document.Appender.
+func (v *MaintenanceWindowAutomationParameters) AppendDocument(w *document.Writer) {
+	w.Map()
+	if v != nil {
+		if v.DocumentVersion != nil {
+			w.Name("DocumentVersion")
+			w.String(*v.DocumentVersion)
+		}
+		if v.Parameters != nil {
+			w.Name("Parameters")
+			w.Map()
+			for _, k := range slices.Sorted(maps.Keys(v.Parameters)) {
+				e := v.Parameters[k]
+				w.Name(k)
+				w.List()
+				for _, e := range e {
+					w.String(e)
+				}
+				w.EndList()
+			}
+			w.EndMap()
+		}
+	}
+	w.EndMap()
+}
+
+// AppendDocument implements document.Appender.
+func (v *MaintenanceWindowExecution) AppendDocument(w *document.Writer) {
+	w.Map()
+	if v != nil {
+		if v.WindowId != nil {
+			w.Name("WindowId")
+			w.String(*v.WindowId)
+		}
+		if v.WindowExecutionId != nil {
+			w.Name("WindowExecutionId")
+			w.String(*v.WindowExecutionId)
+		}
+		if v.Status != nil {
+			w.Name("Status")
+			w.String(*v.Status)
+		}
+		if v.StatusDetails != nil {
+			w.Name("StatusDetails")
+			w.String(*v.StatusDetails)
+		}
+		if v.StartTime != nil {
+			w.Name("StartTime")
+			w.Time(*v.StartTime)
+		}
+		if v.EndTime != nil {
+			w.Name("EndTime")
+			w.Time(*v.EndTime)
+		}
+	}
+	w.EndMap()
+}
+
+// AppendDocument implements document.Appender.
+func (v *MaintenanceWindowExecutionTaskIdentity) AppendDocument(w *document.Writer) {
+	w.Map()
+	if v != nil {
+		if v.WindowExecutionId != nil {
+			w.Name("WindowExecutionId")
+			w.String(*v.WindowExecutionId)
+		}
+		if v.TaskExecutionId != nil {
+			w.Name("TaskExecutionId")
+			w.String(*v.TaskExecutionId)
+		}
+		if v.Status != nil {
+			w.Name("Status")
+			w.String(*v.Status)
+		}
+		if v.StatusDetails != nil {
+			w.Name("StatusDetails")
+			w.String(*v.StatusDetails)
+		}
+		if v.StartTime != nil {
+			w.Name("StartTime")
+			w.Time(*v.StartTime)
+		}
+		if v.EndTime != nil {
+			w.Name("EndTime")
+			w.Time(*v.EndTime)
+		}
+		if v.TaskArn != nil {
+			w.Name("TaskArn")
+			w.String(*v.TaskArn)
+		}
+		if v.TaskType != nil {
+			w.Name("TaskType")
+			w.String(*v.TaskType)
+		}
+		if v.AlarmConfiguration != nil {
+			w.Name("AlarmConfiguration")
+			v.AlarmConfiguration.AppendDocument(w)
+		}
+		if v.TriggeredAlarms != nil {
+			w.Name("TriggeredAlarms")
+			w.List()
+			for _, e := range v.TriggeredAlarms {
+				e.AppendDocument(w)
+			}
+			w.EndList()
+		}
+	}
+	w.EndMap()
+}
+
+// AppendDocument implements document.Appender.
+func (v *MaintenanceWindowExecutionTaskInvocationIdentity) AppendDocument(w *document.Writer) {
+	w.Map()
+	if v != nil {
+		if v.WindowExecutionId != nil {
+			w.Name("WindowExecutionId")
+			w.String(*v.WindowExecutionId)
+		}
+		if v.TaskExecutionId != nil {
+			w.Name("TaskExecutionId")
+			w.String(*v.TaskExecutionId)
+		}
+		if v.InvocationId != nil {
+			w.Name("InvocationId")
+			w.String(*v.InvocationId)
+		}
+		if v.ExecutionId != nil {
+			w.Name("ExecutionId")
+			w.String(*v.ExecutionId)
+		}
+		if v.TaskType != nil {
+			w.Name("TaskType")
+			w.String(*v.TaskType)
+		}
+		if v.Parameters != nil {
+			w.Name("Parameters")
+			w.String(*v.Parameters)
+		}
+		if v.Status != nil {
+			w.Name("Status")
+			w.String(*v.Status)
+		}
+		if v.StatusDetails != nil {
+			w.Name("StatusDetails")
+			w.String(*v.StatusDetails)
+		}
+		if v.StartTime != nil {
+			w.Name("StartTime")
+			w.Time(*v.StartTime)
+		}
+		if v.EndTime != nil {
+			w.Name("EndTime")
+			w.Time(*v.EndTime)
+		}
+		if v.OwnerInformation != nil {
+			w.Name("OwnerInformation")
+			w.String(*v.OwnerInformation)
+		}
+		if v.WindowTargetId != nil {
+			w.Name("WindowTargetId")
+			w.String(*v.WindowTargetId)
+		}
+	}
+	w.EndMap()
+}
+
+// AppendDocument implements document.Appender.
+func (v *MaintenanceWindowIdentity) AppendDocument(w *document.Writer) {
+	w.Map()
+	if v != nil {
+		if v.WindowId != nil {
+			w.Name("WindowId")
+			w.String(*v.WindowId)
+		}
+		if v.Name != nil {
+			w.Name("Name")
+			w.String(*v.Name)
+		}
+		if v.Description != nil {
+			w.Name("Description")
+			w.String(*v.Description)
+		}
+		if v.Enabled != nil {
+			w.Name("Enabled")
+			w.Bool(*v.Enabled)
+		}
+		if v.Duration != nil {
+			w.Name("Duration")
+			w.Int(*v.Duration)
+		}
+		if v.Cutoff != nil {
+			w.Name("Cutoff")
+			w.Int(*v.Cutoff)
+		}
+		if v.Schedule != nil {
+			w.Name("Schedule")
+			w.String(*v.Schedule)
+		}
+		if v.ScheduleTimezone != nil {
+			w.Name("ScheduleTimezone")
+			w.String(*v.ScheduleTimezone)
+		}
+		if v.ScheduleOffset != nil {
+			w.Name("ScheduleOffset")
+			w.Int(*v.ScheduleOffset)
+		}
+		if v.EndDate != nil {
+			w.Name("EndDate")
+			w.String(*v.EndDate)
+		}
+		if v.StartDate != nil {
+			w.Name("StartDate")
+			w.String(*v.StartDate)
+		}
+		if v.NextExecutionTime != nil {
+			w.Name("NextExecutionTime")
+			w.String(*v.NextExecutionTime)
+		}
+	}
+	w.EndMap()
+}
+
+// AppendDocument implements document.Appender.
+func (v *MaintenanceWindowIdentityForTarget) AppendDocument(w *document.Writer) {
+	w.Map()
+	if v != nil {
+		if v.WindowId != nil {
+			w.Name("WindowId")
+			w.String(*v.WindowId)
+		}
+		if v.Name != nil {
+			w.Name("Name")
+			w.String(*v.Name)
+		}
+	}
+	w.EndMap()
+}
+
+// AppendDocument implements document.Appender.
+func (v *MaintenanceWindowLambdaParameters) AppendDocument(w *document.Writer) {
+	w.Map()
+	if v != nil {
+		if v.ClientContext != nil {
+			w.Name("ClientContext")
+			w.String(*v.ClientContext)
+		}
+		if v.Qualifier != nil {
+			w.Name("Qualifier")
+			w.String(*v.Qualifier)
+		}
+		if v.Payload != nil {
+			w.Name("Payload")
+			w.Blob(v.Payload)
+		}
+	}
+	w.EndMap()
+}
+
+// AppendDocument implements document.Appender.
+func (v *MaintenanceWindowRunCommandParameters) AppendDocument(w *document.Writer) {
+	w.Map()
+	if v != nil {
+		if v.Comment != nil {
+			w.Name("Comment")
+			w.String(*v.Comment)
+		}
+		if v.CloudWatchOutputConfig != nil {
+			w.Name("CloudWatchOutputConfig")
+			v.CloudWatchOutputConfig.AppendDocument(w)
+		}
+		if v.DocumentHash != nil {
+			w.Name("DocumentHash")
+			w.String(*v.DocumentHash)
+		}
+		if v.DocumentHashType != nil {
+			w.Name("DocumentHashType")
+			w.String(*v.DocumentHashType)
+		}
+		if v.DocumentVersion != nil {
+			w.Name("DocumentVersion")
+			w.String(*v.DocumentVersion)
+		}
+		if v.NotificationConfig != nil {
+			w.Name("NotificationConfig")
+			v.NotificationConfig.AppendDocument(w)
+		}
+		if v.OutputS3BucketName != nil {
+			w.Name("OutputS3BucketName")
+			w.String(*v.OutputS3BucketName)
+		}
+		if v.OutputS3KeyPrefix != nil {
+			w.Name("OutputS3KeyPrefix")
+			w.String(*v.OutputS3KeyPrefix)
+		}
+		if v.Parameters != nil {
+			w.Name("Parameters")
+			w.Map()
+			for _, k := range slices.Sorted(maps.Keys(v.Parameters)) {
+				e := v.Parameters[k]
+				w.Name(k)
+				w.List()
+				for _, e := range e {
+					w.String(e)
+				}
+				w.EndList()
+			}
+			w.EndMap()
+		}
+		if v.ServiceRoleArn != nil {
+			w.Name("ServiceRoleArn")
+			w.String(*v.ServiceRoleArn)
+		}
+		if v.TimeoutSeconds != nil {
+			w.Name("TimeoutSeconds")
+			w.Int(*v.TimeoutSeconds)
+		}
+	}
+	w.EndMap()
+}
+
+// AppendDocument implements document.Appender.
+func (v *MaintenanceWindowStepFunctionsParameters) AppendDocument(w *document.Writer) {
+	w.Map()
+	if v != nil {
+		if v.Input != nil {
+			w.Name("Input")
+			w.String(*v.Input)
+		}
+		if v.Name != nil {
+			w.Name("Name")
+			w.String(*v.Name)
+		}
+	}
+	w.EndMap()
+}
+
+// AppendDocument implements document.Appender.
+func (v *MaintenanceWindowTarget) AppendDocument(w *document.Writer) {
+	w.Map()
+	if v != nil {
+		if v.WindowId != nil {
+			w.Name("WindowId")
+			w.String(*v.WindowId)
+		}
+		if v.WindowTargetId != nil {
+			w.Name("WindowTargetId")
+			w.String(*v.WindowTargetId)
+		}
+		if v.ResourceType != nil {
+			w.Name("ResourceType")
+			w.String(*v.ResourceType)
+		}
+		if v.Targets != nil {
+			w.Name("Targets")
+			w.List()
+			for _, e := range v.Targets {
+				e.AppendDocument(w)
+			}
+			w.EndList()
+		}
+		if v.OwnerInformation != nil {
+			w.Name("OwnerInformation")
+			w.String(*v.OwnerInformation)
+		}
+		if v.Name != nil {
+			w.Name("Name")
+			w.String(*v.Name)
+		}
+		if v.Description != nil {
+			w.Name("Description")
+			w.String(*v.Description)
+		}
+	}
+	w.EndMap()
+}
+
+// AppendDocument implements document.Appender.
+func (v *MaintenanceWindowTask) AppendDocument(w *document.Writer) {
+	w.Map()
+	if v != nil {
+		if v.WindowId != nil {
+			w.Name("WindowId")
+			w.String(*v.WindowId)
+		}
+		if v.WindowTaskId != nil {
+			w.Name("WindowTaskId")
+			w.String(*v.WindowTaskId)
+		}
+		if v.TaskArn != nil {
+			w.Name("TaskArn")
+			w.String(*v.TaskArn)
+		}
+		if v.Type != nil {
+			w.Name("Type")
+			w.String(*v.Type)
+		}
+		if v.Targets != nil {
+			w.Name("Targets")
+			w.List()
+			for _, e := range v.Targets {
+				e.AppendDocument(w)
+			}
+			w.EndList()
+		}
+		if v.TaskParameters != nil {
+			w.Name("TaskParameters")
+			w.Map()
+			for _, k := range slices.Sorted(maps.Keys(v.TaskParameters)) {
+				e := v.TaskParameters[k]
+				w.Name(k)
+				e.AppendDocument(w)
+			}
+			w.EndMap()
+		}
+		if v.Priority != nil {
+			w.Name("Priority")
+			w.Int(*v.Priority)
+		}
+		if v.LoggingInfo != nil {
+			w.Name("LoggingInfo")
+			v.LoggingInfo.AppendDocument(w)
+		}
+		if v.ServiceRoleArn != nil {
+			w.Name("ServiceRoleArn")
+			w.String(*v.ServiceRoleArn)
+		}
+		if v.MaxConcurrency != nil {
+			w.Name("MaxConcurrency")
+			w.String(*v.MaxConcurrency)
+		}
+		if v.MaxErrors != nil {
+			w.Name("MaxErrors")
+			w.String(*v.MaxErrors)
+		}
+		if v.Name != nil {
+			w.Name("Name")
+			w.String(*v.Name)
+		}
+		if v.Description != nil {
+			w.Name("Description")
+			w.String(*v.Description)
+		}
+		if v.CutoffBehavior != nil {
+			w.Name("CutoffBehavior")
+			w.String(*v.CutoffBehavior)
+		}
+		if v.AlarmConfiguration != nil {
+			w.Name("AlarmConfiguration")
+			v.AlarmConfiguration.AppendDocument(w)
+		}
+	}
+	w.EndMap()
+}
+
+// AppendDocument implements document.Appender.
+func (v *MaintenanceWindowTaskInvocationParameters) AppendDocument(w *document.Writer) {
+	w.Map()
+	if v != nil {
+		if v.RunCommand != nil {
+			w.Name("RunCommand")
+			v.RunCommand.AppendDocument(w)
+		}
+		if v.Automation != nil {
+			w.Name("Automation")
+			v.Automation.AppendDocument(w)
+		}
+		if v.StepFunctions != nil {
+			w.Name("StepFunctions")
+			v.StepFunctions.AppendDocument(w)
+		}
+		if v.Lambda != nil {
+			w.Name("Lambda")
+			v.Lambda.AppendDocument(w)
+		}
+	}
+	w.EndMap()
+}
+
+// AppendDocument implements document.Appender.
+func (v *MaintenanceWindowTaskParameterValueExpression) AppendDocument(w *document.Writer) {
+	w.Map()
+	if v != nil {
+		if v.Values != nil {
+			w.Name("Values")
+			w.List()
+			for _, e := range v.Values {
+				w.String(e)
+			}
+			w.EndList()
+		}
+	}
+	w.EndMap()
+}
+
+// AppendDocument implements document.Appender.
 func (v *NonCompliantSummary) AppendDocument(w *document.Writer) {
 	w.Map()
 	if v != nil {
@@ -2432,6 +3968,34 @@ func (v *ParameterMetadata) AppendDocument(w *document.Writer) {
 }
 
 // AppendDocument implements document.Appender.
+func (v *ParentStepDetails) AppendDocument(w *document.Writer) {
+	w.Map()
+	if v != nil {
+		if v.StepExecutionId != nil {
+			w.Name("StepExecutionId")
+			w.String(*v.StepExecutionId)
+		}
+		if v.StepName != nil {
+			w.Name("StepName")
+			w.String(*v.StepName)
+		}
+		if v.Action != nil {
+			w.Name("Action")
+			w.String(*v.Action)
+		}
+		if v.Iteration != nil {
+			w.Name("Iteration")
+			w.Int(*v.Iteration)
+		}
+		if v.IteratorValue != nil {
+			w.Name("IteratorValue")
+			w.String(*v.IteratorValue)
+		}
+	}
+	w.EndMap()
+}
+
+// AppendDocument implements document.Appender.
 func (v *PatchComplianceData) AppendDocument(w *document.Writer) {
 	w.Map()
 	if v != nil {
@@ -2468,6 +4032,34 @@ func (v *PatchComplianceData) AppendDocument(w *document.Writer) {
 }
 
 // AppendDocument implements document.Appender.
+func (v *ProgressCounters) AppendDocument(w *document.Writer) {
+	w.Map()
+	if v != nil {
+		if v.TotalSteps != nil {
+			w.Name("TotalSteps")
+			w.Int(*v.TotalSteps)
+		}
+		if v.SuccessSteps != nil {
+			w.Name("SuccessSteps")
+			w.Int(*v.SuccessSteps)
+		}
+		if v.FailedSteps != nil {
+			w.Name("FailedSteps")
+			w.Int(*v.FailedSteps)
+		}
+		if v.CancelledSteps != nil {
+			w.Name("CancelledSteps")
+			w.Int(*v.CancelledSteps)
+		}
+		if v.TimedOutSteps != nil {
+			w.Name("TimedOutSteps")
+			w.Int(*v.TimedOutSteps)
+		}
+	}
+	w.EndMap()
+}
+
+// AppendDocument implements document.Appender.
 func (v *PutParameterResult) AppendDocument(w *document.Writer) {
 	w.Map()
 	if v != nil {
@@ -2484,8 +4076,52 @@ func (v *PutParameterResult) AppendDocument(w *document.Writer) {
 }
 
 // AppendDocument implements document.Appender.
+func (v *RegisterTargetWithMaintenanceWindowResult) AppendDocument(w *document.Writer) {
+	w.Map()
+	if v != nil {
+		if v.WindowTargetId != nil {
+			w.Name("WindowTargetId")
+			w.String(*v.WindowTargetId)
+		}
+	}
+	w.EndMap()
+}
+
+// AppendDocument implements document.Appender.
+func (v *RegisterTaskWithMaintenanceWindowResult) AppendDocument(w *document.Writer) {
+	w.Map()
+	if v != nil {
+		if v.WindowTaskId != nil {
+			w.Name("WindowTaskId")
+			w.String(*v.WindowTaskId)
+		}
+	}
+	w.EndMap()
+}
+
+// AppendDocument implements document.Appender.
 func (v *RemoveTagsFromResourceResult) AppendDocument(w *document.Writer) {
 	w.Map()
+	w.EndMap()
+}
+
+// AppendDocument implements document.Appender.
+func (v *ResolvedTargets) AppendDocument(w *document.Writer) {
+	w.Map()
+	if v != nil {
+		if v.ParameterValues != nil {
+			w.Name("ParameterValues")
+			w.List()
+			for _, e := range v.ParameterValues {
+				w.String(e)
+			}
+			w.EndList()
+		}
+		if v.Truncated != nil {
+			w.Name("Truncated")
+			w.Bool(*v.Truncated)
+		}
+	}
 	w.EndMap()
 }
 
@@ -2570,6 +4206,82 @@ func (v *ReviewInformation) AppendDocument(w *document.Writer) {
 }
 
 // AppendDocument implements document.Appender.
+func (v *Runbook) AppendDocument(w *document.Writer) {
+	w.Map()
+	if v != nil {
+		if v.DocumentName != nil {
+			w.Name("DocumentName")
+			w.String(*v.DocumentName)
+		}
+		if v.DocumentVersion != nil {
+			w.Name("DocumentVersion")
+			w.String(*v.DocumentVersion)
+		}
+		if v.Parameters != nil {
+			w.Name("Parameters")
+			w.Map()
+			for _, k := range slices.Sorted(maps.Keys(v.Parameters)) {
+				e := v.Parameters[k]
+				w.Name(k)
+				w.List()
+				for _, e := range e {
+					w.String(e)
+				}
+				w.EndList()
+			}
+			w.EndMap()
+		}
+		if v.TargetParameterName != nil {
+			w.Name("TargetParameterName")
+			w.String(*v.TargetParameterName)
+		}
+		if v.Targets != nil {
+			w.Name("Targets")
+			w.List()
+			for _, e := range v.Targets {
+				e.AppendDocument(w)
+			}
+			w.EndList()
+		}
+		if v.TargetMaps != nil {
+			w.Name("TargetMaps")
+			w.List()
+			for _, e := range v.TargetMaps {
+				w.Map()
+				for _, k := range slices.Sorted(maps.Keys(e)) {
+					e := e[k]
+					w.Name(k)
+					w.List()
+					for _, e := range e {
+						w.String(e)
+					}
+					w.EndList()
+				}
+				w.EndMap()
+			}
+			w.EndList()
+		}
+		if v.MaxConcurrency != nil {
+			w.Name("MaxConcurrency")
+			w.String(*v.MaxConcurrency)
+		}
+		if v.MaxErrors != nil {
+			w.Name("MaxErrors")
+			w.String(*v.MaxErrors)
+		}
+		if v.TargetLocations != nil {
+			w.Name("TargetLocations")
+			w.List()
+			for _, e := range v.TargetLocations {
+				e.AppendDocument(w)
+			}
+			w.EndList()
+		}
+	}
+	w.EndMap()
+}
+
+// AppendDocument implements document.Appender.
 func (v *S3OutputLocation) AppendDocument(w *document.Writer) {
 	w.Map()
 	if v != nil {
@@ -2586,6 +4298,32 @@ func (v *S3OutputLocation) AppendDocument(w *document.Writer) {
 			w.String(*v.OutputS3KeyPrefix)
 		}
 	}
+	w.EndMap()
+}
+
+// AppendDocument implements document.Appender.
+func (v *ScheduledWindowExecution) AppendDocument(w *document.Writer) {
+	w.Map()
+	if v != nil {
+		if v.WindowId != nil {
+			w.Name("WindowId")
+			w.String(*v.WindowId)
+		}
+		if v.Name != nil {
+			w.Name("Name")
+			w.String(*v.Name)
+		}
+		if v.ExecutionTime != nil {
+			w.Name("ExecutionTime")
+			w.String(*v.ExecutionTime)
+		}
+	}
+	w.EndMap()
+}
+
+// AppendDocument implements document.Appender.
+func (v *SendAutomationSignalResult) AppendDocument(w *document.Writer) {
+	w.Map()
 	w.EndMap()
 }
 
@@ -2712,6 +4450,18 @@ func (v *StartAssociationsOnceResult) AppendDocument(w *document.Writer) {
 }
 
 // AppendDocument implements document.Appender.
+func (v *StartAutomationExecutionResult) AppendDocument(w *document.Writer) {
+	w.Map()
+	if v != nil {
+		if v.AutomationExecutionId != nil {
+			w.Name("AutomationExecutionId")
+			w.String(*v.AutomationExecutionId)
+		}
+	}
+	w.EndMap()
+}
+
+// AppendDocument implements document.Appender.
 func (v *StartSessionResponse) AppendDocument(w *document.Writer) {
 	w.Map()
 	if v != nil {
@@ -2728,6 +4478,158 @@ func (v *StartSessionResponse) AppendDocument(w *document.Writer) {
 			w.String(*v.StreamUrl)
 		}
 	}
+	w.EndMap()
+}
+
+// AppendDocument implements document.Appender.
+func (v *StepExecution) AppendDocument(w *document.Writer) {
+	w.Map()
+	if v != nil {
+		if v.StepName != nil {
+			w.Name("StepName")
+			w.String(*v.StepName)
+		}
+		if v.Action != nil {
+			w.Name("Action")
+			w.String(*v.Action)
+		}
+		if v.TimeoutSeconds != nil {
+			w.Name("TimeoutSeconds")
+			w.Int(*v.TimeoutSeconds)
+		}
+		if v.OnFailure != nil {
+			w.Name("OnFailure")
+			w.String(*v.OnFailure)
+		}
+		if v.MaxAttempts != nil {
+			w.Name("MaxAttempts")
+			w.Int(*v.MaxAttempts)
+		}
+		if v.ExecutionStartTime != nil {
+			w.Name("ExecutionStartTime")
+			w.Time(*v.ExecutionStartTime)
+		}
+		if v.ExecutionEndTime != nil {
+			w.Name("ExecutionEndTime")
+			w.Time(*v.ExecutionEndTime)
+		}
+		if v.StepStatus != nil {
+			w.Name("StepStatus")
+			w.String(*v.StepStatus)
+		}
+		if v.ResponseCode != nil {
+			w.Name("ResponseCode")
+			w.String(*v.ResponseCode)
+		}
+		if v.Inputs != nil {
+			w.Name("Inputs")
+			w.Map()
+			for _, k := range slices.Sorted(maps.Keys(v.Inputs)) {
+				e := v.Inputs[k]
+				w.Name(k)
+				w.String(e)
+			}
+			w.EndMap()
+		}
+		if v.Outputs != nil {
+			w.Name("Outputs")
+			w.Map()
+			for _, k := range slices.Sorted(maps.Keys(v.Outputs)) {
+				e := v.Outputs[k]
+				w.Name(k)
+				w.List()
+				for _, e := range e {
+					w.String(e)
+				}
+				w.EndList()
+			}
+			w.EndMap()
+		}
+		if v.Response != nil {
+			w.Name("Response")
+			w.String(*v.Response)
+		}
+		if v.FailureMessage != nil {
+			w.Name("FailureMessage")
+			w.String(*v.FailureMessage)
+		}
+		if v.WarningMessage != nil {
+			w.Name("WarningMessage")
+			w.String(*v.WarningMessage)
+		}
+		if v.FailureDetails != nil {
+			w.Name("FailureDetails")
+			v.FailureDetails.AppendDocument(w)
+		}
+		if v.StepExecutionId != nil {
+			w.Name("StepExecutionId")
+			w.String(*v.StepExecutionId)
+		}
+		if v.OverriddenParameters != nil {
+			w.Name("OverriddenParameters")
+			w.Map()
+			for _, k := range slices.Sorted(maps.Keys(v.OverriddenParameters)) {
+				e := v.OverriddenParameters[k]
+				w.Name(k)
+				w.List()
+				for _, e := range e {
+					w.String(e)
+				}
+				w.EndList()
+			}
+			w.EndMap()
+		}
+		if v.IsEnd != nil {
+			w.Name("IsEnd")
+			w.Bool(*v.IsEnd)
+		}
+		if v.NextStep != nil {
+			w.Name("NextStep")
+			w.String(*v.NextStep)
+		}
+		if v.IsCritical != nil {
+			w.Name("IsCritical")
+			w.Bool(*v.IsCritical)
+		}
+		if v.ValidNextSteps != nil {
+			w.Name("ValidNextSteps")
+			w.List()
+			for _, e := range v.ValidNextSteps {
+				w.String(e)
+			}
+			w.EndList()
+		}
+		if v.Targets != nil {
+			w.Name("Targets")
+			w.List()
+			for _, e := range v.Targets {
+				e.AppendDocument(w)
+			}
+			w.EndList()
+		}
+		if v.TargetLocation != nil {
+			w.Name("TargetLocation")
+			v.TargetLocation.AppendDocument(w)
+		}
+		if v.TriggeredAlarms != nil {
+			w.Name("TriggeredAlarms")
+			w.List()
+			for _, e := range v.TriggeredAlarms {
+				e.AppendDocument(w)
+			}
+			w.EndList()
+		}
+		if v.ParentStepDetails != nil {
+			w.Name("ParentStepDetails")
+			v.ParentStepDetails.AppendDocument(w)
+		}
+	}
+	w.EndMap()
+}
+
+// AppendDocument implements document.Appender.
+func (v *StopAutomationExecutionResult) AppendDocument(w *document.Writer) {
+	w.Map()
 	w.EndMap()
 }
 
@@ -2902,6 +4804,176 @@ func (v *UpdateDocumentResult) AppendDocument(w *document.Writer) {
 		if v.DocumentDescription != nil {
 			w.Name("DocumentDescription")
 			v.DocumentDescription.AppendDocument(w)
+		}
+	}
+	w.EndMap()
+}
+
+// AppendDocument implements document.Appender.
+func (v *UpdateMaintenanceWindowResult) AppendDocument(w *document.Writer) {
+	w.Map()
+	if v != nil {
+		if v.WindowId != nil {
+			w.Name("WindowId")
+			w.String(*v.WindowId)
+		}
+		if v.Name != nil {
+			w.Name("Name")
+			w.String(*v.Name)
+		}
+		if v.Description != nil {
+			w.Name("Description")
+			w.String(*v.Description)
+		}
+		if v.StartDate != nil {
+			w.Name("StartDate")
+			w.String(*v.StartDate)
+		}
+		if v.EndDate != nil {
+			w.Name("EndDate")
+			w.String(*v.EndDate)
+		}
+		if v.Schedule != nil {
+			w.Name("Schedule")
+			w.String(*v.Schedule)
+		}
+		if v.ScheduleTimezone != nil {
+			w.Name("ScheduleTimezone")
+			w.String(*v.ScheduleTimezone)
+		}
+		if v.ScheduleOffset != nil {
+			w.Name("ScheduleOffset")
+			w.Int(*v.ScheduleOffset)
+		}
+		if v.Duration != nil {
+			w.Name("Duration")
+			w.Int(*v.Duration)
+		}
+		if v.Cutoff != nil {
+			w.Name("Cutoff")
+			w.Int(*v.Cutoff)
+		}
+		if v.AllowUnassociatedTargets != nil {
+			w.Name("AllowUnassociatedTargets")
+			w.Bool(*v.AllowUnassociatedTargets)
+		}
+		if v.Enabled != nil {
+			w.Name("Enabled")
+			w.Bool(*v.Enabled)
+		}
+	}
+	w.EndMap()
+}
+
+// AppendDocument implements document.Appender.
+func (v *UpdateMaintenanceWindowTargetResult) AppendDocument(w *document.Writer) {
+	w.Map()
+	if v != nil {
+		if v.WindowId != nil {
+			w.Name("WindowId")
+			w.String(*v.WindowId)
+		}
+		if v.WindowTargetId != nil {
+			w.Name("WindowTargetId")
+			w.String(*v.WindowTargetId)
+		}
+		if v.Targets != nil {
+			w.Name("Targets")
+			w.List()
+			for _, e := range v.Targets {
+				e.AppendDocument(w)
+			}
+			w.EndList()
+		}
+		if v.OwnerInformation != nil {
+			w.Name("OwnerInformation")
+			w.String(*v.OwnerInformation)
+		}
+		if v.Name != nil {
+			w.Name("Name")
+			w.String(*v.Name)
+		}
+		if v.Description != nil {
+			w.Name("Description")
+			w.String(*v.Description)
+		}
+	}
+	w.EndMap()
+}
+
+// AppendDocument implements document.Appender.
+func (v *UpdateMaintenanceWindowTaskResult) AppendDocument(w *document.Writer) {
+	w.Map()
+	if v != nil {
+		if v.WindowId != nil {
+			w.Name("WindowId")
+			w.String(*v.WindowId)
+		}
+		if v.WindowTaskId != nil {
+			w.Name("WindowTaskId")
+			w.String(*v.WindowTaskId)
+		}
+		if v.Targets != nil {
+			w.Name("Targets")
+			w.List()
+			for _, e := range v.Targets {
+				e.AppendDocument(w)
+			}
+			w.EndList()
+		}
+		if v.TaskArn != nil {
+			w.Name("TaskArn")
+			w.String(*v.TaskArn)
+		}
+		if v.ServiceRoleArn != nil {
+			w.Name("ServiceRoleArn")
+			w.String(*v.ServiceRoleArn)
+		}
+		if v.TaskParameters != nil {
+			w.Name("TaskParameters")
+			w.Map()
+			for _, k := range slices.Sorted(maps.Keys(v.TaskParameters)) {
+				e := v.TaskParameters[k]
+				w.Name(k)
+				e.AppendDocument(w)
+			}
+			w.EndMap()
+		}
+		if v.TaskInvocationParameters != nil {
+			w.Name("TaskInvocationParameters")
+			v.TaskInvocationParameters.AppendDocument(w)
+		}
+		if v.Priority != nil {
+			w.Name("Priority")
+			w.Int(*v.Priority)
+		}
+		if v.MaxConcurrency != nil {
+			w.Name("MaxConcurrency")
+			w.String(*v.MaxConcurrency)
+		}
+		if v.MaxErrors != nil {
+			w.Name("MaxErrors")
+			w.String(*v.MaxErrors)
+		}
+		if v.LoggingInfo != nil {
+			w.Name("LoggingInfo")
+			v.LoggingInfo.AppendDocument(w)
+		}
+		if v.Name != nil {
+			w.Name("Name")
+			w.String(*v.Name)
+		}
+		if v.Description != nil {
+			w.Name("Description")
+			w.String(*v.Description)
+		}
+		if v.CutoffBehavior != nil {
+			w.Name("CutoffBehavior")
+			w.String(*v.CutoffBehavior)
+		}
+		if v.AlarmConfiguration != nil {
+			w.Name("AlarmConfiguration")
+			v.AlarmConfiguration.AppendDocument(w)
 		}
 	}
 	w.EndMap()

@@ -11,27 +11,29 @@ var Service = &protocol.Service{
 	Operations: Operations, Minimal: Minimal,
 	Invalid: "ValidationException",
 	Empty: map[string]*protocol.EmptyList{
-		"DescribeActivations":                 {Members: "Filters MaxResults NextToken", Lists: "ActivationList"},
-		"DescribeAutomationExecutions":        {Members: "Filters MaxResults NextToken", Lists: "AutomationExecutionMetadataList"},
-		"DescribeInventoryDeletions":          {Members: "DeletionId NextToken MaxResults", Lists: "InventoryDeletions"},
-		"DescribeMaintenanceWindowSchedule":   {Members: "WindowId Targets ResourceType Filters MaxResults NextToken", Lists: "ScheduledWindowExecutions"},
-		"DescribeMaintenanceWindows":          {Members: "Filters MaxResults NextToken", Lists: "WindowIdentities"},
-		"DescribeMaintenanceWindowsForTarget": {Members: "Targets ResourceType MaxResults NextToken", Required: "Targets ResourceType", Lists: "WindowIdentities"},
-		"DescribeOpsItems":                    {Members: "OpsItemFilters MaxResults NextToken", Lists: "OpsItemSummaries"},
-		"DescribePatchGroups":                 {Members: "MaxResults Filters NextToken", Lists: "Mappings"},
-		"GetResourcePolicies":                 {Members: "ResourceArn NextToken MaxResults", Required: "ResourceArn", Lists: "Policies"},
-		"ListCloudConnectors":                 {Members: "MaxResults NextToken Filters", Lists: "CloudConnectors"},
-		"ListOpsItemEvents":                   {Members: "Filters MaxResults NextToken", Lists: "Summaries"},
-		"ListOpsItemRelatedItems":             {Members: "OpsItemId Filters MaxResults NextToken", Lists: "Summaries"},
-		"ListOpsMetadata":                     {Members: "Filters MaxResults NextToken", Lists: "OpsMetadataList"},
-		"ListResourceDataSync":                {Members: "SyncType NextToken MaxResults", Lists: "ResourceDataSyncItems"},
-		"DescribePatchBaselines":              {Members: "Filters MaxResults NextToken", Lists: "BaselineIdentities"},
+		"DescribeActivations":        {Members: "Filters MaxResults NextToken", Lists: "ActivationList"},
+		"DescribeInventoryDeletions": {Members: "DeletionId NextToken MaxResults", Lists: "InventoryDeletions"},
+		"DescribeOpsItems":           {Members: "OpsItemFilters MaxResults NextToken", Lists: "OpsItemSummaries"},
+		"DescribePatchGroups":        {Members: "MaxResults Filters NextToken", Lists: "Mappings"},
+		"GetResourcePolicies":        {Members: "ResourceArn NextToken MaxResults", Required: "ResourceArn", Lists: "Policies"},
+		"ListCloudConnectors":        {Members: "MaxResults NextToken Filters", Lists: "CloudConnectors"},
+		"ListOpsItemEvents":          {Members: "Filters MaxResults NextToken", Lists: "Summaries"},
+		"ListOpsItemRelatedItems":    {Members: "OpsItemId Filters MaxResults NextToken", Lists: "Summaries"},
+		"ListOpsMetadata":            {Members: "Filters MaxResults NextToken", Lists: "OpsMetadataList"},
+		"ListResourceDataSync":       {Members: "SyncType NextToken MaxResults", Lists: "ResourceDataSyncItems"},
+		"DescribePatchBaselines":     {Members: "Filters MaxResults NextToken", Lists: "BaselineIdentities"},
 	},
 	Sensitive: map[string][]string{
-		"PutParameter":      {"Value"},
-		"SendCommand":       {"Parameters"},
-		"CreateAssociation": {"Parameters"},
-		"UpdateAssociation": {"Parameters"},
+		"PutParameter":                        {"Value"},
+		"SendCommand":                         {"Parameters"},
+		"CreateAssociation":                   {"Parameters"},
+		"UpdateAssociation":                   {"Parameters"},
+		"CreateMaintenanceWindow":             {"Description"},
+		"RegisterTargetWithMaintenanceWindow": {"Description", "OwnerInformation"},
+		"RegisterTaskWithMaintenanceWindow":   {"Description", "Input", "Parameters", "Payload", "TaskParameters"},
+		"UpdateMaintenanceWindow":             {"Description"},
+		"UpdateMaintenanceWindowTarget":       {"Description", "OwnerInformation"},
+		"UpdateMaintenanceWindowTask":         {"Description", "Input", "Parameters", "Payload", "TaskParameters"},
 	},
 }
 
@@ -174,6 +176,93 @@ func (*DescribeSessionsRequest) Operation() (*protocol.Service, string, *Describ
 }
 func (*GetConnectionStatusRequest) Operation() (*protocol.Service, string, *GetConnectionStatusResponse) {
 	return Service, "GetConnectionStatus", new(GetConnectionStatusResponse)
+}
+func (*CancelMaintenanceWindowExecutionRequest) Operation() (*protocol.Service, string, *CancelMaintenanceWindowExecutionResult) {
+	return Service, "CancelMaintenanceWindowExecution", new(CancelMaintenanceWindowExecutionResult)
+}
+func (*CreateMaintenanceWindowRequest) Operation() (*protocol.Service, string, *CreateMaintenanceWindowResult) {
+	return Service, "CreateMaintenanceWindow", new(CreateMaintenanceWindowResult)
+}
+func (*DeleteMaintenanceWindowRequest) Operation() (*protocol.Service, string, *DeleteMaintenanceWindowResult) {
+	return Service, "DeleteMaintenanceWindow", new(DeleteMaintenanceWindowResult)
+}
+func (*DeregisterTargetFromMaintenanceWindowRequest) Operation() (*protocol.Service, string, *DeregisterTargetFromMaintenanceWindowResult) {
+	return Service, "DeregisterTargetFromMaintenanceWindow", new(DeregisterTargetFromMaintenanceWindowResult)
+}
+func (*DeregisterTaskFromMaintenanceWindowRequest) Operation() (*protocol.Service, string, *DeregisterTaskFromMaintenanceWindowResult) {
+	return Service, "DeregisterTaskFromMaintenanceWindow", new(DeregisterTaskFromMaintenanceWindowResult)
+}
+func (*DescribeAutomationExecutionsRequest) Operation() (*protocol.Service, string, *DescribeAutomationExecutionsResult) {
+	return Service, "DescribeAutomationExecutions", new(DescribeAutomationExecutionsResult)
+}
+func (*DescribeAutomationStepExecutionsRequest) Operation() (*protocol.Service, string, *DescribeAutomationStepExecutionsResult) {
+	return Service, "DescribeAutomationStepExecutions", new(DescribeAutomationStepExecutionsResult)
+}
+func (*DescribeMaintenanceWindowExecutionTaskInvocationsRequest) Operation() (*protocol.Service, string, *DescribeMaintenanceWindowExecutionTaskInvocationsResult) {
+	return Service, "DescribeMaintenanceWindowExecutionTaskInvocations", new(DescribeMaintenanceWindowExecutionTaskInvocationsResult)
+}
+func (*DescribeMaintenanceWindowExecutionTasksRequest) Operation() (*protocol.Service, string, *DescribeMaintenanceWindowExecutionTasksResult) {
+	return Service, "DescribeMaintenanceWindowExecutionTasks", new(DescribeMaintenanceWindowExecutionTasksResult)
+}
+func (*DescribeMaintenanceWindowExecutionsRequest) Operation() (*protocol.Service, string, *DescribeMaintenanceWindowExecutionsResult) {
+	return Service, "DescribeMaintenanceWindowExecutions", new(DescribeMaintenanceWindowExecutionsResult)
+}
+func (*DescribeMaintenanceWindowScheduleRequest) Operation() (*protocol.Service, string, *DescribeMaintenanceWindowScheduleResult) {
+	return Service, "DescribeMaintenanceWindowSchedule", new(DescribeMaintenanceWindowScheduleResult)
+}
+func (*DescribeMaintenanceWindowTargetsRequest) Operation() (*protocol.Service, string, *DescribeMaintenanceWindowTargetsResult) {
+	return Service, "DescribeMaintenanceWindowTargets", new(DescribeMaintenanceWindowTargetsResult)
+}
+func (*DescribeMaintenanceWindowTasksRequest) Operation() (*protocol.Service, string, *DescribeMaintenanceWindowTasksResult) {
+	return Service, "DescribeMaintenanceWindowTasks", new(DescribeMaintenanceWindowTasksResult)
+}
+func (*DescribeMaintenanceWindowsRequest) Operation() (*protocol.Service, string, *DescribeMaintenanceWindowsResult) {
+	return Service, "DescribeMaintenanceWindows", new(DescribeMaintenanceWindowsResult)
+}
+func (*DescribeMaintenanceWindowsForTargetRequest) Operation() (*protocol.Service, string, *DescribeMaintenanceWindowsForTargetResult) {
+	return Service, "DescribeMaintenanceWindowsForTarget", new(DescribeMaintenanceWindowsForTargetResult)
+}
+func (*GetAutomationExecutionRequest) Operation() (*protocol.Service, string, *GetAutomationExecutionResult) {
+	return Service, "GetAutomationExecution", new(GetAutomationExecutionResult)
+}
+func (*GetMaintenanceWindowRequest) Operation() (*protocol.Service, string, *GetMaintenanceWindowResult) {
+	return Service, "GetMaintenanceWindow", new(GetMaintenanceWindowResult)
+}
+func (*GetMaintenanceWindowExecutionRequest) Operation() (*protocol.Service, string, *GetMaintenanceWindowExecutionResult) {
+	return Service, "GetMaintenanceWindowExecution", new(GetMaintenanceWindowExecutionResult)
+}
+func (*GetMaintenanceWindowExecutionTaskRequest) Operation() (*protocol.Service, string, *GetMaintenanceWindowExecutionTaskResult) {
+	return Service, "GetMaintenanceWindowExecutionTask", new(GetMaintenanceWindowExecutionTaskResult)
+}
+func (*GetMaintenanceWindowExecutionTaskInvocationRequest) Operation() (*protocol.Service, string, *GetMaintenanceWindowExecutionTaskInvocationResult) {
+	return Service, "GetMaintenanceWindowExecutionTaskInvocation", new(GetMaintenanceWindowExecutionTaskInvocationResult)
+}
+func (*GetMaintenanceWindowTaskRequest) Operation() (*protocol.Service, string, *GetMaintenanceWindowTaskResult) {
+	return Service, "GetMaintenanceWindowTask", new(GetMaintenanceWindowTaskResult)
+}
+func (*RegisterTargetWithMaintenanceWindowRequest) Operation() (*protocol.Service, string, *RegisterTargetWithMaintenanceWindowResult) {
+	return Service, "RegisterTargetWithMaintenanceWindow", new(RegisterTargetWithMaintenanceWindowResult)
+}
+func (*RegisterTaskWithMaintenanceWindowRequest) Operation() (*protocol.Service, string, *RegisterTaskWithMaintenanceWindowResult) {
+	return Service, "RegisterTaskWithMaintenanceWindow", new(RegisterTaskWithMaintenanceWindowResult)
+}
+func (*SendAutomationSignalRequest) Operation() (*protocol.Service, string, *SendAutomationSignalResult) {
+	return Service, "SendAutomationSignal", new(SendAutomationSignalResult)
+}
+func (*StartAutomationExecutionRequest) Operation() (*protocol.Service, string, *StartAutomationExecutionResult) {
+	return Service, "StartAutomationExecution", new(StartAutomationExecutionResult)
+}
+func (*StopAutomationExecutionRequest) Operation() (*protocol.Service, string, *StopAutomationExecutionResult) {
+	return Service, "StopAutomationExecution", new(StopAutomationExecutionResult)
+}
+func (*UpdateMaintenanceWindowRequest) Operation() (*protocol.Service, string, *UpdateMaintenanceWindowResult) {
+	return Service, "UpdateMaintenanceWindow", new(UpdateMaintenanceWindowResult)
+}
+func (*UpdateMaintenanceWindowTargetRequest) Operation() (*protocol.Service, string, *UpdateMaintenanceWindowTargetResult) {
+	return Service, "UpdateMaintenanceWindowTarget", new(UpdateMaintenanceWindowTargetResult)
+}
+func (*UpdateMaintenanceWindowTaskRequest) Operation() (*protocol.Service, string, *UpdateMaintenanceWindowTaskResult) {
+	return Service, "UpdateMaintenanceWindowTask", new(UpdateMaintenanceWindowTaskResult)
 }
 
 // Operations are all actions of the service, whether Mica has them or not.
@@ -380,55 +469,113 @@ var Generated = []string{
 	"ResumeSession",
 	"DescribeSessions",
 	"GetConnectionStatus",
+	"CancelMaintenanceWindowExecution",
+	"CreateMaintenanceWindow",
+	"DeleteMaintenanceWindow",
+	"DeregisterTargetFromMaintenanceWindow",
+	"DeregisterTaskFromMaintenanceWindow",
+	"DescribeAutomationExecutions",
+	"DescribeAutomationStepExecutions",
+	"DescribeMaintenanceWindowExecutionTaskInvocations",
+	"DescribeMaintenanceWindowExecutionTasks",
+	"DescribeMaintenanceWindowExecutions",
+	"DescribeMaintenanceWindowSchedule",
+	"DescribeMaintenanceWindowTargets",
+	"DescribeMaintenanceWindowTasks",
+	"DescribeMaintenanceWindows",
+	"DescribeMaintenanceWindowsForTarget",
+	"GetAutomationExecution",
+	"GetMaintenanceWindow",
+	"GetMaintenanceWindowExecution",
+	"GetMaintenanceWindowExecutionTask",
+	"GetMaintenanceWindowExecutionTaskInvocation",
+	"GetMaintenanceWindowTask",
+	"RegisterTargetWithMaintenanceWindow",
+	"RegisterTaskWithMaintenanceWindow",
+	"SendAutomationSignal",
+	"StartAutomationExecution",
+	"StopAutomationExecution",
+	"UpdateMaintenanceWindow",
+	"UpdateMaintenanceWindowTarget",
+	"UpdateMaintenanceWindowTask",
 }
 
 // Minimal has, by action, a smallest request that its type takes: what the model
 // requires and no more, with values that mean nothing.
 var Minimal = map[string]string{
-	"PutParameter":                        "{\"Name\":\"x\",\"Value\":\"x\"}",
-	"GetParameter":                        "{\"Name\":\"x\"}",
-	"GetParameters":                       "{\"Names\":[\"x\"]}",
-	"GetParametersByPath":                 "{\"Path\":\"x\"}",
-	"GetParameterHistory":                 "{\"Name\":\"x\"}",
-	"DeleteParameter":                     "{\"Name\":\"x\"}",
-	"DeleteParameters":                    "{\"Names\":[\"x\"]}",
-	"DescribeParameters":                  "{}",
-	"LabelParameterVersion":               "{\"Labels\":[\"x\"],\"Name\":\"x\"}",
-	"UnlabelParameterVersion":             "{\"Labels\":[\"x\"],\"Name\":\"x\",\"ParameterVersion\":1}",
-	"AddTagsToResource":                   "{\"ResourceId\":\"x\",\"ResourceType\":\"Document\",\"Tags\":[{\"Key\":\"x\",\"Value\":\"x\"}]}",
-	"RemoveTagsFromResource":              "{\"ResourceId\":\"x\",\"ResourceType\":\"Document\",\"TagKeys\":[\"x\"]}",
-	"ListTagsForResource":                 "{\"ResourceId\":\"x\",\"ResourceType\":\"Document\"}",
-	"SendCommand":                         "{\"DocumentName\":\"x\"}",
-	"CancelCommand":                       "{\"CommandId\":\"xxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxx\"}",
-	"GetCommandInvocation":                "{\"CommandId\":\"xxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxx\",\"InstanceId\":\"x\"}",
-	"ListCommands":                        "{}",
-	"ListCommandInvocations":              "{}",
-	"DescribeInstanceInformation":         "{}",
-	"CreateDocument":                      "{\"Content\":\"x\",\"Name\":\"x\"}",
-	"UpdateDocument":                      "{\"Content\":\"x\",\"Name\":\"x\"}",
-	"UpdateDocumentDefaultVersion":        "{\"DocumentVersion\":\"x\",\"Name\":\"x\"}",
-	"DeleteDocument":                      "{\"Name\":\"x\"}",
-	"GetDocument":                         "{\"Name\":\"x\"}",
-	"DescribeDocument":                    "{\"Name\":\"x\"}",
-	"DescribeDocumentPermission":          "{\"Name\":\"x\",\"PermissionType\":\"Share\"}",
-	"ListDocuments":                       "{}",
-	"ListDocumentVersions":                "{\"Name\":\"x\"}",
-	"CreateAssociation":                   "{\"Name\":\"x\"}",
-	"UpdateAssociation":                   "{\"AssociationId\":\"x\"}",
-	"DeleteAssociation":                   "{}",
-	"DescribeAssociation":                 "{}",
-	"ListAssociations":                    "{}",
-	"StartAssociationsOnce":               "{\"AssociationIds\":[\"x\"]}",
-	"DescribeAssociationExecutions":       "{\"AssociationId\":\"x\"}",
-	"DescribeAssociationExecutionTargets": "{\"AssociationId\":\"x\",\"ExecutionId\":\"x\"}",
-	"ListInventoryEntries":                "{\"InstanceId\":\"x\",\"TypeName\":\"x\"}",
-	"DescribeInstancePatchStates":         "{\"InstanceIds\":[\"x\"]}",
-	"DescribeInstancePatches":             "{\"InstanceId\":\"x\"}",
-	"ListComplianceItems":                 "{}",
-	"ListResourceComplianceSummaries":     "{}",
-	"StartSession":                        "{\"Target\":\"x\"}",
-	"TerminateSession":                    "{\"SessionId\":\"x\"}",
-	"ResumeSession":                       "{\"SessionId\":\"x\"}",
-	"DescribeSessions":                    "{\"State\":\"Active\"}",
-	"GetConnectionStatus":                 "{\"Target\":\"x\"}",
+	"PutParameter":                                      "{\"Name\":\"x\",\"Value\":\"x\"}",
+	"GetParameter":                                      "{\"Name\":\"x\"}",
+	"GetParameters":                                     "{\"Names\":[\"x\"]}",
+	"GetParametersByPath":                               "{\"Path\":\"x\"}",
+	"GetParameterHistory":                               "{\"Name\":\"x\"}",
+	"DeleteParameter":                                   "{\"Name\":\"x\"}",
+	"DeleteParameters":                                  "{\"Names\":[\"x\"]}",
+	"DescribeParameters":                                "{}",
+	"LabelParameterVersion":                             "{\"Labels\":[\"x\"],\"Name\":\"x\"}",
+	"UnlabelParameterVersion":                           "{\"Labels\":[\"x\"],\"Name\":\"x\",\"ParameterVersion\":1}",
+	"AddTagsToResource":                                 "{\"ResourceId\":\"x\",\"ResourceType\":\"Document\",\"Tags\":[{\"Key\":\"x\",\"Value\":\"x\"}]}",
+	"RemoveTagsFromResource":                            "{\"ResourceId\":\"x\",\"ResourceType\":\"Document\",\"TagKeys\":[\"x\"]}",
+	"ListTagsForResource":                               "{\"ResourceId\":\"x\",\"ResourceType\":\"Document\"}",
+	"SendCommand":                                       "{\"DocumentName\":\"x\"}",
+	"CancelCommand":                                     "{\"CommandId\":\"xxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxx\"}",
+	"GetCommandInvocation":                              "{\"CommandId\":\"xxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxx\",\"InstanceId\":\"x\"}",
+	"ListCommands":                                      "{}",
+	"ListCommandInvocations":                            "{}",
+	"DescribeInstanceInformation":                       "{}",
+	"CreateDocument":                                    "{\"Content\":\"x\",\"Name\":\"x\"}",
+	"UpdateDocument":                                    "{\"Content\":\"x\",\"Name\":\"x\"}",
+	"UpdateDocumentDefaultVersion":                      "{\"DocumentVersion\":\"x\",\"Name\":\"x\"}",
+	"DeleteDocument":                                    "{\"Name\":\"x\"}",
+	"GetDocument":                                       "{\"Name\":\"x\"}",
+	"DescribeDocument":                                  "{\"Name\":\"x\"}",
+	"DescribeDocumentPermission":                        "{\"Name\":\"x\",\"PermissionType\":\"Share\"}",
+	"ListDocuments":                                     "{}",
+	"ListDocumentVersions":                              "{\"Name\":\"x\"}",
+	"CreateAssociation":                                 "{\"Name\":\"x\"}",
+	"UpdateAssociation":                                 "{\"AssociationId\":\"x\"}",
+	"DeleteAssociation":                                 "{}",
+	"DescribeAssociation":                               "{}",
+	"ListAssociations":                                  "{}",
+	"StartAssociationsOnce":                             "{\"AssociationIds\":[\"x\"]}",
+	"DescribeAssociationExecutions":                     "{\"AssociationId\":\"x\"}",
+	"DescribeAssociationExecutionTargets":               "{\"AssociationId\":\"x\",\"ExecutionId\":\"x\"}",
+	"ListInventoryEntries":                              "{\"InstanceId\":\"x\",\"TypeName\":\"x\"}",
+	"DescribeInstancePatchStates":                       "{\"InstanceIds\":[\"x\"]}",
+	"DescribeInstancePatches":                           "{\"InstanceId\":\"x\"}",
+	"ListComplianceItems":                               "{}",
+	"ListResourceComplianceSummaries":                   "{}",
+	"StartSession":                                      "{\"Target\":\"x\"}",
+	"TerminateSession":                                  "{\"SessionId\":\"x\"}",
+	"ResumeSession":                                     "{\"SessionId\":\"x\"}",
+	"DescribeSessions":                                  "{\"State\":\"Active\"}",
+	"GetConnectionStatus":                               "{\"Target\":\"x\"}",
+	"CancelMaintenanceWindowExecution":                  "{\"WindowExecutionId\":\"xxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxx\"}",
+	"CreateMaintenanceWindow":                           "{\"AllowUnassociatedTargets\":true,\"Cutoff\":1,\"Duration\":1,\"Name\":\"xxx\",\"Schedule\":\"x\"}",
+	"DeleteMaintenanceWindow":                           "{\"WindowId\":\"xxxxxxxxxxxxxxxxxxxx\"}",
+	"DeregisterTargetFromMaintenanceWindow":             "{\"WindowId\":\"xxxxxxxxxxxxxxxxxxxx\",\"WindowTargetId\":\"xxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxx\"}",
+	"DeregisterTaskFromMaintenanceWindow":               "{\"WindowId\":\"xxxxxxxxxxxxxxxxxxxx\",\"WindowTaskId\":\"xxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxx\"}",
+	"DescribeAutomationExecutions":                      "{}",
+	"DescribeAutomationStepExecutions":                  "{\"AutomationExecutionId\":\"xxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxx\"}",
+	"DescribeMaintenanceWindowExecutionTaskInvocations": "{\"TaskId\":\"xxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxx\",\"WindowExecutionId\":\"xxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxx\"}",
+	"DescribeMaintenanceWindowExecutionTasks":           "{\"WindowExecutionId\":\"xxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxx\"}",
+	"DescribeMaintenanceWindowExecutions":               "{\"WindowId\":\"xxxxxxxxxxxxxxxxxxxx\"}",
+	"DescribeMaintenanceWindowSchedule":                 "{}",
+	"DescribeMaintenanceWindowTargets":                  "{\"WindowId\":\"xxxxxxxxxxxxxxxxxxxx\"}",
+	"DescribeMaintenanceWindowTasks":                    "{\"WindowId\":\"xxxxxxxxxxxxxxxxxxxx\"}",
+	"DescribeMaintenanceWindows":                        "{}",
+	"DescribeMaintenanceWindowsForTarget":               "{\"ResourceType\":\"INSTANCE\",\"Targets\":[{}]}",
+	"GetAutomationExecution":                            "{\"AutomationExecutionId\":\"xxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxx\"}",
+	"GetMaintenanceWindow":                              "{\"WindowId\":\"xxxxxxxxxxxxxxxxxxxx\"}",
+	"GetMaintenanceWindowExecution":                     "{\"WindowExecutionId\":\"xxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxx\"}",
+	"GetMaintenanceWindowExecutionTask":                 "{\"TaskId\":\"xxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxx\",\"WindowExecutionId\":\"xxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxx\"}",
+	"GetMaintenanceWindowExecutionTaskInvocation":       "{\"InvocationId\":\"xxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxx\",\"TaskId\":\"xxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxx\",\"WindowExecutionId\":\"xxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxx\"}",
+	"GetMaintenanceWindowTask":                          "{\"WindowId\":\"xxxxxxxxxxxxxxxxxxxx\",\"WindowTaskId\":\"xxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxx\"}",
+	"RegisterTargetWithMaintenanceWindow":               "{\"ResourceType\":\"INSTANCE\",\"Targets\":[{}],\"WindowId\":\"xxxxxxxxxxxxxxxxxxxx\"}",
+	"RegisterTaskWithMaintenanceWindow":                 "{\"TaskArn\":\"x\",\"TaskType\":\"RUN_COMMAND\",\"WindowId\":\"xxxxxxxxxxxxxxxxxxxx\"}",
+	"SendAutomationSignal":                              "{\"AutomationExecutionId\":\"xxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxx\",\"SignalType\":\"Approve\"}",
+	"StartAutomationExecution":                          "{\"DocumentName\":\"x\"}",
+	"StopAutomationExecution":                           "{\"AutomationExecutionId\":\"xxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxx\"}",
+	"UpdateMaintenanceWindow":                           "{\"WindowId\":\"xxxxxxxxxxxxxxxxxxxx\"}",
+	"UpdateMaintenanceWindowTarget":                     "{\"WindowId\":\"xxxxxxxxxxxxxxxxxxxx\",\"WindowTargetId\":\"xxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxx\"}",
+	"UpdateMaintenanceWindowTask":                       "{\"WindowId\":\"xxxxxxxxxxxxxxxxxxxx\",\"WindowTaskId\":\"xxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxx\"}",
 }

@@ -165,6 +165,88 @@ type AttachmentInformation struct {
 	Name *string
 }
 
+// AutomationExecution is the structure of that name in the model.
+type AutomationExecution struct {
+	AutomationExecutionId       *string
+	DocumentName                *string
+	DocumentVersion             *string
+	ExecutionStartTime          *time.Time
+	ExecutionEndTime            *time.Time
+	AutomationExecutionStatus   *string
+	StepExecutions              []*StepExecution
+	StepExecutionsTruncated     *bool
+	Parameters                  map[string][]string
+	Outputs                     map[string][]string
+	FailureMessage              *string
+	WarningMessage              *string
+	Mode                        *string
+	ParentAutomationExecutionId *string
+	ExecutedBy                  *string
+	CurrentStepName             *string
+	CurrentAction               *string
+	TargetParameterName         *string
+	Targets                     []*Target
+	TargetMaps                  []map[string][]string
+	ResolvedTargets             *ResolvedTargets
+	MaxConcurrency              *string
+	MaxErrors                   *string
+	Target                      *string
+	TargetLocations             []*TargetLocation
+	ProgressCounters            *ProgressCounters
+	AlarmConfiguration          *AlarmConfiguration
+	TriggeredAlarms             []*AlarmStateInformation
+	TargetLocationsURL          *string
+	AutomationSubtype           *string
+	ScheduledTime               *time.Time
+	Runbooks                    []*Runbook
+	OpsItemId                   *string
+	AssociationId               *string
+	ChangeRequestName           *string
+	Variables                   map[string][]string
+}
+
+// AutomationExecutionFilter is the structure of that name in the model.
+type AutomationExecutionFilter struct {
+	Key    *string
+	Values []string
+}
+
+// AutomationExecutionMetadata is the structure of that name in the model.
+type AutomationExecutionMetadata struct {
+	AutomationExecutionId       *string
+	DocumentName                *string
+	DocumentVersion             *string
+	AutomationExecutionStatus   *string
+	ExecutionStartTime          *time.Time
+	ExecutionEndTime            *time.Time
+	ExecutedBy                  *string
+	LogFile                     *string
+	Outputs                     map[string][]string
+	Mode                        *string
+	ParentAutomationExecutionId *string
+	CurrentStepName             *string
+	CurrentAction               *string
+	FailureMessage              *string
+	WarningMessage              *string
+	TargetParameterName         *string
+	Targets                     []*Target
+	TargetMaps                  []map[string][]string
+	ResolvedTargets             *ResolvedTargets
+	MaxConcurrency              *string
+	MaxErrors                   *string
+	Target                      *string
+	AutomationType              *string
+	AlarmConfiguration          *AlarmConfiguration
+	TriggeredAlarms             []*AlarmStateInformation
+	TargetLocationsURL          *string
+	AutomationSubtype           *string
+	ScheduledTime               *time.Time
+	Runbooks                    []*Runbook
+	OpsItemId                   *string
+	AssociationId               *string
+	ChangeRequestName           *string
+}
+
 // CancelCommandRequest is the structure of that name in the model.
 type CancelCommandRequest struct {
 	CommandId   *string
@@ -173,6 +255,16 @@ type CancelCommandRequest struct {
 
 // CancelCommandResult is the structure of that name in the model.
 type CancelCommandResult struct {
+}
+
+// CancelMaintenanceWindowExecutionRequest is the structure of that name in the model.
+type CancelMaintenanceWindowExecutionRequest struct {
+	WindowExecutionId *string
+}
+
+// CancelMaintenanceWindowExecutionResult is the structure of that name in the model.
+type CancelMaintenanceWindowExecutionResult struct {
+	WindowExecutionId *string
 }
 
 // CloudWatchOutputConfig is the structure of that name in the model.
@@ -324,6 +416,27 @@ type CreateDocumentResult struct {
 	DocumentDescription *DocumentDescription
 }
 
+// CreateMaintenanceWindowRequest is the structure of that name in the model.
+type CreateMaintenanceWindowRequest struct {
+	Name                     *string
+	Description              *string
+	StartDate                *string
+	EndDate                  *string
+	Schedule                 *string
+	ScheduleTimezone         *string
+	ScheduleOffset           *int64
+	Duration                 *int64
+	Cutoff                   *int64
+	AllowUnassociatedTargets *bool
+	ClientToken              *string
+	Tags                     []*Tag
+}
+
+// CreateMaintenanceWindowResult is the structure of that name in the model.
+type CreateMaintenanceWindowResult struct {
+	WindowId *string
+}
+
 // DeleteAssociationRequest is the structure of that name in the model.
 type DeleteAssociationRequest struct {
 	Name          *string
@@ -347,6 +460,16 @@ type DeleteDocumentRequest struct {
 type DeleteDocumentResult struct {
 }
 
+// DeleteMaintenanceWindowRequest is the structure of that name in the model.
+type DeleteMaintenanceWindowRequest struct {
+	WindowId *string
+}
+
+// DeleteMaintenanceWindowResult is the structure of that name in the model.
+type DeleteMaintenanceWindowResult struct {
+	WindowId *string
+}
+
 // DeleteParameterRequest is the structure of that name in the model.
 type DeleteParameterRequest struct {
 	Name *string
@@ -365,6 +488,31 @@ type DeleteParametersRequest struct {
 type DeleteParametersResult struct {
 	DeletedParameters []string
 	InvalidParameters []string
+}
+
+// DeregisterTargetFromMaintenanceWindowRequest is the structure of that name in the model.
+type DeregisterTargetFromMaintenanceWindowRequest struct {
+	WindowId       *string
+	WindowTargetId *string
+	Safe           *bool
+}
+
+// DeregisterTargetFromMaintenanceWindowResult is the structure of that name in the model.
+type DeregisterTargetFromMaintenanceWindowResult struct {
+	WindowId       *string
+	WindowTargetId *string
+}
+
+// DeregisterTaskFromMaintenanceWindowRequest is the structure of that name in the model.
+type DeregisterTaskFromMaintenanceWindowRequest struct {
+	WindowId     *string
+	WindowTaskId *string
+}
+
+// DeregisterTaskFromMaintenanceWindowResult is the structure of that name in the model.
+type DeregisterTaskFromMaintenanceWindowResult struct {
+	WindowId     *string
+	WindowTaskId *string
 }
 
 // DescribeAssociationExecutionTargetsRequest is the structure of that name in the model.
@@ -407,6 +555,34 @@ type DescribeAssociationRequest struct {
 // DescribeAssociationResult is the structure of that name in the model.
 type DescribeAssociationResult struct {
 	AssociationDescription *AssociationDescription
+}
+
+// DescribeAutomationExecutionsRequest is the structure of that name in the model.
+type DescribeAutomationExecutionsRequest struct {
+	Filters    []*AutomationExecutionFilter
+	MaxResults *int64
+	NextToken  *string
+}
+
+// DescribeAutomationExecutionsResult is the structure of that name in the model.
+type DescribeAutomationExecutionsResult struct {
+	AutomationExecutionMetadataList []*AutomationExecutionMetadata
+	NextToken                       *string
+}
+
+// DescribeAutomationStepExecutionsRequest is the structure of that name in the model.
+type DescribeAutomationStepExecutionsRequest struct {
+	AutomationExecutionId *string
+	Filters               []*StepExecutionFilter
+	NextToken             *string
+	MaxResults            *int64
+	ReverseOrder          *bool
+}
+
+// DescribeAutomationStepExecutionsResult is the structure of that name in the model.
+type DescribeAutomationStepExecutionsResult struct {
+	StepExecutions []*StepExecution
+	NextToken      *string
 }
 
 // DescribeDocumentPermissionRequest is the structure of that name in the model.
@@ -475,6 +651,120 @@ type DescribeInstancePatchesRequest struct {
 type DescribeInstancePatchesResult struct {
 	Patches   []*PatchComplianceData
 	NextToken *string
+}
+
+// DescribeMaintenanceWindowExecutionTaskInvocationsRequest is the structure of that name in the model.
+type DescribeMaintenanceWindowExecutionTaskInvocationsRequest struct {
+	WindowExecutionId *string
+	TaskId            *string
+	Filters           []*MaintenanceWindowFilter
+	MaxResults        *int64
+	NextToken         *string
+}
+
+// DescribeMaintenanceWindowExecutionTaskInvocationsResult is the structure of that name in the model.
+type DescribeMaintenanceWindowExecutionTaskInvocationsResult struct {
+	WindowExecutionTaskInvocationIdentities []*MaintenanceWindowExecutionTaskInvocationIdentity
+	NextToken                               *string
+}
+
+// DescribeMaintenanceWindowExecutionTasksRequest is the structure of that name in the model.
+type DescribeMaintenanceWindowExecutionTasksRequest struct {
+	WindowExecutionId *string
+	Filters           []*MaintenanceWindowFilter
+	MaxResults        *int64
+	NextToken         *string
+}
+
+// DescribeMaintenanceWindowExecutionTasksResult is the structure of that name in the model.
+type DescribeMaintenanceWindowExecutionTasksResult struct {
+	WindowExecutionTaskIdentities []*MaintenanceWindowExecutionTaskIdentity
+	NextToken                     *string
+}
+
+// DescribeMaintenanceWindowExecutionsRequest is the structure of that name in the model.
+type DescribeMaintenanceWindowExecutionsRequest struct {
+	WindowId   *string
+	Filters    []*MaintenanceWindowFilter
+	MaxResults *int64
+	NextToken  *string
+}
+
+// DescribeMaintenanceWindowExecutionsResult is the structure of that name in the model.
+type DescribeMaintenanceWindowExecutionsResult struct {
+	WindowExecutions []*MaintenanceWindowExecution
+	NextToken        *string
+}
+
+// DescribeMaintenanceWindowScheduleRequest is the structure of that name in the model.
+type DescribeMaintenanceWindowScheduleRequest struct {
+	WindowId     *string
+	Targets      []*Target
+	ResourceType *string
+	Filters      []*PatchOrchestratorFilter
+	MaxResults   *int64
+	NextToken    *string
+}
+
+// DescribeMaintenanceWindowScheduleResult is the structure of that name in the model.
+type DescribeMaintenanceWindowScheduleResult struct {
+	ScheduledWindowExecutions []*ScheduledWindowExecution
+	NextToken                 *string
+}
+
+// DescribeMaintenanceWindowTargetsRequest is the structure of that name in the model.
+type DescribeMaintenanceWindowTargetsRequest struct {
+	WindowId   *string
+	Filters    []*MaintenanceWindowFilter
+	MaxResults *int64
+	NextToken  *string
+}
+
+// DescribeMaintenanceWindowTargetsResult is the structure of that name in the model.
+type DescribeMaintenanceWindowTargetsResult struct {
+	Targets   []*MaintenanceWindowTarget
+	NextToken *string
+}
+
+// DescribeMaintenanceWindowTasksRequest is the structure of that name in the model.
+type DescribeMaintenanceWindowTasksRequest struct {
+	WindowId   *string
+	Filters    []*MaintenanceWindowFilter
+	MaxResults *int64
+	NextToken  *string
+}
+
+// DescribeMaintenanceWindowTasksResult is the structure of that name in the model.
+type DescribeMaintenanceWindowTasksResult struct {
+	Tasks     []*MaintenanceWindowTask
+	NextToken *string
+}
+
+// DescribeMaintenanceWindowsForTargetRequest is the structure of that name in the model.
+type DescribeMaintenanceWindowsForTargetRequest struct {
+	Targets      []*Target
+	ResourceType *string
+	MaxResults   *int64
+	NextToken    *string
+}
+
+// DescribeMaintenanceWindowsForTargetResult is the structure of that name in the model.
+type DescribeMaintenanceWindowsForTargetResult struct {
+	WindowIdentities []*MaintenanceWindowIdentityForTarget
+	NextToken        *string
+}
+
+// DescribeMaintenanceWindowsRequest is the structure of that name in the model.
+type DescribeMaintenanceWindowsRequest struct {
+	Filters    []*MaintenanceWindowFilter
+	MaxResults *int64
+	NextToken  *string
+}
+
+// DescribeMaintenanceWindowsResult is the structure of that name in the model.
+type DescribeMaintenanceWindowsResult struct {
+	WindowIdentities []*MaintenanceWindowIdentity
+	NextToken        *string
 }
 
 // DescribeParametersRequest is the structure of that name in the model.
@@ -608,6 +898,23 @@ type DocumentVersionInfo struct {
 	ReviewStatus      *string
 }
 
+// FailureDetails is the structure of that name in the model.
+type FailureDetails struct {
+	FailureStage *string
+	FailureType  *string
+	Details      map[string][]string
+}
+
+// GetAutomationExecutionRequest is the structure of that name in the model.
+type GetAutomationExecutionRequest struct {
+	AutomationExecutionId *string
+}
+
+// GetAutomationExecutionResult is the structure of that name in the model.
+type GetAutomationExecutionResult struct {
+	AutomationExecution *AutomationExecution
+}
+
 // GetCommandInvocationRequest is the structure of that name in the model.
 type GetCommandInvocationRequest struct {
 	CommandId  *string
@@ -670,6 +977,119 @@ type GetDocumentResult struct {
 	Requires           []*DocumentRequires
 	AttachmentsContent []*AttachmentContent
 	ReviewStatus       *string
+}
+
+// GetMaintenanceWindowExecutionRequest is the structure of that name in the model.
+type GetMaintenanceWindowExecutionRequest struct {
+	WindowExecutionId *string
+}
+
+// GetMaintenanceWindowExecutionResult is the structure of that name in the model.
+type GetMaintenanceWindowExecutionResult struct {
+	WindowExecutionId *string
+	TaskIds           []string
+	Status            *string
+	StatusDetails     *string
+	StartTime         *time.Time
+	EndTime           *time.Time
+}
+
+// GetMaintenanceWindowExecutionTaskInvocationRequest is the structure of that name in the model.
+type GetMaintenanceWindowExecutionTaskInvocationRequest struct {
+	WindowExecutionId *string
+	TaskId            *string
+	InvocationId      *string
+}
+
+// GetMaintenanceWindowExecutionTaskInvocationResult is the structure of that name in the model.
+type GetMaintenanceWindowExecutionTaskInvocationResult struct {
+	WindowExecutionId *string
+	TaskExecutionId   *string
+	InvocationId      *string
+	ExecutionId       *string
+	TaskType          *string
+	Parameters        *string
+	Status            *string
+	StatusDetails     *string
+	StartTime         *time.Time
+	EndTime           *time.Time
+	OwnerInformation  *string
+	WindowTargetId    *string
+}
+
+// GetMaintenanceWindowExecutionTaskRequest is the structure of that name in the model.
+type GetMaintenanceWindowExecutionTaskRequest struct {
+	WindowExecutionId *string
+	TaskId            *string
+}
+
+// GetMaintenanceWindowExecutionTaskResult is the structure of that name in the model.
+type GetMaintenanceWindowExecutionTaskResult struct {
+	WindowExecutionId  *string
+	TaskExecutionId    *string
+	TaskArn            *string
+	ServiceRole        *string
+	Type               *string
+	TaskParameters     []map[string]*MaintenanceWindowTaskParameterValueExpression
+	Priority           *int64
+	MaxConcurrency     *string
+	MaxErrors          *string
+	Status             *string
+	StatusDetails      *string
+	StartTime          *time.Time
+	EndTime            *time.Time
+	AlarmConfiguration *AlarmConfiguration
+	TriggeredAlarms    []*AlarmStateInformation
+}
+
+// GetMaintenanceWindowRequest is the structure of that name in the model.
+type GetMaintenanceWindowRequest struct {
+	WindowId *string
+}
+
+// GetMaintenanceWindowResult is the structure of that name in the model.
+type GetMaintenanceWindowResult struct {
+	WindowId                 *string
+	Name                     *string
+	Description              *string
+	StartDate                *string
+	EndDate                  *string
+	Schedule                 *string
+	ScheduleTimezone         *string
+	ScheduleOffset           *int64
+	NextExecutionTime        *string
+	Duration                 *int64
+	Cutoff                   *int64
+	AllowUnassociatedTargets *bool
+	Enabled                  *bool
+	CreatedDate              *time.Time
+	ModifiedDate             *time.Time
+}
+
+// GetMaintenanceWindowTaskRequest is the structure of that name in the model.
+type GetMaintenanceWindowTaskRequest struct {
+	WindowId     *string
+	WindowTaskId *string
+}
+
+// GetMaintenanceWindowTaskResult is the structure of that name in the model.
+type GetMaintenanceWindowTaskResult struct {
+	WindowId                 *string
+	WindowTaskId             *string
+	Targets                  []*Target
+	TaskArn                  *string
+	ServiceRoleArn           *string
+	TaskType                 *string
+	TaskParameters           map[string]*MaintenanceWindowTaskParameterValueExpression
+	TaskInvocationParameters *MaintenanceWindowTaskInvocationParameters
+	Priority                 *int64
+	MaxConcurrency           *string
+	MaxErrors                *string
+	LoggingInfo              *LoggingInfo
+	Name                     *string
+	Description              *string
+	CutoffBehavior           *string
+	AlarmConfiguration       *AlarmConfiguration
 }
 
 // GetParameterHistoryRequest is the structure of that name in the model.
@@ -950,6 +1370,158 @@ type ListTagsForResourceResult struct {
 	TagList []*Tag
 }
 
+// LoggingInfo is the structure of that name in the model.
+type LoggingInfo struct {
+	S3BucketName *string
+	S3KeyPrefix  *string
+	S3Region     *string
+}
+
+// MaintenanceWindowAutomationParameters is the structure of that name in the model.
+type MaintenanceWindowAutomationParameters struct {
+	DocumentVersion *string
+	Parameters      map[string][]string
+}
+
+// MaintenanceWindowExecution is the structure of that name in the model.
+type MaintenanceWindowExecution struct {
+	WindowId          *string
+	WindowExecutionId *string
+	Status            *string
+	StatusDetails     *string
+	StartTime         *time.Time
+	EndTime           *time.Time
+}
+
+// MaintenanceWindowExecutionTaskIdentity is the structure of that name in the model.
+type MaintenanceWindowExecutionTaskIdentity struct {
+	WindowExecutionId  *string
+	TaskExecutionId    *string
+	Status             *string
+	StatusDetails      *string
+	StartTime          *time.Time
+	EndTime            *time.Time
+	TaskArn            *string
+	TaskType           *string
+	AlarmConfiguration *AlarmConfiguration
+	TriggeredAlarms    []*AlarmStateInformation
+}
+
+// MaintenanceWindowExecutionTaskInvocationIdentity is the structure of that name in the model.
+type MaintenanceWindowExecutionTaskInvocationIdentity struct {
+	WindowExecutionId *string
+	TaskExecutionId   *string
+	InvocationId      *string
+	ExecutionId       *string
+	TaskType          *string
+	Parameters        *string
+	Status            *string
+	StatusDetails     *string
+	StartTime         *time.Time
+	EndTime           *time.Time
+	OwnerInformation  *string
+	WindowTargetId    *string
+}
+
+// MaintenanceWindowFilter is the structure of that name in the model.
+type MaintenanceWindowFilter struct {
+	Key    *string
+	Values []string
+}
+
+// MaintenanceWindowIdentity is the structure of that name in the model.
+type MaintenanceWindowIdentity struct {
+	WindowId          *string
+	Name              *string
+	Description       *string
+	Enabled           *bool
+	Duration          *int64
+	Cutoff            *int64
+	Schedule          *string
+	ScheduleTimezone  *string
+	ScheduleOffset    *int64
+	EndDate           *string
+	StartDate         *string
+	NextExecutionTime *string
+}
+
+// MaintenanceWindowIdentityForTarget is the structure of that name in the model.
+type MaintenanceWindowIdentityForTarget struct {
+	WindowId *string
+	Name     *string
+}
+
+// MaintenanceWindowLambdaParameters is the structure of that name in the model.
+type MaintenanceWindowLambdaParameters struct {
+	ClientContext *string
+	Qualifier     *string
+	Payload       []byte
+}
+
+// MaintenanceWindowRunCommandParameters is the structure of that name in the model.
+type MaintenanceWindowRunCommandParameters struct {
+	Comment                *string
+	CloudWatchOutputConfig *CloudWatchOutputConfig
+	DocumentHash           *string
+	DocumentHashType       *string
+	DocumentVersion        *string
+	NotificationConfig     *NotificationConfig
+	OutputS3BucketName     *string
+	OutputS3KeyPrefix      *string
+	Parameters             map[string][]string
+	ServiceRoleArn         *string
+	TimeoutSeconds         *int64
+}
+
+// MaintenanceWindowStepFunctionsParameters is the structure of that name in the model.
+type MaintenanceWindowStepFunctionsParameters struct {
+	Input *string
+	Name  *string
+}
+
+// MaintenanceWindowTarget is the structure of that name in the model.
+type MaintenanceWindowTarget struct {
+	WindowId         *string
+	WindowTargetId   *string
+	ResourceType     *string
+	Targets          []*Target
+	OwnerInformation *string
+	Name             *string
+	Description      *string
+}
+
+// MaintenanceWindowTask is the structure of that name in the model.
+type MaintenanceWindowTask struct {
+	WindowId           *string
+	WindowTaskId       *string
+	TaskArn            *string
+	Type               *string
+	Targets            []*Target
+	TaskParameters     map[string]*MaintenanceWindowTaskParameterValueExpression
+	Priority           *int64
+	LoggingInfo        *LoggingInfo
+	ServiceRoleArn     *string
+	MaxConcurrency     *string
+	MaxErrors          *string
+	Name               *string
+	Description        *string
+	CutoffBehavior     *string
+	AlarmConfiguration *AlarmConfiguration
+}
+
+// MaintenanceWindowTaskInvocationParameters is the structure of that name in the model.
+type MaintenanceWindowTaskInvocationParameters struct {
+	RunCommand    *MaintenanceWindowRunCommandParameters
+	Automation    *MaintenanceWindowAutomationParameters
+	StepFunctions *MaintenanceWindowStepFunctionsParameters
+	Lambda        *MaintenanceWindowLambdaParameters
+}
+
+// MaintenanceWindowTaskParameterValueExpression is the structure of that name in the model.
+type MaintenanceWindowTaskParameterValueExpression struct {
+	Values []string
+}
+
 // NonCompliantSummary is the structure of that name in the model.
 type NonCompliantSummary struct {
 	NonCompliantCount *int64
@@ -1035,6 +1607,15 @@ type ParametersFilter struct {
 	Values []string
 }
 
+// ParentStepDetails is the structure of that name in the model.
+type ParentStepDetails struct {
+	StepExecutionId *string
+	StepName        *string
+	Action          *string
+	Iteration       *int64
+	IteratorValue   *string
+}
+
 // PatchComplianceData is the structure of that name in the model.
 type PatchComplianceData struct {
 	Title          *string
@@ -1050,6 +1631,15 @@ type PatchComplianceData struct {
 type PatchOrchestratorFilter struct {
 	Key    *string
 	Values []string
+}
+
+// ProgressCounters is the structure of that name in the model.
+type ProgressCounters struct {
+	TotalSteps     *int64
+	SuccessSteps   *int64
+	FailedSteps    *int64
+	CancelledSteps *int64
+	TimedOutSteps  *int64
 }
 
 // PutParameterRequest is the structure of that name in the model.
@@ -1073,6 +1663,45 @@ type PutParameterResult struct {
 	Tier    *string
 }
 
+// RegisterTargetWithMaintenanceWindowRequest is the structure of that name in the model.
+type RegisterTargetWithMaintenanceWindowRequest struct {
+	WindowId         *string
+	ResourceType     *string
+	Targets          []*Target
+	OwnerInformation *string
+	Name             *string
+	Description      *string
+	ClientToken      *string
+}
+
+// RegisterTargetWithMaintenanceWindowResult is the structure of that name in the model.
+type RegisterTargetWithMaintenanceWindowResult struct {
+	WindowTargetId *string
+}
+
+// RegisterTaskWithMaintenanceWindowRequest is the structure of that name in the model.
+type RegisterTaskWithMaintenanceWindowRequest struct {
+	WindowId                 *string
+	Targets                  []*Target
+	TaskArn                  *string
+	ServiceRoleArn           *string
+	TaskType                 *string
+	TaskParameters           map[string]*MaintenanceWindowTaskParameterValueExpression
+	TaskInvocationParameters *MaintenanceWindowTaskInvocationParameters
+	Priority                 *int64
+	MaxConcurrency           *string
+	MaxErrors                *string
+	Name                     *string
+	Description              *string
+	ClientToken              *string
+	CutoffBehavior           *string
+}
+
+// RegisterTaskWithMaintenanceWindowResult is the structure of that name in the model.
+type RegisterTaskWithMaintenanceWindowResult struct {
+	WindowTaskId *string
+}
+
 // RemoveTagsFromResourceRequest is the structure of that name in the model.
 type RemoveTagsFromResourceRequest struct {
 	ResourceType *string
@@ -1082,6 +1711,12 @@ type RemoveTagsFromResourceRequest struct {
 
 // RemoveTagsFromResourceResult is the structure of that name in the model.
 type RemoveTagsFromResourceResult struct {
+}
+
+// ResolvedTargets is the structure of that name in the model.
+type ResolvedTargets struct {
+	ParameterValues []string
+	Truncated       *bool
 }
 
 // ResourceComplianceSummaryItem is the structure of that name in the model.
@@ -1115,11 +1750,42 @@ type ReviewInformation struct {
 	Reviewer     *string
 }
 
+// Runbook is the structure of that name in the model.
+type Runbook struct {
+	DocumentName        *string
+	DocumentVersion     *string
+	Parameters          map[string][]string
+	TargetParameterName *string
+	Targets             []*Target
+	TargetMaps          []map[string][]string
+	MaxConcurrency      *string
+	MaxErrors           *string
+	TargetLocations     []*TargetLocation
+}
+
 // S3OutputLocation is the structure of that name in the model.
 type S3OutputLocation struct {
 	OutputS3Region     *string
 	OutputS3BucketName *string
 	OutputS3KeyPrefix  *string
+}
+
+// ScheduledWindowExecution is the structure of that name in the model.
+type ScheduledWindowExecution struct {
+	WindowId      *string
+	Name          *string
+	ExecutionTime *string
+}
+
+// SendAutomationSignalRequest is the structure of that name in the model.
+type SendAutomationSignalRequest struct {
+	AutomationExecutionId *string
+	SignalType            *string
+	Payload               map[string][]string
+}
+
+// SendAutomationSignalResult is the structure of that name in the model.
+type SendAutomationSignalResult struct {
 }
 
 // SendCommandRequest is the structure of that name in the model.
@@ -1190,6 +1856,24 @@ type StartAssociationsOnceRequest struct {
 type StartAssociationsOnceResult struct {
 }
 
+// StartAutomationExecutionRequest is the structure of that name in the model.
+type StartAutomationExecutionRequest struct {
+	DocumentName        *string
+	DocumentVersion     *string
+	Parameters          map[string][]string
+	ClientToken         *string
+	TargetParameterName *string
+	Targets             []*Target
+	MaxConcurrency      *string
+	MaxErrors           *string
+	Tags                []*Tag
+}
+
+// StartAutomationExecutionResult is the structure of that name in the model.
+type StartAutomationExecutionResult struct {
+	AutomationExecutionId *string
+}
+
 // StartSessionRequest is the structure of that name in the model.
 type StartSessionRequest struct {
 	Target       *string
@@ -1203,6 +1887,50 @@ type StartSessionResponse struct {
 	SessionId  *string
 	TokenValue *string
 	StreamUrl  *string
+}
+
+// StepExecution is the structure of that name in the model.
+type StepExecution struct {
+	StepName             *string
+	Action               *string
+	TimeoutSeconds       *int64
+	OnFailure            *string
+	MaxAttempts          *int64
+	ExecutionStartTime   *time.Time
+	ExecutionEndTime     *time.Time
+	StepStatus           *string
+	ResponseCode         *string
+	Inputs               map[string]string
+	Outputs              map[string][]string
+	Response             *string
+	FailureMessage       *string
+	WarningMessage       *string
+	FailureDetails       *FailureDetails
+	StepExecutionId      *string
+	OverriddenParameters map[string][]string
+	IsEnd                *bool
+	NextStep             *string
+	IsCritical           *bool
+	ValidNextSteps       []string
+	Targets              []*Target
+	TargetLocation       *TargetLocation
+	TriggeredAlarms      []*AlarmStateInformation
+	ParentStepDetails    *ParentStepDetails
+}
+
+// StepExecutionFilter is the structure of that name in the model.
+type StepExecutionFilter struct {
+	Key    *string
+	Values []string
+}
+
+// StopAutomationExecutionRequest is the structure of that name in the model.
+type StopAutomationExecutionRequest struct {
+	AutomationExecutionId *string
+}
+
+// StopAutomationExecutionResult is the structure of that name in the model.
+type StopAutomationExecutionResult struct {
 }
 
 // Tag is the structure of that name in the model.
@@ -1301,6 +2029,97 @@ type UpdateDocumentRequest struct {
 // UpdateDocumentResult is the structure of that name in the model.
 type UpdateDocumentResult struct {
 	DocumentDescription *DocumentDescription
+}
+
+// UpdateMaintenanceWindowRequest is the structure of that name in the model.
+type UpdateMaintenanceWindowRequest struct {
+	WindowId                 *string
+	Name                     *string
+	Description              *string
+	StartDate                *string
+	EndDate                  *string
+	Schedule                 *string
+	ScheduleTimezone         *string
+	ScheduleOffset           *int64
+	Duration                 *int64
+	Cutoff                   *int64
+	AllowUnassociatedTargets *bool
+	Enabled                  *bool
+	Replace                  *bool
+}
+
+// UpdateMaintenanceWindowResult is the structure of that name in the model.
+type UpdateMaintenanceWindowResult struct {
+	WindowId                 *string
+	Name                     *string
+	Description              *string
+	StartDate                *string
+	EndDate                  *string
+	Schedule                 *string
+	ScheduleTimezone         *string
+	ScheduleOffset           *int64
+	Duration                 *int64
+	Cutoff                   *int64
+	AllowUnassociatedTargets *bool
+	Enabled                  *bool
+}
+
+// UpdateMaintenanceWindowTargetRequest is the structure of that name in the model.
+type UpdateMaintenanceWindowTargetRequest struct {
+	WindowId         *string
+	WindowTargetId   *string
+	Targets          []*Target
+	OwnerInformation *string
+	Name             *string
+	Description      *string
+	Replace          *bool
+}
+
+// UpdateMaintenanceWindowTargetResult is the structure of that name in the model.
+type UpdateMaintenanceWindowTargetResult struct {
+	WindowId         *string
+	WindowTargetId   *string
+	Targets          []*Target
+	OwnerInformation *string
+	Name             *string
+	Description      *string
+}
+
+// UpdateMaintenanceWindowTaskRequest is the structure of that name in the model.
+type UpdateMaintenanceWindowTaskRequest struct {
+	WindowId                 *string
+	WindowTaskId             *string
+	Targets                  []*Target
+	TaskArn                  *string
+	ServiceRoleArn           *string
+	TaskParameters           map[string]*MaintenanceWindowTaskParameterValueExpression
+	TaskInvocationParameters *MaintenanceWindowTaskInvocationParameters
+	Priority                 *int64
+	MaxConcurrency           *string
+	MaxErrors                *string
+	Name                     *string
+	Description              *string
+	Replace                  *bool
+	CutoffBehavior           *string
+}
+
+// UpdateMaintenanceWindowTaskResult is the structure of that name in the model.
+type UpdateMaintenanceWindowTaskResult struct {
+	WindowId                 *string
+	WindowTaskId             *string
+	Targets                  []*Target
+	TaskArn                  *string
+	ServiceRoleArn           *string
+	TaskParameters           map[string]*MaintenanceWindowTaskParameterValueExpression
+	TaskInvocationParameters *MaintenanceWindowTaskInvocationParameters
+	Priority                 *int64
+	MaxConcurrency           *string
+	MaxErrors                *string
+	LoggingInfo              *LoggingInfo
+	Name                     *string
+	Description              *string
+	CutoffBehavior           *string
+	AlarmConfiguration       *AlarmConfiguration
 }
 
 // Values of ParameterTier.

@@ -6,7 +6,7 @@ parameters:
     type: String
     default: RebootIfNeeded
     allowedValues: [RebootIfNeeded, NoReboot]
-    description: RebootIfNeeded reboots the guest a minute after it has installed updates.
+    description: RebootIfNeeded reboots the guest a minute after it has installed updates, and waits until it is up.
 mainSteps:
   - name: PatchLinux
     action: mica:patch

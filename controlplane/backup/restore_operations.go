@@ -9,9 +9,9 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 )
 
-// StopStacks returns the steps that fail the unfinished operations of stacks. Continuing one, or rolling it back, could
-// delete what has just been restored, so the user decides.
-func StopStacks(v store.View) (steps []func(*store.Tx) error) {
+// StopOperations returns the steps that fail the unfinished operations of stacks, automations and maintenance windows.
+// Continuing one, or rolling it back, could delete what has just been restored, so the user decides.
+func StopOperations(v store.View) (steps []func(*store.Tx) error) {
 	const reason = "The cloud was restored from a backup that was taken during this operation."
 	for s := range store.Stacks.List(v) {
 		if s.Status.Busy() {
@@ -22,17 +22,27 @@ func StopStacks(v store.View) (steps []func(*store.Tx) error) {
 			})
 		}
 	}
+	for a := range store.AutomationsByEnded.Prefix(v, "no") {
+		steps = append(steps, func(tx *store.Tx) error {
+			return edit(tx, store.Automations, a.ID, func(a *model.Automation) { a.Abandon = reason })
+		})
+	}
+	for o := range store.WindowOpeningsByEnded.Prefix(v, "no") {
+		steps = append(steps, func(tx *store.Tx) error {
+			return edit(tx, store.WindowOpenings, o.ID, func(o *model.WindowOpening) { o.Abandon = reason })
+		})
+	}
 	return steps
 }
 
-// WithStacksStopped applies StopStacks to a saved state.
-func WithStacksStopped(state io.Reader) (io.Reader, error) {
+// WithOperationsStopped applies StopOperations to a saved state.
+func WithOperationsStopped(state io.Reader) (io.Reader, error) {
 	saved, replica := new(bytes.Buffer), store.NewReplica()
 	if err := replica.Restore(io.TeeReader(state, saved)); err != nil {
 		return nil, err
 	}
 	db := store.MemoryOf(replica)
-	steps := StopStacks(db.Stale())
+	steps := StopOperations(db.Stale())
 	if steps == nil {
 		return saved, nil
 	}

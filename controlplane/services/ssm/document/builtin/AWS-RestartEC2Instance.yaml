@@ -1,0 +1,13 @@
+schemaVersion: "0.3"
+description: Stops instances, and starts them again.
+assumeRole: "{{ AutomationAssumeRole }}"
+parameters:
+  InstanceId: {type: StringList, description: The IDs of the instances.}
+  AutomationAssumeRole: {type: String, default: "", description: The ARN of a role to use instead of your own permissions.}
+mainSteps:
+  - name: stopInstances
+    action: aws:changeInstanceState
+    inputs: {InstanceIds: "{{ InstanceId }}", DesiredState: stopped}
+  - name: startInstances
+    action: aws:changeInstanceState
+    inputs: {InstanceIds: "{{ InstanceId }}", DesiredState: running}

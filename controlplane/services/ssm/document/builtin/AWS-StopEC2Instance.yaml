@@ -1,0 +1,10 @@
+schemaVersion: "0.3"
+description: Stops instances.
+assumeRole: "{{ AutomationAssumeRole }}"
+parameters:
+  InstanceId: {type: StringList, description: The IDs of the instances.}
+  AutomationAssumeRole: {type: String, default: "", description: The ARN of a role to use instead of your own permissions.}
+mainSteps:
+  - name: stopInstances
+    action: aws:changeInstanceState
+    inputs: {InstanceIds: "{{ InstanceId }}", DesiredState: stopped}

@@ -1,0 +1,24 @@
+package store
+
+import (
+	"github.com/micacloud/mica/controlplane/state/model"
+)
+
+// The tables of Automation and maintenance windows.
+var (
+	Automations         = Define("automations", byCountAndAge, func(r *model.Automation) string { return r.ID }).Since(22)
+	AutomationsByNewest = by(Automations, "newest",
+		func(r *model.Automation) string { return Key(r.Account, r.Region, NewestFirst(r.Started, r.ID)) })
+	AutomationsByEnded = by(Automations, "ended", func(r *model.Automation) string { return endedKey(r.Owned, r.Ended) })
+
+	MaintenanceWindows        = Define("maintenance_windows", byQuota, func(r *model.MaintenanceWindow) string { return r.ID }).Since(22)
+	MaintenanceWindowsByOwner = byOwner(MaintenanceWindows)
+
+	WindowTasks         = Define("window_tasks", byQuota, func(r *model.WindowTask) string { return r.ID }).Since(22)
+	WindowTasksByWindow = by(WindowTasks, "window", func(r *model.WindowTask) string { return r.Window })
+
+	WindowOpenings         = Define("window_openings", perResource, func(r *model.WindowOpening) string { return r.ID }).Since(22)
+	WindowOpeningsByNewest = by(WindowOpenings, "newest",
+		func(r *model.WindowOpening) string { return Key(r.Account, r.Window, NewestFirst(r.Started, r.ID)) })
+	WindowOpeningsByEnded = by(WindowOpenings, "ended", func(r *model.WindowOpening) string { return endedKey(r.Owned, r.Ended) })
+)
