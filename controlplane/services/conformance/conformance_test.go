@@ -189,6 +189,8 @@ func TestLaws(t *testing.T) {
 			"ssm": {
 				{"PutParameter", `{"Name": "/app/db", "Type": "String", "Value": "first", "Tags": [{"Key": "team", "Value": "a"}]}`},
 				{"PutParameter", `{"Name": "/app/db", "Value": "second", "Overwrite": true}`},
+				{"CreateMaintenanceWindow", `{"Name": "weekly", "Schedule": "rate(7 days)", "Duration": 1, "Cutoff": 0, "AllowUnassociatedTargets": true}`},
+				{"StartAutomationExecution", `{"DocumentName": "AWS-StartEC2Instance", "Parameters": {"InstanceId": ["{InstanceId}"]}}`},
 				{"LabelParameterVersion", `{"Name": "/app/db", "Labels": ["live"]}`},
 			},
 			"elasticloadbalancing": {
@@ -288,6 +290,12 @@ func plausible(v store.View) map[string]string {
 		for _, member := range []string{"OrganizationalUnitId", "ParentId", "ChildId", "TargetId", "ResourceId"} {
 			out["organizations."+member] = x.ID
 		}
+	}
+	for x := range store.MaintenanceWindows.List(v) {
+		out["ssm.WindowId"] = x.ID
+	}
+	for x := range store.Automations.List(v) {
+		out["ssm.AutomationExecutionId"] = x.ID
 	}
 	for x := range store.Stacks.List(v) {
 		out["cloudformation.StackName"] = x.ID

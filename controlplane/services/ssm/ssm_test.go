@@ -166,7 +166,7 @@ func TestParameters(t *testing.T) {
 		{"UnlabelParameterVersion", `{"Name":"/app/db","ParameterVersion":2,"Labels":["live","x"]}`, `{"RemovedLabels":["live"],"InvalidLabels":["x"]}`},
 		{"DeleteParameters", `{"Names":["/app/db","x"]}`, `{"DeletedParameters":["/app/db"],"InvalidParameters":["x"]}`},
 		{"GetParameterHistory", `{"Name":"/app/db"}`, `"ParameterNotFound"`},
-		{"CreateMaintenanceWindow", `{}`, `"UnsupportedOperationException"`},
+		{"CreateActivation", `{}`, `"UnsupportedOperationException"`},
 		{"MakeCoffee", `{}`, `"UnknownOperationException"`},
 	} {
 		if got := c.call(s.action, s.body); !strings.Contains(got, s.says) {

@@ -1,5 +1,5 @@
-// Package stacktest runs a cloud in simulated time, for the tests of CloudFormation. The services, their loops and the object
-// store are real. The hosts only report that they have done what the state asks of them.
+// Package stacktest runs a cloud in simulated time, for the tests of CloudFormation and other services that take many steps.
+// The services, their loops and the object store are real. The hosts only report that they have done what the state asks of them.
 //
 // A package that uses it must call objectstest.Main first in its TestMain.
 package stacktest

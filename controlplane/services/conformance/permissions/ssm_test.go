@@ -41,7 +41,15 @@ func managedNodesFixture(w *world) {
 			w.values[a.Name+".Name"] = "greet"
 		}
 	}
-	for kind, id := range map[string]string{"Document": "greet", "Association": association} {
+	w.update(func(tx *store.Tx) error {
+		return errors.Join(
+			store.MaintenanceWindows.Put(tx, &model.MaintenanceWindow{ID: "mw-1", Owned: owner, Tags: model.Tags{"team": "a"}}),
+			store.WindowOpenings.Put(tx, &model.WindowOpening{ID: "opening", Owned: owner, Window: "mw-1"}),
+			store.Automations.Put(tx, &model.Automation{ID: "run", Owned: owner, Tags: model.Tags{"team": "a"}}),
+		)
+	})
+	w.set(map[string]string{"WindowId": "mw-1", "WindowExecutionId": "opening", "AutomationExecutionId": "run"})
+	for kind, id := range map[string]string{"Document": "greet", "Association": association, "MaintenanceWindow": "mw-1", "Automation": "run"} {
 		for name, in := range map[string]wire.Input{
 			"AddTagsToResource":      &ssm.AddTagsToResourceRequest{ResourceType: &kind, ResourceId: &id, Tags: tags},
 			"RemoveTagsFromResource": &ssm.RemoveTagsFromResourceRequest{ResourceType: &kind, ResourceId: &id, TagKeys: []string{"team"}},

@@ -142,7 +142,11 @@ func WindowResources(c *action.Call, in wire.Input) (out []wire.Resource) {
 	}
 
 	out = append(out, windowResource(c, cmp.Or(window, "*")))
-	if role := kit.Member(in, "ServiceRoleArn"); role != "" {
+	command := ptr.Val(ptr.Val(kit.Alike[ssm.UpdateMaintenanceWindowTaskRequest](in).TaskInvocationParameters).RunCommand)
+	for _, role := range append(kit.Members(in, "ServiceRoleArn"), ptr.Val(command.ServiceRoleArn)) {
+		if role == "" {
+			continue
+		}
 		out = append(out, kit.PassRole(role, principal, out[0].ARN))
 	}
 	return out

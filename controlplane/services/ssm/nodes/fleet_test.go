@@ -45,7 +45,7 @@ func newFleet(t *testing.T, changes ...func(*services.Config)) *fleet {
 	t.Cleanup(func() { _ = os.RemoveAll(dir) })
 	f := &fleet{t: t, dir: dir}
 	f.Caller = servicetest.NewCaller(t, "ssm", append(changes, func(c *services.Config) { c.Command = f.command })...)
-	for _, name := range []string{"systemd-run", "shutdown", "apt-get", "dnf", "useradd", "su"} { // they would change this machine
+	for _, name := range []string{"systemd-run", "systemctl", "shutdown", "apt-get", "dnf", "useradd", "su"} { // they would change this machine
 		f.program(name, "exit 1")
 	}
 	f.putHost("host-1", model.FeatureGuestExec)

@@ -1,11 +1,13 @@
 package nodes
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
 	"fmt"
 	"iter"
+	"strings"
 	"sync"
 	"time"
 
@@ -148,7 +150,7 @@ func (s *service) invoke(ctx context.Context, db store.DB, id string, now time.T
 
 func (s *service) ask(ctx context.Context, v store.View, a *attempt) (guest.Answer, error) {
 	b, err := s.reachable(ctx, v.ReadOnly(), store.Instances.Get(v, a.inv.Instance))
-	if err != nil {
+	if err = cmp.Or(err, a.checkOutage(v)); err != nil {
 		return guest.Answer{}, err
 	}
 	step, limit := a.step(), maxStdout
@@ -195,7 +197,8 @@ func (a *attempt) result() model.StepResult {
 	case state == guest.Cancelled, state == guest.Absent && a.inv.Cancel:
 		r.Status, r.Code = model.RunCancelled, a.answer.Code
 	case state == guest.Absent && !started:
-		r.Status, r.Note = model.RunDeliveryTimedOut, "The step did not start within TimeoutSeconds."
+		r.Status, r.Note = model.RunDeliveryTimedOut,
+			strings.TrimSpace(note("The step did not start within TimeoutSeconds. %s", a.inv.Steps[a.inv.Current].Note))
 	case state == guest.Lost, state == guest.Absent:
 		r.Status, r.Note = model.RunFailed, "The step ended without a result, for example because the guest restarted. It was not run again."
 	case errors.Is(a.err, errNoInstance):
@@ -203,6 +206,8 @@ func (a *attempt) result() model.StepResult {
 	case started && a.now.Sub(r.Started) > a.step().Timeout+silenceLimit:
 		r.Status, r.Note = model.RunExecutionTimedOut, note("The guest reported no result in time. %s", r.Note)
 	case a.err == nil:
+	case errors.As(a.err, new(heldBack)):
+		r.Note = a.err.Error()
 	case !started && !a.now.Before(a.inv.StartBy):
 		r.Status, r.Note = model.RunDeliveryTimedOut, note("The guest did not confirm the start within TimeoutSeconds: %v.", a.err)
 	case r.Note == "": // only the first reason, so that a guest cannot cause a write with each answer

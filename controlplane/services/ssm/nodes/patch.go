@@ -10,6 +10,7 @@ import (
 	"github.com/micacloud/mica/controlplane/compute/balancing"
 	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/services/ssm/document"
+	"github.com/micacloud/mica/controlplane/services/ssm/guest"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/base/ptr"
@@ -71,15 +72,47 @@ func describeInstancePatches(c *action.Call, in *ssm.DescribeInstancePatchesRequ
 // patchDocument is the built-in document that installs updates.
 const patchDocument = "AWS-RunPatchBaseline"
 
-// awaitedGroup returns a target group that sends no requests to an instance that has been patched, while others wait for their turn.
-func (a *attempt) awaitedGroup(r store.Reader) string {
-	if a.step().Action != document.ActionPatch || a.step().Operation != "Install" || a.inv.Cancel || count(r, a.cmd, model.RunPending) == 0 {
-		return ""
-	}
-	for t := range store.TargetsByTarget.All(r, a.inv.Instance) {
-		if state := balancing.Of(r, t).State; state == "unhealthy" || state == "initial" {
+// unhealthyIn returns a target group that sends no requests to an instance because of its health, or "".
+func unhealthyIn(r store.Reader, instance string) string {
+	for t := range store.TargetsByTarget.All(r, instance) {
+		if state := balancing.Of(r, t).State; state == balancing.Unhealthy || state == balancing.Initial {
 			return t.Group
 		}
 	}
 	return ""
+}
+
+func (a *attempt) installs() bool {
+	return a.step().Action == document.ActionPatch && a.step().Operation == "Install"
+}
+
+// awaitedGroup returns a target group in which a patched instance is not healthy, while other instances wait for their turn.
+func (a *attempt) awaitedGroup(r store.Reader) string {
+	if !a.installs() || a.inv.Cancel || count(r, a.cmd, model.RunPending) == 0 {
+		return ""
+	}
+	return unhealthyIn(r, a.inv.Instance)
+}
+
+// heldBack is the reason for which an installation does not start yet.
+type heldBack string
+
+// Error implements error.
+func (h heldBack) Error() string { return string(h) }
+
+// checkOutage holds back an installation while as many of the command's instances are unhealthy as may be down together.
+func (a *attempt) checkOutage(r store.Reader) error {
+	if !a.installs() || a.mode() != guest.Start || unhealthyIn(r, a.inv.Instance) != "" {
+		return nil
+	}
+	spare := max(share(a.cmd.MaxConcurrency, targetCount(r, a.cmd)), 1)
+	for other := range invocations(r, a.cmd.ID) {
+		if unhealthyIn(r, other.Instance) == "" {
+			continue
+		}
+		if spare--; spare == 0 {
+			return heldBack("The updates were held back, because " + other.Instance + " is not healthy in its target group.")
+		}
+	}
+	return nil
 }

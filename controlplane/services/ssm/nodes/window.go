@@ -120,6 +120,7 @@ func nextOpening(w *model.MaintenanceWindow, after time.Time) (next time.Time, e
 
 // saveWindow applies the members that a request has.
 func saveWindow(c *action.Call, w *model.MaintenanceWindow, in *ssm.UpdateMaintenanceWindowRequest) (err error) {
+	rescheduled := ptr.Or(in.Schedule, w.Schedule) != ptr.Val(store.MaintenanceWindows.Get(c, w.ID)).Schedule
 	w.Name, w.Description = ptr.Or(in.Name, w.Name), ptr.Or(in.Description, w.Description)
 	w.Schedule, w.TimeZone = ptr.Or(in.Schedule, w.Schedule), ptr.Or(in.ScheduleTimezone, w.TimeZone)
 	w.StartDate, w.EndDate = ptr.Or(in.StartDate, w.StartDate), ptr.Or(in.EndDate, w.EndDate)
@@ -129,6 +130,8 @@ func saveWindow(c *action.Call, w *model.MaintenanceWindow, in *ssm.UpdateMainte
 	switch w.Due, err = nextOpening(w, c.Now()); {
 	case err != nil:
 		return invalid("The schedule is not valid: %v.", err)
+	case rescheduled && w.Enabled && w.Due.IsZero():
+		return invalid("The window would never open. Check its schedule, its dates and its time zone, which is %s.", cmp.Or(w.TimeZone, "UTC"))
 	case !validName.MatchString(w.Name):
 		return invalid("A window's name must have 3 to 128 letters, digits and _.-")
 	case w.CutoffHours >= w.Hours:

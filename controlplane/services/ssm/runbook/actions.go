@@ -134,10 +134,8 @@ func checkCommand(t *Turn, step *Step) error {
 	step.Outputs["Status"] = listed.Get("Commands.0.Status")
 
 	if listed.Int("Commands.0.TargetCount", 0) == 1 {
-		only, err := t.read("ssm:ListCommandInvocations", id.With(value.Map{"Details": true}))
-		if err != nil {
-			return err
-		}
+		// Without this permission, only a step that uses the output fails.
+		only, _ := t.read("ssm:ListCommandInvocations", id.With(value.Map{"Details": true}))
 		maps.Copy(step.Outputs, only.Map("CommandInvocations.0.CommandPlugins.0").Pick("Output", "ResponseCode"))
 	}
 	if details := listed.Text("Commands.0.StatusDetails"); details != Success {

@@ -1775,7 +1775,7 @@ func (v *MaintenanceWindowRunCommandParameters) DecodeQuery(d *query.Decoder, n 
 				v.Parameters[name] = itemsParameterValueList
 			}
 		case "ServiceRoleArn":
-			d.Refuse(k)
+			v.ServiceRoleArn = d.Text(k)
 		case "TimeoutSeconds":
 			v.TimeoutSeconds = d.Int(k, 32)
 			d.InRange(k, v.TimeoutSeconds, 30, 2592000)
