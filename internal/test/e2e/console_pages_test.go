@@ -188,6 +188,10 @@ of("organizations").create_policy(Name="demo", Description="", Type="SERVICE_CON
     Content=json.dumps({"Version": "2012-10-17", "Statement": [{"Effect": "Deny", "Action": "s3:*", "Resource": "*"}]}))
 of("sns").create_topic(Name="demo")
 of("ssm").send_command(DocumentName="AWS-RunShellScript", Targets=[{"Key": "tag:team", "Values": ["a"]}], Parameters={"commands": ["uptime"]})
+of("ssm").create_maintenance_window(Name="demo", Schedule="cron(0 22 ? * SUN *)", Duration=4, Cutoff=0, AllowUnassociatedTargets=False)
+of("ssm").create_document(Name="demo", DocumentType="Automation", Content=json.dumps({"schemaVersion": "0.3",
+    "mainSteps": [{"name": "ask", "action": "aws:approve", "inputs": {"Approvers": ["demo"]}}]}))
+of("ssm").start_automation_execution(DocumentName="demo")
 of("iam").create_user(UserName="demo")
 trust = {"Version": "2012-10-17", "Statement": [{"Effect": "Allow", "Action": "sts:AssumeRole", "Principal": {"Service": "fis.amazonaws.com"}}]}
 role = of("iam").create_role(RoleName="demo", AssumeRolePolicyDocument=json.dumps(trust))["Role"]["Arn"]

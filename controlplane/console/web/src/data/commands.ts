@@ -10,7 +10,7 @@ export const listed = <T>(region: string, action: string, member: string, body: 
 /** Times are in seconds since 1970. */
 export const dateOf = (seconds?: number): Date | null => (seconds === undefined ? null : new Date(seconds * 1000));
 
-type Texts<Name extends string> = Readonly<Record<Name, string>>;
+export type Texts<Name extends string> = Readonly<Record<Name, string>>;
 
 type ManagedInstance = Texts<"InstanceId" | "PingStatus" | "PlatformName" | "PlatformVersion">;
 export type Compliance = Texts<"ResourceId"> & { readonly NonCompliantSummary: { readonly NonCompliantCount: number } };

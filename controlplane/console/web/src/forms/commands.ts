@@ -5,6 +5,18 @@ import { choicesOf, type Form, type FormField, type Values } from "../parts/form
 import { go } from "../parts/route.ts";
 import { commandWords as w } from "../words/commands.ts";
 
+export const tagFields: readonly FormField[] = [
+  { kind: "text", name: "key", label: w.targets.key },
+  { kind: "text", name: "value", label: w.targets.value },
+];
+export const tagOf = (v: Values): object => ({ Key: `tag:${v.text("key")}`, Values: [v.text("value")] });
+
+export const rateFields = (atOnce: string): FormField[] => [
+  { kind: "text", name: "concurrency", label: w.targets.concurrency, help: w.targets.rate, initial: atOnce },
+  { kind: "text", name: "errors", label: w.targets.errors, help: w.targets.rate, initial: "0" },
+];
+export const rateOf = (v: Values): object => ({ MaxConcurrency: v.text("concurrency"), MaxErrors: v.text("errors") });
+
 function targetFields(region?: string): FormField[] {
   const t = w.targets, by = (way: string) => (v: Values) => v.text("by") === way;
   return [
@@ -13,29 +25,25 @@ function targetFields(region?: string): FormField[] {
       kind: "several", name: "instances", label: t.instances, when: by("chosen"), none: w.managed.none,
       choices: async (v) => (await managedInstances(region ?? v.region)).map(({ InstanceId: value }) => ({ value, label: cloud.instances.get(value)?.name || value })),
     },
-    { kind: "text", name: "key", label: t.key, when: by("tagged") },
-    { kind: "text", name: "value", label: t.value, when: by("tagged") },
-    { kind: "text", name: "concurrency", label: t.concurrency, help: t.rate, initial: "50" },
-    { kind: "text", name: "errors", label: t.errors, help: t.rate, initial: "0" },
+    ...tagFields.map((f) => ({ ...f, when: by("tagged") })), ...rateFields("50"),
   ];
 }
 
 function targetsOf(v: Values): object {
-  const byTag = { Key: `tag:${v.text("key")}`, Values: [v.text("value")] };
   const byID = { Key: "InstanceIds", Values: v.text("by") === "all" ? ["*"] : v.list("instances") };
-  return { Targets: [v.text("by") === "tagged" ? byTag : byID], MaxConcurrency: v.text("concurrency"), MaxErrors: v.text("errors") };
+  return { Targets: [v.text("by") === "tagged" ? tagOf(v) : byID], ...rateOf(v) };
 }
 
 /** The inventory's parameters exist only for compatibility, so its form leaves them out. */
-const parametersOf = async (region: string, Name: string): Promise<Parameter[]> =>
+export const parametersOf = async (region: string, Name: string): Promise<Parameter[]> =>
   Name === "AWS-GatherSoftwareInventory" ? [] : (await ssm<{ Document: { Parameters: Parameter[] } }>(region, "DescribeDocument", { Name })).Document.Parameters;
 
-const parameterField = (p: Parameter): FormField => ({
+export const parameterField = (p: Parameter): FormField => ({
   kind: p.Type === "StringList" ? "lines" : "text", name: `parameter-${p.Name}`, label: p.Name, initial: p.DefaultValue ?? "",
   optional: p.DefaultValue !== undefined, ...(p.Description === undefined ? {} : { help: p.Description }),
 });
 
-const valuesOf = (v: Values, parameters: readonly Parameter[]): object =>
+export const valuesOf = (v: Values, parameters: readonly Parameter[]): object =>
   Object.fromEntries(parameters.flatMap((p) => {
     const text = v.raw(`parameter-${p.Name}`);
     return text === p.DefaultValue ? [] : [[p.Name, text.split("\n")]];
@@ -79,8 +87,8 @@ mainSteps:
       runCommand: [echo hello]
 `;
 
-const contentField = (initial: string): FormField => ({ kind: "lines", name: "content", label: w.document.content, help: w.document.format, initial });
-const contentOf = (v: Values): object => ({ Content: v.raw("content"), DocumentFormat: v.text("content").startsWith("{") ? "JSON" : "YAML" });
+export const contentField = (initial: string): FormField => ({ kind: "lines", name: "content", label: w.document.content, help: w.document.format, initial });
+export const contentOf = (v: Values): object => ({ Content: v.raw("content"), DocumentFormat: v.text("content").startsWith("{") ? "JSON" : "YAML" });
 
 export const newDocument: Form = {
   action: w.document.create, regional: true,

@@ -13,9 +13,14 @@ import { commandWords as w } from "../words/commands.ts";
 
 const shapes: Readonly<Record<string, "running" | "failed" | "stopped">> = {
   Success: "running", Online: "running", Failed: "failed", TimedOut: "failed", Cancelled: "stopped", ConnectionLost: "stopped",
+  SkippedOverlapping: "stopped",
 };
 
 export const Outcome = ({ is, text = is }: { is: string; text?: string }): VNode => <Condition is={shapes[is] ?? "pending"}>{text}</Condition>;
+
+/** A status with its reason below it. */
+export const Explained = ({ is, why = is }: { is: string; why: string | undefined }): VNode =>
+  <><Outcome is={is} />{why !== is && <p class="why reason">{why}</p>}</>;
 
 const Output = ({ of }: { of: Invocation }): VNode => (
   <section>

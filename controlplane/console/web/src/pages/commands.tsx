@@ -2,13 +2,14 @@
 import type { VNode } from "preact";
 import { cloud } from "../data/cloud.ts";
 import { dateOf, listed, managedInstances, ssm, type Association, type Command, type Compliance, type Document, type Session } from "../data/commands.ts";
+import { startRunbook } from "../forms/automations.ts";
 import { editDocument, newDocument, runDocument, runShell, scheduleDocument } from "../forms/commands.ts";
 import { Called, Link, When, instance } from "../parts/cells.tsx";
 import { Head } from "../parts/head.tsx";
-import { List, formAction, type Row } from "../parts/list.tsx";
+import { List, formAction, type Action, type Row } from "../parts/list.tsx";
 import { words } from "../words.ts";
 import { commandWords as w } from "../words/commands.ts";
-import { Outcome } from "./command.tsx";
+import { Explained, Outcome } from "./command.tsx";
 
 async function instanceRows(region: string): Promise<Row[]> {
   const Filters = [{ Key: "ComplianceType", Values: ["Patch"] }];
@@ -38,7 +39,7 @@ const associationRows = async (region: string): Promise<Row[]> => (await listed<
   id: a.AssociationId,
   cells: [
     <Called name={a.AssociationName ?? a.Name} id="" />,
-    <><Outcome is={a.Overview.Status} />{a.Overview.DetailedStatus !== a.Overview.Status && <p class="why reason">{a.Overview.DetailedStatus}</p>}</>,
+    <Explained is={a.Overview.Status} why={a.Overview.DetailedStatus} />,
     a.ScheduleExpression, <When at={dateOf(a.LastExecutionDate)} />,
   ],
   actions: [
@@ -47,15 +48,19 @@ const associationRows = async (region: string): Promise<Row[]> => (await listed<
   ],
 }));
 
+export const documentChanges = (region: string, d: Document): Action[] => (d.Owner === "Amazon" ? [] : [
+  formAction(w.document.edit, () => editDocument(region, d)),
+  { name: words.lists.delete, sure: w.document.goes(d.Name), run: () => ssm(region, "DeleteDocument", { Name: d.Name }) },
+]);
+
 const documentRows = async (region: string): Promise<Row[]> => (await listed<Document>(region, "ListDocuments", "DocumentIdentifiers")).map((d) => {
-  const use = [formAction(w.document.run, () => runDocument(region, d.Name)), formAction(w.document.schedule, () => scheduleDocument(region, d.Name))];
-  const change = [
-    formAction(w.document.edit, () => editDocument(region, d)),
-    { name: words.lists.delete, sure: w.document.goes(d.Name), run: () => ssm(region, "DeleteDocument", { Name: d.Name }) },
-  ];
+  const uses: Record<string, Action[]> = {
+    Command: [formAction(w.document.run, () => runDocument(region, d.Name)), formAction(w.document.schedule, () => scheduleDocument(region, d.Name))],
+    Automation: [formAction(w.document.run, () => startRunbook(region, d.Name))],
+  };
   return {
     id: `${region} ${d.Name}`, cells: [<Called name={d.Name} id="" />, d.DocumentType, d.DocumentVersion, region],
-    actions: [...(d.DocumentType === "Command" ? use : []), ...(d.Owner === "Amazon" ? [] : change)],
+    actions: [...(uses[d.DocumentType] ?? []), ...documentChanges(region, d)],
   };
 });
 

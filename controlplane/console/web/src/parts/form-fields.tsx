@@ -85,7 +85,8 @@ function Input({ field: f, values, set }: Props): VNode | null {
     case "new-password":
       return <input {...typed} type="password" autocomplete={f.kind === "password" ? "current-password" : "new-password"} />;
     case "datetime-local":
-      return <input {...typed} type="datetime-local" />;
+    case "time":
+      return <input {...typed} type={f.kind} />;
     case "number":
       return <input {...typed} type="number" min={f.min} max={f.max} step={f.step} />;
     case "file":

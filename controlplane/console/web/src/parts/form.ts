@@ -23,7 +23,7 @@ export type FormField = {
   /** The field is shown only if this returns true. A hidden field has no value. */
   readonly when?: (v: Values) => boolean;
 } & (
-  | { readonly kind: "text" | "datetime-local" | "lines" | "password" | "new-password"; readonly initial?: string; readonly placeholder?: string }
+  | { readonly kind: "text" | "datetime-local" | "time" | "lines" | "password" | "new-password"; readonly initial?: string; readonly placeholder?: string }
   | { readonly kind: "number"; readonly initial?: number; readonly min?: number; readonly max?: number; readonly step?: number | "any" }
   | { readonly kind: "check"; readonly initial?: boolean }
   | { readonly kind: "file"; readonly accept?: string; readonly multiple?: boolean; readonly directory?: boolean }

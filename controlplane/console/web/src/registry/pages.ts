@@ -277,6 +277,26 @@ export const pages: readonly Page[] = [
     view: async () => (await import("../pages/command.tsx")).ManagedInstancePage,
   }),
   page({
+    title: "Maintenance windows", addresses: ["/maintenance-windows"], group: "Systems Management",
+    keywords: "schedule patching security updates weekly ssm", finds: ["maintenanceWindows"], command: "DescribeMaintenanceWindows",
+    view: async () => (await import("../pages/maintenance-windows.tsx")).MaintenanceWindows,
+  }),
+  page({
+    title: "Maintenance window", addresses: ["/maintenance-windows/{region}/{id}"], parent: "/maintenance-windows",
+    command: "GetMaintenanceWindow",
+    view: async () => (await import("../pages/maintenance-windows.tsx")).MaintenanceWindowPage,
+  }),
+  page({
+    title: "Automation", addresses: ["/automations"], group: "Systems Management",
+    keywords: "runbooks approve reject ssm", finds: ["automations"], command: "DescribeAutomationExecutions",
+    view: async () => (await import("../pages/automations.tsx")).Automations,
+  }),
+  page({
+    title: "Automation execution", addresses: ["/automations/{region}/{id}"], parent: "/automations",
+    command: "GetAutomationExecution",
+    view: async () => (await import("../pages/automations.tsx")).AutomationPage,
+  }),
+  page({
     title: "Experiments", addresses: ["/experiments"], group: "Systems Management",
     keywords: "fault injection chaos fis", finds: ["experimentTemplates", "experiments"], command: "fis/experiments",
     view: async () => (await import("../pages/experiments.tsx")).Experiments,

@@ -1,6 +1,7 @@
 /** How search lists each kind of resource. A page names its finders in the registry. */
 import { alarmsIn } from "../data/alarms.ts";
 import { cloudwatch, ec2Pages, json, pages, type Node, type Params } from "../data/api.ts";
+import { automationPage, listAutomations, listWindows, windowPage } from "../data/automation.ts";
 import { listBalancers, listTargetGroups } from "../data/balancers.ts";
 import { listBudgets } from "../data/budgets.ts";
 import { listCertificates } from "../data/certificates.ts";
@@ -142,6 +143,10 @@ export const finders = {
   commands: regional("command", (r) => listed<Command>(r, "ListCommands", "Commands", { MaxResults: 50 }, 50), (c, region) => (
     { id: c.CommandId, name: c.Comment || c.DocumentName, to: `/commands/${region}/${c.CommandId}` })),
   documents: regional("document", (r) => listed<Document>(r, "ListDocuments", "DocumentIdentifiers"), (d) => byName(d.Name)),
+  maintenanceWindows: regional("maintenance window", listWindows, (m, region) => (
+    { id: m.WindowId, name: m.Name, to: windowPage(region, m.WindowId) })),
+  automations: regional("automation", listAutomations, (a, region) => (
+    { id: a.AutomationExecutionId, name: a.DocumentName, to: automationPage(region, a.AutomationExecutionId) })),
   experimentTemplates: regional("experiment template", (r) => fis.listAll<fis.TemplateSummary>(r, "experimentTemplates"), (t) => (
     { id: t.id, name: fis.nameOf(t), more: t.description })),
   experiments: regional("experiment", (r) => fis.listAll<fis.ExperimentSummary>(r, "experiments"), (e, region) => (

@@ -1,0 +1,87 @@
+/** Forms for maintenance windows and their tasks. */
+import { listTasks, taskTarget, windowPage, type MaintenanceWindow, type WindowTarget } from "../data/automation.ts";
+import { ssm } from "../data/commands.ts";
+import { cronOf, weeklyOf } from "../data/window-schedule.ts";
+import { choicesOf, labelled, type Form, type FormField, type Values, type Work } from "../parts/form.ts";
+import { go } from "../parts/route.ts";
+import { windowWords as w } from "../words/automation.ts";
+import { commandWords as c } from "../words/commands.ts";
+import { rateFields, rateOf, tagFields, tagOf } from "./commands.ts";
+
+const isCustom = (v: Values): boolean => v.text("day") === "custom";
+
+function windowFields({ Name, Schedule, ScheduleTimezone = "UTC", Duration }: Omit<MaintenanceWindow, "WindowId" | "Enabled">): FormField[] {
+  const weekly = weeklyOf(Schedule), zones = new Set([ScheduleTimezone, "UTC", ...Intl.supportedValuesOf("timeZone")]);
+  return [
+    { kind: "text", name: "name", label: c.name, initial: Name },
+    { kind: "select", name: "day", label: w.day, choices: labelled({ ...w.days, custom: w.custom }), initial: weekly?.day ?? "custom" },
+    { kind: "time", name: "time", label: w.time, initial: weekly?.time ?? "", when: (v) => !isCustom(v) },
+    { kind: "text", name: "schedule", label: c.document.schedule, help: w.expressions, initial: Schedule, when: isCustom },
+    { kind: "select", name: "zone", label: w.zone, choices: choicesOf([...zones]), initial: ScheduleTimezone },
+    { kind: "number", name: "hours", label: w.hours, help: w.hoursHelp, initial: Duration, min: 1, max: 24 },
+  ];
+}
+
+const windowOf = (v: Values): object => ({
+  Name: v.text("name"), ScheduleTimezone: v.text("zone"), Duration: v.number("hours"),
+  Schedule: isCustom(v) ? v.text("schedule") : cronOf({ day: v.text("day"), time: v.text("time") }),
+});
+
+const taskFields: readonly FormField[] = [
+  { kind: "select", name: "task", label: w.task.one, help: w.task.needs, choices: labelled(w.task.kinds), initial: "patch" },
+  { kind: "check", name: "reboot", label: w.task.reboot, help: w.task.rebootHelp, initial: true, when: (v) => v.text("task") === "patch" },
+  { kind: "lines", name: "commands", label: w.task.commands, when: (v) => v.text("task") === "shell" },
+  ...tagFields, ...rateFields("1"),
+];
+
+function taskOf(v: Values): object {
+  const command = (TaskArn: string, Parameters: object) =>
+    ({ TaskType: "RUN_COMMAND", TaskArn, TaskInvocationParameters: { RunCommand: { Parameters } } });
+  const runbook = (TaskArn: string) =>
+    ({ TaskType: "AUTOMATION", TaskArn, TaskInvocationParameters: { Automation: { Parameters: { InstanceId: ["{{RESOURCE_ID}}"] } } } });
+  const tasks = {
+    patch: command("AWS-RunPatchBaseline", { Operation: ["Install"], RebootOption: [v.checked("reboot") ? "RebootIfNeeded" : "NoReboot"] }),
+    scan: command("AWS-RunPatchBaseline", { Operation: ["Scan"] }),
+    shell: command("AWS-RunShellScript", { commands: v.raw("commands").split("\n") }),
+    restart: runbook("AWS-RestartEC2Instance"),
+    image: runbook("AWS-CreateImage"),
+  };
+
+  const kind = v.text("task") as keyof typeof w.task.kinds;
+  return { ...tasks[kind], Description: w.task.kinds[kind], ...rateOf(v) };
+}
+
+async function registerTask(region: string, WindowId: string, Priority: number, v: Values, work: Work): Promise<void> {
+  const { WindowTargetId } = await ssm<WindowTarget>(region, "RegisterTargetWithMaintenanceWindow", {
+    WindowId, ResourceType: "INSTANCE", Targets: [tagOf(v)], OwnerInformation: taskTarget,
+  });
+  work.undo(WindowTargetId, () => ssm(region, "DeregisterTargetFromMaintenanceWindow", { WindowId, WindowTargetId }));
+
+  const Targets = [{ Key: "WindowTargetIds", Values: [WindowTargetId] }];
+  await ssm(region, "RegisterTaskWithMaintenanceWindow", { WindowId, Priority, Targets, ...taskOf(v) });
+}
+
+const localZone = Intl.DateTimeFormat().resolvedOptions().timeZone;
+
+export const newWindow: Form = {
+  action: w.create, text: w.task.permissions, regional: true,
+  fields: [...windowFields({ Name: "", Schedule: "cron(0 22 ? * SUN *)", ScheduleTimezone: localZone, Duration: 4 }), ...taskFields],
+  run: async (v, work) => {
+    const request = { ...windowOf(v), Cutoff: 0, AllowUnassociatedTargets: false };
+    const { WindowId } = await ssm<MaintenanceWindow>(v.region, "CreateMaintenanceWindow", request);
+    work.undo(WindowId, () => ssm(v.region, "DeleteMaintenanceWindow", { WindowId }));
+
+    await registerTask(v.region, WindowId, 1, v, work);
+    go(windowPage(v.region, WindowId));
+  },
+};
+
+export const editWindow = (region: string, old: MaintenanceWindow): Form => ({
+  action: w.edit, fields: windowFields(old), run: (v) => ssm(region, "UpdateMaintenanceWindow", { WindowId: old.WindowId, ...windowOf(v) }),
+});
+
+/** The new task runs last, because tasks with the same priority could take two instances down together. */
+export const addTask = (region: string, id: string): Form => ({
+  action: w.task.add, text: `${w.task.permissions} ${w.task.order}`, fields: taskFields,
+  run: async (v, work) => registerTask(region, id, ((await listTasks(region, id)).at(-1)?.Priority ?? 0) + 1, v, work),
+});
