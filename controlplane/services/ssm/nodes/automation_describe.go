@@ -30,6 +30,7 @@ func stepOf(s runbook.Step) *ssm.StepExecution {
 	return &ssm.StepExecution{
 		StepExecutionId: &s.ID, StepName: &s.Name, Action: &s.Action, StepStatus: &s.Status, FailureMessage: optional(s.Failure),
 		ExecutionStartTime: optional(s.Started), ExecutionEndTime: optional(s.Ended), Inputs: inputs, Outputs: textLists(s.Outputs),
+		OverriddenParameters: textLists(nil),
 	}
 }
 
@@ -38,7 +39,7 @@ func automationOf(a *model.Automation) *ssm.AutomationExecution {
 	out := &ssm.AutomationExecution{
 		AutomationExecutionId: &a.ID, DocumentName: &a.Document, DocumentVersion: &a.Version, ExecutedBy: &a.Caller, Mode: new("Auto"),
 		AutomationExecutionStatus: &a.Status, FailureMessage: optional(a.Failure), ExecutionStartTime: &a.Started, ExecutionEndTime: optional(a.Ended),
-		ParentAutomationExecutionId: optional(a.Parent), Target: optional(a.Target),
+		ParentAutomationExecutionId: optional(a.Parent), Target: optional(a.Target), Targets: targetList(nil),
 		Parameters: textLists(state.Parameters), Outputs: map[string][]string{},
 		StepExecutions: kit.Map(state.Steps, stepOf), StepExecutionsTruncated: new(false),
 	}

@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"iter"
+	"slices"
 	"time"
 
 	"github.com/micacloud/mica/controlplane/api/action"
@@ -108,9 +109,8 @@ func (s *service) spread(as *action.Call, a *model.Automation, state *runbook.St
 	total, running, failed, waiting := len(state.Steps), 0, 0, 0
 	for n := range state.Steps {
 		step := &state.Steps[n]
-		child := cmp.Or(store.Automations.Get(as, step.ID), &model.Automation{Status: runbook.Failed, Ended: as.Now()})
-		if step.Status == runbook.InProgress && !child.Ended.IsZero() {
-			step.Status, step.Failure, step.Ended = child.Status, child.Failure, child.Ended
+		if step.Status == runbook.InProgress {
+			followChild(as, step, state.Current().Status == runbook.Pending)
 		}
 
 		// The children start in order, so the counts are complete here.
@@ -139,8 +139,26 @@ func (s *service) spread(as *action.Call, a *model.Automation, state *runbook.St
 	return endAutomation(as.Tx, *a, state, runbook.Success, "")
 }
 
+// recoveryLimit is how long a restarted instance may take to become healthy in its target groups.
+const recoveryLimit = 30 * time.Minute
+
+// followChild ends a step with its child. While other targets wait, an instance that the child has started must also be healthy.
+func followChild(as *action.Call, step *runbook.Step, othersWait bool) {
+	child := cmp.Or(store.Automations.Get(as, step.ID), &model.Automation{Status: runbook.Failed, Ended: as.Now()})
+	changesState := func(s runbook.Step) bool { return s.Action == "aws:changeInstanceState" }
+	recovers := othersWait && child.Status == runbook.Success && ownInstance(as, as.Owner(), step.Name) != nil &&
+		unhealthyIn(as, step.Name) != "" && slices.ContainsFunc(stateOf(child).Steps, changesState)
+
+	switch {
+	case child.Ended.IsZero():
+	case !recovers:
+		step.Status, step.Failure, step.Ended = child.Status, child.Failure, child.Ended
+	case as.Now().Sub(child.Ended) > recoveryLimit:
+		step.Status, step.Failure, step.Ended = runbook.TimedOut, "The instance did not become healthy in its target groups.", as.Now()
+	}
+}
+
 func (s *service) startChild(as *action.Call, parent *model.Automation, state *runbook.State, step *runbook.Step) error {
-	step.Status, step.Started = runbook.InProgress, as.Now()
 	child, childState, err := s.planAutomation(as, automationRequest{
 		document: parent.Document, version: parent.Version, parameters: forTarget(textLists(state.Parameters), state.Spread, step.Name),
 	})
@@ -148,6 +166,7 @@ func (s *service) startChild(as *action.Call, parent *model.Automation, state *r
 		step.Status, step.Failure, step.Ended = runbook.Failed, reason(err), as.Now()
 		return nil
 	}
+	step.Status, step.Started = runbook.InProgress, as.Now()
 	child.ID, child.Parent, child.Target = step.ID, parent.ID, step.Name
 	return saveAutomation(as.Tx, child, childState)
 }

@@ -50,7 +50,8 @@ func documentARN(c *action.Call, name string) string {
 
 // documentName turns the ARN of a document that the caller can see into its name. It returns other text unchanged.
 func documentName(c *action.Call, reference string) string {
-	if name := reference[strings.LastIndexByte(reference, '/')+1:]; reference == documentARN(c, name) {
+	asDocument := strings.Replace(reference, ":automation-definition/", ":document/", 1) // Terraform has this ARN for a runbook
+	if name := reference[strings.LastIndexByte(reference, '/')+1:]; asDocument == documentARN(c, name) {
 		return name
 	}
 	return reference

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"fmt"
 	"iter"
 	"slices"
 	"strings"
@@ -191,7 +192,8 @@ func (s *service) startTask(ctx context.Context, tx *store.Tx, o *model.WindowOp
 	}
 
 	if instances = managedAmong(c, instances, run); len(instances) == 0 {
-		return invalid("The targets select no running, managed instance. %s", run.Details)
+		return fmt.Errorf("the targets select no running, managed instance. %s A managed instance has qemu-guest-agent, "+
+			"and a role with the policy AmazonSSMManagedInstanceCore", run.Details)
 	}
 	cmd, steps, err := s.taskCommand(c, t, instances, known)
 	if err = cmp.Or(err, s.require(c, "ssm:SendCommand", runResources(c, cmd.RunRequest)...)); err != nil {

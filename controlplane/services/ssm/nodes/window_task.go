@@ -199,7 +199,7 @@ func taskOf(t *model.WindowTask) *ssm.GetMaintenanceWindowTaskResult {
 		TaskType: &t.Type, TaskArn: &t.Document, ServiceRoleArn: optional(t.Role), Targets: targetList(t.Targets),
 		MaxConcurrency: optional(t.MaxConcurrency), MaxErrors: optional(t.MaxErrors), CutoffBehavior: optional(t.CutoffBehavior),
 		TaskInvocationParameters: *kit.Unpack[*ssm.MaintenanceWindowTaskInvocationParameters](t.Invocation),
-		TaskParameters:           *kit.Unpack[map[string]*ssm.MaintenanceWindowTaskParameterValueExpression](t.Parameters),
+		TaskParameters:           *kit.Unpack[map[string]*ssm.MaintenanceWindowTaskParameterValueExpression](cmp.Or(t.Parameters, "{}")),
 	}
 }
 

@@ -135,3 +135,19 @@ func TestChangingATargetDoesNotBorrowPermissions(t *testing.T) {
 	f.wantOpening(0, "FAILED", "ssm:SendCommand")
 	f.wantFile("runs", "")
 }
+
+func TestARollingStartWaitsForTargetHealth(t *testing.T) {
+	f := newFleet(t)
+	first, second := f.launch("a"), f.launch("a")
+	f.putBehindBalancer(first)
+	id := f.Do(`StartAutomationExecution {"DocumentName":"AWS-StartEC2Instance","TargetParameterName":"InstanceId","MaxConcurrency":"1",
+		"Targets":[{"Key":"ParameterValues","Values":[%q,%q]}]}`, first, second).Get("AutomationExecutionId")
+
+	for _, status := range []string{"Pending", "Success"} {
+		for range 10 {
+			f.loop("ssm-automations")
+		}
+		f.Do(`DescribeAutomationStepExecutions {"AutomationExecutionId":%q}`, id).Want("StepExecutions.1.StepStatus", status)
+		f.Do(`elasticloadbalancing:DeregisterTargets {"TargetGroupArn":"$group","Targets":[{"Id":%q}]}`, first)
+	}
+}

@@ -59,7 +59,7 @@ resource "aws_ssm_maintenance_window_target" "web" {
 resource "aws_ssm_maintenance_window_task" "start" {
   window_id       = aws_ssm_maintenance_window.sunday.id
   task_type       = "AUTOMATION"
-  task_arn        = aws_ssm_document.start.name
+  task_arn        = aws_ssm_document.start.arn
   max_concurrency = "100%"
   max_errors      = "0"
   cutoff_behavior = "CANCEL_TASK"
