@@ -35,6 +35,7 @@ func (p *RestorePlan) Apply(ctx context.Context, o RestoreOptions) error {
 		p.dropReplicas,
 		p.notePeerCopies,
 	}
+	steps = append(steps, p.takeLaterPoints(v)...)
 	if !p.FromPeer {
 		steps = append(steps, p.noteSnapshots, p.noteBackups)
 	}

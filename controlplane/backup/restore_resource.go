@@ -120,7 +120,7 @@ func (s *Service) findSource(ctx context.Context, in Request, out *Restored) (*s
 		src, why, err := s.sourceIn(ctx, p, b, in.ID)
 		for n := 0; src != nil && err == nil && why == "" && n < len(src.snapshots); n++ {
 			var found finding
-			found, err = s.checkSnapshot(ctx, p, src.snapshots[n], begun)
+			found, err = s.checkSnapshot(ctx, s.main(p), src.snapshots[n], begun)
 			why = found.damage
 		}
 		switch {

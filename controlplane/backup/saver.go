@@ -86,7 +86,7 @@ func (r *saver) noteChanges(v store.View, p *model.BackupPlan) {
 // sameData reports whether two views have the same keys, machines and resources with data.
 func sameData(old, v store.View) bool {
 	return sameKeys(old, v) && store.Instances.Same(old, v) && store.Volumes.Same(old, v) && store.Snapshots.Same(old, v) &&
-		store.Buckets.Same(old, v) && store.Memberships.Same(old, v) && store.RemovedHosts.Same(old, v) &&
+		store.RecoveryPoints.Same(old, v) && store.Buckets.Same(old, v) && store.Memberships.Same(old, v) && store.RemovedHosts.Same(old, v) &&
 		(store.PeerCopies.Same(old, v) || slices.Equal(completeCopies(old), completeCopies(v)))
 }
 

@@ -107,6 +107,7 @@ func (s *Service) Loops() []reconcile.Loop {
 		perTerm("ownership", time.Minute, func() stepFunc { return (&takeover{Service: s}).step }),
 		perTerm("problems", 30*time.Second, func() stepFunc { return (&announcer{Service: s}).step }),
 		s.hostsLoop(),
+		s.recoveryPointLoop(),
 		s.bucketJobLoop(),
 	)
 }

@@ -182,7 +182,7 @@ func (r *runner) settleMoment(ctx context.Context, p *model.BackupPlan, moment [
 		if pending || !s.Verified.IsZero() && s.Damage == "" {
 			continue
 		}
-		found, err := r.checkSnapshot(ctx, p, s, time.Time{})
+		found, err := r.checkSnapshot(ctx, r.main(p), s, time.Time{})
 		switch {
 		case errors.Is(err, errNoKey):
 			return false, &model.BackupFailure{Tries: maxTries, Reason: err.Error()}, nil

@@ -61,7 +61,7 @@ func baseFor(r store.Reader, x *model.Snapshot, since time.Time) (base *model.Sn
 }
 
 // checkSnapshot reads a snapshot back and records the outcome. Blocks that were read after since are only listed.
-func (s *Service) checkSnapshot(ctx context.Context, p *model.BackupPlan, x *model.Snapshot, since time.Time) (finding, error) {
+func (s *Service) checkSnapshot(ctx context.Context, from repository, x *model.Snapshot, since time.Time) (finding, error) {
 	v, verified := s.DB.Stale(), time.Now()
 	key, err := s.lineKey(v, x)
 	if err != nil {
@@ -71,7 +71,7 @@ func (s *Service) checkSnapshot(ctx context.Context, p *model.BackupPlan, x *mod
 	if base != nil {
 		in.Base = base.ID
 	}
-	out, err := s.main(p).check(ctx, in)
+	out, err := from.check(ctx, in)
 	if err != nil {
 		return finding{}, err
 	}
@@ -210,7 +210,7 @@ func (s *Service) verifyBackup(ctx context.Context, p *model.BackupPlan, b *mode
 		if out.Snapshots++; x.Usable() && x.Verified.After(since) {
 			continue
 		}
-		found, err := s.checkSnapshot(ctx, p, x, since)
+		found, err := s.checkSnapshot(ctx, s.main(p), x, since)
 		if errors.Is(err, errNoKey) {
 			keyless = err
 		} else if err != nil {
@@ -294,7 +294,7 @@ func damagedError(damage []string) error {
 
 // rehearse reads one snapshot, and then has a host make a disk from it and compare the two.
 func (s *Service) rehearse(ctx context.Context, p *model.BackupPlan, x *model.Snapshot) (*Verified, error) {
-	found, err := s.checkSnapshot(ctx, p, x, time.Now())
+	found, err := s.checkSnapshot(ctx, s.main(p), x, time.Now())
 	if err != nil {
 		return nil, fmt.Errorf("%s of %s could not be verified: %w", x.ID, subjectOf(x), err)
 	} else if found.damage != "" {

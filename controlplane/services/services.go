@@ -7,6 +7,7 @@ import (
 	"github.com/micacloud/mica/controlplane/services/acm"
 	"github.com/micacloud/mica/controlplane/services/admission"
 	"github.com/micacloud/mica/controlplane/services/autoscaling"
+	"github.com/micacloud/mica/controlplane/services/awsbackup"
 	"github.com/micacloud/mica/controlplane/services/budgets"
 	"github.com/micacloud/mica/controlplane/services/cloudformation"
 	"github.com/micacloud/mica/controlplane/services/cloudtrail"
@@ -61,6 +62,7 @@ func New(c Config) *kit.Env {
 	env := kit.Install(c.Env,
 		acm.With(c.ACM),
 		autoscaling.New,
+		awsbackup.With(c.EC2.Quotas),
 		budgets.With(regions, c.EC2.Quotas),
 		stacks.Install,
 		cloudtrail.New,

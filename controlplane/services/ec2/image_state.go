@@ -31,7 +31,7 @@ func (a *API) registerImageStates(r *wire.Registry[*action.Call]) {
 		return &gen.DisableImageResult{Return: new(true)}, changeImage(c, in.ImageId, func(i *model.Image) error {
 			i.State = imageDisabled
 			i.Public, i.LaunchUsers, i.LaunchUnits = false, nil, nil // as EC2 does
-			return nil
+			return notInVault(c, i.ID, "disabled")
 		})
 	})
 	wire.Handle(r, wire.Spec{Name: "EnableImage", Resource: "image", Mutates: true}, func(c *action.Call, in *gen.EnableImageRequest) (*gen.EnableImageResult, error) {
@@ -103,7 +103,7 @@ func mayDeregister(c *action.Call, i *model.Image) error {
 		return apierr.New("OperationNotPermitted", "The image '%s' is protected from deregistration until its cooldown period ends at %s.",
 			i.ID, i.ProtectedUntil.Format(time.RFC3339))
 	}
-	return nil
+	return notInVault(c, i.ID, "deregistered")
 }
 
 // deprecationTime is when lists of others begin to pass an image over.

@@ -111,7 +111,7 @@ func (a *API) deleteSnapshot(c *action.Call, in *gen.DeleteSnapshotRequest) (*ge
 	if user := imageWith(c, s.ID); user != nil {
 		return nil, snapshotInUse(c, s, user)
 	}
-	if err := notInBackup(s, "deleted"); err != nil {
+	if err := notInBackup(c, s, "deleted"); err != nil {
 		return nil, err
 	}
 	if s.Locked(c.Now()) {
@@ -121,12 +121,20 @@ func (a *API) deleteSnapshot(c *action.Call, in *gen.DeleteSnapshotRequest) (*ge
 	return &gen.DeleteSnapshotResult{}, lifecycle.DiscardSnapshot(c.Tx, s)
 }
 
-// notInBackup refuses to change a snapshot that belongs to the operator's backups.
-func notInBackup(s *model.Snapshot, change string) error {
+// notInBackup refuses to change a snapshot that belongs to the operator's backups, or to AWS Backup.
+func notInBackup(r store.Reader, s *model.Snapshot, change string) error {
 	if s.Backup == "" {
-		return nil
+		return notInVault(r, s.ID, change)
 	}
 	return apierr.New("OperationNotPermitted", "The snapshot '%s' belongs to the operator's backup %s and cannot be %s. It expires with that backup.", s.ID, s.Backup, change)
+}
+
+// notInVault refuses to change an image or a snapshot that is part of a recovery point.
+func notInVault(r store.Reader, id, change string) error {
+	if p := store.RecoveryPointsByPart.First(r, id); p != nil {
+		return apierr.New("OperationNotPermitted", "'%s' is managed by AWS Backup and cannot be %s. Delete the recovery point %s instead.", id, change, p.ID)
+	}
+	return nil
 }
 
 // ownSnapshot returns one of the caller's, or says that there is none.
@@ -178,7 +186,7 @@ func deleteWithImage(c *action.Call, i *model.Image) ([]*gen.DeleteSnapshotRetur
 	for _, id := range i.Snapshots() {
 		code := "success"
 		switch s, ok := resource.OwnedByID(store.Snapshots)(c, id); {
-		case imageWith(c, id) != nil, ok && s.Backup != "":
+		case imageWith(c, id) != nil, ok && notInBackup(c, s, "deleted") != nil:
 			code = "skipped"
 		case ok && s.Locked(c.Now()):
 			code = "client-error"

@@ -51,7 +51,7 @@ func modifySnapshotTier(c *action.Call, in *gen.ModifySnapshotTierRequest) (*gen
 	case !s.Tier.Archived.IsZero():
 		return nil, apierr.New("IncorrectState", "The snapshot '%s' is already in the archive tier.", s.ID)
 	}
-	if err := notInBackup(s, "archived"); err != nil {
+	if err := notInBackup(c, s, "archived"); err != nil {
 		return nil, err
 	}
 	if user := imageWith(c, s.ID); user != nil {

@@ -199,7 +199,7 @@ func (p *clone) launch(r *job.Run) error {
 	if root, image := store.Volumes.Get(r, source.RootVolume), store.Images.Get(r, p.Image); root != nil && image != nil {
 		size := max(root.SizeGiB, int(image.VirtualBytes>>30))
 		ebs := &gen.EbsBlockDevice{VolumeType: &root.Type, VolumeSize: new(int64(size)), DeleteOnTermination: &root.DeleteOnTermination}
-		ebs.Iops, ebs.Throughput = rates(root.Shape())
+		ebs.Iops, ebs.Throughput = relaunch.Rates(root.Shape())
 		in.BlockDeviceMappings = []*gen.BlockDeviceMapping{{DeviceName: &image.RootDevice, Ebs: ebs}}
 	}
 

@@ -132,17 +132,6 @@ func tagSpec(resourceType string, tags model.Tags) []*gen.TagSpecification {
 	return []*gen.TagSpecification{{ResourceType: &resourceType, Tags: toTags(tags)}}
 }
 
-// rates returns the IOPS and the throughput of a request for a volume like another. Other types than these refuse them.
-func rates(like model.VolumeShape) (iops, throughput *int64) {
-	switch like.Type {
-	case "gp3":
-		return ptr.NonZero(int64(like.IOPS)), ptr.NonZero(int64(like.ThroughputMiB))
-	case "io1", "io2":
-		return ptr.NonZero(int64(like.IOPS)), nil
-	}
-	return nil, nil
-}
-
 // snapshot is an instance snapshot: an image with the tags of package instancesnapshot.
 type snapshot struct {
 	id, name string

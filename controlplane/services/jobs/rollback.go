@@ -10,6 +10,7 @@ import (
 	"github.com/micacloud/mica/controlplane/compute/lifecycle"
 	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/services/kit/job"
+	"github.com/micacloud/mica/controlplane/services/relaunch"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/aws/ids"
@@ -48,7 +49,7 @@ func (p *rollback) createCall(w swap) call {
 		SnapshotId: &w.Snapshot, AvailabilityZone: &p.Zone, VolumeType: &w.Shape.Type, Size: new(int64(w.Shape.SizeGiB)),
 		Encrypted: ptr.NonZero(w.KMSKey != ""), KmsKeyId: ptr.NonZero(w.KMSKey), TagSpecifications: tagSpec("volume", w.Tags),
 	}
-	in.Iops, in.Throughput = rates(w.Shape)
+	in.Iops, in.Throughput = relaunch.Rates(w.Shape)
 	return call{"CreateVolume", in}
 }
 

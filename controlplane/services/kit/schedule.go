@@ -10,7 +10,7 @@ import (
 )
 
 // OnSchedule returns a loop that calls run in a transaction, with a copy of each row whose time has come. due returns the zero time for
-// never. run must store a later time, or delete the row.
+// never. Until run stores a later time or deletes the row, it is called again every minute.
 func OnSchedule[R any](name string, table *store.Table[*R], due func(*R) time.Time,
 	run func(ctx context.Context, tx *store.Tx, row R, now time.Time) error) reconcile.Loop {
 	planned := func(row *R) bool { return row != nil && !due(row).IsZero() }

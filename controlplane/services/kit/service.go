@@ -30,6 +30,12 @@ import (
 // Registry holds the actions of all services.
 type Registry = wire.Registry[*action.Call]
 
+// Spec describes an action that writes unless its name says that it reads.
+func Spec(of *wire.Service, name, resource string) wire.Spec {
+	reads := slices.ContainsFunc([]string{"BatchGet", "Describe", "Get", "List"}, func(verb string) bool { return strings.HasPrefix(name, verb) })
+	return wire.Spec{Service: of.Name, Name: name, Mutates: !reads, Resource: resource}
+}
+
 // Service is everything that the rest of Mica needs to know about one AWS service.
 type Service struct {
 	// API is the generated description of the service's protocol.

@@ -104,6 +104,12 @@ func TagList[T any](tags model.Tags, tag func(key, value *string) T) []T {
 	return out
 }
 
+// TagActions reads and changes the tags of one type of resource.
+type TagActions interface {
+	Change(c *action.Call, id string, in wire.Input) error
+	Get(c *action.Call, id string) (model.Tags, error)
+}
+
 // Taggable implements the tag actions for one kind of row.
 type Taggable[R any] struct {
 	Rule  TagRule

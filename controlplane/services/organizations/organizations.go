@@ -6,7 +6,6 @@ import (
 	"cmp"
 	"errors"
 	"slices"
-	"strings"
 
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/wire"
@@ -40,10 +39,7 @@ type service struct {
 	prepare func(tx *store.Tx, account string) error
 }
 
-func spec(name string) wire.Spec {
-	reads := strings.HasPrefix(name, "Describe") || strings.HasPrefix(name, "List")
-	return wire.Spec{Service: "organizations", Name: name, Mutates: !reads, Resource: "organization"}
-}
+func spec(name string) wire.Spec { return kit.Spec(api.Service, name, "organization") }
 
 func (s *service) register(r *kit.Registry) {
 	wire.Handle(r, spec("CreateOrganization"), s.createOrganization)

@@ -101,3 +101,14 @@ func Interface(n *model.Interface) *gen.InstanceNetworkInterfaceSpecification {
 	}
 	return spec
 }
+
+// Rates returns the IOPS and the throughput of a request for a volume like another. Other types than these refuse them.
+func Rates(like model.VolumeShape) (iops, throughput *int64) {
+	switch like.Type {
+	case "gp3":
+		return ptr.NonZero(int64(like.IOPS)), ptr.NonZero(int64(like.ThroughputMiB))
+	case "io1", "io2":
+		return ptr.NonZero(int64(like.IOPS)), nil
+	}
+	return nil, nil
+}

@@ -19,7 +19,7 @@ func With(quotas map[string]int, lines *logs.Writer) func(*kit.Env) kit.Service 
 }
 
 // tagActions returns the tag actions for any ResourceType.
-func tagActions(kind string) nodes.TagActions {
+func tagActions(kind string) kit.TagActions {
 	if t, ok := nodes.Taggable[kind]; ok {
 		return t
 	}

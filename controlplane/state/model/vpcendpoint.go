@@ -55,6 +55,7 @@ type EndpointService struct {
 var EndpointServices = []EndpointService{
 	ownService("acm"),
 	ownService("autoscaling"),
+	{Name: "backup", Signs: "backup", Interface: true},
 	{Name: "cloudformation", Signs: "cloudformation", Interface: true},
 	ownService("cloudtrail"),
 	ownService("dlm"),

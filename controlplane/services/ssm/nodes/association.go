@@ -74,7 +74,7 @@ func checkSchedule(a *model.SSMAssociation, now time.Time) (first time.Time, err
 }
 
 func (s *service) createAssociation(c *action.Call, in *ssm.CreateAssociationRequest) (*ssm.CreateAssociationResult, error) {
-	if err := s.checkQuota(c, &quotaAssociations, store.SSMAssociationsByOwner.Count(c, ownerKey(c.Owner()))); err != nil {
+	if err := kit.CheckQuota(c, s.limits, &quotaAssociations, store.SSMAssociationsByOwner.Count(c, ownerKey(c.Owner()))); err != nil {
 		return nil, err
 	}
 	tags, err := tagRule.Add(nil, in.RequestTags())

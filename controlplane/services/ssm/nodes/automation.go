@@ -157,7 +157,7 @@ func (s *service) planAutomation(c *action.Call, r automationRequest) (*model.Au
 }
 
 func (s *service) roomForAutomation(c *action.Call) error {
-	return s.checkQuota(c, &quotaAutomations, store.AutomationsByEnded.Count(c, unfinished(c.Owner())))
+	return kit.CheckQuota(c, s.limits, &quotaAutomations, store.AutomationsByEnded.Count(c, unfinished(c.Owner())))
 }
 
 func (s *service) startAutomation(c *action.Call, r automationRequest) (id string, err error) {

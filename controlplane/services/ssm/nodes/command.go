@@ -115,7 +115,7 @@ func (s *service) createCommand(c *action.Call, cmd *model.Command, steps []docu
 	if len(instances) > maxTargets {
 		return invalid("The targets select %d instances. A command can have at most %d.", len(instances), maxTargets)
 	}
-	if err := s.checkQuota(c, &quotaCommands, store.CommandsByEnded.Count(c, unfinished(c.Owner()))); err != nil {
+	if err := kit.CheckQuota(c, s.limits, &quotaCommands, store.CommandsByEnded.Count(c, unfinished(c.Owner()))); err != nil {
 		return err
 	}
 	cmd.ID, cmd.Owned, cmd.Steps = ids.UUID(), c.Owner(), kit.Pack(steps)

@@ -12,6 +12,7 @@ import (
 
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/wire/gen/ssm"
+	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/services/ssm/document"
 	"github.com/micacloud/mica/controlplane/services/ssm/runbook"
 	"github.com/micacloud/mica/controlplane/state/model"
@@ -125,7 +126,7 @@ func (s *service) createDocument(c *action.Call, in *ssm.CreateDocumentRequest) 
 	if store.SSMDocuments.Get(c, d.ID) != nil {
 		return nil, apierr.New("DocumentAlreadyExists", "The document %s already exists.", d.Name)
 	}
-	err := s.checkQuota(c, &quotaDocuments, store.SSMDocumentsByKey.Count(c, store.Key(c.Account, c.Region, "")))
+	err := kit.CheckQuota(c, s.limits, &quotaDocuments, store.SSMDocumentsByKey.Count(c, store.Key(c.Account, c.Region, "")))
 	if err != nil {
 		return nil, err
 	}

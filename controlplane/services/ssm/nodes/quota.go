@@ -1,9 +1,7 @@
 package nodes
 
 import (
-	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/compute/quota"
-	"github.com/micacloud/mica/internal/aws/apierr"
 )
 
 // The quotas on commands and sessions are Mica's own.
@@ -31,11 +29,3 @@ var (
 		AWS: "ssm", Title: "Active sessions",
 	}
 )
-
-// checkQuota returns an error unless the caller may have one more.
-func (s *service) checkQuota(c *action.Call, q *quota.Quota, have int) error {
-	if limit := s.limits.Of(c, c.Account, c.Region, q); have >= limit {
-		return apierr.New(q.Error, "You have reached the limit of %d %s in %s. Ask the operator to raise the quota %s.", limit, q.Noun, c.Region, q.Name)
-	}
-	return nil
-}

@@ -82,7 +82,7 @@ func (s *service) startSession(c *action.Call, in *ssm.StartSessionRequest) (*ss
 	if err := s.acceptsSessions(c, *in.Target); err != nil {
 		return nil, apierr.New("TargetNotConnected", "%s is not connected: %v.", apierr.Clip(*in.Target), err)
 	}
-	if err := s.checkQuota(c, &quotaSessions, store.SSMSessionsByEnded.Count(c, unfinished(c.Owner()))); err != nil {
+	if err := kit.CheckQuota(c, s.limits, &quotaSessions, store.SSMSessionsByEnded.Count(c, unfinished(c.Owner()))); err != nil {
 		return nil, err
 	}
 	name, callerID := callerOf(c)

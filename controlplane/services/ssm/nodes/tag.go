@@ -2,7 +2,6 @@ package nodes
 
 import (
 	"github.com/micacloud/mica/controlplane/api/action"
-	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/api/wire/gen/ssm"
 	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
@@ -10,14 +9,8 @@ import (
 	"github.com/micacloud/mica/internal/aws/apierr"
 )
 
-// TagActions reads and changes the tags of one type of resource.
-type TagActions interface {
-	Change(c *action.Call, id string, in wire.Input) error
-	Get(c *action.Call, id string) (model.Tags, error)
-}
-
 // Taggable has this package's resources that have tags, by ResourceType.
-var Taggable = map[string]TagActions{
+var Taggable = map[string]kit.TagActions{
 	"Document": documentTags, "Association": associationTags,
 	"MaintenanceWindow": kit.Taggable[model.MaintenanceWindow]{
 		Rule: tagRule, Table: store.MaintenanceWindows, Find: forTags(findWindow), Tags: func(w *model.MaintenanceWindow) *model.Tags { return &w.Tags },

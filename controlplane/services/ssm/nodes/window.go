@@ -145,7 +145,7 @@ func (s *service) createWindow(c *action.Call, in *ssm.CreateMaintenanceWindowRe
 		return nil, store.ErrUpgrading
 	}
 	tags, err := tagRule.Add(nil, in.RequestTags())
-	if err = cmp.Or(err, s.checkQuota(c, &quotaWindows, len(windows(c)))); err != nil {
+	if err = cmp.Or(err, kit.CheckQuota(c, s.limits, &quotaWindows, len(windows(c)))); err != nil {
 		return nil, err
 	}
 

@@ -44,7 +44,8 @@ func (s survey) addresses(account string) (out []Item) {
 // snapshots omits the snapshots that the account cannot delete, and those that a lifecycle policy or the archive keeps on purpose.
 func (s survey) snapshots(account string) (out []Item) {
 	for x := range store.SnapshotsByAccount.All(s.r, account) {
-		kept := x.Backup != "" || x.Locked(s.now) || x.Tags["aws:dlm:lifecycle-policy-id"] != "" || !x.Tier.Archived.IsZero()
+		kept := x.Backup != "" || x.Tags["aws:backup:source-resource"] != "" ||
+			x.Locked(s.now) || x.Tags["aws:dlm:lifecycle-policy-id"] != "" || !x.Tier.Archived.IsZero()
 		age := s.now.Sub(x.Created)
 		if x.State != model.SnapshotCompleted || age < oldSnapshot || kept || x.Bin.Holds() || s.imageSnapshots()[x.ID] {
 			continue

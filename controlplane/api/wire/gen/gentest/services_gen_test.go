@@ -6,6 +6,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
 	"github.com/micacloud/mica/controlplane/api/wire/gen/acm"
 	"github.com/micacloud/mica/controlplane/api/wire/gen/autoscaling"
+	"github.com/micacloud/mica/controlplane/api/wire/gen/backup"
 	"github.com/micacloud/mica/controlplane/api/wire/gen/budgets"
 	"github.com/micacloud/mica/controlplane/api/wire/gen/ce"
 	"github.com/micacloud/mica/controlplane/api/wire/gen/cloudformation"
@@ -1198,6 +1199,88 @@ var services = []service{
 		"ListTagsForResource": func() (input, output) {
 			return new(dlm.ListTagsForResourceRequest), new(dlm.ListTagsForResourceResponse)
 		},
+	}},
+	{backup.Service, table{
+		"CreateBackupVault": func() (input, output) { return new(backup.CreateBackupVaultInput), new(backup.CreateBackupVaultOutput) },
+		"DescribeBackupVault": func() (input, output) {
+			return new(backup.DescribeBackupVaultInput), new(backup.DescribeBackupVaultOutput)
+		},
+		"ListBackupVaults":  func() (input, output) { return new(backup.ListBackupVaultsInput), new(backup.ListBackupVaultsOutput) },
+		"DeleteBackupVault": func() (input, output) { return new(backup.DeleteBackupVaultInput), new(backup.DeleteBackupVaultResult) },
+		"PutBackupVaultLockConfiguration": func() (input, output) {
+			return new(backup.PutBackupVaultLockConfigurationInput), new(backup.PutBackupVaultLockConfigurationResult)
+		},
+		"DeleteBackupVaultLockConfiguration": func() (input, output) {
+			return new(backup.DeleteBackupVaultLockConfigurationInput), new(backup.DeleteBackupVaultLockConfigurationResult)
+		},
+		"PutBackupVaultNotifications": func() (input, output) {
+			return new(backup.PutBackupVaultNotificationsInput), new(backup.PutBackupVaultNotificationsResult)
+		},
+		"GetBackupVaultNotifications": func() (input, output) {
+			return new(backup.GetBackupVaultNotificationsInput), new(backup.GetBackupVaultNotificationsOutput)
+		},
+		"DeleteBackupVaultNotifications": func() (input, output) {
+			return new(backup.DeleteBackupVaultNotificationsInput), new(backup.DeleteBackupVaultNotificationsResult)
+		},
+		"CreateBackupPlan": func() (input, output) { return new(backup.CreateBackupPlanInput), new(backup.CreateBackupPlanOutput) },
+		"UpdateBackupPlan": func() (input, output) { return new(backup.UpdateBackupPlanInput), new(backup.UpdateBackupPlanOutput) },
+		"GetBackupPlan":    func() (input, output) { return new(backup.GetBackupPlanInput), new(backup.GetBackupPlanOutput) },
+		"ListBackupPlans":  func() (input, output) { return new(backup.ListBackupPlansInput), new(backup.ListBackupPlansOutput) },
+		"DeleteBackupPlan": func() (input, output) { return new(backup.DeleteBackupPlanInput), new(backup.DeleteBackupPlanOutput) },
+		"CreateBackupSelection": func() (input, output) {
+			return new(backup.CreateBackupSelectionInput), new(backup.CreateBackupSelectionOutput)
+		},
+		"GetBackupSelection": func() (input, output) {
+			return new(backup.GetBackupSelectionInput), new(backup.GetBackupSelectionOutput)
+		},
+		"ListBackupSelections": func() (input, output) {
+			return new(backup.ListBackupSelectionsInput), new(backup.ListBackupSelectionsOutput)
+		},
+		"DeleteBackupSelection": func() (input, output) {
+			return new(backup.DeleteBackupSelectionInput), new(backup.DeleteBackupSelectionResult)
+		},
+		"StartBackupJob":    func() (input, output) { return new(backup.StartBackupJobInput), new(backup.StartBackupJobOutput) },
+		"StopBackupJob":     func() (input, output) { return new(backup.StopBackupJobInput), new(backup.StopBackupJobResult) },
+		"DescribeBackupJob": func() (input, output) { return new(backup.DescribeBackupJobInput), new(backup.DescribeBackupJobOutput) },
+		"ListBackupJobs":    func() (input, output) { return new(backup.ListBackupJobsInput), new(backup.ListBackupJobsOutput) },
+		"DescribeRecoveryPoint": func() (input, output) {
+			return new(backup.DescribeRecoveryPointInput), new(backup.DescribeRecoveryPointOutput)
+		},
+		"ListRecoveryPointsByBackupVault": func() (input, output) {
+			return new(backup.ListRecoveryPointsByBackupVaultInput), new(backup.ListRecoveryPointsByBackupVaultOutput)
+		},
+		"ListRecoveryPointsByResource": func() (input, output) {
+			return new(backup.ListRecoveryPointsByResourceInput), new(backup.ListRecoveryPointsByResourceOutput)
+		},
+		"DeleteRecoveryPoint": func() (input, output) {
+			return new(backup.DeleteRecoveryPointInput), new(backup.DeleteRecoveryPointResult)
+		},
+		"UpdateRecoveryPointLifecycle": func() (input, output) {
+			return new(backup.UpdateRecoveryPointLifecycleInput), new(backup.UpdateRecoveryPointLifecycleOutput)
+		},
+		"ListProtectedResources": func() (input, output) {
+			return new(backup.ListProtectedResourcesInput), new(backup.ListProtectedResourcesOutput)
+		},
+		"DescribeProtectedResource": func() (input, output) {
+			return new(backup.DescribeProtectedResourceInput), new(backup.DescribeProtectedResourceOutput)
+		},
+		"GetRecoveryPointRestoreMetadata": func() (input, output) {
+			return new(backup.GetRecoveryPointRestoreMetadataInput), new(backup.GetRecoveryPointRestoreMetadataOutput)
+		},
+		"StartRestoreJob": func() (input, output) { return new(backup.StartRestoreJobInput), new(backup.StartRestoreJobOutput) },
+		"DescribeRestoreJob": func() (input, output) {
+			return new(backup.DescribeRestoreJobInput), new(backup.DescribeRestoreJobOutput)
+		},
+		"ListRestoreJobs": func() (input, output) { return new(backup.ListRestoreJobsInput), new(backup.ListRestoreJobsOutput) },
+		"GetSupportedResourceTypes": func() (input, output) {
+			return new(backup.GetSupportedResourceTypesRequest), new(backup.GetSupportedResourceTypesOutput)
+		},
+		"DescribeRegionSettings": func() (input, output) {
+			return new(backup.DescribeRegionSettingsInput), new(backup.DescribeRegionSettingsOutput)
+		},
+		"TagResource":   func() (input, output) { return new(backup.TagResourceInput), new(backup.TagResourceResult) },
+		"UntagResource": func() (input, output) { return new(backup.UntagResourceInput), new(backup.UntagResourceResult) },
+		"ListTags":      func() (input, output) { return new(backup.ListTagsInput), new(backup.ListTagsOutput) },
 	}},
 	{fis.Service, table{
 		"CreateExperimentTemplate": func() (input, output) {

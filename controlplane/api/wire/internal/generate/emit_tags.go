@@ -7,7 +7,7 @@ import (
 
 // tagMembers are the members with which a request tags the resource that it is about. Other members, such as
 // ResourceTags, select resources.
-var tagMembers = []string{"Tags", "TagsList", "TagSpecifications", "AddTags"}
+var tagMembers = []string{"Tags", "TagsList", "TagSpecifications", "AddTags", "BackupPlanTags", "BackupVaultTags"}
 
 // tagAccessors emits RequestTags and RemovedTagKeys for a request that has such members.
 func (g *generator) tagAccessors(request string) {
@@ -20,7 +20,7 @@ func (g *generator) tagAccessors(request string) {
 		if g.service.name == "budgets" { // its ResourceTags and ResourceTagKeys do not select
 			name = strings.TrimPrefix(f, "Resource")
 		}
-		if !slices.Contains(tagMembers, name) && name != "TagKeys" && name != "RemoveTagKeys" {
+		if !slices.Contains(tagMembers, name) && name != "TagKeys" && name != "RemoveTagKeys" && name != "TagKeyList" {
 			continue
 		}
 		if g.goType(m.Shape) == "[]string" {

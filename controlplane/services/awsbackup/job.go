@@ -1,0 +1,270 @@
+package awsbackup
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"iter"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/micacloud/mica/controlplane/api/action"
+	api "github.com/micacloud/mica/controlplane/api/wire/gen/backup"
+	"github.com/micacloud/mica/controlplane/monitor/eventbus"
+	"github.com/micacloud/mica/controlplane/services/kit"
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/reconcile"
+	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/aws/apierr"
+	"github.com/micacloud/mica/internal/base/ptr"
+)
+
+// The states of jobs.
+const (
+	created   = "CREATED"
+	running   = "RUNNING"
+	completed = "COMPLETED"
+	failed    = "FAILED"
+	aborted   = "ABORTED"
+	expired   = "EXPIRED" // it could not start in time
+)
+
+// The limits on the jobs of an account in a region.
+const (
+	maxUnfinished = 2000
+	keptJobs      = 5000
+	keptFor       = 30 * 24 * time.Hour
+)
+
+func roomForJob(r store.Reader, o model.Owned) error {
+	if store.VaultJobsByEnded.Count(r, store.Key("no", o.Account, o.Region, "")) >= maxUnfinished {
+		return apierr.New(overLimit, "The account has %d unfinished jobs. Try again when some have ended.", maxUnfinished)
+	}
+	return nil
+}
+
+func (s *service) jobLoop() reconcile.Loop {
+	return reconcile.Loop{
+		Name: "backup-jobs", Do: s.advance, Interval: time.Minute, Workers: 2, Account: store.VaultJobs.Account,
+		Keys: func(v store.View) iter.Seq[string] {
+			return reconcile.Where(store.VaultJobs, store.VaultJobsByEnded.Prefix(v, "no"), nil)
+		},
+		Hint: func(_ store.View, w store.Write, hint func(string)) {
+			if _, j, _ := store.VaultJobs.In(w); j != nil && j.Ended.IsZero() {
+				hint(j.ID)
+			}
+		},
+	}
+}
+
+// judge returns the state and the message that an unfinished job should have now.
+func judge(r store.Reader, j *model.VaultJob, now time.Time) (state, message string) {
+	switch {
+	case j.Restore:
+		return judgeRestore(r, j)
+	case j.State == created:
+		return judgeStart(r, j, now)
+	}
+	return judgeBackup(r, j, now)
+}
+
+func (s *service) advance(ctx context.Context, db store.DB, id string, now time.Time) (time.Duration, error) {
+	v := db.Stale()
+	seen := store.VaultJobs.Get(v, id)
+	if seen == nil || !seen.Ended.IsZero() {
+		return 0, nil
+	}
+	pause := min(max(now.Sub(seen.Created)/10, 250*time.Millisecond), 15*time.Second)
+	if state, message := judge(v, seen, now); state == seen.State && message == seen.Message {
+		return pause, nil
+	}
+
+	return pause, db.Update(ctx, store.Meta{Action: "backup:RunJob", Actor: id}, func(tx *store.Tx) error {
+		was := store.VaultJobs.Get(tx, id)
+		if was == nil || !was.Ended.IsZero() {
+			return nil
+		}
+		j := *was
+		if j.State, j.Message = judge(tx, was, now); was.State == created && j.State == running {
+			before := tx.Savepoint()
+			if refusal := s.begin(ctx, tx, &j); refusal != nil {
+				j.State, j.Message, j.Point = failed, fmt.Sprintf("%.600s", refusal), ""
+				return cmp.Or(tx.RollBack(before), saveJob(tx, &j))
+			}
+		}
+		return saveJob(tx, &j)
+	})
+}
+
+// saveJob stores a job. When a backup ends, it completes or deletes the recovery point.
+func saveJob(tx *store.Tx, j *model.VaultJob) (err error) {
+	if j.State != created && j.State != running {
+		j.Ended, j.ActsFor, j.Tags = tx.Now(), model.Delegation{}, nil
+		switch p := store.RecoveryPoints.Get(tx, j.Point); {
+		case j.Restore || p == nil || !p.Completed.IsZero():
+		case j.State == completed:
+			next := *p
+			next.Completed = tx.Now()
+			err = store.RecoveryPoints.Put(tx, &next)
+		default:
+			err = removePoint(tx, p)
+		}
+		err = cmp.Or(err, pruneJobs(tx, j.Owned))
+	}
+
+	if ptr.Val(store.VaultJobs.Get(tx, j.ID)).State != j.State && j.State != created {
+		err = cmp.Or(err, announce(tx, j))
+	}
+	return cmp.Or(err, store.VaultJobs.Put(tx, j))
+}
+
+func pruneJobs(tx *store.Tx, o model.Owned) (err error) {
+	ended := store.Key("yes", o.Account, o.Region, "")
+	for j := range store.VaultJobsByEnded.Prefix(tx, ended) {
+		if tx.Now().Sub(j.Ended) < keptFor && store.VaultJobsByEnded.Count(tx, ended) < keptJobs {
+			break
+		}
+		err = cmp.Or(err, store.VaultJobs.Delete(tx, j.ID))
+	}
+	return err
+}
+
+// vaultEvents has the endings of the vault events for each state. As at AWS, COMPLETED stands for any end.
+var vaultEvents = map[string][]string{
+	running: {"STARTED"}, completed: {"COMPLETED", "SUCCESSFUL"}, failed: {"COMPLETED", "FAILED"}, expired: {"COMPLETED", "EXPIRED"},
+	aborted: {"COMPLETED"},
+}
+
+// announce tells EventBridge and the vault's topic about a job's new state.
+func announce(tx *store.Tx, j *model.VaultJob) error {
+	kind, detail := "Backup", map[string]string{"backupJobId": j.ID, "state": j.State, "resourceArn": j.Source.Resource}
+	if j.Restore {
+		kind, detail = "Restore", map[string]string{"restoreJobId": j.ID, "status": j.State, "createdResourceArn": j.Result}
+	}
+	detail["resourceType"], detail["statusMessage"] = j.Source.Type, j.Message
+	detail["backupVaultArn"], detail["backupVaultName"] = j.Source.Vault, *vaultName(j.Source.Vault)
+	err := eventbus.Keep(tx, eventbus.New(j.Owned, tx.Now(), "aws.backup", kind+" Job State Change", strings.Fields(j.Point), detail))
+
+	v := ptr.Val(store.Vaults.Get(tx, j.Source.Vault))
+	wanted := func(ending string) bool { return slices.Contains(v.Events, strings.ToUpper(kind)+"_JOB_"+ending) }
+	if err != nil || !slices.ContainsFunc(vaultEvents[j.State], wanted) {
+		return err
+	}
+	return eventbus.Notify(tx, j.Owned, eventbus.Sender{Service: "backup", Source: v.ID}, v.Topic, kind+" job "+j.State, detail)
+}
+
+func findJob(c *action.Call, id string, restore bool) (*model.VaultJob, error) {
+	if j := store.VaultJobs.Get(c, id); j != nil && j.Owned == c.Owner() && j.Restore == restore {
+		return new(*j), nil
+	}
+	return nil, notFound("job", id)
+}
+
+// percentOf stays below 100 until the job has completed.
+func percentOf(r store.Reader, j *model.VaultJob) *string {
+	parts := kit.Map(ptr.Val(store.RecoveryPoints.Get(r, j.Point)).Snapshots, func(id string) int { return ptr.Val(store.Snapshots.Get(r, id)).Progress })
+	if j.Restore {
+		parts = kit.Map(j.Volumes, func(id string) int {
+			if v := ptr.Val(store.Volumes.Get(r, id)); v.Loading {
+				return v.Loaded
+			}
+			return 100
+		})
+	}
+
+	switch j.State {
+	case completed:
+		return new("100.0")
+	case running:
+		return new(fmt.Sprint(slices.Min(append(parts, 99)), ".0"))
+	}
+	return new("0.0")
+}
+
+func creatorOf(o model.Owned, s model.VaultSource) *api.RecoveryPointCreator {
+	if s.Plan == "" {
+		return nil
+	}
+	return &api.RecoveryPointCreator{BackupPlanId: &s.Plan, BackupPlanArn: new(o.ARNOf("backup", "backup-plan:"+s.Plan)), BackupRuleId: &s.Rule}
+}
+
+func backupOf(r store.Reader, j *model.VaultJob) *api.BackupJob {
+	s := j.Source
+	return &api.BackupJob{
+		AccountId: &j.Account, BackupJobId: &j.ID, BackupVaultName: vaultName(s.Vault), BackupVaultArn: &s.Vault, RecoveryPointArn: ptr.NonZero(j.Point),
+		ResourceArn: &s.Resource, ResourceType: &s.Type, ResourceName: ptr.NonZero(s.Name), IamRoleArn: ptr.NonZero(s.Role),
+		State: &j.State, StatusMessage: ptr.NonZero(j.Message), PercentDone: percentOf(r, j), BackupSizeInBytes: new(int64(s.SizeGiB) << 30),
+		CreationDate: &j.Created, CompletionDate: ptr.NonZero(j.Ended), StartBy: &j.StartBy, CreatedBy: creatorOf(j.Owned, s), IsParent: new(false),
+	}
+}
+
+func restoreOf(r store.Reader, j *model.VaultJob) *api.RestoreJobsListMember {
+	out := kit.Alike[api.RestoreJobsListMember](backupOf(r, j))
+	out.RestoreJobId, out.Status, out.SourceResourceArn, out.CreatedResourceArn, out.CreatedBy = &j.ID, &j.State, &j.Source.Resource, &j.Result, nil
+	return out
+}
+
+func describeBackup(c *action.Call, in *api.DescribeBackupJobInput) (*api.DescribeBackupJobOutput, error) {
+	j, err := findJob(c, *in.BackupJobId, false)
+	if err != nil {
+		return nil, err
+	}
+	return kit.Alike[api.DescribeBackupJobOutput](backupOf(c, j)), nil
+}
+
+func describeRestore(c *action.Call, in *api.DescribeRestoreJobInput) (*api.DescribeRestoreJobOutput, error) {
+	j, err := findJob(c, *in.RestoreJobId, true)
+	if err != nil {
+		return nil, err
+	}
+	return kit.Alike[api.DescribeRestoreJobOutput](restoreOf(c, j)), nil
+}
+
+func pageOfJobs(c *action.Call, in *api.ListBackupJobsInput, restores bool) ([]*model.VaultJob, *string, error) {
+	all := slices.DeleteFunc(slices.Collect(store.VaultJobsByOwner.All(c, ownerKey(c.Owner()))), func(j *model.VaultJob) bool {
+		return !(j.Restore == restores && is(in.ByState, j.State) && (is(in.ByAccountId, j.Account) || *in.ByAccountId == "*") &&
+			is(in.ByResourceArn, j.Source.Resource) && is(in.ByResourceType, j.Source.Type) && is(in.ByBackupVaultName, *vaultName(j.Source.Vault)) &&
+			between(in.ByCreatedAfter, j.Created, in.ByCreatedBefore) && between(in.ByCompleteAfter, j.Ended, in.ByCompleteBefore))
+	})
+	return kit.Page(c, pager, in.MaxResults, in.NextToken,
+		kit.Sorted("ListJobs", all, func(j *model.VaultJob) string { return store.NewestFirst(j.Created, j.ID) }))
+}
+
+func listBackups(c *action.Call, in *api.ListBackupJobsInput) (*api.ListBackupJobsOutput, error) {
+	rows, next, err := pageOfJobs(c, in, false)
+	list := kit.Map(rows, func(j *model.VaultJob) *api.BackupJob { return backupOf(c, j) })
+	return &api.ListBackupJobsOutput{BackupJobs: list, NextToken: next}, err
+}
+
+func listRestores(c *action.Call, in *api.ListRestoreJobsInput) (*api.ListRestoreJobsOutput, error) {
+	filter := kit.Alike[api.ListBackupJobsInput](in)
+	filter.ByState = in.ByStatus
+	rows, next, err := pageOfJobs(c, filter, true)
+	list := kit.Map(rows, func(j *model.VaultJob) *api.RestoreJobsListMember { return restoreOf(c, j) })
+	return &api.ListRestoreJobsOutput{RestoreJobs: list, NextToken: next}, err
+}
+
+// findings lists the plans whose last run has missed something, and the recovery points that cannot be restored.
+func findings(_ context.Context, tx *store.Tx) (out []kit.Finding) {
+	add := func(resource, problem string) {
+		if problem != "" {
+			out = append(out, kit.Finding{Resource: resource, Topic: "AWS Backup", Problem: problem})
+		}
+	}
+	failures := map[string]string{}
+	for j := range store.VaultJobs.List(tx) {
+		p := store.VaultPlans.Get(tx, j.Source.Plan)
+		if p != nil && !j.Restore && !j.Created.Before(p.LastRun) && (j.State == failed || j.State == expired) {
+			failures[p.ID] = j.Source.Resource + " was not backed up. " + j.Message
+		}
+	}
+
+	for p := range store.VaultPlans.List(tx) {
+		add(p.ARN(), cmp.Or(p.Problem, failures[p.ID]))
+	}
+	for p := range store.RecoveryPoints.List(tx) {
+		add(p.ID, damageOf(tx, p))
+	}
+	return out
+}

@@ -1,0 +1,33 @@
+package store
+
+import (
+	"github.com/micacloud/mica/controlplane/state/model"
+)
+
+// The tables of AWS Backup.
+var (
+	Vaults        = Define("vaults", byQuota, func(r *model.Vault) string { return r.ID }).Since(22)
+	VaultsByOwner = byOwner(Vaults)
+
+	VaultPlans        = Define("vault_plans", byQuota, func(r *model.VaultPlan) string { return r.ID }).Since(22)
+	VaultPlansByOwner = byOwner(VaultPlans)
+
+	VaultSelections       = Define("vault_selections", byQuota, func(r *model.VaultSelection) string { return r.ID }).Since(22)
+	VaultSelectionsByPlan = by(VaultSelections, "plan", func(r *model.VaultSelection) string { return r.Plan })
+
+	VaultJobs        = Define("vault_jobs", byCountAndAge, func(r *model.VaultJob) string { return r.ID }).Since(22)
+	VaultJobsByOwner = byOwner(VaultJobs)
+	VaultJobsByEnded = by(VaultJobs, "ended", func(r *model.VaultJob) string { return endedKey(r.Owned, r.Ended) })
+
+	RecoveryPoints        = Define("recovery_points", perResource, func(r *model.RecoveryPoint) string { return r.ID }).Since(22)
+	RecoveryPointsByOwner = byOwner(RecoveryPoints)
+	RecoveryPointsByVault = by(RecoveryPoints, "vault", func(r *model.RecoveryPoint) string { return r.Source.Vault })
+	RecoveryPointsByPart  = byEach(RecoveryPoints, "part", (*model.RecoveryPoint).Parts)
+	// RecoveryPointsByCreating has only the unfinished rows, by their account.
+	RecoveryPointsByCreating = by(RecoveryPoints, "creating", func(r *model.RecoveryPoint) string {
+		if !r.Completed.IsZero() {
+			return ""
+		}
+		return r.Account
+	})
+)
