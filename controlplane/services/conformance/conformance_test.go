@@ -157,6 +157,10 @@ func TestLaws(t *testing.T) {
 			"tagging":        {{"TagResources", `{"ResourceARNList": ["` + caretaker + `"], "Tags": {"course": "a"}}`}},
 			"cloudformation": {{"CreateStack", "StackName=web&" + anyTemplate}, {"CreateChangeSet", newChangeSet}},
 			"organizations":  {{"CreateOrganizationalUnit", `{"ParentId": "r-root", "Name": "staff", "Tags": [{"Key": "team", "Value": "a"}]}`}},
+			"backup": {
+				{"CreateBackupVault", `{"backupVaultName": "main", "BackupVaultTags": {"team": "a"}}`},
+				{"CreateBackupPlan", `{"BackupPlan": {"BackupPlanName": "daily", "Rules": [{"RuleName": "all", "TargetBackupVaultName": "main"}]}}`},
+			},
 			"sqs": {
 				{"CreateQueue", "QueueName=jobs&Tag.1.Key=team&Tag.1.Value=a"},
 				{"SendMessage", "QueueUrl=jobs&MessageBody=hello"},
@@ -296,6 +300,9 @@ func plausible(v store.View) map[string]string {
 	}
 	for x := range store.Automations.List(v) {
 		out["ssm.AutomationExecutionId"] = x.ID
+	}
+	for x := range store.VaultPlans.List(v) {
+		out["backup.backupPlanId"], out["backup.resourceArn"], out["backup.backupVaultName"] = x.ID, x.ARN(), "main"
 	}
 	for x := range store.Stacks.List(v) {
 		out["cloudformation.StackName"] = x.ID

@@ -100,7 +100,8 @@ func bulk(request reflect.Type) string {
 // few are actions whose lists can only be short, and why.
 var few = map[string]string{
 	"CreateAccount": fiftyTags, "CreateOrganizationalUnit": fiftyTags, "CreateMaintenanceWindow": fiftyTags,
-	"StartAutomationExecution": "200 targets in one row", "RegisterTargetWithMaintenanceWindow": "5 targets", "UpdateMaintenanceWindowTarget": "5 targets",
+	"PutBackupVaultNotifications": "the kinds of events",
+	"StartAutomationExecution":    "200 targets in one row", "RegisterTargetWithMaintenanceWindow": "5 targets", "UpdateMaintenanceWindowTarget": "5 targets",
 	"RegisterTaskWithMaintenanceWindow": "5 targets", "UpdateMaintenanceWindowTask": "5 targets",
 
 	"CreateStack": "200 parameters of 4 KiB", "UpdateStack": "as CreateStack", "CreateChangeSet": "as CreateStack",

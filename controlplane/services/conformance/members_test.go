@@ -110,7 +110,7 @@ func eachFieldRead(info *types.Info, file *ast.File, found func(of *types.Named,
 
 // accessed has the fields that each generated accessor reads, in the request and in the structures below it.
 var accessed = map[string][]string{
-	"RequestTags":    {"Tags", "TagsList", "TagSpecifications", "ResourceType", "Key", "Value", "TagKey", "TagValue"},
+	"RequestTags":    {"Tags", "TagsList", "TagSpecifications", "ResourceType", "Key", "Value", "TagKey", "TagValue", "BackupPlanTags", "BackupVaultTags"},
 	"RemovedTagKeys": {"TagKeys"},
 }
 
@@ -192,7 +192,7 @@ func (c *memberCheck) run() {
 		if s == nil || s.Obj().Name() != name || !isRequest(s) {
 			continue
 		}
-		for _, handledByFront := range []string{"DryRun", "ClientToken"} {
+		for _, handledByFront := range []string{"DryRun", "ClientToken", "CreatorRequestId", "IdempotencyToken"} {
 			c.read[name+"."+handledByFront] = true
 		}
 		c.visit(s)

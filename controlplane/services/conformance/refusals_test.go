@@ -23,6 +23,7 @@ func TestViolationsHaveTheServicesCode(t *testing.T) {
 	cases := map[string]struct{ action, violation, code string }{
 		"acm":                  {"ListCertificates", `{"MaxItems": 0}`, "ValidationException"},
 		"autoscaling":          {"DeleteAutoScalingGroup", "AutoScalingGroupName=" + long, "ValidationError"},
+		"backup":               {"ListBackupVaults", `{"maxResults": 1001}`, "InvalidParameterValueException"},
 		"budgets":              {"DescribeBudgets", `{"AccountId": "1"}`, "InvalidParameterException"},
 		"ce":                   {"ListCostAllocationTags", `{"MaxResults": 1001}`, "ValidationException"},
 		"cloudformation":       {"CreateStack", "StackName=a&OnFailure=PANIC", "ValidationError"},

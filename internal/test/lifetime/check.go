@@ -92,7 +92,7 @@ func (o *Owner) compare(i *instance) string {
 		return i.name + " has lost its memory, and booted again"
 	}
 	for _, other := range o.instances {
-		if other != i && have.TPM != "" && other.tpm == have.TPM {
+		if other != i && have.TPM != "" && other.tpm == have.TPM && !i.sharesTPM && !other.sharesTPM {
 			return fmt.Sprintf("%s has the TPM of %s", i.name, other.name)
 		}
 	}

@@ -44,6 +44,7 @@ type instance struct {
 	// hibernates says that it was launched with hibernation, and so with an encrypted root volume.
 	hibernates bool
 	replicated bool
+	sharesTPM  bool             // it was restored from a recovery point of another instance
 	disks      map[string]*disk // by device
 
 	tpm    string // empty until it was first seen
@@ -141,6 +142,9 @@ type snapshot struct {
 	made    time.Time
 	of      *instance
 	isImage bool // `aws ec2 create-image` made it, and not `mica snapshot`
+
+	// point is the ARN of a recovery point of AWS Backup, and tpm is the TPM in it.
+	point, tpm string
 }
 
 // sorted returns the values of a map in the order of their keys, so that a seed always chooses the same.

@@ -58,7 +58,11 @@ func (o *Owner) awaitImage(name string, s *snapshot) {
 func (o *Owner) deleteSnapshot(args []string) func() {
 	s := o.snapshotNamed(args[0])
 	return func() {
-		o.must(o.ec2("DeregisterImage", "ImageId", s.id, "DeleteAssociatedSnapshots", "true"))
+		if s.point != "" {
+			o.deletePoint(s.point)
+		} else {
+			o.must(o.ec2("DeregisterImage", "ImageId", s.id, "DeleteAssociatedSnapshots", "true"))
+		}
 		delete(o.snapshots, args[0])
 	}
 }
@@ -75,6 +79,9 @@ func copyOf(name string, of *instance, m moment) *instance {
 func (o *Owner) launchFrom(args []string) func() {
 	s := o.snapshotNamed(args[0])
 	skipUnless(o.instances[args[1]] == nil)
+	if s.point != "" {
+		return func() { o.restoreInstance(args[1], s) }
+	}
 	return func() { o.run(copyOf(args[1], s.of, s.moment), s.id) }
 }
 

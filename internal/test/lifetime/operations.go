@@ -75,6 +75,10 @@ func init() { // the functions refer to the table
 		"backup":  {weight: 5, do: (*Owner).backUp},
 		"restore": {args: "INSTANCE", weight: 6, do: (*Owner).restore},
 
+		"recovery-point": {args: "INSTANCE NEW-SNAPSHOT", weight: 6, do: (*Owner).recoveryPoint},
+		"recover-volume": {args: "VOLUME NEW-VOLUME", weight: 2, calm: true, do: (*Owner).recoverVolume},
+		"recover-files":  {weight: 2, calm: true, do: (*Owner).recoverFiles},
+
 		"migrate":   {args: "INSTANCE", weight: 7, do: (*Owner).migrate},
 		"drain":     {args: "HOST", weight: 2, do: (*Owner).drain},
 		"maintain":  {args: "HOST", weight: 2, do: (*Owner).maintain},
