@@ -192,8 +192,12 @@ func (c *memberCheck) run() {
 		if s == nil || s.Obj().Name() != name || !isRequest(s) {
 			continue
 		}
-		for _, handledByFront := range []string{"DryRun", "ClientToken", "CreatorRequestId", "IdempotencyToken"} {
-			c.read[name+"."+handledByFront] = true
+		handledByFront := []string{"DryRun", "ClientToken"}
+		if s.Obj().Pkg().Name() == "backup" { // its client tokens have other names
+			handledByFront = append(handledByFront, "CreatorRequestId", "IdempotencyToken")
+		}
+		for _, member := range handledByFront {
+			c.read[name+"."+member] = true
 		}
 		c.visit(s)
 	}
