@@ -54,6 +54,9 @@ func TestEveryServiceByCLI(t *testing.T) {
 		if a.Service == "course" || a.Service == "jobs" {
 			continue // the AWS CLI does not have them (TestCourseOnSimulatedHosts, TestSnapshotCommands)
 		}
+		if slices.Contains(recoveryPointActions, a.Name) {
+			continue // TestAWSBackup
+		}
 		switch a.Name {
 		case "GetCommandInvocation", "ListInventoryEntries", "DescribeInstancePatches", "StartSession", "ResumeSession":
 			continue // they need a real guest (TestSystemsManager)
