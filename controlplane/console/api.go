@@ -77,12 +77,15 @@ func (c *Console) call(w http.ResponseWriter, r *http.Request) {
 		return
 	}
 	got := &responseRecorder{header: w.Header(), code: http.StatusOK}
+
+	// The path keeps its escaping, because one segment can be an ARN with a slash.
+	segments := strings.SplitN(strings.TrimPrefix(r.URL.EscapedPath(), prefix+"api/"), "/", 3)
+	uri := url.URL{Path: "/" + r.PathValue("path"), RawPath: "/" + segments[len(segments)-1], RawQuery: r.URL.RawQuery}
+
 	// A REST call names its method in a header, so that it passes the same checks of its origin as every POST.
 	to := apiRequest{
 		method: cmp.Or(r.Header.Get("X-Mica-Method"), http.MethodPost), region: r.PathValue("region"),
-		service: r.PathValue("service"),
-		path:    (&url.URL{Path: "/" + r.PathValue("path"), RawQuery: r.URL.RawQuery}).RequestURI(),
-		kind:    r.Header.Get("Content-Type"), body: body.Bytes(),
+		service: r.PathValue("service"), path: uri.RequestURI(), kind: r.Header.Get("Content-Type"), body: body.Bytes(),
 	}
 	if err := c.send(got, r, of(r).Temporary, to); err != nil {
 		http.Error(w, err.Error(), http.StatusBadRequest)

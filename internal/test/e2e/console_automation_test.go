@@ -28,11 +28,11 @@ func TestConsoleAutomation(t *testing.T) {
 	o.runRunbook(server)
 }
 
-// ssmPrints checks the result of an `aws ssm` command with a query.
-func (o *owner) ssmPrints(want, command, query string) {
+// prints checks the result of an `aws` command with a query.
+func (o *owner) prints(want, command, query string) {
 	o.t.Helper()
 	var got any
-	o.m.MustAWS(&got, append(strings.Fields("ssm "+command), "--query", query)...)
+	o.m.MustAWS(&got, append(strings.Fields(command), "--query", query)...)
 	if fmt.Sprint(got) != want {
 		o.t.Errorf("%s: got %v, want %s", command, got, want)
 	}
@@ -59,10 +59,10 @@ func (o *owner) createWindow() (id string) {
 	// The refused form has left no window behind, and the defaults patch one instance at a time.
 	var task string
 	o.Do(chromedp.Evaluate(`location.pathname.split("/").at(-1)`, &id))
-	o.ssmPrints("[cron(5 23 ? * SUN *)]", "describe-maintenance-windows", "WindowIdentities[].Schedule")
+	o.prints("[cron(5 23 ? * SUN *)]", "ssm describe-maintenance-windows", "WindowIdentities[].Schedule")
 	o.m.MustAWS(&task, "ssm", "describe-maintenance-window-tasks", "--window-id", id, "--query", "Tasks[0].WindowTaskId")
-	o.ssmPrints("[1 0 map[Operation:[Install] RebootOption:[RebootIfNeeded]]]",
-		"get-maintenance-window-task --window-id "+id+" --window-task-id "+task,
+	o.prints("[1 0 map[Operation:[Install] RebootOption:[RebootIfNeeded]]]",
+		"ssm get-maintenance-window-task --window-id "+id+" --window-task-id "+task,
 		"[MaxConcurrency, MaxErrors, TaskInvocationParameters.RunCommand.Parameters]")
 	return id
 }
@@ -90,8 +90,8 @@ func (o *owner) runWindow(id string) {
 		o.ClickInRow(task, "Remove")
 		o.Submit()
 	}
-	o.ssmPrints("[1 2]", "describe-maintenance-window-tasks --window-id "+id, "sort(Tasks[].Priority)")
-	o.ssmPrints("2", "describe-maintenance-window-targets --window-id "+id, "length(Targets)")
+	o.prints("[1 2]", "ssm describe-maintenance-window-tasks --window-id "+id, "sort(Tasks[].Priority)")
+	o.prints("2", "ssm describe-maintenance-window-targets --window-id "+id, "length(Targets)")
 
 	o.openWindowSoon(id)
 	o.Sees("(not managed)")

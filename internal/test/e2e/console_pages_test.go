@@ -186,6 +186,8 @@ of("cloudformation").create_stack(StackName="demo", TemplateBody="Resources: {Ne
 of("organizations").create_organization()
 of("organizations").create_policy(Name="demo", Description="", Type="SERVICE_CONTROL_POLICY",
     Content=json.dumps({"Version": "2012-10-17", "Statement": [{"Effect": "Deny", "Action": "s3:*", "Resource": "*"}]}))
+of("backup").create_backup_vault(BackupVaultName="demo")
+of("backup").create_backup_plan(BackupPlan={"BackupPlanName": "demo", "Rules": [{"RuleName": "daily", "TargetBackupVaultName": "demo"}]})
 of("sns").create_topic(Name="demo")
 of("ssm").send_command(DocumentName="AWS-RunShellScript", Targets=[{"Key": "tag:team", "Values": ["a"]}], Parameters={"commands": ["uptime"]})
 of("ssm").create_maintenance_window(Name="demo", Schedule="cron(0 22 ? * SUN *)", Duration=4, Cutoff=0, AllowUnassociatedTargets=False)
@@ -220,7 +222,7 @@ func TestConsoleSearch(t *testing.T) {
 	found := kinds(o.Browser, "dem")
 	for _, kind := range []string{
 		"instance", "instance snapshot", "key pair", "Elastic IP", "bucket", "file system", "hosted zone", "secret", "topic", "user", "role",
-		"experiment template", "class", "student", "account", "stack", "organizational unit", "service control policy",
+		"experiment template", "class", "student", "account", "stack", "organizational unit", "service control policy", "backup plan", "backup vault",
 	} {
 		if !slices.Contains(found, kind) {
 			t.Errorf("search finds no %s, only %q", kind, found)

@@ -1,9 +1,7 @@
 /** Calls of the Fault Injection Service. */
-import type { Work } from "../parts/form.ts";
-import { experimentWords as w } from "../words/experiments.ts";
-import { ignoring, jsonPages, postBody } from "./api.ts";
+import { jsonPages, postBody } from "./api.ts";
 import { randomHex } from "./encoding.ts";
-import { callIAM, policyDocument } from "./iam.ts";
+import type { ServiceRole } from "./service-role.ts";
 
 export interface State { readonly status: string; readonly reason?: string }
 
@@ -71,21 +69,7 @@ export async function stopExperiment(region: string, id: string): Promise<void> 
 }
 
 /** `mica experiment create` uses the same role. */
-export const defaultRole = "mica-experiments";
-
-/** Returns the ARN of a role. It creates the default role if that is missing, and never changes an existing role. */
-export async function roleARN(name: string, work: Work): Promise<string> {
-  if (name.startsWith("arn:")) return name;
-  const role = { RoleName: name }, request = callIAM("GetRole", role);
-  const existing = await (name === defaultRole ? ignoring(request, "NoSuchEntity") : request);
-  if (existing !== undefined) return existing.text("Role", "Arn");
-  const trust = policyDocument({ Effect: "Allow", Principal: { Service: "fis.amazonaws.com" }, Action: "sts:AssumeRole" });
-  const created = await callIAM("CreateRole", { ...role, AssumeRolePolicyDocument: trust });
-  work.undo(w.theRole(name), () => callIAM("DeleteRole", role));
-  for (const policy of ["AWSFaultInjectionSimulatorEC2Access", "AWSFaultInjectionSimulatorNetworkAccess"]) {
-    const attachment = { ...role, PolicyArn: `arn:aws:iam::aws:policy/service-role/${policy}` };
-    await callIAM("AttachRolePolicy", attachment);
-    work.undo(w.thePolicy(policy), () => callIAM("DetachRolePolicy", attachment));
-  }
-  return created.text("Role", "Arn");
-}
+export const defaultRole: ServiceRole = {
+  name: "mica-experiments", service: "fis.amazonaws.com",
+  policies: ["AWSFaultInjectionSimulatorEC2Access", "AWSFaultInjectionSimulatorNetworkAccess"],
+};

@@ -2,8 +2,9 @@
 import { alarmsIn } from "../data/alarms.ts";
 import { messageOf } from "../data/api.ts";
 import { cloud } from "../data/cloud.ts";
-import { defaultRole, fis, getTemplate, nameOf, roleARN, saveTemplate, startExperiment } from "../data/experiments.ts";
+import { defaultRole, fis, getTemplate, nameOf, saveTemplate, startExperiment } from "../data/experiments.ts";
 import { describe, ifPermitted } from "../data/resources.ts";
+import { roleARN } from "../data/service-role.ts";
 import { labelled, type Choice, type Form, type FormField, type Values } from "../parts/form.ts";
 import { go } from "../parts/route.ts";
 import { experimentWords as w } from "../words/experiments.ts";
@@ -74,9 +75,9 @@ export const createTemplate: Form = {
     { kind: "select", name: "mode", label: w.mode, initial: "ALL", choices: labelled(w.modes) },
     { kind: "number", name: "amount", label: w.amount, initial: 1, min: 1, when: (v) => v.text("mode") !== "ALL" },
     { kind: "select", name: "alarm", label: w.alarm, initial: "none", choices: alarmChoices },
-    { kind: "text", name: "role", label: w.role, help: w.roleHelp, initial: defaultRole },
+    { kind: "text", name: "role", label: w.role, help: w.roleHelp, initial: defaultRole.name },
   ],
-  run: async (v, work) => saveTemplate(v.region, { ...templateOf(v), roleArn: await roleARN(v.text("role"), work) }),
+  run: async (v, work) => saveTemplate(v.region, { ...templateOf(v), roleArn: await roleARN(v.text("role"), defaultRole, work) }),
 };
 
 const documentField = (initial: string): FormField => ({ kind: "lines", name: "document", label: w.document, help: w.documentHelp, initial });

@@ -1,30 +1,23 @@
 /** Forms for maintenance windows and their tasks. */
 import { listTasks, taskTarget, windowPage, type MaintenanceWindow, type WindowTarget } from "../data/automation.ts";
 import { ssm } from "../data/commands.ts";
-import { cronOf, weeklyOf } from "../data/window-schedule.ts";
-import { choicesOf, labelled, type Form, type FormField, type Values, type Work } from "../parts/form.ts";
+import { labelled, type Form, type FormField, type Values, type Work } from "../parts/form.ts";
 import { go } from "../parts/route.ts";
 import { windowWords as w } from "../words/automation.ts";
 import { commandWords as c } from "../words/commands.ts";
 import { rateFields, rateOf, tagFields, tagOf } from "./commands.ts";
-
-const isCustom = (v: Values): boolean => v.text("day") === "custom";
+import { localZone, scheduleFields, scheduleOf } from "./schedule-fields.ts";
 
 function windowFields({ Name, Schedule, ScheduleTimezone = "UTC", Duration }: Omit<MaintenanceWindow, "WindowId" | "Enabled">): FormField[] {
-  const weekly = weeklyOf(Schedule), zones = new Set([ScheduleTimezone, "UTC", ...Intl.supportedValuesOf("timeZone")]);
   return [
     { kind: "text", name: "name", label: c.name, initial: Name },
-    { kind: "select", name: "day", label: w.day, choices: labelled({ ...w.days, custom: w.custom }), initial: weekly?.day ?? "custom" },
-    { kind: "time", name: "time", label: w.time, initial: weekly?.time ?? "", when: (v) => !isCustom(v) },
-    { kind: "text", name: "schedule", label: c.document.schedule, help: w.expressions, initial: Schedule, when: isCustom },
-    { kind: "select", name: "zone", label: w.zone, choices: choicesOf([...zones]), initial: ScheduleTimezone },
+    ...scheduleFields(Schedule, ScheduleTimezone, w.expressions),
     { kind: "number", name: "hours", label: w.hours, help: w.hoursHelp, initial: Duration, min: 1, max: 24 },
   ];
 }
 
 const windowOf = (v: Values): object => ({
-  Name: v.text("name"), ScheduleTimezone: v.text("zone"), Duration: v.number("hours"),
-  Schedule: isCustom(v) ? v.text("schedule") : cronOf({ day: v.text("day"), time: v.text("time") }),
+  Name: v.text("name"), ScheduleTimezone: v.text("zone"), Duration: v.number("hours"), Schedule: scheduleOf(v),
 });
 
 const taskFields: readonly FormField[] = [
@@ -60,8 +53,6 @@ async function registerTask(region: string, WindowId: string, Priority: number, 
   const Targets = [{ Key: "WindowTargetIds", Values: [WindowTargetId] }];
   await ssm(region, "RegisterTaskWithMaintenanceWindow", { WindowId, Priority, Targets, ...taskOf(v) });
 }
-
-const localZone = Intl.DateTimeFormat().resolvedOptions().timeZone;
 
 export const newWindow: Form = {
   action: w.create, text: w.task.permissions, regional: true,

@@ -40,7 +40,7 @@ export const zonesOf = async (region: string): Promise<string[]> =>
 export const nameField = (initial = ""): FormField => ({ kind: "text", name: "name", label: net.name, optional: true, initial });
 
 /** Selects a VPC. The default VPC comes first. */
-export const vpcField: FormField = {
+export const vpcField: FormField & { kind: "select" } = {
   kind: "select", name: "vpc", label: net.vpc.label, none: net.vpc.none,
   choices: async (v) => {
     const all = await describe(v.region, "vpc"), isDefault = (r: Resource): boolean => r.node.text("isDefault") === "true";

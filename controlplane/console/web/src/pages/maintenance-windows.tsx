@@ -6,8 +6,8 @@ import {
   type Execution, type MaintenanceWindow, type Targeted, type TaskResult, type WindowTarget,
 } from "../data/automation.ts";
 import { dateOf, listed, ssm, type Invocation } from "../data/commands.ts";
-import { weeklyOf } from "../data/window-schedule.ts";
 import { addTask, editWindow, newWindow } from "../forms/maintenance-windows.ts";
+import { scheduleText } from "../forms/schedule-fields.ts";
 import { useResource } from "../parts/answer.ts";
 import { Called, Link, instance } from "../parts/cells.tsx";
 import { FormButton } from "../parts/form-button.tsx";
@@ -26,10 +26,8 @@ const statusOf = (status: string): string => status.split("_").map((word) => wor
 
 const startOf = (e: Execution): string => new Date(e.StartTime * 1000).toLocaleString("en-GB", { timeZoneName: "short" });
 
-function scheduleOf(m: MaintenanceWindow): string {
-  const weekly = weeklyOf(m.Schedule), when = weekly ? `${w.days[weekly.day]} ${weekly.time}` : m.Schedule;
-  return `${when}, ${m.ScheduleTimezone ?? "UTC"}${m.ScheduleOffset ? w.offset(m.ScheduleOffset) : ""}`;
-}
+const scheduleOf = (m: MaintenanceWindow): string =>
+  scheduleText(m.Schedule, m.ScheduleTimezone) + (m.ScheduleOffset ? w.offset(m.ScheduleOffset) : "");
 
 /** The time is in the window's zone. */
 const nextRun = (m: MaintenanceWindow): string => (m.Enabled ? m.NextExecutionTime?.slice(0, 16).replace("T", " ") ?? w.never : w.disabled);

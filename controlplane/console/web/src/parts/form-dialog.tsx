@@ -13,7 +13,7 @@ type Entered = Readonly<Record<string, Value | undefined>>;
 /** Returns the fields that are shown, and their values. A field's `when` sees only the shown fields above it. */
 function shownFields(form: Form, entered: Entered): [FormField[], Values] {
   const regions = cloud.regions;
-  const region = typeof entered["region"] === "string" ? entered["region"] : (regions[0] ?? "");
+  const region = typeof entered["region"] === "string" ? entered["region"] : (form.region ?? regions[0] ?? "");
   const shown: FormField[] = [], kept: Record<string, Value | undefined> = { region };
   const values = new Values(region, kept);
   if (form.regional === true && regions.length > 1) shown.push({ kind: "select", name: "region", label: words.form.region, choices: choicesOf(regions) });

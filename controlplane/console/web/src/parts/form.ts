@@ -91,8 +91,9 @@ export interface Form {
   readonly text?: ComponentChildren | ((v: Values) => ComponentChildren);
   /** The action stops or deletes something, or cannot be undone. */
   readonly danger?: boolean;
-  /** The form asks for a region if the cloud has several. Otherwise `Values.region` is the first region. */
+  /** The form asks for a region if the cloud has several. Otherwise `Values.region` is `region`, or the first region. */
   readonly regional?: boolean;
+  readonly region?: string;
   readonly fields?: readonly FormField[];
   readonly run: (v: Values, work: Work) => Promise<unknown>;
 }

@@ -224,6 +224,22 @@ export const pages: readonly Page[] = [
   }),
 
   page({
+    title: "Backup plans", addresses: ["/backup-plans"], group: "AWS Backup",
+    keywords: "back up schedule tag vaults retention", finds: ["backupPlans", "backupVaults"], command: "backup/backup/plans/",
+    view: async () => (await import("../pages/aws-backup.tsx")).BackupPlans,
+  }),
+  page({
+    title: "Recovery points", addresses: ["/recovery-points"], group: "AWS Backup",
+    keywords: "restore backups", finds: ["recoveryPoints"], command: "backup/*/recovery-points/",
+    view: async () => (await import("../pages/aws-backup.tsx")).RecoveryPoints,
+  }),
+  page({
+    title: "Backup jobs", addresses: ["/backup-jobs"], group: "AWS Backup",
+    keywords: "restore jobs", finds: ["backupJobs"], command: "backup/backup-jobs/",
+    view: async () => (await import("../pages/aws-backup.tsx")).BackupJobs,
+  }),
+
+  page({
     title: "Alarms", addresses: ["/monitoring"], group: "Monitoring",
     keywords: "cloudwatch metrics mute", finds: ["alarms"], command: "DescribeAlarms",
     view: async () => (await import("../pages/monitoring.tsx")).Alarms,

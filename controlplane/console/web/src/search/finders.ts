@@ -2,6 +2,7 @@
 import { alarmsIn } from "../data/alarms.ts";
 import { cloudwatch, ec2Pages, json, pages, type Node, type Params } from "../data/api.ts";
 import { automationPage, listAutomations, listWindows, windowPage } from "../data/automation.ts";
+import * as backup from "../data/aws-backup.ts";
 import { listBalancers, listTargetGroups } from "../data/balancers.ts";
 import { listBudgets } from "../data/budgets.ts";
 import { listCertificates } from "../data/certificates.ts";
@@ -102,6 +103,11 @@ export const finders = {
   buckets: global("bucket", listBuckets, (b) => ({ ...byName(b.text("Name")), to: `/buckets/${b.text("Name")}` })),
   fileSystems: regional("file system", (r) => efs.listFileSystems(r), (f) => (
     { id: f.FileSystemId, name: f.Name || f.FileSystemId, more: tagText(f.Tags), to: efs.pageOf(f) })),
+  backupPlans: regional("backup plan", backup.listPlans, (p) => ({ id: p.BackupPlanId, name: p.BackupPlanName })),
+  backupVaults: regional("backup vault", backup.listVaults, (v) => byName(v.BackupVaultName)),
+  backupJobs: regional("backup job", backup.listBackupJobs, (j) => byName(j.BackupJobId)),
+  recoveryPoints: regional("recovery point", backup.listPoints, (p) => (
+    { id: backup.idOf(p.RecoveryPointArn), name: backup.nameOf(p), more: backup.idOf(p.ResourceArn) })),
 
   vpcs: networkKind("VPC", "vpc", "cidrBlock"),
   subnets: networkKind("subnet", "subnet", "cidrBlock"),

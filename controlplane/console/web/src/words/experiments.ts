@@ -20,7 +20,6 @@ export const experimentWords = {
   scope: "Blocked traffic", scopes: { all: "All that enters or leaves the subnet", "availability-zone": "To and from other zones", vpc: "All that enters or leaves the VPC" },
   alarm: "Stop on alarm", noAlarm: "None",
   roleHelp: "A role's name or ARN. The role mica-experiments is created if necessary, and may inject faults into all of your instances and subnets.",
-  theRole: (name: string): string => `role ${name}`, thePolicy: (name: string): string => `attachment of ${name}`,
   preview: "Preview", previewOf: (name: string): string => `${name} (preview)`,
   start: "Start", startExperiment: "Start experiment", stop: "Stop experiment",
   starts: (name: string, actions: readonly string[]): string => `${name} runs ${actions.join(", ")} on real resources. Terminations cannot be undone.`,
