@@ -8,7 +8,8 @@ var (
 	useKeys  = kit.AllowAll("kms:DescribeKey")
 	passRole = `{"Effect":"Allow","Action":"iam:PassRole","Resource":["arn:aws:iam::*:role/*AwsBackup*","arn:aws:iam::*:role/*AWSBackup*"],` +
 		`"Condition":{"StringEquals":{"iam:PassedToService":"` + principal + `"}}}`
-	listResources = kit.AllowAll("ec2:DescribeImages", "ec2:DescribeInstances", "ec2:DescribeSecurityGroups", "ec2:DescribeSnapshots",
+	listResources = kit.AllowAll("ec2:DescribeAvailabilityZones",
+		"ec2:DescribeImages", "ec2:DescribeInstances", "ec2:DescribeSecurityGroups", "ec2:DescribeSnapshots",
 		"ec2:DescribeSubnets", "ec2:DescribeVolumes", "ec2:DescribeVpcs", "elasticfilesystem:DescribeFileSystems", "iam:GetRole", "iam:ListRoles")
 )
 

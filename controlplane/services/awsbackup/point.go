@@ -216,11 +216,29 @@ func removePoint(tx *store.Tx, p *model.RecoveryPoint) error {
 	return err
 }
 
+// isLastGood reports whether all later backups of a resource that still exists have failed or are damaged.
+func isLastGood(r store.Reader, p *model.RecoveryPoint) (failing bool) {
+	if _, err := findResource(r, p.Owned, p.Source.Resource); err != nil || damageOf(r, p) != "" {
+		return false
+	}
+	for later := range store.RecoveryPointsByOwner.All(r, ownerKey(p.Owned)) {
+		if later.Source.Resource == p.Source.Resource && later.Created.After(p.Created) && !later.Completed.IsZero() && damageOf(r, later) == "" {
+			return false
+		}
+	}
+	for j := range store.VaultJobsByOwner.All(r, ownerKey(p.Owned)) {
+		deleted := j.State == completed && store.RecoveryPoints.Get(r, j.Point) == nil
+		recent := time.Since(j.Created) < keptFor && j.Created.After(p.Created)
+		failing = failing || !j.Restore && j.Source.Resource == p.Source.Resource && j.Point != p.ID && recent && !deleted
+	}
+	return failing
+}
+
 // expiryLoop deletes expired recovery points. A suspended account gets no new backups, so it keeps its old ones.
 func expiryLoop() reconcile.Loop {
 	return kit.OnSchedule("backup-expiry", store.RecoveryPoints, (*model.RecoveryPoint).Expires,
 		func(_ context.Context, tx *store.Tx, p model.RecoveryPoint, _ time.Time) error {
-			if store.Accounts.Get(tx, p.Account).Locked() {
+			if store.Accounts.Get(tx, p.Account).Locked() || isLastGood(tx, &p) {
 				return nil
 			}
 			return removePoint(tx, &p)

@@ -125,6 +125,10 @@ func (r *restore) instance() (id string, err error) {
 		in.Set("metadataoptions.HttpTokens", "required")
 	}
 	if all := in.Maps("networkinterfaces"); len(all) > 0 {
+		moved := in.Text("subnetid") != r.point.Metadata["SubnetId"]
+		if moved && in.Text("networkinterfaces") == r.point.Metadata["NetworkInterfaces"] { // the new subnet decides about IPv6
+			maps.DeleteFunc(all[0], func(name string, _ any) bool { return strings.Contains(name, "Ipv6") })
+		}
 		primary := value.Map{"SubnetId": r.take("subnetid"), "Groups": r.take("securitygroupids")}.With(all[0])
 		maps.Copy(all[0], primary)
 	}

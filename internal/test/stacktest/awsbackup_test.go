@@ -147,5 +147,10 @@ func TestABackupPlanSelectsByTags(t *testing.T) {
 		if found := fmt.Sprint(c.Env().Findings(t.Context(), c.DB.Stale())); !strings.Contains(found, "ec2:CreateImage") {
 			t.Errorf("doctor finds %s", found)
 		}
+
+		c.readBack("")
+		editAll(c, store.RecoveryPoints, func(p *model.RecoveryPoint) { p.KeepDays, p.Created = 1, p.Created.AddDate(0, 0, -2) })
+		c.Pass(time.Minute)
+		c.want("backup:ListProtectedResources", Map{}, "Results.*.ResourceType", `["EC2"]`) // its last good backup does not expire
 	})
 }
