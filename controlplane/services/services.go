@@ -12,6 +12,7 @@ import (
 	"github.com/micacloud/mica/controlplane/services/cloudformation"
 	"github.com/micacloud/mica/controlplane/services/cloudtrail"
 	"github.com/micacloud/mica/controlplane/services/cloudwatch"
+	"github.com/micacloud/mica/controlplane/services/config"
 	"github.com/micacloud/mica/controlplane/services/costexplorer"
 	"github.com/micacloud/mica/controlplane/services/costoptimizationhub"
 	"github.com/micacloud/mica/controlplane/services/course"
@@ -67,6 +68,7 @@ func New(c Config) *kit.Env {
 		stacks.Install,
 		cloudtrail.New,
 		cloudwatch.New,
+		config.New,
 		costexplorer.New,
 		course.New,
 		costoptimizationhub.With(c.EC2.Types),

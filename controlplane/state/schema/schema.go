@@ -133,4 +133,5 @@ var (
 	Organizations = Feature{22} // units, service control policies, and images that are shared with them
 	Automation    = Feature{22} // runbooks and maintenance windows
 	Vaults        = Feature{22} // AWS Backup
+	Config        = Feature{22} // AWS Config
 )

@@ -15,6 +15,9 @@ var steps = slices.Concat(automation, onHosts, storage, services, network, stand
 
 // automation could launch, replace or retain the resources of later steps, or report their end.
 var automation = []step{
+	keyed(store.Recorders, "Config recorders"),
+	keyed(store.ConfigRules, "Config rules"),
+	keyed(store.ConfigResources, ""),
 	scanned(store.Events, func(e *model.Event) string { return e.Account }),
 	indexed(store.DeliveriesByAccount, ""),
 	indexed(store.PendingReplicasByAccount, ""),

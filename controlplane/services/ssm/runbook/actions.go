@@ -50,6 +50,8 @@ var actions = map[string]kind{
 		start: createImage, check: checkImage, timeout: week,
 	},
 
+	"mica:closePorts": {required: "GroupId Ports Sources", start: closePorts, check: checkPorts},
+
 	"aws:branch": {required: "Choices", optional: "Default", check: branch},
 	"aws:sleep":  {optional: "Duration Timestamp", check: sleep, timeout: week},
 	"aws:approve": {

@@ -12,6 +12,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/wire/gen/cloudformation"
 	"github.com/micacloud/mica/controlplane/api/wire/gen/cloudtrail"
 	"github.com/micacloud/mica/controlplane/api/wire/gen/cloudwatch"
+	"github.com/micacloud/mica/controlplane/api/wire/gen/config"
 	"github.com/micacloud/mica/controlplane/api/wire/gen/costoptimizationhub"
 	"github.com/micacloud/mica/controlplane/api/wire/gen/course"
 	"github.com/micacloud/mica/controlplane/api/wire/gen/dlm"
@@ -1639,6 +1640,93 @@ var services = []service{
 		"AddTags":    func() (input, output) { return new(cloudtrail.AddTagsRequest), new(cloudtrail.AddTagsResponse) },
 		"RemoveTags": func() (input, output) { return new(cloudtrail.RemoveTagsRequest), new(cloudtrail.RemoveTagsResponse) },
 		"ListTags":   func() (input, output) { return new(cloudtrail.ListTagsRequest), new(cloudtrail.ListTagsResponse) },
+	}},
+	{config.Service, table{
+		"PutConfigurationRecorder": func() (input, output) {
+			return new(config.PutConfigurationRecorderRequest), new(config.PutConfigurationRecorderResult)
+		},
+		"DescribeConfigurationRecorders": func() (input, output) {
+			return new(config.DescribeConfigurationRecordersRequest), new(config.DescribeConfigurationRecordersResponse)
+		},
+		"DescribeConfigurationRecorderStatus": func() (input, output) {
+			return new(config.DescribeConfigurationRecorderStatusRequest), new(config.DescribeConfigurationRecorderStatusResponse)
+		},
+		"StartConfigurationRecorder": func() (input, output) {
+			return new(config.StartConfigurationRecorderRequest), new(config.StartConfigurationRecorderResult)
+		},
+		"StopConfigurationRecorder": func() (input, output) {
+			return new(config.StopConfigurationRecorderRequest), new(config.StopConfigurationRecorderResult)
+		},
+		"DeleteConfigurationRecorder": func() (input, output) {
+			return new(config.DeleteConfigurationRecorderRequest), new(config.DeleteConfigurationRecorderResult)
+		},
+		"PutDeliveryChannel": func() (input, output) {
+			return new(config.PutDeliveryChannelRequest), new(config.PutDeliveryChannelResult)
+		},
+		"DescribeDeliveryChannels": func() (input, output) {
+			return new(config.DescribeDeliveryChannelsRequest), new(config.DescribeDeliveryChannelsResponse)
+		},
+		"DescribeDeliveryChannelStatus": func() (input, output) {
+			return new(config.DescribeDeliveryChannelStatusRequest), new(config.DescribeDeliveryChannelStatusResponse)
+		},
+		"DeleteDeliveryChannel": func() (input, output) {
+			return new(config.DeleteDeliveryChannelRequest), new(config.DeleteDeliveryChannelResult)
+		},
+		"ListDiscoveredResources": func() (input, output) {
+			return new(config.ListDiscoveredResourcesRequest), new(config.ListDiscoveredResourcesResponse)
+		},
+		"GetDiscoveredResourceCounts": func() (input, output) {
+			return new(config.GetDiscoveredResourceCountsRequest), new(config.GetDiscoveredResourceCountsResponse)
+		},
+		"GetResourceConfigHistory": func() (input, output) {
+			return new(config.GetResourceConfigHistoryRequest), new(config.GetResourceConfigHistoryResponse)
+		},
+		"BatchGetResourceConfig": func() (input, output) {
+			return new(config.BatchGetResourceConfigRequest), new(config.BatchGetResourceConfigResponse)
+		},
+		"PutConfigRule": func() (input, output) { return new(config.PutConfigRuleRequest), new(config.PutConfigRuleResult) },
+		"DescribeConfigRules": func() (input, output) {
+			return new(config.DescribeConfigRulesRequest), new(config.DescribeConfigRulesResponse)
+		},
+		"DeleteConfigRule": func() (input, output) { return new(config.DeleteConfigRuleRequest), new(config.DeleteConfigRuleResult) },
+		"StartConfigRulesEvaluation": func() (input, output) {
+			return new(config.StartConfigRulesEvaluationRequest), new(config.StartConfigRulesEvaluationResponse)
+		},
+		"DescribeConfigRuleEvaluationStatus": func() (input, output) {
+			return new(config.DescribeConfigRuleEvaluationStatusRequest), new(config.DescribeConfigRuleEvaluationStatusResponse)
+		},
+		"DescribeComplianceByConfigRule": func() (input, output) {
+			return new(config.DescribeComplianceByConfigRuleRequest), new(config.DescribeComplianceByConfigRuleResponse)
+		},
+		"DescribeComplianceByResource": func() (input, output) {
+			return new(config.DescribeComplianceByResourceRequest), new(config.DescribeComplianceByResourceResponse)
+		},
+		"GetComplianceDetailsByConfigRule": func() (input, output) {
+			return new(config.GetComplianceDetailsByConfigRuleRequest), new(config.GetComplianceDetailsByConfigRuleResponse)
+		},
+		"GetComplianceDetailsByResource": func() (input, output) {
+			return new(config.GetComplianceDetailsByResourceRequest), new(config.GetComplianceDetailsByResourceResponse)
+		},
+		"PutRemediationConfigurations": func() (input, output) {
+			return new(config.PutRemediationConfigurationsRequest), new(config.PutRemediationConfigurationsResponse)
+		},
+		"DescribeRemediationConfigurations": func() (input, output) {
+			return new(config.DescribeRemediationConfigurationsRequest), new(config.DescribeRemediationConfigurationsResponse)
+		},
+		"DeleteRemediationConfiguration": func() (input, output) {
+			return new(config.DeleteRemediationConfigurationRequest), new(config.DeleteRemediationConfigurationResponse)
+		},
+		"StartRemediationExecution": func() (input, output) {
+			return new(config.StartRemediationExecutionRequest), new(config.StartRemediationExecutionResponse)
+		},
+		"DescribeRemediationExecutionStatus": func() (input, output) {
+			return new(config.DescribeRemediationExecutionStatusRequest), new(config.DescribeRemediationExecutionStatusResponse)
+		},
+		"TagResource":   func() (input, output) { return new(config.TagResourceRequest), new(config.TagResourceResult) },
+		"UntagResource": func() (input, output) { return new(config.UntagResourceRequest), new(config.UntagResourceResult) },
+		"ListTagsForResource": func() (input, output) {
+			return new(config.ListTagsForResourceRequest), new(config.ListTagsForResourceResponse)
+		},
 	}},
 	{cloudformation.Service, table{
 		"CreateStack": func() (input, output) {
