@@ -108,8 +108,11 @@ func (c call) tools() Tools {
 // command returns the AWS CLI's command for the call's action.
 func (c call) command(options ...string) string {
 	service := cmp.Or(clientNames[c.service], c.service)
-	if service == "s3" {
+	switch service {
+	case "s3":
 		service = "s3api"
+	case "config":
+		service = "configservice"
 	}
 	return shell(slices.Concat([]string{"aws", service}, strings.Fields(wordsOf(c.action, "-")), c.regionOption(), options)...)
 }

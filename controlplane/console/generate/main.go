@@ -50,10 +50,18 @@ func run(check bool) error {
 		return err
 	}
 
+	// The bundle contains this module, so it is written first.
+	if !check {
+		if err := os.WriteFile(configRulesFile, configRules(), 0o644); err != nil {
+			return err
+		}
+	}
+
 	files, err := bundle()
 	if err != nil {
 		return err
 	}
+	files[configRulesFile] = configRules()
 	// The bundle does not depend on this file, because the pages import only types from it.
 	files["web/src/data/types.gen.ts"] = typeScript(reflect.TypeFor[roots]())
 	if files["dist/pages.json"], err = registry(); err != nil {

@@ -200,6 +200,12 @@ role = of("iam").create_role(RoleName="demo", AssumeRolePolicyDocument=json.dump
 template = of("fis").create_experiment_template(description="demo", roleArn=role, stopConditions=[{"source": "none"}],
     actions={"wait": {"actionId": "aws:fis:wait", "parameters": {"duration": "PT1M"}}})
 of("fis").start_experiment(experimentTemplateId=template["experimentTemplate"]["id"])
+config, linked = of("config"), role.replace("/demo", "/aws-service-role/config.amazonaws.com/AWSServiceRoleForConfig")
+config.put_configuration_recorder(ConfigurationRecorder={"roleARN": linked})
+of("s3").create_bucket(Bucket="history", CreateBucketConfiguration={"LocationConstraint": ec2.meta.region_name})
+config.put_delivery_channel(DeliveryChannel={"s3BucketName": "history"})
+config.put_config_rule(ConfigRule={"ConfigRuleName": "demo", "Source": {"Owner": "AWS", "SourceIdentifier": "INCOMING_SSH_DISABLED"}})
+config.start_configuration_recorder(ConfigurationRecorderName="default")
 `, instance))
 	return instance
 }
@@ -223,6 +229,7 @@ func TestConsoleSearch(t *testing.T) {
 	for _, kind := range []string{
 		"instance", "instance snapshot", "key pair", "Elastic IP", "bucket", "file system", "hosted zone", "secret", "topic", "user", "role",
 		"experiment template", "class", "student", "account", "stack", "organizational unit", "service control policy", "backup plan", "backup vault",
+		"Config rule",
 	} {
 		if !slices.Contains(found, kind) {
 			t.Errorf("search finds no %s, only %q", kind, found)

@@ -6,7 +6,8 @@ import type { finders } from "../search/finders.ts";
 /** The groups of the navigation. Their order is that of their first pages in pages.ts. */
 export type Group =
   | "Instances" | "Images" | "Elastic Block Store" | "Network & Security" | "Load Balancing" | "Auto Scaling" | "VPC"
-  | "Buckets & Files" | "AWS Backup" | "Monitoring" | "Systems Management" | "IAM & Secrets" | "Costs" | "Administration" | "My account";
+  | "Buckets & Files" | "AWS Backup" | "Monitoring" | "Systems Management" | "AWS Config" | "IAM & Secrets"
+  | "Costs" | "Administration" | "My account";
 
 /** "teachers" includes the operator. A page for "anyone" needs no session, and has no frame. */
 export type Audience = "anyone" | "users" | "teachers" | "operator";

@@ -329,6 +329,25 @@ export const pages: readonly Page[] = [
   }),
 
   page({
+    title: "Config rules", addresses: ["/config-rules"], group: "AWS Config",
+    keywords: "compliance remediation recorder recording", finds: ["configRules"], command: "DescribeComplianceByConfigRule",
+    view: async () => (await import("../pages/config.tsx")).ConfigRules,
+  }),
+  page({
+    title: "Config rule", addresses: ["/config-rules/{region}/{name}"], parent: "/config-rules", command: "GetComplianceDetailsByConfigRule",
+    view: async () => (await import("../pages/config.tsx")).ConfigRulePage,
+  }),
+  page({
+    title: "Resource history", addresses: ["/resource-history"], group: "AWS Config",
+    keywords: "changes timeline configuration items", finds: ["recordedResources"], command: "GetDiscoveredResourceCounts",
+    view: async () => (await import("../pages/config-history.tsx")).RecordedResources,
+  }),
+  page({
+    title: "Recorded resource", addresses: ["/resource-history/{region}/{type}/{id}"], parent: "/resource-history",
+    command: "GetResourceConfigHistory", view: async () => (await import("../pages/config-history.tsx")).ResourceHistory,
+  }),
+
+  page({
     title: "Users", addresses: ["/access"], group: "IAM & Secrets",
     keywords: "access keys policy check permissions", finds: ["users"], command: "ListUsers",
     view: async () => (await import("../pages/access.tsx")).Users,

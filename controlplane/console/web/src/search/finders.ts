@@ -9,6 +9,7 @@ import { listCertificates } from "../data/certificates.ts";
 import { listClasses, listStudents } from "../data/classes.ts";
 import { cloud, searchTextOf } from "../data/cloud.ts";
 import { listed, type Command, type Document } from "../data/commands.ts";
+import * as config from "../data/config.ts";
 import { listExercises } from "../data/course.ts";
 import { listChecks, listZones, targetOf } from "../data/dns.ts";
 import * as fis from "../data/experiments.ts";
@@ -108,6 +109,11 @@ export const finders = {
   backupJobs: regional("backup job", backup.listBackupJobs, (j) => byName(j.BackupJobId)),
   recoveryPoints: regional("recovery point", backup.listPoints, (p) => (
     { id: backup.idOf(p.RecoveryPointArn), name: backup.nameOf(p), more: backup.idOf(p.ResourceArn) })),
+
+  configRules: regional("Config rule", config.listRules, (x, region) => (
+    { ...byName(x.ConfigRuleName), more: x.Source.SourceIdentifier, to: config.rulePage(region, x.ConfigRuleName) })),
+  recordedResources: regional("resource history", (r) => config.listRecorded(r), (x, region) => (
+    { id: x.resourceId, name: x.resourceName ?? x.resourceId, to: config.historyPage(region, x.resourceType, x.resourceId) })),
 
   vpcs: networkKind("VPC", "vpc", "cidrBlock"),
   subnets: networkKind("subnet", "subnet", "cidrBlock"),
