@@ -5,10 +5,8 @@ import (
 	"encoding/json"
 	"fmt"
 	"os"
-	"os/exec"
 	"path"
 	"path/filepath"
-	"regexp"
 	"strings"
 	"testing"
 	"time"
@@ -83,7 +81,7 @@ func TestAWSBackup(t *testing.T) {
 
 func newBackupTeam(t *testing.T, m *Mica) *backupTeam {
 	b := &backupTeam{t: t, root: m.NewAccount("team")}
-	b.followGuide(b.root, "Create a role and a vault")
+	b.root.followGuide("aws-backup.md", "Create a role and a vault")
 	b.role = b.text(b.root, "Role.Arn", "iam", "get-role", "--role-name", "AWSBackupTeam")
 
 	b.root.MustAWS(nil, "iam", "create-user", "--user-name", "amy")
@@ -92,25 +90,6 @@ func newBackupTeam(t *testing.T, m *Mica) *backupTeam {
 	b.root.MustAWS(&b.user.Keys, "iam", "create-access-key", "--user-name", "amy",
 		"--query", "AccessKey.{access_key: AccessKeyId, secret_key: SecretAccessKey}")
 	return b
-}
-
-// followGuide runs the first example of a section of the guide, and returns its output.
-func (b *backupTeam) followGuide(who *Mica, heading string, variables ...string) []byte {
-	b.t.Helper()
-	guide, err := os.ReadFile("../../../docs/how-to/aws-backup.md")
-	require.NoError(b.t, err)
-	example := regexp.MustCompile("(?s)## " + heading + "\n.*?```sh.*?\n(.*?)```").FindStringSubmatch(string(guide))
-	if example == nil {
-		b.t.Fatalf("the guide has no example under %q", heading)
-	}
-
-	cmd := exec.CommandContext(b.t.Context(), "bash", "-euc", `aws() { /usr/bin/aws --endpoint-url "$MICA_ENDPOINT" "$@"; }; `+example[1])
-	cmd.Env = append(who.Env(), variables...)
-	out, err := cmd.CombinedOutput()
-	if err != nil {
-		b.t.Fatalf("%s: %v\n%s", heading, err, out)
-	}
-	return out
 }
 
 func (b *backupTeam) text(who *Mica, query string, args ...string) string {
@@ -173,7 +152,7 @@ func (m *Mica) loseVolumes(n int) {
 func (b *backupTeam) restore(id string) string {
 	b.t.Helper()
 	var job struct{ RestoreJobID, CreatedResourceARN string }
-	require.NoError(b.t, json.Unmarshal(b.followGuide(b.user, "Restore", "instance="+id, "role="+b.role), &job))
+	require.NoError(b.t, json.Unmarshal(b.user.followGuide("aws-backup.md", "Restore", "instance="+id, "role="+b.role), &job))
 	b.await(b.user, "COMPLETED", "Status", "backup", "describe-restore-job", "--restore-job-id", job.RestoreJobID)
 	return job.CreatedResourceARN
 }

@@ -40,6 +40,8 @@ import jmespath
 from awscli.clidriver import create_clidriver
 from botocore import xform_name
 
+COMMANDS = {"s3": "s3api", "config": "configservice"}  # the services whose commands have other names
+
 endpoint, script, *given = sys.argv[1:]
 values = dict(pair.split("=", 1) for pair in given)
 driver = create_clidriver()
@@ -69,7 +71,7 @@ def run(service, args, key):
                 os.dup2(err.fileno(), 2)
                 if key:
                     driver.session.set_credentials(*key)
-                status = driver.main(["--endpoint-url", endpoint, "--output", "json", "s3api" if service == "s3" else service, *args])
+                status = driver.main(["--endpoint-url", endpoint, "--output", "json", COMMANDS.get(service, service), *args])
             except SystemExit as e:
                 status = e.code
             finally:
@@ -115,7 +117,7 @@ def lacks(value, shape, path):
 
 def compare_with_examples(service, command, answer):
     examples = os.environ.get("MICA_AWS_EXAMPLES") or os.path.join(os.path.dirname(awscli.__file__), "examples")
-    file = os.path.join(examples, "s3api" if service == "s3" else service, command + ".rst")
+    file = os.path.join(examples, COMMANDS.get(service, service), command + ".rst")
     shape = models[service].operation_model(operations[service][command]).output_shape
     text = open(file, encoding="utf-8").read() if shape and os.path.exists(file) else ""
 
