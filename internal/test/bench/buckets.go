@@ -18,6 +18,7 @@ import (
 
 	"golang.org/x/sync/errgroup"
 
+	"github.com/micacloud/mica/controlplane/api/auth"
 	"github.com/micacloud/mica/controlplane/objects"
 )
 
@@ -67,11 +68,11 @@ func startBareEngine(program string, cfg objects.EngineConfig) (stop func(), err
 }
 
 func signedTransfer(ctx context.Context, address string, onPut http.Header) transfer {
-	return bucketTransfer(ctx, address, "bench", onPut)
+	return bucketTransfer(ctx, signer, address, "bench", onPut)
 }
 
-func bucketTransfer(ctx context.Context, address, bucket string, onPut http.Header) transfer {
-	transport, signer := &http.Transport{MaxIdleConnsPerHost: 64}, signer
+func bucketTransfer(ctx context.Context, signer auth.Signer, address, bucket string, onPut http.Header) transfer {
+	transport := &http.Transport{MaxIdleConnsPerHost: 64}
 	signer.Service = "s3"
 	return func(method, key string, body []byte) error {
 		r, err := http.NewRequestWithContext(ctx, method, "http://"+address+strings.TrimSuffix("/"+bucket+"/"+key, "/"), nil)

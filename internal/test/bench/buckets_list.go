@@ -49,7 +49,7 @@ func measureListings(ctx context.Context) {
 					return err
 				}
 				for bucket, count := range map[string]int{"few": fewKeys, "bench": manyKeys} {
-					if err := fillBucket(bucketTransfer(ctx, c.address, bucket, nil), count); err != nil {
+					if err := fillBucket(bucketTransfer(ctx, signer, c.address, bucket, nil), count); err != nil {
 						return err
 					}
 				}

@@ -99,6 +99,7 @@ var benches = []bench{
 	{"buckets: the engine's peak memory with a million keys (MiB)", 200, "lower", true, value(engineMemory)},
 	{"buckets: EC2 read p50 during uploads / idle (s)", 2, "lower", true, latencyDuringUploads(readCall)},
 	{"buckets: EC2 write p50 during uploads / idle (s)", 2, "lower", true, latencyDuringUploads(writeCall)},
+	{"governance: launches with Config and five service control policies / with neither (a second)", 0.9, "higher", true, governedLaunches},
 	{"stacks: creating 50 resources / OpenTofu (s)", 0.5, "lower", true, stackAgainstOpenTofu},
 	{"stacks: creating 500 resources / 50 (s)", 12, "lower", true, stackAtTenTimes},
 	{"storage: import / qemu-img convert + sha256sum (s)", 1.2, "lower", true, importTime},
