@@ -6,6 +6,7 @@ import (
 	autoscaling "github.com/micacloud/mica/controlplane/services/autoscaling/cfn"
 	"github.com/micacloud/mica/controlplane/services/cloudformation/cdk"
 	cloudwatch "github.com/micacloud/mica/controlplane/services/cloudwatch/cfn"
+	config "github.com/micacloud/mica/controlplane/services/config/cfn"
 	ec2 "github.com/micacloud/mica/controlplane/services/ec2/cfn"
 	efs "github.com/micacloud/mica/controlplane/services/efs/cfn"
 	elbv2 "github.com/micacloud/mica/controlplane/services/elbv2/cfn"
@@ -26,6 +27,7 @@ var Providers = slices.Concat(
 	autoscaling.Providers,
 	cdk.Providers,
 	cloudwatch.Providers,
+	config.Providers,
 	ec2.Providers,
 	efs.Providers,
 	elbv2.Providers,

@@ -12,7 +12,7 @@ import (
 func TestKeysThatAreNeverSetGetAWarning(t *testing.T) {
 	env := New(Config{})
 	for key, want := range map[string]string{
-		"aws:SourceOrgID":        "aws:SourceOrgID, which Mica never sets.",
+		"aws:SourceOrgID":           "aws:SourceOrgID, which Mica never sets.",
 		"ec2:InstanceTyp":           "ec2:InstanceTyp, which Mica never sets.",
 		"cloudwatch:HasAccessGrant": "never sets (access grants are not supported).",
 		"EC2:instancetype":          "",

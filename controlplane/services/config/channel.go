@@ -29,6 +29,8 @@ func (s *service) putChannel(c *action.Call, in *api.PutDeliveryChannelRequest) 
 	name, topic := ptr.Or(given.Name, defaultName), ptr.Val(given.SnsTopicARN)
 	grant, err := delivery.ConfigHistory(r).Grant(s.env, c, ptr.Val(given.S3BucketName), r.Channel.Grant.Name)
 	switch {
+	case ptr.Val(given.S3KmsKeyArn) != "":
+		return nil, apierr.New("InvalidS3KmsKeyArnException", "s3KmsKeyArn is not supported.")
 	case r.Name == "":
 		return nil, errNoRecorder
 	case r.Channel.Name != "" && r.Channel.Name != name:

@@ -4,6 +4,7 @@ package config
 import (
 	"cmp"
 	"context"
+	"fmt"
 	"slices"
 	"strings"
 	"sync"
@@ -33,6 +34,7 @@ func New(env *kit.Env) kit.Service {
 	s := &service{env: env, watches: map[string]*watch{}}
 	return kit.Service{
 		API: api.Service, Register: s.register, Loops: []reconcile.Loop{s.loop()}, Findings: findings, Tags: tagsByARN, TagIndex: tagIndex,
+		UnsetKeys: map[string]string{"config:ConfigurationRecorderServicePrincipal": "there are no service-linked recorders"},
 		Sensitive: map[string]string{"PutRemediationConfigurations": "Parameters"},
 		Policies: []kit.Policy{
 			{
@@ -104,6 +106,7 @@ func resources(c *action.Call, name string, in wire.Input) (out []wire.Resource)
 		recorder.Name = ptr.Or(in.ConfigurationRecorder.Name, defaultName)
 		more = append(more, kit.PassRole(ptr.Val(in.ConfigurationRecorder.RoleARN), principal, recorder.ARN()))
 	case *api.PutDeliveryChannelRequest:
+		more = kit.UseKey(c, ptr.Val(in.DeliveryChannel.S3KmsKeyArn), "s3", "GenerateDataKey")
 		if topic := ptr.Val(in.DeliveryChannel.SnsTopicARN); topic != "" {
 			more = append(more, wire.Resource{ARN: topic, Action: "sns:Publish"})
 		}
@@ -146,8 +149,17 @@ func invalid(format string, args ...any) error {
 
 func findings(_ context.Context, tx *store.Tx) (out []kit.Finding) {
 	for r := range store.Recorders.List(tx) {
-		if problem := problemOf(r); r.Recording && problem != "" && !store.Accounts.Get(tx, r.Account).Locked() {
+		if !r.Recording || store.Accounts.Get(tx, r.Account).Locked() {
+			continue
+		}
+		if problem := problemOf(r); problem != "" {
 			out = append(out, kit.Finding{Resource: r.ARN(), Topic: "AWS Config", Problem: problem})
+		}
+		for _, rule := range rulesOf(tx, r.Owned) {
+			if left := rule.unremediated(tx); len(left) > 0 {
+				problem := fmt.Sprintf("The remediation of the rule %s has failed for %s (%d in all).", rule.Name, left[0].resource.ID, len(left))
+				out = append(out, kit.Finding{Resource: rule.ARN(), Topic: "AWS Config", Problem: problem})
+			}
 		}
 	}
 	return out

@@ -137,8 +137,8 @@ func (p *pass) compare(kind string, items []item) (changes []change, deleted []*
 		c := change{row: was}
 		exists[x.id], c.row.Name, c.row.Deleted, c.row.Results = true, x.name, time.Time{}, evaluate(p.rules, kind, x)
 
-		// A new bucket or prefix gets every resource again.
-		place := p.recorder.Channel.Grant.Name + "/" + p.recorder.Channel.Prefix
+		// A new bucket or prefix gets every resource again, also if the bucket has the name of a deleted one.
+		place := ptr.Val(store.Buckets.Get(p.v, p.recorder.Channel.Grant.Name)).ID + "/" + p.recorder.Channel.Prefix
 		c.digest = fmt.Sprintf("%.16x", sha256.Sum256([]byte(kit.Pack([]any{place, x.Map, x.More, x.Tags}))))
 		if recorded && c.digest != was.Digest {
 			c.item = itemOf(&c.row, &x)
@@ -238,7 +238,7 @@ func (p *pass) announce(tx *store.Tx, kind string, detail value.Map) (err error)
 	r := p.recorder
 	detail["notificationCreationTime"], detail["recordVersion"] = tx.Now(), "1.3"
 	if store.EventRulesByListens.Has(tx, under(r.Owned)) {
-		err = eventbus.Keep(tx, eventbus.New(r.Owned, tx.Now(), "aws.config", kind, nil, detail))
+		err = eventbus.Keep(tx, eventbus.New(r.Owned, tx.Now(), "aws.config", kind, detail.Texts("configurationItem.ARN"), detail))
 	}
 	if err != nil || r.Channel.Topic == "" {
 		return err

@@ -86,7 +86,7 @@ func (s *service) putRemediations(c *action.Call, in *api.PutRemediationConfigur
 		if len(row.Remediation) > 32<<10 || x.ResourceType != nil && !slices.Contains(found[0].types, *x.ResourceType) {
 			return nil, invalid("A remediation can have at most 32 KiB, and its ResourceType must be one that the rule evaluates.")
 		}
-		if err := cmp.Or(s.delegateRemediation(c, &row), s.checkRunbook(c, x), store.ConfigRules.Put(c.Tx, &row)); err != nil {
+		if err := cmp.Or(s.delegateRemediation(c, &row), s.checkRunbook(c, x), found[0].forgetFailures(c.Tx), store.ConfigRules.Put(c.Tx, &row)); err != nil {
 			return nil, err
 		}
 	}
@@ -144,11 +144,36 @@ func (j judgment) state(r store.Reader) string {
 	return "FAILED"
 }
 
-// attempt records the outcome of starting a remediation.
-func (j judgment) attempt(tx *store.Tx, start func(wire.Input) (*ssm.StartAutomationExecutionResult, error)) error {
+// editable returns a copy of the resource's row, and the rule's result in it.
+func (j judgment) editable(tx *store.Tx) (*model.ConfigResource, *model.ConfigResult) {
 	row := *store.ConfigResources.Get(tx, store.ConfigResources.KeyOf(j.resource))
 	row.Results = slices.Clone(row.Results)
-	result := resultOf(row.Results, j.rule.ID)
+	return &row, resultOf(row.Results, j.rule.ID)
+}
+
+// forgetFailures gives a corrected remediation all its attempts again.
+func (r *rule) forgetFailures(tx *store.Tx) (err error) {
+	for _, j := range r.judgments(tx) {
+		if j.Attempts > 0 && j.state(tx) != "IN_PROGRESS" {
+			row, result := j.editable(tx)
+			result.Attempts, result.Attempted, result.Execution, result.Refusal = 0, time.Time{}, "", ""
+			err = cmp.Or(err, store.ConfigResources.Put(tx, row))
+		}
+	}
+	return err
+}
+
+// unremediated returns the resources that still violate a rule after its automatic remediation has run.
+func (r *rule) unremediated(v store.Reader) []judgment {
+	if !ptr.Val(remediationOf(r.ConfigRule).Automatic) {
+		return nil
+	}
+	return slices.DeleteFunc(r.violators(v), func(j judgment) bool { return j.Attempts == 0 || j.state(v) == "IN_PROGRESS" })
+}
+
+// attempt records the outcome of starting a remediation.
+func (j judgment) attempt(tx *store.Tx, start func(wire.Input) (*ssm.StartAutomationExecutionResult, error)) error {
+	row, result := j.editable(tx)
 	result.Attempts, result.Attempted, result.Execution, result.Refusal = result.Attempts+1, tx.Now(), "", ""
 
 	if started, err := start(automationFor(remediationOf(j.rule.ConfigRule), row.ID)); err != nil {
@@ -156,7 +181,7 @@ func (j judgment) attempt(tx *store.Tx, start func(wire.Input) (*ssm.StartAutoma
 	} else {
 		result.Execution = *started.AutomationExecutionId
 	}
-	return store.ConfigResources.Put(tx, &row)
+	return store.ConfigResources.Put(tx, row)
 }
 
 // due returns the resources for which an automatic remediation starts now, and whether more may follow.

@@ -1,6 +1,8 @@
 package conformance
 
-import "net/url"
+import (
+	"net/url"
+)
 
 // What the account has in IAM: one thing of each kind, with the same name, that hang together.
 const (
@@ -9,7 +11,7 @@ const (
 	keeperDevice = "arn:aws:iam::" + account + ":mfa/keeper"
 	keeperIssuer = "arn:aws:iam::" + account + ":oidc-provider/keeper.example"
 	allowAll     = `{"Version":"2012-10-17","Statement":{"Effect":"Allow","Action":"*","Resource":"*"}}`
-	trustEC2     = `{"Version":"2012-10-17","Statement":{"Effect":"Allow","Principal":{"Service":["ec2.amazonaws.com","dlm.amazonaws.com","fis.amazonaws.com","spotfleet.amazonaws.com"]},"Action":"sts:AssumeRole"}}`
+	trustEC2     = `{"Version":"2012-10-17","Statement":{"Effect":"Allow","Principal":{"Service":["ec2.amazonaws.com","dlm.amazonaws.com","fis.amazonaws.com","spotfleet.amazonaws.com","config.amazonaws.com"]},"Action":"sts:AssumeRole"}}`
 )
 
 var accessThings = []Request{

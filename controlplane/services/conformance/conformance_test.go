@@ -161,6 +161,10 @@ func TestLaws(t *testing.T) {
 				{"CreateBackupVault", `{"backupVaultName": "main", "BackupVaultTags": {"team": "a"}}`},
 				{"CreateBackupPlan", `{"BackupPlan": {"BackupPlanName": "daily", "Rules": [{"RuleName": "all", "TargetBackupVaultName": "main"}]}}`},
 			},
+			"config": {
+				{"PutConfigurationRecorder", `{"ConfigurationRecorder": {"roleARN": "` + caretaker + `"}}`},
+				{"PutConfigRule", `{"ConfigRule": {"ConfigRuleName": "addresses", "Source": {"Owner": "AWS", "SourceIdentifier": "EIP_ATTACHED"}}}`},
+			},
 			"sqs": {
 				{"CreateQueue", "QueueName=jobs&Tag.1.Key=team&Tag.1.Value=a"},
 				{"SendMessage", "QueueUrl=jobs&MessageBody=hello"},
@@ -303,6 +307,9 @@ func plausible(v store.View) map[string]string {
 	}
 	for x := range store.VaultPlans.List(v) {
 		out["backup.backupPlanId"], out["backup.resourceArn"], out["backup.backupVaultName"] = x.ID, x.ARN(), "main"
+	}
+	for x := range store.ConfigRules.List(v) {
+		out["config.ConfigRuleName"], out["config.ResourceArn"], out["config.ConfigurationRecorderName"] = x.Name, x.ARN(), "default"
 	}
 	for x := range store.Stacks.List(v) {
 		out["cloudformation.StackName"] = x.ID

@@ -101,7 +101,9 @@ func bulk(request reflect.Type) string {
 var few = map[string]string{
 	"CreateAccount": fiftyTags, "CreateOrganizationalUnit": fiftyTags, "CreateMaintenanceWindow": fiftyTags,
 	"PutBackupVaultNotifications": "the kinds of events",
-	"StartAutomationExecution":    "200 targets in one row", "RegisterTargetWithMaintenanceWindow": "5 targets", "UpdateMaintenanceWindowTarget": "5 targets",
+	"PutConfigRule":               fiftyTags, "PutConfigurationRecorder": fiftyTags, "PutRemediationConfigurations": "25 rules",
+	"StartConfigRulesEvaluation": "25 rules", "StartRemediationExecution": "100 resources",
+	"StartAutomationExecution": "200 targets in one row", "RegisterTargetWithMaintenanceWindow": "5 targets", "UpdateMaintenanceWindowTarget": "5 targets",
 	"RegisterTaskWithMaintenanceWindow": "5 targets", "UpdateMaintenanceWindowTask": "5 targets",
 
 	"CreateStack": "200 parameters of 4 KiB", "UpdateStack": "as CreateStack", "CreateChangeSet": "as CreateStack",

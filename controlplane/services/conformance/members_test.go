@@ -137,7 +137,7 @@ func eachAccessorCall(info *types.Info, call *ast.CallExpr, found func(request *
 func eachAccessed(of *types.Named, accessor string, found func(of *types.Named, field string)) {
 	for f := range of.Underlying().(*types.Struct).Fields() {
 		// The accessor reads the ResourceType of a TagSpecification, but not that of the request.
-		if !slices.Contains(accessed[accessor], f.Name()) || isRequest(of) && !strings.HasPrefix(f.Name(), "Tag") {
+		if !slices.Contains(accessed[accessor], f.Name()) || isRequest(of) && !strings.Contains(f.Name(), "Tag") {
 			continue
 		}
 		found(of, f.Name())

@@ -29,6 +29,7 @@ func TestViolationsHaveTheServicesCode(t *testing.T) {
 		"cloudformation":       {"CreateStack", "StackName=a&OnFailure=PANIC", "ValidationError"},
 		"cloudtrail":           {"LookupEvents", `{"MaxResults": 51}`, "InvalidParameterException"},
 		"cloudwatch":           {"DescribeAlarms", "StateValue=WARM", "InvalidParameterValue"},
+		"config":               {"DescribeComplianceByResource", `{"Limit": 101}`, "InvalidParameterValueException"},
 		"course":               {"CheckStep", `{"StepId": "` + long + `"}`, "ValidationException"},
 		"costoptimizationhub":  {"ListRecommendations", `{"maxResults": 1001}`, "ValidationException"},
 		"dlm":                  {"CreateLifecyclePolicy", `{"State": "WARM"}`, "InvalidRequestException"},

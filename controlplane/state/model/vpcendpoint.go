@@ -58,6 +58,7 @@ var EndpointServices = []EndpointService{
 	{Name: "backup", Signs: "backup", Interface: true},
 	{Name: "cloudformation", Signs: "cloudformation", Interface: true},
 	ownService("cloudtrail"),
+	{Name: "config", Signs: "config", Interface: true},
 	ownService("dlm"),
 	{Name: "dynamodb", Signs: "dynamodb", Gateway: true},
 	ownService("ebs"),

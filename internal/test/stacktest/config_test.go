@@ -6,6 +6,7 @@ import (
 	"compress/gzip"
 	"fmt"
 	"slices"
+	"strings"
 	"testing"
 	"time"
 
@@ -62,10 +63,11 @@ func TestConfigSeesPort22AndClosesIt(t *testing.T) {
 	Run(t, func(t *testing.T, c *Cloud) {
 		group, open := c.watchSSH()
 		rule := Map{"ConfigRuleName": openSSH}
-		c.Do("config:PutRemediationConfigurations", Map{"RemediationConfigurations": rule.With(Map{
+		remediation := Map{"RemediationConfigurations": rule.With(Map{
 			"TargetType": "SSM_DOCUMENT", "TargetId": "AWS-DisablePublicAccessForSecurityGroup", "Automatic": true, "MaximumAutomaticAttempts": 2,
 			"Parameters": Map{"GroupId": Map{"ResourceValue": Map{"Value": "RESOURCE_ID"}}},
-		})})
+		})}
+		c.Do("config:PutRemediationConfigurations", remediation)
 		c.ReplaceLeader()
 		open(22, 22)
 		c.wantCompliance(openSSH, "COMPLIANT")
@@ -84,6 +86,13 @@ func TestConfigSeesPort22AndClosesIt(t *testing.T) {
 		c.wantCompliance(openSSH, "NON_COMPLIANT")
 		c.want("config:DescribeRemediationExecutionStatus", rule, "RemediationExecutionStatuses.0.State", "FAILED")
 		c.want("ssm:DescribeAutomationExecutions", Map{}, "AutomationExecutionMetadataList.*.AutomationExecutionStatus", `["Failed","Failed","Success"]`)
+
+		if found := fmt.Sprint(c.Env().Findings(t.Context(), c.DB.Stale())); !strings.Contains(found, "has failed for sg-") {
+			t.Errorf("doctor finds %s", found)
+		}
+		c.Do("config:PutRemediationConfigurations", remediation)
+		c.Pass(5 * time.Minute)
+		c.want("ssm:DescribeAutomationExecutions", Map{}, "AutomationExecutionMetadataList.4.AutomationExecutionStatus", "Success")
 
 		quiet := c.DB.Stale()
 		if c.Pass(20 * time.Minute); !store.ConfigResources.Same(quiet, c.DB.Stale()) || !store.Recorders.Same(quiet, c.DB.Stale()) {

@@ -40,6 +40,10 @@ type caseRun struct {
 }
 
 func (c *caseRun) run() {
+	if strings.HasPrefix(c.Type, "AWS::Config::") { // rules need a recorder
+		c.cloud.Do("config:PutConfigurationRecorder", Map{"ConfigurationRecorder": Map{"RoleARN": c.cloud.serviceRole("config")}})
+	}
+
 	defer func() {
 		if c.t.Failed() {
 			c.t.Log("the last step was:", c.step)

@@ -57,7 +57,7 @@ func newWorld(t *testing.T, service string) *world {
 		},
 	})
 	const trust = `{"Version":"2012-10-17","Statement":{"Effect":"Allow","Action":"sts:AssumeRole","Principal":{"Service":
-		["ec2.amazonaws.com","dlm.amazonaws.com","fis.amazonaws.com","spotfleet.amazonaws.com","autoscaling.amazonaws.com"]}}}`
+		["ec2.amazonaws.com","dlm.amazonaws.com","fis.amazonaws.com","spotfleet.amazonaws.com","autoscaling.amazonaws.com","config.amazonaws.com"]}}}`
 	name, tags := new("fixture"), []*iam.Tag{{Key: new("team"), Value: new("a")}}
 	w.role = *do[iam.CreateRoleResponse](w, "iam:CreateRole", &iam.CreateRoleRequest{RoleName: name, AssumeRolePolicyDocument: new(trust), Tags: tags}).Role.Arn
 	w.profile = *do[iam.CreateInstanceProfileResponse](w, "iam:CreateInstanceProfile",

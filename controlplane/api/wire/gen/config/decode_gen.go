@@ -202,7 +202,7 @@ func (v *DeliveryChannel) DecodeQuery(d *query.Decoder, n *query.Node) {
 		case "s3KeyPrefix":
 			v.S3KeyPrefix = d.Text(k)
 		case "s3KmsKeyArn":
-			d.Refuse(k)
+			v.S3KmsKeyArn = d.Text(k)
 		case "snsTopicARN":
 			v.SnsTopicARN = d.Text(k)
 		case "configSnapshotDeliveryProperties":

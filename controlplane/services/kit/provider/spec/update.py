@@ -20,8 +20,11 @@ def fetch_schemas() -> dict[str, str]:
         command = ["micromamba", "create", "-y", "-q", "-p", prefix, "--no-deps", "--override-channels", "-c", "conda-forge"]
         subprocess.run(command + ["cfn-lint==" + CFN_LINT], check=True)
     folder = glob.glob(os.path.join(prefix, "**", "cfnlint", "data", "schemas"), recursive=True)[0]
-    with open(os.path.join(folder, "providers", "us_east_1.py")) as f:
-        return {name: os.path.join(folder, "resources", file + ".json") for name, file in re.findall(r'"(\S+)": "(\w+)"', f.read())}
+    files = {}
+    for region in ["me_central_1", "us_east_1"]:  # the last one counts, but it lacks AWS::Config::RemediationConfiguration
+        with open(os.path.join(folder, "providers", region + ".py")) as f:
+            files.update(re.findall(r'"(\S+)": "(\w+)"', f.read()))
+    return {name: os.path.join(folder, "resources", file + ".json") for name, file in files.items()}
 
 
 def fetch_attributes() -> dict[str, list[str]]:
