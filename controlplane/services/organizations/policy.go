@@ -36,7 +36,7 @@ func (c caller) notEnforcing() error {
 
 // seesPolicy reports whether the caller may read a policy. Teachers see their own policies and those that apply to their classes.
 func (c caller) seesPolicy(p *model.ControlPolicy) bool {
-	if c.isOperator() || p == org.FullAccess || p.Teacher == c.Account {
+	if c.isOperator() || p.ID == org.FullAccess.ID || p.Teacher == c.Account {
 		return true
 	}
 	for n := range store.OrgNodesByPolicy.All(c, p.ID) {
@@ -60,7 +60,7 @@ func (c caller) editPolicy(id string) (*model.ControlPolicy, error) {
 	switch {
 	case err != nil:
 		return nil, err
-	case p == org.FullAccess:
+	case p.ID == org.FullAccess.ID:
 		return nil, invalid("The policy %s is built in, and cannot be changed.", p.Name)
 	case !c.isOperator() && p.Teacher != c.Account:
 		return nil, denied("The policy %s belongs to the operator or to another teacher.", p.Name)
@@ -101,7 +101,7 @@ func (c caller) savePolicy(p *model.ControlPolicy) (*api.Policy, error) {
 func (c caller) summary(id string) *api.PolicySummary {
 	p := org.Policy(c, id)
 	return &api.PolicySummary{Id: &id, Arn: new(c.arnOf(id)), Name: &p.Name, Description: &p.Description, Type: new(controlPolicy),
-		AwsManaged: new(p == org.FullAccess)}
+		AwsManaged: new(p.ID == org.FullAccess.ID)}
 }
 
 func createPolicy(c caller, in *api.CreatePolicyRequest) (*api.CreatePolicyResponse, error) {
