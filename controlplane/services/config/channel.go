@@ -39,7 +39,7 @@ func (s *service) putChannel(c *action.Call, in *api.PutDeliveryChannelRequest) 
 		return nil, apierr.New("InvalidSNSTopicARNException", "The topic '%s' does not exist in this account and region.", apierr.Clip(topic))
 	case err != nil:
 		return nil, err
-	case !grant.Is():
+	case !grant.Is() || store.Buckets.Get(c, grant.Name) == nil:
 		return nil, apierr.New("NoSuchBucketException", "The bucket '%s' does not exist.", apierr.Clip(ptr.Val(given.S3BucketName)))
 	}
 

@@ -238,7 +238,8 @@ func (p *pass) announce(tx *store.Tx, kind string, detail value.Map) (err error)
 	r := p.recorder
 	detail["notificationCreationTime"], detail["recordVersion"] = tx.Now(), "1.3"
 	if store.EventRulesByListens.Has(tx, under(r.Owned)) {
-		err = eventbus.Keep(tx, eventbus.New(r.Owned, tx.Now(), "aws.config", kind, detail.Texts("configurationItem.ARN"), detail))
+		resources := strings.Fields(value.Text(detail.Get("configurationItem.ARN")))
+		err = eventbus.Keep(tx, eventbus.New(r.Owned, tx.Now(), "aws.config", kind, resources, detail))
 	}
 	if err != nil || r.Channel.Topic == "" {
 		return err

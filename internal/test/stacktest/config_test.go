@@ -5,11 +5,13 @@ import (
 	"cmp"
 	"compress/gzip"
 	"fmt"
+	"net/http"
 	"slices"
 	"strings"
 	"testing"
 	"time"
 
+	"github.com/micacloud/mica/controlplane/objects"
 	"github.com/micacloud/mica/controlplane/services/config/rules"
 	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
@@ -137,6 +139,25 @@ func TestConfigReportsOnlyWhatItHasChecked(t *testing.T) {
 			c.PutObject("history", versions[0].Key, forged.String())
 		}
 		c.Refused("ValidationException: changed after its delivery", "config:GetResourceConfigHistory", group)
+	})
+}
+
+func TestConfigFillsABucketThatWasCreatedAgain(t *testing.T) {
+	Run(t, func(t *testing.T, c *Cloud) {
+		group, _ := c.watchSSH()
+		bucket := c.Env().Bucket(c.DB.Stale(), "history")
+		for versions, err := range bucket.Histories(t.Context(), "") {
+			require.NoError(t, err)
+			_, err = bucket.Call(t.Context(), objects.ForVersion("DeleteObject", http.MethodDelete, versions[0].Key, ""), nil)
+			require.NoError(t, err)
+		}
+		c.Do("s3:DeleteBucket", Map{"Bucket": "history"})
+		c.Pass(5 * time.Second)
+		c.Refused("NoSuchBucketException", "config:PutDeliveryChannel", Map{"DeliveryChannel": Map{"S3BucketName": "history"}})
+
+		c.Do("s3:CreateBucket", Map{"Bucket": "history", "CreateBucketConfiguration": Map{"LocationConstraint": Region}})
+		c.Pass(3 * time.Minute)
+		c.want("config:GetResourceConfigHistory", group, "ConfigurationItems.*.ConfigurationItemStatus", `["OK"]`)
 	})
 }
 

@@ -110,6 +110,8 @@ def drain(queue):
 
         item = detail.get("configurationItem")
         assert (item or detail)["resourceId"] == group()["GroupId"], body
+        if item and queue == "events":
+            assert body["resources"] == [item["ARN"]], body
         yield port_state(item["configuration"]) if item else detail["newEvaluationResult"]["complianceType"]
 
 
