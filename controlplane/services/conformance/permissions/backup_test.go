@@ -15,7 +15,7 @@ func init() {
 			&api.CreateBackupVaultInput{BackupVaultName: new("fixture"), BackupVaultTags: tags})
 		point := &model.RecoveryPoint{ID: owner.ARNOf("backup", "recovery-point:1"), Owned: owner, Tags: tags, Source: model.VaultSource{Type: "EFS"}}
 		w.update(func(tx *store.Tx) error {
-			plan := &model.VaultPlan{ID: "plan", Owned: owner, Tags: tags, Rules: []model.VaultRule{{Name: "daily", Vault: "vault"}}}
+			plan := &model.VaultPlan{ID: "plan", Owned: owner, Tags: tags, Rules: []model.VaultRule{{Name: "daily", Vault: "fixture"}}}
 			return errors.Join(store.RecoveryPoints.Put(tx, point), store.VaultPlans.Put(tx, plan))
 		})
 		w.set(map[string]string{"BackupVaultName": "fixture", "BackupPlanId": "plan", "RecoveryPointArn": point.ID, "ResourceArn": *vault.BackupVaultArn})
