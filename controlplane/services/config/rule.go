@@ -114,7 +114,7 @@ func (s *service) putRule(c *action.Call, in *api.PutConfigRuleRequest) (*api.Pu
 		return nil, errNoRecorder
 	case !ruleName.MatchString(*given.ConfigRuleName):
 		return nil, invalid("A rule's name must have 1 to 128 letters, digits, _ and -.")
-	case err == nil && row.Remediation != "": // the caller decides anew which resources are remediated
+	case err == nil && row.Remediation != "": // a changed rule can select other resources, so check the caller
 		err = s.delegateRemediation(c, row)
 	case err == nil:
 	case len(slices.Collect(store.ConfigRules.Prefix(c, under(c.Owner(), "")))) >= maxRules:
