@@ -9,7 +9,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 )
 
-// StopOperations returns the steps that fail the unfinished operations of stacks, automations and maintenance windows.
+// StopOperations returns the steps that fail the unfinished operations of stacks, automations, maintenance windows and image builds.
 // Continuing one, or rolling it back, could delete what has just been restored, so the user decides.
 func StopOperations(v store.View) (steps []func(*store.Tx) error) {
 	const reason = "The cloud was restored from a backup that was taken during this operation."
@@ -30,6 +30,11 @@ func StopOperations(v store.View) (steps []func(*store.Tx) error) {
 	for o := range store.WindowOpeningsByEnded.Prefix(v, "no") {
 		steps = append(steps, func(tx *store.Tx) error {
 			return edit(tx, store.WindowOpenings, o.ID, func(o *model.WindowOpening) { o.Abandon = reason })
+		})
+	}
+	for b := range store.ImageBuildsByEnded.Prefix(v, "no") {
+		steps = append(steps, func(tx *store.Tx) error {
+			return edit(tx, store.ImageBuilds, b.ID, func(b *model.ImageBuild) { b.Abandon = reason })
 		})
 	}
 	return steps

@@ -24,6 +24,7 @@ import (
 	"github.com/micacloud/mica/controlplane/services/eventbridge"
 	"github.com/micacloud/mica/controlplane/services/fis"
 	"github.com/micacloud/mica/controlplane/services/iam"
+	"github.com/micacloud/mica/controlplane/services/imagebuilder"
 	"github.com/micacloud/mica/controlplane/services/instanceconnect"
 	"github.com/micacloud/mica/controlplane/services/jobs"
 	"github.com/micacloud/mica/controlplane/services/kit"
@@ -81,6 +82,7 @@ func New(c Config) *kit.Env {
 		eventbridge.New,
 		fis.With(c.EC2.Quotas, c.Logs),
 		iam.New,
+		imagebuilder.With(regions, c.EC2.Quotas),
 		instanceconnect.New,
 		jobs.With(stacks.Job()),
 		kms.New,

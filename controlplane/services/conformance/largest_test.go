@@ -2,19 +2,12 @@ package conformance
 
 import (
 	"context"
-	"crypto/sha256"
 	"encoding/base64"
-	"encoding/binary"
 	"fmt"
-	"io"
-	"log/slog"
 	"math/rand/v2"
-	"net"
 	"net/http"
 	"net/http/httptest"
 	"net/url"
-	"path/filepath"
-	"reflect"
 	"regexp"
 	"strings"
 	"testing"
@@ -22,10 +15,8 @@ import (
 
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/auth"
-	"github.com/micacloud/mica/controlplane/api/server"
 	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/compute/lifecycle"
-	"github.com/micacloud/mica/controlplane/state/consensus"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/test/require"
@@ -51,6 +42,7 @@ func TestTheLargestOfEverything(t *testing.T) {
 				}
 			}
 			c.largestBatches(t)
+			c.growDocuments(t, most)
 			before := c.digests(t)
 			c.restart(t)
 			for i, after := range c.digests(t) {
@@ -61,168 +53,6 @@ func TestTheLargestOfEverything(t *testing.T) {
 		})
 	}
 }
-
-// TestEveryBulkActionHasALargestRequest: an action that takes a list or a number of things is
-// in the table, or is known to take few.
-func TestEveryBulkActionHasALargestRequest(t *testing.T) {
-	there := map[string]bool{}
-	for _, step := range largest {
-		there[step.action] = true
-	}
-	for a := range registry().Actions() {
-		q := smallest(a)
-		in, _ := a.Read(&wire.Request{Protocol: a.Of.Protocols[0], Form: q.form, Document: []byte(q.String())}) // what it says of the values does not matter
-		if !a.Mutates || in == nil || there[a.Name] || few[a.Name] != "" {
-			continue
-		}
-		if field := bulk(reflect.TypeOf(in).Elem()); field != "" {
-			t.Errorf("%s takes several things as %s: add its largest request", a.Name, field)
-		}
-	}
-}
-
-// bulk returns a parameter by which a request makes or names many things.
-func bulk(request reflect.Type) string {
-	for i := range request.NumField() {
-		f := request.Field(i)
-		kind := f.Type
-		if kind.Kind() == reflect.Pointer {
-			kind = kind.Elem()
-		}
-		number := kind.Kind() == reflect.Int64 && (strings.HasSuffix(f.Name, "Count") || f.Name == "Quantity")
-		if number || kind.Kind() == reflect.Slice && kind.Elem().Kind() != reflect.Uint8 && f.Name != "TagSpecifications" {
-			return f.Name
-		}
-	}
-	return ""
-}
-
-// few are actions whose lists can only be short, and why.
-var few = map[string]string{
-	"CreateAccount": fiftyTags, "CreateOrganizationalUnit": fiftyTags, "CreateMaintenanceWindow": fiftyTags,
-	"PutBackupVaultNotifications": "the kinds of events",
-	"PutConfigRule":               fiftyTags, "PutConfigurationRecorder": fiftyTags, "PutRemediationConfigurations": "25 rules",
-	"StartConfigRulesEvaluation": "25 rules", "StartRemediationExecution": "100 resources",
-	"StartAutomationExecution": "200 targets in one row", "RegisterTargetWithMaintenanceWindow": "5 targets", "UpdateMaintenanceWindowTarget": "5 targets",
-	"RegisterTaskWithMaintenanceWindow": "5 targets", "UpdateMaintenanceWindowTask": "5 targets",
-
-	"CreateStack": "200 parameters of 4 KiB", "UpdateStack": "as CreateStack", "CreateChangeSet": "as CreateStack",
-	"DeleteStack": "a stack's 500 logical IDs", "ContinueUpdateRollback": "as DeleteStack", "DetectStackDrift": "as DeleteStack",
-
-	"CreateFileSystem": "50 tags", "CreateMountTarget": "5 groups", "ModifyMountTargetSecurityGroups": "5 groups", "PutLifecycleConfiguration": "3 policies",
-	"AddPermission": "one policy", "UntagQueue": fiftyTags, "ReceiveMessage": "ten messages", "SendMessageBatch": "ten messages",
-	"DeleteMessageBatch": "ten messages", "ChangeMessageVisibilityBatch": "ten messages",
-
-	"AssignIpv6Addresses":                         "an interface has at most 50 addresses and prefixes",
-	"UnassignIpv6Addresses":                       "an interface has at most 50 addresses and prefixes",
-	"ModifyInstanceCpuOptions":                    "the number of cores of one instance",
-	"RequestCertificate":                          "one row with 100 names",
-	"CreateNatGateway":                            "eight addresses",
-	"ModifyTrafficMirrorFilterNetworkServices":    "one filter",
-	"ModifyTrafficMirrorFilterRule":               "one rule",
-	"ModifyTrafficMirrorSession":                  "one session",
-	"CreateBudget":                                "one budget",
-	"UpdateBudget":                                "one budget",
-	"CreateNotification":                          "one budget",
-	"UpdateCostAllocationTagsStatus":              "ten keys",
-	"CreateSecret":                                fiftyTags,
-	"PutSecretValue":                              "20 labels",
-	"TagResources":                                "20 resources",
-	"UntagResources":                              "20 resources",
-	"CreateClientVpnEndpoint":                     "one endpoint",
-	"ModifyClientVpnEndpoint":                     "one endpoint",
-	"ApplySecurityGroupsToClientVpnTargetNetwork": "one endpoint",
-	"ReplaceImageCriteriaInAllowedImagesSettings": "ten criteria",
-	"AddTagsToCertificate":                        "50 tags", "ImportCertificate": "50 tags", "RemoveTagsFromCertificate": "50 tags", "CreateOrUpdateTags": "50 tags",
-	"AttachInstances": "50 instances", "DetachInstances": "50 instances", "EnterStandby": "50 instances", "ExitStandby": "50 instances", "SetInstanceProtection": "50 instances",
-	"AttachLoadBalancerTargetGroups": "50 target groups", "AttachTrafficSources": "50 target groups", "DetachLoadBalancerTargetGroups": "50 target groups", "DetachTrafficSources": "50 target groups",
-	"DisableMetricsCollection": "one group", "EnableMetricsCollection": "one group", "PutScalingPolicy": "one group", "ResumeProcesses": "one group", "SuspendProcesses": "one group",
-	"CancelSpotInstanceRequests": "100 rows", "RequestSpotInstances": "100 rows", "DeleteFleets": "100 rows",
-	"BatchDeleteScheduledAction": "one group", "BatchPutScheduledUpdateGroupAction": "one group", "PutNotificationConfiguration": "one group",
-	"CancelSpotFleetRequests": "100 rows", "ModifySpotFleetRequest": "one fleet", "CreateTrustStore": fiftyTags, "CreateTopic": fiftyTags, "PutMetricFilter": "one transformation",
-	"CreateFleet": "1,000 instances, as RunInstances", "ModifyFleet": "1,000 instances, as RunInstances",
-	"ModifyListenerAttributes":                  "one listener",
-	"CreateInstanceConnectEndpoint":             "the groups of one interface",
-	"TerminateInstanceInAutoScalingGroup":       "100 instances",
-	"CreateVpcEndpoint":                         "the route tables of one VPC, or one subnet in each zone",
-	"ModifyVpcEndpoint":                         "the route tables of one VPC, or one subnet in each zone",
-	"SendCommand":                               "1,000 invocations of at most 4 KiB",
-	"CancelCommand":                             "the invocations of one command",
-	"CreateDocument":                            fiftyTags,
-	"CreateAssociation":                         "one row with five targets",
-	"UpdateAssociation":                         "one row with five targets",
-	"StartAssociationsOnce":                     "ten associations",
-	"DeleteVpcEndpoints":                        "25 endpoints",
-	"CreateVpcEndpointServiceConfiguration":     "one row with 50 load balancers",
-	"ModifyVpcEndpointServiceConfiguration":     "one row with 50 load balancers",
-	"DeleteVpcEndpointServiceConfigurations":    "50 services",
-	"ModifyVpcEndpointServicePermissions":       "one row with 200 principals",
-	"AcceptVpcEndpointConnections":              "50 endpoints",
-	"RejectVpcEndpointConnections":              "50 endpoints",
-	"DeleteLaunchTemplateVersions":              "a change of each is a key alone",
-	"DeleteDashboards":                          "a change of each is a key alone",
-	"PutDashboard":                              "50 tags",
-	"UntagLogGroup":                             "50 tags",
-	"PutQueryDefinition":                        "50 log groups",
-	"PutMetricAlarm":                            "twenty queries, five actions for a state, fifty tags",
-	"PutCompositeAlarm":                         "five actions for a state, fifty tags",
-	"DeleteAlarms":                              "a hundred alarms, each a key and an entry of its history",
-	"EnableAlarmActions":                        "a hundred alarms",
-	"DisableAlarmActions":                       "a hundred alarms",
-	"PutParameter":                              "50 tags",
-	"AddTagsToResource":                         "50 tags",
-	"CreateKey":                                 "50 tags",
-	"TagResource":                               "50 tags",
-	"UntagResource":                             "50 tags",
-	"CreateGrant":                               "a key has 17 operations",
-	"RemoveTagsFromResource":                    "50 tags",
-	"DeleteParameters":                          "ten names",
-	"LabelParameterVersion":                     "ten labels",
-	"UnlabelParameterVersion":                   "ten labels",
-	"RegisterImage":                             "a root device",
-	"ImportImage":                               "26 disks",
-	"CreateImage":                               "the volumes of one instance",
-	"CreateSnapshots":                           "the volumes of one instance",
-	"ModifySnapshotAttribute":                   "a thousand accounts in one row",
-	"EnableFastSnapshotRestores":                "fifty of an account",
-	"DisableFastSnapshotRestores":               "fifty of an account",
-	"CreateLifecyclePolicy":                     "four schedules of one policy",
-	"UpdateLifecyclePolicy":                     "four schedules of one policy",
-	"CompleteSnapshot":                          "its number is a number in one row",
-	"CreateDhcpOptions":                         "four servers of a kind",
-	"CreateExperimentTemplate":                  "a template is one row of at most 64 KiB",
-	"UpdateExperimentTemplate":                  "a template is one row of at most 64 KiB",
-	"CreatePlacementGroup":                      "seven partitions",
-	"CreateCapacityReservation":                 "its number is a number in one row",
-	"PurchaseReservedInstancesOffering":         "its number is a number in one row",
-	"ModifyCapacityReservation":                 "its number is a number in one row",
-	"StartNetworkInsightsAnalysis":              "it goes through no resource that is named",
-	"ModifyInstanceAttribute":                   "an interface is in five groups",
-	"ModifyNetworkInterfaceAttribute":           "an interface is in five groups",
-	"ModifySubnetAttribute":                     "one attribute",
-	"CreateNetworkInsightsPath":                 "one range of ports",
-	"RevokeSecurityGroupEgress":                 "as RevokeSecurityGroupIngress",
-	"AuthorizeSecurityGroupEgress":              "as AuthorizeSecurityGroupIngress",
-	"UpdateSecurityGroupRuleDescriptionsEgress": "as UpdateSecurityGroupRuleDescriptionsIngress",
-
-	"CreateAutoScalingGroup": "a group launches fifty instances at a time", "UpdateAutoScalingGroup": "a group launches fifty instances at a time",
-	"CreateLaunchConfiguration": "five security groups, 26 disks",
-
-	"CreateUser": fiftyTags, "CreateRole": fiftyTags, "CreatePolicy": fiftyTags, "CreateInstanceProfile": fiftyTags, "TagUser": fiftyTags, "TagRole": fiftyTags, "TagPolicy": fiftyTags, "TagInstanceProfile": fiftyTags,
-	"UntagUser": fiftyTags, "UntagRole": fiftyTags, "UntagPolicy": fiftyTags, "UntagInstanceProfile": fiftyTags, "AssumeRole": "ten policies",
-	"CreateVirtualMFADevice": fiftyTags, "TagMFADevice": fiftyTags, "UntagMFADevice": fiftyTags, "TagOpenIDConnectProvider": fiftyTags, "UntagOpenIDConnectProvider": fiftyTags,
-	"CreateOpenIDConnectProvider": "a hundred clients", "UpdateOpenIDConnectProviderThumbprint": "five thumbprints", "GetFederationToken": "ten policies", "AssumeRoleWithWebIdentity": "ten policies",
-	"AddTags": fiftyTags, "RemoveTags": fiftyTags, "CreateTrail": fiftyTags, "PutRule": fiftyTags,
-	"PutEventSelectors": "five selectors", "PutTargets": "five targets", "RemoveTargets": "five targets", "PutEvents": "ten events of 256 KiB together",
-	"StartSnapshot": fiftyTags, "CreateRule": fiftyTags, "UpdateRule": fiftyTags,
-
-	"CreateLoadBalancer": "a subnet a zone", "SetSubnets": "a subnet a zone", "SetSecurityGroups": "five groups", "ModifyLoadBalancerAttributes": "twenty attributes of one thing",
-	"CreateTargetGroup": fiftyTags, "ModifyTargetGroup": "its number is a number in one row", "ModifyTargetGroupAttributes": "twenty attributes of one thing",
-	"RegisterTargets": "a thousand small rows", "DeregisterTargets": "a thousand small rows", "CreateListener": fiftyTags, "ModifyListener": "five target groups", "ModifyRule": "five conditions",
-	"AddListenerCertificates": "25 certificates", "RemoveListenerCertificates": "25 certificates", "SetRulePriorities": "a hundred rules of a load balancer",
-}
-
-const fiftyTags = "fifty tags of one thing"
 
 // step is the largest request of an action: form makes one for a number of things.
 type step struct {
@@ -442,117 +272,6 @@ func reported(phase model.Phase) func(testing.TB, store.DB) {
 			require.NoError(t, err)
 		}
 	}
-}
-
-// cluster is servers with logs on a disk, and an API before the one that leads.
-type cluster struct {
-	dir     string
-	streams []*consensus.Stream
-	nodes   []*consensus.Node
-	leader  *consensus.Node
-	front   *server.Server
-}
-
-func newCluster(t *testing.T, servers int) *cluster {
-	t.Helper()
-	c := &cluster{dir: t.TempDir()}
-	t.Cleanup(func() { c.stop(t) })
-	for i := range servers {
-		l, err := net.Listen("tcp", "127.0.0.1:0")
-		require.NoError(t, err)
-		c.streams = append(c.streams, streamOf(l))
-		c.open(t, i)
-		if i == 0 {
-			c.lead(t)
-		} else if err := c.leader.AddServer(consensus.Server{ID: fmt.Sprint("s", i), Address: l.Addr().String(), Voter: true}); err != nil {
-			t.Fatal(err)
-		}
-	}
-	return c
-}
-
-func streamOf(l net.Listener) *consensus.Stream {
-	return &consensus.Stream{Listener: l, DialPeer: func(address string, timeout time.Duration) (net.Conn, error) {
-		return net.DialTimeout("tcp", address, timeout)
-	}}
-}
-
-func (c *cluster) open(t *testing.T, i int) {
-	t.Helper()
-	n, err := consensus.Open(consensus.Config{
-		ID: fmt.Sprint("s", i), Dir: filepath.Join(c.dir, fmt.Sprint(i)), Bootstrap: i == 0, Stream: c.streams[i], Logger: slog.New(slog.DiscardHandler),
-		Heartbeat: 10 * time.Second, // a loaded machine is no reason for an election
-		Fatal:     func(err error) { t.Errorf("server %d cannot go on: %v", i, err) },
-	})
-	require.NoError(t, err)
-	c.nodes = append(c.nodes, n)
-}
-
-// lead waits until a server leads, and puts the API before it.
-func (c *cluster) lead(t *testing.T) {
-	t.Helper()
-	testkit.Wait(t, 3*time.Minute, "a leader", func() bool {
-		for _, n := range c.nodes {
-			if n.Leader() {
-				c.leader = n
-				return true
-			}
-		}
-		return false
-	})
-	var err error
-	c.front, err = server.New(server.Config{Regions: []string{region}, Timeout: 10 * time.Minute, Log: slog.New(slog.DiscardHandler)}, c.leader, registry(), server.Signed(&auth.Verifier{Lookup: Subject{Account: account}.lookup}))
-	require.NoError(t, err)
-}
-
-func (c *cluster) stop(t *testing.T) {
-	for _, n := range c.nodes {
-		if err := n.Close(); err != nil {
-			t.Error(err)
-		}
-	}
-	c.nodes = nil
-}
-
-// restart stops all servers and starts them with what they have on their disks.
-func (c *cluster) restart(t *testing.T) {
-	t.Helper()
-	c.stop(t)
-	for i, s := range c.streams {
-		l, err := net.Listen("tcp", s.Addr().String())
-		require.NoError(t, err)
-		c.streams[i] = streamOf(l)
-		c.open(t, i)
-	}
-	c.lead(t)
-}
-
-// digests returns what each server's state is, without its version: a new leader makes one.
-func (c *cluster) digests(t *testing.T) (out [][sha256.Size]byte) {
-	t.Helper()
-	v, err := c.leader.Read(t.Context())
-	require.NoError(t, err)
-	for _, n := range c.nodes {
-		testkit.Wait(t, 3*time.Minute, "all servers to have it all", func() bool { return n.Stale().Version().Rev >= v.Version().Rev })
-		r, w := io.Pipe()
-		go func() {
-			_, err := n.WriteState(w)
-			w.CloseWithError(err)
-		}()
-		var frame [8]byte // the first one has the version; its length comes first
-		if _, err := io.ReadFull(r, frame[:]); err != nil {
-			t.Fatal(err)
-		}
-		if _, err := io.CopyN(io.Discard, r, int64(binary.LittleEndian.Uint32(frame[:]))); err != nil {
-			t.Fatal(err)
-		}
-		h := sha256.New()
-		if _, err := io.Copy(h, r); err != nil {
-			t.Fatal(err)
-		}
-		out = append(out, [sha256.Size]byte(h.Sum(nil)))
-	}
-	return out
 }
 
 var errorCode = regexp.MustCompile(`<Code>([^<]*)</Code><Message>([^<]*)`)

@@ -23,6 +23,7 @@ func TestViolationsHaveTheServicesCode(t *testing.T) {
 	cases := map[string]struct{ action, violation, code string }{
 		"acm":                  {"ListCertificates", `{"MaxItems": 0}`, "ValidationException"},
 		"autoscaling":          {"DeleteAutoScalingGroup", "AutoScalingGroupName=" + long, "ValidationError"},
+		"imagebuilder":         {"ListImages", `{"maxResults": 26}`, "InvalidParameterValueException"},
 		"backup":               {"ListBackupVaults", `{"maxResults": 1001}`, "InvalidParameterValueException"},
 		"budgets":              {"DescribeBudgets", `{"AccountId": "1"}`, "InvalidParameterException"},
 		"ce":                   {"ListCostAllocationTags", `{"MaxResults": 1001}`, "ValidationException"},

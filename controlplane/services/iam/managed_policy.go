@@ -52,7 +52,7 @@ var managedPolicies = []kit.Policy{
 				"dlm:Get*", "dlm:List*", "route53:Get*", "route53:List*",
 				"cost-optimization-hub:Get*", "cost-optimization-hub:List*",
 				"fis:Get*", "fis:List*", "organizations:Describe*", "organizations:List*",
-				"backup:Describe*", "backup:Get*", "backup:List*",
+				"backup:Describe*", "backup:Get*", "backup:List*", "imagebuilder:Get*", "imagebuilder:List*",
 				"config:BatchGet*", "config:Describe*", "config:Get*", "config:List*",
 				"cloudformation:Describe*", "cloudformation:Get*", "cloudformation:List*",
 				"s3:Get*", "s3:List*",

@@ -78,6 +78,7 @@ var serviceNames = map[string]string{
 	"ec2":               "Amazon Elastic Compute Cloud (Amazon EC2)",
 	"logs":              "Amazon CloudWatch Logs",
 	"servicequotas":     "Service Quotas",
+	"imagebuilder":      "EC2 Image Builder",
 	"backup":            "AWS Backup",
 	"route53":           "Amazon Route 53",
 	"s3":                "Amazon Simple Storage Service (Amazon S3)",

@@ -26,7 +26,7 @@ def run(kind, least, most):
     return ec2.run_instances(ImageId="ami-0123456789abcdef0", InstanceType=kind, MinCount=least, MaxCount=most)["Instances"]
 
 if sys.argv[1] == "before":
-    assert [s["ServiceCode"] for p in q.get_paginator("list_services").paginate() for s in p["Services"]] == ["backup", "budgets", "cloudformation", "ebs", "ec2", "elasticfilesystem", "fis", "logs", "route53", "s3", "secretsmanager", "servicequotas", "ssm", "vpc"]
+    assert [s["ServiceCode"] for p in q.get_paginator("list_services").paginate() for s in p["Services"]] == ["backup", "budgets", "cloudformation", "ebs", "ec2", "elasticfilesystem", "fis", "imagebuilder", "logs", "route53", "s3", "secretsmanager", "servicequotas", "ssm", "vpc"]
     pages = list(q.get_paginator("list_service_quotas").paginate(ServiceCode="vpc", PaginationConfig={"PageSize": 7}))
     named = {x["QuotaCode"]: x for p in pages for x in p["Quotas"]}
     assert len(pages) > 1 and named["L-F678F1CE"]["Value"] == 5 and named["L-F678F1CE"]["Adjustable"], named

@@ -68,6 +68,7 @@ var EndpointServices = []EndpointService{
 	ownService("elasticloadbalancing"),
 	ownService("events"),
 	{Name: "iam", Signs: "iam", Interface: true, Gateway: true, Global: true},
+	{Name: "imagebuilder", Signs: "imagebuilder", Interface: true},
 	ownService("kms"),
 	ownService("logs"),
 	ownService("monitoring"),

@@ -134,4 +134,5 @@ var (
 	Automation    = Feature{22} // runbooks and maintenance windows
 	Vaults        = Feature{22} // AWS Backup
 	Config        = Feature{22} // AWS Config
+	ImageBuilder  = Feature{22} // recipes, pipelines and their builds
 )

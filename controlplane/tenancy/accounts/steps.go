@@ -50,6 +50,8 @@ var automation = []step{
 	prefixed(store.VaultJobsByOwner, ""),
 	prefixed(store.RecoveryPointsByOwner, "Recovery points, also in locked vaults"),
 	prefixed(store.VaultsByOwner, "Backup vaults"),
+	prefixed(store.ImageBuildsByOwner, ""),
+	prefixed(store.BuilderResourcesByOwner, "Image Builder resources"),
 	keyed(store.Trails, "Trails"),
 	indexed(store.FlowLogsByAccount, "Flow logs"),
 	indexed(store.MirrorSessionsByAccount, "Traffic mirror sessions"),

@@ -106,3 +106,7 @@ func ParseAnswer(output []byte, limit int) (a Answer, err error) {
 func Clip(output string, limit int) string {
 	return strings.ToValidUTF8(output[:min(len(output), limit)], "?")
 }
+
+// RebootScript restarts the guest. Its step ends when the guest is up again, because of the file that step.sh looks for.
+const RebootScript = `: >"${MICA_REPORT%/*}/reboot" || exit
+setsid sh -c 'until [ -s "$0/result" ]; do sleep 1; done; sync; reboot' "${MICA_REPORT%/*}" >/dev/null 2>&1 &`

@@ -22,6 +22,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/wire/gen/events"
 	"github.com/micacloud/mica/controlplane/api/wire/gen/fis"
 	"github.com/micacloud/mica/controlplane/api/wire/gen/iam"
+	"github.com/micacloud/mica/controlplane/api/wire/gen/imagebuilder"
 	"github.com/micacloud/mica/controlplane/api/wire/gen/instanceconnect"
 	"github.com/micacloud/mica/controlplane/api/wire/gen/jobs"
 	"github.com/micacloud/mica/controlplane/api/wire/gen/kms"
@@ -1318,6 +1319,117 @@ var services = []service{
 		"UntagResource": func() (input, output) { return new(fis.UntagResourceRequest), new(fis.UntagResourceResponse) },
 		"ListTagsForResource": func() (input, output) {
 			return new(fis.ListTagsForResourceRequest), new(fis.ListTagsForResourceResponse)
+		},
+	}},
+	{imagebuilder.Service, table{
+		"CreateComponent": func() (input, output) {
+			return new(imagebuilder.CreateComponentRequest), new(imagebuilder.CreateComponentResponse)
+		},
+		"GetComponent": func() (input, output) {
+			return new(imagebuilder.GetComponentRequest), new(imagebuilder.GetComponentResponse)
+		},
+		"ListComponents": func() (input, output) {
+			return new(imagebuilder.ListComponentsRequest), new(imagebuilder.ListComponentsResponse)
+		},
+		"DeleteComponent": func() (input, output) {
+			return new(imagebuilder.DeleteComponentRequest), new(imagebuilder.DeleteComponentResponse)
+		},
+		"CreateImageRecipe": func() (input, output) {
+			return new(imagebuilder.CreateImageRecipeRequest), new(imagebuilder.CreateImageRecipeResponse)
+		},
+		"GetImageRecipe": func() (input, output) {
+			return new(imagebuilder.GetImageRecipeRequest), new(imagebuilder.GetImageRecipeResponse)
+		},
+		"ListImageRecipes": func() (input, output) {
+			return new(imagebuilder.ListImageRecipesRequest), new(imagebuilder.ListImageRecipesResponse)
+		},
+		"DeleteImageRecipe": func() (input, output) {
+			return new(imagebuilder.DeleteImageRecipeRequest), new(imagebuilder.DeleteImageRecipeResponse)
+		},
+		"CreateInfrastructureConfiguration": func() (input, output) {
+			return new(imagebuilder.CreateInfrastructureConfigurationRequest), new(imagebuilder.CreateInfrastructureConfigurationResponse)
+		},
+		"GetInfrastructureConfiguration": func() (input, output) {
+			return new(imagebuilder.GetInfrastructureConfigurationRequest), new(imagebuilder.GetInfrastructureConfigurationResponse)
+		},
+		"ListInfrastructureConfigurations": func() (input, output) {
+			return new(imagebuilder.ListInfrastructureConfigurationsRequest), new(imagebuilder.ListInfrastructureConfigurationsResponse)
+		},
+		"DeleteInfrastructureConfiguration": func() (input, output) {
+			return new(imagebuilder.DeleteInfrastructureConfigurationRequest), new(imagebuilder.DeleteInfrastructureConfigurationResponse)
+		},
+		"CreateDistributionConfiguration": func() (input, output) {
+			return new(imagebuilder.CreateDistributionConfigurationRequest), new(imagebuilder.CreateDistributionConfigurationResponse)
+		},
+		"GetDistributionConfiguration": func() (input, output) {
+			return new(imagebuilder.GetDistributionConfigurationRequest), new(imagebuilder.GetDistributionConfigurationResponse)
+		},
+		"ListDistributionConfigurations": func() (input, output) {
+			return new(imagebuilder.ListDistributionConfigurationsRequest), new(imagebuilder.ListDistributionConfigurationsResponse)
+		},
+		"DeleteDistributionConfiguration": func() (input, output) {
+			return new(imagebuilder.DeleteDistributionConfigurationRequest), new(imagebuilder.DeleteDistributionConfigurationResponse)
+		},
+		"CreateImagePipeline": func() (input, output) {
+			return new(imagebuilder.CreateImagePipelineRequest), new(imagebuilder.CreateImagePipelineResponse)
+		},
+		"GetImagePipeline": func() (input, output) {
+			return new(imagebuilder.GetImagePipelineRequest), new(imagebuilder.GetImagePipelineResponse)
+		},
+		"ListImagePipelines": func() (input, output) {
+			return new(imagebuilder.ListImagePipelinesRequest), new(imagebuilder.ListImagePipelinesResponse)
+		},
+		"DeleteImagePipeline": func() (input, output) {
+			return new(imagebuilder.DeleteImagePipelineRequest), new(imagebuilder.DeleteImagePipelineResponse)
+		},
+		"CreateImage": func() (input, output) {
+			return new(imagebuilder.CreateImageRequest), new(imagebuilder.CreateImageResponse)
+		},
+		"GetImage": func() (input, output) { return new(imagebuilder.GetImageRequest), new(imagebuilder.GetImageResponse) },
+		"ListImages": func() (input, output) {
+			return new(imagebuilder.ListImagesRequest), new(imagebuilder.ListImagesResponse)
+		},
+		"DeleteImage": func() (input, output) {
+			return new(imagebuilder.DeleteImageRequest), new(imagebuilder.DeleteImageResponse)
+		},
+		"UpdateInfrastructureConfiguration": func() (input, output) {
+			return new(imagebuilder.UpdateInfrastructureConfigurationRequest), new(imagebuilder.UpdateInfrastructureConfigurationResponse)
+		},
+		"UpdateDistributionConfiguration": func() (input, output) {
+			return new(imagebuilder.UpdateDistributionConfigurationRequest), new(imagebuilder.UpdateDistributionConfigurationResponse)
+		},
+		"UpdateImagePipeline": func() (input, output) {
+			return new(imagebuilder.UpdateImagePipelineRequest), new(imagebuilder.UpdateImagePipelineResponse)
+		},
+		"ListComponentBuildVersions": func() (input, output) {
+			return new(imagebuilder.ListComponentBuildVersionsRequest), new(imagebuilder.ListComponentBuildVersionsResponse)
+		},
+		"ListImageBuildVersions": func() (input, output) {
+			return new(imagebuilder.ListImageBuildVersionsRequest), new(imagebuilder.ListImageBuildVersionsResponse)
+		},
+		"ListImagePipelineImages": func() (input, output) {
+			return new(imagebuilder.ListImagePipelineImagesRequest), new(imagebuilder.ListImagePipelineImagesResponse)
+		},
+		"StartImagePipelineExecution": func() (input, output) {
+			return new(imagebuilder.StartImagePipelineExecutionRequest), new(imagebuilder.StartImagePipelineExecutionResponse)
+		},
+		"CancelImageCreation": func() (input, output) {
+			return new(imagebuilder.CancelImageCreationRequest), new(imagebuilder.CancelImageCreationResponse)
+		},
+		"ListWorkflowExecutions": func() (input, output) {
+			return new(imagebuilder.ListWorkflowExecutionsRequest), new(imagebuilder.ListWorkflowExecutionsResponse)
+		},
+		"ListWorkflowStepExecutions": func() (input, output) {
+			return new(imagebuilder.ListWorkflowStepExecutionsRequest), new(imagebuilder.ListWorkflowStepExecutionsResponse)
+		},
+		"TagResource": func() (input, output) {
+			return new(imagebuilder.TagResourceRequest), new(imagebuilder.TagResourceResponse)
+		},
+		"UntagResource": func() (input, output) {
+			return new(imagebuilder.UntagResourceRequest), new(imagebuilder.UntagResourceResponse)
+		},
+		"ListTagsForResource": func() (input, output) {
+			return new(imagebuilder.ListTagsForResourceRequest), new(imagebuilder.ListTagsForResourceResponse)
 		},
 	}},
 	{iam.Service, table{

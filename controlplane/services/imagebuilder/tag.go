@@ -1,0 +1,59 @@
+package imagebuilder
+
+import (
+	"maps"
+
+	"github.com/micacloud/mica/controlplane/api/action"
+	"github.com/micacloud/mica/controlplane/api/wire"
+	api "github.com/micacloud/mica/controlplane/api/wire/gen/imagebuilder"
+	"github.com/micacloud/mica/controlplane/services/kit"
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
+)
+
+var taggable = kit.Taggable[model.BuilderResource]{
+	Rule: kit.TagRule{Invalid: "InvalidParameterException"}, Table: store.BuilderResources, Find: findExact,
+	Tags: func(r *model.BuilderResource) *model.Tags { return &r.Tags },
+}
+
+func tagResource(c *action.Call, in *api.TagResourceRequest) (*api.TagResourceResponse, error) {
+	return nil, taggable.Change(c, *in.ResourceArn, in)
+}
+
+func untagResource(c *action.Call, in *api.UntagResourceRequest) (*api.UntagResourceResponse, error) {
+	return nil, taggable.Change(c, *in.ResourceArn, in)
+}
+
+func listTags(c *action.Call, in *api.ListTagsForResourceRequest) (*api.ListTagsForResourceResponse, error) {
+	tags, err := taggable.Get(c, *in.ResourceArn)
+	return &api.ListTagsForResourceResponse{Tags: tags.Clone()}, err
+}
+
+// tagList joins sets of tags. Later sets win.
+func tagList(sets ...map[string]string) []wire.Tag {
+	all := model.Tags{}
+	for _, tags := range sets {
+		maps.Copy(all, tags)
+	}
+	return kit.TagList(all, func(key, value *string) wire.Tag { return wire.Tag{Key: key, Value: value} })
+}
+
+// checkTags checks tags that a build will put on other resources.
+func checkTags(tags map[string]string) error {
+	_, err := taggable.Rule.Add(nil, tagList(tags))
+	return err
+}
+
+var tagIndex = kit.TagIndex{
+	List: func(c *action.Call, all kit.Tagged) {
+		for r := range store.BuilderResourcesByOwner.All(c, store.Key(c.Account, c.Region)) {
+			all[r.ID] = r.Tags
+		}
+	},
+	Tag: func(t kit.TagTarget, tags model.Tags) error {
+		return t.Run("imagebuilder:TagResource", &api.TagResourceRequest{ResourceArn: &t.ARN, Tags: tags})
+	},
+	Untag: func(t kit.TagTarget, keys []string) error {
+		return t.Run("imagebuilder:UntagResource", &api.UntagResourceRequest{ResourceArn: &t.ARN, TagKeys: keys})
+	},
+}
