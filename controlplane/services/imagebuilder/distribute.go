@@ -40,7 +40,7 @@ func (b *build) targets() map[string]*api.Distribution {
 
 // newAMI creates or copies the AMI for a region.
 func (b *build) newAMI(region, action string, request value.Map) error {
-	ami, tags := ptr.Val(b.targets()[region].AmiDistributionConfiguration), tagList(b.ownTags())
+	ami, tags := ptr.Val(b.targets()[region].AmiDistributionConfiguration), ec2Tags(b.ownTags())
 	request["Name"] = b.expand(ptr.Or(ami.Name, fmt.Sprintf("%.100s {{imagebuilder:buildDate}}", *b.image.Name)))
 	request["Description"] = ami.Description
 	request["TagSpecifications"] = []value.Map{{"ResourceType": "image", "Tags": tags}, {"ResourceType": "snapshot", "Tags": tags}}
@@ -96,9 +96,9 @@ func (b *build) distributeIn(region string, d *api.Distribution) (err error) {
 		return out
 	}
 
-	tags := tagList(b.image.ImageRecipe.AmiTags, ami.AmiTags, b.ownTags())
+	tags := ec2Tags(b.image.ImageRecipe.AmiTags, ami.AmiTags, b.ownTags())
 	for _, tag := range tags {
-		*tag.Value = b.expand(*tag.Value)
+		tag["Value"] = b.expand(tag.Text("Value"))
 	}
 	do("ec2:CreateTags", value.Map{"Resources": id, "Tags": tags})
 

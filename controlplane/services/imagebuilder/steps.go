@@ -98,7 +98,7 @@ func (b *build) ownTags() map[string]string {
 // launchRequests returns a request for each instance type, in the order in which they are tried.
 func (b *build) launchRequests(workflow string) []value.Map {
 	recipe, on := b.image.ImageRecipe, b.image.InfrastructureConfiguration
-	tags := tagList(map[string]string{"Name": strings.ToLower(workflow) + "-" + *recipe.Name}, on.ResourceTags, b.ownTags())
+	tags := ec2Tags(map[string]string{"Name": strings.ToLower(workflow) + "-" + *recipe.Name}, on.ResourceTags, b.ownTags())
 	request := value.Map{
 		"ImageId": b.AMIs[b.Region], "MinCount": 1, "MaxCount": 1, "IamInstanceProfile": value.Map{"Name": on.InstanceProfileName},
 		"SubnetId": on.SubnetId, "SecurityGroupIds": on.SecurityGroupIds, "KeyName": on.KeyPair, "Placement": on.Placement,
@@ -183,9 +183,11 @@ func (b *build) send(step *model.BuildStep, script, directory string, seconds in
 	return err
 }
 
-// awaitSetup fails if the user data has failed. The exit code 2 stands for warnings.
+// awaitSetup fails if the user data has failed. The exit code 2 stands for warnings. After a fast launch, cloud-init starts late.
 func (b *build) awaitSetup(step *model.BuildStep) error {
-	return b.send(step, `if command -v cloud-init >/dev/null; then cloud-init status --wait --long || [ $? = 2 ]; fi`, "/", 3600)
+	const script = `while pgrep -f /usr/local/lib/mica-fast-launch >/dev/null 2>&1; do sleep 2; done
+if command -v cloud-init >/dev/null; then cloud-init status --wait --long || [ $? = 2 ]; fi`
+	return b.send(step, script, "/", 3600)
 }
 
 func (b *build) sourceOf(step *model.BuildStep) (*component.Step, map[string]string, error) {

@@ -7,6 +7,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/wire"
 	api "github.com/micacloud/mica/controlplane/api/wire/gen/imagebuilder"
 	"github.com/micacloud/mica/controlplane/services/kit"
+	"github.com/micacloud/mica/controlplane/services/kit/provider/value"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 )
@@ -36,6 +37,11 @@ func tagList(sets ...map[string]string) []wire.Tag {
 		maps.Copy(all, tags)
 	}
 	return kit.TagList(all, func(key, value *string) wire.Tag { return wire.Tag{Key: key, Value: value} })
+}
+
+// ec2Tags is tagList for a request to EC2.
+func ec2Tags(sets ...map[string]string) []value.Map {
+	return kit.Map(tagList(sets...), func(t wire.Tag) value.Map { return value.Map{"Key": *t.Key, "Value": *t.Value} })
 }
 
 // checkTags checks tags that a build will put on other resources.
