@@ -1,8 +1,8 @@
 package imagebuilder
 
 import (
-	"cmp"
 	"maps"
+	"path"
 	"slices"
 	"strings"
 
@@ -33,7 +33,10 @@ func resources(c *action.Call, name string, in wire.Input) []wire.Resource {
 	case id != "":
 		about.ARN = c.ARN("imagebuilder", "workflow-execution/"+id)
 	case about.ARN == "":
-		about.ARN = cmp.Or(kit.Member(in, "ComponentVersionArn", "ImageVersionArn"), "*")
+		about.ARN = strings.TrimPrefix(kit.Member(in, "ComponentVersionArn", "ImageVersionArn")+"/*", "/")
+	}
+	if name == "CreateComponent" || name == "CreateImage" { // only the transaction knows the build number
+		about.ARN = path.Dir(about.ARN) + "/*"
 	}
 
 	var more []wire.Resource

@@ -166,7 +166,7 @@ func TestAFailedBuildLeavesNothing(t *testing.T) {
 		c.Refused("AccessDeniedException: ec2:RunInstances", "imagebuilder:StartImagePipelineExecution", pipeline.With(token))
 
 		c.User("ann", AllowAll)
-		c.Do("iam:RemoveRoleFromInstanceProfile", Map{"InstanceProfileName": "managed", "RoleName": "managed"})
+		c.Do("iam:DetachRolePolicy", Map{"RoleName": "managed", "PolicyArn": "arn:aws:iam::aws:policy/AmazonSSMManagedInstanceCore"})
 		wantFailure("AmazonSSMManagedInstanceCore")
 	}, scriptedGuests)
 }

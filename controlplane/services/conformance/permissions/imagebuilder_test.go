@@ -30,6 +30,7 @@ func init() {
 			return errors.Join(err, store.ImageBuilds.Put(tx, &model.ImageBuild{ID: values["ImageBuildVersionArn"], Owned: owner, Status: "AVAILABLE", Ended: tx.Now()}))
 		})
 		values["ComponentVersionArn"], values["ImageVersionArn"] = path.Dir(values["ComponentBuildVersionArn"]), path.Dir(values["ImageBuildVersionArn"])
+		values["Name"], values["SemanticVersion"] = "base", "1.0.0"
 		w.set(values)
 	}
 }

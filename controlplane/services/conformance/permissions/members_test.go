@@ -11,8 +11,10 @@ import (
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
+	lists "github.com/micacloud/mica/controlplane/api/wire/gen/members"
 	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/services/kit/authref"
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 // member is the path from a request to one of its members, such as BlockDeviceMappings.Ebs.KmsKeyId.
@@ -110,7 +112,7 @@ func TestKeysNeedPermission(t *testing.T) { eachService(t, useKey.check) }
 func (rule memberRule) check(t *testing.T, w *world, s kit.Service, actions []*wire.Action[*action.Call]) {
 	for _, a := range actions {
 		for _, m := range members(reflect.TypeOf(a.NewInput())) {
-			if !rule.path.MatchString(m.String()) || isExempt(s, a.Name, m) {
+			if !rule.path.MatchString(m.String()) || isExempt(s, a.Name, m) || isRefused(t, a, m) {
 				continue
 			}
 			isText, found := false, false
@@ -126,6 +128,22 @@ func (rule memberRule) check(t *testing.T, w *world, s kit.Service, actions []*w
 			}
 		}
 	}
+}
+
+// isRefused reports whether the decoder refuses a member or its parent. Such a member has a field if a response has it too.
+func isRefused(t *testing.T, a *wire.Action[*action.Call], m member) bool {
+	list, err := lists.Read(a.Of.Name)
+	require.NoError(t, err)
+	of := reflect.TypeOf(a.NewInput())
+	return slices.ContainsFunc(m, func(name string) bool {
+		for of.Kind() != reflect.Struct {
+			of = of.Elem()
+		}
+		refused := list.Classes()[of.Name()+"."+name].Kind == lists.Refuse
+		field, _ := of.FieldByName(name)
+		of = field.Type
+		return refused
+	})
 }
 
 func isExempt(s kit.Service, action string, m member) bool {
