@@ -4,7 +4,6 @@ import (
 	"fmt"
 	"strings"
 	"testing"
-	"time"
 
 	"github.com/chromedp/chromedp"
 
@@ -26,6 +25,25 @@ func TestConsoleAutomation(t *testing.T) {
 	o := newOwner(t, m)
 	o.runWindow(o.createWindow())
 	o.runRunbook(server)
+}
+
+// TestConsoleRunningWindow inspects the widest row of a window's history, which has a button while its execution is in progress.
+func TestConsoleRunningWindow(t *testing.T) {
+	testkit.Long(t, testkit.GroupConsole)
+	m := Start(t, Options{Sim: true})
+	var id string
+	m.MustAWS(nil, "ssm", "create-document", "--name", "wait", "--document-type", "Automation", "--content",
+		`{"schemaVersion": "0.3", "mainSteps": [{"name": "ask", "action": "aws:approve", "inputs": {"Approvers": ["ada"]}}]}`)
+	m.MustAWS(&id, "ssm", "create-maintenance-window", "--name", "waiting", "--schedule", "at(2099-01-31T22:00:00)",
+		"--duration", "1", "--cutoff", "0", "--allow-unassociated-targets", "--query", "WindowId")
+	m.MustAWS(nil, "ssm", "register-task-with-maintenance-window", "--window-id", id, "--task-type", "AUTOMATION", "--task-arn", "wait")
+
+	o := newOwner(t, m)
+	o.open("Maintenance windows")
+	o.Click("waiting")
+	o.openWindowSoon(id)
+	o.seesRow("InProgress", "Cancel execution")
+	o.Inspect("running maintenance window")
 }
 
 // prints checks the result of an `aws` command with a query.
@@ -67,14 +85,19 @@ func (o *owner) createWindow() (id string) {
 	return id
 }
 
-// openWindowSoon schedules one execution, and tries a later time if the first had passed before the form was saved.
+// openWindowSoon schedules one execution. The API refuses a time that has passed, so a slow machine tries a later time.
 func (o *owner) openWindowSoon(id string) {
-	for lead, due, ran := 3*time.Second, false, false; !due && !ran; lead *= 2 {
-		o.Click("Edit window…")
-		o.Submit("Day", "Custom schedule", "Time zone", "UTC", "Schedule", time.Now().UTC().Add(lead).Format("at(2006-01-02T15:04:05)"))
-		o.m.MustAWS(&due, "ssm", "get-maintenance-window", "--window-id", id, "--query", "!!NextExecutionTime")
-		o.m.MustAWS(&ran, "ssm", "describe-maintenance-window-executions", "--window-id", id, "--query", "!!WindowExecutions")
-	}
+	o.m.Python(fmt.Sprintf(`
+import time
+ssm = boto3.client("ssm", endpoint_url=os.environ["MICA_ENDPOINT"])
+for lead in (2, 8, 32):
+    try:
+        ssm.update_maintenance_window(WindowId=%q, ScheduleTimezone="UTC", Schedule=time.strftime("at(%%FT%%T)", time.gmtime(time.time() + lead)))
+        break
+    except ssm.exceptions.ClientError as e:
+        if lead == 32 or "would never open" not in str(e):
+            raise
+`, id))
 }
 
 func (o *owner) runWindow(id string) {
@@ -109,13 +132,13 @@ func (o *owner) runWindow(id string) {
 	o.Inspect("maintenance window")
 	o.fitsLaptop("maintenance window")
 	o.Click("Edit window…")
-	o.Submit("Schedule", "at(2099-01-31T22:00:00)")
+	o.Submit("Day", "Custom schedule", "Time zone", "Asia/Tokyo", "Schedule", "at(2099-01-31T22:00:00)")
 	o.Click("web-2")
 	o.seesRow("startInstances", "Success")
 
 	o.open("Maintenance windows")
 	o.ClickInRow("patch-web", "Enable")
-	o.Sees("2099-01-31 22:00")
+	o.seesRow("Asia/Tokyo", "2099-01-31 22:00")
 	o.Sees("aws ssm update-maintenance-window")
 	o.ClickInRow("patch-web", "Delete")
 	o.Submit()

@@ -16,7 +16,8 @@ export async function describeInstance(i: Instance): Promise<Node> {
 /** The API shows compatible hardware as the lack of ENA. Only a filter tells SCSI from virtio. */
 export async function hardwareOf(i: Instance): Promise<{ set: "virtio" | "scsi" | "compatible"; arm64: boolean }> {
   const filter = { InstanceId: [i.id], "Filter.1.Name": "mica:hardware", "Filter.1.Value.1": "scsi" };
-  const [described, filtered] = await Promise.all([describeInstance(i), ec2(i.region, "DescribeInstances", filter)]);
+  // The page shows the command of the first request that is answered, so the filtered request must wait.
+  const described = await describeInstance(i), filtered = await ec2(i.region, "DescribeInstances", filter);
   const scsi = filtered.at("reservationSet", "item", "instancesSet", "item").text("instanceId") === i.id;
   return {
     set: scsi ? "scsi" : described.text("enaSupport") === "false" ? "compatible" : "virtio",
