@@ -171,7 +171,7 @@ func (m *Mica) createOneOfEverything() string {
 	m.CLI("clone", instance, "copy")
 
 	m.Python(fmt.Sprintf(`
-instance = %q
+instance, image = %q, %q
 of = lambda service: boto3.client(service, endpoint_url=os.environ["MICA_ENDPOINT"])
 named = lambda kind: [{"ResourceType": kind, "Tags": [{"Key": "Name", "Value": "demo"}]}]
 ec2.create_key_pair(KeyName="demo")
@@ -206,7 +206,14 @@ of("s3").create_bucket(Bucket="history", CreateBucketConfiguration={"LocationCon
 config.put_delivery_channel(DeliveryChannel={"s3BucketName": "history"})
 config.put_config_rule(ConfigRule={"ConfigRuleName": "demo", "Source": {"Owner": "AWS", "SourceIdentifier": "INCOMING_SSH_DISABLED"}})
 config.start_configuration_recorder(ConfigurationRecorderName="default")
-`, instance))
+builder = of("imagebuilder")
+of("iam").create_instance_profile(InstanceProfileName="demo")
+recipe = builder.create_image_recipe(name="demo", semanticVersion="1.0.0", parentImage=image,
+    components=[{"componentArn": f"arn:aws:imagebuilder:{ec2.meta.region_name}:aws:component/update-linux/x.x.x"}])
+on = builder.create_infrastructure_configuration(name="demo", instanceProfileName="demo")["infrastructureConfigurationArn"]
+pipeline = builder.create_image_pipeline(name="demo", imageRecipeArn=recipe["imageRecipeArn"], infrastructureConfigurationArn=on)
+builder.start_image_pipeline_execution(imagePipelineArn=pipeline["imagePipelineArn"])
+`, instance, image))
 	return instance
 }
 
@@ -229,7 +236,7 @@ func TestConsoleSearch(t *testing.T) {
 	for _, kind := range []string{
 		"instance", "instance snapshot", "key pair", "Elastic IP", "bucket", "file system", "hosted zone", "secret", "topic", "user", "role",
 		"experiment template", "class", "student", "account", "stack", "organizational unit", "service control policy", "backup plan", "backup vault",
-		"Config rule",
+		"Config rule", "image pipeline", "image build",
 	} {
 		if !slices.Contains(found, kind) {
 			t.Errorf("search finds no %s, only %q", kind, found)

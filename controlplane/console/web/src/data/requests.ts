@@ -6,7 +6,7 @@ const hasCommand = /^(?!operator\/fleet)(api|s3|operator|instance-snapshots|roll
 
 /** Returns the action of a request that names one. */
 const actionOf = (r: SentRequest): string | undefined =>
-  r.target?.replace(/.*\./, "") ?? r.path.match(/^api\/[^/]+\/savingsplans\/(\w+)/)?.[1] ?? r.body?.match(/^Action=(\w+)/)?.[1];
+  r.target?.replace(/.*\./, "") ?? r.path.match(/^api\/[^/]+\/(?:savingsplans|imagebuilder)\/(\w+)/)?.[1] ?? r.body?.match(/^Action=(\w+)/)?.[1];
 
 /** Reports whether a request only reads, so that it can be repeated. */
 export const onlyReads = (r: SentRequest): boolean => /^(Describe|List|Get|Lookup|ExportClientVpn|GET$|HEAD$)/.test(actionOf(r) ?? r.method);

@@ -14,6 +14,7 @@ import { commandWords as w } from "../words/commands.ts";
 const shapes: Readonly<Record<string, "running" | "failed" | "stopped">> = {
   Success: "running", Online: "running", Failed: "failed", TimedOut: "failed", Cancelled: "stopped", ConnectionLost: "stopped",
   SkippedOverlapping: "stopped", Completed: "running", Aborted: "stopped", Expired: "failed", Partial: "failed",
+  Available: "running", Skipped: "stopped",
 };
 
 export const Outcome = ({ is, text = is }: { is: string; text?: string }): VNode => <Condition is={shapes[is] ?? "pending"}>{text}</Condition>;

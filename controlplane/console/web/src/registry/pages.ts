@@ -41,6 +41,26 @@ export const pages: readonly Page[] = [
     keywords: "catalog import upload iso ova share", finds: ["images"], command: "DescribeImages",
     view: async () => (await import("../pages/images.tsx")).Images,
   }),
+  page({
+    title: "Image pipelines", addresses: ["/image-pipelines"], group: "Images",
+    keywords: "builder golden base recipe weekly", finds: ["imagePipelines"], command: "ListImagePipelines",
+    view: async () => (await import("../pages/image-builder.tsx")).ImagePipelines,
+  }),
+  page({
+    title: "Image pipeline", addresses: ["/image-pipelines/{region}/{name}"], parent: "/image-pipelines",
+    command: "GetImagePipeline",
+    view: async () => (await import("../pages/image-builder.tsx")).ImagePipelinePage,
+  }),
+  page({
+    title: "Image builds", addresses: ["/image-builds"], group: "Images",
+    keywords: "builder steps", finds: ["imageBuilds"], command: "ListImageBuildVersions",
+    view: async () => (await import("../pages/image-builder.tsx")).ImageBuilds,
+  }),
+  page({
+    title: "Image build", addresses: ["/image-builds/{region}/{name}/{version}/{build}"], parent: "/image-builds",
+    command: "GetImage",
+    view: async () => (await import("../pages/image-builder.tsx")).ImageBuildPage,
+  }),
 
   page({
     title: "Volumes", addresses: ["/storage"], group: "Elastic Block Store", keys: "gv",

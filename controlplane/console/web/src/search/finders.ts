@@ -17,6 +17,7 @@ import * as efs from "../data/file-systems.ts";
 import { accountName, fleetTextOf } from "../data/fleet-search.ts";
 import { fleetLink } from "../data/fleet.ts";
 import * as iam from "../data/iam.ts";
+import * as builder from "../data/image-builder.ts";
 import { listImages } from "../data/images.ts";
 import { instanceSnapshots } from "../data/instance-snapshots.ts";
 import { listJobs } from "../data/jobs.ts";
@@ -96,6 +97,10 @@ export const finders = {
   launchTemplates: ec2Kind("launch template", ["DescribeLaunchTemplates", "launchTemplates", "launchTemplateId"], ["launchTemplateName"]),
   spotRequests: ec2Kind("Spot request", ["DescribeSpotInstanceRequests", "spotInstanceRequestSet", "spotInstanceRequestId"]),
   images: regional("image", listImages, (n) => fromNode(n, n.text("imageId"), ["name", "description"])),
+  imagePipelines: regional("image pipeline", (r) => builder.listAll(r, "ImagePipeline"), (p) => (
+    { id: builder.pathOf(p.arn), name: p.name, to: builder.pageOf(p.arn) })),
+  imageBuilds: regional("image build", (r) => builder.listAll(r, "Image"), (b) => (
+    { ...byName(builder.pathOf(b.arn)), to: builder.pageOf(b.arn) })),
   keyPairs: ec2Kind("key pair", ["DescribeKeyPairs", "keySet", "keyPairId"], ["keyName"]),
 
   volumes: ec2Kind("volume", ["DescribeVolumes", "volumeSet", "volumeId"]),
