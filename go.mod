@@ -40,6 +40,7 @@ require (
 	github.com/minio/minio-go/v7 v7.4.1
 	github.com/minio/sio v0.4.1
 	github.com/oklog/ulid/v2 v2.1.2
+	github.com/pandatix/go-cvss v0.6.4
 	github.com/prometheus/client_golang v1.25.0
 	github.com/robfig/cron/v3 v3.0.1
 	github.com/spf13/cobra v1.10.2
@@ -68,6 +69,7 @@ require (
 	gopkg.in/ini.v1 v1.67.3
 	libvirt.org/go/libvirtxml v1.11010.0
 	mvdan.cc/sh/v3 v3.14.1
+	pault.ag/go/debian v0.19.0
 	pgregory.net/rapid v1.3.0
 	rsc.io/qr v0.2.0
 )

@@ -17,6 +17,7 @@ import (
 
 	"github.com/micacloud/mica/internal/cli"
 	"github.com/micacloud/mica/internal/cli/account"
+	"github.com/micacloud/mica/internal/cli/advisory"
 	"github.com/micacloud/mica/internal/cli/backup"
 	"github.com/micacloud/mica/internal/cli/bucket"
 	"github.com/micacloud/mica/internal/cli/cluster"
@@ -78,7 +79,7 @@ func newRoot(here instance.Machine, addMore func(root *cobra.Command)) *cobra.Co
 	)...)
 	c.AddCommand(image.Command(), sso.Command(), backup.Command(), backup.PeerCopiesCommand(), bucket.Command(), experiment.Command(),
 		host.InstanceCommand(instance.Verbs()...), volume.Command(host.MoveVolumeCommand()),
-		course.Command(account.CourseProgressCommand()), mail.Command(), versionCommand())
+		course.Command(account.CourseProgressCommand()), mail.Command(), advisory.Command(), versionCommand())
 	addMore(c)
 
 	groupCommands(c)

@@ -163,6 +163,7 @@ func (a *API) Register(handle func(pattern string, h http.HandlerFunc)) {
 	a.registerHosts(handle)
 	a.registerMaintenance(handle)
 	a.registerPrices(handle)
+	a.registerAdvisories(handle)
 	a.registerClasses(handle)
 	a.registerDevices(handle)
 	a.registerQuotas(handle)

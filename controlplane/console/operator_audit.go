@@ -26,6 +26,8 @@ type OperatorCall struct {
 // maxOperatorBody is the operator API's limit for a request body.
 const maxOperatorBody = 1 << 16
 
+const advisoryRoute = "PUT advisories/*"
+
 // forwardChange passes a change on to the operator's API, and records it with its outcome.
 func (c *Console) forwardChange(w http.ResponseWriter, r *http.Request, route operator.Route, teacher bool) {
 	body, err := io.ReadAll(http.MaxBytesReader(w, r.Body, bodyLimit(route)))
@@ -101,6 +103,9 @@ func (c *Console) audit(who action.Identity, r *http.Request, body []byte, out *
 	}
 	if route.Pattern == rosterRoute {
 		redactRoster(fields, out)
+	}
+	if route.Pattern == advisoryRoute { // the data is large, and a URL may have a password
+		clear(fields)
 	}
 	if len(ids) > 0 {
 		fields["id"] = strings.Join(ids, "/")

@@ -5,9 +5,9 @@ import (
 	"net/http"
 	"strings"
 
-	"github.com/micacloud/mica/internal/client/operator"
-
+	"github.com/micacloud/mica/controlplane/services/inspector/osv"
 	"github.com/micacloud/mica/controlplane/tenancy/classes/roster"
+	"github.com/micacloud/mica/internal/client/operator"
 )
 
 // rosterRoute is the only operator route whose request contains a file.
@@ -17,6 +17,9 @@ const rosterRoute = "POST classes/*/import"
 func bodyLimit(route operator.Route) int64 {
 	if route.Pattern == rosterRoute {
 		return 2 * roster.MaxBytes // the file is in base64
+	}
+	if route.Pattern == advisoryRoute {
+		return 2 * osv.MaxData
 	}
 	return maxOperatorBody
 }

@@ -25,6 +25,7 @@ import (
 	"github.com/micacloud/mica/controlplane/services/fis"
 	"github.com/micacloud/mica/controlplane/services/iam"
 	"github.com/micacloud/mica/controlplane/services/imagebuilder"
+	"github.com/micacloud/mica/controlplane/services/inspector"
 	"github.com/micacloud/mica/controlplane/services/instanceconnect"
 	"github.com/micacloud/mica/controlplane/services/jobs"
 	"github.com/micacloud/mica/controlplane/services/kit"
@@ -83,6 +84,7 @@ func New(c Config) *kit.Env {
 		fis.With(c.EC2.Quotas, c.Logs),
 		iam.New,
 		imagebuilder.With(regions, c.EC2.Quotas),
+		inspector.New,
 		instanceconnect.New,
 		jobs.With(stacks.Job()),
 		kms.New,

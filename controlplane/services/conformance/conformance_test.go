@@ -163,6 +163,7 @@ func TestLaws(t *testing.T) {
 			"imagebuilder": {
 				{"CreateImageRecipe", `{"name": "base", "semanticVersion": "1.0.0", "parentImage": "` + image + `", "clientToken": "1", "tags": {"team": "a"}}`},
 			},
+			"inspector2": {{"Enable", `{"resourceTypes": ["EC2"]}`}},
 			"config": {
 				{"PutConfigurationRecorder", `{"ConfigurationRecorder": {"roleARN": "` + caretaker + `"}}`},
 				{"PutConfigRule", `{"ConfigRule": {"ConfigRuleName": "addresses", "Source": {"Owner": "AWS", "SourceIdentifier": "EIP_ATTACHED"}}}`},

@@ -24,6 +24,7 @@ func TestViolationsHaveTheServicesCode(t *testing.T) {
 		"acm":                  {"ListCertificates", `{"MaxItems": 0}`, "ValidationException"},
 		"autoscaling":          {"DeleteAutoScalingGroup", "AutoScalingGroupName=" + long, "ValidationError"},
 		"imagebuilder":         {"ListImages", `{"maxResults": 26}`, "InvalidParameterValueException"},
+		"inspector2":           {"ListFindings", `{"maxResults": 101}`, "ValidationException"},
 		"backup":               {"ListBackupVaults", `{"maxResults": 1001}`, "InvalidParameterValueException"},
 		"budgets":              {"DescribeBudgets", `{"AccountId": "1"}`, "InvalidParameterException"},
 		"ce":                   {"ListCostAllocationTags", `{"MaxResults": 1001}`, "ValidationException"},

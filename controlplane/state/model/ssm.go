@@ -1,6 +1,8 @@
 package model
 
-import "time"
+import (
+	"time"
+)
 
 // ManagedNode is what Systems Manager knows about the guest of an instance whose role allows management.
 type ManagedNode struct {
@@ -15,6 +17,9 @@ type ManagedNode struct {
 
 	// Inventoried is the time of the last inventory. It is here so that an unchanged Inventory is not written again.
 	Inventoried time.Time
+	// InventoryEpoch is the boot in which that inventory was taken, and InventoryAsked is when a ping last asked for one.
+	InventoryEpoch int64     `since:"22,optional"`
+	InventoryAsked time.Time `since:"22,optional"`
 }
 
 // SSMDocument is a named series of SSMDocumentVersions.
@@ -148,10 +153,19 @@ type AssociationResult struct {
 type Inventory struct {
 	ID       string // the instance's ID
 	Packages []Package
+
+	System        string `since:"22,optional"` // such as debian:12
+	Kernel        string `since:"22,optional"` // the release of the running kernel
+	KernelVersion string `since:"22,optional"` // the version of its package, if the kernel reports that
 }
 
 // Package is an installed software package.
-type Package struct{ Name, Version, Architecture string }
+type Package struct {
+	Name, Version, Architecture string
+	// Source and SourceVersion are empty if they equal Name and Version.
+	Source        string `since:"22,optional"`
+	SourceVersion string `since:"22,optional"`
+}
 
 // PatchState is the result of the newest patch operation in a guest.
 type PatchState struct {

@@ -69,6 +69,7 @@ var EndpointServices = []EndpointService{
 	ownService("events"),
 	{Name: "iam", Signs: "iam", Interface: true, Gateway: true, Global: true},
 	{Name: "imagebuilder", Signs: "imagebuilder", Interface: true},
+	{Name: "inspector2", Signs: "inspector2", Interface: true},
 	ownService("kms"),
 	ownService("logs"),
 	ownService("monitoring"),

@@ -135,4 +135,5 @@ var (
 	Vaults        = Feature{22} // AWS Backup
 	Config        = Feature{22} // AWS Config
 	ImageBuilder  = Feature{22} // recipes, pipelines and their builds
+	Inspector     = Feature{22} // advisories, and the sources of packages
 )

@@ -60,6 +60,7 @@ func (c *cloud) background(a tenant) {
 			store.VaultSelections.Put(tx, &model.VaultSelection{ID: "selection-" + a.id, Owned: owner, Plan: "backups-" + a.id}),
 			store.BuilderResources.Put(tx, &model.BuilderResource{ID: "recipe-" + a.id, Owned: owner}),
 			store.ImageBuilds.Put(tx, &model.ImageBuild{ID: "build-" + a.id, Owned: owner, Ended: tx.Now()}),
+			store.Inspectors.Put(tx, &model.Inspector{Owned: owner}),
 			store.VaultJobs.Put(tx, &model.VaultJob{ID: "backup-" + a.id, Owned: owner, Ended: tx.Now()}),
 			store.RecoveryPoints.Put(tx, &model.RecoveryPoint{ID: "point-" + a.id, Owned: owner, Image: v["image"]}),
 			store.Recorders.Put(tx, &model.Recorder{Owned: owner, Name: "default"}),

@@ -28,7 +28,7 @@ var notOfAccounts = map[string]string{
 	"the cluster's members and keys": "servers memberships join_tokens authorities seal_keys session_keys",
 	"hosts":                          "hosts host_usage host_devices removed_hosts spot_prices ceph",
 	"the operator's settings": "tunnel_encryption cpu_settings rebalance_settings cloud_domains ipv6_ranges " +
-		"classes organizations single_sign_on usage_settings price_lists offerings replication_settings api_addresses",
+		"classes organizations single_sign_on usage_settings price_lists offerings replication_settings api_addresses advisory_feeds advisory_sets",
 	"backups keep a deleted account until they expire":       "backup_plans backups",
 	"the operator's, and they end when their bucket is gone": "bucket_jobs",
 	"the operator's, and they end when their data is gone":   "peer_copies",

@@ -52,6 +52,7 @@ var automation = []step{
 	prefixed(store.VaultsByOwner, "Backup vaults"),
 	prefixed(store.ImageBuildsByOwner, ""),
 	prefixed(store.BuilderResourcesByOwner, "Image Builder resources"),
+	keyed(store.Inspectors, ""),
 	keyed(store.Trails, "Trails"),
 	indexed(store.FlowLogsByAccount, "Flow logs"),
 	indexed(store.MirrorSessionsByAccount, "Traffic mirror sessions"),

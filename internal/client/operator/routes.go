@@ -94,7 +94,7 @@ const (
 
 // Routes lists every route. A server does not start with a route that is missing here.
 var Routes = slices.Concat(reads(
-	"access/explain", "access/findings", "accounts", "accounts/*/run-limits", "accounts/usage", "advice", "authority",
+	"access/explain", "access/findings", "accounts", "accounts/*/run-limits", "accounts/usage", "advice", "advisories", "authority",
 	"backups", "backups/*/contents", "backups/files", "backups/progress", "backups/summary", "balancers/findings", "buckets", "buckets/*/job",
 	"budgets", "ceph", "certificate-checks", "client-vpns", "cluster", "commitments", "console-address", "copies", "cpu-models", "devices",
 	"encryption", "events", "file-systems", "fleet", "hosts", "hosts/*", "hosts/*/doctor", "hosts/*/drain", "hosts/*/failover",
@@ -135,6 +135,8 @@ var Routes = slices.Concat(reads(
 	{Pattern: "POST sso/groups", Audit: "AddSingleSignOnGroup"},
 	{Pattern: "DELETE sso/groups", Audit: "DeleteSingleSignOnGroup"},
 
+	{Pattern: "PUT advisories/*", Audit: "SetAdvisories"},
+	{Pattern: "DELETE advisories/*", Audit: "DeleteAdvisories"},
 	{Pattern: "PUT prices", Audit: "SetPrices"},
 	{Pattern: "POST offerings", Audit: "CreateOffering"},
 	{Pattern: "POST offerings/*/remove", Audit: "DeleteOffering"},

@@ -107,3 +107,42 @@ func governedLaunches(ctx context.Context, quick bool) (governed, plain float64,
 	})
 	return governed, plain, err
 }
+
+// beforeGovernance is the last release without Organizations and the services that followed it.
+const beforeGovernance = "bf29f074"
+
+// idleMemory returns the resident memory of a new, idle cloud, and that of one from beforeGovernance. Both are built by make.
+func idleMemory(ctx context.Context, _ bool) (now, before float64, err error) {
+	const rounds, build = 5, `git archive "$1" | tar -xC "$2" && GOFLAGS= make -sC "$2" build`
+	err = scratch(func(dir string) error {
+		if err := cmp.Or(installMica(ctx, dir+"/now"), command(ctx, "sh", "-ec", build, "sh", beforeGovernance, dir)); err != nil {
+			return err
+		}
+		for range rounds {
+			for bin, mean := range map[string]*float64{dir + "/now": &now, dir + "/bin/mica": &before} {
+				bytes, err := idleMemoryOf(ctx, bin)
+				if err != nil {
+					return err
+				}
+				*mean += bytes / rounds
+			}
+		}
+		return nil
+	})
+	return now, before, err
+}
+
+func idleMemoryOf(ctx context.Context, bin string) (bytes float64, err error) {
+	err = scratch(func(dir string) error {
+		c := &cloud{dir: dir, bin: dir + "/mica", signer: signer, sim: []string{"--hypervisor", "sim", "--sim-hosts", "3"}}
+		defer c.stop()
+		// Both programs are copied, because the way in which a file was written affects how much of it is mapped.
+		if err := cmp.Or(command(ctx, "cp", bin, c.bin), c.up()); err != nil {
+			return err
+		}
+		time.Sleep(15 * time.Second)
+		bytes, err = c.memory("VmRSS")
+		return err
+	})
+	return bytes, err
+}

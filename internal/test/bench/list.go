@@ -1,6 +1,8 @@
 package main
 
-import "fmt"
+import (
+	"fmt"
+)
 
 // benches are all benchmarks. A comparison with an older commit finds them by their names, so change a name only with its workload.
 var benches = []bench{
@@ -100,6 +102,8 @@ var benches = []bench{
 	{"buckets: EC2 read p50 during uploads / idle (s)", 2, "lower", true, latencyDuringUploads(readCall)},
 	{"buckets: EC2 write p50 during uploads / idle (s)", 2, "lower", true, latencyDuringUploads(writeCall)},
 	{"governance: launches with Config and five service control policies / with neither (a second)", 0.9, "higher", true, governedLaunches},
+	{"governance: scanning 1,000 inventories / 100 (s)", 12, "lower", true, scanTimes},
+	{"governance: idle memory / before these services (B)", 1.05, "lower", true, idleMemory},
 	{"stacks: creating 50 resources / OpenTofu (s)", 0.5, "lower", true, stackAgainstOpenTofu},
 	{"stacks: creating 500 resources / 50 (s)", 12, "lower", true, stackAtTenTimes},
 	{"storage: import / qemu-img convert + sha256sum (s)", 1.2, "lower", true, importTime},

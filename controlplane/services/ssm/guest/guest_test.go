@@ -23,7 +23,8 @@ func FuzzAnswersAreBounded(f *testing.F) {
 		}
 		name, version, host := ParsePlatform([]byte(text))
 		fields := []string{name, version, host}
-		packages, _ := ParseInventory(text)
+		inventory, _ := ParseInventory(text)
+		packages := inventory.Packages
 		for _, p := range packages {
 			fields = append(fields, p.Name, p.Version, p.Architecture)
 		}

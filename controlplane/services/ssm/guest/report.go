@@ -10,7 +10,7 @@ import (
 )
 
 const (
-	maxReport      = 384 << 10 // a report of this size may have been cut off
+	maxReport      = 448 << 10 // a report of this size may have been cut off
 	maxReportLines = 6000
 	maxField       = 200
 )
@@ -26,37 +26,41 @@ func ParsePlatform(output []byte) (name, version, host string) {
 	return guestexec.Printable(lines[0], maxField), guestexec.Printable(lines[1], maxField), guestexec.Printable(lines[2], maxField)
 }
 
-// rows splits a report into sorted, distinct lines of three fields.
-func rows(report string) (all [][3]string, err error) {
+// rows splits a report into sorted, distinct lines of at least three fields.
+func rows(report string, most int) (all [][5]string, err error) {
 	for line := range strings.Lines(report) {
-		fields := strings.SplitN(strings.TrimSuffix(line, "\n"), " ", 4)
+		fields := strings.SplitN(strings.TrimSuffix(line, "\n"), " ", most+1)
 		bad := func(f string) bool { return f == "" || f != guestexec.Printable(f, maxField) }
-		if len(fields) != 3 || len(all) == maxReportLines || slices.ContainsFunc(fields, bad) {
+		if len(fields) < 3 || len(fields) > most || len(all) > maxReportLines || slices.ContainsFunc(fields, bad) {
 			return nil, ErrMalformed
 		}
-		all = append(all, [3]string(fields))
+		all = append(all, [5]string(append(fields, "", "")))
 	}
-	slices.SortFunc(all, func(a, b [3]string) int { return slices.Compare(a[:], b[:]) })
+	slices.SortFunc(all, func(a, b [5]string) int { return slices.Compare(a[:], b[:]) })
 	return slices.Compact(all), nil
 }
 
 // ParseInventory reads the report of an inventory step. The packages are sorted by their fields.
-func ParseInventory(report string) (packages []model.Package, err error) {
-	all, err := rows(report)
+func ParseInventory(report string) (out model.Inventory, err error) {
+	all, err := rows(report, 5)
 	if err != nil || len(report) >= maxReport {
-		return nil, ErrMalformed
+		return out, ErrMalformed
 	}
 	for _, r := range all {
-		packages = append(packages, model.Package{Name: r[0], Version: r[1], Architecture: r[2]})
+		if r[0] == "@" {
+			out.System, out.Kernel, out.KernelVersion = r[1], r[2], r[3]
+		} else {
+			out.Packages = append(out.Packages, model.Package{Name: r[0], Version: r[1], Architecture: r[2], Source: r[3], SourceVersion: r[4]})
+		}
 	}
-	return packages, nil
+	return out, nil
 }
 
 // ParsePatches reads the report of a patch step. The patches are sorted by their fields.
 func ParsePatches(report string) (packages int, patches []model.Patch, err error) {
 	first, rest, _ := strings.Cut(report, "\n")
 	count, countErr := strconv.ParseUint(first, 10, 20)
-	all, err := rows(rest)
+	all, err := rows(rest, 3)
 	if err != nil || countErr != nil || len(report) >= maxReport {
 		return 0, nil, ErrMalformed
 	}

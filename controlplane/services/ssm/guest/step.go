@@ -19,8 +19,9 @@ var (
 	stepScript string
 	//go:embed runner.sh
 	runnerScript string
+	// InventoryScript prints what ParseInventory reads.
 	//go:embed inventory.sh
-	inventoryScript string
+	InventoryScript string
 	//go:embed patch.sh
 	patchScript string
 )
@@ -73,7 +74,7 @@ func StepScript(id string, mode Mode, step document.Step, limit int) string {
 	}
 	switch step.Action {
 	case document.ActionInventory:
-		step.Script = inventoryScript
+		step.Script = "{\n" + InventoryScript + `} >"$MICA_REPORT"; echo "Found $(grep -vc ^@ "$MICA_REPORT") packages."`
 	case document.ActionPatch:
 		step.Script = assign("operation", step.Operation, "reboot", step.RebootOption) + patchScript
 	}

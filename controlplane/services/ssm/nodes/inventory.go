@@ -2,6 +2,8 @@ package nodes
 
 import (
 	"cmp"
+	"context"
+	"reflect"
 	"slices"
 	"strings"
 	"time"
@@ -23,16 +25,11 @@ func (a *attempt) storeReport(tx *store.Tx, result model.StepResult) error {
 	switch {
 	case n == nil || a.answer.State != guest.Exited:
 	case step.Action == document.ActionInventory && succeeded:
-		packages, err := guest.ParseInventory(a.answer.Report)
+		found, err := guest.ParseInventory(a.answer.Report)
 		if err != nil {
 			return err
 		}
-		if !slices.Equal(packages, ptr.Val(store.Inventories.Get(tx, n.ID)).Packages) {
-			err = store.Inventories.Put(tx, &model.Inventory{ID: n.ID, Packages: packages})
-		}
-		next := *n
-		next.Inventoried = result.Ended
-		return cmp.Or(err, store.ManagedNodes.Put(tx, &next))
+		return putInventory(tx, *n, found, result.Ended)
 	case step.Action == document.ActionPatch && (succeeded || a.answer.Report != ""): // a failed installation has a report too
 		packages, patches, err := guest.ParsePatches(a.answer.Report)
 		if err != nil {
@@ -44,6 +41,39 @@ func (a *attempt) storeReport(tx *store.Tx, result model.StepResult) error {
 		})
 	}
 	return nil
+}
+
+// putInventory stores a node with a new inventory.
+func putInventory(tx *store.Tx, n model.ManagedNode, found model.Inventory, at time.Time) (err error) {
+	if found.ID = n.ID; !reflect.DeepEqual(&found, store.Inventories.Get(tx, n.ID)) {
+		err = store.Inventories.Put(tx, &found)
+	}
+	n.Inventoried, n.InventoryEpoch = at, n.Epoch
+	return cmp.Or(err, store.ManagedNodes.Put(tx, &n))
+}
+
+// inventoryEvery is how often a ping lists the packages for Inspector, as at AWS.
+const inventoryEvery = 30 * time.Minute
+
+// inventoryDue reports whether Inspector needs a new inventory of an instance.
+func inventoryDue(r store.Reader, i *model.Instance, n *model.ManagedNode, now time.Time) bool {
+	if _, excluded := i.Tags[model.TagNotInspected]; excluded || store.Inspectors.Get(r, ownerKey(i.Owned)) == nil {
+		return false
+	}
+	age := now.Sub(n.InventoryAsked)
+	return n.Epoch != i.Epoch || n.Problem != "" || age >= inventoryEvery || age >= pingEvery && n.Inventoried.Before(n.InventoryAsked) ||
+		ptr.Val(store.PatchStates.Get(r, n.ID)).Ended.After(n.InventoryAsked)
+}
+
+// listPackages returns nil after a failure. The guest stays online, and Inspector reports the age of the last inventory.
+func (s *service) listPackages(ctx context.Context, b *model.Boot) *model.Inventory {
+	report, failure := s.run(ctx, b, guest.InventoryScript)
+	found, err := guest.ParseInventory(string(report))
+	if err = cmp.Or(failure, err); err != nil || found.System == "" {
+		s.env.Log.Debug("cannot list a guest's packages", "instance_id", b.Instance, "err", err)
+		return nil
+	}
+	return &found
 }
 
 func notManaged(id string) error {

@@ -23,7 +23,7 @@ const pingEvery = 5 * time.Minute
 func (s *service) pingLoop() reconcile.Loop {
 	return reconcile.Loop{
 		Name: "ssm-ping", Do: s.ping, Interval: 10 * time.Second, Workers: 8,
-		Account: store.Instances.Account, Timeout: 3 * callTimeout,
+		Account: store.Instances.Account, Timeout: 4 * callTimeout,
 		Keys: func(v store.View) iter.Seq[string] {
 			keys := map[string]bool{}
 			for i := range store.InstancesByProfile.Prefix(v, "") {
@@ -46,12 +46,16 @@ func (s *service) ping(ctx context.Context, db store.DB, id string, now time.Tim
 		return 0, nil
 	case terminated(i):
 		return 0, db.Update(ctx, meta, func(tx *store.Tx) error { return forgetNode(tx, id) })
-	case err == nil && was != nil && was.Problem == "" && was.Epoch == b.Epoch && now.Sub(was.LastPing) < pingEvery:
+	case err == nil && was != nil && was.Problem == "" && was.Epoch == b.Epoch && now.Sub(was.LastPing) < pingEvery && !inventoryDue(v, i, was, now):
 		return 0, nil
 	}
 	next := ptr.Or(was, model.ManagedNode{ID: id, Owned: i.Owned})
 	if err == nil {
 		err = s.identify(ctx, b, &next)
+	}
+	var found *model.Inventory
+	if err == nil && inventoryDue(v, i, &next, now) {
+		found, next.InventoryAsked = s.listPackages(ctx, b), now
 	}
 	if err == nil {
 		next.Epoch, next.LastPing, next.Problem = b.Epoch, now, ""
@@ -59,7 +63,11 @@ func (s *service) ping(ctx context.Context, db store.DB, id string, now time.Tim
 		return 0, nil
 	}
 	return 0, db.Update(ctx, meta, func(tx *store.Tx) error {
-		next.Inventoried = ptr.Val(store.ManagedNodes.Get(tx, id)).Inventoried // invocations write it
+		if found != nil {
+			return putInventory(tx, next, *found, now)
+		}
+		latest := ptr.Val(store.ManagedNodes.Get(tx, id))
+		next.Inventoried, next.InventoryEpoch = latest.Inventoried, latest.InventoryEpoch // invocations write them too
 		return store.ManagedNodes.Put(tx, &next)
 	})
 }

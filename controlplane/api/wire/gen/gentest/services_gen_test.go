@@ -23,6 +23,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/wire/gen/fis"
 	"github.com/micacloud/mica/controlplane/api/wire/gen/iam"
 	"github.com/micacloud/mica/controlplane/api/wire/gen/imagebuilder"
+	"github.com/micacloud/mica/controlplane/api/wire/gen/inspector2"
 	"github.com/micacloud/mica/controlplane/api/wire/gen/instanceconnect"
 	"github.com/micacloud/mica/controlplane/api/wire/gen/jobs"
 	"github.com/micacloud/mica/controlplane/api/wire/gen/kms"
@@ -1430,6 +1431,22 @@ var services = []service{
 		},
 		"ListTagsForResource": func() (input, output) {
 			return new(imagebuilder.ListTagsForResourceRequest), new(imagebuilder.ListTagsForResourceResponse)
+		},
+	}},
+	{inspector2.Service, table{
+		"Enable":  func() (input, output) { return new(inspector2.EnableRequest), new(inspector2.EnableResponse) },
+		"Disable": func() (input, output) { return new(inspector2.DisableRequest), new(inspector2.DisableResponse) },
+		"BatchGetAccountStatus": func() (input, output) {
+			return new(inspector2.BatchGetAccountStatusRequest), new(inspector2.BatchGetAccountStatusResponse)
+		},
+		"ListCoverage": func() (input, output) {
+			return new(inspector2.ListCoverageRequest), new(inspector2.ListCoverageResponse)
+		},
+		"ListFindings": func() (input, output) {
+			return new(inspector2.ListFindingsRequest), new(inspector2.ListFindingsResponse)
+		},
+		"ListFindingAggregations": func() (input, output) {
+			return new(inspector2.ListFindingAggregationsRequest), new(inspector2.ListFindingAggregationsResponse)
 		},
 	}},
 	{iam.Service, table{
