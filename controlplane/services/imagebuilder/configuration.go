@@ -2,6 +2,7 @@ package imagebuilder
 
 import (
 	"cmp"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -90,14 +91,32 @@ func (s *service) saveDistribution(c *action.Call, r *model.BuilderResource, des
 	return cmp.Or(save(c, r, settings), s.takeOverPipelines(c, r))
 }
 
+var (
+	parameterName = regexp.MustCompile(`^([\w.-]+|(/[\w.-]+)+)$`)
+	grantee       = regexp.MustCompile(`^(\d{12}|all|arn:aws:organizations::\d{12}:(organization|ou)/o-.+)$`)
+)
+
+// checkDistribution refuses mistakes that would otherwise fail a build in its last step.
 func checkDistribution(c *action.Call, d *api.Distribution) error {
 	ami := ptr.Val(d.AmiDistributionConfiguration)
 	accounts := slices.Clone(ami.TargetAccountIds)
 	for _, t := range d.LaunchTemplateConfigurations {
+		if ptr.Val(store.LaunchTemplates.Get(c, *t.LaunchTemplateId)).Owned != (model.Owned{Account: c.Account, Region: *d.Region}) {
+			return invalid("This account has no launch template '%s' in %s.", apierr.Clip(*t.LaunchTemplateId), *d.Region)
+		}
 		accounts = append(accounts, ptr.Val(t.AccountId))
 	}
 	for _, p := range d.SsmParameterConfigurations {
+		if !parameterName.MatchString(*p.ParameterName) {
+			return invalid("'%s' is not the name of a parameter, such as /images/base.", apierr.Clip(*p.ParameterName))
+		}
 		accounts = append(accounts, ptr.Val(p.AmiAccountId))
+	}
+	to := ptr.Val(ami.LaunchPermission)
+	for _, name := range slices.Concat(to.UserIds, to.UserGroups, to.OrganizationArns, to.OrganizationalUnitArns) {
+		if !grantee.MatchString(name) {
+			return invalid("Cannot share with '%s'. Use an account ID, the group all, or the ARN of the organization or a unit.", apierr.Clip(name))
+		}
 	}
 
 	switch {
