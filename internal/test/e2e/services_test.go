@@ -20,9 +20,30 @@ import (
 )
 
 // TestEveryServiceByCLI calls every action of the services besides EC2 with the AWS CLI, and looks at the answers. Whoever
-// adds an action adds its command to testdata/services.txt.
+// adds an action adds its command to testdata/services-SERVICE.txt if that file exists, and otherwise to testdata/services.txt.
 func TestEveryServiceByCLI(t *testing.T) {
 	testkit.NotShort(t)
+	scripts, _ := filepath.Glob("testdata/services-*.txt")
+	var separate []string
+	for _, script := range scripts {
+		service := strings.TrimSuffix(strings.TrimPrefix(filepath.Base(script), "services-"), ".txt")
+		separate = append(separate, service)
+		t.Run(service, func(t *testing.T) {
+			m := Start(t, Options{Sim: true})
+			wantCalled := testkit.CLIScript(t, m.Env(), "http://"+m.HTTP, script, "account="+Account, "image="+m.ImportTiny())
+			for a := range services.New(services.Config{}).Registry.Actions() {
+				if a.Service == service {
+					wantCalled(a.Of.Signs, a.Name)
+				}
+			}
+		})
+	}
+
+	t.Run("others", func(t *testing.T) { callOtherServices(t, separate) })
+}
+
+// callOtherServices runs services.txt, which must cover all services that have no separate script.
+func callOtherServices(t *testing.T, separate []string) {
 	ca := "https://" + testkit.FreeAddress(t) // it is not contacted, because the requested certificate gets no validation record
 	flags := []string{"--issuer-reach", "127.0.0.1", "--listen-dns", testkit.FreeAddress(t), "--acme-directory", ca, "--acme-accept-terms"}
 	m, dir := Start(t, Options{Sim: true, Flags: flags}), t.TempDir()
@@ -51,6 +72,9 @@ func TestEveryServiceByCLI(t *testing.T) {
 		"public_key=ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIJ3o5c9QdVY0rVqGQ0yk1sW6a0h0o0cP1kXhXl4m7Z2b me@here",
 		`look={"Version":"2012-10-17","Statement":[{"Effect":"Allow","Action":"ec2:Describe*","Resource":"*"}]}`)
 	for a := range services.New(services.Config{}).Registry.Actions() {
+		if slices.Contains(separate, a.Service) {
+			continue
+		}
 		if a.Service == "course" || a.Service == "jobs" {
 			continue // the AWS CLI does not have them (TestCourseOnSimulatedHosts, TestSnapshotCommands)
 		}
