@@ -8,6 +8,10 @@ fi
 if [ -e /etc/machine-id ]; then : >/etc/machine-id; fi
 rm -f /var/lib/dbus/machine-id /var/lib/dhcp/*.leases /root/.bash_history /home/*/.bash_history
 
+# The journal has the output of the user data. journald would create its directory again, unless it switches to /run first.
+journalctl --relinquish-var 2>/dev/null || true
+rm -rf /var/log/journal/*
+
 for file in /root/.ssh/authorized_keys /home/*/.ssh/authorized_keys; do
     if [ -n "$key" ] && [ -f "$file" ]; then sed -i "\\|$key|d" "$file"; fi
 done
