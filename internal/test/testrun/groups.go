@@ -127,6 +127,7 @@ var slowTests = map[string]time.Duration{
 	"TestAFullHostLeaksNothing":              3 * time.Minute,
 	"TestAlertsFireAndStayQuiet":             time.Minute,
 	"TestCephOutageIsReported":               5 * time.Minute,
+	"TestImageBuilder":                       12 * time.Minute,
 	"TestPatchWindow":                        11 * time.Minute,
 	"TestCephSurvivesAHost":                  14 * time.Minute,
 	"TestCephUnderSystemd":                   58 * time.Minute,
