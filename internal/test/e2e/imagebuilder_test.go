@@ -21,7 +21,9 @@ func TestImageBuilder(t *testing.T) {
 
 	script, err := os.ReadFile("testdata/imagebuilder.py")
 	require.NoError(t, err)
-	run := func(format string, args ...any) string { return m.Python(string(script) + fmt.Sprintf(format, args...)) }
+	run := func(format string, args ...any) string {
+		return m.Python(string(script) + fmt.Sprintf(format, args...))
+	}
 	defer func() {
 		if t.Failed() {
 			t.Log(run("print_commands()"))
