@@ -277,6 +277,7 @@ func (a *Agent) Run(ctx context.Context) {
 	wg.Go(func() { a.fileSystems.loop.Run(ctx) })
 	wg.Go(func() { a.dial(ctx) })
 	wg.Go(func() { a.measure(ctx) })
+	wg.Go(func() { a.reportDataTransfer(ctx) })
 	wg.Go(func() { a.watchProcessor(ctx) })
 	wg.Go(func() { a.watchDrives(ctx) })
 	wg.Go(func() { a.watchCephSpace(ctx) })

@@ -210,6 +210,7 @@ func (k *Kernel) removeNamespace(name string) error {
 		}
 	}
 	delete(k.tables, name)
+	k.retireMeter(name)
 	return k.do("delete namespace "+name, func() error {
 		if netns.Exists(name) {
 			if err := netns.In(name, deleteOwnLinks); err != nil {

@@ -55,6 +55,9 @@ func (k *Kernel) applyFilters(ctx context.Context, n plan.Namespace) (before set
 			return nil, false, err
 		}
 	}
+	if err := k.applyMeter(n); err != nil {
+		return nil, false, err
+	}
 	wrote, err := k.applyTables(ctx, n.Name, n.Tables, n.Bridge)
 	return before, changed || wrote, err
 }

@@ -71,6 +71,9 @@ type Kernel struct {
 
 	redirects map[string]string // by namespace and index of a port, what it was seen to be led through
 	unshaped  bool              // it was said that this kernel cannot bound rates
+
+	unmetered bool       // the kernel cannot count data transfer
+	retired   []Transfer // the last readings of deleted namespaces
 }
 
 // Counts are what a Kernel did since it was made.

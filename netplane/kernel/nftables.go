@@ -1,6 +1,7 @@
 package kernel
 
 import (
+	"cmp"
 	"fmt"
 	"maps"
 	"slices"
@@ -20,6 +21,13 @@ type nftTable struct {
 	family nftables.TableFamily
 	chains []nftChain
 	sets   []nftSet
+	name   string // empty for nftTableName
+	// counters have the first values of the named counters, which keep their values when the table is replaced.
+	counters map[string]uint64
+}
+
+func (t nftTable) handle() *nftables.Table {
+	return &nftables.Table{Family: t.family, Name: cmp.Or(t.name, nftTableName)}
 }
 
 // nftChain is a base chain with the policy accept, or a regular chain if hook is nil.
@@ -44,7 +52,7 @@ type nftSet struct {
 }
 
 var nftFamilies = map[nftables.TableFamily]string{
-	nftables.TableFamilyBridge: "bridge", nftables.TableFamilyIPv6: "ip6", nftables.TableFamilyNetdev: "netdev",
+	nftables.TableFamilyBridge: "bridge", nftables.TableFamilyIPv6: "ip6", nftables.TableFamilyNetdev: "netdev", nftables.TableFamilyINet: "inet",
 }
 
 // applyNFTables makes tables of the calling thread's namespace the desired ones, in one transaction.
@@ -52,6 +60,7 @@ var nftFamilies = map[nftables.TableFamily]string{
 func (k *Kernel) applyNFTables(namespace string, tables ...nftTable) error {
 	size := 0
 	for _, t := range tables {
+		size += len(t.counters)
 		for _, c := range t.chains {
 			size += len(c.rules)
 		}
@@ -72,7 +81,7 @@ func (k *Kernel) applyNFTables(namespace string, tables ...nftTable) error {
 	for _, t := range tables {
 		changed, err := t.queueChanges(conn, chains)
 		if err != nil {
-			return fmt.Errorf("nftables table %s %s%s: %w", nftFamilies[t.family], nftTableName, in(namespace), err)
+			return fmt.Errorf("nftables table %s %s%s: %w", nftFamilies[t.family], t.handle().Name, in(namespace), err)
 		}
 		changes = append(changes, changed...)
 	}
@@ -93,9 +102,9 @@ func (k *Kernel) applyNFTables(namespace string, tables ...nftTable) error {
 
 // queueChanges adds what the table needs to the connection's transaction, and names the parts that change.
 func (t nftTable) queueChanges(conn *nftables.Conn, all []*nftables.Chain) ([]string, error) {
-	table := &nftables.Table{Family: t.family, Name: nftTableName}
-	name := nftFamilies[t.family] + " " + nftTableName
-	have := only(all, func(c *nftables.Chain) bool { return c.Table.Family == t.family && c.Table.Name == nftTableName })
+	table := t.handle()
+	name := nftFamilies[t.family] + " " + table.Name
+	have := only(all, func(c *nftables.Chain) bool { return c.Table.Family == t.family && c.Table.Name == table.Name })
 	same, err := t.sameChains(conn, have)
 	if err != nil {
 		return nil, err
@@ -160,12 +169,23 @@ func (t nftTable) sameChains(conn *nftables.Conn, have []*nftables.Chain) (bool,
 }
 
 func (t nftTable) queueReplacement(conn *nftables.Conn, table *nftables.Table) error {
+	if len(t.counters) > 0 {
+		counted, err := readCounters(conn, table)
+		if err != nil {
+			return err
+		}
+		maps.Copy(t.counters, counted)
+	}
+
 	conn.AddTable(table) // deleting a table that does not exist would be an error
 	conn.DelTable(table)
 	if len(t.chains) == 0 {
 		return nil
 	}
 	conn.AddTable(table)
+	for name, bytes := range t.counters {
+		conn.AddObj(&nftables.CounterObj{Table: table, Name: name, Bytes: bytes})
+	}
 	for n, s := range t.sets {
 		// With an ID, the library does not use its global counter, which has no lock.
 		set := &nftables.Set{Table: table, ID: uint32(n + 1), Name: s.name, KeyType: s.key}

@@ -29,6 +29,7 @@ type Namespace struct {
 	Tables  []Table // iptables and ip6tables, wholly ours here
 	Bridge  []Table // ebtables, wholly ours here
 	Guard6  *Guard6 // nil unless the VPC has an IPv6 block
+	Meter   Meter
 	Links   []Link
 	Ports   []Port // taps, which QEMU opened and MoveTap brought here
 	Tunnels []Tunnel

@@ -82,6 +82,7 @@ type Subnet struct {
 	CIDR   netip.Prefix // link-local in an IPv6-only subnet
 	CIDR6  netip.Prefix // its IPv6 block; invalid when it has none
 	Router netip.Addr
+	Zone   string // only the meter uses it
 	// Routes are those of the subnet's route table besides the local ones. Without one to
 	// the internet gateway an interface's public addresses are not put into force.
 	Routes []SubnetRoute

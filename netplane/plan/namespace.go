@@ -27,6 +27,7 @@ func (n *nsBuilder) build(root *HostNamespace) {
 		Sets:    n.sets(),
 		Tables:  []Table{n.filterTable(), n.rawTable(), n.natTable()},
 		Bridge:  n.bridgeTables(),
+		Meter:   n.meter(),
 	}
 	n.buildForwarders()
 	n.clampMSS()

@@ -48,6 +48,7 @@ func (n Namespace) write(b *strings.Builder) {
 	writeTables(b, "iptables", n.Tables)
 	writeTables(b, "ebtables", n.Bridge)
 	n.Guard6.write(b)
+	n.Meter.write(b)
 	writeLinks(b, n.Links, n.Addresses, n.Routes, n.Neighbours)
 	for _, p := range n.RoutingRules {
 		fmt.Fprintf(b, "  %s\n", p)

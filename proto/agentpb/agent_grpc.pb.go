@@ -11,6 +11,7 @@ package agentpb
 
 import (
 	context "context"
+
 	grpc "google.golang.org/grpc"
 	codes "google.golang.org/grpc/codes"
 	status "google.golang.org/grpc/status"
@@ -30,6 +31,7 @@ const (
 	Control_Key_FullMethodName         = "/mica.agent.v1.Control/Key"
 	Control_ConnectKeys_FullMethodName = "/mica.agent.v1.Control/ConnectKeys"
 	Control_Measure_FullMethodName     = "/mica.agent.v1.Control/Measure"
+	Control_Meter_FullMethodName       = "/mica.agent.v1.Control/Meter"
 	Control_PutLog_FullMethodName      = "/mica.agent.v1.Control/PutLog"
 	Control_ReadObject_FullMethodName  = "/mica.agent.v1.Control/ReadObject"
 	Control_WriteObject_FullMethodName = "/mica.agent.v1.Control/WriteObject"
@@ -58,6 +60,8 @@ type ControlClient interface {
 	ConnectKeys(ctx context.Context, in *ConnectKeysRequest, opts ...grpc.CallOption) (*ConnectKeysReply, error)
 	// Measure takes what a host has measured. What is sent twice counts once.
 	Measure(ctx context.Context, in *Measurements, opts ...grpc.CallOption) (*MeasureReply, error)
+	// Meter takes the totals of all of a host's meters of data transfer. A repeated report is charged once.
+	Meter(ctx context.Context, in *MeterReport, opts ...grpc.CallOption) (*MeasureReply, error)
 	// PutLog writes lines of a flow log or a load balancer to its bucket. A batch that is sent twice is one object.
 	// NOT_FOUND means that the log no longer exists.
 	PutLog(ctx context.Context, in *LogBatch, opts ...grpc.CallOption) (*Stored, error)
@@ -164,6 +168,16 @@ func (c *controlClient) Measure(ctx context.Context, in *Measurements, opts ...g
 	return out, nil
 }
 
+func (c *controlClient) Meter(ctx context.Context, in *MeterReport, opts ...grpc.CallOption) (*MeasureReply, error) {
+	cOpts := append([]grpc.CallOption{grpc.StaticMethod()}, opts...)
+	out := new(MeasureReply)
+	err := c.cc.Invoke(ctx, Control_Meter_FullMethodName, in, out, cOpts...)
+	if err != nil {
+		return nil, err
+	}
+	return out, nil
+}
+
 func (c *controlClient) PutLog(ctx context.Context, in *LogBatch, opts ...grpc.CallOption) (*Stored, error) {
 	cOpts := append([]grpc.CallOption{grpc.StaticMethod()}, opts...)
 	out := new(Stored)
@@ -229,6 +243,8 @@ type ControlServer interface {
 	ConnectKeys(context.Context, *ConnectKeysRequest) (*ConnectKeysReply, error)
 	// Measure takes what a host has measured. What is sent twice counts once.
 	Measure(context.Context, *Measurements) (*MeasureReply, error)
+	// Meter takes the totals of all of a host's meters of data transfer. A repeated report is charged once.
+	Meter(context.Context, *MeterReport) (*MeasureReply, error)
 	// PutLog writes lines of a flow log or a load balancer to its bucket. A batch that is sent twice is one object.
 	// NOT_FOUND means that the log no longer exists.
 	PutLog(context.Context, *LogBatch) (*Stored, error)
@@ -269,6 +285,9 @@ func (UnimplementedControlServer) ConnectKeys(context.Context, *ConnectKeysReque
 }
 func (UnimplementedControlServer) Measure(context.Context, *Measurements) (*MeasureReply, error) {
 	return nil, status.Error(codes.Unimplemented, "method Measure not implemented")
+}
+func (UnimplementedControlServer) Meter(context.Context, *MeterReport) (*MeasureReply, error) {
+	return nil, status.Error(codes.Unimplemented, "method Meter not implemented")
 }
 func (UnimplementedControlServer) PutLog(context.Context, *LogBatch) (*Stored, error) {
 	return nil, status.Error(codes.Unimplemented, "method PutLog not implemented")
@@ -411,6 +430,24 @@ func _Control_Measure_Handler(srv interface{}, ctx context.Context, dec func(int
 	return interceptor(ctx, in, info, handler)
 }
 
+func _Control_Meter_Handler(srv interface{}, ctx context.Context, dec func(interface{}) error, interceptor grpc.UnaryServerInterceptor) (interface{}, error) {
+	in := new(MeterReport)
+	if err := dec(in); err != nil {
+		return nil, err
+	}
+	if interceptor == nil {
+		return srv.(ControlServer).Meter(ctx, in)
+	}
+	info := &grpc.UnaryServerInfo{
+		Server:     srv,
+		FullMethod: Control_Meter_FullMethodName,
+	}
+	handler := func(ctx context.Context, req interface{}) (interface{}, error) {
+		return srv.(ControlServer).Meter(ctx, req.(*MeterReport))
+	}
+	return interceptor(ctx, in, info, handler)
+}
+
 func _Control_PutLog_Handler(srv interface{}, ctx context.Context, dec func(interface{}) error, interceptor grpc.UnaryServerInterceptor) (interface{}, error) {
 	in := new(LogBatch)
 	if err := dec(in); err != nil {
@@ -473,6 +510,10 @@ var Control_ServiceDesc = grpc.ServiceDesc{
 		{
 			MethodName: "Measure",
 			Handler:    _Control_Measure_Handler,
+		},
+		{
+			MethodName: "Meter",
+			Handler:    _Control_Meter_Handler,
 		},
 		{
 			MethodName: "PutLog",

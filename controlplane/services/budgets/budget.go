@@ -110,7 +110,7 @@ func parseBudget(c *action.Call, in *budgets.Budget, old *model.Budget) (model.B
 	case !b.Start.Before(b.End) || b.Start.Unix() < 0 || b.End.Year() > 2200:
 		return b, invalid("The budget's start must be before its end, and both must be in the years 1970 to 2200.")
 	case b.Usage && !budget.IsUsageUnit(b.Unit):
-		return b, invalid("The unit %q is not valid for a usage budget. Use Hrs, or GB-Mo for storage.", apierr.Clip(b.Unit))
+		return b, invalid("The unit %q is not valid for a usage budget. Use Hrs, GB-Mo for storage, or GB for data transfer.", apierr.Clip(b.Unit))
 	case !b.Usage && b.Unit != "USD" && !strings.EqualFold(b.Unit, currency): // modules written for AWS always say USD
 		return b, invalid("The unit %q is not this cloud's currency. Use %s.", apierr.Clip(b.Unit), currency)
 	}

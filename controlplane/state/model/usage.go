@@ -1,11 +1,13 @@
 package model
 
-import "time"
+import (
+	"time"
+)
 
 // UsageKind is what the ledger charges for.
 type UsageKind string
 
-// The kinds of usage. Quantities are in hours, except for storage: see Unit.
+// The kinds of usage. Quantities are in hours, except for storage and data transfer: see Unit.
 const (
 	UsageInstance UsageKind = "instance"        // Type is the instance type
 	UsageCapacity UsageKind = "unused-capacity" // free slots of a capacity reservation; Type is the instance type
@@ -18,6 +20,7 @@ const (
 	UsageNAT      UsageKind = "nat-gateway"
 	UsageEndpoint UsageKind = "vpc-endpoint"
 	UsageBalancer UsageKind = "load-balancer" // Type is application or network
+	UsageTransfer UsageKind = "transfer"      // Type is one of TransferTypes
 	UsageFee      UsageKind = "recurring-fee" // of a commitment; Type is the instance type of a Reserved Instance
 	UsageUpfront  UsageKind = "upfront-fee"   // likewise; its quantity is zero
 )
@@ -27,6 +30,9 @@ const (
 	AddressInUse = "in-use"
 	AddressIdle  = "idle"
 )
+
+// TransferTypes are the types of UsageTransfer.
+var TransferTypes = []string{"internet-out", "internet-in", "zone", "nat"}
 
 // HoursPerMonth converts between hourly and monthly prices.
 const HoursPerMonth = 730
@@ -40,6 +46,9 @@ func (k UsageKind) Storage() bool {
 func (k UsageKind) Unit() string {
 	if k.Storage() {
 		return "GB-Mo"
+	}
+	if k == UsageTransfer {
+		return "GB"
 	}
 	return "Hrs"
 }
@@ -87,6 +96,14 @@ type UsageMark struct {
 	Account  string
 	Resource string
 	Through  time.Time
+}
+
+// TransferMeter has the totals up to which the ledger has charged one of a host's meters.
+type TransferMeter struct {
+	Host       string
+	Generation uint64
+	Bytes      map[string]uint64 // by type
+	Charged    time.Time
 }
 
 // RunTime is how long a boot's guest ran.

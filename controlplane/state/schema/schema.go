@@ -136,4 +136,5 @@ var (
 	Config        = Feature{22} // AWS Config
 	ImageBuilder  = Feature{22} // recipes, pipelines and their builds
 	Inspector     = Feature{22} // advisories, and the sources of packages
+	DataTransfer  = Feature{22} // in the ledger
 )

@@ -1,6 +1,7 @@
 package store
 
 import (
+	"strconv"
 	"time"
 
 	"github.com/micacloud/mica/controlplane/state/model"
@@ -24,6 +25,9 @@ var (
 	BucketSizes = Define("bucket_sizes", onePerResource,
 		func(r *model.BucketSize) string { return r.Name }).Since(12)
 	BucketSizesByAccount = byAccount(BucketSizes)
+
+	TransferMeters = Define("transfer_meters", onePerResource,
+		func(r *model.TransferMeter) string { return strconv.FormatUint(r.Generation, 16) }).Since(22)
 
 	// PriceLists are ordered by time.
 	PriceLists = Define("price_lists", byOperator, func(r *model.PriceList) string { return Due(r.From) }).Since(12)

@@ -146,7 +146,7 @@ func (r *reader) vpc(v *agentpb.VPC) *plan.VPC {
 }
 
 func (r *reader) subnet(s *agentpb.Subnet) plan.Subnet {
-	out := plan.Subnet{ID: s.Id, CIDR: r.prefix(s.Id, s.Cidr), VNI: int(s.Vni), ACL: s.Acl}
+	out := plan.Subnet{ID: s.Id, CIDR: r.prefix(s.Id, s.Cidr), VNI: int(s.Vni), ACL: s.Acl, Zone: s.Zone}
 	if s.PublicRoute && len(s.Routes) == 0 { // a server that knows no other routes
 		out.Routes = []plan.SubnetRoute{plan.ToInternet()}
 	}

@@ -49,10 +49,20 @@ func filterOf(b *model.Budget) (report.Filter, error) {
 		return !b.Usage && (on || !set)
 	}
 	upfront, recurring, unit := includes("IncludeUpfront"), includes("IncludeRecurring"), usageUnits[strings.ToLower(b.Unit)]
+
+	// GB also stands for storage, so only a budget that selects usage types counts data transfer.
+	transfer := strings.EqualFold(b.Unit, "GB") && selectsUsageTypes(e)
 	return func(i *report.Item) bool {
+		if transfer && i.Kind == model.UsageTransfer {
+			return selects(i)
+		}
 		excluded := i.Kind == model.UsageUpfront && !upfront || i.Kind == model.UsageFee && !recurring || b.Usage && i.Kind.Unit() != unit
 		return !excluded && selects(i)
 	}, err
+}
+
+func selectsUsageTypes(e *report.Expression) bool {
+	return e != nil && (e.Dimensions != nil && strings.HasPrefix(e.Dimensions.Key, "USAGE_TYPE") || slices.ContainsFunc(slices.Concat(e.And, e.Or), selectsUsageTypes))
 }
 
 func expressionOf(b *model.Budget) (*report.Expression, error) {

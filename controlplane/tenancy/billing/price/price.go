@@ -32,11 +32,12 @@ const (
 	keptLists = 50
 )
 
-// defaults are near EC2's prices, so that budgets and Spot limits written for EC2 make sense.
+// defaults are near EC2's prices, so that budgets and Spot limits written for EC2 make sense. Data transfer is free.
 var defaults = map[string]float64{
 	VCPU: 0.001, Memory: 0.01, "device": 0,
 	"volume": 0.08, "snapshot": 0.05, "bucket": 0.023, "file-system": 0.30,
 	"address": 0.005, "nat-gateway": 0.045, "vpc-endpoint": 0.01, "load-balancer": 0.0225,
+	"transfer:internet-out": 0, "transfer:internet-in": 0, "transfer:zone": 0, "transfer:nat": 0,
 }
 
 // types has the kinds that can have a rate for each type. An empty list allows any name.
@@ -101,7 +102,7 @@ func (l List) Instance(instanceType string, vCPUs, memoryMiB int) float64 {
 	return l.rate(VCPU)*float64(vCPUs) + l.rate(Memory)*float64(memoryMiB)/1024
 }
 
-// Of returns the price of one unit of anything but an instance: a GiB-month of storage, otherwise an hour.
+// Of returns the price of one unit of anything but an instance: a GiB-month of storage, a GiB of data transfer, otherwise an hour.
 func (l List) Of(kind model.UsageKind, typ string) float64 {
 	if rate, ok := l.Rates[string(kind)+":"+typ]; ok {
 		return rate
@@ -134,6 +135,8 @@ func Unit(name string) string {
 		return "GiB-hour"
 	case model.UsageKind(kind).Storage():
 		return "GiB-month"
+	case model.UsageKind(kind) == model.UsageTransfer:
+		return "GiB"
 	}
 	return "hour"
 }

@@ -89,6 +89,13 @@ var kindNames = map[model.UsageKind]names{
 	model.UsageBalancer: {loadBalancing, "LoadBalancing", "LoadBalancerUsage", "EC2: ELB - Running Hours"},
 }
 
+var transferNames = map[string]names{
+	"internet-out": {compute, "RunInstances", "DataTransfer-Out-Bytes", "EC2: Data Transfer - Internet (Out)"},
+	"internet-in":  {compute, "RunInstances", "DataTransfer-In-Bytes", "EC2: Data Transfer - Internet (In)"},
+	"zone":         {ec2Other, "InterZone-Out", "DataTransfer-Regional-Bytes", "EC2: Data Transfer - Inter AZ"},
+	"nat":          {ec2Other, "NatGateway", "NatGateway-Bytes", "EC2: NAT Gateway - Data Processed"},
+}
+
 var purchaseTypes = map[string]string{
 	model.PurchaseOnDemand: "On Demand Instances", model.PurchaseSpot: "Spot Instances",
 	model.PurchaseReserved: "Standard Reserved Instances", model.PurchaseSavingsPlan: "Savings Plans",
@@ -99,6 +106,9 @@ func isFee(i *Item) bool { return i.Kind == model.UsageFee || i.Kind == model.Us
 func namesOf(i *Item) names {
 	if isFee(i) && i.Purchase == model.PurchaseSavingsPlan {
 		return names{savingsPlans, "NoOperation", "ComputeSP", ""}
+	}
+	if i.Kind == model.UsageTransfer {
+		return transferNames[i.Type]
 	}
 	return kindNames[i.Kind]
 }

@@ -1,0 +1,165 @@
+package kernel
+
+import (
+	"errors"
+	"fmt"
+	"maps"
+	"math/rand/v2"
+	"net"
+	"net/netip"
+	"slices"
+	"strings"
+
+	"github.com/google/nftables"
+	"github.com/google/nftables/expr"
+	"golang.org/x/sys/unix"
+
+	"github.com/micacloud/mica/netplane/kernel/netns"
+	"github.com/micacloud/mica/netplane/plan"
+)
+
+// The counters of a meter. Their names are the ledger's types of data transfer.
+const (
+	countOut, countIn, countZone, countNAT = "internet-out", "internet-in", "zone", "nat"
+	meterGeneration                        = "generation" // no rule changes it
+)
+
+const maxRetired = 10_000
+
+var emptyMeter = nftTable{family: nftables.TableFamilyINet, name: "mica-meter"}
+
+// Transfer has the bytes that a VPC's meter has counted since it was created.
+type Transfer struct {
+	VPC        string
+	Generation uint64
+	Bytes      map[string]uint64
+}
+
+func meterTable(m plan.Meter) nftTable {
+	t := emptyMeter
+	t.counters = map[string]uint64{countOut: 0, countIn: 0, countZone: 0, countNAT: 0, meterGeneration: rand.Uint64()}
+	count := func(name string) []expr.Any {
+		return []expr.Any{&expr.Objref{Type: int(nftables.ObjTypeCounter), Name: name}}
+	}
+	fromSubnet := portBegins(expr.MetaKeyIIFNAME, "br-")
+	notFrom := func(zone string) []expr.Any {
+		if m.Zones[zone] == nil {
+			return nil
+		}
+		return []expr.Any{&expr.Meta{Key: expr.MetaKeyIIFNAME, Register: 1}, &expr.Lookup{SourceRegister: 1, SetName: "zone-" + zone, Invert: true}}
+	}
+
+	const afterFilter = 100
+	forward := nftChain{name: "forward", hook: nftables.ChainHookForward, priority: afterFilter, rules: []nftRule{
+		rule("to the internet", portBegins(expr.MetaKeyOIFNAME, portKey(plan.GatewayLink)), count(countOut)),
+		rule("from the internet", portBegins(expr.MetaKeyIIFNAME, portKey(plan.GatewayLink)), count(countIn)),
+		rule("to a peer", portBegins(expr.MetaKeyOIFNAME, "px-"), fromSubnet, verdict(expr.VerdictJump, "peers")),
+	}}
+	for _, mac := range m.NATs {
+		fromNAT := []expr.Any{load(1, expr.PayloadBaseLLHeader, 6, 6), equals(mac)}
+		forward.rules = append(forward.rules, rule("from the NAT gateway "+mac.String(), fromSubnet, fromNAT, count(countNAT)))
+	}
+	for _, zone := range slices.Sorted(maps.Keys(m.Zones)) {
+		set := nftSet{"zone-" + zone, nftables.TypeIFName, map[string]bool{}}
+		for _, bridge := range m.Zones[zone] {
+			set.keys[portKey(bridge)] = true
+		}
+		t.sets = append(t.sets, set)
+		forward.rules = append(forward.rules, rule("into "+set.name, fromSubnet, portIn(expr.MetaKeyOIFNAME, set.name), notFrom(zone), count(countZone)))
+	}
+
+	peers := nftChain{name: "peers"}
+	for _, p := range m.Peers {
+		toPeer := portBegins(expr.MetaKeyOIFNAME, portKey(p.Link))
+		peers.rules = append(peers.rules, rule(fmt.Sprint(p), toPeer, destinationIn(p.Block), notFrom(p.Zone), count(countZone)))
+	}
+	t.chains = []nftChain{forward, peers}
+	return t
+}
+
+// destinationIn matches a block of either family.
+func destinationIn(block netip.Prefix) []expr.Any {
+	family := &expr.Meta{Key: expr.MetaKeyNFPROTO, Register: 1}
+	if block.Addr().Is6() {
+		return append([]expr.Any{family, equals([]byte{unix.NFPROTO_IPV6})}, addressIn(atDestination6, block)...)
+	}
+	return []expr.Any{
+		family, equals([]byte{unix.NFPROTO_IPV4}), load(1, expr.PayloadBaseNetworkHeader, 16, 4),
+		&expr.Bitwise{SourceRegister: 1, DestRegister: 1, Len: 4, Mask: net.CIDRMask(block.Bits(), 32), Xor: make([]byte, 4)}, equals(block.Addr().AsSlice()),
+	}
+}
+
+// applyMeter writes the meter of the calling thread's namespace. A kernel that lacks a part of it must still run the VPC.
+func (k *Kernel) applyMeter(n plan.Namespace) error {
+	if k.unmetered {
+		return nil
+	}
+	err := k.applyNFTables(n.Name, meterTable(n.Meter))
+	for _, lack := range []error{unix.EOPNOTSUPP, unix.EAFNOSUPPORT, unix.ENOENT, unix.EINVAL} {
+		if errors.Is(err, lack) {
+			k.log.Warn("this kernel cannot count data transfer, so it is not charged; load the module nf_tables and restart the agent", "err", err)
+			k.unmetered = true
+			return nil
+		}
+	}
+	return err
+}
+
+func readCounters(conn *nftables.Conn, table *nftables.Table) (map[string]uint64, error) {
+	objects, err := conn.GetObjects(table)
+	all := map[string]uint64{}
+	for _, o := range objects {
+		if c, ok := o.(*nftables.CounterObj); ok {
+			all[c.Name] = c.Bytes
+		}
+	}
+	return all, err
+}
+
+// readMeter returns nothing for a namespace that has counted nothing.
+func (k *Kernel) readMeter(namespace string) (out []Transfer, err error) {
+	t := Transfer{VPC: strings.TrimPrefix(namespace, k.cfg.Prefix+"-")}
+	if k.unmetered || !strings.HasPrefix(t.VPC, "vpc-") || !netns.Exists(namespace) {
+		return nil, nil
+	}
+	err = netns.In(namespace, func() (err error) {
+		t.Bytes, err = readCounters(new(nftables.Conn), emptyMeter.handle())
+		return err
+	})
+
+	t.Generation = t.Bytes[meterGeneration]
+	if maps.DeleteFunc(t.Bytes, func(name string, n uint64) bool { return name == meterGeneration || n == 0 }); len(t.Bytes) > 0 {
+		out = append(out, t)
+	}
+	return out, err
+}
+
+// retireMeter keeps the last reading of a namespace that is about to be deleted.
+func (k *Kernel) retireMeter(namespace string) {
+	last, err := k.readMeter(namespace)
+	if err != nil || len(k.retired) == maxRetired {
+		k.log.Warn("the last data transfer of a VPC is not charged", "namespace", namespace, "err", err)
+		return
+	}
+	k.retired = append(k.retired, last...)
+}
+
+// Transfers reads all meters. The first `retired` readings are those of deleted namespaces, until ForgetRetired drops them.
+func (k *Kernel) Transfers() (all []Transfer, retired int, err error) {
+	k.mu.Lock()
+	defer k.mu.Unlock()
+	all = slices.Clone(k.retired)
+	names, err := k.ownNamespaces()
+	for _, name := range names {
+		read, failure := k.readMeter(name)
+		all, err = append(all, read...), errors.Join(err, failure)
+	}
+	return all, len(k.retired), err
+}
+
+// ForgetRetired drops the oldest readings of deleted namespaces.
+func (k *Kernel) ForgetRetired(n int) {
+	k.mu.Lock()
+	defer k.mu.Unlock()
+	k.retired = slices.Delete(k.retired, 0, n)
+}

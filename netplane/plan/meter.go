@@ -1,0 +1,59 @@
+package plan
+
+import (
+	"cmp"
+	"fmt"
+	"net"
+	"net/netip"
+	"slices"
+	"strings"
+)
+
+// Meter says which forwarded packets a VPC's namespace counts for the ledger, besides those on the gateway's link.
+type Meter struct {
+	Zones map[string][]string // the bridges of each zone
+	Peers []MeteredPeer
+	NATs  []net.HardwareAddr // of the NAT gateways on this host
+}
+
+// MeteredPeer is a subnet behind a peering.
+type MeteredPeer struct {
+	Link, Zone string
+	Block      netip.Prefix
+}
+
+func (n *nsBuilder) meter() Meter {
+	m := Meter{Zones: map[string][]string{}}
+	for _, s := range n.vpc.Subnets {
+		m.Zones[s.Zone] = append(m.Zones[s.Zone], BridgeName(s.ID))
+	}
+	for _, i := range n.unchecked() {
+		if i.NAT {
+			m.NATs = append(m.NATs, i.MAC)
+		}
+	}
+
+	for _, p := range n.vpc.Peerings {
+		peer := slices.IndexFunc(n.host.VPCs, func(v VPC) bool { return v.ID == p.VPC })
+		if peer < 0 {
+			continue
+		}
+		for _, s := range n.host.VPCs[peer].Subnets {
+			for _, block := range []netip.Prefix{s.CIDR, s.CIDR6} {
+				if block.IsValid() && len(m.Zones[s.Zone]) < len(n.vpc.Subnets) {
+					m.Peers = append(m.Peers, MeteredPeer{PeeringName(p.ID), s.Zone, block.Masked()})
+				}
+			}
+		}
+	}
+	slices.SortFunc(m.Peers, func(a, b MeteredPeer) int {
+		return cmp.Or(cmp.Compare(a.Link, b.Link), a.Block.Addr().Compare(b.Block.Addr()), cmp.Compare(a.Zone, b.Zone))
+	})
+	return m
+}
+
+func (m Meter) write(b *strings.Builder) {
+	if len(m.Zones) > 1 || len(m.Peers)+len(m.NATs) > 0 {
+		fmt.Fprintf(b, "  meter zones %v peers %v nat %v\n", m.Zones, m.Peers, m.NATs)
+	}
+}
