@@ -73,7 +73,12 @@ func (e *Evaluator) Do(ctx context.Context, db store.DB, id string, now time.Tim
 		return again, nil
 	}
 
-	to, err := stateOf(ctx, e.Metrics, a, end)
+	var to State
+	if a.Band != "" {
+		to, err = bandState(ctx, db.Stale(), e.Metrics, a, end)
+	} else {
+		to, err = stateOf(ctx, e.Metrics, a, end)
+	}
 	if err != nil || to.Value == a.State && !e.Actions.Repeats(a) {
 		return again, err
 	}
@@ -110,14 +115,9 @@ func stateOf(ctx context.Context, samples metric.Reader, a *model.Alarm, end tim
 	if counts.ID, counts.Stat = "counts", "SampleCount"; a.Few == "ignore" && a.Of == "" {
 		r.Queries = append(slices.Clone(r.Queries), counts)
 	}
-	lines, err := r.Answer(ctx, samples)
-	switch {
-	case errors.Is(err, metric.ErrQuery):
-		return State{Value: model.AlarmNoData, Reason: "Insufficient Data: " + err.Error()}, nil
-	case err != nil:
-		return State{}, err
-	case len(lines[a.Of]) != 1:
-		return State{Value: model.AlarmNoData, Reason: "Insufficient Data: the expression must return exactly one time series."}, nil
+	lines, unknown, err := answer(ctx, r, samples, a)
+	if lines == nil {
+		return unknown, err
 	}
 	var recent []float64
 	for i := range points {
@@ -146,6 +146,20 @@ func stateOf(ctx context.Context, samples metric.Reader, a *model.Alarm, end tim
 	})
 	out.Reason, out.Data = reason(a, out.Value, recent), string(data)
 	return out, err
+}
+
+// answer returns the results of an alarm's queries, or else the state that says why there are none.
+func answer(ctx context.Context, r metric.Request, samples metric.Reader, a *model.Alarm) (map[string][]metric.Line, State, error) {
+	lines, err := r.Answer(ctx, samples)
+	switch {
+	case errors.Is(err, metric.ErrQuery):
+		return nil, State{Value: model.AlarmNoData, Reason: "Insufficient Data: " + err.Error()}, nil
+	case err != nil:
+		return nil, State{}, err
+	case len(lines[a.Of]) != 1:
+		return nil, State{Value: model.AlarmNoData, Reason: "Insufficient Data: the expression must return exactly one time series."}, nil
+	}
+	return lines, State{}, nil
 }
 
 func reason(a *model.Alarm, state string, recent []float64) string {

@@ -46,6 +46,7 @@ var functions = map[string]function{
 	"RUNNING_SUM": running(func(_, _, total float64) float64 { return total }),
 
 	"[":            {do: array},
+	BandFunction:   {least: 1, most: 2}, // see evaluation.band
 	"FILL":         {2, 2, fill},
 	"METRICS":      {0, 1, (*evaluation).metrics},
 	"METRIC_COUNT": {1, 1, func(_ *evaluation, a []value) value { return value{number: float64(len(a[0].lines))} }},

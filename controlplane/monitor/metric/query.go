@@ -54,6 +54,8 @@ type Request struct {
 	Owner    model.Owned
 	Queries  []model.MetricQuery
 	From, To time.Time
+	// Detector returns the settings for the band of a query, or nil. It may be nil.
+	Detector func(model.MetricQuery) *model.AnomalyDetector
 }
 
 // Period is the longest of the queries', or a minute.
@@ -66,21 +68,29 @@ func (r Request) Period() (seconds int) {
 
 // Answer returns the lines of each query, by id. Without a reader there are no samples, which checks the queries.
 func (r Request) Answer(ctx context.Context, from Reader) (map[string][]Line, error) {
-	e := &evaluation{Request: r, done: map[string]*value{}}
-	for _, q := range r.Queries {
+	var unreadable error
+	e := &evaluation{Request: r, done: map[string]*value{}, read: func(m model.Metric, start, end time.Time) (series []Series) {
+		if from != nil && unreadable == nil {
+			series, unreadable = from.Read(ctx, r.Owner, m, start, end)
+		}
+		return series
+	}}
+	lines, err := e.answer()
+	if unreadable != nil {
+		return nil, unreadable
+	}
+	return lines, err
+}
+
+func (e *evaluation) answer() (map[string][]Line, error) {
+	for _, q := range e.Queries {
 		if q.Expression != "" {
 			continue
 		}
 		l := Line{cmp.Or(q.Label, q.Metric.Name), q.Period, map[int64]float64{}}
-		if from != nil {
-			series, err := from.Read(ctx, r.Owner, q.Metric, r.From, r.To)
-			if err != nil {
-				return nil, err
-			}
-			for at, p := range Periods(series, q.Unit, r.From, q.Period) {
-				if v, ok := p.Statistic(q.Stat); ok {
-					l.set(at, v)
-				}
+		for at, p := range Periods(e.read(q.Metric, e.From, e.To), q.Unit, e.From, q.Period) {
+			if v, ok := p.Statistic(q.Stat); ok {
+				l.set(at, v)
 			}
 		}
 		if e.done[q.ID] = (&value{lines: []Line{l}}); !e.spend(len(l.Values)) {
@@ -88,7 +98,7 @@ func (r Request) Answer(ctx context.Context, from Reader) (map[string][]Line, er
 		}
 	}
 	out := map[string][]Line{}
-	for _, q := range r.Queries {
+	for _, q := range e.Queries {
 		v := e.query(q.ID)
 		if v.scalar() && !q.Hidden {
 			e.fail("the result is a scalar: use TIME_SERIES to convert it to a time series")
@@ -105,6 +115,7 @@ func (r Request) Answer(ctx context.Context, from Reader) (map[string][]Line, er
 type evaluation struct {
 	Request
 	done map[string]*value // nil while it is being computed
+	read func(m model.Metric, from, to time.Time) []Series
 	work int
 	err  error
 }
@@ -166,6 +177,9 @@ func (e *evaluation) of(n *node) value {
 	}
 	if e.err != nil {
 		return value{}
+	}
+	if n.call == BandFunction {
+		return e.band(n.args[0].id, args)
 	}
 	return functions[n.call].do(e, args)
 }

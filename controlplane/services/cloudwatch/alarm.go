@@ -16,7 +16,7 @@ import (
 
 func (a *api) registerAlarms(r *wire.Registry[*action.Call]) {
 	const service, resource = "cloudwatch", "alarm"
-	wire.Handle(r, wire.Spec{Service: service, Name: "PutMetricAlarm", Mutates: true, Resource: resource, Partial: "no anomaly detection"}, a.putMetricAlarm)
+	wire.Handle(r, wire.Spec{Service: service, Name: "PutMetricAlarm", Mutates: true, Resource: resource}, a.putMetricAlarm)
 	wire.Handle(r, wire.Spec{Service: service, Name: "PutCompositeAlarm", Mutates: true, Resource: resource}, a.putCompositeAlarm)
 	wire.Handle(r, wire.Spec{Service: service, Name: "DescribeAlarms", Resource: resource}, describeAlarms)
 	wire.Handle(r, wire.Spec{Service: service, Name: "DescribeAlarmsForMetric", Resource: resource}, describeAlarmsForMetric)

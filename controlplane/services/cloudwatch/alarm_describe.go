@@ -128,7 +128,7 @@ func toAlarm(a *model.Alarm) *cloudwatch.MetricAlarm {
 		AlarmName: &a.Name, AlarmArn: new(a.ARN()), AlarmDescription: ptr.NonZero(a.Description), AlarmConfigurationUpdatedTimestamp: &a.Configured,
 		ActionsEnabled: new(!a.Quiet), OKActions: orEmpty(a.OnOK), AlarmActions: orEmpty(a.OnAlarm), InsufficientDataActions: orEmpty(a.OnNoData),
 		StateValue: &a.State, StateReason: &a.Reason, StateReasonData: ptr.NonZero(a.ReasonData), StateUpdatedTimestamp: &a.Updated, StateTransitionedTimestamp: &a.Turned,
-		EvaluationPeriods: new(int64(a.N)), Threshold: &a.Limit, ComparisonOperator: &a.Compare,
+		EvaluationPeriods: new(int64(a.N)), Threshold: thresholdOf(a), ThresholdMetricId: ptr.NonZero(a.Band), ComparisonOperator: &a.Compare,
 		TreatMissingData: ptr.NonZero(a.Missing), EvaluateLowSampleCountPercentile: ptr.NonZero(a.Few),
 	}
 	if a.M != a.N {

@@ -4,7 +4,6 @@ import (
 	"math"
 	"regexp"
 	"slices"
-	"strings"
 
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/wire"
@@ -24,7 +23,6 @@ const (
 	maxWeek       = 604800 // and one with longer periods
 	maxOfAlarm    = 20     // queries
 	maxExpression = 2048
-	anomalyWords  = "Anomaly detection is not supported. Specify a Threshold instead."
 )
 
 var queryID = regexp.MustCompile(`^[a-z][a-zA-Z0-9_]{0,254}$`)
@@ -48,13 +46,15 @@ func (a *api) putMetricAlarm(c *action.Call, in *cloudwatch.PutMetricAlarmInput)
 	if _, err := request.Answer(c, nil); err != nil {
 		return nil, refusal(err)
 	}
+	row.Band = ptr.Val(in.ThresholdMetricId)
+	if err := checkBand(&row); err != nil {
+		return nil, err
+	}
 	longest := request.Period()
 	switch {
-	case in.ThresholdMetricId != nil || strings.Contains(row.Compare, "Upper") || strings.Contains(row.Compare, "Lower"):
-		return nil, invalid(anomalyWords)
 	case longest < 10:
 		return nil, invalid("The Period of an alarm must be at least 10 seconds.")
-	case in.Threshold == nil:
+	case in.Threshold == nil && row.Band == "":
 		return nil, invalid("Threshold is required.")
 	case math.IsNaN(row.Limit) || math.IsInf(row.Limit, 0):
 		return nil, invalid("The Threshold must be a number.")
@@ -151,7 +151,7 @@ func watchedQueries(in *cloudwatch.PutMetricAlarmInput) (out []model.MetricQuery
 	}
 	for _, q := range out {
 		switch {
-		case q.Hidden:
+		case q.Hidden, q.ID == ptr.Val(in.ThresholdMetricId):
 		case of != "":
 			return nil, "", invalid("Both %s and %s return data, but an alarm can evaluate only one query. "+
 				"Set ReturnData to false on the others.", of, q.ID)

@@ -29,6 +29,7 @@ func (a *api) register(r *kit.Registry) {
 	registerDashboards(r)
 	a.registerMetrics(r)
 	a.registerAlarms(r)
+	a.registerDetectors(r)
 	registerTags(r)
 	r.ResourcesOf(cloudwatch.Service.Name, resources)
 }

@@ -79,7 +79,7 @@ func TestDashboards(t *testing.T) {
 		{"GetDashboard", `{"DashboardName":"web"}`, `dashboard/web`},
 		{"", form("DeleteDashboards", "DashboardNames.member.1", "web"), "<DeleteDashboardsResponse"},
 		{"GetDashboard", `{"DashboardName":"web"}`, `"__type":"DashboardNotFoundError"`},
-		{"PutAnomalyDetector", `{}`, "not supported"},
+		{"PutInsightRule", `{}`, "not supported"},
 	} {
 		if got := send(s.target, s.body); !strings.Contains(got, s.says) {
 			t.Errorf("%s %s:\n%s\nwant %s", s.target, s.body, got, s.says)

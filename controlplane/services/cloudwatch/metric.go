@@ -12,6 +12,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/api/wire/gen/cloudwatch"
+	"github.com/micacloud/mica/controlplane/monitor/alarm"
 	"github.com/micacloud/mica/controlplane/monitor/metric"
 	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
@@ -32,7 +33,7 @@ func (a *api) registerMetrics(r *wire.Registry[*action.Call]) {
 	const service, resource = "cloudwatch", "metric"
 	wire.Handle(r, wire.Spec{Service: service, Name: "PutMetricData", Resource: resource}, a.putMetricData)
 	wire.Handle(r, wire.Spec{Service: service, Name: "GetMetricStatistics", Resource: resource}, a.getMetricStatistics)
-	wire.Handle(r, wire.Spec{Service: service, Name: "GetMetricData", Resource: resource, Partial: "no SEARCH, Metrics Insights or anomaly bands"}, a.getMetricData)
+	wire.Handle(r, wire.Spec{Service: service, Name: "GetMetricData", Resource: resource, Partial: "no SEARCH or Metrics Insights"}, a.getMetricData)
 	wire.Handle(r, wire.Spec{Service: service, Name: "ListMetrics", Resource: resource}, a.listMetrics)
 }
 
@@ -130,7 +131,7 @@ func (a *api) getMetricData(c *action.Call, in *cloudwatch.GetMetricDataInput) (
 		return nil, err
 	}
 	labelMetrics(c.Owner(), asked)
-	r := metric.Request{Owner: c.Owner(), Queries: asked, To: *in.EndTime}
+	r := metric.Request{Owner: c.Owner(), Queries: asked, To: *in.EndTime, Detector: alarm.Detectors(c, c.Owner())}
 	r.From = firstPeriod(*in.StartTime, r.Period())
 	lines, err := r.Answer(c, a.Metrics)
 	if err != nil {

@@ -151,7 +151,10 @@ func TestLaws(t *testing.T) {
 			"budgets": {{"CreateBudget", `{"AccountId": "` + account + `", "ResourceTags": [{"Key": "team", "Value": "a"}],
 				"Budget": {"BudgetName": "team", "BudgetType": "COST", "TimeUnit": "MONTHLY", "BudgetLimit": {"Amount": "1", "Unit": "USD"}}}`}},
 			// Active tag keys are the same for all accounts. Package costexplorer tests that usage is private.
-			"ce":             {{"UpdateCostAllocationTagsStatus", `{"CostAllocationTagsStatus": [{"TagKey": "team", "Status": "Inactive"}]}`}},
+			"ce": {
+				{"UpdateCostAllocationTagsStatus", `{"CostAllocationTagsStatus": [{"TagKey": "team", "Status": "Inactive"}]}`},
+				{"CreateAnomalyMonitor", `{"AnomalyMonitor": {"MonitorName": "all", "MonitorType": "DIMENSIONAL", "MonitorDimension": "SERVICE"}}`},
+			},
 			"secretsmanager": {{"CreateSecret", `{"Name": "db", "SecretString": "first", "Tags": [{"Key": "team", "Value": "a"}]}`}},
 			"tagging":        {{"TagResources", `{"ResourceARNList": ["` + caretaker + `"], "Tags": {"course": "a"}}`}},
 			"cloudformation": {{"CreateStack", "StackName=web&" + anyTemplate}, {"CreateChangeSet", newChangeSet}},
@@ -177,6 +180,7 @@ func TestLaws(t *testing.T) {
 				{"Subscribe", "TopicArn={sns.TopicArn}&Protocol=https&Endpoint=https://events.example/in"},
 			},
 			"cloudwatch": {
+				{"PutAnomalyDetector", "Namespace=App&MetricName=Load&Stat=Sum"},
 				{"PutDashboard", "DashboardName=web&DashboardBody={}"},
 				{"PutMetricAlarm", "AlarmName=hot&Namespace=AWS/EC2&MetricName=CPUUtilization&Statistic=Average&Period=60&EvaluationPeriods=2&Threshold=80&ComparisonOperator=GreaterThanThreshold&Tags.member.1.Key=team&Tags.member.1.Value=a"},
 				{"PutCompositeAlarm", "AlarmName=both&AlarmRule=ALARM(hot)"},

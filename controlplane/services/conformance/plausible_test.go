@@ -61,6 +61,9 @@ func plausible(v store.View) map[string]string {
 	for x := range store.BuilderResources.List(v) {
 		out["imagebuilder.imageRecipeArn"], out["imagebuilder.resourceArn"] = x.ID, x.ID
 	}
+	for x := range store.CostWatches.List(v) {
+		out["ce.MonitorArn"], out["ce.ResourceArn"] = x.ID, x.ID
+	}
 	for x := range store.ConfigRules.List(v) {
 		out["config.ConfigRuleName"], out["config.ResourceArn"], out["config.ConfigurationRecorderName"] = x.Name, x.ARN(), "default"
 	}

@@ -3,10 +3,10 @@
 package costexplorer
 
 import (
-	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/api/wire/gen/ce"
 	"github.com/micacloud/mica/controlplane/services/kit"
+	"github.com/micacloud/mica/controlplane/state/reconcile"
 	"github.com/micacloud/mica/internal/aws/apierr"
 )
 
@@ -21,10 +21,11 @@ var managedPolicies = []kit.Policy{{
 
 // New returns the service.
 func New(env *kit.Env) kit.Service {
-	const noViews = "the only resources are billing views, which are refused"
+	const noViews = "their only resources are billing views, which are refused"
 	return kit.Service{
 		API: ce.Service, Register: api{env}.register, Policies: managedPolicies,
-		UnsetKeys: map[string]string{"aws:ResourceTag/*": noViews},
+		UnsetKeys: map[string]string{"Get* aws:ResourceTag/*": noViews},
+		Tags:      taggable.Of, TagIndex: tagIndex, Loops: []reconcile.Loop{api{env}.anomalyLoop()},
 	}
 }
 
@@ -42,7 +43,8 @@ func (a api) register(r *kit.Registry) {
 	wire.Handle(r, reads("ListCostAllocationTags"), a.listAllocationTags)
 	wire.Handle(r, wire.Spec{Service: service, Name: "UpdateCostAllocationTagsStatus", Resource: "usage", Mutates: true},
 		a.updateAllocationTags)
-	r.ResourcesOf(service, func(*action.Call, string, wire.Input) []wire.Resource { return []wire.Resource{{ARN: "*"}} })
+	a.registerAnomalies(r)
+	r.ResourcesOf(service, resources)
 }
 
 func invalid(format string, args ...any) error {

@@ -46,6 +46,8 @@ type Alarm struct {
 	Turned                    time.Time // when the state last changed
 	// ActsFor is the user or role whose permissions the alarm uses for actions on instances and Auto Scaling groups.
 	ActsFor Delegation `since:"8,optional"`
+	// Band is the ID of the query that replaces Limit: ThresholdMetricId.
+	Band string `since:"22"`
 }
 
 // Metric identifies a time series. Dimensions are sorted by name.

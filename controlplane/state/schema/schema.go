@@ -137,4 +137,5 @@ var (
 	ImageBuilder  = Feature{22} // recipes, pipelines and their builds
 	Inspector     = Feature{22} // advisories, and the sources of packages
 	DataTransfer  = Feature{22} // in the ledger
+	Anomalies     = Feature{22} // bands for metrics, and monitors for costs
 )

@@ -11,7 +11,7 @@ var Providers = []*provider.Provider{alarm, dashboard}
 var alarm = &provider.Provider{
 	Type: "AWS::CloudWatch::Alarm", Key: "AlarmNames", Name: provider.Name{Property: "AlarmName", Max: 255},
 	Tags: provider.ByAttribute("Arn"), Rename: map[string]string{"Arn": "AlarmArn"},
-	Create: provider.Op{Action: "cloudwatch:PutMetricAlarm", Skips: []string{"ThresholdMetricId"}},
+	Create: provider.Op{Action: "cloudwatch:PutMetricAlarm"},
 	Read:   provider.Op{Action: "cloudwatch:DescribeAlarms", Result: "MetricAlarms.0"},
 	Delete: provider.Op{Action: "cloudwatch:DeleteAlarms"},
 	Settings: []provider.Setting{{

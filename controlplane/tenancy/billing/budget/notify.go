@@ -33,12 +33,18 @@ func IsEmail(text string) bool {
 // notify queues a notification's messages. If no subscriber could take one, it is tried again at the next evaluation.
 func notify(tx *store.Tx, b *model.Budget, n model.BudgetNotification, s Status) (sent bool, err error) {
 	m := message(tx, b, n.Threshold, s)
-	for _, to := range n.Subscribers {
+	m.From = eventbus.Sender{Service: "budgets", Source: arn.Of("budgets", "", b.Account, "budget/"+b.Name)}
+	return Send(tx, b.Account, n.Subscribers, m, b.Operator)
+}
+
+// Send queues a message for subscribers, and reports whether any could take it. Mail that the operator has set up has no limit.
+func Send(tx *store.Tx, account string, subscribers []model.BudgetSubscriber, m eventbus.Message, byOperator bool) (sent bool, err error) {
+	for _, to := range subscribers {
 		if to.Type == Email {
-			err = eventbus.Mail(tx, model.Owned{Account: b.Account}, to.Address, m, !b.Operator && ptr.Val(store.Accounts.Get(tx, b.Account)).Limited)
+			err = eventbus.Mail(tx, model.Owned{Account: account}, to.Address, m, !byOperator && ptr.Val(store.Accounts.Get(tx, account)).Limited)
 		} else {
 			topic, _ := arn.Parse(to.Address) // its owner was checked when it was subscribed
-			m.TopicARN, m.From = to.Address, eventbus.Sender{Service: "budgets", Source: arn.Of("budgets", "", b.Account, "budget/"+b.Name)}
+			m.TopicARN = to.Address
 			_, err = eventbus.Publish(tx, model.Owned{Account: topic.Account, Region: topic.Region}, m, nil)
 		}
 		if err != nil && !errors.Is(err, eventbus.ErrNoTopic) && !errors.Is(err, eventbus.ErrBacklog) {

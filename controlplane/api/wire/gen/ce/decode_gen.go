@@ -5,6 +5,109 @@ package ce
 import "github.com/micacloud/mica/controlplane/api/wire/query"
 
 // DecodeQuery implements query.Decodable.
+func (v *AnomalyDateInterval) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "StartDate":
+			v.StartDate = d.Text(k)
+			d.Length(k, v.StartDate, 0, 40)
+		case "EndDate":
+			v.EndDate = d.Text(k)
+			d.Length(k, v.EndDate, 0, 40)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.StartDate != nil, n, "StartDate")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *AnomalyMonitor) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "MonitorArn":
+			v.MonitorArn = d.Text(k)
+			d.Length(k, v.MonitorArn, 0, 1024)
+		case "MonitorName":
+			v.MonitorName = d.Text(k)
+			d.Length(k, v.MonitorName, 0, 1024)
+		case "CreationDate":
+			v.CreationDate = d.Text(k)
+			d.Length(k, v.CreationDate, 0, 40)
+		case "LastUpdatedDate":
+			v.LastUpdatedDate = d.Text(k)
+			d.Length(k, v.LastUpdatedDate, 0, 40)
+		case "LastEvaluatedDate":
+			v.LastEvaluatedDate = d.Text(k)
+			d.Length(k, v.LastEvaluatedDate, 0, 40)
+		case "MonitorType":
+			v.MonitorType = d.Enum(k, valuesMonitorType)
+		case "MonitorDimension":
+			v.MonitorDimension = d.Enum(k, valuesMonitorDimension, "COST_CATEGORY")
+		case "MonitorSpecification":
+			if e := new(Expression); d.Given(e, k) {
+				v.MonitorSpecification = e
+			}
+		case "DimensionalValueCount":
+			v.DimensionalValueCount = d.Int(k, 32)
+			d.InRange(k, v.DimensionalValueCount, 0, 9223372036854775807)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.MonitorName != nil, n, "MonitorName")
+	d.Require(v.MonitorType != nil, n, "MonitorType")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *AnomalySubscription) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "SubscriptionArn":
+			v.SubscriptionArn = d.Text(k)
+			d.Length(k, v.SubscriptionArn, 0, 1024)
+		case "AccountId":
+			v.AccountId = d.Text(k)
+			d.Length(k, v.AccountId, 0, 1024)
+		case "MonitorArnList":
+			v.MonitorArnList = []string{}
+			for k := range d.Items(k, "member") {
+				if e := d.Text(k); e != nil {
+					v.MonitorArnList = append(v.MonitorArnList, *e)
+				}
+			}
+		case "Subscribers":
+			v.Subscribers = []*Subscriber{}
+			for k := range d.Items(k, "member") {
+				e := new(Subscriber)
+				e.DecodeQuery(d, k)
+				v.Subscribers = append(v.Subscribers, e)
+			}
+		case "Threshold":
+			v.Threshold = d.Float(k)
+		case "Frequency":
+			v.Frequency = d.Enum(k, valuesAnomalySubscriptionFrequency)
+		case "SubscriptionName":
+			v.SubscriptionName = d.Text(k)
+			d.Length(k, v.SubscriptionName, 0, 1024)
+		case "ThresholdExpression":
+			if e := new(Expression); d.Given(e, k) {
+				v.ThresholdExpression = e
+			}
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.MonitorArnList != nil, n, "MonitorArnList")
+	d.Require(v.Subscribers != nil, n, "Subscribers")
+	d.Require(v.Frequency != nil, n, "Frequency")
+	d.Require(v.SubscriptionName != nil, n, "SubscriptionName")
+}
+
+// DecodeQuery implements query.Decodable.
 func (v *CostAllocationTagStatusEntry) DecodeQuery(d *query.Decoder, n *query.Node) {
 	d.Struct(n)
 	for _, k := range n.Kids() {
@@ -20,6 +123,54 @@ func (v *CostAllocationTagStatusEntry) DecodeQuery(d *query.Decoder, n *query.No
 	}
 	d.Require(v.TagKey != nil, n, "TagKey")
 	d.Require(v.Status != nil, n, "Status")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *CreateAnomalyMonitorRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "AnomalyMonitor":
+			if e := new(AnomalyMonitor); d.Given(e, k) {
+				v.AnomalyMonitor = e
+			}
+		case "ResourceTags":
+			v.ResourceTags = []*ResourceTag{}
+			for k := range d.Items(k, "member") {
+				e := new(ResourceTag)
+				e.DecodeQuery(d, k)
+				v.ResourceTags = append(v.ResourceTags, e)
+			}
+			d.Count(k, len(v.ResourceTags), 0, 200)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.AnomalyMonitor != nil, n, "AnomalyMonitor")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *CreateAnomalySubscriptionRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "AnomalySubscription":
+			if e := new(AnomalySubscription); d.Given(e, k) {
+				v.AnomalySubscription = e
+			}
+		case "ResourceTags":
+			v.ResourceTags = []*ResourceTag{}
+			for k := range d.Items(k, "member") {
+				e := new(ResourceTag)
+				e.DecodeQuery(d, k)
+				v.ResourceTags = append(v.ResourceTags, e)
+			}
+			d.Count(k, len(v.ResourceTags), 0, 200)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.AnomalySubscription != nil, n, "AnomalySubscription")
 }
 
 // DecodeQuery implements query.Decodable.
@@ -39,6 +190,36 @@ func (v *DateInterval) DecodeQuery(d *query.Decoder, n *query.Node) {
 	}
 	d.Require(v.Start != nil, n, "Start")
 	d.Require(v.End != nil, n, "End")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *DeleteAnomalyMonitorRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "MonitorArn":
+			v.MonitorArn = d.Text(k)
+			d.Length(k, v.MonitorArn, 0, 1024)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.MonitorArn != nil, n, "MonitorArn")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *DeleteAnomalySubscriptionRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "SubscriptionArn":
+			v.SubscriptionArn = d.Text(k)
+			d.Length(k, v.SubscriptionArn, 0, 1024)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.SubscriptionArn != nil, n, "SubscriptionArn")
 }
 
 // DecodeQuery implements query.Decodable.
@@ -101,6 +282,85 @@ func (v *Expression) DecodeQuery(d *query.Decoder, n *query.Node) {
 			}
 		case "CostCategories":
 			d.Refuse(k, "false", "0")
+		default:
+			d.Unknown(k)
+		}
+	}
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *GetAnomaliesRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "MonitorArn":
+			v.MonitorArn = d.Text(k)
+			d.Length(k, v.MonitorArn, 0, 1024)
+		case "DateInterval":
+			if e := new(AnomalyDateInterval); d.Given(e, k) {
+				v.DateInterval = e
+			}
+		case "Feedback":
+			v.Feedback = d.Enum(k, valuesAnomalyFeedbackType)
+		case "TotalImpact":
+			if e := new(TotalImpactFilter); d.Given(e, k) {
+				v.TotalImpact = e
+			}
+		case "NextPageToken":
+			v.NextPageToken = d.Text(k)
+			d.Length(k, v.NextPageToken, 0, 8192)
+		case "MaxResults":
+			v.MaxResults = d.Int(k, 32)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.DateInterval != nil, n, "DateInterval")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *GetAnomalyMonitorsRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "MonitorArnList":
+			v.MonitorArnList = []string{}
+			for k := range d.Items(k, "member") {
+				if e := d.Text(k); e != nil {
+					v.MonitorArnList = append(v.MonitorArnList, *e)
+				}
+			}
+		case "NextPageToken":
+			v.NextPageToken = d.Text(k)
+			d.Length(k, v.NextPageToken, 0, 8192)
+		case "MaxResults":
+			v.MaxResults = d.Int(k, 32)
+		default:
+			d.Unknown(k)
+		}
+	}
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *GetAnomalySubscriptionsRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "SubscriptionArnList":
+			v.SubscriptionArnList = []string{}
+			for k := range d.Items(k, "member") {
+				if e := d.Text(k); e != nil {
+					v.SubscriptionArnList = append(v.SubscriptionArnList, *e)
+				}
+			}
+		case "MonitorArn":
+			v.MonitorArn = d.Text(k)
+			d.Length(k, v.MonitorArn, 0, 1024)
+		case "NextPageToken":
+			v.NextPageToken = d.Text(k)
+			d.Length(k, v.NextPageToken, 0, 8192)
+		case "MaxResults":
+			v.MaxResults = d.Int(k, 32)
 		default:
 			d.Unknown(k)
 		}
@@ -491,6 +751,58 @@ func (v *ListCostAllocationTagsRequest) DecodeQuery(d *query.Decoder, n *query.N
 }
 
 // DecodeQuery implements query.Decodable.
+func (v *ListTagsForResourceRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "ResourceArn":
+			v.ResourceArn = d.Text(k)
+			d.Length(k, v.ResourceArn, 20, 2048)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.ResourceArn != nil, n, "ResourceArn")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *ProvideAnomalyFeedbackRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "AnomalyId":
+			v.AnomalyId = d.Text(k)
+			d.Length(k, v.AnomalyId, 0, 1024)
+		case "Feedback":
+			v.Feedback = d.Enum(k, valuesAnomalyFeedbackType)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.AnomalyId != nil, n, "AnomalyId")
+	d.Require(v.Feedback != nil, n, "Feedback")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *ResourceTag) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "Key":
+			v.Key = d.Text(k)
+			d.Length(k, v.Key, 1, 128)
+		case "Value":
+			v.Value = d.Text(k)
+			d.Length(k, v.Value, 0, 256)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.Key != nil, n, "Key")
+	d.Require(v.Value != nil, n, "Value")
+}
+
+// DecodeQuery implements query.Decodable.
 func (v *SortDefinition) DecodeQuery(d *query.Decoder, n *query.Node) {
 	d.Struct(n)
 	for _, k := range n.Kids() {
@@ -505,6 +817,50 @@ func (v *SortDefinition) DecodeQuery(d *query.Decoder, n *query.Node) {
 		}
 	}
 	d.Require(v.Key != nil, n, "Key")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *Subscriber) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "Address":
+			v.Address = d.Text(k)
+			d.Length(k, v.Address, 6, 302)
+		case "Type":
+			v.Type = d.Enum(k, valuesSubscriberType)
+		case "Status":
+			v.Status = d.Enum(k, valuesSubscriberStatus)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.Address != nil, n, "Address")
+	d.Require(v.Type != nil, n, "Type")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *TagResourceRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "ResourceArn":
+			v.ResourceArn = d.Text(k)
+			d.Length(k, v.ResourceArn, 20, 2048)
+		case "ResourceTags":
+			v.ResourceTags = []*ResourceTag{}
+			for k := range d.Items(k, "member") {
+				e := new(ResourceTag)
+				e.DecodeQuery(d, k)
+				v.ResourceTags = append(v.ResourceTags, e)
+			}
+			d.Count(k, len(v.ResourceTags), 0, 200)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.ResourceArn != nil, n, "ResourceArn")
+	d.Require(v.ResourceTags != nil, n, "ResourceTags")
 }
 
 // DecodeQuery implements query.Decodable.
@@ -536,6 +892,107 @@ func (v *TagValues) DecodeQuery(d *query.Decoder, n *query.Node) {
 }
 
 // DecodeQuery implements query.Decodable.
+func (v *TotalImpactFilter) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "NumericOperator":
+			v.NumericOperator = d.Enum(k, valuesNumericOperator)
+		case "StartValue":
+			v.StartValue = d.Float(k)
+		case "EndValue":
+			v.EndValue = d.Float(k)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.NumericOperator != nil, n, "NumericOperator")
+	d.Require(v.StartValue != nil, n, "StartValue")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *UntagResourceRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "ResourceArn":
+			v.ResourceArn = d.Text(k)
+			d.Length(k, v.ResourceArn, 20, 2048)
+		case "ResourceTagKeys":
+			v.ResourceTagKeys = []string{}
+			for k := range d.Items(k, "member") {
+				if e := d.Text(k); e != nil {
+					v.ResourceTagKeys = append(v.ResourceTagKeys, *e)
+				}
+			}
+			d.Count(k, len(v.ResourceTagKeys), 0, 200)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.ResourceArn != nil, n, "ResourceArn")
+	d.Require(v.ResourceTagKeys != nil, n, "ResourceTagKeys")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *UpdateAnomalyMonitorRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "MonitorArn":
+			v.MonitorArn = d.Text(k)
+			d.Length(k, v.MonitorArn, 0, 1024)
+		case "MonitorName":
+			v.MonitorName = d.Text(k)
+			d.Length(k, v.MonitorName, 0, 1024)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.MonitorArn != nil, n, "MonitorArn")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *UpdateAnomalySubscriptionRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "SubscriptionArn":
+			v.SubscriptionArn = d.Text(k)
+			d.Length(k, v.SubscriptionArn, 0, 1024)
+		case "Threshold":
+			v.Threshold = d.Float(k)
+		case "Frequency":
+			v.Frequency = d.Enum(k, valuesAnomalySubscriptionFrequency)
+		case "MonitorArnList":
+			v.MonitorArnList = []string{}
+			for k := range d.Items(k, "member") {
+				if e := d.Text(k); e != nil {
+					v.MonitorArnList = append(v.MonitorArnList, *e)
+				}
+			}
+		case "Subscribers":
+			v.Subscribers = []*Subscriber{}
+			for k := range d.Items(k, "member") {
+				e := new(Subscriber)
+				e.DecodeQuery(d, k)
+				v.Subscribers = append(v.Subscribers, e)
+			}
+		case "SubscriptionName":
+			v.SubscriptionName = d.Text(k)
+			d.Length(k, v.SubscriptionName, 0, 1024)
+		case "ThresholdExpression":
+			if e := new(Expression); d.Given(e, k) {
+				v.ThresholdExpression = e
+			}
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.SubscriptionArn != nil, n, "SubscriptionArn")
+}
+
+// DecodeQuery implements query.Decodable.
 func (v *UpdateCostAllocationTagsStatusRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 	d.Struct(n)
 	for _, k := range n.Kids() {
@@ -555,6 +1012,10 @@ func (v *UpdateCostAllocationTagsStatusRequest) DecodeQuery(d *query.Decoder, n 
 	d.Require(v.CostAllocationTagsStatus != nil, n, "CostAllocationTagsStatus")
 }
 
+var valuesAnomalyFeedbackType = []string{"YES", "NO", "PLANNED_ACTIVITY"}
+
+var valuesAnomalySubscriptionFrequency = []string{"DAILY", "IMMEDIATE", "WEEKLY"}
+
 var valuesContext = []string{"COST_AND_USAGE", "RESERVATIONS", "SAVINGS_PLANS"}
 
 var valuesCostAllocationTagStatus = []string{"Active", "Inactive"}
@@ -571,7 +1032,75 @@ var valuesMatchOption = []string{"EQUALS", "ABSENT", "STARTS_WITH", "ENDS_WITH",
 
 var valuesMetric = []string{"BLENDED_COST", "UNBLENDED_COST", "AMORTIZED_COST", "NET_UNBLENDED_COST", "NET_AMORTIZED_COST", "USAGE_QUANTITY", "NORMALIZED_USAGE_AMOUNT"}
 
+var valuesMonitorDimension = []string{"SERVICE", "LINKED_ACCOUNT", "TAG"}
+
+var valuesMonitorType = []string{"DIMENSIONAL", "CUSTOM"}
+
+var valuesNumericOperator = []string{"EQUAL", "GREATER_THAN_OR_EQUAL", "LESS_THAN_OR_EQUAL", "GREATER_THAN", "LESS_THAN", "BETWEEN"}
+
 var valuesSortOrder = []string{"ASCENDING", "DESCENDING"}
+
+var valuesSubscriberStatus = []string{"CONFIRMED", "DECLINED"}
+
+var valuesSubscriberType = []string{"EMAIL", "SNS"}
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *CreateAnomalyMonitorRequest) AsksDryRun() (asked, has bool) { return false, false }
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *CreateAnomalyMonitorRequest) Idempotency() (token *string, has bool) { return nil, false }
+
+// RequestTags implements wire.Tagging.
+func (v *CreateAnomalyMonitorRequest) RequestTags() (out []query.Tag) {
+	for _, t := range v.ResourceTags {
+		out = append(out, query.Tag{Key: t.Key, Value: t.Value})
+	}
+	return out
+}
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *CreateAnomalySubscriptionRequest) AsksDryRun() (asked, has bool) { return false, false }
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *CreateAnomalySubscriptionRequest) Idempotency() (token *string, has bool) { return nil, false }
+
+// RequestTags implements wire.Tagging.
+func (v *CreateAnomalySubscriptionRequest) RequestTags() (out []query.Tag) {
+	for _, t := range v.ResourceTags {
+		out = append(out, query.Tag{Key: t.Key, Value: t.Value})
+	}
+	return out
+}
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *DeleteAnomalyMonitorRequest) AsksDryRun() (asked, has bool) { return false, false }
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DeleteAnomalyMonitorRequest) Idempotency() (token *string, has bool) { return nil, false }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *DeleteAnomalySubscriptionRequest) AsksDryRun() (asked, has bool) { return false, false }
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DeleteAnomalySubscriptionRequest) Idempotency() (token *string, has bool) { return nil, false }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *GetAnomaliesRequest) AsksDryRun() (asked, has bool) { return false, false }
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *GetAnomaliesRequest) Idempotency() (token *string, has bool) { return nil, false }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *GetAnomalyMonitorsRequest) AsksDryRun() (asked, has bool) { return false, false }
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *GetAnomalyMonitorsRequest) Idempotency() (token *string, has bool) { return nil, false }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *GetAnomalySubscriptionsRequest) AsksDryRun() (asked, has bool) { return false, false }
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *GetAnomalySubscriptionsRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *GetCostAndUsageRequest) AsksDryRun() (asked, has bool) { return false, false }
@@ -634,6 +1163,53 @@ func (v *ListCostAllocationTagsRequest) AsksDryRun() (asked, has bool) { return 
 
 // Idempotency returns the client token, and whether the action has such a parameter.
 func (v *ListCostAllocationTagsRequest) Idempotency() (token *string, has bool) { return nil, false }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *ListTagsForResourceRequest) AsksDryRun() (asked, has bool) { return false, false }
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *ListTagsForResourceRequest) Idempotency() (token *string, has bool) { return nil, false }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *ProvideAnomalyFeedbackRequest) AsksDryRun() (asked, has bool) { return false, false }
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *ProvideAnomalyFeedbackRequest) Idempotency() (token *string, has bool) { return nil, false }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *TagResourceRequest) AsksDryRun() (asked, has bool) { return false, false }
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *TagResourceRequest) Idempotency() (token *string, has bool) { return nil, false }
+
+// RequestTags implements wire.Tagging.
+func (v *TagResourceRequest) RequestTags() (out []query.Tag) {
+	for _, t := range v.ResourceTags {
+		out = append(out, query.Tag{Key: t.Key, Value: t.Value})
+	}
+	return out
+}
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *UntagResourceRequest) AsksDryRun() (asked, has bool) { return false, false }
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *UntagResourceRequest) Idempotency() (token *string, has bool) { return nil, false }
+
+// RemovedTagKeys implements wire.Untagging.
+func (v *UntagResourceRequest) RemovedTagKeys() []string { return v.ResourceTagKeys }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *UpdateAnomalyMonitorRequest) AsksDryRun() (asked, has bool) { return false, false }
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *UpdateAnomalyMonitorRequest) Idempotency() (token *string, has bool) { return nil, false }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *UpdateAnomalySubscriptionRequest) AsksDryRun() (asked, has bool) { return false, false }
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *UpdateAnomalySubscriptionRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *UpdateCostAllocationTagsStatusRequest) AsksDryRun() (asked, has bool) { return false, false }

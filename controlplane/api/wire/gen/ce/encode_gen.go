@@ -10,6 +10,162 @@ import (
 )
 
 // AppendDocument implements document.Appender.
+func (v *Anomaly) AppendDocument(w *document.Writer) {
+	w.Map()
+	if v != nil {
+		if v.AnomalyId != nil {
+			w.Name("AnomalyId")
+			w.String(*v.AnomalyId)
+		}
+		if v.AnomalyStartDate != nil {
+			w.Name("AnomalyStartDate")
+			w.String(*v.AnomalyStartDate)
+		}
+		if v.AnomalyEndDate != nil {
+			w.Name("AnomalyEndDate")
+			w.String(*v.AnomalyEndDate)
+		}
+		if v.DimensionValue != nil {
+			w.Name("DimensionValue")
+			w.String(*v.DimensionValue)
+		}
+		if v.RootCauses != nil {
+			w.Name("RootCauses")
+			w.List()
+			for _, e := range v.RootCauses {
+				e.AppendDocument(w)
+			}
+			w.EndList()
+		}
+		if v.AnomalyScore != nil {
+			w.Name("AnomalyScore")
+			v.AnomalyScore.AppendDocument(w)
+		}
+		if v.Impact != nil {
+			w.Name("Impact")
+			v.Impact.AppendDocument(w)
+		}
+		if v.MonitorArn != nil {
+			w.Name("MonitorArn")
+			w.String(*v.MonitorArn)
+		}
+		if v.Feedback != nil {
+			w.Name("Feedback")
+			w.String(*v.Feedback)
+		}
+	}
+	w.EndMap()
+}
+
+// AppendDocument implements document.Appender.
+func (v *AnomalyMonitor) AppendDocument(w *document.Writer) {
+	w.Map()
+	if v != nil {
+		if v.MonitorArn != nil {
+			w.Name("MonitorArn")
+			w.String(*v.MonitorArn)
+		}
+		if v.MonitorName != nil {
+			w.Name("MonitorName")
+			w.String(*v.MonitorName)
+		}
+		if v.CreationDate != nil {
+			w.Name("CreationDate")
+			w.String(*v.CreationDate)
+		}
+		if v.LastUpdatedDate != nil {
+			w.Name("LastUpdatedDate")
+			w.String(*v.LastUpdatedDate)
+		}
+		if v.LastEvaluatedDate != nil {
+			w.Name("LastEvaluatedDate")
+			w.String(*v.LastEvaluatedDate)
+		}
+		if v.MonitorType != nil {
+			w.Name("MonitorType")
+			w.String(*v.MonitorType)
+		}
+		if v.MonitorDimension != nil {
+			w.Name("MonitorDimension")
+			w.String(*v.MonitorDimension)
+		}
+		if v.MonitorSpecification != nil {
+			w.Name("MonitorSpecification")
+			v.MonitorSpecification.AppendDocument(w)
+		}
+		if v.DimensionalValueCount != nil {
+			w.Name("DimensionalValueCount")
+			w.Int(*v.DimensionalValueCount)
+		}
+	}
+	w.EndMap()
+}
+
+// AppendDocument implements document.Appender.
+func (v *AnomalyScore) AppendDocument(w *document.Writer) {
+	w.Map()
+	if v != nil {
+		if v.MaxScore != nil {
+			w.Name("MaxScore")
+			w.Float(*v.MaxScore)
+		}
+		if v.CurrentScore != nil {
+			w.Name("CurrentScore")
+			w.Float(*v.CurrentScore)
+		}
+	}
+	w.EndMap()
+}
+
+// AppendDocument implements document.Appender.
+func (v *AnomalySubscription) AppendDocument(w *document.Writer) {
+	w.Map()
+	if v != nil {
+		if v.SubscriptionArn != nil {
+			w.Name("SubscriptionArn")
+			w.String(*v.SubscriptionArn)
+		}
+		if v.AccountId != nil {
+			w.Name("AccountId")
+			w.String(*v.AccountId)
+		}
+		if v.MonitorArnList != nil {
+			w.Name("MonitorArnList")
+			w.List()
+			for _, e := range v.MonitorArnList {
+				w.String(e)
+			}
+			w.EndList()
+		}
+		if v.Subscribers != nil {
+			w.Name("Subscribers")
+			w.List()
+			for _, e := range v.Subscribers {
+				e.AppendDocument(w)
+			}
+			w.EndList()
+		}
+		if v.Threshold != nil {
+			w.Name("Threshold")
+			w.Float(*v.Threshold)
+		}
+		if v.Frequency != nil {
+			w.Name("Frequency")
+			w.String(*v.Frequency)
+		}
+		if v.SubscriptionName != nil {
+			w.Name("SubscriptionName")
+			w.String(*v.SubscriptionName)
+		}
+		if v.ThresholdExpression != nil {
+			w.Name("ThresholdExpression")
+			v.ThresholdExpression.AppendDocument(w)
+		}
+	}
+	w.EndMap()
+}
+
+// AppendDocument implements document.Appender.
 func (v *CostAllocationTag) AppendDocument(w *document.Writer) {
 	w.Map()
 	if v != nil {
@@ -32,6 +188,34 @@ func (v *CostAllocationTag) AppendDocument(w *document.Writer) {
 		if v.LastUsedDate != nil {
 			w.Name("LastUsedDate")
 			w.String(*v.LastUsedDate)
+		}
+	}
+	w.EndMap()
+}
+
+// AppendDocument implements document.Appender.
+func (v *CostCategoryValues) AppendDocument(w *document.Writer) {
+	w.Map()
+	if v != nil {
+		if v.Key != nil {
+			w.Name("Key")
+			w.String(*v.Key)
+		}
+		if v.Values != nil {
+			w.Name("Values")
+			w.List()
+			for _, e := range v.Values {
+				w.String(e)
+			}
+			w.EndList()
+		}
+		if v.MatchOptions != nil {
+			w.Name("MatchOptions")
+			w.List()
+			for _, e := range v.MatchOptions {
+				w.String(e)
+			}
+			w.EndList()
 		}
 	}
 	w.EndMap()
@@ -142,6 +326,30 @@ func (v *CoverageNormalizedUnits) AppendDocument(w *document.Writer) {
 }
 
 // AppendDocument implements document.Appender.
+func (v *CreateAnomalyMonitorResponse) AppendDocument(w *document.Writer) {
+	w.Map()
+	if v != nil {
+		if v.MonitorArn != nil {
+			w.Name("MonitorArn")
+			w.String(*v.MonitorArn)
+		}
+	}
+	w.EndMap()
+}
+
+// AppendDocument implements document.Appender.
+func (v *CreateAnomalySubscriptionResponse) AppendDocument(w *document.Writer) {
+	w.Map()
+	if v != nil {
+		if v.SubscriptionArn != nil {
+			w.Name("SubscriptionArn")
+			w.String(*v.SubscriptionArn)
+		}
+	}
+	w.EndMap()
+}
+
+// AppendDocument implements document.Appender.
 func (v *DateInterval) AppendDocument(w *document.Writer) {
 	w.Map()
 	if v != nil {
@@ -152,6 +360,46 @@ func (v *DateInterval) AppendDocument(w *document.Writer) {
 		if v.End != nil {
 			w.Name("End")
 			w.String(*v.End)
+		}
+	}
+	w.EndMap()
+}
+
+// AppendDocument implements document.Appender.
+func (v *DeleteAnomalyMonitorResponse) AppendDocument(w *document.Writer) {
+	w.Map()
+	w.EndMap()
+}
+
+// AppendDocument implements document.Appender.
+func (v *DeleteAnomalySubscriptionResponse) AppendDocument(w *document.Writer) {
+	w.Map()
+	w.EndMap()
+}
+
+// AppendDocument implements document.Appender.
+func (v *DimensionValues) AppendDocument(w *document.Writer) {
+	w.Map()
+	if v != nil {
+		if v.Key != nil {
+			w.Name("Key")
+			w.String(*v.Key)
+		}
+		if v.Values != nil {
+			w.Name("Values")
+			w.List()
+			for _, e := range v.Values {
+				w.String(e)
+			}
+			w.EndList()
+		}
+		if v.MatchOptions != nil {
+			w.Name("MatchOptions")
+			w.List()
+			for _, e := range v.MatchOptions {
+				w.String(e)
+			}
+			w.EndList()
 		}
 	}
 	w.EndMap()
@@ -180,6 +428,46 @@ func (v *DimensionValuesWithAttributes) AppendDocument(w *document.Writer) {
 }
 
 // AppendDocument implements document.Appender.
+func (v *Expression) AppendDocument(w *document.Writer) {
+	w.Map()
+	if v != nil {
+		if v.Or != nil {
+			w.Name("Or")
+			w.List()
+			for _, e := range v.Or {
+				e.AppendDocument(w)
+			}
+			w.EndList()
+		}
+		if v.And != nil {
+			w.Name("And")
+			w.List()
+			for _, e := range v.And {
+				e.AppendDocument(w)
+			}
+			w.EndList()
+		}
+		if v.Not != nil {
+			w.Name("Not")
+			v.Not.AppendDocument(w)
+		}
+		if v.Dimensions != nil {
+			w.Name("Dimensions")
+			v.Dimensions.AppendDocument(w)
+		}
+		if v.Tags != nil {
+			w.Name("Tags")
+			v.Tags.AppendDocument(w)
+		}
+		if v.CostCategories != nil {
+			w.Name("CostCategories")
+			v.CostCategories.AppendDocument(w)
+		}
+	}
+	w.EndMap()
+}
+
+// AppendDocument implements document.Appender.
 func (v *ForecastResult) AppendDocument(w *document.Writer) {
 	w.Map()
 	if v != nil {
@@ -198,6 +486,66 @@ func (v *ForecastResult) AppendDocument(w *document.Writer) {
 		if v.PredictionIntervalUpperBound != nil {
 			w.Name("PredictionIntervalUpperBound")
 			w.String(*v.PredictionIntervalUpperBound)
+		}
+	}
+	w.EndMap()
+}
+
+// AppendDocument implements document.Appender.
+func (v *GetAnomaliesResponse) AppendDocument(w *document.Writer) {
+	w.Map()
+	if v != nil {
+		if v.Anomalies != nil {
+			w.Name("Anomalies")
+			w.List()
+			for _, e := range v.Anomalies {
+				e.AppendDocument(w)
+			}
+			w.EndList()
+		}
+		if v.NextPageToken != nil {
+			w.Name("NextPageToken")
+			w.String(*v.NextPageToken)
+		}
+	}
+	w.EndMap()
+}
+
+// AppendDocument implements document.Appender.
+func (v *GetAnomalyMonitorsResponse) AppendDocument(w *document.Writer) {
+	w.Map()
+	if v != nil {
+		if v.AnomalyMonitors != nil {
+			w.Name("AnomalyMonitors")
+			w.List()
+			for _, e := range v.AnomalyMonitors {
+				e.AppendDocument(w)
+			}
+			w.EndList()
+		}
+		if v.NextPageToken != nil {
+			w.Name("NextPageToken")
+			w.String(*v.NextPageToken)
+		}
+	}
+	w.EndMap()
+}
+
+// AppendDocument implements document.Appender.
+func (v *GetAnomalySubscriptionsResponse) AppendDocument(w *document.Writer) {
+	w.Map()
+	if v != nil {
+		if v.AnomalySubscriptions != nil {
+			w.Name("AnomalySubscriptions")
+			w.List()
+			for _, e := range v.AnomalySubscriptions {
+				e.AppendDocument(w)
+			}
+			w.EndList()
+		}
+		if v.NextPageToken != nil {
+			w.Name("NextPageToken")
+			w.String(*v.NextPageToken)
 		}
 	}
 	w.EndMap()
@@ -466,6 +814,34 @@ func (v *GroupDefinition) AppendDocument(w *document.Writer) {
 }
 
 // AppendDocument implements document.Appender.
+func (v *Impact) AppendDocument(w *document.Writer) {
+	w.Map()
+	if v != nil {
+		if v.MaxImpact != nil {
+			w.Name("MaxImpact")
+			w.Float(*v.MaxImpact)
+		}
+		if v.TotalImpact != nil {
+			w.Name("TotalImpact")
+			w.Float(*v.TotalImpact)
+		}
+		if v.TotalActualSpend != nil {
+			w.Name("TotalActualSpend")
+			w.Float(*v.TotalActualSpend)
+		}
+		if v.TotalExpectedSpend != nil {
+			w.Name("TotalExpectedSpend")
+			w.Float(*v.TotalExpectedSpend)
+		}
+		if v.TotalImpactPercentage != nil {
+			w.Name("TotalImpactPercentage")
+			w.Float(*v.TotalImpactPercentage)
+		}
+	}
+	w.EndMap()
+}
+
+// AppendDocument implements document.Appender.
 func (v *ListCostAllocationTagsResponse) AppendDocument(w *document.Writer) {
 	w.Map()
 	if v != nil {
@@ -486,6 +862,22 @@ func (v *ListCostAllocationTagsResponse) AppendDocument(w *document.Writer) {
 }
 
 // AppendDocument implements document.Appender.
+func (v *ListTagsForResourceResponse) AppendDocument(w *document.Writer) {
+	w.Map()
+	if v != nil {
+		if v.ResourceTags != nil {
+			w.Name("ResourceTags")
+			w.List()
+			for _, e := range v.ResourceTags {
+				e.AppendDocument(w)
+			}
+			w.EndList()
+		}
+	}
+	w.EndMap()
+}
+
+// AppendDocument implements document.Appender.
 func (v *MetricValue) AppendDocument(w *document.Writer) {
 	w.Map()
 	if v != nil {
@@ -496,6 +888,18 @@ func (v *MetricValue) AppendDocument(w *document.Writer) {
 		if v.Unit != nil {
 			w.Name("Unit")
 			w.String(*v.Unit)
+		}
+	}
+	w.EndMap()
+}
+
+// AppendDocument implements document.Appender.
+func (v *ProvideAnomalyFeedbackResponse) AppendDocument(w *document.Writer) {
+	w.Map()
+	if v != nil {
+		if v.AnomalyId != nil {
+			w.Name("AnomalyId")
+			w.String(*v.AnomalyId)
 		}
 	}
 	w.EndMap()
@@ -630,6 +1034,22 @@ func (v *ReservationUtilizationGroup) AppendDocument(w *document.Writer) {
 }
 
 // AppendDocument implements document.Appender.
+func (v *ResourceTag) AppendDocument(w *document.Writer) {
+	w.Map()
+	if v != nil {
+		if v.Key != nil {
+			w.Name("Key")
+			w.String(*v.Key)
+		}
+		if v.Value != nil {
+			w.Name("Value")
+			w.String(*v.Value)
+		}
+	}
+	w.EndMap()
+}
+
+// AppendDocument implements document.Appender.
 func (v *ResultByTime) AppendDocument(w *document.Writer) {
 	w.Map()
 	if v != nil {
@@ -658,6 +1078,50 @@ func (v *ResultByTime) AppendDocument(w *document.Writer) {
 		if v.Estimated != nil {
 			w.Name("Estimated")
 			w.Bool(*v.Estimated)
+		}
+	}
+	w.EndMap()
+}
+
+// AppendDocument implements document.Appender.
+func (v *RootCause) AppendDocument(w *document.Writer) {
+	w.Map()
+	if v != nil {
+		if v.Service != nil {
+			w.Name("Service")
+			w.String(*v.Service)
+		}
+		if v.Region != nil {
+			w.Name("Region")
+			w.String(*v.Region)
+		}
+		if v.LinkedAccount != nil {
+			w.Name("LinkedAccount")
+			w.String(*v.LinkedAccount)
+		}
+		if v.LinkedAccountName != nil {
+			w.Name("LinkedAccountName")
+			w.String(*v.LinkedAccountName)
+		}
+		if v.UsageType != nil {
+			w.Name("UsageType")
+			w.String(*v.UsageType)
+		}
+		if v.Impact != nil {
+			w.Name("Impact")
+			v.Impact.AppendDocument(w)
+		}
+	}
+	w.EndMap()
+}
+
+// AppendDocument implements document.Appender.
+func (v *RootCauseImpact) AppendDocument(w *document.Writer) {
+	w.Map()
+	if v != nil {
+		if v.Contribution != nil {
+			w.Name("Contribution")
+			w.Float(*v.Contribution)
 		}
 	}
 	w.EndMap()
@@ -812,6 +1276,90 @@ func (v *SavingsPlansUtilizationByTime) AppendDocument(w *document.Writer) {
 		if v.AmortizedCommitment != nil {
 			w.Name("AmortizedCommitment")
 			v.AmortizedCommitment.AppendDocument(w)
+		}
+	}
+	w.EndMap()
+}
+
+// AppendDocument implements document.Appender.
+func (v *Subscriber) AppendDocument(w *document.Writer) {
+	w.Map()
+	if v != nil {
+		if v.Address != nil {
+			w.Name("Address")
+			w.String(*v.Address)
+		}
+		if v.Type != nil {
+			w.Name("Type")
+			w.String(*v.Type)
+		}
+		if v.Status != nil {
+			w.Name("Status")
+			w.String(*v.Status)
+		}
+	}
+	w.EndMap()
+}
+
+// AppendDocument implements document.Appender.
+func (v *TagResourceResponse) AppendDocument(w *document.Writer) {
+	w.Map()
+	w.EndMap()
+}
+
+// AppendDocument implements document.Appender.
+func (v *TagValues) AppendDocument(w *document.Writer) {
+	w.Map()
+	if v != nil {
+		if v.Key != nil {
+			w.Name("Key")
+			w.String(*v.Key)
+		}
+		if v.Values != nil {
+			w.Name("Values")
+			w.List()
+			for _, e := range v.Values {
+				w.String(e)
+			}
+			w.EndList()
+		}
+		if v.MatchOptions != nil {
+			w.Name("MatchOptions")
+			w.List()
+			for _, e := range v.MatchOptions {
+				w.String(e)
+			}
+			w.EndList()
+		}
+	}
+	w.EndMap()
+}
+
+// AppendDocument implements document.Appender.
+func (v *UntagResourceResponse) AppendDocument(w *document.Writer) {
+	w.Map()
+	w.EndMap()
+}
+
+// AppendDocument implements document.Appender.
+func (v *UpdateAnomalyMonitorResponse) AppendDocument(w *document.Writer) {
+	w.Map()
+	if v != nil {
+		if v.MonitorArn != nil {
+			w.Name("MonitorArn")
+			w.String(*v.MonitorArn)
+		}
+	}
+	w.EndMap()
+}
+
+// AppendDocument implements document.Appender.
+func (v *UpdateAnomalySubscriptionResponse) AppendDocument(w *document.Writer) {
+	w.Map()
+	if v != nil {
+		if v.SubscriptionArn != nil {
+			w.Name("SubscriptionArn")
+			w.String(*v.SubscriptionArn)
 		}
 	}
 	w.EndMap()

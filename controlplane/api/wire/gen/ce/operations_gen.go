@@ -11,9 +11,6 @@ var Service = &protocol.Service{
 	Operations: Operations, Minimal: Minimal,
 	Invalid: "ValidationException",
 	Empty: map[string]*protocol.EmptyList{
-		"GetAnomalies":                                     {Members: "MonitorArn DateInterval Feedback TotalImpact NextPageToken MaxResults", Required: "DateInterval", Lists: "Anomalies"},
-		"GetAnomalyMonitors":                               {Members: "MonitorArnList NextPageToken MaxResults", Lists: "AnomalyMonitors"},
-		"GetAnomalySubscriptions":                          {Members: "SubscriptionArnList MonitorArn NextPageToken MaxResults", Lists: "AnomalySubscriptions"},
 		"ListCommitmentPurchaseAnalyses":                   {Members: "AnalysisStatus NextPageToken PageSize AnalysisIds", Lists: "AnalysisSummaryList"},
 		"ListCostAllocationTagBackfillHistory":             {Members: "NextToken MaxResults", Lists: "BackfillRequests"},
 		"ListCostCategoryDefinitions":                      {Members: "EffectiveOn NextToken MaxResults SupportedResourceTypes", Lists: "CostCategoryReferences"},
@@ -57,6 +54,45 @@ func (*GetSavingsPlansCoverageRequest) Operation() (*protocol.Service, string, *
 }
 func (*GetSavingsPlansUtilizationRequest) Operation() (*protocol.Service, string, *GetSavingsPlansUtilizationResponse) {
 	return Service, "GetSavingsPlansUtilization", new(GetSavingsPlansUtilizationResponse)
+}
+func (*CreateAnomalyMonitorRequest) Operation() (*protocol.Service, string, *CreateAnomalyMonitorResponse) {
+	return Service, "CreateAnomalyMonitor", new(CreateAnomalyMonitorResponse)
+}
+func (*UpdateAnomalyMonitorRequest) Operation() (*protocol.Service, string, *UpdateAnomalyMonitorResponse) {
+	return Service, "UpdateAnomalyMonitor", new(UpdateAnomalyMonitorResponse)
+}
+func (*GetAnomalyMonitorsRequest) Operation() (*protocol.Service, string, *GetAnomalyMonitorsResponse) {
+	return Service, "GetAnomalyMonitors", new(GetAnomalyMonitorsResponse)
+}
+func (*DeleteAnomalyMonitorRequest) Operation() (*protocol.Service, string, *DeleteAnomalyMonitorResponse) {
+	return Service, "DeleteAnomalyMonitor", new(DeleteAnomalyMonitorResponse)
+}
+func (*CreateAnomalySubscriptionRequest) Operation() (*protocol.Service, string, *CreateAnomalySubscriptionResponse) {
+	return Service, "CreateAnomalySubscription", new(CreateAnomalySubscriptionResponse)
+}
+func (*UpdateAnomalySubscriptionRequest) Operation() (*protocol.Service, string, *UpdateAnomalySubscriptionResponse) {
+	return Service, "UpdateAnomalySubscription", new(UpdateAnomalySubscriptionResponse)
+}
+func (*GetAnomalySubscriptionsRequest) Operation() (*protocol.Service, string, *GetAnomalySubscriptionsResponse) {
+	return Service, "GetAnomalySubscriptions", new(GetAnomalySubscriptionsResponse)
+}
+func (*DeleteAnomalySubscriptionRequest) Operation() (*protocol.Service, string, *DeleteAnomalySubscriptionResponse) {
+	return Service, "DeleteAnomalySubscription", new(DeleteAnomalySubscriptionResponse)
+}
+func (*GetAnomaliesRequest) Operation() (*protocol.Service, string, *GetAnomaliesResponse) {
+	return Service, "GetAnomalies", new(GetAnomaliesResponse)
+}
+func (*ProvideAnomalyFeedbackRequest) Operation() (*protocol.Service, string, *ProvideAnomalyFeedbackResponse) {
+	return Service, "ProvideAnomalyFeedback", new(ProvideAnomalyFeedbackResponse)
+}
+func (*TagResourceRequest) Operation() (*protocol.Service, string, *TagResourceResponse) {
+	return Service, "TagResource", new(TagResourceResponse)
+}
+func (*UntagResourceRequest) Operation() (*protocol.Service, string, *UntagResourceResponse) {
+	return Service, "UntagResource", new(UntagResourceResponse)
+}
+func (*ListTagsForResourceRequest) Operation() (*protocol.Service, string, *ListTagsForResourceResponse) {
+	return Service, "ListTagsForResource", new(ListTagsForResourceResponse)
 }
 
 // Operations are all actions of the service, whether Mica has them or not.
@@ -123,6 +159,19 @@ var Generated = []string{
 	"GetReservationUtilization",
 	"GetSavingsPlansCoverage",
 	"GetSavingsPlansUtilization",
+	"CreateAnomalyMonitor",
+	"UpdateAnomalyMonitor",
+	"GetAnomalyMonitors",
+	"DeleteAnomalyMonitor",
+	"CreateAnomalySubscription",
+	"UpdateAnomalySubscription",
+	"GetAnomalySubscriptions",
+	"DeleteAnomalySubscription",
+	"GetAnomalies",
+	"ProvideAnomalyFeedback",
+	"TagResource",
+	"UntagResource",
+	"ListTagsForResource",
 }
 
 // Minimal has, by action, a smallest request that its type takes: what the model
@@ -139,4 +188,17 @@ var Minimal = map[string]string{
 	"GetReservationUtilization":      "{\"TimePeriod\":{\"End\":\"x\",\"Start\":\"x\"}}",
 	"GetSavingsPlansCoverage":        "{\"TimePeriod\":{\"End\":\"x\",\"Start\":\"x\"}}",
 	"GetSavingsPlansUtilization":     "{\"TimePeriod\":{\"End\":\"x\",\"Start\":\"x\"}}",
+	"CreateAnomalyMonitor":           "{\"AnomalyMonitor\":{\"MonitorName\":\"x\",\"MonitorType\":\"DIMENSIONAL\"}}",
+	"UpdateAnomalyMonitor":           "{\"MonitorArn\":\"x\"}",
+	"GetAnomalyMonitors":             "{}",
+	"DeleteAnomalyMonitor":           "{\"MonitorArn\":\"x\"}",
+	"CreateAnomalySubscription":      "{\"AnomalySubscription\":{\"Frequency\":\"DAILY\",\"MonitorArnList\":[\"xxxxxxxxxxxxxxxxxxxx\"],\"Subscribers\":[{\"Address\":\"xxxxxx\",\"Type\":\"EMAIL\"}],\"SubscriptionName\":\"x\"}}",
+	"UpdateAnomalySubscription":      "{\"SubscriptionArn\":\"x\"}",
+	"GetAnomalySubscriptions":        "{}",
+	"DeleteAnomalySubscription":      "{\"SubscriptionArn\":\"x\"}",
+	"GetAnomalies":                   "{\"DateInterval\":{\"StartDate\":\"x\"}}",
+	"ProvideAnomalyFeedback":         "{\"AnomalyId\":\"x\",\"Feedback\":\"YES\"}",
+	"TagResource":                    "{\"ResourceArn\":\"xxxxxxxxxxxxxxxxxxxx\",\"ResourceTags\":[{\"Key\":\"x\",\"Value\":\"x\"}]}",
+	"UntagResource":                  "{\"ResourceArn\":\"xxxxxxxxxxxxxxxxxxxx\",\"ResourceTagKeys\":[\"x\"]}",
+	"ListTagsForResource":            "{\"ResourceArn\":\"xxxxxxxxxxxxxxxxxxxx\"}",
 }

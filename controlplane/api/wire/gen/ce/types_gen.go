@@ -3,6 +3,56 @@
 // Package ce holds the generated types of AWS Cost Explorer Service; see package gen.
 package ce
 
+// Anomaly is the structure of that name in the model.
+type Anomaly struct {
+	AnomalyId        *string
+	AnomalyStartDate *string
+	AnomalyEndDate   *string
+	DimensionValue   *string
+	RootCauses       []*RootCause
+	AnomalyScore     *AnomalyScore
+	Impact           *Impact
+	MonitorArn       *string
+	Feedback         *string
+}
+
+// AnomalyDateInterval is the structure of that name in the model.
+type AnomalyDateInterval struct {
+	StartDate *string
+	EndDate   *string
+}
+
+// AnomalyMonitor is the structure of that name in the model.
+type AnomalyMonitor struct {
+	MonitorArn            *string
+	MonitorName           *string
+	CreationDate          *string
+	LastUpdatedDate       *string
+	LastEvaluatedDate     *string
+	MonitorType           *string
+	MonitorDimension      *string
+	MonitorSpecification  *Expression
+	DimensionalValueCount *int64
+}
+
+// AnomalyScore is the structure of that name in the model.
+type AnomalyScore struct {
+	MaxScore     *float64
+	CurrentScore *float64
+}
+
+// AnomalySubscription is the structure of that name in the model.
+type AnomalySubscription struct {
+	SubscriptionArn     *string
+	AccountId           *string
+	MonitorArnList      []string
+	Subscribers         []*Subscriber
+	Threshold           *float64
+	Frequency           *string
+	SubscriptionName    *string
+	ThresholdExpression *Expression
+}
+
 // CostAllocationTag is the structure of that name in the model.
 type CostAllocationTag struct {
 	TagKey          *string
@@ -16,6 +66,13 @@ type CostAllocationTag struct {
 type CostAllocationTagStatusEntry struct {
 	TagKey *string
 	Status *string
+}
+
+// CostCategoryValues is the structure of that name in the model.
+type CostCategoryValues struct {
+	Key          *string
+	Values       []string
+	MatchOptions []string
 }
 
 // Coverage is the structure of that name in the model.
@@ -53,10 +110,50 @@ type CoverageNormalizedUnits struct {
 	CoverageNormalizedUnitsPercentage *string
 }
 
+// CreateAnomalyMonitorRequest is the structure of that name in the model.
+type CreateAnomalyMonitorRequest struct {
+	AnomalyMonitor *AnomalyMonitor
+	ResourceTags   []*ResourceTag
+}
+
+// CreateAnomalyMonitorResponse is the structure of that name in the model.
+type CreateAnomalyMonitorResponse struct {
+	MonitorArn *string
+}
+
+// CreateAnomalySubscriptionRequest is the structure of that name in the model.
+type CreateAnomalySubscriptionRequest struct {
+	AnomalySubscription *AnomalySubscription
+	ResourceTags        []*ResourceTag
+}
+
+// CreateAnomalySubscriptionResponse is the structure of that name in the model.
+type CreateAnomalySubscriptionResponse struct {
+	SubscriptionArn *string
+}
+
 // DateInterval is the structure of that name in the model.
 type DateInterval struct {
 	Start *string
 	End   *string
+}
+
+// DeleteAnomalyMonitorRequest is the structure of that name in the model.
+type DeleteAnomalyMonitorRequest struct {
+	MonitorArn *string
+}
+
+// DeleteAnomalyMonitorResponse is the structure of that name in the model.
+type DeleteAnomalyMonitorResponse struct {
+}
+
+// DeleteAnomalySubscriptionRequest is the structure of that name in the model.
+type DeleteAnomalySubscriptionRequest struct {
+	SubscriptionArn *string
+}
+
+// DeleteAnomalySubscriptionResponse is the structure of that name in the model.
+type DeleteAnomalySubscriptionResponse struct {
 }
 
 // DimensionValues is the structure of that name in the model.
@@ -74,11 +171,12 @@ type DimensionValuesWithAttributes struct {
 
 // Expression is the structure of that name in the model.
 type Expression struct {
-	Or         []*Expression
-	And        []*Expression
-	Not        *Expression
-	Dimensions *DimensionValues
-	Tags       *TagValues
+	Or             []*Expression
+	And            []*Expression
+	Not            *Expression
+	Dimensions     *DimensionValues
+	Tags           *TagValues
+	CostCategories *CostCategoryValues
 }
 
 // ForecastResult is the structure of that name in the model.
@@ -87,6 +185,49 @@ type ForecastResult struct {
 	MeanValue                    *string
 	PredictionIntervalLowerBound *string
 	PredictionIntervalUpperBound *string
+}
+
+// GetAnomaliesRequest is the structure of that name in the model.
+type GetAnomaliesRequest struct {
+	MonitorArn    *string
+	DateInterval  *AnomalyDateInterval
+	Feedback      *string
+	TotalImpact   *TotalImpactFilter
+	NextPageToken *string
+	MaxResults    *int64
+}
+
+// GetAnomaliesResponse is the structure of that name in the model.
+type GetAnomaliesResponse struct {
+	Anomalies     []*Anomaly
+	NextPageToken *string
+}
+
+// GetAnomalyMonitorsRequest is the structure of that name in the model.
+type GetAnomalyMonitorsRequest struct {
+	MonitorArnList []string
+	NextPageToken  *string
+	MaxResults     *int64
+}
+
+// GetAnomalyMonitorsResponse is the structure of that name in the model.
+type GetAnomalyMonitorsResponse struct {
+	AnomalyMonitors []*AnomalyMonitor
+	NextPageToken   *string
+}
+
+// GetAnomalySubscriptionsRequest is the structure of that name in the model.
+type GetAnomalySubscriptionsRequest struct {
+	SubscriptionArnList []string
+	MonitorArn          *string
+	NextPageToken       *string
+	MaxResults          *int64
+}
+
+// GetAnomalySubscriptionsResponse is the structure of that name in the model.
+type GetAnomalySubscriptionsResponse struct {
+	AnomalySubscriptions []*AnomalySubscription
+	NextPageToken        *string
 }
 
 // GetCostAndUsageRequest is the structure of that name in the model.
@@ -253,6 +394,15 @@ type GroupDefinition struct {
 	Key  *string
 }
 
+// Impact is the structure of that name in the model.
+type Impact struct {
+	MaxImpact             *float64
+	TotalImpact           *float64
+	TotalActualSpend      *float64
+	TotalExpectedSpend    *float64
+	TotalImpactPercentage *float64
+}
+
 // ListCostAllocationTagsRequest is the structure of that name in the model.
 type ListCostAllocationTagsRequest struct {
 	Status     *string
@@ -268,10 +418,31 @@ type ListCostAllocationTagsResponse struct {
 	NextToken          *string
 }
 
+// ListTagsForResourceRequest is the structure of that name in the model.
+type ListTagsForResourceRequest struct {
+	ResourceArn *string
+}
+
+// ListTagsForResourceResponse is the structure of that name in the model.
+type ListTagsForResourceResponse struct {
+	ResourceTags []*ResourceTag
+}
+
 // MetricValue is the structure of that name in the model.
 type MetricValue struct {
 	Amount *string
 	Unit   *string
+}
+
+// ProvideAnomalyFeedbackRequest is the structure of that name in the model.
+type ProvideAnomalyFeedbackRequest struct {
+	AnomalyId *string
+	Feedback  *string
+}
+
+// ProvideAnomalyFeedbackResponse is the structure of that name in the model.
+type ProvideAnomalyFeedbackResponse struct {
+	AnomalyId *string
 }
 
 // ReservationAggregates is the structure of that name in the model.
@@ -309,12 +480,33 @@ type ReservationUtilizationGroup struct {
 	Utilization *ReservationAggregates
 }
 
+// ResourceTag is the structure of that name in the model.
+type ResourceTag struct {
+	Key   *string
+	Value *string
+}
+
 // ResultByTime is the structure of that name in the model.
 type ResultByTime struct {
 	TimePeriod *DateInterval
 	Total      map[string]*MetricValue
 	Groups     []*Group
 	Estimated  *bool
+}
+
+// RootCause is the structure of that name in the model.
+type RootCause struct {
+	Service           *string
+	Region            *string
+	LinkedAccount     *string
+	LinkedAccountName *string
+	UsageType         *string
+	Impact            *RootCauseImpact
+}
+
+// RootCauseImpact is the structure of that name in the model.
+type RootCauseImpact struct {
+	Contribution *float64
 }
 
 // SavingsPlansAmortizedCommitment is the structure of that name in the model.
@@ -374,11 +566,72 @@ type SortDefinition struct {
 	SortOrder *string
 }
 
+// Subscriber is the structure of that name in the model.
+type Subscriber struct {
+	Address *string
+	Type    *string
+	Status  *string
+}
+
+// TagResourceRequest is the structure of that name in the model.
+type TagResourceRequest struct {
+	ResourceArn  *string
+	ResourceTags []*ResourceTag
+}
+
+// TagResourceResponse is the structure of that name in the model.
+type TagResourceResponse struct {
+}
+
 // TagValues is the structure of that name in the model.
 type TagValues struct {
 	Key          *string
 	Values       []string
 	MatchOptions []string
+}
+
+// TotalImpactFilter is the structure of that name in the model.
+type TotalImpactFilter struct {
+	NumericOperator *string
+	StartValue      *float64
+	EndValue        *float64
+}
+
+// UntagResourceRequest is the structure of that name in the model.
+type UntagResourceRequest struct {
+	ResourceArn     *string
+	ResourceTagKeys []string
+}
+
+// UntagResourceResponse is the structure of that name in the model.
+type UntagResourceResponse struct {
+}
+
+// UpdateAnomalyMonitorRequest is the structure of that name in the model.
+type UpdateAnomalyMonitorRequest struct {
+	MonitorArn  *string
+	MonitorName *string
+}
+
+// UpdateAnomalyMonitorResponse is the structure of that name in the model.
+type UpdateAnomalyMonitorResponse struct {
+	MonitorArn *string
+}
+
+// UpdateAnomalySubscriptionRequest is the structure of that name in the model.
+type UpdateAnomalySubscriptionRequest struct {
+	SubscriptionArn     *string
+	Threshold           *float64
+	Frequency           *string
+	MonitorArnList      []string
+	Subscribers         []*Subscriber
+	SubscriptionName    *string
+	ThresholdExpression *Expression
+}
+
+// UpdateAnomalySubscriptionResponse is the structure of that name in the model.
+type UpdateAnomalySubscriptionResponse struct {
+	SubscriptionArn *string
 }
 
 // UpdateCostAllocationTagsStatusError is the structure of that name in the model.

@@ -5,6 +5,27 @@ package cloudwatch
 import "github.com/micacloud/mica/controlplane/api/wire/query"
 
 // DecodeQuery implements query.Decodable.
+func (v *AnomalyDetectorConfiguration) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "ExcludedTimeRanges":
+			v.ExcludedTimeRanges = []*Range{}
+			for k := range d.Items(k, "member") {
+				e := new(Range)
+				e.DecodeQuery(d, k)
+				v.ExcludedTimeRanges = append(v.ExcludedTimeRanges, e)
+			}
+		case "MetricTimezone":
+			v.MetricTimezone = d.Text(k)
+			d.Length(k, v.MetricTimezone, 0, 50)
+		default:
+			d.Unknown(k)
+		}
+	}
+}
+
+// DecodeQuery implements query.Decodable.
 func (v *DeleteAlarmsInput) DecodeQuery(d *query.Decoder, n *query.Node) {
 	d.Struct(n)
 	for _, k := range n.Kids() {
@@ -22,6 +43,43 @@ func (v *DeleteAlarmsInput) DecodeQuery(d *query.Decoder, n *query.Node) {
 		}
 	}
 	d.Require(len(v.AlarmNames) > 0, n, "AlarmNames")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *DeleteAnomalyDetectorInput) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "AnomalyDetectorId":
+			v.AnomalyDetectorId = d.Text(k)
+			d.Length(k, v.AnomalyDetectorId, 1, 128)
+		case "Namespace":
+			v.Namespace = d.Text(k)
+			d.Length(k, v.Namespace, 1, 255)
+		case "MetricName":
+			v.MetricName = d.Text(k)
+			d.Length(k, v.MetricName, 1, 255)
+		case "Dimensions":
+			v.Dimensions = []*Dimension{}
+			for k := range d.Items(k, "member") {
+				e := new(Dimension)
+				e.DecodeQuery(d, k)
+				v.Dimensions = append(v.Dimensions, e)
+			}
+			d.Count(k, len(v.Dimensions), 0, 30)
+		case "Stat":
+			v.Stat = d.Text(k)
+			d.Length(k, v.Stat, 0, 50)
+		case "SingleMetricAnomalyDetector":
+			if e := new(SingleMetricAnomalyDetector); d.Given(e, k) {
+				v.SingleMetricAnomalyDetector = e
+			}
+		case "MetricMathAnomalyDetector":
+			d.Refuse(k, "false", "0")
+		default:
+			d.Unknown(k)
+		}
+	}
 }
 
 // DecodeQuery implements query.Decodable.
@@ -154,6 +212,52 @@ func (v *DescribeAlarmsInput) DecodeQuery(d *query.Decoder, n *query.Node) {
 			d.InRange(k, v.MaxRecords, 1, 100)
 		case "NextToken":
 			v.NextToken = d.Text(k)
+		default:
+			d.Unknown(k)
+		}
+	}
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *DescribeAnomalyDetectorsInput) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "AnomalyDetectorIds":
+			v.AnomalyDetectorIds = []string{}
+			for k := range d.Items(k, "member") {
+				if e := d.Text(k); e != nil {
+					v.AnomalyDetectorIds = append(v.AnomalyDetectorIds, *e)
+				}
+			}
+			d.Count(k, len(v.AnomalyDetectorIds), 0, 50)
+		case "NextToken":
+			v.NextToken = d.Text(k)
+		case "MaxResults":
+			v.MaxResults = d.Int(k, 32)
+			d.InRange(k, v.MaxResults, 1, 9223372036854775807)
+		case "Namespace":
+			v.Namespace = d.Text(k)
+			d.Length(k, v.Namespace, 1, 255)
+		case "MetricName":
+			v.MetricName = d.Text(k)
+			d.Length(k, v.MetricName, 1, 255)
+		case "Dimensions":
+			v.Dimensions = []*Dimension{}
+			for k := range d.Items(k, "member") {
+				e := new(Dimension)
+				e.DecodeQuery(d, k)
+				v.Dimensions = append(v.Dimensions, e)
+			}
+			d.Count(k, len(v.Dimensions), 0, 30)
+		case "AnomalyDetectorTypes":
+			v.AnomalyDetectorTypes = []string{}
+			for k := range d.Items(k, "member") {
+				if e := d.Enum(k, valuesAnomalyDetectorType); e != nil {
+					v.AnomalyDetectorTypes = append(v.AnomalyDetectorTypes, *e)
+				}
+			}
+			d.Count(k, len(v.AnomalyDetectorTypes), 0, 2)
 		default:
 			d.Unknown(k)
 		}
@@ -492,6 +596,19 @@ func (v *Metric) DecodeQuery(d *query.Decoder, n *query.Node) {
 }
 
 // DecodeQuery implements query.Decodable.
+func (v *MetricCharacteristics) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "PeriodicSpikes":
+			v.PeriodicSpikes = d.Bool(k)
+		default:
+			d.Unknown(k)
+		}
+	}
+}
+
+// DecodeQuery implements query.Decodable.
 func (v *MetricDataQuery) DecodeQuery(d *query.Decoder, n *query.Node) {
 	d.Struct(n)
 	for _, k := range n.Kids() {
@@ -595,6 +712,48 @@ func (v *MetricStat) DecodeQuery(d *query.Decoder, n *query.Node) {
 	d.Require(v.Metric != nil, n, "Metric")
 	d.Require(v.Period != nil, n, "Period")
 	d.Require(v.Stat != nil, n, "Stat")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *PutAnomalyDetectorInput) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "Namespace":
+			v.Namespace = d.Text(k)
+			d.Length(k, v.Namespace, 1, 255)
+		case "MetricName":
+			v.MetricName = d.Text(k)
+			d.Length(k, v.MetricName, 1, 255)
+		case "Dimensions":
+			v.Dimensions = []*Dimension{}
+			for k := range d.Items(k, "member") {
+				e := new(Dimension)
+				e.DecodeQuery(d, k)
+				v.Dimensions = append(v.Dimensions, e)
+			}
+			d.Count(k, len(v.Dimensions), 0, 30)
+		case "Stat":
+			v.Stat = d.Text(k)
+			d.Length(k, v.Stat, 0, 50)
+		case "Configuration":
+			if e := new(AnomalyDetectorConfiguration); d.Given(e, k) {
+				v.Configuration = e
+			}
+		case "MetricCharacteristics":
+			if e := new(MetricCharacteristics); d.Given(e, k) {
+				v.MetricCharacteristics = e
+			}
+		case "SingleMetricAnomalyDetector":
+			if e := new(SingleMetricAnomalyDetector); d.Given(e, k) {
+				v.SingleMetricAnomalyDetector = e
+			}
+		case "MetricMathAnomalyDetector":
+			d.Refuse(k, "false", "0")
+		default:
+			d.Unknown(k)
+		}
+	}
 }
 
 // DecodeQuery implements query.Decodable.
@@ -825,6 +984,23 @@ func (v *PutMetricDataInput) DecodeQuery(d *query.Decoder, n *query.Node) {
 }
 
 // DecodeQuery implements query.Decodable.
+func (v *Range) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "StartTime":
+			v.StartTime = d.Time(k)
+		case "EndTime":
+			v.EndTime = d.Time(k)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.StartTime != nil, n, "StartTime")
+	d.Require(v.EndTime != nil, n, "EndTime")
+}
+
+// DecodeQuery implements query.Decodable.
 func (v *SetAlarmStateInput) DecodeQuery(d *query.Decoder, n *query.Node) {
 	d.Struct(n)
 	for _, k := range n.Kids() {
@@ -847,6 +1023,37 @@ func (v *SetAlarmStateInput) DecodeQuery(d *query.Decoder, n *query.Node) {
 	d.Require(v.AlarmName != nil, n, "AlarmName")
 	d.Require(v.StateValue != nil, n, "StateValue")
 	d.Require(v.StateReason != nil, n, "StateReason")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *SingleMetricAnomalyDetector) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "AccountId":
+			v.AccountId = d.Text(k)
+			d.Length(k, v.AccountId, 1, 255)
+		case "Namespace":
+			v.Namespace = d.Text(k)
+			d.Length(k, v.Namespace, 1, 255)
+		case "MetricName":
+			v.MetricName = d.Text(k)
+			d.Length(k, v.MetricName, 1, 255)
+		case "Dimensions":
+			v.Dimensions = []*Dimension{}
+			for k := range d.Items(k, "member") {
+				e := new(Dimension)
+				e.DecodeQuery(d, k)
+				v.Dimensions = append(v.Dimensions, e)
+			}
+			d.Count(k, len(v.Dimensions), 0, 30)
+		case "Stat":
+			v.Stat = d.Text(k)
+			d.Length(k, v.Stat, 0, 50)
+		default:
+			d.Unknown(k)
+		}
+	}
 }
 
 // DecodeQuery implements query.Decodable.
@@ -939,6 +1146,8 @@ func (v *UntagResourceInput) DecodeQuery(d *query.Decoder, n *query.Node) {
 
 var valuesAlarmType = []string{"CompositeAlarm", "MetricAlarm", "LogAlarm"}
 
+var valuesAnomalyDetectorType = []string{"SINGLE_METRIC", "METRIC_MATH"}
+
 var valuesComparisonOperator = []string{"GreaterThanOrEqualToThreshold", "GreaterThanThreshold", "LessThanThreshold", "LessThanOrEqualToThreshold", "LessThanLowerOrGreaterThanUpperThreshold", "LessThanLowerThreshold", "GreaterThanUpperThreshold"}
 
 var valuesHistoryItemType = []string{"ConfigurationUpdate", "StateUpdate", "Action", "AlarmContributorStateUpdate", "AlarmContributorAction"}
@@ -958,6 +1167,12 @@ func (v *DeleteAlarmsInput) AsksDryRun() (asked, has bool) { return false, false
 
 // Idempotency returns the client token, and whether the action has such a parameter.
 func (v *DeleteAlarmsInput) Idempotency() (token *string, has bool) { return nil, false }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *DeleteAnomalyDetectorInput) AsksDryRun() (asked, has bool) { return false, false }
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DeleteAnomalyDetectorInput) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *DeleteDashboardsInput) AsksDryRun() (asked, has bool) { return false, false }
@@ -982,6 +1197,12 @@ func (v *DescribeAlarmsInput) AsksDryRun() (asked, has bool) { return false, fal
 
 // Idempotency returns the client token, and whether the action has such a parameter.
 func (v *DescribeAlarmsInput) Idempotency() (token *string, has bool) { return nil, false }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *DescribeAnomalyDetectorsInput) AsksDryRun() (asked, has bool) { return false, false }
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DescribeAnomalyDetectorsInput) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *DisableAlarmActionsInput) AsksDryRun() (asked, has bool) { return false, false }
@@ -1030,6 +1251,12 @@ func (v *ListTagsForResourceInput) AsksDryRun() (asked, has bool) { return false
 
 // Idempotency returns the client token, and whether the action has such a parameter.
 func (v *ListTagsForResourceInput) Idempotency() (token *string, has bool) { return nil, false }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *PutAnomalyDetectorInput) AsksDryRun() (asked, has bool) { return false, false }
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *PutAnomalyDetectorInput) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *PutCompositeAlarmInput) AsksDryRun() (asked, has bool) { return false, false }

@@ -77,6 +77,78 @@ func (v *AlarmPromQLCriteria) AppendDocument(w *document.Writer) {
 }
 
 // AppendDocument implements document.Appender.
+func (v *AnomalyDetector) AppendDocument(w *document.Writer) {
+	w.Map()
+	if v != nil {
+		if v.AnomalyDetectorId != nil {
+			w.Name("AnomalyDetectorId")
+			w.String(*v.AnomalyDetectorId)
+		}
+		if v.Namespace != nil {
+			w.Name("Namespace")
+			w.String(*v.Namespace)
+		}
+		if v.MetricName != nil {
+			w.Name("MetricName")
+			w.String(*v.MetricName)
+		}
+		if v.Dimensions != nil {
+			w.Name("Dimensions")
+			w.List()
+			for _, e := range v.Dimensions {
+				e.AppendDocument(w)
+			}
+			w.EndList()
+		}
+		if v.Stat != nil {
+			w.Name("Stat")
+			w.String(*v.Stat)
+		}
+		if v.Configuration != nil {
+			w.Name("Configuration")
+			v.Configuration.AppendDocument(w)
+		}
+		if v.StateValue != nil {
+			w.Name("StateValue")
+			w.String(*v.StateValue)
+		}
+		if v.MetricCharacteristics != nil {
+			w.Name("MetricCharacteristics")
+			v.MetricCharacteristics.AppendDocument(w)
+		}
+		if v.SingleMetricAnomalyDetector != nil {
+			w.Name("SingleMetricAnomalyDetector")
+			v.SingleMetricAnomalyDetector.AppendDocument(w)
+		}
+		if v.MetricMathAnomalyDetector != nil {
+			w.Name("MetricMathAnomalyDetector")
+			v.MetricMathAnomalyDetector.AppendDocument(w)
+		}
+	}
+	w.EndMap()
+}
+
+// AppendDocument implements document.Appender.
+func (v *AnomalyDetectorConfiguration) AppendDocument(w *document.Writer) {
+	w.Map()
+	if v != nil {
+		if v.ExcludedTimeRanges != nil {
+			w.Name("ExcludedTimeRanges")
+			w.List()
+			for _, e := range v.ExcludedTimeRanges {
+				e.AppendDocument(w)
+			}
+			w.EndList()
+		}
+		if v.MetricTimezone != nil {
+			w.Name("MetricTimezone")
+			w.String(*v.MetricTimezone)
+		}
+	}
+	w.EndMap()
+}
+
+// AppendDocument implements document.Appender.
 func (v *CompositeAlarm) AppendDocument(w *document.Writer) {
 	w.Map()
 	if v != nil {
@@ -259,6 +331,12 @@ func (v *Datapoint) AppendDocument(w *document.Writer) {
 }
 
 // AppendDocument implements document.Appender.
+func (v *DeleteAnomalyDetectorOutput) AppendDocument(w *document.Writer) {
+	w.Map()
+	w.EndMap()
+}
+
+// AppendDocument implements document.Appender.
 func (v *DeleteDashboardsOutput) AppendDocument(w *document.Writer) {
 	w.Map()
 	w.EndMap()
@@ -324,6 +402,26 @@ func (v *DescribeAlarmsOutput) AppendDocument(w *document.Writer) {
 			w.Name("LogAlarms")
 			w.List()
 			for _, e := range v.LogAlarms {
+				e.AppendDocument(w)
+			}
+			w.EndList()
+		}
+		if v.NextToken != nil {
+			w.Name("NextToken")
+			w.String(*v.NextToken)
+		}
+	}
+	w.EndMap()
+}
+
+// AppendDocument implements document.Appender.
+func (v *DescribeAnomalyDetectorsOutput) AppendDocument(w *document.Writer) {
+	w.Map()
+	if v != nil {
+		if v.AnomalyDetectors != nil {
+			w.Name("AnomalyDetectors")
+			w.List()
+			for _, e := range v.AnomalyDetectors {
 				e.AppendDocument(w)
 			}
 			w.EndList()
@@ -825,6 +923,18 @@ func (v *MetricAlarm) AppendDocument(w *document.Writer) {
 }
 
 // AppendDocument implements document.Appender.
+func (v *MetricCharacteristics) AppendDocument(w *document.Writer) {
+	w.Map()
+	if v != nil {
+		if v.PeriodicSpikes != nil {
+			w.Name("PeriodicSpikes")
+			w.Bool(*v.PeriodicSpikes)
+		}
+	}
+	w.EndMap()
+}
+
+// AppendDocument implements document.Appender.
 func (v *MetricDataQuery) AppendDocument(w *document.Writer) {
 	w.Map()
 	if v != nil {
@@ -905,6 +1015,22 @@ func (v *MetricDataResult) AppendDocument(w *document.Writer) {
 }
 
 // AppendDocument implements document.Appender.
+func (v *MetricMathAnomalyDetector) AppendDocument(w *document.Writer) {
+	w.Map()
+	if v != nil {
+		if v.MetricDataQueries != nil {
+			w.Name("MetricDataQueries")
+			w.List()
+			for _, e := range v.MetricDataQueries {
+				e.AppendDocument(w)
+			}
+			w.EndList()
+		}
+	}
+	w.EndMap()
+}
+
+// AppendDocument implements document.Appender.
 func (v *MetricStat) AppendDocument(w *document.Writer) {
 	w.Map()
 	if v != nil {
@@ -929,6 +1055,18 @@ func (v *MetricStat) AppendDocument(w *document.Writer) {
 }
 
 // AppendDocument implements document.Appender.
+func (v *PutAnomalyDetectorOutput) AppendDocument(w *document.Writer) {
+	w.Map()
+	if v != nil {
+		if v.AnomalyDetectorId != nil {
+			w.Name("AnomalyDetectorId")
+			w.String(*v.AnomalyDetectorId)
+		}
+	}
+	w.EndMap()
+}
+
+// AppendDocument implements document.Appender.
 func (v *PutDashboardOutput) AppendDocument(w *document.Writer) {
 	w.Map()
 	if v != nil {
@@ -939,6 +1077,22 @@ func (v *PutDashboardOutput) AppendDocument(w *document.Writer) {
 				e.AppendDocument(w)
 			}
 			w.EndList()
+		}
+	}
+	w.EndMap()
+}
+
+// AppendDocument implements document.Appender.
+func (v *Range) AppendDocument(w *document.Writer) {
+	w.Map()
+	if v != nil {
+		if v.StartTime != nil {
+			w.Name("StartTime")
+			w.Time(*v.StartTime)
+		}
+		if v.EndTime != nil {
+			w.Name("EndTime")
+			w.Time(*v.EndTime)
 		}
 	}
 	w.EndMap()
@@ -1003,6 +1157,38 @@ func (v *ScheduledQueryConfiguration) AppendDocument(w *document.Writer) {
 				e.AppendDocument(w)
 			}
 			w.EndList()
+		}
+	}
+	w.EndMap()
+}
+
+// AppendDocument implements document.Appender.
+func (v *SingleMetricAnomalyDetector) AppendDocument(w *document.Writer) {
+	w.Map()
+	if v != nil {
+		if v.AccountId != nil {
+			w.Name("AccountId")
+			w.String(*v.AccountId)
+		}
+		if v.Namespace != nil {
+			w.Name("Namespace")
+			w.String(*v.Namespace)
+		}
+		if v.MetricName != nil {
+			w.Name("MetricName")
+			w.String(*v.MetricName)
+		}
+		if v.Dimensions != nil {
+			w.Name("Dimensions")
+			w.List()
+			for _, e := range v.Dimensions {
+				e.AppendDocument(w)
+			}
+			w.EndList()
+		}
+		if v.Stat != nil {
+			w.Name("Stat")
+			w.String(*v.Stat)
 		}
 	}
 	w.EndMap()
@@ -1150,6 +1336,66 @@ func (v *AlarmPromQLCriteria) AppendXML(b []byte) []byte {
 }
 
 // AppendXML implements xmlenc.Appender.
+func (v *AnomalyDetector) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	b = xmlenc.String(b, "<AnomalyDetectorId>", v.AnomalyDetectorId)
+	b = xmlenc.String(b, "<Namespace>", v.Namespace)
+	b = xmlenc.String(b, "<MetricName>", v.MetricName)
+	if v.Dimensions != nil {
+		b = append(b, "<Dimensions>"...)
+		for _, e := range v.Dimensions {
+			b = append(b, "<member>"...)
+			b = e.AppendXML(b)
+			b = append(b, "</member>"...)
+		}
+		b = append(b, "</Dimensions>"...)
+	}
+	b = xmlenc.String(b, "<Stat>", v.Stat)
+	if v.Configuration != nil {
+		b = append(b, "<Configuration>"...)
+		b = v.Configuration.AppendXML(b)
+		b = append(b, "</Configuration>"...)
+	}
+	b = xmlenc.String(b, "<StateValue>", v.StateValue)
+	if v.MetricCharacteristics != nil {
+		b = append(b, "<MetricCharacteristics>"...)
+		b = v.MetricCharacteristics.AppendXML(b)
+		b = append(b, "</MetricCharacteristics>"...)
+	}
+	if v.SingleMetricAnomalyDetector != nil {
+		b = append(b, "<SingleMetricAnomalyDetector>"...)
+		b = v.SingleMetricAnomalyDetector.AppendXML(b)
+		b = append(b, "</SingleMetricAnomalyDetector>"...)
+	}
+	if v.MetricMathAnomalyDetector != nil {
+		b = append(b, "<MetricMathAnomalyDetector>"...)
+		b = v.MetricMathAnomalyDetector.AppendXML(b)
+		b = append(b, "</MetricMathAnomalyDetector>"...)
+	}
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *AnomalyDetectorConfiguration) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	if v.ExcludedTimeRanges != nil {
+		b = append(b, "<ExcludedTimeRanges>"...)
+		for _, e := range v.ExcludedTimeRanges {
+			b = append(b, "<member>"...)
+			b = e.AppendXML(b)
+			b = append(b, "</member>"...)
+		}
+		b = append(b, "</ExcludedTimeRanges>"...)
+	}
+	b = xmlenc.String(b, "<MetricTimezone>", v.MetricTimezone)
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
 func (v *CompositeAlarm) AppendXML(b []byte) []byte {
 	if v == nil {
 		return b
@@ -1243,6 +1489,14 @@ func (v *Datapoint) AppendXML(b []byte) []byte {
 }
 
 // AppendXML implements xmlenc.Appender.
+func (v *DeleteAnomalyDetectorOutput) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
 func (v *DeleteDashboardsOutput) AppendXML(b []byte) []byte {
 	if v == nil {
 		return b
@@ -1316,6 +1570,24 @@ func (v *DescribeAlarmsOutput) AppendXML(b []byte) []byte {
 			b = append(b, "</member>"...)
 		}
 		b = append(b, "</LogAlarms>"...)
+	}
+	b = xmlenc.String(b, "<NextToken>", v.NextToken)
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *DescribeAnomalyDetectorsOutput) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	if v.AnomalyDetectors != nil {
+		b = append(b, "<AnomalyDetectors>"...)
+		for _, e := range v.AnomalyDetectors {
+			b = append(b, "<member>"...)
+			b = e.AppendXML(b)
+			b = append(b, "</member>"...)
+		}
+		b = append(b, "</AnomalyDetectors>"...)
 	}
 	b = xmlenc.String(b, "<NextToken>", v.NextToken)
 	return b
@@ -1652,6 +1924,15 @@ func (v *MetricAlarm) AppendXML(b []byte) []byte {
 }
 
 // AppendXML implements xmlenc.Appender.
+func (v *MetricCharacteristics) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	b = xmlenc.Bool(b, "<PeriodicSpikes>", v.PeriodicSpikes)
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
 func (v *MetricDataQuery) AppendXML(b []byte) []byte {
 	if v == nil {
 		return b
@@ -1705,6 +1986,23 @@ func (v *MetricDataResult) AppendXML(b []byte) []byte {
 }
 
 // AppendXML implements xmlenc.Appender.
+func (v *MetricMathAnomalyDetector) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	if v.MetricDataQueries != nil {
+		b = append(b, "<MetricDataQueries>"...)
+		for _, e := range v.MetricDataQueries {
+			b = append(b, "<member>"...)
+			b = e.AppendXML(b)
+			b = append(b, "</member>"...)
+		}
+		b = append(b, "</MetricDataQueries>"...)
+	}
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
 func (v *MetricStat) AppendXML(b []byte) []byte {
 	if v == nil {
 		return b
@@ -1717,6 +2015,15 @@ func (v *MetricStat) AppendXML(b []byte) []byte {
 	b = xmlenc.Int(b, "<Period>", v.Period)
 	b = xmlenc.String(b, "<Stat>", v.Stat)
 	b = xmlenc.String(b, "<Unit>", v.Unit)
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *PutAnomalyDetectorOutput) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	b = xmlenc.String(b, "<AnomalyDetectorId>", v.AnomalyDetectorId)
 	return b
 }
 
@@ -1734,6 +2041,16 @@ func (v *PutDashboardOutput) AppendXML(b []byte) []byte {
 		}
 		b = append(b, "</DashboardValidationMessages>"...)
 	}
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *Range) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	b = xmlenc.Time(b, "<StartTime>", v.StartTime)
+	b = xmlenc.Time(b, "<EndTime>", v.EndTime)
 	return b
 }
 
@@ -1778,6 +2095,27 @@ func (v *ScheduledQueryConfiguration) AppendXML(b []byte) []byte {
 		}
 		b = append(b, "</Tags>"...)
 	}
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *SingleMetricAnomalyDetector) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	b = xmlenc.String(b, "<AccountId>", v.AccountId)
+	b = xmlenc.String(b, "<Namespace>", v.Namespace)
+	b = xmlenc.String(b, "<MetricName>", v.MetricName)
+	if v.Dimensions != nil {
+		b = append(b, "<Dimensions>"...)
+		for _, e := range v.Dimensions {
+			b = append(b, "<member>"...)
+			b = e.AppendXML(b)
+			b = append(b, "</member>"...)
+		}
+		b = append(b, "</Dimensions>"...)
+	}
+	b = xmlenc.String(b, "<Stat>", v.Stat)
 	return b
 }
 

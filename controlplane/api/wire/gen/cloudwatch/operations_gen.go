@@ -11,11 +11,10 @@ var Service = &protocol.Service{
 	Operations: Operations, Minimal: Minimal,
 	Invalid: "InvalidParameterValue",
 	Empty: map[string]*protocol.EmptyList{
-		"DescribeAnomalyDetectors": {Members: "AnomalyDetectorIds NextToken MaxResults Namespace MetricName Dimensions AnomalyDetectorTypes", Lists: "AnomalyDetectors"},
-		"DescribeInsightRules":     {Members: "NextToken MaxResults", Lists: "InsightRules"},
-		"ListAlarmMuteRules":       {Members: "AlarmName Statuses MaxRecords NextToken", Lists: "AlarmMuteRuleSummaries"},
-		"ListManagedInsightRules":  {Members: "ResourceARN NextToken MaxResults", Required: "ResourceARN", Lists: "ManagedRules"},
-		"ListMetricStreams":        {Members: "NextToken MaxResults", Lists: "Entries"},
+		"DescribeInsightRules":    {Members: "NextToken MaxResults", Lists: "InsightRules"},
+		"ListAlarmMuteRules":      {Members: "AlarmName Statuses MaxRecords NextToken", Lists: "AlarmMuteRuleSummaries"},
+		"ListManagedInsightRules": {Members: "ResourceARN NextToken MaxResults", Required: "ResourceARN", Lists: "ManagedRules"},
+		"ListMetricStreams":       {Members: "NextToken MaxResults", Lists: "Entries"},
 	},
 	Sensitive: map[string][]string{},
 	Classes: map[string]string{
@@ -91,6 +90,15 @@ func (*UntagResourceInput) Operation() (*protocol.Service, string, *UntagResourc
 }
 func (*ListTagsForResourceInput) Operation() (*protocol.Service, string, *ListTagsForResourceOutput) {
 	return Service, "ListTagsForResource", new(ListTagsForResourceOutput)
+}
+func (*PutAnomalyDetectorInput) Operation() (*protocol.Service, string, *PutAnomalyDetectorOutput) {
+	return Service, "PutAnomalyDetector", new(PutAnomalyDetectorOutput)
+}
+func (*DescribeAnomalyDetectorsInput) Operation() (*protocol.Service, string, *DescribeAnomalyDetectorsOutput) {
+	return Service, "DescribeAnomalyDetectors", new(DescribeAnomalyDetectorsOutput)
+}
+func (*DeleteAnomalyDetectorInput) Operation() (*protocol.Service, string, *DeleteAnomalyDetectorOutput) {
+	return Service, "DeleteAnomalyDetector", new(DeleteAnomalyDetectorOutput)
 }
 
 // Operations are all actions of the service, whether Mica has them or not.
@@ -174,29 +182,35 @@ var Generated = []string{
 	"TagResource",
 	"UntagResource",
 	"ListTagsForResource",
+	"PutAnomalyDetector",
+	"DescribeAnomalyDetectors",
+	"DeleteAnomalyDetector",
 }
 
 // Minimal has, by action, a smallest request that its type takes: what the model
 // requires and no more, with values that mean nothing.
 var Minimal = map[string]string{
-	"PutDashboard":            "DashboardBody=x&DashboardName=x",
-	"GetDashboard":            "DashboardName=x",
-	"ListDashboards":          "",
-	"DeleteDashboards":        "DashboardNames.member.1=x",
-	"PutMetricData":           "Namespace=x",
-	"GetMetricData":           "EndTime=2026-01-01T00%3A00%3A00Z&MetricDataQueries.member.1.Id=x&StartTime=2026-01-01T00%3A00%3A00Z",
-	"GetMetricStatistics":     "EndTime=2026-01-01T00%3A00%3A00Z&MetricName=x&Namespace=x&Period=1&StartTime=2026-01-01T00%3A00%3A00Z",
-	"ListMetrics":             "",
-	"PutMetricAlarm":          "AlarmName=x&ComparisonOperator=GreaterThanOrEqualToThreshold&EvaluationPeriods=1",
-	"PutCompositeAlarm":       "AlarmName=x&AlarmRule=x",
-	"DescribeAlarms":          "",
-	"DescribeAlarmsForMetric": "MetricName=x&Namespace=x",
-	"DeleteAlarms":            "AlarmNames.member.1=x",
-	"SetAlarmState":           "AlarmName=x&StateReason=x&StateValue=OK",
-	"EnableAlarmActions":      "AlarmNames.member.1=x",
-	"DisableAlarmActions":     "AlarmNames.member.1=x",
-	"DescribeAlarmHistory":    "",
-	"TagResource":             "ResourceARN=x&Tags.member.1.Key=x&Tags.member.1.Value=x",
-	"UntagResource":           "ResourceARN=x&TagKeys.member.1=x",
-	"ListTagsForResource":     "ResourceARN=x",
+	"PutDashboard":             "DashboardBody=x&DashboardName=x",
+	"GetDashboard":             "DashboardName=x",
+	"ListDashboards":           "",
+	"DeleteDashboards":         "DashboardNames.member.1=x",
+	"PutMetricData":            "Namespace=x",
+	"GetMetricData":            "EndTime=2026-01-01T00%3A00%3A00Z&MetricDataQueries.member.1.Id=x&StartTime=2026-01-01T00%3A00%3A00Z",
+	"GetMetricStatistics":      "EndTime=2026-01-01T00%3A00%3A00Z&MetricName=x&Namespace=x&Period=1&StartTime=2026-01-01T00%3A00%3A00Z",
+	"ListMetrics":              "",
+	"PutMetricAlarm":           "AlarmName=x&ComparisonOperator=GreaterThanOrEqualToThreshold&EvaluationPeriods=1",
+	"PutCompositeAlarm":        "AlarmName=x&AlarmRule=x",
+	"DescribeAlarms":           "",
+	"DescribeAlarmsForMetric":  "MetricName=x&Namespace=x",
+	"DeleteAlarms":             "AlarmNames.member.1=x",
+	"SetAlarmState":            "AlarmName=x&StateReason=x&StateValue=OK",
+	"EnableAlarmActions":       "AlarmNames.member.1=x",
+	"DisableAlarmActions":      "AlarmNames.member.1=x",
+	"DescribeAlarmHistory":     "",
+	"TagResource":              "ResourceARN=x&Tags.member.1.Key=x&Tags.member.1.Value=x",
+	"UntagResource":            "ResourceARN=x&TagKeys.member.1=x",
+	"ListTagsForResource":      "ResourceARN=x",
+	"PutAnomalyDetector":       "",
+	"DescribeAnomalyDetectors": "",
+	"DeleteAnomalyDetector":    "",
 }

@@ -24,6 +24,26 @@ type AlarmPromQLCriteria struct {
 	RecoveryPeriod *int64  `xml:"RecoveryPeriod"`
 }
 
+// AnomalyDetector is the structure of that name in the model.
+type AnomalyDetector struct {
+	AnomalyDetectorId           *string                       `xml:"AnomalyDetectorId"`
+	Namespace                   *string                       `xml:"Namespace"`
+	MetricName                  *string                       `xml:"MetricName"`
+	Dimensions                  []*Dimension                  `xml:"Dimensions>member"`
+	Stat                        *string                       `xml:"Stat"`
+	Configuration               *AnomalyDetectorConfiguration `xml:"Configuration"`
+	StateValue                  *string                       `xml:"StateValue"`
+	MetricCharacteristics       *MetricCharacteristics        `xml:"MetricCharacteristics"`
+	SingleMetricAnomalyDetector *SingleMetricAnomalyDetector  `xml:"SingleMetricAnomalyDetector"`
+	MetricMathAnomalyDetector   *MetricMathAnomalyDetector    `xml:"MetricMathAnomalyDetector"`
+}
+
+// AnomalyDetectorConfiguration is the structure of that name in the model.
+type AnomalyDetectorConfiguration struct {
+	ExcludedTimeRanges []*Range `xml:"ExcludedTimeRanges>member" wire:"ExcludedTimeRanges.member"`
+	MetricTimezone     *string  `xml:"MetricTimezone"`
+}
+
 // CompositeAlarm is the structure of that name in the model.
 type CompositeAlarm struct {
 	ActionsEnabled                     *bool      `xml:"ActionsEnabled"`
@@ -76,6 +96,20 @@ type Datapoint struct {
 // DeleteAlarmsInput is the structure of that name in the model.
 type DeleteAlarmsInput struct {
 	AlarmNames []string `wire:"AlarmNames.member"`
+}
+
+// DeleteAnomalyDetectorInput is the structure of that name in the model.
+type DeleteAnomalyDetectorInput struct {
+	AnomalyDetectorId           *string
+	Namespace                   *string
+	MetricName                  *string
+	Dimensions                  []*Dimension `wire:"Dimensions.member"`
+	Stat                        *string
+	SingleMetricAnomalyDetector *SingleMetricAnomalyDetector
+}
+
+// DeleteAnomalyDetectorOutput is the structure of that name in the model.
+type DeleteAnomalyDetectorOutput struct {
 }
 
 // DeleteDashboardsInput is the structure of that name in the model.
@@ -140,6 +174,23 @@ type DescribeAlarmsOutput struct {
 	MetricAlarms    []*MetricAlarm    `xml:"MetricAlarms>member"`
 	LogAlarms       []*LogAlarm       `xml:"LogAlarms>member"`
 	NextToken       *string           `xml:"NextToken"`
+}
+
+// DescribeAnomalyDetectorsInput is the structure of that name in the model.
+type DescribeAnomalyDetectorsInput struct {
+	AnomalyDetectorIds   []string `wire:"AnomalyDetectorIds.member"`
+	NextToken            *string
+	MaxResults           *int64
+	Namespace            *string
+	MetricName           *string
+	Dimensions           []*Dimension `wire:"Dimensions.member"`
+	AnomalyDetectorTypes []string     `wire:"AnomalyDetectorTypes.member"`
+}
+
+// DescribeAnomalyDetectorsOutput is the structure of that name in the model.
+type DescribeAnomalyDetectorsOutput struct {
+	AnomalyDetectors []*AnomalyDetector `xml:"AnomalyDetectors>member"`
+	NextToken        *string            `xml:"NextToken"`
 }
 
 // Dimension is the structure of that name in the model.
@@ -357,6 +408,11 @@ type MetricAlarm struct {
 	EvaluationInterval                 *int64               `xml:"EvaluationInterval"`
 }
 
+// MetricCharacteristics is the structure of that name in the model.
+type MetricCharacteristics struct {
+	PeriodicSpikes *bool `xml:"PeriodicSpikes"`
+}
+
 // MetricDataQuery is the structure of that name in the model.
 type MetricDataQuery struct {
 	Id         *string     `xml:"Id"`
@@ -391,12 +447,33 @@ type MetricDatum struct {
 	StorageResolution *int64
 }
 
+// MetricMathAnomalyDetector is the structure of that name in the model.
+type MetricMathAnomalyDetector struct {
+	MetricDataQueries []*MetricDataQuery `xml:"MetricDataQueries>member"`
+}
+
 // MetricStat is the structure of that name in the model.
 type MetricStat struct {
 	Metric *Metric `xml:"Metric"`
 	Period *int64  `xml:"Period"`
 	Stat   *string `xml:"Stat"`
 	Unit   *string `xml:"Unit"`
+}
+
+// PutAnomalyDetectorInput is the structure of that name in the model.
+type PutAnomalyDetectorInput struct {
+	Namespace                   *string
+	MetricName                  *string
+	Dimensions                  []*Dimension `wire:"Dimensions.member"`
+	Stat                        *string
+	Configuration               *AnomalyDetectorConfiguration
+	MetricCharacteristics       *MetricCharacteristics
+	SingleMetricAnomalyDetector *SingleMetricAnomalyDetector
+}
+
+// PutAnomalyDetectorOutput is the structure of that name in the model.
+type PutAnomalyDetectorOutput struct {
+	AnomalyDetectorId *string `xml:"AnomalyDetectorId"`
 }
 
 // PutCompositeAlarmInput is the structure of that name in the model.
@@ -460,6 +537,12 @@ type PutMetricDataInput struct {
 	StrictEntityValidation *bool
 }
 
+// Range is the structure of that name in the model.
+type Range struct {
+	StartTime *time.Time `xml:"StartTime"`
+	EndTime   *time.Time `xml:"EndTime"`
+}
+
 // ScheduleConfiguration is the structure of that name in the model.
 type ScheduleConfiguration struct {
 	ScheduleExpression *string `xml:"ScheduleExpression"`
@@ -484,6 +567,15 @@ type SetAlarmStateInput struct {
 	StateValue      *string
 	StateReason     *string
 	StateReasonData *string
+}
+
+// SingleMetricAnomalyDetector is the structure of that name in the model.
+type SingleMetricAnomalyDetector struct {
+	AccountId  *string      `xml:"AccountId"`
+	Namespace  *string      `xml:"Namespace"`
+	MetricName *string      `xml:"MetricName"`
+	Dimensions []*Dimension `xml:"Dimensions>member" wire:"Dimensions.member"`
+	Stat       *string      `xml:"Stat"`
 }
 
 // SlidingWindow is the structure of that name in the model.

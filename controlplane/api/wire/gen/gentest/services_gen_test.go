@@ -1059,6 +1059,15 @@ var services = []service{
 		"ListTagsForResource": func() (input, output) {
 			return new(cloudwatch.ListTagsForResourceInput), new(cloudwatch.ListTagsForResourceOutput)
 		},
+		"PutAnomalyDetector": func() (input, output) {
+			return new(cloudwatch.PutAnomalyDetectorInput), new(cloudwatch.PutAnomalyDetectorOutput)
+		},
+		"DescribeAnomalyDetectors": func() (input, output) {
+			return new(cloudwatch.DescribeAnomalyDetectorsInput), new(cloudwatch.DescribeAnomalyDetectorsOutput)
+		},
+		"DeleteAnomalyDetector": func() (input, output) {
+			return new(cloudwatch.DeleteAnomalyDetectorInput), new(cloudwatch.DeleteAnomalyDetectorOutput)
+		},
 	}},
 	{ebs.Service, table{
 		"StartSnapshot":      func() (input, output) { return new(ebs.StartSnapshotRequest), new(ebs.StartSnapshotResponse) },
@@ -2676,6 +2685,35 @@ var services = []service{
 		"GetSavingsPlansUtilization": func() (input, output) {
 			return new(ce.GetSavingsPlansUtilizationRequest), new(ce.GetSavingsPlansUtilizationResponse)
 		},
+		"CreateAnomalyMonitor": func() (input, output) {
+			return new(ce.CreateAnomalyMonitorRequest), new(ce.CreateAnomalyMonitorResponse)
+		},
+		"UpdateAnomalyMonitor": func() (input, output) {
+			return new(ce.UpdateAnomalyMonitorRequest), new(ce.UpdateAnomalyMonitorResponse)
+		},
+		"GetAnomalyMonitors": func() (input, output) { return new(ce.GetAnomalyMonitorsRequest), new(ce.GetAnomalyMonitorsResponse) },
+		"DeleteAnomalyMonitor": func() (input, output) {
+			return new(ce.DeleteAnomalyMonitorRequest), new(ce.DeleteAnomalyMonitorResponse)
+		},
+		"CreateAnomalySubscription": func() (input, output) {
+			return new(ce.CreateAnomalySubscriptionRequest), new(ce.CreateAnomalySubscriptionResponse)
+		},
+		"UpdateAnomalySubscription": func() (input, output) {
+			return new(ce.UpdateAnomalySubscriptionRequest), new(ce.UpdateAnomalySubscriptionResponse)
+		},
+		"GetAnomalySubscriptions": func() (input, output) {
+			return new(ce.GetAnomalySubscriptionsRequest), new(ce.GetAnomalySubscriptionsResponse)
+		},
+		"DeleteAnomalySubscription": func() (input, output) {
+			return new(ce.DeleteAnomalySubscriptionRequest), new(ce.DeleteAnomalySubscriptionResponse)
+		},
+		"GetAnomalies": func() (input, output) { return new(ce.GetAnomaliesRequest), new(ce.GetAnomaliesResponse) },
+		"ProvideAnomalyFeedback": func() (input, output) {
+			return new(ce.ProvideAnomalyFeedbackRequest), new(ce.ProvideAnomalyFeedbackResponse)
+		},
+		"TagResource":         func() (input, output) { return new(ce.TagResourceRequest), new(ce.TagResourceResponse) },
+		"UntagResource":       func() (input, output) { return new(ce.UntagResourceRequest), new(ce.UntagResourceResponse) },
+		"ListTagsForResource": func() (input, output) { return new(ce.ListTagsForResourceRequest), new(ce.ListTagsForResourceResponse) },
 	}},
 	{budgets.Service, table{
 		"CreateBudget":   func() (input, output) { return new(budgets.CreateBudgetRequest), new(budgets.CreateBudgetResponse) },

@@ -11,13 +11,13 @@ var tagMembers = []string{"Tags", "TagsList", "TagSpecifications", "AddTags", "B
 
 // tagAccessors emits RequestTags and RemovedTagKeys for a request that has such members.
 func (g *generator) tagAccessors(request string) {
-	if g.service.name == "ce" { // its TagKeys select cost allocation tags
+	if request == "ListCostAllocationTagsRequest" { // its TagKeys select cost allocation tags
 		return
 	}
 	for _, m := range g.decoded(request) {
 		f, s := field(m.Name), g.Shapes[m.Shape]
 		name := f
-		if g.service.name == "budgets" { // its ResourceTags and ResourceTagKeys do not select
+		if g.service.name == "budgets" || g.service.name == "ce" { // their ResourceTags and ResourceTagKeys do not select
 			name = strings.TrimPrefix(f, "Resource")
 		}
 		if !slices.Contains(tagMembers, name) && name != "TagKeys" && name != "RemoveTagKeys" && name != "TagKeyList" {
