@@ -10,6 +10,7 @@ import (
 	"net/url"
 	"os"
 	"path/filepath"
+	"sync"
 	"testing"
 	"time"
 
@@ -53,6 +54,9 @@ func registry() *wire.Registry[*action.Call] {
 		PublicPool: netip.MustParsePrefix("100.127.0.0/16"), ImageBuckets: map[string]string{"disks": "/srv/disks"},
 	}, Env: kit.Env{Operator: account, CheckTarget: func(string, string) error { return nil }, Keys: sealing, Objects: servicetest.EmptyStore{}}}).Registry
 }
+
+// launcher fills each new state, of which there is one for each action.
+var launcher = sync.OnceValue(registry)
 
 // sealing are the keys of all states here.
 var sealing = seal.New()
@@ -338,7 +342,7 @@ func launch(t testing.TB, db store.DB) {
 		if err := store.KeyPairs.Put(tx, &model.KeyPair{ID: "key-0123456789abcdef0", Owned: owned, Name: "admin", Type: "ed25519", PublicKey: "ssh-ed25519 AAAA admin"}); err != nil {
 			return err
 		}
-		run, err := registry().Find(wire.EC2, "RunInstances")
+		run, err := launcher().Find(wire.EC2, "RunInstances")
 		if err != nil {
 			return err
 		}

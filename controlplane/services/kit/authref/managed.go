@@ -30,9 +30,16 @@ func Managed(policy string) (patterns []string, known bool) {
 // Within returns the parts of some patterns of actions that AWS's managed policy allows too. It keeps the patterns of
 // services that Mica lacks, and all patterns of an unknown policy.
 func Within(policy string, patterns []string) (out []string) {
-	theirs, known := Managed(policy)
+	all, known := Managed(policy)
+	byService := map[string][]string{}
+	for _, p := range all {
+		service, _, _ := strings.Cut(strings.ToLower(p), ":")
+		byService[service] = append(byService[service], p)
+	}
+
 	for _, ours := range patterns {
 		service, _, _ := strings.Cut(ours, ":")
+		theirs := slices.Concat(byService["*"], byService[service])
 		if !known || !slices.Contains(managed()["services"], service) || slices.ContainsFunc(theirs, func(p string) bool { return Match(p, ours) }) {
 			out = append(out, ours)
 			continue
