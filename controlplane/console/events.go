@@ -168,6 +168,7 @@ var others = []func(store.Write) string{
 	accountOf(store.ConfigResources, func(r *model.ConfigResource) string { return r.Account }),
 	accountOf(store.BuilderResources, func(r *model.BuilderResource) string { return r.Account }),
 	accountOf(store.ImageBuilds, func(r *model.ImageBuild) string { return r.Account }),
+	accountOf(store.Inspectors, func(r *model.Inspector) string { return r.Account }),
 	accountOf(store.Stacks, func(r *model.Stack) string { return r.Account }),
 	accountOf(store.ChangeSets, func(r *model.ChangeSet) string { return r.Account }),
 	accountOf(store.Hosts, func(*model.Host) string { return everybody }),

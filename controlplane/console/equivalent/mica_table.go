@@ -122,6 +122,10 @@ var operatorRoutes = map[string]recipe{
 		kind := cmp.Or(map[string]string{"i": "instance", "fs": "file-system"}[prefix], "volume")
 		return mica("backup restore-"+kind, in.text("id")).from(in, "from", "in-place")
 	}),
+
+	"GET advisories":      plain("advisory list"),
+	"PUT advisories/*":    plain("advisory add", "url"),
+	"DELETE advisories/*": plain("advisory delete"),
 }
 
 func classSettings(c *command, in input) *command {

@@ -55,6 +55,7 @@ type roots struct {
 	FleetInstance       adminapi.FleetInstance
 	InstanceExplanation adminapi.Explanation
 	OutsideAddress      adminapi.OutsideAddress
+	AdvisoryFeed        adminapi.AdvisoryView
 
 	// Accounts and classes.
 	NewAccount        adminapi.NewAccount

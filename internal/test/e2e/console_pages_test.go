@@ -206,6 +206,7 @@ of("s3").create_bucket(Bucket="history", CreateBucketConfiguration={"LocationCon
 config.put_delivery_channel(DeliveryChannel={"s3BucketName": "history"})
 config.put_config_rule(ConfigRule={"ConfigRuleName": "demo", "Source": {"Owner": "AWS", "SourceIdentifier": "INCOMING_SSH_DISABLED"}})
 config.start_configuration_recorder(ConfigurationRecorderName="default")
+of("inspector2").enable(resourceTypes=["EC2"])
 builder = of("imagebuilder")
 of("iam").create_instance_profile(InstanceProfileName="demo")
 recipe = builder.create_image_recipe(name="demo", semanticVersion="1.0.0", parentImage=image,
@@ -236,7 +237,7 @@ func TestConsoleSearch(t *testing.T) {
 	for _, kind := range []string{
 		"instance", "instance snapshot", "key pair", "Elastic IP", "bucket", "file system", "hosted zone", "secret", "topic", "user", "role",
 		"experiment template", "class", "student", "account", "stack", "organizational unit", "service control policy", "backup plan", "backup vault",
-		"Config rule", "image pipeline", "image build",
+		"Config rule", "image pipeline", "image build", "instance scan",
 	} {
 		if !slices.Contains(found, kind) {
 			t.Errorf("search finds no %s, only %q", kind, found)

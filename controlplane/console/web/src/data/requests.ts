@@ -9,7 +9,8 @@ const actionOf = (r: SentRequest): string | undefined =>
   r.target?.replace(/.*\./, "") ?? r.path.match(/^api\/[^/]+\/(?:savingsplans|imagebuilder)\/(\w+)/)?.[1] ?? r.body?.match(/^Action=(\w+)/)?.[1];
 
 /** Reports whether a request only reads, so that it can be repeated. */
-export const onlyReads = (r: SentRequest): boolean => /^(Describe|List|Get|Lookup|ExportClientVpn|GET$|HEAD$)/.test(actionOf(r) ?? r.method);
+export const onlyReads = (r: SentRequest): boolean =>
+  /^(Describe|List|Get|Lookup|ExportClientVpn|GET$|HEAD$)/.test(actionOf(r) ?? r.method) || /^api\/[^/]+\/inspector2\/.*\/(list|get)$/.test(r.path);
 
 /** Returns the name by which a page declares its command: an action, or else the path without the region. */
 export function nameOf(r: SentRequest): string {

@@ -1329,6 +1329,15 @@ export interface OutsideAddress {
   readonly "Outside": string;
 }
 
+export interface AdvisoryFeed {
+  readonly "release": string;
+  readonly "url"?: string;
+  readonly "count": number;
+  readonly "newest"?: string;
+  readonly "loading": boolean;
+  readonly "problem"?: string;
+}
+
 export interface NewAccount {
   readonly "name": string;
   readonly "id"?: string;

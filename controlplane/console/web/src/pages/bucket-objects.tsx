@@ -7,6 +7,7 @@ import { calculateSize, deleteFolder } from "../forms/bucket-folders.tsx";
 import { shareObject, uploadFiles, uploadFolder } from "../forms/buckets.tsx";
 import { Called, Id, Link, Size, When } from "../parts/cells.tsx";
 import { List, formAction, type Row } from "../parts/list.tsx";
+import { Pager } from "../parts/pager.tsx";
 import { go } from "../parts/route.ts";
 import { since, words } from "../words.ts";
 import { bucketWords as w, visible } from "../words/buckets.ts";
@@ -85,13 +86,7 @@ export function BucketObjects(at: Place): VNode {
       <Location {...at} />
       <List global key={n} title={w.tabs[versions ? "versions" : ""]} none={w.noObjects} columns={columns} load={load}
         create={[uploadFiles(at.bucket, folderOf(at.prefix)), uploadFolder(at.bucket, folderOf(at.prefix))]} />
-      {(n > 0 || hasNext) && (
-        <div class="row wrap">
-          <button class="btn small" disabled={n === 0} onClick={() => setPage(n - 1)}>{w.previous}</button>
-          <span class="quiet" role="status">{w.page(n + 1)}</span>
-          <button class="btn small" disabled={!hasNext} onClick={() => setPage(n + 1)}>{w.next}</button>
-        </div>
-      )}
+      <Pager n={n} hasNext={hasNext} go={setPage} />
     </>
   );
 }

@@ -12,15 +12,12 @@ import { Id, Link, When } from "../parts/cells.tsx";
 import { FormButton } from "../parts/form-button.tsx";
 import { Head } from "../parts/head.tsx";
 import { List, formAction, type Row } from "../parts/list.tsx";
-import { Condition } from "../parts/mark.tsx";
+import { explained } from "../parts/mark.tsx";
 import { ErrorMessage } from "../parts/parts.tsx";
 import { words } from "../words.ts";
 import { configWords as w, ruleTitles } from "../words/config.ts";
 
 type Shape = "running" | "failed" | "pending" | "stopped";
-
-const explained = (shape: Shape, text: string, why?: string): VNode =>
-  <><Condition is={shape}>{text}</Condition>{why && <p class="why reason">{why}</p>}</>;
 
 const shapes: Readonly<Record<string, Shape>> = {
   COMPLIANT: "running", SUCCEEDED: "running", NON_COMPLIANT: "failed", FAILED: "failed", IN_PROGRESS: "pending",

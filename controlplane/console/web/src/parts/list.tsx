@@ -1,6 +1,6 @@
 /** A list of resources of one kind, from all regions. Each row has its actions. */
 import type { ComponentChildren, VNode } from "preact";
-import { useEffect, useMemo, useState } from "preact/hooks";
+import { useEffect, useMemo, useRef, useState } from "preact/hooks";
 import { useCloud } from "../data/cloud.ts";
 import { sortedBy } from "../data/sorting.ts";
 import { hasWords, words } from "../words.ts";
@@ -42,8 +42,10 @@ interface Props {
   readonly create?: readonly Form[];
   /** IAM is one for all regions. */
   readonly global?: boolean;
-  /** What the stream of changes does not announce is asked for every few seconds. */
-  readonly polled?: boolean;
+  /** What the stream of changes does not announce is asked for every few seconds, or at this interval in milliseconds. */
+  readonly polled?: boolean | number;
+  /** The rows are one page of many, so filtering or sorting them would mislead. */
+  readonly paged?: boolean;
 }
 
 /** Under which name the address keeps a list's filter. */
@@ -70,7 +72,7 @@ function withRegion(columns: Props["columns"], load: Props["load"]): readonly [P
   return [[...columns, ["Region", "p2"]], async (region) => (await load(region)).map((row) => ({ ...row, cells: [...row.cells, region] }))];
 }
 
-export function List({ title, main = false, none, columns: own, load: loadOwn, more, create = [], global = false, polled = false }: Props): VNode {
+export function List({ title, main = false, none, columns: own, load: loadOwn, more, create = [], global = false, polled = false, paged = false }: Props): VNode {
   const c = useCloud();
   const [rows, setRows] = useState<readonly Row[] | null>(null);
   const [changes, count] = useState(0);
@@ -82,9 +84,15 @@ export function List({ title, main = false, none, columns: own, load: loadOwn, m
   const regions = c.regions.slice(0, global ? 1 : undefined);
   const [columns, load] = regions.length > 1 ? withRegion(own, loadOwn) : [own, loadOwn];
   const [wanted, menu] = useColumns(name, columns.map(([heading]) => heading));
-  useEffect(() => look(async () => setRows((await Promise.all(regions.map(load))).flat())), [regions.join(" "), c.rest, c.loaded, changes]);
+  const loads = useRef({ started: 0, shown: 0 }).current;
+  useEffect(() => look(async () => {
+    const turn = ++loads.started, loaded = await Promise.all(regions.map(load));
+    if (turn < loads.shown) return; // a later load has finished first
+    loads.shown = turn;
+    setRows(loaded.flat());
+  }), [regions.join(" "), c.rest, c.loaded, changes]);
   useEffect(() => {
-    const timer = polled ? setInterval(() => document.hidden || count((n) => n + 1), 5000) : undefined;
+    const timer = polled ? setInterval(() => document.hidden || count((n) => n + 1), polled === true ? 5000 : polled) : undefined;
     return () => clearInterval(timer);
   }, [polled]);
   const shown = useMemo(() => {
@@ -99,9 +107,9 @@ export function List({ title, main = false, none, columns: own, load: loadOwn, m
     else confirm({ action: action.name, text: action.sure, run: action.run });
   };
   const button = (action: Action, kind: string): VNode => <button key={action.name} class={kind} disabled={busy} onClick={() => act(action)}>{action.name}</button>;
-  const tools = (rows?.length ?? 0) > few || find !== "", selects = tools && shown.some((row) => row.actions.some((action) => action.singleRow !== true));
+  const tools = !paged && (rows?.length ?? 0) > few || find !== "", selects = tools && shown.some((row) => row.actions.some((action) => action.singleRow !== true));
   const only = <T,>(cells: readonly T[]): T[] => cells.filter((_, n) => wanted(columns[n]?.[0] ?? ""));
-  const head = <>{selects && <td class="p2 choice"><span class="said">{words.sheet.selected}</span></td>}{only(columns.map(([heading, kind]) => <Heading name={`${name}-sort`} column={heading} title={heading} kind={kind ?? ""} />))}<td /></>;
+  const head = <>{selects && <td class="p2 choice"><span class="said">{words.sheet.selected}</span></td>}{only(columns.map(([heading, kind]) => paged ? <th class={kind ?? ""}>{heading}</th> : <Heading name={`${name}-sort`} column={heading} title={heading} kind={kind ?? ""} />))}<td /></>;
   const line = (row: (typeof shown)[number], n: number): VNode => (
     <tr key={row.id} aria-rowindex={n}>
       {selects && <td class="p2"><input type="checkbox" class="check" aria-label={words.sheet.select(row.texts[0] ?? row.id)} checked={chosen.has(row.id)} onChange={() => toggle(row.id)} /></td>}

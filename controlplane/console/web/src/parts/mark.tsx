@@ -22,6 +22,10 @@ export const Mark = ({ is }: { is: Shape }): VNode => <svg class={`mark ${is}`} 
 
 export const Condition = ({ is, children }: { is: State; children?: ComponentChildren }): VNode => <span class={`state ${is}`}><Mark is={is} />{children ?? states[is]}</span>;
 
+/** A state with its reason below it. */
+export const explained = (shape: State, text: string, why?: string): VNode =>
+  <><Condition is={shape}>{text}</Condition>{why && <p class="why reason">{why}</p>}</>;
+
 /** A link to an instance, with its state before it. */
 export function Named({ i }: { i: Instance }): VNode {
   const name = i.name || i.id, { shape, label } = condition(i);

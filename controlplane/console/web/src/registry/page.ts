@@ -6,7 +6,7 @@ import type { finders } from "../search/finders.ts";
 /** The groups of the navigation. Their order is that of their first pages in pages.ts. */
 export type Group =
   | "Instances" | "Images" | "Elastic Block Store" | "Network & Security" | "Load Balancing" | "Auto Scaling" | "VPC"
-  | "Buckets & Files" | "AWS Backup" | "Monitoring" | "Systems Management" | "AWS Config" | "IAM & Secrets"
+  | "Buckets & Files" | "AWS Backup" | "Monitoring" | "Systems Management" | "AWS Config" | "Inspector" | "IAM & Secrets"
   | "Costs" | "Administration" | "My account";
 
 /** "teachers" includes the operator. A page for "anyone" needs no session, and has no frame. */

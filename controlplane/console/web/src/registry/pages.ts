@@ -368,6 +368,22 @@ export const pages: readonly Page[] = [
   }),
 
   page({
+    title: "Vulnerabilities", addresses: ["/vulnerabilities"], group: "Inspector",
+    keywords: "cve findings scan packages open ports", finds: ["scans"], command: "inspector2/findings/aggregation/list",
+    view: async () => (await import("../pages/inspector.tsx")).Vulnerabilities,
+  }),
+  page({
+    title: "Instance findings", addresses: ["/vulnerabilities/{region}/{id}"], parent: "/vulnerabilities",
+    command: "inspector2/findings/list",
+    view: async () => (await import("../pages/inspector.tsx")).InstanceFindings,
+  }),
+  page({
+    title: "Advisory feeds", addresses: ["/advisory-feeds"], audience: "operator", group: "Inspector",
+    keywords: "osv cve advisories", finds: ["advisoryFeeds"], command: "operator/advisories",
+    view: async () => (await import("../pages/inspector.tsx")).AdvisoryFeeds,
+  }),
+
+  page({
     title: "Users", addresses: ["/access"], group: "IAM & Secrets",
     keywords: "access keys policy check permissions", finds: ["users"], command: "ListUsers",
     view: async () => (await import("../pages/access.tsx")).Users,

@@ -19,6 +19,7 @@ import { fleetLink } from "../data/fleet.ts";
 import * as iam from "../data/iam.ts";
 import * as builder from "../data/image-builder.ts";
 import { listImages } from "../data/images.ts";
+import * as inspector from "../data/inspector.ts";
 import { instanceSnapshots } from "../data/instance-snapshots.ts";
 import { listJobs } from "../data/jobs.ts";
 import { lessons } from "../data/lab.ts";
@@ -168,6 +169,8 @@ export const finders = {
     { id: t.id, name: fis.nameOf(t), more: t.description })),
   experiments: regional("experiment", (r) => fis.listAll<fis.ExperimentSummary>(r, "experiments"), (e, region) => (
     { ...byName(e.id), to: fis.pageOf(region, e.id) })),
+  scans: regional("instance scan", (r) => inspector.listCoverage(r), ({ resourceId: id }, region) => (
+    { ...byName(`Findings of ${inspector.nameOf(id)}`), to: inspector.pageOf(region, id) })),
 
   users: principals("User"),
   roles: principals("Role"),
@@ -187,6 +190,7 @@ export const finders = {
   accounts: global("account", ofOperator(() => Object.keys(cloud.fleet.Accounts)), (id) => ({ id, name: accountName(id), to: `/accounts/${id}` })),
   backups: global("backup", async () => (await json<BackupStatus>("operator/backups/summary")).records ?? [], (b) => (
     { ...byName(b.id), more: `backup ${b.begun}`, to: `/backups/${b.id}` })),
+  advisoryFeeds: global("advisory feed", inspector.listFeeds, (f) => byName(f.release)),
   classes: global("class", listClasses, (c) => ({ ...byName(c.name), to: classLink(c.name) })),
   students: { kind: "student", list: allStudents },
   units: global("organizational unit", org.listUnits, (u) => ({ id: u.Id, name: org.pathOf(u), to: org.pageOf(u.Id) })),

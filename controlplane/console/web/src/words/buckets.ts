@@ -19,7 +19,7 @@ export const bucketWords = {
 
   location: "Location", prefix: "Prefix", search: "Find by prefix", noObjects: "No objects on this page.",
   size: "Size", modified: "Age", version: "Version", current: "Current", noncurrent: "Noncurrent", marker: "Delete marker", state: "State",
-  previous: "Previous page", next: "Next page", page: (n: number): string => `Page ${n}`, download: "Download",
+  download: "Download",
   objectGoes: (key: string): string => `${key} will be deleted. You can recover it only if versioning is enabled.`,
   versionGoes: (key: string, id: string): string => `Version ${id} of ${key} will be deleted permanently.`,
   markerGoes: (key: string): string => `The delete marker of ${key} will be removed. The newest remaining version becomes current.`,
