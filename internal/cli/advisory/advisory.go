@@ -43,12 +43,17 @@ func Command() *cobra.Command {
 		}),
 		cli.ShowFromList(&cobra.Command{Use: "show RELEASE", Short: "Show the state of a release's advisories", Example: "  mica advisory show debian:13"},
 			"advisory", adminapi.PathAdvisories, func(f adminapi.AdvisoryView) []string { return []string{f.Release} }),
-		&cobra.Command{
-			Use: "delete RELEASE", Short: "Delete a release's advisories", Args: cobra.ExactArgs(1), Example: "  mica advisory delete debian:11",
-			RunE: func(cmd *cobra.Command, args []string) error {
-				return cli.Call(cmd, http.MethodDelete, cli.Path(adminapi.PathAdvisories, args[0]), nil)
-			},
-		})
+		cli.WithYes(&cobra.Command{
+			Use: "delete RELEASE", Short: "Delete a release's advisories", Args: cobra.ExactArgs(1), RunE: runDelete,
+			Example: "  mica advisory delete debian:11",
+		}))
+}
+
+func runDelete(cmd *cobra.Command, args []string) error {
+	if err := cli.AskToProceed(cmd, "Delete the advisories for "+args[0]+"? Its instances will no longer be scanned."); err != nil {
+		return err
+	}
+	return cli.Call(cmd, http.MethodDelete, cli.Path(adminapi.PathAdvisories, args[0]), nil)
 }
 
 func printFeeds(cmd *cobra.Command, all feeds) {
@@ -97,7 +102,8 @@ func change(cmd *cobra.Command, release string, in adminapi.AdvisoryChange) erro
 		})
 	}
 	if err == nil && feed.Problem != "" {
-		err = fmt.Errorf("the advisories are not current. %s", cli.Printable(feed.Problem))
+		outcome := cli.Either(in.Data == nil, "the URL was saved, but gave no current advisories", "the advisories were imported, but are too old")
+		err = fmt.Errorf("%s. %s", outcome, cli.Printable(feed.Problem))
 	}
 	return cli.Result(cmd, feed, err, func() { printFeeds(cmd, feeds{feed}) })
 }
