@@ -10,6 +10,7 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
@@ -109,6 +110,8 @@ func TestCommandsFromAnotherMachine(t *testing.T) {
 	s := commandScript{t: t, values: map[string]string{"dir": dir, "amy": amy.Account, "port": testkit.FreeAddress(t)}}
 	s.terminals = map[string]*terminal{"": laptopTerminal(t, m), "amy": studentTerminal(t, m, amy)}
 	s.terminals["ssh"] = s.terminals["amy"].withEchoSSH()
+	s.values["advisories"] = advisoryArchive(t, time.Now(), advisory{"CVE-2000-1", "high", "zlib", "2"})
+	s.values["mirror"] = serveArchive(t, s.values["advisories"])
 
 	script, err := os.ReadFile("testdata/remote-commands.txt")
 	require.NoError(t, err)
