@@ -148,6 +148,8 @@ var others = []func(store.Write) string{
 	accountOf(store.Experiments, func(r *model.Experiment) string { return r.Account }),
 	accountOf(store.Secrets, func(r *model.Secret) string { return r.Account }),
 	accountOf(store.Alarms, func(r *model.Alarm) string { return r.Account }),
+	accountOf(store.CostWatches, func(r *model.CostWatch) string { return r.Account }),
+	accountOf(store.CostAnomalies, func(r *model.CostAnomaly) string { return r.Account }),
 	accountOf(store.Dashboards, func(r *model.Dashboard) string { return r.Account }),
 	accountOf(store.SpotRequests, func(r *model.SpotRequest) string { return r.Account }),
 	accountOf(store.Commands, func(r *model.Command) string { return r.Account }),

@@ -33,13 +33,39 @@ export const actionsOf = (alarm: Node, list = "AlarmActions"): string[] => alarm
 
 const plainMembers = [
   "AlarmName", "AlarmDescription", "ActionsEnabled", "Namespace", "MetricName", "Statistic", "ExtendedStatistic", "Unit", "Period",
-  "TreatMissingData", "EvaluateLowSampleCountPercentile",
+  "TreatMissingData", "EvaluateLowSampleCountPercentile", "ThresholdMetricId",
 ];
 
-/** Returns the settings of an alarm on one metric that the edit form does not show. PutMetricAlarm would reset them. */
+/** Converts a part of a response to the parameters that would send it. */
+function paramsOf(path: string, node: Node): [string, string][] {
+  if (node.list().length === 0) return node.text() === "" ? [] : [[path, node.text()]];
+  return node.list().flatMap((m, n) => paramsOf(m.name === "member" ? `${path}.member.${n + 1}` : `${path}.${m.name}`, m));
+}
+
+/** Returns the settings of a metric alarm that the edit form does not show. PutMetricAlarm would reset them. */
 export function keptSettings(alarm: Node): Params {
   const params: Params = Object.fromEntries(plainMembers.map((member) => [member, alarm.text(member) || undefined]));
   for (const list of ["OKActions", "InsufficientDataActions"]) params[`${list}.member`] = actionsOf(alarm, list);
-  const dimensions = alarm.list("Dimensions").map((d) => ({ Name: d.text("Name"), Value: d.text("Value") }));
-  return { ...params, ...numbered("Dimensions.member", dimensions) };
+  return { ...params, ...Object.fromEntries(["Dimensions", "Metrics"].flatMap((list) => paramsOf(list, alarm.at(list)))) };
 }
+
+export const hasBand = (alarm: Node): boolean => alarm.text("ThresholdMetricId") !== "";
+
+/** Returns an alarm's period in seconds. With several queries, it is the longest. */
+export const periodOf = (alarm: Node): number =>
+  Math.max(...[alarm, ...alarm.list("Metrics")].map((q) => Number(q.text("Period") || q.text("MetricStat", "Period"))));
+
+/** Shorter periods are kept for only two weeks, and a band uses up to four weeks. */
+export const bandPeriod = 300;
+
+export const prefixed = (prefix: string, params: Params): Params =>
+  Object.fromEntries(Object.entries(params).map(([name, value]) => [`${prefix}.${name}`, value]));
+
+/** Returns the parameters of an alarm that compares a metric's average with its usual values. */
+export const bandOf = (metric: Params): Params => ({
+  ThresholdMetricId: "band",
+  ...numbered("Metrics.member", [
+    { Id: "m", ReturnData: true, ...prefixed("MetricStat", { ...prefixed("Metric", metric), Stat: "Average", Period: bandPeriod }) },
+    { Id: "band", ReturnData: true, Expression: "ANOMALY_DETECTION_BAND(m, 2)" },
+  ]),
+});

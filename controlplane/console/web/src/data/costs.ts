@@ -103,3 +103,8 @@ export async function exportReport({ query: q, rows, currency }: Report): Promis
 
 export const activeTags = async (): Promise<string[]> =>
   (await costExplorer<{ CostAllocationTags: { TagKey: string }[] }>("ListCostAllocationTags", { Status: "Active" })).CostAllocationTags.map((t) => t.TagKey);
+
+/** The usage types of data transfer, with prices near AWS's in USD per GB. */
+export const transferTypes = [
+  ["DataTransfer-Out-Bytes", 0.09], ["DataTransfer-In-Bytes", 0], ["DataTransfer-Regional-Bytes", 0.02], ["NatGateway-Bytes", 0.045],
+] as const;

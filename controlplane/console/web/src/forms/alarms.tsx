@@ -1,5 +1,5 @@
 /** Forms that create and change alarms. */
-import { actionsOf, findAlarm, keptSettings, metrics, statusCheck } from "../data/alarms.ts";
+import { actionsOf, bandOf, bandPeriod, findAlarm, hasBand, keptSettings, metrics, periodOf, prefixed, statusCheck } from "../data/alarms.ts";
 import { autoscaling, cloudwatch, pages, type Node, type Params } from "../data/api.ts";
 import { cloud, type Instance } from "../data/cloud.ts";
 import { topicName, topicsIn } from "../data/topics.ts";
@@ -16,7 +16,9 @@ async function groupChoices(v: Values): Promise<Choice[]> {
 }
 
 const isGroup = (v: Values): boolean => v.text("kind") === "group";
-const hasThreshold = (v: Values): boolean => v.text("metric") !== statusCheck;
+const hasCondition = (v: Values): boolean => v.text("metric") !== statusCheck;
+const wantsBand = (v: Values): boolean => hasCondition(v) && v.text("comparison") in w.bandComparisons;
+const hasThreshold = (v: Values): boolean => hasCondition(v) && !wantsBand(v);
 const needsNewTopic = (v: Values): boolean => v.text("to") === "webhook" || v.text("to") === "email";
 
 const resourceFields: readonly FormField[] = [
@@ -30,8 +32,8 @@ const metricChoices = (ofGroup: boolean): Choice[] =>
 
 const metricField: FormField = { kind: "select", name: "metric", label: w.metric, dependsOn: ["kind"], choices: async (v) => metricChoices(isGroup(v)) };
 
-const conditionFields = (comparison: string, threshold: number, minutes: number): FormField[] => [
-  { kind: "select", name: "comparison", label: w.comparison, initial: comparison, choices: labelled(w.comparisons), when: hasThreshold },
+const conditionFields = (offered: Record<string, string>, comparison: string, threshold: number, minutes: number): FormField[] => [
+  { kind: "select", name: "comparison", label: w.comparison, initial: comparison, choices: labelled(offered), when: hasCondition },
   { kind: "number", name: "threshold", label: w.threshold, initial: threshold, step: "any", when: hasThreshold },
   { kind: "number", name: "minutes", label: w.minutes, help: w.minutesHelp, initial: minutes, min: Math.min(1, minutes), step: "any" },
 ];
@@ -74,23 +76,42 @@ function conditionOf(v: Values): Params {
 
 const periodsOf = (v: Values, seconds: number): number => Math.max(1, Math.ceil(Math.round(v.number("minutes") * 60) / seconds));
 
+/** Makes a metric's band follow the browser's time zone. An existing detector keeps its settings. */
+async function ensureDetector(region: string, metric: Params, work: Work): Promise<void> {
+  const existing = await pages((more) => cloudwatch(region, "DescribeAnomalyDetectors", { ...metric, ...more }), "AnomalyDetectors");
+  if (existing.some((d) => d.text("Stat") === "Average" && d.list("Dimensions").length === 1)) return;
+
+  const detector = prefixed("SingleMetricAnomalyDetector", { ...metric, Stat: "Average" });
+  const { timeZone } = Intl.DateTimeFormat().resolvedOptions();
+  await cloudwatch(region, "PutAnomalyDetector", { ...detector, "Configuration.MetricTimezone": timeZone });
+  work.undo(w.detector, () => cloudwatch(region, "DeleteAnomalyDetector", detector));
+}
+
 async function create(region: string, instance: string, v: Values, work: Work): Promise<void> {
   const metric = v.text("metric"), resource = isGroup(v) ? v.text("group") : instance;
   const name = v.text("name") || `${(cloud.instances.get(resource)?.name || resource).slice(0, 200)}-${metric}`;
-  const condition = conditionOf(v);
-  if ((await findAlarm(region, name)) !== undefined) throw new Error(w.exists(name)); // PutMetricAlarm would replace it
-  await cloudwatch(region, "PutMetricAlarm", {
-    AlarmName: name, Namespace: "AWS/EC2", ...condition, Period: 60, EvaluationPeriods: periodsOf(v, 60),
+  const watched = {
+    Namespace: "AWS/EC2", MetricName: metric,
     "Dimensions.member.1.Name": isGroup(v) ? "AutoScalingGroupName" : "InstanceId", "Dimensions.member.1.Value": resource,
-    "AlarmActions.member": await chosenTopic(region, name, v, work),
+  };
+  const condition = wantsBand(v)
+    ? { ...bandOf(watched), ComparisonOperator: v.text("comparison"), EvaluationPeriods: periodsOf(v, bandPeriod) }
+    : { ...watched, ...conditionOf(v), Period: 60, EvaluationPeriods: periodsOf(v, 60) };
+  if ((await findAlarm(region, name)) !== undefined) throw new Error(w.exists(name)); // PutMetricAlarm would replace it
+
+  if (wantsBand(v)) await ensureDetector(region, watched, work);
+  await cloudwatch(region, "PutMetricAlarm", {
+    AlarmName: name, ...condition, "AlarmActions.member": await chosenTopic(region, name, v, work),
   });
 }
 
 /** Without an instance, the form asks what to watch. */
 export const createAlarm = (i?: Instance): Form => ({
-  action: w.create, regional: i === undefined, text: i === undefined ? "" : w.forInstance(i.name || i.id),
+  action: w.create, regional: i === undefined,
+  text: (v) => [i && w.forInstance(i.name || i.id), wantsBand(v) && w.aboutBand].filter(Boolean).join(" "),
   fields: [
-    ...(i === undefined ? resourceFields : []), metricField, ...conditionFields("GreaterThanThreshold", 80, 5),
+    ...(i === undefined ? resourceFields : []), metricField,
+    ...conditionFields({ ...w.comparisons, ...w.bandComparisons }, "GreaterThanThreshold", 80, 5),
     { kind: "text", name: "name", label: w.name, help: w.nameHelp, optional: true },
     ...notificationFields(i?.region),
   ],
@@ -105,27 +126,32 @@ function metricFieldsOf(alarm: Node): FormField[] {
   return offered && (ofGroup || dimensions === "InstanceId") ? [{ kind: "select", name: "metric", label: w.metric, initial: metric, choices }] : [];
 }
 
-/** Changes the metric, the condition and the first topic of an alarm on one metric. Its other settings and actions are kept. */
+/** Changes the metric, the condition and the first topic of an alarm on one metric or on a band. Its other settings are kept. */
 export function editAlarm(region: string, alarm: Node): Form {
-  const name = alarm.text("AlarmName"), period = Number(alarm.text("Period"));
+  const name = alarm.text("AlarmName"), period = periodOf(alarm), band = hasBand(alarm);
   const average = alarm.text("Namespace") === "AWS/EC2" && alarm.text("Statistic") === "Average";
   const known = average ? metrics.find((m) => m.name === alarm.text("MetricName")) : undefined, scale = known?.scale ?? 1;
   const topic = actionsOf(alarm).find((arn) => arn.startsWith("arn:aws:sns:"));
-  const resources = alarm.list("Dimensions").map((d) => cloud.instances.get(d.text("Value"))?.name || d.text("Value"));
+  const watched = alarm.list("Metrics").map((q) => q.at("MetricStat", "Metric")).find((m) => m.name !== "") ?? alarm;
+  const resources = watched.list("Dimensions").map((d) => cloud.instances.get(d.text("Value"))?.name || d.text("Value"));
   const minutes = Number((Number(alarm.text("EvaluationPeriods")) * period / 60).toFixed(3));
   const comparison = alarm.text("ComparisonOperator"), threshold = Number(alarm.text("Threshold")), metricFields = metricFieldsOf(alarm);
   const condition = (v: Values): Params => {
+    if (band) return { ComparisonOperator: v.text("comparison") };
     if (metricFields.length > 0 && v.text("metric") !== alarm.text("MetricName")) return { ...conditionOf(v), Unit: undefined };
     return hasThreshold(v) ? thresholdOf(v, known?.name ?? "", scale) : { ComparisonOperator: comparison, Threshold: threshold };
   };
   return {
     action: w.save,
-    text: metricFields.length > 0 ? w.watches(name, resources.join(), []) : w.watches(name, known?.label ?? alarm.text("MetricName"), resources),
-    fields: [...metricFields, ...conditionFields(comparison, threshold / scale, minutes), ...notificationFields(region, topic)],
+    text: metricFields.length > 0 ? w.watches(name, resources.join(), []) : w.watches(name, known?.label ?? watched.text("MetricName"), resources),
+    fields: [
+      ...metricFields, ...conditionFields(band ? w.bandComparisons : w.comparisons, comparison, threshold / scale, minutes),
+      ...notificationFields(region, topic),
+    ],
     run: async (v, work) => {
       const now = await findAlarm(region, name), periods = periodsOf(v, period);
       if (now === undefined) throw new Error(w.gone(name));
-      if (["MetricName", "Period"].some((member) => now.text(member) !== alarm.text(member))) throw new Error(w.overtaken);
+      if (now.text("MetricName") !== alarm.text("MetricName") || periodOf(now) !== period || hasBand(now) !== band) throw new Error(w.overtaken);
       await cloudwatch(region, "PutMetricAlarm", {
         ...keptSettings(now), ...condition(v), EvaluationPeriods: periods,
         DatapointsToAlarm: Math.min(Number(now.text("DatapointsToAlarm")), periods) || undefined,

@@ -1,11 +1,12 @@
-/** Forms for budgets and cost allocation tags. */
+/** Forms for budgets, anomaly alerts and cost allocation tags. */
 import { listUsage } from "../data/accounts.ts";
 import { alertText, changeBudget, setAccountBudget, type Alert, type Budget } from "../data/budgets.ts";
+import { deleteMonitor, listMonitors } from "../data/cost-anomalies.ts";
 import { activeTags, costExplorer, monthForecast } from "../data/costs.ts";
 import { topicName, topicsIn } from "../data/topics.ts";
 import type { AccountBudget } from "../data/types.gen.ts";
-import { labelled, type Choice, type Form, type FormField, type Values } from "../parts/form.ts";
-import { budgetWords as w, costWords } from "../words/costs.ts";
+import { labelled, type Choice, type Form, type FormField, type Values, type Work } from "../parts/form.ts";
+import { anomalyWords, budgetWords as w, costWords, transferWords } from "../words/costs.ts";
 
 const lines = (text: string): string[] => text.split("\n").map((line) => line.trim()).filter(Boolean);
 const amountField = (initial?: number): FormField =>
@@ -17,17 +18,23 @@ async function topicChoices(v: Values): Promise<Choice[]> {
   return [{ value: "", label: w.noTopic }, ...topics.map((value) => ({ value, label: topicName(value) }))];
 }
 
-const alertFields: readonly FormField[] = [
+const recipientFields: readonly FormField[] = [
   { kind: "select", name: "topic", label: w.topic, optional: true, choices: topicChoices },
   { kind: "text", name: "email", label: w.email, help: w.emailHelp, optional: true },
+];
+
+const recipientsOf = (v: Values): { Type: string; Address: string }[] =>
+  [{ Type: "SNS", Address: v.text("topic") }, { Type: "EMAIL", Address: v.text("email") }].filter((s) => s.Address !== "");
+
+const alertFields: readonly FormField[] = [
+  ...recipientFields,
   { kind: "number", name: "threshold", label: w.threshold, initial: 80, min: 0, step: "any" },
   { kind: "check", name: "forecast", label: w.ofForecast },
 ];
 
 /** Returns the alert that a form describes, or nothing if it has no recipient. */
 function alertOf(v: Values): object | undefined {
-  const Subscribers = [{ SubscriptionType: "SNS", Address: v.text("topic") }, { SubscriptionType: "EMAIL", Address: v.text("email") }]
-    .filter((s) => s.Address !== "");
+  const Subscribers = recipientsOf(v).map(({ Type, Address }) => ({ SubscriptionType: Type, Address }));
   const NotificationType = v.checked("forecast") ? "FORECASTED" : "ACTUAL";
   const Notification: Alert = { NotificationType, ComparisonOperator: "GREATER_THAN", Threshold: v.number("threshold") };
   return Subscribers.length === 0 ? undefined : { Notification, Subscribers };
@@ -38,14 +45,22 @@ export const createBudget: Form = {
   fields: [
     { kind: "text", name: "name", label: w.name },
     { kind: "select", name: "kind", label: w.kind, choices: labelled(w.kinds) },
+    {
+      kind: "select", name: "traffic", label: transferWords.traffic, choices: labelled(transferWords.types),
+      when: (v) => v.text("kind") === "transfer",
+    },
     amountField(),
     { kind: "select", name: "period", label: w.period, choices: labelled(w.timeUnits).filter((c) => c.value !== "CUSTOM") },
     ...alertFields,
   ],
   run: async (v) => {
     const Amount = amountOf(v), alert = alertOf(v);
-    const counted = v.text("kind") === "hours"
-      ? { BudgetType: "USAGE", BudgetLimit: { Amount, Unit: "Hrs" }, CostFilters: { UsageTypeGroup: ["EC2: Running Hours"] } }
+    const usage = {
+      hours: { BudgetLimit: { Amount, Unit: "Hrs" }, CostFilters: { UsageTypeGroup: ["EC2: Running Hours"] } },
+      transfer: { BudgetLimit: { Amount, Unit: "GB" }, CostFilters: { UsageType: [v.text("traffic")] } },
+    }[v.text("kind")];
+    const counted = usage !== undefined
+      ? { BudgetType: "USAGE", ...usage }
       : { BudgetType: "COST", BudgetLimit: { Amount, Unit: (await monthForecast())?.Unit ?? "USD" } };
     const Budget = { BudgetName: v.text("name"), TimeUnit: v.text("period"), ...counted };
     await changeBudget("CreateBudget", { Budget, NotificationsWithSubscribers: alert && [alert] });
@@ -71,6 +86,29 @@ export const removeAlert = ({ BudgetName }: Budget, alerts: readonly Alert[]): F
   fields: [{ kind: "select", name: "alert", label: w.alert, choices: alerts.map((a, n) => ({ value: String(n), label: alertText(a) })) }],
   run: (v) => changeBudget("DeleteNotification", { BudgetName, Notification: alerts[v.number("alert")] }),
 });
+
+/** Returns the ARN of the monitor of all services. It creates the monitor if necessary. */
+async function serviceMonitor(work: Work): Promise<string> {
+  const existing = (await listMonitors()).find((m) => m.MonitorDimension === "SERVICE");
+  if (existing !== undefined) return existing.MonitorArn;
+
+  const AnomalyMonitor = { MonitorName: "all-services", MonitorType: "DIMENSIONAL", MonitorDimension: "SERVICE" };
+  const { MonitorArn } = await costExplorer<{ MonitorArn: string }>("CreateAnomalyMonitor", { AnomalyMonitor });
+  work.undo(AnomalyMonitor.MonitorName, () => deleteMonitor(MonitorArn));
+  return MonitorArn;
+}
+
+export const anomalyAlerts: Form = {
+  action: anomalyWords.enable, text: anomalyWords.enableText, fields: recipientFields,
+  run: async (v, work) => {
+    const Subscribers = recipientsOf(v);
+    if (Subscribers.length === 0) throw new Error(w.noRecipient);
+    const MonitorArnList = [await serviceMonitor(work)];
+    await costExplorer("CreateAnomalySubscription", {
+      AnomalySubscription: { SubscriptionName: "unusual-spending", Frequency: "IMMEDIATE", MonitorArnList, Subscribers },
+    });
+  },
+};
 
 const accountChoices = async (): Promise<Choice[]> => (await listUsage()).map((a) => ({ value: a.id, label: a.name || a.id }));
 

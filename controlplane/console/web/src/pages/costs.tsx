@@ -1,7 +1,9 @@
 /** The cost report. The address keeps its period, its grouping, and the operator's choice of a class or an account. */
 import type { VNode } from "preact";
 import { useCloud } from "../data/cloud.ts";
-import { activeTags, exportReport, lastDay, loadReport, monthStart, scopesOf, totalOf, type Query, type Report, type Row } from "../data/costs.ts";
+import {
+  activeTags, exportReport, lastDay, loadReport, monthStart, scopesOf, totalOf, transferTypes, type Query, type Report, type Row,
+} from "../data/costs.ts";
 import { save } from "../data/key.ts";
 import { money } from "../data/money.ts";
 import { allocationTags } from "../forms/costs.ts";
@@ -12,7 +14,7 @@ import { Field, Part, ErrorMessage, useWork } from "../parts/parts.tsx";
 import { setQuery, useRoute } from "../parts/route.ts";
 import { Share } from "../parts/share.tsx";
 import { useSorted } from "../parts/sorted.tsx";
-import { costWords as w } from "../words/costs.ts";
+import { costWords as w, transferWords } from "../words/costs.ts";
 import { CostChart } from "./costs-chart.tsx";
 
 /** The first month of each period and the month after it, counted from the current month. */
@@ -72,6 +74,34 @@ function Breakdown({ query, groups, currency }: { query: Query; groups: readonly
   );
 }
 
+function TransferTable({ report }: { report: Report }): VNode {
+  const totals = totalsOf(report), t = transferWords;
+  return (
+    <table class="table">
+      <thead><tr><th>{t.traffic}</th><th class="num">{w.quantity}</th><th class="num">{w.cost}</th><th class="num">{t.atAWS}</th></tr></thead>
+      <tbody>{transferTypes.map(([type, price]) => {
+        const { quantity = 0, cost = 0 } = totals.find((r) => r.group === type) ?? {};
+        return (
+          <tr key={type}>
+            <td class="tall reason">{t.types[type]}</td><td class="num long">{money(quantity, "GB")}</td>
+            <td class="num long">{money(cost, report.currency)}</td><td class="num long">{money(quantity * price, "USD")}</td>
+          </tr>
+        );
+      })}</tbody>
+    </table>
+  );
+}
+
+function Transfer({ query }: { query: Query }): VNode {
+  const [report, failure] = useAnswer(() => loadReport({ ...query, by: "usage-type" }));
+  return (
+    <Part title={transferWords.title}>
+      {report === undefined ? <ErrorMessage of={failure} /> : <TransferTable report={report} />}
+      <p class="quiet">{transferWords.about(transferTypes.map(([type, price]) => `${transferWords.types[type]}: ${price}`))}</p>
+    </Part>
+  );
+}
+
 function Results({ query }: { query: Query }): VNode {
   const [report, failure] = useAnswer(() => loadReport(query));
   const [busy, error, run] = useWork();
@@ -90,6 +120,7 @@ function Results({ query }: { query: Query }): VNode {
         <ErrorMessage of={error} />
         <Breakdown query={query} groups={groups} currency={currency} />
       </Part>
+      <Transfer query={query} />
     </>
   );
 }

@@ -1,6 +1,6 @@
 /** Alarms and dashboards. */
 import type { VNode } from "preact";
-import { alarmsIn } from "../data/alarms.ts";
+import { alarmsIn, hasBand } from "../data/alarms.ts";
 import { cloudwatch, pages, type Node } from "../data/api.ts";
 import { useCloud } from "../data/cloud.ts";
 import { useLoaded } from "../data/hooks.ts";
@@ -22,7 +22,8 @@ function alarmRow(region: string, a: Node): Row {
     id: a.text("AlarmArn"),
     cells: [<Called name={name} id="" />, <Condition is={shape}>{label}</Condition>, <When at={a.time("StateUpdatedTimestamp")} />, a.text("StateReason")],
     actions: [
-      ...(a.text("MetricName") === "" ? [] : [formAction(w.edit, () => editAlarm(region, a))]), // composite alarms and metric math need the API
+      // Composite alarms and other metric math need the API.
+      ...(a.text("MetricName") === "" && !hasBand(a) ? [] : [formAction(w.edit, () => editAlarm(region, a))]),
       { name: acts ? w.mute : w.unmute, run: () => cloudwatch(region, acts ? "DisableAlarmActions" : "EnableAlarmActions", alarm) },
       { name: words.lists.delete, sure: w.goes(name), run: () => cloudwatch(region, "DeleteAlarms", alarm) },
     ],
@@ -78,7 +79,11 @@ const figure = new Intl.NumberFormat("en-GB", { notation: "compact", maximumSign
 function Metrics({ widget, region, period }: { widget: Written; region: string; period: number }): VNode {
   const lines = linesOf(widget);
   const [data, error] = usePoints(text(widget["region"]) ?? region, lines, period);
-  return <div><Graph title={text(widget["title"]) ?? ""} lines={lines.filter((l) => l.visible).map((l) => ({ label: l.label, points: data.get(l.id) ?? [] }))} shown={figure.format} /><ErrorMessage of={error} /></div>;
+  const drawn = lines.filter((l) => l.visible).flatMap((l) => {
+    const results = data.filter((r) => r.id === l.id);
+    return results.length > 1 ? results : results.map((r) => ({ ...r, label: l.label }));
+  });
+  return <div><Graph title={text(widget["title"]) ?? ""} lines={drawn} shown={figure.format} /><ErrorMessage of={error} /></div>;
 }
 
 export function Dashboard({ name }: { name: string }): VNode {

@@ -18,7 +18,10 @@ type Point = readonly [x: number, value: number];
 /** A metric by its namespace, its name, and names and values of dimensions; or an expression over others. */
 export interface Query { readonly id: string; readonly metric: readonly string[]; readonly stat: string; readonly expression?: string }
 
-async function load(region: string, queries: readonly Query[], period: number): Promise<Map<string, Point[]>> {
+/** A result of the query `id`. An expression can have several results, such as the two edges of a band. */
+interface Series { readonly id: string; readonly label: string; readonly points: readonly Point[] }
+
+async function load(region: string, queries: readonly Query[], period: number): Promise<Series[]> {
   const start = (Math.floor(Date.now() / 1000 / period) - width) * period * 1000;
   const params: Params = { StartTime: new Date(start).toISOString(), EndTime: new Date(start + (width + 1) * period * 1000).toISOString(), ScanBy: "TimestampAscending" };
   queries.forEach(({ id, metric: [namespace, name, ...dimensions], stat, expression }, n) => {
@@ -27,16 +30,17 @@ async function load(region: string, queries: readonly Query[], period: number): 
     for (const [member, value] of Object.entries({ Id: id, ...query })) params[`MetricDataQueries.member.${n + 1}.${member}`] = value;
   });
   const results = (await cloudwatch(region, "GetMetricData", params)).list("MetricDataResults");
-  return new Map(results.map((r) => {
+  return results.map((r) => {
     const values = r.list("Values");
-    return [r.text("Id"), r.list("Timestamps").map((t, n): Point => [Math.round((Date.parse(t.text()) - start) / 1000 / period), Number(values[n]?.text())])];
-  }));
+    const points = r.list("Timestamps").map((t, n): Point => [Math.round((Date.parse(t.text()) - start) / 1000 / period), Number(values[n]?.text())]);
+    return { id: r.text("Id"), label: r.text("Label"), points };
+  });
 }
 
-/** The points of each query by its id, asked for every ten seconds while the page is seen. */
-export function usePoints(region: string, queries: readonly Query[], period: number): [Map<string, Point[]>, unknown] {
+/** The results of the queries, asked for every ten seconds while the page is seen. */
+export function usePoints(region: string, queries: readonly Query[], period: number): [Series[], unknown] {
   const keys = [region, JSON.stringify(queries), period];
-  const [data = new Map<string, Point[]>(), error] = useLoaded(() => load(region, queries, period), keys, { keep: true, pause: () => 10_000 });
+  const [data = [], error] = useLoaded(() => load(region, queries, period), keys, { keep: true, pause: () => 10_000 });
   return [data, error];
 }
 
@@ -97,6 +101,7 @@ export function useUsage(m: Machine, period: number): [figures: VNode, error: un
   const queries = graphs.flatMap((g) => g.lines.map(([name]) => ({ id: `m${name}`, metric: m.metric(name), stat: "Average" })));
   const [data, error] = usePoints(m.region, queries, period);
 
-  const figures = graphs.map((g) => <Graph {...g} lines={g.lines.map(([name, label]) => ({ label, points: data.get(`m${name}`) ?? [] }))} />);
-  return [<div class="figures">{figures}</div>, error, data.size > 0 && [...data.values()].every((points) => points.length === 0)];
+  const pointsOf = (name: string): readonly Point[] => data.find((r) => r.id === `m${name}`)?.points ?? [];
+  const figures = graphs.map((g) => <Graph {...g} lines={g.lines.map(([name, label]) => ({ label, points: pointsOf(name) }))} />);
+  return [<div class="figures">{figures}</div>, error, data.length > 0 && data.every((r) => r.points.length === 0)];
 }

@@ -416,13 +416,19 @@ export const pages: readonly Page[] = [
 
   page({
     title: "Usage", addresses: ["/costs"], group: "Costs", keys: "gc",
-    keywords: "bill forecast spend explorer export csv", command: ["GetCostAndUsage", "operator/usage?*by=day*", "operator/usage?*by=month*"],
+    keywords: "bill forecast spend explorer export csv data transfer",
+    command: ["GetCostAndUsage", "operator/usage?*by=day*", "operator/usage?*by=month*"],
     view: async () => (await import("../pages/costs.tsx")).Costs,
   }),
   page({
     title: "Budgets", addresses: ["/costs/budgets"], group: "Costs",
     keywords: "spending limit alert", finds: ["budgets"], command: "DescribeBudgets",
     view: async () => (await import("../pages/budgets.tsx")).Budgets,
+  }),
+  page({
+    title: "Cost anomalies", addresses: ["/costs/anomalies"], group: "Costs",
+    keywords: "unusual spending anomaly detection", finds: ["costMonitors"], command: "GetAnomalyMonitors",
+    view: async () => (await import("../pages/cost-anomalies.tsx")).CostAnomalies,
   }),
   page({
     title: "Commitments", addresses: ["/costs/commitments"], group: "Costs",

@@ -8,6 +8,7 @@ import { listBudgets } from "../data/budgets.ts";
 import { listCertificates } from "../data/certificates.ts";
 import { listClasses, listStudents } from "../data/classes.ts";
 import { cloud, searchTextOf } from "../data/cloud.ts";
+import { listMonitors } from "../data/cost-anomalies.ts";
 import { listed, type Command, type Document } from "../data/commands.ts";
 import * as config from "../data/config.ts";
 import { listExercises } from "../data/course.ts";
@@ -176,6 +177,7 @@ export const finders = {
   roles: principals("Role"),
   secrets: regional("secret", secrets.listSecrets, (s) => (
     { ...byName(s.Name), more: `${s.Description ?? ""} ${tagText(s.Tags)}`, to: secrets.pageOf(s) })),
+  costMonitors: global("cost monitor", listMonitors, (m) => byName(m.MonitorName)),
   budgets: global("budget", listBudgets, ([b]) => byName(b.BudgetName)),
   exercises: global("exercise", async () => [
     ...(await listExercises(cloud.firstRegion)).map((e) => ({ id: e.ExerciseId, title: e.Title })), ...lessons,

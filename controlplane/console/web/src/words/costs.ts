@@ -49,7 +49,7 @@ export const budgetWords = {
   create: "Create budget",
   createText: "This budget only sends alerts. It does not stop instances.",
   kind: "Counts",
-  kinds: { cost: "Cost", hours: "Instance hours" },
+  kinds: { cost: "Cost", hours: "Instance hours", transfer: "Data transfer (GB)" },
   change: "Change amount",
   edit: "Edit",
   goes: (name: string) => `The budget ${name} and its alerts will be deleted.`,
@@ -73,4 +73,40 @@ export const budgetWords = {
   notifyHelp: "Topic ARNs and email addresses, one per line.",
   remove: "Remove",
   removed: (name: string) => `The account ${name} will be able to spend without a limit.`,
+} as const;
+
+export const transferWords = {
+  title: "Data transfer",
+  traffic: "Traffic",
+  atAWS: "At AWS",
+  types: {
+    "DataTransfer-Out-Bytes": "To the internet", "DataTransfer-In-Bytes": "From the internet",
+    "DataTransfer-Regional-Bytes": "Between zones", "NatGateway-Bytes": "Through NAT gateways",
+  },
+  about: (prices: readonly string[]) =>
+    `“At AWS” is an estimate, and is not charged. It uses these prices near AWS's, in USD per GB. ${prices.join(". ")}.`,
+} as const;
+
+export const anomalyWords = {
+  enable: "Turn on anomaly alerts",
+  enableText: "Every hour, Mica compares each service's cost for the day with earlier days. You are notified once about each anomaly.",
+  monitors: "Monitors",
+  noMonitors: "Anomaly detection is off.",
+  watching: "Watching",
+  checked: (day: string) => `Last checked on ${day}.`,
+  waiting: "Not checked yet",
+  waitingWhy: "The monitor needs a week of cost history. Until then, it cannot detect unusual spending.",
+  monitorGoes: (name: string) => `The monitor ${name} and its anomalies will be deleted.`,
+  noSubscriptions: "Nobody is notified.",
+  recipients: "Recipients",
+  noMonitor: "None, so no alerts are sent",
+  subscriptionGoes: (recipients: string) => `This alert will no longer notify ${recipients}.`,
+  anomalies: "Anomalies",
+  none: "No anomalies were found.",
+  unknown: "Unknown, because a monitor has not checked your costs yet.",
+  days: "Days",
+  causes: "Causes",
+  usual: "Usual cost",
+  cause: (type: string, region: string, account: string, more: string) =>
+    `${type} in ${region}, account ${account}: ${more} more on the last day`,
 } as const;

@@ -35,6 +35,13 @@ export const alarms = {
     GreaterThanThreshold: "Above the threshold", GreaterThanOrEqualToThreshold: "At or above the threshold",
     LessThanThreshold: "Below the threshold", LessThanOrEqualToThreshold: "At or below the threshold",
   },
+  bandComparisons: {
+    LessThanLowerOrGreaterThanUpperThreshold: "Unusual values", GreaterThanUpperThreshold: "Unusually high values",
+    LessThanLowerThreshold: "Unusually low values",
+  },
+  aboutBand: "Values are compared with the same hour and weekday of earlier weeks. " +
+    "The alarm cannot fire until the metric has two weeks of history.",
+  detector: "anomaly detector",
   threshold: "Threshold",
   percent: "The threshold is a percentage, so it must be between 0 and 100.",
   minutes: "Duration (minutes)",

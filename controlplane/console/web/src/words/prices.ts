@@ -7,7 +7,7 @@ export const priceWords = {
     name: "Name",
     nameHelp: "For example instance:t3.micro, volume:io2, device:gpu or address:idle.",
     price: "Price",
-    priceHelp: "Storage is priced per GiB and month, and everything else per hour.",
+    priceHelp: "Storage is priced per GiB and month, data transfer per GiB, and everything else per hour.",
     per: "Per",
     add: "Add price",
     edit: "Edit",
