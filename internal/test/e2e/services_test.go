@@ -84,6 +84,8 @@ func callOtherServices(t *testing.T, separate []string) {
 		switch a.Name {
 		case "GetCommandInvocation", "ListInventoryEntries", "DescribeInstancePatches", "StartSession", "ResumeSession":
 			continue // they need a real guest (TestSystemsManager)
+		case "ProvideAnomalyFeedback":
+			continue // an anomaly needs a week of costs (TestCostAnomalyByBoto)
 		}
 		// The token of a subscription comes by mail (TestPeopleAreNotified), and a renewal needs a CA (TestHostedZonesAndCertificates).
 		// S3 Control needs a host name, and is newer than Debian's CLI (TestBucketTagsThroughS3Control).
