@@ -76,7 +76,10 @@ func (f *finding) describe(c *action.Call) *api.Finding {
 	} else if f.match != nil {
 		advice, seen, causes = "The distribution has no fix yet.", x.node.Inventoried, append(causes, f.match.Published)
 		if f.match.fixed != "" {
-			advice = "Upgrade to " + f.match.fixed + " or later. A new kernel also needs a reboot."
+			advice = "Upgrade to " + f.match.fixed + " or later."
+			if osv.IsKernel(f.packages[0].Source) {
+				advice += " Then reboot."
+			}
 		}
 		out.Description, out.InspectorScore = new(cmp.Or(f.match.Summary, f.title)), ptr.NonZero(f.match.Score)
 		out.PackageVulnerabilityDetails = f.details()
