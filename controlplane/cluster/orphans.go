@@ -2,8 +2,10 @@ package cluster
 
 import (
 	"context"
+	"time"
 
 	"github.com/micacloud/mica/controlplane/compute/copies"
+	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/schema"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/crypto/pki"
@@ -23,11 +25,21 @@ func orphanedBuckets(r store.Reader) (items []copies.Item) {
 	}
 
 	for b := range store.Buckets.List(r) {
-		if !held[b.Store] {
+		if !held[b.Store] && !mayBeUnannounced(r, b) {
 			items = append(items, copies.BucketItem(r, b))
 		}
 	}
 	return items
+}
+
+// mayBeUnannounced reports whether a bucket's server may still announce its store, which it creates with its first bucket.
+func mayBeUnannounced(r store.Reader, b *model.Bucket) bool {
+	for m := range store.Memberships.List(r) {
+		if isRemovedServer(r, m.ID) && !m.Removed.Before(b.Created) {
+			return false
+		}
+	}
+	return time.Since(b.Created) < time.Minute
 }
 
 func isRemovedServer(r store.Reader, id string) bool {
