@@ -103,6 +103,10 @@ func ofAlarm(h alarm.Happened) []byte {
 		"NewStateValue": a.State, "NewStateReason": a.Reason, "OldStateValue": h.Was, "StateChangeTime": a.Turned.UTC().Format("2006-01-02T15:04:05.000-0700"),
 	}
 	trigger := map[string]any{"EvaluationPeriods": a.N, "DatapointsToAlarm": a.M, "ComparisonOperator": a.Compare, "Threshold": a.Limit, "TreatMissingData": a.Missing}
+	if a.Band != "" {
+		trigger["ThresholdMetricId"] = a.Band
+		delete(trigger, "Threshold")
+	}
 	if len(a.Queries) == 1 && a.Queries[0].Expression == "" {
 		q, dimensions := a.Queries[0], []map[string]string{}
 		for _, d := range q.Metric.Dimensions {

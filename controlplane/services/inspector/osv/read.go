@@ -53,7 +53,7 @@ type affected struct {
 }
 
 var (
-	releaseName = regexp.MustCompile(`^(debian)[ :-]?(\d+)$|^(ubuntu)[ :-]?(?:pro:)?(\d\d\.\d\d)(?:[ :]lts)?$`)
+	releaseName = regexp.MustCompile(`^(debian)[ :/-]?(\d+)$|^(ubuntu)[ :/-]?(?:pro:)?(\d\d\.\d\d)(?:[ :]lts)?$`)
 	cve         = regexp.MustCompile(`CVE-\d+-\d+`)
 )
 
