@@ -12,7 +12,7 @@ import (
 	"github.com/micacloud/mica/controlplane/services/iam"
 	"github.com/micacloud/mica/controlplane/services/inspector"
 	"github.com/micacloud/mica/controlplane/services/inspector/osv"
-	"github.com/micacloud/mica/controlplane/services/kit"
+	servicekit "github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/aws/ids"
@@ -50,7 +50,7 @@ func inventories(ctx context.Context, instances int) (store.DB, error) {
 
 // scanAll counts the findings of all instances with a new service, which remembers no matches.
 func scanAll(ctx context.Context, db store.DB) (time.Duration, error) {
-	env := kit.Install(kit.Env{}, iam.New, inspector.New)
+	env := servicekit.Install(servicekit.Env{}, iam.New, inspector.New)
 	c, err := env.ActFor(ctx, db.Stale().ReadOnly(), scanned, model.Delegation{}, "bench")
 	if err != nil {
 		return 0, err
@@ -58,7 +58,7 @@ func scanAll(ctx context.Context, db store.DB) (time.Duration, error) {
 
 	began, findings, in := time.Now(), 0, &api.ListFindingAggregationsRequest{AggregationType: new("AWS_EC2_INSTANCE")}
 	for first := true; first || in.NextToken != nil; first = false {
-		page, err := kit.Do[api.ListFindingAggregationsResponse](env, c, "inspector2:ListFindingAggregations", in)
+		page, err := servicekit.Do[api.ListFindingAggregationsResponse](env, c, "inspector2:ListFindingAggregations", in)
 		if err != nil {
 			return 0, err
 		}
