@@ -14,7 +14,8 @@ import (
 const (
 	week         = 7
 	anomalyWeeks = 4
-	anomalyWidth = 3 // margins
+	anomalyWidth = 3   // margins
+	leastImpact  = 0.1 // in the currency
 	maxCauses    = 3
 )
 
@@ -45,7 +46,7 @@ func (s Scope) Anomalies(day time.Time, group Key) (found []model.CostAnomaly, k
 			own[n] = ptr.Val(sum).Cost
 			costs[name][n] += own[n]
 		}
-		if usual, _ := usualCost(own[:history]); own[history] > usual {
+		if usual, _ := usualCost(own[:history]); own[history]-usual >= 0.01 {
 			causes[name] = append(causes[name],
 				model.CostCause{Service: g.Values[1], Region: g.Values[2], Account: g.Values[3], UsageType: g.Values[4], Growth: own[history] - usual})
 		}
@@ -72,5 +73,5 @@ func usualCost(days []float64) (usual, limit float64) {
 		middle := metric.Median(values)
 		usual, limit = max(usual, middle), max(limit, middle+anomalyWidth*metric.Margin(values, middle))
 	}
-	return usual, limit
+	return usual, max(limit, usual+leastImpact)
 }
