@@ -233,7 +233,7 @@ var named = map[string]string{
 	"KeyName": "AWS::EC2::KeyPair", "UserName": "AWS::IAM::User", "RoleName": "AWS::IAM::Role", "InstanceProfileName": "AWS::IAM::InstanceProfile", "PolicyArn": "AWS::IAM::Policy",
 	"AccessKeyId": "AWS::IAM::AccessKey", "RoleArn": "AWS::IAM::Role", "DashboardName": "AWS::CloudWatch::Dashboard", "TrailName": "AWS::CloudTrail::Trail",
 	"Bucket":   "AWS::S3::Bucket",
-	"SecretId": "AWS::SecretsManager::Secret",
+	"SecretId": "AWS::SecretsManager::Secret", "imagePipelineArn": "AWS::ImageBuilder::ImagePipeline",
 }
 
 // resources are the things that a call is about, each once.

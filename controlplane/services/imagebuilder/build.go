@@ -171,6 +171,9 @@ func (s *service) advance(ctx context.Context, db store.DB, id string, now time.
 		if b = nil; row == nil || !row.Ended.IsZero() {
 			return nil
 		}
+		if store.Accounts.Get(tx, row.Account).Locked() { // not even the cleanup could run
+			return nil
+		}
 		if b, err = s.resume(ctx, tx, row); err != nil {
 			return err
 		}

@@ -52,7 +52,26 @@ func (s *service) saveInfrastructure(c *action.Call, r *model.BuilderResource, r
 	case topic != "" && ptr.Val(store.Topics.Get(c, topic)).Owned != c.Owner():
 		return invalid("This account has no topic '%.300s' in this region.", topic)
 	}
-	return cmp.Or(checkTags(in.ResourceTags), save(c, r, in), s.takeOverPipelines(c, r))
+	return cmp.Or(s.checkInstanceSettings(c, in), checkTags(in.ResourceTags), save(c, r, in), s.takeOverPipelines(c, r))
+}
+
+// checkInstanceSettings refuses the mistakes that would otherwise show only in the next build.
+func (s *service) checkInstanceSettings(c *action.Call, in *api.InfrastructureConfiguration) (err error) {
+	need := func(what, name string, exists bool) {
+		if name != "" && !exists && err == nil {
+			err = invalid("The %s '%s' does not exist in %s.", what, apierr.Clip(name), c.Region)
+		}
+	}
+	for _, name := range in.InstanceTypes {
+		need("instance type", name, s.env.Types.Weight(name, "vcpu") > 0)
+	}
+	for _, id := range in.SecurityGroupIds {
+		need("security group", id, ptr.Val(store.SecurityGroups.Get(c, id)).Owned == c.Owner())
+	}
+	subnet, key := ptr.Val(in.SubnetId), ptr.Val(in.KeyPair)
+	need("subnet", subnet, ptr.Val(store.Subnets.Get(c, subnet)).Owned == c.Owner())
+	need("key pair", key, store.KeyPairsByName.Has(c, store.Key(c.Account, c.Region, key)))
+	return err
 }
 
 func (s *service) createDistribution(

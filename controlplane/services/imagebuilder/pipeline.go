@@ -66,6 +66,8 @@ func (s *service) delegate(c *action.Call, p *api.ImagePipeline, source string) 
 func (s *service) savePipeline(c *action.Call, r *model.BuilderResource, p *api.ImagePipeline) (err error) {
 	if r.Due, err = dueAfter(p, c.Now()); err != nil {
 		return invalid("The schedule is not valid: %.300s.", err)
+	} else if p.Schedule != nil && *p.Status == "ENABLED" && r.Due.IsZero() {
+		return invalid("The schedule is never due.")
 	}
 	if r.ActsFor, err = s.delegate(c, p, r.ID); err != nil {
 		return err

@@ -145,7 +145,7 @@ func (b *build) checkGuest(*model.BuildStep) error {
 	case state == model.StatePending.Name:
 		return waiting("The instance is pending.")
 	case state != model.StateRunning.Name:
-		return fmt.Errorf("the instance %s is %s", b.Instance, state)
+		return fmt.Errorf("the instance %s is %s. %s", b.Instance, state, model.StateReasonOf(new(ptr.Val(store.Instances.Get(b.c, b.Instance)))).Message)
 	case node == nil:
 		return waiting("Waiting for Run Command. The role of the instance profile needs the policy AmazonSSMManagedInstanceCore.")
 	case node.LastPing.IsZero():

@@ -13,6 +13,7 @@ import (
 	"github.com/micacloud/mica/controlplane/services/ssm/guest"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/controlplane/tenancy/accounts"
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
@@ -189,6 +190,21 @@ func TestABuildCanBeCanceledInAnyStep(t *testing.T) {
 			c.Write(step)
 		}
 		c.wantImage(id, "CANCELLED", "restored")
+		c.wantNoLeftovers()
+	}, scriptedGuests)
+}
+
+func TestASuspendedAccountsBuildIsCleanedUpLater(t *testing.T) {
+	Run(t, func(_ *testing.T, c *Cloud) {
+		request := c.pipelineRequest(passes)
+		c.Refused("InvalidParameterValueException: t3.smal", "imagebuilder:UpdateInfrastructureConfiguration",
+			request.Pick("InfrastructureConfigurationArn").With(token).With(Map{"InstanceProfileName": "managed", "InstanceTypes": "t3.smal"}))
+		id := c.builder("StartImagePipelineExecution", c.builder("CreateImagePipeline", request))
+		c.awaitStep(id, 0)
+		c.Write(func(tx *store.Tx) error { return accounts.Suspend(tx, Account, "test") })
+		c.Pass(5 * time.Minute)
+		c.Write(func(tx *store.Tx) error { return accounts.Resume(tx, Account) })
+		c.wantImage(id, "FAILED", "stopped")
 		c.wantNoLeftovers()
 	}, scriptedGuests)
 }

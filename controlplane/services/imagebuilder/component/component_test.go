@@ -15,7 +15,7 @@ func TestAFileHasItsContentUnchanged(t *testing.T) {
 	const text = "it's $(exit 1) `id` %s \\n\n"
 	dir := t.TempDir()
 	d, err := Parse(head + `{name: Write, action: CreateFile, inputs: [{path: "-a b/{{ aws:ssm:/name }}", content: "{{Text}}{{ .Other }}", ` +
-		`permissions: "{{ Mode }}", overwrite: false}]}`)
+		`permissions: "{{ Mode }}", overwrite: false}]}` + "\n---\n")
 	require.NoError(t, err)
 	values, err := d.Bind(map[string]string{"Text": text})
 	require.NoError(t, err)
@@ -41,6 +41,7 @@ func TestAFileHasItsContentUnchanged(t *testing.T) {
 }
 
 var refusals = map[string]string{
+	"{name: a, action: Reboot}\n---\nphases: []":                                           "several",
 	`{name: a, action: S3Download}`:                                                        "S3Download",
 	`{name: a, action: Reboot, loop: {}}`:                                                  "loop",
 	`{name: a, action: Reboot, timeoutSeconds: long}`:                                      "timeoutSeconds",
