@@ -27,6 +27,7 @@ var ownConnections = map[string]string{
 	"controlplane/monitor/eventbus/mail.go":            "the operator's --smtp",
 	"controlplane/monitor/telemetry/remote.go":         "the operator's --remote-write",
 	"controlplane/objects/engine/external.go":          "the operator's --buckets",
+	"controlplane/services/inspector/osv/feed.go":      "the operator's advisory feeds",
 	"controlplane/objects/process.go":                  "the object engine's socket",
 	"controlplane/tenancy/sso/provider.go":             "the provider that root on a server has set",
 	"internal/daemon/agent_process.go":                 "the agent socket",

@@ -5,6 +5,7 @@ import (
 	"bytes"
 	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"io"
 	"iter"
@@ -70,6 +71,8 @@ func (data *Data) Check(f *model.AdvisoryFeed) error {
 	switch {
 	case size == 0 || size > MaxData:
 		return fmt.Errorf("the advisories take %d bytes; the limit is %d MiB", size, MaxData>>20)
+	case data.Modified.IsZero():
+		return errors.New("all advisories have no date or a future date; check the file and the clock")
 	case 2*data.Count < f.Count:
 		return fmt.Errorf("the data has only %d advisories, and the feed has %d; if that is intended, run `mica advisory delete %s` first",
 			data.Count, f.Count, f.Release)

@@ -16,13 +16,13 @@ import (
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/test/require"
+	"github.com/micacloud/mica/internal/test/testkit"
 )
 
 func TestVersionsAreOrderedAsByDpkg(t *testing.T) {
+	testkit.NeedProgram(t, "dpkg")
 	installed, err := exec.Command("dpkg-query", "-W", "-f", "${Version} ").Output()
-	if err != nil {
-		t.Skip("the test needs dpkg")
-	}
+	require.NoError(t, err)
 	all := strings.Fields(string(installed) + "0~1 0 1.0~~ 1.0~rc1 1.0 1.00 1.0-0 1.0a 1.0+b1 1.0.0 1.0-1~deb12u1 1.0-1 1.0-1+deb12u9 1.0-1+deb12u10 " +
 		"1.0-1-1 1:0.1 1:1:1 1.99999999999999999999999 1.100000000000000000000000")
 	slices.SortFunc(all, Compare)
@@ -106,10 +106,13 @@ func TestAFailedDownloadKeepsTheData(t *testing.T) {
 	}
 
 	files := sample()
+	first := files["osv/UBUNTU-CVE-2026-1.json"]
+	first.Data = append([]byte("\ufeff"), first.Data...)
 	load(zipped(files), "")
 	load(zipped(files)[:500], "zip")
 	load(zipped(fstest.MapFS{"a.json": files["osv/UBUNTU-CVE-2026-4.json"]}), "no advisories")
 	load(zipped(fstest.MapFS{"a.json": files["osv/USN-2-1.json"]}), "only 1")
+	load(zipped(fstest.MapFS{"a.json": {Data: bytes.ReplaceAll(first.Data, []byte("2026-01"), []byte("2126-01"))}}), "clock")
 	files["osv/USN-1-1.json"].Data = []byte("{")
 	load(zipped(files), "USN-1-1.json")
 }

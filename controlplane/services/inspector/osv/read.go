@@ -1,6 +1,7 @@
 package osv
 
 import (
+	"bytes"
 	"cmp"
 	"compress/gzip"
 	"context"
@@ -107,7 +108,7 @@ func readRecord(files fs.FS, name string) (r record, err error) {
 
 	text, err := io.ReadAll(io.LimitReader(f, maxRecord)) // an archive checks a file only at its end
 	if err == nil {
-		err = json.Unmarshal(text, &r)
+		err = json.Unmarshal(bytes.TrimPrefix(text, []byte("\ufeff")), &r)
 	}
 	return r, err
 }
