@@ -58,6 +58,9 @@ func hasImpact(f *ce.TotalImpactFilter, impact float64) bool {
 func getAnomalies(c *action.Call, in *ce.GetAnomaliesRequest) (*ce.GetAnomaliesResponse, error) {
 	from, early := parseDate(fmt.Sprintf("%.10s", *in.DateInterval.StartDate))
 	to, late := parseDate(fmt.Sprintf("%.10s", ptr.Or(in.DateInterval.EndDate, "9999-01-01")))
+	if late == nil && to.Before(from) {
+		return nil, invalid("StartDate must not be after EndDate.")
+	}
 	l := kit.Sorted("GetAnomalies", slices.Collect(store.CostAnomalies.Prefix(c, store.Key(c.Account, ""))),
 		func(x *model.CostAnomaly) string { return store.NewestFirst(x.Start, x.ID) })
 	l.Match = func(x *model.CostAnomaly) bool {
