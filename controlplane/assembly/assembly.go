@@ -58,7 +58,7 @@ type Server struct {
 // New connects the parts. Nothing runs yet.
 func New(c Config) (*Server, error) {
 	s := &Server{DB: eventbus.Wrap(ledger.Wrap(c.Node))}
-	c.Hosts.DB, c.Hosts.Log = s.DB, c.Log
+	c.Hosts.DB, c.Hosts.Log, c.Hosts.ChargeTransfer = s.DB, c.Log, ledger.ChargeTransfer
 	c.Hosts.Confirm = func(ctx context.Context) error {
 		_, err := c.Node.ReadIndex(ctx)
 		return err

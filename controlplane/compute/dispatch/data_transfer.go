@@ -6,8 +6,8 @@ import (
 	"google.golang.org/grpc/codes"
 	"google.golang.org/grpc/status"
 
+	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
-	"github.com/micacloud/mica/controlplane/tenancy/billing/ledger"
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
@@ -16,13 +16,16 @@ func (s *Server) Meter(ctx context.Context, in *agentpb.MeterReport) (*agentpb.M
 	if err := s.prove(ctx, in.GetHostId()); err != nil {
 		return nil, err
 	}
-	readings := make([]ledger.Reading, len(in.Readings))
+	if s.ChargeTransfer == nil {
+		return nil, status.Error(codes.Unimplemented, "this server has no ledger")
+	}
+	readings := make([]model.MeterReading, len(in.Readings))
 	for n, r := range in.Readings {
-		readings[n] = ledger.Reading{VPC: r.VpcId, Generation: r.Generation, Bytes: r.Bytes}
+		readings[n] = model.MeterReading{VPC: r.VpcId, Generation: r.Generation, Bytes: r.Bytes}
 	}
 
 	err := s.DB.Update(ctx, store.Meta{Action: "RecordDataTransfer", Actor: in.HostId}, func(tx *store.Tx) error {
-		return ledger.ChargeTransfer(tx, in.HostId, readings)
+		return s.ChargeTransfer(tx, in.HostId, readings)
 	})
 	if err != nil {
 		return nil, status.Error(codes.Unavailable, err.Error())

@@ -59,6 +59,8 @@ type Server struct {
 	Metrics metric.Store
 	// Operator is the account that owns the metrics of the hosts themselves.
 	Operator string
+	// ChargeTransfer enters a host's data transfer in the ledger. It may be nil.
+	ChargeTransfer func(tx *store.Tx, host string, readings []model.MeterReading) error
 	// Lines appends events to a stream of a log group. If it is nil, the hosts' lines for log groups are dropped.
 	Lines func(ctx context.Context, db store.DB, owner model.Owned, group, stream string, lines []model.LogEvent) error
 	// Buckets serves hosts' logs, imports and exports. It is nil if the server stores no objects.

@@ -98,6 +98,13 @@ type UsageMark struct {
 	Through  time.Time
 }
 
+// MeterReading has the bytes that one of a host's meters has counted since it was created, by type of data transfer.
+type MeterReading struct {
+	VPC        string
+	Generation uint64
+	Bytes      map[string]uint64
+}
+
 // TransferMeter has the totals up to which the ledger has charged one of a host's meters.
 type TransferMeter struct {
 	Host       string

@@ -11,15 +11,8 @@ import (
 	"github.com/micacloud/mica/internal/base/ptr"
 )
 
-// Reading has the bytes that one of a host's meters has counted since it was created, by type of data transfer.
-type Reading struct {
-	VPC        string
-	Generation uint64
-	Bytes      map[string]uint64
-}
-
 // ChargeTransfer charges what a host's meters have counted since their last readings. It must be given all of the host's meters.
-func ChargeTransfer(tx *store.Tx, host string, readings []Reading) error {
+func ChargeTransfer(tx *store.Tx, host string, readings []model.MeterReading) error {
 	h := store.Hosts.Get(tx, host)
 	if !tx.Knows(schema.DataTransfer) {
 		return store.ErrUpgrading
@@ -47,7 +40,7 @@ func ChargeTransfer(tx *store.Tx, host string, readings []Reading) error {
 	return r.err
 }
 
-func (r *recorder) chargeMeter(h *model.Host, vpc *model.VPC, reading Reading) {
+func (r *recorder) chargeMeter(h *model.Host, vpc *model.VPC, reading model.MeterReading) {
 	next := &model.TransferMeter{Host: h.ID, Generation: reading.Generation, Charged: r.tx.Now(), Bytes: map[string]uint64{}}
 	before := ptr.Val(store.TransferMeters.Get(r.tx, store.TransferMeters.KeyOf(next))).Bytes
 	s := r.sheet(vpc.Account)

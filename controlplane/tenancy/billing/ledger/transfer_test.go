@@ -3,6 +3,7 @@ package ledger_test
 import (
 	"testing"
 
+	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/controlplane/tenancy/billing/ledger"
 )
@@ -11,9 +12,9 @@ func TestDataTransferIsChargedOnce(t *testing.T) {
 	simulate(t, func(c *cloud) {
 		vpc := c.Do(`CreateVpc {"CidrBlock":"10.9.0.0/16"}`).Get("Vpc.VpcId")
 		report := func(gibByGeneration map[uint64]uint64) {
-			var all []ledger.Reading
+			var all []model.MeterReading
 			for generation, gib := range gibByGeneration {
-				all = append(all, ledger.Reading{VPC: vpc, Generation: generation, Bytes: map[string]uint64{"nat": gib << 30, "unknown": 1 << 30}})
+				all = append(all, model.MeterReading{VPC: vpc, Generation: generation, Bytes: map[string]uint64{"nat": gib << 30, "unknown": 1 << 30}})
 			}
 			c.Update(func(tx *store.Tx) error { return ledger.ChargeTransfer(tx, "host-1", all) })
 		}
