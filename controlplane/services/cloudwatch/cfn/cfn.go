@@ -18,7 +18,7 @@ var alarm = &provider.Provider{
 		Properties: []string{
 			"ActionsEnabled", "AlarmActions", "AlarmDescription", "ComparisonOperator", "DatapointsToAlarm", "Dimensions",
 			"EvaluateLowSampleCountPercentile", "EvaluationPeriods", "ExtendedStatistic", "InsufficientDataActions", "MetricName",
-			"Metrics", "Namespace", "OKActions", "Period", "Statistic", "Threshold", "TreatMissingData", "Unit",
+			"Metrics", "Namespace", "OKActions", "Period", "Statistic", "Threshold", "ThresholdMetricId", "TreatMissingData", "Unit",
 		},
 		Set: provider.Op{Action: "cloudwatch:PutMetricAlarm", Key: "AlarmName"},
 	}},

@@ -28,6 +28,9 @@ Cases:
   - {Namespace: null, MetricName: null, ExtendedStatistic: null, Period: null, Dimensions: null, Unit: null, Metrics: [
       {Id: m, ReturnData: false, MetricStat: {Metric: {Namespace: App, MetricName: Load}, Period: 60, Stat: Sum}},
       {Id: e, Expression: m * 2, Label: twice, ReturnData: true}]}
+  - {Threshold: null, ThresholdMetricId: band, ComparisonOperator: GreaterThanUpperThreshold, Metrics: [
+      {Id: m, ReturnData: true, MetricStat: {Metric: {Namespace: App, MetricName: Load}, Period: 60, Stat: Sum}},
+      {Id: band, Expression: ANOMALY_DETECTION_BAND(m), ReturnData: true}]}
 - Type: AWS::CloudWatch::Dashboard
   Ref: test-It-\w+
   Create: {DashboardBody: '{"widgets": []}'}
