@@ -43,6 +43,9 @@ func withoutUserPrefix(spec string) *ce.AnomalyMonitor {
 
 func createMonitor(c *action.Call, in *ce.CreateAnomalyMonitorRequest) (*ce.CreateAnomalyMonitorResponse, error) {
 	m := *in.AnomalyMonitor
+	if size(m.MonitorSpecification) > maxTerms {
+		return nil, errTooManyTerms
+	}
 	if _, _, err := watched(&m); err != nil {
 		return nil, invalid("The monitor is not valid: %v.", err)
 	}

@@ -31,6 +31,9 @@ func subscriptionOf(w *model.CostWatch) *ce.AnomalySubscription {
 }
 
 func (a api) createSubscription(c *action.Call, in *ce.CreateAnomalySubscriptionRequest) (*ce.CreateAnomalySubscriptionResponse, error) {
+	if size(in.AnomalySubscription.ThresholdExpression) > maxTerms {
+		return nil, errTooManyTerms
+	}
 	w, err := subscriptions.draft(c, in.RequestTags())
 	if err != nil {
 		return nil, err
@@ -39,6 +42,9 @@ func (a api) createSubscription(c *action.Call, in *ce.CreateAnomalySubscription
 }
 
 func (a api) updateSubscription(c *action.Call, in *ce.UpdateAnomalySubscriptionRequest) (*ce.UpdateAnomalySubscriptionResponse, error) {
+	if size(in.ThresholdExpression) > maxTerms {
+		return nil, errTooManyTerms
+	}
 	w, err := subscriptions.find(c, *in.SubscriptionArn)
 	if err != nil {
 		return nil, err

@@ -17,6 +17,7 @@ import (
 	"github.com/micacloud/mica/internal/aws/apierr"
 	"github.com/micacloud/mica/internal/aws/arn"
 	"github.com/micacloud/mica/internal/aws/ids"
+	"github.com/micacloud/mica/internal/base/ptr"
 )
 
 // watchKind is a kind of model.CostWatch, by its name in ARNs.
@@ -29,6 +30,22 @@ var (
 
 // The limits for each kind. Every monitor reads its account's usage once an hour.
 const maxWatches, maxSpec = 20, 16 << 10
+
+const maxTerms = 500
+
+var errTooManyTerms = invalid("An expression can have at most %d terms and values.", maxTerms)
+
+// size counts the terms and values of an expression, so that a large one is refused before it is copied.
+func size(e *ce.Expression) int {
+	if e == nil {
+		return 0
+	}
+	n := 1 + size(e.Not) + len(ptr.Val(e.Dimensions).Values) + len(ptr.Val(e.Tags).Values)
+	for _, part := range slices.Concat(e.And, e.Or) {
+		n += size(part)
+	}
+	return n
+}
 
 func (a api) registerAnomalies(r *kit.Registry) {
 	spec := func(name string) wire.Spec { return kit.Spec(ce.Service, name, "anomaly") }
