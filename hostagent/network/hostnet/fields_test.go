@@ -17,7 +17,7 @@ func TestEveryFieldReachesThePlan(t *testing.T) {
 	var r reader
 	eachField(t, &agentpb.Interface{}, r.iface, "vpc_id", "device_index", "attachment", "detach", "lan", "ipv6_lan_ids")
 	eachField(t, &agentpb.Remote{}, r.remote, "vpc_id")
-	eachField(t, &agentpb.Subnet{}, r.subnet, "zone")
+	eachField(t, &agentpb.Subnet{}, r.subnet)
 	eachField(t, &agentpb.VPC{}, r.vpc, "domain", "names", "flat", "dhcp", "public_domain", "zones", "region", "cloud_domains")
 	eachField(t, &agentpb.Group{}, r.group, "vpc_id", "flat")
 	eachField(t, &agentpb.ACL{}, r.acl)

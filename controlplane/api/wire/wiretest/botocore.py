@@ -27,6 +27,8 @@ def value(shape, depth=0, outside=False): # outside: of the body, in a path or h
     if kind == "string":
         if shape.enum:
             return random.choice(shape.enum)
+        if shape.metadata.get("max") == 0:
+            return ""
         # An empty value counts as none in EC2 Query, except some that package query tests.
         least, most = max(shape.metadata.get("min", 1), 1), shape.metadata.get("max", 30)
         return "".join(random.choice("abcXYZ019-_" if outside else ALPHABET) for _ in range(random.randint(least, max(least, min(most, 30)))))
