@@ -196,7 +196,7 @@ func (c *cloud) Command(ctx context.Context, host string, cmd *agentpb.Command) 
 		} else if call.PeerCopies {
 			call.Place = c.place(host + "/peer-copies")
 		} else if call.Place == "" {
-			call.Place = c.places[host].Location
+			call.Place = c.places[host].Where()
 		}
 		out, err = snapshot.Caller{ImageFile: func(_ context.Context, digest string) (string, error) { return c.place(digest), nil }}.Call(ctx, k.RepositoryCall)
 	default:

@@ -48,7 +48,7 @@ func (s *snapshots) call(ctx context.Context, c *agentpb.RepositoryCall) ([]byte
 		if _, err := s.own(ctx, c.Id); err != nil {
 			return nil, err
 		}
-		c.Place = s.place.Location
+		c.Place = s.place.Where()
 	}
 	result, err := snapshot.Caller{ImageFile: s.imageFile}.Call(ctx, c)
 	if err != nil {

@@ -306,7 +306,7 @@ func (s *snapshots) unusable(want *agentpb.Volume, err error) error {
 		return &boot.Failure{Code: "Client.InvalidSnapshot.NotFound", Message: err.Error()}
 	case errors.Is(err, repository.ErrNotFound) && want.SnapshotAt == nil:
 		return &boot.Failure{Code: "Server.InternalError", Message: fmt.Sprintf("snapshot %s is not in this host's repository, %s, "+
-			"and no other host serves it", want.Snapshot, s.place.Location)}
+			"and no other host serves it", want.Snapshot, s.place.Where())}
 	}
 	return err
 }

@@ -17,7 +17,7 @@ import (
 
 // Place is where a host's repository is. It is opened when it is first in reach.
 type Place struct {
-	Location string // a folder's path, or a bucket's URL
+	Location string // a folder's path, or a bucket's URL; read it with Where
 	Known    string // file that remembers which repository was there
 	Moved    string // file that has the place to which the repository was moved; it counts before Location
 	Claim    string // file that names the repository of the backups; it counts before all others
@@ -26,6 +26,13 @@ type Place struct {
 	mu    sync.Mutex
 	open  *repository.Repository
 	claim claim
+}
+
+// Where returns the present Location, which changes when the repository is opened or moved.
+func (p *Place) Where() string {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	return p.Location
 }
 
 // Repository returns the repository, or says what is the matter with it.
