@@ -13,6 +13,9 @@ import (
 	"testing"
 )
 
+//go:embed preload.py
+var preloadCLI string
+
 //go:embed aws.py
 var awsServer string
 
@@ -96,7 +99,7 @@ func awsServerOf(python string) (string, error) {
 		return "", err
 	}
 	defer socket.Close()
-	cmd := exec.Command(python, "-c", awsServer)
+	cmd := exec.Command(python, "-c", preloadCLI+awsServer)
 	// The driver reads the configuration files while it loads, so the user's own must be hidden here.
 	cmd.Env = []string{"PATH=" + os.Getenv("PATH"), "HOME=" + os.Getenv("HOME"), "LC_ALL=C.UTF-8",
 		"AWS_CONFIG_FILE=/dev/null", "AWS_SHARED_CREDENTIALS_FILE=/dev/null", "AWS_EC2_METADATA_DISABLED=true"}

@@ -1,10 +1,9 @@
 """Runs AWS CLI commands without the two seconds that it takes to start the CLI.
 
-The CLI's driver is loaded once. Each connection to the listening socket (descriptor 3)
-gets a fork, which reads one line of JSON {"args", "env", "dir"}, runs the command, and
+preload.py has loaded the CLI's driver. Each connection to the listening socket (descriptor 3)
+sends one line of JSON {"args", "env", "dir"}. A fork runs the command, and
 answers {"status", "stdout", "stderr"}. The server exits when its standard input closes.
 """
-import gc
 import json
 import os
 import select
@@ -13,12 +12,7 @@ import socket
 import sys
 import tempfile
 
-from awscli.clidriver import create_clidriver
-import botocore.waiter  # after awscli: version 2 brings its own botocore
-
-driver = create_clidriver()
-for service in "ec2", "iam", "sts":  # loads the models; explicit keys keep the session from caching credentials
-    driver.session.create_client(service, "us-east-1", aws_access_key_id="none", aws_secret_access_key="none")
+import botocore.waiter
 
 # "aws ec2 wait" polls every 15 seconds. Poll more often, for five minutes.
 wait = botocore.waiter.Waiter.wait
@@ -42,17 +36,23 @@ def run(request):
     return {"status": status or 0, "stdout": stdout, "stderr": stderr}
 
 
-gc.freeze()
 signal.signal(signal.SIGCHLD, signal.SIG_IGN)
 listener = socket.socket(fileno=3)
 while sys.stdin not in select.select([listener, sys.stdin], [], [])[0]:
     connection, _ = listener.accept()
+    try:
+        with connection.makefile() as lines:
+            request = json.loads(lines.readline())
+    except (OSError, ValueError):  # the caller was killed
+        connection.close()
+        continue
+    if name := next((word for word in request["args"] if word in commands), None):
+        preload(name)
     if not os.fork():
         try:
-            gc.disable()
             signal.signal(signal.SIGCHLD, signal.SIG_DFL)
             signal.alarm(330)  # ends a command that hangs
-            connection.sendall(json.dumps(run(json.loads(connection.makefile().readline()))).encode())
+            connection.sendall(json.dumps(run(request)).encode())
         finally:
             os._exit(0)
     connection.close()

@@ -16,7 +16,7 @@ var cliDriver string
 // NAME=VALUE. The result fails the test for an action that no command has called with success.
 func CLIScript(t testing.TB, env []string, endpoint, script string, values ...string) (wantCalled func(service, action string)) {
 	t.Helper()
-	cmd := exec.Command(pythonWithCLI(t), append([]string{"-c", cliDriver, endpoint, script}, values...)...)
+	cmd := exec.Command(pythonWithCLI(t), append([]string{"-c", preloadCLI + cliDriver, endpoint, script}, values...)...)
 	cmd.Env = append(env, "AWS_MAX_ATTEMPTS=1", "AWS_PAGER=")
 	out, err := cmd.CombinedOutput()
 	if err != nil {

@@ -1,5 +1,5 @@
-"""Runs a script of AWS CLI commands by the command line's own driver, loaded once, as
-starting it costs a second each time. argv: endpoint, script, NAME=VALUE...
+"""Runs a script of AWS CLI commands by the command line's own driver, which preload.py has
+loaded. argv: endpoint, script, NAME=VALUE...
 
 A line is a command of "aws ec2", or of the service that it names ("sts ..."). What it
 begins with "$" is a value kept before. The indented lines under a command are about its
@@ -23,7 +23,6 @@ Printed are the actions that were called and not refused, and with a "-" those t
 command line lacks.
 """
 import base64
-import gc
 import hmac
 import json
 import os
@@ -37,19 +36,15 @@ import time
 
 import awscli
 import jmespath
-from awscli.clidriver import create_clidriver
 from botocore import xform_name
 
 COMMANDS = {"s3": "s3api", "config": "configservice"}  # the services whose commands have other names
 
 endpoint, script, *given = sys.argv[1:]
 values = dict(pair.split("=", 1) for pair in given)
-driver = create_clidriver()
 services = {"ec2"} | {line.split(" ")[0] for line in open(script, encoding="utf-8")} & set(driver.session.get_available_services())
 models = {s: driver.session.get_service_model(s) for s in services}
 operations = {s: {xform_name(o, "-"): o for o in m.operation_names} for s, m in models.items()}
-driver.session.create_client("ec2", endpoint_url=endpoint)  # so that forks find the models loaded
-gc.freeze()
 called = set()
 
 
@@ -60,6 +55,7 @@ class Wrong(Exception):
 def run(service, args, key):
     """Calls the command line, and returns its exit status, output and errors. A fork of
     its own, as a driver keeps for the next command what it learnt of one's arguments."""
+    preload(COMMANDS.get(service, service))
     with tempfile.TemporaryFile() as out, tempfile.TemporaryFile() as err:
         sys.stdout.flush()
         child = os.fork()
