@@ -15,12 +15,6 @@ import (
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
-// recoveryPointActions are the actions of AWS Backup that need a real host, because simulated hosts store no backups.
-var recoveryPointActions = []string{
-	"StartBackupJob", "StopBackupJob", "DescribeBackupJob", "StartRestoreJob", "DescribeRestoreJob", "DescribeProtectedResource",
-	"DescribeRecoveryPoint", "GetRecoveryPointRestoreMetadata", "UpdateRecoveryPointLifecycle", "DeleteRecoveryPoint",
-}
-
 // backupTeam is an account that has the guide's role and vault.
 type backupTeam struct {
 	t *testing.T
@@ -75,8 +69,6 @@ func TestAWSBackup(t *testing.T) {
 	if keys != key {
 		t.Errorf("the restored volumes have the keys %q, want only %s", keys, key)
 	}
-
-	b.checkOtherActions(restoredVolume, id)
 }
 
 func newBackupTeam(t *testing.T, m *Mica) *backupTeam {
@@ -157,15 +149,21 @@ func (b *backupTeam) restore(id string) string {
 	return job.CreatedResourceARN
 }
 
-// checkOtherActions runs testdata/recovery-points.txt, with a volume's ARN and the instance that has lost its files.
-func (b *backupTeam) checkOtherActions(volume, lost string) {
-	b.root.WaitState(lost, "stopped")
-	root := b.root.made("Volumes[?!Encrypted].VolumeId", "describe-volumes", "--filters", "Name=attachment.instance-id,Values="+lost)
-	b.root.MustAWS(nil, "ec2", "detach-volume", "--volume-id", root)
+// backupCloud prepares testdata/services-backup.txt. Its host is real, because simulated hosts store no backups.
+func backupCloud(t *testing.T) (user *Mica, values []string) {
+	m := real(t, "awc")
+	m.CLI("backup", "on", filepath.Join(m.Dir, "backups"))
+	b := newBackupTeam(t, m)
+	team := b.root
+	team.MustAWS(nil, "iam", "attach-user-policy", "--user-name", "amy", "--policy-arn", "arn:aws:iam::aws:policy/AmazonSNSFullAccess")
 
-	wantCalled := testkit.CLIScript(b.t, b.user.Env(), "http://"+b.user.HTTP, "testdata/recovery-points.txt", "role="+b.role, "volume="+volume,
-		"rootless=arn:aws:ec2:"+Region+":"+b.root.Keys.Account+":instance/"+lost)
-	for _, action := range recoveryPointActions {
-		wantCalled("backup", action)
-	}
+	id := team.Run("--image-id", m.ImportTiny(), "--instance-type", "t3.nano")
+	team.WaitState(id, "running")
+	team.MustAWS(nil, "ec2", "stop-instances", "--force", "--instance-ids", id)
+	team.WaitState(id, "stopped")
+	volume := team.made("Volumes[0].VolumeId", "describe-volumes")
+	team.MustAWS(nil, "ec2", "detach-volume", "--volume-id", volume)
+
+	arn := "arn:aws:ec2:" + Region + ":" + team.Keys.Account
+	return b.user, []string{"role=" + b.role, "volume=" + arn + ":volume/" + volume, "rootless=" + arn + ":instance/" + id}
 }

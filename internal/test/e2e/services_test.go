@@ -29,8 +29,8 @@ func TestEveryServiceByCLI(t *testing.T) {
 		service := strings.TrimSuffix(strings.TrimPrefix(filepath.Base(script), "services-"), ".txt")
 		separate = append(separate, service)
 		t.Run(service, func(t *testing.T) {
-			m := Start(t, Options{Sim: true})
-			wantCalled := testkit.CLIScript(t, m.Env(), "http://"+m.HTTP, script, "account="+Account, "image="+m.ImportTiny())
+			m, values := cloudForScript(t, service)
+			wantCalled := testkit.CLIScript(t, m.Env(), "http://"+m.HTTP, script, values...)
 			for a := range services.New(services.Config{}).Registry.Actions() {
 				if a.Service == service {
 					wantCalled(a.Of.Signs, a.Name)
@@ -42,11 +42,24 @@ func TestEveryServiceByCLI(t *testing.T) {
 	t.Run("others", func(t *testing.T) { callOtherServices(t, separate) })
 }
 
+// cloudForScript starts Mica for a service's own script, and returns the script's values.
+func cloudForScript(t *testing.T, service string) (*Mica, []string) {
+	if service == "backup" {
+		return backupCloud(t)
+	}
+	m := Start(t, Options{Sim: true})
+	return m, []string{"account=" + Account, "image=" + m.ImportTiny()}
+}
+
 // callOtherServices runs services.txt, which must cover all services that have no separate script.
 func callOtherServices(t *testing.T, separate []string) {
 	ca := "https://" + testkit.FreeAddress(t) // it is not contacted, because the requested certificate gets no validation record
 	flags := []string{"--issuer-reach", "127.0.0.1", "--listen-dns", testkit.FreeAddress(t), "--acme-directory", ca, "--acme-accept-terms"}
 	m, dir := Start(t, Options{Sim: true, Flags: flags}), t.TempDir()
+	m.Stop()
+	recordHeavyTraffic(t, m) // for a cost anomaly
+	m.Up()
+
 	block := bytes.Repeat([]byte{7}, 512<<10)
 	require.NoError(t, os.WriteFile(filepath.Join(dir, "block"), block, 0o600))
 	saved := "\ufeff" + strings.ReplaceAll(string(testkit.Certificate(t, "web.test")), "\n", "\r\n") // as an editor on Windows does
@@ -78,14 +91,9 @@ func callOtherServices(t *testing.T, separate []string) {
 		if a.Service == "course" || a.Service == "jobs" {
 			continue // the AWS CLI does not have them (TestCourseOnSimulatedHosts, TestSnapshotCommands)
 		}
-		if slices.Contains(recoveryPointActions, a.Name) {
-			continue // TestAWSBackup
-		}
 		switch a.Name {
 		case "GetCommandInvocation", "ListInventoryEntries", "DescribeInstancePatches", "StartSession", "ResumeSession":
 			continue // they need a real guest (TestSystemsManager)
-		case "ProvideAnomalyFeedback":
-			continue // an anomaly needs a week of costs (TestCostAnomalyByBoto)
 		}
 		// The token of a subscription comes by mail (TestPeopleAreNotified), and a renewal needs a CA (TestHostedZonesAndCertificates).
 		// S3 Control needs a host name, and is newer than Debian's CLI (TestBucketTagsThroughS3Control).
