@@ -94,12 +94,10 @@ func (o *Owner) restoreServer(status backup.Status, lostHost string) {
 	if onPeers { // the model does not know when each bucket was copied
 		o.awaitPeerCopies()
 		objectsSaved = time.Now()
-		o.await(func() string { // a restored state must know a copy to use it
-			if o.backupStatus().Saved.Before(objectsSaved) && time.Since(objectsSaved) < 6*time.Minute {
-				return "the state is not saved"
-			}
-			return ""
-		})
+		// A restored state must know a copy to use it. It is saved within five minutes, unless it knows all copies already.
+		for o.backupStatus().Saved.Before(objectsSaved) && time.Since(objectsSaved) < 6*time.Minute {
+			time.Sleep(5 * time.Second)
+		}
 	}
 	if lostHost != "" {
 		o.w.Wipe(lostHost)
