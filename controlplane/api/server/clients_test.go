@@ -39,16 +39,15 @@ func endpoints(t *testing.T) (plain, secure, bundle string) {
 // client runs a program as an AWS client with keys of its own, and returns its output.
 func client(t *testing.T, bundle, name string, args ...string) (string, error) {
 	t.Helper()
-	return clientAs(t, bundle, "AKIAEXAMPLE", "secret", name, args...)
-}
-
-func clientAs(t *testing.T, bundle, key, secret, name string, args ...string) (string, error) {
-	t.Helper()
 	cmd := exec.Command(name, args...)
-	cmd.Env = append(os.Environ(), "AWS_ACCESS_KEY_ID="+key, "AWS_SECRET_ACCESS_KEY="+secret, "AWS_REGION=eu-central-1", "AWS_DEFAULT_REGION=eu-central-1",
-		"AWS_CA_BUNDLE="+bundle, "AWS_PAGER=", "AWS_EC2_METADATA_DISABLED=true", "AWS_CONFIG_FILE="+filepath.Join(t.TempDir(), "none"), "AWS_MAX_ATTEMPTS=1")
+	cmd.Env = clientEnv(t, bundle, "AKIAEXAMPLE", "secret")
 	out, err := cmd.CombinedOutput()
 	return string(out), err
+}
+
+func clientEnv(t *testing.T, bundle, key, secret string) []string {
+	return append(os.Environ(), "AWS_ACCESS_KEY_ID="+key, "AWS_SECRET_ACCESS_KEY="+secret, "AWS_REGION=eu-central-1", "AWS_DEFAULT_REGION=eu-central-1",
+		"AWS_CA_BUNDLE="+bundle, "AWS_PAGER=", "AWS_EC2_METADATA_DISABLED=true", "AWS_CONFIG_FILE="+filepath.Join(t.TempDir(), "none"), "AWS_MAX_ATTEMPTS=1")
 }
 
 func TestAWSCLI(t *testing.T) {
@@ -68,7 +67,7 @@ func TestAWSCLI(t *testing.T) {
 		{"AKIAUSER", "not hers", "(InvalidClientTokenId)"},
 		{"AKIANOBODY", "hers", "(InvalidClientTokenId)"},
 	} {
-		if out, _ := clientAs(t, bundle, c.key, c.secret, "aws", "--endpoint-url", secure, "sts", "get-caller-identity"); !strings.Contains(out, c.says) {
+		if out, _ := testkit.AWS(t, clientEnv(t, bundle, c.key, c.secret), "--endpoint-url", secure, "sts", "get-caller-identity"); !strings.Contains(out, c.says) {
 			t.Errorf("%s with %q: %s", c.key, c.secret, out)
 		}
 	}
@@ -85,7 +84,7 @@ func TestAWSCLI(t *testing.T) {
 		{[]string{"run-instances", "--image-id", "ami-1", "--tag-specifications", "ResourceType=instance,Tags=[{Key=a,Value='b & c'}]", "--client-token", "t"}, true, `"ReservationId": "r-3"`},
 		{[]string{"run-instances", "--image-id", "ami-2", "--client-token", "t"}, false, "(IdempotentParameterMismatch)"},
 	} {
-		out, err := client(t, bundle, "aws", append([]string{"--endpoint-url", secure, "--output", "json", "ec2"}, c.args...)...)
+		out, err := testkit.AWS(t, clientEnv(t, bundle, "AKIAEXAMPLE", "secret"), append([]string{"--endpoint-url", secure, "--output", "json", "ec2"}, c.args...)...)
 		if c.ok != (err == nil) || !strings.Contains(out, c.says) {
 			t.Errorf("%v: %v\n%s", c.args, err, out)
 		}

@@ -89,8 +89,9 @@ func (s Subject) anotherAccount(t *testing.T) {
 
 // caller returns a function that calls actions as an account.
 func (b *bench) caller(account string) func(string, url.Values) Answer {
+	actions := slices.Collect(b.Registry.Actions())
 	return func(name string, form url.Values) Answer {
-		for a := range b.Registry.Actions() {
+		for _, a := range actions {
 			if a.Name == name && (a.Of == wire.EC2 || !strings.HasSuffix(name, "Tags")) { // other services have such too
 				got := b.send(a, &auth.Signer{AccessKey: accessKey + account, Secret: secret, Region: b.Region, Service: a.Of.Signs}, form)
 				return Answer{got.status, got.code, got.text}
@@ -319,12 +320,16 @@ func (s Subject) anyRequest(t *testing.T) {
 	r := rand.New(rand.NewPCG(7, 7))
 	for service := range s.Registry.Services() {
 		client := wiretest.Start(t, service, "7")
+		var b *bench
 		for a := range s.Registry.Actions() {
 			if a.Of != service {
 				continue
 			}
-			b := s.bench(t)
-			b.furnish(a.Of)
+			if b == nil || b.db.Stale().Version() != b.version { // each action begins with the same state
+				b = s.bench(t)
+				b.furnish(service)
+				b.version = b.db.Stale().Version()
+			}
 			for range rounds {
 				q := s.any(r, a.Of, client.Request(a.Name), b.db.Stale())
 				before := b.db.Stale().Version()
@@ -345,9 +350,9 @@ func (s Subject) anyRequest(t *testing.T) {
 func (s Subject) any(r *rand.Rand, of *wire.Service, sent wiretest.Sample, v store.View) request {
 	if !speaksForms(of) {
 		q := sampled(of, sent)
-		keep := r.Float64()
+		keep, plausible := r.Float64(), s.Plausible(v)
 		for _, name := range q.tops() {
-			value, ok := s.Plausible(v)[of.Name+"."+name]
+			value, ok := plausible[of.Name+"."+name]
 			if ok && r.IntN(10) > 0 {
 				if _, list := q.doc[name].([]any); list {
 					q.doc[name] = []any{value}

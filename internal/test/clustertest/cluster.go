@@ -7,8 +7,8 @@ import (
 	"bytes"
 	"cmp"
 	"context"
-	"encoding/json"
 	"fmt"
+	"net/http"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -19,6 +19,7 @@ import (
 	"time"
 
 	"github.com/micacloud/mica/controlplane/cluster"
+	"github.com/micacloud/mica/internal/client/operator"
 	"github.com/micacloud/mica/internal/test/harness"
 	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
@@ -244,14 +245,13 @@ func (c *Cluster) live() *Process {
 	return nil
 }
 
-// Overview asks a server how the cluster is; nil if it does not know.
+// Overview asks a server how the cluster is; nil if it knows no leader. It uses the socket, which is cheap enough for polling.
 func (p *Process) Overview() *cluster.Overview {
-	out, err := p.CLI("cluster", "status", "--json")
-	if err != nil {
-		return nil
-	}
+	ctx, cancel := context.WithTimeout(context.Background(), patience)
+	defer cancel()
+	api := operator.Client{Socket: filepath.Join(p.c.dir, p.Name, "run", "mica.sock"), Advice: error.Error}
 	o := new(cluster.Overview)
-	if err := json.Unmarshal([]byte(out), o); err != nil {
+	if err := api.Do(ctx, http.MethodGet, "/v1/cluster", nil, o); err != nil || o.Leader == "" {
 		return nil
 	}
 	return o

@@ -277,6 +277,7 @@ func (m *Mica) Python(script string) string {
 	m.t.Helper()
 	testkit.NeedProgram(m.t, "/usr/bin/python3")
 	const prelude = `
+import gc; gc.set_threshold(1000000)  # collections would slow the loading of the models
 import boto3, botocore, os, json, sys, time
 from botocore.exceptions import ClientError, WaiterError
 from botocore.config import Config

@@ -175,7 +175,7 @@ def step(command, notes):
             break
         if not patient or time.monotonic() > deadline:
             raise Wrong(f"{wrong}:\n{out}")
-        time.sleep(0.05)
+        time.sleep(0.5)
     for query, file in files:
         with open(file, "wb") as f:
             f.write(base64.b64decode(jmespath.search(query, answer)))

@@ -3,14 +3,12 @@
 package wiretest
 
 import (
-	"bufio"
+	"crypto/rand"
 	_ "embed"
 	"encoding/json"
-	"io"
 	"net/http"
 	"os"
 	"os/exec"
-	"path/filepath"
 	"sync"
 	"testing"
 
@@ -22,15 +20,20 @@ import (
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
-//go:embed botocore.py
+//go:embed sample.py
 var script string
 
-// Botocore is a running interpreter for one service.
+// Botocore is a client for one service, with its own random numbers.
 type Botocore struct {
-	t   testing.TB
-	cmd *exec.Cmd
-	in  io.Writer
-	out *bufio.Reader
+	t  testing.TB
+	id string
+}
+
+// interpreter runs all clients, because Python is slow to start. It exits with this process, when its input closes.
+var interpreter struct {
+	sync.Mutex
+	in  *json.Encoder
+	out *json.Decoder
 }
 
 // Sample is what botocore made: parameters in their JSON form, and either the request that it
@@ -51,24 +54,6 @@ var botocoreNames = map[protocol.Protocol]string{
 	protocol.CBOR: "smithy-rpc-v2-cbor", protocol.RESTJSON: "rest-json", protocol.RESTXML: "rest-xml",
 }
 
-// writeInputs writes the script, a service's model and its list of members to a new folder.
-func writeInputs(t testing.TB, service string, p protocol.Protocol) (dir string) {
-	t.Helper()
-	read := models.Read
-	if p == protocol.AWSQuery {
-		read = models.WithQuery
-	}
-	model, err := read(service)
-	require.NoError(t, err)
-	list, err := members.Read(service)
-	require.NoError(t, err)
-	dir = t.TempDir()
-	for name, text := range map[string][]byte{"sample.py": []byte(script), "model.json": model, "rules.json": mustJSON(t, list)} {
-		require.NoError(t, os.WriteFile(filepath.Join(dir, name), text, 0o600))
-	}
-	return dir
-}
-
 // Start runs botocore with a service's model, in the first of its protocols.
 func Start(t testing.TB, service *wire.Service, seed string) *Botocore {
 	t.Helper()
@@ -79,18 +64,22 @@ func Start(t testing.TB, service *wire.Service, seed string) *Botocore {
 // where there is no Python with botocore, or an older one that lacks the protocol.
 func Speaking(t testing.TB, service *wire.Service, p protocol.Protocol, seed string) *Botocore {
 	t.Helper()
-	cmd := exec.Command(python(t), filepath.Join(writeInputs(t, service.Name, p), "sample.py"), seed, botocoreNames[p])
-	cmd.Stderr = os.Stderr
-	in, err := cmd.StdinPipe()
+	read := models.Read
+	if p == protocol.AWSQuery {
+		read = models.WithQuery
+	}
+	model, err := read(service.Name)
 	require.NoError(t, err)
-	out, err := cmd.StdoutPipe()
+	rules, err := members.Read(service.Name)
 	require.NoError(t, err)
-	require.NoError(t, cmd.Start())
-	t.Cleanup(func() {
-		_ = in.Close()
-		_ = cmd.Wait()
-	})
-	return &Botocore{t, cmd, in, bufio.NewReader(out)}
+
+	b := &Botocore{t, rand.Text()}
+	var loaded struct{ Unsupported bool }
+	b.exchange(map[string]any{"model": json.RawMessage(model), "rules": rules, "seed": seed, "protocol": botocoreNames[p]}, &loaded)
+	if loaded.Unsupported {
+		testkit.Skip(t, "needs a newer botocore, which knows the protocol")
+	}
+	return b
 }
 
 // Request returns random parameters for an action and the form that carries them.
@@ -109,25 +98,33 @@ func (b *Botocore) Parse(action string, status int, head http.Header, answer []b
 	return b.ask(map[string]any{"action": action, "status": status, "headers": headers, "answer": answer})
 }
 
-func (b *Botocore) ask(question map[string]any) Sample {
+func (b *Botocore) ask(question map[string]any) (s Sample) {
 	b.t.Helper()
-	line, err := json.Marshal(question)
-	require.NoError(b.t, err)
-	if _, err := b.in.Write(append(line, '\n')); err != nil {
-		b.t.Fatal(err)
-	}
-	var s Sample
-	if line, err = b.out.ReadBytes('\n'); err != nil {
-		if err := b.cmd.Wait(); b.cmd.ProcessState.ExitCode() == 3 {
-			testkit.Skip(b.t, "needs a newer botocore, which knows the protocol")
-		} else {
-			b.t.Fatalf("botocore ended: %v", err)
-		}
-	}
-	if err := json.Unmarshal(line, &s); err != nil {
-		b.t.Fatalf("%v in %s", err, line)
-	}
+	b.exchange(question, &s)
 	return s
+}
+
+func (b *Botocore) exchange(question map[string]any, answer any) {
+	b.t.Helper()
+	interpreter.Lock()
+	defer interpreter.Unlock()
+	if interpreter.in == nil {
+		cmd := exec.Command(python(b.t), "-c", script)
+		cmd.Stderr = os.Stderr
+		in, err := cmd.StdinPipe()
+		require.NoError(b.t, err)
+		out, err := cmd.StdoutPipe()
+		require.NoError(b.t, err)
+		require.NoError(b.t, cmd.Start())
+		interpreter.in, interpreter.out = json.NewEncoder(in), json.NewDecoder(out)
+	}
+
+	question["client"] = b.id
+	require.NoError(b.t, interpreter.in.Encode(question))
+	if err := interpreter.out.Decode(answer); err != nil {
+		interpreter.in = nil // the next test gets a new one
+		b.t.Fatalf("botocore ended: %v", err)
+	}
 }
 
 // findPython finds an interpreter that has botocore: the one on the PATH, or the system's.

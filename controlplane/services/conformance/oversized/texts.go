@@ -2,6 +2,7 @@ package oversized
 
 import (
 	"fmt"
+	"strconv"
 	"strings"
 )
 
@@ -13,11 +14,16 @@ type Text struct {
 
 // repeated returns a text that repeats a part between a beginning and an end. A # in the part becomes a counter.
 func repeated(name, begin, part, end string) Text {
+	pieces := strings.Split(part, "#")
 	return Text{name, func(size int) string {
 		var b strings.Builder
 		b.WriteString(begin)
 		for n := 0; b.Len()+len(part)+len(end)+5 < size; n++ {
-			b.WriteString(strings.ReplaceAll(part, "#", fmt.Sprint(n)))
+			b.WriteString(pieces[0])
+			for _, piece := range pieces[1:] {
+				b.WriteString(strconv.Itoa(n))
+				b.WriteString(piece)
+			}
 		}
 		return b.String() + end
 	}}

@@ -78,9 +78,12 @@ func checkCosts(t *testing.T, seed uint64, requests, every int) {
 					f.checkCost(f.model.Random(r, a.Name, base))
 				}
 				for _, member := range f.model.Members(a.Name) {
+					if !member.IsDocument() {
+						continue
+					}
 					for _, text := range oversized.Texts {
 						for _, size := range member.Sizes() {
-							if member.IsDocument() && r.IntN(every) == 0 {
+							if r.IntN(every) == 0 {
 								f.checkCost(f.model.WithText(a.Name, base, member, text, size))
 							}
 						}

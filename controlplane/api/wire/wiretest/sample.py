@@ -1,6 +1,7 @@
 # Answers, a JSON line each, what Amazon's own client makes of a service's model: the
 # request that it sends for random parameters, and the values that it reads from an answer.
-import base64, json, os, random, sys, datetime
+import base64, gc, json, sys, datetime
+from random import Random
 from urllib.parse import urlencode
 import botocore.awsrequest, botocore.model, botocore.parsers, botocore.serialize
 
@@ -58,39 +59,44 @@ def plain(v):
         return text + ((".%06d" % v.microsecond).rstrip("0") if v.microsecond else "") + "Z"
     return v
 
-def beside(name):
-    with open(os.path.join(os.path.dirname(__file__), name)) as f:
-        return json.load(f)
+def load(ask):
+    # Requests follow the service's list of members: they have nothing that Mica refuses, and all that it requires.
+    published, rules = ask["model"], ask["rules"] or []
+    model_name = {r["Args"][0]: r["Subject"] for r in rules if r["Kind"] == "rename"}
+    refused = set()
+    for rule in rules:
+        name, _, member = rule["Subject"].partition(".")
+        name = model_name.get(name, name)
+        shape = published["shapes"].get(name)
+        member = member and next(m for m in shape["members"] if m[0].upper() + m[1:] == member)
+        if rule["Kind"] in ("refuse", "default"):
+            refused.add((name, member))
+        elif rule["Kind"] == "require":
+            shape.setdefault("required", []).append(member)
+        elif rule["Kind"] == "without":
+            shape["enum"] = [v for v in shape["enum"] if v not in rule["Args"]]
+    for shape in published["shapes"].values():
+        shape.pop("union", None)  # random values set several members, and a union is encoded like any structure
+    for operation in published["operations"].values():
+        operation.pop("endpoint", None)  # a random value is no host name
+    protocol = ask["protocol"]
+    published["metadata"].update(protocol=protocol, protocols=[protocol])
+    model = botocore.model.ServiceModel(published)
+    if protocol not in botocore.serialize.SERIALIZERS:
+        return {"unsupported": True}
+    serializer = botocore.serialize.create_serializer(protocol, False)
+    parser = botocore.parsers.create_parser(protocol)
+    clients[ask["client"]] = model, serializer, parser, refused, Random(int(ask["seed"]))
+    return {}
 
-# Requests follow the service's list of members: they have nothing that Mica refuses, and all that it requires.
-published, rules = beside("model.json"), beside("rules.json") or []
-model_name = {r["Args"][0]: r["Subject"] for r in rules if r["Kind"] == "rename"}
-REFUSED = set()
-for rule in rules:
-    name, _, member = rule["Subject"].partition(".")
-    name = model_name.get(name, name)
-    shape = published["shapes"].get(name)
-    member = member and next(m for m in shape["members"] if m[0].upper() + m[1:] == member)
-    if rule["Kind"] in ("refuse", "default"):
-        REFUSED.add((name, member))
-    elif rule["Kind"] == "require":
-        shape.setdefault("required", []).append(member)
-    elif rule["Kind"] == "without":
-        shape["enum"] = [v for v in shape["enum"] if v not in rule["Args"]]
-for shape in published["shapes"].values():
-    shape.pop("union", None)  # random values set several members, and a union is encoded like any structure
-for operation in published["operations"].values():
-    operation.pop("endpoint", None)  # a random value is no host name
-protocol = sys.argv[2]
-published["metadata"].update(protocol=protocol, protocols=[protocol])
-model = botocore.model.ServiceModel(published)
-if protocol not in botocore.serialize.SERIALIZERS:
-    sys.exit(3)
-serializer = botocore.serialize.create_serializer(protocol, False)
-parser = botocore.parsers.create_parser(protocol)
-random.seed(int(sys.argv[1]))
+gc.disable()  # the models stay in use
+clients = {}
 for line in sys.stdin:
     ask = json.loads(line)
+    if "model" in ask:
+        print(json.dumps(load(ask)), flush=True)
+        continue
+    model, serializer, parser, REFUSED, random = clients[ask["client"]]
     op = model.operation_model(ask["action"])
     if "answer" in ask:
         headers = botocore.awsrequest.HeadersDict(ask.get("headers") or {})
