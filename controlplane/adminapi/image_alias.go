@@ -15,6 +15,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/aws/apierr"
 	"github.com/micacloud/mica/internal/aws/ids"
+	"github.com/micacloud/mica/internal/base/lazy"
 )
 
 // PathImageAliases lists published images (GET), saves an alias (POST) and removes aliases (DELETE, with image and key in
@@ -41,7 +42,7 @@ type PublishedImage struct {
 
 var (
 	validOwner     = regexp.MustCompile(`^[0-9]{12}$`)
-	validAliasName = regexp.MustCompile(`^[a-zA-Z0-9()\[\] ./'@_-]{3,128}$`)
+	validAliasName = lazy.Regexp(`^[a-zA-Z0-9()\[\] ./'@_-]{3,128}$`)
 	validParameter = regexp.MustCompile(`^/aws/service(/[a-zA-Z0-9_.-]+)+$`)
 )
 

@@ -14,6 +14,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/aws/apierr"
 	"github.com/micacloud/mica/internal/aws/ids"
+	"github.com/micacloud/mica/internal/base/lazy"
 )
 
 // PathLANs lists and creates LANs. Below a LAN's name, /change takes a LANChange, and /remove deletes the LAN.
@@ -148,7 +149,7 @@ func instancesOnLAN(r store.Reader, lan string) []string {
 }
 
 var (
-	lanName    = regexp.MustCompile(`^[A-Za-z0-9][A-Za-z0-9._-]{0,62}$`)
+	lanName    = lazy.Regexp(`^[A-Za-z0-9][A-Za-z0-9._-]{0,62}$`)
 	deviceName = regexp.MustCompile(`^[A-Za-z0-9_][A-Za-z0-9_.@+-]{0,14}$`)
 )
 

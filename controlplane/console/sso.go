@@ -8,7 +8,6 @@ import (
 	"errors"
 	"fmt"
 	"net/http"
-	"regexp"
 	"slices"
 	"strings"
 	"sync"
@@ -18,6 +17,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/auth"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/controlplane/tenancy/sso"
+	"github.com/micacloud/mica/internal/base/lazy"
 	"github.com/micacloud/mica/internal/base/ptr"
 	"github.com/micacloud/mica/internal/client/operator"
 )
@@ -96,7 +96,7 @@ func (c *Console) provider() (*sso.Provider, error) {
 }
 
 // localPage matches an address that cannot lead to another site.
-var localPage = regexp.MustCompile(`^/([\w?][!-"$-\[\]-~]{0,999})?$`)
+var localPage = lazy.Regexp(`^/([\w?][!-"$-\[\]-~]{0,999})?$`)
 
 // beginSignOn answers with the provider's page.
 func (c *Console) beginSignOn(w http.ResponseWriter, r *http.Request) {
@@ -111,7 +111,7 @@ func (c *Console) beginSignOn(w http.ResponseWriter, r *http.Request) {
 	}
 
 	at, attempt := provider.Begin(origin + operator.SSOCallback)
-	c.setSignOn(w, r, &signOn{Attempt: &attempt, Return: localPage.FindString(r.URL.Query().Get("return"))})
+	c.setSignOn(w, r, &signOn{Attempt: &attempt, Return: localPage().FindString(r.URL.Query().Get("return"))})
 	answer(w, map[string]string{"at": at})
 }
 

@@ -6,13 +6,13 @@ import (
 	"net/netip"
 	"os"
 	"path/filepath"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
 
 	"github.com/micacloud/mica/controlplane/services"
 	"github.com/micacloud/mica/imagestore/repository"
+	"github.com/micacloud/mica/internal/base/lazy"
 )
 
 // parseNetworks reads IPv4 and IPv6 networks. A single address is a network with only that address.
@@ -30,7 +30,7 @@ func parseNetworks(all []string) (out []netip.Prefix, err error) {
 	return out, nil
 }
 
-var bucketName = regexp.MustCompile(`^([0-9]{12}/)?[a-z0-9][a-z0-9.-]{1,62}$`)
+var bucketName = lazy.Regexp(`^([0-9]{12}/)?[a-z0-9][a-z0-9.-]{1,62}$`)
 
 // parseBuckets reads name=place.
 func parseBuckets(all []string) (map[string]string, error) {

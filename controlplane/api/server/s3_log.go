@@ -15,6 +15,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/wire/protocol"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/base/lazy"
 )
 
 // AccessLog takes a line of a bucket's server access log, for a request that began at a time. It must not wait.
@@ -212,7 +213,7 @@ var loggedParameters = strings.Fields("versionId partNumber uploadId prefix deli
 	"max-keys max-parts max-uploads list-type encoding-type fetch-owner x-id X-Amz-Algorithm X-Amz-Date X-Amz-Expires X-Amz-SignedHeaders Expires")
 
 // parameterName excludes a name that is really an encoded query, which could contain a signature.
-var parameterName = regexp.MustCompile(`^[A-Za-z0-9-]{1,64}$`)
+var parameterName = lazy.Regexp(`^[A-Za-z0-9-]{1,64}$`)
 
 // redactedURI returns a URL's path and query, with only the values of loggedParameters.
 func redactedURI(u *url.URL) string {

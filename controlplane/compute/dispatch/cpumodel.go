@@ -1,10 +1,10 @@
 package dispatch
 
 import (
-	"regexp"
 	"slices"
 
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/internal/base/lazy"
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
@@ -26,7 +26,7 @@ func fromProcessor(p *agentpb.Processor) model.Processor {
 	}
 }
 
-var cpuName = regexp.MustCompile(`^[A-Za-z0-9_.-]{1,64}$`)
+var cpuName = lazy.Regexp(`^[A-Za-z0-9_.-]{1,64}$`)
 
 // maxCPUNames is far more than the models or features that libvirt knows.
 const maxCPUNames = 1024

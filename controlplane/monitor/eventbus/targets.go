@@ -12,7 +12,6 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
-	"regexp"
 	"strings"
 	"sync"
 	"time"
@@ -20,6 +19,7 @@ import (
 	"github.com/micacloud/mica/controlplane/monitor/queue"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/internal/aws/arn"
+	"github.com/micacloud/mica/internal/base/lazy"
 	"github.com/micacloud/mica/internal/net/internet"
 )
 
@@ -61,7 +61,7 @@ const (
 	maxFile = 64 << 20
 )
 
-var fileName = regexp.MustCompile(`^[A-Za-z0-9][A-Za-z0-9._-]{0,99}$`)
+var fileName = lazy.Regexp(`^[A-Za-z0-9][A-Za-z0-9._-]{0,99}$`)
 
 // Check reports why an account cannot have a target; nil says that it can.
 func (t *Targets) Check(account, target string) error {

@@ -5,12 +5,12 @@ import (
 	"encoding/xml"
 	"errors"
 	"net/http"
-	"regexp"
 	"time"
 
 	"github.com/micacloud/mica/controlplane/objects"
 	"github.com/micacloud/mica/controlplane/objects/local"
 	"github.com/micacloud/mica/internal/aws/apierr"
+	"github.com/micacloud/mica/internal/base/lazy"
 )
 
 // directory is the backend for a store in a directory.
@@ -173,7 +173,7 @@ func (c *call) showVersion(h http.Header, v *local.Version) {
 }
 
 // versionIDForm also admits the IDs that a restore has kept from an external store.
-var versionIDForm = regexp.MustCompile(`^[\w+=-][\w.+=-]{0,199}$`)
+var versionIDForm = lazy.Regexp(`^[\w+=-][\w.+=-]{0,199}$`)
 
 // readDocument decodes the request's XML, which the gateway has bounded.
 func (c *call) readDocument(into any) error {

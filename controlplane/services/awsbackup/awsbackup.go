@@ -3,7 +3,6 @@ package awsbackup
 
 import (
 	"cmp"
-	"regexp"
 	"strings"
 	"time"
 
@@ -18,6 +17,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/schema"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/aws/apierr"
+	"github.com/micacloud/mica/internal/base/lazy"
 	"github.com/micacloud/mica/internal/base/ptr"
 )
 
@@ -143,7 +143,7 @@ func (s *service) mayCreate(c *action.Call, q *quota.Quota, have int, name strin
 	return cmp.Or(checkName(name), kit.CheckQuota(c, s.limits, q, have))
 }
 
-var validName = regexp.MustCompile(`^[\w.-]{1,50}$`)
+var validName = lazy.Regexp(`^[\w.-]{1,50}$`)
 
 func checkName(name string) error {
 	if !validName.MatchString(name) {

@@ -2,7 +2,6 @@ package awsbackup
 
 import (
 	"cmp"
-	"regexp"
 	"slices"
 	"strings"
 
@@ -14,6 +13,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/aws/apierr"
 	"github.com/micacloud/mica/internal/aws/ids"
+	"github.com/micacloud/mica/internal/base/lazy"
 	"github.com/micacloud/mica/internal/base/ptr"
 )
 
@@ -24,7 +24,7 @@ const (
 	tagPrefix     = "aws:ResourceTag/"
 )
 
-var backedUpARN = regexp.MustCompile(`^(\*|arn:aws:(\*|(ec2|elasticfilesystem):.{1,200}))$`)
+var backedUpARN = lazy.Regexp(`^(\*|arn:aws:(\*|(ec2|elasticfilesystem):.{1,200}))$`)
 
 func checkCriteria(in *api.BackupSelection) error {
 	if len(kit.Pack(in)) > maxCriteria {

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"crypto/sha256"
 	"fmt"
-	"regexp"
 	"slices"
 	"strings"
 
@@ -19,6 +18,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/aws/apierr"
 	"github.com/micacloud/mica/internal/aws/ids"
+	"github.com/micacloud/mica/internal/base/lazy"
 	"github.com/micacloud/mica/internal/base/ptr"
 )
 
@@ -54,7 +54,7 @@ type proposal struct {
 	policy, override string
 }
 
-var validName = regexp.MustCompile(`^[A-Za-z][A-Za-z0-9-]{0,127}$`)
+var validName = lazy.Regexp(`^[A-Za-z][A-Za-z0-9-]{0,127}$`)
 
 func checkName(member, name string) error {
 	if !validName.MatchString(name) {

@@ -13,6 +13,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/schema"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/aws/apierr"
+	"github.com/micacloud/mica/internal/base/lazy"
 	"github.com/micacloud/mica/internal/base/ptr"
 )
 
@@ -22,7 +23,7 @@ const maxTrails = 5
 var (
 	nameForm   = regexp.MustCompile(`^[A-Za-z0-9](?:[._-]?[A-Za-z0-9]+)*$`)
 	bucketForm = regexp.MustCompile(`^[a-z0-9](?:[.-]?[a-z0-9]+)*$`)
-	prefixForm = regexp.MustCompile(`^[A-Za-z0-9!_.*'()/-]{0,200}$`)
+	prefixForm = lazy.Regexp(`^[A-Za-z0-9!_.*'()/-]{0,200}$`)
 )
 
 func trailID(c *action.Call, name string) string { return store.Key(c.Account, c.Region, name) }

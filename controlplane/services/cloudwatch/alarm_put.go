@@ -2,7 +2,6 @@ package cloudwatch
 
 import (
 	"math"
-	"regexp"
 	"slices"
 
 	"github.com/micacloud/mica/controlplane/api/action"
@@ -12,6 +11,7 @@ import (
 	"github.com/micacloud/mica/controlplane/monitor/metric"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/internal/aws/apierr"
+	"github.com/micacloud/mica/internal/base/lazy"
 	"github.com/micacloud/mica/internal/base/ptr"
 )
 
@@ -25,7 +25,7 @@ const (
 	maxExpression = 2048
 )
 
-var queryID = regexp.MustCompile(`^[a-z][a-zA-Z0-9_]{0,254}$`)
+var queryID = lazy.Regexp(`^[a-z][a-zA-Z0-9_]{0,254}$`)
 
 func (a *api) putMetricAlarm(c *action.Call, in *cloudwatch.PutMetricAlarmInput) (*cloudwatch.PutMetricAlarmResult, error) {
 	row := model.Alarm{

@@ -4,7 +4,6 @@ import (
 	"bytes"
 	"encoding/json"
 	"net/http"
-	"regexp"
 	"strings"
 
 	"github.com/micacloud/mica/controlplane/api/action"
@@ -17,6 +16,7 @@ import (
 	"github.com/micacloud/mica/internal/aws/apierr"
 	"github.com/micacloud/mica/internal/aws/arn"
 	"github.com/micacloud/mica/internal/base/bounded"
+	"github.com/micacloud/mica/internal/base/lazy"
 	"github.com/micacloud/mica/internal/base/ptr"
 )
 
@@ -39,7 +39,7 @@ func dashboardARN(c *action.Call, name string) string {
 	return arn.Of("cloudwatch", "", c.Account, "dashboard/"+name)
 }
 
-var nameForm = regexp.MustCompile(`^[a-zA-Z0-9_-]{1,255}$`)
+var nameForm = lazy.Regexp(`^[a-zA-Z0-9_-]{1,255}$`)
 
 func refused(format string, args ...any) error {
 	return apierr.New("InvalidParameterInput", format, args...)

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"fmt"
 	"maps"
-	"regexp"
 	"slices"
 	"strings"
 	"time"
@@ -18,6 +17,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/aws/apierr"
 	"github.com/micacloud/mica/internal/aws/ids"
+	"github.com/micacloud/mica/internal/base/lazy"
 	"github.com/micacloud/mica/internal/base/ptr"
 )
 
@@ -104,7 +104,7 @@ func pageOfRules(c *action.Call, names []string, limit *int64, token *string) ([
 	return page(c, limit, token, kit.Sorted("Rules", all, func(r *rule) string { return r.Name }))
 }
 
-var ruleName = regexp.MustCompile(`^[\w-]{1,128}$`)
+var ruleName = lazy.Regexp(`^[\w-]{1,128}$`)
 
 func (s *service) putRule(c *action.Call, in *api.PutConfigRuleRequest) (*api.PutConfigRuleResult, error) {
 	given, recorder := in.ConfigRule, recorderOf(c, c.Owner())

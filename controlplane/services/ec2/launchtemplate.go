@@ -1,7 +1,6 @@
 package ec2
 
 import (
-	"regexp"
 	"strconv"
 
 	"github.com/micacloud/mica/controlplane/api/action"
@@ -14,6 +13,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/aws/apierr"
 	"github.com/micacloud/mica/internal/aws/ids"
+	"github.com/micacloud/mica/internal/base/lazy"
 	"github.com/micacloud/mica/internal/base/ptr"
 )
 
@@ -92,7 +92,7 @@ func findVersion(c *action.Call, t *model.LaunchTemplate, said *string) (*model.
 }
 
 // templateName is EC2's rule.
-var templateName = regexp.MustCompile(`^[a-zA-Z0-9().\-/_]{3,128}$`)
+var templateName = lazy.Regexp(`^[a-zA-Z0-9().\-/_]{3,128}$`)
 
 func checkCreateLaunchTemplate(in *gen.CreateLaunchTemplateRequest) error {
 	if !templateName.MatchString(ptr.Val(in.LaunchTemplateName)) {

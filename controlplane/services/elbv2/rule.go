@@ -15,6 +15,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/aws/apierr"
+	"github.com/micacloud/mica/internal/base/lazy"
 	"github.com/micacloud/mica/internal/base/ptr"
 )
 
@@ -112,10 +113,10 @@ func checkPriority(c *action.Call, r *model.ListenerRule) error {
 }
 
 var (
-	patternForm = regexp.MustCompile(`^[a-zA-Z0-9_.$/~"'@:+&*?=,!()%{}\[\];|^<>#\\-]{1,128}$`)
+	patternForm = lazy.Regexp(`^[a-zA-Z0-9_.$/~"'@:+&*?=,!()%{}\[\];|^<>#\\-]{1,128}$`)
 	headerForm  = regexp.MustCompile(`^[a-zA-Z0-9!#$%&'*+.^_|~-]{1,40}$`)
-	hostPattern = regexp.MustCompile(`^[a-zA-Z0-9*?.:_-]{1,128}$`)
-	valueForm   = regexp.MustCompile(`^[ -~]{1,128}$`)
+	hostPattern = lazy.Regexp(`^[a-zA-Z0-9*?.:_-]{1,128}$`)
+	valueForm   = lazy.Regexp(`^[ -~]{1,128}$`)
 	methodForm  = regexp.MustCompile(`^[A-Z_-]{1,40}$`)
 )
 
@@ -167,9 +168,9 @@ func conditionOf(x *elb.RuleCondition) (model.RuleCondition, error) {
 	}
 	switch r.Field {
 	case "host-header":
-		return r, plain(ptr.Val(x.HostHeaderConfig).Values, hostPattern)
+		return r, plain(ptr.Val(x.HostHeaderConfig).Values, hostPattern())
 	case "path-pattern":
-		return r, plain(ptr.Val(x.PathPatternConfig).Values, patternForm)
+		return r, plain(ptr.Val(x.PathPatternConfig).Values, patternForm())
 	case "http-request-method":
 		return r, plain(ptr.Val(x.HttpRequestMethodConfig).Values, methodForm)
 	case "http-header":
@@ -177,7 +178,7 @@ func conditionOf(x *elb.RuleCondition) (model.RuleCondition, error) {
 		if !headerForm.MatchString(r.Header) {
 			return r, invalid("The header name '%s' is not valid", apierr.Clip(r.Header))
 		}
-		return r, plain(ptr.Val(x.HttpHeaderConfig).Values, valueForm)
+		return r, plain(ptr.Val(x.HttpHeaderConfig).Values, valueForm())
 	case "source-ip":
 		if err := plain(ptr.Val(x.SourceIpConfig).Values, regexp.MustCompile(`^[0-9a-fA-F.:/]+$`)); err != nil {
 			return r, err

@@ -1,7 +1,6 @@
 package eventbridge
 
 import (
-	"regexp"
 	"slices"
 	"strings"
 	"time"
@@ -14,6 +13,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/aws/apierr"
 	"github.com/micacloud/mica/internal/aws/cron"
+	"github.com/micacloud/mica/internal/base/lazy"
 	"github.com/micacloud/mica/internal/base/ptr"
 )
 
@@ -24,7 +24,7 @@ const (
 	maxPattern = 4096
 )
 
-var nameForm = regexp.MustCompile(`^[.\-_A-Za-z0-9]{1,64}$`)
+var nameForm = lazy.Regexp(`^[.\-_A-Za-z0-9]{1,64}$`)
 
 func badPattern(err error) error {
 	return apierr.New("InvalidEventPatternException", "Event pattern is not valid. Reason: %s", apierr.Clip(err.Error()))

@@ -20,6 +20,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/schema"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/aws/apierr"
+	"github.com/micacloud/mica/internal/base/lazy"
 	"github.com/micacloud/mica/internal/base/ptr"
 )
 
@@ -39,7 +40,7 @@ const (
 const maxSpec = 128 << 10
 
 var (
-	validName    = regexp.MustCompile(`^[\w-][\w -]{1,126}[\w-]$`)
+	validName    = lazy.Regexp(`^[\w-][\w -]{1,126}[\w-]$`)
 	validVersion = regexp.MustCompile(`^\d{1,10}\.\d{1,10}\.\d{1,10}$`)
 	errSealed    = errors.New("this server lacks the key that seals Image Builder's resources")
 )

@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"math"
 	"net/http"
-	"regexp"
 	"slices"
 	"time"
 
@@ -13,6 +12,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/wire/gen/logs"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/internal/aws/apierr"
+	"github.com/micacloud/mica/internal/base/lazy"
 	"github.com/micacloud/mica/internal/base/ptr"
 )
 
@@ -90,7 +90,7 @@ func (a *api) ingest(c *action.Call, g *model.LogGroup, s *model.LogStream, even
 }
 
 // token is a direction and the id of the last event that was looked at.
-var token = regexp.MustCompile(`^[fb]/[0-9]{1,60}$`)
+var token = lazy.Regexp(`^[fb]/[0-9]{1,60}$`)
 
 func query(g *model.LogGroup, from, to, limit *int64, next *string) (model.LogQuery, error) {
 	q := model.LogQuery{Group: g.ID, From: max(ptr.Val(from), g.Oldest(time.Now())), To: cmp.Or(ptr.Val(to), math.MaxInt64), Limit: int(cmp.Or(ptr.Val(limit), maxEvents))}

@@ -20,6 +20,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/aws/apierr"
 	"github.com/micacloud/mica/internal/aws/ids"
+	"github.com/micacloud/mica/internal/base/lazy"
 	"github.com/micacloud/mica/internal/base/ptr"
 )
 
@@ -117,7 +118,7 @@ func fromConfig(in *route53.HealthCheckConfig) (*model.DNSHealthCheck, error) {
 }
 
 var (
-	hostForm = regexp.MustCompile(`^(?i:[a-z0-9_-]{1,63}(\.[a-z0-9_-]{1,63})*)$`)
+	hostForm = lazy.Regexp(`^(?i:[a-z0-9_-]{1,63}(\.[a-z0-9_-]{1,63})*)$`)
 	pathForm = regexp.MustCompile(`^[!-~]*$`)
 )
 

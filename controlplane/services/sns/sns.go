@@ -6,7 +6,6 @@ import (
 	"cmp"
 	"fmt"
 	"maps"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -22,6 +21,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/aws/apierr"
 	"github.com/micacloud/mica/internal/aws/arn"
+	"github.com/micacloud/mica/internal/base/lazy"
 	"github.com/micacloud/mica/internal/base/ptr"
 )
 
@@ -110,7 +110,7 @@ func findTopic(c *action.Call, id string) (*model.Topic, error) {
 	return &next, nil
 }
 
-var topicName = regexp.MustCompile(`^[\w-]{1,256}$`)
+var topicName = lazy.Regexp(`^[\w-]{1,256}$`)
 
 func createTopic(c *action.Call, in *sns.CreateTopicInput) (_ *sns.CreateTopicResponse, err error) {
 	t := &model.Topic{ID: c.ARN("sns", *in.Name), Owned: c.Owner(), Attributes: map[string]string{}}

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"crypto/rand"
 	"maps"
-	"regexp"
 	"strings"
 
 	"github.com/micacloud/mica/controlplane/api/action"
@@ -14,6 +13,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/aws/apierr"
 	"github.com/micacloud/mica/internal/aws/arn"
+	"github.com/micacloud/mica/internal/base/lazy"
 	"github.com/micacloud/mica/internal/base/ptr"
 )
 
@@ -22,7 +22,7 @@ const maxQueues = 1000
 
 var (
 	pager      = kit.Pager{Max: 1000, Invalid: "InvalidParameterValue"}
-	queueName  = regexp.MustCompile(`^[\w-]{1,80}$`)
+	queueName  = lazy.Regexp(`^[\w-]{1,80}$`)
 	errNoQueue = apierr.New(codePrefix+"NonExistentQueue", "The specified queue does not exist.")
 )
 

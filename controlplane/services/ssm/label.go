@@ -1,7 +1,6 @@
 package ssm
 
 import (
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -11,6 +10,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/aws/apierr"
+	"github.com/micacloud/mica/internal/base/lazy"
 	"github.com/micacloud/mica/internal/base/ptr"
 )
 
@@ -18,7 +18,7 @@ import (
 const maxLabels = 10
 
 // labelForm is what labels are; they do not begin with a number, aws or ssm.
-var labelForm = regexp.MustCompile(`^[a-zA-Z_.\-][a-zA-Z0-9_.\-]{0,99}$`)
+var labelForm = lazy.Regexp(`^[a-zA-Z_.\-][a-zA-Z0-9_.\-]{0,99}$`)
 
 func validLabel(l string) bool {
 	low := strings.ToLower(l)

@@ -3,7 +3,6 @@ package sts
 import (
 	"cmp"
 	"maps"
-	"regexp"
 	"slices"
 	"strings"
 
@@ -14,6 +13,7 @@ import (
 	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/internal/aws/apierr"
 	"github.com/micacloud/mica/internal/aws/arn"
+	"github.com/micacloud/mica/internal/base/lazy"
 	"github.com/micacloud/mica/internal/base/ptr"
 )
 
@@ -93,7 +93,7 @@ func (a assumption) permissions() []wire.Resource {
 	return out
 }
 
-var sessionName = regexp.MustCompile(`^[A-Za-z0-9_+=,.@-]{2,64}$`)
+var sessionName = lazy.Regexp(`^[A-Za-z0-9_+=,.@-]{2,64}$`)
 
 // session checks the request and returns the session that it asks for, still without its role and its end.
 func (a assumption) session(c *action.Call) (s action.Session, err error) {

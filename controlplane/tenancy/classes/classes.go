@@ -5,7 +5,6 @@ package classes
 
 import (
 	"net/http"
-	"regexp"
 	"slices"
 
 	"github.com/micacloud/mica/controlplane/compute/quota"
@@ -15,6 +14,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/controlplane/tenancy/accounts"
 	"github.com/micacloud/mica/internal/aws/apierr"
+	"github.com/micacloud/mica/internal/base/lazy"
 )
 
 // Cloud has what this package needs of the server's configuration.
@@ -27,7 +27,7 @@ type Cloud struct {
 }
 
 // validName leaves room for the student's part of an account name.
-var validName = regexp.MustCompile(`^[\pL\pN][\pL\pM\pN._-]{0,23}$`)
+var validName = lazy.Regexp(`^[\pL\pN][\pL\pM\pN._-]{0,23}$`)
 
 // Create adds a class without students or settings.
 func Create(tx *store.Tx, name string) error {

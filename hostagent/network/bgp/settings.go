@@ -11,6 +11,8 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+
+	"github.com/micacloud/mica/internal/base/lazy"
 )
 
 // DefaultPort is where BIRD listens unless the operator chooses another port. BIRD cannot run without listening, and
@@ -83,7 +85,7 @@ func ParsePeers(list []string, own uint32) (out []Peer, err error) {
 
 // passwordForm is what both Linux and a string in BIRD's configuration take: up to 80 printable characters other than
 // the quotation mark and the backslash.
-var passwordForm = regexp.MustCompile(`^[ !#-\[\]-~]{1,80}$`)
+var passwordForm = lazy.Regexp(`^[ !#-\[\]-~]{1,80}$`)
 
 // password reads the password file. The result is empty if there is no such setting.
 func (s Settings) password() (string, error) {

@@ -4,10 +4,10 @@ import (
 	"fmt"
 	"net"
 	"net/netip"
-	"regexp"
 	"slices"
 	"strings"
 
+	"github.com/micacloud/mica/internal/base/lazy"
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
@@ -64,7 +64,7 @@ func (s *Server) lookup6(seg Segment6, mac net.HardwareAddr) (guest6, bool) {
 	return guest6{}, false
 }
 
-var domainName = regexp.MustCompile(`^([a-zA-Z0-9_-]{1,63}\.)*[a-zA-Z0-9_-]{1,63}$`)
+var domainName = lazy.Regexp(`^([a-zA-Z0-9_-]{1,63}\.)*[a-zA-Z0-9_-]{1,63}$`)
 
 // takeOptions reads the IPv6 servers of the VPC's DHCP options. AmazonProvidedDNS is left to DHCPv4, which every interface
 // has. dhclient would replace the IPv4 resolver with an IPv6 one, which containers without IPv6 could not reach.

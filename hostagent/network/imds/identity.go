@@ -17,10 +17,10 @@ import (
 	"math/big"
 	"os"
 	"path/filepath"
-	"regexp"
 	"sync"
 	"time"
 
+	"github.com/micacloud/mica/internal/base/lazy"
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
@@ -88,7 +88,7 @@ func newIdentity(dir string, now func() time.Time) *identity {
 }
 
 // regionName keeps what comes from the control plane from naming other files.
-var regionName = regexp.MustCompile(`^[a-z0-9-]{1,64}$`)
+var regionName = lazy.Regexp(`^[a-z0-9-]{1,64}$`)
 
 // signer returns the region's signer; key and certificate are made when they are not
 // there.

@@ -17,6 +17,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
+	"github.com/micacloud/mica/internal/base/lazy"
 	"github.com/micacloud/mica/internal/base/ptr"
 	"github.com/micacloud/mica/internal/cli"
 	"github.com/micacloud/mica/internal/client"
@@ -25,7 +26,7 @@ import (
 )
 
 var (
-	vpnClientName = regexp.MustCompile(`^[A-Za-z0-9][\w.@-]{0,63}$`)
+	vpnClientName = lazy.Regexp(`^[A-Za-z0-9][\w.@-]{0,63}$`)
 	vpnRemoteHost = regexp.MustCompile(`^[A-Za-z0-9][A-Za-z0-9.-]*$`)
 	vpnRemoteLine = regexp.MustCompile(`(?m)^remote .*$`)
 )

@@ -19,6 +19,7 @@ import (
 
 	"go.yaml.in/yaml/v3"
 
+	"github.com/micacloud/mica/internal/base/lazy"
 	"github.com/micacloud/mica/internal/guest/requirements"
 	"github.com/micacloud/mica/internal/net/download"
 )
@@ -188,9 +189,9 @@ func (i Image) For(arch string) (Source, error) {
 }
 
 var (
-	gnuLine  = regexp.MustCompile(`^([0-9a-fA-F]{64}|[0-9a-fA-F]{128})\s+\*?(\S.*)$`)
+	gnuLine  = lazy.Regexp(`^([0-9a-fA-F]{64}|[0-9a-fA-F]{128})\s+\*?(\S.*)$`)
 	bsdLine  = regexp.MustCompile(`^SHA(?:256|512) ?\((.+)\) ?= ?([0-9a-fA-F]+)$`)
-	bareLine = regexp.MustCompile(`^([0-9a-fA-F]{64}|[0-9a-fA-F]{128})$`)
+	bareLine = lazy.Regexp(`^([0-9a-fA-F]{64}|[0-9a-fA-F]{128})$`)
 )
 
 // Digest finds the image's digest in the published list, the longest if there are several.
@@ -206,7 +207,7 @@ func (s Source) Digest(list []byte) (download.Digest, error) {
 	}
 	for in := bufio.NewScanner(bytes.NewReader(list)); in.Scan(); {
 		line := strings.TrimSpace(in.Text())
-		if m := gnuLine.FindStringSubmatch(line); m != nil && path.Base(m[2]) == file {
+		if m := gnuLine().FindStringSubmatch(line); m != nil && path.Base(m[2]) == file {
 			take(m[1])
 		} else if m := bsdLine.FindStringSubmatch(line); m != nil && path.Base(m[1]) == file {
 			take(m[2])

@@ -13,10 +13,11 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
-	"regexp"
 	"sync"
 
 	"golang.org/x/sys/unix"
+
+	"github.com/micacloud/mica/internal/base/lazy"
 )
 
 const (
@@ -36,11 +37,11 @@ var ErrLimit = errors.New("cannot accept the upload")
 // NewID returns an unused ID for an account's upload. It never looks like the digest of an image.
 func NewID(account string) string { return "upload-" + account + "-" + rand.Text() }
 
-var idPattern = regexp.MustCompile(`^upload-([0-9]{12})-[A-Z2-7]{26,64}$`)
+var idPattern = lazy.Regexp(`^upload-([0-9]{12})-[A-Z2-7]{26,64}$`)
 
 // Owner returns the account that an upload belongs to, or "" if the text is not an ID.
 func Owner(id string) string {
-	if match := idPattern.FindStringSubmatch(id); match != nil {
+	if match := idPattern().FindStringSubmatch(id); match != nil {
 		return match[1]
 	}
 	return ""

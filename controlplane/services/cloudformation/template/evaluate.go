@@ -3,13 +3,13 @@ package template
 import (
 	"errors"
 	"maps"
-	"regexp"
 	"slices"
 	"strings"
 
 	"github.com/micacloud/mica/controlplane/services/kit/provider/value"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/internal/aws/apierr"
+	"github.com/micacloud/mica/internal/base/lazy"
 )
 
 // Unknown stands for a value that exists only after resources have been changed. A text that is built from it contains it.
@@ -129,7 +129,7 @@ func (r *Resource) Uses(property string) (names []string) {
 	return names
 }
 
-var exportName = regexp.MustCompile(`^[A-Za-z0-9:-]{1,255}$`)
+var exportName = lazy.Regexp(`^[A-Za-z0-9:-]{1,255}$`)
 
 // Outputs evaluates the outputs whose conditions hold.
 func (e *Evaluator) Outputs() (all []model.StackOutput) {

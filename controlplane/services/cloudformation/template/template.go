@@ -11,6 +11,7 @@ import (
 	"strings"
 
 	"github.com/micacloud/mica/controlplane/services/kit/provider/value"
+	"github.com/micacloud/mica/internal/base/lazy"
 )
 
 // The limits of a template, which are AWS's.
@@ -25,7 +26,7 @@ const (
 const LanguageExtensions = "AWS::LanguageExtensions"
 
 var (
-	logicalID  = regexp.MustCompile(`^[A-Za-z0-9]{1,255}$`)
+	logicalID  = lazy.Regexp(`^[A-Za-z0-9]{1,255}$`)
 	jsonNumber = regexp.MustCompile(`^-?(0|[1-9]\d*)(\.\d+)?([eE][-+]?\d+)?$`)
 )
 

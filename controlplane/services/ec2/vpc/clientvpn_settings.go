@@ -3,7 +3,6 @@ package vpc
 import (
 	"encoding/pem"
 	"net/netip"
-	"regexp"
 	"slices"
 	"time"
 	"unicode/utf8"
@@ -16,6 +15,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/aws/apierr"
+	"github.com/micacloud/mica/internal/base/lazy"
 	"github.com/micacloud/mica/internal/base/ptr"
 )
 
@@ -31,8 +31,8 @@ const revocationClockSkew = time.Minute
 
 var (
 	// plainCommonName matches the names that need no escaping in a client's configuration.
-	plainCommonName = regexp.MustCompile(`^[\w *.@-]{1,64}$`)
-	logStreamName   = regexp.MustCompile(`^[^:*]{1,512}$`)
+	plainCommonName = lazy.Regexp(`^[\w *.@-]{1,64}$`)
+	logStreamName   = lazy.Regexp(`^[^:*]{1,512}$`)
 )
 
 // applyVPNSettings changes an endpoint by the members that a request has. Creating an endpoint uses it too.

@@ -2,7 +2,6 @@ package vpc
 
 import (
 	"cmp"
-	"regexp"
 	"slices"
 	"strings"
 
@@ -17,6 +16,7 @@ import (
 	"github.com/micacloud/mica/internal/aws/apierr"
 	"github.com/micacloud/mica/internal/aws/arn"
 	"github.com/micacloud/mica/internal/aws/ids"
+	"github.com/micacloud/mica/internal/base/lazy"
 	"github.com/micacloud/mica/internal/base/ptr"
 )
 
@@ -59,8 +59,8 @@ func checkFlowFormat(format string) error {
 
 // What a log group and a bucket with a folder may be called. All of it is a path on hosts.
 var (
-	logGroupName = regexp.MustCompile(`^[A-Za-z0-9_./#-]{1,512}$`)
-	bucketPath   = regexp.MustCompile(`^[a-z0-9][a-z0-9.-]{1,61}[a-z0-9](/[A-Za-z0-9_.!'()=-]+)*/?$`)
+	logGroupName = lazy.Regexp(`^[A-Za-z0-9_./#-]{1,512}$`)
+	bucketPath   = lazy.Regexp(`^[a-z0-9][a-z0-9.-]{1,61}[a-z0-9](/[A-Za-z0-9_.!'()=-]+)*/?$`)
 )
 
 // flowFolder is where a flow log's files are, below the flow log folder of each host:

@@ -1,14 +1,14 @@
 package vpc
 
 import (
-	"regexp"
 	"strings"
 
 	"github.com/micacloud/mica/internal/aws/apierr"
+	"github.com/micacloud/mica/internal/base/lazy"
 )
 
 // label is a part of a host name (RFC 1123, 2.1).
-var label = regexp.MustCompile(`^[a-zA-Z0-9]([a-zA-Z0-9-]{0,61}[a-zA-Z0-9])?$`)
+var label = lazy.Regexp(`^[a-zA-Z0-9]([a-zA-Z0-9-]{0,61}[a-zA-Z0-9])?$`)
 
 // maxHostName is the length of a name in DNS without its last dot.
 const maxHostName = 253

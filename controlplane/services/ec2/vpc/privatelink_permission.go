@@ -1,7 +1,6 @@
 package vpc
 
 import (
-	"regexp"
 	"slices"
 	"strings"
 
@@ -15,6 +14,7 @@ import (
 	"github.com/micacloud/mica/internal/aws/apierr"
 	"github.com/micacloud/mica/internal/aws/arn"
 	"github.com/micacloud/mica/internal/aws/ids"
+	"github.com/micacloud/mica/internal/base/lazy"
 )
 
 // maxServicePermissions is how many allowed principals a service can have.
@@ -22,7 +22,7 @@ const maxServicePermissions = 200
 
 // principalForm matches the ARN of an account's root, a user or a role. The principal need not exist, because the answer
 // would reveal the identities of other accounts.
-var principalForm = regexp.MustCompile(`^arn:aws:iam::\d{12}:(root|(user|role)/[\w+=,.@/-]{1,576})$`)
+var principalForm = lazy.Regexp(`^arn:aws:iam::\d{12}:(root|(user|role)/[\w+=,.@/-]{1,576})$`)
 
 func principalType(principal string) string {
 	a, _ := arn.Parse(principal)

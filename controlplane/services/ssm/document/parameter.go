@@ -12,6 +12,7 @@ import (
 	"unicode/utf8"
 
 	"github.com/micacloud/mica/internal/base/bounded"
+	"github.com/micacloud/mica/internal/base/lazy"
 	"github.com/micacloud/mica/internal/guest/guestexec"
 )
 
@@ -34,7 +35,7 @@ const (
 )
 
 var (
-	parameterName = regexp.MustCompile(`^\w{1,128}$`)
+	parameterName = lazy.Regexp(`^\w{1,128}$`)
 	placeholder   = regexp.MustCompile(`\{\{\s*([\w:/.-]+)\s*\}\}`)
 )
 

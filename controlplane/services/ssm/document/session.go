@@ -5,8 +5,9 @@ import (
 	"errors"
 	"fmt"
 	"math"
-	"regexp"
 	"time"
+
+	"github.com/micacloud/mica/internal/base/lazy"
 )
 
 // The types of session, as documents and the plugin name them.
@@ -47,8 +48,8 @@ type sessionProperties struct {
 }
 
 var (
-	userName = regexp.MustCompile(`^\w[\w@.-]{0,63}$`)
-	hostName = regexp.MustCompile(`^[\w.:-]{1,253}$`)
+	userName = lazy.Regexp(`^\w[\w@.-]{0,63}$`)
+	hostName = lazy.Regexp(`^[\w.:-]{1,253}$`)
 )
 
 func (d *Document) checkSession() error {

@@ -6,10 +6,11 @@ import (
 	"errors"
 	"fmt"
 	"maps"
-	"regexp"
 	"slices"
 	"strings"
 	"time"
+
+	"github.com/micacloud/mica/internal/base/lazy"
 )
 
 // The actions of steps.
@@ -54,7 +55,7 @@ type stepInputs struct {
 	Applications, Operation, RebootOption scalar
 }
 
-var stepName = regexp.MustCompile(`^[\w.:-]{1,128}$`)
+var stepName = lazy.Regexp(`^[\w.:-]{1,128}$`)
 
 // forOtherPlatform reports whether a step never runs on Linux. Such a step may have any action.
 func (s *stepSource) forOtherPlatform() bool {

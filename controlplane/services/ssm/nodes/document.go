@@ -20,6 +20,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/aws/apierr"
 	"github.com/micacloud/mica/internal/aws/arn"
+	"github.com/micacloud/mica/internal/base/lazy"
 	"github.com/micacloud/mica/internal/base/ptr"
 )
 
@@ -27,8 +28,8 @@ import (
 const maxVersions = 2000
 
 var (
-	validName    = regexp.MustCompile(`^[\w.-]{3,128}$`)
-	validVersion = regexp.MustCompile(`^[\w.-]{0,128}$`)
+	validName    = lazy.Regexp(`^[\w.-]{3,128}$`)
+	validVersion = lazy.Regexp(`^[\w.-]{0,128}$`)
 	reservedName = regexp.MustCompile(`(?i)^(aws|amazon|amzn)`)
 )
 

@@ -16,6 +16,7 @@ import (
 	"github.com/micacloud/mica/controlplane/services/ssm/document"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/internal/aws/ids"
+	"github.com/micacloud/mica/internal/base/lazy"
 )
 
 // MaxSteps limits the steps that an execution runs, including repeated attempts.
@@ -131,7 +132,7 @@ func (s *State) proceed() (status, failure string) {
 }
 
 var (
-	stepName = regexp.MustCompile(`^[\w-]{1,128}$`)
+	stepName = lazy.Regexp(`^[\w-]{1,128}$`)
 	number   = regexp.MustCompile(`^([1-9]\d{0,6})?$`)
 	boolean  = regexp.MustCompile(`^(true|false)?$`)
 )

@@ -5,7 +5,6 @@ import (
 	"cmp"
 	"maps"
 	"math"
-	"regexp"
 	"slices"
 	"strings"
 	"time"
@@ -13,6 +12,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/aws/apierr"
+	"github.com/micacloud/mica/internal/base/lazy"
 )
 
 // The two rates that give the price of an instance type without its own rate. All other rates are named after a
@@ -50,8 +50,8 @@ var types = map[model.UsageKind][]string{
 }
 
 var (
-	validType     = regexp.MustCompile(`^[\w.-]{1,100}$`)
-	validCurrency = regexp.MustCompile(`^[\pL\p{Sc}][\pL\pM\p{Sc}]{0,15}$`)
+	validType     = lazy.Regexp(`^[\w.-]{1,100}$`)
+	validCurrency = lazy.Regexp(`^[\pL\p{Sc}][\pL\pM\p{Sc}]{0,15}$`)
 )
 
 // List is a price list. The zero value has the default rates.
