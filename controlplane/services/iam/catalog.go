@@ -39,8 +39,9 @@ func (c *catalog) add(policies []kit.Policy) *catalog {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	for _, p := range policies {
-		if row := awsPolicy(p); c.byARN[row.ARN()] == nil {
-			c.byARN[row.ARN()] = row
+		named := model.ManagedPolicy{Account: everyAccount, Name: p.Name, Path: cmp.Or(p.Path, "/")}
+		if arn := named.ARN(); c.byARN[arn] == nil {
+			c.byARN[arn] = awsPolicy(p)
 		}
 	}
 	return c
