@@ -332,7 +332,7 @@ func TestDamagedSnapshotsChangeNothing(t *testing.T) {
 	if err := r.Restore(bytes.NewReader(good)); err != nil || !bytes.Equal(good, snapshotBytes(t, r)) {
 		t.Fatal("a good snapshot:", err)
 	}
-	for cut := range len(good) {
+	for _, cut := range offsetsToDamage(t, good) {
 		if err := r.Restore(bytes.NewReader(good[:cut])); !errors.Is(err, io.ErrUnexpectedEOF) {
 			t.Fatalf("%d bytes of %d: %v", cut, len(good), err)
 		}

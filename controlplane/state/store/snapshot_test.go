@@ -64,7 +64,7 @@ func TestCorruptSnapshotsAreRefused(t *testing.T) {
 			t.Fatalf("%s: %v, %v", what, err, r.Version())
 		}
 	}
-	for i := range good {
+	for _, i := range offsetsToDamage(t, good) {
 		bad := slices.Clone(good)
 		bad[i] ^= byte(1 + i%255)
 		refuse(fmt.Sprint("byte ", i), bad)
@@ -179,4 +179,24 @@ func FuzzRestoreFrames(f *testing.F) {
 			}
 		}
 	})
+}
+
+// offsetsToDamage returns the offsets of all bytes near the ends of a snapshot's frames, and of every 13th byte between them,
+// where one checksum covers all. Trying each byte takes a time that grows with the square of the schema.
+func offsetsToDamage(t *testing.T, snapshot []byte) (offsets []int) {
+	const edge, stride = 16, 13
+	start := 0
+	for _, frame := range split(t, snapshot) {
+		size := len(glue(t, []string{frame}))
+		for i := range size {
+			if i < edge || i >= size-edge || i%stride == 0 {
+				offsets = append(offsets, start+i)
+			}
+		}
+		start += size
+	}
+	if start != len(snapshot) {
+		t.Fatalf("the frames have %d of %d bytes", start, len(snapshot))
+	}
+	return offsets
 }

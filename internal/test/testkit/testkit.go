@@ -112,6 +112,6 @@ func Wait(t testing.TB, limit time.Duration, what string, ok func() bool) {
 		if time.Now().After(deadline) {
 			t.Fatalf("waited %v in vain for %s", limit, what)
 		}
-		time.Sleep(max(pause, min(4*time.Since(began), time.Second)))
+		time.Sleep(max(pause, min(2*time.Since(began), 500*time.Millisecond)))
 	}
 }
