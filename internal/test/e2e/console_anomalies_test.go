@@ -132,4 +132,7 @@ func recordHeavyTraffic(t *testing.T, m *Mica) {
 		return errors.Join(store.Accounts.Put(tx, &account), store.UsageSettings.Put(tx, &settings),
 			store.UsageDays.Put(tx, &model.UsageDay{Account: Account, Day: report.DayOf(tx.Now()), Lines: lines}))
 	}))
+
+	// The cloud's ID is derived from its first account's creation time, so the host now sees another cloud.
+	require.NoError(t, m.command(t.Context(), "host", "follow", "--data-dir", filepath.Join(m.Dir, "data", "sim", "sim-001")).Run())
 }

@@ -112,6 +112,8 @@ func Start(t testing.TB, opt Options) *Mica {
 		opt.BeforeUp(filepath.Join(dir, "data"))
 	}
 	m.Up()
+	// The API is ready before the first host has registered.
+	testkit.Wait(t, patience, "the host", func() bool { return strings.Contains(m.LogTail(1<<20), "mica is up") })
 	return m
 }
 

@@ -56,10 +56,6 @@ func callOtherServices(t *testing.T, separate []string) {
 	ca := "https://" + testkit.FreeAddress(t) // it is not contacted, because the requested certificate gets no validation record
 	flags := []string{"--issuer-reach", "127.0.0.1", "--listen-dns", testkit.FreeAddress(t), "--acme-directory", ca, "--acme-accept-terms"}
 	m, dir := Start(t, Options{Sim: true, Flags: flags}), t.TempDir()
-	m.Stop()
-	recordHeavyTraffic(t, m) // for a cost anomaly
-	m.Up()
-
 	block := bytes.Repeat([]byte{7}, 512<<10)
 	require.NoError(t, os.WriteFile(filepath.Join(dir, "block"), block, 0o600))
 	saved := "\ufeff" + strings.ReplaceAll(string(testkit.Certificate(t, "web.test")), "\n", "\r\n") // as an editor on Windows does
@@ -78,6 +74,10 @@ func callOtherServices(t *testing.T, separate []string) {
 	signedIn.Body.Close()
 	_, token, _ := strings.Cut(strings.TrimSuffix(signedIn.Header.Get("Location"), "&state="), "id_token=")
 	refusal := m.Python(codes + `print(fails("UnauthorizedOperation", as_(sts.get_federation_token(Name="nobody")["Credentials"], "ec2").describe_vpcs).split()[-1])`)
+
+	m.Stop()
+	recordHeavyTraffic(t, m) // for a cost anomaly
+	m.Up()
 
 	wantCalled := testkit.CLIScript(t, m.Env(), "http://"+m.HTTP, "testdata/services.txt", "account="+Account, "image="+m.ImportTiny(), "dir="+dir,
 		"checksum="+base64.StdEncoding.EncodeToString(checksum[:]), "refusal="+refusal, fmt.Sprint("now=", time.Now().UnixMilli()),

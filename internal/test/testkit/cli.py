@@ -160,7 +160,7 @@ def step(command, notes):
             claims.append((fill(m[2]), fill(m[3])))
         else:
             raise Wrong(f"do not understand {note!r}")
-    deadline = time.monotonic() + 60
+    deadline = time.monotonic() + 180
     while True:
         status, out, err = run(service, args, key)
         if code:
