@@ -226,7 +226,7 @@ func (m *machine) up(flags ...string) {
 	m.t.Helper()
 	m.daemon = m.start(slices.Concat([]string{"up"}, m.serverFlags(), m.hostFlags(), flags)...)
 	require.NoError(m.t, m.daemon.Ready(m.api(), patience))
-	testkit.Wait(m.t, patience, "the host of "+m.name, func() bool { return strings.Contains(m.daemon.output(), "mica is up") })
+	require.NoError(m.t, m.daemon.HostsReady(patience))
 	m.awaitStatus(m)
 }
 

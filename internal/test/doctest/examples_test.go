@@ -108,7 +108,7 @@ func runPage(t *testing.T, setup, name, examples string) (string, error) {
 	require.NoError(t, err)
 	defer func() { _ = mica.End(syscall.SIGKILL, patience) }()
 	require.NoError(t, mica.Ready("127.0.0.1:8080", patience))
-	testkit.Wait(t, patience, "the hosts", func() bool { return strings.Contains(harness.Tail("/run/mica.log", 1<<20), "mica is up") })
+	require.NoError(t, mica.HostsReady(patience))
 
 	require.NoError(t, os.WriteFile("/run/"+name, []byte(examples), 0o600))
 	log, err := os.Create("/run/examples.log")

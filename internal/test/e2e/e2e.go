@@ -112,8 +112,7 @@ func Start(t testing.TB, opt Options) *Mica {
 		opt.BeforeUp(filepath.Join(dir, "data"))
 	}
 	m.Up()
-	// The API is ready before the first host has registered.
-	testkit.Wait(t, patience, "the host", func() bool { return strings.Contains(m.LogTail(1<<20), "mica is up") })
+	require.NoError(t, m.process.HostsReady(patience))
 	return m
 }
 

@@ -5,6 +5,7 @@ import (
 	"net/http"
 	"os"
 	"os/exec"
+	"strings"
 	"syscall"
 	"time"
 )
@@ -55,12 +56,25 @@ func (p *Process) ExitCode() int { return p.cmd.ProcessState.ExitCode() }
 // Ready waits until the server takes calls at an address of plain HTTP. It fails at once if the process ends.
 func (p *Process) Ready(address string, limit time.Duration) error {
 	client := &http.Client{Timeout: limit}
+	return p.await(limit, func() bool {
+		resp, err := client.Get("http://" + address + "/readyz")
+		if err != nil {
+			return false
+		}
+		resp.Body.Close()
+		return resp.StatusCode == http.StatusOK
+	})
+}
+
+// HostsReady waits until the hosts of `mica up` have registered, which is later than Ready. The log must be that of one run.
+func (p *Process) HostsReady(limit time.Duration) error {
+	return p.await(limit, func() bool { return strings.Contains(Tail(p.log, 1<<20), "mica is up") })
+}
+
+func (p *Process) await(limit time.Duration, ready func() bool) error {
 	for deadline := time.Now().Add(limit); time.Now().Before(deadline); {
-		if resp, err := client.Get("http://" + address + "/readyz"); err == nil {
-			resp.Body.Close()
-			if resp.StatusCode == http.StatusOK {
-				return nil
-			}
+		if ready() {
+			return nil
 		}
 		select {
 		case <-p.exited:
