@@ -59,6 +59,9 @@ type Result struct {
 	probe error // why the last try failed; nil if it passed or if none was needed
 }
 
+// Denied reports whether KVM was not measured because this user may not use it.
+func (r Result) Denied() bool { return errors.Is(r.probe, os.ErrPermission) }
+
 var (
 	// ErrTooSlow says that the probe did not end within its limit.
 	ErrTooSlow = errors.New("too slow")

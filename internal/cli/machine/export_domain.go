@@ -5,7 +5,6 @@ import (
 	"context"
 	_ "embed"
 	"encoding/base64"
-	"errors"
 	"fmt"
 	"os"
 	"os/exec"
@@ -46,11 +45,15 @@ func (e *exporter) usesKVM(ctx context.Context) (bool, error) {
 		return true, nil
 	}
 	if arch.IsNative() {
-		if _, err := accel.Measure(ctx, "", accel.KVM); err == nil || errors.Is(err, os.ErrPermission) {
+		measured, err := accel.Measure(ctx, "", accel.Auto)
+		if err != nil {
+			return false, err
+		}
+		if measured.Accel == accel.KVM || measured.Denied() {
 			return true, nil
 		}
 	}
-	e.Progress("This machine cannot run the guest with KVM, so the definition uses emulation. For another machine, add --accel kvm.")
+	e.Progress("KVM is unavailable or too slow for this guest here, so the definition uses emulation. For another machine, add --accel kvm.")
 	return false, nil
 }
 

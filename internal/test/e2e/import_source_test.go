@@ -131,17 +131,17 @@ func (p *plainMachine) serveSSH() (address string, flags []string) {
 }
 
 // export exports an instance into the machine's directory, and returns its definition's file.
-func (p *plainMachine) export(m *Mica, instance string) string {
+func (p *plainMachine) export(m *Mica, instance string, flags ...string) string {
 	p.t.Helper()
 	p.sh("rm -rf out")
-	m.CLI("export", instance, filepath.Join(p.dir, "out"))
+	m.CLI(append([]string{"export", instance, filepath.Join(p.dir, "out")}, flags...)...)
 	return p.sh(`chmod 711 out; ls "$PWD"/out/*.xml`)
 }
 
 // wantDisks compares an instance's volumes with disks in the machine's directory.
 func (p *plainMachine) wantDisks(m *Mica, instance string, disks ...string) {
 	p.t.Helper()
-	exported, err := machine.ParseLibvirt([]byte(p.sh(`cat "$1"`, p.export(m, instance))))
+	exported, err := machine.ParseLibvirt([]byte(p.sh(`cat "$1"`, p.export(m, instance, "--accel", "tcg"))))
 	require.NoError(p.t, err)
 	if len(exported.Disks) != len(disks) {
 		p.t.Fatalf("%s has the disks %v, want %v", instance, exported.Disks, disks)
