@@ -81,10 +81,11 @@ func TestLoadBalancerControllerService(t *testing.T) {
 
 	// A pod has a secondary address of its node, or an address outside the VPC.
 	c.do("DescribeInstances InstanceId.1=$node").keep("interface", instances+"networkInterfaceSet.networkInterfaceId")
-	c.admin.do("AssignPrivateIpAddresses NetworkInterfaceId=$interface PrivateIpAddress.1=10.0.1.20")
-	c.do("DescribeNetworkInterfaces"+filters("vpc-id=$vpc", "addresses.private-ip-address=10.0.1.20")).
+	c.admin.do("AssignPrivateIpAddresses NetworkInterfaceId=$interface SecondaryPrivateIpAddressCount=1").
+		keep("pod", "assignedPrivateIpAddressesSet.privateIpAddress")
+	c.do("DescribeNetworkInterfaces"+filters("vpc-id=$vpc", "addresses.private-ip-address=$pod")).
 		want("networkInterfaceSet.groupSet.groupId", "$nodeGroup")
-	const pods = " TargetGroupArn=$targets Targets.member{ 1.Id=10.0.1.20 1.Port=5432 2.Id=10.244.0.5 2.Port=5432 "
+	const pods = " TargetGroupArn=$targets Targets.member{ 1.Id=$pod 1.Port=5432 2.Id=10.244.0.5 2.Port=5432 "
 	c.do("elb:RegisterTargets" + pods + "2.AvailabilityZone=all }")
 	c.settle()
 	c.do("elb:DescribeTargetHealth"+pods+"}").want("TargetHealthDescriptions.TargetHealth.State", "healthy", "healthy")
