@@ -2,6 +2,7 @@ package cephnode
 
 import (
 	"context"
+	"encoding/json"
 	"errors"
 	"io/fs"
 	"os"
@@ -32,7 +33,8 @@ func (n *Node) prepareClient(ctx context.Context) error {
 	return errors.Join(do(ctx, "install", "-d", "-m", "711", SharedDir), do(ctx, "rbd", "--id", ceph.User, "ls", ceph.Pool))
 }
 
-// checkMount mounts CephFS again after Ceph has evicted this host. It does not wait, because CephFS blocks while Ceph is down.
+// checkMount mounts CephFS again if Ceph has evicted this host, or if ceph-fuse is stuck. It does not wait, because CephFS blocks
+// while Ceph is down.
 func (n *Node) checkMount(ctx context.Context) {
 	if n.Storage() == "" {
 		n.problem.Store(new(""))
@@ -48,10 +50,14 @@ func (n *Node) checkMount(ctx context.Context) {
 	n.probing.Store(new(time.Now()))
 	go func() {
 		defer n.probing.Store(nil)
-		err := probe(n.member().ID())
-		if (errors.Is(err, syscall.ESHUTDOWN) || errors.Is(err, syscall.ENOTCONN)) && n.busy.TryLock() {
+		err := unlessStuck(ctx, func() error { return probe(n.member().ID()) }, serverKeepsUp)
+		if (errors.Is(err, errStuck) || errors.Is(err, syscall.ESHUTDOWN) || errors.Is(err, syscall.ENOTCONN)) && n.busy.TryLock() {
 			defer n.busy.Unlock()
 			n.log.Warn("mounting CephFS again", "err", err)
+			if errors.Is(err, errStuck) {
+				// This fails all waiting requests. One of them can hold a kernel lock that keeps ceph-fuse from exiting.
+				_ = syscall.Unmount(ceph.Mount, syscall.MNT_FORCE)
+			}
 			err = errors.Join(err, n.system.restart(ctx, mount))
 		}
 		problem := ""
@@ -74,4 +80,51 @@ func probe(id string) error {
 		return err
 	}
 	return os.RemoveAll(path)
+}
+
+var errStuck = errors.New("ceph-fuse does not answer, although the metadata server does")
+
+// The checks span two minutes, which is TCP's longest pause after a partition.
+const (
+	stuckChecks   = 5
+	stuckInterval = 30 * time.Second
+)
+
+// unlessStuck returns the result of a request to CephFS, or errStuck if it keeps waiting although the server works. It waits through
+// an outage of any length, because a new mount takes the open firmware files from running guests.
+func unlessStuck(ctx context.Context, request func() error, serverWorks func(context.Context) bool) error {
+	result := make(chan error, 1)
+	go func() { result <- request() }()
+
+	for passed := 0; passed < stuckChecks; {
+		select {
+		case err := <-result:
+			return err
+		case <-ctx.Done():
+			return ctx.Err()
+		case <-time.After(stuckInterval):
+		}
+		if passed++; !serverWorks(ctx) || len(result) > 0 {
+			passed = 0
+		}
+	}
+	return errStuck
+}
+
+// serverKeepsUp reports whether this host reaches an active metadata server at which no request has waited for long.
+func serverKeepsUp(ctx context.Context) bool {
+	ctx, cancel := context.WithTimeout(ctx, time.Minute)
+	defer cancel()
+
+	var server struct {
+		State string
+		Ops   []struct{}
+	}
+	for _, command := range []string{"status", "dump_blocked_ops"} {
+		text, err := run(ctx, "", "ceph", "tell", "mds.mica:0", command, "--format=json")
+		if err != nil || json.Unmarshal([]byte(text), &server) != nil {
+			return false
+		}
+	}
+	return server.State == "up:active" && len(server.Ops) == 0
 }

@@ -51,7 +51,8 @@ func TestCephSurvivesAHost(t *testing.T) {
 	require.NoError(t, err)
 	g.startCounter(t)
 
-	_ = t.Run("partition and return", g.isCutOff) && t.Run("crash during a snapshot", g.crashesInSnapshot) && t.Run("full pool", g.fillsPool) &&
+	_ = t.Run("partition and return", g.isCutOff) && t.Run("stuck mount", g.replacesStuckMount) &&
+		t.Run("crash during a snapshot", g.crashesInSnapshot) && t.Run("full pool", g.fillsPool) &&
 		t.Run("failed guardian", g.losesGuardian) && t.Run("destroyed, with a crash during the recovery", g.isDestroyed)
 }
 
@@ -111,6 +112,22 @@ func (g *countingInCeph) isCutOff(t *testing.T) {
 	g.w.awaitRedundancy(t)
 	stopWatching() // a migration has two processes
 	g.migrate(t, old)
+}
+
+// replacesStuckMount freezes ceph-fuse on another host. A partition has the same effect, but rarely.
+func (g *countingInCeph) replacesStuckMount(t *testing.T) {
+	host := g.others()[0]
+	healthy := g.w.output(t, g.guest.Host, "pgrep -x ceph-fuse")
+	g.w.output(t, host, "kill -STOP $(pgrep -x ceph-fuse)")
+	g.w.await(t, "the stuck mount to be reported", func(s cephcluster.Status) bool {
+		return slices.Contains(s.Problems, host+": CephFS does not answer")
+	})
+
+	g.w.awaitRedundancy(t)
+	if now := g.w.output(t, g.guest.Host, "pgrep -x ceph-fuse"); now != healthy {
+		t.Errorf("the guest's host has replaced ceph-fuse too: it was process %s, and is %s", healthy, now)
+	}
+	g.migrate(t, host)
 }
 
 func (g *countingInCeph) crashesInSnapshot(t *testing.T) {
