@@ -26,6 +26,9 @@ type Process struct {
 	Args  string // its command line
 	Unit  string // the unit that it is; empty for others
 	Guest string // the instance, if it is a QEMU of Mica's
+
+	// Killed means that it has received SIGKILL. It runs no more code, but may wait in the kernel, as for a FUSE file system.
+	Killed bool
 }
 
 var guestName = regexp.MustCompile(`guest=[a-z0-9]+-(i-[0-9a-f]{8,17})`)
@@ -79,6 +82,9 @@ func readProcess(dir string) (p Process, err error) {
 		switch {
 		case len(f) > 1 && f[0] == "State:":
 			p.State = f[1][0]
+		case len(f) > 1 && f[0] == "ShdPnd:":
+			pending, _ := strconv.ParseUint(f[1], 16, 64)
+			p.Killed = pending&(1<<(unix.SIGKILL-1)) != 0
 		case len(f) > 1 && f[0] == "NSpid:":
 			p.Inner, err = strconv.Atoi(f[len(f)-1])
 		}

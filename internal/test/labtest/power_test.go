@@ -114,7 +114,9 @@ func (c *cluster) onceAtMost(t *testing.T, guests []guest) (stop func()) {
 			for _, n := range c.Spec.Nodes() {
 				all, _ := c.Processes(n.Name) // of a node that loses power meanwhile nothing runs
 				for _, p := range all {
-					on[p.Guest] = append(on[p.Guest], n.Name)
+					if !p.Killed {
+						on[p.Guest] = append(on[p.Guest], n.Name)
+					}
 				}
 			}
 			for _, g := range guests {
