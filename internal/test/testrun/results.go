@@ -42,10 +42,11 @@ type results struct {
 	crashed map[string]bool // packages whose process died, so that some of their tests did not run
 }
 
-// A reason is a line of output that may explain a failure.
+// A reason is a message that may explain a failure.
 type reason struct {
 	from testID
 	line string
+	last string // of a message with several lines; a command's error is usually there
 }
 
 // A failure is a test or package with the first lines that explain why it failed.
@@ -110,9 +111,7 @@ func (r *results) note(e event) {
 		if !progressLine.MatchString(e.Output) {
 			r.output[id.top()] = append(r.output[id.top()], e.Output)
 		}
-		if reasonLine.MatchString(e.Output) {
-			r.reasons[id.top()] = append(r.reasons[id.top()], reason{id, fmt.Sprintf("%.300s", strings.TrimSpace(e.Output))})
-		}
+		r.noteReason(id, e.Output)
 	case "pass", "fail", "skip":
 		r.action[id], r.elapsed[id] = e.Action, seconds(e.Elapsed)
 		if since := r.resumed[id]; id.name != "" && !since.IsZero() { // go test does not count the time of parallel subtests
@@ -168,11 +167,20 @@ func (r *results) failures() (all []failure) {
 
 var reasonLine = regexp.MustCompile(`^ *--- FAIL|^ +\w+\.go:\d+: |^panic: |^fatal error: |^WARNING: DATA RACE|\[build failed\]`)
 
-// summary returns the first line of each of a test's first and last messages, without those of subtests that passed.
+func (r *results) noteReason(id testID, output string) {
+	all, line := r.reasons[id.top()], fmt.Sprintf("%.300s", strings.TrimSpace(output))
+	if reasonLine.MatchString(output) {
+		r.reasons[id.top()] = append(all, reason{from: id, line: line})
+	} else if n := len(all); n > 0 && all[n-1].from == id && line != "" && strings.HasPrefix(output, "        ") {
+		all[n-1].last = " ... " + line
+	}
+}
+
+// summary returns the first and last line of each of a test's first and last messages, without those of subtests that passed.
 func (r *results) summary(id testID) (lines []string) {
 	for _, why := range r.reasons[id] {
 		if why.from == id || r.action[why.from] != "pass" {
-			lines = append(lines, why.line)
+			lines = append(lines, why.line+why.last)
 		}
 	}
 	if len(lines) > 12 {

@@ -45,6 +45,7 @@ func TestOutcomes(t *testing.T) {
 		{test: "TestFlakyGuest", ok: true, want: "FLAKY: " + sample + " TestFlakyGuest\n"},
 		{test: "TestFlakyWithoutGuest", want: "FAILED: " + sample + " TestFlakyWithoutGuest\n"},
 		{test: "TestBrokenGuest", want: "FAILED: " + sample + " TestBrokenGuest\n    sample_test.go"},
+		{test: "TestBrokenGuest", want: ": it always fails ... with this error\n"},
 		{test: "TestOneOfManyFails", want: ": case 15 is wrong\n    --- FAIL: TestOneOfManyFails/case#15"},
 		{test: "TestGuestPanics", want: "FAILED: " + sample + " TestGuestPanics\n"},
 		{test: "TestPlainSkip", want: "FAILED: " + sample + " TestPlainSkip/case\n"},

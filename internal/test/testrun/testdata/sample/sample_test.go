@@ -29,7 +29,7 @@ func TestFlakyWithoutGuest(t *testing.T) { failsOnce(t) }
 
 func TestBrokenGuest(t *testing.T) {
 	t.Attr(testkit.AttrGuest, "tcg")
-	t.Error("it always fails")
+	t.Error("it always fails\nafter some output\nwith this error\n")
 }
 
 func TestGuestPanics(t *testing.T) {
