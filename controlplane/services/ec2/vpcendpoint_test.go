@@ -49,6 +49,8 @@ func TestInterfaceEndpoint(t *testing.T) {
 		show   = `DescribeVpcEndpoints {"VpcEndpointId":["$id"]}`
 		enis   = `DescribeNetworkInterfaces {"Filter":[{"Name":"vpc-id","Value":["$vpc"]}]}`
 	)
+	// The endpoint moves to this address later, so it must not get it at random.
+	c.Do(`CreateSubnetCidrReservation {"SubnetId":"$subnet","Cidr":"10.0.1.254/32","ReservationType":"explicit"}`)
 	c.Refused("InvalidParameter: enableDnsHostnames", create, "")
 	c.Do(`ModifyVpcAttribute {"VpcId":"$vpc","EnableDnsHostnames":{"Value":true}}`)
 	c.Vars["id"] = c.Do(create, "").Want("VpcEndpoint.State", "pending").Get("VpcEndpoint.VpcEndpointId")

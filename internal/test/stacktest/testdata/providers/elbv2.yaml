@@ -6,6 +6,7 @@ Cases:
   - Type: AWS::ElasticLoadBalancingV2::LoadBalancer
     Given:
       C: {Type: AWS::EC2::Subnet, Properties: {VpcId: !Ref Vpc, CidrBlock: 10.0.2.0/24, AvailabilityZone: eu-central-1c}}
+      Empty: {Type: AWS::EC2::Subnet, Properties: {VpcId: !Ref Vpc, CidrBlock: 10.0.3.0/24, AvailabilityZone: eu-central-1b}}
       Group: {Type: AWS::EC2::SecurityGroup, Properties: {GroupDescription: web, VpcId: !Ref Vpc}}
       Gateway: {Type: AWS::EC2::InternetGateway}
       Attached: {Type: AWS::EC2::VPCGatewayAttachment, Properties: {VpcId: !Ref Vpc, InternetGatewayId: !Ref Gateway}}
@@ -22,7 +23,7 @@ Cases:
         Type: network
         Scheme: internal
         Subnets: null
-        SubnetMappings: [{SubnetId: !Ref B, PrivateIPv4Address: 10.0.1.99}]
+        SubnetMappings: [{SubnetId: !Ref Empty, PrivateIPv4Address: 10.0.3.99}]
         LoadBalancerAttributes: null
         EnforceSecurityGroupInboundRulesOnPrivateLinkTraffic: "off"
 
