@@ -336,3 +336,17 @@ func Followed(r store.Reader, s *model.Snapshot) bool {
 	}
 	return false
 }
+
+// Inherited reports whether a later snapshot may share the blocks of a deleted snapshot. The deleted snapshot's row then
+// stays for as long as those blocks are needed.
+func Inherited(r store.Reader, s *model.Snapshot) bool {
+	for x := range store.SnapshotsByLine.All(r, s.Line) {
+		if x.ID == s.ID || x.Created.Before(s.Created) {
+			continue
+		}
+		if x.State == model.SnapshotCompleted || x.State == model.SnapshotDeleted && Followed(r, x) {
+			return true
+		}
+	}
+	return false
+}

@@ -200,12 +200,22 @@ func reportDisks(tx *store.Tx, host string) (err error) {
 	}
 	for s := range store.SnapshotsByBusy.All(tx, host) {
 		r := lifecycle.SnapshotReport{ID: s.ID, State: model.SnapshotCompleted}
-		if s.State == model.SnapshotDeleted && !lifecycle.Followed(tx, s) {
+		if s.State == model.SnapshotDeleted && !lifecycle.Followed(tx, s) && !isParent(tx, s) {
 			r.State = model.SnapshotDeleted
 		}
 		err = errors.Join(err, lifecycle.ReportSnapshot(tx, host, r))
 	}
 	return err
+}
+
+// isParent reports whether a live snapshot needs the blocks of another snapshot.
+func isParent(r store.Reader, s *model.Snapshot) bool {
+	for x := range store.SnapshotsByLine.All(r, s.Line) {
+		if x.Parent == s.ID && x.State == model.SnapshotCompleted {
+			return true
+		}
+	}
+	return false
 }
 
 // rowID identifies a row of any table.

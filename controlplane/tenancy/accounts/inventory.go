@@ -61,7 +61,7 @@ func inventory(r store.Reader, account string, reset bool) Contents {
 	l := losses{r: r, account: account, list: []Loss{}}
 	l.addDisks()
 	l.addNetworks()
-	l.addPolicies()
+	l.addPolicies(reset)
 	l.addPeople(reset)
 	return Contents{counts, l.list}
 }
@@ -154,7 +154,7 @@ var principalID = regexp.MustCompile(`\b(\d{12}|(AIDA|AROA)[A-Z0-9]+)\b`)
 func principalsIn(policy string) []string { return principalID.FindAllString(policy, -1) }
 
 // addPolicies lists the resources whose policies or grants name other accounts.
-func (l *losses) addPolicies() {
+func (l *losses) addPolicies(reset bool) {
 	for k := range store.KMSKeysByOwner.Prefix(l.r, l.account) {
 		grantees := collect(store.KMSGrantsByKey.All(l.r, k.ID), func(g *model.KMSGrant) string { return g.Grantee })
 		l.add("key/"+k.ID, false, append(grantees, principalsIn(k.Policy)...), "Data that is encrypted with the KMS key becomes unreadable.")
@@ -166,6 +166,9 @@ func (l *losses) addPolicies() {
 		l.add("secret:"+s.Name, false, principalsIn(s.Policy), "The secret can no longer be read.")
 	}
 	for role := range identities(model.IAMRole, "").find(l.r, l.account) {
+		if reset && role.Name == ptr.Val(store.OrgNodes.Get(l.r, l.account)).AccessRole { // it is created again
+			continue
+		}
 		l.add("role/"+role.Name, false, principalsIn(role.Role.Trust), "The role can no longer be assumed.")
 	}
 }

@@ -314,3 +314,25 @@ func TestDeletionKeepsBackups(t *testing.T) {
 		t.Errorf("%d snapshots are left, want only the backup's", len(left))
 	}
 }
+
+func TestRemovalDoesNotWaitForABackupToExpire(t *testing.T) {
+	c := newCloud(t)
+	a := c.newTenant(3)
+	c.update(func(tx *store.Tx) error {
+		host := slices.Collect(store.Hosts.List(tx))[0]
+		own := model.Snapshot{
+			ID: "snap-own", Line: "snap-own", Owned: model.Owned{Account: a.id}, State: model.SnapshotCompleted,
+			Host: host.ID, Repository: host.Repository, Created: tx.Now(),
+		}
+		later := own
+		later.ID, later.Parent, later.Backup, later.Created = "snap-later", own.ID, "backup", own.Created.Add(time.Hour)
+		return errors.Join(store.Snapshots.Put(tx, &own), store.Snapshots.Put(tx, &later))
+	})
+
+	c.begin(a, accounts.BeginDelete)
+	c.finish(c.db, a, 0)
+	c.checkNoMention(a.id)
+	if own := store.Snapshots.Get(c.db.Stale(), "snap-own"); own == nil || own.State != model.SnapshotDeleted {
+		t.Errorf("the blocks that the backup shares must stay, without an owner: %+v", own)
+	}
+}

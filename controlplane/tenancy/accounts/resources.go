@@ -167,7 +167,8 @@ func endSnapshot(p *pass, s *model.Snapshot) error {
 }
 
 // awaitSnapshots waits for the hosts that remove the files of deleted snapshots. It does not wait for a snapshot that
-// another account's volume or copy still reads. The host removes that snapshot afterwards.
+// another account's volume or copy still reads, or whose blocks are in a backup or in another account's snapshot. The host
+// removes that snapshot afterwards.
 func awaitSnapshots(p *pass) error {
 	var left []string
 	for _, id := range p.account.Removal.Snapshots {
@@ -175,7 +176,8 @@ func awaitSnapshots(p *pass) error {
 		if s == nil {
 			continue
 		}
-		if left = append(left, id); store.Hosts.Get(p, s.Host) != nil && !lifecycle.Followed(p, s) {
+		left = append(left, id)
+		if store.Hosts.Get(p, s.Host) != nil && !lifecycle.Followed(p, s) && !lifecycle.Inherited(p, s) {
 			p.await(s.Host, waitSnapshot)
 		}
 	}
