@@ -19,16 +19,36 @@ import (
 // pointPeriod is how often the recovery points of AWS Backup are read again.
 const pointPeriod = 7 * 24 * time.Hour
 
-// needsReading reports whether a recovery point's snapshot is due to be read back. Peer copies have their own checks.
+// suspectPeriod is how often a snapshot is read again while a volume fails to load from it.
+const suspectPeriod = time.Hour
+
+// isSuspect reports whether a volume fails to load from a snapshot that has not been read since. Only reading the snapshot
+// tells damage from a fault of the volume's host.
+func isSuspect(r store.Reader, x *model.Snapshot) bool {
+	for v := range store.VolumesByLoading.All(r, x.ID) {
+		unread := x.Verified.Before(v.Created) || x.Verified.Before(v.Filled) || time.Since(x.Verified) > suspectPeriod
+		if v.Fault != "" && unread {
+			return true
+		}
+	}
+	return false
+}
+
+// needsReading reports whether a snapshot of a recovery point or a backup is due to be read back. Peer copies have their
+// own checks, and verifyDue does the regular reading of backups.
 func needsReading(r store.Reader, x *model.Snapshot) bool {
-	if x == nil || !x.Usable() || x.PeerCopy != "" || time.Since(x.Verified) < pointPeriod {
+	if x == nil || !x.Usable() || x.PeerCopy != "" {
 		return false
 	}
 	p := store.RecoveryPointsByPart.First(r, x.ID)
-	return p != nil && (!p.Completed.IsZero() || copies.Repositories(r, p.Host)[x.Repository])
+	if p == nil {
+		return x.Backup != "" && isSuspect(r, x)
+	}
+	due := time.Since(x.Verified) >= pointPeriod || isSuspect(r, x)
+	return due && (!p.Completed.IsZero() || copies.Repositories(r, p.Host)[x.Repository])
 }
 
-// recoveryPointLoop reads the snapshots of recovery points. Its keys are lines, so that shared blocks are read once.
+// recoveryPointLoop reads the snapshots that need it. Its keys are lines, so that shared blocks are read once.
 func (s *Service) recoveryPointLoop() reconcile.Loop {
 	return reconcile.Loop{
 		Name: "backup recovery points", Do: s.checkLine, Interval: time.Minute, Workers: checksAtOnce, Timeout: 24 * time.Hour,
@@ -40,12 +60,18 @@ func (s *Service) recoveryPointLoop() reconcile.Loop {
 		},
 		Keys: func(v store.View) iter.Seq[string] {
 			lines := map[string]bool{}
+			add := func(id string) {
+				if x := store.Snapshots.Get(v, id); needsReading(v, x) {
+					lines[x.Line] = true
+				}
+			}
 			for p := range store.RecoveryPoints.List(v) {
 				for _, id := range p.Snapshots {
-					if x := store.Snapshots.Get(v, id); needsReading(v, x) {
-						lines[x.Line] = true
-					}
+					add(id)
 				}
+			}
+			for volume := range store.VolumesByLoading.Prefix(v, "") {
+				add(volume.SnapshotID)
 			}
 			return maps.Keys(lines)
 		},
@@ -66,8 +92,11 @@ func (s *Service) checkLine(ctx context.Context, db store.DB, line string, now t
 			continue
 		}
 
-		in := repository{id: x.Repository, call: s.on(keeper)}
-		if _, err := s.checkSnapshot(ctx, in, x, now.Add(-pointPeriod/2)); !errors.Is(err, errNoKey) { // the service reports the key
+		in, since := repository{id: x.Repository, call: s.on(keeper)}, now.Add(-pointPeriod/2)
+		if isSuspect(v, x) { // the damage may be in a shared block
+			since = now
+		}
+		if _, err := s.checkSnapshot(ctx, in, x, since); !errors.Is(err, errNoKey) { // the service reports the key
 			return time.Millisecond, err
 		}
 	}

@@ -38,6 +38,40 @@ func TestARecoveryPointIsReadAgainAfterAWeek(t *testing.T) {
 	})
 }
 
+func TestASnapshotIsReadWhenAVolumeCannotLoadIt(t *testing.T) {
+	for _, kind := range []string{"recovery point", "backup"} {
+		simulated(t, func(t *testing.T, c *cloud) {
+			volume := c.addVolume(c.firstHost().ID)
+			first := c.snapshotIn(c.on(Settings{}), volume).ID
+			id := c.snapshotIn(c.backUp(), volume).ID
+			if kind == "recovery point" {
+				id = c.recoveryPointOf(volume)
+			}
+			failToLoad := func() *model.Snapshot {
+				c.pass(time.Second)
+				c.change(func(tx *store.Tx) error {
+					return store.Volumes.Put(tx, &model.Volume{
+						ID: "vol-restored", Owned: account, SnapshotID: id, Loading: true, Fault: "it cannot be read", Created: tx.Now(),
+					})
+				})
+				c.pass(2 * time.Minute)
+				return store.Snapshots.Get(c.db.Stale(), id)
+			}
+
+			x := failToLoad()
+			c.pass(5 * time.Minute)
+			if now := store.Snapshots.Get(c.db.Stale(), id); now.Damage != "" || !now.Verified.Equal(x.Verified) {
+				t.Errorf("%s: an intact snapshot must be read only once, and stay usable: %+v", kind, now)
+			}
+
+			c.flip("main", first, "b/0000/0001") // the later snapshots share this block
+			if failToLoad().Damage == "" {
+				t.Errorf("%s: the damage was not found", kind)
+			}
+		})
+	}
+}
+
 func TestRestoringAnEarlierBackupKeepsLaterRecoveryPoints(t *testing.T) {
 	simulated(t, func(t *testing.T, c *cloud) {
 		c.change(func(tx *store.Tx) error { return store.Accounts.Put(tx, &model.Account{ID: account.Account}) })

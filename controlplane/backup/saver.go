@@ -23,7 +23,7 @@ type saver struct {
 	*Service
 	seen *store.View // at the last step
 	// changed is when a step last found a change of resources with data. urgent is the same for a change without which a volume
-	// cannot be read, or a TPM is lost.
+	// cannot be read, or a TPM or a recovery point is lost.
 	changed, urgent time.Time
 
 	took   time.Duration // by the last save
@@ -78,7 +78,7 @@ func (r *saver) noteChanges(v store.View, p *model.BackupPlan) {
 	if sameData(*old, v) {
 		return
 	}
-	if r.changed = time.Now(); !sameKeys(*old, v) || loadsNewVolume(v, p) {
+	if r.changed = time.Now(); !sameKeys(*old, v) || loadsNewVolume(v, p) || hasNewPoint(v, p) {
 		r.urgent = r.changed
 	}
 }
@@ -109,6 +109,16 @@ func keepsNewTPM(old, v store.View) bool {
 func loadsNewVolume(v store.View, p *model.BackupPlan) bool {
 	for volume := range store.Volumes.List(v) {
 		if volume.Loading && volume.Created.After(p.Saved) {
+			return true
+		}
+	}
+	return false
+}
+
+// hasNewPoint reports whether a recovery point has completed since the state was saved.
+func hasNewPoint(v store.View, p *model.BackupPlan) bool {
+	for point := range store.RecoveryPoints.List(v) {
+		if point.Completed.After(p.Saved) {
 			return true
 		}
 	}

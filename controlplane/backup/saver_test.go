@@ -43,6 +43,14 @@ func TestTheStateIsSavedEarlyAfterChanges(t *testing.T) {
 		if !savedAfter(keepTPM, 5*time.Second) {
 			t.Error("the TPM of an instance without a root volume was not saved at once")
 		}
+		completePoint := func() {
+			c.change(func(tx *store.Tx) error {
+				return store.RecoveryPoints.Put(tx, &model.RecoveryPoint{ID: "point", Owned: account, Completed: tx.Now()})
+			})
+		}
+		if !savedAfter(completePoint, 5*time.Second) {
+			t.Error("a new recovery point was not saved at once")
+		}
 		if now := states(); now > before+1 {
 			t.Errorf("the repository had %d states, and has %d", before, now)
 		}
