@@ -112,7 +112,7 @@ func obstacle(r store.Reader, j *model.VaultJob, x *resource) string {
 func (s *service) begin(ctx context.Context, tx *store.Tx, j *model.VaultJob) error {
 	c, err := s.env.ActFor(ctx, tx, j.Owned, j.ActsFor, j.Source.Vault)
 	if err != nil {
-		return err
+		return refused("The role %s was deleted, or no longer trusts AWS Backup. Restore its trust, or create the selection again.", j.Source.Role)
 	}
 	x, missing := findResource(c, j.Owned, j.Source.Resource)
 	vault, err := findVault(c, j.Source.Vault)
@@ -156,7 +156,7 @@ func adoptSnapshots(tx *store.Tx, p *model.RecoveryPoint, x *resource) error {
 
 		others := copies.Repositories(tx, next.Host)
 		peers := ptr.Val(store.BackupPlans.Get(tx, model.BackupPlanID)).PeerCopies && len(others) > 0
-		if !others[next.Repository] && !peers {
+		if !peers && (!others[next.Repository] || !stateSurvives(tx, next.Host)) {
 			return refused(noSafePlace)
 		}
 		if err := store.Snapshots.Put(tx, &next); err != nil {
@@ -164,6 +164,21 @@ func adoptSnapshots(tx *store.Tx, p *model.RecoveryPoint, x *resource) error {
 		}
 	}
 	return nil
+}
+
+// stateSurvives reports whether the backups or a server on another machine have the state, without which the snapshots
+// cannot be read.
+func stateSurvives(r store.Reader, host string) bool {
+	h := store.Hosts.Get(r, host)
+	if h == nil || ptr.Val(store.BackupPlans.Get(r, model.BackupPlanID)).Enabled {
+		return true
+	}
+	for s := range store.Servers.List(r) {
+		if !copies.SameMachine(s, h) {
+			return true
+		}
+	}
+	return store.Servers.Len(r) == 0
 }
 
 func (s *service) captureInstance(c *action.Call, p *model.RecoveryPoint, x *resource, job string) error {

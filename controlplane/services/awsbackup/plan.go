@@ -5,6 +5,7 @@ import (
 	"context"
 	"fmt"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/micacloud/mica/controlplane/api/action"
@@ -13,6 +14,7 @@ import (
 	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/aws/arn"
 	"github.com/micacloud/mica/internal/aws/cron"
 	"github.com/micacloud/mica/internal/aws/ids"
 	"github.com/micacloud/mica/internal/base/ptr"
@@ -186,10 +188,13 @@ func runPlan(_ context.Context, tx *store.Tx, p model.VaultPlan, now time.Time) 
 		return cmp.Or(err, store.VaultPlans.Put(tx, &p))
 	}
 
-	all := selected(tx, &p)
-	if len(all) == 0 {
+	all, missing := selected(tx, &p)
+	if len(missing) > 0 {
+		err = saveJob(tx, jobForMissing(&p, *rule, missing, now))
+	} else if len(all) == 0 {
 		p.Problem = "The backup plan selects no resource."
 	}
+
 	for n, x := range all {
 		if roomForJob(tx, p.Owned) != nil {
 			p.Problem = fmt.Sprintf("The backup plan has left out %d resources, because %d jobs were unfinished.", len(all)-n, maxUnfinished)
@@ -200,4 +205,18 @@ func runPlan(_ context.Context, tx *store.Tx, p model.VaultPlan, now time.Time) 
 		err = cmp.Or(err, saveJob(tx, j))
 	}
 	return cmp.Or(err, store.VaultPlans.Put(tx, &p))
+}
+
+// jobForMissing returns one failed job for all the ARNs that name no resource, so that the owner is notified.
+func jobForMissing(p *model.VaultPlan, rule model.VaultRule, missing []string, now time.Time) *model.VaultJob {
+	name, _ := arn.Parse(missing[0])
+	kind, _, _ := strings.Cut(name.Resource, "/")
+	j := newJob(p.Owned, rule, &resource{arn: missing[0], kind: typesByARN[kind]}, now)
+
+	j.Source.Plan, j.State = p.ID, failed
+	j.Message = "The resource does not exist in this account and region. Correct the plan's selection."
+	if len(missing) > 1 {
+		j.Message += fmt.Sprintf(" %d of its ARNs have this problem.", len(missing))
+	}
+	return j
 }

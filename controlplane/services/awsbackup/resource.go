@@ -5,6 +5,8 @@ import (
 
 	"github.com/micacloud/mica/controlplane/api/action"
 	api "github.com/micacloud/mica/controlplane/api/wire/gen/backup"
+	"github.com/micacloud/mica/controlplane/compute/copies"
+	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/aws/arn"
@@ -17,24 +19,30 @@ const (
 	typeFileSystem = "EFS"
 )
 
+// typesByARN has the type for the beginning of an ARN's resource part.
+var typesByARN = map[string]string{"instance": typeInstance, "volume": typeVolume, "file-system": typeFileSystem}
+
 // resource is something that can be backed up.
 type resource struct {
 	arn, id, kind string
 	tags          model.Tags
 	// volume is the root volume of an instance. It is nil if that was detached.
 	volume *model.Volume
+	// replaced has the ARNs of the volumes that a volume has replaced, for example in a rollback.
+	replaced []string
 }
 
 // resourceWithID returns an owner's instance, volume or file system, unless it is being deleted.
 func resourceWithID(r store.Reader, o model.Owned, id string) *resource {
 	if i := store.Instances.Get(r, id); i != nil && i.Owned == o && i.Effective() != model.WantTerminated {
-		return &resource{i.ARN(), id, typeInstance, i.Tags, store.Volumes.Get(r, i.RootVolume)}
+		return &resource{i.ARN(), id, typeInstance, i.Tags, store.Volumes.Get(r, i.RootVolume), nil}
 	}
 	if v := store.Volumes.Get(r, id); v != nil && v.OwnedBy(o.Account, o.Region) && v.State != model.VolumeDeleting && !v.IsCD() {
-		return &resource{o.ARNOf("ec2", "volume/"+id), id, typeVolume, v.Tags, v}
+		arnOf := func(id string) string { return o.ARNOf("ec2", "volume/"+id) }
+		return &resource{arnOf(id), id, typeVolume, v.Tags, v, kit.Map(copies.Ancestors(r, v), arnOf)}
 	}
 	if f := store.FileSystems.Get(r, id); f != nil && f.Owned == o && !f.Deleting {
-		return &resource{o.ARNOf("elasticfilesystem", "file-system/"+id), id, typeFileSystem, f.Tags, store.Volumes.Get(r, f.Volume)}
+		return &resource{o.ARNOf("elasticfilesystem", "file-system/"+id), id, typeFileSystem, f.Tags, store.Volumes.Get(r, f.Volume), nil}
 	}
 	return nil
 }

@@ -58,8 +58,10 @@ func like(pattern, text string) bool {
 }
 
 // selects applies AWS's rule: a resource must be in Resources or ListOfTags, meet all Conditions, and not be in NotResources.
+// Resources may also name a volume that the resource has replaced.
 func selects(in *api.BackupSelection, x *resource) bool {
 	names := func(pattern string) bool { return like(pattern, x.arn) }
+	namesOrNamed := func(pattern string) bool { return names(pattern) || slices.Contains(x.replaced, pattern) }
 	tagIs := func(key, want *string, wildcards bool) bool {
 		have, ok := x.tags[strings.TrimPrefix(strings.TrimPrefix(*key, tagPrefix), "ec2:ResourceTag/")]
 		return ok && (have == ptr.Val(want) || wildcards && like(ptr.Val(want), have))
@@ -70,7 +72,7 @@ func selects(in *api.BackupSelection, x *resource) bool {
 		})
 	}
 
-	listed := len(in.Resources)+len(in.ListOfTags) == 0 || slices.ContainsFunc(in.Resources, names) ||
+	listed := len(in.Resources)+len(in.ListOfTags) == 0 || slices.ContainsFunc(in.Resources, namesOrNamed) ||
 		slices.ContainsFunc(in.ListOfTags, func(t *api.Condition) bool { return tagIs(t.ConditionKey, t.ConditionValue, false) })
 	c := ptr.Val(in.Conditions)
 	return listed && !slices.ContainsFunc(in.NotResources, names) &&
@@ -84,17 +86,31 @@ type assignment struct {
 	actsFor model.Delegation
 }
 
-// selected returns a plan's resources. It leaves out the volumes that the backup of their instance has.
-func selected(r store.Reader, p *model.VaultPlan) (out []assignment) {
-	selections, taken := slices.Collect(store.VaultSelectionsByPlan.All(r, p.ID)), map[string]bool{}
+// selected returns a plan's resources, and the ARNs in its selections that name no resource. It leaves out the volumes that
+// the backup of their instance has.
+func selected(r store.Reader, p *model.VaultPlan) (out []assignment, missing []string) {
+	selections, taken, known := slices.Collect(store.VaultSelectionsByPlan.All(r, p.ID)), map[string]bool{}, map[string]bool{}
 	criteria := kit.Map(selections, criteriaOf)
 	for _, x := range resourcesOf(r, p.Owned) {
+		known[x.arn] = true
+		for _, name := range x.replaced {
+			known[name] = true
+		}
+
 		n := slices.IndexFunc(criteria, func(in *api.BackupSelection) bool { return selects(in, x) })
 		if n >= 0 && (x.kind != typeVolume || !taken[x.volume.Instance]) {
 			out, taken[x.id] = append(out, assignment{x, *criteria[n].IamRoleArn, selections[n].ActsFor}), x.volume != nil
 		}
 	}
-	return out
+
+	for _, in := range criteria {
+		for _, name := range in.Resources {
+			if !known[name] && !strings.Contains(name, "*") {
+				missing, known[name] = append(missing, name), true
+			}
+		}
+	}
+	return out, missing
 }
 
 func criteriaOf(x *model.VaultSelection) *api.BackupSelection {

@@ -3,6 +3,7 @@ package stacktest
 import (
 	"cmp"
 	"fmt"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -86,6 +87,17 @@ func TestARecoveryPointIsCompleteOnlyWhileItIsKnownToBeReadable(t *testing.T) {
 		c.want("backup:ListRecoveryPointsByBackupVault", vault, "RecoveryPoints.*.Status", `["PARTIAL"]`)
 		c.want("backup:ListProtectedResources", Map{}, "Results", "[]")
 
+		// The repository is shared, but the state would be lost with the host.
+		c.Write(func(tx *store.Tx) error {
+			host := store.Hosts.Get(tx, slices.Collect(store.RecoveryPoints.List(tx))[0].Host)
+			return store.Servers.Put(tx, &model.Server{ID: "server", Name: host.Name})
+		})
+		c.Refused("InvalidRequestException: mica backup on", "backup:StartBackupJob", request)
+
+		editAll(c, store.Servers, func(s *model.Server) { s.Name = "other" })
+		c.Do("backup:StartBackupJob", request)
+		c.readBack("")
+
 		editAll(c, store.Hosts, func(h *model.Host) { h.Repository = h.ID })
 		c.Refused("InvalidRequestException: mica backup on", "backup:StartBackupJob", request)
 	})
@@ -113,6 +125,33 @@ func TestALockedVaultKeepsARecoveryPointUntilItExpires(t *testing.T) {
 		editAll(c, store.RecoveryPoints, func(p *model.RecoveryPoint) { p.Created = p.Created.AddDate(0, 0, -30) })
 		c.want("ec2:DescribeSnapshots", Map{"OwnerIds": "self"}, "Snapshots", "[]")
 		c.Do("backup:DeleteBackupVault", vault)
+	})
+}
+
+func TestABackupPlanFollowsANamedVolume(t *testing.T) {
+	Run(t, func(t *testing.T, c *Cloud) {
+		const replaced, mistyped = "vol-0000000000000000a", "vol-0000000000000000b"
+		arnOf := func(id string) string { return arn.Of("ec2", Region, Account, "volume/"+id) }
+		role := c.backupRequest()["IamRoleArn"]
+		id := c.Do("ec2:CreateVolume", Map{"AvailabilityZone": Region + "a", "Size": 1}).Text("VolumeId")
+		editAll(c, store.Volumes, func(v *model.Volume) {
+			if v.ID == id {
+				v.Ancestors = []string{replaced}
+			}
+		})
+		plan := c.Do("backup:CreateBackupPlan", Map{"BackupPlan": Map{"BackupPlanName": "hourly",
+			"Rules": Map{"RuleName": "all", "TargetBackupVaultName": "main", "ScheduleExpression": "cron(5 * * * ? *)"}}}).Pick("BackupPlanId")
+		c.Do("backup:CreateBackupSelection", plan.With(Map{"BackupSelection": Map{
+			"SelectionName": "named", "IamRoleArn": role, "Resources": []any{arnOf(replaced), arnOf(mistyped)},
+		}}))
+
+		c.Pass(5 * time.Minute)
+		c.readBack("")
+		c.want("backup:ListBackupJobs", Map{"ByState": "COMPLETED"}, "BackupJobs.*.ResourceArn", value.JSON([]any{arnOf(id)}))
+		c.want("backup:ListBackupJobs", Map{"ByState": "FAILED", "ByResourceType": "EBS"}, "BackupJobs.*.ResourceArn", value.JSON([]any{arnOf(mistyped)}))
+		if found := fmt.Sprint(c.Env().Findings(t.Context(), c.DB.Stale())); !strings.Contains(found, mistyped) {
+			t.Errorf("doctor finds %s", found)
+		}
 	})
 }
 
