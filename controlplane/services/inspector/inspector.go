@@ -55,11 +55,13 @@ func settingOf(c *action.Call) *model.Inspector {
 	return store.Inspectors.Get(c, store.Key(c.Account, c.Region))
 }
 
+var errOtherAccount = apierr.WithStatus(http.StatusForbidden, "AccessDeniedException", "Each account manages Inspector for itself.")
+
 // checkScope refuses other accounts and other kinds of resources.
 func checkScope(c *action.Call, accounts, types []string) error {
 	switch {
 	case slices.ContainsFunc(accounts, func(id string) bool { return id != c.Account }):
-		return apierr.WithStatus(http.StatusForbidden, "AccessDeniedException", "Each account manages Inspector for itself.")
+		return errOtherAccount
 	case slices.ContainsFunc(types, func(name string) bool { return name != "EC2" }):
 		return invalid("Only the resource type EC2 can be scanned.")
 	}

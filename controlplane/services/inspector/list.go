@@ -29,6 +29,38 @@ func matches(filters []*api.StringFilter, text string) bool {
 	return found || !wanted
 }
 
+// checkValues refuses a filter that matches none of a field's possible values, because its empty result would look like
+// "no findings".
+func checkValues(field string, filters []*api.StringFilter, possible ...string) error {
+	for _, f := range filters {
+		wanted := func(value string) bool {
+			return value == *f.Value || *f.Comparison == "PREFIX" && strings.HasPrefix(value, *f.Value)
+		}
+		if !slices.ContainsFunc(possible, wanted) {
+			return invalid("The filter %s has the unknown value '%.100s'. Use one of: %s.", field, *f.Value, strings.Join(possible, ", "))
+		}
+	}
+	return nil
+}
+
+// checkAccount refuses filters that exclude the caller's account, the only one that it can see.
+func checkAccount(c *action.Call, filters []*api.StringFilter) error {
+	if !matches(filters, c.Account) {
+		return errOtherAccount
+	}
+	return nil
+}
+
+func checkCriteria(c *action.Call, by *api.FilterCriteria) error {
+	return cmp.Or(
+		checkAccount(c, by.AwsAccountId),
+		checkValues("severity", by.Severity, severities...),
+		checkValues("findingStatus", by.FindingStatus, "ACTIVE", "SUPPRESSED", "CLOSED"),
+		checkValues("findingType", by.FindingType, inPackage, inNetwork, "CODE_VULNERABILITY"),
+		checkValues("fixAvailable", by.FixAvailable, "YES", "NO", "PARTIAL"),
+	)
+}
+
 func hasTag(filters []*api.MapFilter, tags model.Tags) bool {
 	return len(filters) == 0 || slices.ContainsFunc(filters, func(f *api.MapFilter) bool {
 		have, ok := tags[*f.Key]
@@ -45,7 +77,7 @@ func (f *finding) passes(by *api.FilterCriteria) bool {
 	}
 	return matches(by.Severity, f.severity) && matches(by.FindingType, f.kind) && matches(by.Title, f.title) &&
 		matches(by.FixAvailable, f.fixAvailable()) && matches(by.VulnerabilityId, ptr.Val(f.match).ID) &&
-		matches(by.FindingStatus, "ACTIVE") && matches(by.ResourceType, instanceType) && matches(by.AwsAccountId, f.on.Account) &&
+		matches(by.FindingStatus, "ACTIVE") && matches(by.ResourceType, instanceType) &&
 		matches(by.Ec2InstanceImageId, f.on.ImageID) && hasTag(by.ResourceTags, f.on.Tags) &&
 		(len(by.FindingArn) == 0 || matches(by.FindingArn, f.arn())) &&
 		(len(by.VulnerablePackages) == 0 || slices.ContainsFunc(by.VulnerablePackages, hasPackage)) &&
@@ -55,6 +87,9 @@ func (f *finding) passes(by *api.FilterCriteria) bool {
 // listFindings scans only the instances of the page. To sort by severity, it goes through the instances once for each severity.
 func (s *service) listFindings(c *action.Call, in *api.ListFindingsRequest) (*api.ListFindingsResponse, error) {
 	by, rounds := ptr.Val(in.FilterCriteria), []string{""}
+	if err := checkCriteria(c, &by); err != nil {
+		return nil, err
+	}
 	if order := in.SortCriteria; order != nil {
 		if *order.Field != "SEVERITY" {
 			return nil, invalid("Findings can only be sorted by SEVERITY.")
@@ -100,11 +135,15 @@ func (s *service) aggregate(c *action.Call, in *api.ListFindingAggregationsReque
 	if *in.AggregationType != instanceType {
 		return nil, invalid("Findings can only be aggregated by %s.", instanceType)
 	}
+	if err := checkAccount(c, in.AccountIds); err != nil {
+		return nil, err
+	}
+
 	by := ptr.Val(ptr.Val(in.AggregationRequest).Ec2InstanceAggregation)
 	rows, next, err := kit.Page(c, pager, in.MaxResults, in.NextToken, kit.Listing[*subject]{
 		Name: "ListFindingAggregations", Key: func(x *subject) string { return x.ID },
 		From: func(id string) iter.Seq[*subject] {
-			return subjects(c, id, func(id string) bool { return matches(by.InstanceIds, id) && matches(in.AccountIds, c.Account) })
+			return subjects(c, id, func(id string) bool { return matches(by.InstanceIds, id) })
 		},
 		Match: func(x *subject) bool {
 			return x.reason != excluded && matches(by.Amis, x.ImageID) && matches(by.OperatingSystems, ptr.Val(x.platform())) && hasTag(by.InstanceTags, x.Tags)

@@ -89,6 +89,11 @@ func TestAnInstanceHasNoFindingsOnlyIfItWasChecked(t *testing.T) {
 		c.wantFindings(nil, kernel, tools, kernel, tools)
 		c.wantFindings(Map{"SortCriteria": Map{"Field": "SEVERITY", "SortOrder": "ASC"}}, tools, tools, kernel, kernel)
 		c.wantFindings(Map{"FilterCriteria": Map{"VulnerablePackages": Map{"Name": Map{"Comparison": "PREFIX", "Value": "bsd"}}}}, tools, tools)
+		for field, refusal := range map[string]string{
+			"Severity": "ValidationException: CRITICAL", "FindingStatus": "ValidationException: ACTIVE", "AwsAccountId": "AccessDeniedException",
+		} {
+			c.Refused(refusal, "inspector2:ListFindings", Map{"FilterCriteria": Map{field: Map{"Comparison": "EQUALS", "Value": "high"}}})
+		}
 
 		change("@ debian:12 6.1.0-18-amd64 6.1.76-1", "@ debian:12 6.1.0-20-amd64", "util-linux 2.38.1-5", "util-linux 2.38.1-5+deb12u1")
 		c.wantFindings(nil)
