@@ -5,13 +5,10 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
-	"io"
 	"maps"
 	"regexp"
 	"slices"
 	"strings"
-
-	"go.yaml.in/yaml/v3"
 
 	"github.com/micacloud/mica/controlplane/services/kit/provider/value"
 	"github.com/micacloud/mica/controlplane/services/ssm/document"
@@ -55,7 +52,7 @@ var (
 
 // Parse reads and checks a document in YAML or JSON.
 func Parse(data string) (*Document, error) {
-	text, err := document.Convert(strings.TrimPrefix(data, "\ufeff"), "YAML", "JSON")
+	text, err := document.Convert(data, "YAML", "JSON")
 	if err != nil {
 		return nil, err
 	}
@@ -66,7 +63,7 @@ func Parse(data string) (*Document, error) {
 		return nil, err
 	case version != "1.0" && version != "1":
 		return nil, errors.New("schemaVersion must be 1.0")
-	case hasSecondDocument(data):
+	case document.HasSecond(data):
 		return nil, errors.New("it has several YAML documents; create a component for each")
 	case chain.MatchString(data):
 		return nil, errors.New("a step cannot refer to the inputs or outputs of another step; pass values in a file")
@@ -88,14 +85,6 @@ func Parse(data string) (*Document, error) {
 		}
 	}
 	return d, d.addPhases(source.List("phases"))
-}
-
-func hasSecondDocument(data string) bool {
-	var n yaml.Node
-	d := yaml.NewDecoder(strings.NewReader(data))
-	_ = d.Decode(&n) // the first document has been read before
-	err := d.Decode(&n)
-	return err != io.EOF && (err != nil || n.Content[0].Tag != "!!null")
 }
 
 func (d *Document) addPhases(phases []any) error {

@@ -7,6 +7,7 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"io"
 	"slices"
 	"strings"
 
@@ -75,11 +76,14 @@ func Parse(kind, format, content string) (*Document, error) {
 	return parsed.Get(func() (*Document, error) { return parse(kind, format, content) }, kind, format, content)
 }
 
+// bom is the byte order mark that Windows puts at the start of a file.
+const bom = "\ufeff"
+
 // parsed keeps recent documents, because transactions use them.
 var parsed = bounded.Memo[*Document]{Size: 32}
 
 func parse(kind, format, content string) (*Document, error) {
-	text, err := Convert(content, format, "JSON")
+	text, err := Convert(strings.TrimPrefix(content, bom), format, "JSON")
 	if err != nil {
 		return nil, err
 	}
@@ -130,14 +134,14 @@ func Convert(content, from, to string) (string, error) {
 	case from == to:
 		return content, nil
 	case from == "JSON":
-		if err := bounded.UnmarshalJSON(content, &tree); err != nil {
+		if err := bounded.UnmarshalJSON(strings.TrimPrefix(content, bom), &tree); err != nil {
 			return "", err
 		}
 		text, err := yaml.Marshal(tree)
 		return string(text), err
 	}
 	var root yaml.Node
-	if err := yaml.Unmarshal([]byte(content), &root); err != nil {
+	if err := yaml.Unmarshal([]byte(strings.TrimPrefix(content, bom)), &root); err != nil {
 		return "", err
 	}
 	if err := bounded.CheckYAML(&root); err != nil {
@@ -151,6 +155,15 @@ func Convert(content, from, to string) (string, error) {
 	}
 	text, err := json.Marshal(tree)
 	return string(text), err
+}
+
+// HasSecond reports whether valid YAML has a second document, which Convert would ignore.
+func HasSecond(content string) bool {
+	var n yaml.Node
+	d := yaml.NewDecoder(strings.NewReader(content))
+	_ = d.Decode(&n) // the caller has read the first document before
+	err := d.Decode(&n)
+	return err != io.EOF && (err != nil || n.Content[0].Tag != "!!null")
 }
 
 // normalize keeps values such as 1.10, 0755 and dates as they were written. It refuses aliases, with which a small

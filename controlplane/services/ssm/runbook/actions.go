@@ -229,7 +229,7 @@ func sleep(_ *Turn, step *Step) error {
 
 	switch {
 	case err != nil || len(step.Inputs) != 1:
-		return errors.New("specify either a Duration such as PT10M, or a Timestamp such as 2027-01-31T12:00:00Z")
+		return fmt.Errorf("specify either a Duration such as PT10M, or a Timestamp such as 2027-01-31T12:00:00Z, instead of %.200s", value.JSON(step.Inputs))
 	case time.Now().Before(until):
 		return errWait
 	}
