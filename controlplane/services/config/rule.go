@@ -56,6 +56,20 @@ func parseRule(row *model.ConfigRule) (r *rule, err error) {
 	return r, nil
 }
 
+// checkRule checks a rule before it is stored. It is stricter than parseRule, which must accept the rules of earlier releases.
+func checkRule(row *model.ConfigRule) error {
+	r, err := parseRule(row)
+	if err != nil {
+		return err
+	}
+	for _, name := range r.parameters.Names() {
+		if tag, ok := strings.CutSuffix(name, "Value"); ok && r.parameters.Text(name) != "" && r.parameters.Text(tag+"Key") == "" {
+			return invalid("InputParameters are not valid: the parameter %s needs %sKey.", name, tag)
+		}
+	}
+	return nil
+}
+
 // rulesOf returns an owner's rules by name. A rule that only a later release knows has no types.
 func rulesOf(r store.Reader, o model.Owned) (all []*rule) {
 	for row := range store.ConfigRules.Prefix(r, under(o, "")) {
@@ -128,7 +142,7 @@ func (s *service) putRule(c *action.Call, in *api.PutConfigRuleRequest) (*api.Pu
 		Description: given.Description, Source: given.Source, Scope: given.Scope, InputParameters: given.InputParameters,
 		MaximumExecutionFrequency: given.MaximumExecutionFrequency,
 	})
-	if _, wrong := parseRule(row); cmp.Or(err, wrong) != nil {
+	if wrong := checkRule(row); cmp.Or(err, wrong) != nil {
 		return nil, cmp.Or(err, wrong)
 	}
 	return nil, cmp.Or(revise(c.Tx, recorder), store.ConfigRules.Put(c.Tx, row))

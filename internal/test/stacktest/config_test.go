@@ -228,6 +228,9 @@ func TestEveryManagedRule(t *testing.T) {
 			for id := range rules.Managed {
 				c.configRule(id, parameters[id])
 			}
+			c.Refused("InvalidParameterValueException: needs tag2Key", "config:PutConfigRule", Map{"ConfigRule": Map{
+				"ConfigRuleName": "tags", "Source": Map{"Owner": "AWS", "SourceIdentifier": "REQUIRED_TAGS"}, "InputParameters": `{"tag1Key": "a", "tag2Value": "b"}`,
+			}})
 			stack := c.Create("test", configStack, Parameters("Good", fmt.Sprint(good))).Want("CREATE_COMPLETE")
 			known := stack.Outputs()
 			known["Account"], known["User"] = Account, c.Do("iam:GetUser", Map{"UserName": stack.Physical("User")}).Text("User.UserId")

@@ -103,13 +103,18 @@ func (l Log) authorize(ctx context.Context, env *kit.Env, tx *store.Tx, key stri
 	if err != nil || effect == policy.Allowed {
 		return b, err
 	}
+
+	cause := ""
 	if effect == policy.ImplicitDeny && b.Account == l.owner.Account {
-		if c, err := env.ActFor(ctx, tx, l.owner, l.grant.Caller, l.source); err == nil && env.Require(c, need(c)) == nil {
+		c, err := env.ActFor(ctx, tx, l.owner, l.grant.Caller, l.source)
+		if err != nil {
+			cause = ", because the user or role that set up the delivery is gone"
+		} else if env.Require(c, need(c)) == nil {
 			return b, nil
 		}
 	}
 	return nil, apierr.WithStatus(http.StatusForbidden, "AccessDenied",
-		"Access denied for the bucket %s. Allow s3:PutObject for the service %s in the bucket's policy.", b.Name, l.service)
+		"Access denied for the bucket %s%s. Allow s3:PutObject for the service %s in the bucket's policy.", b.Name, cause, l.service)
 }
 
 // put keeps an object that exists. A repeated delivery then adds no version, and no host can change delivered records.
