@@ -194,7 +194,10 @@ func (a *API) resolve(c *action.Call, in *gen.RunInstancesRequest) (*launch, err
 	if l.image, err = a.launchImage(c, ptr.Val(in.ImageId)); err != nil {
 		return nil, err
 	}
-	if l.instanceType = a.deps.Types.usual(l.image.Arch); in.InstanceType != nil || l.instanceType == nil {
+	if in.InstanceType == nil {
+		l.instanceType = a.deps.Types.usual(l.image.Arch)
+	}
+	if l.instanceType == nil {
 		if l.instanceType, err = a.instanceType(c, in.InstanceType); err != nil {
 			return nil, err
 		}

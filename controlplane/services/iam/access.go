@@ -350,17 +350,20 @@ func casesOf(keys map[string][]string) (cases []policy.Context, ok bool) {
 	return cases, true
 }
 
-// contextOf makes a context of a resource's keys. Of tags that differ in case alone none is there.
+// contextOf returns the context of a resource's keys. It leaves out all tags whose keys differ only in case.
 func contextOf(keys map[string][]string) policy.Context {
-	times := map[string]int{}
-	for k := range keys {
-		times[strings.ToLower(k)]++
-	}
 	out := make(policy.Context, len(keys))
+	var ambiguous []string
 	for k, v := range keys {
-		if times[strings.ToLower(k)] == 1 {
-			out.Set(k, v...)
+		name := strings.ToLower(k)
+		if _, taken := out[name]; taken {
+			ambiguous = append(ambiguous, name)
 		}
+		out[name] = v
+	}
+
+	for _, name := range ambiguous {
+		delete(out, name)
 	}
 	return out
 }

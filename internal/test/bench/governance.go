@@ -6,6 +6,7 @@ import (
 	"encoding/json"
 	"errors"
 	"net/http"
+	"os"
 	"strconv"
 	"time"
 
@@ -32,7 +33,7 @@ func withMember(ctx context.Context, fn func(l *launcher, operator *client.Clien
 			return err
 		}
 		return fn(l, operator, member.ID)
-	}, "--sim-hosts", strconv.Itoa(launchHosts), "--sim-vcpus", "1024", "--sim-memory", "2048G", "--quota", roomForLaunches)
+	}, "--sim-hosts", strconv.Itoa(launchHosts), "--sim-vcpus", "1024", "--sim-memory", "2048G", "--quota", roomForLaunches, "--pprof")
 }
 
 const roomForLaunches = "vcpus-standard=1000000,gib-gp2=1000000,gib-gp3=1000000,volumes-per-region=100000,network-interfaces-per-region=100000,state-mib=2048"
@@ -93,6 +94,9 @@ func governedLaunches(ctx context.Context, quick bool) (governed, plain float64,
 		return withMember(ctx, func(l *launcher, operator *client.Client, account string) error {
 			if err := cmp.Or(attachControlPolicies(ctx, operator), startRecording(ctx, l, account)); err != nil {
 				return err
+			}
+			if path := os.Getenv("MICA_PROFILE"); path != "" {
+				go func() { _ = l.profile(ctx, path) }() // a missing file shows the failure
 			}
 			if _, _, err := turns(rounds, side(l, &governed), side(baseline, &plain)); err != nil {
 				return err
