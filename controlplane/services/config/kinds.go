@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"reflect"
 	"strings"
+	"sync"
 	"time"
 
 	"github.com/micacloud/mica/controlplane/api/action"
@@ -30,16 +31,19 @@ type kind struct {
 	sources []source
 }
 
-type source func(store.Reader, store.Write) (account string)
+type source struct {
+	table   string
+	account func(store.Reader, store.Write) string
+}
 
-// by returns the source for a table.
+// by returns the source for a table. All kinds must use the same function for one table.
 func by[R any](t *store.Table[*R], account func(store.Reader, *R) string) source {
-	return func(r store.Reader, w store.Write) string {
+	return source{t.Name(), func(r store.Reader, w store.Write) string {
 		if was, is, _ := t.In(w); was != nil || is != nil {
 			return account(r, cmp.Or(was, is))
 		}
 		return ""
-	}
+	}}
 }
 
 // rows is by for a table whose rows have the field Account.
@@ -75,6 +79,23 @@ var kinds = map[string]kind{
 	"AWS::IAM::Role": {inIAM("Role"), []source{rows(store.Identities), rows(store.InstanceProfiles)}},
 	rules.Account:    {account, []source{accountRows, rows(store.AccessKeys), rows(store.MFADevices)}},
 }
+
+// effect is a source with the names of all kinds that have it.
+type effect struct {
+	source
+	kinds []string
+}
+
+// effects has the kinds by the tables of their sources, because the leader looks at every write.
+var effects = sync.OnceValue(func() map[string]effect {
+	all := map[string]effect{}
+	for name, kind := range kinds {
+		for _, s := range kind.sources {
+			all[s.table] = effect{s, append(all[s.table].kinds, name)}
+		}
+	}
+	return all
+})
 
 // reader makes the calls for one kind. After its first error, the responses are empty.
 type reader struct {

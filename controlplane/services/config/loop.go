@@ -17,7 +17,7 @@ const (
 	wholePassEvery = 10 * time.Minute
 	retryAfter     = time.Minute
 	// A pass is followed by a pause of restFactor times its length, within these limits.
-	restFactor   = 30
+	restFactor   = 60
 	shortestRest = time.Second
 	longestRest  = 2 * time.Minute
 )
@@ -50,21 +50,21 @@ func (s *service) noteWrite(v store.View, w store.Write, hint func(string)) {
 	}
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if len(s.watches) == 0 {
+	e, affected := effects()[w.Table()]
+	if !affected || len(s.watches) == 0 {
+		return
+	}
+	account := e.account(v, w)
+	if account == "" {
 		return
 	}
 
-	for name, kind := range kinds {
-		for _, source := range kind.sources {
-			account := source(v, w)
-			if account == "" {
-				continue
-			}
-			for r := range store.Recorders.Prefix(v, account) {
-				if watch := s.watches[under(r.Owned)]; watch != nil && !watch.changed[name] {
-					watch.changed[name] = true
-					hint(under(r.Owned))
-				}
+	for r := range store.Recorders.Prefix(v, account) {
+		key := under(r.Owned)
+		for _, name := range e.kinds {
+			if watch := s.watches[key]; watch != nil && !watch.changed[name] {
+				watch.changed[name] = true
+				hint(key)
 			}
 		}
 	}

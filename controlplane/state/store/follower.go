@@ -45,6 +45,9 @@ type Write struct {
 	before, after any
 }
 
+// Table returns the name of the row's table.
+func (w Write) Table() string { return w.t.name }
+
 // Mark identifies something that can be read and written: a row, all rows with one key in an index, or a whole table or
 // index. A mark is a hash, so collisions are possible but rare. A collision can cause an unnecessary recomputation, but
 // never a missed one.
