@@ -13,6 +13,7 @@ import (
 	"github.com/micacloud/mica/controlplane/compute/lifecycle"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/base/ptr"
 )
 
 // PathOutlook answers with an Outlook for each machine.
@@ -137,8 +138,11 @@ func (o *Outlook) count(v store.Reader) {
 	if o.OnlyState && o.Server == "" {
 		items = append(items, copies.OnSoleServer(v)...)
 	}
+
+	// Only the state says which blocks belong to a snapshot, so other copies are useless without it.
+	stateLost := o.OnlyState && o.StateOn == "" && ptr.Val(store.BackupPlans.Get(v, model.BackupPlanID)).Saved.IsZero()
 	for _, item := range items {
-		if item.Lost() {
+		if item.Lost() || stateLost {
 			o.Lost = counted(o.Lost, item.Kind)
 			continue
 		}

@@ -14,16 +14,20 @@ import (
 	"github.com/micacloud/mica/internal/test/require"
 )
 
-func TestOutlook(t *testing.T) {
+// outlookChecker returns a function that changes a new state, and then checks the outlook.
+func outlookChecker(t *testing.T) func(change func(*store.Tx) error, want ...Outlook) {
 	a := &API{DB: store.NewMemory(), KeepsQuorum: func(without string) bool { return without != "s1" }}
-	check := func(change func(*store.Tx) error, want ...Outlook) {
+	return func(change func(*store.Tx) error, want ...Outlook) {
 		t.Helper()
 		require.NoError(t, a.DB.Update(t.Context(), store.Meta{Action: "test"}, change))
 		if got, err := a.outlook(httptest.NewRequest("GET", PathOutlook, nil)); err != nil || !reflect.DeepEqual(got, want) {
 			t.Errorf("got %+v, %v\nwant %+v", got, err, want)
 		}
 	}
+}
 
+func TestOutlook(t *testing.T) {
+	check := outlookChecker(t)
 	check(func(tx *store.Tx) error {
 		return errors.Join(store.Hosts.Put(tx, &model.Host{Up: true, ID: "h1", Name: "a", Repository: "r1"}),
 			store.Buckets.Put(tx, &model.Bucket{Name: "photos", Store: "store-1"}),
@@ -39,4 +43,20 @@ func TestOutlook(t *testing.T) {
 	},
 		Outlook{Name: "a", Host: "h1", Server: "s1", StopsAPI: true, Lost: []Count{{copies.Bucket, 1}}, ByCommand: []Count{{copies.Volume, 1}}, Oldest: saved},
 		Outlook{Name: "b", Host: "h2", Server: "s2", Lost: []Count{{copies.Snapshot, 1}}})
+}
+
+func TestSnapshotsAreUselessWithoutTheState(t *testing.T) {
+	check, saved := outlookChecker(t), time.Unix(1e9, 0).UTC()
+	other := Outlook{Name: "b", Host: "h2"}
+	check(func(tx *store.Tx) error {
+		return errors.Join(store.Servers.Put(tx, &model.Server{ID: "s1", Name: "a"}),
+			store.Hosts.Put(tx, &model.Host{Up: true, ID: "h1", Name: "a", Repository: "shared"}),
+			store.Hosts.Put(tx, &model.Host{Up: true, ID: "h2", Name: "b", Repository: "shared"}),
+			store.Volumes.Put(tx, &model.Volume{ID: "v", Host: "h1", Made: true}),
+			store.Snapshots.Put(tx, &model.Snapshot{ID: "s", Volume: "v", Repository: "shared", State: model.SnapshotCompleted, Created: saved}))
+	}, Outlook{Name: "a", Host: "h1", Server: "s1", StopsAPI: true, OnlyState: true, Lost: []Count{{copies.Volume, 1}}}, other)
+
+	check(func(tx *store.Tx) error {
+		return store.BackupPlans.Put(tx, &model.BackupPlan{ID: model.BackupPlanID, Enabled: true, Repository: "shared", Saved: saved})
+	}, Outlook{Name: "a", Host: "h1", Server: "s1", StopsAPI: true, OnlyState: true, ByCommand: []Count{{copies.Volume, 1}}, Oldest: saved}, other)
 }
