@@ -3,6 +3,7 @@ package stacktest
 import (
 	"cmp"
 	"context"
+	"fmt"
 	"slices"
 	"strings"
 	"sync/atomic"
@@ -181,6 +182,23 @@ func TestAWindowRestartsOneInstanceAtATime(t *testing.T) {
 		}), "Failed", "1 of 3")
 		if statuses := got.Texts("StepExecutions.*.StepStatus"); !slices.Equal(statuses, []string{"Success", "Failed", "Cancelled"}) {
 			t.Errorf("got %v", statuses)
+		}
+	})
+}
+
+func TestARunbookWithAMistypedPlaceholderIsRefused(t *testing.T) {
+	const text = `{schemaVersion: "0.3", parameters: {InstanceId: {type: String}}, mainSteps: [
+		{name: image, action: "aws:createImage", inputs: {InstanceId: "{{ InstanceId }}", ImageName: x}},
+		{name: tag, action: "aws:executeAwsApi", inputs: {Service: ec2, Api: CreateTags, Tags: [{Key: k, Value: %q}]}}]}`
+	request := func(v string) Map {
+		return Map{"Name": ids.UUID(), "DocumentType": "Automation", "DocumentFormat": "YAML", "Content": fmt.Sprintf(text, v)}
+	}
+	Run(t, func(t *testing.T, c *Cloud) {
+		for _, v := range []string{"{{ InstanceID }}", "{{ image.ImageID }}", "{{ images.ImageId }}", "{{ image }}", "{{ global:TIME }}"} {
+			c.Refused("InvalidDocumentContent: "+v, "ssm:CreateDocument", request(v))
+		}
+		for _, v := range []string{"{{ image.ImageId }}", "{{ global:REGION }}", "{{ssm:/a}}", "{{.Names}}", "Dear {{ name }}"} {
+			c.Do("ssm:CreateDocument", request(v))
 		}
 	})
 }

@@ -183,7 +183,7 @@ func addVersion(c *action.Call, d model.SSMDocument, v *model.SSMDocumentVersion
 		err = errors.New("it has several YAML documents; create a document for each")
 	}
 	if err == nil && parsed.Runbook != nil {
-		err = runbook.Check(parsed.Runbook)
+		err = runbook.Check(parsed)
 	}
 	if err != nil {
 		return nil, apierr.New("InvalidDocumentContent", "The document is not valid: %.500s.", err.Error())

@@ -14,7 +14,6 @@ import (
 	"github.com/micacloud/mica/controlplane/compute/lifecycle"
 	"github.com/micacloud/mica/controlplane/monitor/eventbus"
 	"github.com/micacloud/mica/controlplane/services/kit"
-	"github.com/micacloud/mica/controlplane/services/kit/provider/value"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/reconcile"
 	"github.com/micacloud/mica/controlplane/state/store"
@@ -180,9 +179,7 @@ func (s *service) startTask(ctx context.Context, tx *store.Tx, o *model.WindowOp
 		return err
 	}
 
-	known := value.Map{
-		"WINDOW_ID": w.ID, "WINDOW_TASK_ID": t.ID, "WINDOW_EXECUTION_ID": o.ID, "TASK_EXECUTION_ID": run.ID, "INVOCATION_ID": run.ID,
-	}
+	known := taskValues(t, o.ID, run.ID)
 	if t.Type != commandTask {
 		r, err := s.taskAutomation(c, t, instances, known)
 		if err == nil {

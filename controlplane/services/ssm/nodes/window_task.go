@@ -71,6 +71,27 @@ func taskInstances(r store.Reader, w *model.MaintenanceWindow, t *model.WindowTa
 	return slices.Compact(all), err
 }
 
+// taskValues returns the values of the placeholders in one run of a task.
+func taskValues(t *model.WindowTask, opening, run string) value.Map {
+	return value.Map{"WINDOW_ID": t.Window, "WINDOW_TASK_ID": t.ID, "WINDOW_EXECUTION_ID": opening, "TASK_EXECUTION_ID": run, "INVOCATION_ID": run}
+}
+
+// checkTaskPlaceholders refuses parameters with a placeholder that a run of the task would not replace.
+func checkTaskPlaceholders(t *model.WindowTask, given ssm.MaintenanceWindowTaskInvocationParameters) error {
+	newer, known := ptr.Val(given.RunCommand).Parameters, taskValues(t, "", "")
+	if t.Type != commandTask {
+		if newer = ptr.Val(given.Automation).Parameters; len(t.Targets) > 0 {
+			known["RESOURCE_ID"], known["TARGET_ID"] = "", ""
+		}
+	}
+
+	err := runbook.CheckPlaceholders(value.Of(taskParameters(t, newer, nil)), func(name string) bool { return known[name] != nil })
+	if err != nil {
+		return invalid("The parameters are not valid: %v. This task can use %s.", err, strings.Join(known.Names(), ", "))
+	}
+	return nil
+}
+
 // taskParameters returns the parameters of a task's document, with the placeholders of an opening filled in.
 func taskParameters(t *model.WindowTask, newer map[string][]string, known value.Map) map[string][]string {
 	all := value.Map{}
@@ -116,6 +137,7 @@ func (s *service) taskAutomation(c *action.Call, t *model.WindowTask, instances 
 func (s *service) checkTask(c *action.Call, w *model.MaintenanceWindow, t *model.WindowTask) error {
 	example, given := []string{"i-00000000000000000"}, ptr.Val(taskOf(t).TaskInvocationParameters)
 	_, err := taskInstances(c, w, t)
+	err = cmp.Or(err, checkTaskPlaceholders(t, given))
 	switch err = cmp.Or(err, checkRun(model.RunRequest{InstanceIDs: example, MaxConcurrency: t.MaxConcurrency, MaxErrors: t.MaxErrors})); {
 	case err != nil:
 		return err

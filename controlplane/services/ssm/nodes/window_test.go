@@ -106,6 +106,18 @@ func TestAWindowRunsTasksByPriorityAndNeverLate(t *testing.T) {
 	f.wantOpening(0, "FAILED", unmanaged+" (not managed)")
 }
 
+func TestATaskWithAMistypedPlaceholderIsRefused(t *testing.T) {
+	const restart = `RegisterTaskWithMaintenanceWindow {"WindowId":"$window","TaskType":"AUTOMATION","TaskArn":"AWS-RestartEC2Instance",%s
+		"TaskInvocationParameters":{"Automation":{"Parameters":{"InstanceId":[%q]}}}}`
+	const targets = `"MaxConcurrency":"1","MaxErrors":"0","Targets":[{"Key":"WindowTargetIds","Values":["$target"]}],`
+	f := newFleet(t)
+	f.window()
+	f.Refused("ValidationException: {{ RESOURCEID }}", restart, targets, "{{RESOURCEID}}")
+	f.Refused("ValidationException: {{ RESOURCE_ID }}", restart, "", "{{RESOURCE_ID}}") // a task without targets has no such value
+	f.Do(restart, targets, "{{ TARGET_ID }}")
+	f.Do(shellTask, 1, "{{ line_of_a_template }}")
+}
+
 func TestTheCutoffAndARestoreEndAWindow(t *testing.T) {
 	f := newFleet(t)
 	f.launch("a")

@@ -22,6 +22,7 @@ import (
 // kind is an action of steps. start runs once, and check until it no longer returns errWait. Either may be nil.
 type kind struct {
 	required, optional string // the names of the inputs
+	outputs            string // the names of the outputs that every such step has
 	start, check       func(*Turn, *Step) error
 	timeout            time.Duration // zero is an hour
 }
@@ -43,19 +44,21 @@ var actions = map[string]kind{
 		required: "DocumentName", start: sendCommand, check: checkCommand, timeout: week,
 		optional: "InstanceIds Targets Parameters Comment DocumentVersion DocumentHash DocumentHashType TimeoutSeconds MaxConcurrency " +
 			"MaxErrors CloudWatchOutputConfig",
+		outputs: "CommandId Status Output ResponseCode",
 	},
 	"aws:changeInstanceState": {required: "InstanceIds DesiredState", optional: "CheckStateOnly Force", start: changeState, check: checkState},
 	"aws:createImage": {
-		required: "InstanceId ImageName", optional: "ImageDescription NoReboot BlockDeviceMappings",
+		required: "InstanceId ImageName", optional: "ImageDescription NoReboot BlockDeviceMappings", outputs: "ImageId ImageState",
 		start: createImage, check: checkImage, timeout: week,
 	},
 
 	"mica:closePorts": {required: "GroupId Ports Sources", start: closePorts, check: checkPorts},
 
-	"aws:branch": {required: "Choices", optional: "Default", check: branch},
+	"aws:branch": {required: "Choices", optional: "Default", outputs: "NextStep", check: branch},
 	"aws:sleep":  {optional: "Duration Timestamp", check: sleep, timeout: week},
 	"aws:approve": {
-		required: "Approvers", optional: "NotificationArn Message MinRequiredApprovals", start: askApproval, check: checkApproval, timeout: week,
+		required: "Approvers", optional: "NotificationArn Message MinRequiredApprovals", outputs: "ApprovalStatus ApproverDecisions",
+		start: askApproval, check: checkApproval, timeout: week,
 	},
 }
 

@@ -137,8 +137,9 @@ var (
 	boolean  = regexp.MustCompile(`^(true|false)?$`)
 )
 
-// Check returns an error unless Mica can run a runbook.
-func Check(r *document.Runbook) error {
+// Check returns an error unless Mica can run a document's runbook.
+func Check(d *document.Document) error {
+	r, known := d.Runbook, func(name string) bool { return defines(d, name) }
 	if len(r.MainSteps) == 0 || len(r.MainSteps) > MaxSteps {
 		return fmt.Errorf("a runbook must have from 1 to %d steps", MaxSteps)
 	}
@@ -146,11 +147,11 @@ func Check(r *document.Runbook) error {
 		if !stepName.MatchString(step.Name) || indexOf(r, step.Name) != n {
 			return fmt.Errorf("the step name %.130q must be unique, and consist of letters, digits, _ and -", step.Name)
 		}
-		if err := cmp.Or(checkInputs(step), checkFlow(r, step), checkOutputs(step)); err != nil {
+		if err := cmp.Or(checkInputs(step), checkFlow(r, step), checkOutputs(step), CheckPlaceholders(step.Inputs, known)); err != nil {
 			return fmt.Errorf("step %s: %w", step.Name, err)
 		}
 	}
-	return nil
+	return CheckPlaceholders(r.AssumeRole, known)
 }
 
 func checkInputs(step document.RunbookStep) error {

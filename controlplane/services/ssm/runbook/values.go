@@ -66,6 +66,48 @@ func (f *Filler) resolve(match string) any {
 	return found
 }
 
+// CheckPlaceholders returns an error if a string in a value consists of one placeholder with an unknown name. It accepts
+// unknown names in longer text, in a script's lines, and with a leading dot as in {{.Names}}, which belong to other programs.
+func CheckPlaceholders(v any, known func(name string) bool) (err error) {
+	switch v := v.(type) {
+	case value.Map:
+		for _, name := range v.Names() {
+			if name != "commands" {
+				err = cmp.Or(err, CheckPlaceholders(v[name], known))
+			}
+		}
+	case []any:
+		for _, item := range v {
+			err = cmp.Or(err, CheckPlaceholders(item, known))
+		}
+	case string:
+		m := placeholder.FindStringSubmatch(v)
+		if m != nil && m[0] == v && !known(m[1]) && !strings.HasPrefix(m[1], "ssm:") && m[1][0] != '.' {
+			return fmt.Errorf("the placeholder {{ %.130s }} is not defined", m[1])
+		}
+	}
+	return err
+}
+
+// defines reports whether a name is a parameter, a global value, or an output that a step can have.
+func defines(d *document.Document, name string) bool {
+	if _, ok := d.Parameters[name]; ok || globals("", "", "", time.Time{})[name] != nil {
+		return true
+	}
+
+	step, output, _ := strings.Cut(name, ".")
+	n := indexOf(d.Runbook, step)
+	if n < 0 {
+		return false
+	}
+	source := d.Runbook.MainSteps[n]
+	outputs := strings.Fields(actions[source.Action].outputs)
+	for _, o := range source.Outputs {
+		outputs = append(outputs, o.Name)
+	}
+	return slices.Contains(outputs, output)
+}
+
 // items returns a list as it is, and any other value as a list.
 func items(v any) []any {
 	if list, ok := v.([]any); ok || v == nil {
@@ -77,13 +119,18 @@ func items(v any) []any {
 // Texts returns a value as the list of strings that the API shows.
 func Texts(v any) []string { return kit.Map(items(v), value.Text) }
 
+// globals returns the values of the placeholders that every runbook has.
+func globals(account, region, execution string, now time.Time) value.Map {
+	return value.Map{
+		"global:ACCOUNT_ID": account, "global:REGION": region, "global:AWS_PARTITION": "aws", "automation:EXECUTION_ID": execution,
+		"global:DATE": now.UTC().Format(time.DateOnly), "global:DATE_TIME": now.UTC().Format("2006-01-02_15.04.05"),
+	}
+}
+
 // Resolve returns the value of a placeholder in an execution. Names that the runbook does not know yield nil, because a command can
 // have its own braces.
 func (s *State) Resolve(c *action.Call, execution, name string) (any, error) {
-	global := value.Map{
-		"global:ACCOUNT_ID": c.Account, "global:REGION": c.Region, "global:AWS_PARTITION": "aws", "automation:EXECUTION_ID": execution,
-		"global:DATE": c.Now().UTC().Format(time.DateOnly), "global:DATE_TIME": c.Now().UTC().Format("2006-01-02_15.04.05"),
-	}
+	global := globals(c.Account, c.Region, execution, c.Now())
 	step, _, isOutput := strings.Cut(name, ".")
 	switch {
 	case global[name] != nil:
