@@ -211,9 +211,18 @@ func TestManagedCephFromSetupToRemoval(t *testing.T) {
 		w.run(t, remove+"--all")
 		w.useBucket(t)
 		for _, h := range w.hosts() {
-			if left := w.output(t, h, "find /etc/ceph /var/lib/ceph -type f; grep cephfs /proc/mounts || :; pgrep -l '^(ceph|rados)' || :"); left != "" {
+			if left := w.output(t, h, "find /etc/ceph /var/lib/ceph -type f; grep cephfs /proc/mounts || :; pgrep -a '^(ceph-|rados)' || :"); left != "" {
 				t.Errorf("%s still has %s", h, left)
 			}
+
+			// A query that the agent began before the monitors stopped, such as `ceph df`, runs until its time limit.
+			testkit.Wait(t, deadline, "the agent's queries on "+h+" to end", func() bool {
+				left := w.output(t, h, "pgrep -ax ceph && sleep 5 || :")
+				if left != "" {
+					t.Log(h, left)
+				}
+				return left == ""
+			})
 		}
 	})
 }
