@@ -17,6 +17,8 @@ type group struct {
 	typical  time.Duration // the estimate for a test that has not passed on this machine
 	overhead time.Duration // of each test, in addition to its recorded time
 	serial   bool          // its batches run one at a time, because they would compile the same packages
+	// takesCore says that each batch runs a virtual machine at a high priority, which leaves nothing of one core to other tests.
+	takesCore bool
 }
 
 // race repeats the tests that need no root with the race detector. Each package counts as one long test.
@@ -62,7 +64,7 @@ var groups = []group{
 	},
 	{
 		name: testkit.GroupHost, about: "the package on Debian 13 in a virtual machine, also beside firewalls and Docker; doctor's fixes",
-		typical: 30 * time.Minute,
+		typical: 30 * time.Minute, takesCore: true,
 	},
 	{
 		name: testkit.GroupImport, about: "machines from libvirt, over SSH, from OVAs and through virt-v2v",

@@ -8,6 +8,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"runtime"
 	"slices"
 	"strings"
 	"time"
@@ -51,6 +52,7 @@ func (r *runner) drain(ctx context.Context, q *queue) (err error) {
 		batch *batch
 		err   error
 	}
+	q.cores = runtime.NumCPU()
 	done := make(chan finished)
 	var running []*batch
 	for {

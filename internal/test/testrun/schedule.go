@@ -86,13 +86,32 @@ type queue struct {
 	limit    time.Duration
 	deadline time.Time
 	latest   time.Time // for the deadline, and for the end of required race tests; zero is any time
+	cores    int       // of this machine; zero is unlimited
+}
+
+// hasCore reports whether a group's batch gets CPU time beside the running batches. Each batch of a group that takes a
+// core needs its own, and all other batches need one core together.
+func (q *queue) hasCore(g group, running []*batch) bool {
+	own, shared := 0, 0
+	count := func(g group) {
+		if g.takesCore {
+			own++
+		} else {
+			shared = 1
+		}
+	}
+	count(g)
+	for _, b := range running {
+		count(groupNamed(b.tests[0].group))
+	}
+	return q.cores == 0 || own+shared <= q.cores
 }
 
 // next removes and returns the first batch that may start beside the running ones, without its tests that would end too late.
 func (q *queue) next(now time.Time, running []*batch) *batch {
 	for i, b := range q.waiting {
 		g := groupNamed(b.tests[0].group)
-		if g.serial && slices.ContainsFunc(running, func(r *batch) bool { return r.tests[0].group == g.name }) {
+		if g.serial && slices.ContainsFunc(running, func(r *batch) bool { return r.tests[0].group == g.name }) || !q.hasCore(g, running) {
 			continue
 		}
 

@@ -3,11 +3,13 @@ package main
 import (
 	"os"
 	"path/filepath"
+	"strconv"
 	"strings"
 	"testing"
 	"time"
 
 	"github.com/micacloud/mica/internal/test/require"
+	"github.com/micacloud/mica/internal/test/testkit"
 )
 
 func names(tests catalog) string {
@@ -104,6 +106,32 @@ func TestRaceBatchesDoNotOverlap(t *testing.T) {
 	q := &queue{waiting: []batch{one}}
 	if q.next(time.Now(), []*batch{&one}) != nil || q.next(time.Now(), nil) == nil {
 		t.Error("the batch must wait for the running one, and then start")
+	}
+}
+
+func TestVirtualHostsLeaveACoreToOtherTests(t *testing.T) {
+	for _, c := range []struct {
+		groups string // of the waiting batches
+		cores  int
+		want   string // the batches that run together
+	}{
+		{"host host host lab", 2, "0 1"},
+		{"lab host host lab", 2, "0 1 3"},
+		{"lab host host lab", 3, "0 1 2 3"},
+		{"host lab", 1, "0"},
+	} {
+		q := &queue{cores: c.cores}
+		for n, name := range strings.Fields(c.groups) {
+			q.waiting = append(q.waiting, batch{tests: catalog{{testID: testID{"p", strconv.Itoa(n)}, group: testkit.Group(name)}}})
+		}
+
+		var running []*batch
+		for b := q.next(time.Time{}, nil); b != nil; b = q.next(time.Time{}, running) {
+			running = append(running, b)
+		}
+		if got := names(q.started); got != c.want {
+			t.Errorf("%+v: started %s", c, got)
+		}
 	}
 }
 
