@@ -108,7 +108,7 @@ func (f *fixture) child(text string) int {
 	return pid
 }
 
-// path returns a path to a file of the export. It avoids NFS, whose grace period lasts 90 seconds after libnfs has been a client.
+// path returns a path to a file of the export. It avoids NFS, whose grace period lasts 120 seconds after libnfs has been a client.
 func (f *fixture) path(name string) string {
 	return fmt.Sprintf("/proc/%d/root/volume/files/%s", f.child(ganeshaProgram), name)
 }

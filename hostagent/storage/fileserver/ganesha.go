@@ -24,7 +24,7 @@ const (
 	ganeshaAddress = "127.0.0.1:2049" // in its own network namespace
 )
 
-// Ganesha 6 needs Allow_Set_Io_Flusher_Fail. Earlier versions only warn about it.
+// Ganesha 6 needs Allow_Set_Io_Flusher_Fail. Earlier versions only warn about it. DESIGN.md explains Grace_Period.
 const configTemplate = `NFS_CORE_PARAM {
 	Protocols = 4; Enable_UDP = false; Enable_NLM = false; Enable_RQUOTA = false; Clustered = false;
 	RPC_Ioq_ThrdMax = 32;
@@ -34,6 +34,7 @@ NFS_KRB5 { Active_krb5 = false; }
 NFSv4 {
 	Minor_Versions = 0, 1; Only_Numeric_Owners = true; UseGetpwnam = true;
 	RecoveryRoot = "/volume/clients"; Server_Scope = %[1]q; Server_Owner = %[1]q; Max_Client_Ids = 4096;
+	Lease_Lifetime = 60; Grace_Period = 120;
 }
 EXPORT {
 	Export_Id = 1; Path = "/volume/files"; Pseudo = "/"; Protocols = 4; Transports = TCP; SecType = sys; Disable_ACL = true;
