@@ -227,7 +227,7 @@ func (f *fileSystems) start(ctx context.Context, want *agentpb.Volume, state *fi
 	if err := f.mayStart(want.FileServer, state); err != nil {
 		return err
 	}
-	if a.snapshots.reads(want.Id) || !a.snapshots.take(want.Id) {
+	if !a.snapshots.preempt(want.Id) {
 		return boot.ErrNotYet
 	}
 	defer a.snapshots.free(want.Id, 0)

@@ -1,14 +1,18 @@
 package agent
 
 import (
+	"context"
 	"errors"
 	"fmt"
+	"log/slog"
 	"os"
 	"testing"
 	"time"
 
 	"github.com/micacloud/mica/hostagent/guest/boot"
 	"github.com/micacloud/mica/hostagent/guest/guardian"
+	"github.com/micacloud/mica/hostagent/hypervisor/sim"
+	"github.com/micacloud/mica/hostagent/storage/snapshot"
 	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/proto/agentpb"
 )
@@ -38,4 +42,51 @@ func TestFileServerNeedsATicketFromItsLease(t *testing.T) {
 
 	state.expires = guardian.Now()
 	expect(boot.ErrNotYet, "in a later lease")
+}
+
+// unstartable counts the attempts to start a server.
+type unstartable struct {
+	FileServers
+	starts int
+}
+
+func (*unstartable) Installed() bool   { return true }
+func (*unstartable) Stop(string) error { return nil }
+
+func (u *unstartable) Start(context.Context, string, string) error {
+	u.starts++
+	return errors.ErrUnsupported
+}
+
+// A snapshot is retried sooner than the start of a server, so it would always get the volume back first.
+func TestFileServerStartsBeforeAnInterruptedSnapshot(t *testing.T) {
+	none, err := sim.New(sim.Options{})
+	require.NoError(t, err)
+	servers := new(unstartable)
+	a, err := New(Config{DataDir: t.TempDir(), RunDir: t.TempDir(), Hypervisor: none, FileServers: servers, Log: slog.New(slog.DiscardHandler)})
+	require.NoError(t, err)
+	v := &agentpb.Volume{Id: "vol-00000000000000001", FileServer: &agentpb.FileServer{Serve: true}}
+	_, err = a.set.Apply(&agentpb.Update{Complete: true, Seq: 1, Put: []*agentpb.Item{{Key: "volume/" + v.Id, Value: &agentpb.Item_Volume{Volume: v}}}})
+	require.NoError(t, err)
+
+	s, jobs := a.snapshots, []*snapshot.Job{{Snapshot: &agentpb.Snapshot{VolumeId: v.Id}}}
+	reading, cancel := context.WithCancel(t.Context())
+	defer cancel()
+	s.take(v.Id)
+	s.reading(jobs, cancel)
+	if err := a.fileSystems.start(t.Context(), v, new(fileState)); !errors.Is(err, boot.ErrNotYet) || reading.Err() == nil {
+		t.Fatalf("during the snapshot, the start returned %v, and the read has the error %v", err, reading.Err())
+	}
+
+	s.reading(jobs, nil)
+	s.free(v.Id, 0)
+	if s.take(v.Id) {
+		t.Fatal("the snapshot began again before the server started")
+	}
+	if err := a.fileSystems.start(t.Context(), v, new(fileState)); servers.starts != 1 {
+		t.Fatalf("the server was not started: %v", err)
+	}
+	if !s.take(v.Id) {
+		t.Error("the snapshot still waits after the start")
+	}
 }

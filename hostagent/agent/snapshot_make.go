@@ -88,9 +88,32 @@ func (s *snapshots) take(of string) bool {
 	return true
 }
 
+// preempt is take for a file server that is about to start. It cancels a snapshot that reads the volume as a file. That snapshot
+// then pauses until the server has started, for at most preemptLimit, and is taken through the server.
+func (s *snapshots) preempt(volume string) bool {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if until, is := s.busy[volume]; is && until.IsZero() {
+		if end := s.files[volume]; end != nil {
+			end()
+		}
+		s.preempted[volume] = true
+		return false
+	}
+	s.busy[volume] = time.Time{}
+	return true
+}
+
+// preemptLimit is longer than the pause between two attempts to start a file server.
+const preemptLimit = 20 * time.Second
+
 func (s *snapshots) free(of string, pause time.Duration) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
+	if s.preempted[of] {
+		pause = max(pause, preemptLimit)
+		delete(s.preempted, of)
+	}
 	if s.busy[of] = time.Now().Add(pause); pause == 0 {
 		delete(s.busy, of)
 	}
@@ -348,7 +371,7 @@ func (s *snapshots) reading(jobs []*snapshot.Job, end context.CancelFunc) {
 func (s *snapshots) reads(volume string) bool {
 	instance := s.a.set.Volume(volume).GetInstanceId()
 	b := s.a.set.Boot(instance)
-	begins := b != nil && s.a.reports.phase(instance, b.Epoch) < boot.PhaseRunning || s.a.set.Volume(volume).GetFileServer().GetServe()
+	begins := b != nil && s.a.reports.phase(instance, b.Epoch) < boot.PhaseRunning
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	end := s.files[volume]

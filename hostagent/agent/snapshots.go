@@ -41,12 +41,17 @@ type snapshots struct {
 	// busy contains the instances and detached volumes that cannot start a new snapshot. The value is zero while a
 	// snapshot is in progress, and otherwise the earliest time for the next snapshot.
 	busy map[string]time.Time
+	// preempted contains the busy volumes whose file servers are waiting to start.
+	preempted map[string]bool
 	// collected contains each line as it was at its last garbage collection.
 	collected map[string]*agentpb.Line
 }
 
 func newSnapshots(a *Agent) *snapshots {
-	s := &snapshots{a: a, begun: map[string]bool{}, files: map[string]context.CancelFunc{}, tries: map[string]int{}, asked: map[string]time.Time{}, busy: map[string]time.Time{}, collected: map[string]*agentpb.Line{}}
+	s := &snapshots{
+		a: a, begun: map[string]bool{}, files: map[string]context.CancelFunc{}, tries: map[string]int{}, asked: map[string]time.Time{},
+		busy: map[string]time.Time{}, preempted: map[string]bool{}, collected: map[string]*agentpb.Line{},
+	}
 	if a.cfg.Images != nil {
 		dir := filepath.Join(a.cfg.DataDir, "agent")
 		s.place = &snapshot.Place{
