@@ -15,6 +15,13 @@ import (
 // A raw volume in Ceph has no bitmap, so imagestore.Marks says what has changed. After any failure here, a snapshot reads the
 // whole volume.
 
+// warn logs a failure, unless the snapshot was interrupted. That one begins again, and loses nothing.
+func (m *Maker) warn(ctx context.Context, message string, j *Job, err error) {
+	if !errors.Is(ctx.Err(), context.Canceled) {
+		m.Log.Warn(message, "volume", j.VolumeId, "err", err)
+	}
+}
+
 // addMarks must be called before the moment is fixed.
 func (m *Maker) addMarks(ctx context.Context, jobs []*Job) {
 	var all sync.WaitGroup
@@ -24,7 +31,7 @@ func (m *Maker) addMarks(ctx context.Context, jobs []*Job) {
 			all.Go(func() {
 				var err error
 				if j.mark, err = marks.Add(ctx); err != nil {
-					m.Log.Warn("cannot create an RBD snapshot; the next snapshot compares the whole volume", "volume", j.VolumeId, "err", err)
+					m.warn(ctx, "cannot create an RBD snapshot; the next snapshot compares the whole volume", j, err)
 				}
 			})
 		}
@@ -48,7 +55,7 @@ func (m *Maker) settleMarks(ctx context.Context, j *Job, made, failed bool) {
 		err = marks.Assign(ctx, j.mark, j.Id)
 	}
 	if err := errors.Join(err, marks.KeepOnly(ctx, keep)); err != nil {
-		m.Log.Warn("cannot clean up a volume's RBD snapshots; will retry within a day", "volume", j.VolumeId, "err", err)
+		m.warn(ctx, "cannot clean up a volume's RBD snapshots; will retry within a day", j, err)
 	}
 }
 
@@ -67,7 +74,7 @@ func (m *Maker) withDiff(ctx context.Context, j *Job, parent string, disk Disk) 
 		err = errors.Join(export.Flush(), imagestore.AddOverwritten(ctx, units, j.Scratch))
 	}
 	if err != nil {
-		m.Log.Warn("the changed blocks of a volume are unknown; comparing the whole volume", "volume", j.VolumeId, "err", err)
+		m.warn(ctx, "the changed blocks of a volume are unknown; comparing the whole volume", j, err)
 		return disk
 	}
 	failpoint.Hit("snapshot.diffed")
