@@ -141,7 +141,7 @@ func (h *host) afterStep(t *testing.T) {
 	if !t.Failed() {
 		return
 	}
-	t.Logf("the host's console:\n%s", harness.Tail(h.path(consoleLog), 1000))
+	t.Logf("the host's console:\n%s", harness.Tail(h.path(consoleLog), 10000)) // a report of the kernel fits
 	if h.ssh != nil {
 		logs, err := h.try("journalctl -b -n 25 -o short-monotonic -u mica; journalctl -b -n 10 -o short-monotonic -u libvirtd\n" +
 			"tail -n 20 /var/lib/mica/instances/*/console.log 2> /dev/null || true")
