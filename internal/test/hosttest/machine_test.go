@@ -5,6 +5,7 @@ import (
 	"crypto/ed25519"
 	"encoding/base64"
 	"fmt"
+	"net"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -14,6 +15,7 @@ import (
 	"strings"
 	"syscall"
 	"testing"
+	"time"
 
 	"golang.org/x/crypto/ssh"
 
@@ -106,9 +108,20 @@ func (m *machine) start(t *testing.T) {
 	_ = os.WriteFile(fmt.Sprintf("/proc/%d/autogroup", m.PID), []byte(niceness), 0)
 	ended := make(chan error, 1)
 	go func() { ended <- cmd.Wait() }()
+	go keepAwake(m.Address, ended)
 	// The process has no command line for a moment when it starts, and again when nice becomes QEMU.
 	// awaitBoot reports a QEMU that ended.
 	testkit.Wait(t, patience, "QEMU to start", func() bool { return m.running() || len(ended) > 0 })
+}
+
+// keepAwake interrupts a machine with a packet every two seconds, until ended has a value. See DESIGN.md.
+func keepAwake(address string, ended <-chan error) {
+	for tick := time.Tick(2 * time.Second); len(ended) == 0; <-tick {
+		if c, err := net.Dial("udp", address); err == nil {
+			_, _ = c.Write([]byte{0})
+			_ = c.Close()
+		}
+	}
 }
 
 func (m *machine) arguments(t *testing.T) []string {
@@ -152,7 +165,7 @@ func (m *machine) arguments(t *testing.T) []string {
 		"-fsdev", "local,id=shared,security_model=none,readonly=on,path="+m.path(sharedDir),
 		"-device", "virtio-9p-pci,fsdev=shared,mount_tag=shared,bus=pcie.0",
 		// With restrict=on, the machine reaches nothing outside itself.
-		"-netdev", "user,id=uplink,restrict=on,ipv6=off,hostfwd=tcp:"+m.Address+"-:22",
+		"-netdev", "user,id=uplink,restrict=on,ipv6=off,hostfwd=tcp:"+m.Address+"-:22,hostfwd=udp:"+m.Address+"-:9",
 		"-device", "virtio-net-pci,netdev=uplink,romfile=,bus=pcie.0", "-device", "virtio-rng-pci,bus=pcie.0",
 		"-chardev", "file,id=console,append=on,path="+m.path(consoleLog), "-serial", "chardev:console")
 }
