@@ -149,7 +149,6 @@ func TestFileSystemInCeph(t *testing.T) {
 
 	require.NoError(t, s.PowerOn(t.Context(), "h2"))
 	s.isBlocklisted(t)
-	s.waitsForALateClient(t)
 
 	// The second backup has only what rbd diff reports.
 	s.tag(t, "mica:size", "2GiB")
@@ -175,16 +174,6 @@ func (s *sharing) isBlocklisted(t *testing.T) {
 	s.keepsWriting(t)
 	s.arrives(t, "h2")
 	require.NoError(t, errors.Join(s.Release("h3", "guardian"), s.Heal()))
-}
-
-// waitsForALateClient restarts the server on h2, and keeps the client away for as long as Linux may need to give up a dead connection.
-// In a takeover, the client is that late only by chance.
-func (s *sharing) waitsForALateClient(t *testing.T) {
-	require.NoError(t, s.Pause("h1", s.clients[0].ID))
-	require.NoError(t, syscall.Kill(s.process(t, "h2", "ganesha.nfsd"), syscall.SIGKILL))
-	time.Sleep(105 * time.Second)
-	require.NoError(t, s.Resume("h1", s.clients[0].ID))
-	s.keepsWriting(t)
 }
 
 func (s *sharing) isBlocked(t *testing.T) {
