@@ -15,7 +15,7 @@ import (
 // A raw volume in Ceph has no bitmap, so imagestore.Marks says what has changed. After any failure here, a snapshot reads the
 // whole volume.
 
-// warn logs a failure, unless the snapshot was interrupted. That one begins again, and loses nothing.
+// warn logs a failure, unless an interruption of the snapshot caused it.
 func (m *Maker) warn(ctx context.Context, message string, j *Job, err error) {
 	if !errors.Is(ctx.Err(), context.Canceled) {
 		m.Log.Warn(message, "volume", j.VolumeId, "err", err)
