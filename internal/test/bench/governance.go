@@ -5,6 +5,7 @@ import (
 	"context"
 	"encoding/json"
 	"errors"
+	"fmt"
 	"net/http"
 	"os"
 	"strconv"
@@ -17,22 +18,28 @@ import (
 	"github.com/micacloud/mica/internal/client"
 )
 
-// withMember runs a function with a cloud whose client is the root user of a new account.
-func withMember(ctx context.Context, fn func(l *launcher, operator *client.Client, account string) error) error {
+// member is a cloud whose client is the root user of a new account.
+type member struct {
+	*launcher
+	operator *client.Client
+	account  string
+}
+
+func withMember(ctx context.Context, fn func(member) error) error {
 	return withSimulatedCloud(ctx, func(c *cloud) error {
-		var member adminapi.NewAccount
+		var made adminapi.NewAccount
 		text, err := c.mica(ctx, "account", "create", "member", "--json")
-		if err = cmp.Or(err, json.Unmarshal([]byte(text), &member)); err != nil {
+		if err = cmp.Or(err, json.Unmarshal([]byte(text), &made)); err != nil {
 			return err
 		}
 		operator := c.api()
-		c.signer.AccessKey, c.signer.Secret = member.AccessKey, member.SecretKey
+		c.signer.AccessKey, c.signer.Secret = made.AccessKey, made.SecretKey
 
 		l, err := newLauncher(ctx, c, 100)
 		if err != nil {
 			return err
 		}
-		return fn(l, operator, member.ID)
+		return fn(member{l, operator, made.ID})
 	}, "--sim-hosts", strconv.Itoa(launchHosts), "--sim-vcpus", "1024", "--sim-memory", "2048G", "--quota", roomForLaunches, "--pprof")
 }
 
@@ -78,37 +85,55 @@ func startRecording(ctx context.Context, l *launcher, account string) error {
 	)
 }
 
-// governedLaunches returns the launches a second with Config and five service control policies, and with neither. It uses the
-// mean of the rounds, because a median would hide the rounds in which Config has a pass.
+// governedLaunches returns the launches a second with Config and five service control policies, and with neither. Two equal
+// clouds differ by several percent, so it takes the mean of several new pairs, in which each side is started first equally often.
 func governedLaunches(ctx context.Context, quick bool) (governed, plain float64, err error) {
+	pairs := pick(quick, 1, 6)
+	for n := range pairs {
+		err := withMember(ctx, func(first member) error {
+			return withMember(ctx, func(second member) error {
+				if n%2 == 1 {
+					first, second = second, first
+				}
+				with, without, err := governedRates(ctx, first, second, quick)
+				governed, plain = governed+with/float64(pairs), plain+without/float64(pairs)
+				return err
+			})
+		})
+		if err != nil {
+			return 0, 0, err
+		}
+	}
+	return governed, plain, nil
+}
+
+// governedRates measures one pair of clouds. It uses the mean of the rounds, because a median would hide the rounds in which
+// Config has a pass.
+func governedRates(ctx context.Context, m, baseline member, quick bool) (governed, plain float64, err error) {
+	if err := cmp.Or(attachControlPolicies(ctx, m.operator), startRecording(ctx, m.launcher, m.account)); err != nil {
+		return 0, 0, err
+	}
+	if path := os.Getenv("MICA_PROFILE"); path != "" {
+		go func() { _ = m.profile(ctx, path) }() // a missing file shows the failure
+	}
+
 	rounds := pick(quick, 1, 16)
-	side := func(l *launcher, rate *float64) func() (time.Duration, error) {
+	side := func(m member, rate *float64) func() (time.Duration, error) {
 		return func() (time.Duration, error) {
-			each, err := l.round(ctx, 8, pick(quick, 200*time.Millisecond, time.Second))
+			each, err := m.round(ctx, 8, pick(quick, 200*time.Millisecond, time.Second))
 			*rate += 1 / each.Seconds() / float64(rounds)
 			return each, err
 		}
 	}
+	if _, _, err := turns(rounds, side(m, &governed), side(baseline, &plain)); err != nil {
+		return 0, 0, err
+	}
+	fmt.Fprintf(os.Stderr, "  ratio    %.3f\n", governed/plain)
 
-	err = withMember(ctx, func(baseline *launcher, _ *client.Client, _ string) error {
-		return withMember(ctx, func(l *launcher, operator *client.Client, account string) error {
-			if err := cmp.Or(attachControlPolicies(ctx, operator), startRecording(ctx, l, account)); err != nil {
-				return err
-			}
-			if path := os.Getenv("MICA_PROFILE"); path != "" {
-				go func() { _ = l.profile(ctx, path) }() // a missing file shows the failure
-			}
-			if _, _, err := turns(rounds, side(l, &governed), side(baseline, &plain)); err != nil {
-				return err
-			}
-
-			found, err := client.Do(ctx, l.api(), &config.GetDiscoveredResourceCountsRequest{})
-			if err == nil && *found.TotalDiscoveredResources == 0 {
-				err = errors.New("nothing was recorded")
-			}
-			return err
-		})
-	})
+	found, err := client.Do(ctx, m.api(), &config.GetDiscoveredResourceCountsRequest{})
+	if err == nil && *found.TotalDiscoveredResources == 0 {
+		err = errors.New("nothing was recorded")
+	}
 	return governed, plain, err
 }
 
