@@ -10,6 +10,8 @@ import (
 
 	"github.com/vishvananda/netlink"
 	"golang.org/x/sys/unix"
+
+	"github.com/micacloud/mica/internal/base/filelock"
 )
 
 // dir is where iproute2 keeps named namespaces.
@@ -90,19 +92,31 @@ func Create(name string) error {
 	return err
 }
 
-// shareDir makes mounts below /run/netns spread to other mount namespaces, and
-// what is more, unmounts: a QEMU that has its own would keep the namespace alive.
+// shareDir makes mounts and unmounts below /run/netns spread to other mount namespaces. Otherwise a QEMU with its own mount
+// namespace would keep a deleted network namespace alive.
 func shareDir() error {
 	if err := os.MkdirAll(dir, 0o755); err != nil {
 		return err
 	}
-	err := unix.Mount("", dir, "none", unix.MS_SHARED|unix.MS_REC, "")
-	if errors.Is(err, unix.EINVAL) { // not a mount point yet
-		if err = unix.Mount(dir, dir, "none", unix.MS_BIND|unix.MS_REC, ""); err == nil {
-			err = unix.Mount("", dir, "none", unix.MS_SHARED|unix.MS_REC, "")
-		}
+	share := func() error { return unix.Mount("", dir, "none", unix.MS_SHARED|unix.MS_REC, "") }
+	if err := share(); !errors.Is(err, unix.EINVAL) {
+		return err
 	}
-	return err
+
+	// The directory is not a mount point yet. A second bind would duplicate every mount below it, so take the lock that
+	// "ip netns add" takes, and check again.
+	lock, err := filelock.Wait(dir, os.O_RDONLY)
+	if err != nil {
+		return err
+	}
+	defer lock.Close()
+	if err := share(); !errors.Is(err, unix.EINVAL) {
+		return err
+	}
+	if err := unix.Mount(dir, dir, "none", unix.MS_BIND|unix.MS_REC, ""); err != nil {
+		return err
+	}
+	return share()
 }
 
 // Delete removes the name. The namespace ends when nothing uses it any more.
