@@ -24,6 +24,7 @@ import (
 	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 	"github.com/micacloud/mica/netplane/kernel"
+	named "github.com/micacloud/mica/netplane/kernel/netns"
 	"github.com/micacloud/mica/netplane/plan"
 )
 
@@ -231,11 +232,11 @@ func (g *guest) useMTU(mtu int) {
 }
 
 func (g *guest) create() {
-	onThread(g.w.t, func() {
-		ns, err := netns.NewNamed(g.name)
-		require.NoError(g.w.t, err)
-		g.ns = ns
-	})
+	// The library's NewNamed does not make /run/netns a mount point. The first program that does would cover its mounts.
+	require.NoError(g.w.t, named.Create(g.name))
+	ns, err := netns.GetFromName(g.name)
+	require.NoError(g.w.t, err)
+	g.ns = ns
 	g.w.t.Cleanup(g.remove)
 }
 
@@ -248,7 +249,7 @@ func (g *guest) remove() {
 			}
 		})
 		g.ns.Close()
-		if err := netns.DeleteNamed(g.name); err != nil {
+		if err := named.Delete(g.name); err != nil {
 			g.w.t.Errorf("delete %s: %v", g.name, err)
 		}
 	})
