@@ -3,10 +3,8 @@ package netns
 import (
 	"errors"
 	"os"
-	"os/exec"
 	"strings"
 	"sync"
-	"syscall"
 	"testing"
 
 	"golang.org/x/sys/unix"
@@ -15,18 +13,14 @@ import (
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
+func TestMain(m *testing.M) {
+	testkit.OwnMounts()
+	os.Exit(m.Run())
+}
+
 // After a boot, the first caller turns /run/netns into a mount point. Two callers must not both do so.
 func TestFirstNamespacesAtOnce(t *testing.T) {
 	testkit.NeedRoot(t)
-	if os.Getenv("MICA_OWN_MOUNTS") == "" {
-		child := exec.Command(os.Args[0], "-test.run=^"+t.Name()+"$")
-		child.Env = append(os.Environ(), "MICA_OWN_MOUNTS=1")
-		child.SysProcAttr = &syscall.SysProcAttr{Unshareflags: syscall.CLONE_NEWNS}
-		if out, err := child.CombinedOutput(); err != nil {
-			t.Fatalf("%v: %s", err, out)
-		}
-		return
-	}
 
 	mounts := func() int {
 		table, err := os.ReadFile("/proc/self/mountinfo")
