@@ -16,7 +16,7 @@ cd "$work"
 
 qemu-img convert -O raw "$source" disk.raw
 root="disk.raw?offset=$((128 << 20))"
-kernel='norandmaps mitigations=off cryptomgr.notests nokaslr rodata=off init_on_alloc=0 no5lvl clearcpuid=erms'
+kernel='norandmaps mitigations=off cryptomgr.notests nokaslr rodata=off init_on_alloc=0'
 for unit in e2scrub_reap.service modprobe@{configfs,drm,fuse,efi_pstore}.service systemd-binfmt.service getty@tty1.service \
     {dev-hugepages,dev-mqueue,sys-kernel-debug,sys-kernel-tracing}.mount {apt-daily,apt-daily-upgrade,dpkg-db-backup,e2scrub_all,fstrim}.timer; do
     kernel+=" systemd.mask=$unit"

@@ -88,8 +88,9 @@ mv order root/modules/firmware # init does not load these; a test that needs the
 # partition is an EFI system partition for one that needs UEFI, and GRUB there wants more memory than the smallest types have.
 # It uses one processor: under QEMU 7.2's emulation a kernel that patches its own code while another processor runs it can stand still for ever.
 kernel='nr_cpus=1 console=ttyS0,115200n8 quiet loglevel=3 net.ifnames=0 mitigations=off random.trust_cpu=on panic=-1 tsc=reliable no_timer_check i8042.noaux ipv6.disable=1'
-# These save a fifth of an emulated boot: no self-tests, no hardening and no tracing.
-kernel+=' cryptomgr.notests nokaslr rodata=off noreplace-smp init_on_alloc=0 no5lvl clearcpuid=erms edd=off norandmaps lsm=capability audit=0'
+# These shorten the boot on any machine: no self-tests, no hardening and no tracing. Do not hide features of the processor here.
+# The kernel relies on combinations of them, so an option that helps on one processor can hang another.
+kernel+=' cryptomgr.notests nokaslr rodata=off init_on_alloc=0 edd=off norandmaps lsm=capability audit=0'
 kernel+=' initcall_blacklist=tracer_init_tracefs,trace_eval_init,init_kprobe_trace,init_kprobes,crypto_kdf108_init,slab_sysfs_init'
 cat > grub.cfg <<CFG
 linux /vmlinuz $kernel

@@ -18,7 +18,8 @@ func ApplianceEnv(t testing.TB) map[string]string {
 	env := map[string]string{}
 	if Accel(t) == "tcg" { // these settings make an emulated appliance faster; see build-debian-no-aslr.sh
 		env["LIBGUESTFS_BACKEND_SETTINGS"] = "force_tcg"
-		env["LIBGUESTFS_APPEND"] = "norandmaps mitigations=off init_on_alloc=0 no5lvl clearcpuid=erms"
+		// FSRM must go together with ERMS. With only FSRM, the memmove of Linux 6.1 runs past its buffer.
+		env["LIBGUESTFS_APPEND"] = "norandmaps mitigations=off init_on_alloc=0 no5lvl clearcpuid=erms,fsrm"
 	}
 	if kernels, _ := filepath.Glob("/boot/vmlinuz-*"); len(kernels) > 0 {
 		return env
