@@ -6,7 +6,7 @@ package schema
 
 // Newest is the newest schema that this program knows. Raise it for a new table, a new field or a new meaning of a field,
 // unless the newest schema has not been released.
-const Newest = 22
+const Newest = 23
 
 // A Feature is something that a schema added.
 type Feature struct{ since int }
@@ -138,4 +138,8 @@ var (
 	Inspector     = Feature{22} // advisories, and the sources of packages
 	DataTransfer  = Feature{22} // in the ledger
 	Anomalies     = Feature{22} // bands for metrics, and monitors for costs
+
+	SelfTests        = Feature{23} // the job of `mica self-test`, and its temporary account
+	TrustedAddresses = Feature{23} // email addresses that count although the OpenID provider has not verified them
+	CephKeyRotation  = Feature{23} // the type of Ceph's keys, and replacing them
 )
