@@ -30,6 +30,14 @@ type Host struct {
 	Nested bool
 	// MemorySharing lets the kernel merge identical pages of different guests.
 	MemorySharing bool
+	// Owner is recorded in every guest.
+	Owner Owner
+}
+
+// Owner identifies the installation of Mica that runs a guest. Two clouds on one machine can have the same name prefix.
+type Owner struct {
+	HostID  string
+	DataDir string // absolute
 }
 
 // AMD reports whether the processor describes its topology as AMD's do.

@@ -286,6 +286,8 @@ type Guest struct {
 	HostDevices []HeldDevice
 	// Machine is the machine type of one that is not ended, if the hypervisor has such.
 	Machine string
+	// Owner is zero for a guest that a release before schema 23 has started.
+	Owner Owner
 }
 
 // Signal is something to do to a guest.

@@ -196,6 +196,10 @@ func (h *agentProcess) configs(ctx context.Context, cfg *Config, log *slog.Logge
 	if base.Kernel, err = kernel.New(kernel.Config{Prefix: cfg.NamePrefix, Logger: log, EndRevoked: cfg.EndRevoked}); err != nil {
 		return nil, err
 	}
+	host.Owner = hypervisor.Owner{HostID: base.HostID, DataDir: cfg.DataDir}
+	if err := base.Kernel.Claim(kernel.Cloud(host.Owner)); err != nil {
+		return nil, err
+	}
 	base.Storage, base.Guardian = cfg.StorageName, guardianFolder(cfg.RunDir)
 	base.FileServers = fileserver.Servers{RunDir: cfg.RunDir}
 	base.DomainName = func(instance string) string { return libvirt.DomainName(cfg.NamePrefix, instance) }

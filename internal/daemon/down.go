@@ -18,34 +18,71 @@ import (
 )
 
 // Down ends this host's guests, file servers and load balancers, and removes their networks.
-func Down(ctx context.Context, cfg *Config) error {
+// Unless otherClouds is set, it leaves those of another cloud with the same name prefix, and names them in its error.
+func Down(ctx context.Context, cfg *Config, otherClouds bool) error {
 	lock, err := kernel.LockHost(ctx, cfg.NamePrefix)
 	if err != nil {
 		return fmt.Errorf("%w; stop it first, or it will restart its guests", err)
 	}
 	defer lock.Close()
+
 	k, err := kernel.New(kernel.Config{Prefix: cfg.NamePrefix})
 	if err != nil {
 		return err
 	}
-	none := func(string) bool { return false }
-	return errors.Join(endGuests(ctx, cfg), fileserver.Servers{RunDir: cfg.RunDir}.StopAll(),
-		balancer.Sweep(cfg.RunDir, none), clientvpn.Sweep(cfg.RunDir, none), bgp.Stop(cfg.RunDir), k.Cleanup(ctx))
-}
-
-func endGuests(ctx context.Context, cfg *Config) error {
 	driver := newDriver(cfg, slog.Default())
 	defer driver.Close()
-	ctx, cancel := context.WithTimeout(ctx, time.Minute)
-	defer cancel()
-	guests, err := driver.Observe(ctx, "")
-	if errors.Is(err, hypervisor.ErrUnavailable) {
-		return nil // without libvirt there are no guests of ours
+
+	own, err := findHoldings(ctx, cfg.NamePrefix, driver, k)
+	if err != nil {
+		return err
 	}
-	for _, g := range guests {
-		err = errors.Join(err, driver.Signal(ctx, g.Instance, g.Epoch, hypervisor.Destroy), driver.Signal(ctx, g.Instance, g.Epoch, hypervisor.Forget))
+	var foreign holdings
+	if !otherClouds {
+		own, foreign = own.split(cfg.DataDir)
+	}
+
+	err = endGuests(ctx, driver, own.guests)
+
+	// Two clouds can have the same run directory, so the processes in it belong to the owner of the networks.
+	// A guest on a LAN has links but no namespace.
+	if isAt(own.networksOwner, cfg.DataDir) || !foreign.inUse() {
+		err = errors.Join(err, removeNetworks(ctx, cfg, k))
+	}
+
+	if foreign.inUse() {
+		err = errors.Join(err, fmt.Errorf("these do not belong to the cloud in %s, and were left as they are:\n%s\n"+
+			"To power them off, give their cloud's --data-dir. If that directory is lost, add --other-clouds", cfg.DataDir, foreign))
 	}
 	return err
+}
+
+func endGuests(ctx context.Context, driver *libvirt.Driver, guests []hypervisor.Guest) error {
+	ctx, cancel := context.WithTimeout(ctx, time.Minute)
+	defer cancel()
+
+	var failures []error
+	for _, g := range guests {
+		failures = append(failures, driver.Signal(ctx, g.Instance, g.Epoch, hypervisor.Destroy))
+		failures = append(failures, driver.Signal(ctx, g.Instance, g.Epoch, hypervisor.Forget))
+	}
+	return errors.Join(failures...)
+}
+
+// removeNetworks stops the processes that serve the networks, and removes the networks.
+func removeNetworks(ctx context.Context, cfg *Config, k *kernel.Kernel) error {
+	none := func(string) bool { return false }
+	err := errors.Join(
+		fileserver.Servers{RunDir: cfg.RunDir}.StopAll(),
+		balancer.Sweep(cfg.RunDir, none),
+		clientvpn.Sweep(cfg.RunDir, none),
+		bgp.Stop(cfg.RunDir),
+		k.Cleanup(ctx),
+	)
+	if err != nil {
+		return err
+	}
+	return k.Release()
 }
 
 // newDriver returns a driver for commands that start no guests.

@@ -108,5 +108,8 @@ func (c *Config) lockHost(ctx context.Context) (io.Closer, error) {
 	if err != nil {
 		return nil, fmt.Errorf("%w; stop it first, or use a different --name-prefix", err)
 	}
+	if err := c.refuseOtherCloud(ctx); err != nil {
+		return nil, errors.Join(err, l.Close())
+	}
 	return l, nil
 }

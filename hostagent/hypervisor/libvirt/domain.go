@@ -2,6 +2,7 @@ package libvirt
 
 import (
 	"fmt"
+	"strings"
 
 	"libvirt.org/go/libvirtxml"
 
@@ -23,7 +24,14 @@ func DomainXML(prefix string, spec hypervisor.Spec) (string, error) {
 	if spec.ARM64() && spec.UEFI == nil {
 		return "", fmt.Errorf("domain of %s: an arm64 guest can only boot with UEFI", spec.Instance)
 	}
-	meta, err := metadataXML(spec.Instance, spec.Epoch, spec.TPM(), deviceIDs(spec)...)
+	meta, err := metadataXML(bootElement{
+		Instance: spec.Instance,
+		Epoch:    spec.Epoch,
+		TPM:      spec.TPM(),
+		Devices:  strings.Join(deviceIDs(spec), " "),
+		HostID:   spec.Host.Owner.HostID,
+		DataDir:  spec.Host.Owner.DataDir,
+	})
 	if err != nil {
 		return "", fmt.Errorf("domain of %s: %w", spec.Instance, err)
 	}

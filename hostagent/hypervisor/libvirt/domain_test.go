@@ -158,7 +158,7 @@ func TestDomainXMLRefusesWhatCannotBeNamed(t *testing.T) {
 }
 
 func TestMetadataIsReadBack(t *testing.T) {
-	out, err := metadataXML("i-0123456789abcdef0", 42, "/volumes/a&b.tpm")
+	out, err := metadataXML(bootElement{Instance: "i-0123456789abcdef0", Epoch: 42, TPM: "/volumes/a&b.tpm"})
 	require.NoError(t, err)
 	e, err := parseMetadata(out)
 	if err != nil || e.Instance != "i-0123456789abcdef0" || e.Epoch != 42 || e.TPM != "/volumes/a&b.tpm" {

@@ -321,6 +321,7 @@ func (d *Driver) look(ctx context.Context, dom golibvirt.Domain, instance string
 		return hypervisor.Guest{}, fmt.Errorf("the metadata of domain %s names instance %s: %w", dom.Name, e.Instance, errNotOurs)
 	}
 	g := hypervisor.Guest{Instance: e.Instance, Epoch: e.Epoch, Reboots: reboots.n, LastReboot: reboots.began, LastWatchdog: reboots.watchdog}
+	g.Owner = hypervisor.Owner{HostID: e.HostID, DataDir: e.DataDir}
 	if g.State, g.End, g.Stalled = guestState(state, reason); g.State == hypervisor.Ended {
 		if g.End == hypervisor.EndPoweroff {
 			g.End = d.whoShutDown(ctx, instance)

@@ -20,11 +20,15 @@ type bootElement struct {
 	TPM      string   `xml:"tpm,attr"`
 	// Devices has the IDs of the guest's host devices, separated by spaces. A USB device stays listed while it is unplugged.
 	Devices string `xml:"devices,attr"`
+	// HostID and DataDir name the guest's owner.
+	HostID  string `xml:"host,attr"`
+	DataDir string `xml:"data-dir,attr"`
 }
 
 // metadataXML returns the element. It is written by hand as encoding/xml knows no
 // prefixes, which libvirt insists on.
-func metadataXML(instance string, epoch int64, tpm string, devices ...string) (string, error) {
+func metadataXML(e bootElement) (string, error) {
+	instance, epoch := e.Instance, e.Epoch
 	if epoch <= 0 {
 		return "", fmt.Errorf("epoch %d: must be positive", epoch)
 	}
@@ -34,7 +38,8 @@ func metadataXML(instance string, epoch int64, tpm string, devices ...string) (s
 		}
 	}
 	more := ""
-	for _, attr := range []struct{ name, value string }{{"tpm", tpm}, {"devices", strings.Join(devices, " ")}} {
+	optional := []struct{ name, value string }{{"tpm", e.TPM}, {"devices", e.Devices}, {"host", e.HostID}, {"data-dir", e.DataDir}}
+	for _, attr := range optional {
 		if attr.value == "" {
 			continue
 		}

@@ -134,13 +134,20 @@ func objectsCommand() *cobra.Command {
 }
 
 func downCommand() *cobra.Command {
+	var otherClouds bool
 	c := local.OnConfig(&cobra.Command{
 		Use: "down", Short: "Power off this host's instances and remove their networks", Args: cobra.NoArgs,
 		Long: "Power off all of Mica's instances on this host, and remove their libvirt domains, network namespaces, links,\n" +
 			"firewall rules and IP sets. State, images and volumes are kept, and the next `mica up` shows the instances as\n" +
 			"stopped.\n\n" +
+			"Guests and networks of another cloud with the same --name-prefix are left as they are. The command then names\n" +
+			"them and fails. The data directory decides which cloud is meant.\n\n" +
 			"The command fails while `mica up` or `mica agent` is running with the same --name-prefix.",
-	}, func(cmd *cobra.Command, cfg *daemon.Config, _ []string) error { return daemon.Down(cmd.Context(), cfg) })
+	}, func(cmd *cobra.Command, cfg *daemon.Config, _ []string) error {
+		return daemon.Down(cmd.Context(), cfg, otherClouds)
+	})
+	c.Flags().BoolVar(&otherClouds, "other-clouds", false,
+		"also power off the guests of other clouds with the same name prefix, such as a cloud whose data directory is lost")
 	c.Flags().String("libvirt-socket", "",
 		"`path` of the libvirt socket (default: the first standard path that exists)")
 	return c

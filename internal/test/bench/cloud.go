@@ -68,8 +68,8 @@ func withCloud(ctx context.Context, fn func(*cloud) error, settings ...string) e
 		if err := installMica(ctx, c.bin); err != nil {
 			return err
 		}
-		// What a bench that was killed left has the same names.
-		if err := command(ctx, c.bin, append([]string{"down"}, c.flags()...)...); err != nil {
+		// What a bench that was killed left has the same names, and another directory.
+		if err := command(ctx, c.bin, append([]string{"down", "--other-clouds"}, c.flags()...)...); err != nil {
 			return err
 		}
 		err := c.up()
