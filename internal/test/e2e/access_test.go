@@ -63,7 +63,7 @@ fails("UnauthorizedOperation", as_(session, "ec2").describe_instances)
 
 // TestAGuestHasItsRole: what a guest finds in its metadata lets it call the API as its role.
 func TestAGuestHasItsRole(t *testing.T) {
-	m := real(t, "role")
+	m := real(t)
 	ami := m.ImportTiny()
 	m.webRole()
 	const find = `at=http://169.254.169.254/latest/meta-data/iam

@@ -105,7 +105,7 @@ func TestAccountCommands(t *testing.T) {
 func TestAccountDeletionCleansTheHost(t *testing.T) {
 	testkit.Long(t, testkit.GroupGuests)
 	testkit.NeedProgram(t, "openvpn", "setpriv")
-	m, libvirtd := ownLibvirtd(t, "ad")
+	m, libvirtd := ownLibvirtd(t)
 	image, user := m.ImportTiny(), m.NewAccount("team")
 	id := user.Run("--image-id", image, "--instance-type", "t3.nano", "--disable-api-termination", "--block-device-mappings",
 		"DeviceName=/dev/sdf,Ebs={VolumeSize=1,Encrypted=true,DeleteOnTermination=false}")

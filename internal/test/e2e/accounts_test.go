@@ -149,7 +149,7 @@ func TestSharedImages(t *testing.T) {
 // neighbours meet there.
 func TestSameAddressInTwoAccounts(t *testing.T) {
 	testkit.Long(t, testkit.GroupGuests)
-	first := real(t, "acc")
+	first := real(t)
 	second := first.NewAccount("second")
 	ami := first.ImportTiny()
 	const same, elsewhere = "172.31.0.10", "172.31.0.11"
@@ -193,7 +193,7 @@ func TestSameAddressInTwoAccounts(t *testing.T) {
 	first.MustAWS(nil, "ec2", "terminate-instances", "--instance-ids", a)
 	first.WaitState(a, "terminated")
 	testkit.Wait(t, patience, "the first account's namespace to go", func() bool {
-		_, err := os.Stat("/run/netns/acc-" + ga.VPC)
+		_, err := os.Stat("/run/netns/" + first.Prefix + "-" + ga.VPC)
 		return os.IsNotExist(err)
 	})
 	if !Reachable(gb.PublicIP, 80) || second.Guest(b).State.Name != "running" {

@@ -26,7 +26,7 @@ type backupTeam struct {
 // TestAWSBackup backs up an instance and a volume by tag. After the host has lost their files, an IAM user restores both.
 func TestAWSBackup(t *testing.T) {
 	testkit.Long(t, testkit.GroupBackup)
-	m := real(t, "awb")
+	m := real(t)
 	m.CLI("backup", "on", filepath.Join(m.Dir, "backups"))
 	m.CLI("backup", "now") // the operator's first backup is over before the team has data
 	b := newBackupTeam(t, m)
@@ -151,7 +151,7 @@ func (b *backupTeam) restore(id string) string {
 
 // backupCloud prepares testdata/services-backup.txt. Its host is real, because simulated hosts store no backups.
 func backupCloud(t *testing.T) (user *Mica, values []string) {
-	m := real(t, "awc")
+	m := real(t)
 	m.CLI("backup", "on", filepath.Join(m.Dir, "backups"))
 	b := newBackupTeam(t, m)
 	team := b.root

@@ -45,7 +45,7 @@ sync && echo MICA-TEST: written > /dev/ttyS0
 // TestFilesFromABackup reads a backup of a running Debian guest with three volumes, with the command and in the console.
 func TestFilesFromABackup(t *testing.T) {
 	testkit.Long(t, testkit.GroupConsole)
-	env, m, out := guestimg.ApplianceEnv(t), real(t, "bf"), t.TempDir()
+	env, m, out := guestimg.ApplianceEnv(t), real(t), t.TempDir()
 	m.Stop()
 	maps.Copy(m.Extra, env)
 	m.Up()

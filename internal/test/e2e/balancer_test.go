@@ -43,7 +43,7 @@ def health(group):
 func TestLoadBalancers(t *testing.T) {
 	testkit.NeedProgram(t, "haproxy")
 	nameServer := testkit.FreeAddress(t)
-	m, pem := real(t, "elb", "--listen-dns", nameServer), testkit.Certificate(t, "web.test")
+	m, pem := real(t, "--listen-dns", nameServer), testkit.Certificate(t, "web.test")
 	id := m.launch(t, m.ImportTiny(), m.withShell("InstanceMarketOptions.MarketType", "spot")...)
 	names := strings.Fields(m.Python(balanced + fmt.Sprintf("i, pem, front = %q, %q, %q", id, pem, m.Group("front", TCP(80), TCP(443), strings.Replace(TCP(5300), "tcp", "udp", 1))) + `
 secure = [{"CertificateArn": acm.import_certificate(Certificate=pem, PrivateKey=pem)["CertificateArn"]}]
@@ -96,7 +96,7 @@ until("the request is counted", lambda: stat("AWS/ApplicationELB", "RequestCount
 			answer.Body.Close()
 		}
 	}
-	datagramsReturn(t, "elb-"+names[2], addresses[3]+":53")
+	datagramsReturn(t, m.Prefix+"-"+names[2], addresses[3]+":53")
 	key := strings.Fields(string(pem[bytes.Index(pem, []byte("PRIVATE KEY")):]))[3]
 	if out, _ := exec.Command("grep", "-rlF", "-D", "skip", "--", key, filepath.Join(m.Dir, "data")).Output(); len(out) > 0 {
 		t.Errorf("the private key can be read in %s", out)

@@ -33,7 +33,7 @@ func (m *Mica) onlyBucket() listedBucket {
 func TestBucketCommands(t *testing.T) {
 	t.Parallel() // the moves mostly wait
 	outside, second := Start(t, Options{Sim: true}), t.TempDir()
-	m := Start(t, Options{Prefix: "bkt"}) // a simulated host has no repository for backups
+	m := Start(t, Options{}) // a simulated host has no repository for backups
 	m.Stop()
 	m.Extra["AWS_ACCESS_KEY_ID"], m.Extra["AWS_SECRET_ACCESS_KEY"] = AccessKey, SecretKey
 	external := "s3://outer?endpoint=http://" + outside.HTTP

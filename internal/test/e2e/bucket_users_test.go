@@ -22,7 +22,7 @@ def logged(prefix):
 // TestDebianGuestUsesBuckets runs testdata/bucket_guest.py in a subnet whose only route is a gateway endpoint.
 func TestDebianGuestUsesBuckets(t *testing.T) {
 	testkit.Long(t, testkit.GroupDebian)
-	m := withSavedDebian(t, "s3g", "--guest-resolvers", testkit.FreeAddress(t))
+	m := withSavedDebian(t, "--guest-resolvers", testkit.FreeAddress(t))
 	script, err := os.ReadFile("testdata/bucket_guest.py")
 	require.NoError(t, err)
 	m.webRole()
@@ -48,7 +48,7 @@ print(ec2.create_subnet(VpcId=vpc, CidrBlock="10.9.0.0/24", AvailabilityZone="` 
 func TestHostsUseBuckets(t *testing.T) {
 	testkit.Long(t, testkit.GroupGuests)
 	testkit.NeedProgram(t, "haproxy")
-	m := real(t, "s3h")
+	m := real(t)
 	made := strings.Fields(m.Python(usingBuckets + fmt.Sprintf("ami, front = %q, %q", m.ImportTiny(), m.Group("front", TCP(80))) + `
 s3.create_bucket(Bucket="files")
 def ended(describe):

@@ -137,7 +137,7 @@ func TestCommandsFromAnotherMachine(t *testing.T) {
 // TestAStudentUsesARealGuest covers what a simulated guest cannot show: its serial console, and what it sees of a resize.
 func TestAStudentUsesARealGuest(t *testing.T) {
 	testkit.Long(t, testkit.GroupGuests)
-	m := real(t, "stu")
+	m := real(t)
 	m.ImportTiny()
 	amy := studentTerminal(t, m, m.NewAccount("amy").Keys)
 	amy.run("launch", "tiny", "web", "--memory", "256M")

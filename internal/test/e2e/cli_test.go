@@ -34,10 +34,7 @@ func newTerminal(t *testing.T, m *Mica) *terminal {
 // serverTerminal returns root's terminal on the server. It has no profile.
 func serverTerminal(t *testing.T, m *Mica) *terminal {
 	s := newTerminal(t, m).with("MICA_RUN_DIR="+filepath.Join(m.Dir, "run"), "MICA_DATA_DIR="+filepath.Join(m.Dir, "data"))
-	if m.opt.Prefix != "" {
-		s = s.with("MICA_NAME_PREFIX=" + m.opt.Prefix)
-	}
-	return s
+	return s.with("MICA_NAME_PREFIX=" + m.Prefix)
 }
 
 // laptopTerminal returns a terminal on another machine, with the profile that the server exported.
@@ -306,13 +303,13 @@ func removeFromServer(t *testing.T, m *Mica, server *terminal) {
 // TestLaunchAndLogIn uses the Debian guest, so that cloud-init installs the key. Nothing waits between the commands.
 func TestLaunchAndLogIn(t *testing.T) {
 	testkit.Long(t, testkit.GroupDebian)
-	m := real(t, "cli")
+	m := real(t)
 	m.ImportDebian()
 	server := serverTerminal(t, m)
 	logIn := func(from *terminal, want string, args ...string) {
 		t.Helper()
 		address := server.instances()["web"].PublicIP
-		if route, err := exec.Command("ip", "route", "get", address).Output(); err != nil || !bytes.Contains(route, []byte(" dev cli")) {
+		if route, err := exec.Command("ip", "route", "get", address).Output(); err != nil || !bytes.Contains(route, []byte(" dev "+m.Prefix)) {
 			t.Fatalf("%s is not routed to the test's cloud: %s, %v", address, route, err)
 		}
 		from.prints(want, append([]string{"ssh", "web", "--wait", "15m"}, args...)...)

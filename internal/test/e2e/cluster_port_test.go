@@ -59,7 +59,7 @@ func (m *Mica) waitForRounds(t *testing.T, id, mtu string) {
 func TestGuestsSurviveOpeningTheClusterPort(t *testing.T) {
 	testkit.Long(t, testkit.GroupGuests)
 	const address = "10.213.77.1"
-	m := real(t, "cpa")
+	m := real(t)
 	addUnderlay(t, "cp-underlay", address)
 	ami := m.ImportTiny()
 	server := m.launch(t, ami, "UserData", base64.StdEncoding.EncodeToString([]byte(UserData("nc -ll -p 7 -e /bin/cat &\n"))))

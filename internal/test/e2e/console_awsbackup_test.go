@@ -12,7 +12,7 @@ import (
 // TestConsoleAWSBackup creates a plan, backs up a real guest and its volume, and restores them after the guest was terminated.
 func TestConsoleAWSBackup(t *testing.T) {
 	testkit.Long(t, testkit.GroupConsole)
-	m := real(t, "cab")
+	m := real(t)
 	group := m.made("GroupId", "create-security-group", "--group-name", "old", "--description", "old")
 	id := m.Run("--image-id", m.ImportTiny(), "--instance-type", "t2.nano", "--security-group-ids", group,
 		"--tag-specifications", "ResourceType=instance,Tags=[{Key=backup,Value=daily},{Key=Name,Value=web}]")

@@ -20,7 +20,7 @@ import (
 // two volumes, rolls back, clones, and backs up.
 func TestConsoleWithARealGuest(t *testing.T) {
 	testkit.Long(t, testkit.GroupConsole)
-	m := real(t, "cns")
+	m := real(t)
 	m.CLI("image", "import", guestimg.TinyWithSSH(t), "--name", "tiny", "--root-size", "1", "--user", "root")
 	o := newOwner(t, m)
 	downloads := o.Saves()

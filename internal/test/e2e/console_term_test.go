@@ -41,7 +41,7 @@ type schoolTerm struct {
 // TestConsoleTerm runs a class from its roster to its deletion, with a real guest.
 func TestConsoleTerm(t *testing.T) {
 	testkit.Long(t, testkit.GroupConsole)
-	m := real(t, "trm")
+	m := real(t)
 	m.ImportTiny()
 	s := &schoolTerm{owner: newOwner(t, m), student: &owner{Browser: m.Browser(), t: t}}
 	s.downloads = s.Saves()

@@ -275,7 +275,7 @@ func TestConsoleByKeyboard(t *testing.T) {
 // TestConsoleTypes into a real guest's serial console.
 func TestConsoleTypes(t *testing.T) {
 	testkit.Long(t, testkit.GroupConsole)
-	m := real(t, "con")
+	m := real(t)
 	id := m.Run("--image-id", m.ImportTiny(), "--instance-type", "t3.nano")
 	m.WaitConsole(id, "MICA-TINY: ready", patience)
 	b := m.Browser()
@@ -307,7 +307,7 @@ func TestConsoleTypes(t *testing.T) {
 	b.Click("Under the hood")
 	b.Sees("ec2:RunInstances") // the log's entries
 	b.Sees("<domain type=")
-	b.Sees("ip netns exec con-vpc-")
+	b.Sees("ip netns exec " + m.Prefix + "-vpc-")
 	var missing int
 	if b.Do(chromedp.Evaluate(`document.querySelectorAll(".seen .mark.failed").length`, &missing)); missing > 0 {
 		t.Errorf("%d parts of the guest's network are not there:\n%s", missing, b.text())

@@ -96,7 +96,7 @@ func TestConsoleShowsDedicatedCores(t *testing.T) {
 // qemuProc returns a guest's folder in /proc.
 func (m *Mica) qemuProc(id string) string {
 	m.t.Helper()
-	pid, err := os.ReadFile("/run/libvirt/qemu/" + m.opt.Prefix + "-" + id + ".pid")
+	pid, err := os.ReadFile("/run/libvirt/qemu/" + m.Prefix + "-" + id + ".pid")
 	require.NoError(m.t, err)
 	return "/proc/" + strings.TrimSpace(string(pid))
 }
@@ -157,7 +157,7 @@ func TestDedicatedCores(t *testing.T) {
 	core := node.Cores[len(node.Cores)-1]
 	shared, near := all.Minus(core), node.CPUs().Minus(core)
 	testkit.ReserveHugePages(t, node.ID, 128)
-	m := real(t, "pin", dedicatedTypes(t)...)
+	m := real(t, dedicatedTypes(t)...)
 	ami := m.ImportTiny()
 
 	older := m.launch(t, ami, "InstanceType", "m1.tiny")

@@ -202,7 +202,7 @@ func TestCourseOnSimulatedHosts(t *testing.T) {
 // TestCourseWithDebian does the exercises that have commands for a guest, or that show the host's kernel.
 func TestCourseWithDebian(t *testing.T) {
 	testkit.Long(t, testkit.GroupDebian)
-	m := real(t, "crs", "--cpu-overcommit", "16")
+	m := real(t, "--cpu-overcommit", "16")
 	m.ImportDebian()
 	l := newLearner(t, m)
 	outputs := map[string]string{"metadata/credentials": "<DescribeInstancesResponse", "snapshots/restore": "my only copy"}

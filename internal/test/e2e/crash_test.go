@@ -36,7 +36,7 @@ var (
 // Each time the next mica finishes the work: one reservation for one token, one guest
 // that ever ran, and in the end nothing left.
 func TestKilledAtEveryPoint(t *testing.T) {
-	m := real(t, "kil")
+	m := real(t)
 	ami := m.ImportTiny()
 	// Another instance keeps the VPC on the host, so that what is left of the one under
 	// test is not swept away with its namespace.
@@ -189,7 +189,7 @@ func (m *Mica) in(t *testing.T) *Mica {
 // processes counts an instance's QEMUs, whatever libvirt believes.
 func (m *Mica) processes(t *testing.T, id string) int {
 	t.Helper()
-	out, _ := exec.Command("pgrep", "-fc", "guest="+m.opt.Prefix+"-"+id+",").Output()
+	out, _ := exec.Command("pgrep", "-fc", "guest="+m.Prefix+"-"+id+",").Output()
 	var n int
 	if _, err := fmt.Sscan(string(out), &n); err != nil {
 		t.Fatalf("pgrep: %q %v", out, err)
@@ -228,7 +228,7 @@ func (m *Mica) knows(t *testing.T, ip string) bool {
 	spaces, err := os.ReadDir("/run/netns")
 	require.NoError(t, err)
 	for _, ns := range spaces {
-		if strings.HasPrefix(ns.Name(), "kil-") {
+		if strings.HasPrefix(ns.Name(), m.Prefix+"-") {
 			out, err := exec.Command("ip", "netns", "exec", ns.Name(), "ipset", "save").Output()
 			if err == nil && strings.Contains(string(out), " "+ip+"\n") {
 				return true

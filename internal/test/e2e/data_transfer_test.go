@@ -17,7 +17,7 @@ import (
 func TestDataTransferIsCharged(t *testing.T) {
 	testkit.Long(t, testkit.GroupGuests)
 	const partMiB, totalGiB, price = 25, 100.0 / 1024, 0.09
-	m, began := real(t, "dtr"), time.Now().UTC()
+	m, began := real(t), time.Now().UTC()
 	m.CLI("price", "set", fmt.Sprint("transfer:internet-out=", price))
 
 	student := m.NewAccount("student")

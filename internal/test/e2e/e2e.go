@@ -15,6 +15,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"slices"
 	"strings"
 	"syscall"
 	"testing"
@@ -38,11 +39,8 @@ const (
 // Options choose what kind of Mica a test wants.
 type Options struct {
 	Sim    bool
-	Prefix string   // of host-global names; a short one of the test's own
 	Socket string   // of libvirtd; empty is the machine's own
 	Flags  []string // further ones
-	// DefaultPool keeps the default pool of public addresses. Only one test with real guests may set it.
-	DefaultPool bool
 	// BeforeUp can create the data directory before the first start.
 	BeforeUp func(dataDir string)
 }
@@ -53,6 +51,8 @@ type Mica struct {
 	opt     Options
 	Dir     string // data, run and log are below
 	Bin     string
+	Prefix  string // of its names on the host
+	pool    string // of public addresses; empty for simulated hosts
 	HTTP    string // address
 	HTTPS   string
 	Extra   map[string]string // further environment of `mica up`
@@ -93,9 +93,7 @@ func Start(t testing.TB, opt Options) *Mica {
 	require.NoError(t, err)
 	require.NoError(t, os.Chmod(dir, 0o711))
 	m := &Mica{t: t, opt: opt, Dir: dir, Bin: bin, HTTP: testkit.FreeAddress(t), HTTPS: testkit.FreeAddress(t), Extra: map[string]string{}, Keys: Keys{Account, AccessKey, SecretKey}}
-	if !opt.Sim {
-		m.claimHost()
-	}
+	m.claimHost()
 	t.Cleanup(func() {
 		m.Stop()
 		if !opt.Sim {
@@ -118,11 +116,7 @@ func Start(t testing.TB, opt Options) *Mica {
 
 // common are the flags that every subcommand takes.
 func (m *Mica) common() []string {
-	out := []string{"--data-dir", filepath.Join(m.Dir, "data"), "--run-dir", filepath.Join(m.Dir, "run")}
-	if m.opt.Prefix != "" {
-		out = append(out, "--name-prefix", m.opt.Prefix)
-	}
-	return out
+	return []string{"--data-dir", filepath.Join(m.Dir, "data"), "--run-dir", filepath.Join(m.Dir, "run"), "--name-prefix", m.Prefix}
 }
 
 // libvirt are the flags that say where libvirtd is.
@@ -143,10 +137,15 @@ func (m *Mica) command(ctx context.Context, name string, args ...string) *exec.C
 // Up starts the process again, after Kill or Stop, and waits until it is ready.
 func (m *Mica) Up(flags ...string) {
 	m.t.Helper()
+	flags = slices.Concat(m.opt.Flags, flags)
+	m.refuseHarnessSettings(flags)
+
 	args := append([]string{"--region", Region, "--zones", "a,b", "--account-id", Account, "--root-access-key", AccessKey, "--root-secret-key", SecretKey,
-		"--listen", m.HTTPS, "--listen-http", m.HTTP, "--throttle=false"}, append(m.opt.Flags, flags...)...)
+		"--listen", m.HTTPS, "--listen-http", m.HTTP, "--throttle=false"}, flags...)
 	if m.opt.Sim {
 		args = append(args, "--hypervisor", "sim")
+	} else {
+		args = append(args, "--public-pool", m.pool)
 	}
 	cmd := m.command(context.Background(), "up", append(args, m.libvirt()...)...)
 	for k, v := range m.Extra {

@@ -16,7 +16,7 @@ import (
 // and in a volume that is made of a snapshot. A disabled key stops new attachments and nothing that runs.
 func TestEncryptedVolumes(t *testing.T) {
 	testkit.Long(t, testkit.GroupStorage)
-	m := real(t, "enc")
+	m := real(t)
 	ami := m.ImportTiny()
 	var key struct {
 		KeyMetadata struct{ KeyId, Arn string }

@@ -57,7 +57,7 @@ func (m *Mica) relayedClient(t *testing.T, id string, port int, target string) f
 // TestVPCEndpoints sends a real guest's requests through an interface endpoint and a gateway endpoint.
 func TestVPCEndpoints(t *testing.T) {
 	testkit.Long(t, testkit.GroupGuests)
-	m := real(t, "vpce", "--guest-resolvers", testkit.FreeAddress(t)) // an unknown name must not resolve to AWS
+	m := real(t, "--guest-resolvers", testkit.FreeAddress(t)) // an unknown name must not resolve to AWS
 	id := member(m.must("RunInstances", m.withShell("ImageId", m.ImportTiny(), "InstanceType", "t3.nano", "MinCount", "1", "MaxCount", "1",
 		"MetadataOptions.HttpTokens", "optional")...), "instanceId")
 	described := m.must("DescribeInstances")

@@ -21,7 +21,7 @@ import (
 func TestExperimentOnBalancedGroup(t *testing.T) {
 	testkit.Long(t, testkit.GroupScaling)
 	testkit.NeedProgram(t, "haproxy")
-	m := real(t, "fis")
+	m := real(t)
 	// The guests have their own subnets, because a network ACL does not filter traffic within a subnet.
 	created := strings.Fields(m.Python(balanced + fmt.Sprintf("image, group = %q, %q", m.ImportTiny(), m.Group("web", TCP(80))) + `
 scaling, vpc = boto3.client("autoscaling", endpoint_url=os.environ["MICA_ENDPOINT"]), subnets[0]["VpcId"]

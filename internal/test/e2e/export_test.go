@@ -28,7 +28,7 @@ const (
 // An instance is exported by a user with few permissions, through kills and a full disk, and then boots in plain libvirt.
 func TestExportBootsInPlainLibvirt(t *testing.T) {
 	testkit.Long(t, testkit.GroupHardware)
-	m := real(t, "expo")
+	m := real(t)
 	shell := m.withShell("BlockDeviceMapping.1.DeviceName", "/dev/sdg", "BlockDeviceMapping.1.Ebs.VolumeSize", "100",
 		"BlockDeviceMapping.2.DeviceName", "/dev/xvdf", "BlockDeviceMapping.2.Ebs.VolumeSize", "2", "BlockDeviceMapping.2.Ebs.Encrypted", "true",
 		"InstanceType", "custom.1cpu-512mib") // under QEMU 7.2, an emulated guest with two vCPUs can hang while it boots
@@ -87,7 +87,7 @@ func TestExportBootsInPlainLibvirt(t *testing.T) {
 // An export whose snapshot was deleted starts over. The machine keeps its SCSI disk and its UUID.
 func TestExportOfAStoppedSCSIInstance(t *testing.T) {
 	testkit.Long(t, testkit.GroupHardware)
-	m := real(t, "exps")
+	m := real(t)
 	id := m.launch(t, m.importGeneric("--boot-mode", "legacy-bios"), withInstanceTags(m.withShell(), "mica:hardware=scsi", "mica:uuid="+keptUUID)...)
 	m.prints(t, id, "echo old > /disk/note; sync; sync; echo $?", "0")
 

@@ -21,7 +21,7 @@ import (
 // half made; with space again both work, and nothing that was acknowledged is lost.
 func TestFullDisk(t *testing.T) {
 	testkit.NeedRoot(t)
-	m := real(t, "ful")
+	m := real(t)
 	m.Stop()
 	data := filepath.Join(m.Dir, "data")
 	require.NoError(t, os.RemoveAll(data))
@@ -96,7 +96,7 @@ func files(t *testing.T, dir string) string {
 // a network that somebody takes apart is put back.
 func TestHandDeletedThings(t *testing.T) {
 	testkit.Long(t, testkit.GroupGuests)
-	m := real(t, "del")
+	m := real(t)
 	ami := m.ImportTiny()
 	group := m.Group("web", TCP(80))
 	id := m.Run("--image-id", ami, "--instance-type", "t3.nano", "--security-group-ids", group)
@@ -105,7 +105,7 @@ func TestHandDeletedThings(t *testing.T) {
 	if !Reachable(g.PublicIP, 80) {
 		t.Fatal("the guest is not reachable")
 	}
-	ns := "del-" + g.VPC
+	ns := m.Prefix + "-" + g.VPC
 	for _, damage := range [][]string{
 		{"ip", "netns", "exec", ns, "iptables", "-F", "FORWARD"},
 		{"ip", "netns", "exec", ns, "ipset", "flush"},
@@ -118,7 +118,7 @@ func TestHandDeletedThings(t *testing.T) {
 	}
 	testkit.Wait(t, patience, "the network to be put back", func() bool { return Reachable(g.PublicIP, 80) })
 
-	if out, err := exec.Command("virsh", "-c", "qemu:///system", "destroy", "del-"+id).CombinedOutput(); err != nil {
+	if out, err := exec.Command("virsh", "-c", "qemu:///system", "destroy", m.Prefix+"-"+id).CombinedOutput(); err != nil {
 		t.Fatalf("%v %s", err, out)
 	}
 	m.WaitConsole(id, "disk boots=2(?s:.*)MICA-TINY: ready", patience) // it starts again by itself

@@ -37,7 +37,7 @@ func TestAFullHostLeaksNothing(t *testing.T) {
 	minutes, _ := strconv.Atoi(os.Getenv("MICA_FULL_MINUTES"))
 	guests = max(guests, 4)
 
-	m := real(t, "fhz", "--pprof", "--cpu-overcommit", "100", "--memory-overcommit", "2")
+	m := real(t, "--pprof", "--cpu-overcommit", "100", "--memory-overcommit", "2")
 	h := &fullHost{m, m.ImportTiny(), make(chan tenantGuest, guests)}
 	var accounts []Keys
 	for n := range min(guests, 30) {
@@ -182,7 +182,7 @@ func (m *Mica) footprint() footprint {
 
 	// Other tests share the host.
 	for _, line := range HostObjects(m.t) {
-		if strings.Contains(strings.ToLower(line), m.opt.Prefix) {
+		if strings.Contains(strings.ToLower(line), m.Prefix) {
 			f.objects = append(f.objects, line)
 		}
 	}

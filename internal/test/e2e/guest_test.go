@@ -7,7 +7,6 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
-	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -18,17 +17,17 @@ import (
 	"github.com/micacloud/mica/netplane/plan"
 )
 
-// real starts a Mica with real guests; prefix is the test's own, short and unique.
-func real(t *testing.T, prefix string, flags ...string) *Mica {
+// real starts a Mica with real guests.
+func real(t *testing.T, flags ...string) *Mica {
 	t.Helper()
-	return Start(t, realOptions(t, prefix, flags...))
+	return Start(t, realOptions(t, flags...))
 }
 
-func realOptions(t *testing.T, prefix string, flags ...string) Options {
+func realOptions(t *testing.T, flags ...string) Options {
 	t.Helper()
 	testkit.NeedRoot(t)
 	testkit.NeedProgram(t, "virsh", "qemu-system-x86_64", "ipset", "iptables", "ebtables", "/usr/bin/aws")
-	return Options{Prefix: prefix, Flags: append([]string{"--accel", guestimg.Accel(t)}, flags...)}
+	return Options{Flags: append([]string{"--accel", guestimg.Accel(t)}, flags...)}
 }
 
 // ssh returns a call of ssh into a guest as Debian's user.
@@ -42,7 +41,7 @@ func ssh(key, address string, args ...string) *exec.Cmd {
 // security group that is then closed.
 func TestDebianGuest(t *testing.T) {
 	testkit.Long(t, testkit.GroupDebian)
-	m := real(t, "deb")
+	m := real(t)
 	ami := m.ImportDebian()
 	key := filepath.Join(m.Dir, "key.pem")
 	var pair struct{ KeyMaterial string }
@@ -140,7 +139,7 @@ func hostName(ip string) string {
 // TestTwoGuestsAndTheirGroups: what the groups allow passes between two guests, what
 // they do not doesn't, and a guest without a rule is reached by nobody.
 func TestTwoGuestsAndTheirGroups(t *testing.T) {
-	m := real(t, "two")
+	m := real(t)
 	ami := m.ImportTiny()
 	web := m.Group("web", TCP(80))
 	client := m.Group("client")
@@ -185,12 +184,12 @@ func (m *Mica) livePaths(client, server, group string) {
 		{"7", "reachable", "reached: the packet was delivered and a reply was received"}, {"22", "not reachable", "dropped: "},
 	} {
 		out, err := m.tryCLI("explain", "path", client, server, "--protocol", "tcp", "--port", tt.port, "--live")
-		if err != nil || !strings.Contains(out, "tcp: "+tt.model+"\n") || !strings.Contains(out, "\n"+tt.verdict) || strings.Contains(out, "\n  out on "+plan.TapPattern(m.opt.Prefix)) != (tt.model == "reachable") || !strings.Contains(out, "Model and kernel agree") {
+		if err != nil || !strings.Contains(out, "tcp: "+tt.model+"\n") || !strings.Contains(out, "\n"+tt.verdict) || strings.Contains(out, "\n  out on "+plan.TapPattern(m.Prefix)) != (tt.model == "reachable") || !strings.Contains(out, "Model and kernel agree") {
 			m.t.Errorf("port %s, live: %v\n%s", tt.port, err, out)
 		}
 	}
 	vpc := m.made("SecurityGroups[0].VpcId", "describe-security-groups", "--group-ids", group)
-	rule := []string{"netns", "exec", plan.NamespaceName(m.opt.Prefix, vpc), "iptables", "-I", "FORWARD", "-p", "tcp", "--dport", "7", "-j", "DROP"}
+	rule := []string{"netns", "exec", plan.NamespaceName(m.Prefix, vpc), "iptables", "-I", "FORWARD", "-p", "tcp", "--dport", "7", "-j", "DROP"}
 	// The agent takes the rule away soon, and maybe before the probe.
 	said := ""
 	testkit.Wait(m.t, time.Minute, "the kernel to disagree", func() bool {
@@ -209,7 +208,7 @@ func (m *Mica) livePaths(client, server, group string) {
 // TestLifeOfAGuest: stop and start keep address and disk; a reboot, a power-off and a
 // crash of the guest itself are seen; mica and libvirtd may be restarted meanwhile.
 func TestLifeOfAGuest(t *testing.T) {
-	m := real(t, "lif")
+	m := real(t)
 	ami := m.ImportTiny()
 	group := m.Group("open", TCP(7))
 	id := m.Run("--image-id", ami, "--instance-type", "t3.nano", "--security-group-ids", group)
@@ -336,59 +335,10 @@ func (m *Mica) console(t *testing.T, id, text string) {
 // crash ends the guest's QEMU as a fault would.
 func crash(t *testing.T, m *Mica, id string) {
 	t.Helper()
-	name := m.opt.Prefix + "-" + id
+	name := m.Prefix + "-" + id
 	pid, err := os.ReadFile("/run/libvirt/qemu/" + name + ".pid")
 	require.NoError(t, err)
 	if out, err := exec.Command("kill", "-9", strings.TrimSpace(string(pid))).CombinedOutput(); err != nil {
 		t.Fatalf("%v %s", err, out)
 	}
-}
-
-// TestDownLeavesNothing compares the host after `mica down` with the host before.
-func TestDownLeavesNothing(t *testing.T) {
-	testkit.NeedRoot(t)
-	before := ours(HostObjects(t))
-	t.Run("a life", func(t *testing.T) {
-		m := Start(t, Options{Prefix: "dwn", DefaultPool: true, Flags: []string{"--accel", guestimg.Accel(t)}})
-		id := m.Run("--image-id", m.ImportTiny(), "--instance-type", "t3.nano")
-		m.WaitConsole(id, "MICA-TINY: ready", patience)
-		if got := ours(HostObjects(t)); len(got) == len(before) {
-			t.Error("a running guest has nothing on the host: the comparison sees nothing")
-		}
-		m.refusesAnother(id)
-	})
-	after := ours(HostObjects(t))
-	if a, b := strings.Join(before, "\n"), strings.Join(after, "\n"); a != b {
-		t.Errorf("before:\n%s\n\nafter:\n%s", a, b)
-	}
-}
-
-// refusesAnother starts another Mica with the same names and folders of its own, and ends all
-// guests from there: both would take what they do not know for litter.
-func (m *Mica) refusesAnother(guest string) {
-	m.t.Helper()
-	other := *m
-	other.Dir = m.t.TempDir()
-	before := ours(HostObjects(m.t))
-	for name, args := range map[string][]string{"up": {"--listen", "", "--listen-http", "127.0.0.1:0"}, "down": nil} {
-		out, err := other.command(m.t.Context(), name, append(args, m.libvirt()...)...).CombinedOutput()
-		if err == nil || !strings.Contains(string(out), fmt.Sprintf("process %d (%s up", m.process.Pid(), m.Bin)) {
-			m.t.Errorf("mica %s beside a Mica of the same names: %v\n%s", name, err, out)
-		}
-	}
-	if after := ours(HostObjects(m.t)); !slices.Equal(before, after) {
-		m.t.Errorf("before:\n%s\n\nafter:\n%s", strings.Join(before, "\n"), strings.Join(after, "\n"))
-	}
-	m.WaitState(guest, "running")
-}
-
-// ours leaves out what other tests of this run may be making at the same time.
-func ours(lines []string) []string {
-	var out []string
-	for _, l := range lines {
-		if strings.Contains(l, "dwn") || strings.Contains(l, "DWN") || strings.Contains(l, "198.19.") {
-			out = append(out, l)
-		}
-	}
-	return out
 }

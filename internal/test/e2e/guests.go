@@ -1,7 +1,6 @@
 package e2e
 
 import (
-	"cmp"
 	"context"
 	"fmt"
 	"net"
@@ -103,7 +102,7 @@ func (m *Mica) WaitConsole(id, pattern string, limit time.Duration) []string {
 func (m *Mica) processors(id string) string {
 	ctx, cancel := context.WithTimeout(context.Background(), 10*time.Second)
 	defer cancel()
-	domain := cmp.Or(m.opt.Prefix, "mica") + "-" + id
+	domain := m.Prefix + "-" + id
 	out, _ := exec.CommandContext(ctx, "sh", "-c", `for i in 1 2; do virsh -c qemu:///system qemu-monitor-command "$0" --hmp "info registers -a"; done 2>&1`, domain).CombinedOutput()
 	return string(out)
 }

@@ -3,87 +3,99 @@ package e2e
 import (
 	"errors"
 	"fmt"
+	"math/rand/v2"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 
 	"github.com/micacloud/mica/internal/base/filelock"
 	"github.com/micacloud/mica/internal/test/require"
 )
 
-// Several tests, also of different processes, run real guests on this machine at once. Each locks its name prefix and its pool
-// of public addresses with a file in lockDir.
-var lockDir = filepath.Join(os.TempDir(), "mica-e2e-locks")
+// Several tests, also of different processes, run real guests on this machine at once, and so may the machine's own Mica.
+// Each test takes a slot, which has a name prefix and a pool of public addresses. A file in lockDir locks the slot.
+const (
+	lockDir  = "/run/mica-e2e-slots"
+	maxSlots = 64
+)
 
-// maxPools limits how many of these tests run at once.
-const maxPools = 64
+// All prefixes have the same length, because Mica takes every name that begins with its prefix for its own.
+func slotPrefix(slot int) string { return fmt.Sprintf("mte%02d", slot) }
 
-// claimHost reserves the Mica's prefix and a pool until the test ends. It waits if another run uses the same prefix.
+func slotPool(slot int) string { return fmt.Sprintf("198.18.%d.0/24", slot) }
+
+// harnessSettings are the settings that keep a test away from other clouds. A test cannot change them.
+var harnessSettings = []string{"name-prefix", "data-dir", "run-dir", "public-pool", "listen", "listen-http"}
+
+// refuseHarnessSettings fails the test if its flags contain one of harnessSettings.
+func (m *Mica) refuseHarnessSettings(flags []string) {
+	m.t.Helper()
+	for _, flag := range flags {
+		name, _, _ := strings.Cut(flag, "=")
+		if name, isFlag := strings.CutPrefix(name, "--"); isFlag && slices.Contains(harnessSettings, name) {
+			m.t.Fatalf("the harness chooses --%s, so that the test cannot touch another cloud", name)
+		}
+	}
+}
+
+// claimHost gives the Mica its prefix and its pool until the test ends.
 func (m *Mica) claimHost() {
 	m.t.Helper()
+	if m.opt.Sim { // simulated hosts create nothing on the machine, so they need no lock and no root
+		m.Prefix = fmt.Sprintf("mts%05x", rand.N(1<<20))
+		return
+	}
 	require.NoError(m.t, os.MkdirAll(lockDir, 0o700))
 
-	// The lock's file names the Mica's directory until the test has cleaned up.
-	own := m.lock(m.opt.Prefix+".prefix", true)
-	m.t.Cleanup(func() { _, _ = own.Truncate(0), own.Close() })
-	defer m.lock("claim", true).Close() // no pool may be reused before its leftovers are gone
-	m.removeLeftovers(own)
-	if _, err := own.WriteString(m.Dir); err != nil {
-		m.t.Fatal(err)
-	}
-
-	others, _ := filepath.Glob(filepath.Join(lockDir, "*.prefix"))
-	for _, name := range others {
-		if f := m.lock(filepath.Base(name), false); f != nil {
-			m.removeLeftovers(f)
-			f.Close()
+	// Every free slot is visited, so that no guest of an interrupted run stays for long.
+	for slot := range maxSlots {
+		lock := m.lockSlot(slot)
+		if lock == nil {
+			continue
 		}
-	}
-
-	if !m.opt.DefaultPool {
-		m.opt.Flags = append([]string{"--public-pool", m.claimPool()}, m.opt.Flags...)
-	}
-}
-
-func (m *Mica) claimPool() string {
-	m.t.Helper()
-	for n := range maxPools {
-		if f := m.lock(fmt.Sprint(n, ".pool"), false); f != nil {
-			m.t.Cleanup(func() { f.Close() })
-			return fmt.Sprintf("198.18.%d.0/24", n)
+		if !m.removeLeftovers(slot, lock) || m.Prefix != "" {
+			lock.Close()
+			continue
 		}
-	}
-	m.t.Fatalf("all %d pools of public addresses are in use", maxPools)
-	return ""
-}
 
-// lock locks a file in lockDir until it is closed. Without wait, it returns nil if the lock is taken.
-func (m *Mica) lock(name string, wait bool) *filelock.Lock {
-	m.t.Helper()
-	take := filelock.Try
-	if wait {
-		take = filelock.Wait
-	}
-
-	lock, err := take(filepath.Join(lockDir, name), filelock.Create)
-	if !errors.Is(err, filelock.ErrLocked) {
+		// The lock's file names the Mica's directory until the test has cleaned up.
+		m.t.Cleanup(func() { _, _ = lock.Truncate(0), lock.Close() })
+		_, err := lock.WriteString(m.Dir)
 		require.NoError(m.t, err)
+		m.Prefix = slotPrefix(slot)
+		m.pool = slotPool(slot)
 	}
+
+	if m.Prefix == "" {
+		m.t.Fatalf("all %d slots for tests with real guests are in use", maxSlots)
+	}
+}
+
+// lockSlot locks a slot until the lock is closed. It returns nil if the slot is taken.
+func (m *Mica) lockSlot(slot int) *filelock.Lock {
+	m.t.Helper()
+	lock, err := filelock.Try(filepath.Join(lockDir, slotPrefix(slot)), filelock.Create)
+	if errors.Is(err, filelock.ErrLocked) {
+		return nil
+	}
+	require.NoError(m.t, err)
 	return lock
 }
 
-// removeLeftovers removes the guests, networks and files of an interrupted test that held a prefix's lock.
-func (m *Mica) removeLeftovers(lock *filelock.Lock) {
+// removeLeftovers removes the guests, networks and files of an interrupted test. It reports whether the slot is clean.
+func (m *Mica) removeLeftovers(slot int, lock *filelock.Lock) bool {
 	m.t.Helper()
 	dir, _ := os.ReadFile(lock.Name())
 	if len(dir) == 0 {
-		return
+		return true
 	}
 
-	left := Mica{Bin: m.Bin, Dir: string(dir), opt: Options{Prefix: strings.TrimSuffix(filepath.Base(lock.Name()), ".prefix")}}
-	if out, err := left.tryCLI("down"); err != nil {
-		m.t.Logf("cannot clean up after the interrupted test with the prefix %s: %v\n%s", left.opt.Prefix, err, out)
-		return
+	left := Mica{Bin: m.Bin, Dir: string(dir), Prefix: slotPrefix(slot)}
+	if out, err := left.tryCLI("down", "--other-clouds"); err != nil {
+		m.t.Logf("cannot clean up after the interrupted test with the prefix %s: %v\n%s", left.Prefix, err, out)
+		return false
 	}
-	_, _ = os.RemoveAll(left.Dir), lock.Truncate(0)
+	_ = os.RemoveAll(left.Dir)
+	return lock.Truncate(0) == nil
 }

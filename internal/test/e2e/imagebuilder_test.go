@@ -14,7 +14,7 @@ import (
 // image fails, and must leave nothing behind.
 func TestImageBuilder(t *testing.T) {
 	testkit.Long(t, testkit.GroupDebian)
-	m := withSavedDebian(t, "ib")
+	m := withSavedDebian(t)
 	reader := m.NewAccount("reader")
 	m.followGuide("image-builder.md", "Create a role for the instances")
 	m.followGuide("image-builder.md", "Permissions")

@@ -75,7 +75,7 @@ func (m *Mica) starts(ami string, d guestDisk) (guests []string) {
 func TestImageFormats(t *testing.T) {
 	testkit.Long(t, testkit.GroupGuests)
 	testkit.NeedProgram(t, "qemu-img", "xz", "bzip2")
-	m, _ := ownLibvirtd(t, "img")
+	m, _ := ownLibvirtd(t)
 	disks, all := guestDisks(t), os.Getenv("MICA_IMAGE_ALL") != ""
 	dir, err := os.MkdirTemp("/var/tmp", "mt-images-") // gigabytes, with Debian
 	require.NoError(t, err)
@@ -215,7 +215,7 @@ func (s *breaking) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 // TestImageGet takes an image from a site that is laid out as a distribution's.
 func TestImageGet(t *testing.T) {
 	testkit.Long(t, testkit.GroupGuests)
-	m, _ := ownLibvirtd(t, "get")
+	m, _ := ownLibvirtd(t)
 	dir := t.TempDir()
 	const file = "debian-12-genericcloud-amd64.qcow2"
 	if out, err := exec.Command("cp", guestimg.Tiny(t), filepath.Join(dir, file)).CombinedOutput(); err != nil {

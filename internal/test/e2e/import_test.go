@@ -21,15 +21,15 @@ import (
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
-func startForImport(t *testing.T, prefix string, flags ...string) *Mica {
+func startForImport(t *testing.T, flags ...string) *Mica {
 	testkit.NeedRoot(t)
-	return Start(t, Options{Prefix: prefix, Flags: append(flags, "--accel", guestimg.Accel(t))})
+	return Start(t, Options{Flags: append(flags, "--accel", guestimg.Accel(t))})
 }
 
 // The tiny guest counts its boots on its disk, which also shows that the import does not boot it.
 func TestImportFromLibvirtOverSSH(t *testing.T) {
 	testkit.Long(t, testkit.GroupImport)
-	m, p := startForImport(t, "ims"), newPlainMachine(t, guestimg.Tiny(t))
+	m, p := startForImport(t), newPlainMachine(t, guestimg.Tiny(t))
 	boots := func(n int) string { return fmt.Sprintf(`(?s)disk boots=%d .*mac %s`, n, sourceMAC) }
 	p.boot("plain.xml", boots(1))
 	address, flags := p.serveSSH()
@@ -71,7 +71,7 @@ write_files:
 
 func TestImportKeepsTheIdentityOfDebian(t *testing.T) {
 	testkit.Long(t, testkit.GroupImport)
-	m, p := startForImport(t, "imd"), newPlainMachine(t, guestimg.Debian(t))
+	m, p := startForImport(t), newPlainMachine(t, guestimg.Debian(t))
 	p.sh(`mkdir seed; printf %s "$1" > seed/user-data; echo 'instance-id: first' > seed/meta-data
 		echo '{version: 1, config: [{type: physical, name: eth0, mac_address: "'$2'", subnets: [{type: static, address: 10.9.9.9/24}]}]}' > seed/network-config
 		xorriso -as mkisofs -quiet -V cidata -J -r -o seed.iso seed`, reportIdentity, sourceMAC)
@@ -96,7 +96,7 @@ func TestImportKeepsTheIdentityOfDebian(t *testing.T) {
 
 func TestImportContinues(t *testing.T) {
 	testkit.Long(t, testkit.GroupImport)
-	m, p := startForImport(t, "imc"), newPlainMachine(t, guestimg.Tiny(t))
+	m, p := startForImport(t), newPlainMachine(t, guestimg.Tiny(t))
 	as := func(name string) []string { return []string{"qemu:///system", p.name, "--new-macs", "--name", name} }
 
 	t.Log("the command and the server are killed")
@@ -161,7 +161,7 @@ func TestImportIntoAFullRepository(t *testing.T) {
 	p := newPlainMachine(t, guestimg.Tiny(t))
 	p.sh("mkdir repository; mount -t tmpfs -o size=1032M tmpfs repository")
 	t.Cleanup(func() { p.sh("umount -l repository") })
-	m := startForImport(t, "imf", "--snapshots", p.dir+"/repository")
+	m := startForImport(t, "--snapshots", p.dir+"/repository")
 
 	m.imports(false, "space.*run the same command again", p.dir+"/plain.xml")
 	p.sh("mount -o remount,size=4G repository")
@@ -189,7 +189,7 @@ esac`
 
 func TestImportFromAProxmoxStandIn(t *testing.T) {
 	testkit.Long(t, testkit.GroupImport)
-	m, p := startForImport(t, "imp"), newPlainMachine(t, guestimg.Tiny(t))
+	m, p := startForImport(t), newPlainMachine(t, guestimg.Tiny(t))
 	p.sh(`printf %s "$1" > qm; chmod +x qm; ln qm pct; ln qm pvesm`, proxmoxCommands)
 	address, flags := p.serveSSH()
 	args := append(flags, "proxmox://"+address)
@@ -204,7 +204,7 @@ func TestImportFromAProxmoxStandIn(t *testing.T) {
 
 func TestImportAnOVA(t *testing.T) {
 	testkit.Long(t, testkit.GroupImport)
-	m, p := startForImport(t, "imo"), newPlainMachine(t, guestimg.TinyGeneric(t))
+	m, p := startForImport(t), newPlainMachine(t, guestimg.TinyGeneric(t))
 	ova := windowsOVA(t, p.dir+"/base.qcow2")
 	m.killImport("import.checkpoint", ova)
 	m.imports(true, "Windows.*from lsilogicsas to sata.*Continuing", ova)
@@ -241,7 +241,7 @@ func TestImportThroughVirtV2V(t *testing.T) {
 	for name, value := range guestimg.ApplianceEnv(t) {
 		t.Setenv(name, value)
 	}
-	m, p := startForImport(t, "imv"), newPlainMachine(t, guestimg.Debian(t))
+	m, p := startForImport(t), newPlainMachine(t, guestimg.Debian(t))
 
 	// The conversion needs no network, so it gets none.
 	p.sh(`qemu-img convert -O vmdk base.qcow2 debian.vmdk; printf %s "$1" > debian.vmx

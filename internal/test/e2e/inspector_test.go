@@ -62,7 +62,7 @@ func (m *Mica) awaitFindings(want ...string) {
 // TestInspectorScansDebian finds the vulnerable packages of a real guest, and patches one of them.
 func TestInspectorScansDebian(t *testing.T) {
 	testkit.Long(t, testkit.GroupDebian)
-	debian := withSavedDebian(t, "ins")
+	debian := withSavedDebian(t)
 	m := debian.Mica
 	id := debian.run(m.managedProfile())
 	m.awaitFindings("Not scanned - PENDING_INITIAL_SCAN")

@@ -42,7 +42,7 @@ func readCD(drive string) string {
 func TestInstallFromISOByBIOS(t *testing.T) {
 	testkit.Long(t, testkit.GroupHardware)
 	iso, drivers := guestimg.InstallerISO(t), guestimg.DataISO(t, "second-cd")
-	m := real(t, "isob")
+	m := real(t)
 	shell := m.withShell()
 	installer := strings.TrimSpace(m.CLI("image", "import", iso, "--boot-mode", "legacy-bios"))
 	id := m.install(t, installer, "bios", append(shell, "HibernationOptions.Configured", "true")...)
@@ -94,7 +94,7 @@ func TestInstallFromISOByBIOS(t *testing.T) {
 func TestInstallFromISOByUEFI(t *testing.T) {
 	testkit.Long(t, testkit.GroupHardware)
 	iso := guestimg.InstallerISO(t)
-	m := real(t, "isou")
+	m := real(t)
 	id := m.install(t, strings.TrimSpace(m.CLI("image", "import", iso)), "uefi")
 	ami := m.imageOf(t, id)
 	const boots = `(?s)"Mica test system".*system firmware=uefi disk=/dev/sda nic=e1000e.*disk boots=2`

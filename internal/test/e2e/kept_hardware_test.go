@@ -43,7 +43,7 @@ func (m *Mica) prints(t *testing.T, id, command, want string) {
 
 func TestKeptHardware(t *testing.T) {
 	testkit.Long(t, testkit.GroupHardware)
-	m := real(t, "kept")
+	m := real(t)
 	ami := m.importGeneric()
 	shell := m.withShell("HibernationOptions.Configured", "true",
 		"BlockDeviceMapping.1.DeviceName", "/dev/sdg", "BlockDeviceMapping.1.Ebs.VolumeSize", "3",

@@ -214,7 +214,7 @@ func TestInstancesKeepTheirLAN(t *testing.T) {
 func TestDebianGuestOnALAN(t *testing.T) {
 	testkit.Long(t, testkit.GroupDebian)
 	lan := lantest.New(t)
-	m := real(t, "lan")
+	m := real(t)
 	lan.Plug(os.Getpid(), "mt-lan-debian")
 	m.ImportDebian()
 	server := serverTerminal(t, m)

@@ -15,7 +15,7 @@ import (
 func TestLaunchesWithFourVolumesCrashNoQEMU(t *testing.T) {
 	testkit.Long(t, testkit.GroupStorage)
 	const launches, atOnce, volumes = 50, 10, 4
-	m := real(t, "l4", "--cpu-overcommit", "16")
+	m := real(t, "--cpu-overcommit", "16")
 	image := m.haltingImage(t, volumes)
 	for range launches / atOnce {
 		var ids []string

@@ -20,12 +20,12 @@ import (
 )
 
 // ownLibvirtd starts a Mica on a libvirtd that the test may stop and start.
-func ownLibvirtd(t *testing.T, prefix string) (*Mica, *testkit.Libvirtd) {
+func ownLibvirtd(t *testing.T) (*Mica, *testkit.Libvirtd) {
 	t.Helper()
 	testkit.NeedRoot(t)
 	testkit.NeedProgram(t, "qemu-system-x86_64", "ipset", "iptables", "ebtables")
 	d := testkit.NewLibvirtd(t)
-	return Start(t, Options{Prefix: prefix, Socket: d.Socket(), Flags: []string{"--accel", guestimg.Accel(t), "--cpu-overcommit", "16"}}), d
+	return Start(t, Options{Socket: d.Socket(), Flags: []string{"--accel", guestimg.Accel(t), "--cpu-overcommit", "16"}}), d
 }
 
 // launch runs a tiny guest and returns its id at once.
@@ -53,7 +53,7 @@ func soon(t *testing.T, what string, ok func() bool) {
 func (m *Mica) left(t *testing.T, id string) []string {
 	t.Helper()
 	var out []string
-	name := m.opt.Prefix + "-" + id
+	name := m.Prefix + "-" + id
 	if n := m.processes(t, id); n > 0 {
 		out = append(out, fmt.Sprintf("%d QEMU processes of %s", n, name))
 	}
@@ -67,7 +67,7 @@ func (m *Mica) left(t *testing.T, id string) []string {
 	links, err := exec.Command("ip", "-br", "link").Output()
 	require.NoError(t, err)
 	for line := range strings.Lines(string(links)) {
-		if strings.HasPrefix(line, m.opt.Prefix+"t") {
+		if strings.HasPrefix(line, m.Prefix+"t") {
 			out = append(out, "tap "+line)
 		}
 	}
@@ -115,20 +115,20 @@ func (e *echo) say(s string) {
 // of it; the launch is finished, or fails with a reason; what is terminated is gone.
 func TestLibvirtdKilled(t *testing.T) {
 	testkit.Long(t, testkit.GroupGuests)
-	m, d := ownLibvirtd(t, "lvk")
+	m, d := ownLibvirtd(t)
 	ami := m.ImportTiny()
 	group := m.Group("open", TCP(7))
 	still := m.launch(t, ami, "SecurityGroupId.1", group)
 	m.WaitConsole(still, "MICA-TINY: ready", patience)
 	session := m.echo(t, m.describe(t, still)[0].Public)
-	pid := d.Guests()["lvk-"+still]
+	pid := d.Guests()[m.Prefix+"-"+still]
 	if pid == 0 {
 		t.Fatalf("the guest has no QEMU among %v", d.Guests())
 	}
 	// libvirtd has recorded the process. It first writes the file without a pid, and a kill at that moment leaves a domain
 	// that libvirt itself cannot destroy (docs/reference/limits.md).
 	status := func(id string) bool {
-		b, err := os.ReadFile(filepath.Join(filepath.Dir(d.Socket()), "qemu", "lvk-"+id+".xml"))
+		b, err := os.ReadFile(filepath.Join(filepath.Dir(d.Socket()), "qemu", m.Prefix+"-"+id+".xml"))
 		return err == nil && strings.Contains(string(b), " pid='") && !strings.Contains(string(b), "reason='starting up' pid='0'")
 	}
 	for _, at := range []struct {
@@ -170,7 +170,7 @@ func TestLibvirtdKilled(t *testing.T) {
 		})
 	}
 	session.say("in the end")
-	if now := d.Guests()["lvk-"+still]; now != pid || m.describe(t, still)[0].State != "running" {
+	if now := d.Guests()[m.Prefix+"-"+still]; now != pid || m.describe(t, still)[0].State != "running" {
 		t.Errorf("the guest that ran has QEMU %d, and had %d; it is %s", now, pid, m.describe(t, still)[0].State)
 	}
 }
@@ -179,7 +179,7 @@ func TestLibvirtdKilled(t *testing.T) {
 // it does again; a mica that is killed and restarted meanwhile forgets none of them.
 func TestHypervisorAway(t *testing.T) {
 	testkit.Long(t, testkit.GroupGuests)
-	m, d := ownLibvirtd(t, "lva")
+	m, d := ownLibvirtd(t)
 	ami := m.ImportTiny()
 	ids := map[string]string{}
 	for _, name := range []string{"stays", "stops", "starts", "goes", "reboots"} {
@@ -194,7 +194,7 @@ func TestHypervisorAway(t *testing.T) {
 	}
 	call("StopInstances", "starts", "Force", "true")
 	m.waitState(t, ids["starts"], "stopped")
-	pid := d.Guests()["lva-"+ids["stays"]]
+	pid := d.Guests()[m.Prefix+"-"+ids["stays"]]
 
 	d.Signal(syscall.SIGSTOP)
 	call("StopInstances", "stops", "Force", "true")
@@ -225,7 +225,7 @@ func TestHypervisorAway(t *testing.T) {
 	}
 	testkit.Wait(t, patience, "their volumes to go", func() bool { return m.volumes() == 4 })
 	guests := d.Guests()
-	if guests["lva-"+ids["stays"]] != pid || len(guests) != 3 {
+	if guests[m.Prefix+"-"+ids["stays"]] != pid || len(guests) != 3 {
 		t.Errorf("the QEMUs are %v; %d was to stay", guests, pid)
 	}
 	if n := strings.Count(m.Console(ids["stays"]), "MICA-TINY: init"); n != 1 {

@@ -14,7 +14,7 @@ import (
 // meanwhile, and what serves it be killed. In the end the volume needs neither.
 func TestVolumeIsUsedBeforeItIsLoaded(t *testing.T) {
 	testkit.Long(t, testkit.GroupStorage)
-	m := real(t, "ld")
+	m := real(t)
 	guest := m.Run("--image-id", m.ImportTiny(), "--instance-type", "t3.nano")
 	m.WaitConsole(guest, "disk boots=1(?s:.*)MICA-TINY: ready", patience)
 	zone := m.made("Reservations[0].Instances[0].Placement.AvailabilityZone", "describe-instances", "--instance-ids", guest)

@@ -16,7 +16,7 @@ import (
 // A real shortage would harm the other tests, so Mica runs in a mount namespace with an edited /proc/meminfo.
 func TestAHostUnderMemoryPressure(t *testing.T) {
 	testkit.Long(t, testkit.GroupHardware)
-	m := real(t, "pres")
+	m := real(t)
 	ami := m.ImportTiny()
 	m.Stop()
 

@@ -17,7 +17,7 @@ import (
 
 // A hibernated guest wakes up with what it had in memory alone, whenever Mica is killed meanwhile.
 func TestHibernation(t *testing.T) {
-	m := real(t, "hib")
+	m := real(t)
 	id := m.launch(t, m.ImportTiny(), m.withShell("HibernationOptions.Configured", "true",
 		"BlockDeviceMapping.1.DeviceName", "/dev/xvda", "BlockDeviceMapping.1.Ebs.Encrypted", "true")...)
 	const secret = "only-in-this-guests-memory"
@@ -76,7 +76,7 @@ func TestInstanceStore(t *testing.T) {
 	testkit.Long(t, testkit.GroupGuests)
 	types := filepath.Join(t.TempDir(), "types.yaml")
 	require.NoError(t, os.WriteFile(types, []byte("types: [{name: d1.tiny, vcpus: 1, memory_mib: 256, instance_store: {disks: 2, size_gb: 1}}]"), 0o600))
-	m := real(t, "sto", "--instance-types", types)
+	m := real(t, "--instance-types", types)
 	id := m.launch(t, m.ImportTiny(), m.withShell("InstanceType", "d1.tiny")...)
 	if got := m.sh(t, id, "echo scratch | dd of=$(disk ephemeral1) conv=fsync; blockdev --getsize64 $(disk ephemeral0)"); got != "1000000000" {
 		t.Errorf("a disk of 1 GB has %q bytes", got)
@@ -98,7 +98,7 @@ func TestInstanceStore(t *testing.T) {
 // Two guests continue from one saved Debian, and each is itself. As they have qemu-guest-agent, what needs that is tried too.
 func TestFastLaunch(t *testing.T) {
 	testkit.Long(t, testkit.GroupDebian)
-	m := real(t, "fast")
+	m := real(t)
 	ami, tiny := m.ImportDebian(), m.ImportTiny()
 	m.must("EnableFastLaunch", "ImageId", tiny)
 	m.until("the image lacks the fast launch agent", "DescribeFastLaunchImages", "ImageId.1", tiny)

@@ -58,7 +58,7 @@ fails("ResourceNotFoundException", logs.get_log_events, **stream)`)
 // TestGuestMetrics: a real guest's work shows in its metrics, and an alarm on its processor stops it.
 func TestGuestMetrics(t *testing.T) {
 	testkit.Long(t, testkit.GroupScaling)
-	m := real(t, "met")
+	m := real(t)
 	id := m.Run("--image-id", m.ImportTiny(), "--instance-type", "t3.nano", "--user-data",
 		"#!/bin/sh\nwhile :; do dd if=/dev/urandom of=/disk/x bs=64k count=4 conv=fsync; wget -q -O /dev/null http://169.254.169.254/; done 2>/dev/null &")
 	m.Python(watching + `
@@ -75,7 +75,7 @@ cw.put_metric_alarm(AlarmName="busy", Namespace="AWS/EC2", MetricName="CPUUtiliz
 // TestGuestsInLogGroups: a real guest's console and flows reach the groups that their account has made for them.
 func TestGuestsInLogGroups(t *testing.T) {
 	testkit.Long(t, testkit.GroupScaling)
-	m := real(t, "lgr")
+	m := real(t)
 	m.Python(watching + `
 for name in ("/mica/console", "flows"): logs.create_log_group(logGroupName=name)
 ec2.create_flow_logs(ResourceType="VPC", ResourceIds=[ec2.describe_vpcs()["Vpcs"][0]["VpcId"]], TrafficType="ALL", LogGroupName="flows", MaxAggregationInterval=60)`)

@@ -47,7 +47,7 @@ func TestHostedZonesAndCertificates(t *testing.T) {
 	testkit.Long(t, testkit.GroupNetwork)
 	testkit.NeedProgram(t, "haproxy", "dig")
 	flags, listener, ca := nameFlags(t)
-	m := real(t, "dns", flags...)
+	m := real(t, flags...)
 	dig := func(name string) string {
 		host, port, _ := net.SplitHostPort(listener)
 		out, _ := exec.Command("dig", "-r", "@"+host, "-p", port, "+short", name).CombinedOutput()

@@ -48,7 +48,7 @@ func (m *Mica) groupIn(vpc, name string, ingress ...string) string {
 // network ACL. Real guests say what passes.
 func TestANetworkOfOnesOwn(t *testing.T) {
 	testkit.Long(t, testkit.GroupGuests)
-	m := real(t, "net")
+	m := real(t)
 	ami := m.ImportTiny()
 	a, b := m.segment("10.20.0.0/16", "10.20.1.0/24"), m.segment("10.30.0.0/16", "10.30.1.0/24")
 	inside, insideTable := m.subnetOf(a.vpc, "10.20.2.0/24")

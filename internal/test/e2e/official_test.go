@@ -66,7 +66,7 @@ func TestOfficialImage(t *testing.T) {
 	testkit.Long(t, testkit.GroupDebian)
 	launch, login := readmeCommands(t)
 	images := publishAs(t, launch[1], guestimg.OfficialDebian(t))
-	m := real(t, "off")
+	m := real(t)
 	user, name := serverTerminal(t, m).with("MICA_CATALOG="+images), launch[2]
 
 	user.run(launch...)
@@ -121,7 +121,7 @@ func checkExec(t *testing.T, m *Mica, user *terminal, name string) {
 // checkUSBStick plugs an emulated serial adapter, like a Zigbee stick, into a guest.
 func checkUSBStick(t *testing.T, m *Mica, user *terminal, i listedInstance) {
 	for _, command := range []string{"chardev-add null,id=stick", "device_add usb-serial,chardev=stick,always-plugged=on"} {
-		out, err := exec.Command("virsh", "-c", "qemu:///system", "qemu-monitor-command", m.opt.Prefix+"-"+i.ID, "--hmp", command).CombinedOutput()
+		out, err := exec.Command("virsh", "-c", "qemu:///system", "qemu-monitor-command", m.Prefix+"-"+i.ID, "--hmp", command).CombinedOutput()
 		if err != nil || strings.TrimSpace(string(out)) != "" {
 			t.Fatalf("%s: %v, %s", command, err, out)
 		}

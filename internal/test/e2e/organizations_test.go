@@ -95,7 +95,7 @@ func TestOrganizationDeniesObjects(t *testing.T) {
 // TestOrganizationExemptsTheOperator stops and restores an instance of an account that may do nothing.
 func TestOrganizationExemptsTheOperator(t *testing.T) {
 	testkit.Long(t, testkit.GroupBackup)
-	m := real(t, "og") // simulated hosts cannot store backups
+	m := real(t) // simulated hosts cannot store backups
 	c := newOrgClass(t, m)
 	id := c.call(c.student, "launch", "web", "t3.nano")
 	policy := c.call(c.teacher, "deny", "*")

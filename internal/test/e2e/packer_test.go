@@ -13,7 +13,7 @@ import (
 func TestPackerBuildsDebian(t *testing.T) {
 	testkit.Long(t, testkit.GroupPacker)
 	testkit.NeedProgram(t, "packer")
-	m := real(t, "pkr")
+	m := real(t)
 	cmd := exec.Command("packer", "build", "-color=false", "-")
 	cmd.Env = append(m.Env(), "CHECKPOINT_DISABLE=1", "HOME="+m.Dir)
 	cmd.Stdin = strings.NewReader(fmt.Sprintf(`{

@@ -24,7 +24,7 @@ type poolCloud struct {
 }
 
 func newPoolCloud(t *testing.T) *poolCloud {
-	c := &poolCloud{Mica: real(t, "po"), t: t}
+	c := &poolCloud{Mica: real(t), t: t}
 	c.mount = c.mountDisk("hdd", "10g")
 	c.guest = c.Run("--image-id", c.ImportTiny(), "--instance-type", "t3.nano",
 		"--block-device-mappings", "DeviceName=/dev/sdf,Ebs={VolumeSize=1,VolumeType=gp3,Encrypted=true}")
@@ -165,7 +165,7 @@ func TestVolumesMoveBetweenPools(t *testing.T) {
 	// QEMU dies too, after it has switched. The guest starts again from the old file.
 	c.write("last")
 	c.moveUntil("pool.after.switch", "bulk")
-	require.NoError(t, exec.Command("pkill", "-9", "-f", "guest="+c.opt.Prefix+"-"+c.guest+",").Run())
+	require.NoError(t, exec.Command("pkill", "-9", "-f", "guest="+c.Prefix+"-"+c.guest+",").Run())
 	c.disarm(t)
 	c.CLI("volume", "move", c.root, "--pool", "bulk")
 	c.WaitConsole(c.guest, "disk boots=2(?s:.*)MICA-TINY: ready", patience)

@@ -13,7 +13,7 @@ import (
 func TestPrivateLinkAndClientAddress(t *testing.T) {
 	testkit.Long(t, testkit.GroupNetwork)
 	testkit.NeedProgram(t, "haproxy")
-	m := real(t, "plink")
+	m := real(t)
 	image := m.ImportTiny()
 	shell := m.withShell()
 	target := m.launch(t, image, shell...)

@@ -13,7 +13,7 @@ import (
 func TestRootComesBack(t *testing.T) {
 	testkit.Long(t, testkit.GroupStorage)
 	const elsewhere = "us-west-2"
-	m := real(t, "rcb", "--region", elsewhere)
+	m := real(t, "--region", elsewhere)
 	id := m.Run("--image-id", m.ImportTiny(), "--instance-type", "t3.nano", "--block-device-mappings", "DeviceName=/dev/xvda,Ebs={VolumeSize=2}")
 	m.WaitConsole(id, "disk boots=1(?s:.*)MICA-TINY: ready", patience)
 	asked := 0

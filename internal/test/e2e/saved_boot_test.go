@@ -29,9 +29,9 @@ type savedDebian struct {
 }
 
 // withSavedDebian is like real, but starts from a copy of the cached data directory that has the template.
-func withSavedDebian(t *testing.T, prefix string, flags ...string) savedDebian {
+func withSavedDebian(t *testing.T, flags ...string) savedDebian {
 	t.Helper()
-	opt := realOptions(t, prefix, flags...)
+	opt := realOptions(t, flags...)
 	saved := cachedDebianCloud(t)
 	opt.BeforeUp = func(data string) {
 		runProgram(t, "cp", "-a", filepath.Join(saved, "data"), filepath.Join(saved, "data.key"), filepath.Dir(data))
@@ -83,7 +83,7 @@ func hasKeyFile(saved string) bool {
 }
 
 func saveDebianCloud(t *testing.T, saved string) {
-	m := real(t, "sav") // waits while another process uses this prefix to save the same boot
+	m := real(t) // waits while another process uses this prefix to save the same boot
 	if hasKeyFile(saved) {
 		return
 	}

@@ -52,7 +52,7 @@ func (m *Mica) managedProfile() string {
 func TestSystemsManager(t *testing.T) {
 	testkit.Long(t, testkit.GroupDebian)
 	plugin := testkit.SessionPlugin(t)
-	debian := withSavedDebian(t, "ssm")
+	debian := withSavedDebian(t)
 	m := debian.Mica
 	launch := []string{m.managedProfile(), "--subnet-id", m.segment("10.9.0.0/16", "10.9.0.0/24").subnet}
 	id := debian.run(launch...)

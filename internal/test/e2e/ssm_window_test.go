@@ -37,7 +37,7 @@ mainSteps:
 // TestPatchWindow patches and reboots two web servers in a maintenance window. One of them must always accept connections.
 func TestPatchWindow(t *testing.T) {
 	testkit.Long(t, testkit.GroupDebian)
-	debian := withSavedDebian(t, "mw")
+	debian := withSavedDebian(t)
 	m := debian.Mica
 	launch := []string{
 		m.managedProfile(), "--security-group-ids", m.Group("web", TCP(80)), "--user-data", UserData(securityRepository + webService),

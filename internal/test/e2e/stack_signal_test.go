@@ -11,7 +11,7 @@ import (
 // TestGuestsSignalTheirStacks deploys two stacks with the AWS CLI. One guest signals success, and the other causes a rollback.
 func TestGuestsSignalTheirStacks(t *testing.T) {
 	testkit.Long(t, testkit.GroupDebian)
-	m := withSavedDebian(t, "cfn", "--guest-resolvers", testkit.FreeAddress(t)) // an unknown name must not resolve to AWS
+	m := withSavedDebian(t, "--guest-resolvers", testkit.FreeAddress(t)) // an unknown name must not resolve to AWS
 	subnet := m.segment("10.9.0.0/16", "10.9.0.0/24").subnet
 	deploy := func(stack, setup string) error {
 		_, err := m.AWS("cloudformation", "deploy", "--stack-name", stack, "--template-file", "testdata/stack-signals.yaml",

@@ -108,7 +108,7 @@ func TestAWindowsOVAWithTwoDisks(t *testing.T) {
 	ova := windowsOVA(t, guestimg.TinyGeneric(t))
 	web := httptest.NewServer(http.FileServer(http.Dir(filepath.Dir(ova))))
 	defer web.Close()
-	m := Start(t, Options{Prefix: "win", Flags: []string{"--accel", guestimg.Accel(t), "--image-reach", "127.0.0.1"}})
+	m := Start(t, Options{Flags: []string{"--accel", guestimg.Accel(t), "--image-reach", "127.0.0.1"}})
 
 	m.MustAWS(nil, "ec2", "import-image", "--disk-containers", "Format=OVA,Url="+web.URL+"/server.ova",
 		"--tag-specifications", "ResourceType=import-image-task,Tags=[{Key=mica:image-name,Value=by-api}]")

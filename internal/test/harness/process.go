@@ -18,7 +18,12 @@ type Process struct {
 }
 
 // Start starts cmd, and appends what it prints to the file log. It is killed when the caller's process ends.
+// It refuses settings with which Mica could touch the machine's own cloud.
 func Start(cmd *exec.Cmd, log string) (*Process, error) {
+	if err := checkIsolation(cmd); err != nil {
+		return nil, err
+	}
+
 	f, err := os.OpenFile(log, os.O_CREATE|os.O_APPEND|os.O_WRONLY, 0o600)
 	if err != nil {
 		return nil, err
