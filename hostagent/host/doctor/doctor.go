@@ -103,9 +103,13 @@ func run(ctx context.Context, cfg Config, h *host) []Check {
 		h.mirroring, h.bgpSessions, h.openVPN, h.ipv6Outside,
 		h.hostDevices,
 		h.dataDirPath, h.freeDisk, h.setAside, h.fsyncTime, h.clock,
+		h.denials, h.diskErrors, h.hungCards,
 	}
 	if cfg.Server {
-		checks = []func(context.Context, Config) Check{h.server, h.privileges, h.qemuImg, h.ports, h.incomingPorts, h.freeDisk, h.fsyncTime, h.clock}
+		checks = []func(context.Context, Config) Check{
+			h.server, h.privileges, h.qemuImg, h.ports, h.incomingPorts, h.freeDisk, h.fsyncTime, h.clock,
+			h.diskErrors, h.hungCards,
+		}
 	}
 	results := make([]Check, len(checks))
 	for i, check := range checks {

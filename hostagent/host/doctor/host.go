@@ -35,6 +35,8 @@ type host struct {
 	uplink6 *kernel.Uplink6
 	// synchronized says whether something keeps the clock; nil asks this kernel.
 	synchronized func() (bool, error)
+	// log is the kernel's log; nil until a check has read it.
+	log *kernelLog
 }
 
 // command runs a program and returns what it printed, on both outputs.
