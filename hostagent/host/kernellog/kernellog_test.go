@@ -137,3 +137,35 @@ func TestThisKernelsBuffer(t *testing.T) {
 		t.Errorf("the last message is %+v", last)
 	}
 }
+
+// On this host, the denial is in three places: the buffer, and the journal's copies of the buffer and of the audit socket.
+func TestCapturedLogs(t *testing.T) {
+	journal, err := os.ReadFile("testdata/journal.json")
+	require.NoError(t, err)
+	buffer, err := os.ReadFile("testdata/buffer.txt")
+	require.NoError(t, err)
+
+	fromJournal := func(c *collector) { require.NoError(t, parseJournal(strings.NewReader(string(journal)), c.add)) }
+	fromBuffer := func(c *collector) {
+		for message := range strings.Lines(string(buffer)) {
+			r, _ := parseBuffered(message, time.Unix(1799073410, 0))
+			c.add(r)
+		}
+	}
+
+	for name, sources := range map[string][]func(*collector){
+		"journal": {fromJournal},
+		"buffer":  {fromBuffer},
+		"both":    {fromJournal, fromBuffer},
+	} {
+		c := newCollector(time.Unix(1799073627, 0))
+		for _, read := range sources {
+			read(c)
+		}
+
+		got := c.result()
+		if len(got) != 2 || got[0].Domain != "ec2a1b2c-0000-8000-8000-000000000001" || got[1].Kind != IOError || got[1].Subject != "sda" {
+			t.Errorf("%s: got %+v, want the denial and the error of sda", name, got)
+		}
+	}
+}
