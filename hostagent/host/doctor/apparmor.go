@@ -10,22 +10,27 @@ import (
 )
 
 // sharedPolicy are the patterns of the files whose rules apply to every guest.
-var sharedPolicy = []string{
-	"/etc/apparmor.d/abstractions/libvirt-qemu",
-	"/etc/apparmor.d/abstractions/libvirt-qemu.d/*",
-	"/etc/apparmor.d/local/abstractions/libvirt-qemu",
-}
+var sharedPolicy = []string{guestPolicy, policyDirectory + "/*", localPolicy}
 
 // sharedSockets matches a rule that allows the sockets of all guests. Comments and deny rules do not match.
 var sharedSockets = regexp.MustCompile(`(?m)^[ \t]*(allow[ \t]+)?"?/\S*tunnelmigrate\.dest\.\*`)
 
-// appArmor warns of a rule that older releases of doctor advised. libvirt allows each guest its own sockets in the guest's
-// profile. The same rule in the shared policy opens every guest's sockets to all other guests.
-func (h *host) appArmor(context.Context, Config) Check {
+// appArmor checks the rules that apply to every guest.
+func (h *host) appArmor(_ context.Context, cfg Config) Check {
 	c := Check{Name: "AppArmor", Status: Pass, Detail: "not enabled"}
-	if h.read("/sys/module/apparmor/parameters/enabled") != "Y" || !h.exists(sharedPolicy[0]) {
+	if h.read("/sys/module/apparmor/parameters/enabled") != "Y" || !h.exists(guestPolicy) {
 		return c
 	}
+
+	c.Detail = "enabled; libvirt's shared policy has Mica's rules, and no rule for guests' sockets"
+	h.reportSharedSockets(&c)
+	h.reportMissingRules(&c, cfg)
+	return c
+}
+
+// reportSharedSockets warns of a rule that older releases of doctor advised. libvirt allows each guest its own sockets in the
+// guest's profile. The same rule in the shared policy opens every guest's sockets to all other guests.
+func (h *host) reportSharedSockets(c *Check) {
 	var files []string
 	for _, pattern := range sharedPolicy {
 		paths, _ := filepath.Glob(h.path(pattern))
@@ -36,16 +41,15 @@ func (h *host) appArmor(context.Context, Config) Check {
 		}
 	}
 	if len(files) == 0 {
-		c.Detail = "enabled; libvirt's shared policy has no rule for guests' sockets"
-		return c
+		return
 	}
+
 	c.Status = Warn
 	c.Detail = "a rule for tunnelmigrate.dest in " + strings.Join(files, " and ") + " lets every guest's QEMU open the memory and " +
 		"disk sockets of all other guests. An older mica doctor advised this rule by mistake; migration works without it"
 	for _, file := range files {
 		c.suggest(deleteSharedRule(file), "running guests keep the rule until they are stopped and started")
 	}
-	return c
 }
 
 // openVPNRules is the file in which Ubuntu's profile for OpenVPN takes a site's own rules.

@@ -31,14 +31,20 @@ func RecordDedicatedCPUs(dataDir, list string) error {
 	return nil
 }
 
+// dedicatedCPUs returns the setting dedicated-cpus, or else the value that the agent last ran with.
+func dedicatedCPUs(cfg Config) string {
+	if cfg.DedicatedCPUs != "" {
+		return cfg.DedicatedCPUs
+	}
+
+	recorded, _ := os.ReadFile(dedicatedFile(cfg.DataDir)) // missing if the agent runs without the setting
+	return string(recorded)
+}
+
 // dedicatedCores checks the setting dedicated-cpus against the host's cores and huge pages.
 func (h *host) dedicatedCores(_ context.Context, cfg Config) Check {
 	c := Check{Name: "dedicated cores", Status: Pass, Detail: "none are set aside (--dedicated-cpus)"}
-	list := cfg.DedicatedCPUs
-	if list == "" {
-		recorded, _ := os.ReadFile(dedicatedFile(cfg.DataDir)) // missing if the agent runs without the setting
-		list = string(recorded)
-	}
+	list := dedicatedCPUs(cfg)
 	wanted, listErr := cpuset.Parse(list)
 	host, err := topology.Read(h.root + "/sys")
 	switch err := errors.Join(listErr, err); {

@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"net/netip"
+	"path/filepath"
 	"regexp"
 	"slices"
 	"strconv"
@@ -146,6 +147,7 @@ var (
 	libvirtSocket    = remedy("enable-libvirt-socket")
 	searchPermission = remedy("allow-search")
 	sharedRule       = remedy("delete-apparmor-rule")
+	missingRules     = remedy("add-apparmor-rules")
 	openVPNProfile   = remedy("allow-openvpn")
 	consoleLabel     = remedy("label-console-logs")
 	hugePages        = remedy("reserve-huge-pages")
@@ -161,6 +163,16 @@ func allowSearch(dir string) Command { return searchPermission.command("chmod o+
 
 func deleteSharedRule(file string) Command {
 	return sharedRule.command(`sed -i '/tunnelmigrate\.dest\.\*/d' %s`, quote(file))
+}
+
+// addGuestRules appends rules to a file of libvirt's policy. libvirt compiles that policy at each start of a guest, so nothing
+// has to be reloaded. The first line ends a last line that has no line break.
+func addGuestRules(file string, rules []string) Command {
+	lines := []string{"''", quote("# Added by mica doctor")}
+	for _, rule := range rules {
+		lines = append(lines, quote(rule))
+	}
+	return missingRules.command(`mkdir -p %s; printf '%%s\n' %s >> %s`, quote(filepath.Dir(file)), strings.Join(lines, " "), quote(file))
 }
 
 // allowOpenVPN adds what a Client VPN server needs beyond Ubuntu's profile: its files, its socket, its jail and port 443.

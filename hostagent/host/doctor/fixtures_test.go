@@ -102,6 +102,7 @@ func TestAppArmor(t *testing.T) {
 	for _, file := range []string{policy, policy + ".d/mica", "/etc/apparmor.d/local/abstractions/libvirt-qemu"} {
 		h := replay(t, "debian13")
 		install(t, h, policy)
+		require.NoError(t, applyRules(t, h))
 		stock := h.read(policy)
 		expect(t, h.appArmor(t.Context(), Config{}), Pass, "enabled", "")
 		add(t, h, file, "#"+advised+"deny"+advised)

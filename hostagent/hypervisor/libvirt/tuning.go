@@ -30,8 +30,11 @@ func dedicate(d *libvirtxml.Domain, p *hypervisor.Pinning, t hypervisor.Tuning) 
 	for n := range d.IOThreads {
 		d.CPUTune.IOThreadPin = append(d.CPUTune.IOThreadPin, libvirtxml.DomainCPUTuneIOThreadPin{IOThread: n + 1, CPUSet: t.SharedCPUs})
 	}
-	// A memfd needs no hugetlbfs mount for the page size. Immediate allocation makes a lack of pages fail the start instead
-	// of killing the guest later.
+
+	// A memfd needs no hugetlbfs mount for the page size, but it needs a rule in deploy/debian/apparmor. The source cannot
+	// change, because libvirt refuses a migration between a memfd and a file.
+	//
+	// Immediate allocation makes a lack of pages fail the start instead of killing the guest later.
 	d.MemoryBacking = &libvirtxml.DomainMemoryBacking{
 		MemoryHugePages:  &libvirtxml.DomainMemoryHugepages{Hugepages: []libvirtxml.DomainMemoryHugepage{{Size: uint(p.PageKiB), Unit: "KiB"}}},
 		MemorySource:     &libvirtxml.DomainMemorySource{Type: "memfd"},

@@ -71,7 +71,7 @@ var sandboxFaults = []fault{
 	},
 	{name: "nft_program", remedies: "install-nft", flags: cluster, cause: nftChain + "in '{ type filter hook input priority 0; }'; apt-get remove nftables"},
 	{
-		name: "settings", remedies: "enable-forwarding share-kvm start-libvirt allow-search delete-apparmor-rule route-pool",
+		name: "settings", remedies: "enable-forwarding share-kvm start-libvirt allow-search delete-apparmor-rule add-apparmor-rules route-pool",
 		flags: "--data-dir '/srv/closed twice/inner/mica'",
 		cause: `sysctl -w net.ipv4.ip_forward=0
 			ip link add mica-test up type veth; ip route add 10.79.0.2 dev mica-test
@@ -165,7 +165,7 @@ END
 // TestEveryRemedyIsRun fails for a kind of command that doctor can print, and that no fault provokes.
 func TestEveryRemedyIsRun(t *testing.T) {
 	var run []string
-	for _, f := range append(sandboxFaults, machineFault, appArmorFault) {
+	for _, f := range append(sandboxFaults, machineFault, appArmorFault, missingRulesFault) {
 		run = append(run, strings.Fields(f.remedies)...)
 	}
 	for _, r := range doctor.Remedies {
