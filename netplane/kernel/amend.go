@@ -50,7 +50,7 @@ func (k *Kernel) Amend(ctx context.Context, was, is plan.Desired) error {
 		now.Sets, now.Neighbours, now.Tunnels, now.VPC = whole.Sets, whole.Neighbours, whole.Tunnels, whole.VPC
 		k.applied[n.VPCID] = now
 	}
-	rest := []error{k.amendRoutes(was.Host.Routes, is.Host.Routes, ""), k.dropRootTaps(was, is)}
+	rest := []error{k.amendRootRoutes(was.Host, is.Host), k.dropRootTaps(was, is)}
 	if !slices.Equal(namesOf(was), namesOf(is)) {
 		rest = append(rest, k.removeOrphans(is))
 	}

@@ -130,7 +130,9 @@ func (k *Kernel) applyRootLinks(ctx context.Context, r plan.HostNamespace) error
 	if err != nil {
 		err, r = fmt.Errorf("the host's IPv6: %w", err), withoutClosed6(r)
 	}
-	return errors.Join(err, k.applyRootRoutes(r))
+
+	// The settings come last, so that the proxy entries are in place when an older release's proxy_arp is turned off.
+	return errors.Join(err, k.applyRootRoutes(r), k.applyProxyARP(r), k.undoUnplannedSysctls(r))
 }
 
 func (k *Kernel) applyRootRoutes(r plan.HostNamespace) error {

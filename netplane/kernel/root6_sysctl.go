@@ -25,15 +25,7 @@ func readSysctl(path string) string {
 // device then ignores advertisements. Devices whose advertisements systemd-networkd, NetworkManager or dhcpcd handle have
 // accept_ra 0, and the kernel leaves their routes alone.
 func (k *Kernel) forwardIPv6(proxyLink string) error {
-	want := []plan.Sysctl{{Path: forwarding6, Value: "1"}}
-	if proxyLink != "" {
-		want = append(want,
-			// A network manager may reset this for a device that it configures, and only a forwarding device answers for others.
-			plan.Sysctl{Path: conf6 + proxyLink + "/forwarding", Value: "1", Optional: true},
-			// The unicast probes of a router are answered only with the setting for all devices.
-			plan.Sysctl{Path: conf6 + "all/proxy_ndp", Value: "1"},
-			plan.Sysctl{Path: "net/ipv6/neigh/" + proxyLink + "/proxy_delay", Value: "0", Optional: true})
-	}
+	want := append([]plan.Sysctl{{Path: forwarding6, Value: "1"}}, proxySysctls6(proxyLink)...)
 	switching := slices.ContainsFunc(want, func(s plan.Sysctl) bool {
 		return strings.HasSuffix(s.Path, "/forwarding") && readSysctl(s.Path) == "0"
 	})
@@ -42,6 +34,20 @@ func (k *Kernel) forwardIPv6(proxyLink string) error {
 		return err
 	}
 	return k.applyHostSysctls(append(listeners, want...))
+}
+
+// proxySysctls6 make the host answer for its proxy entries on a device, which may be empty for none.
+func proxySysctls6(link string) []plan.Sysctl {
+	if link == "" {
+		return nil
+	}
+	return []plan.Sysctl{
+		// A network manager may reset this for a device that it configures, and only a forwarding device answers for others.
+		{Path: conf6 + link + "/forwarding", Value: "1", Optional: true},
+		// The unicast probes of a router are answered only with the setting for all devices.
+		{Path: conf6 + "all/proxy_ndp", Value: "1"},
+		{Path: "net/ipv6/neigh/" + link + "/proxy_delay", Value: "0", Optional: true},
+	}
 }
 
 // advertisementListeners returns accept_ra = 2 for the devices that must keep accepting router advertisements: those that

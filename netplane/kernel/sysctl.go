@@ -82,11 +82,7 @@ func (k *Kernel) rememberSysctl(path, value string) error {
 		return nil
 	}
 	was[path] = value
-	b, err := json.Marshal(was)
-	if err != nil {
-		return err
-	}
-	return k.writeState(k.sysctlFile(), b)
+	return k.writeSysctls(was)
 }
 
 // writeState replaces a file of StateDir.
@@ -118,8 +114,7 @@ func (k *Kernel) restoreSysctls(ctx context.Context) error {
 		}
 	}
 	for path, value := range was {
-		err := k.do("restore "+path+" = "+value, func() error { return os.WriteFile(sysctlDir+path, []byte(value), 0) })
-		if err != nil && !errors.Is(err, os.ErrNotExist) { // its device may be gone
+		if err := k.undoSysctl(path, value); err != nil {
 			return err
 		}
 	}

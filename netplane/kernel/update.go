@@ -42,7 +42,7 @@ func (k *Kernel) Update(ctx context.Context, d plan.Desired) error {
 	if whole || !sameRoot(before.Host, d.Host) {
 		rest = append(rest, k.applyRootLinks(ctx, d.Host))
 	} else {
-		rest = append(rest, k.amendRoutes(before.Host.Routes, d.Host.Routes, ""))
+		rest = append(rest, k.amendRootRoutes(before.Host, d.Host))
 	}
 	if whole || !reflect.DeepEqual(before.Peers, d.Peers) || !reflect.DeepEqual(before.NATs, d.NATs) {
 		rest = append(rest, k.applyPeers(d))

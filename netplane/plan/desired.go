@@ -52,6 +52,10 @@ type HostNamespace struct {
 	Links       []Link
 	Routes      []Route
 	Neighbours  []Neighbour
+	// ProxyLink is the device on which the host answers ARP requests for its addresses in ProxyPool: see Proxies.
+	// It is empty unless the public pool is a range of a LAN.
+	ProxyLink string
+	ProxyPool netip.Prefix
 	// Tables has our own chains only; Jumps ties them to the built-in ones.
 	Tables []Table
 	Jumps  []Jump

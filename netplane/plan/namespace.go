@@ -31,10 +31,15 @@ func (n *nsBuilder) build(root *HostNamespace) {
 	}
 	n.buildForwarders()
 	n.clampMSS()
+
+	// The setting is always in the plan, so that the kernel stops counting when the last flow log is deleted.
+	counters := Sysctl{Path: "net/netfilter/nf_conntrack_acct", Value: "0", Optional: true}
 	if n.vpc.LogFlows {
 		n.out.Tables[0] = logRejects(n.out.Tables[0])
-		n.out.Sysctls = append(n.out.Sysctls, Sysctl{Path: "net/netfilter/nf_conntrack_acct", Value: "1"})
+		counters.Value, counters.Optional = "1", false
 	}
+	n.out.Sysctls = append(n.out.Sysctls, counters)
+
 	n.out.Links = append(n.out.Links, Link{Name: "lo", Kind: KindLoopback, MTU: 65536})
 	for _, a := range n.serviceAddresses() {
 		n.out.Addresses = append(n.out.Addresses, Address{"lo", host32(a)})

@@ -120,11 +120,12 @@ func finishPool(h Host, r *HostNamespace) {
 	pool, ours := h.PublicPool.Masked(), r.LinkPattern+"+"
 	masquerade := []string{fmt.Sprintf("-s %s ! -d %s ! -o %s -j MASQUERADE", pool, pool, ours)}
 	if h.PoolLink != "" {
-		// The host answers for what it has a route to by another link, and at once. What it has
-		// none to is that network's: another host may answer there.
-		r.Sysctls = append(r.Sysctls,
-			Sysctl{Path: "net/ipv4/conf/" + h.PoolLink + "/proxy_arp", Value: "1"},
-			Sysctl{Path: "net/ipv4/neigh/" + h.PoolLink + "/proxy_delay", Value: "0"})
+		// Each address gets a proxy entry. With the sysctl proxy_arp, Linux would answer for every address whose route leaves
+		// by another device, and on a host with two ports in the LAN that can be the router's.
+		r.ProxyLink, r.ProxyPool = h.PoolLink, pool
+
+		// By default, the kernel delays its answers for proxy entries by up to 0.8 seconds.
+		r.Sysctls = append(r.Sysctls, Sysctl{Path: "net/ipv4/neigh/" + h.PoolLink + "/proxy_delay", Value: "0"})
 		masquerade = append([]string{fmt.Sprintf("-o %s -j RETURN", h.PoolLink)}, masquerade...)
 	} else {
 		// Public addresses that nobody has must not leave by the default route.
@@ -132,4 +133,15 @@ func finishPool(h Host, r *HostNamespace) {
 	}
 	r.Tables = append(r.Tables, Table{Name: "nat", Chains: []Chain{{Name: r.ChainPrefix + "POSTROUTING", Rules: masquerade}}})
 	r.Jumps = append(r.Jumps, Jump{"nat", "POSTROUTING", r.ChainPrefix + "POSTROUTING"})
+}
+
+// Proxies returns the addresses for which the host answers ARP requests on ProxyLink: the public addresses that it routes
+// to its own VPCs. Another host may answer for the pool's other addresses.
+func (r HostNamespace) Proxies() (addresses []netip.Addr) {
+	for _, route := range r.Routes {
+		if route.Link != "" && route.To.IsSingleIP() && r.ProxyPool.Contains(route.To.Addr()) {
+			addresses = append(addresses, route.To.Addr())
+		}
+	}
+	return addresses
 }

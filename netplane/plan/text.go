@@ -119,6 +119,9 @@ func (r HostNamespace) write(b *strings.Builder) {
 	for _, j := range r.Jumps {
 		fmt.Fprintf(b, "  jump %s %s -> %s\n", j.Table, j.Chain, j.To)
 	}
+	for _, a := range r.Proxies() {
+		fmt.Fprintf(b, "  proxy %s dev %s\n", a, r.ProxyLink)
+	}
 	r.IPv6.write(b)
 	writeLinks(b, r.Links, nil, r.Routes, r.Neighbours)
 }

@@ -1,0 +1,183 @@
+package kernel
+
+import (
+	"encoding/json"
+	"errors"
+	"fmt"
+	"net/netip"
+	"os"
+	"path/filepath"
+	"slices"
+
+	"github.com/vishvananda/netlink"
+
+	"github.com/micacloud/mica/netplane/kernel/internal/nlmsg"
+	"github.com/micacloud/mica/netplane/plan"
+)
+
+// poolsFile lists the public pools in which proxy ARP entries may exist. An entry carries no mark, but a pool belongs to one
+// Mica, so all entries in these pools are ours. Unlike a list of addresses, the file does not change with each launch.
+func (k *Kernel) poolsFile() string {
+	return filepath.Join(k.cfg.StateDir, "proxy-arp-"+k.cfg.Prefix+".json")
+}
+
+// applyProxyARP makes the host answer ARP requests for its own public addresses, and for no other address.
+//
+// The kernel deletes a device's entries when the device loses its carrier or its last address. The next Apply adds them again.
+func (k *Kernel) applyProxyARP(r plan.HostNamespace) error {
+	pools, err := k.readPools()
+	if err != nil {
+		return err
+	}
+
+	var current []netip.Prefix
+	if r.ProxyLink != "" {
+		current = []netip.Prefix{r.ProxyPool}
+	}
+	if len(pools)+len(current) == 0 {
+		return nil
+	}
+
+	// Record a pool before its first entry, so that a crash cannot leave an entry that nobody owns.
+	if r.ProxyLink != "" && !slices.Contains(pools, r.ProxyPool) {
+		pools = append(pools, r.ProxyPool)
+		if err := k.writePools(pools); err != nil {
+			return err
+		}
+	}
+
+	if err := k.setProxyEntries(r, pools); err != nil {
+		return err
+	}
+
+	if slices.Equal(pools, current) {
+		return nil
+	}
+	return k.writePools(current)
+}
+
+// setProxyEntries adds the entries that the plan wants, and deletes all others in the pools, on any device.
+func (k *Kernel) setProxyEntries(r plan.HostNamespace, pools []netip.Prefix) error {
+	device, wanted, err := proxiedAddresses(r)
+	if err != nil {
+		return err
+	}
+	entries, err := nlmsg.Retry(func() ([]netlink.Neigh, error) { return netlink.NeighProxyList(0, netlink.FAMILY_V4) })
+	if err != nil {
+		return err
+	}
+
+	present := map[netip.Addr]bool{}
+	for _, entry := range entries {
+		ip, _ := netip.AddrFromSlice(entry.IP.To4())
+		if entry.LinkIndex == device && wanted[ip] {
+			present[ip] = true
+			continue
+		}
+		if !slices.ContainsFunc(pools, func(pool netip.Prefix) bool { return pool.Contains(ip) }) {
+			continue
+		}
+
+		err := k.do(fmt.Sprintf("delete proxy %s", ip), func() error { return netlink.NeighDel(proxyEntry(entry.LinkIndex, ip)) })
+		if err != nil {
+			return err
+		}
+	}
+
+	for ip := range wanted {
+		if present[ip] {
+			continue
+		}
+
+		err := k.do(fmt.Sprintf("add proxy %s on %s", ip, r.ProxyLink), func() error { return netlink.NeighSet(proxyEntry(device, ip)) })
+		if err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+func proxyEntry(device int, ip netip.Addr) *netlink.Neigh {
+	return &netlink.Neigh{LinkIndex: device, Family: netlink.FAMILY_V4, Flags: netlink.NTF_PROXY, IP: ip.AsSlice()}
+}
+
+// proxiedAddresses returns the index of the LAN's device, and the addresses that the host answers for there.
+func proxiedAddresses(r plan.HostNamespace) (device int, addresses map[netip.Addr]bool, err error) {
+	if r.ProxyLink == "" {
+		return 0, nil, nil
+	}
+	lan, err := netlink.LinkByName(r.ProxyLink)
+	if errors.As(err, &netlink.LinkNotFoundError{}) {
+		return 0, nil, nil // its entries went with it, and the next plan has another device
+	} else if err != nil {
+		return 0, nil, err
+	}
+
+	// A VPC whose plan is invalid stays as it is, so only the kernel knows its addresses.
+	for _, name := range r.KeepLinks {
+		kept, err := routesBy(name)
+		if err != nil {
+			return 0, nil, err
+		}
+		r.Routes = slices.Concat(r.Routes, kept)
+	}
+
+	addresses = map[netip.Addr]bool{}
+	for _, ip := range r.Proxies() {
+		addresses[ip] = true
+	}
+	return lan.Attrs().Index, addresses, nil
+}
+
+// routesBy returns the destinations of the kernel's IPv4 routes by a link, which may not exist.
+func routesBy(name string) (routes []plan.Route, err error) {
+	link, err := netlink.LinkByName(name)
+	if errors.As(err, &netlink.LinkNotFoundError{}) {
+		return nil, nil
+	} else if err != nil {
+		return nil, err
+	}
+
+	all, err := nlmsg.Retry(func() ([]netlink.Route, error) { return netlink.RouteList(link, netlink.FAMILY_V4) })
+	for _, route := range all {
+		if route.Dst != nil {
+			routes = append(routes, plan.Route{To: prefixOf(route.Dst), Link: name})
+		}
+	}
+	return routes, err
+}
+
+func (k *Kernel) readPools() (pools []netip.Prefix, err error) {
+	text, err := os.ReadFile(k.poolsFile())
+	if errors.Is(err, os.ErrNotExist) {
+		return nil, nil
+	} else if err != nil {
+		return nil, err
+	}
+
+	err = json.Unmarshal(text, &pools)
+	return pools, err
+}
+
+func (k *Kernel) writePools(pools []netip.Prefix) error {
+	if len(pools) == 0 {
+		return os.Remove(k.poolsFile())
+	}
+
+	text, err := json.Marshal(pools)
+	if err != nil {
+		return err
+	}
+	return k.writeState(k.poolsFile(), text)
+}
+
+// amendRootRoutes changes the host's routes to public addresses, and the proxy entries that follow from them.
+func (k *Kernel) amendRootRoutes(was, is plan.HostNamespace) error {
+	if err := k.amendRoutes(was.Routes, is.Routes, ""); err != nil {
+		return err
+	}
+	if is.ProxyLink == "" || slices.Equal(was.Routes, is.Routes) && slices.Equal(was.KeepLinks, is.KeepLinks) {
+		return nil
+	}
+	return k.applyProxyARP(is)
+}

@@ -1,0 +1,72 @@
+package kernel
+
+import (
+	"encoding/json"
+	"errors"
+	"maps"
+	"os"
+	"path"
+	"slices"
+
+	"github.com/micacloud/mica/netplane/plan"
+)
+
+// hostSysctls describes, by their last names, the host's settings that this release or an older one changes.
+var hostSysctls = map[string]struct {
+	value string // that Mica writes
+	// lasting settings stay until Cleanup. A program that turns forwarding on after Mica writes 1 over 1, which nothing can
+	// observe, so stopping the last guest must not turn forwarding off. accept_ra must stay 2 while forwarding is on.
+	lasting bool
+}{
+	"ip_forward":  {"1", true},
+	"forwarding":  {"1", true},
+	"accept_ra":   {"2", true},
+	"proxy_arp":   {"1", false}, // only older releases set it
+	"proxy_ndp":   {"1", false},
+	"proxy_delay": {"0", false},
+}
+
+// undoUnplannedSysctls gives the host its own values back for the settings that have left the plan.
+func (k *Kernel) undoUnplannedSysctls(r plan.HostNamespace) error {
+	original, err := k.readSysctls()
+	if err != nil {
+		return err
+	}
+
+	planned := slices.Concat(r.Sysctls, proxySysctls6(r.IPv6.ProxyLink))
+	for _, name := range slices.Sorted(maps.Keys(original)) {
+		if hostSysctls[path.Base(name)].lasting || slices.ContainsFunc(planned, func(s plan.Sysctl) bool { return s.Path == name }) {
+			continue
+		}
+		if err := k.undoSysctl(name, original[name]); err != nil {
+			return err
+		}
+
+		delete(original, name)
+		if err := k.writeSysctls(original); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// undoSysctl writes a setting's original value, unless the owner has chosen another one since Mica changed it.
+func (k *Kernel) undoSysctl(name, original string) error {
+	if setting, known := hostSysctls[path.Base(name)]; known && readSysctl(name) != setting.value {
+		return nil
+	}
+
+	err := k.do("restore "+name+" = "+original, func() error { return os.WriteFile(sysctlDir+name, []byte(original), 0) })
+	if errors.Is(err, os.ErrNotExist) { // its device may be gone
+		return nil
+	}
+	return err
+}
+
+func (k *Kernel) writeSysctls(original map[string]string) error {
+	text, err := json.Marshal(original)
+	if err != nil {
+		return err
+	}
+	return k.writeState(k.sysctlFile(), text)
+}
