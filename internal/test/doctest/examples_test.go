@@ -104,6 +104,7 @@ func runPage(t *testing.T, setup, name, examples string) (string, error) {
 	up := exec.Command(filepath.Join(bin, "mica"), "up", "--hypervisor", "sim", "--sim-hosts", "4", "--region", "eu-central-1",
 		"--zones", "a,b", "--throttle=false", "--root-access-key", "AKIADOCTEST000000000", "--root-secret-key", "doctest-secret")
 	up.Env = env
+	up.Args = append(up.Args, "--data-dir", "/var/lib/mica", "--run-dir", "/run/mica") // the sandbox has its own
 	mica, err := harness.Start(up, "/run/mica.log")
 	require.NoError(t, err)
 	defer func() { _ = mica.End(syscall.SIGKILL, patience) }()
