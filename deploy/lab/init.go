@@ -28,6 +28,8 @@ type nodeSpec struct {
 	Prefix  netip.Prefix
 	Pool    netip.Prefix
 	Units   []Unit
+	Root    string // see Spec.Roots
+	Binary  string
 }
 
 // RunNode is a node's init: process 1 of its namespaces. It makes the machine, starts
@@ -89,6 +91,11 @@ func mounts(dir string, n nodeSpec) error {
 			return fmt.Errorf("unmount %s: %w", m, err)
 		}
 	}
+	if n.Root != "" {
+		if err := useRoot(dir, n.Root, filepath.Dir(n.Binary), filepath.Dir(dir)); err != nil {
+			return err
+		}
+	}
 	type mount struct {
 		from, to, kind, data string
 		flags                uintptr
@@ -119,6 +126,11 @@ func mounts(dir string, n nodeSpec) error {
 	for _, m := range todo {
 		if err := syscall.Mount(m.from, m.to, m.kind, m.flags, m.data); err != nil {
 			return fmt.Errorf("mount %s on %s: %w", m.from, m.to, err)
+		}
+	}
+	if n.Root != "" {
+		if err := ownKVM(); err != nil {
+			return err
 		}
 	}
 	if n.DiskMiB > 0 { // after /sys: mount looks for a free loop device there

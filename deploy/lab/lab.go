@@ -188,6 +188,7 @@ func (l *Lab) prepare(n Node) error {
 	}
 	_ = os.Remove(filepath.Join(dir, "ready"))
 	in := nodeSpec{Node: n, Gateway: l.Spec.addr(machineIndex), Prefix: l.Spec.Underlay(), Pool: l.Spec.Pool(), Units: l.Spec.Units(n, l.Dir)}
+	in.Root, in.Binary = l.Spec.Roots[n.Name], l.Spec.Binary
 	b, err := json.MarshalIndent(in, "", "  ")
 	if err != nil {
 		return err

@@ -33,6 +33,8 @@ type Spec struct {
 	HostDiskMiB int `json:",omitempty"`
 	// Addresses replace the usual addresses of nodes, from when they are powered on.
 	Addresses map[string]netip.Addr `json:",omitempty"`
+	// Roots are root file systems whose programs some hosts run in place of the machine's, from when they are powered on.
+	Roots map[string]string `json:",omitempty"`
 }
 
 // Node is one machine of a lab.
@@ -83,7 +85,7 @@ func (s Spec) check(dir string) error {
 			return fmt.Errorf("the lab directory cannot be under %s, because each node mounts its own directory there", hidden)
 		}
 	}
-	return nil
+	return s.checkRoots(dir)
 }
 
 // Underlay is the network that joins the nodes.

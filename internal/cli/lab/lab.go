@@ -109,6 +109,8 @@ func labUp() *cobra.Command {
 		"so that instances of a failed host restart on another host")
 	f.DurationVar(&s.Lease, "host-lease", 10*time.Second, "how long a host may be unreachable before it is marked down")
 	f.StringVar(&s.Accel, "accel", "", "acceleration `mode` for guests: kvm or tcg (default: detected)")
+	f.StringToStringVar(&s.Roots, "host-root", nil,
+		"`HOST=DIRECTORY` makes a host run the programs of another root file system, such as a newer Debian; can be repeated")
 	f.StringSliceVar(&s.Flags, "server-flag", nil,
 		"additional `flag` for the servers, such as --throttle=false; can be repeated")
 	return c
