@@ -18,13 +18,13 @@ import (
 var _ hypervisor.CPUModeler = (*Driver)(nil)
 
 // topologyFeatures follow from a guest's cores and threads, so they are not part of a CPU model or of a comparison.
-var topologyFeatures = []string{"topoext", "ht", "cmp_legacy"}
+var topologyFeatures = append([]string{"topoext"}, derivedFeatures...)
 
 // namedCPU is the processor of a guest with a CPU model.
 //
 // The check is "none" because libvirt's partial check uses its own definitions of the models, which have features that
-// QEMU's lack, such as EPYC's monitor. When the guest has started, libvirt records what it really got, and enforces
-// exactly that after a migration.
+// QEMU's lack, such as EPYC's monitor. When the guest has started, libvirt records what it really got, and
+// portableCPU asks for that on the next host.
 func namedCPU(spec hypervisor.Spec) *libvirtxml.DomainCPU {
 	c := customCPU(spec.CPUModel.Name)
 	c.Check = "none"

@@ -109,7 +109,7 @@ func (d *Driver) Send(ctx context.Context, instance string, epoch int64, route h
 func (m *sending) send(ctx context.Context, route hypervisor.Route, to hypervisor.Receiver) error {
 	var offer hypervisor.Offer
 	err := m.s.within(ctx, m.d.opt.CallLimit, func(l *golibvirt.Libvirt) (err error) {
-		if offer.CPU, err = m.d.guestCPU(l, m.dom); err != nil { // libvirt still enforces a CPU model when the guest arrives
+		if offer.CPU, err = m.d.guestCPU(l, m.dom); err != nil { // the destination still checks what its QEMU provides
 			m.d.opt.Log.Warn("cannot describe a guest's processor to the destination host", "domain", m.dom.Name, "err", err)
 		}
 		offer.Cookie, offer.Definition, err = l.DomainMigrateBegin3Params(m.dom, routeParams(route), uint32(m.flags))
@@ -206,6 +206,10 @@ func (d *Driver) receive(ctx context.Context, spec hypervisor.Spec, route hyperv
 	if err != nil {
 		return nil, fail(err)
 	}
+	cookie, cpu, err := arrivingCPU(offer.Cookie, xml)
+	if err != nil {
+		return nil, fail(fmt.Errorf("libvirt's migration data from the other host: %w", err))
+	}
 	s, err := d.own(ctx)
 	if err != nil {
 		return nil, fail(err)
@@ -223,10 +227,13 @@ func (d *Driver) receive(ctx context.Context, spec hypervisor.Spec, route hyperv
 		err = d.withSecrets(ctx, secretsOf(spec.Disks), func() error {
 			return s.within(ctx, d.opt.StartLimit, func(l *golibvirt.Libvirt) (err error) {
 				params := routeParams(route, stringParam(golibvirt.MigrateParamDestXML, xml))
-				m.answer.Cookie, _, err = l.DomainMigratePrepare3Params(params, offer.Cookie, uint32(migrateFlags(route)))
+				m.answer.Cookie, _, err = l.DomainMigratePrepare3Params(params, cookie, uint32(migrateFlags(route)))
 				return err
 			})
 		})
+	}
+	if err == nil {
+		err = d.checkFeaturesKept(ctx, spec.Instance, cpu)
 	}
 	if err != nil {
 		_ = s.conn.Close()

@@ -161,7 +161,13 @@ func (d *Driver) Restore(ctx context.Context, spec hypervisor.Spec, from io.Read
 			return fail(err)
 		}
 		later = lacking
-		return d.start(ctx, spec, def.Marshal)
+		if err := d.start(ctx, spec, def.Marshal); err != nil {
+			return err
+		}
+		if err := d.checkFeaturesKept(ctx, spec.Instance, def.CPU); err != nil {
+			return fail(err)
+		}
+		return nil
 	})
 	if err != nil {
 		return err

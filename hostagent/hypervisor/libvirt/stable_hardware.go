@@ -41,7 +41,8 @@ func inherit(prefix string, theirs *libvirtxml.Domain, spec hypervisor.Spec) (*l
 	case (theirs.OS.Loader != nil) != (d.OS.Loader != nil) || smm(theirs) != smm(&d):
 		return nil, errors.New("the guest was booted with a different kind of firmware than this host would use")
 	}
-	d.OS.Type.Machine, d.OS.BIOS, d.CPU = theirs.OS.Type.Machine, theirs.OS.BIOS, theirs.CPU
+	d.OS.Type.Machine, d.OS.BIOS = theirs.OS.Type.Machine, theirs.OS.BIOS
+	d.CPU = portableCPU(theirs.CPU)
 	if theirs.Features != nil {
 		d.Features.GIC = theirs.Features.GIC
 	}

@@ -29,6 +29,7 @@ const (
 	GroupStacks    Group = "stacks"
 	GroupStorage   Group = "storage"
 	GroupUpgrade   Group = "upgrade"
+	GroupVersions  Group = "versions"
 	GroupWindows   Group = "windows"
 )
 

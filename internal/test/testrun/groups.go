@@ -118,6 +118,11 @@ var groups = []group{
 		typical: 4 * time.Minute,
 	},
 	{
+		name: testkit.GroupVersions, about: "libvirt, QEMU and Ceph of Debian 13 and Debian testing, also beside this machine's",
+		typical: 3 * time.Minute,
+		prepare: []string{"deploy/cached-root.sh debian-13", "deploy/cached-root.sh debian-testing", "deploy/cached-guest.sh debian-no-aslr"},
+	},
+	{
 		name: testkit.GroupWindows, about: "the Windows client under Wine",
 		typical: 6 * time.Minute, // most of it is the cross-compilation
 		prepare: []string{install + "long-windows"},
