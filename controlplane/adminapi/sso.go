@@ -14,6 +14,7 @@ import (
 )
 
 func (a *API) registerSSO(handle func(string, http.HandlerFunc)) {
+	a.registerSSOTrials(handle)
 	handle("GET "+operator.PathSSO, answer(func(r *http.Request) (any, error) {
 		v, err := a.read(r)
 		if err != nil {
@@ -41,7 +42,7 @@ func (a *API) ssoView(r store.Reader) (operator.SSO, error) {
 	}
 	out := operator.SSO{
 		Name: s.Name, Issuer: s.Issuer, ClientID: s.ClientID, HasSecret: s.ClientSecret != "", HasCA: s.CA != "", Scopes: s.Scopes,
-		GroupsClaim: s.GroupsClaim, Students: s.Students, Groups: []operator.SSOGroup{},
+		GroupsClaim: s.GroupsClaim, Students: s.Students, TrustEmail: s.TrustedDomains, Groups: []operator.SSOGroup{},
 	}
 	for _, g := range s.Groups {
 		out.Groups = append(out.Groups, operator.SSOGroup{
@@ -70,7 +71,7 @@ func (a *API) setSSO(r *http.Request, in operator.SSOSettings) (any, error) {
 		return nil, err
 	}
 	s := model.SingleSignOn{Name: "single sign-on", GroupsClaim: "groups", Students: true}
-	if old := sso.Settings(v); old != nil && ptr.Or(in.Issuer, old.Issuer) == old.Issuer { // another issuer must not get the secret
+	if old := sso.Settings(v); old != nil && sso.SameIssuer(ptr.Or(in.Issuer, old.Issuer), old.Issuer) { // another issuer must not get the secret
 		s = *old
 	}
 	ptr.Assign(&s.Name, in.Name)
@@ -84,7 +85,13 @@ func (a *API) setSSO(r *http.Request, in operator.SSOSettings) (any, error) {
 		return nil, apierr.New("InvalidParameterValue", "a new provider needs --issuer and --client-id")
 	}
 
-	provider, err := sso.Discover(r.Context(), &s)
+	if in.TrustEmail != nil {
+		if s.TrustedDomains, err = sso.TrustedDomains(*in.TrustEmail); err != nil {
+			return nil, err
+		}
+	}
+
+	provider, err := sso.DiscoverNew(r.Context(), &s)
 	if err != nil {
 		return nil, apierr.New("InvalidParameterValue", "%v", err)
 	}

@@ -85,7 +85,7 @@ func (c *Console) provider() (*sso.Provider, error) {
 	p := &c.providers
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	if of := fmt.Sprintf("%q", []any{s.Issuer, s.CA, s.ClientID, s.ClientSecret, s.Scopes, s.GroupsClaim}); of != p.of || c.cfg.Now().After(p.until) {
+	if of := fmt.Sprintf("%q", []any{s.Issuer, s.CA, s.ClientID, s.ClientSecret, s.Scopes, s.GroupsClaim, s.TrustedDomains}); of != p.of || c.cfg.Now().After(p.until) {
 		p.found, p.err = sso.Discover(c.cfg.Until, s)
 		if p.of, p.until = of, c.cfg.Now().Add(time.Hour); p.err != nil {
 			c.cfg.Log.Warn("single sign-on fails", "err", p.err)
@@ -117,42 +117,87 @@ func (c *Console) beginSignOn(w http.ResponseWriter, r *http.Request) {
 
 // finishSignOn is where the provider sends the browser. The page then asks for the outcome, and chooses an account.
 func (c *Console) finishSignOn(w http.ResponseWriter, r *http.Request) {
-	began, query := c.signOnOf(r), r.URL.Query()
-	if began.Attempt == nil || subtle.ConstantTimeCompare([]byte(query.Get("state")), []byte(began.Attempt.State)) != 1 {
+	query := r.URL.Query()
+	callback := sso.Callback{
+		State: query.Get("state"), Code: query.Get("code"),
+		Error: query.Get("error"), ErrorDescription: query.Get("error_description"),
+	}
+	if callback.IsTrial() {
+		c.finishTrial(w, r, callback)
+		return
+	}
+
+	began := c.signOnOf(r)
+	if began.Attempt == nil || subtle.ConstantTimeCompare([]byte(callback.State), []byte(began.Attempt.State)) != 1 {
 		http.Redirect(w, r, "/#sso", http.StatusSeeOther) // another site cannot end or replace this browser's sign-in
 		return
 	}
 
-	var next signOn
-	if query.Has("error") {
-		next.Failure = fmt.Sprintf("The identity provider denied the sign-in: %.200s", cmp.Or(query.Get("error_description"), query.Get("error")))
-	} else if person, err := c.identify(r.Context(), *began.Attempt, query.Get("code")); err != nil {
-		c.cfg.Log.Warn("a single sign-on failed", "err", fmt.Sprintf("%.500v", err))
-		next.Failure = "The identity provider's answer could not be verified. Try again, or ask the operator to look at Mica's log."
-	} else {
-		next.Person = person
+	if provider, err := c.provider(); err == nil { // identify reports the error
+		if at, attempt := provider.Retry(*began.Attempt, callback); at != "" {
+			c.setSignOn(w, r, &signOn{Attempt: &attempt, Return: began.Return})
+			http.Redirect(w, r, at, http.StatusSeeOther)
+			return
+		}
 	}
+
+	next := signOn{Failure: callback.Denial()}
+	if next.Failure == "" {
+		var err error
+		if next, err = c.identify(r.Context(), *began.Attempt, callback.Code); err != nil {
+			c.cfg.Log.Warn("a single sign-on failed", "err", fmt.Sprintf("%.500v", err))
+			next.Failure = "The identity provider's answer could not be verified. Try again, or ask the operator to look at Mica's log."
+		}
+	}
+
 	c.setSignOn(w, r, &next)
 	http.Redirect(w, r, cmp.Or(began.Return, "/")+"#sso", http.StatusSeeOther)
 }
 
+// finishTrial passes the provider's answer for `mica sso test` to the leader. The browser gets no cookie and sees no result.
+func (c *Console) finishTrial(w http.ResponseWriter, r *http.Request, callback sso.Callback) {
+	select {
+	case c.exchanges <- struct{}{}:
+		defer func() { <-c.exchanges }()
+	case <-r.Context().Done():
+		return
+	}
+
+	request, _ := json.Marshal(callback) // strings always encode
+	response, err := c.askOperator(r.Context(), http.MethodPost, sso.PathTrialCallback, request)
+
+	var step sso.TrialStep
+	if err != nil || json.Unmarshal(response, &step) != nil {
+		http.Error(w, "This test has ended. Ask the operator to run mica sso test again.", http.StatusGone)
+		return
+	}
+	if step.Again != "" {
+		http.Redirect(w, r, step.Again, http.StatusSeeOther)
+		return
+	}
+
+	w.Header().Set("Content-Type", "text/plain; charset=utf-8")
+	fmt.Fprintln(w, "The test is complete, and its result is in the operator's terminal. You can close this page.")
+}
+
 // identify asks the provider who has signed in. It keeps only the groups that open something, so that they fit into a cookie.
-func (c *Console) identify(ctx context.Context, a sso.Attempt, code string) (*sso.Person, error) {
+func (c *Console) identify(ctx context.Context, a sso.Attempt, code string) (signOn, error) {
 	select {
 	case c.exchanges <- struct{}{}:
 		defer func() { <-c.exchanges }()
 	case <-ctx.Done():
-		return nil, ctx.Err()
+		return signOn{}, ctx.Err()
 	}
 	provider, err := c.provider()
 	if err != nil {
-		return nil, err
+		return signOn{}, err
 	}
-	person, err := provider.Finish(ctx, a, code)
+	said, err := provider.Finish(ctx, a, code)
 	if err != nil {
-		return nil, err
+		return signOn{}, err
 	}
 
+	person := said.Person
 	v, groups := c.cfg.DB.Stale(), person.Groups
 	person.Groups = nil
 	for _, g := range ptr.Val(sso.Settings(v)).Groups {
@@ -160,10 +205,16 @@ func (c *Console) identify(ctx context.Context, a sso.Attempt, code string) (*ss
 			person.Groups = append(person.Groups, g.Group)
 		}
 	}
-	if len(sso.Grants(v, person)) == 0 {
-		c.cfg.Log.Info("single sign-on found no account", "person", person.Name, "verified_email", person.Email != "", "groups", fmt.Sprintf("%.2000s", strings.Join(groups, ", ")))
+	if len(sso.Grants(v, person)) > 0 {
+		return signOn{Person: &person}, nil
 	}
-	return &person, nil
+
+	c.cfg.Log.Info("single sign-on found no account", "person", person.Name, "verified_email", person.Email != "",
+		"groups", fmt.Sprintf("%.2000s", strings.Join(groups, ", ")), "provider_omitted_groups", said.GroupsOmitted)
+	if said.GroupsOmitted {
+		return signOn{Failure: sso.GroupsOmitted}, nil
+	}
+	return signOn{Person: &person}, nil
 }
 
 // SignOn is what the sign-in page shows of single sign-on.

@@ -18,6 +18,9 @@ type SingleSignOn struct {
 	// Students lets a verified address open the students' accounts that have this address.
 	Students bool
 	Groups   []SignOnGroup
+
+	// TrustedDomains are the domains, in lower case, whose addresses count as verified. "*" is every domain.
+	TrustedDomains []string `since:"23"`
 }
 
 // SignOnGroup lets the members of one of the provider's groups into an account.

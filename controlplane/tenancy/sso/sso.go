@@ -29,7 +29,7 @@ func Settings(r store.Reader) *model.SingleSignOn {
 type Person struct {
 	Subject string // the issuer and the subject, as in model.ClassMember
 	Name    string // for the audit trail
-	Email   string // empty unless the provider has verified it
+	Email   string // empty unless the provider has verified it, or the operator trusts its domain
 	Groups  []string
 }
 
@@ -114,7 +114,7 @@ func Claim(tx *store.Tx, p Person, account string) error {
 
 // Set stores a provider. Another issuer starts without groups, because its groups are other people.
 func Set(tx *store.Tx, next model.SingleSignOn) error {
-	if !tx.Knows(schema.SingleSignOn) {
+	if !tx.Knows(schema.SingleSignOn) || len(next.TrustedDomains) > 0 && !tx.Knows(schema.TrustedAddresses) {
 		return store.ErrUpgrading
 	}
 	old := cmp.Or(Settings(tx), &next)
@@ -125,7 +125,9 @@ func Set(tx *store.Tx, next model.SingleSignOn) error {
 		}
 	}
 
-	if old.Issuer != next.Issuer || old.ClientID != next.ClientID || old.GroupsClaim != next.GroupsClaim || old.Students && !next.Students {
+	otherPeople := old.Issuer != next.Issuer || old.ClientID != next.ClientID || old.GroupsClaim != next.GroupsClaim
+	lessTrust := slices.ContainsFunc(old.TrustedDomains, func(domain string) bool { return !trusts(next.TrustedDomains, domain) })
+	if otherPeople || lessTrust || old.Students && !next.Students {
 		if err := endSessions(tx, ""); err != nil {
 			return err
 		}

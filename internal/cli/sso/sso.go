@@ -17,6 +17,7 @@ import (
 func Command() *cobra.Command {
 	return cli.Group(&cobra.Command{Use: "sso", Short: "Sign people in with your organization's OpenID provider"},
 		setCommand(),
+		testCommand(),
 		cli.WithJSON(&cobra.Command{
 			Use: "show", Short: "Show the provider and its groups", Args: cobra.NoArgs,
 			RunE: func(cmd *cobra.Command, _ []string) error { return cli.Show(cmd, operator.PathSSO, show) },
@@ -36,7 +37,7 @@ func Command() *cobra.Command {
 
 func setCommand() *cobra.Command {
 	var name, issuer, clientID, secretFile, caFile, claim string
-	var scopes []string
+	var scopes, trusted []string
 	var students bool
 	c := cli.WithJSON(&cobra.Command{
 		Use: "set", Short: "Set or change the provider", Args: cobra.NoArgs,
@@ -50,7 +51,8 @@ func setCommand() *cobra.Command {
 			in := operator.SSOSettings{
 				Name: cli.Given(cmd, "name", name), Issuer: cli.Given(cmd, "issuer", issuer), ClientID: cli.Given(cmd, "client-id", clientID),
 				Scopes: strings.Fields(strings.Join(scopes, " ")), GroupsClaim: cli.Given(cmd, "groups-claim", claim),
-				Students: cli.Given(cmd, "students", students),
+				Students:   cli.Given(cmd, "students", students),
+				TrustEmail: cli.Given(cmd, "trust-email", append([]string{}, trusted...)), // nil would be sent as null
 			}
 			var secretErr, caErr error
 			in.ClientSecret, secretErr = readFlag(cmd, "client-secret-file")
@@ -62,7 +64,7 @@ func setCommand() *cobra.Command {
 			out, err := cli.Put[operator.SSO](cmd, operator.PathSSO, in)
 			return cli.Result(cmd, out, err, func() {
 				show(cmd, out)
-				cli.Println(cmd, "Mica has read the provider's discovery document. Only a sign-in can check the client and its redirect URI.")
+				cli.Println(cmd, "Mica has read the provider's discovery document. To check the client and its redirect URI, run `mica sso test`.")
 			})
 		},
 	})
@@ -75,6 +77,8 @@ func setCommand() *cobra.Command {
 	f.StringSliceVar(&scopes, "scope", nil, "`scopes` to ask for (default: email, profile, and groups if the provider has it)")
 	f.StringVar(&claim, "groups-claim", "groups", "`claim` that lists a user's groups, or a path such as realm_access.roles")
 	f.BoolVar(&students, "students", true, "let students open their accounts by the verified address in their roster")
+	f.StringSliceVar(&trusted, "trust-email", nil,
+		"`domains` whose addresses count as verified, if users cannot choose their own; * is every domain, and an empty value is none")
 	return c
 }
 
@@ -96,6 +100,9 @@ func show(cmd *cobra.Command, s operator.SSO) {
 	cli.Detail(w, "redirect", address.URL+operator.SSOCallback)
 	cli.Detail(w, "scopes", strings.Join(append([]string{"openid"}, s.Scopes...), " "))
 	cli.Detail(w, "students", cli.Either(s.Students, "sign in with the verified address in their roster", "cannot use it"))
+	if len(s.TrustEmail) > 0 {
+		cli.Detail(w, "trusts", "unverified addresses in "+strings.Join(s.TrustEmail, ", "))
+	}
 	cli.Detail(w, "claim", s.GroupsClaim)
 	cli.Detail(w, "group", cli.Map(s.Groups, func(g operator.SSOGroup) string { return cli.Printable(g.Group) + ": " + access(g) })...)
 }

@@ -101,7 +101,8 @@ var Routes = slices.Concat(reads(
 	"hosts/*/removal", "hosts/*/restore", "hosts/*/retire", "image-aliases", "images", "instances", "instances/*", "instances/*/boots",
 	"instances/*/host-keys", "instances/*/outside-ipv6", "jobs", "joining", "lans", "log/recent", "maintenance/plan", "members",
 	"members/*/removal", "name-checks", "offerings", "outlook", "path", "peer-copies", "pools", "prices", "quotas", "quotas/requests",
-	"rebalancing", "rebalancing/plan", "replication", "seal-keys", "sso", "status", "strays", "tokens", "upgrade", "volumes/*/move",
+	"rebalancing", "rebalancing/plan", "replication", "seal-keys", "sso", "sso/tests/*", "status", "strays", "tokens", "upgrade",
+	"volumes/*/move",
 ), []Route{
 	{Pattern: "GET classes", Teachers: true},
 	{Pattern: "GET classes/*/contents", Teachers: true},
@@ -132,6 +133,7 @@ var Routes = slices.Concat(reads(
 
 	{Pattern: "PUT sso", Audit: "SetSingleSignOn", SocketOnly: "it lets the server of the caller's choice decide who is an operator"},
 	{Pattern: "DELETE sso", Audit: "DeleteSingleSignOn"},
+	{Pattern: "POST sso/tests", Audit: "TestSingleSignOn"},
 	{Pattern: "POST sso/groups", Audit: "AddSingleSignOnGroup"},
 	{Pattern: "DELETE sso/groups", Audit: "DeleteSingleSignOnGroup"},
 
@@ -234,6 +236,7 @@ var Routes = slices.Concat(reads(
 	{Pattern: "POST console-sessions", SocketOnly: isInternal},
 	{Pattern: "POST invitation", SocketOnly: isInternal},
 	{Pattern: "POST sso/student", SocketOnly: isInternal},
+	{Pattern: "POST sso/tests/callback", SocketOnly: isInternal},
 })
 
 func reads(paths ...string) (routes []Route) {

@@ -8,6 +8,46 @@ const (
 	PathSSOGroups = "/v1/sso/groups"
 )
 
+// PathSSOTests takes an SSOTestRequest, and answers with an SSOTest. The test's ID below this path has its SSOTestResult.
+const PathSSOTests = "/v1/sso/tests"
+
+// SSOTestRequest begins a sign-in that opens no session.
+type SSOTestRequest struct {
+	Console string `json:"console"` // the address to which the provider sends the browser back
+}
+
+// SSOTest is a test that waits for somebody to sign in.
+type SSOTest struct {
+	ID       string `json:"id"`
+	URL      string `json:"url"` // the provider's page
+	Redirect string `json:"redirect"`
+}
+
+// SSOTestResult says what the provider has sent, and what follows from that.
+type SSOTestResult struct {
+	Done     bool           `json:"done"`
+	Failure  string         `json:"failure,omitempty"`
+	Scopes   []string       `json:"scopes,omitempty"`
+	IDToken  map[string]any `json:"id_token,omitempty"` // its claims
+	UserInfo map[string]any `json:"userinfo,omitempty"`
+
+	Person   string       `json:"person,omitempty"` // as in the audit trail
+	Email    string       `json:"email,omitempty"`  // empty unless it is verified or trusted
+	Groups   []string     `json:"groups,omitempty"`
+	Accounts []SSOAccount `json:"accounts"`
+	Notes    []string     `json:"notes,omitempty"`
+}
+
+// SSOAccount is an account that a person may open.
+type SSOAccount struct {
+	Account     string `json:"account"`
+	AccountName string `json:"account_name"`
+	Role        string `json:"role,omitempty"`
+	RoleMissing bool   `json:"role_missing,omitempty"`
+	Class       string `json:"class,omitempty"` // set if the person is the account's student
+	Operator    bool   `json:"operator,omitempty"`
+}
+
 // SSOSettings sets the provider. An omitted field keeps its value, unless the issuer changes.
 type SSOSettings struct {
 	Name         *string  `json:"name,omitempty"`
@@ -18,6 +58,8 @@ type SSOSettings struct {
 	Scopes       []string `json:"scopes,omitempty"`
 	GroupsClaim  *string  `json:"groups_claim,omitempty"`
 	Students     *bool    `json:"students,omitempty"`
+	// TrustEmail replaces the domains whose addresses count as verified. An empty list removes them.
+	TrustEmail *[]string `json:"trust_email,omitempty"`
 }
 
 // SSO is the provider without its secret.
@@ -30,6 +72,7 @@ type SSO struct {
 	Scopes      []string   `json:"scopes"`
 	GroupsClaim string     `json:"groups_claim"`
 	Students    bool       `json:"students"`
+	TrustEmail  []string   `json:"trust_email,omitempty"`
 	Groups      []SSOGroup `json:"groups"`
 }
 
