@@ -18,11 +18,7 @@ type report struct {
 	Status    *struct{ Passed bool } `json:"smart_status"`
 
 	ATA struct {
-		Table []struct {
-			Name       string
-			WhenFailed string `json:"when_failed"`
-			Raw        struct{ String string }
-		}
+		Table []attribute
 	} `json:"ata_smart_attributes"`
 
 	NVMe struct {
@@ -32,6 +28,12 @@ type report struct {
 	} `json:"nvme_smart_health_information_log"`
 
 	SCSIDefects int `json:"scsi_grown_defect_list"`
+	SCSIUsed    int `json:"scsi_percentage_used_endurance_indicator"`
+
+	// Endurance exists since smartctl 7.5, for every kind of drive.
+	Endurance struct {
+		Percent int `json:"current_percent"`
+	} `json:"endurance_used"`
 }
 
 // criticalWarnings names the bits of an NVMe drive's critical warning, from the lowest.
@@ -43,12 +45,8 @@ var criticalWarnings = []string{
 // onlyTemperature is the critical warning of a drive that needs cooling, and no replacement.
 const onlyTemperature = 1 << 1
 
-// badSectors has the ATA attributes that count damaged sectors. Some vendors use their IDs for other attributes.
-var badSectors = map[string]string{
-	"Reallocated_Sector_Ct":  "reallocated sectors",
-	"Current_Pending_Sector": "unreadable sectors",
-	"Offline_Uncorrectable":  "uncorrectable sectors",
-}
+// wornPercent is the share of the rated endurance at which a drive gets a warning.
+const wornPercent = 90
 
 // parse judges the output of smartctl.
 func parse(out []byte) Drive {
@@ -79,12 +77,8 @@ func parse(out []byte) Drive {
 // symptoms lists the signs of damage and wear. Drives often pass their own assessment long after the first sign.
 func (r *report) symptoms() (found []string) {
 	for _, a := range r.ATA.Table {
-		// The raw number can pack several counters. Its text begins with the main counter.
-		count, _, _ := strings.Cut(a.Raw.String, " ")
-		if what := badSectors[a.Name]; what != "" && count != "0" {
-			found = append(found, count+" "+what)
-		} else if a.WhenFailed == "now" {
-			found = append(found, a.Name+" has reached its threshold")
+		if symptom := a.symptom(); symptom != "" {
+			found = append(found, symptom)
 		}
 	}
 
@@ -96,12 +90,28 @@ func (r *report) symptoms() (found []string) {
 	if r.NVMe.MediaErrors > 0 {
 		found = append(found, fmt.Sprintf("%.0f media errors", r.NVMe.MediaErrors))
 	}
-	if r.NVMe.PercentageUsed >= 90 {
-		found = append(found, fmt.Sprintf("%d%% of the rated endurance is used", r.NVMe.PercentageUsed))
+	if used := r.enduranceUsed(); used >= wornPercent {
+		found = append(found, fmt.Sprintf("%d%% of the rated endurance is used", used))
 	}
 
 	if r.SCSIDefects > 0 {
 		found = append(found, fmt.Sprintf("%d reallocated sectors", r.SCSIDefects))
 	}
 	return found
+}
+
+// enduranceUsed returns the percentage of an SSD's rated endurance that is used, or 0 if that is not known.
+func (r *report) enduranceUsed() int {
+	used := -1
+	for _, a := range r.ATA.Table {
+		if percent, known := a.enduranceUsed(); known {
+			used = max(used, percent)
+		}
+	}
+
+	// The table knows which attributes have their percentage in the raw value, so it comes before smartctl's summary.
+	if used >= 0 {
+		return used
+	}
+	return max(r.Endurance.Percent, r.NVMe.PercentageUsed, r.SCSIUsed)
 }
