@@ -82,8 +82,12 @@ func (s *Store) createIn(pool, id, link string) (*newDisk, error) {
 func (s *Store) beginDisk(d *newDisk) (_ *newDisk, err error) {
 	crashpoint("create")
 	d.s = s
-	d.File, err = os.CreateTemp(d.dir, s.temp)
-	return d, full(d.dir, err)
+	if d.File, err = os.CreateTemp(d.dir, s.temp); err != nil {
+		return d, full(d.dir, err)
+	}
+
+	overwriteInPlace(d.File)
+	return d, nil
 }
 
 // commit gives the finished disk its name. The caller has locked the volume. The error is fs.ErrExist if a host that shares the
