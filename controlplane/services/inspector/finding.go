@@ -47,10 +47,16 @@ func (f *finding) fixAvailable() string {
 	switch {
 	case f.match == nil:
 		return ""
-	case f.match.fixed == "":
+	case f.match.fixed == "", f.lacksPro():
 		return "NO"
 	}
 	return "YES"
+}
+
+// lacksPro reports whether the fix needs Ubuntu Pro, and the instance does not seem to have it. The inventory does not say
+// whether an instance has a subscription, but an installed package from that archive does.
+func (f *finding) lacksPro() bool {
+	return f.match.pro && !slices.ContainsFunc(f.on.inventory.Packages, func(p model.Package) bool { return osv.FromPro(p.Version) })
 }
 
 // platform returns a name such as UBUNTU_24_04, or nil.
@@ -77,6 +83,9 @@ func (f *finding) describe(c *action.Call) *api.Finding {
 		advice, seen, causes = "The distribution has no fix yet.", x.node.Inventoried, append(causes, f.match.Published)
 		if f.match.fixed != "" {
 			advice = "Upgrade to " + f.match.fixed + " or later."
+			if f.match.pro {
+				advice += " Only Ubuntu Pro has this version, so the instance needs a subscription."
+			}
 			if osv.IsKernel(f.packages[0].Source) {
 				advice += " Then reboot."
 			}

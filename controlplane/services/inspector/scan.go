@@ -17,6 +17,7 @@ import (
 type match struct {
 	osv.Advisory
 	fixed, severity string
+	pro             bool // only Ubuntu Pro has the fixed version
 }
 
 // maxCached limits the versions and matches that a server remembers.
@@ -49,8 +50,8 @@ func (m *matchCache) of(r store.Reader, feed *model.AdvisoryFeed, source, versio
 		}
 	}
 	for _, a := range all {
-		if fixed, affected := a.Affects(version); affected {
-			found = append(found, &match{a, fixed, a.Severity()})
+		if in, affected := a.Affects(version); affected {
+			found = append(found, &match{Advisory: a, fixed: in.Fixed, severity: a.Severity(), pro: in.Pro})
 		}
 	}
 

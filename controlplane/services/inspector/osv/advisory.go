@@ -32,6 +32,8 @@ type Advisory struct {
 // Range has the versions from Introduced to before Fixed, or to Last. An empty field is no limit.
 type Range struct {
 	Introduced, Fixed, Last string `json:",omitempty"`
+	// Pro says that only subscribers of Ubuntu Pro can install the fixed version.
+	Pro bool `json:",omitempty"`
 }
 
 // ParseVersion splits a version. It accepts any text, as dpkg does for an installed package.
@@ -50,15 +52,20 @@ func ParseVersion(text string) (v version.Version) {
 // Compare orders versions as dpkg does.
 func Compare(a, b string) int { return version.Compare(ParseVersion(a), ParseVersion(b)) }
 
-// Affects reports whether a version is vulnerable, and returns the version with the fix, if there is one.
-func (a *Advisory) Affects(v string) (fixed string, affected bool) {
+// Affects reports whether a version is vulnerable, and returns the range that it is in.
+func (a *Advisory) Affects(v string) (_ Range, affected bool) {
 	for _, r := range a.Ranges {
 		if (r.Introduced == "" || Compare(v, r.Introduced) >= 0) && (r.Fixed == "" || Compare(v, r.Fixed) < 0) && (r.Last == "" || Compare(v, r.Last) <= 0) {
-			return r.Fixed, true
+			return r, true
 		}
 	}
-	return "", false
+	return Range{}, false
 }
+
+var proVersion = regexp.MustCompile(`[+~]esm\d`)
+
+// FromPro reports whether a version of a package comes from Ubuntu Pro's archive.
+func FromPro(version string) bool { return proVersion.MatchString(version) }
 
 // Severity returns Inspector's severity. The distribution's rating wins, because it knows how the package was built.
 func (a *Advisory) Severity() string {

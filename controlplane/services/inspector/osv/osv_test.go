@@ -74,8 +74,8 @@ func TestAdvisoriesOfARelease(t *testing.T) {
 	} {
 		got := ""
 		for _, a := range all {
-			if fixed, affected := a.Affects(version); affected {
-				got += a.ID + " " + a.Severity() + " " + fixed + ";"
+			if in, affected := a.Affects(version); affected {
+				got += a.ID + " " + a.Severity() + " " + in.Fixed + ";"
 			}
 		}
 		if got != want {

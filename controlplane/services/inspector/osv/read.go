@@ -48,8 +48,9 @@ type affected struct {
 		Events []map[string]string
 	}
 	Specific struct {
-		Urgency  string
-		Priority string `json:"ubuntu_priority"`
+		Urgency      string
+		Availability string
+		Priority     string `json:"ubuntu_priority"`
 	} `json:"ecosystem_specific"`
 }
 
@@ -159,6 +160,14 @@ func (r *record) advisories(release string) map[string]Advisory {
 	return out
 }
 
+// needsPro reports whether an entry's fix needs a subscription. An entry for Ubuntu Pro can also name a fix from the free archive.
+func (x *affected) needsPro() bool {
+	if x.Specific.Availability != "" {
+		return strings.Contains(x.Specific.Availability, "Ubuntu Pro")
+	}
+	return strings.Contains(x.Package.Ecosystem, ":Pro:")
+}
+
 func (x *affected) ranges() (out []Range) {
 	for _, r := range x.Ranges {
 		if r.Type != "ECOSYSTEM" {
@@ -181,6 +190,7 @@ func (x *affected) ranges() (out []Range) {
 					next.Fixed, next.Last = event["fixed"], event["last_affected"]
 				}
 			}
+			next.Pro = next.Fixed != "" && x.needsPro()
 			out = append(out, next)
 		}
 	}
