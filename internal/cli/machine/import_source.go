@@ -111,9 +111,24 @@ func (s *libvirtSource) virsh(ctx context.Context, args ...string) (string, erro
 	return s.host.run(ctx, append([]string{"virsh", "--readonly", "--connect", s.uri}, args...)...)
 }
 
+// guestMetadata is the XML namespace of the element that marks the guests of any Mica, whatever its name prefix.
+const guestMetadata = "https://github.com/micacloud/mica/xmlns/boot/1"
+
+// list leaves out the guests of Mica, which are persistent domains like the owner's.
 func (s *libvirtSource) list(ctx context.Context) ([]string, error) {
-	out, err := s.virsh(ctx, "list", "--all", "--persistent", "--name") // Mica's own guests are transient
-	return strings.FieldsFunc(out, func(r rune) bool { return r == '\n' }), err
+	out, err := s.virsh(ctx, "list", "--all", "--persistent", "--name")
+	if err != nil {
+		return nil, err
+	}
+
+	var names []string
+	for name := range strings.FieldsFuncSeq(out, func(r rune) bool { return r == '\n' }) {
+		// virsh fails for a domain without this element. If it fails for another reason, the import reports that.
+		if _, err := s.virsh(ctx, "metadata", "--domain", name, "--uri", guestMetadata); err != nil {
+			names = append(names, name)
+		}
+	}
+	return names, nil
 }
 
 func (s *libvirtSource) describe(ctx context.Context, name string) (*machine.Machine, error) {
