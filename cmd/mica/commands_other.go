@@ -11,3 +11,5 @@ import (
 var thisMachine instance.Machine
 
 func addLinuxCommands(root *cobra.Command) { addRefusals(root) }
+
+func addSystemPath() {}

@@ -52,6 +52,7 @@ func main() {
 	info, _ := debug.ReadBuildInfo()
 	version = builtVersion(version, info)
 	cli.Version = version
+	addSystemPath()
 
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
 	defer stop()
