@@ -710,6 +710,10 @@ export interface OnHost {
       };
     }> | null;
     readonly "Machine": string;
+    readonly "Owner": {
+      readonly "HostID": string;
+      readonly "DataDir": string;
+    };
   }> | null;
   readonly "domain": {
     readonly "Definition": string;
