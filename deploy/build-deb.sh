@@ -37,6 +37,8 @@ install -D -m 644 "$here/systemd/mica-guardian.service" "$tree/lib/systemd/syste
 install -D -m 644 "$here/debian/modules.conf" "$tree/usr/lib/modules-load.d/mica.conf"
 apparmor=/etc/apparmor.d/abstractions/libvirt-qemu.d/mica
 install -D -m 644 "$here/debian/apparmor" "$tree$apparmor"
+needrestart=/etc/needrestart/conf.d/mica.conf
+install -D -m 644 "$here/debian/needrestart.conf" "$tree$needrestart"
 install -D -m 644 "$here/debian/mica.yaml" "$tree/etc/mica/mica.yaml"
 install -D -m 644 "$here/../LICENSE" "$tree/usr/share/doc/mica/copyright"
 install -D -m 644 "$here/../NOTICE" "$tree/usr/share/doc/mica/NOTICE"
@@ -55,7 +57,7 @@ for shell in bash zsh fish; do
 done
 install -d "$tree/DEBIAN"
 install -m 755 "$here"/debian/{preinst,postinst,prerm,postrm} "$tree/DEBIAN/"
-printf '%s\n' /etc/mica/mica.yaml "$apparmor" > "$tree/DEBIAN/conffiles"
+printf '%s\n' /etc/mica/mica.yaml "$apparmor" "$needrestart" > "$tree/DEBIAN/conffiles"
 (cd "$tree" && find usr lib -type f -print0 | sort -z | xargs -0 md5sum > DEBIAN/md5sums)
 cat > "$tree/DEBIAN/control" <<CONTROL
 Package: mica

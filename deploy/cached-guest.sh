@@ -9,6 +9,7 @@
 # The image installer comes with installer.iso.
 # Any number of callers may ask at once: one builds, the others wait.
 set -euo pipefail
+PATH=$PATH:/usr/sbin:/sbin # su without a dash keeps the user's PATH
 name=${1:?usage: cached-guest.sh tiny|tiny-ssh|tiny-arm64|installer|debian|debian-no-aslr|debian-official|host|used-host|ceph-host|efs-host|cross-host}
 here=$(dirname "$(readlink -f "$0")")
 cache=${MICA_CACHE:-${XDG_CACHE_HOME:-$HOME/.cache}/mica}

@@ -15,6 +15,12 @@ export AWS_CONFIG_FILE=$state/aws/config AWS_SHARED_CREDENTIALS_FILE=$state/aws/
 export AWS_PAGER= AWS_MAX_ATTEMPTS=2
 unset AWS_ACCESS_KEY_ID AWS_SECRET_ACCESS_KEY AWS_SESSION_TOKEN AWS_DEFAULT_PROFILE AWS_REGION AWS_DEFAULT_REGION AWS_ENDPOINT_URL AWS_CA_BUNDLE
 
+# cloud ARGUMENTS...: runs a command of mica on the demo's own server, and not through a profile.
+cloud() { env -u AWS_PROFILE "$mica" "$@" "${dirs[@]}"; }
+
+# instance_field NAME prints a member of the demo instance's description. It fails if the instance or the member does not exist.
+instance_field() { cloud show demo --json 2> /dev/null | sed -n "s/^  \"$1\": \"\(.*\)\",*$/\1/p" | grep .; }
+
 # The CLI that Debian 12 has (2.9) does not know endpoint_url in a profile yet.
 aws() { command aws --endpoint-url "https://$https" "$@"; }
 

@@ -1,6 +1,7 @@
 #!/bin/bash
-# From a fresh Debian 12 or 13 machine (with Go, git and make) to a Debian guest that its user data has configured, reached by
-# SSH and the AWS CLI. Running it again shows what is there and does what is missing. demo-down.sh undoes it.
+# From a fresh Debian or Ubuntu machine (with Go, git and make) to a Debian guest that its user data has configured, reached by
+# SSH, and by the AWS CLI if the machine has it.
+# Running it again shows what is there and does what is missing. demo-down.sh undoes it.
 set -euo pipefail
 . "$(dirname "$(readlink -f "$0")")/demo-env.sh"
 if [ "$(id -u)" -ne 0 ]; then echo "demo: must be run as root, because it creates virtual machines and networks" >&2; exit 1; fi
@@ -53,39 +54,25 @@ if ! running "$state/mica.pid"; then
 fi
 said=$("$mica" aws-config "${dirs[@]}" --profile mica --dir "$state/aws" 2>&1) || fail "cannot write the AWS profile: $said"
 
-ami=$(aws ec2 describe-images --filters Name=name,Values=debian-12 --query 'Images[0].ImageId' --output text)
-if [ "$ami" = None ]; then
+images=$(cloud image list --json)
+if ! grep -q '"debian-12"' <<< "$images"; then
     step "downloading the official Debian image"
-    if ! "$mica" image get debian/12 --name debian-12 "${dirs[@]}" >&2; then
+    if ! cloud image get debian/12 --name debian-12 >&2; then
+        grep -qsx 'ID=debian' /etc/os-release ||
+            fail "cannot download the image, and only a Debian machine can build one; check the connection, and run make demo again"
+
         step "building an image from this machine's package sources instead (cached for the next run)"
         image=$(deploy/cached-guest.sh debian)
         step "importing the image"
-        "$mica" image import "$image" --name debian-12 "${dirs[@]}" >&2
+        cloud image import "$image" --name debian-12 >&2
     fi
-    ami=$(aws ec2 describe-images --filters Name=name,Values=debian-12 --query 'Images[0].ImageId' --output text)
 fi
 
 key=$state/demo.pem
-if ! [ -s "$key" ] || [ "$(aws ec2 describe-key-pairs --filters Name=key-name,Values=demo --query 'length(KeyPairs)')" = 0 ]; then
-    step "creating a key pair"
-    aws ec2 delete-key-pair --key-name demo > /dev/null
-    rm -f "$key"
-    (umask 077 && aws ec2 create-key-pair --key-name demo --key-type ed25519 --query KeyMaterial --output text > "$key")
-fi
+if ! [ -s "$key" ]; then ssh-keygen -q -t ed25519 -N '' -C mica-demo -f "$key"; fi
+ssh-keygen -y -f "$key" > "$key.pub" # the demo of an older release kept only the private key
 
-group=$(aws ec2 describe-security-groups --filters Name=group-name,Values=demo-ssh --query 'SecurityGroups[0].GroupId' --output text)
-if [ "$group" = None ]; then
-    step "creating a security group that allows SSH"
-    group=$(aws ec2 create-security-group --group-name demo-ssh --description "SSH from anywhere" --query GroupId --output text)
-    aws ec2 authorize-security-group-ingress --group-id "$group" --protocol tcp --port 22 --cidr 0.0.0.0/0 > /dev/null
-fi
-
-find_instance() {
-    aws ec2 describe-instances --filters Name=tag:Name,Values=demo Name=instance-state-name,Values=pending,running \
-        --query 'Reservations[0].Instances[0].InstanceId' --output text
-}
-id=$(find_instance)
-if [ "$id" = None ]; then
+if ! now=$(instance_field state) || [ "$now" = terminated ]; then
     step "launching an instance"
     cat > "$state/user-data" <<'USERDATA'
 #!/bin/sh
@@ -94,21 +81,28 @@ echo "MICA-DEMO: user data ran on $(hostname)" > /dev/console
 USERDATA
     type=t2.micro # one vCPU, because an emulated guest with several can hang
     if [ "$(uname -m)" = aarch64 ]; then type=t4g.micro; fi
-    id=$(aws ec2 run-instances --image-id "$ami" --instance-type "$type" --key-name demo --security-group-ids "$group" \
-        --user-data "file://$state/user-data" --tag-specifications 'ResourceType=instance,Tags=[{Key=Name,Value=demo}]' \
-        --query 'Instances[0].InstanceId' --output text)
-    step "waiting until $id is running"
-    aws ec2 wait instance-running --instance-ids "$id"
+    cloud launch debian-12 demo --type "$type" --ssh-key "$key.pub" --user-data "$state/user-data" > /dev/null
+elif [ "$now" = stopped ]; then
+    step "starting the instance"
+    cloud start demo > /dev/null
 fi
+id=$(instance_field id)
 
-console() { aws ec2 get-console-output --instance-id "$id" --latest --query Output --output text; }
+console() { tail -c 65536 "$state/data/instances/$id/console.log" 2> /dev/null; }
 step "waiting for cloud-init to finish (a minute or two without KVM)"
 wait_for_cloud_init console >&2 ||
     fail "cloud-init has not finished, and the console has stopped changing; see: bin/mica explain instance $id ${dirs[*]}"
 step "connecting with SSH"
-address=$(aws ec2 describe-instances --instance-ids "$id" --query 'Reservations[0].Instances[0].PublicIpAddress' --output text)
+address=$(instance_field public_ip)
 ssh_options=(-i "$key" -o StrictHostKeyChecking=no -o "UserKnownHostsFile=$state/known_hosts" -o LogLevel=ERROR -o ConnectTimeout=10)
 ssh "${ssh_options[@]}" "debian@$address" 'echo "$(hostname) says: $(cat /etc/motd)"' < /dev/null >&2
+if type -P aws > /dev/null; then
+    step "describing the instance with the AWS CLI"
+    aws ec2 describe-instances --instance-ids "$id" --output text \
+        --query 'Reservations[].Instances[].[InstanceId,State.Name,PublicIpAddress]' >&2
+else
+    echo "The AWS CLI is not installed. On Ubuntu, get it with: snap install aws-cli --classic" >&2
+fi
 finished
 
 link=$("$mica" console-login "${dirs[@]}")

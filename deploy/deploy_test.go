@@ -250,6 +250,7 @@ func checkContents(t *testing.T, deb string) {
 		"usr/share/bash-completion/completions/mica": "completion for bash",
 
 		"etc/apparmor.d/abstractions/libvirt-qemu.d/mica": "max_segments",
+		"etc/needrestart/conf.d/mica.conf":                "override_rc",
 
 		"DEBIAN/conffiles": "/etc/mica/mica.yaml",
 		"DEBIAN/preinst":   "br_netfilter",

@@ -2,6 +2,7 @@
 # Takes back what host-up.sh noted that it changed: the daemons it started (unless guests still run), the group of
 # /dev/kvm, and forwarding. Kernel modules stay loaded.
 set -euo pipefail
+PATH=$PATH:/usr/sbin:/sbin # su without a dash keeps the user's PATH
 if [ "$(id -u)" -ne 0 ]; then echo "host-down: must be run as root" >&2; exit 1; fi
 notes=/run/mica-host
 if ! [ -d "$notes" ]; then exit 0; fi

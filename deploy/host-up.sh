@@ -2,6 +2,7 @@
 # Makes this host ready to run guests: kernel modules, sysctls, the group of /dev/kvm, virtlogd and libvirtd. Changes only
 # what is missing, and notes it under /run/mica-host, so that host-down.sh can take it back. Running it twice is fine.
 set -euo pipefail
+PATH=$PATH:/usr/sbin:/sbin # su without a dash keeps the user's PATH
 if [ "$(id -u)" -ne 0 ]; then echo "host-up: must be run as root" >&2; exit 1; fi
 notes=/run/mica-host
 mkdir -p "$notes"

@@ -5,7 +5,9 @@
 #
 # A list has one Debian package on each line. Recommended packages are not installed, so a list names everything that is used.
 # A package with [amd64] or [arm64] after its name is installed only on machines of that architecture.
+# A package with [debian] is not installed on Ubuntu.
 set -euo pipefail
+PATH=$PATH:/usr/sbin:/sbin # su without a dash keeps the user's PATH
 folder=$(dirname "$(readlink -f "$0")")/packages
 dry=
 if [ "${1:-}" = -n ]; then dry=1; shift; fi
@@ -16,12 +18,18 @@ for name; do
     lists+=("$folder/$name.txt")
 done
 
-wanted() { sed -e 's/#.*//' -e 's/[[:space:]]//g' -e "s/\[$(dpkg --print-architecture)\]//" -e '/\[/d' -e '/^$/d' "${lists[@]}"; }
+distribution=debian
+if grep -qsx 'ID=ubuntu' /etc/os-release; then distribution=ubuntu; fi
+
+wanted() {
+    sed -e 's/#.*//' -e 's/[[:space:]]//g' -e "s/\[$(dpkg --print-architecture)\]//" -e "s/\[$distribution\]//" \
+        -e '/\[/d' -e '/^$/d' "${lists[@]}"
+}
 
 installed() { dpkg-query -W -f='${db:Status-Status} ${Package}\n' 2>/dev/null | sed -n 's/^installed //p'; }
 
 if ! command -v dpkg-query >/dev/null; then
-    echo "install-packages: this is not a Debian system; install the equivalents of ${lists[*]} by hand" >&2
+    echo "install-packages: this is neither Debian nor Ubuntu; install the equivalents of ${lists[*]} by hand" >&2
     exit 1
 fi
 mapfile -t missing < <(comm -23 <(wanted | sort -u) <(installed | sort -u))

@@ -183,8 +183,9 @@ func TestClashesWithTheDistribution(t *testing.T) {
 
 // A server of a cluster runs no guests: nothing that they need is missed there.
 func TestServersNeedNothingForGuests(t *testing.T) {
-	h := sick(t, map[string]string{"data/x": ""}, captured(t, "debian13"))
+	h := sick(t, map[string]string{"data/x": "", "etc/os-release": "ID=debian\nVERSION_ID=13"}, captured(t, "debian13"))
 	h.synchronized = func() (bool, error) { return true, nil }
+	h.log = &kernelLog{}
 	for _, c := range run(t.Context(), Config{Server: true, DataDir: "/data"}, h) {
 		if c.Status != Pass && c.Name != "privileges" && c.Name != "fsync time" && c.Name != "free disk" { // this machine's
 			t.Errorf("%+v", c)

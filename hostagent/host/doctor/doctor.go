@@ -95,7 +95,7 @@ func Run(ctx context.Context, cfg Config) []Check {
 func run(ctx context.Context, cfg Config, h *host) []Check {
 	cfg.setDefaults()
 	checks := []func(context.Context, Config) Check{
-		h.privileges, h.owner, h.architecture, h.acceleration, h.kvmGroup, h.qemu, h.peripherals, h.qemuImg, h.libvirtSocket, h.libvirtVersion, h.libvirtGuests, h.uefi, h.confinement, h.appArmor, h.seLinux,
+		h.privileges, h.distribution, h.owner, h.architecture, h.acceleration, h.kvmGroup, h.qemu, h.peripherals, h.qemuImg, h.libvirtSocket, h.libvirtVersion, h.libvirtGuests, h.uefi, h.confinement, h.appArmor, h.seLinux,
 		h.dedicatedCores, h.cpuWeight, h.memorySharing,
 		h.bridges, h.portLock, h.tunnels, h.taps, h.sets, h.bridgeFilter, h.forwarding,
 		h.iptables, h.layer2Filters, h.ipv6Filters, h.forwardPolicy, h.otherFirewalls, h.ownNetworks,
@@ -107,7 +107,7 @@ func run(ctx context.Context, cfg Config, h *host) []Check {
 	}
 	if cfg.Server {
 		checks = []func(context.Context, Config) Check{
-			h.server, h.privileges, h.qemuImg, h.ports, h.incomingPorts, h.freeDisk, h.fsyncTime, h.clock,
+			h.server, h.privileges, h.distribution, h.qemuImg, h.ports, h.incomingPorts, h.freeDisk, h.fsyncTime, h.clock,
 			h.diskErrors, h.hungCards,
 		}
 	}
