@@ -18,6 +18,7 @@ import (
 	"github.com/micacloud/mica/internal/cli/local"
 	"github.com/micacloud/mica/internal/cli/machine"
 	"github.com/micacloud/mica/internal/cli/setup"
+	"github.com/micacloud/mica/internal/cli/support"
 	"github.com/micacloud/mica/internal/daemon"
 )
 
@@ -29,7 +30,7 @@ func addLinuxCommands(root *cobra.Command) {
 	local.Attach(root)
 
 	root.AddCommand(slices.Concat(setup.Commands(), machine.Commands())...)
-	root.AddCommand(doctor.Command(), lab.Command(), account.ConsoleLoginCommand())
+	root.AddCommand(doctor.Command(), support.Command(), lab.Command(), account.ConsoleLoginCommand())
 	subcommand(root, "backup").AddCommand(backup.RestoreCommand())
 	subcommand(root, "bucket").AddCommand(bucket.LocalCommands()...)
 	subcommand(root, "cluster").AddCommand(cluster.LocalCommands()...)

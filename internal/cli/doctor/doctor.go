@@ -40,7 +40,7 @@ func Command() *cobra.Command {
 }
 
 func diagnose(cmd *cobra.Command, cfg *daemon.Config) error {
-	checks := runChecks(cmd, cfg)
+	checks := Checks(cmd, cfg)
 	if cli.Bool(cmd, "fix") {
 		for _, c := range checks {
 			if c.Fixable && c.Status != doctor.Pass {
@@ -50,7 +50,7 @@ func diagnose(cmd *cobra.Command, cfg *daemon.Config) error {
 				}
 			}
 		}
-		checks = runChecks(cmd, cfg)
+		checks = Checks(cmd, cfg)
 	}
 	if cli.WantsJSON(cmd) {
 		return cli.PrintJSON(cmd, checks)
@@ -75,8 +75,8 @@ func diagnose(cmd *cobra.Command, cfg *daemon.Config) error {
 // How long a check waits for the server. Some responses require a search of the whole state.
 const quick, slow = 5 * time.Second, 20 * time.Second
 
-// runChecks checks this machine and, if a server runs here, the whole cloud.
-func runChecks(cmd *cobra.Command, cfg *daemon.Config) []doctor.Check {
+// Checks checks this machine and, if a server runs here, the whole cloud. The settings must have passed Check.
+func Checks(cmd *cobra.Command, cfg *daemon.Config) []doctor.Check {
 	return slices.Concat(
 		daemon.HostChecks(cmd.Context(), cfg),
 		unknownGuests(cmd, cfg),
