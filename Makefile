@@ -9,6 +9,7 @@ TEST_FLAGS  ?=
 TESTRUN      = $(GO) run ./internal/test/testrun -mica bin/mica -p $(TEST_P) -minutes $(or $(MINUTES),0) -flags "$$TEST_FLAGS"
 VERSION     ?= $(shell deploy/version.sh)
 LDFLAGS      = -s -w -X main.version=$(VERSION)
+GUEST_ARCH  ?= $(or $(DIST_ARCH),$(shell $(GO) env GOHOSTARCH))
 
 export TEST_FLAGS
 export CGO_ENABLED = 0
@@ -20,7 +21,7 @@ CORES := $(shell nproc)
 BUILD = $(if $(filter 2 3 4,$(CORES)),env GOMAXPROCS=1) $(TOOL) build -p $(CORES)
 
 .DEFAULT_GOAL := help
-.PHONY: help build check test test-long test-status test-ci test-short test-host test-ready node host guests bench bench-publish soak soak-all soak-host fuzz mutants demo demo-down generate update-models update-types update-keys docs dist clean console-shots
+.PHONY: help build check test test-long test-status test-ci test-short test-host test-ready node host test-guest guests bench bench-publish soak soak-all soak-host fuzz mutants demo demo-down generate update-models update-types update-keys docs dist dist-guest clean console-shots
 
 help: ## show this list
 	@awk -F':.*## ' '/^[a-z-]+:.*## /{printf "  make %-13s %s\n", $$1, $$2}' $(MAKEFILE_LIST)
@@ -49,6 +50,10 @@ test-host:
 	deploy/install-packages.sh run demo test
 	deploy/host-up.sh
 	deploy/cached-guest.sh tiny
+
+test-guest: ## (root) build the guest of mica self-test into ~/.cache/mica
+	deploy/install-packages.sh demo test
+	deploy/cached-guest.sh $(if $(filter arm64,$(GUEST_ARCH)),tiny-arm64,tiny)
 
 guests: test-host ## (root) build the test guests into ~/.cache/mica
 	deploy/cached-guest.sh debian
@@ -144,6 +149,9 @@ update-keys: ## update the condition keys of all actions, and the actions of AWS
 docs: generate ## regenerate the generated documentation
 	MICA_UPDATE=1 $(GO) test -count=1 -run 'TestRulesPage|TestCoveragePage|TestQuotasPage|TestTypesPage|TestReferencePages|TestTablesShow' \
 		./internal/test/bench ./internal/test/archtest ./controlplane/services/conformance ./cmd/mica
+
+dist-guest: test-guest ## (root) build the Debian package with the guest of mica self-test in dist/; takes DIST_ARCH
+	deploy/build-guest-deb.sh $(GUEST_ARCH) dist $(VERSION)
 
 DIST_CLIENTS ?= darwin/arm64 darwin/amd64 windows/amd64
 dist: build ## build a Debian package and the clients for macOS and Windows in dist/; DIST_ARCH=arm64 or amd64 cross-compiles the package

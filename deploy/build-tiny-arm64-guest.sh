@@ -51,6 +51,9 @@ for m in virtio_pci virtio_blk virtio_scsi virtio_net virtio_rng virtio_balloon 
     add_module "$m"
 done
 mv order root/modules/order
+: > order
+for m in efivarfs tpm_tis; do add_module "$m"; done
+mv order root/modules/firmware # init does not load these; a test that needs them does
 (cd root && find . | cpio -o -H newc -R 0:0 --quiet) > initrd
 
 # One processor, as in the x86 guest: under QEMU 7.2's emulation, a kernel that patches its own code on several can hang.

@@ -159,6 +159,7 @@ func TestNamesWorkWhereIDsDo(t *testing.T) {
 		"account end-key": "an access key has no name", "image alias --owner": "the account is at AWS",
 		"lan add --vlan": "a VLAN's ID is its number", "lan set --vlan": "a VLAN's ID is its number",
 		"sso set --client-id": "the provider chooses it", "image alias --id": "the image is at AWS",
+		"self-test --job": "a job has no name",
 	}.check(t, "accept a name too", found)
 }
 

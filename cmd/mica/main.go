@@ -31,6 +31,7 @@ import (
 	"github.com/micacloud/mica/internal/cli/mail"
 	"github.com/micacloud/mica/internal/cli/network"
 	"github.com/micacloud/mica/internal/cli/profile"
+	"github.com/micacloud/mica/internal/cli/selftest"
 	"github.com/micacloud/mica/internal/cli/sso"
 	"github.com/micacloud/mica/internal/cli/volume"
 	"github.com/micacloud/mica/internal/cli/vpc"
@@ -80,7 +81,7 @@ func newRoot(here instance.Machine, addMore func(root *cobra.Command)) *cobra.Co
 	)...)
 	c.AddCommand(image.Command(), sso.Command(), backup.Command(), backup.PeerCopiesCommand(), bucket.Command(), experiment.Command(),
 		host.InstanceCommand(instance.Verbs()...), volume.Command(host.MoveVolumeCommand()),
-		course.Command(account.CourseProgressCommand()), mail.Command(), advisory.Command(), versionCommand())
+		course.Command(account.CourseProgressCommand()), mail.Command(), advisory.Command(), selftest.Command(), versionCommand())
 	addMore(c)
 
 	groupCommands(c)

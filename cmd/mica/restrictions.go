@@ -58,6 +58,7 @@ var restrictions = map[string]cli.Restriction{
 	"cluster backup":             {Socket: reasonOf("GET backup")},
 	"cluster forget-key":         {Socket: reasonOf("POST members/*/forget-key")},
 	"cluster keys rotate":        {Socket: reasonOf("POST seal-keys")},
+	"self-test":                  {Socket: reasonOf("POST self-tests")},
 	"cluster upgrade":            {Socket: reasonOf("POST upgrade/job"), With: "--to"},
 	"console-login":              {Socket: reasonOf("POST console-login")},
 	"image import":               {Socket: reasonOf("POST images")},

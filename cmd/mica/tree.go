@@ -25,7 +25,7 @@ var helpGroups = []struct{ title, commands string }{
 	{"Images and access", "image login logout aws-config console-login sso vpc vpn account class quota"},
 	{"Operate the cloud", "status host storage replication peer-copies lan instance bucket rebalance encryption cluster token backup mail advisory"},
 	{"Costs", "usage budget price offering advice"},
-	{"Troubleshoot", "doctor support-bundle explain events log experiment"},
+	{"Troubleshoot", "doctor self-test support-bundle explain events log experiment"},
 	{"Set up and run Mica", "init up down server agent guardian lab"},
 	{otherGroup, "course version"},
 }

@@ -22,6 +22,7 @@ import (
 	"github.com/micacloud/mica/controlplane/compute/rebalance"
 	"github.com/micacloud/mica/controlplane/compute/scheduler"
 	"github.com/micacloud/mica/controlplane/maintenance"
+	"github.com/micacloud/mica/controlplane/selftest"
 	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
@@ -97,6 +98,7 @@ type API struct {
 	Advisor     *advice.Advisor
 	Backups     *backup.Service
 	Maintenance *maintenance.Service
+	SelfTests   *selftest.Service
 	// Services has the actions that the operator runs in other accounts.
 	Services *kit.Env
 	// ConsoleURL returns the web console's address, and whether other machines can reach it. It may be nil.
@@ -162,6 +164,7 @@ func (a *API) Register(handle func(pattern string, h http.HandlerFunc)) {
 	a.registerAccountStates(handle)
 	a.registerHosts(handle)
 	a.registerMaintenance(handle)
+	a.registerSelfTests(handle)
 	a.registerPrices(handle)
 	a.registerAdvisories(handle)
 	a.registerClasses(handle)

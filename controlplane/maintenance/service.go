@@ -28,6 +28,8 @@ type Config struct {
 	DB        store.DB
 	Env       *kit.Env
 	Placement scheduler.Policy
+	// OtherKinds are the operator's jobs that other packages define. One engine runs, lists and cancels them all.
+	OtherKinds []*job.Kind
 
 	Command   func(ctx context.Context, host string, c *agentpb.Command) (*agentpb.Reply, error)
 	Servers   func() []Server
@@ -47,7 +49,8 @@ type Service struct {
 func New(c Config) *Service {
 	s := &Service{Config: c}
 	s.maintenance, s.upgrade = s.define("maintenance", s.hostSteps()), s.define("upgrade", s.upgradeSteps())
-	s.engine = job.Engine{Env: c.Env, Kinds: []*job.Kind{s.maintenance, s.upgrade}, OfOperator: true}
+	kinds := append([]*job.Kind{s.maintenance, s.upgrade}, c.OtherKinds...)
+	s.engine = job.Engine{Env: c.Env, Kinds: kinds, OfOperator: true}
 	return s
 }
 

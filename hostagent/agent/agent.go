@@ -29,6 +29,7 @@ import (
 	"github.com/micacloud/mica/hostagent/guest/guardian"
 	"github.com/micacloud/mica/hostagent/guest/migrate"
 	"github.com/micacloud/mica/hostagent/host/firmware"
+	"github.com/micacloud/mica/hostagent/host/kernellog"
 	"github.com/micacloud/mica/hostagent/hypervisor"
 	"github.com/micacloud/mica/hostagent/network/hostnet"
 	"github.com/micacloud/mica/hostagent/network/logspool"
@@ -97,6 +98,8 @@ type Agent struct {
 	endSession atomic.Pointer[context.CancelFunc]
 
 	screenshots sync.Mutex // one at a time: a large screen takes 40 MB
+
+	denials kernellog.Listener
 }
 
 // network is the part of the host's network that the agent uses, in addition to the methods that boots use.
@@ -283,6 +286,9 @@ func (a *Agent) Run(ctx context.Context) {
 	wg.Go(func() { a.watchCephSpace(ctx) })
 	if a.cfg.Ceph != nil {
 		wg.Go(func() { a.cfg.Ceph.Run(ctx) })
+	}
+	if a.cfg.Diagnose != nil { // a simulated host has no kernel
+		wg.Go(func() { a.denials.Run(ctx, a.cfg.Log) })
 	}
 	wg.Go(func() { a.sampleLoad(ctx) })
 	wg.Go(func() { a.takeGuests(ctx) })

@@ -74,6 +74,8 @@ func (a *Agent) command(ctx context.Context, conn *grpc.ClientConn, c *agentpb.C
 		reply.Data, err = a.changePool(ctx, k.ChangePool)
 	case *agentpb.Command_Ceph:
 		reply.Data, err = a.cephRequest(ctx, k.Ceph)
+	case *agentpb.Command_Survey:
+		reply.Data, err = a.survey(ctx, k.Survey)
 	case *agentpb.Command_Upkeep:
 		reply.Data, err = a.cfg.Upkeep.ServeJSON(ctx, k.Upkeep)
 	case *agentpb.Command_ReadFiles:

@@ -15,6 +15,7 @@ import (
 	"github.com/micacloud/mica/controlplane/adminapi"
 	"github.com/micacloud/mica/controlplane/cluster"
 	"github.com/micacloud/mica/controlplane/maintenance"
+	"github.com/micacloud/mica/controlplane/services/kit/job"
 	"github.com/micacloud/mica/internal/base/atomicfile"
 	"github.com/micacloud/mica/internal/child/systemd"
 	"github.com/micacloud/mica/internal/client/operator"
@@ -37,7 +38,7 @@ func (c *Config) upkeep(dataDir string, fetch func(context.Context, string) (io.
 }
 
 // newMaintenance connects the operator's jobs to this server.
-func (s *serverProcess) newMaintenance() *maintenance.Service {
+func (s *serverProcess) newMaintenance(otherKinds ...*job.Kind) *maintenance.Service {
 	s.upkeep = s.cfg.upkeep(s.cfg.DataDir, s.fetcher())
 	s.admin.HandleFunc("PUT "+adminapi.PathPackage, func(w http.ResponseWriter, r *http.Request) {
 		if err := s.upkeep.Receive(r.URL.Query().Get("sha256"), r.Body); err != nil {
@@ -49,7 +50,7 @@ func (s *serverProcess) newMaintenance() *maintenance.Service {
 	}
 
 	return maintenance.New(maintenance.Config{
-		DB: s.bus, Env: s.services, Placement: s.cfg.policy(),
+		DB: s.bus, Env: s.services, Placement: s.cfg.policy(), OtherKinds: otherKinds,
 		Command: s.dispatch.Command, Servers: s.maintainedServers, AskServer: s.askServer, SaveState: s.saveState,
 	})
 }

@@ -23,10 +23,11 @@ import (
 // newOperator builds the API of the operator's socket.
 func (s *serverProcess) newOperator(types *ec2.TypeTable, rootKey, rootSecret string) *adminapi.API {
 	cfg := s.cfg
+	selfTests := s.newSelfTests(types)
 	api := &adminapi.API{
 		DB: s.bus, Hosts: s.dispatch, Programs: s.dispatch.Programs, Log: s.log,
-		Maintenance: s.newMaintenance(),
-		Backups:     s.newBackups(), Placement: cfg.policy(), Quotas: s.quotas(types), Services: s.services,
+		Maintenance: s.newMaintenance(selfTests.Kind), SelfTests: selfTests,
+		Backups: s.newBackups(), Placement: cfg.policy(), Quotas: s.quotas(types), Services: s.services,
 		RegisterImage: s.registerImage, EnsureAccount: s.ensureAccount, ShutOut: cluster.ShutOut, ReadLog: s.readLog,
 		Advisor:        costoptimizationhub.NewAdvisor(s.services.Metrics, types),
 		Status:         func() any { return s.node.Status() },

@@ -31,6 +31,9 @@ func goesElsewhere(tx *store.Tx, i *model.Instance, b *model.Boot) bool {
 	if i.Placement.Tenancy == "host" { // its account has chosen the host
 		return false
 	}
+	if TestedHost(tx, i.Account) != "" { // another host would hide the fault that the self-test is looking for
+		return false
+	}
 	on := hostsWithVolume(tx, i, b)
 	for h := range store.HostsByZone.All(tx, store.Key(i.Region, i.Zone)) {
 		if h.ID != b.Host && !tried(b.Attempts, h.ID) && (on == nil || slices.Contains(on, h.ID)) {

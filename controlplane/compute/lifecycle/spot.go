@@ -133,6 +133,9 @@ func PlaceOverSpot(r store.Reader, region string, policy scheduler.Policy, reque
 	if !store.SpotRequestsByRegion.Has(r, region) || request.Cores.Count > 0 { // Spot guests hold no dedicated cores
 		return scheduler.Placement{}
 	}
+	if TestedHost(r, request.Account) != "" {
+		return scheduler.Placement{}
+	}
 	free := scheduler.List(slices.Collect(View(r, region, policy).Hosts.All()))
 	lent := slices.Clone(free)
 	for n := range lent {

@@ -101,6 +101,9 @@ func (a *API) placementRequest(c *action.Call, p model.Placement, instanceType *
 					"Allocate a host for that type, and either enable auto-placement or specify its host ID.", instanceType.Name)
 		}
 	}
+	if host := lifecycle.TestedHost(c, c.Account); host != "" {
+		r.Hosts = []string{host}
+	}
 	if g := store.PlacementGroups.Get(c, p.GroupID); g != nil {
 		r.Group = lifecycle.GroupOf(c, g)
 		if !p.Chosen {

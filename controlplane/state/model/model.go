@@ -85,6 +85,10 @@ type Account struct {
 	// AllowedImages restricts which images of other accounts the account can use, by region.
 	AllowedImages map[string]AllowedImages `since:"4"`
 
+	// TestedHost is set only in the temporary account of a self-test. Its instances launch and start on that host or
+	// not at all, and they displace no Spot instance.
+	TestedHost string `since:"23" json:",omitempty"`
+
 	// Package accounts writes the remaining fields. See State.
 	Suspension Suspension     `since:"12"`
 	Removal    AccountRemoval `since:"12"`

@@ -92,13 +92,13 @@ func findJob(all []maintenance.Job, args []string) (maintenance.Job, error) {
 	} else if len(args) > 0 {
 		return maintenance.Job{}, fmt.Errorf("the job %q does not exist; see `mica cluster job list`", args[0])
 	}
-	return maintenance.Job{}, errors.New("no maintenance or upgrade has run in the last seven days")
+	return maintenance.Job{}, errors.New("no maintenance, upgrade or self-test has run in the last seven days")
 }
 
 // JobCommand returns `mica cluster job`.
 func JobCommand() *cobra.Command {
 	list := &cobra.Command{
-		Use: "list", Short: "List the maintenance and upgrade jobs of the last seven days", Args: cobra.NoArgs,
+		Use: "list", Short: "List the maintenance jobs, upgrades and self-tests of the last seven days", Args: cobra.NoArgs,
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			return cli.List(cmd, adminapi.PathJobs, cli.Row{"job", "kind", "of", "started", "state", "detail"}, func(j maintenance.Job) cli.Row {
 				return cli.Row{j.ID, j.Kind, j.Subject, cli.Local(j.Created), cli.JobState(string(j.State), j.Error), cli.Printable(j.Progress + j.Error)}
@@ -116,7 +116,7 @@ func JobCommand() *cobra.Command {
 	show := cli.ShowFromList(&cobra.Command{
 		Use: "show JOB", Short: "Show a job and its log", Example: "  mica cluster job show job-0123456789abcdef0",
 	}, "job", adminapi.PathJobs, func(j maintenance.Job) []string { return []string{j.ID} })
-	return cli.Group(&cobra.Command{Use: "job", Short: "Follow or cancel maintenance and upgrades"},
+	return cli.Group(&cobra.Command{Use: "job", Short: "Follow or cancel maintenance, upgrades and self-tests"},
 		cli.WithJSON(list), show, onJob("wait", "Show a job's progress until it has ended; by default the newest", followJob), cancel)
 }
 

@@ -101,7 +101,7 @@ var Routes = slices.Concat(reads(
 	"hosts/*/removal", "hosts/*/restore", "hosts/*/retire", "image-aliases", "images", "instances", "instances/*", "instances/*/boots",
 	"instances/*/host-keys", "instances/*/outside-ipv6", "jobs", "joining", "lans", "log/recent", "maintenance/plan", "members",
 	"members/*/removal", "name-checks", "offerings", "outlook", "path", "peer-copies", "pools", "prices", "quotas", "quotas/requests",
-	"rebalancing", "rebalancing/plan", "replication", "seal-keys", "sso", "sso/tests/*", "status", "strays", "tokens", "upgrade",
+	"rebalancing", "rebalancing/plan", "replication", "seal-keys", "self-tests/*", "sso", "sso/tests/*", "status", "strays", "tokens", "upgrade",
 	"volumes/*/move",
 ), []Route{
 	{Pattern: "GET classes", Teachers: true},
@@ -181,6 +181,7 @@ var Routes = slices.Concat(reads(
 	{Pattern: "DELETE image-aliases", Audit: "DeleteImageAlias"},
 	{Pattern: "POST images", SocketOnly: usesFiles},
 	{Pattern: "PUT images/file", SocketOnly: usesFiles},
+	{Pattern: "POST self-tests", Audit: "StartSelfTest", SocketOnly: usesFiles},
 	{Pattern: "GET import-targets/*", SocketOnly: isForServer},
 
 	{Pattern: "POST volumes/*/move", Audit: "MoveVolume"},

@@ -1,6 +1,8 @@
 /** Texts about the plan of a drain, and about maintenance and upgrades. */
 import { count, plural } from "../words.ts";
 
+const jobKinds: Readonly<Record<string, string>> = { upgrade: "Upgrade", "self-test": "Self-test" };
+
 export const maintenanceWords = {
   cordons: "The host will accept no new instances.",
   departures: (move: number, stop: number) => (move + stop === 0 ? "No instances run on it." : `${plural(move, "instance")} will migrate, and ${count(stop)} will be stopped.`),
@@ -18,7 +20,7 @@ export const maintenanceWords = {
   planning: "Planning…",
   runs: (hook: string) => `It runs ${hook}.`,
   blocked: (why: string) => `Blocked: ${why}.`,
-  job: (kind: string, subject: string) => `${kind === "upgrade" ? "Upgrade" : "Maintenance"} of ${subject}`,
+  job: (kind: string, subject: string) => `${jobKinds[kind] ?? "Maintenance"} of ${subject}`,
   step: (done: number, steps: number) => `step ${count(done + 1)} of ${count(steps)}`,
   ending: "It ends after the current machine.",
   cancel: (again: boolean) => (again ? "Abandon the machine" : "End the job"),

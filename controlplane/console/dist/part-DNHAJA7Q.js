@@ -71,6 +71,16 @@ at once, give each its own \`--lab-dir\`, \`--lab-name\` and \`--range\`.
 To try [Ceph](how-to/ceph.md), install its packages before you start a lab with three hosts and without \`--shared-storage\`. Give each host
 a loop device, such as one from \`truncate -s 10G h1.img; losetup --find --show h1.img\`. Detach the devices after \`mica lab down\`.
 
+## Mix Debian releases
+
+A host can run libvirt, QEMU and Ceph of another Debian release, so that you can rehearse an upgrade. \`deploy/cached-root.sh\` builds a
+root file system of \`debian-12\`, \`debian-13\` or \`debian-testing\` from your machine's Debian mirror, and prints its path:
+
+    mica lab up --hosts 2 --servers 1 --host-root h2="$(deploy/cached-root.sh debian-13)"
+    mica lab shell h2 -- virsh version
+
+The host still uses your machine's kernel. It cannot see your machine's \`/usr\`, so run a \`mica\` that is elsewhere, such as \`bin/mica\`.
+
 ## Exercise 1: partition the leader
 
 Find the leader, which is s1 in this example, and cut it off from the other nodes:
@@ -253,10 +263,10 @@ seconds for a dead target before it tries the next one.
 
 Next, kill the leader instead: no request fails. If you kill the leader and a host together, the address must also wait
 for the election.
-`;var h=/^(mica|aws|curl|alias|cat|ssh) /;function r(a){let s=[],t="";for(let e of a){let n=s.at(-1);if(t!==""&&n!==void 0){n.text+=`
-${e}`,(t==="\\"?!e.endsWith("\\"):e===t)&&(t="");continue}let i=h.test(e)?"command":"output";i==="output"&&n?.kind==="output"?n.text+=`
-${e}`:e.trim()!==""&&s.push({kind:i,text:e}),i==="command"&&(t=e.match(/<<'(\w+)'/)?.[1]??(e.endsWith("\\")?"\\":""))}return s}function d(a){let s=[],t=[];for(let e of a.replace(/^\n+|\s+$/g,"").split(`
+`;var l=/^(mica|aws|curl|alias|cat|ssh) /;function r(a){let t=[],s="";for(let e of a){let n=t.at(-1);if(s!==""&&n!==void 0){n.text+=`
+${e}`,(s==="\\"?!e.endsWith("\\"):e===s)&&(s="");continue}let i=l.test(e)?"command":"output";i==="output"&&n?.kind==="output"?n.text+=`
+${e}`:e.trim()!==""&&t.push({kind:i,text:e}),i==="command"&&(s=e.match(/<<'(\w+)'/)?.[1]??(e.endsWith("\\")?"\\":""))}return t}function d(a){let t=[],s=[];for(let e of a.replace(/^\n+|\s+$/g,"").split(`
 
-`)){if(e.startsWith("    ")){t.push(...e.split(`
-`).map(n=>n.slice(4)),"");continue}s.push(...r(t)),t=[],e.startsWith("|")||s.push({kind:"text",text:e.replace(/\n/g," ")})}return[...s,...r(t)].map(e=>({...e,text:e.text.trimEnd()}))}var c=o.split(/^## /m).slice(1).map(a=>{let s=a.indexOf(`
-`),t=a.slice(0,s).replace(/^Exercise \d+: /,"");return{id:t.toLowerCase().replace(/[^a-z]+/g,"-"),title:t.charAt(0).toUpperCase()+t.slice(1),blocks:d(a.slice(s))}}),m=c[0],f=c.filter((a,s)=>(o.match(/^## .*/gm)?.[s]??"").startsWith("## Exercise "));export{m as a,f as b};
+`)){if(e.startsWith("    ")){s.push(...e.split(`
+`).map(n=>n.slice(4)),"");continue}t.push(...r(s)),s=[],e.startsWith("|")||t.push({kind:"text",text:e.replace(/\n/g," ")})}return[...t,...r(s)].map(e=>({...e,text:e.text.trimEnd()}))}var c=o.split(/^## /m).slice(1).map(a=>{let t=a.indexOf(`
+`),s=a.slice(0,t).replace(/^Exercise \d+: /,"");return{id:s.toLowerCase().replace(/[^a-z]+/g,"-"),title:s.charAt(0).toUpperCase()+s.slice(1),blocks:d(a.slice(t))}}),m=c[0],b=c.filter((a,t)=>(o.match(/^## .*/gm)?.[t]??"").startsWith("## Exercise "));export{m as a,b};
