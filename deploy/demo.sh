@@ -95,7 +95,8 @@ wait_for_cloud_init console >&2 ||
 step "connecting with SSH"
 address=$(instance_field public_ip)
 ssh_options=(-i "$key" -o StrictHostKeyChecking=no -o "UserKnownHostsFile=$state/known_hosts" -o LogLevel=ERROR -o ConnectTimeout=10)
-ssh "${ssh_options[@]}" "debian@$address" 'echo "$(hostname) says: $(cat /etc/motd)"' < /dev/null >&2
+# After a restart, the console still shows the end of the earlier boot, so sshd may not listen yet.
+ssh "${ssh_options[@]}" -o ConnectionAttempts=180 "debian@$address" 'echo "$(hostname) says: $(cat /etc/motd)"' < /dev/null >&2
 if type -P aws > /dev/null; then
     step "describing the instance with the AWS CLI"
     aws ec2 describe-instances --instance-ids "$id" --output text \
