@@ -47,6 +47,7 @@ func TestHost(t *testing.T) {
 		{"doctor", h.doctor},
 		{"first_login", h.firstLogin},
 		{"start", h.startService},
+		{"support_bundle", h.supportBundle},
 		{"launch", h.launch},
 		{"confinement", h.confinement},
 		{"hardware", h.hardware},
