@@ -49,6 +49,9 @@ func TestNeedrestartLeavesMicasUnits(t *testing.T) {
 func TestScriptsFindSystemPrograms(t *testing.T) {
 	usesSbin := regexp.MustCompile(`(?m)^[^#\n]*(\b(modprobe|modinfo|mke2fs|sfdisk|chroot|losetup|sysctl|iptables|mmdebstrap) +[-"$a-z]|apt-get install -)`)
 
+	// An owner does not run these, and any change to them makes every machine build their output again.
+	onlyForLongTests := []string{"build-host-image.sh", "build-root.sh"}
+
 	scripts, err := filepath.Glob("*.sh")
 	require.NoError(t, err)
 	for _, name := range scripts {
@@ -59,7 +62,7 @@ func TestScriptsFindSystemPrograms(t *testing.T) {
 		if name == "cached-guest.sh" && !setsPath {
 			t.Error("cached-guest.sh does not set PATH for build-host-image.sh")
 		}
-		if use := usesSbin.Find(text); use != nil && !setsPath && name != "build-host-image.sh" {
+		if use := usesSbin.Find(text); use != nil && !setsPath && !slices.Contains(onlyForLongTests, name) {
 			t.Errorf("%s does not add /usr/sbin and /sbin to PATH for: %s", name, use)
 		}
 	}
