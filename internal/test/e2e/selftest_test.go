@@ -13,6 +13,7 @@ import (
 
 	"github.com/micacloud/mica/controlplane/selftest"
 	"github.com/micacloud/mica/internal/test/guestimg"
+	"github.com/micacloud/mica/internal/test/harness"
 	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
@@ -81,12 +82,16 @@ func (m *Mica) volumeFiles() []string {
 	return files
 }
 
-// TestSelfTest interrupts one self-test with Ctrl-C, and kills the server under another. A guest runs beside them.
+// TestSelfTest interrupts one self-test with Ctrl-C, and kills the server under another. A guest runs beside them,
+// and the cloud has every kind of secret.
 func TestSelfTest(t *testing.T) {
 	t.Parallel()
 	const hostName = "cellar"
 	m := real(t, "--host-name", hostName)
-	bystander := m.Run("--image-id", m.ImportTiny(), "--instance-type", "t3.nano")
+	secrets := m.PlantSecrets(m.ImportTiny())
+	instances, err := harness.Describe(t.Context(), m.API())
+	require.NoError(t, err)
+	bystander := instances[0].ID // PlantSecrets has launched it
 	m.WaitConsole(bystander, "MICA-TINY: ready", patience)
 	pidFile := "/run/libvirt/qemu/" + m.Prefix + "-" + bystander + ".pid"
 	qemu, err := os.ReadFile(pidFile)
@@ -115,6 +120,7 @@ func TestSelfTest(t *testing.T) {
 	var report selftest.Report
 	require.NoError(t, json.Unmarshal([]byte(out), &report))
 	checkReport(t, report)
+	secrets.RequireAbsent(t, "the report", []byte(out))
 	for _, private := range []string{hostName, "host-", "job-", "10.0.", "198.18.", m.Dir} {
 		if strings.Contains(out, private) {
 			t.Errorf("the report contains %q", private)

@@ -6,7 +6,6 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/micacloud/mica/internal/guest/guestexec"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
@@ -25,29 +24,14 @@ func TestSelfTestUnderKVM(t *testing.T) {
 	})
 }
 
-// protectEmulator lets an emulated host survive a guest with UEFI. The firmware's interrupt handler writes the register CR8.
-// If an interrupt is pending at that moment, the QEMU that emulates the host fails an assertion (versions 7.2 to 11.1).
-// With its interrupt controller outside the kernel, KVM intercepts those writes, and they never reach the emulator.
+// protectEmulator lets an emulated host survive a guest with UEFI. The firmware's interrupt handler writes the register CR8. If
+// the next tick of the timer is already pending then, the QEMU that emulates the host fails an assertion (versions 7.2 to 11.1).
+// Emulation is so slow that this is usual with a tick every 10 ms, so KVM stretches periodic timers to two seconds.
+// Linux does not use such timers once it has booted.
 func (h *host) protectEmulator(t *testing.T) {
-	if h.Nested {
-		return
+	if !h.Nested {
+		h.run(t, "echo 2000000 > /sys/module/kvm/parameters/min_timer_period_us")
 	}
-
-	// libvirt's AppArmor profile allows the shell and both names.
-	const wrapper = `#!/bin/sh
-case "$*" in *pflash*)
-	for word; do
-		shift
-		if [ "$word" = kvm ]; then word=kvm,kernel-irqchip=off; fi
-		set -- "$@" "$word"
-	done
-esac
-exec /usr/bin/qemu-kvm "$@"
-`
-	h.run(t, `mv /usr/bin/qemu-system-x86_64 /usr/bin/qemu-kvm
-		printf %%s %s > /usr/bin/qemu-system-x86_64
-		chmod +x /usr/bin/qemu-system-x86_64
-		virsh domcapabilities --virttype kvm > /dev/null`, guestexec.Quote(wrapper))
 }
 
 func (h *host) installTestGuest(t *testing.T) {
