@@ -47,13 +47,10 @@ start_cloud() {
     HOME=$state "$mica" launch tiny demo --type t2.nano --open "$port" "${dirs[@]}" > /dev/null
 }
 
-# field NAME prints a member of the guest's description, or fails if it is empty.
-field() { "$mica" show demo --json "${dirs[@]}" | sed -n "s/^  \"$1\": \"\(.*\)\",*$/\1/p" | grep .; }
-
 # observe prints everything that must not change.
 observe() {
     echo "mica: $(running "$state/mica.pid" && cat "$state/mica.pid")"
-    echo "instance: $(field state)"
+    echo "instance: $(instance_field state)"
     echo "QEMU: $(pgrep -f "guest=$prefix-$instance,")"
     echo "boots: $(grep -ac 'MICA-TINY: init\|Linux version' "$state/data/instances/$instance/console.log")"
     echo "namespaces: $(stat -c '%n %i' "/run/netns/$prefix"-*)"
@@ -71,9 +68,9 @@ if ! running "$state/mica.pid"; then
     start_cloud
 fi
 
-await "the guest's address" field public_ip
-instance=$(field id)
-address=$(field public_ip)
+await "the guest's address" instance_field public_ip
+instance=$(instance_field id)
+address=$(instance_field public_ip)
 await "the guest to answer" answers
 before=$(observe)
 

@@ -249,3 +249,14 @@ func TestWhoIsToBlame(t *testing.T) {
 		t.Error("not blamed for what another host could do")
 	}
 }
+
+func TestSelfTestDoesNotTryAnotherHost(t *testing.T) {
+	w := several(t, nil)
+	w.update(func(tx *store.Tx) error {
+		return store.Accounts.Put(tx, &model.Account{ID: w.instance("i").Account, TestedHost: "host-1"})
+	})
+
+	w.failed("i", model.Reason{Code: "Server.InternalError", Message: "no good"})
+
+	w.wantState("i", "terminated")
+}

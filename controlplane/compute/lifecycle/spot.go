@@ -63,6 +63,7 @@ func RoomIn(r store.Reader, policy scheduler.Policy, region, zone string) *Room 
 	for h := range store.HostsByZone.All(r, store.Key(region, zone)) {
 		if h.Up && !h.Cordoned && !h.Draining {
 			z.add(r, policy, h)
+			z.ignoreSelfTest(r, h.ID)
 		}
 	}
 	return z

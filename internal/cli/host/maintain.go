@@ -41,7 +41,11 @@ func maintainCommand() *cobra.Command {
 				printHostPlan(cmd.OutOrStdout(), p, in)
 				obstacles += len(p.Obstacles)
 			}
-			return RunJob(cmd, obstacles, func() (maintenance.Job, error) { return cli.Post[maintenance.Job](cmd, adminapi.PathMaintenance, in) })
+			err = RunJob(cmd, obstacles, func() (maintenance.Job, error) { return cli.Post[maintenance.Job](cmd, adminapi.PathMaintenance, in) })
+			if err == nil && cli.Bool(cmd, "wait") && !cli.Bool(cmd, "dry-run") {
+				cmd.PrintErrln("To test the hosts with real guests, run: mica self-test")
+			}
+			return err
 		},
 	}
 	c.Flags().BoolVar(&in.All, "all", false, "maintain all hosts")

@@ -153,6 +153,7 @@ func (s *setup) finish(command string, mayAsk bool) error {
 		s.say("Mica is running. `mica cluster status` shows this server.")
 	default:
 		s.say("Mica is running. To sign in to the web console, run: mica console-login")
+		s.say("To test this machine with real guests, run: mica self-test")
 	}
 	return nil
 }

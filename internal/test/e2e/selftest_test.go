@@ -85,7 +85,7 @@ func (m *Mica) volumeFiles() []string {
 // TestSelfTest interrupts one self-test with Ctrl-C, and kills the server under another. A guest runs beside them,
 // and the cloud has every kind of secret.
 func TestSelfTest(t *testing.T) {
-	t.Parallel()
+	testkit.Long(t, testkit.GroupGuests)
 	const hostName = "cellar"
 	m := real(t, "--host-name", hostName)
 	secrets := m.PlantSecrets(m.ImportTiny())
