@@ -18,10 +18,7 @@ out=$(readlink -f "$out")
 tree=$(mktemp -d)
 trap 'rm -rf "$tree"' EXIT
 
-# A Debian version starts with a digit, and has no dash but before its revision.
-version=${version#v}
-case $version in [0-9]*.*) ;; *) version=0.0+$version ;; esac
-version=${version//-/+}
+version=$("$here/deb-version.sh" "$version")
 case $(od -An -tx1 -j18 -N2 "$binary") in # e_machine of the ELF header
     ' 3e 00') arch=amd64 ;;
     ' b7 00') arch=arm64 ;;
@@ -70,7 +67,7 @@ Priority: optional
 Homepage: https://github.com/micacloud/mica
 Depends: qemu-system-x86, qemu-utils, libvirt-daemon-system, libvirt-daemon-driver-qemu, libvirt-clients, iproute2, iptables, ebtables, arptables, ipset, conntrack, kmod, util-linux
 Recommends: haproxy, ovmf, swtpm, swtpm-tools, smartmontools, mmdebstrap, fdisk, mtools, e2fsprogs, openssh-client, ca-certificates
-Suggests: awscli, bird2, guestfish, nfs-ganesha, nfs-ganesha-vfs, openvpn
+Suggests: awscli, bird2, guestfish, mica-test-guest-$arch, nfs-ganesha, nfs-ganesha-vfs, openvpn
 Description: private cloud with the EC2 API
  Mica implements the EC2 API and runs instances as QEMU/KVM virtual machines on
  your own Linux hosts. It provides VPCs, security groups and a metadata service

@@ -21,9 +21,11 @@ fi
 if ! [ -x "$mica" ]; then make -s -C "$root" build; fi
 # Without libvirtd its guests could not be found.
 "$root/deploy/host-up.sh"
-"$mica" down "${dirs[@]}"
+# A demo that never started has nothing on the host, and what has its name prefix belongs to another cloud.
+if [ -e "$state/data/agent/host-id" ]; then "$mica" down "${dirs[@]}"; fi
+# libvirt keeps the logs of guests that are gone.
+for dir in "$state"/data/instances/i-*; do rm -f "/var/log/libvirt/qemu/$prefix-${dir##*/}.log"; done
 rm -rf --one-file-system "$state" "$run"
 rm -f "$state.key"
-rm -f "/var/log/libvirt/qemu/$prefix"-i-*.log # libvirt keeps them for guests that are gone
 "$root/deploy/host-down.sh"
 report_packages
