@@ -98,8 +98,6 @@ type Agent struct {
 	endSession atomic.Pointer[context.CancelFunc]
 
 	screenshots sync.Mutex // one at a time: a large screen takes 40 MB
-
-	denials kernellog.Listener
 }
 
 // network is the part of the host's network that the agent uses, in addition to the methods that boots use.
@@ -288,7 +286,7 @@ func (a *Agent) Run(ctx context.Context) {
 		wg.Go(func() { a.cfg.Ceph.Run(ctx) })
 	}
 	if a.cfg.Diagnose != nil { // a simulated host has no kernel
-		wg.Go(func() { a.denials.Run(ctx, a.cfg.Log) })
+		wg.Go(func() { kernellog.Record(ctx, a.cfg.Log) })
 	}
 	wg.Go(func() { a.sampleLoad(ctx) })
 	wg.Go(func() { a.takeGuests(ctx) })

@@ -34,7 +34,7 @@ func (a *Agent) survey(ctx context.Context, in *agentpb.Survey) ([]byte, error) 
 		System: models.System, Kernel: models.Kernel,
 	}
 
-	events, err := a.denials.Read(ctx, time.Now().Add(-time.Duration(in.PeriodMs)*time.Millisecond))
+	events, err := kernellog.ReadContext(ctx, time.Now().Add(-time.Duration(in.PeriodMs)*time.Millisecond))
 	if err != nil {
 		out.LogError = guestexec.Printable(err.Error(), maxSurveyLine)
 	}

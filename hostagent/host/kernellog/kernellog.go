@@ -8,7 +8,7 @@
 //   - systemd's journal keeps the kernel's messages of earlier boots, and has denials if it listens to the audit socket.
 //
 // Without auditd, the kernel prints at most ten audit records in five seconds (kernel.printk_ratelimit), and drops the rest.
-// A denial can therefore be missing from every log.
+// A running agent therefore records the denials itself: see Record.
 package kernellog
 
 import (
@@ -66,6 +66,7 @@ func ReadContext(ctx context.Context, since time.Time) ([]Event, error) {
 		readJournal(ctx, since, c.add),
 		readBuffer(bufferDevice, c.add),
 		readAuditLogs("/", since, c.add),
+		readRecorded(recordFile, c.add),
 	)
 	c.guests.addRunning("/")
 

@@ -3,9 +3,11 @@ package hosttest
 import (
 	"os"
 	"os/exec"
+	"slices"
 	"strings"
 	"testing"
 
+	"github.com/micacloud/mica/hostagent/host/doctor"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
@@ -76,6 +78,11 @@ func (h *host) selfTestWithoutRule(t *testing.T) {
 		if status == "0" || !strings.Contains(out, want) {
 			t.Errorf("the self-test ends with status %s, and must fail with %q", status, want)
 		}
+	}
+
+	checks := diagnose(t, h, packagedDoctor)
+	if !slices.ContainsFunc(checks, func(c doctor.Check) bool { return c.Name == "denials" && c.Status == doctor.Warn }) {
+		t.Errorf("doctor does not report the denial: %+v", checks)
 	}
 }
 
