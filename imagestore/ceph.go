@@ -53,7 +53,7 @@ func (s *Store) UseCeph(c Ceph) error {
 	if _, err := c.Key(context.Background()); err != nil { // the cluster itself may be down now
 		return err
 	}
-	if s.ceph.Store(&cephDriver{Ceph: c, s: s, host: strings.TrimSuffix(strings.TrimPrefix(s.temp, tempPrefix), "-")}); had != nil {
+	if s.ceph.Store(&cephDriver{Ceph: c, s: s, bases: new(baseLocks), host: strings.TrimSuffix(strings.TrimPrefix(s.temp, tempPrefix), "-")}); had != nil {
 		return nil
 	}
 	return atomicfile.Write(mark, []byte(want+"\n"), 0o644)
@@ -96,9 +96,12 @@ type cephDriver struct {
 	s     *Store
 	host  string // the ID of this host
 	dir   string // see SwitchToCeph
-	bases [16]sync.Mutex
+	bases *baseLocks
 	known sync.Map // VolumeInfo by id: asking Ceph takes a process, and agents ask often
 }
+
+// baseLocks keep a host from building one base twice at the same time.
+type baseLocks [16]sync.Mutex
 
 // rbd runs Ceph's program of that name, whose exit status is an errno.
 func (c *cephDriver) rbd(ctx context.Context, args ...string) ([]byte, error) {

@@ -12,7 +12,20 @@ import (
 // SwitchToCeph stores all volumes in a pool from now on, and the files that belong to them in a shared directory. Images stay on
 // the host, so it can start while Ceph is down. The host must have no volumes.
 func (s *Store) SwitchToCeph(c Ceph, host, sharedDir string) {
-	s.ceph.Store(&cephDriver{Ceph: c, s: s, host: host, dir: sharedDir})
+	s.ceph.Store(&cephDriver{Ceph: c, s: s, bases: new(baseLocks), host: host, dir: sharedDir})
+}
+
+// SwitchCephUser has volumes opened as another Ceph user from now on. Open volumes keep their user.
+func (s *Store) SwitchCephUser(user string) {
+	old := s.ceph.Load()
+	if old == nil || old.User == user {
+		return
+	}
+
+	// The new driver knows no volumes yet, because each description has the user in it.
+	next := &cephDriver{Ceph: old.Ceph, s: s, bases: old.bases, host: old.host, dir: old.dir}
+	next.User = user
+	s.ceph.CompareAndSwap(old, next)
 }
 
 // SwitchToFiles is the reverse of SwitchToCeph.

@@ -68,6 +68,7 @@ var restrictions = map[string]cli.Restriction{
 	"storage ceph add":           {Socket: reasonOf("POST ceph")},
 	"storage ceph delete":        {Socket: reasonOf("POST ceph")},
 	"storage ceph replace":       {Socket: reasonOf("POST ceph")},
+	"storage ceph rotate-keys":   {Socket: reasonOf("POST ceph")},
 	"storage set":                {Socket: reasonOf("PATCH hosts/*/pools/*")},
 
 	"export":       {Linux: usesQEMUTool},

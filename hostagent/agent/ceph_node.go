@@ -27,7 +27,7 @@ func (a *Agent) storage() string {
 // followCeph points the image store at the storage that the node has recorded.
 func (a *Agent) followCeph() {
 	if a.inManagedCeph() {
-		pool := imagestore.Ceph{Pool: ceph.Pool, Prefix: a.storage(), User: ceph.User, Config: cephnode.Config}
+		pool := imagestore.Ceph{Pool: ceph.Pool, Prefix: a.storage(), User: a.cfg.Ceph.VolumeUser(), Config: cephnode.Config}
 		a.cfg.Images.SwitchToCeph(pool, a.cfg.HostID, cephnode.SharedDir)
 	} else if a.cfg.Ceph != nil && a.cfg.Storage == "" {
 		a.cfg.Images.SwitchToFiles()
@@ -46,6 +46,9 @@ func (a *Agent) cephRequest(ctx context.Context, c *agentpb.CephRequest) ([]byte
 	defer cancel()
 
 	out, err := a.cfg.Ceph.Do(ctx, r, a.switchStorage)
+	if a.inManagedCeph() { // any request can bring new keys
+		a.cfg.Images.SwitchCephUser(a.cfg.Ceph.VolumeUser())
+	}
 	if err == nil && out.Device.Path != "" {
 		out.Devices, err = a.devicesWith(out.Device.Path)
 	}

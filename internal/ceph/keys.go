@@ -7,7 +7,6 @@ import (
 	"crypto/tls"
 	"crypto/x509"
 	"crypto/x509/pkix"
-	"encoding/base64"
 	"encoding/hex"
 	"encoding/pem"
 	"errors"
@@ -20,12 +19,6 @@ func (l Layout) derive(purpose string) []byte {
 	h := hmac.New(sha256.New, l.Secret)
 	h.Write([]byte(purpose))
 	return h.Sum(nil)
-}
-
-// Key returns a cephx key as keyrings have it: the type AES, no creation time, the length, and 16 bytes.
-func (l Layout) Key(entity string) string {
-	header := []byte{1, 0, 0, 0, 0, 0, 0, 0, 0, 0, 16, 0}
-	return base64.StdEncoding.EncodeToString(append(header, l.derive("cephx " + entity)[:16]...))
 }
 
 // GatewayName is the name in the gateways' certificate. It is never resolved.

@@ -10,8 +10,8 @@ import (
 const (
 	// Copies is the number of copies of all data, each on its own host. It is also the number of monitors.
 	Copies = 3
-	// Pool has the volumes, and User is the Ceph user of their guests.
-	Pool, User = "mica-volumes", "mica"
+	// Pool has the volumes.
+	Pool = "mica-volumes"
 	// Mount is where each host mounts CephFS.
 	Mount = "/run/mica-cephfs"
 )
@@ -22,7 +22,7 @@ const MonitorPort, GatewayPort, FirstPort = 3300, 7480, 6800
 // Layout is the desired state. The servers and every member store it as JSON, so fields can only be added.
 type Layout struct {
 	FSID       string
-	Secret     []byte // all shared keys are derived from it
+	Secret     []byte // the gateways' credentials are derived from it
 	Generation int64  // grows with each change
 	Members    []Member
 
@@ -30,6 +30,27 @@ type Layout struct {
 	Ready      bool // the pools exist
 	Buckets    bool // the gateways have answered
 	Dissolving bool // the operator is removing the whole cluster
+
+	// These fields need schema.CephKeyRotation.
+	Keys     Keys `json:",omitzero"`
+	NextKeys Keys `json:",omitzero"` // a rotation has been requested, and the monitors may not have these keys yet
+	Rotating bool `json:",omitzero"` // the monitors have Keys, and still have keys of the previous generation
+}
+
+// After returns the layout that follows a successful step, and whether the step changes the layout at all.
+func (l Layout) After(s Step) (Layout, bool) {
+	switch s.Op {
+	case CreatePools:
+		l.Ready = true
+	case ImportKeys:
+		l.Keys, l.NextKeys, l.Rotating = l.NextKeys, Keys{}, true
+	case RemoveOldKeys:
+		l.Rotating = false
+	default:
+		return l, false
+	}
+
+	return l, true
 }
 
 // Member is a host that stores its volumes in Ceph, or will do so.

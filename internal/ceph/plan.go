@@ -51,6 +51,9 @@ func Next(l Layout, w World) Plan {
 		}
 	case w.Report == nil:
 		p.wait("waiting for a quorum of Ceph's monitors")
+		if l.NextKeys.AreStored() {
+			p.importKeys()
+		}
 	default:
 		for _, phase := range []func(*Member){p.maintenance, p.monitor, p.disks, p.services, p.serving} {
 			for n := range p.Layout.Members {
@@ -58,6 +61,7 @@ func Next(l Layout, w World) Plan {
 			}
 		}
 		p.pools()
+		p.keys()
 		p.Layout.Members = slices.DeleteFunc(p.Layout.Members, func(m Member) bool {
 			return m.Leaving && !m.Monitor && !m.Maintenance && len(m.Disks) == 0 && p.leave(&m)
 		})

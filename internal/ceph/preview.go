@@ -20,7 +20,7 @@ func Preview(l Layout, w *World) Plan {
 		default:
 			steps = append(steps, p.Steps[0])
 			w.Apply(p.Steps[0])
-			l.Ready = l.Ready || p.Steps[0].Op == CreatePools
+			l, _ = l.After(p.Steps[0])
 		}
 	}
 }
@@ -60,7 +60,30 @@ func (w *World) Apply(s Step) {
 	case Serve, StopServing:
 		node.Serving = s.Op == Serve
 	case Leave:
-		node = Node{Version: node.Version}
+		node = Node{Version: node.Version, Keys: NodeKeys{Types: node.Keys.Types}}
 	}
 	w.Nodes[s.On] = node
+
+	w.applyToKeys(s)
+}
+
+func (w *World) applyToKeys(s Step) {
+	for name, node := range w.Nodes {
+		keys := &node.Keys
+
+		switch {
+		case s.Op == ImportKeys: // each member installs the keys at the next look
+			keys.Generation, keys.OldMount = s.Generation, node.Serving
+		case s.Op == UpgradeTickets:
+			w.Report.TicketType = AES256K
+		case name != s.On:
+		case s.Op == RotateKey:
+			keys.Daemons = maps.Clone(keys.Daemons)
+			keys.Daemons[s.Daemon], keys.Interrupted = s.Generation, ""
+		case s.Op == Remount || s.Op == StopServing:
+			keys.OldMount = false
+		}
+
+		w.Nodes[name] = node
+	}
 }

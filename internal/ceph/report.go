@@ -19,6 +19,12 @@ type Report struct {
 	// These count the placement groups: all, those that serve data, and those that have all their copies in the right places.
 	Groups, Active, Clean int
 	SizeMiB, UsedMiB      int64 // of all disks
+
+	OSDVersions map[int]string // of the running programs, by OSD.ID
+
+	// These are empty while the monitors know only AES.
+	KeyTypes   []KeyType // that the monitors accept
+	TicketType KeyType   // of the tickets with which clients reach the daemons
 }
 
 // OSD is the daemon of one disk.
@@ -44,7 +50,13 @@ type rawReport struct {
 			Rank int
 			Name string
 		}
+		KeyTypes   []struct{ Name KeyType } `json:"auth_allowed_ciphers"`
+		TicketType struct{ Name KeyType }   `json:"auth_service_cipher"`
 	}
+	OSDMetadata []struct {
+		ID      int
+		Version string `json:"ceph_version_short"`
+	} `json:"osd_metadata"`
 	OSDMap struct {
 		OSDs []struct {
 			OSD, Up int
@@ -88,6 +100,14 @@ func ParseReport(text []byte) (*Report, error) {
 		r.NoOut[host] = slices.Contains(flags, "noout")
 	}
 
+	r.TicketType = in.Monmap.TicketType.Name
+	for _, t := range in.Monmap.KeyTypes {
+		r.KeyTypes = append(r.KeyTypes, t.Name)
+	}
+	for _, o := range in.OSDMetadata {
+		r.OSDVersions[o.ID] = o.Version
+	}
+
 	placed := map[int]OSD{}
 	for _, b := range in.Crushmap.Buckets {
 		for _, item := range b.Items {
@@ -113,7 +133,7 @@ func ParseReport(text []byte) (*Report, error) {
 }
 
 func newReport() *Report {
-	return &Report{Monitors: map[string]bool{}, OSDs: map[string]OSD{}, NoOut: map[string]bool{}}
+	return &Report{Monitors: map[string]bool{}, OSDs: map[string]OSD{}, NoOut: map[string]bool{}, OSDVersions: map[int]string{}}
 }
 
 // IsClean reports whether all data has all its copies.

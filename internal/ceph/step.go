@@ -9,10 +9,11 @@ import (
 // Op is a request to a host. Each can be repeated after a crash.
 type Op string
 
-// The questions. Inspect is the only request that needs no layout and stores none.
+// The questions. Inspect, MakeKeys and ReadReport store no layout.
 const (
 	Inspect    Op = "inspect"     // checks that the host can be a member, and describes a disk
 	Look       Op = "look"        // returns the Node
+	MakeKeys   Op = "make-keys"   // returns Layout.NextKeys with new secrets
 	ReadReport Op = "read-report" // returns the Report
 	OKToStop   Op = "ok-to-stop"  // fails unless the member's OSDs can stop
 )
@@ -32,6 +33,12 @@ const (
 	Serve         Op = "serve"
 	StopServing   Op = "stop-serving"
 	Leave         Op = "leave"
+
+	ImportKeys     Op = "import-keys"
+	RotateKey      Op = "rotate-key"
+	UpgradeTickets Op = "upgrade-tickets"
+	Remount        Op = "remount"
+	RemoveOldKeys  Op = "remove-old-keys"
 )
 
 var descriptions = map[Op]string{
@@ -48,6 +55,12 @@ var descriptions = map[Op]string{
 	Serve:         "store the new volumes of HOST in Ceph",
 	StopServing:   "store the new volumes of HOST on its own disk",
 	Leave:         "remove Ceph's daemons and configuration from HOST",
+
+	ImportKeys:     "add new keys for volumes and CephFS, and replace the administrator's key",
+	RotateKey:      "restart DAEMON on HOST with a new key",
+	UpgradeTickets: "switch Ceph's tickets to the key type aes256k",
+	Remount:        "mount CephFS on HOST with the new key",
+	RemoveOldKeys:  "remove the old keys for volumes and CephFS",
 }
 
 // Step is an Op with its arguments.
@@ -57,11 +70,14 @@ type Step struct {
 	Member string // the name of the member that it concerns
 	Disk   Disk
 	Force  bool // PurgeOSD does not ask whether all data has three other copies
+
+	Daemon     string     `json:",omitzero"` // the entity whose key RotateKey replaces
+	Generation Generation `json:",omitzero"` // of the keys of ImportKeys and RotateKey
 }
 
 // String describes a change to the operator.
 func (s Step) String() string {
-	return strings.NewReplacer("HOST", s.Member, "DISK", s.Disk.Node).Replace(descriptions[s.Op])
+	return strings.NewReplacer("HOST", s.Member, "DISK", s.Disk.Node, "DAEMON", s.Daemon).Replace(descriptions[s.Op])
 }
 
 // Request is the body of a command to an agent.
@@ -76,6 +92,7 @@ type Response struct {
 	Node   Node
 	Report *Report
 	Device Device
+	Keys   Keys `json:",omitzero"`
 	// Devices are the IDs under which the operator could have offered that disk to guests.
 	Devices []string
 	// Layout is the host's copy, and Name is the host's name in it. Inspect returns them, and so does Look if that copy is newer.
@@ -92,6 +109,7 @@ type Node struct {
 	Devices           map[string]string // the present names of its disks, by UUID
 	Serving           bool              // its volumes are in Ceph
 	Problem           string            // with its mount
+	Keys              NodeKeys
 }
 
 // DeviceOf returns a disk's present name, or the name that a missing disk had when it was added.

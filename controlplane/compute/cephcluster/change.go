@@ -28,6 +28,8 @@ type Change struct {
 	OldDisk string `json:"old_disk,omitempty"` // a device or osd.N; empty: the whole host
 	Lost    bool   `json:"lost,omitempty"`
 	All     bool   `json:"all,omitempty"` // remove the whole cluster
+	// RotateKeys replaces the keys of Ceph's users and daemons. It ignores the fields above.
+	RotateKeys bool `json:"rotate_keys,omitempty"`
 	// Accept is the Digest of the preview that the operator has agreed to. Without it, nothing changes.
 	Accept string `json:"accept,omitempty"`
 }
@@ -101,12 +103,14 @@ func apply(ctx context.Context, db store.DB, hosts Hosts, c Change) (Preview, er
 
 func (e *editor) edit(ctx context.Context) error {
 	switch {
-	case e.Remove && len(e.layout.Members) == 0:
+	case (e.Remove || e.RotateKeys) && len(e.layout.Members) == 0:
 		return errors.New("this cloud has no Ceph that Mica has set up")
-	case e.Remove && e.All:
+	case e.Remove && e.All && !e.RotateKeys:
 		return e.dissolve()
 	case e.layout.Dissolving:
 		return errors.New("the Ceph cluster is being removed; see `mica storage ceph status`")
+	case e.RotateKeys:
+		return e.rotateKeys(ctx)
 	case !e.Remove:
 		return e.add(ctx)
 	}
@@ -160,6 +164,12 @@ func (e *editor) add(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
+
+	// A version that Mica does not know could stop the setup after the disk has been erased.
+	if err := ceph.CheckVersion(has.Node.Version); err != nil && e.NewDisk != "" {
+		return fmt.Errorf("host %s: %w", h.Name, err)
+	}
+
 	m, err := e.join(ctx, h, has)
 	if err != nil || e.NewDisk == "" {
 		return err
@@ -196,8 +206,17 @@ func (e *editor) join(ctx context.Context, h *model.Host, has ceph.Response) (*c
 	case len(l.Members) == 0 && e.NewDisk == "":
 		return nil, errors.New("the first host needs a disk")
 	case len(l.Members) == 0:
+		keys, err := e.firstKeys(ctx, h.ID, has.Node)
+		if err != nil {
+			return nil, err
+		}
+		l.Keys = keys
 		l.FSID, l.Secret = uuid.NewString(), []byte(rand.Text()+rand.Text())
 		e.preview.Notes = append(e.preview.Notes, "once three hosts have disks, new buckets go to Ceph, and so do the volumes of each member that has none yet")
+	}
+
+	if err := e.checkKeysFit(h.Name, has.Node); err != nil {
+		return nil, err
 	}
 
 	if m := l.Member(h.ID); m != nil && m.Leaving && (m.Lost || len(m.Disks) > 0 || e.Nodes[m.Name].Monitor && !m.Monitor) {

@@ -2,6 +2,7 @@ package cephcluster
 
 import (
 	"context"
+	"crypto/rand"
 	"encoding/json"
 	"fmt"
 	"net/netip"
@@ -40,6 +41,9 @@ func (c *cloud) Command(_ context.Context, id string, command *agentpb.Command) 
 	switch r.Op {
 	case ceph.Inspect:
 		out.Device = ceph.Device{Node: r.Disk.Node, Path: r.Disk.Node, SizeMiB: 1000, Contents: c.contents}
+	case ceph.MakeKeys:
+		out.Keys = r.Layout.NextKeys
+		out.Keys.Secrets = map[string]string{ceph.AdminEntity: rand.Text()}
 	case ceph.Look:
 		if out.Layout == nil || out.Layout.Generation < r.Layout.Generation {
 			c.layouts[name] = &r.Layout
@@ -90,20 +94,31 @@ func (c *cloud) refuses(in Change, reason string) {
 	}
 }
 
+// newCloud returns a cloud with Ceph on h1, h2 and h3, whose agents know only derived keys.
 func newCloud(t *testing.T) *cloud {
+	c := newCloudWithoutCeph(t, ceph.Node{Version: "16.2.15"}, ceph.Node{Version: "16.2.11"}, ceph.Node{Version: "16.2.15"}, ceph.Node{Version: "18.2.7"})
+	c.setUp()
+
+	return c
+}
+
+func (c *cloud) setUp() {
+	for _, name := range []string{"h1", "h2", "h3"} {
+		c.change(Change{Host: name, Add: true, NewDisk: "/dev/sdb"})
+	}
+}
+
+func newCloudWithoutCeph(t *testing.T, nodes ...ceph.Node) *cloud {
 	c := &cloud{t: t, db: store.NewMemory(), world: ceph.World{Nodes: map[string]ceph.Node{}}, layouts: map[string]*ceph.Layout{}}
-	for n, version := range []string{"16.2.15", "16.2.11", "16.2.15", "18.2.7"} {
+	for n, node := range nodes {
 		name := fmt.Sprint("h", n+1)
-		c.world.Nodes[name] = ceph.Node{Version: version}
+		c.world.Nodes[name] = node
 		c.update(func(tx *store.Tx) error {
 			return store.Hosts.Put(tx, &model.Host{
 				ID: "id-" + name, Name: name, Up: true, MemoryMiB: 16 << 10, Underlay: netip.AddrFrom4([4]byte{10, 0, 0, byte(n + 1)}),
 				Features: []string{model.FeatureManagedCeph},
 			})
 		})
-		if n < 3 {
-			c.change(Change{Host: name, Add: true, NewDisk: "/dev/sdb"})
-		}
 	}
 	return c
 }

@@ -99,10 +99,10 @@ func (r *runner) take(ctx context.Context, db store.DB, l ceph.Layout, s ceph.St
 	case errors.Is(err, dispatch.ErrNoHost): // a host also connects again when its storage has changed
 	case err != nil:
 		r.failed[s], r.due = failure{time.Now(), err}, time.Now().Add(busyPause)
-	case s.Op == ceph.CreatePools:
-		next := l
-		next.Ready = true
-		return advance(ctx, db, l, next)
+	default:
+		if next, changes := l.After(s); changes {
+			return advance(ctx, db, l, next)
+		}
 	}
 	return nil
 }

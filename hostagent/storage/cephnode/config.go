@@ -34,27 +34,6 @@ osd_memory_target = %[5]d
 rgw_frontends = beast ssl_endpoint=%[3]s:%[7]d ssl_certificate=%[8]s
 `
 
-// user is a Ceph user whose key is derived from the layout's secret.
-type user struct{ name, caps string }
-
-var users = []user{
-	{"client.admin", "caps mon = allow *\ncaps osd = allow *\ncaps mds = allow *\ncaps mgr = allow *"},
-	{"client." + ceph.User, "caps mon = profile rbd\ncaps osd = \"profile rbd pool=" + ceph.Pool + `"`},
-	{"client.mica-fs", "caps mon = allow r\ncaps mds = allow rw\ncaps osd = \"allow rw pool=mica-fs-data\""},
-	{"client.bootstrap-osd", "caps mon = allow profile bootstrap-osd"},
-}
-
-func (u user) keyring(l ceph.Layout) string {
-	return fmt.Sprintf("[%s]\nkey = %s\n%s\n", u.name, l.Key(u.name), u.caps)
-}
-
-func (u user) path() string {
-	if u.name == "client.bootstrap-osd" {
-		return dataDir + "/bootstrap-osd/ceph.keyring"
-	}
-	return "/etc/ceph/ceph." + u.name + ".keyring"
-}
-
 func monitorAddress(m ceph.Member) string {
 	return fmt.Sprintf("[v2:%s:%d]", m.Address, ceph.MonitorPort)
 }
@@ -89,10 +68,7 @@ func (n *Node) configure(r ceph.Request) error {
 	}
 	err := write(Config, fmt.Sprintf(configText, l.FSID, strings.Join(monitors, ","), m.Address, m.ID(), int64(m.TargetMiB)<<20,
 		ceph.MonitorPort, ceph.GatewayPort, certificateFile(*m)), 0o644)
-	for _, u := range users {
-		err = errors.Join(err, os.MkdirAll(filepath.Dir(u.path()), 0o755), write(u.path(), u.keyring(l), 0o600))
-	}
-	return err
+	return errors.Join(err, n.installKeys(l))
 }
 
 // checkUnconfigured fails if this machine has any configuration or daemon of a Ceph cluster, also from cephadm.
@@ -114,7 +90,7 @@ func (n *Node) inspect(ctx context.Context, disk string) (out ceph.Response, err
 	} else if err := checkUnconfigured(); err != nil {
 		return out, err
 	}
-	out.Node.Version = version(ctx)
+	out.Node.Version, out.Node.Keys.Types = version(ctx), keyTypes(ctx)
 
 	packages := map[string]string{"rbd": "ceph-common", "ceph-fuse": "ceph-fuse"}
 	if disk != "" {
@@ -162,12 +138,14 @@ func (n *Node) leave(ctx context.Context) error {
 		}
 	}
 
-	paths := []string{Config, gateway(m).dir(), newMonitorDir}
+	paths := []string{Config, gateway(m).dir(), newMonitorDir, nextAdminKeyring}
 	for _, kind := range []string{"mon", "mgr", "mds"} {
 		paths = append(paths, daemon{kind, m.ID()}.dir())
 	}
-	for _, u := range users {
-		paths = append(paths, u.path())
+	for generation := range s.KeyGeneration + 1 {
+		for _, u := range usersOf(generation) {
+			paths = append(paths, keyringPath(u.name))
+		}
 	}
 	for _, path := range append(paths, stateFile) {
 		if err := os.RemoveAll(path); err != nil {

@@ -59,13 +59,14 @@ func (n *Node) startMonitor(ctx context.Context, l ceph.Layout) error {
 // createMonitor creates a monitor's directory, which appears complete or not at all. A further monitor adds itself to the cluster
 // when it starts.
 func createMonitor(ctx context.Context, l ceph.Layout, m ceph.Member, dir string) error {
-	keyring, monmap, data := newMonitorDir+"/keyring", newMonitorDir+"/monmap", newMonitorDir+"/data"
-	keys := user{"mon.", "caps mon = allow *"}.keyring(l)
-	for _, u := range users {
-		keys += u.keyring(l)
+	keys, err := monitorKeyring(ctx, l)
+	if err != nil {
+		return err
 	}
+
+	keyring, monmap, data := newMonitorDir+"/keyring", newMonitorDir+"/monmap", newMonitorDir+"/data"
 	defer os.RemoveAll(newMonitorDir)
-	err := errors.Join(os.RemoveAll(newMonitorDir), os.MkdirAll(data, 0o750), os.MkdirAll(filepath.Dir(dir), 0o755), write(keyring, keys, 0o600))
+	err = errors.Join(os.RemoveAll(newMonitorDir), os.MkdirAll(data, 0o750), os.MkdirAll(filepath.Dir(dir), 0o755), write(keyring, keys, 0o600))
 
 	getMap := []string{"ceph", "mon", "getmap", "-o", monmap}
 	if !l.Founded {
@@ -81,6 +82,17 @@ func createMonitor(ctx context.Context, l ceph.Layout, m ceph.Member, dir string
 		return err
 	}
 	return errors.Join(os.Rename(data, dir), atomicfile.SyncDir(filepath.Dir(dir)))
+}
+
+// monitorKeyring returns the keyring of a new monitor. The first monitor creates the users from it. A further monitor needs only the
+// key that the others have now, which the operator may have rotated.
+func monitorKeyring(ctx context.Context, l ceph.Layout) (string, error) {
+	if !l.Founded {
+		return keyring(l, append(usersOf(l.Keys.Generation), monitorUser)...), nil
+	}
+
+	text, err := run(ctx, "", "ceph", "auth", "get", ceph.MonitorEntity)
+	return text + "\n", err
 }
 
 // startWithKey gives a daemon a directory and a key with some capabilities, and starts it.

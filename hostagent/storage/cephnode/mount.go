@@ -1,12 +1,14 @@
 package cephnode
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
 	"io/fs"
 	"os"
 	"path/filepath"
+	"slices"
 	"syscall"
 	"time"
 
@@ -16,21 +18,70 @@ import (
 // SharedDir has the files that belong to volumes. It exists only while CephFS is mounted.
 const SharedDir = ceph.Mount + "/volumes"
 
-// mount is the daemon ceph-fuse. Unlike the kernel's client, it can always be ended, and cannot deadlock with an OSD for memory.
-var mount = daemon{Kind: "fuse"}
+// mountOf returns the daemon ceph-fuse with the user of a generation. Unlike the kernel's client, it can always be ended, and cannot
+// deadlock with an OSD for memory. Its ID is its user, except in the first generation, for which earlier releases have stored no ID.
+func mountOf(g ceph.Generation) daemon {
+	if g == 0 {
+		return daemon{Kind: "fuse"}
+	}
+
+	return daemon{Kind: "fuse", ID: g.FileUser()}
+}
+
+func (d daemon) isMount() bool { return d.Kind == "fuse" }
+
+// mountCommand writes data back after about a second, because QEMU never flushes UEFI variables.
+func mountCommand(d daemon) string {
+	user := cmp.Or(d.ID, ceph.Generation(0).FileUser())
+	return "ceph-fuse -f --id " + user + " --fuse_default_permissions=true --client_oc_max_dirty_age=0.1 " + ceph.Mount
+}
+
+// mount returns the ceph-fuse that this host has started, or else the one that it would start.
+func (n *Node) mount() daemon {
+	s := n.state.Load()
+	if at := slices.IndexFunc(s.Daemons, daemon.isMount); at >= 0 {
+		return s.Daemons[at]
+	}
+
+	return mountOf(s.KeyGeneration)
+}
+
+func isMounted(ctx context.Context) bool { return do(ctx, "mountpoint", "-q", ceph.Mount) == nil }
+
+// remount replaces a mount that has the user of an earlier generation.
+func (n *Node) remount(ctx context.Context) error {
+	if old := n.mount(); old != mountOf(n.state.Load().KeyGeneration) {
+		// The kernel refuses this while a file is open, so a guest that has just started keeps its UEFI variables.
+		if isMounted(ctx) {
+			if err := do(ctx, "umount", ceph.Mount); err != nil {
+				return err
+			}
+		}
+		if err := n.stop(ctx, old); err != nil {
+			return err
+		}
+	}
+
+	if err := n.prepareClient(ctx); err != nil {
+		return err
+	}
+
+	n.problem.Store(new("")) // a probe may have found the gap between the two mounts
+	return nil
+}
 
 // unmount detaches what a killed ceph-fuse has left. It fails if nothing is mounted.
 func unmount() { _ = syscall.Unmount(ceph.Mount, syscall.MNT_DETACH) }
 
 // prepareClient makes sure that guests can use Ceph on this host.
 func (n *Node) prepareClient(ctx context.Context) error {
-	if err := errors.Join(n.system.startGuardian(ctx), n.start(ctx, mount)); err != nil {
+	if err := errors.Join(n.system.startGuardian(ctx), n.start(ctx, n.mount())); err != nil {
 		return err
 	}
-	if err := await(ctx, mount, func(ctx context.Context) bool { return do(ctx, "mountpoint", "-q", ceph.Mount) == nil }); err != nil {
+	if err := await(ctx, n.mount(), isMounted); err != nil {
 		return err
 	}
-	return errors.Join(do(ctx, "install", "-d", "-m", "711", SharedDir), do(ctx, "rbd", "--id", ceph.User, "ls", ceph.Pool))
+	return errors.Join(do(ctx, "install", "-d", "-m", "711", SharedDir), do(ctx, "rbd", "--id", n.VolumeUser(), "ls", ceph.Pool))
 }
 
 // checkMount mounts CephFS again if Ceph has evicted this host, or if ceph-fuse is stuck. It does not wait, because CephFS blocks
@@ -58,7 +109,7 @@ func (n *Node) checkMount(ctx context.Context) {
 				// This fails all waiting requests. One of them can hold a kernel lock that keeps ceph-fuse from exiting.
 				_ = syscall.Unmount(ceph.Mount, syscall.MNT_FORCE)
 			}
-			err = errors.Join(err, n.system.restart(ctx, mount))
+			err = errors.Join(err, n.system.restart(ctx, n.mount()))
 		}
 		problem := ""
 		if errors.Is(err, fs.ErrNotExist) {

@@ -44,6 +44,11 @@ type state struct {
 	Claims  map[string]claim // by the OSD's UUID
 
 	Monitor, Services, Serving bool
+
+	KeyGeneration ceph.Generation            `json:",omitzero"` // of the keyrings in /etc/ceph
+	OldClients    []process                  `json:",omitzero"` // that had volumes open when those keyrings were installed
+	Rotated       map[string]ceph.Generation `json:",omitzero"` // of the daemons' keys, by entity
+	Interrupted   string                     `json:",omitzero"` // see ceph.NodeKeys
 }
 
 // Node is this host.
@@ -112,6 +117,8 @@ func (n *Node) edit(change func(*state)) error {
 	claims := map[string]claim{}
 	maps.Copy(claims, s.Claims)
 	s.Claims, s.Daemons = claims, slices.Clone(s.Daemons)
+	s.Rotated = map[string]ceph.Generation{}
+	maps.Copy(s.Rotated, n.state.Load().Rotated)
 	change(&s)
 
 	text, err := json.Marshal(s)
@@ -134,6 +141,9 @@ func (n *Node) Do(ctx context.Context, r ceph.Request, switchStorage Switch) (ou
 		return n.inspect(ctx, r.Disk.Node)
 	case ceph.ReadReport:
 		out.Report, err = report(ctx)
+		return out, err
+	case ceph.MakeKeys:
+		out.Keys, err = makeKeys(ctx, r.Layout.NextKeys)
 		return out, err
 	case ceph.Look:
 		return n.look(ctx, r)
@@ -187,9 +197,19 @@ func (n *Node) step(ctx context.Context, r ceph.Request, switchStorage Switch) e
 		if err := switchStorage(commit); err != nil {
 			return err
 		}
-		return n.stop(context.WithoutCancel(ctx), mount) // while the monitors still answer
+		return n.stop(context.WithoutCancel(ctx), n.mount()) // while the monitors still answer
 	case ceph.Leave:
 		return n.leave(ctx)
+	case ceph.ImportKeys:
+		return importKeys(ctx, r.Layout)
+	case ceph.RotateKey:
+		return n.rotateKey(ctx, r.Daemon, r.Layout.Keys)
+	case ceph.UpgradeTickets:
+		return upgradeTickets(ctx)
+	case ceph.Remount:
+		return n.remount(ctx)
+	case ceph.RemoveOldKeys:
+		return removeOldKeys(ctx, r.Layout.Keys)
 	}
 	return fmt.Errorf("unknown Ceph step %q: this agent is older than the server", r.Op)
 }
@@ -207,7 +227,7 @@ func (n *Node) look(ctx context.Context, r ceph.Request) (out ceph.Response, err
 	s = n.state.Load()
 	out.Node = ceph.Node{
 		Version: version(ctx), Configured: s.Name != "", Monitor: s.Monitor, Services: s.Services, Serving: s.Serving,
-		Disks: map[string]bool{}, Devices: map[string]string{}, Problem: n.Problem(),
+		Disks: map[string]bool{}, Devices: map[string]string{}, Problem: n.Problem(), Keys: n.describeKeys(ctx),
 	}
 	for _, d := range n.member().Disks {
 		out.Node.Devices[d.UUID], _ = filepath.EvalSymlinks(d.Path)
@@ -243,11 +263,15 @@ func (n *Node) stop(ctx context.Context, d daemon) error {
 	if err := n.system.stop(ctx, d); err != nil {
 		return err
 	}
-	if d == mount {
+	if d.isMount() {
 		unmount()
 	}
 	return n.edit(func(s *state) {
 		s.Daemons = slices.DeleteFunc(s.Daemons, func(other daemon) bool { return other == d })
+		delete(s.Rotated, d.entity())
+		if s.Interrupted == d.entity() {
+			s.Interrupted = ""
+		}
 	})
 }
 

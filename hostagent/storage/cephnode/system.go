@@ -25,7 +25,7 @@ func (d daemon) entity() string {
 }
 
 func (d daemon) unit() string {
-	if d == mount {
+	if d.isMount() {
 		return "mica-cephfs.service"
 	}
 	return "ceph-" + d.Kind + "@" + d.ID + ".service"
@@ -56,9 +56,6 @@ Before=mica.service libvirt-guests.service libvirtd.service virtqemud.service
 StartLimitIntervalSec=0
 `
 
-// mountCommand writes data back after about a second, because QEMU never flushes UEFI variables.
-const mountCommand = "ceph-fuse -f --id mica-fs --fuse_default_permissions=true --client_oc_max_dirty_age=0.1 " + ceph.Mount
-
 // mountUnit replaces Debian's ceph-fuse@.service, whose sandbox would hide the mount. Ceph's units are before remote-fs-pre.target.
 const mountUnit = ordering + `Description=CephFS for Mica's volumes
 After=network-online.target remote-fs-pre.target
@@ -66,7 +63,7 @@ Wants=network-online.target remote-fs-pre.target
 
 [Service]
 ExecStartPre=mkdir -p ` + ceph.Mount + `
-ExecStart=` + mountCommand + `
+ExecStart=%s
 ExecStopPost=-umount --lazy --quiet ` + ceph.Mount + `
 Restart=always
 RestartSec=5
@@ -77,8 +74,8 @@ WantedBy=multi-user.target
 `
 
 func unitFile(d daemon) (path, text string) {
-	if path = "/etc/systemd/system/" + d.unit(); d == mount {
-		return path, mountUnit
+	if path = "/etc/systemd/system/" + d.unit(); d.isMount() {
+		return path, fmt.Sprintf(mountUnit, mountCommand(d))
 	}
 	return path + ".d/mica.conf", ordering + "\n[Service]\nRestartSec=10\n"
 }
@@ -87,7 +84,7 @@ func (units) start(ctx context.Context, d daemon) error {
 	path, text := unitFile(d)
 	err := errors.Join(os.MkdirAll(filepath.Dir(path), 0o755), write(path, text, 0o644))
 	command := []string{"systemctl", "enable", "--now", d.unit()}
-	if d != mount {
+	if !d.isMount() {
 		err = errors.Join(err, do(ctx, "chown", "-R", "ceph:ceph", d.dir()))
 	}
 	if d.Kind == "osd" { // at a boot, ceph-volume starts it
@@ -101,7 +98,7 @@ func (units) start(ctx context.Context, d daemon) error {
 
 func (units) stop(ctx context.Context, d daemon) error {
 	path, _ := unitFile(d)
-	if d == mount && !exists(path) {
+	if d.isMount() && !exists(path) {
 		return nil
 	}
 	command := []string{"systemctl", "disable", "--now", d.unit()}
@@ -111,7 +108,7 @@ func (units) stop(ctx context.Context, d daemon) error {
 	if err := do(ctx, command...); err != nil {
 		return err
 	}
-	if d != mount {
+	if !d.isMount() {
 		defer os.Remove(filepath.Dir(path)) // unless the operator has added files
 	}
 	return os.RemoveAll(path)

@@ -22,22 +22,29 @@ func (p processes) child(d daemon) child.Daemon {
 	return child.Daemon{Description: d.unit(), Dir: filepath.Join(p.runDir, "ceph", d.Kind+"-"+d.ID)}
 }
 
-func (p processes) start(_ context.Context, d daemon) error {
+func (p processes) start(ctx context.Context, d daemon) error {
 	process := p.child(d)
 	if process.PID() != 0 {
 		return nil
 	}
 	args := []string{"ceph-" + d.Kind, "-f", "--name", d.entity()}
-	if d == mount {
+	if d.isMount() {
 		unmount()
-		args = strings.Fields(mountCommand)
+		args = strings.Fields(mountCommand(d))
 	} else if d.Kind == "radosgw" {
 		args[0] = d.Kind
+	} else if d.Kind == "osd" {
+		// Since Debian 13, the default is a relative path, which works only in the directory "/", where systemd starts a daemon.
+		classes, err := run(ctx, "", "ceph-conf", "--name", d.entity(), "--show-config-value", "osd_class_dir")
+		if err != nil {
+			return err
+		}
+		args = append(args, "--osd-class-dir", filepath.Join("/", classes))
 	}
 	if err := errors.Join(os.MkdirAll(process.Dir, 0o700), os.MkdirAll("/run/ceph", 0o755)); err != nil {
 		return err
 	}
-	if d == mount {
+	if d.isMount() {
 		_ = os.Mkdir(ceph.Mount, 0o755) // ceph-fuse says if it is missing
 	}
 

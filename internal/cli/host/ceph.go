@@ -32,20 +32,29 @@ func cephCommand() *cobra.Command {
 			return changeCeph(cmd, cephcluster.Change{Host: args[0], Remove: true, OldDisk: args[1], Add: true, NewDisk: args[2]})
 		},
 	}
+	rotate := &cobra.Command{
+		Use: "rotate-keys", Short: "Replace the keys of Ceph's users and daemons", Args: cobra.NoArgs,
+		Long: "Replace Ceph's keys, with the type aes256k if Ceph has it on all hosts. The daemons restart one at a time. Running\n" +
+			"guests keep their old key until you migrate or stop them, and Mica then removes that key.",
+		Example: "  mica storage ceph rotate-keys --dry-run",
+		RunE: func(cmd *cobra.Command, _ []string) error {
+			return changeCeph(cmd, cephcluster.Change{RotateKeys: true})
+		},
+	}
 	status := &cobra.Command{
 		Use: "status", Short: "Show Ceph's health, hosts, disks and pending steps", Args: cobra.NoArgs,
 		RunE: func(cmd *cobra.Command, _ []string) error { return cli.Show(cmd, adminapi.PathCeph, printCeph) },
 	}
 
 	remove := removeFromCephCommand()
-	for _, c := range []*cobra.Command{add, replace, remove} {
+	for _, c := range []*cobra.Command{add, replace, remove, rotate} {
 		cli.WithYes(c).Flags().Bool("dry-run", false, "only show what would be done")
 		c.Flags().Bool("wait", true, "show progress and wait; the server continues either way")
-		if c != remove {
+		if c == add || c == replace {
 			c.Flags().Bool("erase", false, "with --yes, also take a disk that has data")
 		}
 	}
-	return cli.Group(&cobra.Command{Use: "ceph", Short: "Set up Ceph on the disks of three or more hosts"}, add, replace, remove, cli.WithJSON(status))
+	return cli.Group(&cobra.Command{Use: "ceph", Short: "Set up Ceph on the disks of three or more hosts"}, add, replace, remove, rotate, cli.WithJSON(status))
 }
 
 func removeFromCephCommand() *cobra.Command {

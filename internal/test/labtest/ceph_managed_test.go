@@ -28,7 +28,15 @@ type cephLab struct {
 func newCephLab(t *testing.T, servers, hosts int) *cephLab {
 	need(t)
 	testkit.NeedProgram(t, "ceph-mon", "ceph-mgr", "ceph-osd", "ceph-mds", "ceph-fuse", "radosgw", "swtpm")
-	w := &cephLab{labWorld: newLabWorld(t, func(s *lab.Spec) { s.Servers, s.Hosts, s.HostDiskMiB = servers, hosts, 0 })}
+
+	return raiseCephLab(t, func(s *lab.Spec) { s.Servers, s.Hosts = servers, hosts })
+}
+
+func raiseCephLab(t *testing.T, change func(*lab.Spec)) *cephLab {
+	w := &cephLab{labWorld: newLabWorld(t, func(s *lab.Spec) {
+		s.HostDiskMiB = 0
+		change(s)
+	})}
 	t.Cleanup(func() {
 		if t.Failed() {
 			out, err := w.Mica(context.Background(), "s1", "storage", "ceph", "status")

@@ -17,8 +17,15 @@ import (
 // "volumes", which the user "mica" may use for RBD. It returns the path of its ceph.conf, and what runs it until the test ends.
 func Ceph(t testing.TB, address string) (config string, start func()) {
 	t.Helper()
-	NeedRoot(t)
 	NeedProgram(t, "ceph", "ceph-mon", "ceph-osd", "rbd")
+
+	return CephInRoot(t, "", address)
+}
+
+// CephInRoot is Ceph with the programs of another root file system. See InRoot.
+func CephInRoot(t testing.TB, root, address string) (config string, start func()) {
+	t.Helper()
+	NeedRoot(t)
 	dir, err := os.MkdirTemp("/var/tmp", "mt-ceph")
 	require.NoError(t, err)
 	t.Cleanup(func() { _ = os.RemoveAll(dir) })
@@ -29,14 +36,17 @@ func Ceph(t testing.TB, address string) (config string, start func()) {
 		t.Helper()
 		ctx, cancel := context.WithTimeout(t.Context(), 5*time.Minute)
 		defer cancel()
-		c := exec.CommandContext(ctx, "sh", "-ec", script)
+		argv := InRoot(root, "sh", "-ec", script)
+		c := exec.CommandContext(ctx, argv[0], argv[1:]...)
 		c.Dir, c.Env, c.WaitDelay = dir, append(os.Environ(), "CEPH_CONF="+config), time.Second
 		if out, err := c.CombinedOutput(); err != nil {
 			t.Fatalf("%s: %v\n%s", script, err, out)
 		}
 	}
 	daemon := func(name, id string) {
-		c := exec.Command(name, "-f", "-c", config, "-i", id)
+		argv := InRoot(root, name, "-f", "-c", config, "-i", id)
+		c := exec.Command(argv[0], argv[1:]...)
+		c.Dir = "/" // since Debian 13, the default of osd_class_dir is a relative path
 		c.SysProcAttr = &syscall.SysProcAttr{Pdeathsig: syscall.SIGKILL}
 		require.NoError(t, c.Start())
 		t.Cleanup(func() { end(c, syscall.SIGKILL) })

@@ -133,6 +133,7 @@ var groups = []group{
 var slowTests = map[string]time.Duration{
 	"TestAFullHostLeaksNothing":              3 * time.Minute,
 	"TestAlertsFireAndStayQuiet":             time.Minute,
+	"TestCephKeysAreRotated":                 13 * time.Minute,
 	"TestCephOutageIsReported":               5 * time.Minute,
 	"TestImageBuilder":                       12 * time.Minute,
 	"TestPatchWindow":                        11 * time.Minute,
