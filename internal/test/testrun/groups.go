@@ -144,6 +144,7 @@ var slowTests = map[string]time.Duration{
 	"TestConsoleIsAccessible":                5 * time.Minute,
 	"TestCourseWithDebian":                   14 * time.Minute,
 	"TestDaemonsAreAdoptedAfterAnUpgrade":    6 * time.Minute, // it may have to build the release
+	"TestEveryKindOfDomainUnderAppArmor":     6 * time.Minute,
 	"TestExportBootsInPlainLibvirt":          4 * time.Minute,
 	"TestFastLaunch":                         11 * time.Minute,
 	"TestFaultsInBackupAndRestore":           6 * time.Minute,
@@ -172,6 +173,9 @@ var slowTests = map[string]time.Duration{
 	"TestReplicasSurviveAHost":               8 * time.Minute,
 	"TestRestoreOnCeph":                      6 * time.Minute,
 	"TestSDKs":                               3 * time.Minute,
+	"TestSelfTest":                           3 * time.Minute,
+	"TestSelfTestOfTwoHosts":                 10 * time.Minute,
+	"TestSelfTestUnderKVM":                   21 * time.Minute, // a third of that on a fast processor
 	"TestSyncInBoundedMemory":                8 * time.Minute,
 	"TestTerraform":                          7 * time.Minute,
 	"TestTerraformConfigurations":            5 * time.Minute,
