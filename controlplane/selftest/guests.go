@@ -44,13 +44,13 @@ func (s scene) runningGuest(who role) (*model.Instance, error) {
 
 	state := lifecycle.State(s.state, i)
 	b := lifecycle.Boot(s.state, i)
-	switch {
+	switch h := store.Hosts.Get(s.state, b.Host); {
+	case h != nil && !h.Up:
+		return nil, notYet(h.Name + " is down")
 	case state == model.StatePending:
 		return nil, notYet("the instance is still pending")
 	case state != model.StateRunning:
 		return nil, fmt.Errorf("the instance is %s: %s", state.Name, cmp.Or(b.Reason.Message, model.StateReasonOf(i).Message))
-	case b.Restart != (model.Restart{}):
-		return nil, errors.New("the guest has crashed, and was restarted")
 	}
 	return i, nil
 }
@@ -74,6 +74,9 @@ func guestOn(who role, host int) []action {
 func launch(who role, host int) action {
 	do := func(a *attempt) error {
 		h := a.host(host)
+		if !h.Up {
+			return notYet(h.Name + " is down")
+		}
 		if i, err := a.runningGuest(who); err == nil && lifecycle.Boot(a.state, i).Host == h.ID {
 			return nil
 		}
@@ -128,6 +131,8 @@ func (a *attempt) launchRequest(who role, h *model.Host) (*gen.RunInstancesReque
 		UserData:           new(base64.StdEncoding.EncodeToString(guestScript)),
 		MetadataOptions:    &gen.InstanceMetadataOptionsRequest{HttpTokens: new("required")},
 		HibernationOptions: &gen.HibernationOptionsRequest{Configured: new(who == mainGuest)},
+		// A guest that crashes, or whose host is lost, must not come back as if nothing had happened.
+		MaintenanceOptions: &gen.InstanceMaintenanceOptionsRequest{AutoRecovery: new("disabled")},
 		TagSpecifications: []*gen.TagSpecification{{
 			ResourceType: new("instance"),
 			Tags: []*gen.Tag{

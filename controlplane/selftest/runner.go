@@ -128,6 +128,10 @@ func (s *Service) advance(d *record, r *job.Run) error {
 	r.Again = true
 	a := &attempt{scene: scene{Service: s, record: d, state: r, result: &d.Results[d.current()]}, run: r, answer: found.answer}
 	if why := a.lostHost(); why != "" {
+		if a.At.Began.IsZero() {
+			return a.end(Skip, why)
+		}
+		a.result.Doing = a.action().title
 		return a.end(Fail, why)
 	}
 	if d.At.Began.IsZero() {
@@ -153,12 +157,14 @@ func (a *attempt) lostHost() string {
 		switch h := a.host(n); {
 		case h == nil:
 			return name + " was removed"
-		case !h.Up && a.run.Now().Sub(h.UpChanged) > downLimit:
+		case isAway(h, a.run.Now()):
 			return name + " is down"
 		}
 	}
 	return ""
 }
+
+func isAway(h *model.Host, now time.Time) bool { return !h.Up && now.Sub(h.UpChanged) > downLimit }
 
 // begin starts the current check, or skips it if a check that it builds on has not passed.
 func (a *attempt) begin() error {

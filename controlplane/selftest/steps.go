@@ -94,7 +94,7 @@ func awaitDeletion(d *record, r *job.Run) error {
 	switch {
 	case account == nil:
 		return nil
-	case r.Now().Sub(account.Removal.Began) < deletionLimit:
+	case r.Now().Sub(account.Removal.Began) < deletionLimit && !needsAbsentHost(d, r):
 		return job.Wait("the hosts are removing the guests and volumes of account %s", d.Account)
 	}
 
@@ -105,6 +105,16 @@ func awaitDeletion(d *record, r *job.Run) error {
 		r.Job.Error += "; " + late
 	}
 	return nil
+}
+
+// needsAbsentHost reports whether a volume of the account is on a host that is away.
+func needsAbsentHost(d *record, r *job.Run) bool {
+	for v := range store.VolumesByAccount.All(r, d.Account) {
+		if h := store.Hosts.Get(r, v.Host); h != nil && isAway(h, r.Now()) {
+			return true
+		}
+	}
+	return false
 }
 
 // conclude fails the job unless every check has passed and the account is gone, so that lists of jobs show the truth.
@@ -135,5 +145,5 @@ func Count(results []Result) (t Tally) {
 
 // String returns a sentence without its period.
 func (t Tally) String() string {
-	return fmt.Sprintf("%d checks passed, %d failed and %d were skipped", t.Passed, t.Failed, t.Skipped)
+	return fmt.Sprintf("%d checks passed, %d failed and %d skipped", t.Passed, t.Failed, t.Skipped)
 }

@@ -1,6 +1,7 @@
 package selftest
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -14,15 +15,18 @@ import (
 
 // Hardware has the models of a host's parts and the versions of its system. It has nothing that identifies the machine.
 type Hardware struct {
-	Machine   string   `json:"machine,omitempty"`
-	Processor string   `json:"processor"`
-	CPUs      int      `json:"cpus"`
-	MemoryMiB int      `json:"memory_mib"`
-	Accel     string   `json:"accel"`
-	Disks     []string `json:"disks,omitempty"`
-	NICs      []string `json:"nics,omitempty"`
-	System    string   `json:"system"`
-	Kernel    string   `json:"kernel"`
+	Machine    string   `json:"machine,omitempty"`
+	Processor  string   `json:"processor"`
+	CPUs       int      `json:"cpus"`
+	MemoryMiB  int      `json:"memory_mib"`
+	Accel      string   `json:"accel"`
+	Disks      []string `json:"disks,omitempty"`
+	NICs       []string `json:"nics,omitempty"`
+	System     string   `json:"system"`
+	Kernel     string   `json:"kernel"`
+	Hypervisor string   `json:"hypervisor,omitempty"`
+	// Confinement is the security module that can deny an access, or "none".
+	Confinement string `json:"confinement"`
 }
 
 // survey is a host's answer, or why it gave none.
@@ -118,6 +122,12 @@ var findDenials = action{
 		if len(a.Section.Launched) == 0 {
 			return skipped("no guest was launched")
 		}
+
+		for _, s := range a.answer.surveys {
+			if s.SecurityModule == "" {
+				a.result.Detail = "nothing can be denied without AppArmor or SELinux"
+			}
+		}
 		return nil
 	},
 }
@@ -127,5 +137,6 @@ func (a *attempt) keepHardware(host int, s *agentpb.HostSurvey) {
 	a.record.Hosts[a.result.Hosts[host]].Hardware = &Hardware{
 		Machine: s.Machine, Processor: s.Processor, CPUs: h.VCPUs, MemoryMiB: h.MemoryMiB, Accel: h.Accel,
 		Disks: s.Disks, NICs: s.Nics, System: s.System, Kernel: s.Kernel,
+		Hypervisor: s.Hypervisor, Confinement: cmp.Or(s.SecurityModule, "none"),
 	}
 }

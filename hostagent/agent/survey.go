@@ -31,7 +31,12 @@ func (a *Agent) survey(ctx context.Context, in *agentpb.Survey) ([]byte, error) 
 	models := survey.Read(os.DirFS("/"))
 	out := &agentpb.HostSurvey{
 		Machine: models.Machine, Processor: models.Processor, Disks: models.Disks, Nics: models.NICs,
-		System: models.System, Kernel: models.Kernel,
+		System: models.System, Kernel: models.Kernel, SecurityModule: models.SecurityModule,
+	}
+	if h, ok := a.cfg.Hypervisor.(interface {
+		Versions(context.Context) (string, error)
+	}); ok {
+		out.Hypervisor, _ = h.Versions(ctx) // the checks say what is wrong with libvirt
 	}
 
 	events, err := kernellog.ReadContext(ctx, time.Now().Add(-time.Duration(in.PeriodMs)*time.Millisecond))

@@ -26,7 +26,8 @@ func doctorConfig(cfg *Config) doctor.Config {
 		AccelCache: filepath.Join(cfg.DataDir, "agent", "accel"), Listen: []string{cfg.Listen, cfg.ListenHTTP}, PublicPool: cfg.pool, PoolOnLAN: cfg.PoolOnLAN,
 		StorageDir: cfg.StorageDir, TunnelPort: cfg.TunnelPort, Server: cfg.serverAlone(), DedicatedCPUs: cfg.DedicatedCPUs,
 		BGP: len(cfg.bgp.Peers) > 0, Outside6: cfg.outside6().Way, Incoming: cfg.incomingPorts(),
-		VPCs: []netip.Prefix{netip.MustParsePrefix("172.31.0.0/16")},
+		OtherCloud: cfg.refuseOtherCloud,
+		VPCs:       []netip.Prefix{netip.MustParsePrefix("172.31.0.0/16")},
 	}
 }
 

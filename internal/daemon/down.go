@@ -19,7 +19,8 @@ import (
 
 // Down ends this host's guests, file servers and load balancers, and removes their networks.
 // Unless otherClouds is set, it leaves those of another cloud with the same name prefix, and names them in its error.
-func Down(ctx context.Context, cfg *Config, otherClouds bool) error {
+// It calls ended for each guest that it has powered off.
+func Down(ctx context.Context, cfg *Config, otherClouds bool, ended func(instance string)) error {
 	lock, err := kernel.LockHost(ctx, cfg.NamePrefix)
 	if err != nil {
 		return fmt.Errorf("%w; stop it first, or it will restart its guests", err)
@@ -30,10 +31,10 @@ func Down(ctx context.Context, cfg *Config, otherClouds bool) error {
 	if err != nil {
 		return err
 	}
-	driver := newDriver(cfg, slog.Default())
+	driver := newDriver(cfg, slog.New(slog.DiscardHandler))
 	defer driver.Close()
 
-	own, err := findHoldings(ctx, cfg.NamePrefix, driver, k)
+	own, err := findHoldings(ctx, cfg.NamePrefix, driver)
 	if err != nil {
 		return err
 	}
@@ -42,7 +43,7 @@ func Down(ctx context.Context, cfg *Config, otherClouds bool) error {
 		own, foreign = own.split(cfg.DataDir)
 	}
 
-	err = endGuests(ctx, driver, own.guests)
+	err = endGuests(ctx, driver, own.guests, ended)
 
 	// Two clouds can have the same run directory, so the processes in it belong to the owner of the networks.
 	// A guest on a LAN has links but no namespace.
@@ -52,19 +53,22 @@ func Down(ctx context.Context, cfg *Config, otherClouds bool) error {
 
 	if foreign.inUse() {
 		err = errors.Join(err, fmt.Errorf("these do not belong to the cloud in %s, and were left as they are:\n%s\n"+
-			"To power them off, give their cloud's --data-dir. If that directory is lost, add --other-clouds", cfg.DataDir, foreign))
+			"To power them off, give their cloud's --data-dir. If that directory was lost or moved, add --other-clouds", cfg.DataDir, foreign))
 	}
 	return err
 }
 
-func endGuests(ctx context.Context, driver *libvirt.Driver, guests []hypervisor.Guest) error {
+func endGuests(ctx context.Context, driver *libvirt.Driver, guests []hypervisor.Guest, ended func(instance string)) error {
 	ctx, cancel := context.WithTimeout(ctx, time.Minute)
 	defer cancel()
 
 	var failures []error
 	for _, g := range guests {
-		failures = append(failures, driver.Signal(ctx, g.Instance, g.Epoch, hypervisor.Destroy))
-		failures = append(failures, driver.Signal(ctx, g.Instance, g.Epoch, hypervisor.Forget))
+		err := driver.Signal(ctx, g.Instance, g.Epoch, hypervisor.Destroy)
+		if err == nil && isAlive(g) {
+			ended(g.Instance)
+		}
+		failures = append(failures, err, driver.Signal(ctx, g.Instance, g.Epoch, hypervisor.Forget))
 	}
 	return errors.Join(failures...)
 }

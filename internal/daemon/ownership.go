@@ -24,7 +24,7 @@ type holdings struct {
 }
 
 // findHoldings lists the guests and networks of a prefix. Without libvirt, it finds no guests.
-func findHoldings(ctx context.Context, prefix string, driver hypervisor.Hypervisor, k *kernel.Kernel) (holdings, error) {
+func findHoldings(ctx context.Context, prefix string, driver hypervisor.Hypervisor) (holdings, error) {
 	ctx, cancel := context.WithTimeout(ctx, time.Minute)
 	defer cancel()
 
@@ -32,7 +32,7 @@ func findHoldings(ctx context.Context, prefix string, driver hypervisor.Hypervis
 	if err != nil && !errors.Is(err, hypervisor.ErrUnavailable) {
 		return holdings{}, err
 	}
-	namespaces, owner, err := k.Networks()
+	namespaces, owner, err := kernel.Networks(prefix)
 	if err != nil {
 		return holdings{}, err
 	}
@@ -129,32 +129,40 @@ func describeOwner(owner hypervisor.Owner) string {
 	}
 }
 
-// refuseOtherCloud fails if a stopped cloud still uses the prefix. An agent would take that cloud's networks for leftovers, and
-// remove them. A cloud whose data directory is gone cannot come back, so its successor may start.
+// refuseOtherCloud fails if another cloud's guests or networks have the prefix. An agent would take those networks for leftovers,
+// and remove them.
+//
+// A host that has lost its data, and is being restored or joins again, takes the place of its predecessor. A new cloud does not,
+// because an empty data directory can be a disk that is not mounted.
 func (c *Config) refuseOtherCloud(ctx context.Context) error {
-	k, err := kernel.New(kernel.Config{Prefix: c.NamePrefix})
-	if err != nil {
-		return err
-	}
-	namespaces, recorded, err := k.Networks()
+	namespaces, recorded, err := kernel.Networks(c.NamePrefix)
 	if err != nil {
 		return err
 	}
 	owner := hypervisor.Owner(recorded)
-	if !isAt(owner, owner.DataDir) || sameDirectory(owner.DataDir, c.DataDir) {
+	ownerIsElsewhere := isAt(owner, owner.DataDir) && !sameDirectory(owner.DataDir, c.DataDir)
+	isNewCloud := c.IsUnused() && len(c.Join) == 0
+	if !ownerIsElsewhere && !isNewCloud {
 		return nil
 	}
 
 	driver := newDriver(c, slog.New(slog.DiscardHandler))
 	defer driver.Close()
-	all, err := findHoldings(ctx, c.NamePrefix, driver, k)
-	if err != nil {
+	all, err := findHoldings(ctx, c.NamePrefix, driver)
+	if err != nil { // the agent reports what is wrong with libvirt
 		all = holdings{prefix: c.NamePrefix, namespaces: namespaces, networksOwner: owner}
 	}
-	if _, foreign := all.split(c.DataDir); foreign.inUse() {
+	_, foreign := all.split(c.DataDir)
+
+	switch {
+	case ownerIsElsewhere && foreign.inUse():
 		return fmt.Errorf("another cloud uses the name prefix %q on this host:\n%s\n"+
 			"Use a different --name-prefix, or power off that cloud with `mica down --data-dir %s --name-prefix %[1]s`",
 			c.NamePrefix, foreign, owner.DataDir)
+	case slices.ContainsFunc(foreign.guests, isAlive):
+		return fmt.Errorf("%s has no cloud, but guests with the name prefix %q are running:\n%s\n"+
+			"Check that their data directory is mounted. If it is lost, power them off with `mica down --other-clouds`",
+			c.DataDir, c.NamePrefix, foreign)
 	}
 	return nil
 }

@@ -31,7 +31,7 @@ func (l *HostLock) Close() error {
 // Owner is a process that has the objects of a prefix.
 type Owner struct {
 	PID     int    // 0 if it cannot be seen from here, as in another container
-	Command string // its command line
+	Command string // its command line, without anything that can be a secret
 	uid     int
 }
 
@@ -197,10 +197,29 @@ func socketOwner(inode string) Owner {
 			o.uid = int(info.Sys().(*syscall.Stat_t).Uid)
 		}
 		b, _ := os.ReadFile(filepath.Join(dir, "cmdline")) // empty of one that has just ended
-		o.Command = strings.TrimSpace(strings.ReplaceAll(string(b), "\x00", " "))
+		o.Command = publicCommand(strings.Split(string(b), "\x00"))
 		return o
 	}
 	return Owner{}
+}
+
+// publicCommand returns the program, the subcommand, and the flags that tell which cloud a process serves. Other flags can have
+// keys, tokens and passwords, and the result goes into errors and support bundles.
+func publicCommand(args []string) string {
+	var shown []string
+	for n, arg := range args {
+		name, _, hasValue := strings.Cut(arg, "=")
+		switch {
+		case n == 0, n == 1 && !strings.HasPrefix(arg, "-"):
+			shown = append(shown, arg)
+		case name != "--data-dir" && name != "--config":
+		case hasValue:
+			shown = append(shown, arg)
+		case n+1 < len(args):
+			shown = append(shown, arg, args[n+1])
+		}
+	}
+	return strings.TrimSpace(strings.Join(shown, " "))
 }
 
 // lines yields those of a file; of one that cannot be read, none.

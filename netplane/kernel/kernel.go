@@ -94,13 +94,15 @@ var (
 	ErrTapBusy = errors.New("the tap is in use")
 )
 
+const defaultStateDir = "/run/mica"
+
 // programs that Apply runs, all of Debian's packages iptables and ebtables.
 var programs = []string{"iptables", "iptables-save", "iptables-restore", "ebtables-save", "ebtables-restore"}
 
 // New checks that the programs that are needed exist, and loads kernel modules.
 func New(cfg Config) (*Kernel, error) {
 	cfg.Prefix = cmp.Or(cfg.Prefix, plan.DefaultPrefix)
-	cfg.StateDir = cmp.Or(cfg.StateDir, "/run/mica")
+	cfg.StateDir = cmp.Or(cfg.StateDir, defaultStateDir)
 	k := &Kernel{
 		cfg: cfg, log: cmp.Or(cfg.Logger, slog.Default()),
 		applied: map[string]plan.Namespace{}, tables: map[string]*tableState{}, redirects: map[string]string{}, revoked: map[string]map[netip.Addr]bool{}, nats: map[string]bool{},

@@ -41,7 +41,9 @@ func (k *Kernel) Release() error {
 
 // Networks returns the names of the prefix's namespaces, and their owner. The owner is zero if no cloud has claimed them,
 // which releases before schema 23 do not do.
-func (k *Kernel) Networks() (namespaces []string, owner Cloud, err error) {
+// Unlike New, it loads no kernel module.
+func Networks(prefix string) (namespaces []string, owner Cloud, err error) {
+	k := &Kernel{cfg: Config{Prefix: prefix, StateDir: defaultStateDir}}
 	namespaces, err = k.ownNamespaces()
 	if err != nil {
 		return nil, Cloud{}, err

@@ -12154,14 +12154,16 @@ type HostSurvey struct {
 	Faults   []string               `protobuf:"bytes,2,rep,name=faults,proto3" json:"faults,omitempty"`                     // lines about disks and network cards
 	LogError string                 `protobuf:"bytes,3,opt,name=log_error,json=logError,proto3" json:"log_error,omitempty"` // why the lists may be incomplete
 	// These fields have models and versions, and nothing that identifies the machine.
-	Machine       string   `protobuf:"bytes,4,opt,name=machine,proto3" json:"machine,omitempty"`
-	Processor     string   `protobuf:"bytes,5,opt,name=processor,proto3" json:"processor,omitempty"`
-	Disks         []string `protobuf:"bytes,6,rep,name=disks,proto3" json:"disks,omitempty"`
-	Nics          []string `protobuf:"bytes,7,rep,name=nics,proto3" json:"nics,omitempty"`
-	System        string   `protobuf:"bytes,8,opt,name=system,proto3" json:"system,omitempty"`
-	Kernel        string   `protobuf:"bytes,9,opt,name=kernel,proto3" json:"kernel,omitempty"`
-	unknownFields protoimpl.UnknownFields
-	sizeCache     protoimpl.SizeCache
+	Machine        string   `protobuf:"bytes,4,opt,name=machine,proto3" json:"machine,omitempty"`
+	Processor      string   `protobuf:"bytes,5,opt,name=processor,proto3" json:"processor,omitempty"`
+	Disks          []string `protobuf:"bytes,6,rep,name=disks,proto3" json:"disks,omitempty"`
+	Nics           []string `protobuf:"bytes,7,rep,name=nics,proto3" json:"nics,omitempty"`
+	System         string   `protobuf:"bytes,8,opt,name=system,proto3" json:"system,omitempty"`
+	Kernel         string   `protobuf:"bytes,9,opt,name=kernel,proto3" json:"kernel,omitempty"`
+	Hypervisor     string   `protobuf:"bytes,10,opt,name=hypervisor,proto3" json:"hypervisor,omitempty"`
+	SecurityModule string   `protobuf:"bytes,11,opt,name=security_module,json=securityModule,proto3" json:"security_module,omitempty"` // AppArmor or SELinux, if it is enforced
+	unknownFields  protoimpl.UnknownFields
+	sizeCache      protoimpl.SizeCache
 }
 
 func (x *HostSurvey) Reset() {
@@ -12253,6 +12255,20 @@ func (x *HostSurvey) GetSystem() string {
 func (x *HostSurvey) GetKernel() string {
 	if x != nil {
 		return x.Kernel
+	}
+	return ""
+}
+
+func (x *HostSurvey) GetHypervisor() string {
+	if x != nil {
+		return x.Hypervisor
+	}
+	return ""
+}
+
+func (x *HostSurvey) GetSecurityModule() string {
+	if x != nil {
+		return x.SecurityModule
 	}
 	return ""
 }
@@ -18206,7 +18222,7 @@ const file_agent_proto_rawDesc = "" +
 	"\bDiagnose\"H\n" +
 	"\x06Survey\x12\x1b\n" +
 	"\tperiod_ms\x18\x01 \x01(\x03R\bperiodMs\x12!\n" +
-	"\finstance_ids\x18\x02 \x03(\tR\vinstanceIds\"\xed\x01\n" +
+	"\finstance_ids\x18\x02 \x03(\tR\vinstanceIds\"\xb6\x02\n" +
 	"\n" +
 	"HostSurvey\x12\x18\n" +
 	"\adenials\x18\x01 \x03(\tR\adenials\x12\x16\n" +
@@ -18217,7 +18233,12 @@ const file_agent_proto_rawDesc = "" +
 	"\x05disks\x18\x06 \x03(\tR\x05disks\x12\x12\n" +
 	"\x04nics\x18\a \x03(\tR\x04nics\x12\x16\n" +
 	"\x06system\x18\b \x01(\tR\x06system\x12\x16\n" +
-	"\x06kernel\x18\t \x01(\tR\x06kernel\"'\n" +
+	"\x06kernel\x18\t \x01(\tR\x06kernel\x12\x1e\n" +
+	"\n" +
+	"hypervisor\x18\n" +
+	" \x01(\tR\n" +
+	"hypervisor\x12'\n" +
+	"\x0fsecurity_module\x18\v \x01(\tR\x0esecurityModule\"'\n" +
 	"\bReadLoad\x12\x1b\n" +
 	"\tperiod_ms\x18\x01 \x01(\x03R\bperiodMs\"\x9d\x03\n" +
 	"\bHostLoad\x12\x12\n" +

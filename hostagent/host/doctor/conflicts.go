@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"io/fs"
 	"net"
 	"net/netip"
 	"regexp"
@@ -16,10 +17,20 @@ import (
 )
 
 // owner tells whose the guests and networks of the name prefix are.
-func (h *host) owner(_ context.Context, cfg Config) Check {
+func (h *host) owner(ctx context.Context, cfg Config) Check {
 	c := Check{Name: "name prefix", Status: Pass, Detail: fmt.Sprintf("%q is not in use on this host", cfg.Prefix)}
 	if o, ok := kernel.HostOwner(cfg.Prefix); ok {
 		c.Detail = fmt.Sprintf("%q is in use by %v", cfg.Prefix, o)
+	}
+	if cfg.OtherCloud == nil {
+		return c
+	}
+
+	// This is no failure, because doctor may only lack the settings of the cloud that is meant.
+	if err := cfg.OtherCloud(ctx); err != nil && !errors.Is(err, fs.ErrPermission) { // another check says that doctor needs root
+		c.Status = Warn
+		c.Detail = "Mica would not start with these settings: " + strings.Join(strings.Fields(err.Error()), " ")
+		c.Fix = "to check the cloud that has these guests, pass its --config or --data-dir"
 	}
 	return c
 }

@@ -57,6 +57,8 @@ type Config struct {
 	DataDir string
 	RunDir  string // a Mica that runs here already may hold the ports
 	Prefix  string // of host-global names; default "mica"
+	// OtherCloud returns the error with which Mica would refuse to start beside another cloud's guests. It may be nil.
+	OtherCloud func(context.Context) error
 
 	Arch  cpuarch.Arch // of guests; default the machine's
 	Cores string       // the setting for cores.Choose

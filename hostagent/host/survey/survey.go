@@ -19,6 +19,8 @@ type Models struct {
 	NICs      []string
 	System    string
 	Kernel    string
+	// SecurityModule is AppArmor or SELinux, if the kernel enforces one of them.
+	SecurityModule string
 }
 
 // Read reads the models from a root file system with /proc and /sys.
@@ -30,6 +32,8 @@ func Read(root fs.FS) Models {
 		NICs:      nics(root),
 		System:    strings.Trim(field(root, "etc/os-release", "PRETTY_NAME", "="), `"`),
 		Kernel:    text(root, "proc/sys/kernel/osrelease"),
+
+		SecurityModule: securityModule(root),
 	}
 }
 
@@ -59,6 +63,16 @@ func machine(root fs.FS) string {
 		text(root, "sys/class/dmi/id/sys_vendor", "sys/class/dmi/id/product_name"),
 		text(root, "sys/firmware/devicetree/base/model"),
 	)
+}
+
+func securityModule(root fs.FS) string {
+	switch {
+	case text(root, "sys/module/apparmor/parameters/enabled") == "Y":
+		return "AppArmor"
+	case text(root, "sys/fs/selinux/enforce") == "1":
+		return "SELinux"
+	}
+	return ""
 }
 
 func processor(root fs.FS) string {

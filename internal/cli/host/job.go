@@ -11,6 +11,7 @@ import (
 
 	"github.com/micacloud/mica/controlplane/adminapi"
 	"github.com/micacloud/mica/controlplane/maintenance"
+	"github.com/micacloud/mica/controlplane/selftest"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/internal/base/backoff"
 	"github.com/micacloud/mica/internal/cli"
@@ -73,6 +74,9 @@ func followJob(cmd *cobra.Command, id string) error {
 		show(cli.Printable(j.Progress))
 		switch j.State {
 		case model.JobFailed:
+			if j.Kind == selftest.Kind {
+				return false, fmt.Errorf("the self-test has not passed: %s; `mica self-test --job %s` shows the results", cli.Printable(j.Error), id)
+			}
 			return false, fmt.Errorf("the %s of %s did not finish: %s", j.Kind, j.Subject, cli.Printable(j.Error))
 		case model.JobSucceeded:
 			cli.Printf(cmd, "The %s of %s has succeeded.\n", j.Kind, j.Subject)

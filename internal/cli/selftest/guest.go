@@ -5,6 +5,7 @@ import (
 	"crypto/sha256"
 	"encoding/hex"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"io"
 	"net/http"
@@ -12,6 +13,7 @@ import (
 	"os"
 	"path/filepath"
 	"runtime"
+	"slices"
 	"strings"
 
 	"github.com/spf13/cobra"
@@ -75,6 +77,14 @@ func sendGuests(cmd *cobra.Command, given []string) (map[string]selftest.Guest, 
 		needed[h.Arch] = true
 	}
 
+	for _, value := range given {
+		arch, _ := splitGuest(value)
+		isNeeded := func(k guestKind) bool { return needed[k.arch] && (arch == k.arch || arch == k.debian) }
+		if !slices.ContainsFunc(guestKinds, isNeeded) {
+			return nil, fmt.Errorf("--guest %s: no host runs %s guests", value, arch)
+		}
+	}
+
 	guests := map[string]selftest.Guest{}
 	var missing error
 	for _, k := range guestKinds {
@@ -105,6 +115,11 @@ func sendGuest(cmd *cobra.Command, path string) (selftest.Guest, error) {
 		return selftest.Guest{}, err
 	}
 	defer file.Close()
+
+	magic := make([]byte, 4)
+	if _, err := file.ReadAt(magic, 0); err != nil || string(magic) != "QFI\xfb" {
+		return selftest.Guest{}, errors.New("it is not a qcow2 file")
+	}
 
 	sum := sha256.New()
 	size, err := io.Copy(sum, file)

@@ -54,6 +54,8 @@ func printHardware(cmd *cobra.Command, h selftest.Host) {
 	line("network", hardware.NICs...)
 	line("system", hardware.System)
 	line("kernel", hardware.Kernel)
+	line("hypervisor", hardware.Hypervisor)
+	line("security", hardware.Confinement)
 }
 
 func printResults(cmd *cobra.Command, hosts []selftest.Host, results []selftest.Result) {

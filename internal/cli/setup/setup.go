@@ -138,13 +138,13 @@ func downCommand() *cobra.Command {
 	c := local.OnConfig(&cobra.Command{
 		Use: "down", Short: "Power off this host's instances and remove their networks", Args: cobra.NoArgs,
 		Long: "Power off all of Mica's instances on this host, and remove their libvirt domains, network namespaces, links,\n" +
-			"firewall rules and IP sets. State, images and volumes are kept, and the next `mica up` shows the instances as\n" +
-			"stopped.\n\n" +
+			"firewall rules and IP sets. State, images and volumes are kept. The next `mica up` treats that as a power cut,\n" +
+			"and starts the instances again unless their automatic recovery is disabled.\n\n" +
 			"Guests and networks of another cloud with the same --name-prefix are left as they are. The command then names\n" +
 			"them and fails. The data directory decides which cloud is meant.\n\n" +
 			"The command fails while `mica up` or `mica agent` is running with the same --name-prefix.",
 	}, func(cmd *cobra.Command, cfg *daemon.Config, _ []string) error {
-		return daemon.Down(cmd.Context(), cfg, otherClouds)
+		return daemon.Down(cmd.Context(), cfg, otherClouds, func(instance string) { cmd.PrintErrf("Powered off %s.\n", instance) })
 	})
 	c.Flags().BoolVar(&otherClouds, "other-clouds", false,
 		"also power off the guests of other clouds with the same name prefix, such as a cloud whose data directory is lost")

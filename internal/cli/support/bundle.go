@@ -43,7 +43,8 @@ func (b *bundle) missing(what string, why error) {
 
 func (b *bundle) readme() string {
 	text := fmt.Sprintf("`mica support-bundle` wrote these files at %s.\n", b.created.UTC().Format(time.RFC3339)) +
-		omitted + " stands for a value that could be a secret.\n"
+		omitted + " stands for a value that could be a secret.\n" +
+		"settings.txt and doctor.json have the settings that this command was given. Mica may be running with other flags.\n"
 
 	for _, gap := range b.gaps {
 		text += "\nNot included: " + gap + "\n"

@@ -2,6 +2,7 @@ package support
 
 import (
 	"os"
+	"path/filepath"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -52,7 +53,7 @@ func collect(cmd *cobra.Command, b *bundle, cfg *daemon.Config) {
 	b.addJSON("kernel-events.json", append([]kernellog.Event{}, last(events, mostEvents)...))
 
 	addLogs(ctx, b, cli.String(cmd, "log"), since)
-	addGuestLogs(b, root, cfg.NamePrefix)
+	addGuestLogs(b, root, cfg.NamePrefix, os.DirFS(filepath.Join(cfg.DataDir, "instances")))
 	addCluster(cmd, b, cfg)
 }
 

@@ -108,7 +108,7 @@ func filterLibvirt(line string) string {
 // The keys of Mica's log records whose values the bundle has. Of other keys, it has only numbers, durations and switches.
 var (
 	plainKeys = strings.Fields(`time level msg component boot epoch step state action code loop version accel hypervisor zone host server leader
-		instance_id host_id request_id vpc_id volume_id snapshot_id image_id interface_id server_id job_id`)
+		instance_id host_id request_id vpc_id volume_id snapshot_id image_id interface_id server_id job_id backup_id cause role`)
 	errorKeys  = strings.Fields("err error why reason problem panic stack file")
 	plainValue = lazy.Regexp(`^(true|false|-?[\d.]{1,10}|([\d.]+[nµm]?[smh])+)$`)
 
@@ -177,9 +177,14 @@ func parseRecord(line string) (attributes [][2]string) {
 // Only QEMU's errors and libvirt's notes begin with a date. The other lines are QEMU's arguments, which include encrypted keys.
 var datedLine = lazy.Regexp(`^\d{4}-\d\d-\d\d[ T]`)
 
-// addGuestLogs adds what QEMU said about the guests that started or ended most recently.
-func addGuestLogs(b *bundle, root fs.FS, prefix string) {
+// addGuestLogs adds what QEMU said about the guests that started or ended most recently. instances is that directory
+// of the data directory, because another cloud can have the same prefix.
+func addGuestLogs(b *bundle, root fs.FS, prefix string, instances fs.FS) {
 	files, _ := fs.Glob(root, "var/log/libvirt/qemu/"+prefix+"-i-*.log") // an invalid prefix has no guests
+	files = slices.DeleteFunc(files, func(name string) bool {
+		_, err := fs.Stat(instances, strings.TrimSuffix(strings.TrimPrefix(path.Base(name), prefix+"-"), ".log"))
+		return err != nil
+	})
 
 	changed := map[string]time.Time{}
 	for _, name := range files {

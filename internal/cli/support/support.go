@@ -8,6 +8,7 @@ package support
 import (
 	"fmt"
 	"os"
+	"path/filepath"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -47,6 +48,14 @@ func Command() *cobra.Command {
 
 func write(cmd *cobra.Command, file string, now time.Time) error {
 	b := &bundle{created: now}
+
+	// Collecting takes a while, so the usual mistakes are found first.
+	if _, err := os.Lstat(file); err == nil {
+		return fmt.Errorf("%s exists already; remove it, or name another file", file)
+	}
+	if _, err := os.Stat(filepath.Dir(file)); err != nil {
+		return fmt.Errorf("cannot write %s: %w", file, err)
+	}
 
 	cfg, err := loadSettings(cmd, b)
 	if err != nil {

@@ -54,15 +54,19 @@ func TestURLsInJSON(t *testing.T) {
 
 func TestMachineFilesWithCredentials(t *testing.T) {
 	root := fstest.MapFS{
-		"proc/cmdline":     {Data: []byte("root=/dev/vda intel_iommu=on systemd.set_credential=passwd:s3cret")},
-		"proc/cpuinfo":     {Data: []byte("flags\t: fsrm svm\nSerial\t: s3cret\n")},
-		"proc/self/mounts": {Data: []byte("/dev/sda1 /srv btrfs rw,compress=zstd:3 0 0\ns3cret@10.0.0.1:/ /mnt ceph rw,secret=s3cret 0 0\n")},
+		"proc/cmdline":                      {Data: []byte("root=/dev/vda intel_iommu=on systemd.set_credential=passwd:s3cret")},
+		"proc/cpuinfo":                      {Data: []byte("flags\t: fsrm svm\nSerial\t: s3cret\n")},
+		"proc/self/mounts":                  {Data: []byte("/dev/sda1 /srv btrfs rw,compress=zstd:3 0 0\ns3cret@10.0.0.1:/ /mnt ceph rw,secret=s3cret 0 0\n")},
+		"var/log/libvirt/qemu/mica-i-2.log": {},
 		"var/log/libvirt/qemu/mica-i-1.log": {Data: []byte(`-object '{"qom-type":"secret","data":"s3cret"}' \` + "\n" +
 			"2027-01-04T14:00:00.000000Z qemu-system-x86_64: failed to resize memfd\n")},
 	}
 
 	var b bundle
-	addGuestLogs(&b, root, "mica")
+	addGuestLogs(&b, root, "mica", fstest.MapFS{"i-1/console.log": {}})
+	if len(b.files) != 1 {
+		t.Fatalf("want only the log of this cloud's guest: %v", b.files)
+	}
 	got := describeMachine(root) + describeFileSystems(root) + b.files[0].text
 
 	for _, want := range []string{"intel_iommu=on", "fsrm svm", "/dev/sda1 /srv btrfs rw,compress=zstd:3", "- /mnt ceph rw", "resize memfd"} {

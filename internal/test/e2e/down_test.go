@@ -35,16 +35,19 @@ func TestDownLeavesNothing(t *testing.T) {
 	m.Stop()
 	data := filepath.Join(m.Dir, "data")
 	other.refusesUpAndDown(id+" (running), of the cloud in "+data, "network "+m.Prefix+"-vpc-")
+	if out, _ := other.tryCLI("doctor", "--accel", "tcg"); !strings.Contains(out, "another cloud uses the name prefix") {
+		t.Errorf("doctor does not warn of the other cloud:\n%s", out)
+	}
 	untouched()
 
 	// The owner loses the data directory.
 	require.NoError(t, os.Rename(data, data+".lost"))
-	if out, err := m.tryCLI("down"); err == nil || !strings.Contains(out, "--other-clouds") {
-		t.Errorf("mica down without the data directory: %v\n%s", err, out)
-	}
+	m.refusesUpAndDown(id+" (running), of the cloud that was in "+data, "--other-clouds")
 	untouched()
 
-	m.CLI("down", "--other-clouds")
+	if out, err := m.tryCLI("down", "--other-clouds"); err != nil || !strings.Contains(out, "Powered off "+id) {
+		t.Errorf("mica down --other-clouds: %v\n%s", err, out)
+	}
 	if left := m.ownHostObjects(); len(left) > 0 {
 		t.Errorf("left on the host:\n%s", strings.Join(left, "\n"))
 	}
@@ -59,6 +62,9 @@ func (m *Mica) refusesUpAndDown(texts ...string) {
 			if err == nil || !strings.Contains(out, text) {
 				m.t.Errorf("mica %s beside a cloud with the same prefix: %v; want an error with %q\n%s", name, err, text, out)
 			}
+		}
+		if strings.Contains(out, SecretKey) {
+			m.t.Errorf("mica %s shows a secret from the other cloud's command line:\n%s", name, out)
 		}
 	}
 }

@@ -148,7 +148,7 @@ func checkReport(t *testing.T, report selftest.Report) {
 	if want := []string{"boot", "write", "read", "fsync"}; !slices.Equal(figures, want) {
 		t.Errorf("the report has the figures %q, want %q", figures, want)
 	}
-	if hardware := report.Hosts[0].Hardware; hardware == nil || hardware.Processor == "" || hardware.Kernel == "" {
+	if hardware := report.Hosts[0].Hardware; hardware == nil || hardware.Processor == "" || !strings.Contains(hardware.Hypervisor, "QEMU") {
 		t.Errorf("the report's hardware is %+v", hardware)
 	}
 }

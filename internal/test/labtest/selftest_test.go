@@ -3,6 +3,7 @@ package labtest
 import (
 	"encoding/json"
 	"fmt"
+	"os"
 	"strings"
 	"testing"
 	"time"
@@ -61,6 +62,33 @@ func TestSelfTestOfTwoHosts(t *testing.T) {
 			t.Errorf("%v: %q", err, unpassed)
 		}
 	})
+}
+
+// TestSelfTestLosesItsHost cuts the power of the host under test. Its volumes are shared, so an ordinary instance would be recovered.
+func TestSelfTestLosesItsHost(t *testing.T) {
+	testkit.Long(t, testkit.GroupLab)
+	need(t)
+	c := &cluster{}
+	t.Cleanup(func() { require.NoError(t, c.end()) })
+	require.NoError(t, c.raiseEmpty(t, 2, 20*time.Second, func(s *lab.Spec) { s.Servers = 1 }))
+
+	cut := make(chan error, 1)
+	go func() { cut <- c.powerOffAtFirstGuest(t, "h1") }()
+	out, err := c.Mica(t.Context(), "s1", "self-test", "--host", "h1", "--guest", guestimg.Tiny(t))
+	require.NoError(t, <-cut)
+	if err == nil || !strings.Contains(out, "h1 is down") || !strings.Contains(out, " 1 failed") {
+		t.Errorf("one check must fail because of the host, and the rest be skipped: %v\n%s", err, out)
+	}
+
+	require.NoError(t, c.PowerOn(t.Context(), "h1"))
+	testkit.Wait(t, 5*time.Minute, "the temporary account and its network to go", func() bool {
+		accounts, err := c.Mica(t.Context(), "s1", "account", "list")
+		namespaces, _ := os.ReadDir(c.Path("h1", "/run/netns"))
+		return err == nil && !strings.Contains(accounts, "self-test") && len(namespaces) == 0
+	})
+	if hosts, err := c.Mica(t.Context(), "s1", "host", "list"); err != nil || strings.Contains(hosts, "self-test") {
+		t.Errorf("a guest of the test is left: %v\n%s", err, hosts)
+	}
 }
 
 // selfTest returns the details of the checks that have not passed, and the command's error.

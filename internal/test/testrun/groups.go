@@ -174,6 +174,7 @@ var slowTests = map[string]time.Duration{
 	"TestRestoreOnCeph":                      6 * time.Minute,
 	"TestSDKs":                               3 * time.Minute,
 	"TestSelfTest":                           3 * time.Minute,
+	"TestSelfTestLosesItsHost":               4 * time.Minute,
 	"TestSelfTestOfTwoHosts":                 10 * time.Minute,
 	"TestSelfTestUnderKVM":                   21 * time.Minute, // a third of that on a fast processor
 	"TestSyncInBoundedMemory":                8 * time.Minute,
