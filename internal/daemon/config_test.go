@@ -80,6 +80,10 @@ var samples = map[string]map[string]any{
 // Every setting, including a future one, has the same value whether its text is a flag's argument, a variable,
 // or a value in a file. A text that the flag refuses is refused everywhere, with its origin and the setting's name.
 func TestEverySourceIsParsedLikeTheFlag(t *testing.T) {
+	// The test runner passes this one setting on, and it would win over the file.
+	t.Setenv("MICA_GUEST_RESOLVERS", "")
+	require.NoError(t, os.Unsetenv("MICA_GUEST_RESOLVERS"))
+
 	file := filepath.Join(t.TempDir(), "mica.yaml")
 	settingFlags().VisitAll(func(f *pflag.Flag) {
 		command, field := "up", f.Name

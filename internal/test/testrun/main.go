@@ -131,7 +131,10 @@ func (r *runner) session(ctx context.Context, work func() error) (err error) {
 		if err != nil {
 			return err
 		}
-		r.env = append(r.env, harness.BinaryVariable+"="+own)
+		r.env, err = withoutSettings(ctx, append(r.env, harness.BinaryVariable+"="+own), *binary)
+		if err != nil {
+			return err
+		}
 	}
 
 	if err = work(); ctx.Err() != nil {
