@@ -209,7 +209,7 @@ func (m *Mica) gone(t *testing.T, id string) {
 		volumes, _ := filepath.Glob(filepath.Join(m.Dir, "data", "volumes", "vol-*"))
 		taps := 0
 		for _, line := range HostObjects(t) {
-			if strings.HasPrefix(line, "ip: kilt") {
+			if strings.HasPrefix(line, "ip: "+m.Prefix+"t") {
 				taps++ // in the host's namespace, where a tap is only until it moves
 			}
 		}
