@@ -14,6 +14,8 @@ import (
 	"testing/synctest"
 	"time"
 
+	"github.com/fxamacker/cbor/v2"
+
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/test/require"
 )
@@ -371,7 +373,7 @@ func TestNewerEntryStopsTheServer(t *testing.T) {
 		_, n := c.leader()
 		before := stateBytes(t, n.Node)
 		open := store.OpenEntry(time.Now())
-		newer := bytes.Replace(open, []byte{1, store.Schema}, []byte{1, store.Schema + 1}, 1) // key 1 is the schema
+		newer := bytes.Replace(open, schemaField(t, store.Schema), schemaField(t, store.Schema+1), 1)
 		require.NoError(t, n.raft.Apply(newer, 0).Error())
 		time.Sleep(time.Second)
 		synctest.Wait()
@@ -388,4 +390,11 @@ func TestNewerEntryStopsTheServer(t *testing.T) {
 		}
 		c.close()
 	})
+}
+
+// schemaField returns the key and the value of an entry's schema. CBOR needs a second byte for numbers from 24.
+func schemaField(t *testing.T, schema int) []byte {
+	value, err := cbor.Marshal(schema)
+	require.NoError(t, err)
+	return append([]byte{1}, value...)
 }
