@@ -29,7 +29,6 @@ import (
 	"github.com/micacloud/mica/hostagent/guest/guardian"
 	"github.com/micacloud/mica/hostagent/guest/migrate"
 	"github.com/micacloud/mica/hostagent/host/firmware"
-	"github.com/micacloud/mica/hostagent/host/kernellog"
 	"github.com/micacloud/mica/hostagent/hypervisor"
 	"github.com/micacloud/mica/hostagent/network/hostnet"
 	"github.com/micacloud/mica/hostagent/network/logspool"
@@ -284,9 +283,6 @@ func (a *Agent) Run(ctx context.Context) {
 	wg.Go(func() { a.watchCephSpace(ctx) })
 	if a.cfg.Ceph != nil {
 		wg.Go(func() { a.cfg.Ceph.Run(ctx) })
-	}
-	if a.cfg.Diagnose != nil { // a simulated host has no kernel
-		wg.Go(func() { kernellog.Record(ctx, a.cfg.Log) })
 	}
 	wg.Go(func() { a.sampleLoad(ctx) })
 	wg.Go(func() { a.takeGuests(ctx) })

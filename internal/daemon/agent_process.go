@@ -22,6 +22,7 @@ import (
 	"github.com/micacloud/mica/hostagent/guest/guardian"
 	"github.com/micacloud/mica/hostagent/host/doctor"
 	"github.com/micacloud/mica/hostagent/host/hostdev"
+	"github.com/micacloud/mica/hostagent/host/kernellog"
 	"github.com/micacloud/mica/hostagent/host/smart"
 	"github.com/micacloud/mica/hostagent/host/topology"
 	"github.com/micacloud/mica/hostagent/hypervisor"
@@ -132,6 +133,9 @@ func startHosts(ctx context.Context, cfg *Config, log *slog.Logger, l serverConn
 	}
 	for _, a := range h.agents {
 		h.bg.wg.Go(func() { a.Run(ctx) })
+	}
+	if cfg.Hypervisor != "sim" {
+		h.bg.wg.Go(func() { kernellog.Record(ctx, log) })
 	}
 	if l.member != nil && cfg.StorageName == "" && h.images != nil {
 		h.bg.wg.Go(func() { sweepCopies(ctx, h.images, log) })
