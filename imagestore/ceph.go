@@ -228,7 +228,7 @@ func (c *cephDriver) filename(image string) string {
 
 func (c *cephDriver) encrypted(ctx context.Context, image, size, passphrase string, from []string) error {
 	e := c.s.Encrypted(passphrase)
-	if err := formatLUKS(func() error {
+	if err := FormatLUKS(func() error {
 		if err := e.qemuImg(ctx, "create", "-q", "-f", "qcow2", "--object", secret, "-o", luksOptions, c.filename(image), size); err != nil {
 			return errors.Join(err, c.ensure(ctx, ErrNotFound, "rm", "--no-progress", image))
 		}

@@ -65,9 +65,9 @@ func (e *Encrypted) qemuImg(ctx context.Context, args ...string) error {
 	return fmt.Errorf("qemu-img %s: %w: %s", args[0], err, brief(string(out)))
 }
 
-// formatLUKS runs create, which writes a LUKS header. QEMU first times the hash, and gives up if a fast processor
+// FormatLUKS runs create, which writes a LUKS header. QEMU first times the hash, and gives up if a fast processor
 // is done within one tick of the kernel's accounting. That is chance, so it is tried again.
-func formatLUKS(create func() error) error {
+func FormatLUKS(create func() error) error {
 	for try := 1; ; try++ {
 		if err := create(); err == nil || try == 20 || !strings.Contains(err.Error(), "Unable to get accurate CPU usage") {
 			return err

@@ -28,5 +28,5 @@ func CreateScratch(ctx context.Context, path string, size int64, passphrase stri
 	if passphrase != "" {
 		args = slices.Insert(args, 1, "--object", secret, "-o", luksOptions)
 	}
-	return formatLUKS(func() error { return e.qemuImg(ctx, args...) })
+	return FormatLUKS(func() error { return e.qemuImg(ctx, args...) })
 }

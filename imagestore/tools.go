@@ -56,7 +56,7 @@ func (q qemuTools) Encrypt(ctx context.Context, f File, image string, sizeGiB in
 		args = append(args, "-b", image, "-F", "qcow2")
 	}
 	args = append(args, f.Path, fmt.Sprintf("%dG", sizeGiB))
-	return formatLUKS(func() error { return q.run(ctx, f, args...) })
+	return FormatLUKS(func() error { return q.run(ctx, f, args...) })
 }
 
 // Fill implements Tools.

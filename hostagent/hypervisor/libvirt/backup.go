@@ -16,6 +16,7 @@ import (
 	"libvirt.org/go/libvirtxml"
 
 	"github.com/micacloud/mica/hostagent/hypervisor"
+	"github.com/micacloud/mica/imagestore"
 	"github.com/micacloud/mica/internal/base/backoff"
 )
 
@@ -246,8 +247,11 @@ func (d *Driver) startBackup(ctx context.Context, instance string, dom golibvirt
 		flags = golibvirt.DomainBackupBeginReuseExternal
 	}
 	return d.withSecrets(ctx, secrets, func() error {
-		return d.reach(ctx, instance, limit, false, func(l *golibvirt.Libvirt) error {
-			return l.DomainBackupBegin(dom, what, moment, flags)
+		// The guest's QEMU writes the headers of scratch files that Mica did not create. libvirt removes them after a failure.
+		return imagestore.FormatLUKS(func() error {
+			return d.reach(ctx, instance, limit, false, func(l *golibvirt.Libvirt) error {
+				return l.DomainBackupBegin(dom, what, moment, flags)
+			})
 		})
 	})
 }
