@@ -2564,9 +2564,12 @@ type Boot struct {
 	StoreDisks int32 `protobuf:"varint,503,opt,name=store_disks,json=storeDisks,proto3" json:"store_disks,omitempty"`
 	StoreGb    int32 `protobuf:"varint,504,opt,name=store_gb,json=storeGb,proto3" json:"store_gb,omitempty"` // of each
 	// devices are the parts of the host that the guest has from its start to its end. Only for hosts with the feature "host-devices".
-	Devices       []*BootDevice `protobuf:"bytes,840,rep,name=devices,proto3" json:"devices,omitempty"`
-	LogConsole    bool          `protobuf:"varint,505,opt,name=log_console,json=logConsole,proto3" json:"log_console,omitempty"` // what the guest prints goes to the servers, for a log group
-	Hardware      *Hardware     `protobuf:"bytes,700,opt,name=hardware,proto3" json:"hardware,omitempty"`                        // only for hosts with the feature "guest-hardware"
+	Devices       []*BootDevice  `protobuf:"bytes,840,rep,name=devices,proto3" json:"devices,omitempty"`
+	LogConsole    bool           `protobuf:"varint,505,opt,name=log_console,json=logConsole,proto3" json:"log_console,omitempty"` // what the guest prints goes to the servers, for a log group
+	Hardware      *Hardware      `protobuf:"bytes,700,opt,name=hardware,proto3" json:"hardware,omitempty"`                        // only for hosts with the feature "guest-hardware"
+	ProbeSettings *ProbeSettings `protobuf:"bytes,2300,opt,name=probe_settings,json=probeSettings,proto3" json:"probe_settings,omitempty"`
+	CpuCredits    *CPUCredits    `protobuf:"bytes,2301,opt,name=cpu_credits,json=cpuCredits,proto3" json:"cpu_credits,omitempty"` // missing: the type is not burstable
+	Continuation  *Continuation  `protobuf:"bytes,2302,opt,name=continuation,proto3" json:"continuation,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -2839,6 +2842,27 @@ func (x *Boot) GetHardware() *Hardware {
 	return nil
 }
 
+func (x *Boot) GetProbeSettings() *ProbeSettings {
+	if x != nil {
+		return x.ProbeSettings
+	}
+	return nil
+}
+
+func (x *Boot) GetCpuCredits() *CPUCredits {
+	if x != nil {
+		return x.CpuCredits
+	}
+	return nil
+}
+
+func (x *Boot) GetContinuation() *Continuation {
+	if x != nil {
+		return x.Continuation
+	}
+	return nil
+}
+
 // Hardware is fixed when a guest boots, and is the same in every Boot that continues the guest. Without it a guest has a
 // socket for each vCPU, one queue for each interface, and no I/O threads.
 type Hardware struct {
@@ -3010,12 +3034,13 @@ type Peripherals struct {
 	CdDrives   bool                   `protobuf:"varint,3,opt,name=cd_drives,json=cdDrives,proto3" json:"cd_drives,omitempty"` // two drives, for the Disks at /dev/sr0 and /dev/sr1
 	BootCd     bool                   `protobuf:"varint,4,opt,name=boot_cd,json=bootCd,proto3" json:"boot_cd,omitempty"`       // the firmware tries the CDs before the root volume
 	// The following fields are only for hosts with the feature "kept-hardware".
-	Scsi          bool   `protobuf:"varint,2200,opt,name=scsi,proto3" json:"scsi,omitempty"`                                          // the disks are on a virtio-scsi controller
-	Watchdog      bool   `protobuf:"varint,2201,opt,name=watchdog,proto3" json:"watchdog,omitempty"`                                  // a watchdog device resets the guest
-	NoEc2Identity bool   `protobuf:"varint,2202,opt,name=no_ec2_identity,json=noEc2Identity,proto3" json:"no_ec2_identity,omitempty"` // SMBIOS does not look like EC2's
-	Uuid          string `protobuf:"bytes,2203,opt,name=uuid,proto3" json:"uuid,omitempty"`                                           // the system UUID in SMBIOS; empty: derived from the instance's ID
-	unknownFields protoimpl.UnknownFields
-	sizeCache     protoimpl.SizeCache
+	Scsi           bool   `protobuf:"varint,2200,opt,name=scsi,proto3" json:"scsi,omitempty"`                                           // the disks are on a virtio-scsi controller
+	Watchdog       bool   `protobuf:"varint,2201,opt,name=watchdog,proto3" json:"watchdog,omitempty"`                                   // a watchdog device resets the guest
+	NoEc2Identity  bool   `protobuf:"varint,2202,opt,name=no_ec2_identity,json=noEc2Identity,proto3" json:"no_ec2_identity,omitempty"`  // SMBIOS does not look like EC2's
+	Uuid           string `protobuf:"bytes,2203,opt,name=uuid,proto3" json:"uuid,omitempty"`                                            // the system UUID in SMBIOS; empty: derived from the instance's ID
+	AmazonFirmware bool   `protobuf:"varint,2300,opt,name=amazon_firmware,json=amazonFirmware,proto3" json:"amazon_firmware,omitempty"` // SMBIOS names EC2 as the firmware's vendor; only for hosts with the feature "amazon-firmware"
+	unknownFields  protoimpl.UnknownFields
+	sizeCache      protoimpl.SizeCache
 }
 
 func (x *Peripherals) Reset() {
@@ -3102,6 +3127,13 @@ func (x *Peripherals) GetUuid() string {
 		return x.Uuid
 	}
 	return ""
+}
+
+func (x *Peripherals) GetAmazonFirmware() bool {
+	if x != nil {
+		return x.AmazonFirmware
+	}
+	return false
 }
 
 // CPUModel is a virtual CPU that is the same on every host that can run it.
@@ -4774,6 +4806,7 @@ type Metadata struct {
 	Profile          *InstanceProfile       `protobuf:"bytes,310,opt,name=profile,proto3" json:"profile,omitempty"`                                                                           // none: the instance has no role
 	Notices          map[string]string      `protobuf:"bytes,600,rep,name=notices,proto3" json:"notices,omitempty" protobuf_key:"bytes,1,opt,name=key" protobuf_val:"bytes,2,opt,name=value"` // more of meta-data by path, such as spot/instance-action
 	HttpProtocolIpv6 string                 `protobuf:"bytes,1000,opt,name=http_protocol_ipv6,json=httpProtocolIpv6,proto3" json:"http_protocol_ipv6,omitempty"`                              // "enabled", or empty
+	Identity         *Identity              `protobuf:"bytes,2300,opt,name=identity,proto3" json:"identity,omitempty"`                                                                        // missing: the server is of an earlier release
 	unknownFields    protoimpl.UnknownFields
 	sizeCache        protoimpl.SizeCache
 }
@@ -5009,6 +5042,13 @@ func (x *Metadata) GetHttpProtocolIpv6() string {
 		return x.HttpProtocolIpv6
 	}
 	return ""
+}
+
+func (x *Metadata) GetIdentity() *Identity {
+	if x != nil {
+		return x.Identity
+	}
+	return nil
 }
 
 // InstanceProfile names what an instance has its role by.
@@ -10168,10 +10208,11 @@ type BootStatus struct {
 	Attachments  []*AttachmentStatus `protobuf:"bytes,170,rep,name=attachments,proto3" json:"attachments,omitempty"`
 	PasswordData string              `protobuf:"bytes,820,opt,name=password_data,json=passwordData,proto3" json:"password_data,omitempty"` // what a Windows guest last printed between <Password> and </Password>
 	// impaired says what the running guest lacks of its host, and what to do; empty if nothing.
-	Impaired      string `protobuf:"bytes,260,opt,name=impaired,proto3" json:"impaired,omitempty"`
-	Machine       string `protobuf:"bytes,250,opt,name=machine,proto3" json:"machine,omitempty"`                            // what the guest was started with, if that is known
-	DiskDeleted   bool   `protobuf:"varint,70,opt,name=disk_deleted,json=diskDeleted,proto3" json:"disk_deleted,omitempty"` // of a boot that was ended as asked: its root volume was deleted, too
-	RanNs         int64  `protobuf:"varint,71,opt,name=ran_ns,json=ranNs,proto3" json:"ran_ns,omitempty"`                   // of a boot that has ended: how long its guest ran, by the host's monotonic clock; 0 is not known
+	Impaired      string       `protobuf:"bytes,260,opt,name=impaired,proto3" json:"impaired,omitempty"`
+	Machine       string       `protobuf:"bytes,250,opt,name=machine,proto3" json:"machine,omitempty"`                             // what the guest was started with, if that is known
+	DiskDeleted   bool         `protobuf:"varint,70,opt,name=disk_deleted,json=diskDeleted,proto3" json:"disk_deleted,omitempty"`  // of a boot that was ended as asked: its root volume was deleted, too
+	RanNs         int64        `protobuf:"varint,71,opt,name=ran_ns,json=ranNs,proto3" json:"ran_ns,omitempty"`                    // of a boot that has ended: how long its guest ran, by the host's monotonic clock; 0 is not known
+	StatusCheck   *StatusCheck `protobuf:"bytes,2300,opt,name=status_check,json=statusCheck,proto3" json:"status_check,omitempty"` // missing: the host does not probe its guests
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -10323,6 +10364,13 @@ func (x *BootStatus) GetRanNs() int64 {
 		return x.RanNs
 	}
 	return 0
+}
+
+func (x *BootStatus) GetStatusCheck() *StatusCheck {
+	if x != nil {
+		return x.StatusCheck
+	}
+	return nil
 }
 
 // AttachmentStatus is of an assigned interface or disk. One that has none is on its way.
@@ -16922,7 +16970,7 @@ var File_agent_proto protoreflect.FileDescriptor
 
 const file_agent_proto_rawDesc = "" +
 	"\n" +
-	"\vagent.proto\x12\rmica.agent.v1\"g\n" +
+	"\vagent.proto\x12\rmica.agent.v1\x1a\x12guest_health.proto\x1a\x14guest_identity.proto\"g\n" +
 	"\fMeasurements\x12\x17\n" +
 	"\ahost_id\x18\x01 \x01(\tR\x06hostId\x12>\n" +
 	"\fmeasurements\x18\x02 \x03(\v2\x1a.mica.agent.v1.MeasurementR\fmeasurements\"\x90\x02\n" +
@@ -17084,8 +17132,7 @@ const file_agent_proto_rawDesc = "" +
 	"\btemplate\x18\xf4\x03 \x01(\v2\x17.mica.agent.v1.TemplateH\x00R\btemplate\x12L\n" +
 	"\x10incoming_replica\x18\xa4\r \x01(\v2\x1e.mica.agent.v1.IncomingReplicaH\x00R\x0fincomingReplica\x12\x13\n" +
 	"\x04kept\x18\xc8\x01 \x01(\bR\x04keptB\a\n" +
-	"\x05value\"\x99\n" +
-	"\n" +
+	"\x05value\"\xde\v\n" +
 	"\x04Boot\x12\x1f\n" +
 	"\vinstance_id\x18\x01 \x01(\tR\n" +
 	"instanceId\x12\x14\n" +
@@ -17133,7 +17180,11 @@ const file_agent_proto_rawDesc = "" +
 	"\adevices\x18\xc8\x06 \x03(\v2\x19.mica.agent.v1.BootDeviceR\adevices\x12 \n" +
 	"\vlog_console\x18\xf9\x03 \x01(\bR\n" +
 	"logConsole\x124\n" +
-	"\bhardware\x18\xbc\x05 \x01(\v2\x17.mica.agent.v1.HardwareR\bhardware\"<\n" +
+	"\bhardware\x18\xbc\x05 \x01(\v2\x17.mica.agent.v1.HardwareR\bhardware\x12D\n" +
+	"\x0eprobe_settings\x18\xfc\x11 \x01(\v2\x1c.mica.agent.v1.ProbeSettingsR\rprobeSettings\x12;\n" +
+	"\vcpu_credits\x18\xfd\x11 \x01(\v2\x19.mica.agent.v1.CPUCreditsR\n" +
+	"cpuCredits\x12@\n" +
+	"\fcontinuation\x18\xfe\x11 \x01(\v2\x1b.mica.agent.v1.ContinuationR\fcontinuation\"<\n" +
 	"\x04Want\x12\x10\n" +
 	"\fWANT_RUNNING\x10\x00\x12\x0e\n" +
 	"\n" +
@@ -17157,7 +17208,7 @@ const file_agent_proto_rawDesc = "" +
 	"\x04node\x18\x01 \x01(\x05R\x04node\x12\x14\n" +
 	"\x05vcpus\x18\x02 \x03(\x05R\x05vcpus\x12\x12\n" +
 	"\x04idle\x18\x03 \x03(\x05R\x04idle\x12\x19\n" +
-	"\bpage_kib\x18\x04 \x01(\x03R\apageKib\"\xeb\x01\n" +
+	"\bpage_kib\x18\x04 \x01(\x03R\apageKib\"\x95\x02\n" +
 	"\vPeripherals\x12\x16\n" +
 	"\x06tablet\x18\x01 \x01(\bR\x06tablet\x12\x1e\n" +
 	"\n" +
@@ -17168,7 +17219,8 @@ const file_agent_proto_rawDesc = "" +
 	"\x04scsi\x18\x98\x11 \x01(\bR\x04scsi\x12\x1b\n" +
 	"\bwatchdog\x18\x99\x11 \x01(\bR\bwatchdog\x12'\n" +
 	"\x0fno_ec2_identity\x18\x9a\x11 \x01(\bR\rnoEc2Identity\x12\x13\n" +
-	"\x04uuid\x18\x9b\x11 \x01(\tR\x04uuid\"R\n" +
+	"\x04uuid\x18\x9b\x11 \x01(\tR\x04uuid\x12(\n" +
+	"\x0famazon_firmware\x18\xfc\x11 \x01(\bR\x0eamazonFirmware\"R\n" +
 	"\bCPUModel\x12\x16\n" +
 	"\x06vendor\x18\x01 \x01(\tR\x06vendor\x12\x12\n" +
 	"\x04name\x18\x02 \x01(\tR\x04name\x12\x1a\n" +
@@ -17423,7 +17475,7 @@ const file_agent_proto_rawDesc = "" +
 	"\x06Health\x12\x14\n" +
 	"\x05state\x18\x01 \x01(\tR\x05state\x12\x16\n" +
 	"\x06reason\x18\x02 \x01(\tR\x06reason\x12\x12\n" +
-	"\x04text\x18\x03 \x01(\tR\x04text\"\x8f\t\n" +
+	"\x04text\x18\x03 \x01(\tR\x04text\"\xc5\t\n" +
 	"\bMetadata\x12\x18\n" +
 	"\aaccount\x18\x01 \x01(\tR\aaccount\x12\x16\n" +
 	"\x06region\x18\x02 \x01(\tR\x06region\x12\x12\n" +
@@ -17459,7 +17511,8 @@ const file_agent_proto_rawDesc = "" +
 	"\x0eimage_ancestor\x18\x1a \x01(\tR\rimageAncestor\x129\n" +
 	"\aprofile\x18\xb6\x02 \x01(\v2\x1e.mica.agent.v1.InstanceProfileR\aprofile\x12?\n" +
 	"\anotices\x18\xd8\x04 \x03(\v2$.mica.agent.v1.Metadata.NoticesEntryR\anotices\x12-\n" +
-	"\x12http_protocol_ipv6\x18\xe8\a \x01(\tR\x10httpProtocolIpv6\x1a7\n" +
+	"\x12http_protocol_ipv6\x18\xe8\a \x01(\tR\x10httpProtocolIpv6\x124\n" +
+	"\bidentity\x18\xfc\x11 \x01(\v2\x17.mica.agent.v1.IdentityR\bidentity\x1a7\n" +
 	"\tTagsEntry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
 	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01\x1a:\n" +
@@ -18018,7 +18071,7 @@ const file_agent_proto_rawDesc = "" +
 	"\x05state\x18\x02 \x01(\x0e2\x1e.mica.agent.v1.NATStatus.StateR\x05state\"\x1c\n" +
 	"\x05State\x12\t\n" +
 	"\x05WORKS\x10\x00\x12\b\n" +
-	"\x04GONE\x10\x01\"\xa9\x04\n" +
+	"\x04GONE\x10\x01\"\xe9\x04\n" +
 	"\n" +
 	"BootStatus\x12\x1f\n" +
 	"\vinstance_id\x18\x01 \x01(\tR\n" +
@@ -18040,7 +18093,8 @@ const file_agent_proto_rawDesc = "" +
 	"\bimpaired\x18\x84\x02 \x01(\tR\bimpaired\x12\x19\n" +
 	"\amachine\x18\xfa\x01 \x01(\tR\amachine\x12!\n" +
 	"\fdisk_deleted\x18F \x01(\bR\vdiskDeleted\x12\x15\n" +
-	"\x06ran_ns\x18G \x01(\x03R\x05ranNs\"\x84\x01\n" +
+	"\x06ran_ns\x18G \x01(\x03R\x05ranNs\x12>\n" +
+	"\fstatus_check\x18\xfc\x11 \x01(\v2\x1a.mica.agent.v1.StatusCheckR\vstatusCheck\"\x84\x01\n" +
 	"\x10AttachmentStatus\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\tR\x02id\x12;\n" +
 	"\x05state\x18\x02 \x01(\x0e2%.mica.agent.v1.AttachmentStatus.StateR\x05state\"#\n" +
@@ -18760,6 +18814,11 @@ var file_agent_proto_goTypes = []any{
 	nil,                               // 209: mica.agent.v1.ConnectKeysReply.StaplesEntry
 	(*MeterReport_Reading)(nil),       // 210: mica.agent.v1.MeterReport.Reading
 	nil,                               // 211: mica.agent.v1.MeterReport.Reading.BytesEntry
+	(*ProbeSettings)(nil),             // 212: mica.agent.v1.ProbeSettings
+	(*CPUCredits)(nil),                // 213: mica.agent.v1.CPUCredits
+	(*Continuation)(nil),              // 214: mica.agent.v1.Continuation
+	(*Identity)(nil),                  // 215: mica.agent.v1.Identity
+	(*StatusCheck)(nil),               // 216: mica.agent.v1.StatusCheck
 }
 var file_agent_proto_depIdxs = []int32{
 	11,  // 0: mica.agent.v1.Measurements.measurements:type_name -> mica.agent.v1.Measurement
@@ -18814,198 +18873,203 @@ var file_agent_proto_depIdxs = []int32{
 	39,  // 49: mica.agent.v1.Boot.disks:type_name -> mica.agent.v1.Disk
 	111, // 50: mica.agent.v1.Boot.devices:type_name -> mica.agent.v1.BootDevice
 	32,  // 51: mica.agent.v1.Boot.hardware:type_name -> mica.agent.v1.Hardware
-	1,   // 52: mica.agent.v1.Hardware.nested:type_name -> mica.agent.v1.Hardware.Nested
-	35,  // 53: mica.agent.v1.Hardware.cpu_model:type_name -> mica.agent.v1.CPUModel
-	34,  // 54: mica.agent.v1.Hardware.peripherals:type_name -> mica.agent.v1.Peripherals
-	31,  // 55: mica.agent.v1.Template.guest:type_name -> mica.agent.v1.Boot
-	59,  // 56: mica.agent.v1.Template.root:type_name -> mica.agent.v1.Volume
-	2,   // 57: mica.agent.v1.Disk.detach:type_name -> mica.agent.v1.Interface.Detach
-	45,  // 58: mica.agent.v1.Interface.secondary:type_name -> mica.agent.v1.PrivateAddress
-	2,   // 59: mica.agent.v1.Interface.detach:type_name -> mica.agent.v1.Interface.Detach
-	43,  // 60: mica.agent.v1.Interface.lan:type_name -> mica.agent.v1.LAN
-	42,  // 61: mica.agent.v1.NATGateway.interface:type_name -> mica.agent.v1.Interface
-	51,  // 62: mica.agent.v1.NATGateway.balancer:type_name -> mica.agent.v1.Balancer
-	47,  // 63: mica.agent.v1.NATGateway.client_vpn:type_name -> mica.agent.v1.ClientVPN
-	52,  // 64: mica.agent.v1.NATGateway.service_link:type_name -> mica.agent.v1.ServiceLink
-	50,  // 65: mica.agent.v1.VPNConnectionList.connections:type_name -> mica.agent.v1.VPNConnection
-	172, // 66: mica.agent.v1.Balancer.attributes:type_name -> mica.agent.v1.Balancer.AttributesEntry
-	175, // 67: mica.agent.v1.Balancer.listeners:type_name -> mica.agent.v1.Balancer.Listener
-	180, // 68: mica.agent.v1.Balancer.groups:type_name -> mica.agent.v1.Balancer.TargetGroup
-	173, // 69: mica.agent.v1.Balancer.peers:type_name -> mica.agent.v1.Balancer.PeersEntry
-	174, // 70: mica.agent.v1.Balancer.log_tokens:type_name -> mica.agent.v1.Balancer.LogTokensEntry
-	185, // 71: mica.agent.v1.NodeStatus.targets:type_name -> mica.agent.v1.NodeStatus.TargetsEntry
-	187, // 72: mica.agent.v1.Metadata.tags:type_name -> mica.agent.v1.Metadata.TagsEntry
-	57,  // 73: mica.agent.v1.Metadata.interfaces:type_name -> mica.agent.v1.InterfaceMeta
-	56,  // 74: mica.agent.v1.Metadata.profile:type_name -> mica.agent.v1.InstanceProfile
-	188, // 75: mica.agent.v1.Metadata.notices:type_name -> mica.agent.v1.Metadata.NoticesEntry
-	58,  // 76: mica.agent.v1.InterfaceMeta.secondary:type_name -> mica.agent.v1.AddressMeta
-	70,  // 77: mica.agent.v1.Volume.cd_from:type_name -> mica.agent.v1.VolumeFrom
-	71,  // 78: mica.agent.v1.Volume.snapshot_at:type_name -> mica.agent.v1.PeerRepository
-	116, // 79: mica.agent.v1.Volume.label:type_name -> mica.agent.v1.VolumeLabel
-	70,  // 80: mica.agent.v1.Volume.from:type_name -> mica.agent.v1.VolumeFrom
-	62,  // 81: mica.agent.v1.Volume.pool_move:type_name -> mica.agent.v1.PoolMove
-	60,  // 82: mica.agent.v1.Volume.file_server:type_name -> mica.agent.v1.FileServer
-	3,   // 83: mica.agent.v1.ChangePool.kind:type_name -> mica.agent.v1.ChangePool.Kind
-	71,  // 84: mica.agent.v1.CopySnapshots.from:type_name -> mica.agent.v1.PeerRepository
-	71,  // 85: mica.agent.v1.HoldSnapshots.from:type_name -> mica.agent.v1.PeerRepository
-	189, // 86: mica.agent.v1.HoldSnapshots.check:type_name -> mica.agent.v1.HoldSnapshots.Check
-	190, // 87: mica.agent.v1.HeldSnapshots.damage:type_name -> mica.agent.v1.HeldSnapshots.DamageEntry
-	81,  // 88: mica.agent.v1.Snapshot.upload:type_name -> mica.agent.v1.Upload
-	78,  // 89: mica.agent.v1.Snapshot.import:type_name -> mica.agent.v1.Import
-	71,  // 90: mica.agent.v1.Snapshot.to:type_name -> mica.agent.v1.PeerRepository
-	71,  // 91: mica.agent.v1.Snapshot.source_at:type_name -> mica.agent.v1.PeerRepository
-	97,  // 92: mica.agent.v1.VPC.subnets:type_name -> mica.agent.v1.Subnet
-	90,  // 93: mica.agent.v1.VPC.names:type_name -> mica.agent.v1.Name
-	84,  // 94: mica.agent.v1.VPC.acls:type_name -> mica.agent.v1.ACL
-	86,  // 95: mica.agent.v1.VPC.peerings:type_name -> mica.agent.v1.Peering
-	53,  // 96: mica.agent.v1.VPC.forwarders:type_name -> mica.agent.v1.Forwarder
-	96,  // 97: mica.agent.v1.VPC.dhcp:type_name -> mica.agent.v1.DHCPOptions
-	87,  // 98: mica.agent.v1.VPC.zones:type_name -> mica.agent.v1.HostedZone
-	97,  // 99: mica.agent.v1.VPC.ipv6_only_subnets:type_name -> mica.agent.v1.Subnet
-	85,  // 100: mica.agent.v1.ACL.entries:type_name -> mica.agent.v1.ACLEntry
-	85,  // 101: mica.agent.v1.ACL.ipv6_entries:type_name -> mica.agent.v1.ACLEntry
-	4,   // 102: mica.agent.v1.RecordSet.policy:type_name -> mica.agent.v1.RecordSet.Policy
-	191, // 103: mica.agent.v1.Mirror.sessions:type_name -> mica.agent.v1.Mirror.Session
-	194, // 104: mica.agent.v1.Encryption.peers:type_name -> mica.agent.v1.Encryption.Peer
-	94,  // 105: mica.agent.v1.EncryptionStatus.keys:type_name -> mica.agent.v1.TunnelKey
-	98,  // 106: mica.agent.v1.Subnet.routes:type_name -> mica.agent.v1.Route
-	98,  // 107: mica.agent.v1.Subnet.ipv6_routes:type_name -> mica.agent.v1.Route
-	103, // 108: mica.agent.v1.Group.rules:type_name -> mica.agent.v1.Rule
-	103, // 109: mica.agent.v1.Group.ipv6_rules:type_name -> mica.agent.v1.Rule
-	90,  // 110: mica.agent.v1.Neighbour.names:type_name -> mica.agent.v1.Name
-	113, // 111: mica.agent.v1.Report.boots:type_name -> mica.agent.v1.BootStatus
-	117, // 112: mica.agent.v1.Report.volumes:type_name -> mica.agent.v1.VolumeStatus
-	112, // 113: mica.agent.v1.Report.nats:type_name -> mica.agent.v1.NATStatus
-	54,  // 114: mica.agent.v1.Report.nodes:type_name -> mica.agent.v1.NodeStatus
-	118, // 115: mica.agent.v1.Report.snapshots:type_name -> mica.agent.v1.SnapshotStatus
-	38,  // 116: mica.agent.v1.Report.templates:type_name -> mica.agent.v1.TemplateStatus
-	61,  // 117: mica.agent.v1.Report.file_servers:type_name -> mica.agent.v1.FileServerStatus
-	105, // 118: mica.agent.v1.Report.kept:type_name -> mica.agent.v1.KeptGuests
-	107, // 119: mica.agent.v1.Report.host:type_name -> mica.agent.v1.HostStatus
-	106, // 120: mica.agent.v1.KeptGuests.guests:type_name -> mica.agent.v1.KeptGuest
-	31,  // 121: mica.agent.v1.KeptGuest.boot:type_name -> mica.agent.v1.Boot
-	59,  // 122: mica.agent.v1.KeptGuest.volume:type_name -> mica.agent.v1.Volume
-	59,  // 123: mica.agent.v1.KeptGuest.disks:type_name -> mica.agent.v1.Volume
-	36,  // 124: mica.agent.v1.HostStatus.processor:type_name -> mica.agent.v1.Processor
-	95,  // 125: mica.agent.v1.HostStatus.encryption:type_name -> mica.agent.v1.EncryptionStatus
-	44,  // 126: mica.agent.v1.HostStatus.lans:type_name -> mica.agent.v1.LANStatus
-	108, // 127: mica.agent.v1.HostStatus.edge:type_name -> mica.agent.v1.EdgeStatus
-	110, // 128: mica.agent.v1.HostStatus.devices:type_name -> mica.agent.v1.HostDevice
-	64,  // 129: mica.agent.v1.HostStatus.pools:type_name -> mica.agent.v1.Pool
-	65,  // 130: mica.agent.v1.HostStatus.drives:type_name -> mica.agent.v1.Drive
-	109, // 131: mica.agent.v1.EdgeStatus.bgp:type_name -> mica.agent.v1.BGPSession
-	5,   // 132: mica.agent.v1.NATStatus.state:type_name -> mica.agent.v1.NATStatus.State
-	115, // 133: mica.agent.v1.BootStatus.steps:type_name -> mica.agent.v1.Step
-	114, // 134: mica.agent.v1.BootStatus.attachments:type_name -> mica.agent.v1.AttachmentStatus
-	6,   // 135: mica.agent.v1.AttachmentStatus.state:type_name -> mica.agent.v1.AttachmentStatus.State
-	7,   // 136: mica.agent.v1.VolumeStatus.state:type_name -> mica.agent.v1.VolumeStatus.State
-	63,  // 137: mica.agent.v1.VolumeStatus.pool_move:type_name -> mica.agent.v1.PoolMoveStatus
-	8,   // 138: mica.agent.v1.SnapshotStatus.state:type_name -> mica.agent.v1.SnapshotStatus.State
-	79,  // 139: mica.agent.v1.SnapshotStatus.appliance:type_name -> mica.agent.v1.Appliance
-	147, // 140: mica.agent.v1.Command.console_output:type_name -> mica.agent.v1.ConsoleOutput
-	148, // 141: mica.agent.v1.Command.open_console:type_name -> mica.agent.v1.OpenConsole
-	151, // 142: mica.agent.v1.Command.explain:type_name -> mica.agent.v1.ExplainBoot
-	152, // 143: mica.agent.v1.Command.probe:type_name -> mica.agent.v1.Probe
-	155, // 144: mica.agent.v1.Command.watch:type_name -> mica.agent.v1.Watch
-	156, // 145: mica.agent.v1.Command.end_watch:type_name -> mica.agent.v1.EndWatch
-	146, // 146: mica.agent.v1.Command.end_kept:type_name -> mica.agent.v1.EndKept
-	142, // 147: mica.agent.v1.Command.list_blocks:type_name -> mica.agent.v1.ListBlocks
-	144, // 148: mica.agent.v1.Command.get_block:type_name -> mica.agent.v1.GetBlock
-	145, // 149: mica.agent.v1.Command.put_block:type_name -> mica.agent.v1.PutBlock
-	139, // 150: mica.agent.v1.Command.move_repository:type_name -> mica.agent.v1.MoveRepository
-	140, // 151: mica.agent.v1.Command.keep_state:type_name -> mica.agent.v1.KeepState
-	141, // 152: mica.agent.v1.Command.verify_snapshot:type_name -> mica.agent.v1.VerifySnapshot
-	149, // 153: mica.agent.v1.Command.open_screen:type_name -> mica.agent.v1.OpenScreen
-	133, // 154: mica.agent.v1.Command.read_variables:type_name -> mica.agent.v1.ReadVariables
-	150, // 155: mica.agent.v1.Command.open_tunnel:type_name -> mica.agent.v1.OpenTunnel
-	48,  // 156: mica.agent.v1.Command.vpn_connections:type_name -> mica.agent.v1.VPNConnections
-	127, // 157: mica.agent.v1.Command.screenshot:type_name -> mica.agent.v1.Screenshot
-	128, // 158: mica.agent.v1.Command.diagnose:type_name -> mica.agent.v1.Diagnose
-	131, // 159: mica.agent.v1.Command.read_load:type_name -> mica.agent.v1.ReadLoad
-	125, // 160: mica.agent.v1.Command.guest_exec:type_name -> mica.agent.v1.GuestExec
-	126, // 161: mica.agent.v1.Command.open_guest_stream:type_name -> mica.agent.v1.OpenGuestStream
-	134, // 162: mica.agent.v1.Command.use_repository:type_name -> mica.agent.v1.UseRepository
-	136, // 163: mica.agent.v1.Command.repository_call:type_name -> mica.agent.v1.RepositoryCall
-	138, // 164: mica.agent.v1.Command.set_aside:type_name -> mica.agent.v1.SetAside
-	72,  // 165: mica.agent.v1.Command.copy_snapshots:type_name -> mica.agent.v1.CopySnapshots
-	75,  // 166: mica.agent.v1.Command.remove_snapshots:type_name -> mica.agent.v1.RemoveSnapshots
-	73,  // 167: mica.agent.v1.Command.hold_snapshots:type_name -> mica.agent.v1.HoldSnapshots
-	124, // 168: mica.agent.v1.Command.read_tpm:type_name -> mica.agent.v1.ReadTPM
-	66,  // 169: mica.agent.v1.Command.change_pool:type_name -> mica.agent.v1.ChangePool
-	120, // 170: mica.agent.v1.Command.read_files:type_name -> mica.agent.v1.ReadFiles
-	168, // 171: mica.agent.v1.Command.ceph:type_name -> mica.agent.v1.CephRequest
-	129, // 172: mica.agent.v1.Command.survey:type_name -> mica.agent.v1.Survey
-	195, // 173: mica.agent.v1.ReadFiles.snapshots:type_name -> mica.agent.v1.ReadFiles.Snapshot
-	9,   // 174: mica.agent.v1.ReadFiles.want:type_name -> mica.agent.v1.ReadFiles.Want
-	122, // 175: mica.agent.v1.GuestListing.file:type_name -> mica.agent.v1.GuestFile
-	122, // 176: mica.agent.v1.GuestListing.entries:type_name -> mica.agent.v1.GuestFile
-	123, // 177: mica.agent.v1.GuestListing.filesystems:type_name -> mica.agent.v1.GuestFilesystem
-	125, // 178: mica.agent.v1.OpenGuestStream.exec:type_name -> mica.agent.v1.GuestExec
-	196, // 179: mica.agent.v1.HostLoad.samples:type_name -> mica.agent.v1.HostLoad.Sample
-	197, // 180: mica.agent.v1.HostLoad.guests:type_name -> mica.agent.v1.HostLoad.Guest
-	198, // 181: mica.agent.v1.RepositoryUsed.left:type_name -> mica.agent.v1.RepositoryUsed.LeftEntry
-	201, // 182: mica.agent.v1.RepositoryCall.inspect:type_name -> mica.agent.v1.RepositoryCall.Inspect
-	202, // 183: mica.agent.v1.RepositoryCall.claim:type_name -> mica.agent.v1.RepositoryCall.Claim
-	203, // 184: mica.agent.v1.RepositoryCall.put_state:type_name -> mica.agent.v1.RepositoryCall.PutState
-	204, // 185: mica.agent.v1.RepositoryCall.delete:type_name -> mica.agent.v1.RepositoryCall.Delete
-	205, // 186: mica.agent.v1.RepositoryCall.check:type_name -> mica.agent.v1.RepositoryCall.Check
-	206, // 187: mica.agent.v1.RepositoryCall.store_image:type_name -> mica.agent.v1.RepositoryCall.StoreImage
-	207, // 188: mica.agent.v1.RepositoryCall.mirror:type_name -> mica.agent.v1.RepositoryCall.Mirror
-	199, // 189: mica.agent.v1.RepositoryCall.put_blob:type_name -> mica.agent.v1.RepositoryCall.Blob
-	199, // 190: mica.agent.v1.RepositoryCall.get_blob:type_name -> mica.agent.v1.RepositoryCall.Blob
-	200, // 191: mica.agent.v1.RepositoryCall.list_blobs:type_name -> mica.agent.v1.RepositoryCall.Blobs
-	200, // 192: mica.agent.v1.RepositoryCall.delete_blobs:type_name -> mica.agent.v1.RepositoryCall.Blobs
-	154, // 193: mica.agent.v1.ProbeResult.moved:type_name -> mica.agent.v1.Counter
-	158, // 194: mica.agent.v1.WatchResult.seen:type_name -> mica.agent.v1.Sighting
-	154, // 195: mica.agent.v1.WatchResult.moved:type_name -> mica.agent.v1.Counter
-	161, // 196: mica.agent.v1.Chunk.visitor:type_name -> mica.agent.v1.Visitor
-	208, // 197: mica.agent.v1.ConnectKeysReply.keys:type_name -> mica.agent.v1.ConnectKeysReply.KeysEntry
-	209, // 198: mica.agent.v1.ConnectKeysReply.staples:type_name -> mica.agent.v1.ConnectKeysReply.StaplesEntry
-	210, // 199: mica.agent.v1.MeterReport.readings:type_name -> mica.agent.v1.MeterReport.Reading
-	176, // 200: mica.agent.v1.Balancer.Listener.routes:type_name -> mica.agent.v1.Balancer.Route
-	183, // 201: mica.agent.v1.Balancer.Listener.attributes:type_name -> mica.agent.v1.Balancer.Listener.AttributesEntry
-	178, // 202: mica.agent.v1.Balancer.Route.conditions:type_name -> mica.agent.v1.Balancer.Condition
-	179, // 203: mica.agent.v1.Balancer.Route.forward:type_name -> mica.agent.v1.Balancer.Share
-	177, // 204: mica.agent.v1.Balancer.Route.host_rewrite:type_name -> mica.agent.v1.Balancer.Rewrite
-	177, // 205: mica.agent.v1.Balancer.Route.url_rewrite:type_name -> mica.agent.v1.Balancer.Rewrite
-	184, // 206: mica.agent.v1.Balancer.TargetGroup.attributes:type_name -> mica.agent.v1.Balancer.TargetGroup.AttributesEntry
-	181, // 207: mica.agent.v1.Balancer.TargetGroup.check:type_name -> mica.agent.v1.Balancer.Check
-	182, // 208: mica.agent.v1.Balancer.TargetGroup.targets:type_name -> mica.agent.v1.Balancer.Target
-	186, // 209: mica.agent.v1.NodeStatus.TargetsEntry.value:type_name -> mica.agent.v1.NodeStatus.Health
-	192, // 210: mica.agent.v1.Mirror.Session.rules:type_name -> mica.agent.v1.Mirror.Rule
-	193, // 211: mica.agent.v1.Mirror.Rule.source_ports:type_name -> mica.agent.v1.Mirror.Ports
-	193, // 212: mica.agent.v1.Mirror.Rule.destination_ports:type_name -> mica.agent.v1.Mirror.Ports
-	94,  // 213: mica.agent.v1.Encryption.Peer.keys:type_name -> mica.agent.v1.TunnelKey
-	211, // 214: mica.agent.v1.MeterReport.Reading.bytes:type_name -> mica.agent.v1.MeterReport.Reading.BytesEntry
-	16,  // 215: mica.agent.v1.Control.Session:input_type -> mica.agent.v1.FromAgent
-	160, // 216: mica.agent.v1.Control.Tunnel:input_type -> mica.agent.v1.Chunk
-	164, // 217: mica.agent.v1.Control.Credentials:input_type -> mica.agent.v1.CredentialsRequest
-	160, // 218: mica.agent.v1.Control.Visit:input_type -> mica.agent.v1.Chunk
-	162, // 219: mica.agent.v1.Control.Trust:input_type -> mica.agent.v1.TrustRequest
-	68,  // 220: mica.agent.v1.Control.Key:input_type -> mica.agent.v1.KeyRequest
-	166, // 221: mica.agent.v1.Control.ConnectKeys:input_type -> mica.agent.v1.ConnectKeysRequest
-	10,  // 222: mica.agent.v1.Control.Measure:input_type -> mica.agent.v1.Measurements
-	169, // 223: mica.agent.v1.Control.Meter:input_type -> mica.agent.v1.MeterReport
-	13,  // 224: mica.agent.v1.Control.PutLog:input_type -> mica.agent.v1.LogBatch
-	14,  // 225: mica.agent.v1.Control.ReadObject:input_type -> mica.agent.v1.ObjectData
-	14,  // 226: mica.agent.v1.Control.WriteObject:input_type -> mica.agent.v1.ObjectData
-	17,  // 227: mica.agent.v1.Control.Session:output_type -> mica.agent.v1.ToAgent
-	160, // 228: mica.agent.v1.Control.Tunnel:output_type -> mica.agent.v1.Chunk
-	165, // 229: mica.agent.v1.Control.Credentials:output_type -> mica.agent.v1.RoleCredentials
-	160, // 230: mica.agent.v1.Control.Visit:output_type -> mica.agent.v1.Chunk
-	163, // 231: mica.agent.v1.Control.Trust:output_type -> mica.agent.v1.TrustReply
-	69,  // 232: mica.agent.v1.Control.Key:output_type -> mica.agent.v1.DataKey
-	167, // 233: mica.agent.v1.Control.ConnectKeys:output_type -> mica.agent.v1.ConnectKeysReply
-	12,  // 234: mica.agent.v1.Control.Measure:output_type -> mica.agent.v1.MeasureReply
-	12,  // 235: mica.agent.v1.Control.Meter:output_type -> mica.agent.v1.MeasureReply
-	15,  // 236: mica.agent.v1.Control.PutLog:output_type -> mica.agent.v1.Stored
-	14,  // 237: mica.agent.v1.Control.ReadObject:output_type -> mica.agent.v1.ObjectData
-	15,  // 238: mica.agent.v1.Control.WriteObject:output_type -> mica.agent.v1.Stored
-	227, // [227:239] is the sub-list for method output_type
-	215, // [215:227] is the sub-list for method input_type
-	215, // [215:215] is the sub-list for extension type_name
-	215, // [215:215] is the sub-list for extension extendee
-	0,   // [0:215] is the sub-list for field type_name
+	212, // 52: mica.agent.v1.Boot.probe_settings:type_name -> mica.agent.v1.ProbeSettings
+	213, // 53: mica.agent.v1.Boot.cpu_credits:type_name -> mica.agent.v1.CPUCredits
+	214, // 54: mica.agent.v1.Boot.continuation:type_name -> mica.agent.v1.Continuation
+	1,   // 55: mica.agent.v1.Hardware.nested:type_name -> mica.agent.v1.Hardware.Nested
+	35,  // 56: mica.agent.v1.Hardware.cpu_model:type_name -> mica.agent.v1.CPUModel
+	34,  // 57: mica.agent.v1.Hardware.peripherals:type_name -> mica.agent.v1.Peripherals
+	31,  // 58: mica.agent.v1.Template.guest:type_name -> mica.agent.v1.Boot
+	59,  // 59: mica.agent.v1.Template.root:type_name -> mica.agent.v1.Volume
+	2,   // 60: mica.agent.v1.Disk.detach:type_name -> mica.agent.v1.Interface.Detach
+	45,  // 61: mica.agent.v1.Interface.secondary:type_name -> mica.agent.v1.PrivateAddress
+	2,   // 62: mica.agent.v1.Interface.detach:type_name -> mica.agent.v1.Interface.Detach
+	43,  // 63: mica.agent.v1.Interface.lan:type_name -> mica.agent.v1.LAN
+	42,  // 64: mica.agent.v1.NATGateway.interface:type_name -> mica.agent.v1.Interface
+	51,  // 65: mica.agent.v1.NATGateway.balancer:type_name -> mica.agent.v1.Balancer
+	47,  // 66: mica.agent.v1.NATGateway.client_vpn:type_name -> mica.agent.v1.ClientVPN
+	52,  // 67: mica.agent.v1.NATGateway.service_link:type_name -> mica.agent.v1.ServiceLink
+	50,  // 68: mica.agent.v1.VPNConnectionList.connections:type_name -> mica.agent.v1.VPNConnection
+	172, // 69: mica.agent.v1.Balancer.attributes:type_name -> mica.agent.v1.Balancer.AttributesEntry
+	175, // 70: mica.agent.v1.Balancer.listeners:type_name -> mica.agent.v1.Balancer.Listener
+	180, // 71: mica.agent.v1.Balancer.groups:type_name -> mica.agent.v1.Balancer.TargetGroup
+	173, // 72: mica.agent.v1.Balancer.peers:type_name -> mica.agent.v1.Balancer.PeersEntry
+	174, // 73: mica.agent.v1.Balancer.log_tokens:type_name -> mica.agent.v1.Balancer.LogTokensEntry
+	185, // 74: mica.agent.v1.NodeStatus.targets:type_name -> mica.agent.v1.NodeStatus.TargetsEntry
+	187, // 75: mica.agent.v1.Metadata.tags:type_name -> mica.agent.v1.Metadata.TagsEntry
+	57,  // 76: mica.agent.v1.Metadata.interfaces:type_name -> mica.agent.v1.InterfaceMeta
+	56,  // 77: mica.agent.v1.Metadata.profile:type_name -> mica.agent.v1.InstanceProfile
+	188, // 78: mica.agent.v1.Metadata.notices:type_name -> mica.agent.v1.Metadata.NoticesEntry
+	215, // 79: mica.agent.v1.Metadata.identity:type_name -> mica.agent.v1.Identity
+	58,  // 80: mica.agent.v1.InterfaceMeta.secondary:type_name -> mica.agent.v1.AddressMeta
+	70,  // 81: mica.agent.v1.Volume.cd_from:type_name -> mica.agent.v1.VolumeFrom
+	71,  // 82: mica.agent.v1.Volume.snapshot_at:type_name -> mica.agent.v1.PeerRepository
+	116, // 83: mica.agent.v1.Volume.label:type_name -> mica.agent.v1.VolumeLabel
+	70,  // 84: mica.agent.v1.Volume.from:type_name -> mica.agent.v1.VolumeFrom
+	62,  // 85: mica.agent.v1.Volume.pool_move:type_name -> mica.agent.v1.PoolMove
+	60,  // 86: mica.agent.v1.Volume.file_server:type_name -> mica.agent.v1.FileServer
+	3,   // 87: mica.agent.v1.ChangePool.kind:type_name -> mica.agent.v1.ChangePool.Kind
+	71,  // 88: mica.agent.v1.CopySnapshots.from:type_name -> mica.agent.v1.PeerRepository
+	71,  // 89: mica.agent.v1.HoldSnapshots.from:type_name -> mica.agent.v1.PeerRepository
+	189, // 90: mica.agent.v1.HoldSnapshots.check:type_name -> mica.agent.v1.HoldSnapshots.Check
+	190, // 91: mica.agent.v1.HeldSnapshots.damage:type_name -> mica.agent.v1.HeldSnapshots.DamageEntry
+	81,  // 92: mica.agent.v1.Snapshot.upload:type_name -> mica.agent.v1.Upload
+	78,  // 93: mica.agent.v1.Snapshot.import:type_name -> mica.agent.v1.Import
+	71,  // 94: mica.agent.v1.Snapshot.to:type_name -> mica.agent.v1.PeerRepository
+	71,  // 95: mica.agent.v1.Snapshot.source_at:type_name -> mica.agent.v1.PeerRepository
+	97,  // 96: mica.agent.v1.VPC.subnets:type_name -> mica.agent.v1.Subnet
+	90,  // 97: mica.agent.v1.VPC.names:type_name -> mica.agent.v1.Name
+	84,  // 98: mica.agent.v1.VPC.acls:type_name -> mica.agent.v1.ACL
+	86,  // 99: mica.agent.v1.VPC.peerings:type_name -> mica.agent.v1.Peering
+	53,  // 100: mica.agent.v1.VPC.forwarders:type_name -> mica.agent.v1.Forwarder
+	96,  // 101: mica.agent.v1.VPC.dhcp:type_name -> mica.agent.v1.DHCPOptions
+	87,  // 102: mica.agent.v1.VPC.zones:type_name -> mica.agent.v1.HostedZone
+	97,  // 103: mica.agent.v1.VPC.ipv6_only_subnets:type_name -> mica.agent.v1.Subnet
+	85,  // 104: mica.agent.v1.ACL.entries:type_name -> mica.agent.v1.ACLEntry
+	85,  // 105: mica.agent.v1.ACL.ipv6_entries:type_name -> mica.agent.v1.ACLEntry
+	4,   // 106: mica.agent.v1.RecordSet.policy:type_name -> mica.agent.v1.RecordSet.Policy
+	191, // 107: mica.agent.v1.Mirror.sessions:type_name -> mica.agent.v1.Mirror.Session
+	194, // 108: mica.agent.v1.Encryption.peers:type_name -> mica.agent.v1.Encryption.Peer
+	94,  // 109: mica.agent.v1.EncryptionStatus.keys:type_name -> mica.agent.v1.TunnelKey
+	98,  // 110: mica.agent.v1.Subnet.routes:type_name -> mica.agent.v1.Route
+	98,  // 111: mica.agent.v1.Subnet.ipv6_routes:type_name -> mica.agent.v1.Route
+	103, // 112: mica.agent.v1.Group.rules:type_name -> mica.agent.v1.Rule
+	103, // 113: mica.agent.v1.Group.ipv6_rules:type_name -> mica.agent.v1.Rule
+	90,  // 114: mica.agent.v1.Neighbour.names:type_name -> mica.agent.v1.Name
+	113, // 115: mica.agent.v1.Report.boots:type_name -> mica.agent.v1.BootStatus
+	117, // 116: mica.agent.v1.Report.volumes:type_name -> mica.agent.v1.VolumeStatus
+	112, // 117: mica.agent.v1.Report.nats:type_name -> mica.agent.v1.NATStatus
+	54,  // 118: mica.agent.v1.Report.nodes:type_name -> mica.agent.v1.NodeStatus
+	118, // 119: mica.agent.v1.Report.snapshots:type_name -> mica.agent.v1.SnapshotStatus
+	38,  // 120: mica.agent.v1.Report.templates:type_name -> mica.agent.v1.TemplateStatus
+	61,  // 121: mica.agent.v1.Report.file_servers:type_name -> mica.agent.v1.FileServerStatus
+	105, // 122: mica.agent.v1.Report.kept:type_name -> mica.agent.v1.KeptGuests
+	107, // 123: mica.agent.v1.Report.host:type_name -> mica.agent.v1.HostStatus
+	106, // 124: mica.agent.v1.KeptGuests.guests:type_name -> mica.agent.v1.KeptGuest
+	31,  // 125: mica.agent.v1.KeptGuest.boot:type_name -> mica.agent.v1.Boot
+	59,  // 126: mica.agent.v1.KeptGuest.volume:type_name -> mica.agent.v1.Volume
+	59,  // 127: mica.agent.v1.KeptGuest.disks:type_name -> mica.agent.v1.Volume
+	36,  // 128: mica.agent.v1.HostStatus.processor:type_name -> mica.agent.v1.Processor
+	95,  // 129: mica.agent.v1.HostStatus.encryption:type_name -> mica.agent.v1.EncryptionStatus
+	44,  // 130: mica.agent.v1.HostStatus.lans:type_name -> mica.agent.v1.LANStatus
+	108, // 131: mica.agent.v1.HostStatus.edge:type_name -> mica.agent.v1.EdgeStatus
+	110, // 132: mica.agent.v1.HostStatus.devices:type_name -> mica.agent.v1.HostDevice
+	64,  // 133: mica.agent.v1.HostStatus.pools:type_name -> mica.agent.v1.Pool
+	65,  // 134: mica.agent.v1.HostStatus.drives:type_name -> mica.agent.v1.Drive
+	109, // 135: mica.agent.v1.EdgeStatus.bgp:type_name -> mica.agent.v1.BGPSession
+	5,   // 136: mica.agent.v1.NATStatus.state:type_name -> mica.agent.v1.NATStatus.State
+	115, // 137: mica.agent.v1.BootStatus.steps:type_name -> mica.agent.v1.Step
+	114, // 138: mica.agent.v1.BootStatus.attachments:type_name -> mica.agent.v1.AttachmentStatus
+	216, // 139: mica.agent.v1.BootStatus.status_check:type_name -> mica.agent.v1.StatusCheck
+	6,   // 140: mica.agent.v1.AttachmentStatus.state:type_name -> mica.agent.v1.AttachmentStatus.State
+	7,   // 141: mica.agent.v1.VolumeStatus.state:type_name -> mica.agent.v1.VolumeStatus.State
+	63,  // 142: mica.agent.v1.VolumeStatus.pool_move:type_name -> mica.agent.v1.PoolMoveStatus
+	8,   // 143: mica.agent.v1.SnapshotStatus.state:type_name -> mica.agent.v1.SnapshotStatus.State
+	79,  // 144: mica.agent.v1.SnapshotStatus.appliance:type_name -> mica.agent.v1.Appliance
+	147, // 145: mica.agent.v1.Command.console_output:type_name -> mica.agent.v1.ConsoleOutput
+	148, // 146: mica.agent.v1.Command.open_console:type_name -> mica.agent.v1.OpenConsole
+	151, // 147: mica.agent.v1.Command.explain:type_name -> mica.agent.v1.ExplainBoot
+	152, // 148: mica.agent.v1.Command.probe:type_name -> mica.agent.v1.Probe
+	155, // 149: mica.agent.v1.Command.watch:type_name -> mica.agent.v1.Watch
+	156, // 150: mica.agent.v1.Command.end_watch:type_name -> mica.agent.v1.EndWatch
+	146, // 151: mica.agent.v1.Command.end_kept:type_name -> mica.agent.v1.EndKept
+	142, // 152: mica.agent.v1.Command.list_blocks:type_name -> mica.agent.v1.ListBlocks
+	144, // 153: mica.agent.v1.Command.get_block:type_name -> mica.agent.v1.GetBlock
+	145, // 154: mica.agent.v1.Command.put_block:type_name -> mica.agent.v1.PutBlock
+	139, // 155: mica.agent.v1.Command.move_repository:type_name -> mica.agent.v1.MoveRepository
+	140, // 156: mica.agent.v1.Command.keep_state:type_name -> mica.agent.v1.KeepState
+	141, // 157: mica.agent.v1.Command.verify_snapshot:type_name -> mica.agent.v1.VerifySnapshot
+	149, // 158: mica.agent.v1.Command.open_screen:type_name -> mica.agent.v1.OpenScreen
+	133, // 159: mica.agent.v1.Command.read_variables:type_name -> mica.agent.v1.ReadVariables
+	150, // 160: mica.agent.v1.Command.open_tunnel:type_name -> mica.agent.v1.OpenTunnel
+	48,  // 161: mica.agent.v1.Command.vpn_connections:type_name -> mica.agent.v1.VPNConnections
+	127, // 162: mica.agent.v1.Command.screenshot:type_name -> mica.agent.v1.Screenshot
+	128, // 163: mica.agent.v1.Command.diagnose:type_name -> mica.agent.v1.Diagnose
+	131, // 164: mica.agent.v1.Command.read_load:type_name -> mica.agent.v1.ReadLoad
+	125, // 165: mica.agent.v1.Command.guest_exec:type_name -> mica.agent.v1.GuestExec
+	126, // 166: mica.agent.v1.Command.open_guest_stream:type_name -> mica.agent.v1.OpenGuestStream
+	134, // 167: mica.agent.v1.Command.use_repository:type_name -> mica.agent.v1.UseRepository
+	136, // 168: mica.agent.v1.Command.repository_call:type_name -> mica.agent.v1.RepositoryCall
+	138, // 169: mica.agent.v1.Command.set_aside:type_name -> mica.agent.v1.SetAside
+	72,  // 170: mica.agent.v1.Command.copy_snapshots:type_name -> mica.agent.v1.CopySnapshots
+	75,  // 171: mica.agent.v1.Command.remove_snapshots:type_name -> mica.agent.v1.RemoveSnapshots
+	73,  // 172: mica.agent.v1.Command.hold_snapshots:type_name -> mica.agent.v1.HoldSnapshots
+	124, // 173: mica.agent.v1.Command.read_tpm:type_name -> mica.agent.v1.ReadTPM
+	66,  // 174: mica.agent.v1.Command.change_pool:type_name -> mica.agent.v1.ChangePool
+	120, // 175: mica.agent.v1.Command.read_files:type_name -> mica.agent.v1.ReadFiles
+	168, // 176: mica.agent.v1.Command.ceph:type_name -> mica.agent.v1.CephRequest
+	129, // 177: mica.agent.v1.Command.survey:type_name -> mica.agent.v1.Survey
+	195, // 178: mica.agent.v1.ReadFiles.snapshots:type_name -> mica.agent.v1.ReadFiles.Snapshot
+	9,   // 179: mica.agent.v1.ReadFiles.want:type_name -> mica.agent.v1.ReadFiles.Want
+	122, // 180: mica.agent.v1.GuestListing.file:type_name -> mica.agent.v1.GuestFile
+	122, // 181: mica.agent.v1.GuestListing.entries:type_name -> mica.agent.v1.GuestFile
+	123, // 182: mica.agent.v1.GuestListing.filesystems:type_name -> mica.agent.v1.GuestFilesystem
+	125, // 183: mica.agent.v1.OpenGuestStream.exec:type_name -> mica.agent.v1.GuestExec
+	196, // 184: mica.agent.v1.HostLoad.samples:type_name -> mica.agent.v1.HostLoad.Sample
+	197, // 185: mica.agent.v1.HostLoad.guests:type_name -> mica.agent.v1.HostLoad.Guest
+	198, // 186: mica.agent.v1.RepositoryUsed.left:type_name -> mica.agent.v1.RepositoryUsed.LeftEntry
+	201, // 187: mica.agent.v1.RepositoryCall.inspect:type_name -> mica.agent.v1.RepositoryCall.Inspect
+	202, // 188: mica.agent.v1.RepositoryCall.claim:type_name -> mica.agent.v1.RepositoryCall.Claim
+	203, // 189: mica.agent.v1.RepositoryCall.put_state:type_name -> mica.agent.v1.RepositoryCall.PutState
+	204, // 190: mica.agent.v1.RepositoryCall.delete:type_name -> mica.agent.v1.RepositoryCall.Delete
+	205, // 191: mica.agent.v1.RepositoryCall.check:type_name -> mica.agent.v1.RepositoryCall.Check
+	206, // 192: mica.agent.v1.RepositoryCall.store_image:type_name -> mica.agent.v1.RepositoryCall.StoreImage
+	207, // 193: mica.agent.v1.RepositoryCall.mirror:type_name -> mica.agent.v1.RepositoryCall.Mirror
+	199, // 194: mica.agent.v1.RepositoryCall.put_blob:type_name -> mica.agent.v1.RepositoryCall.Blob
+	199, // 195: mica.agent.v1.RepositoryCall.get_blob:type_name -> mica.agent.v1.RepositoryCall.Blob
+	200, // 196: mica.agent.v1.RepositoryCall.list_blobs:type_name -> mica.agent.v1.RepositoryCall.Blobs
+	200, // 197: mica.agent.v1.RepositoryCall.delete_blobs:type_name -> mica.agent.v1.RepositoryCall.Blobs
+	154, // 198: mica.agent.v1.ProbeResult.moved:type_name -> mica.agent.v1.Counter
+	158, // 199: mica.agent.v1.WatchResult.seen:type_name -> mica.agent.v1.Sighting
+	154, // 200: mica.agent.v1.WatchResult.moved:type_name -> mica.agent.v1.Counter
+	161, // 201: mica.agent.v1.Chunk.visitor:type_name -> mica.agent.v1.Visitor
+	208, // 202: mica.agent.v1.ConnectKeysReply.keys:type_name -> mica.agent.v1.ConnectKeysReply.KeysEntry
+	209, // 203: mica.agent.v1.ConnectKeysReply.staples:type_name -> mica.agent.v1.ConnectKeysReply.StaplesEntry
+	210, // 204: mica.agent.v1.MeterReport.readings:type_name -> mica.agent.v1.MeterReport.Reading
+	176, // 205: mica.agent.v1.Balancer.Listener.routes:type_name -> mica.agent.v1.Balancer.Route
+	183, // 206: mica.agent.v1.Balancer.Listener.attributes:type_name -> mica.agent.v1.Balancer.Listener.AttributesEntry
+	178, // 207: mica.agent.v1.Balancer.Route.conditions:type_name -> mica.agent.v1.Balancer.Condition
+	179, // 208: mica.agent.v1.Balancer.Route.forward:type_name -> mica.agent.v1.Balancer.Share
+	177, // 209: mica.agent.v1.Balancer.Route.host_rewrite:type_name -> mica.agent.v1.Balancer.Rewrite
+	177, // 210: mica.agent.v1.Balancer.Route.url_rewrite:type_name -> mica.agent.v1.Balancer.Rewrite
+	184, // 211: mica.agent.v1.Balancer.TargetGroup.attributes:type_name -> mica.agent.v1.Balancer.TargetGroup.AttributesEntry
+	181, // 212: mica.agent.v1.Balancer.TargetGroup.check:type_name -> mica.agent.v1.Balancer.Check
+	182, // 213: mica.agent.v1.Balancer.TargetGroup.targets:type_name -> mica.agent.v1.Balancer.Target
+	186, // 214: mica.agent.v1.NodeStatus.TargetsEntry.value:type_name -> mica.agent.v1.NodeStatus.Health
+	192, // 215: mica.agent.v1.Mirror.Session.rules:type_name -> mica.agent.v1.Mirror.Rule
+	193, // 216: mica.agent.v1.Mirror.Rule.source_ports:type_name -> mica.agent.v1.Mirror.Ports
+	193, // 217: mica.agent.v1.Mirror.Rule.destination_ports:type_name -> mica.agent.v1.Mirror.Ports
+	94,  // 218: mica.agent.v1.Encryption.Peer.keys:type_name -> mica.agent.v1.TunnelKey
+	211, // 219: mica.agent.v1.MeterReport.Reading.bytes:type_name -> mica.agent.v1.MeterReport.Reading.BytesEntry
+	16,  // 220: mica.agent.v1.Control.Session:input_type -> mica.agent.v1.FromAgent
+	160, // 221: mica.agent.v1.Control.Tunnel:input_type -> mica.agent.v1.Chunk
+	164, // 222: mica.agent.v1.Control.Credentials:input_type -> mica.agent.v1.CredentialsRequest
+	160, // 223: mica.agent.v1.Control.Visit:input_type -> mica.agent.v1.Chunk
+	162, // 224: mica.agent.v1.Control.Trust:input_type -> mica.agent.v1.TrustRequest
+	68,  // 225: mica.agent.v1.Control.Key:input_type -> mica.agent.v1.KeyRequest
+	166, // 226: mica.agent.v1.Control.ConnectKeys:input_type -> mica.agent.v1.ConnectKeysRequest
+	10,  // 227: mica.agent.v1.Control.Measure:input_type -> mica.agent.v1.Measurements
+	169, // 228: mica.agent.v1.Control.Meter:input_type -> mica.agent.v1.MeterReport
+	13,  // 229: mica.agent.v1.Control.PutLog:input_type -> mica.agent.v1.LogBatch
+	14,  // 230: mica.agent.v1.Control.ReadObject:input_type -> mica.agent.v1.ObjectData
+	14,  // 231: mica.agent.v1.Control.WriteObject:input_type -> mica.agent.v1.ObjectData
+	17,  // 232: mica.agent.v1.Control.Session:output_type -> mica.agent.v1.ToAgent
+	160, // 233: mica.agent.v1.Control.Tunnel:output_type -> mica.agent.v1.Chunk
+	165, // 234: mica.agent.v1.Control.Credentials:output_type -> mica.agent.v1.RoleCredentials
+	160, // 235: mica.agent.v1.Control.Visit:output_type -> mica.agent.v1.Chunk
+	163, // 236: mica.agent.v1.Control.Trust:output_type -> mica.agent.v1.TrustReply
+	69,  // 237: mica.agent.v1.Control.Key:output_type -> mica.agent.v1.DataKey
+	167, // 238: mica.agent.v1.Control.ConnectKeys:output_type -> mica.agent.v1.ConnectKeysReply
+	12,  // 239: mica.agent.v1.Control.Measure:output_type -> mica.agent.v1.MeasureReply
+	12,  // 240: mica.agent.v1.Control.Meter:output_type -> mica.agent.v1.MeasureReply
+	15,  // 241: mica.agent.v1.Control.PutLog:output_type -> mica.agent.v1.Stored
+	14,  // 242: mica.agent.v1.Control.ReadObject:output_type -> mica.agent.v1.ObjectData
+	15,  // 243: mica.agent.v1.Control.WriteObject:output_type -> mica.agent.v1.Stored
+	232, // [232:244] is the sub-list for method output_type
+	220, // [220:232] is the sub-list for method input_type
+	220, // [220:220] is the sub-list for extension type_name
+	220, // [220:220] is the sub-list for extension extendee
+	0,   // [0:220] is the sub-list for field type_name
 }
 
 func init() { file_agent_proto_init() }
@@ -19013,6 +19077,8 @@ func file_agent_proto_init() {
 	if File_agent_proto != nil {
 		return
 	}
+	file_guest_health_proto_init()
+	file_guest_identity_proto_init()
 	file_agent_proto_msgTypes[6].OneofWrappers = []any{
 		(*FromAgent_Hello)(nil),
 		(*FromAgent_Heartbeat)(nil),

@@ -72,6 +72,10 @@ const (
 	FeatureARM64 = "arm64-guests"
 	// FeatureNested: guests can run virtual machines.
 	FeatureNested = "nested-virtualization"
+	// FeatureStatusChecks: the agent probes its running guests, and reports a StatusCheck.
+	FeatureStatusChecks = "status-checks"
+	// FeatureAmazonFirmware: a guest's SMBIOS can name EC2 as the vendor of its firmware.
+	FeatureAmazonFirmware = "amazon-firmware"
 )
 
 // RunsGuests reports whether the host can boot guests of its own architecture. See FeatureARM64.

@@ -240,6 +240,8 @@ type Boot struct {
 	// is no problem.
 	Impaired      string    `since:"2,optional"`
 	ImpairedSince time.Time `since:"2,optional"`
+	// StatusCheck is zero if the host does not probe its guests.
+	StatusCheck StatusCheck `since:"23,optional" json:",omitzero"`
 
 	// Pinning is set if the guest is dedicated. The boot holds those cores and huge pages until it has ended.
 	Pinning Pinning `since:"10"`

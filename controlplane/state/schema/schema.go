@@ -142,4 +142,11 @@ var (
 	SelfTests        = Feature{23} // the job of `mica self-test`, and its temporary account
 	TrustedAddresses = Feature{23} // email addresses that count although the OpenID provider has not verified them
 	CephKeyRotation  = Feature{23} // the type of Ceph's keys, and replacing them
+	StatusChecks     = Feature{23} // whether a running guest answers its host's probes
+	CloudSettings    = Feature{23} // the operator's settings for the whole cloud
+	CPUCredits       = Feature{23} // an account's default credit specifications
+	GuestIdentity    = Feature{23} // the keys for IMDSv2 tokens and identity documents
+	AmazonFirmware   = Feature{23} // guests whose SMBIOS names EC2 as the firmware's vendor
+	GuestPanics      = Feature{23} // boots that continue a boot whose kernel panicked
+	DeletedResources = Feature{23} // further resources that stay listed after they were deleted
 )

@@ -19,7 +19,8 @@ import (
 )
 
 func main() {
-	if err := run("agent.proto"); err != nil {
+	// The plugins need each file before those that import it.
+	if err := run("guest_health.proto", "guest_identity.proto", "agent.proto"); err != nil {
 		log.Fatal(err)
 	}
 }
