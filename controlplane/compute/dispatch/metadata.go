@@ -1,0 +1,62 @@
+package dispatch
+
+import (
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/proto/agentpb"
+)
+
+func (a *assigner) metadata(b *model.Boot, i *model.Instance) *agentpb.Metadata {
+	m := &agentpb.Metadata{
+		Account: i.Account, Region: i.Region, Zone: i.Zone, ZoneId: model.ZoneID(i.Zone), Partition: "aws", Domain: "amazonaws.com",
+		AmiId: i.ImageID, LaunchIndex: int32(i.LaunchIndex), InstanceType: i.Type, ReservationId: i.ReservationID,
+		KeyName: i.KeyName, PublicKey: i.PublicKey, UserData: i.UserData, Tags: i.Tags, RootDevice: i.RootDevice, Arch: i.Arch,
+		HttpTokens: i.Metadata.HTTPTokens, HopLimit: int32(i.Metadata.HopLimit), HttpEndpoint: i.Metadata.HTTPEndpoint, InstanceTags: i.Metadata.InstanceTags,
+		PendingUnixNano: b.Created.UnixNano(), Notices: a.notices(b, i),
+	}
+	if i.Metadata.HTTPIPv6 == "enabled" {
+		m.HttpProtocolIpv6 = i.Metadata.HTTPIPv6
+	}
+	if p := i.Profile; p.ID != "" {
+		m.Profile = &agentpb.InstanceProfile{Arn: p.ARN, Id: p.Profile, SinceUnix: p.Since.Unix()}
+	}
+	for n, e := range a.interfaces(i) {
+		meta := a.interfaceMeta(e)
+		m.Interfaces = append(m.Interfaces, meta)
+		if n == 0 {
+			m.Hostname, m.PublicHostname = a.hostname(i, e), meta.PublicHostname
+			m.SecurityGroups = meta.GroupNames
+		}
+	}
+	return m
+}
+
+func (a *assigner) interfaceMeta(e *model.Interface) *agentpb.InterfaceMeta {
+	meta := &agentpb.InterfaceMeta{
+		Id: e.ID, Mac: e.MAC, DeviceIndex: int32(e.DeviceIndex), SubnetId: e.Subnet, VpcId: e.VPC,
+		PrivateIp: text(e.PrivateIP), PublicIp: text(e.PublicIP), GroupIds: e.Groups, Owner: e.Account, Local: e.LAN != "",
+		Ipv6Addresses: texts(e.IPv6Addrs()), Ipv6Prefixes: texts(e.IPv6Prefixes),
+	}
+	if s := store.Subnets.Get(a.r, e.Subnet); s != nil {
+		meta.SubnetCidr, meta.SubnetIpv6Cidr = guestBlock(s).String(), ipv6Block(s)
+	}
+	if v := store.VPCs.Get(a.r, e.VPC); v != nil {
+		for _, c := range v.CIDRs() {
+			meta.VpcCidrs = append(meta.VpcCidrs, c.String())
+		}
+		meta.PublicHostname, meta.VpcIpv6Cidrs = store.CloudDomain(a.r).Shown(publicNames(v, e)[0]), texts(v.IPv6CIDRs())
+	}
+	meta.Hostname = model.PrivateHostname(e.PrivateIP) + "." + model.PrivateDomain(e.Region)
+	if e.IPv6Only() {
+		meta.Hostname = e.Instance + "." + model.PrivateDomain(e.Region)
+	}
+	for _, s := range e.Secondary {
+		meta.Secondary = append(meta.Secondary, &agentpb.AddressMeta{PrivateIp: text(s.IP), PublicIp: text(s.Public)})
+	}
+	for _, id := range e.Groups {
+		if g := store.SecurityGroups.Get(a.r, id); g != nil {
+			meta.GroupNames = append(meta.GroupNames, g.Name)
+		}
+	}
+	return meta
+}

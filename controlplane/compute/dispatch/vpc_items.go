@@ -1,0 +1,152 @@
+package dispatch
+
+import (
+	"cmp"
+	"maps"
+	"slices"
+	"strconv"
+
+	"github.com/micacloud/mica/controlplane/compute/lifecycle"
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/proto/agentpb"
+)
+
+func (a *assigner) vpc(id string) *agentpb.Item {
+	v := store.VPCs.Get(a.r, id)
+	if v == nil {
+		return nil
+	}
+	out := &agentpb.VPC{Id: v.ID, DnsSupport: v.DNSSupport, Domain: model.PrivateDomain(v.Region), Peerings: a.peerings(id)}
+	for _, c := range v.CIDRs() {
+		out.Cidrs = append(out.Cidrs, c.String())
+	}
+	acls, aclOf := a.acls(id, v.DualStack())
+	out.Acls, out.Ipv6Cidrs = acls, texts(v.IPv6CIDRs())
+	out.Forwarders = a.forwarders(id)
+	gateways := map[string]bool{}
+	for g := range store.InternetGatewaysByVPC.All(a.r, id) {
+		gateways[g.ID], out.InternetGateway = true, true
+	}
+	for s := range store.SubnetsByVPC.All(a.r, id) {
+		subnet := &agentpb.Subnet{
+			Id: s.ID, Cidr: guestBlock(s).String(), Zone: s.Zone, Vni: int32(s.VNI), Acl: aclOf(s.ID),
+			Ipv6Cidr: ipv6Block(s), Ipv6Routes: a.ipv6Routes(s, gateways),
+		}
+		if s.IPv6Only() {
+			out.Ipv6OnlySubnets = append(out.Ipv6OnlySubnets, subnet)
+			continue
+		}
+		subnet.Routes = a.routes(s, gateways, false)
+		subnet.PublicRoute = slices.ContainsFunc(subnet.Routes, func(r *agentpb.Route) bool { return r.Target == internet })
+		out.Subnets = append(out.Subnets, subnet)
+	}
+	out.Dhcp, out.PublicDomain = a.dhcpOptions(v), model.PublicDomain(v.Region)
+	return &agentpb.Item{Key: "vpc/" + id, Value: &agentpb.Item_Vpc{Vpc: out}}
+}
+
+// nic returns the facts that other hosts need about an interface, and whether the interface is in the VPC.
+func (a *assigner) nic(vpc, id string) (out facts, there bool) {
+	n := store.Interfaces.Get(a.r, id)
+	if n == nil {
+		return a.strayNIC(vpc, id)
+	}
+	if n.VPC != vpc {
+		_, there = a.strayNIC(vpc, id) // the stray's interface applies once the row is deleted
+		return out, there
+	}
+	if n.LAN != "" {
+		return out, true // the VPC cannot reach it
+	}
+	out.names, out.groups = a.names(n), n.Groups
+	out.ipv6, out.ipv6Prefixes = texts(n.IPv6Addrs()), texts(n.IPv6Prefixes)
+	for _, ip := range n.PrivateIPs() {
+		out.addresses = append(out.addresses, ip.String())
+	}
+	if host := a.whereIs(n); host != nil && host.Underlay.IsValid() {
+		r := &agentpb.Remote{Id: n.ID, VpcId: n.VPC, SubnetId: n.Subnet, Mac: n.MAC, PrivateIp: n.PrivateIP.String(), Host: host.Underlay.String(), Port: int32(host.TunnelPort)}
+		r.Ipv6Addresses, r.Ipv6Prefixes = out.ipv6, out.ipv6Prefixes
+		for _, s := range n.Secondary {
+			r.Secondary = append(r.Secondary, s.IP.String())
+		}
+		out.remote = place{host.ID, &agentpb.Item{Key: "remote/" + n.ID, Value: &agentpb.Item_Remote{Remote: r}}}
+	}
+	return out, true
+}
+
+// whereIs returns the host that runs the interface's instance or NAT gateway, or nil.
+func (a *assigner) whereIs(n *model.Interface) *model.Host {
+	if n.Instance == "" {
+		if g := lifecycle.NodeOf(a.r, n.ID); g != nil {
+			return store.Hosts.Get(a.r, g.Host)
+		}
+		return nil
+	}
+	i := store.Instances.Get(a.r, n.Instance)
+	if i == nil {
+		return nil
+	}
+	for b := range store.BootsByInstance.All(a.r, i.ID) {
+		if b.Epoch == i.Epoch && b.Phase < model.PhaseReleased {
+			return store.Hosts.Get(a.r, b.Host)
+		}
+	}
+	return nil
+}
+
+// group builds a security group without its members. A host with an interface in the group receives its rules, and the
+// members of the groups that those rules refer to.
+func (a *assigner) group(id string, rules bool) (item *agentpb.Item, needs, in []string) {
+	g := store.SecurityGroups.Get(a.r, id)
+	if g == nil {
+		return nil, nil, nil
+	}
+	out, named := &agentpb.Group{Id: id, VpcId: g.VPC}, map[string]bool{}
+	if rules {
+		for rule := range store.SecurityRulesByGroup.All(a.r, id) {
+			switch {
+			case !rule.IPv6Only():
+				out.Rules = append(out.Rules, toRule(rule))
+			case !rule.CIDR.IsValid() && store.VPCs.Get(a.r, g.VPC).DualStack(): // ICMPv6 with an IPv4 range matches nothing
+				out.Ipv6Rules = append(out.Ipv6Rules, toRule(rule))
+			default:
+				continue
+			}
+			if rule.Source != "" {
+				named["members "+rule.Source] = true
+			}
+			if rule.PrefixList != "" {
+				named["list "+rule.PrefixList] = true
+			}
+		}
+	}
+	return &agentpb.Item{Key: "group/" + id, Value: &agentpb.Item_Group{Group: out}}, slices.Sorted(maps.Keys(named)), []string{g.VPC}
+}
+
+func toRule(r *model.SecurityRule) *agentpb.Rule {
+	out := &agentpb.Rule{Id: r.ID, Egress: r.Egress, Protocol: protocolNumber(r.Protocol), FromPort: int32(r.FromPort), ToPort: int32(r.ToPort), Group: r.Source, PrefixList: r.PrefixList}
+	if cidr := cmp.Or(r.CIDR, r.IPv6CIDR); cidr.IsValid() {
+		out.Cidr = cidr.String()
+	}
+	return out
+}
+
+func protocolNumber(name string) int32 {
+	switch name {
+	case "-1", "all":
+		return -1
+	case "icmp":
+		return 1
+	case "tcp":
+		return 6
+	case "udp":
+		return 17
+	case "icmpv6":
+		return icmpv6
+	}
+	n, err := strconv.Atoi(name)
+	if err != nil {
+		return 255 // reserved: a rule we cannot read must not allow anything else
+	}
+	return int32(n)
+}
