@@ -2568,8 +2568,8 @@ type Boot struct {
 	LogConsole    bool           `protobuf:"varint,505,opt,name=log_console,json=logConsole,proto3" json:"log_console,omitempty"` // what the guest prints goes to the servers, for a log group
 	Hardware      *Hardware      `protobuf:"bytes,700,opt,name=hardware,proto3" json:"hardware,omitempty"`                        // only for hosts with the feature "guest-hardware"
 	ProbeSettings *ProbeSettings `protobuf:"bytes,2300,opt,name=probe_settings,json=probeSettings,proto3" json:"probe_settings,omitempty"`
-	CpuCredits    *CPUCredits    `protobuf:"bytes,2301,opt,name=cpu_credits,json=cpuCredits,proto3" json:"cpu_credits,omitempty"` // missing: the type is not burstable
-	Continuation  *Continuation  `protobuf:"bytes,2302,opt,name=continuation,proto3" json:"continuation,omitempty"`
+	CpuCredits    *CPUCredits    `protobuf:"bytes,2301,opt,name=cpu_credits,json=cpuCredits,proto3" json:"cpu_credits,omitempty"`       // missing: the type is not burstable
+	StoreDevices  []string       `protobuf:"bytes,2302,rep,name=store_devices,json=storeDevices,proto3" json:"store_devices,omitempty"` // the device name that the launch has mapped each disk of the instance store to, or ""
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -2856,9 +2856,9 @@ func (x *Boot) GetCpuCredits() *CPUCredits {
 	return nil
 }
 
-func (x *Boot) GetContinuation() *Continuation {
+func (x *Boot) GetStoreDevices() []string {
 	if x != nil {
-		return x.Continuation
+		return x.StoreDevices
 	}
 	return nil
 }
@@ -7476,6 +7476,7 @@ func (x *Line) GetHeirs() []string {
 type VPC struct {
 	state           protoimpl.MessageState `protogen:"open.v1"`
 	Id              string                 `protobuf:"bytes,1,opt,name=id,proto3" json:"id,omitempty"`
+	Account         string                 `protobuf:"bytes,2300,opt,name=account,proto3" json:"account,omitempty"`
 	Cidrs           []string               `protobuf:"bytes,2,rep,name=cidrs,proto3" json:"cidrs,omitempty"`
 	Subnets         []*Subnet              `protobuf:"bytes,3,rep,name=subnets,proto3" json:"subnets,omitempty"`
 	InternetGateway bool                   `protobuf:"varint,4,opt,name=internet_gateway,json=internetGateway,proto3" json:"internet_gateway,omitempty"`
@@ -7535,6 +7536,13 @@ func (*VPC) Descriptor() ([]byte, []int) {
 func (x *VPC) GetId() string {
 	if x != nil {
 		return x.Id
+	}
+	return ""
+}
+
+func (x *VPC) GetAccount() string {
+	if x != nil {
+		return x.Account
 	}
 	return ""
 }
@@ -8875,12 +8883,12 @@ func (x *Route) GetTarget() string {
 	return ""
 }
 
-// Remote is an interface on another host, of a VPC that is on this one.
 // Members are the addresses of the cluster's hosts and servers. Guests do not reach them: some
 // would take a guest for its host, behind whose address it is.
 type Members struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Addresses     []string               `protobuf:"bytes,1,rep,name=addresses,proto3" json:"addresses,omitempty"`
+	AclsAtSource  bool                   `protobuf:"varint,2300,opt,name=acls_at_source,json=aclsAtSource,proto3" json:"acls_at_source,omitempty"` // every host has the feature "routers"
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -8922,6 +8930,14 @@ func (x *Members) GetAddresses() []string {
 	return nil
 }
 
+func (x *Members) GetAclsAtSource() bool {
+	if x != nil {
+		return x.AclsAtSource
+	}
+	return false
+}
+
+// Remote is an interface on another host, of a VPC that is on this one.
 type Remote struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Id            string                 `protobuf:"bytes,1,opt,name=id,proto3" json:"id,omitempty"`
@@ -8934,6 +8950,7 @@ type Remote struct {
 	Secondary     []string               `protobuf:"bytes,20,rep,name=secondary,proto3" json:"secondary,omitempty"` // further private addresses
 	Ipv6Addresses []string               `protobuf:"bytes,1000,rep,name=ipv6_addresses,json=ipv6Addresses,proto3" json:"ipv6_addresses,omitempty"`
 	Ipv6Prefixes  []string               `protobuf:"bytes,1001,rep,name=ipv6_prefixes,json=ipv6Prefixes,proto3" json:"ipv6_prefixes,omitempty"`
+	Forwards      bool                   `protobuf:"varint,2300,opt,name=forwards,proto3" json:"forwards,omitempty"` // it is a NAT gateway's, or its source/destination check is off
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -9036,6 +9053,13 @@ func (x *Remote) GetIpv6Prefixes() []string {
 		return x.Ipv6Prefixes
 	}
 	return nil
+}
+
+func (x *Remote) GetForwards() bool {
+	if x != nil {
+		return x.Forwards
+	}
+	return false
 }
 
 type Group struct {
@@ -17132,7 +17156,7 @@ const file_agent_proto_rawDesc = "" +
 	"\btemplate\x18\xf4\x03 \x01(\v2\x17.mica.agent.v1.TemplateH\x00R\btemplate\x12L\n" +
 	"\x10incoming_replica\x18\xa4\r \x01(\v2\x1e.mica.agent.v1.IncomingReplicaH\x00R\x0fincomingReplica\x12\x13\n" +
 	"\x04kept\x18\xc8\x01 \x01(\bR\x04keptB\a\n" +
-	"\x05value\"\xde\v\n" +
+	"\x05value\"\xc2\v\n" +
 	"\x04Boot\x12\x1f\n" +
 	"\vinstance_id\x18\x01 \x01(\tR\n" +
 	"instanceId\x12\x14\n" +
@@ -17183,8 +17207,8 @@ const file_agent_proto_rawDesc = "" +
 	"\bhardware\x18\xbc\x05 \x01(\v2\x17.mica.agent.v1.HardwareR\bhardware\x12D\n" +
 	"\x0eprobe_settings\x18\xfc\x11 \x01(\v2\x1c.mica.agent.v1.ProbeSettingsR\rprobeSettings\x12;\n" +
 	"\vcpu_credits\x18\xfd\x11 \x01(\v2\x19.mica.agent.v1.CPUCreditsR\n" +
-	"cpuCredits\x12@\n" +
-	"\fcontinuation\x18\xfe\x11 \x01(\v2\x1b.mica.agent.v1.ContinuationR\fcontinuation\"<\n" +
+	"cpuCredits\x12$\n" +
+	"\rstore_devices\x18\xfe\x11 \x03(\tR\fstoreDevices\"<\n" +
 	"\x04Want\x12\x10\n" +
 	"\fWANT_RUNNING\x10\x00\x12\x0e\n" +
 	"\n" +
@@ -17768,9 +17792,10 @@ const file_agent_proto_rawDesc = "" +
 	"\x02id\x18\xa2\x02 \x01(\tR\x02id\x12\x11\n" +
 	"\x03key\x18\xa3\x02 \x01(\fR\x03key\x12\x19\n" +
 	"\adeleted\x18\xa4\x02 \x03(\tR\adeleted\x12\x15\n" +
-	"\x05heirs\x18\xa5\x02 \x03(\tR\x05heirs\"\xc6\x05\n" +
+	"\x05heirs\x18\xa5\x02 \x03(\tR\x05heirs\"\xe1\x05\n" +
 	"\x03VPC\x12\x0e\n" +
-	"\x02id\x18\x01 \x01(\tR\x02id\x12\x14\n" +
+	"\x02id\x18\x01 \x01(\tR\x02id\x12\x19\n" +
+	"\aaccount\x18\xfc\x11 \x01(\tR\aaccount\x12\x14\n" +
 	"\x05cidrs\x18\x02 \x03(\tR\x05cidrs\x12/\n" +
 	"\asubnets\x18\x03 \x03(\v2\x15.mica.agent.v1.SubnetR\asubnets\x12)\n" +
 	"\x10internet_gateway\x18\x04 \x01(\bR\x0finternetGateway\x12\x1f\n" +
@@ -17939,9 +17964,10 @@ const file_agent_proto_rawDesc = "" +
 	"ipv6Routes\"A\n" +
 	"\x05Route\x12 \n" +
 	"\vdestination\x18\x01 \x01(\tR\vdestination\x12\x16\n" +
-	"\x06target\x18\x02 \x01(\tR\x06target\"'\n" +
+	"\x06target\x18\x02 \x01(\tR\x06target\"N\n" +
 	"\aMembers\x12\x1c\n" +
-	"\taddresses\x18\x01 \x03(\tR\taddresses\"\x92\x02\n" +
+	"\taddresses\x18\x01 \x03(\tR\taddresses\x12%\n" +
+	"\x0eacls_at_source\x18\xfc\x11 \x01(\bR\faclsAtSource\"\xaf\x02\n" +
 	"\x06Remote\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\tR\x02id\x12\x15\n" +
 	"\x06vpc_id\x18\x02 \x01(\tR\x05vpcId\x12\x1b\n" +
@@ -17953,7 +17979,8 @@ const file_agent_proto_rawDesc = "" +
 	"\x04port\x18\xe6\x01 \x01(\x05R\x04port\x12\x1c\n" +
 	"\tsecondary\x18\x14 \x03(\tR\tsecondary\x12&\n" +
 	"\x0eipv6_addresses\x18\xe8\a \x03(\tR\ripv6Addresses\x12$\n" +
-	"\ripv6_prefixes\x18\xe9\a \x03(\tR\fipv6Prefixes\"\xe0\x01\n" +
+	"\ripv6_prefixes\x18\xe9\a \x03(\tR\fipv6Prefixes\x12\x1b\n" +
+	"\bforwards\x18\xfc\x11 \x01(\bR\bforwards\"\xe0\x01\n" +
 	"\x05Group\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\tR\x02id\x12\x15\n" +
 	"\x06vpc_id\x18\x02 \x01(\tR\x05vpcId\x12)\n" +
@@ -18816,9 +18843,8 @@ var file_agent_proto_goTypes = []any{
 	nil,                               // 211: mica.agent.v1.MeterReport.Reading.BytesEntry
 	(*ProbeSettings)(nil),             // 212: mica.agent.v1.ProbeSettings
 	(*CPUCredits)(nil),                // 213: mica.agent.v1.CPUCredits
-	(*Continuation)(nil),              // 214: mica.agent.v1.Continuation
-	(*Identity)(nil),                  // 215: mica.agent.v1.Identity
-	(*StatusCheck)(nil),               // 216: mica.agent.v1.StatusCheck
+	(*Identity)(nil),                  // 214: mica.agent.v1.Identity
+	(*StatusCheck)(nil),               // 215: mica.agent.v1.StatusCheck
 }
 var file_agent_proto_depIdxs = []int32{
 	11,  // 0: mica.agent.v1.Measurements.measurements:type_name -> mica.agent.v1.Measurement
@@ -18875,201 +18901,200 @@ var file_agent_proto_depIdxs = []int32{
 	32,  // 51: mica.agent.v1.Boot.hardware:type_name -> mica.agent.v1.Hardware
 	212, // 52: mica.agent.v1.Boot.probe_settings:type_name -> mica.agent.v1.ProbeSettings
 	213, // 53: mica.agent.v1.Boot.cpu_credits:type_name -> mica.agent.v1.CPUCredits
-	214, // 54: mica.agent.v1.Boot.continuation:type_name -> mica.agent.v1.Continuation
-	1,   // 55: mica.agent.v1.Hardware.nested:type_name -> mica.agent.v1.Hardware.Nested
-	35,  // 56: mica.agent.v1.Hardware.cpu_model:type_name -> mica.agent.v1.CPUModel
-	34,  // 57: mica.agent.v1.Hardware.peripherals:type_name -> mica.agent.v1.Peripherals
-	31,  // 58: mica.agent.v1.Template.guest:type_name -> mica.agent.v1.Boot
-	59,  // 59: mica.agent.v1.Template.root:type_name -> mica.agent.v1.Volume
-	2,   // 60: mica.agent.v1.Disk.detach:type_name -> mica.agent.v1.Interface.Detach
-	45,  // 61: mica.agent.v1.Interface.secondary:type_name -> mica.agent.v1.PrivateAddress
-	2,   // 62: mica.agent.v1.Interface.detach:type_name -> mica.agent.v1.Interface.Detach
-	43,  // 63: mica.agent.v1.Interface.lan:type_name -> mica.agent.v1.LAN
-	42,  // 64: mica.agent.v1.NATGateway.interface:type_name -> mica.agent.v1.Interface
-	51,  // 65: mica.agent.v1.NATGateway.balancer:type_name -> mica.agent.v1.Balancer
-	47,  // 66: mica.agent.v1.NATGateway.client_vpn:type_name -> mica.agent.v1.ClientVPN
-	52,  // 67: mica.agent.v1.NATGateway.service_link:type_name -> mica.agent.v1.ServiceLink
-	50,  // 68: mica.agent.v1.VPNConnectionList.connections:type_name -> mica.agent.v1.VPNConnection
-	172, // 69: mica.agent.v1.Balancer.attributes:type_name -> mica.agent.v1.Balancer.AttributesEntry
-	175, // 70: mica.agent.v1.Balancer.listeners:type_name -> mica.agent.v1.Balancer.Listener
-	180, // 71: mica.agent.v1.Balancer.groups:type_name -> mica.agent.v1.Balancer.TargetGroup
-	173, // 72: mica.agent.v1.Balancer.peers:type_name -> mica.agent.v1.Balancer.PeersEntry
-	174, // 73: mica.agent.v1.Balancer.log_tokens:type_name -> mica.agent.v1.Balancer.LogTokensEntry
-	185, // 74: mica.agent.v1.NodeStatus.targets:type_name -> mica.agent.v1.NodeStatus.TargetsEntry
-	187, // 75: mica.agent.v1.Metadata.tags:type_name -> mica.agent.v1.Metadata.TagsEntry
-	57,  // 76: mica.agent.v1.Metadata.interfaces:type_name -> mica.agent.v1.InterfaceMeta
-	56,  // 77: mica.agent.v1.Metadata.profile:type_name -> mica.agent.v1.InstanceProfile
-	188, // 78: mica.agent.v1.Metadata.notices:type_name -> mica.agent.v1.Metadata.NoticesEntry
-	215, // 79: mica.agent.v1.Metadata.identity:type_name -> mica.agent.v1.Identity
-	58,  // 80: mica.agent.v1.InterfaceMeta.secondary:type_name -> mica.agent.v1.AddressMeta
-	70,  // 81: mica.agent.v1.Volume.cd_from:type_name -> mica.agent.v1.VolumeFrom
-	71,  // 82: mica.agent.v1.Volume.snapshot_at:type_name -> mica.agent.v1.PeerRepository
-	116, // 83: mica.agent.v1.Volume.label:type_name -> mica.agent.v1.VolumeLabel
-	70,  // 84: mica.agent.v1.Volume.from:type_name -> mica.agent.v1.VolumeFrom
-	62,  // 85: mica.agent.v1.Volume.pool_move:type_name -> mica.agent.v1.PoolMove
-	60,  // 86: mica.agent.v1.Volume.file_server:type_name -> mica.agent.v1.FileServer
-	3,   // 87: mica.agent.v1.ChangePool.kind:type_name -> mica.agent.v1.ChangePool.Kind
-	71,  // 88: mica.agent.v1.CopySnapshots.from:type_name -> mica.agent.v1.PeerRepository
-	71,  // 89: mica.agent.v1.HoldSnapshots.from:type_name -> mica.agent.v1.PeerRepository
-	189, // 90: mica.agent.v1.HoldSnapshots.check:type_name -> mica.agent.v1.HoldSnapshots.Check
-	190, // 91: mica.agent.v1.HeldSnapshots.damage:type_name -> mica.agent.v1.HeldSnapshots.DamageEntry
-	81,  // 92: mica.agent.v1.Snapshot.upload:type_name -> mica.agent.v1.Upload
-	78,  // 93: mica.agent.v1.Snapshot.import:type_name -> mica.agent.v1.Import
-	71,  // 94: mica.agent.v1.Snapshot.to:type_name -> mica.agent.v1.PeerRepository
-	71,  // 95: mica.agent.v1.Snapshot.source_at:type_name -> mica.agent.v1.PeerRepository
-	97,  // 96: mica.agent.v1.VPC.subnets:type_name -> mica.agent.v1.Subnet
-	90,  // 97: mica.agent.v1.VPC.names:type_name -> mica.agent.v1.Name
-	84,  // 98: mica.agent.v1.VPC.acls:type_name -> mica.agent.v1.ACL
-	86,  // 99: mica.agent.v1.VPC.peerings:type_name -> mica.agent.v1.Peering
-	53,  // 100: mica.agent.v1.VPC.forwarders:type_name -> mica.agent.v1.Forwarder
-	96,  // 101: mica.agent.v1.VPC.dhcp:type_name -> mica.agent.v1.DHCPOptions
-	87,  // 102: mica.agent.v1.VPC.zones:type_name -> mica.agent.v1.HostedZone
-	97,  // 103: mica.agent.v1.VPC.ipv6_only_subnets:type_name -> mica.agent.v1.Subnet
-	85,  // 104: mica.agent.v1.ACL.entries:type_name -> mica.agent.v1.ACLEntry
-	85,  // 105: mica.agent.v1.ACL.ipv6_entries:type_name -> mica.agent.v1.ACLEntry
-	4,   // 106: mica.agent.v1.RecordSet.policy:type_name -> mica.agent.v1.RecordSet.Policy
-	191, // 107: mica.agent.v1.Mirror.sessions:type_name -> mica.agent.v1.Mirror.Session
-	194, // 108: mica.agent.v1.Encryption.peers:type_name -> mica.agent.v1.Encryption.Peer
-	94,  // 109: mica.agent.v1.EncryptionStatus.keys:type_name -> mica.agent.v1.TunnelKey
-	98,  // 110: mica.agent.v1.Subnet.routes:type_name -> mica.agent.v1.Route
-	98,  // 111: mica.agent.v1.Subnet.ipv6_routes:type_name -> mica.agent.v1.Route
-	103, // 112: mica.agent.v1.Group.rules:type_name -> mica.agent.v1.Rule
-	103, // 113: mica.agent.v1.Group.ipv6_rules:type_name -> mica.agent.v1.Rule
-	90,  // 114: mica.agent.v1.Neighbour.names:type_name -> mica.agent.v1.Name
-	113, // 115: mica.agent.v1.Report.boots:type_name -> mica.agent.v1.BootStatus
-	117, // 116: mica.agent.v1.Report.volumes:type_name -> mica.agent.v1.VolumeStatus
-	112, // 117: mica.agent.v1.Report.nats:type_name -> mica.agent.v1.NATStatus
-	54,  // 118: mica.agent.v1.Report.nodes:type_name -> mica.agent.v1.NodeStatus
-	118, // 119: mica.agent.v1.Report.snapshots:type_name -> mica.agent.v1.SnapshotStatus
-	38,  // 120: mica.agent.v1.Report.templates:type_name -> mica.agent.v1.TemplateStatus
-	61,  // 121: mica.agent.v1.Report.file_servers:type_name -> mica.agent.v1.FileServerStatus
-	105, // 122: mica.agent.v1.Report.kept:type_name -> mica.agent.v1.KeptGuests
-	107, // 123: mica.agent.v1.Report.host:type_name -> mica.agent.v1.HostStatus
-	106, // 124: mica.agent.v1.KeptGuests.guests:type_name -> mica.agent.v1.KeptGuest
-	31,  // 125: mica.agent.v1.KeptGuest.boot:type_name -> mica.agent.v1.Boot
-	59,  // 126: mica.agent.v1.KeptGuest.volume:type_name -> mica.agent.v1.Volume
-	59,  // 127: mica.agent.v1.KeptGuest.disks:type_name -> mica.agent.v1.Volume
-	36,  // 128: mica.agent.v1.HostStatus.processor:type_name -> mica.agent.v1.Processor
-	95,  // 129: mica.agent.v1.HostStatus.encryption:type_name -> mica.agent.v1.EncryptionStatus
-	44,  // 130: mica.agent.v1.HostStatus.lans:type_name -> mica.agent.v1.LANStatus
-	108, // 131: mica.agent.v1.HostStatus.edge:type_name -> mica.agent.v1.EdgeStatus
-	110, // 132: mica.agent.v1.HostStatus.devices:type_name -> mica.agent.v1.HostDevice
-	64,  // 133: mica.agent.v1.HostStatus.pools:type_name -> mica.agent.v1.Pool
-	65,  // 134: mica.agent.v1.HostStatus.drives:type_name -> mica.agent.v1.Drive
-	109, // 135: mica.agent.v1.EdgeStatus.bgp:type_name -> mica.agent.v1.BGPSession
-	5,   // 136: mica.agent.v1.NATStatus.state:type_name -> mica.agent.v1.NATStatus.State
-	115, // 137: mica.agent.v1.BootStatus.steps:type_name -> mica.agent.v1.Step
-	114, // 138: mica.agent.v1.BootStatus.attachments:type_name -> mica.agent.v1.AttachmentStatus
-	216, // 139: mica.agent.v1.BootStatus.status_check:type_name -> mica.agent.v1.StatusCheck
-	6,   // 140: mica.agent.v1.AttachmentStatus.state:type_name -> mica.agent.v1.AttachmentStatus.State
-	7,   // 141: mica.agent.v1.VolumeStatus.state:type_name -> mica.agent.v1.VolumeStatus.State
-	63,  // 142: mica.agent.v1.VolumeStatus.pool_move:type_name -> mica.agent.v1.PoolMoveStatus
-	8,   // 143: mica.agent.v1.SnapshotStatus.state:type_name -> mica.agent.v1.SnapshotStatus.State
-	79,  // 144: mica.agent.v1.SnapshotStatus.appliance:type_name -> mica.agent.v1.Appliance
-	147, // 145: mica.agent.v1.Command.console_output:type_name -> mica.agent.v1.ConsoleOutput
-	148, // 146: mica.agent.v1.Command.open_console:type_name -> mica.agent.v1.OpenConsole
-	151, // 147: mica.agent.v1.Command.explain:type_name -> mica.agent.v1.ExplainBoot
-	152, // 148: mica.agent.v1.Command.probe:type_name -> mica.agent.v1.Probe
-	155, // 149: mica.agent.v1.Command.watch:type_name -> mica.agent.v1.Watch
-	156, // 150: mica.agent.v1.Command.end_watch:type_name -> mica.agent.v1.EndWatch
-	146, // 151: mica.agent.v1.Command.end_kept:type_name -> mica.agent.v1.EndKept
-	142, // 152: mica.agent.v1.Command.list_blocks:type_name -> mica.agent.v1.ListBlocks
-	144, // 153: mica.agent.v1.Command.get_block:type_name -> mica.agent.v1.GetBlock
-	145, // 154: mica.agent.v1.Command.put_block:type_name -> mica.agent.v1.PutBlock
-	139, // 155: mica.agent.v1.Command.move_repository:type_name -> mica.agent.v1.MoveRepository
-	140, // 156: mica.agent.v1.Command.keep_state:type_name -> mica.agent.v1.KeepState
-	141, // 157: mica.agent.v1.Command.verify_snapshot:type_name -> mica.agent.v1.VerifySnapshot
-	149, // 158: mica.agent.v1.Command.open_screen:type_name -> mica.agent.v1.OpenScreen
-	133, // 159: mica.agent.v1.Command.read_variables:type_name -> mica.agent.v1.ReadVariables
-	150, // 160: mica.agent.v1.Command.open_tunnel:type_name -> mica.agent.v1.OpenTunnel
-	48,  // 161: mica.agent.v1.Command.vpn_connections:type_name -> mica.agent.v1.VPNConnections
-	127, // 162: mica.agent.v1.Command.screenshot:type_name -> mica.agent.v1.Screenshot
-	128, // 163: mica.agent.v1.Command.diagnose:type_name -> mica.agent.v1.Diagnose
-	131, // 164: mica.agent.v1.Command.read_load:type_name -> mica.agent.v1.ReadLoad
-	125, // 165: mica.agent.v1.Command.guest_exec:type_name -> mica.agent.v1.GuestExec
-	126, // 166: mica.agent.v1.Command.open_guest_stream:type_name -> mica.agent.v1.OpenGuestStream
-	134, // 167: mica.agent.v1.Command.use_repository:type_name -> mica.agent.v1.UseRepository
-	136, // 168: mica.agent.v1.Command.repository_call:type_name -> mica.agent.v1.RepositoryCall
-	138, // 169: mica.agent.v1.Command.set_aside:type_name -> mica.agent.v1.SetAside
-	72,  // 170: mica.agent.v1.Command.copy_snapshots:type_name -> mica.agent.v1.CopySnapshots
-	75,  // 171: mica.agent.v1.Command.remove_snapshots:type_name -> mica.agent.v1.RemoveSnapshots
-	73,  // 172: mica.agent.v1.Command.hold_snapshots:type_name -> mica.agent.v1.HoldSnapshots
-	124, // 173: mica.agent.v1.Command.read_tpm:type_name -> mica.agent.v1.ReadTPM
-	66,  // 174: mica.agent.v1.Command.change_pool:type_name -> mica.agent.v1.ChangePool
-	120, // 175: mica.agent.v1.Command.read_files:type_name -> mica.agent.v1.ReadFiles
-	168, // 176: mica.agent.v1.Command.ceph:type_name -> mica.agent.v1.CephRequest
-	129, // 177: mica.agent.v1.Command.survey:type_name -> mica.agent.v1.Survey
-	195, // 178: mica.agent.v1.ReadFiles.snapshots:type_name -> mica.agent.v1.ReadFiles.Snapshot
-	9,   // 179: mica.agent.v1.ReadFiles.want:type_name -> mica.agent.v1.ReadFiles.Want
-	122, // 180: mica.agent.v1.GuestListing.file:type_name -> mica.agent.v1.GuestFile
-	122, // 181: mica.agent.v1.GuestListing.entries:type_name -> mica.agent.v1.GuestFile
-	123, // 182: mica.agent.v1.GuestListing.filesystems:type_name -> mica.agent.v1.GuestFilesystem
-	125, // 183: mica.agent.v1.OpenGuestStream.exec:type_name -> mica.agent.v1.GuestExec
-	196, // 184: mica.agent.v1.HostLoad.samples:type_name -> mica.agent.v1.HostLoad.Sample
-	197, // 185: mica.agent.v1.HostLoad.guests:type_name -> mica.agent.v1.HostLoad.Guest
-	198, // 186: mica.agent.v1.RepositoryUsed.left:type_name -> mica.agent.v1.RepositoryUsed.LeftEntry
-	201, // 187: mica.agent.v1.RepositoryCall.inspect:type_name -> mica.agent.v1.RepositoryCall.Inspect
-	202, // 188: mica.agent.v1.RepositoryCall.claim:type_name -> mica.agent.v1.RepositoryCall.Claim
-	203, // 189: mica.agent.v1.RepositoryCall.put_state:type_name -> mica.agent.v1.RepositoryCall.PutState
-	204, // 190: mica.agent.v1.RepositoryCall.delete:type_name -> mica.agent.v1.RepositoryCall.Delete
-	205, // 191: mica.agent.v1.RepositoryCall.check:type_name -> mica.agent.v1.RepositoryCall.Check
-	206, // 192: mica.agent.v1.RepositoryCall.store_image:type_name -> mica.agent.v1.RepositoryCall.StoreImage
-	207, // 193: mica.agent.v1.RepositoryCall.mirror:type_name -> mica.agent.v1.RepositoryCall.Mirror
-	199, // 194: mica.agent.v1.RepositoryCall.put_blob:type_name -> mica.agent.v1.RepositoryCall.Blob
-	199, // 195: mica.agent.v1.RepositoryCall.get_blob:type_name -> mica.agent.v1.RepositoryCall.Blob
-	200, // 196: mica.agent.v1.RepositoryCall.list_blobs:type_name -> mica.agent.v1.RepositoryCall.Blobs
-	200, // 197: mica.agent.v1.RepositoryCall.delete_blobs:type_name -> mica.agent.v1.RepositoryCall.Blobs
-	154, // 198: mica.agent.v1.ProbeResult.moved:type_name -> mica.agent.v1.Counter
-	158, // 199: mica.agent.v1.WatchResult.seen:type_name -> mica.agent.v1.Sighting
-	154, // 200: mica.agent.v1.WatchResult.moved:type_name -> mica.agent.v1.Counter
-	161, // 201: mica.agent.v1.Chunk.visitor:type_name -> mica.agent.v1.Visitor
-	208, // 202: mica.agent.v1.ConnectKeysReply.keys:type_name -> mica.agent.v1.ConnectKeysReply.KeysEntry
-	209, // 203: mica.agent.v1.ConnectKeysReply.staples:type_name -> mica.agent.v1.ConnectKeysReply.StaplesEntry
-	210, // 204: mica.agent.v1.MeterReport.readings:type_name -> mica.agent.v1.MeterReport.Reading
-	176, // 205: mica.agent.v1.Balancer.Listener.routes:type_name -> mica.agent.v1.Balancer.Route
-	183, // 206: mica.agent.v1.Balancer.Listener.attributes:type_name -> mica.agent.v1.Balancer.Listener.AttributesEntry
-	178, // 207: mica.agent.v1.Balancer.Route.conditions:type_name -> mica.agent.v1.Balancer.Condition
-	179, // 208: mica.agent.v1.Balancer.Route.forward:type_name -> mica.agent.v1.Balancer.Share
-	177, // 209: mica.agent.v1.Balancer.Route.host_rewrite:type_name -> mica.agent.v1.Balancer.Rewrite
-	177, // 210: mica.agent.v1.Balancer.Route.url_rewrite:type_name -> mica.agent.v1.Balancer.Rewrite
-	184, // 211: mica.agent.v1.Balancer.TargetGroup.attributes:type_name -> mica.agent.v1.Balancer.TargetGroup.AttributesEntry
-	181, // 212: mica.agent.v1.Balancer.TargetGroup.check:type_name -> mica.agent.v1.Balancer.Check
-	182, // 213: mica.agent.v1.Balancer.TargetGroup.targets:type_name -> mica.agent.v1.Balancer.Target
-	186, // 214: mica.agent.v1.NodeStatus.TargetsEntry.value:type_name -> mica.agent.v1.NodeStatus.Health
-	192, // 215: mica.agent.v1.Mirror.Session.rules:type_name -> mica.agent.v1.Mirror.Rule
-	193, // 216: mica.agent.v1.Mirror.Rule.source_ports:type_name -> mica.agent.v1.Mirror.Ports
-	193, // 217: mica.agent.v1.Mirror.Rule.destination_ports:type_name -> mica.agent.v1.Mirror.Ports
-	94,  // 218: mica.agent.v1.Encryption.Peer.keys:type_name -> mica.agent.v1.TunnelKey
-	211, // 219: mica.agent.v1.MeterReport.Reading.bytes:type_name -> mica.agent.v1.MeterReport.Reading.BytesEntry
-	16,  // 220: mica.agent.v1.Control.Session:input_type -> mica.agent.v1.FromAgent
-	160, // 221: mica.agent.v1.Control.Tunnel:input_type -> mica.agent.v1.Chunk
-	164, // 222: mica.agent.v1.Control.Credentials:input_type -> mica.agent.v1.CredentialsRequest
-	160, // 223: mica.agent.v1.Control.Visit:input_type -> mica.agent.v1.Chunk
-	162, // 224: mica.agent.v1.Control.Trust:input_type -> mica.agent.v1.TrustRequest
-	68,  // 225: mica.agent.v1.Control.Key:input_type -> mica.agent.v1.KeyRequest
-	166, // 226: mica.agent.v1.Control.ConnectKeys:input_type -> mica.agent.v1.ConnectKeysRequest
-	10,  // 227: mica.agent.v1.Control.Measure:input_type -> mica.agent.v1.Measurements
-	169, // 228: mica.agent.v1.Control.Meter:input_type -> mica.agent.v1.MeterReport
-	13,  // 229: mica.agent.v1.Control.PutLog:input_type -> mica.agent.v1.LogBatch
-	14,  // 230: mica.agent.v1.Control.ReadObject:input_type -> mica.agent.v1.ObjectData
-	14,  // 231: mica.agent.v1.Control.WriteObject:input_type -> mica.agent.v1.ObjectData
-	17,  // 232: mica.agent.v1.Control.Session:output_type -> mica.agent.v1.ToAgent
-	160, // 233: mica.agent.v1.Control.Tunnel:output_type -> mica.agent.v1.Chunk
-	165, // 234: mica.agent.v1.Control.Credentials:output_type -> mica.agent.v1.RoleCredentials
-	160, // 235: mica.agent.v1.Control.Visit:output_type -> mica.agent.v1.Chunk
-	163, // 236: mica.agent.v1.Control.Trust:output_type -> mica.agent.v1.TrustReply
-	69,  // 237: mica.agent.v1.Control.Key:output_type -> mica.agent.v1.DataKey
-	167, // 238: mica.agent.v1.Control.ConnectKeys:output_type -> mica.agent.v1.ConnectKeysReply
-	12,  // 239: mica.agent.v1.Control.Measure:output_type -> mica.agent.v1.MeasureReply
-	12,  // 240: mica.agent.v1.Control.Meter:output_type -> mica.agent.v1.MeasureReply
-	15,  // 241: mica.agent.v1.Control.PutLog:output_type -> mica.agent.v1.Stored
-	14,  // 242: mica.agent.v1.Control.ReadObject:output_type -> mica.agent.v1.ObjectData
-	15,  // 243: mica.agent.v1.Control.WriteObject:output_type -> mica.agent.v1.Stored
-	232, // [232:244] is the sub-list for method output_type
-	220, // [220:232] is the sub-list for method input_type
-	220, // [220:220] is the sub-list for extension type_name
-	220, // [220:220] is the sub-list for extension extendee
-	0,   // [0:220] is the sub-list for field type_name
+	1,   // 54: mica.agent.v1.Hardware.nested:type_name -> mica.agent.v1.Hardware.Nested
+	35,  // 55: mica.agent.v1.Hardware.cpu_model:type_name -> mica.agent.v1.CPUModel
+	34,  // 56: mica.agent.v1.Hardware.peripherals:type_name -> mica.agent.v1.Peripherals
+	31,  // 57: mica.agent.v1.Template.guest:type_name -> mica.agent.v1.Boot
+	59,  // 58: mica.agent.v1.Template.root:type_name -> mica.agent.v1.Volume
+	2,   // 59: mica.agent.v1.Disk.detach:type_name -> mica.agent.v1.Interface.Detach
+	45,  // 60: mica.agent.v1.Interface.secondary:type_name -> mica.agent.v1.PrivateAddress
+	2,   // 61: mica.agent.v1.Interface.detach:type_name -> mica.agent.v1.Interface.Detach
+	43,  // 62: mica.agent.v1.Interface.lan:type_name -> mica.agent.v1.LAN
+	42,  // 63: mica.agent.v1.NATGateway.interface:type_name -> mica.agent.v1.Interface
+	51,  // 64: mica.agent.v1.NATGateway.balancer:type_name -> mica.agent.v1.Balancer
+	47,  // 65: mica.agent.v1.NATGateway.client_vpn:type_name -> mica.agent.v1.ClientVPN
+	52,  // 66: mica.agent.v1.NATGateway.service_link:type_name -> mica.agent.v1.ServiceLink
+	50,  // 67: mica.agent.v1.VPNConnectionList.connections:type_name -> mica.agent.v1.VPNConnection
+	172, // 68: mica.agent.v1.Balancer.attributes:type_name -> mica.agent.v1.Balancer.AttributesEntry
+	175, // 69: mica.agent.v1.Balancer.listeners:type_name -> mica.agent.v1.Balancer.Listener
+	180, // 70: mica.agent.v1.Balancer.groups:type_name -> mica.agent.v1.Balancer.TargetGroup
+	173, // 71: mica.agent.v1.Balancer.peers:type_name -> mica.agent.v1.Balancer.PeersEntry
+	174, // 72: mica.agent.v1.Balancer.log_tokens:type_name -> mica.agent.v1.Balancer.LogTokensEntry
+	185, // 73: mica.agent.v1.NodeStatus.targets:type_name -> mica.agent.v1.NodeStatus.TargetsEntry
+	187, // 74: mica.agent.v1.Metadata.tags:type_name -> mica.agent.v1.Metadata.TagsEntry
+	57,  // 75: mica.agent.v1.Metadata.interfaces:type_name -> mica.agent.v1.InterfaceMeta
+	56,  // 76: mica.agent.v1.Metadata.profile:type_name -> mica.agent.v1.InstanceProfile
+	188, // 77: mica.agent.v1.Metadata.notices:type_name -> mica.agent.v1.Metadata.NoticesEntry
+	214, // 78: mica.agent.v1.Metadata.identity:type_name -> mica.agent.v1.Identity
+	58,  // 79: mica.agent.v1.InterfaceMeta.secondary:type_name -> mica.agent.v1.AddressMeta
+	70,  // 80: mica.agent.v1.Volume.cd_from:type_name -> mica.agent.v1.VolumeFrom
+	71,  // 81: mica.agent.v1.Volume.snapshot_at:type_name -> mica.agent.v1.PeerRepository
+	116, // 82: mica.agent.v1.Volume.label:type_name -> mica.agent.v1.VolumeLabel
+	70,  // 83: mica.agent.v1.Volume.from:type_name -> mica.agent.v1.VolumeFrom
+	62,  // 84: mica.agent.v1.Volume.pool_move:type_name -> mica.agent.v1.PoolMove
+	60,  // 85: mica.agent.v1.Volume.file_server:type_name -> mica.agent.v1.FileServer
+	3,   // 86: mica.agent.v1.ChangePool.kind:type_name -> mica.agent.v1.ChangePool.Kind
+	71,  // 87: mica.agent.v1.CopySnapshots.from:type_name -> mica.agent.v1.PeerRepository
+	71,  // 88: mica.agent.v1.HoldSnapshots.from:type_name -> mica.agent.v1.PeerRepository
+	189, // 89: mica.agent.v1.HoldSnapshots.check:type_name -> mica.agent.v1.HoldSnapshots.Check
+	190, // 90: mica.agent.v1.HeldSnapshots.damage:type_name -> mica.agent.v1.HeldSnapshots.DamageEntry
+	81,  // 91: mica.agent.v1.Snapshot.upload:type_name -> mica.agent.v1.Upload
+	78,  // 92: mica.agent.v1.Snapshot.import:type_name -> mica.agent.v1.Import
+	71,  // 93: mica.agent.v1.Snapshot.to:type_name -> mica.agent.v1.PeerRepository
+	71,  // 94: mica.agent.v1.Snapshot.source_at:type_name -> mica.agent.v1.PeerRepository
+	97,  // 95: mica.agent.v1.VPC.subnets:type_name -> mica.agent.v1.Subnet
+	90,  // 96: mica.agent.v1.VPC.names:type_name -> mica.agent.v1.Name
+	84,  // 97: mica.agent.v1.VPC.acls:type_name -> mica.agent.v1.ACL
+	86,  // 98: mica.agent.v1.VPC.peerings:type_name -> mica.agent.v1.Peering
+	53,  // 99: mica.agent.v1.VPC.forwarders:type_name -> mica.agent.v1.Forwarder
+	96,  // 100: mica.agent.v1.VPC.dhcp:type_name -> mica.agent.v1.DHCPOptions
+	87,  // 101: mica.agent.v1.VPC.zones:type_name -> mica.agent.v1.HostedZone
+	97,  // 102: mica.agent.v1.VPC.ipv6_only_subnets:type_name -> mica.agent.v1.Subnet
+	85,  // 103: mica.agent.v1.ACL.entries:type_name -> mica.agent.v1.ACLEntry
+	85,  // 104: mica.agent.v1.ACL.ipv6_entries:type_name -> mica.agent.v1.ACLEntry
+	4,   // 105: mica.agent.v1.RecordSet.policy:type_name -> mica.agent.v1.RecordSet.Policy
+	191, // 106: mica.agent.v1.Mirror.sessions:type_name -> mica.agent.v1.Mirror.Session
+	194, // 107: mica.agent.v1.Encryption.peers:type_name -> mica.agent.v1.Encryption.Peer
+	94,  // 108: mica.agent.v1.EncryptionStatus.keys:type_name -> mica.agent.v1.TunnelKey
+	98,  // 109: mica.agent.v1.Subnet.routes:type_name -> mica.agent.v1.Route
+	98,  // 110: mica.agent.v1.Subnet.ipv6_routes:type_name -> mica.agent.v1.Route
+	103, // 111: mica.agent.v1.Group.rules:type_name -> mica.agent.v1.Rule
+	103, // 112: mica.agent.v1.Group.ipv6_rules:type_name -> mica.agent.v1.Rule
+	90,  // 113: mica.agent.v1.Neighbour.names:type_name -> mica.agent.v1.Name
+	113, // 114: mica.agent.v1.Report.boots:type_name -> mica.agent.v1.BootStatus
+	117, // 115: mica.agent.v1.Report.volumes:type_name -> mica.agent.v1.VolumeStatus
+	112, // 116: mica.agent.v1.Report.nats:type_name -> mica.agent.v1.NATStatus
+	54,  // 117: mica.agent.v1.Report.nodes:type_name -> mica.agent.v1.NodeStatus
+	118, // 118: mica.agent.v1.Report.snapshots:type_name -> mica.agent.v1.SnapshotStatus
+	38,  // 119: mica.agent.v1.Report.templates:type_name -> mica.agent.v1.TemplateStatus
+	61,  // 120: mica.agent.v1.Report.file_servers:type_name -> mica.agent.v1.FileServerStatus
+	105, // 121: mica.agent.v1.Report.kept:type_name -> mica.agent.v1.KeptGuests
+	107, // 122: mica.agent.v1.Report.host:type_name -> mica.agent.v1.HostStatus
+	106, // 123: mica.agent.v1.KeptGuests.guests:type_name -> mica.agent.v1.KeptGuest
+	31,  // 124: mica.agent.v1.KeptGuest.boot:type_name -> mica.agent.v1.Boot
+	59,  // 125: mica.agent.v1.KeptGuest.volume:type_name -> mica.agent.v1.Volume
+	59,  // 126: mica.agent.v1.KeptGuest.disks:type_name -> mica.agent.v1.Volume
+	36,  // 127: mica.agent.v1.HostStatus.processor:type_name -> mica.agent.v1.Processor
+	95,  // 128: mica.agent.v1.HostStatus.encryption:type_name -> mica.agent.v1.EncryptionStatus
+	44,  // 129: mica.agent.v1.HostStatus.lans:type_name -> mica.agent.v1.LANStatus
+	108, // 130: mica.agent.v1.HostStatus.edge:type_name -> mica.agent.v1.EdgeStatus
+	110, // 131: mica.agent.v1.HostStatus.devices:type_name -> mica.agent.v1.HostDevice
+	64,  // 132: mica.agent.v1.HostStatus.pools:type_name -> mica.agent.v1.Pool
+	65,  // 133: mica.agent.v1.HostStatus.drives:type_name -> mica.agent.v1.Drive
+	109, // 134: mica.agent.v1.EdgeStatus.bgp:type_name -> mica.agent.v1.BGPSession
+	5,   // 135: mica.agent.v1.NATStatus.state:type_name -> mica.agent.v1.NATStatus.State
+	115, // 136: mica.agent.v1.BootStatus.steps:type_name -> mica.agent.v1.Step
+	114, // 137: mica.agent.v1.BootStatus.attachments:type_name -> mica.agent.v1.AttachmentStatus
+	215, // 138: mica.agent.v1.BootStatus.status_check:type_name -> mica.agent.v1.StatusCheck
+	6,   // 139: mica.agent.v1.AttachmentStatus.state:type_name -> mica.agent.v1.AttachmentStatus.State
+	7,   // 140: mica.agent.v1.VolumeStatus.state:type_name -> mica.agent.v1.VolumeStatus.State
+	63,  // 141: mica.agent.v1.VolumeStatus.pool_move:type_name -> mica.agent.v1.PoolMoveStatus
+	8,   // 142: mica.agent.v1.SnapshotStatus.state:type_name -> mica.agent.v1.SnapshotStatus.State
+	79,  // 143: mica.agent.v1.SnapshotStatus.appliance:type_name -> mica.agent.v1.Appliance
+	147, // 144: mica.agent.v1.Command.console_output:type_name -> mica.agent.v1.ConsoleOutput
+	148, // 145: mica.agent.v1.Command.open_console:type_name -> mica.agent.v1.OpenConsole
+	151, // 146: mica.agent.v1.Command.explain:type_name -> mica.agent.v1.ExplainBoot
+	152, // 147: mica.agent.v1.Command.probe:type_name -> mica.agent.v1.Probe
+	155, // 148: mica.agent.v1.Command.watch:type_name -> mica.agent.v1.Watch
+	156, // 149: mica.agent.v1.Command.end_watch:type_name -> mica.agent.v1.EndWatch
+	146, // 150: mica.agent.v1.Command.end_kept:type_name -> mica.agent.v1.EndKept
+	142, // 151: mica.agent.v1.Command.list_blocks:type_name -> mica.agent.v1.ListBlocks
+	144, // 152: mica.agent.v1.Command.get_block:type_name -> mica.agent.v1.GetBlock
+	145, // 153: mica.agent.v1.Command.put_block:type_name -> mica.agent.v1.PutBlock
+	139, // 154: mica.agent.v1.Command.move_repository:type_name -> mica.agent.v1.MoveRepository
+	140, // 155: mica.agent.v1.Command.keep_state:type_name -> mica.agent.v1.KeepState
+	141, // 156: mica.agent.v1.Command.verify_snapshot:type_name -> mica.agent.v1.VerifySnapshot
+	149, // 157: mica.agent.v1.Command.open_screen:type_name -> mica.agent.v1.OpenScreen
+	133, // 158: mica.agent.v1.Command.read_variables:type_name -> mica.agent.v1.ReadVariables
+	150, // 159: mica.agent.v1.Command.open_tunnel:type_name -> mica.agent.v1.OpenTunnel
+	48,  // 160: mica.agent.v1.Command.vpn_connections:type_name -> mica.agent.v1.VPNConnections
+	127, // 161: mica.agent.v1.Command.screenshot:type_name -> mica.agent.v1.Screenshot
+	128, // 162: mica.agent.v1.Command.diagnose:type_name -> mica.agent.v1.Diagnose
+	131, // 163: mica.agent.v1.Command.read_load:type_name -> mica.agent.v1.ReadLoad
+	125, // 164: mica.agent.v1.Command.guest_exec:type_name -> mica.agent.v1.GuestExec
+	126, // 165: mica.agent.v1.Command.open_guest_stream:type_name -> mica.agent.v1.OpenGuestStream
+	134, // 166: mica.agent.v1.Command.use_repository:type_name -> mica.agent.v1.UseRepository
+	136, // 167: mica.agent.v1.Command.repository_call:type_name -> mica.agent.v1.RepositoryCall
+	138, // 168: mica.agent.v1.Command.set_aside:type_name -> mica.agent.v1.SetAside
+	72,  // 169: mica.agent.v1.Command.copy_snapshots:type_name -> mica.agent.v1.CopySnapshots
+	75,  // 170: mica.agent.v1.Command.remove_snapshots:type_name -> mica.agent.v1.RemoveSnapshots
+	73,  // 171: mica.agent.v1.Command.hold_snapshots:type_name -> mica.agent.v1.HoldSnapshots
+	124, // 172: mica.agent.v1.Command.read_tpm:type_name -> mica.agent.v1.ReadTPM
+	66,  // 173: mica.agent.v1.Command.change_pool:type_name -> mica.agent.v1.ChangePool
+	120, // 174: mica.agent.v1.Command.read_files:type_name -> mica.agent.v1.ReadFiles
+	168, // 175: mica.agent.v1.Command.ceph:type_name -> mica.agent.v1.CephRequest
+	129, // 176: mica.agent.v1.Command.survey:type_name -> mica.agent.v1.Survey
+	195, // 177: mica.agent.v1.ReadFiles.snapshots:type_name -> mica.agent.v1.ReadFiles.Snapshot
+	9,   // 178: mica.agent.v1.ReadFiles.want:type_name -> mica.agent.v1.ReadFiles.Want
+	122, // 179: mica.agent.v1.GuestListing.file:type_name -> mica.agent.v1.GuestFile
+	122, // 180: mica.agent.v1.GuestListing.entries:type_name -> mica.agent.v1.GuestFile
+	123, // 181: mica.agent.v1.GuestListing.filesystems:type_name -> mica.agent.v1.GuestFilesystem
+	125, // 182: mica.agent.v1.OpenGuestStream.exec:type_name -> mica.agent.v1.GuestExec
+	196, // 183: mica.agent.v1.HostLoad.samples:type_name -> mica.agent.v1.HostLoad.Sample
+	197, // 184: mica.agent.v1.HostLoad.guests:type_name -> mica.agent.v1.HostLoad.Guest
+	198, // 185: mica.agent.v1.RepositoryUsed.left:type_name -> mica.agent.v1.RepositoryUsed.LeftEntry
+	201, // 186: mica.agent.v1.RepositoryCall.inspect:type_name -> mica.agent.v1.RepositoryCall.Inspect
+	202, // 187: mica.agent.v1.RepositoryCall.claim:type_name -> mica.agent.v1.RepositoryCall.Claim
+	203, // 188: mica.agent.v1.RepositoryCall.put_state:type_name -> mica.agent.v1.RepositoryCall.PutState
+	204, // 189: mica.agent.v1.RepositoryCall.delete:type_name -> mica.agent.v1.RepositoryCall.Delete
+	205, // 190: mica.agent.v1.RepositoryCall.check:type_name -> mica.agent.v1.RepositoryCall.Check
+	206, // 191: mica.agent.v1.RepositoryCall.store_image:type_name -> mica.agent.v1.RepositoryCall.StoreImage
+	207, // 192: mica.agent.v1.RepositoryCall.mirror:type_name -> mica.agent.v1.RepositoryCall.Mirror
+	199, // 193: mica.agent.v1.RepositoryCall.put_blob:type_name -> mica.agent.v1.RepositoryCall.Blob
+	199, // 194: mica.agent.v1.RepositoryCall.get_blob:type_name -> mica.agent.v1.RepositoryCall.Blob
+	200, // 195: mica.agent.v1.RepositoryCall.list_blobs:type_name -> mica.agent.v1.RepositoryCall.Blobs
+	200, // 196: mica.agent.v1.RepositoryCall.delete_blobs:type_name -> mica.agent.v1.RepositoryCall.Blobs
+	154, // 197: mica.agent.v1.ProbeResult.moved:type_name -> mica.agent.v1.Counter
+	158, // 198: mica.agent.v1.WatchResult.seen:type_name -> mica.agent.v1.Sighting
+	154, // 199: mica.agent.v1.WatchResult.moved:type_name -> mica.agent.v1.Counter
+	161, // 200: mica.agent.v1.Chunk.visitor:type_name -> mica.agent.v1.Visitor
+	208, // 201: mica.agent.v1.ConnectKeysReply.keys:type_name -> mica.agent.v1.ConnectKeysReply.KeysEntry
+	209, // 202: mica.agent.v1.ConnectKeysReply.staples:type_name -> mica.agent.v1.ConnectKeysReply.StaplesEntry
+	210, // 203: mica.agent.v1.MeterReport.readings:type_name -> mica.agent.v1.MeterReport.Reading
+	176, // 204: mica.agent.v1.Balancer.Listener.routes:type_name -> mica.agent.v1.Balancer.Route
+	183, // 205: mica.agent.v1.Balancer.Listener.attributes:type_name -> mica.agent.v1.Balancer.Listener.AttributesEntry
+	178, // 206: mica.agent.v1.Balancer.Route.conditions:type_name -> mica.agent.v1.Balancer.Condition
+	179, // 207: mica.agent.v1.Balancer.Route.forward:type_name -> mica.agent.v1.Balancer.Share
+	177, // 208: mica.agent.v1.Balancer.Route.host_rewrite:type_name -> mica.agent.v1.Balancer.Rewrite
+	177, // 209: mica.agent.v1.Balancer.Route.url_rewrite:type_name -> mica.agent.v1.Balancer.Rewrite
+	184, // 210: mica.agent.v1.Balancer.TargetGroup.attributes:type_name -> mica.agent.v1.Balancer.TargetGroup.AttributesEntry
+	181, // 211: mica.agent.v1.Balancer.TargetGroup.check:type_name -> mica.agent.v1.Balancer.Check
+	182, // 212: mica.agent.v1.Balancer.TargetGroup.targets:type_name -> mica.agent.v1.Balancer.Target
+	186, // 213: mica.agent.v1.NodeStatus.TargetsEntry.value:type_name -> mica.agent.v1.NodeStatus.Health
+	192, // 214: mica.agent.v1.Mirror.Session.rules:type_name -> mica.agent.v1.Mirror.Rule
+	193, // 215: mica.agent.v1.Mirror.Rule.source_ports:type_name -> mica.agent.v1.Mirror.Ports
+	193, // 216: mica.agent.v1.Mirror.Rule.destination_ports:type_name -> mica.agent.v1.Mirror.Ports
+	94,  // 217: mica.agent.v1.Encryption.Peer.keys:type_name -> mica.agent.v1.TunnelKey
+	211, // 218: mica.agent.v1.MeterReport.Reading.bytes:type_name -> mica.agent.v1.MeterReport.Reading.BytesEntry
+	16,  // 219: mica.agent.v1.Control.Session:input_type -> mica.agent.v1.FromAgent
+	160, // 220: mica.agent.v1.Control.Tunnel:input_type -> mica.agent.v1.Chunk
+	164, // 221: mica.agent.v1.Control.Credentials:input_type -> mica.agent.v1.CredentialsRequest
+	160, // 222: mica.agent.v1.Control.Visit:input_type -> mica.agent.v1.Chunk
+	162, // 223: mica.agent.v1.Control.Trust:input_type -> mica.agent.v1.TrustRequest
+	68,  // 224: mica.agent.v1.Control.Key:input_type -> mica.agent.v1.KeyRequest
+	166, // 225: mica.agent.v1.Control.ConnectKeys:input_type -> mica.agent.v1.ConnectKeysRequest
+	10,  // 226: mica.agent.v1.Control.Measure:input_type -> mica.agent.v1.Measurements
+	169, // 227: mica.agent.v1.Control.Meter:input_type -> mica.agent.v1.MeterReport
+	13,  // 228: mica.agent.v1.Control.PutLog:input_type -> mica.agent.v1.LogBatch
+	14,  // 229: mica.agent.v1.Control.ReadObject:input_type -> mica.agent.v1.ObjectData
+	14,  // 230: mica.agent.v1.Control.WriteObject:input_type -> mica.agent.v1.ObjectData
+	17,  // 231: mica.agent.v1.Control.Session:output_type -> mica.agent.v1.ToAgent
+	160, // 232: mica.agent.v1.Control.Tunnel:output_type -> mica.agent.v1.Chunk
+	165, // 233: mica.agent.v1.Control.Credentials:output_type -> mica.agent.v1.RoleCredentials
+	160, // 234: mica.agent.v1.Control.Visit:output_type -> mica.agent.v1.Chunk
+	163, // 235: mica.agent.v1.Control.Trust:output_type -> mica.agent.v1.TrustReply
+	69,  // 236: mica.agent.v1.Control.Key:output_type -> mica.agent.v1.DataKey
+	167, // 237: mica.agent.v1.Control.ConnectKeys:output_type -> mica.agent.v1.ConnectKeysReply
+	12,  // 238: mica.agent.v1.Control.Measure:output_type -> mica.agent.v1.MeasureReply
+	12,  // 239: mica.agent.v1.Control.Meter:output_type -> mica.agent.v1.MeasureReply
+	15,  // 240: mica.agent.v1.Control.PutLog:output_type -> mica.agent.v1.Stored
+	14,  // 241: mica.agent.v1.Control.ReadObject:output_type -> mica.agent.v1.ObjectData
+	15,  // 242: mica.agent.v1.Control.WriteObject:output_type -> mica.agent.v1.Stored
+	231, // [231:243] is the sub-list for method output_type
+	219, // [219:231] is the sub-list for method input_type
+	219, // [219:219] is the sub-list for extension type_name
+	219, // [219:219] is the sub-list for extension extendee
+	0,   // [0:219] is the sub-list for field type_name
 }
 
 func init() { file_agent_proto_init() }

@@ -74,6 +74,9 @@ const (
 	FeatureNested = "nested-virtualization"
 	// FeatureStatusChecks: the agent probes its running guests, and reports a StatusCheck.
 	FeatureStatusChecks = "status-checks"
+	// FeatureRouters: the host carries the traffic of router instances on other hosts, and checks both network ACLs of
+	// each packet that it routes.
+	FeatureRouters = "routers"
 	// FeatureAmazonFirmware: a guest's SMBIOS can name EC2 as the vendor of its firmware.
 	FeatureAmazonFirmware = "amazon-firmware"
 )
