@@ -9,7 +9,6 @@ import (
 	"github.com/micacloud/mica/controlplane/compute/lifecycle"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
-	"github.com/micacloud/mica/internal/base/ptr"
 )
 
 // Fleet is the instances of all accounts, except terminated instances.
@@ -47,10 +46,11 @@ func (a *API) fleet(r *http.Request) (any, error) {
 		if view.State == model.StateTerminated.Name {
 			continue
 		}
+		_, check := lifecycle.StatusChecks(v, lifecycle.Boot(v, i))
 		out.Instances = append(out.Instances, FleetInstance{
 			ID: i.ID, Name: view.Name, State: view.State, Type: i.Type, Account: i.Account, Host: view.Host,
 			PrivateIP: view.PrivateIP, PublicIP: view.PublicIP, Code: reason.Code, Reason: reason.Message, DrainedFrom: drainedFrom(v, i),
-			Impaired: ptr.Val(lifecycle.Boot(v, i)).Impaired,
+			Impaired: check.Reason,
 		})
 	}
 	sum := sha256.New()

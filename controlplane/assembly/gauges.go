@@ -50,7 +50,10 @@ func statusChecks(r store.Reader, set metric.Gauge) {
 			if i == nil || b.Phase != model.PhaseRunning || lifecycle.State(r, i) != model.StateRunning {
 				continue
 			}
-			for name, failed := range map[string]bool{"_System": !h.Up, "_Instance": b.Impaired != "", "": !h.Up || b.Impaired != ""} {
+
+			system, instance := lifecycle.StatusChecks(r, b)
+			hostFails, guestFails := system.Status == model.StatusImpaired, instance.Status == model.StatusImpaired
+			for name, failed := range map[string]bool{"_System": hostFails, "_Instance": guestFails, "": hostFails || guestFails} {
 				set(i.Owned, metric.Named("AWS/EC2", "StatusCheckFailed"+name, "InstanceId", i.ID), number[failed])
 			}
 		}

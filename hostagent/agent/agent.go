@@ -28,6 +28,7 @@ import (
 	"github.com/micacloud/mica/hostagent/guest/boot"
 	"github.com/micacloud/mica/hostagent/guest/guardian"
 	"github.com/micacloud/mica/hostagent/guest/migrate"
+	"github.com/micacloud/mica/hostagent/guest/statuscheck"
 	"github.com/micacloud/mica/hostagent/host/firmware"
 	"github.com/micacloud/mica/hostagent/hypervisor"
 	"github.com/micacloud/mica/hostagent/network/hostnet"
@@ -77,6 +78,7 @@ type Agent struct {
 
 	offlineStarts offlineStarts
 
+	checks      *statuscheck.Monitor
 	unbootable  unbootable
 	passwords   passwords
 	cdPrompts   cdPrompts
@@ -220,6 +222,7 @@ func New(cfg Config) (*Agent, error) {
 	a.volumes = &loop.Loop[string]{
 		Name: "volume", Do: a.volume, Keys: a.volumeKeys, Resync: 6 * cfg.Resync, Workers: 2, Timeout: time.Minute, Backoff: pauses, Log: cfg.Log,
 	}
+	a.checks = a.newStatusChecks()
 	a.snapshots, a.transfers, a.restoring = newSnapshots(a), newTransfers(a), make(chan struct{}, restoresAtOnce)
 	if a.mover != nil {
 		a.mover.Repository, a.mover.Inbox = a.snapshots.shared, a.snapshots.inbox
@@ -285,6 +288,7 @@ func (a *Agent) Run(ctx context.Context) {
 		wg.Go(func() { a.cfg.Ceph.Run(ctx) })
 	}
 	wg.Go(func() { a.sampleLoad(ctx) })
+	wg.Go(func() { a.checks.Run(ctx) })
 	wg.Go(func() { a.takeGuests(ctx) })
 	wg.Go(func() { a.consoles.Run(ctx) })
 	for e := range a.cfg.Hypervisor.Events(ctx) {
@@ -444,6 +448,7 @@ func (a *Agent) runSteps(ctx context.Context, id string) (time.Duration, error) 
 			a.passwords.seen.Delete(id)
 			a.cdPrompts.answered.Delete(id)
 			a.replugged.forget(id)
+			a.checks.Forget(id)
 		}
 		if status != nil {
 			status.Steps = append(status.Steps, a.steps.of(id, status.Epoch)...)
@@ -452,6 +457,7 @@ func (a *Agent) runSteps(ctx context.Context, id string) (time.Duration, error) 
 			if status.Impaired == "" && status.Phase == boot.PhaseRunning {
 				status.Impaired = cmp.Or(a.stall(id), a.unbootable.of(id, status.Epoch), a.replugged.impaired(ctx, a.net, want, status), a.status.lostLAN(want))
 			}
+			status.StatusCheck = a.statusCheck(want, status)
 			was := a.reports.phase(id, status.Epoch)
 			a.reports.boot(status)
 			if want != nil && status.Epoch == want.Epoch && status.Phase == boot.PhaseRunning {

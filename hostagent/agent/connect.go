@@ -218,6 +218,7 @@ func (a *Agent) greet(ctx context.Context, l *link) (first *agentpb.ToAgent, err
 	addTopology(hello, c.Topology)
 	hello.Features = append(hello.Features, "buckets", "encrypted-tunnels", "guest-exec", "traffic-mirroring")
 	hello.Features = append(hello.Features, "cpu-model", "hosted-zones", "kept-hardware", "load", "peer-storage", "replication")
+	hello.Features = append(hello.Features, "amazon-firmware", "routers", "status-checks")
 	if c.Kernel == nil || kernel.ReturnsReplies() {
 		hello.Features = append(hello.Features, "client-address")
 	}

@@ -23,9 +23,66 @@ const (
 	_ = protoimpl.EnforceVersion(protoimpl.MaxVersion - 20)
 )
 
-// StatusCheck is the result of a host's probes of a running guest.
+type StatusCheck_Result int32
+
+const (
+	StatusCheck_PENDING        StatusCheck_Result = 0 // the guest ran before this agent began to probe it, and has not answered yet
+	StatusCheck_BOOTING        StatusCheck_Result = 1 // the agent saw the guest start or reboot, and the guest has not answered since
+	StatusCheck_ANSWERS        StatusCheck_Result = 2
+	StatusCheck_FELL_SILENT    StatusCheck_Result = 3 // the guest has answered since it last booted, and no longer does
+	StatusCheck_NEVER_ANSWERED StatusCheck_Result = 4 // the time for a boot is over
+)
+
+// Enum value maps for StatusCheck_Result.
+var (
+	StatusCheck_Result_name = map[int32]string{
+		0: "PENDING",
+		1: "BOOTING",
+		2: "ANSWERS",
+		3: "FELL_SILENT",
+		4: "NEVER_ANSWERED",
+	}
+	StatusCheck_Result_value = map[string]int32{
+		"PENDING":        0,
+		"BOOTING":        1,
+		"ANSWERS":        2,
+		"FELL_SILENT":    3,
+		"NEVER_ANSWERED": 4,
+	}
+)
+
+func (x StatusCheck_Result) Enum() *StatusCheck_Result {
+	p := new(StatusCheck_Result)
+	*p = x
+	return p
+}
+
+func (x StatusCheck_Result) String() string {
+	return protoimpl.X.EnumStringOf(x.Descriptor(), protoreflect.EnumNumber(x))
+}
+
+func (StatusCheck_Result) Descriptor() protoreflect.EnumDescriptor {
+	return file_guest_health_proto_enumTypes[0].Descriptor()
+}
+
+func (StatusCheck_Result) Type() protoreflect.EnumType {
+	return &file_guest_health_proto_enumTypes[0]
+}
+
+func (x StatusCheck_Result) Number() protoreflect.EnumNumber {
+	return protoreflect.EnumNumber(x)
+}
+
+// Deprecated: Use StatusCheck_Result.Descriptor instead.
+func (StatusCheck_Result) EnumDescriptor() ([]byte, []int) {
+	return file_guest_health_proto_rawDescGZIP(), []int{0, 0}
+}
+
+// StatusCheck is the result of a host's probes of a running guest. The agent knows only what its own process has seen, so
+// the servers combine the result with the instance's history.
 type StatusCheck struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
+	Result        StatusCheck_Result     `protobuf:"varint,1,opt,name=result,proto3,enum=mica.agent.v1.StatusCheck_Result" json:"result,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -60,9 +117,17 @@ func (*StatusCheck) Descriptor() ([]byte, []int) {
 	return file_guest_health_proto_rawDescGZIP(), []int{0}
 }
 
+func (x *StatusCheck) GetResult() StatusCheck_Result {
+	if x != nil {
+		return x.Result
+	}
+	return StatusCheck_PENDING
+}
+
 // ProbeSettings tell a host how to probe a guest.
 type ProbeSettings struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
+	SimulateHang  bool                   `protobuf:"varint,1,opt,name=simulate_hang,json=simulateHang,proto3" json:"simulate_hang,omitempty"` // a simulated guest does not answer; hosts with real guests ignore it
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -95,6 +160,13 @@ func (x *ProbeSettings) ProtoReflect() protoreflect.Message {
 // Deprecated: Use ProbeSettings.ProtoReflect.Descriptor instead.
 func (*ProbeSettings) Descriptor() ([]byte, []int) {
 	return file_guest_health_proto_rawDescGZIP(), []int{1}
+}
+
+func (x *ProbeSettings) GetSimulateHang() bool {
+	if x != nil {
+		return x.SimulateHang
+	}
+	return false
 }
 
 // CPUCredits describe a guest of a burstable type.
@@ -138,9 +210,17 @@ var File_guest_health_proto protoreflect.FileDescriptor
 
 const file_guest_health_proto_rawDesc = "" +
 	"\n" +
-	"\x12guest_health.proto\x12\rmica.agent.v1\"\r\n" +
-	"\vStatusCheck\"\x0f\n" +
-	"\rProbeSettings\"\f\n" +
+	"\x12guest_health.proto\x12\rmica.agent.v1\"\x9e\x01\n" +
+	"\vStatusCheck\x129\n" +
+	"\x06result\x18\x01 \x01(\x0e2!.mica.agent.v1.StatusCheck.ResultR\x06result\"T\n" +
+	"\x06Result\x12\v\n" +
+	"\aPENDING\x10\x00\x12\v\n" +
+	"\aBOOTING\x10\x01\x12\v\n" +
+	"\aANSWERS\x10\x02\x12\x0f\n" +
+	"\vFELL_SILENT\x10\x03\x12\x12\n" +
+	"\x0eNEVER_ANSWERED\x10\x04\"4\n" +
+	"\rProbeSettings\x12#\n" +
+	"\rsimulate_hang\x18\x01 \x01(\bR\fsimulateHang\"\f\n" +
 	"\n" +
 	"CPUCreditsB)Z'github.com/micacloud/mica/proto/agentpbb\x06proto3"
 
@@ -156,18 +236,21 @@ func file_guest_health_proto_rawDescGZIP() []byte {
 	return file_guest_health_proto_rawDescData
 }
 
+var file_guest_health_proto_enumTypes = make([]protoimpl.EnumInfo, 1)
 var file_guest_health_proto_msgTypes = make([]protoimpl.MessageInfo, 3)
 var file_guest_health_proto_goTypes = []any{
-	(*StatusCheck)(nil),   // 0: mica.agent.v1.StatusCheck
-	(*ProbeSettings)(nil), // 1: mica.agent.v1.ProbeSettings
-	(*CPUCredits)(nil),    // 2: mica.agent.v1.CPUCredits
+	(StatusCheck_Result)(0), // 0: mica.agent.v1.StatusCheck.Result
+	(*StatusCheck)(nil),     // 1: mica.agent.v1.StatusCheck
+	(*ProbeSettings)(nil),   // 2: mica.agent.v1.ProbeSettings
+	(*CPUCredits)(nil),      // 3: mica.agent.v1.CPUCredits
 }
 var file_guest_health_proto_depIdxs = []int32{
-	0, // [0:0] is the sub-list for method output_type
-	0, // [0:0] is the sub-list for method input_type
-	0, // [0:0] is the sub-list for extension type_name
-	0, // [0:0] is the sub-list for extension extendee
-	0, // [0:0] is the sub-list for field type_name
+	0, // 0: mica.agent.v1.StatusCheck.result:type_name -> mica.agent.v1.StatusCheck.Result
+	1, // [1:1] is the sub-list for method output_type
+	1, // [1:1] is the sub-list for method input_type
+	1, // [1:1] is the sub-list for extension type_name
+	1, // [1:1] is the sub-list for extension extendee
+	0, // [0:1] is the sub-list for field type_name
 }
 
 func init() { file_guest_health_proto_init() }
@@ -180,13 +263,14 @@ func file_guest_health_proto_init() {
 		File: protoimpl.DescBuilder{
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_guest_health_proto_rawDesc), len(file_guest_health_proto_rawDesc)),
-			NumEnums:      0,
+			NumEnums:      1,
 			NumMessages:   3,
 			NumExtensions: 0,
 			NumServices:   0,
 		},
 		GoTypes:           file_guest_health_proto_goTypes,
 		DependencyIndexes: file_guest_health_proto_depIdxs,
+		EnumInfos:         file_guest_health_proto_enumTypes,
 		MessageInfos:      file_guest_health_proto_msgTypes,
 	}.Build()
 	File_guest_health_proto = out.File

@@ -112,6 +112,7 @@ func fromStatus(b *agentpb.BootStatus) lifecycle.BootReport {
 		Machine: b.Machine, Ready: b.Ready, Stays: b.Stays, Why: b.StaysMessage, DiskDeleted: b.DiskDeleted,
 		Reason:       model.Reason{Code: b.ReasonCode, Message: b.ReasonMessage},
 		PasswordData: b.PasswordData,
+		Probe:        fromStatusCheck(b.StatusCheck),
 		Ran:          time.Duration(b.RanNs),
 	}
 	for _, t := range b.Attachments {

@@ -108,7 +108,8 @@ func newBoot(tx *store.Tx, i *model.Instance, epoch int64, size Size, assignment
 		Steps:   []model.BootEvent{{Name: "accepted", At: now}, {Name: "placed", At: now, Detail: assignment.Host}},
 		Account: i.Account, Dedicated: i.Placement.Tenancy == "dedicated",
 		Group: i.Placement.GroupID, Partition: assignment.Partition, Reservation: assignment.Reservation, Machine: machine, GuestAgent: agent, Spot: i.Spot.Request != "",
-		Hardware: hardwareOn(i, h, size.MemoryMiB),
+		Hardware:    hardwareOn(i, h, size.MemoryMiB),
+		StatusCheck: firstStatusCheck(tx, i, epoch, h),
 	}
 }
 
@@ -174,16 +175,4 @@ func want(tx *store.Tx, i *model.Instance, d model.Desired, force bool) error {
 	}
 	_, err := Settle(tx, i.ID)
 	return err
-}
-
-// ImpairedSince returns the time at which an instance began to fail a status check, or zero if it is not failing.
-func ImpairedSince(r store.Reader, i *model.Instance) time.Time {
-	if b := Boot(r, i); b != nil && b.Phase < model.PhaseEnded {
-		if h := store.Hosts.Get(r, b.Host); h != nil && !h.Up {
-			return h.UpChanged
-		} else if b.Impaired != "" {
-			return b.ImpairedSince
-		}
-	}
-	return time.Time{}
 }

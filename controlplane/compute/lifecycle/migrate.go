@@ -281,6 +281,7 @@ func moved(tx *store.Tx, i *model.Instance, old *model.Boot) (lost *model.Reason
 	next := *b
 	next.Move.Done, next.RunTime.Began = true, tx.Now()
 	next.Phase, next.LastChange = model.PhaseRunning, tx.Now()
+	next.StatusCheck = old.StatusCheck
 	next.Steps = append(slices.Clone(b.Steps), model.BootEvent{Name: "moved", At: tx.Now(), Detail: fmt.Sprintf("from %s, boot %d", old.Host, old.Epoch)})
 	if err := store.Boots.Put(tx, &next); err != nil {
 		return nil, err

@@ -43,6 +43,7 @@ type BootReport struct {
 	Ran time.Duration
 
 	Attachments  []AttachmentReport // the attachments of a running guest
+	Probe        ProbeResult        // whether a running guest answers
 	PasswordData string             // the encrypted password that a Windows guest printed
 }
 
@@ -115,7 +116,7 @@ func reportBoot(tx *store.Tx, host string, st BootReport) error {
 		return err
 	}
 	next, changed := merge(*b, st, tx.Now())
-	if !changed {
+	if probed := reportProbe(tx, &next, st); !changed && !probed {
 		return nil
 	}
 	forward := next.Phase > b.Phase

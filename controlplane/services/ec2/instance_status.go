@@ -2,15 +2,14 @@ package ec2
 
 import (
 	"slices"
-	"time"
 
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
+	"github.com/micacloud/mica/controlplane/compute/lifecycle"
 	"github.com/micacloud/mica/controlplane/services/ec2/internal/resource"
 	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
-	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/base/ptr"
 )
 
@@ -33,12 +32,12 @@ var statusFilters = wire.FilterTable[*instanceRow]{Fields: map[string]instanceFi
 	"availability-zone-id":         func(i *instanceRow) []string { return resource.StringValue(model.ZoneID(i.Zone)) },
 	"instance-state-code":          func(i *instanceRow) []string { return resource.IntValue(i.state.Code) },
 	"instance-state-name":          func(i *instanceRow) []string { return resource.StringValue(i.state.Name) },
-	"instance-status.reachability": func(i *instanceRow) []string { return resource.StringValue(instanceCheck(i).reachability) },
-	"instance-status.status":       func(i *instanceRow) []string { return resource.StringValue(instanceCheck(i).status) },
-	"system-status.reachability":   func(i *instanceRow) []string { return resource.StringValue(systemCheck(i).reachability) },
-	"system-status.status":         func(i *instanceRow) []string { return resource.StringValue(systemCheck(i).status) },
+	"instance-status.reachability": func(i *instanceRow) []string { return resource.StringValue(reachability[instanceStatus(i)]) },
+	"instance-status.status":       func(i *instanceRow) []string { return resource.StringValue(string(instanceStatus(i))) },
+	"system-status.reachability":   func(i *instanceRow) []string { return resource.StringValue(reachability[systemStatus(i)]) },
+	"system-status.status":         func(i *instanceRow) []string { return resource.StringValue(string(systemStatus(i))) },
 	"operator.managed":             resource.ConstantValue[*instanceRow]("false"),
-	"attached-ebs-status.status":   func(i *instanceRow) []string { return resource.StringValue(systemCheck(i).status) },
+	"attached-ebs-status.status":   func(i *instanceRow) []string { return resource.StringValue(string(systemStatus(i))) },
 
 	"event.code":                resource.Each(eventsOf, func(e *gen.InstanceStatusEvent) []string { return resource.StringValue(*e.Code) }),
 	"event.description":         resource.Each(eventsOf, func(e *gen.InstanceStatusEvent) []string { return resource.StringValue(*e.Description) }),
@@ -49,45 +48,30 @@ var statusFilters = wire.FilterTable[*instanceRow]{Fields: map[string]instanceFi
 	"operator.principal":        resource.NoValue[*instanceRow],
 }}
 
-// check is the outcome of one of EC2's status checks.
-type check struct {
-	status       string // ok, impaired, insufficient-data, not-applicable
-	reachability string // passed, failed, insufficient-data; empty if not applicable
-	since        time.Time
-}
-
-var (
-	checkPassed   = check{status: "ok", reachability: "passed"}
-	checkUnknown  = check{status: "insufficient-data", reachability: "insufficient-data"}
-	notApplicable = check{status: "not-applicable"}
-)
-
-// systemCheck says whether the instance's host answers.
-func systemCheck(i *instanceRow) check {
+// statusChecks returns the checks of an instance. EC2 shows them only while it is running.
+func statusChecks(i *instanceRow) (system, instance model.Check) {
 	if i.state != model.StateRunning {
-		return notApplicable
+		return lifecycle.StatusChecks(i.r, nil)
 	}
-	h := store.Hosts.Get(i.r, i.boot.Host)
-	switch {
-	case h == nil:
-		return checkUnknown
-	case !h.Up:
-		return check{status: "impaired", reachability: "failed", since: h.UpChanged}
-	}
-	return checkPassed
+	return lifecycle.StatusChecks(i.r, i.boot)
 }
 
-// instanceCheck says whether the guest runs and has what it needs, as far as its host knows.
-func instanceCheck(i *instanceRow) check {
-	switch s := systemCheck(i); {
-	case s.status == "ok" && i.boot.Impaired != "":
-		return check{status: "impaired", reachability: "failed", since: i.boot.ImpairedSince}
-	case s.status == "ok" && i.boot.Phase < model.PhaseRunning:
-		return check{status: "initializing", reachability: "initializing"} // it is started again
-	case s.status != "impaired":
-		return s
-	}
-	return checkUnknown // the host that would know does not answer
+func systemStatus(i *instanceRow) model.Status {
+	system, _ := statusChecks(i)
+	return system.Status
+}
+
+func instanceStatus(i *instanceRow) model.Status {
+	_, instance := statusChecks(i)
+	return instance.Status
+}
+
+// reachability has the word for each status in a check's details. A check that is not applicable has no details.
+var reachability = map[model.Status]string{
+	model.StatusOK:           "passed",
+	model.StatusImpaired:     "failed",
+	model.StatusInitializing: "initializing",
+	model.StatusUnknown:      "insufficient-data",
 }
 
 func (a *API) describeInstanceStatus(c *action.Call, in *gen.DescribeInstanceStatusRequest) (*gen.DescribeInstanceStatusResult, error) {
@@ -98,19 +82,19 @@ func (a *API) describeInstanceStatus(c *action.Call, in *gen.DescribeInstanceSta
 }
 
 func toStatus(i *instanceRow) *gen.InstanceStatus {
+	system, instance := statusChecks(i)
 	return &gen.InstanceStatus{
 		AvailabilityZone: &i.Zone, InstanceId: &i.ID, InstanceState: toState(i.state), Events: eventsOf(i),
-		InstanceStatus: instanceCheck(i).shown(), SystemStatus: systemCheck(i).shown(),
+		InstanceStatus: toStatusSummary(instance), SystemStatus: toStatusSummary(system),
 	}
 }
 
-func (k check) shown() *gen.InstanceStatusSummary {
-	out := &gen.InstanceStatusSummary{Status: &k.status, Details: []*gen.InstanceStatusDetails{}}
-	if k.reachability == "" {
-		return out
+func toStatusSummary(check model.Check) *gen.InstanceStatusSummary {
+	out := &gen.InstanceStatusSummary{Status: new(string(check.Status)), Details: []*gen.InstanceStatusDetails{}}
+	if word, ok := reachability[check.Status]; ok {
+		out.Details = append(out.Details, &gen.InstanceStatusDetails{
+			Name: new("reachability"), Status: &word, ImpairedSince: resource.NonZeroTime(check.Since),
+		})
 	}
-	d := &gen.InstanceStatusDetails{Name: new("reachability"), Status: &k.reachability}
-	d.ImpairedSince = resource.NonZeroTime(k.since)
-	out.Details = append(out.Details, d)
 	return out
 }

@@ -83,6 +83,7 @@ type live struct {
 	moments []Moment
 	resumed time.Time
 	stalled bool                              // the guest, when it was last seen
+	paused  bool                              // the same
 	disks   map[string]hypervisor.DeviceState // that it had then, by serial
 	shapes  map[string]hypervisor.Shape       // that the guest's volumes were given
 	held    map[string]time.Time              // devices whose last step failed, and until when they wait
@@ -226,6 +227,15 @@ func (e *Executor) Stalled(instance string) bool {
 	return l.stalled
 }
 
+// Paused reports whether an instance's guest was paused, for any reason, when it was last seen.
+func (e *Executor) Paused(instance string) bool {
+	e.mu.Lock()
+	defer e.mu.Unlock()
+
+	l := e.live[instance]
+	return l != nil && l.paused
+}
+
 // Has is beside Stalled.
 func (e *Executor) Has(instance, volume string) bool {
 	l := e.seen(instance, 0)
@@ -295,6 +305,7 @@ func (e *Executor) observe(ctx context.Context, want *agentpb.Boot, instance str
 	if l.stalled, l.disks = false, nil; o.Guest != nil {
 		l.stalled, l.disks = o.Guest.Stalled, o.Guest.Disks
 	}
+	l.paused = o.Guest != nil && o.Guest.State == hypervisor.Paused
 	e.mu.Unlock()
 	if o.Guest != nil && o.Guest.State == hypervisor.Running {
 		o.Shapeless = map[string]bool{}

@@ -2,6 +2,7 @@
 package explain
 
 import (
+	"cmp"
 	"encoding/json"
 	"fmt"
 	"io"
@@ -120,7 +121,12 @@ func printBoot(w io.Writer, b *model.Boot) {
 		fmt.Fprintf(w, "  CPU model   %s\n", host.CPUModelText(m))
 	}
 	cli.Detail(w, "reported", b.Reason.Message)
-	cli.Detail(w, "impaired", b.Impaired)
+
+	check := b.InstanceCheck()
+	if b.Phase == model.PhaseRunning {
+		cli.Detail(w, "status", string(check.Status))
+	}
+	cli.Detail(w, "impaired", cmp.Or(check.Reason, b.Impaired)) // a boot that has ended keeps its host's last complaint
 
 	steps := slices.Clone(b.Steps)
 	slices.SortStableFunc(steps, func(x, y model.BootEvent) int { return x.At.Compare(y.At) })

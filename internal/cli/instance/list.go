@@ -24,6 +24,7 @@ type listedInstance struct {
 	ID        string    `json:"id"`
 	State     string    `json:"state"`
 	Reason    string    `json:"state_reason,omitempty"`
+	Status    string    `json:"status,omitempty"`   // of the status checks, while it is running
 	Impaired  bool      `json:"impaired,omitempty"` // a status check fails
 	Type      string    `json:"type"`
 	Image     string    `json:"image_id"`
@@ -70,10 +71,11 @@ func listInstances(cmd *cobra.Command, c *cli.API, _ []string) error {
 	}
 
 	var rows []listedInstance
-	impaired, hosts := impairedInstances(cmd.Context(), c), hostsOfInstances(cmd)
+	statuses, hosts := instanceStatuses(cmd.Context(), c), hostsOfInstances(cmd)
 	for _, i := range found {
 		row := listInstance(i)
-		row.Impaired, row.Host = impaired[row.ID], hosts[row.ID]
+		row.Host = hosts[row.ID]
+		row.setStatus(statuses[row.ID])
 		rows = append(rows, row)
 	}
 	slices.SortFunc(rows, func(a, b listedInstance) int {
@@ -87,16 +89,26 @@ func listInstances(cmd *cobra.Command, c *cli.API, _ []string) error {
 	return cli.Result(cmd, rows, nil, func() { printInstances(cmd, rows) })
 }
 
-// impairedInstances returns the running instances whose guest or host does not work. A user who may not ask gets none.
-func impairedInstances(ctx context.Context, c *cli.API) map[string]bool {
+// instanceStatuses returns the status of each running instance. An instance whose host does not work is impaired too. A user
+// who may not ask gets none.
+func instanceStatuses(ctx context.Context, c *cli.API) map[string]model.Status {
 	out, _ := client.Do(ctx, c.Client, &gen.DescribeInstanceStatusRequest{})
-	fails := func(check *gen.InstanceStatusSummary) bool { return ptr.Val(ptr.Val(check).Status) == "impaired" }
-
-	impaired := map[string]bool{}
-	for _, s := range out.InstanceStatuses {
-		impaired[*s.InstanceId] = fails(s.InstanceStatus) || fails(s.SystemStatus)
+	statusOf := func(check *gen.InstanceStatusSummary) model.Status {
+		return model.Status(ptr.Val(ptr.Val(check).Status))
 	}
-	return impaired
+
+	statuses := map[string]model.Status{}
+	for _, s := range out.InstanceStatuses {
+		statuses[*s.InstanceId] = statusOf(s.InstanceStatus)
+		if statusOf(s.SystemStatus) == model.StatusImpaired {
+			statuses[*s.InstanceId] = model.StatusImpaired
+		}
+	}
+	return statuses
+}
+
+func (i *listedInstance) setStatus(status model.Status) {
+	i.Status, i.Impaired = string(status), status == model.StatusImpaired
 }
 
 // hostsOfInstances returns the names of the hosts that have guests, by instance. It is empty unless the operator's
@@ -127,8 +139,8 @@ func printInstances(cmd *cobra.Command, rows []listedInstance) {
 	hasHosts := slices.ContainsFunc(rows, func(i listedInstance) bool { return i.Host != "" })
 	t.SetColumnConfigs([]table.ColumnConfig{{Name: "ipv6", Hidden: !hasIPv6}, {Name: "host", Hidden: !hasHosts}})
 	for _, i := range rows {
-		if i.Impaired {
-			i.State += " (impaired)"
+		if i.Impaired || i.Status == string(model.StatusInitializing) {
+			i.State += " (" + i.Status + ")"
 		}
 		t.AppendRow(cli.Row{cli.Printable(i.Name), i.State, i.PublicIP, i.PrivateIP, i.IPv6, i.Type, i.Zone,
 			i.ID, i.Host})

@@ -59,7 +59,8 @@ func describe(cmd *cobra.Command, api *cli.API, i *gen.Instance) shownInstance {
 		VPC: ptr.Val(i.VpcId), Subnet: ptr.Val(i.SubnetId), KeyPair: ptr.Val(i.KeyName), Role: ptr.Val(ptr.Val(i.IamInstanceProfile).Arn),
 		Groups: []shownGroup{}, Volumes: []shownVolume{}, Tags: map[string]string{},
 	}
-	out.Impaired, out.Host = impairedInstances(ctx, api)[out.ID], hostsOfInstances(cmd)[out.ID]
+	out.Host = hostsOfInstances(cmd)[out.ID]
+	out.setStatus(instanceStatuses(ctx, api)[out.ID])
 	if t, err := describeType(ctx, api, out.Type); err == nil {
 		out.MemoryMiB = *t.MemoryInfo.SizeInMiB
 	}

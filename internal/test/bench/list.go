@@ -16,6 +16,7 @@ var benches = []bench{
 	{"root volume of a 100 GB image / of a 1 GB image (s)", 1.2, "lower", false, rootVolume},
 	{"IMDS GETs a second in the namespace / net/http hello", 0.5, "higher", false, metadataRate},
 	{"heartbeats of 10,000 agents, both ends (cores)", 0.1, "lower", false, value(heartbeats)},
+	{"status checks of 1,000 guests, both ends (cores)", 0.02, "lower", false, value(statusChecks)},
 	{"kill -9 of the leader to the first write, p99 (s)", 1.4, "lower", false, value(failover)},
 	{"kill -9 of the leader to the first write, p99 / etcd's (s)", 1, "lower", true, failoverAgainstEtcd},
 	{"placements a second, 5,000 hosts (1/s)", 10_000, "higher", false, value(placementRate(5000))},

@@ -93,7 +93,7 @@ func (p *pass) sick(m *Member) string {
 	case rests:
 	case m.EC2 != model.StateRunning && m.EC2 != model.StatePending:
 		return "an EC2 health check indicating it has been terminated or stopped"
-	case !m.Impaired.IsZero() && p.due(m.Impaired.Add(patience)):
+	case !m.Impaired.IsZero() && p.due(m.Impaired.Add(patience)) && (m.Lost || p.due(After(m.Since, p.Grace))):
 		return "EC2 instance status checks failure"
 	case m.Failing && m.State == model.MemberInService && strings.Contains(p.HealthCheck, "ELB") && p.due(After(m.Since, p.Grace)):
 		return "an ELB system health check failure"

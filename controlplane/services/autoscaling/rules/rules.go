@@ -30,7 +30,7 @@ type Member struct {
 	Source time.Time
 	// Ended says that it was somebody's wish that the instance stopped.
 	Ended bool
-	// Impaired is since when its host says that something is wrong with it; zero is never.
+	// Impaired is the time at which it began to fail a status check, or zero. An instance that is initializing does not fail.
 	Impaired time.Time
 	// Lost says that its host is down, so that nobody can confirm its end.
 	Lost bool

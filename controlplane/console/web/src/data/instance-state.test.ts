@@ -1,6 +1,6 @@
 import { deepEqual, equal } from "node:assert/strict";
 import { test } from "node:test";
-import { conditionOf, impairment, lostHost, reasonOf, stateOf, type Trouble } from "./instance-state.ts";
+import { conditionOf, impairment, initializing, lostHost, reasonOf, stateOf, type Trouble } from "./instance-state.ts";
 
 function shown(name: string, reason: string, trouble?: Trouble): [shape: string, label: string] {
   const reasonCode = reason.split(":")[0] ?? "";
@@ -34,6 +34,12 @@ test("a failed status check changes only a running instance", () => {
   deepEqual(shown("running", "", lostHost), ["failed", "host lost"]);
   deepEqual(shown("stopped", "", lostHost), ["stopped", "stopped"]);
   deepEqual(shown("running", ""), ["running", "running"]);
+});
+
+test("an instance that is initializing has not failed", () => {
+  const running = { state: "running", reasonCode: "", why: "" } as const;
+  deepEqual(conditionOf(running, initializing), { shape: "running", label: "running", why: initializing.why });
+  equal(conditionOf(running).why, "");
 });
 
 test("a reason loses only its code", () => {

@@ -3,9 +3,9 @@ import { states } from "../words.ts";
 
 export type State = keyof typeof states;
 
-/** A failed status check of a running instance. */
+/** A status check that a running instance fails, or has not passed yet. */
 export interface Trouble {
-  readonly kind: "host lost" | "paused" | "impaired";
+  readonly kind: "host lost" | "paused" | "impaired" | "initializing";
   readonly why: string;
 }
 
@@ -25,6 +25,8 @@ export const reasonOf = (message: string): string => message.replace(/^(Server|C
 export const impairment = (reason: string): Trouble => ({ kind: reason.includes("the guest is paused") ? "paused" : "impaired", why: reason });
 
 export const lostHost: Trouble = { kind: "host lost", why: "Its host does not respond, so the instance may not be running" };
+
+export const initializing: Trouble = { kind: "initializing", why: "Initializing: the guest has not answered its status check yet" };
 
 const stops: Readonly<Record<string, string>> = {
   "Server.ScheduledStop": "stopped by a drain",
@@ -48,6 +50,8 @@ export interface Condition {
 }
 
 export function conditionOf({ state, reasonCode, why }: { state: State; reasonCode: string; why: string }, trouble?: Trouble): Condition {
+  if (state === "running" && trouble?.kind === "initializing") return { shape: state, label: states[state], why: trouble.why };
   if (state === "running" && trouble !== undefined) return { shape: "failed", label: trouble.kind, why: trouble.why };
+  if (state === "running") return { shape: state, label: states[state], why: "" };
   return { shape: state, label: (state === "stopped" ? stopLabel(reasonCode, why) : undefined) ?? states[state], why };
 }

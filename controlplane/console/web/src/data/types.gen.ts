@@ -974,6 +974,12 @@ export interface InstanceExplanation {
     readonly "Guarded": boolean;
     readonly "Impaired": string;
     readonly "ImpairedSince": string;
+    readonly "StatusCheck"?: {
+      readonly "Status": string;
+      readonly "Since"?: string;
+      readonly "Reason"?: string;
+      readonly "Required": boolean;
+    };
     readonly "Pinning": {
       readonly "Node": number;
       readonly "VCPUs": ReadonlyArray<number> | null;

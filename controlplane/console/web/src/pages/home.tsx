@@ -22,7 +22,7 @@ export function Home(): VNode {
   const c = useFleet();
   const all = [...c.instances.values()].filter((i) => i.state !== "terminated").sort(byNeed);
   const broken = all.filter((i) => i.state === "failed");
-  const impaired = all.filter((i) => i.state === "running" && c.troubles.has(i.id));
+  const impaired = all.filter((i) => i.state === "running" && condition(i).shape === "failed");
   const moving = all.filter((i) => i.state === "pending" || i.state === "stopping" || i.state === "moving");
   const down = c.hosts.filter((h) => !h.Up || h.Trouble !== "");
   const failed = useEverywhere((r) => [snapshotsOf(r).then(lastFailures)]);

@@ -43,7 +43,7 @@ function stateCell(i: Instance): VNode {
 
 function uptimeCell(i: Instance): VNode {
   const { shape, why } = condition(i);
-  if (shape === "running") return <time class="faint" title={moment(i.since)}>{since(i.since)}</time>;
+  if (shape === "running" && why === "") return <time class="faint" title={moment(i.since)}>{since(i.since)}</time>;
   return <span class="faint" title={why}>{why}</span>;
 }
 

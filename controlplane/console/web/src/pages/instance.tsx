@@ -42,7 +42,7 @@ export function InstancePage({ id, tab }: { id: string; tab: string }): VNode {
         <span class="row addresses">{i.publicAddress !== "" && <>{i.publicAddress}<span class="faint">{w.outside}</span></>}{!i.lanOnly && <>{i.address || i.ipv6}<span class="faint">{w.inside}</span></>}</span>
         <span class="push row wrap"><CopyActions i={i} /><Actions on={[i]} gone={toInstances} /></span>
       </div>
-      {shape !== "running" && why !== "" && <p class="why">{why}</p>}
+      {why !== "" && <p class="why">{why}</p>}
       <Jobs i={i} />
       {c.session?.operator === true && (
         <nav class="tabs" aria-label={name}>

@@ -1,0 +1,33 @@
+package dispatch
+
+import (
+	"github.com/micacloud/mica/controlplane/compute/lifecycle"
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/proto/agentpb"
+)
+
+func toProbeSettings(i *model.Instance) *agentpb.ProbeSettings {
+	if i.Tags[model.TagSimulate] != model.SimulateHang {
+		return nil
+	}
+	return &agentpb.ProbeSettings{SimulateHang: true}
+}
+
+func fromStatusCheck(check *agentpb.StatusCheck) lifecycle.ProbeResult {
+	if check == nil {
+		return lifecycle.NotProbed
+	}
+
+	switch check.Result {
+	case agentpb.StatusCheck_BOOTING:
+		return lifecycle.ProbeBooting
+	case agentpb.StatusCheck_ANSWERS:
+		return lifecycle.ProbeAnswers
+	case agentpb.StatusCheck_FELL_SILENT:
+		return lifecycle.ProbeFellSilent
+	case agentpb.StatusCheck_NEVER_ANSWERED:
+		return lifecycle.ProbeNeverAnswered
+	}
+
+	return lifecycle.ProbePending // also for a result of a later release
+}

@@ -1,0 +1,119 @@
+package lifecycle
+
+import (
+	"slices"
+	"time"
+
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/schema"
+	"github.com/micacloud/mica/controlplane/state/store"
+)
+
+// ProbeResult is what a host's agent has seen of a guest's answers, since that agent process began to probe the guest.
+type ProbeResult int
+
+// The results. See StatusCheck in guest_health.proto.
+const (
+	NotProbed ProbeResult = iota // the agent is of a release without probes
+	ProbePending
+	ProbeBooting
+	ProbeAnswers
+	ProbeFellSilent
+	ProbeNeverAnswered
+)
+
+// The reasons of a failed probe, which the instance's owner reads.
+const (
+	reasonFellSilent = "the guest has stopped answering ARP and neighbour discovery: its kernel hangs or has halted, " +
+		"or its network is down; check its console output, or reboot the instance"
+	reasonNeverAnswered = "the guest does not answer ARP or neighbour discovery: it has not booted, " +
+		"or has not configured its network; check its console output"
+)
+
+// StatusChecks returns EC2's two status checks for an instance's current boot, which may be nil. The system check is
+// about the host, and the instance check is about the guest.
+func StatusChecks(r store.Reader, b *model.Boot) (system, instance model.Check) {
+	if b == nil || b.Phase >= model.PhaseEnded {
+		return model.Check{Status: model.StatusNotApplicable}, model.Check{Status: model.StatusNotApplicable}
+	}
+
+	unknown := model.Check{Status: model.StatusUnknown}
+	switch h := store.Hosts.Get(r, b.Host); {
+	case h == nil:
+		return unknown, unknown
+	case !h.Up:
+		return model.Check{Status: model.StatusImpaired, Since: h.UpChanged, Reason: "its host does not respond"}, unknown
+	}
+
+	return model.Check{Status: model.StatusOK}, b.InstanceCheck()
+}
+
+// ImpairedSince returns the time at which an instance began to fail a status check, or zero if it is not failing.
+func ImpairedSince(r store.Reader, i *model.Instance) time.Time {
+	system, instance := StatusChecks(r, Boot(r, i))
+	if system.Status == model.StatusImpaired {
+		return system.Since
+	}
+	return instance.Since
+}
+
+// firstStatusCheck returns the status check of a new boot on a host, which may be nil.
+func firstStatusCheck(tx *store.Tx, i *model.Instance, epoch int64, h *model.Host) model.StatusCheck {
+	if h == nil || !slices.Contains(h.Features, model.FeatureStatusChecks) || !tx.Knows(schema.StatusChecks) {
+		return model.StatusCheck{}
+	}
+
+	check := model.StatusCheck{Status: model.StatusInitializing, Required: true}
+	if epoch == 1 {
+		return check
+	}
+
+	// An instance from before the probes stays exempt through restarts and hibernation.
+	var latest int64
+	for b := range store.BootsByInstance.All(tx, i.ID) {
+		if b.Epoch > latest && !b.Migrating() {
+			latest = b.Epoch
+			check.Required = b.StatusCheck.Required || b.IsFirst() && b.Cause == model.EndFailed
+		}
+	}
+	return check
+}
+
+// mergeProbe returns a running boot's status check after a report. The same report changes nothing a second time.
+func mergeProbe(was model.StatusCheck, result ProbeResult, now time.Time) model.StatusCheck {
+	impaired := func(reason string) model.StatusCheck {
+		if was.Status == model.StatusImpaired {
+			return was
+		}
+		return model.StatusCheck{Status: model.StatusImpaired, Since: now, Reason: reason, Required: true}
+	}
+
+	switch result {
+	case NotProbed:
+		return model.StatusCheck{} // nothing would ever correct an earlier result
+	case ProbeBooting:
+		return model.StatusCheck{Status: model.StatusInitializing, Required: was.Required}
+	case ProbeAnswers:
+		return model.StatusCheck{Status: model.StatusOK, Required: true}
+	case ProbeFellSilent:
+		return impaired(reasonFellSilent)
+	case ProbeNeverAnswered:
+		if !was.Required {
+			return model.StatusCheck{}
+		}
+		return impaired(reasonNeverAnswered)
+	}
+
+	return was // a restarted agent, or the destination of a migration, has no result yet
+}
+
+// reportProbe updates a boot from its host's probes, and reports whether that changed the boot.
+func reportProbe(tx *store.Tx, b *model.Boot, st BootReport) bool {
+	if st.Phase != model.PhaseRunning || b.Phase != model.PhaseRunning || !tx.Knows(schema.StatusChecks) {
+		return false
+	}
+
+	was := b.StatusCheck
+	b.StatusCheck = mergeProbe(was, st.Probe, tx.Now())
+	return b.StatusCheck != was
+}

@@ -1,0 +1,264 @@
+package statuscheck
+
+import (
+	"context"
+	"maps"
+	"slices"
+	"sync"
+	"time"
+
+	"golang.org/x/sync/errgroup"
+
+	"github.com/micacloud/mica/internal/base/backoff"
+	"github.com/micacloud/mica/proto/agentpb"
+)
+
+const (
+	// Interval is the time between the probes of a guest.
+	Interval = 10 * time.Second
+	// bootInterval replaces Interval until a guest first answers, because scripts wait for that answer.
+	bootInterval = time.Second
+	// closingAtOnce bounds the threads that wait in close(2). The kernel needs milliseconds to release a packet socket.
+	closingAtOnce = 64
+)
+
+// A Probe asks one guest. One goroutine uses it at a time.
+type Probe interface {
+	// Ask returns the reply to the earlier requests, and sends another. It does not wait.
+	Ask(b *agentpb.Boot) Reply
+	// Close releases the probe's sockets.
+	Close()
+}
+
+// Guest describes a running guest.
+type Guest struct {
+	Boot *agentpb.Boot
+	// Booted is when the guest last started or rebooted on this host, or zero.
+	Booted time.Time
+	HasCD  bool
+}
+
+// Config connects a Monitor to its host.
+type Config struct {
+	// NewProbe returns a probe for a guest. If it is nil, guests are simulated.
+	NewProbe func() Probe
+	// Pace returns the share of the time in which a guest can run, from 0 for a paused guest to 1.
+	Pace func(b *agentpb.Boot) float64
+	// Changed is called when Track has a new result for an instance.
+	Changed func(instance string)
+}
+
+// Monitor probes the running guests of a host.
+type Monitor struct {
+	cfg     Config
+	created time.Time
+	wake    chan struct{}
+
+	mu     sync.Mutex
+	guests map[string]*tracked // by instance
+	ended  []*tracked          // their probes are still open
+}
+
+type tracked struct {
+	// Monitor.mu guards these fields.
+	Guest
+	verdict verdict
+	stale   bool // the next reply may be from before a reboot
+
+	// Only Run uses these fields.
+	probe Probe
+	asked time.Time
+}
+
+// NewMonitor returns a monitor without guests.
+func NewMonitor(cfg Config) *Monitor {
+	return &Monitor{cfg: cfg, created: time.Now(), wake: make(chan struct{}, 1), guests: map[string]*tracked{}}
+}
+
+// Track begins or continues to probe a guest, and returns its current result.
+func (m *Monitor) Track(g Guest) *agentpb.StatusCheck {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+
+	t := m.guests[g.Boot.InstanceId]
+	if t == nil || t.Boot.Epoch != g.Boot.Epoch {
+		m.forget(g.Boot.InstanceId)
+		t = &tracked{}
+		if g.Booted.Before(m.created) {
+			t.Booted = g.Booted // an earlier process has seen that boot
+		}
+		m.guests[g.Boot.InstanceId] = t
+	}
+
+	if !g.Booted.Equal(t.Booted) {
+		t.verdict.boot()
+		t.stale = true
+	}
+	t.Guest = g
+
+	// A simulated guest boots at once. Its first report says so, which saves a write to the log for each launch.
+	if m.cfg.NewProbe == nil && (simulated{}).Ask(g.Boot) == Answered {
+		t.verdict.add(Answered, 0, g.HasCD)
+	}
+	if t.verdict.waits() {
+		m.hint()
+	}
+
+	return &agentpb.StatusCheck{Result: t.verdict.result}
+}
+
+// Forget stops probing an instance's guest.
+func (m *Monitor) Forget(instance string) {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	m.forget(instance)
+}
+
+func (m *Monitor) forget(instance string) {
+	t := m.guests[instance]
+	if t == nil {
+		return
+	}
+
+	delete(m.guests, instance)
+	m.ended = append(m.ended, t)
+	m.hint() // an open socket keeps a deleted VPC's namespace alive
+}
+
+func (m *Monitor) hint() {
+	select {
+	case m.wake <- struct{}{}:
+	default:
+	}
+}
+
+// Run probes the guests until ctx ends. All guests share one timer, because waking up costs more than a probe.
+func (m *Monitor) Run(ctx context.Context) {
+	defer m.closeAll()
+
+	for next := time.Now(); ; {
+		all := !time.Now().Before(next)
+		if all {
+			next = time.Now().Add(Interval)
+		}
+
+		m.closeEnded()
+		waiting := m.round(all)
+
+		if !backoff.Sleep(ctx, bootInterval) {
+			return
+		}
+		if waiting {
+			continue
+		}
+		select {
+		case <-ctx.Done():
+			return
+		case <-m.wake:
+		case <-time.After(time.Until(next)):
+		}
+	}
+}
+
+// round probes all guests, or only those that have not answered yet. It reports whether there are such guests.
+func (m *Monitor) round(all bool) (waiting bool) {
+	m.mu.Lock()
+	guests := slices.Collect(maps.Values(m.guests))
+	m.mu.Unlock()
+
+	for _, t := range guests {
+		if m.ask(t, all) {
+			waiting = true
+		}
+	}
+	return waiting
+}
+
+// ask probes a guest if that is due, and reports whether its first answer is still expected.
+func (m *Monitor) ask(t *tracked, all bool) (waits bool) {
+	m.mu.Lock()
+	b, stale, due := t.Boot, t.stale, all || t.verdict.waits()
+	if due {
+		t.stale = false
+	}
+	m.mu.Unlock()
+	if !due {
+		return false
+	}
+
+	if t.probe == nil {
+		t.probe, t.asked = m.newProbe(), time.Now()
+	}
+	reply := t.probe.Ask(b)
+
+	// If the agent itself was held up, the guest got no requests in that time.
+	ran := min(time.Since(t.asked), Interval+bootInterval)
+	t.asked = time.Now()
+	if reply != Answered {
+		ran = time.Duration(float64(ran) * m.cfg.Pace(b))
+	}
+
+	m.mu.Lock()
+	was := t.verdict.result
+	if !stale && !t.stale {
+		t.verdict.add(reply, ran, t.HasCD)
+	}
+	changed, waits := t.verdict.result != was, t.verdict.waits()
+	m.mu.Unlock()
+
+	if changed {
+		m.cfg.Changed(b.InstanceId)
+	}
+	return waits
+}
+
+func (m *Monitor) newProbe() Probe {
+	if m.cfg.NewProbe == nil {
+		return simulated{}
+	}
+	return m.cfg.NewProbe()
+}
+
+// closeEnded closes the probes of the guests that were forgotten.
+func (m *Monitor) closeEnded() {
+	m.mu.Lock()
+	ended := m.ended
+	m.ended = nil
+	m.mu.Unlock()
+
+	var closing errgroup.Group
+	closing.SetLimit(closingAtOnce)
+	for _, t := range ended {
+		if t.probe != nil {
+			closing.Go(func() error {
+				t.probe.Close()
+				return nil
+			})
+		}
+	}
+	_ = closing.Wait() // no function fails
+}
+
+func (m *Monitor) closeAll() {
+	m.mu.Lock()
+	for instance := range m.guests {
+		m.forget(instance)
+	}
+	m.mu.Unlock()
+
+	m.closeEnded()
+}
+
+// simulated is the probe of a guest without a network. The guest answers unless its assignment says that it hangs.
+type simulated struct{}
+
+// Ask implements Probe.
+func (simulated) Ask(b *agentpb.Boot) Reply {
+	if b.GetProbeSettings().GetSimulateHang() {
+		return Silent
+	}
+	return Answered
+}
+
+// Close implements Probe.
+func (simulated) Close() {}

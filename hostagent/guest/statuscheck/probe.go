@@ -1,0 +1,223 @@
+package statuscheck
+
+import (
+	"bytes"
+	"fmt"
+	"log/slog"
+	"net"
+	"net/netip"
+	"slices"
+
+	"github.com/micacloud/mica/netplane/plan"
+	"github.com/micacloud/mica/proto/agentpb"
+)
+
+const (
+	// maxFrames bounds the work that a guest can cause in one probe.
+	maxFrames = 32
+	// maxLearned is how many addresses of an interface on a LAN are probed.
+	maxLearned = 4
+)
+
+// lanAsker asks guests on a LAN, whose router is unknown. Its addresses belong to no machine: RFC 3927 reserves the first 256
+// link-local addresses. The sender 0.0.0.0 would look like a conflict to a guest that is just taking its address.
+var lanAsker = asker{
+	mac:  net.HardwareAddr{0xfa, 0x6d, 0x69, 0x63, 0x61, 0x01},
+	ipv4: netip.MustParseAddr("169.254.0.254"),
+	ipv6: netip.MustParseAddr("fe80::f86d:69ff:fe63:6101"),
+}
+
+// Network describes the network of a host with real guests.
+type Network struct {
+	Prefix string // of the names of namespaces and taps
+	// VPC returns an assigned VPC, or nil.
+	VPC func(id string) *agentpb.VPC
+	Log *slog.Logger
+}
+
+// NewProbe returns a probe that asks a guest through its taps.
+func (n Network) NewProbe() Probe { return &tapProbe{network: n} }
+
+// tapProbe asks a guest on each of its interfaces. Many guests configure only some of them, so one answer is enough.
+type tapProbe struct {
+	network Network
+	ports   []*port
+}
+
+// port is the probe's end of one interface.
+type port struct {
+	id     string
+	socket socket
+	asker  asker
+	mac    net.HardwareAddr // the guest's
+	// learned has the addresses that the guest has used on a LAN, the latest first.
+	learned []netip.Addr
+	// proven means that the guest has answered a request on this interface, so its silence has a meaning.
+	proven bool
+}
+
+// Ask implements Probe.
+func (p *tapProbe) Ask(b *agentpb.Boot) Reply {
+	p.ports = slices.DeleteFunc(p.ports, func(o *port) bool {
+		gone := !slices.ContainsFunc(b.Interfaces, func(i *agentpb.Interface) bool { return i.Id == o.id })
+		if gone {
+			o.socket.close()
+		}
+		return gone
+	})
+
+	var heard, failed, proven, onLAN bool
+	for _, i := range b.Interfaces {
+		o, err := p.portOf(i)
+		if err == nil {
+			heard = o.listen(i) || heard
+			err = o.ask(i)
+		}
+		if err != nil {
+			p.network.Log.Debug("cannot probe a guest", "instance_id", b.InstanceId, "interface", i.Id, "err", err)
+			p.drop(i.Id)
+			failed = true
+			continue
+		}
+
+		proven = proven || o.proven
+		onLAN = onLAN || i.Lan != nil
+	}
+
+	switch {
+	case heard:
+		return Answered
+	case proven:
+		return Silent
+	case failed:
+		return Failed
+	case onLAN:
+		return Unheard
+	}
+	return Silent
+}
+
+// Close implements Probe.
+func (p *tapProbe) Close() {
+	for _, o := range p.ports {
+		o.socket.close()
+	}
+	p.ports = nil
+}
+
+// portOf returns an interface's port, and opens it if necessary.
+func (p *tapProbe) portOf(i *agentpb.Interface) (*port, error) {
+	if at := slices.IndexFunc(p.ports, func(o *port) bool { return o.id == i.Id }); at >= 0 {
+		return p.ports[at], nil
+	}
+
+	mac, err := net.ParseMAC(i.Mac)
+	if err != nil {
+		return nil, err
+	}
+	o := &port{id: i.Id, mac: mac, asker: lanAsker}
+
+	namespace := plan.LANNamespaceName(p.network.Prefix)
+	if i.Lan == nil {
+		namespace = plan.NamespaceName(p.network.Prefix, i.VpcId)
+		if o.asker, err = p.network.routerOf(i); err != nil {
+			return nil, err
+		}
+	}
+
+	o.socket, err = openSocket(namespace, plan.TapName(p.network.Prefix, i.Id), i.Lan != nil)
+	if err != nil {
+		return nil, err
+	}
+	p.ports = append(p.ports, o)
+	return o, nil
+}
+
+// drop closes an interface's port, so that the next probe opens the tap that has replaced a deleted tap.
+func (p *tapProbe) drop(id string) {
+	if at := slices.IndexFunc(p.ports, func(o *port) bool { return o.id == id }); at >= 0 {
+		p.ports[at].socket.close()
+		p.ports = slices.Delete(p.ports, at, at+1)
+	}
+}
+
+// routerOf returns the router of an interface's subnet. A guest knows its addresses, so the requests teach it nothing new.
+func (n Network) routerOf(i *agentpb.Interface) (asker, error) {
+	for _, s := range n.VPC(i.VpcId).AllSubnets() {
+		if s.Id != i.SubnetId {
+			continue
+		}
+		block, err := netip.ParsePrefix(s.Cidr)
+		if err != nil {
+			return asker{}, err
+		}
+		return asker{mac: plan.RouterMAC(i.VpcId), ipv4: block.Masked().Addr().Next(), ipv6: plan.RouterLinkLocal}, nil
+	}
+
+	return asker{}, fmt.Errorf("the subnet %s is not assigned to this host", i.SubnetId)
+}
+
+// listen reads the frames that arrived since the previous probe, and reports whether they show a configured interface.
+func (o *port) listen(i *agentpb.Interface) (heard bool) {
+	var buffer [headersLength]byte
+	for range maxFrames {
+		frame := o.socket.receive(buffer[:])
+		if frame == nil {
+			break
+		}
+		c, ok := parseClaim(frame)
+		if !ok {
+			continue
+		}
+
+		if c.answers(o.asker) {
+			heard, o.proven = true, true
+		}
+		if i.Lan != nil {
+			heard = true
+			o.learn(c)
+		}
+	}
+	return heard
+}
+
+// learn remembers an address that the guest uses on a LAN. Frames from other MAC addresses are of its containers.
+func (o *port) learn(c claim) {
+	if !bytes.Equal(c.from, o.mac) {
+		return
+	}
+
+	others := slices.DeleteFunc(o.learned, func(a netip.Addr) bool { return a == c.address })
+	o.learned = slices.Insert(others[:min(len(others), maxLearned-1)], 0, c.address)
+}
+
+// ask sends a request for each address that the guest should have.
+func (o *port) ask(i *agentpb.Interface) error {
+	targets := o.learned
+	if i.Lan == nil {
+		targets = assignedAddresses(i)
+	} else if len(targets) == 0 {
+		return o.socket.checkLink()
+	}
+
+	for _, target := range targets {
+		if err := o.socket.send(o.asker.request(o.mac, target)); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// assignedAddresses returns the first address of each family. In an IPv6-only subnet, a guest may ignore its link-local
+// IPv4 address.
+func assignedAddresses(i *agentpb.Interface) (addresses []netip.Addr) {
+	if a, err := netip.ParseAddr(i.PrivateIp); err == nil {
+		addresses = append(addresses, a)
+	}
+	if len(i.Ipv6Addresses) > 0 {
+		if a, err := netip.ParseAddr(i.Ipv6Addresses[0]); err == nil {
+			addresses = append(addresses, a)
+		}
+	}
+	return addresses
+}

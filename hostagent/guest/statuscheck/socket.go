@@ -1,0 +1,104 @@
+package statuscheck
+
+import (
+	"encoding/binary"
+	"errors"
+	"fmt"
+
+	"golang.org/x/sys/unix"
+
+	"github.com/micacloud/mica/netplane/kernel/netns"
+)
+
+// bufferBytes has room for a few frames. The kernel drops what a guest sends beyond that between two probes.
+const bufferBytes = 8 << 10
+
+// socket is a packet socket on a tap. What it sends goes straight to the guest, and it sees the guest's frames before the
+// bridge and its rules do. It never blocks, so it is not in Go's poller.
+type socket int
+
+// openSocket opens a socket on a link in a named network namespace.
+func openSocket(namespace, link string, withRequests bool) (socket, error) {
+	// With protocol 0, the socket receives nothing until it has its filter and is bound.
+	fd := -1
+	err := netns.In(namespace, func() (err error) {
+		fd, err = unix.Socket(unix.AF_PACKET, unix.SOCK_RAW|unix.SOCK_CLOEXEC|unix.SOCK_NONBLOCK, 0)
+		return err
+	})
+	if err != nil {
+		return -1, err
+	}
+
+	s := socket(fd)
+	if err := s.bind(link, withRequests); err != nil {
+		s.close()
+		return -1, fmt.Errorf("open a packet socket on %s: %w", link, err)
+	}
+	return s, nil
+}
+
+func (s socket) bind(link string, withRequests bool) error {
+	// net.InterfaceByName would read all links of the namespace, for each of them.
+	request, err := unix.NewIfreq(link)
+	if err != nil {
+		return err
+	}
+	if err := unix.IoctlIfreq(int(s), unix.SIOCGIFINDEX, request); err != nil {
+		return err
+	}
+
+	instructions, err := filter(withRequests)
+	if err != nil {
+		return err
+	}
+	var program []unix.SockFilter
+	for _, i := range instructions {
+		program = append(program, unix.SockFilter{Code: i.Op, Jt: i.Jt, Jf: i.Jf, K: i.K})
+	}
+
+	err = errors.Join(
+		unix.SetsockoptSockFprog(int(s), unix.SOL_SOCKET, unix.SO_ATTACH_FILTER, &unix.SockFprog{Len: uint16(len(program)), Filter: &program[0]}),
+		unix.SetsockoptInt(int(s), unix.SOL_SOCKET, unix.SO_RCVBUF, bufferBytes),
+		// Otherwise the kernel would clone every frame for the guest, and other machines' frames would pass as the guest's.
+		unix.SetsockoptInt(int(s), unix.SOL_PACKET, unix.PACKET_IGNORE_OUTGOING, 1),
+	)
+	if err != nil {
+		return err
+	}
+
+	// On a bridge's port, only a socket for all protocols receives anything.
+	all := binary.NativeEndian.Uint16([]byte{0, unix.ETH_P_ALL})
+	return unix.Bind(int(s), &unix.SockaddrLinklayer{Protocol: all, Ifindex: int(request.Uint32())})
+}
+
+// send fails if the link is down or was deleted. A full queue is no error: it means that the guest does not read its frames.
+func (s socket) send(frame []byte) error {
+	_, err := unix.Write(int(s), frame)
+	if errors.Is(err, unix.ENOBUFS) || errors.Is(err, unix.EAGAIN) {
+		return nil
+	}
+	return err
+}
+
+// receive returns the next frame in buffer, or nil if there is none.
+func (s socket) receive(buffer []byte) []byte {
+	n, err := unix.Read(int(s), buffer)
+	if err != nil {
+		return nil
+	}
+	return buffer[:n]
+}
+
+func (s socket) close() { _ = unix.Close(int(s)) }
+
+// checkLink fails if the link was deleted, or has left the namespace.
+func (s socket) checkLink() error {
+	address, err := unix.Getsockname(int(s))
+	if err != nil {
+		return err
+	}
+	if link, ok := address.(*unix.SockaddrLinklayer); !ok || link.Ifindex <= 0 {
+		return unix.ENXIO
+	}
+	return nil
+}
