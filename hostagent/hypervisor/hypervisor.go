@@ -256,7 +256,7 @@ const (
 	EndPoweroff  End = "poweroff"  // it powered itself off, by itself or as Signal asked
 	EndOutside   End = "outside"   // it was shut down on its host, by somebody else than Signal
 	EndUnseen    End = "unseen"    // it shut down, and it is not known whether by itself
-	EndCrashed   End = "crashed"   // its process died, or its kernel said that it panicked
+	EndCrashed   End = "crashed"   // its process died
 	EndDestroyed End = "destroyed" // Destroy
 	EndFailed    End = "failed"    // it could not be started
 	// EndUnknown: the guest never started, or the hypervisor no longer knows, as it or
@@ -279,6 +279,8 @@ type Guest struct {
 	LastReboot time.Time
 	// LastWatchdog is when this process last saw the guest's watchdog reset it.
 	LastWatchdog time.Time
+	// LastPanic is when this process last saw the guest's kernel panic. The hypervisor then resets the guest.
+	LastPanic time.Time `json:",omitzero"`
 	// NICs are the interfaces of a guest that is not ended, by MAC, and Disks its disks, by
 	// serial.
 	NICs, Disks map[string]DeviceState

@@ -14,8 +14,9 @@ type Peripherals struct {
 	SCSI       bool // the disks are on a virtio-scsi controller
 	Watchdog   bool // a device that resets the guest when the guest stops feeding it
 
-	NoEC2Identity bool   // SMBIOS does not look like EC2's
-	UUID          string // the system UUID in SMBIOS; empty derives it from the instance's ID
+	NoEC2Identity  bool   // SMBIOS does not look like EC2's
+	UUID           string // the system UUID in SMBIOS; empty derives it from the instance's ID
+	AmazonFirmware bool   // SMBIOS names Amazon EC2 as the vendor
 }
 
 // CDSerials are the serial numbers of a guest's CD drives. A Disk with one of them is the read-only medium in that drive.

@@ -25,6 +25,7 @@ func WithHardware(spec hypervisor.Spec, h *agentpb.Hardware) hypervisor.Spec {
 	spec.Peripherals = hypervisor.Peripherals{
 		Tablet: p.GetTablet(), Compatible: p.GetCompatible(), CDDrives: p.GetCdDrives(), BootCD: p.GetBootCd(),
 		SCSI: p.GetScsi(), Watchdog: p.GetWatchdog(), NoEC2Identity: p.GetNoEc2Identity(), UUID: p.GetUuid(),
+		AmazonFirmware: p.GetAmazonFirmware(),
 	}
 	spec.CPUModel = hypervisor.CPUModel{Name: h.GetCpuModel().GetName(), Features: h.GetCpuModel().GetFeatures()}
 	return spec

@@ -118,7 +118,7 @@ func (o *Observed) ending(want *agentpb.Boot) Ending {
 		return Ending{Cause: CausePoweroff, Code: "Client.InstanceInitiatedShutdown",
 			Message: "Client.InstanceInitiatedShutdown: Instance initiated shutdown"}
 	case hypervisor.EndCrashed:
-		return crashed("the guest's process died, or its kernel panicked")
+		return crashed("the guest's process died")
 	case hypervisor.EndDestroyed:
 		return crashed("the guest was destroyed on its host by a program other than Mica")
 	case hypervisor.EndFailed:

@@ -107,6 +107,8 @@ type Record struct {
 	Reboots int `json:"reboots,omitempty"`
 	// WatchdogResets counts the reboots that the watchdog was seen to cause.
 	WatchdogResets int `json:"watchdog_resets,omitempty"`
+	// Panics counts the kernel panics that were seen.
+	Panics int `json:"panics,omitempty"`
 
 	// StopAsked is when the power button was first pressed, and Button when last.
 	StopAsked time.Time `json:"stop_asked,omitzero"`

@@ -45,7 +45,6 @@ func DomainXML(prefix string, spec hypervisor.Spec) (string, error) {
 		// A guest that ends stays defined and off, and libvirt remembers why.
 		OnPoweroff: "destroy",
 		OnReboot:   "restart",
-		OnCrash:    "destroy",
 		Devices: &libvirtxml.DomainDeviceList{
 			Emulator:    spec.Host.Emulator,
 			Controllers: []libvirtxml.DomainController{{Type: "usb", Model: "none"}},

@@ -83,6 +83,7 @@ type Driver struct {
 	cores     cores
 	measuring measuring
 	freezing  sync.Map // instances whose file systems this process is freezing or thawing now
+	surviving sync.Map // instances that survivePanics is working on
 	execCalls execCalls
 	pullLocks sync.Map // *sync.RWMutex by instance: see pullLock
 	diskLocks sync.Map // *sync.Mutex by instance: see lockDisks
@@ -103,6 +104,7 @@ type rebootCount struct {
 	reset time.Time // and its latest
 
 	watchdog time.Time // when the watchdog last expired
+	panicked time.Time // when the kernel last panicked
 }
 
 // burst is how far apart the resets of one reboot may be. A small guest on a fast host
@@ -321,6 +323,7 @@ func (d *Driver) look(ctx context.Context, dom golibvirt.Domain, instance string
 		return hypervisor.Guest{}, fmt.Errorf("the metadata of domain %s names instance %s: %w", dom.Name, e.Instance, errNotOurs)
 	}
 	g := hypervisor.Guest{Instance: e.Instance, Epoch: e.Epoch, Reboots: reboots.n, LastReboot: reboots.began, LastWatchdog: reboots.watchdog}
+	g.LastPanic = reboots.panicked
 	g.Owner = hypervisor.Owner{HostID: e.HostID, DataDir: e.DataDir}
 	if g.State, g.End, g.Stalled = guestState(state, reason); g.State == hypervisor.Ended {
 		if g.End == hypervisor.EndPoweroff {
@@ -335,6 +338,7 @@ func (d *Driver) look(ctx context.Context, dom golibvirt.Domain, instance string
 	if err != nil {
 		return hypervisor.Guest{}, noGuest(err)
 	}
+	d.survivePanics(ctx, dom, instance, definition, haltedByPanic(state, reason))
 	return g, readParts(definition, &g)
 }
 

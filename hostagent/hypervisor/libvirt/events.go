@@ -54,6 +54,7 @@ func (d *Driver) subscribe(s *session) error {
 		}
 		go func() {
 			for e := range life {
+				d.notePanic(e)
 				d.event(e.Dom.Name, lifecycleWord(e.Event), false)
 			}
 		}()

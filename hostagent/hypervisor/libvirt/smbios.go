@@ -12,8 +12,12 @@ import (
 // start with ec2 for EC2; the board's asset tag is the instance's id, as on EC2.
 func smbios(d *libvirtxml.Domain, spec hypervisor.Spec) {
 	type entry = libvirtxml.DomainSysInfoEntry
-	system := []entry{{Name: "manufacturer", Value: "Mica"}, {Name: "product", Value: "Mica instance"}}
-	board := []entry{{Name: "manufacturer", Value: "Mica"}}
+	vendor := "Mica"
+	if spec.AmazonFirmware {
+		vendor = amazon
+	}
+	system := []entry{{Name: "manufacturer", Value: vendor}, {Name: "product", Value: "Mica instance"}}
+	board := []entry{{Name: "manufacturer", Value: vendor}}
 
 	uuid := cmp.Or(spec.UUID, hypervisor.PlainUUID(spec.Instance))
 	if !spec.NoEC2Identity {
@@ -38,4 +42,26 @@ func smbios(d *libvirtxml.Domain, spec hypervisor.Spec) {
 		System:    &libvirtxml.DomainSysInfoSystem{Entry: system},
 		BaseBoard: []libvirtxml.DomainSysInfoBaseBoard{{Entry: board}},
 	}}}
+	if spec.AmazonFirmware {
+		amazonFirmware(d.SysInfo[0].SMBIOS)
+	}
+}
+
+// amazon is the vendor that EC2's Nitro instances show.
+const amazon = "Amazon EC2"
+
+// amazonFirmware replaces the table that the firmware would write about itself. Ohai and Ansible read its vendor. QEMU sets the bit
+// "virtual machine" in its own table, without which systemd would take an EC2 machine for bare metal. Linux needs the date, because
+// it avoids features on firmware of unknown age.
+func amazonFirmware(s *libvirtxml.DomainSysInfoSMBIOS) {
+	type entry = libvirtxml.DomainSysInfoEntry
+	s.BIOS = &libvirtxml.DomainSysInfoBIOS{Entry: []entry{
+		{Name: "vendor", Value: amazon},
+		{Name: "version", Value: "1.0"},
+		{Name: "date", Value: "10/16/2017"},
+	}}
+	s.Chassis = &libvirtxml.DomainSysInfoChassis{Entry: []entry{
+		{Name: "manufacturer", Value: amazon},
+		{Name: "asset", Value: amazon},
+	}}
 }

@@ -87,7 +87,7 @@ func domainKinds() []domainKind {
 		{"scsi_template", hypervisor.Spec{
 			Accel: hypervisor.TCG, Template: true,
 			Disks:       []hypervisor.Disk{encrypted, loading},
-			Peripherals: hypervisor.Peripherals{SCSI: true, Watchdog: true},
+			Peripherals: hypervisor.Peripherals{SCSI: true, Watchdog: true, AmazonFirmware: true},
 			Host:        hypervisor.Host{MemorySharing: true, GuestCPUs: "0"},
 		}},
 		{"host_devices", hypervisor.Spec{

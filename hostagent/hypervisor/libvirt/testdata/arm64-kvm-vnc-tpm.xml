@@ -34,7 +34,7 @@
   <clock offset="utc"></clock>
   <on_poweroff>destroy</on_poweroff>
   <on_reboot>restart</on_reboot>
-  <on_crash>destroy</on_crash>
+  <on_crash>restart</on_crash>
   <devices>
     <disk type="file" device="disk">
       <driver name="qemu" type="qcow2" cache="writeback" error_policy="enospace" rerror_policy="report" discard="unmap"></driver>
