@@ -176,6 +176,7 @@ if [ -n "$files" ]; then
     install -D -m 644 "$files/hotplugged-interface@.service" tree/etc/systemd/system/hotplugged-interface@.service
     install -D -m 644 "$files/70-hotplugged-interface.rules" tree/etc/udev/rules.d/70-hotplugged-interface.rules
     install -D -m 644 "$files/70-ebs-links.rules" tree/etc/udev/rules.d/70-ebs-links.rules
+    sh "$files/device-names.sh" tree
     install -D -m 755 "$files/cfn-signal" tree/usr/local/bin/cfn-signal
     install -d -m 755 tree/opt/aws/bin
     ln -s /usr/local/bin/cfn-signal tree/opt/aws/bin/

@@ -12,6 +12,7 @@ import (
 	"github.com/micacloud/mica/controlplane/compute/cephcluster"
 	"github.com/micacloud/mica/controlplane/compute/control"
 	"github.com/micacloud/mica/controlplane/compute/cpumodel"
+	"github.com/micacloud/mica/controlplane/compute/guestidentity"
 	"github.com/micacloud/mica/controlplane/compute/healthcheck"
 	"github.com/micacloud/mica/controlplane/compute/rebalance"
 	"github.com/micacloud/mica/controlplane/compute/replication"
@@ -95,6 +96,8 @@ func (s *Server) resourceLoops() []reconcile.Loop {
 		checker.Loop(),
 		classes.Loop(),
 		cpumodel.Loop(),
+		guestidentity.KeyLoop(),
+		guestidentity.SignLoop(),
 		ledger.Loop(c.Hosts.Lease),
 		retire.Loop(c.Hosts, c.Placement),
 		services.Remover(c.Services).Loop(),

@@ -181,8 +181,8 @@ func launchLike(r store.Reader, src *source, out *Restored) *gen.RunInstancesReq
 // firstBootTags returns the original's tags that decide the hardware of a copy's first boot. The others follow the launch.
 func firstBootTags(i *model.Instance) []*gen.TagSpecification {
 	var tags []*gen.Tag
-	if i.Peripherals().NoEC2Identity {
-		tags = append(tags, &gen.Tag{Key: new(model.TagEC2Identity), Value: new(model.IdentityOff)})
+	if p := i.Peripherals(); p.NoEC2Identity || p.AmazonFirmware {
+		tags = append(tags, &gen.Tag{Key: new(model.TagEC2Identity), Value: new(i.Tags[model.TagEC2Identity])})
 	}
 	if i.Peripherals().Watchdog {
 		tags = append(tags, &gen.Tag{Key: new(model.TagWatchdog), Value: new(model.WatchdogReset)})

@@ -155,7 +155,7 @@ func (c *Console) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 // only the second signs.
 func isPage(r *http.Request) bool {
 	if r.Method != http.MethodGet && r.Method != http.MethodHead || r.Header.Get("Authorization") != "" || strings.HasPrefix(r.URL.Path, "/debug/") ||
-		slices.Contains([]string{"/healthz", "/readyz", "/metrics"}, r.URL.Path) {
+		strings.HasPrefix(r.URL.Path, "/.well-known/") || slices.Contains([]string{"/healthz", "/readyz", "/metrics"}, r.URL.Path) {
 		return false
 	}
 	q := r.URL.Query()

@@ -25,7 +25,12 @@ const (
 
 // Identity has the keys and signatures that belong to an instance, and not to its host.
 type Identity struct {
-	state         protoimpl.MessageState `protogen:"open.v1"`
+	state    protoimpl.MessageState `protogen:"open.v1"`
+	TokenKey []byte                 `protobuf:"bytes,1,opt,name=token_key,json=tokenKey,proto3" json:"token_key,omitempty"` // authenticates the instance's IMDSv2 tokens
+	// The following fields are empty until the servers have signed the identity document.
+	Document      []byte `protobuf:"bytes,2,opt,name=document,proto3" json:"document,omitempty"`
+	Signature     []byte `protobuf:"bytes,3,opt,name=signature,proto3" json:"signature,omitempty"` // RSA with SHA-256
+	Pkcs7         []byte `protobuf:"bytes,4,opt,name=pkcs7,proto3" json:"pkcs7,omitempty"`         // SignedData, in DER
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -60,51 +65,44 @@ func (*Identity) Descriptor() ([]byte, []int) {
 	return file_guest_identity_proto_rawDescGZIP(), []int{0}
 }
 
-// Continuation says what a boot keeps of the boot before it.
-type Continuation struct {
-	state         protoimpl.MessageState `protogen:"open.v1"`
-	unknownFields protoimpl.UnknownFields
-	sizeCache     protoimpl.SizeCache
-}
-
-func (x *Continuation) Reset() {
-	*x = Continuation{}
-	mi := &file_guest_identity_proto_msgTypes[1]
-	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
-	ms.StoreMessageInfo(mi)
-}
-
-func (x *Continuation) String() string {
-	return protoimpl.X.MessageStringOf(x)
-}
-
-func (*Continuation) ProtoMessage() {}
-
-func (x *Continuation) ProtoReflect() protoreflect.Message {
-	mi := &file_guest_identity_proto_msgTypes[1]
+func (x *Identity) GetTokenKey() []byte {
 	if x != nil {
-		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
-		if ms.LoadMessageInfo() == nil {
-			ms.StoreMessageInfo(mi)
-		}
-		return ms
+		return x.TokenKey
 	}
-	return mi.MessageOf(x)
+	return nil
 }
 
-// Deprecated: Use Continuation.ProtoReflect.Descriptor instead.
-func (*Continuation) Descriptor() ([]byte, []int) {
-	return file_guest_identity_proto_rawDescGZIP(), []int{1}
+func (x *Identity) GetDocument() []byte {
+	if x != nil {
+		return x.Document
+	}
+	return nil
+}
+
+func (x *Identity) GetSignature() []byte {
+	if x != nil {
+		return x.Signature
+	}
+	return nil
+}
+
+func (x *Identity) GetPkcs7() []byte {
+	if x != nil {
+		return x.Pkcs7
+	}
+	return nil
 }
 
 var File_guest_identity_proto protoreflect.FileDescriptor
 
 const file_guest_identity_proto_rawDesc = "" +
 	"\n" +
-	"\x14guest_identity.proto\x12\rmica.agent.v1\"\n" +
-	"\n" +
-	"\bIdentity\"\x0e\n" +
-	"\fContinuationB)Z'github.com/micacloud/mica/proto/agentpbb\x06proto3"
+	"\x14guest_identity.proto\x12\rmica.agent.v1\"w\n" +
+	"\bIdentity\x12\x1b\n" +
+	"\ttoken_key\x18\x01 \x01(\fR\btokenKey\x12\x1a\n" +
+	"\bdocument\x18\x02 \x01(\fR\bdocument\x12\x1c\n" +
+	"\tsignature\x18\x03 \x01(\fR\tsignature\x12\x14\n" +
+	"\x05pkcs7\x18\x04 \x01(\fR\x05pkcs7B)Z'github.com/micacloud/mica/proto/agentpbb\x06proto3"
 
 var (
 	file_guest_identity_proto_rawDescOnce sync.Once
@@ -118,10 +116,9 @@ func file_guest_identity_proto_rawDescGZIP() []byte {
 	return file_guest_identity_proto_rawDescData
 }
 
-var file_guest_identity_proto_msgTypes = make([]protoimpl.MessageInfo, 2)
+var file_guest_identity_proto_msgTypes = make([]protoimpl.MessageInfo, 1)
 var file_guest_identity_proto_goTypes = []any{
-	(*Identity)(nil),     // 0: mica.agent.v1.Identity
-	(*Continuation)(nil), // 1: mica.agent.v1.Continuation
+	(*Identity)(nil), // 0: mica.agent.v1.Identity
 }
 var file_guest_identity_proto_depIdxs = []int32{
 	0, // [0:0] is the sub-list for method output_type
@@ -142,7 +139,7 @@ func file_guest_identity_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_guest_identity_proto_rawDesc), len(file_guest_identity_proto_rawDesc)),
 			NumEnums:      0,
-			NumMessages:   2,
+			NumMessages:   1,
 			NumExtensions: 0,
 			NumServices:   0,
 		},

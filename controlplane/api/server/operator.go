@@ -5,6 +5,7 @@ import (
 	"net"
 	"net/http"
 	"net/http/pprof"
+	"slices"
 	"strings"
 
 	"github.com/prometheus/client_golang/prometheus/promhttp"
@@ -13,9 +14,11 @@ import (
 // operatorPaths are not the API's.
 var operatorPaths = []string{"/healthz", "/readyz", "/metrics"}
 
-func isPprof(path string) bool { return strings.HasPrefix(path, "/debug/pprof/") }
+func isOperatorPath(path string) bool {
+	return slices.Contains(operatorPaths, path) || strings.HasPrefix(path, "/debug/pprof/") || strings.HasPrefix(path, identityCertificates)
+}
 
-// operator serves health to all, and what tells more to callers on this machine.
+// operator serves health and public certificates to all, and what tells more to callers on this machine.
 func (s *Server) operator() http.Handler {
 	mux := http.NewServeMux()
 	mux.HandleFunc("GET /healthz", func(w http.ResponseWriter, _ *http.Request) { fmt.Fprintln(w, "ok") })
@@ -28,6 +31,7 @@ func (s *Server) operator() http.Handler {
 		}
 		fmt.Fprintln(w, "ok")
 	})
+	mux.HandleFunc("GET "+identityCertificates+"{file}", s.serveIdentityCertificate)
 	mux.Handle("GET /metrics", local(promhttp.HandlerFor(s.cfg.Metrics, promhttp.HandlerOpts{})))
 	if s.cfg.Pprof {
 		mux.Handle("/debug/pprof/", local(http.HandlerFunc(pprof.Index)))

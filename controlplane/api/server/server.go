@@ -11,7 +11,6 @@ import (
 	"io"
 	"log/slog"
 	"net/http"
-	"slices"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -131,7 +130,7 @@ func New(cfg Config, db store.DB, registry *wire.Registry[*action.Call], auth Au
 
 // ServeHTTP implements http.Handler: the API on every path but the operator's own.
 func (s *Server) ServeHTTP(w http.ResponseWriter, r *http.Request) {
-	if (slices.Contains(operatorPaths, r.URL.Path) || isPprof(r.URL.Path)) && !s.IsS3(r) {
+	if isOperatorPath(r.URL.Path) && !s.IsS3(r) {
 		s.ops.ServeHTTP(w, r)
 		return
 	}

@@ -569,7 +569,7 @@ func FuzzRequest(f *testing.F) {
 		r.Header.Set("Authorization", account+" eu-central-1 ec2")
 		r.Header.Set("Content-Type", kind)
 		a := fx.do(r)
-		if a.status >= 500 || a.id == "" && !strings.HasPrefix(u.Path, "/healthz") && !strings.HasPrefix(u.Path, "/readyz") && !strings.HasPrefix(u.Path, "/metrics") {
+		if a.status >= 500 || a.id == "" && !isOperatorPath(u.Path) {
 			t.Fatalf("%d %s", a.status, a.text)
 		}
 	})

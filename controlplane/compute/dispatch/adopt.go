@@ -23,6 +23,7 @@ func adoption(stray *model.Stray) (*lifecycle.Adoption, error) {
 		return nil, fmt.Errorf("%s: the host did not report enough information to adopt the guest", stray.Instance)
 	}
 	began := time.Unix(0, b.AcceptedUnixNano).UTC()
+	launched := time.Unix(0, cmp.Or(m.PendingUnixNano, b.AcceptedUnixNano)).UTC() // the guest has read it in its identity document
 	out := &lifecycle.Adoption{
 		Instance: model.Instance{
 			ID: b.InstanceId, Owned: stray.Owned, Zone: m.Zone, ReservationID: m.ReservationId, LaunchIndex: int(m.LaunchIndex), ImageID: m.AmiId,
@@ -32,8 +33,9 @@ func adoption(stray *model.Stray) (*lifecycle.Adoption, error) {
 				HTTPTokens: m.HttpTokens, HopLimit: int(m.HopLimit), HTTPEndpoint: m.HttpEndpoint, InstanceTags: m.InstanceTags,
 				HTTPIPv6: cmp.Or(m.HttpProtocolIpv6, "disabled"),
 			},
-			LaunchTime: began, Created: began, Desired: model.WantRunning, Epoch: b.Epoch, RebootCount: b.RebootCount,
+			LaunchTime: launched, Created: launched, Desired: model.WantRunning, Epoch: b.Epoch, RebootCount: b.RebootCount,
 			Platform: b.Platform, Firmware: b.Firmware, Store: model.InstanceStore{Disks: int(b.StoreDisks), SizeGB: int(b.StoreGb)},
+			StoreDevices: b.StoreDevices,
 		},
 		Boot: model.Boot{
 			ID: model.BootID(b.InstanceId, b.Epoch), Instance: b.InstanceId, Epoch: b.Epoch, Host: stray.Host, VCPUs: int(b.Vcpus), MemoryMiB: int(b.MemoryMib),

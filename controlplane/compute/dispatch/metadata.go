@@ -1,19 +1,27 @@
 package dispatch
 
 import (
+	"maps"
+	"strconv"
+	"strings"
+
+	"github.com/micacloud/mica/controlplane/compute/guestidentity"
+	"github.com/micacloud/mica/controlplane/compute/lifecycle"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
+// metadata returns what a guest reads about itself. A migration creates a new boot, so only events may depend on b.
 func (a *assigner) metadata(b *model.Boot, i *model.Instance) *agentpb.Metadata {
 	m := &agentpb.Metadata{
 		Account: i.Account, Region: i.Region, Zone: i.Zone, ZoneId: model.ZoneID(i.Zone), Partition: "aws", Domain: "amazonaws.com",
 		AmiId: i.ImageID, LaunchIndex: int32(i.LaunchIndex), InstanceType: i.Type, ReservationId: i.ReservationID,
 		KeyName: i.KeyName, PublicKey: i.PublicKey, UserData: i.UserData, Tags: i.Tags, RootDevice: i.RootDevice, Arch: i.Arch,
 		HttpTokens: i.Metadata.HTTPTokens, HopLimit: int32(i.Metadata.HopLimit), HttpEndpoint: i.Metadata.HTTPEndpoint, InstanceTags: i.Metadata.InstanceTags,
-		PendingUnixNano: b.Created.UnixNano(), Notices: a.notices(b, i),
+		PendingUnixNano: i.LaunchTime.UnixNano(), Notices: a.blockDevices(i), Identity: guestidentity.Of(a.r, i),
 	}
+	maps.Copy(m.Notices, a.notices(b, i))
 	if i.Metadata.HTTPIPv6 == "enabled" {
 		m.HttpProtocolIpv6 = i.Metadata.HTTPIPv6
 	}
@@ -29,6 +37,22 @@ func (a *assigner) metadata(b *model.Boot, i *model.Instance) *agentpb.Metadata 
 		}
 	}
 	return m
+}
+
+// blockDevices returns the entries of block-device-mapping/ by path. As on EC2, they leave out the volumes that were attached after the
+// latest start, and the names of data volumes have no /dev/.
+func (a *assigner) blockDevices(i *model.Instance) map[string]string {
+	const at = "block-device-mapping/"
+	out := map[string]string{at + "root": i.RootDevice}
+
+	n := 0
+	for _, v := range lifecycle.DataVolumes(a.r, i) {
+		if !v.IsCD() && !(v.Hotplugged && v.Attached.After(i.LaunchTime)) {
+			n++
+			out[at+"ebs"+strconv.Itoa(n)] = strings.TrimPrefix(v.Device, "/dev/")
+		}
+	}
+	return out
 }
 
 func (a *assigner) interfaceMeta(e *model.Interface) *agentpb.InterfaceMeta {

@@ -17,6 +17,7 @@ func toPeripherals(p model.Peripherals) *agentpb.Peripherals {
 	return &agentpb.Peripherals{
 		Tablet: p.Tablet, Compatible: p.Compatible, CdDrives: p.CDDrives, BootCd: p.BootCD,
 		Scsi: p.SCSI, Watchdog: p.Watchdog, NoEc2Identity: p.NoEC2Identity, Uuid: p.UUID,
+		AmazonFirmware: p.AmazonFirmware,
 	}
 }
 
@@ -24,6 +25,7 @@ func fromPeripherals(p *agentpb.Peripherals) model.Peripherals {
 	return model.Peripherals{
 		Tablet: p.GetTablet(), Compatible: p.GetCompatible(), CDDrives: p.GetCdDrives(), BootCD: p.GetBootCd(),
 		SCSI: p.GetScsi(), Watchdog: p.GetWatchdog(), NoEC2Identity: p.GetNoEc2Identity(), UUID: p.GetUuid(),
+		AmazonFirmware: p.GetAmazonFirmware(),
 	}
 }
 
@@ -62,7 +64,7 @@ func (a *assigner) reportsVariables(s *model.Snapshot) bool {
 // withHardwareTags returns an adopted instance's tags with those that give it the same peripherals at its next start. A host
 // knows an instance's tags only if the metadata service shows them.
 func withHardwareTags(tags model.Tags, p model.Peripherals) model.Tags {
-	if !p.NeedKeptHardware() {
+	if !p.NeedKeptHardware() && !p.AmazonFirmware {
 		return tags
 	}
 
@@ -75,6 +77,9 @@ func withHardwareTags(tags model.Tags, p model.Peripherals) model.Tags {
 	}
 	if p.NoEC2Identity {
 		out[model.TagEC2Identity] = model.IdentityOff
+	}
+	if p.AmazonFirmware {
+		out[model.TagEC2Identity] = model.IdentityAmazon
 	}
 	if p.UUID != "" {
 		out[model.TagUUID] = p.UUID

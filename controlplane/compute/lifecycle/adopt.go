@@ -45,6 +45,9 @@ func Adopt(tx *store.Tx, s *model.Stray, a *Adoption) (notes []string, err error
 			next.CPU = i.CPU // a restart needs as many cores
 		}
 		next.Desired, next.DesiredAt, next.Reason, next.Transition = i.Desired, tx.Now(), model.Reason{}, ""
+		if i.LaunchTime.After(old.LaunchTime) { // it was started after the backup
+			next.LaunchTime = i.LaunchTime
+		}
 		i = &next
 		if err := retireBoots(tx, i.ID, s.Epoch); err != nil {
 			return nil, err

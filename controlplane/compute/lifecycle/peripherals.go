@@ -20,6 +20,9 @@ func WithPeripherals(hardware model.Hardware, i *model.Instance, h *model.Host) 
 	if p := &hardware.Peripherals; !slices.Contains(h.Features, model.FeatureKeptHardware) {
 		p.SCSI, p.Watchdog, p.NoEC2Identity, p.UUID = false, false, false, ""
 	}
+	if !slices.Contains(h.Features, model.FeatureAmazonFirmware) {
+		hardware.Peripherals.AmazonFirmware = false
+	}
 	return hardware
 }
 

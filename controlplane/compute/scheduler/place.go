@@ -277,6 +277,8 @@ func (p *placer) misplaced(h *Host) string {
 		return noCDDrives
 	case slices.Contains(p.r.Features, model.FeatureKeptHardware) && !slices.Contains(h.Features, model.FeatureKeptHardware):
 		return noKeptHardware
+	case slices.Contains(p.r.Features, model.FeatureAmazonFirmware) && !slices.Contains(h.Features, model.FeatureAmazonFirmware):
+		return noKeptHardware
 	case slices.Contains(p.r.Features, model.FeatureIPv6) && !slices.Contains(h.Features, model.FeatureIPv6):
 		return noIPv6
 	case lacks(h.Features, p.r.Features):

@@ -422,6 +422,7 @@ func (a *API) launchOne(c *action.Call, l *launch, reservation string, index int
 		Hibernation: l.hibernation(), Store: l.instanceType.Store, Memory: l.template(c), CPU: l.cpu,
 		CPUClass: l.instanceType.cpuClass(), ImageRequirements: lifecycle.ImageRequirements(l.image).String(),
 	}
+	i.StoreDevices = storeDevices(l.in.BlockDeviceMappings)
 	l.withPeripherals(i)
 	if l.key != nil {
 		i.KeyName, i.PublicKey = l.key.Name, l.key.PublicKey

@@ -41,8 +41,10 @@ func checkKeptHardwareTags(c *action.Call, tags model.Tags) error {
 	switch {
 	case hasUUID && model.SystemUUID(uuid) == "":
 		return invalidTag(model.TagUUID, uuid, "Expecting a UUID such as 6f1c2a9e-4b7d-4e35-9a10-c3d58e7f0b24, whose digits are not all 0 or all f.")
-	case hasIdentity && identity != model.IdentityOn && identity != model.IdentityOff:
-		return invalidTag(model.TagEC2Identity, identity, "Expecting on or off.")
+	case hasIdentity && !slices.Contains([]string{model.IdentityOn, model.IdentityOff, model.IdentityAmazon}, identity):
+		return invalidTag(model.TagEC2Identity, identity, "Expecting amazon, on or off.")
+	case identity == model.IdentityAmazon && !c.Knows(schema.AmazonFirmware):
+		return store.ErrUpgrading
 	case hasWatchdog && watchdog != model.WatchdogReset && watchdog != model.WatchdogOff:
 		return invalidTag(model.TagWatchdog, watchdog, "Expecting reset or off.")
 	case (&model.Instance{Tags: tags}).Peripherals().NeedKeptHardware() && !c.Knows(schema.KeptHardware):

@@ -104,6 +104,8 @@ type Instance struct {
 	Devices []DeviceNeed `since:"10"`
 	// Store is the instance type's instance store at the latest start.
 	Store InstanceStore `since:"4"`
+	// StoreDevices are the device names that its launch has mapped the store's disks to, by their number. A name may be empty.
+	StoreDevices []string `since:"23,optional" json:",omitempty"`
 	// Memory names the saved memory that its next guest continues from: the boot that was hibernated, or a FastLaunch.
 	// It is cleared when that guest runs. See lifecycle's memory.go.
 	Memory string `since:"4,optional"`
@@ -141,6 +143,8 @@ type Instance struct {
 
 	// ReplicaLate says that the instance should be replicated, and has no recent replica. Package replication writes it.
 	ReplicaLate bool `since:"17,optional"`
+	// IdentitySignatures are the signatures of its identity document. Package guestidentity writes them.
+	IdentitySignatures []byte `since:"23,optional" sealed:"own" json:"-"`
 }
 
 // Phase is the progress of a boot. It only moves forward.
@@ -175,7 +179,7 @@ const (
 	EndNone     EndCause = ""
 	EndAsked    EndCause = "asked"    // the instance was stopped or terminated
 	EndPoweroff EndCause = "poweroff" // the guest shut itself down
-	EndCrashed  EndCause = "crashed"  // QEMU or the guest's kernel crashed
+	EndCrashed  EndCause = "crashed"  // QEMU died; on a host of an earlier release, also a kernel panic
 	EndFailed   EndCause = "failed"   // the guest never ran
 	EndFenced   EndCause = "fenced"   // its host lost contact; it is restarted, on another host if necessary
 	// EndRestored: the guest ran when a backup was made, and the restored cloud has not yet found a host for it.

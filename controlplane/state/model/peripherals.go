@@ -15,7 +15,7 @@ const (
 	TagBoot = "mica:boot"
 	// TagUUID is the system UUID that an instance's guest sees in SMBIOS. It need not be unique.
 	TagUUID = "mica:uuid"
-	// TagEC2Identity is IdentityOn or IdentityOff: whether SMBIOS tells an instance's guest that it runs on EC2.
+	// TagEC2Identity is IdentityOn, IdentityOff or IdentityAmazon: whether SMBIOS tells an instance's guest that it runs on EC2.
 	TagEC2Identity = "mica:ec2-identity"
 	// TagWatchdog is WatchdogReset or WatchdogOff.
 	TagWatchdog = "mica:watchdog"
@@ -30,8 +30,9 @@ const (
 	BootDisk  = "disk"
 	BootCDROM = "cdrom"
 
-	IdentityOn  = "on"
-	IdentityOff = "off"
+	IdentityOn     = "on"
+	IdentityOff    = "off"
+	IdentityAmazon = "amazon" // SMBIOS also names Amazon EC2 as the vendor
 
 	WatchdogReset = "reset"
 	WatchdogOff   = "off"
@@ -42,6 +43,12 @@ var HardwareSets = []string{HardwareVirtio, HardwareSCSI, HardwareCompatible}
 
 // StepWatchdogReset is the BootEvent of the last time that a guest's watchdog reset it.
 const StepWatchdogReset = "watchdog-reset"
+
+// StepKernelPanic is the BootEvent of the last time that a guest was reset after a kernel panic.
+const StepKernelPanic = "kernel-panic"
+
+// StepRepeats reports whether a later BootEvent of this name replaces the earlier event.
+func StepRepeats(name string) bool { return name == StepWatchdogReset || name == StepKernelPanic }
 
 var uuidPattern = regexp.MustCompile(`^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$`)
 
@@ -75,6 +82,9 @@ type Peripherals struct {
 	Watchdog      bool   `since:"19,optional" json:",omitempty"`
 	NoEC2Identity bool   `since:"19,optional" json:",omitempty"`
 	UUID          string `since:"19,optional" json:",omitempty"` // empty means one that is derived from the instance's ID
+
+	// AmazonFirmware needs FeatureAmazonFirmware. See IdentityAmazon.
+	AmazonFirmware bool `since:"23,optional" json:",omitempty"`
 }
 
 // NeedKeptHardware reports whether only a host with FeatureKeptHardware can provide the peripherals.
@@ -118,6 +128,7 @@ func (i *Instance) Peripherals() Peripherals {
 		Tablet: true, Compatible: compatible, CDDrives: compatible || i.CDDrives || i.Arch == "arm64",
 		BootCD: i.Tags[TagBoot] == BootCDROM, SCSI: i.HardwareSet() == HardwareSCSI, Watchdog: i.Tags[TagWatchdog] == WatchdogReset,
 		NoEC2Identity: i.Tags[TagEC2Identity] == IdentityOff, UUID: SystemUUID(i.Tags[TagUUID]),
+		AmazonFirmware: i.Tags[TagEC2Identity] == IdentityAmazon,
 	}
 }
 
@@ -127,6 +138,14 @@ func (i *Instance) needsPeripherals() bool {
 		return i.Saved.Hardware.Peripherals != (Peripherals{})
 	}
 	return i.CDDrives || i.HardwareSet() == HardwareCompatible
+}
+
+// needsAmazonFirmware reports whether a host without FeatureAmazonFirmware cannot run the instance's next guest.
+func (i *Instance) needsAmazonFirmware() bool {
+	if i.HasSavedGuest() {
+		return i.Saved.Hardware.Peripherals.AmazonFirmware
+	}
+	return i.Peripherals().AmazonFirmware
 }
 
 // needsKeptHardware reports whether a host without FeatureKeptHardware cannot run the instance's next guest.

@@ -40,10 +40,17 @@ func (a *Set) onDisk(items []*agentpb.Item) []*agentpb.Item {
 	return out
 }
 
-// secretsIn returns the places of an item's user data and private keys.
+// secretsIn returns the places of an item's user data, private keys and signatures.
 func secretsIn(item *agentpb.Item) (out []*[]byte) {
 	if m := item.GetBoot().GetMetadata(); len(m.GetUserData()) > 0 {
 		out = append(out, &m.UserData)
+	}
+	if id := item.GetBoot().GetMetadata().GetIdentity(); id != nil {
+		for _, secret := range []*[]byte{&id.TokenKey, &id.Signature, &id.Pkcs7} { // verifiers accept a signature as a credential
+			if len(*secret) > 0 {
+				out = append(out, secret)
+			}
+		}
 	}
 	if v := item.GetNat().GetClientVpn(); len(v.GetKey()) > 0 {
 		out = append(out, &v.Key)

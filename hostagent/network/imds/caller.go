@@ -62,7 +62,7 @@ func (v *vpc) caller(ip netip.Addr) (*caller, *tree) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	if c.boot != boot {
-		c.boot, c.tree = boot, newTree(boot, v.identity)
+		c.boot, c.tree = boot, newTree(boot, v.hostKeys)
 		if c.epoch != boot.GetEpoch() || c.reported == nil {
 			c.epoch, c.reported = boot.GetEpoch(), map[string]bool{}
 		}

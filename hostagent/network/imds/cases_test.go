@@ -182,7 +182,7 @@ func treeCases() []imdsCase {
 	}
 	for leaf, body := range map[string]string{
 		"ami-id": "ami-0123456789abcdef0", "ami-launch-index": "0", "ami-manifest-path": "(unknown)",
-		"block-device-mapping/ami": "/dev/xvda", "block-device-mapping/ebs1": "/dev/sdf", "block-device-mapping/root": "/dev/xvda",
+		"block-device-mapping/ami": "/dev/xvda", "block-device-mapping/ebs1": "sdf", "block-device-mapping/root": "/dev/xvda",
 		"events/maintenance/scheduled": "[]", "hostname": hostA, "instance-action": "none", "instance-life-cycle": "on-demand",
 		"instance-type": "t3.micro", "local-hostname": hostA, "local-ipv4": addrA, "mac": "02:ab:cd:00:00:05",
 		"placement/availability-zone": "eu-central-1a", "placement/availability-zone-id": "euc1-az1", "placement/region": "eu-central-1",

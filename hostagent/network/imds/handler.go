@@ -101,7 +101,7 @@ func (v *vpc) put(w http.ResponseWriter, r *http.Request, c *caller, boot *agent
 		return
 	}
 	w.Header()[headerTTL] = []string{strconv.Itoa(ttl)}
-	send(w, r, plainText, []byte(v.tokens.issue(boot.GetInstanceId(), ttl)))
+	send(w, r, plainText, []byte(v.tokens.issue(boot, ttl)))
 	v.step(c, StepFirstToken)
 }
 
@@ -113,8 +113,12 @@ func (v *vpc) get(w http.ResponseWriter, r *http.Request, c *caller, t *tree) {
 		notAllowed(w, "OPTIONS, PUT")
 		return
 	}
+	if path == installerAt { // it needs no token, because it is the same for every guest
+		send(w, r, plainText, installer)
+		return
+	}
 	if given := r.Header[headerToken]; len(given) > 0 {
-		left, ok := v.tokens.check(t.boot.GetInstanceId(), given[0])
+		left, ok := v.tokens.check(t.boot, given[0])
 		if !ok || len(given) > 1 {
 			fail(w, http.StatusUnauthorized)
 			return
@@ -136,7 +140,7 @@ func (v *vpc) get(w http.ResponseWriter, r *http.Request, c *caller, t *tree) {
 		v.getConnectKeys(w, r, c, t.boot.GetInstanceId(), name)
 		return
 	}
-	body, kind, err := t.read(path)
+	body, kind, err := v.readSigned(r.Context(), callerIP(r), t, path)
 	switch {
 	case err != nil:
 		v.cfg.Log.Error("cannot answer a metadata request", "instance_id", t.boot.GetInstanceId(), "path", path, "err", err)

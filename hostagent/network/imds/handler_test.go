@@ -46,16 +46,17 @@ func (c imdsCase) rawRequest(tokens []string) string {
 
 // tokensFor are the values of the token header that a case carries.
 func (c imdsCase) tokensFor(t testing.TB, s *Server, id, other string) []string {
-	own := s.tokens.issue(id, 60)
+	boot := &agentpb.Boot{InstanceId: id}
+	own := s.tokens.issue(boot, 60)
 	switch c.token {
 	case "":
 		return nil
 	case tokOwn:
 		return []string{own}
 	case tokOther:
-		return []string{s.tokens.issue(other, 60)}
+		return []string{s.tokens.issue(&agentpb.Boot{InstanceId: other}, 60)}
 	case tokExpired:
-		return []string{s.tokens.issue(id, -1)}
+		return []string{s.tokens.issue(boot, -1)}
 	case tokGarbage:
 		return []string{"not-a-token"}
 	case tokTampered:
@@ -71,7 +72,7 @@ func (c imdsCase) tokensFor(t testing.TB, s *Server, id, other string) []string 
 		return []string{own, own}
 	case tokOtherKey:
 		o := &tokens{bytes.Repeat([]byte{7}, 32), s.cfg.Now}
-		return []string{o.issue(id, 60)}
+		return []string{o.issue(boot, 60)}
 	}
 	t.Fatalf("no such token: %s", c.token)
 	return nil
@@ -193,7 +194,7 @@ func TestTokenOutlivesRestartAndDiesAtItsTime(t *testing.T) {
 
 func TestKeysAreOnlyRoots(t *testing.T) {
 	s, _ := newServer(t)
-	if _, err := s.CertificatePEM("eu-central-1"); err != nil {
+	if _, _, err := s.hostKeys.load("eu-central-1"); err != nil {
 		t.Fatal(err)
 	}
 	files, err := os.ReadDir(s.cfg.Dir)
@@ -208,7 +209,7 @@ func TestKeysAreOnlyRoots(t *testing.T) {
 	if want := []string{"identity-eu-central-1.pem", "imds.key"}; !slices.Equal(names, want) {
 		t.Errorf("files %v, want %v", names, want)
 	}
-	if _, err := s.CertificatePEM("../x"); err == nil {
+	if _, _, err := s.hostKeys.load("../x"); err == nil {
 		t.Error("a region named a file elsewhere")
 	}
 }
@@ -321,7 +322,7 @@ func TestSameAddressInTwoVPCs(t *testing.T) {
 
 func TestDocument(t *testing.T) {
 	var got map[string]any
-	require.NoError(t, json.Unmarshal(document(bootA()), &got))
+	require.NoError(t, json.Unmarshal(document(bootA()).Text(), &got))
 	for k, want := range map[string]any{
 		"accountId": "123456789012", "architecture": "x86_64", "availabilityZone": "eu-central-1a", "imageId": "ami-0123456789abcdef0",
 		"instanceId": testID, "instanceType": "t3.micro", "pendingTime": "2026-11-20T12:00:00Z", "privateIp": addrA,

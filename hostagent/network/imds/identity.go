@@ -2,183 +2,89 @@ package imds
 
 import (
 	"bytes"
-	"crypto"
-	"crypto/rand"
-	"crypto/rsa"
-	"crypto/sha256"
-	"crypto/x509"
-	"crypto/x509/pkix"
+	"context"
 	"encoding/base64"
-	"encoding/json"
-	"encoding/pem"
 	"errors"
-	"fmt"
-	"io/fs"
-	"math/big"
-	"os"
-	"path/filepath"
+	"net/netip"
 	"sync"
 	"time"
 
-	"github.com/micacloud/mica/internal/base/lazy"
+	"github.com/micacloud/mica/internal/base/backoff"
+	"github.com/micacloud/mica/internal/guest/identitydoc"
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// document is the instance identity document: the fields, their order and their
-// spacing are EC2's.
-func document(b *agentpb.Boot) []byte {
+// signingWait is how long a request waits for the servers to sign a new guest's document.
+const signingWait = 5 * time.Second
+
+var errUnsigned = errors.New("the servers have not signed the instance identity document yet")
+
+// document returns a boot's identity document, for as long as the servers have sent none.
+func document(b *agentpb.Boot) identitydoc.Document {
 	m := b.GetMetadata()
-	var ip any // null in an IPv6-only subnet
+	d := identitydoc.Document{
+		Account:      m.GetAccount(),
+		Arch:         m.GetArch(),
+		Region:       m.GetRegion(),
+		Zone:         m.GetZone(),
+		Image:        m.GetAmiId(),
+		Instance:     b.GetInstanceId(),
+		InstanceType: m.GetInstanceType(),
+		Pending:      time.Unix(0, m.GetPendingUnixNano()),
+	}
 	if n := m.GetInterfaces(); len(n) > 0 && !n[0].IPv6Only() {
-		ip = n[0].GetPrivateIp()
+		d.PrivateIP = n[0].GetPrivateIp()
 	}
-	fields := []struct {
-		name  string
-		value any
-	}{
-		{"accountId", m.GetAccount()},
-		{"architecture", m.GetArch()},
-		{"availabilityZone", m.GetZone()},
-		{"billingProducts", nil},
-		{"devpayProductCodes", nil},
-		{"marketplaceProductCodes", nil},
-		{"imageId", m.GetAmiId()},
-		{"instanceId", b.GetInstanceId()},
-		{"instanceType", m.GetInstanceType()},
-		{"kernelId", nil},
-		{"pendingTime", time.Unix(0, m.GetPendingUnixNano()).UTC().Format("2006-01-02T15:04:05Z")},
-		{"privateIp", ip},
-		{"ramdiskId", nil},
-		{"region", m.GetRegion()},
-		{"version", "2017-09-30"},
+	return d
+}
+
+// dynamic adds the identity document and its signatures.
+func (t *tree) dynamic(own *hostKeys) {
+	const at = "dynamic/instance-identity/"
+	sent := t.boot.GetMetadata().GetIdentity()
+
+	t.bodies[at+"document"] = sent.GetDocument()
+	if len(sent.GetDocument()) == 0 {
+		t.bodies[at+"document"] = document(t.boot).Text()
 	}
-	var out bytes.Buffer
-	out.WriteString("{\n")
-	for i, f := range fields {
-		v, _ := json.Marshal(f.value) // a string or nil
-		sep := ","
-		if i == len(fields)-1 {
-			sep = ""
+
+	signed := sync.OnceValues(func() (*agentpb.Identity, error) {
+		switch {
+		case sent == nil:
+			return own.sign(document(t.boot))
+		case len(sent.Signature) == 0:
+			return nil, errUnsigned // no verifier would accept the host's signature
 		}
-		fmt.Fprintf(&out, "  %q : %s%s\n", f.name, v, sep)
-	}
-	out.WriteString("}")
-	return out.Bytes()
-}
-
-// identity has the keys that sign identity documents, one a region.
-type identity struct {
-	dir string
-	now func() time.Time
-
-	mu      sync.Mutex
-	signers map[string]*signer
-}
-
-// signer signs the documents of one region.
-type signer struct {
-	key     *rsa.PrivateKey
-	cert    *x509.Certificate
-	certPEM []byte
-	now     func() time.Time
-}
-
-func newIdentity(dir string, now func() time.Time) *identity {
-	return &identity{dir: dir, now: now, signers: map[string]*signer{}}
-}
-
-// regionName keeps what comes from the control plane from naming other files.
-var regionName = lazy.Regexp(`^[a-z0-9-]{1,64}$`)
-
-// signer returns the region's signer; key and certificate are made when they are not
-// there.
-func (id *identity) signer(region string) (*signer, error) {
-	if !regionName.MatchString(region) {
-		return nil, fmt.Errorf("region %q is not a valid name for an identity key", region)
-	}
-	id.mu.Lock()
-	defer id.mu.Unlock()
-	if s := id.signers[region]; s != nil {
-		return s, nil
-	}
-	path := filepath.Join(id.dir, "identity-"+region+".pem")
-	data, err := os.ReadFile(path)
-	if errors.Is(err, fs.ErrNotExist) {
-		if data, err = newIdentityPEM(region, id.now()); err == nil {
-			err = writeFile(path, data)
+		return sent, nil
+	})
+	serve := func(name string, part func(*agentpb.Identity) []byte) {
+		t.lazy[at+name] = func() ([]byte, error) {
+			identity, err := signed()
+			return wrap64(part(identity)), err
 		}
 	}
-	if err != nil {
-		return nil, fmt.Errorf("instance identity key: %w", err)
-	}
-	s, err := parseSigner(data, id.now)
-	if err != nil {
-		return nil, fmt.Errorf("instance identity key %s: %w", path, err)
-	}
-	id.signers[region] = s
-	return s, nil
+	serve("signature", (*agentpb.Identity).GetSignature)
+	serve("pkcs7", (*agentpb.Identity).GetPkcs7)
+	serve("rsa2048", (*agentpb.Identity).GetPkcs7)
 }
 
-// newIdentityPEM makes a key and its own certificate, in one file.
-func newIdentityPEM(region string, now time.Time) ([]byte, error) {
-	key, err := rsa.GenerateKey(rand.Reader, 2048)
-	if err != nil {
-		return nil, err
+// readSigned is tree.read. It waits for the assignment with the signatures, which follows a boot's first assignment.
+func (v *vpc) readSigned(ctx context.Context, from netip.Addr, t *tree, path string) (body []byte, kind []string, err error) {
+	body, kind, err = t.read(path)
+	if !errors.Is(err, errUnsigned) {
+		return body, kind, err
 	}
-	serial, err := rand.Int(rand.Reader, new(big.Int).Lsh(big.NewInt(1), 120))
-	if err != nil {
-		return nil, err
-	}
-	template := &x509.Certificate{
-		SerialNumber:          serial,
-		Subject:               pkix.Name{Organization: []string{"Mica"}, CommonName: "instance identity " + region},
-		NotBefore:             now.Add(-24 * time.Hour),
-		NotAfter:              now.AddDate(30, 0, 0),
-		KeyUsage:              x509.KeyUsageDigitalSignature,
-		BasicConstraintsValid: true,
-	}
-	der, err := x509.CreateCertificate(rand.Reader, template, template, key.Public(), key)
-	if err != nil {
-		return nil, err
-	}
-	keyDER, err := x509.MarshalPKCS8PrivateKey(key)
-	if err != nil {
-		return nil, err
-	}
-	return append(
-		pem.EncodeToMemory(&pem.Block{Type: "PRIVATE KEY", Bytes: keyDER}),
-		pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: der})...), nil
-}
 
-func parseSigner(data []byte, now func() time.Time) (*signer, error) {
-	keyBlock, rest := pem.Decode(data)
-	certBlock, _ := pem.Decode(rest)
-	if keyBlock == nil || certBlock == nil {
-		return nil, errors.New("expected a private key and a certificate in PEM format")
+	ctx, cancel := context.WithTimeout(ctx, signingWait)
+	defer cancel()
+	for errors.Is(err, errUnsigned) && backoff.Sleep(ctx, 20*time.Millisecond) {
+		_, latest := v.caller(from)
+		if latest == nil || latest.boot.GetInstanceId() != t.boot.GetInstanceId() {
+			break // the address has moved to another guest
+		}
+		body, kind, err = latest.read(path)
 	}
-	key, err := x509.ParsePKCS8PrivateKey(keyBlock.Bytes)
-	if err != nil {
-		return nil, err
-	}
-	rk, ok := key.(*rsa.PrivateKey)
-	if !ok {
-		return nil, errors.New("not an RSA key")
-	}
-	cert, err := x509.ParseCertificate(certBlock.Bytes)
-	if err != nil {
-		return nil, err
-	}
-	return &signer{key: rk, cert: cert, certPEM: pem.EncodeToMemory(certBlock), now: now}, nil
-}
-
-// signature is the document's bare RSA-SHA256 signature, in base64.
-func (s *signer) signature(doc []byte) ([]byte, error) {
-	sum := sha256.Sum256(doc)
-	sig, err := rsa.SignPKCS1v15(nil, s.key, crypto.SHA256, sum[:])
-	if err != nil {
-		return nil, err
-	}
-	return wrap64(sig), nil
+	return body, kind, err
 }
 
 // wrap64 is base64 in lines of 64, as inside PEM.

@@ -2,23 +2,111 @@ package imds
 
 import (
 	"encoding/base64"
+	"encoding/pem"
 	"os"
 	"os/exec"
 	"path/filepath"
 	"strings"
 	"testing"
+	"testing/synctest"
+	"time"
 
+	"github.com/micacloud/mica/internal/guest/identitydoc"
 	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
+	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// TestIdentityVerifiesWithOpenSSL follows AWS's own instructions for each signature.
-func TestIdentityVerifiesWithOpenSSL(t *testing.T) {
-	testkit.NeedProgram(t, "openssl")
-	s, _ := newServer(t)
-	dir := t.TempDir()
-	cert, err := s.CertificatePEM("eu-central-1")
+// signedByServers returns the identity that servers send for bootA, and their certificate.
+func signedByServers(t *testing.T) (*agentpb.Identity, []byte) {
+	key, certificate, err := identitydoc.NewKey("eu-central-1", time.Now())
 	require.NoError(t, err)
+
+	d := document(bootA())
+	signatures, err := identitydoc.Sign(key, d)
+	require.NoError(t, err)
+	pkcs7, err := identitydoc.PKCS7(certificate, d, signatures)
+	require.NoError(t, err)
+
+	return &agentpb.Identity{Document: d.Text(), Signature: signatures.Document, Pkcs7: pkcs7}, certificate
+}
+
+func withIdentity(id *agentpb.Identity) *agentpb.Boot {
+	return bootA(func(m *agentpb.Metadata) { m.Identity = id })
+}
+
+func TestTheServersSignaturesVerify(t *testing.T) {
+	identity, certificate := signedByServers(t)
+	s, g := newServer(t)
+	g.set(testVPC, withIdentity(identity))
+
+	verifyWithOpenSSL(t, s, certificate)
+}
+
+// Servers of an earlier release send no identity. The host keeps its own key across a restart.
+func TestTheHostsSignaturesVerify(t *testing.T) {
+	s, _ := newServer(t)
+	_, certificate, err := s.hostKeys.load("eu-central-1")
+	require.NoError(t, err)
+
+	restarted, _ := newServer(t, func(c *Config) { c.Dir = s.cfg.Dir })
+	verifyWithOpenSSL(t, restarted, certificate)
+}
+
+func TestARequestWaitsForTheSignature(t *testing.T) {
+	const path = "/latest/dynamic/instance-identity/signature"
+	identity, _ := signedByServers(t)
+
+	synctest.Test(t, func(t *testing.T) {
+		s, g := newServer(t)
+		g.set(testVPC, withIdentity(new(agentpb.Identity)))
+		if code, body := ask(s, addrA, "GET", path); code != 503 {
+			t.Errorf("a document that the servers never sign: %d %s", code, body)
+		}
+
+		time.AfterFunc(time.Second, func() { g.set(testVPC, withIdentity(identity)) })
+		if code, body := ask(s, addrA, "GET", path); body != string(wrap64(identity.Signature)) {
+			t.Errorf("a document that is signed a second later: %d %s", code, body)
+		}
+	})
+}
+
+func TestATokenBelongsToItsInstance(t *testing.T) {
+	keyed := func(key string) *agentpb.Boot { return withIdentity(&agentpb.Identity{TokenKey: []byte(key)}) }
+	newToken := func(s *Server) string {
+		_, token := ask(s, addrA, "PUT", tokenPath, headerTTL, "60")
+		return token
+	}
+	want := func(s *Server, token string, status int, what string) {
+		t.Helper()
+		if code, _ := ask(s, addrA, "GET", "/latest/meta-data/instance-id", headerToken, token); code != status {
+			t.Errorf("%s: %d, want %d", what, code, status)
+		}
+	}
+
+	source, guests := newServer(t)
+	old := newToken(source)
+	guests.set(testVPC, keyed("the instance's key"))
+	want(source, old, 200, "a token from before the upgrade")
+
+	token := newToken(source)
+	destination, guests := newServer(t)
+	guests.set(testVPC, keyed("the instance's key"))
+	want(destination, token, 200, "on another host")
+
+	guests.set(testVPC, keyed("another key"))
+	want(destination, token, 401, "with another key")
+
+	guests.set(testVPC, keyed(""))
+	unkeyed := new(tokens{now: time.Now}).issue(bootA(), 60)
+	want(destination, unkeyed, 401, "a token that was made without any key")
+}
+
+// verifyWithOpenSSL follows AWS's own instructions for each signature.
+func verifyWithOpenSSL(t *testing.T, s *Server, certificate []byte) {
+	testkit.NeedProgram(t, "openssl")
+	dir := t.TempDir()
+	cert := pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: certificate})
 	read := func(name string) string {
 		code, body := ask(s, addrA, "GET", "/latest/dynamic/instance-identity/"+name)
 		if code != 200 {
@@ -63,10 +151,5 @@ func TestIdentityVerifiesWithOpenSSL(t *testing.T) {
 	}
 	if verify(doc+" ") == nil {
 		t.Error("signature: a changed document was verified")
-	}
-
-	again, _ := newServer(t, func(c *Config) { c.Dir = s.cfg.Dir })
-	if kept, err := again.CertificatePEM("eu-central-1"); err != nil || string(kept) != string(cert) {
-		t.Errorf("after a restart there is another certificate (%v)", err)
 	}
 }

@@ -19,7 +19,7 @@ func TestInterfacesOfTheTree(t *testing.T) {
 		})
 	})
 	s, _ := newServer(t)
-	tree := newTree(boot, s.identity)
+	tree := newTree(boot, s.hostKeys)
 	const macs = "meta-data/network/interfaces/macs/"
 	const first, second = macs + "02:ab:cd:00:00:05/", macs + "02:ab:cd:00:01:05/"
 	for path, want := range map[string]string{

@@ -33,7 +33,7 @@ func dualStackA(protocol, tokens string, hops int32) *agentpb.Boot {
 func TestIPv6Entries(t *testing.T) {
 	s, _ := newServer(t)
 	at := "network/interfaces/macs/" + strings.ToLower(macA) + "/"
-	with, without := newTree(dualStackA("", "optional", 1), s.identity), newTree(bootA(), s.identity)
+	with, without := newTree(dualStackA("", "optional", 1), s.hostKeys), newTree(bootA(), s.hostKeys)
 	for path, want := range map[string]string{
 		"ipv6": addrA6, at + "ipv6s": addrA6 + "\n2001:db8:0:1::6", at + "ipv6-prefix": "2001:db8:0:1:1::/80",
 		at + "subnet-ipv6-cidr-blocks": "2001:db8:0:1::/64", at + "vpc-ipv6-cidr-blocks": "2001:db8::/56",
@@ -137,7 +137,7 @@ func TestIPv6OnlyMetadataHidesTheLinkLocalAddress(t *testing.T) {
 	b := dualStackA("", "optional", 1)
 	n := b.Metadata.Interfaces[0]
 	n.PrivateIp, n.SubnetCidr = "169.254.64.9", "169.254.64.0/18"
-	if all := fmt.Sprintf("%s %s", newTree(b, s.identity).bodies, document(b)); strings.Contains(all, "169.254.64.") || !strings.Contains(all, addrA6) {
+	if all := fmt.Sprintf("%s %s", newTree(b, s.hostKeys).bodies, document(b)); strings.Contains(all, "169.254.64.") || !strings.Contains(all, addrA6) {
 		t.Errorf("the metadata is %s", all)
 	}
 }

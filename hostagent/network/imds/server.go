@@ -42,7 +42,7 @@ type Config struct {
 	// InNamespace runs fn on a thread inside the VPC's network namespace; sockets
 	// made by fn stay there.
 	InNamespace func(vpcID string, fn func() error) error
-	// Dir keeps the token key and the identity keys over restarts.
+	// Dir keeps the host's own keys, which it uses if the servers send none.
 	Dir string
 	// Step is called with a boot's first token and first fetch of user data. May be nil.
 	Step func(instanceID string, epoch int64, step string, at time.Time)
@@ -68,7 +68,7 @@ type Config struct {
 type Server struct {
 	cfg      Config
 	tokens   *tokens
-	identity *identity
+	hostKeys *hostKeys
 	streams  guestexec.Streams
 
 	mu   sync.Mutex
@@ -96,7 +96,7 @@ func New(cfg Config) (*Server, error) {
 	if err != nil {
 		return nil, err
 	}
-	return &Server{cfg: cfg, tokens: t, identity: newIdentity(cfg.Dir, cfg.Now), vpcs: map[string]*vpc{}}, nil
+	return &Server{cfg: cfg, tokens: t, hostKeys: &hostKeys{dir: cfg.Dir, now: cfg.Now}, vpcs: map[string]*vpc{}}, nil
 }
 
 // Serve listens in the VPC's namespace until ctx ends (then nil) or listening fails.
@@ -173,16 +173,6 @@ func (s *Server) Changed(vpcID string) {
 // Handler answers requests as if they came in the VPC's namespace; callers are known
 // by http.Request.RemoteAddr.
 func (s *Server) Handler(vpcID string) http.Handler { return s.vpc(vpcID) }
-
-// CertificatePEM returns the certificate that verifies the region's instance identity
-// documents of this host.
-func (s *Server) CertificatePEM(region string) ([]byte, error) {
-	sg, err := s.identity.signer(region)
-	if err != nil {
-		return nil, err
-	}
-	return sg.certPEM, nil
-}
 
 func (s *Server) vpc(id string) *vpc {
 	s.mu.Lock()

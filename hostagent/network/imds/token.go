@@ -14,6 +14,7 @@ import (
 	"time"
 
 	"github.com/micacloud/mica/internal/base/atomicfile"
+	"github.com/micacloud/mica/proto/agentpb"
 )
 
 // maxTTL is the longest life of a token in seconds, as EC2's.
@@ -31,7 +32,7 @@ const (
 
 // tokens gives out and checks session tokens.
 type tokens struct {
-	key []byte
+	key []byte // the host's own, for instances whose servers send no key
 	now func() time.Time
 }
 
@@ -55,16 +56,21 @@ func openTokens(dir string, now func() time.Time) (*tokens, error) {
 }
 
 // issue returns a token for the instance that lives ttl seconds.
-func (t *tokens) issue(instanceID string, ttl int) string {
+func (t *tokens) issue(boot *agentpb.Boot, ttl int) string {
+	key := boot.GetMetadata().GetIdentity().GetTokenKey()
+	if len(key) == 0 {
+		key = t.key
+	}
+
 	b := make([]byte, expiryEnd, tokenLen)
 	_, _ = rand.Read(b[:nonceEnd])
 	b[0] = tokenVersion
 	binary.BigEndian.PutUint64(b[nonceEnd:], uint64(t.now().Add(time.Duration(ttl)*time.Second).UnixMilli()))
-	return base64.URLEncoding.EncodeToString(append(b, t.mac(b, instanceID)...))
+	return base64.URLEncoding.EncodeToString(append(b, tokenMAC(key, b, boot.GetInstanceId())...))
 }
 
 // check returns how long the token is still good for the instance, in seconds.
-func (t *tokens) check(instanceID, token string) (left int, ok bool) {
+func (t *tokens) check(boot *agentpb.Boot, token string) (left int, ok bool) {
 	var buf [tokenLen + 2]byte // base64 may write up to two bytes more
 	if len(token) != base64.URLEncoding.EncodedLen(tokenLen) {
 		return 0, false
@@ -74,9 +80,15 @@ func (t *tokens) check(instanceID, token string) (left int, ok bool) {
 		return 0, false
 	}
 	b := buf[:tokenLen]
-	if !hmac.Equal(b[expiryEnd:], t.mac(b[:expiryEnd], instanceID)) {
+	signedWith := func(key []byte) bool {
+		return len(key) > 0 && hmac.Equal(b[expiryEnd:], tokenMAC(key, b[:expiryEnd], boot.GetInstanceId()))
+	}
+
+	// The host's key stays valid, because the guest may hold a token from before its instance had a key.
+	if !signedWith(boot.GetMetadata().GetIdentity().GetTokenKey()) && !signedWith(t.key) {
 		return 0, false
 	}
+
 	ms := int64(binary.BigEndian.Uint64(b[nonceEnd:])) - t.now().UnixMilli()
 	if ms <= 0 {
 		return 0, false
@@ -84,8 +96,8 @@ func (t *tokens) check(instanceID, token string) (left int, ok bool) {
 	return int((ms + 999) / 1000), true
 }
 
-func (t *tokens) mac(head []byte, instanceID string) []byte {
-	h := hmac.New(sha256.New, t.key)
+func tokenMAC(key, head []byte, instanceID string) []byte {
+	h := hmac.New(sha256.New, key)
 	h.Write(head)
 	h.Write([]byte(instanceID))
 	return h.Sum(nil)[:tokenLen-expiryEnd]

@@ -6,7 +6,6 @@ import (
 	"slices"
 	"strconv"
 	"strings"
-	"sync"
 	"time"
 	"unicode"
 
@@ -34,8 +33,8 @@ type tree struct {
 	modified []string
 }
 
-// newTree builds what the boot may read. Signatures are made when first asked for.
-func newTree(boot *agentpb.Boot, id *identity) *tree {
+// newTree builds what the boot may read.
+func newTree(boot *agentpb.Boot, own *hostKeys) *tree {
 	m := boot.GetMetadata()
 	at := time.Unix(0, m.GetPendingUnixNano())
 	t := &tree{
@@ -43,11 +42,12 @@ func newTree(boot *agentpb.Boot, id *identity) *tree {
 		modified: []string{at.UTC().Format(http.TimeFormat)},
 	}
 	t.instance(m)
+	t.blockDevices(m)
 	t.network(m)
 	t.fixed(m)
 	t.profile(m)
 	t.tags(m)
-	t.dynamic(id)
+	t.dynamic(own)
 	t.list()
 	t.aliases(m)
 	return t
@@ -58,6 +58,9 @@ func newTree(boot *agentpb.Boot, id *identity) *tree {
 func (t *tree) read(path string) (body []byte, kind []string, err error) {
 	if path == "" {
 		return versionList, plainText, nil
+	}
+	if path == devicesAt {
+		return deviceTable(t.boot), plainText, nil
 	}
 	version, rest, _ := strings.Cut(path, "/")
 	if !isVersion(version) {
@@ -93,12 +96,6 @@ func (t *tree) instance(m *agentpb.Metadata) {
 	t.set("ami-launch-index", strconv.Itoa(int(m.GetLaunchIndex())))
 	t.set("ami-manifest-path", "(unknown)")
 	t.set("ancestor-ami-ids", m.GetImageAncestor())
-	root := cmp.Or(m.GetRootDevice(), t.boot.GetRootDevice(), "/dev/xvda")
-	t.set("block-device-mapping/ami", root)
-	t.set("block-device-mapping/root", root)
-	for n, d := range t.boot.GetDisks() {
-		t.set("block-device-mapping/ebs"+strconv.Itoa(n+1), d.GetDevice())
-	}
 	t.set("hostname", m.GetHostname())
 	t.set("instance-id", t.boot.GetInstanceId())
 	t.set("instance-type", m.GetInstanceType())
@@ -245,26 +242,6 @@ func keyLine(m *agentpb.Metadata) string {
 		}
 		return r
 	}, m.GetKeyName())
-}
-
-// dynamic adds the identity document and its signatures.
-func (t *tree) dynamic(id *identity) {
-	const at = "dynamic/instance-identity/"
-	doc := document(t.boot)
-	t.bodies[at+"document"] = doc
-	region := t.boot.GetMetadata().GetRegion()
-	sign := func(name string, f func(*signer, []byte) ([]byte, error)) {
-		t.lazy[at+name] = sync.OnceValues(func() ([]byte, error) {
-			sg, err := id.signer(region)
-			if err != nil {
-				return nil, err
-			}
-			return f(sg, doc)
-		})
-	}
-	sign("signature", (*signer).signature)
-	sign("pkcs7", (*signer).pkcs7)
-	sign("rsa2048", (*signer).pkcs7)
 }
 
 // list adds a listing for each directory, a name a line; directories end in a slash,

@@ -18,7 +18,7 @@ const hostDelay = time.Second
 var hostFeatures = []string{
 	model.FeatureBalancer, model.FeatureBalancerRewrites, model.FeatureBuckets, model.FeatureClientAddress, model.FeatureFileSystems,
 	model.FeatureGuestAgent, model.FeatureHardware, model.FeatureHostedZones, model.FeatureIPv6, model.FeatureInstanceStore,
-	model.FeatureKeptHardware, model.FeaturePeripherals, model.FeaturePrivateLink, model.FeatureSavedMemory,
+	model.FeatureAmazonFirmware, model.FeatureKeptHardware, model.FeaturePeripherals, model.FeaturePrivateLink, model.FeatureSavedMemory,
 	model.FeatureVPCEndpoints, model.FeatureWindows,
 }
 

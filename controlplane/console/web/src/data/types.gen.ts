@@ -699,6 +699,7 @@ export interface OnHost {
     readonly "Reboots": number;
     readonly "LastReboot": string;
     readonly "LastWatchdog": string;
+    readonly "LastPanic"?: string;
     readonly "NICs": Readonly<Record<string, number>> | null;
     readonly "Disks": Readonly<Record<string, number>> | null;
     readonly "HostDevices": ReadonlyArray<{
@@ -858,6 +859,7 @@ export interface InstanceExplanation {
       readonly "disks": number;
       readonly "size_gb": number;
     };
+    readonly "StoreDevices"?: ReadonlyArray<string>;
     readonly "Memory": string;
     readonly "Spot": {
       readonly "Request": string;
@@ -887,6 +889,7 @@ export interface InstanceExplanation {
           readonly "Watchdog"?: boolean;
           readonly "NoEC2Identity"?: boolean;
           readonly "UUID"?: string;
+          readonly "AmazonFirmware"?: boolean;
         };
       };
       readonly "Accel": string;
@@ -1035,6 +1038,7 @@ export interface InstanceExplanation {
         readonly "Watchdog"?: boolean;
         readonly "NoEC2Identity"?: boolean;
         readonly "UUID"?: string;
+        readonly "AmazonFirmware"?: boolean;
       };
     };
     readonly "RunTime": {

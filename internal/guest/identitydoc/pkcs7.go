@@ -1,11 +1,11 @@
-package imds
+package identitydoc
 
 import (
 	"bytes"
-	"crypto"
-	"crypto/rsa"
 	"crypto/sha256"
+	"crypto/x509"
 	"encoding/asn1"
+	"fmt"
 	"slices"
 
 	"golang.org/x/crypto/cryptobyte"
@@ -25,39 +25,42 @@ var (
 
 var contextTag0 = cbasn1.Tag(0).ContextSpecific().Constructed()
 
-// pkcs7 is the document with its signature as PKCS#7 SignedData (RFC 5652), in base64
-// without PEM's lines around, as EC2 gives it: the content is inside, the certificate
-// is not.
-func (s *signer) pkcs7(doc []byte) ([]byte, error) {
-	attrs, err := s.signedAttributes(doc)
+// PKCS7 returns a document with its signature as PKCS #7 SignedData (RFC 5652), in DER. As on EC2, it contains the document, but
+// not the certificate. It needs no private key.
+func PKCS7(certificate []byte, d Document, s Signatures) ([]byte, error) {
+	signer, err := x509.ParseCertificate(certificate)
+	if err != nil {
+		return nil, fmt.Errorf("instance identity certificate: %w", err)
+	}
+	attrs, err := signedAttributes(d)
 	if err != nil {
 		return nil, err
 	}
-	// What is signed is the attributes as a SET; in the message they are [0].
-	var set cryptobyte.Builder
-	set.AddASN1(cbasn1.SET, func(b *cryptobyte.Builder) { b.AddBytes(attrs) })
-	der, err := set.Bytes()
-	if err != nil {
-		return nil, err
-	}
-	sum := sha256.Sum256(der)
-	sig, err := rsa.SignPKCS1v15(nil, s.key, crypto.SHA256, sum[:])
-	if err != nil {
-		return nil, err
-	}
+
 	var out cryptobyte.Builder
 	out.AddASN1(cbasn1.SEQUENCE, func(b *cryptobyte.Builder) {
 		b.AddASN1ObjectIdentifier(oidSignedData)
 		b.AddASN1(contextTag0, func(b *cryptobyte.Builder) {
-			b.AddASN1(cbasn1.SEQUENCE, func(b *cryptobyte.Builder) { s.signedData(b, doc, attrs, sig) })
+			b.AddASN1(cbasn1.SEQUENCE, func(b *cryptobyte.Builder) { signedData(b, signer, d.Text(), attrs, s.Attributes) })
 		})
 	})
-	der, err = out.Bytes()
-	return wrap64(der), err
+	return out.Bytes()
+}
+
+// attributeSet returns what is signed: the attributes as a SET. In the message, they have the tag [0] instead.
+func attributeSet(d Document) ([]byte, error) {
+	attrs, err := signedAttributes(d)
+	if err != nil {
+		return nil, err
+	}
+
+	var set cryptobyte.Builder
+	set.AddASN1(cbasn1.SET, func(b *cryptobyte.Builder) { b.AddBytes(attrs) })
+	return set.Bytes()
 }
 
 // signedData writes the fields of SignedData, version 1.
-func (s *signer) signedData(b *cryptobyte.Builder, doc, attrs, sig []byte) {
+func signedData(b *cryptobyte.Builder, signer *x509.Certificate, doc, attrs, sig []byte) {
 	b.AddASN1Int64(1)
 	b.AddASN1(cbasn1.SET, func(b *cryptobyte.Builder) { algorithm(b, oidSHA256) })
 	b.AddASN1(cbasn1.SEQUENCE, func(b *cryptobyte.Builder) {
@@ -68,8 +71,8 @@ func (s *signer) signedData(b *cryptobyte.Builder, doc, attrs, sig []byte) {
 		b.AddASN1(cbasn1.SEQUENCE, func(b *cryptobyte.Builder) { // SignerInfo
 			b.AddASN1Int64(1)
 			b.AddASN1(cbasn1.SEQUENCE, func(b *cryptobyte.Builder) {
-				b.AddBytes(s.cert.RawIssuer)
-				b.AddASN1BigInt(s.cert.SerialNumber)
+				b.AddBytes(signer.RawIssuer)
+				b.AddASN1BigInt(signer.SerialNumber)
 			})
 			algorithm(b, oidSHA256)
 			b.AddASN1(contextTag0, func(b *cryptobyte.Builder) { b.AddBytes(attrs) })
@@ -80,15 +83,15 @@ func (s *signer) signedData(b *cryptobyte.Builder, doc, attrs, sig []byte) {
 }
 
 // signedAttributes returns the attributes one after the other, in DER's order of a set.
-func (s *signer) signedAttributes(doc []byte) ([]byte, error) {
-	sum := sha256.Sum256(doc)
+func signedAttributes(d Document) ([]byte, error) {
+	sum := sha256.Sum256(d.Text())
 	var all [][]byte
 	for _, a := range []struct {
 		oid   asn1.ObjectIdentifier
 		value func(*cryptobyte.Builder)
 	}{
 		{oidContentType, func(b *cryptobyte.Builder) { b.AddASN1ObjectIdentifier(oidData) }},
-		{oidSigningTime, func(b *cryptobyte.Builder) { b.AddASN1UTCTime(s.now().UTC()) }},
+		{oidSigningTime, func(b *cryptobyte.Builder) { b.AddASN1UTCTime(d.Pending.UTC()) }},
 		{oidMessageDigest, func(b *cryptobyte.Builder) { b.AddASN1OctetString(sum[:]) }},
 	} {
 		var b cryptobyte.Builder

@@ -1,0 +1,113 @@
+package imds
+
+import (
+	"cmp"
+	_ "embed"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/micacloud/mica/internal/base/lazy"
+	"github.com/micacloud/mica/proto/agentpb"
+)
+
+// These paths are not EC2's, whose disks carry their own names.
+const (
+	devicesAt   = "mica/devices"
+	installerAt = "mica/device-names.sh"
+)
+
+// installer sets up the links in a guest. deploy/debian-guest has a copy, which the image builder runs.
+//
+//go:embed device-names.sh
+var installer []byte
+
+//go:generate cp device-names.sh ../../../deploy/debian-guest/
+
+func rootDevice(b *agentpb.Boot) string {
+	return cmp.Or(b.GetMetadata().GetRootDevice(), b.GetRootDevice(), "/dev/xvda")
+}
+
+func isCD(d *agentpb.Disk) bool { return strings.HasPrefix(d.GetDevice(), "/dev/sr") }
+
+// blockDevices adds block-device-mapping/. Only the servers know which volumes the instance had at its start, so they send the
+// entries as notices. For servers of an earlier release, the volumes that were never hot-plugged come closest.
+func (t *tree) blockDevices(m *agentpb.Metadata) {
+	const at = "block-device-mapping/"
+	t.set(at+"ami", rootDevice(t.boot))
+	t.set(at+"root", rootDevice(t.boot))
+	if m.GetNotices()[at+"root"] != "" {
+		return
+	}
+
+	n := 0
+	for _, d := range t.boot.GetDisks() {
+		if !d.GetHotplugged() && !isCD(d) {
+			n++
+			t.set(at+"ebs"+strconv.Itoa(n), strings.TrimPrefix(d.GetDevice(), "/dev/"))
+		}
+	}
+}
+
+// namedDisk is a disk with its device name, without /dev/.
+type namedDisk struct{ serial, name string }
+
+// linkName matches the names that are safe to hand to a guest's udev.
+var linkName = lazy.Regexp(`^[a-z][a-z0-9]*$`)
+
+// namedDisks returns the disks of a boot that have a device name, root first.
+func namedDisks(b *agentpb.Boot) (out []namedDisk) {
+	add := func(id, device string) {
+		if name := strings.TrimPrefix(device, "/dev/"); id != "" && linkName.MatchString(name) {
+			out = append(out, namedDisk{serial: strings.ReplaceAll(id, "-", ""), name: name})
+		}
+	}
+
+	// The root device /dev/sda1 is a whole disk, and sda1 is its first partition.
+	add(b.GetRootVolume(), withoutNumber(rootDevice(b)))
+	for _, d := range b.GetDisks() {
+		if !isCD(d) {
+			add(d.GetVolumeId(), d.GetDevice())
+		}
+	}
+	for n, device := range b.GetStoreDevices() {
+		// A volume that was attached later under the same name takes precedence.
+		taken := slices.ContainsFunc(out, func(d namedDisk) bool { return "/dev/"+d.name == device || "/dev/"+alias(d.name) == device })
+		if n < int(b.GetStoreDisks()) && !taken {
+			add("ephemeral"+strconv.Itoa(n), device)
+		}
+	}
+	return out
+}
+
+// deviceTable returns a line for each disk: its serial number, its device name, and that name's other spelling unless it belongs to
+// another disk.
+func deviceTable(b *agentpb.Boot) []byte {
+	disks := namedDisks(b)
+
+	var out strings.Builder
+	for _, d := range disks {
+		out.WriteString(d.serial + " " + d.name)
+
+		other := alias(d.name)
+		taken := slices.ContainsFunc(disks, func(o namedDisk) bool { return withoutNumber(o.name) == withoutNumber(other) })
+		if other != "" && !taken {
+			out.WriteString(" " + other)
+		}
+		out.WriteString("\n")
+	}
+	return []byte(out.String())
+}
+
+// alias returns xvdf for sdf and the reverse, because EC2 treats both as one name. It is empty for other names.
+func alias(name string) string {
+	if rest, ok := strings.CutPrefix(name, "sd"); ok {
+		return "xvd" + rest
+	}
+	if rest, ok := strings.CutPrefix(name, "xvd"); ok {
+		return "sd" + rest
+	}
+	return ""
+}
+
+func withoutNumber(name string) string { return strings.TrimRight(name, "0123456789") }
