@@ -60,6 +60,7 @@ func TestGroupsHaveTheSameVerbs(t *testing.T) {
 		"backup delete":         "backups expire by their schedule",
 		"bucket delete":         "an S3 client creates, fills and deletes buckets",
 		"cd delete":             "a CD is ejected",
+		"cloud-setting delete":  "every cloud has every setting",
 		"cluster job delete":    "the jobs expire after seven days",
 		"cluster keys delete":   "backups need the old keys",
 		"course delete":         "the exercises are built in",

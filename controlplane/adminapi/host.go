@@ -38,6 +38,9 @@ func (a *API) registerHosts(handle func(pattern string, h http.HandlerFunc)) {
 	handle("GET "+PathRebalancing, answer(a.rebalancing))
 	handle("PUT "+PathRebalancing, withBody(a.setRebalancing))
 	handle("GET "+PathRebalancePlan, answer(a.rebalancePlan))
+	handle("GET "+PathCloudSettings, answer(a.cloudSettings))
+	handle("GET "+PathCloudSettings+"/{name}", answer(a.cloudSetting))
+	handle("PUT "+PathCloudSettings+"/{name}", withBody(a.setCloudSetting))
 }
 
 // HostView is a host as `mica host list` shows it.

@@ -26,6 +26,7 @@ import (
 	"github.com/micacloud/mica/hostagent/agent/assigned"
 	"github.com/micacloud/mica/hostagent/agent/metrics"
 	"github.com/micacloud/mica/hostagent/guest/boot"
+	"github.com/micacloud/mica/hostagent/guest/credits"
 	"github.com/micacloud/mica/hostagent/guest/guardian"
 	"github.com/micacloud/mica/hostagent/guest/migrate"
 	"github.com/micacloud/mica/hostagent/guest/statuscheck"
@@ -79,6 +80,7 @@ type Agent struct {
 	offlineStarts offlineStarts
 
 	checks      *statuscheck.Monitor
+	credits     credits.Ledger
 	unbootable  unbootable
 	passwords   passwords
 	cdPrompts   cdPrompts
@@ -213,6 +215,7 @@ func New(cfg Config) (*Agent, error) {
 		if cfg.Kernel != nil {
 			a.mover.Flows, a.mover.Keep = flows, filepath.Join(dir, "flows")
 		}
+		a.mover.ExportCredits, a.mover.ImportCredits = a.credits.Export, a.importCredits
 		a.exec.Mover = a.mover
 	}
 	pauses := backoff.Between(200*time.Millisecond, 15*time.Second)
@@ -223,6 +226,7 @@ func New(cfg Config) (*Agent, error) {
 		Name: "volume", Do: a.volume, Keys: a.volumeKeys, Resync: 6 * cfg.Resync, Workers: 2, Timeout: time.Minute, Backoff: pauses, Log: cfg.Log,
 	}
 	a.checks = a.newStatusChecks()
+	a.loadCredits()
 	a.snapshots, a.transfers, a.restoring = newSnapshots(a), newTransfers(a), make(chan struct{}, restoresAtOnce)
 	if a.mover != nil {
 		a.mover.Repository, a.mover.Inbox = a.snapshots.shared, a.snapshots.inbox
@@ -289,6 +293,7 @@ func (a *Agent) Run(ctx context.Context) {
 	}
 	wg.Go(func() { a.sampleLoad(ctx) })
 	wg.Go(func() { a.checks.Run(ctx) })
+	wg.Go(func() { a.shareCPUs(ctx) })
 	wg.Go(func() { a.takeGuests(ctx) })
 	wg.Go(func() { a.consoles.Run(ctx) })
 	for e := range a.cfg.Hypervisor.Events(ctx) {

@@ -206,6 +206,7 @@ func (a *Agent) measureMinute(ctx context.Context, h hypervisor.Meter, m *meter,
 		m.count(values, b.InstanceId+serial, counters("Disk", d))
 	}
 	if over {
+		maps.Copy(values, a.credits.Metrics(b))
 		m.add(b.InstanceId, minute, values)
 	}
 }

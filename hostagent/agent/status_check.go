@@ -67,7 +67,12 @@ func (a *Agent) pace(b *agentpb.Boot) float64 {
 	case a.exec.Paused(b.InstanceId), a.reports.memoryPressure():
 		return 0
 	}
-	return a.load.served(b.InstanceId)
+
+	served := a.load.served(b.InstanceId)
+	if limit := a.credits.Limit(b); limit > 0 {
+		return min(served, limit)
+	}
+	return served
 }
 
 // served returns the share of the CPU time that a guest has recently received, of the time that it wanted. Wanting less

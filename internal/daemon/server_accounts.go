@@ -24,6 +24,9 @@ func (s *serverProcess) ensure(tx *store.Tx, key, secret string) error {
 			return err
 		}
 	}
+	if err := settleNewCloud(tx); err != nil {
+		return err
+	}
 	if err := ensureRoot(tx, s.cfg.AccountID, key, secret); err != nil {
 		return err
 	}

@@ -169,9 +169,14 @@ func (x *ProbeSettings) GetSimulateHang() bool {
 	return false
 }
 
-// CPUCredits describe a guest of a burstable type.
+// CPUCredits are the terms on which a guest of a burstable type earns and spends credits. A credit is one minute of one
+// vCPU. Only the host knows the balance.
 type CPUCredits struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
+	PerHour       float64                `protobuf:"fixed64,1,opt,name=per_hour,json=perHour,proto3" json:"per_hour,omitempty"`
+	AtLaunch      float64                `protobuf:"fixed64,2,opt,name=at_launch,json=atLaunch,proto3" json:"at_launch,omitempty"` // the credits with which a boot begins
+	Unlimited     bool                   `protobuf:"varint,3,opt,name=unlimited,proto3" json:"unlimited,omitempty"`                // the guest may spend credits that it has not earned yet
+	Enforced      bool                   `protobuf:"varint,4,opt,name=enforced,proto3" json:"enforced,omitempty"`                  // without credits, the guest runs only as fast as it earns them
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -206,6 +211,34 @@ func (*CPUCredits) Descriptor() ([]byte, []int) {
 	return file_guest_health_proto_rawDescGZIP(), []int{2}
 }
 
+func (x *CPUCredits) GetPerHour() float64 {
+	if x != nil {
+		return x.PerHour
+	}
+	return 0
+}
+
+func (x *CPUCredits) GetAtLaunch() float64 {
+	if x != nil {
+		return x.AtLaunch
+	}
+	return 0
+}
+
+func (x *CPUCredits) GetUnlimited() bool {
+	if x != nil {
+		return x.Unlimited
+	}
+	return false
+}
+
+func (x *CPUCredits) GetEnforced() bool {
+	if x != nil {
+		return x.Enforced
+	}
+	return false
+}
+
 var File_guest_health_proto protoreflect.FileDescriptor
 
 const file_guest_health_proto_rawDesc = "" +
@@ -220,9 +253,13 @@ const file_guest_health_proto_rawDesc = "" +
 	"\vFELL_SILENT\x10\x03\x12\x12\n" +
 	"\x0eNEVER_ANSWERED\x10\x04\"4\n" +
 	"\rProbeSettings\x12#\n" +
-	"\rsimulate_hang\x18\x01 \x01(\bR\fsimulateHang\"\f\n" +
+	"\rsimulate_hang\x18\x01 \x01(\bR\fsimulateHang\"~\n" +
 	"\n" +
-	"CPUCreditsB)Z'github.com/micacloud/mica/proto/agentpbb\x06proto3"
+	"CPUCredits\x12\x19\n" +
+	"\bper_hour\x18\x01 \x01(\x01R\aperHour\x12\x1b\n" +
+	"\tat_launch\x18\x02 \x01(\x01R\batLaunch\x12\x1c\n" +
+	"\tunlimited\x18\x03 \x01(\bR\tunlimited\x12\x1a\n" +
+	"\benforced\x18\x04 \x01(\bR\benforcedB)Z'github.com/micacloud/mica/proto/agentpbb\x06proto3"
 
 var (
 	file_guest_health_proto_rawDescOnce sync.Once

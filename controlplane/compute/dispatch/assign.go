@@ -228,12 +228,13 @@ func (a *assigner) boot(b *model.Boot, i *model.Instance) {
 		BaselineMbps: int32(b.Network.BaselineMbps), BurstMbps: int32(b.Network.BurstMbps),
 		RootVolume: i.RootVolume, RootDevice: i.RootDevice, Machine: b.Machine, Firmware: i.Firmware,
 		Memory: i.Memory, Hibernate: i.Hibernated() && i.Memory == b.ID, GuestAgent: b.GuestAgent,
-		Platform:   i.Platform,
-		StoreDisks: int32(i.Store.Disks), StoreGb: int32(i.Store.SizeGB), Hardware: toHardware(b.Hardware),
+		StoreDevices: i.StoreDevices,
+		Platform:     i.Platform,
+		StoreDisks:   int32(i.Store.Disks), StoreGb: int32(i.Store.SizeGB), Hardware: toHardware(b.Hardware),
 		Recoverable: lifecycle.Recoverable(a.r, i, b), Replicated: lifecycle.ReplicaInterval(a.r, i) > 0, LogConsole: a.hasLogGroup(i.Owned, model.ConsoleGroup),
 		Pinning: toPinning(b.Pinning), Burstable: i.CPUClass == model.CPUBurstable,
 		ShutdownAction: i.ShutdownAction, AcceptedUnixNano: b.Created.UnixNano(), Metadata: a.metadata(b, i),
-		ProbeSettings: toProbeSettings(i),
+		ProbeSettings: toProbeSettings(i), CpuCredits: a.cpuCredits(b, i),
 	}
 	if slices.Contains(i.Firmware, model.FirmwareVariables) {
 		if image := store.Images.Get(a.r, i.ImageID); image != nil {

@@ -190,6 +190,8 @@ func unfit(i *model.Instance, b *model.Boot, was, h *model.Host) string {
 		return "it runs an older release, which cannot provide the guest's USB tablet, CD drives or compatible hardware"
 	case b.Hardware.Peripherals.NeedKeptHardware() && !slices.Contains(h.Features, model.FeatureKeptHardware):
 		return "it runs an older release, which cannot provide the guest's SCSI disks, watchdog or SMBIOS identity"
+	case b.Hardware.Peripherals.AmazonFirmware && !slices.Contains(h.Features, model.FeatureAmazonFirmware):
+		return "it runs an older release, which cannot show the guest Amazon's name in SMBIOS"
 	case unfitCPU(i, b, was, h) != "":
 		return unfitCPU(i, b, was, h)
 	}

@@ -279,7 +279,7 @@ func merge(b model.Boot, st BootReport, now time.Time) (model.Boot, bool) {
 		switch {
 		case at < 0 && len(b.Steps) < maxSteps:
 			b.Steps, changed = append(b.Steps, s), true
-		case at >= 0 && s.Name == model.StepWatchdogReset && s.At.After(b.Steps[at].At):
+		case at >= 0 && model.StepRepeats(s.Name) && s.At.After(b.Steps[at].At):
 			b.Steps[at], changed = s, true
 		case at >= 0 && b.Steps[at].Detail == "" && s.Detail != "":
 			b.Steps[at].Detail, changed = s.Detail, true

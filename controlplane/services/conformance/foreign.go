@@ -42,6 +42,7 @@ const KMSKey = "01234567-89ab-4cde-8f01-23456789abcd"
 // which no parameter names an account's things has an empty entry.
 var Foreign = map[string][]string{
 	"CreateKeyPair": {}, "ImportKeyPair": {}, "GetCallerIdentity": {},
+	"GetDefaultCreditSpecification": {}, "ModifyDefaultCreditSpecification": {},
 	"DescribeAccountAttributes": {}, "GetInstanceMetadataDefaults": {}, "ModifyInstanceMetadataDefaults": {}, "DescribeAvailabilityZones": {}, "DescribeRegions": {},
 	"GetSerialConsoleAccessStatus": {}, "EnableSerialConsoleAccess": {}, "DisableSerialConsoleAccess": {}, "GetInstanceTypesFromInstanceRequirements": {},
 	"EnableAllowedImagesSettings": {}, "DisableAllowedImagesSettings": {}, "GetAllowedImagesSettings": {}, "ReplaceImageCriteriaInAllowedImagesSettings": {},

@@ -239,7 +239,7 @@ func (a *API) setType(c *action.Call, i *instanceRow, name *string) error {
 	next := *i.Instance
 	next.Type, next.CPU = t.Name, t.fitCPU(i.CPU)
 	if t.Burstable != (next.CreditSpec != "") {
-		next.CreditSpec, err = credits(nil, t)
+		next.CreditSpec, err = creditOption(c, nil, t)
 	}
 	if err != nil {
 		return err

@@ -19,6 +19,7 @@ func (a *API) registerInstanceOptions(r *wire.Registry[*action.Call]) {
 		return resource.CheckOneOf("autoRecovery", in.AutoRecovery, "default", "disabled")
 	})
 	wire.Handle(r, wire.Spec{Name: "ModifyInstanceCpuOptions", Resource: "instance", Mutates: true}, a.modifyCPUOptions)
+	a.registerCreditDefaults(r)
 	wire.Handle(r, wire.Spec{Name: "ModifyInstanceCreditSpecification", Resource: "instance", Mutates: true}, a.modifyCredits)
 	wire.Check(r, "ModifyInstanceCreditSpecification", func(in *gen.ModifyInstanceCreditSpecificationRequest) error {
 		for _, s := range in.InstanceCreditSpecifications {

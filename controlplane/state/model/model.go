@@ -84,6 +84,8 @@ type Account struct {
 	SnapshotSharing map[string]string `since:"2"`
 	// AllowedImages restricts which images of other accounts the account can use, by region.
 	AllowedImages map[string]AllowedImages `since:"4"`
+	// Credits has the default credit options of burstable families, by CreditsKey. See DefaultCredits.
+	Credits map[string]string `since:"23" json:",omitempty"`
 
 	// TestedHost is set only in the temporary account of a self-test. Its instances launch and start on that host or
 	// not at all, and they displace no Spot instance.

@@ -321,7 +321,7 @@ func (e *Executor) observe(ctx context.Context, want *agentpb.Boot, instance str
 	if r := o.Record; r != nil && r.Epoch == want.GetEpoch() { // files outlive this process
 		o.ImageReady, o.VolumeReady = o.ImageReady || r.has(StepImage), o.VolumeReady || r.has(StepVolume)
 	}
-	return o, errors.Join(e.countReboots(&o, l), e.noteWatchdog(o.Record, o.Guest))
+	return o, errors.Join(e.countReboots(&o, l), e.noteWatchdog(o.Record, o.Guest), e.notePanic(o.Record, o.Guest))
 }
 
 // noteWatchdog adds the guest's latest reset by its watchdog to the record.

@@ -51,6 +51,10 @@ type Mover struct {
 	Peers      Peers
 	Flows      Flows // nil: connections are not tracked here
 	Files      Files // nil: no volume goes from here by itself
+	// ExportCredits returns the CPU credits of a guest that leaves, and ImportCredits takes those of a guest that arrives.
+	// Both may be nil.
+	ExportCredits func(b *agentpb.Boot) []byte
+	ImportCredits func(instance string, epoch int64, credits []byte)
 	// Repository returns what other hosts may read of this host's repository, if it has that ID. Nil serves none.
 	Repository func(ctx context.Context, id string) (repository.Blobs, error)
 	// Inbox is like Repository, for a host's writes. Nil accepts none.
@@ -246,6 +250,9 @@ func (r receiver) Finish(ctx context.Context, cookie []byte, cancelled bool) err
 			r.m.Log.Warn("migrating a guest without its tracked connections", "instance_id", r.b.InstanceId, "err", err)
 		}
 	}
+	if !cancelled && r.m.ExportCredits != nil {
+		in.Credits = r.m.ExportCredits(r.b)
+	}
 	failpoint.Hit("move.before.finish")
 	_, err := r.other.call(ctx, finishLimit, in)
 	failpoint.Hit("move.after.finish")
@@ -340,6 +347,9 @@ func (m *Mover) control(ctx context.Context, c net.Conn, e *expected, route hype
 			}
 		case in.Finish && guest != nil:
 			m.keep(e, in.Flows)
+			if len(in.Credits) > 0 && m.ImportCredits != nil {
+				m.ImportCredits(e.spec.Instance, e.spec.Epoch, in.Credits)
+			}
 			failpoint.Hit("receive.before.finish")
 			if err := guest.Finish(ctx, in.Cookie, in.Cancelled); err != nil {
 				out.Error = err.Error()

@@ -43,6 +43,7 @@ type request struct {
 	Cookie    []byte            `json:"cookie,omitempty"`
 	Cancelled bool              `json:"cancelled,omitempty"`
 	Flows     []byte            `json:"flows,omitempty"`
+	Credits   []byte            `json:"credits,omitempty"`
 }
 
 type response struct {

@@ -100,7 +100,7 @@ func (h *host) cpuWeight(context.Context, Config) Check {
 	}
 	return Check{
 		Name: "cpu weight", Status: Warn,
-		Detail: "the cpu cgroup controller is not available, so burstable instances get as much CPU time as other instances",
+		Detail: "the cpu cgroup controller is not available, so all instances have the same CPU weight, and CPU credits cannot be enforced",
 		Fix:    "enable the controller in /sys/fs/cgroup (in a container, delegate it), then restart libvirtd and Mica",
 	}
 }

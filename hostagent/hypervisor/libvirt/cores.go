@@ -22,9 +22,6 @@ import (
 // The servers choose a dedicated guest's cores, but this file has the last word: no guest starts on a core that another
 // guest can run on. It goes by the running domains, so the rule holds across crashes and changes of the setting.
 
-// burstableDivisor is how many times less CPU weight a burstable guest has than other guests.
-const burstableDivisor = 4
-
 // repinEvery is the pause between attempts to bring running guests onto the shared CPUs.
 const repinEvery = 5 * time.Second
 
@@ -57,7 +54,7 @@ func (d *Driver) tuned(ctx context.Context, spec hypervisor.Spec, start func(hyp
 	if err = start(spec); spec.Tuning.Shares == 0 || !refusesWeight(err) {
 		return err
 	}
-	d.opt.Log.Warn("burstable instances get the default CPU weight, because libvirt cannot use the cpu cgroup controller", "err", err)
+	d.opt.Log.Warn("all instances get the same CPU weight, because libvirt cannot use the cpu cgroup controller", "err", err)
 	d.cores.noWeight.Store(true)
 	spec.Tuning.Shares = 0
 	return start(spec)
@@ -124,8 +121,8 @@ func (d *Driver) clearCores(ctx context.Context, spec hypervisor.Spec) error {
 // tuningOf says where the threads of a new guest run.
 func (d *Driver) tuningOf(ctx context.Context, spec hypervisor.Spec) (t hypervisor.Tuning, err error) {
 	host := d.opt.Topology
-	if spec.Burstable && !d.cores.noWeight.Load() {
-		t.Shares = host.DefaultShares / burstableDivisor
+	if spec.Pinning == nil {
+		t.Shares = d.weightOf(spec.VCPUs, spec.Burstable)
 	}
 	if len(host.Nodes) == 0 {
 		return t, nil

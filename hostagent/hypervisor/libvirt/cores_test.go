@@ -48,7 +48,7 @@ func TestTuningOf(t *testing.T) {
 	}
 }
 
-func TestWeightOfBurstableGuests(t *testing.T) {
+func TestWeightOfGuests(t *testing.T) {
 	refusal := golibvirt.Error{Code: uint32(golibvirt.ErrConfigUnsupported), Message: "unsupported configuration: CPU tuning is not available on this host"}
 	start := func(d *Driver, burstable bool, answer error) (tried []int, err error) {
 		err = d.tuned(t.Context(), hypervisor.Spec{Burstable: burstable}, func(spec hypervisor.Spec) error {
@@ -64,8 +64,13 @@ func TestWeightOfBurstableGuests(t *testing.T) {
 		if tried, _ := start(d, true, nil); len(tried) != 1 || tried[0] != want {
 			t.Errorf("with the default %d, a burstable guest gets %v", standard, tried)
 		}
-		if tried, _ := start(d, false, nil); tried[0] != 0 {
+		if tried, _ := start(d, false, nil); tried[0] != standard {
 			t.Errorf("an ordinary guest gets %v", tried)
+		}
+		for vcpus, factor := range map[int]int{2: 2, 16: 16, 128: 100} {
+			if got, _ := d.tuningOf(t.Context(), hypervisor.Spec{VCPUs: vcpus}); got.Shares != factor*standard {
+				t.Errorf("with the default %d, %d vCPUs get %d", standard, vcpus, got.Shares)
+			}
 		}
 	}
 	d := driverOn(topology.Host{DefaultShares: 100})

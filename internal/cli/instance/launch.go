@@ -200,7 +200,7 @@ func (l *launch) options() recipe.LaunchOptions {
 	}
 	l.addNetwork(request)
 	if l.diskGiB > 0 {
-		root := &gen.EbsBlockDevice{VolumeSize: new(int64(l.diskGiB))}
+		root := &gen.EbsBlockDevice{VolumeSize: new(int64(l.diskGiB)), DeleteOnTermination: new(deletesRoot(l.image))}
 		request.BlockDeviceMappings = []*gen.BlockDeviceMapping{{DeviceName: l.image.RootDeviceName, Ebs: root}}
 	}
 
@@ -252,4 +252,14 @@ func (l *launch) loginCommand(nameKey bool, words ...string) string {
 		words = append(words, "-i", l.key.file)
 	}
 	return cli.Either(cli.SudoUser() != nil, "sudo mica ", "mica ") + cli.CommandLine(l.cmd, words...)
+}
+
+// deletesRoot reports whether an image's root volume is deleted with its instance.
+func deletesRoot(image *gen.Image) bool {
+	for _, m := range image.BlockDeviceMappings {
+		if m.Ebs != nil && ptr.Val(m.DeviceName) == ptr.Val(image.RootDeviceName) {
+			return ptr.Or(m.Ebs.DeleteOnTermination, true)
+		}
+	}
+	return true
 }

@@ -102,7 +102,7 @@ var Routes = slices.Concat(reads(
 	"instances/*/host-keys", "instances/*/outside-ipv6", "jobs", "joining", "lans", "log/recent", "maintenance/plan", "members",
 	"members/*/removal", "name-checks", "offerings", "outlook", "path", "peer-copies", "pools", "prices", "quotas", "quotas/requests",
 	"rebalancing", "rebalancing/plan", "replication", "seal-keys", "self-tests/*", "sso", "sso/tests/*", "status", "strays", "tokens", "upgrade",
-	"volumes/*/move",
+	"volumes/*/move", "cloud-settings", "cloud-settings/*",
 ), []Route{
 	{Pattern: "GET classes", Teachers: true},
 	{Pattern: "GET classes/*/contents", Teachers: true},
@@ -161,6 +161,7 @@ var Routes = slices.Concat(reads(
 	{Pattern: "POST maintenance", Audit: "MaintainHosts"},
 	{Pattern: "POST jobs/*/cancel", Audit: "CancelOperatorJob"},
 	{Pattern: "PUT cpu-models", Audit: "SetCPUModel"},
+	{Pattern: "PUT cloud-settings/*", Audit: "SetCloudSetting"},
 	{Pattern: "PUT rebalancing", Audit: "SetRebalancing", Previews: true},
 
 	{Pattern: "POST instances/*/migrate", Audit: "MigrateInstance"},

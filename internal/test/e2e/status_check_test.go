@@ -58,13 +58,13 @@ func TestGroupsReplaceOnlyDeadGuests(t *testing.T) {
 
 	// A reboot and a restart of Mica are no failures.
 	m.awaitStatus(halted, "ok", patience)
-	m.sh(t, halted, "(sleep 1; reboot -f) > /dev/null &")
+	m.sh(t, halted, "(sleep 1; reboot -f) > /dev/null & true")
 	m.awaitStatus(halted, "initializing", patience)
 	m.Kill()
 	m.Up()
 	m.awaitStatus(halted, "ok", patience)
 
-	m.sh(t, halted, "(sleep 15; halt -f) > /dev/null &")
+	m.sh(t, halted, "(sleep 15; halt -f) > /dev/null & true")
 	testkit.Wait(t, 4*patience, "the slow guest to boot", func() bool {
 		status := m.instanceStatus(slow)
 		if status != "initializing" && (status != "ok" || !strings.Contains(m.CLI("explain", "instance", slow), "dhcp-answered")) {

@@ -7485,6 +7485,22 @@ func (v *GetConsoleScreenshotRequest) DecodeQuery(d *query.Decoder, n *query.Nod
 }
 
 // DecodeQuery implements query.Decodable.
+func (v *GetDefaultCreditSpecificationRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "DryRun":
+			v.DryRun = d.Bool(k)
+		case "InstanceFamily":
+			v.InstanceFamily = d.Enum(k, valuesUnlimitedSupportedInstanceFamily)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.InstanceFamily != nil, n, "InstanceFamily")
+}
+
+// DecodeQuery implements query.Decodable.
 func (v *GetEbsDefaultKmsKeyIdRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 	d.Struct(n)
 	for _, k := range n.Kids() {
@@ -9449,6 +9465,25 @@ func (v *ModifyClientVpnEndpointRequest) DecodeQuery(d *query.Decoder, n *query.
 		}
 	}
 	d.Require(v.ClientVpnEndpointId != nil, n, "ClientVpnEndpointId")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *ModifyDefaultCreditSpecificationRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "DryRun":
+			v.DryRun = d.Bool(k)
+		case "InstanceFamily":
+			v.InstanceFamily = d.Enum(k, valuesUnlimitedSupportedInstanceFamily)
+		case "CpuCredits":
+			v.CpuCredits = d.String(k)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.InstanceFamily != nil, n, "InstanceFamily")
+	d.Require(v.CpuCredits != nil, n, "CpuCredits")
 }
 
 // DecodeQuery implements query.Decodable.
@@ -13140,6 +13175,8 @@ var valuesTrafficType = []string{"ACCEPT", "REJECT", "ALL"}
 
 var valuesTransportProtocol = []string{"tcp", "udp"}
 
+var valuesUnlimitedSupportedInstanceFamily = []string{"t2", "t3", "t3a", "t4g", "t8i"}
+
 var valuesVirtualizationType = []string{"hvm", "paravirtual"}
 
 var valuesVolumeAttributeName = []string{"autoEnableIO", "productCodes"}
@@ -15809,6 +15846,16 @@ func (v *GetConsoleScreenshotRequest) AsksDryRun() (asked, has bool) {
 func (v *GetConsoleScreenshotRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *GetDefaultCreditSpecificationRequest) AsksDryRun() (asked, has bool) {
+	return v.DryRun != nil && *v.DryRun, true
+}
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *GetDefaultCreditSpecificationRequest) Idempotency() (token *string, has bool) {
+	return nil, false
+}
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *GetEbsDefaultKmsKeyIdRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
@@ -16055,6 +16102,16 @@ func (v *ModifyClientVpnEndpointRequest) AsksDryRun() (asked, has bool) {
 
 // Idempotency returns the client token, and whether the action has such a parameter.
 func (v *ModifyClientVpnEndpointRequest) Idempotency() (token *string, has bool) { return nil, false }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *ModifyDefaultCreditSpecificationRequest) AsksDryRun() (asked, has bool) {
+	return v.DryRun != nil && *v.DryRun, true
+}
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *ModifyDefaultCreditSpecificationRequest) Idempotency() (token *string, has bool) {
+	return nil, false
+}
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *ModifyEbsDefaultKmsKeyIdRequest) AsksDryRun() (asked, has bool) {

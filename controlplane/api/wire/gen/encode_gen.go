@@ -5920,6 +5920,19 @@ func (v *GetConsoleScreenshotResult) AppendXML(b []byte) []byte {
 }
 
 // AppendXML implements xmlenc.Appender.
+func (v *GetDefaultCreditSpecificationResult) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	if v.InstanceFamilyCreditSpecification != nil {
+		b = append(b, "<instanceFamilyCreditSpecification>"...)
+		b = v.InstanceFamilyCreditSpecification.AppendXML(b)
+		b = append(b, "</instanceFamilyCreditSpecification>"...)
+	}
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
 func (v *GetEbsDefaultKmsKeyIdResult) AppendXML(b []byte) []byte {
 	if v == nil {
 		return b
@@ -7189,6 +7202,16 @@ func (v *InstanceCreditSpecification) AppendXML(b []byte) []byte {
 		return b
 	}
 	b = xmlenc.String(b, "<instanceId>", v.InstanceId)
+	b = xmlenc.String(b, "<cpuCredits>", v.CpuCredits)
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *InstanceFamilyCreditSpecification) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	b = xmlenc.String(b, "<instanceFamily>", v.InstanceFamily)
 	b = xmlenc.String(b, "<cpuCredits>", v.CpuCredits)
 	return b
 }
@@ -9095,6 +9118,19 @@ func (v *ModifyClientVpnEndpointResult) AppendXML(b []byte) []byte {
 		return b
 	}
 	b = xmlenc.Bool(b, "<return>", v.Return)
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *ModifyDefaultCreditSpecificationResult) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	if v.InstanceFamilyCreditSpecification != nil {
+		b = append(b, "<instanceFamilyCreditSpecification>"...)
+		b = v.InstanceFamilyCreditSpecification.AppendXML(b)
+		b = append(b, "</instanceFamilyCreditSpecification>"...)
+	}
 	return b
 }
 

@@ -10,16 +10,15 @@ var Service = &protocol.Service{
 	Version: "2016-11-15", Namespace: "http://ec2.amazonaws.com/doc/2016-11-15/", Target: "", Global: false,
 	Operations: Operations, Minimal: Minimal,
 	StoresOnly: map[string]string{
-		"ModifyInstanceCreditSpecification": "no instance is throttled by CPU credits",
-		"MonitorInstances":                  "the setting does not change the metrics",
-		"UnmonitorInstances":                "the setting does not change the metrics",
-		"ModifyVolumeAttribute":             "nothing disables the I/O of a volume",
-		"EnableFastSnapshotRestores":        "nothing is loaded ahead, because a new volume is usable at once",
-		"DisableFastSnapshotRestores":       "nothing is loaded ahead, because a new volume is usable at once",
-		"CreateCustomerGateway":             "there are no VPN connections",
-		"EnableVgwRoutePropagation":         "there are no VPN connections",
-		"ModifyAddressAttribute":            "Mica does not serve reverse DNS for public addresses",
-		"ResetAddressAttribute":             "Mica does not serve reverse DNS for public addresses",
+		"MonitorInstances":            "the setting does not change the metrics",
+		"UnmonitorInstances":          "the setting does not change the metrics",
+		"ModifyVolumeAttribute":       "nothing disables the I/O of a volume",
+		"EnableFastSnapshotRestores":  "nothing is loaded ahead, because a new volume is usable at once",
+		"DisableFastSnapshotRestores": "nothing is loaded ahead, because a new volume is usable at once",
+		"CreateCustomerGateway":       "there are no VPN connections",
+		"EnableVgwRoutePropagation":   "there are no VPN connections",
+		"ModifyAddressAttribute":      "Mica does not serve reverse DNS for public addresses",
+		"ResetAddressAttribute":       "Mica does not serve reverse DNS for public addresses",
 	},
 	Empty: map[string]*protocol.EmptyList{
 		"DescribeAddressTransfers":                                        {Members: "AllocationId NextToken MaxResults DryRun", Lists: "addressTransferSet"},
@@ -204,6 +203,12 @@ func (*DescribeInstanceTypeOfferingsRequest) Operation() (*protocol.Service, str
 }
 func (*DescribeInstanceCreditSpecificationsRequest) Operation() (*protocol.Service, string, *DescribeInstanceCreditSpecificationsResult) {
 	return Service, "DescribeInstanceCreditSpecifications", new(DescribeInstanceCreditSpecificationsResult)
+}
+func (*GetDefaultCreditSpecificationRequest) Operation() (*protocol.Service, string, *GetDefaultCreditSpecificationResult) {
+	return Service, "GetDefaultCreditSpecification", new(GetDefaultCreditSpecificationResult)
+}
+func (*ModifyDefaultCreditSpecificationRequest) Operation() (*protocol.Service, string, *ModifyDefaultCreditSpecificationResult) {
+	return Service, "ModifyDefaultCreditSpecification", new(ModifyDefaultCreditSpecificationResult)
 }
 func (*GetInstanceUefiDataRequest) Operation() (*protocol.Service, string, *GetInstanceUefiDataResult) {
 	return Service, "GetInstanceUefiData", new(GetInstanceUefiDataResult)
@@ -1967,6 +1972,8 @@ var Generated = []string{
 	"DescribeInstanceTypes",
 	"DescribeInstanceTypeOfferings",
 	"DescribeInstanceCreditSpecifications",
+	"GetDefaultCreditSpecification",
+	"ModifyDefaultCreditSpecification",
 	"GetInstanceUefiData",
 	"MonitorInstances",
 	"UnmonitorInstances",
@@ -2306,6 +2313,8 @@ var Minimal = map[string]string{
 	"DescribeInstanceTypes":                          "",
 	"DescribeInstanceTypeOfferings":                  "",
 	"DescribeInstanceCreditSpecifications":           "",
+	"GetDefaultCreditSpecification":                  "InstanceFamily=t2",
+	"ModifyDefaultCreditSpecification":               "CpuCredits=x&InstanceFamily=t2",
 	"GetInstanceUefiData":                            "InstanceId=x",
 	"MonitorInstances":                               "InstanceId.1=x",
 	"UnmonitorInstances":                             "InstanceId.1=x",

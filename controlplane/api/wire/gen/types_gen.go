@@ -4772,6 +4772,17 @@ type GetConsoleScreenshotResult struct {
 	InstanceId *string `xml:"instanceId"`
 }
 
+// GetDefaultCreditSpecificationRequest is the structure of that name in the model.
+type GetDefaultCreditSpecificationRequest struct {
+	DryRun         *bool
+	InstanceFamily *string
+}
+
+// GetDefaultCreditSpecificationResult is the structure of that name in the model.
+type GetDefaultCreditSpecificationResult struct {
+	InstanceFamilyCreditSpecification *InstanceFamilyCreditSpecification `xml:"instanceFamilyCreditSpecification"`
+}
+
 // GetEbsDefaultKmsKeyIdRequest is the structure of that name in the model.
 type GetEbsDefaultKmsKeyIdRequest struct {
 	DryRun *bool
@@ -5459,6 +5470,12 @@ type InstanceCreditSpecification struct {
 type InstanceCreditSpecificationRequest struct {
 	InstanceId *string
 	CpuCredits *string
+}
+
+// InstanceFamilyCreditSpecification is the structure of that name in the model.
+type InstanceFamilyCreditSpecification struct {
+	InstanceFamily *string `xml:"instanceFamily"`
+	CpuCredits     *string `xml:"cpuCredits"`
 }
 
 // InstanceIpv4Prefix is the structure of that name in the model.
@@ -6630,6 +6647,18 @@ type ModifyClientVpnEndpointRequest struct {
 // ModifyClientVpnEndpointResult is the structure of that name in the model.
 type ModifyClientVpnEndpointResult struct {
 	Return *bool `xml:"return"`
+}
+
+// ModifyDefaultCreditSpecificationRequest is the structure of that name in the model.
+type ModifyDefaultCreditSpecificationRequest struct {
+	DryRun         *bool
+	InstanceFamily *string
+	CpuCredits     *string
+}
+
+// ModifyDefaultCreditSpecificationResult is the structure of that name in the model.
+type ModifyDefaultCreditSpecificationResult struct {
+	InstanceFamilyCreditSpecification *InstanceFamilyCreditSpecification `xml:"instanceFamilyCreditSpecification"`
 }
 
 // ModifyEbsDefaultKmsKeyIdRequest is the structure of that name in the model.

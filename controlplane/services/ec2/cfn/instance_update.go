@@ -6,6 +6,8 @@ import (
 
 	"github.com/micacloud/mica/controlplane/services/kit/provider"
 	"github.com/micacloud/mica/controlplane/services/kit/provider/value"
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
 )
 
 // launchData returns the parameters of an instance's launch template. They apply again when an update removes a property.
@@ -147,10 +149,11 @@ func setMonitoring(r *provider.Resource) {
 	r.Call(action, Map{"InstanceIds": r.ID})
 }
 
-// setDeleteOnTermination returns a removed value to what it was before, or else to EC2's default, which keeps data volumes.
+// setDeleteOnTermination returns a removed value to what it was before, or else to what a launch would choose.
 func setDeleteOnTermination(r *provider.Resource) {
 	const flag = "Ebs.DeleteOnTermination"
 	found := r.Find()
+	deletesData := store.CloudSetting(r.As, model.OptionDataVolumes) == model.DataVolumesDelete
 	for _, next := range r.Props.Maps("BlockDeviceMappings") {
 		device := next.Text("DeviceName")
 		old := item(r.Old.Maps("BlockDeviceMappings"), "DeviceName", device)
@@ -167,7 +170,7 @@ func setDeleteOnTermination(r *provider.Resource) {
 		}
 
 		mapping, isRoot := Map{"DeviceName": device}, actual.Text("DeviceName") == found.Text("RootDeviceName")
-		mapping.Set(flag, cmp.Or(next.Text(flag), r.Notes[device], value.Text(isRoot)))
+		mapping.Set(flag, cmp.Or(next.Text(flag), r.Notes[device], value.Text(isRoot || deletesData)))
 		r.Call("ec2:ModifyInstanceAttribute", Map{"InstanceId": r.ID, "BlockDeviceMappings": mapping})
 	}
 }
@@ -179,13 +182,12 @@ func readCredits(r *provider.Resource) Map {
 }
 
 func setCredits(r *provider.Resource) {
-	credits, usual := r.Props.Text("CreditSpecification.CPUCredits"), "unlimited"
+	credits := r.Props.Text("CreditSpecification.CPUCredits")
 	if credits == "" && len(readCredits(r)) == 0 {
 		return
 	}
-	if strings.HasPrefix(r.Find().Text("InstanceType"), "t2.") {
-		usual = "standard"
-	}
+	family, _, _ := strings.Cut(r.Find().Text("InstanceType"), ".")
+	usual := store.Accounts.Get(r.As, r.As.Account).DefaultCredits(r.As.Region, family)
 
 	wanted := Map{"InstanceId": r.ID, "CpuCredits": cmp.Or(credits, launchData(r).Text("CreditSpecification.CpuCredits"), usual)}
 	response := r.Call("ec2:ModifyInstanceCreditSpecification", Map{"InstanceCreditSpecifications": wanted})

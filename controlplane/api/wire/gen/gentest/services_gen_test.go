@@ -110,6 +110,12 @@ var services = []service{
 		"DescribeInstanceCreditSpecifications": func() (input, output) {
 			return new(gen.DescribeInstanceCreditSpecificationsRequest), new(gen.DescribeInstanceCreditSpecificationsResult)
 		},
+		"GetDefaultCreditSpecification": func() (input, output) {
+			return new(gen.GetDefaultCreditSpecificationRequest), new(gen.GetDefaultCreditSpecificationResult)
+		},
+		"ModifyDefaultCreditSpecification": func() (input, output) {
+			return new(gen.ModifyDefaultCreditSpecificationRequest), new(gen.ModifyDefaultCreditSpecificationResult)
+		},
 		"GetInstanceUefiData": func() (input, output) { return new(gen.GetInstanceUefiDataRequest), new(gen.GetInstanceUefiDataResult) },
 		"MonitorInstances":    func() (input, output) { return new(gen.MonitorInstancesRequest), new(gen.MonitorInstancesResult) },
 		"UnmonitorInstances":  func() (input, output) { return new(gen.UnmonitorInstancesRequest), new(gen.UnmonitorInstancesResult) },

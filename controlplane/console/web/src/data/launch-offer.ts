@@ -13,6 +13,8 @@ interface Image extends Needs {
   readonly name: string;
   readonly description: string;
   readonly rootDevice: string;
+  /** Whether the root volume outlives its instance. */
+  readonly keepsRoot: boolean;
   readonly windows: boolean;
   readonly iso: boolean;
   /** The login user, if it is known. */
@@ -67,6 +69,7 @@ const imageOf = (n: Node): Image => ({
   id: n.text("imageId"), name: n.text("name"), description: n.text("description"), rootDevice: n.text("rootDeviceName"), iso: isoSnapshotOf(n) !== "",
   arch: n.text("architecture"), uefi: n.text("bootMode") === "uefi", user: n.tags()["mica:login-user"] ?? "",
   windows: n.text("platform") === "windows",
+  keepsRoot: n.list("blockDeviceMapping").some((m) => m.text("deviceName") === n.text("rootDeviceName") && m.text("ebs", "deleteOnTermination") === "false"),
 });
 
 const subnetOf = (n: Node): Subnet => ({

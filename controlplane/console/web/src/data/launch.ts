@@ -59,12 +59,17 @@ export function resolve(d: Draft, offer: Offer, suffix: string): Resolved {
     numbering: count > 1 && name !== "" ? numberingOf(name) : null,
     groups: d.groups.filter((id) => offer.groups.some((g) => g.id === id && g.vpc === vpc)),
     newGroup: d.ownGroup ? { name: `launch-${slug}-${suffix}`, vpc, ports: ports instanceof Error ? [] : ports, ipv6Only } : null,
-    root: { device: offer.images.find((i) => i.id === d.image)?.rootDevice ?? "", size: Number(d.disk) || 0 },
+    root: rootOf(d, offer),
     ipv6Count: d.ipv6 === null || lan !== null || subnetOf(d, offer)?.dualStack !== true ? null : Number(d.ipv6),
     lan, ...(lan?.only === true ? { groups: [], newGroup: null } : {}),
   };
   if (lan?.subnet === "") return { order, size: size instanceof Error ? null : size, invalid: new Error(lanWords.launch.needsSubnet(lan.name)) };
   return { order, size: size instanceof Error ? null : size, invalid: size instanceof Error ? size : ports instanceof Error ? ports : null };
+}
+
+function rootOf(d: Draft, offer: Offer): Order["root"] {
+  const image = offer.images.find((i) => i.id === d.image);
+  return { device: image?.rootDevice ?? "", size: Number(d.disk) || 0, keep: image?.keepsRoot === true };
 }
 
 /** The parameters of RunInstances, without the new security group. */
@@ -73,7 +78,11 @@ export function paramsOf(o: Order): Params {
     ImageId: o.image, InstanceType: o.type, MinCount: o.count, MaxCount: o.count, Ipv6AddressCount: o.ipv6Count ?? undefined,
     ...(o.lan === null ? { SecurityGroupId: o.groups, SubnetId: o.subnet || undefined } : lanInterfaces(o.lan, o.subnet, o.groups)),
     KeyName: o.key || undefined, "IamInstanceProfile.Name": o.profile || undefined, UserData: toBase64(o.data) || undefined,
-    ...(o.root.size === 0 ? {} : { "BlockDeviceMapping.1.DeviceName": o.root.device, "BlockDeviceMapping.1.Ebs.VolumeSize": o.root.size }),
+    ...(o.root.size === 0 ? {} : {
+      "BlockDeviceMapping.1.DeviceName": o.root.device,
+      "BlockDeviceMapping.1.Ebs.VolumeSize": o.root.size,
+      "BlockDeviceMapping.1.Ebs.DeleteOnTermination": o.root.keep !== true,
+    }),
     ...tagged("instance", Object.fromEntries(tagsOf(o))),
   };
 }

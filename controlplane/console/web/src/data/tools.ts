@@ -27,7 +27,7 @@ export interface Order {
   /** How several instances are named, if they have a name. */
   readonly numbering: Numbering | null;
   /** The root volume; a size of 0 is the image's. */
-  readonly root: { readonly device: string; readonly size: number };
+  readonly root: { readonly device: string; readonly size: number; readonly keep?: boolean };
 }
 
 const py = (value: unknown): string => JSON.stringify(value);

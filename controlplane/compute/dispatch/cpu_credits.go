@@ -1,0 +1,19 @@
+package dispatch
+
+import (
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/proto/agentpb"
+)
+
+// cpuCredits returns the terms on which a guest earns and spends credits, or nil if its type is not burstable.
+func (a *assigner) cpuCredits(b *model.Boot, i *model.Instance) *agentpb.CPUCredits {
+	if i.CreditSpec == "" {
+		return nil
+	}
+
+	out := &agentpb.CPUCredits{Unlimited: i.CreditSpec == model.CreditsUnlimited}
+	out.PerHour, out.AtLaunch = i.CreditRates(b.VCPUs)
+	out.Enforced = !out.Unlimited && store.CloudSetting(a.r, model.OptionCPUCredits) == model.CreditsEnforce
+	return out
+}

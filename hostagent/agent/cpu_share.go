@@ -1,0 +1,141 @@
+package agent
+
+import (
+	"context"
+	"errors"
+	"path/filepath"
+	"time"
+
+	"github.com/micacloud/mica/hostagent/guest/boot"
+	"github.com/micacloud/mica/hostagent/hypervisor"
+	"github.com/micacloud/mica/internal/base/backoff"
+	"github.com/micacloud/mica/proto/agentpb"
+)
+
+const (
+	// shareTimeout is how long the hypervisor may take to change one guest's share.
+	shareTimeout = 2 * time.Second
+	// liftTimeout is how long an agent that stops may take to lift all limits.
+	liftTimeout = 10 * time.Second
+)
+
+// appliedShare is the CPU share that this process has last given to a guest.
+type appliedShare struct {
+	epoch int64
+	share hypervisor.CPUShare
+	err   error
+}
+
+func (a *Agent) creditsFile() string {
+	return filepath.Join(a.cfg.DataDir, "agent", "cpu-credits.json")
+}
+
+// loadCredits reads the balances of the previous agent process. Without them, guests begin as after a start.
+func (a *Agent) loadCredits() {
+	if err := a.credits.Load(a.creditsFile()); err != nil {
+		a.cfg.Log.Warn("cannot read the guests' CPU credits; counting begins again", "err", err)
+	}
+}
+
+func (a *Agent) saveCredits() {
+	if err := a.credits.Save(a.creditsFile()); err != nil {
+		a.cfg.Log.Debug("cannot save the guests' CPU credits", "err", err) // a full disk has its own warning
+	}
+}
+
+// importCredits takes the balance of a guest that migrates to this host.
+func (a *Agent) importCredits(instance string, epoch int64, data []byte) {
+	if err := a.credits.Import(instance, epoch, data); err != nil {
+		a.cfg.Log.Warn("migrating a guest without its CPU credits", "instance_id", instance, "err", err)
+	}
+	a.saveCredits()
+}
+
+// shareCPUs counts CPU credits, and keeps the weights and limits of running guests current, until ctx ends. That includes
+// the guests that an earlier release has started.
+func (a *Agent) shareCPUs(ctx context.Context) {
+	sharer, ok := a.cfg.Hypervisor.(hypervisor.CPUSharer)
+	if !ok {
+		return
+	}
+
+	applied := map[string]appliedShare{}
+	for backoff.Sleep(ctx, sampleEvery) {
+		boots := a.guestsOnSharedCPUs()
+		a.countCredits(boots)
+		applied = a.applyShares(ctx, sharer, boots, applied)
+	}
+	a.saveCredits()
+
+	// Without an agent, a limited guest would never get its speed back.
+	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), liftTimeout)
+	defer cancel()
+	for instance, last := range applied {
+		if last.share.Limit == 0 && last.err == nil {
+			continue
+		}
+		last.share.Limit = 0
+		if err := sharer.ShareCPU(ctx, instance, last.share); err != nil {
+			a.cfg.Log.Warn("cannot lift a guest's CPU limit", "instance_id", instance, "err", err)
+		}
+	}
+}
+
+func (a *Agent) guestsOnSharedCPUs() (boots []*agentpb.Boot) {
+	var assigned []*agentpb.Boot
+	a.set.Each("boot/", func(i *agentpb.Item) { assigned = append(assigned, i.GetBoot()) })
+
+	for _, b := range assigned {
+		phase := a.reports.phase(b.InstanceId, b.Epoch)
+		if b.Pinning == nil && (phase == boot.PhaseRunning || phase == boot.PhaseStopping) {
+			boots = append(boots, b)
+		}
+	}
+	return boots
+}
+
+func (a *Agent) countCredits(boots []*agentpb.Boot) {
+	counters, at := a.load.latest()
+	for _, b := range boots {
+		if process, ok := counters[b.InstanceId]; ok && b.CpuCredits != nil {
+			a.credits.Count(b, process.Busy, at)
+		}
+	}
+
+	a.credits.Retain(func(instance string, epoch int64) bool { return a.set.Boot(instance).GetEpoch() == epoch })
+	a.saveCredits()
+}
+
+// applyShares changes the shares that differ from those in was, and returns the shares of all these guests.
+func (a *Agent) applyShares(ctx context.Context, sharer hypervisor.CPUSharer, boots []*agentpb.Boot, was map[string]appliedShare) map[string]appliedShare {
+	now := map[string]appliedShare{}
+	for _, b := range boots {
+		next := appliedShare{epoch: b.Epoch, share: hypervisor.CPUShare{VCPUs: int(b.Vcpus), Burstable: b.Burstable}}
+		if b.Want == agentpb.Boot_WANT_RUNNING { // a shutdown has a deadline
+			next.share.Limit = a.credits.Limit(b)
+		}
+
+		last := was[b.InstanceId]
+		if next != last {
+			call, cancel := context.WithTimeout(ctx, shareTimeout)
+			next.err = sharer.ShareCPU(call, b.InstanceId, next.share)
+			cancel()
+		}
+		if next.err != nil && last.err == nil && ctx.Err() == nil && !errors.Is(next.err, hypervisor.ErrNoGuest) {
+			a.cfg.Log.Warn("cannot set a guest's CPU weight or limit; trying again", "instance_id", b.InstanceId, "err", next.err)
+		}
+		now[b.InstanceId] = next
+	}
+	return now
+}
+
+// latest returns the guests' counters at the last reading, and its time.
+func (h *loadHistory) latest() (map[string]hypervisor.GuestCounters, time.Time) {
+	h.mu.Lock()
+	defer h.mu.Unlock()
+
+	if h.err != nil {
+		return nil, time.Time{}
+	}
+	return h.last.Guests, h.at
+}

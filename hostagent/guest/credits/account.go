@@ -1,0 +1,63 @@
+// Package credits counts the CPU credits of burstable guests, by EC2's rules. A credit is one minute of one vCPU.
+//
+// The balances stay on the host and out of the Raft log, because they change all the time. A file keeps them through a
+// restart of the agent, and a migration hands a balance to the other host. A new boot begins without earned credits.
+package credits
+
+import (
+	"time"
+
+	"github.com/micacloud/mica/proto/agentpb"
+)
+
+const (
+	// hoursSaved limits the balance, and the surplus, to what a guest earns in that many hours.
+	hoursSaved = 24
+	// overdraft is how long all vCPUs can run on after the last credit, until the limit is in force. The guest repays
+	// that, so that it cannot gain from the delay.
+	overdraft = 30 * time.Second
+)
+
+// account has a guest's credits.
+type account struct {
+	// Earned is negative if an unlimited guest has spent surplus credits, or if a limited guest is overdrawn.
+	Earned float64 `json:"earned"`
+	// Launch has the launch credits, which are spent first and do not count towards the maximum.
+	Launch float64 `json:"launch,omitempty"`
+}
+
+// advance applies a period in which a guest used CPU time. It returns the surplus credits that EC2 would charge for.
+func (a *account) advance(b *agentpb.Boot, period, used time.Duration) (charged float64) {
+	terms := b.CpuCredits
+	if terms.Unlimited {
+		a.Launch = 0
+	}
+
+	fromLaunch := min(a.Launch, used.Minutes())
+	a.Launch -= fromLaunch
+	before, most := a.Earned, terms.PerHour*hoursSaved
+	a.Earned = min(a.Earned+terms.PerHour*period.Hours()-(used.Minutes()-fromLaunch), most)
+
+	allowance := overdraft.Minutes() * float64(b.Vcpus)
+	switch {
+	case terms.Unlimited:
+		charged = max(-most-a.Earned, 0)
+		a.Earned = max(a.Earned, -most)
+	case before < -allowance: // the surplus of a guest that was unlimited until now
+		charged, a.Earned = -before, 0
+	case terms.Enforced:
+		a.Earned = max(a.Earned, -allowance)
+	default:
+		a.Earned = max(a.Earned, 0)
+	}
+	return charged
+}
+
+// limit returns the fraction of a CPU that each vCPU may use, or 0 if the guest is not limited.
+func (a *account) limit(b *agentpb.Boot) float64 {
+	terms := b.GetCpuCredits()
+	if !terms.GetEnforced() || a.Earned+a.Launch >= 0 {
+		return 0
+	}
+	return min(terms.PerHour/60/float64(b.Vcpus), 1)
+}

@@ -1,0 +1,185 @@
+package credits
+
+import (
+	"encoding/json"
+	"errors"
+	"io/fs"
+	"maps"
+	"math"
+	"os"
+	"sync"
+	"time"
+
+	"github.com/micacloud/mica/internal/base/atomicfile"
+	"github.com/micacloud/mica/proto/agentpb"
+)
+
+// Ledger has the accounts of a host's guests. The zero value is empty, and safe for concurrent use.
+type Ledger struct {
+	mu      sync.Mutex
+	entries map[string]*entry // by instance
+	changed bool              // since the last Save
+}
+
+// entry is an account as of one reading of the guest's CPU time. Because the reading is saved with the account, a
+// restarted agent can also count the time in which it did not run.
+type entry struct {
+	account
+	Epoch int64         `json:"epoch"`
+	At    time.Time     `json:"at,omitzero"` // zero before the first reading on this host
+	Used  time.Duration `json:"used"`
+
+	spent, charged float64 // since the last call of Metrics
+}
+
+// Count records the CPU time that the process of a burstable guest has used since it began.
+func (l *Ledger) Count(b *agentpb.Boot, used time.Duration, at time.Time) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+
+	e := l.entry(b)
+	if e == nil {
+		e = &entry{Epoch: b.Epoch, account: account{Launch: b.CpuCredits.AtLaunch}}
+		l.put(b.InstanceId, e)
+	}
+
+	// A smaller counter is that of a new process, after a restart of the host.
+	if period := at.Sub(e.At); !e.At.IsZero() && period > 0 && used >= e.Used {
+		spent := min(used-e.Used, period*time.Duration(b.Vcpus)) // QEMU's other threads can add to the vCPUs' time
+		e.charged += e.advance(b, period, spent)
+		e.spent += spent.Minutes()
+	}
+	e.At, e.Used, l.changed = at, used, true
+}
+
+func (l *Ledger) entry(b *agentpb.Boot) *entry {
+	if e := l.entries[b.InstanceId]; e != nil && e.Epoch == b.Epoch {
+		return e
+	}
+	return nil
+}
+
+func (l *Ledger) put(instance string, e *entry) {
+	if l.entries == nil {
+		l.entries = map[string]*entry{}
+	}
+	l.entries[instance], l.changed = e, true
+}
+
+// Limit returns the fraction of a CPU that each vCPU of a guest may use, or 0 if the guest is not limited.
+func (l *Ledger) Limit(b *agentpb.Boot) float64 {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+
+	if e := l.entry(b); e != nil {
+		return e.limit(b)
+	}
+	return 0
+}
+
+// Metrics returns a guest's metrics by CloudWatch's names, or nil if it has no account. Amounts are since the last call.
+func (l *Ledger) Metrics(b *agentpb.Boot) map[string]float64 {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+
+	e := l.entry(b)
+	if e == nil {
+		return nil
+	}
+
+	var surplus float64
+	if b.GetCpuCredits().GetUnlimited() {
+		surplus = max(-e.Earned, 0)
+	}
+	values := map[string]float64{
+		"CPUCreditUsage":           e.spent,
+		"CPUCreditBalance":         max(e.Earned+e.Launch, 0),
+		"CPUSurplusCreditBalance":  surplus,
+		"CPUSurplusCreditsCharged": e.charged,
+	}
+	e.spent, e.charged = 0, 0
+
+	for name, value := range values {
+		values[name] = math.Round(value*1000) / 1000 // more digits are noise, which takes the most storage
+	}
+	return values
+}
+
+// Export returns a guest's account for Import on another host, or nil if it has none.
+func (l *Ledger) Export(b *agentpb.Boot) []byte {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+
+	e := l.entry(b)
+	if e == nil {
+		return nil
+	}
+	data, _ := json.Marshal(e.account) // two finite numbers
+	return data
+}
+
+// Import opens the account of a guest that migrates to this host.
+func (l *Ledger) Import(instance string, epoch int64, data []byte) error {
+	e := &entry{Epoch: epoch}
+	if err := json.Unmarshal(data, &e.account); err != nil {
+		return err
+	}
+
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	l.put(instance, e)
+	return nil
+}
+
+// Retain closes the accounts for which keep returns false.
+func (l *Ledger) Retain(keep func(instance string, epoch int64) bool) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+
+	before := len(l.entries)
+	maps.DeleteFunc(l.entries, func(instance string, e *entry) bool { return !keep(instance, e.Epoch) })
+	l.changed = l.changed || len(l.entries) != before
+}
+
+// Load reads the accounts that Save wrote. A missing file is no error.
+func (l *Ledger) Load(path string) error {
+	data, err := os.ReadFile(path)
+	if errors.Is(err, fs.ErrNotExist) {
+		return nil
+	}
+	if err != nil {
+		return err
+	}
+
+	var entries map[string]entry
+	if err := json.Unmarshal(data, &entries); err != nil {
+		return err
+	}
+
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	for instance, e := range entries {
+		l.put(instance, &e)
+	}
+	return nil
+}
+
+// Save writes the accounts if they have changed. It does not wait for the disk, because a power cut also ends the guests.
+func (l *Ledger) Save(path string) error {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	if !l.changed {
+		return nil
+	}
+
+	data, err := json.Marshal(l.entries)
+	if err != nil {
+		return err
+	}
+	if err := atomicfile.Replace(path, data, 0o600); err != nil {
+		return err
+	}
+
+	l.changed = false
+	return nil
+}

@@ -1,0 +1,99 @@
+package libvirt
+
+import (
+	"context"
+	"fmt"
+
+	golibvirt "github.com/digitalocean/go-libvirt"
+
+	"github.com/micacloud/mica/hostagent/hypervisor"
+)
+
+var _ hypervisor.CPUSharer = (*Driver)(nil)
+
+const (
+	// burstableDivisor is how many times less CPU weight a burstable guest has than other guests.
+	burstableDivisor = 4
+	// maxWeightFactor is how many times the default weight fits into cpu.weight of cgroup v2, whose maximum is 10,000.
+	maxWeightFactor = 100
+
+	// The kernel grants a quota of CPU time in each period. Both are in microseconds.
+	quotaPeriod = 100_000
+	minQuota    = 1000
+	noQuota     = -1
+)
+
+// weightOf returns a guest's CPU weight, or 0 if the host cannot set one. Each guest is one cgroup, so without the factor
+// of its vCPUs, many small guests would get more than a large guest with as many vCPUs.
+func (d *Driver) weightOf(vcpus int, burstable bool) int {
+	if d.cores.noWeight.Load() {
+		return 0
+	}
+
+	standard := d.opt.Topology.DefaultShares
+	weight := standard * max(vcpus, 1)
+	if burstable {
+		weight /= burstableDivisor
+	}
+	return min(weight, standard*maxWeightFactor)
+}
+
+// ShareCPU implements hypervisor.CPUSharer. The limit applies to the vCPUs' threads and not to the whole of QEMU, which
+// must stay fast enough for its monitor, migrations and snapshots.
+func (d *Driver) ShareCPU(ctx context.Context, instance string, share hypervisor.CPUShare) error {
+	weight := d.weightOf(share.VCPUs, share.Burstable)
+	if weight == 0 {
+		return nil
+	}
+
+	err := d.measure(ctx, instance, func(l *golibvirt.Libvirt, dom golibvirt.Domain) error {
+		// Reading does not wait for the guest's other jobs, and usually shows that nothing has to change.
+		const enoughParameters = 16
+		have, err := l.DomainGetSchedulerParametersFlags(dom, enoughParameters, uint32(golibvirt.DomainAffectLive))
+		if err != nil {
+			return err
+		}
+
+		changes := schedulerChanges(have, weight, share.Limit)
+		if len(changes) == 0 {
+			return nil
+		}
+		return l.DomainSetSchedulerParametersFlags(dom, changes, uint32(golibvirt.DomainAffectLive))
+	})
+	if err != nil && (share.Limit > 0 || !refusesWeight(err)) {
+		return fmt.Errorf("set the CPU share of %s: %w", instance, err)
+	}
+	return nil
+}
+
+// schedulerChanges returns the parameters that differ from those that a guest has.
+func schedulerChanges(have []golibvirt.TypedParam, weight int, limit float64) (changes []golibvirt.TypedParam) {
+	var haveWeight uint64
+	var haveQuota int64
+	for _, p := range have {
+		switch p.Field {
+		case "cpu_shares":
+			haveWeight, _ = p.Value.I.(uint64)
+		case "vcpu_quota":
+			haveQuota, _ = p.Value.I.(int64)
+		}
+	}
+	set := func(field string, value *golibvirt.TypedParamValue) {
+		changes = append(changes, golibvirt.TypedParam{Field: field, Value: *value})
+	}
+
+	if haveWeight != uint64(weight) {
+		set("cpu_shares", golibvirt.NewTypedParamValueUllong(uint64(weight)))
+	}
+
+	// No quota reads as a negative number under cgroup v1, and as a huge number under v2.
+	quota := max(int64(limit*quotaPeriod), minQuota)
+	switch {
+	case limit == 0 && haveQuota > 0 && haveQuota <= quotaPeriod:
+		set("vcpu_quota", golibvirt.NewTypedParamValueLlong(noQuota))
+	case limit > 0 && haveQuota != quota:
+		set("vcpu_period", golibvirt.NewTypedParamValueUllong(quotaPeriod))
+		set("vcpu_quota", golibvirt.NewTypedParamValueLlong(quota))
+	}
+	return changes
+}
