@@ -31,6 +31,7 @@ func launchCommand(here Machine) *cobra.Command {
 			"of an image. NAME defaults to the image's name.\n\n" +
 			"The instance gets your SSH public key and its own security group. If you have no key, the command creates one.\n" +
 			"If the launch fails, the command removes the instance, security group and key pair that it created.\n\n" +
+			"A Windows image gets 2 vCPUs, 4G of memory and a disk of at least 64G, unless you choose other sizes.\n\n" +
 			"On a machine where the package is installed but Mica has never run, the command first starts the service.",
 		Example: "  mica launch debian/12 web\n" +
 			"  mica launch ubuntu/24.04 db --cpus 3 --memory 6G --disk 40G --open 22,5432",
