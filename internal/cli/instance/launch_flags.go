@@ -42,7 +42,8 @@ type launchSpec struct {
 	arch            string // empty if the user named none
 	instanceType    string // empty if the type follows from the size
 	cpus, memoryMiB int
-	memoryChosen    bool // by the user, and not by default
+	cpusChosen      bool // by the user, and not by default
+	memoryChosen    bool
 	role            string
 	requirements    string // overrides the image's
 	watchdog        bool
@@ -58,6 +59,7 @@ type launchSpec struct {
 func (f *launchFlags) parse(cmd *cobra.Command, name string) (s launchSpec, err error) {
 	s = launchSpec{name: strings.TrimSpace(name), arch: f.arch, instanceType: f.instanceType, cpus: f.cpus,
 		memoryMiB: f.cpus << 10, memoryChosen: f.memory != "", subnet: f.subnet, role: f.role, requirements: f.requirements, watchdog: f.watchdog}
+	s.cpusChosen = cmd.Flags().Changed("cpus")
 	switch badName := cli.CheckName(s.name, ids.Instance); {
 	case s.name != "" && badName != nil:
 		return s, badName

@@ -1,6 +1,7 @@
 package instance
 
 import (
+	"cmp"
 	"context"
 	"slices"
 
@@ -17,6 +18,9 @@ import (
 // the result.
 func (l *launch) fitImage(ctx context.Context) error {
 	needs := requirements.Merge(client.Tag(l.image.Tags, model.TagRequirements), l.requirements)
+	if ptr.Val(l.image.Platform) == model.PlatformWindows {
+		l.fitWindows(&needs)
+	}
 	if !l.memoryChosen {
 		l.memoryMiB = max(l.memoryMiB, needs.MemoryMiB)
 	}
@@ -44,6 +48,23 @@ func (l *launch) fitImage(ctx context.Context) error {
 	}
 	l.instanceType = types[best]
 	return nil
+}
+
+// Windows 11's minimum sizes. Its Setup refuses a smaller machine.
+const (
+	windowsCPUs      = 2
+	windowsMemoryMiB = 4 << 10
+	windowsDiskGiB   = 64
+)
+
+// fitWindows raises the default sizes to those that Windows 11 needs. They are not requirements, because Windows Server runs
+// with less.
+func (l *launch) fitWindows(needs *requirements.Set) {
+	if !l.cpusChosen {
+		l.cpus = windowsCPUs
+	}
+	needs.MemoryMiB = cmp.Or(needs.MemoryMiB, windowsMemoryMiB)
+	needs.DiskGiB = cmp.Or(needs.DiskGiB, windowsDiskGiB)
 }
 
 // mayLaunch reports whether the caller's policies allow an instance type.
