@@ -245,7 +245,7 @@ func (a *API) resolve(c *action.Call, in *gen.RunInstancesRequest) (*launch, err
 	if err := cmp.Or(l.checkPeripherals(c), checkRunLimitTags(c, l.tags["instance"])); err != nil {
 		return nil, err
 	}
-	if l.credits, err = credits(in.CreditSpecification, l.instanceType); err != nil {
+	if l.credits, err = creditOption(c, in.CreditSpecification, l.instanceType); err != nil {
 		return nil, err
 	}
 	l.metadata = a.launchMetadata(c, l.image)
@@ -279,21 +279,6 @@ func (a *API) instanceType(c *action.Call, name *string) (*InstanceType, error) 
 		return t, cmp.Or(a.deps.Types.checkUpgraded(c, t), a.checkCustomMemory(c, t))
 	}
 	return nil, apierr.New("InvalidParameterValue", "Invalid value '%s' for InstanceType.%s", apierr.Clip(*name), a.deps.Types.whyUnknown(*name))
-}
-
-// credits returns the credit option of an instance, empty if its type is not burstable.
-func credits(s *gen.CreditSpecificationRequest, t *InstanceType) (string, error) {
-	switch {
-	case s != nil && s.CpuCredits != nil && !t.Burstable:
-		return "", apierr.New("InvalidParameterCombination", "The specified instance type %s does not support credit specification. Only burstable performance instance types do.", t.Name)
-	case s != nil && s.CpuCredits != nil:
-		return *s.CpuCredits, nil
-	case !t.Burstable:
-		return "", nil
-	case t.family() == "t2":
-		return creditStandard, nil
-	}
-	return creditUnlimited, nil
 }
 
 // placeLaunch decides how many instances there are to be, in which zone, on which

@@ -73,7 +73,7 @@ func imageDevices(c *action.Call, all []*gen.BlockDeviceMapping, root string) (o
 		if m.Ebs == nil || attachmentPoint(*m.DeviceName) == attachmentPoint(root) {
 			continue
 		}
-		s := volumeSpec{device: *m.DeviceName, shape: model.VolumeShape{Type: oldVolumeType}}
+		s := newDataVolume(c, *m.DeviceName)
 		if err := s.mapped(c, m.Ebs); err != nil {
 			return nil, err
 		}
@@ -115,7 +115,7 @@ func launchVolumes(c *action.Call, all []*gen.BlockDeviceMapping, image *model.I
 			return nil, apierr.New("InvalidBlockDeviceMapping", "The block device mapping for '%s' does not specify a volume.",
 				apierr.Clip(*m.DeviceName))
 		}
-		s := volumeSpec{device: *m.DeviceName, shape: model.VolumeShape{Type: oldVolumeType}}
+		s := newDataVolume(c, *m.DeviceName)
 		if at >= 0 {
 			s = out[at]
 		}
