@@ -91,6 +91,7 @@ func With(deps Deps) func(*kit.Env) kit.Service {
 			Loops: []reconcile.Loop{
 				{Name: "market", Keys: market.Keys, Do: market.Do, Hint: market.Hint, Interval: 10 * time.Minute, Timeout: time.Minute, Workers: 2, Account: marketAccount},
 				runlimit.Loop(env.Metrics),
+				resource.ForgetDeleted(),
 			},
 		}
 	}

@@ -3,6 +3,7 @@ package ec2
 import (
 	"errors"
 	"iter"
+	"maps"
 	"slices"
 
 	"github.com/micacloud/mica/controlplane/api/action"
@@ -118,7 +119,7 @@ func (a *API) deletePlacementGroup(c *action.Call, in *gen.DeletePlacementGroupR
 			return nil, apierr.New("InvalidPlacementGroup.InUse", "The placement group '%s' is in use and may not be deleted.", g.Name)
 		}
 	}
-	return &gen.DeletePlacementGroupResult{}, store.PlacementGroups.Delete(c.Tx, g.ID)
+	return &gen.DeletePlacementGroupResult{}, resource.PlacementGroups.Delete(c, g)
 }
 
 var placementGroupFilters = wire.FilterTable[*model.PlacementGroup]{
@@ -128,19 +129,31 @@ var placementGroupFilters = wire.FilterTable[*model.PlacementGroup]{
 		"group-id":     func(g *model.PlacementGroup) []string { return resource.StringValue(g.ID) },
 		"group-name":   func(g *model.PlacementGroup) []string { return resource.StringValue(g.Name) },
 		"spread-level": func(g *model.PlacementGroup) []string { return resource.StringValue(g.SpreadLevel) },
-		"state":        resource.ConstantValue[*model.PlacementGroup]("available"),
 		"strategy":     func(g *model.PlacementGroup) []string { return resource.StringValue(g.Strategy) },
 	},
 }
 
 func (a *API) describePlacementGroups(c *action.Call, in *gen.DescribePlacementGroupsRequest) (*gen.DescribePlacementGroupsResult, error) {
-	match, err := placementGroupFilters.Compile(in.Filters)
+	state := func(g *model.PlacementGroup) []string {
+		if resource.PlacementGroups.IsDeleted(c, g) {
+			return []string{"deleted"}
+		}
+		return []string{"available"}
+	}
+	filters := placementGroupFilters
+	filters.Fields = maps.Clone(filters.Fields)
+	filters.Fields["state"] = state
+
+	match, err := filters.Compile(in.Filters)
 	if err != nil {
 		return nil, err
 	}
 	named := []*model.PlacementGroup{}
 	add := func(name, id string) error {
 		g, err := findGroup(c, name, id)
+		if deleted, ok := resource.PlacementGroups.DeletedRow(c, id); ok { // only by its ID, because its name is free again
+			g, err = deleted, nil
+		}
 		if err == nil && !slices.ContainsFunc(named, func(other *model.PlacementGroup) bool { return other.ID == g.ID }) {
 			named = append(named, g)
 		}
@@ -163,7 +176,9 @@ func (a *API) describePlacementGroups(c *action.Call, in *gen.DescribePlacementG
 	out := &gen.DescribePlacementGroupsResult{PlacementGroups: []*gen.PlacementGroup{}}
 	for g := range all {
 		if match(g) {
-			out.PlacementGroups = append(out.PlacementGroups, toPlacementGroup(g))
+			group := toPlacementGroup(g)
+			group.State = &state(g)[0]
+			out.PlacementGroups = append(out.PlacementGroups, group)
 		}
 	}
 	return out, nil

@@ -107,7 +107,7 @@ func TestPrefixListLife(t *testing.T) {
 	if *gone.State != "delete-complete" {
 		t.Errorf("deleted %+v", gone)
 	}
-	c.fails("InvalidPrefixListID.NotFound", id, "DescribeManagedPrefixLists", "PrefixListId.1", id)
+	c.fails("InvalidPrefixListID.NotFound", id, "GetManagedPrefixListEntries", "PrefixListId", id)
 	c.fails("InvalidPrefixListID.NotFound", id, "AuthorizeSecurityGroupIngress", add...)
 }
 

@@ -87,7 +87,7 @@ func TestPublicAccessExclusions(t *testing.T) {
 
 	ok[gen.DeleteSubnetResult](c, "DeleteSubnet", "SubnetId", s)
 	ok[gen.DeleteVpcResult](c, "DeleteVpc", "VpcId", v)
-	if got := find(); got != "" {
+	if got := find("Filter.1.Name", "state", "Filter.1.Value.1", "create-complete", "Filter.1.Value.2", "update-complete"); got != "" {
 		t.Errorf("the exclusions %s outlive their resources", got)
 	}
 }

@@ -81,7 +81,7 @@ func TestInterfaceEndpoint(t *testing.T) {
 	c.Refused("DependencyViolation", `DeleteSubnet {"SubnetId":"$subnet"}`)
 	c.Refused("DependencyViolation", `DeleteSecurityGroup {"GroupId":"$group"}`)
 	c.Update(runEndpointNodes)
-	c.Refused("InvalidVpcEndpointId.NotFound", show)
+	c.Do(show).Want("VpcEndpoints.0.State", "deleted")
 	c.Do(`DeleteSubnet {"SubnetId":"$subnet"}`)
 	c.Do(`DeleteSecurityGroup {"GroupId":"$group"}`)
 }

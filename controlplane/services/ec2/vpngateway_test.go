@@ -52,8 +52,9 @@ func TestVPNGateway(t *testing.T) {
 	ok[gen.DetachVpnGatewayResult](c, "DetachVpnGateway", "VpnGatewayId", g, "VpcId", v)
 	ok[gen.DeleteVpcResult](c, "DeleteVpc", "VpcId", v)
 	ok[gen.DeleteVpnGatewayResult](c, "DeleteVpnGateway", "VpnGatewayId", g)
-	wantFilters(t, spare, find, "state=available", "type=ipsec.1")
-	c.fails("InvalidVpnGatewayID.NotFound", g, "DescribeVpnGateways", "VpnGatewayId.1", g)
+	wantFilters(t, spare, find, "state=available")
+	wantFilters(t, g, find, "state=deleted")
+	c.fails("InvalidVpnGatewayID.NotFound", g, "AttachVpnGateway", "VpnGatewayId", g, "VpcId", w)
 
 	c.fails("UnsupportedOperation", "CreateVpnConnection", "CreateVpnConnection")
 	c.fails("InvalidVpnConnectionID.NotFound", "", "DescribeVpnConnections", "VpnConnectionId.1", "vpn-0123456789abcdef0")

@@ -25,9 +25,9 @@ import (
 
 // notOfAccounts lists, by reason, the tables in which no row belongs to an account.
 var notOfAccounts = map[string]string{
-	"the cluster's members and keys": "servers memberships join_tokens authorities seal_keys session_keys",
+	"the cluster's members and keys": "servers memberships join_tokens authorities seal_keys session_keys identity_keys",
 	"hosts":                          "hosts host_usage host_devices removed_hosts spot_prices ceph transfer_meters",
-	"the operator's settings": "tunnel_encryption cpu_settings rebalance_settings cloud_domains ipv6_ranges " +
+	"the operator's settings": "tunnel_encryption cloud_settings cpu_settings rebalance_settings cloud_domains ipv6_ranges " +
 		"classes organizations single_sign_on usage_settings price_lists offerings replication_settings api_addresses advisory_feeds advisory_sets",
 	"backups keep a deleted account until they expire":       "backup_plans backups",
 	"the operator's, and they end when their bucket is gone": "bucket_jobs",

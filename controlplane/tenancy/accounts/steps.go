@@ -162,6 +162,7 @@ var network = []step{
 	indexed(store.PrefixListsByAccount, "Prefix lists"),
 	indexed(store.VPCsByAccount, "VPCs").after(leaveZones),
 	indexed(store.DHCPOptionsByAccount, ""),
+	indexed(store.DeletedResourcesByAccount, ""),
 }
 
 // access has the account's keys and identities, and what others have granted to it.

@@ -203,7 +203,10 @@ var endpoint = &provider.Provider{
 			request["PrivateDnsEnabled"] = r.Props.Bool("PrivateDnsEnabled") // EC2 has the opposite default
 		},
 	},
-	Read: provider.Op{Action: "ec2:DescribeVpcEndpoints", Result: "VpcEndpoints.0", Func: func(_ *provider.Resource, found Map) {
+	Read: provider.Op{Action: "ec2:DescribeVpcEndpoints", Result: "VpcEndpoints.0", Func: func(r *provider.Resource, found Map) {
+		if state := found.Text("State"); state == "deleted" {
+			ended(r, state, "")
+		}
 		found["SecurityGroupIds"] = found.Get("Groups.*.GroupId")
 		found["DnsEntries"] = value.Each(found.Maps("DnsEntries"), func(e Map) any {
 			return e.Text("HostedZoneId") + ":" + e.Text("DnsName")

@@ -181,7 +181,11 @@ func (a *API) deleteClientVPN(c *action.Call, in *gen.DeleteClientVpnEndpointReq
 	if lifecycle.VPNServer(c, e.ID) != nil {
 		return nil, invalidVPNValue("The endpoint %s has target networks. Disassociate them first.", e.ID)
 	}
-	return &gen.DeleteClientVpnEndpointResult{Status: &gen.ClientVpnEndpointStatus{Code: new("deleting")}}, store.ClientVPNEndpoints.Delete(c.Tx, e.ID)
+
+	gone := *e
+	gone.Revocations, gone.Rules, gone.Routes = "", nil, nil // they can be large, and are not listed
+	out := &gen.DeleteClientVpnEndpointResult{Status: &gen.ClientVpnEndpointStatus{Code: new("deleting")}}
+	return out, resource.ClientVPNEndpoints.Delete(c, &gone)
 }
 
 var clientVPNPages = wire.PageLimits{Min: 5, Max: 1000}
@@ -192,9 +196,19 @@ var clientVPNListing = resource.ClientVPNEndpoints.Listing("DescribeClientVpnEnd
 })
 
 func (a *API) describeClientVPNs(c *action.Call, in *gen.DescribeClientVpnEndpointsRequest) (*gen.DescribeClientVpnEndpointsResult, error) {
-	rows, next, err := clientVPNListing.Page(c, in.ClientVpnEndpointIds, in.Filters, in.MaxResults, in.NextToken)
-	endpoints := kit.Map(rows, func(e *model.ClientVPNEndpoint) *gen.ClientVpnEndpoint { return toClientVPN(c, e) })
-	return &gen.DescribeClientVpnEndpointsResult{ClientVpnEndpoints: endpoints, NextToken: next}, err
+	listing := clientVPNListing.WithDeleted(c, resource.Deleted[*model.ClientVPNEndpoint]{
+		Row: resource.ClientVPNEndpoints.DeletedRow, OnlyByID: true,
+	})
+	to := func(row *model.ClientVPNEndpoint) *gen.ClientVpnEndpoint {
+		out := toClientVPN(c, row)
+		if resource.ClientVPNEndpoints.IsDeleted(c, row) {
+			out.Status.Code = new(stateDeleted)
+		}
+		return out
+	}
+
+	rows, next, err := listing.Page(c, in.ClientVpnEndpointIds, in.Filters, in.MaxResults, in.NextToken)
+	return &gen.DescribeClientVpnEndpointsResult{ClientVpnEndpoints: kit.Map(rows, to), NextToken: next}, err
 }
 
 func clientVPNStatus(r store.Reader, e *model.ClientVPNEndpoint) *gen.ClientVpnEndpointStatus {

@@ -113,8 +113,19 @@ var customerGatewayListing = customerGateways.Listing("DescribeCustomerGateways"
 	})
 
 func (a *API) describeCustomerGateways(c *action.Call, in *gen.DescribeCustomerGatewaysRequest) (*gen.DescribeCustomerGatewaysResult, error) {
-	rows, _, err := customerGatewayListing.Page(c, in.CustomerGatewayIds, in.Filters, nil, nil)
-	return &gen.DescribeCustomerGatewaysResult{CustomerGateways: kit.Map(rows, toCustomerGateway)}, err
+	listing := customerGatewayListing.WithDeleted(c, resource.Deleted[*model.CustomerGateway]{
+		Row: customerGateways.DeletedRow, Filter: "state", State: stateDeleted,
+	})
+	to := func(row *model.CustomerGateway) *gen.CustomerGateway {
+		out := toCustomerGateway(row)
+		if customerGateways.IsDeleted(c, row) {
+			out.State = new(stateDeleted)
+		}
+		return out
+	}
+
+	rows, _, err := listing.Page(c, in.CustomerGatewayIds, in.Filters, nil, nil)
+	return &gen.DescribeCustomerGatewaysResult{CustomerGateways: kit.Map(rows, to)}, err
 }
 
 func toCustomerGateway(g *model.CustomerGateway) *gen.CustomerGateway {
@@ -135,5 +146,5 @@ func (a *API) deleteCustomerGateway(c *action.Call, in *gen.DeleteCustomerGatewa
 	if err != nil {
 		return nil, err
 	}
-	return &gen.DeleteCustomerGatewayResult{}, store.CustomerGateways.Delete(c.Tx, g.ID)
+	return &gen.DeleteCustomerGatewayResult{}, customerGateways.Delete(c, g)
 }

@@ -43,8 +43,20 @@ var endpointListing = resource.VPCEndpoints.ListingWithReader("DescribeVpcEndpoi
 	})
 
 func (a *API) describeVpcEndpoints(c *action.Call, in *gen.DescribeVpcEndpointsRequest) (*gen.DescribeVpcEndpointsResult, error) {
-	rows, next, err := endpointListing.Page(c, in.VpcEndpointIds, in.Filters, in.MaxResults, in.NextToken)
-	to := func(e endpointRow) *gen.VpcEndpoint { return toEndpoint(c, e.Row) }
+	deletedRow := func(c *action.Call, id string) (endpointRow, bool) {
+		e, ok := resource.VPCEndpoints.DeletedRow(c, id)
+		return endpointRow{Row: e, Reader: c}, ok
+	}
+	listing := endpointListing.WithDeleted(c, resource.Deleted[endpointRow]{Row: deletedRow, Filter: "vpc-endpoint-state", State: stateDeleted})
+	to := func(e endpointRow) *gen.VpcEndpoint {
+		out := toEndpoint(c, e.Row)
+		if resource.VPCEndpoints.IsDeleted(c, e.Row) {
+			out.State, out.DnsEntries = new(stateDeleted), []*gen.DnsEntry{}
+		}
+		return out
+	}
+
+	rows, next, err := listing.Page(c, in.VpcEndpointIds, in.Filters, in.MaxResults, in.NextToken)
 	return &gen.DescribeVpcEndpointsResult{VpcEndpoints: kit.Map(rows, to), NextToken: next}, err
 }
 

@@ -373,6 +373,9 @@ func (a *API) deleteVpcEndpoints(c *action.Call, in *gen.DeleteVpcEndpointsReque
 		if err := errors.Join(a.setEndpointRoutes(c, e, nil), lifecycle.EndEndpoint(c.Tx, e)); err != nil {
 			return nil, err
 		}
+		if err := resource.VPCEndpoints.KeepListed(c, e); err != nil {
+			return nil, err
+		}
 	}
 	return out, nil
 }

@@ -317,8 +317,8 @@ func (a *API) deleteManagedPrefixList(c *action.Call, in *gen.DeleteManagedPrefi
 		return nil, apierr.New("DependencyViolation", "The prefix list '%s' is in use by '%s' and cannot be deleted.", l.ID, *user.ResourceId)
 	}
 	gone := *l
-	gone.State = listDeleted
-	return &gen.DeleteManagedPrefixListResult{PrefixList: toPrefixList(&gone)}, store.PrefixLists.Delete(c.Tx, l.ID)
+	gone.State, gone.Entries, gone.History = listDeleted, nil, nil
+	return &gen.DeleteManagedPrefixListResult{PrefixList: toPrefixList(&gone)}, resource.PrefixLists.Delete(c, &gone)
 }
 
 // prefixListUsers yields the caller's resources that name a prefix list, each once, in the order of their ids.
@@ -347,7 +347,8 @@ var prefixListListing = withAWSLists(resource.PrefixLists.Listing("DescribeManag
 	}))
 
 func (a *API) describeManagedPrefixLists(c *action.Call, in *gen.DescribeManagedPrefixListsRequest) (*gen.DescribeManagedPrefixListsResult, error) {
-	rows, next, err := prefixListListing.Page(c, in.PrefixListIds, in.Filters, in.MaxResults, in.NextToken)
+	listing := prefixListListing.WithDeleted(c, resource.Deleted[*model.PrefixList]{Row: resource.PrefixLists.DeletedRow, OnlyByID: true})
+	rows, next, err := listing.Page(c, in.PrefixListIds, in.Filters, in.MaxResults, in.NextToken)
 	return &gen.DescribeManagedPrefixListsResult{PrefixLists: kit.Map(rows, toPrefixList), NextToken: next}, err
 }
 

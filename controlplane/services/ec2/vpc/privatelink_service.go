@@ -161,18 +161,20 @@ func deleteServices(c *action.Call, in *gen.DeleteVpcEndpointServiceConfiguratio
 	}
 	out := &gen.DeleteVpcEndpointServiceConfigurationsResult{Unsuccessful: []*gen.UnsuccessfulItem{}}
 	for _, id := range slices.Compact(slices.Sorted(slices.Values(in.ServiceIds))) {
-		if _, err := resource.EndpointServices.Require(c, id); err != nil { // EC2 has another code here than in its other actions
+		if s, err := resource.EndpointServices.Require(c, id); err != nil { // EC2 has another code here than in its other actions
 			out.Unsuccessful = append(out.Unsuccessful,
 				unsuccessful(id, apierr.New("InvalidVpcEndpointService.NotFound", "The VpcEndpointService Id '%s' does not exist", id)))
 		} else if active := activeConnections(c, id); len(active) > 0 {
 			out.Unsuccessful = append(out.Unsuccessful, unsuccessful(id, apierr.New("ExistingVpcEndpointConnections",
 				"The service has endpoints that are accepted or wait for acceptance, such as %s. Reject them first.", active[0].ID)))
-		} else if err := store.VPCEndpointServices.Delete(c.Tx, id); err != nil {
+		} else if err := resource.EndpointServices.Delete(c, s); err != nil {
 			return nil, err
 		}
 	}
 	return out, nil
 }
+
+const serviceDeleted = "Deleted"
 
 var serviceListing = resource.EndpointServices.Listing("DescribeVpcEndpointServiceConfigurations", wire.PageLimits{Min: 1, Max: 1000},
 	resource.Fields[*model.VPCEndpointService]{
@@ -184,8 +186,18 @@ var serviceListing = resource.EndpointServices.Listing("DescribeVpcEndpointServi
 
 func (a *API) describeServices(c *action.Call, in *gen.DescribeVpcEndpointServiceConfigurationsRequest,
 ) (*gen.DescribeVpcEndpointServiceConfigurationsResult, error) {
-	rows, next, err := serviceListing.Page(c, in.ServiceIds, in.Filters, in.MaxResults, in.NextToken)
-	to := func(s *model.VPCEndpointService) *gen.ServiceConfiguration { return a.toService(c, s) }
+	listing := serviceListing.WithDeleted(c, resource.Deleted[*model.VPCEndpointService]{
+		Row: resource.EndpointServices.DeletedRow, Filter: "service-state", State: serviceDeleted, OnlyByID: true,
+	})
+	to := func(row *model.VPCEndpointService) *gen.ServiceConfiguration {
+		out := a.toService(c, row)
+		if resource.EndpointServices.IsDeleted(c, row) {
+			out.ServiceState = new(serviceDeleted)
+		}
+		return out
+	}
+
+	rows, next, err := listing.Page(c, in.ServiceIds, in.Filters, in.MaxResults, in.NextToken)
 	return &gen.DescribeVpcEndpointServiceConfigurationsResult{ServiceConfigurations: kit.Map(rows, to), NextToken: next}, err
 }
 

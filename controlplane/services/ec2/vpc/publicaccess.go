@@ -114,8 +114,19 @@ var exclusionListing = resource.PublicAccessExclusions.Listing("DescribeVpcBlock
 func (a *API) describeExclusions(
 	c *action.Call, in *gen.DescribeVpcBlockPublicAccessExclusionsRequest,
 ) (*gen.DescribeVpcBlockPublicAccessExclusionsResult, error) {
-	rows, next, err := exclusionListing.Page(c, in.ExclusionIds, in.Filters, in.MaxResults, in.NextToken)
-	return &gen.DescribeVpcBlockPublicAccessExclusionsResult{VpcBlockPublicAccessExclusions: kit.Map(rows, toExclusion), NextToken: next}, err
+	listing := exclusionListing.WithDeleted(c, resource.Deleted[*model.PublicAccessExclusion]{
+		Row: resource.PublicAccessExclusions.DeletedRow, Filter: "state", State: exclusionDeleted,
+	})
+	to := func(row *model.PublicAccessExclusion) *gen.VpcBlockPublicAccessExclusion {
+		out := toExclusion(row)
+		if resource.PublicAccessExclusions.IsDeleted(c, row) {
+			out.State, out.DeletionTimestamp = new(exclusionDeleted), &store.DeletedResources.Get(c, row.ID).Deleted
+		}
+		return out
+	}
+
+	rows, next, err := listing.Page(c, in.ExclusionIds, in.Filters, in.MaxResults, in.NextToken)
+	return &gen.DescribeVpcBlockPublicAccessExclusionsResult{VpcBlockPublicAccessExclusions: kit.Map(rows, to), NextToken: next}, err
 }
 
 func excludedARN(e *model.PublicAccessExclusion) string {
@@ -124,6 +135,8 @@ func excludedARN(e *model.PublicAccessExclusion) string {
 	}
 	return e.ARNOf("ec2", "subnet/"+e.Resource)
 }
+
+const exclusionDeleted = "delete-complete"
 
 func exclusionState(e *model.PublicAccessExclusion) string {
 	if e.Updated.IsZero() {
@@ -160,15 +173,15 @@ func (a *API) deleteExclusion(
 		return nil, err
 	}
 	deleted := toExclusion(e)
-	deleted.State, deleted.DeletionTimestamp = new("delete-complete"), new(c.Now())
+	deleted.State, deleted.DeletionTimestamp = new(exclusionDeleted), new(c.Now())
 	out := &gen.DeleteVpcBlockPublicAccessExclusionResult{VpcBlockPublicAccessExclusion: deleted}
-	return out, store.PublicAccessExclusions.Delete(c.Tx, e.ID)
+	return out, resource.PublicAccessExclusions.Delete(c, e)
 }
 
 // deleteExclusionOf deletes the exclusion of a VPC or a subnet, if it has one.
 func deleteExclusionOf(c *action.Call, id string) error {
 	if e := store.PublicAccessExclusionsByResource.First(c, id); e != nil {
-		return store.PublicAccessExclusions.Delete(c.Tx, e.ID)
+		return resource.PublicAccessExclusions.Delete(c, e)
 	}
 	return nil
 }

@@ -19,6 +19,7 @@ import (
 const (
 	vpnType          = "ipsec.1" // the only type of gateway that EC2 has
 	defaultAmazonASN = 64512
+	stateDeleted     = "deleted"
 )
 
 func (a *API) registerVPNGateways(r *wire.Registry[*action.Call]) {
@@ -77,8 +78,19 @@ var vpnGatewayListing = resource.VPNGateways.Listing("DescribeVpnGateways", wire
 })
 
 func (a *API) describeVPNGateways(c *action.Call, in *gen.DescribeVpnGatewaysRequest) (*gen.DescribeVpnGatewaysResult, error) {
-	rows, _, err := vpnGatewayListing.Page(c, in.VpnGatewayIds, in.Filters, nil, nil)
-	return &gen.DescribeVpnGatewaysResult{VpnGateways: kit.Map(rows, toVPNGateway)}, err
+	listing := vpnGatewayListing.WithDeleted(c, resource.Deleted[*model.VPNGateway]{
+		Row: resource.VPNGateways.DeletedRow, Filter: "state", State: stateDeleted,
+	})
+	to := func(row *model.VPNGateway) *gen.VpnGateway {
+		out := toVPNGateway(row)
+		if resource.VPNGateways.IsDeleted(c, row) {
+			out.State = new(stateDeleted)
+		}
+		return out
+	}
+
+	rows, _, err := listing.Page(c, in.VpnGatewayIds, in.Filters, nil, nil)
+	return &gen.DescribeVpnGatewaysResult{VpnGateways: kit.Map(rows, to)}, err
 }
 
 func toVPNGateway(g *model.VPNGateway) *gen.VpnGateway {
@@ -153,7 +165,7 @@ func (a *API) deleteVPNGateway(c *action.Call, in *gen.DeleteVpnGatewayRequest) 
 			return nil, err
 		}
 	}
-	return &gen.DeleteVpnGatewayResult{}, store.VPNGateways.Delete(c.Tx, g.ID)
+	return &gen.DeleteVpnGatewayResult{}, resource.VPNGateways.Delete(c, g)
 }
 
 func tableAndVPNGateway(c *action.Call, table, gateway string) (*model.RouteTable, *model.VPNGateway, error) {

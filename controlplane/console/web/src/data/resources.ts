@@ -48,7 +48,11 @@ function resourceOf(region: string, kind: Kind, node: Node): Resource {
 /** Lists the resources of a kind that match EC2 filters. */
 export async function describe(region: string, kind: Kind, filters: Filters = {}): Promise<Resource[]> {
   const [action, member] = listings[kind];
-  return (await ec2Pages(region, action, member, filtered(filters))).map((n) => resourceOf(region, kind, n));
+  const listed = await ec2Pages(region, action, member, filtered(filters));
+
+  // The API still lists a deleted endpoint or virtual private gateway for an hour.
+  const lingers = kind === "endpoint" || kind === "vpn";
+  return listed.filter((n) => !lingers || n.text("state") !== "deleted").map((n) => resourceOf(region, kind, n));
 }
 
 /** Returns a function from ID to label. A user who may not list one of the kinds gets its IDs. */

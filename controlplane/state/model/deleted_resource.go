@@ -1,0 +1,13 @@
+package model
+
+import "time"
+
+// DeletedResource is an EC2 resource that is still listed after its deletion. It is in its own table, so nothing but
+// the Describe actions can take it for a resource: it counts for no quota, and blocks no other deletion.
+type DeletedResource struct {
+	ID string // of the resource
+	Owned
+	Type    string // as in ARNs
+	Deleted time.Time
+	Row     []byte // the resource's last row, as JSON
+}
