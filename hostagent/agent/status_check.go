@@ -15,7 +15,7 @@ func (a *Agent) newStatusChecks() *statuscheck.Monitor {
 		Changed: func(instance string) { a.boots.Hint(instance) },
 	}
 	if a.cfg.Kernel != nil {
-		cfg.NewProbe = statuscheck.Network{Prefix: a.cfg.Prefix, VPC: a.set.VPC, Log: a.cfg.Log}.NewProbe
+		cfg.NewProbe = statuscheck.Network{Prefix: a.cfg.Prefix, VPC: a.set.VPC, LANPort: a.cfg.Kernel.LANPort, Log: a.cfg.Log}.NewProbe
 	}
 	return statuscheck.NewMonitor(cfg)
 }
@@ -39,14 +39,16 @@ func (a *Agent) statusCheck(want *agentpb.Boot, status *agentpb.BootStatus) *age
 	})
 }
 
-// lastBoot returns when a guest last started or rebooted on this host, or zero. A guest that has migrated here was resumed,
-// but has not started.
+// lastBoot returns when a guest last started or rebooted on this host, or zero. A guest that continues from a migration
+// or from saved memory has not started: it already has its addresses, and on a LAN it may have no reason to send anything.
 func lastBoot(status *agentpb.BootStatus) time.Time {
-	migrated := slices.ContainsFunc(status.Steps, func(s *agentpb.Step) bool { return s.Name == boot.StepArrived })
+	continues := slices.ContainsFunc(status.Steps, func(s *agentpb.Step) bool {
+		return s.Name == boot.StepArrived || s.Name == boot.StepRestored
+	})
 
 	var latest int64
 	for _, s := range status.Steps {
-		if s.Name == boot.StepReboot || s.Name == boot.StepResumed && !migrated {
+		if s.Name == boot.StepReboot || s.Name == boot.StepResumed && !continues {
 			latest = max(latest, s.AtUnixNano)
 		}
 	}

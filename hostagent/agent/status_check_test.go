@@ -51,15 +51,17 @@ func TestAgentReportsItsProbes(t *testing.T) {
 	})
 }
 
-func TestAMigrationIsNoBoot(t *testing.T) {
-	status := &agentpb.BootStatus{Steps: []*agentpb.Step{{Name: boot.StepArrived, AtUnixNano: 1}, {Name: boot.StepResumed, AtUnixNano: 2}}}
-	if got := lastBoot(status); !got.IsZero() {
-		t.Errorf("a guest that has only migrated booted at %v", got)
-	}
+func TestAGuestThatContinuesHasNotBooted(t *testing.T) {
+	for _, step := range []string{boot.StepArrived, boot.StepRestored} {
+		status := &agentpb.BootStatus{Steps: []*agentpb.Step{{Name: step, AtUnixNano: 1}, {Name: boot.StepResumed, AtUnixNano: 2}}}
+		if got := lastBoot(status); !got.IsZero() {
+			t.Errorf("after %s, the guest booted at %v", step, got)
+		}
 
-	status.Steps = append(status.Steps, &agentpb.Step{Name: boot.StepReboot, AtUnixNano: 3})
-	if got := lastBoot(status); got.UnixNano() != 3 {
-		t.Errorf("a guest that has rebooted since booted at %v", got)
+		status.Steps = append(status.Steps, &agentpb.Step{Name: boot.StepReboot, AtUnixNano: 3})
+		if got := lastBoot(status); got.UnixNano() != 3 {
+			t.Errorf("after %s and a reboot, the guest booted at %v", step, got)
+		}
 	}
 }
 

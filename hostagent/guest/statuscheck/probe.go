@@ -19,20 +19,21 @@ const (
 	maxLearned = 4
 )
 
-// lanAsker asks guests on a LAN, whose router is unknown. Its addresses belong to no machine: RFC 3927 reserves the first 256
-// link-local addresses. The sender 0.0.0.0 would look like a conflict to a guest that is just taking its address.
-var lanAsker = asker{
-	mac:  net.HardwareAddr{0xfa, 0x6d, 0x69, 0x63, 0x61, 0x01},
-	ipv4: netip.MustParseAddr("169.254.0.254"),
-	ipv6: netip.MustParseAddr("fe80::f86d:69ff:fe63:6101"),
-}
+// On a LAN, the router is unknown, so the host asks from addresses that belong to no machine. RFC 3927 reserves the first
+// 256 link-local addresses. The sender 0.0.0.0 would look like a conflict to a guest that is just taking its address.
+var (
+	lanAskerIPv4 = netip.MustParseAddr("169.254.0.254")
+	lanAskerIPv6 = netip.MustParseAddr("fe80::f86d:69ff:fe63:6101")
+)
 
 // Network describes the network of a host with real guests.
 type Network struct {
 	Prefix string // of the names of namespaces and taps
 	// VPC returns an assigned VPC, or nil.
 	VPC func(id string) *agentpb.VPC
-	Log *slog.Logger
+	// LANPort returns the applied plan of an interface on a LAN.
+	LANPort func(eni string) (plan.LANPort, bool)
+	Log     *slog.Logger
 }
 
 // NewProbe returns a probe that asks a guest through its taps.
@@ -115,14 +116,14 @@ func (p *tapProbe) portOf(i *agentpb.Interface) (*port, error) {
 	if err != nil {
 		return nil, err
 	}
-	o := &port{id: i.Id, mac: mac, asker: lanAsker}
 
-	namespace := plan.LANNamespaceName(p.network.Prefix)
-	if i.Lan == nil {
-		namespace = plan.NamespaceName(p.network.Prefix, i.VpcId)
-		if o.asker, err = p.network.routerOf(i); err != nil {
-			return nil, err
-		}
+	namespace, askerOf := plan.NamespaceName(p.network.Prefix, i.VpcId), p.network.routerOf
+	if i.Lan != nil {
+		namespace, askerOf = plan.LANNamespaceName(p.network.Prefix), p.network.bridgeOf
+	}
+	o := &port{id: i.Id, mac: mac}
+	if o.asker, err = askerOf(i); err != nil {
+		return nil, err
 	}
 
 	o.socket, err = openSocket(namespace, plan.TapName(p.network.Prefix, i.Id), i.Lan != nil)
@@ -155,6 +156,16 @@ func (n Network) routerOf(i *agentpb.Interface) (asker, error) {
 	}
 
 	return asker{}, fmt.Errorf("the subnet %s is not assigned to this host", i.SubnetId)
+}
+
+// bridgeOf returns the asker for an interface on a LAN. It has the MAC address of the interface's bridge, so that the
+// replies end there and are not flooded to the LAN.
+func (n Network) bridgeOf(i *agentpb.Interface) (asker, error) {
+	port, planned := n.LANPort(i.Id)
+	if !planned {
+		return asker{}, fmt.Errorf("%s has no bridge yet", i.Id)
+	}
+	return asker{mac: port.Bridge.MAC, ipv4: lanAskerIPv4, ipv6: lanAskerIPv6}, nil
 }
 
 // listen reads the frames that arrived since the previous probe, and reports whether they show a configured interface.

@@ -37,7 +37,13 @@ func newWiring(t *testing.T, onLAN bool) *wiring {
 	w.host.MustIP(t, "link add br0 type bridge", "link set br0 addrgenmode none", "link set br0 up")
 
 	vpc := &agentpb.VPC{Subnets: []*agentpb.Subnet{{Id: "subnet-1", Cidr: "10.9.0.0/24"}}}
-	w.probe = Network{Prefix: w.prefix, VPC: func(string) *agentpb.VPC { return vpc }, Log: slog.Default()}.NewProbe()
+	port := plan.LANPort{Bridge: plan.Link{MAC: net.HardwareAddr{0xfa, 1, 2, 3, 4, 5}}}
+	w.probe = Network{
+		Prefix:  w.prefix,
+		VPC:     func(string) *agentpb.VPC { return vpc },
+		LANPort: func(string) (plan.LANPort, bool) { return port, true },
+		Log:     slog.Default(),
+	}.NewProbe()
 	t.Cleanup(w.probe.Close)
 	return w
 }

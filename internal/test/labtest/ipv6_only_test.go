@@ -73,6 +73,7 @@ func TestDebianGuestInIPv6OnlySubnet(t *testing.T) {
 	g.output = bufio.NewReader(g.shell)
 	t.Log(g.do(t, "ip addr show dev eth0; ip route; ip -6 route; cat /etc/resolv.conf"))
 	g.expect(t, "hostname", g.id)
+	l.awaitStatusOK(t, g.id)
 	g.expect(t, "ip -4 route show default | wc -l", "0")
 	_, name := l.balance(t, "HTTP", "ipv6", g.id)
 	l.awaitPage(t, outside6, l.nodesOf(t, name, 2))

@@ -71,6 +71,7 @@ func TestGuestOnALAN(t *testing.T) {
 	own := l.lease(t, appliance, "", 1)
 	testkit.Wait(t, deadline, "the appliance to answer", func() bool { return l.lan.Reaches(own + ":7") })
 	l.awaitConsoleText(t, appliance, "MICA-TINY: metadata none")
+	l.awaitStatusOK(t, appliance)
 
 	l.mica(t, "rm", "web", "appliance", "--yes")
 	l.awaitNoLANNamespace(t, "h1")
