@@ -1,12 +1,18 @@
 #!/bin/sh
 # Installs links from the device names of EC2's API, such as /dev/sdf and /dev/xvdf, to this guest's disks and their partitions.
-# The guest needs systemd, udev and curl. An argument names the root of an image that is being built.
+# With systemd, the links follow every later change. Otherwise they are those of the present disks, until the next boot.
+# An argument names the root of an image that is being built.
 set -eu
 root=${1:-}
-units=$root/etc/systemd/system
-mkdir -p "$root/usr/local/sbin" "$root/etc/udev/rules.d" "$units/sysinit.target.wants"
 
-cat > "$root/usr/local/sbin/mica-device-names.new" <<'PROGRAM'
+bin=/usr/local/sbin
+if ! { mkdir -p "$root$bin" && [ -w "$root$bin" ]; } 2> /dev/null; then # Flatcar's /usr is read-only
+    bin=/opt/bin
+    mkdir -p "$root$bin"
+fi
+program=$bin/mica-device-names
+
+cat > "$root$program.new" <<'PROGRAM'
 #!/bin/sh
 # Links the device names of EC2's API to this guest's disks.
 #
@@ -15,7 +21,7 @@ cat > "$root/usr/local/sbin/mica-device-names.new" <<'PROGRAM'
 #   mica-device-names nodes         for udev: restore the kernel's own device nodes
 set -eu
 PATH=/usr/sbin:/usr/bin:/sbin:/bin
-service=http://169.254.169.254
+service=169.254.169.254
 known=/run/mica-device-names # a file for each disk, with its names
 
 # The kernel may give a new SCSI disk a name that is already a link to another disk. The name then belongs to the kernel.
@@ -55,7 +61,8 @@ serial() {
 
 await_network() {
     # ifupdown starts after the local file systems are mounted, and these may be waiting for the links.
-    if [ -e /etc/network/interfaces ] && grep -Eq '^/dev/(xvd|sd)' /etc/fstab && systemctl --quiet is-enabled networking.service; then
+    if [ -d /run/systemd/system ] && [ -e /etc/network/interfaces ] &&
+        grep -Eq '^/dev/(xvd|sd)' /etc/fstab && systemctl --quiet is-enabled networking.service; then
         systemctl --no-block --job-mode=ignore-dependencies start networking.service
     fi
 
@@ -67,22 +74,42 @@ await_network() {
     done
 }
 
+# request METHOD PATH HEADER prints the body of an answer. Its status is 2 for a refusal, and 1 if another try may help.
+request() {
+    if command -v curl > /dev/null; then
+        answer=$(curl -qsi --noproxy '*' -m 10 -X "$1" -H "$3" "http://$service/$2") || return 1
+    else # BusyBox's wget cannot PUT, and its nc ends with its input
+        answer=$({ printf '%s /%s HTTP/1.0\r\n%s\r\nContent-Length: 0\r\n\r\n' "$1" "$2" "$3"; sleep 2; } | nc "$service" 80) || return 1
+    fi
+
+    case ${answer#* } in
+        200*) echo "$answer" | tr -d '\r' | sed '1,/^$/d' ;;
+        403* | 404*) return 2 ;; # the service is disabled, or of an older release
+        *) return 1 ;;
+    esac
+}
+
 # Prints a line for each disk: its serial number and its names. The host's agent may be restarting.
 fetch() {
     for pause in 0.2 0.5 1 2 4 8 16 30; do
         status=0
-        token=$(curl -qfsS --noproxy '*' -m 10 -X PUT -H 'X-aws-ec2-metadata-token-ttl-seconds: 60' "$service/latest/api/token" 2>&1) &&
-            table=$(curl -qfsS --noproxy '*' -m 10 -H "X-aws-ec2-metadata-token: $token" "$service/mica/devices" 2>&1) || status=$?
-        if [ "$status" = 0 ]; then
-            echo "$table"
-            return 0
-        fi
-
-        case "$token ${table:-}" in *'error: 403'* | *'error: 404'*) break ;; esac # disabled, or an older release of Mica
+        token=$(request PUT latest/api/token 'X-aws-ec2-metadata-token-ttl-seconds: 60') &&
+            request GET mica/devices "X-aws-ec2-metadata-token: $token" || status=$?
+        case $status in
+            0) return 0 ;;
+            2) break ;;
+        esac
         sleep "$pause"
     done
     echo "mica-device-names: the metadata service has not provided the device names" >&2
     return 1
+}
+
+link_without_udev() {
+    for device in /sys/class/block/[sv]d*; do
+        for link in $(links "${device##*/}"); do ln -sf "${device##*/}" "/dev/$link"; done
+    done
+    rm -r "$known" # nothing would remove the file of a detached disk
 }
 
 update() {
@@ -110,9 +137,12 @@ update() {
         mv "$known/$disk.$$" "$known/$disk"
         set -- "$@" "--sysname-match=$disk" "--sysname-match=${disk}[0-9]*"
     done
-    [ $# -gt 0 ] || return 0
 
-    udevadm trigger --settle --action=change --subsystem-match=block "$@"
+    if [ ! -d /run/systemd/system ]; then
+        link_without_udev
+    elif [ $# -gt 0 ]; then
+        udevadm trigger --settle --action=change --subsystem-match=block "$@"
+    fi
 }
 
 case ${1:-} in
@@ -121,26 +151,30 @@ case ${1:-} in
     *) update ;;
 esac
 PROGRAM
-chmod 755 "$root/usr/local/sbin/mica-device-names.new"
-mv "$root/usr/local/sbin/mica-device-names.new" "$root/usr/local/sbin/mica-device-names"
+chmod 755 "$root$program.new"
+mv "$root$program.new" "$root$program"
+
+if [ -z "$root" ] && [ ! -d /run/systemd/system ]; then exec "$program"; fi
+units=$root/etc/systemd/system
+mkdir -p "$root/etc/udev/rules.d" "$units/sysinit.target.wants"
 
 # The number puts these rules before those that read the disk through its node.
-cat > "$root/etc/udev/rules.d/55-mica-device-names.rules" <<'RULES'
+cat > "$root/etc/udev/rules.d/55-mica-device-names.rules" <<RULES
 # udev may not use the network, so a service asks for a new disk's names, and then repeats the disk's event.
 SUBSYSTEM!="block", GOTO="mica_device_names_end"
 KERNEL!="sd*|vd*", GOTO="mica_device_names_end"
 
-ACTION=="add", PROGRAM=="/usr/local/sbin/mica-device-names nodes", ENV{MICA_NODES}="checked"
-ACTION!="remove", ENV{DEVTYPE}=="disk", TAG+="systemd", ENV{SYSTEMD_WANTS}+="mica-device-names@%k.service"
-ACTION!="remove", PROGRAM=="/usr/local/sbin/mica-device-names links %k", RESULT=="?*", SYMLINK+="%c"
+ACTION=="add", PROGRAM=="$program nodes", ENV{MICA_NODES}="checked"
+ACTION=="add", ENV{DEVTYPE}=="disk", TAG+="systemd", ENV{SYSTEMD_WANTS}+="mica-device-names@%k.service"
+ACTION!="remove", PROGRAM=="$program links %k", RESULT=="?*", SYMLINK+="%c"
 ACTION=="remove", ENV{DEVTYPE}=="disk", RUN+="/bin/rm -f /run/mica-device-names/%k"
 # When udev removes a link, it also removes a node that has taken the link's place.
-ACTION!="add", RUN+="/usr/local/sbin/mica-device-names nodes"
+ACTION!="add", RUN+="$program nodes"
 
 LABEL="mica_device_names_end"
 RULES
 
-cat > "$units/mica-device-names.service" <<'UNIT'
+cat > "$units/mica-device-names.service" <<UNIT
 [Unit]
 Description=Device names of the disks that are present at boot
 DefaultDependencies=no
@@ -150,11 +184,11 @@ Before=cloud-init.service cloud-init-network.service
 [Service]
 Type=oneshot
 RemainAfterExit=yes
-ExecStart=-/usr/local/sbin/mica-device-names
+ExecStart=-$program
 UNIT
 ln -sf ../mica-device-names.service "$units/sysinit.target.wants/"
 
-cat > "$units/mica-device-names@.service" <<'UNIT'
+cat > "$units/mica-device-names@.service" <<UNIT
 [Unit]
 Description=Device names of the disk %I
 DefaultDependencies=no
@@ -162,10 +196,10 @@ After=mica-device-names.service
 
 [Service]
 Type=oneshot
-ExecStart=-/usr/local/sbin/mica-device-names
+ExecStart=-$program
 UNIT
 
 if [ -z "$root" ]; then
     udevadm control --reload
-    /usr/local/sbin/mica-device-names
+    "$program"
 fi

@@ -106,3 +106,27 @@ func mountsByName(t *testing.T, disk, hardware, bootCommand string) {
 	want("plugged", "1 2 2")
 	want("again", "kept late")
 }
+
+// The tiny guest has neither systemd nor curl, like Alpine.
+func TestDeviceNamesWithBusyBox(t *testing.T) {
+	testkit.Long(t, testkit.GroupGuests)
+	m := real(t)
+	const script = `wget -qO- http://169.254.169.254/mica/device-names.sh | sh
+echo "NAMES $(readlink /dev/xvda) $(readlink /dev/sdf) $(readlink /dev/xvdf) END" > /dev/console`
+
+	id := m.Run("--image-id", m.ImportTiny(), "--instance-type", "t3.nano", "--metadata-options", "HttpTokens=required",
+		"--block-device-mappings", "DeviceName=/dev/sdf,Ebs={VolumeSize=1}", "--user-data", UserData(script))
+	if got := m.WaitConsole(id, "NAMES (.*) END", patience)[1]; got != "vda vdb vdb" {
+		t.Errorf("the links lead to %q\n%s", got, m.Console(id))
+	}
+}
+
+func TestDeviceNamesAfterAFastLaunch(t *testing.T) {
+	testkit.Long(t, testkit.GroupDebian)
+	m := withSavedDebian(t)
+
+	id := m.run("--user-data", UserData(`echo "NAMES $(blkid -o value -s LABEL /dev/xvda1) END" > /dev/ttyS0`))
+	if got := m.WaitConsole(id, "NAMES (.*) END", 2*patience)[1]; got != "rootfs" {
+		t.Errorf("/dev/xvda1 has the label %q\n%s", got, m.Console(id))
+	}
+}
