@@ -124,6 +124,9 @@ func (i *Instance) Needs() (features []string) {
 	if i.needsKeptHardware() {
 		features = append(features, FeatureKeptHardware)
 	}
+	if i.needsAmazonFirmware() {
+		features = append(features, FeatureAmazonFirmware)
+	}
 	if i.CPU.Nested == NestedEnabled {
 		features = append(features, FeatureNested)
 	}

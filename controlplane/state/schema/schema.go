@@ -147,6 +147,5 @@ var (
 	CPUCredits       = Feature{23} // an account's default credit specifications
 	GuestIdentity    = Feature{23} // the keys for IMDSv2 tokens and identity documents
 	AmazonFirmware   = Feature{23} // guests whose SMBIOS names EC2 as the firmware's vendor
-	StoreDevices     = Feature{23} // the device names of an instance store
 	DeletedResources = Feature{23} // further resources that stay listed after they were deleted
 )
