@@ -39,7 +39,8 @@ func ForClient(r store.Reader, node, client, target *model.Interface, h model.He
 		w.groups(target, h, false, &sender)
 	if passes {
 		w.hop(at(target, h))
-		w.out.Found = w.back()
+		w.replying = true
+		w.out.Found = from.ID == to.ID || w.acl(to, h.Back(), true) && w.acl(from, h.Back(), false)
 	}
 	return w.out
 }

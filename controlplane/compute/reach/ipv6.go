@@ -83,7 +83,8 @@ func (w *walker) enterIPv6(g *model.InternetGateway, here model.Hop) bool {
 		return w.stop(publicAccessBlocked, here)
 	}
 	w.hop(here)
-	return w.deliver(i, here.Header, nil, "", g.ID) && (w.arrivedAt(i, here.Header) || w.stop("NO_POSSIBLE_DESTINATION", at(i, here.Header)))
+	w.begin(leg{gateway: g.ID, header: here.Header})
+	return w.deliver(i, here.Header, nil, nil) && (w.arrivedAt(i, here.Header) || w.stop("NO_POSSIBLE_DESTINATION", at(i, here.Header)))
 }
 
 // toEgressOnly takes a packet out through an egress-only internet gateway.
@@ -92,12 +93,14 @@ func (w *walker) toEgressOnly(i *model.Interface, id string, here model.Hop) boo
 		return w.stop("BAD_STATE_ROUTE", here)
 	}
 	gate := model.Hop{Kind: model.HopEgressOnly, ID: id, VPC: here.VPC, Header: here.Header}
-	return w.exitIPv6(gate, w.blockMode(i) == model.BlockBidirectional)
+	return w.exitIPv6(i, gate, w.blockMode(i) == model.BlockBidirectional)
 }
 
 // exitIPv6 takes an IPv6 packet through a gateway, and into the destination's VPC if the destination is an interface.
-func (w *walker) exitIPv6(gate model.Hop, blocked bool) bool {
+func (w *walker) exitIPv6(from *model.Interface, gate model.Hop, blocked bool) bool {
 	switch {
+	case !Owns(from, gate.Header.Source): // as in IPv4, a router must use its own address
+		return w.stop("IGW_PUBLIC_IP_ASSOCIATION_FOR_EGRESS", gate)
 	case gate.Header.Destination.IsPrivate() && !w.privateOutside:
 		return w.stop("IGW_DESTINATION_ADDRESS_NOT_IN_RFC1918_EGRESS", gate)
 	case blocked:

@@ -15,19 +15,11 @@ type walker struct {
 	r       store.Reader
 	to      end
 	out     model.Reachability
-	crossed []crossing // borders of subnets, in order: the answer crosses them back
-	visited []string   // interfaces that passed it on
+	legs    []*leg   // in order; the last one is being walked
+	visited []string // NAT gateways that passed it on
 
+	replying       bool // the request has arrived, and its reply is being walked
 	privateOutside bool // see Query
-}
-
-// crossing is a border of a subnet that the packet went over, in or out.
-type crossing struct {
-	subnet *model.Subnet
-	header model.Header
-	egress bool
-	// back says that the answer needs a route here, and where it comes by.
-	target string
 }
 
 func (w *walker) run(from end, h model.Header) model.Reachability {
@@ -35,6 +27,7 @@ func (w *walker) run(from end, h model.Header) model.Reachability {
 	if from.gateway != nil {
 		done = w.enter(from.gateway, h)
 	} else {
+		w.begin(leg{from: from.eni, header: h})
 		done = (from.vpn == nil || w.throughVPN(from, h)) && w.leave(from.eni, h, from.eni)
 	}
 	if done {
@@ -44,11 +37,17 @@ func (w *walker) run(from end, h model.Header) model.Reachability {
 	return w.out
 }
 
-func (w *walker) hop(h model.Hop) { w.out.Forward = append(w.out.Forward, h) }
+func (w *walker) hop(h model.Hop) {
+	if w.replying {
+		w.out.Return = append(w.out.Return, h)
+	} else {
+		w.out.Forward = append(w.out.Forward, h)
+	}
+}
 
 // stop notes why the packet gets no further.
 func (w *walker) stop(code string, at model.Hop, groups ...string) bool {
-	w.out.Obstacles = append(w.out.Obstacles, model.Obstacle{Code: code, Hop: at, Groups: groups})
+	w.out.Obstacles = append(w.out.Obstacles, model.Obstacle{Code: code, Hop: at, Groups: groups, Return: w.replying})
 	return false
 }
 
@@ -74,7 +73,8 @@ func (w *walker) enter(g *model.InternetGateway, h model.Header) bool {
 		h.Destination = i.PrivateIPs()[k]
 		here.Header = h
 		w.hop(here)
-		return w.deliver(i, h, nil, "", g.ID)
+		w.begin(leg{gateway: g.ID, header: h})
+		return w.deliver(i, h, nil, nil)
 	}
 	return w.stop("IGW_PRIVATE_IP_ASSOCIATION_FOR_INGRESS", here)
 }
@@ -111,27 +111,35 @@ func (w *walker) leave(i *model.Interface, h model.Header, origin *model.Interfa
 	if subnet == nil {
 		return w.stop("UNKNOWN_RESOURCE", at(i, h))
 	}
-	if subnet.CIDR.Contains(h.Destination) || subnet.IPv6.CIDR.Contains(h.Destination) {
+	if contains(subnet, h.Destination) {
 		return w.arrive(i.VPC, h, subnet, origin)
 	}
-	if !w.acl(subnet, h, true) {
+	if w.leavesSubnet(subnet, h.Destination) && !w.acl(subnet, h, true) {
 		return false
 	}
 	return w.route(i, subnet, h, origin)
 }
 
+func contains(s *model.Subnet, a netip.Addr) bool {
+	return s.CIDR.Contains(a) || s.IPv6.CIDR.Contains(a)
+}
+
+// leavesSubnet reports whether a routed packet crosses the subnet's border, and thus its ACL. A packet for a router in
+// the same subnet does not.
+func (w *walker) leavesSubnet(s *model.Subnet, to netip.Addr) bool {
+	_, route := routeFor(w.r, s, to)
+	router := store.Interfaces.Get(w.r, route.Target)
+	return router == nil || router.Subnet != s.ID
+}
+
 // route takes a packet where the routes of a subnet lead.
 func (w *walker) route(i *model.Interface, subnet *model.Subnet, h model.Header, origin *model.Interface) bool {
-	table, route := routeFor(w.r, subnet, h.Destination)
-	here := model.Hop{Kind: model.HopRouteTable, VPC: subnet.VPC, Subnet: subnet.ID, Header: h, Route: route}
-	if table != nil {
-		here.ID = table.ID
-	}
+	here := routeHop(w.r, subnet, h)
+	route := here.Route
 	if route.Target == "" {
 		return w.stop("NO_ROUTE_TO_DESTINATION", here)
 	}
 	w.hop(here)
-	w.crossed[len(w.crossed)-1].target = route.Target
 	kind, _, _ := strings.Cut(route.Target, "-")
 	switch kind {
 	case "local":
@@ -147,14 +155,40 @@ func (w *walker) route(i *model.Interface, subnet *model.Subnet, h model.Header,
 	case "pcx":
 		return w.throughPeering(route.Target, here, subnet, origin)
 	case "eni":
-		next := store.Interfaces.Get(w.r, route.Target)
-		if next == nil || next.Instance == "" || next.LAN != "" || slices.Contains(w.visited, route.Target) {
-			return w.stop("BAD_STATE_ROUTE", here)
-		}
-		w.visited = append(w.visited, next.ID)
-		return w.deliver(next, h, subnet, "", "") && (w.arrivedAt(next, h) || w.leave(next, h, origin))
+		return w.throughRouter(here, subnet, origin)
 	}
 	return w.stop("BAD_STATE_ROUTE", here)
+}
+
+// throughRouter hands a packet to the interface that a route leads to. The analysis assumes that its guest sends the packet
+// on unchanged, through the same interface.
+func (w *walker) throughRouter(here model.Hop, from *model.Subnet, origin *model.Interface) bool {
+	h, router := here.Header, w.routerAt(here.Route)
+	if router == nil || slices.Contains(w.leg().routers, router.ID) || w.leg().from != nil && router.ID == w.leg().from.ID {
+		return w.stop("BAD_STATE_ROUTE", here)
+	}
+	if !w.deliver(router, h, from, origin) {
+		return false
+	}
+	if w.arrivedAt(router, h) && !slices.Contains(router.PublicIPs(), h.Destination) { // only the gateway knows that address
+		return true
+	}
+	if Owns(router, h.Destination) {
+		return w.stop("NO_POSSIBLE_DESTINATION", at(router, h))
+	}
+
+	w.leg().routers = append(w.leg().routers, router.ID)
+	w.leg().to = nil
+	return w.leave(router, h, origin)
+}
+
+// routerAt returns the instance's interface that a route leads to, or nil.
+func (w *walker) routerAt(route model.Route) *model.Interface {
+	i := store.Interfaces.Get(w.r, route.Target)
+	if i == nil || i.Instance == "" || i.LAN != "" {
+		return nil
+	}
+	return i
 }
 
 func (w *walker) toInternet(i *model.Interface, id string, here model.Hop) bool {
@@ -165,7 +199,7 @@ func (w *walker) toInternet(i *model.Interface, id string, here model.Hop) bool 
 	}
 	gate := model.Hop{Kind: model.HopInternet, ID: id, VPC: g.VPC, Header: h}
 	if h.Destination.Is6() {
-		return w.exitIPv6(gate, w.blockMode(i) != model.BlockOff)
+		return w.exitIPv6(i, gate, w.blockMode(i) != model.BlockOff)
 	}
 	public := publicOf(i, h.Source)
 	switch {
@@ -212,9 +246,12 @@ func (w *walker) throughNAT(id string, here model.Hop) bool {
 	if here.Subnet != n.Subnet && !w.acl(subnet, h, false) {
 		return false
 	}
+	w.leg().to = eni
+
 	h.Source = eni.PrivateIP
 	gate.Header = h
 	w.hop(gate)
+	w.begin(leg{from: eni, header: h})
 	return w.leave(eni, h, nil)
 }
 
@@ -230,22 +267,15 @@ func (w *walker) throughPeering(id string, here model.Hop, from *model.Subnet, o
 		return w.stop("PCX_REQUIRES_ADDRESS_IN_VPC_CIDR", gate)
 	}
 	w.hop(gate)
-	return w.arriveVia(other.ID, here.Header, from, origin, id)
+	w.leg().peering = id
+	return w.arrive(other.ID, here.Header, from, origin)
 }
 
 // arrive delivers a packet to whom its destination address belongs to in a VPC.
 func (w *walker) arrive(vpc string, h model.Header, from *model.Subnet, origin *model.Interface) bool {
-	return w.arriveVia(vpc, h, from, origin, "local")
-}
-
-func (w *walker) arriveVia(vpc string, h model.Header, from *model.Subnet, origin *model.Interface, via string) bool {
 	for subnet := range store.SubnetsByVPC.All(w.r, vpc) {
 		if i := InterfaceAt(w.r, subnet, h.Destination); i != nil && i.LAN == "" {
-			source := ""
-			if origin != nil && Owns(origin, h.Source) {
-				source = origin.ID
-			}
-			return w.deliver(i, h, from, source, via) && (w.arrivedAt(i, h) || w.stop("NO_POSSIBLE_DESTINATION", at(i, h)))
+			return w.deliver(i, h, from, origin) && (w.arrivedAt(i, h) || w.stop("NO_POSSIBLE_DESTINATION", at(i, h)))
 		}
 	}
 	return w.stop("NO_POSSIBLE_DESTINATION", model.Hop{Kind: model.HopInterface, VPC: vpc, Header: h})
@@ -260,31 +290,31 @@ func (w *walker) arrivedAt(i *model.Interface, h model.Header) bool {
 }
 
 // deliver brings a packet into an interface: through its subnet's ACL, unless it comes
-// from there, and its groups. via is the target that the answer's route must have.
-func (w *walker) deliver(i *model.Interface, h model.Header, from *model.Subnet, origin, via string) bool {
+// from there, and its groups. origin is as in leave.
+func (w *walker) deliver(i *model.Interface, h model.Header, from *model.Subnet, origin *model.Interface) bool {
 	subnet := store.Subnets.Get(w.r, i.Subnet)
 	if subnet == nil {
 		return w.stop("UNKNOWN_RESOURCE", at(i, h))
 	}
-	if from == nil || from.ID != subnet.ID {
-		if !w.acl(subnet, h, false) {
-			return false
-		}
-		w.crossed[len(w.crossed)-1].target = via
+	if (from == nil || from.ID != subnet.ID) && !w.acl(subnet, h, false) {
+		return false
 	}
-	if (i.Kind == "" || i.Kind == model.KindVPCEndpoint || i.Kind == model.KindMountTarget) && !w.groups(i, h, false, store.Interfaces.Get(w.r, origin)) {
+	if origin != nil && !Owns(origin, h.Source) {
+		origin = nil
+	}
+	if (i.Kind == "" || i.Kind == model.KindVPCEndpoint || i.Kind == model.KindMountTarget) && !w.groups(i, h, false, origin) {
 		return false
 	}
 	if i.SourceDestCheck && !Owns(i, h.Destination) {
 		return w.stop("ENI_SOURCE_DEST_CHECK_RESTRICTION", at(i, h))
 	}
 	w.hop(at(i, h))
+	w.leg().to = i
 	return true
 }
 
 // acl checks a packet against the ACL of a subnet.
 func (w *walker) acl(subnet *model.Subnet, h model.Header, egress bool) bool {
-	w.crossed = append(w.crossed, crossing{subnet: subnet, header: h, egress: egress})
 	hop, passes := judgeACL(w.r, subnet, h, egress)
 	if !passes {
 		return w.stop("SUBNET_ACL_RESTRICTION", hop)
@@ -295,34 +325,14 @@ func (w *walker) acl(subnet *model.Subnet, h model.Header, egress bool) bool {
 	return true
 }
 
-// back looks whether the answer gets to the source: security groups let it, ACLs need an
-// entry, and each subnet a route by which the question came.
-func (w *walker) back() bool {
-	for _, c := range slices.Backward(w.crossed) {
-		h := c.header.Back()
-		hop, passes := judgeACL(w.r, c.subnet, h, !c.egress)
-		if !passes {
-			w.out.Obstacles = append(w.out.Obstacles, model.Obstacle{Code: "SUBNET_ACL_RESTRICTION", Hop: hop, Return: true})
-			return false
-		}
-		if hop.ID != "" {
-			w.out.Return = append(w.out.Return, hop)
-		}
-		if c.egress || c.target == "" { // it comes in here, and is there
-			continue
-		}
-		table, route := routeFor(w.r, c.subnet, h.Destination)
-		here := model.Hop{Kind: model.HopRouteTable, VPC: c.subnet.VPC, Subnet: c.subnet.ID, Header: h, Route: route}
-		if table != nil {
-			here.ID = table.ID
-		}
-		if route.Target != c.target {
-			w.out.Obstacles = append(w.out.Obstacles, model.Obstacle{Code: "NO_ROUTE_TO_DESTINATION", Hop: here, Return: true})
-			return false
-		}
-		w.out.Return = append(w.out.Return, here)
+// routeHop looks a packet up in the route table of a subnet.
+func routeHop(r store.Reader, subnet *model.Subnet, h model.Header) model.Hop {
+	table, route := routeFor(r, subnet, h.Destination)
+	hop := model.Hop{Kind: model.HopRouteTable, VPC: subnet.VPC, Subnet: subnet.ID, Header: h, Route: route}
+	if table != nil {
+		hop.ID = table.ID
 	}
-	return true
+	return hop
 }
 
 // routeFor returns the table of a subnet and its route for an address: the longest prefix.
