@@ -53,5 +53,5 @@ func onSATA(d libvirtxml.DomainDisk) bool {
 // isCompatible reports whether a guest booted with the compatible hardware set.
 func isCompatible(d *libvirtxml.DomainDeviceList) bool { return slices.ContainsFunc(d.Disks, onSATA) }
 
-// asE1000E turns a virtio interface into an Intel 82574L. That has one queue, and the guest learns the MTU only by DHCP.
-func asE1000E(i *libvirtxml.DomainInterface) { i.Model.Type, i.Driver, i.MTU = "e1000e", nil, nil }
+// asE1000E turns a virtio interface into an Intel 82574L. That has one queue.
+func asE1000E(i *libvirtxml.DomainInterface) { i.Model.Type, i.Driver = "e1000e", nil }

@@ -27,9 +27,8 @@ func newNIC(n hypervisor.NIC) libvirtxml.DomainInterface {
 		Model:  &libvirtxml.DomainInterfaceModel{Type: "virtio"},
 		ROM:    &libvirtxml.DomainROM{Enabled: "no"},
 	}
-	if n.MTU > 0 {
-		i.MTU = &libvirtxml.DomainInterfaceMTU{Size: uint(n.MTU)}
-	}
+
+	// The device has no MTU, because Linux would take it as the largest that the guest may set. DHCP announces the MTU.
 	// The driver is not named: libvirt then uses vhost under KVM if the host has /dev/vhost-net, and QEMU's own otherwise.
 	if n.Queues > 1 {
 		i.Driver = &libvirtxml.DomainInterfaceDriver{Queues: uint(n.Queues)}

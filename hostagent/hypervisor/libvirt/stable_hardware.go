@@ -77,6 +77,7 @@ func inherit(prefix string, theirs *libvirtxml.Domain, spec hypervisor.Spec) (*l
 				y.Interfaces[i].MAC.Address, has, wanted)
 		}
 		y.Interfaces[i].Address = x.Interfaces[at].Address
+		y.Interfaces[i].MTU = x.Interfaces[at].MTU // earlier releases gave the device one
 	}
 	for i := range y.RNGs {
 		y.RNGs[i].Address = x.RNGs[i].Address

@@ -84,7 +84,6 @@
       <mac address="02:11:22:33:44:56"></mac>
       <target dev="tap6789abcdef1" managed="no"></target>
       <model type="virtio"></model>
-      <mtu size="1450"></mtu>
       <rom enabled="no"></rom>
     </interface>
     <serial type="unix">
