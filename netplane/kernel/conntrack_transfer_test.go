@@ -9,6 +9,7 @@ import (
 
 	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/netplane/kernel"
+	"github.com/micacloud/mica/netplane/plan"
 )
 
 // TestCarriedConnectionsGoOn: connections of a guest that the host's tracking has never
@@ -20,6 +21,7 @@ func TestCarriedConnectionsGoOn(t *testing.T) {
 	_, source, err := kernel.Uplinks()
 	require.NoError(t, err)
 	w.host.Address = source
+	w.host.VPCs[0].Groups[0].Egress = []plan.Rule{tcp(22, everywhere), tcp(23, everywhere)} // replies need their entries
 	w.boot()
 	a, b := w.guests[eniID(0x1a)], w.guests[eniID(0x1b)]
 	a.listen(22)
@@ -69,6 +71,7 @@ func TestCarriedConnectionsGoOn(t *testing.T) {
 	stranger.From = netip.MustParseAddrPort("192.88.99.1:1000")
 	stranger.To, stranger.ReplyFrom, stranger.ReplyTo = netip.MustParseAddrPort("192.88.99.2:1"), netip.MustParseAddrPort("192.88.99.2:1"), stranger.From
 	require.NoError(t, w.k.Carry(t.Context(), vpcID(1), of, append(flows, stranger)))
+	require.NoError(t, w.k.Carry(t.Context(), vpcID(1), []netip.Addr{b.iface.PrivateIP}, flows)) // the flush has taken the neighbour's too
 	for name, c := range kept {
 		if !talks(c) {
 			t.Errorf("%s: it was carried and does not pass:\n%s", name, w.sh(vpcID(1), "conntrack", "-L"))

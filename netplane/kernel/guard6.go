@@ -117,6 +117,9 @@ func addressCheckTable(g *plan.Guard6) nftTable {
 	return t
 }
 
+// afterSecurityTable is a priority after that of the security table, which also reads the mark. It is 150 with iptables-nft.
+const afterSecurityTable = 160
+
 // hopTable marks packets by their next hop while they cross ip6tables' FORWARD. The mark is removed afterwards,
 // because a tunnel would pass it on to the host's policy routing.
 func hopTable(g *plan.Guard6) nftTable {
@@ -135,7 +138,7 @@ func hopTable(g *plan.Guard6) nftTable {
 		via := []expr.Any{&expr.Rt{Register: 1, Key: expr.RtNexthop6}, equals(h.Via.AsSlice())}
 		mark.rules = append(mark.rules, rule(fmt.Sprintf("%s is %#x", h.Via, h.Mark), via, setMark(h.Mark)))
 	}
-	t.chains = []nftChain{mark, {name: "clear-mark", hook: nftables.ChainHookForward, priority: 150, rules: []nftRule{rule("clear", setMark(0))}}}
+	t.chains = []nftChain{mark, {name: "clear-mark", hook: nftables.ChainHookForward, priority: afterSecurityTable, rules: []nftRule{rule("clear", setMark(0))}}}
 	return t
 }
 

@@ -203,6 +203,7 @@ func TestIPv6ConnectionsAreCarriedAndRevoked(t *testing.T) {
 	require.NoError(t, err)
 	w.sh(v.ID, "conntrack", "-F")
 	require.NoError(t, w.k.Carry(t.Context(), v.ID, b.iface.IPv6, flows, block))
+	require.NoError(t, w.k.Carry(t.Context(), v.ID, []netip.Addr{a.ip6(), c.ip6()}, flows)) // the flush has taken theirs too
 	expect("after a migration", true, true, true)
 
 	v.Groups[0].Ingress = nil

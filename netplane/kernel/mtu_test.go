@@ -3,13 +3,17 @@ package kernel_test
 import (
 	"bytes"
 	"cmp"
+	"encoding/binary"
+	"fmt"
 	"io"
 	"net"
 	"net/netip"
+	"slices"
 	"testing"
 	"time"
 
 	"github.com/micacloud/mica/internal/test/require"
+	"github.com/micacloud/mica/internal/test/testkit"
 	"github.com/micacloud/mica/netplane/plan"
 )
 
@@ -122,4 +126,51 @@ func sendsDatagram(from, to *guest, size int) (err error) {
 	}
 	_, _, err = receiver.ReadFrom(make([]byte, size))
 	return err
+}
+
+// TestJumboFrames gives guests EC2's largest MTU, on a network that carries all of it, most of it, or none of it.
+func TestJumboFrames(t *testing.T) {
+	for _, underlay := range []int{9216, 9000, 1500} {
+		t.Run(fmt.Sprint(underlay), func(t *testing.T) {
+			l := newLab(t)
+			l.wire.in(func() {
+				require.NoError(t, run("sh", "-ec", fmt.Sprintf("for p in p0 p1 p2; do ip link set $p mtu %d; done", underlay)))
+			})
+			for _, w := range []*world{l.a, l.b} {
+				w.onHost(func() { require.NoError(t, run("ip", "link", "set", "eth0", "mtu", fmt.Sprint(underlay))) })
+				w.host.CarriedMTU = underlay - plan.TunnelOverhead
+				w.host.MTU = min(w.host.CarriedMTU, 1500)
+				w.host.VPCs[0].Groups[other-1].Ingress = []plan.Rule{allowAll()}
+			}
+
+			near, beside, routed := l.put(l.a, 10, 0, other), l.put(l.b, 20, 0, other), l.put(l.b, 21, 1, other)
+			l.apply()
+			guests := []*guest{l.guest(l.a, near), l.guest(l.b, beside), l.guest(l.b, routed)}
+			for _, g := range guests {
+				g.in(func() { require.NoError(t, run("ip", "link", "set", "eth0", "mtu", "9001", "gso_max_segs", "1")) })
+				g.useMTU(plan.JumboMTU)
+				g.echoInBulk()
+			}
+
+			for _, to := range guests[1:] {
+				if err := echoesInBulk(guests[0].connected(hostPort(to.iface.PrivateIP, 7))); err != nil {
+					t.Errorf("TCP to %s: %v", to.iface.PrivateIP, err)
+				}
+				if underlay == 1500 {
+					continue
+				}
+
+				const headers = 28
+				wire := to.listenRaw()
+				if err := sendsDatagram(guests[0], to, plan.JumboMTU-headers); err != nil {
+					t.Errorf("a full datagram to %s: %v", to.iface.PrivateIP, err)
+				}
+				testkit.Wait(t, lostAfter, "the datagram in one frame", func() bool {
+					return slices.ContainsFunc(wire.ofType(0x800), func(f []byte) bool {
+						return binary.BigEndian.Uint16(f[16:]) == plan.JumboMTU // the length in the IP header
+					})
+				})
+			}
+		})
+	}
 }

@@ -12,6 +12,9 @@ import (
 	"strings"
 	"time"
 
+	"github.com/vishvananda/netlink"
+	"golang.org/x/sys/unix"
+
 	"github.com/micacloud/mica/netplane/kernel/conntrack"
 	"github.com/micacloud/mica/netplane/kernel/netns"
 	"github.com/micacloud/mica/netplane/plan"
@@ -109,14 +112,21 @@ func (k *Kernel) endFlows(vpcID string) error {
 		flow := t.Forwarded()
 		flow.Tracked = true
 		v := judge(flow)
-		if v.Allowed {
+		byRule, tracked := false, false
+		if !v.Allowed {
+			byRule, tracked = past.Allows(flow)
+		}
+		if v.Allowed || tracked {
+			if err := k.relabel(t, past.Remaining(flow), n.Name); err != nil {
+				return err
+			}
 			continue
 		}
-		byRule, tracked := past.Allows(flow)
-		if tracked {
-			continue
-		}
-		err := k.do(fmt.Sprintf("end connection %s%s: %s", describe(flow), in(n.Name), v.Reason), t.Delete)
+
+		err := k.do(fmt.Sprintf("end connection %s%s: %s", describe(flow), in(n.Name), v.Reason), func() error {
+			silenceServer(t)
+			return t.Delete()
+		})
 		if err != nil {
 			return err
 		}
@@ -132,6 +142,31 @@ func (k *Kernel) endFlows(vpcID string) error {
 		delete(k.lapsed, n.VPCID)
 	}
 	return nil
+}
+
+// silenced is how long the server of an ended TCP connection cannot send in it. Linux retransmits for about 15 minutes.
+const silenced = 20 * time.Minute
+
+// silenceServer adds a connection to plan.EndedSet.
+func silenceServer(e conntrack.Entry) {
+	if e.Orig.Protocol != unix.IPPROTO_TCP || !e.Answered() {
+		return
+	}
+	server, client := e.Reply.Src.Addr(), e.Orig.Src
+
+	// If the set is full, the connection must end all the same. The client's segments are blocked in any case.
+	_ = netlink.IpsetAdd(plan.EndedSet(plan.FamilyOf(server)), &netlink.IPSetEntry{
+		IP: server.AsSlice(), Protocol: &e.Orig.Protocol, Port: new(client.Port()), IP2: client.Addr().AsSlice(),
+		Timeout: new(uint32(silenced.Seconds())), Replace: true,
+	})
+}
+
+// relabel changes which interfaces have admitted a connection.
+func (k *Kernel) relabel(e conntrack.Entry, state plan.State, namespace string) error {
+	if state == e.State {
+		return nil
+	}
+	return k.do(fmt.Sprintf("relabel connection %s%s", describe(e.Forwarded()), in(namespace)), func() error { return e.SetState(state) })
 }
 
 func describe(f plan.Flow) string {

@@ -86,8 +86,8 @@ func ListRules(ctx context.Context, table, chain string) ([]string, error) {
 	return withIPTables(ctx, func(ipt *iptables.IPTables) ([]string, error) { return ipt.List(table, chain) })
 }
 
-// TrySetMatch returns an error if iptables cannot match on an ipset and on the connection state, as security groups do.
-// It adds such a rule in a temporary network namespace.
+// TrySetMatch returns an error if iptables cannot match on ipsets and on a connection's state and labels, as security groups do.
+// It adds such rules in a temporary network namespace.
 func TrySetMatch(ctx context.Context) error {
 	_, err := withIPTables(ctx, func(ipt *iptables.IPTables) (any, error) {
 		if err := unix.Unshare(unix.CLONE_NEWNET); err != nil {
@@ -97,7 +97,14 @@ func TrySetMatch(ctx context.Context) error {
 		if err := createSet(plan.Set{Name: set, Type: plan.SetHashIP}); err != nil {
 			return nil, fmt.Errorf("create an ipset: %w", err)
 		}
-		return nil, ipt.Append("filter", "FORWARD", "-m", "set", "--match-set", set, "src", "-m", "conntrack", "--ctstate", "NEW", "-j", "ACCEPT")
+		if err := createSet(plan.Set{Name: plan.EndedSet(plan.IPv4), Type: plan.SetRecent}); err != nil {
+			return nil, fmt.Errorf("create an ipset of connections: %w", err)
+		}
+
+		if err := ipt.Append("filter", "FORWARD", "-m", "set", "--match-set", set, "src", "-m", "conntrack", "--ctstate", "NEW", "-j", "ACCEPT"); err != nil {
+			return nil, err
+		}
+		return nil, ipt.Append("security", "FORWARD", "-m", "connlabel", "--label", "0", "--set")
 	})
 	return err
 }

@@ -31,7 +31,7 @@ type member struct {
 }
 
 // ownSets keeps the hands off sets that somebody else may have made for debugging.
-var ownSets = regexp.MustCompile(`^(local|public|remote|pairs-[0-9a-f]{11}|(sg|pl)-[0-9a-f]{8,17})(-v6)?$`)
+var ownSets = regexp.MustCompile(`^(local|public|remote|ended|resets|pairs-[0-9a-f]{11}|(sg|pl|resets)-[0-9a-f]{8,17})(-v6)?$`)
 
 func observeSets() (setState, error) {
 	list, err := netlink.IpsetListAll()
@@ -44,6 +44,9 @@ func observeSets() (setState, error) {
 		if !ok {
 			s = observedSet{r.TypeName, r.Family == unix.AF_INET6, map[member]string{}}
 			out[r.SetName] = s
+		}
+		if r.TypeName == plan.SetRecent { // the plan does not know its members
+			continue
 		}
 		for _, e := range r.Entries {
 			if a, ok := netip.AddrFromSlice(e.IP); ok {
@@ -246,7 +249,14 @@ func entry(m plan.Member) *netlink.IPSetEntry {
 	return e
 }
 
+// recentSeconds is how long a member stays in a plan.SetRecent.
+const recentSeconds = 5
+
 func createSet(s plan.Set) error {
+	if s.Type == plan.SetRecent {
+		family := [...]uint8{plan.IPv4: unix.AF_INET, plan.IPv6: unix.AF_INET6}[s.Family]
+		return netlink.IpsetCreate(s.Name, s.Type, netlink.IpsetCreateOptions{Family: family, Timeout: new(uint32(recentSeconds))})
+	}
 	if s.Family == plan.IPv6 {
 		return netlink.IpsetCreate(s.Name, s.Type, netlink.IpsetCreateOptions{Family: unix.AF_INET6, MaxElements: 1 << 22})
 	}

@@ -82,6 +82,7 @@ func (s *site) view(host int) []plan.VPC {
 			}
 			r := plan.Remote{ID: i.ID, SubnetID: i.SubnetID, MAC: i.MAC, PrivateIP: i.PrivateIP, Host: s.hosts[1-host].host.Underlay}
 			r.IPv6, r.Prefixes6 = i.IPv6, i.Prefixes6
+			r.Router, r.NAT = !i.SourceDestCheck && !i.NAT, i.NAT
 			for _, a := range i.Secondary {
 				r.Secondary = append(r.Secondary, a.IP)
 			}

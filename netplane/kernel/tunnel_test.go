@@ -21,6 +21,7 @@ type lab struct {
 	t        testing.TB
 	a, b     *world
 	stranger *guest
+	wire     *guest // the switch between them
 }
 
 const (
@@ -34,6 +35,7 @@ func newLab(t *testing.T) *lab {
 	l.stranger = &guest{w: base, name: base.host.Prefix + "-stranger"}
 	wire := &guest{w: base, name: base.host.Prefix + "-wire"}
 	hosts := []*guest{{w: base, name: base.host.Prefix + "-hosta"}, {w: l.b, name: base.host.Prefix + "-hostb"}, l.stranger}
+	l.wire = wire
 	wire.create()
 	wire.in(func() { require.NoError(t, run("sh", "-c", "ip link add wire type bridge; ip link set wire up")) })
 	for i, h := range hosts {

@@ -37,39 +37,42 @@ func (v VPC) aclChainsOf(bridges []string) (names []string) {
 	return names
 }
 
-// aclChains are the chain that finds the ACLs to ask, and theirs. Nothing of an ACL that
-// allows all is there.
+// aclChains returns the chain that selects the ACLs of a packet, and their chains. An ACL that allows everything has none.
 //
-// Whoever routes the packet judges what leaves its source's subnet, and what enters the
-// destination's if that is here. A packet from a tunnel was routed where it started: then
-// it bears the router's MAC, and what it enters is judged here. One that doesn't comes
-// from a neighbour in the same subnet, and crosses no border. IPv6 is routed even within a subnet,
-// so the source address tells whether it crosses a border.
+// The host that routes a packet checks the outbound ACL. The inbound ACL is usually left to the destination's host, whose
+// flow logs then show a rejection. That host knows a routed packet by the router's MAC, and knows by the source address
+// whether it was routed only within the subnet, as IPv6 and the packets of boxes are.
 func (n *nsBuilder) aclChains() []Chain {
 	find := Chain{Name: chainACL}
 	used := map[string]bool{}
 	var routed []string
+
 	for _, s := range n.vpc.Subnets {
 		a, ok := n.vpc.acl(s)
 		if !ok {
 			continue
 		}
 		used[a.ID] = true
-		br := BridgeName(s.ID)
-		if n.joined(s) {
-			rule := fmt.Sprintf("-o %s -m physdev --physdev-in %s --physdev-is-bridged -m mac --mac-source %s -j %s-in", br, TunnelName(s.ID), n.routerMAC(), a.ID)
-			if n.family == IPv6 {
-				rule = fmt.Sprintf("! -s %s %s", s.CIDR.Masked(), rule)
-			}
-			find.Rules = append(find.Rules, rule)
+		br, block := BridgeName(s.ID), s.CIDR.Masked()
+
+		// The source address says nothing about the path to or from a router. Only the host that routes such a packet knows
+		// whether it crosses the subnet's border.
+		atSource := n.vpc.hasRouter(s)
+		if n.joined(s) && !(atSource && n.host.ACLsAtSource) {
+			find.Rules = append(find.Rules, fmt.Sprintf("! -s %s -o %s -m physdev --physdev-in %s --physdev-is-bridged -m mac --mac-source %s -j %s-in",
+				block, br, TunnelName(s.ID), n.routerMAC(), a.ID))
 		}
-		find.Rules = append(find.Rules, fmt.Sprintf("-i %s -o %s -m physdev ! --physdev-is-bridged -j RETURN", br, br)) // by a router in the same subnet
+		find.Rules = append(find.Rules, fmt.Sprintf("-i %s -o %s -m physdev ! --physdev-is-bridged -j RETURN", br, br))
+
 		routed = append(routed, fmt.Sprintf("-i %s -j %s-out", br, a.ID))
-		elsewhere := ""
-		if n.tunnelled() {
-			elsewhere = "-m set ! --match-set " + n.family.set(setRemote) + " dst "
+		if atSource || !n.tunnelled() {
+			routed = append(routed, fmt.Sprintf("-o %s -j %s-in", br, a.ID))
+			continue
 		}
-		routed = append(routed, fmt.Sprintf("-o %s %s-j %s-in", br, elsewhere, a.ID))
+		routed = append(routed, fmt.Sprintf("-o %s -m set ! --match-set %s dst -j %s-in", br, n.family.set(setRemote), a.ID))
+		if n.vpc.hasDetours() { // a router in another subnet can use an address of this one
+			routed = append(routed, fmt.Sprintf("-s %s -o %s -j %s-in", block, br, a.ID))
+		}
 	}
 	if len(used) == 0 {
 		return nil

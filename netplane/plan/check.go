@@ -144,6 +144,11 @@ func (n *nsBuilder) checkRemotes(local, seen claims) error {
 			n.warn("%s on another host is skipped: it has the address or MAC of another interface", r.ID) // on its way from host to host
 		default:
 			kept = append(kept, r)
+			continue
+		}
+
+		if r.forwards() {
+			n.vpc.skipped = append(n.vpc.skipped, r)
 		}
 	}
 	n.vpc.Remotes = kept

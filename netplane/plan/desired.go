@@ -159,6 +159,8 @@ const (
 	SetHashIP      = "hash:ip"
 	SetBitmapIPMAC = "bitmap:ip,mac"
 	SetHashNet     = "hash:net"
+	// SetRecent is a set whose members expire. Rules or revocations add them. The plan has no members for it.
+	SetRecent = "hash:ip,port,ip"
 )
 
 // Set is an ipset with its members.

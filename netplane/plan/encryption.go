@@ -76,6 +76,6 @@ func WireGuardName(prefix string, generation int64) string {
 
 // EncryptedMTU is the largest guest packet that crosses an underlay of this MTU in one piece when tunnels are encrypted.
 func EncryptedMTU(underlay int) int {
-	const vxlan, wireGuard, padding = 50, 60, 16
-	return (underlay-wireGuard)/padding*padding - vxlan
+	const wireGuard, padding = 60, 16
+	return (underlay-wireGuard)/padding*padding - TunnelOverhead
 }

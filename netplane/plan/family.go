@@ -139,15 +139,18 @@ func (v VPC) addressedByIPv6() VPC {
 			continue
 		}
 		six := Interface{ID: i.ID, SubnetID: i.SubnetID, MAC: i.MAC, IPv6: i.IPv6, Prefixes6: i.Prefixes6, Groups: i.Groups, SourceDestCheck: i.SourceDestCheck}
+		six.privateIP4 = i.PrivateIP
 		for _, a := range i.IPv6 {
 			six.Secondary = append(six.Secondary, PrivateAddress{IP: a})
 		}
 		out.Interfaces = append(out.Interfaces, six)
 	}
+	out.skipped = filtered(v.skipped, func(r Remote) bool { return has[r.SubnetID] && r.Router })
 	out.Remotes = make([]Remote, 0, len(v.Remotes))
 	for _, r := range v.Remotes {
 		if has[r.SubnetID] {
 			r.PrivateIP, r.Secondary = netip.Addr{}, r.IPv6
+			r.NAT = false // there is no NAT64
 			out.Remotes = append(out.Remotes, r)
 		}
 	}

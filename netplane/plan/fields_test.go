@@ -1,6 +1,7 @@
 package plan_test
 
 import (
+	"go/token"
 	"net"
 	"net/netip"
 	"reflect"
@@ -26,6 +27,9 @@ func TestEveryFieldOfAnInterfaceIsPlanned(t *testing.T) {
 	}
 	for n := range reflect.TypeFor[plan.Interface]().NumField() {
 		name := reflect.TypeFor[plan.Interface]().Field(n).Name
+		if !token.IsExported(name) { // the plan sets it
+			continue
+		}
 		needsConnect := name == "Balancer" || name == "VPCEndpoint" || name == "DenyInternet6" || name == "ClientVPN" || name == "MountTarget" // these only qualify Connect
 		prepare := func(i reflect.Value) {
 			i.FieldByName("Connect").SetBool(needsConnect)

@@ -21,8 +21,11 @@ const (
 	chainOutbound  = "outbound"  // private to public
 )
 
-// filterTable decides on connections. Each packet between two interfaces crosses
-// FORWARD once, bridged or routed.
+// untranslatedFromGateway drops what the outside sends to a private address.
+const untranslatedFromGateway = "-i gw -m conntrack ! --ctstate SNAT,DNAT -j DROP"
+
+// filterTable decides on connections. A packet crosses FORWARD once on its way from one interface to the next, whether
+// it is bridged or routed.
 func (n *nsBuilder) filterTable() Table {
 	var forward []string
 	if n.family == IPv4 { // Guard6 checks the destination of bridged IPv6 packets
@@ -38,18 +41,16 @@ func (n *nsBuilder) filterTable() Table {
 			forward = append(forward, "-i px-+ -m conntrack --ctstate UNTRACKED -j ACCEPT") // the destination's host decides
 		}
 	}
-	if n.tunnelled() && n.vpc.InternetGateway {
-		// What left by the internet gateway is answered by it. An answer that a route table sends to a NAT gateway instead
-		// would otherwise be taken or lost depending on whose host the gateway is on.
-		forward = append(forward, "-m physdev --physdev-in vx-+ -m conntrack --ctstate SNAT --ctdir REPLY -j DROP")
+	if n.vpc.InternetGateway && (n.tunnelled() || n.vpc.hasDetours()) {
+		// What left by the internet gateway is answered by it. An answer that a route table sends to a router or a NAT
+		// gateway instead would otherwise be taken or lost, depending on whose host that is on.
+		forward = append(forward, "! -i gw -m conntrack --ctstate SNAT --ctdir REPLY -j DROP")
 	}
-	forward = append(forward, "-m conntrack --ctstate RELATED,ESTABLISHED -j ACCEPT")
+	forward = append(forward, n.trackedRules()...)
 	forward = append(forward, n.neverForwarded()...)
 	if n.tunnelled() {
-		// The source's host decided on egress, and only what is here is to be delivered.
-		forward = append(forward,
-			"-m physdev --physdev-in vx-+ -m set --match-set "+n.family.set(setRemote)+" dst -j DROP",
-			"-m physdev --physdev-in vx-+ -g "+chainIngress)
+		// The sender's host has checked egress, and the bridge delivers only what belongs to the port.
+		forward = append(forward, fromTunnel+" -g "+chainIngress)
 	}
 	if len(n.vpc.Peerings) > 0 {
 		forward = append(forward, "-i px-+ -g "+chainIngress)
@@ -60,7 +61,7 @@ func (n *nsBuilder) filterTable() Table {
 			forward = append(forward, fmt.Sprintf("-d %s -o gw -j DROP", c.Masked()))
 		}
 		forward = append(forward,
-			"-i gw -m conntrack ! --ctstate DNAT -j DROP",
+			untranslatedFromGateway,
 			"-i gw -g "+chainIngress,
 			"-o gw -m set ! --match-set public src -j DROP")
 	}
@@ -87,10 +88,10 @@ func (n *nsBuilder) filterTable() Table {
 	}
 	t.Chains = append(t.Chains,
 		Chain{Name: chainTransit, Rules: n.transitRules()},
-		Chain{Name: chainEgress, Rules: n.dispatch("src", "-out")},
+		Chain{Name: chainEgress, Rules: append([]string{isEstablished + " -j " + chainSenderState}, n.dispatch("src", "-out")...)},
 		Chain{Name: chainIngress, Rules: n.ingressRules()},
 		Chain{Name: chainDelivered, Rules: n.deliveredRules()})
-	t.Chains = slices.Concat(t.Chains, n.gatewayChains6(), acls)
+	t.Chains = slices.Concat(t.Chains, n.trackingChains(), n.uncheckedChains(), n.gatewayChains6(), acls)
 	if len(n.vpc.Peerings) > 0 {
 		t.Chains = append(t.Chains, Chain{Name: chainPeered, Rules: n.peeredRules()})
 	}
@@ -105,13 +106,11 @@ func (n *nsBuilder) filterTable() Table {
 	return t
 }
 
-// neverForwarded drops packets that belong to no connection and start none, and addresses that are not routed.
-func (n *nsBuilder) neverForwarded() []string {
-	states := "INVALID"
-	if n.family == IPv6 {
-		states = "INVALID,UNTRACKED" // conntrack does not track neighbour discovery and MLD
+// neverForwarded drops the addresses that are not routed.
+func (n *nsBuilder) neverForwarded() (out []string) {
+	if n.family == IPv6 { // conntrack does not track neighbour discovery and MLD
+		out = append(out, "-m conntrack --ctstate UNTRACKED -j DROP")
 	}
-	out := []string{"-m conntrack --ctstate " + states + " -j DROP"}
 	for _, p := range unrouted[n.family] {
 		out = append(out, fmt.Sprintf("-d %s -j DROP", p), fmt.Sprintf("-s %s -j DROP", p))
 	}
@@ -126,7 +125,9 @@ func (n *nsBuilder) viaRealm(realm int) string {
 	if n.family == IPv6 {
 		return fmt.Sprintf("-m mark --mark %#x", realm)
 	}
-	return fmt.Sprintf("-m realm --realm %#x", realm)
+
+	// The kernel puts the realm of the route back to the source into the upper 16 bits.
+	return fmt.Sprintf("-m realm --realm %#x/0xffff", realm)
 }
 
 func (n *nsBuilder) ingressRules() []string {
@@ -141,9 +142,15 @@ func (n *nsBuilder) ingressRules() []string {
 	if n.tunnelled() {
 		out = append(out, // the host of the destination, or of what leads there, decides
 			n.viaRealm(realmElsewhere)+" -j ACCEPT",
+			toTunnel+" -j ACCEPT",
 			"-m set --match-set "+n.family.set(setRemote)+" dst -j ACCEPT")
 	}
-	out = append(out, "-m set ! --match-set "+n.family.set(setLocal)+" dst -j DROP")
+	out = append(out,
+		"-m set ! --match-set "+n.family.set(setLocal)+" dst -j DROP",
+		isEstablished+" -j "+chainReceiverState)
+	if n.vpc.hasDetours() {
+		out = append(out, isRemembered(n.resetsOfSources())+" -j ACCEPT")
+	}
 	return append(out, n.dispatch("dst", "-in")...)
 }
 
@@ -164,8 +171,8 @@ func (n *nsBuilder) dispatch(side, suffix string) []string {
 func (n *nsBuilder) bridgedRules() []string {
 	var out []string
 	for _, i := range n.unchecked() {
-		if i.NAT { // only what was routed to it
-			out = append(out, fmt.Sprintf("-m physdev --physdev-out %s -m mac ! --mac-source %s -j DROP", n.tap(i), n.routerMAC()))
+		if i.NAT { // only what was routed to it, and its neighbours' replies
+			out = append(out, fmt.Sprintf("! -d %s/32 -m physdev --physdev-out %s -m mac ! --mac-source %s -j DROP", i.PrivateIP, n.tap(i), n.routerMAC()))
 		}
 		out = append(out, fmt.Sprintf("-m physdev --physdev-out %s -j RETURN", n.tap(i)))
 	}
@@ -193,44 +200,6 @@ func (n *nsBuilder) serviceRules() []string {
 			out = append(out,
 				fmt.Sprintf("-d %s/32 -p udp -m udp --dport 53 -j ACCEPT", a),
 				fmt.Sprintf("-d %s/32 -p tcp -m tcp --dport 53 -j ACCEPT", a))
-		}
-	}
-	return out
-}
-
-// transitRules dispatch by port instead of by address, for interfaces whose packets may
-// carry any address. After its groups said nothing the packet is dropped. A NAT gateway
-// has no groups, and begins nothing but what was translated to its address.
-func (n *nsBuilder) transitRules() []string {
-	var out []string
-	for _, i := range n.unchecked() {
-		at := "-m physdev --physdev-in " + n.tap(i)
-		if i.NAT {
-			out = append(out, fmt.Sprintf("-s %s/32 %s -g %s", i.PrivateIP, at, chainIngress))
-		}
-		for _, g := range n.knownGroups(i) {
-			out = append(out, fmt.Sprintf("%s -j %s-out", at, g))
-		}
-		out = append(out, at+" -j DROP")
-	}
-	return out
-}
-
-// deliveredRules do so with what comes to such interfaces: bridged by port, routed by the
-// realm of the route, as the port isn't known yet then.
-func (n *nsBuilder) deliveredRules() []string {
-	realms := n.realms()
-	var out []string
-	for _, i := range n.unchecked() {
-		bridged := fmt.Sprintf("-m physdev --physdev-out %s --physdev-is-bridged", n.tap(i))
-		for _, at := range []string{bridged, n.viaRealm(realms[i.ID])} {
-			if i.NAT {
-				out = append(out, fmt.Sprintf("! -d %s/32 %s -j ACCEPT", i.PrivateIP, at))
-			}
-			for _, g := range n.knownGroups(i) {
-				out = append(out, fmt.Sprintf("%s -j %s-in", at, g))
-			}
-			out = append(out, at+" -j DROP")
 		}
 	}
 	return out
@@ -278,9 +247,10 @@ func (n *nsBuilder) rawTable() Table {
 func (n *nsBuilder) borderRules() (pre []string) {
 	local := n.family.set(setLocal)
 	if n.tunnelled() {
-		// Another host may not send as an interface of this host, or to the services.
-		pre = append(pre,
-			"-m physdev --physdev-in vx-+ -m set --match-set "+local+" src -j DROP")
+		// Another host may not send as an interface of this host, unless a router there may be passing its packets on.
+		if !n.vpc.hasDetours() {
+			pre = append(pre, fromTunnel+" -m set --match-set "+local+" src -j DROP")
+		}
 		for _, s := range n.vpc.Subnets {
 			// Only an interface that takes packets for others may get what is for nobody here.
 			if n.joined(s) && !slices.ContainsFunc(n.unchecked(), func(i Interface) bool { return i.SubnetID == s.ID }) {
@@ -346,19 +316,6 @@ func (n *nsBuilder) natTable() Table {
 // tunnelled says that any subnet reaches other hosts. It does not depend on what is
 // there, so that a launch on another host changes no rule.
 func (n *nsBuilder) tunnelled() bool { return slices.ContainsFunc(n.vpc.Subnets, n.joined) }
-
-// unchecked are the interfaces without SourceDestCheck.
-func (n *nsBuilder) unchecked() []Interface { return n.loose }
-
-func (v VPC) unchecked() []Interface {
-	var out []Interface
-	for _, i := range v.Interfaces {
-		if !i.SourceDestCheck {
-			out = append(out, i)
-		}
-	}
-	return out
-}
 
 // knownGroups are the interface's groups that the input describes.
 func (n *nsBuilder) knownGroups(i Interface) []string {

@@ -21,6 +21,9 @@ type Flow struct {
 	Tracked bool
 	// Via is the address of the Forwarder that opened the connection for Src, or invalid.
 	Via netip.Addr
+	// State is that of a tracked flow, and Unanswered says that this host has seen no reply.
+	State      State
+	Unanswered bool
 }
 
 // Verdict is what the security groups say of a flow, and why.
@@ -45,7 +48,7 @@ func Judge(v VPC) func(Flow) Verdict {
 
 // newJudge returns the judge of a view.
 func newJudge(view VPC) judge {
-	return judge{v: view, members: view.groupMembers(), delegated: view.groupPrefixes()}
+	return judge{v: view, members: view.groupMembers(), delegated: view.groupPrefixes(), detours: view.hasDetours()}
 }
 
 // judgesOf returns a function that gives a flow to the judge of its family. Each judge is prepared when it is first needed.
@@ -76,6 +79,9 @@ func (j judge) allows() Verdict {
 	}
 	if blocks := unrouted[FamilyOf(f.Src)]; containsAddr(blocks, f.Dst) || containsAddr(blocks, f.Src) {
 		return no("link-local addresses are not routed")
+	}
+	if f.Tracked && j.detours {
+		return j.stillAllowed()
 	}
 	if ok, reason := j.egress(src, srcHere); !ok {
 		return no("%s", reason)
@@ -146,6 +152,7 @@ type judge struct {
 	v         VPC
 	members   map[string][]netip.Addr
 	delegated map[string][]netip.Prefix // of each group
+	detours   bool                      // VPC.hasDetours
 	flow      Flow
 	past      *Past // whose lapsed rules count too; nil for none
 }

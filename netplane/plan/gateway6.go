@@ -140,7 +140,7 @@ func (n *nsBuilder) gatewayForward6() (out []string) {
 		out = append(out, fmt.Sprintf("-d %s -o gw -j DROP", c.Masked()))
 	}
 	if n.vpc.gateway6.Mode == Mode6LAN {
-		out = append(out, "-i gw -m conntrack ! --ctstate DNAT -j DROP")
+		out = append(out, untranslatedFromGateway)
 	}
 	public := IPv6.set(setPublic)
 	return append(out,

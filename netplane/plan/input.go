@@ -1,6 +1,7 @@
 package plan
 
 import (
+	"cmp"
 	"net"
 	"net/netip"
 	"slices"
@@ -44,18 +45,25 @@ type Host struct {
 	// reach them but by GuestReach: they would pass for this host, whose address they are
 	// masqueraded with.
 	Members []netip.Addr
-	MTU     int // of guests, gateways and peerings; 0 means 1500
+	MTU     int // that guests are told to use, and of gateways; 0 means 1500
+	// CarriedMTU is the size of the largest packet of a guest that reaches other hosts in one piece; 0 means MTU.
+	CarriedMTU int
+	// Throttled are outside addresses and prefixes that may have no new connections. See Throttle.
+	Throttled []netip.Prefix
 	// Unlocked says that the kernel's bridges (before Linux 5.18) do not hold a port to its MAC:
 	// rules do then, one a port.
 	Unlocked bool
 	// NoIPv6 says that the kernel cannot filter IPv6. VPCs are then planned without their IPv6 blocks.
 	NoIPv6 bool
-	VPCs   []VPC
+	// ACLsAtSource says that no host is of an earlier release, which would leave some inbound ACLs to the receiving host.
+	ACLsAtSource bool
+	VPCs         []VPC
 }
 
 // VPC is one VPC as far as this host needs to know it.
 type VPC struct {
 	ID         string // vpc-...
+	Account    string // its owner; only the share of the host's tracked connections depends on it
 	CIDRs      []netip.Prefix
 	CIDRs6     []netip.Prefix // its IPv6 blocks; without one, nothing of IPv6 is planned
 	Subnets    []Subnet       // at least those with an interface here
@@ -74,6 +82,9 @@ type VPC struct {
 	DNS             bool          // the resolver answers at the VPC's base + 2 and 169.254.169.253
 
 	gateway6 gateway6 // set by the builder
+	// skipped are the routers and NAT gateways on other hosts that the builder has left out. They still count for
+	// hasDetours, because a share of the input may have no others.
+	skipped []Remote
 }
 
 // Subnet is one subnet. Router is its first usable address when left invalid.
@@ -124,6 +135,8 @@ type Interface struct {
 	MountTarget bool
 	// ClientVPN is set, with Connect, if a VPN server runs behind the interface.
 	ClientVPN *ClientVPN
+
+	privateIP4 netip.Addr // PrivateIP, which an IPv6 view leaves invalid
 }
 
 // ClientVPN is the server of a Client VPN endpoint.
@@ -149,6 +162,20 @@ func (i Interface) Addresses() []PrivateAddress {
 		return slices.Clone(i.Secondary)
 	}
 	return append([]PrivateAddress{{i.PrivateIP, i.PublicIP}}, i.Secondary...)
+}
+
+// primary returns the interface's primary IPv4 address, also in an IPv6 view.
+func (i Interface) primary() netip.Addr { return cmp.Or(i.PrivateIP, i.privateIP4) }
+
+// ownBlocks returns the interface's addresses and delegated prefixes in the family of its view.
+func (i Interface) ownBlocks() (out []netip.Prefix) {
+	for _, a := range i.Addresses() {
+		out = append(out, host32(a.IP))
+	}
+	if !i.PrivateIP.IsValid() {
+		out = append(out, i.Prefixes6...)
+	}
+	return out
 }
 
 // SubnetRoute is a route of a route table.
@@ -209,6 +236,8 @@ type Remote struct {
 	Prefixes6 []netip.Prefix // delegated
 	Host      netip.Addr     // the other host's Underlay
 	Port      int            // its TunnelPort; 0 when nobody said
+	Router    bool           // it is a guest's, and has no source/destination check
+	NAT       bool           // it is a NAT gateway's
 }
 
 // Addresses are all private IPv4 addresses of the interface, the primary one first.

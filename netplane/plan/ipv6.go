@@ -75,7 +75,7 @@ func (n *nsBuilder) buildIPv6(root *HostNamespace) {
 	if n.vpc.LogFlows {
 		filter = logRejects(filter)
 	}
-	six.out.Tables = append(six.out.Tables, filter, six.rawTable6())
+	six.out.Tables = append(six.out.Tables, filter, six.rawTable6(), six.securityTable())
 	six.clampMSS()
 	six.out.Guard6 = six.guard6()
 	six.buildAddresses6()
@@ -131,7 +131,7 @@ func (n *nsBuilder) sets6() []Set {
 	for _, i := range n.vpc.Interfaces {
 		addrs, prefixes = append(addrs, i.IPv6...), append(prefixes, i.Prefixes6...)
 	}
-	out := []Set{set(setLocal, addrs, prefixes)}
+	out := append([]Set{set(setLocal, addrs, prefixes)}, n.recentSets()...)
 	if n.tunnelled() {
 		addrs, prefixes = nil, nil
 		for _, r := range n.vpc.Remotes {
@@ -195,15 +195,15 @@ func (n *nsBuilder) guard6() *Guard6 {
 		}
 	}
 	realms := n.realms()
-	for _, id := range sortedKeys(n.vpc.routers()) {
+	for _, id := range sortedKeys(n.vpc.routeTargets()) {
 		via, _, _ := n.vpc.nextHop(id)
 		g.Hops = append(g.Hops, HopMark{via, cmp.Or(realms[id], realmElsewhere)})
 	}
 	return g
 }
 
-// routers returns the IDs of the interfaces that routes lead to.
-func (v VPC) routers() map[string]bool {
+// routeTargets returns the IDs of the interfaces that routes lead to.
+func (v VPC) routeTargets() map[string]bool {
 	out := map[string]bool{}
 	for _, s := range v.Subnets {
 		for _, r := range s.Routes {
@@ -229,7 +229,7 @@ func (n *nsBuilder) buildAddresses6() {
 // buildNeighbours6 adds the neighbour entries of all interfaces, and the routes to their delegated prefixes.
 // Those routes exist only once, in the main table, where the subnets' tables continue for local destinations.
 func (n *nsBuilder) buildNeighbours6() {
-	routers := n.vpc.routers()
+	routers := n.vpc.routeTargets()
 	add := func(id, bridge string, mac net.HardwareAddr, addrs []netip.Addr, prefixes []netip.Prefix) {
 		for _, a := range addrs {
 			n.out.Neighbours = append(n.out.Neighbours, Neighbour{bridge, a, mac})

@@ -5,20 +5,54 @@ import (
 	"slices"
 )
 
-// ethernetMTU is the MTU of a guest that ignores the one in its DHCP lease, as Windows does.
-const ethernetMTU = 1500
+const (
+	// ethernetMTU is the MTU of a guest that ignores the one in its DHCP lease, as Windows does.
+	ethernetMTU = 1500
+	// JumboMTU is the largest MTU that EC2 allows within a VPC.
+	JumboMTU = 9001
+	// TunnelOverhead is what VXLAN adds to a guest's packet.
+	TunnelOverhead = 50
+)
+
+// jumbo reports whether the network between the hosts carries more than Ethernet's MTU. An operator who has set a lower
+// MTU knows better than the host's card.
+func (h Host) jumbo() bool { return h.CarriedMTU > ethernetMTU && h.MTU >= ethernetMTU }
 
 // subnetMTU is the MTU of a subnet's bridge and of everything in it. A bridge drops a frame that is too large without telling
 // the sender, so it must carry what any guest may send. The host fragments a tunnelled packet that the underlay cannot carry.
-func (h Host) subnetMTU() int { return max(h.MTU, ethernetMTU) }
+func (h Host) subnetMTU() int {
+	if h.jumbo() {
+		return max(h.MTU, JumboMTU)
+	}
+	return max(h.MTU, ethernetMTU)
+}
+
+// pathMTU is the size of the largest packet that reaches any interface of a VPC or its peers in one piece.
+func (h Host) pathMTU() int {
+	if h.jumbo() {
+		return max(h.MTU, min(h.CarriedMTU, JumboMTU))
+	}
+	return h.MTU
+}
 
 // headerSizes are those of IP and TCP without options.
 var headerSizes = [...]int{IPv4: 40, IPv6: 60}
 
-// clampMSS keeps the TCP segments of a guest that ignores the MTU within it. Otherwise each connection would depend on ICMP
-// errors, which many sites drop. The target only ever lowers the MSS.
+// clampMSS keeps a guest's TCP segments within the MTU of their path, whatever MTU the guest has chosen. Otherwise each
+// connection would depend on ICMP errors, which many sites drop. The target only ever lowers the MSS.
 func (n *nsBuilder) clampMSS() {
-	if n.host.MTU >= ethernetMTU {
+	clamp := func(match string, mtu int) string {
+		return fmt.Sprintf("%s-p tcp -m tcp --tcp-flags SYN,RST SYN -j TCPMSS --set-mss %d", match, mtu-headerSizes[n.family])
+	}
+
+	var rules []string
+	if n.host.pathMTU() < JumboMTU {
+		rules = append(rules, clamp("", n.host.pathMTU()))
+	}
+	if n.host.MTU < n.host.pathMTU() && (n.vpc.InternetGateway || n.vpc.gateway6.open()) {
+		rules = append(rules, clamp("-o gw ", n.host.MTU))
+	}
+	if len(rules) == 0 {
 		return
 	}
 
@@ -26,7 +60,5 @@ func (n *nsBuilder) clampMSS() {
 	if at < 0 {
 		at, n.out.Tables = len(n.out.Tables), append(n.out.Tables, Table{Name: "mangle", Family: n.family})
 	}
-	n.out.Tables[at].Chains = append(n.out.Tables[at].Chains, Chain{Name: "FORWARD", Policy: "ACCEPT", Rules: []string{
-		fmt.Sprintf("-p tcp -m tcp --tcp-flags SYN,RST SYN -j TCPMSS --set-mss %d", n.host.MTU-headerSizes[n.family]),
-	}})
+	n.out.Tables[at].Chains = append(n.out.Tables[at].Chains, Chain{Name: "FORWARD", Policy: "ACCEPT", Rules: rules})
 }

@@ -25,7 +25,7 @@ func (n *nsBuilder) build(root *HostNamespace) {
 		VPC:     whole,
 		Sysctls: namespaceSysctls(),
 		Sets:    n.sets(),
-		Tables:  []Table{n.filterTable(), n.rawTable(), n.natTable()},
+		Tables:  []Table{n.filterTable(), n.rawTable(), n.natTable(), n.securityTable()},
 		Bridge:  n.bridgeTables(),
 		Meter:   n.meter(),
 	}
@@ -140,8 +140,14 @@ func namespaceSysctls() []Sysctl {
 		{Path: "net/ipv4/conf/all/arp_announce", Value: "2"},
 		{Path: "net/ipv6/conf/all/disable_ipv6", Value: "1", Optional: true},
 		{Path: "net/ipv6/conf/default/disable_ipv6", Value: "1", Optional: true},
-		// A connection whose entry was deleted must not come back from its middle.
-		{Path: "net/netfilter/nf_conntrack_tcp_loose", Value: "0"},
+		// A segment without an entry is judged as a new connection, so that the server's reset can return.
+		{Path: "net/netfilter/nf_conntrack_tcp_loose", Value: "1"},
+		// Behind a router, conntrack sees each segment twice, and the second time possibly outside the window.
+		{Path: "net/netfilter/nf_conntrack_tcp_be_liberal", Value: "1"},
+		// EC2's idle timeouts, in seconds. Linux's default for a UDP stream is shorter.
+		{Path: "net/netfilter/nf_conntrack_tcp_timeout_established", Value: "432000"},
+		{Path: "net/netfilter/nf_conntrack_udp_timeout", Value: "30"},
+		{Path: "net/netfilter/nf_conntrack_udp_timeout_stream", Value: "180"},
 	}
 }
 
@@ -171,7 +177,7 @@ func (n *nsBuilder) sets() []Set {
 			public.Members = append(public.Members, Member{IP: a.IP})
 		}
 	}
-	out := []Set{local, public}
+	out := append([]Set{local, public}, n.recentSets()...)
 	if n.tunnelled() {
 		remote := Set{Name: setRemote, Type: SetHashIP}
 		for _, r := range n.vpc.Remotes {

@@ -41,7 +41,7 @@ func (n *nsBuilder) natBox(i Interface) NATBox {
 	s, _ := n.vpc.subnet(i.SubnetID)
 	return NATBox{
 		Name: NATName(n.host.Prefix, i.ID), VPC: n.out.Name, Port: n.tap(i), ENI: i.ID, MTU: n.host.subnetMTU(),
-		Sysctls: natSysctls(),
+		Sysctls: natSysctls(i),
 		Tables:  boxTables(i),
 		Link:    Link{Name: "eth0", Kind: KindVeth, MAC: i.MAC, MTU: n.host.subnetMTU()},
 		Address: host32(i.PrivateIP),
@@ -86,6 +86,8 @@ func boxTables(i Interface) []Table {
 				"-m conntrack --ctstate RELATED,ESTABLISHED -j ACCEPT",
 				"-m conntrack --ctstate INVALID -j DROP",
 				fmt.Sprintf("-d %s/32 -j DROP", i.PrivateIP),
+				// As on EC2, a client learns at once that the gateway does not know its connection.
+				isMidstream + " -j REJECT --reject-with tcp-reset",
 				"-i eth0 -o eth0 -j ACCEPT",
 			}},
 			{Name: "OUTPUT", Policy: "ACCEPT"},
@@ -115,7 +117,14 @@ func udpTable(targets map[uint16][]netip.AddrPort) Table {
 	}}
 }
 
-func natSysctls() []Sysctl {
+func natSysctls(i Interface) []Sysctl {
+	// A box that translates its clients' addresses takes up a segment of a connection that it does not know, so that the
+	// client gets a reset. The other boxes answer such a segment themselves, as its destination.
+	loose := "0"
+	if i.NAT || i.ClientVPN != nil {
+		loose = "1"
+	}
+
 	return []Sysctl{
 		{Path: "net/ipv4/ip_forward", Value: "1"},
 		{Path: "net/ipv4/conf/all/rp_filter", Value: "0"},
@@ -128,6 +137,6 @@ func natSysctls() []Sysctl {
 		{Path: "net/ipv4/conf/all/arp_ignore", Value: "8"},
 		{Path: "net/ipv6/conf/all/disable_ipv6", Value: "1", Optional: true},
 		{Path: "net/ipv6/conf/default/disable_ipv6", Value: "1", Optional: true},
-		{Path: "net/netfilter/nf_conntrack_tcp_loose", Value: "0"},
+		{Path: "net/netfilter/nf_conntrack_tcp_loose", Value: loose},
 	}
 }

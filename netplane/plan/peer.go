@@ -94,7 +94,7 @@ func peerLinks(h Host, namespaces []Namespace) []PeerLink {
 			end := func(vpc string) PeerEnd {
 				return PeerEnd{vpc, NamespaceName(h.Prefix, vpc), peerMAC(h.Prefix, p.ID, vpc)}
 			}
-			out = append(out, PeerLink{PeeringName(p.ID), h.MTU, [2]PeerEnd{end(n.VPCID), end(p.VPC)}})
+			out = append(out, PeerLink{PeeringName(p.ID), h.pathMTU(), [2]PeerEnd{end(n.VPCID), end(p.VPC)}})
 		}
 	}
 	return out

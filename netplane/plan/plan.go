@@ -185,6 +185,7 @@ type nsBuilder struct {
 	taps    string // how their names begin
 	router  net.HardwareAddr
 	loose   []Interface     // those without SourceDestCheck
+	realmOf map[string]int  // of those; see toInterface
 	grouped map[string]bool // groups that are described
 	peered  map[string]bool // groups of other VPCs
 }

@@ -96,11 +96,7 @@ type Past struct {
 
 // NewPast returns a judge of connections of a VPC.
 func NewPast(v VPC, rules []LapsedRule) *Past {
-	p := &Past{rules: rules, used: make([]bool, len(rules))}
-	if len(rules) > 0 {
-		p.judge = judgesOf(v)
-	}
-	return p
+	return &Past{judge: judgesOf(v), rules: rules, used: make([]bool, len(rules))}
 }
 
 // Allows says whether the flow would be allowed if no rule had lapsed, and whether EC2 would

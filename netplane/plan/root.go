@@ -26,7 +26,7 @@ func finishRoot(h Host, r *HostNamespace) {
 	}
 	r.Sysctls = append(r.Sysctls, Sysctl{Path: "net/ipv4/ip_forward", Value: "1"})
 	ours := r.LinkPattern + "+"
-	forward := []string{}
+	forward := throttleRules(h, IPv4)
 	if h.PublicPool.IsValid() {
 		forward = append(forward,
 			fmt.Sprintf("! -s %s -i %s -j DROP", h.PublicPool.Masked(), ours),

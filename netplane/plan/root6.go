@@ -109,11 +109,10 @@ func (x *HostIPv6) addProxies(o Outside6, v VPC) {
 
 func (r *HostNamespace) forwardRules6(h Host, blocks []netip.Prefix) []string {
 	ours := r.LinkPattern + "+"
-	out := []string{
+	out := append(throttleRules(h, IPv6),
 		fmt.Sprintf("-i %s -j %sSOURCES", ours, r.ChainPrefix),
 		fmt.Sprintf("-o %s -j ACCEPT", ours),
-		fmt.Sprintf("-i %s -m conntrack --ctstate RELATED,ESTABLISHED -j ACCEPT", ours),
-	}
+		fmt.Sprintf("-i %s -m conntrack --ctstate RELATED,ESTABLISHED -j ACCEPT", ours))
 	for _, n := range h.GuestReach {
 		if n.Addr().Is6() {
 			out = append(out, fmt.Sprintf("-d %s -i %s -j ACCEPT", n.Masked(), ours))

@@ -51,6 +51,11 @@ func (v VPC) hop(s Subnet, to netip.Addr) Hop {
 		matched, static = true, true
 		best = v.target(r)
 	}
+
+	// An interface whose check is on still receives the packets for its own addresses.
+	if best.Kind == HopNone && slices.ContainsFunc(v.Interfaces, func(i Interface) bool { return i.ID == best.ID && i.Has(to) }) {
+		best.Kind = HopLocal
+	}
 	return best
 }
 
@@ -138,6 +143,9 @@ func (n *nsBuilder) buildRoutes() {
 				add(n.route(n.vpc.target(r), realms))
 			}
 		}
+		for _, r := range n.routesToChecked(s) {
+			add(r)
+		}
 		for _, o := range n.vpc.Subnets {
 			switch local := n.vpc.hop(s, o.CIDR.Masked().Addr()).Kind == HopLocal; {
 			case n.family == IPv4 && local:
@@ -155,6 +163,32 @@ func (n *nsBuilder) buildRoutes() {
 			n.out.Routes = append(n.out.Routes, routes[to])
 		}
 	}
+}
+
+// routesToChecked returns the exceptions to the routes that lead to interfaces whose check is on. Such a route is a
+// blackhole, except for the addresses of the interface itself.
+func (n *nsBuilder) routesToChecked(s Subnet) (out []Route) {
+	for _, r := range s.Routes {
+		if !strings.HasPrefix(r.Target, "eni-") {
+			continue
+		}
+		at := slices.IndexFunc(n.vpc.Interfaces, func(i Interface) bool { return i.ID == r.Target && i.SourceDestCheck })
+		if at < 0 {
+			continue
+		}
+
+		target := n.vpc.Interfaces[at]
+		for _, own := range target.ownBlocks() {
+			switch {
+			case n.vpc.hop(s, own.Addr()).ID != target.ID:
+			case n.family == IPv6:
+				out = append(out, Route{To: own, Throw: true})
+			default:
+				out = append(out, Route{To: own, Link: BridgeName(target.SubnetID)})
+			}
+		}
+	}
+	return out
 }
 
 // route is a hop in the kernel's terms.

@@ -113,7 +113,7 @@ func (w walker) rule(rule string, p packet) (matched bool, verb, target string) 
 				w.t.Fatalf("%s: no such set", rule)
 			}
 			a := p.Src
-			if arg() == "dst" {
+			if arg() == "dst" { // a set with a longer key is empty here
 				a = p.Dst
 			}
 			ok = slices.ContainsFunc(set.Members, func(m plan.Member) bool {
@@ -130,8 +130,13 @@ func (w walker) rule(rule string, p packet) (matched bool, verb, target string) 
 			arg()
 			ok = false
 		case "--physdev-is-bridged":
+		case "--label": // a first packet has none
+			arg()
+		case "--tcp-flags": // it is a SYN
+			arg()
+			ok = arg() == "SYN"
 		case "--realm", "--mark":
-			n, err := strconv.ParseInt(arg(), 0, 0)
+			n, err := strconv.ParseInt(strings.TrimSuffix(arg(), "/0xffff"), 0, 0)
 			ok = err == nil && p.realm == int(n)
 		default:
 			w.t.Fatalf("%s: unknown word %q", rule, f[i])

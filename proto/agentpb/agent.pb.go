@@ -8950,7 +8950,8 @@ type Remote struct {
 	Secondary     []string               `protobuf:"bytes,20,rep,name=secondary,proto3" json:"secondary,omitempty"` // further private addresses
 	Ipv6Addresses []string               `protobuf:"bytes,1000,rep,name=ipv6_addresses,json=ipv6Addresses,proto3" json:"ipv6_addresses,omitempty"`
 	Ipv6Prefixes  []string               `protobuf:"bytes,1001,rep,name=ipv6_prefixes,json=ipv6Prefixes,proto3" json:"ipv6_prefixes,omitempty"`
-	Forwards      bool                   `protobuf:"varint,2300,opt,name=forwards,proto3" json:"forwards,omitempty"` // it is a NAT gateway's, or its source/destination check is off
+	Router        bool                   `protobuf:"varint,2300,opt,name=router,proto3" json:"router,omitempty"` // it is a guest's, and its source/destination check is off
+	Nat           bool                   `protobuf:"varint,2301,opt,name=nat,proto3" json:"nat,omitempty"`       // it is a NAT gateway's
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -9055,9 +9056,16 @@ func (x *Remote) GetIpv6Prefixes() []string {
 	return nil
 }
 
-func (x *Remote) GetForwards() bool {
+func (x *Remote) GetRouter() bool {
 	if x != nil {
-		return x.Forwards
+		return x.Router
+	}
+	return false
+}
+
+func (x *Remote) GetNat() bool {
+	if x != nil {
+		return x.Nat
 	}
 	return false
 }
@@ -17967,7 +17975,7 @@ const file_agent_proto_rawDesc = "" +
 	"\x06target\x18\x02 \x01(\tR\x06target\"N\n" +
 	"\aMembers\x12\x1c\n" +
 	"\taddresses\x18\x01 \x03(\tR\taddresses\x12%\n" +
-	"\x0eacls_at_source\x18\xfc\x11 \x01(\bR\faclsAtSource\"\xaf\x02\n" +
+	"\x0eacls_at_source\x18\xfc\x11 \x01(\bR\faclsAtSource\"\xbe\x02\n" +
 	"\x06Remote\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\tR\x02id\x12\x15\n" +
 	"\x06vpc_id\x18\x02 \x01(\tR\x05vpcId\x12\x1b\n" +
@@ -17979,8 +17987,9 @@ const file_agent_proto_rawDesc = "" +
 	"\x04port\x18\xe6\x01 \x01(\x05R\x04port\x12\x1c\n" +
 	"\tsecondary\x18\x14 \x03(\tR\tsecondary\x12&\n" +
 	"\x0eipv6_addresses\x18\xe8\a \x03(\tR\ripv6Addresses\x12$\n" +
-	"\ripv6_prefixes\x18\xe9\a \x03(\tR\fipv6Prefixes\x12\x1b\n" +
-	"\bforwards\x18\xfc\x11 \x01(\bR\bforwards\"\xe0\x01\n" +
+	"\ripv6_prefixes\x18\xe9\a \x03(\tR\fipv6Prefixes\x12\x17\n" +
+	"\x06router\x18\xfc\x11 \x01(\bR\x06router\x12\x11\n" +
+	"\x03nat\x18\xfd\x11 \x01(\bR\x03nat\"\xe0\x01\n" +
 	"\x05Group\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\tR\x02id\x12\x15\n" +
 	"\x06vpc_id\x18\x02 \x01(\tR\x05vpcId\x12)\n" +

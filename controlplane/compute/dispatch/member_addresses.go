@@ -25,8 +25,10 @@ func addresses(all []string) []netip.Addr {
 func (a *assigner) members() *agentpb.Item {
 	known := map[netip.Addr]bool{}
 	n := 0
+	aclsAtSource := true
 	for h := range store.Hosts.List(a.r) {
 		n++
+		aclsAtSource = aclsAtSource && slices.Contains(h.Features, model.FeatureRouters)
 		known[h.Underlay] = true
 		for _, ip := range slices.Concat(h.Addresses, h.Edge.IPv6.Addresses) {
 			known[ip] = true
@@ -50,7 +52,7 @@ func (a *assigner) members() *agentpb.Item {
 	if n < 2 || len(known) == 0 {
 		return nil
 	}
-	out := &agentpb.Members{}
+	out := &agentpb.Members{AclsAtSource: aclsAtSource}
 	for ip := range known {
 		out.Addresses = append(out.Addresses, ip.String())
 	}

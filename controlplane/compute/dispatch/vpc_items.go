@@ -17,7 +17,7 @@ func (a *assigner) vpc(id string) *agentpb.Item {
 	if v == nil {
 		return nil
 	}
-	out := &agentpb.VPC{Id: v.ID, DnsSupport: v.DNSSupport, Domain: model.PrivateDomain(v.Region), Peerings: a.peerings(id)}
+	out := &agentpb.VPC{Id: v.ID, Account: v.Account, DnsSupport: v.DNSSupport, Domain: model.PrivateDomain(v.Region), Peerings: a.peerings(id)}
 	for _, c := range v.CIDRs() {
 		out.Cidrs = append(out.Cidrs, c.String())
 	}
@@ -66,12 +66,21 @@ func (a *assigner) nic(vpc, id string) (out facts, there bool) {
 	if host := a.whereIs(n); host != nil && host.Underlay.IsValid() {
 		r := &agentpb.Remote{Id: n.ID, VpcId: n.VPC, SubnetId: n.Subnet, Mac: n.MAC, PrivateIp: n.PrivateIP.String(), Host: host.Underlay.String(), Port: int32(host.TunnelPort)}
 		r.Ipv6Addresses, r.Ipv6Prefixes = out.ipv6, out.ipv6Prefixes
+		r.Router, r.Nat = n.Instance != "" && !n.SourceDestCheck, a.isNATGateway(n)
 		for _, s := range n.Secondary {
 			r.Secondary = append(r.Secondary, s.IP.String())
 		}
 		out.remote = place{host.ID, &agentpb.Item{Key: "remote/" + n.ID, Value: &agentpb.Item_Remote{Remote: r}}}
 	}
 	return out, true
+}
+
+func (a *assigner) isNATGateway(n *model.Interface) bool {
+	if n.Instance != "" {
+		return false
+	}
+	node := lifecycle.NodeOf(a.r, n.ID)
+	return node != nil && lifecycle.NodeTable(node.ID) == store.NATGateways
 }
 
 // whereIs returns the host that runs the interface's instance or NAT gateway, or nil.

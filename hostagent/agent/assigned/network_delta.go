@@ -48,14 +48,27 @@ func claimsOf(n *agentpb.Interface) []string {
 	return out
 }
 
-// company are what an interface elsewhere may be the only one of: in its VPC, and on its host.
+// company are what an interface elsewhere may be the only one of: in its VPC, on its host, among the routers of its
+// subnet, and among the NAT gateways of its VPC. The rules depend on whether each of these has any interface.
 func company(item *agentpb.Item) []string {
 	r := item.GetRemote()
 	if r == nil {
 		return nil
 	}
-	return []string{r.VpcId, r.Host + ":" + strconv.Itoa(int(r.Port))}
+
+	out := []string{r.VpcId, r.Host + ":" + strconv.Itoa(int(r.Port))}
+	if r.Router {
+		out = append(out, routersOf(r.SubnetId))
+	}
+	if r.Nat {
+		out = append(out, natGatewaysOf(r.VpcId))
+	}
+	return out
 }
+
+func routersOf(subnet string) string { return "routers of " + subnet }
+
+func natGatewaysOf(vpc string) string { return "NAT gateways of " + vpc }
 
 func (s *shares) enter(key string, item *agentpb.Item) {
 	for _, c := range claims(item) {
@@ -201,10 +214,9 @@ func (a *Set) concerned(s *shares) map[string]bool {
 				claimed(claimsOf(n))
 			}
 			if v := item.GetVpc(); v != nil {
-				if _, there := near[v.Id]; !there {
-					near[v.Id] = false
-				}
+				near[v.Id], near[natGatewaysOf(v.Id)] = false, false
 				for _, subnet := range v.AllSubnets() {
+					near[routersOf(subnet.Id)] = false
 					for _, r := range slices.Concat(subnet.Routes, subnet.Ipv6Routes) {
 						take("remote/" + r.Target)
 					}

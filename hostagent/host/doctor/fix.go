@@ -129,7 +129,7 @@ var (
 	vxlanModules  = modules{remedy("load-vxlan"), "vxlan"}
 	tapModules    = modules{remedy("load-tun"), "tun"}
 	mirrorModules = modules{remedy("load-mirroring"), "sch_ingress cls_bpf act_mirred"}
-	ipsetModules  = modules{remedy("load-ipset"), "ip_set ip_set_hash_ip ip_set_hash_net ip_set_bitmap_ipmac xt_set nf_conntrack"}
+	ipsetModules  = modules{remedy("load-ipset"), "ip_set ip_set_hash_ip ip_set_hash_net ip_set_hash_ipportip ip_set_bitmap_ipmac xt_set nf_conntrack xt_connlabel"}
 	layer2Modules = modules{remedy("load-ebtables"), "nf_tables nft_compat"}
 	ipv6Modules   = modules{remedy("load-ipv6"), "nf_tables nft_compat nft_dup_netdev ip_set_hash_net xt_mark"}
 )

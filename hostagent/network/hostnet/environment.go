@@ -21,6 +21,9 @@ type surroundings struct {
 	unlocked bool         // bridges hold no port to its MAC: rules do
 	mixed    bool         // filters cannot tell tunnels apart
 	outside6 plan.Outside6
+
+	carriedMTU int
+	throttled  []netip.Prefix
 }
 
 // describe completes the plan's input with what is not assigned.
@@ -30,6 +33,7 @@ func (s surroundings) describe(input *plan.Host, c *Config) {
 	input.PoolRouted, input.Outside6 = c.PoolRouted, s.outside6
 	input.Members = append(input.Members, s.storage...)
 	input.Unlocked, input.MixedTunnels = s.unlocked, s.mixed
+	input.CarriedMTU, input.Throttled = s.carriedMTU, s.throttled
 }
 
 // lookAround is for each plan. The host's routes are as many as its public addresses, so they are not gone through at each launch: a VPN that comes or
@@ -54,8 +58,25 @@ func (n *Network) lookAround() error {
 	s.outside6 = n.lookOutside6(uplinks)
 	locks, _ := kernel.LocksPorts() // what is not known is done by rules
 	s.unlocked, s.mixed = !locks, !kernel.ReadsVNI()
+	s.carriedMTU = n.carriedMTU()
 	n.around = s
 	return nil
+}
+
+// carriedMTU returns the size of the largest packet of a guest that reaches other hosts in one piece.
+func (n *Network) carriedMTU() int {
+	if !n.cfg.Underlay.IsValid() {
+		return plan.JumboMTU
+	}
+	if encrypted := n.encryptedMTU(); encrypted > 0 {
+		return encrypted
+	}
+
+	mtu, err := kernel.UnderlayMTU(n.cfg.Underlay)
+	if err != nil { // the device may be down for a moment
+		return n.around.carriedMTU
+	}
+	return mtu - plan.TunnelOverhead
 }
 
 var (

@@ -62,7 +62,8 @@ type Network struct {
 	missed   prometheus.Counter
 	vpns     sync.Map // the running *clientvpn.Server of each interface
 
-	outside6 atomic.Pointer[outside6] // nil before the first look
+	outside6  atomic.Pointer[outside6] // nil before the first look
+	throttled atomic.Pointer[[]netip.Prefix]
 
 	encryption encryption
 
@@ -116,9 +117,13 @@ func (n *Network) Run(ctx context.Context) {
 	n.ctx = ctx
 	n.mu.Unlock()
 	n.serveAtOnce()
-	var speaking sync.WaitGroup
-	defer speaking.Wait()
-	speaking.Go(func() { n.speaker.Run(ctx) })
+
+	var background sync.WaitGroup
+	defer n.stopServices(nil)
+	defer background.Wait()
+	background.Go(func() { n.speaker.Run(ctx) })
+	background.Go(func() { n.shareConnections(ctx) })
+
 	for all := true; ; {
 		if err := n.apply(ctx, all); err != nil && ctx.Err() == nil {
 			n.cfg.Log.Error("cannot apply the network plan", "host_id", n.cfg.HostID, "err", err)
@@ -127,7 +132,6 @@ func (n *Network) Run(ctx context.Context) {
 			n.next = time.Now().Add(n.pause())
 		}
 		if all = n.due(ctx); ctx.Err() != nil {
-			n.stopServices(nil)
 			return
 		}
 	}
@@ -191,6 +195,7 @@ func (n *Network) apply(ctx context.Context, all bool) error {
 	if err := n.lookAround(); err != nil {
 		return err
 	}
+	n.around.throttled = n.throttledAddresses()
 	n.lans.valid = n.lans.valid && !all
 	n.encryption.recheck = n.encryption.recheck || all
 	amended := false

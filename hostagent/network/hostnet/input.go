@@ -27,7 +27,10 @@ func Input(items map[string]*agentpb.Item, prefix string, pool netip.Prefix) (pl
 func networkInput(set *assigned.Set, prefix string, pool netip.Prefix, over func(*agentpb.Boot) bool) (plan.Host, []error) {
 	in := reader{vpcs: map[string]*plan.VPC{}, lists: map[string]plan.PrefixList{}}
 	host := plan.Host{Prefix: prefix, PublicPool: pool}
-	set.Each("members/", func(item *agentpb.Item) { host.Members = in.members(item.GetMembers()) })
+	set.Each("members/", func(item *agentpb.Item) {
+		host.Members = in.members(item.GetMembers())
+		host.ACLsAtSource = item.GetMembers().GetAclsAtSource()
+	})
 	var order []string
 	set.Each("vpc/", func(item *agentpb.Item) {
 		v := in.vpc(item.GetVpc())
@@ -124,7 +127,7 @@ func (r *reader) addr(what, s string) netip.Addr {
 }
 
 func (r *reader) vpc(v *agentpb.VPC) *plan.VPC {
-	out := &plan.VPC{ID: v.Id, InternetGateway: v.InternetGateway, DNS: v.DnsSupport, CIDRs6: r.prefixes(v.Id, v.Ipv6Cidrs)}
+	out := &plan.VPC{ID: v.Id, Account: v.Account, InternetGateway: v.InternetGateway, DNS: v.DnsSupport, CIDRs6: r.prefixes(v.Id, v.Ipv6Cidrs)}
 	out.Forwarders = r.forwarders(v)
 	for _, c := range v.Cidrs {
 		out.CIDRs = append(out.CIDRs, r.prefix(v.Id, c))
@@ -238,6 +241,7 @@ func (r *reader) remote(n *agentpb.Remote) plan.Remote {
 	}
 	out := plan.Remote{ID: n.Id, SubnetID: n.SubnetId, MAC: mac, PrivateIP: r.addr(n.Id, n.PrivateIp), Host: r.addr(n.Id, n.Host), Port: int(n.Port)}
 	out.IPv6, out.Prefixes6 = r.addrs(n.Id, n.Ipv6Addresses), r.prefixes(n.Id, n.Ipv6Prefixes)
+	out.Router, out.NAT = n.Router, n.Nat
 	for _, s := range n.Secondary {
 		out.Secondary = append(out.Secondary, r.addr(n.Id, s))
 	}

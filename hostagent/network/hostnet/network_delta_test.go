@@ -168,6 +168,8 @@ func TestDifferencesAddUp(t *testing.T) {
 				switch rapid.IntRange(0, 7).Draw(rt, "kind") {
 				case 0, 1, 2:
 					put = []*agentpb.Item{member(n, address, group), elsewhere(n, address, host)}
+					kind := rapid.SampledFrom([]string{"guest", "guest", "router", "NAT gateway"}).Draw(rt, "remote")
+					put[1].GetRemote().Router, put[1].GetRemote().Nat = kind == "router", kind == "NAT gateway"
 				case 3:
 					put = []*agentpb.Item{member(n, address, group)}
 				case 4:

@@ -45,6 +45,8 @@ type Entry struct {
 	// Orig is as the first packet came. Reply is what answers have, which differs from Orig
 	// turned around where addresses are translated.
 	Orig, Reply Tuple
+	// State is in the entry's labels.
+	State plan.State
 
 	key, id        []byte // as the kernel wrote them, to name the entry to it
 	status         uint32
@@ -93,7 +95,7 @@ func (e Entry) Forwarded() plan.Flow {
 	f := plan.Flow{
 		Protocol: int(o.Protocol), Src: o.Src.Addr(), Dst: e.Reply.Src.Addr(),
 		DstPort: int(o.Dst.Port()), ICMPType: int(o.ICMPType), ICMPCode: int(o.ICMPCode),
-		Via: plan.ForwarderOfMark(e.mark),
+		Via: plan.ForwarderOfMark(e.mark), State: e.State, Unanswered: !e.Answered(),
 	}
 	if o.Dst.Addr() != f.Dst {
 		f.NATDst = o.Dst.Addr()
@@ -116,6 +118,39 @@ func (e Entry) Delete() error {
 		return nil
 	}
 	return err
+}
+
+// SetState replaces the entry's labels, unless the connection has ended.
+func (e Entry) SetState(state plan.State) error {
+	req := request(nl.IPCTNL_MSG_CT_NEW, unix.NLM_F_ACK, familyOf(e.Orig.Src))
+	req.AddData(nl.NewRtAttr(nl.CTA_TUPLE_ORIG|unix.NLA_F_NESTED, e.key))
+	req.AddData(labelsAttr(state))
+
+	_, err := req.Execute(unix.NETLINK_NETFILTER, 0)
+	if err == unix.ENOENT {
+		return nil
+	}
+	return err
+}
+
+// labelsAttr has the labels as the kernel stores them on the little-endian processors that Mica runs on.
+func labelsAttr(state plan.State) *nl.RtAttr { return nl.NewRtAttr(nl.CTA_LABELS, state[:]) }
+
+// find returns the entry to which packets from one address and port to another belong, in either direction.
+func find(protocol uint8, from, to netip.AddrPort) (e Entry, found bool, err error) {
+	req := request(nl.IPCTNL_MSG_CT_GET, unix.NLM_F_ACK, familyOf(from))
+	req.AddData(tupleAttr(nl.CTA_TUPLE_ORIG, protocol, from, to))
+
+	msgs, err := req.Execute(unix.NETLINK_NETFILTER, 0)
+	if err == unix.ENOENT || err == nil && len(msgs) == 0 {
+		return e, false, nil
+	}
+	if err != nil {
+		return e, false, err
+	}
+
+	e, found = parse(msgs[0])
+	return e, found, nil
 }
 
 func familyOf(a netip.AddrPort) uint8 {
@@ -148,6 +183,8 @@ func parse(m []byte) (e Entry, ok bool) {
 			e.status = uint32(number(value))
 		case nl.CTA_MARK:
 			e.mark = uint32(number(value))
+		case nl.CTA_LABELS:
+			copy(e.State[:], value)
 		case nl.CTA_TIMEOUT:
 			e.seconds = uint32(number(value))
 		case nl.CTA_PROTOINFO:

@@ -26,6 +26,8 @@ type Carried struct {
 	Status    uint32         `json:"status"`          // answered, assured
 	Seconds   uint32         `json:"seconds"`         // until it is forgotten
 	Mark      uint32         `json:"mark,omitempty"`  // of the load balancer node that gets the replies
+	// Labels are missing if the other host is of an earlier release.
+	Labels plan.State `json:"labels,omitzero"`
 }
 
 // Attributes and flags of linux/netfilter/nfnetlink_conntrack.h and nf_conntrack_common.h.
@@ -39,23 +41,25 @@ const (
 	tcpLiberal                       = 0x08 // windows are not checked: nobody knows them here
 )
 
-// Export returns the connections that one of the addresses or delegated prefixes takes part in, and that can be carried.
-func Export(of []netip.Addr, delegated ...netip.Prefix) (out []Carried, err error) {
+// A Filter selects connections, and returns the state with which each goes on.
+type Filter func(plan.Flow) (plan.State, bool)
+
+// Export returns the connections that a filter selects, and that can be carried.
+func Export(filter Filter) (out []Carried, err error) {
 	list, err := List()
 	for _, e := range list {
-		if c, ok := e.Carried(); ok && c.touches(of, delegated) {
+		if c, ok := e.Carried(); ok && c.apply(filter) {
 			out = append(out, c)
 		}
 	}
 	return out, err
 }
 
-// Import adds connections that came from another host. Only those of the addresses are
-// taken, and those that are known already stay as they are.
-func Import(of []netip.Addr, flows []Carried, delegated ...netip.Prefix) error {
+// Import adds those connections from another host that a filter selects.
+func Import(flows []Carried, filter Filter) error {
 	var errs []error
 	for _, c := range flows {
-		if !c.valid() || !c.touches(of, delegated) {
+		if !c.valid() || !c.apply(filter) {
 			continue
 		}
 		if err := c.Restore(); err != nil {
@@ -69,29 +73,70 @@ func Import(of []netip.Addr, flows []Carried, delegated ...netip.Prefix) error {
 func (e Entry) Carried() (c Carried, ok bool) {
 	c = Carried{
 		Protocol: e.Orig.Protocol, From: e.Orig.Src, To: e.Orig.Dst, ReplyFrom: e.Reply.Src, ReplyTo: e.Reply.Dst,
-		State: e.tcpState, Status: e.status, Seconds: e.seconds, Mark: e.mark,
+		State: e.tcpState, Status: e.status, Seconds: e.seconds, Mark: e.mark, Labels: e.State,
 	}
 	return c, c.valid()
 }
 
-// Restore adds the connection to the table, unless it is there already.
+// Restore adds the connection to the table. If the table has an entry for it, the two are merged.
 func (c *Carried) Restore() error {
-	_, err := c.request().Execute(unix.NETLINK_NETFILTER, 0)
-	if errors.Is(err, unix.EEXIST) {
-		return nil
+	merged := *c
+
+	// A packet can create an entry between any two of these requests.
+	for range 5 {
+		_, err := merged.request().Execute(unix.NETLINK_NETFILTER, 0)
+		if !errors.Is(err, unix.EEXIST) {
+			return err
+		}
+
+		if done, err := merged.merge(); done || err != nil {
+			return err
+		}
 	}
-	return err
+	return errors.New("another entry with the same addresses keeps appearing")
 }
 
-// touches reports whether it is a connection of one of the addresses.
-// Those with a host's own services end there.
-func (c *Carried) touches(of []netip.Addr, delegated []netip.Prefix) bool {
+// merge looks at the entry that is in the connection's way. If one end on this host has seen the whole connection, that
+// entry stays and gets the connection's labels. Other entries know too little: they come from a router that sees one
+// direction, or from a segment that arrived before the guest. Such an entry is deleted, and the connection gets its labels.
+func (c *Carried) merge() (done bool, err error) {
+	// With translated addresses, only one of the two directions may match.
+	existing, found, err := find(c.Protocol, c.From, c.To)
+	sameDirection := existing.Orig.Src == c.From
+	if err == nil && !found {
+		existing, found, err = find(c.Protocol, c.ReplyFrom, c.ReplyTo)
+		sameDirection = existing.Reply.Src == c.ReplyFrom
+	}
+	if err != nil || !found {
+		return false, err
+	}
+
+	turned := func(s plan.State) plan.State {
+		if sameDirection {
+			return s
+		}
+		return s.Reversed()
+	}
+
+	if existing.State.HasEnd() {
+		if state := existing.State.Union(turned(c.Labels)); state != existing.State {
+			return true, existing.SetState(state)
+		}
+		return true, nil
+	}
+
+	c.Labels = c.Labels.Union(turned(existing.State))
+	return false, existing.Delete()
+}
+
+// apply reports whether a filter selects the connection, and sets its labels. Connections to a host's own services end there.
+func (c *Carried) apply(filter Filter) (selected bool) {
 	if c.To.Addr().IsLinkLocalUnicast() || plan.Services6.Contains(c.To.Addr()) {
 		return false
 	}
-	return slices.ContainsFunc([]netip.AddrPort{c.From, c.To, c.ReplyFrom, c.ReplyTo}, func(a netip.AddrPort) bool {
-		return slices.Contains(of, a.Addr()) || slices.ContainsFunc(delegated, func(p netip.Prefix) bool { return p.Contains(a.Addr()) })
-	})
+
+	c.Labels, selected = filter(plan.Flow{Src: c.From.Addr(), Dst: c.ReplyFrom.Addr(), State: c.Labels})
+	return selected
 }
 
 func (c *Carried) valid() bool {
@@ -116,6 +161,9 @@ func (c *Carried) request() *nl.NetlinkRequest {
 	req.AddData(nl.NewRtAttr(nl.CTA_TIMEOUT, be32(max(c.Seconds, 1))))
 	if c.Mark != 0 {
 		req.AddData(nl.NewRtAttr(nl.CTA_MARK, be32(c.Mark)))
+	}
+	if c.Labels != (plan.State{}) {
+		req.AddData(labelsAttr(c.Labels))
 	}
 	if c.Protocol == unix.IPPROTO_TCP {
 		info := nl.NewRtAttr(nl.CTA_PROTOINFO|unix.NLA_F_NESTED, nil)

@@ -1,0 +1,90 @@
+package hostnet
+
+import (
+	"context"
+	"net/netip"
+	"slices"
+	"time"
+
+	"github.com/micacloud/mica/internal/base/backoff"
+	"github.com/micacloud/mica/netplane/kernel/conntrack"
+)
+
+// tableWatch decides when the host's table of tracked connections is read. Its size costs two small reads, but its
+// entries take most of a second if it is full.
+type tableWatch struct {
+	count int // at the last reading of the entries
+	read  time.Time
+}
+
+// rereadTable is how long a reading lasts while the table does not grow.
+const rereadTable = 10 * time.Second
+
+// crowded reports whether an account can be over its share. Below half of the capacity, more entries are free than held.
+func crowded(count, capacity int) bool { return capacity > 0 && count >= capacity/2 }
+
+// due reports whether the entries of a crowded table must be read again.
+func (w tableWatch) due(count, capacity int, now time.Time) bool {
+	return count-w.count >= capacity/16 || now.Sub(w.read) >= rereadTable
+}
+
+// tablePause returns the time until the next look at the size. Guests can open 100,000 connections in a second.
+func tablePause(count, capacity int) time.Duration {
+	if count <= capacity/8 {
+		return time.Second
+	}
+	return 200 * time.Millisecond
+}
+
+// shareConnections keeps one account from filling the host's table, until ctx ends. See plan.Throttle.
+func (n *Network) shareConnections(ctx context.Context) {
+	var watch tableWatch
+
+	for {
+		count, capacity, err := conntrack.Usage()
+
+		switch now := time.Now(); {
+		case err != nil: // the module is loaded with the first VPC
+		case !crowded(count, capacity):
+			watch = tableWatch{}
+			n.throttle(ctx, nil)
+		case watch.due(count, capacity, now):
+			watch = tableWatch{count: count, read: now}
+			if addresses, err := n.kernel.Throttled(capacity); err != nil {
+				n.cfg.Log.Warn("cannot find out who fills the table of tracked connections", "err", err)
+			} else {
+				n.throttle(ctx, addresses)
+			}
+		}
+
+		if !backoff.Sleep(ctx, tablePause(count, capacity)) {
+			return
+		}
+	}
+}
+
+// throttle applies the addresses that may have no new connections, if they have changed.
+func (n *Network) throttle(ctx context.Context, addresses []netip.Prefix) {
+	if slices.Equal(n.throttledAddresses(), addresses) {
+		return
+	}
+	n.throttled.Store(&addresses)
+
+	if len(addresses) > 0 {
+		n.cfg.Log.Warn("blocking new outside connections of guests whose account holds its share of the tracked connections; "+
+			"raise net.netfilter.nf_conntrack_max to allow more", "host_id", n.cfg.HostID, "addresses", addresses)
+	} else {
+		n.cfg.Log.Info("all guests may open outside connections again", "host_id", n.cfg.HostID)
+	}
+
+	if err := n.apply(ctx, false); err != nil && ctx.Err() == nil {
+		n.cfg.Log.Error("cannot apply the network plan", "host_id", n.cfg.HostID, "err", err)
+	}
+}
+
+func (n *Network) throttledAddresses() []netip.Prefix {
+	if addresses := n.throttled.Load(); addresses != nil {
+		return *addresses
+	}
+	return nil
+}
