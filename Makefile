@@ -98,6 +98,7 @@ soak: soak-host ## (root) run the fault tests: up to SEEDS clusters within MINUT
 	MICA_SEEDS=$(SEEDS) MICA_MINUTES=$(or $(MINUTES),60) $(GO) test -count=1 -timeout 0 -run 'TestSeeds|TestScenarios' -v ./internal/test/nemesis
 	$(GO) test -count=$$(( $(SEEDS) / 20 + 3 )) -timeout 0 -run 'TestKillLeaderUnderLoad|TestOneToken|TestLeaderPaused|TestRollingRestart' -v ./internal/test/clustertest
 	MICA_SEEDS=$$(( $(SEEDS) / 20 + 6 )) $(GO) test -count=1 -timeout 0 ./controlplane/state/consensus
+	MICA_SEEDS=$$(( $(SEEDS) / 2 )) $(GO) test -count=1 -timeout 0 -parallel 8 -run '^TestSeeds$$' -v ./internal/test/vpctest
 	MICA_DECISIONS=100000 $(GO) test -count=1 -timeout 0 -run TestTwoImplementationsAgree -v ./controlplane/services/iam/policy
 	$(GO) test -count=1 -timeout 0 -run TestTheLargest -v ./controlplane/services/conformance
 	MICA_ISOLATED_RUNS=$(RUNS) MICA_LAB_GUESTS=$(GUESTS) $(GO) test -count=1 -timeout 0 -v ./internal/test/labtest

@@ -29,3 +29,33 @@ func TestMutantsOfTheFirewall(t *testing.T) {
 		"TestRevokedRuleEndsOpenConnections", "TestACLHasNoMemory", "TestOutsideCannotPoseAsInside",
 		"TestForgedFramesReachNobody", "TestOtherNetworksOfTheHost", "TestPublicAddresses")
 }
+
+// All but the last three were faults of a release.
+var routingMutants = []mutant{
+	{"a frame for a neighbour's foreign address cannot enter a tunnel", "netplane/plan/filter.go",
+		`toTunnel+" -j ACCEPT",`, `toTunnel+" -j RETURN",`},
+	{"a router gets no tunnelled packets for other hosts", "netplane/plan/filter.go",
+		`fromTunnel+" -g "+chainIngress)`, `fromTunnel+" -m set ! --match-set "+n.family.set(setRemote)+" dst -g "+chainIngress)`},
+	{"a packet cannot return to its first host", "netplane/plan/filter.go",
+		"if !n.vpc.hasDetours() {", "if true {"},
+	{"a segment without an entry gets no reset", "netplane/plan/tracking.go",
+		`isReset + " " + isReply + " " + hasLabel(labelSourceMidstream) + " -j ACCEPT"`, `isReset + " " + isReply + " -j DROP"`},
+	{"a segment without an entry is not taken up", "netplane/plan/namespace.go",
+		`tcp_loose", Value: "1"`, `tcp_loose", Value: "0"`},
+	{"a route back through a router hides the next hop", "netplane/plan/filter.go",
+		`"-m realm --realm %#x/0xffff"`, `"-m realm --realm %#x"`},
+	{"the analysis wants the reply on the request's route", "controlplane/compute/reach/reply.go",
+		"if router == nil || router.ID == l.to.ID", "if true || router.ID == l.to.ID"},
+	{"a refusal does not pass a router", "netplane/plan/tracking.go",
+		`isReset+" "+isReply+" -j "+chainResets`, `isReset+" "+isOriginal+" -j "+chainResets`},
+	{"a router lets the replies of any connection pass", "netplane/plan/router.go",
+		`isReply+" "+hasLabel(labels.sent)+" -j ACCEPT"`, `isReply+" -j ACCEPT"`},
+	{"a router's connections stay behind in a migration", "netplane/plan/state.go",
+		"if i.isRouter() && owns(i.PrivateIP) {", "if false {"},
+}
+
+func TestMutantsOfRouting(t *testing.T) {
+	testkit.Long(t, testkit.GroupMutants)
+	testkit.NeedRoot(t)
+	buildMutants(t, "internal/test/vpctest").mustFind(t, routingMutants, "TestSeedsWithRouters")
+}
