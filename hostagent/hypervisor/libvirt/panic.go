@@ -24,10 +24,12 @@ func panics(d *libvirtxml.Domain, spec hypervisor.Spec) {
 // notePanic records when a guest has panicked.
 func (d *Driver) notePanic(e golibvirt.DomainEventLifecycleMsg) {
 	instance, ours := strings.CutPrefix(e.Dom.Name, d.opt.Prefix+"-")
-	if !ours || e.Event != int32(golibvirt.DomainEventCrashed) || e.Detail != int32(golibvirt.DomainEventCrashedPanicked) {
-		return
+	if ours && e.Event == int32(golibvirt.DomainEventCrashed) && e.Detail == int32(golibvirt.DomainEventCrashedPanicked) {
+		d.panicked(instance)
 	}
+}
 
+func (d *Driver) panicked(instance string) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	c := d.reboots[instance].over() // the reset that follows is a new reboot
@@ -35,11 +37,14 @@ func (d *Driver) notePanic(e golibvirt.DomainEventLifecycleMsg) {
 	d.reboots[instance] = c
 }
 
-// haltedByPanic reports whether a guest has panicked while libvirtd was not running. QEMU has then paused it, and libvirtd does not
-// reset it later.
+// haltedByPanic reports whether a guest stands still after a panic. If libvirtd was not running at the time of the panic, it does not
+// reset the guest later. A reset turns the first state into the second.
 func haltedByPanic(state, reason int32) bool {
-	return state == int32(golibvirt.DomainPaused) && reason == int32(golibvirt.DomainPausedCrashed)
+	return state == int32(golibvirt.DomainCrashed) || state == int32(golibvirt.DomainPaused) && reason == int32(golibvirt.DomainPausedCrashed)
 }
+
+// ownResetTime is how long libvirt gets to reset a guest by itself.
+const ownResetTime = 3 * time.Second
 
 // survivePanics does for a guest what libvirt would not: it resets a halted guest, and it changes the action of a guest that an earlier
 // release has started, whose panic would end QEMU. It works in the background, because libvirt may be busy with the guest for
@@ -58,17 +63,22 @@ func (d *Driver) survivePanics(ctx context.Context, dom golibvirt.Domain, instan
 			return l.DomainSetLifecycleAction(dom, uint32(golibvirt.DomainLifecycleCrash), uint32(golibvirt.DomainLifecycleActionRestart), golibvirt.DomainAffectLive)
 		}
 
-		// An earlier call may have resumed the guest since the caller looked.
 		state, reason, err := l.DomainGetState(dom, 0)
 		if err != nil || !haltedByPanic(state, reason) {
 			return err
 		}
+
+		d.panicked(instance)
 		if err := l.DomainReset(dom, 0); err != nil {
 			return err
 		}
 		return l.DomainResume(dom)
 	}
 	go func() {
+		if !outdated {
+			time.Sleep(ownResetTime)
+		}
+
 		err := d.reach(context.WithoutCancel(ctx), instance, d.opt.CallLimit, false, repair)
 		d.surviving.Delete(instance)
 		if err != nil {
