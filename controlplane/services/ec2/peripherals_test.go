@@ -253,3 +253,18 @@ func TestKeptHardwareTags(t *testing.T) {
 		t.Error("the filter does not find the instance")
 	}
 }
+
+func TestAmazonsFirmwareNeedsANewerHost(t *testing.T) {
+	c := newCloud(t)
+	c.givesPeripherals()
+	c.hostOffers(model.FeatureHardware, model.FeaturePeripherals, model.FeatureKeptHardware)
+	tag := []string{
+		"TagSpecification.1.ResourceType", "instance",
+		"TagSpecification.1.Tag.1.Key", model.TagEC2Identity, "TagSpecification.1.Tag.1.Value", model.IdentityAmazon,
+	}
+
+	c.fails("Unsupported", "upgrade the hosts", "RunInstances", append(tag, "ImageId", c.image, "MinCount", "1", "MaxCount", "1")...)
+
+	c.hostOffers(model.FeatureHardware, model.FeaturePeripherals, model.FeatureKeptHardware, model.FeatureAmazonFirmware)
+	c.wantPeripherals(c.running(tag...), model.Peripherals{AmazonFirmware: true})
+}
