@@ -152,7 +152,14 @@ func (n Network) routerOf(i *agentpb.Interface) (asker, error) {
 		if err != nil {
 			return asker{}, err
 		}
-		return asker{mac: plan.RouterMAC(i.VpcId), ipv4: block.Masked().Addr().Next(), ipv6: plan.RouterLinkLocal}, nil
+		router := asker{mac: plan.RouterMAC(i.VpcId), ipv4: block.Masked().Addr().Next(), ipv6: plan.RouterLinkLocal}
+
+		// The namespace does not have the link-local address, and would answer each reply to it with an ICMP error. That
+		// address remains only for a subnet that gets its IPv6 block while the guest runs.
+		if block6, err := netip.ParsePrefix(s.Ipv6Cidr); err == nil {
+			router.ipv6 = block6.Masked().Addr().Next()
+		}
+		return router, nil
 	}
 
 	return asker{}, fmt.Errorf("the subnet %s is not assigned to this host", i.SubnetId)

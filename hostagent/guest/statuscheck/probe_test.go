@@ -36,7 +36,7 @@ func newWiring(t *testing.T, onLAN bool) *wiring {
 	w.host, w.guest = nstest.New(t, name), nstest.New(t, w.prefix+"-guest")
 	w.host.MustIP(t, "link add br0 type bridge", "link set br0 addrgenmode none", "link set br0 up")
 
-	vpc := &agentpb.VPC{Subnets: []*agentpb.Subnet{{Id: "subnet-1", Cidr: "10.9.0.0/24"}}}
+	vpc := &agentpb.VPC{Subnets: []*agentpb.Subnet{{Id: "subnet-1", Cidr: "10.9.0.0/24", Ipv6Cidr: "2001:db8::/64"}}}
 	port := plan.LANPort{Bridge: plan.Link{MAC: net.HardwareAddr{0xfa, 1, 2, 3, 4, 5}}}
 	w.probe = Network{
 		Prefix:  w.prefix,
