@@ -124,7 +124,9 @@ func (k *Kernel) endFlows(vpcID string) error {
 		}
 
 		err := k.do(fmt.Sprintf("end connection %s%s: %s", describe(flow), in(n.Name), v.Reason), func() error {
-			silenceServer(t)
+			if past.DeniedByGroups(flow) {
+				silenceServer(t)
+			}
 			return t.Delete()
 		})
 		if err != nil {

@@ -115,6 +115,26 @@ func (w *world) firewalled() (v *plan.VPC, connection net.Conn) {
 	return v, client.connected("10.7.2.12:22")
 }
 
+// Conntrack deletes the entry when the reset enters the router, before the reset has reached the client.
+func TestRefusalPassesARouter(t *testing.T) {
+	w := newWorld(t)
+	w.firewalled()
+	client, _, server, _ := w.abcd()
+	server.refuseAll()
+
+	testkit.Wait(t, 10*time.Second, "the connection to be refused", func() bool {
+		_, err := client.dial("10.7.2.12:22")
+		return errors.Is(err, syscall.ECONNREFUSED)
+	})
+}
+
+// refuseAll makes a guest answer every TCP segment with a reset.
+func (g *guest) refuseAll() {
+	g.in(func() {
+		require.NoError(g.w.t, run("iptables", "-A", "INPUT", "-p", "tcp", "-j", "REJECT", "--reject-with", "tcp-reset"))
+	})
+}
+
 func TestRoutersGroupsDecideOnOpenConnections(t *testing.T) {
 	w := newWorld(t)
 	w.endRevoked()
@@ -218,9 +238,7 @@ func TestExpiredConnectionGetsItsReset(t *testing.T) {
 	server.listen(22)
 	connection := client.connected("10.7.0.11:22")
 
-	server.in(func() {
-		require.NoError(t, run("iptables", "-A", "INPUT", "-p", "tcp", "-j", "REJECT", "--reject-with", "tcp-reset"))
-	})
+	server.refuseAll()
 	w.sh(vpcID(1), "conntrack", "-F")
 
 	require.NoError(t, connection.SetDeadline(time.Now().Add(lostAfter)))

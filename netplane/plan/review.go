@@ -11,7 +11,9 @@ func (j judge) stillAllowed() Verdict {
 	src, srcHere := j.byAddress(f.Src)
 	dst, dstHere := j.byAddress(f.Dst)
 
-	if srcHere && !f.State.has(labelBridged) {
+	// A guest that has just moved here has no labels yet, so its own translation is not at stake.
+	sentHere := srcHere && (f.State.holds(labelSource) || f.State.has(labelSourceMidstream))
+	if sentHere && !f.State.has(labelBridged) {
 		if reason := j.rerouted(src); reason != "" {
 			return no("%s", reason)
 		}
@@ -63,6 +65,17 @@ func (j judge) rerouted(src Interface) string {
 // mayCarry reports whether a router or a NAT gateway may be passing the connection on.
 func (j judge) mayCarry(i Interface) bool {
 	return i.NAT || j.flow.State.unlabelled() || len(j.flow.State.among(labelsOf(i))) > 0
+}
+
+// DeniedByGroups reports whether the groups of one of a connection's ends on this host forbid it. A connection can also lose
+// its entry because an end has moved, and then its packets may still cross this host.
+func (p *Past) DeniedByGroups(f Flow) bool {
+	j := p.judge(f)
+	src, srcHere := j.byAddress(f.Src)
+	dst, dstHere := j.byAddress(f.Dst)
+
+	sends := srcHere && !src.NAT && !f.Via.IsValid()
+	return sends && j.anyRule(src, f.Dst, false) == "" || dstHere && j.anyRule(dst, f.Src, true) == ""
 }
 
 // Remaining returns the state of a connection that keeps its entry. A router loses its labels if it has left, or if its

@@ -37,7 +37,7 @@ const (
 	toTunnel      = "-m physdev --physdev-out vx-+ --physdev-is-bridged"
 )
 
-// EndedSet names the set of the TCP connections that were ended because nothing allows them any more. Its members have the
+// EndedSet names the set of the TCP connections that were ended because a security group forbids them. Its members have the
 // server's address, and the client's port and address. Without it, the server's egress rules would let it send on.
 func EndedSet(f Family) string { return f.set("ended") }
 
@@ -56,7 +56,7 @@ func (n *nsBuilder) trackedRules() []string {
 	return append(out,
 		isTracked+" "+lacksLabel(labelPartial)+" -j "+target,
 		isTracked+" -j "+chainTracked,
-		isMidstream+" -m conntrack --ctstate INVALID,NEW -m set --match-set "+EndedSet(n.family)+" "+replyKey+" -j DROP",
+		"-p tcp -m tcp --tcp-flags SYN,RST NONE -m conntrack --ctstate INVALID,NEW -m set --match-set "+EndedSet(n.family)+" "+replyKey+" -j DROP",
 		"-m conntrack --ctstate INVALID -j "+chainInvalid)
 }
 

@@ -17,6 +17,8 @@ var firewallMutants = []mutant{
 		"member of a group.\n\t\tfor _, c := range n.vpc.CIDRs {", "\n\t\tfor _, c := range n.vpc.CIDRs[:0] {"},
 	{"a guest can send from its neighbour's address", "netplane/plan/filter.go",
 		"{Name: chainGuest, Rules: guest}", "{Name: chainGuest, Rules: guest[:2]}"},
+	{"a refusal does not pass a router", "netplane/plan/tracking.go",
+		`isReset+" "+isReply+" -j "+chainResets`, `isReset+" "+isOriginal+" -j "+chainResets`},
 	{"guests reach the host's other networks", "netplane/plan/root.go",
 		`fmt.Sprintf("-i %s -j DROP", ours))`, `fmt.Sprintf("-i %s -j ACCEPT", ours))`},
 }
@@ -27,10 +29,10 @@ func TestMutantsOfTheFirewall(t *testing.T) {
 	testkit.NeedRoot(t)
 	buildMutants(t, "netplane/kernel").mustFind(t, firewallMutants,
 		"TestRevokedRuleEndsOpenConnections", "TestACLHasNoMemory", "TestOutsideCannotPoseAsInside",
-		"TestForgedFramesReachNobody", "TestOtherNetworksOfTheHost", "TestPublicAddresses")
+		"TestForgedFramesReachNobody", "TestOtherNetworksOfTheHost", "TestPublicAddresses", "TestRefusalPassesARouter")
 }
 
-// All but the last three were faults of a release.
+// All but the last two were faults of a release.
 var routingMutants = []mutant{
 	{"a frame for a neighbour's foreign address cannot enter a tunnel", "netplane/plan/filter.go",
 		`toTunnel+" -j ACCEPT",`, `toTunnel+" -j RETURN",`},
@@ -46,8 +48,6 @@ var routingMutants = []mutant{
 		`"-m realm --realm %#x/0xffff"`, `"-m realm --realm %#x"`},
 	{"the analysis wants the reply on the request's route", "controlplane/compute/reach/reply.go",
 		"if router == nil || router.ID == l.to.ID", "if true || router.ID == l.to.ID"},
-	{"a refusal does not pass a router", "netplane/plan/tracking.go",
-		`isReset+" "+isReply+" -j "+chainResets`, `isReset+" "+isOriginal+" -j "+chainResets`},
 	{"a router lets the replies of any connection pass", "netplane/plan/router.go",
 		`isReply+" "+hasLabel(labels.sent)+" -j ACCEPT"`, `isReply+" -j ACCEPT"`},
 	{"a router's connections stay behind in a migration", "netplane/plan/state.go",

@@ -68,7 +68,7 @@ type expectation struct {
 	through []string
 	// before is the number of those that the request crosses.
 	before int
-	reason  string
+	reason string
 }
 
 func (e expectation) outcome(c cell) string {
@@ -124,7 +124,7 @@ func (c *cloud) expectAtPod(x cell) expectation {
 	forged := x.src == x.from.pod && !x.from.router
 	allowed := x.to.router && !forged && c.allows(x.from, true, x.service, x.dst) && c.allows(x.to, false, x.service, x.src)
 
-	return expectation{answered: allowed, mayArrive: allowed, reason: "the groups and the checks of two neighbours"}
+	return expectation{answered: allowed, mayArrive: allowed, reason: "\n  by the groups and the checks of two neighbours"}
 }
 
 func (c *cloud) explain(x cell) expectation {

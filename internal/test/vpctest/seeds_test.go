@@ -94,6 +94,9 @@ func runSeeds(t *testing.T, first uint64, count int) *tally {
 		}
 	})
 
+	if t.Failed() {
+		return tried
+	}
 	for _, kind := range allKinds {
 		t.Logf("%7d times %s", tried.counts[kind], kind)
 	}
@@ -279,6 +282,17 @@ func (r *run) checkMigrations(moves ...func()) {
 
 	for _, move := range moves {
 		move()
+
+		// The servers speak first, because a client's segment would repair the tracking of routers.
+		for _, c := range all {
+			c.outcome = silence
+		}
+		for _, v := range r.servers {
+			v.greet()
+		}
+		await(all, patience)
+		r.report("after a migration, the server first", differing(all, serverOf), serverOf)
+
 		r.talk("after a migration", all, serverOf)
 	}
 }

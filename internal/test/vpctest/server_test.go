@@ -24,7 +24,8 @@ type server struct {
 	cancel    func()
 	running   sync.WaitGroup
 	// datagrams has the content of each datagram that arrived, whether or not the answer got back.
-	datagrams sync.Map
+	datagrams   sync.Map
+	connections sync.Map // the open ones, as keys
 }
 
 // serve starts a server. UDP needs a socket for each address, so that an answer comes from the address that was asked.
@@ -96,7 +97,17 @@ func (v *server) accept(listener net.Listener) {
 	}
 }
 
+// greet sends the server's name on all open connections, without being asked.
+func (v *server) greet() {
+	for connection := range v.connections.Range {
+		_, _ = connection.(net.Conn).Write([]byte(v.name)) // the client notices a missing greeting
+	}
+}
+
 func (v *server) answer(connection net.Conn) {
+	v.connections.Store(connection, true)
+	defer v.connections.Delete(connection)
+
 	buffer := make([]byte, 64)
 	for {
 		if _, err := connection.Read(buffer); err != nil {
