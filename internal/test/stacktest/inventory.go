@@ -34,6 +34,8 @@ func (c *Cloud) Inventory() (lines []string) {
 // isRemnant reports whether a row is what a deleted resource leaves behind on AWS too.
 func isRemnant(row any) bool {
 	switch row := row.(type) {
+	case *model.DeletedResource:
+		return true
 	case *model.Stack:
 		return row.Status == model.StackDeleted
 	case *model.Instance:
