@@ -195,11 +195,15 @@ func TestGuestsKeepTokensAndConnectionsThroughAnUpgrade(t *testing.T) {
 		}
 		c.untouched(t)
 	}
-	// The new agent changes the action that the guest has for a panic.
+	// The new agent changes the action that the guest has for a panic. Once a further guest answers, it has also applied its network.
 	upgradeHost := func(g guest) {
 		require.NoError(t, c.Restart(t.Context(), g.Host, "agent"))
 		testkit.Wait(t, deadline, "the new agent to take over "+g.ID, func() bool {
 			return strings.Contains(c.virsh(g.Host, "dumpxml", "mica-"+g.ID), "<on_crash>restart<")
+		})
+		c.onlyOnHost(t, g.Host, func() string {
+			return member(c.ask(t, "RunInstances", "ImageId", c.ami, "InstanceType", "t3.nano", "MinCount", "1", "MaxCount", "1",
+				"SecurityGroupId.1", c.group, "ClientToken", g.Host), "instanceId")
 		})
 	}
 	goOn("before")
@@ -211,8 +215,8 @@ func TestGuestsKeepTokensAndConnectionsThroughAnUpgrade(t *testing.T) {
 
 	require.NoError(t, c.Restart(t.Context(), "s1", "server"))
 	testkit.Wait(t, deadline, "the upgrade of the servers to finish", func() bool {
-		out, _ := c.Mica(t.Context(), "s1", "cluster", "upgrade", "--finish")
-		return strings.Contains(out, "finished: schema")
+		_, err := c.Mica(t.Context(), "s1", "cluster", "upgrade", "--finish")
+		return err == nil
 	})
 	certificate := c.identityCertificate(t)
 	testkit.Wait(t, deadline, "the region to sign for "+a.ID, func() bool { return a.verify(t, certificate) == nil })
