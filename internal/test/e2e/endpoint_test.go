@@ -119,7 +119,7 @@ func TestVPCEndpoints(t *testing.T) {
 	expect(direct("api.mica.internal", "sts", "GetCallerIdentity"), ":root")
 
 	m.must("DeleteVpcEndpoints", "VpcEndpointId.1", endpoint, "VpcEndpointId.2", gateway, "VpcEndpointId.3", forS3)
-	testkit.Wait(t, patience, "the deletion", func() bool { return !strings.Contains(m.must("DescribeVpcEndpoints"), endpoint) })
+	m.until("<state>deleted<", "DescribeVpcEndpoints", "VpcEndpointId.1", endpoint)
 	expect(direct("api.mica.internal", "ec2", "DescribeSubnets"), subnet)
 	expect(m.sh(t, id, connect), "closed")
 }
