@@ -24,6 +24,7 @@ type Flow struct {
 	// State is that of a tracked flow, and Unanswered says that this host has seen no reply.
 	State      State
 	Unanswered bool
+	Handshake  bool // the entry has seen a SYN, and waits for the rest of TCP's handshake
 }
 
 // Verdict is what the security groups say of a flow, and why.

@@ -40,6 +40,12 @@ func (j judge) stillAllowed() Verdict {
 		return no("its destination may have changed")
 	}
 
+	// A router that sees only replies has an entry in the wrong direction, which would do the same. The next segment
+	// creates such an entry again.
+	if oneWay && !f.Handshake {
+		return no("it has neither a beginning nor an answer")
+	}
+
 	if !srcHere && !dstHere && !slices.ContainsFunc(j.v.unchecked(), j.mayCarry) {
 		return no("no interface on this host carries it")
 	}

@@ -24,6 +24,8 @@ const (
 	ctaCounterPackets, ctaCounterBytes                       = 1, 2
 	ctaTCPState                                              = 1
 
+	tcpSynSent = 1
+
 	statusSeenReply = 0x02
 	statusAssured   = 0x04
 	statusConfirmed = 0x08 // every entry of the table has it
@@ -95,7 +97,7 @@ func (e Entry) Forwarded() plan.Flow {
 	f := plan.Flow{
 		Protocol: int(o.Protocol), Src: o.Src.Addr(), Dst: e.Reply.Src.Addr(),
 		DstPort: int(o.Dst.Port()), ICMPType: int(o.ICMPType), ICMPCode: int(o.ICMPCode),
-		Via: plan.ForwarderOfMark(e.mark), State: e.State, Unanswered: !e.Answered(),
+		Via: plan.ForwarderOfMark(e.mark), State: e.State, Unanswered: !e.Answered(), Handshake: e.tcpState == tcpSynSent,
 	}
 	if o.Dst.Addr() != f.Dst {
 		f.NATDst = o.Dst.Addr()
