@@ -192,7 +192,7 @@ func New(cfg Config) (*Agent, error) {
 	}
 	a.exec = &boot.Executor{
 		Hypervisor: cfg.Hypervisor, Volumes: a.volumePort(), Network: a.net, DataDir: cfg.DataDir, RunDir: cfg.RunDir,
-		Accel: cfg.Accel, VNC: true, MTU: cfg.MTU, HostRun: cfg.HostRun, Uptime: guardian.Now, Log: cfg.Log, Exclusive: cfg.APIOnly,
+		Accel: cfg.Accel, VNC: true, HostRun: cfg.HostRun, Uptime: guardian.Now, Log: cfg.Log, Exclusive: cfg.APIOnly,
 		TapName: func(eni string) string { return plan.TapName(cfg.Prefix, eni) },
 	}
 	if cfg.Disk != nil {

@@ -187,7 +187,6 @@ type Shape struct {
 type NIC struct {
 	Tap string
 	MAC string
-	MTU int // 0: the hypervisor's default
 	// Queues is the number of queue pairs; 0 is 1. The tap must be a multiqueue tap if and only if there are several.
 	Queues int
 }

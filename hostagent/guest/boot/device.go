@@ -53,11 +53,8 @@ func (n NIC) key() string      { return n.MAC }
 func (n NIC) parting() Parting { return n.Parting }
 
 // forGuest returns the interface as the hypervisor takes it.
-func (n NIC) forGuest(mtu int) hypervisor.NIC {
-	if n.Local {
-		mtu = 0 // the VPCs' MTU does not apply; the guest uses Ethernet's, or what the LAN's DHCP server says
-	}
-	return hypervisor.NIC{Tap: n.Tap, MAC: n.MAC, MTU: mtu, Queues: n.Queues}
+func (n NIC) forGuest() hypervisor.NIC {
+	return hypervisor.NIC{Tap: n.Tap, MAC: n.MAC, Queues: n.Queues}
 }
 
 // Disk is a volume besides the root, for as long as the guest may have its file open.

@@ -49,7 +49,6 @@ type Executor struct {
 	RunDir  string // console sockets are in consoles below
 	Accel   hypervisor.Accel
 	VNC     bool                    // give guests a display on a unix socket
-	MTU     int                     // of guests' interfaces; 0: the hypervisor's default
 	TapName func(eni string) string // names an interface's tap; nil: TapName
 	Limits  Limits
 	Log     *slog.Logger     // nil: slog.Default

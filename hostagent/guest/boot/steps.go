@@ -275,7 +275,7 @@ func (t *task) spec(ctx context.Context) (hypervisor.Spec, error) {
 		MaxDisks:      MaxDisks + len(store),
 	}
 	for _, n := range t.o.Record.NICs {
-		spec.NICs = append(spec.NICs, n.forGuest(t.MTU))
+		spec.NICs = append(spec.NICs, n.forGuest())
 	}
 	return WithHardware(spec, t.want.GetHardware()), nil
 }

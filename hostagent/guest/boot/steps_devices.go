@@ -86,7 +86,7 @@ func (t *task) lost(s Step) {
 
 // plug brings the guest's device to a state.
 func (t *task) plug(ctx context.Context, s Step, want hypervisor.DeviceState) error {
-	var d hypervisor.Device = s.NIC.forGuest(t.MTU)
+	var d hypervisor.Device = s.NIC.forGuest()
 	if s.Disk.ID != "" {
 		disk := hypervisor.Disk{Serial: s.Disk.key()}
 		if want == hypervisor.Up {

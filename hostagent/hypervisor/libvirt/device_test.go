@@ -29,7 +29,7 @@ func TestATapCanBeMovedUnderAPausedGuest(t *testing.T) {
 	t.Cleanup(func() { sh(t, "ip", "netns", "del", ns) })
 
 	s := r.spec(1)
-	s.NICs = []hypervisor.NIC{{Tap: tap, MAC: "02:00:00:aa:bb:01", MTU: 1400}}
+	s.NICs = []hypervisor.NIC{{Tap: tap, MAC: "02:00:00:aa:bb:01"}}
 	require.NoError(t, r.Start(t.Context(), s))
 	sh(t, "ip", "link", "set", tap, "netns", ns)
 	sh(t, "ip", "-n", ns, "link", "set", tap, "up")

@@ -36,7 +36,7 @@ func volume(name string) hypervisor.Disk {
 }
 
 func tap(name string, queues int) []hypervisor.NIC {
-	return []hypervisor.NIC{{Tap: "tap" + name, MAC: "02:11:22:33:44:55", MTU: 1450, Queues: queues}}
+	return []hypervisor.NIC{{Tap: "tap" + name, MAC: "02:11:22:33:44:55", Queues: queues}}
 }
 
 func uefi(name string, secure bool) *hypervisor.UEFI {
