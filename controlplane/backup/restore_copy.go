@@ -156,6 +156,7 @@ func imageFor(tx *store.Tx, src *source) *model.Image {
 func launchLike(r store.Reader, src *source, out *Restored) *gen.RunInstancesRequest {
 	i := src.instance
 	in := relaunch.Request(r, i)
+	in.BlockDeviceMappings = relaunch.StoreMappings(src.then, i) // the volumes that count are those in the backup
 	in.TagSpecifications = firstBootTags(i)
 	if i.Tags[model.TagUUID] != "" {
 		out.Notes = append(out.Notes, "the copy has its own UUID")

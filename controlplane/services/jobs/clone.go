@@ -200,7 +200,7 @@ func (p *clone) launch(r *job.Run) error {
 		size := max(root.SizeGiB, int(image.VirtualBytes>>30))
 		ebs := &gen.EbsBlockDevice{VolumeType: &root.Type, VolumeSize: new(int64(size)), DeleteOnTermination: &root.DeleteOnTermination}
 		ebs.Iops, ebs.Throughput = relaunch.Rates(root.Shape())
-		in.BlockDeviceMappings = []*gen.BlockDeviceMapping{{DeviceName: &image.RootDevice, Ebs: ebs}}
+		in.BlockDeviceMappings = append(in.BlockDeviceMappings, &gen.BlockDeviceMapping{DeviceName: &image.RootDevice, Ebs: ebs})
 	}
 
 	made, err := kit.Do[gen.Reservation](r.Env, r.Call, "ec2:RunInstances", in)

@@ -5,6 +5,8 @@ package relaunch
 
 import (
 	"encoding/base64"
+	"fmt"
+	"strings"
 
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
 	"github.com/micacloud/mica/controlplane/state/model"
@@ -56,7 +58,27 @@ func Request(r store.Reader, i *model.Instance) *gen.RunInstancesRequest {
 		in.IamInstanceProfile = &gen.IamInstanceProfileSpecification{Arn: &i.Profile.ARN}
 	}
 	place(r, i.Placement, in)
+	in.BlockDeviceMappings = StoreMappings(r, i)
 	return in
+}
+
+// StoreMappings gives the disks of the instance store their device names, which the copy's fstab may use. It leaves out a name
+// that a volume has taken since the launch.
+func StoreMappings(r store.Reader, i *model.Instance) (out []*gen.BlockDeviceMapping) {
+	// /dev/sdb and /dev/xvdb are the same device.
+	letters := strings.NewReplacer("/dev/", "", "xvd", "", "sd", "").Replace
+
+	taken := map[string]bool{}
+	for v := range store.VolumesByInstance.All(r, i.ID) {
+		taken[letters(v.Device)] = true
+	}
+
+	for n, name := range i.StoreDevices {
+		if name != "" && !taken[letters(name)] {
+			out = append(out, &gen.BlockDeviceMapping{DeviceName: &name, VirtualName: new(fmt.Sprint("ephemeral", n))})
+		}
+	}
+	return out
 }
 
 func place(r store.Reader, p model.Placement, in *gen.RunInstancesRequest) {

@@ -18,7 +18,7 @@ import (
 var notCopied = map[string]string{
 	"identifies one launch": "Instance.ID Instance.ReservationID Instance.LaunchIndex Instance.ClientToken Instance.LaunchTime Instance.Created " +
 		"Instance.HostPrivateDNS Instance.Password Interface.ID Interface.MAC Interface.PrivateIP Interface.AttachmentID Interface.Attached " +
-		"Interface.Created Interface.Instance Interface.Owned",
+		"Interface.Created Interface.Instance Interface.Owned Instance.IdentitySignatures",
 	"is state": "Instance.Desired Instance.DesiredAt Instance.Epoch Instance.LastEpoch Instance.ForceStop Instance.RebootCount Instance.Reason " +
 		"Instance.Transition Instance.Outcome Instance.Terminated Instance.Memory Instance.Saved Instance.ReplicaLate " +
 		"Interface.Arriving Interface.Leaving",
@@ -86,6 +86,7 @@ func TestEverySettingIsCopiedOrExcluded(t *testing.T) {
 	fill(reflect.ValueOf(&i).Elem())
 	fill(reflect.ValueOf(&n).Elem())
 	i.Placement.Tenancy, i.Placement.Chosen, n.LAN, n.PublicIP = "host", false, "", netip.MustParseAddr("100.127.0.1")
+	i.StoreDevices = []string{"/dev/sdb"}
 
 	db := store.NewMemory()
 	err := db.Update(t.Context(), store.Meta{}, func(tx *store.Tx) error {
