@@ -159,7 +159,7 @@ func (r *Recorder) Lost() {
 
 // add adds to the records of both ends.
 func (r *Recorder) add(k key, c conntrack.Count, flags uint8, now time.Time) {
-	if c.Packets == 0 {
+	if c.Packets == 0 || k.isForServices() {
 		return
 	}
 	for _, egress := range []bool{true, false} {
@@ -173,7 +173,7 @@ func (r *Recorder) add(k key, c conntrack.Count, flags uint8, now time.Time) {
 			owners = r.byPrefix[netip.PrefixFrom(end, plan.DelegatedBits).Masked()]
 		}
 		for _, a := range owners {
-			if l := &r.logs[a.log]; l.Traffic == "ALL" || l.Traffic == k.Action {
+			if l := &r.logs[a.log]; (l.Traffic == "ALL" || l.Traffic == k.Action) && !k.isForResolver(a.nic) {
 				r.windows[windowKey{l.ID, a.nic.ID}].add(k, c, flags, now)
 			}
 		}

@@ -1,0 +1,30 @@
+package flowlog
+
+import (
+	"net/netip"
+
+	"github.com/micacloud/mica/netplane/plan"
+)
+
+// This file recognizes the traffic that EC2 leaves out of flow logs.
+
+// The ports of DHCP's server and client.
+const dhcpServer, dhcpClient = 67, 68
+
+// isForServices reports whether a flow is one of DHCP, or has the address of the metadata, DNS or time service at one end.
+func (k key) isForServices() bool {
+	isService := func(a netip.Addr) bool {
+		return a == plan.MetadataAddress || a == plan.DNSAddress || a == plan.TimeAddress || plan.Services6.Contains(a)
+	}
+
+	low, high := min(k.Src.Port(), k.Dst.Port()), max(k.Src.Port(), k.Dst.Port())
+	isDHCP := k.Protocol == plan.ProtocolUDP && low == dhcpServer && high == dhcpClient
+
+	return isDHCP || isService(k.Src.Addr()) || isService(k.Dst.Addr())
+}
+
+// isForResolver reports whether one end of a flow is the resolver's address in the range of an interface's VPC.
+func (k key) isForResolver(nic *Interface) bool {
+	resolver := plan.DNSOf(plan.VPC{CIDRs: nic.VPCs})
+	return k.Src.Addr() == resolver || k.Dst.Addr() == resolver
+}
