@@ -174,3 +174,51 @@ func TestJumboFrames(t *testing.T) {
 		})
 	}
 }
+
+// TestFullPacketsFindTheirMTU sends datagrams that fit the guest's MTU but not the tunnel's, and that forbid fragments. The
+// tunnel answers them itself, and its error must reach the sender.
+func TestFullPacketsFindTheirMTU(t *testing.T) {
+	s := newSite(t)
+	s.routers()
+	s.addIPv6()
+	s.vpc(vpcID(vpcR)).Subnets[2].Routes = []plan.SubnetRoute{to("172.20.0.0/24", eniID(r0))}
+	s.boot()
+
+	client, neighbour, router := s.by(vpcR, "10.1.1.10"), s.by(vpcR, "10.1.3.10"), s.by(vpcR, "10.1.2.10")
+	server := s.by(vpcR, "10.1.3.11")
+	router.forward("172.20.0.5")
+	for _, g := range []*guest{client, neighbour, router, server} {
+		g.useMTU(1500)
+	}
+
+	findsMTU(t, neighbour, neighbour.iface.PrivateIP, server)
+	findsMTU(t, client, client.iface.PrivateIP, server)
+	findsMTU(t, client, client.iface.IPv6[0], server)
+	findsMTU(t, router, addr("172.20.0.5"), server)
+}
+
+// findsMTU repeats a datagram that fills an Ethernet frame until it arrives.
+func findsMTU(t *testing.T, from *guest, source netip.Addr, to *guest) {
+	destination, size := to.iface.PrivateIP, 1500-28
+	if source.Is6() {
+		destination, size = to.iface.IPv6[0], 1500-48
+	}
+	at := &net.UDPAddr{IP: destination.AsSlice(), Port: 7}
+
+	var receiver, sender *net.UDPConn
+	var err error
+	to.in(func() { receiver, err = net.ListenUDP("udp", at) })
+	require.NoError(t, err)
+	defer receiver.Close()
+
+	from.in(func() { sender, err = net.DialUDP("udp", &net.UDPAddr{IP: source.AsSlice()}, at) })
+	require.NoError(t, err)
+	defer sender.Close()
+
+	testkit.Wait(t, lostAfter, "a full datagram from "+source.String(), func() bool {
+		_, _ = sender.Write(make([]byte, size)) // the write after the ICMP error fails
+		require.NoError(t, receiver.SetDeadline(time.Now().Add(50*time.Millisecond)))
+		n, _ := receiver.Read(make([]byte, size))
+		return n == size
+	})
+}

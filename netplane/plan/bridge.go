@@ -17,6 +17,9 @@ func (n *nsBuilder) bridgeTables() []Table {
 	}
 	arp = append(arp, "-p ARP --arp-op Request -j ACCEPT", "-j DROP")
 	pre := []string{fmt.Sprintf("-i %s+ -j %s", n.tapPattern(), chainGuest)}
+	if n.tunnelled() {
+		pre = append(pre, n.tooBigFrames()...)
+	}
 	guest := []string{"-p ARP -j arp", "-p IPv4 -j RETURN"}
 	if len(n.vpc.CIDRs6) > 0 { // Guard6 checks it
 		guest = append(guest, "-p IPv6 -j RETURN")

@@ -251,6 +251,9 @@ func (n *nsBuilder) borderRules() (pre []string) {
 		if !n.vpc.hasDetours() {
 			pre = append(pre, fromTunnel+" -m set --match-set "+local+" src -j DROP")
 		}
+		if len(n.routers()) > 0 { // a tunnel's error about a packet that a router has passed on is for a foreign address
+			pre = append(pre, tooBig[n.family].icmp(n.family)+fromTunnel+" -j ACCEPT")
+		}
 		for _, s := range n.vpc.Subnets {
 			// Only an interface that takes packets for others may get what is for nobody here.
 			if n.joined(s) && !slices.ContainsFunc(n.unchecked(), func(i Interface) bool { return i.SubnetID == s.ID }) {

@@ -35,6 +35,21 @@ func (h Host) pathMTU() int {
 	return h.MTU
 }
 
+// tooBigFrames (ebtables) let a tunnel's own ICMP errors reach the router. A tunnel answers a packet that it must not fragment
+// to the MAC that sent it, which is the router's for a routed packet. FORWARD passes only errors about tracked connections.
+func (n *nsBuilder) tooBigFrames() []string {
+	const rule = "-p %s -d %s -i vx-+ %s -j ACCEPT"
+
+	out := []string{fmt.Sprintf(rule, "IPv4", n.routerMAC(), "--ip-proto icmp --ip-icmp-type fragmentation-needed")}
+	if len(n.vpc.CIDRs6) > 0 {
+		out = append(out, fmt.Sprintf(rule, "IPv6", n.routerMAC(), "--ip6-proto ipv6-icmp --ip6-icmp-type packet-too-big"))
+	}
+	return out
+}
+
+// tooBig are the ICMP errors of path MTU discovery.
+var tooBig = [...]Rule{IPv4: {ICMPType: 3, ICMPCode: 4}, IPv6: {ICMPType: 2, ICMPCode: -1}}
+
 // headerSizes are those of IP and TCP without options.
 var headerSizes = [...]int{IPv4: 40, IPv6: 60}
 
