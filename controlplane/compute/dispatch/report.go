@@ -37,6 +37,8 @@ func (s *Server) report(ctx context.Context, ses *session, r *agentpb.Report) er
 		for _, write := range some {
 			switch err := s.DB.Update(ctx, meta, write); {
 			case errors.Is(err, lifecycle.ErrUnknownBoot): // it is listed as a kept guest, or its end is already known
+			case errors.Is(err, lifecycle.ErrVolumeMoves):
+				s.Log.Debug("ignored a report for a volume that moves between hosts", "host_id", ses.host, "err", err)
 			case errors.Is(err, lifecycle.ErrOldEpoch), errors.Is(err, lifecycle.ErrWrongHost):
 				s.Log.Warn("rejected a report for an old boot or for another host's resource", "host_id", ses.host, "err", err)
 			case err != nil && !errors.Is(err, lifecycle.ErrStale):

@@ -21,6 +21,9 @@ var (
 	ErrOldEpoch = fmt.Errorf("%w: old epoch", ErrStale)
 	// ErrWrongHost means that a host reported on a resource that belongs to another host.
 	ErrWrongHost = fmt.Errorf("%w: wrong host", ErrStale)
+	// ErrVolumeMoves means that a host reported on a volume that moves from or to that host. Such a report is expected,
+	// because the hosts learn of each step of a move later than the servers.
+	ErrVolumeMoves = fmt.Errorf("%w: the volume moves between hosts", ErrStale)
 )
 
 // BootReport is a host's report about a boot. It is a complete status and not a delta, so repeating it changes nothing.

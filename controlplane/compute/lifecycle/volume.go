@@ -46,6 +46,8 @@ func ReportVolume(tx *store.Tx, host string, r VolumeReport) error {
 		return fileDeleted(tx, v, host)
 	case r.Missing && v.Holder() == host:
 		return fileMissing(tx, v, r.Impaired)
+	case v.Host != host && takesPartInMove(tx, v, host):
+		return fmt.Errorf("volume %s: %w; it belongs to %s", r.ID, ErrVolumeMoves, v.Host)
 	case v.Host != host:
 		return fmt.Errorf("volume %s: %w; it belongs to %s", r.ID, ErrWrongHost, v.Host)
 	}
@@ -86,6 +88,21 @@ func ReportVolume(tx *store.Tx, host string, r VolumeReport) error {
 		return nil
 	}
 	return bringVolumes(tx, i.ID, Boot(tx, i).Host)
+}
+
+// takesPartInMove reports whether a host other than the volume's own has a file of the volume, or is the source or the
+// destination of a migration of its instance. On shared storage, only the instance's boots name that host.
+func takesPartInMove(r store.Reader, v *model.Volume, host string) bool {
+	if slices.Contains(v.Hosts(), host) {
+		return true
+	}
+
+	for b := range store.BootsByInstance.All(r, v.Instance) {
+		if b.Move.From == host || b.Move.From != "" && b.Host == host {
+			return true
+		}
+	}
+	return false
 }
 
 // fileMissing records that the host that should have a volume's data cannot find the file. A copy from that host is
