@@ -60,7 +60,7 @@ func checkNewHardwareTags(c *action.Call, id string, added []*gen.Tag) error {
 		tags[*t.Key] = ptr.Val(t.Value)
 	}
 	if i := store.Instances.Get(c, id); i != nil {
-		return checkHardwareTags(c, i.Arch, tags)
+		return cmp.Or(checkHardwareTags(c, i.Arch, tags), checkSimulateTag(tags))
 	}
 	if i := store.Images.Get(c, id); i != nil {
 		return checkHardwareTags(c, i.Arch, tags)
@@ -86,6 +86,9 @@ func (l *launch) needsPeripherals() bool { return len(l.peripheralFeatures()) > 
 // checkPeripherals validates what a launch says about its instances' devices.
 func (l *launch) checkPeripherals(c *action.Call) error {
 	if err := checkHardwareTags(c, l.image.Arch, l.tags["instance"]); err != nil {
+		return err
+	}
+	if err := checkSimulateTag(l.tags["instance"]); err != nil {
 		return err
 	}
 	if l.needsPeripherals() && !c.Knows(schema.Peripherals) {
