@@ -90,7 +90,7 @@ type outsideWalk struct {
 // walkOutside is reach.Walk with the hosts' ways to the outside. The notes are for people.
 func walkOutside(r store.Reader, q reach.Query) (model.Reachability, []string) {
 	w := &outsideWalk{r: r}
-	q.PrivateOutside = true
+	q.PrivateOutside, q.CheckState = true, true
 	if n, inside := w.owner(q.Header.Destination); n != nil && store.InternetGateways.Get(r, q.Source) != nil {
 		q.Destination, q.Header.Destination = n.ID, inside
 	}
@@ -132,7 +132,7 @@ func (w *outsideWalk) leave(q reach.Query, got model.Reachability, gate int) mod
 	// The two VPCs see different addresses, so each is asked by itself.
 	there := header
 	there.Source, there.Destination = got.Forward[gate].Header.Source, outside
-	first := reach.Walk(w.r, reach.Query{Source: q.Source, Header: there, PrivateOutside: true})
+	first := reach.Walk(w.r, reach.Query{Source: q.Source, Header: there, PrivateOutside: true, CheckState: true})
 	if !first.Found {
 		return first
 	}
@@ -142,7 +142,7 @@ func (w *outsideWalk) leave(q reach.Query, got model.Reachability, gate int) mod
 		return first
 	}
 	header.Destination = inside
-	second := reach.Walk(w.r, reach.Query{Source: gateway, Destination: n.ID, Header: header, PrivateOutside: true})
+	second := reach.Walk(w.r, reach.Query{Source: gateway, Destination: n.ID, Header: header, PrivateOutside: true, CheckState: true})
 	if second.Forward = slices.Concat(first.Forward, second.Forward); second.Found {
 		second.Return = slices.Concat(second.Return, first.Return)
 	}

@@ -61,6 +61,13 @@ func (a *API) walk(r *http.Request) (store.View, *Path, error) {
 			out.Notes = append(out.Notes, end+" is in an IPv6-only subnet, so it cannot exchange packets with an IPv4 address. Mica has no NAT64.")
 		}
 	}
+	if r.URL.Query().Get("port") != "" && q.Header.Protocol == "icmp" {
+		out.Notes = append(out.Notes, "ICMP has no ports, so --port is ignored. The path is that of an echo request.")
+	}
+	if down := downInstance(v, out.Result); down != "" {
+		out.Notes = append(out.Notes, "The path is blocked because "+down+".")
+	}
+	out.noteRouters(v)
 	out.notePrivateDestination()
 	out.Balanced = balanced(v, out.Result)
 	hops := append(append([]model.Hop{}, out.Result.Forward...), out.Result.Return...)
@@ -105,7 +112,7 @@ func hostOf(v store.Reader, i *model.Interface) string {
 		return n.Host
 	}
 	if instance := store.Instances.Get(v, i.Instance); i.Instance != "" && instance != nil {
-		if b := lifecycle.Boot(v, instance); b != nil {
+		if b := lifecycle.Boot(v, instance); b != nil && b.Phase < model.PhaseEnded {
 			return b.Host
 		}
 	}

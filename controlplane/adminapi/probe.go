@@ -27,6 +27,9 @@ type Live struct {
 	Why      string // the verdict, in words
 	// Disagrees says that this is not what the model says.
 	Disagrees bool
+	// Router is set in place of Disagrees if a router instance may have caused the difference by translating the packet.
+	// It is that instance's interface.
+	Router string `json:",omitempty"`
 	// Far is the host to which the packet was to come first, nil if there is none. It may be
 	// the source's own.
 	Far *Far `json:",omitempty"`
@@ -66,9 +69,19 @@ func (a *API) live(r *http.Request) (any, error) {
 	first := out.Result.Forward[0]
 	from := store.Interfaces.Get(v, first.ID)
 	host := out.Hosts[first.ID]
+	down := downInstance(v, out.Result)
+	if host == "" && down != "" {
+		return nil, apierr.New("IncorrectInstanceState", "cannot send a probe from interface %s: %s", first.ID, down)
+	}
 	if from == nil || host == "" {
 		return nil, apierr.New("IncorrectInstanceState", "cannot send a probe from interface %s: it is not currently on any host", first.ID)
 	}
+	if down != "" {
+		// A guest that is still shutting down could reply, which would look like a disagreement.
+		out.Live = &Live{Host: host, Header: first.Header, Unsent: down, Verdict: VerdictUnknown, Why: down}
+		return out, nil
+	}
+
 	to := destination(v, out, from)
 	p := &agentpb.Probe{
 		VpcId: from.VPC, InterfaceId: from.ID, Source: first.Header.Source.String(), Destination: first.Header.Destination.String(),
@@ -132,21 +145,27 @@ func judge(m model.Reachability, s seen) *Live {
 	out.Header.FromPort = int(s.did.SourcePort)
 	out.Counters = countersOf(s.did.Moved)
 	out.Verdict, out.Why = verdict(m, s)
-	forward := m.Found // as far as the packet, which is all that an unanswered one tells
-	for _, o := range m.Obstacles {
-		forward = forward || o.Return
-	}
+	forward := requestArrives(m)
 	switch out.Verdict {
 	case VerdictDropped:
 		out.Disagrees = forward
 	case VerdictReached:
 		out.Disagrees = !forward || out.Answered && !m.Found
+		if routers := requestRouters(m); out.Disagrees && len(routers) > 0 {
+			out.Disagrees, out.Router = false, routers[0]
+		}
 	}
 	return out
 }
 
+// requestArrives reports whether the model lets the request through. An unanswered probe shows nothing about the reply.
+func requestArrives(m model.Reachability) bool {
+	return m.Found || slices.ContainsFunc(m.Obstacles, func(o model.Obstacle) bool { return o.Return })
+}
+
 func verdict(m model.Reachability, s seen) (Verdict, string) {
 	translated := slices.ContainsFunc(m.Forward, func(h model.Hop) bool { return h.Kind == model.HopNAT })
+	routed := len(requestRouters(m)) > 0 || s.next != nil && !s.next.destiny
 	switch {
 	case s.did.Unsent != "":
 		return VerdictDropped, s.did.Unsent
@@ -154,9 +173,13 @@ func verdict(m model.Reachability, s seen) (Verdict, string) {
 		return VerdictDropped, fmt.Sprintf("the packet entered %s on %s and %s", s.from.VPC, s.host, droppedBy(countersOf(s.did.Moved), s.from.VPC))
 	case s.did.Answered:
 		return VerdictReached, "the packet was delivered and a reply was received"
+	case s.far != nil && s.far.Delivered && !requestArrives(m) && droppedAfterRouter(s.next, s.far):
+		// Other traffic moves the counter too, so it counts only if the model also blocks the request.
+		return VerdictDropped, fmt.Sprintf("%s on %s received the packet for forwarding, and no outbound rule of its "+
+			"security groups allows it", s.next.eni.ID, s.far.Host)
 	case s.far != nil && s.far.Unasked == "":
 		return farVerdict(s.next, s.far, s.host, s.to == nil)
-	case s.to == nil && !translated:
+	case s.to == nil && !translated && !routed:
 		return VerdictReached, fmt.Sprintf("the packet left %s through its gateway; "+
 			"no reply arrived in time, and later hops were not checked", s.from.VPC)
 	case s.far != nil && s.far.Host == s.host && s.next.destiny && !s.next.public:

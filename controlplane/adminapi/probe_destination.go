@@ -53,10 +53,13 @@ const (
 )
 
 // stationOf is where a path's packet is to come to first, nil if that is on no host. Where
-// the model says that it does not get there, it is the destination's.
+// the model says that it does not get there, it is the router that a route leads to, or else the destination.
 func stationOf(v store.Reader, p *Path, to *model.Interface, packet model.Header) *station {
 	for n, h := range p.Result.Forward {
+		router := store.Interfaces.Get(v, h.Route.Target)
 		switch {
+		case router != nil && router.ID != p.Result.Forward[0].ID && (to == nil || router.ID != to.ID):
+			return placed(v, &station{eni: router})
 		case h.Kind == model.HopNAT:
 			return placed(v, &station{eni: store.Interfaces.Get(v, p.NAT[h.ID]), nat: true})
 		case n > 0 && h.Kind == model.HopInterface && (to == nil || h.ID != to.ID):
@@ -185,6 +188,19 @@ func farVerdict(s *station, f *Far, source string, outside bool) (Verdict, strin
 			"that guest forwards it", s.eni.ID, f.Host)
 	}
 	return VerdictReached, fmt.Sprintf("the packet reached the port of %s on %s; the guest did not reply in time", s.eni.ID, f.Host)
+}
+
+// droppedAfterRouter reports whether the last rule of a router's outbound chain counted a packet. The network plan
+// names that chain after the end of the interface's ID.
+func droppedAfterRouter(s *station, f *Far) bool {
+	if s.nat || s.destiny {
+		return false
+	}
+	return slices.ContainsFunc(f.Counters, func(c Counter) bool {
+		rest, fromRouter := strings.CutPrefix(c.Rule, "-A from-")
+		idEnd, isLast := strings.CutSuffix(rest, " -j DROP")
+		return fromRouter && isLast && c.Table == "filter" && strings.HasSuffix(s.eni.ID, idEnd)
+	})
 }
 
 // last are the rules by which chains of the network plan end, in words.

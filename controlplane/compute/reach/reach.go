@@ -24,6 +24,8 @@ type Query struct {
 	IPv6 bool `json:",omitempty"`
 	// PrivateOutside lets private outside addresses, such as those of a LAN, through a gateway, as hosts do. EC2's analysis refuses them.
 	PrivateOutside bool `json:"-"`
+	// CheckState blocks a path at an instance that is neither running nor pending. Without it, only the configuration counts.
+	CheckState bool `json:"-"`
 }
 
 // EphemeralPort is the source's port where a query names none: one that clients of all
@@ -52,7 +54,7 @@ func Walk(r store.Reader, q Query) model.Reachability {
 		if n == maxTries {
 			break
 		}
-		w := &walker{r: r, to: to, privateOutside: q.PrivateOutside}
+		w := &walker{r: r, to: to, privateOutside: q.PrivateOutside, checkState: q.CheckState}
 		got := w.run(from, h)
 		if got.Found {
 			return got

@@ -63,6 +63,9 @@ func (w *walker) reply(l *leg) bool {
 		if router == nil || router.ID == l.to.ID || slices.Contains(crossed, router.ID) {
 			return w.stop("NO_ROUTE_TO_DESTINATION", here)
 		}
+		if w.isDown(router) {
+			return w.stop("BAD_STATE_ROUTE", here)
+		}
 		w.hop(here)
 		if router.Subnet != subnet.ID && !w.acl(w.subnetOf(router), h, false) {
 			return false

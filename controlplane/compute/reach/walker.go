@@ -20,6 +20,7 @@ type walker struct {
 
 	replying       bool // the request has arrived, and its reply is being walked
 	privateOutside bool // see Query
+	checkState     bool // see Query
 }
 
 func (w *walker) run(from end, h model.Header) model.Reachability {
@@ -104,6 +105,9 @@ func (w *walker) leave(i *model.Interface, h model.Header, origin *model.Interfa
 		return w.stop("ENI_SOURCE_DEST_CHECK_RESTRICTION", at(i, h))
 	}
 	w.hop(at(i, h))
+	if w.isDown(i) {
+		return w.stop("BAD_STATE", at(i, h))
+	}
 	if (i.Kind == "" || i.Kind == model.KindClientVPN) && !w.groups(i, h, true, nil) {
 		return false
 	}
@@ -164,7 +168,7 @@ func (w *walker) route(i *model.Interface, subnet *model.Subnet, h model.Header,
 // on unchanged, through the same interface.
 func (w *walker) throughRouter(here model.Hop, from *model.Subnet, origin *model.Interface) bool {
 	h, router := here.Header, w.routerAt(here.Route)
-	if router == nil || slices.Contains(w.leg().routers, router.ID) || w.leg().from != nil && router.ID == w.leg().from.ID {
+	if router == nil || w.isDown(router) || slices.Contains(w.leg().routers, router.ID) || w.leg().from != nil && router.ID == w.leg().from.ID {
 		return w.stop("BAD_STATE_ROUTE", here)
 	}
 	if !w.deliver(router, h, from, origin) {
@@ -295,6 +299,9 @@ func (w *walker) deliver(i *model.Interface, h model.Header, from *model.Subnet,
 	subnet := store.Subnets.Get(w.r, i.Subnet)
 	if subnet == nil {
 		return w.stop("UNKNOWN_RESOURCE", at(i, h))
+	}
+	if w.isDown(i) {
+		return w.stop("BAD_STATE", at(i, h))
 	}
 	if (from == nil || from.ID != subnet.ID) && !w.acl(subnet, h, false) {
 		return false

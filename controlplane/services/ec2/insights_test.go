@@ -267,3 +267,13 @@ func TestInsightsActions(t *testing.T) {
 	}
 	c.fails("UnsupportedOperation", "intermediate", "StartNetworkInsightsAnalysis", "ClientToken", "t", "NetworkInsightsPathId", filtered, "FilterInArn.1", "arn:aws:ec2:eu-central-1:1:instance/i-1")
 }
+
+func TestReachEndsAtAStoppedInstance(t *testing.T) {
+	c := newCloud(t)
+	a, b := c.running("SubnetId", c.defaultSubnet(zoneA)), c.running("SubnetId", c.defaultSubnet(zoneA))
+	c.wantCodes("both run", "true", tcp(a, b, "443")...)
+
+	ok[gen.StopInstancesResult](c, "StopInstances", "InstanceId.1", b)
+	c.wantCodes("the destination", "false BAD_STATE", tcp(a, b, "443")...)
+	c.wantCodes("the source", "false BAD_STATE", tcp(b, a, "443")...)
+}

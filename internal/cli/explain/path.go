@@ -84,7 +84,7 @@ func printPath(w io.Writer, p *adminapi.Path, prefix string) {
 
 func printObstacles(w io.Writer, p *adminapi.Path, obstacles []model.Obstacle, prefix string) {
 	for _, o := range obstacles {
-		fmt.Fprintf(w, "\n%s: %s\n  %s\n", cli.Either(o.Return, "Reply blocked", "Blocked"), o.Code, hopText(p, o.Hop))
+		fmt.Fprintf(w, "\n%s: %s\n  %s\n", cli.Either(o.Return, "Reply blocked", "Blocked"), o.Code, obstacleText(p, o))
 		for _, g := range o.Groups {
 			fmt.Fprintf(w, "     no matching rule in %s\n", g)
 			look(w, onHost(p, o.Hop), groupCommand(prefix, o.Hop, g))
@@ -95,8 +95,21 @@ func printObstacles(w io.Writer, p *adminapi.Path, obstacles []model.Obstacle, p
 	}
 }
 
+// obstacleText says where a packet is blocked.
+func obstacleText(p *adminapi.Path, o model.Obstacle) string {
+	if len(o.Groups) == 0 {
+		return hopText(p, o.Hop)
+	}
+	return fmt.Sprintf("%s %s %s, %s", cli.Either(len(o.Groups) == 1, "security group", "security groups"),
+		strings.Join(o.Groups, ", "), direction(o.Hop.Egress), packetText(o.Hop.Header))
+}
+
 func printHops(w io.Writer, p *adminapi.Path, hops []model.Hop, prefix string) {
 	for n, h := range hops {
+		if n > 0 && h.Kind == model.HopInterface && hops[n-1].ID == h.ID { // a router receives, then sends
+			fmt.Fprintf(w, "  %2d the instance forwards the packet through %s\n", n+1, h.ID)
+			continue
+		}
 		fmt.Fprintf(w, "  %2d %s\n", n+1, hopText(p, h))
 		look(w, onHost(p, h), hopCommands(p, h, prefix)...)
 	}
@@ -137,7 +150,7 @@ func hopText(p *adminapi.Path, h model.Hop) string {
 	switch h.Kind {
 	case model.HopGroup:
 		if h.Rule.ID == "" {
-			return fmt.Sprintf("%s %s of %s, %s", what, direction(h.Egress), h.Subnet, packet)
+			return fmt.Sprintf("%s %s of an interface in %s, %s", what, direction(h.Egress), h.Subnet, packet)
 		}
 		return fmt.Sprintf("%s %s %s: rule %s", what, h.ID, direction(h.Egress), ruleText(&h.Rule))
 	case model.HopACL:
@@ -156,11 +169,14 @@ func hopText(p *adminapi.Path, h model.Hop) string {
 	case model.HopVPNGateway:
 		return fmt.Sprintf("virtual private gateway %s has no VPN connection and drops %s", h.ID, packet)
 	case model.HopInterface:
+		if h.ID == "" {
+			return fmt.Sprintf("no network interface in %s has the address %s", h.VPC, h.Header.Destination)
+		}
 		if i := p.Interfaces[h.ID]; i != nil && i.Instance != "" {
 			return fmt.Sprintf("%s %s of %s, %s", what, h.ID, i.Instance, packet)
 		}
 	}
-	return strings.TrimRight(fmt.Sprintf("%s %s, %s", what, h.ID, packet), " ")
+	return strings.TrimSpace(fmt.Sprintf("%s %s, %s", what, h.ID, packet))
 }
 
 func groupCommand(prefix string, h model.Hop, group string) string {
@@ -283,6 +299,9 @@ func printLive(w io.Writer, p *adminapi.Path, prefix string) error {
 		fmt.Fprintf(w, "\nMODEL AND KERNEL DISAGREE: the model says %s, the kernel's verdict is %s\n",
 			predicted, l.Verdict)
 		return fmt.Errorf("%w: the model says %s, the packet was %s", errDisagree, predicted, l.Verdict)
+	case l.Router != "":
+		fmt.Fprintf(w, "\nThe model says %s for an unchanged packet; the instance at %s may have translated it\n",
+			predicted, l.Router)
 	case l.Verdict == adminapi.VerdictUnknown:
 		fmt.Fprintf(w, "\nThe model says %s; the probe is inconclusive but does not contradict it\n", predicted)
 	default:

@@ -264,9 +264,10 @@ func (a *API) startNetworkInsightsAnalysis(c *action.Call, in *gen.StartNetworkI
 	}
 	tags := resource.NewTags(in.TagSpecifications, "network-insights-analysis")
 	_, ipv6 := pathFamilies(p)
+	query := reach.Query{Source: p.Source, Destination: p.Destination, Header: queryHeader(p), IPv6: ipv6, CheckState: true}
 	n := &model.InsightsAnalysis{
 		ID: ids.New(ids.InsightsResult), Owned: c.Owner(), Path: p.ID, Started: c.Now(), Tags: tags,
-		Result: withFilters(p, reach.Walk(c, reach.Query{Source: p.Source, Destination: p.Destination, Header: queryHeader(p), IPv6: ipv6})),
+		Result: withFilters(p, reach.Walk(c, query)),
 	}
 	c.Made = n.ID
 	return &gen.StartNetworkInsightsAnalysisResult{NetworkInsightsAnalysis: toAnalysis(c, n)}, store.InsightsAnalyses.Put(c.Tx, n)
