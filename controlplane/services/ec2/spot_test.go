@@ -39,7 +39,9 @@ func (c *cloud) trade(d time.Duration) {
 			case i.Effective() != model.WantRunning:
 				c.report(i.ID, model.PhaseReleased, model.EndAsked)
 			default:
-				c.report(i.ID, model.PhaseRunning, "")
+				if b.Phase != model.PhaseRunning { // another report would erase the result of the probes
+					c.report(i.ID, model.PhaseRunning, "")
+				}
 				if used[b.Host] += b.MemoryMiB; used[b.Host] > store.Hosts.Get(c.db.Stale(), b.Host).MemoryMiB {
 					c.t.Fatalf("%s runs %d MiB", b.Host, used[b.Host])
 				}
