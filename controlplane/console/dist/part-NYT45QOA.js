@@ -68,6 +68,9 @@ When you have finished the exercises, remove the lab with \`mica lab down\`.
 \`--verbose\` prints the commands that change your machine. Logs are in \`/var/lib/mica-lab/NODE/log\`. To run several labs
 at once, give each its own \`--lab-dir\`, \`--lab-name\` and \`--range\`.
 
+A lab's hosts have no \`cpu\` cgroup controller, so all guests have the same CPU weight, and [CPU credits](how-to/cpu-credits.md) are
+counted but not enforced.
+
 To try [Ceph](how-to/ceph.md), install its packages before you start a lab with three hosts and without \`--shared-storage\`. Give each host
 a loop device, such as one from \`truncate -s 10G h1.img; losetup --find --show h1.img\`. Detach the devices after \`mica lab down\`.
 
