@@ -73,6 +73,11 @@ func (n *nsBuilder) aclChains() []Chain {
 		if n.vpc.hasDetours() { // a router in another subnet can use an address of this one
 			routed = append(routed, fmt.Sprintf("-s %s -o %s -j %s-in", block, br, a.ID))
 		}
+		for _, gateway := range n.unchecked() {
+			if gateway.SubnetID == s.ID { // a NAT gateway here receives the packet, wherever its destination is
+				routed = append(routed, fmt.Sprintf("%s -j %s-in", n.routedTo(gateway), a.ID))
+			}
+		}
 	}
 	if len(used) == 0 {
 		return nil

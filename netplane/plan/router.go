@@ -53,13 +53,18 @@ func toChain(i Interface) string { return "to-" + tail(i.ID, 17) }
 // fromInterface matches the packets that an interface sends.
 func (n *nsBuilder) fromInterface(i Interface) string { return "-m physdev --physdev-in " + n.tap(i) }
 
-// toInterface returns the two matches for packets to a router or a NAT gateway. The port of a routed packet is not known
-// yet in FORWARD, so its route's realm stands for the port.
+// toInterface returns the matches for bridged and for routed packets to a router or a NAT gateway.
 func (n *nsBuilder) toInterface(i Interface) []string {
+	return []string{fmt.Sprintf("-m physdev --physdev-out %s --physdev-is-bridged", n.tap(i)), n.routedTo(i)}
+}
+
+// routedTo matches the packets that are routed to a router or a NAT gateway. The port of a routed packet is not known yet
+// in FORWARD, so its route's realm stands for the port.
+func (n *nsBuilder) routedTo(i Interface) string {
 	if n.realmOf == nil {
 		n.realmOf = n.realms()
 	}
-	return []string{fmt.Sprintf("-m physdev --physdev-out %s --physdev-is-bridged", n.tap(i)), n.viaRealm(n.realmOf[i.ID])}
+	return n.viaRealm(n.realmOf[i.ID])
 }
 
 // ownRules returns a rule for each address and delegated prefix of an interface. flag is -s or -d.

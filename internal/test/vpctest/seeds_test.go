@@ -37,6 +37,9 @@ func TestSeeds(t *testing.T) {
 // TestSeedsWithRouters runs fixed seeds that have routers on several hosts. They find the mutants of routing.
 func TestSeedsWithRouters(t *testing.T) { runSeeds(t, 1, 6) }
 
+// TestACLInFrontOfANATGateway runs a seed whose NAT gateway leads to its own subnet, on another host than the destination.
+func TestACLInFrontOfANATGateway(t *testing.T) { runSeeds(t, 150, 1) }
+
 // TestFirstSeeds runs fixed seeds, so it can require that every kind of path was tried.
 func TestFirstSeeds(t *testing.T) {
 	testkit.Long(t, testkit.GroupNetwork)
