@@ -87,7 +87,9 @@ func mounts(dir string, n nodeSpec) error {
 		return err
 	}
 	for _, m := range below { // copies here would keep the machine's namespaces alive
-		if err := syscall.Unmount(m, syscall.MNT_DETACH); err != nil && !errors.Is(err, syscall.EINVAL) {
+		err := syscall.Unmount(m, syscall.MNT_DETACH)
+		gone := errors.Is(err, syscall.EINVAL) || errors.Is(err, syscall.ENOENT) // another program has just removed it
+		if err != nil && !gone {
 			return fmt.Errorf("unmount %s: %w", m, err)
 		}
 	}
