@@ -25,7 +25,7 @@ func (w *world) entries(vpc string) (list []conntrack.Entry) {
 	return list
 }
 
-// A router can create a conntrack entry with any addresses. That entry must not open the groups of their owners.
+// A router can create a conntrack entry with any addresses. That entry must not bypass their owners' security groups.
 func TestRouterCannotForgeAConnection(t *testing.T) {
 	w := newWorld(t)
 	v := w.open()

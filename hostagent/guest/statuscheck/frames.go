@@ -50,7 +50,7 @@ func (a asker) request(guest net.HardwareAddr, target netip.Addr) []byte {
 		return slices.Concat[[]byte](guest, a.mac, header, a.mac, a.ipv4.AsSlice(), make([]byte, len(guest)), target.AsSlice())
 	}
 
-	// The option carries the asker's MAC address, so that the guest can answer without a solicitation of its own.
+	// The option carries the asker's MAC address, so that the guest can answer without looking that address up.
 	message := slices.Concat[[]byte]([]byte{neighbourSolicitation, 7: 0}, target.AsSlice(), []byte{1, 1}, a.mac)
 	addresses := slices.Concat(a.ipv6.AsSlice(), target.AsSlice())
 	pseudoHeader := slices.Concat(addresses, []byte{3: byte(len(message)), 7: unix.IPPROTO_ICMPV6})

@@ -64,7 +64,7 @@ func TestAVolumeByItsDeviceName(t *testing.T) {
 	mountsByName(t, guestimg.Debian(t), "virtio", "")
 }
 
-// With SCSI, the kernel has a name of its own for each disk, and gives the hot-plugged disk a name that may be a link already.
+// With SCSI, the kernel names the disks sda, sdb and so on. A hot-plugged disk's name may already exist as a link.
 func TestDeviceNamesOfAnOfficialImageWithSCSI(t *testing.T) {
 	testkit.Long(t, testkit.GroupDebian)
 	mountsByName(t, guestimg.OfficialDebian(t), "scsi", manualsBootCommand(t))
