@@ -22,14 +22,8 @@ func TestMain(m *testing.M) {
 func TestFirstNamespacesAtOnce(t *testing.T) {
 	testkit.NeedRoot(t)
 
-	mounts := func() int {
-		table, err := os.ReadFile("/proc/self/mountinfo")
-		require.NoError(t, err)
-		return strings.Count(string(table), "\n")
-	}
 	for range 100 {
 		require.NoError(t, unix.Mount("tmpfs", "/run", "tmpfs", 0, ""))
-		before := mounts()
 
 		var wg sync.WaitGroup
 		var a, b error
@@ -38,9 +32,36 @@ func TestFirstNamespacesAtOnce(t *testing.T) {
 		wg.Wait()
 		require.NoError(t, errors.Join(a, b))
 
-		if added := mounts() - before; added != 3 {
+		if added := mountsBelowRun(t); added != 3 {
 			t.Fatalf("%d mounts were added, want the directory and two namespaces", added)
 		}
 		require.NoError(t, errors.Join(Delete("a"), Delete("b"), unix.Unmount("/run", unix.MNT_DETACH)))
 	}
+}
+
+// mountsBelowRun counts the mounts in the file system that is now mounted at /run.
+//
+// The size of the whole table says nothing. This mount namespace began as a copy of the machine's, and the kernel
+// drops a copied mount when another program deletes its mount point.
+func mountsBelowRun(t *testing.T) int {
+	t.Helper()
+	table, err := os.ReadFile("/proc/self/mountinfo")
+	require.NoError(t, err)
+
+	var top string
+	children := map[string][]string{}
+	for line := range strings.Lines(string(table)) {
+		fields := strings.Fields(line)
+		id, parent, mountPoint := fields[0], fields[1], fields[4]
+		children[parent] = append(children[parent], id)
+		if mountPoint == "/run" && (top == "" || top == parent) {
+			top = id
+		}
+	}
+
+	below := children[top]
+	for i := 0; i < len(below); i++ {
+		below = append(below, children[below[i]]...)
+	}
+	return len(below)
 }
