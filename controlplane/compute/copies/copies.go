@@ -136,21 +136,6 @@ func Replaceable(r store.Reader, v *model.Volume) bool {
 // repositoryOf returns the repository that a host has, even if it is not mounted now.
 func repositoryOf(h *model.Host) string { return cmp.Or(h.Repository, h.LastRepository) }
 
-// Repositories returns the repositories that exist without a host: those of the other hosts, and that of the backups.
-func Repositories(r store.Reader, without string) map[string]bool {
-	out := map[string]bool{}
-	for h := range store.Hosts.List(r) {
-		if h.ID != without {
-			out[repositoryOf(h)] = true
-		}
-	}
-	if p := store.BackupPlans.Get(r, model.BackupPlanID); p != nil {
-		out[p.Repository] = true
-	}
-	delete(out, "")
-	return out
-}
-
 // volumesOn returns the volumes whose data is on a host.
 func volumesOn(r store.Reader, host string) (out []*model.Volume) {
 	for v := range store.VolumesByHost.All(r, host) {

@@ -19,6 +19,10 @@ type BackupPlan struct {
 
 	Place      string // a folder's path or a bucket's URL, as hosts reach it
 	Repository string // the id of the repository at Place
+	// Machine is the ID of the host or the server whose disk has Place. It is empty if Place is outside the cloud's machines.
+	Machine string `since:"23,optional"`
+	// MachineStated says that the operator has stated Machine. Otherwise Mica derives it from the hosts' reports.
+	MachineStated bool `since:"23"`
 	// Owner identifies this cloud in the repository's owner file. A restored cloud has a new one, and its earlier one
 	// is FormerOwner.
 	Owner       string
