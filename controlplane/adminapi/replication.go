@@ -4,7 +4,6 @@ import (
 	"net/http"
 	"time"
 
-	"github.com/micacloud/mica/controlplane/compute/copies"
 	"github.com/micacloud/mica/controlplane/compute/lifecycle"
 	"github.com/micacloud/mica/controlplane/compute/replication"
 	"github.com/micacloud/mica/controlplane/state/schema"
@@ -17,8 +16,7 @@ const PathReplication = "/v1/replication"
 func (a *API) registerReplication(handle func(pattern string, h http.HandlerFunc)) {
 	handle("GET "+PathReplication, answer(a.replication))
 	handle("PATCH "+PathReplication, withBody(a.setReplication))
-	handle("GET /v1/hosts/{id}/failover", answer(a.losing("FailOverHost", a.failOver)))
-	handle("POST /v1/hosts/{id}/failover", answer(a.losing("FailOverHost", a.failOver)))
+	a.registerFailover(handle)
 }
 
 // ReplicationView has the cluster's settings, and the replicated instances.
@@ -73,11 +71,4 @@ func (a *API) setReplication(r *http.Request, in ReplicationChange) (any, error)
 		return nil, err
 	}
 	return a.replication(r)
-}
-
-// failOver takes the operator's word that the host is off, or else the word of the host's guardian.
-func (a *API) failOver(r *http.Request, tx *store.Tx, host string) ([]copies.Item, error) {
-	isOff := r.URL.Query().Get("off") == "true"
-	ended := func(guarded bool) bool { return isOff || guarded && a.Hosts.Fenced(host) }
-	return lifecycle.FailOverHost(tx, host, ended, a.Placement)
 }
