@@ -147,5 +147,6 @@ var (
 	CPUCredits       = Feature{23} // an account's default credit specifications
 	GuestIdentity    = Feature{23} // the keys for IMDSv2 tokens and identity documents
 	AmazonFirmware   = Feature{23} // guests whose SMBIOS names EC2 as the firmware's vendor
+	BucketFailover   = Feature{23} // buckets that continue on another server, and the copies that they leave behind
 	DeletedResources = Feature{23} // further resources that stay listed after they were deleted
 )

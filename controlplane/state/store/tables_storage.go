@@ -116,6 +116,9 @@ var (
 
 	BucketJobs = Define("bucket_jobs", byOperator, func(r *model.BucketJob) string { return r.Name }).Since(16)
 
+	KeptBuckets           = Define("kept_buckets", byOperator, func(r *model.KeptBucket) string { return r.ID }).Since(23)
+	KeptBucketsByStableID = by(KeptBuckets, "stable_id", func(r *model.KeptBucket) string { return r.Bucket })
+
 	PendingReplicas          = Define("pending_replicas", newestDropped, func(r *model.PendingReplica) string { return r.ID }).Since(16)
 	PendingReplicasByAccount = byAccount(PendingReplicas)
 	PendingReplicasByDue     = by(PendingReplicas, "due", func(r *model.PendingReplica) string { return Key(r.Account, Due(r.Next)) })

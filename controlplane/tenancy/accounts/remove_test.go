@@ -33,6 +33,7 @@ var notOfAccounts = map[string]string{
 	"the operator's, and they end when their bucket is gone": "bucket_jobs",
 	"the operator's, and they end when their data is gone":   "peer_copies",
 	"the operator's, see TestDeletionRevokesHardware":        "lans devices",
+	"the leader deletes them when their store is reachable":  "kept_buckets",
 	"only hosts remove these, see TestDeletionWaitsForHost":  "strays",
 }
 
