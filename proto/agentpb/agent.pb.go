@@ -338,7 +338,7 @@ func (x NATStatus_State) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use NATStatus_State.Descriptor instead.
 func (NATStatus_State) EnumDescriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{102, 0}
+	return file_agent_proto_rawDescGZIP(), []int{103, 0}
 }
 
 // ATTACHED: the running guest has it, with its link. DETACHED: it was to be let go, and
@@ -386,7 +386,7 @@ func (x AttachmentStatus_State) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use AttachmentStatus_State.Descriptor instead.
 func (AttachmentStatus_State) EnumDescriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{104, 0}
+	return file_agent_proto_rawDescGZIP(), []int{105, 0}
 }
 
 type VolumeStatus_State int32
@@ -435,7 +435,7 @@ func (x VolumeStatus_State) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use VolumeStatus_State.Descriptor instead.
 func (VolumeStatus_State) EnumDescriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{107, 0}
+	return file_agent_proto_rawDescGZIP(), []int{108, 0}
 }
 
 // GONE: it was deleted, and nothing of it is left in the repository.
@@ -488,7 +488,7 @@ func (x SnapshotStatus_State) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use SnapshotStatus_State.Descriptor instead.
 func (SnapshotStatus_State) EnumDescriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{108, 0}
+	return file_agent_proto_rawDescGZIP(), []int{109, 0}
 }
 
 type ReadFiles_Want int32
@@ -537,7 +537,7 @@ func (x ReadFiles_Want) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use ReadFiles_Want.Descriptor instead.
 func (ReadFiles_Want) EnumDescriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{110, 0}
+	return file_agent_proto_rawDescGZIP(), []int{111, 0}
 }
 
 type Measurements struct {
@@ -5398,7 +5398,8 @@ type Volume struct {
 	SnapshotVariables bool `protobuf:"varint,813,opt,name=snapshot_variables,json=snapshotVariables,proto3" json:"snapshot_variables,omitempty"`
 	SecureBoot        bool `protobuf:"varint,1402,opt,name=secure_boot,json=secureBoot,proto3" json:"secure_boot,omitempty"` // with snapshot_variables: the instance requires it, and variables without its keys are not used
 	// snapshot_at is set if the snapshot is in another host's repository. All of it is then fetched before the volume is used.
-	SnapshotAt *PeerRepository `protobuf:"bytes,1300,opt,name=snapshot_at,json=snapshotAt,proto3" json:"snapshot_at,omitempty"`
+	SnapshotAt         *PeerRepository `protobuf:"bytes,1300,opt,name=snapshot_at,json=snapshotAt,proto3" json:"snapshot_at,omitempty"`
+	SnapshotRepository string          `protobuf:"bytes,2500,opt,name=snapshot_repository,json=snapshotRepository,proto3" json:"snapshot_repository,omitempty"` // set if the snapshot is a replica, which may be in a pool
 	// replaces is the root volume that this one takes the place of. If this volume has no TPM state, it gets that of the other.
 	Replaces string       `protobuf:"bytes,1301,opt,name=replaces,proto3" json:"replaces,omitempty"`
 	Missing  bool         `protobuf:"varint,1302,opt,name=missing,proto3" json:"missing,omitempty"` // the servers have heard that the file is missing
@@ -5598,6 +5599,13 @@ func (x *Volume) GetSnapshotAt() *PeerRepository {
 		return x.SnapshotAt
 	}
 	return nil
+}
+
+func (x *Volume) GetSnapshotRepository() string {
+	if x != nil {
+		return x.SnapshotRepository
+	}
+	return ""
 }
 
 func (x *Volume) GetReplaces() string {
@@ -6810,9 +6818,14 @@ type Snapshot struct {
 	ReportVariables bool    `protobuf:"varint,810,opt,name=report_variables,json=reportVariables,proto3" json:"report_variables,omitempty"` // an image waits for the UEFI variables that belong to the volume
 	Import          *Import `protobuf:"bytes,400,opt,name=import,proto3" json:"import,omitempty"`                                           // it is made of a disk in a file
 	// A replica has its own record of changed blocks, and its guest is not frozen. With to, it is written into that repository.
-	Replica       bool            `protobuf:"varint,1700,opt,name=replica,proto3" json:"replica,omitempty"`
-	To            *PeerRepository `protobuf:"bytes,1701,opt,name=to,proto3" json:"to,omitempty"`
-	SourceAt      *PeerRepository `protobuf:"bytes,1900,opt,name=source_at,json=sourceAt,proto3" json:"source_at,omitempty"` // where the source is, unless this host has it
+	Replica bool            `protobuf:"varint,1700,opt,name=replica,proto3" json:"replica,omitempty"`
+	To      *PeerRepository `protobuf:"bytes,1701,opt,name=to,proto3" json:"to,omitempty"`
+	// The host records which blocks of a resumable replica have arrived, and keeps them after a failure. reuses lists such
+	// failed snapshots of the same line and repository.
+	Resumable     bool            `protobuf:"varint,2500,opt,name=resumable,proto3" json:"resumable,omitempty"`
+	Reuses        []string        `protobuf:"bytes,2501,rep,name=reuses,proto3" json:"reuses,omitempty"`
+	BandwidthKib  int64           `protobuf:"varint,2502,opt,name=bandwidth_kib,json=bandwidthKib,proto3" json:"bandwidth_kib,omitempty"` // a second, for all replicas of the host together; 0: no limit
+	SourceAt      *PeerRepository `protobuf:"bytes,1900,opt,name=source_at,json=sourceAt,proto3" json:"source_at,omitempty"`              // where the source is, unless this host has it
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -6936,6 +6949,27 @@ func (x *Snapshot) GetTo() *PeerRepository {
 		return x.To
 	}
 	return nil
+}
+
+func (x *Snapshot) GetResumable() bool {
+	if x != nil {
+		return x.Resumable
+	}
+	return false
+}
+
+func (x *Snapshot) GetReuses() []string {
+	if x != nil {
+		return x.Reuses
+	}
+	return nil
+}
+
+func (x *Snapshot) GetBandwidthKib() int64 {
+	if x != nil {
+		return x.BandwidthKib
+	}
+	return 0
 }
 
 func (x *Snapshot) GetSourceAt() *PeerRepository {
@@ -7408,9 +7442,10 @@ func (x *Upload) GetTemporary() bool {
 type Line struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Id            string                 `protobuf:"bytes,290,opt,name=id,proto3" json:"id,omitempty"`
-	Key           []byte                 `protobuf:"bytes,291,opt,name=key,proto3" json:"key,omitempty"`         // empty: the host asks for it
-	Deleted       []string               `protobuf:"bytes,292,rep,name=deleted,proto3" json:"deleted,omitempty"` // no new snapshot follows these
-	Heirs         []string               `protobuf:"bytes,293,rep,name=heirs,proto3" json:"heirs,omitempty"`     // all others that may refer to their blocks
+	Key           []byte                 `protobuf:"bytes,291,opt,name=key,proto3" json:"key,omitempty"`                // empty: the host asks for it
+	Deleted       []string               `protobuf:"bytes,292,rep,name=deleted,proto3" json:"deleted,omitempty"`        // no new snapshot follows these
+	Heirs         []string               `protobuf:"bytes,293,rep,name=heirs,proto3" json:"heirs,omitempty"`            // all others that may refer to their blocks
+	Repository    string                 `protobuf:"bytes,2500,opt,name=repository,proto3" json:"repository,omitempty"` // of a line of replicas, which may be in a pool
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -7471,6 +7506,13 @@ func (x *Line) GetHeirs() []string {
 		return x.Heirs
 	}
 	return nil
+}
+
+func (x *Line) GetRepository() string {
+	if x != nil {
+		return x.Repository
+	}
+	return ""
 }
 
 type VPC struct {
@@ -9586,27 +9628,28 @@ type HostStatus struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// Of the storage that volumes are on: its size, what is free of it, and how much the
 	// volumes of this host can still grow. A size of 0: not known, or there is none.
-	DiskMib         int64             `protobuf:"varint,1,opt,name=disk_mib,json=diskMib,proto3" json:"disk_mib,omitempty"`
-	FreeMib         int64             `protobuf:"varint,2,opt,name=free_mib,json=freeMib,proto3" json:"free_mib,omitempty"`
-	GrowthMib       int64             `protobuf:"varint,3,opt,name=growth_mib,json=growthMib,proto3" json:"growth_mib,omitempty"`
-	Unready         string            `protobuf:"bytes,4,opt,name=unready,proto3" json:"unready,omitempty"`          // why no boot can begin here, for people; empty: none that is known
-	Machines        []string          `protobuf:"bytes,5,rep,name=machines,proto3" json:"machines,omitempty"`        // the machine types that guests can have here; none: not known
-	Cpu             string            `protobuf:"bytes,6,opt,name=cpu,proto3" json:"cpu,omitempty"`                  // guests that see this host's processor move to hosts with the same; empty: not known
-	Processor       *Processor        `protobuf:"bytes,850,opt,name=processor,proto3" json:"processor,omitempty"`    // missing: not known
-	Firmware        []string          `protobuf:"bytes,100,rep,name=firmware,proto3" json:"firmware,omitempty"`      // what guests can have here beside a BIOS: uefi
-	Encryption      *EncryptionStatus `protobuf:"bytes,1100,opt,name=encryption,proto3" json:"encryption,omitempty"` // missing: the host was never asked to encrypt
-	Lans            []*LANStatus      `protobuf:"bytes,800,rep,name=lans,proto3" json:"lans,omitempty"`              // of all assigned LANs, by id
-	Edge            *EdgeStatus       `protobuf:"bytes,1030,opt,name=edge,proto3" json:"edge,omitempty"`
-	Repository      string            `protobuf:"bytes,290,opt,name=repository,proto3" json:"repository,omitempty"`                                  // the id of the repository that this host keeps snapshots in; empty: it has none
-	RepositoryPlace string            `protobuf:"bytes,291,opt,name=repository_place,json=repositoryPlace,proto3" json:"repository_place,omitempty"` // where that is, or why there is none; for people
-	PeerCopies      string            `protobuf:"bytes,1900,opt,name=peer_copies,json=peerCopies,proto3" json:"peer_copies,omitempty"`               // the id of its repository for copies of the servers' data
-	Devices         []*HostDevice     `protobuf:"bytes,840,rep,name=devices,proto3" json:"devices,omitempty"`                                        // all that the host finds, those that guests have included; sorted by kind and id
-	Pools           []*Pool           `protobuf:"bytes,1700,rep,name=pools,proto3" json:"pools,omitempty"`                                           // sorted by name; disk_mib, free_mib and growth_mib describe the default pool
-	Drives          []*Drive          `protobuf:"bytes,1701,rep,name=drives,proto3" json:"drives,omitempty"`                                         // sorted by device
-	Guardian        bool              `protobuf:"varint,1702,opt,name=guardian,proto3" json:"guardian,omitempty"`                                    // it runs; not said on shared storage
-	MemoryPressure  string            `protobuf:"bytes,2200,opt,name=memory_pressure,json=memoryPressure,proto3" json:"memory_pressure,omitempty"`   // how the host is short of memory, for people; empty: it is not
-	unknownFields   protoimpl.UnknownFields
-	sizeCache       protoimpl.SizeCache
+	DiskMib          int64             `protobuf:"varint,1,opt,name=disk_mib,json=diskMib,proto3" json:"disk_mib,omitempty"`
+	FreeMib          int64             `protobuf:"varint,2,opt,name=free_mib,json=freeMib,proto3" json:"free_mib,omitempty"`
+	GrowthMib        int64             `protobuf:"varint,3,opt,name=growth_mib,json=growthMib,proto3" json:"growth_mib,omitempty"`
+	Unready          string            `protobuf:"bytes,4,opt,name=unready,proto3" json:"unready,omitempty"`          // why no boot can begin here, for people; empty: none that is known
+	Machines         []string          `protobuf:"bytes,5,rep,name=machines,proto3" json:"machines,omitempty"`        // the machine types that guests can have here; none: not known
+	Cpu              string            `protobuf:"bytes,6,opt,name=cpu,proto3" json:"cpu,omitempty"`                  // guests that see this host's processor move to hosts with the same; empty: not known
+	Processor        *Processor        `protobuf:"bytes,850,opt,name=processor,proto3" json:"processor,omitempty"`    // missing: not known
+	Firmware         []string          `protobuf:"bytes,100,rep,name=firmware,proto3" json:"firmware,omitempty"`      // what guests can have here beside a BIOS: uefi
+	Encryption       *EncryptionStatus `protobuf:"bytes,1100,opt,name=encryption,proto3" json:"encryption,omitempty"` // missing: the host was never asked to encrypt
+	Lans             []*LANStatus      `protobuf:"bytes,800,rep,name=lans,proto3" json:"lans,omitempty"`              // of all assigned LANs, by id
+	Edge             *EdgeStatus       `protobuf:"bytes,1030,opt,name=edge,proto3" json:"edge,omitempty"`
+	Repository       string            `protobuf:"bytes,290,opt,name=repository,proto3" json:"repository,omitempty"`                                      // the id of the repository that this host keeps snapshots in; empty: it has none
+	RepositoryPlace  string            `protobuf:"bytes,291,opt,name=repository_place,json=repositoryPlace,proto3" json:"repository_place,omitempty"`     // where that is, or why there is none; for people
+	PeerCopies       string            `protobuf:"bytes,1900,opt,name=peer_copies,json=peerCopies,proto3" json:"peer_copies,omitempty"`                   // the id of its repository for copies of the servers' data
+	Devices          []*HostDevice     `protobuf:"bytes,840,rep,name=devices,proto3" json:"devices,omitempty"`                                            // all that the host finds, those that guests have included; sorted by kind and id
+	Pools            []*Pool           `protobuf:"bytes,1700,rep,name=pools,proto3" json:"pools,omitempty"`                                               // sorted by name; disk_mib, free_mib and growth_mib describe the default pool
+	Drives           []*Drive          `protobuf:"bytes,1701,rep,name=drives,proto3" json:"drives,omitempty"`                                             // sorted by device
+	Guardian         bool              `protobuf:"varint,1702,opt,name=guardian,proto3" json:"guardian,omitempty"`                                        // it runs; not said on shared storage
+	MemoryPressure   string            `protobuf:"bytes,2200,opt,name=memory_pressure,json=memoryPressure,proto3" json:"memory_pressure,omitempty"`       // how the host is short of memory, for people; empty: it is not
+	PoolRepositories []*PoolRepository `protobuf:"bytes,2500,rep,name=pool_repositories,json=poolRepositories,proto3" json:"pool_repositories,omitempty"` // one for each pool, the default pool first; none on shared storage
+	unknownFields    protoimpl.UnknownFields
+	sizeCache        protoimpl.SizeCache
 }
 
 func (x *HostStatus) Reset() {
@@ -9772,6 +9815,66 @@ func (x *HostStatus) GetMemoryPressure() string {
 	return ""
 }
 
+func (x *HostStatus) GetPoolRepositories() []*PoolRepository {
+	if x != nil {
+		return x.PoolRepositories
+	}
+	return nil
+}
+
+// PoolRepository is the repository for other hosts' replicas in a pool.
+type PoolRepository struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Pool          string                 `protobuf:"bytes,1,opt,name=pool,proto3" json:"pool,omitempty"`
+	Id            string                 `protobuf:"bytes,2,opt,name=id,proto3" json:"id,omitempty"` // empty: it cannot be opened now
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *PoolRepository) Reset() {
+	*x = PoolRepository{}
+	mi := &file_agent_proto_msgTypes[98]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *PoolRepository) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*PoolRepository) ProtoMessage() {}
+
+func (x *PoolRepository) ProtoReflect() protoreflect.Message {
+	mi := &file_agent_proto_msgTypes[98]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use PoolRepository.ProtoReflect.Descriptor instead.
+func (*PoolRepository) Descriptor() ([]byte, []int) {
+	return file_agent_proto_rawDescGZIP(), []int{98}
+}
+
+func (x *PoolRepository) GetPool() string {
+	if x != nil {
+		return x.Pool
+	}
+	return ""
+}
+
+func (x *PoolRepository) GetId() string {
+	if x != nil {
+		return x.Id
+	}
+	return ""
+}
+
 // EdgeStatus is about a host's connection to the networks outside the cloud.
 type EdgeStatus struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -9787,7 +9890,7 @@ type EdgeStatus struct {
 
 func (x *EdgeStatus) Reset() {
 	*x = EdgeStatus{}
-	mi := &file_agent_proto_msgTypes[98]
+	mi := &file_agent_proto_msgTypes[99]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9799,7 +9902,7 @@ func (x *EdgeStatus) String() string {
 func (*EdgeStatus) ProtoMessage() {}
 
 func (x *EdgeStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[98]
+	mi := &file_agent_proto_msgTypes[99]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9812,7 +9915,7 @@ func (x *EdgeStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use EdgeStatus.ProtoReflect.Descriptor instead.
 func (*EdgeStatus) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{98}
+	return file_agent_proto_rawDescGZIP(), []int{99}
 }
 
 func (x *EdgeStatus) GetBgp() []*BGPSession {
@@ -9869,7 +9972,7 @@ type BGPSession struct {
 
 func (x *BGPSession) Reset() {
 	*x = BGPSession{}
-	mi := &file_agent_proto_msgTypes[99]
+	mi := &file_agent_proto_msgTypes[100]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9881,7 +9984,7 @@ func (x *BGPSession) String() string {
 func (*BGPSession) ProtoMessage() {}
 
 func (x *BGPSession) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[99]
+	mi := &file_agent_proto_msgTypes[100]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9894,7 +9997,7 @@ func (x *BGPSession) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BGPSession.ProtoReflect.Descriptor instead.
 func (*BGPSession) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{99}
+	return file_agent_proto_rawDescGZIP(), []int{100}
 }
 
 func (x *BGPSession) GetPeer() string {
@@ -9959,7 +10062,7 @@ type HostDevice struct {
 
 func (x *HostDevice) Reset() {
 	*x = HostDevice{}
-	mi := &file_agent_proto_msgTypes[100]
+	mi := &file_agent_proto_msgTypes[101]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9971,7 +10074,7 @@ func (x *HostDevice) String() string {
 func (*HostDevice) ProtoMessage() {}
 
 func (x *HostDevice) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[100]
+	mi := &file_agent_proto_msgTypes[101]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9984,7 +10087,7 @@ func (x *HostDevice) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HostDevice.ProtoReflect.Descriptor instead.
 func (*HostDevice) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{100}
+	return file_agent_proto_rawDescGZIP(), []int{101}
 }
 
 func (x *HostDevice) GetKind() string {
@@ -10119,7 +10222,7 @@ type BootDevice struct {
 
 func (x *BootDevice) Reset() {
 	*x = BootDevice{}
-	mi := &file_agent_proto_msgTypes[101]
+	mi := &file_agent_proto_msgTypes[102]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10131,7 +10234,7 @@ func (x *BootDevice) String() string {
 func (*BootDevice) ProtoMessage() {}
 
 func (x *BootDevice) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[101]
+	mi := &file_agent_proto_msgTypes[102]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10144,7 +10247,7 @@ func (x *BootDevice) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BootDevice.ProtoReflect.Descriptor instead.
 func (*BootDevice) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{101}
+	return file_agent_proto_rawDescGZIP(), []int{102}
 }
 
 func (x *BootDevice) GetKind() string {
@@ -10180,7 +10283,7 @@ type NATStatus struct {
 
 func (x *NATStatus) Reset() {
 	*x = NATStatus{}
-	mi := &file_agent_proto_msgTypes[102]
+	mi := &file_agent_proto_msgTypes[103]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10192,7 +10295,7 @@ func (x *NATStatus) String() string {
 func (*NATStatus) ProtoMessage() {}
 
 func (x *NATStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[102]
+	mi := &file_agent_proto_msgTypes[103]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10205,7 +10308,7 @@ func (x *NATStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use NATStatus.ProtoReflect.Descriptor instead.
 func (*NATStatus) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{102}
+	return file_agent_proto_rawDescGZIP(), []int{103}
 }
 
 func (x *NATStatus) GetId() string {
@@ -10251,7 +10354,7 @@ type BootStatus struct {
 
 func (x *BootStatus) Reset() {
 	*x = BootStatus{}
-	mi := &file_agent_proto_msgTypes[103]
+	mi := &file_agent_proto_msgTypes[104]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10263,7 +10366,7 @@ func (x *BootStatus) String() string {
 func (*BootStatus) ProtoMessage() {}
 
 func (x *BootStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[103]
+	mi := &file_agent_proto_msgTypes[104]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10276,7 +10379,7 @@ func (x *BootStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BootStatus.ProtoReflect.Descriptor instead.
 func (*BootStatus) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{103}
+	return file_agent_proto_rawDescGZIP(), []int{104}
 }
 
 func (x *BootStatus) GetInstanceId() string {
@@ -10416,7 +10519,7 @@ type AttachmentStatus struct {
 
 func (x *AttachmentStatus) Reset() {
 	*x = AttachmentStatus{}
-	mi := &file_agent_proto_msgTypes[104]
+	mi := &file_agent_proto_msgTypes[105]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10428,7 +10531,7 @@ func (x *AttachmentStatus) String() string {
 func (*AttachmentStatus) ProtoMessage() {}
 
 func (x *AttachmentStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[104]
+	mi := &file_agent_proto_msgTypes[105]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10441,7 +10544,7 @@ func (x *AttachmentStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AttachmentStatus.ProtoReflect.Descriptor instead.
 func (*AttachmentStatus) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{104}
+	return file_agent_proto_rawDescGZIP(), []int{105}
 }
 
 func (x *AttachmentStatus) GetId() string {
@@ -10469,7 +10572,7 @@ type Step struct {
 
 func (x *Step) Reset() {
 	*x = Step{}
-	mi := &file_agent_proto_msgTypes[105]
+	mi := &file_agent_proto_msgTypes[106]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10481,7 +10584,7 @@ func (x *Step) String() string {
 func (*Step) ProtoMessage() {}
 
 func (x *Step) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[105]
+	mi := &file_agent_proto_msgTypes[106]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10494,7 +10597,7 @@ func (x *Step) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Step.ProtoReflect.Descriptor instead.
 func (*Step) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{105}
+	return file_agent_proto_rawDescGZIP(), []int{106}
 }
 
 func (x *Step) GetName() string {
@@ -10552,7 +10655,7 @@ type VolumeLabel struct {
 
 func (x *VolumeLabel) Reset() {
 	*x = VolumeLabel{}
-	mi := &file_agent_proto_msgTypes[106]
+	mi := &file_agent_proto_msgTypes[107]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10564,7 +10667,7 @@ func (x *VolumeLabel) String() string {
 func (*VolumeLabel) ProtoMessage() {}
 
 func (x *VolumeLabel) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[106]
+	mi := &file_agent_proto_msgTypes[107]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10577,7 +10680,7 @@ func (x *VolumeLabel) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use VolumeLabel.ProtoReflect.Descriptor instead.
 func (*VolumeLabel) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{106}
+	return file_agent_proto_rawDescGZIP(), []int{107}
 }
 
 func (x *VolumeLabel) GetAccount() string {
@@ -10767,7 +10870,7 @@ type VolumeStatus struct {
 
 func (x *VolumeStatus) Reset() {
 	*x = VolumeStatus{}
-	mi := &file_agent_proto_msgTypes[107]
+	mi := &file_agent_proto_msgTypes[108]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10779,7 +10882,7 @@ func (x *VolumeStatus) String() string {
 func (*VolumeStatus) ProtoMessage() {}
 
 func (x *VolumeStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[107]
+	mi := &file_agent_proto_msgTypes[108]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10792,7 +10895,7 @@ func (x *VolumeStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use VolumeStatus.ProtoReflect.Descriptor instead.
 func (*VolumeStatus) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{107}
+	return file_agent_proto_rawDescGZIP(), []int{108}
 }
 
 func (x *VolumeStatus) GetId() string {
@@ -10874,29 +10977,33 @@ func (x *VolumeStatus) GetPoolMove() *PoolMoveStatus {
 
 // SnapshotStatus is of a snapshot that is to be made or removed.
 type SnapshotStatus struct {
-	state         protoimpl.MessageState `protogen:"open.v1"`
-	Id            string                 `protobuf:"bytes,290,opt,name=id,proto3" json:"id,omitempty"`
-	State         SnapshotStatus_State   `protobuf:"varint,291,opt,name=state,proto3,enum=mica.agent.v1.SnapshotStatus_State" json:"state,omitempty"`
-	Progress      int32                  `protobuf:"varint,292,opt,name=progress,proto3" json:"progress,omitempty"`                // percent, of one that is being made
-	Message       string                 `protobuf:"bytes,293,opt,name=message,proto3" json:"message,omitempty"`                   // why it failed, or does not go on; for people
-	Stored        int64                  `protobuf:"varint,294,opt,name=stored,proto3" json:"stored,omitempty"`                    // bytes that it put into the repository
-	Begun         bool                   `protobuf:"varint,295,opt,name=begun,proto3" json:"begun,omitempty"`                      // what the volume had at this moment is what the snapshot gets
-	SizeGib       int64                  `protobuf:"varint,400,opt,name=size_gib,json=sizeGib,proto3" json:"size_gib,omitempty"`   // of the disk, of an import
-	Bytes         int64                  `protobuf:"varint,401,opt,name=bytes,proto3" json:"bytes,omitempty"`                      // of the file that it came in, or went to
-	Stage         string                 `protobuf:"bytes,402,opt,name=stage,proto3" json:"stage,omitempty"`                       // what an import or export is at, in EC2's words
-	BootMode      string                 `protobuf:"bytes,403,opt,name=boot_mode,json=bootMode,proto3" json:"boot_mode,omitempty"` // what an imported disk looks like
-	Iso           bool                   `protobuf:"varint,810,opt,name=iso,proto3" json:"iso,omitempty"`                          // an imported file is the image of a CD or DVD
-	UefiData      []byte                 `protobuf:"bytes,811,opt,name=uefi_data,json=uefiData,proto3" json:"uefi_data,omitempty"` // of a completed snapshot with report_variables, in EC2's form; empty if the volume has none
-	Checksum      string                 `protobuf:"bytes,404,opt,name=checksum,proto3" json:"checksum,omitempty"`                 // that an imported file was verified against
-	Appliance     *Appliance             `protobuf:"bytes,820,opt,name=appliance,proto3" json:"appliance,omitempty"`               // of an imported OVA
-	Written       int64                  `protobuf:"varint,340,opt,name=written,proto3" json:"written,omitempty"`                  // the minute, in Unix time, in which some of its blocks were put here
+	state     protoimpl.MessageState `protogen:"open.v1"`
+	Id        string                 `protobuf:"bytes,290,opt,name=id,proto3" json:"id,omitempty"`
+	State     SnapshotStatus_State   `protobuf:"varint,291,opt,name=state,proto3,enum=mica.agent.v1.SnapshotStatus_State" json:"state,omitempty"`
+	Progress  int32                  `protobuf:"varint,292,opt,name=progress,proto3" json:"progress,omitempty"`                // percent, of one that is being made
+	Message   string                 `protobuf:"bytes,293,opt,name=message,proto3" json:"message,omitempty"`                   // why it failed, or does not go on; for people
+	Stored    int64                  `protobuf:"varint,294,opt,name=stored,proto3" json:"stored,omitempty"`                    // bytes that it put into the repository
+	Begun     bool                   `protobuf:"varint,295,opt,name=begun,proto3" json:"begun,omitempty"`                      // what the volume had at this moment is what the snapshot gets
+	SizeGib   int64                  `protobuf:"varint,400,opt,name=size_gib,json=sizeGib,proto3" json:"size_gib,omitempty"`   // of the disk, of an import
+	Bytes     int64                  `protobuf:"varint,401,opt,name=bytes,proto3" json:"bytes,omitempty"`                      // of the file that it came in, or went to
+	Stage     string                 `protobuf:"bytes,402,opt,name=stage,proto3" json:"stage,omitempty"`                       // what an import or export is at, in EC2's words
+	BootMode  string                 `protobuf:"bytes,403,opt,name=boot_mode,json=bootMode,proto3" json:"boot_mode,omitempty"` // what an imported disk looks like
+	Iso       bool                   `protobuf:"varint,810,opt,name=iso,proto3" json:"iso,omitempty"`                          // an imported file is the image of a CD or DVD
+	UefiData  []byte                 `protobuf:"bytes,811,opt,name=uefi_data,json=uefiData,proto3" json:"uefi_data,omitempty"` // of a completed snapshot with report_variables, in EC2's form; empty if the volume has none
+	Checksum  string                 `protobuf:"bytes,404,opt,name=checksum,proto3" json:"checksum,omitempty"`                 // that an imported file was verified against
+	Appliance *Appliance             `protobuf:"bytes,820,opt,name=appliance,proto3" json:"appliance,omitempty"`               // of an imported OVA
+	Written   int64                  `protobuf:"varint,340,opt,name=written,proto3" json:"written,omitempty"`                  // the minute, in Unix time, in which some of its blocks were put here
+	// These describe a replica. While it is pending, stored counts the bytes that a later replica can reuse.
+	DataMib       int64 `protobuf:"varint,2500,opt,name=data_mib,json=dataMib,proto3" json:"data_mib,omitempty"` // that the volume has, before compression; 0: not known
+	NoRoom        bool  `protobuf:"varint,2501,opt,name=no_room,json=noRoom,proto3" json:"no_room,omitempty"`    // it has failed because its repository is too full
+	Interrupted   bool  `protobuf:"varint,2502,opt,name=interrupted,proto3" json:"interrupted,omitempty"`        // it has failed only because its moment is gone
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
 func (x *SnapshotStatus) Reset() {
 	*x = SnapshotStatus{}
-	mi := &file_agent_proto_msgTypes[108]
+	mi := &file_agent_proto_msgTypes[109]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10908,7 +11015,7 @@ func (x *SnapshotStatus) String() string {
 func (*SnapshotStatus) ProtoMessage() {}
 
 func (x *SnapshotStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[108]
+	mi := &file_agent_proto_msgTypes[109]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10921,7 +11028,7 @@ func (x *SnapshotStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SnapshotStatus.ProtoReflect.Descriptor instead.
 func (*SnapshotStatus) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{108}
+	return file_agent_proto_rawDescGZIP(), []int{109}
 }
 
 func (x *SnapshotStatus) GetId() string {
@@ -11029,6 +11136,27 @@ func (x *SnapshotStatus) GetWritten() int64 {
 	return 0
 }
 
+func (x *SnapshotStatus) GetDataMib() int64 {
+	if x != nil {
+		return x.DataMib
+	}
+	return 0
+}
+
+func (x *SnapshotStatus) GetNoRoom() bool {
+	if x != nil {
+		return x.NoRoom
+	}
+	return false
+}
+
+func (x *SnapshotStatus) GetInterrupted() bool {
+	if x != nil {
+		return x.Interrupted
+	}
+	return false
+}
+
 // Command asks for something that is no state.
 type Command struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
@@ -11077,7 +11205,7 @@ type Command struct {
 
 func (x *Command) Reset() {
 	*x = Command{}
-	mi := &file_agent_proto_msgTypes[109]
+	mi := &file_agent_proto_msgTypes[110]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11089,7 +11217,7 @@ func (x *Command) String() string {
 func (*Command) ProtoMessage() {}
 
 func (x *Command) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[109]
+	mi := &file_agent_proto_msgTypes[110]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11102,7 +11230,7 @@ func (x *Command) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Command.ProtoReflect.Descriptor instead.
 func (*Command) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{109}
+	return file_agent_proto_rawDescGZIP(), []int{110}
 }
 
 func (x *Command) GetId() uint64 {
@@ -11663,7 +11791,7 @@ type ReadFiles struct {
 
 func (x *ReadFiles) Reset() {
 	*x = ReadFiles{}
-	mi := &file_agent_proto_msgTypes[110]
+	mi := &file_agent_proto_msgTypes[111]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11675,7 +11803,7 @@ func (x *ReadFiles) String() string {
 func (*ReadFiles) ProtoMessage() {}
 
 func (x *ReadFiles) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[110]
+	mi := &file_agent_proto_msgTypes[111]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11688,7 +11816,7 @@ func (x *ReadFiles) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReadFiles.ProtoReflect.Descriptor instead.
 func (*ReadFiles) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{110}
+	return file_agent_proto_rawDescGZIP(), []int{111}
 }
 
 func (x *ReadFiles) GetTunnel() string {
@@ -11740,7 +11868,7 @@ type GuestListing struct {
 
 func (x *GuestListing) Reset() {
 	*x = GuestListing{}
-	mi := &file_agent_proto_msgTypes[111]
+	mi := &file_agent_proto_msgTypes[112]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11752,7 +11880,7 @@ func (x *GuestListing) String() string {
 func (*GuestListing) ProtoMessage() {}
 
 func (x *GuestListing) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[111]
+	mi := &file_agent_proto_msgTypes[112]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11765,7 +11893,7 @@ func (x *GuestListing) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GuestListing.ProtoReflect.Descriptor instead.
 func (*GuestListing) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{111}
+	return file_agent_proto_rawDescGZIP(), []int{112}
 }
 
 func (x *GuestListing) GetPath() []byte {
@@ -11815,7 +11943,7 @@ type GuestFile struct {
 
 func (x *GuestFile) Reset() {
 	*x = GuestFile{}
-	mi := &file_agent_proto_msgTypes[112]
+	mi := &file_agent_proto_msgTypes[113]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11827,7 +11955,7 @@ func (x *GuestFile) String() string {
 func (*GuestFile) ProtoMessage() {}
 
 func (x *GuestFile) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[112]
+	mi := &file_agent_proto_msgTypes[113]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11840,7 +11968,7 @@ func (x *GuestFile) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GuestFile.ProtoReflect.Descriptor instead.
 func (*GuestFile) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{112}
+	return file_agent_proto_rawDescGZIP(), []int{113}
 }
 
 func (x *GuestFile) GetName() []byte {
@@ -11882,7 +12010,7 @@ type GuestFilesystem struct {
 
 func (x *GuestFilesystem) Reset() {
 	*x = GuestFilesystem{}
-	mi := &file_agent_proto_msgTypes[113]
+	mi := &file_agent_proto_msgTypes[114]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11894,7 +12022,7 @@ func (x *GuestFilesystem) String() string {
 func (*GuestFilesystem) ProtoMessage() {}
 
 func (x *GuestFilesystem) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[113]
+	mi := &file_agent_proto_msgTypes[114]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11907,7 +12035,7 @@ func (x *GuestFilesystem) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GuestFilesystem.ProtoReflect.Descriptor instead.
 func (*GuestFilesystem) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{113}
+	return file_agent_proto_rawDescGZIP(), []int{114}
 }
 
 func (x *GuestFilesystem) GetDevice() string {
@@ -11941,7 +12069,7 @@ type ReadTPM struct {
 
 func (x *ReadTPM) Reset() {
 	*x = ReadTPM{}
-	mi := &file_agent_proto_msgTypes[114]
+	mi := &file_agent_proto_msgTypes[115]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11953,7 +12081,7 @@ func (x *ReadTPM) String() string {
 func (*ReadTPM) ProtoMessage() {}
 
 func (x *ReadTPM) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[114]
+	mi := &file_agent_proto_msgTypes[115]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11966,7 +12094,7 @@ func (x *ReadTPM) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReadTPM.ProtoReflect.Descriptor instead.
 func (*ReadTPM) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{114}
+	return file_agent_proto_rawDescGZIP(), []int{115}
 }
 
 func (x *ReadTPM) GetVolumeId() string {
@@ -11990,7 +12118,7 @@ type GuestExec struct {
 
 func (x *GuestExec) Reset() {
 	*x = GuestExec{}
-	mi := &file_agent_proto_msgTypes[115]
+	mi := &file_agent_proto_msgTypes[116]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12002,7 +12130,7 @@ func (x *GuestExec) String() string {
 func (*GuestExec) ProtoMessage() {}
 
 func (x *GuestExec) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[115]
+	mi := &file_agent_proto_msgTypes[116]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12015,7 +12143,7 @@ func (x *GuestExec) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GuestExec.ProtoReflect.Descriptor instead.
 func (*GuestExec) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{115}
+	return file_agent_proto_rawDescGZIP(), []int{116}
 }
 
 func (x *GuestExec) GetInstanceId() string {
@@ -12051,7 +12179,7 @@ type OpenGuestStream struct {
 
 func (x *OpenGuestStream) Reset() {
 	*x = OpenGuestStream{}
-	mi := &file_agent_proto_msgTypes[116]
+	mi := &file_agent_proto_msgTypes[117]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12063,7 +12191,7 @@ func (x *OpenGuestStream) String() string {
 func (*OpenGuestStream) ProtoMessage() {}
 
 func (x *OpenGuestStream) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[116]
+	mi := &file_agent_proto_msgTypes[117]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12076,7 +12204,7 @@ func (x *OpenGuestStream) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OpenGuestStream.ProtoReflect.Descriptor instead.
 func (*OpenGuestStream) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{116}
+	return file_agent_proto_rawDescGZIP(), []int{117}
 }
 
 func (x *OpenGuestStream) GetExec() *GuestExec {
@@ -12103,7 +12231,7 @@ type Screenshot struct {
 
 func (x *Screenshot) Reset() {
 	*x = Screenshot{}
-	mi := &file_agent_proto_msgTypes[117]
+	mi := &file_agent_proto_msgTypes[118]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12115,7 +12243,7 @@ func (x *Screenshot) String() string {
 func (*Screenshot) ProtoMessage() {}
 
 func (x *Screenshot) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[117]
+	mi := &file_agent_proto_msgTypes[118]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12128,7 +12256,7 @@ func (x *Screenshot) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Screenshot.ProtoReflect.Descriptor instead.
 func (*Screenshot) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{117}
+	return file_agent_proto_rawDescGZIP(), []int{118}
 }
 
 func (x *Screenshot) GetInstanceId() string {
@@ -12147,7 +12275,7 @@ type Diagnose struct {
 
 func (x *Diagnose) Reset() {
 	*x = Diagnose{}
-	mi := &file_agent_proto_msgTypes[118]
+	mi := &file_agent_proto_msgTypes[119]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12159,7 +12287,7 @@ func (x *Diagnose) String() string {
 func (*Diagnose) ProtoMessage() {}
 
 func (x *Diagnose) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[118]
+	mi := &file_agent_proto_msgTypes[119]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12172,7 +12300,7 @@ func (x *Diagnose) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Diagnose.ProtoReflect.Descriptor instead.
 func (*Diagnose) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{118}
+	return file_agent_proto_rawDescGZIP(), []int{119}
 }
 
 // Survey asks for the host's models, and for what its kernel has logged in the last period. The reply's data is a HostSurvey.
@@ -12186,7 +12314,7 @@ type Survey struct {
 
 func (x *Survey) Reset() {
 	*x = Survey{}
-	mi := &file_agent_proto_msgTypes[119]
+	mi := &file_agent_proto_msgTypes[120]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12198,7 +12326,7 @@ func (x *Survey) String() string {
 func (*Survey) ProtoMessage() {}
 
 func (x *Survey) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[119]
+	mi := &file_agent_proto_msgTypes[120]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12211,7 +12339,7 @@ func (x *Survey) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Survey.ProtoReflect.Descriptor instead.
 func (*Survey) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{119}
+	return file_agent_proto_rawDescGZIP(), []int{120}
 }
 
 func (x *Survey) GetPeriodMs() int64 {
@@ -12248,7 +12376,7 @@ type HostSurvey struct {
 
 func (x *HostSurvey) Reset() {
 	*x = HostSurvey{}
-	mi := &file_agent_proto_msgTypes[120]
+	mi := &file_agent_proto_msgTypes[121]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12260,7 +12388,7 @@ func (x *HostSurvey) String() string {
 func (*HostSurvey) ProtoMessage() {}
 
 func (x *HostSurvey) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[120]
+	mi := &file_agent_proto_msgTypes[121]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12273,7 +12401,7 @@ func (x *HostSurvey) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HostSurvey.ProtoReflect.Descriptor instead.
 func (*HostSurvey) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{120}
+	return file_agent_proto_rawDescGZIP(), []int{121}
 }
 
 func (x *HostSurvey) GetDenials() []string {
@@ -12364,7 +12492,7 @@ type ReadLoad struct {
 
 func (x *ReadLoad) Reset() {
 	*x = ReadLoad{}
-	mi := &file_agent_proto_msgTypes[121]
+	mi := &file_agent_proto_msgTypes[122]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12376,7 +12504,7 @@ func (x *ReadLoad) String() string {
 func (*ReadLoad) ProtoMessage() {}
 
 func (x *ReadLoad) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[121]
+	mi := &file_agent_proto_msgTypes[122]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12389,7 +12517,7 @@ func (x *ReadLoad) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReadLoad.ProtoReflect.Descriptor instead.
 func (*ReadLoad) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{121}
+	return file_agent_proto_rawDescGZIP(), []int{122}
 }
 
 func (x *ReadLoad) GetPeriodMs() int64 {
@@ -12412,7 +12540,7 @@ type HostLoad struct {
 
 func (x *HostLoad) Reset() {
 	*x = HostLoad{}
-	mi := &file_agent_proto_msgTypes[122]
+	mi := &file_agent_proto_msgTypes[123]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12424,7 +12552,7 @@ func (x *HostLoad) String() string {
 func (*HostLoad) ProtoMessage() {}
 
 func (x *HostLoad) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[122]
+	mi := &file_agent_proto_msgTypes[123]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12437,7 +12565,7 @@ func (x *HostLoad) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HostLoad.ProtoReflect.Descriptor instead.
 func (*HostLoad) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{122}
+	return file_agent_proto_rawDescGZIP(), []int{123}
 }
 
 func (x *HostLoad) GetCpus() int32 {
@@ -12478,7 +12606,7 @@ type ReadVariables struct {
 
 func (x *ReadVariables) Reset() {
 	*x = ReadVariables{}
-	mi := &file_agent_proto_msgTypes[123]
+	mi := &file_agent_proto_msgTypes[124]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12490,7 +12618,7 @@ func (x *ReadVariables) String() string {
 func (*ReadVariables) ProtoMessage() {}
 
 func (x *ReadVariables) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[123]
+	mi := &file_agent_proto_msgTypes[124]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12503,7 +12631,7 @@ func (x *ReadVariables) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReadVariables.ProtoReflect.Descriptor instead.
 func (*ReadVariables) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{123}
+	return file_agent_proto_rawDescGZIP(), []int{124}
 }
 
 func (x *ReadVariables) GetInstanceId() string {
@@ -12531,7 +12659,7 @@ type UseRepository struct {
 
 func (x *UseRepository) Reset() {
 	*x = UseRepository{}
-	mi := &file_agent_proto_msgTypes[124]
+	mi := &file_agent_proto_msgTypes[125]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12543,7 +12671,7 @@ func (x *UseRepository) String() string {
 func (*UseRepository) ProtoMessage() {}
 
 func (x *UseRepository) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[124]
+	mi := &file_agent_proto_msgTypes[125]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12556,7 +12684,7 @@ func (x *UseRepository) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use UseRepository.ProtoReflect.Descriptor instead.
 func (*UseRepository) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{124}
+	return file_agent_proto_rawDescGZIP(), []int{125}
 }
 
 func (x *UseRepository) GetPlace() string {
@@ -12611,7 +12739,7 @@ type RepositoryUsed struct {
 
 func (x *RepositoryUsed) Reset() {
 	*x = RepositoryUsed{}
-	mi := &file_agent_proto_msgTypes[125]
+	mi := &file_agent_proto_msgTypes[126]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12623,7 +12751,7 @@ func (x *RepositoryUsed) String() string {
 func (*RepositoryUsed) ProtoMessage() {}
 
 func (x *RepositoryUsed) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[125]
+	mi := &file_agent_proto_msgTypes[126]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12636,7 +12764,7 @@ func (x *RepositoryUsed) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryUsed.ProtoReflect.Descriptor instead.
 func (*RepositoryUsed) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{125}
+	return file_agent_proto_rawDescGZIP(), []int{126}
 }
 
 func (x *RepositoryUsed) GetCopied() []string {
@@ -12681,7 +12809,7 @@ type RepositoryCall struct {
 
 func (x *RepositoryCall) Reset() {
 	*x = RepositoryCall{}
-	mi := &file_agent_proto_msgTypes[126]
+	mi := &file_agent_proto_msgTypes[127]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12693,7 +12821,7 @@ func (x *RepositoryCall) String() string {
 func (*RepositoryCall) ProtoMessage() {}
 
 func (x *RepositoryCall) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[126]
+	mi := &file_agent_proto_msgTypes[127]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12706,7 +12834,7 @@ func (x *RepositoryCall) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryCall.ProtoReflect.Descriptor instead.
 func (*RepositoryCall) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{126}
+	return file_agent_proto_rawDescGZIP(), []int{127}
 }
 
 func (x *RepositoryCall) GetPlace() string {
@@ -12947,7 +13075,7 @@ type RepositoryResult struct {
 
 func (x *RepositoryResult) Reset() {
 	*x = RepositoryResult{}
-	mi := &file_agent_proto_msgTypes[127]
+	mi := &file_agent_proto_msgTypes[128]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12959,7 +13087,7 @@ func (x *RepositoryResult) String() string {
 func (*RepositoryResult) ProtoMessage() {}
 
 func (x *RepositoryResult) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[127]
+	mi := &file_agent_proto_msgTypes[128]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12972,7 +13100,7 @@ func (x *RepositoryResult) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryResult.ProtoReflect.Descriptor instead.
 func (*RepositoryResult) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{127}
+	return file_agent_proto_rawDescGZIP(), []int{128}
 }
 
 func (x *RepositoryResult) GetId() string {
@@ -13049,7 +13177,7 @@ type SetAside struct {
 
 func (x *SetAside) Reset() {
 	*x = SetAside{}
-	mi := &file_agent_proto_msgTypes[128]
+	mi := &file_agent_proto_msgTypes[129]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13061,7 +13189,7 @@ func (x *SetAside) String() string {
 func (*SetAside) ProtoMessage() {}
 
 func (x *SetAside) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[128]
+	mi := &file_agent_proto_msgTypes[129]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13074,7 +13202,7 @@ func (x *SetAside) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SetAside.ProtoReflect.Descriptor instead.
 func (*SetAside) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{128}
+	return file_agent_proto_rawDescGZIP(), []int{129}
 }
 
 func (x *SetAside) GetVolumes() []string {
@@ -13095,7 +13223,7 @@ type MoveRepository struct {
 
 func (x *MoveRepository) Reset() {
 	*x = MoveRepository{}
-	mi := &file_agent_proto_msgTypes[129]
+	mi := &file_agent_proto_msgTypes[130]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13107,7 +13235,7 @@ func (x *MoveRepository) String() string {
 func (*MoveRepository) ProtoMessage() {}
 
 func (x *MoveRepository) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[129]
+	mi := &file_agent_proto_msgTypes[130]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13120,7 +13248,7 @@ func (x *MoveRepository) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MoveRepository.ProtoReflect.Descriptor instead.
 func (*MoveRepository) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{129}
+	return file_agent_proto_rawDescGZIP(), []int{130}
 }
 
 func (x *MoveRepository) GetPlace() string {
@@ -13143,7 +13271,7 @@ type KeepState struct {
 
 func (x *KeepState) Reset() {
 	*x = KeepState{}
-	mi := &file_agent_proto_msgTypes[130]
+	mi := &file_agent_proto_msgTypes[131]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13155,7 +13283,7 @@ func (x *KeepState) String() string {
 func (*KeepState) ProtoMessage() {}
 
 func (x *KeepState) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[130]
+	mi := &file_agent_proto_msgTypes[131]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13168,7 +13296,7 @@ func (x *KeepState) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use KeepState.ProtoReflect.Descriptor instead.
 func (*KeepState) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{130}
+	return file_agent_proto_rawDescGZIP(), []int{131}
 }
 
 func (x *KeepState) GetName() string {
@@ -13213,7 +13341,7 @@ type VerifySnapshot struct {
 
 func (x *VerifySnapshot) Reset() {
 	*x = VerifySnapshot{}
-	mi := &file_agent_proto_msgTypes[131]
+	mi := &file_agent_proto_msgTypes[132]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13225,7 +13353,7 @@ func (x *VerifySnapshot) String() string {
 func (*VerifySnapshot) ProtoMessage() {}
 
 func (x *VerifySnapshot) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[131]
+	mi := &file_agent_proto_msgTypes[132]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13238,7 +13366,7 @@ func (x *VerifySnapshot) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use VerifySnapshot.ProtoReflect.Descriptor instead.
 func (*VerifySnapshot) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{131}
+	return file_agent_proto_rawDescGZIP(), []int{132}
 }
 
 func (x *VerifySnapshot) GetSnapshot() string {
@@ -13285,7 +13413,7 @@ type ListBlocks struct {
 
 func (x *ListBlocks) Reset() {
 	*x = ListBlocks{}
-	mi := &file_agent_proto_msgTypes[132]
+	mi := &file_agent_proto_msgTypes[133]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13297,7 +13425,7 @@ func (x *ListBlocks) String() string {
 func (*ListBlocks) ProtoMessage() {}
 
 func (x *ListBlocks) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[132]
+	mi := &file_agent_proto_msgTypes[133]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13310,7 +13438,7 @@ func (x *ListBlocks) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListBlocks.ProtoReflect.Descriptor instead.
 func (*ListBlocks) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{132}
+	return file_agent_proto_rawDescGZIP(), []int{133}
 }
 
 func (x *ListBlocks) GetSnapshot() string {
@@ -13366,7 +13494,7 @@ type BlockList struct {
 
 func (x *BlockList) Reset() {
 	*x = BlockList{}
-	mi := &file_agent_proto_msgTypes[133]
+	mi := &file_agent_proto_msgTypes[134]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13378,7 +13506,7 @@ func (x *BlockList) String() string {
 func (*BlockList) ProtoMessage() {}
 
 func (x *BlockList) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[133]
+	mi := &file_agent_proto_msgTypes[134]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13391,7 +13519,7 @@ func (x *BlockList) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BlockList.ProtoReflect.Descriptor instead.
 func (*BlockList) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{133}
+	return file_agent_proto_rawDescGZIP(), []int{134}
 }
 
 func (x *BlockList) GetIndexes() []int64 {
@@ -13427,7 +13555,7 @@ type GetBlock struct {
 
 func (x *GetBlock) Reset() {
 	*x = GetBlock{}
-	mi := &file_agent_proto_msgTypes[134]
+	mi := &file_agent_proto_msgTypes[135]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13439,7 +13567,7 @@ func (x *GetBlock) String() string {
 func (*GetBlock) ProtoMessage() {}
 
 func (x *GetBlock) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[134]
+	mi := &file_agent_proto_msgTypes[135]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13452,7 +13580,7 @@ func (x *GetBlock) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GetBlock.ProtoReflect.Descriptor instead.
 func (*GetBlock) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{134}
+	return file_agent_proto_rawDescGZIP(), []int{135}
 }
 
 func (x *GetBlock) GetSnapshot() string {
@@ -13490,7 +13618,7 @@ type PutBlock struct {
 
 func (x *PutBlock) Reset() {
 	*x = PutBlock{}
-	mi := &file_agent_proto_msgTypes[135]
+	mi := &file_agent_proto_msgTypes[136]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13502,7 +13630,7 @@ func (x *PutBlock) String() string {
 func (*PutBlock) ProtoMessage() {}
 
 func (x *PutBlock) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[135]
+	mi := &file_agent_proto_msgTypes[136]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13515,7 +13643,7 @@ func (x *PutBlock) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PutBlock.ProtoReflect.Descriptor instead.
 func (*PutBlock) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{135}
+	return file_agent_proto_rawDescGZIP(), []int{136}
 }
 
 func (x *PutBlock) GetSnapshot() string {
@@ -13564,7 +13692,7 @@ type EndKept struct {
 
 func (x *EndKept) Reset() {
 	*x = EndKept{}
-	mi := &file_agent_proto_msgTypes[136]
+	mi := &file_agent_proto_msgTypes[137]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13576,7 +13704,7 @@ func (x *EndKept) String() string {
 func (*EndKept) ProtoMessage() {}
 
 func (x *EndKept) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[136]
+	mi := &file_agent_proto_msgTypes[137]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13589,7 +13717,7 @@ func (x *EndKept) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use EndKept.ProtoReflect.Descriptor instead.
 func (*EndKept) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{136}
+	return file_agent_proto_rawDescGZIP(), []int{137}
 }
 
 func (x *EndKept) GetInstanceId() string {
@@ -13616,7 +13744,7 @@ type ConsoleOutput struct {
 
 func (x *ConsoleOutput) Reset() {
 	*x = ConsoleOutput{}
-	mi := &file_agent_proto_msgTypes[137]
+	mi := &file_agent_proto_msgTypes[138]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13628,7 +13756,7 @@ func (x *ConsoleOutput) String() string {
 func (*ConsoleOutput) ProtoMessage() {}
 
 func (x *ConsoleOutput) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[137]
+	mi := &file_agent_proto_msgTypes[138]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13641,7 +13769,7 @@ func (x *ConsoleOutput) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ConsoleOutput.ProtoReflect.Descriptor instead.
 func (*ConsoleOutput) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{137}
+	return file_agent_proto_rawDescGZIP(), []int{138}
 }
 
 func (x *ConsoleOutput) GetInstanceId() string {
@@ -13668,7 +13796,7 @@ type OpenConsole struct {
 
 func (x *OpenConsole) Reset() {
 	*x = OpenConsole{}
-	mi := &file_agent_proto_msgTypes[138]
+	mi := &file_agent_proto_msgTypes[139]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13680,7 +13808,7 @@ func (x *OpenConsole) String() string {
 func (*OpenConsole) ProtoMessage() {}
 
 func (x *OpenConsole) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[138]
+	mi := &file_agent_proto_msgTypes[139]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13693,7 +13821,7 @@ func (x *OpenConsole) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OpenConsole.ProtoReflect.Descriptor instead.
 func (*OpenConsole) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{138}
+	return file_agent_proto_rawDescGZIP(), []int{139}
 }
 
 func (x *OpenConsole) GetInstanceId() string {
@@ -13721,7 +13849,7 @@ type OpenScreen struct {
 
 func (x *OpenScreen) Reset() {
 	*x = OpenScreen{}
-	mi := &file_agent_proto_msgTypes[139]
+	mi := &file_agent_proto_msgTypes[140]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13733,7 +13861,7 @@ func (x *OpenScreen) String() string {
 func (*OpenScreen) ProtoMessage() {}
 
 func (x *OpenScreen) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[139]
+	mi := &file_agent_proto_msgTypes[140]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13746,7 +13874,7 @@ func (x *OpenScreen) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OpenScreen.ProtoReflect.Descriptor instead.
 func (*OpenScreen) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{139}
+	return file_agent_proto_rawDescGZIP(), []int{140}
 }
 
 func (x *OpenScreen) GetInstanceId() string {
@@ -13776,7 +13904,7 @@ type OpenTunnel struct {
 
 func (x *OpenTunnel) Reset() {
 	*x = OpenTunnel{}
-	mi := &file_agent_proto_msgTypes[140]
+	mi := &file_agent_proto_msgTypes[141]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13788,7 +13916,7 @@ func (x *OpenTunnel) String() string {
 func (*OpenTunnel) ProtoMessage() {}
 
 func (x *OpenTunnel) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[140]
+	mi := &file_agent_proto_msgTypes[141]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13801,7 +13929,7 @@ func (x *OpenTunnel) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OpenTunnel.ProtoReflect.Descriptor instead.
 func (*OpenTunnel) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{140}
+	return file_agent_proto_rawDescGZIP(), []int{141}
 }
 
 func (x *OpenTunnel) GetTunnel() string {
@@ -13841,7 +13969,7 @@ type ExplainBoot struct {
 
 func (x *ExplainBoot) Reset() {
 	*x = ExplainBoot{}
-	mi := &file_agent_proto_msgTypes[141]
+	mi := &file_agent_proto_msgTypes[142]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13853,7 +13981,7 @@ func (x *ExplainBoot) String() string {
 func (*ExplainBoot) ProtoMessage() {}
 
 func (x *ExplainBoot) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[141]
+	mi := &file_agent_proto_msgTypes[142]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13866,7 +13994,7 @@ func (x *ExplainBoot) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ExplainBoot.ProtoReflect.Descriptor instead.
 func (*ExplainBoot) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{141}
+	return file_agent_proto_rawDescGZIP(), []int{142}
 }
 
 func (x *ExplainBoot) GetInstanceId() string {
@@ -13893,7 +14021,7 @@ type Probe struct {
 
 func (x *Probe) Reset() {
 	*x = Probe{}
-	mi := &file_agent_proto_msgTypes[142]
+	mi := &file_agent_proto_msgTypes[143]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13905,7 +14033,7 @@ func (x *Probe) String() string {
 func (*Probe) ProtoMessage() {}
 
 func (x *Probe) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[142]
+	mi := &file_agent_proto_msgTypes[143]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13918,7 +14046,7 @@ func (x *Probe) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Probe.ProtoReflect.Descriptor instead.
 func (*Probe) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{142}
+	return file_agent_proto_rawDescGZIP(), []int{143}
 }
 
 func (x *Probe) GetVpcId() string {
@@ -13992,7 +14120,7 @@ type ProbeResult struct {
 
 func (x *ProbeResult) Reset() {
 	*x = ProbeResult{}
-	mi := &file_agent_proto_msgTypes[143]
+	mi := &file_agent_proto_msgTypes[144]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14004,7 +14132,7 @@ func (x *ProbeResult) String() string {
 func (*ProbeResult) ProtoMessage() {}
 
 func (x *ProbeResult) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[143]
+	mi := &file_agent_proto_msgTypes[144]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14017,7 +14145,7 @@ func (x *ProbeResult) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ProbeResult.ProtoReflect.Descriptor instead.
 func (*ProbeResult) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{143}
+	return file_agent_proto_rawDescGZIP(), []int{144}
 }
 
 func (x *ProbeResult) GetSourcePort() int32 {
@@ -14075,7 +14203,7 @@ type Counter struct {
 
 func (x *Counter) Reset() {
 	*x = Counter{}
-	mi := &file_agent_proto_msgTypes[144]
+	mi := &file_agent_proto_msgTypes[145]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14087,7 +14215,7 @@ func (x *Counter) String() string {
 func (*Counter) ProtoMessage() {}
 
 func (x *Counter) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[144]
+	mi := &file_agent_proto_msgTypes[145]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14100,7 +14228,7 @@ func (x *Counter) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Counter.ProtoReflect.Descriptor instead.
 func (*Counter) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{144}
+	return file_agent_proto_rawDescGZIP(), []int{145}
 }
 
 func (x *Counter) GetVpcId() string {
@@ -14142,7 +14270,7 @@ type Watch struct {
 
 func (x *Watch) Reset() {
 	*x = Watch{}
-	mi := &file_agent_proto_msgTypes[145]
+	mi := &file_agent_proto_msgTypes[146]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14154,7 +14282,7 @@ func (x *Watch) String() string {
 func (*Watch) ProtoMessage() {}
 
 func (x *Watch) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[145]
+	mi := &file_agent_proto_msgTypes[146]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14167,7 +14295,7 @@ func (x *Watch) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Watch.ProtoReflect.Descriptor instead.
 func (*Watch) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{145}
+	return file_agent_proto_rawDescGZIP(), []int{146}
 }
 
 func (x *Watch) GetName() string {
@@ -14230,7 +14358,7 @@ type EndWatch struct {
 
 func (x *EndWatch) Reset() {
 	*x = EndWatch{}
-	mi := &file_agent_proto_msgTypes[146]
+	mi := &file_agent_proto_msgTypes[147]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14242,7 +14370,7 @@ func (x *EndWatch) String() string {
 func (*EndWatch) ProtoMessage() {}
 
 func (x *EndWatch) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[146]
+	mi := &file_agent_proto_msgTypes[147]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14255,7 +14383,7 @@ func (x *EndWatch) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use EndWatch.ProtoReflect.Descriptor instead.
 func (*EndWatch) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{146}
+	return file_agent_proto_rawDescGZIP(), []int{147}
 }
 
 func (x *EndWatch) GetName() string {
@@ -14288,7 +14416,7 @@ type WatchResult struct {
 
 func (x *WatchResult) Reset() {
 	*x = WatchResult{}
-	mi := &file_agent_proto_msgTypes[147]
+	mi := &file_agent_proto_msgTypes[148]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14300,7 +14428,7 @@ func (x *WatchResult) String() string {
 func (*WatchResult) ProtoMessage() {}
 
 func (x *WatchResult) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[147]
+	mi := &file_agent_proto_msgTypes[148]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14313,7 +14441,7 @@ func (x *WatchResult) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use WatchResult.ProtoReflect.Descriptor instead.
 func (*WatchResult) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{147}
+	return file_agent_proto_rawDescGZIP(), []int{148}
 }
 
 func (x *WatchResult) GetArrived() string {
@@ -14378,7 +14506,7 @@ type Sighting struct {
 
 func (x *Sighting) Reset() {
 	*x = Sighting{}
-	mi := &file_agent_proto_msgTypes[148]
+	mi := &file_agent_proto_msgTypes[149]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14390,7 +14518,7 @@ func (x *Sighting) String() string {
 func (*Sighting) ProtoMessage() {}
 
 func (x *Sighting) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[148]
+	mi := &file_agent_proto_msgTypes[149]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14403,7 +14531,7 @@ func (x *Sighting) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Sighting.ProtoReflect.Descriptor instead.
 func (*Sighting) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{148}
+	return file_agent_proto_rawDescGZIP(), []int{149}
 }
 
 func (x *Sighting) GetLink() string {
@@ -14447,7 +14575,7 @@ type Reply struct {
 
 func (x *Reply) Reset() {
 	*x = Reply{}
-	mi := &file_agent_proto_msgTypes[149]
+	mi := &file_agent_proto_msgTypes[150]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14459,7 +14587,7 @@ func (x *Reply) String() string {
 func (*Reply) ProtoMessage() {}
 
 func (x *Reply) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[149]
+	mi := &file_agent_proto_msgTypes[150]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14472,7 +14600,7 @@ func (x *Reply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Reply.ProtoReflect.Descriptor instead.
 func (*Reply) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{149}
+	return file_agent_proto_rawDescGZIP(), []int{150}
 }
 
 func (x *Reply) GetId() uint64 {
@@ -14523,7 +14651,7 @@ type Chunk struct {
 
 func (x *Chunk) Reset() {
 	*x = Chunk{}
-	mi := &file_agent_proto_msgTypes[150]
+	mi := &file_agent_proto_msgTypes[151]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14535,7 +14663,7 @@ func (x *Chunk) String() string {
 func (*Chunk) ProtoMessage() {}
 
 func (x *Chunk) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[150]
+	mi := &file_agent_proto_msgTypes[151]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14548,7 +14676,7 @@ func (x *Chunk) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Chunk.ProtoReflect.Descriptor instead.
 func (*Chunk) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{150}
+	return file_agent_proto_rawDescGZIP(), []int{151}
 }
 
 func (x *Chunk) GetTunnel() string {
@@ -14600,7 +14728,7 @@ type Visitor struct {
 
 func (x *Visitor) Reset() {
 	*x = Visitor{}
-	mi := &file_agent_proto_msgTypes[151]
+	mi := &file_agent_proto_msgTypes[152]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14612,7 +14740,7 @@ func (x *Visitor) String() string {
 func (*Visitor) ProtoMessage() {}
 
 func (x *Visitor) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[151]
+	mi := &file_agent_proto_msgTypes[152]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14625,7 +14753,7 @@ func (x *Visitor) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Visitor.ProtoReflect.Descriptor instead.
 func (*Visitor) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{151}
+	return file_agent_proto_rawDescGZIP(), []int{152}
 }
 
 func (x *Visitor) GetEndpointNode() string {
@@ -14664,7 +14792,7 @@ type TrustRequest struct {
 
 func (x *TrustRequest) Reset() {
 	*x = TrustRequest{}
-	mi := &file_agent_proto_msgTypes[152]
+	mi := &file_agent_proto_msgTypes[153]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14676,7 +14804,7 @@ func (x *TrustRequest) String() string {
 func (*TrustRequest) ProtoMessage() {}
 
 func (x *TrustRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[152]
+	mi := &file_agent_proto_msgTypes[153]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14689,7 +14817,7 @@ func (x *TrustRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TrustRequest.ProtoReflect.Descriptor instead.
 func (*TrustRequest) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{152}
+	return file_agent_proto_rawDescGZIP(), []int{153}
 }
 
 type TrustReply struct {
@@ -14701,7 +14829,7 @@ type TrustReply struct {
 
 func (x *TrustReply) Reset() {
 	*x = TrustReply{}
-	mi := &file_agent_proto_msgTypes[153]
+	mi := &file_agent_proto_msgTypes[154]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14713,7 +14841,7 @@ func (x *TrustReply) String() string {
 func (*TrustReply) ProtoMessage() {}
 
 func (x *TrustReply) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[153]
+	mi := &file_agent_proto_msgTypes[154]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14726,7 +14854,7 @@ func (x *TrustReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TrustReply.ProtoReflect.Descriptor instead.
 func (*TrustReply) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{153}
+	return file_agent_proto_rawDescGZIP(), []int{154}
 }
 
 func (x *TrustReply) GetPem() []byte {
@@ -14747,7 +14875,7 @@ type CredentialsRequest struct {
 
 func (x *CredentialsRequest) Reset() {
 	*x = CredentialsRequest{}
-	mi := &file_agent_proto_msgTypes[154]
+	mi := &file_agent_proto_msgTypes[155]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14759,7 +14887,7 @@ func (x *CredentialsRequest) String() string {
 func (*CredentialsRequest) ProtoMessage() {}
 
 func (x *CredentialsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[154]
+	mi := &file_agent_proto_msgTypes[155]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14772,7 +14900,7 @@ func (x *CredentialsRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CredentialsRequest.ProtoReflect.Descriptor instead.
 func (*CredentialsRequest) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{154}
+	return file_agent_proto_rawDescGZIP(), []int{155}
 }
 
 func (x *CredentialsRequest) GetHostId() string {
@@ -14804,7 +14932,7 @@ type RoleCredentials struct {
 
 func (x *RoleCredentials) Reset() {
 	*x = RoleCredentials{}
-	mi := &file_agent_proto_msgTypes[155]
+	mi := &file_agent_proto_msgTypes[156]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14816,7 +14944,7 @@ func (x *RoleCredentials) String() string {
 func (*RoleCredentials) ProtoMessage() {}
 
 func (x *RoleCredentials) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[155]
+	mi := &file_agent_proto_msgTypes[156]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14829,7 +14957,7 @@ func (x *RoleCredentials) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RoleCredentials.ProtoReflect.Descriptor instead.
 func (*RoleCredentials) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{155}
+	return file_agent_proto_rawDescGZIP(), []int{156}
 }
 
 func (x *RoleCredentials) GetRole() string {
@@ -14885,7 +15013,7 @@ type ConnectKeysRequest struct {
 
 func (x *ConnectKeysRequest) Reset() {
 	*x = ConnectKeysRequest{}
-	mi := &file_agent_proto_msgTypes[156]
+	mi := &file_agent_proto_msgTypes[157]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14897,7 +15025,7 @@ func (x *ConnectKeysRequest) String() string {
 func (*ConnectKeysRequest) ProtoMessage() {}
 
 func (x *ConnectKeysRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[156]
+	mi := &file_agent_proto_msgTypes[157]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14910,7 +15038,7 @@ func (x *ConnectKeysRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ConnectKeysRequest.ProtoReflect.Descriptor instead.
 func (*ConnectKeysRequest) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{156}
+	return file_agent_proto_rawDescGZIP(), []int{157}
 }
 
 func (x *ConnectKeysRequest) GetHostId() string {
@@ -14940,7 +15068,7 @@ type ConnectKeysReply struct {
 
 func (x *ConnectKeysReply) Reset() {
 	*x = ConnectKeysReply{}
-	mi := &file_agent_proto_msgTypes[157]
+	mi := &file_agent_proto_msgTypes[158]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14952,7 +15080,7 @@ func (x *ConnectKeysReply) String() string {
 func (*ConnectKeysReply) ProtoMessage() {}
 
 func (x *ConnectKeysReply) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[157]
+	mi := &file_agent_proto_msgTypes[158]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14965,7 +15093,7 @@ func (x *ConnectKeysReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ConnectKeysReply.ProtoReflect.Descriptor instead.
 func (*ConnectKeysReply) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{157}
+	return file_agent_proto_rawDescGZIP(), []int{158}
 }
 
 func (x *ConnectKeysReply) GetKeys() map[string]string {
@@ -15000,7 +15128,7 @@ type CephRequest struct {
 
 func (x *CephRequest) Reset() {
 	*x = CephRequest{}
-	mi := &file_agent_proto_msgTypes[158]
+	mi := &file_agent_proto_msgTypes[159]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15012,7 +15140,7 @@ func (x *CephRequest) String() string {
 func (*CephRequest) ProtoMessage() {}
 
 func (x *CephRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[158]
+	mi := &file_agent_proto_msgTypes[159]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15025,7 +15153,7 @@ func (x *CephRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CephRequest.ProtoReflect.Descriptor instead.
 func (*CephRequest) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{158}
+	return file_agent_proto_rawDescGZIP(), []int{159}
 }
 
 func (x *CephRequest) GetJson() []byte {
@@ -15045,7 +15173,7 @@ type MeterReport struct {
 
 func (x *MeterReport) Reset() {
 	*x = MeterReport{}
-	mi := &file_agent_proto_msgTypes[159]
+	mi := &file_agent_proto_msgTypes[160]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15057,7 +15185,7 @@ func (x *MeterReport) String() string {
 func (*MeterReport) ProtoMessage() {}
 
 func (x *MeterReport) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[159]
+	mi := &file_agent_proto_msgTypes[160]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15070,7 +15198,7 @@ func (x *MeterReport) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MeterReport.ProtoReflect.Descriptor instead.
 func (*MeterReport) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{159}
+	return file_agent_proto_rawDescGZIP(), []int{160}
 }
 
 func (x *MeterReport) GetHostId() string {
@@ -15097,7 +15225,7 @@ type NUMANode_HugePages struct {
 
 func (x *NUMANode_HugePages) Reset() {
 	*x = NUMANode_HugePages{}
-	mi := &file_agent_proto_msgTypes[161]
+	mi := &file_agent_proto_msgTypes[162]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15109,7 +15237,7 @@ func (x *NUMANode_HugePages) String() string {
 func (*NUMANode_HugePages) ProtoMessage() {}
 
 func (x *NUMANode_HugePages) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[161]
+	mi := &file_agent_proto_msgTypes[162]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15158,7 +15286,7 @@ type Balancer_Listener struct {
 
 func (x *Balancer_Listener) Reset() {
 	*x = Balancer_Listener{}
-	mi := &file_agent_proto_msgTypes[165]
+	mi := &file_agent_proto_msgTypes[166]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15170,7 +15298,7 @@ func (x *Balancer_Listener) String() string {
 func (*Balancer_Listener) ProtoMessage() {}
 
 func (x *Balancer_Listener) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[165]
+	mi := &file_agent_proto_msgTypes[166]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15280,7 +15408,7 @@ type Balancer_Route struct {
 
 func (x *Balancer_Route) Reset() {
 	*x = Balancer_Route{}
-	mi := &file_agent_proto_msgTypes[166]
+	mi := &file_agent_proto_msgTypes[167]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15292,7 +15420,7 @@ func (x *Balancer_Route) String() string {
 func (*Balancer_Route) ProtoMessage() {}
 
 func (x *Balancer_Route) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[166]
+	mi := &file_agent_proto_msgTypes[167]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15381,7 +15509,7 @@ type Balancer_Rewrite struct {
 
 func (x *Balancer_Rewrite) Reset() {
 	*x = Balancer_Rewrite{}
-	mi := &file_agent_proto_msgTypes[167]
+	mi := &file_agent_proto_msgTypes[168]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15393,7 +15521,7 @@ func (x *Balancer_Rewrite) String() string {
 func (*Balancer_Rewrite) ProtoMessage() {}
 
 func (x *Balancer_Rewrite) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[167]
+	mi := &file_agent_proto_msgTypes[168]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15435,7 +15563,7 @@ type Balancer_Condition struct {
 
 func (x *Balancer_Condition) Reset() {
 	*x = Balancer_Condition{}
-	mi := &file_agent_proto_msgTypes[168]
+	mi := &file_agent_proto_msgTypes[169]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15447,7 +15575,7 @@ func (x *Balancer_Condition) String() string {
 func (*Balancer_Condition) ProtoMessage() {}
 
 func (x *Balancer_Condition) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[168]
+	mi := &file_agent_proto_msgTypes[169]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15501,7 +15629,7 @@ type Balancer_Share struct {
 
 func (x *Balancer_Share) Reset() {
 	*x = Balancer_Share{}
-	mi := &file_agent_proto_msgTypes[169]
+	mi := &file_agent_proto_msgTypes[170]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15513,7 +15641,7 @@ func (x *Balancer_Share) String() string {
 func (*Balancer_Share) ProtoMessage() {}
 
 func (x *Balancer_Share) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[169]
+	mi := &file_agent_proto_msgTypes[170]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15558,7 +15686,7 @@ type Balancer_TargetGroup struct {
 
 func (x *Balancer_TargetGroup) Reset() {
 	*x = Balancer_TargetGroup{}
-	mi := &file_agent_proto_msgTypes[170]
+	mi := &file_agent_proto_msgTypes[171]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15570,7 +15698,7 @@ func (x *Balancer_TargetGroup) String() string {
 func (*Balancer_TargetGroup) ProtoMessage() {}
 
 func (x *Balancer_TargetGroup) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[170]
+	mi := &file_agent_proto_msgTypes[171]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15651,7 +15779,7 @@ type Balancer_Check struct {
 
 func (x *Balancer_Check) Reset() {
 	*x = Balancer_Check{}
-	mi := &file_agent_proto_msgTypes[171]
+	mi := &file_agent_proto_msgTypes[172]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15663,7 +15791,7 @@ func (x *Balancer_Check) String() string {
 func (*Balancer_Check) ProtoMessage() {}
 
 func (x *Balancer_Check) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[171]
+	mi := &file_agent_proto_msgTypes[172]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15749,7 +15877,7 @@ type Balancer_Target struct {
 
 func (x *Balancer_Target) Reset() {
 	*x = Balancer_Target{}
-	mi := &file_agent_proto_msgTypes[172]
+	mi := &file_agent_proto_msgTypes[173]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15761,7 +15889,7 @@ func (x *Balancer_Target) String() string {
 func (*Balancer_Target) ProtoMessage() {}
 
 func (x *Balancer_Target) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[172]
+	mi := &file_agent_proto_msgTypes[173]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15830,7 +15958,7 @@ type NodeStatus_Health struct {
 
 func (x *NodeStatus_Health) Reset() {
 	*x = NodeStatus_Health{}
-	mi := &file_agent_proto_msgTypes[176]
+	mi := &file_agent_proto_msgTypes[177]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15842,7 +15970,7 @@ func (x *NodeStatus_Health) String() string {
 func (*NodeStatus_Health) ProtoMessage() {}
 
 func (x *NodeStatus_Health) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[176]
+	mi := &file_agent_proto_msgTypes[177]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15889,7 +16017,7 @@ type HoldSnapshots_Check struct {
 
 func (x *HoldSnapshots_Check) Reset() {
 	*x = HoldSnapshots_Check{}
-	mi := &file_agent_proto_msgTypes[179]
+	mi := &file_agent_proto_msgTypes[180]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15901,7 +16029,7 @@ func (x *HoldSnapshots_Check) String() string {
 func (*HoldSnapshots_Check) ProtoMessage() {}
 
 func (x *HoldSnapshots_Check) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[179]
+	mi := &file_agent_proto_msgTypes[180]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15945,7 +16073,7 @@ type Mirror_Session struct {
 
 func (x *Mirror_Session) Reset() {
 	*x = Mirror_Session{}
-	mi := &file_agent_proto_msgTypes[181]
+	mi := &file_agent_proto_msgTypes[182]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15957,7 +16085,7 @@ func (x *Mirror_Session) String() string {
 func (*Mirror_Session) ProtoMessage() {}
 
 func (x *Mirror_Session) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[181]
+	mi := &file_agent_proto_msgTypes[182]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16030,7 +16158,7 @@ type Mirror_Rule struct {
 
 func (x *Mirror_Rule) Reset() {
 	*x = Mirror_Rule{}
-	mi := &file_agent_proto_msgTypes[182]
+	mi := &file_agent_proto_msgTypes[183]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -16042,7 +16170,7 @@ func (x *Mirror_Rule) String() string {
 func (*Mirror_Rule) ProtoMessage() {}
 
 func (x *Mirror_Rule) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[182]
+	mi := &file_agent_proto_msgTypes[183]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16117,7 +16245,7 @@ type Mirror_Ports struct {
 
 func (x *Mirror_Ports) Reset() {
 	*x = Mirror_Ports{}
-	mi := &file_agent_proto_msgTypes[183]
+	mi := &file_agent_proto_msgTypes[184]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -16129,7 +16257,7 @@ func (x *Mirror_Ports) String() string {
 func (*Mirror_Ports) ProtoMessage() {}
 
 func (x *Mirror_Ports) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[183]
+	mi := &file_agent_proto_msgTypes[184]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16171,7 +16299,7 @@ type Encryption_Peer struct {
 
 func (x *Encryption_Peer) Reset() {
 	*x = Encryption_Peer{}
-	mi := &file_agent_proto_msgTypes[184]
+	mi := &file_agent_proto_msgTypes[185]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -16183,7 +16311,7 @@ func (x *Encryption_Peer) String() string {
 func (*Encryption_Peer) ProtoMessage() {}
 
 func (x *Encryption_Peer) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[184]
+	mi := &file_agent_proto_msgTypes[185]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16237,7 +16365,7 @@ type ReadFiles_Snapshot struct {
 
 func (x *ReadFiles_Snapshot) Reset() {
 	*x = ReadFiles_Snapshot{}
-	mi := &file_agent_proto_msgTypes[185]
+	mi := &file_agent_proto_msgTypes[186]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -16249,7 +16377,7 @@ func (x *ReadFiles_Snapshot) String() string {
 func (*ReadFiles_Snapshot) ProtoMessage() {}
 
 func (x *ReadFiles_Snapshot) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[185]
+	mi := &file_agent_proto_msgTypes[186]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16262,7 +16390,7 @@ func (x *ReadFiles_Snapshot) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReadFiles_Snapshot.ProtoReflect.Descriptor instead.
 func (*ReadFiles_Snapshot) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{110, 0}
+	return file_agent_proto_rawDescGZIP(), []int{111, 0}
 }
 
 func (x *ReadFiles_Snapshot) GetId() string {
@@ -16290,7 +16418,7 @@ type HostLoad_Sample struct {
 
 func (x *HostLoad_Sample) Reset() {
 	*x = HostLoad_Sample{}
-	mi := &file_agent_proto_msgTypes[186]
+	mi := &file_agent_proto_msgTypes[187]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -16302,7 +16430,7 @@ func (x *HostLoad_Sample) String() string {
 func (*HostLoad_Sample) ProtoMessage() {}
 
 func (x *HostLoad_Sample) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[186]
+	mi := &file_agent_proto_msgTypes[187]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16315,7 +16443,7 @@ func (x *HostLoad_Sample) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HostLoad_Sample.ProtoReflect.Descriptor instead.
 func (*HostLoad_Sample) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{122, 0}
+	return file_agent_proto_rawDescGZIP(), []int{123, 0}
 }
 
 func (x *HostLoad_Sample) GetLengthMs() int64 {
@@ -16352,7 +16480,7 @@ type HostLoad_Guest struct {
 
 func (x *HostLoad_Guest) Reset() {
 	*x = HostLoad_Guest{}
-	mi := &file_agent_proto_msgTypes[187]
+	mi := &file_agent_proto_msgTypes[188]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -16364,7 +16492,7 @@ func (x *HostLoad_Guest) String() string {
 func (*HostLoad_Guest) ProtoMessage() {}
 
 func (x *HostLoad_Guest) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[187]
+	mi := &file_agent_proto_msgTypes[188]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16377,7 +16505,7 @@ func (x *HostLoad_Guest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HostLoad_Guest.ProtoReflect.Descriptor instead.
 func (*HostLoad_Guest) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{122, 1}
+	return file_agent_proto_rawDescGZIP(), []int{123, 1}
 }
 
 func (x *HostLoad_Guest) GetInstanceId() string {
@@ -16420,7 +16548,7 @@ type RepositoryCall_Blob struct {
 
 func (x *RepositoryCall_Blob) Reset() {
 	*x = RepositoryCall_Blob{}
-	mi := &file_agent_proto_msgTypes[189]
+	mi := &file_agent_proto_msgTypes[190]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -16432,7 +16560,7 @@ func (x *RepositoryCall_Blob) String() string {
 func (*RepositoryCall_Blob) ProtoMessage() {}
 
 func (x *RepositoryCall_Blob) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[189]
+	mi := &file_agent_proto_msgTypes[190]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16445,7 +16573,7 @@ func (x *RepositoryCall_Blob) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryCall_Blob.ProtoReflect.Descriptor instead.
 func (*RepositoryCall_Blob) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{126, 0}
+	return file_agent_proto_rawDescGZIP(), []int{127, 0}
 }
 
 func (x *RepositoryCall_Blob) GetFolder() string {
@@ -16479,7 +16607,7 @@ type RepositoryCall_Blobs struct {
 
 func (x *RepositoryCall_Blobs) Reset() {
 	*x = RepositoryCall_Blobs{}
-	mi := &file_agent_proto_msgTypes[190]
+	mi := &file_agent_proto_msgTypes[191]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -16491,7 +16619,7 @@ func (x *RepositoryCall_Blobs) String() string {
 func (*RepositoryCall_Blobs) ProtoMessage() {}
 
 func (x *RepositoryCall_Blobs) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[190]
+	mi := &file_agent_proto_msgTypes[191]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16504,7 +16632,7 @@ func (x *RepositoryCall_Blobs) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryCall_Blobs.ProtoReflect.Descriptor instead.
 func (*RepositoryCall_Blobs) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{126, 1}
+	return file_agent_proto_rawDescGZIP(), []int{127, 1}
 }
 
 func (x *RepositoryCall_Blobs) GetFolder() string {
@@ -16532,7 +16660,7 @@ type RepositoryCall_Inspect struct {
 
 func (x *RepositoryCall_Inspect) Reset() {
 	*x = RepositoryCall_Inspect{}
-	mi := &file_agent_proto_msgTypes[191]
+	mi := &file_agent_proto_msgTypes[192]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -16544,7 +16672,7 @@ func (x *RepositoryCall_Inspect) String() string {
 func (*RepositoryCall_Inspect) ProtoMessage() {}
 
 func (x *RepositoryCall_Inspect) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[191]
+	mi := &file_agent_proto_msgTypes[192]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16557,7 +16685,7 @@ func (x *RepositoryCall_Inspect) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryCall_Inspect.ProtoReflect.Descriptor instead.
 func (*RepositoryCall_Inspect) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{126, 2}
+	return file_agent_proto_rawDescGZIP(), []int{127, 2}
 }
 
 func (x *RepositoryCall_Inspect) GetCreate() bool {
@@ -16584,7 +16712,7 @@ type RepositoryCall_Claim struct {
 
 func (x *RepositoryCall_Claim) Reset() {
 	*x = RepositoryCall_Claim{}
-	mi := &file_agent_proto_msgTypes[192]
+	mi := &file_agent_proto_msgTypes[193]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -16596,7 +16724,7 @@ func (x *RepositoryCall_Claim) String() string {
 func (*RepositoryCall_Claim) ProtoMessage() {}
 
 func (x *RepositoryCall_Claim) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[192]
+	mi := &file_agent_proto_msgTypes[193]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16609,7 +16737,7 @@ func (x *RepositoryCall_Claim) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryCall_Claim.ProtoReflect.Descriptor instead.
 func (*RepositoryCall_Claim) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{126, 3}
+	return file_agent_proto_rawDescGZIP(), []int{127, 3}
 }
 
 func (x *RepositoryCall_Claim) GetPrevious() string {
@@ -16629,7 +16757,7 @@ type RepositoryCall_PutState struct {
 
 func (x *RepositoryCall_PutState) Reset() {
 	*x = RepositoryCall_PutState{}
-	mi := &file_agent_proto_msgTypes[193]
+	mi := &file_agent_proto_msgTypes[194]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -16641,7 +16769,7 @@ func (x *RepositoryCall_PutState) String() string {
 func (*RepositoryCall_PutState) ProtoMessage() {}
 
 func (x *RepositoryCall_PutState) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[193]
+	mi := &file_agent_proto_msgTypes[194]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16654,7 +16782,7 @@ func (x *RepositoryCall_PutState) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryCall_PutState.ProtoReflect.Descriptor instead.
 func (*RepositoryCall_PutState) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{126, 4}
+	return file_agent_proto_rawDescGZIP(), []int{127, 4}
 }
 
 func (x *RepositoryCall_PutState) GetName() string {
@@ -16681,7 +16809,7 @@ type RepositoryCall_Delete struct {
 
 func (x *RepositoryCall_Delete) Reset() {
 	*x = RepositoryCall_Delete{}
-	mi := &file_agent_proto_msgTypes[194]
+	mi := &file_agent_proto_msgTypes[195]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -16693,7 +16821,7 @@ func (x *RepositoryCall_Delete) String() string {
 func (*RepositoryCall_Delete) ProtoMessage() {}
 
 func (x *RepositoryCall_Delete) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[194]
+	mi := &file_agent_proto_msgTypes[195]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16706,7 +16834,7 @@ func (x *RepositoryCall_Delete) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryCall_Delete.ProtoReflect.Descriptor instead.
 func (*RepositoryCall_Delete) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{126, 5}
+	return file_agent_proto_rawDescGZIP(), []int{127, 5}
 }
 
 func (x *RepositoryCall_Delete) GetStates() []string {
@@ -16737,7 +16865,7 @@ type RepositoryCall_Check struct {
 
 func (x *RepositoryCall_Check) Reset() {
 	*x = RepositoryCall_Check{}
-	mi := &file_agent_proto_msgTypes[195]
+	mi := &file_agent_proto_msgTypes[196]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -16749,7 +16877,7 @@ func (x *RepositoryCall_Check) String() string {
 func (*RepositoryCall_Check) ProtoMessage() {}
 
 func (x *RepositoryCall_Check) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[195]
+	mi := &file_agent_proto_msgTypes[196]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16762,7 +16890,7 @@ func (x *RepositoryCall_Check) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryCall_Check.ProtoReflect.Descriptor instead.
 func (*RepositoryCall_Check) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{126, 6}
+	return file_agent_proto_rawDescGZIP(), []int{127, 6}
 }
 
 func (x *RepositoryCall_Check) GetFolder() string {
@@ -16813,7 +16941,7 @@ type RepositoryCall_StoreImage struct {
 
 func (x *RepositoryCall_StoreImage) Reset() {
 	*x = RepositoryCall_StoreImage{}
-	mi := &file_agent_proto_msgTypes[196]
+	mi := &file_agent_proto_msgTypes[197]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -16825,7 +16953,7 @@ func (x *RepositoryCall_StoreImage) String() string {
 func (*RepositoryCall_StoreImage) ProtoMessage() {}
 
 func (x *RepositoryCall_StoreImage) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[196]
+	mi := &file_agent_proto_msgTypes[197]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16838,7 +16966,7 @@ func (x *RepositoryCall_StoreImage) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryCall_StoreImage.ProtoReflect.Descriptor instead.
 func (*RepositoryCall_StoreImage) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{126, 7}
+	return file_agent_proto_rawDescGZIP(), []int{127, 7}
 }
 
 func (x *RepositoryCall_StoreImage) GetDigest() string {
@@ -16882,7 +17010,7 @@ type RepositoryCall_Mirror struct {
 
 func (x *RepositoryCall_Mirror) Reset() {
 	*x = RepositoryCall_Mirror{}
-	mi := &file_agent_proto_msgTypes[197]
+	mi := &file_agent_proto_msgTypes[198]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -16894,7 +17022,7 @@ func (x *RepositoryCall_Mirror) String() string {
 func (*RepositoryCall_Mirror) ProtoMessage() {}
 
 func (x *RepositoryCall_Mirror) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[197]
+	mi := &file_agent_proto_msgTypes[198]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16907,7 +17035,7 @@ func (x *RepositoryCall_Mirror) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryCall_Mirror.ProtoReflect.Descriptor instead.
 func (*RepositoryCall_Mirror) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{126, 8}
+	return file_agent_proto_rawDescGZIP(), []int{127, 8}
 }
 
 func (x *RepositoryCall_Mirror) GetPlace() string {
@@ -16949,7 +17077,7 @@ type MeterReport_Reading struct {
 
 func (x *MeterReport_Reading) Reset() {
 	*x = MeterReport_Reading{}
-	mi := &file_agent_proto_msgTypes[200]
+	mi := &file_agent_proto_msgTypes[201]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -16961,7 +17089,7 @@ func (x *MeterReport_Reading) String() string {
 func (*MeterReport_Reading) ProtoMessage() {}
 
 func (x *MeterReport_Reading) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[200]
+	mi := &file_agent_proto_msgTypes[201]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16974,7 +17102,7 @@ func (x *MeterReport_Reading) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MeterReport_Reading.ProtoReflect.Descriptor instead.
 func (*MeterReport_Reading) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{159, 0}
+	return file_agent_proto_rawDescGZIP(), []int{160, 0}
 }
 
 func (x *MeterReport_Reading) GetVpcId() string {
@@ -17584,7 +17712,7 @@ const file_agent_proto_rawDesc = "" +
 	"\vAddressMeta\x12\x1d\n" +
 	"\n" +
 	"private_ip\x18\x01 \x01(\tR\tprivateIp\x12\x1b\n" +
-	"\tpublic_ip\x18\x02 \x01(\tR\bpublicIp\"\x83\b\n" +
+	"\tpublic_ip\x18\x02 \x01(\tR\bpublicIp\"\xb5\b\n" +
 	"\x06Volume\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\tR\x02id\x12!\n" +
 	"\fimage_digest\x18\x02 \x01(\tR\vimageDigest\x12\x19\n" +
@@ -17611,7 +17739,8 @@ const file_agent_proto_rawDesc = "" +
 	"secureBoot\x12?\n" +
 	"\vsnapshot_at\x18\x94\n" +
 	" \x01(\v2\x1d.mica.agent.v1.PeerRepositoryR\n" +
-	"snapshotAt\x12\x1b\n" +
+	"snapshotAt\x120\n" +
+	"\x13snapshot_repository\x18\xc4\x13 \x01(\tR\x12snapshotRepository\x12\x1b\n" +
 	"\breplaces\x18\x95\n" +
 	" \x01(\tR\breplaces\x12\x19\n" +
 	"\amissing\x18\x96\n" +
@@ -17739,7 +17868,7 @@ const file_agent_proto_rawDesc = "" +
 	"\n" +
 	"repository\x18\x01 \x01(\tR\n" +
 	"repository\x12\x18\n" +
-	"\afolders\x18\x02 \x03(\tR\afolders\"\xdf\x03\n" +
+	"\afolders\x18\x02 \x03(\tR\afolders\"\xbd\x04\n" +
 	"\bSnapshot\x12\x0f\n" +
 	"\x02id\x18\xa2\x02 \x01(\tR\x02id\x12\x1c\n" +
 	"\tvolume_id\x18\xa3\x02 \x01(\tR\bvolumeId\x12\x17\n" +
@@ -17753,7 +17882,10 @@ const file_agent_proto_rawDesc = "" +
 	"\x10report_variables\x18\xaa\x06 \x01(\bR\x0freportVariables\x12.\n" +
 	"\x06import\x18\x90\x03 \x01(\v2\x15.mica.agent.v1.ImportR\x06import\x12\x19\n" +
 	"\areplica\x18\xa4\r \x01(\bR\areplica\x12.\n" +
-	"\x02to\x18\xa5\r \x01(\v2\x1d.mica.agent.v1.PeerRepositoryR\x02to\x12;\n" +
+	"\x02to\x18\xa5\r \x01(\v2\x1d.mica.agent.v1.PeerRepositoryR\x02to\x12\x1d\n" +
+	"\tresumable\x18\xc4\x13 \x01(\bR\tresumable\x12\x17\n" +
+	"\x06reuses\x18\xc5\x13 \x03(\tR\x06reuses\x12$\n" +
+	"\rbandwidth_kib\x18\xc6\x13 \x01(\x03R\fbandwidthKib\x12;\n" +
 	"\tsource_at\x18\xec\x0e \x01(\v2\x1d.mica.agent.v1.PeerRepositoryR\bsourceAt\"%\n" +
 	"\x0fIncomingReplica\x12\x12\n" +
 	"\x04host\x18\x01 \x01(\tR\x04host\"\x96\x03\n" +
@@ -17795,12 +17927,15 @@ const file_agent_proto_rawDesc = "" +
 	"\bsize_gib\x18\xd4\x02 \x01(\x03R\asizeGib\x12\x17\n" +
 	"\x06blocks\x18\xd5\x02 \x01(\x03R\x06blocks\x12\x1b\n" +
 	"\bchecksum\x18\xd6\x02 \x01(\fR\bchecksum\x12\x1d\n" +
-	"\ttemporary\x18\xe6\x10 \x01(\bR\ttemporary\"\\\n" +
+	"\ttemporary\x18\xe6\x10 \x01(\bR\ttemporary\"}\n" +
 	"\x04Line\x12\x0f\n" +
 	"\x02id\x18\xa2\x02 \x01(\tR\x02id\x12\x11\n" +
 	"\x03key\x18\xa3\x02 \x01(\fR\x03key\x12\x19\n" +
 	"\adeleted\x18\xa4\x02 \x03(\tR\adeleted\x12\x15\n" +
-	"\x05heirs\x18\xa5\x02 \x03(\tR\x05heirs\"\xe1\x05\n" +
+	"\x05heirs\x18\xa5\x02 \x03(\tR\x05heirs\x12\x1f\n" +
+	"\n" +
+	"repository\x18\xc4\x13 \x01(\tR\n" +
+	"repository\"\xe1\x05\n" +
 	"\x03VPC\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\tR\x02id\x12\x19\n" +
 	"\aaccount\x18\xfc\x11 \x01(\tR\aaccount\x12\x14\n" +
@@ -18034,7 +18169,7 @@ const file_agent_proto_rawDesc = "" +
 	"\x04boot\x18\x01 \x01(\v2\x13.mica.agent.v1.BootR\x04boot\x12-\n" +
 	"\x06volume\x18\x02 \x01(\v2\x15.mica.agent.v1.VolumeR\x06volume\x12\x14\n" +
 	"\x05phase\x18\x03 \x01(\x05R\x05phase\x12,\n" +
-	"\x05disks\x18\xb6\x01 \x03(\v2\x15.mica.agent.v1.VolumeR\x05disks\"\xe6\x05\n" +
+	"\x05disks\x18\xb6\x01 \x03(\v2\x15.mica.agent.v1.VolumeR\x05disks\"\xb3\x06\n" +
 	"\n" +
 	"HostStatus\x12\x19\n" +
 	"\bdisk_mib\x18\x01 \x01(\x03R\adiskMib\x12\x19\n" +
@@ -18061,7 +18196,11 @@ const file_agent_proto_rawDesc = "" +
 	"\x05pools\x18\xa4\r \x03(\v2\x13.mica.agent.v1.PoolR\x05pools\x12-\n" +
 	"\x06drives\x18\xa5\r \x03(\v2\x14.mica.agent.v1.DriveR\x06drives\x12\x1b\n" +
 	"\bguardian\x18\xa6\r \x01(\bR\bguardian\x12(\n" +
-	"\x0fmemory_pressure\x18\x98\x11 \x01(\tR\x0ememoryPressure\"\xe9\x01\n" +
+	"\x0fmemory_pressure\x18\x98\x11 \x01(\tR\x0ememoryPressure\x12K\n" +
+	"\x11pool_repositories\x18\xc4\x13 \x03(\v2\x1d.mica.agent.v1.PoolRepositoryR\x10poolRepositories\"4\n" +
+	"\x0ePoolRepository\x12\x12\n" +
+	"\x04pool\x18\x01 \x01(\tR\x04pool\x12\x0e\n" +
+	"\x02id\x18\x02 \x01(\tR\x02id\"\xe9\x01\n" +
 	"\n" +
 	"EdgeStatus\x12+\n" +
 	"\x03bgp\x18\x01 \x03(\v2\x19.mica.agent.v1.BGPSessionR\x03bgp\x12\x1f\n" +
@@ -18190,7 +18329,7 @@ const file_agent_proto_rawDesc = "" +
 	"\aCREATED\x10\x00\x12\v\n" +
 	"\aDELETED\x10\x01\x12\n" +
 	"\n" +
-	"\x06FAILED\x10\x02\"\x8a\x04\n" +
+	"\x06FAILED\x10\x02\"\xe3\x04\n" +
 	"\x0eSnapshotStatus\x12\x0f\n" +
 	"\x02id\x18\xa2\x02 \x01(\tR\x02id\x12:\n" +
 	"\x05state\x18\xa3\x02 \x01(\x0e2#.mica.agent.v1.SnapshotStatus.StateR\x05state\x12\x1b\n" +
@@ -18206,7 +18345,10 @@ const file_agent_proto_rawDesc = "" +
 	"\tuefi_data\x18\xab\x06 \x01(\fR\buefiData\x12\x1b\n" +
 	"\bchecksum\x18\x94\x03 \x01(\tR\bchecksum\x127\n" +
 	"\tappliance\x18\xb4\x06 \x01(\v2\x18.mica.agent.v1.ApplianceR\tappliance\x12\x19\n" +
-	"\awritten\x18\xd4\x02 \x01(\x03R\awritten\"9\n" +
+	"\awritten\x18\xd4\x02 \x01(\x03R\awritten\x12\x1a\n" +
+	"\bdata_mib\x18\xc4\x13 \x01(\x03R\adataMib\x12\x18\n" +
+	"\ano_room\x18\xc5\x13 \x01(\bR\x06noRoom\x12!\n" +
+	"\vinterrupted\x18\xc6\x13 \x01(\bR\vinterrupted\"9\n" +
 	"\x05State\x12\v\n" +
 	"\aPENDING\x10\x00\x12\r\n" +
 	"\tCOMPLETED\x10\x01\x12\n" +
@@ -18636,7 +18778,7 @@ func file_agent_proto_rawDescGZIP() []byte {
 }
 
 var file_agent_proto_enumTypes = make([]protoimpl.EnumInfo, 10)
-var file_agent_proto_msgTypes = make([]protoimpl.MessageInfo, 202)
+var file_agent_proto_msgTypes = make([]protoimpl.MessageInfo, 203)
 var file_agent_proto_goTypes = []any{
 	(Boot_Want)(0),                    // 0: mica.agent.v1.Boot.Want
 	(Hardware_Nested)(0),              // 1: mica.agent.v1.Hardware.Nested
@@ -18746,126 +18888,127 @@ var file_agent_proto_goTypes = []any{
 	(*KeptGuests)(nil),                // 105: mica.agent.v1.KeptGuests
 	(*KeptGuest)(nil),                 // 106: mica.agent.v1.KeptGuest
 	(*HostStatus)(nil),                // 107: mica.agent.v1.HostStatus
-	(*EdgeStatus)(nil),                // 108: mica.agent.v1.EdgeStatus
-	(*BGPSession)(nil),                // 109: mica.agent.v1.BGPSession
-	(*HostDevice)(nil),                // 110: mica.agent.v1.HostDevice
-	(*BootDevice)(nil),                // 111: mica.agent.v1.BootDevice
-	(*NATStatus)(nil),                 // 112: mica.agent.v1.NATStatus
-	(*BootStatus)(nil),                // 113: mica.agent.v1.BootStatus
-	(*AttachmentStatus)(nil),          // 114: mica.agent.v1.AttachmentStatus
-	(*Step)(nil),                      // 115: mica.agent.v1.Step
-	(*VolumeLabel)(nil),               // 116: mica.agent.v1.VolumeLabel
-	(*VolumeStatus)(nil),              // 117: mica.agent.v1.VolumeStatus
-	(*SnapshotStatus)(nil),            // 118: mica.agent.v1.SnapshotStatus
-	(*Command)(nil),                   // 119: mica.agent.v1.Command
-	(*ReadFiles)(nil),                 // 120: mica.agent.v1.ReadFiles
-	(*GuestListing)(nil),              // 121: mica.agent.v1.GuestListing
-	(*GuestFile)(nil),                 // 122: mica.agent.v1.GuestFile
-	(*GuestFilesystem)(nil),           // 123: mica.agent.v1.GuestFilesystem
-	(*ReadTPM)(nil),                   // 124: mica.agent.v1.ReadTPM
-	(*GuestExec)(nil),                 // 125: mica.agent.v1.GuestExec
-	(*OpenGuestStream)(nil),           // 126: mica.agent.v1.OpenGuestStream
-	(*Screenshot)(nil),                // 127: mica.agent.v1.Screenshot
-	(*Diagnose)(nil),                  // 128: mica.agent.v1.Diagnose
-	(*Survey)(nil),                    // 129: mica.agent.v1.Survey
-	(*HostSurvey)(nil),                // 130: mica.agent.v1.HostSurvey
-	(*ReadLoad)(nil),                  // 131: mica.agent.v1.ReadLoad
-	(*HostLoad)(nil),                  // 132: mica.agent.v1.HostLoad
-	(*ReadVariables)(nil),             // 133: mica.agent.v1.ReadVariables
-	(*UseRepository)(nil),             // 134: mica.agent.v1.UseRepository
-	(*RepositoryUsed)(nil),            // 135: mica.agent.v1.RepositoryUsed
-	(*RepositoryCall)(nil),            // 136: mica.agent.v1.RepositoryCall
-	(*RepositoryResult)(nil),          // 137: mica.agent.v1.RepositoryResult
-	(*SetAside)(nil),                  // 138: mica.agent.v1.SetAside
-	(*MoveRepository)(nil),            // 139: mica.agent.v1.MoveRepository
-	(*KeepState)(nil),                 // 140: mica.agent.v1.KeepState
-	(*VerifySnapshot)(nil),            // 141: mica.agent.v1.VerifySnapshot
-	(*ListBlocks)(nil),                // 142: mica.agent.v1.ListBlocks
-	(*BlockList)(nil),                 // 143: mica.agent.v1.BlockList
-	(*GetBlock)(nil),                  // 144: mica.agent.v1.GetBlock
-	(*PutBlock)(nil),                  // 145: mica.agent.v1.PutBlock
-	(*EndKept)(nil),                   // 146: mica.agent.v1.EndKept
-	(*ConsoleOutput)(nil),             // 147: mica.agent.v1.ConsoleOutput
-	(*OpenConsole)(nil),               // 148: mica.agent.v1.OpenConsole
-	(*OpenScreen)(nil),                // 149: mica.agent.v1.OpenScreen
-	(*OpenTunnel)(nil),                // 150: mica.agent.v1.OpenTunnel
-	(*ExplainBoot)(nil),               // 151: mica.agent.v1.ExplainBoot
-	(*Probe)(nil),                     // 152: mica.agent.v1.Probe
-	(*ProbeResult)(nil),               // 153: mica.agent.v1.ProbeResult
-	(*Counter)(nil),                   // 154: mica.agent.v1.Counter
-	(*Watch)(nil),                     // 155: mica.agent.v1.Watch
-	(*EndWatch)(nil),                  // 156: mica.agent.v1.EndWatch
-	(*WatchResult)(nil),               // 157: mica.agent.v1.WatchResult
-	(*Sighting)(nil),                  // 158: mica.agent.v1.Sighting
-	(*Reply)(nil),                     // 159: mica.agent.v1.Reply
-	(*Chunk)(nil),                     // 160: mica.agent.v1.Chunk
-	(*Visitor)(nil),                   // 161: mica.agent.v1.Visitor
-	(*TrustRequest)(nil),              // 162: mica.agent.v1.TrustRequest
-	(*TrustReply)(nil),                // 163: mica.agent.v1.TrustReply
-	(*CredentialsRequest)(nil),        // 164: mica.agent.v1.CredentialsRequest
-	(*RoleCredentials)(nil),           // 165: mica.agent.v1.RoleCredentials
-	(*ConnectKeysRequest)(nil),        // 166: mica.agent.v1.ConnectKeysRequest
-	(*ConnectKeysReply)(nil),          // 167: mica.agent.v1.ConnectKeysReply
-	(*CephRequest)(nil),               // 168: mica.agent.v1.CephRequest
-	(*MeterReport)(nil),               // 169: mica.agent.v1.MeterReport
-	nil,                               // 170: mica.agent.v1.Measurement.ValuesEntry
-	(*NUMANode_HugePages)(nil),        // 171: mica.agent.v1.NUMANode.HugePages
-	nil,                               // 172: mica.agent.v1.Balancer.AttributesEntry
-	nil,                               // 173: mica.agent.v1.Balancer.PeersEntry
-	nil,                               // 174: mica.agent.v1.Balancer.LogTokensEntry
-	(*Balancer_Listener)(nil),         // 175: mica.agent.v1.Balancer.Listener
-	(*Balancer_Route)(nil),            // 176: mica.agent.v1.Balancer.Route
-	(*Balancer_Rewrite)(nil),          // 177: mica.agent.v1.Balancer.Rewrite
-	(*Balancer_Condition)(nil),        // 178: mica.agent.v1.Balancer.Condition
-	(*Balancer_Share)(nil),            // 179: mica.agent.v1.Balancer.Share
-	(*Balancer_TargetGroup)(nil),      // 180: mica.agent.v1.Balancer.TargetGroup
-	(*Balancer_Check)(nil),            // 181: mica.agent.v1.Balancer.Check
-	(*Balancer_Target)(nil),           // 182: mica.agent.v1.Balancer.Target
-	nil,                               // 183: mica.agent.v1.Balancer.Listener.AttributesEntry
-	nil,                               // 184: mica.agent.v1.Balancer.TargetGroup.AttributesEntry
-	nil,                               // 185: mica.agent.v1.NodeStatus.TargetsEntry
-	(*NodeStatus_Health)(nil),         // 186: mica.agent.v1.NodeStatus.Health
-	nil,                               // 187: mica.agent.v1.Metadata.TagsEntry
-	nil,                               // 188: mica.agent.v1.Metadata.NoticesEntry
-	(*HoldSnapshots_Check)(nil),       // 189: mica.agent.v1.HoldSnapshots.Check
-	nil,                               // 190: mica.agent.v1.HeldSnapshots.DamageEntry
-	(*Mirror_Session)(nil),            // 191: mica.agent.v1.Mirror.Session
-	(*Mirror_Rule)(nil),               // 192: mica.agent.v1.Mirror.Rule
-	(*Mirror_Ports)(nil),              // 193: mica.agent.v1.Mirror.Ports
-	(*Encryption_Peer)(nil),           // 194: mica.agent.v1.Encryption.Peer
-	(*ReadFiles_Snapshot)(nil),        // 195: mica.agent.v1.ReadFiles.Snapshot
-	(*HostLoad_Sample)(nil),           // 196: mica.agent.v1.HostLoad.Sample
-	(*HostLoad_Guest)(nil),            // 197: mica.agent.v1.HostLoad.Guest
-	nil,                               // 198: mica.agent.v1.RepositoryUsed.LeftEntry
-	(*RepositoryCall_Blob)(nil),       // 199: mica.agent.v1.RepositoryCall.Blob
-	(*RepositoryCall_Blobs)(nil),      // 200: mica.agent.v1.RepositoryCall.Blobs
-	(*RepositoryCall_Inspect)(nil),    // 201: mica.agent.v1.RepositoryCall.Inspect
-	(*RepositoryCall_Claim)(nil),      // 202: mica.agent.v1.RepositoryCall.Claim
-	(*RepositoryCall_PutState)(nil),   // 203: mica.agent.v1.RepositoryCall.PutState
-	(*RepositoryCall_Delete)(nil),     // 204: mica.agent.v1.RepositoryCall.Delete
-	(*RepositoryCall_Check)(nil),      // 205: mica.agent.v1.RepositoryCall.Check
-	(*RepositoryCall_StoreImage)(nil), // 206: mica.agent.v1.RepositoryCall.StoreImage
-	(*RepositoryCall_Mirror)(nil),     // 207: mica.agent.v1.RepositoryCall.Mirror
-	nil,                               // 208: mica.agent.v1.ConnectKeysReply.KeysEntry
-	nil,                               // 209: mica.agent.v1.ConnectKeysReply.StaplesEntry
-	(*MeterReport_Reading)(nil),       // 210: mica.agent.v1.MeterReport.Reading
-	nil,                               // 211: mica.agent.v1.MeterReport.Reading.BytesEntry
-	(*ProbeSettings)(nil),             // 212: mica.agent.v1.ProbeSettings
-	(*CPUCredits)(nil),                // 213: mica.agent.v1.CPUCredits
-	(*Identity)(nil),                  // 214: mica.agent.v1.Identity
-	(*StatusCheck)(nil),               // 215: mica.agent.v1.StatusCheck
+	(*PoolRepository)(nil),            // 108: mica.agent.v1.PoolRepository
+	(*EdgeStatus)(nil),                // 109: mica.agent.v1.EdgeStatus
+	(*BGPSession)(nil),                // 110: mica.agent.v1.BGPSession
+	(*HostDevice)(nil),                // 111: mica.agent.v1.HostDevice
+	(*BootDevice)(nil),                // 112: mica.agent.v1.BootDevice
+	(*NATStatus)(nil),                 // 113: mica.agent.v1.NATStatus
+	(*BootStatus)(nil),                // 114: mica.agent.v1.BootStatus
+	(*AttachmentStatus)(nil),          // 115: mica.agent.v1.AttachmentStatus
+	(*Step)(nil),                      // 116: mica.agent.v1.Step
+	(*VolumeLabel)(nil),               // 117: mica.agent.v1.VolumeLabel
+	(*VolumeStatus)(nil),              // 118: mica.agent.v1.VolumeStatus
+	(*SnapshotStatus)(nil),            // 119: mica.agent.v1.SnapshotStatus
+	(*Command)(nil),                   // 120: mica.agent.v1.Command
+	(*ReadFiles)(nil),                 // 121: mica.agent.v1.ReadFiles
+	(*GuestListing)(nil),              // 122: mica.agent.v1.GuestListing
+	(*GuestFile)(nil),                 // 123: mica.agent.v1.GuestFile
+	(*GuestFilesystem)(nil),           // 124: mica.agent.v1.GuestFilesystem
+	(*ReadTPM)(nil),                   // 125: mica.agent.v1.ReadTPM
+	(*GuestExec)(nil),                 // 126: mica.agent.v1.GuestExec
+	(*OpenGuestStream)(nil),           // 127: mica.agent.v1.OpenGuestStream
+	(*Screenshot)(nil),                // 128: mica.agent.v1.Screenshot
+	(*Diagnose)(nil),                  // 129: mica.agent.v1.Diagnose
+	(*Survey)(nil),                    // 130: mica.agent.v1.Survey
+	(*HostSurvey)(nil),                // 131: mica.agent.v1.HostSurvey
+	(*ReadLoad)(nil),                  // 132: mica.agent.v1.ReadLoad
+	(*HostLoad)(nil),                  // 133: mica.agent.v1.HostLoad
+	(*ReadVariables)(nil),             // 134: mica.agent.v1.ReadVariables
+	(*UseRepository)(nil),             // 135: mica.agent.v1.UseRepository
+	(*RepositoryUsed)(nil),            // 136: mica.agent.v1.RepositoryUsed
+	(*RepositoryCall)(nil),            // 137: mica.agent.v1.RepositoryCall
+	(*RepositoryResult)(nil),          // 138: mica.agent.v1.RepositoryResult
+	(*SetAside)(nil),                  // 139: mica.agent.v1.SetAside
+	(*MoveRepository)(nil),            // 140: mica.agent.v1.MoveRepository
+	(*KeepState)(nil),                 // 141: mica.agent.v1.KeepState
+	(*VerifySnapshot)(nil),            // 142: mica.agent.v1.VerifySnapshot
+	(*ListBlocks)(nil),                // 143: mica.agent.v1.ListBlocks
+	(*BlockList)(nil),                 // 144: mica.agent.v1.BlockList
+	(*GetBlock)(nil),                  // 145: mica.agent.v1.GetBlock
+	(*PutBlock)(nil),                  // 146: mica.agent.v1.PutBlock
+	(*EndKept)(nil),                   // 147: mica.agent.v1.EndKept
+	(*ConsoleOutput)(nil),             // 148: mica.agent.v1.ConsoleOutput
+	(*OpenConsole)(nil),               // 149: mica.agent.v1.OpenConsole
+	(*OpenScreen)(nil),                // 150: mica.agent.v1.OpenScreen
+	(*OpenTunnel)(nil),                // 151: mica.agent.v1.OpenTunnel
+	(*ExplainBoot)(nil),               // 152: mica.agent.v1.ExplainBoot
+	(*Probe)(nil),                     // 153: mica.agent.v1.Probe
+	(*ProbeResult)(nil),               // 154: mica.agent.v1.ProbeResult
+	(*Counter)(nil),                   // 155: mica.agent.v1.Counter
+	(*Watch)(nil),                     // 156: mica.agent.v1.Watch
+	(*EndWatch)(nil),                  // 157: mica.agent.v1.EndWatch
+	(*WatchResult)(nil),               // 158: mica.agent.v1.WatchResult
+	(*Sighting)(nil),                  // 159: mica.agent.v1.Sighting
+	(*Reply)(nil),                     // 160: mica.agent.v1.Reply
+	(*Chunk)(nil),                     // 161: mica.agent.v1.Chunk
+	(*Visitor)(nil),                   // 162: mica.agent.v1.Visitor
+	(*TrustRequest)(nil),              // 163: mica.agent.v1.TrustRequest
+	(*TrustReply)(nil),                // 164: mica.agent.v1.TrustReply
+	(*CredentialsRequest)(nil),        // 165: mica.agent.v1.CredentialsRequest
+	(*RoleCredentials)(nil),           // 166: mica.agent.v1.RoleCredentials
+	(*ConnectKeysRequest)(nil),        // 167: mica.agent.v1.ConnectKeysRequest
+	(*ConnectKeysReply)(nil),          // 168: mica.agent.v1.ConnectKeysReply
+	(*CephRequest)(nil),               // 169: mica.agent.v1.CephRequest
+	(*MeterReport)(nil),               // 170: mica.agent.v1.MeterReport
+	nil,                               // 171: mica.agent.v1.Measurement.ValuesEntry
+	(*NUMANode_HugePages)(nil),        // 172: mica.agent.v1.NUMANode.HugePages
+	nil,                               // 173: mica.agent.v1.Balancer.AttributesEntry
+	nil,                               // 174: mica.agent.v1.Balancer.PeersEntry
+	nil,                               // 175: mica.agent.v1.Balancer.LogTokensEntry
+	(*Balancer_Listener)(nil),         // 176: mica.agent.v1.Balancer.Listener
+	(*Balancer_Route)(nil),            // 177: mica.agent.v1.Balancer.Route
+	(*Balancer_Rewrite)(nil),          // 178: mica.agent.v1.Balancer.Rewrite
+	(*Balancer_Condition)(nil),        // 179: mica.agent.v1.Balancer.Condition
+	(*Balancer_Share)(nil),            // 180: mica.agent.v1.Balancer.Share
+	(*Balancer_TargetGroup)(nil),      // 181: mica.agent.v1.Balancer.TargetGroup
+	(*Balancer_Check)(nil),            // 182: mica.agent.v1.Balancer.Check
+	(*Balancer_Target)(nil),           // 183: mica.agent.v1.Balancer.Target
+	nil,                               // 184: mica.agent.v1.Balancer.Listener.AttributesEntry
+	nil,                               // 185: mica.agent.v1.Balancer.TargetGroup.AttributesEntry
+	nil,                               // 186: mica.agent.v1.NodeStatus.TargetsEntry
+	(*NodeStatus_Health)(nil),         // 187: mica.agent.v1.NodeStatus.Health
+	nil,                               // 188: mica.agent.v1.Metadata.TagsEntry
+	nil,                               // 189: mica.agent.v1.Metadata.NoticesEntry
+	(*HoldSnapshots_Check)(nil),       // 190: mica.agent.v1.HoldSnapshots.Check
+	nil,                               // 191: mica.agent.v1.HeldSnapshots.DamageEntry
+	(*Mirror_Session)(nil),            // 192: mica.agent.v1.Mirror.Session
+	(*Mirror_Rule)(nil),               // 193: mica.agent.v1.Mirror.Rule
+	(*Mirror_Ports)(nil),              // 194: mica.agent.v1.Mirror.Ports
+	(*Encryption_Peer)(nil),           // 195: mica.agent.v1.Encryption.Peer
+	(*ReadFiles_Snapshot)(nil),        // 196: mica.agent.v1.ReadFiles.Snapshot
+	(*HostLoad_Sample)(nil),           // 197: mica.agent.v1.HostLoad.Sample
+	(*HostLoad_Guest)(nil),            // 198: mica.agent.v1.HostLoad.Guest
+	nil,                               // 199: mica.agent.v1.RepositoryUsed.LeftEntry
+	(*RepositoryCall_Blob)(nil),       // 200: mica.agent.v1.RepositoryCall.Blob
+	(*RepositoryCall_Blobs)(nil),      // 201: mica.agent.v1.RepositoryCall.Blobs
+	(*RepositoryCall_Inspect)(nil),    // 202: mica.agent.v1.RepositoryCall.Inspect
+	(*RepositoryCall_Claim)(nil),      // 203: mica.agent.v1.RepositoryCall.Claim
+	(*RepositoryCall_PutState)(nil),   // 204: mica.agent.v1.RepositoryCall.PutState
+	(*RepositoryCall_Delete)(nil),     // 205: mica.agent.v1.RepositoryCall.Delete
+	(*RepositoryCall_Check)(nil),      // 206: mica.agent.v1.RepositoryCall.Check
+	(*RepositoryCall_StoreImage)(nil), // 207: mica.agent.v1.RepositoryCall.StoreImage
+	(*RepositoryCall_Mirror)(nil),     // 208: mica.agent.v1.RepositoryCall.Mirror
+	nil,                               // 209: mica.agent.v1.ConnectKeysReply.KeysEntry
+	nil,                               // 210: mica.agent.v1.ConnectKeysReply.StaplesEntry
+	(*MeterReport_Reading)(nil),       // 211: mica.agent.v1.MeterReport.Reading
+	nil,                               // 212: mica.agent.v1.MeterReport.Reading.BytesEntry
+	(*ProbeSettings)(nil),             // 213: mica.agent.v1.ProbeSettings
+	(*CPUCredits)(nil),                // 214: mica.agent.v1.CPUCredits
+	(*Identity)(nil),                  // 215: mica.agent.v1.Identity
+	(*StatusCheck)(nil),               // 216: mica.agent.v1.StatusCheck
 }
 var file_agent_proto_depIdxs = []int32{
 	11,  // 0: mica.agent.v1.Measurements.measurements:type_name -> mica.agent.v1.Measurement
-	170, // 1: mica.agent.v1.Measurement.values:type_name -> mica.agent.v1.Measurement.ValuesEntry
+	171, // 1: mica.agent.v1.Measurement.values:type_name -> mica.agent.v1.Measurement.ValuesEntry
 	21,  // 2: mica.agent.v1.FromAgent.hello:type_name -> mica.agent.v1.Hello
 	27,  // 3: mica.agent.v1.FromAgent.heartbeat:type_name -> mica.agent.v1.Heartbeat
 	104, // 4: mica.agent.v1.FromAgent.report:type_name -> mica.agent.v1.Report
-	159, // 5: mica.agent.v1.FromAgent.reply:type_name -> mica.agent.v1.Reply
+	160, // 5: mica.agent.v1.FromAgent.reply:type_name -> mica.agent.v1.Reply
 	24,  // 6: mica.agent.v1.FromAgent.inventory:type_name -> mica.agent.v1.Inventory
 	23,  // 7: mica.agent.v1.ToAgent.welcome:type_name -> mica.agent.v1.Welcome
 	29,  // 8: mica.agent.v1.ToAgent.update:type_name -> mica.agent.v1.Update
-	119, // 9: mica.agent.v1.ToAgent.command:type_name -> mica.agent.v1.Command
+	120, // 9: mica.agent.v1.ToAgent.command:type_name -> mica.agent.v1.Command
 	28,  // 10: mica.agent.v1.ToAgent.lease:type_name -> mica.agent.v1.Lease
 	18,  // 11: mica.agent.v1.ToAgent.redirect:type_name -> mica.agent.v1.Redirect
 	19,  // 12: mica.agent.v1.ToAgent.servers:type_name -> mica.agent.v1.Servers
@@ -18873,7 +19016,7 @@ var file_agent_proto_depIdxs = []int32{
 	20,  // 14: mica.agent.v1.Servers.servers:type_name -> mica.agent.v1.Server
 	22,  // 15: mica.agent.v1.Hello.nodes:type_name -> mica.agent.v1.NUMANode
 	26,  // 16: mica.agent.v1.Hello.history:type_name -> mica.agent.v1.History
-	171, // 17: mica.agent.v1.NUMANode.huge_pages:type_name -> mica.agent.v1.NUMANode.HugePages
+	172, // 17: mica.agent.v1.NUMANode.huge_pages:type_name -> mica.agent.v1.NUMANode.HugePages
 	26,  // 18: mica.agent.v1.Welcome.history:type_name -> mica.agent.v1.History
 	59,  // 19: mica.agent.v1.Inventory.volumes:type_name -> mica.agent.v1.Volume
 	25,  // 20: mica.agent.v1.Inventory.boots:type_name -> mica.agent.v1.LastBoot
@@ -18906,10 +19049,10 @@ var file_agent_proto_depIdxs = []int32{
 	40,  // 47: mica.agent.v1.Boot.from:type_name -> mica.agent.v1.From
 	41,  // 48: mica.agent.v1.Boot.to:type_name -> mica.agent.v1.To
 	39,  // 49: mica.agent.v1.Boot.disks:type_name -> mica.agent.v1.Disk
-	111, // 50: mica.agent.v1.Boot.devices:type_name -> mica.agent.v1.BootDevice
+	112, // 50: mica.agent.v1.Boot.devices:type_name -> mica.agent.v1.BootDevice
 	32,  // 51: mica.agent.v1.Boot.hardware:type_name -> mica.agent.v1.Hardware
-	212, // 52: mica.agent.v1.Boot.probe_settings:type_name -> mica.agent.v1.ProbeSettings
-	213, // 53: mica.agent.v1.Boot.cpu_credits:type_name -> mica.agent.v1.CPUCredits
+	213, // 52: mica.agent.v1.Boot.probe_settings:type_name -> mica.agent.v1.ProbeSettings
+	214, // 53: mica.agent.v1.Boot.cpu_credits:type_name -> mica.agent.v1.CPUCredits
 	1,   // 54: mica.agent.v1.Hardware.nested:type_name -> mica.agent.v1.Hardware.Nested
 	35,  // 55: mica.agent.v1.Hardware.cpu_model:type_name -> mica.agent.v1.CPUModel
 	34,  // 56: mica.agent.v1.Hardware.peripherals:type_name -> mica.agent.v1.Peripherals
@@ -18924,29 +19067,29 @@ var file_agent_proto_depIdxs = []int32{
 	47,  // 65: mica.agent.v1.NATGateway.client_vpn:type_name -> mica.agent.v1.ClientVPN
 	52,  // 66: mica.agent.v1.NATGateway.service_link:type_name -> mica.agent.v1.ServiceLink
 	50,  // 67: mica.agent.v1.VPNConnectionList.connections:type_name -> mica.agent.v1.VPNConnection
-	172, // 68: mica.agent.v1.Balancer.attributes:type_name -> mica.agent.v1.Balancer.AttributesEntry
-	175, // 69: mica.agent.v1.Balancer.listeners:type_name -> mica.agent.v1.Balancer.Listener
-	180, // 70: mica.agent.v1.Balancer.groups:type_name -> mica.agent.v1.Balancer.TargetGroup
-	173, // 71: mica.agent.v1.Balancer.peers:type_name -> mica.agent.v1.Balancer.PeersEntry
-	174, // 72: mica.agent.v1.Balancer.log_tokens:type_name -> mica.agent.v1.Balancer.LogTokensEntry
-	185, // 73: mica.agent.v1.NodeStatus.targets:type_name -> mica.agent.v1.NodeStatus.TargetsEntry
-	187, // 74: mica.agent.v1.Metadata.tags:type_name -> mica.agent.v1.Metadata.TagsEntry
+	173, // 68: mica.agent.v1.Balancer.attributes:type_name -> mica.agent.v1.Balancer.AttributesEntry
+	176, // 69: mica.agent.v1.Balancer.listeners:type_name -> mica.agent.v1.Balancer.Listener
+	181, // 70: mica.agent.v1.Balancer.groups:type_name -> mica.agent.v1.Balancer.TargetGroup
+	174, // 71: mica.agent.v1.Balancer.peers:type_name -> mica.agent.v1.Balancer.PeersEntry
+	175, // 72: mica.agent.v1.Balancer.log_tokens:type_name -> mica.agent.v1.Balancer.LogTokensEntry
+	186, // 73: mica.agent.v1.NodeStatus.targets:type_name -> mica.agent.v1.NodeStatus.TargetsEntry
+	188, // 74: mica.agent.v1.Metadata.tags:type_name -> mica.agent.v1.Metadata.TagsEntry
 	57,  // 75: mica.agent.v1.Metadata.interfaces:type_name -> mica.agent.v1.InterfaceMeta
 	56,  // 76: mica.agent.v1.Metadata.profile:type_name -> mica.agent.v1.InstanceProfile
-	188, // 77: mica.agent.v1.Metadata.notices:type_name -> mica.agent.v1.Metadata.NoticesEntry
-	214, // 78: mica.agent.v1.Metadata.identity:type_name -> mica.agent.v1.Identity
+	189, // 77: mica.agent.v1.Metadata.notices:type_name -> mica.agent.v1.Metadata.NoticesEntry
+	215, // 78: mica.agent.v1.Metadata.identity:type_name -> mica.agent.v1.Identity
 	58,  // 79: mica.agent.v1.InterfaceMeta.secondary:type_name -> mica.agent.v1.AddressMeta
 	70,  // 80: mica.agent.v1.Volume.cd_from:type_name -> mica.agent.v1.VolumeFrom
 	71,  // 81: mica.agent.v1.Volume.snapshot_at:type_name -> mica.agent.v1.PeerRepository
-	116, // 82: mica.agent.v1.Volume.label:type_name -> mica.agent.v1.VolumeLabel
+	117, // 82: mica.agent.v1.Volume.label:type_name -> mica.agent.v1.VolumeLabel
 	70,  // 83: mica.agent.v1.Volume.from:type_name -> mica.agent.v1.VolumeFrom
 	62,  // 84: mica.agent.v1.Volume.pool_move:type_name -> mica.agent.v1.PoolMove
 	60,  // 85: mica.agent.v1.Volume.file_server:type_name -> mica.agent.v1.FileServer
 	3,   // 86: mica.agent.v1.ChangePool.kind:type_name -> mica.agent.v1.ChangePool.Kind
 	71,  // 87: mica.agent.v1.CopySnapshots.from:type_name -> mica.agent.v1.PeerRepository
 	71,  // 88: mica.agent.v1.HoldSnapshots.from:type_name -> mica.agent.v1.PeerRepository
-	189, // 89: mica.agent.v1.HoldSnapshots.check:type_name -> mica.agent.v1.HoldSnapshots.Check
-	190, // 90: mica.agent.v1.HeldSnapshots.damage:type_name -> mica.agent.v1.HeldSnapshots.DamageEntry
+	190, // 89: mica.agent.v1.HoldSnapshots.check:type_name -> mica.agent.v1.HoldSnapshots.Check
+	191, // 90: mica.agent.v1.HeldSnapshots.damage:type_name -> mica.agent.v1.HeldSnapshots.DamageEntry
 	81,  // 91: mica.agent.v1.Snapshot.upload:type_name -> mica.agent.v1.Upload
 	78,  // 92: mica.agent.v1.Snapshot.import:type_name -> mica.agent.v1.Import
 	71,  // 93: mica.agent.v1.Snapshot.to:type_name -> mica.agent.v1.PeerRepository
@@ -18962,19 +19105,19 @@ var file_agent_proto_depIdxs = []int32{
 	85,  // 103: mica.agent.v1.ACL.entries:type_name -> mica.agent.v1.ACLEntry
 	85,  // 104: mica.agent.v1.ACL.ipv6_entries:type_name -> mica.agent.v1.ACLEntry
 	4,   // 105: mica.agent.v1.RecordSet.policy:type_name -> mica.agent.v1.RecordSet.Policy
-	191, // 106: mica.agent.v1.Mirror.sessions:type_name -> mica.agent.v1.Mirror.Session
-	194, // 107: mica.agent.v1.Encryption.peers:type_name -> mica.agent.v1.Encryption.Peer
+	192, // 106: mica.agent.v1.Mirror.sessions:type_name -> mica.agent.v1.Mirror.Session
+	195, // 107: mica.agent.v1.Encryption.peers:type_name -> mica.agent.v1.Encryption.Peer
 	94,  // 108: mica.agent.v1.EncryptionStatus.keys:type_name -> mica.agent.v1.TunnelKey
 	98,  // 109: mica.agent.v1.Subnet.routes:type_name -> mica.agent.v1.Route
 	98,  // 110: mica.agent.v1.Subnet.ipv6_routes:type_name -> mica.agent.v1.Route
 	103, // 111: mica.agent.v1.Group.rules:type_name -> mica.agent.v1.Rule
 	103, // 112: mica.agent.v1.Group.ipv6_rules:type_name -> mica.agent.v1.Rule
 	90,  // 113: mica.agent.v1.Neighbour.names:type_name -> mica.agent.v1.Name
-	113, // 114: mica.agent.v1.Report.boots:type_name -> mica.agent.v1.BootStatus
-	117, // 115: mica.agent.v1.Report.volumes:type_name -> mica.agent.v1.VolumeStatus
-	112, // 116: mica.agent.v1.Report.nats:type_name -> mica.agent.v1.NATStatus
+	114, // 114: mica.agent.v1.Report.boots:type_name -> mica.agent.v1.BootStatus
+	118, // 115: mica.agent.v1.Report.volumes:type_name -> mica.agent.v1.VolumeStatus
+	113, // 116: mica.agent.v1.Report.nats:type_name -> mica.agent.v1.NATStatus
 	54,  // 117: mica.agent.v1.Report.nodes:type_name -> mica.agent.v1.NodeStatus
-	118, // 118: mica.agent.v1.Report.snapshots:type_name -> mica.agent.v1.SnapshotStatus
+	119, // 118: mica.agent.v1.Report.snapshots:type_name -> mica.agent.v1.SnapshotStatus
 	38,  // 119: mica.agent.v1.Report.templates:type_name -> mica.agent.v1.TemplateStatus
 	61,  // 120: mica.agent.v1.Report.file_servers:type_name -> mica.agent.v1.FileServerStatus
 	105, // 121: mica.agent.v1.Report.kept:type_name -> mica.agent.v1.KeptGuests
@@ -18986,124 +19129,125 @@ var file_agent_proto_depIdxs = []int32{
 	36,  // 127: mica.agent.v1.HostStatus.processor:type_name -> mica.agent.v1.Processor
 	95,  // 128: mica.agent.v1.HostStatus.encryption:type_name -> mica.agent.v1.EncryptionStatus
 	44,  // 129: mica.agent.v1.HostStatus.lans:type_name -> mica.agent.v1.LANStatus
-	108, // 130: mica.agent.v1.HostStatus.edge:type_name -> mica.agent.v1.EdgeStatus
-	110, // 131: mica.agent.v1.HostStatus.devices:type_name -> mica.agent.v1.HostDevice
+	109, // 130: mica.agent.v1.HostStatus.edge:type_name -> mica.agent.v1.EdgeStatus
+	111, // 131: mica.agent.v1.HostStatus.devices:type_name -> mica.agent.v1.HostDevice
 	64,  // 132: mica.agent.v1.HostStatus.pools:type_name -> mica.agent.v1.Pool
 	65,  // 133: mica.agent.v1.HostStatus.drives:type_name -> mica.agent.v1.Drive
-	109, // 134: mica.agent.v1.EdgeStatus.bgp:type_name -> mica.agent.v1.BGPSession
-	5,   // 135: mica.agent.v1.NATStatus.state:type_name -> mica.agent.v1.NATStatus.State
-	115, // 136: mica.agent.v1.BootStatus.steps:type_name -> mica.agent.v1.Step
-	114, // 137: mica.agent.v1.BootStatus.attachments:type_name -> mica.agent.v1.AttachmentStatus
-	215, // 138: mica.agent.v1.BootStatus.status_check:type_name -> mica.agent.v1.StatusCheck
-	6,   // 139: mica.agent.v1.AttachmentStatus.state:type_name -> mica.agent.v1.AttachmentStatus.State
-	7,   // 140: mica.agent.v1.VolumeStatus.state:type_name -> mica.agent.v1.VolumeStatus.State
-	63,  // 141: mica.agent.v1.VolumeStatus.pool_move:type_name -> mica.agent.v1.PoolMoveStatus
-	8,   // 142: mica.agent.v1.SnapshotStatus.state:type_name -> mica.agent.v1.SnapshotStatus.State
-	79,  // 143: mica.agent.v1.SnapshotStatus.appliance:type_name -> mica.agent.v1.Appliance
-	147, // 144: mica.agent.v1.Command.console_output:type_name -> mica.agent.v1.ConsoleOutput
-	148, // 145: mica.agent.v1.Command.open_console:type_name -> mica.agent.v1.OpenConsole
-	151, // 146: mica.agent.v1.Command.explain:type_name -> mica.agent.v1.ExplainBoot
-	152, // 147: mica.agent.v1.Command.probe:type_name -> mica.agent.v1.Probe
-	155, // 148: mica.agent.v1.Command.watch:type_name -> mica.agent.v1.Watch
-	156, // 149: mica.agent.v1.Command.end_watch:type_name -> mica.agent.v1.EndWatch
-	146, // 150: mica.agent.v1.Command.end_kept:type_name -> mica.agent.v1.EndKept
-	142, // 151: mica.agent.v1.Command.list_blocks:type_name -> mica.agent.v1.ListBlocks
-	144, // 152: mica.agent.v1.Command.get_block:type_name -> mica.agent.v1.GetBlock
-	145, // 153: mica.agent.v1.Command.put_block:type_name -> mica.agent.v1.PutBlock
-	139, // 154: mica.agent.v1.Command.move_repository:type_name -> mica.agent.v1.MoveRepository
-	140, // 155: mica.agent.v1.Command.keep_state:type_name -> mica.agent.v1.KeepState
-	141, // 156: mica.agent.v1.Command.verify_snapshot:type_name -> mica.agent.v1.VerifySnapshot
-	149, // 157: mica.agent.v1.Command.open_screen:type_name -> mica.agent.v1.OpenScreen
-	133, // 158: mica.agent.v1.Command.read_variables:type_name -> mica.agent.v1.ReadVariables
-	150, // 159: mica.agent.v1.Command.open_tunnel:type_name -> mica.agent.v1.OpenTunnel
-	48,  // 160: mica.agent.v1.Command.vpn_connections:type_name -> mica.agent.v1.VPNConnections
-	127, // 161: mica.agent.v1.Command.screenshot:type_name -> mica.agent.v1.Screenshot
-	128, // 162: mica.agent.v1.Command.diagnose:type_name -> mica.agent.v1.Diagnose
-	131, // 163: mica.agent.v1.Command.read_load:type_name -> mica.agent.v1.ReadLoad
-	125, // 164: mica.agent.v1.Command.guest_exec:type_name -> mica.agent.v1.GuestExec
-	126, // 165: mica.agent.v1.Command.open_guest_stream:type_name -> mica.agent.v1.OpenGuestStream
-	134, // 166: mica.agent.v1.Command.use_repository:type_name -> mica.agent.v1.UseRepository
-	136, // 167: mica.agent.v1.Command.repository_call:type_name -> mica.agent.v1.RepositoryCall
-	138, // 168: mica.agent.v1.Command.set_aside:type_name -> mica.agent.v1.SetAside
-	72,  // 169: mica.agent.v1.Command.copy_snapshots:type_name -> mica.agent.v1.CopySnapshots
-	75,  // 170: mica.agent.v1.Command.remove_snapshots:type_name -> mica.agent.v1.RemoveSnapshots
-	73,  // 171: mica.agent.v1.Command.hold_snapshots:type_name -> mica.agent.v1.HoldSnapshots
-	124, // 172: mica.agent.v1.Command.read_tpm:type_name -> mica.agent.v1.ReadTPM
-	66,  // 173: mica.agent.v1.Command.change_pool:type_name -> mica.agent.v1.ChangePool
-	120, // 174: mica.agent.v1.Command.read_files:type_name -> mica.agent.v1.ReadFiles
-	168, // 175: mica.agent.v1.Command.ceph:type_name -> mica.agent.v1.CephRequest
-	129, // 176: mica.agent.v1.Command.survey:type_name -> mica.agent.v1.Survey
-	195, // 177: mica.agent.v1.ReadFiles.snapshots:type_name -> mica.agent.v1.ReadFiles.Snapshot
-	9,   // 178: mica.agent.v1.ReadFiles.want:type_name -> mica.agent.v1.ReadFiles.Want
-	122, // 179: mica.agent.v1.GuestListing.file:type_name -> mica.agent.v1.GuestFile
-	122, // 180: mica.agent.v1.GuestListing.entries:type_name -> mica.agent.v1.GuestFile
-	123, // 181: mica.agent.v1.GuestListing.filesystems:type_name -> mica.agent.v1.GuestFilesystem
-	125, // 182: mica.agent.v1.OpenGuestStream.exec:type_name -> mica.agent.v1.GuestExec
-	196, // 183: mica.agent.v1.HostLoad.samples:type_name -> mica.agent.v1.HostLoad.Sample
-	197, // 184: mica.agent.v1.HostLoad.guests:type_name -> mica.agent.v1.HostLoad.Guest
-	198, // 185: mica.agent.v1.RepositoryUsed.left:type_name -> mica.agent.v1.RepositoryUsed.LeftEntry
-	201, // 186: mica.agent.v1.RepositoryCall.inspect:type_name -> mica.agent.v1.RepositoryCall.Inspect
-	202, // 187: mica.agent.v1.RepositoryCall.claim:type_name -> mica.agent.v1.RepositoryCall.Claim
-	203, // 188: mica.agent.v1.RepositoryCall.put_state:type_name -> mica.agent.v1.RepositoryCall.PutState
-	204, // 189: mica.agent.v1.RepositoryCall.delete:type_name -> mica.agent.v1.RepositoryCall.Delete
-	205, // 190: mica.agent.v1.RepositoryCall.check:type_name -> mica.agent.v1.RepositoryCall.Check
-	206, // 191: mica.agent.v1.RepositoryCall.store_image:type_name -> mica.agent.v1.RepositoryCall.StoreImage
-	207, // 192: mica.agent.v1.RepositoryCall.mirror:type_name -> mica.agent.v1.RepositoryCall.Mirror
-	199, // 193: mica.agent.v1.RepositoryCall.put_blob:type_name -> mica.agent.v1.RepositoryCall.Blob
-	199, // 194: mica.agent.v1.RepositoryCall.get_blob:type_name -> mica.agent.v1.RepositoryCall.Blob
-	200, // 195: mica.agent.v1.RepositoryCall.list_blobs:type_name -> mica.agent.v1.RepositoryCall.Blobs
-	200, // 196: mica.agent.v1.RepositoryCall.delete_blobs:type_name -> mica.agent.v1.RepositoryCall.Blobs
-	154, // 197: mica.agent.v1.ProbeResult.moved:type_name -> mica.agent.v1.Counter
-	158, // 198: mica.agent.v1.WatchResult.seen:type_name -> mica.agent.v1.Sighting
-	154, // 199: mica.agent.v1.WatchResult.moved:type_name -> mica.agent.v1.Counter
-	161, // 200: mica.agent.v1.Chunk.visitor:type_name -> mica.agent.v1.Visitor
-	208, // 201: mica.agent.v1.ConnectKeysReply.keys:type_name -> mica.agent.v1.ConnectKeysReply.KeysEntry
-	209, // 202: mica.agent.v1.ConnectKeysReply.staples:type_name -> mica.agent.v1.ConnectKeysReply.StaplesEntry
-	210, // 203: mica.agent.v1.MeterReport.readings:type_name -> mica.agent.v1.MeterReport.Reading
-	176, // 204: mica.agent.v1.Balancer.Listener.routes:type_name -> mica.agent.v1.Balancer.Route
-	183, // 205: mica.agent.v1.Balancer.Listener.attributes:type_name -> mica.agent.v1.Balancer.Listener.AttributesEntry
-	178, // 206: mica.agent.v1.Balancer.Route.conditions:type_name -> mica.agent.v1.Balancer.Condition
-	179, // 207: mica.agent.v1.Balancer.Route.forward:type_name -> mica.agent.v1.Balancer.Share
-	177, // 208: mica.agent.v1.Balancer.Route.host_rewrite:type_name -> mica.agent.v1.Balancer.Rewrite
-	177, // 209: mica.agent.v1.Balancer.Route.url_rewrite:type_name -> mica.agent.v1.Balancer.Rewrite
-	184, // 210: mica.agent.v1.Balancer.TargetGroup.attributes:type_name -> mica.agent.v1.Balancer.TargetGroup.AttributesEntry
-	181, // 211: mica.agent.v1.Balancer.TargetGroup.check:type_name -> mica.agent.v1.Balancer.Check
-	182, // 212: mica.agent.v1.Balancer.TargetGroup.targets:type_name -> mica.agent.v1.Balancer.Target
-	186, // 213: mica.agent.v1.NodeStatus.TargetsEntry.value:type_name -> mica.agent.v1.NodeStatus.Health
-	192, // 214: mica.agent.v1.Mirror.Session.rules:type_name -> mica.agent.v1.Mirror.Rule
-	193, // 215: mica.agent.v1.Mirror.Rule.source_ports:type_name -> mica.agent.v1.Mirror.Ports
-	193, // 216: mica.agent.v1.Mirror.Rule.destination_ports:type_name -> mica.agent.v1.Mirror.Ports
-	94,  // 217: mica.agent.v1.Encryption.Peer.keys:type_name -> mica.agent.v1.TunnelKey
-	211, // 218: mica.agent.v1.MeterReport.Reading.bytes:type_name -> mica.agent.v1.MeterReport.Reading.BytesEntry
-	16,  // 219: mica.agent.v1.Control.Session:input_type -> mica.agent.v1.FromAgent
-	160, // 220: mica.agent.v1.Control.Tunnel:input_type -> mica.agent.v1.Chunk
-	164, // 221: mica.agent.v1.Control.Credentials:input_type -> mica.agent.v1.CredentialsRequest
-	160, // 222: mica.agent.v1.Control.Visit:input_type -> mica.agent.v1.Chunk
-	162, // 223: mica.agent.v1.Control.Trust:input_type -> mica.agent.v1.TrustRequest
-	68,  // 224: mica.agent.v1.Control.Key:input_type -> mica.agent.v1.KeyRequest
-	166, // 225: mica.agent.v1.Control.ConnectKeys:input_type -> mica.agent.v1.ConnectKeysRequest
-	10,  // 226: mica.agent.v1.Control.Measure:input_type -> mica.agent.v1.Measurements
-	169, // 227: mica.agent.v1.Control.Meter:input_type -> mica.agent.v1.MeterReport
-	13,  // 228: mica.agent.v1.Control.PutLog:input_type -> mica.agent.v1.LogBatch
-	14,  // 229: mica.agent.v1.Control.ReadObject:input_type -> mica.agent.v1.ObjectData
-	14,  // 230: mica.agent.v1.Control.WriteObject:input_type -> mica.agent.v1.ObjectData
-	17,  // 231: mica.agent.v1.Control.Session:output_type -> mica.agent.v1.ToAgent
-	160, // 232: mica.agent.v1.Control.Tunnel:output_type -> mica.agent.v1.Chunk
-	165, // 233: mica.agent.v1.Control.Credentials:output_type -> mica.agent.v1.RoleCredentials
-	160, // 234: mica.agent.v1.Control.Visit:output_type -> mica.agent.v1.Chunk
-	163, // 235: mica.agent.v1.Control.Trust:output_type -> mica.agent.v1.TrustReply
-	69,  // 236: mica.agent.v1.Control.Key:output_type -> mica.agent.v1.DataKey
-	167, // 237: mica.agent.v1.Control.ConnectKeys:output_type -> mica.agent.v1.ConnectKeysReply
-	12,  // 238: mica.agent.v1.Control.Measure:output_type -> mica.agent.v1.MeasureReply
-	12,  // 239: mica.agent.v1.Control.Meter:output_type -> mica.agent.v1.MeasureReply
-	15,  // 240: mica.agent.v1.Control.PutLog:output_type -> mica.agent.v1.Stored
-	14,  // 241: mica.agent.v1.Control.ReadObject:output_type -> mica.agent.v1.ObjectData
-	15,  // 242: mica.agent.v1.Control.WriteObject:output_type -> mica.agent.v1.Stored
-	231, // [231:243] is the sub-list for method output_type
-	219, // [219:231] is the sub-list for method input_type
-	219, // [219:219] is the sub-list for extension type_name
-	219, // [219:219] is the sub-list for extension extendee
-	0,   // [0:219] is the sub-list for field type_name
+	108, // 134: mica.agent.v1.HostStatus.pool_repositories:type_name -> mica.agent.v1.PoolRepository
+	110, // 135: mica.agent.v1.EdgeStatus.bgp:type_name -> mica.agent.v1.BGPSession
+	5,   // 136: mica.agent.v1.NATStatus.state:type_name -> mica.agent.v1.NATStatus.State
+	116, // 137: mica.agent.v1.BootStatus.steps:type_name -> mica.agent.v1.Step
+	115, // 138: mica.agent.v1.BootStatus.attachments:type_name -> mica.agent.v1.AttachmentStatus
+	216, // 139: mica.agent.v1.BootStatus.status_check:type_name -> mica.agent.v1.StatusCheck
+	6,   // 140: mica.agent.v1.AttachmentStatus.state:type_name -> mica.agent.v1.AttachmentStatus.State
+	7,   // 141: mica.agent.v1.VolumeStatus.state:type_name -> mica.agent.v1.VolumeStatus.State
+	63,  // 142: mica.agent.v1.VolumeStatus.pool_move:type_name -> mica.agent.v1.PoolMoveStatus
+	8,   // 143: mica.agent.v1.SnapshotStatus.state:type_name -> mica.agent.v1.SnapshotStatus.State
+	79,  // 144: mica.agent.v1.SnapshotStatus.appliance:type_name -> mica.agent.v1.Appliance
+	148, // 145: mica.agent.v1.Command.console_output:type_name -> mica.agent.v1.ConsoleOutput
+	149, // 146: mica.agent.v1.Command.open_console:type_name -> mica.agent.v1.OpenConsole
+	152, // 147: mica.agent.v1.Command.explain:type_name -> mica.agent.v1.ExplainBoot
+	153, // 148: mica.agent.v1.Command.probe:type_name -> mica.agent.v1.Probe
+	156, // 149: mica.agent.v1.Command.watch:type_name -> mica.agent.v1.Watch
+	157, // 150: mica.agent.v1.Command.end_watch:type_name -> mica.agent.v1.EndWatch
+	147, // 151: mica.agent.v1.Command.end_kept:type_name -> mica.agent.v1.EndKept
+	143, // 152: mica.agent.v1.Command.list_blocks:type_name -> mica.agent.v1.ListBlocks
+	145, // 153: mica.agent.v1.Command.get_block:type_name -> mica.agent.v1.GetBlock
+	146, // 154: mica.agent.v1.Command.put_block:type_name -> mica.agent.v1.PutBlock
+	140, // 155: mica.agent.v1.Command.move_repository:type_name -> mica.agent.v1.MoveRepository
+	141, // 156: mica.agent.v1.Command.keep_state:type_name -> mica.agent.v1.KeepState
+	142, // 157: mica.agent.v1.Command.verify_snapshot:type_name -> mica.agent.v1.VerifySnapshot
+	150, // 158: mica.agent.v1.Command.open_screen:type_name -> mica.agent.v1.OpenScreen
+	134, // 159: mica.agent.v1.Command.read_variables:type_name -> mica.agent.v1.ReadVariables
+	151, // 160: mica.agent.v1.Command.open_tunnel:type_name -> mica.agent.v1.OpenTunnel
+	48,  // 161: mica.agent.v1.Command.vpn_connections:type_name -> mica.agent.v1.VPNConnections
+	128, // 162: mica.agent.v1.Command.screenshot:type_name -> mica.agent.v1.Screenshot
+	129, // 163: mica.agent.v1.Command.diagnose:type_name -> mica.agent.v1.Diagnose
+	132, // 164: mica.agent.v1.Command.read_load:type_name -> mica.agent.v1.ReadLoad
+	126, // 165: mica.agent.v1.Command.guest_exec:type_name -> mica.agent.v1.GuestExec
+	127, // 166: mica.agent.v1.Command.open_guest_stream:type_name -> mica.agent.v1.OpenGuestStream
+	135, // 167: mica.agent.v1.Command.use_repository:type_name -> mica.agent.v1.UseRepository
+	137, // 168: mica.agent.v1.Command.repository_call:type_name -> mica.agent.v1.RepositoryCall
+	139, // 169: mica.agent.v1.Command.set_aside:type_name -> mica.agent.v1.SetAside
+	72,  // 170: mica.agent.v1.Command.copy_snapshots:type_name -> mica.agent.v1.CopySnapshots
+	75,  // 171: mica.agent.v1.Command.remove_snapshots:type_name -> mica.agent.v1.RemoveSnapshots
+	73,  // 172: mica.agent.v1.Command.hold_snapshots:type_name -> mica.agent.v1.HoldSnapshots
+	125, // 173: mica.agent.v1.Command.read_tpm:type_name -> mica.agent.v1.ReadTPM
+	66,  // 174: mica.agent.v1.Command.change_pool:type_name -> mica.agent.v1.ChangePool
+	121, // 175: mica.agent.v1.Command.read_files:type_name -> mica.agent.v1.ReadFiles
+	169, // 176: mica.agent.v1.Command.ceph:type_name -> mica.agent.v1.CephRequest
+	130, // 177: mica.agent.v1.Command.survey:type_name -> mica.agent.v1.Survey
+	196, // 178: mica.agent.v1.ReadFiles.snapshots:type_name -> mica.agent.v1.ReadFiles.Snapshot
+	9,   // 179: mica.agent.v1.ReadFiles.want:type_name -> mica.agent.v1.ReadFiles.Want
+	123, // 180: mica.agent.v1.GuestListing.file:type_name -> mica.agent.v1.GuestFile
+	123, // 181: mica.agent.v1.GuestListing.entries:type_name -> mica.agent.v1.GuestFile
+	124, // 182: mica.agent.v1.GuestListing.filesystems:type_name -> mica.agent.v1.GuestFilesystem
+	126, // 183: mica.agent.v1.OpenGuestStream.exec:type_name -> mica.agent.v1.GuestExec
+	197, // 184: mica.agent.v1.HostLoad.samples:type_name -> mica.agent.v1.HostLoad.Sample
+	198, // 185: mica.agent.v1.HostLoad.guests:type_name -> mica.agent.v1.HostLoad.Guest
+	199, // 186: mica.agent.v1.RepositoryUsed.left:type_name -> mica.agent.v1.RepositoryUsed.LeftEntry
+	202, // 187: mica.agent.v1.RepositoryCall.inspect:type_name -> mica.agent.v1.RepositoryCall.Inspect
+	203, // 188: mica.agent.v1.RepositoryCall.claim:type_name -> mica.agent.v1.RepositoryCall.Claim
+	204, // 189: mica.agent.v1.RepositoryCall.put_state:type_name -> mica.agent.v1.RepositoryCall.PutState
+	205, // 190: mica.agent.v1.RepositoryCall.delete:type_name -> mica.agent.v1.RepositoryCall.Delete
+	206, // 191: mica.agent.v1.RepositoryCall.check:type_name -> mica.agent.v1.RepositoryCall.Check
+	207, // 192: mica.agent.v1.RepositoryCall.store_image:type_name -> mica.agent.v1.RepositoryCall.StoreImage
+	208, // 193: mica.agent.v1.RepositoryCall.mirror:type_name -> mica.agent.v1.RepositoryCall.Mirror
+	200, // 194: mica.agent.v1.RepositoryCall.put_blob:type_name -> mica.agent.v1.RepositoryCall.Blob
+	200, // 195: mica.agent.v1.RepositoryCall.get_blob:type_name -> mica.agent.v1.RepositoryCall.Blob
+	201, // 196: mica.agent.v1.RepositoryCall.list_blobs:type_name -> mica.agent.v1.RepositoryCall.Blobs
+	201, // 197: mica.agent.v1.RepositoryCall.delete_blobs:type_name -> mica.agent.v1.RepositoryCall.Blobs
+	155, // 198: mica.agent.v1.ProbeResult.moved:type_name -> mica.agent.v1.Counter
+	159, // 199: mica.agent.v1.WatchResult.seen:type_name -> mica.agent.v1.Sighting
+	155, // 200: mica.agent.v1.WatchResult.moved:type_name -> mica.agent.v1.Counter
+	162, // 201: mica.agent.v1.Chunk.visitor:type_name -> mica.agent.v1.Visitor
+	209, // 202: mica.agent.v1.ConnectKeysReply.keys:type_name -> mica.agent.v1.ConnectKeysReply.KeysEntry
+	210, // 203: mica.agent.v1.ConnectKeysReply.staples:type_name -> mica.agent.v1.ConnectKeysReply.StaplesEntry
+	211, // 204: mica.agent.v1.MeterReport.readings:type_name -> mica.agent.v1.MeterReport.Reading
+	177, // 205: mica.agent.v1.Balancer.Listener.routes:type_name -> mica.agent.v1.Balancer.Route
+	184, // 206: mica.agent.v1.Balancer.Listener.attributes:type_name -> mica.agent.v1.Balancer.Listener.AttributesEntry
+	179, // 207: mica.agent.v1.Balancer.Route.conditions:type_name -> mica.agent.v1.Balancer.Condition
+	180, // 208: mica.agent.v1.Balancer.Route.forward:type_name -> mica.agent.v1.Balancer.Share
+	178, // 209: mica.agent.v1.Balancer.Route.host_rewrite:type_name -> mica.agent.v1.Balancer.Rewrite
+	178, // 210: mica.agent.v1.Balancer.Route.url_rewrite:type_name -> mica.agent.v1.Balancer.Rewrite
+	185, // 211: mica.agent.v1.Balancer.TargetGroup.attributes:type_name -> mica.agent.v1.Balancer.TargetGroup.AttributesEntry
+	182, // 212: mica.agent.v1.Balancer.TargetGroup.check:type_name -> mica.agent.v1.Balancer.Check
+	183, // 213: mica.agent.v1.Balancer.TargetGroup.targets:type_name -> mica.agent.v1.Balancer.Target
+	187, // 214: mica.agent.v1.NodeStatus.TargetsEntry.value:type_name -> mica.agent.v1.NodeStatus.Health
+	193, // 215: mica.agent.v1.Mirror.Session.rules:type_name -> mica.agent.v1.Mirror.Rule
+	194, // 216: mica.agent.v1.Mirror.Rule.source_ports:type_name -> mica.agent.v1.Mirror.Ports
+	194, // 217: mica.agent.v1.Mirror.Rule.destination_ports:type_name -> mica.agent.v1.Mirror.Ports
+	94,  // 218: mica.agent.v1.Encryption.Peer.keys:type_name -> mica.agent.v1.TunnelKey
+	212, // 219: mica.agent.v1.MeterReport.Reading.bytes:type_name -> mica.agent.v1.MeterReport.Reading.BytesEntry
+	16,  // 220: mica.agent.v1.Control.Session:input_type -> mica.agent.v1.FromAgent
+	161, // 221: mica.agent.v1.Control.Tunnel:input_type -> mica.agent.v1.Chunk
+	165, // 222: mica.agent.v1.Control.Credentials:input_type -> mica.agent.v1.CredentialsRequest
+	161, // 223: mica.agent.v1.Control.Visit:input_type -> mica.agent.v1.Chunk
+	163, // 224: mica.agent.v1.Control.Trust:input_type -> mica.agent.v1.TrustRequest
+	68,  // 225: mica.agent.v1.Control.Key:input_type -> mica.agent.v1.KeyRequest
+	167, // 226: mica.agent.v1.Control.ConnectKeys:input_type -> mica.agent.v1.ConnectKeysRequest
+	10,  // 227: mica.agent.v1.Control.Measure:input_type -> mica.agent.v1.Measurements
+	170, // 228: mica.agent.v1.Control.Meter:input_type -> mica.agent.v1.MeterReport
+	13,  // 229: mica.agent.v1.Control.PutLog:input_type -> mica.agent.v1.LogBatch
+	14,  // 230: mica.agent.v1.Control.ReadObject:input_type -> mica.agent.v1.ObjectData
+	14,  // 231: mica.agent.v1.Control.WriteObject:input_type -> mica.agent.v1.ObjectData
+	17,  // 232: mica.agent.v1.Control.Session:output_type -> mica.agent.v1.ToAgent
+	161, // 233: mica.agent.v1.Control.Tunnel:output_type -> mica.agent.v1.Chunk
+	166, // 234: mica.agent.v1.Control.Credentials:output_type -> mica.agent.v1.RoleCredentials
+	161, // 235: mica.agent.v1.Control.Visit:output_type -> mica.agent.v1.Chunk
+	164, // 236: mica.agent.v1.Control.Trust:output_type -> mica.agent.v1.TrustReply
+	69,  // 237: mica.agent.v1.Control.Key:output_type -> mica.agent.v1.DataKey
+	168, // 238: mica.agent.v1.Control.ConnectKeys:output_type -> mica.agent.v1.ConnectKeysReply
+	12,  // 239: mica.agent.v1.Control.Measure:output_type -> mica.agent.v1.MeasureReply
+	12,  // 240: mica.agent.v1.Control.Meter:output_type -> mica.agent.v1.MeasureReply
+	15,  // 241: mica.agent.v1.Control.PutLog:output_type -> mica.agent.v1.Stored
+	14,  // 242: mica.agent.v1.Control.ReadObject:output_type -> mica.agent.v1.ObjectData
+	15,  // 243: mica.agent.v1.Control.WriteObject:output_type -> mica.agent.v1.Stored
+	232, // [232:244] is the sub-list for method output_type
+	220, // [220:232] is the sub-list for method input_type
+	220, // [220:220] is the sub-list for extension type_name
+	220, // [220:220] is the sub-list for extension extendee
+	0,   // [0:220] is the sub-list for field type_name
 }
 
 func init() { file_agent_proto_init() }
@@ -19150,7 +19294,7 @@ func file_agent_proto_init() {
 		(*Item_Template)(nil),
 		(*Item_IncomingReplica)(nil),
 	}
-	file_agent_proto_msgTypes[109].OneofWrappers = []any{
+	file_agent_proto_msgTypes[110].OneofWrappers = []any{
 		(*Command_ConsoleOutput)(nil),
 		(*Command_OpenConsole)(nil),
 		(*Command_Explain)(nil),
@@ -19187,7 +19331,7 @@ func file_agent_proto_init() {
 		(*Command_Upkeep)(nil),
 		(*Command_Survey)(nil),
 	}
-	file_agent_proto_msgTypes[126].OneofWrappers = []any{
+	file_agent_proto_msgTypes[127].OneofWrappers = []any{
 		(*RepositoryCall_Inspect_)(nil),
 		(*RepositoryCall_Claim_)(nil),
 		(*RepositoryCall_PutState_)(nil),
@@ -19207,7 +19351,7 @@ func file_agent_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_agent_proto_rawDesc), len(file_agent_proto_rawDesc)),
 			NumEnums:      10,
-			NumMessages:   202,
+			NumMessages:   203,
 			NumExtensions: 0,
 			NumServices:   1,
 		},

@@ -49,6 +49,9 @@ const (
 	FeaturePools = "pools"
 	// FeatureReplication: the agent sends and receives replicas, and keeps the disks of instances that have failed over.
 	FeatureReplication = "replication"
+	// FeatureResumableReplicas: the agent continues interrupted replicas, limits their bandwidth, and replicates volumes that are
+	// still loading.
+	FeatureResumableReplicas = "resumable-replicas"
 	// FeatureTPMTransfer: the agent answers ReadTPM, and gives a guest the TPM state in its root Volume.
 	FeatureTPMTransfer = "tpm-transfer"
 	// FeatureVPCEndpoints: the agent runs the nodes of interface endpoints.

@@ -23,8 +23,9 @@ type FileSystem struct {
 	Transitions                     []FileTransition
 	Backup, Overwritable            bool
 
-	// ReplicaLate is as in Instance.
+	// ReplicaLate and ReplicaPlan are as in Instance.
 	ReplicaLate bool
+	ReplicaPlan ReplicaPlan `since:"23" json:",omitzero"`
 
 	// The lifecycle package writes the following fields.
 

@@ -143,6 +143,8 @@ type Instance struct {
 
 	// ReplicaLate says that the instance should be replicated, and has no recent replica. Package replication writes it.
 	ReplicaLate bool `since:"17,optional"`
+	// ReplicaPlan has the operator's choices for its replicas.
+	ReplicaPlan ReplicaPlan `since:"23" json:",omitzero"`
 	// IdentitySignatures are the signatures of its identity document. Package guestidentity writes them.
 	IdentitySignatures []byte `since:"23,optional" sealed:"own" json:"-"`
 }

@@ -200,6 +200,8 @@ type Host struct {
 	// Pools are its directories for volumes besides the default pool, which DiskMiB, FreeMiB and GrowthMiB describe.
 	Pools  []StoragePool `since:"17,optional" json:",omitempty"`
 	Drives []Drive       `since:"17,optional" json:",omitempty"`
+	// PoolRepositories receive the replicas of other hosts. A host with local disks has one in each pool.
+	PoolRepositories []PoolRepository `since:"23,optional" json:",omitempty"`
 	// Guardian says that its guardian runs. Hosts with shared storage do not report that.
 	Guardian bool `since:"17,optional" json:",omitempty"`
 	// MemoryPressure says how the host is short of memory, or is empty. Such a host gets no new guests.

@@ -21,6 +21,43 @@ type ReplicationSettings struct {
 	Every time.Duration
 	// Automatic makes the leader fail instances over when their host is lost and fenced.
 	Automatic bool
+	// BandwidthKiB limits what each host sends for all its replicas together, in KiB per second. 0 means no limit.
+	BandwidthKiB int `since:"23"`
+}
+
+// ReplicaPlan says where and when the operator wants the replicas of an instance or a file system.
+type ReplicaPlan struct {
+	// Peer is the ID of the host that gets them, and Pool is the name of a pool there. Mica chooses those that are empty.
+	Peer string
+	Pool string
+	// Requested is the state's time of the last `mica replication now`.
+	Requested time.Time
+	// OverQuota says why the account's quota allows no further replica, or is empty. Package replication writes it.
+	OverQuota string
+}
+
+// ReplicaTransfer describes the copy of one volume for a replica.
+type ReplicaTransfer struct {
+	// Resumable says that its host records which blocks have arrived, so that a later snapshot can reuse them.
+	Resumable bool
+	// Reuses lists the interrupted snapshots whose blocks it may refer to. It is empty once the snapshot has failed.
+	Reuses []string
+	// BandwidthKiB is that of the ReplicationSettings.
+	BandwidthKiB int
+
+	// DataMiB is how much data the volume has, before compression. 0 means unknown.
+	DataMiB int
+	// Interrupted says that the snapshot is in the error state although nothing is wrong with its volume or its peer.
+	Interrupted bool
+	// NoRoom says that it has failed because its repository was too full.
+	NoRoom bool
+	// Failed is when it entered the error state.
+	Failed time.Time
+
+	// Furthest is the highest percentage that the preceding, interrupted replicas have reached. Stalls counts how many of the last
+	// ones got no further.
+	Furthest int
+	Stalls   int
 }
 
 // PassphraseID returns the ID from which the passphrase of the volume's file is derived.

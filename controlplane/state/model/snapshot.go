@@ -69,6 +69,8 @@ type Snapshot struct {
 	// replicas. Peer is the host that receives it while it is pending, unless its own host has the repository.
 	Replica string `since:"17"`
 	Peer    string `since:"17"`
+	// Transfer describes how a replica's snapshot is copied.
+	Transfer ReplicaTransfer `since:"23,optional" json:",omitzero"`
 
 	// FileSystem is that of its volume. Like the volume, such a snapshot is hidden from its account.
 	FileSystem string `since:"18"`

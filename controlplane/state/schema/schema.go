@@ -149,4 +149,5 @@ var (
 	AmazonFirmware   = Feature{23} // guests whose SMBIOS names EC2 as the firmware's vendor
 	BucketFailover   = Feature{23} // buckets that continue on another server, and the copies that they leave behind
 	DeletedResources = Feature{23} // further resources that stay listed after they were deleted
+	PlacedReplicas   = Feature{23} // replicas in pools, their interrupted copies, and the operator's choices for them
 )
