@@ -228,7 +228,7 @@ func (x ChangePool_Kind) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use ChangePool_Kind.Descriptor instead.
 func (ChangePool_Kind) EnumDescriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{56, 0}
+	return file_agent_proto_rawDescGZIP(), []int{57, 0}
 }
 
 type RecordSet_Policy int32
@@ -292,7 +292,7 @@ func (x RecordSet_Policy) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use RecordSet_Policy.Descriptor instead.
 func (RecordSet_Policy) EnumDescriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{78, 0}
+	return file_agent_proto_rawDescGZIP(), []int{79, 0}
 }
 
 type NATStatus_State int32
@@ -338,7 +338,7 @@ func (x NATStatus_State) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use NATStatus_State.Descriptor instead.
 func (NATStatus_State) EnumDescriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{103, 0}
+	return file_agent_proto_rawDescGZIP(), []int{104, 0}
 }
 
 // ATTACHED: the running guest has it, with its link. DETACHED: it was to be let go, and
@@ -386,7 +386,7 @@ func (x AttachmentStatus_State) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use AttachmentStatus_State.Descriptor instead.
 func (AttachmentStatus_State) EnumDescriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{105, 0}
+	return file_agent_proto_rawDescGZIP(), []int{106, 0}
 }
 
 type VolumeStatus_State int32
@@ -435,7 +435,7 @@ func (x VolumeStatus_State) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use VolumeStatus_State.Descriptor instead.
 func (VolumeStatus_State) EnumDescriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{108, 0}
+	return file_agent_proto_rawDescGZIP(), []int{109, 0}
 }
 
 // GONE: it was deleted, and nothing of it is left in the repository.
@@ -488,7 +488,7 @@ func (x SnapshotStatus_State) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use SnapshotStatus_State.Descriptor instead.
 func (SnapshotStatus_State) EnumDescriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{109, 0}
+	return file_agent_proto_rawDescGZIP(), []int{110, 0}
 }
 
 type ReadFiles_Want int32
@@ -537,7 +537,7 @@ func (x ReadFiles_Want) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use ReadFiles_Want.Descriptor instead.
 func (ReadFiles_Want) EnumDescriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{111, 0}
+	return file_agent_proto_rawDescGZIP(), []int{112, 0}
 }
 
 type Measurements struct {
@@ -1386,19 +1386,20 @@ type Hello struct {
 	Hypervisor    string      `protobuf:"bytes,8,opt,name=hypervisor,proto3" json:"hypervisor,omitempty"`                           // libvirt or sim
 	Accel         string      `protobuf:"bytes,9,opt,name=accel,proto3" json:"accel,omitempty"`                                     // kvm, tcg or sim
 	Version       string      `protobuf:"bytes,10,opt,name=version,proto3" json:"version,omitempty"`
-	Underlay      string      `protobuf:"bytes,12,opt,name=underlay,proto3" json:"underlay,omitempty"`                         // address among the hosts, for tunnels; empty: this host has none
-	Migration     string      `protobuf:"bytes,13,opt,name=migration,proto3" json:"migration,omitempty"`                       // where this host's agent takes guests from others, host:port; empty: it does not
-	TunnelPort    int32       `protobuf:"varint,230,opt,name=tunnel_port,json=tunnelPort,proto3" json:"tunnel_port,omitempty"` // UDP port where tunnels reach this host; 0: not said, and VXLAN's own
-	Addresses     []string    `protobuf:"bytes,231,rep,name=addresses,proto3" json:"addresses,omitempty"`                      // all that this host has, by which others may know it
-	Storage       string      `protobuf:"bytes,11,opt,name=storage,proto3" json:"storage,omitempty"`                           // name of the storage that volumes are on; hosts with the same name share it. Empty: this host's alone
-	Disks         int32       `protobuf:"varint,182,opt,name=disks,proto3" json:"disks,omitempty"`                             // how many disks a guest can have here, its root included; 0: the root alone
-	Parts         bool        `protobuf:"varint,270,opt,name=parts,proto3" json:"parts,omitempty"`                             // it takes updates in parts
-	Flat          bool        `protobuf:"varint,110,opt,name=flat,proto3" json:"flat,omitempty"`                               // it takes the interfaces of VPCs one by one: see Neighbour
-	Features      []string    `protobuf:"bytes,500,rep,name=features,proto3" json:"features,omitempty"`                        // what guests can have here: see model.Host.Features
-	Transfers     bool        `protobuf:"varint,400,opt,name=transfers,proto3" json:"transfers,omitempty"`                     // it imports and exports disks
-	History       *History    `protobuf:"bytes,1400,opt,name=history,proto3" json:"history,omitempty"`                         // of the last update that the host has saved
-	Rejoined      bool        `protobuf:"varint,1401,opt,name=rejoined,proto3" json:"rejoined,omitempty"`                      // the operator has joined it again, or has told it to follow the next server
-	Alone         bool        `protobuf:"varint,111,opt,name=alone,proto3" json:"alone,omitempty"`                             // with flat: and needs none, as its guests are simulated and reach nobody
+	Underlay      string      `protobuf:"bytes,12,opt,name=underlay,proto3" json:"underlay,omitempty"`                                     // address among the hosts, for tunnels; empty: this host has none
+	Migration     string      `protobuf:"bytes,13,opt,name=migration,proto3" json:"migration,omitempty"`                                   // where this host's agent takes guests from others, host:port; empty: it does not
+	TunnelPort    int32       `protobuf:"varint,230,opt,name=tunnel_port,json=tunnelPort,proto3" json:"tunnel_port,omitempty"`             // UDP port where tunnels reach this host; 0: not said, and VXLAN's own
+	Addresses     []string    `protobuf:"bytes,231,rep,name=addresses,proto3" json:"addresses,omitempty"`                                  // all that this host has, by which others may know it
+	Storage       string      `protobuf:"bytes,11,opt,name=storage,proto3" json:"storage,omitempty"`                                       // name of the storage that volumes are on; hosts with the same name share it. Empty: this host's alone
+	Disks         int32       `protobuf:"varint,182,opt,name=disks,proto3" json:"disks,omitempty"`                                         // how many disks a guest can have here, its root included; 0: the root alone
+	Parts         bool        `protobuf:"varint,270,opt,name=parts,proto3" json:"parts,omitempty"`                                         // it takes updates in parts
+	Flat          bool        `protobuf:"varint,110,opt,name=flat,proto3" json:"flat,omitempty"`                                           // it takes the interfaces of VPCs one by one: see Neighbour
+	Features      []string    `protobuf:"bytes,500,rep,name=features,proto3" json:"features,omitempty"`                                    // what guests can have here: see model.Host.Features
+	Transfers     bool        `protobuf:"varint,400,opt,name=transfers,proto3" json:"transfers,omitempty"`                                 // it imports and exports disks
+	History       *History    `protobuf:"bytes,1400,opt,name=history,proto3" json:"history,omitempty"`                                     // of the last update that the host has saved
+	Rejoined      bool        `protobuf:"varint,1401,opt,name=rejoined,proto3" json:"rejoined,omitempty"`                                  // the operator has joined it again, or has told it to follow the next server
+	ClockUnixNano int64       `protobuf:"varint,2481,opt,name=clock_unix_nano,json=clockUnixNano,proto3" json:"clock_unix_nano,omitempty"` // the host's wall clock
+	Alone         bool        `protobuf:"varint,111,opt,name=alone,proto3" json:"alone,omitempty"`                                         // with flat: and needs none, as its guests are simulated and reach nobody
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1601,6 +1602,13 @@ func (x *Hello) GetRejoined() bool {
 	return false
 }
 
+func (x *Hello) GetClockUnixNano() int64 {
+	if x != nil {
+		return x.ClockUnixNano
+	}
+	return 0
+}
+
 func (x *Hello) GetAlone() bool {
 	if x != nil {
 		return x.Alone
@@ -1678,10 +1686,11 @@ func (x *NUMANode) GetHugePages() []*NUMANode_HugePages {
 }
 
 type Welcome struct {
-	state       protoimpl.MessageState `protogen:"open.v1"`
-	ServerId    string                 `protobuf:"bytes,1,opt,name=server_id,json=serverId,proto3" json:"server_id,omitempty"`
-	HeartbeatMs int64                  `protobuf:"varint,2,opt,name=heartbeat_ms,json=heartbeatMs,proto3" json:"heartbeat_ms,omitempty"`
-	History     *History               `protobuf:"bytes,200,opt,name=history,proto3" json:"history,omitempty"` // that this server leads; none: it does not say
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	ServerId      string                 `protobuf:"bytes,1,opt,name=server_id,json=serverId,proto3" json:"server_id,omitempty"`
+	HeartbeatMs   int64                  `protobuf:"varint,2,opt,name=heartbeat_ms,json=heartbeatMs,proto3" json:"heartbeat_ms,omitempty"`
+	ClockUnixNano int64                  `protobuf:"varint,2481,opt,name=clock_unix_nano,json=clockUnixNano,proto3" json:"clock_unix_nano,omitempty"` // the cloud's time, which the times in assignments are from
+	History       *History               `protobuf:"bytes,200,opt,name=history,proto3" json:"history,omitempty"`                                      // that this server leads; none: it does not say
 	// set_aside names volumes of the Inventory that were restored elsewhere. The host renames their files.
 	SetAside      []string `protobuf:"bytes,1400,rep,name=set_aside,json=setAside,proto3" json:"set_aside,omitempty"`
 	unknownFields protoimpl.UnknownFields
@@ -1728,6 +1737,13 @@ func (x *Welcome) GetServerId() string {
 func (x *Welcome) GetHeartbeatMs() int64 {
 	if x != nil {
 		return x.HeartbeatMs
+	}
+	return 0
+}
+
+func (x *Welcome) GetClockUnixNano() int64 {
+	if x != nil {
+		return x.ClockUnixNano
 	}
 	return 0
 }
@@ -1951,6 +1967,8 @@ type Heartbeat struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	AppliedSeq    uint64                 `protobuf:"varint,1,opt,name=applied_seq,json=appliedSeq,proto3" json:"applied_seq,omitempty"`
 	Number        uint64                 `protobuf:"varint,2,opt,name=number,proto3" json:"number,omitempty"`
+	Stopping      bool                   `protobuf:"varint,2480,opt,name=stopping,proto3" json:"stopping,omitempty"`                                  // the agent is about to exit, and asks for the release of its guests
+	ClockUnixNano int64                  `protobuf:"varint,2481,opt,name=clock_unix_nano,json=clockUnixNano,proto3" json:"clock_unix_nano,omitempty"` // the host's wall clock
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1995,6 +2013,20 @@ func (x *Heartbeat) GetAppliedSeq() uint64 {
 func (x *Heartbeat) GetNumber() uint64 {
 	if x != nil {
 		return x.Number
+	}
+	return 0
+}
+
+func (x *Heartbeat) GetStopping() bool {
+	if x != nil {
+		return x.Stopping
+	}
+	return false
+}
+
+func (x *Heartbeat) GetClockUnixNano() int64 {
+	if x != nil {
+		return x.ClockUnixNano
 	}
 	return 0
 }
@@ -2536,8 +2568,9 @@ type Boot struct {
 	AcceptedUnixNano int64                  `protobuf:"varint,12,opt,name=accepted_unix_nano,json=acceptedUnixNano,proto3" json:"accepted_unix_nano,omitempty"`
 	// recoverable: the guest may be started elsewhere once this host's lease has run out.
 	// The host marks it for its guardian before it runs.
-	Recoverable bool `protobuf:"varint,13,opt,name=recoverable,proto3" json:"recoverable,omitempty"`
-	Replicated  bool `protobuf:"varint,1700,opt,name=replicated,proto3" json:"replicated,omitempty"` // the operator may fail it over, so the host never starts it without a server
+	Recoverable bool   `protobuf:"varint,13,opt,name=recoverable,proto3" json:"recoverable,omitempty"`
+	Guard       *Guard `protobuf:"bytes,2480,opt,name=guard,proto3" json:"guard,omitempty"`
+	Replicated  bool   `protobuf:"varint,1700,opt,name=replicated,proto3" json:"replicated,omitempty"` // the operator may fail it over, so the host never starts it without a server
 	// from is set on a boot that is moved here: it is made ready for, and not run. Without
 	// it, what came is run, and nothing is started.
 	From *From `protobuf:"bytes,14,opt,name=from,proto3" json:"from,omitempty"`
@@ -2707,6 +2740,13 @@ func (x *Boot) GetRecoverable() bool {
 		return x.Recoverable
 	}
 	return false
+}
+
+func (x *Boot) GetGuard() *Guard {
+	if x != nil {
+		return x.Guard
+	}
+	return nil
 }
 
 func (x *Boot) GetReplicated() bool {
@@ -5679,6 +5719,60 @@ func (x *Volume) GetFileServer() *FileServer {
 }
 
 // FileServer is the NFS server of a volume. Only for hosts with the feature "file-systems".
+// Guard says whether a guest or a file server is released from the host's guardian. It is missing if the servers never
+// release anything on this host.
+type Guard struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Round         int64                  `protobuf:"varint,1,opt,name=round,proto3" json:"round,omitempty"`       // changes with released, and returns in the host's reports
+	Released      bool                   `protobuf:"varint,2,opt,name=released,proto3" json:"released,omitempty"` // the servers no longer count on the guardian, so the host removes the mark
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Guard) Reset() {
+	*x = Guard{}
+	mi := &file_agent_proto_msgTypes[50]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Guard) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Guard) ProtoMessage() {}
+
+func (x *Guard) ProtoReflect() protoreflect.Message {
+	mi := &file_agent_proto_msgTypes[50]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Guard.ProtoReflect.Descriptor instead.
+func (*Guard) Descriptor() ([]byte, []int) {
+	return file_agent_proto_rawDescGZIP(), []int{50}
+}
+
+func (x *Guard) GetRound() int64 {
+	if x != nil {
+		return x.Round
+	}
+	return 0
+}
+
+func (x *Guard) GetReleased() bool {
+	if x != nil {
+		return x.Released
+	}
+	return false
+}
+
 type FileServer struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	FileSystem    string                 `protobuf:"bytes,1,opt,name=file_system,json=fileSystem,proto3" json:"file_system,omitempty"`
@@ -5690,13 +5784,14 @@ type FileServer struct {
 	Guarded       bool                   `protobuf:"varint,7,opt,name=guarded,proto3" json:"guarded,omitempty"`       // the server runs only while the host has its lease
 	Replicated    bool                   `protobuf:"varint,8,opt,name=replicated,proto3" json:"replicated,omitempty"` // the file system may have failed over while this host was away
 	Ticket        int64                  `protobuf:"varint,9,opt,name=ticket,proto3" json:"ticket,omitempty"`         // from the host's status; a guarded or replicated server waits for it
+	Guard         *Guard                 `protobuf:"bytes,2480,opt,name=guard,proto3" json:"guard,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
 func (x *FileServer) Reset() {
 	*x = FileServer{}
-	mi := &file_agent_proto_msgTypes[50]
+	mi := &file_agent_proto_msgTypes[51]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5708,7 +5803,7 @@ func (x *FileServer) String() string {
 func (*FileServer) ProtoMessage() {}
 
 func (x *FileServer) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[50]
+	mi := &file_agent_proto_msgTypes[51]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5721,7 +5816,7 @@ func (x *FileServer) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use FileServer.ProtoReflect.Descriptor instead.
 func (*FileServer) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{50}
+	return file_agent_proto_rawDescGZIP(), []int{51}
 }
 
 func (x *FileServer) GetFileSystem() string {
@@ -5787,6 +5882,13 @@ func (x *FileServer) GetTicket() int64 {
 	return 0
 }
 
+func (x *FileServer) GetGuard() *Guard {
+	if x != nil {
+		return x.Guard
+	}
+	return nil
+}
+
 type FileServerStatus struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Volume        string                 `protobuf:"bytes,1,opt,name=volume,proto3" json:"volume,omitempty"`
@@ -5797,13 +5899,14 @@ type FileServerStatus struct {
 	Ticket        int64                  `protobuf:"varint,6,opt,name=ticket,proto3" json:"ticket,omitempty"`
 	Stopped       int64                  `protobuf:"varint,7,opt,name=stopped,proto3" json:"stopped,omitempty"` // FileServer.move
 	UsedBytes     int64                  `protobuf:"varint,8,opt,name=used_bytes,json=usedBytes,proto3" json:"used_bytes,omitempty"`
+	GuardRound    int64                  `protobuf:"varint,2480,opt,name=guard_round,json=guardRound,proto3" json:"guard_round,omitempty"` // the Guard.round that the host has followed
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
 func (x *FileServerStatus) Reset() {
 	*x = FileServerStatus{}
-	mi := &file_agent_proto_msgTypes[51]
+	mi := &file_agent_proto_msgTypes[52]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5815,7 +5918,7 @@ func (x *FileServerStatus) String() string {
 func (*FileServerStatus) ProtoMessage() {}
 
 func (x *FileServerStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[51]
+	mi := &file_agent_proto_msgTypes[52]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5828,7 +5931,7 @@ func (x *FileServerStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use FileServerStatus.ProtoReflect.Descriptor instead.
 func (*FileServerStatus) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{51}
+	return file_agent_proto_rawDescGZIP(), []int{52}
 }
 
 func (x *FileServerStatus) GetVolume() string {
@@ -5887,6 +5990,13 @@ func (x *FileServerStatus) GetUsedBytes() int64 {
 	return 0
 }
 
+func (x *FileServerStatus) GetGuardRound() int64 {
+	if x != nil {
+		return x.GuardRound
+	}
+	return 0
+}
+
 // PoolMove asks for a volume's file to be in another pool of its host. The number tells the volume's moves apart.
 type PoolMove struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -5898,7 +6008,7 @@ type PoolMove struct {
 
 func (x *PoolMove) Reset() {
 	*x = PoolMove{}
-	mi := &file_agent_proto_msgTypes[52]
+	mi := &file_agent_proto_msgTypes[53]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5910,7 +6020,7 @@ func (x *PoolMove) String() string {
 func (*PoolMove) ProtoMessage() {}
 
 func (x *PoolMove) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[52]
+	mi := &file_agent_proto_msgTypes[53]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5923,7 +6033,7 @@ func (x *PoolMove) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PoolMove.ProtoReflect.Descriptor instead.
 func (*PoolMove) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{52}
+	return file_agent_proto_rawDescGZIP(), []int{53}
 }
 
 func (x *PoolMove) GetTo() string {
@@ -5952,7 +6062,7 @@ type PoolMoveStatus struct {
 
 func (x *PoolMoveStatus) Reset() {
 	*x = PoolMoveStatus{}
-	mi := &file_agent_proto_msgTypes[53]
+	mi := &file_agent_proto_msgTypes[54]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5964,7 +6074,7 @@ func (x *PoolMoveStatus) String() string {
 func (*PoolMoveStatus) ProtoMessage() {}
 
 func (x *PoolMoveStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[53]
+	mi := &file_agent_proto_msgTypes[54]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5977,7 +6087,7 @@ func (x *PoolMoveStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PoolMoveStatus.ProtoReflect.Descriptor instead.
 func (*PoolMoveStatus) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{53}
+	return file_agent_proto_rawDescGZIP(), []int{54}
 }
 
 func (x *PoolMoveStatus) GetNumber() int64 {
@@ -6024,7 +6134,7 @@ type Pool struct {
 
 func (x *Pool) Reset() {
 	*x = Pool{}
-	mi := &file_agent_proto_msgTypes[54]
+	mi := &file_agent_proto_msgTypes[55]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6036,7 +6146,7 @@ func (x *Pool) String() string {
 func (*Pool) ProtoMessage() {}
 
 func (x *Pool) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[54]
+	mi := &file_agent_proto_msgTypes[55]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6049,7 +6159,7 @@ func (x *Pool) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Pool.ProtoReflect.Descriptor instead.
 func (*Pool) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{54}
+	return file_agent_proto_rawDescGZIP(), []int{55}
 }
 
 func (x *Pool) GetName() string {
@@ -6115,7 +6225,7 @@ type Drive struct {
 
 func (x *Drive) Reset() {
 	*x = Drive{}
-	mi := &file_agent_proto_msgTypes[55]
+	mi := &file_agent_proto_msgTypes[56]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6127,7 +6237,7 @@ func (x *Drive) String() string {
 func (*Drive) ProtoMessage() {}
 
 func (x *Drive) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[55]
+	mi := &file_agent_proto_msgTypes[56]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6140,7 +6250,7 @@ func (x *Drive) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Drive.ProtoReflect.Descriptor instead.
 func (*Drive) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{55}
+	return file_agent_proto_rawDescGZIP(), []int{56}
 }
 
 func (x *Drive) GetDevice() string {
@@ -6191,7 +6301,7 @@ type ChangePool struct {
 
 func (x *ChangePool) Reset() {
 	*x = ChangePool{}
-	mi := &file_agent_proto_msgTypes[56]
+	mi := &file_agent_proto_msgTypes[57]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6203,7 +6313,7 @@ func (x *ChangePool) String() string {
 func (*ChangePool) ProtoMessage() {}
 
 func (x *ChangePool) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[56]
+	mi := &file_agent_proto_msgTypes[57]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6216,7 +6326,7 @@ func (x *ChangePool) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ChangePool.ProtoReflect.Descriptor instead.
 func (*ChangePool) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{56}
+	return file_agent_proto_rawDescGZIP(), []int{57}
 }
 
 func (x *ChangePool) GetKind() ChangePool_Kind {
@@ -6258,7 +6368,7 @@ type PoolChanged struct {
 
 func (x *PoolChanged) Reset() {
 	*x = PoolChanged{}
-	mi := &file_agent_proto_msgTypes[57]
+	mi := &file_agent_proto_msgTypes[58]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6270,7 +6380,7 @@ func (x *PoolChanged) String() string {
 func (*PoolChanged) ProtoMessage() {}
 
 func (x *PoolChanged) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[57]
+	mi := &file_agent_proto_msgTypes[58]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6283,7 +6393,7 @@ func (x *PoolChanged) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PoolChanged.ProtoReflect.Descriptor instead.
 func (*PoolChanged) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{57}
+	return file_agent_proto_rawDescGZIP(), []int{58}
 }
 
 func (x *PoolChanged) GetOnDefaultDisk() bool {
@@ -6318,7 +6428,7 @@ type KeyRequest struct {
 
 func (x *KeyRequest) Reset() {
 	*x = KeyRequest{}
-	mi := &file_agent_proto_msgTypes[58]
+	mi := &file_agent_proto_msgTypes[59]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6330,7 +6440,7 @@ func (x *KeyRequest) String() string {
 func (*KeyRequest) ProtoMessage() {}
 
 func (x *KeyRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[58]
+	mi := &file_agent_proto_msgTypes[59]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6343,7 +6453,7 @@ func (x *KeyRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use KeyRequest.ProtoReflect.Descriptor instead.
 func (*KeyRequest) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{58}
+	return file_agent_proto_rawDescGZIP(), []int{59}
 }
 
 func (x *KeyRequest) GetHostId() string {
@@ -6370,7 +6480,7 @@ type DataKey struct {
 
 func (x *DataKey) Reset() {
 	*x = DataKey{}
-	mi := &file_agent_proto_msgTypes[59]
+	mi := &file_agent_proto_msgTypes[60]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6382,7 +6492,7 @@ func (x *DataKey) String() string {
 func (*DataKey) ProtoMessage() {}
 
 func (x *DataKey) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[59]
+	mi := &file_agent_proto_msgTypes[60]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6395,7 +6505,7 @@ func (x *DataKey) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DataKey.ProtoReflect.Descriptor instead.
 func (*DataKey) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{59}
+	return file_agent_proto_rawDescGZIP(), []int{60}
 }
 
 func (x *DataKey) GetKey() []byte {
@@ -6418,7 +6528,7 @@ type VolumeFrom struct {
 
 func (x *VolumeFrom) Reset() {
 	*x = VolumeFrom{}
-	mi := &file_agent_proto_msgTypes[60]
+	mi := &file_agent_proto_msgTypes[61]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6430,7 +6540,7 @@ func (x *VolumeFrom) String() string {
 func (*VolumeFrom) ProtoMessage() {}
 
 func (x *VolumeFrom) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[60]
+	mi := &file_agent_proto_msgTypes[61]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6443,7 +6553,7 @@ func (x *VolumeFrom) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use VolumeFrom.ProtoReflect.Descriptor instead.
 func (*VolumeFrom) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{60}
+	return file_agent_proto_rawDescGZIP(), []int{61}
 }
 
 func (x *VolumeFrom) GetHost() string {
@@ -6486,7 +6596,7 @@ type PeerRepository struct {
 
 func (x *PeerRepository) Reset() {
 	*x = PeerRepository{}
-	mi := &file_agent_proto_msgTypes[61]
+	mi := &file_agent_proto_msgTypes[62]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6498,7 +6608,7 @@ func (x *PeerRepository) String() string {
 func (*PeerRepository) ProtoMessage() {}
 
 func (x *PeerRepository) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[61]
+	mi := &file_agent_proto_msgTypes[62]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6511,7 +6621,7 @@ func (x *PeerRepository) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PeerRepository.ProtoReflect.Descriptor instead.
 func (*PeerRepository) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{61}
+	return file_agent_proto_rawDescGZIP(), []int{62}
 }
 
 func (x *PeerRepository) GetHost() string {
@@ -6547,7 +6657,7 @@ type CopySnapshots struct {
 
 func (x *CopySnapshots) Reset() {
 	*x = CopySnapshots{}
-	mi := &file_agent_proto_msgTypes[62]
+	mi := &file_agent_proto_msgTypes[63]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6559,7 +6669,7 @@ func (x *CopySnapshots) String() string {
 func (*CopySnapshots) ProtoMessage() {}
 
 func (x *CopySnapshots) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[62]
+	mi := &file_agent_proto_msgTypes[63]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6572,7 +6682,7 @@ func (x *CopySnapshots) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CopySnapshots.ProtoReflect.Descriptor instead.
 func (*CopySnapshots) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{62}
+	return file_agent_proto_rawDescGZIP(), []int{63}
 }
 
 func (x *CopySnapshots) GetFrom() *PeerRepository {
@@ -6612,7 +6722,7 @@ type HoldSnapshots struct {
 
 func (x *HoldSnapshots) Reset() {
 	*x = HoldSnapshots{}
-	mi := &file_agent_proto_msgTypes[63]
+	mi := &file_agent_proto_msgTypes[64]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6624,7 +6734,7 @@ func (x *HoldSnapshots) String() string {
 func (*HoldSnapshots) ProtoMessage() {}
 
 func (x *HoldSnapshots) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[63]
+	mi := &file_agent_proto_msgTypes[64]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6637,7 +6747,7 @@ func (x *HoldSnapshots) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HoldSnapshots.ProtoReflect.Descriptor instead.
 func (*HoldSnapshots) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{63}
+	return file_agent_proto_rawDescGZIP(), []int{64}
 }
 
 func (x *HoldSnapshots) GetRepository() string {
@@ -6700,7 +6810,7 @@ type HeldSnapshots struct {
 
 func (x *HeldSnapshots) Reset() {
 	*x = HeldSnapshots{}
-	mi := &file_agent_proto_msgTypes[64]
+	mi := &file_agent_proto_msgTypes[65]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6712,7 +6822,7 @@ func (x *HeldSnapshots) String() string {
 func (*HeldSnapshots) ProtoMessage() {}
 
 func (x *HeldSnapshots) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[64]
+	mi := &file_agent_proto_msgTypes[65]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6725,7 +6835,7 @@ func (x *HeldSnapshots) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HeldSnapshots.ProtoReflect.Descriptor instead.
 func (*HeldSnapshots) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{64}
+	return file_agent_proto_rawDescGZIP(), []int{65}
 }
 
 func (x *HeldSnapshots) GetDamage() map[string]string {
@@ -6760,7 +6870,7 @@ type RemoveSnapshots struct {
 
 func (x *RemoveSnapshots) Reset() {
 	*x = RemoveSnapshots{}
-	mi := &file_agent_proto_msgTypes[65]
+	mi := &file_agent_proto_msgTypes[66]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6772,7 +6882,7 @@ func (x *RemoveSnapshots) String() string {
 func (*RemoveSnapshots) ProtoMessage() {}
 
 func (x *RemoveSnapshots) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[65]
+	mi := &file_agent_proto_msgTypes[66]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6785,7 +6895,7 @@ func (x *RemoveSnapshots) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RemoveSnapshots.ProtoReflect.Descriptor instead.
 func (*RemoveSnapshots) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{65}
+	return file_agent_proto_rawDescGZIP(), []int{66}
 }
 
 func (x *RemoveSnapshots) GetRepository() string {
@@ -6832,7 +6942,7 @@ type Snapshot struct {
 
 func (x *Snapshot) Reset() {
 	*x = Snapshot{}
-	mi := &file_agent_proto_msgTypes[66]
+	mi := &file_agent_proto_msgTypes[67]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6844,7 +6954,7 @@ func (x *Snapshot) String() string {
 func (*Snapshot) ProtoMessage() {}
 
 func (x *Snapshot) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[66]
+	mi := &file_agent_proto_msgTypes[67]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6857,7 +6967,7 @@ func (x *Snapshot) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Snapshot.ProtoReflect.Descriptor instead.
 func (*Snapshot) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{66}
+	return file_agent_proto_rawDescGZIP(), []int{67}
 }
 
 func (x *Snapshot) GetId() string {
@@ -6989,7 +7099,7 @@ type IncomingReplica struct {
 
 func (x *IncomingReplica) Reset() {
 	*x = IncomingReplica{}
-	mi := &file_agent_proto_msgTypes[67]
+	mi := &file_agent_proto_msgTypes[68]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7001,7 +7111,7 @@ func (x *IncomingReplica) String() string {
 func (*IncomingReplica) ProtoMessage() {}
 
 func (x *IncomingReplica) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[67]
+	mi := &file_agent_proto_msgTypes[68]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7014,7 +7124,7 @@ func (x *IncomingReplica) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use IncomingReplica.ProtoReflect.Descriptor instead.
 func (*IncomingReplica) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{67}
+	return file_agent_proto_rawDescGZIP(), []int{68}
 }
 
 func (x *IncomingReplica) GetHost() string {
@@ -7049,7 +7159,7 @@ type Import struct {
 
 func (x *Import) Reset() {
 	*x = Import{}
-	mi := &file_agent_proto_msgTypes[68]
+	mi := &file_agent_proto_msgTypes[69]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7061,7 +7171,7 @@ func (x *Import) String() string {
 func (*Import) ProtoMessage() {}
 
 func (x *Import) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[68]
+	mi := &file_agent_proto_msgTypes[69]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7074,7 +7184,7 @@ func (x *Import) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Import.ProtoReflect.Descriptor instead.
 func (*Import) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{68}
+	return file_agent_proto_rawDescGZIP(), []int{69}
 }
 
 func (x *Import) GetUrl() string {
@@ -7197,7 +7307,7 @@ type Appliance struct {
 
 func (x *Appliance) Reset() {
 	*x = Appliance{}
-	mi := &file_agent_proto_msgTypes[69]
+	mi := &file_agent_proto_msgTypes[70]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7209,7 +7319,7 @@ func (x *Appliance) String() string {
 func (*Appliance) ProtoMessage() {}
 
 func (x *Appliance) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[69]
+	mi := &file_agent_proto_msgTypes[70]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7222,7 +7332,7 @@ func (x *Appliance) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Appliance.ProtoReflect.Descriptor instead.
 func (*Appliance) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{69}
+	return file_agent_proto_rawDescGZIP(), []int{70}
 }
 
 func (x *Appliance) GetDisks() int32 {
@@ -7284,7 +7394,7 @@ type Export struct {
 
 func (x *Export) Reset() {
 	*x = Export{}
-	mi := &file_agent_proto_msgTypes[70]
+	mi := &file_agent_proto_msgTypes[71]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7296,7 +7406,7 @@ func (x *Export) String() string {
 func (*Export) ProtoMessage() {}
 
 func (x *Export) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[70]
+	mi := &file_agent_proto_msgTypes[71]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7309,7 +7419,7 @@ func (x *Export) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Export.ProtoReflect.Descriptor instead.
 func (*Export) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{70}
+	return file_agent_proto_rawDescGZIP(), []int{71}
 }
 
 func (x *Export) GetId() string {
@@ -7381,7 +7491,7 @@ type Upload struct {
 
 func (x *Upload) Reset() {
 	*x = Upload{}
-	mi := &file_agent_proto_msgTypes[71]
+	mi := &file_agent_proto_msgTypes[72]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7393,7 +7503,7 @@ func (x *Upload) String() string {
 func (*Upload) ProtoMessage() {}
 
 func (x *Upload) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[71]
+	mi := &file_agent_proto_msgTypes[72]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7406,7 +7516,7 @@ func (x *Upload) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Upload.ProtoReflect.Descriptor instead.
 func (*Upload) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{71}
+	return file_agent_proto_rawDescGZIP(), []int{72}
 }
 
 func (x *Upload) GetSizeGib() int64 {
@@ -7452,7 +7562,7 @@ type Line struct {
 
 func (x *Line) Reset() {
 	*x = Line{}
-	mi := &file_agent_proto_msgTypes[72]
+	mi := &file_agent_proto_msgTypes[73]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7464,7 +7574,7 @@ func (x *Line) String() string {
 func (*Line) ProtoMessage() {}
 
 func (x *Line) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[72]
+	mi := &file_agent_proto_msgTypes[73]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7477,7 +7587,7 @@ func (x *Line) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Line.ProtoReflect.Descriptor instead.
 func (*Line) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{72}
+	return file_agent_proto_rawDescGZIP(), []int{73}
 }
 
 func (x *Line) GetId() string {
@@ -7547,7 +7657,7 @@ type VPC struct {
 
 func (x *VPC) Reset() {
 	*x = VPC{}
-	mi := &file_agent_proto_msgTypes[73]
+	mi := &file_agent_proto_msgTypes[74]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7559,7 +7669,7 @@ func (x *VPC) String() string {
 func (*VPC) ProtoMessage() {}
 
 func (x *VPC) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[73]
+	mi := &file_agent_proto_msgTypes[74]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7572,7 +7682,7 @@ func (x *VPC) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use VPC.ProtoReflect.Descriptor instead.
 func (*VPC) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{73}
+	return file_agent_proto_rawDescGZIP(), []int{74}
 }
 
 func (x *VPC) GetId() string {
@@ -7719,7 +7829,7 @@ type ACL struct {
 
 func (x *ACL) Reset() {
 	*x = ACL{}
-	mi := &file_agent_proto_msgTypes[74]
+	mi := &file_agent_proto_msgTypes[75]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7731,7 +7841,7 @@ func (x *ACL) String() string {
 func (*ACL) ProtoMessage() {}
 
 func (x *ACL) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[74]
+	mi := &file_agent_proto_msgTypes[75]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7744,7 +7854,7 @@ func (x *ACL) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ACL.ProtoReflect.Descriptor instead.
 func (*ACL) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{74}
+	return file_agent_proto_rawDescGZIP(), []int{75}
 }
 
 func (x *ACL) GetId() string {
@@ -7782,7 +7892,7 @@ type ACLEntry struct {
 
 func (x *ACLEntry) Reset() {
 	*x = ACLEntry{}
-	mi := &file_agent_proto_msgTypes[75]
+	mi := &file_agent_proto_msgTypes[76]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7794,7 +7904,7 @@ func (x *ACLEntry) String() string {
 func (*ACLEntry) ProtoMessage() {}
 
 func (x *ACLEntry) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[75]
+	mi := &file_agent_proto_msgTypes[76]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7807,7 +7917,7 @@ func (x *ACLEntry) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ACLEntry.ProtoReflect.Descriptor instead.
 func (*ACLEntry) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{75}
+	return file_agent_proto_rawDescGZIP(), []int{76}
 }
 
 func (x *ACLEntry) GetEgress() bool {
@@ -7865,7 +7975,7 @@ type Peering struct {
 
 func (x *Peering) Reset() {
 	*x = Peering{}
-	mi := &file_agent_proto_msgTypes[76]
+	mi := &file_agent_proto_msgTypes[77]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7877,7 +7987,7 @@ func (x *Peering) String() string {
 func (*Peering) ProtoMessage() {}
 
 func (x *Peering) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[76]
+	mi := &file_agent_proto_msgTypes[77]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7890,7 +8000,7 @@ func (x *Peering) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Peering.ProtoReflect.Descriptor instead.
 func (*Peering) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{76}
+	return file_agent_proto_rawDescGZIP(), []int{77}
 }
 
 func (x *Peering) GetId() string {
@@ -7940,7 +8050,7 @@ type HostedZone struct {
 
 func (x *HostedZone) Reset() {
 	*x = HostedZone{}
-	mi := &file_agent_proto_msgTypes[77]
+	mi := &file_agent_proto_msgTypes[78]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7952,7 +8062,7 @@ func (x *HostedZone) String() string {
 func (*HostedZone) ProtoMessage() {}
 
 func (x *HostedZone) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[77]
+	mi := &file_agent_proto_msgTypes[78]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7965,7 +8075,7 @@ func (x *HostedZone) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HostedZone.ProtoReflect.Descriptor instead.
 func (*HostedZone) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{77}
+	return file_agent_proto_rawDescGZIP(), []int{78}
 }
 
 func (x *HostedZone) GetId() string {
@@ -8013,7 +8123,7 @@ type RecordSet struct {
 
 func (x *RecordSet) Reset() {
 	*x = RecordSet{}
-	mi := &file_agent_proto_msgTypes[78]
+	mi := &file_agent_proto_msgTypes[79]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8025,7 +8135,7 @@ func (x *RecordSet) String() string {
 func (*RecordSet) ProtoMessage() {}
 
 func (x *RecordSet) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[78]
+	mi := &file_agent_proto_msgTypes[79]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8038,7 +8148,7 @@ func (x *RecordSet) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RecordSet.ProtoReflect.Descriptor instead.
 func (*RecordSet) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{78}
+	return file_agent_proto_rawDescGZIP(), []int{79}
 }
 
 func (x *RecordSet) GetZone() string {
@@ -8150,7 +8260,7 @@ type PrefixList struct {
 
 func (x *PrefixList) Reset() {
 	*x = PrefixList{}
-	mi := &file_agent_proto_msgTypes[79]
+	mi := &file_agent_proto_msgTypes[80]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8162,7 +8272,7 @@ func (x *PrefixList) String() string {
 func (*PrefixList) ProtoMessage() {}
 
 func (x *PrefixList) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[79]
+	mi := &file_agent_proto_msgTypes[80]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8175,7 +8285,7 @@ func (x *PrefixList) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PrefixList.ProtoReflect.Descriptor instead.
 func (*PrefixList) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{79}
+	return file_agent_proto_rawDescGZIP(), []int{80}
 }
 
 func (x *PrefixList) GetId() string {
@@ -8218,7 +8328,7 @@ type Name struct {
 
 func (x *Name) Reset() {
 	*x = Name{}
-	mi := &file_agent_proto_msgTypes[80]
+	mi := &file_agent_proto_msgTypes[81]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8230,7 +8340,7 @@ func (x *Name) String() string {
 func (*Name) ProtoMessage() {}
 
 func (x *Name) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[80]
+	mi := &file_agent_proto_msgTypes[81]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8243,7 +8353,7 @@ func (x *Name) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Name.ProtoReflect.Descriptor instead.
 func (*Name) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{80}
+	return file_agent_proto_rawDescGZIP(), []int{81}
 }
 
 func (x *Name) GetHost() string {
@@ -8321,7 +8431,7 @@ type FlowLog struct {
 
 func (x *FlowLog) Reset() {
 	*x = FlowLog{}
-	mi := &file_agent_proto_msgTypes[81]
+	mi := &file_agent_proto_msgTypes[82]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8333,7 +8443,7 @@ func (x *FlowLog) String() string {
 func (*FlowLog) ProtoMessage() {}
 
 func (x *FlowLog) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[81]
+	mi := &file_agent_proto_msgTypes[82]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8346,7 +8456,7 @@ func (x *FlowLog) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use FlowLog.ProtoReflect.Descriptor instead.
 func (*FlowLog) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{81}
+	return file_agent_proto_rawDescGZIP(), []int{82}
 }
 
 func (x *FlowLog) GetId() string {
@@ -8423,7 +8533,7 @@ type Mirror struct {
 
 func (x *Mirror) Reset() {
 	*x = Mirror{}
-	mi := &file_agent_proto_msgTypes[82]
+	mi := &file_agent_proto_msgTypes[83]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8435,7 +8545,7 @@ func (x *Mirror) String() string {
 func (*Mirror) ProtoMessage() {}
 
 func (x *Mirror) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[82]
+	mi := &file_agent_proto_msgTypes[83]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8448,7 +8558,7 @@ func (x *Mirror) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Mirror.ProtoReflect.Descriptor instead.
 func (*Mirror) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{82}
+	return file_agent_proto_rawDescGZIP(), []int{83}
 }
 
 func (x *Mirror) GetInterfaceId() string {
@@ -8480,7 +8590,7 @@ type Encryption struct {
 
 func (x *Encryption) Reset() {
 	*x = Encryption{}
-	mi := &file_agent_proto_msgTypes[83]
+	mi := &file_agent_proto_msgTypes[84]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8492,7 +8602,7 @@ func (x *Encryption) String() string {
 func (*Encryption) ProtoMessage() {}
 
 func (x *Encryption) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[83]
+	mi := &file_agent_proto_msgTypes[84]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8505,7 +8615,7 @@ func (x *Encryption) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Encryption.ProtoReflect.Descriptor instead.
 func (*Encryption) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{83}
+	return file_agent_proto_rawDescGZIP(), []int{84}
 }
 
 func (x *Encryption) GetStep() int64 {
@@ -8554,7 +8664,7 @@ type TunnelKey struct {
 
 func (x *TunnelKey) Reset() {
 	*x = TunnelKey{}
-	mi := &file_agent_proto_msgTypes[84]
+	mi := &file_agent_proto_msgTypes[85]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8566,7 +8676,7 @@ func (x *TunnelKey) String() string {
 func (*TunnelKey) ProtoMessage() {}
 
 func (x *TunnelKey) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[84]
+	mi := &file_agent_proto_msgTypes[85]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8579,7 +8689,7 @@ func (x *TunnelKey) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TunnelKey.ProtoReflect.Descriptor instead.
 func (*TunnelKey) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{84}
+	return file_agent_proto_rawDescGZIP(), []int{85}
 }
 
 func (x *TunnelKey) GetGeneration() int64 {
@@ -8618,7 +8728,7 @@ type EncryptionStatus struct {
 
 func (x *EncryptionStatus) Reset() {
 	*x = EncryptionStatus{}
-	mi := &file_agent_proto_msgTypes[85]
+	mi := &file_agent_proto_msgTypes[86]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8630,7 +8740,7 @@ func (x *EncryptionStatus) String() string {
 func (*EncryptionStatus) ProtoMessage() {}
 
 func (x *EncryptionStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[85]
+	mi := &file_agent_proto_msgTypes[86]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8643,7 +8753,7 @@ func (x *EncryptionStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use EncryptionStatus.ProtoReflect.Descriptor instead.
 func (*EncryptionStatus) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{85}
+	return file_agent_proto_rawDescGZIP(), []int{86}
 }
 
 func (x *EncryptionStatus) GetStep() int64 {
@@ -8702,7 +8812,7 @@ type DHCPOptions struct {
 
 func (x *DHCPOptions) Reset() {
 	*x = DHCPOptions{}
-	mi := &file_agent_proto_msgTypes[86]
+	mi := &file_agent_proto_msgTypes[87]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8714,7 +8824,7 @@ func (x *DHCPOptions) String() string {
 func (*DHCPOptions) ProtoMessage() {}
 
 func (x *DHCPOptions) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[86]
+	mi := &file_agent_proto_msgTypes[87]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8727,7 +8837,7 @@ func (x *DHCPOptions) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DHCPOptions.ProtoReflect.Descriptor instead.
 func (*DHCPOptions) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{86}
+	return file_agent_proto_rawDescGZIP(), []int{87}
 }
 
 func (x *DHCPOptions) GetDomainName() string {
@@ -8782,7 +8892,7 @@ type Subnet struct {
 
 func (x *Subnet) Reset() {
 	*x = Subnet{}
-	mi := &file_agent_proto_msgTypes[87]
+	mi := &file_agent_proto_msgTypes[88]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8794,7 +8904,7 @@ func (x *Subnet) String() string {
 func (*Subnet) ProtoMessage() {}
 
 func (x *Subnet) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[87]
+	mi := &file_agent_proto_msgTypes[88]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8807,7 +8917,7 @@ func (x *Subnet) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Subnet.ProtoReflect.Descriptor instead.
 func (*Subnet) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{87}
+	return file_agent_proto_rawDescGZIP(), []int{88}
 }
 
 func (x *Subnet) GetId() string {
@@ -8883,7 +8993,7 @@ type Route struct {
 
 func (x *Route) Reset() {
 	*x = Route{}
-	mi := &file_agent_proto_msgTypes[88]
+	mi := &file_agent_proto_msgTypes[89]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8895,7 +9005,7 @@ func (x *Route) String() string {
 func (*Route) ProtoMessage() {}
 
 func (x *Route) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[88]
+	mi := &file_agent_proto_msgTypes[89]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8908,7 +9018,7 @@ func (x *Route) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Route.ProtoReflect.Descriptor instead.
 func (*Route) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{88}
+	return file_agent_proto_rawDescGZIP(), []int{89}
 }
 
 func (x *Route) GetDestination() string {
@@ -8937,7 +9047,7 @@ type Members struct {
 
 func (x *Members) Reset() {
 	*x = Members{}
-	mi := &file_agent_proto_msgTypes[89]
+	mi := &file_agent_proto_msgTypes[90]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8949,7 +9059,7 @@ func (x *Members) String() string {
 func (*Members) ProtoMessage() {}
 
 func (x *Members) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[89]
+	mi := &file_agent_proto_msgTypes[90]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8962,7 +9072,7 @@ func (x *Members) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Members.ProtoReflect.Descriptor instead.
 func (*Members) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{89}
+	return file_agent_proto_rawDescGZIP(), []int{90}
 }
 
 func (x *Members) GetAddresses() []string {
@@ -9000,7 +9110,7 @@ type Remote struct {
 
 func (x *Remote) Reset() {
 	*x = Remote{}
-	mi := &file_agent_proto_msgTypes[90]
+	mi := &file_agent_proto_msgTypes[91]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9012,7 +9122,7 @@ func (x *Remote) String() string {
 func (*Remote) ProtoMessage() {}
 
 func (x *Remote) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[90]
+	mi := &file_agent_proto_msgTypes[91]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9025,7 +9135,7 @@ func (x *Remote) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Remote.ProtoReflect.Descriptor instead.
 func (*Remote) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{90}
+	return file_agent_proto_rawDescGZIP(), []int{91}
 }
 
 func (x *Remote) GetId() string {
@@ -9128,7 +9238,7 @@ type Group struct {
 
 func (x *Group) Reset() {
 	*x = Group{}
-	mi := &file_agent_proto_msgTypes[91]
+	mi := &file_agent_proto_msgTypes[92]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9140,7 +9250,7 @@ func (x *Group) String() string {
 func (*Group) ProtoMessage() {}
 
 func (x *Group) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[91]
+	mi := &file_agent_proto_msgTypes[92]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9153,7 +9263,7 @@ func (x *Group) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Group.ProtoReflect.Descriptor instead.
 func (*Group) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{91}
+	return file_agent_proto_rawDescGZIP(), []int{92}
 }
 
 func (x *Group) GetId() string {
@@ -9223,7 +9333,7 @@ type Neighbour struct {
 
 func (x *Neighbour) Reset() {
 	*x = Neighbour{}
-	mi := &file_agent_proto_msgTypes[92]
+	mi := &file_agent_proto_msgTypes[93]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9235,7 +9345,7 @@ func (x *Neighbour) String() string {
 func (*Neighbour) ProtoMessage() {}
 
 func (x *Neighbour) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[92]
+	mi := &file_agent_proto_msgTypes[93]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9248,7 +9358,7 @@ func (x *Neighbour) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Neighbour.ProtoReflect.Descriptor instead.
 func (*Neighbour) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{92}
+	return file_agent_proto_rawDescGZIP(), []int{93}
 }
 
 func (x *Neighbour) GetId() string {
@@ -9316,7 +9426,7 @@ type Rule struct {
 
 func (x *Rule) Reset() {
 	*x = Rule{}
-	mi := &file_agent_proto_msgTypes[93]
+	mi := &file_agent_proto_msgTypes[94]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9328,7 +9438,7 @@ func (x *Rule) String() string {
 func (*Rule) ProtoMessage() {}
 
 func (x *Rule) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[93]
+	mi := &file_agent_proto_msgTypes[94]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9341,7 +9451,7 @@ func (x *Rule) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Rule.ProtoReflect.Descriptor instead.
 func (*Rule) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{93}
+	return file_agent_proto_rawDescGZIP(), []int{94}
 }
 
 func (x *Rule) GetId() string {
@@ -9418,7 +9528,7 @@ type Report struct {
 
 func (x *Report) Reset() {
 	*x = Report{}
-	mi := &file_agent_proto_msgTypes[94]
+	mi := &file_agent_proto_msgTypes[95]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9430,7 +9540,7 @@ func (x *Report) String() string {
 func (*Report) ProtoMessage() {}
 
 func (x *Report) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[94]
+	mi := &file_agent_proto_msgTypes[95]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9443,7 +9553,7 @@ func (x *Report) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Report.ProtoReflect.Descriptor instead.
 func (*Report) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{94}
+	return file_agent_proto_rawDescGZIP(), []int{95}
 }
 
 func (x *Report) GetBoots() []*BootStatus {
@@ -9519,7 +9629,7 @@ type KeptGuests struct {
 
 func (x *KeptGuests) Reset() {
 	*x = KeptGuests{}
-	mi := &file_agent_proto_msgTypes[95]
+	mi := &file_agent_proto_msgTypes[96]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9531,7 +9641,7 @@ func (x *KeptGuests) String() string {
 func (*KeptGuests) ProtoMessage() {}
 
 func (x *KeptGuests) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[95]
+	mi := &file_agent_proto_msgTypes[96]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9544,7 +9654,7 @@ func (x *KeptGuests) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use KeptGuests.ProtoReflect.Descriptor instead.
 func (*KeptGuests) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{95}
+	return file_agent_proto_rawDescGZIP(), []int{96}
 }
 
 func (x *KeptGuests) GetGuests() []*KeptGuest {
@@ -9567,7 +9677,7 @@ type KeptGuest struct {
 
 func (x *KeptGuest) Reset() {
 	*x = KeptGuest{}
-	mi := &file_agent_proto_msgTypes[96]
+	mi := &file_agent_proto_msgTypes[97]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9579,7 +9689,7 @@ func (x *KeptGuest) String() string {
 func (*KeptGuest) ProtoMessage() {}
 
 func (x *KeptGuest) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[96]
+	mi := &file_agent_proto_msgTypes[97]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9592,7 +9702,7 @@ func (x *KeptGuest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use KeptGuest.ProtoReflect.Descriptor instead.
 func (*KeptGuest) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{96}
+	return file_agent_proto_rawDescGZIP(), []int{97}
 }
 
 func (x *KeptGuest) GetBoot() *Boot {
@@ -9654,7 +9764,7 @@ type HostStatus struct {
 
 func (x *HostStatus) Reset() {
 	*x = HostStatus{}
-	mi := &file_agent_proto_msgTypes[97]
+	mi := &file_agent_proto_msgTypes[98]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9666,7 +9776,7 @@ func (x *HostStatus) String() string {
 func (*HostStatus) ProtoMessage() {}
 
 func (x *HostStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[97]
+	mi := &file_agent_proto_msgTypes[98]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9679,7 +9789,7 @@ func (x *HostStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HostStatus.ProtoReflect.Descriptor instead.
 func (*HostStatus) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{97}
+	return file_agent_proto_rawDescGZIP(), []int{98}
 }
 
 func (x *HostStatus) GetDiskMib() int64 {
@@ -9833,7 +9943,7 @@ type PoolRepository struct {
 
 func (x *PoolRepository) Reset() {
 	*x = PoolRepository{}
-	mi := &file_agent_proto_msgTypes[98]
+	mi := &file_agent_proto_msgTypes[99]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9845,7 +9955,7 @@ func (x *PoolRepository) String() string {
 func (*PoolRepository) ProtoMessage() {}
 
 func (x *PoolRepository) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[98]
+	mi := &file_agent_proto_msgTypes[99]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9858,7 +9968,7 @@ func (x *PoolRepository) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PoolRepository.ProtoReflect.Descriptor instead.
 func (*PoolRepository) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{98}
+	return file_agent_proto_rawDescGZIP(), []int{99}
 }
 
 func (x *PoolRepository) GetPool() string {
@@ -9890,7 +10000,7 @@ type EdgeStatus struct {
 
 func (x *EdgeStatus) Reset() {
 	*x = EdgeStatus{}
-	mi := &file_agent_proto_msgTypes[99]
+	mi := &file_agent_proto_msgTypes[100]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9902,7 +10012,7 @@ func (x *EdgeStatus) String() string {
 func (*EdgeStatus) ProtoMessage() {}
 
 func (x *EdgeStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[99]
+	mi := &file_agent_proto_msgTypes[100]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9915,7 +10025,7 @@ func (x *EdgeStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use EdgeStatus.ProtoReflect.Descriptor instead.
 func (*EdgeStatus) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{99}
+	return file_agent_proto_rawDescGZIP(), []int{100}
 }
 
 func (x *EdgeStatus) GetBgp() []*BGPSession {
@@ -9972,7 +10082,7 @@ type BGPSession struct {
 
 func (x *BGPSession) Reset() {
 	*x = BGPSession{}
-	mi := &file_agent_proto_msgTypes[100]
+	mi := &file_agent_proto_msgTypes[101]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9984,7 +10094,7 @@ func (x *BGPSession) String() string {
 func (*BGPSession) ProtoMessage() {}
 
 func (x *BGPSession) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[100]
+	mi := &file_agent_proto_msgTypes[101]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9997,7 +10107,7 @@ func (x *BGPSession) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BGPSession.ProtoReflect.Descriptor instead.
 func (*BGPSession) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{100}
+	return file_agent_proto_rawDescGZIP(), []int{101}
 }
 
 func (x *BGPSession) GetPeer() string {
@@ -10062,7 +10172,7 @@ type HostDevice struct {
 
 func (x *HostDevice) Reset() {
 	*x = HostDevice{}
-	mi := &file_agent_proto_msgTypes[101]
+	mi := &file_agent_proto_msgTypes[102]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10074,7 +10184,7 @@ func (x *HostDevice) String() string {
 func (*HostDevice) ProtoMessage() {}
 
 func (x *HostDevice) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[101]
+	mi := &file_agent_proto_msgTypes[102]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10087,7 +10197,7 @@ func (x *HostDevice) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HostDevice.ProtoReflect.Descriptor instead.
 func (*HostDevice) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{101}
+	return file_agent_proto_rawDescGZIP(), []int{102}
 }
 
 func (x *HostDevice) GetKind() string {
@@ -10222,7 +10332,7 @@ type BootDevice struct {
 
 func (x *BootDevice) Reset() {
 	*x = BootDevice{}
-	mi := &file_agent_proto_msgTypes[102]
+	mi := &file_agent_proto_msgTypes[103]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10234,7 +10344,7 @@ func (x *BootDevice) String() string {
 func (*BootDevice) ProtoMessage() {}
 
 func (x *BootDevice) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[102]
+	mi := &file_agent_proto_msgTypes[103]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10247,7 +10357,7 @@ func (x *BootDevice) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BootDevice.ProtoReflect.Descriptor instead.
 func (*BootDevice) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{102}
+	return file_agent_proto_rawDescGZIP(), []int{103}
 }
 
 func (x *BootDevice) GetKind() string {
@@ -10283,7 +10393,7 @@ type NATStatus struct {
 
 func (x *NATStatus) Reset() {
 	*x = NATStatus{}
-	mi := &file_agent_proto_msgTypes[103]
+	mi := &file_agent_proto_msgTypes[104]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10295,7 +10405,7 @@ func (x *NATStatus) String() string {
 func (*NATStatus) ProtoMessage() {}
 
 func (x *NATStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[103]
+	mi := &file_agent_proto_msgTypes[104]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10308,7 +10418,7 @@ func (x *NATStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use NATStatus.ProtoReflect.Descriptor instead.
 func (*NATStatus) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{103}
+	return file_agent_proto_rawDescGZIP(), []int{104}
 }
 
 func (x *NATStatus) GetId() string {
@@ -10334,8 +10444,9 @@ type BootStatus struct {
 	ReasonCode    string                 `protobuf:"bytes,5,opt,name=reason_code,json=reasonCode,proto3" json:"reason_code,omitempty"`
 	ReasonMessage string                 `protobuf:"bytes,6,opt,name=reason_message,json=reasonMessage,proto3" json:"reason_message,omitempty"`
 	Steps         []*Step                `protobuf:"bytes,7,rep,name=steps,proto3" json:"steps,omitempty"`
-	Guarded       bool                   `protobuf:"varint,8,opt,name=guarded,proto3" json:"guarded,omitempty"` // the guardian ends it when the lease has run out
-	Ready         bool                   `protobuf:"varint,9,opt,name=ready,proto3" json:"ready,omitempty"`     // for the guest that is to come here
+	Guarded       bool                   `protobuf:"varint,8,opt,name=guarded,proto3" json:"guarded,omitempty"`                            // the guardian ends it when the lease has run out
+	GuardRound    int64                  `protobuf:"varint,2480,opt,name=guard_round,json=guardRound,proto3" json:"guard_round,omitempty"` // the Guard.round that the host has followed
+	Ready         bool                   `protobuf:"varint,9,opt,name=ready,proto3" json:"ready,omitempty"`                                // for the guest that is to come here
 	// stays is the epoch that the boot was to move as, and does not and never will: its
 	// guest is still here. Why is in stays_message.
 	Stays        int64               `protobuf:"varint,10,opt,name=stays,proto3" json:"stays,omitempty"`
@@ -10354,7 +10465,7 @@ type BootStatus struct {
 
 func (x *BootStatus) Reset() {
 	*x = BootStatus{}
-	mi := &file_agent_proto_msgTypes[104]
+	mi := &file_agent_proto_msgTypes[105]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10366,7 +10477,7 @@ func (x *BootStatus) String() string {
 func (*BootStatus) ProtoMessage() {}
 
 func (x *BootStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[104]
+	mi := &file_agent_proto_msgTypes[105]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10379,7 +10490,7 @@ func (x *BootStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BootStatus.ProtoReflect.Descriptor instead.
 func (*BootStatus) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{104}
+	return file_agent_proto_rawDescGZIP(), []int{105}
 }
 
 func (x *BootStatus) GetInstanceId() string {
@@ -10436,6 +10547,13 @@ func (x *BootStatus) GetGuarded() bool {
 		return x.Guarded
 	}
 	return false
+}
+
+func (x *BootStatus) GetGuardRound() int64 {
+	if x != nil {
+		return x.GuardRound
+	}
+	return 0
 }
 
 func (x *BootStatus) GetReady() bool {
@@ -10519,7 +10637,7 @@ type AttachmentStatus struct {
 
 func (x *AttachmentStatus) Reset() {
 	*x = AttachmentStatus{}
-	mi := &file_agent_proto_msgTypes[105]
+	mi := &file_agent_proto_msgTypes[106]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10531,7 +10649,7 @@ func (x *AttachmentStatus) String() string {
 func (*AttachmentStatus) ProtoMessage() {}
 
 func (x *AttachmentStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[105]
+	mi := &file_agent_proto_msgTypes[106]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10544,7 +10662,7 @@ func (x *AttachmentStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AttachmentStatus.ProtoReflect.Descriptor instead.
 func (*AttachmentStatus) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{105}
+	return file_agent_proto_rawDescGZIP(), []int{106}
 }
 
 func (x *AttachmentStatus) GetId() string {
@@ -10572,7 +10690,7 @@ type Step struct {
 
 func (x *Step) Reset() {
 	*x = Step{}
-	mi := &file_agent_proto_msgTypes[106]
+	mi := &file_agent_proto_msgTypes[107]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10584,7 +10702,7 @@ func (x *Step) String() string {
 func (*Step) ProtoMessage() {}
 
 func (x *Step) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[106]
+	mi := &file_agent_proto_msgTypes[107]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10597,7 +10715,7 @@ func (x *Step) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Step.ProtoReflect.Descriptor instead.
 func (*Step) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{106}
+	return file_agent_proto_rawDescGZIP(), []int{107}
 }
 
 func (x *Step) GetName() string {
@@ -10655,7 +10773,7 @@ type VolumeLabel struct {
 
 func (x *VolumeLabel) Reset() {
 	*x = VolumeLabel{}
-	mi := &file_agent_proto_msgTypes[107]
+	mi := &file_agent_proto_msgTypes[108]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10667,7 +10785,7 @@ func (x *VolumeLabel) String() string {
 func (*VolumeLabel) ProtoMessage() {}
 
 func (x *VolumeLabel) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[107]
+	mi := &file_agent_proto_msgTypes[108]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10680,7 +10798,7 @@ func (x *VolumeLabel) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use VolumeLabel.ProtoReflect.Descriptor instead.
 func (*VolumeLabel) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{107}
+	return file_agent_proto_rawDescGZIP(), []int{108}
 }
 
 func (x *VolumeLabel) GetAccount() string {
@@ -10870,7 +10988,7 @@ type VolumeStatus struct {
 
 func (x *VolumeStatus) Reset() {
 	*x = VolumeStatus{}
-	mi := &file_agent_proto_msgTypes[108]
+	mi := &file_agent_proto_msgTypes[109]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10882,7 +11000,7 @@ func (x *VolumeStatus) String() string {
 func (*VolumeStatus) ProtoMessage() {}
 
 func (x *VolumeStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[108]
+	mi := &file_agent_proto_msgTypes[109]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10895,7 +11013,7 @@ func (x *VolumeStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use VolumeStatus.ProtoReflect.Descriptor instead.
 func (*VolumeStatus) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{108}
+	return file_agent_proto_rawDescGZIP(), []int{109}
 }
 
 func (x *VolumeStatus) GetId() string {
@@ -11003,7 +11121,7 @@ type SnapshotStatus struct {
 
 func (x *SnapshotStatus) Reset() {
 	*x = SnapshotStatus{}
-	mi := &file_agent_proto_msgTypes[109]
+	mi := &file_agent_proto_msgTypes[110]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11015,7 +11133,7 @@ func (x *SnapshotStatus) String() string {
 func (*SnapshotStatus) ProtoMessage() {}
 
 func (x *SnapshotStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[109]
+	mi := &file_agent_proto_msgTypes[110]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11028,7 +11146,7 @@ func (x *SnapshotStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SnapshotStatus.ProtoReflect.Descriptor instead.
 func (*SnapshotStatus) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{109}
+	return file_agent_proto_rawDescGZIP(), []int{110}
 }
 
 func (x *SnapshotStatus) GetId() string {
@@ -11205,7 +11323,7 @@ type Command struct {
 
 func (x *Command) Reset() {
 	*x = Command{}
-	mi := &file_agent_proto_msgTypes[110]
+	mi := &file_agent_proto_msgTypes[111]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11217,7 +11335,7 @@ func (x *Command) String() string {
 func (*Command) ProtoMessage() {}
 
 func (x *Command) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[110]
+	mi := &file_agent_proto_msgTypes[111]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11230,7 +11348,7 @@ func (x *Command) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Command.ProtoReflect.Descriptor instead.
 func (*Command) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{110}
+	return file_agent_proto_rawDescGZIP(), []int{111}
 }
 
 func (x *Command) GetId() uint64 {
@@ -11791,7 +11909,7 @@ type ReadFiles struct {
 
 func (x *ReadFiles) Reset() {
 	*x = ReadFiles{}
-	mi := &file_agent_proto_msgTypes[111]
+	mi := &file_agent_proto_msgTypes[112]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11803,7 +11921,7 @@ func (x *ReadFiles) String() string {
 func (*ReadFiles) ProtoMessage() {}
 
 func (x *ReadFiles) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[111]
+	mi := &file_agent_proto_msgTypes[112]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11816,7 +11934,7 @@ func (x *ReadFiles) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReadFiles.ProtoReflect.Descriptor instead.
 func (*ReadFiles) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{111}
+	return file_agent_proto_rawDescGZIP(), []int{112}
 }
 
 func (x *ReadFiles) GetTunnel() string {
@@ -11868,7 +11986,7 @@ type GuestListing struct {
 
 func (x *GuestListing) Reset() {
 	*x = GuestListing{}
-	mi := &file_agent_proto_msgTypes[112]
+	mi := &file_agent_proto_msgTypes[113]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11880,7 +11998,7 @@ func (x *GuestListing) String() string {
 func (*GuestListing) ProtoMessage() {}
 
 func (x *GuestListing) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[112]
+	mi := &file_agent_proto_msgTypes[113]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11893,7 +12011,7 @@ func (x *GuestListing) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GuestListing.ProtoReflect.Descriptor instead.
 func (*GuestListing) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{112}
+	return file_agent_proto_rawDescGZIP(), []int{113}
 }
 
 func (x *GuestListing) GetPath() []byte {
@@ -11943,7 +12061,7 @@ type GuestFile struct {
 
 func (x *GuestFile) Reset() {
 	*x = GuestFile{}
-	mi := &file_agent_proto_msgTypes[113]
+	mi := &file_agent_proto_msgTypes[114]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11955,7 +12073,7 @@ func (x *GuestFile) String() string {
 func (*GuestFile) ProtoMessage() {}
 
 func (x *GuestFile) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[113]
+	mi := &file_agent_proto_msgTypes[114]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11968,7 +12086,7 @@ func (x *GuestFile) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GuestFile.ProtoReflect.Descriptor instead.
 func (*GuestFile) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{113}
+	return file_agent_proto_rawDescGZIP(), []int{114}
 }
 
 func (x *GuestFile) GetName() []byte {
@@ -12010,7 +12128,7 @@ type GuestFilesystem struct {
 
 func (x *GuestFilesystem) Reset() {
 	*x = GuestFilesystem{}
-	mi := &file_agent_proto_msgTypes[114]
+	mi := &file_agent_proto_msgTypes[115]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12022,7 +12140,7 @@ func (x *GuestFilesystem) String() string {
 func (*GuestFilesystem) ProtoMessage() {}
 
 func (x *GuestFilesystem) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[114]
+	mi := &file_agent_proto_msgTypes[115]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12035,7 +12153,7 @@ func (x *GuestFilesystem) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GuestFilesystem.ProtoReflect.Descriptor instead.
 func (*GuestFilesystem) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{114}
+	return file_agent_proto_rawDescGZIP(), []int{115}
 }
 
 func (x *GuestFilesystem) GetDevice() string {
@@ -12069,7 +12187,7 @@ type ReadTPM struct {
 
 func (x *ReadTPM) Reset() {
 	*x = ReadTPM{}
-	mi := &file_agent_proto_msgTypes[115]
+	mi := &file_agent_proto_msgTypes[116]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12081,7 +12199,7 @@ func (x *ReadTPM) String() string {
 func (*ReadTPM) ProtoMessage() {}
 
 func (x *ReadTPM) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[115]
+	mi := &file_agent_proto_msgTypes[116]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12094,7 +12212,7 @@ func (x *ReadTPM) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReadTPM.ProtoReflect.Descriptor instead.
 func (*ReadTPM) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{115}
+	return file_agent_proto_rawDescGZIP(), []int{116}
 }
 
 func (x *ReadTPM) GetVolumeId() string {
@@ -12118,7 +12236,7 @@ type GuestExec struct {
 
 func (x *GuestExec) Reset() {
 	*x = GuestExec{}
-	mi := &file_agent_proto_msgTypes[116]
+	mi := &file_agent_proto_msgTypes[117]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12130,7 +12248,7 @@ func (x *GuestExec) String() string {
 func (*GuestExec) ProtoMessage() {}
 
 func (x *GuestExec) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[116]
+	mi := &file_agent_proto_msgTypes[117]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12143,7 +12261,7 @@ func (x *GuestExec) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GuestExec.ProtoReflect.Descriptor instead.
 func (*GuestExec) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{116}
+	return file_agent_proto_rawDescGZIP(), []int{117}
 }
 
 func (x *GuestExec) GetInstanceId() string {
@@ -12179,7 +12297,7 @@ type OpenGuestStream struct {
 
 func (x *OpenGuestStream) Reset() {
 	*x = OpenGuestStream{}
-	mi := &file_agent_proto_msgTypes[117]
+	mi := &file_agent_proto_msgTypes[118]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12191,7 +12309,7 @@ func (x *OpenGuestStream) String() string {
 func (*OpenGuestStream) ProtoMessage() {}
 
 func (x *OpenGuestStream) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[117]
+	mi := &file_agent_proto_msgTypes[118]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12204,7 +12322,7 @@ func (x *OpenGuestStream) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OpenGuestStream.ProtoReflect.Descriptor instead.
 func (*OpenGuestStream) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{117}
+	return file_agent_proto_rawDescGZIP(), []int{118}
 }
 
 func (x *OpenGuestStream) GetExec() *GuestExec {
@@ -12231,7 +12349,7 @@ type Screenshot struct {
 
 func (x *Screenshot) Reset() {
 	*x = Screenshot{}
-	mi := &file_agent_proto_msgTypes[118]
+	mi := &file_agent_proto_msgTypes[119]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12243,7 +12361,7 @@ func (x *Screenshot) String() string {
 func (*Screenshot) ProtoMessage() {}
 
 func (x *Screenshot) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[118]
+	mi := &file_agent_proto_msgTypes[119]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12256,7 +12374,7 @@ func (x *Screenshot) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Screenshot.ProtoReflect.Descriptor instead.
 func (*Screenshot) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{118}
+	return file_agent_proto_rawDescGZIP(), []int{119}
 }
 
 func (x *Screenshot) GetInstanceId() string {
@@ -12275,7 +12393,7 @@ type Diagnose struct {
 
 func (x *Diagnose) Reset() {
 	*x = Diagnose{}
-	mi := &file_agent_proto_msgTypes[119]
+	mi := &file_agent_proto_msgTypes[120]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12287,7 +12405,7 @@ func (x *Diagnose) String() string {
 func (*Diagnose) ProtoMessage() {}
 
 func (x *Diagnose) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[119]
+	mi := &file_agent_proto_msgTypes[120]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12300,7 +12418,7 @@ func (x *Diagnose) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Diagnose.ProtoReflect.Descriptor instead.
 func (*Diagnose) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{119}
+	return file_agent_proto_rawDescGZIP(), []int{120}
 }
 
 // Survey asks for the host's models, and for what its kernel has logged in the last period. The reply's data is a HostSurvey.
@@ -12314,7 +12432,7 @@ type Survey struct {
 
 func (x *Survey) Reset() {
 	*x = Survey{}
-	mi := &file_agent_proto_msgTypes[120]
+	mi := &file_agent_proto_msgTypes[121]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12326,7 +12444,7 @@ func (x *Survey) String() string {
 func (*Survey) ProtoMessage() {}
 
 func (x *Survey) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[120]
+	mi := &file_agent_proto_msgTypes[121]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12339,7 +12457,7 @@ func (x *Survey) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Survey.ProtoReflect.Descriptor instead.
 func (*Survey) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{120}
+	return file_agent_proto_rawDescGZIP(), []int{121}
 }
 
 func (x *Survey) GetPeriodMs() int64 {
@@ -12376,7 +12494,7 @@ type HostSurvey struct {
 
 func (x *HostSurvey) Reset() {
 	*x = HostSurvey{}
-	mi := &file_agent_proto_msgTypes[121]
+	mi := &file_agent_proto_msgTypes[122]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12388,7 +12506,7 @@ func (x *HostSurvey) String() string {
 func (*HostSurvey) ProtoMessage() {}
 
 func (x *HostSurvey) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[121]
+	mi := &file_agent_proto_msgTypes[122]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12401,7 +12519,7 @@ func (x *HostSurvey) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HostSurvey.ProtoReflect.Descriptor instead.
 func (*HostSurvey) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{121}
+	return file_agent_proto_rawDescGZIP(), []int{122}
 }
 
 func (x *HostSurvey) GetDenials() []string {
@@ -12492,7 +12610,7 @@ type ReadLoad struct {
 
 func (x *ReadLoad) Reset() {
 	*x = ReadLoad{}
-	mi := &file_agent_proto_msgTypes[122]
+	mi := &file_agent_proto_msgTypes[123]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12504,7 +12622,7 @@ func (x *ReadLoad) String() string {
 func (*ReadLoad) ProtoMessage() {}
 
 func (x *ReadLoad) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[122]
+	mi := &file_agent_proto_msgTypes[123]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12517,7 +12635,7 @@ func (x *ReadLoad) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReadLoad.ProtoReflect.Descriptor instead.
 func (*ReadLoad) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{122}
+	return file_agent_proto_rawDescGZIP(), []int{123}
 }
 
 func (x *ReadLoad) GetPeriodMs() int64 {
@@ -12540,7 +12658,7 @@ type HostLoad struct {
 
 func (x *HostLoad) Reset() {
 	*x = HostLoad{}
-	mi := &file_agent_proto_msgTypes[123]
+	mi := &file_agent_proto_msgTypes[124]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12552,7 +12670,7 @@ func (x *HostLoad) String() string {
 func (*HostLoad) ProtoMessage() {}
 
 func (x *HostLoad) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[123]
+	mi := &file_agent_proto_msgTypes[124]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12565,7 +12683,7 @@ func (x *HostLoad) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HostLoad.ProtoReflect.Descriptor instead.
 func (*HostLoad) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{123}
+	return file_agent_proto_rawDescGZIP(), []int{124}
 }
 
 func (x *HostLoad) GetCpus() int32 {
@@ -12606,7 +12724,7 @@ type ReadVariables struct {
 
 func (x *ReadVariables) Reset() {
 	*x = ReadVariables{}
-	mi := &file_agent_proto_msgTypes[124]
+	mi := &file_agent_proto_msgTypes[125]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12618,7 +12736,7 @@ func (x *ReadVariables) String() string {
 func (*ReadVariables) ProtoMessage() {}
 
 func (x *ReadVariables) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[124]
+	mi := &file_agent_proto_msgTypes[125]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12631,7 +12749,7 @@ func (x *ReadVariables) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReadVariables.ProtoReflect.Descriptor instead.
 func (*ReadVariables) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{124}
+	return file_agent_proto_rawDescGZIP(), []int{125}
 }
 
 func (x *ReadVariables) GetInstanceId() string {
@@ -12659,7 +12777,7 @@ type UseRepository struct {
 
 func (x *UseRepository) Reset() {
 	*x = UseRepository{}
-	mi := &file_agent_proto_msgTypes[125]
+	mi := &file_agent_proto_msgTypes[126]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12671,7 +12789,7 @@ func (x *UseRepository) String() string {
 func (*UseRepository) ProtoMessage() {}
 
 func (x *UseRepository) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[125]
+	mi := &file_agent_proto_msgTypes[126]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12684,7 +12802,7 @@ func (x *UseRepository) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use UseRepository.ProtoReflect.Descriptor instead.
 func (*UseRepository) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{125}
+	return file_agent_proto_rawDescGZIP(), []int{126}
 }
 
 func (x *UseRepository) GetPlace() string {
@@ -12739,7 +12857,7 @@ type RepositoryUsed struct {
 
 func (x *RepositoryUsed) Reset() {
 	*x = RepositoryUsed{}
-	mi := &file_agent_proto_msgTypes[126]
+	mi := &file_agent_proto_msgTypes[127]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12751,7 +12869,7 @@ func (x *RepositoryUsed) String() string {
 func (*RepositoryUsed) ProtoMessage() {}
 
 func (x *RepositoryUsed) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[126]
+	mi := &file_agent_proto_msgTypes[127]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12764,7 +12882,7 @@ func (x *RepositoryUsed) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryUsed.ProtoReflect.Descriptor instead.
 func (*RepositoryUsed) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{126}
+	return file_agent_proto_rawDescGZIP(), []int{127}
 }
 
 func (x *RepositoryUsed) GetCopied() []string {
@@ -12809,7 +12927,7 @@ type RepositoryCall struct {
 
 func (x *RepositoryCall) Reset() {
 	*x = RepositoryCall{}
-	mi := &file_agent_proto_msgTypes[127]
+	mi := &file_agent_proto_msgTypes[128]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12821,7 +12939,7 @@ func (x *RepositoryCall) String() string {
 func (*RepositoryCall) ProtoMessage() {}
 
 func (x *RepositoryCall) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[127]
+	mi := &file_agent_proto_msgTypes[128]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12834,7 +12952,7 @@ func (x *RepositoryCall) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryCall.ProtoReflect.Descriptor instead.
 func (*RepositoryCall) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{127}
+	return file_agent_proto_rawDescGZIP(), []int{128}
 }
 
 func (x *RepositoryCall) GetPlace() string {
@@ -13075,7 +13193,7 @@ type RepositoryResult struct {
 
 func (x *RepositoryResult) Reset() {
 	*x = RepositoryResult{}
-	mi := &file_agent_proto_msgTypes[128]
+	mi := &file_agent_proto_msgTypes[129]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13087,7 +13205,7 @@ func (x *RepositoryResult) String() string {
 func (*RepositoryResult) ProtoMessage() {}
 
 func (x *RepositoryResult) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[128]
+	mi := &file_agent_proto_msgTypes[129]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13100,7 +13218,7 @@ func (x *RepositoryResult) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryResult.ProtoReflect.Descriptor instead.
 func (*RepositoryResult) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{128}
+	return file_agent_proto_rawDescGZIP(), []int{129}
 }
 
 func (x *RepositoryResult) GetId() string {
@@ -13177,7 +13295,7 @@ type SetAside struct {
 
 func (x *SetAside) Reset() {
 	*x = SetAside{}
-	mi := &file_agent_proto_msgTypes[129]
+	mi := &file_agent_proto_msgTypes[130]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13189,7 +13307,7 @@ func (x *SetAside) String() string {
 func (*SetAside) ProtoMessage() {}
 
 func (x *SetAside) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[129]
+	mi := &file_agent_proto_msgTypes[130]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13202,7 +13320,7 @@ func (x *SetAside) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SetAside.ProtoReflect.Descriptor instead.
 func (*SetAside) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{129}
+	return file_agent_proto_rawDescGZIP(), []int{130}
 }
 
 func (x *SetAside) GetVolumes() []string {
@@ -13223,7 +13341,7 @@ type MoveRepository struct {
 
 func (x *MoveRepository) Reset() {
 	*x = MoveRepository{}
-	mi := &file_agent_proto_msgTypes[130]
+	mi := &file_agent_proto_msgTypes[131]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13235,7 +13353,7 @@ func (x *MoveRepository) String() string {
 func (*MoveRepository) ProtoMessage() {}
 
 func (x *MoveRepository) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[130]
+	mi := &file_agent_proto_msgTypes[131]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13248,7 +13366,7 @@ func (x *MoveRepository) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MoveRepository.ProtoReflect.Descriptor instead.
 func (*MoveRepository) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{130}
+	return file_agent_proto_rawDescGZIP(), []int{131}
 }
 
 func (x *MoveRepository) GetPlace() string {
@@ -13271,7 +13389,7 @@ type KeepState struct {
 
 func (x *KeepState) Reset() {
 	*x = KeepState{}
-	mi := &file_agent_proto_msgTypes[131]
+	mi := &file_agent_proto_msgTypes[132]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13283,7 +13401,7 @@ func (x *KeepState) String() string {
 func (*KeepState) ProtoMessage() {}
 
 func (x *KeepState) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[131]
+	mi := &file_agent_proto_msgTypes[132]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13296,7 +13414,7 @@ func (x *KeepState) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use KeepState.ProtoReflect.Descriptor instead.
 func (*KeepState) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{131}
+	return file_agent_proto_rawDescGZIP(), []int{132}
 }
 
 func (x *KeepState) GetName() string {
@@ -13341,7 +13459,7 @@ type VerifySnapshot struct {
 
 func (x *VerifySnapshot) Reset() {
 	*x = VerifySnapshot{}
-	mi := &file_agent_proto_msgTypes[132]
+	mi := &file_agent_proto_msgTypes[133]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13353,7 +13471,7 @@ func (x *VerifySnapshot) String() string {
 func (*VerifySnapshot) ProtoMessage() {}
 
 func (x *VerifySnapshot) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[132]
+	mi := &file_agent_proto_msgTypes[133]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13366,7 +13484,7 @@ func (x *VerifySnapshot) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use VerifySnapshot.ProtoReflect.Descriptor instead.
 func (*VerifySnapshot) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{132}
+	return file_agent_proto_rawDescGZIP(), []int{133}
 }
 
 func (x *VerifySnapshot) GetSnapshot() string {
@@ -13413,7 +13531,7 @@ type ListBlocks struct {
 
 func (x *ListBlocks) Reset() {
 	*x = ListBlocks{}
-	mi := &file_agent_proto_msgTypes[133]
+	mi := &file_agent_proto_msgTypes[134]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13425,7 +13543,7 @@ func (x *ListBlocks) String() string {
 func (*ListBlocks) ProtoMessage() {}
 
 func (x *ListBlocks) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[133]
+	mi := &file_agent_proto_msgTypes[134]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13438,7 +13556,7 @@ func (x *ListBlocks) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListBlocks.ProtoReflect.Descriptor instead.
 func (*ListBlocks) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{133}
+	return file_agent_proto_rawDescGZIP(), []int{134}
 }
 
 func (x *ListBlocks) GetSnapshot() string {
@@ -13494,7 +13612,7 @@ type BlockList struct {
 
 func (x *BlockList) Reset() {
 	*x = BlockList{}
-	mi := &file_agent_proto_msgTypes[134]
+	mi := &file_agent_proto_msgTypes[135]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13506,7 +13624,7 @@ func (x *BlockList) String() string {
 func (*BlockList) ProtoMessage() {}
 
 func (x *BlockList) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[134]
+	mi := &file_agent_proto_msgTypes[135]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13519,7 +13637,7 @@ func (x *BlockList) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BlockList.ProtoReflect.Descriptor instead.
 func (*BlockList) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{134}
+	return file_agent_proto_rawDescGZIP(), []int{135}
 }
 
 func (x *BlockList) GetIndexes() []int64 {
@@ -13555,7 +13673,7 @@ type GetBlock struct {
 
 func (x *GetBlock) Reset() {
 	*x = GetBlock{}
-	mi := &file_agent_proto_msgTypes[135]
+	mi := &file_agent_proto_msgTypes[136]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13567,7 +13685,7 @@ func (x *GetBlock) String() string {
 func (*GetBlock) ProtoMessage() {}
 
 func (x *GetBlock) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[135]
+	mi := &file_agent_proto_msgTypes[136]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13580,7 +13698,7 @@ func (x *GetBlock) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GetBlock.ProtoReflect.Descriptor instead.
 func (*GetBlock) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{135}
+	return file_agent_proto_rawDescGZIP(), []int{136}
 }
 
 func (x *GetBlock) GetSnapshot() string {
@@ -13618,7 +13736,7 @@ type PutBlock struct {
 
 func (x *PutBlock) Reset() {
 	*x = PutBlock{}
-	mi := &file_agent_proto_msgTypes[136]
+	mi := &file_agent_proto_msgTypes[137]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13630,7 +13748,7 @@ func (x *PutBlock) String() string {
 func (*PutBlock) ProtoMessage() {}
 
 func (x *PutBlock) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[136]
+	mi := &file_agent_proto_msgTypes[137]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13643,7 +13761,7 @@ func (x *PutBlock) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PutBlock.ProtoReflect.Descriptor instead.
 func (*PutBlock) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{136}
+	return file_agent_proto_rawDescGZIP(), []int{137}
 }
 
 func (x *PutBlock) GetSnapshot() string {
@@ -13692,7 +13810,7 @@ type EndKept struct {
 
 func (x *EndKept) Reset() {
 	*x = EndKept{}
-	mi := &file_agent_proto_msgTypes[137]
+	mi := &file_agent_proto_msgTypes[138]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13704,7 +13822,7 @@ func (x *EndKept) String() string {
 func (*EndKept) ProtoMessage() {}
 
 func (x *EndKept) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[137]
+	mi := &file_agent_proto_msgTypes[138]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13717,7 +13835,7 @@ func (x *EndKept) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use EndKept.ProtoReflect.Descriptor instead.
 func (*EndKept) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{137}
+	return file_agent_proto_rawDescGZIP(), []int{138}
 }
 
 func (x *EndKept) GetInstanceId() string {
@@ -13744,7 +13862,7 @@ type ConsoleOutput struct {
 
 func (x *ConsoleOutput) Reset() {
 	*x = ConsoleOutput{}
-	mi := &file_agent_proto_msgTypes[138]
+	mi := &file_agent_proto_msgTypes[139]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13756,7 +13874,7 @@ func (x *ConsoleOutput) String() string {
 func (*ConsoleOutput) ProtoMessage() {}
 
 func (x *ConsoleOutput) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[138]
+	mi := &file_agent_proto_msgTypes[139]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13769,7 +13887,7 @@ func (x *ConsoleOutput) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ConsoleOutput.ProtoReflect.Descriptor instead.
 func (*ConsoleOutput) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{138}
+	return file_agent_proto_rawDescGZIP(), []int{139}
 }
 
 func (x *ConsoleOutput) GetInstanceId() string {
@@ -13796,7 +13914,7 @@ type OpenConsole struct {
 
 func (x *OpenConsole) Reset() {
 	*x = OpenConsole{}
-	mi := &file_agent_proto_msgTypes[139]
+	mi := &file_agent_proto_msgTypes[140]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13808,7 +13926,7 @@ func (x *OpenConsole) String() string {
 func (*OpenConsole) ProtoMessage() {}
 
 func (x *OpenConsole) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[139]
+	mi := &file_agent_proto_msgTypes[140]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13821,7 +13939,7 @@ func (x *OpenConsole) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OpenConsole.ProtoReflect.Descriptor instead.
 func (*OpenConsole) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{139}
+	return file_agent_proto_rawDescGZIP(), []int{140}
 }
 
 func (x *OpenConsole) GetInstanceId() string {
@@ -13849,7 +13967,7 @@ type OpenScreen struct {
 
 func (x *OpenScreen) Reset() {
 	*x = OpenScreen{}
-	mi := &file_agent_proto_msgTypes[140]
+	mi := &file_agent_proto_msgTypes[141]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13861,7 +13979,7 @@ func (x *OpenScreen) String() string {
 func (*OpenScreen) ProtoMessage() {}
 
 func (x *OpenScreen) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[140]
+	mi := &file_agent_proto_msgTypes[141]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13874,7 +13992,7 @@ func (x *OpenScreen) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OpenScreen.ProtoReflect.Descriptor instead.
 func (*OpenScreen) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{140}
+	return file_agent_proto_rawDescGZIP(), []int{141}
 }
 
 func (x *OpenScreen) GetInstanceId() string {
@@ -13904,7 +14022,7 @@ type OpenTunnel struct {
 
 func (x *OpenTunnel) Reset() {
 	*x = OpenTunnel{}
-	mi := &file_agent_proto_msgTypes[141]
+	mi := &file_agent_proto_msgTypes[142]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13916,7 +14034,7 @@ func (x *OpenTunnel) String() string {
 func (*OpenTunnel) ProtoMessage() {}
 
 func (x *OpenTunnel) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[141]
+	mi := &file_agent_proto_msgTypes[142]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13929,7 +14047,7 @@ func (x *OpenTunnel) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OpenTunnel.ProtoReflect.Descriptor instead.
 func (*OpenTunnel) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{141}
+	return file_agent_proto_rawDescGZIP(), []int{142}
 }
 
 func (x *OpenTunnel) GetTunnel() string {
@@ -13969,7 +14087,7 @@ type ExplainBoot struct {
 
 func (x *ExplainBoot) Reset() {
 	*x = ExplainBoot{}
-	mi := &file_agent_proto_msgTypes[142]
+	mi := &file_agent_proto_msgTypes[143]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13981,7 +14099,7 @@ func (x *ExplainBoot) String() string {
 func (*ExplainBoot) ProtoMessage() {}
 
 func (x *ExplainBoot) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[142]
+	mi := &file_agent_proto_msgTypes[143]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13994,7 +14112,7 @@ func (x *ExplainBoot) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ExplainBoot.ProtoReflect.Descriptor instead.
 func (*ExplainBoot) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{142}
+	return file_agent_proto_rawDescGZIP(), []int{143}
 }
 
 func (x *ExplainBoot) GetInstanceId() string {
@@ -14021,7 +14139,7 @@ type Probe struct {
 
 func (x *Probe) Reset() {
 	*x = Probe{}
-	mi := &file_agent_proto_msgTypes[143]
+	mi := &file_agent_proto_msgTypes[144]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14033,7 +14151,7 @@ func (x *Probe) String() string {
 func (*Probe) ProtoMessage() {}
 
 func (x *Probe) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[143]
+	mi := &file_agent_proto_msgTypes[144]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14046,7 +14164,7 @@ func (x *Probe) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Probe.ProtoReflect.Descriptor instead.
 func (*Probe) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{143}
+	return file_agent_proto_rawDescGZIP(), []int{144}
 }
 
 func (x *Probe) GetVpcId() string {
@@ -14120,7 +14238,7 @@ type ProbeResult struct {
 
 func (x *ProbeResult) Reset() {
 	*x = ProbeResult{}
-	mi := &file_agent_proto_msgTypes[144]
+	mi := &file_agent_proto_msgTypes[145]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14132,7 +14250,7 @@ func (x *ProbeResult) String() string {
 func (*ProbeResult) ProtoMessage() {}
 
 func (x *ProbeResult) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[144]
+	mi := &file_agent_proto_msgTypes[145]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14145,7 +14263,7 @@ func (x *ProbeResult) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ProbeResult.ProtoReflect.Descriptor instead.
 func (*ProbeResult) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{144}
+	return file_agent_proto_rawDescGZIP(), []int{145}
 }
 
 func (x *ProbeResult) GetSourcePort() int32 {
@@ -14203,7 +14321,7 @@ type Counter struct {
 
 func (x *Counter) Reset() {
 	*x = Counter{}
-	mi := &file_agent_proto_msgTypes[145]
+	mi := &file_agent_proto_msgTypes[146]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14215,7 +14333,7 @@ func (x *Counter) String() string {
 func (*Counter) ProtoMessage() {}
 
 func (x *Counter) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[145]
+	mi := &file_agent_proto_msgTypes[146]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14228,7 +14346,7 @@ func (x *Counter) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Counter.ProtoReflect.Descriptor instead.
 func (*Counter) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{145}
+	return file_agent_proto_rawDescGZIP(), []int{146}
 }
 
 func (x *Counter) GetVpcId() string {
@@ -14270,7 +14388,7 @@ type Watch struct {
 
 func (x *Watch) Reset() {
 	*x = Watch{}
-	mi := &file_agent_proto_msgTypes[146]
+	mi := &file_agent_proto_msgTypes[147]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14282,7 +14400,7 @@ func (x *Watch) String() string {
 func (*Watch) ProtoMessage() {}
 
 func (x *Watch) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[146]
+	mi := &file_agent_proto_msgTypes[147]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14295,7 +14413,7 @@ func (x *Watch) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Watch.ProtoReflect.Descriptor instead.
 func (*Watch) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{146}
+	return file_agent_proto_rawDescGZIP(), []int{147}
 }
 
 func (x *Watch) GetName() string {
@@ -14358,7 +14476,7 @@ type EndWatch struct {
 
 func (x *EndWatch) Reset() {
 	*x = EndWatch{}
-	mi := &file_agent_proto_msgTypes[147]
+	mi := &file_agent_proto_msgTypes[148]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14370,7 +14488,7 @@ func (x *EndWatch) String() string {
 func (*EndWatch) ProtoMessage() {}
 
 func (x *EndWatch) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[147]
+	mi := &file_agent_proto_msgTypes[148]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14383,7 +14501,7 @@ func (x *EndWatch) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use EndWatch.ProtoReflect.Descriptor instead.
 func (*EndWatch) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{147}
+	return file_agent_proto_rawDescGZIP(), []int{148}
 }
 
 func (x *EndWatch) GetName() string {
@@ -14416,7 +14534,7 @@ type WatchResult struct {
 
 func (x *WatchResult) Reset() {
 	*x = WatchResult{}
-	mi := &file_agent_proto_msgTypes[148]
+	mi := &file_agent_proto_msgTypes[149]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14428,7 +14546,7 @@ func (x *WatchResult) String() string {
 func (*WatchResult) ProtoMessage() {}
 
 func (x *WatchResult) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[148]
+	mi := &file_agent_proto_msgTypes[149]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14441,7 +14559,7 @@ func (x *WatchResult) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use WatchResult.ProtoReflect.Descriptor instead.
 func (*WatchResult) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{148}
+	return file_agent_proto_rawDescGZIP(), []int{149}
 }
 
 func (x *WatchResult) GetArrived() string {
@@ -14506,7 +14624,7 @@ type Sighting struct {
 
 func (x *Sighting) Reset() {
 	*x = Sighting{}
-	mi := &file_agent_proto_msgTypes[149]
+	mi := &file_agent_proto_msgTypes[150]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14518,7 +14636,7 @@ func (x *Sighting) String() string {
 func (*Sighting) ProtoMessage() {}
 
 func (x *Sighting) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[149]
+	mi := &file_agent_proto_msgTypes[150]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14531,7 +14649,7 @@ func (x *Sighting) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Sighting.ProtoReflect.Descriptor instead.
 func (*Sighting) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{149}
+	return file_agent_proto_rawDescGZIP(), []int{150}
 }
 
 func (x *Sighting) GetLink() string {
@@ -14575,7 +14693,7 @@ type Reply struct {
 
 func (x *Reply) Reset() {
 	*x = Reply{}
-	mi := &file_agent_proto_msgTypes[150]
+	mi := &file_agent_proto_msgTypes[151]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14587,7 +14705,7 @@ func (x *Reply) String() string {
 func (*Reply) ProtoMessage() {}
 
 func (x *Reply) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[150]
+	mi := &file_agent_proto_msgTypes[151]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14600,7 +14718,7 @@ func (x *Reply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Reply.ProtoReflect.Descriptor instead.
 func (*Reply) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{150}
+	return file_agent_proto_rawDescGZIP(), []int{151}
 }
 
 func (x *Reply) GetId() uint64 {
@@ -14651,7 +14769,7 @@ type Chunk struct {
 
 func (x *Chunk) Reset() {
 	*x = Chunk{}
-	mi := &file_agent_proto_msgTypes[151]
+	mi := &file_agent_proto_msgTypes[152]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14663,7 +14781,7 @@ func (x *Chunk) String() string {
 func (*Chunk) ProtoMessage() {}
 
 func (x *Chunk) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[151]
+	mi := &file_agent_proto_msgTypes[152]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14676,7 +14794,7 @@ func (x *Chunk) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Chunk.ProtoReflect.Descriptor instead.
 func (*Chunk) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{151}
+	return file_agent_proto_rawDescGZIP(), []int{152}
 }
 
 func (x *Chunk) GetTunnel() string {
@@ -14728,7 +14846,7 @@ type Visitor struct {
 
 func (x *Visitor) Reset() {
 	*x = Visitor{}
-	mi := &file_agent_proto_msgTypes[152]
+	mi := &file_agent_proto_msgTypes[153]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14740,7 +14858,7 @@ func (x *Visitor) String() string {
 func (*Visitor) ProtoMessage() {}
 
 func (x *Visitor) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[152]
+	mi := &file_agent_proto_msgTypes[153]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14753,7 +14871,7 @@ func (x *Visitor) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Visitor.ProtoReflect.Descriptor instead.
 func (*Visitor) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{152}
+	return file_agent_proto_rawDescGZIP(), []int{153}
 }
 
 func (x *Visitor) GetEndpointNode() string {
@@ -14792,7 +14910,7 @@ type TrustRequest struct {
 
 func (x *TrustRequest) Reset() {
 	*x = TrustRequest{}
-	mi := &file_agent_proto_msgTypes[153]
+	mi := &file_agent_proto_msgTypes[154]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14804,7 +14922,7 @@ func (x *TrustRequest) String() string {
 func (*TrustRequest) ProtoMessage() {}
 
 func (x *TrustRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[153]
+	mi := &file_agent_proto_msgTypes[154]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14817,7 +14935,7 @@ func (x *TrustRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TrustRequest.ProtoReflect.Descriptor instead.
 func (*TrustRequest) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{153}
+	return file_agent_proto_rawDescGZIP(), []int{154}
 }
 
 type TrustReply struct {
@@ -14829,7 +14947,7 @@ type TrustReply struct {
 
 func (x *TrustReply) Reset() {
 	*x = TrustReply{}
-	mi := &file_agent_proto_msgTypes[154]
+	mi := &file_agent_proto_msgTypes[155]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14841,7 +14959,7 @@ func (x *TrustReply) String() string {
 func (*TrustReply) ProtoMessage() {}
 
 func (x *TrustReply) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[154]
+	mi := &file_agent_proto_msgTypes[155]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14854,7 +14972,7 @@ func (x *TrustReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TrustReply.ProtoReflect.Descriptor instead.
 func (*TrustReply) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{154}
+	return file_agent_proto_rawDescGZIP(), []int{155}
 }
 
 func (x *TrustReply) GetPem() []byte {
@@ -14875,7 +14993,7 @@ type CredentialsRequest struct {
 
 func (x *CredentialsRequest) Reset() {
 	*x = CredentialsRequest{}
-	mi := &file_agent_proto_msgTypes[155]
+	mi := &file_agent_proto_msgTypes[156]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14887,7 +15005,7 @@ func (x *CredentialsRequest) String() string {
 func (*CredentialsRequest) ProtoMessage() {}
 
 func (x *CredentialsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[155]
+	mi := &file_agent_proto_msgTypes[156]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14900,7 +15018,7 @@ func (x *CredentialsRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CredentialsRequest.ProtoReflect.Descriptor instead.
 func (*CredentialsRequest) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{155}
+	return file_agent_proto_rawDescGZIP(), []int{156}
 }
 
 func (x *CredentialsRequest) GetHostId() string {
@@ -14932,7 +15050,7 @@ type RoleCredentials struct {
 
 func (x *RoleCredentials) Reset() {
 	*x = RoleCredentials{}
-	mi := &file_agent_proto_msgTypes[156]
+	mi := &file_agent_proto_msgTypes[157]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14944,7 +15062,7 @@ func (x *RoleCredentials) String() string {
 func (*RoleCredentials) ProtoMessage() {}
 
 func (x *RoleCredentials) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[156]
+	mi := &file_agent_proto_msgTypes[157]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14957,7 +15075,7 @@ func (x *RoleCredentials) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RoleCredentials.ProtoReflect.Descriptor instead.
 func (*RoleCredentials) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{156}
+	return file_agent_proto_rawDescGZIP(), []int{157}
 }
 
 func (x *RoleCredentials) GetRole() string {
@@ -15013,7 +15131,7 @@ type ConnectKeysRequest struct {
 
 func (x *ConnectKeysRequest) Reset() {
 	*x = ConnectKeysRequest{}
-	mi := &file_agent_proto_msgTypes[157]
+	mi := &file_agent_proto_msgTypes[158]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15025,7 +15143,7 @@ func (x *ConnectKeysRequest) String() string {
 func (*ConnectKeysRequest) ProtoMessage() {}
 
 func (x *ConnectKeysRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[157]
+	mi := &file_agent_proto_msgTypes[158]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15038,7 +15156,7 @@ func (x *ConnectKeysRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ConnectKeysRequest.ProtoReflect.Descriptor instead.
 func (*ConnectKeysRequest) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{157}
+	return file_agent_proto_rawDescGZIP(), []int{158}
 }
 
 func (x *ConnectKeysRequest) GetHostId() string {
@@ -15068,7 +15186,7 @@ type ConnectKeysReply struct {
 
 func (x *ConnectKeysReply) Reset() {
 	*x = ConnectKeysReply{}
-	mi := &file_agent_proto_msgTypes[158]
+	mi := &file_agent_proto_msgTypes[159]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15080,7 +15198,7 @@ func (x *ConnectKeysReply) String() string {
 func (*ConnectKeysReply) ProtoMessage() {}
 
 func (x *ConnectKeysReply) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[158]
+	mi := &file_agent_proto_msgTypes[159]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15093,7 +15211,7 @@ func (x *ConnectKeysReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ConnectKeysReply.ProtoReflect.Descriptor instead.
 func (*ConnectKeysReply) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{158}
+	return file_agent_proto_rawDescGZIP(), []int{159}
 }
 
 func (x *ConnectKeysReply) GetKeys() map[string]string {
@@ -15128,7 +15246,7 @@ type CephRequest struct {
 
 func (x *CephRequest) Reset() {
 	*x = CephRequest{}
-	mi := &file_agent_proto_msgTypes[159]
+	mi := &file_agent_proto_msgTypes[160]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15140,7 +15258,7 @@ func (x *CephRequest) String() string {
 func (*CephRequest) ProtoMessage() {}
 
 func (x *CephRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[159]
+	mi := &file_agent_proto_msgTypes[160]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15153,7 +15271,7 @@ func (x *CephRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CephRequest.ProtoReflect.Descriptor instead.
 func (*CephRequest) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{159}
+	return file_agent_proto_rawDescGZIP(), []int{160}
 }
 
 func (x *CephRequest) GetJson() []byte {
@@ -15173,7 +15291,7 @@ type MeterReport struct {
 
 func (x *MeterReport) Reset() {
 	*x = MeterReport{}
-	mi := &file_agent_proto_msgTypes[160]
+	mi := &file_agent_proto_msgTypes[161]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15185,7 +15303,7 @@ func (x *MeterReport) String() string {
 func (*MeterReport) ProtoMessage() {}
 
 func (x *MeterReport) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[160]
+	mi := &file_agent_proto_msgTypes[161]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15198,7 +15316,7 @@ func (x *MeterReport) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MeterReport.ProtoReflect.Descriptor instead.
 func (*MeterReport) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{160}
+	return file_agent_proto_rawDescGZIP(), []int{161}
 }
 
 func (x *MeterReport) GetHostId() string {
@@ -15225,7 +15343,7 @@ type NUMANode_HugePages struct {
 
 func (x *NUMANode_HugePages) Reset() {
 	*x = NUMANode_HugePages{}
-	mi := &file_agent_proto_msgTypes[162]
+	mi := &file_agent_proto_msgTypes[163]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15237,7 +15355,7 @@ func (x *NUMANode_HugePages) String() string {
 func (*NUMANode_HugePages) ProtoMessage() {}
 
 func (x *NUMANode_HugePages) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[162]
+	mi := &file_agent_proto_msgTypes[163]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15286,7 +15404,7 @@ type Balancer_Listener struct {
 
 func (x *Balancer_Listener) Reset() {
 	*x = Balancer_Listener{}
-	mi := &file_agent_proto_msgTypes[166]
+	mi := &file_agent_proto_msgTypes[167]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15298,7 +15416,7 @@ func (x *Balancer_Listener) String() string {
 func (*Balancer_Listener) ProtoMessage() {}
 
 func (x *Balancer_Listener) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[166]
+	mi := &file_agent_proto_msgTypes[167]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15408,7 +15526,7 @@ type Balancer_Route struct {
 
 func (x *Balancer_Route) Reset() {
 	*x = Balancer_Route{}
-	mi := &file_agent_proto_msgTypes[167]
+	mi := &file_agent_proto_msgTypes[168]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15420,7 +15538,7 @@ func (x *Balancer_Route) String() string {
 func (*Balancer_Route) ProtoMessage() {}
 
 func (x *Balancer_Route) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[167]
+	mi := &file_agent_proto_msgTypes[168]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15509,7 +15627,7 @@ type Balancer_Rewrite struct {
 
 func (x *Balancer_Rewrite) Reset() {
 	*x = Balancer_Rewrite{}
-	mi := &file_agent_proto_msgTypes[168]
+	mi := &file_agent_proto_msgTypes[169]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15521,7 +15639,7 @@ func (x *Balancer_Rewrite) String() string {
 func (*Balancer_Rewrite) ProtoMessage() {}
 
 func (x *Balancer_Rewrite) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[168]
+	mi := &file_agent_proto_msgTypes[169]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15563,7 +15681,7 @@ type Balancer_Condition struct {
 
 func (x *Balancer_Condition) Reset() {
 	*x = Balancer_Condition{}
-	mi := &file_agent_proto_msgTypes[169]
+	mi := &file_agent_proto_msgTypes[170]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15575,7 +15693,7 @@ func (x *Balancer_Condition) String() string {
 func (*Balancer_Condition) ProtoMessage() {}
 
 func (x *Balancer_Condition) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[169]
+	mi := &file_agent_proto_msgTypes[170]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15629,7 +15747,7 @@ type Balancer_Share struct {
 
 func (x *Balancer_Share) Reset() {
 	*x = Balancer_Share{}
-	mi := &file_agent_proto_msgTypes[170]
+	mi := &file_agent_proto_msgTypes[171]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15641,7 +15759,7 @@ func (x *Balancer_Share) String() string {
 func (*Balancer_Share) ProtoMessage() {}
 
 func (x *Balancer_Share) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[170]
+	mi := &file_agent_proto_msgTypes[171]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15686,7 +15804,7 @@ type Balancer_TargetGroup struct {
 
 func (x *Balancer_TargetGroup) Reset() {
 	*x = Balancer_TargetGroup{}
-	mi := &file_agent_proto_msgTypes[171]
+	mi := &file_agent_proto_msgTypes[172]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15698,7 +15816,7 @@ func (x *Balancer_TargetGroup) String() string {
 func (*Balancer_TargetGroup) ProtoMessage() {}
 
 func (x *Balancer_TargetGroup) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[171]
+	mi := &file_agent_proto_msgTypes[172]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15779,7 +15897,7 @@ type Balancer_Check struct {
 
 func (x *Balancer_Check) Reset() {
 	*x = Balancer_Check{}
-	mi := &file_agent_proto_msgTypes[172]
+	mi := &file_agent_proto_msgTypes[173]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15791,7 +15909,7 @@ func (x *Balancer_Check) String() string {
 func (*Balancer_Check) ProtoMessage() {}
 
 func (x *Balancer_Check) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[172]
+	mi := &file_agent_proto_msgTypes[173]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15877,7 +15995,7 @@ type Balancer_Target struct {
 
 func (x *Balancer_Target) Reset() {
 	*x = Balancer_Target{}
-	mi := &file_agent_proto_msgTypes[173]
+	mi := &file_agent_proto_msgTypes[174]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15889,7 +16007,7 @@ func (x *Balancer_Target) String() string {
 func (*Balancer_Target) ProtoMessage() {}
 
 func (x *Balancer_Target) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[173]
+	mi := &file_agent_proto_msgTypes[174]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15958,7 +16076,7 @@ type NodeStatus_Health struct {
 
 func (x *NodeStatus_Health) Reset() {
 	*x = NodeStatus_Health{}
-	mi := &file_agent_proto_msgTypes[177]
+	mi := &file_agent_proto_msgTypes[178]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15970,7 +16088,7 @@ func (x *NodeStatus_Health) String() string {
 func (*NodeStatus_Health) ProtoMessage() {}
 
 func (x *NodeStatus_Health) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[177]
+	mi := &file_agent_proto_msgTypes[178]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16017,7 +16135,7 @@ type HoldSnapshots_Check struct {
 
 func (x *HoldSnapshots_Check) Reset() {
 	*x = HoldSnapshots_Check{}
-	mi := &file_agent_proto_msgTypes[180]
+	mi := &file_agent_proto_msgTypes[181]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -16029,7 +16147,7 @@ func (x *HoldSnapshots_Check) String() string {
 func (*HoldSnapshots_Check) ProtoMessage() {}
 
 func (x *HoldSnapshots_Check) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[180]
+	mi := &file_agent_proto_msgTypes[181]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16042,7 +16160,7 @@ func (x *HoldSnapshots_Check) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HoldSnapshots_Check.ProtoReflect.Descriptor instead.
 func (*HoldSnapshots_Check) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{63, 0}
+	return file_agent_proto_rawDescGZIP(), []int{64, 0}
 }
 
 func (x *HoldSnapshots_Check) GetFolder() string {
@@ -16073,7 +16191,7 @@ type Mirror_Session struct {
 
 func (x *Mirror_Session) Reset() {
 	*x = Mirror_Session{}
-	mi := &file_agent_proto_msgTypes[182]
+	mi := &file_agent_proto_msgTypes[183]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -16085,7 +16203,7 @@ func (x *Mirror_Session) String() string {
 func (*Mirror_Session) ProtoMessage() {}
 
 func (x *Mirror_Session) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[182]
+	mi := &file_agent_proto_msgTypes[183]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16098,7 +16216,7 @@ func (x *Mirror_Session) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Mirror_Session.ProtoReflect.Descriptor instead.
 func (*Mirror_Session) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{82, 0}
+	return file_agent_proto_rawDescGZIP(), []int{83, 0}
 }
 
 func (x *Mirror_Session) GetId() string {
@@ -16158,7 +16276,7 @@ type Mirror_Rule struct {
 
 func (x *Mirror_Rule) Reset() {
 	*x = Mirror_Rule{}
-	mi := &file_agent_proto_msgTypes[183]
+	mi := &file_agent_proto_msgTypes[184]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -16170,7 +16288,7 @@ func (x *Mirror_Rule) String() string {
 func (*Mirror_Rule) ProtoMessage() {}
 
 func (x *Mirror_Rule) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[183]
+	mi := &file_agent_proto_msgTypes[184]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16183,7 +16301,7 @@ func (x *Mirror_Rule) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Mirror_Rule.ProtoReflect.Descriptor instead.
 func (*Mirror_Rule) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{82, 1}
+	return file_agent_proto_rawDescGZIP(), []int{83, 1}
 }
 
 func (x *Mirror_Rule) GetEgress() bool {
@@ -16245,7 +16363,7 @@ type Mirror_Ports struct {
 
 func (x *Mirror_Ports) Reset() {
 	*x = Mirror_Ports{}
-	mi := &file_agent_proto_msgTypes[184]
+	mi := &file_agent_proto_msgTypes[185]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -16257,7 +16375,7 @@ func (x *Mirror_Ports) String() string {
 func (*Mirror_Ports) ProtoMessage() {}
 
 func (x *Mirror_Ports) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[184]
+	mi := &file_agent_proto_msgTypes[185]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16270,7 +16388,7 @@ func (x *Mirror_Ports) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Mirror_Ports.ProtoReflect.Descriptor instead.
 func (*Mirror_Ports) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{82, 2}
+	return file_agent_proto_rawDescGZIP(), []int{83, 2}
 }
 
 func (x *Mirror_Ports) GetFrom() int32 {
@@ -16299,7 +16417,7 @@ type Encryption_Peer struct {
 
 func (x *Encryption_Peer) Reset() {
 	*x = Encryption_Peer{}
-	mi := &file_agent_proto_msgTypes[185]
+	mi := &file_agent_proto_msgTypes[186]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -16311,7 +16429,7 @@ func (x *Encryption_Peer) String() string {
 func (*Encryption_Peer) ProtoMessage() {}
 
 func (x *Encryption_Peer) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[185]
+	mi := &file_agent_proto_msgTypes[186]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16324,7 +16442,7 @@ func (x *Encryption_Peer) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Encryption_Peer.ProtoReflect.Descriptor instead.
 func (*Encryption_Peer) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{83, 0}
+	return file_agent_proto_rawDescGZIP(), []int{84, 0}
 }
 
 func (x *Encryption_Peer) GetHostId() string {
@@ -16365,7 +16483,7 @@ type ReadFiles_Snapshot struct {
 
 func (x *ReadFiles_Snapshot) Reset() {
 	*x = ReadFiles_Snapshot{}
-	mi := &file_agent_proto_msgTypes[186]
+	mi := &file_agent_proto_msgTypes[187]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -16377,7 +16495,7 @@ func (x *ReadFiles_Snapshot) String() string {
 func (*ReadFiles_Snapshot) ProtoMessage() {}
 
 func (x *ReadFiles_Snapshot) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[186]
+	mi := &file_agent_proto_msgTypes[187]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16390,7 +16508,7 @@ func (x *ReadFiles_Snapshot) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReadFiles_Snapshot.ProtoReflect.Descriptor instead.
 func (*ReadFiles_Snapshot) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{111, 0}
+	return file_agent_proto_rawDescGZIP(), []int{112, 0}
 }
 
 func (x *ReadFiles_Snapshot) GetId() string {
@@ -16418,7 +16536,7 @@ type HostLoad_Sample struct {
 
 func (x *HostLoad_Sample) Reset() {
 	*x = HostLoad_Sample{}
-	mi := &file_agent_proto_msgTypes[187]
+	mi := &file_agent_proto_msgTypes[188]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -16430,7 +16548,7 @@ func (x *HostLoad_Sample) String() string {
 func (*HostLoad_Sample) ProtoMessage() {}
 
 func (x *HostLoad_Sample) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[187]
+	mi := &file_agent_proto_msgTypes[188]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16443,7 +16561,7 @@ func (x *HostLoad_Sample) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HostLoad_Sample.ProtoReflect.Descriptor instead.
 func (*HostLoad_Sample) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{123, 0}
+	return file_agent_proto_rawDescGZIP(), []int{124, 0}
 }
 
 func (x *HostLoad_Sample) GetLengthMs() int64 {
@@ -16480,7 +16598,7 @@ type HostLoad_Guest struct {
 
 func (x *HostLoad_Guest) Reset() {
 	*x = HostLoad_Guest{}
-	mi := &file_agent_proto_msgTypes[188]
+	mi := &file_agent_proto_msgTypes[189]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -16492,7 +16610,7 @@ func (x *HostLoad_Guest) String() string {
 func (*HostLoad_Guest) ProtoMessage() {}
 
 func (x *HostLoad_Guest) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[188]
+	mi := &file_agent_proto_msgTypes[189]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16505,7 +16623,7 @@ func (x *HostLoad_Guest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HostLoad_Guest.ProtoReflect.Descriptor instead.
 func (*HostLoad_Guest) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{123, 1}
+	return file_agent_proto_rawDescGZIP(), []int{124, 1}
 }
 
 func (x *HostLoad_Guest) GetInstanceId() string {
@@ -16548,7 +16666,7 @@ type RepositoryCall_Blob struct {
 
 func (x *RepositoryCall_Blob) Reset() {
 	*x = RepositoryCall_Blob{}
-	mi := &file_agent_proto_msgTypes[190]
+	mi := &file_agent_proto_msgTypes[191]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -16560,7 +16678,7 @@ func (x *RepositoryCall_Blob) String() string {
 func (*RepositoryCall_Blob) ProtoMessage() {}
 
 func (x *RepositoryCall_Blob) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[190]
+	mi := &file_agent_proto_msgTypes[191]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16573,7 +16691,7 @@ func (x *RepositoryCall_Blob) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryCall_Blob.ProtoReflect.Descriptor instead.
 func (*RepositoryCall_Blob) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{127, 0}
+	return file_agent_proto_rawDescGZIP(), []int{128, 0}
 }
 
 func (x *RepositoryCall_Blob) GetFolder() string {
@@ -16607,7 +16725,7 @@ type RepositoryCall_Blobs struct {
 
 func (x *RepositoryCall_Blobs) Reset() {
 	*x = RepositoryCall_Blobs{}
-	mi := &file_agent_proto_msgTypes[191]
+	mi := &file_agent_proto_msgTypes[192]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -16619,7 +16737,7 @@ func (x *RepositoryCall_Blobs) String() string {
 func (*RepositoryCall_Blobs) ProtoMessage() {}
 
 func (x *RepositoryCall_Blobs) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[191]
+	mi := &file_agent_proto_msgTypes[192]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16632,7 +16750,7 @@ func (x *RepositoryCall_Blobs) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryCall_Blobs.ProtoReflect.Descriptor instead.
 func (*RepositoryCall_Blobs) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{127, 1}
+	return file_agent_proto_rawDescGZIP(), []int{128, 1}
 }
 
 func (x *RepositoryCall_Blobs) GetFolder() string {
@@ -16660,7 +16778,7 @@ type RepositoryCall_Inspect struct {
 
 func (x *RepositoryCall_Inspect) Reset() {
 	*x = RepositoryCall_Inspect{}
-	mi := &file_agent_proto_msgTypes[192]
+	mi := &file_agent_proto_msgTypes[193]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -16672,7 +16790,7 @@ func (x *RepositoryCall_Inspect) String() string {
 func (*RepositoryCall_Inspect) ProtoMessage() {}
 
 func (x *RepositoryCall_Inspect) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[192]
+	mi := &file_agent_proto_msgTypes[193]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16685,7 +16803,7 @@ func (x *RepositoryCall_Inspect) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryCall_Inspect.ProtoReflect.Descriptor instead.
 func (*RepositoryCall_Inspect) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{127, 2}
+	return file_agent_proto_rawDescGZIP(), []int{128, 2}
 }
 
 func (x *RepositoryCall_Inspect) GetCreate() bool {
@@ -16712,7 +16830,7 @@ type RepositoryCall_Claim struct {
 
 func (x *RepositoryCall_Claim) Reset() {
 	*x = RepositoryCall_Claim{}
-	mi := &file_agent_proto_msgTypes[193]
+	mi := &file_agent_proto_msgTypes[194]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -16724,7 +16842,7 @@ func (x *RepositoryCall_Claim) String() string {
 func (*RepositoryCall_Claim) ProtoMessage() {}
 
 func (x *RepositoryCall_Claim) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[193]
+	mi := &file_agent_proto_msgTypes[194]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16737,7 +16855,7 @@ func (x *RepositoryCall_Claim) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryCall_Claim.ProtoReflect.Descriptor instead.
 func (*RepositoryCall_Claim) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{127, 3}
+	return file_agent_proto_rawDescGZIP(), []int{128, 3}
 }
 
 func (x *RepositoryCall_Claim) GetPrevious() string {
@@ -16757,7 +16875,7 @@ type RepositoryCall_PutState struct {
 
 func (x *RepositoryCall_PutState) Reset() {
 	*x = RepositoryCall_PutState{}
-	mi := &file_agent_proto_msgTypes[194]
+	mi := &file_agent_proto_msgTypes[195]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -16769,7 +16887,7 @@ func (x *RepositoryCall_PutState) String() string {
 func (*RepositoryCall_PutState) ProtoMessage() {}
 
 func (x *RepositoryCall_PutState) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[194]
+	mi := &file_agent_proto_msgTypes[195]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16782,7 +16900,7 @@ func (x *RepositoryCall_PutState) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryCall_PutState.ProtoReflect.Descriptor instead.
 func (*RepositoryCall_PutState) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{127, 4}
+	return file_agent_proto_rawDescGZIP(), []int{128, 4}
 }
 
 func (x *RepositoryCall_PutState) GetName() string {
@@ -16809,7 +16927,7 @@ type RepositoryCall_Delete struct {
 
 func (x *RepositoryCall_Delete) Reset() {
 	*x = RepositoryCall_Delete{}
-	mi := &file_agent_proto_msgTypes[195]
+	mi := &file_agent_proto_msgTypes[196]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -16821,7 +16939,7 @@ func (x *RepositoryCall_Delete) String() string {
 func (*RepositoryCall_Delete) ProtoMessage() {}
 
 func (x *RepositoryCall_Delete) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[195]
+	mi := &file_agent_proto_msgTypes[196]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16834,7 +16952,7 @@ func (x *RepositoryCall_Delete) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryCall_Delete.ProtoReflect.Descriptor instead.
 func (*RepositoryCall_Delete) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{127, 5}
+	return file_agent_proto_rawDescGZIP(), []int{128, 5}
 }
 
 func (x *RepositoryCall_Delete) GetStates() []string {
@@ -16865,7 +16983,7 @@ type RepositoryCall_Check struct {
 
 func (x *RepositoryCall_Check) Reset() {
 	*x = RepositoryCall_Check{}
-	mi := &file_agent_proto_msgTypes[196]
+	mi := &file_agent_proto_msgTypes[197]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -16877,7 +16995,7 @@ func (x *RepositoryCall_Check) String() string {
 func (*RepositoryCall_Check) ProtoMessage() {}
 
 func (x *RepositoryCall_Check) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[196]
+	mi := &file_agent_proto_msgTypes[197]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16890,7 +17008,7 @@ func (x *RepositoryCall_Check) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryCall_Check.ProtoReflect.Descriptor instead.
 func (*RepositoryCall_Check) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{127, 6}
+	return file_agent_proto_rawDescGZIP(), []int{128, 6}
 }
 
 func (x *RepositoryCall_Check) GetFolder() string {
@@ -16941,7 +17059,7 @@ type RepositoryCall_StoreImage struct {
 
 func (x *RepositoryCall_StoreImage) Reset() {
 	*x = RepositoryCall_StoreImage{}
-	mi := &file_agent_proto_msgTypes[197]
+	mi := &file_agent_proto_msgTypes[198]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -16953,7 +17071,7 @@ func (x *RepositoryCall_StoreImage) String() string {
 func (*RepositoryCall_StoreImage) ProtoMessage() {}
 
 func (x *RepositoryCall_StoreImage) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[197]
+	mi := &file_agent_proto_msgTypes[198]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16966,7 +17084,7 @@ func (x *RepositoryCall_StoreImage) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryCall_StoreImage.ProtoReflect.Descriptor instead.
 func (*RepositoryCall_StoreImage) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{127, 7}
+	return file_agent_proto_rawDescGZIP(), []int{128, 7}
 }
 
 func (x *RepositoryCall_StoreImage) GetDigest() string {
@@ -17010,7 +17128,7 @@ type RepositoryCall_Mirror struct {
 
 func (x *RepositoryCall_Mirror) Reset() {
 	*x = RepositoryCall_Mirror{}
-	mi := &file_agent_proto_msgTypes[198]
+	mi := &file_agent_proto_msgTypes[199]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -17022,7 +17140,7 @@ func (x *RepositoryCall_Mirror) String() string {
 func (*RepositoryCall_Mirror) ProtoMessage() {}
 
 func (x *RepositoryCall_Mirror) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[198]
+	mi := &file_agent_proto_msgTypes[199]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -17035,7 +17153,7 @@ func (x *RepositoryCall_Mirror) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryCall_Mirror.ProtoReflect.Descriptor instead.
 func (*RepositoryCall_Mirror) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{127, 8}
+	return file_agent_proto_rawDescGZIP(), []int{128, 8}
 }
 
 func (x *RepositoryCall_Mirror) GetPlace() string {
@@ -17077,7 +17195,7 @@ type MeterReport_Reading struct {
 
 func (x *MeterReport_Reading) Reset() {
 	*x = MeterReport_Reading{}
-	mi := &file_agent_proto_msgTypes[201]
+	mi := &file_agent_proto_msgTypes[202]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -17089,7 +17207,7 @@ func (x *MeterReport_Reading) String() string {
 func (*MeterReport_Reading) ProtoMessage() {}
 
 func (x *MeterReport_Reading) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[201]
+	mi := &file_agent_proto_msgTypes[202]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -17102,7 +17220,7 @@ func (x *MeterReport_Reading) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MeterReport_Reading.ProtoReflect.Descriptor instead.
 func (*MeterReport_Reading) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{160, 0}
+	return file_agent_proto_rawDescGZIP(), []int{161, 0}
 }
 
 func (x *MeterReport_Reading) GetVpcId() string {
@@ -17187,7 +17305,7 @@ const file_agent_proto_rawDesc = "" +
 	"\x06Server\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\tR\x02id\x12\x18\n" +
 	"\aaddress\x18\x02 \x01(\tR\aaddress\x12\x12\n" +
-	"\x04keys\x18< \x03(\tR\x04keys\"\xc8\x05\n" +
+	"\x04keys\x18< \x03(\tR\x04keys\"\xf1\x05\n" +
 	"\x05Hello\x12\x17\n" +
 	"\ahost_id\x18\x01 \x01(\tR\x06hostId\x12\x12\n" +
 	"\x04name\x18\x02 \x01(\tR\x04name\x12\x12\n" +
@@ -17219,7 +17337,8 @@ const file_agent_proto_rawDesc = "" +
 	"\ahistory\x18\xf8\n" +
 	" \x01(\v2\x16.mica.agent.v1.HistoryR\ahistory\x12\x1b\n" +
 	"\brejoined\x18\xf9\n" +
-	" \x01(\bR\brejoined\x12\x14\n" +
+	" \x01(\bR\brejoined\x12'\n" +
+	"\x0fclock_unix_nano\x18\xb1\x13 \x01(\x03R\rclockUnixNano\x12\x14\n" +
 	"\x05alone\x18o \x01(\bR\x05alone\"\xc4\x01\n" +
 	"\bNUMANode\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\x05R\x02id\x12\x12\n" +
@@ -17229,10 +17348,11 @@ const file_agent_proto_rawDesc = "" +
 	"huge_pages\x18\x04 \x03(\v2!.mica.agent.v1.NUMANode.HugePagesR\thugePages\x1a<\n" +
 	"\tHugePages\x12\x19\n" +
 	"\bsize_kib\x18\x01 \x01(\x03R\asizeKib\x12\x14\n" +
-	"\x05count\x18\x02 \x01(\x03R\x05count\"\x9a\x01\n" +
+	"\x05count\x18\x02 \x01(\x03R\x05count\"\xc3\x01\n" +
 	"\aWelcome\x12\x1b\n" +
 	"\tserver_id\x18\x01 \x01(\tR\bserverId\x12!\n" +
-	"\fheartbeat_ms\x18\x02 \x01(\x03R\vheartbeatMs\x121\n" +
+	"\fheartbeat_ms\x18\x02 \x01(\x03R\vheartbeatMs\x12'\n" +
+	"\x0fclock_unix_nano\x18\xb1\x13 \x01(\x03R\rclockUnixNano\x121\n" +
 	"\ahistory\x18\xc8\x01 \x01(\v2\x16.mica.agent.v1.HistoryR\ahistory\x12\x1c\n" +
 	"\tset_aside\x18\xf8\n" +
 	" \x03(\tR\bsetAside\"k\n" +
@@ -17251,11 +17371,13 @@ const file_agent_proto_rawDesc = "" +
 	"\aHistory\x12\x18\n" +
 	"\acluster\x18\x01 \x01(\tR\acluster\x12\x14\n" +
 	"\x05epoch\x18\x02 \x01(\x03R\x05epoch\x12\x10\n" +
-	"\x03rev\x18\x03 \x01(\x03R\x03rev\"D\n" +
+	"\x03rev\x18\x03 \x01(\x03R\x03rev\"\x8a\x01\n" +
 	"\tHeartbeat\x12\x1f\n" +
 	"\vapplied_seq\x18\x01 \x01(\x04R\n" +
 	"appliedSeq\x12\x16\n" +
-	"\x06number\x18\x02 \x01(\x04R\x06number\"6\n" +
+	"\x06number\x18\x02 \x01(\x04R\x06number\x12\x1b\n" +
+	"\bstopping\x18\xb0\x13 \x01(\bR\bstopping\x12'\n" +
+	"\x0fclock_unix_nano\x18\xb1\x13 \x01(\x03R\rclockUnixNano\"6\n" +
 	"\x05Lease\x12\x16\n" +
 	"\x06number\x18\x01 \x01(\x04R\x06number\x12\x15\n" +
 	"\x06ttl_ms\x18\x02 \x01(\x03R\x05ttlMs\"\xb7\x01\n" +
@@ -17292,7 +17414,7 @@ const file_agent_proto_rawDesc = "" +
 	"\btemplate\x18\xf4\x03 \x01(\v2\x17.mica.agent.v1.TemplateH\x00R\btemplate\x12L\n" +
 	"\x10incoming_replica\x18\xa4\r \x01(\v2\x1e.mica.agent.v1.IncomingReplicaH\x00R\x0fincomingReplica\x12\x13\n" +
 	"\x04kept\x18\xc8\x01 \x01(\bR\x04keptB\a\n" +
-	"\x05value\"\xc2\v\n" +
+	"\x05value\"\xef\v\n" +
 	"\x04Boot\x12\x1f\n" +
 	"\vinstance_id\x18\x01 \x01(\tR\n" +
 	"instanceId\x12\x14\n" +
@@ -17315,7 +17437,8 @@ const file_agent_proto_rawDesc = "" +
 	" \x01(\v2\x17.mica.agent.v1.MetadataR\bmetadata\x12'\n" +
 	"\x0fshutdown_action\x18\v \x01(\tR\x0eshutdownAction\x12,\n" +
 	"\x12accepted_unix_nano\x18\f \x01(\x03R\x10acceptedUnixNano\x12 \n" +
-	"\vrecoverable\x18\r \x01(\bR\vrecoverable\x12\x1f\n" +
+	"\vrecoverable\x18\r \x01(\bR\vrecoverable\x12+\n" +
+	"\x05guard\x18\xb0\x13 \x01(\v2\x14.mica.agent.v1.GuardR\x05guard\x12\x1f\n" +
 	"\n" +
 	"replicated\x18\xa4\r \x01(\bR\n" +
 	"replicated\x12'\n" +
@@ -17755,7 +17878,10 @@ const file_agent_proto_rawDesc = "" +
 	"\tpool_move\x18\xa5\r \x01(\v2\x17.mica.agent.v1.PoolMoveR\bpoolMove\x12\x19\n" +
 	"\arenames\x18\xa6\r \x01(\tR\arenames\x12;\n" +
 	"\vfile_server\x18\xb4\x10 \x01(\v2\x19.mica.agent.v1.FileServerR\n" +
-	"fileServer\"\xfb\x01\n" +
+	"fileServer\"9\n" +
+	"\x05Guard\x12\x14\n" +
+	"\x05round\x18\x01 \x01(\x03R\x05round\x12\x1a\n" +
+	"\breleased\x18\x02 \x01(\bR\breleased\"\xa8\x02\n" +
 	"\n" +
 	"FileServer\x12\x1f\n" +
 	"\vfile_system\x18\x01 \x01(\tR\n" +
@@ -17770,7 +17896,8 @@ const file_agent_proto_rawDesc = "" +
 	"\n" +
 	"replicated\x18\b \x01(\bR\n" +
 	"replicated\x12\x16\n" +
-	"\x06ticket\x18\t \x01(\x03R\x06ticket\"\xea\x01\n" +
+	"\x06ticket\x18\t \x01(\x03R\x06ticket\x12+\n" +
+	"\x05guard\x18\xb0\x13 \x01(\v2\x14.mica.agent.v1.GuardR\x05guard\"\x8c\x02\n" +
 	"\x10FileServerStatus\x12\x16\n" +
 	"\x06volume\x18\x01 \x01(\tR\x06volume\x12\x1f\n" +
 	"\vfile_system\x18\x02 \x01(\tR\n" +
@@ -17781,7 +17908,9 @@ const file_agent_proto_rawDesc = "" +
 	"\x06ticket\x18\x06 \x01(\x03R\x06ticket\x12\x18\n" +
 	"\astopped\x18\a \x01(\x03R\astopped\x12\x1d\n" +
 	"\n" +
-	"used_bytes\x18\b \x01(\x03R\tusedBytes\"2\n" +
+	"used_bytes\x18\b \x01(\x03R\tusedBytes\x12 \n" +
+	"\vguard_round\x18\xb0\x13 \x01(\x03R\n" +
+	"guardRound\"2\n" +
 	"\bPoolMove\x12\x0e\n" +
 	"\x02to\x18\x01 \x01(\tR\x02to\x12\x16\n" +
 	"\x06number\x18\x02 \x01(\x03R\x06number\"v\n" +
@@ -18246,7 +18375,7 @@ const file_agent_proto_rawDesc = "" +
 	"\x05state\x18\x02 \x01(\x0e2\x1e.mica.agent.v1.NATStatus.StateR\x05state\"\x1c\n" +
 	"\x05State\x12\t\n" +
 	"\x05WORKS\x10\x00\x12\b\n" +
-	"\x04GONE\x10\x01\"\xe9\x04\n" +
+	"\x04GONE\x10\x01\"\x8b\x05\n" +
 	"\n" +
 	"BootStatus\x12\x1f\n" +
 	"\vinstance_id\x18\x01 \x01(\tR\n" +
@@ -18258,7 +18387,9 @@ const file_agent_proto_rawDesc = "" +
 	"reasonCode\x12%\n" +
 	"\x0ereason_message\x18\x06 \x01(\tR\rreasonMessage\x12)\n" +
 	"\x05steps\x18\a \x03(\v2\x13.mica.agent.v1.StepR\x05steps\x12\x18\n" +
-	"\aguarded\x18\b \x01(\bR\aguarded\x12\x14\n" +
+	"\aguarded\x18\b \x01(\bR\aguarded\x12 \n" +
+	"\vguard_round\x18\xb0\x13 \x01(\x03R\n" +
+	"guardRound\x12\x14\n" +
 	"\x05ready\x18\t \x01(\bR\x05ready\x12\x14\n" +
 	"\x05stays\x18\n" +
 	" \x01(\x03R\x05stays\x12#\n" +
@@ -18778,7 +18909,7 @@ func file_agent_proto_rawDescGZIP() []byte {
 }
 
 var file_agent_proto_enumTypes = make([]protoimpl.EnumInfo, 10)
-var file_agent_proto_msgTypes = make([]protoimpl.MessageInfo, 203)
+var file_agent_proto_msgTypes = make([]protoimpl.MessageInfo, 204)
 var file_agent_proto_goTypes = []any{
 	(Boot_Want)(0),                    // 0: mica.agent.v1.Boot.Want
 	(Hardware_Nested)(0),              // 1: mica.agent.v1.Hardware.Nested
@@ -18840,175 +18971,176 @@ var file_agent_proto_goTypes = []any{
 	(*InterfaceMeta)(nil),             // 57: mica.agent.v1.InterfaceMeta
 	(*AddressMeta)(nil),               // 58: mica.agent.v1.AddressMeta
 	(*Volume)(nil),                    // 59: mica.agent.v1.Volume
-	(*FileServer)(nil),                // 60: mica.agent.v1.FileServer
-	(*FileServerStatus)(nil),          // 61: mica.agent.v1.FileServerStatus
-	(*PoolMove)(nil),                  // 62: mica.agent.v1.PoolMove
-	(*PoolMoveStatus)(nil),            // 63: mica.agent.v1.PoolMoveStatus
-	(*Pool)(nil),                      // 64: mica.agent.v1.Pool
-	(*Drive)(nil),                     // 65: mica.agent.v1.Drive
-	(*ChangePool)(nil),                // 66: mica.agent.v1.ChangePool
-	(*PoolChanged)(nil),               // 67: mica.agent.v1.PoolChanged
-	(*KeyRequest)(nil),                // 68: mica.agent.v1.KeyRequest
-	(*DataKey)(nil),                   // 69: mica.agent.v1.DataKey
-	(*VolumeFrom)(nil),                // 70: mica.agent.v1.VolumeFrom
-	(*PeerRepository)(nil),            // 71: mica.agent.v1.PeerRepository
-	(*CopySnapshots)(nil),             // 72: mica.agent.v1.CopySnapshots
-	(*HoldSnapshots)(nil),             // 73: mica.agent.v1.HoldSnapshots
-	(*HeldSnapshots)(nil),             // 74: mica.agent.v1.HeldSnapshots
-	(*RemoveSnapshots)(nil),           // 75: mica.agent.v1.RemoveSnapshots
-	(*Snapshot)(nil),                  // 76: mica.agent.v1.Snapshot
-	(*IncomingReplica)(nil),           // 77: mica.agent.v1.IncomingReplica
-	(*Import)(nil),                    // 78: mica.agent.v1.Import
-	(*Appliance)(nil),                 // 79: mica.agent.v1.Appliance
-	(*Export)(nil),                    // 80: mica.agent.v1.Export
-	(*Upload)(nil),                    // 81: mica.agent.v1.Upload
-	(*Line)(nil),                      // 82: mica.agent.v1.Line
-	(*VPC)(nil),                       // 83: mica.agent.v1.VPC
-	(*ACL)(nil),                       // 84: mica.agent.v1.ACL
-	(*ACLEntry)(nil),                  // 85: mica.agent.v1.ACLEntry
-	(*Peering)(nil),                   // 86: mica.agent.v1.Peering
-	(*HostedZone)(nil),                // 87: mica.agent.v1.HostedZone
-	(*RecordSet)(nil),                 // 88: mica.agent.v1.RecordSet
-	(*PrefixList)(nil),                // 89: mica.agent.v1.PrefixList
-	(*Name)(nil),                      // 90: mica.agent.v1.Name
-	(*FlowLog)(nil),                   // 91: mica.agent.v1.FlowLog
-	(*Mirror)(nil),                    // 92: mica.agent.v1.Mirror
-	(*Encryption)(nil),                // 93: mica.agent.v1.Encryption
-	(*TunnelKey)(nil),                 // 94: mica.agent.v1.TunnelKey
-	(*EncryptionStatus)(nil),          // 95: mica.agent.v1.EncryptionStatus
-	(*DHCPOptions)(nil),               // 96: mica.agent.v1.DHCPOptions
-	(*Subnet)(nil),                    // 97: mica.agent.v1.Subnet
-	(*Route)(nil),                     // 98: mica.agent.v1.Route
-	(*Members)(nil),                   // 99: mica.agent.v1.Members
-	(*Remote)(nil),                    // 100: mica.agent.v1.Remote
-	(*Group)(nil),                     // 101: mica.agent.v1.Group
-	(*Neighbour)(nil),                 // 102: mica.agent.v1.Neighbour
-	(*Rule)(nil),                      // 103: mica.agent.v1.Rule
-	(*Report)(nil),                    // 104: mica.agent.v1.Report
-	(*KeptGuests)(nil),                // 105: mica.agent.v1.KeptGuests
-	(*KeptGuest)(nil),                 // 106: mica.agent.v1.KeptGuest
-	(*HostStatus)(nil),                // 107: mica.agent.v1.HostStatus
-	(*PoolRepository)(nil),            // 108: mica.agent.v1.PoolRepository
-	(*EdgeStatus)(nil),                // 109: mica.agent.v1.EdgeStatus
-	(*BGPSession)(nil),                // 110: mica.agent.v1.BGPSession
-	(*HostDevice)(nil),                // 111: mica.agent.v1.HostDevice
-	(*BootDevice)(nil),                // 112: mica.agent.v1.BootDevice
-	(*NATStatus)(nil),                 // 113: mica.agent.v1.NATStatus
-	(*BootStatus)(nil),                // 114: mica.agent.v1.BootStatus
-	(*AttachmentStatus)(nil),          // 115: mica.agent.v1.AttachmentStatus
-	(*Step)(nil),                      // 116: mica.agent.v1.Step
-	(*VolumeLabel)(nil),               // 117: mica.agent.v1.VolumeLabel
-	(*VolumeStatus)(nil),              // 118: mica.agent.v1.VolumeStatus
-	(*SnapshotStatus)(nil),            // 119: mica.agent.v1.SnapshotStatus
-	(*Command)(nil),                   // 120: mica.agent.v1.Command
-	(*ReadFiles)(nil),                 // 121: mica.agent.v1.ReadFiles
-	(*GuestListing)(nil),              // 122: mica.agent.v1.GuestListing
-	(*GuestFile)(nil),                 // 123: mica.agent.v1.GuestFile
-	(*GuestFilesystem)(nil),           // 124: mica.agent.v1.GuestFilesystem
-	(*ReadTPM)(nil),                   // 125: mica.agent.v1.ReadTPM
-	(*GuestExec)(nil),                 // 126: mica.agent.v1.GuestExec
-	(*OpenGuestStream)(nil),           // 127: mica.agent.v1.OpenGuestStream
-	(*Screenshot)(nil),                // 128: mica.agent.v1.Screenshot
-	(*Diagnose)(nil),                  // 129: mica.agent.v1.Diagnose
-	(*Survey)(nil),                    // 130: mica.agent.v1.Survey
-	(*HostSurvey)(nil),                // 131: mica.agent.v1.HostSurvey
-	(*ReadLoad)(nil),                  // 132: mica.agent.v1.ReadLoad
-	(*HostLoad)(nil),                  // 133: mica.agent.v1.HostLoad
-	(*ReadVariables)(nil),             // 134: mica.agent.v1.ReadVariables
-	(*UseRepository)(nil),             // 135: mica.agent.v1.UseRepository
-	(*RepositoryUsed)(nil),            // 136: mica.agent.v1.RepositoryUsed
-	(*RepositoryCall)(nil),            // 137: mica.agent.v1.RepositoryCall
-	(*RepositoryResult)(nil),          // 138: mica.agent.v1.RepositoryResult
-	(*SetAside)(nil),                  // 139: mica.agent.v1.SetAside
-	(*MoveRepository)(nil),            // 140: mica.agent.v1.MoveRepository
-	(*KeepState)(nil),                 // 141: mica.agent.v1.KeepState
-	(*VerifySnapshot)(nil),            // 142: mica.agent.v1.VerifySnapshot
-	(*ListBlocks)(nil),                // 143: mica.agent.v1.ListBlocks
-	(*BlockList)(nil),                 // 144: mica.agent.v1.BlockList
-	(*GetBlock)(nil),                  // 145: mica.agent.v1.GetBlock
-	(*PutBlock)(nil),                  // 146: mica.agent.v1.PutBlock
-	(*EndKept)(nil),                   // 147: mica.agent.v1.EndKept
-	(*ConsoleOutput)(nil),             // 148: mica.agent.v1.ConsoleOutput
-	(*OpenConsole)(nil),               // 149: mica.agent.v1.OpenConsole
-	(*OpenScreen)(nil),                // 150: mica.agent.v1.OpenScreen
-	(*OpenTunnel)(nil),                // 151: mica.agent.v1.OpenTunnel
-	(*ExplainBoot)(nil),               // 152: mica.agent.v1.ExplainBoot
-	(*Probe)(nil),                     // 153: mica.agent.v1.Probe
-	(*ProbeResult)(nil),               // 154: mica.agent.v1.ProbeResult
-	(*Counter)(nil),                   // 155: mica.agent.v1.Counter
-	(*Watch)(nil),                     // 156: mica.agent.v1.Watch
-	(*EndWatch)(nil),                  // 157: mica.agent.v1.EndWatch
-	(*WatchResult)(nil),               // 158: mica.agent.v1.WatchResult
-	(*Sighting)(nil),                  // 159: mica.agent.v1.Sighting
-	(*Reply)(nil),                     // 160: mica.agent.v1.Reply
-	(*Chunk)(nil),                     // 161: mica.agent.v1.Chunk
-	(*Visitor)(nil),                   // 162: mica.agent.v1.Visitor
-	(*TrustRequest)(nil),              // 163: mica.agent.v1.TrustRequest
-	(*TrustReply)(nil),                // 164: mica.agent.v1.TrustReply
-	(*CredentialsRequest)(nil),        // 165: mica.agent.v1.CredentialsRequest
-	(*RoleCredentials)(nil),           // 166: mica.agent.v1.RoleCredentials
-	(*ConnectKeysRequest)(nil),        // 167: mica.agent.v1.ConnectKeysRequest
-	(*ConnectKeysReply)(nil),          // 168: mica.agent.v1.ConnectKeysReply
-	(*CephRequest)(nil),               // 169: mica.agent.v1.CephRequest
-	(*MeterReport)(nil),               // 170: mica.agent.v1.MeterReport
-	nil,                               // 171: mica.agent.v1.Measurement.ValuesEntry
-	(*NUMANode_HugePages)(nil),        // 172: mica.agent.v1.NUMANode.HugePages
-	nil,                               // 173: mica.agent.v1.Balancer.AttributesEntry
-	nil,                               // 174: mica.agent.v1.Balancer.PeersEntry
-	nil,                               // 175: mica.agent.v1.Balancer.LogTokensEntry
-	(*Balancer_Listener)(nil),         // 176: mica.agent.v1.Balancer.Listener
-	(*Balancer_Route)(nil),            // 177: mica.agent.v1.Balancer.Route
-	(*Balancer_Rewrite)(nil),          // 178: mica.agent.v1.Balancer.Rewrite
-	(*Balancer_Condition)(nil),        // 179: mica.agent.v1.Balancer.Condition
-	(*Balancer_Share)(nil),            // 180: mica.agent.v1.Balancer.Share
-	(*Balancer_TargetGroup)(nil),      // 181: mica.agent.v1.Balancer.TargetGroup
-	(*Balancer_Check)(nil),            // 182: mica.agent.v1.Balancer.Check
-	(*Balancer_Target)(nil),           // 183: mica.agent.v1.Balancer.Target
-	nil,                               // 184: mica.agent.v1.Balancer.Listener.AttributesEntry
-	nil,                               // 185: mica.agent.v1.Balancer.TargetGroup.AttributesEntry
-	nil,                               // 186: mica.agent.v1.NodeStatus.TargetsEntry
-	(*NodeStatus_Health)(nil),         // 187: mica.agent.v1.NodeStatus.Health
-	nil,                               // 188: mica.agent.v1.Metadata.TagsEntry
-	nil,                               // 189: mica.agent.v1.Metadata.NoticesEntry
-	(*HoldSnapshots_Check)(nil),       // 190: mica.agent.v1.HoldSnapshots.Check
-	nil,                               // 191: mica.agent.v1.HeldSnapshots.DamageEntry
-	(*Mirror_Session)(nil),            // 192: mica.agent.v1.Mirror.Session
-	(*Mirror_Rule)(nil),               // 193: mica.agent.v1.Mirror.Rule
-	(*Mirror_Ports)(nil),              // 194: mica.agent.v1.Mirror.Ports
-	(*Encryption_Peer)(nil),           // 195: mica.agent.v1.Encryption.Peer
-	(*ReadFiles_Snapshot)(nil),        // 196: mica.agent.v1.ReadFiles.Snapshot
-	(*HostLoad_Sample)(nil),           // 197: mica.agent.v1.HostLoad.Sample
-	(*HostLoad_Guest)(nil),            // 198: mica.agent.v1.HostLoad.Guest
-	nil,                               // 199: mica.agent.v1.RepositoryUsed.LeftEntry
-	(*RepositoryCall_Blob)(nil),       // 200: mica.agent.v1.RepositoryCall.Blob
-	(*RepositoryCall_Blobs)(nil),      // 201: mica.agent.v1.RepositoryCall.Blobs
-	(*RepositoryCall_Inspect)(nil),    // 202: mica.agent.v1.RepositoryCall.Inspect
-	(*RepositoryCall_Claim)(nil),      // 203: mica.agent.v1.RepositoryCall.Claim
-	(*RepositoryCall_PutState)(nil),   // 204: mica.agent.v1.RepositoryCall.PutState
-	(*RepositoryCall_Delete)(nil),     // 205: mica.agent.v1.RepositoryCall.Delete
-	(*RepositoryCall_Check)(nil),      // 206: mica.agent.v1.RepositoryCall.Check
-	(*RepositoryCall_StoreImage)(nil), // 207: mica.agent.v1.RepositoryCall.StoreImage
-	(*RepositoryCall_Mirror)(nil),     // 208: mica.agent.v1.RepositoryCall.Mirror
-	nil,                               // 209: mica.agent.v1.ConnectKeysReply.KeysEntry
-	nil,                               // 210: mica.agent.v1.ConnectKeysReply.StaplesEntry
-	(*MeterReport_Reading)(nil),       // 211: mica.agent.v1.MeterReport.Reading
-	nil,                               // 212: mica.agent.v1.MeterReport.Reading.BytesEntry
-	(*ProbeSettings)(nil),             // 213: mica.agent.v1.ProbeSettings
-	(*CPUCredits)(nil),                // 214: mica.agent.v1.CPUCredits
-	(*Identity)(nil),                  // 215: mica.agent.v1.Identity
-	(*StatusCheck)(nil),               // 216: mica.agent.v1.StatusCheck
+	(*Guard)(nil),                     // 60: mica.agent.v1.Guard
+	(*FileServer)(nil),                // 61: mica.agent.v1.FileServer
+	(*FileServerStatus)(nil),          // 62: mica.agent.v1.FileServerStatus
+	(*PoolMove)(nil),                  // 63: mica.agent.v1.PoolMove
+	(*PoolMoveStatus)(nil),            // 64: mica.agent.v1.PoolMoveStatus
+	(*Pool)(nil),                      // 65: mica.agent.v1.Pool
+	(*Drive)(nil),                     // 66: mica.agent.v1.Drive
+	(*ChangePool)(nil),                // 67: mica.agent.v1.ChangePool
+	(*PoolChanged)(nil),               // 68: mica.agent.v1.PoolChanged
+	(*KeyRequest)(nil),                // 69: mica.agent.v1.KeyRequest
+	(*DataKey)(nil),                   // 70: mica.agent.v1.DataKey
+	(*VolumeFrom)(nil),                // 71: mica.agent.v1.VolumeFrom
+	(*PeerRepository)(nil),            // 72: mica.agent.v1.PeerRepository
+	(*CopySnapshots)(nil),             // 73: mica.agent.v1.CopySnapshots
+	(*HoldSnapshots)(nil),             // 74: mica.agent.v1.HoldSnapshots
+	(*HeldSnapshots)(nil),             // 75: mica.agent.v1.HeldSnapshots
+	(*RemoveSnapshots)(nil),           // 76: mica.agent.v1.RemoveSnapshots
+	(*Snapshot)(nil),                  // 77: mica.agent.v1.Snapshot
+	(*IncomingReplica)(nil),           // 78: mica.agent.v1.IncomingReplica
+	(*Import)(nil),                    // 79: mica.agent.v1.Import
+	(*Appliance)(nil),                 // 80: mica.agent.v1.Appliance
+	(*Export)(nil),                    // 81: mica.agent.v1.Export
+	(*Upload)(nil),                    // 82: mica.agent.v1.Upload
+	(*Line)(nil),                      // 83: mica.agent.v1.Line
+	(*VPC)(nil),                       // 84: mica.agent.v1.VPC
+	(*ACL)(nil),                       // 85: mica.agent.v1.ACL
+	(*ACLEntry)(nil),                  // 86: mica.agent.v1.ACLEntry
+	(*Peering)(nil),                   // 87: mica.agent.v1.Peering
+	(*HostedZone)(nil),                // 88: mica.agent.v1.HostedZone
+	(*RecordSet)(nil),                 // 89: mica.agent.v1.RecordSet
+	(*PrefixList)(nil),                // 90: mica.agent.v1.PrefixList
+	(*Name)(nil),                      // 91: mica.agent.v1.Name
+	(*FlowLog)(nil),                   // 92: mica.agent.v1.FlowLog
+	(*Mirror)(nil),                    // 93: mica.agent.v1.Mirror
+	(*Encryption)(nil),                // 94: mica.agent.v1.Encryption
+	(*TunnelKey)(nil),                 // 95: mica.agent.v1.TunnelKey
+	(*EncryptionStatus)(nil),          // 96: mica.agent.v1.EncryptionStatus
+	(*DHCPOptions)(nil),               // 97: mica.agent.v1.DHCPOptions
+	(*Subnet)(nil),                    // 98: mica.agent.v1.Subnet
+	(*Route)(nil),                     // 99: mica.agent.v1.Route
+	(*Members)(nil),                   // 100: mica.agent.v1.Members
+	(*Remote)(nil),                    // 101: mica.agent.v1.Remote
+	(*Group)(nil),                     // 102: mica.agent.v1.Group
+	(*Neighbour)(nil),                 // 103: mica.agent.v1.Neighbour
+	(*Rule)(nil),                      // 104: mica.agent.v1.Rule
+	(*Report)(nil),                    // 105: mica.agent.v1.Report
+	(*KeptGuests)(nil),                // 106: mica.agent.v1.KeptGuests
+	(*KeptGuest)(nil),                 // 107: mica.agent.v1.KeptGuest
+	(*HostStatus)(nil),                // 108: mica.agent.v1.HostStatus
+	(*PoolRepository)(nil),            // 109: mica.agent.v1.PoolRepository
+	(*EdgeStatus)(nil),                // 110: mica.agent.v1.EdgeStatus
+	(*BGPSession)(nil),                // 111: mica.agent.v1.BGPSession
+	(*HostDevice)(nil),                // 112: mica.agent.v1.HostDevice
+	(*BootDevice)(nil),                // 113: mica.agent.v1.BootDevice
+	(*NATStatus)(nil),                 // 114: mica.agent.v1.NATStatus
+	(*BootStatus)(nil),                // 115: mica.agent.v1.BootStatus
+	(*AttachmentStatus)(nil),          // 116: mica.agent.v1.AttachmentStatus
+	(*Step)(nil),                      // 117: mica.agent.v1.Step
+	(*VolumeLabel)(nil),               // 118: mica.agent.v1.VolumeLabel
+	(*VolumeStatus)(nil),              // 119: mica.agent.v1.VolumeStatus
+	(*SnapshotStatus)(nil),            // 120: mica.agent.v1.SnapshotStatus
+	(*Command)(nil),                   // 121: mica.agent.v1.Command
+	(*ReadFiles)(nil),                 // 122: mica.agent.v1.ReadFiles
+	(*GuestListing)(nil),              // 123: mica.agent.v1.GuestListing
+	(*GuestFile)(nil),                 // 124: mica.agent.v1.GuestFile
+	(*GuestFilesystem)(nil),           // 125: mica.agent.v1.GuestFilesystem
+	(*ReadTPM)(nil),                   // 126: mica.agent.v1.ReadTPM
+	(*GuestExec)(nil),                 // 127: mica.agent.v1.GuestExec
+	(*OpenGuestStream)(nil),           // 128: mica.agent.v1.OpenGuestStream
+	(*Screenshot)(nil),                // 129: mica.agent.v1.Screenshot
+	(*Diagnose)(nil),                  // 130: mica.agent.v1.Diagnose
+	(*Survey)(nil),                    // 131: mica.agent.v1.Survey
+	(*HostSurvey)(nil),                // 132: mica.agent.v1.HostSurvey
+	(*ReadLoad)(nil),                  // 133: mica.agent.v1.ReadLoad
+	(*HostLoad)(nil),                  // 134: mica.agent.v1.HostLoad
+	(*ReadVariables)(nil),             // 135: mica.agent.v1.ReadVariables
+	(*UseRepository)(nil),             // 136: mica.agent.v1.UseRepository
+	(*RepositoryUsed)(nil),            // 137: mica.agent.v1.RepositoryUsed
+	(*RepositoryCall)(nil),            // 138: mica.agent.v1.RepositoryCall
+	(*RepositoryResult)(nil),          // 139: mica.agent.v1.RepositoryResult
+	(*SetAside)(nil),                  // 140: mica.agent.v1.SetAside
+	(*MoveRepository)(nil),            // 141: mica.agent.v1.MoveRepository
+	(*KeepState)(nil),                 // 142: mica.agent.v1.KeepState
+	(*VerifySnapshot)(nil),            // 143: mica.agent.v1.VerifySnapshot
+	(*ListBlocks)(nil),                // 144: mica.agent.v1.ListBlocks
+	(*BlockList)(nil),                 // 145: mica.agent.v1.BlockList
+	(*GetBlock)(nil),                  // 146: mica.agent.v1.GetBlock
+	(*PutBlock)(nil),                  // 147: mica.agent.v1.PutBlock
+	(*EndKept)(nil),                   // 148: mica.agent.v1.EndKept
+	(*ConsoleOutput)(nil),             // 149: mica.agent.v1.ConsoleOutput
+	(*OpenConsole)(nil),               // 150: mica.agent.v1.OpenConsole
+	(*OpenScreen)(nil),                // 151: mica.agent.v1.OpenScreen
+	(*OpenTunnel)(nil),                // 152: mica.agent.v1.OpenTunnel
+	(*ExplainBoot)(nil),               // 153: mica.agent.v1.ExplainBoot
+	(*Probe)(nil),                     // 154: mica.agent.v1.Probe
+	(*ProbeResult)(nil),               // 155: mica.agent.v1.ProbeResult
+	(*Counter)(nil),                   // 156: mica.agent.v1.Counter
+	(*Watch)(nil),                     // 157: mica.agent.v1.Watch
+	(*EndWatch)(nil),                  // 158: mica.agent.v1.EndWatch
+	(*WatchResult)(nil),               // 159: mica.agent.v1.WatchResult
+	(*Sighting)(nil),                  // 160: mica.agent.v1.Sighting
+	(*Reply)(nil),                     // 161: mica.agent.v1.Reply
+	(*Chunk)(nil),                     // 162: mica.agent.v1.Chunk
+	(*Visitor)(nil),                   // 163: mica.agent.v1.Visitor
+	(*TrustRequest)(nil),              // 164: mica.agent.v1.TrustRequest
+	(*TrustReply)(nil),                // 165: mica.agent.v1.TrustReply
+	(*CredentialsRequest)(nil),        // 166: mica.agent.v1.CredentialsRequest
+	(*RoleCredentials)(nil),           // 167: mica.agent.v1.RoleCredentials
+	(*ConnectKeysRequest)(nil),        // 168: mica.agent.v1.ConnectKeysRequest
+	(*ConnectKeysReply)(nil),          // 169: mica.agent.v1.ConnectKeysReply
+	(*CephRequest)(nil),               // 170: mica.agent.v1.CephRequest
+	(*MeterReport)(nil),               // 171: mica.agent.v1.MeterReport
+	nil,                               // 172: mica.agent.v1.Measurement.ValuesEntry
+	(*NUMANode_HugePages)(nil),        // 173: mica.agent.v1.NUMANode.HugePages
+	nil,                               // 174: mica.agent.v1.Balancer.AttributesEntry
+	nil,                               // 175: mica.agent.v1.Balancer.PeersEntry
+	nil,                               // 176: mica.agent.v1.Balancer.LogTokensEntry
+	(*Balancer_Listener)(nil),         // 177: mica.agent.v1.Balancer.Listener
+	(*Balancer_Route)(nil),            // 178: mica.agent.v1.Balancer.Route
+	(*Balancer_Rewrite)(nil),          // 179: mica.agent.v1.Balancer.Rewrite
+	(*Balancer_Condition)(nil),        // 180: mica.agent.v1.Balancer.Condition
+	(*Balancer_Share)(nil),            // 181: mica.agent.v1.Balancer.Share
+	(*Balancer_TargetGroup)(nil),      // 182: mica.agent.v1.Balancer.TargetGroup
+	(*Balancer_Check)(nil),            // 183: mica.agent.v1.Balancer.Check
+	(*Balancer_Target)(nil),           // 184: mica.agent.v1.Balancer.Target
+	nil,                               // 185: mica.agent.v1.Balancer.Listener.AttributesEntry
+	nil,                               // 186: mica.agent.v1.Balancer.TargetGroup.AttributesEntry
+	nil,                               // 187: mica.agent.v1.NodeStatus.TargetsEntry
+	(*NodeStatus_Health)(nil),         // 188: mica.agent.v1.NodeStatus.Health
+	nil,                               // 189: mica.agent.v1.Metadata.TagsEntry
+	nil,                               // 190: mica.agent.v1.Metadata.NoticesEntry
+	(*HoldSnapshots_Check)(nil),       // 191: mica.agent.v1.HoldSnapshots.Check
+	nil,                               // 192: mica.agent.v1.HeldSnapshots.DamageEntry
+	(*Mirror_Session)(nil),            // 193: mica.agent.v1.Mirror.Session
+	(*Mirror_Rule)(nil),               // 194: mica.agent.v1.Mirror.Rule
+	(*Mirror_Ports)(nil),              // 195: mica.agent.v1.Mirror.Ports
+	(*Encryption_Peer)(nil),           // 196: mica.agent.v1.Encryption.Peer
+	(*ReadFiles_Snapshot)(nil),        // 197: mica.agent.v1.ReadFiles.Snapshot
+	(*HostLoad_Sample)(nil),           // 198: mica.agent.v1.HostLoad.Sample
+	(*HostLoad_Guest)(nil),            // 199: mica.agent.v1.HostLoad.Guest
+	nil,                               // 200: mica.agent.v1.RepositoryUsed.LeftEntry
+	(*RepositoryCall_Blob)(nil),       // 201: mica.agent.v1.RepositoryCall.Blob
+	(*RepositoryCall_Blobs)(nil),      // 202: mica.agent.v1.RepositoryCall.Blobs
+	(*RepositoryCall_Inspect)(nil),    // 203: mica.agent.v1.RepositoryCall.Inspect
+	(*RepositoryCall_Claim)(nil),      // 204: mica.agent.v1.RepositoryCall.Claim
+	(*RepositoryCall_PutState)(nil),   // 205: mica.agent.v1.RepositoryCall.PutState
+	(*RepositoryCall_Delete)(nil),     // 206: mica.agent.v1.RepositoryCall.Delete
+	(*RepositoryCall_Check)(nil),      // 207: mica.agent.v1.RepositoryCall.Check
+	(*RepositoryCall_StoreImage)(nil), // 208: mica.agent.v1.RepositoryCall.StoreImage
+	(*RepositoryCall_Mirror)(nil),     // 209: mica.agent.v1.RepositoryCall.Mirror
+	nil,                               // 210: mica.agent.v1.ConnectKeysReply.KeysEntry
+	nil,                               // 211: mica.agent.v1.ConnectKeysReply.StaplesEntry
+	(*MeterReport_Reading)(nil),       // 212: mica.agent.v1.MeterReport.Reading
+	nil,                               // 213: mica.agent.v1.MeterReport.Reading.BytesEntry
+	(*ProbeSettings)(nil),             // 214: mica.agent.v1.ProbeSettings
+	(*CPUCredits)(nil),                // 215: mica.agent.v1.CPUCredits
+	(*Identity)(nil),                  // 216: mica.agent.v1.Identity
+	(*StatusCheck)(nil),               // 217: mica.agent.v1.StatusCheck
 }
 var file_agent_proto_depIdxs = []int32{
 	11,  // 0: mica.agent.v1.Measurements.measurements:type_name -> mica.agent.v1.Measurement
-	171, // 1: mica.agent.v1.Measurement.values:type_name -> mica.agent.v1.Measurement.ValuesEntry
+	172, // 1: mica.agent.v1.Measurement.values:type_name -> mica.agent.v1.Measurement.ValuesEntry
 	21,  // 2: mica.agent.v1.FromAgent.hello:type_name -> mica.agent.v1.Hello
 	27,  // 3: mica.agent.v1.FromAgent.heartbeat:type_name -> mica.agent.v1.Heartbeat
-	104, // 4: mica.agent.v1.FromAgent.report:type_name -> mica.agent.v1.Report
-	160, // 5: mica.agent.v1.FromAgent.reply:type_name -> mica.agent.v1.Reply
+	105, // 4: mica.agent.v1.FromAgent.report:type_name -> mica.agent.v1.Report
+	161, // 5: mica.agent.v1.FromAgent.reply:type_name -> mica.agent.v1.Reply
 	24,  // 6: mica.agent.v1.FromAgent.inventory:type_name -> mica.agent.v1.Inventory
 	23,  // 7: mica.agent.v1.ToAgent.welcome:type_name -> mica.agent.v1.Welcome
 	29,  // 8: mica.agent.v1.ToAgent.update:type_name -> mica.agent.v1.Update
-	120, // 9: mica.agent.v1.ToAgent.command:type_name -> mica.agent.v1.Command
+	121, // 9: mica.agent.v1.ToAgent.command:type_name -> mica.agent.v1.Command
 	28,  // 10: mica.agent.v1.ToAgent.lease:type_name -> mica.agent.v1.Lease
 	18,  // 11: mica.agent.v1.ToAgent.redirect:type_name -> mica.agent.v1.Redirect
 	19,  // 12: mica.agent.v1.ToAgent.servers:type_name -> mica.agent.v1.Servers
@@ -19016,7 +19148,7 @@ var file_agent_proto_depIdxs = []int32{
 	20,  // 14: mica.agent.v1.Servers.servers:type_name -> mica.agent.v1.Server
 	22,  // 15: mica.agent.v1.Hello.nodes:type_name -> mica.agent.v1.NUMANode
 	26,  // 16: mica.agent.v1.Hello.history:type_name -> mica.agent.v1.History
-	172, // 17: mica.agent.v1.NUMANode.huge_pages:type_name -> mica.agent.v1.NUMANode.HugePages
+	173, // 17: mica.agent.v1.NUMANode.huge_pages:type_name -> mica.agent.v1.NUMANode.HugePages
 	26,  // 18: mica.agent.v1.Welcome.history:type_name -> mica.agent.v1.History
 	59,  // 19: mica.agent.v1.Inventory.volumes:type_name -> mica.agent.v1.Volume
 	25,  // 20: mica.agent.v1.Inventory.boots:type_name -> mica.agent.v1.LastBoot
@@ -19025,229 +19157,231 @@ var file_agent_proto_depIdxs = []int32{
 	26,  // 23: mica.agent.v1.Update.history:type_name -> mica.agent.v1.History
 	31,  // 24: mica.agent.v1.Item.boot:type_name -> mica.agent.v1.Boot
 	59,  // 25: mica.agent.v1.Item.volume:type_name -> mica.agent.v1.Volume
-	83,  // 26: mica.agent.v1.Item.vpc:type_name -> mica.agent.v1.VPC
-	101, // 27: mica.agent.v1.Item.group:type_name -> mica.agent.v1.Group
-	100, // 28: mica.agent.v1.Item.remote:type_name -> mica.agent.v1.Remote
+	84,  // 26: mica.agent.v1.Item.vpc:type_name -> mica.agent.v1.VPC
+	102, // 27: mica.agent.v1.Item.group:type_name -> mica.agent.v1.Group
+	101, // 28: mica.agent.v1.Item.remote:type_name -> mica.agent.v1.Remote
 	46,  // 29: mica.agent.v1.Item.nat:type_name -> mica.agent.v1.NATGateway
-	91,  // 30: mica.agent.v1.Item.flow_log:type_name -> mica.agent.v1.FlowLog
-	89,  // 31: mica.agent.v1.Item.prefix_list:type_name -> mica.agent.v1.PrefixList
-	99,  // 32: mica.agent.v1.Item.members:type_name -> mica.agent.v1.Members
-	93,  // 33: mica.agent.v1.Item.encryption:type_name -> mica.agent.v1.Encryption
-	92,  // 34: mica.agent.v1.Item.mirror:type_name -> mica.agent.v1.Mirror
+	92,  // 30: mica.agent.v1.Item.flow_log:type_name -> mica.agent.v1.FlowLog
+	90,  // 31: mica.agent.v1.Item.prefix_list:type_name -> mica.agent.v1.PrefixList
+	100, // 32: mica.agent.v1.Item.members:type_name -> mica.agent.v1.Members
+	94,  // 33: mica.agent.v1.Item.encryption:type_name -> mica.agent.v1.Encryption
+	93,  // 34: mica.agent.v1.Item.mirror:type_name -> mica.agent.v1.Mirror
 	43,  // 35: mica.agent.v1.Item.lan:type_name -> mica.agent.v1.LAN
-	102, // 36: mica.agent.v1.Item.neighbour:type_name -> mica.agent.v1.Neighbour
-	88,  // 37: mica.agent.v1.Item.record_set:type_name -> mica.agent.v1.RecordSet
-	76,  // 38: mica.agent.v1.Item.snapshot:type_name -> mica.agent.v1.Snapshot
-	82,  // 39: mica.agent.v1.Item.line:type_name -> mica.agent.v1.Line
-	80,  // 40: mica.agent.v1.Item.export:type_name -> mica.agent.v1.Export
+	103, // 36: mica.agent.v1.Item.neighbour:type_name -> mica.agent.v1.Neighbour
+	89,  // 37: mica.agent.v1.Item.record_set:type_name -> mica.agent.v1.RecordSet
+	77,  // 38: mica.agent.v1.Item.snapshot:type_name -> mica.agent.v1.Snapshot
+	83,  // 39: mica.agent.v1.Item.line:type_name -> mica.agent.v1.Line
+	81,  // 40: mica.agent.v1.Item.export:type_name -> mica.agent.v1.Export
 	37,  // 41: mica.agent.v1.Item.template:type_name -> mica.agent.v1.Template
-	77,  // 42: mica.agent.v1.Item.incoming_replica:type_name -> mica.agent.v1.IncomingReplica
+	78,  // 42: mica.agent.v1.Item.incoming_replica:type_name -> mica.agent.v1.IncomingReplica
 	0,   // 43: mica.agent.v1.Boot.want:type_name -> mica.agent.v1.Boot.Want
 	33,  // 44: mica.agent.v1.Boot.pinning:type_name -> mica.agent.v1.Pinning
 	42,  // 45: mica.agent.v1.Boot.interfaces:type_name -> mica.agent.v1.Interface
 	55,  // 46: mica.agent.v1.Boot.metadata:type_name -> mica.agent.v1.Metadata
-	40,  // 47: mica.agent.v1.Boot.from:type_name -> mica.agent.v1.From
-	41,  // 48: mica.agent.v1.Boot.to:type_name -> mica.agent.v1.To
-	39,  // 49: mica.agent.v1.Boot.disks:type_name -> mica.agent.v1.Disk
-	112, // 50: mica.agent.v1.Boot.devices:type_name -> mica.agent.v1.BootDevice
-	32,  // 51: mica.agent.v1.Boot.hardware:type_name -> mica.agent.v1.Hardware
-	213, // 52: mica.agent.v1.Boot.probe_settings:type_name -> mica.agent.v1.ProbeSettings
-	214, // 53: mica.agent.v1.Boot.cpu_credits:type_name -> mica.agent.v1.CPUCredits
-	1,   // 54: mica.agent.v1.Hardware.nested:type_name -> mica.agent.v1.Hardware.Nested
-	35,  // 55: mica.agent.v1.Hardware.cpu_model:type_name -> mica.agent.v1.CPUModel
-	34,  // 56: mica.agent.v1.Hardware.peripherals:type_name -> mica.agent.v1.Peripherals
-	31,  // 57: mica.agent.v1.Template.guest:type_name -> mica.agent.v1.Boot
-	59,  // 58: mica.agent.v1.Template.root:type_name -> mica.agent.v1.Volume
-	2,   // 59: mica.agent.v1.Disk.detach:type_name -> mica.agent.v1.Interface.Detach
-	45,  // 60: mica.agent.v1.Interface.secondary:type_name -> mica.agent.v1.PrivateAddress
-	2,   // 61: mica.agent.v1.Interface.detach:type_name -> mica.agent.v1.Interface.Detach
-	43,  // 62: mica.agent.v1.Interface.lan:type_name -> mica.agent.v1.LAN
-	42,  // 63: mica.agent.v1.NATGateway.interface:type_name -> mica.agent.v1.Interface
-	51,  // 64: mica.agent.v1.NATGateway.balancer:type_name -> mica.agent.v1.Balancer
-	47,  // 65: mica.agent.v1.NATGateway.client_vpn:type_name -> mica.agent.v1.ClientVPN
-	52,  // 66: mica.agent.v1.NATGateway.service_link:type_name -> mica.agent.v1.ServiceLink
-	50,  // 67: mica.agent.v1.VPNConnectionList.connections:type_name -> mica.agent.v1.VPNConnection
-	173, // 68: mica.agent.v1.Balancer.attributes:type_name -> mica.agent.v1.Balancer.AttributesEntry
-	176, // 69: mica.agent.v1.Balancer.listeners:type_name -> mica.agent.v1.Balancer.Listener
-	181, // 70: mica.agent.v1.Balancer.groups:type_name -> mica.agent.v1.Balancer.TargetGroup
-	174, // 71: mica.agent.v1.Balancer.peers:type_name -> mica.agent.v1.Balancer.PeersEntry
-	175, // 72: mica.agent.v1.Balancer.log_tokens:type_name -> mica.agent.v1.Balancer.LogTokensEntry
-	186, // 73: mica.agent.v1.NodeStatus.targets:type_name -> mica.agent.v1.NodeStatus.TargetsEntry
-	188, // 74: mica.agent.v1.Metadata.tags:type_name -> mica.agent.v1.Metadata.TagsEntry
-	57,  // 75: mica.agent.v1.Metadata.interfaces:type_name -> mica.agent.v1.InterfaceMeta
-	56,  // 76: mica.agent.v1.Metadata.profile:type_name -> mica.agent.v1.InstanceProfile
-	189, // 77: mica.agent.v1.Metadata.notices:type_name -> mica.agent.v1.Metadata.NoticesEntry
-	215, // 78: mica.agent.v1.Metadata.identity:type_name -> mica.agent.v1.Identity
-	58,  // 79: mica.agent.v1.InterfaceMeta.secondary:type_name -> mica.agent.v1.AddressMeta
-	70,  // 80: mica.agent.v1.Volume.cd_from:type_name -> mica.agent.v1.VolumeFrom
-	71,  // 81: mica.agent.v1.Volume.snapshot_at:type_name -> mica.agent.v1.PeerRepository
-	117, // 82: mica.agent.v1.Volume.label:type_name -> mica.agent.v1.VolumeLabel
-	70,  // 83: mica.agent.v1.Volume.from:type_name -> mica.agent.v1.VolumeFrom
-	62,  // 84: mica.agent.v1.Volume.pool_move:type_name -> mica.agent.v1.PoolMove
-	60,  // 85: mica.agent.v1.Volume.file_server:type_name -> mica.agent.v1.FileServer
-	3,   // 86: mica.agent.v1.ChangePool.kind:type_name -> mica.agent.v1.ChangePool.Kind
-	71,  // 87: mica.agent.v1.CopySnapshots.from:type_name -> mica.agent.v1.PeerRepository
-	71,  // 88: mica.agent.v1.HoldSnapshots.from:type_name -> mica.agent.v1.PeerRepository
-	190, // 89: mica.agent.v1.HoldSnapshots.check:type_name -> mica.agent.v1.HoldSnapshots.Check
-	191, // 90: mica.agent.v1.HeldSnapshots.damage:type_name -> mica.agent.v1.HeldSnapshots.DamageEntry
-	81,  // 91: mica.agent.v1.Snapshot.upload:type_name -> mica.agent.v1.Upload
-	78,  // 92: mica.agent.v1.Snapshot.import:type_name -> mica.agent.v1.Import
-	71,  // 93: mica.agent.v1.Snapshot.to:type_name -> mica.agent.v1.PeerRepository
-	71,  // 94: mica.agent.v1.Snapshot.source_at:type_name -> mica.agent.v1.PeerRepository
-	97,  // 95: mica.agent.v1.VPC.subnets:type_name -> mica.agent.v1.Subnet
-	90,  // 96: mica.agent.v1.VPC.names:type_name -> mica.agent.v1.Name
-	84,  // 97: mica.agent.v1.VPC.acls:type_name -> mica.agent.v1.ACL
-	86,  // 98: mica.agent.v1.VPC.peerings:type_name -> mica.agent.v1.Peering
-	53,  // 99: mica.agent.v1.VPC.forwarders:type_name -> mica.agent.v1.Forwarder
-	96,  // 100: mica.agent.v1.VPC.dhcp:type_name -> mica.agent.v1.DHCPOptions
-	87,  // 101: mica.agent.v1.VPC.zones:type_name -> mica.agent.v1.HostedZone
-	97,  // 102: mica.agent.v1.VPC.ipv6_only_subnets:type_name -> mica.agent.v1.Subnet
-	85,  // 103: mica.agent.v1.ACL.entries:type_name -> mica.agent.v1.ACLEntry
-	85,  // 104: mica.agent.v1.ACL.ipv6_entries:type_name -> mica.agent.v1.ACLEntry
-	4,   // 105: mica.agent.v1.RecordSet.policy:type_name -> mica.agent.v1.RecordSet.Policy
-	192, // 106: mica.agent.v1.Mirror.sessions:type_name -> mica.agent.v1.Mirror.Session
-	195, // 107: mica.agent.v1.Encryption.peers:type_name -> mica.agent.v1.Encryption.Peer
-	94,  // 108: mica.agent.v1.EncryptionStatus.keys:type_name -> mica.agent.v1.TunnelKey
-	98,  // 109: mica.agent.v1.Subnet.routes:type_name -> mica.agent.v1.Route
-	98,  // 110: mica.agent.v1.Subnet.ipv6_routes:type_name -> mica.agent.v1.Route
-	103, // 111: mica.agent.v1.Group.rules:type_name -> mica.agent.v1.Rule
-	103, // 112: mica.agent.v1.Group.ipv6_rules:type_name -> mica.agent.v1.Rule
-	90,  // 113: mica.agent.v1.Neighbour.names:type_name -> mica.agent.v1.Name
-	114, // 114: mica.agent.v1.Report.boots:type_name -> mica.agent.v1.BootStatus
-	118, // 115: mica.agent.v1.Report.volumes:type_name -> mica.agent.v1.VolumeStatus
-	113, // 116: mica.agent.v1.Report.nats:type_name -> mica.agent.v1.NATStatus
-	54,  // 117: mica.agent.v1.Report.nodes:type_name -> mica.agent.v1.NodeStatus
-	119, // 118: mica.agent.v1.Report.snapshots:type_name -> mica.agent.v1.SnapshotStatus
-	38,  // 119: mica.agent.v1.Report.templates:type_name -> mica.agent.v1.TemplateStatus
-	61,  // 120: mica.agent.v1.Report.file_servers:type_name -> mica.agent.v1.FileServerStatus
-	105, // 121: mica.agent.v1.Report.kept:type_name -> mica.agent.v1.KeptGuests
-	107, // 122: mica.agent.v1.Report.host:type_name -> mica.agent.v1.HostStatus
-	106, // 123: mica.agent.v1.KeptGuests.guests:type_name -> mica.agent.v1.KeptGuest
-	31,  // 124: mica.agent.v1.KeptGuest.boot:type_name -> mica.agent.v1.Boot
-	59,  // 125: mica.agent.v1.KeptGuest.volume:type_name -> mica.agent.v1.Volume
-	59,  // 126: mica.agent.v1.KeptGuest.disks:type_name -> mica.agent.v1.Volume
-	36,  // 127: mica.agent.v1.HostStatus.processor:type_name -> mica.agent.v1.Processor
-	95,  // 128: mica.agent.v1.HostStatus.encryption:type_name -> mica.agent.v1.EncryptionStatus
-	44,  // 129: mica.agent.v1.HostStatus.lans:type_name -> mica.agent.v1.LANStatus
-	109, // 130: mica.agent.v1.HostStatus.edge:type_name -> mica.agent.v1.EdgeStatus
-	111, // 131: mica.agent.v1.HostStatus.devices:type_name -> mica.agent.v1.HostDevice
-	64,  // 132: mica.agent.v1.HostStatus.pools:type_name -> mica.agent.v1.Pool
-	65,  // 133: mica.agent.v1.HostStatus.drives:type_name -> mica.agent.v1.Drive
-	108, // 134: mica.agent.v1.HostStatus.pool_repositories:type_name -> mica.agent.v1.PoolRepository
-	110, // 135: mica.agent.v1.EdgeStatus.bgp:type_name -> mica.agent.v1.BGPSession
-	5,   // 136: mica.agent.v1.NATStatus.state:type_name -> mica.agent.v1.NATStatus.State
-	116, // 137: mica.agent.v1.BootStatus.steps:type_name -> mica.agent.v1.Step
-	115, // 138: mica.agent.v1.BootStatus.attachments:type_name -> mica.agent.v1.AttachmentStatus
-	216, // 139: mica.agent.v1.BootStatus.status_check:type_name -> mica.agent.v1.StatusCheck
-	6,   // 140: mica.agent.v1.AttachmentStatus.state:type_name -> mica.agent.v1.AttachmentStatus.State
-	7,   // 141: mica.agent.v1.VolumeStatus.state:type_name -> mica.agent.v1.VolumeStatus.State
-	63,  // 142: mica.agent.v1.VolumeStatus.pool_move:type_name -> mica.agent.v1.PoolMoveStatus
-	8,   // 143: mica.agent.v1.SnapshotStatus.state:type_name -> mica.agent.v1.SnapshotStatus.State
-	79,  // 144: mica.agent.v1.SnapshotStatus.appliance:type_name -> mica.agent.v1.Appliance
-	148, // 145: mica.agent.v1.Command.console_output:type_name -> mica.agent.v1.ConsoleOutput
-	149, // 146: mica.agent.v1.Command.open_console:type_name -> mica.agent.v1.OpenConsole
-	152, // 147: mica.agent.v1.Command.explain:type_name -> mica.agent.v1.ExplainBoot
-	153, // 148: mica.agent.v1.Command.probe:type_name -> mica.agent.v1.Probe
-	156, // 149: mica.agent.v1.Command.watch:type_name -> mica.agent.v1.Watch
-	157, // 150: mica.agent.v1.Command.end_watch:type_name -> mica.agent.v1.EndWatch
-	147, // 151: mica.agent.v1.Command.end_kept:type_name -> mica.agent.v1.EndKept
-	143, // 152: mica.agent.v1.Command.list_blocks:type_name -> mica.agent.v1.ListBlocks
-	145, // 153: mica.agent.v1.Command.get_block:type_name -> mica.agent.v1.GetBlock
-	146, // 154: mica.agent.v1.Command.put_block:type_name -> mica.agent.v1.PutBlock
-	140, // 155: mica.agent.v1.Command.move_repository:type_name -> mica.agent.v1.MoveRepository
-	141, // 156: mica.agent.v1.Command.keep_state:type_name -> mica.agent.v1.KeepState
-	142, // 157: mica.agent.v1.Command.verify_snapshot:type_name -> mica.agent.v1.VerifySnapshot
-	150, // 158: mica.agent.v1.Command.open_screen:type_name -> mica.agent.v1.OpenScreen
-	134, // 159: mica.agent.v1.Command.read_variables:type_name -> mica.agent.v1.ReadVariables
-	151, // 160: mica.agent.v1.Command.open_tunnel:type_name -> mica.agent.v1.OpenTunnel
-	48,  // 161: mica.agent.v1.Command.vpn_connections:type_name -> mica.agent.v1.VPNConnections
-	128, // 162: mica.agent.v1.Command.screenshot:type_name -> mica.agent.v1.Screenshot
-	129, // 163: mica.agent.v1.Command.diagnose:type_name -> mica.agent.v1.Diagnose
-	132, // 164: mica.agent.v1.Command.read_load:type_name -> mica.agent.v1.ReadLoad
-	126, // 165: mica.agent.v1.Command.guest_exec:type_name -> mica.agent.v1.GuestExec
-	127, // 166: mica.agent.v1.Command.open_guest_stream:type_name -> mica.agent.v1.OpenGuestStream
-	135, // 167: mica.agent.v1.Command.use_repository:type_name -> mica.agent.v1.UseRepository
-	137, // 168: mica.agent.v1.Command.repository_call:type_name -> mica.agent.v1.RepositoryCall
-	139, // 169: mica.agent.v1.Command.set_aside:type_name -> mica.agent.v1.SetAside
-	72,  // 170: mica.agent.v1.Command.copy_snapshots:type_name -> mica.agent.v1.CopySnapshots
-	75,  // 171: mica.agent.v1.Command.remove_snapshots:type_name -> mica.agent.v1.RemoveSnapshots
-	73,  // 172: mica.agent.v1.Command.hold_snapshots:type_name -> mica.agent.v1.HoldSnapshots
-	125, // 173: mica.agent.v1.Command.read_tpm:type_name -> mica.agent.v1.ReadTPM
-	66,  // 174: mica.agent.v1.Command.change_pool:type_name -> mica.agent.v1.ChangePool
-	121, // 175: mica.agent.v1.Command.read_files:type_name -> mica.agent.v1.ReadFiles
-	169, // 176: mica.agent.v1.Command.ceph:type_name -> mica.agent.v1.CephRequest
-	130, // 177: mica.agent.v1.Command.survey:type_name -> mica.agent.v1.Survey
-	196, // 178: mica.agent.v1.ReadFiles.snapshots:type_name -> mica.agent.v1.ReadFiles.Snapshot
-	9,   // 179: mica.agent.v1.ReadFiles.want:type_name -> mica.agent.v1.ReadFiles.Want
-	123, // 180: mica.agent.v1.GuestListing.file:type_name -> mica.agent.v1.GuestFile
-	123, // 181: mica.agent.v1.GuestListing.entries:type_name -> mica.agent.v1.GuestFile
-	124, // 182: mica.agent.v1.GuestListing.filesystems:type_name -> mica.agent.v1.GuestFilesystem
-	126, // 183: mica.agent.v1.OpenGuestStream.exec:type_name -> mica.agent.v1.GuestExec
-	197, // 184: mica.agent.v1.HostLoad.samples:type_name -> mica.agent.v1.HostLoad.Sample
-	198, // 185: mica.agent.v1.HostLoad.guests:type_name -> mica.agent.v1.HostLoad.Guest
-	199, // 186: mica.agent.v1.RepositoryUsed.left:type_name -> mica.agent.v1.RepositoryUsed.LeftEntry
-	202, // 187: mica.agent.v1.RepositoryCall.inspect:type_name -> mica.agent.v1.RepositoryCall.Inspect
-	203, // 188: mica.agent.v1.RepositoryCall.claim:type_name -> mica.agent.v1.RepositoryCall.Claim
-	204, // 189: mica.agent.v1.RepositoryCall.put_state:type_name -> mica.agent.v1.RepositoryCall.PutState
-	205, // 190: mica.agent.v1.RepositoryCall.delete:type_name -> mica.agent.v1.RepositoryCall.Delete
-	206, // 191: mica.agent.v1.RepositoryCall.check:type_name -> mica.agent.v1.RepositoryCall.Check
-	207, // 192: mica.agent.v1.RepositoryCall.store_image:type_name -> mica.agent.v1.RepositoryCall.StoreImage
-	208, // 193: mica.agent.v1.RepositoryCall.mirror:type_name -> mica.agent.v1.RepositoryCall.Mirror
-	200, // 194: mica.agent.v1.RepositoryCall.put_blob:type_name -> mica.agent.v1.RepositoryCall.Blob
-	200, // 195: mica.agent.v1.RepositoryCall.get_blob:type_name -> mica.agent.v1.RepositoryCall.Blob
-	201, // 196: mica.agent.v1.RepositoryCall.list_blobs:type_name -> mica.agent.v1.RepositoryCall.Blobs
-	201, // 197: mica.agent.v1.RepositoryCall.delete_blobs:type_name -> mica.agent.v1.RepositoryCall.Blobs
-	155, // 198: mica.agent.v1.ProbeResult.moved:type_name -> mica.agent.v1.Counter
-	159, // 199: mica.agent.v1.WatchResult.seen:type_name -> mica.agent.v1.Sighting
-	155, // 200: mica.agent.v1.WatchResult.moved:type_name -> mica.agent.v1.Counter
-	162, // 201: mica.agent.v1.Chunk.visitor:type_name -> mica.agent.v1.Visitor
-	209, // 202: mica.agent.v1.ConnectKeysReply.keys:type_name -> mica.agent.v1.ConnectKeysReply.KeysEntry
-	210, // 203: mica.agent.v1.ConnectKeysReply.staples:type_name -> mica.agent.v1.ConnectKeysReply.StaplesEntry
-	211, // 204: mica.agent.v1.MeterReport.readings:type_name -> mica.agent.v1.MeterReport.Reading
-	177, // 205: mica.agent.v1.Balancer.Listener.routes:type_name -> mica.agent.v1.Balancer.Route
-	184, // 206: mica.agent.v1.Balancer.Listener.attributes:type_name -> mica.agent.v1.Balancer.Listener.AttributesEntry
-	179, // 207: mica.agent.v1.Balancer.Route.conditions:type_name -> mica.agent.v1.Balancer.Condition
-	180, // 208: mica.agent.v1.Balancer.Route.forward:type_name -> mica.agent.v1.Balancer.Share
-	178, // 209: mica.agent.v1.Balancer.Route.host_rewrite:type_name -> mica.agent.v1.Balancer.Rewrite
-	178, // 210: mica.agent.v1.Balancer.Route.url_rewrite:type_name -> mica.agent.v1.Balancer.Rewrite
-	185, // 211: mica.agent.v1.Balancer.TargetGroup.attributes:type_name -> mica.agent.v1.Balancer.TargetGroup.AttributesEntry
-	182, // 212: mica.agent.v1.Balancer.TargetGroup.check:type_name -> mica.agent.v1.Balancer.Check
-	183, // 213: mica.agent.v1.Balancer.TargetGroup.targets:type_name -> mica.agent.v1.Balancer.Target
-	187, // 214: mica.agent.v1.NodeStatus.TargetsEntry.value:type_name -> mica.agent.v1.NodeStatus.Health
-	193, // 215: mica.agent.v1.Mirror.Session.rules:type_name -> mica.agent.v1.Mirror.Rule
-	194, // 216: mica.agent.v1.Mirror.Rule.source_ports:type_name -> mica.agent.v1.Mirror.Ports
-	194, // 217: mica.agent.v1.Mirror.Rule.destination_ports:type_name -> mica.agent.v1.Mirror.Ports
-	94,  // 218: mica.agent.v1.Encryption.Peer.keys:type_name -> mica.agent.v1.TunnelKey
-	212, // 219: mica.agent.v1.MeterReport.Reading.bytes:type_name -> mica.agent.v1.MeterReport.Reading.BytesEntry
-	16,  // 220: mica.agent.v1.Control.Session:input_type -> mica.agent.v1.FromAgent
-	161, // 221: mica.agent.v1.Control.Tunnel:input_type -> mica.agent.v1.Chunk
-	165, // 222: mica.agent.v1.Control.Credentials:input_type -> mica.agent.v1.CredentialsRequest
-	161, // 223: mica.agent.v1.Control.Visit:input_type -> mica.agent.v1.Chunk
-	163, // 224: mica.agent.v1.Control.Trust:input_type -> mica.agent.v1.TrustRequest
-	68,  // 225: mica.agent.v1.Control.Key:input_type -> mica.agent.v1.KeyRequest
-	167, // 226: mica.agent.v1.Control.ConnectKeys:input_type -> mica.agent.v1.ConnectKeysRequest
-	10,  // 227: mica.agent.v1.Control.Measure:input_type -> mica.agent.v1.Measurements
-	170, // 228: mica.agent.v1.Control.Meter:input_type -> mica.agent.v1.MeterReport
-	13,  // 229: mica.agent.v1.Control.PutLog:input_type -> mica.agent.v1.LogBatch
-	14,  // 230: mica.agent.v1.Control.ReadObject:input_type -> mica.agent.v1.ObjectData
-	14,  // 231: mica.agent.v1.Control.WriteObject:input_type -> mica.agent.v1.ObjectData
-	17,  // 232: mica.agent.v1.Control.Session:output_type -> mica.agent.v1.ToAgent
-	161, // 233: mica.agent.v1.Control.Tunnel:output_type -> mica.agent.v1.Chunk
-	166, // 234: mica.agent.v1.Control.Credentials:output_type -> mica.agent.v1.RoleCredentials
-	161, // 235: mica.agent.v1.Control.Visit:output_type -> mica.agent.v1.Chunk
-	164, // 236: mica.agent.v1.Control.Trust:output_type -> mica.agent.v1.TrustReply
-	69,  // 237: mica.agent.v1.Control.Key:output_type -> mica.agent.v1.DataKey
-	168, // 238: mica.agent.v1.Control.ConnectKeys:output_type -> mica.agent.v1.ConnectKeysReply
-	12,  // 239: mica.agent.v1.Control.Measure:output_type -> mica.agent.v1.MeasureReply
-	12,  // 240: mica.agent.v1.Control.Meter:output_type -> mica.agent.v1.MeasureReply
-	15,  // 241: mica.agent.v1.Control.PutLog:output_type -> mica.agent.v1.Stored
-	14,  // 242: mica.agent.v1.Control.ReadObject:output_type -> mica.agent.v1.ObjectData
-	15,  // 243: mica.agent.v1.Control.WriteObject:output_type -> mica.agent.v1.Stored
-	232, // [232:244] is the sub-list for method output_type
-	220, // [220:232] is the sub-list for method input_type
-	220, // [220:220] is the sub-list for extension type_name
-	220, // [220:220] is the sub-list for extension extendee
-	0,   // [0:220] is the sub-list for field type_name
+	60,  // 47: mica.agent.v1.Boot.guard:type_name -> mica.agent.v1.Guard
+	40,  // 48: mica.agent.v1.Boot.from:type_name -> mica.agent.v1.From
+	41,  // 49: mica.agent.v1.Boot.to:type_name -> mica.agent.v1.To
+	39,  // 50: mica.agent.v1.Boot.disks:type_name -> mica.agent.v1.Disk
+	113, // 51: mica.agent.v1.Boot.devices:type_name -> mica.agent.v1.BootDevice
+	32,  // 52: mica.agent.v1.Boot.hardware:type_name -> mica.agent.v1.Hardware
+	214, // 53: mica.agent.v1.Boot.probe_settings:type_name -> mica.agent.v1.ProbeSettings
+	215, // 54: mica.agent.v1.Boot.cpu_credits:type_name -> mica.agent.v1.CPUCredits
+	1,   // 55: mica.agent.v1.Hardware.nested:type_name -> mica.agent.v1.Hardware.Nested
+	35,  // 56: mica.agent.v1.Hardware.cpu_model:type_name -> mica.agent.v1.CPUModel
+	34,  // 57: mica.agent.v1.Hardware.peripherals:type_name -> mica.agent.v1.Peripherals
+	31,  // 58: mica.agent.v1.Template.guest:type_name -> mica.agent.v1.Boot
+	59,  // 59: mica.agent.v1.Template.root:type_name -> mica.agent.v1.Volume
+	2,   // 60: mica.agent.v1.Disk.detach:type_name -> mica.agent.v1.Interface.Detach
+	45,  // 61: mica.agent.v1.Interface.secondary:type_name -> mica.agent.v1.PrivateAddress
+	2,   // 62: mica.agent.v1.Interface.detach:type_name -> mica.agent.v1.Interface.Detach
+	43,  // 63: mica.agent.v1.Interface.lan:type_name -> mica.agent.v1.LAN
+	42,  // 64: mica.agent.v1.NATGateway.interface:type_name -> mica.agent.v1.Interface
+	51,  // 65: mica.agent.v1.NATGateway.balancer:type_name -> mica.agent.v1.Balancer
+	47,  // 66: mica.agent.v1.NATGateway.client_vpn:type_name -> mica.agent.v1.ClientVPN
+	52,  // 67: mica.agent.v1.NATGateway.service_link:type_name -> mica.agent.v1.ServiceLink
+	50,  // 68: mica.agent.v1.VPNConnectionList.connections:type_name -> mica.agent.v1.VPNConnection
+	174, // 69: mica.agent.v1.Balancer.attributes:type_name -> mica.agent.v1.Balancer.AttributesEntry
+	177, // 70: mica.agent.v1.Balancer.listeners:type_name -> mica.agent.v1.Balancer.Listener
+	182, // 71: mica.agent.v1.Balancer.groups:type_name -> mica.agent.v1.Balancer.TargetGroup
+	175, // 72: mica.agent.v1.Balancer.peers:type_name -> mica.agent.v1.Balancer.PeersEntry
+	176, // 73: mica.agent.v1.Balancer.log_tokens:type_name -> mica.agent.v1.Balancer.LogTokensEntry
+	187, // 74: mica.agent.v1.NodeStatus.targets:type_name -> mica.agent.v1.NodeStatus.TargetsEntry
+	189, // 75: mica.agent.v1.Metadata.tags:type_name -> mica.agent.v1.Metadata.TagsEntry
+	57,  // 76: mica.agent.v1.Metadata.interfaces:type_name -> mica.agent.v1.InterfaceMeta
+	56,  // 77: mica.agent.v1.Metadata.profile:type_name -> mica.agent.v1.InstanceProfile
+	190, // 78: mica.agent.v1.Metadata.notices:type_name -> mica.agent.v1.Metadata.NoticesEntry
+	216, // 79: mica.agent.v1.Metadata.identity:type_name -> mica.agent.v1.Identity
+	58,  // 80: mica.agent.v1.InterfaceMeta.secondary:type_name -> mica.agent.v1.AddressMeta
+	71,  // 81: mica.agent.v1.Volume.cd_from:type_name -> mica.agent.v1.VolumeFrom
+	72,  // 82: mica.agent.v1.Volume.snapshot_at:type_name -> mica.agent.v1.PeerRepository
+	118, // 83: mica.agent.v1.Volume.label:type_name -> mica.agent.v1.VolumeLabel
+	71,  // 84: mica.agent.v1.Volume.from:type_name -> mica.agent.v1.VolumeFrom
+	63,  // 85: mica.agent.v1.Volume.pool_move:type_name -> mica.agent.v1.PoolMove
+	61,  // 86: mica.agent.v1.Volume.file_server:type_name -> mica.agent.v1.FileServer
+	60,  // 87: mica.agent.v1.FileServer.guard:type_name -> mica.agent.v1.Guard
+	3,   // 88: mica.agent.v1.ChangePool.kind:type_name -> mica.agent.v1.ChangePool.Kind
+	72,  // 89: mica.agent.v1.CopySnapshots.from:type_name -> mica.agent.v1.PeerRepository
+	72,  // 90: mica.agent.v1.HoldSnapshots.from:type_name -> mica.agent.v1.PeerRepository
+	191, // 91: mica.agent.v1.HoldSnapshots.check:type_name -> mica.agent.v1.HoldSnapshots.Check
+	192, // 92: mica.agent.v1.HeldSnapshots.damage:type_name -> mica.agent.v1.HeldSnapshots.DamageEntry
+	82,  // 93: mica.agent.v1.Snapshot.upload:type_name -> mica.agent.v1.Upload
+	79,  // 94: mica.agent.v1.Snapshot.import:type_name -> mica.agent.v1.Import
+	72,  // 95: mica.agent.v1.Snapshot.to:type_name -> mica.agent.v1.PeerRepository
+	72,  // 96: mica.agent.v1.Snapshot.source_at:type_name -> mica.agent.v1.PeerRepository
+	98,  // 97: mica.agent.v1.VPC.subnets:type_name -> mica.agent.v1.Subnet
+	91,  // 98: mica.agent.v1.VPC.names:type_name -> mica.agent.v1.Name
+	85,  // 99: mica.agent.v1.VPC.acls:type_name -> mica.agent.v1.ACL
+	87,  // 100: mica.agent.v1.VPC.peerings:type_name -> mica.agent.v1.Peering
+	53,  // 101: mica.agent.v1.VPC.forwarders:type_name -> mica.agent.v1.Forwarder
+	97,  // 102: mica.agent.v1.VPC.dhcp:type_name -> mica.agent.v1.DHCPOptions
+	88,  // 103: mica.agent.v1.VPC.zones:type_name -> mica.agent.v1.HostedZone
+	98,  // 104: mica.agent.v1.VPC.ipv6_only_subnets:type_name -> mica.agent.v1.Subnet
+	86,  // 105: mica.agent.v1.ACL.entries:type_name -> mica.agent.v1.ACLEntry
+	86,  // 106: mica.agent.v1.ACL.ipv6_entries:type_name -> mica.agent.v1.ACLEntry
+	4,   // 107: mica.agent.v1.RecordSet.policy:type_name -> mica.agent.v1.RecordSet.Policy
+	193, // 108: mica.agent.v1.Mirror.sessions:type_name -> mica.agent.v1.Mirror.Session
+	196, // 109: mica.agent.v1.Encryption.peers:type_name -> mica.agent.v1.Encryption.Peer
+	95,  // 110: mica.agent.v1.EncryptionStatus.keys:type_name -> mica.agent.v1.TunnelKey
+	99,  // 111: mica.agent.v1.Subnet.routes:type_name -> mica.agent.v1.Route
+	99,  // 112: mica.agent.v1.Subnet.ipv6_routes:type_name -> mica.agent.v1.Route
+	104, // 113: mica.agent.v1.Group.rules:type_name -> mica.agent.v1.Rule
+	104, // 114: mica.agent.v1.Group.ipv6_rules:type_name -> mica.agent.v1.Rule
+	91,  // 115: mica.agent.v1.Neighbour.names:type_name -> mica.agent.v1.Name
+	115, // 116: mica.agent.v1.Report.boots:type_name -> mica.agent.v1.BootStatus
+	119, // 117: mica.agent.v1.Report.volumes:type_name -> mica.agent.v1.VolumeStatus
+	114, // 118: mica.agent.v1.Report.nats:type_name -> mica.agent.v1.NATStatus
+	54,  // 119: mica.agent.v1.Report.nodes:type_name -> mica.agent.v1.NodeStatus
+	120, // 120: mica.agent.v1.Report.snapshots:type_name -> mica.agent.v1.SnapshotStatus
+	38,  // 121: mica.agent.v1.Report.templates:type_name -> mica.agent.v1.TemplateStatus
+	62,  // 122: mica.agent.v1.Report.file_servers:type_name -> mica.agent.v1.FileServerStatus
+	106, // 123: mica.agent.v1.Report.kept:type_name -> mica.agent.v1.KeptGuests
+	108, // 124: mica.agent.v1.Report.host:type_name -> mica.agent.v1.HostStatus
+	107, // 125: mica.agent.v1.KeptGuests.guests:type_name -> mica.agent.v1.KeptGuest
+	31,  // 126: mica.agent.v1.KeptGuest.boot:type_name -> mica.agent.v1.Boot
+	59,  // 127: mica.agent.v1.KeptGuest.volume:type_name -> mica.agent.v1.Volume
+	59,  // 128: mica.agent.v1.KeptGuest.disks:type_name -> mica.agent.v1.Volume
+	36,  // 129: mica.agent.v1.HostStatus.processor:type_name -> mica.agent.v1.Processor
+	96,  // 130: mica.agent.v1.HostStatus.encryption:type_name -> mica.agent.v1.EncryptionStatus
+	44,  // 131: mica.agent.v1.HostStatus.lans:type_name -> mica.agent.v1.LANStatus
+	110, // 132: mica.agent.v1.HostStatus.edge:type_name -> mica.agent.v1.EdgeStatus
+	112, // 133: mica.agent.v1.HostStatus.devices:type_name -> mica.agent.v1.HostDevice
+	65,  // 134: mica.agent.v1.HostStatus.pools:type_name -> mica.agent.v1.Pool
+	66,  // 135: mica.agent.v1.HostStatus.drives:type_name -> mica.agent.v1.Drive
+	109, // 136: mica.agent.v1.HostStatus.pool_repositories:type_name -> mica.agent.v1.PoolRepository
+	111, // 137: mica.agent.v1.EdgeStatus.bgp:type_name -> mica.agent.v1.BGPSession
+	5,   // 138: mica.agent.v1.NATStatus.state:type_name -> mica.agent.v1.NATStatus.State
+	117, // 139: mica.agent.v1.BootStatus.steps:type_name -> mica.agent.v1.Step
+	116, // 140: mica.agent.v1.BootStatus.attachments:type_name -> mica.agent.v1.AttachmentStatus
+	217, // 141: mica.agent.v1.BootStatus.status_check:type_name -> mica.agent.v1.StatusCheck
+	6,   // 142: mica.agent.v1.AttachmentStatus.state:type_name -> mica.agent.v1.AttachmentStatus.State
+	7,   // 143: mica.agent.v1.VolumeStatus.state:type_name -> mica.agent.v1.VolumeStatus.State
+	64,  // 144: mica.agent.v1.VolumeStatus.pool_move:type_name -> mica.agent.v1.PoolMoveStatus
+	8,   // 145: mica.agent.v1.SnapshotStatus.state:type_name -> mica.agent.v1.SnapshotStatus.State
+	80,  // 146: mica.agent.v1.SnapshotStatus.appliance:type_name -> mica.agent.v1.Appliance
+	149, // 147: mica.agent.v1.Command.console_output:type_name -> mica.agent.v1.ConsoleOutput
+	150, // 148: mica.agent.v1.Command.open_console:type_name -> mica.agent.v1.OpenConsole
+	153, // 149: mica.agent.v1.Command.explain:type_name -> mica.agent.v1.ExplainBoot
+	154, // 150: mica.agent.v1.Command.probe:type_name -> mica.agent.v1.Probe
+	157, // 151: mica.agent.v1.Command.watch:type_name -> mica.agent.v1.Watch
+	158, // 152: mica.agent.v1.Command.end_watch:type_name -> mica.agent.v1.EndWatch
+	148, // 153: mica.agent.v1.Command.end_kept:type_name -> mica.agent.v1.EndKept
+	144, // 154: mica.agent.v1.Command.list_blocks:type_name -> mica.agent.v1.ListBlocks
+	146, // 155: mica.agent.v1.Command.get_block:type_name -> mica.agent.v1.GetBlock
+	147, // 156: mica.agent.v1.Command.put_block:type_name -> mica.agent.v1.PutBlock
+	141, // 157: mica.agent.v1.Command.move_repository:type_name -> mica.agent.v1.MoveRepository
+	142, // 158: mica.agent.v1.Command.keep_state:type_name -> mica.agent.v1.KeepState
+	143, // 159: mica.agent.v1.Command.verify_snapshot:type_name -> mica.agent.v1.VerifySnapshot
+	151, // 160: mica.agent.v1.Command.open_screen:type_name -> mica.agent.v1.OpenScreen
+	135, // 161: mica.agent.v1.Command.read_variables:type_name -> mica.agent.v1.ReadVariables
+	152, // 162: mica.agent.v1.Command.open_tunnel:type_name -> mica.agent.v1.OpenTunnel
+	48,  // 163: mica.agent.v1.Command.vpn_connections:type_name -> mica.agent.v1.VPNConnections
+	129, // 164: mica.agent.v1.Command.screenshot:type_name -> mica.agent.v1.Screenshot
+	130, // 165: mica.agent.v1.Command.diagnose:type_name -> mica.agent.v1.Diagnose
+	133, // 166: mica.agent.v1.Command.read_load:type_name -> mica.agent.v1.ReadLoad
+	127, // 167: mica.agent.v1.Command.guest_exec:type_name -> mica.agent.v1.GuestExec
+	128, // 168: mica.agent.v1.Command.open_guest_stream:type_name -> mica.agent.v1.OpenGuestStream
+	136, // 169: mica.agent.v1.Command.use_repository:type_name -> mica.agent.v1.UseRepository
+	138, // 170: mica.agent.v1.Command.repository_call:type_name -> mica.agent.v1.RepositoryCall
+	140, // 171: mica.agent.v1.Command.set_aside:type_name -> mica.agent.v1.SetAside
+	73,  // 172: mica.agent.v1.Command.copy_snapshots:type_name -> mica.agent.v1.CopySnapshots
+	76,  // 173: mica.agent.v1.Command.remove_snapshots:type_name -> mica.agent.v1.RemoveSnapshots
+	74,  // 174: mica.agent.v1.Command.hold_snapshots:type_name -> mica.agent.v1.HoldSnapshots
+	126, // 175: mica.agent.v1.Command.read_tpm:type_name -> mica.agent.v1.ReadTPM
+	67,  // 176: mica.agent.v1.Command.change_pool:type_name -> mica.agent.v1.ChangePool
+	122, // 177: mica.agent.v1.Command.read_files:type_name -> mica.agent.v1.ReadFiles
+	170, // 178: mica.agent.v1.Command.ceph:type_name -> mica.agent.v1.CephRequest
+	131, // 179: mica.agent.v1.Command.survey:type_name -> mica.agent.v1.Survey
+	197, // 180: mica.agent.v1.ReadFiles.snapshots:type_name -> mica.agent.v1.ReadFiles.Snapshot
+	9,   // 181: mica.agent.v1.ReadFiles.want:type_name -> mica.agent.v1.ReadFiles.Want
+	124, // 182: mica.agent.v1.GuestListing.file:type_name -> mica.agent.v1.GuestFile
+	124, // 183: mica.agent.v1.GuestListing.entries:type_name -> mica.agent.v1.GuestFile
+	125, // 184: mica.agent.v1.GuestListing.filesystems:type_name -> mica.agent.v1.GuestFilesystem
+	127, // 185: mica.agent.v1.OpenGuestStream.exec:type_name -> mica.agent.v1.GuestExec
+	198, // 186: mica.agent.v1.HostLoad.samples:type_name -> mica.agent.v1.HostLoad.Sample
+	199, // 187: mica.agent.v1.HostLoad.guests:type_name -> mica.agent.v1.HostLoad.Guest
+	200, // 188: mica.agent.v1.RepositoryUsed.left:type_name -> mica.agent.v1.RepositoryUsed.LeftEntry
+	203, // 189: mica.agent.v1.RepositoryCall.inspect:type_name -> mica.agent.v1.RepositoryCall.Inspect
+	204, // 190: mica.agent.v1.RepositoryCall.claim:type_name -> mica.agent.v1.RepositoryCall.Claim
+	205, // 191: mica.agent.v1.RepositoryCall.put_state:type_name -> mica.agent.v1.RepositoryCall.PutState
+	206, // 192: mica.agent.v1.RepositoryCall.delete:type_name -> mica.agent.v1.RepositoryCall.Delete
+	207, // 193: mica.agent.v1.RepositoryCall.check:type_name -> mica.agent.v1.RepositoryCall.Check
+	208, // 194: mica.agent.v1.RepositoryCall.store_image:type_name -> mica.agent.v1.RepositoryCall.StoreImage
+	209, // 195: mica.agent.v1.RepositoryCall.mirror:type_name -> mica.agent.v1.RepositoryCall.Mirror
+	201, // 196: mica.agent.v1.RepositoryCall.put_blob:type_name -> mica.agent.v1.RepositoryCall.Blob
+	201, // 197: mica.agent.v1.RepositoryCall.get_blob:type_name -> mica.agent.v1.RepositoryCall.Blob
+	202, // 198: mica.agent.v1.RepositoryCall.list_blobs:type_name -> mica.agent.v1.RepositoryCall.Blobs
+	202, // 199: mica.agent.v1.RepositoryCall.delete_blobs:type_name -> mica.agent.v1.RepositoryCall.Blobs
+	156, // 200: mica.agent.v1.ProbeResult.moved:type_name -> mica.agent.v1.Counter
+	160, // 201: mica.agent.v1.WatchResult.seen:type_name -> mica.agent.v1.Sighting
+	156, // 202: mica.agent.v1.WatchResult.moved:type_name -> mica.agent.v1.Counter
+	163, // 203: mica.agent.v1.Chunk.visitor:type_name -> mica.agent.v1.Visitor
+	210, // 204: mica.agent.v1.ConnectKeysReply.keys:type_name -> mica.agent.v1.ConnectKeysReply.KeysEntry
+	211, // 205: mica.agent.v1.ConnectKeysReply.staples:type_name -> mica.agent.v1.ConnectKeysReply.StaplesEntry
+	212, // 206: mica.agent.v1.MeterReport.readings:type_name -> mica.agent.v1.MeterReport.Reading
+	178, // 207: mica.agent.v1.Balancer.Listener.routes:type_name -> mica.agent.v1.Balancer.Route
+	185, // 208: mica.agent.v1.Balancer.Listener.attributes:type_name -> mica.agent.v1.Balancer.Listener.AttributesEntry
+	180, // 209: mica.agent.v1.Balancer.Route.conditions:type_name -> mica.agent.v1.Balancer.Condition
+	181, // 210: mica.agent.v1.Balancer.Route.forward:type_name -> mica.agent.v1.Balancer.Share
+	179, // 211: mica.agent.v1.Balancer.Route.host_rewrite:type_name -> mica.agent.v1.Balancer.Rewrite
+	179, // 212: mica.agent.v1.Balancer.Route.url_rewrite:type_name -> mica.agent.v1.Balancer.Rewrite
+	186, // 213: mica.agent.v1.Balancer.TargetGroup.attributes:type_name -> mica.agent.v1.Balancer.TargetGroup.AttributesEntry
+	183, // 214: mica.agent.v1.Balancer.TargetGroup.check:type_name -> mica.agent.v1.Balancer.Check
+	184, // 215: mica.agent.v1.Balancer.TargetGroup.targets:type_name -> mica.agent.v1.Balancer.Target
+	188, // 216: mica.agent.v1.NodeStatus.TargetsEntry.value:type_name -> mica.agent.v1.NodeStatus.Health
+	194, // 217: mica.agent.v1.Mirror.Session.rules:type_name -> mica.agent.v1.Mirror.Rule
+	195, // 218: mica.agent.v1.Mirror.Rule.source_ports:type_name -> mica.agent.v1.Mirror.Ports
+	195, // 219: mica.agent.v1.Mirror.Rule.destination_ports:type_name -> mica.agent.v1.Mirror.Ports
+	95,  // 220: mica.agent.v1.Encryption.Peer.keys:type_name -> mica.agent.v1.TunnelKey
+	213, // 221: mica.agent.v1.MeterReport.Reading.bytes:type_name -> mica.agent.v1.MeterReport.Reading.BytesEntry
+	16,  // 222: mica.agent.v1.Control.Session:input_type -> mica.agent.v1.FromAgent
+	162, // 223: mica.agent.v1.Control.Tunnel:input_type -> mica.agent.v1.Chunk
+	166, // 224: mica.agent.v1.Control.Credentials:input_type -> mica.agent.v1.CredentialsRequest
+	162, // 225: mica.agent.v1.Control.Visit:input_type -> mica.agent.v1.Chunk
+	164, // 226: mica.agent.v1.Control.Trust:input_type -> mica.agent.v1.TrustRequest
+	69,  // 227: mica.agent.v1.Control.Key:input_type -> mica.agent.v1.KeyRequest
+	168, // 228: mica.agent.v1.Control.ConnectKeys:input_type -> mica.agent.v1.ConnectKeysRequest
+	10,  // 229: mica.agent.v1.Control.Measure:input_type -> mica.agent.v1.Measurements
+	171, // 230: mica.agent.v1.Control.Meter:input_type -> mica.agent.v1.MeterReport
+	13,  // 231: mica.agent.v1.Control.PutLog:input_type -> mica.agent.v1.LogBatch
+	14,  // 232: mica.agent.v1.Control.ReadObject:input_type -> mica.agent.v1.ObjectData
+	14,  // 233: mica.agent.v1.Control.WriteObject:input_type -> mica.agent.v1.ObjectData
+	17,  // 234: mica.agent.v1.Control.Session:output_type -> mica.agent.v1.ToAgent
+	162, // 235: mica.agent.v1.Control.Tunnel:output_type -> mica.agent.v1.Chunk
+	167, // 236: mica.agent.v1.Control.Credentials:output_type -> mica.agent.v1.RoleCredentials
+	162, // 237: mica.agent.v1.Control.Visit:output_type -> mica.agent.v1.Chunk
+	165, // 238: mica.agent.v1.Control.Trust:output_type -> mica.agent.v1.TrustReply
+	70,  // 239: mica.agent.v1.Control.Key:output_type -> mica.agent.v1.DataKey
+	169, // 240: mica.agent.v1.Control.ConnectKeys:output_type -> mica.agent.v1.ConnectKeysReply
+	12,  // 241: mica.agent.v1.Control.Measure:output_type -> mica.agent.v1.MeasureReply
+	12,  // 242: mica.agent.v1.Control.Meter:output_type -> mica.agent.v1.MeasureReply
+	15,  // 243: mica.agent.v1.Control.PutLog:output_type -> mica.agent.v1.Stored
+	14,  // 244: mica.agent.v1.Control.ReadObject:output_type -> mica.agent.v1.ObjectData
+	15,  // 245: mica.agent.v1.Control.WriteObject:output_type -> mica.agent.v1.Stored
+	234, // [234:246] is the sub-list for method output_type
+	222, // [222:234] is the sub-list for method input_type
+	222, // [222:222] is the sub-list for extension type_name
+	222, // [222:222] is the sub-list for extension extendee
+	0,   // [0:222] is the sub-list for field type_name
 }
 
 func init() { file_agent_proto_init() }
@@ -19294,7 +19428,7 @@ func file_agent_proto_init() {
 		(*Item_Template)(nil),
 		(*Item_IncomingReplica)(nil),
 	}
-	file_agent_proto_msgTypes[110].OneofWrappers = []any{
+	file_agent_proto_msgTypes[111].OneofWrappers = []any{
 		(*Command_ConsoleOutput)(nil),
 		(*Command_OpenConsole)(nil),
 		(*Command_Explain)(nil),
@@ -19331,7 +19465,7 @@ func file_agent_proto_init() {
 		(*Command_Upkeep)(nil),
 		(*Command_Survey)(nil),
 	}
-	file_agent_proto_msgTypes[127].OneofWrappers = []any{
+	file_agent_proto_msgTypes[128].OneofWrappers = []any{
 		(*RepositoryCall_Inspect_)(nil),
 		(*RepositoryCall_Claim_)(nil),
 		(*RepositoryCall_PutState_)(nil),
@@ -19351,7 +19485,7 @@ func file_agent_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_agent_proto_rawDesc), len(file_agent_proto_rawDesc)),
 			NumEnums:      10,
-			NumMessages:   203,
+			NumMessages:   204,
 			NumExtensions: 0,
 			NumServices:   1,
 		},

@@ -34,6 +34,7 @@ type FileSystem struct {
 	MoveTo string
 	Move   int64
 	Server FileServer
+	Guard  Guard `since:"23,optional" json:",omitzero"`
 }
 
 // FileTransition is one of EFS's lifecycle policies.

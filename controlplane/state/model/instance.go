@@ -239,9 +239,10 @@ type Boot struct {
 	Steps      []BootEvent // in the order they were reported; each name appears once
 	LastChange time.Time
 
-	// Guarded means that the host's guardian stops the guest when the host's lease expires. It never changes back to
-	// false.
+	// Guarded means that the host's guardian stops the guest when the host's lease expires. It is cleared before the
+	// host may remove the guest's mark.
 	Guarded bool
+	Guard   Guard `since:"23,optional" json:",omitzero"`
 	// Impaired describes what the host fails to provide to the running guest, and how to fix that. It is empty if there
 	// is no problem.
 	Impaired      string    `since:"2,optional"`

@@ -204,6 +204,8 @@ type Host struct {
 	PoolRepositories []PoolRepository `since:"23,optional" json:",omitempty"`
 	// Guardian says that its guardian runs. Hosts with shared storage do not report that.
 	Guardian bool `since:"17,optional" json:",omitempty"`
+	// Restores is how often the state had been restored when the host last registered.
+	Restores int64 `since:"23,optional" json:",omitempty"`
 	// MemoryPressure says how the host is short of memory, or is empty. Such a host gets no new guests.
 	MemoryPressure string `since:"19,optional" json:",omitempty"`
 	// CephMiB is the memory that its Ceph daemons need. It is zero unless the host is a member of the Ceph that Mica has set up.

@@ -148,6 +148,7 @@ var (
 	GuestIdentity    = Feature{23} // the keys for IMDSv2 tokens and identity documents
 	AmazonFirmware   = Feature{23} // guests whose SMBIOS names EC2 as the firmware's vendor
 	BucketFailover   = Feature{23} // buckets that continue on another server, and the copies that they leave behind
+	GuardRelease     = Feature{23} // running guests and file servers are released from the guardian
 	DeletedResources = Feature{23} // further resources that stay listed after they were deleted
 	PlacedReplicas   = Feature{23} // replicas in pools, their interrupted copies, and the operator's choices for them
 )

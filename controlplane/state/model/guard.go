@@ -1,0 +1,20 @@
+package model
+
+import "time"
+
+// FeatureGuardRelease is the feature of an agent that follows a Guard: it marks and unmarks guests and file servers that run.
+const FeatureGuardRelease = "guard-release"
+
+// Guard tells a host whether to keep a guest or a file server out of its guardian's hands. The zero value leaves the
+// host to mark whatever is recoverable. Lifecycle's guard.go writes it.
+type Guard struct {
+	// Round increases with each change of Released. Only a report with this round can make the state count on the guardian.
+	Round int64
+	// Released lets the host remove the mark. The same transaction clears Guarded.
+	Released bool
+	// Until is the earliest end of the release. A server that stops sets it, so that the next leader does not guard
+	// the guest again just before the quorum is lost.
+	Until time.Time `json:",omitzero"`
+	// Confirmed means that the host has reported this round.
+	Confirmed bool
+}
