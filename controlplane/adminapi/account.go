@@ -122,7 +122,7 @@ func (a *API) accounts(r *http.Request) (any, error) {
 	for row := range store.Accounts.List(v) {
 		view := AccountView{ID: row.ID, Name: row.Name, Created: row.Created, AccessKeys: []string{}, AccountStatus: accountStatus(v, row)}
 		for k := range store.AccessKeysByAccount.All(v, row.ID) {
-			if !k.Over(time.Now()) {
+			if !k.Over(v.Now()) {
 				view.AccessKeys = append(view.AccessKeys, k.ID)
 			}
 		}

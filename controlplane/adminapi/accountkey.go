@@ -141,7 +141,7 @@ func accountNamed(r store.Reader, name string) (*model.Account, error) {
 // access returns how clients reach the API, with the operator's key that is good now: the
 // configured one, or what took its place.
 func (a *API) access(r *http.Request) (any, error) {
-	out, now := a.Access, time.Now()
+	out, now := a.Access, a.DB.Stale().Now()
 	v := a.DB.Stale()
 	if k := store.AccessKeys.Get(v, out.AccessKey); out.AccessKey != "" && (k == nil || k.Good(now) && k.Until.IsZero()) {
 		return out, nil

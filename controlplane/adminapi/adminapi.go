@@ -385,7 +385,7 @@ func (a *API) explain(r *http.Request) (any, error) {
 	record := *i
 	record.UserData = nil // may hold secrets, and is not needed to understand
 	out.Record = &record
-	out.Boots, out.Rebalanced = bootsOf(v, i.ID), moveViews(v, rebalance.MovesOf(v, i.ID, time.Now()))
+	out.Boots, out.Rebalanced = bootsOf(v, i.ID), moveViews(v, rebalance.MovesOf(v, i.ID, v.Now()))
 	for _, id := range i.Interfaces {
 		n := store.Interfaces.Get(v, id)
 		if n == nil {

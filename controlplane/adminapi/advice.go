@@ -2,7 +2,6 @@ package adminapi
 
 import (
 	"net/http"
-	"time"
 
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/controlplane/tenancy/billing/advice"
@@ -39,7 +38,7 @@ func (a *API) listAdvice(r *http.Request) (any, error) {
 			accounts = append(accounts, row.ID)
 		}
 	}
-	items, err := a.Advisor.For(r.Context(), v, time.Now(), accounts...)
+	items, err := a.Advisor.For(r.Context(), v, v.Now(), accounts...)
 	out := Advice{Currency: price.Current(v).Currency, Items: []AdviceItem{}}
 	for _, item := range items {
 		out.Items = append(out.Items, AdviceItem{item, store.Accounts.Get(v, item.Account).Name})

@@ -46,7 +46,7 @@ func (a *API) advisories(r *http.Request) (any, error) {
 	if err != nil {
 		return nil, err
 	}
-	out, now := []AdvisoryView{}, time.Now()
+	out, now := []AdvisoryView{}, v.Now()
 	for f := range store.AdvisoryFeeds.List(v) {
 		out = append(out, AdvisoryView{f.Release, f.URL, f.Count, f.Modified, f.URL != "" && f.Due.Sub(now) < time.Minute, cmp.Or(f.Problem, osv.Outdated(f, now))})
 	}

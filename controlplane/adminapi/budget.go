@@ -55,7 +55,7 @@ func (a *API) budgets(r *http.Request) (any, error) {
 	out := []BudgetView{}
 	for b := range store.Budgets.List(v) {
 		if b.Operator {
-			out = append(out, budgetView(v, b, time.Now()))
+			out = append(out, budgetView(v, b, v.Now()))
 		}
 	}
 	slices.SortStableFunc(out, func(x, y BudgetView) int { return cmp.Compare(x.Name, y.Name) })

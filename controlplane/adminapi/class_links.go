@@ -118,7 +118,7 @@ func (a *API) invitation(r *http.Request, in struct{ Code, Password string }) (a
 	if err != nil {
 		return nil, err
 	}
-	m, err := classes.LinkOwner(v, in.Code, time.Now())
+	m, err := classes.LinkOwner(v, in.Code, v.Now())
 	if err == nil && in.Password != "" {
 		err = classes.UseLink(r.Context(), a.DB, in.Code, in.Password)
 	}

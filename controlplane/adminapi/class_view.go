@@ -119,7 +119,7 @@ func (a *API) showClass(r *http.Request) (any, error) {
 	out := ClassDetails{classView(v, c), []StudentView{}}
 	for m := range store.ClassMembersByClass.All(v, c.Name) {
 		if account := store.Accounts.Get(v, m.Account); account != nil {
-			out.Students = append(out.Students, studentView(v, m, account, time.Now()))
+			out.Students = append(out.Students, studentView(v, m, account, v.Now()))
 		}
 	}
 	slices.SortFunc(out.Students, func(x, y StudentView) int { return cmp.Compare(x.AccountName, y.AccountName) })

@@ -2,7 +2,6 @@ package adminapi
 
 import (
 	"net/http"
-	"time"
 
 	"github.com/micacloud/mica/controlplane/compute/clientvpn"
 	"github.com/micacloud/mica/controlplane/compute/lifecycle"
@@ -26,7 +25,7 @@ func (a *API) clientVPNs(r *http.Request) (any, error) {
 	}
 	out := []ClientVPNView{}
 	for e := range store.ClientVPNEndpoints.List(v) {
-		view := ClientVPNView{ID: e.ID, Problems: clientvpn.Problems(v, e, time.Now())}
+		view := ClientVPNView{ID: e.ID, Problems: clientvpn.Problems(v, e, v.Now())}
 		if server := lifecycle.VPNServer(v, e.ID); server != nil {
 			if h := store.Hosts.Get(v, server.Host); h != nil {
 				view.Host = h.Name

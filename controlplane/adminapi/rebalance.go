@@ -54,7 +54,7 @@ func (c RebalanceChange) apply(s model.RebalanceSettings) model.RebalanceSetting
 func rebalancingOf(r store.Reader, s model.RebalanceSettings) Rebalancing {
 	return Rebalancing{
 		Enabled: s.Enabled, CPUPercent: s.CPUPercent, MemoryPercent: s.MemoryPercent, PeriodSeconds: int(s.Period.Seconds()), MaxMoves: s.MaxMoves,
-		Moves: moveViews(r, rebalance.Moves(r, time.Now())),
+		Moves: moveViews(r, rebalance.Moves(r, r.Now())),
 	}
 }
 
@@ -104,7 +104,7 @@ func (a *API) rehearseRebalancing(r *http.Request, in RebalanceChange) (Rebalanc
 		return Rebalancing{}, err
 	}
 	out, rebalancer := rebalancingOf(v, s), rebalance.Rebalancer{Hosts: a.Hosts, Placement: a.Placement}
-	out.Plan = new(rebalancer.Plan(r.Context(), v, s, time.Now()))
+	out.Plan = new(rebalancer.Plan(r.Context(), v, s, v.Now()))
 	return out, nil
 }
 

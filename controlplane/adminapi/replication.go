@@ -2,7 +2,6 @@ package adminapi
 
 import (
 	"net/http"
-	"time"
 
 	"github.com/micacloud/mica/controlplane/compute/lifecycle"
 	"github.com/micacloud/mica/controlplane/compute/replication"
@@ -41,8 +40,8 @@ func (a *API) replication(r *http.Request) (any, error) {
 		return nil, err
 	}
 	s := lifecycle.ReplicationSettings(v)
-	out := ReplicationView{Seconds: int(s.Every.Seconds()), Automatic: s.Automatic, Instances: replication.All(v, time.Now())}
-	out.FileSystems = replication.FileSystems(v, time.Now())
+	out := ReplicationView{Seconds: int(s.Every.Seconds()), Automatic: s.Automatic, Instances: replication.All(v, v.Now())}
+	out.FileSystems = replication.FileSystems(v, v.Now())
 	for h := range store.Hosts.List(v) {
 		if s.Automatic && h.Storage == "" && !h.Guardian {
 			out.Unguarded = append(out.Unguarded, h.Name)

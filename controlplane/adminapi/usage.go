@@ -103,7 +103,7 @@ func (a *API) usageReport(r *http.Request) (*UsageReport, error) {
 	if !v.Knows(schema.Usage) {
 		return nil, store.ErrUpgrading
 	}
-	query, scope := r.URL.Query(), report.Scope{State: v, Now: time.Now()}
+	query, scope := r.URL.Query(), report.Scope{State: v, Now: v.Now()}
 	period, periodErr := UsagePeriod(query.Get("from"), query.Get("to"), scope.Now)
 	columns, keys, keyErr := usageKeys(v, query["by"])
 	scope.Accounts, err = a.usageAccounts(v, query.Get("account"), query.Get("class"))

@@ -6,7 +6,6 @@ import (
 	"context"
 	"log/slog"
 	"net/netip"
-	"time"
 
 	"github.com/micacloud/mica/controlplane/api/server"
 	"github.com/micacloud/mica/controlplane/compute/dispatch"
@@ -27,7 +26,6 @@ import (
 type Config struct {
 	Node *consensus.Node
 	Log  *slog.Logger
-	Now  func() time.Time // nil is time.Now
 	// Hosts serves agents. The caller sets what it alone knows; the state and how it is confirmed come from here.
 	Hosts     *dispatch.Server
 	Services  services.Config
@@ -83,7 +81,7 @@ func New(c Config) (*Server, error) {
 		metrics = reconcile.NewMetrics(c.Front.Metrics)
 		c.Front.Metrics.MustRegister(collector{c.Node})
 	}
-	s.runner = reconcile.Runner{DB: s.DB, Log: c.Log, Now: c.Now, Metrics: metrics}
+	s.runner = reconcile.Runner{DB: s.DB, Log: c.Log, Metrics: metrics}
 	s.config = c
 	return s, nil
 }

@@ -19,6 +19,7 @@ func gauges(to metric.Store, services []kit.Service) func(context.Context, store
 			return 0, nil
 		}
 		var all []metric.Series
+		now = now.Add(-db.Stale().Clock().Excess()) // like all other samples
 		minute := now.Truncate(time.Minute)
 		set := func(owner model.Owned, m model.Metric, value int) {
 			all = append(all, metric.Series{Owner: owner, Metric: m, Unit: "Count", Source: "state", Samples: []metric.Sample{metric.One(minute, float64(value))}})

@@ -13,7 +13,7 @@ import (
 
 // checkBucket reads a backup's archive of a bucket and records the outcome. It skips blobs that were read after since.
 func (s *Service) checkBucket(ctx context.Context, p *model.BackupPlan, backup, id string, since time.Time) (finding, error) {
-	v, verified := s.DB.Stale(), time.Now()
+	v, verified := s.DB.Stale(), s.now()
 	a, base := archiveIn(v, backup, id), ""
 	key, err := keyOf(p)
 	if err != nil || a.Manifest == "" || a.Verified.After(since) {

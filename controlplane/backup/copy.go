@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"maps"
 	"slices"
-	"time"
 
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
@@ -70,7 +69,7 @@ func (s *Service) copyDue(ctx context.Context) error {
 func (s *Service) copyNewest(ctx context.Context) error {
 	s.copying.Lock()
 	defer s.copying.Unlock()
-	v, begun := s.DB.Stale(), time.Now()
+	v, begun := s.DB.Stale(), s.now()
 	p := Plan(v)
 	var b *model.Backup
 	for _, x := range newestFirst(v) {
@@ -81,7 +80,7 @@ func (s *Service) copyNewest(ctx context.Context) error {
 	if b == nil || p.Copy.Place == "" || p.Copy.Backup == b.ID && p.Copy.Trouble == "" {
 		return nil
 	}
-	whole := time.Since(p.Copy.Verified) > verifyPeriod(p) || p.Copy.Trouble != ""
+	whole := s.now().Sub(p.Copy.Verified) > verifyPeriod(p) || p.Copy.Trouble != ""
 	failed := s.mirror(ctx, v, p, b, whole)
 	if ctx.Err() != nil {
 		return ctx.Err()

@@ -25,7 +25,7 @@ func (r *runner) maintain(ctx context.Context, v store.View, p *model.BackupPlan
 	var err error
 	if newest.ID != r.tidied {
 		err = r.saveHourly(ctx)
-	} else if time.Since(r.tidiedAt) < time.Hour {
+	} else if r.now().Sub(r.tidiedAt) < time.Hour {
 		return nil
 	} else {
 		err = r.reclaim(ctx, p)
@@ -34,7 +34,7 @@ func (r *runner) maintain(ctx context.Context, v store.View, p *model.BackupPlan
 		return err
 	}
 	if err = errors.Join(err, r.expire(ctx, p)); err == nil {
-		r.tidied, r.tidiedAt = newest.ID, time.Now()
+		r.tidied, r.tidiedAt = newest.ID, r.now()
 	}
 	return err
 }
@@ -47,7 +47,7 @@ func (r *runner) maintain(ctx context.Context, v store.View, p *model.BackupPlan
 //   - the newest backup of all, to show its outcome.
 func expired(r store.Reader, p *model.BackupPlan) (out []*model.Backup) {
 	holding, complete, covered := 0, 0, map[string]bool{}
-	inherited := time.Since(p.Restore.Begun) < takeOverAfter
+	inherited := r.Now().Sub(p.Restore.Begun) < takeOverAfter
 	heirs := map[string]*model.Volume{} // by the volumes that have held its disk
 	for v := range store.Volumes.List(r) {
 		for _, id := range append([]string{v.ID}, copies.Ancestors(r, v)...) {

@@ -60,7 +60,7 @@ func (s *Service) tellAll(ctx context.Context, pause time.Duration) error {
 		s.mu.Lock()
 		last := s.told[h.ID]
 		s.mu.Unlock()
-		if proto.Equal(last.what, use) && (last.err == nil && h.Repository == p.Repository || time.Since(last.at) < pause) {
+		if proto.Equal(last.what, use) && (last.err == nil && h.Repository == p.Repository || s.now().Sub(last.at) < pause) {
 			continue
 		}
 		used, refused := s.sendRepository(ctx, h, use)
@@ -78,7 +78,7 @@ func (s *Service) tellAll(ctx context.Context, pause time.Duration) error {
 		if s.told == nil {
 			s.told = map[string]told{}
 		}
-		s.told[h.ID] = told{use, time.Now(), refused}
+		s.told[h.ID] = told{use, s.now(), refused}
 		s.mu.Unlock()
 	}
 	return nil

@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"maps"
 	"slices"
-	"time"
 
 	"github.com/micacloud/mica/controlplane/compute/lifecycle"
 	"github.com/micacloud/mica/controlplane/state/model"
@@ -54,7 +53,7 @@ func (s *Service) storeImages(ctx context.Context, p *model.BackupPlan, key back
 			continue
 		}
 		if stored = append(stored, digest); !out.Skipped {
-			if err := s.noteImage(ctx, digest, model.BackupImage{Verified: time.Now()}); err != nil {
+			if err := s.noteImage(ctx, digest, model.BackupImage{Verified: s.now()}); err != nil {
 				return nil, nil, err
 			}
 		}
@@ -64,7 +63,7 @@ func (s *Service) storeImages(ctx context.Context, p *model.BackupPlan, key back
 
 // checkImage reads a stored image, and records the outcome.
 func (s *Service) checkImage(ctx context.Context, p *model.BackupPlan, key backupkey.Key, digest string) (finding, error) {
-	begun := time.Now()
+	begun := s.now()
 	out, err := s.main(p).check(ctx, &agentpb.RepositoryCall_Check{Folder: key.ImageFolder(digest), Key: key.ImageKey()})
 	if err != nil {
 		return finding{}, err

@@ -4,7 +4,6 @@ import (
 	"bytes"
 	"context"
 	"slices"
-	"time"
 
 	"github.com/micacloud/mica/controlplane/services/dlm"
 	"github.com/micacloud/mica/controlplane/state/model"
@@ -116,7 +115,7 @@ func (s *Service) saveLegacy(ctx context.Context, v store.View, old *model.Lifec
 		return nil
 	}
 	var state bytes.Buffer
-	begun := time.Now()
+	begun := s.now()
 	if err := s.WriteState(ctx, &state); err != nil {
 		return err
 	}
@@ -142,7 +141,7 @@ func legacyUnsaved(v store.View, old *model.LifecyclePolicy) bool {
 			newer, pending = newer || s.Completed.After(old.Saved), pending || s.State == model.SnapshotPending
 		}
 	}
-	return newer && !pending || time.Since(old.Saved) > saveEvery
+	return newer && !pending || v.Now().Sub(old.Saved) > saveEvery
 }
 
 // whyNoPlan explains the absence of a plan.

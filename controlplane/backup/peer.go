@@ -152,7 +152,7 @@ func choosePeers(r store.Reader, kind model.PeerCopyKind, subject string, need p
 		case h.PeerCopies == "" || h.Retiring || !need.suits(h):
 		case has[h.ID] != nil && has[h.ID].Full && ready(h):
 			full = append(full, h)
-		case has[h.ID] != nil && (ready(h) || time.Since(h.UpChanged) < peerPatience):
+		case has[h.ID] != nil && (ready(h) || r.Now().Sub(h.UpChanged) < peerPatience):
 			keeping = append(keeping, h)
 		case ready(h):
 			others = append(others, h)
@@ -204,7 +204,7 @@ func (s *Service) noteRepair(ctx context.Context, c *model.PeerCopy, on *model.H
 		return nil
 	}
 	s.Log.Warn("repairing damage that the check of a peer copy has found; check the host's disk", "host_id", on.ID, "copy", c.ID())
-	return s.editCopy(ctx, c, func(c *model.PeerCopy) { c.Repaired, c.RepairedOn = time.Now(), on.Name })
+	return s.editCopy(ctx, c, func(c *model.PeerCopy) { c.Repaired, c.RepairedOn = s.now(), on.Name })
 }
 
 func noteRemoving(c *model.PeerCopy) { c.Saved, c.Removing = time.Time{}, true }
@@ -213,4 +213,6 @@ func (s *Service) forgetCopy(ctx context.Context, c *model.PeerCopy) error {
 	return s.update(ctx, "RemovePeerCopy", func(tx *store.Tx) error { return store.PeerCopies.Delete(tx, c.ID()) })
 }
 
-func isUnverified(c *model.PeerCopy) bool { return time.Since(c.Verified) > peerVerifyPeriod }
+func (s *Service) isUnverified(c *model.PeerCopy) bool {
+	return s.now().Sub(c.Verified) > peerVerifyPeriod
+}

@@ -63,7 +63,7 @@ func (b peerBucket) isSettled(r store.Reader) bool {
 }
 
 func (b peerBucket) refresh(ctx context.Context, c *model.PeerCopy, on *model.Host) error {
-	began, whole := time.Now(), isUnverified(c)
+	began, whole := b.now(), b.isUnverified(c)
 	f, err := b.peerFolder(c, on)
 	if err != nil || began.Before(c.Next) && (!whole || c.Problem != "") {
 		return err
@@ -78,7 +78,7 @@ func (b peerBucket) refresh(ctx context.Context, c *model.PeerCopy, on *model.Ho
 
 	lost, failed := b.save(ctx, f, last, began)
 	// Each copy lists all objects, so a large bucket rests four times as long as its copy took.
-	rested := time.Now().Add(min(4*time.Since(began), time.Hour))
+	rested := b.now().Add(min(4*b.now().Sub(began), time.Hour))
 	if failed != nil {
 		return errors.Join(failed, f.dropUnpublished(ctx), b.editCopy(ctx, c, func(c *model.PeerCopy) { c.Next = rested }))
 	}

@@ -52,9 +52,9 @@ func (i peerImage) need(ctx context.Context) (peerNeed, error) {
 }
 
 func (i peerImage) refresh(ctx context.Context, c *model.PeerCopy, on *model.Host) error {
-	began := time.Now()
+	began := i.now()
 	f, err := i.peerFolder(c, on)
-	if err != nil || !isUnverified(c) {
+	if err != nil || !i.isUnverified(c) {
 		return err
 	}
 
@@ -102,7 +102,7 @@ func (i peerImage) save(ctx context.Context, f peerFolder) error {
 	if err != nil {
 		return err
 	}
-	return f.publish(ctx, head{manifest, time.Now()}, blobs)
+	return f.publish(ctx, head{manifest, i.now()}, blobs)
 }
 
 // readImage writes the file to w. A missing copy counts as damage.

@@ -94,7 +94,7 @@ func (l *peerLine) refresh(ctx context.Context, c *model.PeerCopy, on *model.Hos
 
 // copyNew copies the snapshots that the peer lacks, and reads them back. Once a week it reads all snapshots on both hosts.
 func (l *peerLine) copyNew(ctx context.Context, c *model.PeerCopy, on *model.Host) (err error) {
-	began, whole := time.Now(), isUnverified(c)
+	began, whole := l.now(), l.isUnverified(c)
 	lacks := func(x *model.Snapshot) bool { return x.PeerCopy != c.Repository }
 	in := &agentpb.HoldSnapshots{From: servedBy(l.keeper), Check: l.checks(func(x *model.Snapshot) bool { return whole || lacks(x) })}
 	if len(in.Check) == 0 && c.Problem == "" {

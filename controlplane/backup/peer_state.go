@@ -2,7 +2,6 @@ package backup
 
 import (
 	"context"
-	"time"
 
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
@@ -29,7 +28,7 @@ func (t peerState) need(context.Context) (peerNeed, error) {
 }
 
 func (t peerState) refresh(ctx context.Context, c *model.PeerCopy, on *model.Host) error {
-	began := time.Now()
+	began := t.now()
 	last, known := t.peerStates.Load(c.ID())
 	current := known && sameData(last.(store.View), t.v)
 	if began.Before(c.Next) || current && !c.Next.IsZero() && began.Sub(c.Saved) < saveChangesAfter {
@@ -54,7 +53,7 @@ func (t peerState) refresh(ctx context.Context, c *model.PeerCopy, on *model.Hos
 	t.peerStates.Store(c.ID(), t.v)
 	return t.editCopy(ctx, c, func(c *model.PeerCopy) {
 		noteCopied(c, began, true)
-		c.Next = began.Add(min(savingShare*time.Since(began), saveChangesAfter))
+		c.Next = began.Add(min(savingShare*t.now().Sub(began), saveChangesAfter))
 	})
 }
 

@@ -153,7 +153,7 @@ func (k peerKind) describe(ctx context.Context, v store.View, subject string) (i
 		if slices.ContainsFunc(peers, func(h *model.Host) bool { return k.kind.RepositoryOn(h) == c.Repository }) {
 			item.Problem = cmp.Or(item.Problem, c.Problem)
 		}
-		if time.Since(c.Repaired) < peerVerifyPeriod {
+		if v.Now().Sub(c.Repaired) < peerVerifyPeriod {
 			item.RepairedOn = c.RepairedOn
 		}
 		if h := copies.Holder(v, c); h != nil && !c.Saved.IsZero() {

@@ -99,7 +99,7 @@ type announcer struct {
 }
 
 func (a *announcer) step(ctx context.Context) error {
-	v, now := a.DB.Stale(), time.Now()
+	v, now := a.DB.Stale(), a.now()
 	p := Plan(v)
 	if p == nil {
 		return nil

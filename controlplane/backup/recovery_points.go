@@ -26,7 +26,7 @@ const suspectPeriod = time.Hour
 // tells damage from a fault of the volume's host.
 func isSuspect(r store.Reader, x *model.Snapshot) bool {
 	for v := range store.VolumesByLoading.All(r, x.ID) {
-		unread := x.Verified.Before(v.Created) || x.Verified.Before(v.Filled) || time.Since(x.Verified) > suspectPeriod
+		unread := x.Verified.Before(v.Created) || x.Verified.Before(v.Filled) || r.Now().Sub(x.Verified) > suspectPeriod
 		if v.Fault != "" && unread {
 			return true
 		}
@@ -44,7 +44,7 @@ func needsReading(r store.Reader, x *model.Snapshot) bool {
 	if p == nil {
 		return x.Backup != "" && isSuspect(r, x)
 	}
-	due := time.Since(x.Verified) >= pointPeriod || isSuspect(r, x)
+	due := r.Now().Sub(x.Verified) >= pointPeriod || isSuspect(r, x)
 	return due && (!p.Completed.IsZero() || copies.Repositories(r, p.Host)[x.Repository])
 }
 

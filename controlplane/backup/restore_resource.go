@@ -108,7 +108,7 @@ var errDryRun = errors.New("dry run")
 
 // findSource returns the newest wanted backup that holds all of the instance or the volume undamaged.
 func (s *Service) findSource(ctx context.Context, in Request, out *Restored) (*source, error) {
-	v, begun := s.DB.Stale(), time.Now()
+	v, begun := s.DB.Stale(), s.now()
 	p := Plan(v)
 	if p == nil {
 		return nil, s.whyNoPlan(v)

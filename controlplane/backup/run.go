@@ -52,7 +52,7 @@ func (r *runner) step(ctx context.Context) error {
 		return nil
 	}
 	b := open(v)
-	if b == nil && !p.Due.After(time.Now()) {
+	if b == nil && !p.Due.After(r.now()) {
 		if r.untidy { // backups that take longer than their interval follow each other without a pause
 			r.untidy = false
 			return r.maintain(ctx, v, p)
@@ -72,9 +72,9 @@ func (r *runner) step(ctx context.Context) error {
 		return err
 	}
 	if r.stuck.IsZero() {
-		r.stuck = time.Now()
+		r.stuck = r.now()
 	}
-	if !lasting(err) && time.Since(r.stuck) < patience {
+	if !lasting(err) && r.now().Sub(r.stuck) < patience {
 		return err
 	}
 	return r.update(ctx, "EndBackup", func(tx *store.Tx) error { return fail(tx, b.ID, err.Error()) })
@@ -89,7 +89,7 @@ func begin(tx *store.Tx) error {
 	if err := store.Backups.Put(tx, b); err != nil {
 		return err
 	}
-	return edit(tx, store.BackupPlans, p.ID, func(p *model.BackupPlan) { p.Due, p.Full = nextDue(p, time.Now()), false })
+	return edit(tx, store.BackupPlans, p.ID, func(p *model.BackupPlan) { p.Due, p.Full = nextDue(p, tx.Now()), false })
 }
 
 // advance takes an open backup as far as it can go now.

@@ -40,18 +40,18 @@ func (r *saver) step(ctx context.Context) error {
 	if r.early == "" {
 		r.hourly = p.Saved
 	}
-	due := p.Trouble != "" || time.Since(r.hourly) >= saveEvery && time.Since(p.Since) >= time.Minute
+	due := p.Trouble != "" || r.now().Sub(r.hourly) >= saveEvery && r.now().Sub(p.Since) >= time.Minute
 	if !due && !r.dueEarly(p) {
 		return nil
 	}
 
-	began := time.Now()
+	began := r.now()
 	name, err := r.saveNow(ctx)
 	if err != nil {
 		return err
 	}
 	replaced := r.early
-	r.took, r.urgent, r.early = time.Since(began), time.Time{}, name
+	r.took, r.urgent, r.early = r.now().Sub(began), time.Time{}, name
 	if due {
 		r.early = ""
 	}
@@ -62,7 +62,7 @@ func (r *saver) step(ctx context.Context) error {
 }
 
 func (r *saver) dueEarly(p *model.BackupPlan) bool {
-	age := time.Since(p.Saved)
+	age := r.now().Sub(p.Saved)
 	if age < r.took*savingShare {
 		return false
 	}
@@ -78,7 +78,7 @@ func (r *saver) noteChanges(v store.View, p *model.BackupPlan) {
 	if sameData(*old, v) {
 		return
 	}
-	if r.changed = time.Now(); !sameKeys(*old, v) || loadsNewVolume(v, p) || hasNewPoint(v, p) {
+	if r.changed = r.now(); !sameKeys(*old, v) || loadsNewVolume(v, p) || hasNewPoint(v, p) {
 		r.urgent = r.changed
 	}
 }

@@ -153,15 +153,15 @@ func beginSnapshot(tx *store.Tx, b *model.Backup, v *model.Volume, moment string
 // does while a host copies its snapshots to the repository.
 func (r *runner) waitedEnough(v *model.Volume) bool {
 	if h := store.Hosts.Get(r.DB.Stale(), v.Host); h != nil && !h.Up {
-		return time.Since(h.UpChanged) > patience
+		return r.now().Sub(h.UpChanged) > patience
 	}
 	if r.blocked == nil {
 		r.blocked = map[string]time.Time{}
 	}
 	if r.blocked[v.ID].IsZero() {
-		r.blocked[v.ID] = time.Now()
+		r.blocked[v.ID] = r.now()
 	}
-	return time.Since(r.blocked[v.ID]) > patience && !r.hostCopies()
+	return r.now().Sub(r.blocked[v.ID]) > patience && !r.hostCopies()
 }
 
 // settleMoment reads back the snapshots of one moment once all are made. If one of them fails, all have failed.
@@ -173,7 +173,7 @@ func (r *runner) settleMoment(ctx context.Context, p *model.BackupPlan, moment [
 			return false, &model.BackupFailure{Tries: maxTries, Reason: s.Message}, nil
 		case s.State == model.SnapshotError:
 			return false, &model.BackupFailure{Tries: 1, Reason: s.Message}, nil
-		case s.State == model.SnapshotPending && h != nil && !h.Up && time.Since(h.UpChanged) > patience:
+		case s.State == model.SnapshotPending && h != nil && !h.Up && r.now().Sub(h.UpChanged) > patience:
 			return false, &model.BackupFailure{Tries: maxTries, Reason: "host " + h.Name + " is down"}, nil
 		}
 		pending = pending || s.State == model.SnapshotPending

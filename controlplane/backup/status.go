@@ -116,7 +116,7 @@ func (s *Service) Status(ctx context.Context) (*Status, error) {
 	} else if p == nil {
 		return nil, errNoPlan
 	} else {
-		out.Problems = slices.Concat(s.probe(ctx, p), s.Problems(v, time.Now()))
+		out.Problems = slices.Concat(s.probe(ctx, p), s.Problems(v, v.Now()))
 		out.LastGood = LastGood(v)
 	}
 	if key, err := keyOf(p); err == nil {

@@ -24,7 +24,7 @@ type takeover struct {
 // original that still runs.
 func (r *takeover) step(ctx context.Context) error {
 	p := Plan(r.DB.Stale())
-	if p == nil || p.Access != model.AccessWaiting || time.Since(r.looked) < time.Minute {
+	if p == nil || p.Access != model.AccessWaiting || r.now().Sub(r.looked) < time.Minute {
 		return nil
 	}
 	key, err := keyOf(p)
@@ -33,17 +33,17 @@ func (r *takeover) step(ctx context.Context) error {
 	}
 	found, err := r.main(p).inspect(ctx, &agentpb.RepositoryCall_Inspect{})
 	if err != nil {
-		if time.Since(p.Restore.Begun) < takeOverAfter { // Progress says so
+		if r.now().Sub(p.Restore.Begun) < takeOverAfter { // Progress says so
 			return nil
 		}
 		return errors.Join(err, r.editPlan(ctx, "TakeOverBackups", func(p *model.BackupPlan) { p.Trouble = err.Error() }))
 	}
-	r.looked = time.Now()
+	r.looked = r.now()
 	trouble, access := "", p.Access
 	if found.Owner != p.Owner && (found.Owner != p.FormerOwner || originalRuns(p, statesOf(key, found.States))) {
 		trouble = fmt.Sprintf("another cloud still writes to %s, so this cloud creates no backups; "+
 			"stop that cloud and run `mica backup on %s --take-over`", p.Place, p.Place)
-	} else if time.Since(p.Restore.Begun) > takeOverAfter {
+	} else if r.now().Sub(p.Restore.Begun) > takeOverAfter {
 		if err := r.main(p).claim(ctx, found.Owner); err != nil {
 			return err
 		}

@@ -62,7 +62,7 @@ func baseFor(r store.Reader, x *model.Snapshot, since time.Time) (base *model.Sn
 
 // checkSnapshot reads a snapshot back and records the outcome. Blocks that were read after since are only listed.
 func (s *Service) checkSnapshot(ctx context.Context, from repository, x *model.Snapshot, since time.Time) (finding, error) {
-	v, verified := s.DB.Stale(), time.Now()
+	v, verified := s.DB.Stale(), s.now()
 	key, err := s.lineKey(v, x)
 	if err != nil {
 		return finding{}, err
@@ -165,8 +165,8 @@ func (s *Service) verifyDue(ctx context.Context) error {
 	}
 	var errs []error
 	for _, b := range newestFirst(v) {
-		if holdsData(b) && b.Repository == p.Repository && time.Since(b.Verified) > verifyPeriod(p) {
-			_, err := s.verifyBackup(ctx, p, b, time.Now().Add(-verifyPeriod(p)/2))
+		if holdsData(b) && b.Repository == p.Repository && s.now().Sub(b.Verified) > verifyPeriod(p) {
+			_, err := s.verifyBackup(ctx, p, b, s.now().Add(-verifyPeriod(p)/2))
 			errs = append(errs, err)
 		}
 	}
@@ -197,7 +197,7 @@ func (s *Service) verifyBackup(ctx context.Context, p *model.BackupPlan, b *mode
 	if err != nil {
 		return nil, err
 	}
-	out, begun := &Verified{Backups: []string{b.ID}, Images: len(b.Images), Buckets: len(b.Buckets)}, time.Now()
+	out, begun := &Verified{Backups: []string{b.ID}, Images: len(b.Images), Buckets: len(b.Buckets)}, s.now()
 	var keyless error
 	if b.Record != "" {
 		state, damage, err := s.main(p).readState(ctx, key, b.Record)
@@ -250,7 +250,7 @@ func (s *Service) verifyBackup(ctx context.Context, p *model.BackupPlan, b *mode
 
 // Verify reads backups now. What is empty for the newest backup, "all", or the id of a backup, a volume or a snapshot.
 func (s *Service) Verify(ctx context.Context, what string) (*Verified, error) {
-	v, begun := s.DB.Stale(), time.Now()
+	v, begun := s.DB.Stale(), s.now()
 	p := Plan(v)
 	if p == nil {
 		return nil, s.whyNoPlan(v)
@@ -294,7 +294,7 @@ func damagedError(damage []string) error {
 
 // rehearse reads one snapshot, and then has a host make a disk from it and compare the two.
 func (s *Service) rehearse(ctx context.Context, p *model.BackupPlan, x *model.Snapshot) (*Verified, error) {
-	found, err := s.checkSnapshot(ctx, s.main(p), x, time.Now())
+	found, err := s.checkSnapshot(ctx, s.main(p), x, s.now())
 	if err != nil {
 		return nil, fmt.Errorf("%s of %s could not be verified: %w", x.ID, subjectOf(x), err)
 	} else if found.damage != "" {

@@ -66,7 +66,7 @@ func (c *Cluster) backup(w http.ResponseWriter, r *http.Request) {
 		refuse(w, err)
 		return
 	}
-	info := BackupInfo{Server: c.ID(), Authority: c.cfg.CA.Digest(), Program: c.cfg.Version, Schema: v.Schema(), At: time.Now().UTC(), Epoch: v.Version().Epoch, Rev: v.Version().Rev}
+	info := BackupInfo{Server: c.ID(), Authority: c.cfg.CA.Digest(), Program: c.cfg.Version, Schema: v.Schema(), At: v.Now(), Epoch: v.Version().Epoch, Rev: v.Version().Rev}
 	if info.Settings, err = c.cfg.Settings(pki.RoleServer); err != nil {
 		refuse(w, err)
 		return

@@ -203,7 +203,7 @@ func (c *Cluster) reconcileAuthority(ctx context.Context) error {
 			row.Complete = tx.Now()
 			return store.Authorities.Put(tx, &row)
 		})
-	case time.Now().After(now.Drops):
+	case c.node.Load().Stale().Now().After(now.Drops):
 		c.cfg.Log.Info("dropped the old CA: all members have a certificate from the new CA", "authority", a.ID)
 		return c.DropAuthority(ctx, false)
 	}

@@ -177,6 +177,7 @@ func (c *Cluster) Run(ctx context.Context) {
 	wg.Go(func() { c.sweep(ctx) })
 	wg.Go(func() { c.announce(ctx) })
 	wg.Go(func() { c.succeed(ctx) })
+	wg.Go(func() { c.hearClocks(ctx) })
 	wg.Go(func() { c.holdAddress(ctx) })
 	wg.Go(func() { c.cfg.Member.KeepFresh(ctx, c.cfg.Log, c.renewSelf) })
 	wg.Wait()

@@ -39,7 +39,7 @@ func mayBeUnannounced(r store.Reader, b *model.Bucket) bool {
 			return false
 		}
 	}
-	return time.Since(b.Created) < time.Minute
+	return r.Now().Sub(b.Created) < time.Minute
 }
 
 func isRemovedServer(r store.Reader, id string) bool {

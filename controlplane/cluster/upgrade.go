@@ -123,7 +123,7 @@ func (u *Upgrader) Finish(ctx context.Context) error {
 // Loop returns the leader's loop that finishes an upgrade when its grace period ends.
 func (u *Upgrader) Loop() reconcile.Loop {
 	return reconcile.Every("upgrade", reconcileEvery, reconcileEvery, func(ctx context.Context) error {
-		if now := u.Look(); now.Finishes.IsZero() || time.Now().Before(now.Finishes) {
+		if now := u.Look(); now.Finishes.IsZero() || u.Node.Stale().Now().Before(now.Finishes) {
 			return nil
 		}
 		return u.Finish(ctx)

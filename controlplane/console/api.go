@@ -125,7 +125,7 @@ func (c *Console) send(w http.ResponseWriter, r *http.Request, key auth.Temporar
 	}
 	if key.AccessKey != "" {
 		signer := auth.Signer{AccessKey: key.AccessKey, Secret: key.Secret, Region: q.region, Service: q.service}
-		if err := signer.Sign(to, q.body, c.cfg.Now()); err != nil {
+		if err := signer.Sign(to, q.body, c.cfg.Wall()); err != nil {
 			return err
 		}
 	}

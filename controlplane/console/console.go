@@ -48,7 +48,8 @@ type Config struct {
 	CA func() ([]byte, error)
 	// Until ends what lasts, such as streams, so that the server can go down.
 	Until context.Context
-	Now   func() time.Time // nil is time.Now
+	Now   func() time.Time // the cloud's time; nil reads it from DB
+	Wall  func() time.Time // the wall clock, for signatures; nil is time.Now
 	Log   *slog.Logger
 }
 
@@ -74,7 +75,10 @@ const prefix = "/console/"
 // New returns a Console.
 func New(cfg Config) *Console {
 	if cfg.Now == nil {
-		cfg.Now = time.Now
+		cfg.Now = func() time.Time { return cfg.DB.Stale().Now() }
+	}
+	if cfg.Wall == nil {
+		cfg.Wall = time.Now
 	}
 	c := &Console{cfg: cfg, sessions: auth.SessionsFrom(cfg.DB), socket: operatorSocket(cfg.Operator), exchanges: make(chan struct{}, mostExchanges)}
 	c.recipes.count = map[string]int{}
@@ -126,7 +130,7 @@ func New(cfg Config) *Console {
 	mux.HandleFunc("POST "+prefix+"visit/{account}", c.signed(c.beginVisit))
 	mux.HandleFunc("DELETE "+prefix+"visit", c.who) // withVisits has ended the visit
 	c.own, c.commands = c.withVisits(mux), c.commandRoutes()
-	c.signatures = &auth.Verifier{Lookup: auth.FromStore(cfg.DB), Sessions: c.sessions, Services: []string{operator.RemoteService}, Now: cfg.Now}
+	c.signatures = &auth.Verifier{Lookup: auth.FromStore(cfg.DB), Sessions: c.sessions, Services: []string{operator.RemoteService}, Now: cfg.Wall, CloudNow: cfg.Now}
 	return c
 }
 

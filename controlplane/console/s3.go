@@ -43,7 +43,7 @@ func (c *Console) callS3(w http.ResponseWriter, r *http.Request) {
 	if kind := r.Header.Get("Content-Type"); kind != "" {
 		to.Header.Set("Content-Type", kind)
 	}
-	if err := s3Signer(r).Sign(to, nil, c.cfg.Now()); err != nil {
+	if err := s3Signer(r).Sign(to, nil, c.cfg.Wall()); err != nil {
 		http.Error(w, err.Error(), http.StatusBadRequest)
 		return
 	}
@@ -108,7 +108,7 @@ func (a *attachment) Unwrap() http.ResponseWriter { return a.ResponseWriter }
 // shareObject presigns a download with the session's credentials. The link ends with the session, and S3 checks the user's
 // permissions at each use.
 func (c *Console) shareObject(w http.ResponseWriter, r *http.Request) {
-	in, now, u := r.URL.Query(), c.cfg.Now(), s3URL(r)
+	in, now, u := r.URL.Query(), c.cfg.Wall(), s3URL(r)
 	seconds, err := strconv.ParseInt(in.Get("Seconds"), 10, 32)
 	if _, key, _ := strings.Cut(in.Get("Path"), "/"); err != nil || seconds < 1 || key == "" {
 		http.Error(w, "a link needs an object and a duration", http.StatusBadRequest)
@@ -119,7 +119,7 @@ func (c *Console) shareObject(w http.ResponseWriter, r *http.Request) {
 		"response-content-type": {"application/octet-stream"}, "response-content-disposition": {disposition(path.Base(u.Path))},
 	}
 	u.RawQuery = strings.ReplaceAll(query.Encode(), "+", "%20")
-	life := min(time.Duration(seconds)*time.Second, of(r).Ends.Sub(now))
+	life := min(time.Duration(seconds)*time.Second, of(r).Ends.Sub(c.cfg.Now()))
 	if err := s3Signer(r).Presign(&http.Request{Method: http.MethodGet, Host: r.Host, URL: u}, now, life); err != nil {
 		http.Error(w, err.Error(), http.StatusBadRequest)
 		return

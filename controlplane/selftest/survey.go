@@ -49,7 +49,7 @@ func (s scene) surveyHosts(ctx context.Context, since time.Time) (out answer) {
 		found := survey{HostSurvey: &agentpb.HostSurvey{}, name: h.Name}
 
 		// The request has a period instead of a time, because the host's clock may differ.
-		in := &agentpb.Survey{PeriodMs: time.Since(since).Milliseconds(), InstanceIds: s.Section.Launched}
+		in := &agentpb.Survey{PeriodMs: s.DB.Stale().Now().Sub(since).Milliseconds(), InstanceIds: s.Section.Launched}
 		reply, err := s.Config.Hosts.Command(ctx, h.ID, &agentpb.Command{Kind: &agentpb.Command_Survey{Survey: in}})
 		if found.err = err; err == nil {
 			found.err = proto.Unmarshal(reply.Data, found.HostSurvey)

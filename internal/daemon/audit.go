@@ -46,7 +46,7 @@ func parseAudit(words []string) (out trail.What, err error) {
 }
 
 func (s *serverProcess) newJournal() *trail.Journal {
-	return trail.New(&trail.Journal{Dir: filepath.Join(s.cfg.DataDir, "calls"), What: s.cfg.audit, Keep: s.cfg.AuditKeep, Log: s.log, Now: s.cfg.now})
+	return trail.New(&trail.Journal{Dir: filepath.Join(s.cfg.DataDir, "calls"), What: s.cfg.audit, Keep: s.cfg.AuditKeep, Log: s.log, Now: s.cloudNow})
 }
 
 // journals returns how to ask each server for its calls.
@@ -98,7 +98,7 @@ func (s *serverProcess) keepCalls(ctx context.Context, lines *logs.Writer) {
 	if s.cluster != nil {
 		s.cluster.HandleServers("POST "+pathCalls, answering(s.journal.Lookup))
 	}
-	s.leaderParts.Trails = &trail.Deliverer{DB: s.node, Servers: s.journals, Put: s.putTrail, Lines: lines.Write, Every: 5 * time.Minute, Log: s.log, Now: s.cfg.now}
+	s.leaderParts.Trails = &trail.Deliverer{DB: s.node, Servers: s.journals, Put: s.putTrail, Lines: lines.Write, Every: 5 * time.Minute, Log: s.log, Now: s.cloudNow}
 }
 
 // putTrail writes an object of an account's trail.

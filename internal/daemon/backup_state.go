@@ -5,7 +5,6 @@ import (
 	"errors"
 	"io"
 	"os"
-	"time"
 
 	"github.com/micacloud/mica/controlplane/backup"
 	"github.com/micacloud/mica/controlplane/cluster"
@@ -45,7 +44,7 @@ func (s *serverProcess) backupInfo(ctx context.Context) (info cluster.BackupInfo
 		return info, err
 	}
 	info = cluster.BackupInfo{
-		Server: s.id, Authority: s.ca.Digest(), Program: Version, Schema: v.Schema(), Epoch: v.Version().Epoch, Rev: v.Version().Rev, At: time.Now().UTC(),
+		Server: s.id, Authority: s.ca.Digest(), Program: Version, Schema: v.Schema(), Epoch: v.Version().Epoch, Rev: v.Version().Rev, At: v.Now(),
 	}
 	info.Settings, err = s.cfg.settings(pki.RoleServer)
 	return info, err

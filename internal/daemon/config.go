@@ -188,7 +188,7 @@ type regionConfig struct {
 	Zones []string
 }
 
-// now is this server's wall clock, for what it writes, decides and verifies. Leases and
+// now is this server's wall clock, for signatures and as the source of the cloud's time. Leases and
 // elections go by clocks that nobody sets; certificates by the machine's own.
 func (c *Config) now() time.Time { return time.Now().Add(c.ClockOffset) }
 

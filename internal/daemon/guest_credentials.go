@@ -2,7 +2,6 @@ package daemon
 
 import (
 	"encoding/base64"
-	"time"
 
 	"github.com/micacloud/mica/controlplane/api/server"
 	"github.com/micacloud/mica/controlplane/services/iam"
@@ -30,7 +29,7 @@ func guestRole(tx *store.Tx, i *model.Instance) (*agentpb.RoleCredentials, error
 // sentKeys gives out the SSH keys that were sent to an instance as hosts take them.
 func sentKeys(s *instanceconnect.Signer) func(store.Reader, *model.Instance) (*agentpb.ConnectKeysReply, error) {
 	return func(r store.Reader, i *model.Instance) (*agentpb.ConnectKeysReply, error) {
-		g, err := s.ForGuest(r, i, time.Now())
+		g, err := s.ForGuest(r, i, r.Now())
 		if err != nil {
 			return nil, err
 		}

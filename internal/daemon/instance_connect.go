@@ -56,7 +56,7 @@ func (s *serverProcess) serveSerialConsoles(ctx context.Context) error {
 	if err != nil {
 		return fmt.Errorf("%w; choose another address with --serial-console-listen", err)
 	}
-	serial := &instanceconnect.SerialConsole{DB: s.node, HostKey: key, Now: s.cfg.now, Log: s.log, Open: func(ctx context.Context, instance string) (io.ReadWriteCloser, error) {
+	serial := &instanceconnect.SerialConsole{DB: s.node, HostKey: key, Now: s.cloudNow, Log: s.log, Open: func(ctx context.Context, instance string) (io.ReadWriteCloser, error) {
 		return s.toGuest(ctx, "/v1/instances/"+instance+"/console")
 	}}
 	s.fronts.wg.Go(func() { s.end(serial.Serve(ctx, l)) })

@@ -51,7 +51,7 @@ func (s *serverProcess) openNode(ctx context.Context) error {
 	if s.mark, err = s.findLog(ctx); err != nil {
 		return err
 	}
-	nc := consensus.Config{Keys: s.keys, ID: aloneID, Dir: cfg.raftDir(), Now: cfg.now, Bootstrap: cfg.Bootstrap && s.mark.MayBegin(), Heartbeat: cfg.Heartbeat, Logger: s.log, Fatal: func(err error) {
+	nc := consensus.Config{Keys: s.keys, ID: aloneID, Dir: cfg.raftDir(), Clock: cfg.newClock(), Bootstrap: cfg.Bootstrap && s.mark.MayBegin(), Heartbeat: cfg.Heartbeat, Logger: s.log, Fatal: func(err error) {
 		// What the disk did not take is not to be tried again; a restart replays the log.
 		s.log.Error("the server cannot continue", "err", err)
 		os.Exit(1)

@@ -163,9 +163,11 @@ func (s *serverProcess) assemble(ctx context.Context) error {
 		s.dispatch.Metrics = stores.samples
 	}
 	parts, err := assembly.New(assembly.Config{
-		Node: s.node, Log: s.log, Now: cfg.now, Hosts: s.dispatch, Placement: cfg.policy(), Front: s.frontConfig(), Targets: targets,
+		Node: s.node, Log: s.log, Hosts: s.dispatch, Placement: cfg.policy(), Front: s.frontConfig(), Targets: targets,
 		HealthCheckReach: cfg.healthCheckReach,
-		Callers:          server.Signed(&auth.Verifier{Lookup: auth.FromStore(s.node), Sessions: auth.SessionsFrom(s.node), Skew: cfg.Skew, Now: cfg.now}),
+		Callers: server.Signed(&auth.Verifier{
+			Lookup: auth.FromStore(s.node), Sessions: auth.SessionsFrom(s.node), Skew: cfg.Skew, Now: cfg.now, CloudNow: s.cloudNow,
+		}),
 		Services: services.Config{
 			Env: kit.Env{
 				Operator: cfg.AccountID, Keys: s.keys, Metrics: stores.samples, Mail: cfg.mailer != nil, Objects: s.objects,

@@ -67,7 +67,7 @@ func (s *serverProcess) openTelemetry(targets *eventbus.Targets) (telemetryStore
 	}
 	retention := func(ctx context.Context) (func(string) int64, error) {
 		v, err := s.node.Read(ctx)
-		return func(stream string) int64 { return logs.Oldest(v, stream, time.Now()) }, err
+		return func(stream string) int64 { return logs.Oldest(v, stream, v.Now().Add(-v.Clock().Excess())) }, err
 	}
 	samples := telemetry.OpenMetrics(filepath.Join(s.cfg.DataDir, metricsDir), s.log)
 	samples.Remote, samples.Retention = remote, s.metricRetention

@@ -29,7 +29,7 @@ func (s *serverProcess) serveConsolePages(ctx context.Context) {
 	}
 	socket := &http.Client{Transport: &http.Transport{DialContext: func(ctx context.Context, _, _ string) (net.Conn, error) { return dial(ctx) }}}
 	pages := console.New(console.Config{
-		API: s.front, Gate: s.front, DB: s.node, Account: s.cfg.AccountID, Regions: s.cfg.regionNames(), Until: ctx, Now: s.cfg.now, Log: s.log, Operator: dial,
+		API: s.front, Gate: s.front, DB: s.node, Account: s.cfg.AccountID, Regions: s.cfg.regionNames(), Until: ctx, Wall: s.cfg.now, Log: s.log, Operator: dial,
 		Catalog: s.catalog, Uploads: s.uploads, CA: func() ([]byte, error) { return os.ReadFile(s.ca.File()) },
 		Preview: services.Preview{Registry: s.services.Registry}, IssuerReach: s.cfg.issuerReach, EventReach: s.cfg.eventReach,
 		Audit: s.auditOperator, TakeLinkElsewhere: s.takeLinkElsewhere,

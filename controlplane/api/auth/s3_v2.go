@@ -14,7 +14,6 @@ import (
 	"slices"
 	"strconv"
 	"strings"
-	"time"
 
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/internal/aws/apierr"
@@ -42,11 +41,8 @@ func IsPresignedV2(query url.Values) bool {
 }
 
 func (v *Verifier) verifyPresignedV2(r *http.Request, hostBucket string) (*Identity, *S3Signature, error) {
-	q, now := r.URL.Query(), time.Now
-	if v.Now != nil {
-		now = v.Now
-	}
-	if end, err := strconv.ParseInt(q.Get("Expires"), 10, 64); err != nil || now().Unix() > end {
+	q := r.URL.Query()
+	if end, err := strconv.ParseInt(q.Get("Expires"), 10, 64); err != nil || v.wallClock().Unix() > end {
 		return nil, nil, apierr.WithStatus(http.StatusForbidden, "AccessDenied", "Request has expired.")
 	}
 

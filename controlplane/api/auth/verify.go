@@ -50,7 +50,9 @@ type Verifier struct {
 	Regions  []string         // that are served; empty: any
 	Services []string         // that are served; empty: any
 	Skew     time.Duration    // between the clocks; default 5 minutes
-	Now      func() time.Time // default time.Now
+	Now      func() time.Time // the wall clock, for signatures; default time.Now
+	// CloudNow is the cloud's time, by which keys and sessions expire. The default is Now.
+	CloudNow func() time.Time
 
 	keys keyCache
 }
@@ -94,9 +96,9 @@ func (v *Verifier) VerifyHead(r *http.Request) (account string, err error) {
 
 // find returns the key that a claim names, or nil.
 func (v *Verifier) find(ctx context.Context, c *claim) (*Key, error) {
-	now := time.Now
-	if v.Now != nil {
-		now = v.Now
+	now := v.wallClock
+	if v.CloudNow != nil {
+		now = v.CloudNow
 	}
 	if c.token == "" {
 		key, err := v.Lookup(ctx, c.accessKey)
@@ -352,13 +354,16 @@ func mustSign(r *http.Request, c *claim) []string {
 	return names
 }
 
-func (v *Verifier) checkTime(c *claim, at time.Time) error {
-	now := time.Now
+func (v *Verifier) wallClock() time.Time {
 	if v.Now != nil {
-		now = v.Now
+		return v.Now()
 	}
+	return time.Now()
+}
+
+func (v *Verifier) checkTime(c *claim, at time.Time) error {
 	skew := cmp.Or(v.Skew, DefaultSkew)
-	late, say := now().UTC(), func(t time.Time) string { return t.UTC().Format(timeFormat) }
+	late, say := v.wallClock().UTC(), func(t time.Time) string { return t.UTC().Format(timeFormat) }
 	end := at.Add(skew)
 	if c.presigned {
 		end = at.Add(c.expires)

@@ -31,8 +31,6 @@ type Control struct {
 	Fenced func(host string) bool
 	// Placement is the operator's policy for the hosts.
 	Placement scheduler.Policy
-	// Now is this server's wall clock; nil is time.Now.
-	Now func() time.Time
 }
 
 // retryAfter is how long an instance waits for its turn or for capacity.
@@ -120,7 +118,7 @@ func hintMigration(_ store.View, w store.Write, hint func(string)) {
 // instances yields the instances that time changes.
 func (c *Control) instances(v store.View) iter.Seq[string] {
 	return func(yield func(string) bool) {
-		now := c.now()
+		now := v.Now()
 		for i := range store.Instances.List(v) {
 			if waits(v, i) || !lifecycle.DueAt(v, i.ID, now).IsZero() {
 				if !yield(i.ID) {
@@ -162,13 +160,6 @@ func (c *Control) instance(ctx context.Context, db store.DB, id string, now time
 		return time.Millisecond, nil
 	}
 	return retryAfter, err // what could not be done, for want of room, is tried again
-}
-
-func (c *Control) now() time.Time {
-	if c.Now != nil {
-		return c.Now()
-	}
-	return time.Now()
 }
 
 // forgetAtOnce bounds how many client tokens one update forgets.

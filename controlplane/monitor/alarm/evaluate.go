@@ -67,6 +67,7 @@ func (e *Evaluator) Do(ctx context.Context, db store.DB, id string, now time.Tim
 	}
 
 	step := stepOf(a)
+	now = now.Add(-db.Stale().Clock().Excess()) // samples have the times of the machines that took them
 	end := now.Add(-lag).Truncate(step)
 	again = end.Add(step + lag).Sub(now)
 	if e.steady(ctx, db.Stale(), a, end) {

@@ -106,7 +106,7 @@ func (b *Bus) seal(ctx context.Context, v store.View) (bool, error) {
 // schedules makes events of the rules whose time has come. A time that passed while nobody led
 // counts once.
 func (b *Bus) schedules(ctx context.Context, v store.View) (bool, error) {
-	if !due(v, store.Due(time.Now())) {
+	if !due(v, store.Due(v.Now())) {
 		return false, nil
 	}
 	return false, b.DB.Update(ctx, store.Meta{Action: "ScheduledEvents"}, func(tx *store.Tx) error {

@@ -51,7 +51,7 @@ func firstOf[R any](rows iter.Seq[R]) (first R) {
 func (b *Bus) startDeliveries(ctx context.Context) {
 	p := &b.dispatch
 	p.forgetEnded()
-	v, now := b.DB.Stale(), time.Now() // only now, so that the view has the outcome of each ended delivery
+	v, now := b.DB.Stale(), b.DB.Stale().Now() // only now, so that the view has the outcome of each ended delivery
 
 	for from := ""; ctx.Err() == nil; {
 		first := firstOf(store.DeliveriesByQueue.Range(v, "", from))

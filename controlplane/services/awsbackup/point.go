@@ -228,7 +228,7 @@ func isLastGood(r store.Reader, p *model.RecoveryPoint) (failing bool) {
 	}
 	for j := range store.VaultJobsByOwner.All(r, ownerKey(p.Owned)) {
 		deleted := j.State == completed && store.RecoveryPoints.Get(r, j.Point) == nil
-		recent := time.Since(j.Created) < keptFor && j.Created.After(p.Created)
+		recent := r.Now().Sub(j.Created) < keptFor && j.Created.After(p.Created)
 		failing = failing || !j.Restore && j.Source.Resource == p.Source.Resource && j.Point != p.ID && recent && !deleted
 	}
 	return failing

@@ -171,10 +171,10 @@ func detailsByResource(c *action.Call, in *api.GetComplianceDetailsByResourceReq
 	return &api.GetComplianceDetailsByResourceResponse{EvaluationResults: list, NextToken: next}, err
 }
 
-func complianceEvent(r *rule, row *model.ConfigResource, old, fresh *model.ConfigResult) value.Map {
+func complianceEvent(r *rule, row *model.ConfigResource, old, fresh *model.ConfigResult, now time.Time) value.Map {
 	shown := func(result *model.ConfigResult) any {
 		j := judgment{ptr.Val(result), r, row, verdict(result), ptr.Val(result).Violation}
-		j.Since = cmp.Or(j.Since, time.Now())
+		j.Since = cmp.Or(j.Since, now)
 		return lowerCamel(value.Of(j.evaluation()))
 	}
 	out := value.Map{

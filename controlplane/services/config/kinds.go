@@ -5,7 +5,6 @@ import (
 	"reflect"
 	"strings"
 	"sync"
-	"time"
 
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/wire"
@@ -143,7 +142,7 @@ func (r *reader) item(id, name, resource string, described value.Map) item {
 		delete(described, member)
 	}
 	tags := provider.TagsIn(described["Tags"])
-	return item{rules.Item{Map: described, More: value.Map{}, Tags: tags, Now: time.Now()}, id, cmp.Or(name, tags["Name"]), resource}
+	return item{rules.Item{Map: described, More: value.Map{}, Tags: tags, Now: r.Now()}, id, cmp.Or(name, tags["Name"]), resource}
 }
 
 func inEC2(plural, id, prefix string) func(*reader) []item {

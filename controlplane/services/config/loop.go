@@ -107,7 +107,7 @@ func (s *service) record(ctx context.Context, db store.DB, key string, now time.
 		remediating, err = p.remediate()
 	}
 	if whole || len(changed) > 0 {
-		w.restUntil = time.Now().Add(min(max(restFactor*(time.Since(began)-p.waited), shortestRest), longestRest))
+		w.restUntil = v.Now().Add(min(max(restFactor*(time.Since(began)-p.waited), shortestRest), longestRest))
 	}
 
 	switch w.revision = r.Revision; {

@@ -153,7 +153,7 @@ func (p *pass) compare(kind string, items []item) (changes []change, deleted []*
 			continue
 		}
 		c := change{row: *was}
-		if c.row.Deleted, c.row.Results = cmp.Or(was.Deleted, time.Now()), nil; recorded && was.Digest != "" {
+		if c.row.Deleted, c.row.Results = cmp.Or(was.Deleted, p.v.Now()), nil; recorded && was.Digest != "" {
 			c.item = itemOf(was, nil)
 		}
 		if !was.Deleted.IsZero() {
@@ -168,7 +168,7 @@ func (p *pass) compare(kind string, items []item) (changes []change, deleted []*
 
 // deliver writes the items of some changes as one file. If that fails, they keep their old digests and are tried again later.
 func (p *pass) deliver(kind string, changes []change) {
-	now, channel := time.Now().UTC(), &p.recorder.Channel
+	now, channel := p.v.Now(), &p.recorder.Channel
 	var items []value.Map
 	for _, c := range changes {
 		if c.item != nil {
@@ -214,7 +214,7 @@ func (p *pass) apply(tx *store.Tx, c change) (err error) {
 	for _, rule := range p.rules {
 		old, fresh := resultOf(was.Results, rule.ID), resultOf(results, rule.ID)
 		if verdict(old) != verdict(fresh) {
-			err = cmp.Or(err, p.announce(tx, "Config Rules Compliance Change", complianceEvent(rule, row, old, fresh)))
+			err = cmp.Or(err, p.announce(tx, "Config Rules Compliance Change", complianceEvent(rule, row, old, fresh, tx.Now())))
 		}
 		if fresh == nil {
 			continue
@@ -251,7 +251,7 @@ func (p *pass) announce(tx *store.Tx, kind string, detail value.Map) (err error)
 func (p *pass) forget(deleted []*model.ConfigResource) (err error) {
 	slices.SortFunc(deleted, func(a, b *model.ConfigResource) int { return b.Deleted.Compare(a.Deleted) })
 	kept := 0
-	for kept < min(len(deleted), keptDeleted) && time.Since(deleted[kept].Deleted) < keptDeletedFor {
+	for kept < min(len(deleted), keptDeleted) && p.v.Now().Sub(deleted[kept].Deleted) < keptDeletedFor {
 		kept++
 	}
 

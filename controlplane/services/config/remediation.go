@@ -138,7 +138,7 @@ func (j judgment) state(r store.Reader) string {
 		return "UNKNOWN"
 	case j.Attempts == 0: // the resource has been compliant since
 		return "SUCCEEDED"
-	case time.Since(a.Ended) < settling:
+	case r.Now().Sub(a.Ended) < settling:
 		return "IN_PROGRESS"
 	}
 	return "FAILED"
@@ -198,7 +198,7 @@ func (r *rule) due(v store.Reader) (due []judgment, more bool) {
 			free, more = free-1, true
 		case int64(j.Attempts) >= ptr.Or(x.MaximumAutomaticAttempts, 5):
 			failed++
-		case j.Attempts > 0 && time.Since(j.Attempted) < time.Duration(ptr.Or(x.RetryAttemptSeconds, 60))*time.Second:
+		case j.Attempts > 0 && v.Now().Sub(j.Attempted) < time.Duration(ptr.Or(x.RetryAttemptSeconds, 60))*time.Second:
 			more = true
 		default:
 			due, more = append(due, j), true

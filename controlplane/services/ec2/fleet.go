@@ -183,7 +183,7 @@ func fleetState(r store.Reader, f *model.Fleet) string {
 	switch {
 	case f.Deleted.IsZero():
 		return "active"
-	case len(living(r, f)) == 0 && time.Since(f.Deleted) >= fleetEnding:
+	case len(living(r, f)) == 0 && r.Now().Sub(f.Deleted) >= fleetEnding:
 		return "deleted"
 	case f.Ends:
 		return "deleted_terminating"

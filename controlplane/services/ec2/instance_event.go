@@ -32,7 +32,7 @@ func eventsOf(i *instanceRow) []*gen.InstanceStatusEvent {
 	}
 	e := &gen.InstanceStatusEvent{InstanceEventId: &id, Code: &code, Description: &text, NotBefore: &b.Restart.After}
 	if b.Phase >= model.PhaseRunning {
-		if time.Since(b.LastChange) > eventShown {
+		if i.r.Now().Sub(b.LastChange) > eventShown {
 			return out
 		}
 		text, e.NotAfter = "[Completed] "+text, &b.LastChange // tools pass over those that begin so

@@ -29,7 +29,7 @@ func (a *api) writeLog(ctx context.Context, db store.DB, before, e *model.Experi
 		return
 	}
 	var lines []model.LogEvent
-	now := time.Now().UTC()
+	now := db.Stale().Now()
 	eachLogRecord(before, e, func(kind string, details object) {
 		text, _ := json.Marshal(object{ // only strings, numbers and times
 			"id": e.ID, "log_type": kind, "event_timestamp": now, "version": fmt.Sprint(e.Plan.LogVersion), "details": details,

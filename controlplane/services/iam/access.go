@@ -7,7 +7,6 @@ import (
 	"slices"
 	"strings"
 	"sync"
-	"time"
 
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/auth"
@@ -186,7 +185,7 @@ func stands(c *action.Call) error {
 	if id == "" {
 		return nil
 	}
-	if k := store.AccessKeys.Get(c.Tx, id); k == nil || !k.Good(time.Now()) || c.Identity.Session != nil && k.User != c.Identity.User {
+	if k := store.AccessKeys.Get(c.Tx, id); k == nil || !k.Good(c.Now()) || c.Identity.Session != nil && k.User != c.Identity.User {
 		return auth.Unknown(c.Identity.Service)
 	}
 	return nil

@@ -106,7 +106,7 @@ func setSessionKeys(out policy.Context, r store.Reader, s *action.Session) {
 	out.Set("aws:TokenIssueTime", s.Issued.Format(time.RFC3339))
 	out.Set("aws:MultiFactorAuthPresent", strconv.FormatBool(!s.MFA.IsZero()))
 	if !s.MFA.IsZero() {
-		out.Set("aws:MultiFactorAuthAge", strconv.Itoa(int(time.Since(s.MFA).Seconds())))
+		out.Set("aws:MultiFactorAuthAge", strconv.Itoa(int(r.Now().Sub(s.MFA).Seconds())))
 	}
 	if s.Provider != "" {
 		out.Set("aws:FederatedProvider", s.Provider)

@@ -43,7 +43,7 @@ const (
 // one counts the wrong guesses, and sees to it that a code is good once.
 func EnterConsole(ctx context.Context, db store.DB, in SignIn) (*action.Identity, error) {
 	wrong := apierr.WithStatus(http.StatusForbidden, "AccessDenied", "Your authentication information is incorrect. Please try again.")
-	v, now := db.Stale(), time.Now()
+	v, now := db.Stale(), db.Stale().Now()
 	account := accountname.Resolve(v, in.Account)
 	l, called := loginNamed(v, account, in.User)
 	// Spellings share a counter only if they would name the same user. Otherwise throttling would reveal which names exist.

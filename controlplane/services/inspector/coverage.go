@@ -53,7 +53,7 @@ func subjects(c *action.Call, from string, keep func(id string) bool) iter.Seq[*
 
 // judge returns successful only if the packages of the current boot were compared with current advisories.
 func (x *subject) judge(c *action.Call) (reason, why string) {
-	system, now := x.inventory.System, time.Now()
+	system, now := x.inventory.System, c.Now()
 	switch _, tagged := x.Tags[model.TagNotInspected]; {
 	case tagged:
 		return excluded, ""

@@ -7,7 +7,6 @@ import (
 	"net/http"
 	"slices"
 	"strings"
-	"time"
 
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/wire"
@@ -109,7 +108,7 @@ func getStatus(c *action.Call, in *api.BatchGetAccountStatusRequest) (*api.Batch
 func feedProblems(_ context.Context, tx *store.Tx) (out []kit.Finding) {
 	problems := map[string]string{}
 	for f := range store.AdvisoryFeeds.List(tx) {
-		problems[f.Release] = strings.TrimSpace(osv.Outdated(f, time.Now()) + " " + f.Problem)
+		problems[f.Release] = strings.TrimSpace(osv.Outdated(f, tx.Now()) + " " + f.Problem)
 	}
 	for on := range store.Inspectors.List(tx) {
 		for n := range store.ManagedNodesByOwner.All(tx, store.Key(on.Account, on.Region)) {

@@ -17,11 +17,11 @@ func OnSchedule[R any](name string, table *store.Table[*R], due func(*R) time.Ti
 	return reconcile.Loop{
 		Name: name, Interval: time.Minute,
 		Keys: func(v store.View) iter.Seq[string] {
-			soon := time.Now().Add(2 * time.Minute)
+			soon := v.Now().Add(2 * time.Minute)
 			return reconcile.Where(table, table.List(v), func(row *R) bool { return planned(row) && due(row).Before(soon) })
 		},
-		Hint: func(_ store.View, w store.Write, hint func(string)) {
-			if _, row, _ := table.In(w); planned(row) && time.Until(due(row)) < 2*time.Minute {
+		Hint: func(v store.View, w store.Write, hint func(string)) {
+			if _, row, _ := table.In(w); planned(row) && due(row).Sub(v.Now()) < 2*time.Minute {
 				hint(table.KeyOf(row))
 			}
 		},

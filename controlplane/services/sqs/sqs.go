@@ -4,7 +4,6 @@ package sqs
 
 import (
 	"cmp"
-	"time"
 
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/wire"
@@ -106,7 +105,7 @@ func policyOf(c *action.Call, a arn.ARN) (owner, document string) {
 
 // gauges reports the metrics by which groups scale with the length of a queue.
 func gauges(r store.Reader, set metric.Gauge) {
-	now := time.Now()
+	now := r.Now()
 	for q := range store.Queues.List(r) {
 		n, age := queue.Count(r, q, now), 0
 		for oldest := range store.QueueMessagesBySent.Prefix(r, store.Key(q.Contents, "")) {

@@ -10,6 +10,7 @@ import (
 
 	"github.com/hashicorp/raft"
 
+	"github.com/micacloud/mica/controlplane/state/clock"
 	"github.com/micacloud/mica/controlplane/state/store"
 )
 
@@ -21,8 +22,8 @@ type Config struct {
 	Dir string
 	// Storage is used instead of files in Dir, for simulations.
 	Storage *Storage
-	// Now is the wall clock that updates are given. Default: time.Now.
-	Now func() time.Time
+	// Clock gives updates their time. The default knows only time.Now.
+	Clock *clock.Clock
 	// Bootstrap starts a new cluster of this server alone if Dir has no state yet. A
 	// server without it waits to be added to a cluster.
 	Bootstrap bool
@@ -98,8 +99,8 @@ func (c Config) withDefaults() Config {
 	c.Verdict = cmp.Or(c.Verdict, 10*time.Second)
 	c.SnapshotEvery = cmp.Or(c.SnapshotEvery, 1<<14)
 	c.KeepEntries = cmp.Or(c.KeepEntries, 1<<15)
-	if c.Now == nil {
-		c.Now = time.Now
+	if c.Clock == nil {
+		c.Clock = clock.New(clock.Machine{})
 	}
 	if c.Storage != nil {
 		c.disk = &disk{logs: c.Storage.Logs, stable: c.Storage.Stable, snaps: c.Storage.Snaps, close: func() error { return nil }}

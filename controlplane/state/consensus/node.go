@@ -48,6 +48,7 @@ func Open(cfg Config) (*Node, error) {
 	}
 	cfg = cfg.withDefaults()
 	n := &Node{cfg: cfg, replica: store.NewReplica(), queue: make(chan *call, 1024), stop: make(chan struct{}), own: map[store.Version]*batch{}}
+	n.replica.UseClock(cfg.Clock)
 	if cfg.Keys != nil {
 		n.replica.SealWith(cfg.Keys)
 	}

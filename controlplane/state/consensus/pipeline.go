@@ -102,7 +102,7 @@ func (n *Node) openEpoch() bool {
 		if n.begins && n.replica.Version() == (store.Version{}) { // no older program has a part in this log
 			open = store.OpenEntry
 		}
-		f := n.raft.Apply(open(n.cfg.Now()), 0)
+		f := n.raft.Apply(open(n.timeOfNewEpoch()), 0)
 		if f.Error() == nil && n.replica.Version().Epoch == int64(f.Index()) {
 			return true
 		}
@@ -196,7 +196,7 @@ func (l *line) exec(c *call) {
 	}
 	c.taken = true
 	defer l.timed(c.meta, time.Now())
-	wrote, err := l.work.Exec(l.cfg.Now(), c.meta, c.fn)
+	wrote, err := l.work.Exec(l.replica.View().Now(), c.meta, c.fn)
 	if c.err = err; wrote {
 		l.calls = append(l.calls, c)
 	} else {

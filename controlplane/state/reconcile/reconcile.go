@@ -15,7 +15,7 @@ type Loop struct {
 	Name string
 	Keys func(v store.View) iter.Seq[string]
 	// Do does what is due for a key. A positive duration asks for another call after that time. Otherwise the key waits for
-	// the next scan or hint.
+	// the next scan or hint. now is the cloud's time, as from View.Now.
 	Do func(ctx context.Context, db store.DB, key string, now time.Time) (time.Duration, error)
 	// Hint names the keys for which a written row may have made something due, so that they need not wait for a scan.
 	Hint func(v store.View, w store.Write, hint func(key string))

@@ -19,8 +19,7 @@ import (
 type Runner struct {
 	DB      store.DB
 	Log     *slog.Logger
-	Now     func() time.Time // this server's wall clock; nil is time.Now
-	Metrics *Metrics         // may be nil
+	Metrics *Metrics // may be nil
 	// Interval replaces the default of Loop.Interval, for tests that let days pass.
 	Interval time.Duration
 }
@@ -50,10 +49,6 @@ func (r Runner) Run(ctx context.Context, loops ...Loop) {
 
 // prepare fills in a loop's defaults.
 func (r Runner) prepare(l Loop) *loop.Loop[string] {
-	now := r.Now
-	if now == nil {
-		now = time.Now
-	}
 	pauses := cmp.Or(l.Backoff, backoff.Between(100*time.Millisecond, 10*time.Second))
 
 	out := &loop.Loop[string]{
@@ -61,7 +56,7 @@ func (r Runner) prepare(l Loop) *loop.Loop[string] {
 		Resync: cmp.Or(l.Interval, r.Interval, time.Second), Timeout: cmp.Or(l.Timeout, 10*time.Second),
 		Keys: func() iter.Seq[string] { return l.Keys(r.DB.Stale()) },
 		Do: func(ctx context.Context, key string) (time.Duration, error) {
-			again, err := l.Do(ctx, r.DB, key, now())
+			again, err := l.Do(ctx, r.DB, key, r.DB.Stale().Now())
 			if errors.Is(err, store.ErrNotLeader) { // the term is ending, and the next leader continues
 				return pauses.First, nil
 			}

@@ -70,7 +70,7 @@ func (m *Memory) Update(ctx context.Context, meta Meta, fn func(*Tx) error) erro
 		return errors.Join(ErrNotLeader, err)
 	}
 	line := m.replica.NewLine()
-	if wrote, err := line.Exec(time.Now(), meta, fn); !wrote {
+	if wrote, err := line.Exec(m.replica.View().Now(), meta, fn); !wrote {
 		return err
 	}
 	return m.append(line.Cut().Data)

@@ -10,8 +10,7 @@ import (
 type Line struct {
 	tip  Version
 	at   int64
-	last time.Time // the leader's clock when the last batch began
-	sch  int       // the schema in force
+	sch  int // the schema in force
 	work *working
 	body bytes.Buffer // the change sets of the current batch
 	sets int
@@ -43,11 +42,10 @@ func (l *Line) Size() int { return l.body.Len() }
 
 // Exec runs fn on the working state, and adds its change set to the current batch. If fn returns an error, panics,
 // writes nothing, writes too much or writes a value that cannot be encoded, it has no effect and wrote is false. All
-// updates in a batch have the same time; see tick.
+// updates in a batch have the same time: the first now, unless the state already has a later time.
 func (l *Line) Exec(now time.Time, m Meta, fn func(*Tx) error) (wrote bool, err error) {
 	if !l.open {
-		l.tick(now)
-		l.open = true
+		l.at, l.open = max(l.at, now.UnixNano()), true
 	}
 	tx := newTx(l.Next(), l.work, l.at, l.sch)
 	defer func() {
@@ -72,15 +70,6 @@ func (l *Line) Exec(now time.Time, m Meta, fn func(*Tx) error) (wrote bool, err 
 	l.sets++
 	l.sch = tx.schema
 	return true, nil
-}
-
-// tick sets the time of a new batch, normally to now. Time never goes backward: after a leader whose clock was ahead,
-// it advances at half speed until the clock catches up.
-func (l *Line) tick(now time.Time) {
-	if !l.last.IsZero() {
-		l.at += int64(max(now.Sub(l.last), 0) / 2)
-	}
-	l.at, l.last = max(l.at, now.UnixNano()), now
 }
 
 // Cut finishes the current batch, and starts the next batch on top of it. A batch without change sets is valid too:

@@ -146,6 +146,7 @@ func (r *Replica) Restore(in io.Reader) error {
 		return err
 	}
 	next.db.sameKeys(r.committed.Load().db)
+	next.db.clock = r.committed.Load().db.clock
 	r.publish(&event{state: next})
 	return nil
 }

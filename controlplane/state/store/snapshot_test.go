@@ -121,7 +121,7 @@ func TestSnapshotsOfOtherShapesAreMadeAnew(t *testing.T) {
 func TestStaleIndexesAreSeen(t *testing.T) {
 	from := manyThings(t, 700)
 	state := *from.committed.Load()
-	state.db = &db{slices.Clone(state.db.trees), state.db.sizes, state.db.cache}
+	state.db = &db{slices.Clone(state.db.trees), state.db.sizes, state.db.cache, state.db.clock}
 	state.db.trees[thingsByHost.index.slot] = tree.New(false)
 	var stale bytes.Buffer
 	if _, err := (Snapshot{&state}).WriteTo(&stale); err != nil {

@@ -255,35 +255,28 @@ func TestTimeOfABatchIsOfItsFirstUpdate(t *testing.T) {
 	}
 }
 
-// After a clock that was ten minutes ahead time goes on, more slowly, and is right in the end.
+// After a leader whose clock was ahead, updates and views have the same time, and it passes at full speed.
 func TestTimeGoesOnAfterAWrongClock(t *testing.T) {
-	r := NewReplica()
-	right := time.Unix(1000, 0)
-	e, err := DecodeEntry(OpenEntry(right.Add(10 * time.Minute)))
-	if err == nil {
-		err = r.Apply(1, e, nil)
-	}
-	require.NoError(t, err)
-	l := r.NewLine()
-	for _, step := range []struct{ passed, ahead time.Duration }{
-		{0, 10 * time.Minute},
-		{2 * time.Second, 10*time.Minute - time.Second},
-		{10 * time.Minute, 5*time.Minute - time.Second},
-		{-time.Minute, 6*time.Minute - time.Second}, // the clock was set back: it stands
-		{20 * time.Minute, 0},
-		{time.Hour, 0},
-	} {
-		right = right.Add(step.passed)
-		if _, err := l.Exec(right, meta, func(tx *Tx) error {
-			if ahead := tx.Now().Sub(right); ahead != step.ahead {
-				t.Errorf("%v later it is %v ahead, want %v", step.passed, ahead, step.ahead)
+	synctest.Test(t, func(t *testing.T) {
+		r, ahead := NewReplica(), time.Now().Add(8*time.Hour)
+		e, err := DecodeEntry(OpenEntry(ahead))
+		require.NoError(t, err)
+		require.NoError(t, r.Apply(1, e, nil))
+		db := MemoryOf(r)
+
+		for range 3 {
+			require.NoError(t, db.Update(t.Context(), meta, func(tx *Tx) error { return things.Put(tx, &row{ID: "a", At: tx.Now()}) }))
+			if stored := things.Get(db.Stale(), "a").At; !stored.Equal(ahead) {
+				t.Errorf("the update has the time %v, want %v", stored, ahead)
 			}
-			return things.Put(tx, &row{ID: "a", At: tx.Now()})
-		}); err != nil {
-			t.Fatal(err)
+
+			time.Sleep(10 * time.Minute)
+			ahead = ahead.Add(10 * time.Minute)
+			if now := db.Stale().Now(); !now.Equal(ahead) {
+				t.Errorf("the view has the time %v, want %v", now, ahead)
+			}
 		}
-		l.Cut()
-	}
+	})
 }
 
 func TestChangedTellsOfTheNextVersion(t *testing.T) {

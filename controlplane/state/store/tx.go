@@ -42,6 +42,8 @@ type Reader interface {
 	size(sumKey) int64
 	// Knows reports whether all servers understand a feature.
 	Knows(schema.Feature) bool
+	// Now returns the cloud's current time.
+	Now() time.Time
 }
 
 // View reads one immutable version of the state, and is safe for concurrent use. The View inside a Tx is an exception:
@@ -81,21 +83,21 @@ func (v View) rows() *cache { return v.db.cache }
 // Version returns which version of the state this is.
 func (v View) Version() Version { return v.version }
 
-// Time returns when the version was created, by the leader's clock, in UTC. It never decreases from one version to the
+// Time returns when the version was created, by the cloud's clock, in UTC. It never decreases from one version to the
 // next.
 func (v View) Time() time.Time { return time.Unix(0, v.at).UTC() }
 
 // ReadOnly returns a transaction for handlers that only read. Writes fail with ErrReadOnly, and Now returns the time of
 // this call.
 func (v View) ReadOnly() *Tx {
-	return &Tx{View: v, now: max(v.at, time.Now().UnixNano()), readOnly: true}
+	return &Tx{View: v, now: v.Now().UnixNano(), readOnly: true}
 }
 
 // Rehearse is a dry run: it runs fn on a version of the state as an update would, and discards the writes. It returns
 // the changes that the update would have made, in the order of each row's first write.
 func Rehearse(v View, fn func(*Tx) error) ([]Change, error) {
 	w := newWorking(v.db)
-	tx := newTx(v.version, w, max(v.at, time.Now().UnixNano()), v.schema)
+	tx := newTx(v.version, w, v.Now().UnixNano(), v.schema)
 	if err := protect(fn, tx); err != nil {
 		return nil, err
 	}

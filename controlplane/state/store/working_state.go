@@ -4,6 +4,7 @@ import (
 	"slices"
 	"sync"
 
+	"github.com/micacloud/mica/controlplane/state/clock"
 	"github.com/micacloud/mica/controlplane/state/store/tree"
 )
 
@@ -13,11 +14,12 @@ type db struct {
 	trees []tree.Tree // by slot
 	sizes tree.Tree   // by sumKey
 	cache *cache
+	clock *clock.Clock // the same for all versions of a replica
 }
 
 // newDB returns a database without rows.
 func newDB() *db {
-	d := &db{make([]tree.Tree, closeSchema()), tree.New(true), new(cache)}
+	d := &db{make([]tree.Tree, closeSchema()), tree.New(true), new(cache), clock.New(clock.Machine{})}
 	for _, t := range program.sorted {
 		d.trees[t.slot] = tree.New(true)
 		for _, x := range t.indexes {
@@ -61,7 +63,7 @@ func newWorking(d *db) *working {
 
 // commit ends the batch and returns the resulting state.
 func (w *working) commit() *db {
-	d := &db{slices.Clone(w.db.trees), w.commitSizes(), w.db.cache}
+	d := &db{slices.Clone(w.db.trees), w.commitSizes(), w.db.cache, w.db.clock}
 	for slot, e := range w.edits {
 		if e != nil {
 			d.trees[slot] = e.Tree()

@@ -5,7 +5,6 @@ import (
 	"regexp"
 	"slices"
 	"strings"
-	"time"
 
 	"github.com/micacloud/mica/controlplane/compute/lifecycle"
 	"github.com/micacloud/mica/controlplane/state/model"
@@ -45,7 +44,7 @@ func inventory(r store.Reader, account string, reset bool) Contents {
 		return Contents{[]Count{}, []Loss{}}
 	}
 	a := *row
-	a.Removal = model.AccountRemoval{Began: time.Now(), Reset: reset}
+	a.Removal = model.AccountRemoval{Began: r.Now(), Reset: reset}
 	var counts []Count
 	for _, s := range steps {
 		if k, ok := s.(counter); ok {

@@ -55,7 +55,7 @@ func LinkOwner(r store.Reader, code string, now time.Time) (*model.ClassMember, 
 // UseLink sets the password of the account's root user, and invalidates the link in the same transaction.
 func UseLink(ctx context.Context, db store.DB, code, password string) error {
 	v := db.Stale()
-	owner, err := LinkOwner(v, code, time.Now()) // a wrong code must not cost a password hash
+	owner, err := LinkOwner(v, code, v.Now()) // a wrong code must not cost a password hash
 	if err != nil {
 		return err
 	}

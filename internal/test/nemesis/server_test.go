@@ -24,6 +24,7 @@ import (
 	"github.com/micacloud/mica/controlplane/monitor/eventbus"
 	"github.com/micacloud/mica/controlplane/services"
 	"github.com/micacloud/mica/controlplane/services/ec2"
+	"github.com/micacloud/mica/controlplane/state/clock"
 	"github.com/micacloud/mica/controlplane/state/consensus"
 	"github.com/micacloud/mica/controlplane/state/consensus/simdisk"
 	"github.com/micacloud/mica/controlplane/state/model"
@@ -101,7 +102,7 @@ func (s *server) begin(disk *simdisk.Disk, bootstrap bool) {
 	s.c.must(err)
 	p := &process{peers: s.c.httpClient(s.name)}
 	p.node, err = consensus.Open(consensus.Config{
-		ID: s.name, Bootstrap: bootstrap, Storage: disk.Open(), Now: s.now, Logger: s.c.log.With("server", s.name),
+		ID: s.name, Bootstrap: bootstrap, Storage: disk.Open(), Clock: clock.New(clock.Machine{Name: s.name, Wall: s.now}), Logger: s.c.log.With("server", s.name),
 		Stream: &consensus.Stream{Listener: l, DialPeer: func(address string, timeout time.Duration) (net.Conn, error) {
 			ctx, cancel := context.WithTimeout(context.Background(), timeout)
 			defer cancel()
@@ -127,7 +128,7 @@ func (s *server) assemble(p *process) {
 	log := s.c.log.With("server", s.name)
 	d := &dispatch.Server{Name: s.name, Lease: hostLease, Leader: p.leader}
 	parts, err := assembly.New(assembly.Config{
-		Node: p.node, Log: log, Now: s.now, Hosts: d, Ensure: s.c.ensure, Targets: new(eventbus.Targets),
+		Node: p.node, Log: log, Hosts: d, Ensure: s.c.ensure, Targets: new(eventbus.Targets),
 		Front: front.Config{Regions: []string{region}, Log: log}, Callers: anyone{},
 		Services: services.Config{EC2: ec2.Deps{
 			Regions: []ec2.Region{{Name: region, Zones: []ec2.Zone{{Name: zone, ID: model.ZoneID(zone)}}}}, Types: s.c.types, PublicPool: s.c.pool, Console: d.Console,

@@ -82,19 +82,19 @@ func (data *Data) Check(f *model.AdvisoryFeed) error {
 
 // Loop downloads each feed once a day. After a failure it keeps the old data, and tries again in an hour.
 func Loop() reconcile.Loop {
-	due := func(f *model.AdvisoryFeed) bool { return f != nil && f.URL != "" && !time.Now().Before(f.Due) }
+	due := func(f *model.AdvisoryFeed, now time.Time) bool { return f != nil && f.URL != "" && !now.Before(f.Due) }
 	return reconcile.Loop{
 		Name: "advisory-feeds", Interval: time.Minute, Timeout: time.Hour, Workers: 1,
 		Keys: func(v store.View) iter.Seq[string] {
-			return reconcile.Where(store.AdvisoryFeeds, store.AdvisoryFeeds.List(v), due)
+			return reconcile.Where(store.AdvisoryFeeds, store.AdvisoryFeeds.List(v), func(f *model.AdvisoryFeed) bool { return due(f, v.Now()) })
 		},
-		Hint: func(_ store.View, w store.Write, hint func(string)) {
-			if _, f, _ := store.AdvisoryFeeds.In(w); due(f) {
+		Hint: func(v store.View, w store.Write, hint func(string)) {
+			if _, f, _ := store.AdvisoryFeeds.In(w); due(f, v.Now()) {
 				hint(f.Release)
 			}
 		},
-		Do: func(ctx context.Context, db store.DB, release string, _ time.Time) (time.Duration, error) {
-			if f := store.AdvisoryFeeds.Get(db.Stale(), release); due(f) {
+		Do: func(ctx context.Context, db store.DB, release string, now time.Time) (time.Duration, error) {
+			if f := store.AdvisoryFeeds.Get(db.Stale(), release); due(f, now) {
 				return 0, refresh(ctx, db, f)
 			}
 			return 0, nil

@@ -220,7 +220,7 @@ func branch(_ *Turn, step *Step) error {
 
 var isoDuration = regexp.MustCompile(`^P(?:(\d{1,3})D)?(?:T(?:(\d{1,4})H)?(?:(\d{1,6})M)?(?:(\d{1,7})S)?)?$`)
 
-func sleep(_ *Turn, step *Step) error {
+func sleep(t *Turn, step *Step) error {
 	until, err := time.Parse(time.RFC3339, step.Inputs.Text("Timestamp"))
 	if parts := isoDuration.FindStringSubmatch(step.Inputs.Text("Duration")); parts != nil {
 		until, err = step.Started, nil
@@ -233,7 +233,7 @@ func sleep(_ *Turn, step *Step) error {
 	switch {
 	case err != nil || len(step.Inputs) != 1:
 		return fmt.Errorf("specify either a Duration such as PT10M, or a Timestamp such as 2027-01-31T12:00:00Z, instead of %.200s", value.JSON(step.Inputs))
-	case time.Now().Before(until):
+	case t.as.Now().Before(until):
 		return errWait
 	}
 	return nil

@@ -47,7 +47,7 @@ func (t *Turn) Look(as *action.Call) time.Duration {
 	}
 	if step.Status == Pending {
 		const beforeRetry = 5 * time.Second
-		if step.Attempt > 0 && time.Since(t.Steps[len(t.Steps)-2].Ended) < beforeRetry {
+		if step.Attempt > 0 && t.as.Now().Sub(t.Steps[len(t.Steps)-2].Ended) < beforeRetry {
 			return beforeRetry
 		}
 		t.outcome = cmp.Or(t.begin(step), errWait)
@@ -59,7 +59,7 @@ func (t *Turn) Look(as *action.Call) time.Duration {
 		t.outcome = kind.check(t, step)
 	}
 	seconds, _ := strconv.Atoi(string(t.source().TimeoutSeconds))
-	limit, age := cmp.Or(time.Duration(seconds)*time.Second, kind.timeout, time.Hour), time.Since(step.Started)
+	limit, age := cmp.Or(time.Duration(seconds)*time.Second, kind.timeout, time.Hour), t.as.Now().Sub(step.Started)
 	switch {
 	case !errors.Is(t.outcome, errWait):
 		return 0
@@ -71,7 +71,7 @@ func (t *Turn) Look(as *action.Call) time.Duration {
 }
 
 func (t *Turn) begin(step *Step) error {
-	step.Status, step.Started = InProgress, time.Now()
+	step.Status, step.Started = InProgress, t.as.Now()
 	f := Filler{Find: func(name string) (any, error) {
 		if parameter, ok := strings.CutPrefix(name, "ssm:"); ok {
 			return t.Lookup(parameter)
