@@ -66,6 +66,11 @@ func (a *API) registerBuckets(handle func(pattern string, h http.HandlerFunc)) {
 	handle("POST /v1/buckets/move", withBody(func(r *http.Request, in backup.MoveRequest) (any, error) {
 		return a.Backups.MoveBucket(r.Context(), in)
 	}))
+	handle("POST /v1/buckets/failover", withBody(a.failOverBuckets))
+	handle("GET /v1/buckets/kept", answer(func(r *http.Request) (any, error) { return a.Backups.KeptBuckets(r.Context()) }))
+	handle("DELETE /v1/buckets/{name}/kept", answer(func(r *http.Request) (any, error) {
+		return nil, a.Backups.DiscardKeptBuckets(r.Context(), r.PathValue("name"))
+	}))
 	handle("POST /v1/buckets/restore", withBody(func(r *http.Request, in backup.BucketRequest) (any, error) {
 		if err := s3.CheckName(cmp.Or(in.Into, in.Bucket)); err != nil {
 			return nil, err

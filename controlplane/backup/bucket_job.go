@@ -21,10 +21,10 @@ import (
 	"github.com/micacloud/mica/internal/base/ptr"
 )
 
-// BucketJob describes a move or a restore of a bucket for the operator.
+// BucketJob describes a move, a restore or a failover of a bucket for the operator.
 type BucketJob struct {
 	Bucket string `json:"bucket"`
-	Kind   string `json:"kind"` // move or restore
+	Kind   string `json:"kind"` // move, restore or failover
 	// Stage is empty after a dry run.
 	Stage  string    `json:"stage"`
 	From   string    `json:"from"` // a store or a backup
@@ -50,6 +50,9 @@ func ViewOfBucketJob(j *model.BucketJob) *BucketJob {
 	}
 	if j.Backup != "" {
 		out.Kind, out.From = "restore", j.Backup
+	}
+	if j.Failover != nil {
+		out.Kind = "failover"
 	}
 	return out
 }
@@ -81,7 +84,7 @@ func admitBucketJob(r store.Reader, name string) error {
 	return nil
 }
 
-// CancelBucketJob ends a restore, or turns a move back unless the bucket is in its new store. For a move that waits to delete
+// CancelBucketJob ends a restore, or turns a move or a failover back unless the bucket is in its new store. For a move that waits to delete
 // a copy, it leaves that copy behind.
 func (s *Service) CancelBucketJob(ctx context.Context, name string) error {
 	return s.DB.Update(ctx, store.Meta{Action: "CancelBucketJob", Actor: "operator"}, func(tx *store.Tx) error {
@@ -93,10 +96,12 @@ func (s *Service) CancelBucketJob(ctx context.Context, name string) error {
 		switch j.Epoch++; {
 		case j.Stage == model.BucketCleaning && j.Waiting != "":
 			leaveCopy(tx, &j, j.Waiting)
-		case j.Stage == model.BucketCopying || j.Restores():
-			failJob(tx, &j, "it was canceled")
+		case j.Stage == model.BucketCopying || j.Restores() || j.Fills():
+			if err := failJob(tx, &j, "it was canceled"); err != nil {
+				return err
+			}
 		default:
-			return refusal("The move of %s is about to end, and can no longer be canceled.", name)
+			return refusal("The %s of %s is about to end, and can no longer be canceled.", ViewOfBucketJob(old).Kind, name)
 		}
 		return store.BucketJobs.Put(tx, &j)
 	})
@@ -106,13 +111,19 @@ func endJob(tx *store.Tx, j *model.BucketJob) {
 	j.Stage, j.Ended, j.Waiting = model.BucketJobEnded, tx.Now(), ""
 }
 
-// failJob ends a restore, and turns a move back.
-func failJob(tx *store.Tx, j *model.BucketJob, why string) {
-	if j.Error, j.Waiting = why, ""; j.Restores() {
+// failJob ends a restore, and turns a move or a failover back.
+func failJob(tx *store.Tx, j *model.BucketJob, why string) error {
+	j.Error, j.Waiting = why, ""
+
+	switch {
+	case j.Fills():
+		return abandonFailover(tx, j)
+	case j.Restores():
 		endJob(tx, j)
-	} else {
+	default:
 		j.Stage = model.BucketOpening
 	}
+	return nil
 }
 
 func addNote(j *model.BucketJob, note string) { j.Notes = append(slices.Clip(j.Notes), note) }
@@ -188,7 +199,7 @@ func (s *Service) runBucketJob(ctx context.Context, db store.DB, name string, no
 		case j.Stage == model.BucketCleaning:
 			leaveCopy(tx, j, why)
 		default:
-			failJob(tx, j, why)
+			return failJob(tx, j, why)
 		}
 		return nil
 	})
@@ -227,6 +238,8 @@ func (a *bucketAttempt) run(ctx context.Context) error {
 	switch a.job.Stage {
 	case model.BucketRestoring:
 		return a.restore(ctx)
+	case model.BucketFilling:
+		return a.fillAndSwitch(ctx)
 	case model.BucketCopying:
 		return a.copyAndSwitch(ctx)
 	case model.BucketOpening:

@@ -125,6 +125,12 @@ const (
 
 // copyIn returns the job's bucket in a store. Only this attempt can write to it while it is closed.
 func (a *bucketAttempt) copyIn(ctx context.Context, b *model.Bucket, storeID string) (archive.Target, error) {
+	if storeID != b.Store {
+		if err := a.clearWay(ctx, b.StableID(), storeID); err != nil {
+			return archive.Target{}, err
+		}
+	}
+
 	t, err := a.target(ctx, inStore(b, storeID))
 	t.Epoch, t.Progress = a.job.Epoch, &a.progress
 	return t, err
@@ -262,8 +268,13 @@ func (a *bucketAttempt) openCurrent(ctx context.Context) error {
 			return err
 		}
 	}
-	return a.edit(ctx, func(_ *store.Tx, j *model.BucketJob) error {
+	return a.edit(ctx, func(tx *store.Tx, j *model.BucketJob) error {
 		j.Stage, j.Waiting = model.BucketCleaning, ""
+
+		// A failover keeps the old copy. If it has failed before it chose a store, there is no other copy.
+		if j.Failover != nil && (j.Error == "" || j.To == "") {
+			endJob(tx, j)
+		}
 		return nil
 	})
 }

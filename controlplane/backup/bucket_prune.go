@@ -23,7 +23,7 @@ func neededArchives(r store.Reader) map[string][]string {
 	}
 	add(Plan(r).Restore.BucketsLeft)
 	for j := range store.BucketJobs.List(r) {
-		if j.Restores() {
+		if j.Restores() || j.Fills() {
 			add(map[string]model.BackupBucket{j.Bucket: j.Archive})
 		}
 	}

@@ -28,12 +28,14 @@ type BucketRequest struct {
 	// Into is the bucket that gets the objects. Empty is Bucket. It is created if it does not exist.
 	Into   string `json:"into,omitempty"`
 	Prefix string `json:"prefix,omitempty"`
-	// From and At are as in Request. From can also be FromPeer.
+	// From and At are as in Request. From can also be FromPeer or FromKept.
 	From string    `json:"from,omitempty"`
 	At   time.Time `json:"at,omitzero"`
 	// NewIndex allows setting the bucket's directory aside if its index is damaged.
 	NewIndex bool `json:"new_index,omitempty"`
-	DryRun   bool `json:"dry_run,omitempty"`
+	// AllVersions is model.BucketJob.AllVersions.
+	AllVersions bool `json:"all_versions,omitempty"`
+	DryRun      bool `json:"dry_run,omitempty"`
 }
 
 // RestoreBucket checks a restore, and begins it unless it is a dry run. The caller has checked the form of Into.
@@ -72,7 +74,8 @@ func (s *Service) RestoreBucket(ctx context.Context, in BucketRequest) (*BucketJ
 		}
 	}
 	err = s.DB.Update(ctx, store.Meta{Action: "RestoreBucket", Actor: "operator"}, func(tx *store.Tx) error {
-		if now := store.Buckets.Get(tx, j.Name); ptr.Val(now).ID != ptr.Val(old).ID || j.Backup != FromPeer && store.Backups.Get(tx, j.Backup) == nil {
+		expired := j.Backup != FromPeer && j.Backup != FromKept && store.Backups.Get(tx, j.Backup) == nil
+		if now := store.Buckets.Get(tx, j.Name); ptr.Val(now).ID != ptr.Val(old).ID || expired {
 			return refusal("The bucket or the backup has just changed. Try again.")
 		}
 		if old == nil {
@@ -90,6 +93,9 @@ func (s *Service) RestoreBucket(ctx context.Context, in BucketRequest) (*BucketJ
 // findArchive gives a job the newest wanted archive that is not known to be damaged, and returns the bucket's row of that time.
 // A backup that the request names is used in spite of damage.
 func (s *Service) findArchive(ctx context.Context, v store.View, in BucketRequest, j *model.BucketJob) (*model.Bucket, error) {
+	if in.From == FromKept {
+		return s.findKeptCopy(ctx, v, in, j)
+	}
 	if b, err := s.findPeerCopy(ctx, v, in, j); b != nil || err != nil {
 		return b, err
 	}
@@ -161,7 +167,7 @@ func (s *Service) findPeerCopy(ctx context.Context, v store.View, in BucketReque
 // source returns the archive that a job restores.
 func (a *bucketAttempt) source(ctx context.Context) (savedBucket, error) {
 	if a.job.Backup != FromPeer {
-		return a.inBackups(Plan(a.DB.Stale()), a.job.Archive)
+		return a.inBackups(planRow(a.DB.Stale()), a.job.Archive)
 	}
 	from, found, err := a.onPeer(ctx, a.job.Bucket, time.Time{})
 	if err == nil && !found {
@@ -240,6 +246,10 @@ func (a *bucketAttempt) restore(ctx context.Context) error {
 	if b == nil {
 		return errBucketDeleted
 	}
+	if a.job.Backup == FromKept {
+		return a.recoverKept(ctx, b)
+	}
+
 	from, err := a.source(ctx)
 	if err != nil {
 		return err

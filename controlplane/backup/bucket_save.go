@@ -108,7 +108,7 @@ func (s *Service) editRunning(ctx context.Context, b *model.Backup, change func(
 
 func (s *Service) saveBucket(ctx context.Context, p *model.BackupPlan, b *model.Backup, bucket *model.Bucket) error {
 	id, begun := bucket.StableID(), time.Now()
-	if _, left := p.Restore.BucketsLeft[id]; left || store.BucketJobs.Get(s.DB.Stale(), bucket.Name).Restores() {
+	if _, left := p.Restore.BucketsLeft[id]; left || bucket.Store == "" || store.BucketJobs.Get(s.DB.Stale(), bucket.Name).Restores() {
 		return errBeingRestored
 	}
 	key, err := keyOf(p)

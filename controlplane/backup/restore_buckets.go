@@ -72,6 +72,14 @@ func (p *RestorePlan) noteBuckets(tx *store.Tx, trial bool) error {
 		}
 	}
 
+	if trial { // it must neither close nor delete the original's copies
+		for _, k := range slices.Collect(store.KeptBuckets.List(tx)) {
+			if err := store.KeptBuckets.Delete(tx, k.ID); err != nil {
+				return err
+			}
+		}
+	}
+
 	left := map[string]model.BackupBucket{}
 	for _, old := range slices.Collect(store.Buckets.List(tx)) {
 		err := edit(tx, store.Buckets, old.Name, func(b *model.Bucket) {
@@ -122,7 +130,7 @@ func (s *Service) restoreBuckets(ctx context.Context) (err error) {
 // replaceLostBuckets creates the buckets again whose only server was removed. They are then filled from their latest copies.
 func (s *Service) replaceLostBuckets(ctx context.Context) error {
 	for lost := range store.Buckets.List(s.DB.Stale()) {
-		if lost.Store != "" {
+		if lost.Store != "" || store.BucketJobs.Get(s.DB.Stale(), lost.Name).Fills() {
 			continue
 		}
 		own, err := s.Objects.NewStore()
@@ -130,6 +138,9 @@ func (s *Service) replaceLostBuckets(ctx context.Context) error {
 			return fmt.Errorf("create the store for buckets: %w", err)
 		}
 		id, next := lost.StableID(), *lost
+		if err := s.clearWay(ctx, id, own); err != nil {
+			return fmt.Errorf("bucket %s: %w", lost.Name, err)
+		}
 		next.ID, next.Store = own+"-"+id, own
 		to := archive.Target{Bucket: s.client(&next)}
 		if err = to.Create(ctx); err == nil && next.Versioning != "" {
@@ -140,7 +151,7 @@ func (s *Service) replaceLostBuckets(ctx context.Context) error {
 		}
 
 		err = s.update(ctx, "RestoreBucket", func(tx *store.Tx) error {
-			if now := store.Buckets.Get(tx, lost.Name); now == nil || now.ID != lost.ID {
+			if now := store.Buckets.Get(tx, lost.Name); now == nil || now.ID != lost.ID || store.BucketJobs.Get(tx, lost.Name).Fills() {
 				return nil
 			}
 			if !copies.BucketItem(tx, lost).Lost() {

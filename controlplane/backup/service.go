@@ -109,6 +109,7 @@ func (s *Service) Loops() []reconcile.Loop {
 		s.hostsLoop(),
 		s.recoveryPointLoop(),
 		s.bucketJobLoop(),
+		s.keptBucketLoop(),
 	)
 }
 

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/micacloud/mica/controlplane/compute/copies"
+	"github.com/micacloud/mica/controlplane/objects"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/schema"
 	"github.com/micacloud/mica/controlplane/state/store"
@@ -134,14 +135,13 @@ func (c *Cluster) awaitImageCopies(ctx context.Context, server string, lost bool
 	return ""
 }
 
-// giveUp asks the leader to replace lost buckets and images, from backups if there are any.
+// giveUp asks the leader to replace lost buckets and images, from backups if there are any. If the server's machine rejoins, the
+// operator can still recover the buckets' objects from it.
 func giveUp(tx *store.Tx, lost []copies.Item) error {
 	for _, item := range lost {
 		var err error
 		if item.Kind == copies.Bucket {
-			b := *store.Buckets.Get(tx, item.ID)
-			b.ID, b.Store = b.StableID(), ""
-			err = store.Buckets.Put(tx, &b)
+			err = giveUpBucket(tx, item)
 		} else if !item.Lost() {
 			plan := *store.BackupPlans.Get(tx, model.BackupPlanID)
 			plan.Restore.ImagesLeft = append(slices.Clone(plan.Restore.ImagesLeft), store.Images.Get(tx, item.ID).Digest)
@@ -152,6 +152,17 @@ func giveUp(tx *store.Tx, lost []copies.Item) error {
 		}
 	}
 	return nil
+}
+
+func giveUpBucket(tx *store.Tx, item copies.Item) error {
+	b := *store.Buckets.Get(tx, item.ID)
+	left := objects.LeftCopy{Store: b.Store, Server: objects.ServerWith(tx, b.Store), Saved: item.Saved}
+	if err := objects.KeepCopy(tx, &b, left); err != nil {
+		return err
+	}
+
+	b.ID, b.Store = b.StableID(), ""
+	return store.Buckets.Put(tx, &b)
 }
 
 // writeLocalFacts updates the leader's own row. The other servers announce theirs.

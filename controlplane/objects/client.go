@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"encoding/xml"
+	"errors"
 	"io"
 	"net/http"
 	"net/url"
@@ -33,12 +34,20 @@ type Bucket struct {
 	// Changed is called after each write and before Send returns, unless it is nil. The change names Author.
 	Changed func(context.Context, Change) error
 	Author  Author
+	// Confirm is called after each write, unless it is nil. If it fails, the write is not acknowledged.
+	Confirm func() error
 }
 
 // Unavailable is the error for a store that cannot be reached. Only the log and the operator see the cause.
 func Unavailable(cause error) error {
-	e := apierr.WithStatus(http.StatusServiceUnavailable, "ServiceUnavailable",
-		"The storage of the bucket is not available. Try again later, or ask the operator to run mica doctor.")
+	message := "The storage of the bucket is not available. Try again later, or ask the operator to run mica doctor."
+	if errors.Is(cause, errNoServer) {
+		message = "The server that has the bucket is not reachable. Ask the operator to start it, or to run mica bucket failover."
+	} else if errors.Is(cause, errNoStore) {
+		message = "The bucket is being restored on another server. Try again later."
+	}
+
+	e := apierr.WithStatus(http.StatusServiceUnavailable, "ServiceUnavailable", "%s", message)
 	e.Cause = cause.Error()
 	return e
 }
@@ -84,6 +93,13 @@ func (b Bucket) send(ctx context.Context, r Request) (*http.Response, error) {
 		return nil, Unavailable(err)
 	}
 	resp.Header.Del(headerStore)
+
+	if wrote := r.Method != http.MethodGet && r.Method != http.MethodHead && resp.StatusCode/100 == 2; wrote && b.Confirm != nil {
+		if err := b.Confirm(); err != nil {
+			resp.Body.Close()
+			return nil, Unavailable(err)
+		}
+	}
 	return resp, nil
 }
 

@@ -99,6 +99,14 @@ func (b Bucket) SetAside(ctx context.Context) error {
 	return b.manage(ctx, Ticket{Operation: "SetAsideBucket"})
 }
 
+// Keep closes a bucket in a directory in the name of b.Epoch, and gives it another ID. It does nothing if the store already
+// has a bucket with that ID, so a late repetition cannot touch a new bucket under the old ID.
+func (b Bucket) Keep(ctx context.Context, as string) error {
+	r := Request{Ticket: Ticket{Operation: "KeepBucket"}, Method: http.MethodPost, Query: url.Values{"as": {as}}}
+	_, err := b.Call(ctx, r, nil)
+	return err
+}
+
 // HeaderOrigin is reserved metadata in an external store. It identifies the version from which a move has copied an object,
 // because that store gives the copy another ID and time.
 const HeaderOrigin = MetaPrefix + "Mica-Origin"

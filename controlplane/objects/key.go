@@ -34,6 +34,12 @@ func NewBucketID(store, account string) string {
 	return store + "-" + account + "-" + strings.ToLower(rand.Text()[:16])
 }
 
+// keptMark follows the store in the ID of a kept copy, which therefore does not count for its account's quota.
+const keptMark = "kept"
+
+// NewKeptID returns a model.KeptBucket.ID.
+func NewKeptID(store, account string) string { return NewBucketID(store+"-"+keptMark, account) }
+
 // AccountPrefix returns the beginning that a bucket's ID shares with those of its owner's other buckets.
 func AccountPrefix(bucketID string) string { return bucketID[:strings.LastIndexByte(bucketID, '-')+1] }
 

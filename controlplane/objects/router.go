@@ -13,6 +13,8 @@ import (
 	"sync"
 	"sync/atomic"
 	"time"
+
+	"github.com/micacloud/mica/internal/base/backoff"
 )
 
 // PeerPath is where other servers reach a server's engine.
@@ -31,6 +33,13 @@ const (
 	probeTimeout = 3 * time.Second
 )
 
+var (
+	// errNoServer says that none of a cluster's reachable servers has a store.
+	errNoServer = errors.New("no reachable server has the object store")
+	// errNoStore is the error for a bucket that is failing over, or whose server was removed.
+	errNoStore = errors.New("the bucket is being restored on another server")
+)
+
 // Router sends each request to the engine of a server that has the bucket's store.
 type Router struct {
 	// Location and Local are this server's first store, and Others are the engines of its further stores.
@@ -46,6 +55,8 @@ type Router struct {
 	// nil. If several servers have a store, all requests thus go to one engine, whose count for quotas stays right.
 	// Nil means that this server is the only one.
 	Servers func() []http.RoundTripper
+	// Self is this server's ID in its cluster.
+	Self string
 
 	creating sync.Mutex
 	routes   sync.Map // by store
@@ -55,6 +66,7 @@ type route struct {
 	engine   *Process // nil if another server has the store
 	peer     http.RoundTripper
 	place    string
+	missing  error // is set instead of the fields above if a search has waited in vain
 	until    time.Time
 	renewing atomic.Bool
 }
@@ -80,11 +92,54 @@ func (r *Router) Send(store string, req *http.Request) (*http.Response, error) {
 		return to.engine.RoundTrip(req)
 	}
 	req.Header.Set(headerTarget, req.URL.RequestURI())
-	resp, err := sendToPeer(to.peer, store, req)
+	ctx, done := r.whileReachable(req.Context(), store)
+	resp, err := sendToPeer(to.peer, store, req.WithContext(ctx))
 	if err != nil {
-		r.routes.Delete(store)
+		defer done()
+		if ctx.Err() != nil {
+			return nil, context.Cause(ctx)
+		}
+
+		// A new search says whether the server is gone, or only this request has failed.
+		r.routes.CompareAndDelete(store, to)
+		_, missing := r.find(ctx, store)
+		return nil, cmp.Or(missing, err)
 	}
-	return resp, err
+
+	resp.Body = watchedBody{resp.Body, done}
+	return resp, nil
+}
+
+// whileReachable returns a context that ends when no server has a store. A machine that loses power does not close its
+// connections, so a request would otherwise wait for TCP's timeout of many minutes.
+func (r *Router) whileReachable(ctx context.Context, store string) (_ context.Context, done func()) {
+	ctx, cancel := context.WithCancelCause(ctx)
+	watcher := time.AfterFunc(time.Second, func() {
+		for {
+			if _, err := r.find(ctx, store); err != nil {
+				cancel(err)
+			}
+			if !backoff.Sleep(ctx, time.Second) {
+				return
+			}
+		}
+	})
+
+	return ctx, func() {
+		watcher.Stop()
+		cancel(nil)
+	}
+}
+
+// watchedBody ends the watch of whileReachable when it is closed.
+type watchedBody struct {
+	io.ReadCloser
+	done func()
+}
+
+func (b watchedBody) Close() error {
+	defer b.done()
+	return b.ReadCloser.Close()
 }
 
 func sendToPeer(peer http.RoundTripper, store string, req *http.Request) (*http.Response, error) {
@@ -99,7 +154,8 @@ func sendToPeer(peer http.RoundTripper, store string, req *http.Request) (*http.
 	return resp, err
 }
 
-// find renews an old route in the background, because a search waits for the servers that are down.
+// find renews an old route in the background, because a search waits for the servers that are down. For the same reason, it
+// repeats the error of a search that has timed out, while the next search runs.
 func (r *Router) find(ctx context.Context, store string) (*route, error) {
 	stored, ok := r.routes.Load(store)
 	if !ok || time.Since(stored.(*route).until) > routeLife {
@@ -107,14 +163,38 @@ func (r *Router) find(ctx context.Context, store string) (*route, error) {
 	}
 	known := stored.(*route)
 	if time.Now().After(known.until) && !known.renewing.Swap(true) {
-		go r.search(context.Background(), store) // if it fails, a later request searches and reports why
+		go r.renew(store, known)
+	}
+	if known.missing != nil {
+		return nil, known.missing
 	}
 	return known, nil
 }
 
+// renew searches for a store again. One failure does not end a route, because a busy server can answer late.
+func (r *Router) renew(store string, old *route) {
+	if old.missing != nil {
+		_, _ = r.search(context.Background(), store) // it records its result
+		r.routes.CompareAndDelete(store, old)
+	} else if found, err := r.ask(context.Background(), store); err == nil {
+		r.routes.Store(store, found)
+	}
+}
+
+// search asks the servers for a store, and records the result.
 func (r *Router) search(ctx context.Context, store string) (*route, error) {
+	found, err := r.ask(ctx, store)
+	if err == nil {
+		r.routes.Store(store, found)
+	} else if errors.Is(err, context.DeadlineExceeded) && ctx.Err() == nil {
+		r.routes.Store(store, &route{missing: err, until: time.Now()})
+	}
+	return found, err
+}
+
+func (r *Router) ask(ctx context.Context, store string) (*route, error) {
 	if store == "" { // a server's refusal, which names no store, would look like a match
-		return nil, errors.New("the bucket has lost its store, and is about to get a new one")
+		return nil, errNoStore
 	}
 	servers := []http.RoundTripper{nil}
 	if r.Servers != nil {
@@ -132,12 +212,14 @@ func (r *Router) search(ctx context.Context, store string) (*route, error) {
 		err := <-answers[i]
 		if err == nil {
 			found.until = time.Now().Add(routeLife)
-			r.routes.Store(store, found)
 			return found, nil
 		}
 		errs = append(errs, err)
 	}
-	return nil, fmt.Errorf("no reachable server has the object store %s: %w", store, errors.Join(errs...))
+	if len(servers) == 1 && servers[0] == nil {
+		return nil, fmt.Errorf("this server does not have the object store %s: %w", store, errs[0])
+	}
+	return nil, fmt.Errorf("%w %s: %w", errNoServer, store, errors.Join(errs...))
 }
 
 // probe completes a route if its server has a store.

@@ -93,7 +93,7 @@ func (r *Router) Copies(ctx context.Context, id string) (all []BucketCopy, err e
 	_, err = whole.Call(ctx, Request{Ticket: Ticket{Operation: "ListStore"}, Method: http.MethodGet}, &listing)
 
 	// An external store also lists the buckets of other clouds and programs.
-	form := regexp.MustCompile(`(?:^|/)` + regexp.QuoteMeta(id) + `-(\d{12}-[a-z0-9]{16})(?:-|$)`)
+	form := regexp.MustCompile(`(?:^|/)` + regexp.QuoteMeta(id) + `-(?:` + keptMark + `-)?(\d{12}-[a-z0-9]{16})(?:-|$)`)
 	for _, path := range listing.Paths {
 		if match := form.FindStringSubmatch(path); match != nil {
 			all = append(all, BucketCopy{match[1], path})
@@ -102,15 +102,10 @@ func (r *Router) Copies(ctx context.Context, id string) (all []BucketCopy, err e
 	return all, err
 }
 
-// ChooseStore returns the store for a new bucket: the one that the operator prefers, or else Ceph, or else the data directory
-// that has buckets.
+// ChooseStore returns the store for a new bucket: the one that the operator prefers, or else Ceph, or else a reachable data
+// directory that has buckets, or else this server's.
 func ChooseStore(ctx context.Context, stores Stores, state store.Reader) (string, error) {
-	var inUse []string
-	for b := range store.Buckets.List(state) {
-		if b.Store != "" && !slices.Contains(inUse, b.Store) {
-			inUse = append(inUse, b.Store)
-		}
-	}
+	inUse := storesInUse(state)
 	r, ok := stores.(*Router)
 	if id := ptr.Val(store.Ceph.Get(state, model.CephID)).BucketStore; id != "" && ok && !r.Preferred {
 		return id, nil
@@ -120,19 +115,44 @@ func ChooseStore(ctx context.Context, stores Stores, state store.Reader) (string
 	} else if !ok || !state.Knows(schema.BucketStores) {
 		return inUse[0], nil
 	}
-	if id := r.usualStore(inUse); id != "" && !r.Preferred {
+	if id := r.usualStore(ctx, inUse); id != "" && !r.Preferred {
+		return id, nil
+	}
+	return OwnStore(ctx, stores, state)
+}
+
+// OwnStore is Stores.NewStore, but it creates no store in a directory that may be the mount point of a missing store. The mount
+// would later hide the new store.
+func OwnStore(ctx context.Context, stores Stores, state store.Reader) (string, error) {
+	r, ok := stores.(*Router)
+	if !ok {
+		return stores.NewStore()
+	}
+	if id, _ := r.Location.StoreID(); id != "" { // NewStore reports the error
 		return id, nil
 	}
 
-	// An empty directory may be the mount point of a store that is missing. The mount would later hide a new store there.
-	if id, _ := r.Location.StoreID(); id == "" { // NewStore reports the error
-		for _, id := range inUse {
-			if _, err := r.find(ctx, id); err != nil {
-				return "", fmt.Errorf("no store is created in %s while another store is missing: %w", r.Location, err)
-			}
+	// A server's row keeps the stores that have disappeared from it. The only server may also be given a lost server's disk.
+	self := ptr.Val(store.Servers.Get(state, r.Self))
+	isAlone := store.Servers.Len(state) <= 1
+	for _, id := range storesInUse(state) {
+		if !isAlone && !slices.Contains(self.Stores(), id) {
+			continue
+		}
+		if _, err := r.find(ctx, id); err != nil {
+			return "", fmt.Errorf("no store is created in %s while another store is missing: %w", r.Location, err)
 		}
 	}
 	return r.NewStore()
+}
+
+func storesInUse(state store.Reader) (ids []string) {
+	for b := range store.Buckets.List(state) {
+		if b.Store != "" && !slices.Contains(ids, b.Store) {
+			ids = append(ids, b.Store)
+		}
+	}
+	return ids
 }
 
 // UsedElsewhere returns the bytes of a bucket's owner in the other stores, as they were last measured. An engine counts only
@@ -146,15 +166,18 @@ func UsedElsewhere(state store.Reader, b *model.Bucket) (bytes int64) {
 	return bytes
 }
 
-// usualStore returns the first of some stores that is not one of this server's further stores, or "". A bucket that was moved to
-// a further store must not attract new buckets.
-func (r *Router) usualStore(ids []string) string {
+// usualStore returns the first reachable one of some stores that is not one of this server's further stores, or "". A bucket
+// that was moved to a further store must not attract new buckets.
+func (r *Router) usualStore(ctx context.Context, ids []string) string {
 	own, _ := r.Location.StoreID() // NewStore reports the error
 	if slices.Contains(ids, own) {
 		return own
 	}
 	for _, id := range ids {
-		if _, err := r.engineOf(id); err != nil {
+		if _, err := r.engineOf(id); err == nil {
+			continue
+		}
+		if _, err := r.find(ctx, id); err == nil {
 			return id
 		}
 	}

@@ -57,7 +57,7 @@ func (s *serverProcess) openObjects() error {
 	}
 	s.objects.Ceph = &objects.CephStore{Gateways: s.cephGateways(), Socket: filepath.Join(run, "s3-ceph.sock"), Args: []string{"objects"}, Log: s.log}
 	if s.cluster != nil {
-		s.objects.Servers = s.cluster.Transports
+		s.objects.Servers, s.objects.Self = s.cluster.Transports, s.cluster.ID()
 		s.cluster.HandleServers(objects.PeerPath, s.objects.ServePeer)
 	}
 	return nil

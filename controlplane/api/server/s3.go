@@ -42,6 +42,17 @@ func (c *ObjectCall) Work(body int, fn func() error) error {
 	return c.exchange.s.Work(c.Request.Context(), c.Identity.Account, body, fn)
 }
 
+// Newer returns the cluster's present state if the call began at least some time ago, and otherwise the call's own state.
+func (c *ObjectCall) Newer(after time.Duration) (store.Reader, error) {
+	if time.Since(c.exchange.began) < after {
+		return c.Tx, nil
+	}
+
+	ctx, cancel := context.WithTimeout(c.Request.Context(), c.exchange.s.cfg.Timeout)
+	defer cancel()
+	return c.exchange.s.view(ctx)
+}
+
 // ServeObject authorizes and answers a call. It returns either the status that it wrote, or an error to write.
 type ServeObject func(http.ResponseWriter, *ObjectCall) (status int, err error)
 

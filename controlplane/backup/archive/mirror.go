@@ -286,15 +286,23 @@ func (m *Mirror) mirrorSettings(ctx context.Context, copied objects.Version, ori
 		return false, err
 	}
 	have, err := settingsOf(ctx, m.To.Bucket, copied.Key, copied.ID)
+	if err != nil {
+		return false, err
+	}
+	return m.To.putSettings(ctx, copied, have, want)
+}
+
+// putSettings changes the tags and locks of a version, and reports whether they differed.
+func (t Target) putSettings(ctx context.Context, copied objects.Version, have, want settings) (changed bool, err error) {
 	put := func(operation, root string, document any) {
 		var body bytes.Buffer
 		if changed = true; err == nil {
 			err = xml.NewEncoder(&body).EncodeElement(document, xml.StartElement{Name: xml.Name{Space: objects.Namespace, Local: root}})
 		}
-		r := objects.ForVersion(operation, http.MethodPut, copied.Key, idIn(m.To.Bucket, copied.ID))
+		r := objects.ForVersion(operation, http.MethodPut, copied.Key, idIn(t.Bucket, copied.ID))
 		r.Body, r.Length = &body, int64(body.Len())
 		if r.Header.Set(objects.HeaderBypassLock, "true"); err == nil {
-			_, err = m.To.Call(ctx, r, nil)
+			_, err = t.Call(ctx, r, nil)
 		}
 	}
 

@@ -42,6 +42,7 @@ var localOperations = map[string]func(localCall) (*http.Response, error){
 
 	"CloseBucket": localCall.setFence, "OpenBucket": localCall.setFence, "WatchBucket": localCall.setFence, "GetChanges": localCall.getChanges,
 	"InspectBucket": localCall.inspect, "PurgeBucket": localCall.purge, "SetAsideBucket": localCall.setAside,
+	"KeepBucket": localCall.keep,
 
 	"PutObject": localCall.putObject, "DeleteObject": localCall.deleteObject,
 	"GetObject": localCall.getObject, "HeadObject": localCall.getObject, "GetObjectAttributes": localCall.getAttributes,

@@ -73,6 +73,14 @@ func (c localCall) purge() (*http.Response, error) { return respond(http.StatusO
 
 func (c localCall) setAside() (*http.Response, error) { return respond(http.StatusOK), c.SetAside() }
 
+func (c localCall) keep() (*http.Response, error) {
+	id := c.Query.Get("as")
+	if !bucketIDForm.MatchString(id) {
+		return nil, invalid("The ID of the kept copy is not valid.")
+	}
+	return respond(http.StatusOK), c.Keep(id, c.Epoch)
+}
+
 func (c localCall) inspect() (*http.Response, error) {
 	var found objects.Inventory
 	err := c.EachVersion(func(tx *local.Tx, v *local.Version) {
@@ -120,7 +128,7 @@ func (f *fenced) do(c *call) (*http.Response, error) {
 		return respondWith(objects.Changes{})
 	case "InspectBucket":
 		return respondWith(objects.Inventory{})
-	case "PurgeBucket", "SetAsideBucket":
+	case "PurgeBucket", "SetAsideBucket", "KeepBucket":
 		return nil, notImplemented("An external store does not support %s.", c.Operation)
 	}
 

@@ -3,8 +3,10 @@
 package gateway
 
 import (
+	"errors"
 	"net/http"
 	"net/url"
+	"time"
 
 	"github.com/micacloud/mica/controlplane/api/server"
 	"github.com/micacloud/mica/controlplane/api/wire/protocol"
@@ -12,6 +14,7 @@ import (
 	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/services/s3"
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/controlplane/tenancy/billing/budget"
 	"github.com/micacloud/mica/internal/aws/apierr"
 	"github.com/micacloud/mica/internal/base/ptr"
@@ -95,7 +98,25 @@ func (x *exchange) findBucket(name, ownerHeader string) (*objects.Bucket, error)
 	s3.UseKeysAs(x.env, x.Call, b)
 	b.Author = s3.AuthorOf(x.Call)
 	b.Author.Form = x.Form != nil
+	b.Confirm = func() error { return x.confirmStore(b.Bucket) }
 	return b, nil
+}
+
+// slowWrite is less than the time in which the other servers can give up on this server.
+var slowWrite = time.Second
+
+// confirmStore fails if a bucket has left its store during a slow write. Each request begins with a read that needs the quorum,
+// but an upload can outlast the failover of a server that was cut off meanwhile.
+func (x *exchange) confirmStore(b *model.Bucket) error {
+	state, err := x.Newer(slowWrite)
+	if err != nil {
+		return err
+	}
+
+	if now := store.BucketsByStableID.First(state, b.StableID()); now != nil && now.Store != b.Store {
+		return errors.New("the bucket has left its store during the write")
+	}
+	return nil
 }
 
 // answerACL treats each object as private. takeHeaders has refused every other ACL.

@@ -99,6 +99,34 @@ func (b *Bucket) Purge(epoch int64) error {
 	return b.removeIfDeleted()
 }
 
+// Keep closes the bucket's fence and renames the bucket, unless the store has a bucket with the new ID.
+func (b *Bucket) Keep(id string, epoch int64) error {
+	kept := b.store.Bucket(id)
+	if found, err := exists(kept.dir); found || err != nil {
+		return err
+	}
+
+	// A copy with a damaged index takes no writes either, and its files may still be worth keeping.
+	err := b.Update(func(tx *Tx) error { return tx.SetFence(objects.Fence{Epoch: epoch, Closed: true}) })
+	if err != nil && !IsIndexDamage(err) {
+		return err
+	}
+
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	b.closeLocked()
+	lock, err := b.acquire()
+	if err != nil {
+		return err
+	}
+	defer lock.Close()
+
+	if err := os.Rename(b.dir, kept.dir); err != nil {
+		return err
+	}
+	return syncPath(filepath.Dir(b.dir))
+}
+
 // SetAside moves the bucket's directory out of the store, without reading its index.
 func (b *Bucket) SetAside() error {
 	b.mu.Lock()

@@ -100,7 +100,11 @@ func (a *API) copyReplica(ctx context.Context, db store.DB, p *model.PendingRepl
 	case isRestoring(v, r.from.Bucket) || r.to != nil && isRestoring(v, r.to.Bucket): // the version may not be back yet
 		return invalidRequest("The source or the destination is being restored.")
 	}
-	if wanted, err := r.read(ctx, p); err != nil || !wanted {
+	wanted, err := r.read(ctx, p)
+	if err == nil && r.version.ID == "" && mayBeKept(v, p) {
+		return invalidRequest("The version was left behind in a failover. Ask the operator to run mica bucket recover.")
+	}
+	if err != nil || !wanted {
 		return err
 	}
 

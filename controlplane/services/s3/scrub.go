@@ -55,7 +55,7 @@ func (a *API) scrubLoop() reconcile.Loop {
 func (a *API) findings(ctx context.Context, tx *store.Tx) (all []kit.Finding) {
 	reported := map[string]bool{} // stores
 	for b := range store.Buckets.List(tx) {
-		if reported[b.Store] {
+		if reported[b.Store] || store.BucketJobs.Get(tx, b.Name).Fills() {
 			continue
 		}
 		add := func(format string, args ...any) {
@@ -72,7 +72,8 @@ func (a *API) findings(ctx context.Context, tx *store.Tx) (all []kit.Finding) {
 			add("The bucket cannot be opened. The log of the server that has it says why.")
 		case err != nil:
 			e := apierr.From(err)
-			add("The buckets in the store %s (%s) are not available: %s. Start the server that has them, or check the settings buckets and bucket-stores.",
+			add("The buckets in the store %s (%s) are not available: %s. Start the server that has them, or check the settings buckets and bucket-stores. "+
+				"While that server is down, `mica bucket failover SERVER` serves them from their copies.",
 				b.Store, firstFew(bucketsIn(tx, b.Store)), cmp.Or(e.Cause, e.Message))
 			reported[b.Store] = true
 		case status.Damaged > 0:
@@ -84,7 +85,7 @@ func (a *API) findings(ctx context.Context, tx *store.Tx) (all []kit.Finding) {
 			reported["full "+b.Store] = true
 		}
 	}
-	return append(all, a.remainsFindings(ctx, tx, reported)...)
+	return slices.Concat(all, keptFindings(tx), a.remainsFindings(ctx, tx, reported))
 }
 
 func bucketsIn(r store.Reader, storeID string) (names []string) {

@@ -24,8 +24,9 @@ var Names = cli.NamesAt(path, func(b adminapi.BucketView) string { return b.Name
 
 // Command returns `mica bucket`.
 func Command() *cobra.Command {
-	return cli.Group(&cobra.Command{Use: "bucket", Short: "List, check, move and export the S3 buckets of all accounts"},
-		listCommand(), showCommand(), scrubCommand(), moveCommand(), waitCommand(), cancelCommand())
+	return cli.Group(&cobra.Command{Use: "bucket", Short: "List, check, move, fail over and export the S3 buckets of all accounts"},
+		listCommand(), showCommand(), scrubCommand(), moveCommand(), waitCommand(), cancelCommand(),
+		failoverCommand(), keptCommand(), recoverCommand(), discardCommand())
 }
 
 func listCommand() *cobra.Command {
@@ -99,6 +100,8 @@ func printBuckets(cmd *cobra.Command, all []adminapi.BucketView) {
 
 func state(b adminapi.BucketView) string {
 	switch {
+	case b.Job != nil && b.Job.Stage == model.BucketFilling:
+		return "failing over"
 	case b.Problem != "":
 		return "unavailable"
 	case b.Job != nil && b.Job.Stage != model.BucketJobEnded:

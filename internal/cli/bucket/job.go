@@ -68,7 +68,7 @@ func Follow(cmd *cobra.Command, j backup.BucketJob, err error) error {
 	return cli.Result(cmd, j, err, func() {
 		if j.Stage == "" {
 			cli.Lines(cmd.OutOrStdout(), "Note: %s", j.Notes)
-			cli.Printf(cmd, "The %s of %s from %s can begin. %s\n", j.Kind, j.Bucket, j.From, cli.DryRunHeading)
+			cli.Printf(cmd, "The %s of %s from %s can begin. %s\n", j.Kind, j.Bucket, source(j), cli.DryRunHeading)
 		} else {
 			cli.Printf(cmd, "The %s has begun. Follow it with: %s\n", j.Kind, cli.CommandLine(cmd, "mica", "bucket", "wait", j.Bucket))
 		}
@@ -77,30 +77,35 @@ func Follow(cmd *cobra.Command, j backup.BucketJob, err error) error {
 
 func waitCommand() *cobra.Command {
 	return cli.WithJSON(&cobra.Command{
-		Use: "wait BUCKET", Short: "Follow the move or restore of a bucket, and show its outcome", Args: cobra.ExactArgs(1),
+		Use: "wait BUCKET", Short: "Follow the move, restore or failover of a bucket, and show its outcome", Args: cobra.ExactArgs(1),
 		Example: "  mica bucket wait photos",
 		RunE:    func(cmd *cobra.Command, args []string) error { return wait(cmd, args[0], nil) },
 	})
 }
 
-// wait prints a job's progress until it ends. It leaves out the notes that the user has seen.
-func wait(cmd *cobra.Command, name string, seen []string) error {
-	var j backup.BucketJob
+// watch prints a job's progress until it ends.
+func watch(cmd *cobra.Command, name string) (j backup.BucketJob, err error) {
 	show := cli.Changes(cmd.ErrOrStderr())
-	err := cli.Watch(cmd, cli.Path(path, name, "job"), func(now backup.BucketJob) (bool, error) {
+	err = cli.Watch(cmd, cli.Path(path, name, "job"), func(now backup.BucketJob) (bool, error) {
 		if j = now; j.Stage != model.BucketJobEnded {
 			show(cli.WithReason(progress(j), cli.Printable(j.Waiting)))
 		}
 		return j.Stage == model.BucketJobEnded, nil
 	})
 	if err != nil && j.Stage != "" {
-		return fmt.Errorf("%w; the %s goes on, and `mica bucket wait %s` follows it", err, j.Kind, name)
+		err = fmt.Errorf("%w; the %s goes on, and `mica bucket wait %s` follows it", err, j.Kind, name)
 	}
+	return j, err
+}
+
+// wait follows a job, and prints its outcome. It leaves out the notes that the user has seen.
+func wait(cmd *cobra.Command, name string, seen []string) error {
+	j, err := watch(cmd, name)
 
 	err = cli.Result(cmd, j, err, func() {
 		cli.Lines(cmd.OutOrStdout(), "Note: %s", slices.DeleteFunc(j.Notes, func(note string) bool { return slices.Contains(seen, note) }))
-		if j.Kind != "move" {
-			cli.Printf(cmd, "Restored %s to %s from %s.\n", copied(j), name, j.From)
+		if j.Kind == "restore" {
+			cli.Printf(cmd, "Restored %s to %s from %s.\n", copied(j), name, source(j))
 		} else if j.Error == "" {
 			cli.Printf(cmd, "Moved %s to the store %s.\n", name, j.To)
 		}
@@ -108,10 +113,14 @@ func wait(cmd *cobra.Command, name string, seen []string) error {
 	switch {
 	case err != nil || j.Error == "":
 		return err
-	case j.Kind == "move":
+	case j.Kind != "restore":
 		return fmt.Errorf("the bucket stays in its old store: %s", cli.Printable(j.Error))
 	}
 	return fmt.Errorf("the restore is incomplete: %s", cli.Printable(j.Error))
+}
+
+func source(j backup.BucketJob) string {
+	return cli.Either(j.From == backup.FromKept, "the kept copy", j.From)
 }
 
 func copied(j backup.BucketJob) string {
@@ -130,10 +139,11 @@ func progress(j backup.BucketJob) string {
 
 func cancelCommand() *cobra.Command {
 	return &cobra.Command{
-		Use: "cancel BUCKET", Short: "Cancel the move or restore of a bucket", Args: cobra.ExactArgs(1),
+		Use: "cancel BUCKET", Short: "Cancel the move, restore or failover of a bucket", Args: cobra.ExactArgs(1),
 		Example: "  mica bucket cancel photos",
 		Long: "A canceled move leaves the bucket in its old store, and deletes the new copy. If a move cannot reach the copy\n" +
-			"that it has to delete, this command leaves that copy behind. A canceled restore keeps what it has added.",
+			"that it has to delete, this command leaves that copy behind. A canceled restore keeps what it has added.\n" +
+			"A canceled failover leaves the bucket waiting for its server.",
 		RunE: func(cmd *cobra.Command, args []string) error {
 			return cli.Report(cmd, cli.Call(cmd, http.MethodDelete, cli.Path(path, args[0], "job"), nil), "Canceled.\n")
 		},
