@@ -2,20 +2,100 @@ package adminapi
 
 import (
 	"net/http"
+	"slices"
+	"strings"
 
 	"github.com/micacloud/mica/controlplane/compute/copies"
 	"github.com/micacloud/mica/controlplane/compute/lifecycle"
 	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/aws/apierr"
 )
 
+// registerFailover adds the failover's routes. A failover of chosen instances has its own route, because an older server would
+// ignore the choice and fail all instances over.
 func (a *API) registerFailover(handle func(pattern string, h http.HandlerFunc)) {
-	handle("GET /v1/hosts/{id}/failover", answer(a.losing("FailOverHost", a.failOver)))
-	handle("POST /v1/hosts/{id}/failover", answer(a.losing("FailOverHost", a.failOver)))
+	failOver := answer(a.losing("FailOverHost", a.failOver))
+	handle("GET /v1/hosts/{id}/failover", failOver)
+	handle("POST /v1/hosts/{id}/failover", failOver)
+	handle("GET /v1/hosts/{id}/failover-chosen", failOver)
+	handle("POST /v1/hosts/{id}/failover-chosen", failOver)
 }
 
-// failOver takes the operator's word that the host is off, or else the word of the host's guardian.
-func (a *API) failOver(r *http.Request, tx *store.Tx, host string) ([]copies.Item, error) {
-	isOff := r.URL.Query().Get("off") == "true"
-	ended := func(guarded bool) bool { return isOff || guarded && a.Hosts.Fenced(host) }
-	return lifecycle.FailOverHost(tx, host, ended, a.Placement)
+// failOver takes the operator's word that the host is off, or else the word of the host's guardian. The parameter all=true adds
+// what is not replicated, and each parameter only=NAME chooses an instance or a file system.
+func (a *API) failOver(r *http.Request, tx *store.Tx, out *HostChange) error {
+	query, name := r.URL.Query(), store.Hosts.Get(tx, out.Host).Name
+	isOff := query.Get("off") == "true"
+	request := lifecycle.FailoverRequest{
+		All:    query.Get("all") == "true",
+		Ended:  func(guarded bool) bool { return isOff || guarded && a.Hosts.Fenced(out.Host) },
+		Policy: a.Placement,
+	}
+	for _, word := range query["only"] {
+		id, err := findResident(tx, out.Host, word)
+		if err != nil {
+			return err
+		}
+		request.Only = append(request.Only, id)
+	}
+
+	result, err := lifecycle.FailOverHost(tx, out.Host, request)
+	if err != nil {
+		return err
+	}
+	out.Loss, out.Left = result.Returned, result.Left
+
+	// The owner has asked for each chosen item, so leaving one is a failure.
+	if len(request.Only) > 0 && len(out.Left) > 0 {
+		return apierr.New("IncorrectState", "nothing was changed, because %s", describeLeft(out.Left))
+	}
+	if len(out.Loss) > 0 || r.Method == http.MethodGet && len(out.Left) > 0 {
+		return nil
+	}
+	if len(out.Left) == 0 {
+		return apierr.New("IncorrectState", "host %s has nothing that could fail over", name)
+	}
+	return apierr.New("IncorrectState", "nothing was failed over: %s; `mica status %s` names the command for each", describeLeft(out.Left), name)
+}
+
+// describeLeft says why a failover leaves the first of some items.
+func describeLeft(left []copies.Item) string {
+	const most = 3
+	var parts []string
+	for _, item := range left[:min(len(left), most)] {
+		parts = append(parts, string(item.Kind)+" "+item.ID+" stays: "+item.Left)
+	}
+	if len(left) > most {
+		parts = append(parts, "more stay too")
+	}
+	return strings.Join(parts, "; ")
+}
+
+// findResident returns the ID of the instance or the file system of a host that has an ID or a Name tag.
+func findResident(r store.Reader, host, word string) (string, error) {
+	var named []string
+	instances, fileSystems := lifecycle.ResidentsOf(r, host)
+	for _, i := range instances {
+		if i.ID == word || i.Tags["Name"] == word {
+			named = append(named, i.ID)
+		}
+	}
+	for _, f := range fileSystems {
+		if f.ID == word || f.Tags["Name"] == word {
+			named = append(named, f.ID)
+		}
+	}
+
+	name := store.Hosts.Get(r, host).Name
+	switch {
+	case slices.Contains(named, word): // any account can use another's ID as a name
+		return word, nil
+	case len(named) == 0 || word == "":
+		return "", apierr.WithStatus(http.StatusNotFound, "InvalidInstanceID.NotFound",
+			"host %s has no instance or file system with the ID or name %q; `mica status %[1]s` lists them", name, word)
+	case len(named) > 1:
+		return "", apierr.New("InvalidParameterValue", "several instances or file systems of %s are named %q; specify one by ID: %s",
+			name, word, strings.Join(named, ", "))
+	}
+	return named[0], nil
 }

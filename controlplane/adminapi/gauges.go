@@ -50,9 +50,11 @@ func singleCopies(v store.Reader) map[string]map[copies.Kind]int {
 			out[o.Name] = map[copies.Kind]int{copies.Instance: 0, copies.Volume: 0, copies.Snapshot: 0, copies.Image: 0, copies.Bucket: 0, copies.FileSystem: 0}
 		}
 		o.OnlyState = store.Servers.Len(v) == 0
-		o.count(v)
-		for _, c := range o.Lost {
-			out[o.Name][c.Kind] += c.Count
+		losesState := o.losesState(v)
+		for _, item := range o.data(v) {
+			if !item.Kept && (item.Lost() || losesState) {
+				out[o.Name][item.Kind]++
+			}
 		}
 	}
 	return out

@@ -205,6 +205,8 @@ type HostChange struct {
 	Why map[string]string `json:"why,omitempty"`
 	// Loss is what the command destroys, or restores from an earlier snapshot.
 	Loss []copies.Item `json:"loss,omitempty"`
+	// Left is what a failover leaves on the host.
+	Left []copies.Item `json:"left,omitempty"`
 	// Digest identifies Loss. A command with the parameter accept=DIGEST fails if it would affect other data.
 	Digest string `json:"digest,omitempty"`
 	// Absent are other hosts that a restored server still waits for. They may have newer copies of what is in Loss.

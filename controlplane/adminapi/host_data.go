@@ -36,7 +36,7 @@ func (a *API) registerHostData(handle func(pattern string, h http.HandlerFunc)) 
 }
 
 // losing makes a handler of a command that can lose data. A GET runs the same code, and discards its changes.
-func (a *API) losing(action string, change func(*http.Request, *store.Tx, string) ([]copies.Item, error)) func(*http.Request) (any, error) {
+func (a *API) losing(action string, change func(*http.Request, *store.Tx, *HostChange) error) func(*http.Request) (any, error) {
 	return func(r *http.Request) (any, error) {
 		var out HostChange
 		err := a.DB.Update(r.Context(), store.Meta{Action: action, Actor: "operator"}, func(tx *store.Tx) error {
@@ -45,7 +45,7 @@ func (a *API) losing(action string, change func(*http.Request, *store.Tx, string
 				return err
 			}
 			out.Host, out.Absent = h.ID, a.absentHosts(tx, h.ID)
-			if out.Loss, err = change(r, tx, h.ID); err != nil {
+			if err := change(r, tx, &out); err != nil {
 				return err
 			}
 			out.Digest = lossDigest(out.Loss)
@@ -68,7 +68,7 @@ func (a *API) losing(action string, change func(*http.Request, *store.Tx, string
 func lossDigest(loss []copies.Item) string {
 	sum := sha256.New()
 	for _, i := range loss {
-		fmt.Fprintln(sum, i.ID, i.Snapshot, i.Backup)
+		fmt.Fprintln(sum, i.ID, i.Snapshot, i.Backup, i.Stopped != "")
 	}
 	return hex.EncodeToString(sum.Sum(nil)[:8])
 }
@@ -80,24 +80,25 @@ func staying(r store.Reader, host string, leaving []string) []copies.Item {
 	})
 }
 
-func (a *API) removeHost(r *http.Request, tx *store.Tx, id string) (loss []copies.Item, err error) {
+func (a *API) removeHost(r *http.Request, tx *store.Tx, out *HostChange) (err error) {
 	if r.URL.Query().Get("lost") == "true" {
-		loss, err = lifecycle.RemoveLost(tx, id, a.Placement)
+		out.Loss, err = lifecycle.RemoveLost(tx, out.Host, a.Placement)
 	} else {
-		err = lifecycle.Remove(tx, id)
+		err = lifecycle.Remove(tx, out.Host)
 	}
 	if err != nil || a.ShutOut == nil {
-		return loss, err
+		return err
 	}
-	return loss, a.ShutOut(tx, id)
+	return a.ShutOut(tx, out.Host)
 }
 
-func (a *API) restoreHost(_ *http.Request, tx *store.Tx, id string) ([]copies.Item, error) {
-	if absent := a.absentHosts(tx, id); len(absent) > 0 {
-		return nil, apierr.WithStatus(http.StatusConflict, "IncorrectState", "host %s has not connected since the server was restored, and may have "+
-			"these volumes with newer data; start it, or run `mica host remove %[1]s --lost` first", absent[0])
+func (a *API) restoreHost(_ *http.Request, tx *store.Tx, out *HostChange) (err error) {
+	if len(out.Absent) > 0 {
+		return apierr.WithStatus(http.StatusConflict, "IncorrectState", "host %s has not connected since the server was restored, and may have "+
+			"these volumes with newer data; start it, or run `mica host remove %[1]s --lost` first", out.Absent[0])
 	}
-	return lifecycle.RestoreMissing(tx, id, a.Placement)
+	out.Loss, err = lifecycle.RestoreMissing(tx, out.Host, a.Placement)
+	return err
 }
 
 // absentHosts returns the names of the other hosts that a restored server still waits for.

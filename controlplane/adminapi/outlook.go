@@ -10,21 +10,22 @@ import (
 
 	"github.com/micacloud/mica/controlplane/compute/cephcluster"
 	"github.com/micacloud/mica/controlplane/compute/copies"
-	"github.com/micacloud/mica/controlplane/compute/lifecycle"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/aws/apierr"
 	"github.com/micacloud/mica/internal/base/ptr"
 )
 
-// PathOutlook answers with an Outlook for each machine.
+// PathOutlook answers with an Outlook for each machine. With the parameter machine=NAME, it answers with only that machine's,
+// including its Items.
 const PathOutlook = "/v1/outlook"
 
-// Outlook says what happens if a machine dies now, and never returns.
+// Outlook says what happens if a machine dies now, and never returns. It is the result of a rehearsal.
 type Outlook struct {
 	Name   string `json:"name"`
 	Host   string `json:"host,omitempty"`   // its ID as a host
 	Server string `json:"server,omitempty"` // its ID as a server
-	// Down says that its host is down. The other machines' outlooks still count on its copies.
+	// Down says that its host is down. The other machines' outlooks still count on its copies, but only after its return.
 	Down bool `json:"down,omitempty"`
 
 	// StopsAPI says that the other servers would have no quorum. Nothing then comes back by itself. OnlyState says that there are none.
@@ -32,19 +33,33 @@ type Outlook struct {
 	OnlyState bool `json:"only_state,omitempty"`
 	// StateOn is the host with the newest peer copy of the only server's state.
 	StateOn string `json:"state_on,omitempty"`
+	// TurnsOff counts what the guardians of other hosts turn off because the API stops.
+	TurnsOff []Count `json:"turns_off,omitempty"`
 
 	// StopsCeph says that Ceph lacks redundancy now, so its volumes and buckets may pause.
 	StopsCeph bool `json:"stops_ceph,omitempty"`
+	// HasBackups says that the backup location is on this machine's disk.
+	HasBackups bool `json:"has_backups,omitempty"`
 
-	// Lost counts what has no other copy. ByItself counts the running instances that start on other hosts if those have room. ByCommand
-	// counts what the operator can bring back. The volumes of an instance count only if they are lost.
+	// Lost counts what has no other copy. ByItself counts the running instances that start on other hosts. ByCommand counts what
+	// the operator can bring back. The volumes of an instance count only if they are lost.
 	Lost      []Count `json:"lost,omitempty"`
 	ByItself  int     `json:"by_itself,omitempty"`
 	ByCommand []Count `json:"by_command,omitempty"`
 	// FileSystemsByItself is like ByItself, for file systems.
 	FileSystemsByItself int `json:"file_systems_by_itself,omitempty"`
+	// Stopped counts the running instances in ByCommand that get their disks back, but cannot start.
+	Stopped int `json:"stopped,omitempty"`
+	// Waiting counts what loses no data on shared storage, but waits for the machine or for room.
+	Waiting []Count `json:"waiting,omitempty"`
+	// Kept counts the old disks of earlier failovers. They are lost too, but their instances do not need them.
+	Kept int `json:"kept,omitempty"`
 	// Oldest is the time of the oldest copy to which something returns. It is zero if nothing loses its last writes.
 	Oldest time.Time `json:"oldest,omitzero"`
+
+	// Commands bring ByCommand back, in this order. The reversible ones come first.
+	Commands []string  `json:"commands,omitempty"`
+	Items    []Promise `json:"items,omitempty"`
 }
 
 // Count is a number of items of one kind.
@@ -66,22 +81,59 @@ func (a *API) outlook(r *http.Request) (any, error) {
 	if err != nil {
 		return nil, err
 	}
-	all, servers := machines(v), store.Servers.Len(v)
+
+	all, only := machines(v), r.URL.Query().Get("machine")
+	if only != "" {
+		all = slices.DeleteFunc(all, func(o Outlook) bool { return !slices.Contains([]string{o.Name, o.Host, o.Server}, only) })
+		if len(all) == 0 {
+			return nil, apierr.WithStatus(http.StatusNotFound, "NotFound", "no machine has the name or ID %q; `mica status` lists them", only)
+		}
+	}
+
 	ceph := cephcluster.StatusOf(v)
 	for n := range all {
 		o := &all[n]
-		if o.Server != "" || servers == 0 {
-			o.OnlyState = servers <= 1
-			o.StopsAPI = o.OnlyState || !a.KeepsQuorum(o.Server)
-		}
-		if _, on := copies.OnPeer(v, model.PeerState, ""); on != nil && o.OnlyState {
-			o.StateOn = on.Name
-		}
+		a.describeMachine(v, o)
 		o.StopsCeph = ceph.Member(o.Host).Essential
-		o.Down = o.Host != "" && !store.Hosts.Get(v, o.Host).Up
-		o.count(v)
+		if err := a.rehearse(v, o); err != nil {
+			return nil, fmt.Errorf("rehearse the loss of %s: %w", o.Name, err)
+		}
+		if only == "" {
+			o.Items = nil
+		}
 	}
 	return all, nil
+}
+
+// describeMachine fills in what a machine's loss means for the API and the state.
+func (a *API) describeMachine(v store.Reader, o *Outlook) {
+	if servers := store.Servers.Len(v); o.Server != "" || servers == 0 {
+		o.OnlyState = servers <= 1
+		o.StopsAPI = o.OnlyState || !a.KeepsQuorum(o.Server)
+	}
+	if _, on := copies.OnPeer(v, model.PeerState, ""); on != nil && o.OnlyState {
+		o.StateOn = on.Name
+	}
+	o.Down = o.Host != "" && !store.Hosts.Get(v, o.Host).Up
+	o.HasBackups = o.machine().HasBackups(v)
+}
+
+func (o *Outlook) machine() copies.Machine { return copies.Machine{Host: o.Host, Server: o.Server} }
+
+// data returns what has no current copy without the machine.
+func (o *Outlook) data(v store.Reader) []copies.Item {
+	items := copies.Without(v, o.machine())
+	if o.OnlyState && o.Server == "" {
+		items = append(items, copies.OnSoleServer(v)...)
+	}
+	return items
+}
+
+// losesState reports whether the machine has the only copy of the state. Only the state says which blocks belong to a snapshot,
+// so other copies are useless without it.
+func (o *Outlook) losesState(v store.Reader) bool {
+	saved := ptr.Val(store.BackupPlans.Get(v, model.BackupPlanID)).Saved
+	return o.OnlyState && o.StateOn == "" && (saved.IsZero() || o.machine().HasBackups(v))
 }
 
 // machines returns the servers and the hosts. A server and a host with the same name or address are one machine.
@@ -109,48 +161,4 @@ func machines(v store.Reader) []Outlook {
 	}
 	slices.SortStableFunc(all, func(a, b Outlook) int { return cmp.Compare(a.Name, b.Name) })
 	return all
-}
-
-func (o *Outlook) count(v store.Reader) {
-	automatic := map[string]bool{}
-	for b := range store.BootsByHost.All(v, o.Host) {
-		i := store.Instances.Get(v, b.Instance)
-		if i == nil || b.Epoch != i.Epoch || b.Phase >= model.PhaseEnded {
-			continue
-		}
-		if !o.StopsAPI && !o.StopsCeph && lifecycle.RecoversByItself(v, i, b) {
-			automatic[i.ID] = true
-			o.ByItself++
-		} else if store.Hosts.Get(v, o.Host).Storage != "" {
-			o.ByCommand = counted(o.ByCommand, copies.Instance)
-		}
-	}
-
-	for _, f := range fileSystemsOn(v, o.Host) {
-		if automatic[f.ID] = !o.StopsAPI && !o.StopsCeph && lifecycle.FileSystemRecovers(v, f); automatic[f.ID] {
-			o.FileSystemsByItself++
-		} else if store.Hosts.Get(v, o.Host).Storage != "" {
-			o.ByCommand = counted(o.ByCommand, copies.FileSystem)
-		}
-	}
-
-	items := copies.Without(v, copies.Machine{Host: o.Host, Server: o.Server})
-	if o.OnlyState && o.Server == "" {
-		items = append(items, copies.OnSoleServer(v)...)
-	}
-
-	// Only the state says which blocks belong to a snapshot, so other copies are useless without it.
-	stateLost := o.OnlyState && o.StateOn == "" && ptr.Val(store.BackupPlans.Get(v, model.BackupPlanID)).Saved.IsZero()
-	for _, item := range items {
-		if item.Lost() || stateLost {
-			o.Lost = counted(o.Lost, item.Kind)
-			continue
-		}
-		if item.Kind != copies.Image && (o.Oldest.IsZero() || item.Saved.Before(o.Oldest)) { // an image never changes
-			o.Oldest = item.Saved
-		}
-		if item.Instance == "" && !automatic[item.ID] {
-			o.ByCommand = counted(o.ByCommand, item.Kind)
-		}
-	}
 }

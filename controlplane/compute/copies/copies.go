@@ -43,14 +43,35 @@ type Item struct {
 	Backup   string `json:"backup,omitempty"`
 	// Peer is set instead of Backup if the copy is on that host.
 	Peer string `json:"peer,omitempty"`
+
+	// Kept says that it is an old disk that a failover has kept for its last writes.
+	Kept bool `json:"kept,omitempty"`
+
+	// The following fields are the outcome of a command, or of its rehearsal.
+
+	// StartsOn is the name of the host on which an instance starts again.
+	StartsOn string `json:"starts_on,omitempty"`
+	// Stopped says why an instance that was running does not start again.
+	Stopped string `json:"stopped,omitempty"`
+	// Left says why a failover leaves the item on its host.
+	Left string `json:"left,omitempty"`
+	// Note names what else an instance loses, such as its saved memory.
+	Note string `json:"note,omitempty"`
 }
 
 // ItemOf returns the item for a volume, or for the file system whose data it is.
 func ItemOf(v *model.Volume) Item {
+	item := Item{Kind: Volume, ID: v.ID, Name: v.Tags["Name"], Account: v.Account, Instance: v.Instance}
+	item.Kept = v.Tags[model.TagKeptFrom] != "" && v.Instance == ""
 	if v.FileSystem != "" {
-		return Item{Kind: FileSystem, ID: v.FileSystem, Name: v.Tags["Name"], Account: v.Account, Volume: v.ID}
+		item.Kind, item.ID, item.Volume = FileSystem, v.FileSystem, v.ID
 	}
-	return Item{Kind: Volume, ID: v.ID, Name: v.Tags["Name"], Account: v.Account, Instance: v.Instance}
+	return item
+}
+
+// InstanceItem returns the item for an instance.
+func InstanceItem(i *model.Instance) Item {
+	return Item{Kind: Instance, ID: i.ID, Name: i.Tags["Name"], Account: i.Account}
 }
 
 // VolumeID returns the volume that has the item's data, or "".

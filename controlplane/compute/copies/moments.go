@@ -102,8 +102,7 @@ func Moments(r store.Reader, volumes []*model.Volume, name func(*model.Snapshot)
 	}
 
 	finished := func(group []Point) int {
-		s := group[0].Snapshot
-		if b := store.Backups.Get(r, s.Backup); b != nil && b.Open() && s.Verified.IsZero() {
+		if isUnchecked(r, group[0].Snapshot) {
 			return 0
 		}
 		return 1
@@ -120,7 +119,7 @@ func Choose(r store.Reader, volumes []*model.Volume, usable func(*model.Snapshot
 	for _, whole := range []bool{true, false} { // a moment with an unusable snapshot is better than nothing
 		for found := true; found; {
 			found = false
-			for _, moment := range Moments(r, rest, func(s *model.Snapshot) string { return cmp.Or(s.Moment, s.ID) }) {
+			for _, moment := range Moments(r, rest, momentOf) {
 				good := slices.DeleteFunc(slices.Clone(moment), func(p Point) bool { return !usable(p.Snapshot) })
 				if found = len(good) == len(moment) || !whole && len(good) > 0; !found {
 					continue

@@ -26,3 +26,9 @@ func Repositories(r store.Reader, without string) map[string]bool {
 	}
 	return out
 }
+
+// HasBackups reports whether the backup location is on the machine's own disk.
+func (m Machine) HasBackups(r store.Reader) bool {
+	p := store.BackupPlans.Get(r, model.BackupPlanID)
+	return p != nil && p.Machine != "" && (p.Machine == m.Host || p.Machine == m.Server)
+}

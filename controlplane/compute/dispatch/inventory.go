@@ -48,6 +48,10 @@ func (s *Server) takeInventory(stream agentpb.Control_SessionServer, hello *agen
 	ctx, host, listed := stream.Context(), hello.HostId, map[string]bool{}
 	for _, v := range in.Volumes {
 		listed[v.Id] = !v.Deleted && !v.Incoming && v.From == nil
+		if kept := lifecycle.KeptFrom(s.DB.Stale(), host, v.Id); kept != nil && listed[v.Id] {
+			// The volume has failed over, and the host is about to give this file to the volume that keeps the old disk.
+			listed[v.Id], listed[kept.ID] = false, true
+		}
 		dated := v.Label != nil || hello.Rejoined // an earlier release assigned it without a label
 		if row := store.Volumes.Get(s.DB.Stale(), v.Id); listed[v.Id] && dated && lifecycle.Obsolete(row, host, fromNanos(v.Label.GetFilled())) {
 			obsolete = append(obsolete, v.Id)

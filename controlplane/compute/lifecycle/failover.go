@@ -1,154 +1,155 @@
 package lifecycle
 
 import (
-	"fmt"
 	"slices"
-	"time"
 
 	"github.com/micacloud/mica/controlplane/compute/copies"
 	"github.com/micacloud/mica/controlplane/compute/scheduler"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/aws/apierr"
-	"github.com/micacloud/mica/internal/aws/ids"
 )
 
-// FailoverDelay is how long a host must be down before its instances fail over by themselves. A host that only restarts should
-// keep its instances, because it has their last writes.
-const FailoverDelay = 5 * time.Minute
-
-// failsOverByItself reports whether the guardian must fence an instance's guests on a host with local disks.
-func failsOverByItself(r store.Reader, i *model.Instance, h *model.Host) bool {
-	return h.Guardian && ReplicaInterval(r, i) > 0 && ReplicationSettings(r).Automatic
+// FailoverRequest says what a failover takes from a host that is down. By default, it takes the replicated instances and file
+// systems, except for hibernated instances.
+type FailoverRequest struct {
+	// Only limits it to the instances and file systems with these IDs, which need not be replicated.
+	Only []string
+	// All takes everything that has a copy.
+	All bool
+	// Ended reports whether a guest or a file server has certainly ended.
+	Ended  func(guarded bool) bool
+	Policy scheduler.Policy
 }
 
-// FailOverHost gives the replicated instances and file systems of a host that is down their replicas, and starts those that were running. It returns
-// them and their volumes. ended reports whether a guest or a file server has certainly ended.
-func FailOverHost(tx *store.Tx, host string, ended func(guarded bool) bool, policy scheduler.Policy) (items []copies.Item, err error) {
-	h := store.Hosts.Get(tx, host)
-	if h.Up {
-		return nil, apierr.New("IncorrectState", "host %s is up; use `mica host drain` to move its instances without losing writes", h.Name)
+// FailoverResult names every instance and file system that a failover has looked at.
+type FailoverResult struct {
+	// Returned has what has returned to a copy. An instance comes before its volumes.
+	Returned []copies.Item
+	// Left has what stays on the host, with the reason. Saved is set if a request that names the item would take it.
+	Left []copies.Item
+}
+
+// failover is one run of FailOverHost.
+type failover struct {
+	FailoverRequest
+	FailoverResult
+	tx   *store.Tx
+	host *model.Host
+}
+
+// The reasons for which a failover leaves something that has a copy.
+const (
+	notReplicated = "it is not replicated"
+	isHibernated  = "it is hibernated, and would lose its saved memory"
+)
+
+// FailOverHost returns the instances and file systems of a host that is down to their newest copies, and starts the instances that
+// were running. The host keeps its disks, so a failover destroys nothing. Previews and `mica status` rehearse this function.
+func FailOverHost(tx *store.Tx, host string, request FailoverRequest) (FailoverResult, error) {
+	o := &failover{FailoverRequest: request, tx: tx, host: store.Hosts.Get(tx, host)}
+	if o.host.Up {
+		return o.FailoverResult, apierr.New("IncorrectState",
+			"host %s is up; use `mica host drain` to move its instances without losing writes", o.host.Name)
 	}
 
-	for _, v := range slices.Collect(store.VolumesByHost.All(tx, host)) {
-		if f := FileSystemOf(tx, v); f != nil && v.Host == host && failoverSnapshot(tx, f) != nil {
-			if !ended(f.Server.Host == host && f.Server.Guarded) {
-				return nil, apierr.New("IncorrectState", "%s may still serve the file system %s; "+
-					"turn that machine off, and repeat the command with --host-is-off", h.Name, f.ID)
-			}
-			item, err := failOverFiles(tx, f)
-			if items = append(items, item); err != nil {
-				return nil, err
-			}
-		}
-
-		i := store.Instances.Get(tx, v.Instance)
-		if i == nil || i.RootVolume != v.ID || !canFailOver(tx, i, host) {
+	instances, fileSystems := ResidentsOf(tx, host)
+	for _, f := range fileSystems {
+		if !o.includes(f.ID) {
 			continue
 		}
-		if b := Boot(tx, i); b != nil && b.Phase < model.PhaseEnded && !ended(b.Guarded) {
-			return nil, apierr.New("IncorrectState", "the guest of %s may still run on %s, and would then run twice; "+
-				"turn that machine off, and repeat the command with --host-is-off", i.ID, h.Name)
-		}
-		more, err := failOver(tx, i, policy)
-		if items = append(items, more...); err != nil {
-			return nil, err
+		if err := o.files(f); err != nil {
+			return o.FailoverResult, err
 		}
 	}
-	if len(items) == 0 {
-		return nil, apierr.New("IncorrectState", "no instance of %s has a replica that another host can read now; see `mica replication status`", h.Name)
+	for _, i := range instances {
+		if !o.includes(i.ID) {
+			continue
+		}
+		if err := o.instance(i); err != nil {
+			return o.FailoverResult, err
+		}
 	}
-	return items, nil
+	return o.FailoverResult, nil
 }
 
-// canFailOver reports whether all of an instance is on a host, and another host that is up has its replica.
-func canFailOver(r store.Reader, i *model.Instance, host string) bool {
-	replica, b := RecoveryPoint(r, i), Boot(r, i)
-	return replica != nil && ReplicaInterval(r, i) > 0 && reaches(r, replica[0].Repository, host) != "" &&
-		(b == nil || b.Host == host || b.Phase >= model.PhaseEnded) &&
-		!slices.ContainsFunc(ReplicatedVolumes(r, i.ID), func(v *model.Volume) bool { return v.Host != host || v.From != "" })
+// ResidentsOf returns the instances whose root volume or guest is on a host, and the file systems whose data is there.
+func ResidentsOf(r store.Reader, host string) (instances []*model.Instance, fileSystems []*model.FileSystem) {
+	seen := map[string]bool{}
+	add := func(i *model.Instance) {
+		if !seen[i.ID] && i.Effective() != model.WantTerminated {
+			seen[i.ID] = true
+			instances = append(instances, i)
+		}
+	}
+
+	for v := range store.VolumesByHost.All(r, host) {
+		if v.Holder() != host {
+			continue
+		}
+		if f := FileSystemOf(r, v); f != nil && !f.Deleting {
+			fileSystems = append(fileSystems, f)
+		}
+		if i := store.Instances.Get(r, v.Instance); i != nil && i.RootVolume == v.ID {
+			add(i)
+		}
+	}
+	for _, b := range live(r, host) {
+		if i := store.Instances.Get(r, b.Instance); i != nil && i.Epoch == b.Epoch {
+			add(i)
+		}
+	}
+	return instances, fileSystems
 }
 
-// failOverLost is the automatic failover of an instance whose guest has certainly ended. It does nothing unless a host has room.
-func failOverLost(tx *store.Tx, i *model.Instance, was *model.Host, policy scheduler.Policy) error {
-	if tx.Now().Sub(was.UpChanged) < FailoverDelay || !Recoverable(tx, i, Boot(tx, i)) || !canFailOver(tx, i, was.ID) {
-		return nil
+func (o *failover) includes(id string) bool { return len(o.Only) == 0 || slices.Contains(o.Only, id) }
+
+// wants reports whether the operator has asked for something that a failover leaves by default.
+func (o *failover) wants(id string) bool { return o.All || slices.Contains(o.Only, id) }
+
+// leave records that an item stays on the host. Its copy may be nil.
+func (o *failover) leave(item copies.Item, c *copies.Copy, why string) {
+	item.Left = why
+	if c != nil {
+		item.Saved = c.Points[0].Snapshot.Created
 	}
-	replica := RecoveryPoint(tx, i)
-	readers := slices.DeleteFunc(slices.Collect(store.Hosts.List(tx)), func(h *model.Host) bool { return !CanRead(tx, replica[0], h) })
-	if HostWithRoom(tx, i, readers, policy) == "" {
+	o.Left = append(o.Left, item)
+}
+
+// instance fails an instance over, or leaves it with a reason.
+func (o *failover) instance(i *model.Instance) error {
+	item := copies.InstanceItem(i)
+	c, why := instanceCopy(o.tx, i, o.host)
+	switch b := Boot(o.tx, i); {
+	case c == nil:
+		o.leave(item, nil, why)
 		return nil
+	case !o.wants(i.ID) && ReplicaInterval(o.tx, i) == 0:
+		o.leave(item, c, notReplicated)
+		return nil
+	case !o.wants(i.ID) && i.Memory != "":
+		o.leave(item, c, isHibernated)
+		return nil
+	case b != nil && b.Phase < model.PhaseEnded && !o.Ended(b.Guarded):
+		return apierr.New("IncorrectState", "the guest of %s may still run on %s, and would then run twice; "+
+			"turn that machine off, and repeat the command with --host-is-off", i.ID, o.host.Name)
 	}
-	_, err := failOver(tx, i, policy)
+
+	items, err := failOver(o.tx, i, c, o.Policy)
+	o.Returned = append(o.Returned, items...)
 	return err
 }
 
-// failOver ends an instance's boot, and replaces its disks with those of its replica. The caller has checked canFailOver.
-func failOver(tx *store.Tx, i *model.Instance, policy scheduler.Policy) ([]copies.Item, error) {
-	host, replica := HomeOf(tx, i).ID, RecoveryPoint(tx, i)
-	items := []copies.Item{{Kind: copies.Instance, ID: i.ID, Name: i.Tags["Name"], Account: i.Account, Saved: replica[0].Created}}
-	next := *i
-	if i.Memory != "" {
-		dropMemory(&next, "The saved memory stayed on the host that failed")
-	}
-	err := errorsOf(store.Instances.Put(tx, &next), cancelReplica(tx, i.ID), endFenced(tx, i.ID, fmt.Sprintf("host %s failed", host)))
-	if err != nil {
-		return nil, err
-	}
-
-	for _, v := range volumesOf(tx, i.ID) {
-		if s := replica.Of(v); s != nil {
-			items = append(items, copies.Item{
-				Kind: copies.Volume, ID: v.ID, Name: v.Tags["Name"], Account: v.Account, Instance: i.ID, Saved: s.Created, Snapshot: s.ID,
-			})
-			step := model.RestoreLoading
-			if len(v.Leftovers) > 0 { // an old copy must not be mistaken for the replica
-				step = model.RestoreClearing
+// survivesHost returns a test for the snapshots that another host can read now, without the help of a host.
+func survivesHost(r store.Reader, host string) func(*model.Snapshot) bool {
+	readable := map[string]bool{}
+	for repository := range copies.Repositories(r, host) {
+		for h := range store.Hosts.List(r) {
+			if h.Up && h.ID != host && h.Mounts(repository) {
+				readable[repository] = true
+				break
 			}
-			err = errorsOf(store.Volumes.Put(tx, keptDisk(tx, v)), reviveVolume(tx, v, s, step, v.Leftovers))
-		} else if v.IsCD() {
-			err = volumeDetached(tx, v)
-		}
-		if err != nil {
-			return nil, err
 		}
 	}
-
-	if err := startAnew(tx, i.ID, host, "", policy); err != nil {
-		return nil, err
-	}
-	_, err = Settle(tx, i.ID)
-	return items, err
-}
-
-// keptDisk returns a detached volume for the disk that a volume leaves on a failed host. That disk has the last writes.
-func keptDisk(tx *store.Tx, v *model.Volume) *model.Volume {
-	kept := &model.Volume{
-		ID: ids.New(ids.Volume), Owned: v.Owned, Zone: v.Zone, Host: v.Host, Pool: v.Pool, State: model.VolumeAvailable, Made: true,
-		SizeGiB: v.SizeGiB, Type: v.Type, IOPS: v.IOPS, ThroughputMiB: v.ThroughputMiB, ImageDigest: v.ImageDigest,
-		KMSKey: v.KMSKey, DataKey: v.DataKey, Created: tx.Now(), Detached: tx.Now(), Renames: v.ID,
-		Tags: model.Tags{"Name": fmt.Sprintf("%s %s before the failover", v.Instance, v.Device), model.TagKeptFrom: v.ID},
-	}
-	if v.KMSKey != "" {
-		kept.EncryptedAs = v.PassphraseID()
-	}
-	return kept
-}
-
-// RecoversByItself reports whether an instance starts elsewhere without a command if its boot's host dies now. It does not check
-// that another host has room.
-func RecoversByItself(r store.Reader, i *model.Instance, b *model.Boot) bool {
-	if b == nil || !b.Guarded || b.Phase >= model.PhaseEnded || !Recoverable(r, i, b) {
-		return false
-	}
-	storage := store.Hosts.Get(r, b.Host).Storage
-	if storage == "" {
-		return canFailOver(r, i, b.Host)
-	}
-	for h := range store.HostsByZone.All(r, store.Key(i.Region, i.Zone)) {
-		if h.Up && h.ID != b.Host && h.Storage == storage {
-			return true
-		}
-	}
-	return false
+	return func(s *model.Snapshot) bool { return s.Usable() && (readable[s.Repository] || readable[s.PeerCopy]) }
 }

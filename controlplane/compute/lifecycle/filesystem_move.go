@@ -5,11 +5,9 @@ import (
 	"slices"
 	"time"
 
-	"github.com/micacloud/mica/controlplane/compute/copies"
 	"github.com/micacloud/mica/controlplane/compute/scheduler"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
-	"github.com/micacloud/mica/internal/aws/ids"
 )
 
 // FileSystemStep returns the change that is due for a file system, or nil. It must be called in the transaction that applies it.
@@ -46,7 +44,7 @@ func FileSystemStep(r store.Reader, id string, now time.Time, policy scheduler.P
 	case !h.Up:
 		if fenced(h.ID) && now.Sub(h.UpChanged) >= FailoverDelay && FileSystemRecovers(r, f) {
 			return func(tx *store.Tx) error {
-				_, err := failOverFiles(tx, f)
+				_, err := failOverFiles(tx, f, filesCopy(tx, f))
 				return err
 			}
 		}
@@ -96,43 +94,4 @@ func moveFileSystem(tx *store.Tx, f *model.FileSystem, to string) error {
 // GuardsFiles reports whether a host's guardian must fence a file system's server.
 func GuardsFiles(r store.Reader, f *model.FileSystem, h *model.Host) bool {
 	return h.Storage != "" || h.Guardian && FileReplicaInterval(r, f) > 0 && ReplicationSettings(r).Automatic
-}
-
-// FileSystemRecovers reports whether a file system is served elsewhere without a command if its host dies now.
-func FileSystemRecovers(r store.Reader, f *model.FileSystem) bool {
-	x := ReplicatedOf(r, f.ID)
-	switch {
-	case x.Home == nil || !GuardsFiles(r, f, x.Home):
-		return false
-	case x.Home.Storage != "":
-		return fileDestination(r, x.Volumes[0], func(h *model.Host) bool { return h.Storage == x.Home.Storage }) != ""
-	}
-	return f.Server.Host == x.Home.ID && f.Server.Guarded && failoverSnapshot(r, f) != nil
-}
-
-// failoverSnapshot returns a file system's replica, if another host can serve it now.
-func failoverSnapshot(r store.Reader, f *model.FileSystem) *model.Snapshot {
-	x := ReplicatedOf(r, f.ID)
-	point := x.RecoveryPoint(r)
-	if point == nil || x.Every == 0 || x.Volumes[0].From != "" || reaches(r, point[0].Repository, x.Home.ID) == "" {
-		return nil
-	}
-
-	probe := *x.Volumes[0]
-	probe.SnapshotID = point[0].ID
-	if !slices.ContainsFunc(RestoreHosts(r, &probe), func(h *model.Host) bool { return h.ID != x.Home.ID && !h.Cordoned }) {
-		return nil
-	}
-	return point[0]
-}
-
-// failOverFiles returns a file system to its failoverSnapshot. The old disk has the last writes, and becomes another file system.
-func failOverFiles(tx *store.Tx, f *model.FileSystem) (copies.Item, error) {
-	v, s := store.Volumes.Get(tx, f.Volume), failoverSnapshot(tx, f)
-	item := copies.ItemOf(v)
-	item.Saved, item.Snapshot = s.Created, s.ID
-
-	return item, errorsOf(cancelReplica(tx, f.ID), moveFileSystem(tx, f, ""),
-		putAsFileSystem(tx, keptDisk(tx, v), ids.New(ids.FileSystem), asideTags(f.ID, "before the failover")),
-		reviveVolume(tx, v, s, model.RestoreClearing, v.Leftovers))
 }

@@ -94,17 +94,26 @@ func RemoveLost(tx *store.Tx, id string, policy scheduler.Policy) ([]copies.Item
 	if err := errorsOf(handOverCeph(tx, id), mayGiveUp(tx, id)); err != nil {
 		return nil, err
 	}
-	items := copies.Without(tx, copies.Machine{Host: id})
-	if err := errorsOf(Cordon(tx, id, true), promoteCopiesOf(tx, id)); err != nil {
-		return nil, err
-	}
-	if err := Revive(tx, id, items, policy); err != nil {
+	items, err := reviveLost(tx, copies.Machine{Host: id}, policy)
+	if err != nil {
 		return nil, err
 	}
 	if err := GiveUp(tx, id); err != nil {
 		return nil, err
 	}
 	return items, removeHost(tx, id, true)
+}
+
+// reviveLost returns the data of a machine's host to its copies. It returns what has no current copy without the machine.
+func reviveLost(tx *store.Tx, m copies.Machine, policy scheduler.Policy) ([]copies.Item, error) {
+	items := copies.Without(tx, m)
+	if err := Cordon(tx, m.Host, true); err != nil {
+		return nil, err
+	}
+	if err := promoteCopiesOf(tx, m.Host); err != nil {
+		return nil, err
+	}
+	return items, Revive(tx, m.Host, items, policy)
 }
 
 func removeHost(tx *store.Tx, id string, lost bool) error {

@@ -14,7 +14,7 @@ import (
 
 // Revive restores the volumes among the items from their snapshots, and starts the instances that were running. The
 // items come from package copies, for a host that has lost their files. GiveUp or RestoreMissing handles the items
-// without a snapshot.
+// without a snapshot. Revive writes each instance's outcome into its item.
 func Revive(tx *store.Tx, host string, items []copies.Item, policy scheduler.Policy) error {
 	lacks := map[string]string{} // instance ID -> a volume that cannot be restored
 	for _, item := range items {
@@ -26,12 +26,18 @@ func Revive(tx *store.Tx, host string, items []copies.Item, policy scheduler.Pol
 		}
 	}
 
-	items = slices.DeleteFunc(slices.Clone(items), copies.Item.Lost)
-	for _, item := range items { // an instance comes before its volumes
+	for n, item := range items { // an instance comes before its volumes
+		if item.Lost() {
+			continue
+		}
 		var err error
 		switch item.Kind {
 		case copies.Instance:
-			err = endWithoutDisk(tx, store.Instances.Get(tx, item.ID), host)
+			i := store.Instances.Get(tx, item.ID)
+			if i.Memory != "" {
+				items[n].Note = losesMemory
+			}
+			err = endWithoutDisk(tx, i, host)
 		case copies.Volume, copies.FileSystem:
 			v := store.Volumes.Get(tx, item.VolumeID())
 			others := slices.DeleteFunc(v.Hosts(), func(h string) bool { return h == host })
@@ -46,11 +52,11 @@ func Revive(tx *store.Tx, host string, items []copies.Item, policy scheduler.Pol
 		}
 	}
 
-	for _, item := range items {
-		if item.Kind != copies.Instance {
+	for n, item := range items {
+		if item.Kind != copies.Instance || item.Lost() {
 			continue
 		}
-		if err := startAnew(tx, item.ID, host, lacks[item.ID], policy); err != nil {
+		if err := startAnew(tx, &items[n], host, lacks[item.ID], policy); err != nil {
 			return err
 		}
 	}
@@ -111,6 +117,7 @@ func reviveVolume(tx *store.Tx, v *model.Volume, s *model.Snapshot, step model.V
 	next.Host, next.From, next.Leftovers, next.Made, next.Leaving, next.Restore = "", "", leftovers, false, model.LeaveNot, step
 	next.Missing, next.Filled, next.Ancestors = false, tx.Now(), copies.Ancestors(tx, v)
 	changeDone(&next, tx.Now())
+	endPoolMove(tx, &next, "the volume was restored before the move was complete")
 	next.SnapshotID, next.ImageDigest, next.SizeGiB = s.ID, "", max(v.SizeGiB, s.SizeGiB)
 	next.Fault, next.State, next.Loading, next.Loaded = "", model.VolumeAvailable, loads(tx, &next), 0
 	if v.Instance != "" {
@@ -138,7 +145,9 @@ func endThere(tx *store.Tx, i *model.Instance, host string) error {
 
 // startAnew starts a restored instance that should be running. The instance stays stopped if no host has capacity. It
 // also stays stopped if one of its volumes was lost, because its programs might otherwise start over with empty data.
-func startAnew(tx *store.Tx, id, host, lostVolume string, policy scheduler.Policy) error {
+// startAnew writes the outcome into the instance's item.
+func startAnew(tx *store.Tx, item *copies.Item, host, lostVolume string, policy scheduler.Policy) error {
+	id := item.ID
 	i := store.Instances.Get(tx, id)
 	old := Boot(tx, i)
 	if old == nil || i.Effective() != model.WantRunning || old.Phase < model.PhaseEnded { // it may be starting on another host
@@ -146,9 +155,7 @@ func startAnew(tx *store.Tx, id, host, lostVolume string, policy scheduler.Polic
 	}
 	request, choices := requestOf(tx, i, old), HostsToStart(tx, i)
 	request.Hosts = choices[len(choices)-1]
-	if slices.ContainsFunc(volumesOf(tx, id), func(v *model.Volume) bool { return v.Restore.Blocks() }) {
-		request.Hosts = []string{}
-	}
+	blocked := slices.ContainsFunc(volumesOf(tx, id), func(v *model.Volume) bool { return v.Restore.Blocks() })
 	// A host that has the snapshots starts the guest at once. Any other must first fetch them.
 	near := request
 	near.Hosts = slices.DeleteFunc(append([]string{}, request.Hosts...), func(h string) bool {
@@ -167,9 +174,15 @@ func startAnew(tx *store.Tx, id, host, lostVolume string, policy scheduler.Polic
 	switch {
 	case lostVolume != "":
 		next.Reason = model.ReasonFor("Server.HostLost", fmt.Sprintf("its volume %s was lost with host %s; you can start it without that volume", lostVolume, host))
+		item.Stopped = "its volume " + lostVolume + " is lost"
+	case blocked:
+		item.Stopped = "another host must first delete an old copy of its disks"
+		next.Reason = model.ReasonFor("Server.HostLost", fmt.Sprintf("host %s was lost, and %s", host, item.Stopped))
 	case len(place.Assignments) == 0:
+		item.Stopped = why.String()
 		next.Reason = model.ReasonFor("Server.InsufficientInstanceCapacity", fmt.Sprintf("host %s was lost, and %s", host, why))
 	default:
+		item.StartsOn = store.Hosts.Get(tx, place.Assignments[0].Host).Name
 		return startRevived(tx, i, old, place.Assignments[0])
 	}
 	next.Desired, next.DesiredAt, next.Transition = model.WantStopped, tx.Now(), next.Reason.Code

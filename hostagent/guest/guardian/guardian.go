@@ -2,6 +2,7 @@ package guardian
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -26,6 +27,8 @@ type Guardian struct {
 	Log    *slog.Logger
 	// Processes are where guests run. Nil: this machine's.
 	Processes Processes
+	// Tick replaces the constant in simulations, unless it is zero.
+	Tick time.Duration
 }
 
 // Processes finds guests and ends them, without anybody's help.
@@ -64,7 +67,7 @@ func (g *Guardian) Run(ctx context.Context) error {
 			g.Log.Info("lease state changed", "run_out", over)
 			expired = over
 		}
-		wait := Tick
+		wait := cmp.Or(g.Tick, Tick)
 		if left := g.Folder.Until() - Now(); left > 0 {
 			wait = min(wait, left)
 		}

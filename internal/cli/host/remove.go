@@ -19,17 +19,46 @@ import (
 // describeCopy says what the loss of an item's only current copy means.
 func describeCopy(i copies.Item) string {
 	what := string(i.Kind) + " " + i.ID + quotedName(i.Name) + cli.Either(i.Instance == "", "", " of "+i.Instance)
+	return what + ": " + describeOutcome(i)
+}
 
+func describeOutcome(i copies.Item) string {
 	saved := cli.Local(i.Saved)
 	switch {
 	case i.Lost() && i.Kind == copies.Instance:
-		return what + ": terminated, because its root volume has no other copy"
+		return "terminated, because its root volume has no other copy"
 	case i.Lost():
-		return what + ": lost, because it has no other copy"
-	case i.Kind == copies.Instance:
-		return what + ": returns to " + saved
+		return "lost, because it has no other copy"
+	case i.Kind != copies.Instance:
+		return fmt.Sprintf("returns to %s (%s)", saved, cmp.Or(i.Backup, i.Snapshot, "its copy on "+i.Peer))
 	}
-	return fmt.Sprintf("%s: returns to %s (%s)", what, saved, cmp.Or(i.Backup, i.Snapshot, "its copy on "+i.Peer))
+
+	text := "returns to " + saved
+	if i.StartsOn != "" {
+		text += ", and starts on " + i.StartsOn
+	}
+	if i.Stopped != "" {
+		text += ", but stays stopped: " + i.Stopped
+	}
+	if i.Note != "" {
+		text += "; " + i.Note
+	}
+	return cli.Printable(text)
+}
+
+// printLeft lists what a failover leaves on its host.
+func printLeft(w io.Writer, left []copies.Item) {
+	if len(left) == 0 {
+		return
+	}
+	fmt.Fprintln(w, "These stay on the host:")
+	for _, i := range left {
+		fmt.Fprintf(w, "  %s %s%s: %s", i.Kind, i.ID, quotedName(i.Name), cli.Printable(i.Left))
+		if !i.Lost() {
+			fmt.Fprintf(w, "; name it, or add --all, to return it to %s", cli.Local(i.Saved))
+		}
+		fmt.Fprintln(w)
+	}
 }
 
 // PrintLoss lists what a server has named. An empty list proves nothing: an older server names nothing, and servers
@@ -49,7 +78,8 @@ func withLossFlags(c *cobra.Command) *cobra.Command {
 type lossyChange struct {
 	preview, method, path string
 	query                 url.Values
-	harmless              bool // it needs no confirmation
+	harmless              bool   // it needs no confirmation
+	warning               string // heads the question, if the change can be undone
 	heading               func(loss []copies.Item) string
 }
 
@@ -67,9 +97,11 @@ func (c lossyChange) run(cmd *cobra.Command) (err error) {
 		}
 		if dryRun {
 			PrintLoss(cmd.OutOrStdout(), cli.DryRunHeading, planned.Loss)
+			printLeft(cmd.OutOrStdout(), planned.Left)
 			return nil
 		}
-		PrintLoss(cmd.ErrOrStderr(), "This cannot be undone.", planned.Loss)
+		PrintLoss(cmd.ErrOrStderr(), cmp.Or(c.warning, "This cannot be undone."), planned.Loss)
+		printLeft(cmd.ErrOrStderr(), planned.Left)
 		if err := cli.AskToProceed(cmd, "Continue?"); err != nil {
 			return err
 		}
@@ -77,7 +109,10 @@ func (c lossyChange) run(cmd *cobra.Command) (err error) {
 
 	c.query.Set("accept", planned.Digest)
 	done, err := cli.Send[adminapi.HostChange](cmd, c.method, c.path+"?"+c.query.Encode(), nil)
-	return cli.Result(cmd, done, err, func() { PrintLoss(cmd.OutOrStdout(), c.heading(done.Loss), done.Loss) })
+	return cli.Result(cmd, done, err, func() {
+		PrintLoss(cmd.OutOrStdout(), c.heading(done.Loss), done.Loss)
+		printLeft(cmd.OutOrStdout(), done.Left)
+	})
 }
 
 func removeHostCommand() *cobra.Command {

@@ -15,7 +15,9 @@ const retriesAMinute = 150
 func (o *Owner) check() {
 	l := o.look()
 	for _, i := range sorted(o.instances) {
-		o.checkInstance(i, l.instances[i.id])
+		if !i.away {
+			o.checkInstance(i, l.instances[i.id])
+		}
 	}
 	for name, d := range o.detached {
 		if state := l.volumes[d.volume].State; state != "available" {
@@ -131,7 +133,7 @@ func (o *Owner) checkSnapshots(l listed) {
 // Audit uses everything that a step's checks cannot look into: pending replicas, stopped instances, detached volumes and
 // snapshots.
 func (o *Owner) Audit() error {
-	script := Script{{Op: "allow-replication"}}
+	script := append(slices.Repeat(Script{{Op: "come-back"}}, len(o.absent)), Step{Op: "allow-replication"})
 	for _, i := range sorted(o.instances) {
 		script = append(script, Step{Op: "start", Args: []string{i.name}})
 	}

@@ -45,6 +45,7 @@ type cloud struct {
 	hosts    map[string]*host
 	joined   int       // hosts so far
 	restored time.Time // when the server was last wiped
+	guarded  bool      // its hosts run guardians
 
 	imageFile []byte
 	images    map[bool]string // by whether they have UEFI

@@ -40,6 +40,8 @@ type host struct {
 	taps  *simdisk.Disk
 	boots int
 	stop  func() // ends the agent
+
+	stopGuardian func() // nil if none runs
 }
 
 func (h *host) dir() string        { return filepath.Join(h.c.dir, h.name) }
@@ -162,6 +164,7 @@ func (h *host) powerOn() {
 	h.boots++
 	h.mu.Unlock()
 	h.c.net.PowerOn(h.name)
+	h.startGuardian()
 	h.startAgent()
 }
 
@@ -175,6 +178,9 @@ func (h *host) powerOff() {
 	}
 	h.c.net.PowerOff(h.name)
 	h.stopAgent()
+	if h.stopGuardian != nil {
+		h.stopGuardian()
+	}
 	m.PowerOff()
 	h.c.must(os.RemoveAll(h.runDir()))
 }
@@ -196,6 +202,7 @@ func (h *host) startAgent() {
 		HypervisorName: "simqemu", Hypervisor: m, Accel: "tcg", Disks: m.Disks(), Blocks: m.BlockServer(), VolumesAtOnce: true,
 		Images: images, Repository: h.repository(), Taps: h.taps, FirmwareRoot: h.c.firmware(), FileServers: m.FileServers(),
 		Peers: simnet.Peers{Network: h.c.net, Node: h.name, ID: h.id, Address: address}, Migration: address, Dial: h.dial,
+		Guardian: h.guardianFolder(), Processes: guests{m}, DomainName: func(instance string) string { return instance },
 		Upkeep: &upkeep.Machine{RunDir: h.runDir()}, Diagnose: func(context.Context) []doctor.Check { return nil },
 		FetchImage: func(context.Context, string) (io.ReadCloser, error) {
 			return io.NopCloser(bytes.NewReader(h.c.imageFile)), nil

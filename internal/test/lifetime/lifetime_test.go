@@ -62,7 +62,10 @@ func TestScripts(t *testing.T) {
 
 		t.Run(strings.TrimSuffix(filepath.Base(file), ".txt"), func(t *testing.T) {
 			t.Parallel()
-			const hosts = 2
+			hosts := 2
+			if strings.Contains(string(text), "\n# hosts: 3\n") {
+				hosts = 3
+			}
 			if out := simulate(t, 1, hosts, func(o *Owner) error { return o.PlayWhole(script) }); out.err != nil {
 				out.report(t, hosts)
 			}

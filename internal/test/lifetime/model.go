@@ -13,6 +13,8 @@ type expected struct {
 	snapshots map[string]*snapshot // by name
 	files     *disk                // the file system, or nil
 
+	keptDisks map[string]bool // the volumes that failovers have left, by ID
+
 	backupsOn  bool
 	lastBackup string // the newest complete one
 
@@ -44,6 +46,7 @@ type instance struct {
 	// hibernates says that it was launched with hibernation, and so with an encrypted root volume.
 	hibernates bool
 	replicated bool
+	away       bool             // it needs an absent host
 	sharesTPM  bool             // it was restored from a recovery point of another instance
 	disks      map[string]*disk // by device
 
@@ -57,6 +60,8 @@ type instance struct {
 type disk struct {
 	volume  string
 	sizeGiB int
+	away    bool      // it is detached or a file system, and needs an absent host
+	unread  bool // it still needed its snapshot when a host went away
 	history []version // the last one is current
 	// standsFor is the disk that the instance no longer had when a rollback created this one, or nil.
 	standsFor *disk
@@ -137,6 +142,7 @@ func (i *instance) moment(id string) moment {
 
 // snapshot is an instance snapshot or an image.
 type snapshot struct {
+	away   bool // it may be on an absent host
 	copied bool // Mica has reported its peer copy as complete
 	moment
 	made    time.Time

@@ -140,26 +140,29 @@ func (o *Owner) changing() string {
 		return err.Error()
 	}
 	for _, h := range o.hostList() {
-		if !h.Up || h.Unready != "" || h.Trouble != "" {
+		if o.absenceOf(h.Name) == nil && (!h.Up || h.Unready != "" || h.Trouble != "") {
 			return fmt.Sprintf("host %s is %s (%s)", h.Name, h.State(), h.Unready+h.Trouble)
 		}
 	}
 	for _, i := range l.instances {
-		if i.State != running && i.State != stopped && i.State != "terminated" {
+		if i.State != running && i.State != stopped && i.State != "terminated" && !o.isAway(i.ID) {
 			return i.ID + " is " + i.State
 		}
 	}
 	for _, v := range l.volumes {
+		if o.isAway(v.ID) || v.State == "deleting" && len(o.absent) > 0 {
+			continue
+		}
 		if v.State == "creating" || v.State == "deleting" || v.Attachment != "" && v.Attachment != "attached" {
 			return fmt.Sprintf("%s is %s %s", v.ID, v.State, v.Attachment)
 		}
 	}
-	if at := slices.IndexFunc(l.snapshots, func(s listedSnapshot) bool { return s.State == "pending" }); at >= 0 {
+	if at := slices.IndexFunc(l.snapshots, func(s listedSnapshot) bool { return s.State == "pending" && !o.isAway(s.Volume) }); at >= 0 {
 		return l.snapshots[at].ID + " is pending"
 	}
 
 	for _, i := range sorted(o.instances) {
-		if l.instances[i.id].State != running {
+		if l.instances[i.id].State != running || i.away {
 			continue
 		}
 		for _, b := range o.explain(i).Boots {

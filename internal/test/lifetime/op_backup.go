@@ -14,8 +14,9 @@ const backupsKept = 2
 
 // backUp turns backups on if necessary, and makes one.
 func (o *Owner) backUp([]string) func() {
+	skipUnless(len(o.absent) == 0 || o.backupsOn) // an absent host could not move its snapshots
 	return func() {
-		if made, ok := o.tryBackup(); ok && made.State != "complete" {
+		if made, ok := o.tryBackup(); ok && made.State != "complete" && len(o.absent) == 0 {
 			o.worked(fmt.Errorf("the backup is %s: %v", made.State, made.Reasons))
 		}
 	}

@@ -62,8 +62,11 @@ func (o *Owner) checkFiles() {
 	if _, ok := o.w.(FileClients); !ok {
 		return
 	}
-	if o.files != nil {
+	if o.files != nil && !o.files.away {
 		o.expectFiles(o.files.volume, o.files.sizeGiB, o.files.now().Content)
+	}
+	if len(o.absent) > 0 {
+		return
 	}
 
 	o.await(func() (left string) {
@@ -94,7 +97,7 @@ func (o *Owner) expectKept(want Content) {
 // writeFiles creates the file system if necessary, and writes to it.
 func (o *Owner) writeFiles(args []string) func() {
 	_, ok := o.w.(FileClients)
-	skipUnless(ok)
+	skipUnless(ok && !ptr.Val(o.files).away)
 	return func() {
 		o.writes++
 		text := fmt.Sprint("file ", o.writes)

@@ -295,6 +295,12 @@ func (o *Owner) accept(preview, command string) map[string]copies.Item {
 		items[item.ID] = item
 	}
 	o.forgetSnapshots(done.Loss)
+	o.apply(items)
+	return items
+}
+
+// apply changes the model as Mica has said that its data changes. The items are by ID.
+func (o *Owner) apply(items map[string]copies.Item) {
 	if o.files != nil && !o.acceptVolume(o.files, items) {
 		o.files = nil
 	}
@@ -306,7 +312,6 @@ func (o *Owner) accept(preview, command string) map[string]copies.Item {
 	for _, i := range sorted(o.instances) {
 		o.acceptInstance(i, items)
 	}
-	return items
 }
 
 // forgetSnapshots removes from the model the snapshots that Mica has named as lost with a host.
@@ -378,7 +383,7 @@ func (o *Owner) acceptVolume(d *disk, items map[string]copies.Item) bool {
 		item.Saved = d.replaced
 	}
 	d.set(d.at(item.Saved))
-	d.sizeGiB = 1
+	d.sizeGiB, d.unread = 1, false
 	return true
 }
 

@@ -16,7 +16,7 @@ import (
 // instanceIn returns an instance that is in one of some states, or in any state. Otherwise it skips the step.
 func (o *Owner) instanceIn(name string, states ...string) *instance {
 	i := o.instances[name]
-	skipUnless(i != nil && (len(states) == 0 || slices.Contains(states, i.state)))
+	skipUnless(i != nil && !i.away && (len(states) == 0 || slices.Contains(states, i.state)))
 	return i
 }
 
@@ -134,6 +134,9 @@ func (o *Owner) terminate(args []string) func() {
 	return func() {
 		o.must(o.ec2("TerminateInstances", "InstanceId.1", i.id))
 		o.forget(i)
+		if len(o.absent) > 0 { // an absent host may still have to delete an old copy
+			return
+		}
 		o.despiteFullDisk("the termination", func() {
 			o.await(func() string {
 				if l, err := o.list(); err != nil || l.volumes[i.disks[rootDevice].volume].State != "" {
@@ -183,7 +186,7 @@ func (o *Owner) createVolume(args []string) func() {
 func (o *Owner) attach(args []string) func() {
 	i, d := o.instanceIn(args[0]), o.detached[args[1]]
 	free := slices.IndexFunc(dataDevices, func(device string) bool { return i.disks[device] == nil })
-	skipUnless(d != nil && free >= 0)
+	skipUnless(d != nil && !d.away && free >= 0)
 	o.noteUnread(d)
 	return func() {
 		if o.worked(o.ec2("AttachVolume", "VolumeId", d.volume, "InstanceId", i.id, "Device", dataDevices[free])) {

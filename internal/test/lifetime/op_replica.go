@@ -6,10 +6,8 @@ import (
 	"time"
 
 	"github.com/micacloud/mica/controlplane/adminapi"
-	"github.com/micacloud/mica/controlplane/api/wire/gen"
 	"github.com/micacloud/mica/controlplane/compute/replication"
 	"github.com/micacloud/mica/controlplane/state/model"
-	"github.com/micacloud/mica/internal/client"
 )
 
 // replicaOf returns what `mica replication status` shows for an instance.
@@ -36,7 +34,8 @@ func (o *Owner) awaitReplica(i *instance, done func(replication.Status) bool) {
 	})
 }
 
-// replicate turns an instance's replication on if necessary, and waits until a replica has all its writes.
+// replicate turns an instance's replication on if necessary, and waits until a replica has all its writes. With "daily", no
+// further replica follows during the script. Seeds do not choose that.
 func (o *Owner) replicate(args []string) func() {
 	i := o.instanceIn(args[0])
 	skipUnless(o.hostOf(i) != "" && (i.state == running || o.loadingDisk(i) == nil && o.isOnOneHost(i)))
@@ -47,6 +46,9 @@ func (o *Owner) replicate(args []string) func() {
 		}
 		i.replicated = true
 		o.awaitReplica(i, func(s replication.Status) bool { return s.Current || s.At.After(began) && !s.Late })
+		if slices.Contains(args, "daily") {
+			o.must(o.ec2("CreateTags", "ResourceId.1", i.id, "Tag.1.Key", model.TagReplicate, "Tag.1.Value", "24h"))
+		}
 	}
 }
 
@@ -83,66 +85,29 @@ func (o *Owner) interruptReplica(args []string) func() {
 	}
 }
 
-// failOver turns a host off and fails its instances over. When it returns, its disks must be volumes with the last writes.
+// failOver turns a host off, fails it over and turns it on again. Its disks must then be volumes with the last writes.
 func (o *Owner) failOver(args []string) func() {
 	h := o.host(args[0])
-	shown := map[*instance]time.Time{}
+	shown := map[string]time.Time{}
 	for _, i := range o.instances {
-		if s := o.replicaOf(i); s.Host == h && !s.At.IsZero() && o.isOnOneHost(i) {
-			shown[i] = s.At
+		if s := o.replicaOf(i); s.Host == h && !s.At.IsZero() && o.isOnOneHost(i) && !o.hibernated(i) {
+			shown[i.id] = s.At
 		}
 	}
-	files := o.filesReplica()
-	hasFiles := files.Host == h && !files.At.IsZero()
-	skipUnless(len(shown) > 0 || hasFiles)
+	if s := o.filesReplica(); s.Host == h && !s.At.IsZero() {
+		shown[s.FileSystem] = s.At
+	}
+	skipUnless(len(shown) > 0)
+	goAway := o.goAway([]string{h, "now"})
 
 	return func() {
-		powerOn := o.w.Begin(Power, h)
-		o.disturbed = true
-		o.awaitHost(h, "down", func(d adminapi.HostDetail) bool { return !d.Up })
-		last := map[string]data{} // by volume
-		o.eachDisk(func(d *disk) { last[d.volume] = d.now() })
-
-		route := " /v1/hosts/" + h + "/failover?off=true"
-		named := o.accept("GET"+route, "POST"+route)
-		for i, at := range shown {
-			if named[i.id].Saved.Before(at) {
-				o.fail(KeepsData, "%s was recoverable to %v, but returns to %v", i.name, at, named[i.id].Saved)
-			}
-			o.await(func() string {
-				if _, err := o.w.Firmware(i.id); err != nil && i.state == running {
-					return i.name + " does not run without its old host"
-				}
-				return ""
-			})
-		}
-
-		if hasFiles && named[files.FileSystem].Saved.Before(files.At) {
-			o.fail(KeepsData, "the file system was recoverable to %v, but the failover names %+v", files.At, named)
-		} else if hasFiles {
-			o.expectFiles(files.FileSystem, 1, o.files.now().Content)
-		}
-
-		powerOn()
-		if _, failedOver := named[files.FileSystem]; failedOver {
-			o.expectKept(last[files.FileSystem].Content)
-			delete(named, files.FileSystem)
-		}
-		kept, err := client.Do(o.ctx, o.api, &gen.DescribeVolumesRequest{})
-		o.must(err)
-		for _, v := range kept.Volumes {
-			n := slices.IndexFunc(v.Tags, func(t *gen.Tag) bool { return *t.Key == model.TagKeptFrom && named[*t.Value].ID != "" })
-			if n >= 0 && time.Since(*v.CreateTime) < time.Since(o.stepBegan) {
-				d := newDisk(data{Content: last[*v.Tags[n].Value].Content}, 1)
-				d.volume = *v.VolumeId
-				o.detached[fmt.Sprintf("v%d-%d", len(o.Played), len(o.detached))] = d
-				delete(named, *v.Tags[n].Value)
+		promise := o.promiseFor(h)
+		for id, at := range shown {
+			if p, _ := promised(promise, id); !isFailover(p.Command, false) || p.Saved.Before(at) {
+				o.fail(KeepsPromises, "%s is recoverable to %v, but `mica status` says %+v", id, at, p)
 			}
 		}
-		for id, item := range named {
-			if item.Snapshot != "" {
-				o.fail(KeepsData, "no volume has the old disk of %s", id)
-			}
-		}
+		goAway()
+		o.comeBack(nil)()
 	}
 }

@@ -13,7 +13,7 @@ import (
 )
 
 func (o *Owner) snapshotNamed(name string) *snapshot {
-	skipUnless(o.snapshots[name] != nil)
+	skipUnless(o.snapshots[name] != nil && !o.snapshots[name].away)
 	return o.snapshots[name]
 }
 
@@ -112,7 +112,7 @@ func (o *Owner) clone(args []string) func() {
 // snapshotOfLiving returns an instance snapshot whose instance exists and is not hibernated.
 func (o *Owner) snapshotOfLiving(name string) (*snapshot, *instance) {
 	s := o.snapshotNamed(name)
-	skipUnless(!s.isImage && o.instances[s.of.name] == s.of && !o.hibernated(s.of))
+	skipUnless(!s.isImage && o.instances[s.of.name] == s.of && !s.of.away && !o.hibernated(s.of))
 	return s, s.of
 }
 

@@ -20,6 +20,8 @@ type operation struct {
 	calm bool
 	// onServer operations involve no host, so seeds interrupt the server instead.
 	onServer bool
+	// whileAway is how many hosts it needs while others are absent. If it is zero, the operation needs all hosts.
+	whileAway int
 	// do skips the step if it does not apply. Otherwise it returns the operation, which runs after the step's fault was arranged.
 	do func(o *Owner, args []string) func()
 }
@@ -29,37 +31,46 @@ var operations map[string]operation
 
 func init() { // the functions refer to the table
 	operations = map[string]operation{
-		"launch":    {args: "NEW-INSTANCE", options: []string{"data", "uefi", "encrypted"}, weight: 8, do: (*Owner).launch},
-		"write":     {args: "INSTANCE", weight: 22, calm: true, do: (*Owner).write},
-		"stop":      {args: "INSTANCE", weight: 6, do: (*Owner).stop},
-		"hibernate": {args: "INSTANCE", weight: 4, do: (*Owner).hibernate},
-		"start":     {args: "INSTANCE", weight: 12, do: (*Owner).start},
-		"terminate": {args: "INSTANCE", weight: 1, do: (*Owner).terminate},
+		"launch":    {args: "NEW-INSTANCE", options: []string{"data", "uefi", "encrypted"}, weight: 8, whileAway: 1, do: (*Owner).launch},
+		"write":     {args: "INSTANCE", weight: 22, calm: true, whileAway: 1, do: (*Owner).write},
+		"stop":      {args: "INSTANCE", weight: 6, whileAway: 1, do: (*Owner).stop},
+		"hibernate": {args: "INSTANCE", weight: 4, whileAway: 1, do: (*Owner).hibernate},
+		"start":     {args: "INSTANCE", weight: 12, whileAway: 1, do: (*Owner).start},
+		"terminate": {args: "INSTANCE", weight: 1, whileAway: 1, do: (*Owner).terminate},
 
-		"resize":        {args: "INSTANCE", options: []string{"data"}, weight: 2, do: (*Owner).resize},
-		"create-volume": {args: "NEW-VOLUME", options: []string{"encrypted"}, weight: 1, calm: true, do: (*Owner).createVolume},
-		"attach":        {args: "INSTANCE VOLUME", weight: 5, do: (*Owner).attach},
-		"detach":        {args: "INSTANCE NEW-VOLUME", weight: 3, do: (*Owner).detach},
+		"resize":        {args: "INSTANCE", options: []string{"data"}, weight: 2, whileAway: 1, do: (*Owner).resize},
+		"create-volume": {args: "NEW-VOLUME", options: []string{"encrypted"}, weight: 1, calm: true, whileAway: 1, do: (*Owner).createVolume},
+		"attach":        {args: "INSTANCE VOLUME", weight: 5, whileAway: 1, do: (*Owner).attach},
+		"detach":        {args: "INSTANCE NEW-VOLUME", weight: 3, whileAway: 1, do: (*Owner).detach},
 
 		"add-pool":     {args: "HOST", options: []string{"all"}, weight: 5, calm: true, do: (*Owner).addPool},
 		"change-type":  {args: "INSTANCE", options: []string{"data"}, weight: 3, do: (*Owner).changeType},
 		"move-to-pool": {args: "INSTANCE", options: []string{"data", "snapshot"}, weight: 6, do: (*Owner).moveToPool},
 		"unmount-pool": {args: "HOST", options: []string{"lost"}, weight: 2, calm: true, do: (*Owner).unmountPool},
 
-		"snapshot":        {args: "INSTANCE NEW-SNAPSHOT", weight: 7, do: (*Owner).snapshot},
-		"image":           {args: "INSTANCE NEW-SNAPSHOT", weight: 2, do: (*Owner).image},
+		"snapshot":        {args: "INSTANCE NEW-SNAPSHOT", weight: 7, whileAway: 1, do: (*Owner).snapshot},
+		"image":           {args: "INSTANCE NEW-SNAPSHOT", weight: 2, whileAway: 1, do: (*Owner).image},
 		"delete-snapshot": {args: "SNAPSHOT", weight: 2, do: (*Owner).deleteSnapshot},
-		"launch-from":     {args: "SNAPSHOT NEW-INSTANCE", weight: 3, do: (*Owner).launchFrom},
+		"launch-from":     {args: "SNAPSHOT NEW-INSTANCE", weight: 3, whileAway: 1, do: (*Owner).launchFrom},
 		"import":          {args: "SNAPSHOT NEW-INSTANCE", weight: 3, calm: true, do: (*Owner).importMachine},
-		"rollback":        {args: "SNAPSHOT", weight: 8, do: (*Owner).rollback},
+		"rollback":        {args: "SNAPSHOT", weight: 8, whileAway: 1, do: (*Owner).rollback},
 		"replace-root":    {args: "SNAPSHOT", weight: 2, do: (*Owner).replaceRoot},
 		"swap-volume":     {args: "SNAPSHOT", options: []string{"data", "early", "backed-up"}, weight: 3, calm: true, do: (*Owner).swapVolume},
 		"trade-roots":     {args: "INSTANCE INSTANCE", weight: 2, calm: true, do: (*Owner).tradeRoots},
-		"clone":           {args: "INSTANCE NEW-INSTANCE", weight: 3, do: (*Owner).clone},
+		"clone":           {args: "INSTANCE NEW-INSTANCE", weight: 3, whileAway: 1, do: (*Owner).clone},
 
-		"replicate":         {args: "INSTANCE", weight: 5, do: (*Owner).replicate},
+		"replicate":         {args: "INSTANCE", weight: 9, whileAway: 2, do: (*Owner).replicate},
 		"interrupt-replica": {args: "INSTANCE", options: []string{"peer", "power"}, weight: 3, calm: true, do: (*Owner).interruptReplica},
 		"fail-over":         {args: "HOST", weight: 6, calm: true, do: (*Owner).failOver},
+
+		"go-away":          {args: "HOST", options: []string{"automatic", "busy", "crowded", "now"}, weight: 9, calm: true, whileAway: 2, do: (*Owner).goAway},
+		"snapshot-absent":  {weight: 6, calm: true, whileAway: 1, do: (*Owner).snapshotAbsent},
+		"fail-over-absent": {options: []string{"all", "last"}, weight: 14, calm: true, whileAway: 1, do: (*Owner).failOverAbsent},
+		"wait":             {weight: 2, calm: true, whileAway: 1, do: (*Owner).wait},
+		"recover-cluster":  {weight: 3, calm: true, whileAway: 1, do: (*Owner).recoverCluster},
+		"come-back":        {options: []string{"last"}, weight: 9, calm: true, whileAway: 1, do: (*Owner).comeBack},
+		"give-up":          {weight: 4, calm: true, whileAway: 1, do: (*Owner).giveUp},
+		"pause-server":     {options: []string{"automatic", "released"}, weight: 2, calm: true, do: (*Owner).pauseServer},
 
 		// Seeds leave these out, because the operations on hosts expect local disks.
 		"add-osd":        {args: "HOST", do: (*Owner).addOSD},
@@ -72,16 +83,16 @@ func init() { // the functions refer to the table
 		"end-peer-copies":   {weight: 1, calm: true, do: (*Owner).endPeerCopies},
 		"restore-from-peer": {args: "HOST", options: []string{"machine"}, weight: 5, calm: true, do: (*Owner).restoreFromPeer},
 
-		"backup":  {weight: 5, do: (*Owner).backUp},
+		"backup":  {weight: 5, whileAway: 1, do: (*Owner).backUp},
 		"restore": {args: "INSTANCE", weight: 6, do: (*Owner).restore},
 
 		"recovery-point": {args: "INSTANCE NEW-SNAPSHOT", weight: 6, do: (*Owner).recoveryPoint},
 		"recover-volume": {args: "VOLUME NEW-VOLUME", weight: 2, calm: true, do: (*Owner).recoverVolume},
 		"recover-files":  {weight: 2, calm: true, do: (*Owner).recoverFiles},
 
-		"migrate":   {args: "INSTANCE", weight: 7, do: (*Owner).migrate},
+		"migrate":   {args: "INSTANCE", weight: 7, whileAway: 2, do: (*Owner).migrate},
 		"drain":     {args: "HOST", weight: 2, do: (*Owner).drain},
-		"maintain":  {args: "HOST", weight: 2, do: (*Owner).maintain},
+		"maintain":  {args: "HOST", weight: 2, whileAway: 2, do: (*Owner).maintain},
 		"retire":    {args: "HOST", weight: 2, do: (*Owner).retire},
 		"lose":      {args: "HOST", weight: 2, calm: true, do: (*Owner).lose},
 		"mislay":    {args: "HOST", weight: 1, calm: true, do: (*Owner).mislay},
@@ -89,13 +100,13 @@ func init() { // the functions refer to the table
 		"readdress": {args: "HOST", weight: 1, calm: true, do: (*Owner).readdress},
 		"power-cut": {options: []string{"late"}, weight: 1, calm: true, do: (*Owner).powerCut},
 
-		"write-files":     {options: []string{"encrypted"}, weight: 6, calm: true, do: (*Owner).writeFiles},
+		"write-files":     {options: []string{"encrypted"}, weight: 6, calm: true, whileAway: 1, do: (*Owner).writeFiles},
 		"grow-files":      {weight: 1, do: (*Owner).growFiles},
 		"move-files":      {options: []string{"pool"}, weight: 3, do: (*Owner).moveFiles},
 		"replicate-files": {weight: 2, do: (*Owner).replicateFiles},
 		"restore-files":   {options: []string{"copy"}, weight: 2, calm: true, do: (*Owner).restoreFiles},
 
-		"put-object":     {weight: 4, do: (*Owner).putObject},
+		"put-object":     {weight: 4, whileAway: 1, do: (*Owner).putObject},
 		"encrypt-bucket": {options: []string{"kms"}, weight: 2, calm: true, do: (*Owner).encryptBucket},
 		"move-bucket":    {weight: 2, do: (*Owner).moveBucket},
 		"restore-bucket": {weight: 2, do: (*Owner).restoreBucket},

@@ -23,6 +23,8 @@ const (
 	Usable     Rule = "everything that is listed as available or complete can be used"
 	NamesFirst Rule = "no command destroys a last copy without naming it first"
 	Settles    Rule = "everything settles or shows a reason, and retries back off"
+
+	KeepsPromises Rule = "after a loss, what `mica status` has promised happens"
 )
 
 // Violation is a broken rule.
@@ -51,6 +53,10 @@ type Owner struct {
 	// Played has the steps that were not skipped.
 	Played Script
 
+	// absent has the hosts that are off for several steps, and automatic says that failover is automatic.
+	absent    []*absence
+	automatic bool
+
 	answers   answers
 	step      Step
 	stepBegan time.Time
@@ -66,6 +72,7 @@ func NewOwner(ctx context.Context, w World, hosts int, logf func(format string, 
 	o := &Owner{w: w, ctx: ctx, logf: logf, Patience: 40 * time.Minute, heal: func() {}}
 	o.api = &client.Client{Send: w.Send, Tries: 1} // the world decides which requests are repeated
 	o.expected = expected{instances: map[string]*instance{}, detached: map[string]*disk{}, snapshots: map[string]*snapshot{}}
+	o.keptDisks = map[string]bool{}
 	for n := range hosts {
 		o.hosts = append(o.hosts, fmt.Sprint("h", n+1))
 	}
@@ -99,11 +106,13 @@ func (o *Owner) Do(step Step) (err error) {
 	o.step, o.disturbed = step, false
 	o.Played = append(o.Played, step)
 	defer o.catch(&err)
+	op := operations[step.Op]
+	skipUnless(len(o.absent) == 0 || op.whileAway > 0 && op.whileAway <= len(o.hosts))
 	o.logf("%s", step)
 
 	time.Sleep(time.Second) // the model tells steps apart by their time
 	o.stepBegan = time.Now()
-	finish := operations[step.Op].do(o, step.Args)
+	finish := op.do(o, step.Args)
 	o.begin(step)
 	finish()
 	o.settle()
@@ -209,10 +218,10 @@ func (o *Owner) machine(word string) string {
 	if !ok && (word == Server || slices.Contains(o.hosts, word)) {
 		return word
 	}
-	if ok && name == "files" && o.files != nil {
+	if ok && name == "files" && o.files != nil && !o.files.away {
 		return o.filesPlace().HostName
 	}
-	if i := o.instances[name]; ok && i != nil {
+	if i := o.instances[name]; ok && i != nil && !i.away {
 		return o.hostOf(i)
 	}
 	return ""

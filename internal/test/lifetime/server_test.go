@@ -230,6 +230,11 @@ func (f imageFile) Import(_ context.Context, _ string, file io.Reader) error {
 }
 
 func ensure(tx *store.Tx) error {
+	if store.Servers.Get(tx, Server) == nil { // without a row, `mica status` would take each host for the server
+		if err := store.Servers.Put(tx, &model.Server{ID: Server, Name: Server}); err != nil {
+			return err
+		}
+	}
 	return errors.Join(control.RootAccount(tx, account, "key", "secret"), ec2.EnsureAccountNetwork(tx, account, region, []string{zone}))
 }
 

@@ -104,6 +104,18 @@ type SecondDisks interface {
 	Files(volume string) int
 }
 
+// Guardians is a World in which failover can be automatic.
+type Guardians interface {
+	// RunGuardians runs a guardian on each host from now on.
+	RunGuardians()
+}
+
+// Recoverable is a World whose server can begin a new log with its present state.
+type Recoverable interface {
+	// RecoverServer does what `mica cluster recover` does.
+	RecoverServer()
+}
+
 // Upgradable is a World that begins with an earlier release.
 type Upgradable interface {
 	// RollBackAsBefore runs that release's `mica rollback`, and reports false once the world is upgraded.

@@ -117,6 +117,14 @@ func (m *Machine) observe(instance string) hypervisor.Guest {
 	return hypervisor.Guest{State: hypervisor.Ended}
 }
 
+// Kill ends a guest's process at once, and reports whether it had one.
+func (m *Machine) Kill(instance string) bool {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	defer m.reap(instance)
+	return m.Crash(instance)
+}
+
 // Signal implements hypervisor.Hypervisor.
 func (m *Machine) Signal(ctx context.Context, instance string, epoch int64, s hypervisor.Signal) error {
 	m.mu.Lock()

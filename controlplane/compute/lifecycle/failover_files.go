@@ -1,0 +1,84 @@
+package lifecycle
+
+import (
+	"slices"
+
+	"github.com/micacloud/mica/controlplane/compute/copies"
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/aws/apierr"
+	"github.com/micacloud/mica/internal/aws/ids"
+)
+
+// FileSystemRecovers reports whether a file system is served elsewhere without a command if its host dies now.
+func FileSystemRecovers(r store.Reader, f *model.FileSystem) bool {
+	x := ReplicatedOf(r, f.ID)
+	switch {
+	case x.Home == nil || !GuardsFiles(r, f, x.Home):
+		return false
+	case x.Home.Storage != "":
+		return fileDestination(r, x.Volumes[0], func(h *model.Host) bool { return h.Storage == x.Home.Storage }) != ""
+	}
+	return f.Server.Host == x.Home.ID && f.Server.Guarded && isFreshEnough(r, f.ID, filesCopy(r, f))
+}
+
+// filesCopy returns the newest copy of a file system that another host can serve now, or nil.
+func filesCopy(r store.Reader, f *model.FileSystem) *copies.Copy {
+	v := store.Volumes.Get(r, f.Volume)
+	if v.From != "" || whyNotKept(r, v) != "" {
+		return nil
+	}
+
+	survives := survivesHost(r, v.Host)
+	return copies.Newest(r, []*model.Volume{v}, func(s *model.Snapshot) bool {
+		restored := *v
+		restored.SnapshotID = s.ID
+		takesIt := func(h *model.Host) bool { return h.ID != v.Host && !h.Cordoned }
+		return survives(s) && slices.ContainsFunc(RestoreHosts(r, &restored), takesIt)
+	})
+}
+
+// files fails a file system over, or leaves it with a reason.
+func (o *failover) files(f *model.FileSystem) error {
+	item := copies.ItemOf(store.Volumes.Get(o.tx, f.Volume))
+	c := filesCopy(o.tx, f)
+	switch {
+	case c == nil:
+		o.leave(item, nil, "it has no copy that another host can serve now")
+		return nil
+	case !o.wants(item.ID) && FileReplicaInterval(o.tx, f) == 0:
+		o.leave(item, c, notReplicated)
+		return nil
+	case !o.Ended(f.Server.Host == o.host.ID && f.Server.Guarded):
+		return apierr.New("IncorrectState", "%s may still serve the file system %s; "+
+			"turn that machine off, and repeat the command with --host-is-off", o.host.Name, f.ID)
+	}
+
+	item, err := failOverFiles(o.tx, f, c)
+	o.Returned = append(o.Returned, item)
+	return err
+}
+
+// failOverFiles returns a file system to a copy. The old disk has the last writes, and becomes another file system.
+func failOverFiles(tx *store.Tx, f *model.FileSystem, c *copies.Copy) (copies.Item, error) {
+	v := store.Volumes.Get(tx, f.Volume)
+	s := c.Of(v)
+	item := copies.ItemOf(v)
+	item.Saved, item.Snapshot = s.Created, s.ID
+
+	if err := cancelReplica(tx, f.ID); err != nil {
+		return item, err
+	}
+	if _, err := failPendingSnapshots(tx, v); err != nil {
+		return item, err
+	}
+	if err := moveFileSystem(tx, f, ""); err != nil {
+		return item, err
+	}
+
+	tags := asideTags(f.ID, "before the failover")
+	if err := putAsFileSystem(tx, keptDisk(tx, v), ids.New(ids.FileSystem), tags); err != nil {
+		return item, err
+	}
+	return item, reviveVolume(tx, v, s, model.RestoreClearing, v.Leftovers)
+}

@@ -1,0 +1,171 @@
+package lifecycle
+
+import (
+	"fmt"
+
+	"github.com/micacloud/mica/controlplane/compute/copies"
+	"github.com/micacloud/mica/controlplane/compute/scheduler"
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
+)
+
+// Loss says what follows if a machine dies. Each stage begins with the result of the stage before it.
+type Loss struct {
+	// ByItself has what the leader brings back without a command.
+	ByItself []copies.Item
+	// Waiting has the instances and file systems on shared storage that no other host takes, with the reason.
+	Waiting []copies.Item
+	// Failover has what a default failover brings back, and FailoverAll what a failover of everything adds.
+	Failover, FailoverAll []copies.Item
+	// Removal has what the permanent removal of the machine then restores or loses. Left says why no failover takes an item.
+	Removal []copies.Item
+}
+
+// RehearseLoss lets a machine die, and then runs the code of the automatic recovery, of the failover and of the removal. The
+// transaction must be discarded. Without a leader, nothing on local disks comes back by itself.
+func RehearseLoss(tx *store.Tx, m copies.Machine, hasLeader bool, policy scheduler.Policy) (loss Loss, err error) {
+	h := store.Hosts.Get(tx, m.Host)
+	if h == nil {
+		loss.Removal = copies.Without(tx, m)
+		return loss, nil
+	}
+
+	dead := *h
+	dead.Up, dead.UpChanged = false, tx.Now().Add(-FailoverDelay)
+	if err := store.Hosts.Put(tx, &dead); err != nil {
+		return loss, err
+	}
+	if hasLeader || h.Storage != "" {
+		if err := loss.rehearseRecovery(tx, &dead, policy); err != nil {
+			return loss, err
+		}
+	}
+	if h.Storage != "" {
+		loss.Removal = copies.Without(tx, m)
+		return loss, nil
+	}
+
+	request := FailoverRequest{Ended: func(bool) bool { return true }, Policy: policy}
+	first, err := FailOverHost(tx, h.ID, request)
+	if err != nil {
+		return loss, err
+	}
+	request.All = true
+	rest, err := FailOverHost(tx, h.ID, request)
+	if err != nil {
+		return loss, err
+	}
+	loss.Failover, loss.FailoverAll = first.Returned, rest.Returned
+
+	loss.Removal, err = reviveLost(tx, m, policy)
+	whyLeft := map[string]string{}
+	for _, item := range rest.Left {
+		whyLeft[item.ID] = item.Left
+	}
+	for n, item := range loss.Removal {
+		loss.Removal[n].Left = whyLeft[item.ID]
+	}
+	return loss, err
+}
+
+// rehearseRecovery does what the leader's loops do when a host is down and fenced.
+func (l *Loss) rehearseRecovery(tx *store.Tx, dead *model.Host, policy scheduler.Policy) error {
+	fenced := func(host string) bool { return host == dead.ID }
+	instances, fileSystems := ResidentsOf(tx, dead.ID)
+
+	for _, f := range fileSystems {
+		before := store.Volumes.Get(tx, f.Volume)
+		if step := FileSystemStep(tx, f.ID, tx.Now(), policy, fenced); step != nil {
+			if err := step(tx); err != nil {
+				return err
+			}
+		}
+
+		item := copies.ItemOf(before)
+		if after := store.Volumes.Get(tx, f.Volume); after.Holder() != dead.ID {
+			l.ByItself = append(l.ByItself, withCopy(tx, item, before, after))
+		} else if dead.Storage != "" {
+			item.Left = "no other host with the same storage can serve it"
+			l.Waiting = append(l.Waiting, item)
+		}
+	}
+
+	for _, i := range instances {
+		b := Boot(tx, i)
+		if b == nil || b.Host != dead.ID || i.Effective() != model.WantRunning {
+			continue
+		}
+		before := volumesOf(tx, i.ID)
+		if err := Recover(tx, i.ID, policy, fenced); err != nil {
+			return err
+		}
+
+		if next := Boot(tx, store.Instances.Get(tx, i.ID)); next.Epoch != b.Epoch {
+			l.ByItself = append(l.ByItself, recoveredItems(tx, i, next, before)...)
+		} else if dead.Storage != "" {
+			item := copies.InstanceItem(i)
+			item.Left = whyNotRecovered(tx, i, b, dead, policy)
+			l.Waiting = append(l.Waiting, item)
+		}
+	}
+	return nil
+}
+
+// recoveredItems describes an instance that Recover has given a new boot. before has its volumes as they were.
+func recoveredItems(r store.Reader, i *model.Instance, next *model.Boot, before []*model.Volume) []copies.Item {
+	items := []copies.Item{copies.InstanceItem(i)}
+	items[0].StartsOn = store.Hosts.Get(r, next.Host).Name
+	for _, v := range before {
+		item := withCopy(r, copies.ItemOf(v), v, store.Volumes.Get(r, v.ID))
+		if item.Snapshot == "" {
+			continue
+		}
+		items = append(items, item)
+		if v.ID == i.RootVolume {
+			items[0].Saved = item.Saved
+		}
+	}
+	return items
+}
+
+// withCopy adds to an item the snapshot to which its volume has returned, if it has.
+func withCopy(r store.Reader, item copies.Item, before, after *model.Volume) copies.Item {
+	if after != nil && after.Loading && !before.Loading {
+		item.Snapshot, item.Saved = after.SnapshotID, store.Snapshots.Get(r, after.SnapshotID).Created
+	}
+	return item
+}
+
+// whyNotRecovered says why Recover leaves an instance on a dead host with shared storage.
+func whyNotRecovered(tx *store.Tx, i *model.Instance, b *model.Boot, dead *model.Host, policy scheduler.Policy) string {
+	switch {
+	case i.AutoRecovery == "disabled":
+		return "its automatic recovery is disabled"
+	case !b.Guarded:
+		return "its host's guardian does not fence it"
+	}
+	_, why := scheduler.Place(View(tx, i.Region, policy), shelter(tx, i, b, dead))
+	return fmt.Sprintf("no other host has room: %s", why)
+}
+
+// FencedWithoutLeader returns the instances and file systems that guardians turn off while the cluster has no leader. It leaves
+// out those of one host.
+func FencedWithoutLeader(r store.Reader, besides string) (items []copies.Item) {
+	for h := range store.Hosts.List(r) {
+		if h.ID == besides || !h.Up || h.Storage == "" && !h.Guardian {
+			continue
+		}
+		instances, fileSystems := ResidentsOf(r, h.ID)
+		for _, i := range instances {
+			if b := Boot(r, i); b != nil && b.Host == h.ID && b.Guarded && b.Phase < model.PhaseEnded {
+				items = append(items, copies.InstanceItem(i))
+			}
+		}
+		for _, f := range fileSystems {
+			if f.Server.Host == h.ID && f.Server.Guarded {
+				items = append(items, copies.ItemOf(store.Volumes.Get(r, f.Volume)))
+			}
+		}
+	}
+	return items
+}
