@@ -41,7 +41,8 @@ func TestOutlook(t *testing.T) {
 			store.Hosts.Put(tx, &model.Host{Up: true, ID: "h2", Name: "b", Repository: "r2", Underlay: netip.MustParseAddr("10.0.0.2")}),
 			store.Snapshots.Put(tx, &model.Snapshot{ID: "s", Volume: "v", Repository: "r2", State: model.SnapshotCompleted, Created: saved}))
 	},
-		Outlook{Name: "a", Host: "h1", Server: "s1", StopsAPI: true, Lost: []Count{{copies.Bucket, 1}}, ByCommand: []Count{{copies.Volume, 1}}, Oldest: saved},
+		Outlook{Name: "a", Host: "h1", Server: "s1", StopsAPI: true, Lost: []Count{{copies.Bucket, 1}}, ByCommand: []Count{{copies.Volume, 1}}, Oldest: saved,
+			Commands: []string{"mica cluster recover", "mica host remove a --lost"}},
 		Outlook{Name: "b", Host: "h2", Server: "s2", Lost: []Count{{copies.Snapshot, 1}}})
 }
 
@@ -58,5 +59,6 @@ func TestSnapshotsAreUselessWithoutTheState(t *testing.T) {
 
 	check(func(tx *store.Tx) error {
 		return store.BackupPlans.Put(tx, &model.BackupPlan{ID: model.BackupPlanID, Enabled: true, Repository: "shared", Saved: saved})
-	}, Outlook{Name: "a", Host: "h1", Server: "s1", StopsAPI: true, OnlyState: true, ByCommand: []Count{{copies.Volume, 1}}, Oldest: saved}, other)
+	}, Outlook{Name: "a", Host: "h1", Server: "s1", StopsAPI: true, OnlyState: true, ByCommand: []Count{{copies.Volume, 1}}, Oldest: saved,
+		Commands: []string{"mica backup restore", "mica host remove a --lost"}}, other)
 }

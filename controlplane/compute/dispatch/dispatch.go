@@ -392,7 +392,7 @@ func (s *session) committed(r lifecycle.BootReport) (time.Time, bool) {
 }
 
 // LeaseLoop returns the leader's loop that marks hosts as down when their leases expire, and as up when they are renewed.
-// Every host gets a full lease from the start of the term.
+// Every host that is up gets a full lease from the start of the term.
 func (s *Server) LeaseLoop() reconcile.Loop {
 	var begun time.Time
 	pause := max(s.Lease/10, 10*time.Millisecond)
@@ -406,6 +406,9 @@ func (s *Server) LeaseLoop() reconcile.Loop {
 			last := s.seen[h.ID]
 			s.mu.Unlock()
 
+			if last.Before(begun) && !h.Up { // a new leader knows nothing that would revive it
+				continue
+			}
 			if last.Before(begun) {
 				last = begun
 			}

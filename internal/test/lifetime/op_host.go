@@ -147,6 +147,10 @@ func (o *Owner) maintain(args []string) func() {
 	var jobs []maintenance.Job
 	skipUnless(o.step.Fault != cordon && o.w.Admin(o.ctx, "GET "+adminapi.PathMaintenancePlan+"?all=true", nil, nil) == nil) // an earlier release has none
 	return func() {
+		for _, a := range o.absent { // the job goes on without a host only if that is cordoned
+			o.must(o.admin("POST /v1/hosts/" + a.host + "/cordon"))
+			defer func() { o.must(o.admin("POST /v1/hosts/" + a.host + "/uncordon")) }()
+		}
 		started := o.worked(o.w.Admin(o.ctx, "POST "+adminapi.PathMaintenance, maintenance.Request{Hosts: []string{h}, AllowStop: true}, nil))
 		o.await(func() string {
 			jobs = nil

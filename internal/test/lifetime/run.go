@@ -108,6 +108,7 @@ func (o *Owner) Do(step Step) (err error) {
 	defer o.catch(&err)
 	op := operations[step.Op]
 	skipUnless(len(o.absent) == 0 || op.whileAway > 0 && op.whileAway <= len(o.hosts))
+	skipUnless(step.Fault != cordon || len(o.hosts) > 1)
 	o.logf("%s", step)
 
 	time.Sleep(time.Second) // the model tells steps apart by their time
