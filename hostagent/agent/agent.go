@@ -272,7 +272,7 @@ func (a *Agent) Run(ctx context.Context) {
 		wg.Go(func() { a.exec.SaveRunTimes(ctx) })
 	}
 	wg.Go(func() { a.volumes.Run(ctx) })
-	wg.Go(func() { a.snapshots.loop.Run(ctx) })
+	wg.Go(func() { a.snapshots.run(ctx) })
 	if a.loading.can() {
 		wg.Go(func() { a.loading.loop.Run(ctx) })
 	}

@@ -49,6 +49,9 @@ func (s *snapshots) call(ctx context.Context, c *agentpb.RepositoryCall) ([]byte
 			return nil, err
 		}
 		c.Place = s.place.Where()
+		if r, _ := s.inPool(ctx, c.Id); r != nil {
+			c.Place = r.String()
+		}
 	}
 	result, err := snapshot.Caller{ImageFile: s.imageFile}.Call(ctx, c)
 	if err != nil {

@@ -108,6 +108,7 @@ func (a *Agent) lookAtHost(ctx context.Context) *agentpb.HostStatus {
 	s.Lans, s.Processor = a.checkLANs(), a.status.processor.Load()
 	s.Repository, s.RepositoryPlace = a.snapshots.repository(ctx)
 	s.PeerCopies = a.snapshots.peerCopies(ctx)
+	s.PoolRepositories = a.snapshots.reportPoolRepositories(ctx)
 	if drives := a.status.drives.Load(); drives != nil {
 		s.Drives = *drives
 	}
@@ -171,6 +172,9 @@ func matters(old, now *agentpb.HostStatus) bool {
 		return true
 	}
 	if !proto.Equal(old.Processor, now.Processor) || !proto.Equal(old.Encryption, now.Encryption) || !proto.Equal(old.Edge, now.Edge) {
+		return true
+	}
+	if !slices.EqualFunc(old.PoolRepositories, now.PoolRepositories, func(a, b *agentpb.PoolRepository) bool { return proto.Equal(a, b) }) {
 		return true
 	}
 	far := func(a, b int64) bool { return max(a-b, b-a) > max(a/10, 64) }

@@ -57,8 +57,18 @@ const reserveForGuestsMiB = 4096
 
 // hasRoomForOthers fails if other machines' data would take the space that this host's own guests need.
 func hasRoomForOthers(place string) error {
-	if size, free, err := space(place); filepath.IsAbs(place) && err == nil && free <= min(size/20, reserveForGuestsMiB) {
+	if room, known := roomForOthers(place); known && room == 0 {
+		_, free, _ := space(place)
 		return fmt.Errorf("%w: %s has only %d MiB left", repository.ErrFull, place, free)
 	}
 	return nil
+}
+
+// roomForOthers returns how many more bytes other machines may store in a place. That is unknown for a bucket.
+func roomForOthers(place string) (bytes int64, known bool) {
+	size, free, err := space(place)
+	if !filepath.IsAbs(place) || err != nil {
+		return 0, false
+	}
+	return max(free-min(size/20, reserveForGuestsMiB), 0) << 20, true
 }

@@ -12,12 +12,12 @@ import (
 // Hosts read each other's repositories. A volume is fetched from another host in full before a guest gets it, so a running guest
 // never depends on another host.
 
-// own returns this host's repository, if it has that ID.
+// own returns this host's snapshot repository or that of one of its pools, if it has that ID.
 func (s *snapshots) own(ctx context.Context, id string) (*repository.Repository, error) {
 	if s.maker == nil {
 		return nil, errNoRepository
 	}
-	r, err := s.place.Repository(ctx)
+	r, err := s.holding(ctx, id)
 	if err == nil && r.ID != id {
 		return nil, fmt.Errorf("this host uses the repository %s instead of %s", r.ID, id)
 	}
@@ -50,7 +50,7 @@ func (s *snapshots) readLine(ctx context.Context, want *agentpb.Volume, read fun
 	r, done := (*repository.Repository)(nil), func() {}
 	if want.SnapshotAt != nil {
 		r, done, err = s.openPeer(ctx, want.SnapshotAt)
-	} else if r, err = s.place.Repository(ctx); err == nil {
+	} else if r, err = s.holding(ctx, want.SnapshotRepository); err == nil {
 		err = r.Reach(ctx)
 	}
 	if err != nil {

@@ -144,7 +144,7 @@ func (a *Agent) changePool(ctx context.Context, c *agentpb.ChangePool) ([]byte, 
 			err = images.RelocatePool(c.Name, c.Path)
 		}
 	case agentpb.ChangePool_REMOVE:
-		err = images.RemovePool(c.Name, false)
+		err = a.removePool(c.Name)
 	case agentpb.ChangePool_REMOVE_LOST:
 		if err = a.checkUnused(c.Name); err == nil {
 			err = images.RemovePool(c.Name, true)

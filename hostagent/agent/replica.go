@@ -5,11 +5,15 @@ import (
 	"errors"
 	"fmt"
 	"sync"
+	"time"
 
-	"github.com/micacloud/mica/hostagent/storage/snapshot"
+	"golang.org/x/time/rate"
+
 	"github.com/micacloud/mica/imagestore"
 	"github.com/micacloud/mica/imagestore/repository"
+	"github.com/micacloud/mica/internal/base/backoff"
 	"github.com/micacloud/mica/internal/base/longlock"
+	"github.com/micacloud/mica/internal/base/loop"
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
@@ -22,28 +26,21 @@ type replicas struct {
 	sending   sync.Map // the instances whose guests are being read
 	// receiving is held for reading during each write of another host. A collection waits for those writes.
 	receiving longlock.RWMutex
+
+	loop      *loop.Loop[string] // sends them; the loop of the snapshots passes their keys on
+	bandwidth *rate.Limiter
+	pools     poolRepositories
 }
 
-func (s *snapshots) noteInheritedReplicas() {
+func (s *snapshots) setUpReplicas() {
+	s.replicas.loop = &loop.Loop[string]{
+		Name: "replica", Do: s.sendReplica, Keys: s.replicaKeys, Resync: 6 * s.a.cfg.Resync, Workers: 4, Timeout: 30 * 24 * time.Hour,
+		Backoff: backoff.Between(time.Second, time.Minute), Log: s.a.cfg.Log,
+	}
+	s.replicas.bandwidth = rate.NewLimiter(rate.Inf, 2*repository.BlockSize)
+
 	s.replicas.inherited = map[string]bool{}
 	s.a.set.Each("snapshot/", func(i *agentpb.Item) { s.replicas.inherited[i.GetSnapshot().Id] = i.GetSnapshot().Replica })
-}
-
-// prepareReplica completes the job of a replica. It connects before the moment is fixed, so that the guest is not held for a peer that
-// is away. Call done after the job.
-func (s *snapshots) prepareReplica(ctx context.Context, j *snapshot.Job) (done func(), err error) {
-	j.Written = j.Written || s.replicas.inherited[j.Id]
-	if j.To == nil {
-		return func() {}, nil
-	}
-	if s.a.mover == nil {
-		return nil, errors.New("this host cannot connect to other hosts")
-	}
-	j.Repository, done, err = s.a.mover.OpenInbox(ctx, j.To, j.Id)
-	if err != nil {
-		return nil, fmt.Errorf("%v", err) // the peer may not have its assignment yet, so the error must not be final
-	}
-	return done, nil
 }
 
 // holdsGuest reports whether a boot must wait for the end of its guest's replica, which the servers have canceled.
@@ -61,18 +58,15 @@ func (s *snapshots) inbox(ctx context.Context, id, host string) (repository.Blob
 	if err != nil {
 		return nil, err
 	}
-	return r.Inbox(func(folder string, write func() error) error {
+	admit := func(folder string, write func() error) error {
 		s.replicas.receiving.RLock()
 		defer s.replicas.receiving.RUnlock()
 		if s.a.set.Item("replica/"+folder).GetIncomingReplica().GetHost() != host {
 			return fmt.Errorf("no replica %s is expected from host %s", folder, host)
 		}
-
-		if err := hasRoomForOthers(r.String()); err != nil {
-			return err
-		}
 		return write()
-	}), nil
+	}
+	return r.Inbox(admit, func() (int64, bool) { return roomForOthers(r.String()) }), nil
 }
 
 // awaitAdmittedWrites returns when the writes to canceled replicas have ended.

@@ -21,7 +21,7 @@ import (
 // point-in-time view of a guest at a time.
 func (s *snapshots) make(ctx context.Context, want *agentpb.Snapshot) (again time.Duration, err error) {
 	of := cmp.Or(s.a.set.Volume(want.VolumeId).GetInstanceId(), want.VolumeId)
-	if !s.take(of) {
+	if want.Replica && s.isStarting(of) || !s.take(of) {
 		return 200 * time.Millisecond, nil
 	}
 	defer func() { s.free(of, again) }()
@@ -36,7 +36,7 @@ func (s *snapshots) make(ctx context.Context, want *agentpb.Snapshot) (again tim
 	reading, cancel := context.WithCancelCause(ctx)
 	defer cancel(nil)
 	var jobs, files []*snapshot.Job // read through the guest, and without it
-	for _, x := range s.together(ctx, of, g) {
+	for _, x := range s.together(ctx, want.Replica, of, g) {
 		reader := s.readerOf(x.VolumeId, g)
 		at, err := s.file(ctx, x.VolumeId, reader)
 		if err == nil {
@@ -65,6 +65,15 @@ func (s *snapshots) make(ctx context.Context, want *agentpb.Snapshot) (again tim
 	}
 	s.reading(files, func() { cancel(boot.ErrNotYet) })
 	defer s.reading(files, nil)
+	if want.Replica {
+		// A start that came before the files were registered has not canceled their reading.
+		if s.isStarting(of) {
+			return 200 * time.Millisecond, nil
+		}
+		if err := s.finishLoading(reading, files); err != nil {
+			return s.ended(ctx, want, 0, err), nil
+		}
+	}
 	if len(jobs) > 0 {
 		for _, cd := range files {
 			cd.Begun()
@@ -145,10 +154,13 @@ func (s *snapshots) guest(ctx context.Context, instance string) (found snapshot.
 
 // together returns the snapshots that can be taken at one point in time: at most one for each volume, and all or none
 // of the snapshots that share a Moment. Snapshots that wait for their guest's reboot are left out until it has
-// rebooted.
-func (s *snapshots) together(ctx context.Context, of string, g snapshot.Guest) (out []*agentpb.Snapshot) {
+// rebooted. They are either all replicas, or none.
+func (s *snapshots) together(ctx context.Context, replicas bool, of string, g snapshot.Guest) (out []*agentpb.Snapshot) {
 	var all []*agentpb.Snapshot
 	s.a.set.Each("snapshot/", func(i *agentpb.Item) { all = append(all, i.GetSnapshot()) })
+	all = slices.DeleteFunc(all, func(x *agentpb.Snapshot) bool { return x.Replica != replicas })
+	slices.SortFunc(all, func(a, b *agentpb.Snapshot) int { return cmp.Compare(a.VolumeId, b.VolumeId) })
+
 	moments := map[string][]*agentpb.Snapshot{}
 	for _, x := range all {
 		if x.VolumeId != "" && cmp.Or(s.a.set.Volume(x.VolumeId).GetInstanceId(), x.VolumeId) == of && s.a.reports.snapshotState(x.Id) == agentpb.SnapshotStatus_PENDING {
@@ -203,7 +215,7 @@ func (s *snapshots) file(ctx context.Context, volume string, g snapshot.Guest) (
 	if err == nil && v.Source != "" && want != nil {
 		if g == (snapshot.Guest{}) {
 			err = s.a.loading.ready(ctx, want)
-		} else if s.away(ctx) { // QEMU would block on its reads from the repository
+		} else if s.away(ctx, want) { // QEMU would block on its reads from the repository
 			err = boot.ErrNotYet
 		}
 	}
@@ -237,9 +249,9 @@ func (s *snapshots) file(ctx context.Context, volume string, g snapshot.Guest) (
 	return v.Location, err
 }
 
-// away reports whether the repository is unreachable.
-func (s *snapshots) away(ctx context.Context) bool {
-	r, err := s.place.Repository(ctx)
+// away reports whether the repository from which a volume loads is unreachable.
+func (s *snapshots) away(ctx context.Context, want *agentpb.Volume) bool {
+	r, err := s.holding(ctx, want.SnapshotRepository)
 	if err == nil {
 		err = r.Reach(ctx)
 	}
@@ -310,7 +322,10 @@ func (s *snapshots) ended(ctx context.Context, want *agentpb.Snapshot, stored in
 	case s.final(want, err):
 		s.a.cfg.Log.Error("snapshot failed", "snapshot", want.Id, "volume", want.VolumeId, "err", err)
 		status.State, status.Message = agentpb.SnapshotStatus_FAILED, err.Error()
-		s.removeFailed(ctx, want.Id)
+		status.NoRoom = want.Replica && errors.Is(err, repository.ErrFull)
+		if !want.Resumable {
+			s.removeFailed(ctx, want.Id)
+		}
 	default:
 		s.a.cfg.Log.Warn("retrying a snapshot", "snapshot", want.Id, "volume", want.VolumeId, "err", err)
 		status.Message = err.Error()

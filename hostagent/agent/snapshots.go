@@ -65,12 +65,20 @@ func newSnapshots(a *Agent) *snapshots {
 		dir := filepath.Join(a.cfg.DataDir, "simulated-snapshots")
 		s.place = &snapshot.Place{Location: dir, Known: filepath.Join(dir, ".known")}
 	}
-	s.noteInheritedReplicas()
+	s.setUpReplicas()
 	s.loop = &loop.Loop[string]{
 		Name: "snapshot", Do: s.do, Keys: s.keys, Resync: 6 * a.cfg.Resync, Workers: 4, Timeout: 7 * 24 * time.Hour,
 		Backoff: backoff.Between(time.Second, time.Minute), Log: a.cfg.Log,
 	}
 	return s
+}
+
+// run creates and collects snapshots until ctx ends.
+func (s *snapshots) run(ctx context.Context) {
+	var wg sync.WaitGroup
+	wg.Go(func() { s.replicas.loop.Run(ctx) })
+	s.loop.Run(ctx)
+	wg.Wait()
 }
 
 func (s *snapshots) keys() iter.Seq[string] {
@@ -106,7 +114,7 @@ func (s *snapshots) wanted(volume string) (wanted bool) {
 }
 
 // ready implements boot.Executor.Ready. It delays a guest's start so that a snapshot that was requested before the
-// start contains none of the guest's writes.
+// start contains none of the guest's writes. A replica gives way instead.
 func (s *snapshots) ready(b *agentpb.Boot) error {
 	var waits error
 	s.a.set.Each("snapshot/", func(i *agentpb.Item) {
@@ -115,7 +123,7 @@ func (s *snapshots) ready(b *agentpb.Boot) error {
 		begun := s.begun[x.Id]
 		s.mu.Unlock()
 		writable := hasVolume(b, x.VolumeId) && !s.a.set.Volume(x.VolumeId).GetCd()
-		if !begun && writable && s.a.reports.snapshotState(x.Id) == agentpb.SnapshotStatus_PENDING {
+		if !begun && writable && !x.Replica && s.a.reports.snapshotState(x.Id) == agentpb.SnapshotStatus_PENDING {
 			s.loop.Hint(i.Key)
 			waits = boot.ErrNotYet
 		}
@@ -177,6 +185,10 @@ func (s *snapshots) do(ctx context.Context, key string) (time.Duration, error) {
 		stored, err := s.copy(ctx, want)
 		return s.ended(ctx, want, stored, err), nil
 	}
+	if want.Replica {
+		s.replicas.loop.Hint(key)
+		return 0, nil
+	}
 	return s.make(ctx, want)
 }
 
@@ -212,13 +224,8 @@ func (s *snapshots) collect(ctx context.Context, l *agentpb.Line) error {
 			return nil
 		}
 		s.awaitAdmittedWrites()
-		key, err := s.a.lineKey(ctx, l.Deleted[0], l.Key)
-		switch {
-		case err == nil:
-			gone, err = s.maker.Collect(ctx, l, key)
-		case errors.Is(err, errKeyGone): // the line's other snapshots are unreadable too
-			gone, err = l.Deleted, s.maker.Discard(ctx, l)
-		}
+		var err error
+		gone, err = s.removeBlocks(ctx, l)
 		if errors.Is(err, repository.ErrStale) || errors.Is(err, repository.ErrReadOnly) || errors.Is(err, snapshot.ErrNotOwner) {
 			err = nil // a newer list is on its way, or a restored cloud may not delete yet
 		} else if err == nil {
@@ -234,6 +241,28 @@ func (s *snapshots) collect(ctx context.Context, l *agentpb.Line) error {
 		s.a.reports.snapshot(&agentpb.SnapshotStatus{Id: id, State: agentpb.SnapshotStatus_GONE})
 	}
 	return nil
+}
+
+// removeBlocks returns the deleted snapshots of a line of which nothing is left.
+func (s *snapshots) removeBlocks(ctx context.Context, l *agentpb.Line) (gone []string, err error) {
+	if _, err := s.holding(ctx, l.Repository); err != nil {
+		return nil, err
+	}
+	pool, _ := s.inPool(ctx, l.Repository)
+
+	key, err := s.a.lineKey(ctx, l.Deleted[0], l.Key)
+	unreadable := errors.Is(err, errKeyGone) // so are the line's other snapshots
+	switch {
+	case unreadable && pool != nil:
+		return l.Deleted, snapshot.DiscardIn(ctx, pool, l)
+	case unreadable:
+		return l.Deleted, s.maker.Discard(ctx, l)
+	case err != nil:
+		return nil, err
+	case pool != nil:
+		return snapshot.CollectIn(ctx, pool, l, key)
+	}
+	return s.maker.Collect(ctx, l, key)
 }
 
 // within reports whether every element of some is in others.

@@ -147,8 +147,7 @@ func (l *loading) readable(ctx context.Context, want *agentpb.Volume) error {
 
 // serve has the block server serve a volume's snapshot, to its guest and to the programs of this host.
 func (l *loading) serve(ctx context.Context, want *agentpb.Volume) error {
-	place := l.a.snapshots.place
-	r, err := place.Repository(ctx)
+	r, err := l.a.snapshots.holding(ctx, want.SnapshotRepository)
 	if err != nil {
 		return err
 	}
@@ -264,22 +263,27 @@ func (l *loading) complete(ctx context.Context, want *agentpb.Volume) error {
 	}
 	ctx, cancel := context.WithTimeout(ctx, time.Second)
 	defer cancel()
-	done := l.a.fetches.wait(ctx, "complete "+want.Id, func(ctx context.Context, _ string) error {
-		if err := l.a.snapshots.keepVariables(ctx, want); err != nil { // before the servers release the snapshot
-			return err
-		}
-		passphrase, err := l.a.passphrase(ctx, want)
-		if err == nil && passphrase != "" {
-			return l.a.cfg.Images.Encrypted(string(passphrase)).Complete(ctx, want.Id)
-		} else if err == nil {
-			err = l.a.cfg.Images.Complete(ctx, want.Id)
-		}
-		return err
-	})
+	done := l.a.fetches.wait(ctx, "complete "+want.Id, func(ctx context.Context, _ string) error { return l.copyRest(ctx, want) })
 	if done == nil {
 		return nil
 	}
 	return done.err
+}
+
+// copyRest does the work of complete, and returns when it has ended.
+func (l *loading) copyRest(ctx context.Context, want *agentpb.Volume) error {
+	if err := l.a.snapshots.keepVariables(ctx, want); err != nil { // before the servers release the snapshot
+		return err
+	}
+	passphrase, err := l.a.passphrase(ctx, want)
+	if err != nil {
+		return err
+	}
+
+	if passphrase != "" {
+		return l.a.cfg.Images.Encrypted(string(passphrase)).Complete(ctx, want.Id)
+	}
+	return l.a.cfg.Images.Complete(ctx, want.Id)
 }
 
 // noFile returns the error for a missing file of a volume that guests have written to. Such a file is not created

@@ -1,6 +1,7 @@
 package repository
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -19,6 +20,8 @@ type batch struct {
 	todo  []byte
 	known map[int64]hash
 	me    uint16
+
+	leftovers map[int64][]leftover
 
 	mu     sync.Mutex
 	next   int64 // the first block that no worker has taken
@@ -104,14 +107,20 @@ func (b *batch) block(ctx context.Context, requests *errgroup.Group, i int64, pl
 		return fmt.Errorf("read the disk at %d: %w", off, err)
 	}
 	name, end := blockName(b.Snapshot, b.p, i), off+int64(len(plain))
+	h, isNew := b.assign(i, plain)
 	switch {
-	case !b.isNew(i, plain):
+	case !isNew:
 		b.sent.spare(name)
 	case b.sent != nil:
 		b.stored.Add(int64(b.sent.stored(b.p*b.m.Span + i)))
 	default:
 		buf := newBuffer()
 		sealed := b.seal(name, plain, buf[:])
+		if b.Pace != nil {
+			if err := b.Pace(ctx, len(sealed)); err != nil {
+				return cmp.Or(context.Cause(ctx), err)
+			}
+		}
 		release, err := b.window.acquire(ctx)
 		if err != nil {
 			return err
@@ -123,6 +132,9 @@ func (b *batch) block(ctx context.Context, requests *errgroup.Group, i int64, pl
 			}
 			buf.free()
 			b.stored.Add(int64(len(sealed)))
+			if b.Checkpoint != nil {
+				b.arrived.add(b.p, i, h, len(sealed))
+			}
 			b.report(end)
 			return nil
 		})
@@ -132,21 +144,28 @@ func (b *batch) block(ctx context.Context, requests *errgroup.Group, i int64, pl
 	return nil
 }
 
-// isNew records the owner of a block, and reports whether that is this snapshot.
-func (b *batch) isNew(i int64, plain []byte) bool {
+// assign records the owner of a block, and reports whether that is this snapshot.
+func (b *batch) assign(i int64, plain []byte) (h hash, isNew bool) {
 	if isZero(plain) {
 		b.x.owner[i] = 0
-		return false
+		return h, false
 	}
-	h := b.hasher.sum(plain)
+	h = b.hasher.sum(plain)
 	if k, ok := b.known[i]; ok && (k == h || k.legacy && k == b.hasher.legacySum(plain)) {
-		return false
+		return h, false
 	}
-	b.x.owner[i] = b.me
+
 	b.mu.Lock()
 	defer b.mu.Unlock()
+	for _, old := range b.leftovers[i] {
+		if old.hash == h {
+			b.x.owner[i] = b.x.number(old.owner)
+			return h, false
+		}
+	}
+	b.x.owner[i] = b.me
 	b.hashes = appendHash(b.hashes, i, h)
-	return true
+	return h, true
 }
 
 // report tells the caller of progress. Requests end in any order, but the progress never goes back.

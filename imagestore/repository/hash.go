@@ -7,6 +7,7 @@ import (
 	"crypto/hmac"
 	"crypto/sha256"
 	"encoding/binary"
+	"iter"
 	"slices"
 	"sync"
 )
@@ -60,19 +61,36 @@ func (w *writer) hashes(ctx context.Context, x *piece, p int64) (map[int64]hash,
 	var mu sync.Mutex
 	out := map[int64]hash{}
 	return out, each(ctx, w.window, x.owners, func(ctx context.Context, owner string) error {
-		b, err := w.part(ctx, hashName(owner, p))
-		if is[*DamagedError](err) {
-			return nil
-		}
+		records, err := w.hashRecords(ctx, owner, p)
 		number := uint16(slices.Index(x.owners, owner) + 1)
 		mu.Lock()
 		defer mu.Unlock()
-		for ; len(b) >= hashRecord; b = b[hashRecord:] {
-			marked := binary.LittleEndian.Uint16(b)
-			if i := marked &^ gmacFlag; int(i) < len(x.owner) && x.owner[i] == number {
-				out[int64(i)] = hash{sum: [16]byte(b[2:]), legacy: marked&gmacFlag == 0}
+		for i, h := range decodeHashes(records) {
+			if int(i) < len(x.owner) && x.owner[i] == number {
+				out[i] = h
 			}
 		}
 		return err
 	})
+}
+
+// hashRecords returns the hashes of a snapshot's own blocks in a piece. An interrupted snapshot has them only in its checkpoints.
+func (l *Line) hashRecords(ctx context.Context, owner string, p int64) ([]byte, error) {
+	records, err := l.part(ctx, hashName(owner, p))
+	if is[*DamagedError](err) {
+		return l.checkpointed(ctx, owner, p)
+	}
+	return records, err
+}
+
+// decodeHashes yields the number of each record's block, and its hash.
+func decodeHashes(records []byte) iter.Seq2[int64, hash] {
+	return func(yield func(int64, hash) bool) {
+		for b := records; len(b) >= hashRecord; b = b[hashRecord:] {
+			marked := binary.LittleEndian.Uint16(b)
+			if !yield(int64(marked&^gmacFlag), hash{sum: [16]byte(b[2:]), legacy: marked&gmacFlag == 0}) {
+				return
+			}
+		}
+	}
 }

@@ -7,15 +7,16 @@ import (
 )
 
 // Inbox is Shared for a host that writes snapshots into this repository. admit decides about each write to a snapshot's folder, and
-// makes it by calling write.
-func (r *Repository) Inbox(admit func(folder string, write func() error) error) Blobs {
-	return inbox{r.Shared(), r, admit}
+// makes it by calling write. room returns how many more bytes other hosts may store, or false if there is no known limit.
+func (r *Repository) Inbox(admit func(folder string, write func() error) error, room func() (int64, bool)) Blobs {
+	return inbox{r.Shared(), r, admit, room}
 }
 
 type inbox struct {
 	Blobs
 	r     *Repository
 	admit func(folder string, write func() error) error
+	room  func() (int64, bool)
 }
 
 func (b inbox) change(name string, write func() error) error {
@@ -28,6 +29,9 @@ func (b inbox) change(name string, write func() error) error {
 
 // Put implements Blobs.
 func (b inbox) Put(ctx context.Context, name string, blob []byte) error {
+	if room, known := b.room(); known && room < int64(len(blob)) {
+		return fmt.Errorf("%w: the rest of %s is reserved for its host's guests", ErrFull, b.r)
+	}
 	return b.change(name, func() error { return b.r.putBlob(ctx, name, blob) })
 }
 
@@ -35,6 +39,9 @@ func (b inbox) Put(ctx context.Context, name string, blob []byte) error {
 func (b inbox) Delete(ctx context.Context, name string) error {
 	return b.change(name, func() error { return b.r.blobs.Delete(ctx, name) })
 }
+
+// Room returns how many more bytes the repository accepts, or false if that is unknown.
+func (b inbox) Room() (int64, bool) { return b.room() }
 
 // Sync implements Blobs.
 func (b inbox) Sync(ctx context.Context) error { return b.r.blobs.Sync(ctx) }

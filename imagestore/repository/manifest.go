@@ -20,6 +20,7 @@ type Manifest struct {
 	Owners  []string // the snapshots whose blocks it has, itself included
 	Pieces  []byte   // a bit for each piece that is there; others are zeros only
 	Stored  int64    // bytes that it put into the repository
+	Data    int64    `json:",omitempty"` // bytes of its blocks that are not zero; older releases leave it out
 	Files   []string `json:",omitempty"` // names of the files that it carries
 }
 
@@ -54,6 +55,16 @@ func (p *piece) number(owner string) uint16 {
 	}
 	p.owners = append(p.owners, owner)
 	return uint16(len(p.owners))
+}
+
+// used counts the blocks that are not zero.
+func (p *piece) used() (blocks int64) {
+	for _, o := range p.owner {
+		if o != 0 {
+			blocks++
+		}
+	}
+	return blocks
 }
 
 // tidy takes away owners that have no block any more, and reports whether any is left.

@@ -43,6 +43,14 @@ type window struct {
 
 func newWindow(most int) *window { return &window{most: most, limit: min(most, initialRequests)} }
 
+// StartSlowly makes the repository begin with few requests at once. On a slow link, many requests would all finish late, and an
+// interruption would lose them all.
+func (r *Repository) StartSlowly() {
+	r.window.mu.Lock()
+	defer r.window.mu.Unlock()
+	r.window.limit = min(r.window.limit, fewestRequests)
+}
+
 // acquire waits for a slot. The caller calls release when its request has ended.
 func (w *window) acquire(ctx context.Context) (release func(), err error) {
 	if ctx.Err() != nil {

@@ -26,11 +26,18 @@ type New struct {
 	// Files are small files that belong to the disk, by name.
 	Files map[string][]byte
 
+	// Reuses lists interrupted snapshots of the line. The snapshot refers to their blocks where they are equal to its own.
+	Reuses []string
+	// Checkpoint, unless it is nil, makes the snapshot usable in a later one's Reuses. It is called with the bytes that are durable.
+	Checkpoint func(stored int64)
+	// Pace is called before each block is stored, and may delay it. It may be nil.
+	Pace func(ctx context.Context, bytes int) error
+
 	sent *upload // the disk, if its blocks are in the snapshot's folder already
 }
 
 // Write makes a snapshot. Until its manifest is there, which comes last, it is none: what is left of
-// a Write that ended early is for Remove.
+// a Write that ended early is for Remove, or for New.Reuses.
 func (l *Line) Write(ctx context.Context, n New, disk Source) (*Manifest, error) {
 	if err := valid(n.Snapshot); err != nil {
 		return nil, err
@@ -53,26 +60,38 @@ func (l *Line) Write(ctx context.Context, n New, disk Source) (*Manifest, error)
 		}
 		w.parent, m.Block, m.Span = p, p.Block, p.Span
 	}
-	owners := map[string]bool{}
+
+	if err := w.withCheckpoints(ctx, w.writePieces); err != nil {
+		return nil, err
+	}
+	return m, w.finish(ctx)
+}
+
+// writePieces stores the blocks and the pieces, and completes the manifest in memory.
+func (w *writer) writePieces(ctx context.Context) error {
+	m, owners := w.m, map[string]bool{}
 	m.Pieces = make([]byte, (m.pieces()+7)/8)
 	for p := range m.pieces() {
 		x, err := w.piece(ctx, p)
 		if err != nil {
-			return nil, err
+			return err
 		}
 		if !x.tidy() {
 			continue
 		}
-		if _, err := l.put(ctx, pieceName(n.Snapshot, p), x.encode()); err != nil {
-			return nil, err
+		if _, err := w.put(ctx, pieceName(w.Snapshot, p), x.encode()); err != nil {
+			return err
 		}
+
 		m.Pieces[p/8] |= 1 << (p % 8)
+		m.Data += x.used() * m.Block
 		for _, o := range x.owners {
 			owners[o] = true
 		}
 	}
+
 	m.Owners, m.Stored = slices.Sorted(maps.Keys(owners)), w.stored.Load()
-	return m, w.finish(ctx)
+	return nil
 }
 
 type writer struct {
@@ -82,6 +101,8 @@ type writer struct {
 	m      *Manifest
 	parent *Manifest // nil for none
 	stored atomic.Int64
+
+	arrived arrivals
 }
 
 func (w *writer) finish(ctx context.Context) error {
@@ -165,6 +186,9 @@ func (w *writer) piece(ctx context.Context, p int64) (*piece, error) {
 		return x, nil
 	}
 	b := &batch{writer: w, p: p, x: x, todo: todo, known: known, me: x.number(w.Snapshot)}
+	if b.leftovers, err = w.leftoversFor(ctx, p, todo); err != nil {
+		return nil, err
+	}
 	if err := b.run(ctx); err != nil {
 		return nil, err
 	}

@@ -48,20 +48,40 @@ func (m *Mover) answerWrite(ctx context.Context, id, host string, in blobRequest
 	if err != nil {
 		return response{Error: err.Error()}, nil
 	}
-	return response{Run: m.run()}, nil
+
+	out := response{Run: m.run()}
+	if limited, ok := blobs.(interface{ Room() (int64, bool) }); ok && in.Delete != "" {
+		if room, known := limited.Room(); known {
+			out.Room = &room
+		}
+	}
+	return out, nil
 }
 
-// OpenInbox opens another host's repository, to write a snapshot that it expects from this host. Call done afterwards.
-func (m *Mover) OpenInbox(ctx context.Context, at *agentpb.PeerRepository, snapshot string) (r *repository.Repository, done func(), err error) {
+// An Inbox is another host's repository, opened to write a snapshot that the host expects.
+type Inbox struct {
+	Repository *repository.Repository
+	// Room is how many bytes it accepted when it was opened. It is nil for a bucket, and for a host of an older release.
+	Room  *int64
+	Close func()
+}
+
+// OpenInbox opens another host's repository, to write a snapshot that it expects from this host.
+func (m *Mover) OpenInbox(ctx context.Context, at *agentpb.PeerRepository, snapshot string) (Inbox, error) {
 	remote := &remoteInbox{remoteBlobs: &remoteBlobs{peers: m.Peers, at: at}}
-	if err = remote.Delete(ctx, snapshot+"/probe"); err == nil {
-		r, err = repository.Open(ctx, remote, at.Id)
-	}
+	probe, err := remote.change(ctx, blobRequest{Delete: snapshot + "/probe"})
 	if err != nil {
 		remote.close()
-		return nil, nil, err
+		return Inbox{}, err
 	}
-	return r, remote.close, nil
+
+	r, err := repository.Open(ctx, remote, at.Id)
+	if err != nil {
+		remote.close()
+		return Inbox{}, err
+	}
+	r.StartSlowly()
+	return Inbox{Repository: r, Room: probe.Room, Close: remote.close}, nil
 }
 
 // remoteInbox adds writing to remoteBlobs. It fails once the other host's agent has restarted.
@@ -72,14 +92,19 @@ type remoteInbox struct {
 }
 
 func (r *remoteInbox) write(ctx context.Context, in blobRequest) error {
+	_, err := r.change(ctx, in)
+	return err
+}
+
+func (r *remoteInbox) change(ctx context.Context, in blobRequest) (response, error) {
 	out, _, err := r.ask(ctx, in)
 	if err != nil {
-		return err
+		return out, err
 	}
 	if r.first.Do(func() { r.run = out.Run }); out.Run != r.run || out.Run == "" {
-		return fmt.Errorf("%w: host %s has restarted", repository.ErrAbsent, r.at.Host)
+		return out, fmt.Errorf("%w: host %s has restarted", repository.ErrAbsent, r.at.Host)
 	}
-	return nil
+	return out, nil
 }
 
 // Put implements repository.Blobs.

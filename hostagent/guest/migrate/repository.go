@@ -7,6 +7,7 @@ import (
 	"io"
 	"iter"
 	"net"
+	"strings"
 	"sync"
 	"time"
 
@@ -159,6 +160,8 @@ func (r *remoteBlobs) ask(ctx context.Context, in blobRequest) (response, []byte
 		switch {
 		case err == nil && out.Absent:
 			return out, nil, repository.ErrNotFound
+		case err == nil && strings.HasPrefix(out.Error, repository.ErrFull.Error()):
+			return out, nil, fmt.Errorf("%w%s", repository.ErrFull, strings.TrimPrefix(out.Error, repository.ErrFull.Error()))
 		case err == nil && out.Error != "":
 			return out, nil, fmt.Errorf("%w: host %s reports: %s", repository.ErrAbsent, r.at.Host, out.Error)
 		case err == nil:

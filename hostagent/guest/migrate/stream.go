@@ -54,6 +54,7 @@ type response struct {
 	Absent bool     `json:"absent,omitempty"` // the file or blob does not exist
 	Names  []string `json:"names,omitempty"`  // of blobs
 	Run    string   `json:"run,omitempty"`    // see Mover.run
+	Room   *int64   `json:"room,omitempty"`   // the bytes that a repository still accepts; in the answer to a deletion
 }
 
 // maxFrame bounds what the other host may send at once.

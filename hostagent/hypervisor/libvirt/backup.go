@@ -45,7 +45,8 @@ func (d *Driver) lockDisks(instance string) (unlock func()) {
 }
 
 func (d *Driver) beginBackup(ctx context.Context, instance string, epoch int64, b hypervisor.Backup) (string, []hypervisor.View, error) {
-	defer d.lockDisks(instance)()
+	unlock := d.lockDisks(instance)
+	defer func() { unlock() }()
 	dom, disks, err := d.backedUp(ctx, instance, epoch)
 	if err != nil {
 		return "", nil, err
@@ -76,8 +77,19 @@ func (d *Driver) beginBackup(ctx context.Context, instance string, epoch int64, 
 	}
 	if ownsScratch(b) {
 		defer d.removeScratch(ctx, dom, b)
-		if err := d.createScratch(ctx, dom, b, disks); err != nil {
+
+		// A LUKS header takes seconds on a busy host, and a disk that is being attached must not wait for that.
+		unlock()
+		err := d.createScratch(ctx, dom, b, disks)
+		unlock = d.lockDisks(instance)
+		if err != nil {
 			return "", nil, err
+		}
+		if _, disks, err = d.backedUp(ctx, instance, epoch); err != nil {
+			return "", nil, err
+		}
+		if n := slices.IndexFunc(b.Disks, func(x hypervisor.BackupDisk) bool { return disks[x.Path] == "" }); n >= 0 {
+			return "", nil, fmt.Errorf("the guest no longer has the disk %s", b.Disks[n].Path)
 		}
 	}
 	if !b.Unfrozen {

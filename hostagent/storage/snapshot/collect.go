@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 
+	"github.com/micacloud/mica/imagestore/repository"
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
@@ -14,6 +15,11 @@ func (m *Maker) Collect(ctx context.Context, l *agentpb.Line, key []byte) (gone 
 	if err != nil {
 		return nil, err
 	}
+	return CollectIn(ctx, r, l, key)
+}
+
+// CollectIn is Collect for another repository than the host's own.
+func CollectIn(ctx context.Context, r *repository.Repository, l *agentpb.Line, key []byte) (gone []string, err error) {
 	line, err := r.Line(key)
 	if err != nil {
 		return nil, err
@@ -37,6 +43,11 @@ func (m *Maker) Discard(ctx context.Context, l *agentpb.Line) error {
 	if err != nil {
 		return err
 	}
+	return DiscardIn(ctx, r, l)
+}
+
+// DiscardIn is Discard for another repository than the host's own.
+func DiscardIn(ctx context.Context, r *repository.Repository, l *agentpb.Line) error {
 	for _, s := range l.Deleted {
 		if err := r.Remove(ctx, s); err != nil {
 			return fmt.Errorf("remove the snapshot %s: %w", s, err)

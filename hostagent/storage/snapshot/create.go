@@ -41,6 +41,12 @@ type Job struct {
 	Written bool
 	// Repository gets the snapshot. Nil is the host's own.
 	Repository *repository.Repository
+	// Room is how many bytes Repository accepts, or nil if that is unknown. It requires Measured.
+	Room *int64
+	// Measured is called with the bytes of data that the volume has. Checkpoint and Pace are as in repository.New. All may be nil.
+	Measured   func(bytes int64)
+	Checkpoint func(stored int64)
+	Pace       func(ctx context.Context, bytes int) error
 
 	Begun    func() // the moment is fixed: what is written from now on is not in the snapshot
 	Progress func(percent int)
@@ -86,10 +92,12 @@ func (m *Maker) Make(ctx context.Context, g Guest, jobs []*Job) {
 			j.Begun()
 		}
 	}
-	made := make([]*repository.Manifest, len(jobs))
+	made, refusals := make([]*repository.Manifest, len(jobs)), m.checkRoom(ctx, jobs, from)
 	for i, j := range jobs {
 		stored, err := int64(0), ErrLater
-		if from.has(i) {
+		if refusals != nil {
+			err = refusals[i]
+		} else if from.has(i) {
 			made[i], stored, err = m.one(ctx, j, func(ctx context.Context) (hypervisor.View, func(), error) { return from.open(ctx, i) })
 		}
 		m.settleMarks(ctx, j, made[i] != nil, err != nil)
@@ -151,6 +159,9 @@ func (m *Maker) one(ctx context.Context, j *Job, open func(context.Context) (hyp
 	} else if !errors.Is(err, repository.ErrNotFound) {
 		return nil, 0, err
 	}
+	if j.Resumable && j.Written { // the next replica reuses what is in the folder
+		return nil, 0, ErrTooLate
+	}
 	if err := r.Remove(ctx, j.Id); err != nil { // of an attempt that this host has ended
 		return nil, 0, err
 	}
@@ -165,8 +176,16 @@ func (m *Maker) one(ctx context.Context, j *Job, open func(context.Context) (hyp
 	if v.Resumed {
 		j.mark = "" // it is later than the moment
 	}
-	if made, err = m.write(ctx, r, line, j, v); err != nil {
+
+	made, err = m.write(ctx, r, line, j, v)
+	if j.Replica && errors.Is(err, repository.ErrFull) { // the peer's own guests need the space
+		err = errors.Join(err, r.Remove(ctx, j.Id))
+	}
+	if err != nil {
 		return nil, 0, err
+	}
+	if j.Measured != nil {
+		j.Measured(made.Data)
 	}
 	return made, made.Stored, nil
 }
@@ -208,6 +227,7 @@ func (m *Maker) writeDisk(ctx context.Context, line *repository.Line, j *Job, pa
 	return line.Write(ctx, repository.New{
 		Snapshot: j.Id, Files: j.Files, Parent: parent, Size: size, Compare: parent != "", // a bitmap has blocks that were written as they were, too
 		Progress: func(at int64) { j.Progress(int(at * 100 / size)) },
+		Reuses:   j.Reuses, Checkpoint: j.Checkpoint, Pace: j.Pace,
 	}, m.withDiff(ctx, j, parent, disk))
 }
 

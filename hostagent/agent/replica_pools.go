@@ -1,0 +1,145 @@
+package agent
+
+import (
+	"context"
+	"fmt"
+	"os"
+	"path/filepath"
+	"slices"
+	"sync"
+
+	"github.com/micacloud/mica/imagestore"
+	"github.com/micacloud/mica/imagestore/repository"
+	"github.com/micacloud/mica/proto/agentpb"
+)
+
+// replicaFolder is the name of the repository in a pool's directory.
+const replicaFolder = "replicas"
+
+// poolRepositories are the repositories in which this host receives replicas. Each pool has its own.
+type poolRepositories struct {
+	mu     sync.Mutex
+	looked bool
+	all    []poolRepository
+}
+
+type poolRepository struct {
+	pool string
+	open *repository.Repository // nil if it cannot be opened now
+}
+
+// openPoolRepositories looks at the repository of each pool, and creates those that do not exist.
+func (s *snapshots) openPoolRepositories(ctx context.Context) []poolRepository {
+	if s.maker == nil || s.a.storage() != "" { // other hosts may have the same directory
+		return nil
+	}
+	known := &s.replicas.pools
+	known.mu.Lock()
+	before := known.all
+	known.mu.Unlock()
+
+	pools, err := s.a.cfg.Images.Pools()
+	if err != nil { // the servers must not take the pools for removed
+		return before
+	}
+	var all []poolRepository
+	for _, p := range slices.Insert(pools, 0, imagestore.Pool{Name: imagestore.DefaultPool, Dir: s.a.cfg.Images.Dir()}) {
+		all = append(all, poolRepository{p.Name, s.openPoolRepository(ctx, p, before)})
+	}
+
+	known.mu.Lock()
+	defer known.mu.Unlock()
+	known.all, known.looked = all, true
+	return all
+}
+
+func (s *snapshots) openPoolRepository(ctx context.Context, p imagestore.Pool, before []poolRepository) *repository.Repository {
+	if p.Err != nil {
+		return nil
+	}
+	dir := filepath.Join(p.Dir, replicaFolder)
+	for _, r := range before {
+		if r.open != nil && r.open.String() == dir && r.open.Reach(ctx) == nil {
+			return r.open
+		}
+	}
+
+	r, err := repository.Open(ctx, repository.Folder(dir), "")
+	if err != nil {
+		s.a.cfg.Log.Debug("a pool cannot receive replicas", "pool", p.Name, "err", err)
+		return nil
+	}
+	return r
+}
+
+// reportPoolRepositories returns the pools' repositories for the host's status.
+func (s *snapshots) reportPoolRepositories(ctx context.Context) (out []*agentpb.PoolRepository) {
+	for _, r := range s.openPoolRepositories(ctx) {
+		status := &agentpb.PoolRepository{Pool: r.pool}
+		if r.open != nil {
+			status.Id = r.open.ID
+		}
+		out = append(out, status)
+	}
+	return out
+}
+
+// inPool returns the pool repository with an ID, or nil. offline names a pool that may have it, or is empty.
+func (s *snapshots) inPool(ctx context.Context, id string) (r *repository.Repository, offline string) {
+	if id == "" {
+		return nil, ""
+	}
+	known := &s.replicas.pools
+	known.mu.Lock()
+	all, looked := known.all, known.looked
+	known.mu.Unlock()
+	if !looked {
+		all = s.openPoolRepositories(ctx)
+	}
+
+	for _, p := range all {
+		switch {
+		case p.open == nil:
+			offline = p.pool
+		case p.open.ID == id:
+			return p.open, ""
+		}
+	}
+	return nil, offline
+}
+
+// holding returns the pool repository with an ID, or else the host's snapshot repository. The ID may be empty. It may also be that
+// of the snapshot repository before a move, which the servers have not recorded yet.
+func (s *snapshots) holding(ctx context.Context, id string) (*repository.Repository, error) {
+	r, offline := s.inPool(ctx, id)
+	if r != nil {
+		return r, nil
+	}
+
+	r, err := s.place.Repository(ctx)
+	if offline != "" && (err != nil || r.ID != id) {
+		return nil, fmt.Errorf("%w: %s may be in the pool %s, which is not available; mount its disk", repository.ErrAbsent, id, offline)
+	}
+	return r, err
+}
+
+// removePool forgets a pool without volumes, and deletes its repository. The servers have checked that no replica needs it.
+func (a *Agent) removePool(name string) error {
+	pools, err := a.cfg.Images.Pools()
+	if err != nil {
+		return err
+	}
+	if err := a.cfg.Images.RemovePool(name, false); err != nil {
+		return err
+	}
+
+	n := slices.IndexFunc(pools, func(p imagestore.Pool) bool { return p.Name == name })
+	if n < 0 || pools[n].Err != nil {
+		return nil
+	}
+	if err := os.RemoveAll(filepath.Join(pools[n].Dir, replicaFolder)); err != nil {
+		return err
+	}
+	_ = os.Remove(pools[n].Dir) // it stays if it has other files
+	return nil
+}

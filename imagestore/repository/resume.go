@@ -1,0 +1,197 @@
+package repository
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"sync"
+	"time"
+
+	"github.com/micacloud/mica/internal/base/backoff"
+)
+
+// A write that ends early leaves a folder without a manifest. Its checkpoints list the hashes of the blocks that had reached the
+// disk. A later snapshot reads the whole change again at its own moment, and refers to such a block if the hash is equal.
+
+// Checkpoints begin often, so that a short attempt makes progress too. They become rarer, because each syncs a file system.
+const (
+	firstCheckpointAfter = 2 * time.Second
+	longestCheckpointGap = 30 * time.Second
+)
+
+func checkpointFolder(owner string, p int64) string { return fmt.Sprintf("%s/c/%04x", owner, p) }
+
+// arrivals collects the blocks that the store has accepted since the last checkpoint.
+type arrivals struct {
+	mu      sync.Mutex
+	records map[int64][]byte // by piece, as in a file of hashes
+	bytes   int64
+}
+
+func (a *arrivals) add(p, block int64, h hash, bytes int) {
+	a.mu.Lock()
+	defer a.mu.Unlock()
+	if a.records == nil {
+		a.records = map[int64][]byte{}
+	}
+	a.records[p] = appendHash(a.records[p], block, h)
+	a.bytes += int64(bytes)
+}
+
+func (a *arrivals) take() (records map[int64][]byte, bytes int64) {
+	a.mu.Lock()
+	defer a.mu.Unlock()
+	records, bytes = a.records, a.bytes
+	a.records, a.bytes = nil, 0
+	return records, bytes
+}
+
+// withCheckpoints calls write, and writes checkpoints until it returns.
+func (w *writer) withCheckpoints(ctx context.Context, write func(context.Context) error) error {
+	if w.Checkpoint == nil {
+		return write(ctx)
+	}
+	writing, stop := context.WithCancel(ctx)
+	defer stop()
+
+	ended := make(chan error, 1)
+	go func() {
+		ended <- w.writeCheckpoints(ctx, writing)
+		stop()
+	}()
+	err := write(writing)
+	stop()
+
+	// Linux reports a failed write-back only once, so the snapshot's own sync could succeed after a checkpoint's has failed.
+	if failed := <-ended; failed != nil && ctx.Err() == nil && !errors.Is(err, ErrFull) {
+		return failed
+	}
+	return err
+}
+
+// writeCheckpoints returns when writing ends. It first finishes the checkpoint that it has begun.
+func (w *writer) writeCheckpoints(ctx, writing context.Context) error {
+	began, durable := time.Now(), int64(0)
+	for number := 0; ; number++ {
+		gap := min(max(time.Since(began)/10, firstCheckpointAfter), longestCheckpointGap)
+		if !backoff.Sleep(writing, gap) {
+			return nil
+		}
+		records, bytes := w.arrived.take()
+		if bytes == 0 {
+			continue
+		}
+
+		// The checkpoint itself needs no sync. If it is lost or torn, its blocks are sent again.
+		if err := w.blobs.Sync(ctx); err != nil {
+			return err
+		}
+		for p, hashes := range records {
+			name := fmt.Sprintf("%s/%x", checkpointFolder(w.Snapshot, p), number)
+			if _, err := w.put(ctx, name, hashes); err != nil {
+				return err
+			}
+		}
+
+		durable += bytes
+		w.Checkpoint(durable)
+	}
+}
+
+// checkpointed returns the records in all intact checkpoints of a snapshot's piece.
+func (l *Line) checkpointed(ctx context.Context, snapshot string, p int64) (records []byte, err error) {
+	for name, err := range l.blobs.List(ctx, checkpointFolder(snapshot, p)) {
+		if err != nil {
+			return nil, err
+		}
+		more, err := l.part(ctx, name)
+		if err != nil && !is[*DamagedError](err) {
+			return nil, err
+		}
+		records = append(records, more...)
+	}
+	return records, nil
+}
+
+// A leftover is a durable block in the folder of an interrupted snapshot.
+type leftover struct {
+	owner string
+	hash  hash
+}
+
+// leftovers returns the blocks of a piece that the snapshots in New.Reuses have, by their number.
+func (w *writer) leftovers(ctx context.Context, p int64) (map[int64][]leftover, error) {
+	found := map[int64][]leftover{}
+	for _, owner := range w.Reuses {
+		records, err := w.durableRecords(ctx, owner, p)
+		if err != nil {
+			return nil, err
+		}
+		if len(records) == 0 {
+			continue
+		}
+
+		exists := map[string]bool{}
+		for name, err := range w.blobs.List(ctx, blockFolder(owner, p)) {
+			if err != nil {
+				return nil, err
+			}
+			exists[name] = true
+		}
+		for i, h := range decodeHashes(records) {
+			if exists[blockName(owner, p, i)] {
+				found[i] = append(found[i], leftover{owner, h})
+			}
+		}
+	}
+	return found, nil
+}
+
+// durableRecords returns the hashes of a snapshot's own blocks that are known to have been synced.
+func (w *writer) durableRecords(ctx context.Context, owner string, p int64) ([]byte, error) {
+	_, err := w.Manifest(ctx, owner)
+	switch {
+	case err == nil: // it is complete, but another volume of its replica is not
+		return w.hashRecords(ctx, owner, p)
+	case errors.Is(err, ErrNotFound), is[*DamagedError](err):
+		return w.checkpointed(ctx, owner, p)
+	}
+	return nil, err
+}
+
+// Measure returns how many bytes of data a snapshot without a parent would have, and how many of them no snapshot in n.Reuses
+// has at that offset. Both are before compression. It reads no data, and writes nothing.
+func (l *Line) Measure(ctx context.Context, n New, disk Source) (data, missing int64, err error) {
+	m := &Manifest{Block: l.block, Span: l.span, Size: n.Size}
+	w := &writer{Line: l, New: n, disk: disk, m: m}
+	for p := range m.pieces() {
+		todo, err := w.todo(ctx, p, min(m.Span, m.blocks()-p*m.Span))
+		if err != nil {
+			return 0, 0, err
+		}
+		have, err := w.leftoversFor(ctx, p, todo)
+		if err != nil {
+			return 0, 0, err
+		}
+
+		for i, change := range todo {
+			if change != hasData {
+				continue
+			}
+			data += m.Block
+			if have[int64(i)] == nil {
+				missing += m.Block
+			}
+		}
+	}
+	return data, missing, nil
+}
+
+// leftoversFor is leftovers, but makes no request for a piece without new data.
+func (w *writer) leftoversFor(ctx context.Context, p int64, todo []byte) (map[int64][]leftover, error) {
+	if !slices.Contains(todo, hasData) {
+		return nil, nil
+	}
+	return w.leftovers(ctx, p)
+}
