@@ -154,6 +154,11 @@ func (a *API) changePool(r *http.Request, c *agentpb.ChangePool) (PoolChange, er
 	}
 
 	c.Name = r.PathValue("name")
+	if c.Kind == agentpb.ChangePool_REMOVE {
+		if err := lifecycle.CheckPoolUnused(v, h, c.Name); err != nil {
+			return PoolChange{}, err
+		}
+	}
 	reply, err := a.Hosts.Command(r.Context(), h.ID, &agentpb.Command{Kind: &agentpb.Command_ChangePool{ChangePool: c}})
 	var changed agentpb.PoolChanged
 	if err == nil {

@@ -3,6 +3,7 @@ package backup
 import (
 	"context"
 	"errors"
+	"slices"
 
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
@@ -26,13 +27,27 @@ func (r *restorer) surveyHosts(ctx context.Context, p *model.BackupPlan) (err er
 
 func (s *Service) awaitsSurvey(p *model.BackupPlan, h *model.Host) bool {
 	_, done := s.surveyed.Load(h.ID)
-	return !done && isKept(p, h) && h.Repository != "" && h.Repository != p.Repository && h.PeerCopies != ""
+	return !done && isKept(p, h) && len(ownRepositories(p, h)) > 0 && h.PeerCopies != ""
+}
+
+// ownRepositories returns the repositories that a host mounts, except that of the backups.
+func ownRepositories(p *model.BackupPlan, h *model.Host) []string {
+	return slices.DeleteFunc(h.Repositories(), func(id string) bool { return id == p.Repository || !h.Mounts(id) })
 }
 
 func (s *Service) survey(ctx context.Context, p *model.BackupPlan, h *model.Host) error {
-	v, own := s.DB.Stale(), repository{call: s.on(h), id: h.Repository}
+	for _, id := range ownRepositories(p, h) {
+		if err := s.surveyRepository(ctx, p, repository{call: s.on(h), id: id}); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+func (s *Service) surveyRepository(ctx context.Context, p *model.BackupPlan, own repository) error {
+	v := s.DB.Stale()
 	for x := range store.Snapshots.List(v) {
-		if !x.IsIn(h.Repository) || !x.Usable() && !mustBeReadable(v, x) || x.Created.After(p.Restore.Begun) {
+		if !x.IsIn(own.id) || !x.Usable() && !mustBeReadable(v, x) || x.Created.After(p.Restore.Begun) {
 			continue
 		}
 		key, _ := s.lineKey(v, x) // without its key, the host looks only for the manifest
@@ -40,7 +55,7 @@ func (s *Service) survey(ctx context.Context, p *model.BackupPlan, h *model.Host
 		if err == nil && found.Damage != "" {
 			err = s.update(ctx, "RestoreSnapshots", func(tx *store.Tx) error {
 				return edit(tx, store.Snapshots, x.ID, func(x *model.Snapshot) {
-					if x.Repository == h.Repository {
+					if x.Repository == own.id {
 						x.Damage = "it is damaged, or was deleted after the restored state was saved"
 					}
 					x.PeerCopy = ""

@@ -246,14 +246,12 @@ func dependent(r store.Reader, h *model.Host) string {
 		}
 	}
 
-	if copies.Repositories(r, h.ID)[h.Repository] {
-		return ""
-	}
+	elsewhere := copies.Repositories(r, h.ID)
 	for v := range store.Volumes.List(r) {
 		if !v.Loading || v.Host == h.ID || v.Fault != "" {
 			continue
 		}
-		if from := store.Snapshots.Get(r, v.SnapshotID); from != nil && from.Repository == h.Repository {
+		if from := store.Snapshots.Get(r, v.SnapshotID); from != nil && h.Mounts(from.Repository) && !elsewhere[from.Repository] {
 			return v.ID + " on another host is still loading from a snapshot on this host"
 		}
 	}

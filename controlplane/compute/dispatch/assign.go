@@ -158,7 +158,7 @@ func (a *assigner) origin(v *model.Volume, out *agentpb.Volume) {
 		own := s.Account == v.Account || slices.Contains(v.Ancestors, s.Volume) // a deleted snapshot has no account
 		out.SnapshotVariables = v.Attachment != "" && own && a.uefiRootOf(v)    // a root from a launch has no attachment
 		out.SecureBoot = out.SnapshotVariables && slices.Contains(store.Instances.Get(a.r, v.Instance).Firmware, model.FirmwareSecureBoot)
-		out.SnapshotAt = a.peerWith(v, s)
+		out.SnapshotAt, out.SnapshotRepository = a.peerWith(v, s), replicaRepository(s)
 	}
 }
 
@@ -172,7 +172,7 @@ func (a *assigner) peerWith(v *model.Volume, s *model.Snapshot) *agentpb.PeerRep
 
 // servedFrom returns the host that serves a snapshot, or nil if this host has it.
 func (a *assigner) servedFrom(s *model.Snapshot) *agentpb.PeerRepository {
-	if h := store.Hosts.Get(a.r, a.host); h == nil || s.IsIn(h.Repository) {
+	if h := store.Hosts.Get(a.r, a.host); h == nil || h.MountsSnapshot(s) {
 		return nil
 	}
 	if peer := lifecycle.PeerWith(a.r, s); peer != nil {

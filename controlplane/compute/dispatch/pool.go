@@ -26,6 +26,21 @@ func fromPools(in []*agentpb.Pool) (out []model.StoragePool) {
 	return out
 }
 
+func fromPoolRepositories(in []*agentpb.PoolRepository) (out []model.PoolRepository) {
+	for _, r := range in {
+		out = append(out, model.PoolRepository{Pool: r.Pool, ID: r.Id})
+	}
+	return out
+}
+
+// replicaRepository returns the repository of a replica's snapshot, which may be in a pool. It returns "" for other snapshots.
+func replicaRepository(s *model.Snapshot) string {
+	if s.Replica == "" {
+		return ""
+	}
+	return s.Repository
+}
+
 func fromDrives(in []*agentpb.Drive) (out []model.Drive) {
 	for _, d := range in {
 		out = append(out, model.Drive{Device: d.Device, Model: d.Model, Serial: d.Serial, Health: d.Health, Detail: d.Detail})

@@ -98,6 +98,7 @@ func (s *Server) writesOf(ses *session, r *agentpb.Report) (out []func(*store.Tx
 				Processor: fromProcessor(h.Processor), LANs: fromLANStatuses(h.Lans), Repository: h.Repository, RepositoryPlace: h.RepositoryPlace,
 				Encryption: fromEncryptionStatus(h.Encryption), MemoryPressure: h.MemoryPressure,
 				Edge: fromEdge(h.Edge), PeerCopies: h.PeerCopies, Pools: fromPools(h.Pools), Drives: fromDrives(h.Drives), Guardian: h.Guardian,
+				PoolRepositories: fromPoolRepositories(h.PoolRepositories),
 			})
 		})
 	}

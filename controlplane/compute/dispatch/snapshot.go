@@ -22,6 +22,7 @@ func (a *assigner) snapshot(id string) (there bool) {
 	}
 	out := &agentpb.Snapshot{Id: id, VolumeId: s.Volume, Parent: s.Parent, Source: s.Source, Key: plainKey(s), Rebooted: s.Rebooted, Begun: s.Begun, Moment: s.Moment}
 	out.ReportVariables, out.Replica = a.reportsVariables(s), s.Replica != ""
+	out.Resumable, out.Reuses, out.BandwidthKib = s.Transfer.Resumable, s.Transfer.Reuses, int64(s.Transfer.BandwidthKiB)
 	if s.Peer != "" {
 		out.To = &agentpb.PeerRepository{Host: s.Peer, Id: s.Repository}
 		if peer := store.Hosts.Get(a.r, s.Peer); peer != nil {
@@ -68,13 +69,15 @@ func (a *assigner) export(id string) (there bool) {
 func (a *assigner) line(id string) (there bool) {
 	out := &agentpb.Line{Id: id}
 	for s := range store.SnapshotsByLine.All(a.r, id) {
+		wasCompleted := s.State == model.SnapshotError && s.Replica != "" && !s.Completed.IsZero() // see lifecycle.InterruptReplica
 		switch {
-		case s.State == model.SnapshotCompleted, s.State == model.SnapshotDeleted && lifecycle.Followed(a.r, s):
+		case s.State == model.SnapshotCompleted, (s.State == model.SnapshotDeleted || wasCompleted) && lifecycle.Followed(a.r, s):
 			if s.Damage != model.DamageNotCopied { // without a manifest, it would hold up every collection
 				out.Heirs = append(out.Heirs, s.ID)
 			}
 		case s.State == model.SnapshotDeleted && s.Host == a.host:
 			out.Deleted, out.Key = append(out.Deleted, s.ID), plainKey(s)
+			out.Repository = replicaRepository(s)
 		}
 		there = there || s.State == model.SnapshotDeleted && s.Host == a.host
 	}
@@ -92,8 +95,8 @@ var snapshotStates = map[agentpb.SnapshotStatus_State]model.SnapshotState{
 func fromSnapshotStatus(x *agentpb.SnapshotStatus) lifecycle.SnapshotReport {
 	return lifecycle.SnapshotReport{
 		ID: x.Id, State: snapshotStates[x.State], Progress: int(x.Progress), Message: x.Message, Stored: x.Stored, Begun: x.Begun, Written: minute(x.Written),
-		Appliance: fromAppliance(x.Appliance),
-		SizeGiB:   int(x.SizeGib), Bytes: x.Bytes, Stage: x.Stage, BootMode: x.BootMode, Checksum: x.Checksum, ISO: x.Iso, UefiData: x.UefiData,
+		Appliance: fromAppliance(x.Appliance), DataMiB: int(x.DataMib), NoRoom: x.NoRoom, Interrupted: x.Interrupted,
+		SizeGiB: int(x.SizeGib), Bytes: x.Bytes, Stage: x.Stage, BootMode: x.BootMode, Checksum: x.Checksum, ISO: x.Iso, UefiData: x.UefiData,
 	}
 }
 

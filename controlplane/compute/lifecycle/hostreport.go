@@ -27,6 +27,7 @@ type HostReport struct {
 	Firmware                    []string
 	Repository, RepositoryPlace string
 	PeerCopies                  string
+	PoolRepositories            []model.PoolRepository // the ID is empty if the host cannot open it
 	LANs                        []LANReport
 	Encryption                  model.HostEncryption
 	Edge                        model.HostEdge
@@ -61,6 +62,9 @@ func ReportHost(tx *store.Tx, id string, r HostReport) error {
 	if tx.Knows(schema.PeerCopies) { // a directory that cannot be read now may still have its copies
 		next.PeerCopies = cmp.Or(clip(r.PeerCopies), h.PeerCopies)
 	}
+	if tx.Knows(schema.PlacedReplicas) {
+		next.PoolRepositories = poolRepositories(h, r.PoolRepositories)
+	}
 	if r.Processor.Features != "" && tx.Knows(schema.CPUModels) {
 		next.Processor = r.Processor
 	}
@@ -75,6 +79,12 @@ func ReportHost(tx *store.Tx, id string, r HostReport) error {
 	}
 	if err := store.Hosts.Put(tx, &next); err != nil {
 		return err
+	}
+
+	if changed := changedPools(h, &next); len(changed) > 0 {
+		if err := markUnreachableIn(tx, func(repository string) bool { return slices.Contains(changed, repository) }); err != nil {
+			return err
+		}
 	}
 
 	// A host that moves to the backups' repository has copied its snapshots, and RepositoryMoved is about to say so.

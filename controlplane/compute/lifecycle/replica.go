@@ -9,7 +9,6 @@ import (
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/aws/apierr"
-	"github.com/micacloud/mica/internal/aws/ids"
 	"github.com/micacloud/mica/internal/base/units"
 )
 
@@ -68,6 +67,11 @@ func (r Replica) Usable() bool {
 	return !slices.ContainsFunc(r, func(s *model.Snapshot) bool { return !s.Usable() })
 }
 
+// IsIn reports whether all its snapshots are in some repositories. The volumes of one replica can be in different pools.
+func (r Replica) IsIn(repositories map[string]bool) bool {
+	return !slices.ContainsFunc(r, func(s *model.Snapshot) bool { return !repositories[s.Repository] })
+}
+
 // Of returns its snapshot of a volume's present disk, or nil. The disk of a volume that was restored, or was detached in between, is
 // not the one that the replica has.
 func (r Replica) Of(v *model.Volume) *model.Snapshot {
@@ -89,9 +93,20 @@ func Replicas(r store.Reader, instance string) (all []Replica) {
 		}
 	}
 	slices.SortFunc(all, func(a, b Replica) int {
-		return cmp.Or(b[0].Created.Compare(a[0].Created), cmp.Compare(a[0].ID, b[0].ID))
+		return cmp.Or(b[0].Created.Compare(a[0].Created), cmp.Compare(a.rank(), b.rank()), cmp.Compare(a[0].ID, b[0].ID))
 	})
 	return all
+}
+
+// rank orders replicas that have the same time. One that was interrupted at once is older than its successor.
+func (r Replica) rank() int {
+	switch {
+	case r.Has(model.SnapshotPending):
+		return 0
+	case r.Has(model.SnapshotError):
+		return 2
+	}
+	return 1
 }
 
 // ReplicatedVolumes returns the volumes that an instance's replicas must have. CDs stay behind in a failover.
@@ -110,7 +125,7 @@ func HomeOf(r store.Reader, i *model.Instance) *model.Host {
 // KeeperOf returns a host other than besides that has a repository, even if that is not mounted now. It prefers one that is up.
 func KeeperOf(r store.Reader, repository, besides string) (found *model.Host) {
 	for h := range store.Hosts.List(r) {
-		if h.ID != besides && cmp.Or(h.Repository, h.LastRepository) == repository && (found == nil || !found.Up) {
+		if h.ID != besides && slices.Contains(h.Repositories(), repository) && (found == nil || !found.Up) {
 			found = h
 		}
 	}
@@ -122,35 +137,12 @@ func RecoveryPoint(r store.Reader, i *model.Instance) Replica {
 	return ReplicatedOf(r, i.ID).RecoveryPoint(r)
 }
 
-// BeginReplica has a host write a replica into the repository of another host. Both may have the same repository.
-func BeginReplica(tx *store.Tx, x Replicated, to *model.Host) error {
-	home, moment := x.Home, ids.New(ids.Snapshot)
-	for _, v := range x.Volumes {
-		s := model.Snapshot{Replica: x.ID, Moment: moment, Repository: to.Repository}
-		if to.Repository != home.Repository {
-			s.Peer = to.ID
-		}
-		if _, err := beginSnapshot(tx, v, s, false); err != nil {
-			return err
-		}
-	}
-	return nil
-}
-
 // DeleteReplica deletes a replica's snapshots.
 func DeleteReplica(tx *store.Tx, r Replica) error {
 	for _, s := range r {
 		if err := DeleteSnapshot(tx, s); err != nil {
 			return err
 		}
-	}
-	return nil
-}
-
-// cancelReplica gives up the replica that is being made of an instance, so that other work gets the guest's disks.
-func cancelReplica(tx *store.Tx, instance string) error {
-	if all := Replicas(tx, instance); len(all) > 0 && all[0].Has(model.SnapshotPending) {
-		return DeleteReplica(tx, all[0])
 	}
 	return nil
 }

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/micacloud/mica/controlplane/compute/copies"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 )
@@ -15,6 +16,8 @@ type Replicated struct {
 	FileSystem *model.FileSystem
 
 	Account, Name string
+	Region        string
+	Plan          model.ReplicaPlan
 	Every         time.Duration // 0 if it is not replicated
 	Late          bool
 	Home          *model.Host // may be nil
@@ -26,7 +29,7 @@ func ReplicatedOf(r store.Reader, id string) Replicated {
 	if i := store.Instances.Get(r, id); i != nil {
 		return Replicated{
 			ID: id, Instance: i, Account: i.Account, Name: i.Tags["Name"], Every: ReplicaInterval(r, i), Late: i.ReplicaLate,
-			Home: HomeOf(r, i), Volumes: ReplicatedVolumes(r, id),
+			Region: i.Region, Plan: i.ReplicaPlan, Home: HomeOf(r, i), Volumes: ReplicatedVolumes(r, id),
 		}
 	}
 	f := store.FileSystems.Get(r, id)
@@ -35,6 +38,7 @@ func ReplicatedOf(r store.Reader, id string) Replicated {
 	}
 
 	x := Replicated{ID: id, FileSystem: f, Account: f.Account, Name: f.Tags["Name"], Every: FileReplicaInterval(r, f), Late: f.ReplicaLate}
+	x.Region, x.Plan = f.Region, f.ReplicaPlan
 	if v := store.Volumes.Get(r, f.Volume); v != nil {
 		x.Home, x.Volumes = store.Hosts.Get(r, v.Holder()), []*model.Volume{v}
 	}
@@ -51,26 +55,33 @@ func FileReplicaInterval(r store.Reader, f *model.FileSystem) time.Duration {
 
 // RecoveryPoint returns the replica to which it returns if its host is lost, or nil.
 func (x Replicated) RecoveryPoint(r store.Reader) Replica {
-	for _, replica := range Replicas(r, x.ID) {
+	all := Replicas(r, x.ID)
+	if x.Home == nil || len(all) == 0 {
+		return nil
+	}
+
+	survives := copies.Repositories(r, x.Home.ID)
+	for _, replica := range all {
 		lacks := slices.ContainsFunc(x.Volumes, func(v *model.Volume) bool { return replica.Of(v) == nil })
-		if x.Home != nil && !lacks && replica.Usable() && KeeperOf(r, replica[0].Repository, x.Home.ID) != nil {
+		unkept := slices.ContainsFunc(replica, func(s *model.Snapshot) bool { return KeeperOf(r, s.Repository, x.Home.ID) == nil })
+		if !lacks && !unkept && replica.Usable() && replica.IsIn(survives) {
 			return replica
 		}
 	}
 	return nil
 }
 
-// SetLate records whether its replica is late.
-func (x Replicated) SetLate(tx *store.Tx, late bool) error {
-	switch {
-	case late == x.Late:
-		return nil
-	case x.FileSystem != nil:
-		next := *x.FileSystem
-		next.ReplicaLate = late
+// Record stores whether its replica is late, and its plan.
+func (x Replicated) Record(tx *store.Tx, late bool, plan model.ReplicaPlan) error {
+	if f := store.FileSystems.Get(tx, x.ID); f != nil && (f.ReplicaLate != late || f.ReplicaPlan != plan) {
+		next := *f
+		next.ReplicaLate, next.ReplicaPlan = late, plan
 		return store.FileSystems.Put(tx, &next)
 	}
-	next := *x.Instance
-	next.ReplicaLate = late
-	return store.Instances.Put(tx, &next)
+	if i := store.Instances.Get(tx, x.ID); i != nil && (i.ReplicaLate != late || i.ReplicaPlan != plan) {
+		next := *i
+		next.ReplicaLate, next.ReplicaPlan = late, plan
+		return store.Instances.Put(tx, &next)
+	}
+	return nil
 }

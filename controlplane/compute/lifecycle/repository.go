@@ -62,6 +62,9 @@ func RepositoryMoved(tx *store.Tx, host, to string, copied []string, left map[st
 
 // AdoptDeleted gives the deleted snapshots of a repository whose host no longer exists to a host that can remove them.
 func AdoptDeleted(tx *store.Tx, repository string) error {
+	if err := forgetLostReplicas(tx); err != nil {
+		return err
+	}
 	host := reaches(tx, repository, "")
 	if host == "" {
 		return nil
@@ -81,10 +84,17 @@ func AdoptDeleted(tx *store.Tx, repository string) error {
 
 // markUnreachable marks the snapshots whose repository no longer exists, and unmarks those whose repository has returned.
 func markUnreachable(tx *store.Tx) error {
+	return markUnreachableIn(tx, func(string) bool { return true })
+}
+
+// markUnreachableIn is markUnreachable for the snapshots of some repositories.
+func markUnreachableIn(tx *store.Tx, concerned func(repository string) bool) error {
 	exists := copies.Repositories(tx, "")
 	for _, s := range slices.Collect(store.Snapshots.List(tx)) {
 		next := *s
 		switch {
+		case !concerned(s.Repository):
+			continue
 		case exists[s.Repository] && strings.HasPrefix(s.Damage, leftBehind+noHostHasIt):
 			next.Damage = ""
 		case !exists[s.Repository] && s.Usable():
@@ -96,7 +106,7 @@ func markUnreachable(tx *store.Tx) error {
 			return err
 		}
 	}
-	return nil
+	return forgetLostReplicas(tx)
 }
 
 const noHostHasIt = "no host has it any more"
@@ -108,7 +118,7 @@ func sharesStorage(h *model.Host) bool {
 
 // PeerWith returns a host that serves a snapshot's repository to other hosts, or nil. It may be down.
 func PeerWith(r store.Reader, s *model.Snapshot) *model.Host {
-	serves := func(h *model.Host) bool { return sharesStorage(h) && h.Repository == s.Repository }
+	serves := func(h *model.Host) bool { return sharesStorage(h) && h.Mounts(s.Repository) }
 	if h := store.Hosts.Get(r, s.Host); serves(h) {
 		return h
 	}
@@ -122,7 +132,7 @@ func PeerWith(r store.Reader, s *model.Snapshot) *model.Host {
 
 // CanRead reports whether a host can create a volume from a snapshot now, from its own repository or from another host's.
 func CanRead(r store.Reader, s *model.Snapshot, h *model.Host) bool {
-	if h == nil || s.IsIn(h.Repository) {
+	if h == nil || h.MountsSnapshot(s) {
 		return h != nil
 	}
 	if !sharesStorage(h) {
@@ -138,5 +148,5 @@ func fetchesFromPeer(r store.Reader, v *model.Volume) bool {
 		return false
 	}
 	s, h := store.Snapshots.Get(r, v.SnapshotID), store.Hosts.Get(r, v.Host)
-	return s != nil && h != nil && !s.IsIn(h.Repository)
+	return s != nil && h != nil && !h.MountsSnapshot(s)
 }

@@ -204,7 +204,7 @@ func FetchRestored(tx *store.Tx, v *model.Volume) error {
 	}
 	next.Host = slices.MaxFunc(hosts, func(a, b *model.Host) int { return cmp.Compare(room(a), room(b)) }).ID
 	for _, h := range hosts { // a replica is read fastest where it is
-		if s := store.Snapshots.Get(tx, v.SnapshotID); v.FileSystem != "" && s.Replica != "" && h.Repository == s.Repository {
+		if s := store.Snapshots.Get(tx, v.SnapshotID); v.FileSystem != "" && s.Replica != "" && h.Mounts(s.Repository) {
 			next.Host = h.ID
 		}
 	}

@@ -26,6 +26,10 @@ type SnapshotReport struct {
 	Written  time.Time // when the last block was uploaded, if a user uploads the blocks
 	UefiData []byte    // the UEFI variables of its volume, if an image waits for them
 
+	// The following fields describe a replica, as in model.ReplicaTransfer.
+	DataMiB             int
+	NoRoom, Interrupted bool
+
 	// The following fields describe a disk import or export.
 	SizeGiB   int
 	Bytes     int64 // the size of the disk's file
@@ -62,7 +66,7 @@ func beginSnapshot(tx *store.Tx, v *model.Volume, s model.Snapshot, full bool) (
 		return nil, err
 	}
 	h := store.Hosts.Get(tx, v.Host)
-	if h == nil || h.Repository == "" {
+	if h == nil || cmp.Or(s.Repository, h.Repository) == "" {
 		why := "the host runs an older release that does not support snapshots"
 		if h == nil {
 			why = "no host in the volume's zone has a repository"
@@ -84,6 +88,9 @@ func beginSnapshot(tx *store.Tx, v *model.Volume, s model.Snapshot, full bool) (
 	} else {
 		s.Key = make([]byte, 32)
 		_, _ = rand.Read(s.Key)
+	}
+	if s.Transfer.Resumable {
+		reuseInterrupted(tx, v, &s)
 	}
 	return &s, store.Snapshots.Put(tx, &s)
 }
@@ -133,14 +140,19 @@ func parentOf(r store.Reader, v *model.Volume, next *model.Snapshot) (last *mode
 	if s := store.Snapshots.Get(r, v.SnapshotID); last == nil && fits(s) {
 		last = s
 	}
-	if last != nil {
-		for s := range store.SnapshotsByLine.All(r, last.Line) {
-			if s.Damage != "" {
-				return nil
-			}
-		}
+	if last != nil && isDamagedLine(r, last.Line) {
+		return nil
 	}
 	return last
+}
+
+func isDamagedLine(r store.Reader, line string) bool {
+	for s := range store.SnapshotsByLine.All(r, line) {
+		if s.Damage != "" {
+			return true
+		}
+	}
+	return false
 }
 
 // DeleteSnapshot marks a snapshot as deleted and removes it from its account. A host then deletes the blocks that no
@@ -158,7 +170,7 @@ func DeleteSnapshot(tx *store.Tx, s *model.Snapshot) error {
 // collector returns a host that is up and can access a snapshot's repository. It prefers the snapshot's own host, and
 // also falls back to that host if no host is suitable.
 func collector(r store.Reader, s *model.Snapshot) string {
-	if h := store.Hosts.Get(r, s.Host); h != nil && h.Up && h.Repository == s.Repository {
+	if h := store.Hosts.Get(r, s.Host); h != nil && h.Up && h.Mounts(s.Repository) {
 		return h.ID
 	}
 	if keeper := KeeperOf(r, s.Repository, ""); keeper != nil && s.Replica != "" { // the host that has sent it cannot delete it
@@ -212,7 +224,10 @@ func ReportSnapshot(tx *store.Tx, host string, r SnapshotReport) error {
 			next.Import.Checksum = cmp.Or(s.Import.Checksum, clip(r.Checksum))
 		}
 	}
-	if next.State == s.State && next.Progress == s.Progress && next.Message == s.Message && next.Begun == s.Begun && next.Import.Stage == s.Import.Stage {
+
+	reportTransfer(tx, &next, r)
+	sameTransfer := next.Stored == s.Stored && next.Transfer.DataMiB == s.Transfer.DataMiB
+	if sameTransfer && next.State == s.State && next.Progress == s.Progress && next.Message == s.Message && next.Begun == s.Begun && next.Import.Stage == s.Import.Stage {
 		return nil
 	}
 	return putSnapshot(tx, &next)
@@ -273,10 +288,10 @@ func loseSnapshots(tx *store.Tx, host string) error {
 	return nil
 }
 
-// reaches returns a host other than besides that is up and uses the given repository, or "".
+// reaches returns a host other than besides that is up and mounts the given repository, or "".
 func reaches(r store.Reader, repository, besides string) string {
 	for h := range store.Hosts.List(r) {
-		if h.Up && h.ID != besides && h.Repository == repository {
+		if h.Up && h.ID != besides && h.Mounts(repository) {
 			return h.ID
 		}
 	}
@@ -330,7 +345,7 @@ func Followed(r store.Reader, s *model.Snapshot) bool {
 		}
 	}
 	for x := range store.SnapshotsByLine.All(r, s.Line) {
-		if x.Parent == s.ID && x.State == model.SnapshotPending {
+		if x.State == model.SnapshotPending && (x.Parent == s.ID || slices.Contains(x.Transfer.Reuses, s.ID)) {
 			return true
 		}
 	}

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/micacloud/mica/controlplane/compute/lifecycle"
+	"github.com/micacloud/mica/controlplane/compute/quota"
 	"github.com/micacloud/mica/controlplane/compute/scheduler"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/reconcile"
@@ -29,16 +30,19 @@ type Replicator struct {
 	Hosts     Hosts
 	Keys      *seal.Keyring
 	Placement scheduler.Policy
+	Limits    quota.Limits
 
 	checking sync.Map // the instances whose replica is being read back, with its Moment
+	listed   sync.Map // the Moment of each instance's last replica whose shared blocks were found
 }
 
-// Loops returns the loop that makes and deletes replicas, and the loop that reads them back. Their keys are instances and
+// Loops returns the loop that makes and deletes replicas, and the loops that check them. Their keys are instances and
 // file systems.
 func (r *Replicator) Loops() []reconcile.Loop {
 	return []reconcile.Loop{
 		{Name: "replication", Keys: instances, Do: r.advance, Hint: hint, Interval: 5 * time.Second},
 		{Name: "replica-check", Keys: instances, Do: r.check, Interval: time.Minute, Timeout: 7 * 24 * time.Hour},
+		{Name: "replica-blocks", Keys: instances, Do: r.findSharedBlocks, Hint: hintCompleted, Interval: time.Minute, Timeout: time.Hour},
 	}
 }
 
@@ -85,75 +89,15 @@ func hint(v store.View, w store.Write, hint func(string)) {
 	}
 }
 
-// step is what is due for an instance.
-type step struct {
-	delete []lifecycle.Replica
-	begin  *model.Host // that gets a new replica
-	late   bool
-}
-
 func (r *Replicator) advance(ctx context.Context, db store.DB, id string, now time.Time) (time.Duration, error) {
 	v := db.Stale()
-	if s := r.plan(v, id, now); s.delete == nil && s.begin == nil && lifecycle.ReplicatedOf(v, id).Late == s.late {
+	if !r.plan(v, id, now).changes(lifecycle.ReplicatedOf(v, id)) {
 		return 0, nil
 	}
 
 	return 0, db.Update(ctx, store.Meta{Action: "ReplicateInstance", Actor: "control"}, func(tx *store.Tx) error {
-		s, x := r.plan(tx, id, tx.Now()), lifecycle.ReplicatedOf(tx, id)
-		for _, replica := range s.delete {
-			if err := lifecycle.DeleteReplica(tx, replica); err != nil {
-				return err
-			}
-		}
-		if err := x.SetLate(tx, s.late); err != nil || s.begin == nil {
-			return err
-		}
-		return lifecycle.BeginReplica(tx, x, s.begin)
+		return r.plan(tx, id, tx.Now()).apply(tx, lifecycle.ReplicatedOf(tx, id))
 	})
-}
-
-// retryPause is the time after which a failed replica is attempted again, unless its interval is shorter.
-const retryPause = 2 * time.Minute
-
-func (r *Replicator) plan(v store.Reader, id string, now time.Time) (s step) {
-	x, all := lifecycle.ReplicatedOf(v, id), lifecycle.Replicas(v, id)
-	every := x.Every
-	if home := x.Home; every == 0 || home != nil && home.Storage != "" {
-		return step{delete: all}
-	}
-	point, obstacle := x.RecoveryPoint(v), obstacleTo(v, x)
-	s.late = statusOf(v, x, now).Late
-
-	due := point == nil || !isCurrent(v, x.Instance, point) && !now.Before(point[0].Created.Add(every))
-	checked, _ := r.checking.Load(id)
-	spare := false // the one replica that is kept besides the recovery point
-	for n, replica := range all {
-		switch failed := replica.Has(model.SnapshotError); {
-		case replica.Has(model.SnapshotPending):
-			if obstacle != "" || !isReceived(v, replica) {
-				s.delete = append(s.delete, replica)
-			}
-			due = false
-		case failed && n == 0 && now.Before(replica[0].Created.Add(min(every, retryPause))):
-			due = false
-		case point != nil && replica[0].Moment == point[0].Moment, checked == replica[0].Moment:
-		case !spare && replica.Usable() && (point == nil || replica[0].Repository == point[0].Repository):
-			spare = true
-		default:
-			s.delete = append(s.delete, replica)
-		}
-	}
-
-	if due && obstacle == "" {
-		s.begin, _ = choosePeer(v, x, r.Placement, now)
-	}
-	return s
-}
-
-// isReceived reports whether the host that receives a replica is still up.
-func isReceived(v store.Reader, replica lifecycle.Replica) bool {
-	peer := store.Hosts.Get(v, replica[0].Peer)
-	return replica[0].Peer == "" || peer != nil && peer.Up && !peer.Retiring
 }
 
 // isCurrent reports whether an instance is stopped, and has not run since a replica. Both may be nil.
@@ -182,8 +126,6 @@ func obstacleTo(v store.Reader, x lifecycle.Replicated) string {
 		return "its host is down"
 	case !slices.Contains(home.Features, model.FeatureReplication):
 		return "its host runs an older release"
-	case home.Repository == "":
-		return "its host has no repository: " + home.RepositoryPlace
 	case i == nil:
 		if state, _ := lifecycle.FileSystemState(v, x.FileSystem); state != "available" {
 			return "its state is " + state
@@ -197,20 +139,23 @@ func obstacleTo(v store.Reader, x lifecycle.Replicated) string {
 	}
 
 	for _, volume := range x.Volumes {
-		if why := obstacleToVolume(v, volume, home); why != "" {
+		if why := obstacleToVolume(v, volume, home, state == model.StateStopped); why != "" {
 			return volume.ID + " " + why
 		}
 	}
 	return ""
 }
 
-func obstacleToVolume(r store.Reader, v *model.Volume, home *model.Host) string {
+func obstacleToVolume(r store.Reader, v *model.Volume, home *model.Host, stopped bool) string {
+	// A volume loads only while its guest runs. Its host therefore completes it for the replica of a stopped instance.
+	hostCompletes := stopped && v.Restore == "" && slices.Contains(home.Features, model.FeatureResumableReplicas)
+
 	switch {
 	case v.Missing:
 		return "is missing"
 	case v.From != "" || v.Host != home.ID && v.Host != "":
 		return "is on another host"
-	case v.Loading || v.Restore != "":
+	case v.Loading && !hostCompletes || v.Restore != "":
 		return "is loading from a snapshot"
 	case v.Arriving || v.Leaving != model.LeaveNot || v.Change.Running() || v.PoolMove.Running:
 		return "is being attached, detached, modified or moved"

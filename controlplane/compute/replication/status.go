@@ -2,6 +2,8 @@ package replication
 
 import (
 	"cmp"
+	"fmt"
+	"slices"
 	"time"
 
 	"github.com/micacloud/mica/controlplane/compute/lifecycle"
@@ -22,6 +24,15 @@ type Status struct {
 	// Both are empty if it is not recoverable.
 	At time.Time `json:"recoverable_to,omitzero"`
 	On string    `json:"recoverable_on,omitempty"`
+	// Peer is the name of the host that has the replica, or that receives the first one. Pools are its pools with the volumes. They
+	// are empty for a replica in its snapshot repository.
+	Peer  string   `json:"peer,omitempty"`
+	Pools []string `json:"pools,omitempty"`
+	// SizeMiB is the replica's data before compression. It is 0 if that is unknown.
+	SizeMiB int `json:"size_mib,omitempty"`
+	// ChosenPeer and ChosenPool are the operator's choice, by name.
+	ChosenPeer string `json:"chosen_peer,omitempty"`
+	ChosenPool string `json:"chosen_pool,omitempty"`
 	// Current says that the instance is stopped, and that the replica has all its writes.
 	Current bool `json:"current,omitempty"`
 	// Automatic says that it fails over without a command.
@@ -31,6 +42,10 @@ type Status struct {
 	Percent int    `json:"percent,omitempty"`
 	Late    bool   `json:"late,omitempty"`
 	Problem string `json:"problem,omitempty"` // why the next replica waits, or the last one has failed
+	// Stuck says that Problem will not pass by itself soon.
+	Stuck bool `json:"stuck,omitempty"`
+	// Requested says that the replica for the last `mica replication now` is not complete yet.
+	Requested bool `json:"requested,omitempty"`
 }
 
 // ID returns the instance or the file system.
@@ -57,6 +72,11 @@ func FileSystems(v store.Reader, now time.Time) (all []Status) {
 	return all
 }
 
+// Of returns the status of one instance or file system.
+func Of(v store.Reader, id string, now time.Time) Status {
+	return statusOf(v, lifecycle.ReplicatedOf(v, id), now)
+}
+
 // statusOf returns the status of an instance or a file system. It is late if it has missed a whole interval. Without a
 // recovery point, it is late only if the cause will not pass by itself.
 func statusOf(v store.Reader, x lifecycle.Replicated, now time.Time) Status {
@@ -65,43 +85,33 @@ func statusOf(v store.Reader, x lifecycle.Replicated, now time.Time) Status {
 	if i == nil {
 		s.Instance, s.FileSystem = "", x.ID
 	}
+	s.Requested = !x.Plan.Requested.IsZero() && (point == nil || point[0].Created.Before(x.Plan.Requested))
+	if chosen := store.Hosts.Get(v, x.Plan.Peer); chosen != nil {
+		s.ChosenPeer, s.ChosenPool = chosen.Name, x.Plan.Pool
+	}
 	if home == nil {
+		s.Stuck = true
 		return s
 	}
 	s.Host = home.Name
 
-	failure, retry := "", ""
-	if all := lifecycle.Replicas(v, x.ID); len(all) > 0 {
-		for _, x := range all[0] {
-			s.Percent += x.Progress / len(all[0])
-			if _, message := x.Shown(); !x.Usable() && x.State != model.SnapshotPending {
-				failure = "the last replica has failed: " + message
-			} else if x.State == model.SnapshotPending && x.Message != "" {
-				retry = "its host is retrying: " + x.Message
-			}
-		}
-		if s.Copying = all[0].Has(model.SnapshotPending); !s.Copying {
-			s.Percent = 0
-		}
-	}
-	_, noPeer := peers(v, x, now)
-	lasting := cmp.Or(noPeer, failure)
-	s.Problem = cmp.Or(s.Problem, lasting, retry)
+	lasting := s.describeNext(newPlacement(v, x, now))
 
 	if point == nil {
 		s.Late = x.Late || lasting != "" || s.Problem != "" && now.Sub(lastChange(v, x)) > 2*every
 		return s
 	}
-	keeper := lifecycle.KeeperOf(v, point[0].Repository, home.ID)
-	if s.At, s.On = point[0].Created, keeper.Name; keeper.Repository == home.Repository {
-		s.On = keeper.RepositoryPlace
+	s.describePlace(v, x, point)
+	s.At, s.On = point[0].Created, s.Peer
+	if !slices.ContainsFunc(point, func(x *model.Snapshot) bool { return !home.Mounts(x.Repository) }) {
+		s.On = home.RepositoryPlace
 	}
 	if i == nil {
 		s.Automatic, s.Late = lifecycle.FileSystemRecovers(v, x.FileSystem), now.Sub(s.At) > 2*every
 		return s
 	}
-	if s.Current = isCurrent(v, i, point); s.Current {
-		s.Problem = ""
+	if s.Current = isCurrent(v, i, point); s.Current && !isDue(v, x, point, now) {
+		s.Problem, s.Stuck = "", false
 	}
 	b := lifecycle.Boot(v, i)
 	s.Automatic = lifecycle.RecoversByItself(v, i, b)
@@ -113,6 +123,79 @@ func statusOf(v store.Reader, x lifecycle.Replicated, now time.Time) Status {
 	}
 	s.Late = !s.Current && now.Sub(since) > 2*every
 	return s
+}
+
+// maxStalls is how many replicas in a row may end without getting further, before that counts as a lasting problem.
+const maxStalls = 3
+
+// describeNext adds the progress or the problem of the next replica. It returns a cause that makes an instance without a recovery
+// point late, or "".
+func (s *Status) describeNext(p *placement) (lasting string) {
+	var last lifecycle.Replica
+	if len(p.replicas) > 0 {
+		last = p.replicas[0]
+	}
+
+	noPlace, retry := "", ""
+	if s.Copying = last.Has(model.SnapshotPending); s.Copying {
+		s.Percent = last.Percent()
+		s.describePlace(p.v, p.x, last)
+	} else {
+		_, noPlace = p.targets()
+	}
+	for _, x := range last {
+		if x.State == model.SnapshotPending && x.Message != "" {
+			retry = "its host is retrying: " + x.Message
+		}
+	}
+
+	failure, isNew := describeFailure(p, last)
+	stalled := ""
+	if last != nil && last.Stalls() >= maxStalls {
+		stalled = fmt.Sprintf("its copy has been interrupted %d times without progress; leave more time between its snapshots, "+
+			"or raise the bandwidth", last.Stalls())
+	}
+
+	blocked := cmp.Or(p.x.Plan.OverQuota, noPlace)
+	lasting = cmp.Or(blocked, failure, stalled)
+	stalledAgain := stalled != "" && !s.Copying && !last[0].Created.Before(p.x.Plan.Requested)
+	s.Stuck = !p.x.Home.Up || s.Problem == "" && (blocked != "" || isNew || stalledAgain)
+	s.Problem = cmp.Or(s.Problem, lasting, retry)
+	return lasting
+}
+
+// describeFailure says why the last replica is unusable, or returns "". isNew is false if the failure is from before the operator's
+// last request.
+func describeFailure(p *placement, last lifecycle.Replica) (text string, isNew bool) {
+	failed := failureOf(last)
+	if n := slices.IndexFunc(last, func(s *model.Snapshot) bool { return s.Damage != "" }); failed == nil && n >= 0 {
+		return "the last replica has failed: " + last[n].Damage, false
+	}
+	if failed == nil || failed.Transfer.NoRoom { // the placement says so if no other place has room
+		return "", false
+	}
+	return "the last replica has failed: " + failed.Message, !failed.Created.Before(p.x.Plan.Requested)
+}
+
+// describePlace sets the peer, the pools and the size to those of a replica.
+func (s *Status) describePlace(v store.Reader, x lifecycle.Replicated, replica lifecycle.Replica) {
+	s.Peer, s.Pools, s.SizeMiB = "", nil, 0
+	for _, snapshot := range replica {
+		s.SizeMiB += snapshot.Transfer.DataMiB
+		keeper := lifecycle.KeeperOf(v, snapshot.Repository, x.Home.ID)
+		if keeper == nil {
+			continue
+		}
+
+		pool := keeper.PoolWith(snapshot.Repository)
+		if s.Peer == "" || pool != "" { // several hosts may mount a snapshot repository
+			s.Peer = keeper.Name
+		}
+		if pool != "" && !slices.Contains(s.Pools, pool) {
+			s.Pools = append(s.Pools, pool)
+		}
+	}
+	slices.Sort(s.Pools)
 }
 
 func lastChange(v store.Reader, x lifecycle.Replicated) time.Time {

@@ -16,13 +16,11 @@ import (
 // moveSnapshots moves the snapshots that only this host has to another host's repository. Snapshots of one line share
 // blocks, so they move together.
 func (s *step) moveSnapshots(ctx context.Context, h *model.Host) error {
-	if copies.Repositories(s.db.Stale(), h.ID)[h.Repository] {
-		return nil
-	}
 	var errs []error
-	tried := map[string]bool{}
+	tried, elsewhere := map[string]bool{}, copies.Repositories(s.db.Stale(), h.ID)
 	for x := range store.Snapshots.List(s.db.Stale()) {
-		if (x.State == model.SnapshotCompleted && x.Replica == "" || keptForAVolume(s.db.Stale(), x)) && x.Repository == h.Repository && !tried[x.Line] {
+		needed := x.State == model.SnapshotCompleted && x.Replica == "" || keptForAVolume(s.db.Stale(), x)
+		if needed && h.Mounts(x.Repository) && !elsewhere[x.Repository] && !tried[x.Line] {
 			tried[x.Line] = true
 			errs = append(errs, s.moveLine(ctx, x))
 		}

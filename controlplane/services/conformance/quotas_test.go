@@ -35,6 +35,7 @@ var quotaNotes = map[string]string{
 	"instance-store-gb":                   "Instance store of running instances",
 	"snapshots-per-region":                "Includes the snapshots of images",
 	"snapshot-gib":                        "Each snapshot counts with the full size of its volume; excludes the operator's backups",
+	"replica-gib":                         "Each [replicated](../how-to/replication.md) volume counts once, with its full size",
 	"devices-per-region":                  "[GPUs and other devices](../how-to/devices.md) that running instances have through their types",
 	"vpcs-per-region":                     "Includes the default VPC",
 	"cidr-blocks-per-vpc":                 "Includes the primary block",

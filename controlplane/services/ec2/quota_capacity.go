@@ -93,7 +93,7 @@ func quotaGiB(kind string) quota.Quota {
 }
 
 func capacityQuotas() []quota.Quota {
-	out := []quota.Quota{quotaSnapshots, quotaDevices, quotaMemory, quotaVolumeGiB, quotaSnapshotGiB, quotaStore}
+	out := []quota.Quota{quotaSnapshots, quotaDevices, quotaMemory, quotaVolumeGiB, quotaSnapshotGiB, quota.ReplicaGiB, quotaStore}
 	for i := range vcpuClasses {
 		out = append(out, vcpuClasses[i].quota())
 	}
@@ -261,6 +261,8 @@ func Usage(r store.Reader, types *TypeTable, account, region string, q *quota.Qu
 		return store.SnapshotsByOwner.Count(r, store.Key(account, region)), true
 	case quotaSnapshotGiB.Name:
 		return store.SnapshotGiB(r, account, region), true
+	case quota.ReplicaGiB.Name:
+		return lifecycle.ReplicaGiB(r, account, region), true
 	case quotaVolumeGiB.Name:
 		return volumeGiB(r, account, region), true
 	case quotaMemory.Name:
