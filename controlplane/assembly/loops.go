@@ -89,6 +89,7 @@ func (s *Server) resourceLoops() []reconcile.Loop {
 	core := &control.Control{DB: s.DB, Log: c.Log, Ensure: c.Ensure, Fenced: c.Hosts.Fenced, Placement: c.Placement}
 	rebalancer := &rebalance.Rebalancer{Hosts: c.Hosts, Placement: c.Placement}
 	replicator := &replication.Replicator{Hosts: c.Hosts, Keys: c.Hosts.Keys, Placement: c.Placement}
+	replicator.Limits.Cloud = c.Services.EC2.Quotas
 	checker := &healthcheck.Checker{Reach: c.HealthCheckReach}
 
 	return slices.Concat(core.Loops(), s.Services.Loops(), rebalancer.Loops(), replicator.Loops(), []reconcile.Loop{
