@@ -171,6 +171,7 @@ func (a *API) Register(handle func(pattern string, h http.HandlerFunc)) {
 	a.registerDevices(handle)
 	a.registerQuotas(handle)
 	a.registerLANs(handle)
+	handle("GET "+PathClock, answer(a.clock))
 	handle("GET /v1/images", answer(a.images))
 	handle("POST /v1/images", answer(a.addImage))
 	handle("PUT "+PathImageFile, answer(a.receiveImage))

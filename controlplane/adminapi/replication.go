@@ -25,7 +25,8 @@ type ReplicationView struct {
 	Instances   []replication.Status `json:"instances"`
 	FileSystems []replication.Status `json:"file_systems,omitempty"`
 	// Unguarded names the hosts with local disks whose guardian does not run. Their instances do not fail over by themselves.
-	Unguarded []string `json:"unguarded,omitempty"`
+	Unguarded []string         `json:"unguarded,omitempty"`
+	Warnings  []FencingWarning `json:"warnings,omitempty"`
 }
 
 // ReplicationChange changes the settings that are not empty.
@@ -42,6 +43,7 @@ func (a *API) replication(r *http.Request) (any, error) {
 	s := lifecycle.ReplicationSettings(v)
 	out := ReplicationView{Seconds: int(s.Every.Seconds()), Automatic: s.Automatic, Instances: replication.All(v, v.Now())}
 	out.FileSystems = replication.FileSystems(v, v.Now())
+	out.Warnings = a.fencingWarnings(v)
 	for h := range store.Hosts.List(v) {
 		if s.Automatic && h.Storage == "" && !h.Guardian {
 			out.Unguarded = append(out.Unguarded, h.Name)

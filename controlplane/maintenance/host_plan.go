@@ -174,7 +174,7 @@ func (s *Service) obstacles(r store.Reader, in Request, a answer) []string {
 
 	if in.Reboot && s.onlyVoter(a.Server) && store.Hosts.Len(r) > 1 && guardedGuests(r, "") > 0 {
 		all = append(all, "it is the only voting server, so the other hosts would fence their recoverable instances while it reboots; "+
-			"add servers or a witness, or stop those instances")
+			"upgrade those hosts, add servers or a witness, or stop those instances")
 	}
 	if ceph := cephcluster.StatusOf(r); ceph.Member(h.ID).Essential && ceph.WhyNotStop(h.ID) != "" {
 		all = append(all, ceph.WhyNotStop(h.ID))

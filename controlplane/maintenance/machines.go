@@ -10,6 +10,7 @@ import (
 	"sync"
 	"time"
 
+	"github.com/micacloud/mica/controlplane/compute/lifecycle"
 	"github.com/micacloud/mica/controlplane/services/kit/job"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
@@ -169,14 +170,15 @@ func (s *Service) runTask(ctx context.Context, m Machine, in upkeep.Request, lim
 	return reply, nil
 }
 
-// guardedGuests counts the running guests that a guardian kills when their host's lease expires. An empty host means all hosts.
+// guardedGuests counts the running guests that a guardian kills if Mica stops for longer than a lease, because their host
+// cannot release them. An empty host means all hosts.
 func guardedGuests(r store.Reader, host string) (n int) {
 	boots := store.Boots.List(r)
 	if host != "" {
 		boots = store.BootsByHost.All(r, host)
 	}
 	for b := range boots {
-		if b.Guarded && b.Phase < model.PhaseEnded {
+		if b.Guarded && b.Phase < model.PhaseEnded && !lifecycle.FollowsGuards(r, store.Hosts.Get(r, b.Host)) {
 			n++
 		}
 	}

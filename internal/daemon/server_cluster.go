@@ -190,6 +190,7 @@ func (s *serverProcess) joinCluster(ctx context.Context) {
 		return
 	}
 	s.cluster.ServeCalls(s.front.Run)
+	s.cluster.ServeRelease(s.dispatch.ReleaseAll)
 	s.cluster.Register(s.admin.HandleFunc)
 	s.admin.HandleFunc("POST "+PathRecover, s.requestRecovery)
 	s.serveReaddress(ctx)

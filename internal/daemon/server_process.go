@@ -289,6 +289,8 @@ func (s *serverProcess) frontConfig() server.Config {
 
 // stop ends the listeners first, then what they lead to.
 func (s *serverProcess) stop() {
+	s.releaseGuests()
+
 	if s.cluster != nil {
 		s.cluster.PassAddress()
 	}

@@ -10,6 +10,7 @@ import (
 	"log/slog"
 	"net/netip"
 	"reflect"
+	"slices"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -92,6 +93,7 @@ func (s *Server) Differences() int64 { return s.differences.Load() }
 // session is one connected host.
 type session struct {
 	host    string
+	name    string                // the host's
 	program string                // the agent's version
 	out     chan *agentpb.ToAgent // commands and leases; the sender writes updates directly
 	gone    <-chan struct{}
@@ -103,6 +105,9 @@ type session struct {
 	replaced chan struct{}
 	// flush makes the sender send its pending changes before the next command.
 	flush chan struct{}
+	// guards wakes keepGuards. stopping means that the agent is about to exit.
+	guards   chan struct{}
+	stopping atomic.Bool
 
 	mu      sync.Mutex
 	last    uint64
@@ -120,7 +125,7 @@ type session struct {
 func newSession(host string, gone <-chan struct{}) *session {
 	return &session{
 		host: host, out: make(chan *agentpb.ToAgent, 16), gone: gone, replaced: make(chan struct{}),
-		waiting: map[uint64]chan *agentpb.Reply{}, sent: map[string]time.Time{}, flush: make(chan struct{}),
+		waiting: map[uint64]chan *agentpb.Reply{}, sent: map[string]time.Time{}, flush: make(chan struct{}), guards: make(chan struct{}, 1),
 	}
 }
 
@@ -145,6 +150,7 @@ func (s *Server) Session(stream agentpb.Control_SessionServer) error {
 	if err := s.prove(stream.Context(), hello.HostId); err != nil {
 		return err
 	}
+	s.hearClock(stream.Context(), hello.Name, hello.ClockUnixNano) // a server that is about to lead may be waiting for it
 	if elsewhere, err := s.admit(stream.Context(), hello); errors.Is(err, errRemoved) {
 		return errRemoved.Denial()
 	} else if err != nil {
@@ -161,13 +167,16 @@ func (s *Server) Session(stream agentpb.Control_SessionServer) error {
 	ctx, cancel := context.WithCancel(stream.Context())
 	defer cancel()
 	ses := newSession(hello.HostId, ctx.Done())
-	ses.program = hello.Version
+	ses.name, ses.program = hello.Name, hello.Version
 	ses.parts, ses.form = hello.Parts, formOf(hello)
 	s.enter(ses)
 	defer s.leave(ses)
-	welcome.History = s.history(s.DB.Stale())
+	welcome.History, welcome.ClockUnixNano = s.history(s.DB.Stale()), s.DB.Stale().Now().UnixNano()
 	if err := stream.Send(&agentpb.ToAgent{Kind: &agentpb.ToAgent_Welcome{Welcome: welcome}}); err != nil {
 		return err
+	}
+	if slices.Contains(hello.Features, model.FeatureGuardRelease) {
+		go s.keepGuards(ctx, ses)
 	}
 	sent := make(chan error, 1)
 	go func() {
@@ -231,6 +240,9 @@ func (s *Server) register(ctx context.Context, h *agentpb.Hello) error {
 		lifecycle.Claim(&row, fixed, model.Claims{Zone: h.Zone, Storage: h.Storage, VCPUs: int(h.Vcpus), MemoryMiB: int(h.MemoryMib)}, tx.Now())
 		row.Underlay, _ = netip.ParseAddr(h.Underlay)
 		row.TunnelPort, row.Addresses = int(h.TunnelPort), addresses(h.Addresses)
+		if err := noteRestores(tx, &row); err != nil {
+			return err
+		}
 		if old != nil && reflect.DeepEqual(row, *old) {
 			return nil // unchanged, as when the host has just come from another leader
 		}
@@ -299,6 +311,7 @@ func (s *Server) send(ctx context.Context, stream agentpb.Control_SessionServer,
 				return err
 			}
 			last = time.Now()
+			ses.checkGuards()
 		}
 		if now := s.servers(s.DB.Stale()); len(now.Servers) > 0 && now != known && !proto.Equal(now, known) {
 			known = now
@@ -354,6 +367,9 @@ func (s *Server) receive(ctx context.Context, stream agentpb.Control_SessionServ
 		case *agentpb.FromAgent_Reply:
 			ses.answer(k.Reply)
 		case *agentpb.FromAgent_Heartbeat:
+			s.hearClock(ctx, ses.name, k.Heartbeat.ClockUnixNano)
+			ses.stopping.Store(k.Heartbeat.Stopping)
+			ses.checkGuards()
 			if k.Heartbeat.Number != 0 {
 				s.askLease(ses, k.Heartbeat.Number)
 			}

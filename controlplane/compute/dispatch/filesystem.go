@@ -19,6 +19,7 @@ func (a *assigner) fileServer(v *model.Volume) *agentpb.FileServer {
 		FileSystem: f.ID, Serve: lifecycle.ServesFiles(f, v), ReadOnly: f.ReadOnly, SquashRoot: f.SquashRoot,
 		Open:    v.Made && !store.Accounts.Get(a.r, f.Account).Locked(),
 		Guarded: h != nil && lifecycle.GuardsFiles(a.r, f, h), Replicated: lifecycle.FileReplicaInterval(a.r, f) > 0, Ticket: f.Server.Ticket,
+		Guard: a.guard(f.Guard),
 	}
 	if f.MoveTo != "" {
 		out.Move = f.Move
@@ -33,6 +34,11 @@ func mountTargetNames(node *model.NetworkNode, n *model.Interface) []*agentpb.Na
 }
 
 func reportFileServer(tx *store.Tx, host string, s *agentpb.FileServerStatus) error {
-	server := model.FileServer{Host: host, Serving: s.Serving, Guarded: s.Guarded, Problem: s.Problem, Ticket: s.Ticket, UsedBytes: s.UsedBytes}
+	counts, err := lifecycle.ReportFileGuard(tx, host, s.Volume, s.GuardRound)
+	if err != nil {
+		return err
+	}
+
+	server := model.FileServer{Host: host, Serving: s.Serving, Guarded: s.Guarded && counts, Problem: s.Problem, Ticket: s.Ticket, UsedBytes: s.UsedBytes}
 	return lifecycle.ReportFileServer(tx, s.Volume, server, s.Stopped)
 }

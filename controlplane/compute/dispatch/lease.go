@@ -108,6 +108,10 @@ func (s *Server) unwatch() {
 // Fenced reports whether a host's guarded guests have certainly ended. That is true if the host has sent nothing for
 // its lease plus the margin, and Watch has been running on this server for that whole time.
 func (s *Server) Fenced(host string) bool {
+	if mayHaveForgottenRelease(s.DB.Stale(), host) {
+		return false
+	}
+
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if s.watching.IsZero() {

@@ -29,8 +29,8 @@ func Lost(r store.Reader, i *model.Instance, fenced func(host string) bool) bool
 	if b.Phase >= model.PhaseEnded {
 		return b.Cause == model.EndFenced
 	}
-	// A restarted boot either has not been sent to its host yet, or is marked as guarded there before it runs.
-	marked := b.Guarded || b.Restart.Why != "" && b.Phase < model.PhaseRunning
+	// A restarted boot either has not been sent to its host yet, or is marked there before it runs, unless it was released.
+	marked := b.Guarded || b.Restart.Why != "" && b.Phase < model.PhaseRunning && b.Guard.Round == 0
 	return marked && Recoverable(r, i, b) && fenced(b.Host)
 }
 

@@ -28,18 +28,19 @@ var (
 
 // BootReport is a host's report about a boot. It is a complete status and not a delta, so repeating it changes nothing.
 type BootReport struct {
-	Instance string
-	Epoch    int64
-	Phase    model.Phase
-	Cause    model.EndCause // why it ended, from PhaseEnded on
-	Reason   model.Reason   // what went wrong, if anything
-	Impaired string         // why the running guest is impaired, if it is
-	Guarded  bool           // the host's guardian ends the guest when the host's lease expires
-	Ready    bool           // the destination of a migration is ready to receive the guest
-	Machine  string         // the guest's machine type, if known
-	Stays    int64          // the destination epoch of a migration that the source host has abandoned
-	Why      string         // why that migration was abandoned
-	Steps    []model.BootEvent
+	Instance   string
+	Epoch      int64
+	Phase      model.Phase
+	Cause      model.EndCause // why it ended, from PhaseEnded on
+	Reason     model.Reason   // what went wrong, if anything
+	Impaired   string         // why the running guest is impaired, if it is
+	Guarded    bool           // the host's guardian ends the guest when the host's lease expires
+	GuardRound int64          // the Guard.Round that the host has followed
+	Ready      bool           // the destination of a migration is ready to receive the guest
+	Machine    string         // the guest's machine type, if known
+	Stays      int64          // the destination epoch of a migration that the source host has abandoned
+	Why        string         // why that migration was abandoned
+	Steps      []model.BootEvent
 	// DiskDeleted means that the boot ended on request, and that the host has also deleted its root volume.
 	DiskDeleted bool
 	// Ran is how long the guest of an ended boot ran, by the host's monotonic clock. Zero means unknown.
@@ -266,7 +267,11 @@ func merge(b model.Boot, st BootReport, now time.Time) (model.Boot, bool) {
 	if st.Machine != "" && st.Machine != cmp.Or(b.MachineSeen, b.Machine) {
 		b.MachineSeen, changed = clip(st.Machine), true
 	}
-	if st.Guarded && !b.Guarded {
+	guard, counts := confirm(b.Guard, st.GuardRound)
+	if guard != b.Guard {
+		b.Guard, changed = guard, true
+	}
+	if counts && st.Guarded && !b.Guarded {
 		b.Guarded, changed = true, true
 	}
 	if st.Impaired = clip(st.Impaired); st.Impaired != b.Impaired {

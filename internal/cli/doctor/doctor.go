@@ -97,6 +97,8 @@ func Checks(cmd *cobra.Command, cfg *daemon.Config) []doctor.Check {
 		judge(cmd, quick, "/v1/cluster", serverChecks),
 		judge(cmd, slow, "/v1/backups", backupsCheck),
 		judge(cmd, quick, adminapi.PathReplication, replicaChecks),
+		judge(cmd, quick, adminapi.PathReplication, fencingChecks),
+		judge(cmd, quick, adminapi.PathClock, cloudTimeChecks),
 		judge(cmd, quick, adminapi.PathFileSystems, fileSystemChecks),
 		judge(cmd, slow, adminapi.PathPeerCopies, peerCopyChecks),
 		judge(cmd, quick, adminapi.PathCopies, checkCopies),

@@ -28,7 +28,7 @@ func replicationCommand() *cobra.Command {
 	set := &cobra.Command{
 		Use: "set", Short: "Replicate all instances, or turn on automatic failover", Args: cobra.NoArgs,
 		Long: "Set how often instances on local disks are copied to another host. An instance's tag mica:replicate overrides this.\n\n" +
-			"Automatic failover needs `mica guardian` on the hosts, and applies to an instance from its next start or migration.\n" +
+			"Automatic failover needs `mica guardian` on the hosts, and also applies to instances that already run.\n" +
 			"Such an instance is turned off whenever its host loses the cluster's quorum.",
 		Example: "  mica replication set --every 5m\n" +
 			"  mica replication set --failover automatic",
@@ -58,6 +58,9 @@ func printReplication(cmd *cobra.Command, r adminapi.ReplicationView) {
 	cli.Printf(cmd, "%s Failover is %s.\n", which, cli.Either(r.Automatic, "automatic", "manual"))
 	if len(r.Unguarded) > 0 {
 		cli.Printf(cmd, "Failover stays manual on %s. Run `systemctl enable --now mica-guardian` there.\n", strings.Join(r.Unguarded, ", "))
+	}
+	for _, w := range r.Warnings {
+		cli.Printf(cmd, "Warning: %s. To avoid that, %s.\n", w.Problem, w.Remedy)
 	}
 	all := append(r.Instances, r.FileSystems...)
 	if len(all) == 0 {

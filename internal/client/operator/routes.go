@@ -103,7 +103,7 @@ var Routes = slices.Concat(reads(
 	"instances/*/host-keys", "instances/*/outside-ipv6", "jobs", "joining", "lans", "log/recent", "maintenance/plan", "members",
 	"members/*/removal", "name-checks", "offerings", "outlook", "path", "peer-copies", "pools", "prices", "quotas", "quotas/requests",
 	"rebalancing", "rebalancing/plan", "replication", "seal-keys", "self-tests/*", "sso", "sso/tests/*", "status", "strays", "tokens", "upgrade",
-	"volumes/*/move", "cloud-settings", "cloud-settings/*",
+	"volumes/*/move", "cloud-settings", "cloud-settings/*", "clock",
 ), []Route{
 	{Pattern: "GET classes", Teachers: true},
 	{Pattern: "GET classes/*/contents", Teachers: true},
