@@ -205,19 +205,22 @@ func failPendingSnapshots(tx *store.Tx, v *model.Volume) (failed []string, err e
 	return failed, nil
 }
 
-// keptDisk returns a detached volume for the disk that a volume leaves on a failed host. That disk has the last writes.
-func keptDisk(tx *store.Tx, v *model.Volume) *model.Volume {
+// KeptName returns the Name tag for an old disk of an attached volume.
+func KeptName(r store.Reader, v *model.Volume, when string) string {
 	owner := v.Instance
-	if i := store.Instances.Get(tx, v.Instance); i != nil {
+	if i := store.Instances.Get(r, v.Instance); i != nil {
 		owner = cmp.Or(i.Tags["Name"], i.ID)
 	}
-	name := fmt.Sprintf("%.200s %s before the failover", owner, v.Device) // a tag has at most 256 characters
+	return fmt.Sprintf("%.200s %s %s", owner, v.Device, when) // a tag has at most 256 characters
+}
 
+// keptDisk returns a detached volume for the disk that a volume leaves on a failed host. That disk has the last writes.
+func keptDisk(tx *store.Tx, v *model.Volume) *model.Volume {
 	kept := &model.Volume{
 		ID: ids.New(ids.Volume), Owned: v.Owned, Zone: v.Zone, Host: v.Host, Pool: v.Pool, State: model.VolumeAvailable, Made: true,
 		SizeGiB: v.SizeGiB, Type: v.Type, IOPS: v.IOPS, ThroughputMiB: v.ThroughputMiB, ImageDigest: v.ImageDigest,
 		KMSKey: v.KMSKey, DataKey: v.DataKey, Created: tx.Now(), Detached: tx.Now(), Renames: v.ID,
-		Tags: model.Tags{"Name": name, model.TagKeptFrom: v.ID},
+		Tags: model.Tags{"Name": KeptName(tx, v, "before the failover"), model.TagKeptFrom: v.ID},
 	}
 	if v.KMSKey != "" {
 		kept.EncryptedAs = v.PassphraseID()

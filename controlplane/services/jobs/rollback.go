@@ -28,6 +28,7 @@ var rollbackKind = job.Define("rollback",
 
 	job.Step[rollback]{Name: "stop", Title: "Stopping the instance", Do: (*rollback).stop, Undo: (*rollback).restart, Cancelable: true},
 	job.Step[rollback]{Name: "swap", Title: "Replacing the volumes", Do: (*rollback).swap, Undo: (*rollback).swapBack, Cancelable: true},
+	job.Step[rollback]{Name: "fail-back", Title: "Attaching the kept disks", Do: (*rollback).failBack, Undo: (*rollback).undoFailBack, Cancelable: true},
 	job.Step[rollback]{Name: "start", Title: "Starting the instance", Do: (*rollback).start},
 	job.Step[rollback]{Name: "await-start", Title: "Starting the instance", Do: (*rollback).awaitStart},
 

@@ -79,7 +79,7 @@ func (p *rollbackPlan) id() string {
 }
 
 func (s *service) planRollback(c *action.Call, in *api.PlanRollbackRequest) (*api.PlanRollbackResponse, error) {
-	p, err := s.rollbackPlan(c, *in.InstanceId, ptr.Val(in.SnapshotId))
+	p, err := s.rollbackPlan(c, *in.InstanceId, ptr.Val(in.SnapshotId), ptr.Val(in.KeptDisks))
 	if err != nil {
 		return nil, err
 	}
@@ -88,7 +88,7 @@ func (s *service) planRollback(c *action.Call, in *api.PlanRollbackRequest) (*ap
 
 func (s *service) startRollback(c *action.Call, in *api.StartRollbackRequest) (*api.StartRollbackResponse, error) {
 	started, err := s.begin(c, in.ClientToken, func() (*job.Plan, error) {
-		p, err := s.rollbackPlan(c, *in.InstanceId, ptr.Val(in.SnapshotId))
+		p, err := s.rollbackPlan(c, *in.InstanceId, ptr.Val(in.SnapshotId), ptr.Val(in.KeptDisks))
 		if err != nil {
 			return nil, err
 		}
@@ -101,7 +101,7 @@ func (s *service) startRollback(c *action.Call, in *api.StartRollbackRequest) (*
 }
 
 // rollbackPlan plans a rollback from the present state, and checks the caller's permissions.
-func (s *service) rollbackPlan(c *action.Call, instance, image string) (*rollbackPlan, error) {
+func (s *service) rollbackPlan(c *action.Call, instance, image string, keptDisks bool) (*rollbackPlan, error) {
 	if err := s.permitted(c, call{"DescribeInstances", &gen.DescribeInstancesRequest{}}, call{"DescribeVolumes", &gen.DescribeVolumesRequest{}}); err != nil {
 		return nil, err
 	}
@@ -115,6 +115,12 @@ func (s *service) rollbackPlan(c *action.Call, instance, image string) (*rollbac
 	}
 	if i.Hibernated() {
 		return nil, refuse("%s is hibernated, so its volumes cannot be replaced; start it first", nameOf(i))
+	}
+	if keptDisks && image != "" {
+		return nil, refuse("specify either a snapshot or the kept disks")
+	}
+	if keptDisks {
+		return s.planFailback(c, i, p)
 	}
 	if p.snapshot, err = s.findSnapshot(c, i, cmp.Or(image, unfinished(i.Tags)[0])); err != nil {
 		return nil, err

@@ -149,6 +149,8 @@ var (
 	AmazonFirmware   = Feature{23} // guests whose SMBIOS names EC2 as the firmware's vendor
 	BucketFailover   = Feature{23} // buckets that continue on another server, and the copies that they leave behind
 	GuardRelease     = Feature{23} // running guests and file servers are released from the guardian
+	BackupMachine    = Feature{23} // the machine whose disk has the backups
+	Failback         = Feature{23} // rollbacks to the disks that a failover has kept
 	DeletedResources = Feature{23} // further resources that stay listed after they were deleted
 	PlacedReplicas   = Feature{23} // replicas in pools, their interrupted copies, and the operator's choices for them
 )

@@ -2,6 +2,7 @@ package instance
 
 import (
 	"cmp"
+	"errors"
 	"strings"
 	"time"
 
@@ -12,22 +13,33 @@ import (
 )
 
 func rollbackCommand() *cobra.Command {
-	var dryRun bool
+	var dryRun, keptDisks bool
 	c := onSnapshots(&cobra.Command{
 		Use: "rollback INSTANCE [SNAPSHOT]", Short: "Return an instance to a snapshot", Args: cobra.RangeArgs(1, 2),
 		Long: "Restore all volumes of an instance from a snapshot, by default the newest. Everything written since then is lost.\n" +
 			"A running instance restarts, and a stopped instance stays stopped. The command first says what will happen.\n\n" +
 			"The rollback runs on the server, and continues if this command ends; `mica job list` shows it. The old volumes are\n" +
-			"deleted only after the snapshot has been read.",
+			"deleted only after the snapshot has been read.\n\n" +
+			"With --kept-disks, the instance gets back the disks that a failover has left on its old host, with the last writes.\n" +
+			"Nothing is deleted: the present disks are kept instead, and repeating the command undoes it.",
 		Example: "  mica rollback web\n" +
-			"  mica rollback web before-upgrade --yes",
+			"  mica rollback web before-upgrade --yes\n" +
+			"  mica rollback web --kept-disks",
 		ValidArgsFunction: completeInstanceAndSnapshot,
 	}, func(cmd *cobra.Command, c *snapshotClient, args []string) error {
 		instance, snapshot, err := c.instanceAndSnapshot(cmd.Context(), args[0], strings.Join(args[1:], ""))
 		if err != nil {
 			return err
 		}
-		plan, err := c.PlanRollback(cmd.Context(), instance, snapshot)
+		var plan *instancesnapshot.Plan
+		switch {
+		case keptDisks && snapshot != "":
+			return errors.New("specify either a snapshot or --kept-disks")
+		case keptDisks:
+			plan, err = c.PlanFailback(cmd.Context(), instance)
+		default:
+			plan, err = c.PlanRollback(cmd.Context(), instance, snapshot)
+		}
 		if err != nil {
 			return err
 		}
@@ -41,8 +53,12 @@ func rollbackCommand() *cobra.Command {
 			return err
 		}
 		_, err = c.Run(cmd.Context(), plan)
+		if keptDisks {
+			return cli.Report(cmd, err, "%s has its kept disks again.\n", args[0])
+		}
 		return cli.Report(cmd, err, "Rolled %s back to %q.\n", args[0], plan.SnapshotName)
 	})
+	c.Flags().BoolVar(&keptDisks, "kept-disks", false, "return to the disks that a failover has kept")
 	c.Flags().BoolVar(&dryRun, "dry-run", false, "only say what would happen")
 	return cli.WithYes(c)
 }

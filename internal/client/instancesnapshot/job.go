@@ -42,16 +42,24 @@ type Plan struct {
 
 // PlanRollback plans a rollback and checks the caller's permissions. An empty snapshotID means the newest snapshot.
 func (c Client) PlanRollback(ctx context.Context, instanceID, snapshotID string) (*Plan, error) {
-	plan, err := client.Do(ctx, c.API, &jobs.PlanRollbackRequest{
-		InstanceId: &instanceID, SnapshotId: ptr.NonZero(snapshotID),
-	})
+	return c.planRollback(ctx, &jobs.PlanRollbackRequest{InstanceId: &instanceID, SnapshotId: ptr.NonZero(snapshotID)})
+}
+
+// PlanFailback plans a rollback to the disks that a failover has kept.
+func (c Client) PlanFailback(ctx context.Context, instanceID string) (*Plan, error) {
+	return c.planRollback(ctx, &jobs.PlanRollbackRequest{InstanceId: &instanceID, KeptDisks: new(true)})
+}
+
+func (c Client) planRollback(ctx context.Context, in *jobs.PlanRollbackRequest) (*Plan, error) {
+	plan, err := client.Do(ctx, c.API, in)
 	if err != nil {
 		return nil, err
 	}
 
 	start := func(ctx context.Context, api *client.Client, token *string) (*jobs.Job, error) {
 		out, err := client.Do(ctx, api, &jobs.StartRollbackRequest{
-			InstanceId: &instanceID, SnapshotId: plan.SnapshotId, PlanId: plan.PlanId, ClientToken: token,
+			InstanceId: in.InstanceId, SnapshotId: ptr.NonZero(ptr.Val(plan.SnapshotId)), KeptDisks: in.KeptDisks,
+			PlanId: plan.PlanId, ClientToken: token,
 		})
 		return out.Job, err
 	}

@@ -234,6 +234,8 @@ func (v *PlanRollbackRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 		case "SnapshotId":
 			v.SnapshotId = d.Text(k)
 			d.Length(k, v.SnapshotId, 1, 64)
+		case "KeptDisks":
+			v.KeptDisks = d.Bool(k)
 		default:
 			d.Unknown(k)
 		}
@@ -321,6 +323,8 @@ func (v *StartRollbackRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 		case "SnapshotId":
 			v.SnapshotId = d.Text(k)
 			d.Length(k, v.SnapshotId, 1, 64)
+		case "KeptDisks":
+			v.KeptDisks = d.Bool(k)
 		case "PlanId":
 			v.PlanId = d.Text(k)
 			d.Length(k, v.PlanId, 1, 64)

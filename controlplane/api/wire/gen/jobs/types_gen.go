@@ -128,6 +128,7 @@ type PlanResizeResponse struct {
 type PlanRollbackRequest struct {
 	InstanceId *string
 	SnapshotId *string
+	KeptDisks  *bool
 }
 
 // PlanRollbackResponse is the structure of that name in the model.
@@ -179,6 +180,7 @@ type StartResizeResponse struct {
 type StartRollbackRequest struct {
 	InstanceId  *string
 	SnapshotId  *string
+	KeptDisks   *bool
 	PlanId      *string
 	ClientToken *string
 }

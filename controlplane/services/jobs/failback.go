@@ -1,0 +1,158 @@
+package jobs
+
+// This file plans the rollback to the disks that a failover has kept. It destroys nothing: the present disks become kept
+// volumes in turn, so the same command undoes it.
+
+import (
+	"cmp"
+	"fmt"
+	"maps"
+	"time"
+
+	"github.com/micacloud/mica/controlplane/api/action"
+	"github.com/micacloud/mica/controlplane/compute/lifecycle"
+	"github.com/micacloud/mica/controlplane/services/kit/job"
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/schema"
+	"github.com/micacloud/mica/controlplane/state/store"
+)
+
+// keptDisksName stands for the snapshot's name in the job.
+const keptDisksName = "kept disks"
+
+// planFailback completes a plan that gives an instance its kept disks.
+func (s *service) planFailback(c *action.Call, i *model.Instance, p *rollbackPlan) (*rollbackPlan, error) {
+	if !c.Knows(schema.Failback) {
+		return nil, store.ErrUpgrading
+	}
+	kept := keptDisks(c, i)
+	if kept == nil {
+		return nil, refuse("%s has no kept disks: it has not failed over, or its old root volume is attached, deleted or lost", nameOf(i))
+	}
+
+	running := i.Effective() == model.WantRunning
+	if running && i.NoAPIStop {
+		return nil, refuse("%s was not changed: it has stop protection; turn that off and try again", nameOf(i))
+	}
+	r := &rollback{Instance: i.ID, Zone: i.Zone, Running: running, Start: running}
+	since := keptAt(kept[i.RootVolume]).UTC().Format(time.DateTime)
+	p.effects = []string{fmt.Sprintf("%s will get back the disks that were set aside at %s UTC.", nameOf(i), since)}
+
+	for _, v := range attachedTo(c, i.ID) {
+		old := kept[v.ID]
+		if old == nil {
+			p.effects = append(p.effects, fmt.Sprintf("%s (%s) has no kept disk. It stays attached and unchanged.", v.Device, v.ID))
+			continue
+		}
+		if h := store.Hosts.Get(c, old.Host); old.Renames != "" || h != nil && !h.Up {
+			return nil, refuse("%s was not changed: the host with its kept disk %s has not returned yet", nameOf(i), old.ID)
+		}
+		r.Swaps = append(r.Swaps, swap{placed: placed{old.ID, v.Device, v.DeleteOnTermination}, Old: placeOf(v)})
+		p.effects = append(p.effects, fmt.Sprintf("%s becomes %s. %s is detached and kept, with the writes since then.", v.Device, old.ID, v.ID))
+	}
+
+	p.effects = append(p.effects, "Repeat the command to undo this.")
+	if lifecycle.ReplicaInterval(c, i) > 0 {
+		p.effects = append(p.effects, "The next replica is a full copy. Until it is complete, a failover cannot take the instance.")
+	}
+	calls := []call{}
+	p.Steps = []string{"fail-back"}
+	if running {
+		p.effects = append(p.effects, restartEffects(i)...)
+		p.Steps = []string{"stop", "fail-back", "start", "await-start"}
+		calls = append(calls, stopCall(i.ID), startCall(i.ID))
+	}
+	for _, w := range r.Swaps {
+		calls = append(calls, r.detachCall(w.Old))
+		calls = append(calls, r.attachCalls(w.placed)...)
+	}
+
+	p.snapshot = &snapshot{name: keptDisksName}
+	p.Name, p.Data = keptDisksName, r
+	p.effects = append(p.effects, r.stackEffects(c)...)
+	return p, s.permitted(c, calls...)
+}
+
+// keptDisks returns the newest set of kept disks of an instance, by the volume that each was kept from. It returns nil unless the
+// root volume has one.
+func keptDisks(r store.Reader, i *model.Instance) map[string]*model.Volume {
+	var all []*model.Volume
+	var root *model.Volume
+	for v := range store.VolumesByAccount.All(r, i.Account) {
+		if v.Tags[model.TagKeptFrom] == "" || v.State != model.VolumeAvailable || !v.OwnedBy(i.Account, i.Region) {
+			continue
+		}
+		all = append(all, v)
+		if v.Tags[model.TagKeptFrom] == i.RootVolume && (root == nil || keptAt(v).After(keptAt(root))) {
+			root = v
+		}
+	}
+	if root == nil {
+		return nil
+	}
+
+	kept := map[string]*model.Volume{}
+	for _, v := range all {
+		if keptAt(v).Equal(keptAt(root)) {
+			kept[v.Tags[model.TagKeptFrom]] = v
+		}
+	}
+	return kept
+}
+
+// keptAt returns when a disk was set aside. A failover creates its volume at that time.
+func keptAt(v *model.Volume) time.Time {
+	at, _ := time.Parse(time.RFC3339Nano, v.Tags[model.TagKeptAt]) // zero without the tag
+	return cmp.Or(at, v.Created)
+}
+
+// failBack exchanges the disks, and gives each the tags of its new role.
+func (p *rollback) failBack(r *job.Run) error {
+	if err := p.swap(r); err != nil {
+		return err
+	}
+	for _, w := range p.Swaps {
+		if err := tradeRoles(r.Tx, w.ID, w.Old.ID); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// undoFailBack runs if the instance does not start with the kept disks.
+func (p *rollback) undoFailBack(r *job.Run) error {
+	if err := p.swapBack(r); err != nil {
+		return err
+	}
+	for _, w := range p.Swaps {
+		if err := tradeRoles(r.Tx, w.Old.ID, w.ID); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// tradeRoles gives a volume that was kept the tags of the volume that it has just replaced, and marks that one as kept.
+func tradeRoles(tx *store.Tx, attached, detached string) error {
+	a, d := store.Volumes.Get(tx, attached), store.Volumes.Get(tx, detached)
+	if a == nil || d == nil || a.Instance == "" {
+		return nil
+	}
+	inUse, kept := *a, *d
+
+	// The disk continues under another volume ID, and its snapshots and backups must still be found.
+	if inUse.Filled.IsZero() && inUse.SnapshotID == "" {
+		lifecycle.Succeed(tx, &inUse, d)
+	}
+	inUse.Tags = maps.Clone(d.Tags)
+	kept.Tags = model.Tags{
+		"Name":            lifecycle.KeptName(tx, a, "before the rollback"),
+		model.TagKeptFrom: attached,
+		model.TagKeptAt:   tx.Now().Format(time.RFC3339Nano),
+	}
+
+	if err := store.Volumes.Put(tx, &inUse); err != nil {
+		return err
+	}
+	return store.Volumes.Put(tx, &kept)
+}
