@@ -96,10 +96,7 @@ func (a *API) unreachableBuckets(ctx context.Context, v store.View, items []copi
 		}
 		asked[b.Store] = true
 
-		limit, cancel := context.WithTimeout(ctx, statusPatience)
-		_, err := objects.Bucket{Bucket: b, Stores: a.Backups.Objects}.Status(limit)
-		cancel()
-		if !apierr.Is(err, "ServiceUnavailable") {
+		if a.storeAnswers(ctx, b) {
 			return nil, apierr.New("IncorrectState", "The store of the bucket %s answers, and a failover would leave its last writes "+
 				"behind. Use `mica bucket move` instead.", b.Name)
 		}
@@ -110,6 +107,14 @@ func (a *API) unreachableBuckets(ctx context.Context, v store.View, items []copi
 			"that is not a witness.")
 	}
 	return names, ctx.Err()
+}
+
+// storeAnswers reports whether a bucket's store can be reached.
+func (a *API) storeAnswers(ctx context.Context, b *model.Bucket) bool {
+	ctx, cancel := context.WithTimeout(ctx, statusPatience)
+	defer cancel()
+	_, err := objects.Bucket{Bucket: b, Stores: a.Backups.Objects}.Status(ctx)
+	return !apierr.Is(err, "ServiceUnavailable")
 }
 
 // serverNamed returns the server with an ID or a unique name.

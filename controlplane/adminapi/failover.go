@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/micacloud/mica/controlplane/backup"
 	"github.com/micacloud/mica/controlplane/compute/copies"
 	"github.com/micacloud/mica/controlplane/compute/lifecycle"
 	"github.com/micacloud/mica/controlplane/state/store"
@@ -14,11 +15,72 @@ import (
 // registerFailover adds the failover's routes. A failover of chosen instances has its own route, because an older server would
 // ignore the choice and fail all instances over.
 func (a *API) registerFailover(handle func(pattern string, h http.HandlerFunc)) {
-	failOver := answer(a.losing("FailOverHost", a.failOver))
+	failOver := answer(a.failOverMachine)
 	handle("GET /v1/hosts/{id}/failover", failOver)
 	handle("POST /v1/hosts/{id}/failover", failOver)
 	handle("GET /v1/hosts/{id}/failover-chosen", failOver)
 	handle("POST /v1/hosts/{id}/failover-chosen", failOver)
+}
+
+// failOverMachine fails over a host, and the buckets of the machine's server if their store does not answer.
+func (a *API) failOverMachine(r *http.Request) (any, error) {
+	server, buckets, err := a.strandedBuckets(r)
+	if err != nil {
+		return nil, err
+	}
+	return a.losing("FailOverHost", func(r *http.Request, tx *store.Tx, out *HostChange) error {
+		if len(buckets) > 0 {
+			items, err := backup.FailOverBuckets(tx, server, buckets)
+			if err != nil {
+				return err
+			}
+			out.addBuckets(items)
+		}
+		return a.failOver(r, tx, out)
+	})(r)
+}
+
+// strandedBuckets returns the server on the machine of a request's host, and the buckets that are out of reach with it.
+func (a *API) strandedBuckets(r *http.Request) (server string, buckets []string, err error) {
+	v, err := a.read(r)
+	if err != nil {
+		return "", nil, err
+	}
+	h, err := lifecycle.FindHost(v, r.PathValue("id"))
+	if err != nil || h.Up || r.URL.Query().Has("only") || a.Backups == nil {
+		return "", nil, err
+	}
+
+	for _, m := range machines(v) {
+		if m.Host == h.ID {
+			server = m.Server
+		}
+	}
+	answers := map[string]bool{} // by store
+	for _, item := range copies.Without(v, copies.Machine{Server: server}) {
+		b := store.Buckets.Get(v, item.ID)
+		if item.Kind != copies.Bucket {
+			continue
+		}
+		if _, asked := answers[b.Store]; !asked {
+			answers[b.Store] = a.storeAnswers(r.Context(), b)
+		}
+		if !answers[b.Store] {
+			buckets = append(buckets, b.Name)
+		}
+	}
+	return server, buckets, nil
+}
+
+func (c *HostChange) addBuckets(items []copies.Item) {
+	for _, item := range items {
+		if item.Lost() {
+			item.Left = "no other server can restore it from a copy"
+			c.Left = append(c.Left, item)
+		} else {
+			c.Loss = append(c.Loss, item)
+		}
+	}
 }
 
 // failOver takes the operator's word that the host is off, or else the word of the host's guardian. The parameter all=true adds
@@ -43,7 +105,8 @@ func (a *API) failOver(r *http.Request, tx *store.Tx, out *HostChange) error {
 	if err != nil {
 		return err
 	}
-	out.Loss, out.Left = result.Returned, result.Left
+	out.Loss = append(result.Returned, out.Loss...)
+	out.Left = append(result.Left, out.Left...)
 
 	// The owner has asked for each chosen item, so leaving one is a failure.
 	if len(request.Only) > 0 && len(out.Left) > 0 {

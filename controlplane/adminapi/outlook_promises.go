@@ -3,6 +3,7 @@ package adminapi
 import (
 	"slices"
 
+	"github.com/micacloud/mica/controlplane/backup"
 	"github.com/micacloud/mica/controlplane/compute/copies"
 	"github.com/micacloud/mica/controlplane/compute/lifecycle"
 	"github.com/micacloud/mica/controlplane/state/store"
@@ -39,7 +40,11 @@ func (a *API) rehearse(v store.View, o *Outlook) error {
 	}
 
 	var loss lifecycle.Loss
+	var buckets []copies.Item
 	_, err := store.Rehearse(v, func(tx *store.Tx) (err error) {
+		if buckets, err = backup.FailOverBuckets(tx, o.Server, nil); err != nil {
+			return err
+		}
 		loss, err = lifecycle.RehearseLoss(tx, o.machine(), !o.StopsAPI, a.Placement)
 		return err
 	})
@@ -62,7 +67,12 @@ func (a *API) rehearse(v store.View, o *Outlook) error {
 	o.promise(loss.Waiting, FateWaits, "")
 
 	failover := "mica host failover " + o.Name + " --host-is-off"
+	bucketFailover := failover
+	if o.Host == "" {
+		bucketFailover = "mica bucket failover " + o.Name
+	}
 	o.promise(loss.Failover, FateByCommand, failover)
+	o.promise(slices.DeleteFunc(buckets, copies.Item.Lost), FateByCommand, bucketFailover)
 	o.promise(loss.FailoverAll, FateByCommand, failover+" --all")
 	for _, item := range loss.Removal {
 		if item.Lost() {
