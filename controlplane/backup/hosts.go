@@ -22,6 +22,7 @@ type told struct {
 	what *agentpb.UseRepository
 	at   time.Time
 	err  error
+	disk *agentpb.FolderDisk // may be nil
 }
 
 // tellAgain is the pause before a host that could not use the repository is asked again.
@@ -78,10 +79,10 @@ func (s *Service) tellAll(ctx context.Context, pause time.Duration) error {
 		if s.told == nil {
 			s.told = map[string]told{}
 		}
-		s.told[h.ID] = told{use, s.now(), refused}
+		s.told[h.ID] = told{use, s.now(), refused, used.GetDisk()}
 		s.mu.Unlock()
 	}
-	return nil
+	return s.noteMachine(ctx, v, p)
 }
 
 // sendRepository sends the command. A host may copy its snapshots for hours before it answers, and a backup waits for that.

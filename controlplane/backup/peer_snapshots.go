@@ -66,7 +66,7 @@ func (l *peerLine) need(context.Context) (peerNeed, error) {
 		return peerNeed{}, l.beyondRepair()
 	case h == nil || !h.Up || h.Repository == "":
 		return peerNeed{}, errors.New("the host with the original is down, or cannot read its repository")
-	case !planRow(l.v).PeerCopies || copies.Repositories(l.v, h.ID)[h.Repository]:
+	case !planRow(l.v).PeerCopies || copies.SafestRepositories(l.v, h.ID)[h.Repository]:
 		return peerNeed{}, nil
 	case h.PeerCopies == "" || h.Migration == "":
 		return peerNeed{}, fmt.Errorf("host %s runs an older release, or accepts no connections from other hosts", h.Name)

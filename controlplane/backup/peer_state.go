@@ -21,7 +21,8 @@ type peerState struct{ serverData }
 func (s *Service) stateOriginal(v store.View, _ string) original { return peerState{serverData{s, v}} }
 
 func (t peerState) need(context.Context) (peerNeed, error) {
-	if p := Plan(t.v); p != nil && p.Enabled && !p.Saved.IsZero() { // the backups have it, and must be restored with it
+	// The backups have the state, and must be restored with it. They do not count if they are lost with a server.
+	if p := Plan(t.v); p != nil && p.Enabled && !p.Saved.IsZero() && !isOnAServer(t.v, p) {
 		return peerNeed{}, nil
 	}
 	return t.unlessShared(statePeers, func(*model.Server) bool { return true }), nil

@@ -45,7 +45,7 @@ func needsReading(r store.Reader, x *model.Snapshot) bool {
 		return x.Backup != "" && isSuspect(r, x)
 	}
 	due := r.Now().Sub(x.Verified) >= pointPeriod || isSuspect(r, x)
-	return due && (!p.Completed.IsZero() || copies.Repositories(r, p.Host)[x.Repository])
+	return due && (!p.Completed.IsZero() || copies.SafestRepositories(r, p.Host)[x.Repository])
 }
 
 // recoveryPointLoop reads the snapshots that need it. Its keys are lines, so that shared blocks are read once.

@@ -26,6 +26,8 @@ type Settings struct {
 	At         string `json:"at"`              // UTC, such as 03:00
 	Keep       int    `json:"keep"`
 	VerifyDays int    `json:"verify_days,omitempty"`
+	// Machine is the host or server whose disk has the place, MachineNone or MachineAuto. In a Status, it is a name or empty.
+	Machine string `json:"machine,omitempty"`
 	// Replace creates a new repository although the place had one that is gone.
 	Replace bool `json:"replace,omitempty"`
 	// TakeOver claims a repository that another cloud owns.
@@ -79,6 +81,12 @@ func (s *Service) On(ctx context.Context, in Settings) error {
 		} else if next.Copy.Repository == r.id {
 			next.Copy = model.BackupCopy{}
 		}
+		if !samePlace(next.Place, r.place) || next.Repository != r.id {
+			next.Machine, next.MachineStated = "", false
+		}
+		if err := stateMachine(tx, &next, in.Machine); err != nil {
+			return err
+		}
 		next.Enabled, next.Access, next.Place, next.Repository, next.Due = true, model.AccessOwner, r.place, r.id, tx.Now()
 		return errors.Join(in.applyTo(&next), store.BackupPlans.Put(tx, &next))
 	})
@@ -105,6 +113,9 @@ func (s *Service) draft(ctx context.Context, in Settings) (p *model.BackupPlan, 
 			return apierr.New("InvalidRequest", "Specify a location for the backups: a directory or a bucket.")
 		}
 		trial := *p
+		if err := stateMachine(tx, &trial, in.Machine); err != nil {
+			return err
+		}
 		return in.applyTo(&trial)
 	})
 	return p, err

@@ -126,6 +126,7 @@ func (s *Service) Status(ctx context.Context) (*Status, error) {
 		out.Message = out.Problems[0]
 	}
 	out.Settings = Settings{Place: p.Place, Hours: p.Hours, At: p.At, Keep: p.Keep, VerifyDays: p.VerifyDays}
+	out.Machine = MachineName(v, p)
 	out.Enabled, out.Access, out.Next, out.Saved = p.Enabled, p.Access, p.Due, p.Saved
 	for _, b := range newestFirst(v) {
 		out.Backups = append(out.Backups, ViewOf(v, b))

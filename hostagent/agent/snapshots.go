@@ -56,7 +56,7 @@ func newSnapshots(a *Agent) *snapshots {
 		dir := filepath.Join(a.cfg.DataDir, "agent")
 		s.place = &snapshot.Place{
 			Location: a.cfg.Repository, Known: filepath.Join(dir, "repository"), Moved: filepath.Join(dir, "repository-place"),
-			Claim: filepath.Join(dir, "repository-claim.json"),
+			Claim: filepath.Join(dir, "repository-claim.json"), DataDir: a.cfg.DataDir,
 		}
 		s.maker = &snapshot.Maker{Place: s.place, Disks: a.cfg.Disks, Dir: filepath.Join(dir, "moments"), Log: a.cfg.Log}
 		s.maker.Backups, _ = a.cfg.Hypervisor.(hypervisor.Backuper)

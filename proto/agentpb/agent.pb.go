@@ -12851,6 +12851,7 @@ type RepositoryUsed struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Copied        []string               `protobuf:"bytes,1,rep,name=copied,proto3" json:"copied,omitempty"`                                                                       // ids of the host's earlier repositories whose content is in this one now
 	Left          map[string]string      `protobuf:"bytes,2,rep,name=left,proto3" json:"left,omitempty" protobuf_key:"bytes,1,opt,name=key" protobuf_val:"bytes,2,opt,name=value"` // by id, why the content of an earlier repository could not be copied
+	Disk          *FolderDisk            `protobuf:"bytes,2300,opt,name=disk,proto3" json:"disk,omitempty"`                                                                        // absent for a bucket, and from older releases
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -12899,6 +12900,74 @@ func (x *RepositoryUsed) GetLeft() map[string]string {
 	return nil
 }
 
+func (x *RepositoryUsed) GetDisk() *FolderDisk {
+	if x != nil {
+		return x.Disk
+	}
+	return nil
+}
+
+// FolderDisk is what a host knows about the machine that stores a folder.
+type FolderDisk struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Local         bool                   `protobuf:"varint,1,opt,name=local,proto3" json:"local,omitempty"`                                     // its file system is of a type that only one machine can mount
+	InDataDir     bool                   `protobuf:"varint,2,opt,name=in_data_dir,json=inDataDir,proto3" json:"in_data_dir,omitempty"`          // it is local, and inside the host's data directory
+	ServerAddress string                 `protobuf:"bytes,3,opt,name=server_address,json=serverAddress,proto3" json:"server_address,omitempty"` // of the NFS or SMB server that it is mounted from
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *FolderDisk) Reset() {
+	*x = FolderDisk{}
+	mi := &file_agent_proto_msgTypes[128]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *FolderDisk) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*FolderDisk) ProtoMessage() {}
+
+func (x *FolderDisk) ProtoReflect() protoreflect.Message {
+	mi := &file_agent_proto_msgTypes[128]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use FolderDisk.ProtoReflect.Descriptor instead.
+func (*FolderDisk) Descriptor() ([]byte, []int) {
+	return file_agent_proto_rawDescGZIP(), []int{128}
+}
+
+func (x *FolderDisk) GetLocal() bool {
+	if x != nil {
+		return x.Local
+	}
+	return false
+}
+
+func (x *FolderDisk) GetInDataDir() bool {
+	if x != nil {
+		return x.InDataDir
+	}
+	return false
+}
+
+func (x *FolderDisk) GetServerAddress() string {
+	if x != nil {
+		return x.ServerAddress
+	}
+	return ""
+}
+
 // RepositoryCall is one operation on a repository. The reply's data is a RepositoryResult.
 type RepositoryCall struct {
 	state      protoimpl.MessageState `protogen:"open.v1"`
@@ -12927,7 +12996,7 @@ type RepositoryCall struct {
 
 func (x *RepositoryCall) Reset() {
 	*x = RepositoryCall{}
-	mi := &file_agent_proto_msgTypes[128]
+	mi := &file_agent_proto_msgTypes[129]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12939,7 +13008,7 @@ func (x *RepositoryCall) String() string {
 func (*RepositoryCall) ProtoMessage() {}
 
 func (x *RepositoryCall) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[128]
+	mi := &file_agent_proto_msgTypes[129]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12952,7 +13021,7 @@ func (x *RepositoryCall) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryCall.ProtoReflect.Descriptor instead.
 func (*RepositoryCall) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{128}
+	return file_agent_proto_rawDescGZIP(), []int{129}
 }
 
 func (x *RepositoryCall) GetPlace() string {
@@ -13193,7 +13262,7 @@ type RepositoryResult struct {
 
 func (x *RepositoryResult) Reset() {
 	*x = RepositoryResult{}
-	mi := &file_agent_proto_msgTypes[129]
+	mi := &file_agent_proto_msgTypes[130]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13205,7 +13274,7 @@ func (x *RepositoryResult) String() string {
 func (*RepositoryResult) ProtoMessage() {}
 
 func (x *RepositoryResult) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[129]
+	mi := &file_agent_proto_msgTypes[130]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13218,7 +13287,7 @@ func (x *RepositoryResult) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryResult.ProtoReflect.Descriptor instead.
 func (*RepositoryResult) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{129}
+	return file_agent_proto_rawDescGZIP(), []int{130}
 }
 
 func (x *RepositoryResult) GetId() string {
@@ -13295,7 +13364,7 @@ type SetAside struct {
 
 func (x *SetAside) Reset() {
 	*x = SetAside{}
-	mi := &file_agent_proto_msgTypes[130]
+	mi := &file_agent_proto_msgTypes[131]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13307,7 +13376,7 @@ func (x *SetAside) String() string {
 func (*SetAside) ProtoMessage() {}
 
 func (x *SetAside) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[130]
+	mi := &file_agent_proto_msgTypes[131]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13320,7 +13389,7 @@ func (x *SetAside) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SetAside.ProtoReflect.Descriptor instead.
 func (*SetAside) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{130}
+	return file_agent_proto_rawDescGZIP(), []int{131}
 }
 
 func (x *SetAside) GetVolumes() []string {
@@ -13341,7 +13410,7 @@ type MoveRepository struct {
 
 func (x *MoveRepository) Reset() {
 	*x = MoveRepository{}
-	mi := &file_agent_proto_msgTypes[131]
+	mi := &file_agent_proto_msgTypes[132]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13353,7 +13422,7 @@ func (x *MoveRepository) String() string {
 func (*MoveRepository) ProtoMessage() {}
 
 func (x *MoveRepository) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[131]
+	mi := &file_agent_proto_msgTypes[132]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13366,7 +13435,7 @@ func (x *MoveRepository) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MoveRepository.ProtoReflect.Descriptor instead.
 func (*MoveRepository) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{131}
+	return file_agent_proto_rawDescGZIP(), []int{132}
 }
 
 func (x *MoveRepository) GetPlace() string {
@@ -13389,7 +13458,7 @@ type KeepState struct {
 
 func (x *KeepState) Reset() {
 	*x = KeepState{}
-	mi := &file_agent_proto_msgTypes[132]
+	mi := &file_agent_proto_msgTypes[133]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13401,7 +13470,7 @@ func (x *KeepState) String() string {
 func (*KeepState) ProtoMessage() {}
 
 func (x *KeepState) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[132]
+	mi := &file_agent_proto_msgTypes[133]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13414,7 +13483,7 @@ func (x *KeepState) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use KeepState.ProtoReflect.Descriptor instead.
 func (*KeepState) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{132}
+	return file_agent_proto_rawDescGZIP(), []int{133}
 }
 
 func (x *KeepState) GetName() string {
@@ -13459,7 +13528,7 @@ type VerifySnapshot struct {
 
 func (x *VerifySnapshot) Reset() {
 	*x = VerifySnapshot{}
-	mi := &file_agent_proto_msgTypes[133]
+	mi := &file_agent_proto_msgTypes[134]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13471,7 +13540,7 @@ func (x *VerifySnapshot) String() string {
 func (*VerifySnapshot) ProtoMessage() {}
 
 func (x *VerifySnapshot) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[133]
+	mi := &file_agent_proto_msgTypes[134]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13484,7 +13553,7 @@ func (x *VerifySnapshot) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use VerifySnapshot.ProtoReflect.Descriptor instead.
 func (*VerifySnapshot) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{133}
+	return file_agent_proto_rawDescGZIP(), []int{134}
 }
 
 func (x *VerifySnapshot) GetSnapshot() string {
@@ -13531,7 +13600,7 @@ type ListBlocks struct {
 
 func (x *ListBlocks) Reset() {
 	*x = ListBlocks{}
-	mi := &file_agent_proto_msgTypes[134]
+	mi := &file_agent_proto_msgTypes[135]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13543,7 +13612,7 @@ func (x *ListBlocks) String() string {
 func (*ListBlocks) ProtoMessage() {}
 
 func (x *ListBlocks) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[134]
+	mi := &file_agent_proto_msgTypes[135]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13556,7 +13625,7 @@ func (x *ListBlocks) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListBlocks.ProtoReflect.Descriptor instead.
 func (*ListBlocks) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{134}
+	return file_agent_proto_rawDescGZIP(), []int{135}
 }
 
 func (x *ListBlocks) GetSnapshot() string {
@@ -13612,7 +13681,7 @@ type BlockList struct {
 
 func (x *BlockList) Reset() {
 	*x = BlockList{}
-	mi := &file_agent_proto_msgTypes[135]
+	mi := &file_agent_proto_msgTypes[136]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13624,7 +13693,7 @@ func (x *BlockList) String() string {
 func (*BlockList) ProtoMessage() {}
 
 func (x *BlockList) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[135]
+	mi := &file_agent_proto_msgTypes[136]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13637,7 +13706,7 @@ func (x *BlockList) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BlockList.ProtoReflect.Descriptor instead.
 func (*BlockList) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{135}
+	return file_agent_proto_rawDescGZIP(), []int{136}
 }
 
 func (x *BlockList) GetIndexes() []int64 {
@@ -13673,7 +13742,7 @@ type GetBlock struct {
 
 func (x *GetBlock) Reset() {
 	*x = GetBlock{}
-	mi := &file_agent_proto_msgTypes[136]
+	mi := &file_agent_proto_msgTypes[137]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13685,7 +13754,7 @@ func (x *GetBlock) String() string {
 func (*GetBlock) ProtoMessage() {}
 
 func (x *GetBlock) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[136]
+	mi := &file_agent_proto_msgTypes[137]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13698,7 +13767,7 @@ func (x *GetBlock) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GetBlock.ProtoReflect.Descriptor instead.
 func (*GetBlock) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{136}
+	return file_agent_proto_rawDescGZIP(), []int{137}
 }
 
 func (x *GetBlock) GetSnapshot() string {
@@ -13736,7 +13805,7 @@ type PutBlock struct {
 
 func (x *PutBlock) Reset() {
 	*x = PutBlock{}
-	mi := &file_agent_proto_msgTypes[137]
+	mi := &file_agent_proto_msgTypes[138]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13748,7 +13817,7 @@ func (x *PutBlock) String() string {
 func (*PutBlock) ProtoMessage() {}
 
 func (x *PutBlock) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[137]
+	mi := &file_agent_proto_msgTypes[138]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13761,7 +13830,7 @@ func (x *PutBlock) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PutBlock.ProtoReflect.Descriptor instead.
 func (*PutBlock) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{137}
+	return file_agent_proto_rawDescGZIP(), []int{138}
 }
 
 func (x *PutBlock) GetSnapshot() string {
@@ -13810,7 +13879,7 @@ type EndKept struct {
 
 func (x *EndKept) Reset() {
 	*x = EndKept{}
-	mi := &file_agent_proto_msgTypes[138]
+	mi := &file_agent_proto_msgTypes[139]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13822,7 +13891,7 @@ func (x *EndKept) String() string {
 func (*EndKept) ProtoMessage() {}
 
 func (x *EndKept) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[138]
+	mi := &file_agent_proto_msgTypes[139]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13835,7 +13904,7 @@ func (x *EndKept) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use EndKept.ProtoReflect.Descriptor instead.
 func (*EndKept) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{138}
+	return file_agent_proto_rawDescGZIP(), []int{139}
 }
 
 func (x *EndKept) GetInstanceId() string {
@@ -13862,7 +13931,7 @@ type ConsoleOutput struct {
 
 func (x *ConsoleOutput) Reset() {
 	*x = ConsoleOutput{}
-	mi := &file_agent_proto_msgTypes[139]
+	mi := &file_agent_proto_msgTypes[140]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13874,7 +13943,7 @@ func (x *ConsoleOutput) String() string {
 func (*ConsoleOutput) ProtoMessage() {}
 
 func (x *ConsoleOutput) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[139]
+	mi := &file_agent_proto_msgTypes[140]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13887,7 +13956,7 @@ func (x *ConsoleOutput) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ConsoleOutput.ProtoReflect.Descriptor instead.
 func (*ConsoleOutput) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{139}
+	return file_agent_proto_rawDescGZIP(), []int{140}
 }
 
 func (x *ConsoleOutput) GetInstanceId() string {
@@ -13914,7 +13983,7 @@ type OpenConsole struct {
 
 func (x *OpenConsole) Reset() {
 	*x = OpenConsole{}
-	mi := &file_agent_proto_msgTypes[140]
+	mi := &file_agent_proto_msgTypes[141]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13926,7 +13995,7 @@ func (x *OpenConsole) String() string {
 func (*OpenConsole) ProtoMessage() {}
 
 func (x *OpenConsole) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[140]
+	mi := &file_agent_proto_msgTypes[141]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13939,7 +14008,7 @@ func (x *OpenConsole) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OpenConsole.ProtoReflect.Descriptor instead.
 func (*OpenConsole) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{140}
+	return file_agent_proto_rawDescGZIP(), []int{141}
 }
 
 func (x *OpenConsole) GetInstanceId() string {
@@ -13967,7 +14036,7 @@ type OpenScreen struct {
 
 func (x *OpenScreen) Reset() {
 	*x = OpenScreen{}
-	mi := &file_agent_proto_msgTypes[141]
+	mi := &file_agent_proto_msgTypes[142]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13979,7 +14048,7 @@ func (x *OpenScreen) String() string {
 func (*OpenScreen) ProtoMessage() {}
 
 func (x *OpenScreen) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[141]
+	mi := &file_agent_proto_msgTypes[142]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13992,7 +14061,7 @@ func (x *OpenScreen) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OpenScreen.ProtoReflect.Descriptor instead.
 func (*OpenScreen) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{141}
+	return file_agent_proto_rawDescGZIP(), []int{142}
 }
 
 func (x *OpenScreen) GetInstanceId() string {
@@ -14022,7 +14091,7 @@ type OpenTunnel struct {
 
 func (x *OpenTunnel) Reset() {
 	*x = OpenTunnel{}
-	mi := &file_agent_proto_msgTypes[142]
+	mi := &file_agent_proto_msgTypes[143]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14034,7 +14103,7 @@ func (x *OpenTunnel) String() string {
 func (*OpenTunnel) ProtoMessage() {}
 
 func (x *OpenTunnel) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[142]
+	mi := &file_agent_proto_msgTypes[143]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14047,7 +14116,7 @@ func (x *OpenTunnel) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OpenTunnel.ProtoReflect.Descriptor instead.
 func (*OpenTunnel) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{142}
+	return file_agent_proto_rawDescGZIP(), []int{143}
 }
 
 func (x *OpenTunnel) GetTunnel() string {
@@ -14087,7 +14156,7 @@ type ExplainBoot struct {
 
 func (x *ExplainBoot) Reset() {
 	*x = ExplainBoot{}
-	mi := &file_agent_proto_msgTypes[143]
+	mi := &file_agent_proto_msgTypes[144]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14099,7 +14168,7 @@ func (x *ExplainBoot) String() string {
 func (*ExplainBoot) ProtoMessage() {}
 
 func (x *ExplainBoot) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[143]
+	mi := &file_agent_proto_msgTypes[144]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14112,7 +14181,7 @@ func (x *ExplainBoot) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ExplainBoot.ProtoReflect.Descriptor instead.
 func (*ExplainBoot) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{143}
+	return file_agent_proto_rawDescGZIP(), []int{144}
 }
 
 func (x *ExplainBoot) GetInstanceId() string {
@@ -14139,7 +14208,7 @@ type Probe struct {
 
 func (x *Probe) Reset() {
 	*x = Probe{}
-	mi := &file_agent_proto_msgTypes[144]
+	mi := &file_agent_proto_msgTypes[145]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14151,7 +14220,7 @@ func (x *Probe) String() string {
 func (*Probe) ProtoMessage() {}
 
 func (x *Probe) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[144]
+	mi := &file_agent_proto_msgTypes[145]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14164,7 +14233,7 @@ func (x *Probe) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Probe.ProtoReflect.Descriptor instead.
 func (*Probe) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{144}
+	return file_agent_proto_rawDescGZIP(), []int{145}
 }
 
 func (x *Probe) GetVpcId() string {
@@ -14238,7 +14307,7 @@ type ProbeResult struct {
 
 func (x *ProbeResult) Reset() {
 	*x = ProbeResult{}
-	mi := &file_agent_proto_msgTypes[145]
+	mi := &file_agent_proto_msgTypes[146]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14250,7 +14319,7 @@ func (x *ProbeResult) String() string {
 func (*ProbeResult) ProtoMessage() {}
 
 func (x *ProbeResult) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[145]
+	mi := &file_agent_proto_msgTypes[146]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14263,7 +14332,7 @@ func (x *ProbeResult) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ProbeResult.ProtoReflect.Descriptor instead.
 func (*ProbeResult) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{145}
+	return file_agent_proto_rawDescGZIP(), []int{146}
 }
 
 func (x *ProbeResult) GetSourcePort() int32 {
@@ -14321,7 +14390,7 @@ type Counter struct {
 
 func (x *Counter) Reset() {
 	*x = Counter{}
-	mi := &file_agent_proto_msgTypes[146]
+	mi := &file_agent_proto_msgTypes[147]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14333,7 +14402,7 @@ func (x *Counter) String() string {
 func (*Counter) ProtoMessage() {}
 
 func (x *Counter) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[146]
+	mi := &file_agent_proto_msgTypes[147]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14346,7 +14415,7 @@ func (x *Counter) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Counter.ProtoReflect.Descriptor instead.
 func (*Counter) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{146}
+	return file_agent_proto_rawDescGZIP(), []int{147}
 }
 
 func (x *Counter) GetVpcId() string {
@@ -14388,7 +14457,7 @@ type Watch struct {
 
 func (x *Watch) Reset() {
 	*x = Watch{}
-	mi := &file_agent_proto_msgTypes[147]
+	mi := &file_agent_proto_msgTypes[148]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14400,7 +14469,7 @@ func (x *Watch) String() string {
 func (*Watch) ProtoMessage() {}
 
 func (x *Watch) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[147]
+	mi := &file_agent_proto_msgTypes[148]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14413,7 +14482,7 @@ func (x *Watch) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Watch.ProtoReflect.Descriptor instead.
 func (*Watch) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{147}
+	return file_agent_proto_rawDescGZIP(), []int{148}
 }
 
 func (x *Watch) GetName() string {
@@ -14476,7 +14545,7 @@ type EndWatch struct {
 
 func (x *EndWatch) Reset() {
 	*x = EndWatch{}
-	mi := &file_agent_proto_msgTypes[148]
+	mi := &file_agent_proto_msgTypes[149]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14488,7 +14557,7 @@ func (x *EndWatch) String() string {
 func (*EndWatch) ProtoMessage() {}
 
 func (x *EndWatch) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[148]
+	mi := &file_agent_proto_msgTypes[149]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14501,7 +14570,7 @@ func (x *EndWatch) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use EndWatch.ProtoReflect.Descriptor instead.
 func (*EndWatch) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{148}
+	return file_agent_proto_rawDescGZIP(), []int{149}
 }
 
 func (x *EndWatch) GetName() string {
@@ -14534,7 +14603,7 @@ type WatchResult struct {
 
 func (x *WatchResult) Reset() {
 	*x = WatchResult{}
-	mi := &file_agent_proto_msgTypes[149]
+	mi := &file_agent_proto_msgTypes[150]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14546,7 +14615,7 @@ func (x *WatchResult) String() string {
 func (*WatchResult) ProtoMessage() {}
 
 func (x *WatchResult) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[149]
+	mi := &file_agent_proto_msgTypes[150]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14559,7 +14628,7 @@ func (x *WatchResult) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use WatchResult.ProtoReflect.Descriptor instead.
 func (*WatchResult) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{149}
+	return file_agent_proto_rawDescGZIP(), []int{150}
 }
 
 func (x *WatchResult) GetArrived() string {
@@ -14624,7 +14693,7 @@ type Sighting struct {
 
 func (x *Sighting) Reset() {
 	*x = Sighting{}
-	mi := &file_agent_proto_msgTypes[150]
+	mi := &file_agent_proto_msgTypes[151]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14636,7 +14705,7 @@ func (x *Sighting) String() string {
 func (*Sighting) ProtoMessage() {}
 
 func (x *Sighting) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[150]
+	mi := &file_agent_proto_msgTypes[151]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14649,7 +14718,7 @@ func (x *Sighting) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Sighting.ProtoReflect.Descriptor instead.
 func (*Sighting) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{150}
+	return file_agent_proto_rawDescGZIP(), []int{151}
 }
 
 func (x *Sighting) GetLink() string {
@@ -14693,7 +14762,7 @@ type Reply struct {
 
 func (x *Reply) Reset() {
 	*x = Reply{}
-	mi := &file_agent_proto_msgTypes[151]
+	mi := &file_agent_proto_msgTypes[152]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14705,7 +14774,7 @@ func (x *Reply) String() string {
 func (*Reply) ProtoMessage() {}
 
 func (x *Reply) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[151]
+	mi := &file_agent_proto_msgTypes[152]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14718,7 +14787,7 @@ func (x *Reply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Reply.ProtoReflect.Descriptor instead.
 func (*Reply) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{151}
+	return file_agent_proto_rawDescGZIP(), []int{152}
 }
 
 func (x *Reply) GetId() uint64 {
@@ -14769,7 +14838,7 @@ type Chunk struct {
 
 func (x *Chunk) Reset() {
 	*x = Chunk{}
-	mi := &file_agent_proto_msgTypes[152]
+	mi := &file_agent_proto_msgTypes[153]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14781,7 +14850,7 @@ func (x *Chunk) String() string {
 func (*Chunk) ProtoMessage() {}
 
 func (x *Chunk) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[152]
+	mi := &file_agent_proto_msgTypes[153]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14794,7 +14863,7 @@ func (x *Chunk) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Chunk.ProtoReflect.Descriptor instead.
 func (*Chunk) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{152}
+	return file_agent_proto_rawDescGZIP(), []int{153}
 }
 
 func (x *Chunk) GetTunnel() string {
@@ -14846,7 +14915,7 @@ type Visitor struct {
 
 func (x *Visitor) Reset() {
 	*x = Visitor{}
-	mi := &file_agent_proto_msgTypes[153]
+	mi := &file_agent_proto_msgTypes[154]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14858,7 +14927,7 @@ func (x *Visitor) String() string {
 func (*Visitor) ProtoMessage() {}
 
 func (x *Visitor) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[153]
+	mi := &file_agent_proto_msgTypes[154]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14871,7 +14940,7 @@ func (x *Visitor) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Visitor.ProtoReflect.Descriptor instead.
 func (*Visitor) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{153}
+	return file_agent_proto_rawDescGZIP(), []int{154}
 }
 
 func (x *Visitor) GetEndpointNode() string {
@@ -14910,7 +14979,7 @@ type TrustRequest struct {
 
 func (x *TrustRequest) Reset() {
 	*x = TrustRequest{}
-	mi := &file_agent_proto_msgTypes[154]
+	mi := &file_agent_proto_msgTypes[155]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14922,7 +14991,7 @@ func (x *TrustRequest) String() string {
 func (*TrustRequest) ProtoMessage() {}
 
 func (x *TrustRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[154]
+	mi := &file_agent_proto_msgTypes[155]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14935,7 +15004,7 @@ func (x *TrustRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TrustRequest.ProtoReflect.Descriptor instead.
 func (*TrustRequest) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{154}
+	return file_agent_proto_rawDescGZIP(), []int{155}
 }
 
 type TrustReply struct {
@@ -14947,7 +15016,7 @@ type TrustReply struct {
 
 func (x *TrustReply) Reset() {
 	*x = TrustReply{}
-	mi := &file_agent_proto_msgTypes[155]
+	mi := &file_agent_proto_msgTypes[156]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14959,7 +15028,7 @@ func (x *TrustReply) String() string {
 func (*TrustReply) ProtoMessage() {}
 
 func (x *TrustReply) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[155]
+	mi := &file_agent_proto_msgTypes[156]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14972,7 +15041,7 @@ func (x *TrustReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TrustReply.ProtoReflect.Descriptor instead.
 func (*TrustReply) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{155}
+	return file_agent_proto_rawDescGZIP(), []int{156}
 }
 
 func (x *TrustReply) GetPem() []byte {
@@ -14993,7 +15062,7 @@ type CredentialsRequest struct {
 
 func (x *CredentialsRequest) Reset() {
 	*x = CredentialsRequest{}
-	mi := &file_agent_proto_msgTypes[156]
+	mi := &file_agent_proto_msgTypes[157]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15005,7 +15074,7 @@ func (x *CredentialsRequest) String() string {
 func (*CredentialsRequest) ProtoMessage() {}
 
 func (x *CredentialsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[156]
+	mi := &file_agent_proto_msgTypes[157]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15018,7 +15087,7 @@ func (x *CredentialsRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CredentialsRequest.ProtoReflect.Descriptor instead.
 func (*CredentialsRequest) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{156}
+	return file_agent_proto_rawDescGZIP(), []int{157}
 }
 
 func (x *CredentialsRequest) GetHostId() string {
@@ -15050,7 +15119,7 @@ type RoleCredentials struct {
 
 func (x *RoleCredentials) Reset() {
 	*x = RoleCredentials{}
-	mi := &file_agent_proto_msgTypes[157]
+	mi := &file_agent_proto_msgTypes[158]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15062,7 +15131,7 @@ func (x *RoleCredentials) String() string {
 func (*RoleCredentials) ProtoMessage() {}
 
 func (x *RoleCredentials) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[157]
+	mi := &file_agent_proto_msgTypes[158]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15075,7 +15144,7 @@ func (x *RoleCredentials) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RoleCredentials.ProtoReflect.Descriptor instead.
 func (*RoleCredentials) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{157}
+	return file_agent_proto_rawDescGZIP(), []int{158}
 }
 
 func (x *RoleCredentials) GetRole() string {
@@ -15131,7 +15200,7 @@ type ConnectKeysRequest struct {
 
 func (x *ConnectKeysRequest) Reset() {
 	*x = ConnectKeysRequest{}
-	mi := &file_agent_proto_msgTypes[158]
+	mi := &file_agent_proto_msgTypes[159]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15143,7 +15212,7 @@ func (x *ConnectKeysRequest) String() string {
 func (*ConnectKeysRequest) ProtoMessage() {}
 
 func (x *ConnectKeysRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[158]
+	mi := &file_agent_proto_msgTypes[159]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15156,7 +15225,7 @@ func (x *ConnectKeysRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ConnectKeysRequest.ProtoReflect.Descriptor instead.
 func (*ConnectKeysRequest) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{158}
+	return file_agent_proto_rawDescGZIP(), []int{159}
 }
 
 func (x *ConnectKeysRequest) GetHostId() string {
@@ -15186,7 +15255,7 @@ type ConnectKeysReply struct {
 
 func (x *ConnectKeysReply) Reset() {
 	*x = ConnectKeysReply{}
-	mi := &file_agent_proto_msgTypes[159]
+	mi := &file_agent_proto_msgTypes[160]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15198,7 +15267,7 @@ func (x *ConnectKeysReply) String() string {
 func (*ConnectKeysReply) ProtoMessage() {}
 
 func (x *ConnectKeysReply) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[159]
+	mi := &file_agent_proto_msgTypes[160]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15211,7 +15280,7 @@ func (x *ConnectKeysReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ConnectKeysReply.ProtoReflect.Descriptor instead.
 func (*ConnectKeysReply) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{159}
+	return file_agent_proto_rawDescGZIP(), []int{160}
 }
 
 func (x *ConnectKeysReply) GetKeys() map[string]string {
@@ -15246,7 +15315,7 @@ type CephRequest struct {
 
 func (x *CephRequest) Reset() {
 	*x = CephRequest{}
-	mi := &file_agent_proto_msgTypes[160]
+	mi := &file_agent_proto_msgTypes[161]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15258,7 +15327,7 @@ func (x *CephRequest) String() string {
 func (*CephRequest) ProtoMessage() {}
 
 func (x *CephRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[160]
+	mi := &file_agent_proto_msgTypes[161]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15271,7 +15340,7 @@ func (x *CephRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CephRequest.ProtoReflect.Descriptor instead.
 func (*CephRequest) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{160}
+	return file_agent_proto_rawDescGZIP(), []int{161}
 }
 
 func (x *CephRequest) GetJson() []byte {
@@ -15291,7 +15360,7 @@ type MeterReport struct {
 
 func (x *MeterReport) Reset() {
 	*x = MeterReport{}
-	mi := &file_agent_proto_msgTypes[161]
+	mi := &file_agent_proto_msgTypes[162]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15303,7 +15372,7 @@ func (x *MeterReport) String() string {
 func (*MeterReport) ProtoMessage() {}
 
 func (x *MeterReport) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[161]
+	mi := &file_agent_proto_msgTypes[162]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15316,7 +15385,7 @@ func (x *MeterReport) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MeterReport.ProtoReflect.Descriptor instead.
 func (*MeterReport) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{161}
+	return file_agent_proto_rawDescGZIP(), []int{162}
 }
 
 func (x *MeterReport) GetHostId() string {
@@ -15343,7 +15412,7 @@ type NUMANode_HugePages struct {
 
 func (x *NUMANode_HugePages) Reset() {
 	*x = NUMANode_HugePages{}
-	mi := &file_agent_proto_msgTypes[163]
+	mi := &file_agent_proto_msgTypes[164]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15355,7 +15424,7 @@ func (x *NUMANode_HugePages) String() string {
 func (*NUMANode_HugePages) ProtoMessage() {}
 
 func (x *NUMANode_HugePages) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[163]
+	mi := &file_agent_proto_msgTypes[164]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15404,7 +15473,7 @@ type Balancer_Listener struct {
 
 func (x *Balancer_Listener) Reset() {
 	*x = Balancer_Listener{}
-	mi := &file_agent_proto_msgTypes[167]
+	mi := &file_agent_proto_msgTypes[168]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15416,7 +15485,7 @@ func (x *Balancer_Listener) String() string {
 func (*Balancer_Listener) ProtoMessage() {}
 
 func (x *Balancer_Listener) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[167]
+	mi := &file_agent_proto_msgTypes[168]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15526,7 +15595,7 @@ type Balancer_Route struct {
 
 func (x *Balancer_Route) Reset() {
 	*x = Balancer_Route{}
-	mi := &file_agent_proto_msgTypes[168]
+	mi := &file_agent_proto_msgTypes[169]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15538,7 +15607,7 @@ func (x *Balancer_Route) String() string {
 func (*Balancer_Route) ProtoMessage() {}
 
 func (x *Balancer_Route) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[168]
+	mi := &file_agent_proto_msgTypes[169]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15627,7 +15696,7 @@ type Balancer_Rewrite struct {
 
 func (x *Balancer_Rewrite) Reset() {
 	*x = Balancer_Rewrite{}
-	mi := &file_agent_proto_msgTypes[169]
+	mi := &file_agent_proto_msgTypes[170]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15639,7 +15708,7 @@ func (x *Balancer_Rewrite) String() string {
 func (*Balancer_Rewrite) ProtoMessage() {}
 
 func (x *Balancer_Rewrite) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[169]
+	mi := &file_agent_proto_msgTypes[170]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15681,7 +15750,7 @@ type Balancer_Condition struct {
 
 func (x *Balancer_Condition) Reset() {
 	*x = Balancer_Condition{}
-	mi := &file_agent_proto_msgTypes[170]
+	mi := &file_agent_proto_msgTypes[171]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15693,7 +15762,7 @@ func (x *Balancer_Condition) String() string {
 func (*Balancer_Condition) ProtoMessage() {}
 
 func (x *Balancer_Condition) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[170]
+	mi := &file_agent_proto_msgTypes[171]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15747,7 +15816,7 @@ type Balancer_Share struct {
 
 func (x *Balancer_Share) Reset() {
 	*x = Balancer_Share{}
-	mi := &file_agent_proto_msgTypes[171]
+	mi := &file_agent_proto_msgTypes[172]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15759,7 +15828,7 @@ func (x *Balancer_Share) String() string {
 func (*Balancer_Share) ProtoMessage() {}
 
 func (x *Balancer_Share) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[171]
+	mi := &file_agent_proto_msgTypes[172]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15804,7 +15873,7 @@ type Balancer_TargetGroup struct {
 
 func (x *Balancer_TargetGroup) Reset() {
 	*x = Balancer_TargetGroup{}
-	mi := &file_agent_proto_msgTypes[172]
+	mi := &file_agent_proto_msgTypes[173]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15816,7 +15885,7 @@ func (x *Balancer_TargetGroup) String() string {
 func (*Balancer_TargetGroup) ProtoMessage() {}
 
 func (x *Balancer_TargetGroup) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[172]
+	mi := &file_agent_proto_msgTypes[173]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15897,7 +15966,7 @@ type Balancer_Check struct {
 
 func (x *Balancer_Check) Reset() {
 	*x = Balancer_Check{}
-	mi := &file_agent_proto_msgTypes[173]
+	mi := &file_agent_proto_msgTypes[174]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15909,7 +15978,7 @@ func (x *Balancer_Check) String() string {
 func (*Balancer_Check) ProtoMessage() {}
 
 func (x *Balancer_Check) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[173]
+	mi := &file_agent_proto_msgTypes[174]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15995,7 +16064,7 @@ type Balancer_Target struct {
 
 func (x *Balancer_Target) Reset() {
 	*x = Balancer_Target{}
-	mi := &file_agent_proto_msgTypes[174]
+	mi := &file_agent_proto_msgTypes[175]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -16007,7 +16076,7 @@ func (x *Balancer_Target) String() string {
 func (*Balancer_Target) ProtoMessage() {}
 
 func (x *Balancer_Target) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[174]
+	mi := &file_agent_proto_msgTypes[175]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16076,7 +16145,7 @@ type NodeStatus_Health struct {
 
 func (x *NodeStatus_Health) Reset() {
 	*x = NodeStatus_Health{}
-	mi := &file_agent_proto_msgTypes[178]
+	mi := &file_agent_proto_msgTypes[179]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -16088,7 +16157,7 @@ func (x *NodeStatus_Health) String() string {
 func (*NodeStatus_Health) ProtoMessage() {}
 
 func (x *NodeStatus_Health) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[178]
+	mi := &file_agent_proto_msgTypes[179]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16135,7 +16204,7 @@ type HoldSnapshots_Check struct {
 
 func (x *HoldSnapshots_Check) Reset() {
 	*x = HoldSnapshots_Check{}
-	mi := &file_agent_proto_msgTypes[181]
+	mi := &file_agent_proto_msgTypes[182]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -16147,7 +16216,7 @@ func (x *HoldSnapshots_Check) String() string {
 func (*HoldSnapshots_Check) ProtoMessage() {}
 
 func (x *HoldSnapshots_Check) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[181]
+	mi := &file_agent_proto_msgTypes[182]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16191,7 +16260,7 @@ type Mirror_Session struct {
 
 func (x *Mirror_Session) Reset() {
 	*x = Mirror_Session{}
-	mi := &file_agent_proto_msgTypes[183]
+	mi := &file_agent_proto_msgTypes[184]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -16203,7 +16272,7 @@ func (x *Mirror_Session) String() string {
 func (*Mirror_Session) ProtoMessage() {}
 
 func (x *Mirror_Session) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[183]
+	mi := &file_agent_proto_msgTypes[184]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16276,7 +16345,7 @@ type Mirror_Rule struct {
 
 func (x *Mirror_Rule) Reset() {
 	*x = Mirror_Rule{}
-	mi := &file_agent_proto_msgTypes[184]
+	mi := &file_agent_proto_msgTypes[185]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -16288,7 +16357,7 @@ func (x *Mirror_Rule) String() string {
 func (*Mirror_Rule) ProtoMessage() {}
 
 func (x *Mirror_Rule) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[184]
+	mi := &file_agent_proto_msgTypes[185]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16363,7 +16432,7 @@ type Mirror_Ports struct {
 
 func (x *Mirror_Ports) Reset() {
 	*x = Mirror_Ports{}
-	mi := &file_agent_proto_msgTypes[185]
+	mi := &file_agent_proto_msgTypes[186]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -16375,7 +16444,7 @@ func (x *Mirror_Ports) String() string {
 func (*Mirror_Ports) ProtoMessage() {}
 
 func (x *Mirror_Ports) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[185]
+	mi := &file_agent_proto_msgTypes[186]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16417,7 +16486,7 @@ type Encryption_Peer struct {
 
 func (x *Encryption_Peer) Reset() {
 	*x = Encryption_Peer{}
-	mi := &file_agent_proto_msgTypes[186]
+	mi := &file_agent_proto_msgTypes[187]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -16429,7 +16498,7 @@ func (x *Encryption_Peer) String() string {
 func (*Encryption_Peer) ProtoMessage() {}
 
 func (x *Encryption_Peer) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[186]
+	mi := &file_agent_proto_msgTypes[187]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16483,7 +16552,7 @@ type ReadFiles_Snapshot struct {
 
 func (x *ReadFiles_Snapshot) Reset() {
 	*x = ReadFiles_Snapshot{}
-	mi := &file_agent_proto_msgTypes[187]
+	mi := &file_agent_proto_msgTypes[188]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -16495,7 +16564,7 @@ func (x *ReadFiles_Snapshot) String() string {
 func (*ReadFiles_Snapshot) ProtoMessage() {}
 
 func (x *ReadFiles_Snapshot) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[187]
+	mi := &file_agent_proto_msgTypes[188]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16536,7 +16605,7 @@ type HostLoad_Sample struct {
 
 func (x *HostLoad_Sample) Reset() {
 	*x = HostLoad_Sample{}
-	mi := &file_agent_proto_msgTypes[188]
+	mi := &file_agent_proto_msgTypes[189]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -16548,7 +16617,7 @@ func (x *HostLoad_Sample) String() string {
 func (*HostLoad_Sample) ProtoMessage() {}
 
 func (x *HostLoad_Sample) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[188]
+	mi := &file_agent_proto_msgTypes[189]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16598,7 +16667,7 @@ type HostLoad_Guest struct {
 
 func (x *HostLoad_Guest) Reset() {
 	*x = HostLoad_Guest{}
-	mi := &file_agent_proto_msgTypes[189]
+	mi := &file_agent_proto_msgTypes[190]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -16610,7 +16679,7 @@ func (x *HostLoad_Guest) String() string {
 func (*HostLoad_Guest) ProtoMessage() {}
 
 func (x *HostLoad_Guest) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[189]
+	mi := &file_agent_proto_msgTypes[190]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16666,7 +16735,7 @@ type RepositoryCall_Blob struct {
 
 func (x *RepositoryCall_Blob) Reset() {
 	*x = RepositoryCall_Blob{}
-	mi := &file_agent_proto_msgTypes[191]
+	mi := &file_agent_proto_msgTypes[192]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -16678,7 +16747,7 @@ func (x *RepositoryCall_Blob) String() string {
 func (*RepositoryCall_Blob) ProtoMessage() {}
 
 func (x *RepositoryCall_Blob) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[191]
+	mi := &file_agent_proto_msgTypes[192]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16691,7 +16760,7 @@ func (x *RepositoryCall_Blob) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryCall_Blob.ProtoReflect.Descriptor instead.
 func (*RepositoryCall_Blob) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{128, 0}
+	return file_agent_proto_rawDescGZIP(), []int{129, 0}
 }
 
 func (x *RepositoryCall_Blob) GetFolder() string {
@@ -16725,7 +16794,7 @@ type RepositoryCall_Blobs struct {
 
 func (x *RepositoryCall_Blobs) Reset() {
 	*x = RepositoryCall_Blobs{}
-	mi := &file_agent_proto_msgTypes[192]
+	mi := &file_agent_proto_msgTypes[193]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -16737,7 +16806,7 @@ func (x *RepositoryCall_Blobs) String() string {
 func (*RepositoryCall_Blobs) ProtoMessage() {}
 
 func (x *RepositoryCall_Blobs) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[192]
+	mi := &file_agent_proto_msgTypes[193]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16750,7 +16819,7 @@ func (x *RepositoryCall_Blobs) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryCall_Blobs.ProtoReflect.Descriptor instead.
 func (*RepositoryCall_Blobs) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{128, 1}
+	return file_agent_proto_rawDescGZIP(), []int{129, 1}
 }
 
 func (x *RepositoryCall_Blobs) GetFolder() string {
@@ -16778,7 +16847,7 @@ type RepositoryCall_Inspect struct {
 
 func (x *RepositoryCall_Inspect) Reset() {
 	*x = RepositoryCall_Inspect{}
-	mi := &file_agent_proto_msgTypes[193]
+	mi := &file_agent_proto_msgTypes[194]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -16790,7 +16859,7 @@ func (x *RepositoryCall_Inspect) String() string {
 func (*RepositoryCall_Inspect) ProtoMessage() {}
 
 func (x *RepositoryCall_Inspect) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[193]
+	mi := &file_agent_proto_msgTypes[194]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16803,7 +16872,7 @@ func (x *RepositoryCall_Inspect) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryCall_Inspect.ProtoReflect.Descriptor instead.
 func (*RepositoryCall_Inspect) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{128, 2}
+	return file_agent_proto_rawDescGZIP(), []int{129, 2}
 }
 
 func (x *RepositoryCall_Inspect) GetCreate() bool {
@@ -16830,7 +16899,7 @@ type RepositoryCall_Claim struct {
 
 func (x *RepositoryCall_Claim) Reset() {
 	*x = RepositoryCall_Claim{}
-	mi := &file_agent_proto_msgTypes[194]
+	mi := &file_agent_proto_msgTypes[195]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -16842,7 +16911,7 @@ func (x *RepositoryCall_Claim) String() string {
 func (*RepositoryCall_Claim) ProtoMessage() {}
 
 func (x *RepositoryCall_Claim) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[194]
+	mi := &file_agent_proto_msgTypes[195]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16855,7 +16924,7 @@ func (x *RepositoryCall_Claim) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryCall_Claim.ProtoReflect.Descriptor instead.
 func (*RepositoryCall_Claim) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{128, 3}
+	return file_agent_proto_rawDescGZIP(), []int{129, 3}
 }
 
 func (x *RepositoryCall_Claim) GetPrevious() string {
@@ -16875,7 +16944,7 @@ type RepositoryCall_PutState struct {
 
 func (x *RepositoryCall_PutState) Reset() {
 	*x = RepositoryCall_PutState{}
-	mi := &file_agent_proto_msgTypes[195]
+	mi := &file_agent_proto_msgTypes[196]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -16887,7 +16956,7 @@ func (x *RepositoryCall_PutState) String() string {
 func (*RepositoryCall_PutState) ProtoMessage() {}
 
 func (x *RepositoryCall_PutState) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[195]
+	mi := &file_agent_proto_msgTypes[196]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16900,7 +16969,7 @@ func (x *RepositoryCall_PutState) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryCall_PutState.ProtoReflect.Descriptor instead.
 func (*RepositoryCall_PutState) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{128, 4}
+	return file_agent_proto_rawDescGZIP(), []int{129, 4}
 }
 
 func (x *RepositoryCall_PutState) GetName() string {
@@ -16927,7 +16996,7 @@ type RepositoryCall_Delete struct {
 
 func (x *RepositoryCall_Delete) Reset() {
 	*x = RepositoryCall_Delete{}
-	mi := &file_agent_proto_msgTypes[196]
+	mi := &file_agent_proto_msgTypes[197]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -16939,7 +17008,7 @@ func (x *RepositoryCall_Delete) String() string {
 func (*RepositoryCall_Delete) ProtoMessage() {}
 
 func (x *RepositoryCall_Delete) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[196]
+	mi := &file_agent_proto_msgTypes[197]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16952,7 +17021,7 @@ func (x *RepositoryCall_Delete) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryCall_Delete.ProtoReflect.Descriptor instead.
 func (*RepositoryCall_Delete) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{128, 5}
+	return file_agent_proto_rawDescGZIP(), []int{129, 5}
 }
 
 func (x *RepositoryCall_Delete) GetStates() []string {
@@ -16983,7 +17052,7 @@ type RepositoryCall_Check struct {
 
 func (x *RepositoryCall_Check) Reset() {
 	*x = RepositoryCall_Check{}
-	mi := &file_agent_proto_msgTypes[197]
+	mi := &file_agent_proto_msgTypes[198]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -16995,7 +17064,7 @@ func (x *RepositoryCall_Check) String() string {
 func (*RepositoryCall_Check) ProtoMessage() {}
 
 func (x *RepositoryCall_Check) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[197]
+	mi := &file_agent_proto_msgTypes[198]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -17008,7 +17077,7 @@ func (x *RepositoryCall_Check) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryCall_Check.ProtoReflect.Descriptor instead.
 func (*RepositoryCall_Check) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{128, 6}
+	return file_agent_proto_rawDescGZIP(), []int{129, 6}
 }
 
 func (x *RepositoryCall_Check) GetFolder() string {
@@ -17059,7 +17128,7 @@ type RepositoryCall_StoreImage struct {
 
 func (x *RepositoryCall_StoreImage) Reset() {
 	*x = RepositoryCall_StoreImage{}
-	mi := &file_agent_proto_msgTypes[198]
+	mi := &file_agent_proto_msgTypes[199]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -17071,7 +17140,7 @@ func (x *RepositoryCall_StoreImage) String() string {
 func (*RepositoryCall_StoreImage) ProtoMessage() {}
 
 func (x *RepositoryCall_StoreImage) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[198]
+	mi := &file_agent_proto_msgTypes[199]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -17084,7 +17153,7 @@ func (x *RepositoryCall_StoreImage) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryCall_StoreImage.ProtoReflect.Descriptor instead.
 func (*RepositoryCall_StoreImage) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{128, 7}
+	return file_agent_proto_rawDescGZIP(), []int{129, 7}
 }
 
 func (x *RepositoryCall_StoreImage) GetDigest() string {
@@ -17128,7 +17197,7 @@ type RepositoryCall_Mirror struct {
 
 func (x *RepositoryCall_Mirror) Reset() {
 	*x = RepositoryCall_Mirror{}
-	mi := &file_agent_proto_msgTypes[199]
+	mi := &file_agent_proto_msgTypes[200]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -17140,7 +17209,7 @@ func (x *RepositoryCall_Mirror) String() string {
 func (*RepositoryCall_Mirror) ProtoMessage() {}
 
 func (x *RepositoryCall_Mirror) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[199]
+	mi := &file_agent_proto_msgTypes[200]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -17153,7 +17222,7 @@ func (x *RepositoryCall_Mirror) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryCall_Mirror.ProtoReflect.Descriptor instead.
 func (*RepositoryCall_Mirror) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{128, 8}
+	return file_agent_proto_rawDescGZIP(), []int{129, 8}
 }
 
 func (x *RepositoryCall_Mirror) GetPlace() string {
@@ -17195,7 +17264,7 @@ type MeterReport_Reading struct {
 
 func (x *MeterReport_Reading) Reset() {
 	*x = MeterReport_Reading{}
-	mi := &file_agent_proto_msgTypes[202]
+	mi := &file_agent_proto_msgTypes[203]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -17207,7 +17276,7 @@ func (x *MeterReport_Reading) String() string {
 func (*MeterReport_Reading) ProtoMessage() {}
 
 func (x *MeterReport_Reading) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[202]
+	mi := &file_agent_proto_msgTypes[203]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -17220,7 +17289,7 @@ func (x *MeterReport_Reading) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MeterReport_Reading.ProtoReflect.Descriptor instead.
 func (*MeterReport_Reading) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{161, 0}
+	return file_agent_proto_rawDescGZIP(), []int{162, 0}
 }
 
 func (x *MeterReport_Reading) GetVpcId() string {
@@ -18631,13 +18700,19 @@ const file_agent_proto_rawDesc = "" +
 	"\x05owner\x18\x03 \x01(\tR\x05owner\x12\x18\n" +
 	"\awaiting\x18\x06 \x01(\bR\awaiting\x12!\n" +
 	"\fformer_owner\x18\x04 \x01(\tR\vformerOwner\x12\x1b\n" +
-	"\tread_only\x18\x05 \x01(\bR\breadOnly\"\x9e\x01\n" +
+	"\tread_only\x18\x05 \x01(\bR\breadOnly\"\xce\x01\n" +
 	"\x0eRepositoryUsed\x12\x16\n" +
 	"\x06copied\x18\x01 \x03(\tR\x06copied\x12;\n" +
-	"\x04left\x18\x02 \x03(\v2'.mica.agent.v1.RepositoryUsed.LeftEntryR\x04left\x1a7\n" +
+	"\x04left\x18\x02 \x03(\v2'.mica.agent.v1.RepositoryUsed.LeftEntryR\x04left\x12.\n" +
+	"\x04disk\x18\xfc\x11 \x01(\v2\x19.mica.agent.v1.FolderDiskR\x04disk\x1a7\n" +
 	"\tLeftEntry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
-	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01\"\x95\f\n" +
+	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01\"i\n" +
+	"\n" +
+	"FolderDisk\x12\x14\n" +
+	"\x05local\x18\x01 \x01(\bR\x05local\x12\x1e\n" +
+	"\vin_data_dir\x18\x02 \x01(\bR\tinDataDir\x12%\n" +
+	"\x0eserver_address\x18\x03 \x01(\tR\rserverAddress\"\x95\f\n" +
 	"\x0eRepositoryCall\x12\x14\n" +
 	"\x05place\x18\x01 \x01(\tR\x05place\x12\x0e\n" +
 	"\x02id\x18\x02 \x01(\tR\x02id\x12\x14\n" +
@@ -18909,7 +18984,7 @@ func file_agent_proto_rawDescGZIP() []byte {
 }
 
 var file_agent_proto_enumTypes = make([]protoimpl.EnumInfo, 10)
-var file_agent_proto_msgTypes = make([]protoimpl.MessageInfo, 204)
+var file_agent_proto_msgTypes = make([]protoimpl.MessageInfo, 205)
 var file_agent_proto_goTypes = []any{
 	(Boot_Want)(0),                    // 0: mica.agent.v1.Boot.Want
 	(Hardware_Nested)(0),              // 1: mica.agent.v1.Hardware.Nested
@@ -19049,94 +19124,95 @@ var file_agent_proto_goTypes = []any{
 	(*ReadVariables)(nil),             // 135: mica.agent.v1.ReadVariables
 	(*UseRepository)(nil),             // 136: mica.agent.v1.UseRepository
 	(*RepositoryUsed)(nil),            // 137: mica.agent.v1.RepositoryUsed
-	(*RepositoryCall)(nil),            // 138: mica.agent.v1.RepositoryCall
-	(*RepositoryResult)(nil),          // 139: mica.agent.v1.RepositoryResult
-	(*SetAside)(nil),                  // 140: mica.agent.v1.SetAside
-	(*MoveRepository)(nil),            // 141: mica.agent.v1.MoveRepository
-	(*KeepState)(nil),                 // 142: mica.agent.v1.KeepState
-	(*VerifySnapshot)(nil),            // 143: mica.agent.v1.VerifySnapshot
-	(*ListBlocks)(nil),                // 144: mica.agent.v1.ListBlocks
-	(*BlockList)(nil),                 // 145: mica.agent.v1.BlockList
-	(*GetBlock)(nil),                  // 146: mica.agent.v1.GetBlock
-	(*PutBlock)(nil),                  // 147: mica.agent.v1.PutBlock
-	(*EndKept)(nil),                   // 148: mica.agent.v1.EndKept
-	(*ConsoleOutput)(nil),             // 149: mica.agent.v1.ConsoleOutput
-	(*OpenConsole)(nil),               // 150: mica.agent.v1.OpenConsole
-	(*OpenScreen)(nil),                // 151: mica.agent.v1.OpenScreen
-	(*OpenTunnel)(nil),                // 152: mica.agent.v1.OpenTunnel
-	(*ExplainBoot)(nil),               // 153: mica.agent.v1.ExplainBoot
-	(*Probe)(nil),                     // 154: mica.agent.v1.Probe
-	(*ProbeResult)(nil),               // 155: mica.agent.v1.ProbeResult
-	(*Counter)(nil),                   // 156: mica.agent.v1.Counter
-	(*Watch)(nil),                     // 157: mica.agent.v1.Watch
-	(*EndWatch)(nil),                  // 158: mica.agent.v1.EndWatch
-	(*WatchResult)(nil),               // 159: mica.agent.v1.WatchResult
-	(*Sighting)(nil),                  // 160: mica.agent.v1.Sighting
-	(*Reply)(nil),                     // 161: mica.agent.v1.Reply
-	(*Chunk)(nil),                     // 162: mica.agent.v1.Chunk
-	(*Visitor)(nil),                   // 163: mica.agent.v1.Visitor
-	(*TrustRequest)(nil),              // 164: mica.agent.v1.TrustRequest
-	(*TrustReply)(nil),                // 165: mica.agent.v1.TrustReply
-	(*CredentialsRequest)(nil),        // 166: mica.agent.v1.CredentialsRequest
-	(*RoleCredentials)(nil),           // 167: mica.agent.v1.RoleCredentials
-	(*ConnectKeysRequest)(nil),        // 168: mica.agent.v1.ConnectKeysRequest
-	(*ConnectKeysReply)(nil),          // 169: mica.agent.v1.ConnectKeysReply
-	(*CephRequest)(nil),               // 170: mica.agent.v1.CephRequest
-	(*MeterReport)(nil),               // 171: mica.agent.v1.MeterReport
-	nil,                               // 172: mica.agent.v1.Measurement.ValuesEntry
-	(*NUMANode_HugePages)(nil),        // 173: mica.agent.v1.NUMANode.HugePages
-	nil,                               // 174: mica.agent.v1.Balancer.AttributesEntry
-	nil,                               // 175: mica.agent.v1.Balancer.PeersEntry
-	nil,                               // 176: mica.agent.v1.Balancer.LogTokensEntry
-	(*Balancer_Listener)(nil),         // 177: mica.agent.v1.Balancer.Listener
-	(*Balancer_Route)(nil),            // 178: mica.agent.v1.Balancer.Route
-	(*Balancer_Rewrite)(nil),          // 179: mica.agent.v1.Balancer.Rewrite
-	(*Balancer_Condition)(nil),        // 180: mica.agent.v1.Balancer.Condition
-	(*Balancer_Share)(nil),            // 181: mica.agent.v1.Balancer.Share
-	(*Balancer_TargetGroup)(nil),      // 182: mica.agent.v1.Balancer.TargetGroup
-	(*Balancer_Check)(nil),            // 183: mica.agent.v1.Balancer.Check
-	(*Balancer_Target)(nil),           // 184: mica.agent.v1.Balancer.Target
-	nil,                               // 185: mica.agent.v1.Balancer.Listener.AttributesEntry
-	nil,                               // 186: mica.agent.v1.Balancer.TargetGroup.AttributesEntry
-	nil,                               // 187: mica.agent.v1.NodeStatus.TargetsEntry
-	(*NodeStatus_Health)(nil),         // 188: mica.agent.v1.NodeStatus.Health
-	nil,                               // 189: mica.agent.v1.Metadata.TagsEntry
-	nil,                               // 190: mica.agent.v1.Metadata.NoticesEntry
-	(*HoldSnapshots_Check)(nil),       // 191: mica.agent.v1.HoldSnapshots.Check
-	nil,                               // 192: mica.agent.v1.HeldSnapshots.DamageEntry
-	(*Mirror_Session)(nil),            // 193: mica.agent.v1.Mirror.Session
-	(*Mirror_Rule)(nil),               // 194: mica.agent.v1.Mirror.Rule
-	(*Mirror_Ports)(nil),              // 195: mica.agent.v1.Mirror.Ports
-	(*Encryption_Peer)(nil),           // 196: mica.agent.v1.Encryption.Peer
-	(*ReadFiles_Snapshot)(nil),        // 197: mica.agent.v1.ReadFiles.Snapshot
-	(*HostLoad_Sample)(nil),           // 198: mica.agent.v1.HostLoad.Sample
-	(*HostLoad_Guest)(nil),            // 199: mica.agent.v1.HostLoad.Guest
-	nil,                               // 200: mica.agent.v1.RepositoryUsed.LeftEntry
-	(*RepositoryCall_Blob)(nil),       // 201: mica.agent.v1.RepositoryCall.Blob
-	(*RepositoryCall_Blobs)(nil),      // 202: mica.agent.v1.RepositoryCall.Blobs
-	(*RepositoryCall_Inspect)(nil),    // 203: mica.agent.v1.RepositoryCall.Inspect
-	(*RepositoryCall_Claim)(nil),      // 204: mica.agent.v1.RepositoryCall.Claim
-	(*RepositoryCall_PutState)(nil),   // 205: mica.agent.v1.RepositoryCall.PutState
-	(*RepositoryCall_Delete)(nil),     // 206: mica.agent.v1.RepositoryCall.Delete
-	(*RepositoryCall_Check)(nil),      // 207: mica.agent.v1.RepositoryCall.Check
-	(*RepositoryCall_StoreImage)(nil), // 208: mica.agent.v1.RepositoryCall.StoreImage
-	(*RepositoryCall_Mirror)(nil),     // 209: mica.agent.v1.RepositoryCall.Mirror
-	nil,                               // 210: mica.agent.v1.ConnectKeysReply.KeysEntry
-	nil,                               // 211: mica.agent.v1.ConnectKeysReply.StaplesEntry
-	(*MeterReport_Reading)(nil),       // 212: mica.agent.v1.MeterReport.Reading
-	nil,                               // 213: mica.agent.v1.MeterReport.Reading.BytesEntry
-	(*ProbeSettings)(nil),             // 214: mica.agent.v1.ProbeSettings
-	(*CPUCredits)(nil),                // 215: mica.agent.v1.CPUCredits
-	(*Identity)(nil),                  // 216: mica.agent.v1.Identity
-	(*StatusCheck)(nil),               // 217: mica.agent.v1.StatusCheck
+	(*FolderDisk)(nil),                // 138: mica.agent.v1.FolderDisk
+	(*RepositoryCall)(nil),            // 139: mica.agent.v1.RepositoryCall
+	(*RepositoryResult)(nil),          // 140: mica.agent.v1.RepositoryResult
+	(*SetAside)(nil),                  // 141: mica.agent.v1.SetAside
+	(*MoveRepository)(nil),            // 142: mica.agent.v1.MoveRepository
+	(*KeepState)(nil),                 // 143: mica.agent.v1.KeepState
+	(*VerifySnapshot)(nil),            // 144: mica.agent.v1.VerifySnapshot
+	(*ListBlocks)(nil),                // 145: mica.agent.v1.ListBlocks
+	(*BlockList)(nil),                 // 146: mica.agent.v1.BlockList
+	(*GetBlock)(nil),                  // 147: mica.agent.v1.GetBlock
+	(*PutBlock)(nil),                  // 148: mica.agent.v1.PutBlock
+	(*EndKept)(nil),                   // 149: mica.agent.v1.EndKept
+	(*ConsoleOutput)(nil),             // 150: mica.agent.v1.ConsoleOutput
+	(*OpenConsole)(nil),               // 151: mica.agent.v1.OpenConsole
+	(*OpenScreen)(nil),                // 152: mica.agent.v1.OpenScreen
+	(*OpenTunnel)(nil),                // 153: mica.agent.v1.OpenTunnel
+	(*ExplainBoot)(nil),               // 154: mica.agent.v1.ExplainBoot
+	(*Probe)(nil),                     // 155: mica.agent.v1.Probe
+	(*ProbeResult)(nil),               // 156: mica.agent.v1.ProbeResult
+	(*Counter)(nil),                   // 157: mica.agent.v1.Counter
+	(*Watch)(nil),                     // 158: mica.agent.v1.Watch
+	(*EndWatch)(nil),                  // 159: mica.agent.v1.EndWatch
+	(*WatchResult)(nil),               // 160: mica.agent.v1.WatchResult
+	(*Sighting)(nil),                  // 161: mica.agent.v1.Sighting
+	(*Reply)(nil),                     // 162: mica.agent.v1.Reply
+	(*Chunk)(nil),                     // 163: mica.agent.v1.Chunk
+	(*Visitor)(nil),                   // 164: mica.agent.v1.Visitor
+	(*TrustRequest)(nil),              // 165: mica.agent.v1.TrustRequest
+	(*TrustReply)(nil),                // 166: mica.agent.v1.TrustReply
+	(*CredentialsRequest)(nil),        // 167: mica.agent.v1.CredentialsRequest
+	(*RoleCredentials)(nil),           // 168: mica.agent.v1.RoleCredentials
+	(*ConnectKeysRequest)(nil),        // 169: mica.agent.v1.ConnectKeysRequest
+	(*ConnectKeysReply)(nil),          // 170: mica.agent.v1.ConnectKeysReply
+	(*CephRequest)(nil),               // 171: mica.agent.v1.CephRequest
+	(*MeterReport)(nil),               // 172: mica.agent.v1.MeterReport
+	nil,                               // 173: mica.agent.v1.Measurement.ValuesEntry
+	(*NUMANode_HugePages)(nil),        // 174: mica.agent.v1.NUMANode.HugePages
+	nil,                               // 175: mica.agent.v1.Balancer.AttributesEntry
+	nil,                               // 176: mica.agent.v1.Balancer.PeersEntry
+	nil,                               // 177: mica.agent.v1.Balancer.LogTokensEntry
+	(*Balancer_Listener)(nil),         // 178: mica.agent.v1.Balancer.Listener
+	(*Balancer_Route)(nil),            // 179: mica.agent.v1.Balancer.Route
+	(*Balancer_Rewrite)(nil),          // 180: mica.agent.v1.Balancer.Rewrite
+	(*Balancer_Condition)(nil),        // 181: mica.agent.v1.Balancer.Condition
+	(*Balancer_Share)(nil),            // 182: mica.agent.v1.Balancer.Share
+	(*Balancer_TargetGroup)(nil),      // 183: mica.agent.v1.Balancer.TargetGroup
+	(*Balancer_Check)(nil),            // 184: mica.agent.v1.Balancer.Check
+	(*Balancer_Target)(nil),           // 185: mica.agent.v1.Balancer.Target
+	nil,                               // 186: mica.agent.v1.Balancer.Listener.AttributesEntry
+	nil,                               // 187: mica.agent.v1.Balancer.TargetGroup.AttributesEntry
+	nil,                               // 188: mica.agent.v1.NodeStatus.TargetsEntry
+	(*NodeStatus_Health)(nil),         // 189: mica.agent.v1.NodeStatus.Health
+	nil,                               // 190: mica.agent.v1.Metadata.TagsEntry
+	nil,                               // 191: mica.agent.v1.Metadata.NoticesEntry
+	(*HoldSnapshots_Check)(nil),       // 192: mica.agent.v1.HoldSnapshots.Check
+	nil,                               // 193: mica.agent.v1.HeldSnapshots.DamageEntry
+	(*Mirror_Session)(nil),            // 194: mica.agent.v1.Mirror.Session
+	(*Mirror_Rule)(nil),               // 195: mica.agent.v1.Mirror.Rule
+	(*Mirror_Ports)(nil),              // 196: mica.agent.v1.Mirror.Ports
+	(*Encryption_Peer)(nil),           // 197: mica.agent.v1.Encryption.Peer
+	(*ReadFiles_Snapshot)(nil),        // 198: mica.agent.v1.ReadFiles.Snapshot
+	(*HostLoad_Sample)(nil),           // 199: mica.agent.v1.HostLoad.Sample
+	(*HostLoad_Guest)(nil),            // 200: mica.agent.v1.HostLoad.Guest
+	nil,                               // 201: mica.agent.v1.RepositoryUsed.LeftEntry
+	(*RepositoryCall_Blob)(nil),       // 202: mica.agent.v1.RepositoryCall.Blob
+	(*RepositoryCall_Blobs)(nil),      // 203: mica.agent.v1.RepositoryCall.Blobs
+	(*RepositoryCall_Inspect)(nil),    // 204: mica.agent.v1.RepositoryCall.Inspect
+	(*RepositoryCall_Claim)(nil),      // 205: mica.agent.v1.RepositoryCall.Claim
+	(*RepositoryCall_PutState)(nil),   // 206: mica.agent.v1.RepositoryCall.PutState
+	(*RepositoryCall_Delete)(nil),     // 207: mica.agent.v1.RepositoryCall.Delete
+	(*RepositoryCall_Check)(nil),      // 208: mica.agent.v1.RepositoryCall.Check
+	(*RepositoryCall_StoreImage)(nil), // 209: mica.agent.v1.RepositoryCall.StoreImage
+	(*RepositoryCall_Mirror)(nil),     // 210: mica.agent.v1.RepositoryCall.Mirror
+	nil,                               // 211: mica.agent.v1.ConnectKeysReply.KeysEntry
+	nil,                               // 212: mica.agent.v1.ConnectKeysReply.StaplesEntry
+	(*MeterReport_Reading)(nil),       // 213: mica.agent.v1.MeterReport.Reading
+	nil,                               // 214: mica.agent.v1.MeterReport.Reading.BytesEntry
+	(*ProbeSettings)(nil),             // 215: mica.agent.v1.ProbeSettings
+	(*CPUCredits)(nil),                // 216: mica.agent.v1.CPUCredits
+	(*Identity)(nil),                  // 217: mica.agent.v1.Identity
+	(*StatusCheck)(nil),               // 218: mica.agent.v1.StatusCheck
 }
 var file_agent_proto_depIdxs = []int32{
 	11,  // 0: mica.agent.v1.Measurements.measurements:type_name -> mica.agent.v1.Measurement
-	172, // 1: mica.agent.v1.Measurement.values:type_name -> mica.agent.v1.Measurement.ValuesEntry
+	173, // 1: mica.agent.v1.Measurement.values:type_name -> mica.agent.v1.Measurement.ValuesEntry
 	21,  // 2: mica.agent.v1.FromAgent.hello:type_name -> mica.agent.v1.Hello
 	27,  // 3: mica.agent.v1.FromAgent.heartbeat:type_name -> mica.agent.v1.Heartbeat
 	105, // 4: mica.agent.v1.FromAgent.report:type_name -> mica.agent.v1.Report
-	161, // 5: mica.agent.v1.FromAgent.reply:type_name -> mica.agent.v1.Reply
+	162, // 5: mica.agent.v1.FromAgent.reply:type_name -> mica.agent.v1.Reply
 	24,  // 6: mica.agent.v1.FromAgent.inventory:type_name -> mica.agent.v1.Inventory
 	23,  // 7: mica.agent.v1.ToAgent.welcome:type_name -> mica.agent.v1.Welcome
 	29,  // 8: mica.agent.v1.ToAgent.update:type_name -> mica.agent.v1.Update
@@ -19148,7 +19224,7 @@ var file_agent_proto_depIdxs = []int32{
 	20,  // 14: mica.agent.v1.Servers.servers:type_name -> mica.agent.v1.Server
 	22,  // 15: mica.agent.v1.Hello.nodes:type_name -> mica.agent.v1.NUMANode
 	26,  // 16: mica.agent.v1.Hello.history:type_name -> mica.agent.v1.History
-	173, // 17: mica.agent.v1.NUMANode.huge_pages:type_name -> mica.agent.v1.NUMANode.HugePages
+	174, // 17: mica.agent.v1.NUMANode.huge_pages:type_name -> mica.agent.v1.NUMANode.HugePages
 	26,  // 18: mica.agent.v1.Welcome.history:type_name -> mica.agent.v1.History
 	59,  // 19: mica.agent.v1.Inventory.volumes:type_name -> mica.agent.v1.Volume
 	25,  // 20: mica.agent.v1.Inventory.boots:type_name -> mica.agent.v1.LastBoot
@@ -19184,8 +19260,8 @@ var file_agent_proto_depIdxs = []int32{
 	39,  // 50: mica.agent.v1.Boot.disks:type_name -> mica.agent.v1.Disk
 	113, // 51: mica.agent.v1.Boot.devices:type_name -> mica.agent.v1.BootDevice
 	32,  // 52: mica.agent.v1.Boot.hardware:type_name -> mica.agent.v1.Hardware
-	214, // 53: mica.agent.v1.Boot.probe_settings:type_name -> mica.agent.v1.ProbeSettings
-	215, // 54: mica.agent.v1.Boot.cpu_credits:type_name -> mica.agent.v1.CPUCredits
+	215, // 53: mica.agent.v1.Boot.probe_settings:type_name -> mica.agent.v1.ProbeSettings
+	216, // 54: mica.agent.v1.Boot.cpu_credits:type_name -> mica.agent.v1.CPUCredits
 	1,   // 55: mica.agent.v1.Hardware.nested:type_name -> mica.agent.v1.Hardware.Nested
 	35,  // 56: mica.agent.v1.Hardware.cpu_model:type_name -> mica.agent.v1.CPUModel
 	34,  // 57: mica.agent.v1.Hardware.peripherals:type_name -> mica.agent.v1.Peripherals
@@ -19200,17 +19276,17 @@ var file_agent_proto_depIdxs = []int32{
 	47,  // 66: mica.agent.v1.NATGateway.client_vpn:type_name -> mica.agent.v1.ClientVPN
 	52,  // 67: mica.agent.v1.NATGateway.service_link:type_name -> mica.agent.v1.ServiceLink
 	50,  // 68: mica.agent.v1.VPNConnectionList.connections:type_name -> mica.agent.v1.VPNConnection
-	174, // 69: mica.agent.v1.Balancer.attributes:type_name -> mica.agent.v1.Balancer.AttributesEntry
-	177, // 70: mica.agent.v1.Balancer.listeners:type_name -> mica.agent.v1.Balancer.Listener
-	182, // 71: mica.agent.v1.Balancer.groups:type_name -> mica.agent.v1.Balancer.TargetGroup
-	175, // 72: mica.agent.v1.Balancer.peers:type_name -> mica.agent.v1.Balancer.PeersEntry
-	176, // 73: mica.agent.v1.Balancer.log_tokens:type_name -> mica.agent.v1.Balancer.LogTokensEntry
-	187, // 74: mica.agent.v1.NodeStatus.targets:type_name -> mica.agent.v1.NodeStatus.TargetsEntry
-	189, // 75: mica.agent.v1.Metadata.tags:type_name -> mica.agent.v1.Metadata.TagsEntry
+	175, // 69: mica.agent.v1.Balancer.attributes:type_name -> mica.agent.v1.Balancer.AttributesEntry
+	178, // 70: mica.agent.v1.Balancer.listeners:type_name -> mica.agent.v1.Balancer.Listener
+	183, // 71: mica.agent.v1.Balancer.groups:type_name -> mica.agent.v1.Balancer.TargetGroup
+	176, // 72: mica.agent.v1.Balancer.peers:type_name -> mica.agent.v1.Balancer.PeersEntry
+	177, // 73: mica.agent.v1.Balancer.log_tokens:type_name -> mica.agent.v1.Balancer.LogTokensEntry
+	188, // 74: mica.agent.v1.NodeStatus.targets:type_name -> mica.agent.v1.NodeStatus.TargetsEntry
+	190, // 75: mica.agent.v1.Metadata.tags:type_name -> mica.agent.v1.Metadata.TagsEntry
 	57,  // 76: mica.agent.v1.Metadata.interfaces:type_name -> mica.agent.v1.InterfaceMeta
 	56,  // 77: mica.agent.v1.Metadata.profile:type_name -> mica.agent.v1.InstanceProfile
-	190, // 78: mica.agent.v1.Metadata.notices:type_name -> mica.agent.v1.Metadata.NoticesEntry
-	216, // 79: mica.agent.v1.Metadata.identity:type_name -> mica.agent.v1.Identity
+	191, // 78: mica.agent.v1.Metadata.notices:type_name -> mica.agent.v1.Metadata.NoticesEntry
+	217, // 79: mica.agent.v1.Metadata.identity:type_name -> mica.agent.v1.Identity
 	58,  // 80: mica.agent.v1.InterfaceMeta.secondary:type_name -> mica.agent.v1.AddressMeta
 	71,  // 81: mica.agent.v1.Volume.cd_from:type_name -> mica.agent.v1.VolumeFrom
 	72,  // 82: mica.agent.v1.Volume.snapshot_at:type_name -> mica.agent.v1.PeerRepository
@@ -19222,8 +19298,8 @@ var file_agent_proto_depIdxs = []int32{
 	3,   // 88: mica.agent.v1.ChangePool.kind:type_name -> mica.agent.v1.ChangePool.Kind
 	72,  // 89: mica.agent.v1.CopySnapshots.from:type_name -> mica.agent.v1.PeerRepository
 	72,  // 90: mica.agent.v1.HoldSnapshots.from:type_name -> mica.agent.v1.PeerRepository
-	191, // 91: mica.agent.v1.HoldSnapshots.check:type_name -> mica.agent.v1.HoldSnapshots.Check
-	192, // 92: mica.agent.v1.HeldSnapshots.damage:type_name -> mica.agent.v1.HeldSnapshots.DamageEntry
+	192, // 91: mica.agent.v1.HoldSnapshots.check:type_name -> mica.agent.v1.HoldSnapshots.Check
+	193, // 92: mica.agent.v1.HeldSnapshots.damage:type_name -> mica.agent.v1.HeldSnapshots.DamageEntry
 	82,  // 93: mica.agent.v1.Snapshot.upload:type_name -> mica.agent.v1.Upload
 	79,  // 94: mica.agent.v1.Snapshot.import:type_name -> mica.agent.v1.Import
 	72,  // 95: mica.agent.v1.Snapshot.to:type_name -> mica.agent.v1.PeerRepository
@@ -19239,8 +19315,8 @@ var file_agent_proto_depIdxs = []int32{
 	86,  // 105: mica.agent.v1.ACL.entries:type_name -> mica.agent.v1.ACLEntry
 	86,  // 106: mica.agent.v1.ACL.ipv6_entries:type_name -> mica.agent.v1.ACLEntry
 	4,   // 107: mica.agent.v1.RecordSet.policy:type_name -> mica.agent.v1.RecordSet.Policy
-	193, // 108: mica.agent.v1.Mirror.sessions:type_name -> mica.agent.v1.Mirror.Session
-	196, // 109: mica.agent.v1.Encryption.peers:type_name -> mica.agent.v1.Encryption.Peer
+	194, // 108: mica.agent.v1.Mirror.sessions:type_name -> mica.agent.v1.Mirror.Session
+	197, // 109: mica.agent.v1.Encryption.peers:type_name -> mica.agent.v1.Encryption.Peer
 	95,  // 110: mica.agent.v1.EncryptionStatus.keys:type_name -> mica.agent.v1.TunnelKey
 	99,  // 111: mica.agent.v1.Subnet.routes:type_name -> mica.agent.v1.Route
 	99,  // 112: mica.agent.v1.Subnet.ipv6_routes:type_name -> mica.agent.v1.Route
@@ -19272,28 +19348,28 @@ var file_agent_proto_depIdxs = []int32{
 	5,   // 138: mica.agent.v1.NATStatus.state:type_name -> mica.agent.v1.NATStatus.State
 	117, // 139: mica.agent.v1.BootStatus.steps:type_name -> mica.agent.v1.Step
 	116, // 140: mica.agent.v1.BootStatus.attachments:type_name -> mica.agent.v1.AttachmentStatus
-	217, // 141: mica.agent.v1.BootStatus.status_check:type_name -> mica.agent.v1.StatusCheck
+	218, // 141: mica.agent.v1.BootStatus.status_check:type_name -> mica.agent.v1.StatusCheck
 	6,   // 142: mica.agent.v1.AttachmentStatus.state:type_name -> mica.agent.v1.AttachmentStatus.State
 	7,   // 143: mica.agent.v1.VolumeStatus.state:type_name -> mica.agent.v1.VolumeStatus.State
 	64,  // 144: mica.agent.v1.VolumeStatus.pool_move:type_name -> mica.agent.v1.PoolMoveStatus
 	8,   // 145: mica.agent.v1.SnapshotStatus.state:type_name -> mica.agent.v1.SnapshotStatus.State
 	80,  // 146: mica.agent.v1.SnapshotStatus.appliance:type_name -> mica.agent.v1.Appliance
-	149, // 147: mica.agent.v1.Command.console_output:type_name -> mica.agent.v1.ConsoleOutput
-	150, // 148: mica.agent.v1.Command.open_console:type_name -> mica.agent.v1.OpenConsole
-	153, // 149: mica.agent.v1.Command.explain:type_name -> mica.agent.v1.ExplainBoot
-	154, // 150: mica.agent.v1.Command.probe:type_name -> mica.agent.v1.Probe
-	157, // 151: mica.agent.v1.Command.watch:type_name -> mica.agent.v1.Watch
-	158, // 152: mica.agent.v1.Command.end_watch:type_name -> mica.agent.v1.EndWatch
-	148, // 153: mica.agent.v1.Command.end_kept:type_name -> mica.agent.v1.EndKept
-	144, // 154: mica.agent.v1.Command.list_blocks:type_name -> mica.agent.v1.ListBlocks
-	146, // 155: mica.agent.v1.Command.get_block:type_name -> mica.agent.v1.GetBlock
-	147, // 156: mica.agent.v1.Command.put_block:type_name -> mica.agent.v1.PutBlock
-	141, // 157: mica.agent.v1.Command.move_repository:type_name -> mica.agent.v1.MoveRepository
-	142, // 158: mica.agent.v1.Command.keep_state:type_name -> mica.agent.v1.KeepState
-	143, // 159: mica.agent.v1.Command.verify_snapshot:type_name -> mica.agent.v1.VerifySnapshot
-	151, // 160: mica.agent.v1.Command.open_screen:type_name -> mica.agent.v1.OpenScreen
+	150, // 147: mica.agent.v1.Command.console_output:type_name -> mica.agent.v1.ConsoleOutput
+	151, // 148: mica.agent.v1.Command.open_console:type_name -> mica.agent.v1.OpenConsole
+	154, // 149: mica.agent.v1.Command.explain:type_name -> mica.agent.v1.ExplainBoot
+	155, // 150: mica.agent.v1.Command.probe:type_name -> mica.agent.v1.Probe
+	158, // 151: mica.agent.v1.Command.watch:type_name -> mica.agent.v1.Watch
+	159, // 152: mica.agent.v1.Command.end_watch:type_name -> mica.agent.v1.EndWatch
+	149, // 153: mica.agent.v1.Command.end_kept:type_name -> mica.agent.v1.EndKept
+	145, // 154: mica.agent.v1.Command.list_blocks:type_name -> mica.agent.v1.ListBlocks
+	147, // 155: mica.agent.v1.Command.get_block:type_name -> mica.agent.v1.GetBlock
+	148, // 156: mica.agent.v1.Command.put_block:type_name -> mica.agent.v1.PutBlock
+	142, // 157: mica.agent.v1.Command.move_repository:type_name -> mica.agent.v1.MoveRepository
+	143, // 158: mica.agent.v1.Command.keep_state:type_name -> mica.agent.v1.KeepState
+	144, // 159: mica.agent.v1.Command.verify_snapshot:type_name -> mica.agent.v1.VerifySnapshot
+	152, // 160: mica.agent.v1.Command.open_screen:type_name -> mica.agent.v1.OpenScreen
 	135, // 161: mica.agent.v1.Command.read_variables:type_name -> mica.agent.v1.ReadVariables
-	152, // 162: mica.agent.v1.Command.open_tunnel:type_name -> mica.agent.v1.OpenTunnel
+	153, // 162: mica.agent.v1.Command.open_tunnel:type_name -> mica.agent.v1.OpenTunnel
 	48,  // 163: mica.agent.v1.Command.vpn_connections:type_name -> mica.agent.v1.VPNConnections
 	129, // 164: mica.agent.v1.Command.screenshot:type_name -> mica.agent.v1.Screenshot
 	130, // 165: mica.agent.v1.Command.diagnose:type_name -> mica.agent.v1.Diagnose
@@ -19301,87 +19377,88 @@ var file_agent_proto_depIdxs = []int32{
 	127, // 167: mica.agent.v1.Command.guest_exec:type_name -> mica.agent.v1.GuestExec
 	128, // 168: mica.agent.v1.Command.open_guest_stream:type_name -> mica.agent.v1.OpenGuestStream
 	136, // 169: mica.agent.v1.Command.use_repository:type_name -> mica.agent.v1.UseRepository
-	138, // 170: mica.agent.v1.Command.repository_call:type_name -> mica.agent.v1.RepositoryCall
-	140, // 171: mica.agent.v1.Command.set_aside:type_name -> mica.agent.v1.SetAside
+	139, // 170: mica.agent.v1.Command.repository_call:type_name -> mica.agent.v1.RepositoryCall
+	141, // 171: mica.agent.v1.Command.set_aside:type_name -> mica.agent.v1.SetAside
 	73,  // 172: mica.agent.v1.Command.copy_snapshots:type_name -> mica.agent.v1.CopySnapshots
 	76,  // 173: mica.agent.v1.Command.remove_snapshots:type_name -> mica.agent.v1.RemoveSnapshots
 	74,  // 174: mica.agent.v1.Command.hold_snapshots:type_name -> mica.agent.v1.HoldSnapshots
 	126, // 175: mica.agent.v1.Command.read_tpm:type_name -> mica.agent.v1.ReadTPM
 	67,  // 176: mica.agent.v1.Command.change_pool:type_name -> mica.agent.v1.ChangePool
 	122, // 177: mica.agent.v1.Command.read_files:type_name -> mica.agent.v1.ReadFiles
-	170, // 178: mica.agent.v1.Command.ceph:type_name -> mica.agent.v1.CephRequest
+	171, // 178: mica.agent.v1.Command.ceph:type_name -> mica.agent.v1.CephRequest
 	131, // 179: mica.agent.v1.Command.survey:type_name -> mica.agent.v1.Survey
-	197, // 180: mica.agent.v1.ReadFiles.snapshots:type_name -> mica.agent.v1.ReadFiles.Snapshot
+	198, // 180: mica.agent.v1.ReadFiles.snapshots:type_name -> mica.agent.v1.ReadFiles.Snapshot
 	9,   // 181: mica.agent.v1.ReadFiles.want:type_name -> mica.agent.v1.ReadFiles.Want
 	124, // 182: mica.agent.v1.GuestListing.file:type_name -> mica.agent.v1.GuestFile
 	124, // 183: mica.agent.v1.GuestListing.entries:type_name -> mica.agent.v1.GuestFile
 	125, // 184: mica.agent.v1.GuestListing.filesystems:type_name -> mica.agent.v1.GuestFilesystem
 	127, // 185: mica.agent.v1.OpenGuestStream.exec:type_name -> mica.agent.v1.GuestExec
-	198, // 186: mica.agent.v1.HostLoad.samples:type_name -> mica.agent.v1.HostLoad.Sample
-	199, // 187: mica.agent.v1.HostLoad.guests:type_name -> mica.agent.v1.HostLoad.Guest
-	200, // 188: mica.agent.v1.RepositoryUsed.left:type_name -> mica.agent.v1.RepositoryUsed.LeftEntry
-	203, // 189: mica.agent.v1.RepositoryCall.inspect:type_name -> mica.agent.v1.RepositoryCall.Inspect
-	204, // 190: mica.agent.v1.RepositoryCall.claim:type_name -> mica.agent.v1.RepositoryCall.Claim
-	205, // 191: mica.agent.v1.RepositoryCall.put_state:type_name -> mica.agent.v1.RepositoryCall.PutState
-	206, // 192: mica.agent.v1.RepositoryCall.delete:type_name -> mica.agent.v1.RepositoryCall.Delete
-	207, // 193: mica.agent.v1.RepositoryCall.check:type_name -> mica.agent.v1.RepositoryCall.Check
-	208, // 194: mica.agent.v1.RepositoryCall.store_image:type_name -> mica.agent.v1.RepositoryCall.StoreImage
-	209, // 195: mica.agent.v1.RepositoryCall.mirror:type_name -> mica.agent.v1.RepositoryCall.Mirror
-	201, // 196: mica.agent.v1.RepositoryCall.put_blob:type_name -> mica.agent.v1.RepositoryCall.Blob
-	201, // 197: mica.agent.v1.RepositoryCall.get_blob:type_name -> mica.agent.v1.RepositoryCall.Blob
-	202, // 198: mica.agent.v1.RepositoryCall.list_blobs:type_name -> mica.agent.v1.RepositoryCall.Blobs
-	202, // 199: mica.agent.v1.RepositoryCall.delete_blobs:type_name -> mica.agent.v1.RepositoryCall.Blobs
-	156, // 200: mica.agent.v1.ProbeResult.moved:type_name -> mica.agent.v1.Counter
-	160, // 201: mica.agent.v1.WatchResult.seen:type_name -> mica.agent.v1.Sighting
-	156, // 202: mica.agent.v1.WatchResult.moved:type_name -> mica.agent.v1.Counter
-	163, // 203: mica.agent.v1.Chunk.visitor:type_name -> mica.agent.v1.Visitor
-	210, // 204: mica.agent.v1.ConnectKeysReply.keys:type_name -> mica.agent.v1.ConnectKeysReply.KeysEntry
-	211, // 205: mica.agent.v1.ConnectKeysReply.staples:type_name -> mica.agent.v1.ConnectKeysReply.StaplesEntry
-	212, // 206: mica.agent.v1.MeterReport.readings:type_name -> mica.agent.v1.MeterReport.Reading
-	178, // 207: mica.agent.v1.Balancer.Listener.routes:type_name -> mica.agent.v1.Balancer.Route
-	185, // 208: mica.agent.v1.Balancer.Listener.attributes:type_name -> mica.agent.v1.Balancer.Listener.AttributesEntry
-	180, // 209: mica.agent.v1.Balancer.Route.conditions:type_name -> mica.agent.v1.Balancer.Condition
-	181, // 210: mica.agent.v1.Balancer.Route.forward:type_name -> mica.agent.v1.Balancer.Share
-	179, // 211: mica.agent.v1.Balancer.Route.host_rewrite:type_name -> mica.agent.v1.Balancer.Rewrite
-	179, // 212: mica.agent.v1.Balancer.Route.url_rewrite:type_name -> mica.agent.v1.Balancer.Rewrite
-	186, // 213: mica.agent.v1.Balancer.TargetGroup.attributes:type_name -> mica.agent.v1.Balancer.TargetGroup.AttributesEntry
-	183, // 214: mica.agent.v1.Balancer.TargetGroup.check:type_name -> mica.agent.v1.Balancer.Check
-	184, // 215: mica.agent.v1.Balancer.TargetGroup.targets:type_name -> mica.agent.v1.Balancer.Target
-	188, // 216: mica.agent.v1.NodeStatus.TargetsEntry.value:type_name -> mica.agent.v1.NodeStatus.Health
-	194, // 217: mica.agent.v1.Mirror.Session.rules:type_name -> mica.agent.v1.Mirror.Rule
-	195, // 218: mica.agent.v1.Mirror.Rule.source_ports:type_name -> mica.agent.v1.Mirror.Ports
-	195, // 219: mica.agent.v1.Mirror.Rule.destination_ports:type_name -> mica.agent.v1.Mirror.Ports
-	95,  // 220: mica.agent.v1.Encryption.Peer.keys:type_name -> mica.agent.v1.TunnelKey
-	213, // 221: mica.agent.v1.MeterReport.Reading.bytes:type_name -> mica.agent.v1.MeterReport.Reading.BytesEntry
-	16,  // 222: mica.agent.v1.Control.Session:input_type -> mica.agent.v1.FromAgent
-	162, // 223: mica.agent.v1.Control.Tunnel:input_type -> mica.agent.v1.Chunk
-	166, // 224: mica.agent.v1.Control.Credentials:input_type -> mica.agent.v1.CredentialsRequest
-	162, // 225: mica.agent.v1.Control.Visit:input_type -> mica.agent.v1.Chunk
-	164, // 226: mica.agent.v1.Control.Trust:input_type -> mica.agent.v1.TrustRequest
-	69,  // 227: mica.agent.v1.Control.Key:input_type -> mica.agent.v1.KeyRequest
-	168, // 228: mica.agent.v1.Control.ConnectKeys:input_type -> mica.agent.v1.ConnectKeysRequest
-	10,  // 229: mica.agent.v1.Control.Measure:input_type -> mica.agent.v1.Measurements
-	171, // 230: mica.agent.v1.Control.Meter:input_type -> mica.agent.v1.MeterReport
-	13,  // 231: mica.agent.v1.Control.PutLog:input_type -> mica.agent.v1.LogBatch
-	14,  // 232: mica.agent.v1.Control.ReadObject:input_type -> mica.agent.v1.ObjectData
-	14,  // 233: mica.agent.v1.Control.WriteObject:input_type -> mica.agent.v1.ObjectData
-	17,  // 234: mica.agent.v1.Control.Session:output_type -> mica.agent.v1.ToAgent
-	162, // 235: mica.agent.v1.Control.Tunnel:output_type -> mica.agent.v1.Chunk
-	167, // 236: mica.agent.v1.Control.Credentials:output_type -> mica.agent.v1.RoleCredentials
-	162, // 237: mica.agent.v1.Control.Visit:output_type -> mica.agent.v1.Chunk
-	165, // 238: mica.agent.v1.Control.Trust:output_type -> mica.agent.v1.TrustReply
-	70,  // 239: mica.agent.v1.Control.Key:output_type -> mica.agent.v1.DataKey
-	169, // 240: mica.agent.v1.Control.ConnectKeys:output_type -> mica.agent.v1.ConnectKeysReply
-	12,  // 241: mica.agent.v1.Control.Measure:output_type -> mica.agent.v1.MeasureReply
-	12,  // 242: mica.agent.v1.Control.Meter:output_type -> mica.agent.v1.MeasureReply
-	15,  // 243: mica.agent.v1.Control.PutLog:output_type -> mica.agent.v1.Stored
-	14,  // 244: mica.agent.v1.Control.ReadObject:output_type -> mica.agent.v1.ObjectData
-	15,  // 245: mica.agent.v1.Control.WriteObject:output_type -> mica.agent.v1.Stored
-	234, // [234:246] is the sub-list for method output_type
-	222, // [222:234] is the sub-list for method input_type
-	222, // [222:222] is the sub-list for extension type_name
-	222, // [222:222] is the sub-list for extension extendee
-	0,   // [0:222] is the sub-list for field type_name
+	199, // 186: mica.agent.v1.HostLoad.samples:type_name -> mica.agent.v1.HostLoad.Sample
+	200, // 187: mica.agent.v1.HostLoad.guests:type_name -> mica.agent.v1.HostLoad.Guest
+	201, // 188: mica.agent.v1.RepositoryUsed.left:type_name -> mica.agent.v1.RepositoryUsed.LeftEntry
+	138, // 189: mica.agent.v1.RepositoryUsed.disk:type_name -> mica.agent.v1.FolderDisk
+	204, // 190: mica.agent.v1.RepositoryCall.inspect:type_name -> mica.agent.v1.RepositoryCall.Inspect
+	205, // 191: mica.agent.v1.RepositoryCall.claim:type_name -> mica.agent.v1.RepositoryCall.Claim
+	206, // 192: mica.agent.v1.RepositoryCall.put_state:type_name -> mica.agent.v1.RepositoryCall.PutState
+	207, // 193: mica.agent.v1.RepositoryCall.delete:type_name -> mica.agent.v1.RepositoryCall.Delete
+	208, // 194: mica.agent.v1.RepositoryCall.check:type_name -> mica.agent.v1.RepositoryCall.Check
+	209, // 195: mica.agent.v1.RepositoryCall.store_image:type_name -> mica.agent.v1.RepositoryCall.StoreImage
+	210, // 196: mica.agent.v1.RepositoryCall.mirror:type_name -> mica.agent.v1.RepositoryCall.Mirror
+	202, // 197: mica.agent.v1.RepositoryCall.put_blob:type_name -> mica.agent.v1.RepositoryCall.Blob
+	202, // 198: mica.agent.v1.RepositoryCall.get_blob:type_name -> mica.agent.v1.RepositoryCall.Blob
+	203, // 199: mica.agent.v1.RepositoryCall.list_blobs:type_name -> mica.agent.v1.RepositoryCall.Blobs
+	203, // 200: mica.agent.v1.RepositoryCall.delete_blobs:type_name -> mica.agent.v1.RepositoryCall.Blobs
+	157, // 201: mica.agent.v1.ProbeResult.moved:type_name -> mica.agent.v1.Counter
+	161, // 202: mica.agent.v1.WatchResult.seen:type_name -> mica.agent.v1.Sighting
+	157, // 203: mica.agent.v1.WatchResult.moved:type_name -> mica.agent.v1.Counter
+	164, // 204: mica.agent.v1.Chunk.visitor:type_name -> mica.agent.v1.Visitor
+	211, // 205: mica.agent.v1.ConnectKeysReply.keys:type_name -> mica.agent.v1.ConnectKeysReply.KeysEntry
+	212, // 206: mica.agent.v1.ConnectKeysReply.staples:type_name -> mica.agent.v1.ConnectKeysReply.StaplesEntry
+	213, // 207: mica.agent.v1.MeterReport.readings:type_name -> mica.agent.v1.MeterReport.Reading
+	179, // 208: mica.agent.v1.Balancer.Listener.routes:type_name -> mica.agent.v1.Balancer.Route
+	186, // 209: mica.agent.v1.Balancer.Listener.attributes:type_name -> mica.agent.v1.Balancer.Listener.AttributesEntry
+	181, // 210: mica.agent.v1.Balancer.Route.conditions:type_name -> mica.agent.v1.Balancer.Condition
+	182, // 211: mica.agent.v1.Balancer.Route.forward:type_name -> mica.agent.v1.Balancer.Share
+	180, // 212: mica.agent.v1.Balancer.Route.host_rewrite:type_name -> mica.agent.v1.Balancer.Rewrite
+	180, // 213: mica.agent.v1.Balancer.Route.url_rewrite:type_name -> mica.agent.v1.Balancer.Rewrite
+	187, // 214: mica.agent.v1.Balancer.TargetGroup.attributes:type_name -> mica.agent.v1.Balancer.TargetGroup.AttributesEntry
+	184, // 215: mica.agent.v1.Balancer.TargetGroup.check:type_name -> mica.agent.v1.Balancer.Check
+	185, // 216: mica.agent.v1.Balancer.TargetGroup.targets:type_name -> mica.agent.v1.Balancer.Target
+	189, // 217: mica.agent.v1.NodeStatus.TargetsEntry.value:type_name -> mica.agent.v1.NodeStatus.Health
+	195, // 218: mica.agent.v1.Mirror.Session.rules:type_name -> mica.agent.v1.Mirror.Rule
+	196, // 219: mica.agent.v1.Mirror.Rule.source_ports:type_name -> mica.agent.v1.Mirror.Ports
+	196, // 220: mica.agent.v1.Mirror.Rule.destination_ports:type_name -> mica.agent.v1.Mirror.Ports
+	95,  // 221: mica.agent.v1.Encryption.Peer.keys:type_name -> mica.agent.v1.TunnelKey
+	214, // 222: mica.agent.v1.MeterReport.Reading.bytes:type_name -> mica.agent.v1.MeterReport.Reading.BytesEntry
+	16,  // 223: mica.agent.v1.Control.Session:input_type -> mica.agent.v1.FromAgent
+	163, // 224: mica.agent.v1.Control.Tunnel:input_type -> mica.agent.v1.Chunk
+	167, // 225: mica.agent.v1.Control.Credentials:input_type -> mica.agent.v1.CredentialsRequest
+	163, // 226: mica.agent.v1.Control.Visit:input_type -> mica.agent.v1.Chunk
+	165, // 227: mica.agent.v1.Control.Trust:input_type -> mica.agent.v1.TrustRequest
+	69,  // 228: mica.agent.v1.Control.Key:input_type -> mica.agent.v1.KeyRequest
+	169, // 229: mica.agent.v1.Control.ConnectKeys:input_type -> mica.agent.v1.ConnectKeysRequest
+	10,  // 230: mica.agent.v1.Control.Measure:input_type -> mica.agent.v1.Measurements
+	172, // 231: mica.agent.v1.Control.Meter:input_type -> mica.agent.v1.MeterReport
+	13,  // 232: mica.agent.v1.Control.PutLog:input_type -> mica.agent.v1.LogBatch
+	14,  // 233: mica.agent.v1.Control.ReadObject:input_type -> mica.agent.v1.ObjectData
+	14,  // 234: mica.agent.v1.Control.WriteObject:input_type -> mica.agent.v1.ObjectData
+	17,  // 235: mica.agent.v1.Control.Session:output_type -> mica.agent.v1.ToAgent
+	163, // 236: mica.agent.v1.Control.Tunnel:output_type -> mica.agent.v1.Chunk
+	168, // 237: mica.agent.v1.Control.Credentials:output_type -> mica.agent.v1.RoleCredentials
+	163, // 238: mica.agent.v1.Control.Visit:output_type -> mica.agent.v1.Chunk
+	166, // 239: mica.agent.v1.Control.Trust:output_type -> mica.agent.v1.TrustReply
+	70,  // 240: mica.agent.v1.Control.Key:output_type -> mica.agent.v1.DataKey
+	170, // 241: mica.agent.v1.Control.ConnectKeys:output_type -> mica.agent.v1.ConnectKeysReply
+	12,  // 242: mica.agent.v1.Control.Measure:output_type -> mica.agent.v1.MeasureReply
+	12,  // 243: mica.agent.v1.Control.Meter:output_type -> mica.agent.v1.MeasureReply
+	15,  // 244: mica.agent.v1.Control.PutLog:output_type -> mica.agent.v1.Stored
+	14,  // 245: mica.agent.v1.Control.ReadObject:output_type -> mica.agent.v1.ObjectData
+	15,  // 246: mica.agent.v1.Control.WriteObject:output_type -> mica.agent.v1.Stored
+	235, // [235:247] is the sub-list for method output_type
+	223, // [223:235] is the sub-list for method input_type
+	223, // [223:223] is the sub-list for extension type_name
+	223, // [223:223] is the sub-list for extension extendee
+	0,   // [0:223] is the sub-list for field type_name
 }
 
 func init() { file_agent_proto_init() }
@@ -19465,7 +19542,7 @@ func file_agent_proto_init() {
 		(*Command_Upkeep)(nil),
 		(*Command_Survey)(nil),
 	}
-	file_agent_proto_msgTypes[128].OneofWrappers = []any{
+	file_agent_proto_msgTypes[129].OneofWrappers = []any{
 		(*RepositoryCall_Inspect_)(nil),
 		(*RepositoryCall_Claim_)(nil),
 		(*RepositoryCall_PutState_)(nil),
@@ -19485,7 +19562,7 @@ func file_agent_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_agent_proto_rawDesc), len(file_agent_proto_rawDesc)),
 			NumEnums:      10,
-			NumMessages:   204,
+			NumMessages:   205,
 			NumExtensions: 0,
 			NumServices:   1,
 		},

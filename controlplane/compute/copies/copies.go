@@ -101,8 +101,12 @@ func Without(r store.Reader, m Machine) (items []Item) {
 		}
 		items = append(items, snapshotItems(r, repositoryOf(h), survives)...)
 	}
+	if m.Host == "" && m.HasBackups(r) {
+		backups := store.BackupPlans.Get(r, model.BackupPlanID).Repository
+		items = append(items, snapshotItems(r, backups, Repositories(r, m.Server))...)
+	}
 	if s := store.Servers.Get(r, m.Server); s != nil {
-		items = append(items, serverItems(r, s, m.Host)...)
+		items = append(items, serverItems(r, s, m)...)
 	}
 	return items
 }
@@ -229,11 +233,11 @@ func OnSoleServer(r store.Reader) []Item {
 	}
 	slices.Sort(s.OtherStores)
 	s.OtherStores = slices.Compact(s.OtherStores)
-	return serverItems(r, &s, "")
+	return serverItems(r, &s, Machine{})
 }
 
 // serverItems lists the buckets and imported images that no other server has. Peer copies on the host do not count.
-func serverItems(r store.Reader, gone *model.Server, host string) (items []Item) {
+func serverItems(r store.Reader, gone *model.Server, lost Machine) (items []Item) {
 	elsewhere := map[string]bool{"": true} // stores and digests
 	for s := range store.Servers.List(r) {
 		if s.ID != gone.ID {
@@ -245,14 +249,14 @@ func serverItems(r store.Reader, gone *model.Server, host string) (items []Item)
 
 	for b := range store.Buckets.List(r) {
 		if slices.Contains(gone.Stores(), b.Store) && !elsewhere[b.Store] {
-			items = append(items, bucketItem(r, b, host))
+			items = append(items, bucketItem(r, b, lost))
 		}
 	}
 	for i := range store.Images.List(r) {
 		if i.Deregistered.IsZero() && slices.Contains(gone.Images, i.Digest) && !elsewhere[i.Digest] {
 			item := Item{Kind: Image, ID: i.ID, Name: i.Name, Account: i.Account}
-			item = inBackup(item, newestBackup(r, func(x *model.Backup) bool { return slices.Contains(x.Images, i.Digest) }))
-			items = append(items, orOnPeer(r, item, model.PeerImage, i.Digest, host))
+			backup := newestBackup(r, func(x *model.Backup) bool { return slices.Contains(x.Images, i.Digest) })
+			items = append(items, withNewest(r, item, backup, model.PeerImage, i.Digest, lost))
 		}
 	}
 	return items
@@ -275,14 +279,6 @@ func newestBackup(r store.Reader, holds func(*model.Backup) bool) (newest *model
 		}
 	}
 	return newest
-}
-
-// inBackup returns an item with the backup that holds it, which may be nil.
-func inBackup(item Item, b *model.Backup) Item {
-	if b != nil {
-		item.Backup, item.Saved = b.ID, b.Begun
-	}
-	return item
 }
 
 // importedData returns the snapshot in some repositories from which an imported disk still loads, or nil. The import has deleted

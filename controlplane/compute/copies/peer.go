@@ -34,16 +34,22 @@ func OnPeer(r store.Reader, kind model.PeerCopyKind, subject string) (newest *mo
 }
 
 // BucketItem says to what a bucket returns without its store.
-func BucketItem(r store.Reader, b *model.Bucket) Item { return bucketItem(r, b, "") }
+func BucketItem(r store.Reader, b *model.Bucket) Item { return bucketItem(r, b, Machine{}) }
 
-func bucketItem(r store.Reader, b *model.Bucket, lostHost string) Item {
-	item := inBackup(Item{Kind: Bucket, ID: b.Name, Account: b.Account}, BucketBackup(r, b))
-	return orOnPeer(r, item, model.PeerBucket, b.StableID(), lostHost)
+func bucketItem(r store.Reader, b *model.Bucket, lost Machine) Item {
+	item := Item{Kind: Bucket, ID: b.Name, Account: b.Account}
+	return withNewest(r, item, BucketBackup(r, b), model.PeerBucket, b.StableID(), lost)
 }
 
-// orOnPeer returns an item with its peer copy, unless its backup is newer.
-func orOnPeer(r store.Reader, item Item, kind model.PeerCopyKind, subject, lostHost string) Item {
-	if c, h := OnPeer(r, kind, subject); c != nil && h.ID != lostHost && c.Saved.After(item.Saved) {
+// withNewest returns an item with its backup or its peer copy, whichever is newer and survives a machine. The backup may be nil.
+func withNewest(r store.Reader, item Item, backup *model.Backup, kind model.PeerCopyKind, subject string, lost Machine) Item {
+	c, h := OnPeer(r, kind, subject)
+	onPeer := c != nil && h.ID != lost.Host
+
+	if backup != nil && backupsCount(r, lost, onPeer) {
+		item.Backup, item.Saved = backup.ID, backup.Begun
+	}
+	if onPeer && c.Saved.After(item.Saved) {
 		item.Saved, item.Peer, item.Backup = c.Saved, h.Name, ""
 	}
 	return item

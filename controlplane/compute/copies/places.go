@@ -20,11 +20,32 @@ func Repositories(r store.Reader, without string) map[string]bool {
 
 	if p := store.BackupPlans.Get(r, model.BackupPlanID); p != nil && p.Repository != "" {
 		out[p.Repository] = true
-		if without != "" && p.Machine == without {
+		if p.Machine != "" && p.Machine == without || store.RemovedHosts.Get(r, p.Machine) != nil {
 			delete(out, p.Repository)
 		}
 	}
 	return out
+}
+
+// SafestRepositories is like Repositories, but the backups count even if they are on the host's own disk. All hosts then write
+// their snapshots there, so waiting for a safer place would only prevent them.
+func SafestRepositories(r store.Reader, without string) map[string]bool {
+	out := Repositories(r, without)
+	if p := store.BackupPlans.Get(r, model.BackupPlanID); p != nil && p.Repository != "" {
+		out[p.Repository] = true
+	}
+	return out
+}
+
+// backupsCount reports whether the backups are a copy without a machine. While the host with their disk is down, they count only
+// for data that has no other copy.
+func backupsCount(r store.Reader, without Machine, hasOther bool) bool {
+	p := store.BackupPlans.Get(r, model.BackupPlanID)
+	if p == nil || without.HasBackups(r) || store.RemovedHosts.Get(r, p.Machine) != nil {
+		return false
+	}
+	h := store.Hosts.Get(r, p.Machine)
+	return h == nil || h.Up || !hasOther
 }
 
 // HasBackups reports whether the backup location is on the machine's own disk.

@@ -154,7 +154,7 @@ func adoptSnapshots(tx *store.Tx, p *model.RecoveryPoint, x *resource) error {
 		next.Tags[tagSource] = x.id
 		p.Source.SizeGiB, p.Host = p.Source.SizeGiB+next.SizeGiB, cmp.Or(p.Host, next.Host)
 
-		others := copies.Repositories(tx, next.Host)
+		others := copies.SafestRepositories(tx, next.Host)
 		peers := ptr.Val(store.BackupPlans.Get(tx, model.BackupPlanID)).PeerCopies && len(others) > 0
 		if !peers && (!others[next.Repository] || !stateSurvives(tx, next.Host)) {
 			return refused(noSafePlace)
@@ -240,7 +240,7 @@ func judgeBackup(r store.Reader, j *model.VaultJob, now time.Time) (state, messa
 		return failed, damage
 	}
 
-	elsewhere := copies.Repositories(r, p.Host)
+	elsewhere := copies.SafestRepositories(r, p.Host)
 	for _, id := range p.Snapshots {
 		switch x := store.Snapshots.Get(r, id); {
 		case x.State == model.SnapshotPending:

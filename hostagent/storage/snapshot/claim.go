@@ -92,7 +92,8 @@ func (p *Place) Use(ctx context.Context, u *agentpb.UseRepository, hold func() (
 	if err := p.settle(next, to); err != nil {
 		return nil, err
 	}
-	return &agentpb.RepositoryUsed{Copied: next.Copied, Left: next.Left}, nil
+	disk := describeFolder(u.Place, p.DataDir)
+	return &agentpb.RepositoryUsed{Copied: next.Copied, Left: next.Left, Disk: disk}, nil
 }
 
 // answerLimit is how long a repository that is being left has to answer.

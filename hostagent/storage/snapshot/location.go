@@ -21,6 +21,7 @@ type Place struct {
 	Known    string // file that remembers which repository was there
 	Moved    string // file that has the place to which the repository was moved; it counts before Location
 	Claim    string // file that names the repository of the backups; it counts before all others
+	DataDir  string // of the host
 
 	using sync.Mutex // is held during Use
 	mu    sync.Mutex

@@ -79,11 +79,14 @@ func backupOnCommand() *cobra.Command {
 				cli.Printf(cmd, "The cloud is backed up to %s every %d hours, and the last %d backups are kept.\nYou "+
 					"need this key to restore. Store it somewhere other than these machines:\n\n    %s\n\n",
 					out.Place, out.Hours, out.Keep, out.Key)
+				printMachine(cmd, &out)
 				printLost(cmd, &out)
 			})
 		},
 	}
 	f := c.Flags()
+	f.StringVar(&in.Machine, "machine", "",
+		"`name` of the host or server whose disk has PLACE, none if it survives them all, or auto (default: unchanged, at first auto)")
 	f.IntVar(&in.Hours, "every", 24, "`hours` between backups: 1, 2, 3, 4, 6, 8, 12 or 24")
 	f.StringVar(&in.At, "at", "03:00",
 		"`time` of day of one backup, as HH:MM in UTC; the others follow at the interval of --every")
@@ -321,6 +324,14 @@ func printLost(cmd *cobra.Command, s *backup.Status) {
 		cli.Printf(cmd, "The previous repository is unreachable. It holds %s and the accounts' own snapshots.\nIf it "+
 			"becomes reachable again, run `mica backup on` with that location to recover them.\n",
 			cli.Counted(lost, "backup"))
+	}
+}
+
+// printMachine warns about backups that do not survive one of the cloud's machines.
+func printMachine(cmd *cobra.Command, s *backup.Status) {
+	if s.Machine != "" {
+		cli.Printf(cmd, "Warning: this location is on a disk of %s. The backups and all snapshots are lost with that machine.\n"+
+			"Choose a location on another machine. If this disk survives %[1]s, add --machine none.\n", s.Machine)
 	}
 }
 

@@ -129,11 +129,18 @@ func (c *cloud) Image(uefi bool) string { return c.images[uefi] }
 // BackupPlace implements Machines.
 func (c *cloud) BackupPlace() string { return filepath.Join(c.dir, "backups") }
 
+// SharedFolder implements SharedFolders.
+func (c *cloud) SharedFolder(host string) string {
+	folder := filepath.Join(c.hosts[host].dir(), "shared")
+	c.must(os.MkdirAll(folder, 0o700))
+	return folder
+}
+
 // Stores implements Machines.
 func (c *cloud) Stores(snapshot string) bool {
 	places := []string{c.BackupPlace()}
 	for _, h := range c.hosts {
-		places = append(places, h.repository())
+		places = append(places, h.repository(), filepath.Join(h.dir(), "shared"))
 	}
 	for _, place := range places {
 		if _, err := os.Stat(filepath.Join(place, snapshot, "manifest")); err == nil {

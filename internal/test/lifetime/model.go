@@ -61,8 +61,10 @@ type disk struct {
 	volume  string
 	sizeGiB int
 	away    bool      // it is detached or a file system, and needs an absent host
-	unread  bool // it still needed its snapshot when a host went away
+	unread  bool      // it still needed its snapshot when a host went away
 	history []version // the last one is current
+	// keptFrom is the volume whose old disk it is, after a failover.
+	keptFrom string
 	// standsFor is the disk that the instance no longer had when a rollback created this one, or nil.
 	standsFor *disk
 	// replaced is the end of the last step that gave it an earlier content.

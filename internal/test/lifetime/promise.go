@@ -192,7 +192,7 @@ func (o *Owner) noteKept(volume string, last data) {
 		if !o.keptDisks[*v.VolumeId] && *v.State == "available" {
 			o.keptDisks[*v.VolumeId] = true
 			d := newDisk(last, 1)
-			d.volume = *v.VolumeId
+			d.volume, d.keptFrom = *v.VolumeId, volume
 			o.detached[fmt.Sprintf("v%d-%s", len(o.Played), d.volume[len(d.volume)-4:])] = d
 			return
 		}

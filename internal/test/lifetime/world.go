@@ -104,6 +104,12 @@ type SecondDisks interface {
 	Files(volume string) int
 }
 
+// SharedFolders is a World whose hosts can share a folder of their own disks.
+type SharedFolders interface {
+	// SharedFolder returns the path at which all hosts have a host's folder. Wipe erases it.
+	SharedFolder(host string) string
+}
+
 // Guardians is a World in which failover can be automatic.
 type Guardians interface {
 	// RunGuardians runs a guardian on each host from now on.
