@@ -68,6 +68,8 @@ type Agent struct {
 	refusals  refusals
 	reserve   reserve
 	lease     hostLease
+	beats     chan struct{} // asks for a heartbeat
+	clock     cloudClock
 	mover     *migrate.Mover
 	watches   watches
 	fetches   fetches
@@ -176,6 +178,7 @@ func New(cfg Config) (*Agent, error) {
 	}
 	a.reports.keptGuests(a.keptGuests())
 	a.status.wake = make(chan struct{}, 1)
+	a.beats = make(chan struct{}, 1)
 	metrics.HypervisorUp(cfg.Metrics, a.status.hypervisorUp)
 	metrics.GuestMemory(cfg.Metrics, cfg.Hypervisor)
 	a.steps = &steps{agent: a, seen: map[string][]*agentpb.Step{}, logs: map[string]time.Time{}}
@@ -202,7 +205,7 @@ func New(cfg Config) (*Agent, error) {
 		if err := cfg.Guardian.Make(); err != nil {
 			return nil, err
 		}
-		a.exec.Guardian = guarding{cfg.Guardian, cfg.DomainName}
+		a.exec.Guardian = guarding{cfg.Guardian, cfg.DomainName, a.mayMarkRunning}
 	}
 	a.exec.Devices, a.exec.Offline, a.offlineStarts.since = cfg.Devices, a.offline, time.Now()
 	a.exec.Fence = a.fence

@@ -72,5 +72,5 @@ func (a *Agent) answerCDPrompt(ctx context.Context, b *agentpb.Boot) (soon bool)
 		a.cdPrompts.answered.Store(b.InstanceId, b.Epoch)
 		return false
 	}
-	return time.Since(time.Unix(0, b.AcceptedUnixNano)) < promptWatch
+	return a.clock.now().Sub(time.Unix(0, b.AcceptedUnixNano)) < promptWatch
 }

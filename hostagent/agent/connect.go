@@ -75,7 +75,7 @@ func (a *Agent) refused(err error, away time.Duration) time.Duration {
 		}
 	}
 	pause := pauseAfter(away)
-	a.cfg.Log.Warn("cannot connect to any server; guests are not affected", "host_id", a.cfg.HostID, "err", err, "retry", pause)
+	a.cfg.Log.Warn("cannot connect to any server; guests keep running, except those that the guardian fences", "host_id", a.cfg.HostID, "err", err, "retry", pause)
 	return pause
 }
 
@@ -177,6 +177,7 @@ func (a *Agent) hello(ctx context.Context, server string) told {
 		}
 	}
 	if abandoned() && inTime && err == nil && first.GetWelcome() != nil {
+		a.clock.set(first.GetWelcome().ClockUnixNano)
 		l.beat = time.Duration(first.GetWelcome().HeartbeatMs) * time.Millisecond
 		t.link = l
 		return t
@@ -246,6 +247,10 @@ func (a *Agent) greet(ctx context.Context, l *link) (first *agentpb.ToAgent, err
 	if c.Images != nil && c.Images.HasCeph() {
 		hello.Features = append(hello.Features, "ceph")
 	}
+	if c.Guardian != "" {
+		hello.Features = append(hello.Features, "guard-release")
+	}
+	hello.ClockUnixNano = time.Now().UnixNano()
 	hello.Features = featuresOfArch(c.Arch, hello.Features)
 	if err := l.stream.Send(&agentpb.FromAgent{Kind: &agentpb.FromAgent_Hello{Hello: hello}}); err != nil {
 		return nil, err

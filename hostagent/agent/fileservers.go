@@ -40,11 +40,12 @@ type fileSystems struct {
 
 // fileState is what this process remembers about a volume's server.
 type fileState struct {
-	ticket  int64
-	expires time.Duration // of the ticket, on the clock of guardian.Now
-	problem string
-	guarded bool
-	tidy    bool // no backup of an earlier agent is under way
+	ticket     int64
+	expires    time.Duration // of the ticket, on the clock of guardian.Now
+	problem    string
+	guarded    bool
+	guardRound int64 // of the Guard that guarded follows
+	tidy       bool  // no backup of an earlier agent is under way
 
 	usedBytes int64
 	measured  time.Time
@@ -110,7 +111,7 @@ func (f *fileSystems) do(ctx context.Context, id string) (time.Duration, error) 
 	}
 	f.a.reports.fileServer(id, &agentpb.FileServerStatus{
 		Volume: id, FileSystem: want.FileServer.FileSystem, Serving: have.Serving, Problem: state.problem, Guarded: state.guarded,
-		Ticket: state.ticket, UsedBytes: state.usedBytes,
+		GuardRound: state.guardRound, Ticket: state.ticket, UsedBytes: state.usedBytes,
 	})
 	return time.Second, err
 }
@@ -183,17 +184,27 @@ func (f *fileSystems) specOf(want *agentpb.Volume) fileserver.Spec {
 // domain returns the name under which the guardian finds a volume's server.
 func (f *fileSystems) domain(volume string) string { return f.a.cfg.Prefix + "-" + volume }
 
-// guard marks or unmarks a volume's server for the guardian.
-func (f *fileSystems) guard(want *agentpb.Volume, state *fileState) (err error) {
-	switch folder := f.a.cfg.Guardian; {
-	case folder == "":
-	case !want.FileServer.Guarded:
-		state.guarded, err = false, folder.Unmark(want.Id)
-	case !state.guarded && folder.May() == nil:
-		err = folder.Mark(guardian.Mark{Instance: want.Id, Domain: f.domain(want.Id)})
-		state.guarded = err == nil
+// guard marks or unmarks a volume's server for the guardian. A mark stays until the servers release it, because they may
+// count on it. Servers of earlier releases send no Guard.
+func (f *fileSystems) guard(want *agentpb.Volume, state *fileState) error {
+	folder, s := f.a.cfg.Guardian, want.FileServer
+	if folder == "" {
+		return nil
 	}
-	return err
+
+	var err error
+	switch {
+	case s.Guard.GetReleased(), s.Guard == nil && !s.Guarded:
+		err = folder.Unmark(want.Id)
+	case s.Guarded && !folder.IsMarked(want.Id) && f.a.mayMarkRunning():
+		err = folder.Mark(guardian.Mark{Instance: want.Id, Domain: f.domain(want.Id)})
+	}
+	if err != nil {
+		return err
+	}
+
+	state.guarded, state.guardRound = folder.IsMarked(want.Id), s.Guard.GetRound()
+	return nil
 }
 
 // mayStart returns nil if no other host can be serving a file system. A saved assignment does not prove that, and neither does a new

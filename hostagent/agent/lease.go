@@ -2,6 +2,7 @@ package agent
 
 import (
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"github.com/micacloud/mica/hostagent/guest/guardian"
@@ -11,8 +12,12 @@ import (
 // guarding implements boot.Guardian with the folder that the guardian watches.
 type guarding struct {
 	guardian.Folder
-	domain func(instance string) string
+	domain         func(instance string) string
+	mayMarkRunning func() bool
 }
+
+// MayMarkRunning implements boot.Guardian.
+func (g guarding) MayMarkRunning() bool { return g.mayMarkRunning() }
 
 // Mark implements boot.Guardian.
 func (g guarding) Mark(instance string, epoch int64) error {
@@ -27,6 +32,9 @@ func (g guarding) Ended(instance string, epoch int64) bool {
 
 // hostLease tracks when the heartbeats that request the host's lease were sent.
 type hostLease struct {
+	ttl      atomic.Int64 // the length of the last lease, as a time.Duration
+	stopping atomic.Bool  // the agent is about to exit, and has asked for the release of its guests
+
 	mu   sync.Mutex
 	last uint64
 	sent map[uint64]time.Duration // by heartbeat number, on the clock of guardian.Now
@@ -36,15 +44,18 @@ type hostLease struct {
 
 // heartbeat builds the next heartbeat. It requests a lease if this host has shared storage, or a guardian that runs.
 func (a *Agent) heartbeat() *agentpb.Heartbeat {
+	beat := &agentpb.Heartbeat{Stopping: a.lease.stopping.Load(), ClockUnixNano: time.Now().UnixNano()}
 	if a.cfg.Guardian == "" || a.storage() == "" && !a.guardianRuns() {
-		return &agentpb.Heartbeat{}
+		return beat
 	}
+
 	l := &a.lease
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	l.last++
 	l.sent[l.last] = guardian.Now() // before it is sent: the lease counts from here
-	return &agentpb.Heartbeat{Number: l.last}
+	beat.Number = l.last
+	return beat
 }
 
 // guardianRuns reports whether a host with local disks has a guardian. It allows for a restart of the guardian.
@@ -95,7 +106,10 @@ func (a *Agent) leased(in *agentpb.Lease) {
 	if !ok {
 		return // it belongs to a previous session
 	}
-	until := sent + time.Duration(in.TtlMs)*time.Millisecond
+
+	ttl := time.Duration(in.TtlMs) * time.Millisecond
+	a.lease.ttl.Store(int64(ttl))
+	until := sent + ttl
 	if until <= a.cfg.Guardian.Until() {
 		return
 	}

@@ -35,7 +35,7 @@ func (a *Agent) dial(ctx context.Context) {
 				"host_id", a.cfg.HostID, "server", l.server, "leader", next.server)
 			continue
 		}
-		a.cfg.Log.Warn("lost the connection to the control plane; guests are not affected", "host_id", a.cfg.HostID, "server", l.server, "err", err)
+		a.cfg.Log.Warn("lost the connection to the control plane; guests keep running, except those that the guardian fences", "host_id", a.cfg.HostID, "server", l.server, "err", err)
 	}
 	if next != nil {
 		next.close()
@@ -108,8 +108,7 @@ func (a *Agent) elsewhere(ctx context.Context, l *link) *link {
 func (a *Agent) upward(ctx context.Context, stream agentpb.Control_SessionClient, every time.Duration) error {
 	beat := time.NewTicker(max(every, 10*time.Millisecond))
 	defer beat.Stop()
-	first := make(chan struct{}) // the first heartbeat does not wait
-	close(first)
+	a.beatNow() // the first heartbeat does not wait
 	for {
 		var msg *agentpb.FromAgent
 		select {
@@ -123,8 +122,7 @@ func (a *Agent) upward(ctx context.Context, stream agentpb.Control_SessionClient
 			msg = &agentpb.FromAgent{Kind: &agentpb.FromAgent_Report{Report: r}}
 		case r := <-a.replies:
 			msg = &agentpb.FromAgent{Kind: &agentpb.FromAgent_Reply{Reply: r}}
-		case <-first:
-			first = nil
+		case <-a.beats:
 			msg = &agentpb.FromAgent{Kind: &agentpb.FromAgent_Heartbeat{Heartbeat: a.heartbeat()}}
 		case <-beat.C:
 			msg = &agentpb.FromAgent{Kind: &agentpb.FromAgent_Heartbeat{Heartbeat: a.heartbeat()}}

@@ -100,7 +100,7 @@ func (a *Agent) console(ctx context.Context, instance string) (time.Duration, er
 	if prompt {
 		return time.Second, nil
 	}
-	return min(max(time.Second, time.Since(time.Unix(0, b.AcceptedUnixNano))/8), 10*time.Minute), nil
+	return min(max(time.Second, a.clock.now().Sub(time.Unix(0, b.AcceptedUnixNano))/8), 10*time.Minute), nil
 }
 
 // lookForCloudInit records the step if the console has cloud-init's last line from this boot. The log also contains

@@ -145,6 +145,10 @@ func startHosts(ctx context.Context, cfg *Config, log *slog.Logger, l serverConn
 
 // stop ends the agents; what runs on the host goes on.
 func (h *agentProcess) stop() {
+	for _, a := range h.agents {
+		a.ReleaseGuests(context.Background())
+	}
+
 	h.bg.stop()
 	h.close()
 	_ = h.images.Close()

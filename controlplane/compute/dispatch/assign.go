@@ -234,7 +234,7 @@ func (a *assigner) boot(b *model.Boot, i *model.Instance) {
 		Recoverable: lifecycle.Recoverable(a.r, i, b), Replicated: lifecycle.ReplicaInterval(a.r, i) > 0, LogConsole: a.hasLogGroup(i.Owned, model.ConsoleGroup),
 		Pinning: toPinning(b.Pinning), Burstable: i.CPUClass == model.CPUBurstable,
 		ShutdownAction: i.ShutdownAction, AcceptedUnixNano: b.Created.UnixNano(), Metadata: a.metadata(b, i),
-		ProbeSettings: toProbeSettings(i), CpuCredits: a.cpuCredits(b, i),
+		ProbeSettings: toProbeSettings(i), CpuCredits: a.cpuCredits(b, i), Guard: a.guard(b.Guard),
 	}
 	if slices.Contains(i.Firmware, model.FirmwareVariables) {
 		if image := store.Images.Get(a.r, i.ImageID); image != nil {

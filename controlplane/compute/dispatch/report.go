@@ -115,6 +115,7 @@ func fromStatus(b *agentpb.BootStatus) lifecycle.BootReport {
 		Machine: b.Machine, Ready: b.Ready, Stays: b.Stays, Why: b.StaysMessage, DiskDeleted: b.DiskDeleted,
 		Reason:       model.Reason{Code: b.ReasonCode, Message: b.ReasonMessage},
 		PasswordData: b.PasswordData,
+		GuardRound:   b.GuardRound,
 		Probe:        fromStatusCheck(b.StatusCheck),
 		Ran:          time.Duration(b.RanNs),
 	}

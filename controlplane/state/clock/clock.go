@@ -25,7 +25,8 @@ const (
 type Machine struct {
 	// Name is the name under which other processes of this machine report their clock. Such reports are ignored.
 	Name string
-	// HearsOthers says that other machines can report their clocks, so that a new leader may wait for them.
+	// HearsOthers says that other machines can report their clocks, so that a new leader may wait for them. Without it,
+	// all reports are from this machine.
 	HearsOthers bool
 	// Wall is the wall clock. The default is time.Now.
 	Wall func() time.Time

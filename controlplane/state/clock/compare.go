@@ -30,7 +30,7 @@ type doubt struct {
 
 // Hear records the wall clock that another machine has just reported. A zero time is ignored.
 func (c *Clock) Hear(machine string, wall time.Time) {
-	if machine == c.machine.Name || wall.IsZero() {
+	if !c.machine.HearsOthers || machine == c.machine.Name || wall.IsZero() {
 		return
 	}
 

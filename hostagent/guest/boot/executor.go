@@ -142,10 +142,26 @@ func (e *Executor) Instances(ctx context.Context) ([]string, error) {
 // The status is nil when nothing may be said: the host knows nothing of the instance,
 // or a newer boot of it than the assignment. It is worth reporting beside an error
 // too.
-func (e *Executor) Reconcile(ctx context.Context, want *agentpb.Boot, instance string) (status *agentpb.BootStatus, again time.Duration, err error) {
+func (e *Executor) Reconcile(ctx context.Context, want *agentpb.Boot, instance string) (*agentpb.BootStatus, time.Duration, error) {
 	if want != nil && want.GetInstanceId() != instance || !validName(instance) {
 		return nil, 0, fmt.Errorf("boot of %q: the assignment is for %q", instance, want.GetInstanceId())
 	}
+
+	// A full disk can fail the record of a release, and must not keep the guest from stopping.
+	waits, guardErr := e.followGuard(want)
+	status, again, err := e.nextStep(ctx, want, instance)
+	if guardErr != nil {
+		e.log().Warn("cannot mark or release a guest", "instance_id", instance, "boot", want.GetEpoch(), "err", guardErr)
+	}
+
+	if poll := e.Limits.withDefaults().Poll; (waits || guardErr != nil) && (again == 0 || again > poll) {
+		again = poll
+	}
+	return status, again, err
+}
+
+// nextStep does the first step of the plan. Its results are those of Reconcile.
+func (e *Executor) nextStep(ctx context.Context, want *agentpb.Boot, instance string) (status *agentpb.BootStatus, again time.Duration, err error) {
 	o, err := e.observe(ctx, want, instance)
 	if err != nil {
 		return statusOf(o, want), 0, fmt.Errorf("boot of %s: %w", instance, err)

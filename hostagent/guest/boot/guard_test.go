@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"github.com/micacloud/mica/hostagent/hypervisor"
+	"github.com/micacloud/mica/proto/agentpb"
 )
 
 // lender is a Guardian whose lease the test gives and takes.
@@ -17,6 +18,7 @@ type lender struct {
 func (l *lender) Mark(instance string, epoch int64) error { l.marked[instance] = epoch; return nil }
 func (l *lender) Unmark(instance string) error            { delete(l.marked, instance); return nil }
 func (l *lender) Ended(_ string, epoch int64) bool        { return l.ended[epoch] }
+func (l *lender) MayMarkRunning() bool                    { return l.lease }
 func (l *lender) May() error {
 	if l.lease {
 		return nil
@@ -101,4 +103,68 @@ func TestWhatTheGuardianEndedIsToldApart(t *testing.T) {
 		t.Fatal("there is no guest to crash")
 	}
 	wantStatus(t, mustSettle(t, w, want), 1, PhaseReleased, CauseFenced)
+}
+
+func withGuard(round int64, released bool) *agentpb.Boot {
+	want := boot(1, running)
+	want.Recoverable, want.Guard = true, &agentpb.Guard{Round: round, Released: released}
+	return want
+}
+
+func TestARunningGuestIsReleasedAndMarkedAgain(t *testing.T) {
+	w, l := guarded(t)
+	l.lease = true
+	mustSettle(t, w, withGuard(0, false))
+
+	if s := mustSettle(t, w, withGuard(1, true)); s.Guarded || s.GuardRound != 1 || len(l.marked) != 0 {
+		t.Fatalf("after the release: %v, marked %v", s, l.marked)
+	}
+
+	// A mark without a lease would end the guest.
+	l.lease = false
+	s, again, err := w.step(withGuard(2, false))
+	if err != nil || s.Guarded || len(l.marked) != 0 || again == 0 {
+		t.Fatalf("without a lease: %v, %v, marked %v, again after %v", s, err, l.marked, again)
+	}
+
+	l.lease = true
+	if s := mustSettle(t, w, withGuard(2, false)); !s.Guarded || s.GuardRound != 2 || l.marked[testInstance] != 1 {
+		t.Errorf("with a lease: %v, marked %v", s, l.marked)
+	}
+}
+
+// The servers may count on a mark until they release the guest.
+func TestAMarkOutlastsTheEndOfRecovery(t *testing.T) {
+	w, l := guarded(t)
+	l.lease = true
+	want := withGuard(0, false)
+	mustSettle(t, w, want)
+
+	want.Recoverable = false
+	if s := mustSettle(t, w, want); !s.Guarded || l.marked[testInstance] != 1 {
+		t.Errorf("%v, marked %v", s, l.marked)
+	}
+}
+
+// A host that returns with a saved assignment must not start what the operator has started elsewhere.
+func TestAReleasedGuestStartsOnlyUnderALease(t *testing.T) {
+	w, _ := guarded(t)
+	for range 50 {
+		if _, _, err := w.step(withGuard(1, true)); err != nil {
+			t.Fatal(err)
+		}
+	}
+	if g := w.guest(); g != nil {
+		t.Errorf("without a lease there is %+v", *g)
+	}
+}
+
+func TestTheMarkOfAnEarlierEpochIsRemoved(t *testing.T) {
+	w, l := guarded(t)
+	l.lease = true
+	mustSettle(t, w, withGuard(0, false))
+
+	if mustSettle(t, w, boot(2, running)); len(l.marked) != 0 {
+		t.Errorf("a guest that is not recoverable has the mark %v", l.marked)
+	}
 }

@@ -74,18 +74,22 @@ func (e *Executor) hostRun() string {
 	return thisRun()
 }
 
+// HostIsGoingDown reports whether the machine is shutting down or rebooting.
+func (e *Executor) HostIsGoingDown(ctx context.Context) bool {
+	if e.GoingDown != nil {
+		return e.GoingDown(ctx)
+	}
+	return machine.goingDown(ctx)
+}
+
 // host adds what the host does, where that matters: to a boot that is to begin, or whose guest
 // has ended.
 func (e *Executor) host(ctx context.Context, o *Observed, want *agentpb.Boot) error {
-	down := e.GoingDown
-	if down == nil {
-		down = machine.goingDown
-	}
 	o.HostRun = e.hostRun()
 	r, g := o.Record, o.Guest
 	gone := g == nil || g.State == hypervisor.Ended
 	if gone && (r == nil || r.Epoch < want.GetEpoch() || r.Resuming && r.Ended == nil) {
-		o.GoingDown = down(ctx)
+		o.GoingDown = e.HostIsGoingDown(ctx)
 	}
 	if gone && r != nil && r.Resuming && r.Ended == nil && want != nil && e.Offline != nil {
 		o.Offline = e.Offline(want)

@@ -82,6 +82,8 @@ type Guardian interface {
 	Unmark(instance string) error
 	// May returns nil if marked guests may begin to run now.
 	May() error
+	// MayMarkRunning reports whether a guest that already runs can be marked without being ended at once.
+	MayMarkRunning() bool
 	// Ended reports whether the guardian has ended a boot.
 	Ended(instance string, epoch int64) bool
 }

@@ -90,8 +90,10 @@ type Record struct {
 	Stopwatch Stopwatch `json:"stopwatch,omitzero"`
 	// Resumed is saved once the guest was seen to run.
 	Resumed bool `json:"resumed,omitempty"`
-	// Guarded is saved once the guardian has the guest marked, before it is started.
-	Guarded bool `json:"guarded,omitempty"`
+	// Guarded is saved once the guardian has the guest marked, and cleared once the mark is removed. GuardRound is the
+	// round of the assignment's Guard that this follows.
+	Guarded    bool  `json:"guarded,omitempty"`
+	GuardRound int64 `json:"guard_round,omitempty"`
 	// Starts counts failed starts, and Delays those that failed for a reason that passes;
 	// StartTried and StartError are the last one's.
 	Starts     int       `json:"starts,omitempty"`
@@ -207,7 +209,8 @@ func (r *Record) phase() int32 {
 
 // status returns the record as agents report it.
 func (r *Record) status() *agentpb.BootStatus {
-	s := &agentpb.BootStatus{InstanceId: r.Instance, Epoch: r.Epoch, Phase: r.phase(), Guarded: r.Guarded, Stays: r.Stays, StaysMessage: r.StaysWhy, Impaired: r.impaired()}
+	s := &agentpb.BootStatus{InstanceId: r.Instance, Epoch: r.Epoch, Phase: r.phase(), Stays: r.Stays, StaysMessage: r.StaysWhy, Impaired: r.impaired()}
+	s.Guarded, s.GuardRound = r.Guarded, r.GuardRound
 	if r.Ended != nil {
 		s.Cause, s.ReasonCode, s.ReasonMessage = r.Ended.Cause, r.Ended.Code, r.Ended.Message
 		s.RanNs = int64(r.Ran)

@@ -73,6 +73,7 @@ func (t *task) restart() error {
 	old, r := t.o.Record, newRecord(t.want, t.at, t.TapName)
 	r.HostRun, r.Ran = t.o.HostRun, old.Ran
 	r.Going, r.Stays, r.StaysWhy = old.Going, old.Stays, old.StaysWhy
+	r.Guarded, r.GuardRound = old.Guarded, old.GuardRound // the servers may still count on the guardian
 	r.mark(StepRestarted, t.at, "")
 	t.o.Record = r
 	t.log().Warn("no server answers; starting a guest that ran before the host restarted", "instance_id", t.instance, "boot", r.Epoch)

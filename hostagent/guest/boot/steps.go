@@ -84,7 +84,7 @@ func (t *task) do(ctx context.Context, s Step) error {
 	case OpForget:
 		return signal(hypervisor.Forget)
 	case OpRelease:
-		if t.o.Record.Guarded && t.Guardian != nil {
+		if t.Guardian != nil {
 			if err := t.Guardian.Unmark(t.instance); err != nil {
 				return err
 			}
@@ -314,29 +314,6 @@ func (t *task) resume(ctx context.Context, s Step) error {
 		if t.o.Record.has(StepRestored) {
 			t.Memories.Woke(t.want)
 		}
-	}
-	return nil
-}
-
-// guard marks a guest that may be started elsewhere, before it is there, and has it wait
-// for the lease. One that was marked stays so for this boot.
-func (t *task) guard() error {
-	r := t.o.Record
-	if t.Guardian == nil || !t.want.GetRecoverable() && !r.Guarded {
-		return nil
-	}
-	if err := t.Guardian.Mark(t.instance, r.Epoch); err != nil { // again after a restart of this host
-		return err
-	}
-	if !r.Guarded {
-		r.Guarded = true
-		if err := t.save(); err != nil {
-			return err
-		}
-	}
-	if err := t.Guardian.May(); err != nil {
-		t.log().Warn("a guest is waiting for the host's lease and guardian", "instance_id", t.instance, "boot", r.Epoch, "why", err)
-		return ErrNotYet
 	}
 	return nil
 }

@@ -109,6 +109,11 @@ func (f Folder) Unmark(instance string) error {
 	return err
 }
 
+// IsMarked reports whether a guest has a mark.
+func (f Folder) IsMarked(instance string) bool {
+	return f.read(filepath.Join("guests", instance), new(Mark)) == nil
+}
+
 // Marks are the guests that are marked.
 func (f Folder) Marks() ([]Mark, error) {
 	files, err := os.ReadDir(filepath.Join(string(f), "guests"))
@@ -121,7 +126,9 @@ func (f Folder) Marks() ([]Mark, error) {
 		if strings.HasPrefix(file.Name(), ".") {
 			continue // being written
 		}
-		if err := f.read(filepath.Join("guests", file.Name()), &m); err != nil {
+		if err := f.read(filepath.Join("guests", file.Name()), &m); errors.Is(err, fs.ErrNotExist) {
+			continue // it was just released
+		} else if err != nil {
 			return out, fmt.Errorf("record of guarded guest %s: %w", file.Name(), err)
 		}
 		out = append(out, m)

@@ -42,6 +42,9 @@ var faults = []fault{
 	{"isolate a host", (*nemesis).isolateHost},
 	{"power off a host", (*nemesis).powerOff}, {"power on hosts", (*nemesis).powerOn}, {"power on hosts", (*nemesis).powerOn},
 	{"restart an agent", (*nemesis).restartAgent},
+	{"stop an agent on purpose", func(n *nemesis) { n.quitAgent(n.host()) }},
+	{"stop the servers on purpose", (*nemesis).quitServers},
+	{"switch recovery off and on", (*nemesis).switchRecovery},
 	{"kill a guest", (*nemesis).killGuest}, {"guest powers off", (*nemesis).guestOff},
 	{"libvirtd away", (*nemesis).libvirt},
 	{"migrate a guest", (*nemesis).migrate}, {"migrate a guest", (*nemesis).migrate}, {"migrate a guest", (*nemesis).migrate},
@@ -258,6 +261,7 @@ func (n *nemesis) powerOn() {
 			n.off[h] = false
 			h.powerOn()
 		}
+		h.resumeAgent()
 	}
 }
 

@@ -42,9 +42,11 @@ type host struct {
 	garble  atomic.Int64 // of a hundred updates, how many are lost, come twice, or after the next one
 
 	mu       sync.Mutex
-	machine  *machine // nil: no power
-	powered  int      // how often it was powered on
-	stop     func()   // ends the agent; nil: it does not run
+	machine  *machine     // nil: no power
+	powered  int          // how often it was powered on
+	quit     time.Time    // when its agent was stopped on purpose; zero once it runs again
+	agent    *agent.Agent // the last one that was started
+	stop     func()       // ends the agent; nil: it does not run
 	assigned map[string]*agentpb.Boot
 	told     []*agentpb.Report
 	rng      *rand.Rand
@@ -201,7 +203,7 @@ func (h *host) startAgent() {
 	done := make(chan struct{})
 	go func() { defer close(done); a.Run(ctx) }()
 	h.mu.Lock()
-	h.stop = func() { cancel(); <-done }
+	h.agent, h.quit, h.stop = a, time.Time{}, func() { cancel(); <-done }
 	h.mu.Unlock()
 }
 

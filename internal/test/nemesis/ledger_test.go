@@ -22,6 +22,8 @@ type timekeeper struct {
 	alive map[string]*machine
 	// unseen counts the guests that ended with their host, or while it could not look at them.
 	unseen int
+	// unwatched is how long guests ran without an agent before they ended. They are charged until the agent last saw them.
+	unwatched time.Duration
 }
 
 func startTimekeeper(c *cluster) *timekeeper {
@@ -49,7 +51,12 @@ func (k *timekeeper) sample() {
 		}
 	}
 	for id, m := range k.alive {
-		if alive[id] == nil && m.away.Load() {
+		if alive[id] != nil {
+			continue
+		}
+
+		stopped := m.h.withoutAgent()
+		if k.unwatched += stopped; m.away.Load() || stopped > 0 {
 			k.unseen++
 		}
 	}
@@ -100,7 +107,7 @@ func (c *cluster) checkLedger() {
 		}
 	}
 	boots := c.witness.boots()
-	allowed := time.Duration(boots+1)*sampleEvery + time.Duration(k.unseen)*hostLease
+	allowed := time.Duration(boots+1)*sampleEvery + time.Duration(k.unseen)*hostLease + k.unwatched
 	c.t.Logf("%d guests ran for %v, of which %d ended in a host failure; the ledger has %v", boots, ran, k.unseen, charged.Round(time.Millisecond))
 	if (charged - ran).Abs() > allowed {
 		for b := range store.Boots.List(tx) {

@@ -205,6 +205,10 @@ func (s *script) expect(a words) error {
 			why = fmt.Sprintf("%d of %d are", n, len(ids))
 			return n == len(ids)
 		}
+	case a.word(1) == "guarded", a.word(1) == "released":
+		ok = func() bool { why = s.whyNotGuarded(a.word(0), a.word(1) == "guarded"); return why == "" }
+	case a.word(1) == "unharmed":
+		ok = func() bool { why = s.whyNotUnharmed(a.word(0)); return why == "" }
 	case a.word(1) == "assigned":
 		ids := s.w.of(a.word(0)).ids
 		ok = func() bool {

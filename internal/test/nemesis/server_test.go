@@ -57,6 +57,7 @@ type process struct {
 	wg       sync.WaitGroup
 	web      *http.Server
 	agents   *grpc.Server
+	hosts    *dispatch.Server
 }
 
 // hostLease is the product's.
@@ -139,7 +140,7 @@ func (s *server) assemble(p *process) {
 
 	ctx, cancel := context.WithCancel(context.Background())
 	p.cancel = cancel
-	p.agents = d.NewServer()
+	p.hosts, p.agents = d, d.NewServer()
 	for port, serve := range map[string]func(net.Listener) error{"agents": p.agents.Serve, "api": p.serveAPI()} {
 		l, err := s.c.net.Listen(s.name + ":" + port)
 		s.c.must(err)
