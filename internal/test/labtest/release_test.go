@@ -20,7 +20,7 @@ func TestMicaIsStoppedOnPurpose(t *testing.T) {
 			hosts = append(hosts, n.Name)
 		}
 	}
-	guarded := c.marks(t, hosts)
+	guarded := c.guardedGuests(t, hosts)
 	if guarded == 0 {
 		t.Fatal("no guest is guarded")
 	}
@@ -37,7 +37,7 @@ func TestMicaIsStoppedOnPurpose(t *testing.T) {
 		for _, node := range nodes {
 			require.NoError(t, c.Release(node, unit))
 		}
-		testkit.Wait(t, 2*deadline, "the guests to be guarded again", func() bool { return c.marks(t, hosts) == guarded })
+		testkit.Wait(t, 2*deadline, "the guests to be guarded again", func() bool { return c.guardedGuests(t, hosts) == guarded })
 		c.whole(t)
 		c.untouched(t)
 	}
@@ -55,8 +55,8 @@ func (c *cluster) stopOnPurpose(t *testing.T, node, unit string) {
 	testkit.Wait(t, deadline, unit+" on "+node+" to exit", func() bool { return syscall.Kill(found[0].Pid, 0) != nil })
 }
 
-// marks counts the guests that the guardians of some hosts would end.
-func (c *cluster) marks(t *testing.T, hosts []string) (n int) {
+// guardedGuests counts the guests that the guardians of some hosts would end.
+func (c *cluster) guardedGuests(t *testing.T, hosts []string) (n int) {
 	t.Helper()
 	for _, h := range hosts {
 		marks, err := guardian.Folder(c.guardianFile(h, "")).Marks()
