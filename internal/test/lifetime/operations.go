@@ -123,6 +123,7 @@ func init() { // the functions refer to the table
 		"lose-server":      {weight: 3, calm: true, do: (*Owner).loseServer},
 		"lose-machine":     {args: "HOST", weight: 1, calm: true, do: (*Owner).loseMachine},
 		"restore-cloud":    {weight: 1, calm: true, do: (*Owner).restoreCloud},
+		"jump-clock":       {options: []string{"back", "restart"}, weight: 2, calm: true, do: (*Owner).jumpClock},
 		"readdress-server": {weight: 1, calm: true, do: (*Owner).readdressServer},
 		"upgrade":          {calm: true, do: (*Owner).upgrade},
 		"remove-server":    {weight: 2, calm: true, do: (*Owner).removeServer},

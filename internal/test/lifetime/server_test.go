@@ -14,6 +14,7 @@ import (
 	"path/filepath"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"google.golang.org/grpc"
@@ -33,6 +34,7 @@ import (
 	"github.com/micacloud/mica/controlplane/services"
 	"github.com/micacloud/mica/controlplane/services/ec2"
 	"github.com/micacloud/mica/controlplane/services/kit"
+	"github.com/micacloud/mica/controlplane/state/clock"
 	"github.com/micacloud/mica/controlplane/state/consensus"
 	"github.com/micacloud/mica/controlplane/state/consensus/simdisk"
 	"github.com/micacloud/mica/controlplane/state/model"
@@ -48,6 +50,7 @@ type server struct {
 	disk      *simdisk.Disk
 	addresses int // how often its address has changed
 	runs      int
+	ahead     atomic.Int64 // of its wall clock, as a time.Duration
 
 	mu      sync.Mutex
 	running *process // nil while it is down
@@ -87,7 +90,11 @@ func (s *server) start() {
 	c.must(err)
 	p := new(process)
 	p.ctx, p.cancel = context.WithCancel(context.Background())
-	p.node, err = consensus.Open(consensus.Config{ID: Server, Keys: keys, Bootstrap: true, Storage: s.disk.Open(), Logger: log, Fatal: func(error) {}})
+	wall := func() time.Time { return time.Now().Add(time.Duration(s.ahead.Load())) }
+	p.node, err = consensus.Open(consensus.Config{
+		ID: Server, Keys: keys, Bootstrap: true, Storage: s.disk.Open(), Logger: log, Fatal: func(error) {},
+		Clock: clock.New(clock.Machine{Name: Server, HearsOthers: true, Wall: wall}),
+	})
 	c.must(err)
 
 	hosts := &dispatch.Server{Name: Server, Lease: 30 * time.Second, Keys: keys, Operator: account}
@@ -154,6 +161,9 @@ func (s slowStores) Send(id string, r *http.Request) (*http.Response, error) {
 }
 
 func (s *server) address() string { return fmt.Sprint(Server, ":agents-", s.addresses) }
+
+// SetServerClock implements Clocks.
+func (c *cloud) SetServerClock(ahead time.Duration) { c.server.ahead.Store(int64(ahead)) }
 
 // Version implements API.
 func (c *cloud) Version() string {
