@@ -250,7 +250,7 @@ func (a *Agent) networkConfig() hostnet.Config {
 		Settings: c.Settings, HostID: c.HostID, DataDir: c.DataDir, RunDir: c.RunDir, Prefix: c.Prefix,
 		Set: a.set, Kernel: c.Kernel, Disk: cmp.Or(c.Disk, c.Taps), Metrics: c.Metrics, Log: c.Log,
 		Over: a.over, Step: a.steps.mark, Servers: leader{a}, ReportNATs: a.reports.nat, ReportNode: a.reports.node,
-		StatusChanged: a.status.hint, Spool: a.logs,
+		StatusChanged: a.status.hint, Spool: a.logs, CloudNow: a.clock.now,
 		Measured: func(m *agentpb.Measurement) {
 			if c.GuestMetrics {
 				a.measured.put(m)

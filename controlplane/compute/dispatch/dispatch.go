@@ -108,6 +108,8 @@ type session struct {
 	// guards wakes keepGuards. stopping means that the agent is about to exit.
 	guards   chan struct{}
 	stopping atomic.Bool
+	// ahead is the time.Duration by which the host's wall clock is ahead of the cloud's time.
+	ahead atomic.Int64
 
 	mu      sync.Mutex
 	last    uint64
@@ -168,6 +170,7 @@ func (s *Server) Session(stream agentpb.Control_SessionServer) error {
 	defer cancel()
 	ses := newSession(hello.HostId, ctx.Done())
 	ses.name, ses.program = hello.Name, hello.Version
+	ses.noteClock(hello.ClockUnixNano, s.DB.Stale().Now())
 	ses.parts, ses.form = hello.Parts, formOf(hello)
 	s.enter(ses)
 	defer s.leave(ses)
@@ -368,6 +371,10 @@ func (s *Server) receive(ctx context.Context, stream agentpb.Control_SessionServ
 			ses.answer(k.Reply)
 		case *agentpb.FromAgent_Heartbeat:
 			s.hearClock(ctx, ses.name, k.Heartbeat.ClockUnixNano)
+			ses.stopping.Store(k.Heartbeat.Stopping)
+			ses.checkGuards()
+			s.hearClock(ctx, ses.name, k.Heartbeat.ClockUnixNano)
+			ses.noteClock(k.Heartbeat.ClockUnixNano, s.DB.Stale().Now())
 			ses.stopping.Store(k.Heartbeat.Stopping)
 			ses.checkGuards()
 			if k.Heartbeat.Number != 0 {

@@ -86,7 +86,9 @@ func (s *Server) writesOf(ses *session, r *agentpb.Report) (out []func(*store.Tx
 		out = append(out, func(tx *store.Tx) error { return lifecycle.ReportTemplate(tx, t.Id, t.Failure) })
 	}
 	for _, x := range r.Snapshots {
-		out = append(out, func(tx *store.Tx) error { return s.reportSnapshot(tx, host, fromSnapshotStatus(x)) })
+		st := fromSnapshotStatus(x)
+		st.Written = ses.cloudTime(st.Written)
+		out = append(out, func(tx *store.Tx) error { return s.reportSnapshot(tx, host, st) })
 	}
 	if h := r.Host; h != nil {
 		out = append(out, func(tx *store.Tx) error {

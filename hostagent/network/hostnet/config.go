@@ -66,6 +66,8 @@ type Config struct {
 	ReportNode func(eni string, s *agentpb.NodeStatus)
 	// StatusChanged is called when the host should report its status without waiting for the next interval.
 	StatusChanged func()
+	// CloudNow returns the servers' time. It may be nil.
+	CloudNow func() time.Time
 	// Measured receives load balancers' metrics and flow records for log groups.
 	Measured func(*agentpb.Measurement)
 	// Spool receives the lines of the logs that go to buckets.

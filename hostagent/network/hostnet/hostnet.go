@@ -86,7 +86,7 @@ func New(cfg Config) (*Network, error) {
 	var err error
 	n.imds, err = imds.New(imds.Config{
 		Guests: &n.holders, InNamespace: n.kernel.InNamespace, Dir: filepath.Join(cfg.DataDir, "agent"), Step: cfg.Step, Answered: counted.IMDS, Log: cfg.Log,
-		Credentials: cfg.Servers.Credentials, ConnectKeys: cfg.Servers.ConnectKeys, Trust: cfg.Servers.Trust, Put: n.api.Put,
+		Credentials: cfg.Servers.Credentials, ConnectKeys: cfg.Servers.ConnectKeys, Trust: cfg.Servers.Trust, Put: n.api.Put, CloudNow: cfg.CloudNow,
 	})
 	if err != nil {
 		return nil, err

@@ -55,7 +55,7 @@ func (v *vpc) credentials(c *caller, boot *agentpb.Boot) (*agentpb.RoleCredentia
 		c.role.have, c.role.asked = got, now
 		return got, nil
 	}
-	if c.role.have.GetEndsUnix() > now.Unix() {
+	if c.role.have.GetEndsUnix() > v.cfg.CloudNow().Unix() {
 		v.cfg.Log.Warn("cannot refresh a guest's role credentials; serving the cached credentials", "instance_id", boot.GetInstanceId(), "err", err)
 		return c.role.have, nil
 	}

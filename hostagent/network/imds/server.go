@@ -61,7 +61,9 @@ type Config struct {
 	Answered func(status int)
 	// Now is the clock; nil is time.Now.
 	Now func() time.Time
-	Log *slog.Logger // nil is slog.Default()
+	// CloudNow is the servers' time, by which role credentials expire; nil is Now.
+	CloudNow func() time.Time
+	Log      *slog.Logger // nil is slog.Default()
 }
 
 // Server serves metadata in any number of VPCs.
@@ -79,6 +81,9 @@ type Server struct {
 func New(cfg Config) (*Server, error) {
 	if cfg.Now == nil {
 		cfg.Now = time.Now
+	}
+	if cfg.CloudNow == nil {
+		cfg.CloudNow = cfg.Now
 	}
 	if cfg.Log == nil {
 		cfg.Log = slog.Default()
