@@ -51,6 +51,11 @@ func (a *API) rehearse(v store.View, o *Outlook) error {
 	if err != nil {
 		return err
 	}
+
+	// The rehearsed failovers have created kept disks, which do not exist yet.
+	loss.Removal = slices.DeleteFunc(loss.Removal, func(item copies.Item) bool {
+		return item.Kept && store.Volumes.Get(v, item.VolumeID()) == nil
+	})
 	if o.OnlyState && o.Server == "" {
 		loss.Removal = append(loss.Removal, copies.OnSoleServer(v)...)
 	}

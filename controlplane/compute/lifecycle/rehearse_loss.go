@@ -75,7 +75,8 @@ func (l *Loss) rehearseRecovery(tx *store.Tx, dead *model.Host, policy scheduler
 
 	for _, f := range fileSystems {
 		before := store.Volumes.Get(tx, f.Volume)
-		if step := FileSystemStep(tx, f.ID, tx.Now(), policy, fenced); step != nil {
+		serverEnded := func(host string) bool { return fenced(host) && !MayServeUnguarded(tx, f.ID, host) }
+		if step := FileSystemStep(tx, f.ID, tx.Now(), policy, serverEnded); step != nil {
 			if err := step(tx); err != nil {
 				return err
 			}
@@ -157,15 +158,18 @@ func FencedWithoutLeader(r store.Reader, besides string) (items []copies.Item) {
 		}
 		instances, fileSystems := ResidentsOf(r, h.ID)
 		for _, i := range instances {
-			if b := Boot(r, i); b != nil && b.Host == h.ID && b.Guarded && b.Phase < model.PhaseEnded {
+			if b := Boot(r, i); b != nil && b.Host == h.ID && mayBeMarked(b.Guarded, b.Guard) && b.Phase < model.PhaseEnded {
 				items = append(items, copies.InstanceItem(i))
 			}
 		}
 		for _, f := range fileSystems {
-			if f.Server.Host == h.ID && f.Server.Guarded {
+			if f.Server.Host == h.ID && mayBeMarked(f.Server.Guarded, f.Guard) {
 				items = append(items, copies.ItemOf(store.Volumes.Get(r, f.Volume)))
 			}
 		}
 	}
 	return items
 }
+
+// mayBeMarked reports whether a guardian may end a guest. A release takes effect only when the host has heard of it.
+func mayBeMarked(guarded bool, g model.Guard) bool { return guarded || g.Released && !g.Confirmed }

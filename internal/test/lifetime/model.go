@@ -148,6 +148,8 @@ type snapshot struct {
 	copied bool // Mica has reported its peer copy as complete
 	moment
 	made    time.Time
+	began   time.Time // of its step
+	step    int       // the number of steps until then
 	of      *instance
 	isImage bool // `aws ec2 create-image` made it, and not `mica snapshot`
 

@@ -109,6 +109,7 @@ func (o *Owner) goAway(args []string) func() {
 		promise := o.promiseFor(h)
 		o.awaitHost(h, "down", func(d adminapi.HostDetail) bool { return !d.Up })
 		o.expectEveryInstance(promise)
+		o.expectNewestCopies(promise)
 		if o.automatic {
 			o.expectByItself(a, promise)
 		}

@@ -50,6 +50,7 @@ func (o *Owner) awaitImage(name string, s *snapshot) {
 	})
 	if state == "available" {
 		o.snapshots[name], s.made = s, time.Now()
+		s.began, s.step = o.stepBegan, len(o.Played)
 	} else {
 		o.worked(fmt.Errorf("the snapshot %s is %s", name, state))
 	}

@@ -46,6 +46,24 @@ func (o *Owner) expectEveryInstance(promise adminapi.Outlook) {
 	}
 }
 
+// leavesCopiesAlone has the operations that neither change which volumes an instance has, nor destroy a copy.
+var leavesCopiesAlone = []string{"write", "stop", "start", "snapshot", "replicate", "copy-to-peers", "launch", "put-object"}
+
+// expectNewestCopies fails if an instance is to return to a time before one of its snapshots that a peer has.
+func (o *Owner) expectNewestCopies(promise adminapi.Outlook) {
+	for name, s := range o.snapshots {
+		p, named := promised(promise, s.of.id)
+		if !named || !s.copied || s.step == 0 || len(o.absent) > 1 {
+			continue
+		}
+		since := o.Played[s.step : len(o.Played)-1]
+		changed := slices.ContainsFunc(since, func(step Step) bool { return !slices.Contains(leavesCopiesAlone, step.Op) })
+		if !changed && p.Saved.Before(s.began) {
+			o.fail(KeepsPromises, "%s is to return to %v, although its snapshot %s is newer", s.of.name, p.Saved, name)
+		}
+	}
+}
+
 // expectPromise fails if a command has done worse for an item than was promised.
 func (o *Owner) expectPromise(p adminapi.Promise, done map[string]copies.Item) {
 	switch got, ok := done[p.ID]; {

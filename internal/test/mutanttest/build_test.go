@@ -25,7 +25,7 @@ type mutant struct {
 	old, with  string
 }
 
-var mutants = slices.Concat(clusterMutants, iamMutants, s3Mutants, backupMutants, lifetimeMutants, firewallMutants, routingMutants)
+var mutants = slices.Concat(clusterMutants, iamMutants, s3Mutants, backupMutants, lifetimeMutants, failoverMutants, firewallMutants, routingMutants)
 
 // TestMutantsStillApply fails as soon as code that a mutant changes is moved or rewritten.
 func TestMutantsStillApply(t *testing.T) {

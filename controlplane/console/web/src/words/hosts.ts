@@ -98,6 +98,11 @@ export const outlookWords = {
   lost: (what: string) => `Lost: ${what}.`,
   byItself: (what: string) => `Back without a command: ${what}.`,
   byCommand: (what: string) => `Back by a command: ${what}.`,
+  turnsOff: (what: string) => `Other hosts turn off ${what}.`,
+  hasBackups: "The backups and all snapshots are on its disk.",
+  stopped: (what: string) => `Of those, ${what} cannot start.`,
+  waiting: (what: string) => `No other host takes ${what}.`,
+  commands: (all: readonly string[]) => `The commands are ${all.map((command) => `“${command}”`).join(", then ")}.`,
   writes: (age: string) => `The oldest copy that they return to is ${age} old.`,
   more: (n: number) => `Run mica status for ${plural(n, "more machine")}.`,
 };

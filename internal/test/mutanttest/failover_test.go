@@ -1,0 +1,36 @@
+package mutanttest
+
+import (
+	"testing"
+
+	"github.com/micacloud/mica/internal/test/testkit"
+)
+
+var failoverMutants = []mutant{
+	{"backups on a host's own disk survive that host", "controlplane/compute/copies/places.go",
+		`p.Machine != "" && p.Machine == without ||`, ""},
+	{"a snapshot keeps waiting for the host from which its volume has failed over", "controlplane/compute/lifecycle/failover_instance.go",
+		"s.Host != v.Host || s.Copied", "true"},
+	{"a recovered cluster takes a kept disk for an obsolete file", "controlplane/compute/dispatch/inventory.go",
+		"kept != nil && listed[v.Id]", "kept != nil && false"},
+	{"the status leaves out the guests that other hosts turn off", "controlplane/adminapi/outlook_promises.go",
+		`o.promise(lifecycle.FencedWithoutLeader(v, o.Host), FateTurnedOff, "")`, ""},
+	{"the status does not ask the scheduler", "controlplane/compute/lifecycle/rehearse_loss.go",
+		"next.Epoch != b.Epoch {", "next.Epoch != b.Epoch || RecoversByItself(tx, i, b) {"},
+	{"a preview does not say that an instance stays stopped", "controlplane/compute/lifecycle/revive.go",
+		"item.Stopped = why.String()", ""},
+	{"a failover ignores a copy that is newer than the replica", "controlplane/compute/copies/newest.go",
+		"c.Points[0].At.After(newest.Points[0].At)", `c.Points[0].Snapshot.Replica != "" && newest.Points[0].Snapshot.Replica == ""`},
+	{"a failover skips an instance without a word", "controlplane/compute/lifecycle/failover.go",
+		"o.leave(item, nil, why)", "_ = why"},
+	{"a failover drops saved memory without a word", "controlplane/compute/lifecycle/failover_instance.go",
+		"notes = append(notes, losesMemory)", ""},
+	{"a new leader takes a dead host as up", "controlplane/compute/dispatch/dispatch.go",
+		"last.Before(begun) && !h.Up", "false"},
+}
+
+func TestMutantsOfFailover(t *testing.T) {
+	testkit.Long(t, testkit.GroupMutants)
+	testkit.NeedRoot(t)
+	buildMutants(t, "internal/test/lifetime").mustFind(t, failoverMutants, "TestScripts")
+}
