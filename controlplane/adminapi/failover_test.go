@@ -52,11 +52,11 @@ func (c twoHosts) launch(id, name, host, group string, memoryMiB int) {
 			ID: id, Owned: model.Owned{Account: "1", Region: "r"}, Zone: "ra", Arch: "x86_64", RootVolume: "vol-" + id,
 			Interfaces: []string{"eni-" + id}, Desired: model.WantRunning, Epoch: 1, Tags: model.Tags{"Name": name, model.TagReplicate: "5m"},
 		}
-		i.Placement.Group = group
+		i.Placement.GroupID = group
 		peer := map[string]string{"h1": "repo-h2", "h2": "repo-h1"}[host]
 		return errors.Join(
 			store.Instances.Put(tx, i),
-			store.Interfaces.Put(tx, &model.Interface{ID: "eni-" + id, Instance: id}),
+			store.Interfaces.Put(tx, &model.Interface{ID: "eni-" + id, Instance: id, MAC: id}),
 			store.Volumes.Put(tx, &model.Volume{ID: i.RootVolume, Owned: i.Owned, Host: host, Instance: id, SizeGiB: 1, State: model.VolumeInUse, Made: true}),
 			lifecycle.Begin(tx, i, lifecycle.Size{VCPUs: 1, MemoryMiB: memoryMiB}, host, ""),
 			lifecycle.ReportBoot(tx, host, lifecycle.BootReport{Instance: id, Epoch: 1, Phase: model.PhaseRunning, Guarded: true}),
