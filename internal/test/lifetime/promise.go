@@ -207,7 +207,8 @@ func (o *Owner) noteKept(volume string, last data) {
 	o.must(err)
 
 	for _, v := range out.Volumes {
-		if !o.keptDisks[*v.VolumeId] && *v.State == "available" {
+		byRollback := slices.ContainsFunc(v.Tags, func(t *gen.Tag) bool { return *t.Key == model.TagKeptAt })
+		if !byRollback && !o.keptDisks[*v.VolumeId] && *v.State == "available" {
 			o.keptDisks[*v.VolumeId] = true
 			d := newDisk(last, 1)
 			d.volume, d.keptFrom = *v.VolumeId, volume
