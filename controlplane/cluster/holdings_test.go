@@ -31,3 +31,23 @@ func TestServerKeepsEveryStoreWithBuckets(t *testing.T) {
 		t.Errorf("its removal would lose %q", got)
 	}
 }
+
+func TestUnrecoveredCopyKeepsItsServer(t *testing.T) {
+	kept := model.KeptBucket{ID: "kept", Name: "data", Store: "old", Owned: model.Owned{Account: "1"}}
+	err := store.NewMemory().Update(t.Context(), store.Meta{}, func(tx *store.Tx) error {
+		require.NoError(t, store.Accounts.Put(tx, &model.Account{ID: "1"}))
+		require.NoError(t, store.Servers.Put(tx, &model.Server{ID: "s1", BucketStore: "old"}))
+		require.NoError(t, store.KeptBuckets.Put(tx, new(kept)))
+		if unrecoveredOn(tx, "s1") != "data" {
+			t.Error("the server can be removed with the only copy of the last writes")
+		}
+
+		kept.Recovered = tx.Now()
+		require.NoError(t, store.KeptBuckets.Put(tx, new(kept)))
+		if unrecoveredOn(tx, "s1") != "" {
+			t.Error("a recovered copy still keeps its server")
+		}
+		return nil
+	})
+	require.NoError(t, err)
+}

@@ -225,7 +225,8 @@ func nameIsFree(tx *store.Tx, in *join.Request) error {
 
 func removedForGood(in *join.Request) error {
 	if in.Role == pki.RoleServer {
-		return denied("%s was removed from this cluster and needs a new ID to rejoin; start it with an empty data directory", in.ID)
+		return denied("%s was removed from this cluster and needs a new ID to rejoin; "+
+			"delete the file server-id in its data directory and start it again", in.ID)
 	}
 	return denied("%s was removed from this cluster and needs a new ID to rejoin; "+
 		"delete agent/host-id in its data directory and start it again", in.ID)
@@ -302,8 +303,8 @@ func (c *Cluster) renewEnded(w http.ResponseWriter, r *http.Request) {
 	}
 	m := store.Memberships.Get(v, who.ID)
 	if is := judge(v, *who); m == nil || is == gone || is == unknown {
-		http.Error(w, who.ID+" is no longer a member of this cluster; it can rejoin with an empty data "+
-			"directory and a new token", http.StatusForbidden)
+		http.Error(w, who.ID+" is no longer a member of this cluster; to rejoin as a new host, "+
+			"restart it with a new token and the same data directory", http.StatusForbidden)
 		return
 	}
 	c.cfg.Log.Info("renewing a host's expired certificate", "host_id", who.ID)

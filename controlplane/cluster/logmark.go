@@ -27,6 +27,8 @@ type LogMark struct {
 	Log string `json:"log,omitempty"`
 	// Awaits says where the first log comes from, if this server must not create its own.
 	Awaits string `json:"awaits,omitempty"`
+	// Removed says that the cluster has removed this server, which must therefore not run.
+	Removed bool `json:"removed,omitempty"`
 
 	// The following fields are used in the error message for a lost log, and for rejoining the cluster.
 	Server  string    `json:"server,omitempty"`
@@ -97,7 +99,7 @@ func FindLog(dataDir, logDir string, began func() bool) (*LogMark, error) {
 	case mark == nil:
 		return &LogMark{Log: name}, nil
 	case mark.Awaits == FromBackup:
-		return nil, fmt.Errorf("%s: a restore did not finish; delete %s and run mica cluster restore again", dataDir, logDir)
+		return nil, fmt.Errorf("%s: a restore did not finish; rename %s and run mica cluster restore again", dataDir, logDir)
 	case mark.Log == "":
 		return mark, nil
 	case !have:

@@ -224,9 +224,8 @@ func (c *Cluster) outcast(ctx context.Context, n *consensus.Node) {
 
 // Outcast returns the explanation and the advice for a server whose certificate the other servers refuse.
 func Outcast(id string) string {
-	return "this server was removed from the cluster, and the other servers reject its certificate. Stop it; " +
-		"to rejoin, it needs an empty data directory and a new token. Keep its directory `buckets`, which may have the only copy of S3 objects. " +
-		"If it only lost its pki directory and created a new key, run `mica cluster forget-key " + id + "` on another server"
+	return "this server was removed from the cluster, and the other servers reject its certificate. " + RejoinAdvice +
+		". If it only lost its pki directory and created a new key, run `mica cluster forget-key " + id + "` on another server"
 }
 
 // others returns the addresses of the other servers, by ID. It also uses Raft's configuration, because the state may
@@ -415,6 +414,10 @@ func (c *Cluster) Remove(ctx context.Context, id string, allow RemoveOptions) er
 	default:
 		return apierr.New("DependencyViolation", "%s stays: it has the only current copy of S3 buckets, such as %s. Move them "+
 			"with `mica bucket move`, or add --lost to give them up; --dry-run lists them", id, only[0])
+	}
+	if name := unrecoveredOn(n.Stale(), id); name != "" && !allow.Lost {
+		return apierr.New("DependencyViolation", "%s stays: it may have the only copy of the last writes to the bucket %s. Run "+
+			"`mica bucket recover %[2]s` while it is up, or add --lost", id, name)
 	}
 	if image := c.awaitImageCopies(ctx, id, allow.Lost); image != "" {
 		return apierr.New("DependencyViolation", "%s stays: no other server has fetched the image %s yet. Try again later, "+

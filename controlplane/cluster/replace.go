@@ -102,8 +102,8 @@ func (b *Comeback) ask(ctx context.Context, next *pki.Member, in replacement) er
 				return err // a retry would be refused too
 			}
 			if refused && no.Status == http.StatusNotFound {
-				err = fmt.Errorf("that server's version does not support rejoining; upgrade it, or run `mica cluster remove %s` there, empty this "+
-					"server's data directory and join with a new token", in.Old)
+				err = fmt.Errorf("that server's version does not support rejoining; upgrade it, or run `mica cluster remove %s` there, "+
+					"and start this server with --join and a new token", in.Old)
 			}
 			failed = errors.Join(failed, fmt.Errorf("%s: %w", address, err))
 		}
@@ -170,10 +170,10 @@ func (c *Cluster) enterInPlace(tx *store.Tx, in replacement) error {
 	}
 	old := store.Memberships.Get(tx, in.Old)
 	if old == nil || old.Role != string(pki.RoleServer) {
-		return denied("%s is not a server of this cluster; start with an empty data directory and join with a token", in.Old)
+		return denied("%s is not a server of this cluster; check the addresses in --join", in.Old)
 	}
 	if !old.Removed.IsZero() || store.Memberships.Get(tx, in.New.ID) != nil {
-		return denied("%s was removed from this cluster; to rejoin, it needs an empty data directory and a new token", in.Old)
+		return denied("%s was removed from this cluster. %s", in.Old, RejoinAdvice)
 	}
 	if err := ShutOut(tx, in.Old); err != nil {
 		return err

@@ -46,9 +46,10 @@ func membersOnly(h http.HandlerFunc) http.HandlerFunc {
 }
 
 // handlers registers the HTTP paths of the cluster port. Each handler must restrict its own callers, or it is open to
-// everybody. Only joining is open to everybody.
+// everybody. Only joining, and asking whether a member was removed, are open to everybody.
 func (c *Cluster) handlers() {
 	c.mux.HandleFunc("POST "+join.PathJoin, c.onLeader(c.join))
+	c.mux.HandleFunc("POST "+join.PathStanding, c.tellStanding)
 	c.mux.HandleFunc("POST "+join.PathRenew, membersOnly(c.renew))
 	c.mux.HandleFunc("GET "+pathReadIndex, serversOnly(func(w http.ResponseWriter, r *http.Request) {
 		rev, err := c.node.Load().ReadIndex(r.Context())

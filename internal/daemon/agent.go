@@ -80,7 +80,12 @@ func runAgent(ctx context.Context, flags *pflag.FlagSet, wasRemoved bool) error 
 	if err := cfg.Check(); err != nil {
 		return err
 	}
-	return serveHost(ctx, cfg, log, up, cfg.Token != "" && !wasRemoved)
+
+	keys, err := cfg.hostKeys()
+	if err != nil {
+		return err
+	}
+	return serveHost(ctx, cfg, log, hostRole{link: up, keys: keys, mayRejoin: cfg.Token != "" && !wasRemoved})
 }
 
 // joinsAnother reports whether the token that was given is of another cluster than the
@@ -172,16 +177,23 @@ func (c *Config) hostKeys() (*seal.Keyring, error) {
 	return keys, err
 }
 
-// serveHost runs this host until ctx ends. With mayRejoin, it can also end with errWasRemoved.
-func serveHost(ctx context.Context, cfg *Config, log *slog.Logger, up *serverlink.Link, mayRejoin bool) error {
+// hostRole describes a host that runs without a server in its process.
+type hostRole struct {
+	link *serverlink.Link
+	keys *seal.Keyring
+	// mayRejoin lets serveHost end with errWasRemoved.
+	mayRejoin bool
+	// wasServer says that the machine's server was removed.
+	wasServer bool
+}
+
+// serveHost runs this host until ctx ends.
+func serveHost(ctx context.Context, cfg *Config, log *slog.Logger, role hostRole) error {
+	up := role.link
 	ctx, fail := context.WithCancelCause(ctx)
 	defer fail(nil)
 	if cfg.Underlay == "" {
 		cfg.followAddress(ctx, log, up.Source, func() { fail(errReaddressed) })
-	}
-	keys, err := cfg.hostKeys()
-	if err != nil {
-		return err
 	}
 	metrics := newRegistry()
 	if cfg.ListenMetrics != "" {
@@ -198,13 +210,16 @@ func serveHost(ctx context.Context, cfg *Config, log *slog.Logger, up *serverlin
 	}
 	removed := func(err error) string {
 		advice := up.Removed(err)
-		if advice != "" && mayRejoin && !admitted.Load() {
+		if advice != "" && role.mayRejoin && !admitted.Load() {
 			fail(errWasRemoved)
 			return ""
 		}
+		if advice != "" && role.wasServer {
+			return hostRemovedAdvice
+		}
 		return advice
 	}
-	h, err := startHosts(ctx, cfg, log, serverConn{keys: keys, metrics: metrics, id: up.ID(), member: up.Member(), servers: up.Servers, dial: up.Dial, found: found, accept: up.Accept, removed: removed, fetch: func(ctx context.Context, digest string) (io.ReadCloser, error) {
+	h, err := startHosts(ctx, cfg, log, serverConn{keys: role.keys, wasServer: role.wasServer, metrics: metrics, id: up.ID(), member: up.Member(), servers: up.Servers, dial: up.Dial, found: found, accept: up.Accept, removed: removed, fetch: func(ctx context.Context, digest string) (io.ReadCloser, error) {
 		return up.Get(ctx, pathImages+digest)
 	}})
 	if err != nil {

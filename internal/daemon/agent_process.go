@@ -68,6 +68,8 @@ type serverConn struct {
 	keys   *seal.Keyring // of what is secret in the agent's files
 	// member is the host's certificate, if it has one from the start.
 	member *pki.Member
+	// wasServer says that the machine's images are not mere copies, because its server may have been the only one with them.
+	wasServer bool
 }
 
 // clusterDialer returns how a host of `mica up` dials: its own server by the socket, and the
@@ -137,7 +139,7 @@ func startHosts(ctx context.Context, cfg *Config, log *slog.Logger, l serverConn
 	if cfg.Hypervisor != "sim" {
 		h.bg.wg.Go(func() { kernellog.Record(ctx, log) })
 	}
-	if l.member != nil && cfg.StorageName == "" && h.images != nil {
+	if l.member != nil && !l.wasServer && cfg.StorageName == "" && h.images != nil {
 		h.bg.wg.Go(func() { sweepCopies(ctx, h.images, log) })
 	}
 	return h, nil
@@ -312,7 +314,7 @@ func simulated(base agent.Config, cfg *Config) ([]agent.Config, error) {
 	var out []agent.Config
 	for n := range cfg.SimHosts {
 		c := base
-		c.Name = fmt.Sprintf("sim-%03d", n+1)
+		c.Name = simName(n)
 		c.DataDir = filepath.Join(cfg.DataDir, "sim", c.Name)
 		c.RunDir = filepath.Join(cfg.RunDir, "sim", c.Name)
 		c.Zone = zones[n%len(zones)]
@@ -350,6 +352,8 @@ func simulated(base agent.Config, cfg *Config) ([]agent.Config, error) {
 	}
 	return out, nil
 }
+
+func simName(n int) string { return fmt.Sprintf("sim-%03d", n+1) }
 
 // hostID returns the id that this host has for as long as its data directory lives.
 func hostID(dir string) (string, error) {

@@ -11,6 +11,7 @@ import (
 	"github.com/spf13/pflag"
 	"golang.org/x/sys/unix"
 
+	"github.com/micacloud/mica/controlplane/cluster"
 	"github.com/micacloud/mica/hostagent/agent/serverlink"
 )
 
@@ -36,6 +37,8 @@ func (c *Config) UnreachableAdvice(err error) string {
 	switch {
 	case errors.Is(err, fs.ErrPermission) || errors.Is(hostErr, fs.ErrPermission):
 		return "This command requires root; try sudo"
+	case cluster.IsMarkedRemoved(c.DataDir):
+		return "This machine's server was removed from its cluster, so run the command on another server. " + cluster.RejoinAdvice
 	case exists(filepath.Join(c.DataDir, "server-id")) && exists(c.raftDir()):
 		return fmt.Sprintf("This machine is a cluster server (data directory %s), but `mica server` is not running or uses a different --run-dir. "+
 			"Start it, or run the command on another server", c.DataDir)
@@ -71,6 +74,6 @@ func (c *Config) noSecondCloud() error {
 		return err
 	}
 	return fmt.Errorf("this machine is a host of a cluster (data directory %s, servers %s); "+
-		"run `mica agent` here, and run other commands on a server. To start a separate cloud here, first remove the host with `mica "+
-		"cluster remove` on a server, then delete the data directory", c.DataDir, strings.Join(servers, ", "))
+		"run `mica agent` here, and run other commands on a server. To start a separate cloud here, first run `mica host retire` and "+
+		"`mica host remove` on a server, and then use another --data-dir", c.DataDir, strings.Join(servers, ", "))
 }

@@ -41,7 +41,7 @@ func (c *Config) restoreStep() string {
 func (c *Config) noteRestoreStarted(log *slog.Logger) error {
 	if exists(filepath.Join(c.DataDir, "lost-hosts.json")) {
 		log.Error("an earlier release left an unfinished restore in this data directory; " +
-			"run `mica backup restore` again with an empty data directory")
+			"run `mica backup restore` again with another --data-dir")
 	}
 	if c.restoreStep() != restorePrepared {
 		return nil
@@ -58,7 +58,7 @@ func (c *Config) RestoreStarted() bool { return c.restoreStep() == restoreStarte
 // CheckRestoreTarget returns an error if a restore would overwrite a server's state.
 func (c *Config) CheckRestoreTarget() error {
 	if files, err := os.ReadDir(c.raftDir()); err == nil && len(files) > 0 && c.restoreStep() != restorePrepared {
-		return fmt.Errorf("%s already contains state; restore into an empty data directory (--data-dir), or use `mica backup restore-instance` to "+
+		return fmt.Errorf("%s already contains state; restore into another data directory (--data-dir), or use `mica backup restore-instance` to "+
 			"restore an instance in a running cloud", c.DataDir)
 	}
 	return nil
@@ -173,7 +173,7 @@ func installSecrets(cfg *Config, secrets *cluster.BackupSecrets) error {
 		return err
 	}
 	if _, err := pki.Install(cfg.PKIDir(), secrets.Authority, secrets.AuthorityKey); err != nil {
-		return fmt.Errorf("%w; delete that directory and run the command again", err)
+		return fmt.Errorf("%w; rename that directory and run the command again", err)
 	}
 	return nil
 }

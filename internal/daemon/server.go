@@ -25,6 +25,9 @@ func RunServer(ctx context.Context, flags *pflag.FlagSet) error {
 	if err := cfg.makeDirs(); err != nil {
 		return err
 	}
+	if err := cfg.rejoinIfInvited(ctx); err != nil {
+		return err
+	}
 	if cfg, err = becomeServer(ctx, flags, cfg); err != nil {
 		return err
 	}

@@ -29,7 +29,7 @@ func (c *Config) settleWitness() error {
 	switch was := c.joinedAsWitness(); {
 	case c.Witness && !was:
 		return c.named(witnessSetting, fmt.Errorf("the server in %s is not a witness, and a witness must join as a new server. "+
-			"Remove this setting, or run `mica cluster remove` for this server and join with an empty data directory", c.DataDir))
+			"Remove this setting, or run `mica cluster remove` for this server and start it with --join and a new token", c.DataDir))
 	case was && !c.Witness:
 		return c.storeSetting(witnessSetting, nil)
 	}

@@ -18,13 +18,16 @@ func Up(ctx context.Context, cfg *Config, ready func()) error {
 	if err := cmp.Or(cfg.noWitness(), cfg.noSecondCloud()); err != nil {
 		return err
 	}
+	if err := cfg.rejoinIfInvited(ctx); err != nil {
+		return err
+	}
 	if err := cfg.joinAsServer(ctx); err != nil {
 		return err
 	}
 	if err := cmp.Or(cfg.settleAddress(), cfg.Check(), cfg.settleWitness()); err != nil {
 		return err
 	}
-	return cfg.recoverIfRequested(cfg.explainLostAddress(serveWithHost(ctx, cfg, ready)))
+	return cfg.changeRoles(cfg.recoverIfRequested(cfg.explainLostAddress(serveWithHost(ctx, cfg, ready))))
 }
 
 // joinAsServer makes a new machine a server of the cluster that Join names, and loads that cluster's settings.
@@ -61,6 +64,13 @@ func serveWithHost(ctx context.Context, cfg *Config, ready func()) error {
 		return err
 	}
 	defer lock.Close()
+
+	if server, err := cfg.removedServer(ctx); err != nil {
+		return err
+	} else if server != nil {
+		return serveWithoutServer(ctx, cfg, log, server)
+	}
+
 	cfg.Bootstrap = true
 	tuneCollector(ctx, cfg.serverMemory())
 	// Whatever fails ends all the rest.
@@ -76,6 +86,7 @@ func serveWithHost(ctx context.Context, cfg *Config, ready func()) error {
 		return err
 	}
 	defer a.stop()
+	go s.watchRoles(ctx)
 	orderRunningUnits(ctx, log)
 	if err := s.serve(ctx); err != nil {
 		return err
@@ -87,7 +98,7 @@ func serveWithHost(ctx context.Context, cfg *Config, ready func()) error {
 	log.Info("mica is up", "https", cfg.Listen, "http", cfg.ListenHTTP, "data_dir", cfg.DataDir, "hypervisor", cfg.Hypervisor)
 	ready()
 	<-ctx.Done()
-	if cause := context.Cause(ctx); errors.Is(cause, ErrRestart) || errors.Is(cause, errRecover) {
+	if cause := context.Cause(ctx); errors.Is(cause, ErrRestart) || errors.Is(cause, errRecover) || isRoleChange(cause) {
 		return cause // for systemd the service keeps running
 	}
 	_, _ = sd.SdNotify(false, sd.SdNotifyStopping)

@@ -94,7 +94,7 @@ func clusterRemoveCommand() *cobra.Command {
 			"connections, and a server loses its vote. A server that is needed for the quorum is removed only with --force.\n" +
 			"A server that has the only copy of S3 buckets or images is removed only with --lost. They then return to their\n" +
 			"last backup, or are lost.\n" +
-			"To rejoin, the machine needs an empty data directory and a new token.\n\n" +
+			"A removed server's machine stays a host. `mica init --join` with a new token brings it back with its data.\n\n" +
 			"Instances on a removed host keep running, so stop or migrate them first. A removed server still has the CA key\n" +
 			"on its disk. Run `mica cluster authority replace` to invalidate that key.",
 		RunE: func(cmd *cobra.Command, args []string) error {

@@ -32,7 +32,8 @@ func initCommand() *cobra.Command {
 			"write them to the file that --config names (default: " + packageConfig + "). Other settings and comments in the\n" +
 			"file are kept. A flag answers its question, and --yes skips all questions.\n\n" +
 			"With --join and --token, the command instead makes the service a host of an existing cloud. With a server\n" +
-			"token, add --server to make it a server too, or --witness to make it only a voter.",
+			"token, add --server to make it a server too, or --witness to make it only a voter.\n\n" +
+			"The same command brings back a machine whose server or host was removed. It keeps its disks and buckets.",
 		Example: "  mica init\n" +
 			"  mica init --yes --listen 0.0.0.0:8443 --server-name cloud.example.org --start\n" +
 			"  mica init --start --join https://10.0.0.1:7443 --token @token.txt\n" +
@@ -157,8 +158,8 @@ func (s *setup) apply(values map[string]any) error {
 		return errors.New("this host already has a cloud in " + s.before.DataDir +
 			", so data-dir and public-pool cannot change")
 	}
-	// A plain restart would lower the MTU of running guests' links.
-	if s.before.HasCloud() && s.before.ClusterListen == "" && cfg.ClusterListen != "" {
+	// A plain restart would lower the MTU of running guests' links. A machine that rejoins has had the port, perhaps as a flag.
+	if s.before.HasCloud() && s.before.ClusterListen == "" && cfg.ClusterListen != "" && values["join"] == nil {
 		return errors.New("this host already has a cloud; to open its cluster port without disturbing instances, " +
 			"run: mica token create --role agent --cluster-listen ADDRESS")
 	}

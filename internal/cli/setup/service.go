@@ -40,14 +40,8 @@ func (s *setup) joinCloud() error {
 	if err := s.apply(values); err != nil {
 		return err
 	}
-	if s.cfg.HasCloud() {
-		return fmt.Errorf("this machine already has its own cloud in %s, so it cannot join another; run the command "+
-			"on the new host. If you do not need this machine's cloud, remove it first as docs/install.md describes",
-			s.cfg.DataDir)
-	}
-	if command != "agent" && !s.cfg.IsUnused() {
-		return fmt.Errorf("this machine is already a host of a cluster (data directory %s), and a new server needs an empty "+
-			"data directory; remove the host first, or use another machine", s.cfg.DataDir)
+	if err := s.checkMachine(command, token); err != nil {
+		return err
 	}
 
 	if err := os.MkdirAll(filepath.Dir(tokenFile), 0o755); err != nil {
@@ -63,6 +57,27 @@ func (s *setup) joinCloud() error {
 		return err
 	}
 	return s.finish(command, false)
+}
+
+// checkMachine returns an error unless the data directory is unused, or a command can continue with what it has.
+func (s *setup) checkMachine(command, token string) error {
+	if !s.cfg.HasCloud() {
+		if command != "agent" && !s.cfg.IsUnused() {
+			return fmt.Errorf("this machine is a host of a cluster (data directory %s), and a host cannot become a server. "+
+				"To rejoin as a host, leave out --server and --witness, and use a token for an agent", s.cfg.DataDir)
+		}
+		return nil
+	}
+
+	rejoining := *s.cfg
+	rejoining.Token = token // its file is not written yet
+	if err := rejoining.CheckRejoin(s.cmd.Context()); err != nil {
+		return err
+	}
+	if command == "agent" {
+		return errors.New("this machine has been a server, so it rejoins as one; add --server or --witness, and use a server token")
+	}
+	return nil
 }
 
 // joinCommand returns the command that the service of a joining machine runs, and adds the settings that it needs.

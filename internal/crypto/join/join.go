@@ -121,12 +121,7 @@ const trying = 2 * time.Minute
 // answer.
 func Do(ctx context.Context, addresses []string, token pki.Token, r Request) (*Answer, error) {
 	r.Token, r.Secret = token.ID, token.Secret
-	cfg := &tls.Config{
-		MinVersion: tls.VersionTLS13, NextProtos: []string{ProtoHTTP, pki.Trusting(token.Digest)},
-		InsecureSkipVerify: true, // the token's digest says who it must be
-		VerifyConnection:   pki.VerifyByDigest(token.Digest),
-	}
-	client := &http.Client{CheckRedirect: redirect.KeepHTTPS, Timeout: 30 * time.Second, Transport: &http.Transport{TLSClientConfig: cfg, DisableKeepAlives: true}}
+	client := anonymous(token.Digest, func(tls.ConnectionState) error { return nil })
 	limit := time.Now().Add(trying)
 	for {
 		out, err := once(ctx, client, addresses, r)
@@ -138,6 +133,21 @@ func Do(ctx context.Context, addresses []string, token pki.Token, r Request) (*A
 			return nil, err
 		}
 	}
+}
+
+// anonymous returns a client without a certificate, for the servers of the CA with a digest. check may refuse a server.
+func anonymous(digest string, check func(tls.ConnectionState) error) *http.Client {
+	cfg := &tls.Config{
+		MinVersion: tls.VersionTLS13, NextProtos: []string{ProtoHTTP, pki.Trusting(digest)},
+		InsecureSkipVerify: true, // the digest says who it must be
+		VerifyConnection: func(cs tls.ConnectionState) error {
+			if err := pki.VerifyByDigest(digest)(cs); err != nil {
+				return err
+			}
+			return check(cs)
+		},
+	}
+	return &http.Client{CheckRedirect: redirect.KeepHTTPS, Timeout: 30 * time.Second, Transport: &http.Transport{TLSClientConfig: cfg, DisableKeepAlives: true}}
 }
 
 func once(ctx context.Context, client *http.Client, addresses []string, r Request) (*Answer, error) {
