@@ -8,6 +8,7 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+	"sync"
 	"sync/atomic"
 	"testing"
 	"time"
@@ -15,6 +16,7 @@ import (
 	"github.com/micacloud/mica/controlplane/compute/copies"
 	"github.com/micacloud/mica/controlplane/objects"
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/reconcile"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/aws/apierr"
 )
@@ -216,23 +218,33 @@ func TestRecoveryRestoresVersionsAndLocks(t *testing.T) {
 	})
 }
 
+// startOnlyJobs begins a term in which a job reaches a store before the loop of the kept copies does.
+func (c *cloud) startOnlyJobs() {
+	ctx, cancel := context.WithCancel(context.Background())
+	var running sync.WaitGroup
+	running.Go(func() { reconcile.Runner{DB: c.DB, Log: c.Log}.Run(ctx, c.bucketJobLoop()) })
+
+	c.stop = func() {
+		cancel()
+		running.Wait()
+	}
+}
+
 // Each way back writes under the ID that the kept copy had.
 func TestReturnToTheOldStoreLeavesTheKeptCopyAlone(t *testing.T) {
 	ways := map[string]func(c *cloud, a, b *machine){
 		"move": func(c *cloud, a, _ *machine) {
 			c.move(a.store)
-			c.start()
 			c.wantJob("data", "")
 		},
 		"canceled move": func(c *cloud, a, _ *machine) {
+			c.stop()
 			c.move(a.store)
 			c.must(c.CancelBucketJob(c.t.Context(), "data"))
-			c.start()
+			c.startOnlyJobs()
 			c.wantJob("data", "canceled")
 		},
 		"failover": func(c *cloud, _, b *machine) {
-			c.start()
-			c.jump(time.Hour)
 			c.lose(b)
 		},
 	}
@@ -243,8 +255,12 @@ func TestReturnToTheOldStoreLeavesTheKeptCopyAlone(t *testing.T) {
 				c.lose(a)
 				c.put("new", "x")
 
+				c.setUp(a.host, true)
+				c.jump(time.Hour)
+
 				c.stop()
 				c.power(a, true)
+				c.startOnlyJobs()
 				goBack(c, a, b)
 				c.wantKeys("a new")
 				c.recoverKept(BucketRequest{})
