@@ -21,7 +21,8 @@ type New struct {
 	// Compare leaves out blocks that the parent has: for changes that are only guessed, such as all of
 	// the disk when nobody wrote down what changed.
 	Compare bool
-	// Progress is called with the bytes of the disk that were dealt with, from several goroutines. It may be nil.
+	// Progress is called for each block that was read, with the offset that the snapshot has reached. The calls come from several
+	// goroutines, one at a time. It may be nil.
 	Progress func(done int64)
 	// Files are small files that belong to the disk, by name.
 	Files map[string][]byte

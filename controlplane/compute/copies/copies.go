@@ -95,7 +95,7 @@ func Without(r store.Reader, m Machine) (items []Item) {
 		survives := Repositories(r, h.ID)
 		if h.Storage == "" {
 			elsewhere := slices.DeleteFunc(unread(r, survives), func(v *model.Volume) bool {
-				return v.Holder() == h.ID || store.Snapshots.Get(r, v.SnapshotID).Repository != repositoryOf(h)
+				return v.Holder() == h.ID || !slices.Contains(h.Repositories(), store.Snapshots.Get(r, v.SnapshotID).Repository)
 			})
 			items = volumeItems(r, append(volumesOn(r, h.ID), elsewhere...), survives)
 		}

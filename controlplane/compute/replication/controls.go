@@ -79,12 +79,19 @@ func checkPeer(x lifecycle.Replicated, peer *model.Host, pool string) error {
 	return nil
 }
 
+// A block waits several seconds at the lowest bandwidth.
+const minBandwidthKiB, maxBandwidthKiB = 64, 1 << 30
+
 // LimitBandwidth sets what each host may send for all its replicas together, in KiB per second. 0 removes the limit. Copies that
 // are under way get the new limit too.
 func LimitBandwidth(tx *store.Tx, kib int) error {
 	if !tx.Knows(schema.PlacedReplicas) {
 		return store.ErrUpgrading
 	}
+	if kib != 0 && (kib < minBandwidthKiB || kib > maxBandwidthKiB) {
+		return apierr.New("InvalidParameterValue", "the bandwidth must be from %d KiB to 1 TiB a second, or 0 for no limit", minBandwidthKiB)
+	}
+
 	for _, s := range slices.Collect(store.SnapshotsByReplica.Prefix(tx, "")) {
 		if s.State != model.SnapshotPending {
 			continue

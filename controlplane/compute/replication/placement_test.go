@@ -117,9 +117,26 @@ func TestAReplicaWithoutRoomNamesSizesAndTheRemedy(t *testing.T) {
 		w.wantProblem("data needs 900 MiB", "the pool bulk of h2 has room for only 436 MiB", "mica storage add")
 
 		w.reportPools("h2", 512+300, 90000)
-		if _, data := w.begins(time.Second); data.Repository != "h2-bulk" {
+		if _, data := w.begins(time.Minute); data.Repository != "h2-bulk" {
 			w.Errorf("the volume goes to %s", data.Repository)
 		}
+	})
+}
+
+func TestPoolsThatRefuseDespiteTheirReportedRoomAreNotTriedAgainAtOnce(t *testing.T) {
+	inPooledWorld(t, func(w *world) {
+		for _, want := range []string{"h2-bulk", "h2-default"} {
+			root, data := w.begins(reportDelay)
+			if w.after(0); data.Repository != want {
+				w.Fatalf("the volume goes to %s instead of %s", data.Repository, want)
+			}
+			w.refuse(root, data, 900)
+		}
+
+		if pending := w.after(time.Minute); len(pending) > 0 || !w.status().Stuck {
+			w.Fatalf("%d snapshots have begun: %+v", len(pending), w.status())
+		}
+		w.begins(retryPause)
 	})
 }
 

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"math"
 	"slices"
+	"time"
 
 	"github.com/micacloud/mica/controlplane/compute/lifecycle"
 	"github.com/micacloud/mica/controlplane/compute/scheduler"
@@ -82,9 +83,14 @@ const unknownRoom = math.MaxInt32
 
 // room returns how many MiB a host's repository can still take, without the reserve for the host's own guests.
 func (p *placement) room(h *model.Host, repository string) int {
-	if p.hasJustFilled(h, repository) {
+	mib := reportedRoom(h, repository)
+	if p.hasRefusedDespite(repository, mib) {
 		return 0
 	}
+	return mib
+}
+
+func reportedRoom(h *model.Host, repository string) int {
 	pool := h.Pool(h.PoolWith(repository))
 	switch {
 	case pool == nil || pool.DiskMiB == 0 && pool.Problem == "":
@@ -98,7 +104,7 @@ func (p *placement) room(h *model.Host, repository string) int {
 // roomForLine is room, less what the first copies of other instances are still going to write there.
 //
 // A host reports its free space only when that has changed by a tenth or by 64 MiB. A volume whose size was measured must fit with
-// that margin, or the peer might refuse it again and again.
+// that margin.
 func (p *placement) roomForLine(h *model.Host, repository string, withMargin bool) int {
 	mib := p.room(h, repository)
 	if withMargin {
@@ -112,28 +118,39 @@ func (p *placement) roomForLine(h *model.Host, repository string, withMargin boo
 	return max(mib, 0)
 }
 
-// hasJustFilled reports whether the last replica has run out of room in a repository, and the sizes cannot tell whether it fits now.
-func (p *placement) hasJustFilled(h *model.Host, repository string) bool {
-	if len(p.replicas) == 0 {
-		return false
+// hasRefusedDespite reports whether a replica has just run out of room in a repository, although the known sizes say that it
+// fits. The reported room then proves nothing, for example on a file system with quotas.
+func (p *placement) hasRefusedDespite(repository string, roomMiB int) bool {
+	for _, replica := range p.replicas {
+		refused, mib := false, 0
+		for _, s := range replica {
+			if s.Repository == repository && isRecentRefusal(p.x, s, p.now) {
+				refused = true
+				mib += s.Transfer.DataMiB
+			}
+		}
+		if refused && mib <= roomMiB {
+			return true
+		}
 	}
-	return slices.ContainsFunc(p.replicas[0], func(s *model.Snapshot) bool {
-		unmeasured := s.Transfer.DataMiB == 0 || h.PoolWith(repository) == ""
-		return s.Transfer.NoRoom && unmeasured && s.Repository == repository && p.isRecent(s)
-	})
+	return false
 }
 
 // isRecent reports whether what a failed snapshot has found still counts. Afterwards, the next attempt measures again, because the
 // guest may have freed blocks.
-func (p *placement) isRecent(failed *model.Snapshot) bool {
-	return p.now.Sub(failed.Transfer.Failed) < retryPause && !failed.Created.Before(p.x.Plan.Requested)
+func isRecent(x lifecycle.Replicated, failed *model.Snapshot, now time.Time) bool {
+	return now.Sub(failed.Transfer.Failed) < retryPause && !failed.Created.Before(x.Plan.Requested)
+}
+
+func isRecentRefusal(x lifecycle.Replicated, s *model.Snapshot, now time.Time) bool {
+	return s.Transfer.NoRoom && isRecent(x, s, now)
 }
 
 // dataMiB returns how much data a volume has, or 0 if that is unknown. Its host then measures it before it writes anything.
 func (p *placement) dataMiB(v *model.Volume) int {
 	for _, replica := range p.replicas {
 		for _, s := range replica {
-			if s.Volume == v.ID && s.Transfer.DataMiB > 0 && (s.Usable() || p.isRecent(s)) {
+			if s.Volume == v.ID && s.Transfer.DataMiB > 0 && (s.Usable() || isRecent(p.x, s, p.now)) {
 				return s.Transfer.DataMiB
 			}
 		}

@@ -49,7 +49,9 @@ func (r *Replicator) plan(v store.Reader, id string, now time.Time) (s step) {
 	}
 	point, obstacle := x.RecoveryPoint(v), obstacleTo(v, x)
 	s.late, s.overQuota = statusOf(v, x, now).Late, r.overQuota(v, x)
-	s.delete = r.outdated(v, x, all, point)
+	s.delete = slices.DeleteFunc(r.outdated(v, x, all, point), func(old *model.Snapshot) bool {
+		return isRecentRefusal(x, old, now) // it keeps the next replica out of that repository
+	})
 
 	var last lifecycle.Replica
 	if len(all) > 0 {
@@ -139,8 +141,13 @@ func isStillUseful(v store.Reader, x lifecycle.Replicated, s *model.Snapshot, la
 		return false
 	case isLast: // it says what went wrong
 		return true
-	case last.Has(model.SnapshotPending):
-		return slices.ContainsFunc(last, func(next *model.Snapshot) bool { return slices.Contains(next.Transfer.Reuses, s.ID) })
+	}
+	n := slices.IndexFunc(last, func(next *model.Snapshot) bool { return next.Volume == s.Volume })
+	if n < 0 {
+		return false
+	}
+	if last[n].State != model.SnapshotError {
+		return slices.Contains(last[n].Transfer.Reuses, s.ID)
 	}
 
 	isFull := slices.ContainsFunc(last, func(next *model.Snapshot) bool { return next.Transfer.NoRoom && next.Repository == s.Repository })

@@ -53,6 +53,7 @@ type Job struct {
 	Wanted   func() bool                   // is called now and then
 	Done     func(stored int64, err error) // is called once
 
+	data int64 // the bytes that checkRoom has measured, or 0
 	last moment
 	live bool   // it is read through a guest
 	mark string // an RBD snapshot from before the moment, or empty
@@ -226,9 +227,22 @@ func (m *Maker) writeDisk(ctx context.Context, line *repository.Line, j *Job, pa
 	size := disk.Size()
 	return line.Write(ctx, repository.New{
 		Snapshot: j.Id, Files: j.Files, Parent: parent, Size: size, Compare: parent != "", // a bitmap has blocks that were written as they were, too
-		Progress: func(at int64) { j.Progress(int(at * 100 / size)) },
+		Progress: j.progressOf(size),
 		Reuses:   j.Reuses, Checkpoint: j.Checkpoint, Pace: j.Pace,
 	}, m.withDiff(ctx, j, parent, disk))
+}
+
+// progressOf returns a New.Progress for a disk of some size. The offset says little about a disk that is mostly empty, so a disk
+// that was measured counts its blocks.
+func (j *Job) progressOf(size int64) func(at int64) {
+	if j.data == 0 {
+		return func(at int64) { j.Progress(int(at * 100 / size)) }
+	}
+	var read int64
+	return func(int64) {
+		read += repository.BlockSize
+		j.Progress(int(read * 100 / j.data))
+	}
 }
 
 func (m *Maker) reach(ctx context.Context) (*repository.Repository, error) { return m.Place.reach(ctx) }

@@ -61,6 +61,7 @@ func (m *Maker) measure(ctx context.Context, j *Job, from *source, i int) (int64
 	if err != nil {
 		return 0, err
 	}
+	j.data = data
 	j.Measured(data)
 	return missing, nil
 }
