@@ -2,9 +2,11 @@ package adminapi
 
 import (
 	"net/http"
+	"slices"
 
 	"github.com/micacloud/mica/controlplane/compute/lifecycle"
 	"github.com/micacloud/mica/controlplane/compute/replication"
+	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/schema"
 	"github.com/micacloud/mica/controlplane/state/store"
 )
@@ -15,6 +17,7 @@ const PathReplication = "/v1/replication"
 func (a *API) registerReplication(handle func(pattern string, h http.HandlerFunc)) {
 	handle("GET "+PathReplication, answer(a.replication))
 	handle("PATCH "+PathReplication, withBody(a.setReplication))
+	a.registerReplicaControls(handle)
 	a.registerFailover(handle)
 }
 
@@ -27,12 +30,18 @@ type ReplicationView struct {
 	// Unguarded names the hosts with local disks whose guardian does not run. Their instances do not fail over by themselves.
 	Unguarded []string         `json:"unguarded,omitempty"`
 	Warnings  []FencingWarning `json:"warnings,omitempty"`
+
+	// BandwidthKiB is what each host may send in a second, or 0. Unlimited names the hosts whose release ignores that.
+	BandwidthKiB int      `json:"bandwidth_kib,omitempty"`
+	Unlimited    []string `json:"unlimited,omitempty"`
 }
 
 // ReplicationChange changes the settings that are not empty.
 type ReplicationChange struct {
 	Every     string `json:"every,omitempty"` // as in the tag
 	Automatic *bool  `json:"automatic,omitempty"`
+	// BandwidthKiB is as in ReplicationView. 0 removes the limit.
+	BandwidthKiB *int `json:"bandwidth_kib,omitempty"`
 }
 
 func (a *API) replication(r *http.Request) (any, error) {
@@ -44,9 +53,13 @@ func (a *API) replication(r *http.Request) (any, error) {
 	out := ReplicationView{Seconds: int(s.Every.Seconds()), Automatic: s.Automatic, Instances: replication.All(v, v.Now())}
 	out.FileSystems = replication.FileSystems(v, v.Now())
 	out.Warnings = a.fencingWarnings(v)
+	out.BandwidthKiB = s.BandwidthKiB
 	for h := range store.Hosts.List(v) {
 		if s.Automatic && h.Storage == "" && !h.Guardian {
 			out.Unguarded = append(out.Unguarded, h.Name)
+		}
+		if s.BandwidthKiB > 0 && h.Storage == "" && !slices.Contains(h.Features, model.FeatureResumableReplicas) {
+			out.Unlimited = append(out.Unlimited, h.Name)
 		}
 	}
 	return out, nil
@@ -57,6 +70,12 @@ func (a *API) setReplication(r *http.Request, in ReplicationChange) (any, error)
 		if !tx.Knows(schema.Replication) {
 			return store.ErrUpgrading
 		}
+		if in.BandwidthKiB != nil {
+			if err := replication.LimitBandwidth(tx, *in.BandwidthKiB); err != nil {
+				return err
+			}
+		}
+
 		s := lifecycle.ReplicationSettings(tx)
 		if in.Automatic != nil {
 			s.Automatic = *in.Automatic

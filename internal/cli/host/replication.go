@@ -23,32 +23,73 @@ func replicationCommand() *cobra.Command {
 		},
 	}
 
-	var in adminapi.ReplicationChange
-	var failover string
+	group := &cobra.Command{Use: "replication", Short: "Keep recent copies of instances on other hosts"}
+	return cli.Group(group, cli.WithJSON(status), setReplicationCommand(), replicateNowCommand())
+}
+
+func setReplicationCommand() *cobra.Command {
+	var every, failover, bandwidth string
+	var choice adminapi.PeerChoice
 	set := &cobra.Command{
-		Use: "set", Short: "Replicate all instances, or turn on automatic failover", Args: cobra.NoArgs,
+		Use: "set [NAME|ID]", Short: "Replicate all instances, turn on automatic failover, or choose a peer", Args: cobra.MaximumNArgs(1),
 		Long: "Set how often instances on local disks are copied to another host. An instance's tag mica:replicate overrides this.\n\n" +
 			"Automatic failover needs `mica guardian` on the hosts, and also applies to instances that already run.\n" +
-			"Such an instance is turned off whenever its host loses the cluster's quorum.",
+			"Such an instance is turned off whenever its host loses the cluster's quorum.\n\n" +
+			"With an instance or a file system, choose the host that gets its replicas. Its present replica stays until the first\n" +
+			"one on that host is complete.",
 		Example: "  mica replication set --every 5m\n" +
-			"  mica replication set --failover automatic",
-		RunE: func(cmd *cobra.Command, _ []string) error {
-			switch failover {
-			case "automatic", "manual":
-				in.Automatic = new(failover == "automatic")
-			case "":
-			default:
-				return errors.New("--failover must be automatic or manual")
+			"  mica replication set --failover automatic\n" +
+			"  mica replication set --bandwidth 50M\n" +
+			"  mica replication set web --peer h3 --pool bulk",
+		RunE: func(cmd *cobra.Command, args []string) error {
+			forAll := every != "" || failover != "" || bandwidth != ""
+			switch {
+			case len(args) == 1 && forAll:
+				return errors.New("--every, --failover and --bandwidth apply to all instances; for one instance's interval, set its tag mica:replicate")
+			case len(args) == 1 && choice.Peer == "":
+				return errors.New("name the host with --peer, or let Mica choose with --peer auto")
+			case len(args) == 1:
+				return setPeer(cmd, args[0], choice)
+			case choice != adminapi.PeerChoice{}:
+				return errors.New("--peer and --pool apply to one instance or file system; name it")
 			}
-			now, err := cli.Send[adminapi.ReplicationView](cmd, http.MethodPatch, adminapi.PathReplication, in)
-			return cli.Result(cmd, now, err, func() { printReplication(cmd, now) })
+			return setForAll(cmd, every, failover, bandwidth)
 		},
 	}
-	set.Flags().StringVar(&in.Every, "every", "", "`time` between replicas, from 1m to 24h, or off")
+	set.Flags().StringVar(&every, "every", "", "`time` between replicas, from 1m to 24h, or off")
 	set.Flags().StringVar(&failover, "failover", "", "`mode` of failover: automatic or manual")
-	set.MarkFlagsOneRequired("every", "failover")
+	set.Flags().StringVar(&bandwidth, "bandwidth", "", "`size` that each host may send in a second, such as 50M, or off")
+	set.Flags().StringVar(&choice.Peer, "peer", "", "`host` that gets the replicas, or auto")
+	set.Flags().StringVar(&choice.Pool, "pool", "", "`pool` of that host (default: by each volume's type)")
+	set.MarkFlagsOneRequired("every", "failover", "bandwidth", "peer", "pool")
+	cli.CompleteFlag(set, "peer", Names.Complete)
 
-	return cli.Group(&cobra.Command{Use: "replication", Short: "Keep recent copies of instances on other hosts"}, cli.WithJSON(status), set)
+	return set
+}
+
+// setForAll changes the cluster's settings that are not empty.
+func setForAll(cmd *cobra.Command, every, failover, bandwidth string) error {
+	in := adminapi.ReplicationChange{Every: every}
+	switch failover {
+	case "automatic", "manual":
+		in.Automatic = new(failover == "automatic")
+	case "":
+	default:
+		return errors.New("--failover must be automatic or manual")
+	}
+	if bandwidth != "" {
+		kib, err := parseBandwidth(bandwidth)
+		if err != nil {
+			return err
+		}
+		in.BandwidthKiB = &kib
+	}
+
+	now, err := cli.Send[adminapi.ReplicationView](cmd, http.MethodPatch, adminapi.PathReplication, in)
+	if err == nil && in.BandwidthKiB != nil && now.BandwidthKiB != *in.BandwidthKiB {
+		return errors.New("the server has ignored --bandwidth, because it runs an older release; upgrade it first")
+	}
+	return cli.Result(cmd, now, err, func() { printReplication(cmd, now) })
 }
 
 func interval(seconds int) string { return units.FormatDuration(time.Duration(seconds) * time.Second) }
@@ -56,6 +97,12 @@ func interval(seconds int) string { return units.FormatDuration(time.Duration(se
 func printReplication(cmd *cobra.Command, r adminapi.ReplicationView) {
 	which := cli.Either(r.Seconds == 0, "Instances with the tag mica:replicate are replicated.", "Instances are replicated every "+interval(r.Seconds)+".")
 	cli.Printf(cmd, "%s Failover is %s.\n", which, cli.Either(r.Automatic, "automatic", "manual"))
+	if r.BandwidthKiB > 0 {
+		cli.Printf(cmd, "Each host sends at most %g MiB/s.\n", float64(r.BandwidthKiB)/1024)
+	}
+	if len(r.Unlimited) > 0 {
+		cli.Printf(cmd, "That limit does not apply to %s. Upgrade Mica there.\n", strings.Join(r.Unlimited, ", "))
+	}
 	if len(r.Unguarded) > 0 {
 		cli.Printf(cmd, "Failover stays manual on %s. Run `systemctl enable --now mica-guardian` there.\n", strings.Join(r.Unguarded, ", "))
 	}
@@ -67,8 +114,13 @@ func printReplication(cmd *cobra.Command, r adminapi.ReplicationView) {
 		return
 	}
 
-	cli.Table(cmd, all, cli.Row{cli.Either(len(r.FileSystems) == 0, "instance", "resource"), "name", "host", "every", "state", "failover"}, func(s replication.Status) cli.Row {
-		return cli.Row{s.ID(), s.Name, s.Host, interval(s.Seconds), describeReplica(s), cli.Either(s.Automatic, "automatic", "manual")}
+	kind := cli.Either(len(r.FileSystems) == 0, "instance", "resource")
+	header := cli.Row{kind, "name", "host", "every", "state", "peer", "pool", "size", "failover"}
+	cli.Table(cmd, all, header, func(s replication.Status) cli.Row {
+		return cli.Row{
+			s.ID(), s.Name, s.Host, interval(s.Seconds), describeReplica(s),
+			describePeer(s), strings.Join(s.Pools, ","), describeData(s.SizeMiB), cli.Either(s.Automatic, "automatic", "manual"),
+		}
 	})
 	for _, s := range all {
 		if s.Problem != "" {

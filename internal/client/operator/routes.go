@@ -103,7 +103,7 @@ var Routes = slices.Concat(reads(
 	"instances/*/host-keys", "instances/*/outside-ipv6", "jobs", "joining", "lans", "log/recent", "maintenance/plan", "members",
 	"members/*/removal", "name-checks", "offerings", "outlook", "path", "peer-copies", "pools", "prices", "quotas", "quotas/requests",
 	"rebalancing", "rebalancing/plan", "replication", "seal-keys", "self-tests/*", "sso", "sso/tests/*", "status", "strays", "tokens", "upgrade",
-	"volumes/*/move", "cloud-settings", "cloud-settings/*", "clock",
+	"volumes/*/move", "cloud-settings", "cloud-settings/*", "replication/*", "clock",
 ), []Route{
 	{Pattern: "GET classes", Teachers: true},
 	{Pattern: "GET classes/*/contents", Teachers: true},
@@ -194,6 +194,8 @@ var Routes = slices.Concat(reads(
 	{Pattern: "POST hosts/*/pools/*", Audit: "AddPool", SocketOnly: usesFiles},
 	{Pattern: "POST ceph", Audit: "ModifyCeph", SocketOnly: usesFiles},
 	{Pattern: "PATCH replication", Audit: "SetReplication"},
+	{Pattern: "POST replication/*/now", Audit: "ReplicateNow"},
+	{Pattern: "PUT replication/*/peer", Audit: "SetReplicaPeer"},
 	{Pattern: "PUT peer-copies", Audit: "SetPeerCopies"},
 	{Pattern: "POST peer-copies/verify", Audit: "VerifyPeerCopies"},
 

@@ -38,7 +38,7 @@ func (o *Owner) awaitReplica(i *instance, done func(replication.Status) bool) {
 // further replica follows during the script. Seeds do not choose that.
 func (o *Owner) replicate(args []string) func() {
 	i := o.instanceIn(args[0])
-	skipUnless(o.hostOf(i) != "" && (i.state == running || o.loadingDisk(i) == nil && o.isOnOneHost(i)))
+	skipUnless(o.hostOf(i) != "" && (i.state == running || o.isOnOneHost(i)))
 	return func() {
 		began := time.Now()
 		if !o.worked(o.ec2("CreateTags", "ResourceId.1", i.id, "Tag.1.Key", model.TagReplicate, "Tag.1.Value", "1m")) {

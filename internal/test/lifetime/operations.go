@@ -48,6 +48,11 @@ func init() { // the functions refer to the table
 		"move-to-pool": {args: "INSTANCE", options: []string{"data", "snapshot"}, weight: 6, do: (*Owner).moveToPool},
 		"unmount-pool": {args: "HOST", options: []string{"lost"}, weight: 2, calm: true, do: (*Owner).unmountPool},
 
+		"replicate-now": {args: "INSTANCE", weight: 2, calm: true, do: (*Owner).replicateNow},
+		"choose-peer":   {args: "INSTANCE", weight: 4, do: (*Owner).choosePeer},
+		"fill-peer":     {args: "INSTANCE", options: []string{"all"}, weight: 4, calm: true, do: (*Owner).fillPeer},
+		"remove-pool":   {args: "HOST", weight: 2, calm: true, do: (*Owner).removePool},
+
 		"snapshot":        {args: "INSTANCE NEW-SNAPSHOT", weight: 7, whileAway: 1, do: (*Owner).snapshot},
 		"image":           {args: "INSTANCE NEW-SNAPSHOT", weight: 2, whileAway: 1, do: (*Owner).image},
 		"delete-snapshot": {args: "SNAPSHOT", weight: 2, do: (*Owner).deleteSnapshot},

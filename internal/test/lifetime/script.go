@@ -56,7 +56,7 @@ func (s Script) NeedsACluster() bool {
 // NeedsSimulation reports whether a script works only in a world with BucketStores or SecondDisks, or in simulated time.
 func (s Script) NeedsSimulation() bool {
 	return slices.ContainsFunc(s, func(step Step) bool {
-		return slices.Contains([]string{"move-bucket", "put-versions", "add-pool", "interrupt-replica", "pause-server", "recover-cluster"}, step.Op)
+		return slices.Contains([]string{"move-bucket", "put-versions", "add-pool", "fill-peer", "interrupt-replica", "pause-server", "recover-cluster"}, step.Op)
 	})
 }
 

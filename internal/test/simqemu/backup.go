@@ -22,6 +22,9 @@ func (m *Machine) BeginBackup(ctx context.Context, instance string, epoch int64,
 		m.mu.Unlock()
 		return "", nil, hypervisor.ErrState
 	}
+	if m.observe(instance).State == hypervisor.Paused {
+		m.pausedBackups++
+	}
 	b, open := g.backup, map[string]*disk{}
 	for _, d := range g.disks {
 		open[d.Name()] = d
@@ -53,6 +56,13 @@ func (m *Machine) BeginBackup(ctx context.Context, instance string, epoch int64,
 		views[n].Resumed = resumed
 	}
 	return b.name, views, nil
+}
+
+// BackupsOfPausedGuests counts the backups that began while their guest was paused. With libvirt, each delays that guest.
+func (m *Machine) BackupsOfPausedGuests() int {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	return m.pausedBackups
 }
 
 // EndBackup implements hypervisor.Backuper.

@@ -63,7 +63,7 @@ func readFile(f *os.File, passphrase string) (*file, error) {
 	at, length := binary.BigEndian.Uint64(head[backingOffsetAt:]), binary.BigEndian.Uint32(head[backingLengthAt:])
 	out := &file{size: int64(binary.BigEndian.Uint64(head[sizeAt:])), backing: string(head[at:][:length]), Sectors: Sectors{}}
 
-	if err := json.NewDecoder(io.NewSectionReader(f, dataAt, 1<<20)).Decode(out); err != nil && !errors.Is(err, io.EOF) {
+	if err := json.NewDecoder(io.NewSectionReader(f, dataAt, 64<<20)).Decode(out); err != nil && !errors.Is(err, io.EOF) {
 		return nil, fmt.Errorf("%s: %w", f.Name(), err)
 	}
 	if out.Key != digest(passphrase) {

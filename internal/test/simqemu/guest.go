@@ -125,8 +125,22 @@ func (m *Machine) Kill(instance string) bool {
 	return m.Crash(instance)
 }
 
+// SlowResume makes each paused guest wait before it runs, as on a busy host.
+func (m *Machine) SlowResume(d time.Duration) {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	m.resumeTime = d
+}
+
 // Signal implements hypervisor.Hypervisor.
 func (m *Machine) Signal(ctx context.Context, instance string, epoch int64, s hypervisor.Signal) error {
+	m.mu.Lock()
+	delay := m.resumeTime
+	m.mu.Unlock()
+	if s == hypervisor.Resume && delay > 0 {
+		time.Sleep(delay)
+	}
+
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	defer m.reap(instance)

@@ -32,6 +32,9 @@ type Machine struct {
 	sources map[string]func(context.Context) (Sectors, error) // by NBD URL
 
 	fileServers map[string]*fileServer // by volume
+
+	resumeTime    time.Duration
+	pausedBackups int
 }
 
 // New returns a machine that has just booted.
