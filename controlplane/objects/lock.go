@@ -10,6 +10,9 @@ const (
 	HeaderBypassLock = "X-Amz-Bypass-Governance-Retention"
 )
 
+// HeaderCloudTime tells an engine the cloud's time, so that a jump of its wall clock ends no retention.
+const HeaderCloudTime = "Mica-Cloud-Time"
+
 // The values of HeaderLockMode.
 const (
 	Governance = "GOVERNANCE"

@@ -39,6 +39,9 @@ const (
 
 // Process is this server's engine. It starts with the first request, and again with the first request after it has exited.
 type Process struct {
+	// Now returns the cloud's time, for HeaderCloudTime. It may be nil. Set it before the first request.
+	Now func() time.Time
+
 	config    EngineConfig
 	args      []string
 	log       *slog.Logger
@@ -56,9 +59,12 @@ func NewProcess(at Location, socket string, args []string, log *slog.Logger) *Pr
 	return p
 }
 
-// RoundTrip sends a request to the engine. It adds a header to the request.
+// RoundTrip sends a request to the engine. It adds headers to the request.
 func (p *Process) RoundTrip(r *http.Request) (*http.Response, error) {
 	r.Header.Set(HeaderSecret, p.config.Secret)
+	if p.Now != nil {
+		r.Header.Set(HeaderCloudTime, FormatTime(p.Now()))
+	}
 	return p.transport.RoundTrip(r)
 }
 

@@ -151,6 +151,9 @@ func (s *serverProcess) assemble(ctx context.Context) error {
 	if err := s.openObjects(); err != nil {
 		return err
 	}
+	for _, engine := range append([]*objects.Process{s.objects.Local}, s.objects.Others...) {
+		engine.Now = s.cloudNow
+	}
 	s.dispatch = s.newDispatch()
 	s.journal = s.newJournal()
 	targets := s.newTargets()

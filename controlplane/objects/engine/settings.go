@@ -57,10 +57,16 @@ func locked(why string) error {
 func (c *call) checkRetention(v *local.Version) error {
 	mode, text := v.Header[objects.HeaderLockMode], v.Header[objects.HeaderLockUntil]
 	until, _ := time.Parse(time.RFC3339, text)
-	if time.Now().After(until) || mode == objects.Governance && strings.EqualFold(c.Header.Get(objects.HeaderBypassLock), "true") {
+	if c.hasPassed(until) || mode == objects.Governance && strings.EqualFold(c.Header.Get(objects.HeaderBypassLock), "true") {
 		return nil
 	}
 	return locked("it is retained in " + strings.ToLower(mode) + " mode until " + text)
+}
+
+// hasPassed reports whether a time has passed by this machine's clock and by the cloud's, because either can be ahead.
+func (c *call) hasPassed(t time.Time) bool {
+	cloud, err := time.Parse(time.RFC3339, c.Header.Get(objects.HeaderCloudTime))
+	return time.Now().After(t) && (err != nil || cloud.After(t))
 }
 
 // checkUnlocked returns an error unless a version, which may be nil, can be deleted.
