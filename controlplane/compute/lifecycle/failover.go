@@ -53,6 +53,11 @@ func FailOverHost(tx *store.Tx, host string, request FailoverRequest) (FailoverR
 			"host %s is up; use `mica host drain` to move its instances without losing writes", o.host.Name)
 	}
 
+	if o.host.Storage != "" {
+		err := o.onSharedStorage()
+		return o.FailoverResult, err
+	}
+
 	instances, fileSystems := ResidentsOf(tx, host)
 	for _, f := range fileSystems {
 		if !o.includes(f.ID) {

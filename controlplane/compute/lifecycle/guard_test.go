@@ -101,3 +101,25 @@ func TestAnOlderAgentKeepsItsGuestsGuarded(t *testing.T) {
 		t.Errorf("the boot has %t and %+v", b.Guarded, b.Guard)
 	}
 }
+
+func TestAReleasedGuestOnSharedStorageNeedsTheOperatorsWord(t *testing.T) {
+	w := releasing(t)
+	w.updateGuards(Exit{Agent: true})
+	w.hostUp("host-1", false)
+
+	w.update(func(tx *store.Tx) error {
+		if _, err := FailOverHost(tx, "host-1", FailoverRequest{Ended: func(guarded bool) bool { return guarded }}); err == nil {
+			t.Error("a released guest fails over on the guardian's word")
+		}
+
+		result, err := FailOverHost(tx, "host-1", FailoverRequest{Ended: func(bool) bool { return true }})
+		if len(result.Returned) != 1 || result.Returned[0].Lost() {
+			t.Errorf("the result is %+v", result)
+		}
+		return err
+	})
+
+	if b := Boot(w.view(), w.instance("i")); b.Epoch != 2 || b.Host != "host-2" {
+		t.Errorf("boot %d is on %s", b.Epoch, b.Host)
+	}
+}

@@ -1,0 +1,92 @@
+package lifecycle
+
+import (
+	"fmt"
+
+	"github.com/micacloud/mica/controlplane/compute/copies"
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/aws/apierr"
+)
+
+// onSharedStorage recovers the guests and file servers of a host with shared storage. The leader does that by itself unless they
+// were released from the guardian, for example because Mica was stopped on purpose. They need no copy, and lose no writes.
+func (o *failover) onSharedStorage() error {
+	instances, fileSystems := ResidentsOf(o.tx, o.host.ID)
+	for _, f := range fileSystems {
+		if !o.includes(f.ID) {
+			continue
+		}
+		if err := o.sharedFiles(f); err != nil {
+			return err
+		}
+	}
+
+	for _, i := range instances {
+		if !o.includes(i.ID) {
+			continue
+		}
+		if err := o.sharedInstance(i); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+func (o *failover) isFailedHost(host string) bool { return host == o.host.ID }
+
+func (o *failover) mayStillRun(what string) error {
+	return apierr.New("IncorrectState", "%s may still run on %s, and would then run twice; "+
+		"turn that machine off, and repeat the command with --host-is-off", what, o.host.Name)
+}
+
+func (o *failover) sharedFiles(f *model.FileSystem) error {
+	if !o.Ended(!MayServeUnguarded(o.tx, f.ID, o.host.ID)) {
+		return o.mayStillRun("the server of " + f.ID)
+	}
+
+	item := copies.ItemOf(store.Volumes.Get(o.tx, f.Volume))
+	step := FileSystemStep(o.tx, f.ID, o.tx.Now(), o.Policy, o.isFailedHost)
+	if step == nil {
+		o.leave(item, nil, "no other host with the same storage can serve it")
+		return nil
+	}
+
+	item.Saved = o.tx.Now()
+	o.Returned = append(o.Returned, item)
+	return step(o.tx)
+}
+
+func (o *failover) sharedInstance(i *model.Instance) error {
+	item, b := copies.InstanceItem(i), Boot(o.tx, i)
+	switch {
+	case b == nil || b.Host != o.host.ID || b.Phase >= model.PhaseEnded && b.Cause != model.EndFenced:
+		o.leave(item, nil, "it has no guest there, and can start on any host with the same storage")
+		return nil
+	case i.AutoRecovery == "disabled":
+		o.leave(item, nil, "its automatic recovery is disabled; set AutoRecovery=default, and repeat the command")
+		return nil
+	case b.Phase < model.PhaseEnded && !o.Ended(b.Guarded):
+		return o.mayStillRun("the guest of " + i.ID)
+	}
+
+	before := o.tx.Savepoint()
+	if err := endFenced(o.tx, i.ID, fmt.Sprintf("host %s failed", o.host.ID)); err != nil {
+		return err
+	}
+	if err := Recover(o.tx, i.ID, o.Policy, o.isFailedHost); err != nil {
+		return err
+	}
+
+	if next := Boot(o.tx, store.Instances.Get(o.tx, i.ID)); next.Epoch != b.Epoch {
+		item.StartsOn = store.Hosts.Get(o.tx, next.Host).Name
+	} else if i.Effective() == model.WantRunning {
+		o.leave(item, nil, "no other host with the same storage has room")
+		return o.tx.RollBack(before)
+	}
+
+	item.Saved = o.tx.Now()
+	o.Returned = append(o.Returned, item)
+	_, err := Settle(o.tx, i.ID)
+	return err
+}
