@@ -65,7 +65,7 @@ func (r *runner) saveBuckets(ctx context.Context, p *model.BackupPlan, b *model.
 		if b.Failures[id].Tries > 0 {
 			continue
 		}
-		if since, failed := r.blocked[id]; failed && time.Since(since) < bucketPause {
+		if since, failed := r.blocked[id]; failed && r.now().Sub(since) < bucketPause {
 			busy = true
 			continue
 		}
@@ -75,7 +75,7 @@ func (r *runner) saveBuckets(ctx context.Context, p *model.BackupPlan, b *model.
 		case ctx.Err() != nil || !errors.Is(failed, archive.ErrUnreadable) && !errors.Is(failed, errOldAgents) && !errors.Is(failed, errBeingRestored):
 			return false, failed
 		case r.blocked[id].IsZero():
-			r.blocked, busy = with(r.blocked, id, time.Now()), true
+			r.blocked, busy = with(r.blocked, id, r.now()), true
 		default:
 			err := r.editRunning(ctx, b, func(_ store.Reader, b *model.Backup) {
 				b.Failures = with(b.Failures, id, model.BackupFailure{Tries: maxTries, Reason: failed.Error()})
@@ -107,7 +107,7 @@ func (s *Service) editRunning(ctx context.Context, b *model.Backup, change func(
 }
 
 func (s *Service) saveBucket(ctx context.Context, p *model.BackupPlan, b *model.Backup, bucket *model.Bucket) error {
-	id, begun := bucket.StableID(), time.Now()
+	id, begun := bucket.StableID(), s.now()
 	if _, left := p.Restore.BucketsLeft[id]; left || bucket.Store == "" || store.BucketJobs.Get(s.DB.Stale(), bucket.Name).Restores() {
 		return errBeingRestored
 	}
@@ -153,7 +153,7 @@ func (s *Service) bucketBase(ctx context.Context, p *model.BackupPlan, full bool
 		if full || a.Damage != "" {
 			break
 		}
-		if found, err := s.checkBucket(ctx, p, b.ID, id, time.Now().Add(-verifyPeriod(p))); err != nil || found.damage != "" {
+		if found, err := s.checkBucket(ctx, p, b.ID, id, s.now().Add(-verifyPeriod(p))); err != nil || found.damage != "" {
 			return "", err
 		}
 		return b.ID, nil
