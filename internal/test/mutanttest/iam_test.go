@@ -20,7 +20,7 @@ var iamMutants = []mutant{
 	{"only the first resource of a call counts", "controlplane/services/iam/access.go",
 		"d.Effect > worst.Effect || ", ""},
 	{"a deactivated access key still works", "controlplane/services/iam/access.go",
-		"!k.Good(time.Now()) || ", ""},
+		"!k.Good(c.Now()) || ", ""},
 	{"a session passes to a new user of the same name", "controlplane/services/iam/access.go",
 		"out.Created.After(s.Issued)", "false"},
 	{"an MFA code works twice", "controlplane/services/iam/internal/proof/totp.go",
