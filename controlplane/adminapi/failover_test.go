@@ -99,6 +99,14 @@ func TestStatusKnowsPlacementGroups(t *testing.T) {
 		t.Errorf("only web comes back by itself, but the status is %+v", o)
 	}
 
+	view, err := c.replication(httptest.NewRequest(http.MethodGet, PathReplication, nil))
+	require.NoError(t, err)
+	for _, s := range view.(ReplicationView).Instances {
+		if s.Automatic != (s.Instance == "i-3") {
+			t.Errorf("the replication's status has %+v", s)
+		}
+	}
+
 	c.powerOff("h1")
 	preview, err := c.failOverH1(http.MethodGet, "")
 	require.NoError(t, err)

@@ -6,6 +6,7 @@ import (
 	"github.com/micacloud/mica/controlplane/backup"
 	"github.com/micacloud/mica/controlplane/compute/copies"
 	"github.com/micacloud/mica/controlplane/compute/lifecycle"
+	"github.com/micacloud/mica/controlplane/compute/replication"
 	"github.com/micacloud/mica/controlplane/state/store"
 )
 
@@ -84,6 +85,36 @@ func (a *API) rehearse(v store.View, o *Outlook) error {
 			o.promise([]copies.Item{item}, FateLost, "")
 		} else {
 			o.promise([]copies.Item{item}, FateByCommand, o.removalCommand(item))
+		}
+	}
+	return nil
+}
+
+// checkAutomatic clears Automatic for the instances and file systems that would not come back by themselves now, for example because
+// no host has room.
+func (a *API) checkAutomatic(v store.View, lists ...[]replication.Status) error {
+	hosts := map[string]bool{}
+	for _, s := range slices.Concat(lists...) {
+		hosts[s.Host] = hosts[s.Host] || s.Automatic
+	}
+
+	byItself := map[string]bool{}
+	for _, o := range machines(v) {
+		if !hosts[o.Name] {
+			continue
+		}
+		a.describeMachine(v, &o)
+		if err := a.rehearse(v, &o); err != nil {
+			return err
+		}
+		for _, p := range o.Items {
+			byItself[p.ID] = byItself[p.ID] || p.Fate == FateByItself
+		}
+	}
+
+	for _, list := range lists {
+		for n, s := range list {
+			list[n].Automatic = s.Automatic && byItself[s.ID()]
 		}
 	}
 	return nil

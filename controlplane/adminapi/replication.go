@@ -52,6 +52,9 @@ func (a *API) replication(r *http.Request) (any, error) {
 	s := lifecycle.ReplicationSettings(v)
 	out := ReplicationView{Seconds: int(s.Every.Seconds()), Automatic: s.Automatic, Instances: replication.All(v, v.Now())}
 	out.FileSystems = replication.FileSystems(v, v.Now())
+	if err := a.checkAutomatic(v, out.Instances, out.FileSystems); err != nil {
+		return nil, err
+	}
 	out.Warnings = a.fencingWarnings(v)
 	out.BandwidthKiB = s.BandwidthKiB
 	for h := range store.Hosts.List(v) {

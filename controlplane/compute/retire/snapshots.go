@@ -16,6 +16,10 @@ import (
 // moveSnapshots moves the snapshots that only this host has to another host's repository. Snapshots of one line share
 // blocks, so they move together.
 func (s *step) moveSnapshots(ctx context.Context, h *model.Host) error {
+	if (copies.Machine{Host: h.ID}).HasBackups(s.db.Stale()) {
+		return errors.New("the backups and all snapshots are on its disk; move them with `mica backup on PLACE`")
+	}
+
 	var errs []error
 	tried, elsewhere := map[string]bool{}, copies.Repositories(s.db.Stale(), h.ID)
 	for x := range store.Snapshots.List(s.db.Stale()) {

@@ -25,6 +25,10 @@ var failoverMutants = []mutant{
 		"o.leave(item, nil, why)", "_ = why"},
 	{"a failover drops saved memory without a word", "controlplane/compute/lifecycle/failover_instance.go",
 		"notes = append(notes, losesMemory)", ""},
+	{"the cloud's time follows a wall clock that is ahead", "controlplane/state/clock/clock.go",
+		"c.now = later(c.now, stored.UTC())", "c.now = later(wall, later(c.now, stored.UTC()))"},
+	{"turning automatic failover off does not release running guests", "controlplane/compute/lifecycle/guard.go",
+		"release := !s.recoverable || ", "release := "},
 	{"a new leader takes a dead host as up", "controlplane/compute/dispatch/dispatch.go",
 		"last.Before(begun) && !h.Up", "false"},
 }
