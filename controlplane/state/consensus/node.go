@@ -82,6 +82,9 @@ func (n *Node) startRaft(rc *raft.Config) error {
 		_, n.trans = raft.NewInmemTransport(raft.ServerAddress(n.cfg.ID))
 	}
 	chance := &oneChance{LogStore: n.disk.logs, StableStore: n.disk.stable, fatal: n.fail}
+	if err := dropStaleLog(chance, n.disk.snaps); err != nil {
+		return err
+	}
 	if n.cfg.Bootstrap {
 		self := raft.Configuration{Servers: []raft.Server{{ID: rc.LocalID, Address: n.trans.LocalAddr()}}}
 		err := raft.BootstrapCluster(rc, chance, chance, n.disk.snaps, n.trans, self)
