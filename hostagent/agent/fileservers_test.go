@@ -90,3 +90,28 @@ func TestFileServerStartsBeforeAnInterruptedSnapshot(t *testing.T) {
 		t.Error("the snapshot still waits after the start")
 	}
 }
+
+func TestFileServerKeepsItsMarkUntilItIsReleased(t *testing.T) {
+	folder := guardian.Folder(t.TempDir())
+	require.NoError(t, folder.Make())
+	f := &fileSystems{a: &Agent{cfg: Config{Guardian: folder}}}
+	expect := func(assigned *agentpb.FileServer, marked bool, when string) {
+		t.Helper()
+		state := new(fileState) // as after a restart of the agent
+		require.NoError(t, f.guard(&agentpb.Volume{Id: "vol", FileServer: assigned}, state))
+		if folder.IsMarked("vol") != marked || state.guarded != marked || state.guardRound != assigned.Guard.Round {
+			t.Fatalf("%s: marked is %t, and the state is %+v", when, folder.IsMarked("vol"), state)
+		}
+	}
+	expect(&agentpb.FileServer{Guarded: true, Guard: &agentpb.Guard{}}, false, "without a lease")
+
+	until := guardian.Now() + time.Hour
+	require.NoError(t, folder.Extend(until))
+	require.NoError(t, os.WriteFile(string(folder)+"/alive", fmt.Append(nil, int64(until)), 0o600))
+	expect(&agentpb.FileServer{Guarded: true, Guard: &agentpb.Guard{}}, true, "with a lease")
+	expect(&agentpb.FileServer{Guard: &agentpb.Guard{}}, true, "before its release")
+	expect(&agentpb.FileServer{Guarded: true, Guard: &agentpb.Guard{Round: 1, Released: true}}, false, "after its release")
+
+	f.a.lease.stopping.Store(true)
+	expect(&agentpb.FileServer{Guarded: true, Guard: &agentpb.Guard{Round: 2}}, false, "while the agent stops")
+}

@@ -23,16 +23,17 @@ func (n *nemesis) quitAgent(h *host) {
 
 		h.mu.Lock()
 		defer h.mu.Unlock()
-		h.quit = time.Now()
+		h.quit, h.resumed = time.Now(), time.Time{}
 	}
 }
 
-// withoutAgent returns how long ago the host's agent was stopped on purpose, or 0.
+// withoutAgent returns how long ago the host's agent was stopped on purpose. It is 0 once the next agent has looked at the guests.
 func (h *host) withoutAgent() time.Duration {
 	h.mu.Lock()
 	defer h.mu.Unlock()
 
-	if h.quit.IsZero() {
+	const firstLook = 10 * time.Second
+	if h.quit.IsZero() || !h.resumed.IsZero() && time.Since(h.resumed) > firstLook {
 		return 0
 	}
 	return time.Since(h.quit)

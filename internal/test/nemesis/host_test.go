@@ -44,7 +44,8 @@ type host struct {
 	mu       sync.Mutex
 	machine  *machine     // nil: no power
 	powered  int          // how often it was powered on
-	quit     time.Time    // when its agent was stopped on purpose; zero once it runs again
+	quit     time.Time    // when its agent was last stopped on purpose
+	resumed  time.Time    // when an agent started after that; zero until then
 	agent    *agent.Agent // the last one that was started
 	stop     func()       // ends the agent; nil: it does not run
 	assigned map[string]*agentpb.Boot
@@ -203,7 +204,10 @@ func (h *host) startAgent() {
 	done := make(chan struct{})
 	go func() { defer close(done); a.Run(ctx) }()
 	h.mu.Lock()
-	h.agent, h.quit, h.stop = a, time.Time{}, func() { cancel(); <-done }
+	h.agent, h.stop = a, func() { cancel(); <-done }
+	if h.resumed.IsZero() {
+		h.resumed = time.Now()
+	}
 	h.mu.Unlock()
 }
 
