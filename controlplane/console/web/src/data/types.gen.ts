@@ -76,7 +76,13 @@ export interface Host {
     readonly "Health": string;
     readonly "Detail": string;
   }>;
+  readonly "PoolRepositories"?: ReadonlyArray<{
+    readonly "Pool": string;
+    readonly "ID": string;
+    readonly "Offline": boolean;
+  }>;
   readonly "Guardian"?: boolean;
+  readonly "Restores"?: number;
   readonly "MemoryPressure"?: string;
   readonly "CephMiB"?: number;
   readonly "LANs": {
@@ -197,6 +203,11 @@ export interface HostDetail {
     readonly "snapshot"?: string;
     readonly "backup"?: string;
     readonly "peer"?: string;
+    readonly "kept"?: boolean;
+    readonly "starts_on"?: string;
+    readonly "stopped"?: string;
+    readonly "left"?: string;
+    readonly "note"?: string;
   }>;
   readonly "UsedVCPUs": number;
   readonly "UsedMemoryMiB": number;
@@ -273,7 +284,13 @@ export interface HostDetail {
     readonly "Health": string;
     readonly "Detail": string;
   }>;
+  readonly "PoolRepositories"?: ReadonlyArray<{
+    readonly "Pool": string;
+    readonly "ID": string;
+    readonly "Offline": boolean;
+  }>;
   readonly "Guardian"?: boolean;
+  readonly "Restores"?: number;
   readonly "MemoryPressure"?: string;
   readonly "CephMiB"?: number;
   readonly "LANs": {
@@ -394,7 +411,12 @@ export interface Outlook {
   readonly "stops_api"?: boolean;
   readonly "only_state"?: boolean;
   readonly "state_on"?: string;
+  readonly "turns_off"?: ReadonlyArray<{
+    readonly "kind": string;
+    readonly "count": number;
+  }>;
   readonly "stops_ceph"?: boolean;
+  readonly "has_backups"?: boolean;
   readonly "lost"?: ReadonlyArray<{
     readonly "kind": string;
     readonly "count": number;
@@ -405,7 +427,33 @@ export interface Outlook {
     readonly "count": number;
   }>;
   readonly "file_systems_by_itself"?: number;
+  readonly "stopped"?: number;
+  readonly "waiting"?: ReadonlyArray<{
+    readonly "kind": string;
+    readonly "count": number;
+  }>;
+  readonly "kept"?: number;
   readonly "oldest"?: string;
+  readonly "commands"?: ReadonlyArray<string>;
+  readonly "items"?: ReadonlyArray<{
+    readonly "fate": string;
+    readonly "command"?: string;
+    readonly "kind": string;
+    readonly "id": string;
+    readonly "name"?: string;
+    readonly "account": string;
+    readonly "instance"?: string;
+    readonly "volume"?: string;
+    readonly "saved"?: string;
+    readonly "snapshot"?: string;
+    readonly "backup"?: string;
+    readonly "peer"?: string;
+    readonly "kept"?: boolean;
+    readonly "starts_on"?: string;
+    readonly "stopped"?: string;
+    readonly "left"?: string;
+    readonly "note"?: string;
+  }>;
 }
 
 export interface Replication {
@@ -414,6 +462,12 @@ export interface Replication {
   readonly "instances": ReadonlyArray<ReplicaStatus> | null;
   readonly "file_systems"?: ReadonlyArray<ReplicaStatus>;
   readonly "unguarded"?: ReadonlyArray<string>;
+  readonly "warnings"?: ReadonlyArray<{
+    readonly "problem": string;
+    readonly "remedy": string;
+  }>;
+  readonly "bandwidth_kib"?: number;
+  readonly "unlimited"?: ReadonlyArray<string>;
 }
 
 export interface ReplicaStatus {
@@ -425,12 +479,19 @@ export interface ReplicaStatus {
   readonly "interval_seconds": number;
   readonly "recoverable_to"?: string;
   readonly "recoverable_on"?: string;
+  readonly "peer"?: string;
+  readonly "pools"?: ReadonlyArray<string>;
+  readonly "size_mib"?: number;
+  readonly "chosen_peer"?: string;
+  readonly "chosen_pool"?: string;
   readonly "current"?: boolean;
   readonly "automatic"?: boolean;
   readonly "copying"?: boolean;
   readonly "percent"?: number;
   readonly "late"?: boolean;
   readonly "problem"?: string;
+  readonly "stuck"?: boolean;
+  readonly "requested"?: boolean;
 }
 
 export interface Started {
@@ -930,6 +991,12 @@ export interface InstanceExplanation {
     };
     readonly "Terminated": string;
     readonly "ReplicaLate": boolean;
+    readonly "ReplicaPlan"?: {
+      readonly "Peer": string;
+      readonly "Pool": string;
+      readonly "Requested": string;
+      readonly "OverQuota": string;
+    };
     readonly "Account": string;
     readonly "Region": string;
   } | null;
@@ -975,6 +1042,12 @@ export interface InstanceExplanation {
     }> | null;
     readonly "LastChange": string;
     readonly "Guarded": boolean;
+    readonly "Guard"?: {
+      readonly "Round": number;
+      readonly "Released": boolean;
+      readonly "Until"?: string;
+      readonly "Confirmed": boolean;
+    };
     readonly "Impaired": string;
     readonly "ImpairedSince": string;
     readonly "StatusCheck"?: {
@@ -1241,7 +1314,13 @@ export interface InstanceExplanation {
       readonly "Health": string;
       readonly "Detail": string;
     }>;
+    readonly "PoolRepositories"?: ReadonlyArray<{
+      readonly "Pool": string;
+      readonly "ID": string;
+      readonly "Offline": boolean;
+    }>;
     readonly "Guardian"?: boolean;
+    readonly "Restores"?: number;
     readonly "MemoryPressure"?: string;
     readonly "CephMiB"?: number;
     readonly "LANs": {
@@ -1710,6 +1789,7 @@ export interface BackupStatus {
   readonly "at": string;
   readonly "keep": number;
   readonly "verify_days"?: number;
+  readonly "machine"?: string;
   readonly "replace"?: boolean;
   readonly "take_over"?: boolean;
 }
