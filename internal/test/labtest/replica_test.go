@@ -138,7 +138,7 @@ func (g *counting) isDestroyed(t *testing.T) {
 	peer := c.data(c.other(old))
 	g.on(t, c.other(old), "fallocate -l $(($(df -k --output=avail "+filepath.Join(c.Dir, c.other(old), "data")+" | tail -n 1) - 1048576))K "+
 		filepath.Join(c.Dir, c.other(old), "data", "filler"))
-	g.await(t, "the full peer to be reported", func(s replication.Status) bool { return strings.Contains(s.Problem, "MiB left") })
+	g.await(t, "the full peer to be reported", func(s replication.Status) bool { return strings.Contains(s.Problem, "has room for only") })
 	if out, err := g.guest.sh(g.second.in("dd if=/dev/urandom of=$d bs=1M count=16 conv=fsync 2>/dev/null")); err != nil || out != "" {
 		t.Fatalf("writing: %q, %v", out, err)
 	}
