@@ -107,8 +107,11 @@ func (c *Config) rejoinIfInvited(ctx context.Context) error {
 	if err := c.installMembership(); err != nil {
 		return err
 	}
+	if len(c.Join) == 0 || c.ClusterListen == "" {
+		return nil
+	}
 	self, err := pki.OpenMember(c.PKIDir())
-	if err != nil || self == nil || len(c.Join) == 0 || c.ClusterListen == "" {
+	if err != nil || self == nil {
 		return err
 	}
 	if standing, _ := c.inquire(ctx, self, self.Identity().ID); !standing.Invited { // most starts have an old token, or none

@@ -110,6 +110,9 @@ func renewHostID(dataDir string) error {
 
 // removedServer returns the certificate of this machine's server if the server was removed, and otherwise nil.
 func (c *Config) removedServer(ctx context.Context) (*pki.Member, error) {
+	if c.ClusterListen == "" { // it is in no cluster, and must start even if its certificate is damaged
+		return nil, nil
+	}
 	self, err := pki.OpenMember(c.PKIDir())
 	if err != nil || self == nil || len(c.hostDirs()) != 1 {
 		return nil, err

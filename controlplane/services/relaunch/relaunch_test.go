@@ -20,7 +20,7 @@ var notCopied = map[string]string{
 		"Instance.HostPrivateDNS Instance.Password Interface.ID Interface.MAC Interface.PrivateIP Interface.AttachmentID Interface.Attached " +
 		"Interface.Created Interface.Instance Interface.Owned Instance.IdentitySignatures",
 	"is state": "Instance.Desired Instance.DesiredAt Instance.Epoch Instance.LastEpoch Instance.ForceStop Instance.RebootCount Instance.Reason " +
-		"Instance.Transition Instance.Outcome Instance.Terminated Instance.Memory Instance.Saved Instance.ReplicaLate " +
+		"Instance.Transition Instance.Outcome Instance.Terminated Instance.Memory Instance.Saved Instance.ReplicaLate Instance.ReplicaPlan " +
 		"Interface.Arriving Interface.Leaving",
 	"follows from the image, the type, the key pair or the subnet": "Instance.Arch Instance.Platform Instance.Firmware Instance.ImageHardware " +
 		"Instance.CPUClass Instance.Store Instance.CDDrives Instance.Placement.Accel Instance.PublicKey Instance.Zone Instance.SubnetID " +
