@@ -335,6 +335,8 @@ func (a *Agent) wake(keys []string) {
 			}
 		case "snapshot", "line":
 			a.snapshots.loop.Hint(key)
+		case "held":
+			a.snapshots.held.loop.HintAll()
 		case "export":
 			a.transfers.loop.Hint(key)
 		case "template":

@@ -170,6 +170,7 @@ func (a *Agent) downward(ctx context.Context, conn *grpc.ClientConn, stream agen
 				return err
 			}
 			failpoint.Hit("agent.assigned")
+			a.snapshots.held.informed.Store(true)
 			a.wake(changed)
 		case *agentpb.ToAgent_Lease:
 			a.leased(k.Lease)

@@ -30,6 +30,7 @@ type snapshots struct {
 	loop  *loop.Loop[string]
 
 	replicas replicas
+	held     *heldDisks
 
 	mu sync.Mutex
 	// begun contains the snapshots whose point in time is fixed, so that their guests may write.
@@ -66,6 +67,7 @@ func newSnapshots(a *Agent) *snapshots {
 		s.place = &snapshot.Place{Location: dir, Known: filepath.Join(dir, ".known")}
 	}
 	s.setUpReplicas()
+	s.held = newHeldDisks(a)
 	s.loop = &loop.Loop[string]{
 		Name: "snapshot", Do: s.do, Keys: s.keys, Resync: 6 * a.cfg.Resync, Workers: 4, Timeout: 7 * 24 * time.Hour,
 		Backoff: backoff.Between(time.Second, time.Minute), Log: a.cfg.Log,
@@ -77,6 +79,7 @@ func newSnapshots(a *Agent) *snapshots {
 func (s *snapshots) run(ctx context.Context) {
 	var wg sync.WaitGroup
 	wg.Go(func() { s.replicas.loop.Run(ctx) })
+	wg.Go(func() { s.held.loop.Run(ctx) })
 	s.loop.Run(ctx)
 	wg.Wait()
 }
@@ -148,7 +151,7 @@ func (s *snapshots) do(ctx context.Context, key string) (time.Duration, error) {
 	s.moves.RLock()
 	defer s.moves.RUnlock()
 	item := s.a.set.Item(key)
-	if l := item.GetLine(); l != nil && s.a.transfers.works(l.Deleted) {
+	if l := item.GetLine(); l != nil && (s.a.transfers.works(l.Deleted) || s.held.writes(l.Deleted)) {
 		return 200 * time.Millisecond, nil
 	} else if l != nil {
 		return 0, s.collect(ctx, l)
@@ -272,7 +275,7 @@ func within(some, others []string) bool {
 
 // assigned reports whether this host has an assignment for a snapshot or an export.
 func (s *snapshots) assigned(id string) (is bool) {
-	if s.a.set.Item("snapshot/"+id) != nil || s.a.set.Item("export/"+id) != nil {
+	if s.a.set.Item("snapshot/"+id) != nil || s.a.set.Item("export/"+id) != nil || s.a.set.Item("held/"+id) != nil {
 		return true
 	}
 	s.a.set.Each("line/", func(i *agentpb.Item) { is = is || slices.Contains(i.GetLine().Deleted, id) })

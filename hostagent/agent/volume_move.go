@@ -26,6 +26,9 @@ func (a *Agent) bring(ctx context.Context, want *agentpb.Volume) (time.Duration,
 		a.reports.volume(&agentpb.VolumeStatus{Id: want.Id, State: agentpb.VolumeStatus_CREATED, SizeGib: want.SizeGib, Arrived: from.Move})
 		return 0, nil
 	}
+	if err := a.snapshots.held.setAside(want.Id); err != nil { // the copy would replace the file of its last stay
+		return 0, err
+	}
 	have, err := a.cfg.Images.Arrived(want.Id)
 	if err != nil {
 		return 0, err

@@ -334,6 +334,9 @@ func (a *Agent) volume(ctx context.Context, id string) (time.Duration, error) {
 		return 0, nil
 	}
 	if want.Renames != "" {
+		if ready, err := a.snapshots.held.prepareReturn(want); !ready {
+			return 200 * time.Millisecond, err
+		}
 		if done, err := a.takeOverDisk(want); !done {
 			return 2 * time.Second, err
 		} else if !want.Deleted {
@@ -484,7 +487,7 @@ func (a *Agent) destroyVolume(ctx context.Context, id string) error {
 	return a.deleteVolume(id)
 }
 
-// deleteVolume removes a volume's file. A missing file is not an error.
+// deleteVolume removes a volume's file, or sets it aside if it is to become a replica. A missing file is not an error.
 func (a *Agent) deleteVolume(id string) error {
 	if a.cfg.Images == nil {
 		if err := a.cfg.Disk.Remove(simdisk.Volumes + id); err != nil {
@@ -497,6 +500,13 @@ func (a *Agent) deleteVolume(id string) error {
 		}
 		return nil
 	}
+	if err := a.snapshots.held.setAside(id); err != nil {
+		return err
+	}
+	if want := a.set.Volume(id); want.GetRenames() != "" && !want.Deleted { // it has just returned to this file
+		return nil
+	}
+
 	err := a.cfg.Images.DeleteVolume(id)
 	if errors.Is(err, imagestore.ErrNotFound) {
 		return nil

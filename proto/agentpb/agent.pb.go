@@ -292,7 +292,7 @@ func (x RecordSet_Policy) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use RecordSet_Policy.Descriptor instead.
 func (RecordSet_Policy) EnumDescriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{79, 0}
+	return file_agent_proto_rawDescGZIP(), []int{80, 0}
 }
 
 type NATStatus_State int32
@@ -338,7 +338,7 @@ func (x NATStatus_State) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use NATStatus_State.Descriptor instead.
 func (NATStatus_State) EnumDescriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{104, 0}
+	return file_agent_proto_rawDescGZIP(), []int{105, 0}
 }
 
 // ATTACHED: the running guest has it, with its link. DETACHED: it was to be let go, and
@@ -386,7 +386,7 @@ func (x AttachmentStatus_State) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use AttachmentStatus_State.Descriptor instead.
 func (AttachmentStatus_State) EnumDescriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{106, 0}
+	return file_agent_proto_rawDescGZIP(), []int{107, 0}
 }
 
 type VolumeStatus_State int32
@@ -435,7 +435,7 @@ func (x VolumeStatus_State) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use VolumeStatus_State.Descriptor instead.
 func (VolumeStatus_State) EnumDescriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{109, 0}
+	return file_agent_proto_rawDescGZIP(), []int{110, 0}
 }
 
 // GONE: it was deleted, and nothing of it is left in the repository.
@@ -488,7 +488,7 @@ func (x SnapshotStatus_State) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use SnapshotStatus_State.Descriptor instead.
 func (SnapshotStatus_State) EnumDescriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{110, 0}
+	return file_agent_proto_rawDescGZIP(), []int{111, 0}
 }
 
 type ReadFiles_Want int32
@@ -537,7 +537,7 @@ func (x ReadFiles_Want) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use ReadFiles_Want.Descriptor instead.
 func (ReadFiles_Want) EnumDescriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{112, 0}
+	return file_agent_proto_rawDescGZIP(), []int{113, 0}
 }
 
 type Measurements struct {
@@ -2201,6 +2201,7 @@ type Item struct {
 	//	*Item_Export
 	//	*Item_Template
 	//	*Item_IncomingReplica
+	//	*Item_HeldDisk
 	Value isItem_Value `protobuf_oneof:"value"`
 	// kept is set by the host on what it goes on with though no server names it any more: a
 	// guest that runs, and what it needs.
@@ -2424,6 +2425,15 @@ func (x *Item) GetIncomingReplica() *IncomingReplica {
 	return nil
 }
 
+func (x *Item) GetHeldDisk() *HeldDisk {
+	if x != nil {
+		if x, ok := x.Value.(*Item_HeldDisk); ok {
+			return x.HeldDisk
+		}
+	}
+	return nil
+}
+
 func (x *Item) GetKept() bool {
 	if x != nil {
 		return x.Kept
@@ -2511,6 +2521,10 @@ type Item_IncomingReplica struct {
 	IncomingReplica *IncomingReplica `protobuf:"bytes,1700,opt,name=incoming_replica,json=incomingReplica,proto3,oneof"`
 }
 
+type Item_HeldDisk struct {
+	HeldDisk *HeldDisk `protobuf:"bytes,2600,opt,name=held_disk,json=heldDisk,proto3,oneof"` // held/<snapshot>
+}
+
 func (*Item_Boot) isItem_Value() {}
 
 func (*Item_Volume) isItem_Value() {}
@@ -2548,6 +2562,8 @@ func (*Item_Export) isItem_Value() {}
 func (*Item_Template) isItem_Value() {}
 
 func (*Item_IncomingReplica) isItem_Value() {}
+
+func (*Item_HeldDisk) isItem_Value() {}
 
 // Boot is one incarnation of an instance, to be run or ended on this host.
 type Boot struct {
@@ -7089,6 +7105,68 @@ func (x *Snapshot) GetSourceAt() *PeerRepository {
 	return nil
 }
 
+// HeldDisk has a host keep its file of a volume that has moved away, and convert it into a replica's snapshot. The host deletes the
+// file when neither this item nor a Volume.renames names it. Only for hosts with the feature "held-disks".
+type HeldDisk struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Snapshot      *Snapshot              `protobuf:"bytes,1,opt,name=snapshot,proto3" json:"snapshot,omitempty"` // its volume_id is the volume that has moved
+	Repository    string                 `protobuf:"bytes,2,opt,name=repository,proto3" json:"repository,omitempty"`
+	File          *Volume                `protobuf:"bytes,3,opt,name=file,proto3" json:"file,omitempty"` // the file under the ID that it has while it is held
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *HeldDisk) Reset() {
+	*x = HeldDisk{}
+	mi := &file_agent_proto_msgTypes[68]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *HeldDisk) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*HeldDisk) ProtoMessage() {}
+
+func (x *HeldDisk) ProtoReflect() protoreflect.Message {
+	mi := &file_agent_proto_msgTypes[68]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use HeldDisk.ProtoReflect.Descriptor instead.
+func (*HeldDisk) Descriptor() ([]byte, []int) {
+	return file_agent_proto_rawDescGZIP(), []int{68}
+}
+
+func (x *HeldDisk) GetSnapshot() *Snapshot {
+	if x != nil {
+		return x.Snapshot
+	}
+	return nil
+}
+
+func (x *HeldDisk) GetRepository() string {
+	if x != nil {
+		return x.Repository
+	}
+	return ""
+}
+
+func (x *HeldDisk) GetFile() *Volume {
+	if x != nil {
+		return x.File
+	}
+	return nil
+}
+
 // IncomingReplica lets another host write a snapshot into this host's repository. Its key is replica/<snapshot>.
 type IncomingReplica struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -7099,7 +7177,7 @@ type IncomingReplica struct {
 
 func (x *IncomingReplica) Reset() {
 	*x = IncomingReplica{}
-	mi := &file_agent_proto_msgTypes[68]
+	mi := &file_agent_proto_msgTypes[69]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7111,7 +7189,7 @@ func (x *IncomingReplica) String() string {
 func (*IncomingReplica) ProtoMessage() {}
 
 func (x *IncomingReplica) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[68]
+	mi := &file_agent_proto_msgTypes[69]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7124,7 +7202,7 @@ func (x *IncomingReplica) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use IncomingReplica.ProtoReflect.Descriptor instead.
 func (*IncomingReplica) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{68}
+	return file_agent_proto_rawDescGZIP(), []int{69}
 }
 
 func (x *IncomingReplica) GetHost() string {
@@ -7159,7 +7237,7 @@ type Import struct {
 
 func (x *Import) Reset() {
 	*x = Import{}
-	mi := &file_agent_proto_msgTypes[69]
+	mi := &file_agent_proto_msgTypes[70]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7171,7 +7249,7 @@ func (x *Import) String() string {
 func (*Import) ProtoMessage() {}
 
 func (x *Import) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[69]
+	mi := &file_agent_proto_msgTypes[70]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7184,7 +7262,7 @@ func (x *Import) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Import.ProtoReflect.Descriptor instead.
 func (*Import) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{69}
+	return file_agent_proto_rawDescGZIP(), []int{70}
 }
 
 func (x *Import) GetUrl() string {
@@ -7307,7 +7385,7 @@ type Appliance struct {
 
 func (x *Appliance) Reset() {
 	*x = Appliance{}
-	mi := &file_agent_proto_msgTypes[70]
+	mi := &file_agent_proto_msgTypes[71]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7319,7 +7397,7 @@ func (x *Appliance) String() string {
 func (*Appliance) ProtoMessage() {}
 
 func (x *Appliance) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[70]
+	mi := &file_agent_proto_msgTypes[71]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7332,7 +7410,7 @@ func (x *Appliance) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Appliance.ProtoReflect.Descriptor instead.
 func (*Appliance) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{70}
+	return file_agent_proto_rawDescGZIP(), []int{71}
 }
 
 func (x *Appliance) GetDisks() int32 {
@@ -7394,7 +7472,7 @@ type Export struct {
 
 func (x *Export) Reset() {
 	*x = Export{}
-	mi := &file_agent_proto_msgTypes[71]
+	mi := &file_agent_proto_msgTypes[72]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7406,7 +7484,7 @@ func (x *Export) String() string {
 func (*Export) ProtoMessage() {}
 
 func (x *Export) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[71]
+	mi := &file_agent_proto_msgTypes[72]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7419,7 +7497,7 @@ func (x *Export) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Export.ProtoReflect.Descriptor instead.
 func (*Export) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{71}
+	return file_agent_proto_rawDescGZIP(), []int{72}
 }
 
 func (x *Export) GetId() string {
@@ -7491,7 +7569,7 @@ type Upload struct {
 
 func (x *Upload) Reset() {
 	*x = Upload{}
-	mi := &file_agent_proto_msgTypes[72]
+	mi := &file_agent_proto_msgTypes[73]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7503,7 +7581,7 @@ func (x *Upload) String() string {
 func (*Upload) ProtoMessage() {}
 
 func (x *Upload) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[72]
+	mi := &file_agent_proto_msgTypes[73]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7516,7 +7594,7 @@ func (x *Upload) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Upload.ProtoReflect.Descriptor instead.
 func (*Upload) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{72}
+	return file_agent_proto_rawDescGZIP(), []int{73}
 }
 
 func (x *Upload) GetSizeGib() int64 {
@@ -7562,7 +7640,7 @@ type Line struct {
 
 func (x *Line) Reset() {
 	*x = Line{}
-	mi := &file_agent_proto_msgTypes[73]
+	mi := &file_agent_proto_msgTypes[74]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7574,7 +7652,7 @@ func (x *Line) String() string {
 func (*Line) ProtoMessage() {}
 
 func (x *Line) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[73]
+	mi := &file_agent_proto_msgTypes[74]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7587,7 +7665,7 @@ func (x *Line) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Line.ProtoReflect.Descriptor instead.
 func (*Line) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{73}
+	return file_agent_proto_rawDescGZIP(), []int{74}
 }
 
 func (x *Line) GetId() string {
@@ -7657,7 +7735,7 @@ type VPC struct {
 
 func (x *VPC) Reset() {
 	*x = VPC{}
-	mi := &file_agent_proto_msgTypes[74]
+	mi := &file_agent_proto_msgTypes[75]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7669,7 +7747,7 @@ func (x *VPC) String() string {
 func (*VPC) ProtoMessage() {}
 
 func (x *VPC) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[74]
+	mi := &file_agent_proto_msgTypes[75]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7682,7 +7760,7 @@ func (x *VPC) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use VPC.ProtoReflect.Descriptor instead.
 func (*VPC) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{74}
+	return file_agent_proto_rawDescGZIP(), []int{75}
 }
 
 func (x *VPC) GetId() string {
@@ -7829,7 +7907,7 @@ type ACL struct {
 
 func (x *ACL) Reset() {
 	*x = ACL{}
-	mi := &file_agent_proto_msgTypes[75]
+	mi := &file_agent_proto_msgTypes[76]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7841,7 +7919,7 @@ func (x *ACL) String() string {
 func (*ACL) ProtoMessage() {}
 
 func (x *ACL) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[75]
+	mi := &file_agent_proto_msgTypes[76]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7854,7 +7932,7 @@ func (x *ACL) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ACL.ProtoReflect.Descriptor instead.
 func (*ACL) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{75}
+	return file_agent_proto_rawDescGZIP(), []int{76}
 }
 
 func (x *ACL) GetId() string {
@@ -7892,7 +7970,7 @@ type ACLEntry struct {
 
 func (x *ACLEntry) Reset() {
 	*x = ACLEntry{}
-	mi := &file_agent_proto_msgTypes[76]
+	mi := &file_agent_proto_msgTypes[77]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7904,7 +7982,7 @@ func (x *ACLEntry) String() string {
 func (*ACLEntry) ProtoMessage() {}
 
 func (x *ACLEntry) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[76]
+	mi := &file_agent_proto_msgTypes[77]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7917,7 +7995,7 @@ func (x *ACLEntry) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ACLEntry.ProtoReflect.Descriptor instead.
 func (*ACLEntry) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{76}
+	return file_agent_proto_rawDescGZIP(), []int{77}
 }
 
 func (x *ACLEntry) GetEgress() bool {
@@ -7975,7 +8053,7 @@ type Peering struct {
 
 func (x *Peering) Reset() {
 	*x = Peering{}
-	mi := &file_agent_proto_msgTypes[77]
+	mi := &file_agent_proto_msgTypes[78]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7987,7 +8065,7 @@ func (x *Peering) String() string {
 func (*Peering) ProtoMessage() {}
 
 func (x *Peering) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[77]
+	mi := &file_agent_proto_msgTypes[78]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8000,7 +8078,7 @@ func (x *Peering) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Peering.ProtoReflect.Descriptor instead.
 func (*Peering) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{77}
+	return file_agent_proto_rawDescGZIP(), []int{78}
 }
 
 func (x *Peering) GetId() string {
@@ -8050,7 +8128,7 @@ type HostedZone struct {
 
 func (x *HostedZone) Reset() {
 	*x = HostedZone{}
-	mi := &file_agent_proto_msgTypes[78]
+	mi := &file_agent_proto_msgTypes[79]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8062,7 +8140,7 @@ func (x *HostedZone) String() string {
 func (*HostedZone) ProtoMessage() {}
 
 func (x *HostedZone) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[78]
+	mi := &file_agent_proto_msgTypes[79]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8075,7 +8153,7 @@ func (x *HostedZone) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HostedZone.ProtoReflect.Descriptor instead.
 func (*HostedZone) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{78}
+	return file_agent_proto_rawDescGZIP(), []int{79}
 }
 
 func (x *HostedZone) GetId() string {
@@ -8123,7 +8201,7 @@ type RecordSet struct {
 
 func (x *RecordSet) Reset() {
 	*x = RecordSet{}
-	mi := &file_agent_proto_msgTypes[79]
+	mi := &file_agent_proto_msgTypes[80]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8135,7 +8213,7 @@ func (x *RecordSet) String() string {
 func (*RecordSet) ProtoMessage() {}
 
 func (x *RecordSet) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[79]
+	mi := &file_agent_proto_msgTypes[80]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8148,7 +8226,7 @@ func (x *RecordSet) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RecordSet.ProtoReflect.Descriptor instead.
 func (*RecordSet) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{79}
+	return file_agent_proto_rawDescGZIP(), []int{80}
 }
 
 func (x *RecordSet) GetZone() string {
@@ -8260,7 +8338,7 @@ type PrefixList struct {
 
 func (x *PrefixList) Reset() {
 	*x = PrefixList{}
-	mi := &file_agent_proto_msgTypes[80]
+	mi := &file_agent_proto_msgTypes[81]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8272,7 +8350,7 @@ func (x *PrefixList) String() string {
 func (*PrefixList) ProtoMessage() {}
 
 func (x *PrefixList) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[80]
+	mi := &file_agent_proto_msgTypes[81]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8285,7 +8363,7 @@ func (x *PrefixList) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PrefixList.ProtoReflect.Descriptor instead.
 func (*PrefixList) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{80}
+	return file_agent_proto_rawDescGZIP(), []int{81}
 }
 
 func (x *PrefixList) GetId() string {
@@ -8328,7 +8406,7 @@ type Name struct {
 
 func (x *Name) Reset() {
 	*x = Name{}
-	mi := &file_agent_proto_msgTypes[81]
+	mi := &file_agent_proto_msgTypes[82]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8340,7 +8418,7 @@ func (x *Name) String() string {
 func (*Name) ProtoMessage() {}
 
 func (x *Name) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[81]
+	mi := &file_agent_proto_msgTypes[82]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8353,7 +8431,7 @@ func (x *Name) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Name.ProtoReflect.Descriptor instead.
 func (*Name) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{81}
+	return file_agent_proto_rawDescGZIP(), []int{82}
 }
 
 func (x *Name) GetHost() string {
@@ -8431,7 +8509,7 @@ type FlowLog struct {
 
 func (x *FlowLog) Reset() {
 	*x = FlowLog{}
-	mi := &file_agent_proto_msgTypes[82]
+	mi := &file_agent_proto_msgTypes[83]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8443,7 +8521,7 @@ func (x *FlowLog) String() string {
 func (*FlowLog) ProtoMessage() {}
 
 func (x *FlowLog) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[82]
+	mi := &file_agent_proto_msgTypes[83]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8456,7 +8534,7 @@ func (x *FlowLog) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use FlowLog.ProtoReflect.Descriptor instead.
 func (*FlowLog) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{82}
+	return file_agent_proto_rawDescGZIP(), []int{83}
 }
 
 func (x *FlowLog) GetId() string {
@@ -8533,7 +8611,7 @@ type Mirror struct {
 
 func (x *Mirror) Reset() {
 	*x = Mirror{}
-	mi := &file_agent_proto_msgTypes[83]
+	mi := &file_agent_proto_msgTypes[84]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8545,7 +8623,7 @@ func (x *Mirror) String() string {
 func (*Mirror) ProtoMessage() {}
 
 func (x *Mirror) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[83]
+	mi := &file_agent_proto_msgTypes[84]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8558,7 +8636,7 @@ func (x *Mirror) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Mirror.ProtoReflect.Descriptor instead.
 func (*Mirror) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{83}
+	return file_agent_proto_rawDescGZIP(), []int{84}
 }
 
 func (x *Mirror) GetInterfaceId() string {
@@ -8590,7 +8668,7 @@ type Encryption struct {
 
 func (x *Encryption) Reset() {
 	*x = Encryption{}
-	mi := &file_agent_proto_msgTypes[84]
+	mi := &file_agent_proto_msgTypes[85]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8602,7 +8680,7 @@ func (x *Encryption) String() string {
 func (*Encryption) ProtoMessage() {}
 
 func (x *Encryption) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[84]
+	mi := &file_agent_proto_msgTypes[85]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8615,7 +8693,7 @@ func (x *Encryption) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Encryption.ProtoReflect.Descriptor instead.
 func (*Encryption) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{84}
+	return file_agent_proto_rawDescGZIP(), []int{85}
 }
 
 func (x *Encryption) GetStep() int64 {
@@ -8664,7 +8742,7 @@ type TunnelKey struct {
 
 func (x *TunnelKey) Reset() {
 	*x = TunnelKey{}
-	mi := &file_agent_proto_msgTypes[85]
+	mi := &file_agent_proto_msgTypes[86]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8676,7 +8754,7 @@ func (x *TunnelKey) String() string {
 func (*TunnelKey) ProtoMessage() {}
 
 func (x *TunnelKey) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[85]
+	mi := &file_agent_proto_msgTypes[86]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8689,7 +8767,7 @@ func (x *TunnelKey) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TunnelKey.ProtoReflect.Descriptor instead.
 func (*TunnelKey) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{85}
+	return file_agent_proto_rawDescGZIP(), []int{86}
 }
 
 func (x *TunnelKey) GetGeneration() int64 {
@@ -8728,7 +8806,7 @@ type EncryptionStatus struct {
 
 func (x *EncryptionStatus) Reset() {
 	*x = EncryptionStatus{}
-	mi := &file_agent_proto_msgTypes[86]
+	mi := &file_agent_proto_msgTypes[87]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8740,7 +8818,7 @@ func (x *EncryptionStatus) String() string {
 func (*EncryptionStatus) ProtoMessage() {}
 
 func (x *EncryptionStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[86]
+	mi := &file_agent_proto_msgTypes[87]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8753,7 +8831,7 @@ func (x *EncryptionStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use EncryptionStatus.ProtoReflect.Descriptor instead.
 func (*EncryptionStatus) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{86}
+	return file_agent_proto_rawDescGZIP(), []int{87}
 }
 
 func (x *EncryptionStatus) GetStep() int64 {
@@ -8812,7 +8890,7 @@ type DHCPOptions struct {
 
 func (x *DHCPOptions) Reset() {
 	*x = DHCPOptions{}
-	mi := &file_agent_proto_msgTypes[87]
+	mi := &file_agent_proto_msgTypes[88]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8824,7 +8902,7 @@ func (x *DHCPOptions) String() string {
 func (*DHCPOptions) ProtoMessage() {}
 
 func (x *DHCPOptions) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[87]
+	mi := &file_agent_proto_msgTypes[88]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8837,7 +8915,7 @@ func (x *DHCPOptions) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DHCPOptions.ProtoReflect.Descriptor instead.
 func (*DHCPOptions) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{87}
+	return file_agent_proto_rawDescGZIP(), []int{88}
 }
 
 func (x *DHCPOptions) GetDomainName() string {
@@ -8892,7 +8970,7 @@ type Subnet struct {
 
 func (x *Subnet) Reset() {
 	*x = Subnet{}
-	mi := &file_agent_proto_msgTypes[88]
+	mi := &file_agent_proto_msgTypes[89]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8904,7 +8982,7 @@ func (x *Subnet) String() string {
 func (*Subnet) ProtoMessage() {}
 
 func (x *Subnet) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[88]
+	mi := &file_agent_proto_msgTypes[89]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8917,7 +8995,7 @@ func (x *Subnet) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Subnet.ProtoReflect.Descriptor instead.
 func (*Subnet) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{88}
+	return file_agent_proto_rawDescGZIP(), []int{89}
 }
 
 func (x *Subnet) GetId() string {
@@ -8993,7 +9071,7 @@ type Route struct {
 
 func (x *Route) Reset() {
 	*x = Route{}
-	mi := &file_agent_proto_msgTypes[89]
+	mi := &file_agent_proto_msgTypes[90]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9005,7 +9083,7 @@ func (x *Route) String() string {
 func (*Route) ProtoMessage() {}
 
 func (x *Route) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[89]
+	mi := &file_agent_proto_msgTypes[90]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9018,7 +9096,7 @@ func (x *Route) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Route.ProtoReflect.Descriptor instead.
 func (*Route) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{89}
+	return file_agent_proto_rawDescGZIP(), []int{90}
 }
 
 func (x *Route) GetDestination() string {
@@ -9047,7 +9125,7 @@ type Members struct {
 
 func (x *Members) Reset() {
 	*x = Members{}
-	mi := &file_agent_proto_msgTypes[90]
+	mi := &file_agent_proto_msgTypes[91]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9059,7 +9137,7 @@ func (x *Members) String() string {
 func (*Members) ProtoMessage() {}
 
 func (x *Members) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[90]
+	mi := &file_agent_proto_msgTypes[91]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9072,7 +9150,7 @@ func (x *Members) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Members.ProtoReflect.Descriptor instead.
 func (*Members) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{90}
+	return file_agent_proto_rawDescGZIP(), []int{91}
 }
 
 func (x *Members) GetAddresses() []string {
@@ -9110,7 +9188,7 @@ type Remote struct {
 
 func (x *Remote) Reset() {
 	*x = Remote{}
-	mi := &file_agent_proto_msgTypes[91]
+	mi := &file_agent_proto_msgTypes[92]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9122,7 +9200,7 @@ func (x *Remote) String() string {
 func (*Remote) ProtoMessage() {}
 
 func (x *Remote) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[91]
+	mi := &file_agent_proto_msgTypes[92]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9135,7 +9213,7 @@ func (x *Remote) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Remote.ProtoReflect.Descriptor instead.
 func (*Remote) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{91}
+	return file_agent_proto_rawDescGZIP(), []int{92}
 }
 
 func (x *Remote) GetId() string {
@@ -9238,7 +9316,7 @@ type Group struct {
 
 func (x *Group) Reset() {
 	*x = Group{}
-	mi := &file_agent_proto_msgTypes[92]
+	mi := &file_agent_proto_msgTypes[93]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9250,7 +9328,7 @@ func (x *Group) String() string {
 func (*Group) ProtoMessage() {}
 
 func (x *Group) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[92]
+	mi := &file_agent_proto_msgTypes[93]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9263,7 +9341,7 @@ func (x *Group) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Group.ProtoReflect.Descriptor instead.
 func (*Group) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{92}
+	return file_agent_proto_rawDescGZIP(), []int{93}
 }
 
 func (x *Group) GetId() string {
@@ -9333,7 +9411,7 @@ type Neighbour struct {
 
 func (x *Neighbour) Reset() {
 	*x = Neighbour{}
-	mi := &file_agent_proto_msgTypes[93]
+	mi := &file_agent_proto_msgTypes[94]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9345,7 +9423,7 @@ func (x *Neighbour) String() string {
 func (*Neighbour) ProtoMessage() {}
 
 func (x *Neighbour) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[93]
+	mi := &file_agent_proto_msgTypes[94]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9358,7 +9436,7 @@ func (x *Neighbour) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Neighbour.ProtoReflect.Descriptor instead.
 func (*Neighbour) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{93}
+	return file_agent_proto_rawDescGZIP(), []int{94}
 }
 
 func (x *Neighbour) GetId() string {
@@ -9426,7 +9504,7 @@ type Rule struct {
 
 func (x *Rule) Reset() {
 	*x = Rule{}
-	mi := &file_agent_proto_msgTypes[94]
+	mi := &file_agent_proto_msgTypes[95]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9438,7 +9516,7 @@ func (x *Rule) String() string {
 func (*Rule) ProtoMessage() {}
 
 func (x *Rule) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[94]
+	mi := &file_agent_proto_msgTypes[95]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9451,7 +9529,7 @@ func (x *Rule) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Rule.ProtoReflect.Descriptor instead.
 func (*Rule) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{94}
+	return file_agent_proto_rawDescGZIP(), []int{95}
 }
 
 func (x *Rule) GetId() string {
@@ -9528,7 +9606,7 @@ type Report struct {
 
 func (x *Report) Reset() {
 	*x = Report{}
-	mi := &file_agent_proto_msgTypes[95]
+	mi := &file_agent_proto_msgTypes[96]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9540,7 +9618,7 @@ func (x *Report) String() string {
 func (*Report) ProtoMessage() {}
 
 func (x *Report) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[95]
+	mi := &file_agent_proto_msgTypes[96]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9553,7 +9631,7 @@ func (x *Report) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Report.ProtoReflect.Descriptor instead.
 func (*Report) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{95}
+	return file_agent_proto_rawDescGZIP(), []int{96}
 }
 
 func (x *Report) GetBoots() []*BootStatus {
@@ -9629,7 +9707,7 @@ type KeptGuests struct {
 
 func (x *KeptGuests) Reset() {
 	*x = KeptGuests{}
-	mi := &file_agent_proto_msgTypes[96]
+	mi := &file_agent_proto_msgTypes[97]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9641,7 +9719,7 @@ func (x *KeptGuests) String() string {
 func (*KeptGuests) ProtoMessage() {}
 
 func (x *KeptGuests) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[96]
+	mi := &file_agent_proto_msgTypes[97]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9654,7 +9732,7 @@ func (x *KeptGuests) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use KeptGuests.ProtoReflect.Descriptor instead.
 func (*KeptGuests) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{96}
+	return file_agent_proto_rawDescGZIP(), []int{97}
 }
 
 func (x *KeptGuests) GetGuests() []*KeptGuest {
@@ -9677,7 +9755,7 @@ type KeptGuest struct {
 
 func (x *KeptGuest) Reset() {
 	*x = KeptGuest{}
-	mi := &file_agent_proto_msgTypes[97]
+	mi := &file_agent_proto_msgTypes[98]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9689,7 +9767,7 @@ func (x *KeptGuest) String() string {
 func (*KeptGuest) ProtoMessage() {}
 
 func (x *KeptGuest) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[97]
+	mi := &file_agent_proto_msgTypes[98]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9702,7 +9780,7 @@ func (x *KeptGuest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use KeptGuest.ProtoReflect.Descriptor instead.
 func (*KeptGuest) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{97}
+	return file_agent_proto_rawDescGZIP(), []int{98}
 }
 
 func (x *KeptGuest) GetBoot() *Boot {
@@ -9764,7 +9842,7 @@ type HostStatus struct {
 
 func (x *HostStatus) Reset() {
 	*x = HostStatus{}
-	mi := &file_agent_proto_msgTypes[98]
+	mi := &file_agent_proto_msgTypes[99]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9776,7 +9854,7 @@ func (x *HostStatus) String() string {
 func (*HostStatus) ProtoMessage() {}
 
 func (x *HostStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[98]
+	mi := &file_agent_proto_msgTypes[99]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9789,7 +9867,7 @@ func (x *HostStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HostStatus.ProtoReflect.Descriptor instead.
 func (*HostStatus) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{98}
+	return file_agent_proto_rawDescGZIP(), []int{99}
 }
 
 func (x *HostStatus) GetDiskMib() int64 {
@@ -9943,7 +10021,7 @@ type PoolRepository struct {
 
 func (x *PoolRepository) Reset() {
 	*x = PoolRepository{}
-	mi := &file_agent_proto_msgTypes[99]
+	mi := &file_agent_proto_msgTypes[100]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9955,7 +10033,7 @@ func (x *PoolRepository) String() string {
 func (*PoolRepository) ProtoMessage() {}
 
 func (x *PoolRepository) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[99]
+	mi := &file_agent_proto_msgTypes[100]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9968,7 +10046,7 @@ func (x *PoolRepository) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PoolRepository.ProtoReflect.Descriptor instead.
 func (*PoolRepository) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{99}
+	return file_agent_proto_rawDescGZIP(), []int{100}
 }
 
 func (x *PoolRepository) GetPool() string {
@@ -10000,7 +10078,7 @@ type EdgeStatus struct {
 
 func (x *EdgeStatus) Reset() {
 	*x = EdgeStatus{}
-	mi := &file_agent_proto_msgTypes[100]
+	mi := &file_agent_proto_msgTypes[101]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10012,7 +10090,7 @@ func (x *EdgeStatus) String() string {
 func (*EdgeStatus) ProtoMessage() {}
 
 func (x *EdgeStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[100]
+	mi := &file_agent_proto_msgTypes[101]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10025,7 +10103,7 @@ func (x *EdgeStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use EdgeStatus.ProtoReflect.Descriptor instead.
 func (*EdgeStatus) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{100}
+	return file_agent_proto_rawDescGZIP(), []int{101}
 }
 
 func (x *EdgeStatus) GetBgp() []*BGPSession {
@@ -10082,7 +10160,7 @@ type BGPSession struct {
 
 func (x *BGPSession) Reset() {
 	*x = BGPSession{}
-	mi := &file_agent_proto_msgTypes[101]
+	mi := &file_agent_proto_msgTypes[102]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10094,7 +10172,7 @@ func (x *BGPSession) String() string {
 func (*BGPSession) ProtoMessage() {}
 
 func (x *BGPSession) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[101]
+	mi := &file_agent_proto_msgTypes[102]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10107,7 +10185,7 @@ func (x *BGPSession) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BGPSession.ProtoReflect.Descriptor instead.
 func (*BGPSession) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{101}
+	return file_agent_proto_rawDescGZIP(), []int{102}
 }
 
 func (x *BGPSession) GetPeer() string {
@@ -10172,7 +10250,7 @@ type HostDevice struct {
 
 func (x *HostDevice) Reset() {
 	*x = HostDevice{}
-	mi := &file_agent_proto_msgTypes[102]
+	mi := &file_agent_proto_msgTypes[103]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10184,7 +10262,7 @@ func (x *HostDevice) String() string {
 func (*HostDevice) ProtoMessage() {}
 
 func (x *HostDevice) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[102]
+	mi := &file_agent_proto_msgTypes[103]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10197,7 +10275,7 @@ func (x *HostDevice) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HostDevice.ProtoReflect.Descriptor instead.
 func (*HostDevice) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{102}
+	return file_agent_proto_rawDescGZIP(), []int{103}
 }
 
 func (x *HostDevice) GetKind() string {
@@ -10332,7 +10410,7 @@ type BootDevice struct {
 
 func (x *BootDevice) Reset() {
 	*x = BootDevice{}
-	mi := &file_agent_proto_msgTypes[103]
+	mi := &file_agent_proto_msgTypes[104]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10344,7 +10422,7 @@ func (x *BootDevice) String() string {
 func (*BootDevice) ProtoMessage() {}
 
 func (x *BootDevice) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[103]
+	mi := &file_agent_proto_msgTypes[104]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10357,7 +10435,7 @@ func (x *BootDevice) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BootDevice.ProtoReflect.Descriptor instead.
 func (*BootDevice) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{103}
+	return file_agent_proto_rawDescGZIP(), []int{104}
 }
 
 func (x *BootDevice) GetKind() string {
@@ -10393,7 +10471,7 @@ type NATStatus struct {
 
 func (x *NATStatus) Reset() {
 	*x = NATStatus{}
-	mi := &file_agent_proto_msgTypes[104]
+	mi := &file_agent_proto_msgTypes[105]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10405,7 +10483,7 @@ func (x *NATStatus) String() string {
 func (*NATStatus) ProtoMessage() {}
 
 func (x *NATStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[104]
+	mi := &file_agent_proto_msgTypes[105]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10418,7 +10496,7 @@ func (x *NATStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use NATStatus.ProtoReflect.Descriptor instead.
 func (*NATStatus) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{104}
+	return file_agent_proto_rawDescGZIP(), []int{105}
 }
 
 func (x *NATStatus) GetId() string {
@@ -10465,7 +10543,7 @@ type BootStatus struct {
 
 func (x *BootStatus) Reset() {
 	*x = BootStatus{}
-	mi := &file_agent_proto_msgTypes[105]
+	mi := &file_agent_proto_msgTypes[106]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10477,7 +10555,7 @@ func (x *BootStatus) String() string {
 func (*BootStatus) ProtoMessage() {}
 
 func (x *BootStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[105]
+	mi := &file_agent_proto_msgTypes[106]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10490,7 +10568,7 @@ func (x *BootStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BootStatus.ProtoReflect.Descriptor instead.
 func (*BootStatus) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{105}
+	return file_agent_proto_rawDescGZIP(), []int{106}
 }
 
 func (x *BootStatus) GetInstanceId() string {
@@ -10637,7 +10715,7 @@ type AttachmentStatus struct {
 
 func (x *AttachmentStatus) Reset() {
 	*x = AttachmentStatus{}
-	mi := &file_agent_proto_msgTypes[106]
+	mi := &file_agent_proto_msgTypes[107]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10649,7 +10727,7 @@ func (x *AttachmentStatus) String() string {
 func (*AttachmentStatus) ProtoMessage() {}
 
 func (x *AttachmentStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[106]
+	mi := &file_agent_proto_msgTypes[107]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10662,7 +10740,7 @@ func (x *AttachmentStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AttachmentStatus.ProtoReflect.Descriptor instead.
 func (*AttachmentStatus) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{106}
+	return file_agent_proto_rawDescGZIP(), []int{107}
 }
 
 func (x *AttachmentStatus) GetId() string {
@@ -10690,7 +10768,7 @@ type Step struct {
 
 func (x *Step) Reset() {
 	*x = Step{}
-	mi := &file_agent_proto_msgTypes[107]
+	mi := &file_agent_proto_msgTypes[108]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10702,7 +10780,7 @@ func (x *Step) String() string {
 func (*Step) ProtoMessage() {}
 
 func (x *Step) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[107]
+	mi := &file_agent_proto_msgTypes[108]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10715,7 +10793,7 @@ func (x *Step) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Step.ProtoReflect.Descriptor instead.
 func (*Step) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{107}
+	return file_agent_proto_rawDescGZIP(), []int{108}
 }
 
 func (x *Step) GetName() string {
@@ -10773,7 +10851,7 @@ type VolumeLabel struct {
 
 func (x *VolumeLabel) Reset() {
 	*x = VolumeLabel{}
-	mi := &file_agent_proto_msgTypes[108]
+	mi := &file_agent_proto_msgTypes[109]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10785,7 +10863,7 @@ func (x *VolumeLabel) String() string {
 func (*VolumeLabel) ProtoMessage() {}
 
 func (x *VolumeLabel) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[108]
+	mi := &file_agent_proto_msgTypes[109]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10798,7 +10876,7 @@ func (x *VolumeLabel) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use VolumeLabel.ProtoReflect.Descriptor instead.
 func (*VolumeLabel) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{108}
+	return file_agent_proto_rawDescGZIP(), []int{109}
 }
 
 func (x *VolumeLabel) GetAccount() string {
@@ -10988,7 +11066,7 @@ type VolumeStatus struct {
 
 func (x *VolumeStatus) Reset() {
 	*x = VolumeStatus{}
-	mi := &file_agent_proto_msgTypes[109]
+	mi := &file_agent_proto_msgTypes[110]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11000,7 +11078,7 @@ func (x *VolumeStatus) String() string {
 func (*VolumeStatus) ProtoMessage() {}
 
 func (x *VolumeStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[109]
+	mi := &file_agent_proto_msgTypes[110]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11013,7 +11091,7 @@ func (x *VolumeStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use VolumeStatus.ProtoReflect.Descriptor instead.
 func (*VolumeStatus) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{109}
+	return file_agent_proto_rawDescGZIP(), []int{110}
 }
 
 func (x *VolumeStatus) GetId() string {
@@ -11121,7 +11199,7 @@ type SnapshotStatus struct {
 
 func (x *SnapshotStatus) Reset() {
 	*x = SnapshotStatus{}
-	mi := &file_agent_proto_msgTypes[110]
+	mi := &file_agent_proto_msgTypes[111]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11133,7 +11211,7 @@ func (x *SnapshotStatus) String() string {
 func (*SnapshotStatus) ProtoMessage() {}
 
 func (x *SnapshotStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[110]
+	mi := &file_agent_proto_msgTypes[111]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11146,7 +11224,7 @@ func (x *SnapshotStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SnapshotStatus.ProtoReflect.Descriptor instead.
 func (*SnapshotStatus) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{110}
+	return file_agent_proto_rawDescGZIP(), []int{111}
 }
 
 func (x *SnapshotStatus) GetId() string {
@@ -11323,7 +11401,7 @@ type Command struct {
 
 func (x *Command) Reset() {
 	*x = Command{}
-	mi := &file_agent_proto_msgTypes[111]
+	mi := &file_agent_proto_msgTypes[112]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11335,7 +11413,7 @@ func (x *Command) String() string {
 func (*Command) ProtoMessage() {}
 
 func (x *Command) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[111]
+	mi := &file_agent_proto_msgTypes[112]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11348,7 +11426,7 @@ func (x *Command) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Command.ProtoReflect.Descriptor instead.
 func (*Command) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{111}
+	return file_agent_proto_rawDescGZIP(), []int{112}
 }
 
 func (x *Command) GetId() uint64 {
@@ -11909,7 +11987,7 @@ type ReadFiles struct {
 
 func (x *ReadFiles) Reset() {
 	*x = ReadFiles{}
-	mi := &file_agent_proto_msgTypes[112]
+	mi := &file_agent_proto_msgTypes[113]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11921,7 +11999,7 @@ func (x *ReadFiles) String() string {
 func (*ReadFiles) ProtoMessage() {}
 
 func (x *ReadFiles) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[112]
+	mi := &file_agent_proto_msgTypes[113]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11934,7 +12012,7 @@ func (x *ReadFiles) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReadFiles.ProtoReflect.Descriptor instead.
 func (*ReadFiles) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{112}
+	return file_agent_proto_rawDescGZIP(), []int{113}
 }
 
 func (x *ReadFiles) GetTunnel() string {
@@ -11986,7 +12064,7 @@ type GuestListing struct {
 
 func (x *GuestListing) Reset() {
 	*x = GuestListing{}
-	mi := &file_agent_proto_msgTypes[113]
+	mi := &file_agent_proto_msgTypes[114]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11998,7 +12076,7 @@ func (x *GuestListing) String() string {
 func (*GuestListing) ProtoMessage() {}
 
 func (x *GuestListing) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[113]
+	mi := &file_agent_proto_msgTypes[114]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12011,7 +12089,7 @@ func (x *GuestListing) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GuestListing.ProtoReflect.Descriptor instead.
 func (*GuestListing) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{113}
+	return file_agent_proto_rawDescGZIP(), []int{114}
 }
 
 func (x *GuestListing) GetPath() []byte {
@@ -12061,7 +12139,7 @@ type GuestFile struct {
 
 func (x *GuestFile) Reset() {
 	*x = GuestFile{}
-	mi := &file_agent_proto_msgTypes[114]
+	mi := &file_agent_proto_msgTypes[115]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12073,7 +12151,7 @@ func (x *GuestFile) String() string {
 func (*GuestFile) ProtoMessage() {}
 
 func (x *GuestFile) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[114]
+	mi := &file_agent_proto_msgTypes[115]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12086,7 +12164,7 @@ func (x *GuestFile) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GuestFile.ProtoReflect.Descriptor instead.
 func (*GuestFile) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{114}
+	return file_agent_proto_rawDescGZIP(), []int{115}
 }
 
 func (x *GuestFile) GetName() []byte {
@@ -12128,7 +12206,7 @@ type GuestFilesystem struct {
 
 func (x *GuestFilesystem) Reset() {
 	*x = GuestFilesystem{}
-	mi := &file_agent_proto_msgTypes[115]
+	mi := &file_agent_proto_msgTypes[116]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12140,7 +12218,7 @@ func (x *GuestFilesystem) String() string {
 func (*GuestFilesystem) ProtoMessage() {}
 
 func (x *GuestFilesystem) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[115]
+	mi := &file_agent_proto_msgTypes[116]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12153,7 +12231,7 @@ func (x *GuestFilesystem) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GuestFilesystem.ProtoReflect.Descriptor instead.
 func (*GuestFilesystem) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{115}
+	return file_agent_proto_rawDescGZIP(), []int{116}
 }
 
 func (x *GuestFilesystem) GetDevice() string {
@@ -12187,7 +12265,7 @@ type ReadTPM struct {
 
 func (x *ReadTPM) Reset() {
 	*x = ReadTPM{}
-	mi := &file_agent_proto_msgTypes[116]
+	mi := &file_agent_proto_msgTypes[117]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12199,7 +12277,7 @@ func (x *ReadTPM) String() string {
 func (*ReadTPM) ProtoMessage() {}
 
 func (x *ReadTPM) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[116]
+	mi := &file_agent_proto_msgTypes[117]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12212,7 +12290,7 @@ func (x *ReadTPM) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReadTPM.ProtoReflect.Descriptor instead.
 func (*ReadTPM) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{116}
+	return file_agent_proto_rawDescGZIP(), []int{117}
 }
 
 func (x *ReadTPM) GetVolumeId() string {
@@ -12236,7 +12314,7 @@ type GuestExec struct {
 
 func (x *GuestExec) Reset() {
 	*x = GuestExec{}
-	mi := &file_agent_proto_msgTypes[117]
+	mi := &file_agent_proto_msgTypes[118]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12248,7 +12326,7 @@ func (x *GuestExec) String() string {
 func (*GuestExec) ProtoMessage() {}
 
 func (x *GuestExec) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[117]
+	mi := &file_agent_proto_msgTypes[118]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12261,7 +12339,7 @@ func (x *GuestExec) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GuestExec.ProtoReflect.Descriptor instead.
 func (*GuestExec) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{117}
+	return file_agent_proto_rawDescGZIP(), []int{118}
 }
 
 func (x *GuestExec) GetInstanceId() string {
@@ -12297,7 +12375,7 @@ type OpenGuestStream struct {
 
 func (x *OpenGuestStream) Reset() {
 	*x = OpenGuestStream{}
-	mi := &file_agent_proto_msgTypes[118]
+	mi := &file_agent_proto_msgTypes[119]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12309,7 +12387,7 @@ func (x *OpenGuestStream) String() string {
 func (*OpenGuestStream) ProtoMessage() {}
 
 func (x *OpenGuestStream) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[118]
+	mi := &file_agent_proto_msgTypes[119]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12322,7 +12400,7 @@ func (x *OpenGuestStream) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OpenGuestStream.ProtoReflect.Descriptor instead.
 func (*OpenGuestStream) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{118}
+	return file_agent_proto_rawDescGZIP(), []int{119}
 }
 
 func (x *OpenGuestStream) GetExec() *GuestExec {
@@ -12349,7 +12427,7 @@ type Screenshot struct {
 
 func (x *Screenshot) Reset() {
 	*x = Screenshot{}
-	mi := &file_agent_proto_msgTypes[119]
+	mi := &file_agent_proto_msgTypes[120]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12361,7 +12439,7 @@ func (x *Screenshot) String() string {
 func (*Screenshot) ProtoMessage() {}
 
 func (x *Screenshot) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[119]
+	mi := &file_agent_proto_msgTypes[120]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12374,7 +12452,7 @@ func (x *Screenshot) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Screenshot.ProtoReflect.Descriptor instead.
 func (*Screenshot) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{119}
+	return file_agent_proto_rawDescGZIP(), []int{120}
 }
 
 func (x *Screenshot) GetInstanceId() string {
@@ -12393,7 +12471,7 @@ type Diagnose struct {
 
 func (x *Diagnose) Reset() {
 	*x = Diagnose{}
-	mi := &file_agent_proto_msgTypes[120]
+	mi := &file_agent_proto_msgTypes[121]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12405,7 +12483,7 @@ func (x *Diagnose) String() string {
 func (*Diagnose) ProtoMessage() {}
 
 func (x *Diagnose) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[120]
+	mi := &file_agent_proto_msgTypes[121]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12418,7 +12496,7 @@ func (x *Diagnose) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Diagnose.ProtoReflect.Descriptor instead.
 func (*Diagnose) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{120}
+	return file_agent_proto_rawDescGZIP(), []int{121}
 }
 
 // Survey asks for the host's models, and for what its kernel has logged in the last period. The reply's data is a HostSurvey.
@@ -12432,7 +12510,7 @@ type Survey struct {
 
 func (x *Survey) Reset() {
 	*x = Survey{}
-	mi := &file_agent_proto_msgTypes[121]
+	mi := &file_agent_proto_msgTypes[122]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12444,7 +12522,7 @@ func (x *Survey) String() string {
 func (*Survey) ProtoMessage() {}
 
 func (x *Survey) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[121]
+	mi := &file_agent_proto_msgTypes[122]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12457,7 +12535,7 @@ func (x *Survey) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Survey.ProtoReflect.Descriptor instead.
 func (*Survey) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{121}
+	return file_agent_proto_rawDescGZIP(), []int{122}
 }
 
 func (x *Survey) GetPeriodMs() int64 {
@@ -12494,7 +12572,7 @@ type HostSurvey struct {
 
 func (x *HostSurvey) Reset() {
 	*x = HostSurvey{}
-	mi := &file_agent_proto_msgTypes[122]
+	mi := &file_agent_proto_msgTypes[123]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12506,7 +12584,7 @@ func (x *HostSurvey) String() string {
 func (*HostSurvey) ProtoMessage() {}
 
 func (x *HostSurvey) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[122]
+	mi := &file_agent_proto_msgTypes[123]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12519,7 +12597,7 @@ func (x *HostSurvey) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HostSurvey.ProtoReflect.Descriptor instead.
 func (*HostSurvey) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{122}
+	return file_agent_proto_rawDescGZIP(), []int{123}
 }
 
 func (x *HostSurvey) GetDenials() []string {
@@ -12610,7 +12688,7 @@ type ReadLoad struct {
 
 func (x *ReadLoad) Reset() {
 	*x = ReadLoad{}
-	mi := &file_agent_proto_msgTypes[123]
+	mi := &file_agent_proto_msgTypes[124]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12622,7 +12700,7 @@ func (x *ReadLoad) String() string {
 func (*ReadLoad) ProtoMessage() {}
 
 func (x *ReadLoad) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[123]
+	mi := &file_agent_proto_msgTypes[124]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12635,7 +12713,7 @@ func (x *ReadLoad) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReadLoad.ProtoReflect.Descriptor instead.
 func (*ReadLoad) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{123}
+	return file_agent_proto_rawDescGZIP(), []int{124}
 }
 
 func (x *ReadLoad) GetPeriodMs() int64 {
@@ -12658,7 +12736,7 @@ type HostLoad struct {
 
 func (x *HostLoad) Reset() {
 	*x = HostLoad{}
-	mi := &file_agent_proto_msgTypes[124]
+	mi := &file_agent_proto_msgTypes[125]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12670,7 +12748,7 @@ func (x *HostLoad) String() string {
 func (*HostLoad) ProtoMessage() {}
 
 func (x *HostLoad) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[124]
+	mi := &file_agent_proto_msgTypes[125]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12683,7 +12761,7 @@ func (x *HostLoad) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HostLoad.ProtoReflect.Descriptor instead.
 func (*HostLoad) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{124}
+	return file_agent_proto_rawDescGZIP(), []int{125}
 }
 
 func (x *HostLoad) GetCpus() int32 {
@@ -12724,7 +12802,7 @@ type ReadVariables struct {
 
 func (x *ReadVariables) Reset() {
 	*x = ReadVariables{}
-	mi := &file_agent_proto_msgTypes[125]
+	mi := &file_agent_proto_msgTypes[126]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12736,7 +12814,7 @@ func (x *ReadVariables) String() string {
 func (*ReadVariables) ProtoMessage() {}
 
 func (x *ReadVariables) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[125]
+	mi := &file_agent_proto_msgTypes[126]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12749,7 +12827,7 @@ func (x *ReadVariables) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReadVariables.ProtoReflect.Descriptor instead.
 func (*ReadVariables) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{125}
+	return file_agent_proto_rawDescGZIP(), []int{126}
 }
 
 func (x *ReadVariables) GetInstanceId() string {
@@ -12777,7 +12855,7 @@ type UseRepository struct {
 
 func (x *UseRepository) Reset() {
 	*x = UseRepository{}
-	mi := &file_agent_proto_msgTypes[126]
+	mi := &file_agent_proto_msgTypes[127]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12789,7 +12867,7 @@ func (x *UseRepository) String() string {
 func (*UseRepository) ProtoMessage() {}
 
 func (x *UseRepository) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[126]
+	mi := &file_agent_proto_msgTypes[127]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12802,7 +12880,7 @@ func (x *UseRepository) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use UseRepository.ProtoReflect.Descriptor instead.
 func (*UseRepository) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{126}
+	return file_agent_proto_rawDescGZIP(), []int{127}
 }
 
 func (x *UseRepository) GetPlace() string {
@@ -12858,7 +12936,7 @@ type RepositoryUsed struct {
 
 func (x *RepositoryUsed) Reset() {
 	*x = RepositoryUsed{}
-	mi := &file_agent_proto_msgTypes[127]
+	mi := &file_agent_proto_msgTypes[128]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12870,7 +12948,7 @@ func (x *RepositoryUsed) String() string {
 func (*RepositoryUsed) ProtoMessage() {}
 
 func (x *RepositoryUsed) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[127]
+	mi := &file_agent_proto_msgTypes[128]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12883,7 +12961,7 @@ func (x *RepositoryUsed) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryUsed.ProtoReflect.Descriptor instead.
 func (*RepositoryUsed) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{127}
+	return file_agent_proto_rawDescGZIP(), []int{128}
 }
 
 func (x *RepositoryUsed) GetCopied() []string {
@@ -12919,7 +12997,7 @@ type FolderDisk struct {
 
 func (x *FolderDisk) Reset() {
 	*x = FolderDisk{}
-	mi := &file_agent_proto_msgTypes[128]
+	mi := &file_agent_proto_msgTypes[129]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12931,7 +13009,7 @@ func (x *FolderDisk) String() string {
 func (*FolderDisk) ProtoMessage() {}
 
 func (x *FolderDisk) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[128]
+	mi := &file_agent_proto_msgTypes[129]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12944,7 +13022,7 @@ func (x *FolderDisk) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use FolderDisk.ProtoReflect.Descriptor instead.
 func (*FolderDisk) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{128}
+	return file_agent_proto_rawDescGZIP(), []int{129}
 }
 
 func (x *FolderDisk) GetLocal() bool {
@@ -12996,7 +13074,7 @@ type RepositoryCall struct {
 
 func (x *RepositoryCall) Reset() {
 	*x = RepositoryCall{}
-	mi := &file_agent_proto_msgTypes[129]
+	mi := &file_agent_proto_msgTypes[130]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13008,7 +13086,7 @@ func (x *RepositoryCall) String() string {
 func (*RepositoryCall) ProtoMessage() {}
 
 func (x *RepositoryCall) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[129]
+	mi := &file_agent_proto_msgTypes[130]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13021,7 +13099,7 @@ func (x *RepositoryCall) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryCall.ProtoReflect.Descriptor instead.
 func (*RepositoryCall) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{129}
+	return file_agent_proto_rawDescGZIP(), []int{130}
 }
 
 func (x *RepositoryCall) GetPlace() string {
@@ -13262,7 +13340,7 @@ type RepositoryResult struct {
 
 func (x *RepositoryResult) Reset() {
 	*x = RepositoryResult{}
-	mi := &file_agent_proto_msgTypes[130]
+	mi := &file_agent_proto_msgTypes[131]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13274,7 +13352,7 @@ func (x *RepositoryResult) String() string {
 func (*RepositoryResult) ProtoMessage() {}
 
 func (x *RepositoryResult) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[130]
+	mi := &file_agent_proto_msgTypes[131]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13287,7 +13365,7 @@ func (x *RepositoryResult) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryResult.ProtoReflect.Descriptor instead.
 func (*RepositoryResult) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{130}
+	return file_agent_proto_rawDescGZIP(), []int{131}
 }
 
 func (x *RepositoryResult) GetId() string {
@@ -13364,7 +13442,7 @@ type SetAside struct {
 
 func (x *SetAside) Reset() {
 	*x = SetAside{}
-	mi := &file_agent_proto_msgTypes[131]
+	mi := &file_agent_proto_msgTypes[132]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13376,7 +13454,7 @@ func (x *SetAside) String() string {
 func (*SetAside) ProtoMessage() {}
 
 func (x *SetAside) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[131]
+	mi := &file_agent_proto_msgTypes[132]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13389,7 +13467,7 @@ func (x *SetAside) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SetAside.ProtoReflect.Descriptor instead.
 func (*SetAside) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{131}
+	return file_agent_proto_rawDescGZIP(), []int{132}
 }
 
 func (x *SetAside) GetVolumes() []string {
@@ -13410,7 +13488,7 @@ type MoveRepository struct {
 
 func (x *MoveRepository) Reset() {
 	*x = MoveRepository{}
-	mi := &file_agent_proto_msgTypes[132]
+	mi := &file_agent_proto_msgTypes[133]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13422,7 +13500,7 @@ func (x *MoveRepository) String() string {
 func (*MoveRepository) ProtoMessage() {}
 
 func (x *MoveRepository) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[132]
+	mi := &file_agent_proto_msgTypes[133]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13435,7 +13513,7 @@ func (x *MoveRepository) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MoveRepository.ProtoReflect.Descriptor instead.
 func (*MoveRepository) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{132}
+	return file_agent_proto_rawDescGZIP(), []int{133}
 }
 
 func (x *MoveRepository) GetPlace() string {
@@ -13458,7 +13536,7 @@ type KeepState struct {
 
 func (x *KeepState) Reset() {
 	*x = KeepState{}
-	mi := &file_agent_proto_msgTypes[133]
+	mi := &file_agent_proto_msgTypes[134]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13470,7 +13548,7 @@ func (x *KeepState) String() string {
 func (*KeepState) ProtoMessage() {}
 
 func (x *KeepState) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[133]
+	mi := &file_agent_proto_msgTypes[134]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13483,7 +13561,7 @@ func (x *KeepState) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use KeepState.ProtoReflect.Descriptor instead.
 func (*KeepState) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{133}
+	return file_agent_proto_rawDescGZIP(), []int{134}
 }
 
 func (x *KeepState) GetName() string {
@@ -13528,7 +13606,7 @@ type VerifySnapshot struct {
 
 func (x *VerifySnapshot) Reset() {
 	*x = VerifySnapshot{}
-	mi := &file_agent_proto_msgTypes[134]
+	mi := &file_agent_proto_msgTypes[135]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13540,7 +13618,7 @@ func (x *VerifySnapshot) String() string {
 func (*VerifySnapshot) ProtoMessage() {}
 
 func (x *VerifySnapshot) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[134]
+	mi := &file_agent_proto_msgTypes[135]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13553,7 +13631,7 @@ func (x *VerifySnapshot) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use VerifySnapshot.ProtoReflect.Descriptor instead.
 func (*VerifySnapshot) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{134}
+	return file_agent_proto_rawDescGZIP(), []int{135}
 }
 
 func (x *VerifySnapshot) GetSnapshot() string {
@@ -13600,7 +13678,7 @@ type ListBlocks struct {
 
 func (x *ListBlocks) Reset() {
 	*x = ListBlocks{}
-	mi := &file_agent_proto_msgTypes[135]
+	mi := &file_agent_proto_msgTypes[136]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13612,7 +13690,7 @@ func (x *ListBlocks) String() string {
 func (*ListBlocks) ProtoMessage() {}
 
 func (x *ListBlocks) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[135]
+	mi := &file_agent_proto_msgTypes[136]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13625,7 +13703,7 @@ func (x *ListBlocks) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListBlocks.ProtoReflect.Descriptor instead.
 func (*ListBlocks) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{135}
+	return file_agent_proto_rawDescGZIP(), []int{136}
 }
 
 func (x *ListBlocks) GetSnapshot() string {
@@ -13681,7 +13759,7 @@ type BlockList struct {
 
 func (x *BlockList) Reset() {
 	*x = BlockList{}
-	mi := &file_agent_proto_msgTypes[136]
+	mi := &file_agent_proto_msgTypes[137]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13693,7 +13771,7 @@ func (x *BlockList) String() string {
 func (*BlockList) ProtoMessage() {}
 
 func (x *BlockList) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[136]
+	mi := &file_agent_proto_msgTypes[137]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13706,7 +13784,7 @@ func (x *BlockList) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BlockList.ProtoReflect.Descriptor instead.
 func (*BlockList) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{136}
+	return file_agent_proto_rawDescGZIP(), []int{137}
 }
 
 func (x *BlockList) GetIndexes() []int64 {
@@ -13742,7 +13820,7 @@ type GetBlock struct {
 
 func (x *GetBlock) Reset() {
 	*x = GetBlock{}
-	mi := &file_agent_proto_msgTypes[137]
+	mi := &file_agent_proto_msgTypes[138]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13754,7 +13832,7 @@ func (x *GetBlock) String() string {
 func (*GetBlock) ProtoMessage() {}
 
 func (x *GetBlock) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[137]
+	mi := &file_agent_proto_msgTypes[138]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13767,7 +13845,7 @@ func (x *GetBlock) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GetBlock.ProtoReflect.Descriptor instead.
 func (*GetBlock) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{137}
+	return file_agent_proto_rawDescGZIP(), []int{138}
 }
 
 func (x *GetBlock) GetSnapshot() string {
@@ -13805,7 +13883,7 @@ type PutBlock struct {
 
 func (x *PutBlock) Reset() {
 	*x = PutBlock{}
-	mi := &file_agent_proto_msgTypes[138]
+	mi := &file_agent_proto_msgTypes[139]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13817,7 +13895,7 @@ func (x *PutBlock) String() string {
 func (*PutBlock) ProtoMessage() {}
 
 func (x *PutBlock) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[138]
+	mi := &file_agent_proto_msgTypes[139]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13830,7 +13908,7 @@ func (x *PutBlock) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PutBlock.ProtoReflect.Descriptor instead.
 func (*PutBlock) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{138}
+	return file_agent_proto_rawDescGZIP(), []int{139}
 }
 
 func (x *PutBlock) GetSnapshot() string {
@@ -13879,7 +13957,7 @@ type EndKept struct {
 
 func (x *EndKept) Reset() {
 	*x = EndKept{}
-	mi := &file_agent_proto_msgTypes[139]
+	mi := &file_agent_proto_msgTypes[140]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13891,7 +13969,7 @@ func (x *EndKept) String() string {
 func (*EndKept) ProtoMessage() {}
 
 func (x *EndKept) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[139]
+	mi := &file_agent_proto_msgTypes[140]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13904,7 +13982,7 @@ func (x *EndKept) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use EndKept.ProtoReflect.Descriptor instead.
 func (*EndKept) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{139}
+	return file_agent_proto_rawDescGZIP(), []int{140}
 }
 
 func (x *EndKept) GetInstanceId() string {
@@ -13931,7 +14009,7 @@ type ConsoleOutput struct {
 
 func (x *ConsoleOutput) Reset() {
 	*x = ConsoleOutput{}
-	mi := &file_agent_proto_msgTypes[140]
+	mi := &file_agent_proto_msgTypes[141]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13943,7 +14021,7 @@ func (x *ConsoleOutput) String() string {
 func (*ConsoleOutput) ProtoMessage() {}
 
 func (x *ConsoleOutput) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[140]
+	mi := &file_agent_proto_msgTypes[141]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13956,7 +14034,7 @@ func (x *ConsoleOutput) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ConsoleOutput.ProtoReflect.Descriptor instead.
 func (*ConsoleOutput) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{140}
+	return file_agent_proto_rawDescGZIP(), []int{141}
 }
 
 func (x *ConsoleOutput) GetInstanceId() string {
@@ -13983,7 +14061,7 @@ type OpenConsole struct {
 
 func (x *OpenConsole) Reset() {
 	*x = OpenConsole{}
-	mi := &file_agent_proto_msgTypes[141]
+	mi := &file_agent_proto_msgTypes[142]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13995,7 +14073,7 @@ func (x *OpenConsole) String() string {
 func (*OpenConsole) ProtoMessage() {}
 
 func (x *OpenConsole) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[141]
+	mi := &file_agent_proto_msgTypes[142]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14008,7 +14086,7 @@ func (x *OpenConsole) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OpenConsole.ProtoReflect.Descriptor instead.
 func (*OpenConsole) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{141}
+	return file_agent_proto_rawDescGZIP(), []int{142}
 }
 
 func (x *OpenConsole) GetInstanceId() string {
@@ -14036,7 +14114,7 @@ type OpenScreen struct {
 
 func (x *OpenScreen) Reset() {
 	*x = OpenScreen{}
-	mi := &file_agent_proto_msgTypes[142]
+	mi := &file_agent_proto_msgTypes[143]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14048,7 +14126,7 @@ func (x *OpenScreen) String() string {
 func (*OpenScreen) ProtoMessage() {}
 
 func (x *OpenScreen) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[142]
+	mi := &file_agent_proto_msgTypes[143]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14061,7 +14139,7 @@ func (x *OpenScreen) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OpenScreen.ProtoReflect.Descriptor instead.
 func (*OpenScreen) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{142}
+	return file_agent_proto_rawDescGZIP(), []int{143}
 }
 
 func (x *OpenScreen) GetInstanceId() string {
@@ -14091,7 +14169,7 @@ type OpenTunnel struct {
 
 func (x *OpenTunnel) Reset() {
 	*x = OpenTunnel{}
-	mi := &file_agent_proto_msgTypes[143]
+	mi := &file_agent_proto_msgTypes[144]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14103,7 +14181,7 @@ func (x *OpenTunnel) String() string {
 func (*OpenTunnel) ProtoMessage() {}
 
 func (x *OpenTunnel) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[143]
+	mi := &file_agent_proto_msgTypes[144]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14116,7 +14194,7 @@ func (x *OpenTunnel) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OpenTunnel.ProtoReflect.Descriptor instead.
 func (*OpenTunnel) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{143}
+	return file_agent_proto_rawDescGZIP(), []int{144}
 }
 
 func (x *OpenTunnel) GetTunnel() string {
@@ -14156,7 +14234,7 @@ type ExplainBoot struct {
 
 func (x *ExplainBoot) Reset() {
 	*x = ExplainBoot{}
-	mi := &file_agent_proto_msgTypes[144]
+	mi := &file_agent_proto_msgTypes[145]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14168,7 +14246,7 @@ func (x *ExplainBoot) String() string {
 func (*ExplainBoot) ProtoMessage() {}
 
 func (x *ExplainBoot) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[144]
+	mi := &file_agent_proto_msgTypes[145]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14181,7 +14259,7 @@ func (x *ExplainBoot) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ExplainBoot.ProtoReflect.Descriptor instead.
 func (*ExplainBoot) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{144}
+	return file_agent_proto_rawDescGZIP(), []int{145}
 }
 
 func (x *ExplainBoot) GetInstanceId() string {
@@ -14208,7 +14286,7 @@ type Probe struct {
 
 func (x *Probe) Reset() {
 	*x = Probe{}
-	mi := &file_agent_proto_msgTypes[145]
+	mi := &file_agent_proto_msgTypes[146]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14220,7 +14298,7 @@ func (x *Probe) String() string {
 func (*Probe) ProtoMessage() {}
 
 func (x *Probe) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[145]
+	mi := &file_agent_proto_msgTypes[146]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14233,7 +14311,7 @@ func (x *Probe) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Probe.ProtoReflect.Descriptor instead.
 func (*Probe) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{145}
+	return file_agent_proto_rawDescGZIP(), []int{146}
 }
 
 func (x *Probe) GetVpcId() string {
@@ -14307,7 +14385,7 @@ type ProbeResult struct {
 
 func (x *ProbeResult) Reset() {
 	*x = ProbeResult{}
-	mi := &file_agent_proto_msgTypes[146]
+	mi := &file_agent_proto_msgTypes[147]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14319,7 +14397,7 @@ func (x *ProbeResult) String() string {
 func (*ProbeResult) ProtoMessage() {}
 
 func (x *ProbeResult) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[146]
+	mi := &file_agent_proto_msgTypes[147]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14332,7 +14410,7 @@ func (x *ProbeResult) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ProbeResult.ProtoReflect.Descriptor instead.
 func (*ProbeResult) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{146}
+	return file_agent_proto_rawDescGZIP(), []int{147}
 }
 
 func (x *ProbeResult) GetSourcePort() int32 {
@@ -14390,7 +14468,7 @@ type Counter struct {
 
 func (x *Counter) Reset() {
 	*x = Counter{}
-	mi := &file_agent_proto_msgTypes[147]
+	mi := &file_agent_proto_msgTypes[148]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14402,7 +14480,7 @@ func (x *Counter) String() string {
 func (*Counter) ProtoMessage() {}
 
 func (x *Counter) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[147]
+	mi := &file_agent_proto_msgTypes[148]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14415,7 +14493,7 @@ func (x *Counter) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Counter.ProtoReflect.Descriptor instead.
 func (*Counter) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{147}
+	return file_agent_proto_rawDescGZIP(), []int{148}
 }
 
 func (x *Counter) GetVpcId() string {
@@ -14457,7 +14535,7 @@ type Watch struct {
 
 func (x *Watch) Reset() {
 	*x = Watch{}
-	mi := &file_agent_proto_msgTypes[148]
+	mi := &file_agent_proto_msgTypes[149]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14469,7 +14547,7 @@ func (x *Watch) String() string {
 func (*Watch) ProtoMessage() {}
 
 func (x *Watch) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[148]
+	mi := &file_agent_proto_msgTypes[149]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14482,7 +14560,7 @@ func (x *Watch) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Watch.ProtoReflect.Descriptor instead.
 func (*Watch) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{148}
+	return file_agent_proto_rawDescGZIP(), []int{149}
 }
 
 func (x *Watch) GetName() string {
@@ -14545,7 +14623,7 @@ type EndWatch struct {
 
 func (x *EndWatch) Reset() {
 	*x = EndWatch{}
-	mi := &file_agent_proto_msgTypes[149]
+	mi := &file_agent_proto_msgTypes[150]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14557,7 +14635,7 @@ func (x *EndWatch) String() string {
 func (*EndWatch) ProtoMessage() {}
 
 func (x *EndWatch) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[149]
+	mi := &file_agent_proto_msgTypes[150]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14570,7 +14648,7 @@ func (x *EndWatch) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use EndWatch.ProtoReflect.Descriptor instead.
 func (*EndWatch) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{149}
+	return file_agent_proto_rawDescGZIP(), []int{150}
 }
 
 func (x *EndWatch) GetName() string {
@@ -14603,7 +14681,7 @@ type WatchResult struct {
 
 func (x *WatchResult) Reset() {
 	*x = WatchResult{}
-	mi := &file_agent_proto_msgTypes[150]
+	mi := &file_agent_proto_msgTypes[151]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14615,7 +14693,7 @@ func (x *WatchResult) String() string {
 func (*WatchResult) ProtoMessage() {}
 
 func (x *WatchResult) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[150]
+	mi := &file_agent_proto_msgTypes[151]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14628,7 +14706,7 @@ func (x *WatchResult) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use WatchResult.ProtoReflect.Descriptor instead.
 func (*WatchResult) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{150}
+	return file_agent_proto_rawDescGZIP(), []int{151}
 }
 
 func (x *WatchResult) GetArrived() string {
@@ -14693,7 +14771,7 @@ type Sighting struct {
 
 func (x *Sighting) Reset() {
 	*x = Sighting{}
-	mi := &file_agent_proto_msgTypes[151]
+	mi := &file_agent_proto_msgTypes[152]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14705,7 +14783,7 @@ func (x *Sighting) String() string {
 func (*Sighting) ProtoMessage() {}
 
 func (x *Sighting) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[151]
+	mi := &file_agent_proto_msgTypes[152]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14718,7 +14796,7 @@ func (x *Sighting) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Sighting.ProtoReflect.Descriptor instead.
 func (*Sighting) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{151}
+	return file_agent_proto_rawDescGZIP(), []int{152}
 }
 
 func (x *Sighting) GetLink() string {
@@ -14762,7 +14840,7 @@ type Reply struct {
 
 func (x *Reply) Reset() {
 	*x = Reply{}
-	mi := &file_agent_proto_msgTypes[152]
+	mi := &file_agent_proto_msgTypes[153]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14774,7 +14852,7 @@ func (x *Reply) String() string {
 func (*Reply) ProtoMessage() {}
 
 func (x *Reply) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[152]
+	mi := &file_agent_proto_msgTypes[153]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14787,7 +14865,7 @@ func (x *Reply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Reply.ProtoReflect.Descriptor instead.
 func (*Reply) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{152}
+	return file_agent_proto_rawDescGZIP(), []int{153}
 }
 
 func (x *Reply) GetId() uint64 {
@@ -14838,7 +14916,7 @@ type Chunk struct {
 
 func (x *Chunk) Reset() {
 	*x = Chunk{}
-	mi := &file_agent_proto_msgTypes[153]
+	mi := &file_agent_proto_msgTypes[154]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14850,7 +14928,7 @@ func (x *Chunk) String() string {
 func (*Chunk) ProtoMessage() {}
 
 func (x *Chunk) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[153]
+	mi := &file_agent_proto_msgTypes[154]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14863,7 +14941,7 @@ func (x *Chunk) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Chunk.ProtoReflect.Descriptor instead.
 func (*Chunk) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{153}
+	return file_agent_proto_rawDescGZIP(), []int{154}
 }
 
 func (x *Chunk) GetTunnel() string {
@@ -14915,7 +14993,7 @@ type Visitor struct {
 
 func (x *Visitor) Reset() {
 	*x = Visitor{}
-	mi := &file_agent_proto_msgTypes[154]
+	mi := &file_agent_proto_msgTypes[155]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14927,7 +15005,7 @@ func (x *Visitor) String() string {
 func (*Visitor) ProtoMessage() {}
 
 func (x *Visitor) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[154]
+	mi := &file_agent_proto_msgTypes[155]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14940,7 +15018,7 @@ func (x *Visitor) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Visitor.ProtoReflect.Descriptor instead.
 func (*Visitor) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{154}
+	return file_agent_proto_rawDescGZIP(), []int{155}
 }
 
 func (x *Visitor) GetEndpointNode() string {
@@ -14979,7 +15057,7 @@ type TrustRequest struct {
 
 func (x *TrustRequest) Reset() {
 	*x = TrustRequest{}
-	mi := &file_agent_proto_msgTypes[155]
+	mi := &file_agent_proto_msgTypes[156]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14991,7 +15069,7 @@ func (x *TrustRequest) String() string {
 func (*TrustRequest) ProtoMessage() {}
 
 func (x *TrustRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[155]
+	mi := &file_agent_proto_msgTypes[156]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15004,7 +15082,7 @@ func (x *TrustRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TrustRequest.ProtoReflect.Descriptor instead.
 func (*TrustRequest) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{155}
+	return file_agent_proto_rawDescGZIP(), []int{156}
 }
 
 type TrustReply struct {
@@ -15016,7 +15094,7 @@ type TrustReply struct {
 
 func (x *TrustReply) Reset() {
 	*x = TrustReply{}
-	mi := &file_agent_proto_msgTypes[156]
+	mi := &file_agent_proto_msgTypes[157]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15028,7 +15106,7 @@ func (x *TrustReply) String() string {
 func (*TrustReply) ProtoMessage() {}
 
 func (x *TrustReply) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[156]
+	mi := &file_agent_proto_msgTypes[157]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15041,7 +15119,7 @@ func (x *TrustReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TrustReply.ProtoReflect.Descriptor instead.
 func (*TrustReply) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{156}
+	return file_agent_proto_rawDescGZIP(), []int{157}
 }
 
 func (x *TrustReply) GetPem() []byte {
@@ -15062,7 +15140,7 @@ type CredentialsRequest struct {
 
 func (x *CredentialsRequest) Reset() {
 	*x = CredentialsRequest{}
-	mi := &file_agent_proto_msgTypes[157]
+	mi := &file_agent_proto_msgTypes[158]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15074,7 +15152,7 @@ func (x *CredentialsRequest) String() string {
 func (*CredentialsRequest) ProtoMessage() {}
 
 func (x *CredentialsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[157]
+	mi := &file_agent_proto_msgTypes[158]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15087,7 +15165,7 @@ func (x *CredentialsRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CredentialsRequest.ProtoReflect.Descriptor instead.
 func (*CredentialsRequest) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{157}
+	return file_agent_proto_rawDescGZIP(), []int{158}
 }
 
 func (x *CredentialsRequest) GetHostId() string {
@@ -15119,7 +15197,7 @@ type RoleCredentials struct {
 
 func (x *RoleCredentials) Reset() {
 	*x = RoleCredentials{}
-	mi := &file_agent_proto_msgTypes[158]
+	mi := &file_agent_proto_msgTypes[159]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15131,7 +15209,7 @@ func (x *RoleCredentials) String() string {
 func (*RoleCredentials) ProtoMessage() {}
 
 func (x *RoleCredentials) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[158]
+	mi := &file_agent_proto_msgTypes[159]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15144,7 +15222,7 @@ func (x *RoleCredentials) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RoleCredentials.ProtoReflect.Descriptor instead.
 func (*RoleCredentials) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{158}
+	return file_agent_proto_rawDescGZIP(), []int{159}
 }
 
 func (x *RoleCredentials) GetRole() string {
@@ -15200,7 +15278,7 @@ type ConnectKeysRequest struct {
 
 func (x *ConnectKeysRequest) Reset() {
 	*x = ConnectKeysRequest{}
-	mi := &file_agent_proto_msgTypes[159]
+	mi := &file_agent_proto_msgTypes[160]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15212,7 +15290,7 @@ func (x *ConnectKeysRequest) String() string {
 func (*ConnectKeysRequest) ProtoMessage() {}
 
 func (x *ConnectKeysRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[159]
+	mi := &file_agent_proto_msgTypes[160]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15225,7 +15303,7 @@ func (x *ConnectKeysRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ConnectKeysRequest.ProtoReflect.Descriptor instead.
 func (*ConnectKeysRequest) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{159}
+	return file_agent_proto_rawDescGZIP(), []int{160}
 }
 
 func (x *ConnectKeysRequest) GetHostId() string {
@@ -15255,7 +15333,7 @@ type ConnectKeysReply struct {
 
 func (x *ConnectKeysReply) Reset() {
 	*x = ConnectKeysReply{}
-	mi := &file_agent_proto_msgTypes[160]
+	mi := &file_agent_proto_msgTypes[161]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15267,7 +15345,7 @@ func (x *ConnectKeysReply) String() string {
 func (*ConnectKeysReply) ProtoMessage() {}
 
 func (x *ConnectKeysReply) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[160]
+	mi := &file_agent_proto_msgTypes[161]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15280,7 +15358,7 @@ func (x *ConnectKeysReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ConnectKeysReply.ProtoReflect.Descriptor instead.
 func (*ConnectKeysReply) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{160}
+	return file_agent_proto_rawDescGZIP(), []int{161}
 }
 
 func (x *ConnectKeysReply) GetKeys() map[string]string {
@@ -15315,7 +15393,7 @@ type CephRequest struct {
 
 func (x *CephRequest) Reset() {
 	*x = CephRequest{}
-	mi := &file_agent_proto_msgTypes[161]
+	mi := &file_agent_proto_msgTypes[162]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15327,7 +15405,7 @@ func (x *CephRequest) String() string {
 func (*CephRequest) ProtoMessage() {}
 
 func (x *CephRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[161]
+	mi := &file_agent_proto_msgTypes[162]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15340,7 +15418,7 @@ func (x *CephRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CephRequest.ProtoReflect.Descriptor instead.
 func (*CephRequest) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{161}
+	return file_agent_proto_rawDescGZIP(), []int{162}
 }
 
 func (x *CephRequest) GetJson() []byte {
@@ -15360,7 +15438,7 @@ type MeterReport struct {
 
 func (x *MeterReport) Reset() {
 	*x = MeterReport{}
-	mi := &file_agent_proto_msgTypes[162]
+	mi := &file_agent_proto_msgTypes[163]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15372,7 +15450,7 @@ func (x *MeterReport) String() string {
 func (*MeterReport) ProtoMessage() {}
 
 func (x *MeterReport) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[162]
+	mi := &file_agent_proto_msgTypes[163]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15385,7 +15463,7 @@ func (x *MeterReport) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MeterReport.ProtoReflect.Descriptor instead.
 func (*MeterReport) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{162}
+	return file_agent_proto_rawDescGZIP(), []int{163}
 }
 
 func (x *MeterReport) GetHostId() string {
@@ -15412,7 +15490,7 @@ type NUMANode_HugePages struct {
 
 func (x *NUMANode_HugePages) Reset() {
 	*x = NUMANode_HugePages{}
-	mi := &file_agent_proto_msgTypes[164]
+	mi := &file_agent_proto_msgTypes[165]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15424,7 +15502,7 @@ func (x *NUMANode_HugePages) String() string {
 func (*NUMANode_HugePages) ProtoMessage() {}
 
 func (x *NUMANode_HugePages) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[164]
+	mi := &file_agent_proto_msgTypes[165]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15473,7 +15551,7 @@ type Balancer_Listener struct {
 
 func (x *Balancer_Listener) Reset() {
 	*x = Balancer_Listener{}
-	mi := &file_agent_proto_msgTypes[168]
+	mi := &file_agent_proto_msgTypes[169]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15485,7 +15563,7 @@ func (x *Balancer_Listener) String() string {
 func (*Balancer_Listener) ProtoMessage() {}
 
 func (x *Balancer_Listener) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[168]
+	mi := &file_agent_proto_msgTypes[169]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15595,7 +15673,7 @@ type Balancer_Route struct {
 
 func (x *Balancer_Route) Reset() {
 	*x = Balancer_Route{}
-	mi := &file_agent_proto_msgTypes[169]
+	mi := &file_agent_proto_msgTypes[170]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15607,7 +15685,7 @@ func (x *Balancer_Route) String() string {
 func (*Balancer_Route) ProtoMessage() {}
 
 func (x *Balancer_Route) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[169]
+	mi := &file_agent_proto_msgTypes[170]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15696,7 +15774,7 @@ type Balancer_Rewrite struct {
 
 func (x *Balancer_Rewrite) Reset() {
 	*x = Balancer_Rewrite{}
-	mi := &file_agent_proto_msgTypes[170]
+	mi := &file_agent_proto_msgTypes[171]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15708,7 +15786,7 @@ func (x *Balancer_Rewrite) String() string {
 func (*Balancer_Rewrite) ProtoMessage() {}
 
 func (x *Balancer_Rewrite) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[170]
+	mi := &file_agent_proto_msgTypes[171]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15750,7 +15828,7 @@ type Balancer_Condition struct {
 
 func (x *Balancer_Condition) Reset() {
 	*x = Balancer_Condition{}
-	mi := &file_agent_proto_msgTypes[171]
+	mi := &file_agent_proto_msgTypes[172]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15762,7 +15840,7 @@ func (x *Balancer_Condition) String() string {
 func (*Balancer_Condition) ProtoMessage() {}
 
 func (x *Balancer_Condition) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[171]
+	mi := &file_agent_proto_msgTypes[172]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15816,7 +15894,7 @@ type Balancer_Share struct {
 
 func (x *Balancer_Share) Reset() {
 	*x = Balancer_Share{}
-	mi := &file_agent_proto_msgTypes[172]
+	mi := &file_agent_proto_msgTypes[173]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15828,7 +15906,7 @@ func (x *Balancer_Share) String() string {
 func (*Balancer_Share) ProtoMessage() {}
 
 func (x *Balancer_Share) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[172]
+	mi := &file_agent_proto_msgTypes[173]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15873,7 +15951,7 @@ type Balancer_TargetGroup struct {
 
 func (x *Balancer_TargetGroup) Reset() {
 	*x = Balancer_TargetGroup{}
-	mi := &file_agent_proto_msgTypes[173]
+	mi := &file_agent_proto_msgTypes[174]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15885,7 +15963,7 @@ func (x *Balancer_TargetGroup) String() string {
 func (*Balancer_TargetGroup) ProtoMessage() {}
 
 func (x *Balancer_TargetGroup) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[173]
+	mi := &file_agent_proto_msgTypes[174]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15966,7 +16044,7 @@ type Balancer_Check struct {
 
 func (x *Balancer_Check) Reset() {
 	*x = Balancer_Check{}
-	mi := &file_agent_proto_msgTypes[174]
+	mi := &file_agent_proto_msgTypes[175]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15978,7 +16056,7 @@ func (x *Balancer_Check) String() string {
 func (*Balancer_Check) ProtoMessage() {}
 
 func (x *Balancer_Check) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[174]
+	mi := &file_agent_proto_msgTypes[175]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16064,7 +16142,7 @@ type Balancer_Target struct {
 
 func (x *Balancer_Target) Reset() {
 	*x = Balancer_Target{}
-	mi := &file_agent_proto_msgTypes[175]
+	mi := &file_agent_proto_msgTypes[176]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -16076,7 +16154,7 @@ func (x *Balancer_Target) String() string {
 func (*Balancer_Target) ProtoMessage() {}
 
 func (x *Balancer_Target) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[175]
+	mi := &file_agent_proto_msgTypes[176]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16145,7 +16223,7 @@ type NodeStatus_Health struct {
 
 func (x *NodeStatus_Health) Reset() {
 	*x = NodeStatus_Health{}
-	mi := &file_agent_proto_msgTypes[179]
+	mi := &file_agent_proto_msgTypes[180]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -16157,7 +16235,7 @@ func (x *NodeStatus_Health) String() string {
 func (*NodeStatus_Health) ProtoMessage() {}
 
 func (x *NodeStatus_Health) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[179]
+	mi := &file_agent_proto_msgTypes[180]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16204,7 +16282,7 @@ type HoldSnapshots_Check struct {
 
 func (x *HoldSnapshots_Check) Reset() {
 	*x = HoldSnapshots_Check{}
-	mi := &file_agent_proto_msgTypes[182]
+	mi := &file_agent_proto_msgTypes[183]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -16216,7 +16294,7 @@ func (x *HoldSnapshots_Check) String() string {
 func (*HoldSnapshots_Check) ProtoMessage() {}
 
 func (x *HoldSnapshots_Check) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[182]
+	mi := &file_agent_proto_msgTypes[183]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16260,7 +16338,7 @@ type Mirror_Session struct {
 
 func (x *Mirror_Session) Reset() {
 	*x = Mirror_Session{}
-	mi := &file_agent_proto_msgTypes[184]
+	mi := &file_agent_proto_msgTypes[185]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -16272,7 +16350,7 @@ func (x *Mirror_Session) String() string {
 func (*Mirror_Session) ProtoMessage() {}
 
 func (x *Mirror_Session) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[184]
+	mi := &file_agent_proto_msgTypes[185]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16285,7 +16363,7 @@ func (x *Mirror_Session) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Mirror_Session.ProtoReflect.Descriptor instead.
 func (*Mirror_Session) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{83, 0}
+	return file_agent_proto_rawDescGZIP(), []int{84, 0}
 }
 
 func (x *Mirror_Session) GetId() string {
@@ -16345,7 +16423,7 @@ type Mirror_Rule struct {
 
 func (x *Mirror_Rule) Reset() {
 	*x = Mirror_Rule{}
-	mi := &file_agent_proto_msgTypes[185]
+	mi := &file_agent_proto_msgTypes[186]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -16357,7 +16435,7 @@ func (x *Mirror_Rule) String() string {
 func (*Mirror_Rule) ProtoMessage() {}
 
 func (x *Mirror_Rule) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[185]
+	mi := &file_agent_proto_msgTypes[186]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16370,7 +16448,7 @@ func (x *Mirror_Rule) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Mirror_Rule.ProtoReflect.Descriptor instead.
 func (*Mirror_Rule) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{83, 1}
+	return file_agent_proto_rawDescGZIP(), []int{84, 1}
 }
 
 func (x *Mirror_Rule) GetEgress() bool {
@@ -16432,7 +16510,7 @@ type Mirror_Ports struct {
 
 func (x *Mirror_Ports) Reset() {
 	*x = Mirror_Ports{}
-	mi := &file_agent_proto_msgTypes[186]
+	mi := &file_agent_proto_msgTypes[187]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -16444,7 +16522,7 @@ func (x *Mirror_Ports) String() string {
 func (*Mirror_Ports) ProtoMessage() {}
 
 func (x *Mirror_Ports) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[186]
+	mi := &file_agent_proto_msgTypes[187]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16457,7 +16535,7 @@ func (x *Mirror_Ports) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Mirror_Ports.ProtoReflect.Descriptor instead.
 func (*Mirror_Ports) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{83, 2}
+	return file_agent_proto_rawDescGZIP(), []int{84, 2}
 }
 
 func (x *Mirror_Ports) GetFrom() int32 {
@@ -16486,7 +16564,7 @@ type Encryption_Peer struct {
 
 func (x *Encryption_Peer) Reset() {
 	*x = Encryption_Peer{}
-	mi := &file_agent_proto_msgTypes[187]
+	mi := &file_agent_proto_msgTypes[188]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -16498,7 +16576,7 @@ func (x *Encryption_Peer) String() string {
 func (*Encryption_Peer) ProtoMessage() {}
 
 func (x *Encryption_Peer) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[187]
+	mi := &file_agent_proto_msgTypes[188]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16511,7 +16589,7 @@ func (x *Encryption_Peer) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Encryption_Peer.ProtoReflect.Descriptor instead.
 func (*Encryption_Peer) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{84, 0}
+	return file_agent_proto_rawDescGZIP(), []int{85, 0}
 }
 
 func (x *Encryption_Peer) GetHostId() string {
@@ -16552,7 +16630,7 @@ type ReadFiles_Snapshot struct {
 
 func (x *ReadFiles_Snapshot) Reset() {
 	*x = ReadFiles_Snapshot{}
-	mi := &file_agent_proto_msgTypes[188]
+	mi := &file_agent_proto_msgTypes[189]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -16564,7 +16642,7 @@ func (x *ReadFiles_Snapshot) String() string {
 func (*ReadFiles_Snapshot) ProtoMessage() {}
 
 func (x *ReadFiles_Snapshot) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[188]
+	mi := &file_agent_proto_msgTypes[189]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16577,7 +16655,7 @@ func (x *ReadFiles_Snapshot) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReadFiles_Snapshot.ProtoReflect.Descriptor instead.
 func (*ReadFiles_Snapshot) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{112, 0}
+	return file_agent_proto_rawDescGZIP(), []int{113, 0}
 }
 
 func (x *ReadFiles_Snapshot) GetId() string {
@@ -16605,7 +16683,7 @@ type HostLoad_Sample struct {
 
 func (x *HostLoad_Sample) Reset() {
 	*x = HostLoad_Sample{}
-	mi := &file_agent_proto_msgTypes[189]
+	mi := &file_agent_proto_msgTypes[190]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -16617,7 +16695,7 @@ func (x *HostLoad_Sample) String() string {
 func (*HostLoad_Sample) ProtoMessage() {}
 
 func (x *HostLoad_Sample) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[189]
+	mi := &file_agent_proto_msgTypes[190]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16630,7 +16708,7 @@ func (x *HostLoad_Sample) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HostLoad_Sample.ProtoReflect.Descriptor instead.
 func (*HostLoad_Sample) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{124, 0}
+	return file_agent_proto_rawDescGZIP(), []int{125, 0}
 }
 
 func (x *HostLoad_Sample) GetLengthMs() int64 {
@@ -16667,7 +16745,7 @@ type HostLoad_Guest struct {
 
 func (x *HostLoad_Guest) Reset() {
 	*x = HostLoad_Guest{}
-	mi := &file_agent_proto_msgTypes[190]
+	mi := &file_agent_proto_msgTypes[191]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -16679,7 +16757,7 @@ func (x *HostLoad_Guest) String() string {
 func (*HostLoad_Guest) ProtoMessage() {}
 
 func (x *HostLoad_Guest) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[190]
+	mi := &file_agent_proto_msgTypes[191]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16692,7 +16770,7 @@ func (x *HostLoad_Guest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HostLoad_Guest.ProtoReflect.Descriptor instead.
 func (*HostLoad_Guest) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{124, 1}
+	return file_agent_proto_rawDescGZIP(), []int{125, 1}
 }
 
 func (x *HostLoad_Guest) GetInstanceId() string {
@@ -16735,7 +16813,7 @@ type RepositoryCall_Blob struct {
 
 func (x *RepositoryCall_Blob) Reset() {
 	*x = RepositoryCall_Blob{}
-	mi := &file_agent_proto_msgTypes[192]
+	mi := &file_agent_proto_msgTypes[193]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -16747,7 +16825,7 @@ func (x *RepositoryCall_Blob) String() string {
 func (*RepositoryCall_Blob) ProtoMessage() {}
 
 func (x *RepositoryCall_Blob) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[192]
+	mi := &file_agent_proto_msgTypes[193]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16760,7 +16838,7 @@ func (x *RepositoryCall_Blob) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryCall_Blob.ProtoReflect.Descriptor instead.
 func (*RepositoryCall_Blob) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{129, 0}
+	return file_agent_proto_rawDescGZIP(), []int{130, 0}
 }
 
 func (x *RepositoryCall_Blob) GetFolder() string {
@@ -16794,7 +16872,7 @@ type RepositoryCall_Blobs struct {
 
 func (x *RepositoryCall_Blobs) Reset() {
 	*x = RepositoryCall_Blobs{}
-	mi := &file_agent_proto_msgTypes[193]
+	mi := &file_agent_proto_msgTypes[194]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -16806,7 +16884,7 @@ func (x *RepositoryCall_Blobs) String() string {
 func (*RepositoryCall_Blobs) ProtoMessage() {}
 
 func (x *RepositoryCall_Blobs) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[193]
+	mi := &file_agent_proto_msgTypes[194]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16819,7 +16897,7 @@ func (x *RepositoryCall_Blobs) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryCall_Blobs.ProtoReflect.Descriptor instead.
 func (*RepositoryCall_Blobs) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{129, 1}
+	return file_agent_proto_rawDescGZIP(), []int{130, 1}
 }
 
 func (x *RepositoryCall_Blobs) GetFolder() string {
@@ -16847,7 +16925,7 @@ type RepositoryCall_Inspect struct {
 
 func (x *RepositoryCall_Inspect) Reset() {
 	*x = RepositoryCall_Inspect{}
-	mi := &file_agent_proto_msgTypes[194]
+	mi := &file_agent_proto_msgTypes[195]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -16859,7 +16937,7 @@ func (x *RepositoryCall_Inspect) String() string {
 func (*RepositoryCall_Inspect) ProtoMessage() {}
 
 func (x *RepositoryCall_Inspect) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[194]
+	mi := &file_agent_proto_msgTypes[195]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16872,7 +16950,7 @@ func (x *RepositoryCall_Inspect) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryCall_Inspect.ProtoReflect.Descriptor instead.
 func (*RepositoryCall_Inspect) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{129, 2}
+	return file_agent_proto_rawDescGZIP(), []int{130, 2}
 }
 
 func (x *RepositoryCall_Inspect) GetCreate() bool {
@@ -16899,7 +16977,7 @@ type RepositoryCall_Claim struct {
 
 func (x *RepositoryCall_Claim) Reset() {
 	*x = RepositoryCall_Claim{}
-	mi := &file_agent_proto_msgTypes[195]
+	mi := &file_agent_proto_msgTypes[196]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -16911,7 +16989,7 @@ func (x *RepositoryCall_Claim) String() string {
 func (*RepositoryCall_Claim) ProtoMessage() {}
 
 func (x *RepositoryCall_Claim) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[195]
+	mi := &file_agent_proto_msgTypes[196]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16924,7 +17002,7 @@ func (x *RepositoryCall_Claim) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryCall_Claim.ProtoReflect.Descriptor instead.
 func (*RepositoryCall_Claim) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{129, 3}
+	return file_agent_proto_rawDescGZIP(), []int{130, 3}
 }
 
 func (x *RepositoryCall_Claim) GetPrevious() string {
@@ -16944,7 +17022,7 @@ type RepositoryCall_PutState struct {
 
 func (x *RepositoryCall_PutState) Reset() {
 	*x = RepositoryCall_PutState{}
-	mi := &file_agent_proto_msgTypes[196]
+	mi := &file_agent_proto_msgTypes[197]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -16956,7 +17034,7 @@ func (x *RepositoryCall_PutState) String() string {
 func (*RepositoryCall_PutState) ProtoMessage() {}
 
 func (x *RepositoryCall_PutState) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[196]
+	mi := &file_agent_proto_msgTypes[197]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16969,7 +17047,7 @@ func (x *RepositoryCall_PutState) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryCall_PutState.ProtoReflect.Descriptor instead.
 func (*RepositoryCall_PutState) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{129, 4}
+	return file_agent_proto_rawDescGZIP(), []int{130, 4}
 }
 
 func (x *RepositoryCall_PutState) GetName() string {
@@ -16996,7 +17074,7 @@ type RepositoryCall_Delete struct {
 
 func (x *RepositoryCall_Delete) Reset() {
 	*x = RepositoryCall_Delete{}
-	mi := &file_agent_proto_msgTypes[197]
+	mi := &file_agent_proto_msgTypes[198]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -17008,7 +17086,7 @@ func (x *RepositoryCall_Delete) String() string {
 func (*RepositoryCall_Delete) ProtoMessage() {}
 
 func (x *RepositoryCall_Delete) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[197]
+	mi := &file_agent_proto_msgTypes[198]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -17021,7 +17099,7 @@ func (x *RepositoryCall_Delete) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryCall_Delete.ProtoReflect.Descriptor instead.
 func (*RepositoryCall_Delete) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{129, 5}
+	return file_agent_proto_rawDescGZIP(), []int{130, 5}
 }
 
 func (x *RepositoryCall_Delete) GetStates() []string {
@@ -17052,7 +17130,7 @@ type RepositoryCall_Check struct {
 
 func (x *RepositoryCall_Check) Reset() {
 	*x = RepositoryCall_Check{}
-	mi := &file_agent_proto_msgTypes[198]
+	mi := &file_agent_proto_msgTypes[199]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -17064,7 +17142,7 @@ func (x *RepositoryCall_Check) String() string {
 func (*RepositoryCall_Check) ProtoMessage() {}
 
 func (x *RepositoryCall_Check) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[198]
+	mi := &file_agent_proto_msgTypes[199]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -17077,7 +17155,7 @@ func (x *RepositoryCall_Check) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryCall_Check.ProtoReflect.Descriptor instead.
 func (*RepositoryCall_Check) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{129, 6}
+	return file_agent_proto_rawDescGZIP(), []int{130, 6}
 }
 
 func (x *RepositoryCall_Check) GetFolder() string {
@@ -17128,7 +17206,7 @@ type RepositoryCall_StoreImage struct {
 
 func (x *RepositoryCall_StoreImage) Reset() {
 	*x = RepositoryCall_StoreImage{}
-	mi := &file_agent_proto_msgTypes[199]
+	mi := &file_agent_proto_msgTypes[200]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -17140,7 +17218,7 @@ func (x *RepositoryCall_StoreImage) String() string {
 func (*RepositoryCall_StoreImage) ProtoMessage() {}
 
 func (x *RepositoryCall_StoreImage) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[199]
+	mi := &file_agent_proto_msgTypes[200]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -17153,7 +17231,7 @@ func (x *RepositoryCall_StoreImage) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryCall_StoreImage.ProtoReflect.Descriptor instead.
 func (*RepositoryCall_StoreImage) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{129, 7}
+	return file_agent_proto_rawDescGZIP(), []int{130, 7}
 }
 
 func (x *RepositoryCall_StoreImage) GetDigest() string {
@@ -17197,7 +17275,7 @@ type RepositoryCall_Mirror struct {
 
 func (x *RepositoryCall_Mirror) Reset() {
 	*x = RepositoryCall_Mirror{}
-	mi := &file_agent_proto_msgTypes[200]
+	mi := &file_agent_proto_msgTypes[201]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -17209,7 +17287,7 @@ func (x *RepositoryCall_Mirror) String() string {
 func (*RepositoryCall_Mirror) ProtoMessage() {}
 
 func (x *RepositoryCall_Mirror) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[200]
+	mi := &file_agent_proto_msgTypes[201]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -17222,7 +17300,7 @@ func (x *RepositoryCall_Mirror) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryCall_Mirror.ProtoReflect.Descriptor instead.
 func (*RepositoryCall_Mirror) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{129, 8}
+	return file_agent_proto_rawDescGZIP(), []int{130, 8}
 }
 
 func (x *RepositoryCall_Mirror) GetPlace() string {
@@ -17264,7 +17342,7 @@ type MeterReport_Reading struct {
 
 func (x *MeterReport_Reading) Reset() {
 	*x = MeterReport_Reading{}
-	mi := &file_agent_proto_msgTypes[203]
+	mi := &file_agent_proto_msgTypes[204]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -17276,7 +17354,7 @@ func (x *MeterReport_Reading) String() string {
 func (*MeterReport_Reading) ProtoMessage() {}
 
 func (x *MeterReport_Reading) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[203]
+	mi := &file_agent_proto_msgTypes[204]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -17289,7 +17367,7 @@ func (x *MeterReport_Reading) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MeterReport_Reading.ProtoReflect.Descriptor instead.
 func (*MeterReport_Reading) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{162, 0}
+	return file_agent_proto_rawDescGZIP(), []int{163, 0}
 }
 
 func (x *MeterReport_Reading) GetVpcId() string {
@@ -17456,7 +17534,7 @@ const file_agent_proto_rawDesc = "" +
 	"\x03put\x18\x03 \x03(\v2\x13.mica.agent.v1.ItemR\x03put\x12\x10\n" +
 	"\x03del\x18\x04 \x03(\tR\x03del\x121\n" +
 	"\ahistory\x18\xc8\x01 \x01(\v2\x16.mica.agent.v1.HistoryR\ahistory\x12\x13\n" +
-	"\x04more\x18\x8f\x02 \x01(\bR\x04more\"\x9b\b\n" +
+	"\x04more\x18\x8f\x02 \x01(\bR\x04more\"\xd4\b\n" +
 	"\x04Item\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12)\n" +
 	"\x04boot\x18\x02 \x01(\v2\x13.mica.agent.v1.BootH\x00R\x04boot\x12/\n" +
@@ -17481,7 +17559,8 @@ const file_agent_proto_rawDesc = "" +
 	"\x04line\x18\xa3\x02 \x01(\v2\x13.mica.agent.v1.LineH\x00R\x04line\x120\n" +
 	"\x06export\x18\x90\x03 \x01(\v2\x15.mica.agent.v1.ExportH\x00R\x06export\x126\n" +
 	"\btemplate\x18\xf4\x03 \x01(\v2\x17.mica.agent.v1.TemplateH\x00R\btemplate\x12L\n" +
-	"\x10incoming_replica\x18\xa4\r \x01(\v2\x1e.mica.agent.v1.IncomingReplicaH\x00R\x0fincomingReplica\x12\x13\n" +
+	"\x10incoming_replica\x18\xa4\r \x01(\v2\x1e.mica.agent.v1.IncomingReplicaH\x00R\x0fincomingReplica\x127\n" +
+	"\theld_disk\x18\xa8\x14 \x01(\v2\x17.mica.agent.v1.HeldDiskH\x00R\bheldDisk\x12\x13\n" +
 	"\x04kept\x18\xc8\x01 \x01(\bR\x04keptB\a\n" +
 	"\x05value\"\xef\v\n" +
 	"\x04Boot\x12\x1f\n" +
@@ -18084,7 +18163,13 @@ const file_agent_proto_rawDesc = "" +
 	"\tresumable\x18\xc4\x13 \x01(\bR\tresumable\x12\x17\n" +
 	"\x06reuses\x18\xc5\x13 \x03(\tR\x06reuses\x12$\n" +
 	"\rbandwidth_kib\x18\xc6\x13 \x01(\x03R\fbandwidthKib\x12;\n" +
-	"\tsource_at\x18\xec\x0e \x01(\v2\x1d.mica.agent.v1.PeerRepositoryR\bsourceAt\"%\n" +
+	"\tsource_at\x18\xec\x0e \x01(\v2\x1d.mica.agent.v1.PeerRepositoryR\bsourceAt\"\x8a\x01\n" +
+	"\bHeldDisk\x123\n" +
+	"\bsnapshot\x18\x01 \x01(\v2\x17.mica.agent.v1.SnapshotR\bsnapshot\x12\x1e\n" +
+	"\n" +
+	"repository\x18\x02 \x01(\tR\n" +
+	"repository\x12)\n" +
+	"\x04file\x18\x03 \x01(\v2\x15.mica.agent.v1.VolumeR\x04file\"%\n" +
 	"\x0fIncomingReplica\x12\x12\n" +
 	"\x04host\x18\x01 \x01(\tR\x04host\"\x96\x03\n" +
 	"\x06Import\x12\x11\n" +
@@ -18984,7 +19069,7 @@ func file_agent_proto_rawDescGZIP() []byte {
 }
 
 var file_agent_proto_enumTypes = make([]protoimpl.EnumInfo, 10)
-var file_agent_proto_msgTypes = make([]protoimpl.MessageInfo, 205)
+var file_agent_proto_msgTypes = make([]protoimpl.MessageInfo, 206)
 var file_agent_proto_goTypes = []any{
 	(Boot_Want)(0),                    // 0: mica.agent.v1.Boot.Want
 	(Hardware_Nested)(0),              // 1: mica.agent.v1.Hardware.Nested
@@ -19064,159 +19149,160 @@ var file_agent_proto_goTypes = []any{
 	(*HeldSnapshots)(nil),             // 75: mica.agent.v1.HeldSnapshots
 	(*RemoveSnapshots)(nil),           // 76: mica.agent.v1.RemoveSnapshots
 	(*Snapshot)(nil),                  // 77: mica.agent.v1.Snapshot
-	(*IncomingReplica)(nil),           // 78: mica.agent.v1.IncomingReplica
-	(*Import)(nil),                    // 79: mica.agent.v1.Import
-	(*Appliance)(nil),                 // 80: mica.agent.v1.Appliance
-	(*Export)(nil),                    // 81: mica.agent.v1.Export
-	(*Upload)(nil),                    // 82: mica.agent.v1.Upload
-	(*Line)(nil),                      // 83: mica.agent.v1.Line
-	(*VPC)(nil),                       // 84: mica.agent.v1.VPC
-	(*ACL)(nil),                       // 85: mica.agent.v1.ACL
-	(*ACLEntry)(nil),                  // 86: mica.agent.v1.ACLEntry
-	(*Peering)(nil),                   // 87: mica.agent.v1.Peering
-	(*HostedZone)(nil),                // 88: mica.agent.v1.HostedZone
-	(*RecordSet)(nil),                 // 89: mica.agent.v1.RecordSet
-	(*PrefixList)(nil),                // 90: mica.agent.v1.PrefixList
-	(*Name)(nil),                      // 91: mica.agent.v1.Name
-	(*FlowLog)(nil),                   // 92: mica.agent.v1.FlowLog
-	(*Mirror)(nil),                    // 93: mica.agent.v1.Mirror
-	(*Encryption)(nil),                // 94: mica.agent.v1.Encryption
-	(*TunnelKey)(nil),                 // 95: mica.agent.v1.TunnelKey
-	(*EncryptionStatus)(nil),          // 96: mica.agent.v1.EncryptionStatus
-	(*DHCPOptions)(nil),               // 97: mica.agent.v1.DHCPOptions
-	(*Subnet)(nil),                    // 98: mica.agent.v1.Subnet
-	(*Route)(nil),                     // 99: mica.agent.v1.Route
-	(*Members)(nil),                   // 100: mica.agent.v1.Members
-	(*Remote)(nil),                    // 101: mica.agent.v1.Remote
-	(*Group)(nil),                     // 102: mica.agent.v1.Group
-	(*Neighbour)(nil),                 // 103: mica.agent.v1.Neighbour
-	(*Rule)(nil),                      // 104: mica.agent.v1.Rule
-	(*Report)(nil),                    // 105: mica.agent.v1.Report
-	(*KeptGuests)(nil),                // 106: mica.agent.v1.KeptGuests
-	(*KeptGuest)(nil),                 // 107: mica.agent.v1.KeptGuest
-	(*HostStatus)(nil),                // 108: mica.agent.v1.HostStatus
-	(*PoolRepository)(nil),            // 109: mica.agent.v1.PoolRepository
-	(*EdgeStatus)(nil),                // 110: mica.agent.v1.EdgeStatus
-	(*BGPSession)(nil),                // 111: mica.agent.v1.BGPSession
-	(*HostDevice)(nil),                // 112: mica.agent.v1.HostDevice
-	(*BootDevice)(nil),                // 113: mica.agent.v1.BootDevice
-	(*NATStatus)(nil),                 // 114: mica.agent.v1.NATStatus
-	(*BootStatus)(nil),                // 115: mica.agent.v1.BootStatus
-	(*AttachmentStatus)(nil),          // 116: mica.agent.v1.AttachmentStatus
-	(*Step)(nil),                      // 117: mica.agent.v1.Step
-	(*VolumeLabel)(nil),               // 118: mica.agent.v1.VolumeLabel
-	(*VolumeStatus)(nil),              // 119: mica.agent.v1.VolumeStatus
-	(*SnapshotStatus)(nil),            // 120: mica.agent.v1.SnapshotStatus
-	(*Command)(nil),                   // 121: mica.agent.v1.Command
-	(*ReadFiles)(nil),                 // 122: mica.agent.v1.ReadFiles
-	(*GuestListing)(nil),              // 123: mica.agent.v1.GuestListing
-	(*GuestFile)(nil),                 // 124: mica.agent.v1.GuestFile
-	(*GuestFilesystem)(nil),           // 125: mica.agent.v1.GuestFilesystem
-	(*ReadTPM)(nil),                   // 126: mica.agent.v1.ReadTPM
-	(*GuestExec)(nil),                 // 127: mica.agent.v1.GuestExec
-	(*OpenGuestStream)(nil),           // 128: mica.agent.v1.OpenGuestStream
-	(*Screenshot)(nil),                // 129: mica.agent.v1.Screenshot
-	(*Diagnose)(nil),                  // 130: mica.agent.v1.Diagnose
-	(*Survey)(nil),                    // 131: mica.agent.v1.Survey
-	(*HostSurvey)(nil),                // 132: mica.agent.v1.HostSurvey
-	(*ReadLoad)(nil),                  // 133: mica.agent.v1.ReadLoad
-	(*HostLoad)(nil),                  // 134: mica.agent.v1.HostLoad
-	(*ReadVariables)(nil),             // 135: mica.agent.v1.ReadVariables
-	(*UseRepository)(nil),             // 136: mica.agent.v1.UseRepository
-	(*RepositoryUsed)(nil),            // 137: mica.agent.v1.RepositoryUsed
-	(*FolderDisk)(nil),                // 138: mica.agent.v1.FolderDisk
-	(*RepositoryCall)(nil),            // 139: mica.agent.v1.RepositoryCall
-	(*RepositoryResult)(nil),          // 140: mica.agent.v1.RepositoryResult
-	(*SetAside)(nil),                  // 141: mica.agent.v1.SetAside
-	(*MoveRepository)(nil),            // 142: mica.agent.v1.MoveRepository
-	(*KeepState)(nil),                 // 143: mica.agent.v1.KeepState
-	(*VerifySnapshot)(nil),            // 144: mica.agent.v1.VerifySnapshot
-	(*ListBlocks)(nil),                // 145: mica.agent.v1.ListBlocks
-	(*BlockList)(nil),                 // 146: mica.agent.v1.BlockList
-	(*GetBlock)(nil),                  // 147: mica.agent.v1.GetBlock
-	(*PutBlock)(nil),                  // 148: mica.agent.v1.PutBlock
-	(*EndKept)(nil),                   // 149: mica.agent.v1.EndKept
-	(*ConsoleOutput)(nil),             // 150: mica.agent.v1.ConsoleOutput
-	(*OpenConsole)(nil),               // 151: mica.agent.v1.OpenConsole
-	(*OpenScreen)(nil),                // 152: mica.agent.v1.OpenScreen
-	(*OpenTunnel)(nil),                // 153: mica.agent.v1.OpenTunnel
-	(*ExplainBoot)(nil),               // 154: mica.agent.v1.ExplainBoot
-	(*Probe)(nil),                     // 155: mica.agent.v1.Probe
-	(*ProbeResult)(nil),               // 156: mica.agent.v1.ProbeResult
-	(*Counter)(nil),                   // 157: mica.agent.v1.Counter
-	(*Watch)(nil),                     // 158: mica.agent.v1.Watch
-	(*EndWatch)(nil),                  // 159: mica.agent.v1.EndWatch
-	(*WatchResult)(nil),               // 160: mica.agent.v1.WatchResult
-	(*Sighting)(nil),                  // 161: mica.agent.v1.Sighting
-	(*Reply)(nil),                     // 162: mica.agent.v1.Reply
-	(*Chunk)(nil),                     // 163: mica.agent.v1.Chunk
-	(*Visitor)(nil),                   // 164: mica.agent.v1.Visitor
-	(*TrustRequest)(nil),              // 165: mica.agent.v1.TrustRequest
-	(*TrustReply)(nil),                // 166: mica.agent.v1.TrustReply
-	(*CredentialsRequest)(nil),        // 167: mica.agent.v1.CredentialsRequest
-	(*RoleCredentials)(nil),           // 168: mica.agent.v1.RoleCredentials
-	(*ConnectKeysRequest)(nil),        // 169: mica.agent.v1.ConnectKeysRequest
-	(*ConnectKeysReply)(nil),          // 170: mica.agent.v1.ConnectKeysReply
-	(*CephRequest)(nil),               // 171: mica.agent.v1.CephRequest
-	(*MeterReport)(nil),               // 172: mica.agent.v1.MeterReport
-	nil,                               // 173: mica.agent.v1.Measurement.ValuesEntry
-	(*NUMANode_HugePages)(nil),        // 174: mica.agent.v1.NUMANode.HugePages
-	nil,                               // 175: mica.agent.v1.Balancer.AttributesEntry
-	nil,                               // 176: mica.agent.v1.Balancer.PeersEntry
-	nil,                               // 177: mica.agent.v1.Balancer.LogTokensEntry
-	(*Balancer_Listener)(nil),         // 178: mica.agent.v1.Balancer.Listener
-	(*Balancer_Route)(nil),            // 179: mica.agent.v1.Balancer.Route
-	(*Balancer_Rewrite)(nil),          // 180: mica.agent.v1.Balancer.Rewrite
-	(*Balancer_Condition)(nil),        // 181: mica.agent.v1.Balancer.Condition
-	(*Balancer_Share)(nil),            // 182: mica.agent.v1.Balancer.Share
-	(*Balancer_TargetGroup)(nil),      // 183: mica.agent.v1.Balancer.TargetGroup
-	(*Balancer_Check)(nil),            // 184: mica.agent.v1.Balancer.Check
-	(*Balancer_Target)(nil),           // 185: mica.agent.v1.Balancer.Target
-	nil,                               // 186: mica.agent.v1.Balancer.Listener.AttributesEntry
-	nil,                               // 187: mica.agent.v1.Balancer.TargetGroup.AttributesEntry
-	nil,                               // 188: mica.agent.v1.NodeStatus.TargetsEntry
-	(*NodeStatus_Health)(nil),         // 189: mica.agent.v1.NodeStatus.Health
-	nil,                               // 190: mica.agent.v1.Metadata.TagsEntry
-	nil,                               // 191: mica.agent.v1.Metadata.NoticesEntry
-	(*HoldSnapshots_Check)(nil),       // 192: mica.agent.v1.HoldSnapshots.Check
-	nil,                               // 193: mica.agent.v1.HeldSnapshots.DamageEntry
-	(*Mirror_Session)(nil),            // 194: mica.agent.v1.Mirror.Session
-	(*Mirror_Rule)(nil),               // 195: mica.agent.v1.Mirror.Rule
-	(*Mirror_Ports)(nil),              // 196: mica.agent.v1.Mirror.Ports
-	(*Encryption_Peer)(nil),           // 197: mica.agent.v1.Encryption.Peer
-	(*ReadFiles_Snapshot)(nil),        // 198: mica.agent.v1.ReadFiles.Snapshot
-	(*HostLoad_Sample)(nil),           // 199: mica.agent.v1.HostLoad.Sample
-	(*HostLoad_Guest)(nil),            // 200: mica.agent.v1.HostLoad.Guest
-	nil,                               // 201: mica.agent.v1.RepositoryUsed.LeftEntry
-	(*RepositoryCall_Blob)(nil),       // 202: mica.agent.v1.RepositoryCall.Blob
-	(*RepositoryCall_Blobs)(nil),      // 203: mica.agent.v1.RepositoryCall.Blobs
-	(*RepositoryCall_Inspect)(nil),    // 204: mica.agent.v1.RepositoryCall.Inspect
-	(*RepositoryCall_Claim)(nil),      // 205: mica.agent.v1.RepositoryCall.Claim
-	(*RepositoryCall_PutState)(nil),   // 206: mica.agent.v1.RepositoryCall.PutState
-	(*RepositoryCall_Delete)(nil),     // 207: mica.agent.v1.RepositoryCall.Delete
-	(*RepositoryCall_Check)(nil),      // 208: mica.agent.v1.RepositoryCall.Check
-	(*RepositoryCall_StoreImage)(nil), // 209: mica.agent.v1.RepositoryCall.StoreImage
-	(*RepositoryCall_Mirror)(nil),     // 210: mica.agent.v1.RepositoryCall.Mirror
-	nil,                               // 211: mica.agent.v1.ConnectKeysReply.KeysEntry
-	nil,                               // 212: mica.agent.v1.ConnectKeysReply.StaplesEntry
-	(*MeterReport_Reading)(nil),       // 213: mica.agent.v1.MeterReport.Reading
-	nil,                               // 214: mica.agent.v1.MeterReport.Reading.BytesEntry
-	(*ProbeSettings)(nil),             // 215: mica.agent.v1.ProbeSettings
-	(*CPUCredits)(nil),                // 216: mica.agent.v1.CPUCredits
-	(*Identity)(nil),                  // 217: mica.agent.v1.Identity
-	(*StatusCheck)(nil),               // 218: mica.agent.v1.StatusCheck
+	(*HeldDisk)(nil),                  // 78: mica.agent.v1.HeldDisk
+	(*IncomingReplica)(nil),           // 79: mica.agent.v1.IncomingReplica
+	(*Import)(nil),                    // 80: mica.agent.v1.Import
+	(*Appliance)(nil),                 // 81: mica.agent.v1.Appliance
+	(*Export)(nil),                    // 82: mica.agent.v1.Export
+	(*Upload)(nil),                    // 83: mica.agent.v1.Upload
+	(*Line)(nil),                      // 84: mica.agent.v1.Line
+	(*VPC)(nil),                       // 85: mica.agent.v1.VPC
+	(*ACL)(nil),                       // 86: mica.agent.v1.ACL
+	(*ACLEntry)(nil),                  // 87: mica.agent.v1.ACLEntry
+	(*Peering)(nil),                   // 88: mica.agent.v1.Peering
+	(*HostedZone)(nil),                // 89: mica.agent.v1.HostedZone
+	(*RecordSet)(nil),                 // 90: mica.agent.v1.RecordSet
+	(*PrefixList)(nil),                // 91: mica.agent.v1.PrefixList
+	(*Name)(nil),                      // 92: mica.agent.v1.Name
+	(*FlowLog)(nil),                   // 93: mica.agent.v1.FlowLog
+	(*Mirror)(nil),                    // 94: mica.agent.v1.Mirror
+	(*Encryption)(nil),                // 95: mica.agent.v1.Encryption
+	(*TunnelKey)(nil),                 // 96: mica.agent.v1.TunnelKey
+	(*EncryptionStatus)(nil),          // 97: mica.agent.v1.EncryptionStatus
+	(*DHCPOptions)(nil),               // 98: mica.agent.v1.DHCPOptions
+	(*Subnet)(nil),                    // 99: mica.agent.v1.Subnet
+	(*Route)(nil),                     // 100: mica.agent.v1.Route
+	(*Members)(nil),                   // 101: mica.agent.v1.Members
+	(*Remote)(nil),                    // 102: mica.agent.v1.Remote
+	(*Group)(nil),                     // 103: mica.agent.v1.Group
+	(*Neighbour)(nil),                 // 104: mica.agent.v1.Neighbour
+	(*Rule)(nil),                      // 105: mica.agent.v1.Rule
+	(*Report)(nil),                    // 106: mica.agent.v1.Report
+	(*KeptGuests)(nil),                // 107: mica.agent.v1.KeptGuests
+	(*KeptGuest)(nil),                 // 108: mica.agent.v1.KeptGuest
+	(*HostStatus)(nil),                // 109: mica.agent.v1.HostStatus
+	(*PoolRepository)(nil),            // 110: mica.agent.v1.PoolRepository
+	(*EdgeStatus)(nil),                // 111: mica.agent.v1.EdgeStatus
+	(*BGPSession)(nil),                // 112: mica.agent.v1.BGPSession
+	(*HostDevice)(nil),                // 113: mica.agent.v1.HostDevice
+	(*BootDevice)(nil),                // 114: mica.agent.v1.BootDevice
+	(*NATStatus)(nil),                 // 115: mica.agent.v1.NATStatus
+	(*BootStatus)(nil),                // 116: mica.agent.v1.BootStatus
+	(*AttachmentStatus)(nil),          // 117: mica.agent.v1.AttachmentStatus
+	(*Step)(nil),                      // 118: mica.agent.v1.Step
+	(*VolumeLabel)(nil),               // 119: mica.agent.v1.VolumeLabel
+	(*VolumeStatus)(nil),              // 120: mica.agent.v1.VolumeStatus
+	(*SnapshotStatus)(nil),            // 121: mica.agent.v1.SnapshotStatus
+	(*Command)(nil),                   // 122: mica.agent.v1.Command
+	(*ReadFiles)(nil),                 // 123: mica.agent.v1.ReadFiles
+	(*GuestListing)(nil),              // 124: mica.agent.v1.GuestListing
+	(*GuestFile)(nil),                 // 125: mica.agent.v1.GuestFile
+	(*GuestFilesystem)(nil),           // 126: mica.agent.v1.GuestFilesystem
+	(*ReadTPM)(nil),                   // 127: mica.agent.v1.ReadTPM
+	(*GuestExec)(nil),                 // 128: mica.agent.v1.GuestExec
+	(*OpenGuestStream)(nil),           // 129: mica.agent.v1.OpenGuestStream
+	(*Screenshot)(nil),                // 130: mica.agent.v1.Screenshot
+	(*Diagnose)(nil),                  // 131: mica.agent.v1.Diagnose
+	(*Survey)(nil),                    // 132: mica.agent.v1.Survey
+	(*HostSurvey)(nil),                // 133: mica.agent.v1.HostSurvey
+	(*ReadLoad)(nil),                  // 134: mica.agent.v1.ReadLoad
+	(*HostLoad)(nil),                  // 135: mica.agent.v1.HostLoad
+	(*ReadVariables)(nil),             // 136: mica.agent.v1.ReadVariables
+	(*UseRepository)(nil),             // 137: mica.agent.v1.UseRepository
+	(*RepositoryUsed)(nil),            // 138: mica.agent.v1.RepositoryUsed
+	(*FolderDisk)(nil),                // 139: mica.agent.v1.FolderDisk
+	(*RepositoryCall)(nil),            // 140: mica.agent.v1.RepositoryCall
+	(*RepositoryResult)(nil),          // 141: mica.agent.v1.RepositoryResult
+	(*SetAside)(nil),                  // 142: mica.agent.v1.SetAside
+	(*MoveRepository)(nil),            // 143: mica.agent.v1.MoveRepository
+	(*KeepState)(nil),                 // 144: mica.agent.v1.KeepState
+	(*VerifySnapshot)(nil),            // 145: mica.agent.v1.VerifySnapshot
+	(*ListBlocks)(nil),                // 146: mica.agent.v1.ListBlocks
+	(*BlockList)(nil),                 // 147: mica.agent.v1.BlockList
+	(*GetBlock)(nil),                  // 148: mica.agent.v1.GetBlock
+	(*PutBlock)(nil),                  // 149: mica.agent.v1.PutBlock
+	(*EndKept)(nil),                   // 150: mica.agent.v1.EndKept
+	(*ConsoleOutput)(nil),             // 151: mica.agent.v1.ConsoleOutput
+	(*OpenConsole)(nil),               // 152: mica.agent.v1.OpenConsole
+	(*OpenScreen)(nil),                // 153: mica.agent.v1.OpenScreen
+	(*OpenTunnel)(nil),                // 154: mica.agent.v1.OpenTunnel
+	(*ExplainBoot)(nil),               // 155: mica.agent.v1.ExplainBoot
+	(*Probe)(nil),                     // 156: mica.agent.v1.Probe
+	(*ProbeResult)(nil),               // 157: mica.agent.v1.ProbeResult
+	(*Counter)(nil),                   // 158: mica.agent.v1.Counter
+	(*Watch)(nil),                     // 159: mica.agent.v1.Watch
+	(*EndWatch)(nil),                  // 160: mica.agent.v1.EndWatch
+	(*WatchResult)(nil),               // 161: mica.agent.v1.WatchResult
+	(*Sighting)(nil),                  // 162: mica.agent.v1.Sighting
+	(*Reply)(nil),                     // 163: mica.agent.v1.Reply
+	(*Chunk)(nil),                     // 164: mica.agent.v1.Chunk
+	(*Visitor)(nil),                   // 165: mica.agent.v1.Visitor
+	(*TrustRequest)(nil),              // 166: mica.agent.v1.TrustRequest
+	(*TrustReply)(nil),                // 167: mica.agent.v1.TrustReply
+	(*CredentialsRequest)(nil),        // 168: mica.agent.v1.CredentialsRequest
+	(*RoleCredentials)(nil),           // 169: mica.agent.v1.RoleCredentials
+	(*ConnectKeysRequest)(nil),        // 170: mica.agent.v1.ConnectKeysRequest
+	(*ConnectKeysReply)(nil),          // 171: mica.agent.v1.ConnectKeysReply
+	(*CephRequest)(nil),               // 172: mica.agent.v1.CephRequest
+	(*MeterReport)(nil),               // 173: mica.agent.v1.MeterReport
+	nil,                               // 174: mica.agent.v1.Measurement.ValuesEntry
+	(*NUMANode_HugePages)(nil),        // 175: mica.agent.v1.NUMANode.HugePages
+	nil,                               // 176: mica.agent.v1.Balancer.AttributesEntry
+	nil,                               // 177: mica.agent.v1.Balancer.PeersEntry
+	nil,                               // 178: mica.agent.v1.Balancer.LogTokensEntry
+	(*Balancer_Listener)(nil),         // 179: mica.agent.v1.Balancer.Listener
+	(*Balancer_Route)(nil),            // 180: mica.agent.v1.Balancer.Route
+	(*Balancer_Rewrite)(nil),          // 181: mica.agent.v1.Balancer.Rewrite
+	(*Balancer_Condition)(nil),        // 182: mica.agent.v1.Balancer.Condition
+	(*Balancer_Share)(nil),            // 183: mica.agent.v1.Balancer.Share
+	(*Balancer_TargetGroup)(nil),      // 184: mica.agent.v1.Balancer.TargetGroup
+	(*Balancer_Check)(nil),            // 185: mica.agent.v1.Balancer.Check
+	(*Balancer_Target)(nil),           // 186: mica.agent.v1.Balancer.Target
+	nil,                               // 187: mica.agent.v1.Balancer.Listener.AttributesEntry
+	nil,                               // 188: mica.agent.v1.Balancer.TargetGroup.AttributesEntry
+	nil,                               // 189: mica.agent.v1.NodeStatus.TargetsEntry
+	(*NodeStatus_Health)(nil),         // 190: mica.agent.v1.NodeStatus.Health
+	nil,                               // 191: mica.agent.v1.Metadata.TagsEntry
+	nil,                               // 192: mica.agent.v1.Metadata.NoticesEntry
+	(*HoldSnapshots_Check)(nil),       // 193: mica.agent.v1.HoldSnapshots.Check
+	nil,                               // 194: mica.agent.v1.HeldSnapshots.DamageEntry
+	(*Mirror_Session)(nil),            // 195: mica.agent.v1.Mirror.Session
+	(*Mirror_Rule)(nil),               // 196: mica.agent.v1.Mirror.Rule
+	(*Mirror_Ports)(nil),              // 197: mica.agent.v1.Mirror.Ports
+	(*Encryption_Peer)(nil),           // 198: mica.agent.v1.Encryption.Peer
+	(*ReadFiles_Snapshot)(nil),        // 199: mica.agent.v1.ReadFiles.Snapshot
+	(*HostLoad_Sample)(nil),           // 200: mica.agent.v1.HostLoad.Sample
+	(*HostLoad_Guest)(nil),            // 201: mica.agent.v1.HostLoad.Guest
+	nil,                               // 202: mica.agent.v1.RepositoryUsed.LeftEntry
+	(*RepositoryCall_Blob)(nil),       // 203: mica.agent.v1.RepositoryCall.Blob
+	(*RepositoryCall_Blobs)(nil),      // 204: mica.agent.v1.RepositoryCall.Blobs
+	(*RepositoryCall_Inspect)(nil),    // 205: mica.agent.v1.RepositoryCall.Inspect
+	(*RepositoryCall_Claim)(nil),      // 206: mica.agent.v1.RepositoryCall.Claim
+	(*RepositoryCall_PutState)(nil),   // 207: mica.agent.v1.RepositoryCall.PutState
+	(*RepositoryCall_Delete)(nil),     // 208: mica.agent.v1.RepositoryCall.Delete
+	(*RepositoryCall_Check)(nil),      // 209: mica.agent.v1.RepositoryCall.Check
+	(*RepositoryCall_StoreImage)(nil), // 210: mica.agent.v1.RepositoryCall.StoreImage
+	(*RepositoryCall_Mirror)(nil),     // 211: mica.agent.v1.RepositoryCall.Mirror
+	nil,                               // 212: mica.agent.v1.ConnectKeysReply.KeysEntry
+	nil,                               // 213: mica.agent.v1.ConnectKeysReply.StaplesEntry
+	(*MeterReport_Reading)(nil),       // 214: mica.agent.v1.MeterReport.Reading
+	nil,                               // 215: mica.agent.v1.MeterReport.Reading.BytesEntry
+	(*ProbeSettings)(nil),             // 216: mica.agent.v1.ProbeSettings
+	(*CPUCredits)(nil),                // 217: mica.agent.v1.CPUCredits
+	(*Identity)(nil),                  // 218: mica.agent.v1.Identity
+	(*StatusCheck)(nil),               // 219: mica.agent.v1.StatusCheck
 }
 var file_agent_proto_depIdxs = []int32{
 	11,  // 0: mica.agent.v1.Measurements.measurements:type_name -> mica.agent.v1.Measurement
-	173, // 1: mica.agent.v1.Measurement.values:type_name -> mica.agent.v1.Measurement.ValuesEntry
+	174, // 1: mica.agent.v1.Measurement.values:type_name -> mica.agent.v1.Measurement.ValuesEntry
 	21,  // 2: mica.agent.v1.FromAgent.hello:type_name -> mica.agent.v1.Hello
 	27,  // 3: mica.agent.v1.FromAgent.heartbeat:type_name -> mica.agent.v1.Heartbeat
-	105, // 4: mica.agent.v1.FromAgent.report:type_name -> mica.agent.v1.Report
-	162, // 5: mica.agent.v1.FromAgent.reply:type_name -> mica.agent.v1.Reply
+	106, // 4: mica.agent.v1.FromAgent.report:type_name -> mica.agent.v1.Report
+	163, // 5: mica.agent.v1.FromAgent.reply:type_name -> mica.agent.v1.Reply
 	24,  // 6: mica.agent.v1.FromAgent.inventory:type_name -> mica.agent.v1.Inventory
 	23,  // 7: mica.agent.v1.ToAgent.welcome:type_name -> mica.agent.v1.Welcome
 	29,  // 8: mica.agent.v1.ToAgent.update:type_name -> mica.agent.v1.Update
-	121, // 9: mica.agent.v1.ToAgent.command:type_name -> mica.agent.v1.Command
+	122, // 9: mica.agent.v1.ToAgent.command:type_name -> mica.agent.v1.Command
 	28,  // 10: mica.agent.v1.ToAgent.lease:type_name -> mica.agent.v1.Lease
 	18,  // 11: mica.agent.v1.ToAgent.redirect:type_name -> mica.agent.v1.Redirect
 	19,  // 12: mica.agent.v1.ToAgent.servers:type_name -> mica.agent.v1.Servers
@@ -19224,7 +19310,7 @@ var file_agent_proto_depIdxs = []int32{
 	20,  // 14: mica.agent.v1.Servers.servers:type_name -> mica.agent.v1.Server
 	22,  // 15: mica.agent.v1.Hello.nodes:type_name -> mica.agent.v1.NUMANode
 	26,  // 16: mica.agent.v1.Hello.history:type_name -> mica.agent.v1.History
-	174, // 17: mica.agent.v1.NUMANode.huge_pages:type_name -> mica.agent.v1.NUMANode.HugePages
+	175, // 17: mica.agent.v1.NUMANode.huge_pages:type_name -> mica.agent.v1.NUMANode.HugePages
 	26,  // 18: mica.agent.v1.Welcome.history:type_name -> mica.agent.v1.History
 	59,  // 19: mica.agent.v1.Inventory.volumes:type_name -> mica.agent.v1.Volume
 	25,  // 20: mica.agent.v1.Inventory.boots:type_name -> mica.agent.v1.LastBoot
@@ -19233,232 +19319,235 @@ var file_agent_proto_depIdxs = []int32{
 	26,  // 23: mica.agent.v1.Update.history:type_name -> mica.agent.v1.History
 	31,  // 24: mica.agent.v1.Item.boot:type_name -> mica.agent.v1.Boot
 	59,  // 25: mica.agent.v1.Item.volume:type_name -> mica.agent.v1.Volume
-	84,  // 26: mica.agent.v1.Item.vpc:type_name -> mica.agent.v1.VPC
-	102, // 27: mica.agent.v1.Item.group:type_name -> mica.agent.v1.Group
-	101, // 28: mica.agent.v1.Item.remote:type_name -> mica.agent.v1.Remote
+	85,  // 26: mica.agent.v1.Item.vpc:type_name -> mica.agent.v1.VPC
+	103, // 27: mica.agent.v1.Item.group:type_name -> mica.agent.v1.Group
+	102, // 28: mica.agent.v1.Item.remote:type_name -> mica.agent.v1.Remote
 	46,  // 29: mica.agent.v1.Item.nat:type_name -> mica.agent.v1.NATGateway
-	92,  // 30: mica.agent.v1.Item.flow_log:type_name -> mica.agent.v1.FlowLog
-	90,  // 31: mica.agent.v1.Item.prefix_list:type_name -> mica.agent.v1.PrefixList
-	100, // 32: mica.agent.v1.Item.members:type_name -> mica.agent.v1.Members
-	94,  // 33: mica.agent.v1.Item.encryption:type_name -> mica.agent.v1.Encryption
-	93,  // 34: mica.agent.v1.Item.mirror:type_name -> mica.agent.v1.Mirror
+	93,  // 30: mica.agent.v1.Item.flow_log:type_name -> mica.agent.v1.FlowLog
+	91,  // 31: mica.agent.v1.Item.prefix_list:type_name -> mica.agent.v1.PrefixList
+	101, // 32: mica.agent.v1.Item.members:type_name -> mica.agent.v1.Members
+	95,  // 33: mica.agent.v1.Item.encryption:type_name -> mica.agent.v1.Encryption
+	94,  // 34: mica.agent.v1.Item.mirror:type_name -> mica.agent.v1.Mirror
 	43,  // 35: mica.agent.v1.Item.lan:type_name -> mica.agent.v1.LAN
-	103, // 36: mica.agent.v1.Item.neighbour:type_name -> mica.agent.v1.Neighbour
-	89,  // 37: mica.agent.v1.Item.record_set:type_name -> mica.agent.v1.RecordSet
+	104, // 36: mica.agent.v1.Item.neighbour:type_name -> mica.agent.v1.Neighbour
+	90,  // 37: mica.agent.v1.Item.record_set:type_name -> mica.agent.v1.RecordSet
 	77,  // 38: mica.agent.v1.Item.snapshot:type_name -> mica.agent.v1.Snapshot
-	83,  // 39: mica.agent.v1.Item.line:type_name -> mica.agent.v1.Line
-	81,  // 40: mica.agent.v1.Item.export:type_name -> mica.agent.v1.Export
+	84,  // 39: mica.agent.v1.Item.line:type_name -> mica.agent.v1.Line
+	82,  // 40: mica.agent.v1.Item.export:type_name -> mica.agent.v1.Export
 	37,  // 41: mica.agent.v1.Item.template:type_name -> mica.agent.v1.Template
-	78,  // 42: mica.agent.v1.Item.incoming_replica:type_name -> mica.agent.v1.IncomingReplica
-	0,   // 43: mica.agent.v1.Boot.want:type_name -> mica.agent.v1.Boot.Want
-	33,  // 44: mica.agent.v1.Boot.pinning:type_name -> mica.agent.v1.Pinning
-	42,  // 45: mica.agent.v1.Boot.interfaces:type_name -> mica.agent.v1.Interface
-	55,  // 46: mica.agent.v1.Boot.metadata:type_name -> mica.agent.v1.Metadata
-	60,  // 47: mica.agent.v1.Boot.guard:type_name -> mica.agent.v1.Guard
-	40,  // 48: mica.agent.v1.Boot.from:type_name -> mica.agent.v1.From
-	41,  // 49: mica.agent.v1.Boot.to:type_name -> mica.agent.v1.To
-	39,  // 50: mica.agent.v1.Boot.disks:type_name -> mica.agent.v1.Disk
-	113, // 51: mica.agent.v1.Boot.devices:type_name -> mica.agent.v1.BootDevice
-	32,  // 52: mica.agent.v1.Boot.hardware:type_name -> mica.agent.v1.Hardware
-	215, // 53: mica.agent.v1.Boot.probe_settings:type_name -> mica.agent.v1.ProbeSettings
-	216, // 54: mica.agent.v1.Boot.cpu_credits:type_name -> mica.agent.v1.CPUCredits
-	1,   // 55: mica.agent.v1.Hardware.nested:type_name -> mica.agent.v1.Hardware.Nested
-	35,  // 56: mica.agent.v1.Hardware.cpu_model:type_name -> mica.agent.v1.CPUModel
-	34,  // 57: mica.agent.v1.Hardware.peripherals:type_name -> mica.agent.v1.Peripherals
-	31,  // 58: mica.agent.v1.Template.guest:type_name -> mica.agent.v1.Boot
-	59,  // 59: mica.agent.v1.Template.root:type_name -> mica.agent.v1.Volume
-	2,   // 60: mica.agent.v1.Disk.detach:type_name -> mica.agent.v1.Interface.Detach
-	45,  // 61: mica.agent.v1.Interface.secondary:type_name -> mica.agent.v1.PrivateAddress
-	2,   // 62: mica.agent.v1.Interface.detach:type_name -> mica.agent.v1.Interface.Detach
-	43,  // 63: mica.agent.v1.Interface.lan:type_name -> mica.agent.v1.LAN
-	42,  // 64: mica.agent.v1.NATGateway.interface:type_name -> mica.agent.v1.Interface
-	51,  // 65: mica.agent.v1.NATGateway.balancer:type_name -> mica.agent.v1.Balancer
-	47,  // 66: mica.agent.v1.NATGateway.client_vpn:type_name -> mica.agent.v1.ClientVPN
-	52,  // 67: mica.agent.v1.NATGateway.service_link:type_name -> mica.agent.v1.ServiceLink
-	50,  // 68: mica.agent.v1.VPNConnectionList.connections:type_name -> mica.agent.v1.VPNConnection
-	175, // 69: mica.agent.v1.Balancer.attributes:type_name -> mica.agent.v1.Balancer.AttributesEntry
-	178, // 70: mica.agent.v1.Balancer.listeners:type_name -> mica.agent.v1.Balancer.Listener
-	183, // 71: mica.agent.v1.Balancer.groups:type_name -> mica.agent.v1.Balancer.TargetGroup
-	176, // 72: mica.agent.v1.Balancer.peers:type_name -> mica.agent.v1.Balancer.PeersEntry
-	177, // 73: mica.agent.v1.Balancer.log_tokens:type_name -> mica.agent.v1.Balancer.LogTokensEntry
-	188, // 74: mica.agent.v1.NodeStatus.targets:type_name -> mica.agent.v1.NodeStatus.TargetsEntry
-	190, // 75: mica.agent.v1.Metadata.tags:type_name -> mica.agent.v1.Metadata.TagsEntry
-	57,  // 76: mica.agent.v1.Metadata.interfaces:type_name -> mica.agent.v1.InterfaceMeta
-	56,  // 77: mica.agent.v1.Metadata.profile:type_name -> mica.agent.v1.InstanceProfile
-	191, // 78: mica.agent.v1.Metadata.notices:type_name -> mica.agent.v1.Metadata.NoticesEntry
-	217, // 79: mica.agent.v1.Metadata.identity:type_name -> mica.agent.v1.Identity
-	58,  // 80: mica.agent.v1.InterfaceMeta.secondary:type_name -> mica.agent.v1.AddressMeta
-	71,  // 81: mica.agent.v1.Volume.cd_from:type_name -> mica.agent.v1.VolumeFrom
-	72,  // 82: mica.agent.v1.Volume.snapshot_at:type_name -> mica.agent.v1.PeerRepository
-	118, // 83: mica.agent.v1.Volume.label:type_name -> mica.agent.v1.VolumeLabel
-	71,  // 84: mica.agent.v1.Volume.from:type_name -> mica.agent.v1.VolumeFrom
-	63,  // 85: mica.agent.v1.Volume.pool_move:type_name -> mica.agent.v1.PoolMove
-	61,  // 86: mica.agent.v1.Volume.file_server:type_name -> mica.agent.v1.FileServer
-	60,  // 87: mica.agent.v1.FileServer.guard:type_name -> mica.agent.v1.Guard
-	3,   // 88: mica.agent.v1.ChangePool.kind:type_name -> mica.agent.v1.ChangePool.Kind
-	72,  // 89: mica.agent.v1.CopySnapshots.from:type_name -> mica.agent.v1.PeerRepository
-	72,  // 90: mica.agent.v1.HoldSnapshots.from:type_name -> mica.agent.v1.PeerRepository
-	192, // 91: mica.agent.v1.HoldSnapshots.check:type_name -> mica.agent.v1.HoldSnapshots.Check
-	193, // 92: mica.agent.v1.HeldSnapshots.damage:type_name -> mica.agent.v1.HeldSnapshots.DamageEntry
-	82,  // 93: mica.agent.v1.Snapshot.upload:type_name -> mica.agent.v1.Upload
-	79,  // 94: mica.agent.v1.Snapshot.import:type_name -> mica.agent.v1.Import
-	72,  // 95: mica.agent.v1.Snapshot.to:type_name -> mica.agent.v1.PeerRepository
-	72,  // 96: mica.agent.v1.Snapshot.source_at:type_name -> mica.agent.v1.PeerRepository
-	98,  // 97: mica.agent.v1.VPC.subnets:type_name -> mica.agent.v1.Subnet
-	91,  // 98: mica.agent.v1.VPC.names:type_name -> mica.agent.v1.Name
-	85,  // 99: mica.agent.v1.VPC.acls:type_name -> mica.agent.v1.ACL
-	87,  // 100: mica.agent.v1.VPC.peerings:type_name -> mica.agent.v1.Peering
-	53,  // 101: mica.agent.v1.VPC.forwarders:type_name -> mica.agent.v1.Forwarder
-	97,  // 102: mica.agent.v1.VPC.dhcp:type_name -> mica.agent.v1.DHCPOptions
-	88,  // 103: mica.agent.v1.VPC.zones:type_name -> mica.agent.v1.HostedZone
-	98,  // 104: mica.agent.v1.VPC.ipv6_only_subnets:type_name -> mica.agent.v1.Subnet
-	86,  // 105: mica.agent.v1.ACL.entries:type_name -> mica.agent.v1.ACLEntry
-	86,  // 106: mica.agent.v1.ACL.ipv6_entries:type_name -> mica.agent.v1.ACLEntry
-	4,   // 107: mica.agent.v1.RecordSet.policy:type_name -> mica.agent.v1.RecordSet.Policy
-	194, // 108: mica.agent.v1.Mirror.sessions:type_name -> mica.agent.v1.Mirror.Session
-	197, // 109: mica.agent.v1.Encryption.peers:type_name -> mica.agent.v1.Encryption.Peer
-	95,  // 110: mica.agent.v1.EncryptionStatus.keys:type_name -> mica.agent.v1.TunnelKey
-	99,  // 111: mica.agent.v1.Subnet.routes:type_name -> mica.agent.v1.Route
-	99,  // 112: mica.agent.v1.Subnet.ipv6_routes:type_name -> mica.agent.v1.Route
-	104, // 113: mica.agent.v1.Group.rules:type_name -> mica.agent.v1.Rule
-	104, // 114: mica.agent.v1.Group.ipv6_rules:type_name -> mica.agent.v1.Rule
-	91,  // 115: mica.agent.v1.Neighbour.names:type_name -> mica.agent.v1.Name
-	115, // 116: mica.agent.v1.Report.boots:type_name -> mica.agent.v1.BootStatus
-	119, // 117: mica.agent.v1.Report.volumes:type_name -> mica.agent.v1.VolumeStatus
-	114, // 118: mica.agent.v1.Report.nats:type_name -> mica.agent.v1.NATStatus
-	54,  // 119: mica.agent.v1.Report.nodes:type_name -> mica.agent.v1.NodeStatus
-	120, // 120: mica.agent.v1.Report.snapshots:type_name -> mica.agent.v1.SnapshotStatus
-	38,  // 121: mica.agent.v1.Report.templates:type_name -> mica.agent.v1.TemplateStatus
-	62,  // 122: mica.agent.v1.Report.file_servers:type_name -> mica.agent.v1.FileServerStatus
-	106, // 123: mica.agent.v1.Report.kept:type_name -> mica.agent.v1.KeptGuests
-	108, // 124: mica.agent.v1.Report.host:type_name -> mica.agent.v1.HostStatus
-	107, // 125: mica.agent.v1.KeptGuests.guests:type_name -> mica.agent.v1.KeptGuest
-	31,  // 126: mica.agent.v1.KeptGuest.boot:type_name -> mica.agent.v1.Boot
-	59,  // 127: mica.agent.v1.KeptGuest.volume:type_name -> mica.agent.v1.Volume
-	59,  // 128: mica.agent.v1.KeptGuest.disks:type_name -> mica.agent.v1.Volume
-	36,  // 129: mica.agent.v1.HostStatus.processor:type_name -> mica.agent.v1.Processor
-	96,  // 130: mica.agent.v1.HostStatus.encryption:type_name -> mica.agent.v1.EncryptionStatus
-	44,  // 131: mica.agent.v1.HostStatus.lans:type_name -> mica.agent.v1.LANStatus
-	110, // 132: mica.agent.v1.HostStatus.edge:type_name -> mica.agent.v1.EdgeStatus
-	112, // 133: mica.agent.v1.HostStatus.devices:type_name -> mica.agent.v1.HostDevice
-	65,  // 134: mica.agent.v1.HostStatus.pools:type_name -> mica.agent.v1.Pool
-	66,  // 135: mica.agent.v1.HostStatus.drives:type_name -> mica.agent.v1.Drive
-	109, // 136: mica.agent.v1.HostStatus.pool_repositories:type_name -> mica.agent.v1.PoolRepository
-	111, // 137: mica.agent.v1.EdgeStatus.bgp:type_name -> mica.agent.v1.BGPSession
-	5,   // 138: mica.agent.v1.NATStatus.state:type_name -> mica.agent.v1.NATStatus.State
-	117, // 139: mica.agent.v1.BootStatus.steps:type_name -> mica.agent.v1.Step
-	116, // 140: mica.agent.v1.BootStatus.attachments:type_name -> mica.agent.v1.AttachmentStatus
-	218, // 141: mica.agent.v1.BootStatus.status_check:type_name -> mica.agent.v1.StatusCheck
-	6,   // 142: mica.agent.v1.AttachmentStatus.state:type_name -> mica.agent.v1.AttachmentStatus.State
-	7,   // 143: mica.agent.v1.VolumeStatus.state:type_name -> mica.agent.v1.VolumeStatus.State
-	64,  // 144: mica.agent.v1.VolumeStatus.pool_move:type_name -> mica.agent.v1.PoolMoveStatus
-	8,   // 145: mica.agent.v1.SnapshotStatus.state:type_name -> mica.agent.v1.SnapshotStatus.State
-	80,  // 146: mica.agent.v1.SnapshotStatus.appliance:type_name -> mica.agent.v1.Appliance
-	150, // 147: mica.agent.v1.Command.console_output:type_name -> mica.agent.v1.ConsoleOutput
-	151, // 148: mica.agent.v1.Command.open_console:type_name -> mica.agent.v1.OpenConsole
-	154, // 149: mica.agent.v1.Command.explain:type_name -> mica.agent.v1.ExplainBoot
-	155, // 150: mica.agent.v1.Command.probe:type_name -> mica.agent.v1.Probe
-	158, // 151: mica.agent.v1.Command.watch:type_name -> mica.agent.v1.Watch
-	159, // 152: mica.agent.v1.Command.end_watch:type_name -> mica.agent.v1.EndWatch
-	149, // 153: mica.agent.v1.Command.end_kept:type_name -> mica.agent.v1.EndKept
-	145, // 154: mica.agent.v1.Command.list_blocks:type_name -> mica.agent.v1.ListBlocks
-	147, // 155: mica.agent.v1.Command.get_block:type_name -> mica.agent.v1.GetBlock
-	148, // 156: mica.agent.v1.Command.put_block:type_name -> mica.agent.v1.PutBlock
-	142, // 157: mica.agent.v1.Command.move_repository:type_name -> mica.agent.v1.MoveRepository
-	143, // 158: mica.agent.v1.Command.keep_state:type_name -> mica.agent.v1.KeepState
-	144, // 159: mica.agent.v1.Command.verify_snapshot:type_name -> mica.agent.v1.VerifySnapshot
-	152, // 160: mica.agent.v1.Command.open_screen:type_name -> mica.agent.v1.OpenScreen
-	135, // 161: mica.agent.v1.Command.read_variables:type_name -> mica.agent.v1.ReadVariables
-	153, // 162: mica.agent.v1.Command.open_tunnel:type_name -> mica.agent.v1.OpenTunnel
-	48,  // 163: mica.agent.v1.Command.vpn_connections:type_name -> mica.agent.v1.VPNConnections
-	129, // 164: mica.agent.v1.Command.screenshot:type_name -> mica.agent.v1.Screenshot
-	130, // 165: mica.agent.v1.Command.diagnose:type_name -> mica.agent.v1.Diagnose
-	133, // 166: mica.agent.v1.Command.read_load:type_name -> mica.agent.v1.ReadLoad
-	127, // 167: mica.agent.v1.Command.guest_exec:type_name -> mica.agent.v1.GuestExec
-	128, // 168: mica.agent.v1.Command.open_guest_stream:type_name -> mica.agent.v1.OpenGuestStream
-	136, // 169: mica.agent.v1.Command.use_repository:type_name -> mica.agent.v1.UseRepository
-	139, // 170: mica.agent.v1.Command.repository_call:type_name -> mica.agent.v1.RepositoryCall
-	141, // 171: mica.agent.v1.Command.set_aside:type_name -> mica.agent.v1.SetAside
-	73,  // 172: mica.agent.v1.Command.copy_snapshots:type_name -> mica.agent.v1.CopySnapshots
-	76,  // 173: mica.agent.v1.Command.remove_snapshots:type_name -> mica.agent.v1.RemoveSnapshots
-	74,  // 174: mica.agent.v1.Command.hold_snapshots:type_name -> mica.agent.v1.HoldSnapshots
-	126, // 175: mica.agent.v1.Command.read_tpm:type_name -> mica.agent.v1.ReadTPM
-	67,  // 176: mica.agent.v1.Command.change_pool:type_name -> mica.agent.v1.ChangePool
-	122, // 177: mica.agent.v1.Command.read_files:type_name -> mica.agent.v1.ReadFiles
-	171, // 178: mica.agent.v1.Command.ceph:type_name -> mica.agent.v1.CephRequest
-	131, // 179: mica.agent.v1.Command.survey:type_name -> mica.agent.v1.Survey
-	198, // 180: mica.agent.v1.ReadFiles.snapshots:type_name -> mica.agent.v1.ReadFiles.Snapshot
-	9,   // 181: mica.agent.v1.ReadFiles.want:type_name -> mica.agent.v1.ReadFiles.Want
-	124, // 182: mica.agent.v1.GuestListing.file:type_name -> mica.agent.v1.GuestFile
-	124, // 183: mica.agent.v1.GuestListing.entries:type_name -> mica.agent.v1.GuestFile
-	125, // 184: mica.agent.v1.GuestListing.filesystems:type_name -> mica.agent.v1.GuestFilesystem
-	127, // 185: mica.agent.v1.OpenGuestStream.exec:type_name -> mica.agent.v1.GuestExec
-	199, // 186: mica.agent.v1.HostLoad.samples:type_name -> mica.agent.v1.HostLoad.Sample
-	200, // 187: mica.agent.v1.HostLoad.guests:type_name -> mica.agent.v1.HostLoad.Guest
-	201, // 188: mica.agent.v1.RepositoryUsed.left:type_name -> mica.agent.v1.RepositoryUsed.LeftEntry
-	138, // 189: mica.agent.v1.RepositoryUsed.disk:type_name -> mica.agent.v1.FolderDisk
-	204, // 190: mica.agent.v1.RepositoryCall.inspect:type_name -> mica.agent.v1.RepositoryCall.Inspect
-	205, // 191: mica.agent.v1.RepositoryCall.claim:type_name -> mica.agent.v1.RepositoryCall.Claim
-	206, // 192: mica.agent.v1.RepositoryCall.put_state:type_name -> mica.agent.v1.RepositoryCall.PutState
-	207, // 193: mica.agent.v1.RepositoryCall.delete:type_name -> mica.agent.v1.RepositoryCall.Delete
-	208, // 194: mica.agent.v1.RepositoryCall.check:type_name -> mica.agent.v1.RepositoryCall.Check
-	209, // 195: mica.agent.v1.RepositoryCall.store_image:type_name -> mica.agent.v1.RepositoryCall.StoreImage
-	210, // 196: mica.agent.v1.RepositoryCall.mirror:type_name -> mica.agent.v1.RepositoryCall.Mirror
-	202, // 197: mica.agent.v1.RepositoryCall.put_blob:type_name -> mica.agent.v1.RepositoryCall.Blob
-	202, // 198: mica.agent.v1.RepositoryCall.get_blob:type_name -> mica.agent.v1.RepositoryCall.Blob
-	203, // 199: mica.agent.v1.RepositoryCall.list_blobs:type_name -> mica.agent.v1.RepositoryCall.Blobs
-	203, // 200: mica.agent.v1.RepositoryCall.delete_blobs:type_name -> mica.agent.v1.RepositoryCall.Blobs
-	157, // 201: mica.agent.v1.ProbeResult.moved:type_name -> mica.agent.v1.Counter
-	161, // 202: mica.agent.v1.WatchResult.seen:type_name -> mica.agent.v1.Sighting
-	157, // 203: mica.agent.v1.WatchResult.moved:type_name -> mica.agent.v1.Counter
-	164, // 204: mica.agent.v1.Chunk.visitor:type_name -> mica.agent.v1.Visitor
-	211, // 205: mica.agent.v1.ConnectKeysReply.keys:type_name -> mica.agent.v1.ConnectKeysReply.KeysEntry
-	212, // 206: mica.agent.v1.ConnectKeysReply.staples:type_name -> mica.agent.v1.ConnectKeysReply.StaplesEntry
-	213, // 207: mica.agent.v1.MeterReport.readings:type_name -> mica.agent.v1.MeterReport.Reading
-	179, // 208: mica.agent.v1.Balancer.Listener.routes:type_name -> mica.agent.v1.Balancer.Route
-	186, // 209: mica.agent.v1.Balancer.Listener.attributes:type_name -> mica.agent.v1.Balancer.Listener.AttributesEntry
-	181, // 210: mica.agent.v1.Balancer.Route.conditions:type_name -> mica.agent.v1.Balancer.Condition
-	182, // 211: mica.agent.v1.Balancer.Route.forward:type_name -> mica.agent.v1.Balancer.Share
-	180, // 212: mica.agent.v1.Balancer.Route.host_rewrite:type_name -> mica.agent.v1.Balancer.Rewrite
-	180, // 213: mica.agent.v1.Balancer.Route.url_rewrite:type_name -> mica.agent.v1.Balancer.Rewrite
-	187, // 214: mica.agent.v1.Balancer.TargetGroup.attributes:type_name -> mica.agent.v1.Balancer.TargetGroup.AttributesEntry
-	184, // 215: mica.agent.v1.Balancer.TargetGroup.check:type_name -> mica.agent.v1.Balancer.Check
-	185, // 216: mica.agent.v1.Balancer.TargetGroup.targets:type_name -> mica.agent.v1.Balancer.Target
-	189, // 217: mica.agent.v1.NodeStatus.TargetsEntry.value:type_name -> mica.agent.v1.NodeStatus.Health
-	195, // 218: mica.agent.v1.Mirror.Session.rules:type_name -> mica.agent.v1.Mirror.Rule
-	196, // 219: mica.agent.v1.Mirror.Rule.source_ports:type_name -> mica.agent.v1.Mirror.Ports
-	196, // 220: mica.agent.v1.Mirror.Rule.destination_ports:type_name -> mica.agent.v1.Mirror.Ports
-	95,  // 221: mica.agent.v1.Encryption.Peer.keys:type_name -> mica.agent.v1.TunnelKey
-	214, // 222: mica.agent.v1.MeterReport.Reading.bytes:type_name -> mica.agent.v1.MeterReport.Reading.BytesEntry
-	16,  // 223: mica.agent.v1.Control.Session:input_type -> mica.agent.v1.FromAgent
-	163, // 224: mica.agent.v1.Control.Tunnel:input_type -> mica.agent.v1.Chunk
-	167, // 225: mica.agent.v1.Control.Credentials:input_type -> mica.agent.v1.CredentialsRequest
-	163, // 226: mica.agent.v1.Control.Visit:input_type -> mica.agent.v1.Chunk
-	165, // 227: mica.agent.v1.Control.Trust:input_type -> mica.agent.v1.TrustRequest
-	69,  // 228: mica.agent.v1.Control.Key:input_type -> mica.agent.v1.KeyRequest
-	169, // 229: mica.agent.v1.Control.ConnectKeys:input_type -> mica.agent.v1.ConnectKeysRequest
-	10,  // 230: mica.agent.v1.Control.Measure:input_type -> mica.agent.v1.Measurements
-	172, // 231: mica.agent.v1.Control.Meter:input_type -> mica.agent.v1.MeterReport
-	13,  // 232: mica.agent.v1.Control.PutLog:input_type -> mica.agent.v1.LogBatch
-	14,  // 233: mica.agent.v1.Control.ReadObject:input_type -> mica.agent.v1.ObjectData
-	14,  // 234: mica.agent.v1.Control.WriteObject:input_type -> mica.agent.v1.ObjectData
-	17,  // 235: mica.agent.v1.Control.Session:output_type -> mica.agent.v1.ToAgent
-	163, // 236: mica.agent.v1.Control.Tunnel:output_type -> mica.agent.v1.Chunk
-	168, // 237: mica.agent.v1.Control.Credentials:output_type -> mica.agent.v1.RoleCredentials
-	163, // 238: mica.agent.v1.Control.Visit:output_type -> mica.agent.v1.Chunk
-	166, // 239: mica.agent.v1.Control.Trust:output_type -> mica.agent.v1.TrustReply
-	70,  // 240: mica.agent.v1.Control.Key:output_type -> mica.agent.v1.DataKey
-	170, // 241: mica.agent.v1.Control.ConnectKeys:output_type -> mica.agent.v1.ConnectKeysReply
-	12,  // 242: mica.agent.v1.Control.Measure:output_type -> mica.agent.v1.MeasureReply
-	12,  // 243: mica.agent.v1.Control.Meter:output_type -> mica.agent.v1.MeasureReply
-	15,  // 244: mica.agent.v1.Control.PutLog:output_type -> mica.agent.v1.Stored
-	14,  // 245: mica.agent.v1.Control.ReadObject:output_type -> mica.agent.v1.ObjectData
-	15,  // 246: mica.agent.v1.Control.WriteObject:output_type -> mica.agent.v1.Stored
-	235, // [235:247] is the sub-list for method output_type
-	223, // [223:235] is the sub-list for method input_type
-	223, // [223:223] is the sub-list for extension type_name
-	223, // [223:223] is the sub-list for extension extendee
-	0,   // [0:223] is the sub-list for field type_name
+	79,  // 42: mica.agent.v1.Item.incoming_replica:type_name -> mica.agent.v1.IncomingReplica
+	78,  // 43: mica.agent.v1.Item.held_disk:type_name -> mica.agent.v1.HeldDisk
+	0,   // 44: mica.agent.v1.Boot.want:type_name -> mica.agent.v1.Boot.Want
+	33,  // 45: mica.agent.v1.Boot.pinning:type_name -> mica.agent.v1.Pinning
+	42,  // 46: mica.agent.v1.Boot.interfaces:type_name -> mica.agent.v1.Interface
+	55,  // 47: mica.agent.v1.Boot.metadata:type_name -> mica.agent.v1.Metadata
+	60,  // 48: mica.agent.v1.Boot.guard:type_name -> mica.agent.v1.Guard
+	40,  // 49: mica.agent.v1.Boot.from:type_name -> mica.agent.v1.From
+	41,  // 50: mica.agent.v1.Boot.to:type_name -> mica.agent.v1.To
+	39,  // 51: mica.agent.v1.Boot.disks:type_name -> mica.agent.v1.Disk
+	114, // 52: mica.agent.v1.Boot.devices:type_name -> mica.agent.v1.BootDevice
+	32,  // 53: mica.agent.v1.Boot.hardware:type_name -> mica.agent.v1.Hardware
+	216, // 54: mica.agent.v1.Boot.probe_settings:type_name -> mica.agent.v1.ProbeSettings
+	217, // 55: mica.agent.v1.Boot.cpu_credits:type_name -> mica.agent.v1.CPUCredits
+	1,   // 56: mica.agent.v1.Hardware.nested:type_name -> mica.agent.v1.Hardware.Nested
+	35,  // 57: mica.agent.v1.Hardware.cpu_model:type_name -> mica.agent.v1.CPUModel
+	34,  // 58: mica.agent.v1.Hardware.peripherals:type_name -> mica.agent.v1.Peripherals
+	31,  // 59: mica.agent.v1.Template.guest:type_name -> mica.agent.v1.Boot
+	59,  // 60: mica.agent.v1.Template.root:type_name -> mica.agent.v1.Volume
+	2,   // 61: mica.agent.v1.Disk.detach:type_name -> mica.agent.v1.Interface.Detach
+	45,  // 62: mica.agent.v1.Interface.secondary:type_name -> mica.agent.v1.PrivateAddress
+	2,   // 63: mica.agent.v1.Interface.detach:type_name -> mica.agent.v1.Interface.Detach
+	43,  // 64: mica.agent.v1.Interface.lan:type_name -> mica.agent.v1.LAN
+	42,  // 65: mica.agent.v1.NATGateway.interface:type_name -> mica.agent.v1.Interface
+	51,  // 66: mica.agent.v1.NATGateway.balancer:type_name -> mica.agent.v1.Balancer
+	47,  // 67: mica.agent.v1.NATGateway.client_vpn:type_name -> mica.agent.v1.ClientVPN
+	52,  // 68: mica.agent.v1.NATGateway.service_link:type_name -> mica.agent.v1.ServiceLink
+	50,  // 69: mica.agent.v1.VPNConnectionList.connections:type_name -> mica.agent.v1.VPNConnection
+	176, // 70: mica.agent.v1.Balancer.attributes:type_name -> mica.agent.v1.Balancer.AttributesEntry
+	179, // 71: mica.agent.v1.Balancer.listeners:type_name -> mica.agent.v1.Balancer.Listener
+	184, // 72: mica.agent.v1.Balancer.groups:type_name -> mica.agent.v1.Balancer.TargetGroup
+	177, // 73: mica.agent.v1.Balancer.peers:type_name -> mica.agent.v1.Balancer.PeersEntry
+	178, // 74: mica.agent.v1.Balancer.log_tokens:type_name -> mica.agent.v1.Balancer.LogTokensEntry
+	189, // 75: mica.agent.v1.NodeStatus.targets:type_name -> mica.agent.v1.NodeStatus.TargetsEntry
+	191, // 76: mica.agent.v1.Metadata.tags:type_name -> mica.agent.v1.Metadata.TagsEntry
+	57,  // 77: mica.agent.v1.Metadata.interfaces:type_name -> mica.agent.v1.InterfaceMeta
+	56,  // 78: mica.agent.v1.Metadata.profile:type_name -> mica.agent.v1.InstanceProfile
+	192, // 79: mica.agent.v1.Metadata.notices:type_name -> mica.agent.v1.Metadata.NoticesEntry
+	218, // 80: mica.agent.v1.Metadata.identity:type_name -> mica.agent.v1.Identity
+	58,  // 81: mica.agent.v1.InterfaceMeta.secondary:type_name -> mica.agent.v1.AddressMeta
+	71,  // 82: mica.agent.v1.Volume.cd_from:type_name -> mica.agent.v1.VolumeFrom
+	72,  // 83: mica.agent.v1.Volume.snapshot_at:type_name -> mica.agent.v1.PeerRepository
+	119, // 84: mica.agent.v1.Volume.label:type_name -> mica.agent.v1.VolumeLabel
+	71,  // 85: mica.agent.v1.Volume.from:type_name -> mica.agent.v1.VolumeFrom
+	63,  // 86: mica.agent.v1.Volume.pool_move:type_name -> mica.agent.v1.PoolMove
+	61,  // 87: mica.agent.v1.Volume.file_server:type_name -> mica.agent.v1.FileServer
+	60,  // 88: mica.agent.v1.FileServer.guard:type_name -> mica.agent.v1.Guard
+	3,   // 89: mica.agent.v1.ChangePool.kind:type_name -> mica.agent.v1.ChangePool.Kind
+	72,  // 90: mica.agent.v1.CopySnapshots.from:type_name -> mica.agent.v1.PeerRepository
+	72,  // 91: mica.agent.v1.HoldSnapshots.from:type_name -> mica.agent.v1.PeerRepository
+	193, // 92: mica.agent.v1.HoldSnapshots.check:type_name -> mica.agent.v1.HoldSnapshots.Check
+	194, // 93: mica.agent.v1.HeldSnapshots.damage:type_name -> mica.agent.v1.HeldSnapshots.DamageEntry
+	83,  // 94: mica.agent.v1.Snapshot.upload:type_name -> mica.agent.v1.Upload
+	80,  // 95: mica.agent.v1.Snapshot.import:type_name -> mica.agent.v1.Import
+	72,  // 96: mica.agent.v1.Snapshot.to:type_name -> mica.agent.v1.PeerRepository
+	72,  // 97: mica.agent.v1.Snapshot.source_at:type_name -> mica.agent.v1.PeerRepository
+	77,  // 98: mica.agent.v1.HeldDisk.snapshot:type_name -> mica.agent.v1.Snapshot
+	59,  // 99: mica.agent.v1.HeldDisk.file:type_name -> mica.agent.v1.Volume
+	99,  // 100: mica.agent.v1.VPC.subnets:type_name -> mica.agent.v1.Subnet
+	92,  // 101: mica.agent.v1.VPC.names:type_name -> mica.agent.v1.Name
+	86,  // 102: mica.agent.v1.VPC.acls:type_name -> mica.agent.v1.ACL
+	88,  // 103: mica.agent.v1.VPC.peerings:type_name -> mica.agent.v1.Peering
+	53,  // 104: mica.agent.v1.VPC.forwarders:type_name -> mica.agent.v1.Forwarder
+	98,  // 105: mica.agent.v1.VPC.dhcp:type_name -> mica.agent.v1.DHCPOptions
+	89,  // 106: mica.agent.v1.VPC.zones:type_name -> mica.agent.v1.HostedZone
+	99,  // 107: mica.agent.v1.VPC.ipv6_only_subnets:type_name -> mica.agent.v1.Subnet
+	87,  // 108: mica.agent.v1.ACL.entries:type_name -> mica.agent.v1.ACLEntry
+	87,  // 109: mica.agent.v1.ACL.ipv6_entries:type_name -> mica.agent.v1.ACLEntry
+	4,   // 110: mica.agent.v1.RecordSet.policy:type_name -> mica.agent.v1.RecordSet.Policy
+	195, // 111: mica.agent.v1.Mirror.sessions:type_name -> mica.agent.v1.Mirror.Session
+	198, // 112: mica.agent.v1.Encryption.peers:type_name -> mica.agent.v1.Encryption.Peer
+	96,  // 113: mica.agent.v1.EncryptionStatus.keys:type_name -> mica.agent.v1.TunnelKey
+	100, // 114: mica.agent.v1.Subnet.routes:type_name -> mica.agent.v1.Route
+	100, // 115: mica.agent.v1.Subnet.ipv6_routes:type_name -> mica.agent.v1.Route
+	105, // 116: mica.agent.v1.Group.rules:type_name -> mica.agent.v1.Rule
+	105, // 117: mica.agent.v1.Group.ipv6_rules:type_name -> mica.agent.v1.Rule
+	92,  // 118: mica.agent.v1.Neighbour.names:type_name -> mica.agent.v1.Name
+	116, // 119: mica.agent.v1.Report.boots:type_name -> mica.agent.v1.BootStatus
+	120, // 120: mica.agent.v1.Report.volumes:type_name -> mica.agent.v1.VolumeStatus
+	115, // 121: mica.agent.v1.Report.nats:type_name -> mica.agent.v1.NATStatus
+	54,  // 122: mica.agent.v1.Report.nodes:type_name -> mica.agent.v1.NodeStatus
+	121, // 123: mica.agent.v1.Report.snapshots:type_name -> mica.agent.v1.SnapshotStatus
+	38,  // 124: mica.agent.v1.Report.templates:type_name -> mica.agent.v1.TemplateStatus
+	62,  // 125: mica.agent.v1.Report.file_servers:type_name -> mica.agent.v1.FileServerStatus
+	107, // 126: mica.agent.v1.Report.kept:type_name -> mica.agent.v1.KeptGuests
+	109, // 127: mica.agent.v1.Report.host:type_name -> mica.agent.v1.HostStatus
+	108, // 128: mica.agent.v1.KeptGuests.guests:type_name -> mica.agent.v1.KeptGuest
+	31,  // 129: mica.agent.v1.KeptGuest.boot:type_name -> mica.agent.v1.Boot
+	59,  // 130: mica.agent.v1.KeptGuest.volume:type_name -> mica.agent.v1.Volume
+	59,  // 131: mica.agent.v1.KeptGuest.disks:type_name -> mica.agent.v1.Volume
+	36,  // 132: mica.agent.v1.HostStatus.processor:type_name -> mica.agent.v1.Processor
+	97,  // 133: mica.agent.v1.HostStatus.encryption:type_name -> mica.agent.v1.EncryptionStatus
+	44,  // 134: mica.agent.v1.HostStatus.lans:type_name -> mica.agent.v1.LANStatus
+	111, // 135: mica.agent.v1.HostStatus.edge:type_name -> mica.agent.v1.EdgeStatus
+	113, // 136: mica.agent.v1.HostStatus.devices:type_name -> mica.agent.v1.HostDevice
+	65,  // 137: mica.agent.v1.HostStatus.pools:type_name -> mica.agent.v1.Pool
+	66,  // 138: mica.agent.v1.HostStatus.drives:type_name -> mica.agent.v1.Drive
+	110, // 139: mica.agent.v1.HostStatus.pool_repositories:type_name -> mica.agent.v1.PoolRepository
+	112, // 140: mica.agent.v1.EdgeStatus.bgp:type_name -> mica.agent.v1.BGPSession
+	5,   // 141: mica.agent.v1.NATStatus.state:type_name -> mica.agent.v1.NATStatus.State
+	118, // 142: mica.agent.v1.BootStatus.steps:type_name -> mica.agent.v1.Step
+	117, // 143: mica.agent.v1.BootStatus.attachments:type_name -> mica.agent.v1.AttachmentStatus
+	219, // 144: mica.agent.v1.BootStatus.status_check:type_name -> mica.agent.v1.StatusCheck
+	6,   // 145: mica.agent.v1.AttachmentStatus.state:type_name -> mica.agent.v1.AttachmentStatus.State
+	7,   // 146: mica.agent.v1.VolumeStatus.state:type_name -> mica.agent.v1.VolumeStatus.State
+	64,  // 147: mica.agent.v1.VolumeStatus.pool_move:type_name -> mica.agent.v1.PoolMoveStatus
+	8,   // 148: mica.agent.v1.SnapshotStatus.state:type_name -> mica.agent.v1.SnapshotStatus.State
+	81,  // 149: mica.agent.v1.SnapshotStatus.appliance:type_name -> mica.agent.v1.Appliance
+	151, // 150: mica.agent.v1.Command.console_output:type_name -> mica.agent.v1.ConsoleOutput
+	152, // 151: mica.agent.v1.Command.open_console:type_name -> mica.agent.v1.OpenConsole
+	155, // 152: mica.agent.v1.Command.explain:type_name -> mica.agent.v1.ExplainBoot
+	156, // 153: mica.agent.v1.Command.probe:type_name -> mica.agent.v1.Probe
+	159, // 154: mica.agent.v1.Command.watch:type_name -> mica.agent.v1.Watch
+	160, // 155: mica.agent.v1.Command.end_watch:type_name -> mica.agent.v1.EndWatch
+	150, // 156: mica.agent.v1.Command.end_kept:type_name -> mica.agent.v1.EndKept
+	146, // 157: mica.agent.v1.Command.list_blocks:type_name -> mica.agent.v1.ListBlocks
+	148, // 158: mica.agent.v1.Command.get_block:type_name -> mica.agent.v1.GetBlock
+	149, // 159: mica.agent.v1.Command.put_block:type_name -> mica.agent.v1.PutBlock
+	143, // 160: mica.agent.v1.Command.move_repository:type_name -> mica.agent.v1.MoveRepository
+	144, // 161: mica.agent.v1.Command.keep_state:type_name -> mica.agent.v1.KeepState
+	145, // 162: mica.agent.v1.Command.verify_snapshot:type_name -> mica.agent.v1.VerifySnapshot
+	153, // 163: mica.agent.v1.Command.open_screen:type_name -> mica.agent.v1.OpenScreen
+	136, // 164: mica.agent.v1.Command.read_variables:type_name -> mica.agent.v1.ReadVariables
+	154, // 165: mica.agent.v1.Command.open_tunnel:type_name -> mica.agent.v1.OpenTunnel
+	48,  // 166: mica.agent.v1.Command.vpn_connections:type_name -> mica.agent.v1.VPNConnections
+	130, // 167: mica.agent.v1.Command.screenshot:type_name -> mica.agent.v1.Screenshot
+	131, // 168: mica.agent.v1.Command.diagnose:type_name -> mica.agent.v1.Diagnose
+	134, // 169: mica.agent.v1.Command.read_load:type_name -> mica.agent.v1.ReadLoad
+	128, // 170: mica.agent.v1.Command.guest_exec:type_name -> mica.agent.v1.GuestExec
+	129, // 171: mica.agent.v1.Command.open_guest_stream:type_name -> mica.agent.v1.OpenGuestStream
+	137, // 172: mica.agent.v1.Command.use_repository:type_name -> mica.agent.v1.UseRepository
+	140, // 173: mica.agent.v1.Command.repository_call:type_name -> mica.agent.v1.RepositoryCall
+	142, // 174: mica.agent.v1.Command.set_aside:type_name -> mica.agent.v1.SetAside
+	73,  // 175: mica.agent.v1.Command.copy_snapshots:type_name -> mica.agent.v1.CopySnapshots
+	76,  // 176: mica.agent.v1.Command.remove_snapshots:type_name -> mica.agent.v1.RemoveSnapshots
+	74,  // 177: mica.agent.v1.Command.hold_snapshots:type_name -> mica.agent.v1.HoldSnapshots
+	127, // 178: mica.agent.v1.Command.read_tpm:type_name -> mica.agent.v1.ReadTPM
+	67,  // 179: mica.agent.v1.Command.change_pool:type_name -> mica.agent.v1.ChangePool
+	123, // 180: mica.agent.v1.Command.read_files:type_name -> mica.agent.v1.ReadFiles
+	172, // 181: mica.agent.v1.Command.ceph:type_name -> mica.agent.v1.CephRequest
+	132, // 182: mica.agent.v1.Command.survey:type_name -> mica.agent.v1.Survey
+	199, // 183: mica.agent.v1.ReadFiles.snapshots:type_name -> mica.agent.v1.ReadFiles.Snapshot
+	9,   // 184: mica.agent.v1.ReadFiles.want:type_name -> mica.agent.v1.ReadFiles.Want
+	125, // 185: mica.agent.v1.GuestListing.file:type_name -> mica.agent.v1.GuestFile
+	125, // 186: mica.agent.v1.GuestListing.entries:type_name -> mica.agent.v1.GuestFile
+	126, // 187: mica.agent.v1.GuestListing.filesystems:type_name -> mica.agent.v1.GuestFilesystem
+	128, // 188: mica.agent.v1.OpenGuestStream.exec:type_name -> mica.agent.v1.GuestExec
+	200, // 189: mica.agent.v1.HostLoad.samples:type_name -> mica.agent.v1.HostLoad.Sample
+	201, // 190: mica.agent.v1.HostLoad.guests:type_name -> mica.agent.v1.HostLoad.Guest
+	202, // 191: mica.agent.v1.RepositoryUsed.left:type_name -> mica.agent.v1.RepositoryUsed.LeftEntry
+	139, // 192: mica.agent.v1.RepositoryUsed.disk:type_name -> mica.agent.v1.FolderDisk
+	205, // 193: mica.agent.v1.RepositoryCall.inspect:type_name -> mica.agent.v1.RepositoryCall.Inspect
+	206, // 194: mica.agent.v1.RepositoryCall.claim:type_name -> mica.agent.v1.RepositoryCall.Claim
+	207, // 195: mica.agent.v1.RepositoryCall.put_state:type_name -> mica.agent.v1.RepositoryCall.PutState
+	208, // 196: mica.agent.v1.RepositoryCall.delete:type_name -> mica.agent.v1.RepositoryCall.Delete
+	209, // 197: mica.agent.v1.RepositoryCall.check:type_name -> mica.agent.v1.RepositoryCall.Check
+	210, // 198: mica.agent.v1.RepositoryCall.store_image:type_name -> mica.agent.v1.RepositoryCall.StoreImage
+	211, // 199: mica.agent.v1.RepositoryCall.mirror:type_name -> mica.agent.v1.RepositoryCall.Mirror
+	203, // 200: mica.agent.v1.RepositoryCall.put_blob:type_name -> mica.agent.v1.RepositoryCall.Blob
+	203, // 201: mica.agent.v1.RepositoryCall.get_blob:type_name -> mica.agent.v1.RepositoryCall.Blob
+	204, // 202: mica.agent.v1.RepositoryCall.list_blobs:type_name -> mica.agent.v1.RepositoryCall.Blobs
+	204, // 203: mica.agent.v1.RepositoryCall.delete_blobs:type_name -> mica.agent.v1.RepositoryCall.Blobs
+	158, // 204: mica.agent.v1.ProbeResult.moved:type_name -> mica.agent.v1.Counter
+	162, // 205: mica.agent.v1.WatchResult.seen:type_name -> mica.agent.v1.Sighting
+	158, // 206: mica.agent.v1.WatchResult.moved:type_name -> mica.agent.v1.Counter
+	165, // 207: mica.agent.v1.Chunk.visitor:type_name -> mica.agent.v1.Visitor
+	212, // 208: mica.agent.v1.ConnectKeysReply.keys:type_name -> mica.agent.v1.ConnectKeysReply.KeysEntry
+	213, // 209: mica.agent.v1.ConnectKeysReply.staples:type_name -> mica.agent.v1.ConnectKeysReply.StaplesEntry
+	214, // 210: mica.agent.v1.MeterReport.readings:type_name -> mica.agent.v1.MeterReport.Reading
+	180, // 211: mica.agent.v1.Balancer.Listener.routes:type_name -> mica.agent.v1.Balancer.Route
+	187, // 212: mica.agent.v1.Balancer.Listener.attributes:type_name -> mica.agent.v1.Balancer.Listener.AttributesEntry
+	182, // 213: mica.agent.v1.Balancer.Route.conditions:type_name -> mica.agent.v1.Balancer.Condition
+	183, // 214: mica.agent.v1.Balancer.Route.forward:type_name -> mica.agent.v1.Balancer.Share
+	181, // 215: mica.agent.v1.Balancer.Route.host_rewrite:type_name -> mica.agent.v1.Balancer.Rewrite
+	181, // 216: mica.agent.v1.Balancer.Route.url_rewrite:type_name -> mica.agent.v1.Balancer.Rewrite
+	188, // 217: mica.agent.v1.Balancer.TargetGroup.attributes:type_name -> mica.agent.v1.Balancer.TargetGroup.AttributesEntry
+	185, // 218: mica.agent.v1.Balancer.TargetGroup.check:type_name -> mica.agent.v1.Balancer.Check
+	186, // 219: mica.agent.v1.Balancer.TargetGroup.targets:type_name -> mica.agent.v1.Balancer.Target
+	190, // 220: mica.agent.v1.NodeStatus.TargetsEntry.value:type_name -> mica.agent.v1.NodeStatus.Health
+	196, // 221: mica.agent.v1.Mirror.Session.rules:type_name -> mica.agent.v1.Mirror.Rule
+	197, // 222: mica.agent.v1.Mirror.Rule.source_ports:type_name -> mica.agent.v1.Mirror.Ports
+	197, // 223: mica.agent.v1.Mirror.Rule.destination_ports:type_name -> mica.agent.v1.Mirror.Ports
+	96,  // 224: mica.agent.v1.Encryption.Peer.keys:type_name -> mica.agent.v1.TunnelKey
+	215, // 225: mica.agent.v1.MeterReport.Reading.bytes:type_name -> mica.agent.v1.MeterReport.Reading.BytesEntry
+	16,  // 226: mica.agent.v1.Control.Session:input_type -> mica.agent.v1.FromAgent
+	164, // 227: mica.agent.v1.Control.Tunnel:input_type -> mica.agent.v1.Chunk
+	168, // 228: mica.agent.v1.Control.Credentials:input_type -> mica.agent.v1.CredentialsRequest
+	164, // 229: mica.agent.v1.Control.Visit:input_type -> mica.agent.v1.Chunk
+	166, // 230: mica.agent.v1.Control.Trust:input_type -> mica.agent.v1.TrustRequest
+	69,  // 231: mica.agent.v1.Control.Key:input_type -> mica.agent.v1.KeyRequest
+	170, // 232: mica.agent.v1.Control.ConnectKeys:input_type -> mica.agent.v1.ConnectKeysRequest
+	10,  // 233: mica.agent.v1.Control.Measure:input_type -> mica.agent.v1.Measurements
+	173, // 234: mica.agent.v1.Control.Meter:input_type -> mica.agent.v1.MeterReport
+	13,  // 235: mica.agent.v1.Control.PutLog:input_type -> mica.agent.v1.LogBatch
+	14,  // 236: mica.agent.v1.Control.ReadObject:input_type -> mica.agent.v1.ObjectData
+	14,  // 237: mica.agent.v1.Control.WriteObject:input_type -> mica.agent.v1.ObjectData
+	17,  // 238: mica.agent.v1.Control.Session:output_type -> mica.agent.v1.ToAgent
+	164, // 239: mica.agent.v1.Control.Tunnel:output_type -> mica.agent.v1.Chunk
+	169, // 240: mica.agent.v1.Control.Credentials:output_type -> mica.agent.v1.RoleCredentials
+	164, // 241: mica.agent.v1.Control.Visit:output_type -> mica.agent.v1.Chunk
+	167, // 242: mica.agent.v1.Control.Trust:output_type -> mica.agent.v1.TrustReply
+	70,  // 243: mica.agent.v1.Control.Key:output_type -> mica.agent.v1.DataKey
+	171, // 244: mica.agent.v1.Control.ConnectKeys:output_type -> mica.agent.v1.ConnectKeysReply
+	12,  // 245: mica.agent.v1.Control.Measure:output_type -> mica.agent.v1.MeasureReply
+	12,  // 246: mica.agent.v1.Control.Meter:output_type -> mica.agent.v1.MeasureReply
+	15,  // 247: mica.agent.v1.Control.PutLog:output_type -> mica.agent.v1.Stored
+	14,  // 248: mica.agent.v1.Control.ReadObject:output_type -> mica.agent.v1.ObjectData
+	15,  // 249: mica.agent.v1.Control.WriteObject:output_type -> mica.agent.v1.Stored
+	238, // [238:250] is the sub-list for method output_type
+	226, // [226:238] is the sub-list for method input_type
+	226, // [226:226] is the sub-list for extension type_name
+	226, // [226:226] is the sub-list for extension extendee
+	0,   // [0:226] is the sub-list for field type_name
 }
 
 func init() { file_agent_proto_init() }
@@ -19504,8 +19593,9 @@ func file_agent_proto_init() {
 		(*Item_Export)(nil),
 		(*Item_Template)(nil),
 		(*Item_IncomingReplica)(nil),
+		(*Item_HeldDisk)(nil),
 	}
-	file_agent_proto_msgTypes[111].OneofWrappers = []any{
+	file_agent_proto_msgTypes[112].OneofWrappers = []any{
 		(*Command_ConsoleOutput)(nil),
 		(*Command_OpenConsole)(nil),
 		(*Command_Explain)(nil),
@@ -19542,7 +19632,7 @@ func file_agent_proto_init() {
 		(*Command_Upkeep)(nil),
 		(*Command_Survey)(nil),
 	}
-	file_agent_proto_msgTypes[129].OneofWrappers = []any{
+	file_agent_proto_msgTypes[130].OneofWrappers = []any{
 		(*RepositoryCall_Inspect_)(nil),
 		(*RepositoryCall_Claim_)(nil),
 		(*RepositoryCall_PutState_)(nil),
@@ -19562,7 +19652,7 @@ func file_agent_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_agent_proto_rawDesc), len(file_agent_proto_rawDesc)),
 			NumEnums:      10,
-			NumMessages:   205,
+			NumMessages:   206,
 			NumExtensions: 0,
 			NumServices:   1,
 		},

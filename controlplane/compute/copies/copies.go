@@ -179,7 +179,7 @@ func volumeItems(r store.Reader, gone []*model.Volume, repositories map[string]b
 	}
 
 	for _, name := range slices.Sorted(maps.Keys(groups)) {
-		chosen := Choose(r, groups[name], func(s *model.Snapshot) bool { return s.Usable() && isInAny(s, repositories) })
+		chosen := Choose(r, groups[name], func(s *model.Snapshot) bool { return s.Protects() && isInAny(s, repositories) })
 		i, first := store.Instances.Get(r, name), len(items)
 		for _, v := range groups[name] {
 			isRoot, s := i != nil && i.RootVolume == v.ID, chosen[v.ID]

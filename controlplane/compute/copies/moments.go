@@ -87,12 +87,22 @@ func Points(r store.Reader, v *model.Volume) (points []Point) {
 	return points
 }
 
-// Moments groups the points of some volumes by a name of their snapshots. Groups that cover more volumes come first, and
-// then newer ones. A backup that has not been read back yet is the last choice.
+// heldPoints returns the disks that a volume has left on other hosts, and that are not snapshots yet.
+func heldPoints(r store.Reader, v *model.Volume) (points []Point) {
+	for s := range store.SnapshotsByVolume.All(r, v.ID) {
+		if s.IsHeld() {
+			points = append(points, Point{v, s, s.Created})
+		}
+	}
+	return points
+}
+
+// Moments groups the points and the held disks of some volumes by a name of their snapshots. Groups that cover more volumes
+// come first, and then newer ones. A backup that has not been read back yet is the last choice.
 func Moments(r store.Reader, volumes []*model.Volume, name func(*model.Snapshot) string) [][]Point {
 	groups := map[string][]Point{}
 	for _, v := range volumes {
-		for _, p := range Points(r, v) {
+		for _, p := range append(Points(r, v), heldPoints(r, v)...) {
 			key := name(p.Snapshot)
 			if slices.ContainsFunc(groups[key], func(other Point) bool { return other.Volume.ID == v.ID }) {
 				key = p.Snapshot.ID

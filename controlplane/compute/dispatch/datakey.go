@@ -64,6 +64,9 @@ func dataKey(r store.View, keys *seal.Keyring, host, id string) ([]byte, error) 
 	}
 	if ids.Valid(ids.Volume, id) {
 		v := store.Volumes.Get(r, id)
+		if v == nil {
+			v = heldAs(r, host, id)
+		}
 		if v == nil || v.KMSKey == "" || !slices.Contains(v.Hosts(), host) && !comes(r, v, host) {
 			return nil, errNoKeyForYou
 		}
@@ -85,6 +88,16 @@ func dataKey(r store.View, keys *seal.Keyring, host, id string) ([]byte, error) 
 		return envelope.DataKeyToRemove(r, keys, s.Key)
 	}
 	return envelope.DataKey(r, keys, s.Key)
+}
+
+// heldAs describes the keys of a disk that a host holds under an ID. It returns nil if the host holds no such disk.
+func heldAs(r store.View, host, id string) *model.Volume {
+	for s := range store.SnapshotsByBusy.All(r, host) {
+		if s.IsHeld() && s.Held.File == id {
+			return &model.Volume{ID: id, Host: s.Host, KMSKey: s.KMSKey, DataKey: s.Key, EncryptedAs: s.Held.EncryptedAs}
+		}
+	}
+	return nil
 }
 
 // comes reports whether a volume's instance has an unreleased boot on a host, as it does while migrating to that host.

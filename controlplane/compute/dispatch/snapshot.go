@@ -20,6 +20,10 @@ func (a *assigner) snapshot(id string) (there bool) {
 	if s == nil || s.Host != a.host || s.State != model.SnapshotPending || s.Open() {
 		return false
 	}
+	if s.IsHeld() {
+		a.heldDisk(s)
+		return true
+	}
 	out := &agentpb.Snapshot{Id: id, VolumeId: s.Volume, Parent: s.Parent, Source: s.Source, Key: plainKey(s), Rebooted: s.Rebooted, Begun: s.Begun, Moment: s.Moment}
 	out.ReportVariables, out.Replica = a.reportsVariables(s), s.Replica != ""
 	out.Resumable, out.Reuses, out.BandwidthKib = s.Transfer.Resumable, s.Transfer.Reuses, int64(s.Transfer.BandwidthKiB)
@@ -47,6 +51,16 @@ func (a *assigner) snapshot(id string) (there bool) {
 	}
 	a.put("snapshot/"+id, &agentpb.Item{Value: &agentpb.Item_Snapshot{Snapshot: out}})
 	return true
+}
+
+// heldDisk adds a disk that the host must keep, and convert into a replica's snapshot.
+func (a *assigner) heldDisk(s *model.Snapshot) {
+	out := &agentpb.HeldDisk{
+		Snapshot:   &agentpb.Snapshot{Id: s.ID, VolumeId: s.Volume, Parent: s.Parent, Key: plainKey(s), Replica: true},
+		Repository: s.Repository,
+		File:       &agentpb.Volume{Id: s.Held.File, ImageDigest: s.Held.ImageDigest, SizeGib: int32(s.SizeGiB), Encrypted: s.KMSKey != ""},
+	}
+	a.put("held/"+s.ID, &agentpb.Item{Value: &agentpb.Item_HeldDisk{HeldDisk: out}})
 }
 
 // export adds an image that the host must export to a bucket.

@@ -17,6 +17,8 @@ type Departure struct {
 	Why string `json:"why,omitempty"`
 	// Erases says that the stop erases an instance store.
 	Erases bool `json:"erases,omitempty"`
+	// Unprotected says that the instance is recoverable now, but not after the migration until a new replica is complete.
+	Unprotected bool `json:"unprotected,omitempty"`
 }
 
 // Stops reports whether the instance cannot migrate.
@@ -33,6 +35,7 @@ func RehearseDrain(tx *store.Tx, id string, policy scheduler.Policy) ([]Departur
 		}
 
 		d := Departure{Instance: i.ID, Name: i.Tags["Name"], Account: i.Account}
+		wasProtected := RecoveryPoint(tx, i) != nil
 		var err error
 		if IncomingMigration(tx, i.ID) == nil {
 			if d.Why, _, err = leave(tx, i, b, policy); err != nil {
@@ -48,6 +51,7 @@ func RehearseDrain(tx *store.Tx, id string, policy scheduler.Policy) ([]Departur
 			return nil, err
 		}
 		d.Erases = d.Stops() && i.Store.Disks > 0
+		d.Unprotected = wasProtected && RecoveryPoint(tx, i) == nil
 		plan = append(plan, d)
 	}
 	return plan, nil

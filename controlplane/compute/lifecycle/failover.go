@@ -156,5 +156,5 @@ func survivesHost(r store.Reader, host string) func(*model.Snapshot) bool {
 			}
 		}
 	}
-	return func(s *model.Snapshot) bool { return s.Usable() && (readable[s.Repository] || readable[s.PeerCopy]) }
+	return func(s *model.Snapshot) bool { return s.Protects() && (readable[s.Repository] || readable[s.PeerCopy]) }
 }

@@ -25,7 +25,7 @@ func isFreshEnough(r store.Reader, id string, c *copies.Copy) bool {
 		return false
 	}
 	for _, replica := range Replicas(r, id) {
-		if replica.Usable() {
+		if replica.Protects() {
 			return !c.Points[0].At.Before(replica[0].Created) || c.Points[0].Snapshot.Replica == id
 		}
 	}

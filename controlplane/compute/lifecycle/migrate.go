@@ -52,7 +52,7 @@ func migrate(tx *store.Tx, old *model.Boot, to, by string, policy scheduler.Poli
 		}
 		request.Hosts = []string{to}
 	}
-	place, why := scheduler.Place(View(tx, i.Region, policy), request)
+	place, why := placeMove(tx, i, request, policy)
 	if len(place.Assignments) == 0 {
 		if why.NoLAN() {
 			others = "; it needs " + NameLANs(tx, request.LANs) + others
@@ -286,6 +286,9 @@ func moved(tx *store.Tx, i *model.Instance, old *model.Boot) (lost *model.Reason
 	next.StatusCheck = old.StatusCheck
 	next.Steps = append(slices.Clone(b.Steps), model.BootEvent{Name: "moved", At: tx.Now(), Detail: fmt.Sprintf("from %s, boot %d", old.Host, old.Epoch)})
 	if err := store.Boots.Put(tx, &next); err != nil {
+		return nil, err
+	}
+	if err := holdDisks(tx, i.ID, old.Host, b.Host, ReplicatedVolumes(tx, i.ID)); err != nil {
 		return nil, err
 	}
 	for _, v := range volumesOf(tx, i.ID) {

@@ -131,8 +131,14 @@ func recoveredItems(r store.Reader, i *model.Instance, next *model.Boot, before 
 
 // withCopy adds to an item the snapshot to which its volume has returned, if it has.
 func withCopy(r store.Reader, item copies.Item, before, after *model.Volume) copies.Item {
-	if after != nil && after.Loading && !before.Loading {
+	if after == nil {
+		return item
+	}
+	if after.Loading && !before.Loading {
 		item.Snapshot, item.Saved = after.SnapshotID, store.Snapshots.Get(r, after.SnapshotID).Created
+	}
+	if s := returnedTo(r, after); s != nil {
+		item.Snapshot, item.Saved = s.ID, s.Created
 	}
 	return item
 }

@@ -33,7 +33,7 @@ func MoveStopped(tx *store.Tx, i *model.Instance, to string, policy scheduler.Po
 	if last := Boot(tx, i); last != nil {
 		request := requestOf(tx, i, last)
 		request.Hosts = hosts
-		if place, _ := scheduler.Place(View(tx, i.Region, policy), request); len(place.Assignments) > 0 {
+		if place, _ := placeMove(tx, i, request, policy); len(place.Assignments) > 0 {
 			hosts[0] = place.Assignments[0].Host
 		}
 	}

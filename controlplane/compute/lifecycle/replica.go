@@ -67,6 +67,14 @@ func (r Replica) Usable() bool {
 	return !slices.ContainsFunc(r, func(s *model.Snapshot) bool { return !s.Usable() })
 }
 
+// Protects is like Usable, but also accepts held disks.
+func (r Replica) Protects() bool {
+	return !slices.ContainsFunc(r, func(s *model.Snapshot) bool { return !s.Protects() })
+}
+
+// IsHeld reports whether any of its snapshots is still a held disk.
+func (r Replica) IsHeld() bool { return slices.ContainsFunc(r, (*model.Snapshot).IsHeld) }
+
 // IsIn reports whether all its snapshots are in some repositories. The volumes of one replica can be in different pools.
 func (r Replica) IsIn(repositories map[string]bool) bool {
 	return !slices.ContainsFunc(r, func(s *model.Snapshot) bool { return !repositories[s.Repository] })

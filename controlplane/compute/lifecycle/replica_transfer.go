@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"cmp"
 	"slices"
+	"time"
 
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/schema"
@@ -123,8 +124,9 @@ func InterruptReplica(tx *store.Tx, r Replica) error {
 }
 
 // cancelReplica interrupts the replica that is being made of an instance, so that other work gets the guest's disks.
+// The conversion of held disks does not need those.
 func cancelReplica(tx *store.Tx, instance string) error {
-	if all := Replicas(tx, instance); len(all) > 0 && all[0].Has(model.SnapshotPending) {
+	if all := Replicas(tx, instance); len(all) > 0 && all[0].Has(model.SnapshotPending) && !all[0].IsHeld() {
 		return InterruptReplica(tx, all[0])
 	}
 	return nil
@@ -138,6 +140,9 @@ func reportTransfer(tx *store.Tx, next *model.Snapshot, r SnapshotReport) {
 	t := &next.Transfer
 	t.DataMiB = cmp.Or(r.DataMiB, t.DataMiB)
 	next.Stored = max(next.Stored, r.Stored)
+	if next.Held.File != "" && next.State == model.SnapshotCompleted { // its new blocks are yet to be read back
+		next.Verified = time.Time{}
+	}
 	if next.State != model.SnapshotError {
 		return
 	}

@@ -55,16 +55,27 @@ func FileReplicaInterval(r store.Reader, f *model.FileSystem) time.Duration {
 
 // RecoveryPoint returns the replica to which it returns if its host is lost, or nil.
 func (x Replicated) RecoveryPoint(r store.Reader) Replica {
-	all := Replicas(r, x.ID)
-	if x.Home == nil || len(all) == 0 {
+	if x.Home == nil {
 		return nil
 	}
 
-	survives := copies.Repositories(r, x.Home.ID)
+	// While a stopped instance moves, the volumes that have not followed its root volume yet survive that host.
+	x.Volumes = slices.DeleteFunc(slices.Clone(x.Volumes), func(v *model.Volume) bool { return v.From != "" && v.From != x.Home.ID })
+	return x.replicaWithout(r, x.Home.ID)
+}
+
+// replicaWithout returns the newest replica that has all its disks and survives a host, or nil.
+func (x Replicated) replicaWithout(r store.Reader, host string) Replica {
+	all := Replicas(r, x.ID)
+	if len(all) == 0 {
+		return nil
+	}
+
+	survives := copies.Repositories(r, host)
 	for _, replica := range all {
 		lacks := slices.ContainsFunc(x.Volumes, func(v *model.Volume) bool { return replica.Of(v) == nil })
-		unkept := slices.ContainsFunc(replica, func(s *model.Snapshot) bool { return KeeperOf(r, s.Repository, x.Home.ID) == nil })
-		if !lacks && !unkept && replica.Usable() && replica.IsIn(survives) {
+		unkept := slices.ContainsFunc(replica, func(s *model.Snapshot) bool { return KeeperOf(r, s.Repository, host) == nil })
+		if !lacks && !unkept && replica.Protects() && replica.IsIn(survives) {
 			return replica
 		}
 	}

@@ -123,6 +123,9 @@ func reviveVolume(tx *store.Tx, v *model.Volume, s *model.Snapshot, step model.V
 	if v.Instance != "" {
 		next.State, next.Arriving, next.Attachment = model.VolumeInUse, false, ids.New(ids.VolumeAttach)
 	}
+	if s.IsHeld() {
+		return returnToHeldDisk(tx, &next, s)
+	}
 	return store.Volumes.Put(tx, &next)
 }
 

@@ -61,6 +61,9 @@ func ReportVolume(tx *store.Tx, host string, r VolumeReport) error {
 		next.Fault = clip(r.Message)
 	case arrives && r.Arrived == v.Moves:
 		next.From, next.Leftovers = "", append(slices.Clone(v.Leftovers), v.From)
+		if err := holdCopiedDisk(tx, v); err != nil {
+			return err
+		}
 	case arrives: // the copy is in progress
 	case v.State == model.VolumeCreating:
 		next.State = model.VolumeInUse

@@ -52,9 +52,12 @@ func (r *Replicator) plan(v store.Reader, id string, now time.Time) (s step) {
 	s.delete = slices.DeleteFunc(r.outdated(v, x, all, point), func(old *model.Snapshot) bool {
 		return isRecentRefusal(x, old, now) // it keeps the next replica out of that repository
 	})
+	if isBetweenHosts(x) { // some disks need the replica on one host, and some the replica on the other
+		s.delete = nil
+	}
 
 	var last lifecycle.Replica
-	if len(all) > 0 {
+	if len(all) > 0 && !all[0].IsHeld() {
 		last = all[0]
 	}
 	switch {
@@ -64,7 +67,7 @@ func (r *Replicator) plan(v store.Reader, id string, now time.Time) (s step) {
 		}
 	case last.Has(model.SnapshotError) && last.Has(model.SnapshotCompleted) && last[0].Transfer.Resumable:
 		s.interrupt = last
-	case obstacle == "" && s.overQuota == "" && isDue(v, x, point, now) && !mustPause(x, last, now):
+	case obstacle == "" && s.overQuota == "" && isDue(v, x, point, now) && !mustPause(x, last, now) && !awaitsConversion(v, x, point, now):
 		s.begin = newPlacement(v, x, now).choose(r.Placement)
 	}
 	return s
@@ -115,6 +118,10 @@ func (r *Replicator) outdated(v store.Reader, x lifecycle.Replicated, all []life
 	superseded := false // a newer replica is complete
 	for n, replica := range all {
 		switch {
+		case replica.IsHeld():
+			if !isStillHeld(v, x, replica, point) {
+				out = append(out, replica...)
+			}
 		case replica.Has(model.SnapshotPending):
 		case replica.Has(model.SnapshotError):
 			for _, s := range replica {

@@ -52,6 +52,8 @@ const (
 	// FeatureResumableReplicas: the agent continues interrupted replicas, limits their bandwidth, and replicates volumes that are
 	// still loading.
 	FeatureResumableReplicas = "resumable-replicas"
+	// FeatureHeldDisks: the agent keeps the disks of volumes that have moved away, and converts them into replicas.
+	FeatureHeldDisks = "held-disks"
 	// FeatureTPMTransfer: the agent answers ReadTPM, and gives a guest the TPM state in its root Volume.
 	FeatureTPMTransfer = "tpm-transfer"
 	// FeatureVPCEndpoints: the agent runs the nodes of interface endpoints.

@@ -60,5 +60,20 @@ type ReplicaTransfer struct {
 	Stalls   int
 }
 
+// A HeldDisk is the file that a volume has left on its previous host. That host keeps it until it has converted it into a replica.
+type HeldDisk struct {
+	// File is the volume ID under which the host keeps the file. No volume has that ID, so the volume itself can return at any time.
+	File string
+	// ImageDigest is the image that the file overlays, and EncryptedAs is the volume for which it was encrypted. Both may be empty.
+	ImageDigest string
+	EncryptedAs string
+}
+
+// IsHeld reports whether a snapshot's data is still a HeldDisk.
+func (s *Snapshot) IsHeld() bool { return s.State == SnapshotPending && s.Held.File != "" }
+
+// Protects reports whether a volume can return to a snapshot after the loss of its host.
+func (s *Snapshot) Protects() bool { return s.Usable() || s.IsHeld() }
+
 // PassphraseID returns the ID from which the passphrase of the volume's file is derived.
 func (v *Volume) PassphraseID() string { return cmp.Or(v.EncryptedAs, v.ID) }

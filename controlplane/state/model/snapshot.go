@@ -71,6 +71,8 @@ type Snapshot struct {
 	Peer    string `since:"17"`
 	// Transfer describes how a replica's snapshot is copied.
 	Transfer ReplicaTransfer `since:"23,optional" json:",omitzero"`
+	// Held is set if a replica's snapshot is created from the disk that its volume has left on Host.
+	Held HeldDisk `since:"23,optional" json:",omitzero"`
 
 	// FileSystem is that of its volume. Like the volume, such a snapshot is hidden from its account.
 	FileSystem string `since:"18"`

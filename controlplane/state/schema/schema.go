@@ -152,5 +152,6 @@ var (
 	BackupMachine    = Feature{23} // the machine whose disk has the backups
 	Failback         = Feature{23} // rollbacks to the disks that a failover has kept
 	DeletedResources = Feature{23} // further resources that stay listed after they were deleted
+	HeldDisks        = Feature{23} // replicas from the disks that a move leaves behind
 	PlacedReplicas   = Feature{23} // replicas in pools, their interrupted copies, and the operator's choices for them
 )

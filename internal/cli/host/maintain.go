@@ -71,7 +71,7 @@ func printDepartures(w io.Writer, all []lifecycle.Departure) {
 		if d.Stops() {
 			cli.Detail(w, "stop", what+cli.Either(d.Erases, ", and erase its instance store", "")+": "+cli.Printable(d.Why))
 		} else {
-			cli.Detail(w, "migrate", what+" to "+d.To)
+			cli.Detail(w, "migrate", what+" to "+d.To+cli.Either(d.Unprotected, "; it is then not recoverable until a new replica is complete", ""))
 		}
 	}
 }

@@ -96,15 +96,7 @@ func (o *Owner) goAway(args []string) func() {
 			o.beginWorkOn(h)
 		}
 
-		a := &absence{host: h, powerOn: o.w.Begin(Power, h)}
-		o.absent = append(o.absent, a)
-		o.hosts = slices.DeleteFunc(slices.Clone(o.hosts), func(other string) bool { return other == h })
-		o.disturbed = true
-		for _, s := range o.snapshots {
-			s.away = !o.backupsOn
-		}
-		o.eachDisk(func(d *disk) { d.unread = o.isLoading(d) })
-
+		a := o.turnOff(h)
 		time.Sleep(time.Second) // for the host's last messages
 		promise := o.promiseFor(h)
 		o.awaitHost(h, "down", func(d adminapi.HostDetail) bool { return !d.Up })
@@ -118,6 +110,19 @@ func (o *Owner) goAway(args []string) func() {
 		}
 		o.markAway()
 	}
+}
+
+// turnOff cuts a host's power, and notes its absence.
+func (o *Owner) turnOff(h string) *absence {
+	a := &absence{host: h, powerOn: o.w.Begin(Power, h)}
+	o.absent = append(o.absent, a)
+	o.hosts = slices.DeleteFunc(slices.Clone(o.hosts), func(other string) bool { return other == h })
+	o.disturbed = true
+	for _, s := range o.snapshots {
+		s.away = !o.backupsOn
+	}
+	o.eachDisk(func(d *disk) { d.unread = o.isLoading(d) })
+	return a
 }
 
 // makesPromises reports whether the world's release lists what becomes of each item.

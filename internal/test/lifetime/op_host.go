@@ -42,6 +42,7 @@ func (o *Owner) migrate(args []string) func() {
 	o.awaitLoaded(i)
 
 	return func() {
+		defer o.watchProtection()()
 		fromFull := o.step.Fault == Full && o.machine(o.step.Machine) == from && o.loadingDisk(i) == nil // loading needs space
 		err := o.admin("POST /v1/instances/" + i.id + "/migrate")
 		if fromFull {
@@ -134,6 +135,7 @@ func (o *Owner) drain(args []string) func() {
 	h := o.host(args[0])
 	o.leavesAHost(h)
 	return func() {
+		defer o.watchProtection()()
 		o.must(o.admin("POST /v1/hosts/" + h + "/drain"))
 		o.awaitHost(h, "empty", func(d adminapi.HostDetail) bool { return d.Guests == 0 && len(d.FileSystems) == 0 })
 		o.settle()
@@ -147,6 +149,7 @@ func (o *Owner) maintain(args []string) func() {
 	var jobs []maintenance.Job
 	skipUnless(o.step.Fault != cordon && o.w.Admin(o.ctx, "GET "+adminapi.PathMaintenancePlan+"?all=true", nil, nil) == nil) // an earlier release has none
 	return func() {
+		defer o.watchProtection()()
 		for _, a := range o.absent { // the job goes on without a host only if that is cordoned
 			o.must(o.admin("POST /v1/hosts/" + a.host + "/cordon"))
 			defer func() { o.must(o.admin("POST /v1/hosts/" + a.host + "/uncordon")) }()

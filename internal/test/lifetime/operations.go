@@ -107,6 +107,8 @@ func init() { // the functions refer to the table
 		"readdress": {args: "HOST", weight: 1, calm: true, do: (*Owner).readdress},
 		"power-cut": {options: []string{"late"}, weight: 1, calm: true, do: (*Owner).powerCut},
 
+		"lose-in-maintenance": {args: "HOST", weight: 5, calm: true, do: (*Owner).loseInMaintenance},
+
 		"write-files":     {options: []string{"encrypted"}, weight: 6, calm: true, whileAway: 1, do: (*Owner).writeFiles},
 		"grow-files":      {weight: 1, do: (*Owner).growFiles},
 		"move-files":      {options: []string{"pool"}, weight: 3, do: (*Owner).moveFiles},

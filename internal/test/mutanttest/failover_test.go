@@ -9,6 +9,10 @@ import (
 var failoverMutants = []mutant{
 	{"backups on a host's own disk survive that host", "controlplane/compute/copies/places.go",
 		`p.Machine != "" && p.Machine == without ||`, ""},
+	{"a migration to the peer deletes the old disks", "controlplane/compute/lifecycle/migrate.go",
+		"old.Host, b.Host, ReplicatedVolumes(tx, i.ID))", "old.Host, b.Host, nil)"},
+	{"a stopped instance's move to the peer deletes the old disks", "controlplane/compute/lifecycle/replica_held.go",
+		"v.From, v.Host, []*model.Volume{v})", "v.From, v.Host, nil)"},
 	{"a snapshot keeps waiting for the host from which its volume has failed over", "controlplane/compute/lifecycle/failover_instance.go",
 		"s.Host != v.Host || s.Copied", "true"},
 	{"a recovered cluster takes a kept disk for an obsolete file", "controlplane/compute/dispatch/inventory.go",

@@ -506,6 +506,7 @@ export interface Departure {
   readonly "to"?: string;
   readonly "why"?: string;
   readonly "erases"?: boolean;
+  readonly "unprotected"?: boolean;
 }
 
 export interface HostPlan {

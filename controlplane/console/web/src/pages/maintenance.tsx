@@ -26,6 +26,12 @@ function Departures({ all }: { all: readonly Departure[] }): VNode {
           <div><p><b>{d.name ?? d.instance}</b> ({accountName(d.account)}) {w.stops(d.erases === true)}.</p><p class="why">{d.why}</p></div>
         </div>
       ))}
+      {all.filter((d) => d.unprotected === true).map((d) => (
+        <div key={d.instance} class="event">
+          <Mark is="warn" />
+          <div><p><b>{d.name ?? d.instance}</b> ({accountName(d.account)}) {w.unprotected}.</p></div>
+        </div>
+      ))}
     </>
   );
 }

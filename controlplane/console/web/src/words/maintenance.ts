@@ -9,6 +9,7 @@ export const maintenanceWords = {
   failedMigration: "An instance is also stopped if its migration fails twice.",
   noPlan: "The leader runs an older version, which has no preview. Every instance that cannot migrate will be stopped.",
   stops: (erases: boolean) => (erases ? "will be stopped, and its instance store erased" : "will be stopped"),
+  unprotected: "will not be recoverable after its migration, until a new replica is complete",
   title: "Maintenance and upgrades",
   none: "Nothing has run in the last seven days. To upgrade Mica, run “mica cluster upgrade --to PACKAGE” on a server.",
   maintain: "Maintain hosts",
