@@ -143,6 +143,7 @@ func (o *Owner) setAutomatic(on bool) {
 	}
 	o.must(o.w.Admin(o.ctx, "PATCH "+adminapi.PathReplication, adminapi.ReplicationChange{Automatic: &on}, nil))
 	o.automatic = on
+	o.swapped = time.Now() // a restore of an earlier state would undo this
 	time.Sleep(time.Minute) // the hosts report their guardians, and mark or release their guests
 }
 
@@ -166,6 +167,7 @@ func (o *Owner) crowd() (release func()) {
 		for _, id := range reservations {
 			o.must(o.ec2("CancelCapacityReservation", "CapacityReservationId", id))
 		}
+		o.swapped = time.Now() // a restore of an earlier state would bring the reservations back
 	}
 }
 
