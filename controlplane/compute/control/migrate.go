@@ -23,6 +23,15 @@ func (c *Control) migration(ctx context.Context, db store.DB, id string, now tim
 	if b == nil || !b.Incoming() {
 		return 0, nil
 	}
+	if lifecycle.IsStranded(v, b, now) {
+		return 0, db.Update(ctx, store.Meta{Action: "EndMigration", Actor: "control"}, func(tx *store.Tx) error {
+			if b := store.Boots.Get(tx, id); b != nil && lifecycle.IsStranded(tx, b, tx.Now()) {
+				return lifecycle.EndStranded(tx, b)
+			}
+			return nil
+		})
+	}
+
 	why, due := lifecycle.MoveDue(v, b, now)
 	if why == "" {
 		if due.IsZero() || due.Sub(now) > retryAfter {
