@@ -215,7 +215,7 @@ func serveHost(ctx context.Context, cfg *Config, log *slog.Logger, role hostRole
 			return ""
 		}
 		if advice != "" && role.wasServer {
-			return hostRemovedAdvice
+			return hostRemovedMessage
 		}
 		return advice
 	}

@@ -68,13 +68,13 @@ func (s *serverProcess) watchRoles(ctx context.Context) {
 				return
 			case standing.Removed && !warned[host]:
 				warned[host] = true
-				s.log.Error(hostRemovedAdvice, "host_id", host)
+				s.log.Error(hostRemovedMessage, "host_id", host)
 			}
 		}
 	}
 }
 
-const hostRemovedAdvice = "this host was removed from the cluster; guests are not affected. If `mica host list` still shows it, " +
+const hostRemovedMessage = "this host was removed from the cluster; guests are not affected. If `mica host list` still shows it, " +
 	"run `mica host remove` to free its name. " + cluster.RejoinAdvice
 
 // isRoleChange reports whether watchRoles has ended the process.
