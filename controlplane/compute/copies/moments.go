@@ -118,7 +118,13 @@ func Moments(r store.Reader, volumes []*model.Volume, name func(*model.Snapshot)
 		return 1
 	}
 	return slices.SortedFunc(maps.Values(groups), func(a, b []Point) int {
-		return cmp.Or(cmp.Compare(finished(b), finished(a)), cmp.Compare(len(b), len(a)), b[0].At.Compare(a[0].At), cmp.Compare(a[0].Snapshot.ID, b[0].Snapshot.ID))
+		return cmp.Or(
+			cmp.Compare(finished(b), finished(a)),
+			cmp.Compare(len(b), len(a)),
+			b[0].At.Compare(a[0].At),
+			b[0].Snapshot.Created.Compare(a[0].Snapshot.Created), // a replica from the instant of a restore shows the later time
+			cmp.Compare(a[0].Snapshot.ID, b[0].Snapshot.ID),
+		)
 	})
 }
 

@@ -60,7 +60,6 @@ func holdDisks(tx *store.Tx, id, from, to string, volumes []*model.Volume) error
 
 		dated := *s
 		dated.Created, dated.Begun = at, true
-		dated.Verified = tx.Now() // it has no blocks to read back until it is complete
 		if err := store.Snapshots.Put(tx, &dated); err != nil {
 			return err
 		}

@@ -4,7 +4,6 @@ import (
 	"bytes"
 	"cmp"
 	"slices"
-	"time"
 
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/schema"
@@ -140,9 +139,6 @@ func reportTransfer(tx *store.Tx, next *model.Snapshot, r SnapshotReport) {
 	t := &next.Transfer
 	t.DataMiB = cmp.Or(r.DataMiB, t.DataMiB)
 	next.Stored = max(next.Stored, r.Stored)
-	if next.Held.File != "" && next.State == model.SnapshotCompleted { // its new blocks are yet to be read back
-		next.Verified = time.Time{}
-	}
 	if next.State != model.SnapshotError {
 		return
 	}

@@ -24,7 +24,7 @@ func (r *Replicator) check(ctx context.Context, db store.DB, id string, now time
 	x := lifecycle.ReplicatedOf(v, id)
 	for _, s := range x.RecoveryPoint(v) {
 		keeper := readerOf(v, x, s)
-		if now.Sub(s.Verified) < checkEvery || keeper == nil {
+		if now.Sub(s.Verified) < checkEvery || keeper == nil || s.IsHeld() {
 			continue
 		}
 		r.checking.Store(id, s.Moment)

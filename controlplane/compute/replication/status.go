@@ -148,6 +148,7 @@ func (s *Status) describeNext(p *placement) (lasting string) {
 			retry = "its host is retrying: " + x.Message
 		}
 	}
+	retry = cmp.Or(conversionProblem(last), retry)
 
 	failure, isNew := describeFailure(p, last)
 	stalled := ""
