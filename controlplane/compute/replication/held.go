@@ -38,6 +38,15 @@ func awaitsConversion(v store.Reader, x lifecycle.Replicated, point lifecycle.Re
 	return h != nil && !h.Retiring && (h.Up || now.Sub(h.UpChanged) < peerPatience)
 }
 
+// isConversionBlocked reports whether a replica has held disks that nothing is converting now.
+func isConversionBlocked(v store.Reader, replica lifecycle.Replica) bool {
+	if !replica.IsHeld() {
+		return false
+	}
+	h := store.Hosts.Get(v, replica[0].Host)
+	return h == nil || !h.Up || conversionProblem(replica) != ""
+}
+
 // conversionProblem says why a replica's held disks are not being converted, or returns "".
 func conversionProblem(replica lifecycle.Replica) string {
 	for _, s := range replica {

@@ -106,6 +106,18 @@ func TestHeldDisksStayUntilAnotherHostHasAReplica(t *testing.T) {
 	})
 }
 
+func TestNothingIsCopiedWhileTheHostWithHeldDisksIsDown(t *testing.T) {
+	inReplicatedWorld(t, true, func(w *world) {
+		w.drain()
+		w.setUp("h1", false)
+
+		w.wantRecoverable("h1", time.Now())
+		if s := w.status(); s.Copying || s.Problem == "" {
+			t.Errorf("the status is %+v", s)
+		}
+	})
+}
+
 func TestMigrationPrefersThePeerOnlyIfTheDisksAreHeld(t *testing.T) {
 	for holds, want := range map[bool]string{true: "h2", false: "h3"} {
 		inReplicatedWorld(t, holds, func(w *world) {

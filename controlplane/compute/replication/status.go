@@ -137,7 +137,7 @@ func (s *Status) describeNext(p *placement) (lasting string) {
 	}
 
 	noPlace, retry := "", ""
-	if s.Copying = last.Has(model.SnapshotPending); s.Copying {
+	if s.Copying = last.Has(model.SnapshotPending) && !isConversionBlocked(p.v, last); s.Copying {
 		s.Percent = last.Percent()
 		s.describePlace(p.v, p.x, last)
 	} else {
