@@ -85,6 +85,22 @@ func (s *Store) rejoin(ctx context.Context, id, passphrase string) error {
 	return nil
 }
 
+// Redirect makes an incomplete volume read the rest of its data from another URL. No guest may have it. The passphrase is empty unless
+// the volume is encrypted.
+func (s *Store) Redirect(ctx context.Context, id, url, passphrase string) error {
+	defer s.lockVolume(id)()
+	have, err := s.readVolume(id)
+	if err != nil || have.Source == "" {
+		return err
+	}
+
+	// This also rejoins a Loose volume, so the header is all that says where the rest is.
+	if err := s.tools.Rebase(ctx, File{have.Path, passphrase}, url, FormatRaw); err != nil {
+		return fmt.Errorf("connect volume %s to the source of its remaining data: %w", id, err)
+	}
+	return forgetSource(s.beside(id, extension))
+}
+
 // Complete brings what a volume still lacks to its file, which then needs no server. No guest may have it. Ending ctx
 // leaves the rest for the next time.
 func (s *Store) Complete(ctx context.Context, id string) error { return s.complete(ctx, id, "") }

@@ -71,7 +71,7 @@ func (s *Service) recoveryPointLoop() reconcile.Loop {
 				}
 			}
 			for volume := range store.VolumesByLoading.Prefix(v, "") {
-				add(volume.SnapshotID)
+				add(volume.Source())
 			}
 			return maps.Keys(lines)
 		},

@@ -251,7 +251,7 @@ func dependent(r store.Reader, h *model.Host) string {
 		if !v.Loading || v.Host == h.ID || v.Fault != "" {
 			continue
 		}
-		if from := store.Snapshots.Get(r, v.SnapshotID); from != nil && h.Mounts(from.Repository) && !elsewhere[from.Repository] {
+		if from := store.Snapshots.Get(r, v.Source()); from != nil && h.Mounts(from.Repository) && !elsewhere[from.Repository] {
 			return v.ID + " on another host is still loading from a snapshot on this host"
 		}
 	}

@@ -211,7 +211,7 @@ func New(cfg Config) (*Agent, error) {
 	a.exec.Fence = a.fence
 	a.exec.Hint = func(instance string) { a.boots.Hint(instance) }
 	if m, ok := cfg.Hypervisor.(hypervisor.Migrator); ok && cfg.Peers != nil {
-		a.mover = &migrate.Mover{Hypervisor: m, Peers: cfg.Peers, Log: cfg.Log, Files: volumeFiles{a}}
+		a.mover = &migrate.Mover{Hypervisor: m, Peers: cfg.Peers, Log: cfg.Log, Files: volumeFiles{a}, Bases: bases{a}}
 		if s, ok := m.(hypervisor.Socketed); ok { // simulated guests have no state to transfer
 			a.mover.Socket = s.MigrationSocket
 		}

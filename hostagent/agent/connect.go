@@ -238,6 +238,9 @@ func (a *Agent) greet(ctx context.Context, l *link) (first *agentpb.ToAgent, err
 	if c.Images == nil || c.FileServers != nil && c.FileServers.Installed() {
 		hello.Features = append(hello.Features, "file-systems")
 	}
+	if a.usesBases(ctx) {
+		hello.Features = append(hello.Features, "migration-bases")
+	}
 	if c.Ceph != nil {
 		hello.Features = append(hello.Features, "managed-ceph")
 	}

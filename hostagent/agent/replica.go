@@ -76,12 +76,15 @@ func (s *snapshots) awaitAdmittedWrites() {
 }
 
 // takeOverDisk gives a volume the disk that another volume had on this host before a failover.
-func (a *Agent) takeOverDisk(want *agentpb.Volume) (done bool, err error) {
+func (a *Agent) takeOverDisk(ctx context.Context, want *agentpb.Volume) (done bool, err error) {
 	if guest, err := a.holder(want.Renames); err != nil || guest != "" || a.snapshots.wanted(want.Renames) {
 		return false, err
 	}
 	if a.cfg.Images == nil {
 		return true, nil
+	}
+	if err := a.redirectKept(ctx, want); err != nil {
+		return false, err
 	}
 	err = a.cfg.Images.Rename(want.Renames, want.Id)
 	if errors.Is(err, imagestore.ErrNotFound) && !errors.Is(err, imagestore.ErrPoolOffline) {

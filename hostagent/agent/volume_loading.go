@@ -61,6 +61,9 @@ func (l *loading) can() bool {
 
 // takes reports whether a volume that is created from a snapshot is used, or will be used, while it is still loading.
 func (l *loading) takes(want *agentpb.Volume) bool {
+	if arrivesOnBase(want) {
+		return l.can()
+	}
 	if !l.can() || want.Loading && want.SnapshotAt == nil && !want.Fetch && !want.Cd && want.FileServer == nil && l.a.cfg.VolumesAtOnce && !l.a.cfg.Images.InCeph(want.Id) {
 		return l.can()
 	}
@@ -87,13 +90,15 @@ func (l *loading) make(ctx context.Context, want *agentpb.Volume) error {
 	images := l.a.cfg.Images
 	have, err := images.Volume(want.Id)
 	switch {
+	case err == nil && (have.Source == "" || have.Loose) && want.Incoming: // the changes would be applied to other content
+		return &boot.Failure{Code: "Server.InternalError", Message: "this host still has an old file of volume " + want.Id}
 	case err == nil && have.Source == "":
 		return nil
 	case err == nil:
 		return l.ready(ctx, want)
 	case !errors.Is(err, imagestore.ErrNotFound):
 		return err
-	case want.Exists:
+	case want.Exists && !want.Incoming:
 		return noFile(want.Id, err)
 	}
 	if err := l.readable(ctx, want); err != nil {
@@ -213,7 +218,14 @@ func (l *loading) do(ctx context.Context, id string) (time.Duration, error) {
 	} else if err != nil {
 		return 0, err
 	}
+	if l.a.awaitsTakeOver(id) { // the file is not this volume's
+		return time.Second, nil
+	}
+
 	err = l.serve(ctx, want)
+	if want.Incoming { // the rest is loaded when the guest runs here
+		return time.Second, err
+	}
 	if err == nil && (want.To != "" || want.Fetch || want.Cd) {
 		err = l.complete(ctx, want)
 	} else if err == nil {

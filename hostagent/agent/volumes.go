@@ -63,7 +63,7 @@ func (v localVolumes) origin(ctx context.Context, want *agentpb.Volume) error {
 	if want.Snapshot != "" && (want.From != nil || want.To != "") {
 		return boot.ErrNotYet // wait until the servers assign the volume to this host
 	}
-	if want.Snapshot != "" && !want.Incoming {
+	if beginsAsSnapshot(want) {
 		return v.a.snapshots.fromSnapshot(ctx, want)
 	}
 	if want.ImageDigest == "" { // it starts empty, or is copied with its migrating guest
@@ -143,7 +143,7 @@ func (v localVolumes) disk(ctx context.Context, want *agentpb.Volume) (hyperviso
 	switch {
 	case want.CdFrom != nil:
 		err = v.a.copyCD(ctx, want)
-	case want.Snapshot != "" && !want.Incoming: // an incoming volume is copied with its guest
+	case beginsAsSnapshot(want):
 		err = v.a.snapshots.fromSnapshot(ctx, want)
 	case v.a.cfg.Images.InCeph(want.Id): // its image may have to be copied there first
 		err = v.a.fetches.image(ctx, want.Id, func(ctx context.Context, _ string) error { return driver.Create(ctx, spec) })
@@ -337,7 +337,7 @@ func (a *Agent) volume(ctx context.Context, id string) (time.Duration, error) {
 		if ready, err := a.snapshots.held.prepareReturn(want); !ready {
 			return 200 * time.Millisecond, err
 		}
-		if done, err := a.takeOverDisk(want); !done {
+		if done, err := a.takeOverDisk(ctx, want); !done {
 			return 2 * time.Second, err
 		} else if !want.Deleted {
 			a.tellVolume(want, "")

@@ -17,6 +17,15 @@ type Migrator interface {
 	Receive(ctx context.Context, spec Spec, route Route, offer Offer) (Arriving, error)
 }
 
+// ChangeSender is a Migrator that follows Answer.Bitmaps.
+type ChangeSender interface {
+	// SendsChanges reports whether the hypervisor's version is recent enough for that.
+	SendsChanges(ctx context.Context) bool
+	// EndSending removes what a failed or interrupted Send has left in a guest. Until then, the guest's disks may refuse other
+	// operations. It is not an error if nothing is left, or if the guest has ended.
+	EndSending(ctx context.Context, instance string, epoch int64) error
+}
+
 // Socketed is a Migrator whose data goes through sockets, and may only through some.
 type Socketed interface {
 	// MigrationSocket names the socket of a stream, by which a guest comes or goes as the boot
@@ -43,6 +52,9 @@ type Offer struct {
 type Answer struct {
 	Definition string `json:"definition"` // what the guest will be there
 	Cookie     []byte `json:"cookie"`
+	// Bitmaps has an entry for the serial of each disk of which the receiver has an earlier state. It names the dirty bitmap with
+	// the changes since then. If the name is empty or the bitmap is unusable, the whole disk is sent, including its backing file.
+	Bitmaps map[string]string `json:"-"`
 }
 
 // Receiver is the other host, as a sender sees it.

@@ -284,7 +284,7 @@ func newestBackup(r store.Reader, holds func(*model.Backup) bool) (newest *model
 // importedData returns the snapshot in some repositories from which an imported disk still loads, or nil. The import has deleted
 // that snapshot, but its blocks stay while the volume needs them.
 func importedData(r store.Reader, v *model.Volume, repositories map[string]bool) *model.Snapshot {
-	s := store.Snapshots.Get(r, v.SnapshotID)
+	s := store.Snapshots.Get(r, v.Source())
 	if s == nil || !s.Upload.Temporary || !v.Loading || s.Damage != "" || !isInAny(s, repositories) {
 		return nil
 	}

@@ -128,6 +128,10 @@ func (a *assigner) shared(name string) (item *agentpb.Item, needs, in []string) 
 }
 
 func (a *assigner) volume(v *model.Volume, incoming bool) {
+	if incoming {
+		v = v.OnBase()
+	}
+
 	iops, throughput := v.Bounds()
 	out := &agentpb.Volume{
 		Id: v.ID, ImageDigest: v.ImageDigest, SizeGib: int32(v.SizeGiB), Deleted: v.State == model.VolumeDeleting, InstanceId: v.Instance, Incoming: incoming,
@@ -148,14 +152,15 @@ func (a *assigner) volume(v *model.Volume, incoming bool) {
 
 // origin sets the snapshot from which a volume is created.
 func (a *assigner) origin(v *model.Volume, out *agentpb.Volume) {
-	if v.ImageDigest != "" || v.SnapshotID == "" {
+	if v.ImageDigest != "" || v.Source() == "" {
 		return
 	}
-	out.Snapshot, out.Loading = v.SnapshotID, v.Loading // even without a key: an empty volume would be worse than none
+	out.Snapshot, out.Loading = v.Source(), v.Loading // even without a key: an empty volume would be worse than none
 	out.Restored, out.Fetch = v.Restore != "", v.Restore == model.RestoreFetching
-	if s := store.Snapshots.Get(a.r, v.SnapshotID); s != nil {
+	if s := store.Snapshots.Get(a.r, v.Source()); s != nil {
 		out.SnapshotKey = plainKey(s)
 		own := s.Account == v.Account || slices.Contains(v.Ancestors, s.Volume) // a deleted snapshot has no account
+		own = own && s.ID == v.SnapshotID                                       // the variables have migrated with the guest
 		out.SnapshotVariables = v.Attachment != "" && own && a.uefiRootOf(v)    // a root from a launch has no attachment
 		out.SecureBoot = out.SnapshotVariables && slices.Contains(store.Instances.Get(a.r, v.Instance).Firmware, model.FirmwareSecureBoot)
 		out.SnapshotAt, out.SnapshotRepository = a.peerWith(v, s), replicaRepository(s)

@@ -122,9 +122,11 @@ func uses(r store.View, s *model.Snapshot, host string) bool {
 		}
 	}
 	for v := range store.VolumesByHost.All(r, host) {
-		if v.SnapshotID == s.ID {
+		if v.SnapshotID == s.ID || v.Base == s.ID {
 			return true
 		}
 	}
-	return false
+
+	v := store.Volumes.Get(r, s.Volume)
+	return v != nil && v.Base == s.ID && comes(r, v, host)
 }

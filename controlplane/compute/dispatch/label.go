@@ -30,6 +30,9 @@ func fromLabelled(host string, in *agentpb.Volume) model.Volume {
 		Created: fromNanos(l.Created), Attached: fromNanos(l.Attached), Detached: fromNanos(l.Detached), Filled: fromNanos(l.Filled),
 		Moves: l.Moves, Ancestors: l.Ancestors, EncryptedAs: l.EncryptedAs, Renames: in.Renames, FileSystem: l.FileSystem, Tags: model.Tags{},
 	}
+	if in.Loading && in.Snapshot != l.Snapshot {
+		v.Base = in.Snapshot
+	}
 	if in.Restored {
 		v.Restore = model.RestoreLoading
 	}

@@ -52,7 +52,8 @@ func instanceCopy(r store.Reader, i *model.Instance, host *model.Host) (c *copie
 
 // whyNotKept says why a failover could not keep a volume's old disk, or returns "".
 func whyNotKept(r store.Reader, v *model.Volume) string {
-	if v.Loading { // the incomplete file finds its snapshot by the volume's ID
+	// An incomplete file finds its snapshot by the volume's ID, and an older agent does not change that when it renames the file.
+	if v.Loading && (v.Restore != "" || !copies.Written(r, v) || !usesBases(store.Hosts.Get(r, v.Host))) {
 		return "its volume " + v.ID + " is still loading from a snapshot"
 	}
 	if v.Renames != "" || awaitsRename(r, v) {
@@ -221,6 +222,9 @@ func keptDisk(tx *store.Tx, v *model.Volume) *model.Volume {
 		SizeGiB: v.SizeGiB, Type: v.Type, IOPS: v.IOPS, ThroughputMiB: v.ThroughputMiB, ImageDigest: v.ImageDigest,
 		KMSKey: v.KMSKey, DataKey: v.DataKey, Created: tx.Now(), Detached: tx.Now(), Renames: v.ID,
 		Tags: model.Tags{"Name": KeptName(tx, v, "before the failover"), model.TagKeptFrom: v.ID},
+	}
+	if v.Loading {
+		kept.Base, kept.Loading, kept.Loaded = v.Source(), true, v.Loaded
 	}
 	if v.KMSKey != "" {
 		kept.EncryptedAs = v.PassphraseID()

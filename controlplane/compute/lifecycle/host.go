@@ -290,7 +290,7 @@ func loseVolume(tx *store.Tx, id, host string) error {
 	}
 	lost := freeVolume(tx, &next)
 	lost.State, lost.Host, lost.From, lost.Made = model.VolumeError, "", "", false
-	lost.Missing, lost.Loading = false, false
+	lost.Missing, lost.Loading, lost.Base = false, false, ""
 	lost.Fault, lost.Restore = "the volume's host was lost, together with the data written there", ""
 	return store.Volumes.Put(tx, lost)
 }

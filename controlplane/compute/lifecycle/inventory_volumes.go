@@ -95,7 +95,7 @@ func takeVolume(tx *store.Tx, host string, f Found, found FoundVolume, i *model.
 
 // cannotLoad reports whether a host's file of a volume is incomplete, and the state does not have the snapshot with the rest.
 func cannotLoad(r store.Reader, found *model.Volume) bool {
-	row, s := store.Volumes.Get(r, found.ID), store.Snapshots.Get(r, found.SnapshotID)
+	row, s := store.Volumes.Get(r, found.ID), store.Snapshots.Get(r, found.Source())
 	unknown := row == nil || row.State == model.VolumeError || row.Filled.Before(found.Filled)
 	return found.Loading && unknown && (s == nil || !s.Usable())
 }
@@ -130,8 +130,17 @@ func withFile(r store.Reader, row *model.Volume, host string, found *model.Volum
 	next.SizeGiB, next.Made, next.Loading = max(row.SizeGiB, found.SizeGiB), row.Made || found.Made, row.Loading && found.Loading
 	if found.Filled.After(row.Filled) || row.Host == "" {
 		next.SnapshotID, next.ImageDigest, next.Filled, next.Ancestors = found.SnapshotID, found.ImageDigest, found.Filled, found.Ancestors
-		next.Made, next.Loading, next.Restore = found.Made, found.Loading, found.Restore
+		next.Made, next.Loading, next.Base, next.Restore = found.Made, found.Loading, found.Base, found.Restore
 	}
+
+	// The state may be from before a migration that has rebuilt the file on a replica.
+	if found.Made && found.ImageDigest == "" {
+		next.ImageDigest = ""
+	}
+	if found.Base != "" {
+		next.Base, next.Loading = found.Base, true
+	}
+
 	if !next.Loading || next.Restore.Blocks() {
 		next.Restore, next.Loaded = found.Restore, 0
 	}

@@ -65,6 +65,9 @@ func migrate(tx *store.Tx, old *model.Boot, to, by string, policy scheduler.Poli
 		return nil, err
 	}
 	assignment := place.Assignments[0]
+	if err := chooseBases(tx, i, was, store.Hosts.Get(tx, assignment.Host)); err != nil {
+		return nil, err
+	}
 	b := newBoot(tx, &next, next.LastEpoch, Size{old.VCPUs, old.MemoryMiB, old.Network}, assignment)
 	b.GuestAgent, b.Hardware = old.GuestAgent, old.Hardware
 	b.Group, b.Partition, b.Dedicated, b.Machine = old.Group, old.Partition, old.Dedicated, cmp.Or(old.MachineSeen, old.Machine)
@@ -257,7 +260,7 @@ func stays(tx *store.Tx, b *model.Boot, phase model.Phase, why string) error {
 	if err := store.Boots.Put(tx, &next); err != nil {
 		return err
 	}
-	if err := errorsOf(releaseUsage(tx, b), bringVolumes(tx, b.Instance, b.Move.From)); err != nil {
+	if err := errorsOf(releaseUsage(tx, b), dropBases(tx, b.Instance), bringVolumes(tx, b.Instance, b.Move.From)); err != nil {
 		return err
 	}
 	return note(tx, model.BootID(b.Instance, b.Move.Epoch), fmt.Sprintf("stays (boot %d)", b.Epoch), why)
@@ -295,9 +298,9 @@ func moved(tx *store.Tx, i *model.Instance, old *model.Boot) (lost *model.Reason
 		if v.Arriving { // it was attached during the migration, and has not moved
 			continue
 		}
-		row := *v
+		row := v.OnBase()
 		row.Host = b.Host
-		if err := store.Volumes.Put(tx, &row); err != nil {
+		if err := store.Volumes.Put(tx, row); err != nil {
 			return nil, err
 		}
 	}

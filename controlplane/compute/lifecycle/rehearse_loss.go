@@ -134,7 +134,7 @@ func withCopy(r store.Reader, item copies.Item, before, after *model.Volume) cop
 	if after == nil {
 		return item
 	}
-	if after.Loading && !before.Loading {
+	if after.Loading && (!before.Loading || after.Filled.After(before.Filled)) {
 		item.Snapshot, item.Saved = after.SnapshotID, store.Snapshots.Get(r, after.SnapshotID).Created
 	}
 	if s := returnedTo(r, after); s != nil {

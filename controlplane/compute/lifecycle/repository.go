@@ -147,6 +147,6 @@ func fetchesFromPeer(r store.Reader, v *model.Volume) bool {
 	if !v.Loading {
 		return false
 	}
-	s, h := store.Snapshots.Get(r, v.SnapshotID), store.Hosts.Get(r, v.Host)
+	s, h := store.Snapshots.Get(r, v.Source()), store.Hosts.Get(r, v.Host)
 	return s != nil && h != nil && !h.MountsSnapshot(s)
 }

@@ -118,7 +118,7 @@ func reviveVolume(tx *store.Tx, v *model.Volume, s *model.Snapshot, step model.V
 	next.Missing, next.Filled, next.Ancestors = false, tx.Now(), copies.Ancestors(tx, v)
 	changeDone(&next, tx.Now())
 	endPoolMove(tx, &next, "the volume was restored before the move was complete")
-	next.SnapshotID, next.ImageDigest, next.SizeGiB = s.ID, "", max(v.SizeGiB, s.SizeGiB)
+	next.SnapshotID, next.Base, next.ImageDigest, next.SizeGiB = s.ID, "", "", max(v.SizeGiB, s.SizeGiB)
 	next.Fault, next.State, next.Loading, next.Loaded = "", model.VolumeAvailable, loads(tx, &next), 0
 	if v.Instance != "" {
 		next.State, next.Arriving, next.Attachment = model.VolumeInUse, false, ids.New(ids.VolumeAttach)

@@ -334,9 +334,12 @@ func settleImages(tx *store.Tx, s *model.Snapshot) error {
 }
 
 // Followed reports whether a snapshot is still needed as the parent or the source of a pending snapshot, or by a volume
-// that is still loading from it. The snapshot's data must be kept until then.
+// that is migrating onto it or still loading from it. The snapshot's data must be kept until then.
 func Followed(r store.Reader, s *model.Snapshot) bool {
 	for range store.VolumesByLoading.All(r, s.ID) {
+		return true
+	}
+	if isBase(r, s) {
 		return true
 	}
 	for x := range store.SnapshotsBySource.All(r, s.ID) {

@@ -73,6 +73,7 @@ func ReportVolume(tx *store.Tx, host string, r VolumeReport) error {
 	}
 	if v.Loading && next.From == "" && r.State == VolumeCreated {
 		if next.Loading, next.Loaded = r.Loading, r.Loaded; !r.Loading {
+			next.Base = ""
 			next.Loaded, next.Restore, next.Made = 0, "", next.Made || v.Restore != "" || !begins(tx, v.Instance) // its snapshot may now be deleted
 		}
 	}

@@ -34,7 +34,7 @@ func volumeChecks(v *model.Volume) []volumeCheck {
 		io = "failed"
 	}
 	out := []volumeCheck{{gen.VolumeStatusNameIoEnabled, io}, {gen.VolumeStatusNameIoPerformance, "not-applicable"}}
-	if v.SnapshotID == "" {
+	if v.Source() == "" {
 		return out
 	}
 	if v.Loading {
@@ -114,7 +114,7 @@ func toVolumeStatus(v *model.Volume) *gen.VolumeStatusItem {
 		VolumeId: &v.ID, AvailabilityZone: &v.Zone, Actions: []*gen.VolumeStatusAction{}, Events: []*gen.VolumeStatusEvent{},
 		AttachmentStatuses: []*gen.VolumeStatusAttachmentStatus{}, VolumeStatus: &gen.VolumeStatusInfo{Status: new(volumeHealth(v))},
 	}
-	if v.SnapshotID != "" {
+	if v.Source() != "" {
 		progress := int64(100)
 		if v.Loading {
 			progress = int64(v.Loaded)

@@ -129,7 +129,7 @@ func (p *rollback) load(r *job.Run) error {
 			return hostUp(r, v.Host)
 		case v.Fault != "":
 			return job.Trouble(readPatience, "the snapshot of %s cannot be read: %s", w.Device, v.Fault)
-		case v.Loading && waiting == nil:
+		case v.Loading && v.Base == "" && waiting == nil: // a kept disk continues to load when a guest has it
 			waiting = job.Wait("%s", w.Device)
 		}
 	}

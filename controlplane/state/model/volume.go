@@ -74,6 +74,9 @@ type Volume struct {
 	// until loading is complete. Loaded is the progress in percent.
 	Loading bool `since:"3,optional"`
 	Loaded  int  `since:"3,optional"`
+	// Base is a replica's snapshot that replaces SnapshotID as the source of Loading, because the file overlays it since a live
+	// migration. While that migration is in progress, Base is set and Loading is not. A kept disk can have any snapshot as its Base.
+	Base string `since:"23,optional" json:",omitempty"`
 	// Fault is the problem that the host reports for the volume. It is empty if there is none.
 	Fault string `since:"2,optional"`
 	// Change is the last modification by ModifyVolume.

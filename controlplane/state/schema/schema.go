@@ -153,5 +153,6 @@ var (
 	Failback         = Feature{23} // rollbacks to the disks that a failover has kept
 	DeletedResources = Feature{23} // further resources that stay listed after they were deleted
 	HeldDisks        = Feature{23} // replicas from the disks that a move leaves behind
+	MigrationBases   = Feature{23} // migrations that send only the changes since a replica
 	PlacedReplicas   = Feature{23} // replicas in pools, their interrupted copies, and the operator's choices for them
 )

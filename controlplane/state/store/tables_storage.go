@@ -52,7 +52,7 @@ var (
 		if !r.Loading {
 			return ""
 		}
-		return r.SnapshotID
+		return r.Source()
 	})
 	VolumesByBinned  = by(Volumes, "binned", func(r *model.Volume) string { return binned(r.Bin) })
 	VolumesByRestore = by(Volumes, "restore", func(r *model.Volume) string { return string(r.Restore) })

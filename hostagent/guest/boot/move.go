@@ -56,6 +56,11 @@ func (t *task) move(ctx context.Context, s Step) error {
 		l.going.cancel()
 		return nil
 	case OpStay:
+		if h, ok := t.Hypervisor.(hypervisor.ChangeSender); ok {
+			if err := h.EndSending(ctx, t.instance, s.Epoch); err != nil {
+				return err
+			}
+		}
 		t.log().Warn("migration failed; the guest stays on this host", "instance_id", t.instance, "boot", s.Epoch, "as", s.Count, "why", s.Why)
 		r.Going, r.Stays, r.StaysWhy = s.Count, s.Count, s.Why
 		if err := t.save(); err != nil {

@@ -51,6 +51,7 @@ type Mover struct {
 	Peers      Peers
 	Flows      Flows // nil: connections are not tracked here
 	Files      Files // nil: no volume goes from here by itself
+	Bases      Bases // nil: whole files are sent
 	// ExportCredits returns the CPU credits of a guest that leaves, and ImportCredits takes those of a guest that arrives.
 	// Both may be nil.
 	ExportCredits func(b *agentpb.Boot) []byte
@@ -232,10 +233,13 @@ type receiver struct {
 // Prepare implements hypervisor.Receiver.
 func (r receiver) Prepare(ctx context.Context, o hypervisor.Offer) (hypervisor.Answer, error) {
 	failpoint.Hit("move.before.prepare")
-	out, err := r.other.call(ctx, prepareLimit, request{Offer: &o})
+	out, err := r.other.call(ctx, prepareLimit, request{Offer: &o, Changes: r.m.Bases != nil})
 	failpoint.Hit("move.after.prepare")
 	if err != nil {
 		return hypervisor.Answer{}, err
+	}
+	if r.m.Bases != nil {
+		out.Answer.Bitmaps = r.m.bitmapsFor(out.Bases)
 	}
 	return out.Answer, nil
 }
@@ -319,6 +323,7 @@ func (m *Mover) accept(ctx context.Context, host string, c net.Conn) error {
 // control does what the sender asks for. When it is gone, so is a guest that has not
 // wholly arrived.
 func (m *Mover) control(ctx context.Context, c net.Conn, e *expected, route hypervisor.Route) error {
+	bases := m.basesOf(e.spec)
 	var guest hypervisor.Arriving
 	defer func() {
 		if guest != nil {
@@ -336,12 +341,14 @@ func (m *Mover) control(ctx context.Context, c net.Conn, e *expected, route hype
 		}
 		var out response
 		switch {
+		case in.Offer != nil && !in.Changes && len(bases) > 0:
+			out.Error = errNoChanges.Error()
 		case in.Offer != nil && guest == nil:
 			failpoint.Hit("receive.before.prepare")
 			arriving, err := m.Hypervisor.Receive(ctx, e.spec, route, *in.Offer)
 			failpoint.Hit("receive.after.prepare")
 			if err == nil {
-				guest, out.Answer = arriving, arriving.Answer()
+				guest, out.Answer, out.Bases = arriving, arriving.Answer(), bases
 			} else {
 				out.Error = err.Error()
 			}

@@ -39,6 +39,7 @@ type hello struct {
 
 type request struct {
 	Offer     *hypervisor.Offer `json:"offer,omitempty"`
+	Changes   bool              `json:"changes,omitempty"` // with an offer: the source understands response.Bases
 	Finish    bool              `json:"finish,omitempty"`
 	Cookie    []byte            `json:"cookie,omitempty"`
 	Cancelled bool              `json:"cancelled,omitempty"`
@@ -50,6 +51,8 @@ type response struct {
 	Answer hypervisor.Answer `json:"answer"`
 	Error  string            `json:"error,omitempty"`
 	Size   int64             `json:"size,omitempty"` // of the volume's file that follows
+
+	Bases map[string]string `json:"bases,omitempty"` // with an answer: see Mover.basesOf
 
 	Absent bool     `json:"absent,omitempty"` // the file or blob does not exist
 	Names  []string `json:"names,omitempty"`  // of blobs

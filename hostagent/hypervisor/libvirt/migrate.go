@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"slices"
 	"time"
 
 	golibvirt "github.com/digitalocean/go-libvirt"
@@ -71,6 +72,8 @@ type sending struct {
 	dom    golibvirt.Domain
 	flags  golibvirt.DomainMigrateFlags
 	cookie []byte
+
+	instance string
 }
 
 // Send implements hypervisor.Migrator: libvirt's own protocol, of which each step is a
@@ -86,6 +89,9 @@ func (d *Driver) Send(ctx context.Context, instance string, epoch int64, route h
 	case g.State != hypervisor.Running:
 		return nil, fail(hypervisor.ErrState)
 	}
+	if err := d.EndSending(ctx, instance, epoch); err != nil {
+		return nil, fail(err)
+	}
 	allow, err := d.stopJobs(ctx, instance, dom)
 	if err != nil {
 		return nil, fail(err)
@@ -95,7 +101,7 @@ func (d *Driver) Send(ctx context.Context, instance string, epoch int64, route h
 	if err != nil {
 		return nil, fail(err)
 	}
-	m := &sending{d: d, s: s, dom: dom, flags: migrateFlags(route)}
+	m := &sending{d: d, s: s, dom: dom, flags: migrateFlags(route), instance: instance}
 	if err = d.lend(ctx, s, route); err == nil {
 		err = m.send(ctx, route, to)
 	}
@@ -125,7 +131,11 @@ func (m *sending) send(ctx context.Context, route hypervisor.Route, to hyperviso
 	if err != nil {
 		return errors.Join(err, m.confirm(true))
 	}
-	err = m.perform(ctx, route, answer)
+	if len(answer.Bitmaps) > 0 {
+		err = m.performWithChanges(ctx, route, answer)
+	} else {
+		err = m.perform(ctx, route, answer)
+	}
 	if err == nil {
 		err = to.Finish(ctx, m.cookie, false)
 	} else {
@@ -168,6 +178,7 @@ func (m *sending) confirm(cancelled bool) error {
 // Release implements hypervisor.Sent.
 func (m *sending) Release(context.Context) error {
 	defer m.s.conn.Close()
+	_ = removeSocket(m.d.mirrorSocket(m.instance)) // otherwise the guest's next migration from here removes it
 	return m.confirm(false)
 }
 
@@ -178,6 +189,8 @@ type arriving struct {
 	name   string
 	answer hypervisor.Answer
 	route  hypervisor.Route
+
+	hasBases bool // the source fills the disks itself: see migrate_changes.go
 }
 
 // Receive implements hypervisor.Migrator.
@@ -221,6 +234,7 @@ func (d *Driver) receive(ctx context.Context, spec hypervisor.Spec, route hyperv
 		}
 	}
 	m := &arriving{d: d, s: s, name: DomainName(d.opt.Prefix, spec.Instance), route: route, answer: hypervisor.Answer{Definition: xml}}
+	m.hasBases = slices.ContainsFunc(spec.Disks, func(v hypervisor.Disk) bool { return v.Backing != nil && v.Backing.Socket != "" })
 	d.forgetReboots(spec.Instance)
 	d.startAnew(spec.Instance)
 	if err = d.lend(ctx, s, route); err == nil {
@@ -253,8 +267,13 @@ func (m *arriving) Finish(ctx context.Context, cookie []byte, cancelled bool) er
 	}
 	err := m.s.within(ctx, m.d.opt.StartLimit, func(l *golibvirt.Libvirt) error {
 		params := routeParams(m.route, stringParam(golibvirt.MigrateParamDestName, m.name))
-		_, _, err := l.DomainMigrateFinish3Params(params, cookie, uint32(migrateFlags(m.route)), flag)
-		return err
+		dom, _, err := l.DomainMigrateFinish3Params(params, cookie, uint32(migrateFlags(m.route)), flag)
+		if err != nil || !m.hasBases {
+			return err
+		}
+
+		// libvirt stops the NBD server only if the source's libvirt has used it.
+		return qmp{l, dom}.stopNBDServer()
 	})
 	if cancelled {
 		return nil // there is no domain to return, which is an answer like a failure

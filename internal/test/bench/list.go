@@ -75,6 +75,8 @@ var benches = []bench{
 	{"replication: a round of 20 GiB / of 2 GiB with the same changes (s)", 1.5, "lower", true, replication(func(r *replicationRun) [2]float64 { return r.round })},
 	{"replication: a guest's write rate / unreplicated (MiB/s)", 0.9, "higher", true, replication(func(r *replicationRun) [2]float64 { return r.writes })},
 	{"replication: failover until both guests run / StartInstances (s)", 2, "lower", true, replication(func(r *replicationRun) [2]float64 { return r.failover })},
+	{"replication: sent in a migration to the peer / 1% changed plus the memory (B)", 1.5, "lower", true, toPeer(func(r *peerMoveRun) [2]float64 { return r.sent })},
+	{"replication: a migration to the peer with 20 GiB / with 2 GiB (s)", 1.5, "lower", true, toPeer(func(r *peerMoveRun) [2]float64 { return r.took })},
 	{"backup: first, with read-back / restic (MiB/s)", 2, "higher", true, backupSpeed(toFolder, byRestic, stepFirst)},
 	{"backup: 1% changed, with read-back / restic (MiB/s)", 2, "higher", true, backupSpeed(toFolder, byRestic, stepIncremental)},
 	{"backup: restore, with check / restic (MiB/s)", 2, "higher", true, backupSpeed(toFolder, byRestic, stepCheck, stepFetch)},

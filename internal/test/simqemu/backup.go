@@ -30,6 +30,11 @@ func (m *Machine) BeginBackup(ctx context.Context, instance string, epoch int64,
 		open[d.Name()] = d
 		m.cancelCopy(d)
 	}
+	for _, d := range want.Disks {
+		if b == nil && open[d.Path] != nil {
+			open[d.Path].track(want.Name)
+		}
+	}
 	m.mu.Unlock()
 
 	resumed := b != nil
@@ -66,16 +71,19 @@ func (m *Machine) BackupsOfPausedGuests() int {
 }
 
 // EndBackup implements hypervisor.Backuper.
-func (m *Machine) EndBackup(_ context.Context, instance string, _ int64, _ string, _ bool, _ []string) (string, error) {
+func (m *Machine) EndBackup(_ context.Context, instance string, _ int64, name string, use bool, _ []string) (moment string, _ error) {
 	var stops []func()
 	m.mu.Lock()
 	if g := m.guests[instance]; g != nil && g.backup != nil {
 		stops, g.backup = g.backup.stops, nil
+		if use {
+			moment = name
+		}
 	}
 	m.mu.Unlock()
 
 	for _, stop := range stops {
 		stop()
 	}
-	return "", nil
+	return moment, nil
 }

@@ -5,5 +5,5 @@
 // Its data is not in qcow2's tables: a short list of sectors follows the header. As with QEMU, a guest keeps its files
 // open, locks them against other guests and tools, and reads what they lack from an image or from the block server.
 //
-// Dirty bitmaps are not simulated, so every snapshot compares the whole disk. A power cut loses no write.
+// Only migrations use dirty bitmaps, which end with their guest. Every snapshot compares the whole disk. A power cut loses no write.
 package simqemu

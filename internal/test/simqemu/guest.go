@@ -27,6 +27,7 @@ type disk struct {
 	passphrase hypervisor.Passphrase
 	pullBegan  time.Time
 	copy       *diskCopy
+	bitmaps    map[string]Sectors // what the guest has written since each backup
 }
 
 func (d *disk) parse() (*file, error) { return readFile(d.File, string(d.passphrase)) }
@@ -204,7 +205,14 @@ func (m *Machine) Read(ctx context.Context, instance, serial string) (all Sector
 func (m *Machine) Write(instance, serial string, offset int64, text string) error {
 	return m.withDisk(instance, serial, func(d *disk, c *file) error {
 		c.Sectors[offset] = text
-		return c.write(d.File)
+		if err := c.write(d.File); err != nil {
+			return err
+		}
+
+		for _, changes := range d.bitmaps {
+			changes[offset] = text
+		}
+		return nil
 	})
 }
 
@@ -216,11 +224,20 @@ func (m *Machine) DiskSocket(_ context.Context, instance, volume string) (string
 // pullTime is how long a guest needs to load a volume from its snapshot.
 const pullTime = 3 * time.Second
 
+// StallLoading keeps the volumes of this machine's guests incomplete until it is powered off.
+func (m *Machine) StallLoading() {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	m.loadsNothing = true
+}
+
 // Load implements hypervisor.Loader.
 func (m *Machine) Load(ctx context.Context, instance string, _ int64, serial string) (percent int, whole bool, err error) {
 	var url string
 	err = m.withDisk(instance, serial, func(d *disk, c *file) error {
-		d.pullBegan = cmp.Or(d.pullBegan, time.Now())
+		if d.pullBegan.IsZero() || m.loadsNothing {
+			d.pullBegan = time.Now()
+		}
 		url, percent = c.backing, int(100*time.Since(d.pullBegan)/pullTime)
 		return nil
 	})

@@ -35,6 +35,8 @@ type Machine struct {
 
 	resumeTime    time.Duration
 	pausedBackups int
+	sentAsChanges int
+	loadsNothing  bool
 }
 
 // New returns a machine that has just booted.

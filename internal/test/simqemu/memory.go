@@ -38,7 +38,7 @@ func (m *Machine) Restore(ctx context.Context, spec hypervisor.Spec, from io.Rea
 // SetClock implements hypervisor.Saver.
 func (m *Machine) SetClock(context.Context, string, int64) error { return nil }
 
-// cargo is what a live migration carries. Like QEMU, it copies only the top file of each disk.
+// cargo is what a live migration carries. Like QEMU, it copies only the top file of each disk, or the changes since a replica.
 type cargo struct {
 	Disks          map[string]Sectors // by serial
 	Variables, TPM []byte
@@ -47,7 +47,7 @@ type cargo struct {
 
 // Send implements hypervisor.Migrator.
 func (m *Machine) Send(ctx context.Context, instance string, epoch int64, route hypervisor.Route, to hypervisor.Receiver) (hypervisor.Sent, error) {
-	if _, err := m.Hypervisor.Send(ctx, instance, epoch, route, sender{to, m, instance}); err != nil {
+	if _, err := m.Hypervisor.Send(ctx, instance, epoch, route, &sender{Receiver: to, m: m, instance: instance}); err != nil {
 		return nil, err
 	}
 	return sent{m, instance, epoch}, nil
@@ -58,18 +58,26 @@ type sender struct {
 	hypervisor.Receiver
 	m        *Machine
 	instance string
+	bitmaps  map[string]string
+}
+
+// Prepare implements hypervisor.Receiver.
+func (s *sender) Prepare(ctx context.Context, o hypervisor.Offer) (hypervisor.Answer, error) {
+	answer, err := s.Receiver.Prepare(ctx, o)
+	s.bitmaps = answer.Bitmaps
+	return answer, err
 }
 
 // Finish implements hypervisor.Receiver.
-func (s sender) Finish(ctx context.Context, _ []byte, cancelled bool) error {
-	packed, err := s.m.pack(s.instance)
+func (s *sender) Finish(ctx context.Context, _ []byte, cancelled bool) error {
+	packed, err := s.m.pack(s.instance, s.bitmaps)
 	if err = errors.Join(err, work(ctx)); err != nil {
 		return errors.Join(err, s.Receiver.Finish(ctx, nil, true))
 	}
 	return s.Receiver.Finish(ctx, packed, cancelled)
 }
 
-func (m *Machine) pack(instance string) (_ []byte, err error) {
+func (m *Machine) pack(instance string, bitmaps map[string]string) (_ []byte, err error) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	g := m.guests[instance]
@@ -82,11 +90,9 @@ func (m *Machine) pack(instance string) (_ []byte, err error) {
 
 	out := cargo{Disks: map[string]Sectors{}, Memory: g.memory}
 	for serial, d := range g.disks {
-		c, err := d.parse()
-		if err != nil {
+		if out.Disks[serial], err = m.sectorsToSend(d, serial, bitmaps); err != nil {
 			return nil, err
 		}
-		out.Disks[serial] = c.Sectors
 	}
 	if g.spec.UEFI != nil {
 		if out.Variables, err = os.ReadFile(g.spec.UEFI.Variables); err == nil {

@@ -1,0 +1,412 @@
+package libvirt
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io/fs"
+	"os"
+	"slices"
+	"strings"
+	"time"
+
+	golibvirt "github.com/digitalocean/go-libvirt"
+
+	"github.com/micacloud/mica/hostagent/hypervisor"
+	"github.com/micacloud/mica/internal/base/backoff"
+	"github.com/micacloud/mica/internal/base/failpoint"
+)
+
+// libvirt can only mirror a disk's whole file. If the destination has an earlier state of a disk, the driver therefore fills the
+// destination's NBD exports itself, and has libvirt migrate the guest as if the storage were shared:
+//
+//  1. A mirror job repeats each new write of the guest on the destination, and copies nothing else.
+//  2. The driver copies the clusters that a dirty bitmap marks. See mirrorLink for how both are kept in order.
+//  3. libvirt sends the memory and pauses the guest.
+//  4. The jobs end. The destination gets the guest only if none has failed.
+//
+// The guest writes to its own files throughout, so an interruption at any step loses nothing.
+
+var _ hypervisor.ChangeSender = (*Driver)(nil)
+
+// mirrorPrefix begins the names of all jobs, nodes, exports and bitmaps that such a migration creates in QEMU.
+const mirrorPrefix = "mica-move-"
+
+// activeMirrorsSince is the first QEMU whose mirror jobs can safely start in the mode write-blocking while the guest writes.
+const activeMirrorsSince = 7_002_000
+
+// mirrorSocket is where QEMU's mirror jobs connect. Its file exists for as long as QEMU may have anything to clean up.
+func (d *Driver) mirrorSocket(instance string) string {
+	return d.MigrationSocket(instance, 0, "mirror")
+}
+
+// changesSocket is where QEMU serves the guest's disks with their bitmaps.
+func (d *Driver) changesSocket(instance string) string {
+	return d.MigrationSocket(instance, 0, "dirty")
+}
+
+// SendsChanges implements hypervisor.ChangeSender.
+func (d *Driver) SendsChanges(ctx context.Context) bool {
+	var version uint64
+	err := d.conn.call(ctx, d.opt.CallLimit, func(l *golibvirt.Libvirt) (err error) {
+		version, err = l.ConnectGetVersion()
+		return err
+	})
+	return err == nil && version >= activeMirrorsSince
+}
+
+// mirroredDisk is a disk that the driver sends itself.
+type mirroredDisk struct {
+	name   string // of its job, its target node, its export here and the copy of its bitmap
+	node   string // the qcow2 node of its file
+	export string // on the destination
+	sync   string // what the job copies besides new writes: none, top or full
+	bitmap string // with none, the bitmap of the changes that the destination lacks
+}
+
+// monitor runs QMP commands on the migration's connection. A canceled context must not leave a command running unobserved.
+func (m *sending) monitor(call func(qmp) error) error {
+	return m.s.within(context.Background(), m.d.opt.CallLimit, func(l *golibvirt.Libvirt) error { return call(qmp{l, m.dom}) })
+}
+
+// performWithChanges is perform for a destination that has an earlier state of some disks.
+func (m *sending) performWithChanges(ctx context.Context, route hypervisor.Route, answer hypervisor.Answer) (err error) {
+	disks, err := m.planMirrors(ctx, answer.Bitmaps)
+	if err != nil {
+		return err
+	}
+
+	link, err := openMirrorLink(ctx, m.d.mirrorSocket(m.instance), route.Disks, disks[0].export)
+	if err != nil {
+		return err
+	}
+	defer func() {
+		if err != nil {
+			err = errors.Join(context.Cause(link.ctx), err)
+		}
+		link.close()
+	}()
+
+	if err := m.startMirrors(link.ctx, disks); err != nil {
+		return err
+	}
+	failpoint.Hit("move.before.changes")
+	if err := m.copyChanges(link, disks); err != nil {
+		return err
+	}
+	if err := m.awaitMirrors(link.ctx, disks, "ready"); err != nil {
+		return err
+	}
+
+	route.Disks = ""
+	m.flags = migrateFlags(route)
+	if err := m.perform(link.ctx, route, answer); err != nil {
+		return err
+	}
+	failpoint.Hit("move.after.memory")
+	return m.finishMirrors(link.ctx, disks)
+}
+
+// planMirrors decides for each writable disk what must be copied.
+func (m *sending) planMirrors(ctx context.Context, bitmaps map[string]string) (disks []mirroredDisk, _ error) {
+	def, err := m.d.liveDomain(ctx, m.dom)
+	if err != nil {
+		return nil, err
+	}
+
+	for _, disk := range def.Devices.Disks {
+		if disk.ReadOnly != nil || disk.Source == nil {
+			continue
+		}
+		if disk.Alias == nil {
+			return nil, fmt.Errorf("disk %s has no name in QEMU", disk.Serial)
+		}
+
+		next := mirroredDisk{name: mirrorPrefix + disk.Target.Dev, export: "drive-" + disk.Alias.Name, sync: "top"}
+		bitmap, hasBase := bitmaps[disk.Serial]
+		var usable bool
+		err := m.monitor(func(q qmp) (err error) {
+			if next.node, err = q.nodeOf(disk.Alias.Name); err != nil {
+				return err
+			}
+			usable, err = q.isRecording(next.node, bitmap)
+			return err
+		})
+		if err != nil {
+			return nil, err
+		}
+
+		switch {
+		case usable:
+			next.sync, next.bitmap = "none", bitmap
+		case hasBase: // the base must not show through anywhere
+			next.sync = "full"
+			m.d.opt.Log.Warn("the changes since a disk's replica are unknown; sending the whole disk", "instance_id", m.instance, "disk", disk.Serial)
+		}
+		disks = append(disks, next)
+	}
+	if len(disks) == 0 {
+		return nil, errors.New("the guest has no writable disk")
+	}
+	return disks, nil
+}
+
+// startMirrors starts a job for each disk. A guest's write then completes only when the destination has it too. That is necessary
+// because QEMU cannot write to any disk after it has sent the memory.
+func (m *sending) startMirrors(ctx context.Context, disks []mirroredDisk) error {
+	server := map[string]any{"type": "unix", "path": m.d.mirrorSocket(m.instance)}
+	for _, disk := range disks {
+		if err := ctx.Err(); err != nil {
+			return err
+		}
+		err := m.monitor(func(q qmp) error {
+			target := map[string]any{"driver": "nbd", "node-name": disk.name, "server": server, "export": disk.export, "discard": "unmap"}
+			if err := q.do("blockdev-add", target, nil); err != nil {
+				return err
+			}
+			return q.do("blockdev-mirror", map[string]any{
+				"job-id": disk.name, "device": disk.node, "target": disk.name, "sync": disk.sync,
+				"copy-mode": "write-blocking", "auto-dismiss": false,
+			}, nil)
+		})
+		if err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// copyChanges copies what the guest had changed before the mirrors started.
+func (m *sending) copyChanges(link *mirrorLink, disks []mirroredDisk) error {
+	disks = slices.DeleteFunc(slices.Clone(disks), func(disk mirroredDisk) bool { return disk.bitmap == "" })
+	if err := m.awaitMirrors(link.ctx, disks, "ready"); err != nil {
+		return err
+	}
+
+	socket := m.d.changesSocket(m.instance)
+	if err := m.monitor(func(q qmp) error { return q.serveChanges(socket, disks) }); err != nil {
+		return err
+	}
+	for _, disk := range disks {
+		if err := link.copyChanges(socket, disk); err != nil {
+			return fmt.Errorf("send the changes of %s: %w", disk.export, err)
+		}
+		failpoint.Hit("move.amid.changes")
+	}
+	return m.monitor(func(q qmp) error { return q.stopServingChanges(socket) })
+}
+
+// awaitMirrors waits until all jobs have a status. It fails if one has failed, is missing or has ended early.
+func (m *sending) awaitMirrors(ctx context.Context, disks []mirroredDisk, status string) error {
+	for _, disk := range disks {
+		for pause := time.Millisecond; ; pause = min(2*pause, 200*time.Millisecond) {
+			var jobs map[string]qemuJob
+			if err := m.monitor(func(q qmp) (err error) { jobs, err = q.mirrorJobs(); return err }); err != nil {
+				return err
+			}
+
+			job, found := jobs[disk.name]
+			if !found || job.Error != "" || job.Status == "concluded" && status != job.Status {
+				return fmt.Errorf("the copy of %s to the other host has failed: %s", disk.export, job.Error)
+			}
+			if job.Status == status {
+				break
+			}
+			if !backoff.Sleep(ctx, pause) {
+				return ctx.Err()
+			}
+		}
+	}
+	return nil
+}
+
+// finishMirrors ends the jobs of the paused guest. Canceling a ready mirror flushes its target, and leaves the guest on its own file.
+func (m *sending) finishMirrors(ctx context.Context, disks []mirroredDisk) error {
+	if err := m.awaitMirrors(ctx, disks, "ready"); err != nil {
+		return err
+	}
+	for _, disk := range disks {
+		if err := m.monitor(func(q qmp) error { return q.do("block-job-cancel", map[string]any{"device": disk.name}, nil) }); err != nil {
+			return err
+		}
+	}
+	return m.awaitMirrors(ctx, disks, "concluded")
+}
+
+// EndSending implements hypervisor.ChangeSender.
+func (d *Driver) EndSending(ctx context.Context, instance string, epoch int64) error {
+	marker := d.mirrorSocket(instance)
+	if _, err := os.Lstat(marker); errors.Is(err, fs.ErrNotExist) {
+		return nil
+	}
+
+	err := d.removeMirrors(ctx, instance, epoch)
+	if err != nil && !errors.Is(err, hypervisor.ErrNoGuest) && !errors.Is(err, hypervisor.ErrState) {
+		return fmt.Errorf("clean up after the migration of %s/%d: %w", instance, epoch, err)
+	}
+	return errors.Join(removeSocket(d.changesSocket(instance)), removeSocket(marker))
+}
+
+func (d *Driver) removeMirrors(ctx context.Context, instance string, epoch int64) error {
+	dom, _, err := d.domainNow(ctx, instance, epoch)
+	if err != nil {
+		return err
+	}
+	allow, err := d.stopPulls(ctx, instance, dom, d.opt.CallLimit)
+	if err != nil {
+		return err
+	}
+	defer allow()
+
+	deadline := time.Now().Add(d.opt.CallLimit)
+	return noGuest(d.reach(ctx, instance, d.opt.CallLimit, false, func(l *golibvirt.Libvirt) error {
+		q := qmp{l, dom}
+		if err := q.dismissMirrors(deadline); err != nil {
+			return err
+		}
+		if err := q.stopServingChanges(d.changesSocket(instance)); err != nil {
+			return err
+		}
+		return q.removeMirrorTargets()
+	}))
+}
+
+func removeSocket(path string) error {
+	if err := os.Remove(path); !errors.Is(err, fs.ErrNotExist) {
+		return err
+	}
+	return nil
+}
+
+// qemuJob is an element of the answer to query-jobs.
+type qemuJob struct{ ID, Status, Error string }
+
+// mirrorJobs returns the jobs of a migration by their names.
+func (q qmp) mirrorJobs() (map[string]qemuJob, error) {
+	var all []qemuJob
+	if err := q.do("query-jobs", map[string]any{}, &all); err != nil {
+		return nil, err
+	}
+
+	ours := map[string]qemuJob{}
+	for _, job := range all {
+		if strings.HasPrefix(job.ID, mirrorPrefix) {
+			ours[job.ID] = job
+		}
+	}
+	return ours, nil
+}
+
+// dismissMirrors aborts the jobs of a migration, and returns when QEMU has forgotten them.
+func (q qmp) dismissMirrors(deadline time.Time) error {
+	for {
+		jobs, err := q.mirrorJobs()
+		if err != nil || len(jobs) == 0 {
+			return err
+		}
+
+		// A job can end by itself at any moment, so a refused command is an error only if the job stays.
+		for _, job := range jobs {
+			command := "job-cancel"
+			if job.Status == "concluded" {
+				command = "job-dismiss"
+			}
+			err = errors.Join(err, q.do(command, map[string]any{"id": job.ID}, nil))
+		}
+		if time.Now().After(deadline) {
+			return errors.Join(errors.New("QEMU's mirror jobs do not end"), err)
+		}
+		time.Sleep(10 * time.Millisecond)
+	}
+}
+
+// blockNode is an element of the answer to query-named-block-nodes. See pull.go before you cause that command.
+type blockNode struct {
+	Name    string `json:"node-name"`
+	Bitmaps []struct {
+		Name                          string
+		Recording, Busy, Inconsistent bool
+	} `json:"dirty-bitmaps"`
+}
+
+func (q qmp) blockNodes() (nodes []blockNode, err error) {
+	err = q.do("query-named-block-nodes", map[string]any{"flat": true}, &nodes)
+	return nodes, err
+}
+
+// isRecording reports whether a node has a bitmap that has missed no write. A bitmap is inconsistent after a crash of QEMU.
+func (q qmp) isRecording(node, bitmap string) (bool, error) {
+	nodes, err := q.blockNodes()
+	for _, n := range nodes {
+		for _, b := range n.Bitmaps {
+			if n.Name == node && b.Name == bitmap && bitmap != "" {
+				return b.Recording && !b.Busy && !b.Inconsistent, nil
+			}
+		}
+	}
+	return false, err
+}
+
+// serveChanges exports the disks for reading. QEMU exports only a bitmap that no longer changes, so each export gets a copy.
+func (q qmp) serveChanges(socket string, disks []mirroredDisk) error {
+	address := map[string]any{"type": "unix", "data": map[string]any{"path": socket}}
+	if err := q.do("nbd-server-start", map[string]any{"addr": address}, nil); err != nil {
+		return err
+	}
+
+	for _, disk := range disks {
+		if err := q.do("block-dirty-bitmap-add", map[string]any{"node": disk.node, "name": disk.name, "disabled": true}, nil); err != nil {
+			return err
+		}
+		merge := map[string]any{"node": disk.node, "target": disk.name, "bitmaps": []string{disk.bitmap}}
+		if err := q.do("block-dirty-bitmap-merge", merge, nil); err != nil {
+			return err
+		}
+		export := map[string]any{"type": "nbd", "id": disk.name, "name": disk.name, "node-name": disk.node, "bitmaps": []string{disk.name}}
+		if err := q.do("block-export-add", export, nil); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// stopNBDServer stops QEMU's NBD server if it runs. QEMU has only one, and backups need it too.
+func (q qmp) stopNBDServer() error {
+	err := q.do("nbd-server-stop", map[string]any{}, nil)
+	if err != nil && strings.Contains(err.Error(), "not running") {
+		return nil
+	}
+	return err
+}
+
+// stopServingChanges undoes as much of serveChanges as was done.
+func (q qmp) stopServingChanges(socket string) error {
+	if _, err := os.Lstat(socket); err == nil {
+		if err := q.stopNBDServer(); err != nil {
+			return err
+		}
+	}
+	if err := removeSocket(socket); err != nil {
+		return err
+	}
+
+	nodes, err := q.blockNodes()
+	for _, n := range nodes {
+		for _, b := range n.Bitmaps {
+			if strings.HasPrefix(b.Name, mirrorPrefix) {
+				err = errors.Join(err, q.do("block-dirty-bitmap-remove", map[string]any{"node": n.Name, "name": b.Name}, nil))
+			}
+		}
+	}
+	return err
+}
+
+func (q qmp) removeMirrorTargets() error {
+	nodes, err := q.blockNodes()
+	for _, n := range nodes {
+		if strings.HasPrefix(n.Name, mirrorPrefix) {
+			err = errors.Join(err, q.do("blockdev-del", map[string]any{"node-name": n.Name}, nil))
+		}
+	}
+	return err
+}

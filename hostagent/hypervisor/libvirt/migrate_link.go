@@ -1,0 +1,201 @@
+package libvirt
+
+import (
+	"context"
+	"errors"
+	"io"
+	"net"
+	"sync"
+	"time"
+
+	"github.com/micacloud/mica/hostagent/internal/socket"
+	"github.com/micacloud/mica/imagestore/blocks"
+	"github.com/micacloud/mica/imagestore/repository"
+	"github.com/micacloud/mica/internal/base/backoff"
+)
+
+const (
+	// dataStep and zeroStep are how much is copied or zeroed while the guest's writes wait.
+	dataStep = 1 << 20
+	zeroStep = 64 << 20
+
+	// stallLimit is how long the destination may be silent. The guest's writes wait for it, so the migration then gives up.
+	stallLimit = 15 * time.Second
+)
+
+var errStalled = errors.New("the other host's disks have stopped responding")
+
+// mirrorLink carries the writes of QEMU's mirror jobs to the destination, and copies the earlier changes between them.
+//
+// The guest can overwrite a cluster while that cluster is being copied, and the older data must not arrive last. So no byte of a
+// mirror passes from the time that a cluster is read until the destination has written it. QEMU writes to the guest's own file first.
+// A mirrored write that has passed earlier is therefore part of what was read, and any other arrives afterwards.
+type mirrorLink struct {
+	// ctx ends when the link has failed or is closed. All its connections end with it, which releases the guest's writes.
+	ctx    context.Context
+	cancel context.CancelCauseFunc
+
+	destination string // the socket that leads to the destination's NBD server
+	turn        sync.Mutex
+	running     sync.WaitGroup
+}
+
+// openMirrorLink listens for QEMU at a path, whose file it never removes. It uses one export to watch the destination.
+func openMirrorLink(ctx context.Context, path, destination, export string) (*mirrorLink, error) {
+	listener, err := net.ListenUnix("unix", &net.UnixAddr{Name: path, Net: "unix"})
+	if err != nil {
+		return nil, err
+	}
+	listener.SetUnlinkOnClose(false)
+
+	k := &mirrorLink{destination: destination}
+	k.ctx, k.cancel = context.WithCancelCause(ctx)
+	context.AfterFunc(k.ctx, func() { _ = listener.Close() })
+	if err := socket.Admit(path); err != nil { // the folder lets only QEMU through
+		k.close()
+		return nil, err
+	}
+
+	k.running.Go(func() { k.cancel(k.watch(export)) })
+	k.running.Go(func() {
+		for {
+			local, err := listener.Accept()
+			if err != nil {
+				return
+			}
+			k.running.Go(func() { k.forward(local) })
+		}
+	})
+	return k, nil
+}
+
+func (k *mirrorLink) close() {
+	k.cancel(nil)
+	k.running.Wait()
+}
+
+// promptly runs a step, and ends the link if the step takes too long.
+func (k *mirrorLink) promptly(step func() error) error {
+	overdue := time.AfterFunc(stallLimit, func() { k.cancel(errStalled) })
+	defer overdue.Stop()
+	return step()
+}
+
+// watch reads from the destination every second, and returns the first error.
+func (k *mirrorLink) watch(export string) error {
+	var disk *blocks.Client
+	err := k.promptly(func() (err error) {
+		disk, err = blocks.Dial(k.ctx, k.destination, export, "")
+		return err
+	})
+	if err != nil {
+		return err
+	}
+	defer func() { _ = disk.Close() }()
+
+	sector := make([]byte, 512)
+	for err == nil && backoff.Sleep(k.ctx, time.Second) {
+		err = k.promptly(func() error {
+			_, err := disk.ReadAt(sector, 0)
+			return err
+		})
+	}
+	return err
+}
+
+// forward connects one mirror job to the destination. If either side closes, the job fails at its next write or flush.
+func (k *mirrorLink) forward(local net.Conn) {
+	defer local.Close()
+	remote, err := new(net.Dialer).DialContext(k.ctx, "unix", k.destination)
+	if err != nil {
+		k.cancel(err)
+		return
+	}
+
+	hangUp := func() { _, _ = local.Close(), remote.Close() }
+	defer hangUp()
+	stop := context.AfterFunc(k.ctx, hangUp)
+	defer stop()
+	k.running.Go(func() {
+		defer hangUp()
+		_, _ = io.Copy(local, remote)
+	})
+
+	buffer := make([]byte, dataStep)
+	for err == nil {
+		var n int
+		if n, err = local.Read(buffer); err != nil {
+			return
+		}
+		k.turn.Lock()
+		_, err = remote.Write(buffer[:n])
+		k.turn.Unlock()
+	}
+}
+
+// copyChanges copies the clusters that a disk's bitmap marks from QEMU's NBD server at a socket to the destination.
+func (k *mirrorLink) copyChanges(source string, disk mirroredDisk) error {
+	from, err := blocks.Dial(k.ctx, source, disk.name, disk.name)
+	if err != nil {
+		return err
+	}
+	defer func() { _ = from.Close() }()
+	to, err := blocks.Dial(k.ctx, k.destination, disk.export, "")
+	if err != nil {
+		return err
+	}
+	defer func() { _ = to.Close() }()
+
+	changes, err := from.Changes(k.ctx, 0, from.Size())
+	if err != nil {
+		return err
+	}
+	buffer := make([]byte, dataStep)
+	for _, e := range changes {
+		step := int64(dataStep)
+		if e.Zero {
+			step = zeroStep
+		}
+		for off, end := e.Off, e.Off+e.Len; off < end; off += step {
+			part := repository.Extent{Off: off, Len: min(step, end-off)}
+			if err := k.promptly(func() error { return k.copyPart(from, to, part, buffer) }); err != nil {
+				return err
+			}
+		}
+	}
+	return to.Flush() // now, so that the last flush is short: the guest is paused during it
+}
+
+// copyPart copies a part of a disk while the mirrors wait.
+func (k *mirrorLink) copyPart(from, to *blocks.Client, part repository.Extent, buffer []byte) error {
+	k.turn.Lock()
+	defer k.turn.Unlock()
+
+	// A range that was zero when the changes were listed may have data by now.
+	extents, err := from.Changes(k.ctx, part.Off, part.Len)
+	if err != nil {
+		return err
+	}
+	for _, e := range extents {
+		if err := copyExtent(from, to, e, buffer); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+func copyExtent(from, to *blocks.Client, e repository.Extent, buffer []byte) error {
+	if e.Zero {
+		return to.Zero(e.Off, e.Len)
+	}
+	for off, end := e.Off, e.Off+e.Len; off < end; off += dataStep {
+		data := buffer[:min(dataStep, end-off)]
+		if _, err := from.ReadAt(data, off); err != nil {
+			return err
+		}
+		if err := to.Put(data, off); err != nil {
+			return err
+		}
+	}
+	return nil
+}
