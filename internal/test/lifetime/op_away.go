@@ -79,7 +79,8 @@ func (o *Owner) isAway(id string) (away bool) {
 // goAway turns a host off until a later step. It reads `mica status` before the server has noticed, and holds Mica to that promise.
 //
 // With "automatic", failover is automatic meanwhile. With "busy", the host dies in the middle of other work. With "crowded", the
-// other hosts have no room. With "now", the owner fails the host over at once.
+// other hosts have no room. With "now", the owner fails the host over at once. A script can add "migrating" to a
+// host that it names by an instance, which then has just begun to migrate.
 func (o *Owner) goAway(args []string) func() {
 	h := o.host(args[0])
 	has := func(option string) bool { return slices.Contains(args[1:], option) }
@@ -94,6 +95,9 @@ func (o *Owner) goAway(args []string) func() {
 		}
 		if has("busy") {
 			o.beginWorkOn(h)
+		}
+		if has("migrating") {
+			o.must(o.admin("POST /v1/instances/" + o.instances[args[0][1:]].id + "/migrate"))
 		}
 
 		a := o.turnOff(h)

@@ -33,6 +33,8 @@ var failoverMutants = []mutant{
 		"c.now = later(c.now, stored.UTC())", "c.now = later(wall, later(c.now, stored.UTC()))"},
 	{"turning automatic failover off does not release running guests", "controlplane/compute/lifecycle/guard.go",
 		"release := !s.recoverable || ", "release := "},
+	{"a migration waits forever for a source that is down", "controlplane/compute/lifecycle/migrate_stranded.go",
+		"!source.Up && ", "false && "},
 	{"a new leader takes a dead host as up", "controlplane/compute/dispatch/dispatch.go",
 		"last.Before(begun) && !h.Up", "false"},
 }
