@@ -227,6 +227,7 @@ func (o *Owner) failOverAbsent(args []string) func() {
 func (o *Owner) comeBack(args []string) func() {
 	a := o.someAbsence(args)
 	return func() {
+		o.setAutomatic(false) // its copies and its room could let another absent host fail over behind the model's back
 		a.powerOn()
 		o.endAbsence(a)
 		o.awaitHost(a.host, "ready", o.isReady)
