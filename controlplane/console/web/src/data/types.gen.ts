@@ -1224,6 +1224,7 @@ export interface InstanceExplanation {
     readonly "Leftovers": ReadonlyArray<string> | null;
     readonly "Loading": boolean;
     readonly "Loaded": number;
+    readonly "Base"?: string;
     readonly "Fault": string;
     readonly "Change": {
       readonly "From": {
