@@ -147,7 +147,10 @@ func (o *Owner) setAutomatic(on bool) {
 	}
 	o.must(o.w.Admin(o.ctx, "PATCH "+adminapi.PathReplication, adminapi.ReplicationChange{Automatic: &on}, nil))
 	o.automatic = on
-	o.swapped = time.Now() // a restore of an earlier state would undo this
+
+	// A restore of an earlier state would undo this.
+	o.swapped = time.Now()
+
 	time.Sleep(time.Minute) // the hosts report their guardians, and mark or release their guests
 }
 
