@@ -112,7 +112,9 @@ func (s *Server) groups(host string, in *agentpb.Inventory, listed map[string]bo
 		key := cmp.Or(v.Label.Instance, v.Id)
 		found := groups[key]
 		found.Instance = v.Label.Instance
-		found.Volumes = append(found.Volumes, lifecycle.FoundVolume{Volume: fromLabelled(host, v), Copying: v.To != ""})
+		found.Volumes = append(found.Volumes, lifecycle.FoundVolume{
+			Volume: fromLabelled(host, v), Copying: v.To != "", BaseRepository: v.SnapshotRepository, BaseKey: v.SnapshotKey,
+		})
 		groups[key] = found
 	}
 	for _, key := range slices.Sorted(maps.Keys(groups)) {

@@ -14,6 +14,9 @@ type FoundVolume struct {
 	model.Volume
 	// Copying means that another host was copying the file.
 	Copying bool
+	// BaseRepository has the volume's Base, if that is a replica's snapshot. BaseKey is its key, unless the volume is encrypted.
+	BaseRepository string
+	BaseKey        []byte
 }
 
 // Obsolete reports whether a volume was restored on another host after a host's file of it was filled. The row may be nil.
@@ -80,7 +83,7 @@ func takeVolume(tx *store.Tx, host string, f Found, found FoundVolume, i *model.
 	default:
 		row = withFile(tx, row, host, &found.Volume)
 	}
-	if err := errorsOf(store.Volumes.Put(tx, row), adoptFileSystem(tx, row)); err != nil {
+	if err := errorsOf(store.Volumes.Put(tx, row), adoptFileSystem(tx, row), adoptBase(tx, found)); err != nil {
 		return err
 	}
 

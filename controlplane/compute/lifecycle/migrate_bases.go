@@ -1,6 +1,8 @@
 package lifecycle
 
 import (
+	"bytes"
+	"cmp"
 	"slices"
 
 	"github.com/micacloud/mica/controlplane/state/model"
@@ -74,4 +76,39 @@ func dropBases(tx *store.Tx, instance string) error {
 func isBase(r store.Reader, s *model.Snapshot) bool {
 	v := store.Volumes.Get(r, s.Volume)
 	return v != nil && v.Base == s.ID && IncomingMigration(r, v.Instance) != nil
+}
+
+// adoptBase records the snapshot from which a migrated volume still loads, if the state was saved before that snapshot was complete.
+// It is recorded as deleted: its time is unknown, so nothing may return to it, and it stays only until the volume is loaded.
+func adoptBase(tx *store.Tx, found FoundVolume) error {
+	known := store.Snapshots.Get(tx, found.Base)
+	if found.Base == "" || found.BaseRepository == "" || known != nil && !known.Completed.IsZero() {
+		return nil
+	}
+
+	s := &model.Snapshot{
+		ID: found.Base, Volume: found.ID, SizeGiB: found.SizeGiB, Replica: cmp.Or(found.Instance, found.ID),
+		Repository: found.BaseRepository, Key: found.BaseKey, KMSKey: found.KMSKey,
+		Host: found.Host, State: model.SnapshotDeleted, Created: tx.Now(), Completed: tx.Now(),
+	}
+	if found.KMSKey != "" {
+		s.Key = found.DataKey
+	}
+	s.Line = lineOfBase(tx, s)
+	return store.Snapshots.Put(tx, s)
+}
+
+// lineOfBase returns the line that an adopted base continues. The deletion of its earlier snapshots must leave their blocks to the base.
+func lineOfBase(r store.Reader, base *model.Snapshot) string {
+	var last *model.Snapshot
+	for s := range store.SnapshotsByVolume.All(r, base.Volume) {
+		isRelated := s.Replica != "" && s.Repository == base.Repository && bytes.Equal(s.Key, base.Key)
+		if isRelated && (last == nil || s.Created.After(last.Created)) {
+			last = s
+		}
+	}
+	if last == nil {
+		return base.ID
+	}
+	return last.Line
 }

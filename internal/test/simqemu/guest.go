@@ -224,18 +224,18 @@ func (m *Machine) DiskSocket(_ context.Context, instance, volume string) (string
 // pullTime is how long a guest needs to load a volume from its snapshot.
 const pullTime = 3 * time.Second
 
-// StallLoading keeps the volumes of this machine's guests incomplete until it is powered off.
-func (m *Machine) StallLoading() {
+// StallLoading keeps the volumes of this machine's guests incomplete for some time.
+func (m *Machine) StallLoading(d time.Duration) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
-	m.loadsNothing = true
+	m.stalledUntil = time.Now().Add(d)
 }
 
 // Load implements hypervisor.Loader.
 func (m *Machine) Load(ctx context.Context, instance string, _ int64, serial string) (percent int, whole bool, err error) {
 	var url string
 	err = m.withDisk(instance, serial, func(d *disk, c *file) error {
-		if d.pullBegan.IsZero() || m.loadsNothing {
+		if d.pullBegan.IsZero() || time.Now().Before(m.stalledUntil) {
 			d.pullBegan = time.Now()
 		}
 		url, percent = c.backing, int(100*time.Since(d.pullBegan)/pullTime)

@@ -36,7 +36,7 @@ type Machine struct {
 	resumeTime    time.Duration
 	pausedBackups int
 	sentAsChanges int
-	loadsNothing  bool
+	stalledUntil  time.Time // no volume loads before it
 }
 
 // New returns a machine that has just booted.
