@@ -248,7 +248,7 @@ func dependent(r store.Reader, h *model.Host) string {
 
 	elsewhere := copies.Repositories(r, h.ID)
 	for v := range store.Volumes.List(r) {
-		if !v.Loading || v.Host == h.ID || v.Fault != "" {
+		if !isLoadingNow(r, v) || v.Host == h.ID || v.Fault != "" {
 			continue
 		}
 		if from := store.Snapshots.Get(r, v.Source()); from != nil && h.Mounts(from.Repository) && !elsewhere[from.Repository] {
@@ -256,6 +256,19 @@ func dependent(r store.Reader, h *model.Host) string {
 		}
 	}
 	return ""
+}
+
+// isLoadingNow reports whether a host is reading a volume's snapshot. The volume of a stopped instance waits for its next guest.
+func isLoadingNow(r store.Reader, v *model.Volume) bool {
+	if !v.Loading || v.Restore != "" || v.From != "" {
+		return v.Loading
+	}
+	i := store.Instances.Get(r, v.Instance)
+	if i == nil {
+		return false
+	}
+	b := lifecycle.Boot(r, i)
+	return b != nil && b.Phase < model.PhaseEnded
 }
 
 func emptied(d *record, r *job.Run) error {

@@ -224,7 +224,7 @@ func TestMaintenance(t *testing.T) {
 		b.ceph(cephcluster.Status{}, false)
 		b.user.Update(func(tx *store.Tx) error {
 			return errors.Join(store.Snapshots.Put(tx, &model.Snapshot{ID: "snap-1", Repository: "repository-host-1"}),
-				store.Volumes.Put(tx, &model.Volume{ID: "vol-1", Host: "host-2", SnapshotID: "snap-1", Loading: true}))
+				store.Volumes.Put(tx, &model.Volume{ID: "vol-1", Host: "host-2", SnapshotID: "snap-1", Loading: true, Restore: model.RestoreFetching}))
 		})
 		require.NoError(b.t, b.maintain())
 		b.shows(model.JobRunning, "vol-1 on another host is still loading")

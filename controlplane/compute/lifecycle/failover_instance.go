@@ -223,6 +223,9 @@ func keptDisk(tx *store.Tx, v *model.Volume) *model.Volume {
 		KMSKey: v.KMSKey, DataKey: v.DataKey, Created: tx.Now(), Detached: tx.Now(), Renames: v.ID,
 		Tags: model.Tags{"Name": KeptName(tx, v, "before the failover"), model.TagKeptFrom: v.ID},
 	}
+	if InheritedTPM(tx, v) != nil {
+		kept.Tags[model.TagKeptUnused] = "true"
+	}
 	if v.Loading {
 		kept.Base, kept.Loading, kept.Loaded = v.Source(), true, v.Loaded
 	}

@@ -29,6 +29,9 @@ func (s *service) planFailback(c *action.Call, i *model.Instance, p *rollbackPla
 	if kept == nil {
 		return nil, refuse("%s has no kept disks: it has not failed over, or its old root volume is attached, deleted or lost", nameOf(i))
 	}
+	if root := kept[i.RootVolume]; root.Tags[model.TagKeptUnused] != "" {
+		return nil, refuse("%s was not changed: it never ran with its kept root volume %s, which therefore lacks its TPM", nameOf(i), root.ID)
+	}
 
 	running := i.Effective() == model.WantRunning
 	if running && i.NoAPIStop {

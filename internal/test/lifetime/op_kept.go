@@ -3,6 +3,7 @@ package lifetime
 import (
 	"context"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/micacloud/mica/controlplane/backup"
@@ -14,6 +15,8 @@ func (o *Owner) failBack(args []string) func() {
 	root := i.disks[rootDevice]
 	hasKept := slices.ContainsFunc(sorted(o.detached), func(d *disk) bool { return d.keptFrom == root.volume })
 	skipUnless(!o.hibernated(i) && (hasKept || slices.Contains(args, "again")))
+	_, refusal := o.client().PlanFailback(o.ctx, i.id)
+	skipUnless(refusal == nil || !strings.Contains(refusal.Error(), "lacks its TPM"))
 
 	return func() {
 		err := o.patiently(func(ctx context.Context) error {
