@@ -48,16 +48,20 @@ func (s *Server) takeInventory(stream agentpb.Control_SessionServer, hello *agen
 	ctx, host, listed := stream.Context(), hello.HostId, map[string]bool{}
 	for _, v := range in.Volumes {
 		listed[v.Id] = !v.Deleted && !v.Incoming && v.From == nil
-		if kept := lifecycle.KeptFrom(s.DB.Stale(), host, v.Id); kept != nil && listed[v.Id] {
-			// The volume has failed over, and the host is about to give this file to the volume that keeps the old disk.
-			listed[v.Id], listed[kept.ID] = false, true
-		}
+	}
+	renamed := matchKeptDisks(s.DB.Stale(), host, in, listed)
+	for _, v := range in.Volumes {
 		dated := v.Label != nil || hello.Rejoined // an earlier release assigned it without a label
 		if row := store.Volumes.Get(s.DB.Stale(), v.Id); listed[v.Id] && dated && lifecycle.Obsolete(row, host, fromNanos(v.Label.GetFilled())) {
 			obsolete = append(obsolete, v.Id)
 		}
 	}
-	err = s.updateInventory(ctx, host, func(tx *store.Tx) error { return lifecycle.NoteAbsent(tx, host, listed) })
+	err = s.updateInventory(ctx, host, func(tx *store.Tx) error {
+		if err := endRenaming(tx, renamed); err != nil {
+			return err
+		}
+		return lifecycle.NoteAbsent(tx, host, listed)
+	})
 	if err != nil {
 		return nil, err
 	}

@@ -87,7 +87,7 @@ func (o *Owner) goAway(args []string) func() {
 	skipUnless(len(o.hosts) > 1 && o.makesPromises())
 
 	return func() {
-		if has("automatic") {
+		if has("automatic") && len(o.absent) == 0 { // it would also apply to the hosts that are absent already
 			o.setAutomatic(true)
 		}
 		if has("crowded") {
