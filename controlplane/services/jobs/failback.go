@@ -7,10 +7,13 @@ import (
 	"cmp"
 	"fmt"
 	"maps"
+	"slices"
 	"time"
 
 	"github.com/micacloud/mica/controlplane/api/action"
+	"github.com/micacloud/mica/controlplane/api/wire/gen"
 	"github.com/micacloud/mica/controlplane/compute/lifecycle"
+	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/services/kit/job"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/schema"
@@ -68,6 +71,7 @@ func (s *service) planFailback(c *action.Call, i *model.Instance, p *rollbackPla
 	for _, w := range r.Swaps {
 		calls = append(calls, r.detachCall(w.Old))
 		calls = append(calls, r.attachCalls(w.placed)...)
+		calls = append(calls, tagCalls(c, w)...)
 	}
 
 	p.snapshot = &snapshot{name: keptDisksName}
@@ -115,6 +119,11 @@ func (p *rollback) failBack(r *job.Run) error {
 		return err
 	}
 	for _, w := range p.Swaps {
+		for _, x := range tagCalls(r, w) {
+			if err := r.Env.Check(r.Call, "ec2:"+x.action, x.in); err != nil {
+				return err
+			}
+		}
 		if err := tradeRoles(r.Tx, w.ID, w.Old.ID); err != nil {
 			return err
 		}
@@ -147,15 +156,56 @@ func tradeRoles(tx *store.Tx, attached, detached string) error {
 	if inUse.Filled.IsZero() && inUse.SnapshotID == "" {
 		lifecycle.Succeed(tx, &inUse, d)
 	}
-	inUse.Tags = maps.Clone(d.Tags)
-	kept.Tags = model.Tags{
-		"Name":            lifecycle.KeptName(tx, a, "before the rollback"),
-		model.TagKeptFrom: attached,
-		model.TagKeptAt:   tx.Now().Format(time.RFC3339Nano),
-	}
+	inUse.Tags = withUserTags(a, userTags(d.Tags))
+	kept.Tags = withUserTags(d, keptTags(tx, a, attached))
 
 	if err := store.Volumes.Put(tx, &inUse); err != nil {
 		return err
 	}
 	return store.Volumes.Put(tx, &kept)
+}
+
+// keptTags returns the tags for a volume whose place another volume takes. attached is whichever of the two has the device now.
+func keptTags(r store.Reader, attached *model.Volume, successor string) model.Tags {
+	return model.Tags{
+		"Name":            lifecycle.KeptName(r, attached, "before the rollback"),
+		model.TagKeptFrom: successor,
+		model.TagKeptAt:   r.Now().Format(time.RFC3339Nano),
+	}
+}
+
+// withUserTags returns a volume's reserved tags together with new user tags. A stack's tags stay with the volume ID that it knows.
+func withUserTags(v *model.Volume, tags model.Tags) model.Tags {
+	for key, value := range v.Tags {
+		if kit.ReservedTag(key) {
+			tags[key] = value
+		}
+	}
+	return tags
+}
+
+// tagCalls returns the requests that would change the tags of a swap's volumes as tradeRoles does. Policies can depend on tags, so
+// the caller must be allowed to make these requests. They are only checked: made one by one, the first could remove the tag that
+// allows the second.
+func tagCalls(r store.Reader, w swap) (calls []call) {
+	arriving, leaving := store.Volumes.Get(r, w.ID), store.Volumes.Get(r, w.Old.ID)
+	if arriving == nil || leaving == nil {
+		return nil
+	}
+	attached := leaving
+	if arriving.Instance != "" {
+		attached = arriving
+	}
+
+	replace := func(v *model.Volume, tags model.Tags) {
+		if len(tags) > 0 {
+			calls = append(calls, call{"CreateTags", &gen.CreateTagsRequest{Resources: []string{v.ID}, Tags: toTags(tags)}})
+		}
+		if removed := userTags(v.Tags, slices.Collect(maps.Keys(tags))...); len(removed) > 0 {
+			calls = append(calls, call{"DeleteTags", &gen.DeleteTagsRequest{Resources: []string{v.ID}, Tags: toTags(removed)}})
+		}
+	}
+	replace(arriving, userTags(leaving.Tags))
+	replace(leaving, keptTags(r, attached, arriving.ID))
+	return calls
 }
