@@ -112,7 +112,8 @@ func away(r store.Reader, from *model.Host) bool {
 func leave(tx *store.Tx, i *model.Instance, current *model.Boot, policy scheduler.Policy) (why string, final bool, err error) {
 	failed, last, since := 0, "", hostOf(tx, i).Maintenance // failures before this maintenance do not count
 	for b := range store.BootsByInstance.All(tx, i.ID) {
-		if b.Move.By == byDrain && b.Move.Epoch == i.Epoch && b.Migrating() && b.Phase >= model.PhaseEnded && !b.Created.Before(since) {
+		hasFailed := b.Move.By == byDrain && b.Move.Epoch == i.Epoch && b.Migrating() && b.Phase >= model.PhaseEnded
+		if hasFailed && !b.Created.Before(since) && !hadOutage(tx, b) {
 			failed, last = failed+1, b.Reason.Message
 		}
 	}
@@ -126,6 +127,18 @@ func leave(tx *store.Tx, i *model.Instance, current *model.Boot, policy schedule
 		return strings.TrimSuffix(refused.Message, stopInstead), refused.Code == "IncorrectInstanceState" && hostOf(tx, i).Up, nil
 	}
 	return "", false, err
+}
+
+// hadOutage reports whether a migration's source or destination has been down since the migration began. Its failure then says
+// nothing about the guest.
+func hadOutage(r store.Reader, migration *model.Boot) bool {
+	for _, id := range []string{migration.Move.From, migration.Host} {
+		h := store.Hosts.Get(r, id)
+		if h == nil || !h.Up || h.UpChanged.After(migration.Created) {
+			return true
+		}
+	}
+	return false
 }
 
 // hostOf returns the host of an instance's current boot.

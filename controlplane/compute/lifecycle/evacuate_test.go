@@ -118,3 +118,30 @@ func TestEvacuateWaits(t *testing.T) {
 		t.Errorf("with them back: %+v", out)
 	}
 }
+
+// A migration that fails because its destination is down says nothing about the guest, so it is no reason to stop the guest.
+func TestEvacuateForgivesAnOutage(t *testing.T) {
+	w := movers(t)
+	setUp := func(id string, up bool) {
+		w.update(func(tx *store.Tx) error {
+			h := *store.Hosts.Get(tx, id)
+			h.Up, h.UpChanged = up, tx.Now()
+			return store.Hosts.Put(tx, &h)
+		})
+	}
+
+	for range leavingTries + 1 {
+		if out := w.evacuate("host-1"); !slices.Equal(out.Moving, []string{"i"}) {
+			t.Fatalf("%+v, want another migration", out)
+		}
+		b := IncomingMigration(w.view(), "i")
+		setUp(b.Host, false)
+		w.update(func(tx *store.Tx) error {
+			return ReportBoot(tx, "host-1", BootReport{Instance: "i", Epoch: 1, Phase: model.PhaseRunning, Stays: b.Epoch, Why: "no answer"})
+		})
+		w.update(func(tx *store.Tx) error {
+			return ReportBoot(tx, b.Host, BootReport{Instance: "i", Epoch: b.Epoch, Phase: model.PhaseReleased})
+		})
+		setUp(b.Host, true)
+	}
+}
