@@ -205,6 +205,9 @@ func PlanBoot(want *agentpb.Boot, o Observed) []Step {
 		}
 		if o.Guest == nil || o.Guest.Epoch < epoch {
 			steps = retire(&o)
+			if o.Record != nil { // only the older record knows which files its migration has left here
+				steps = append(steps, drops(want, o)...)
+			}
 		}
 		steps = append(steps, Step{Op: OpAccept, Epoch: epoch})
 		o.Record = newRecord(want, o.Now, o.TapName)
