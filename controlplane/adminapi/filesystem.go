@@ -33,16 +33,6 @@ func (a *API) fileSystems(r *http.Request) (any, error) {
 	return fileSystemViews(v, slices.Collect(store.FileSystems.List(v))), nil
 }
 
-// fileSystemsOn returns the file systems whose data is on a host.
-func fileSystemsOn(r store.Reader, host string) (all []*model.FileSystem) {
-	for v := range store.VolumesByHost.All(r, host) {
-		if f := lifecycle.FileSystemOf(r, v); f != nil && v.Holder() == host && !f.Deleting {
-			all = append(all, f)
-		}
-	}
-	return all
-}
-
 func fileSystemViews(r store.Reader, all []*model.FileSystem) []FileSystemView {
 	views := []FileSystemView{}
 	for _, f := range all {

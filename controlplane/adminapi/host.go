@@ -151,7 +151,8 @@ func (a *API) host(r *http.Request) (any, error) {
 		}
 	}
 	slices.SortFunc(out.Instances, func(x, y InstanceView) int { return strings.Compare(x.ID, y.ID) })
-	out.FileSystems = fileSystemViews(v, fileSystemsOn(v, h.ID))
+	_, fileSystems := lifecycle.ResidentsOf(v, h.ID)
+	out.FileSystems = fileSystemViews(v, fileSystems)
 	out.Only = copies.Without(v, copies.Machine{Host: h.ID})
 	for range store.VolumesByHost.All(v, h.ID) {
 		out.Volumes++

@@ -18,9 +18,6 @@ const losesMemory = "it loses the memory that it saved when it hibernated"
 
 // instanceCopy returns the newest copy from which an instance of a host could continue elsewhere. If there is none, it says why.
 func instanceCopy(r store.Reader, i *model.Instance, host *model.Host) (c *copies.Copy, why string) {
-	if host.Storage != "" {
-		return nil, "its disks are on shared storage, so it needs no copy"
-	}
 	if b := Boot(r, i); b != nil && b.Host != host.ID && b.Phase < model.PhaseEnded {
 		return nil, "it is starting on another host, which has not received its disks"
 	}

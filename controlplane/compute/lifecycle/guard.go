@@ -48,7 +48,7 @@ func subjectsOn(r store.Reader, h *model.Host) (all []subject) {
 		}})
 	}
 
-	for _, f := range fileSystemsOn(r, h.ID) {
+	for _, f := range servedBy(r, h.ID) {
 		guarded := f.Server.Host == h.ID && f.Server.Guarded
 		all = append(all, subject{f.Guard, guarded, GuardsFiles(r, f, h), func(tx *store.Tx, g model.Guard) error {
 			next := *f
@@ -59,8 +59,8 @@ func subjectsOn(r store.Reader, h *model.Host) (all []subject) {
 	return all
 }
 
-// fileSystemsOn returns the file systems that a host is told to serve.
-func fileSystemsOn(r store.Reader, host string) (all []*model.FileSystem) {
+// servedBy returns the file systems that a host is told to serve.
+func servedBy(r store.Reader, host string) (all []*model.FileSystem) {
 	for f := range store.FileSystems.List(r) {
 		if v := store.Volumes.Get(r, f.Volume); v != nil && v.Host == host && ServesFiles(f, v) {
 			all = append(all, f)

@@ -95,7 +95,7 @@ func parseBandwidth(text string) (int, error) {
 	return int(mib << 10), nil
 }
 
-// describePeer returns the peer of a replica, and the operator's choice if the replica is not there yet.
+// describePeer returns the peer of a replica, and the operator's choice if the replica has not moved to it yet.
 func describePeer(s replication.Status) string {
 	switch s.ChosenPeer {
 	case "":
