@@ -92,7 +92,7 @@ func JSON(service, target, body string) Raw {
 
 var versions = map[string]string{
 	"ec2": "2016-11-15", "autoscaling": "2011-01-01", "elasticloadbalancing": "2015-12-01",
-	"iam": "2010-05-08", "sts": "2011-06-15",
+	"iam": "2010-05-08", "sts": "2011-06-15", "cloudformation": "2010-05-15",
 }
 
 // Call is Raw.Call for an action of EC2, or for one that is written as SERVICE:ACTION. params are as in Form.

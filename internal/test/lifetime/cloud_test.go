@@ -4,10 +4,13 @@ import (
 	"bytes"
 	"context"
 	"crypto/sha256"
+	"encoding/json"
 	"fmt"
+	"iter"
 	"log/slog"
 	"os"
 	"path/filepath"
+	"strings"
 	"sync"
 	"syscall"
 	"testing"
@@ -106,6 +109,25 @@ func (c *cloud) close() {
 	c.must(syscall.Unmount(c.dir, syscall.MNT_DETACH))
 }
 
+// logState adds to the log what explains most failures: the rows about disks, and the hosts' files.
+func (c *cloud) logState() {
+	v := c.server.process().node.Stale()
+	logRows(c.log, store.Volumes.List(v))
+	logRows(c.log, store.Snapshots.List(v))
+	logRows(c.log, store.Boots.List(v))
+	logRows(c.log, store.Jobs.List(v))
+	for _, file := range c.disks("*") {
+		c.log.note("file %s", strings.TrimPrefix(file, c.dir))
+	}
+}
+
+func logRows[T any](log *logBook, rows iter.Seq[T]) {
+	for row := range rows {
+		text, _ := json.Marshal(row) // the store encodes the same rows
+		fmt.Fprintf(log, "%T %s\n", row, text)
+	}
+}
+
 // must ends the test if the simulation itself does not work.
 func (c *cloud) must(err error) {
 	if err != nil {
@@ -125,6 +147,9 @@ func (c *cloud) firmware() string { return filepath.Join(c.dir, "firmware") }
 
 // Image implements API.
 func (c *cloud) Image(uefi bool) string { return c.images[uefi] }
+
+// StackImage implements Stacks.
+func (c *cloud) StackImage() string { return c.images[false] }
 
 // BackupPlace implements Machines.
 func (c *cloud) BackupPlace() string { return filepath.Join(c.dir, "backups") }

@@ -28,7 +28,9 @@ func simulate(t *testing.T, seed uint64, hosts int, play func(*Owner) error) (ou
 	synctest.Test(t, func(t *testing.T) {
 		c := newCloud(t, objects, seed, hosts)
 		o := NewOwner(t.Context(), c, hosts, c.log.note)
-		out.err = play(o)
+		if out.err = play(o); out.err != nil {
+			c.logState()
+		}
 		c.close()
 		out.played, out.log = o.Played, c.log.lines.Bytes()
 	})

@@ -49,6 +49,7 @@ type instance struct {
 	away       bool             // it needs an absent host
 	sharesTPM  bool             // it was restored from a recovery point of another instance
 	disks      map[string]*disk // by device
+	stack      *stack           // that has launched it, or nil
 
 	tpm    string // empty until it was first seen
 	memory string // that the next look must find; empty if the guest may have booted again

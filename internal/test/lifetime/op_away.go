@@ -39,7 +39,7 @@ func (o *Owner) someAbsence(args []string) *absence {
 	return o.absent[0]
 }
 
-// markAway notes which instances and disks need an absent host. Steps and checks leave those alone.
+// markAway notes which instances and disks need an absent host. Steps and checks skip them.
 func (o *Owner) markAway() {
 	isAway := func(d *disk, runs bool) bool {
 		place, err := o.placeOf(d)
@@ -273,10 +273,10 @@ func (o *Owner) endAbsence(a *absence) {
 	}
 }
 
-// wait lets the deadlines pass that Mica has for a host that is down.
+// wait lets the deadlines pass that Mica has for a host that is down. With real guests, the owner has less patience.
 func (o *Owner) wait([]string) func() {
 	skipUnless(len(o.absent) > 0)
-	return func() { time.Sleep(4 * lifecycle.FailoverDelay) }
+	return func() { time.Sleep(min(4*lifecycle.FailoverDelay, o.Patience/2)) }
 }
 
 // recoverCluster restarts the server from its own state with a new log, as `mica cluster recover` does.

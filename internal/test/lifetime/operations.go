@@ -43,6 +43,10 @@ func init() { // the functions refer to the table
 		"attach":        {args: "INSTANCE VOLUME", weight: 5, whileAway: 1, do: (*Owner).attach},
 		"detach":        {args: "INSTANCE NEW-VOLUME", weight: 3, whileAway: 1, do: (*Owner).detach},
 
+		"launch-stack": {args: "NEW-INSTANCE", weight: 2, calm: true, whileAway: 1, do: (*Owner).launchStack},
+		"update-stack": {args: "INSTANCE", options: []string{"type"}, weight: 10, calm: true, whileAway: 1, do: (*Owner).updateStack},
+		"delete-stack": {args: "INSTANCE", weight: 2, calm: true, do: (*Owner).deleteStack},
+
 		"add-pool":     {args: "HOST", options: []string{"all"}, weight: 5, calm: true, do: (*Owner).addPool},
 		"change-type":  {args: "INSTANCE", options: []string{"data"}, weight: 3, do: (*Owner).changeType},
 		"move-to-pool": {args: "INSTANCE", options: []string{"data", "snapshot"}, weight: 6, do: (*Owner).moveToPool},
@@ -71,6 +75,7 @@ func init() { // the functions refer to the table
 		"go-away":          {args: "HOST", options: []string{"automatic", "busy", "crowded", "now"}, weight: 9, calm: true, whileAway: 2, do: (*Owner).goAway},
 		"snapshot-absent":  {weight: 6, calm: true, whileAway: 1, do: (*Owner).snapshotAbsent},
 		"fail-over-absent": {options: []string{"all", "last"}, weight: 14, calm: true, whileAway: 1, do: (*Owner).failOverAbsent},
+		"fail-over-spread": {options: []string{"automatic"}, weight: 1, calm: true, do: (*Owner).failOverSpread},
 		"wait":             {weight: 2, calm: true, whileAway: 1, do: (*Owner).wait},
 		"recover-cluster":  {weight: 3, calm: true, whileAway: 1, do: (*Owner).recoverCluster},
 		"come-back":        {options: []string{"last"}, weight: 9, calm: true, whileAway: 1, do: (*Owner).comeBack},

@@ -56,8 +56,12 @@ func (s Script) NeedsACluster() bool {
 // NeedsSimulation reports whether a script works only in a world with BucketStores or SecondDisks, or in simulated time.
 func (s Script) NeedsSimulation() bool {
 	return slices.ContainsFunc(s, func(step Step) bool {
-		return slices.Contains([]string{"move-bucket", "put-versions", "add-pool", "fill-peer", "interrupt-replica", "pause-server", "recover-cluster"}, step.Op)
+		return slices.Contains(simulatedOnly, step.Op)
 	})
+}
+
+var simulatedOnly = []string{
+	"move-bucket", "put-versions", "add-pool", "fill-peer", "interrupt-replica", "pause-server", "recover-cluster", "launch-stack",
 }
 
 // Parse reads a script. Everything after a # is a comment.

@@ -15,6 +15,8 @@ var failoverMutants = []mutant{
 		"v.From, v.Host, []*model.Volume{v})", "v.From, v.Host, nil)"},
 	{"a snapshot keeps waiting for the host from which its volume has failed over", "controlplane/compute/lifecycle/failover_instance.go",
 		"s.Host != v.Host || s.Copied", "true"},
+	{"an interrupted first replica starts from zero", "controlplane/compute/lifecycle/replica_transfer.go",
+		"if !r[0].Transfer.Resumable {", "if true {"},
 	{"a recovered cluster takes a kept disk for an obsolete file", "controlplane/compute/dispatch/inventory_kept.go",
 		"listed[kept.Renames] && !hasReturned", "false"},
 	{"the status leaves out the guests that other hosts turn off", "controlplane/adminapi/outlook_promises.go",
@@ -42,5 +44,5 @@ var failoverMutants = []mutant{
 func TestMutantsOfFailover(t *testing.T) {
 	testkit.Long(t, testkit.GroupMutants)
 	testkit.NeedRoot(t)
-	buildMutants(t, "internal/test/lifetime").mustFind(t, failoverMutants, "TestScripts")
+	buildMutants(t, "internal/test/lifetime").mustFind(t, failoverMutants, "TestScripts", "TestAnInterruptedFirstReplicaContinues")
 }
