@@ -1,0 +1,307 @@
+package agent
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"time"
+
+	"github.com/micacloud/mica/hostagent/agent/assigned"
+	"github.com/micacloud/mica/hostagent/guest/boot"
+	"github.com/micacloud/mica/hostagent/hypervisor"
+	"github.com/micacloud/mica/hostagent/storage/simdisk"
+	"github.com/micacloud/mica/imagestore"
+	"github.com/micacloud/mica/internal/aws/ids"
+	"github.com/micacloud/mica/proto/agentpb"
+)
+
+// volumePort returns the implementation of boot.Volumes for this host.
+func (a *Agent) volumePort() boot.Volumes {
+	if a.cfg.Images == nil {
+		return simVolumes{a, a.volumeDir()}
+	}
+	return localVolumes{a}
+}
+
+// localVolumes provides the volumes in this host's image store: qcow2 files, or images in Ceph.
+type localVolumes struct{ a *Agent }
+
+// Image implements boot.Volumes. An image that is not on this host is fetched, and is verified against the digest that
+// names it.
+func (v localVolumes) Image(ctx context.Context, volume string) error {
+	want := v.a.set.Volume(volume)
+	if want == nil {
+		return boot.ErrNotYet // its assignment comes with the boot's or right after it
+	}
+	if v.a.awaitsTakeOver(volume) {
+		return boot.ErrNotYet
+	}
+	if want.Exists && want.From == nil && want.Snapshot == "" && v.a.cfg.Images.InCeph(volume) {
+		return nil // its image is in the pool
+	}
+	v.a.templates.clone(want)
+	return v.origin(ctx, want)
+}
+
+// origin fetches the image or the snapshot from which a volume is created.
+func (v localVolumes) origin(ctx context.Context, want *agentpb.Volume) error {
+	if h, ok := v.a.cfg.Hypervisor.(hypervisor.Grouped); ok {
+		gid, err := h.Group(ctx)
+		if err == nil {
+			err = v.a.cfg.Images.AdmitReaders(gid)
+		}
+		if err != nil {
+			return fmt.Errorf("give QEMU read access to images: %w", err)
+		}
+	}
+	if want.Snapshot != "" && (want.From != nil || want.To != "") {
+		return boot.ErrNotYet // wait until the servers assign the volume to this host
+	}
+	if beginsAsSnapshot(want) {
+		return v.a.snapshots.fromSnapshot(ctx, want)
+	}
+	if want.ImageDigest == "" { // it starts empty, or is copied with its migrating guest
+		return nil
+	}
+	_, err := v.a.cfg.Images.Get(want.ImageDigest)
+	if errors.Is(err, imagestore.ErrNotFound) && v.a.cfg.FetchImage != nil {
+		return v.a.fetches.image(ctx, want.ImageDigest, v.fetch)
+	}
+	if errors.Is(err, imagestore.ErrNotFound) {
+		return &boot.Failure{Code: "Server.InternalError", Message: fmt.Sprintf("image %s is not on this host: import it on this host",
+			want.ImageDigest)}
+	}
+	return err
+}
+
+func (v localVolumes) fetch(ctx context.Context, digest string) error {
+	body, err := v.a.cfg.FetchImage(ctx, digest)
+	if err != nil {
+		return fmt.Errorf("fetch the image %s: %w", digest, err)
+	}
+	defer body.Close()
+	_, err = v.a.cfg.Images.Import(ctx, body, imagestore.Options{SHA256: digest, Format: imagestore.FormatQcow2})
+	if errors.Is(err, imagestore.ErrNoSpace) {
+		return &boot.Failure{Code: "Server.InsufficientVolumeCapacity", Message: fmt.Sprintf("the host's disk is full: %v", err)}
+	}
+	return err
+}
+
+// Volume implements boot.Volumes.
+func (v localVolumes) Volume(ctx context.Context, volume string) (hypervisor.Disk, error) {
+	none := hypervisor.Disk{}
+	want := v.a.set.Volume(volume)
+	switch {
+	case want == nil:
+		return none, boot.ErrNotYet // its assignment comes with the boot's or right after it
+	case want.Deleted:
+		return none, &boot.Failure{Code: "Server.InternalError", Message: fmt.Sprintf("volume %s no longer exists", volume)}
+	}
+	if want.From != nil || want.To != "" || want.Renames != "" || v.a.awaitsTakeOver(volume) {
+		return none, boot.ErrNotYet // wait until the servers assign the volume to this host
+	}
+	if want.Exists && !want.Incoming {
+		if _, err := v.a.describe(ctx, want); errors.Is(err, imagestore.ErrNotFound) {
+			v.a.volumes.Hint(volume) // so that the servers are told immediately
+			return none, noFile(volume, err)
+		} else if err != nil {
+			return none, err
+		}
+	}
+	if v.a.snapshots.reads(volume) || v.a.completes(want) {
+		return none, boot.ErrNotYet
+	}
+	disk, err := v.disk(ctx, want)
+	if err == nil {
+		v.a.status.hint()
+		v.a.tellVolume(want, "")
+	}
+	return disk, err
+}
+
+// disk creates a volume unless it exists, and returns the description that a guest needs to open it.
+func (v localVolumes) disk(ctx context.Context, want *agentpb.Volume) (hypervisor.Disk, error) {
+	none := hypervisor.Disk{}
+	spec, err := v.a.unlocked(ctx, want)
+	if err != nil {
+		return none, err
+	}
+	// A boot fetches only its root's image. A volume that is in Ceph already needs none.
+	needsImage := want.ImageDigest != "" && (!want.Exists || !v.a.cfg.Images.InCeph(want.Id))
+	if _, err := v.a.cfg.Images.Get(want.ImageDigest); err != nil && needsImage {
+		if err := v.origin(ctx, want); err != nil {
+			return none, err
+		}
+	}
+	driver := v.a.cfg.Images.Driver(want.Id)
+	switch {
+	case want.CdFrom != nil:
+		err = v.a.copyCD(ctx, want)
+	case beginsAsSnapshot(want):
+		err = v.a.snapshots.fromSnapshot(ctx, want)
+	case v.a.cfg.Images.InCeph(want.Id): // its image may have to be copied there first
+		err = v.a.fetches.image(ctx, want.Id, func(ctx context.Context, _ string) error { return driver.Create(ctx, spec) })
+	default:
+		err = driver.Create(ctx, spec)
+	}
+	if errors.Is(err, imagestore.ErrNoSpace) {
+		return none, &boot.Failure{Code: "Server.InsufficientVolumeCapacity", Message: fmt.Sprintf("the host's disk is full: %v", err)}
+	}
+	if err != nil {
+		return none, err
+	}
+	if err := driver.Grow(ctx, spec); err != nil {
+		return none, err
+	}
+	have, err := driver.Describe(ctx, spec)
+	if err != nil {
+		return none, err
+	}
+	disk := hypervisor.Disk{Path: have.Path, Format: string(have.Format()), Passphrase: hypervisor.Passphrase(spec.Passphrase)}
+	switch {
+	case have.Ceph != nil:
+		key, err := have.Ceph.Key(ctx)
+		disk.Ceph = &hypervisor.Ceph{Config: have.Ceph.Config, User: have.Ceph.User, Key: hypervisor.Passphrase(key)}
+		return disk, err
+	case want.ImageDigest != "":
+		image, err := v.a.cfg.Images.Get(want.ImageDigest)
+		disk.Backing = &hypervisor.Disk{Path: image.Path, Format: "qcow2"}
+		return disk, err
+	case want.Snapshot != "" && v.a.loading.can():
+		disk.Backing, err = v.a.loading.backing(ctx, want)
+	}
+	return disk, err
+}
+
+func specOf(want *agentpb.Volume) imagestore.Spec {
+	return imagestore.Spec{ID: want.GetId(), SizeGiB: int(want.GetSizeGib()), Image: want.GetImageDigest(), Snapshot: want.GetSnapshot(), Encrypted: want.GetEncrypted()}
+}
+
+// unlocked is like specOf, but adds the volume's passphrase, which it requests from the servers.
+func (a *Agent) unlocked(ctx context.Context, want *agentpb.Volume) (imagestore.Spec, error) {
+	spec := specOf(want)
+	passphrase, err := a.passphrase(ctx, want)
+	spec.Passphrase = string(passphrase)
+	return spec, err
+}
+
+// describe returns the storage driver's information about a volume, or imagestore.ErrNotFound.
+func (a *Agent) describe(ctx context.Context, want *agentpb.Volume) (imagestore.VolumeInfo, error) {
+	ctx, cancel := context.WithTimeout(ctx, 30*time.Second) // a Ceph that is down does not answer
+	defer cancel()
+	return a.cfg.Images.Driver(want.GetId()).Describe(ctx, specOf(want))
+}
+
+// Shape implements boot.Volumes.
+func (v localVolumes) Shape(volume string) hypervisor.Shape { return v.a.shape(volume) }
+
+// Shape implements boot.Volumes.
+func (v simVolumes) Shape(volume string) hypervisor.Shape { return v.a.shape(volume) }
+
+func (a *Agent) shape(volume string) hypervisor.Shape {
+	v := a.set.Volume(volume)
+	return hypervisor.Shape{SizeGiB: int(v.GetSizeGib()), IOPS: int(v.GetIops()), ThroughputMiB: int(v.GetThroughputMib())}
+}
+
+// tellVolume reports the current status of a volume whose file is on this host.
+func (a *Agent) tellVolume(want *agentpb.Volume, impaired string) {
+	s := &agentpb.VolumeStatus{Id: want.GetId(), State: agentpb.VolumeStatus_CREATED, SizeGib: want.GetSizeGib(), Impaired: impaired}
+	if a.cfg.Images != nil {
+		have, err := a.describe(context.Background(), want)
+		if err != nil {
+			return
+		}
+		s.SizeGib = int32(have.VirtualSize >> 30)
+		if s.Arrived, err = a.cfg.Images.Arrived(want.GetId()); err != nil {
+			a.cfg.Log.Warn("cannot read a volume's transfer record", "volume", want.GetId(), "err", err)
+		}
+		a.loading.addProgress(s, have)
+		a.addPool(s, want)
+	}
+	a.reports.volume(s)
+}
+
+// stalled is the impairment that is reported for the volumes of a guest that is paused by a disk I/O error.
+const stalled = "the host's storage is full or failing: the guest is paused and resumes when the storage is writable again"
+
+// stall says why an instance's guest is paused, or returns "".
+func (a *Agent) stall(instance string) string {
+	if a.exec.Stalled(instance) {
+		return stalled
+	}
+	return ""
+}
+
+// tellVolumes reports the volumes of a boot that runs here.
+func (a *Agent) tellVolumes(b *agentpb.Boot) {
+	impaired := a.stall(b.InstanceId)
+	for _, id := range assigned.VolumesOf(b) {
+		if v := a.set.Volume(id); v != nil && !v.Deleted && !v.Incoming && (id == b.RootVolume || v.Cd || a.exec.Has(b.InstanceId, id)) {
+			a.tellVolume(v, impaired)
+		}
+	}
+}
+
+// Drop implements boot.Volumes.
+func (v localVolumes) Drop(_ context.Context, volume string) error { return v.a.drop(volume) }
+
+// Abandon implements boot.Volumes. On shared storage the file is kept, because the next host uses it and may already
+// have opened it.
+func (v localVolumes) Abandon(volume string) error {
+	want := v.a.set.Volume(volume)
+	if want == nil || want.Exists || want.Incoming || v.a.storage() != "" {
+		return nil
+	}
+	if b := v.a.set.Boot(want.InstanceId); ids.Valid(ids.Template, b.GetMemory()) && b.RootVolume == volume {
+		return v.a.deleteVolume(volume) // a template's copy
+	}
+	gone, err := v.a.cfg.Images.DeleteEmpty(volume)
+	if err == nil && !gone {
+		err = errors.New("the volume contains data")
+	}
+	return err
+}
+
+// drop removes this host's file of a volume that belongs to another host.
+func (a *Agent) drop(volume string) error {
+	if have := a.set.Volume(volume); have != nil && !have.Incoming || a.awaitsTakeOver(volume) {
+		return nil
+	}
+	return a.deleteVolume(volume)
+}
+
+// simVolumes serves simulated guests: a volume is an empty file.
+type simVolumes struct {
+	a   *Agent
+	dir string
+}
+
+// Drop implements boot.Volumes.
+func (v simVolumes) Drop(_ context.Context, volume string) error { return v.a.drop(volume) }
+
+// Abandon implements boot.Volumes.
+func (v simVolumes) Abandon(volume string) error {
+	if want := v.a.set.Volume(volume); want == nil || want.Exists || want.Incoming || v.a.storage() != "" {
+		return nil
+	}
+	return v.a.deleteVolume(volume)
+}
+
+// Image implements boot.Volumes.
+func (v simVolumes) Image(context.Context, string) error { return nil }
+
+// Volume implements boot.Volumes.
+func (v simVolumes) Volume(_ context.Context, volume string) (hypervisor.Disk, error) {
+	if want := v.a.set.Volume(volume); want.GetFrom() != nil || want.GetTo() != "" {
+		return hypervisor.Disk{}, boot.ErrNotYet
+	}
+	if _, ok := v.a.cfg.Disk.Read(simdisk.Volumes + volume); !ok {
+		if err := v.a.cfg.Disk.Write(simdisk.Volumes+volume, nil); err != nil {
+			return hypervisor.Disk{}, err
+		}
+	}
+	if want := v.a.set.Volume(volume); want != nil {
+		v.a.tellVolume(want, "")
+	}
+	return hypervisor.Disk{Format: "qcow2"}, nil
+}
