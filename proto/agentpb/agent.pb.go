@@ -10844,9 +10844,13 @@ type VolumeLabel struct {
 	Name                string                 `protobuf:"bytes,21,opt,name=name,proto3" json:"name,omitempty"`     // the tag Name
 	Origin              string                 `protobuf:"bytes,22,opt,name=origin,proto3" json:"origin,omitempty"` // the tag mica:origin
 	EncryptedAs         string                 `protobuf:"bytes,23,opt,name=encrypted_as,json=encryptedAs,proto3" json:"encrypted_as,omitempty"`
-	FileSystem          string                 `protobuf:"bytes,2100,opt,name=file_system,json=fileSystem,proto3" json:"file_system,omitempty"`
-	unknownFields       protoimpl.UnknownFields
-	sizeCache           protoimpl.SizeCache
+	// The tags by which `mica rollback --kept-disks` finds the disks that a failover has left.
+	KeptFrom      string `protobuf:"bytes,24,opt,name=kept_from,json=keptFrom,proto3" json:"kept_from,omitempty"`
+	KeptAt        string `protobuf:"bytes,25,opt,name=kept_at,json=keptAt,proto3" json:"kept_at,omitempty"`
+	KeptUnused    string `protobuf:"bytes,26,opt,name=kept_unused,json=keptUnused,proto3" json:"kept_unused,omitempty"`
+	FileSystem    string `protobuf:"bytes,2100,opt,name=file_system,json=fileSystem,proto3" json:"file_system,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
 }
 
 func (x *VolumeLabel) Reset() {
@@ -11036,6 +11040,27 @@ func (x *VolumeLabel) GetOrigin() string {
 func (x *VolumeLabel) GetEncryptedAs() string {
 	if x != nil {
 		return x.EncryptedAs
+	}
+	return ""
+}
+
+func (x *VolumeLabel) GetKeptFrom() string {
+	if x != nil {
+		return x.KeptFrom
+	}
+	return ""
+}
+
+func (x *VolumeLabel) GetKeptAt() string {
+	if x != nil {
+		return x.KeptAt
+	}
+	return ""
+}
+
+func (x *VolumeLabel) GetKeptUnused() string {
+	if x != nil {
+		return x.KeptUnused
 	}
 	return ""
 }
@@ -18565,7 +18590,7 @@ const file_agent_proto_rawDesc = "" +
 	"\x04name\x18\x01 \x01(\tR\x04name\x12 \n" +
 	"\fat_unix_nano\x18\x02 \x01(\x03R\n" +
 	"atUnixNano\x12\x16\n" +
-	"\x06detail\x18\x03 \x01(\tR\x06detail\"\xa9\x05\n" +
+	"\x06detail\x18\x03 \x01(\tR\x06detail\"\x80\x06\n" +
 	"\vVolumeLabel\x12\x18\n" +
 	"\aaccount\x18\x01 \x01(\tR\aaccount\x12\x16\n" +
 	"\x06region\x18\x02 \x01(\tR\x06region\x12\x12\n" +
@@ -18594,7 +18619,11 @@ const file_agent_proto_rawDesc = "" +
 	"\tancestors\x18\x14 \x03(\tR\tancestors\x12\x12\n" +
 	"\x04name\x18\x15 \x01(\tR\x04name\x12\x16\n" +
 	"\x06origin\x18\x16 \x01(\tR\x06origin\x12!\n" +
-	"\fencrypted_as\x18\x17 \x01(\tR\vencryptedAs\x12 \n" +
+	"\fencrypted_as\x18\x17 \x01(\tR\vencryptedAs\x12\x1b\n" +
+	"\tkept_from\x18\x18 \x01(\tR\bkeptFrom\x12\x17\n" +
+	"\akept_at\x18\x19 \x01(\tR\x06keptAt\x12\x1f\n" +
+	"\vkept_unused\x18\x1a \x01(\tR\n" +
+	"keptUnused\x12 \n" +
 	"\vfile_system\x18\xb4\x10 \x01(\tR\n" +
 	"fileSystem\"\x95\x03\n" +
 	"\fVolumeStatus\x12\x0e\n" +

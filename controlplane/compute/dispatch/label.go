@@ -15,6 +15,7 @@ func toLabel(v *model.Volume) *agentpb.VolumeLabel {
 		Instance: v.Instance, Device: v.Device, DeleteOnTermination: v.DeleteOnTermination, Attachment: v.Attachment, Hotplugged: v.Hotplugged,
 		Created: toNanos(v.Created), Attached: toNanos(v.Attached), Detached: toNanos(v.Detached), Filled: toNanos(v.Filled),
 		Moves: v.Moves, Ancestors: v.Ancestors, Name: v.Tags["Name"], Origin: v.Tags[model.TagOrigin], EncryptedAs: v.EncryptedAs,
+		KeptFrom: v.Tags[model.TagKeptFrom], KeptAt: v.Tags[model.TagKeptAt], KeptUnused: v.Tags[model.TagKeptUnused],
 		FileSystem: v.FileSystem,
 	}
 }
@@ -36,7 +37,12 @@ func fromLabelled(host string, in *agentpb.Volume) model.Volume {
 	if in.Restored {
 		v.Restore = model.RestoreLoading
 	}
-	for key, value := range map[string]string{"Name": l.Name, model.TagOrigin: l.Origin} {
+
+	tags := model.Tags{
+		"Name": l.Name, model.TagOrigin: l.Origin,
+		model.TagKeptFrom: l.KeptFrom, model.TagKeptAt: l.KeptAt, model.TagKeptUnused: l.KeptUnused,
+	}
+	for key, value := range tags {
 		if value != "" {
 			v.Tags[key] = value
 		}
