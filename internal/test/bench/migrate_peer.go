@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"os"
+	"regexp"
 	"sync"
 	"time"
 
@@ -61,6 +62,9 @@ func (r *peerMoveRun) measure(ctx context.Context, l *lab.Lab) error {
 	return nil
 }
 
+// resumedAfter matches the last step of a migration. The command's own duration would be rounded up to its polling interval.
+var resumedAfter = regexp.MustCompile(`\+([0-9.]+s) +resumed`)
+
 // moveToPeer replicates the guest once, changes its disk, and returns the time of its migration and the bytes that the peer received.
 func (g replicaGuest) moveToPeer(ctx context.Context) (took time.Duration, sent float64, err error) {
 	began := time.Now()
@@ -79,13 +83,18 @@ func (g replicaGuest) moveToPeer(ctx context.Context) (took time.Duration, sent 
 	if err != nil {
 		return 0, 0, err
 	}
-	took, err = timed(func() error {
-		_, err := g.l.Mica(ctx, "s1", "instance", "migrate", g.ID, "--to", "h1")
-		return err
-	})
+	timeline, err := g.l.Mica(ctx, "s1", "instance", "migrate", g.ID, "--to", "h1")
 	if err != nil {
 		return 0, 0, err
 	}
+	resumed := resumedAfter.FindStringSubmatch(timeline)
+	if resumed == nil {
+		return 0, 0, fmt.Errorf("the migration's timeline lacks its end: %s", timeline)
+	}
+	if took, err = time.ParseDuration(resumed[1]); err != nil {
+		return 0, 0, err
+	}
+
 	after, err := g.received(ctx)
 	return took, after - before, err
 }
