@@ -116,6 +116,7 @@ func reviveVolume(tx *store.Tx, v *model.Volume, s *model.Snapshot, step model.V
 	next := *v
 	next.Host, next.From, next.Leftovers, next.Made, next.Leaving, next.Restore = "", "", leftovers, false, model.LeaveNot, step
 	next.Missing, next.Filled, next.Ancestors = false, tx.Now(), copies.Ancestors(tx, v)
+	next.Renames = "" // its next host may have another volume's file under that name
 	changeDone(&next, tx.Now())
 	endPoolMove(tx, &next, "the volume was restored before the move was complete")
 	next.SnapshotID, next.Base, next.ImageDigest, next.SizeGiB = s.ID, "", "", max(v.SizeGiB, s.SizeGiB)
