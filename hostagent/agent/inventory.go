@@ -65,7 +65,7 @@ func (a *Agent) setAsideObsolete(ctx context.Context, volumes []string) error {
 			return err
 		}
 		if found {
-			a.cfg.Log.Warn("the volume was restored from a backup; its old file was renamed to *.before-restore-*", "volume", id)
+			a.cfg.Log.Warn("the volume was restored from a copy; its old file was renamed to *.before-restore-*", "volume", id)
 		}
 	}
 	return nil

@@ -49,6 +49,7 @@ func (s *Server) takeInventory(stream agentpb.Control_SessionServer, hello *agen
 	for _, v := range in.Volumes {
 		listed[v.Id] = !v.Deleted && !v.Incoming && v.From == nil
 	}
+	regained := matchLostDisks(s.DB.Stale(), in, listed)
 	renamed := matchKeptDisks(s.DB.Stale(), host, in, listed)
 	for _, v := range in.Volumes {
 		dated := v.Label != nil || hello.Rejoined // an earlier release assigned it without a label
@@ -58,6 +59,9 @@ func (s *Server) takeInventory(stream agentpb.Control_SessionServer, hello *agen
 	}
 	err = s.updateInventory(ctx, host, func(tx *store.Tx) error {
 		if err := endRenaming(tx, renamed); err != nil {
+			return err
+		}
+		if err := regainKeptDisks(tx, host, regained); err != nil {
 			return err
 		}
 		return lifecycle.NoteAbsent(tx, host, listed)

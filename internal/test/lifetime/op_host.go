@@ -216,26 +216,47 @@ func (o *Owner) lose(args []string) func() {
 func (o *Owner) mislay(args []string) func() {
 	h := o.host(args[0])
 	return func() {
-		var had []*disk
-		o.eachDisk(func(d *disk) { had = append(had, d) })
-		had = slices.DeleteFunc(had, o.isLoading) // its file is incomplete, and its snapshot may be deleted meanwhile
+		had := o.completeDisks()
 		o.w.Begin(Power, h)
 		o.awaitHost(h, "down", func(d adminapi.HostDetail) bool { return !d.Up })
-		named := o.accept("GET /v1/hosts/"+h+"/removal?lost=true", "DELETE /v1/hosts/"+h+"?lost=true")
-		o.w.Rejoin(h)
-		o.awaitHost(h, "ready", o.isReady)
-		o.hostReplaced = time.Now()
+		o.removeAndRejoin(h, had)
+	}
+}
 
-		for _, d := range had {
-			switch item, ok := named[d.volume]; {
-			case !ok || d.isBlank():
-			case item.Lost() && item.Kind == copies.FileSystem:
-				o.files = d
-			case item.Lost():
-				o.detached[fmt.Sprintf("v%d-%s", len(o.Played), d.volume[len(d.volume)-4:])] = d
-			case d.everWritten() && !o.w.HasSetAside(item.VolumeID()):
-				o.fail(NamesFirst, "the file of %s was newer than its snapshot, and was not set aside", d.volume)
-			}
+// mislayAbsent is mislay for a host that is absent, and may have failed over.
+func (o *Owner) mislayAbsent([]string) func() {
+	skipUnless(len(o.absent) == 1) // the removal may choose a copy on the other absent host, and then waits for it
+	a := o.absent[0]
+	return func() {
+		o.setAutomatic(false)
+		o.removeAndRejoin(a.host, o.completeDisks())
+		o.endAbsence(a)
+		o.markAway()
+	}
+}
+
+// completeDisks leaves out the disks whose files are incomplete. Their snapshots may be deleted while their host is removed.
+func (o *Owner) completeDisks() (all []*disk) {
+	o.eachDisk(func(d *disk) { all = append(all, d) })
+	return slices.DeleteFunc(all, o.isLoading)
+}
+
+// removeAndRejoin removes a host that is down as lost, and joins it again. Some disks that it may have had must then be usable.
+func (o *Owner) removeAndRejoin(h string, had []*disk) {
+	named := o.accept("GET /v1/hosts/"+h+"/removal?lost=true", "DELETE /v1/hosts/"+h+"?lost=true")
+	o.w.Rejoin(h)
+	o.awaitHost(h, "ready", o.isReady)
+	o.hostReplaced = time.Now()
+
+	for _, d := range had {
+		switch item, ok := named[d.volume]; {
+		case !ok || d.isBlank():
+		case item.Lost() && item.Kind == copies.FileSystem:
+			o.files = d
+		case item.Lost():
+			o.detached[fmt.Sprintf("v%d-%s", len(o.Played), d.volume[len(d.volume)-4:])] = d
+		case d.everWritten() && !o.w.HasSetAside(item.VolumeID()):
+			o.fail(NamesFirst, "the file of %s was newer than its snapshot, and was not set aside", d.volume)
 		}
 	}
 }

@@ -80,6 +80,7 @@ func init() { // the functions refer to the table
 		"recover-cluster":  {weight: 3, calm: true, whileAway: 1, do: (*Owner).recoverCluster},
 		"come-back":        {options: []string{"last"}, weight: 9, calm: true, whileAway: 1, do: (*Owner).comeBack},
 		"give-up":          {weight: 4, calm: true, whileAway: 1, do: (*Owner).giveUp},
+		"mislay-absent":    {weight: 2, calm: true, whileAway: 1, do: (*Owner).mislayAbsent},
 		"fail-back":        {args: "INSTANCE", weight: 10, do: (*Owner).failBack},
 		"back-up-on-host":  {args: "HOST", calm: true, do: (*Owner).backUpOnHost},
 		"pause-server":     {options: []string{"automatic", "released"}, weight: 2, calm: true, do: (*Owner).pauseServer},
