@@ -80,17 +80,30 @@ func (s *service) planFailback(c *action.Call, i *model.Instance, p *rollbackPla
 	return p, s.permitted(c, calls...)
 }
 
-// keptDisks returns the newest set of kept disks of an instance, by the volume that each was kept from. It returns nil unless the
-// root volume has one.
+// keptDisks returns the newest set of kept disks of an instance, by the attached volume whose place each would take. It returns nil
+// unless the root volume has one.
 func keptDisks(r store.Reader, i *model.Instance) map[string]*model.Volume {
+	// A rollback to a snapshot continues a disk under another volume ID.
+	successors := map[string]string{}
+	attached := attachedTo(r, i.ID)
+	for _, v := range attached {
+		for _, id := range v.Ancestors {
+			successors[id] = v.ID
+		}
+	}
+	for _, v := range attached {
+		successors[v.ID] = v.ID
+	}
+
 	var all []*model.Volume
 	var root *model.Volume
 	for v := range store.VolumesByAccount.All(r, i.Account) {
-		if v.Tags[model.TagKeptFrom] == "" || v.State != model.VolumeAvailable || !v.OwnedBy(i.Account, i.Region) {
+		successor := successors[v.Tags[model.TagKeptFrom]]
+		if successor == "" || v.State != model.VolumeAvailable || !v.OwnedBy(i.Account, i.Region) {
 			continue
 		}
 		all = append(all, v)
-		if v.Tags[model.TagKeptFrom] == i.RootVolume && (root == nil || keptAt(v).After(keptAt(root))) {
+		if successor == i.RootVolume && (root == nil || keptAt(v).After(keptAt(root))) {
 			root = v
 		}
 	}
@@ -101,7 +114,7 @@ func keptDisks(r store.Reader, i *model.Instance) map[string]*model.Volume {
 	kept := map[string]*model.Volume{}
 	for _, v := range all {
 		if keptAt(v).Equal(keptAt(root)) {
-			kept[v.Tags[model.TagKeptFrom]] = v
+			kept[successors[v.Tags[model.TagKeptFrom]]] = v
 		}
 	}
 	return kept

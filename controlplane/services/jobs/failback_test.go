@@ -1,6 +1,7 @@
 package jobs_test
 
 import (
+	"errors"
 	"fmt"
 	"maps"
 	"strings"
@@ -77,4 +78,20 @@ func TestFailbackNeedsEveryPermission(t *testing.T) {
 
 	_, err := c.User(`{"Effect": "Allow", "Action": "ec2:*", "Resource": "*"}`).Try(c.failback("PlanRollback"))
 	require.NoError(t, err)
+}
+
+func TestFailbackFindsTheKeptDiskOfAReplacedVolume(t *testing.T) {
+	c := newCloud(t)
+	root := c.keepRoot(nil)
+	c.Update(func(tx *store.Tx) error {
+		now, kept := *store.Volumes.Get(tx, root), *store.Volumes.Get(tx, keptVolume)
+		now.Ancestors = []string{"vol-before-a-rollback"}
+		kept.Tags = model.Tags{model.TagKeptFrom: now.Ancestors[0]}
+		return errors.Join(store.Volumes.Put(tx, &now), store.Volumes.Put(tx, &kept))
+	})
+
+	c.finish(c.Do("%s", c.failback("StartRollback")).Get("Job.JobId"), "", "running t3.small")
+	if got := store.Instances.Get(c.DB.Stale(), c.instance).RootVolume; got != keptVolume {
+		t.Errorf("the root volume is %s", got)
+	}
 }
