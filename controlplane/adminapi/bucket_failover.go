@@ -66,6 +66,9 @@ func (a *API) planBucketFailover(ctx context.Context, server *model.Server, name
 
 		items = slices.DeleteFunc(all, func(i copies.Item) bool { return len(names) > 0 && !slices.Contains(names, i.ID) })
 		for _, name := range names {
+			if store.Buckets.Get(tx, name) == nil {
+				return apierr.New("InvalidRequest", "The bucket %s does not exist. `mica bucket list` lists the buckets.", name)
+			}
 			if !slices.ContainsFunc(items, func(i copies.Item) bool { return i.ID == name }) {
 				return apierr.New("InvalidRequest", "%s is not the only server with a bucket named %s. "+
 					"`mica bucket list` shows where the buckets are.", server.ID, name)
@@ -124,7 +127,10 @@ func serverNamed(r store.Reader, name string) (*model.Server, error) {
 	}
 
 	named := slices.DeleteFunc(slices.Collect(store.Servers.List(r)), func(s *model.Server) bool { return s.Name != name })
-	if len(named) != 1 {
+	if len(named) == 0 {
+		return nil, apierr.New("InvalidRequest", "No server has the name or ID %q. `mica cluster status` lists the servers.", name)
+	}
+	if len(named) > 1 {
 		return nil, apierr.New("InvalidRequest", "%d servers have the name %q. `mica cluster status` lists their IDs.", len(named), name)
 	}
 	return named[0], nil

@@ -52,7 +52,7 @@ type Outlook struct {
 	Stopped int `json:"stopped,omitempty"`
 	// Waiting counts what loses no data on shared storage, but waits for the machine or for room.
 	Waiting []Count `json:"waiting,omitempty"`
-	// Kept counts the old disks of earlier failovers. They are lost too, but their instances do not need them.
+	// Kept counts the old disks and bucket copies of earlier failovers. No instance or bucket needs them, so no other count has them.
 	Kept int `json:"kept,omitempty"`
 	// Oldest is the time of the oldest copy to which something returns. It is zero if nothing loses its last writes.
 	Oldest time.Time `json:"oldest,omitzero"`

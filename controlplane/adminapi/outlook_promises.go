@@ -7,6 +7,7 @@ import (
 	"github.com/micacloud/mica/controlplane/compute/copies"
 	"github.com/micacloud/mica/controlplane/compute/lifecycle"
 	"github.com/micacloud/mica/controlplane/compute/replication"
+	"github.com/micacloud/mica/controlplane/objects"
 	"github.com/micacloud/mica/controlplane/state/store"
 )
 
@@ -57,6 +58,7 @@ func (a *API) rehearse(v store.View, o *Outlook) error {
 	loss.Removal = slices.DeleteFunc(loss.Removal, func(item copies.Item) bool {
 		return item.Kept && store.Volumes.Get(v, item.VolumeID()) == nil
 	})
+	loss.Removal = append(loss.Removal, objects.UnrecoveredOn(v, o.Server)...)
 	if o.OnlyState && o.Server == "" {
 		loss.Removal = append(loss.Removal, copies.OnSoleServer(v)...)
 	}
@@ -162,6 +164,10 @@ func (o *Outlook) removalCommand(item copies.Item) string {
 func (o *Outlook) promise(items []copies.Item, fate Fate, command string) {
 	for _, item := range items {
 		o.Items = append(o.Items, Promise{Item: item, Fate: fate, Command: command})
+		if item.Kept { // nothing runs on it, so it is no reason to remove a machine
+			o.Kept++
+			continue
+		}
 		if command != "" && !slices.Contains(o.Commands, command) {
 			o.Commands = append(o.Commands, command)
 		}
@@ -176,8 +182,6 @@ func (o *Outlook) promise(items []copies.Item, fate Fate, command string) {
 
 func (o *Outlook) count(item copies.Item, fate Fate) {
 	switch {
-	case fate == FateLost && item.Kept:
-		o.Kept++
 	case fate == FateLost:
 		o.Lost = counted(o.Lost, item.Kind)
 	case item.Instance != "": // it comes back with its instance

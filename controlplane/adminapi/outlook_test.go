@@ -62,3 +62,30 @@ func TestSnapshotsAreUselessWithoutTheState(t *testing.T) {
 	}, Outlook{Name: "a", Host: "h1", Server: "s1", StopsAPI: true, OnlyState: true, ByCommand: []Count{{copies.Volume, 1}}, Oldest: saved,
 		Commands: []string{"mica backup restore", "mica host remove a --lost"}}, other)
 }
+
+// What a failover has kept is no reason to remove a machine, but the machine's own list must name it.
+func TestKeptDataIsListedButNotCounted(t *testing.T) {
+	a := &API{DB: store.NewMemory(), KeepsQuorum: func(string) bool { return true }}
+	require.NoError(t, a.DB.Update(t.Context(), store.Meta{Action: "test"}, func(tx *store.Tx) error {
+		return errors.Join(store.Accounts.Put(tx, &model.Account{ID: "1"}),
+			store.Servers.Put(tx, &model.Server{ID: "s1", Name: "a", BucketStore: "old"}),
+			store.Servers.Put(tx, &model.Server{ID: "s2", Name: "b"}),
+			store.Hosts.Put(tx, &model.Host{Up: true, ID: "h1", Name: "a", Repository: "r1"}),
+			store.Hosts.Put(tx, &model.Host{Up: true, ID: "h2", Name: "b", Repository: "r2"}),
+			store.KeptBuckets.Put(tx, &model.KeptBucket{ID: "kept", Name: "photos", Store: "old", Owned: model.Owned{Account: "1"}}),
+			store.Volumes.Put(tx, &model.Volume{ID: "v", Host: "h1", Made: true, Tags: model.Tags{model.TagKeptFrom: "other"}}),
+			store.Snapshots.Put(tx, &model.Snapshot{ID: "s", Volume: "v", Repository: "r2", State: model.SnapshotCompleted, Created: tx.Now()}))
+	}))
+
+	answer, err := a.outlook(httptest.NewRequest("GET", PathOutlook+"?machine=a", nil))
+	require.NoError(t, err)
+	got := answer.([]Outlook)[0]
+	if len(got.Items) != 2 || got.Items[0].Snapshot != "s" || got.Items[1].Kind != copies.BucketCopy {
+		t.Errorf("the items are %+v", got.Items)
+	}
+
+	got.Items = nil
+	if want := (Outlook{Name: "a", Host: "h1", Server: "s1", Kept: 2}); !reflect.DeepEqual(got, want) {
+		t.Errorf("got %+v\nwant %+v", got, want)
+	}
+}

@@ -9,6 +9,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/schema"
 	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/aws/apierr"
 )
 
 // PathReplication answers with a ReplicationView, and takes a ReplicationChange.
@@ -85,7 +86,7 @@ func (a *API) setReplication(r *http.Request, in ReplicationChange) (any, error)
 		}
 		if in.Every != "" {
 			if s.Every, err = lifecycle.ParseReplicaInterval(in.Every); err != nil {
-				return err
+				return apierr.New("InvalidParameterValue", "the interval %q must be off, or from 1m to 24h, such as 5m", apierr.Clip(in.Every))
 			}
 		}
 		return store.ReplicationSettings.Put(tx, &s)

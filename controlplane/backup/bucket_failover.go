@@ -49,15 +49,21 @@ func FailOverBuckets(tx *store.Tx, server string, only []string) ([]copies.Item,
 	return items, nil
 }
 
-// bucketsOnlyOn returns the buckets that only one server has, with their copies outside that server's machine.
-func bucketsOnlyOn(r store.Reader, s *model.Server) []copies.Item {
+// bucketsOnlyOn returns the buckets that only one server has, with the copies that can be read without that server's machine.
+func bucketsOnlyOn(r store.Reader, s *model.Server) (items []copies.Item) {
 	machine := copies.Machine{Server: s.ID}
 	for h := range store.Hosts.List(r) {
 		if copies.SameMachine(s, h) {
 			machine.Host = h.ID
 		}
 	}
-	return slices.DeleteFunc(copies.Without(r, machine), func(i copies.Item) bool { return i.Kind != copies.Bucket })
+
+	for _, item := range copies.Without(r, machine) {
+		if item.Kind == copies.Bucket {
+			items = append(items, copies.ReachableBucketItem(r, store.Buckets.Get(r, item.ID), machine))
+		}
+	}
+	return items
 }
 
 // beginFailover takes a bucket's store out of its row, so that no request reaches the old copy any more.

@@ -305,6 +305,9 @@ func TestBucketsThatStay(t *testing.T) {
 		setWitness(true)
 		wantStay("only a witness remains")
 		setWitness(false)
+		c.setUp(b.host, false)
+		wantStay("the host with its copy is down")
+		c.setUp(b.host, true)
 		c.change(func(tx *store.Tx) error { return editCopies(tx, noteRemoving) })
 		wantStay("it has no copy")
 	})
@@ -316,15 +319,16 @@ func TestAbandonedFailoverReturnsTheBucket(t *testing.T) {
 			withPair(t, func(t *testing.T, c *cloud, a, b *machine) {
 				c.put("last", "x")
 				c.power(a, false)
-				if why == "canceled" {
-					c.setUp(b.host, false)
-				} else {
+				if why != "canceled" {
 					for name := range c.blobsIn(b.host, "peer-copies") {
 						c.must(os.Remove(c.place(b.host + "/peer-copies/" + name)))
 					}
 				}
 
+				c.stop()
 				c.failOver(a)
+				c.setUp(b.host, why != "canceled") // the job waits for the host with the copy
+				c.start()
 				if c.pass(peerRound); why == "canceled" {
 					if _, err := c.bucket().Status(t.Context()); !apierr.Is(err, "ServiceUnavailable") {
 						t.Errorf("the unfinished copy answers with %v", err)

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/micacloud/mica/controlplane/compute/copies"
+	"github.com/micacloud/mica/controlplane/objects"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/aws/apierr"
 	"github.com/micacloud/mica/internal/crypto/pki"
@@ -125,7 +126,8 @@ func (c *Cluster) removal(id string) Removal {
 		return Removal{KeepsAuthority: true, Loss: orphanedBuckets(v)}
 	}
 	m := store.Memberships.Get(v, id)
-	return Removal{KeepsAuthority: m != nil && m.Role == string(pki.RoleServer), Loss: onlyOn(v, id)}
+	loss := append(onlyOn(v, id), objects.UnrecoveredOn(v, id)...)
+	return Removal{KeepsAuthority: m != nil && m.Role == string(pki.RoleServer), Loss: loss}
 }
 
 func done(w http.ResponseWriter, err error) {

@@ -112,21 +112,6 @@ func onlyBuckets(r store.Reader, server string) (names []string) {
 	return names
 }
 
-// unrecoveredOn returns the name of any bucket whose kept copy is on a server and was not recovered, or "".
-func unrecoveredOn(r store.Reader, server string) string {
-	s := store.Servers.Get(r, server)
-	if s == nil {
-		return ""
-	}
-
-	for k := range store.KeptBuckets.List(r) {
-		if slices.Contains(s.Stores(), k.Store) && k.Recovered.IsZero() && objects.IsWanted(r, k) {
-			return k.Name
-		}
-	}
-	return ""
-}
-
 // imagePatience covers the pause between two rounds in which a server fetches new images.
 const imagePatience = 20 * time.Second
 

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"testing"
 
+	"github.com/micacloud/mica/controlplane/objects"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/test/require"
@@ -38,13 +39,13 @@ func TestUnrecoveredCopyKeepsItsServer(t *testing.T) {
 		require.NoError(t, store.Accounts.Put(tx, &model.Account{ID: "1"}))
 		require.NoError(t, store.Servers.Put(tx, &model.Server{ID: "s1", BucketStore: "old"}))
 		require.NoError(t, store.KeptBuckets.Put(tx, new(kept)))
-		if unrecoveredOn(tx, "s1") != "data" {
+		if items := objects.UnrecoveredOn(tx, "s1"); len(items) != 1 || items[0].ID != "data" {
 			t.Error("the server can be removed with the only copy of the last writes")
 		}
 
 		kept.Recovered = tx.Now()
 		require.NoError(t, store.KeptBuckets.Put(tx, new(kept)))
-		if unrecoveredOn(tx, "s1") != "" {
+		if len(objects.UnrecoveredOn(tx, "s1")) > 0 {
 			t.Error("a recovered copy still keeps its server")
 		}
 		return nil

@@ -14,6 +14,7 @@ import (
 	"time"
 
 	"github.com/micacloud/mica/controlplane/compute/copies"
+	"github.com/micacloud/mica/controlplane/objects"
 	"github.com/micacloud/mica/controlplane/state/consensus"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/reconcile"
@@ -415,9 +416,9 @@ func (c *Cluster) Remove(ctx context.Context, id string, allow RemoveOptions) er
 		return apierr.New("DependencyViolation", "%s stays: it has the only current copy of S3 buckets, such as %s. Move them "+
 			"with `mica bucket move`, or add --lost to give them up; --dry-run lists them", id, only[0])
 	}
-	if name := unrecoveredOn(n.Stale(), id); name != "" && !allow.Lost {
+	if kept := objects.UnrecoveredOn(n.Stale(), id); len(kept) > 0 && !allow.Lost {
 		return apierr.New("DependencyViolation", "%s stays: it may have the only copy of the last writes to the bucket %s. Run "+
-			"`mica bucket recover %[2]s` while it is up, or add --lost", id, name)
+			"`mica bucket recover %[2]s` while it is up, or add --lost", id, kept[0].ID)
 	}
 	if image := c.awaitImageCopies(ctx, id, allow.Lost); image != "" {
 		return apierr.New("DependencyViolation", "%s stays: no other server has fetched the image %s yet. Try again later, "+

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/micacloud/mica/controlplane/compute/copies"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/schema"
 	"github.com/micacloud/mica/controlplane/state/store"
@@ -62,6 +63,21 @@ func IsWanted(r store.Reader, k *model.KeptBucket) bool {
 
 	// The account may have been reset meanwhile, or a later account may have its ID.
 	return !owner.LastReset.After(k.Created) && !owner.Created.After(k.Created)
+}
+
+// UnrecoveredOn returns the kept copies on a server whose last writes their buckets have not got back yet.
+func UnrecoveredOn(r store.Reader, server string) (items []copies.Item) {
+	s := store.Servers.Get(r, server)
+	if s == nil {
+		return nil
+	}
+
+	for k := range store.KeptBuckets.List(r) {
+		if slices.Contains(s.Stores(), k.Store) && k.Recovered.IsZero() && IsWanted(r, k) {
+			items = append(items, copies.Item{Kind: copies.BucketCopy, ID: k.Name, Account: k.Account, Kept: true})
+		}
+	}
+	return items
 }
 
 // ServerWith returns the name of a server that has a store, or "".

@@ -219,7 +219,7 @@ func (r *Router) ask(ctx context.Context, store string) (*route, error) {
 	if len(servers) == 1 && servers[0] == nil {
 		return nil, fmt.Errorf("this server does not have the object store %s: %w", store, errs[0])
 	}
-	return nil, fmt.Errorf("%w %s: %w", errNoServer, store, errors.Join(errs...))
+	return nil, fmt.Errorf("%w %s, so its server may be down; the servers answered: %w", errNoServer, store, errors.Join(errs...))
 }
 
 // probe completes a route if its server has a store.

@@ -23,6 +23,8 @@ const (
 	Image      Kind = "image"
 	Bucket     Kind = "bucket"
 	FileSystem Kind = "file system"
+	// BucketCopy is the copy that a bucket's failover has kept. Its ID is the bucket's name.
+	BucketCopy Kind = "kept copy of the bucket"
 )
 
 // Item is data whose only current copy is on one machine.
@@ -44,7 +46,7 @@ type Item struct {
 	// Peer is set instead of Backup if the copy is on that host.
 	Peer string `json:"peer,omitempty"`
 
-	// Kept says that it is an old disk that a failover has kept for its last writes.
+	// Kept says that it is an old disk or a bucket copy that a failover has kept for its last writes.
 	Kept bool `json:"kept,omitempty"`
 
 	// The following fields are the outcome of a command, or of its rehearsal.

@@ -36,6 +36,19 @@ func OnPeer(r store.Reader, kind model.PeerCopyKind, subject string) (newest *mo
 // BucketItem says to what a bucket returns without its store.
 func BucketItem(r store.Reader, b *model.Bucket) Item { return bucketItem(r, b, Machine{}) }
 
+// ReachableBucketItem is like BucketItem, but counts neither the copies on a machine nor a peer copy on a host that is down.
+func ReachableBucketItem(r store.Reader, b *model.Bucket, lost Machine) Item {
+	if _, peer := OnPeer(r, model.PeerBucket, b.StableID()); peer == nil || peer.Up {
+		return bucketItem(r, b, lost)
+	}
+
+	item := Item{Kind: Bucket, ID: b.Name, Account: b.Account}
+	if backup := BucketBackup(r, b); backup != nil && backupsCount(r, lost, true) {
+		item.Backup, item.Saved = backup.ID, backup.Begun
+	}
+	return item
+}
+
 func bucketItem(r store.Reader, b *model.Bucket, lost Machine) Item {
 	item := Item{Kind: Bucket, ID: b.Name, Account: b.Account}
 	return withNewest(r, item, BucketBackup(r, b), model.PeerBucket, b.StableID(), lost)

@@ -54,6 +54,7 @@ func printOutlook(cmd *cobra.Command, all []adminapi.Outlook) {
 	}
 	if slices.ContainsFunc(all, func(o adminapi.Outlook) bool { return len(o.Lost) > 0 }) {
 		cli.Printf(cmd, "`mica status MACHINE` lists a machine's data. Protect it with `mica backup on`, `mica replication set` and `mica peer-copies on`.\n")
+		cli.Printf(cmd, "New data counts as lost until its first copy is complete.\n")
 	}
 }
 
@@ -98,6 +99,8 @@ func describePromise(p adminapi.Promise) string {
 		return "turned off on its own host until the API is back"
 	case p.Fate == adminapi.FateWaits:
 		return "loses no data, but waits: " + cli.Printable(p.Left)
+	case p.Kind == copies.BucketCopy:
+		return "lost, with the last writes before its failover; `mica bucket recover " + p.ID + "` saves them"
 	case p.Fate == adminapi.FateLost && p.Kept:
 		return "lost, but it is only an old disk from before a failover"
 	case p.Fate == adminapi.FateLost && p.Left != "":
@@ -139,7 +142,7 @@ func printCommands(cmd *cobra.Command, o adminapi.Outlook, ceph cephcluster.Stat
 // printWarnings explains what the table's columns cannot show.
 func printWarnings(cmd *cobra.Command, o adminapi.Outlook, ceph cephcluster.Status) {
 	if len(o.TurnsOff) > 0 {
-		cli.Printf(cmd, "If %s dies, the guardians of other hosts turn off %s. To avoid that, add servers or a witness.\n", o.Name, counts(o.TurnsOff))
+		cli.Printf(cmd, "If %s dies, the guardians of other hosts turn off %s. To avoid that, keep three voters running, of which one may be a witness.\n", o.Name, counts(o.TurnsOff))
 	}
 	if o.Stopped > 0 && o.Items == nil {
 		cli.Printf(cmd, "Without %s, %s cannot start. `mica status %[1]s` says why.\n", o.Name, cli.Counted(o.Stopped, "instance"))
