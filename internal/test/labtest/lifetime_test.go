@@ -20,6 +20,13 @@ import (
 // stepsWithRealGuests is the length of a seed. MICA_STEPS changes it.
 const stepsWithRealGuests = 25
 
+// firstSteps begin every seed. It is so short that most of its steps would otherwise meet an empty cloud.
+var firstSteps = lifetime.Script{
+	{Op: "launch", Args: []string{"a", "data"}},
+	{Op: "write", Args: []string{"a"}},
+	{Op: "replicate", Args: []string{"a"}},
+}
+
 // TestLifetime plays the lifetime test with real guests. MICA_SCRIPTS is a pattern that chooses among its scripts. With
 // MICA_SEEDS, it plays that many seeds instead, and every third one has three servers.
 func TestLifetime(t *testing.T) {
@@ -31,7 +38,14 @@ func TestLifetime(t *testing.T) {
 		first := testkit.Seed(t)
 		for seed := first; seed < first+count; seed++ {
 			t.Run(fmt.Sprint(seed), func(t *testing.T) {
-				playInLab(t, seed%3 == 0, func(o *lifetime.Owner) error { return o.PlaySeed(seed, cmp.Or(steps, stepsWithRealGuests)) })
+				playInLab(t, seed%3 == 0, func(o *lifetime.Owner) error {
+					for _, step := range firstSteps {
+						if err := o.Do(step); err != nil {
+							return err
+						}
+					}
+					return o.PlaySeed(seed, cmp.Or(steps, stepsWithRealGuests))
+				})
 			})
 		}
 		return
