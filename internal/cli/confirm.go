@@ -50,6 +50,9 @@ func AskToProceed(cmd *cobra.Command, question string) error {
 		_, err = fmt.Fscanln(cmd.InOrStdin(), &word)
 		return word, err
 	})
+	if answer == "" && !OnTerminal() {
+		return errors.New("canceled; nothing was changed; without a terminal, add --yes")
+	}
 	if !strings.EqualFold(answer, "yes") {
 		return errors.New("canceled; nothing was changed")
 	}

@@ -50,7 +50,8 @@ func FailOverHost(tx *store.Tx, host string, request FailoverRequest) (FailoverR
 	o := &failover{FailoverRequest: request, tx: tx, host: store.Hosts.Get(tx, host)}
 	if o.host.Up {
 		return o.FailoverResult, apierr.New("IncorrectState",
-			"host %s is up; use `mica host drain` to move its instances without losing writes", o.host.Name)
+			"host %s is up; use `mica host drain` to move its instances without losing writes, or if it has just failed, "+
+				"wait until `mica host list` shows it as down", o.host.Name)
 	}
 
 	if o.host.Storage != "" {

@@ -16,5 +16,12 @@ func FindHost(r store.Reader, name string) (*model.Host, error) {
 	if h := store.HostsByName.First(r, name); h != nil {
 		return h, nil
 	}
-	return nil, apierr.WithStatus(http.StatusNotFound, "InvalidHostID.NotFound", "no host has the ID or name %q", name)
+
+	hint := ""
+	for s := range store.Servers.List(r) {
+		if s.Name == name {
+			hint = "; that machine is only a server or a witness"
+		}
+	}
+	return nil, apierr.WithStatus(http.StatusNotFound, "InvalidHostID.NotFound", "no host has the ID or name %q%s", name, hint)
 }

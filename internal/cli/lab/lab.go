@@ -84,6 +84,9 @@ func labUp() *cobra.Command {
 				if s.Binary, err = os.Executable(); err != nil {
 					return err
 				}
+				if s.Witness && !cmd.Flags().Changed("servers") {
+					s.Servers = 1
+				}
 				l, err = lab.Create(dir, s, log)
 			}
 			if err != nil {
@@ -100,6 +103,7 @@ func labUp() *cobra.Command {
 		"`name` of the lab, 1 to 7 lower-case letters and digits; its link on this machine is micalab_NAME")
 	f.IntVar(&s.Hosts, "hosts", 2, "`number` of hosts")
 	f.IntVar(&s.Servers, "servers", 3, "`number` of servers")
+	f.BoolVar(&s.Witness, "witness", false, "make each host a server too, and the node s1 their witness")
 	f.StringVar(&network, "range", "10.213.0.0/23", "IPv4 `network` of the lab, /24 or larger; "+
 		"the lower half is for nodes and the upper half for instances' public addresses")
 	f.IntVar(&s.DiskMiB, "server-disk", 0,
