@@ -12,8 +12,12 @@ import (
 // move adds a migration's source or destination to a boot's assignment. The source host learns of the migration when
 // the destination is ready, or as soon as the migration is cancelled.
 func (a *assigner) move(b *model.Boot, i *model.Instance, out *agentpb.Boot) {
-	if b.Incoming() {
+	// The host may first hear of a migration after it has failed. Without From, it would tell a restored server that this was the
+	// instance's latest boot, and that server would end the guest on the source host.
+	if b.Migrating() {
 		out.From = &agentpb.From{Host: b.Move.From, Epoch: b.Move.Epoch, Shared: a.sameStorage(b.Move.From, b.Host)}
+	}
+	if b.Incoming() {
 		for v := range store.VolumesByInstance.All(a.r, i.ID) {
 			// Skip volumes that are already assigned to this host, or that do not migrate with the guest.
 			if !slices.Contains(v.Hosts(), a.host) && !v.Arriving {
