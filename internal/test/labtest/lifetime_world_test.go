@@ -266,7 +266,16 @@ func (w *labWorld) HasSetAside(volume string) bool {
 // Stores implements lifetime.Machines.
 func (w *labWorld) Stores(snapshot string) bool {
 	_, err := os.Stat(filepath.Join(w.BackupPlace(), snapshot, "manifest"))
-	return err == nil || len(w.onHosts("snapshots/"+snapshot+"/manifest")) > 0
+	if err == nil {
+		return true
+	}
+
+	// The disk of a host that is off is not mounted, so a later step must check it.
+	isOff := func(h string) bool {
+		_, err := os.Stat(w.Path(h, "/"))
+		return err != nil
+	}
+	return len(w.onHosts("snapshots/"+snapshot+"/manifest")) > 0 || slices.ContainsFunc(w.hosts(), isOff)
 }
 
 var warning = regexp.MustCompile(`(?m)^time=(\S{16})\S* level=(?:WARN|ERROR) (.{0,120})`)
