@@ -169,13 +169,21 @@ func tradeRoles(tx *store.Tx, attached, detached string) error {
 	if inUse.Filled.IsZero() && inUse.SnapshotID == "" {
 		lifecycle.Succeed(tx, &inUse, d)
 	}
-	inUse.Tags = withUserTags(a, userTags(d.Tags))
+	inUse.Tags = withUserTags(a, successorTags(d))
 	kept.Tags = withUserTags(d, keptTags(tx, a, attached))
 
 	if err := store.Volumes.Put(tx, &inUse); err != nil {
 		return err
 	}
 	return store.Volumes.Put(tx, &kept)
+}
+
+// successorTags returns the tags for the volume that takes another's place. By the origin, a later rollback to a snapshot knows which
+// of the two to replace if both are attached.
+func successorTags(replaced *model.Volume) model.Tags {
+	tags := userTags(replaced.Tags)
+	tags[model.TagOrigin] = cmp.Or(tags[model.TagOrigin], replaced.ID)
+	return tags
 }
 
 // keptTags returns the tags for a volume whose place another volume takes. attached is whichever of the two has the device now.
@@ -211,14 +219,12 @@ func tagCalls(r store.Reader, w swap) (calls []call) {
 	}
 
 	replace := func(v *model.Volume, tags model.Tags) {
-		if len(tags) > 0 {
-			calls = append(calls, call{"CreateTags", &gen.CreateTagsRequest{Resources: []string{v.ID}, Tags: toTags(tags)}})
-		}
+		calls = append(calls, call{"CreateTags", &gen.CreateTagsRequest{Resources: []string{v.ID}, Tags: toTags(tags)}})
 		if removed := userTags(v.Tags, slices.Collect(maps.Keys(tags))...); len(removed) > 0 {
 			calls = append(calls, call{"DeleteTags", &gen.DeleteTagsRequest{Resources: []string{v.ID}, Tags: toTags(removed)}})
 		}
 	}
-	replace(arriving, userTags(leaving.Tags))
+	replace(arriving, successorTags(leaving))
 	replace(leaving, keptTags(r, attached, arriving.ID))
 	return calls
 }

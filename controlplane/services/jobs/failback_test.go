@@ -45,7 +45,7 @@ func TestFailbackMovesOnlyUserTags(t *testing.T) {
 
 	v := c.DB.Stale()
 	inUse, kept := store.Volumes.Get(v, keptVolume), store.Volumes.Get(v, root)
-	if inUse.Instance != c.instance || !maps.Equal(inUse.Tags, model.Tags{"team": "blue"}) {
+	if inUse.Instance != c.instance || !maps.Equal(inUse.Tags, model.Tags{"team": "blue", model.TagOrigin: root}) {
 		t.Errorf("the kept disk is attached to %q, and has the tags %v", inUse.Instance, inUse.Tags)
 	}
 	if kept.Tags[stack] != "web" || kept.Tags["team"] != "" || kept.Tags[model.TagKeptFrom] != keptVolume {

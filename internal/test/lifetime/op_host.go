@@ -254,7 +254,7 @@ func (o *Owner) removeAndRejoin(h string, had []*disk) {
 		case item.Lost() && item.Kind == copies.FileSystem:
 			o.files = d
 		case item.Lost():
-			o.detached[fmt.Sprintf("v%d-%s", len(o.Played), d.volume[len(d.volume)-4:])] = d
+			o.noteDetached(d)
 		case d.everWritten() && !o.w.HasSetAside(item.VolumeID()):
 			o.fail(NamesFirst, "the file of %s was newer than its snapshot, and was not set aside", d.volume)
 		}

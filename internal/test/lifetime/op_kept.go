@@ -2,6 +2,7 @@ package lifetime
 
 import (
 	"context"
+	"fmt"
 	"slices"
 	"strings"
 	"time"
@@ -68,5 +69,15 @@ func (o *Owner) backUpOnHost(args []string) func() {
 			o.fail(KeepsPromises, "the backups are on %s, but count as those of %q", h, status.Machine)
 		}
 		o.must(o.admin("POST /v1/backups/now"))
+	}
+}
+
+// noteDetached adds a disk to the model that a step has left detached. A script can name the first one of the fifth step as v5-1.
+func (o *Owner) noteDetached(d *disk) {
+	for n := 1; ; n++ {
+		if name := fmt.Sprintf("v%d-%d", len(o.Played), n); o.detached[name] == nil {
+			o.detached[name] = d
+			return
+		}
 	}
 }

@@ -184,7 +184,7 @@ func (o *Owner) noteLeftVolumes(i *instance, item copies.Item, l listed) {
 			o.fail(NamesFirst, "%s has lost %s, but was told only %q", i.name, d.volume, item.Note)
 		}
 		delete(i.disks, device)
-		o.detached[fmt.Sprintf("v%d-%s", len(o.Played), d.volume[len(d.volume)-4:])] = d
+		o.noteDetached(d)
 	}
 }
 
@@ -212,7 +212,7 @@ func (o *Owner) noteKept(volume string, last data) {
 			o.keptDisks[*v.VolumeId] = true
 			d := newDisk(last, 1)
 			d.volume, d.keptFrom = *v.VolumeId, volume
-			o.detached[fmt.Sprintf("v%d-%s", len(o.Played), d.volume[len(d.volume)-4:])] = d
+			o.noteDetached(d)
 			return
 		}
 	}
