@@ -97,6 +97,11 @@ func (w *labWorld) data(node string) string { return filepath.Join(w.Dir, node, 
 
 func (w *labWorld) hosts() []string { return []string{"h1", "h2", "h3", "h4"}[:w.Spec.Hosts] }
 
+func (w *labWorld) isOff(node string) bool {
+	_, err := os.Stat(w.Path(node, "/"))
+	return err != nil
+}
+
 // BackupPlace implements lifetime.Machines.
 func (w *labWorld) BackupPlace() string { return filepath.Join(w.tmp, "backups") }
 
@@ -130,12 +135,12 @@ func (w *labWorld) Begin(f lifetime.Fault, machine string) (end func()) {
 		return func() { w.on(machine, "rm -f %s/filler.*", w.data(machine)) }
 	}
 
-	own := filepath.Join(w.data(machine), "snapshots")
+	own, running := filepath.Join(w.data(machine), "snapshots"), slices.DeleteFunc(w.hosts(), w.isOff)
 	w.on(machine, "mkdir -p %s; mount -t tmpfs -o ro none %[1]s", own)
-	each(w.hosts(), func(h string) { w.on(h, "mount -t tmpfs -o ro none %s", w.BackupPlace()) })()
+	each(running, func(h string) { w.on(h, "mount -t tmpfs -o ro none %s", w.BackupPlace()) })()
 	return func() {
 		w.on(machine, "umount -l %s", own)
-		each(w.hosts(), func(h string) { w.on(h, "umount -l %s", w.BackupPlace()) })()
+		each(running, func(h string) { w.on(h, "umount -l %s", w.BackupPlace()) })()
 	}
 }
 
@@ -271,11 +276,7 @@ func (w *labWorld) Stores(snapshot string) bool {
 	}
 
 	// The disk of a host that is off is not mounted, so a later step must check it.
-	isOff := func(h string) bool {
-		_, err := os.Stat(w.Path(h, "/"))
-		return err != nil
-	}
-	return len(w.onHosts("snapshots/"+snapshot+"/manifest")) > 0 || slices.ContainsFunc(w.hosts(), isOff)
+	return len(w.onHosts("snapshots/"+snapshot+"/manifest")) > 0 || slices.ContainsFunc(w.hosts(), w.isOff)
 }
 
 var warning = regexp.MustCompile(`(?m)^time=(\S{16})\S* level=(?:WARN|ERROR) (.{0,120})`)
