@@ -68,15 +68,20 @@ func (w *labWorld) sendTo(ctx context.Context, server lab.Node, service, method,
 	return resp.StatusCode, answer, err
 }
 
+var encodedShell = base64.StdEncoding.EncodeToString([]byte(firmwareShell))
+
 // Send implements lifetime.API. Every guest gets a shell, and one CPU: with UEFI, the unused second one would spin.
 func (w *labWorld) Send(r *http.Request, service string, body []byte) (*http.Response, error) {
 	form, _ := url.ParseQuery(string(body)) // a body in JSON has no action
 	action := form.Get("Action")
 	if action == "RunInstances" {
-		form.Set("UserData", base64.StdEncoding.EncodeToString([]byte(firmwareShell)))
+		form.Set("UserData", encodedShell)
 		form.Set("CpuOptions.CoreCount", "1")
 		form.Set("CpuOptions.ThreadsPerCore", "1")
 		body = []byte(form.Encode())
+	}
+	if r.URL.Path == "/restore-jobs" && bytes.Contains(body, []byte("image/ami-")) { // AWS Backup saves no user data
+		body = bytes.Replace(body, []byte(`"Metadata":{`), []byte(`"Metadata":{"UserData":"`+encodedShell+`",`), 1)
 	}
 
 	repeatable := strings.HasPrefix(action, "Describe")
