@@ -34,6 +34,7 @@ func (o *Owner) swapVolume(args []string) func() {
 		}
 		d.volume, d.sizeGiB, o.swapped = restored, saved.sizeGiB, time.Now()
 		d.set(saved.data)
+		d.replaced = time.Now()
 	}
 }
 
