@@ -250,7 +250,7 @@ func (o *Owner) removeAndRejoin(h string, had []*disk) {
 
 	for _, d := range had {
 		switch item, ok := named[d.volume]; {
-		case !ok || d.isBlank():
+		case !ok || d.isBlank() && d.keptFrom == "":
 		case item.Lost() && item.Kind == copies.FileSystem:
 			o.files = d
 		case item.Lost():
