@@ -95,11 +95,11 @@ func notAdopted(s *model.Stray, format string, args ...any) error {
 	return apierr.WithStatus(http.StatusConflict, "IncorrectState", "%s cannot be adopted: "+format, append([]any{s.Instance}, args...)...)
 }
 
-// retireBoots ends the boots of an instance that are older than the adopted guest's epoch. Their hosts are asked to end
-// any guests that remain.
-func retireBoots(tx *store.Tx, instance string, before int64) error {
+// retireBoots ends the boots of an instance up to the adopted guest's epoch. A restored server may have given that epoch to
+// another host before it heard of the guest. The hosts are asked to end any guests that remain.
+func retireBoots(tx *store.Tx, instance string, adopted int64) error {
 	for _, b := range slices.Collect(store.BootsByInstance.All(tx, instance)) {
-		if b.Epoch >= before || b.Phase >= model.PhaseEnded {
+		if b.Epoch > adopted || b.Phase >= model.PhaseEnded {
 			continue
 		}
 		next := *b

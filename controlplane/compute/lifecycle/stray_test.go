@@ -72,3 +72,25 @@ func TestStrays(t *testing.T) {
 		t.Error("only what is older than the instance's boot is to go")
 	}
 }
+
+// A restored server can start an instance on one host before another host reports a guest with the same epoch.
+func TestAdoptionReleasesABootWithTheSameEpoch(t *testing.T) {
+	w := newWorld(t)
+	w.launch("i", nil)
+	i := *w.instance("i")
+	b := *Boot(w.view(), &i)
+	b.Host, b.Phase = "host-2", model.PhaseRunning
+
+	w.update(func(tx *store.Tx) error {
+		if err := store.Accounts.Put(tx, &model.Account{ID: i.Account}); err != nil {
+			return err
+		}
+		guest := &Adoption{Instance: i, Boot: b, Volume: *store.Volumes.Get(tx, i.RootVolume)}
+		_, err := Adopt(tx, &model.Stray{Host: b.Host, Instance: i.ID, Epoch: b.Epoch}, guest)
+		return err
+	})
+
+	if u := store.HostUsage.Get(w.view(), "host-1"); u.Boots != 0 || u.MemoryMiB != 0 {
+		t.Errorf("the other host still counts %d boots with %d MiB", u.Boots, u.MemoryMiB)
+	}
+}
