@@ -90,9 +90,13 @@ func takeBoot(tx *store.Tx, host string, f Found) error {
 
 	terminated := f.DiskDeleted && f.Cause == model.EndAsked
 	runsThere := b != nil && b.Host == host && b.Phase < model.PhaseEnded
+	later := f.Epoch > i.Epoch || winsTie(tx, i, host, f)
 	switch {
-	case f.Epoch <= i.Epoch && !same, !runsThere && restoredSince(tx, i, host, f):
+	case !later && !same, !runsThere && restoredSince(tx, i, host, f):
 		return nil
+	case same && runsThere && !terminated && endedWithoutItsDisk(tx, i, f):
+		// Its end must not restart it: a failover may have continued it on a host that has not connected yet.
+		return stopAt(tx, i, host, f.Epoch)
 	case same && !terminated && (f.Cause != model.EndMoved || b.Phase >= model.PhaseEnded):
 		return detachUnused(tx, f) // the host's reports do the rest
 	}
@@ -111,6 +115,23 @@ func takeBoot(tx *store.Tx, host string, f Found) error {
 		return err
 	}
 	return detachUnused(tx, f)
+}
+
+// winsTie reports whether a host's boot replaces the state's boot with the same epoch. A restored server does not know the
+// latest epochs, and may have used one again on another host. The host with the newer root volume has the real boot.
+func winsTie(r store.Reader, i *model.Instance, host string, f Found) bool {
+	b := Boot(r, i)
+	if b == nil || b.Epoch != f.Epoch || b.Host == host || b.Phase >= model.PhaseEnded {
+		return false
+	}
+	root := store.Volumes.Get(r, i.RootVolume)
+	return root != nil && root.Host == host && !sameStorage(r, b.Host, host)
+}
+
+// endedWithoutItsDisk reports whether a host's guest has ended, and the host no longer has its root volume.
+func endedWithoutItsDisk(r store.Reader, i *model.Instance, f Found) bool {
+	root := store.Volumes.Get(r, i.RootVolume)
+	return f.Cause != model.EndNone && root != nil && root.Missing
 }
 
 // restoredSince reports whether an instance's root volume was restored on another host after the latest change that
