@@ -7,7 +7,6 @@ import (
 	"encoding/base64"
 	"errors"
 	"fmt"
-	"hash/crc32"
 	"io/fs"
 	"os"
 	"os/exec"
@@ -18,6 +17,7 @@ import (
 	"syscall"
 
 	"github.com/micacloud/mica/internal/base/atomicfile"
+	"github.com/micacloud/mica/internal/base/longlock"
 )
 
 // Ceph names a pool of RBD images, and how to reach it.
@@ -53,7 +53,7 @@ func (s *Store) UseCeph(c Ceph) error {
 	if _, err := c.Key(context.Background()); err != nil { // the cluster itself may be down now
 		return err
 	}
-	if s.ceph.Store(&cephDriver{Ceph: c, s: s, bases: new(baseLocks), host: strings.TrimSuffix(strings.TrimPrefix(s.temp, tempPrefix), "-")}); had != nil {
+	if s.ceph.Store(&cephDriver{Ceph: c, s: s, bases: new(longlock.Keyed), host: strings.TrimSuffix(strings.TrimPrefix(s.temp, tempPrefix), "-")}); had != nil {
 		return nil
 	}
 	return atomicfile.Write(mark, []byte(want+"\n"), 0o644)
@@ -94,14 +94,11 @@ func output(ctx context.Context, name string, args ...string) ([]byte, error) {
 type cephDriver struct {
 	Ceph
 	s     *Store
-	host  string // the ID of this host
-	dir   string // see SwitchToCeph
-	bases *baseLocks
-	known sync.Map // VolumeInfo by id: asking Ceph takes a process, and agents ask often
+	host  string          // the ID of this host
+	dir   string          // see SwitchToCeph
+	bases *longlock.Keyed // keeps a host from building one base twice at the same time
+	known sync.Map        // VolumeInfo by id: asking Ceph takes a process, and agents ask often
 }
-
-// baseLocks keep a host from building one base twice at the same time.
-type baseLocks [16]sync.Mutex
 
 // rbd runs Ceph's program of that name, whose exit status is an errno.
 func (c *cephDriver) rbd(ctx context.Context, args ...string) ([]byte, error) {
@@ -244,15 +241,9 @@ func (c *cephDriver) encrypted(ctx context.Context, image, size, passphrase stri
 	return e.qemuImg(ctx, append(append([]string{"convert", "-t", "writeback", "--object", object, "-n", "--target-is-zero", "--target-image-opts"}, from...), opts)...)
 }
 
-func (c *cephDriver) lockBase(base string) (unlock func()) {
-	mu := &c.bases[crc32.ChecksumIEEE([]byte(base))%uint32(len(c.bases))]
-	mu.Lock()
-	return mu.Unlock
-}
-
 // clone makes an image that shares its blocks with a base. The first clone copies the base into Ceph.
 func (c *cephDriver) clone(ctx context.Context, image string, sizeGiB int, base string, from []string) error {
-	defer c.lockBase(base)()
+	defer c.bases.Lock(base)()
 	_, err := c.rbd(ctx, "clone", base+"@base", image)
 	if errors.Is(err, ErrNotFound) {
 		if _, err = c.info(ctx, base); errors.Is(err, ErrNotFound) {
@@ -310,7 +301,7 @@ func (c *cephDriver) remove(ctx context.Context, image string) error {
 		return err
 	}
 	base := c.Pool + "/" + have.Parent.Image
-	defer c.lockBase(base)()
+	defer c.bases.Lock(base)()
 	if clones, err := c.rbd(ctx, "children", base); err != nil || len(clones) > 0 {
 		return err
 	}

@@ -7,12 +7,14 @@ import (
 	"os"
 	"path/filepath"
 	"time"
+
+	"github.com/micacloud/mica/internal/base/longlock"
 )
 
 // SwitchToCeph stores all volumes in a pool from now on, and the files that belong to them in a shared directory. Images stay on
 // the host, so it can start while Ceph is down. The host must have no volumes.
 func (s *Store) SwitchToCeph(c Ceph, host, sharedDir string) {
-	s.ceph.Store(&cephDriver{Ceph: c, s: s, bases: new(baseLocks), host: host, dir: sharedDir})
+	s.ceph.Store(&cephDriver{Ceph: c, s: s, bases: new(longlock.Keyed), host: host, dir: sharedDir})
 }
 
 // SwitchCephUser has volumes opened as another Ceph user from now on. Open volumes keep their user.

@@ -37,8 +37,8 @@ type Store struct {
 	choose     func(volume string) (pool string, err error)
 	poolChange sync.Mutex
 
-	// One writer a volume: a volume's lock is chosen by its id, and a few may share one.
-	locks [64]longlock.Mutex
+	// locks allows one writer for each volume. Volumes must not share a lock, because a restore holds one until it is complete.
+	locks longlock.Keyed
 }
 
 // Open opens the store under dir (images in dir/images, volumes in dir/volumes),

@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"hash/crc32"
 	"io/fs"
 	"os"
 	"path/filepath"
@@ -291,7 +290,5 @@ func (s *Store) volumesOf(digest string) ([]string, error) {
 // lockVolume waits until no other goroutine works on the volume, and returns how to
 // let the next one.
 func (s *Store) lockVolume(id string) (unlock func()) {
-	mu := &s.locks[crc32.ChecksumIEEE([]byte(id))%uint32(len(s.locks))]
-	mu.Lock()
-	return mu.Unlock
+	return s.locks.Lock(id)
 }
