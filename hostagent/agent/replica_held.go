@@ -23,6 +23,7 @@ import (
 	"github.com/micacloud/mica/imagestore/repository"
 	"github.com/micacloud/mica/internal/base/atomicfile"
 	"github.com/micacloud/mica/internal/base/backoff"
+	"github.com/micacloud/mica/internal/base/longlock"
 	"github.com/micacloud/mica/internal/base/loop"
 	"github.com/micacloud/mica/proto/agentpb"
 )
@@ -42,7 +43,7 @@ type heldDisks struct {
 	// informed says that a server has confirmed the assignments since this process started.
 	informed atomic.Bool
 	// renaming orders the setting aside of a file and its volume's return.
-	renaming sync.Mutex
+	renaming longlock.Mutex
 	// converting maps the files that are being read to their snapshots.
 	converting sync.Map
 }
