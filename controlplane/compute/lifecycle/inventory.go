@@ -95,7 +95,7 @@ func takeBoot(tx *store.Tx, host string, f Found) error {
 	case !later && !same, !runsThere && restoredSince(tx, i, host, f):
 		return nil
 	case same && runsThere && !terminated && endedWithoutItsDisk(tx, i, f):
-		// Its end must not restart it: a failover may have continued it on a host that has not connected yet.
+		// Do not restart the instance here. It may have failed over to a host that has not connected yet.
 		return stopAt(tx, i, host, f.Epoch)
 	case same && !terminated && (f.Cause != model.EndMoved || b.Phase >= model.PhaseEnded):
 		return detachUnused(tx, f) // the host's reports do the rest
