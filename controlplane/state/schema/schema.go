@@ -6,7 +6,7 @@ package schema
 
 // Newest is the newest schema that this program knows. Raise it for a new table, a new field or a new meaning of a field,
 // unless the newest schema has not been released.
-const Newest = 23
+const Newest = 24
 
 // A Feature is something that a schema added.
 type Feature struct{ since int }
@@ -155,4 +155,6 @@ var (
 	HeldDisks        = Feature{23} // replicas from the disks that a move leaves behind
 	MigrationBases   = Feature{23} // migrations that send only the changes since a replica
 	PlacedReplicas   = Feature{23} // replicas in pools, their interrupted copies, and the operator's choices for them
+
+	AbandonedOperations = Feature{24} // every kind of operation can be told to end, as after a restore
 )
