@@ -44,6 +44,9 @@ type Parts struct {
 func (s *Server) Lead(ctx context.Context, p Parts) {
 	var all sync.WaitGroup
 	for _, loops := range s.loopGroups(p) {
+		for i := range loops {
+			loops[i] = s.Front.WithinMemoryShares(loops[i])
+		}
 		all.Go(func() {
 			cluster.WhileLeading(ctx, s.config.Node, func(term context.Context) { s.runner.Run(term, loops...) })
 		})

@@ -168,10 +168,11 @@ func (c *exchange) admit(ctx context.Context) error {
 	if refusal != nil && (!apierr.Is(refusal, accounts.Blocked) || c.size > trusted) {
 		return refusal
 	}
-	end, err := c.s.begin(ctx, c.who.Account, c.size)
+	memory, end, err := c.s.begin(ctx, c.who.Account, c.size)
 	if err != nil {
 		return err
 	}
+	c.memory = memory
 	c.held = append(c.held, end)
 	return cmp.Or(refusal, c.route(services, raw))
 }

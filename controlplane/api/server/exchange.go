@@ -20,6 +20,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/aws/apierr"
 	"github.com/micacloud/mica/internal/base/backoff"
+	"github.com/micacloud/mica/internal/base/bounded"
 	"github.com/micacloud/mica/internal/base/failpoint"
 	"github.com/micacloud/mica/internal/client/useragent"
 )
@@ -40,6 +41,7 @@ type exchange struct {
 	size    int      // of the body
 	held    []func() // frees what the request holds until its answer is made
 	unsent  []share
+	memory  *reservation // set by admit, except for the URL of a wait condition
 	body    *bodyOf
 	// slowPolicies says that the last authorization took longer than quickAuthorization.
 	slowPolicies bool
@@ -66,6 +68,10 @@ func (c *exchange) do(ctx context.Context) (wire.Output, error) {
 	if err := c.admit(ctx); err != nil {
 		return nil, err
 	}
+	if c.memory != nil {
+		ctx = bounded.WithReservation(ctx, c.memory)
+	}
+
 	in, err := c.action.Read(c.request)
 	if err != nil {
 		return nil, err

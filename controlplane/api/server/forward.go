@@ -106,7 +106,7 @@ func (s *Server) Run(ctx context.Context, call Forwarded) (answer []byte, err er
 	s.used(call.Who, c.began)
 	s.work.saw(call.Who.Account, c.began)
 	var out wire.Output
-	err = s.Work(ctx, call.Who.Account, c.size, func() error {
+	err = s.withinShares(ctx, call.Who.Account, c.size, func(ctx context.Context) error {
 		in, err := c.action.Read(c.request)
 		if err == nil {
 			out, err = c.lead(ctx, in)

@@ -6,6 +6,7 @@ import (
 
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/controlplane/tenancy/accounts"
+	"github.com/micacloud/mica/internal/base/bounded"
 )
 
 // Every way into the server takes an authenticated caller through the steps of this file before it parses a body: actions,
@@ -29,19 +30,19 @@ func (s *Server) admitCaller(ctx context.Context, account string, class rateClas
 }
 
 // begin reserves the memory for a body of some size, and counts this goroutine's work for an account until it calls end.
-func (s *Server) begin(ctx context.Context, account string, body int) (end func(), err error) {
+func (s *Server) begin(ctx context.Context, account string, body int) (memory *reservation, end func(), err error) {
 	stored := int64(0)
 	if account != s.cfg.Operator && account != "" {
 		stored = store.AccountBytes(s.db.Stale(), account)
 	}
-	free, err := s.memory.reserve(ctx, account, body, stored)
+	memory, err = s.memory.reserve(ctx, account, body, stored)
 	if err != nil {
-		return nil, err
+		return nil, nil, err
 	}
 	stop := s.work.measure(account)
-	return func() {
+	return memory, func() {
 		stop()
-		free()
+		memory.free()
 	}, nil
 }
 
@@ -61,15 +62,20 @@ func (s *Server) Admit(ctx context.Context, account string) error {
 // Work runs fn within an account's shares of memory and processor time. body is the size of what fn parses. fn must not wait
 // for a client.
 func (s *Server) Work(ctx context.Context, account string, body int, fn func() error) error {
+	return s.withinShares(ctx, account, body, func(context.Context) error { return fn() })
+}
+
+// withinShares is Work for an action. The context of fn has the reservation, which the action can enlarge.
+func (s *Server) withinShares(ctx context.Context, account string, body int, fn func(context.Context) error) error {
 	done, err := s.work.wait(ctx, account)
 	if err != nil {
 		return err
 	}
 	defer done()
-	end, err := s.begin(ctx, account, body)
+	memory, end, err := s.begin(ctx, account, body)
 	if err != nil {
 		return err
 	}
 	defer end()
-	return fn()
+	return fn(bounded.WithReservation(ctx, memory))
 }

@@ -36,7 +36,7 @@ func (c *exchange) poll(ctx context.Context, in wire.Input) (wire.Output, error)
 
 		if state.Ready {
 			var out wire.Output
-			err := c.s.Work(ctx, c.who.Account, c.size, func() (err error) {
+			err := c.s.withinShares(ctx, c.who.Account, c.size, func(ctx context.Context) (err error) {
 				out, err = c.carryOut(ctx, in)
 				return err
 			})

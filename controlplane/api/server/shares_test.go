@@ -46,13 +46,13 @@ func TestWorkIsSharedOnlyUnderContention(t *testing.T) {
 func TestAnAccountReservesOnlyItsShareOfMemory(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		m := newRequestMemory(1 << 30)
-		free, err := m.reserve(t.Context(), "a", 1<<20, 0)
+		first, err := m.reserve(t.Context(), "a", 1<<20, 0)
 		_, second := m.reserve(t.Context(), "a", 1<<20, 0)
 		_, other := m.reserve(t.Context(), "b", 1<<20, 0)
 		if err != nil || !errors.Is(second, errCrowded) || other != nil {
 			t.Fatalf("first: %v, second: %v, another account's: %v", err, second, other)
 		}
-		time.AfterFunc(time.Second, free)
+		time.AfterFunc(time.Second, first.free)
 		if _, err := m.reserve(t.Context(), "a", 100<<20, 0); err != nil {
 			t.Errorf("a request that waited: %v", err)
 		}

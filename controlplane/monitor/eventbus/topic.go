@@ -60,7 +60,7 @@ func (s Sender) decide(document, action, resource string) policy.Effect {
 	return policy.Decide(request, &policy.Policies{Resource: &policy.Attached{Policy: parsed}}).Effect
 }
 
-var resourcePolicies = bounded.Memo[*policy.Policy]{Size: 64}
+var resourcePolicies = bounded.Memo[*policy.Policy]{Bytes: 4 << 20}
 
 // Attribute is something that the publisher says about a message.
 type Attribute struct{ Type, Value string }

@@ -109,11 +109,13 @@ func (p *pass) evaluator() (*template.Evaluator, error) {
 		}
 		return nil, fmt.Errorf("the stack has no resource %s", r.Name)
 	}
-	return p.plan.Evaluator(w), nil
+	return p.plan.Evaluator(w, p.budget), nil
 }
 
 // aimFor evaluates a resource.
 func (p *pass) aimFor(r *template.Resource) (aim, error) {
+	defer p.budget.ReturnTo(p.budget.Held()) // only the definition stays, and it goes into the state
+
 	next := aim{Needs: r.Needs, OnDelete: r.OnDelete, OnReplace: r.OnReplace}
 	e, err := p.evaluator()
 	if err = cmp.Or(err, p.checkType(r)); err != nil {

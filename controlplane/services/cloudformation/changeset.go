@@ -63,16 +63,16 @@ func (s *Service) proposeChangeSet(ctx context.Context, in *api.CreateChangeSetI
 		return nil, err
 	}
 
-	nested := &nesting{changes: map[string]nestedChanges{}}
+	var withNested string
 	if ptr.Val(in.IncludeNestedStacks) {
-		nested.changeSet = newChangeSetID(c, *in.ChangeSetName)
+		withNested = newChangeSetID(c, *in.ChangeSetName)
 	}
 
 	// The AWS CLI's deploy always sends a list of tags, and an empty one does not mean to remove them.
 	return s.propose(c, stack, input{
 		body: in.TemplateBody, url: in.TemplateURL, role: in.RoleARN, parameters: in.Parameters, tags: in.RequestTags(), setsTags: len(in.Tags) > 0,
 		capabilities: in.Capabilities, topics: in.NotificationARNs, types: in.ResourceTypes, usePrevious: ptr.Val(in.UsePreviousTemplate),
-		nesting: nested, adopts: ptr.Val(in.ImportExistingResources),
+		changeSet: withNested, adopts: ptr.Val(in.ImportExistingResources),
 	})
 }
 
@@ -87,7 +87,7 @@ func (s *Service) createChangeSet(c *action.Call, in *api.CreateChangeSetInput) 
 		return nil, err
 	}
 	set := &model.ChangeSet{
-		ID: cmp.Or(p.in.nesting.changeSet, newChangeSetID(c, *in.ChangeSetName)), Owned: c.Owner(), Stack: stack.ID, Name: *in.ChangeSetName,
+		ID: cmp.Or(p.in.changeSet, newChangeSetID(c, *in.ChangeSetName)), Owned: c.Owner(), Stack: stack.ID, Name: *in.ChangeSetName,
 		Description: ptr.Val(in.Description), Created: c.Now(), Version: p.version.ID, Role: p.stack.Role,
 		Changes:   encode(value.Of(storedChanges{p.changes, p.in.nesting.changes})),
 		OnFailure: ptr.Val(in.OnStackFailure), Adopt: ptr.Val(in.ImportExistingResources), IncludeNested: ptr.Val(in.IncludeNestedStacks),
@@ -95,7 +95,7 @@ func (s *Service) createChangeSet(c *action.Call, in *api.CreateChangeSetInput) 
 	if p.unchanged {
 		set.Failure = noChanges
 	}
-	if err := cmp.Or(makeRoom(c, stack, set.Name), store.ChangeSets.Put(c.Tx, set), dropVersions(c.Tx, stack)); err != nil {
+	if err := cmp.Or(makeRoom(c, stack, set.Name), store.ChangeSets.Put(c.Tx, set), s.dropVersions(c.Tx, stack)); err != nil {
 		return nil, err
 	}
 
@@ -167,7 +167,7 @@ func (s *Service) executeChangeSet(c *action.Call, in *api.ExecuteChangeSetInput
 	})
 }
 
-func deleteChangeSet(c *action.Call, in *api.DeleteChangeSetInput) (*api.DeleteChangeSetOutput, error) {
+func (s *Service) deleteChangeSet(c *action.Call, in *api.DeleteChangeSetInput) (*api.DeleteChangeSetOutput, error) {
 	set, stack, err := findChangeSet(c, ptr.Val(in.StackName), *in.ChangeSetName)
 	switch {
 	case apierr.Is(err, "ChangeSetNotFound"):
@@ -177,7 +177,7 @@ func deleteChangeSet(c *action.Call, in *api.DeleteChangeSetInput) (*api.DeleteC
 	case executionOf(set, stack) == "EXECUTE_IN_PROGRESS":
 		return nil, apierr.New("InvalidChangeSetStatus", "ChangeSet [%s] cannot be deleted while it is being executed", set.ID)
 	}
-	return &api.DeleteChangeSetOutput{}, cmp.Or(store.ChangeSets.Delete(c.Tx, set.ID), dropVersions(c.Tx, stack))
+	return &api.DeleteChangeSetOutput{}, cmp.Or(store.ChangeSets.Delete(c.Tx, set.ID), s.dropVersions(c.Tx, stack))
 }
 
 func describeChangeSet(c *action.Call, in *api.DescribeChangeSetInput) (*api.DescribeChangeSetOutput, error) {

@@ -14,6 +14,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/aws/ids"
+	"github.com/micacloud/mica/internal/base/bounded"
 	"github.com/micacloud/mica/internal/base/ptr"
 )
 
@@ -50,7 +51,16 @@ func (s *Service) observe(c *action.Call, name string, only []string) (*observat
 		return nil, err
 	}
 
-	o, secrets := &observation{stack: stack}, s.secretsOf(c, stack)
+	var secrets template.Secrets
+	err = withBudget(c, func(c *action.Call) (err error) {
+		secrets, err = s.secretsOf(c, stack, bounded.BudgetOf(c))
+		return err
+	})
+	if err != nil {
+		return nil, err
+	}
+
+	o := &observation{stack: stack}
 	for _, row := range resourcesIn(c, stack) {
 		p := s.Providers[row.Type]
 		if row.Current() && !uncreated(row) && p != nil && p.Readable() && (len(only) == 0 || slices.Contains(only, row.Logical)) {

@@ -14,6 +14,7 @@ import (
 	"github.com/micacloud/mica/controlplane/services/kit/provider/value"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/base/bounded"
 )
 
 const jobStep = "run"
@@ -25,8 +26,9 @@ type jobData struct{ Stack string }
 const (
 	portion     = 50
 	portionTime = 20 * time.Millisecond
-	// lookTime limits the work outside of the transaction in the same way.
-	lookTime = 2 * time.Second
+	// lookTime and lookMemory limit the work outside of the transaction in the same way.
+	lookTime   = 2 * time.Second
+	lookMemory = 4 << 20
 )
 
 // outlook is what look has found out for work.
@@ -36,6 +38,8 @@ type outlook struct {
 	plan    *template.Plan
 	planErr error
 	masked  template.Secrets
+	// budget is for the whole turn: the plan, the evaluators and the nested stacks' requests.
+	budget *bounded.Budget
 	// loaded has copies of the resources. It saves reading them again if the table still has that edition.
 	loaded  []*model.StackResource
 	edition store.Edition
@@ -69,16 +73,29 @@ func (s *Service) look(ctx context.Context, d *jobData, at job.Place) (any, erro
 		return nil, job.Wait("the account is suspended")
 	}
 
-	o := &outlook{phase: stack.Phase, masked: s.secretsOf(at.View, stack), due: map[string]map[string]provider.Fetched{}}
-	o.version = stack.Version
+	budget := bounded.BudgetOf(ctx)
+	ctx = budget.Within(ctx)
+
+	masked, err := s.secretsOf(at.View, stack, budget)
+	if err != nil {
+		return nil, job.Wait("%s", reasonOf(err))
+	}
+
+	o := &outlook{phase: stack.Phase, version: stack.Version, masked: masked, budget: budget, due: map[string]map[string]provider.Fetched{}}
 	if stack.Status == model.StackReverting {
 		o.version = stack.Previous
 	}
-	if o.plan, o.planErr = s.planOf(at.View, stack, o.version); errors.Is(o.planErr, errSealed) {
+	o.plan, o.planErr = s.planOf(at.View, stack, o.version, budget)
+	if errors.Is(o.planErr, errSealed) {
 		return nil, job.Wait("%s", errSealed.Message)
 	}
 
-	began := time.Now()
+	// Each nested stack that is due keeps its proposal, so the later ones wait for the next turn.
+	began, held := time.Now(), budget.Held()
+	hasRoom := func() bool {
+		return len(o.due) == 0 || len(o.due) < portion && time.Since(began) < lookTime && budget.Held()-held < lookMemory
+	}
+
 	o.loaded, o.edition = resourcesIn(at.View, stack), store.StackResources.Edition(at.View)
 	for _, row := range o.loaded {
 		switch {
@@ -87,9 +104,13 @@ func (s *Service) look(ctx context.Context, d *jobData, at job.Place) (any, erro
 			return nil, job.Wait("%s", errSealed.Message)
 		case s.Providers[row.Type] == nil:
 			return nil, job.Wait("this server does not know the type %s; upgrade it", row.Type)
-		case row.Status.Busy() && len(o.due) < portion && (len(o.due) == 0 || time.Since(began) < lookTime):
+		case row.Status.Busy() && hasRoom():
 			s.rehearse(ctx, at.View, stack, row, o)
 		}
+	}
+
+	if budget.Starved() {
+		return nil, job.Wait("%v", bounded.ErrNoMemory)
 	}
 	return o, nil
 }
@@ -129,9 +150,13 @@ func (s *Service) work(d *jobData, run *job.Run) error {
 		return job.Wait("")
 	}
 
-	p := &pass{editor: s.edit(run.Tx, new(*stack)), outlook: o, ctx: run.Context}
+	p := &pass{editor: s.edit(run.Tx, new(*stack)), outlook: o, ctx: o.budget.Within(run.Context)}
 	p.secrets = o.masked
 	p.advance()
+	if o.budget.Starved() { // waiting discards the transaction, in which resources have failed for that reason
+		return job.Wait("%v", bounded.ErrNoMemory)
+	}
+
 	if run.Again = p.stack.Status.Busy() && !held(p.stack); run.Again && !p.changed {
 		return job.Wait("%s", o.waiting)
 	}

@@ -103,7 +103,11 @@ func checkPolicy(stack *model.Stack, act string, row *model.StackResource) error
 
 // readPolicy returns the checked stack policy of a request, or "".
 func (s *Service) readPolicy(c *action.Call, member string, body, address *string) (string, error) {
-	text, err := s.readText(c, member, body, address)
+	var text string
+	err := withBudget(c, func(c *action.Call) (err error) {
+		text, err = s.readText(c, member, body, address)
+		return err
+	})
 	if text = strings.TrimPrefix(text, "\ufeff"); err != nil || text == "" {
 		return "", err
 	}

@@ -14,6 +14,7 @@ import (
 	"github.com/micacloud/mica/controlplane/services/kit/provider/value"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/base/bounded"
 	"github.com/micacloud/mica/internal/base/ptr"
 )
 
@@ -30,15 +31,14 @@ type previewer struct {
 	changedArguments []string
 }
 
-// preview sets a proposal's changes and imports.
-func (s *Service) preview(w *world, plan *template.Plan, to *proposal) error {
+// preview sets a proposal's changes and imports. secrets are those of the stack's present versions.
+func (s *Service) preview(w *world, plan *template.Plan, to *proposal, secrets template.Secrets) error {
 	old := versionOf(w.as, to.stack.Version)
 	p := &previewer{
-		Service: s, proposal: to, Evaluator: plan.Evaluator(w.forTemplate()),
+		Service: s, proposal: to, Evaluator: plan.Evaluator(w.forTemplate(), bounded.BudgetOf(w.as)),
 		rows: map[string]*model.StackResource{}, planned: map[string]*api.ResourceChange{}, childOutputs: map[string]string{},
 		changedArguments: value.Changed(decode[value.Map](old.Parameters), decode[value.Map](to.version.Parameters)),
 	}
-	secrets := s.secretsOf(w.as, to.stack)
 	maps.Copy(secrets, p.Secrets)
 	p.Secrets = secrets
 	p.connect(w)
@@ -53,12 +53,15 @@ func (s *Service) preview(w *world, plan *template.Plan, to *proposal) error {
 	size := 0
 	for _, r := range plan.Resources {
 		d, err := s.define(p.Evaluator, r, to.version.Tags)
-		if size += len(encode(d)); err == nil && size > maxDefinitions {
-			err = template.ErrorAt(r.Line, "the stack's resources are larger than %d MiB in total", maxDefinitions>>20)
+		if err != nil {
+			return err
 		}
-		if err == nil {
-			err = p.compare(w.as, r, d)
+		size += len(encode(d))
+		if size > maxDefinitions {
+			return template.ErrorAt(r.Line, "the stack's resources are larger than %d MiB in total", maxDefinitions>>20)
 		}
+
+		err = p.compare(w.as, r, d)
 		if err == nil && r.Type == stackType {
 			err = p.previewChild(w.as, r, d.Properties)
 		}

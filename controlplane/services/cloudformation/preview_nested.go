@@ -1,6 +1,7 @@
 package cloudformation
 
 import (
+	"errors"
 	"fmt"
 	"strings"
 
@@ -11,21 +12,22 @@ import (
 	"github.com/micacloud/mica/controlplane/services/kit/provider"
 	"github.com/micacloud/mica/controlplane/services/kit/provider/value"
 	"github.com/micacloud/mica/internal/aws/apierr"
+	"github.com/micacloud/mica/internal/base/bounded"
 	"github.com/micacloud/mica/internal/base/ptr"
 )
 
-// One request looks at nested templates of at most this size in total. Each counts as at least nestedMinimum.
+// These limit the time that one request takes for nested templates. It looks at templates of at most nestedBudget in total, and
+// each counts as at least nestedMinimum. What a template's functions produce is faster than parsing, and counts as a fraction.
 const (
-	nestedBudget  = 8 << 20
-	nestedMinimum = 64 << 10
+	nestedBudget     = 8 << 20
+	nestedMinimum    = 64 << 10
+	producedFraction = 8
 )
 
 // nesting is what the previews of a stack and its nested stacks share.
 type nesting struct {
-	spent int
-	// changeSet is the ARN of the change set that includes nested stacks, if there is one.
-	changeSet string
-	changes   map[string]nestedChanges
+	spent   int
+	changes map[string]nestedChanges
 }
 
 // nestedChanges is the change set of a nested stack. It is stored within its root's, and cannot be executed by itself.
@@ -42,15 +44,22 @@ type storedChanges struct {
 
 // previewChild checks the template of a nested stack. For a change set, it also finds the nested stack's changes.
 func (p *previewer) previewChild(as *action.Call, r *template.Resource, properties value.Map) error {
+	budget := bounded.BudgetOf(as)
 	n, address := p.in.nesting, properties.Text("TemplateURL")
-	if !template.IsKnown(address) || n.spent > nestedBudget {
+	if !template.IsKnown(address) || n.spent+budget.Produced()/producedFraction > nestedBudget || p.in.depth+1 >= maxNesting {
 		return nil // the operation checks it
 	}
+
+	mark := budget.Held()
 	_, body, err := p.readTemplate(as, nil, &address)
-	if n.spent += max(len(body), nestedMinimum); apierr.Is(err, "ValidationError") {
+	budget.ReturnTo(mark)
+	n.spent += max(len(body), nestedMinimum)
+	switch {
+	case errors.Is(err, template.ErrOverBudget):
+		return nil // the operation has a new budget
+	case apierr.Is(err, "ValidationError"):
 		return invalid("In the nested stack %s: %s", r.Name, p.Secrets.Mask(reasonOf(err)))
-	}
-	if err != nil || n.changeSet == "" {
+	case err != nil || p.in.changeSet == "":
 		return err
 	}
 
@@ -59,14 +68,15 @@ func (p *previewer) previewChild(as *action.Call, r *template.Resource, properti
 		child = newStack(as, "nested")
 	}
 	in := input{
-		body: &body, capabilities: p.version.Capabilities, inherited: p.Secrets, nesting: n, setsTags: true, tentative: true,
+		body: &body, capabilities: p.version.Capabilities, inherited: p.Secrets, setsTags: true, tentative: true,
+		changeSet: p.in.changeSet, nesting: n, depth: p.in.depth + 1,
 		parameters: decode[[]*api.Parameter](encode(childParameters(properties))),
 		tags:       decode[[]wire.Tag](encode(provider.TagList(provider.TagsIn(properties["Tags"])))),
 	}
 
-	// The child can depend on values that do not exist yet. Its changes then stay unknown.
+	// The child can depend on values that do not exist yet, or need more than the rest of the budget. Its changes then stay unknown.
 	if proposed, err := p.propose(asParent(as, p.stack), child, in); err == nil {
-		id := fmt.Sprint(n.changeSet, nestedSeparator, len(n.changes))
+		id := fmt.Sprint(p.in.changeSet, nestedSeparator, len(n.changes))
 		n.changes[id], p.planned[r.Name].ChangeSetId = nestedChanges{child.ID, child.Name, proposed.changes}, &id
 		for _, o := range proposed.outputs {
 			if child.Status != "" { // a new stack's name is not known yet

@@ -18,6 +18,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/aws/apierr"
 	"github.com/micacloud/mica/internal/aws/ids"
+	"github.com/micacloud/mica/internal/base/bounded"
 	"github.com/micacloud/mica/internal/base/lazy"
 	"github.com/micacloud/mica/internal/base/ptr"
 )
@@ -33,7 +34,11 @@ type input struct {
 
 	// inherited are the secrets of a parent stack.
 	inherited template.Secrets
-	nesting   *nesting
+	// changeSet is the ARN of the change set that includes nested stacks, if there is one.
+	changeSet string
+	// nesting is nil in the input of a request. depth is the number of previews above this one.
+	nesting *nesting
+	depth   int
 	// tentative says that parameters can be unknown, because it is the preview of a nested stack.
 	tentative bool
 }
@@ -68,7 +73,23 @@ func newStack(c *action.Call, name string) *model.Stack {
 }
 
 // propose checks a template and its input, and compares them with a stack.
-func (s *Service) propose(c *action.Call, stack *model.Stack, in input) (*proposal, error) {
+func (s *Service) propose(c *action.Call, stack *model.Stack, in input) (p *proposal, err error) {
+	err = withBudget(c, func(c *action.Call) error {
+		budget := bounded.BudgetOf(c)
+		mark := budget.Held()
+		p, err = s.buildProposal(c, stack, in)
+		budget.ReturnTo(mark)
+		if err != nil {
+			return err
+		}
+
+		// The plan is garbage now, but the proposal stays until its transaction.
+		return template.Spend(budget, len(p.body)+bounded.Footprint([]any{p.changes, p.outputs, p.version}))
+	})
+	return p, err
+}
+
+func (s *Service) buildProposal(c *action.Call, stack *model.Stack, in input) (*proposal, error) {
 	if !c.Knows(schema.Stacks) {
 		return nil, store.ErrUpgrading
 	}
@@ -76,6 +97,18 @@ func (s *Service) propose(c *action.Call, stack *model.Stack, in input) (*propos
 		return nil, err
 	}
 	as, err := s.actFor(c.Context, c.Tx, stack)
+	if err != nil {
+		return nil, err
+	}
+
+	budget := bounded.BudgetOf(c)
+	if parent := parentOf(c); parent != nil && in.inherited == nil {
+		in.inherited, err = s.secretsOf(c, parent, budget)
+		if err != nil {
+			return nil, err
+		}
+	}
+	oldSecrets, err := s.secretsOf(c, stack, budget)
 	if err != nil {
 		return nil, err
 	}
@@ -95,10 +128,7 @@ func (s *Service) propose(c *action.Call, stack *model.Stack, in input) (*propos
 		return nil, err
 	}
 
-	if parent := parentOf(c); parent != nil && in.inherited == nil {
-		in.inherited = s.secretsOf(c, parent)
-	}
-	in.nesting = cmp.Or(in.nesting, &nesting{})
+	in.nesting = cmp.Or(in.nesting, &nesting{changes: map[string]nestedChanges{}})
 
 	w := s.world(as)
 	p := &proposal{stack: stack, in: in, body: body, version: &model.StackVersion{
@@ -111,14 +141,14 @@ func (s *Service) propose(c *action.Call, stack *model.Stack, in input) (*propos
 	}
 	p.version.Parameters = encode(arguments)
 
-	plan, err := bind(t, stack, p.version)
+	plan, err := bind(t, stack, p.version, budget)
 	if err != nil {
 		return nil, err
 	}
 	if err := s.checkPlan(w, plan, in); err != nil {
 		return nil, err
 	}
-	return p, s.preview(w, plan, p)
+	return p, s.preview(w, plan, p, oldSecrets)
 }
 
 // setOptions sets a version's tags, topics and capabilities.
@@ -210,7 +240,10 @@ func givenArguments(t *template.Template, given []*api.Parameter, old map[string
 
 // checkPlan checks the rules, the resources' types and the capabilities.
 func (s *Service) checkPlan(w *world, plan *template.Plan, in input) error {
-	rules := plan.Evaluator(template.World{Describe: w.describe})
+	budget := bounded.BudgetOf(w.as)
+	defer budget.ReturnTo(budget.Held())
+
+	rules := plan.Evaluator(template.World{Describe: w.describe}, budget)
 	if rules.CheckRules(); rules.Err() != nil {
 		return rules.Err()
 	}

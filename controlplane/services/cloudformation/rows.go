@@ -6,7 +6,6 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
-	"maps"
 	"net/http"
 	"slices"
 	"strings"
@@ -118,43 +117,8 @@ func bodyOf(r store.Reader, v *model.StackVersion) (string, error) {
 	return t.Body, nil
 }
 
-// planOf returns the plan of a stored version. It parses the template, so it must not be called in a transaction.
-func (s *Service) planOf(r store.Reader, stack *model.Stack, version string) (*template.Plan, error) {
-	v := versionOf(r, version)
-	body, err := bodyOf(r, v)
-	if err != nil {
-		return nil, err
-	}
-	return s.plans.Get(func() (*template.Plan, error) {
-		t, err := template.Parse(body)
-		if err != nil {
-			return nil, err
-		}
-		return bind(t, stack, v)
-	}, v.ID)
-}
-
-func bind(t *template.Template, stack *model.Stack, v *model.StackVersion) (*template.Plan, error) {
-	return t.Bind(argumentsOf(v), value.Map{
-		"AWS::AccountId": stack.Account, "AWS::Region": stack.Region, "AWS::Partition": "aws", "AWS::URLSuffix": "amazonaws.com",
-		"AWS::StackId": stack.ID, "AWS::StackName": stack.Name,
-		"AWS::NotificationARNs": value.Each(v.Topics, func(topic string) any { return topic }),
-	})
-}
-
-// secretsOf returns what must be masked in texts about a stack's resources, which can be of either version.
-func (s *Service) secretsOf(r store.Reader, stack *model.Stack) template.Secrets {
-	all := template.Secrets{}
-	for _, version := range []string{stack.Version, stack.Previous} {
-		if plan, err := s.planOf(r, stack, version); err == nil {
-			maps.Copy(all, plan.Evaluator(template.World{}).Secrets)
-		}
-	}
-	return all
-}
-
 // dropVersions deletes the versions and templates that neither a stack nor its change sets use.
-func dropVersions(tx *store.Tx, stack *model.Stack) (err error) {
+func (s *Service) dropVersions(tx *store.Tx, stack *model.Stack) (err error) {
 	used := []string{stack.Version, stack.Previous}
 	for set := range store.ChangeSetsByStack.All(tx, stack.ID) {
 		used = append(used, set.Version)
@@ -163,6 +127,7 @@ func dropVersions(tx *store.Tx, stack *model.Stack) (err error) {
 		if slices.Contains(used, v.ID) {
 			continue
 		}
+		s.plans.Forget(v.ID)
 		if err = errors.Join(err, store.StackVersions.Delete(tx, v.ID)); !store.StackVersionsByTemplate.Has(tx, v.Template) {
 			err = errors.Join(err, store.StackTemplates.Delete(tx, v.Template))
 		}

@@ -24,6 +24,9 @@ const (
 	stackType = "AWS::CloudFormation::Stack"
 )
 
+// cachedPlans limits the bytes of the plans that a server keeps between the turns of operations.
+const cachedPlans = 32 << 20
+
 var quotaStacks = quota.Quota{Name: "stacks", Default: 200, AWS: "cloudformation/L-0485CB21", Title: "Stack count"}
 
 // Service is CloudFormation.
@@ -41,7 +44,7 @@ type Service struct {
 func New(providers []*provider.Provider, quotas map[string]int) *Service {
 	s := &Service{
 		Providers: map[string]*provider.Provider{}, limits: &quota.Limits{All: []quota.Quota{quotaStacks}, Cloud: quotas},
-		plans: bounded.Memo[*template.Plan]{Size: 16},
+		plans: bounded.Memo[*template.Plan]{Bytes: cachedPlans},
 	}
 	for _, p := range append(s.ownProviders(), providers...) {
 		s.Providers[p.Type] = p
@@ -102,7 +105,7 @@ func (s *Service) register(r *kit.Registry) {
 
 	wire.HandlePrepared(r, writes("CreateChangeSet"), s.proposeChangeSet, s.createChangeSet)
 	wire.Handle(r, writes("ExecuteChangeSet"), s.executeChangeSet)
-	wire.Handle(r, writes("DeleteChangeSet"), deleteChangeSet)
+	wire.Handle(r, writes("DeleteChangeSet"), s.deleteChangeSet)
 	wire.Handle(r, reads("DescribeChangeSet"), describeChangeSet)
 	wire.Handle(r, reads("ListChangeSets"), listChangeSets)
 

@@ -1,6 +1,7 @@
 package cloudformation
 
 import (
+	"errors"
 	"io"
 	"net/http"
 	"net/url"
@@ -15,6 +16,7 @@ import (
 	"github.com/micacloud/mica/controlplane/services/s3/delivery"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/internal/aws/apierr"
+	"github.com/micacloud/mica/internal/base/bounded"
 	"github.com/micacloud/mica/internal/base/ptr"
 )
 
@@ -44,8 +46,27 @@ func (s *Service) readText(c *action.Call, member string, body, address *string)
 		return "", err
 	}
 	defer response.Body.Close()
-	text, err := io.ReadAll(io.LimitReader(response.Body, 2*template.MaxBytes)) // Parse refuses what is too long
-	return string(text), err
+	return readWithin(response.Body, bounded.BudgetOf(c))
+}
+
+// readWithin reads an object, and pays for its text. It stops soon after the size of the largest template, which Parse refuses.
+func readWithin(object io.Reader, budget *bounded.Budget) (string, error) {
+	const chunk = 32 << 10
+	var text strings.Builder
+	for text.Len() <= template.MaxBytes+chunk {
+		if err := template.Spend(budget, chunk); err != nil {
+			return "", err
+		}
+
+		_, err := io.CopyN(&text, object, chunk)
+		if errors.Is(err, io.EOF) {
+			break
+		}
+		if err != nil {
+			return "", err
+		}
+	}
+	return text.String(), nil
 }
 
 var bucketInHost = regexp.MustCompile(`^(.+)\.s3[.-]`)
@@ -70,7 +91,7 @@ func (s *Service) readTemplate(c *action.Call, body, address *string) (*template
 	if err != nil {
 		return nil, "", err
 	}
-	t, err := template.Parse(text)
+	t, err := template.Read(text, bounded.BudgetOf(c))
 	if err != nil {
 		return nil, "", err
 	}
@@ -107,7 +128,12 @@ func (s *Service) getSummary(c *action.Call, in *api.GetTemplateSummaryInput) (*
 		}
 		body = stored.TemplateBody
 	}
-	t, _, err := s.readTemplate(c, body, in.TemplateURL)
+
+	var t *template.Template
+	err := withBudget(c, func(c *action.Call) (err error) {
+		t, _, err = s.readTemplate(c, body, in.TemplateURL)
+		return err
+	})
 	if err != nil {
 		return nil, err
 	}

@@ -40,13 +40,7 @@ type editor struct {
 // edit returns an editor that owns the given copy of a stack.
 func (s *Service) edit(tx *store.Tx, stack *model.Stack) *editor {
 	v := versionOf(tx, stack.Version)
-	e := &editor{Service: s, tx: tx, stack: stack, topics: v.Topics}
-	for _, a := range argumentsOf(v) {
-		if a.Secret {
-			e.secrets.Add(a.Value, a.Resolved)
-		}
-	}
-	return e
+	return &editor{Service: s, tx: tx, stack: stack, topics: v.Topics, secrets: secretArguments(v)}
 }
 
 func (e *editor) wrote(err error) { e.changed, e.err = true, cmp.Or(e.err, err) }
@@ -173,7 +167,7 @@ func (e *editor) enter(status model.StackStatus, reason string) {
 		e.wrote(errors.Join(trimEvents(e.tx, stack, keptEventsOfDeleted), forgetDeleted(e.tx, stack.Owned)))
 	}
 
-	e.wrote(dropVersions(e.tx, stack))
+	e.wrote(e.dropVersions(e.tx, stack))
 	if parent := store.Stacks.Get(e.tx, stack.Parent); parent != nil {
 		e.wrote(job.Wake(e.tx, parent.Operation.Job))
 	}

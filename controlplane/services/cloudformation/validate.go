@@ -115,7 +115,17 @@ func (s *Service) define(e *template.Evaluator, r *template.Resource, tags model
 		Properties: e.Part(r, "Properties"), Metadata: e.Part(r, "Metadata"),
 		CreationPolicy: e.Part(r, "CreationPolicy"), UpdatePolicy: e.Part(r, "UpdatePolicy"),
 	}
-	err := cmp.Or(e.Err(), r.Check("Properties", d.Properties, &p.Schema().Shape),
+	if err := e.Err(); err != nil {
+		return d, err
+	}
+
+	// This comes before anything copies the values, because the budget does not pay for those copies.
+	tooLarge := template.ErrorAt(r.Line, "the resource %s is larger than %d KiB", r.Name, maxDefinition>>10)
+	if template.SizeOf([]any{d.Properties, d.Metadata, d.CreationPolicy, d.UpdatePolicy}) > 4*maxDefinition {
+		return d, tooLarge
+	}
+
+	err := cmp.Or(r.Check("Properties", d.Properties, &p.Schema().Shape),
 		r.Check("CreationPolicy", d.CreationPolicy, creationPolicy), r.Check("UpdatePolicy", d.UpdatePolicy, updatePolicy))
 	if err != nil {
 		return d, err
@@ -138,7 +148,7 @@ func (s *Service) define(e *template.Evaluator, r *template.Resource, tags model
 	case p.Snapshot == nil && (r.OnDelete == template.Snapshot || r.OnReplace == template.Snapshot):
 		return d, template.ErrorAt(r.Line, "%s has no snapshots, so the policy of %s cannot be Snapshot", r.Type, r.Name)
 	case len(encode(d)) > maxDefinition:
-		return d, template.ErrorAt(r.Line, "the resource %s is larger than %d KiB", r.Name, maxDefinition>>10)
+		return d, tooLarge
 	}
 	return d, nil
 }

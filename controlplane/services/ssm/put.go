@@ -190,7 +190,7 @@ func matches(pattern, value string) error {
 // maxPatternSize has room for a pattern that counts each character of the longest value.
 const maxPatternSize = 10_000
 
-var recentMatches = bounded.Memo[bool]{Size: 1024}
+var recentMatches = bounded.Memo[bool]{Bytes: 1 << 20}
 
 // forget removes the oldest version when there would be too many.
 func forget(c *action.Call, p *model.Parameter) error {

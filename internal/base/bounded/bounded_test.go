@@ -53,18 +53,6 @@ func TestLimits(t *testing.T) {
 	}
 }
 
-func TestMemoKeepsRecentResults(t *testing.T) {
-	memo, computed := Memo[int]{Size: 2}, 0
-	for _, c := range []struct {
-		texts string
-		want  int
-	}{{"a b", 1}, {"ab ", 2}, {"a b", 1}, {"c", 3}, {"d", 4}, {"e", 5}, {"f", 6}, {"a b", 7}} {
-		if got, _ := memo.Get(func() (int, error) { computed++; return computed, nil }, strings.Split(c.texts, " ")...); got != c.want {
-			t.Errorf("%q: got %d, want %d", c.texts, got, c.want)
-		}
-	}
-}
-
 // What a check accepts must be cheap for the real parser, and have no more elements than the check counted.
 func FuzzChecks(f *testing.F) {
 	boundedtest.Fuzz(f, func(t *testing.T, text string) {

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/micacloud/mica/controlplane/services/kit/provider/value"
+	"github.com/micacloud/mica/internal/base/bounded"
 )
 
 // Plan is a template with the values of its parameters. It is not changed after Bind.
@@ -54,8 +55,9 @@ func newResource(name string, n *node) *Resource {
 // Has reports whether the template gives the resource a property.
 func (r *Resource) Has(property string) bool { return r.node.get("Properties").get(property) != nil }
 
-// Bind decides which resources a template has, and their order. pseudo has the values of names such as AWS::Region.
-func (t *Template) Bind(arguments map[string]Argument, pseudo value.Map) (*Plan, error) {
+// Bind decides which resources a template has, and their order. pseudo has the values of names such as AWS::Region. The
+// budget keeps paying for the expanded loops.
+func (t *Template) Bind(arguments map[string]Argument, pseudo value.Map, budget *bounded.Budget) (*Plan, error) {
 	p := &Plan{Template: t, ByName: map[string]*Resource{}, values: maps.Clone(pseudo), conditions: map[string]bool{}, sections: map[string]*node{}}
 	for _, parameter := range t.Parameters {
 		a := arguments[parameter.Name]
@@ -67,12 +69,15 @@ func (t *Template) Bind(arguments map[string]Argument, pseudo value.Map) (*Plan,
 		}
 	}
 
-	e := p.Evaluator(World{})
+	e := p.Evaluator(World{}, budget)
 	for _, name := range []string{"Conditions", "Resources", "Outputs"} {
 		if p.sections[name] = t.root.get(name); t.Transforms != nil {
 			p.sections[name] = e.expand(p.sections[name], nil)
 		}
 	}
+
+	// The plan does not keep the values that the rest of this function computes.
+	defer budget.ReturnTo(budget.Held())
 	for name, n := range p.sections["Conditions"].all() {
 		e.condition(n, name)
 	}

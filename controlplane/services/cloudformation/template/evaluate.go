@@ -9,6 +9,7 @@ import (
 	"github.com/micacloud/mica/controlplane/services/kit/provider/value"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/internal/aws/apierr"
+	"github.com/micacloud/mica/internal/base/bounded"
 	"github.com/micacloud/mica/internal/base/lazy"
 )
 
@@ -38,20 +39,18 @@ type Evaluator struct {
 	Secrets Secrets
 
 	err      error
-	budget   int
+	budget   *bounded.Budget
+	spent    int
 	deciding []string // the conditions that are being evaluated
 }
 
-// A few functions can turn a small template into gigabytes. An evaluator therefore pays for each value and each byte.
-const (
-	evaluationBudget = 32 << 20
-	valueCost        = 32
-)
-
-// Evaluator returns a new evaluator.
-func (p *Plan) Evaluator(w World) *Evaluator {
-	return &Evaluator{Plan: p, World: w, Secrets: maps.Clone(p.secrets), budget: evaluationBudget}
+// Evaluator returns a new evaluator, which pays for its results from a budget.
+func (p *Plan) Evaluator(w World, budget *bounded.Budget) *Evaluator {
+	return &Evaluator{Plan: p, World: w, Secrets: p.Secrets(), budget: budget}
 }
+
+// Secrets returns the values of the NoEcho parameters, and what Bind has derived from them.
+func (p *Plan) Secrets() Secrets { return maps.Clone(p.secrets) }
 
 // Err returns the first error, without secrets.
 func (e *Evaluator) Err() error { return e.Secrets.MaskError(e.err) }
@@ -67,14 +66,6 @@ func (e *Evaluator) fail(at *node, format string, args ...any) any {
 		e.err = ErrorAt(at.line, format, args...)
 	}
 	return Unknown
-}
-
-// spend reports whether the evaluation can go on.
-func (e *Evaluator) spend(at *node, bytes int) bool {
-	if e.budget -= bytes; e.budget < 0 {
-		e.fail(at, "the template's functions produce more than %d MiB", evaluationBudget>>20)
-	}
-	return e.err == nil
 }
 
 // ask calls a function of the World.
@@ -186,7 +177,7 @@ func (e *Evaluator) eval(n *node) any {
 // result pays for a value, and resolves its references to plain SSM parameters.
 func (e *Evaluator) result(at *node, v any) any {
 	list, _ := v.([]any)
-	if !e.spend(at, len(value.Text(v))+valueCost*len(list)) {
+	if !e.spend(at, SizeOf(v)+valueCost*len(list)) {
 		return Unknown
 	}
 	text, ok := v.(string)

@@ -61,7 +61,7 @@ func (e *Evaluator) call(name string, n *node) any {
 		}
 		return e.ask(n, e.World.Export, export)
 	case "Fn::ToJsonString":
-		return value.JSON(e.eval(n))
+		return e.toJSON(n)
 	case "Fn::Length":
 		if items, known := e.list(n); known {
 			return json.Number(strconv.Itoa(len(items)))
@@ -69,6 +69,19 @@ func (e *Evaluator) call(name string, n *node) any {
 		return Unknown
 	}
 	return e.callInCondition(name, n, args)
+}
+
+func (e *Evaluator) toJSON(n *node) any {
+	v := e.eval(n)
+
+	// JSON needs up to six bytes for one character. The evaluator pays for the real size afterwards.
+	const escaped = 6
+	defer e.budget.ReturnTo(e.budget.Held())
+	e.check(Spend(e.budget, escaped*SizeOf(v)))
+	if e.err != nil {
+		return Unknown
+	}
+	return value.JSON(v)
 }
 
 func (e *Evaluator) ref(at *node, name string) any {
@@ -164,7 +177,9 @@ func (e *Evaluator) split(separator string, n *node) any {
 
 // derive makes some texts secret if their source is.
 func (e *Evaluator) derive(at *node, source string, results ...string) {
-	if e.spend(at, len(e.Secrets)*len(source)/16) && e.Secrets.In(source) {
+	const forms = 8 // Secrets.Add stores each text in several encodings
+	isSecret := e.spend(at, len(e.Secrets)*len(source)/16) && e.Secrets.In(source)
+	if isSecret && e.spend(at, forms*len(source)) {
 		e.Secrets.Add(results...)
 	}
 	if len(e.Secrets) > maxSecrets {

@@ -78,6 +78,9 @@ func (s Secrets) Mask(text string) string {
 
 // MaskError is Mask for an error of the API.
 func (s Secrets) MaskError(err error) error {
+	if errors.Is(err, ErrOverBudget) { // callers look for it, and it quotes nothing
+		return err
+	}
 	if e, ok := errors.AsType[*apierr.Error](err); ok {
 		return apierr.WithStatus(e.Status, e.Code, "%s", s.Mask(e.Message))
 	}

@@ -9,6 +9,7 @@ import (
 
 	"github.com/micacloud/mica/controlplane/services/kit/provider/value"
 	"github.com/micacloud/mica/internal/aws/apierr"
+	"github.com/micacloud/mica/internal/base/bounded"
 	"github.com/micacloud/mica/internal/test/require"
 )
 
@@ -43,7 +44,8 @@ func evaluate(body string) (*Plan, value.Map, error) {
 	if err := t.CheckArguments(arguments); err != nil {
 		return nil, nil, err
 	}
-	plan, err := t.Bind(arguments, value.Map{"AWS::Region": "north-1"})
+	budget := new(bounded.Budget)
+	plan, err := t.Bind(arguments, value.Map{"AWS::Region": "north-1"}, budget)
 	if err != nil {
 		return nil, nil, err
 	}
@@ -53,7 +55,7 @@ func evaluate(body string) (*Plan, value.Map, error) {
 		Export:    func(name string) (any, error) { return "export " + name, nil },
 		Parameter: func(name string) (any, error) { return "ssm " + name, nil },
 		Zones:     func(string) (any, error) { return []any{"north-1a"}, nil },
-	})
+	}, budget)
 	all := value.Map{}
 	for _, r := range plan.Resources {
 		all[r.Name] = e.Part(r, "Properties")
@@ -190,7 +192,7 @@ func TestConstraints(t *testing.T) {
 func TestSecretsAreMaskedInEveryForm(t *testing.T) {
 	plan, all, err := evaluate(preamble + `[!Select [1, !Split [":", !Ref Password]], {"Fn::Base64": !Sub "a ${Password}"}]`)
 	require.NoError(t, err)
-	secrets := plan.Evaluator(World{}).Secrets
+	secrets := plan.Secrets()
 	secrets.Add("a \"long\" secret that is cut off", "ab")
 	for text, want := range map[string]string{
 		all.Text("It.P"):                 `["****","****"]`,
@@ -223,7 +225,7 @@ func TestTheNumberOfSecretsIsLimited(t *testing.T) {
 	for i := range maxSecrets + 1 {
 		items = append(items, strconv.Itoa(i))
 	}
-	_, err = parsed.Bind(map[string]Argument{"P": {Value: strings.Join(items, ","), Secret: true}}, value.Map{})
+	_, err = parsed.Bind(map[string]Argument{"P": {Value: strings.Join(items, ","), Secret: true}}, value.Map{}, new(bounded.Budget))
 	if !strings.Contains(fmt.Sprint(err), tooManySecrets) {
 		t.Errorf("got %v", err)
 	}

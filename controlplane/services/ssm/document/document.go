@@ -80,7 +80,7 @@ func Parse(kind, format, content string) (*Document, error) {
 const bom = "\ufeff"
 
 // parsed keeps recent documents, because transactions use them.
-var parsed = bounded.Memo[*Document]{Size: 32}
+var parsed = bounded.Memo[*Document]{Bytes: 16 << 20}
 
 func parse(kind, format, content string) (*Document, error) {
 	text, err := Convert(strings.TrimPrefix(content, bom), format, "JSON")

@@ -14,7 +14,7 @@ const (
 )
 
 // matched has the steps that recent matches took.
-var matched = bounded.Memo[int]{Size: 4096}
+var matched = bounded.Memo[int]{Bytes: 2 << 20}
 
 // matchAll returns an error unless a pattern is empty, or matches the whole of each value.
 func matchAll(pattern string, values []string, budget *int) error {
