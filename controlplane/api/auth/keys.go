@@ -1,6 +1,9 @@
 package auth
 
-import "sync"
+import (
+	"strings"
+	"sync"
+)
 
 // keyCache keeps derived signing keys: deriving one is most of the work of a check, and it
 // is good for a day. A made-up key's are kept like any other, so that time tells nothing.
@@ -17,7 +20,14 @@ type cachedKey struct {
 // cachedKeys bounds the cache, which begins again then.
 const cachedKeys = 4096
 
+// longestCachedScope is longer than any real scope. Anybody can send a scope, so the cache must not keep those of any length.
+const longestCachedScope = 128
+
 func (c *keyCache) get(secret string, s scope) []byte {
+	if len(s.date)+len(s.region)+len(s.service) > longestCachedScope {
+		return s.key(secret)
+	}
+
 	k := cachedKey{secret, s}
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -27,6 +37,9 @@ func (c *keyCache) get(secret string, s scope) []byte {
 			c.keys = map[cachedKey][]byte{}
 		}
 		key = s.key(secret)
+
+		// The parts of the scope are pieces of a header or a form, which they would keep in memory.
+		k.scope = scope{strings.Clone(s.date), strings.Clone(s.region), strings.Clone(s.service)}
 		c.keys[k] = key
 	}
 	return key

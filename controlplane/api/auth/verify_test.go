@@ -313,6 +313,12 @@ func TestKeyCacheIsBounded(t *testing.T) {
 	if len(c.keys) > cachedKeys {
 		t.Error(len(c.keys))
 	}
+
+	c = keyCache{}
+	c.get("s", scope{region: strings.Repeat("a", 1000)})
+	if len(c.keys) > 0 {
+		t.Error("the cache keeps a scope of 1,000 bytes")
+	}
 	if s := (scope{"1", "r", "ec2"}); !bytes.Equal(c.get("s", s), s.key("s")) {
 		t.Error("another key")
 	}

@@ -23,8 +23,10 @@ const (
 	// A network gets largeAnswers UDP answers of more than smallSize bytes each second. Further ones are truncated, so a real
 	// client repeats its question over TCP, and a forged source address attracts no more bytes than were sent.
 	largeAnswers, smallSize = 50, 256
-	// maxCached bounds the cached nodes, and the networks whose large answers are counted.
+	// maxCached bounds the networks whose large answers are counted.
 	maxCached = 1 << 16
+	// cachedBytes bounds the cached nodes.
+	cachedBytes = 16 << 20
 )
 
 // Server answers for public zones, and for the names of instances and load balancers. It is only authoritative: it refuses
@@ -41,6 +43,7 @@ type Server struct {
 	mu      sync.Mutex
 	edition store.Edition // of the record sets that nodes was read from
 	nodes   map[nodeKey]cachedNode
+	bytes   int // of all that was put into nodes
 	large   map[netip.Prefix]*rate.Limiter
 }
 
@@ -174,11 +177,25 @@ func (s *Server) node(v store.View, z *model.HostedZone, name string) node {
 	n := readNode(v, z, name)
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if s.nodes == nil || s.edition != edition || len(s.nodes) >= maxCached {
-		s.nodes, s.edition = map[nodeKey]cachedNode{}, edition
+	if s.nodes == nil || s.edition != edition || s.bytes >= cachedBytes {
+		s.nodes, s.edition, s.bytes = map[nodeKey]cachedNode{}, edition, 0
 	}
 	s.nodes[key] = cachedNode{n, v.Version()}
+	s.bytes += len(name) + n.size()
 	return n
+}
+
+// size estimates the bytes of a cached node. A zone's owner chooses them.
+func (n node) size() int {
+	const perNode, perSet, perValue = 160, 320, 32
+	size := perNode
+	for _, set := range n.sets {
+		size += perSet
+		for _, data := range set.Data {
+			size += perValue + len(data)
+		}
+	}
+	return size
 }
 
 // allowLarge counts a large answer to the client's network.

@@ -9,6 +9,7 @@ import (
 	"github.com/micacloud/mica/controlplane/monitor/eventbus/pattern"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/base/bounded"
 )
 
 // Accounts take turns at matching. A turn ends after turnTime or a batch of events. An account whose turn took longer than
@@ -17,12 +18,13 @@ const (
 	turnTime    = 20 * time.Millisecond
 	pauseFactor = 10
 
-	// keptPatterns limits the compiled patterns in memory.
-	keptPatterns = 2000
+	// keptPatterns limits the bytes of the compiled patterns in memory.
+	keptPatterns = 16 << 20
 )
 
 type matcher struct {
 	patterns map[string]*pattern.Pattern // by their text
+	bytes    int                         // of the patterns
 	paused   map[string]time.Time        // until when, by account
 }
 
@@ -162,13 +164,14 @@ func (b *Bus) pattern(text string) *pattern.Pattern {
 	if p, ok := b.matcher.patterns[text]; ok {
 		return p
 	}
-	if len(b.matcher.patterns) >= keptPatterns || b.matcher.patterns == nil {
-		b.matcher.patterns = map[string]*pattern.Pattern{}
+	if b.matcher.bytes >= keptPatterns || b.matcher.patterns == nil {
+		b.matcher.patterns, b.matcher.bytes = map[string]*pattern.Pattern{}, 0
 	}
 	p, err := pattern.Compile(text)
 	if err != nil {
 		b.Log.Error("cannot parse the stored event pattern of a rule", "pattern", text, "err", err)
 	}
 	b.matcher.patterns[text] = p
+	b.matcher.bytes += len(text) + bounded.Footprint(p)
 	return p
 }

@@ -25,6 +25,7 @@ type Access struct {
 	mu   sync.Mutex
 	made editions
 	all  map[wanted]*policy.Policies
+	size int // of all, in bytes
 
 	levels levelCache
 }
@@ -38,8 +39,18 @@ type editions struct {
 // wanted is the key of the policy cache. It includes the texts of a session's policies.
 type wanted struct{ identity, session, action string }
 
-// cachedPolicies bounds what is kept, which begins again then.
-const cachedPolicies = 10000
+// cachedPolicies limits the bytes of each cache of policies, which then begins again.
+const cachedPolicies = 8 << 20
+
+// entrySize estimates the bytes of an entry in a cache of policies. The statements themselves belong to the cache of documents.
+func entrySize(key wanted, policies ...[]policy.Attached) int {
+	const perEntry, perPolicy, perStatement = 384, 96, 16
+	size := perEntry + len(key.identity) + len(key.session) + 2*len(key.action)
+	for _, p := range slices.Concat(policies...) {
+		size += perPolicy + len(p.Name) + perStatement*len(p.Statements)
+	}
+	return size
+}
 
 // Authorize implements the server's Authorizer.
 func (a *Access) Authorize(c *action.Call, want wire.Access) error {
@@ -295,8 +306,8 @@ func (a *Access) policies(c *action.Call, who *caller, name string) (*policy.Pol
 		key.session = fmt.Sprintf("%t %q", who.session.Federated != "", who.session.Policies)
 	}
 	a.mu.Lock()
-	if a.made != now || len(a.all) >= cachedPolicies {
-		a.made, a.all = now, map[wanted]*policy.Policies{}
+	if a.made != now || a.size >= cachedPolicies {
+		a.made, a.all, a.size = now, map[wanted]*policy.Policies{}, 0
 	}
 	p := a.all[key]
 	a.mu.Unlock()
@@ -311,6 +322,7 @@ func (a *Access) policies(c *action.Call, who *caller, name string) (*policy.Pol
 	a.mu.Lock()
 	if a.made == now {
 		a.all[key] = p
+		a.size += entrySize(key, p.Identity, p.Session)
 	}
 	a.mu.Unlock()
 	return p, nil

@@ -9,6 +9,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/services/iam/policy"
+	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/org"
 	"github.com/micacloud/mica/controlplane/state/store"
@@ -71,6 +72,7 @@ type levelCache struct {
 	mu   sync.Mutex
 	made levelEditions
 	all  map[wanted]policy.Levels
+	size int // of all, in bytes
 }
 
 type levelEditions struct {
@@ -89,8 +91,8 @@ func (l *levelCache) of(c *action.Call, name string) (policy.Levels, error) {
 
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	if l.all == nil || l.made != now || len(l.all) >= cachedPolicies {
-		l.made, l.all = now, map[wanted]policy.Levels{}
+	if l.all == nil || l.made != now || l.size >= cachedPolicies {
+		l.made, l.all, l.size = now, map[wanted]policy.Levels{}, 0
 	}
 	if levels, ok := l.all[key]; ok {
 		return levels, nil
@@ -100,8 +102,11 @@ func (l *levelCache) of(c *action.Call, name string) (policy.Levels, error) {
 	if err != nil {
 		return nil, err
 	}
-	l.all[key] = levels.For(name)
-	return l.all[key], nil
+	levels = levels.For(name)
+
+	l.all[key] = levels
+	l.size += entrySize(key, kit.Map(levels, func(level policy.Level) []policy.Attached { return level.Policies })...)
+	return levels, nil
 }
 
 // orgKeys returns the keys that place an account in the organization. prefix is "aws:Principal" or "aws:Resource".
