@@ -11,10 +11,9 @@ import (
 	"strings"
 	"unicode"
 
-	"go.yaml.in/yaml/v3"
 	"golang.org/x/crypto/bcrypt"
 
-	"github.com/micacloud/mica/internal/base/bounded"
+	"github.com/micacloud/mica/internal/base/userdoc"
 )
 
 // passwordConfig makes cloud-init set the password of the image's default user. cloud-init recognizes a hash by its
@@ -75,14 +74,15 @@ func withPassword(own, password string) (string, error) {
 
 // checkPasswordApplies refuses a cloud-config with which cloud-init would not set the console password.
 func checkPasswordApplies(own string) error {
-	var (
-		root   yaml.Node
-		config map[string]any
-	)
-	if !strings.HasPrefix(strings.ToLower(strings.TrimSpace(own)), "#cloud-config") ||
-		yaml.Unmarshal([]byte(own), &root) != nil || bounded.CheckYAML(&root) != nil || root.Decode(&config) != nil {
+	if !strings.HasPrefix(strings.ToLower(strings.TrimSpace(own)), "#cloud-config") {
+		return nil
+	}
+	root, err := cloudConfig.Read(own)
+	if err != nil {
 		return nil // the user data check reports invalid YAML
 	}
+
+	config, _ := userdoc.Value(root).(map[string]any)
 	for _, key := range []string{"password", "chpasswd"} {
 		if _, found := config[key]; found {
 			return fmt.Errorf("the user data has the key %s, which would override the console password: remove one of them", key)

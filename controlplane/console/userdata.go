@@ -7,11 +7,11 @@ import (
 	"net/http"
 	"regexp"
 	"slices"
-	"strconv"
 	"strings"
 
-	"go.yaml.in/yaml/v3"
 	"mvdan.cc/sh/v3/syntax"
+
+	"github.com/micacloud/mica/internal/base/userdoc"
 )
 
 // Finding is something in user data that cloud-init would stumble over. It is advice: the launch is not refused for it.
@@ -33,8 +33,7 @@ func checkUserData(w http.ResponseWriter, r *http.Request) {
 }
 
 var (
-	shebang  = regexp.MustCompile(`^#!\s*(?:\S*/env\s+)?(?:\S*/)?(\S+)`)
-	yamlLine = regexp.MustCompile(`^yaml: line (\d+): (.*)`)
+	shebang = regexp.MustCompile(`^#!\s*(?:\S*/env\s+)?(?:\S*/)?(\S+)`)
 	// otherFormats begin what cloud-init reads too, and is not checked here.
 	otherFormats = regexp.MustCompile(`(?i)^(#include|#cloud-boothook|#part-handler|#cloud-config-|## *template: *jinja|content-type:|mime-version:)`)
 )
@@ -82,20 +81,23 @@ var cloudConfigKeys = strings.Fields(`apt bootcmd ca_certs chpasswd disable_root
 // cloudConfigLists are the keys whose value is a list.
 var cloudConfigLists = []string{"bootcmd", "mounts", "packages", "runcmd", "ssh_authorized_keys", "write_files"}
 
+// cloudConfig is the dialect of PyYAML, with which cloud-init reads.
+var cloudConfig = userdoc.Dialect{YAML11Booleans: true, LastKeyWins: true, Aliases: true}
+
 func inCloudConfig(text string) (out []Finding) {
-	var doc yaml.Node
-	if err := yaml.Unmarshal([]byte(text), &doc); err != nil {
-		if m := yamlLine.FindStringSubmatch(err.Error()); m != nil {
-			line, _ := strconv.Atoi(m[1])
-			return []Finding{{line, "Invalid YAML: " + m[2]}}
-		}
+	_, err := cloudConfig.Read(text)
+	if mistake, ok := errors.AsType[*userdoc.Error](err); ok {
+		return []Finding{{mistake.Line, "Invalid YAML: " + mistake.Cause}}
+	}
+
+	root, err := cloudConfig.ReadAsWritten(text)
+	if err != nil {
 		return []Finding{{1, err.Error()}}
 	}
-	if len(doc.Content) == 0 || doc.Content[0].Tag == "!!null" {
+	if root == nil {
 		return nil
 	}
-	root := doc.Content[0]
-	if root.Kind != yaml.MappingNode {
+	if root.Kind != userdoc.Mapping {
 		return []Finding{{root.Line, "cloud-config must be a mapping of keys to values, such as packages: [nginx]."}}
 	}
 	seen := map[string]bool{}
@@ -106,11 +108,11 @@ func inCloudConfig(text string) (out []Finding) {
 			out = append(out, Finding{key.Line, key.Value + " appears more than once. Only the last value is used."})
 		case meant != "":
 			out = append(out, Finding{key.Line, fmt.Sprintf("Unknown cloud-config key %s. Did you mean %s?", key.Value, meant)})
-		case slices.Contains(cloudConfigLists, key.Value) && (value.Kind == yaml.ScalarNode || value.Kind == yaml.MappingNode):
+		case slices.Contains(cloudConfigLists, key.Value) && (value.Kind == userdoc.Scalar || value.Kind == userdoc.Mapping):
 			out = append(out, Finding{key.Line, key.Value + " must be a list. Start each item with a dash."})
 		case key.Value == "runcmd" || key.Value == "bootcmd":
 			for _, command := range value.Content {
-				if command.Kind == yaml.MappingNode {
+				if command.Kind == userdoc.Mapping {
 					out = append(out, Finding{command.Line, "YAML treats a colon followed by a space as a mapping. Put this command in quotes."})
 				}
 			}

@@ -14,9 +14,9 @@ import (
 	"syscall"
 
 	"github.com/spf13/pflag"
-	"go.yaml.in/yaml/v3"
 
 	"github.com/micacloud/mica/internal/base/atomicfile"
+	"github.com/micacloud/mica/internal/base/userdoc"
 )
 
 // SettingsFile is a configuration file that is being changed. Lines that hold no changed setting stay as they are.
@@ -51,16 +51,16 @@ func (f *SettingsFile) With(values map[string]any) (*SettingsFile, error) {
 
 // set replaces a setting's lines. It puts a new setting below its commented-out example, or else at the end.
 func (f *SettingsFile) set(name string, value any) error {
-	var document yaml.Node
-	if err := yaml.Unmarshal([]byte(strings.ToValidUTF8(strings.Join(f.lines, "\n"), "?")), &document); err != nil {
+	root, err := settingsDialect.ReadAsWritten(strings.ToValidUTF8(strings.Join(f.lines, "\n"), "?"))
+	if err != nil {
 		return err
 	}
-	var entries []*yaml.Node
-	if len(document.Content) > 0 {
-		if document.Content[0].Style&yaml.FlowStyle != 0 {
+	var entries []*userdoc.Node
+	if root != nil {
+		if userdoc.IsFlow(root) {
 			return errors.New("cannot edit settings that are inside { }; write one `name: value` on each line")
 		}
-		entries = document.Content[0].Content
+		entries = root.Content
 	}
 	line := name + ": " + yamlValue(value)
 	if len(entries) > 0 {

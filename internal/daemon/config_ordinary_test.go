@@ -34,7 +34,7 @@ func TestQuotedNumbersInTypesFile(t *testing.T) {
 		t.Errorf("got %+v", it)
 	}
 	writeSettings(t, file, "types: [{name: x1.big, vcpus: 4, memory_mib: 4GiB}]")
-	if _, err := instanceTypes(file); err == nil || !strings.Contains(err.Error(), "memory_mib must be a number without a unit") {
+	if _, err := instanceTypes(file); err == nil || !strings.Contains(err.Error(), `line 1: "memory_mib" must be a number without a unit`) {
 		t.Errorf("got %v", err)
 	}
 }

@@ -190,7 +190,7 @@ func TestSettingsFileErrors(t *testing.T) {
 		"zones: [aa]":                   {`line 2: zones: zone "aa"`},
 		"zones:\n\t- a":                 {"line 3: zones: ", "not tabs"},
 		"zones: [a,\n  b]\nmtu: 1":      {"line 4: mtu: ", "already defined at line 1"},
-		"quota: {a: 1, a: 2}":           {"line 2: quota: a is given twice"},
+		"quota: {a: 1, a: 2}":           {`line 2: quota: the key "a" is repeated`},
 		"quota: {vpcs-per-region: 1.5}": {`line 2: quota "vpcs-per-region=1.5"`},
 		"memory-overcommit: NaN":        {`line 2: memory-overcommit "NaN": must be from 0.1 to 10`},
 		"log-level: loud":               {`line 2: log-level "loud"`},

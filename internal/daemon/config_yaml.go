@@ -3,7 +3,6 @@ package daemon
 import (
 	"errors"
 	"fmt"
-	"io"
 	"maps"
 	"math"
 	"os"
@@ -14,9 +13,8 @@ import (
 	"unicode/utf8"
 
 	"github.com/spf13/pflag"
-	"go.yaml.in/yaml/v3"
-	"golang.org/x/text/encoding/unicode"
-	"golang.org/x/text/transform"
+
+	"github.com/micacloud/mica/internal/base/userdoc"
 )
 
 // readText reads a text file as editors save it: UTF-8 with or without a byte order mark, or UTF-16 with one.
@@ -25,10 +23,7 @@ func readText(path string) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	if b, _, err = transform.Bytes(unicode.BOMOverride(transform.Nop), b); err != nil {
-		return "", fmt.Errorf("%s: %w", path, err)
-	}
-	return string(b), nil
+	return userdoc.Text(b), nil
 }
 
 // readLayer reads settings from a YAML or JSON file. The flag decides the type of a value, not YAML: 000000000001
@@ -43,7 +38,7 @@ func readLayer(path string, unknown func(name string) error) (layer, error) {
 	text = strings.NewReplacer("\r\n", "\n", "\r", "\n").Replace(text)
 	nodes, err := parseSettings(text)
 	if err != nil {
-		return nil, fmt.Errorf("%s: %w", path, explainSyntax(text, err))
+		return nil, fmt.Errorf("%s: %w", path, withSetting(text, err))
 	}
 	out, all := layer{}, settingFlags()
 	var errs []error
@@ -53,7 +48,7 @@ func readLayer(path string, unknown func(name string) error) (layer, error) {
 		if f := all.Lookup(name); f == nil {
 			err = unknown(name)
 		} else {
-			err = setNode(f, &node)
+			err = setNode(f, node)
 			out[name] = setting{f.Value, origin}
 		}
 		if err != nil {
@@ -63,89 +58,50 @@ func readLayer(path string, unknown func(name string) error) (layer, error) {
 	return out, errors.Join(errs...)
 }
 
-var errNotMap = errors.New("expected `name: value`, with a space after the colon")
+// settingsDialect is that of mica.yaml.
+var settingsDialect = userdoc.Dialect{Local: true, Aliases: true}
 
 // parseSettings returns the values of a YAML map by their names.
-func parseSettings(text string) (map[string]yaml.Node, error) {
-	var out map[string]yaml.Node
-	for d := yaml.NewDecoder(strings.NewReader(text)); ; {
-		var document yaml.Node
-		if err := d.Decode(&document); errors.Is(err, io.EOF) {
-			return out, nil
-		} else if err != nil {
-			return nil, err
-		}
-		switch top := document.Content[0]; {
-		case isNull(top):
-		case out != nil:
-			return nil, errors.New("a second YAML document begins here; remove the --- above it")
-		case top.Kind != yaml.MappingNode:
-			return nil, errNotMap
-		default:
-			if err := top.Decode(&out); err != nil {
-				return nil, err
-			}
-		}
+func parseSettings(text string) (map[string]*userdoc.Node, error) {
+	root, err := settingsDialect.Read(text)
+	if err != nil || root == nil {
+		return nil, err
 	}
+	if root.Kind != userdoc.Mapping {
+		return nil, userdoc.ErrorAt(root, userdoc.NeedsColon)
+	}
+
+	out := map[string]*userdoc.Node{}
+	for entry := range slices.Chunk(root.Content, 2) {
+		out[entry[0].Value] = entry[1]
+	}
+	return out, nil
 }
 
-// maxExplainedLines bounds the search of explainSyntax, which takes quadratic time.
-const maxExplainedLines = 1000
+var topKey = regexp.MustCompile(`^["']?([a-z][a-z0-9-]*)["']?\s*[:=]`)
 
-var (
-	yamlPrefix = regexp.MustCompile(`^yaml: (unmarshal errors:\s+)?(line \d+: )?`)
-	topKey     = regexp.MustCompile(`^["']?([a-z][a-z0-9-]*)["']?\s*[:=]`)
-	// syntaxHints are for common mistakes in a line.
-	syntaxHints = []struct {
-		line *regexp.Regexp
-		hint string
-	}{
-		{regexp.MustCompile(`^ *\t`), "indent with spaces, not tabs"},
-		{regexp.MustCompile("^```"), "remove the lines with ```, which belong to Markdown"},
-		{regexp.MustCompile(`\x00`), "save the file as UTF-8"},
-		{regexp.MustCompile(`\x{a0}`), "replace the no-break space with an ordinary space"},
-		{regexp.MustCompile(`^[\w-]+(\s*=|:\S)`), errNotMap.Error()},
-		{regexp.MustCompile("(:\\s+|- |[\\[,]\\s*)([@%*`]|\\[[0-9a-fA-F:]*\\]:)"), "put the value in quotes"},
-	}
-)
-
-// explainSyntax adds the line, the setting and a hint to an error of parseSettings. The parser's own line is
-// often missing or that of the enclosing block, so the line is the one after the longest beginning that parses.
-// The line is not quoted, because it may contain a secret.
-func explainSyntax(text string, err error) error {
-	lines := strings.Split(text, "\n")
-	if len(lines) > maxExplainedLines {
+// withSetting adds to an error of parseSettings the name of the setting that the faulty line belongs to.
+func withSetting(text string, err error) error {
+	mistake, ok := errors.AsType[*userdoc.Error](err)
+	if !ok {
 		return err
 	}
-	bad := len(lines) - 1
-	for ; bad > 0; bad-- {
-		if _, err := parseSettings(strings.Join(lines[:bad], "\n")); err == nil {
-			break
-		}
-	}
-	cause := yamlPrefix.ReplaceAllString(err.Error(), "")
-	for _, h := range syntaxHints {
-		if h.line.MatchString(lines[bad]) && h.hint != cause {
-			cause += "; " + h.hint
-			break
-		}
-	}
-	for _, line := range slices.Backward(lines[:bad+1]) {
+
+	lines := strings.Split(text, "\n")
+	for _, line := range slices.Backward(lines[:min(mistake.Line, len(lines))]) {
 		if m := topKey.FindStringSubmatch(line); m != nil {
-			cause = m[1] + ": " + cause
-			break
+			return fmt.Errorf("line %d: %s: %s", mistake.Line, m[1], mistake.Cause)
 		}
 		if line != "" && !strings.ContainsAny(line[:1], " \t#-") {
 			break // this line does not continue the setting above it
 		}
 	}
-	return fmt.Errorf("line %d: %s", bad+1, cause)
+	return err
 }
 
 // setNode sets a flag to a YAML value.
-func setNode(f *pflag.Flag, node *yaml.Node) error {
-	node = followAlias(node)
-	if list, ok := f.Value.(pflag.SliceValue); ok && node.Kind != yaml.ScalarNode {
+func setNode(f *pflag.Flag, node *userdoc.Node) error {
+	if list, ok := f.Value.(pflag.SliceValue); ok && node.Kind != userdoc.Scalar {
 		items, err := listItems(f, node)
 		if err != nil {
 			return fmt.Errorf("%s: %w", f.Name, err)
@@ -158,15 +114,11 @@ func setNode(f *pflag.Flag, node *yaml.Node) error {
 	}
 	switch f.Value.Type() {
 	case "bool":
-		switch strings.ToLower(text) {
-		case "yes", "y", "on":
-			text = "true"
-		case "no", "n", "off":
-			text = "false"
+		if on, ok := userdoc.ParseBool(text); ok {
+			text = strconv.FormatBool(on)
 		}
 	case "int": // programs that write YAML or JSON may write 4 as 4.0
-		var n float64
-		if node.ShortTag() == "!!float" && node.Decode(&n) == nil && n == math.Trunc(n) {
+		if n, ok := userdoc.Number(node); ok && node.Tag == "!!float" && n == math.Trunc(n) {
 			text = strconv.FormatFloat(n, 'f', 0, 64)
 		}
 	}
@@ -174,33 +126,31 @@ func setNode(f *pflag.Flag, node *yaml.Node) error {
 }
 
 // scalarText returns a single value as it was written, or "" for null.
-func scalarText(node *yaml.Node) (text string, err error) {
-	if node = followAlias(node); node.Kind != yaml.ScalarNode {
+func scalarText(node *userdoc.Node) (text string, err error) {
+	if node.Kind != userdoc.Scalar {
 		return "", errors.New("must be a single value, not a list or a map; put the value in quotes if it has brackets or colons")
 	}
-	if err := node.Decode(&text); err != nil {
-		return "", err
-	}
+	text = userdoc.String(node)
 	if strings.ContainsRune(text, utf8.RuneError) {
 		return "", errors.New("the value is not valid UTF-8; save the file as UTF-8")
 	}
-	if node.Style == 0 && (strings.HasPrefix(text, "“") || strings.HasPrefix(text, "‘")) {
+	if userdoc.IsPlain(node) && (strings.HasPrefix(text, "“") || strings.HasPrefix(text, "‘")) {
 		return "", errors.New("the value is in typographic quotes; use straight quotes")
 	}
-	if node.Style&(yaml.LiteralStyle|yaml.FoldedStyle) != 0 {
+	if userdoc.IsBlock(node) {
 		text = strings.TrimRight(text, "\n")
 	}
 	return text, nil
 }
 
 // listItems returns the items of a sequence or a map. An item is not split at commas.
-func listItems(f *pflag.Flag, node *yaml.Node) (items []string, err error) {
-	if node.Kind == yaml.MappingNode {
+func listItems(f *pflag.Flag, node *userdoc.Node) (items []string, err error) {
+	if node.Kind == userdoc.Mapping {
 		return mapItems(f, node)
 	}
 	for _, item := range node.Content {
 		more := make([]string, 1)
-		if item = followAlias(item); item.Kind == yaml.MappingNode {
+		if item.Kind == userdoc.Mapping {
 			more, err = mapItems(f, item)
 		} else {
 			more[0], err = scalarText(item)
@@ -222,22 +172,17 @@ func acceptMap(flags *pflag.FlagSet, name, separator string) {
 }
 
 // mapItems returns NAME=VALUE for each entry of a map in the order of the file, and NAME for an entry without a value.
-func mapItems(f *pflag.Flag, node *yaml.Node) (items []string, err error) {
+func mapItems(f *pflag.Flag, node *userdoc.Node) (items []string, err error) {
 	separator, ok := f.Annotations[mapAnnotation]
 	if !ok {
 		return nil, errors.New("must be a list, not a map")
 	}
-	seen := map[string]bool{}
 	for entry := range slices.Chunk(node.Content, 2) {
 		name, err := scalarText(entry[0])
 		if err != nil {
 			return nil, err
 		}
-		if seen[name] {
-			return nil, fmt.Errorf("%s is given twice", name)
-		}
-		seen[name] = true
-		value, err := mapValue(followAlias(entry[1]), separator[0])
+		value, err := mapValue(entry[1], separator[0])
 		if err != nil {
 			return nil, fmt.Errorf("%s: %w", name, err)
 		}
@@ -249,12 +194,12 @@ func mapItems(f *pflag.Flag, node *yaml.Node) (items []string, err error) {
 	return items, nil
 }
 
-func mapValue(node *yaml.Node, separator string) (string, error) {
+func mapValue(node *userdoc.Node, separator string) (string, error) {
 	if separator == "" {
 		return scalarText(node)
 	}
-	nodes := []*yaml.Node{node}
-	if node.Kind == yaml.SequenceNode {
+	nodes := []*userdoc.Node{node}
+	if node.Kind == userdoc.Sequence {
 		nodes = node.Content
 	}
 	var parts []string
@@ -269,13 +214,3 @@ func mapValue(node *yaml.Node, separator string) (string, error) {
 	}
 	return strings.Join(parts, separator), nil
 }
-
-// followAlias returns the anchor of an alias, and any other node unchanged.
-func followAlias(node *yaml.Node) *yaml.Node {
-	if node.Kind == yaml.AliasNode {
-		return node.Alias
-	}
-	return node
-}
-
-func isNull(node *yaml.Node) bool { return node.ShortTag() == "!!null" }

@@ -2,14 +2,11 @@ package daemon
 
 import (
 	"context"
-	"encoding/json"
 	"errors"
-	"fmt"
 	"log/slog"
 	"net"
 	"net/http"
 	"path/filepath"
-	"reflect"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -326,9 +323,5 @@ func instanceTypes(path string) (*ec2.TypeTable, error) {
 	if path == "" {
 		return types, nil
 	}
-	err := types.AddFile(path)
-	if e, ok := errors.AsType[*json.UnmarshalTypeError](err); ok && e.Value == "string" && (e.Type.Kind() == reflect.Int || e.Type.Kind() == reflect.Float64) {
-		err = fmt.Errorf("instance types: %s: %s must be a number without a unit", path, e.Field)
-	}
-	return types, err
+	return types, types.AddFile(path)
 }

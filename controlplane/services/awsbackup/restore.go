@@ -75,7 +75,7 @@ func (r *restore) merge(metadata map[string]string) (err error) {
 			delete(r.settings, key)
 		case text[0] == '{' || text[0] == '[':
 			if r.settings[key], err = value.Parse(text); err != nil {
-				return invalid("The metadata '%s' is not valid JSON.", apierr.Clip(name))
+				return invalid("The metadata '%s' is not valid JSON: %v.", apierr.Clip(name), err)
 			}
 		}
 	}

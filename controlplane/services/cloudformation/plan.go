@@ -43,7 +43,7 @@ func (s *Service) planOf(r store.Reader, stack *model.Stack, version string, bud
 		return plan, nil
 	}
 
-	t, err := template.Read(body, budget)
+	t, err := template.Read(body, readingOf(v), budget)
 	if err != nil {
 		return nil, err
 	}

@@ -16,8 +16,8 @@ import (
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/aws/apierr"
-	"github.com/micacloud/mica/internal/base/bounded"
 	"github.com/micacloud/mica/internal/base/ptr"
+	"github.com/micacloud/mica/internal/base/userdoc"
 )
 
 // The actions of a stack policy.
@@ -116,7 +116,7 @@ func (s *Service) readPolicy(c *action.Call, member string, body, address *strin
 	}
 
 	var p stackPolicy
-	if err = bounded.UnmarshalJSON(text, &p); err == nil && len(p.Statement) == 0 {
+	if err = userdoc.UnmarshalJSON(text, &p); err == nil && len(p.Statement) == 0 {
 		err = errors.New("it has no Statement")
 	}
 	for _, statement := range p.Statement {

@@ -51,7 +51,7 @@ func (p *previewer) previewChild(as *action.Call, r *template.Resource, properti
 	}
 
 	mark := budget.Held()
-	_, body, err := p.readTemplate(as, nil, &address)
+	_, body, err := p.readTemplate(as, nil, &address, p.childVersion(as, r))
 	budget.ReturnTo(mark)
 	n.spent += max(len(body), nestedMinimum)
 	switch {

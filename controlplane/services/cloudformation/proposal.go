@@ -2,8 +2,6 @@ package cloudformation
 
 import (
 	"cmp"
-	"crypto/sha256"
-	"fmt"
 	"slices"
 	"strings"
 
@@ -123,7 +121,8 @@ func (s *Service) buildProposal(c *action.Call, stack *model.Stack, in input) (*
 			return nil, err
 		}
 	}
-	t, body, err := s.readTemplate(c, in.body, in.url)
+	like := precedent(c, stack)
+	t, body, err := s.readTemplate(c, in.body, in.url, like)
 	if err != nil {
 		return nil, err
 	}
@@ -133,7 +132,7 @@ func (s *Service) buildProposal(c *action.Call, stack *model.Stack, in input) (*
 	w := s.world(as)
 	p := &proposal{stack: stack, in: in, body: body, version: &model.StackVersion{
 		ID: keyIn(stack, ids.UUID()), Owned: stack.Owned, Stack: stack.ID, Description: t.Description,
-		Template: store.Key(stack.Account, fmt.Sprintf("%x", sha256.Sum256([]byte(body)))),
+		Template: templateKey(stack.Account, body), YAML11: like.YAML11,
 	}}
 	arguments, err := w.arguments(t, in, argumentsOf(old))
 	if err := cmp.Or(err, s.setOptions(as, p.version, old, in)); err != nil {

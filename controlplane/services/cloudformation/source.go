@@ -82,8 +82,8 @@ func (s *Service) objectAt(c *action.Call, u *url.URL) (bucket *objects.Bucket, 
 	return s.env.Bucket(c, name), key
 }
 
-// readTemplate returns the template of a request, and its text.
-func (s *Service) readTemplate(c *action.Call, body, address *string) (*template.Template, string, error) {
+// readTemplate returns the template of a request, and its text. It reads the text as it read that of an earlier version.
+func (s *Service) readTemplate(c *action.Call, body, address *string, like *model.StackVersion) (*template.Template, string, error) {
 	if body == nil && address == nil {
 		return nil, "", invalid("Specify TemplateBody or TemplateURL.")
 	}
@@ -91,7 +91,10 @@ func (s *Service) readTemplate(c *action.Call, body, address *string) (*template
 	if err != nil {
 		return nil, "", err
 	}
-	t, err := template.Read(text, bounded.BudgetOf(c))
+
+	how := readingOf(like)
+	how.Stored = like.Template == templateKey(c.Account, text)
+	t, err := template.Read(text, how, bounded.BudgetOf(c))
 	if err != nil {
 		return nil, "", err
 	}
@@ -120,8 +123,14 @@ func getTemplate(c *action.Call, in *api.GetTemplateInput) (*api.GetTemplateOutp
 }
 
 func (s *Service) getSummary(c *action.Call, in *api.GetTemplateSummaryInput) (*api.GetTemplateSummaryOutput, error) {
-	body := in.TemplateBody
+	body, like := in.TemplateBody, precedent(c, &model.Stack{})
 	if in.StackName != nil {
+		stack, err := findStack(c, *in.StackName)
+		if err != nil {
+			return nil, err
+		}
+		like = precedent(c, stack)
+
 		stored, err := getTemplate(c, &api.GetTemplateInput{StackName: in.StackName})
 		if err != nil {
 			return nil, err
@@ -131,7 +140,7 @@ func (s *Service) getSummary(c *action.Call, in *api.GetTemplateSummaryInput) (*
 
 	var t *template.Template
 	err := withBudget(c, func(c *action.Call) (err error) {
-		t, _, err = s.readTemplate(c, body, in.TemplateURL)
+		t, _, err = s.readTemplate(c, body, in.TemplateURL, like)
 		return err
 	})
 	if err != nil {

@@ -213,7 +213,7 @@ var (
 		"AutoScalingScheduledAction": objectOf(members{"IgnoreUnmodifiedGroupSizeProperties": aBoolean}),
 		"AutoScalingRollingUpdate": objectOf(members{
 			"MaxBatchSize": aNumber, "MinInstancesInService": aNumber, "MinSuccessfulInstancesPercent": aNumber,
-			"PauseTime": aString, "WaitOnResourceSignals": aBoolean,
+			"MinActiveInstancesPercent": aNumber, "PauseTime": aString, "WaitOnResourceSignals": aBoolean,
 			"SuspendProcesses": {Kind: spec.List, Item: aString},
 		}),
 	})

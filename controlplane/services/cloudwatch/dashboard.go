@@ -18,6 +18,7 @@ import (
 	"github.com/micacloud/mica/internal/base/bounded"
 	"github.com/micacloud/mica/internal/base/lazy"
 	"github.com/micacloud/mica/internal/base/ptr"
+	"github.com/micacloud/mica/internal/base/userdoc"
 )
 
 // The limits on dashboards.
@@ -55,6 +56,8 @@ func putDashboard(c *action.Call, in *cloudwatch.PutDashboardInput) (*cloudwatch
 		return nil, refused("A dashboard name must consist of up to 255 letters, digits, hyphens and underscores.")
 	case len(row.Body) > maxBody:
 		return nil, refused("The dashboard body is %d bytes long. The maximum is %d.", len(row.Body), maxBody)
+	case userdoc.CheckJSON(row.Body) != nil:
+		return nil, refused("The dashboard body is invalid: %v.", userdoc.CheckJSON(row.Body))
 	case !bytes.HasPrefix(bytes.TrimSpace([]byte(row.Body)), []byte("{")) || bounded.UnmarshalJSON(row.Body, &body) != nil:
 		return nil, refused("The dashboard body is invalid: it must be a JSON object with a list of widgets.")
 	case store.Dashboards.Get(c, row.ID) == nil && store.DashboardsByAccount.Count(c, c.Account) >= maxDashboards:

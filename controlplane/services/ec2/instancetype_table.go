@@ -2,7 +2,6 @@ package ec2
 
 import (
 	"cmp"
-	"encoding/json"
 	"fmt"
 	"math"
 	"os"
@@ -10,10 +9,9 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/knadh/koanf/parsers/yaml"
-
 	"github.com/micacloud/mica/controlplane/compute/lifecycle"
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/internal/base/userdoc"
 )
 
 // InstanceType is a size of instances. The json names are those of a types file.
@@ -182,21 +180,16 @@ func (t *TypeTable) AddFile(path string) error {
 	if err != nil {
 		return fmt.Errorf("instance types: %w", err)
 	}
-	tree, err := yaml.Parser().Unmarshal(raw) // JSON is YAML too
+	root, err := userdoc.Dialect{Local: true, Aliases: true}.Read(userdoc.Text(raw))
 	if err != nil {
 		return fmt.Errorf("instance types: %s: %w", path, err)
 	}
-	again, err := json.Marshal(unquoteNumbers("", tree))
-	if err != nil {
-		return fmt.Errorf("instance types: %s: %w", path, err)
-	}
+
 	var file struct {
 		Types  []InstanceType `json:"types"`
 		Custom customRules    `json:"custom_types"`
 	}
-	d := json.NewDecoder(strings.NewReader(string(again)))
-	d.DisallowUnknownFields()
-	if err := d.Decode(&file); err != nil {
+	if err := userdoc.Decode(root, &file); err != nil {
 		return fmt.Errorf("instance types: %s: %w", path, err)
 	}
 	if file.Custom.MaxMiBPerVCPU < 0 {
@@ -209,29 +202,6 @@ func (t *TypeTable) AddFile(path string) error {
 		}
 	}
 	return nil
-}
-
-// textFields are the fields of a types file that stay text even if they look like numbers.
-var textFields = []string{"name", "arch", "acceleration", "manufacturer", "network"}
-
-// unquoteNumbers replaces strings such as "4" with numbers, in a field's value and everything below it.
-func unquoteNumbers(field string, value any) any {
-	switch v := value.(type) {
-	case map[string]any:
-		for name, item := range v {
-			v[name] = unquoteNumbers(name, item)
-		}
-	case []any:
-		for i, item := range v {
-			v[i] = unquoteNumbers(field, item)
-		}
-	case string:
-		var number float64
-		if v != "null" && !slices.Contains(textFields, strings.ToLower(field)) && json.Unmarshal([]byte(v), &number) == nil {
-			return number
-		}
-	}
-	return value
 }
 
 // StandardTypes returns the types that every installation has. The figures are EC2's

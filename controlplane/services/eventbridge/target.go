@@ -2,7 +2,6 @@ package eventbridge
 
 import (
 	"cmp"
-	"encoding/json"
 	"slices"
 	"strings"
 	"time"
@@ -16,6 +15,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/aws/apierr"
 	"github.com/micacloud/mica/internal/base/ptr"
+	"github.com/micacloud/mica/internal/base/userdoc"
 )
 
 // What targets that say nothing get, as at AWS.
@@ -77,8 +77,9 @@ func (a *API) target(c *action.Call, in *events.Target) (*model.EventTarget, err
 func input(in *events.Target, out *model.EventTarget) error {
 	ways := 0
 	if out.Input != "" {
-		if ways++; !json.Valid([]byte(out.Input)) {
-			return invalid("JSON syntax error in input for target %s.", out.ID)
+		ways++
+		if err := userdoc.CheckJSON(out.Input); err != nil {
+			return invalid("JSON syntax error in input for target %s: %v.", out.ID, err)
 		}
 	}
 	if out.InputPath != "" {

@@ -49,7 +49,7 @@ func (s *service) createComponent(c *action.Call, in *api.CreateComponentRequest
 	if err != nil {
 		return nil, err
 	}
-	d, err := component.Parse(*in.Data)
+	d, err := component.ParseNew(*in.Data)
 	if err != nil {
 		return nil, invalid("The component's document is not valid: %.500s.", err)
 	}

@@ -17,6 +17,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/aws/apierr"
 	"github.com/micacloud/mica/internal/base/bounded"
+	"github.com/micacloud/mica/internal/base/userdoc"
 )
 
 // maxPolicy is AWS's limit on the size of a queue's policy.
@@ -108,6 +109,9 @@ func setRedrive(r store.Reader, q *model.Queue, value string) error {
 		return nil
 	}
 
+	if err := userdoc.CheckJSON(value); err != nil {
+		return badValue("RedrivePolicy", "In %v.", err)
+	}
 	p := redrivePolicy{Count: "10"}
 	if bounded.UnmarshalJSON(value, &p) != nil {
 		return badValue("RedrivePolicy", "It must be a JSON object with deadLetterTargetArn and maxReceiveCount.")
@@ -138,6 +142,9 @@ func checkRedriveAllow(value string) (string, error) {
 		return "", nil
 	}
 
+	if err := userdoc.CheckJSON(value); err != nil {
+		return "", badValue("RedriveAllowPolicy", "In %v.", err)
+	}
 	var p redriveAllowPolicy
 	err := bounded.UnmarshalJSON(value, &p)
 	if err != nil || !slices.Contains([]string{"allowAll", "denyAll", "byQueue"}, p.Permission) ||

@@ -127,6 +127,8 @@ type StackVersion struct {
 	Capabilities []string
 	Topics       []string
 	Imports      []string
+	// YAML11 says that the unquoted words yes, no, on and off are booleans. All versions of a stack agree in it.
+	YAML11 bool `since:"24"`
 }
 
 // StackResource is a physical resource of a stack. During a replacement, two rows have the same logical ID.

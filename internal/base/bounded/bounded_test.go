@@ -2,31 +2,13 @@ package bounded
 
 import (
 	"encoding/xml"
-	"fmt"
 	"strings"
 	"testing"
-
-	"go.yaml.in/yaml/v3"
 
 	"github.com/micacloud/mica/internal/base/bounded/boundedtest"
 )
 
-func checkYAML(text string) error {
-	var root yaml.Node
-	if err := yaml.Unmarshal([]byte(text), &root); err != nil {
-		return err
-	}
-	if err := CheckYAML(&root); err != nil {
-		return err
-	}
-	return root.Decode(new(any))
-}
-
 func TestLimits(t *testing.T) {
-	aliases := "a0: &a0 [x, x, x, x]\n"
-	for n := 1; n < 12; n++ {
-		aliases += fmt.Sprintf("a%d: &a%[1]d [*a%d, *a%[2]d, *a%[2]d, *a%[2]d]\n", n, n-1)
-	}
 	checkXML := func(text string) error { return CheckXML([]byte(text), 3) }
 	compile := func(text string) error { _, err := Regexp(text, new(500)); return err }
 	for _, c := range []struct {
@@ -40,9 +22,6 @@ func TestLimits(t *testing.T) {
 		{checkXML, `<a b="<c/><c/>"><!-- <d/><d/> --></a>`, ""},
 		{checkXML, `<a b="" c="" d=""/>`, "elements"},
 		{checkXML, `<!DOCTYPE a><a/>`, "declarations"},
-		{checkYAML, "a: &x [1]\nb: *x", ""},
-		{checkYAML, strings.Repeat("a: 1\n", 900), `line 2: the key "a" is repeated`},
-		{checkYAML, aliases, "values"},
 		{compile, `(?i)^[a-z0-9\pL]{1,63}$`, ""},
 		{compile, `(?i)` + strings.Repeat(`[A-\x{1E942}]`, 2), "too wide"},
 		{compile, `a{999}`, "repetitions"},
@@ -56,7 +35,7 @@ func TestLimits(t *testing.T) {
 // What a check accepts must be cheap for the real parser, and have no more elements than the check counted.
 func FuzzChecks(f *testing.F) {
 	boundedtest.Fuzz(f, func(t *testing.T, text string) {
-		_, _ = UnmarshalJSON(text, new(any)), checkYAML(text)
+		_ = UnmarshalJSON(text, new(any))
 		_, _ = Regexp(text, new(2000))
 
 		const most = 4

@@ -201,7 +201,7 @@ func decodeScalar(n *Node, into reflect.Value, name string) error {
 	number, ok := Number(n)
 	switch {
 	case !ok:
-		return ErrorAt(n, "%s must be a number", name)
+		return ErrorAt(n, "%s must be a number without a unit", name)
 	case into.CanFloat():
 		into.SetFloat(number)
 	case number != math.Trunc(number):

@@ -5,6 +5,8 @@ import (
 	"fmt"
 	"strings"
 	"testing"
+
+	"github.com/micacloud/mica/internal/base/bounded/boundedtest"
 )
 
 var (
@@ -121,9 +123,7 @@ func TestDecode(t *testing.T) {
 }
 
 func FuzzRead(f *testing.F) {
-	f.Add("a: &x {b: no}\nrates: {<<: *x}\n---\n")
-	f.Add("{\"name\": [1,\n]}")
-	f.Fuzz(func(t *testing.T, text string) {
+	boundedtest.Fuzz(f, func(t *testing.T, text string) {
 		for _, d := range []Dialect{template, onlyJSON, {Aliases: true, Stored: true}} {
 			root, err := d.Read(text)
 			if err != nil {
@@ -134,5 +134,5 @@ func FuzzRead(f *testing.F) {
 			}
 			_ = Decode(root, new(sample))
 		}
-	})
+	}, "a: &x {b: no}\nrates: {<<: *x}\n---\n", "{\"name\": [1,\n]}", strings.Repeat("a: 1\n", 6000)+"\"")
 }

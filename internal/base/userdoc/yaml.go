@@ -1,6 +1,7 @@
 package userdoc
 
 import (
+	"encoding/json"
 	"errors"
 	"fmt"
 	"io"
@@ -159,8 +160,31 @@ func (d Dialect) explainYAML(text string, err error) error {
 	return &Error{Line: line, Cause: cause}
 }
 
-// YAML formats plain values, such as those of encoding/json.
-func YAML(value any) (string, error) {
-	text, err := yaml.Marshal(value)
+// YAML formats a tree that Read has returned, with sorted keys and without comments.
+func YAML(root *Node) (string, error) {
+	asJSON, err := json.Marshal(Value(root))
+	if err != nil {
+		return "", err
+	}
+
+	// The encoder would put a json.Number in quotes.
+	var plain any
+	if err := json.Unmarshal(asJSON, &plain); err != nil {
+		return "", err
+	}
+	text, err := yaml.Marshal(plain)
 	return string(text), err
+}
+
+// KeepSpelling turns numbers such as 1.10 and 0755 into text, for formats in which they are versions and file modes.
+func KeepSpelling(n *Node) {
+	if n == nil {
+		return
+	}
+	if n.Tag == "!!float" || n.Tag == "!!int" && len(n.Value) > 1 && n.Value[0] == '0' {
+		n.Tag = "!!str"
+	}
+	for _, child := range n.Content {
+		KeepSpelling(child)
+	}
 }

@@ -18,6 +18,7 @@ import (
 	"github.com/micacloud/mica/internal/aws/apierr"
 	"github.com/micacloud/mica/internal/aws/arn"
 	"github.com/micacloud/mica/internal/base/ptr"
+	"github.com/micacloud/mica/internal/base/userdoc"
 	"github.com/micacloud/mica/internal/cli"
 	"github.com/micacloud/mica/internal/client"
 	"github.com/micacloud/mica/internal/crypto/pasted"
@@ -126,7 +127,13 @@ func (f *templateFlags) fromFile(c experimentClient) (*fis.CreateExperimentTempl
 		template
 		ExperimentTemplate *template
 	}
-	d := json.NewDecoder(strings.NewReader(pasted.Text(text)))
+	// The reader refuses repeated keys and further text, which the decoder would drop.
+	source := pasted.Text(text)
+	if _, err := (userdoc.Dialect{Syntax: userdoc.JSON}).Read(source); err != nil {
+		return nil, fmt.Errorf("%s is not a JSON object with a template: %w", f.file, err)
+	}
+
+	d := json.NewDecoder(strings.NewReader(source))
 	d.DisallowUnknownFields() // otherwise a part of the template could be dropped silently
 	if err := d.Decode(&content); err != nil {
 		return nil, fmt.Errorf("%s is not a JSON object with a template that Mica supports: %w", f.file, err)

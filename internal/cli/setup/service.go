@@ -10,9 +10,9 @@ import (
 	"strings"
 
 	"github.com/spf13/cobra"
-	"go.yaml.in/yaml/v3"
 
 	"github.com/micacloud/mica/internal/base/atomicfile"
+	"github.com/micacloud/mica/internal/base/userdoc"
 	"github.com/micacloud/mica/internal/cli"
 	"github.com/micacloud/mica/internal/crypto/join"
 	"github.com/micacloud/mica/internal/daemon"
@@ -227,9 +227,16 @@ func hasProfile(home string) bool {
 // settingsStartCloud reports whether the service's settings are for a new cloud in dataDir, and not for joining a
 // cluster.
 func settingsStartCloud(settings []byte, dataDir string) bool {
+	root, err := userdoc.Dialect{Local: true, Aliases: true}.Read(userdoc.Text(settings))
+	if err != nil {
+		return false
+	}
 	var s map[string]any
-	return yaml.Unmarshal(settings, &s) == nil && s["join"] == nil && s["token"] == nil &&
-		(s["data-dir"] == nil || s["data-dir"] == dataDir)
+	if err := userdoc.Decode(root, &s); err != nil {
+		return false
+	}
+
+	return s["join"] == nil && s["token"] == nil && (s["data-dir"] == nil || s["data-dir"] == dataDir)
 }
 
 // isUnusedService reports whether the output of systemctl show describes the unit as the package installs it.

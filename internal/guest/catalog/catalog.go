@@ -8,7 +8,6 @@ import (
 	_ "embed"
 	"errors"
 	"fmt"
-	"io"
 	"io/fs"
 	"net/url"
 	"os"
@@ -17,9 +16,8 @@ import (
 	"slices"
 	"strings"
 
-	"go.yaml.in/yaml/v3"
-
 	"github.com/micacloud/mica/internal/base/lazy"
+	"github.com/micacloud/mica/internal/base/userdoc"
 	"github.com/micacloud/mica/internal/guest/requirements"
 	"github.com/micacloud/mica/internal/net/download"
 )
@@ -29,15 +27,15 @@ var own []byte
 
 // Image is an entry; images.yaml says what its fields mean.
 type Image struct {
-	Name      string            `yaml:"name" json:"name"`
-	Title     string            `yaml:"title" json:"title"`
-	User      string            `yaml:"user" json:"user"`
-	URL       string            `yaml:"url" json:"url"`
-	Checksums string            `yaml:"checksums" json:"checksums"`
-	Arch      map[string]string `yaml:"arch" json:"arch"` // the site's words for Mica's: x86_64, arm64
-	Note      string            `yaml:"note" json:"note"`
+	Name      string            `json:"name"`
+	Title     string            `json:"title"`
+	User      string            `json:"user"`
+	URL       string            `json:"url"`
+	Checksums string            `json:"checksums"`
+	Arch      map[string]string `json:"arch"` // the site's words for Mica's: x86_64, arm64
+	Note      string            `json:"note"`
 	// Requirements are in the text form of package requirements.
-	Requirements string `yaml:"requirements" json:"requirements"`
+	Requirements string `json:"requirements"`
 }
 
 // A Catalog lists images.
@@ -45,8 +43,8 @@ type Catalog []Image
 
 // file is what a catalogue's file has.
 type file struct {
-	Replace bool    `yaml:"replace"` // nothing but what is here
-	Images  []Image `yaml:"images"`
+	Replace bool    `json:"replace"` // nothing but what is here
+	Images  []Image `json:"images"`
 }
 
 // Load returns Mica's own catalogue with what files add to it. An entry of a later file wins
@@ -81,12 +79,16 @@ func Open(file string) (Catalog, error) {
 }
 
 func (c Catalog) add(name string, b []byte) (Catalog, error) {
-	var f file
-	d := yaml.NewDecoder(bytes.NewReader(b))
-	d.KnownFields(true)
-	if err := d.Decode(&f); errors.Is(err, io.EOF) {
+	root, err := userdoc.Dialect{Local: true, Aliases: true}.Read(userdoc.Text(b))
+	if err != nil {
+		return nil, fmt.Errorf("%s: %w", name, err)
+	}
+	if root == nil {
 		return nil, fmt.Errorf("%s is empty: list images under `images:`, or remove the file to use only the built-in catalogue", name)
-	} else if err != nil {
+	}
+
+	var f file
+	if err := userdoc.Decode(root, &f); err != nil {
 		return nil, fmt.Errorf("%s: %w", name, err)
 	}
 	for _, i := range f.Images {

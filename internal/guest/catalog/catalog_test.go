@@ -142,7 +142,7 @@ func TestOwnFiles(t *testing.T) {
 		t.Errorf("a missing system: %v", err)
 	}
 	for want, text := range map[string]string{
-		"field urls not found": "images:\n- {name: a, urls: b}\n",
+		`line 2: Mica does not support the field "urls"`: "images:\n- {name: a, urls: b}\n",
 		"SYSTEM/RELEASE":       "images:\n- {name: 'A B', url: 'https://a.example/b', checksums: c}\n",
 		"https or http":        "images:\n- {name: a, url: 'file:///etc/passwd', checksums: c}\n",
 		"checksums":            "images:\n- {name: a, url: 'https://a.example/b'}\n",

@@ -7,12 +7,12 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
-	"io"
 	"net/netip"
 	"slices"
 	"strings"
 
 	"github.com/micacloud/mica/internal/base/bounded"
+	"github.com/micacloud/mica/internal/base/userdoc"
 )
 
 // Pattern is a compiled event pattern.
@@ -31,14 +31,15 @@ func Compile(text string) (*Pattern, error) {
 	if err := bounded.CheckJSON(text); err != nil {
 		return nil, fmt.Errorf("invalid JSON: %w", err)
 	}
+	if err := userdoc.CheckJSON(text); err != nil {
+		return nil, err
+	}
+
 	d := json.NewDecoder(strings.NewReader(text))
 	d.UseNumber()
 	var v any
 	if err := d.Decode(&v); err != nil {
 		return nil, fmt.Errorf("invalid JSON: %w", err)
-	}
-	if _, err := d.Token(); !errors.Is(err, io.EOF) {
-		return nil, errors.New("unexpected data after the end of the pattern")
 	}
 	m, ok := v.(map[string]any)
 	if !ok || len(m) == 0 {

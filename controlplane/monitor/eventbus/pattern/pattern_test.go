@@ -63,7 +63,7 @@ func TestMatch(t *testing.T) {
 
 func TestMistakesAreNamed(t *testing.T) {
 	for text, says := range map[string]string{
-		`{"source": "aws.ec2"}`: "source must be", `{}`: "at least one", `[]`: "an object", `{"a": []}`: "empty array", `{"a": {}}`: "empty object", `{`: "invalid JSON", `{"a": [1]} x`: "after the end",
+		`{"source": "aws.ec2"}`: "source must be", `{}`: "at least one", `[]`: "an object", `{"a": []}`: "empty array", `{"a": {}}`: "empty object", `{`: "invalid JSON", `{"a": [1]} x`: "more text follows",
 		`{"detail": {"a": [{"prefix": 5}]}}`: "detail.a: prefix", `{"a": [{"like": "x"}]}`: `unknown filter "like"`, `{"a": [{"numeric": ["~", 5]}]}`: "numeric operator must be", `{"a": [{"numeric": [">"]}]}`: "one or two",
 		`{"a": [{"cidr": "10"}]}`: "cidr", `{"a": [{"exists": 1}]}`: "exists", `{"a": [{"prefix": "a", "suffix": "b"}]}`: "exactly one key", `{"$or": [{"a": [1]}]}`: "at least two", `{"a": [{"wildcard": "**"}]}`: "consecutive *",
 		strings.Repeat(`{"a":`, 50) + `[1]` + strings.Repeat("}", 50): "deeper",

@@ -23,7 +23,7 @@ const (
 )
 
 // Read is Parse within a budget, which keeps paying for the result.
-func Read(body string, budget *bounded.Budget) (*Template, error) {
+func Read(body string, how Reading, budget *bounded.Budget) (*Template, error) {
 	cost := min(parseFactor*len(body), maxParseCost)
 	if mayHaveAliases(body) {
 		cost = maxParseCost
@@ -33,7 +33,7 @@ func Read(body string, budget *bounded.Budget) (*Template, error) {
 	if err := Spend(budget, cost); err != nil {
 		return nil, err
 	}
-	t, err := Parse(body)
+	t, err := Parse(body, how)
 	budget.ReturnTo(mark)
 	if err != nil {
 		return nil, err

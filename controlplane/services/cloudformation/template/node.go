@@ -1,19 +1,16 @@
 package template
 
 import (
-	"bytes"
 	"encoding/json"
 	"errors"
 	"fmt"
 	"iter"
+	"slices"
 	"strings"
-	"unicode/utf8"
-
-	"go.yaml.in/yaml/v3"
 
 	"github.com/micacloud/mica/controlplane/services/kit/provider/value"
 	"github.com/micacloud/mica/internal/aws/apierr"
-	"github.com/micacloud/mica/internal/base/bounded"
+	"github.com/micacloud/mica/internal/base/userdoc"
 )
 
 // node is a value of a template with its line. It is an object if members is not nil, and a list if items is not nil.
@@ -91,109 +88,42 @@ func ErrorAt(line int, format string, args ...any) error {
 	return apierr.New("ValidationError", "Template error in line %d: %s.", line, fmt.Sprintf(format, args...))
 }
 
+// malformed turns an error of the reader into the API's error.
 func malformed(err error) error {
-	if _, ok := errors.AsType[*apierr.Error](err); ok || err == nil {
-		return err
+	if mistake, ok := errors.AsType[*userdoc.Error](err); ok {
+		return ErrorAt(mistake.Line, "%s", mistake.Cause)
 	}
-	return apierr.New("ValidationError", "Template format error: %s.", apierr.Clip(strings.TrimPrefix(err.Error(), "yaml: ")))
+	return apierr.New("ValidationError", "Template format error: %s.", apierr.Clip(err.Error()))
+}
+
+// Reading says how a template's text is read. The zero value is for a new stack, and reads as AWS does.
+type Reading struct {
+	// YesIsText is for stacks from before schema 24, in which the unquoted words yes, no, on and off are not booleans.
+	YesIsText bool
+	// Stored says that a stack already has this text, which must stay readable when a release adds a check.
+	Stored bool
 }
 
 // parse reads JSON or YAML.
-func parse(body string) (*node, error) {
-	text := []byte(strings.TrimPrefix(body, "\ufeff"))
-	switch {
-	case len(text) > MaxBytes:
+func parse(body string, how Reading) (*node, error) {
+	if len(strings.TrimPrefix(body, "\ufeff")) > MaxBytes {
 		return nil, errors.New("the template is larger than 1 MiB; split it into nested stacks")
-	case !utf8.Valid(text):
-		return nil, errors.New("the template is not UTF-8 text; save it in that encoding")
-	case !bytes.HasPrefix(bytes.TrimSpace(text), []byte("{")):
-		return parseYAML(text)
 	}
 
-	if err := bounded.CheckJSON(text); err != nil {
+	dialect := userdoc.Dialect{YAML11Booleans: !how.YesIsText, LastKeyWins: true, Aliases: true, Tags: true, Stored: how.Stored}
+	document, err := dialect.Read(body)
+	if err != nil {
 		return nil, err
 	}
-	if syntax, ok := errors.AsType[*json.SyntaxError](json.Unmarshal(text, new(struct{}))); ok {
-		if root, err := parseYAML(text); err == nil { // YAML can begin with a brace too
-			return root, nil
-		}
-		return nil, ErrorAt(1+bytes.Count(text[:syntax.Offset], []byte("\n")), "the JSON is not valid: %v", syntax)
-	}
-	p := jsonParser{Decoder: json.NewDecoder(bytes.NewReader(text)), text: text, line: 1}
-	p.UseNumber()
-	return p.value()
-}
-
-// jsonParser reads valid JSON.
-type jsonParser struct {
-	*json.Decoder
-	text    []byte
-	line    int
-	counted int64 // the offset that line is for
-}
-
-func (p *jsonParser) next() json.Token {
-	token, _ := p.Token() // the text is valid
-	p.line += bytes.Count(p.text[p.counted:p.InputOffset()], []byte("\n"))
-	p.counted = p.InputOffset()
-	return token
-}
-
-func (p *jsonParser) value() (*node, error) {
-	token := p.next()
-	n := &node{line: p.line}
-	switch token {
-	case json.Delim('{'):
-		n = object(p.line)
-	case json.Delim('['):
-		n.items = []*node{}
-	default:
-		n.scalar = token
-		return n, nil
-	}
-
-	for p.More() {
-		var name string
-		if n.members != nil {
-			name, _ = p.next().(string)
-		}
-		switch inner, err := p.value(); {
-		case err != nil:
-			return nil, err
-		case n.members == nil:
-			n.items = append(n.items, inner)
-		case !n.add(name, inner):
-			return nil, ErrorAt(inner.line, "the key %.100q is repeated", name)
-		}
-	}
-	p.next()
-	return n, nil
-}
-
-func parseYAML(text []byte) (*node, error) {
-	// The parser builds all nodes before they can be counted, so estimate their number first.
-	separators := 0
-	for _, s := range []string{",", "\n", "\r", "- ", "? ", "[", "{"} {
-		separators += bytes.Count(text, []byte(s))
-	}
-	if separators > 4*bounded.MaxValues {
-		return nil, errors.New("the template has too many values; split it into nested stacks")
-	}
-
-	var document yaml.Node
-	if err := yaml.Unmarshal(text, &document); err != nil {
-		return nil, err
-	}
-	if err := bounded.CheckYAML(&document); err != nil {
-		return nil, err
-	}
-	if len(document.Content) == 0 {
+	if document == nil {
 		return nil, errors.New("the template is empty")
 	}
-	if root := fromYAML(document.Content[0]); root.size() <= 2*MaxBytes {
-		return root, nil
+
+	root := fromDocument(document)
+	if root.size() > 2*MaxBytes {
+		return nil, errors.New("the template's aliases make it larger than 2 MiB")
 	}
-	return nil, errors.New("the template's aliases make it larger than 2 MiB")
+	return root, nil
 }
 
 // size returns the length of all names and strings.
@@ -210,17 +140,15 @@ func (n *node) size() int {
 	return size
 }
 
-func fromYAML(y *yaml.Node) *node {
+func fromDocument(y *userdoc.Node) *node {
 	n := &node{line: y.Line}
 	switch y.Kind {
-	case yaml.AliasNode:
-		return fromYAML(y.Alias)
-	case yaml.MappingNode:
+	case userdoc.Mapping:
 		n = fromMapping(y)
-	case yaml.SequenceNode:
+	case userdoc.Sequence:
 		n.items = []*node{}
 		for _, item := range y.Content {
-			n.items = append(n.items, fromYAML(item))
+			n.items = append(n.items, fromDocument(item))
 		}
 	default:
 		n.scalar = fromScalar(y)
@@ -239,27 +167,18 @@ func fromYAML(y *yaml.Node) *node {
 	return call
 }
 
-func fromMapping(y *yaml.Node) *node {
+func fromMapping(y *userdoc.Node) *node {
 	n := object(y.Line)
-	var merged []*node
-	for i := 0; i < len(y.Content); i += 2 {
-		key, member := y.Content[i], fromYAML(y.Content[i+1])
-		if member.line = key.Line; key.Tag == "!!merge" {
-			merged = member.list()
-		} else {
-			n.add(key.Value, member)
-		}
-	}
-	for _, other := range merged {
-		for name, member := range other.all() {
-			n.add(name, member)
-		}
+	for entry := range slices.Chunk(y.Content, 2) {
+		key, member := entry[0], fromDocument(entry[1])
+		member.line = key.Line
+		n.add(key.Value, member)
 	}
 	return n
 }
 
 // fromScalar keeps the text of what only YAML would convert, such as 2012-10-17 or an account ID with a leading zero.
-func fromScalar(y *yaml.Node) any {
+func fromScalar(y *userdoc.Node) any {
 	switch y.Tag {
 	case "!!null":
 		return nil

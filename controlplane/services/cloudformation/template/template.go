@@ -6,12 +6,15 @@ package template
 
 import (
 	"cmp"
+	"errors"
 	"regexp"
 	"slices"
 	"strings"
 
 	"github.com/micacloud/mica/controlplane/services/kit/provider/value"
+	"github.com/micacloud/mica/internal/aws/apierr"
 	"github.com/micacloud/mica/internal/base/lazy"
+	"github.com/micacloud/mica/internal/base/userdoc"
 )
 
 // The limits of a template, which are AWS's.
@@ -40,11 +43,20 @@ type Template struct {
 }
 
 // Parse reads a template in JSON or YAML.
-func Parse(body string) (*Template, error) {
-	root, err := parse(body)
+func Parse(body string, how Reading) (*Template, error) {
+	root, err := parse(body, how)
 	if err != nil {
 		return nil, malformed(err)
 	}
+
+	t, err := fromRoot(root)
+	if refusal, ok := errors.AsType[*apierr.Error](err); ok {
+		return nil, apierr.New(refusal.Code, "%s%s.", strings.TrimSuffix(refusal.Message, "."), userdoc.Suspect(body))
+	}
+	return t, err
+}
+
+func fromRoot(root *node) (*Template, error) {
 	t := &Template{root: root, Description: root.get("Description").text()}
 	for _, n := range root.get("Transform").list() {
 		if n.text() != LanguageExtensions {

@@ -36,7 +36,7 @@ const preambleLines = 17
 
 // evaluate returns the properties of all resources by their names.
 func evaluate(body string) (*Plan, value.Map, error) {
-	t, err := Parse(body)
+	t, err := Parse(body, Reading{})
 	if err != nil {
 		return nil, nil, err
 	}
@@ -66,7 +66,7 @@ func evaluate(body string) (*Plan, value.Map, error) {
 }
 
 var expressions = [][2]string{
-	{`[2012-10-17, 012345678901, 1.10, True, "1", no]`, `["2012-10-17","012345678901",1.10,true,"1","no"]`},
+	{`[2012-10-17, 012345678901, 1.10, True, "1", no]`, `["2012-10-17","012345678901",1.10,true,"1",false]`},
 	{`[&a {x: 1, y: 1}, {<<: *a, y: 2}]`, `[{"x":1,"y":1},{"x":1,"y":2}]`},
 	{`[!Ref List, !Ref Other, !Ref "AWS::NoValue", {a: !Ref "AWS::NoValue"}]`, `[["x","y.1"],"Other/",{}]`},
 	{`[!GetAtt Other.Outputs.A, !GetAtt [Other, !Ref Text]]`, `["Other/Outputs.A","Other/small"]`},
@@ -117,19 +117,19 @@ func TestMistakesHaveTheirLines(t *testing.T) {
 		`!Upper a`:                             "Fn::Upper is not a function",
 		`!Transform {Name: Upper}`:             "Upper is a macro",
 		`"{{resolve:vault:a}}"`:                `not to "vault"`,
-		`{a: 1, a: 2}`:                         "is repeated",
+		`{{ Name }}`:                           "in quotes",
 	} {
 		wantError(t, preamble+expression, fmt.Sprintf("line %d:", preambleLines), want)
 	}
 
-	wantError(t, "{\n\"Resources\": {\n\"A\": {\"Type\": \"T\"}\n\"B\": {}}}", "line 4:", "JSON is not valid")
+	wantError(t, "{\n\"Resources\": {\n\"A\": {\"Type\": \"T\"}\n\"B\": {}}}", "line 4:", "a comma is missing")
 	wantError(t, "{\n\"Resources\": {\n\"A\": {\n\"properties\": {}}}}", "line 4:", "use Properties")
 	wantError(t, "Globals: {}\nTransform: AWS::Serverless-2016-10-31", "line 2:", "SAM")
 	wantError(t, "Resources: {A: {DependsOn: B}, B: {Properties: {P: !Ref A}}}", "Circular dependency between resources: [A, B]")
 	wantError(t, "Conditions: {A: !Not [!Condition A]}\nResources: {A: {}}", "depends on itself")
 	wantError(t, preamble+"1\nRules: {R: {Assertions: [{Assert: !EachMemberIn [!Ref List, [x]], AssertDescription: Only x}]}}", "rule R: Only x")
 	wantError(t, "# nothing\n", "empty")
-	wantError(t, "\xff\xfeR\x00", "not UTF-8")
+	wantError(t, "\xff\xfeR\x00", "UTF-16")
 }
 
 func TestFilesAsEditorsSaveThem(t *testing.T) {
@@ -180,7 +180,7 @@ func TestConstraints(t *testing.T) {
 		{`Type: String, AllowedPattern: '^(?=.*\d)(?!admin).+$'`, "user1", "admin1", "must match"},
 		{`Type: String, AllowedPattern: '(?=a)(a|aa|a?a)+b?'`, "aa", strings.Repeat("a", 200) + "c", "too long to match"},
 	} {
-		parsed, err := Parse("Resources: {A: {}}\nParameters: {P: {" + c.declaration + "}}")
+		parsed, err := Parse("Resources: {A: {}}\nParameters: {P: {"+c.declaration+"}}", Reading{})
 		require.NoError(t, err)
 		good, bad := parsed.CheckArguments(map[string]Argument{"P": {Value: c.good}}), parsed.CheckArguments(map[string]Argument{"P": {Value: c.bad}})
 		if good != nil || bad == nil || !strings.Contains(bad.Error(), c.want) {
@@ -219,7 +219,7 @@ func FuzzTemplate(f *testing.F) {
 }
 
 func TestTheNumberOfSecretsIsLimited(t *testing.T) {
-	parsed, err := Parse("Resources: {A: {}}\nParameters: {P: {Type: CommaDelimitedList}}")
+	parsed, err := Parse("Resources: {A: {}}\nParameters: {P: {Type: CommaDelimitedList}}", Reading{})
 	require.NoError(t, err)
 	var items []string
 	for i := range maxSecrets + 1 {

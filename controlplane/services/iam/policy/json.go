@@ -5,6 +5,8 @@ import (
 	"errors"
 	"fmt"
 	"strings"
+
+	"github.com/micacloud/mica/internal/base/userdoc"
 )
 
 // MaxBytes bounds what Parse looks at. It is IAM's own bound of a document in a request; what
@@ -93,17 +95,10 @@ func (r *reader) position(at int) Position {
 func read(doc string) (*reader, *node, error) {
 	r := &reader{doc: doc, dec: json.NewDecoder(strings.NewReader(doc))}
 	r.dec.UseNumber()
-	var whole json.RawMessage
-	err := json.Unmarshal([]byte(doc), &whole) // it alone says where the fault is
-	if syntax, ok := errors.AsType[*json.SyntaxError](err); ok {
-		if strings.Contains(syntax.Error(), "unexpected end") {
-			return r, nil, r.fail(len(doc), "", "unexpected end of document")
-		}
-		return r, nil, r.fail(int(syntax.Offset)-1, "", "invalid JSON: %v", syntax)
+	if mistake, ok := errors.AsType[*userdoc.Error](userdoc.CheckJSON(doc)); ok {
+		return r, nil, &SyntaxError{Line: mistake.Line, Column: max(mistake.Column, 1), Text: mistake.Cause}
 	}
-	if err != nil {
-		return r, nil, r.fail(0, "", "invalid JSON: %v", err)
-	}
+
 	root := new(node)
 	return r, root, r.value(root, 0)
 }

@@ -13,12 +13,12 @@ func TestMalformedDocuments(t *testing.T) {
 		kind           Kind
 		document, want string
 	}{
-		{Identity, ``, "line 1, column 1: unexpected end of document"},
-		{Identity, `{"Statement":[`, "line 1, column 15: unexpected end of document"},
+		{Identity, ``, "line 1, column 1: invalid JSON: unexpected end of document"},
+		{Identity, `{"Statement":[`, "line 1, column 15: invalid JSON: unexpected end of document"},
 		{Identity, "{\n  'a'}", "line 2, column 3: invalid JSON: "},
 		{Identity, `[]`, "line 1, column 1: a policy must be an object, not a list"},
 		{Identity, `{}`, `a policy requires the element "Statement"`},
-		{Identity, statement(ok) + "x", "after top-level value"},
+		{Identity, statement(ok) + "x", "more text follows"},
 		{Identity, `{"Version":"2012-10-18","Statement":[]}`, "line 1, column 12 (Version): the version must be"},
 		{Identity, `{"Statement":[]}`, "(Statement): a policy requires at least one statement"},
 		{Identity, statement(ok + `,"Effect":"Deny"`), `(Statement[0]): duplicate key "Effect"`},

@@ -45,8 +45,14 @@ func createFile(inputs any) (string, error) {
 			return "", cmp.Or(err, errors.New("a file needs a path, and its encoding must be utf-8"))
 		}
 
+		// A reference is checked when it has been filled in.
+		overwrite, err := f.Flag("overwrite")
+		if err != nil && !strings.Contains(f.Text("overwrite"), "{{") {
+			return "", err
+		}
+
 		script = append(script, "file="+guestexec.Quote(f.Text("path")), `mkdir -p -- "$(dirname -- "$file")"`)
-		if f.Has("overwrite") && !f.Bool("overwrite") {
+		if f.Has("overwrite") && !overwrite {
 			script = append(script, `if [ -e "$file" ]; then echo "$file exists." >&2; exit 1; fi`)
 		}
 		script = append(script, "printf %s "+guestexec.Quote(f.Text("content"))+` >"$file"`)

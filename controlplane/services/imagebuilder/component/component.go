@@ -12,6 +12,7 @@ import (
 
 	"github.com/micacloud/mica/controlplane/services/kit/provider/value"
 	"github.com/micacloud/mica/controlplane/services/ssm/document"
+	"github.com/micacloud/mica/internal/base/userdoc"
 )
 
 // MaxSteps limits the steps of a component, and those of all components in a recipe.
@@ -50,21 +51,39 @@ var (
 	chain     = regexp.MustCompile(`\{\{\s*(build|validate|test)\.[^{}]+\.(inputs|outputs)\b`)
 )
 
-// Parse reads and checks a document in YAML or JSON.
-func Parse(data string) (*Document, error) {
-	text, err := document.Convert(data, "YAML", "JSON")
+// Parse reads a stored document in YAML or JSON.
+func Parse(data string) (*Document, error) { return parse(data, userdoc.Dialect{Stored: true}) }
+
+// ParseNew is Parse for a document that a user submits. It also refuses mistakes that earlier releases have stored.
+func ParseNew(data string) (*Document, error) {
+	d, err := parse(data, userdoc.Dialect{})
+	if err != nil {
+		return nil, fmt.Errorf("%w%s", err, userdoc.Suspect(data))
+	}
+	return d, nil
+}
+
+func parse(data string, dialect userdoc.Dialect) (*Document, error) {
+	root, err := dialect.Read(data)
 	if err != nil {
 		return nil, err
 	}
-	tree, _ := value.Parse(text)
-	source, err := object(tree, "name description schemaVersion parameters constants phases")
+	userdoc.KeepSpelling(root)
+
+	if !dialect.Stored {
+		for _, section := range []string{"parameters", "constants"} {
+			if err := checkDeclarations(section, userdoc.Get(root, section)); err != nil {
+				return nil, err
+			}
+		}
+	}
+
+	source, err := object(valueOf(root), "name description schemaVersion parameters constants phases")
 	switch version := source.Text("schemaVersion"); {
 	case err != nil:
 		return nil, err
 	case version != "1.0" && version != "1":
 		return nil, errors.New("schemaVersion must be 1.0")
-	case document.HasSecond(data):
-		return nil, errors.New("it has several YAML documents; create a component for each")
 	case chain.MatchString(data):
 		return nil, errors.New("a step cannot refer to the inputs or outputs of another step; pass values in a file")
 	}
@@ -84,19 +103,51 @@ func Parse(data string) (*Document, error) {
 			d.Parameters = append(d.Parameters, p)
 		}
 	}
-	return d, d.addPhases(source.List("phases"))
+	return d, d.addPhases(userdoc.Get(root, "phases"))
 }
 
-func (d *Document) addPhases(phases []any) error {
-	for _, item := range phases {
-		phase, err := object(item, "name steps")
-		if err != nil || !slices.Contains(Phases, phase.Text("name")) || len(phase.List("steps")) == 0 {
-			return cmp.Or(err, errors.New("a phase must have the name build, validate or test, and a list of steps"))
+func valueOf(n *userdoc.Node) any { return value.Walk(userdoc.Value(n), nil) }
+
+// checkDeclarations refuses parameters or constants in a form that parse would skip.
+func checkDeclarations(section string, list *userdoc.Node) error {
+	if userdoc.IsNull(list) {
+		return nil
+	}
+	if list.Kind != userdoc.Sequence {
+		return userdoc.ErrorAt(list, "%s must be a list; begin each name with a dash", section)
+	}
+
+	for _, item := range list.Content {
+		if item.Kind != userdoc.Mapping {
+			return userdoc.ErrorAt(item, "each item of %s must be a name with a colon, followed by its settings", section)
 		}
-		for n, item := range phase.List("steps") {
-			step, err := parseStep(phase.Text("name"), item)
+		for entry := range slices.Chunk(item.Content, 2) {
+			if entry[1].Kind != userdoc.Mapping {
+				return userdoc.ErrorAt(entry[0], "%.100q must be followed by settings, such as type, that are indented further", entry[0].Value)
+			}
+		}
+	}
+	return nil
+}
+
+func (d *Document) addPhases(phases *userdoc.Node) error {
+	if phases == nil || phases.Kind != userdoc.Sequence {
+		return errors.New("phases must be a list")
+	}
+
+	for _, item := range phases.Content {
+		phase, err := object(valueOf(item), "name steps")
+		if err != nil {
+			return userdoc.ErrorAt(item, "%v", err)
+		}
+		if !slices.Contains(Phases, phase.Text("name")) || len(phase.List("steps")) == 0 {
+			return userdoc.ErrorAt(item, "a phase must have the name build, validate or test, and a list of steps")
+		}
+
+		for n, source := range userdoc.Get(item, "steps").Content {
+			step, err := parseStep(phase.Text("name"), valueOf(source))
 			if err != nil {
-				return fmt.Errorf("step %d of the phase %s: %w", n+1, step.Phase, err)
+				return userdoc.ErrorAt(source, "step %d of the phase %s: %v", n+1, step.Phase, err)
 			}
 			d.Steps = append(d.Steps, step)
 		}

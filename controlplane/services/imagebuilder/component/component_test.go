@@ -41,7 +41,9 @@ func TestAFileHasItsContentUnchanged(t *testing.T) {
 }
 
 var refusals = map[string]string{
-	"{name: a, action: Reboot}\n---\nphases: []":                                           "several",
+	"{name: a, action: Reboot}\n---\nphases: []":                                           "line 8: a second YAML document",
+	`{name: a, action: CreateFile, inputs: [{path: a, overwrite: perhaps}]}`:               "line 6: step 1 of the phase build: overwrite must be",
+	"{name: a, action: Reboot}\nconstants: {A: {value: b}}":                                "line 7: constants must be a list",
 	`{name: a, action: S3Download}`:                                                        "S3Download",
 	`{name: a, action: Reboot, loop: {}}`:                                                  "loop",
 	`{name: a, action: Reboot, timeoutSeconds: long}`:                                      "timeoutSeconds",
@@ -52,10 +54,21 @@ var refusals = map[string]string{
 
 func TestARefusalNamesItsCause(t *testing.T) {
 	for step, want := range refusals {
-		if _, err := Parse(head + step); err == nil || !strings.Contains(err.Error(), want) {
+		if _, err := ParseNew(head + step); err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("%s: got %v, want %s", step, err, want)
 		}
 	}
+}
+
+func TestYesOverwrites(t *testing.T) {
+	d, err := ParseNew(head + `{name: a, action: CreateFile, inputs: [{path: a, overwrite: yes}]}`)
+	require.NoError(t, err)
+	script, err := d.Steps[0].Script(nil, nil)
+	require.NoError(t, err)
+
+	t.Chdir(t.TempDir())
+	require.NoError(t, os.WriteFile("a", nil, 0o600))
+	require.NoError(t, exec.Command("sh", "-c", script).Run())
 }
 
 func FuzzParse(f *testing.F) {

@@ -3,17 +3,14 @@
 package document
 
 import (
-	"bytes"
 	"encoding/json"
 	"errors"
 	"fmt"
-	"io"
 	"slices"
-	"strings"
-
-	"go.yaml.in/yaml/v3"
+	"strconv"
 
 	"github.com/micacloud/mica/internal/base/bounded"
+	"github.com/micacloud/mica/internal/base/userdoc"
 )
 
 // The supported types of document.
@@ -34,7 +31,7 @@ type Document struct {
 
 	// Command documents have MainSteps, or RuntimeConfig in schema 1.2.
 	MainSteps     []stepSource
-	RuntimeConfig map[string]struct{ Properties []json.RawMessage }
+	RuntimeConfig map[string]struct{ Properties []*userdoc.Node }
 
 	// Runbook is set in Automation documents.
 	Runbook *Runbook `json:"-"`
@@ -60,6 +57,20 @@ func (s *scalar) UnmarshalJSON(text []byte) error {
 	return nil
 }
 
+// flag is a scalar that should be a boolean. Words such as yes become true or false, and other text stays as it is.
+type flag string
+
+// UnmarshalJSON implements json.Unmarshaler.
+func (f *flag) UnmarshalJSON(text []byte) error {
+	if err := (*scalar)(f).UnmarshalJSON(text); err != nil {
+		return err
+	}
+	if on, ok := userdoc.ParseBool(string(*f)); ok {
+		*f = flag(strconv.FormatBool(on))
+	}
+	return nil
+}
+
 // list is a list of scalars. A single scalar is a list of one.
 type list []scalar
 
@@ -71,27 +82,37 @@ func (l *list) UnmarshalJSON(text []byte) error {
 	return json.Unmarshal(text, (*[]scalar)(l))
 }
 
-// Parse reads and checks a document of a type. format is JSON or YAML.
+// Parse reads a stored document of a type. format is JSON or YAML.
 func Parse(kind, format, content string) (*Document, error) {
 	return parsed.Get(func() (*Document, error) { return parse(kind, format, content) }, kind, format, content)
 }
 
-// bom is the byte order mark that Windows puts at the start of a file.
-const bom = "\ufeff"
+// ParseNew is Parse for a document that a user submits. It also refuses mistakes that earlier releases have stored.
+func ParseNew(kind, format, content string) (*Document, error) {
+	if _, err := read(format, content, false); err != nil {
+		return nil, err
+	}
+
+	d, err := Parse(kind, format, content)
+	if err != nil {
+		return nil, fmt.Errorf("%w%s", err, userdoc.Suspect(content))
+	}
+	return d, nil
+}
 
 // parsed keeps recent documents, because transactions use them.
 var parsed = bounded.Memo[*Document]{Bytes: 16 << 20}
 
 func parse(kind, format, content string) (*Document, error) {
-	text, err := Convert(strings.TrimPrefix(content, bom), format, "JSON")
+	root, err := read(format, content, true)
 	if err != nil {
 		return nil, err
 	}
 	if kind == TypeAutomation {
-		return parseRunbook([]byte(text))
+		return parseRunbook(root)
 	}
 	d := new(Document)
-	if err := decode([]byte(text), d); err != nil {
+	if err := userdoc.Decode(root, d); err != nil {
 		return nil, err
 	}
 	if err := d.checkParameters(); err != nil {
@@ -106,79 +127,43 @@ func parse(kind, format, content string) (*Document, error) {
 	return nil, fmt.Errorf("the document type %s is not supported; use Command, Automation or Session", kind)
 }
 
-func decode(text []byte, into any) error {
-	if !json.Valid(text) {
-		return errors.New("the JSON is missing or not well-formed")
+var errTextFormat = errors.New("the format TEXT is not supported; use JSON or YAML")
+
+// read returns the tree of a document. The word yes stays text, because it is also a command and a usual default value.
+func read(format, content string, stored bool) (*userdoc.Node, error) {
+	dialect := userdoc.Dialect{Stored: stored}
+	switch format {
+	case "TEXT":
+		return nil, errTextFormat
+	case "JSON":
+		dialect.Syntax = userdoc.JSON
+		return dialect.Read(content)
 	}
-	if err := bounded.CheckJSON(text); err != nil {
-		return err
-	}
-	decoder := json.NewDecoder(bytes.NewReader(text))
-	decoder.DisallowUnknownFields()
-	err := decoder.Decode(into)
-	if wrong, ok := errors.AsType[*json.UnmarshalTypeError](err); ok {
-		return fmt.Errorf("the field %q cannot have a value of type %s", wrong.Field, wrong.Value)
-	}
+
+	root, err := dialect.Read(content)
 	if err != nil {
-		return errors.New(strings.Replace(err.Error(), "json: unknown field", "Mica does not support the field", 1))
+		return nil, err
 	}
-	return nil
+	userdoc.KeepSpelling(root)
+	return root, nil
 }
 
-// Convert translates a document between the formats JSON and YAML.
+// Convert translates a stored document between the formats JSON and YAML.
 func Convert(content, from, to string) (string, error) {
-	var tree any
-	switch {
-	case from == "TEXT" || to == "TEXT":
-		return "", errors.New("the format TEXT is not supported; use JSON or YAML")
-	case from == to:
+	switch to {
+	case "TEXT":
+		return "", errTextFormat
+	case from:
 		return content, nil
-	case from == "JSON":
-		if err := bounded.UnmarshalJSON(strings.TrimPrefix(content, bom), &tree); err != nil {
-			return "", err
-		}
-		text, err := yaml.Marshal(tree)
-		return string(text), err
 	}
-	var root yaml.Node
-	if err := yaml.Unmarshal([]byte(strings.TrimPrefix(content, bom)), &root); err != nil {
+
+	root, err := read(from, content, true)
+	if err != nil {
 		return "", err
 	}
-	if err := bounded.CheckYAML(&root); err != nil {
-		return "", err
+	if to == "YAML" {
+		return userdoc.YAML(root)
 	}
-	if err := normalize(&root); err != nil {
-		return "", err
-	}
-	if err := root.Decode(&tree); err != nil {
-		return "", err
-	}
-	text, err := json.Marshal(tree)
+	text, err := json.Marshal(userdoc.Value(root))
 	return string(text), err
-}
-
-// HasSecond reports whether valid YAML has a second document, which Convert would ignore.
-func HasSecond(content string) bool {
-	var n yaml.Node
-	d := yaml.NewDecoder(strings.NewReader(content))
-	_ = d.Decode(&n) // the caller has read the first document before
-	err := d.Decode(&n)
-	return err != io.EOF && (err != nil || n.Content[0].Tag != "!!null")
-}
-
-// normalize keeps values such as 1.10, 0755 and dates as they were written. It refuses aliases, with which a small
-// document could become very large.
-func normalize(n *yaml.Node) error {
-	if n.Kind == yaml.AliasNode {
-		return errors.New("YAML aliases are not supported")
-	}
-	if n.Tag == "!!float" || n.Tag == "!!timestamp" || n.Tag == "!!int" && len(n.Value) > 1 && n.Value[0] == '0' {
-		n.Tag = "!!str"
-	}
-	for _, child := range n.Content {
-		if err := normalize(child); err != nil {
-			return err
-		}
-	}
-	return nil
 }

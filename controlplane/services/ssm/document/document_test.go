@@ -51,3 +51,32 @@ func TestSteps(t *testing.T) {
 		}
 	}
 }
+
+func TestNewDocumentsAreCheckedMoreThanStoredOnes(t *testing.T) {
+	const valid = "schemaVersion: 2.2\nmainSteps:\n- name: a\n  action: aws:runShellScript\n  inputs:\n    finallyStep: yes\n    runCommand: [yes]\n"
+	for _, c := range []struct {
+		format, content, want string
+		stored                bool // an earlier release has accepted it
+	}{
+		{"YAML", valid + "---\na: 1", "line 9: a second YAML document", true},
+		{"YAML", valid + "    workingDirectory: {{ Name }}", "line 8: YAML reads {{ }}", false},
+		{"YAML", valid + "    runAs: me", `line 8: Mica does not support the field "runAs"`, false},
+		{"YAML", strings.Replace(valid, "2.2", "“2.2”", 1), "line 1 has typographic quotes", false},
+		{"JSON", "{\n\"schemaVersion\": \"2.2\",\n}", "line 2, column 23: invalid JSON: remove the trailing comma", false},
+	} {
+		if _, err := ParseNew(TypeCommand, c.format, c.content); !strings.Contains(fmt.Sprint(err), c.want) {
+			t.Errorf("%q: got %v, want %q", c.content, err, c.want)
+		}
+		if !c.stored {
+			continue
+		}
+
+		d, err := Parse(TypeCommand, c.format, c.content)
+		if err != nil {
+			t.Fatal(err)
+		}
+		if steps, err := d.Steps(nil, nil); err != nil || !steps[0].Finally || steps[0].Script != "yes\n" {
+			t.Errorf("%q: got %+v and %v", c.content, steps, err)
+		}
+	}
+}

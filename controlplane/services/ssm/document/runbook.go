@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"github.com/micacloud/mica/controlplane/services/kit/provider/value"
+	"github.com/micacloud/mica/internal/base/userdoc"
 )
 
 // Runbook is the part of an Automation document that package runbook checks and runs. Executions store it as JSON.
@@ -21,17 +22,18 @@ type RunbookStep struct {
 	Inputs                           value.Map
 	Outputs                          []struct{ Name, Selector, Type string } `json:",omitempty"`
 
-	IsEnd, IsCritical, MaxAttempts, TimeoutSeconds scalar `json:",omitempty"`
+	IsEnd, IsCritical           flag   `json:",omitempty"`
+	MaxAttempts, TimeoutSeconds scalar `json:",omitempty"`
 }
 
-func parseRunbook(text []byte) (*Document, error) {
+func parseRunbook(root *userdoc.Node) (*Document, error) {
 	var source struct {
 		SchemaVersion scalar
 		Description   string
 		Parameters    map[string]Parameter
 		Runbook
 	}
-	if err := decode(text, &source); err != nil {
+	if err := userdoc.Decode(root, &source); err != nil {
 		return nil, err
 	}
 	if source.SchemaVersion != "0.3" {

@@ -76,7 +76,7 @@ func (d *Document) Session(given map[string][]string, lookup Lookup) (Session, e
 		Idle:    time.Duration(f.number("idleSessionTimeout", in.IdleSessionTimeout, 20, 60)) * time.Minute,
 		Longest: time.Duration(f.number("maxSessionDuration", in.MaxSessionDuration, 0, 1440)) * time.Minute,
 	}
-	if f.choice("runAsEnabled", in.RunAsEnabled, "true", "false") == "true" {
+	if f.boolean("runAsEnabled", in.RunAsEnabled) {
 		if s.User = f.text(in.RunAsDefaultUser); !userName.MatchString(s.User) {
 			f.fail("runAsDefaultUser must be the name of a user in the guest")
 		}
@@ -88,7 +88,7 @@ func (d *Document) Session(given map[string][]string, lookup Lookup) (Session, e
 		if s.Command = f.text(p.Linux.Commands); s.Command == "" {
 			f.fail("the command for Linux is empty")
 		}
-		if f.choice("runAsElevated", p.Linux.RunAsElevated, "true", "false") == "true" {
+		if f.boolean("runAsElevated", p.Linux.RunAsElevated) {
 			s.User = "root"
 		}
 	case SessionPort:

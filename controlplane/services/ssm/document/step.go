@@ -2,7 +2,6 @@ package document
 
 import (
 	"cmp"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"maps"
@@ -11,6 +10,7 @@ import (
 	"time"
 
 	"github.com/micacloud/mica/internal/base/lazy"
+	"github.com/micacloud/mica/internal/base/userdoc"
 )
 
 // The actions of steps.
@@ -43,7 +43,7 @@ type Step struct {
 type stepSource struct {
 	Name, Action, Description string
 	Precondition              *struct{ StringEquals list }
-	Inputs                    json.RawMessage
+	Inputs                    *userdoc.Node
 
 	inputs stepInputs
 }
@@ -93,7 +93,9 @@ func (d *Document) parseSteps() error {
 		if err := s.parse(); err != nil {
 			return fmt.Errorf("step %s: %w", s.Name, err)
 		}
+		s.Inputs = nil // the tree is large, and documents are cached
 	}
+	d.RuntimeConfig = nil
 	return nil
 }
 
@@ -106,8 +108,8 @@ func (s *stepSource) parse() error {
 	case s.Action != ActionShell && s.Action != ActionInventory && s.Action != ActionPatch:
 		return fmt.Errorf("the action %q is not supported; use %s", s.Action, ActionShell)
 	}
-	if err := decode(s.Inputs, &s.inputs); err != nil {
-		return fmt.Errorf("inputs: %w", err)
+	if err := userdoc.Decode(s.Inputs, &s.inputs); err != nil {
+		return err
 	}
 	if (s.Action == ActionShell) != (len(s.inputs.RunCommand) > 0) {
 		return fmt.Errorf("%s needs runCommand, and other actions must not have it", ActionShell)
@@ -126,7 +128,7 @@ func (d *Document) Steps(given map[string][]string, lookup Lookup) (steps []Step
 			Skip:         s.forOtherPlatform() || f.choice("applications", in.Applications, "Enabled", "Disabled") == "Disabled",
 			OnFailure:    f.choice("onFailure", in.OnFailure, "exit", "successAndExit"),
 			OnSuccess:    f.choice("onSuccess", in.OnSuccess, "exit"),
-			Finally:      f.choice("finallyStep", in.FinallyStep, "true", "false") == "true",
+			Finally:      f.boolean("finallyStep", in.FinallyStep),
 			Operation:    cmp.Or(f.choice("operation", in.Operation, "Scan", "Install"), "Scan"),
 			RebootOption: cmp.Or(f.choice("rebootOption", in.RebootOption, "RebootIfNeeded", "NoReboot"), "RebootIfNeeded"),
 		}
@@ -141,4 +143,14 @@ func (d *Document) Steps(given map[string][]string, lookup Lookup) (steps []Step
 		steps = append(steps, step)
 	}
 	return steps, f.err
+}
+
+// boolean fills in a field that must be true, false, or a word such as yes. An empty field is false.
+func (f *filler) boolean(field string, s scalar) bool {
+	text := f.text(s)
+	on, ok := userdoc.ParseBool(text)
+	if !ok && text != "" {
+		f.fail("%s must be true or false", field)
+	}
+	return on
 }

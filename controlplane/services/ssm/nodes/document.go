@@ -3,7 +3,6 @@ package nodes
 import (
 	"cmp"
 	"crypto/sha256"
-	"errors"
 	"fmt"
 	"iter"
 	"regexp"
@@ -178,10 +177,7 @@ func addVersion(c *action.Call, d model.SSMDocument, v *model.SSMDocumentVersion
 	case store.SSMDocumentVersionsByKey.Count(c, store.Key(c.Account, c.Region, "")) >= maxVersions:
 		return nil, apierr.New("DocumentVersionLimitExceeded", "Your documents have %d versions in total. Delete some versions first.", maxVersions)
 	}
-	parsed, err := document.Parse(d.Type, v.Format, v.Content)
-	if err == nil && v.Format == "YAML" && document.HasSecond(v.Content) { // Parse must still read those that are stored
-		err = errors.New("it has several YAML documents; create a document for each")
-	}
+	parsed, err := document.ParseNew(d.Type, v.Format, v.Content)
 	if err == nil && parsed.Runbook != nil {
 		err = runbook.Check(parsed)
 	}

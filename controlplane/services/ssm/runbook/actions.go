@@ -152,6 +152,10 @@ func checkCommand(t *Turn, step *Step) error {
 var stateActions = map[string]string{"running": "ec2:StartInstances", "stopped": "ec2:StopInstances", "terminated": "ec2:TerminateInstances"}
 
 func changeState(t *Turn, step *Step) error {
+	if err := resolveFlags(step.Inputs, "CheckStateOnly", "Force"); err != nil {
+		return err
+	}
+
 	name, members := stateActions[step.Inputs.Text("DesiredState")], step.Inputs.Pick("InstanceIds")
 	switch {
 	case name == "":
@@ -188,7 +192,25 @@ func checkState(t *Turn, step *Step) error {
 	return nil
 }
 
+// resolveFlags replaces words such as yes with booleans. It refuses other values, which must not count as false.
+func resolveFlags(inputs value.Map, names ...string) error {
+	for _, name := range names {
+		on, err := inputs.Flag(name)
+		if err != nil {
+			return fmt.Errorf("the input %w", err)
+		}
+		if inputs.Has(name) {
+			inputs[name] = on
+		}
+	}
+	return nil
+}
+
 func createImage(t *Turn, step *Step) error {
+	if err := resolveFlags(step.Inputs, "NoReboot"); err != nil {
+		return err
+	}
+
 	members := step.Inputs.Clone()
 	members.Move("ImageName", "Name")
 	members.Move("ImageDescription", "Description")

@@ -6,12 +6,15 @@ package value
 
 import (
 	"bytes"
+	"cmp"
 	"encoding/json"
 	"fmt"
 	"maps"
 	"slices"
 	"strconv"
 	"strings"
+
+	"github.com/micacloud/mica/internal/base/userdoc"
 )
 
 // Map is an object: the properties of a resource, a request or a response.
@@ -24,12 +27,16 @@ func (m *Map) UnmarshalJSON(text []byte) error {
 	return err
 }
 
-// Parse reads JSON of a limited size.
+// Parse reads one JSON value of a limited size. An error has the place and the cause of the mistake.
 func Parse(text string) (v any, err error) {
 	d := json.NewDecoder(strings.NewReader(text))
 	d.UseNumber()
 	err = d.Decode(&v)
-	return Walk(v, nil), err
+
+	if err != nil || strings.TrimSpace(text[d.InputOffset():]) != "" {
+		return Walk(v, nil), cmp.Or(userdoc.CheckJSON(text), err)
+	}
+	return Walk(v, nil), nil
 }
 
 // Of converts anything that JSON can hold, such as a generated response, to a value.
@@ -187,15 +194,32 @@ func (m Map) Has(path string) bool { return m.Get(path) != nil }
 // Text returns the Text of the value at a path.
 func (m Map) Text(path string) string { return Text(m.Get(path)) }
 
-// Bool reports whether the value at a path is true.
-func (m Map) Bool(path string) bool { return strings.EqualFold(m.Text(path), "true") }
+// Bool reports whether the value at a path is true. It is for responses, and for properties that were checked against their
+// schema. Use Flag for any other value that a user wrote.
+func (m Map) Bool(path string) bool {
+	on, _ := m.Flag(path)
+	return on
+}
 
-// Int returns the integer at a path, or otherwise if there is none.
-func (m Map) Int(path string, otherwise int) int {
-	if n, err := strconv.Atoi(m.Text(path)); err == nil {
-		return n
+// Flag returns the boolean at a path, which may also be a word such as yes. A missing or empty value is false, and any
+// other value is an error.
+func (m Map) Flag(path string) (bool, error) {
+	text := m.Text(path)
+	on, ok := userdoc.ParseBool(text)
+	if !ok && text != "" {
+		return false, fmt.Errorf("%s must be true or false", path)
 	}
-	return otherwise
+	return on, nil
+}
+
+// Int returns the integer at a path, which may be written as 2.0, or otherwise if there is none.
+func (m Map) Int(path string, otherwise int) int {
+	whole, fraction, _ := strings.Cut(m.Text(path), ".")
+	n, err := strconv.Atoi(whole)
+	if err != nil || strings.Trim(fraction, "0") != "" {
+		return otherwise
+	}
+	return n
 }
 
 // Map returns the object at a path, or a new, empty one.
