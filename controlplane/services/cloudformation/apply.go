@@ -109,6 +109,7 @@ func (p *pass) evaluator() (*template.Evaluator, error) {
 		}
 		return nil, fmt.Errorf("the stack has no resource %s", r.Name)
 	}
+	w.Authored = func(r *template.Resource, reference string) bool { return hasWritten(p.current[r.Name], reference) }
 	return p.plan.Evaluator(w, p.budget), nil
 }
 

@@ -106,6 +106,7 @@ func (p *previewer) connect(w *world) {
 		}
 		return v, err
 	}
+	p.World.Authored = func(r *template.Resource, reference string) bool { return hasWritten(p.rows[r.Name], reference) }
 	p.World.Export = func(name string) (any, error) {
 		if _, own := exportsIn(p.stack.Outputs)[name]; own {
 			return nil, errors.New("a stack cannot import its own export")

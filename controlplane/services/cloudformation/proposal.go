@@ -138,6 +138,9 @@ func (s *Service) buildProposal(c *action.Call, stack *model.Stack, in input) (*
 	if err := cmp.Or(err, s.setOptions(as, p.version, old, in)); err != nil {
 		return nil, err
 	}
+	if err := checkReferences(c, stack, t, arguments, argumentsOf(old)); err != nil {
+		return nil, err
+	}
 	p.version.Parameters = encode(arguments)
 
 	plan, err := bind(t, stack, p.version, budget)
@@ -202,6 +205,25 @@ func (w *world) arguments(t *template.Template, in input, old map[string]templat
 		}
 	}
 	return all, nil
+}
+
+// checkReferences refuses a dynamic reference in an argument, unless whoever wrote it could also have written the template's
+// references. That holds for a parent stack, whose evaluator has checked the argument, and for a user whose own permissions
+// resolve the reference. It does not hold for a stack with a role, or for a service, which may pass on anybody's data.
+func checkReferences(c *action.Call, stack *model.Stack, t *template.Template, all, old map[string]template.Argument) error {
+	isUser := c.Actor == c.Identity.ARN()
+	if parentOf(c) != nil || isUser && stack.Role == "" {
+		return nil
+	}
+
+	for _, p := range t.Parameters {
+		given := all[p.Name].Value
+		if template.HasAnyReference(given) && given != old[p.Name].Value && given != ptr.Val(p.Default) {
+			return invalid("Parameter '%s' contains a dynamic reference. If a stack has a role, or a service deploys it, "+
+				"write the reference in the template, and pass only the name.", p.Name)
+		}
+	}
+	return nil
 }
 
 func givenArguments(t *template.Template, given []*api.Parameter, old map[string]template.Argument) (map[string]template.Argument, error) {

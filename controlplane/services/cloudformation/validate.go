@@ -108,6 +108,18 @@ func (s *Service) attributeOf(as *action.Call, row *model.StackResource, attribu
 	return nil, fmt.Errorf("the attribute %s of %s has no value", attribute, row.Logical)
 }
 
+// hasWritten reports whether a template has written a dynamic reference that is in an attribute of a resource. Otherwise the
+// attribute has it as data, as in the signal of a wait condition.
+func hasWritten(row *model.StackResource, reference string) bool {
+	switch {
+	case row == nil:
+		return false
+	case row.Type == stackType: // the nested stack's evaluator has checked its outputs
+		return template.HasReference(reference)
+	}
+	return template.Refers(recordOf(row).Definition.Properties, reference)
+}
+
 // define evaluates a resource, and checks the result.
 func (s *Service) define(e *template.Evaluator, r *template.Resource, tags model.Tags) (provider.Definition, error) {
 	p := s.Providers[r.Type]

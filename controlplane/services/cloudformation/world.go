@@ -107,6 +107,9 @@ func (w *world) secret(service, name string) (string, error) {
 	if parts[n] != "" && parts[n] != "SecretString" {
 		return "", invalid("In the reference to the secret %s, SecretString must follow the name.", apierr.Clip(id))
 	}
+	if strings.Join(parts[n+4:], "") != "" { // a value with colons has displaced the parts that the template has written
+		return "", invalid("The reference to the secret %s has more parts than SecretString, a key, a stage and a version.", apierr.Clip(id))
+	}
 	response, err := w.call("secretsmanager:GetSecretValue",
 		value.Map{"SecretId": id, "VersionStage": ptr.NonZero(parts[n+2]), "VersionId": ptr.NonZero(parts[n+3])})
 	if err == nil && !response.Has("SecretString") {

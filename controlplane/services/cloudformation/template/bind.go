@@ -2,7 +2,6 @@ package template
 
 import (
 	"cmp"
-	"maps"
 	"slices"
 	"strings"
 
@@ -21,6 +20,8 @@ type Plan struct {
 	secrets    Secrets
 	conditions map[string]bool
 	sections   map[string]*node // with their loops expanded
+	// substituted has the data that loops have put into the scalars of sections.
+	substituted map[*node][]span
 }
 
 // Resource is a resource of a template.
@@ -58,10 +59,14 @@ func (r *Resource) Has(property string) bool { return r.node.get("Properties").g
 // Bind decides which resources a template has, and their order. pseudo has the values of names such as AWS::Region. The
 // budget keeps paying for the expanded loops.
 func (t *Template) Bind(arguments map[string]Argument, pseudo value.Map, budget *bounded.Budget) (*Plan, error) {
-	p := &Plan{Template: t, ByName: map[string]*Resource{}, values: maps.Clone(pseudo), conditions: map[string]bool{}, sections: map[string]*node{}}
+	p := &Plan{
+		Template: t, ByName: map[string]*Resource{}, values: asData(pseudo, nil).(value.Map), conditions: map[string]bool{},
+		sections: map[string]*node{}, substituted: map[*node][]span{},
+	}
 	for _, parameter := range t.Parameters {
 		a := arguments[parameter.Name]
-		if p.values[parameter.Name] = parameter.value(a); a.Secret {
+		p.values[parameter.Name] = parameter.value(a)
+		if a.Secret {
 			p.secrets.Add(parameter.Items(a)...)
 		}
 		if len(p.secrets) > maxSecrets {
@@ -70,6 +75,7 @@ func (t *Template) Bind(arguments map[string]Argument, pseudo value.Map, budget 
 	}
 
 	e := p.Evaluator(World{}, budget)
+	e.binding = true
 	for _, name := range []string{"Conditions", "Resources", "Outputs"} {
 		if p.sections[name] = t.root.get(name); t.Transforms != nil {
 			p.sections[name] = e.expand(p.sections[name], nil)
@@ -114,7 +120,7 @@ func (e *Evaluator) declare(name string, n *node) *Resource {
 	}
 
 	policy := func(member string, allowed ...string) string {
-		given := cmp.Or(value.Text(e.eval(n.get(member))), Delete)
+		given := cmp.Or(value.Text(e.plain(n, e.eval(n.get(member)))), Delete)
 		if !slices.Contains(allowed, given) {
 			e.fail(n.get(member), "%s must be one of %s", member, strings.Join(allowed, ", "))
 		}

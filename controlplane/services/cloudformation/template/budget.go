@@ -117,6 +117,9 @@ func SizeOf(v any) (size int) {
 		for _, item := range v {
 			size += punctuation + SizeOf(item)
 		}
+	case mixed:
+		const spanSize = 16
+		size = len(v.text) + spanSize*len(v.data)
 	default:
 		size = len(value.Text(v))
 	}

@@ -41,12 +41,12 @@ func (e *Evaluator) truth(n *node) bool {
 func (e *Evaluator) callInCondition(name string, n *node, args []*node) any {
 	list := func(i int) []any {
 		items, _ := e.list(args[i])
-		return items
+		return e.plain(args[i], items).([]any)
 	}
 
 	switch name {
 	case "Fn::Equals":
-		a, b := e.eval(args[0]), e.eval(args[1])
+		a, b := e.plain(n, e.eval(args[0])), e.plain(n, e.eval(args[1]))
 		if !IsKnown(a) || !IsKnown(b) {
 			return Unknown
 		}
@@ -89,10 +89,11 @@ func (e *Evaluator) valueOf(at *node, name, attribute string) any {
 	}
 	all := e.describe(at, e.Parameters[i].Item)
 	of := func(id any) any { return attributeOf(all[value.Text(id)], attribute) }
-	if ids, ok := e.values[name].([]any); ok {
+	argument := e.plain(at, e.values[name])
+	if ids, ok := argument.([]any); ok {
 		return value.Each(ids, of)
 	}
-	return of(e.values[name])
+	return of(argument)
 }
 
 func attributeOf(resource any, attribute string) string {

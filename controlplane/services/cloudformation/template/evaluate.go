@@ -23,6 +23,8 @@ func IsKnown(v any) bool { return !strings.Contains(value.Text(v), Unknown) }
 type World struct {
 	// Resource returns an attribute of a resource, or for the empty attribute its Ref.
 	Resource func(r *Resource, attribute string) (any, error)
+	// Authored reports whether a dynamic reference in a resource's attribute comes from a template. Nil is never.
+	Authored func(r *Resource, reference string) bool
 	Export   func(name string) (any, error)
 	Zones    func(region string) (any, error)
 	// Parameter returns the value of a plain SSM parameter, by NAME or NAME:VERSION.
@@ -42,6 +44,10 @@ type Evaluator struct {
 	budget   *bounded.Budget
 	spent    int
 	deciding []string // the conditions that are being evaluated
+	// binding says that Bind discards the values. They are not checked, so that a stored stack keeps its plan.
+	binding bool
+	// feedsSSM says that the values are for a resource in which {{ssm:NAME}} is a reference.
+	feedsSSM bool
 }
 
 // Evaluator returns a new evaluator, which pays for its results from a budget.
@@ -86,7 +92,10 @@ func (e *Evaluator) ask(at *node, question func(string) (any, error), about stri
 // Part evaluates one of the Parts of a resource. The result is never nil.
 func (e *Evaluator) Part(r *Resource, part string) value.Map {
 	n := r.node.get(part)
-	v := e.eval(n)
+	e.feedsSSM = feedsSSM(r.Type)
+	v := e.plain(n, e.eval(n))
+	e.feedsSSM = false
+
 	m, ok := v.(value.Map)
 	if !ok && v != nil {
 		e.fail(n, "%s must be a mapping", part)
@@ -150,7 +159,7 @@ func (e *Evaluator) Outputs() (all []model.StackOutput) {
 	return all
 }
 
-// eval returns a node's value, which is nil for AWS::NoValue.
+// eval returns a node's value, which is nil for AWS::NoValue. Its texts can be mixed.
 func (e *Evaluator) eval(n *node) any {
 	switch {
 	case n == nil:
@@ -160,7 +169,7 @@ func (e *Evaluator) eval(n *node) any {
 	case n.items != nil:
 		return value.Each(n.items, e.eval)
 	case n.members == nil:
-		return e.result(n, n.scalar)
+		return e.result(n, e.scalarOf(n))
 	case len(n.names) == 1 && (n.names[0] == "Ref" || strings.HasPrefix(n.names[0], "Fn::")):
 		return e.result(n, e.call(n.names[0], n.members[n.names[0]]))
 	}
@@ -180,32 +189,56 @@ func (e *Evaluator) result(at *node, v any) any {
 	if !e.spend(at, SizeOf(v)+valueCost*len(list)) {
 		return Unknown
 	}
-	text, ok := v.(string)
-	if !ok {
-		return v
+	switch v.(type) {
+	case string, mixed:
+		return e.resolveParameters(at, mixedOf(v)).value()
 	}
-	return replaceReferences(text, func(whole, service, name string) string {
+	return v
+}
+
+func (e *Evaluator) resolveParameters(at *node, m mixed) mixed {
+	return m.replace(reference, func(from, to int) mixed {
+		if !m.enclosed(from, to, len(referenceOpening), len("}}")) {
+			return m.slice(from, to) // plain refuses it
+		}
+
+		service, name, _ := strings.Cut(m.text[from+len(referenceOpening):to-len("}}")], ":")
 		switch service {
 		case "ssm":
-			return value.Text(e.ask(at, e.World.Parameter, name))
+			return dataText(value.Text(e.ask(at, e.World.Parameter, name)))
 		case "ssm-secure", "secretsmanager", encodedSecret:
 		default:
 			e.fail(at, "a dynamic reference must be to ssm, ssm-secure or secretsmanager, not to %.100q", service)
 		}
-		return whole
+		return m.slice(from, to)
 	})
 }
 
-// text evaluates a node that must be a scalar.
-func (e *Evaluator) text(n *node) string { return e.scalar(n, e.eval(n)) }
+// scalarOf returns the value of a scalar node, into which a loop may have put data.
+func (e *Evaluator) scalarOf(n *node) any {
+	if data := e.substituted[n]; data != nil {
+		return mixed{n.text(), data}.value()
+	}
+	return n.scalar
+}
 
-func (e *Evaluator) scalar(at *node, v any) string {
+// text evaluates a node that must be a scalar, for a use in which the origin of its parts does not matter.
+func (e *Evaluator) text(n *node) string {
+	m := e.mixedText(n)
+	e.checkOrigins(n, m)
+	return m.text
+}
+
+// mixedText evaluates a node that must be a scalar.
+func (e *Evaluator) mixedText(n *node) mixed { return e.scalar(n, e.eval(n)) }
+
+func (e *Evaluator) scalar(at *node, v any) mixed {
 	switch v.(type) {
 	case value.Map, []any:
 		e.fail(at, "the value must be text, not a list or a mapping")
-		return Unknown
+		return mixed{text: Unknown}
 	}
-	return value.Text(v)
+	return mixedOf(v)
 }
 
 // list evaluates a node that must be a list. Even a known list can have Unknown items.

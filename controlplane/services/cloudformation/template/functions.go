@@ -32,7 +32,7 @@ func (e *Evaluator) call(name string, n *node) any {
 	case "Ref":
 		return e.ref(n, e.text(n))
 	case "Fn::GetAtt":
-		return e.attribute(n, value.Text(e.join(".", &node{line: n.line, items: args})))
+		return e.attribute(n, mixedOf(e.join(mixed{text: "."}, &node{line: n.line, items: args})).text)
 	case "Fn::If":
 		if e.condition(args[0], e.text(args[0])) {
 			return e.eval(args[1])
@@ -41,7 +41,7 @@ func (e *Evaluator) call(name string, n *node) any {
 	case "Fn::Sub":
 		return e.sub(args)
 	case "Fn::Join":
-		return e.join(e.text(args[0]), args[1])
+		return e.join(e.mixedText(args[0]), args[1])
 	case "Fn::Split":
 		return e.split(e.text(args[0]), args[1])
 	case "Fn::Select":
@@ -53,13 +53,13 @@ func (e *Evaluator) call(name string, n *node) any {
 	case "Fn::Cidr":
 		return e.cidr(n, e.text(args[0]), e.text(args[1]), e.text(args[2]))
 	case "Fn::GetAZs":
-		return e.ask(n, e.World.Zones, e.text(n))
+		return asData(e.ask(n, e.World.Zones, e.text(n)), nil)
 	case "Fn::ImportValue":
 		export := e.text(n)
 		if !IsKnown(export) && e.World.Export != nil {
 			return e.fail(n, "the name in Fn::ImportValue must not depend on a resource")
 		}
-		return e.ask(n, e.World.Export, export)
+		return asData(e.ask(n, e.World.Export, export), nil)
 	case "Fn::ToJsonString":
 		return e.toJSON(n)
 	case "Fn::Length":
@@ -72,7 +72,7 @@ func (e *Evaluator) call(name string, n *node) any {
 }
 
 func (e *Evaluator) toJSON(n *node) any {
-	v := e.eval(n)
+	v := e.plain(n, e.eval(n))
 
 	// JSON needs up to six bytes for one character. The evaluator pays for the real size afterwards.
 	const escaped = 6
@@ -81,7 +81,7 @@ func (e *Evaluator) toJSON(n *node) any {
 	if e.err != nil {
 		return Unknown
 	}
-	return value.JSON(v)
+	return asData(value.JSON(v), allAuthored)
 }
 
 func (e *Evaluator) ref(at *node, name string) any {
@@ -108,7 +108,7 @@ func (e *Evaluator) ofResource(at *node, name, attribute string) any {
 		if err != nil {
 			return e.fail(at, "%v", err)
 		}
-		return v
+		return asData(v, func(reference string) bool { return e.World.Authored != nil && e.World.Authored(r, reference) })
 	case e.sections["Resources"].get(name) != nil:
 		return e.fail(at, "the resource %s is not created, because its condition is false", name)
 	}
@@ -129,12 +129,21 @@ func (e *Evaluator) sub(args []*node) any {
 		}
 	}
 
-	return subVariable.ReplaceAllStringFunc(at.text(), func(use string) string {
+	m := mixedOf(e.scalarOf(at))
+	return m.replace(subVariable, func(from, to int) mixed {
+		if !m.enclosed(from, to, len("${"), len("}")) { // a loop has put it there
+			return m.slice(from, to)
+		}
+
+		use := m.text[from:to]
 		name := strings.TrimSpace(use[2 : len(use)-1])
 		v, given := variables[name]
 		switch {
 		case use[2] == '!':
-			return "${" + use[3:]
+			var literal mixedBuilder
+			literal.add(mixed{text: "${"})
+			literal.add(m.slice(from+len("${!"), to))
+			return literal.result()
 		case given:
 		case strings.Contains(name, "."):
 			v = e.attribute(at, name)
@@ -143,36 +152,47 @@ func (e *Evaluator) sub(args []*node) any {
 		default:
 			v = e.ref(at, name)
 		}
-		if text := e.scalar(at, v); e.spend(at, valueCost+len(text)) {
+		if text := e.scalar(at, v); e.spend(at, valueCost+SizeOf(text)) {
 			return text
 		}
-		return ""
-	})
+		return mixed{}
+	}).value()
 }
 
-func (e *Evaluator) join(separator string, n *node) any {
+func (e *Evaluator) join(separator mixed, n *node) any {
 	items, known := e.list(n)
-	if !known || !e.spend(n, len(separator)*len(items)) {
+	if !known || !e.spend(n, SizeOf(separator)*len(items)) {
 		return Unknown
 	}
-	texts := make([]string, len(items))
+
+	var joined mixedBuilder
 	for i, item := range items {
-		texts[i] = e.scalar(n, item)
+		if i > 0 {
+			joined.add(separator)
+		}
+		joined.add(e.scalar(n, item))
 	}
-	return strings.Join(texts, separator)
+	return joined.result().value()
 }
 
 func (e *Evaluator) split(separator string, n *node) any {
-	text := e.text(n)
+	whole := e.mixedText(n)
 	if separator == "" {
 		return e.fail(n, "the separator of Fn::Split must not be empty")
 	}
-	if !IsKnown(text) || !e.spend(n, valueCost*strings.Count(text, separator)) {
+	if !IsKnown(whole.text) || !e.spend(n, valueCost*strings.Count(whole.text, separator)) {
 		return Unknown
 	}
-	parts := strings.Split(text, separator)
-	e.derive(n, text, parts...)
-	return value.Each(parts, func(part string) any { return part })
+
+	parts := strings.Split(whole.text, separator)
+	e.derive(n, whole.text, parts...)
+
+	items, from := make([]any, len(parts)), 0
+	for i, part := range parts {
+		items[i] = whole.slice(from, from+len(part)).value()
+		from += len(part) + len(separator)
+	}
+	return items
 }
 
 // derive makes some texts secret if their source is.
@@ -230,7 +250,7 @@ func (e *Evaluator) base64(at *node, text string) any {
 	if e.derive(at, text, encoded); HasReference(text) {
 		return "{{resolve:" + encodedSecret + ":" + encoded + "}}"
 	}
-	return encoded
+	return dataText(encoded).value()
 }
 
 func (e *Evaluator) cidr(at *node, block, countText, bitsText string) any {

@@ -97,14 +97,20 @@ func (p *Parameter) Items(a Argument) []string {
 	return items
 }
 
+// value returns an argument for the evaluator. Whoever accepts an argument checks that its complete references may be resolved.
 func (p *Parameter) value(a Argument) any {
 	if !IsKnown(a.Value) {
 		return Unknown
 	}
-	if !p.List {
-		return p.Items(a)[0]
+
+	authored := allAuthored
+	if p.FromSSM {
+		authored = nil
 	}
-	return value.Each(p.Items(a), func(item string) any { return item })
+	if !p.List {
+		return asData(p.Items(a)[0], authored)
+	}
+	return value.Each(p.Items(a), func(item string) any { return asData(item, authored) })
 }
 
 // check returns an error unless an argument meets the constraints. The error does not have the value.

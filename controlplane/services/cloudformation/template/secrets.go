@@ -118,7 +118,24 @@ const encodedSecret = "mica-base64"
 var reference = regexp.MustCompile(`\{\{resolve:([\w-]+):([^{}]+)\}\}`)
 
 // HasReference reports whether a value has a dynamic reference.
-func HasReference(v any) bool { return strings.Contains(value.Text(v), "{{resolve:") }
+func HasReference(v any) bool { return strings.Contains(value.Text(v), referenceOpening) }
+
+// Refers reports whether some evaluated properties have a dynamic reference, perhaps within the result of Fn::Base64.
+func Refers(properties value.Map, wanted string) (found bool) {
+	var search func(text string) string
+	search = func(text string) string {
+		return replaceReferences(text, func(whole, service, name string) string {
+			found = found || whole == wanted
+			if plain, err := base64.StdEncoding.DecodeString(name); err == nil && service == encodedSecret {
+				search(string(plain))
+			}
+			return whole
+		})
+	}
+
+	value.Walk(properties, search)
+	return found
+}
 
 func replaceReferences(text string, replace func(whole, service, name string) string) string {
 	if !HasReference(text) {

@@ -206,6 +206,89 @@ func TestSecretsAreMaskedInEveryForm(t *testing.T) {
 	}
 }
 
+// withData evaluates a property in which the parameters A and B, and the imports and attributes of those names, are data.
+func withData(resourceType, expression, a, b string) (string, error) {
+	t, err := Parse("Transform: " + LanguageExtensions + "\nParameters: {A: {Type: String}, B: {Type: String}}\n" +
+		"Resources: {Other: {Type: T}, It: {Type: " + resourceType + ", Properties: {P: " + expression + "}}}")
+	if err != nil {
+		return "", err
+	}
+	plan, err := t.Bind(map[string]Argument{"A": {Value: a}, "B": {Value: b}}, value.Map{}, new(bounded.Budget))
+	if err != nil {
+		return "", err
+	}
+
+	data := func(name string) (any, error) { return map[string]string{"A": a, "B": b}[name], nil }
+	e := plan.Evaluator(World{
+		Resource: func(_ *Resource, attribute string) (any, error) { return data(attribute) }, Export: data, Parameter: data,
+	}, new(bounded.Budget))
+	got := e.Part(plan.ByName["It"], "Properties").Text("P")
+	return got, e.Err()
+}
+
+func TestDataDoesNotFormAReference(t *testing.T) {
+	const whole = "{{resolve:secretsmanager:db}}"
+	joins := []string{
+		`!Sub "${A}${B}"`,
+		`!Sub ["${x}${y}", {x: !Ref A, y: !Ref B}]`,
+		`!Sub "${Other.A}${Other.B}"`,
+		`!Join ["", [!ImportValue A, !ImportValue B]]`,
+		`!Join [!Ref A, ["", !Ref B]]`,
+		`!Join ["", !Split ["|", !Sub "${A}|${B}"]]`,
+		`!Select [0, [!Sub "${A}${B}"]]`,
+		`"{{resolve:ssm:A}}{{resolve:ssm:B}}"`,
+		`{"Fn::Base64": !Sub "${A}${B}"}`,
+		`!ToJsonString {a: !Sub "${A}${B}"}`,
+		`{"Fn::ForEach::L": [v, [!Sub "${A}${B}"], {k: "${v}"}]}`,
+		`{"Fn::ForEach::L": [v, [!Sub "${A}${B}"], {k: !Ref v}]}`,
+		`{"Fn::ForEach::L": [v, [!Sub "${A}${B}"], {"${v}": 1}]}`,
+	}
+	for _, expression := range joins {
+		for cut := 1; cut < len(whole); cut++ {
+			if got, err := withData("T", expression, whole[:cut], whole[cut:]); !strings.Contains(fmt.Sprint(err), "reference") {
+				t.Errorf("%s with %q: got %s, %v", expression, whole[:cut], got, err)
+			}
+		}
+	}
+
+	for _, c := range []struct{ resourceType, expression, a string }{
+		{"T", `!Sub "{{${A}}}"`, "resolve:secretsmanager:db"},
+		{"T", `!Sub "{{${A}:ssm:B}}"`, "resolve"},
+		{"T", `!Sub "{{resolve:secretsmanager:${A}:SecretString:user}}"`, "db}}"},
+		{"T", `!GetAtt Other.A`, whole},
+		{"T", `[!Ref A, "}}"]`, "{{resolve:secretsmanager:db::::"}, // a nested stack would get the items as one text
+		{"AWS::SSM::Association", `!ImportValue A`, "{{ ssm:/private }}"},
+	} {
+		if got, err := withData(c.resourceType, c.expression, c.a, ""); !strings.Contains(fmt.Sprint(err), "forms the reference") {
+			t.Errorf("%s with %q: got %s, %v", c.expression, c.a, got, err)
+		}
+	}
+}
+
+func TestDataFillsInNamesAndOtherwiseStaysText(t *testing.T) {
+	for _, c := range []struct{ expression, a, want string }{
+		{`!Sub "{{resolve:secretsmanager:${A}}}"`, "arn:a", "{{resolve:secretsmanager:arn:a}}"},
+		{`!Join ["", ["{{resolve:secretsmanager:", !GetAtt Other.A, ":SecretString:k::}}"]]`, "db", "{{resolve:secretsmanager:db:SecretString:k::}}"},
+		{`!Join [":", ["{{resolve", ssm-secure, !Sub "${A}}}"]]`, "db", "{{resolve:ssm-secure:db}}"},
+		{`!Select [1, !Split ["|", !Sub "${A}|{{resolve:ssm-secure:${A}}}"]]`, "db", "{{resolve:ssm-secure:db}}"},
+		{`!ToJsonString [!Sub "{{resolve:ssm-secure:${A}}}"]`, "db", `["{{resolve:ssm-secure:db}}"]`},
+		{`{"Fn::ForEach::L": [v, [!Ref A], {k: "{{resolve:ssm-secure:${v}}}"}]}`, "db", `{"k":"{{resolve:ssm-secure:db}}"}`},
+		{`!Sub "{{resolve:ssm:${A}}}"`, "B", "hidden"},
+		{`!Sub "a ${A}"`, "{{resolve:ssm-secure:db}}", "a {{resolve:ssm-secure:db}}"},
+		{`!ImportValue A`, "{{ssm:/private}} {{.Names}}", "{{ssm:/private}} {{.Names}}"},
+		{`{"Fn::ForEach::L": [v, [!Ref A], {k: !Sub "${v}"}]}`, "${B}", `{"k":"${B}"}`},
+		{`{"Fn::ForEach::L": [v, [!Ref A], {k: !Sub "${${v}}"}]}`, "B", `{"k":"hidden"}`},
+	} {
+		if got, err := withData("T", c.expression, c.a, "hidden"); err != nil || got != c.want {
+			t.Errorf("%s with %q:\n got %s, %v\nwant %s", c.expression, c.a, got, err, c.want)
+		}
+	}
+
+	if got, err := withData("T", `{"Fn::ForEach::L": [v, [!Ref A], {"${v}": B}]}`, "Ref", "hidden"); err == nil {
+		t.Errorf("a parameter has become a function, which returned %s", got)
+	}
+}
+
 func FuzzTemplate(f *testing.F) {
 	for _, c := range expressions {
 		f.Add(preamble + c[0])
