@@ -40,7 +40,7 @@ func TestSteps(t *testing.T) {
 		var steps []Step
 		d, err := Parse(TypeCommand, "YAML", fmt.Sprintf(form, c.parameter, c.inputs))
 		if err == nil {
-			steps, err = d.Steps(map[string][]string{"p": c.values}, nil)
+			steps, err = d.Steps(Given{Values: map[string][]string{"p": c.values}}, nil)
 		}
 		got := fmt.Sprint(err)
 		if err == nil {

@@ -21,10 +21,10 @@ func FuzzDocuments(f *testing.F) {
 		lookup := func(name string) (string, error) { return name, nil }
 		for _, format := range []string{"YAML", "JSON"} {
 			if d, err := parse(TypeCommand, format, text); err == nil {
-				_, _ = d.Steps(nil, lookup)
+				_, _ = d.Steps(Given{}, lookup)
 			}
 			if d, err := parse(TypeSession, format, text); err == nil {
-				_, _ = d.Session(nil, lookup)
+				_, _ = d.Session(Given{}, lookup)
 			}
 		}
 	}, seeds...)

@@ -26,6 +26,13 @@ type Parameter struct {
 	InterpolationType                      string
 }
 
+// Given has the values of a document's parameters.
+type Given struct {
+	Values map[string][]string
+	// Literal says that the values are data, in which {{ssm:NAME}} is not a reference.
+	Literal bool
+}
+
 // Lookup returns the value for a reference {{ssm:NAME}} to the Parameter Store.
 type Lookup func(name string) (string, error)
 
@@ -105,23 +112,28 @@ type filler struct {
 }
 
 // fill checks the given values against the document's parameters.
-func (d *Document) fill(given map[string][]string, lookup Lookup) *filler {
+func (d *Document) fill(given Given, lookup Lookup) *filler {
 	f, references, budget := &filler{values: map[string][]string{}, lookup: lookup}, &filler{lookup: lookup}, matchBudget
-	for _, name := range slices.Sorted(maps.Keys(given)) {
+	for _, name := range slices.Sorted(maps.Keys(given.Values)) {
 		if _, ok := d.Parameters[name]; !ok {
 			f.fail("the document has no parameter %.130q", name)
 		}
 	}
 	for _, name := range slices.Sorted(maps.Keys(d.Parameters)) {
 		p := d.Parameters[name]
-		values := slices.Clone(given[name])
+		values := slices.Clone(given.Values[name])
+		literal := given.Literal && len(values) > 0
 		if len(values) == 0 {
 			if values = p.Defaults(); p.Default == nil {
 				f.fail("the parameter %s is required", name)
 			}
 		}
 		for i := range values {
-			values[i] = references.text(scalar(values[i]))
+			if literal {
+				references.count(values[i])
+			} else {
+				values[i] = references.text(scalar(values[i]))
+			}
 		}
 		if f.err = cmp.Or(f.err, references.err); f.err != nil {
 			break

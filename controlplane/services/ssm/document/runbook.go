@@ -54,7 +54,7 @@ func parseRunbook(root *userdoc.Node) (*Document, error) {
 
 // Values checks some parameter values, and adds the defaults. A StringList is a list in the result, and all else is a string.
 func (d *Document) Values(given map[string][]string, lookup Lookup) (value.Map, error) {
-	f := d.fill(given, lookup)
+	f := d.fill(Given{Values: given}, lookup)
 	if f.err != nil {
 		return nil, f.err
 	}

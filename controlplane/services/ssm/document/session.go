@@ -69,7 +69,7 @@ func (d *Document) checkSession() error {
 }
 
 // Session returns the settings of a Session document for some parameter values. It passes on the errors of lookup.
-func (d *Document) Session(given map[string][]string, lookup Lookup) (Session, error) {
+func (d *Document) Session(given Given, lookup Lookup) (Session, error) {
 	f, in, p := d.fill(given, lookup), d.Inputs, d.Properties
 	s := Session{
 		Type:    d.SessionType,

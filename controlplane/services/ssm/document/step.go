@@ -118,7 +118,7 @@ func (s *stepSource) parse() error {
 }
 
 // Steps returns the steps of a Command document for some parameter values. It passes on the errors of lookup.
-func (d *Document) Steps(given map[string][]string, lookup Lookup) (steps []Step, err error) {
+func (d *Document) Steps(given Given, lookup Lookup) (steps []Step, err error) {
 	f := d.fill(given, lookup)
 	for _, s := range d.MainSteps {
 		in := s.inputs

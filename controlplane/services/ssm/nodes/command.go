@@ -36,7 +36,7 @@ func (s *service) sendCommand(c *action.Call, in *ssm.SendCommandRequest) (*ssm.
 	if to := in.CloudWatchOutputConfig; to != nil && ptr.Val(to.CloudWatchOutputEnabled) {
 		cmd.LogGroup = ptr.Or(to.CloudWatchLogGroupName, "/aws/ssm/"+cmd.Document)
 	}
-	steps, err := s.plan(c, cmd.RunRequest, ptr.Val(in.DocumentHash))
+	steps, err := s.planWith(c, cmd.RunRequest, givenBy(c, parametersOf(cmd.RunRequest)), ptr.Val(in.DocumentHash))
 	if err != nil {
 		return nil, err
 	}
@@ -60,8 +60,18 @@ func (s *service) sendCommand(c *action.Call, in *ssm.SendCommandRequest) (*ssm.
 	return out, advance(c.Tx, cmd)
 }
 
-// plan checks a request, and returns its steps. hash is the document's expected SHA-256, or empty.
+// givenBy returns the parameters of a request. Only a user can write {{ssm:NAME}} in them. A service that sends the request,
+// such as a runbook or Image Builder, has filled in its own template already, and so passes data.
+func givenBy(c *action.Call, values map[string][]string) document.Given {
+	return document.Given{Values: values, Literal: c.Actor != c.Identity.ARN()}
+}
+
+// plan checks a request that a user has saved, and returns its steps. hash is the document's expected SHA-256, or empty.
 func (s *service) plan(c *action.Call, run model.RunRequest, hash string) ([]document.Step, error) {
+	return s.planWith(c, run, document.Given{Values: parametersOf(run)}, hash)
+}
+
+func (s *service) planWith(c *action.Call, run model.RunRequest, given document.Given, hash string) ([]document.Step, error) {
 	if err := checkRun(run); err != nil {
 		return nil, err
 	}
@@ -76,7 +86,7 @@ func (s *service) plan(c *action.Call, run model.RunRequest, hash string) ([]doc
 	case store.Closed(run.Parameters):
 		return nil, errSealed
 	}
-	steps, err := d.parsed.Steps(parametersOf(run), s.lookup(c))
+	steps, err := d.parsed.Steps(given, s.lookup(c))
 	return steps, parameterError(err)
 }
 

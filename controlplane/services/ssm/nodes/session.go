@@ -75,7 +75,7 @@ func (s *service) startSession(c *action.Call, in *ssm.StartSessionRequest) (*ss
 	if d.Type != document.TypeSession {
 		return nil, apierr.New("InvalidDocument", "%s is not a Session document.", d.Name)
 	}
-	settings, err := d.parsed.Session(in.Parameters, s.lookup(c))
+	settings, err := d.parsed.Session(givenBy(c, in.Parameters), s.lookup(c))
 	if err != nil {
 		return nil, parameterError(err)
 	}

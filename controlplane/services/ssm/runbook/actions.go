@@ -76,6 +76,10 @@ func apiCall(step *Step) (string, value.Map) {
 
 func executeAPI(t *Turn, step *Step) error {
 	name, members := apiCall(step)
+	if err := checkStoredReferences(t, name, members); err != nil {
+		return err
+	}
+
 	return t.call(name, members, func(response value.Map) {
 		for _, o := range t.source().Outputs {
 			found, _ := selectPath(response, o.Selector) // Check has parsed it
@@ -86,6 +90,29 @@ func executeAPI(t *Turn, step *Step) error {
 			}
 		}
 	})
+}
+
+// checkStoredReferences refuses to save {{ssm:NAME}} where it would be resolved later, as in an association. The runbook's own
+// references have been replaced, so this one comes from a parameter or an output.
+func checkStoredReferences(t *Turn, name string, members value.Map) error {
+	a, err := t.Env.Action(name)
+	if err != nil {
+		return nil // the call reports it
+	}
+
+	service, _, _ := strings.Cut(name, ":")
+	takesData := slices.Contains([]string{"SendCommand", "StartSession", "PutParameter"}, a.Name)
+	if !a.Mutates || takesData || service != "ssm" && service != "config" {
+		return nil
+	}
+
+	value.Walk(members, func(text string) string {
+		if storeReference.MatchString(text) {
+			err = fmt.Errorf("a parameter or an output contains {{ssm:...}}, which %s would save as a reference", name)
+		}
+		return text
+	})
+	return err
 }
 
 func checkProperty(t *Turn, step *Step) error {

@@ -16,7 +16,13 @@ import (
 	"github.com/micacloud/mica/controlplane/services/ssm/document"
 )
 
-var placeholder = regexp.MustCompile(`\{\{\s*([\w:/.-]+)\s*\}\}`)
+var (
+	placeholder = regexp.MustCompile(`\{\{\s*([\w:/.-]+)\s*\}\}`)
+	// fillable also matches a reference whose name has placeholders, such as {{ssm:/{{ Stage }}/host}}.
+	fillable = regexp.MustCompile(placeholder.String() + `|\{\{\s*ssm:(?:[\w:/.-]|` + placeholder.String() + `)+\s*\}\}`)
+	// storeReference begins a reference to the Parameter Store.
+	storeReference = regexp.MustCompile(`\{\{\s*ssm:`)
+)
 
 // Filler replaces placeholders. It keeps its first error.
 type Filler struct {
@@ -44,19 +50,28 @@ func (f *Filler) Fill(v any) any {
 		}
 		return out
 	case string:
-		if v != "" && placeholder.FindString(v) == v {
+		if v != "" && fillable.FindString(v) == v {
 			return f.resolve(v)
 		}
-		return placeholder.ReplaceAllStringFunc(v, func(match string) string { return strings.Join(Texts(f.resolve(match)), ",") })
+		return fillable.ReplaceAllStringFunc(v, f.resolveText)
 	}
 	return v
 }
+
+func (f *Filler) resolveText(match string) string { return strings.Join(Texts(f.resolve(match)), ",") }
 
 func (f *Filler) resolve(match string) any {
 	if f.Err != nil {
 		return match
 	}
-	found, err := f.Find(strings.TrimSpace(match[2 : len(match)-2]))
+
+	name := placeholder.ReplaceAllStringFunc(match[2:len(match)-2], f.resolveText)
+	match = "{{" + name + "}}"
+	if f.Err != nil {
+		return match
+	}
+
+	found, err := f.Find(strings.TrimSpace(name))
 	if f.size += len(value.Text(found)); f.size > document.MaxSize {
 		err = fmt.Errorf("the values of the placeholders are larger than %d KiB", document.MaxSize>>10)
 	}
