@@ -128,8 +128,11 @@ func (d Dialect) ReadAsWritten(text string) (*Node, error) {
 
 	// YAML can begin with a brace too. But it would take JSON's comments and typographic quotes for parts of values.
 	root, err := d.readYAML(text)
-	if err != nil {
+	if err != nil && !flowYAML.MatchString(text) {
 		return nil, mistake
+	}
+	if err != nil {
+		return nil, err
 	}
 	if !d.Stored {
 		if err := checkNotBrokenJSON(root); err != nil {
@@ -138,6 +141,9 @@ func (d Dialect) ReadAsWritten(text string) (*Node, error) {
 	}
 	return root, nil
 }
+
+// flowYAML matches what only YAML has: a first key without quotes, or the start of another document.
+var flowYAML = regexp.MustCompile(`^\s*\{\s*\w|\n---`)
 
 func checkEncoding(text string) error {
 	if strings.HasPrefix(text, "\xff\xfe") || strings.HasPrefix(text, "\xfe\xff") || strings.Contains(text[:min(2, len(text))], "\x00") {

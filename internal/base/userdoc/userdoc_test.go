@@ -65,6 +65,7 @@ func TestARefusalNamesTheLineAndTheCause(t *testing.T) {
 		{template, "{\n\"a\": “b”}", "line 2:", "straight quotes"},
 		{template, "{\n\u00a0\"a\": 1}", "line 2", "no-break space"},
 		{template, "a: 1\n---\nb: 2", "line 3:", "second YAML document"},
+		{template, "{\"a\": 1}\n---\n{\"b\": 2}", "line 3:", "second YAML document"},
 		{template, "a:\n  b: {{ Name }}", "line 2:", "in quotes"},
 		{template, "a:\n  b: {{ Name }}/c", "line 2:", "{{ in quotes"},
 		{template, "a:\n  b: 1\n\tc: 2\nd: 3", "line 3:", "not tabs"},

@@ -207,7 +207,7 @@ func TestARunbookIsOneDocument(t *testing.T) {
 	const text = `{"schemaVersion": "0.3", "mainSteps": [{"name": "wait", "action": "aws:sleep", "inputs": {"Duration": "PT1S"}}]}`
 	Run(t, func(t *testing.T, c *Cloud) {
 		request := Map{"Name": "wait", "DocumentType": "Automation"}
-		c.Refused("InvalidDocumentContent: several", "ssm:CreateDocument", request.With(Map{"DocumentFormat": "YAML", "Content": text + "\n---\n" + text}))
+		c.Refused("InvalidDocumentContent: second YAML document", "ssm:CreateDocument", request.With(Map{"DocumentFormat": "YAML", "Content": text + "\n---\n" + text}))
 		c.Do("ssm:CreateDocument", request.With(Map{"Content": "\ufeff" + text}))
 		c.Do("ssm:GetDocument", Map{"Name": "wait", "DocumentFormat": "YAML"})
 	})
