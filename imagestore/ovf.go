@@ -7,6 +7,8 @@ import (
 	"io"
 	"slices"
 	"strings"
+
+	"github.com/micacloud/mica/internal/base/userdoc"
 )
 
 // maxDescriptor is the size of the largest OVF descriptor that is read. License texts make some a few hundred KiB.
@@ -176,7 +178,7 @@ func (c *ovfCollection) all() []ovfSystem {
 // are no options.
 func (e *ovfEnvelope) defaultOption() string {
 	for _, o := range e.Options {
-		if o.Default == "true" || o.Default == "1" {
+		if isTrue(o.Default) {
 			return o.ID
 		}
 	}
@@ -252,8 +254,15 @@ func (s *ovfSystem) appliance() Appliance {
 		a.BootMode = BootBIOS
 	case strings.HasPrefix(firmware, "efi"):
 		a.BootMode = BootUEFI
-		a.SecureBoot = settings["bootoptions.efisecurebootenabled"] == "true" || settings["uefi.secureboot.enabled"] == "true"
+		a.SecureBoot = isTrue(settings["bootoptions.efisecurebootenabled"]) || isTrue(settings["uefi.secureboot.enabled"])
 		a.TPM = s.Machine.TPM.Type == "v2_0" || slices.ContainsFunc(h.Items, func(i ovfItem) bool { return i.ResourceSubType == "vmware.vtpm" })
 	}
 	return a
+}
+
+// isTrue reads a boolean of XML Schema, or of VMware's settings.
+func isTrue(text string) bool {
+	text = strings.TrimSpace(text)
+	on, _ := userdoc.ParseBool(text)
+	return on || text == "1"
 }

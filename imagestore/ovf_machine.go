@@ -70,7 +70,7 @@ func (d *descriptor) machine() *machine.Machine {
 	// VirtualBox has the addresses only in its own section, without colons.
 	n := 0
 	for _, a := range s.Machine.Adapters {
-		if mac, err := hex.DecodeString(a.MAC); a.Enabled == "true" && n < len(m.Interfaces) && err == nil {
+		if mac, err := hex.DecodeString(a.MAC); isTrue(a.Enabled) && n < len(m.Interfaces) && err == nil {
 			m.Interfaces[n].MAC = cmp.Or(m.Interfaces[n].MAC, net.HardwareAddr(mac).String())
 			n++
 		}

@@ -1,32 +1,30 @@
 package imagestore
 
 import (
-	"bytes"
 	"encoding/xml"
 	"io"
 	"strings"
 
-	"golang.org/x/text/encoding/unicode"
-	"golang.org/x/text/transform"
-
 	"github.com/micacloud/mica/internal/base/bounded"
+	"github.com/micacloud/mica/internal/base/userdoc"
 )
 
 // decodeOVF reads a descriptor of any version into the types of OVF 1. encoding/xml expands no entities and opens nothing.
 func decodeOVF(r io.Reader, into *ovfEnvelope) error {
-	// Windows' tools write UTF-16. Of other encodings, only ASCII is kept, which is all that settings use.
-	text, err := io.ReadAll(transform.NewReader(io.LimitReader(r, maxDescriptor), unicode.BOMOverride(transform.Nop)))
+	file, err := io.ReadAll(io.LimitReader(r, maxDescriptor))
 	if err != nil {
 		return err
 	}
-	text = bytes.ToValidUTF8(text, []byte("?"))
+	text := userdoc.XMLText(file)
 	if err := bounded.CheckXML(text, maxDescriptorElements); err != nil {
 		return err
 	}
 
-	in := xml.NewDecoder(bytes.NewReader(text))
-	in.CharsetReader = func(_ string, converted io.Reader) (io.Reader, error) { return converted, nil }
-	return xml.NewTokenDecoder(&modernNames{in: in}).Decode(into)
+	in := userdoc.NewXMLDecoder(text)
+	if err := xml.NewTokenDecoder(&modernNames{in: in}).Decode(into); err != nil {
+		return err
+	}
+	return userdoc.CheckXMLEnd(in)
 }
 
 // modernNames renames the elements of OVF 0.9, which has <Section xsi:type="ovf:DiskSection_Type"> for <DiskSection>.

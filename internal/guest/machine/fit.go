@@ -10,8 +10,6 @@ import (
 	"strings"
 
 	"github.com/google/uuid"
-	"golang.org/x/text/encoding/unicode"
-	"golang.org/x/text/transform"
 
 	"github.com/micacloud/mica/internal/aws/customtype"
 )
@@ -139,14 +137,6 @@ const (
 )
 
 var errContainer = errors.New("it is a container, which has no kernel or boot disk; launch an instance and copy the container's data into it")
-
-// plainText converts a file from a Windows editor.
-func plainText(text []byte) []byte {
-	if out, _, err := transform.Bytes(unicode.BOMOverride(transform.Nop), text); err == nil {
-		return out
-	}
-	return text
-}
 
 func architecture(name string) (string, error) {
 	switch name {

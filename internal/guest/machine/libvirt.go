@@ -1,16 +1,17 @@
 package machine
 
 import (
-	"bytes"
 	"cmp"
 	"encoding/xml"
 	"errors"
 	"fmt"
-	"io"
 	"math"
 	"slices"
 	"strconv"
 	"strings"
+	"unicode/utf8"
+
+	"github.com/micacloud/mica/internal/base/userdoc"
 )
 
 // element is any XML element. Typed structures would hide the devices that this package does not know, which must be listed as lost.
@@ -56,9 +57,11 @@ func (e element) get(at string) string {
 // ParseLibvirt reads a domain's definition (https://libvirt.org/formatdomain.html).
 func ParseLibvirt(text []byte) (_ *Machine, err error) {
 	var d element
-	in := xml.NewDecoder(bytes.NewReader(bytes.ToValidUTF8(plainText(text), []byte("?"))))
-	in.CharsetReader = func(_ string, converted io.Reader) (io.Reader, error) { return converted, nil }
-	switch err := in.Decode(&d); {
+	in := userdoc.NewXMLDecoder(userdoc.XMLText(text))
+	if err = in.Decode(&d); err == nil {
+		err = userdoc.CheckXMLEnd(in)
+	}
+	switch {
 	case err != nil:
 		return nil, fmt.Errorf("the definition is not valid XML: %w", err)
 	case d.XMLName.Local != "domain":
@@ -70,6 +73,9 @@ func ParseLibvirt(text []byte) (_ *Machine, err error) {
 	}
 
 	m := &Machine{Name: d.get("name"), UUID: cmp.Or(d.get("hwuuid"), d.get("uuid"))}
+	if strings.ContainsRune(m.Name, utf8.RuneError) {
+		return nil, errors.New("<name> is not in the encoding that the file declares; save the file as UTF-8")
+	}
 	system := d.get("metadata/libosinfo/os@id")
 	m.Windows = strings.Contains(system, "microsoft.com/win") || system == "" && d.has("features/hyperv/relaxed")
 	if m.Arch, err = architecture(d.get("os/type@arch")); err != nil {

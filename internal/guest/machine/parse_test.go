@@ -50,6 +50,14 @@ func TestParseProxmox(t *testing.T) {
 		{"no disk", "scsi0: none,media=cdrom", `error: .*no disk`},
 		{"container", "rootfs: a:b", `error: .*container`},
 		{"hibernated", "lock: suspended\nvmstate: a:b", `error: .*hibernated`},
+		{"space before the colon", "memory : 4096", `error: line 2 is not a setting`},
+		{"mistyped disk", "scsi1=tank:vm-7-disk-1", `error: line 2 is not a setting`},
+		{"no-break space", "bios:\u00a0ovmf", `UEFI:true`},
+		{"unknown firmware", "bios: uefi", `error: line 2: bios is "uefi"`},
+		{"memory without a size", "memory: size=4096", `error: line 2: memory is`},
+		{"a word for a boolean", "bios: ovmf\nefidisk0: a:b,pre-enrolled-keys=yes", `SecureBoot:true`},
+		{"no boolean", "net0: virtio,firewall=2", `error: line 2: firewall is "2"`},
+		{"repeated disk", "scsi0: tank:other", `Path:other .*scsi0 is repeated`},
 		{"bad number", "cores: four", `error: cores is "four"`},
 	} {
 		text := "scsi0: tank:vm-7-disk-0,size=8G\n" + c.config
@@ -92,5 +100,10 @@ func TestParseLibvirt(t *testing.T) {
 		text := "\ufeff<!-- a -->\r\n<domain>" + c.settings + "<memory>1048576</memory><devices>" + c.devices + disk("vdz", "virtio", "") + "</devices></domain>"
 		wantMatch(t, c.reason, summary(ParseLibvirt([]byte(text))), c.want)
 	}
+
+	office := "<domain><name>B\xfcro</name><memory>1048576</memory><devices>" + disk("vda", "virtio", "") + "</devices></domain>\n"
+	wantMatch(t, "ISO-8859-1", summary(ParseLibvirt([]byte(`<?xml version="1.0" encoding="ISO-8859-1"?>`+office))), `Name:Büro`)
+	wantMatch(t, "no declaration", summary(ParseLibvirt([]byte(office))), `error: .*UTF-8`)
+	wantMatch(t, "two machines", summary(ParseLibvirt([]byte(office+office))), `error: .*line 2: a second XML document`)
 	wantMatch(t, "a network", summary(ParseLibvirt([]byte("<network/>"))), `error: .*<network>`)
 }

@@ -10,6 +10,9 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"unicode/utf8"
+
+	"github.com/micacloud/mica/internal/base/userdoc"
 )
 
 // properties are the parts of a value such as "local:vm-100-disk-0,size=8G". The part without a name has the key "".
@@ -32,18 +35,88 @@ func (p properties) main(name string) string { return cmp.Or(p[""], p[name]) }
 
 var proxmoxLine = regexp.MustCompile(`^([a-z][a-z0-9_.-]*):\s*(.*)$`)
 
-// ParseProxmox reads the output of qm config, or a file of /etc/pve/qemu-server. id names a machine that has no name.
-func ParseProxmox(id string, text []byte) (_ *Machine, err error) {
-	c := map[string]string{}
-	for line := range strings.Lines(string(plainText(text))) {
-		if line = strings.TrimSpace(line); strings.HasPrefix(line, "[") { // snapshots and pending changes follow
-			break
+// readProxmox returns the current settings. If a key is repeated, its last value counts, as in Proxmox.
+func readProxmox(file []byte) (settings map[string]string, repeated []string, err error) {
+	settings = map[string]string{}
+	text := strings.NewReplacer("\r\n", "\n", "\r", "\n", "\u00a0", " ").Replace(userdoc.Text(file))
+
+	for i, line := range strings.Split(text, "\n") {
+		line = strings.TrimSpace(line)
+		found := proxmoxLine.FindStringSubmatch(line)
+		switch {
+		case line == "" || line[0] == '#':
+			continue
+		case line[0] == '[': // snapshots and pending changes follow
+			return settings, repeated, nil
+		case found == nil:
+			return nil, nil, fmt.Errorf("line %d is not a setting of a Proxmox machine; expected `name: value`, "+
+				"with a name in lower case and no space before the colon", i+1)
 		}
-		if found := proxmoxLine.FindStringSubmatch(line); found != nil {
-			c[found[1]] = found[2]
+
+		key, value := found[1], found[2]
+		if err := checkProxmoxValue(key, value); err != nil {
+			return nil, nil, fmt.Errorf("line %d: %w", i+1, err)
+		}
+		if earlier, exists := settings[key]; exists && earlier != value {
+			repeated = append(repeated, key)
+		}
+		settings[key] = value
+	}
+	return settings, repeated, nil
+}
+
+// proxmoxBool reads a boolean as Proxmox does. ok is false for other text.
+func proxmoxBool(text string) (on, ok bool) {
+	if text == "" || text == "0" || text == "1" {
+		return text == "1", true
+	}
+	return userdoc.ParseBool(text)
+}
+
+// isOn reads a boolean that checkProxmoxValue has checked.
+func isOn(text string) bool {
+	on, _ := proxmoxBool(text)
+	return on
+}
+
+// checkProxmoxValue refuses the values that would otherwise count as the default.
+func checkProxmoxValue(key, value string) error {
+	p, flags := parseProperties(value), map[string]string{}
+	switch kindOfKey(key) {
+	case "bios":
+		if value != "" && value != "ovmf" && value != "seabios" {
+			return fmt.Errorf("bios is %q; expected ovmf or seabios", value)
+		}
+	case "memory", "cores", "sockets", "vcpus":
+		if p.main("current") == "" {
+			return fmt.Errorf("%s is %q, which is not a number", key, value)
+		}
+	case "name":
+		if !utf8.ValidString(value) {
+			return errors.New("the name is not UTF-8; save the file in that encoding")
+		}
+	case "localtime":
+		flags[key] = value
+	case "efidisk":
+		flags["pre-enrolled-keys"] = p["pre-enrolled-keys"]
+	case "net":
+		flags["firewall"], flags["link_down"] = p["firewall"], p["link_down"]
+	}
+
+	for name, text := range flags {
+		if _, ok := proxmoxBool(text); !ok {
+			return fmt.Errorf("%s is %q; expected 0 or 1", name, text)
 		}
 	}
+	return nil
+}
+
+// ParseProxmox reads the output of qm config, or a file of /etc/pve/qemu-server. id names a machine that has no name.
+func ParseProxmox(id string, text []byte) (*Machine, error) {
+	c, repeated, err := readProxmox(text)
 	switch {
+	case err != nil:
+		return nil, err
 	case len(c) == 0:
 		return nil, errors.New("the file has no settings of a Proxmox machine")
 	case c["rootfs"] != "":
@@ -68,11 +141,14 @@ func ParseProxmox(id string, text []byte) (_ *Machine, err error) {
 		return nil, err
 	}
 
+	for _, key := range repeated {
+		m.Lose("The setting %s is repeated, and only its last value counts.", key)
+	}
 	for _, key := range slices.SortedFunc(maps.Keys(c), compareKeys) {
 		m.proxmoxSetting(c, key)
 	}
 	m.proxmoxBootOrder(c)
-	if c["localtime"] == "1" || c["localtime"] == "" && m.Windows {
+	if isOn(c["localtime"]) || c["localtime"] == "" && m.Windows {
 		m.Lose(lostLocalTime)
 	}
 	return m, nil
@@ -100,7 +176,7 @@ func (m *Machine) proxmoxSetting(c map[string]string, key string) {
 		m.proxmoxDrive(key, p, cmp.Or(c["scsihw"], "lsi"))
 	case "efidisk":
 		if m.UEFI { // it remains after a change to SeaBIOS
-			m.Variables, m.SecureBoot = new(proxmoxVolume(key, p)), p["pre-enrolled-keys"] == "1"
+			m.Variables, m.SecureBoot = new(proxmoxVolume(key, p)), isOn(p["pre-enrolled-keys"])
 		}
 	case "tpmstate":
 		m.TPM = true
@@ -186,10 +262,10 @@ func (m *Machine) proxmoxInterface(p properties) {
 		nic.Bridge += "." + p["tag"]
 	}
 
-	if p["firewall"] == "1" {
+	if isOn(p["firewall"]) {
 		m.Lose(lostFirewall)
 	}
-	if p["link_down"] == "1" {
+	if isOn(p["link_down"]) {
 		m.Lose(lostLinkDown, len(m.Interfaces))
 	}
 	if p["rate"] != "" || p["trunks"] != "" || p["mtu"] != "" {

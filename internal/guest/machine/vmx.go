@@ -7,14 +7,16 @@ import (
 	"strings"
 
 	"github.com/google/uuid"
+
+	"github.com/micacloud/mica/internal/base/userdoc"
 )
 
-var vmxSetting = regexp.MustCompile(`(?m)^[ \t\x{feff}]*([\w.]+)[ \t]*=[ \t]*"(.*)"`)
+var vmxSetting = regexp.MustCompile(`(?m)^[ \t\x{feff}]*([\w.]+)[ \t\x{a0}]*=[ \t\x{a0}]*"?([^"\r\n]*)`)
 
 // UUIDOfVMX returns the system UUID that the guest of a VMX file sees, or "".
 func UUIDOfVMX(text []byte) string {
 	settings := map[string]string{}
-	for _, m := range vmxSetting.FindAllStringSubmatch(string(text), -1) {
+	for _, m := range vmxSetting.FindAllStringSubmatch(userdoc.Text(text), -1) {
 		settings[strings.ToLower(m[1])] = m[2]
 	}
 	id, err := uuid.Parse(strings.NewReplacer(" ", "", "-", "").Replace(settings["uuid.bios"]))
