@@ -121,7 +121,12 @@ func (r *restore) instance() (id string, err error) {
 	in["imageid"], in["mincount"], in["maxcount"] = r.point.Image, 1, 1
 	r.take("vpcid") // the subnet decides
 	in.Set("iaminstanceprofile.Name", r.take("iaminstanceprofilename"))
-	if strings.EqualFold(value.Text(r.take("requireimdsv2")), "true") {
+
+	requireTokens, err := value.Map{"RequireIMDSv2": r.take("requireimdsv2")}.Flag("RequireIMDSv2")
+	if err != nil {
+		return "", invalid("The metadata %v.", err)
+	}
+	if requireTokens {
 		in.Set("metadataoptions.HttpTokens", "required")
 	}
 	if all := in.Maps("networkinterfaces"); len(all) > 0 {
