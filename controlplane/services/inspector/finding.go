@@ -78,7 +78,7 @@ func (f *finding) describe(c *action.Call) *api.Finding {
 	advice, seen, causes := x.why, c.Now(), []time.Time{x.Created, ptr.Val(settingOf(c)).Enabled}
 	if f.rule != nil {
 		advice, causes = "Unless the service is public, restrict the source of the rule "+f.rule.ID+".", append(causes, f.rule.Created)
-		out.Description = new("The security group " + f.rule.Group + " admits any address, and the subnet has a route to an internet gateway.")
+		out.Description = new("The security group " + f.rule.Group + " admits clients from the internet, and the subnet has a route to an internet gateway.")
 	} else if f.match != nil {
 		advice, seen, causes = "The distribution has no fix yet.", x.node.Inventoried, append(causes, f.match.Published)
 		if f.match.fixed != "" {

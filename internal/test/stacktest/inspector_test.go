@@ -127,3 +127,39 @@ func TestInspectorFindsOnlyReachablePorts(t *testing.T) {
 		c.wantFindings(network, ssh)
 	})
 }
+
+func TestInspectorConsidersEveryAddressAndPort(t *testing.T) {
+	Run(t, func(_ *testing.T, c *Cloud) {
+		c.Do("inspector2:Enable", Map{"ResourceTypes": "EC2"})
+		group := c.Do("ec2:RunInstances", Map{"ImageId": Image, "InstanceType": "t3.nano", "MinCount": 1, "MaxCount": 1}).Map("Instances.0.SecurityGroups.0")
+		acl := c.Do("ec2:DescribeNetworkAcls", nil).Map("NetworkAcls.0").Pick("NetworkAclId")
+		network := Map{"FilterCriteria": Map{"FindingType": Map{"Comparison": "EQUALS", "Value": "NETWORK_REACHABILITY"}}}
+		admit := func(source string) {
+			c.Do("ec2:AuthorizeSecurityGroupIngress", Map{"GroupId": group["GroupId"], "IpProtocol": "tcp", "FromPort": 8000, "ToPort": 9000, "CidrIp": source})
+		}
+		deny := func(number int, egress bool, block string, from, to int) {
+			c.Do("ec2:CreateNetworkAclEntry", acl.With(Map{
+				"RuleNumber": number, "Egress": egress, "Protocol": "6", "RuleAction": "deny", "CidrBlock": block, "PortRange": Map{"From": from, "To": to},
+			}))
+		}
+
+		// No rule by itself admits more than one organization.
+		admit("44.0.0.0/8")
+		c.wantFindings(network)
+		admit("45.0.0.0/8")
+		c.wantFindings(network, "Port range 8000 to 9000 is open to the internet - TCP")
+
+		const web = "Port 8080 is open to the internet - TCP"
+		admit("0.0.0.0/0")
+		deny(1, false, "0.0.0.0/0", 0, 8079)
+		deny(2, false, "0.0.0.0/0", 8081, 65535)
+		deny(3, false, "192.0.0.0/2", 0, 65535)
+		deny(4, true, "0.0.0.0/0", 32768, 65535)
+		c.wantFindings(network, web)
+
+		deny(5, true, "0.0.0.0/1", 0, 65535)
+		c.wantFindings(network, web)
+		deny(6, true, "128.0.0.0/2", 0, 65535)
+		c.wantFindings(network)
+	})
+}
