@@ -39,7 +39,8 @@ func New(env *kit.Env) kit.Service {
 		Policies: []kit.Policy{
 			{
 				Name: "AWS_ConfigRole", Path: "/service-role/", Description: "Allows Config to read the resources that it records.",
-				Statements: []string{kit.AllowAll("ec2:Describe*", "ec2:GetEbsEncryptionByDefault", "elasticfilesystem:DescribeFileSystems",
+				Statements: []string{kit.AllowAll("ec2:Describe*", "ec2:GetEbsEncryptionByDefault", "ec2:GetManagedPrefixListEntries",
+					"elasticfilesystem:DescribeFileSystems",
 					"iam:GetAccountAuthorizationDetails", "iam:GetAccountSummary", "iam:ListAccessKeys", "iam:ListMFADevices", "s3:ListAllMyBuckets",
 					"s3:GetBucketPolicy", "s3:GetBucketPublicAccessBlock", "s3:GetBucketTagging", "s3:GetBucketVersioning", "s3:GetEncryptionConfiguration")},
 			},

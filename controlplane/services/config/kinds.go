@@ -62,7 +62,7 @@ var kinds = map[string]kind{
 	rules.Instance: {instances, []source{rows(store.Instances), boots, rows(store.Interfaces), rows(store.Volumes), rows(store.ElasticIPs)}},
 	rules.Volume:   {inEC2("Volumes", "VolumeId", "volume"), []source{rows(store.Volumes)}},
 
-	rules.SecurityGroup: {inEC2("SecurityGroups", "GroupId", "security-group"), []source{rows(store.SecurityGroups), rows(store.SecurityRules)}},
+	rules.SecurityGroup: {securityGroups, []source{rows(store.SecurityGroups), rows(store.SecurityRules), rows(store.PrefixLists)}},
 	rules.VPC:           {vpcs, []source{rows(store.VPCs), rows(store.FlowLogs)}},
 	rules.Subnet:        {inEC2("Subnets", "SubnetId", "subnet"), []source{rows(store.Subnets)}},
 	rules.Address:       {inEC2("Addresses", "AllocationId", "elastic-ip"), []source{rows(store.ElasticIPs)}},
@@ -158,6 +158,25 @@ func instances(r *reader) (all []item) {
 	for _, reservation := range r.ec2("Instances", "Reservations", value.Map{"Filters": living, "MaxResults": 200}) {
 		for _, x := range reservation.Maps("Instances") {
 			all = append(all, r.item(x.Text("InstanceId"), "", r.ARN("ec2", "instance/"+x.Text("InstanceId")), x))
+		}
+	}
+	return all
+}
+
+func securityGroups(r *reader) []item {
+	all := inEC2("SecurityGroups", "GroupId", "security-group")(r)
+	lists := map[string][]string{}
+
+	for n, group := range all {
+		all[n].PrefixLists = lists
+		for _, rule := range group.Maps("IpPermissions") {
+			for _, id := range rule.Texts("PrefixListIds.*.PrefixListId") {
+				if _, isRead := lists[id]; isRead {
+					continue
+				}
+				entries := r.list("ec2:GetManagedPrefixListEntries", "Entries", value.Map{"PrefixListId": id}, "NextToken", "NextToken")
+				lists[id] = kit.Map(entries, func(entry value.Map) string { return entry.Text("Cidr") })
+			}
 		}
 	}
 	return all

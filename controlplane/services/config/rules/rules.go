@@ -10,7 +10,6 @@ import (
 	"strings"
 	"time"
 
-	"github.com/micacloud/mica/controlplane/services/iam/policy"
 	"github.com/micacloud/mica/controlplane/services/kit/provider/value"
 )
 
@@ -34,6 +33,8 @@ type Item struct {
 	More value.Map
 	Tags map[string]string
 	Now  time.Time
+	// PrefixLists has the blocks of the prefix lists that a security group's rules name.
+	PrefixLists map[string][]string
 }
 
 // Rule is a managed rule.
@@ -53,7 +54,10 @@ const required = "(required)"
 func (r Rule) Parse(text string) (value.Map, error) {
 	parsed, err := value.Parse(cmp.Or(text, "{}"))
 	given, isObject := parsed.(value.Map)
-	if err != nil || !isObject {
+	if err != nil {
+		return nil, fmt.Errorf("they must be a JSON object: %w", err)
+	}
+	if !isObject {
 		return nil, errors.New("they must be a JSON object")
 	}
 
@@ -68,7 +72,7 @@ func (r Rule) Parse(text string) (value.Map, error) {
 			return nil, fmt.Errorf("the parameter %s is required", name)
 		case strings.HasPrefix(text, "[") || strings.HasPrefix(text, "{"):
 			return nil, fmt.Errorf("the parameter %s must be a string; separate several values with commas", name)
-		case numeric && all.Int(name, -1) < 0:
+		case numeric && (all.Int(name, -1) < 0 || strings.Contains(text, ".")):
 			return nil, fmt.Errorf("the parameter %s must be a number", name)
 		case boolean && !strings.EqualFold(text, "true") && !strings.EqualFold(text, "false"):
 			return nil, fmt.Errorf("the parameter %s must be true or false", name)
@@ -158,8 +162,8 @@ var Managed = map[string]Rule{
 	"EC2_EBS_ENCRYPTION_BY_DEFAULT": must(Account, "New volumes are not encrypted by default.",
 		func(x Item) bool { return x.Bool("EbsEncryptionByDefault") }),
 
-	"S3_BUCKET_PUBLIC_READ_PROHIBITED":  notPublic("s3:GetObject", "s3:GetObjectVersion", "s3:ListBucket", "s3:ListBucketVersions"),
-	"S3_BUCKET_PUBLIC_WRITE_PROHIBITED": notPublic("s3:PutObject", "s3:DeleteObject", "s3:DeleteObjectVersion", "s3:DeleteBucket"),
+	"S3_BUCKET_PUBLIC_READ_PROHIBITED":  notPublic(revealsObjects),
+	"S3_BUCKET_PUBLIC_WRITE_PROHIBITED": notPublic(changesBucket),
 	"S3_BUCKET_VERSIONING_ENABLED": must(Bucket, "Versioning is not enabled.",
 		func(x Item) bool { return x.More.Text("BucketVersioningConfiguration.Status") == "Enabled" }),
 
@@ -170,23 +174,6 @@ var Managed = map[string]Rule{
 	"ACCESS_KEYS_ROTATED":  {Types: []string{User}, Parameters: value.Map{"maxAccessKeyAge": json.Number("90")}, Violation: oldKey},
 
 	"REQUIRED_TAGS": {Types: []string{Instance, Volume, SecurityGroup, Subnet, VPC, Bucket, FileSystem}, Parameters: tagParameters(), Violation: missingTag},
-}
-
-func notPublic(actions ...string) Rule {
-	return Rule{Types: []string{Bucket}, Violation: func(x Item, _ value.Map) string {
-		text := x.More.Text("BucketPolicy.PolicyText")
-		if text == "" || x.More.Bool("PublicAccessBlockConfiguration.RestrictPublicBuckets") {
-			return ""
-		}
-		parsed, err := policy.Parse(policy.Resource, text)
-		if err != nil {
-			return "The bucket's policy cannot be evaluated."
-		}
-
-		all := &policy.Policies{Resource: &policy.Attached{Policy: parsed}}
-		public := slices.DeleteFunc(slices.Clone(actions), func(action string) bool { return !all.For(action).Resource.Public() })
-		return unless(len(public) == 0, "The bucket's policy allows everybody %s.", strings.Join(public, ", "))
-	}}
 }
 
 func oldKey(x Item, p value.Map) string {

@@ -34,6 +34,16 @@ var rows = sync.OnceValue(func() map[string][]Row {
 // Of returns the rows of an action, named as in policies. It returns none for an action that the table lacks.
 func Of(action string) []Row { return rows()[action] }
 
+// Actions returns the table's actions of a service, named as in policies and in no order.
+func Actions(service string) (names []string) {
+	for name := range rows() {
+		if strings.HasPrefix(name, service+":") {
+			names = append(names, name)
+		}
+	}
+	return names
+}
+
 // Match reports whether text matches a pattern in which * stands for any characters. Like IAM, it ignores case.
 func Match(pattern, text string) bool {
 	parts := strings.Split(strings.ToLower(pattern), "*")

@@ -1,0 +1,57 @@
+package rules
+
+import (
+	"slices"
+	"strings"
+	"sync"
+
+	"github.com/micacloud/mica/controlplane/objects/gateway"
+	"github.com/micacloud/mica/controlplane/services/iam/policy"
+	"github.com/micacloud/mica/controlplane/services/kit/authref"
+	"github.com/micacloud/mica/controlplane/services/kit/provider/value"
+)
+
+// s3Actions are all actions that Mica authorizes for buckets and objects, so the rules also cover those that are added later.
+var s3Actions = sync.OnceValue(func() []string {
+	all := append(authref.Actions("s3"), gateway.Permissions()...)
+	slices.Sort(all)
+	return slices.Compact(all)
+})
+
+// revealsObjects reports whether an action reads or lists objects. Setting the policy counts, because it can grant that.
+func revealsObjects(action string) bool {
+	return strings.HasPrefix(action, "s3:GetObject") || strings.HasPrefix(action, "s3:ListBucket") ||
+		strings.HasPrefix(action, "s3:ListMultipart") || action == "s3:PutBucketPolicy"
+}
+
+// changesBucket reports whether an action changes objects or settings. Settings count: a lifecycle rule deletes objects.
+func changesBucket(action string) bool {
+	return !strings.HasPrefix(action, "s3:Get") && !strings.HasPrefix(action, "s3:List")
+}
+
+// notPublic returns the rule that a bucket's policy allows none of some actions to everybody.
+func notPublic(prohibited func(action string) bool) Rule {
+	return Rule{Types: []string{Bucket}, Violation: func(x Item, _ value.Map) string {
+		text := x.More.Text("BucketPolicy.PolicyText")
+		if text == "" || x.More.Bool("PublicAccessBlockConfiguration.RestrictPublicBuckets") {
+			return ""
+		}
+		parsed, err := policy.Parse(policy.Resource, text)
+		if err != nil {
+			return "The bucket's policy cannot be evaluated."
+		}
+
+		var public []string
+		all := &policy.Policies{Resource: &policy.Attached{Policy: parsed}}
+		for _, action := range s3Actions() {
+			if prohibited(action) && all.For(action).Resource.Public() {
+				public = append(public, action)
+			}
+		}
+
+		if len(public) > 5 {
+			public = append(public[:5], "and more")
+		}
+		return unless(len(public) == 0, "The bucket's policy allows everybody %s.", strings.Join(public, ", "))
+	}}
+}
