@@ -36,6 +36,8 @@ type Bucket struct {
 	Author  Author
 	// Confirm is called after each write, unless it is nil. If it fails, the write is not acknowledged.
 	Confirm func() error
+	// Refusal is the answer to every request, unless it is nil.
+	Refusal error
 }
 
 // Unavailable is the error for a store that cannot be reached. Only the log and the operator see the cause.
@@ -55,6 +57,13 @@ func Unavailable(cause error) error {
 // Send returns the engine's response, whatever its status. It applies the request's headers for encryption, and the bucket's
 // defaults for encryption and Object Lock.
 func (b Bucket) Send(ctx context.Context, r Request) (*http.Response, error) {
+	if b.Refusal != nil {
+		return nil, b.Refusal
+	}
+	if r.From != nil && r.From.Refusal != nil {
+		return nil, r.From.Refusal
+	}
+
 	if r.Key != "" {
 		if err := CheckKey(r.Key); err != nil {
 			return nil, err

@@ -122,8 +122,8 @@ type Env struct {
 	Access Access
 	// Parameter returns the value of an SSM parameter that the caller may read. The service ssm sets it.
 	Parameter func(c *action.Call, name string) (string, error)
-	// Bucket returns a client for any account's bucket, or nil. The client checks the owner's quota, but no permissions.
-	// The service s3 sets it.
+	// Bucket returns a client for any account's bucket, or nil. The client checks the owner's quota and refuses
+	// a locked account's bucket, but it checks no permissions. The service s3 sets it.
 	Bucket func(r store.Reader, name string) *objects.Bucket
 	// ReportChange stores the events of a write to a bucket. It works on any server. Package assembly sets it.
 	ReportChange func(context.Context, objects.Change) error

@@ -46,7 +46,7 @@ var managedPolicies = []kit.Policy{
 func With(regions []string, quotas map[string]int, checkLog CheckLog) func(*kit.Env) kit.Service {
 	return func(env *kit.Env) kit.Service {
 		a := &API{env: env, regions: regions, limits: quota.Limits{Cloud: quotas}, checkLog: checkLog}
-		env.Bucket = a.bucketNamed
+		env.Bucket = a.bucketForServices
 		return kit.Service{
 			API: s3.Service, Register: a.register, Quotas: []quota.Quota{quotaBuckets, quotaStorage}, Policies: managedPolicies,
 			Tags: tagsOf, TagIndex: tagIndex, TagKey: tagKey, ResourcePolicy: policyOf, UnsetKeys: unsetKeys,
@@ -79,6 +79,15 @@ func (a *API) register(r *kit.Registry) {
 	registerLifecycle(r)
 	registerAbsentSettings(r)
 	r.ResourcesOf("s3", resources)
+}
+
+// bucketForServices is Env.Bucket. The check is in the client, so that no service can forget it.
+func (a *API) bucketForServices(r store.Reader, name string) *objects.Bucket {
+	b := a.bucketNamed(r, name)
+	if b != nil && store.Accounts.Get(r, b.Account).Locked() {
+		b.Refusal = ErrDisabled
+	}
+	return b
 }
 
 func (a *API) bucketNamed(r store.Reader, name string) *objects.Bucket {

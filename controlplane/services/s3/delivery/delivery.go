@@ -27,8 +27,8 @@ func open(env *kit.Env, r store.Reader, g model.BucketGrant) (*objects.Bucket, e
 	if b == nil || b.Account != g.Account {
 		return nil, apierr.New("NoSuchBucket", "The account %s no longer has the bucket %s.", g.Account, g.Name)
 	}
-	if store.Accounts.Get(r, b.Account).Locked() {
-		return nil, s3.ErrDisabled
+	if b.Refusal != nil {
+		return nil, b.Refusal
 	}
 	return b, nil
 }

@@ -25,6 +25,9 @@ func GrantImage(env *kit.Env, c *action.Call, permission string, b *model.Bucket
 	if err := objects.CheckKey(key); err != nil {
 		return g, apierr.New("InvalidParameterValue", "%s", apierr.From(err).Message)
 	}
+	if store.Accounts.Get(c, b.Account).Locked() {
+		return g, s3.ErrDisabled
+	}
 	if found := store.IdentitiesByName.First(c, store.IAMName(c.Account, model.IAMRole, role)); found != nil {
 		role = found.ARN()
 	} else if role != "" && !arn.Is(role) {
