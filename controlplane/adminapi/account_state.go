@@ -52,8 +52,21 @@ func (a *API) registerAccountStates(handle func(pattern string, h http.HandlerFu
 	handle("POST /v1/accounts/{account}/stop", a.changeAccount("StopAccountInstances", stop))
 	handle("POST /v1/accounts/{account}/suspend", a.changeAccount("SuspendAccount", a.exceptOperator(accounts.Suspend)))
 	handle("POST /v1/accounts/{account}/resume", a.changeAccount("ResumeAccount", withoutReason(accounts.Resume)))
-	handle("POST /v1/accounts/{account}/reset", a.changeAccount("ResetAccount", a.exceptOperator(withoutReason(accounts.BeginReset))))
+	handle("POST /v1/accounts/{account}/reset", a.resetAccount)
 	handle("POST /v1/accounts/{account}/delete", a.changeAccount("DeleteAccount", a.exceptOperator(withoutReason(accounts.BeginDelete))))
+}
+
+// resetAccount refuses to delete locked data if the query has keep-locks. The console sets that for teachers.
+func (a *API) resetAccount(w http.ResponseWriter, r *http.Request) {
+	reset := func(tx *store.Tx, account, _ string) error {
+		if r.URL.Query().Has("keep-locks") {
+			if err := accounts.CheckNoLocks(tx, account); err != nil {
+				return err
+			}
+		}
+		return accounts.BeginReset(tx, account)
+	}
+	a.changeAccount("ResetAccount", a.exceptOperator(reset))(w, r)
 }
 
 type accountChanger func(tx *store.Tx, account, reason string) error

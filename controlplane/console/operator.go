@@ -26,6 +26,9 @@ func (c *Console) operate(w http.ResponseWriter, r *http.Request) {
 			operator.Refuse(w, http.StatusForbidden, err)
 			return
 		}
+		if route.Pattern == "POST accounts/*/reset" {
+			query.Set("keep-locks", "true")
+		}
 	}
 	switch {
 	case !known:

@@ -89,6 +89,7 @@ func TestATeacherReachesOnlyTheirClass(t *testing.T) {
 		"POST accounts/outsider/reset?class=c {}", "GET accounts/c/contents"} {
 		s.expectBoth(key, request, http.StatusForbidden, "a teacher of the class")
 	}
+	s.expectBoth(key, "POST accounts/student/reset {}", http.StatusOK, `/reset?keep-locks=true"`)
 	s.expectBoth(key, "GET classes?teacher=", http.StatusOK, `"/v1/classes?teacher=assistant"`)
 	s.expectBoth(key, "GET usage?class=c&class=other", http.StatusOK, `"/v1/usage?class=c"`)
 	for _, setting := range []string{`"quotas": {}`, `"BUDGET": 0`, `"teachers": []`} {

@@ -45,7 +45,7 @@ func inventory(r store.Reader, account string, reset bool) Contents {
 	}
 	a := *row
 	a.Removal = model.AccountRemoval{Began: r.Now(), Reset: reset}
-	var counts []Count
+	counts := lockCounts(r, account)
 	for _, s := range steps {
 		if k, ok := s.(counter); ok {
 			counts = append(counts, k.count(r, &a))
