@@ -43,11 +43,12 @@ var (
 var managedPolicies = []kit.Policy{
 	{
 		Name: "AmazonElasticFileSystemFullAccess", Description: "Allows managing EFS file systems.",
-		Statements: []string{kit.AllowAll(name + ":*")},
+		Statements: []string{kit.AllowAll(name+":*", "ec2:CreateNetworkInterface", "ec2:DeleteNetworkInterface",
+			"ec2:DescribeNetworkInterfaceAttribute", "ec2:DescribeNetworkInterfaces", "ec2:DescribeSubnets", "ec2:ModifyNetworkInterfaceAttribute")},
 	},
 	{
 		Name: "AmazonElasticFileSystemReadOnlyAccess", Description: "Allows viewing EFS file systems.",
-		Statements: []string{kit.AllowAll(name+":Describe*", name+":ListTagsForResource")},
+		Statements: []string{kit.AllowAll(name+":Describe*", name+":ListTagsForResource", "ec2:DescribeNetworkInterfaceAttribute")},
 	},
 }
 
@@ -67,11 +68,11 @@ func (s *service) register(r *kit.Registry) {
 	wire.Handle(r, spec("DescribeFileSystems", false), describeFileSystems)
 	wire.Handle(r, spec("DeleteFileSystem", true), deleteFileSystem)
 
-	wire.Handle(r, spec("CreateMountTarget", true), createMountTarget)
+	wire.Handle(r, spec("CreateMountTarget", true), s.createMountTarget)
 	wire.Handle(r, spec("DescribeMountTargets", false), describeMountTargets)
-	wire.Handle(r, spec("DeleteMountTarget", true), deleteMountTarget)
-	wire.Handle(r, spec("DescribeMountTargetSecurityGroups", false), describeGroups)
-	wire.Handle(r, spec("ModifyMountTargetSecurityGroups", true), modifyGroups)
+	wire.Handle(r, spec("DeleteMountTarget", true), s.deleteMountTarget)
+	wire.Handle(r, spec("DescribeMountTargetSecurityGroups", false), s.describeGroups)
+	wire.Handle(r, spec("ModifyMountTargetSecurityGroups", true), s.modifyGroups)
 
 	wire.Handle(r, spec("PutFileSystemPolicy", true), putPolicy)
 	wire.Handle(r, spec("DescribeFileSystemPolicy", false), describePolicy)

@@ -167,3 +167,19 @@ func TestSuspensionClosesTheServer(t *testing.T) {
 		t.Errorf("open before the suspension: %v, and after it: %v", before, isOpen())
 	}
 }
+
+func TestMountTargetsNeedPermissionsForTheirInterfaces(t *testing.T) {
+	c := newCloud(t)
+	const allowAll = `{"Effect":"Allow","Action":"*","Resource":"*"}`
+	const create = `CreateMountTarget {"FileSystemId":"$fs","SubnetId":"$subnet"}`
+	c.User(allowAll, servicetest.DenyOn("ec2:CreateNetworkInterface", "arn:aws:ec2:*:*:subnet/"+c.Vars["subnet"])).Denied(create)
+	c.Vars["target"] = c.User(allowAll).Do(create).Get("MountTargetId")
+
+	for permission, action := range map[string]string{
+		"ec2:DeleteNetworkInterface":            "DeleteMountTarget",
+		"ec2:DescribeNetworkInterfaceAttribute": "DescribeMountTargetSecurityGroups",
+		"ec2:ModifyNetworkInterfaceAttribute":   "ModifyMountTargetSecurityGroups",
+	} {
+		c.User(allowAll, servicetest.DenyOn(permission, "*")).Denied(`%s {"MountTargetId":"$target"}`, action)
+	}
+}

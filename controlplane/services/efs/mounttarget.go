@@ -9,6 +9,7 @@ import (
 	"slices"
 
 	"github.com/micacloud/mica/controlplane/api/action"
+	"github.com/micacloud/mica/controlplane/api/wire/gen"
 	api "github.com/micacloud/mica/controlplane/api/wire/gen/elasticfilesystem"
 	"github.com/micacloud/mica/controlplane/compute/lifecycle"
 	"github.com/micacloud/mica/controlplane/services/ec2/vpc"
@@ -29,7 +30,7 @@ func findTarget(c *action.Call, id string) (*model.NetworkNode, error) {
 	return nil, apierr.WithStatus(http.StatusNotFound, "MountTargetNotFound", "Mount target '%s' does not exist.", apierr.Clip(id))
 }
 
-func createMountTarget(c *action.Call, in *api.CreateMountTargetRequest) (*api.MountTargetDescription, error) {
+func (s *service) createMountTarget(c *action.Call, in *api.CreateMountTargetRequest) (*api.MountTargetDescription, error) {
 	f, err := find(c, *in.FileSystemId)
 	if err != nil {
 		return nil, err
@@ -50,6 +51,16 @@ func createMountTarget(c *action.Call, in *api.CreateMountTargetRequest) (*api.M
 		if spec.PrivateIP, err = netip.ParseAddr(*in.IpAddress); err != nil || !spec.PrivateIP.Is4() {
 			return nil, badRequest("'%s' is not an IPv4 address.", apierr.Clip(*in.IpAddress))
 		}
+	}
+
+	// As at AWS, the interface is created with the caller's permissions.
+	err = cmp.Or(
+		s.env.Check(c, "ec2:CreateNetworkInterface", &gen.CreateNetworkInterfaceRequest{SubnetId: &subnet.ID, Groups: spec.Groups}),
+		s.env.Check(c, "ec2:DescribeSubnets", &gen.DescribeSubnetsRequest{}),
+		s.env.Check(c, "ec2:DescribeNetworkInterfaces", &gen.DescribeNetworkInterfacesRequest{}),
+	)
+	if err != nil {
+		return nil, err
 	}
 
 	created, err := vpc.CreateInterface(c.Tx, f.Owned, spec)
@@ -154,23 +165,32 @@ func describeMountTargets(c *action.Call, in *api.DescribeMountTargetsRequest) (
 	return &api.DescribeMountTargetsResponse{MountTargets: shown, Marker: in.Marker, NextMarker: next}, err
 }
 
-func deleteMountTarget(c *action.Call, in *api.DeleteMountTargetRequest) (*api.DeleteMountTargetResult, error) {
+func (s *service) deleteMountTarget(c *action.Call, in *api.DeleteMountTargetRequest) (*api.DeleteMountTargetResult, error) {
 	n, err := findTarget(c, *in.MountTargetId)
 	if err != nil {
 		return nil, err
 	}
+	if err := s.env.Check(c, "ec2:DeleteNetworkInterface", &gen.DeleteNetworkInterfaceRequest{NetworkInterfaceId: &n.Interface}); err != nil {
+		return nil, err
+	}
+
 	return nil, lifecycle.EndNAT(c.Tx, n.ID)
 }
 
-func describeGroups(c *action.Call, in *api.DescribeMountTargetSecurityGroupsRequest) (*api.DescribeMountTargetSecurityGroupsResponse, error) {
+func (s *service) describeGroups(c *action.Call, in *api.DescribeMountTargetSecurityGroupsRequest) (*api.DescribeMountTargetSecurityGroupsResponse, error) {
 	n, err := findTarget(c, *in.MountTargetId)
 	if err != nil {
 		return nil, err
 	}
+	read := &gen.DescribeNetworkInterfaceAttributeRequest{NetworkInterfaceId: &n.Interface, Attribute: new("groupSet")}
+	if err := s.env.Check(c, "ec2:DescribeNetworkInterfaceAttribute", read); err != nil {
+		return nil, err
+	}
+
 	return &api.DescribeMountTargetSecurityGroupsResponse{SecurityGroups: store.Interfaces.Get(c, n.Interface).Groups}, nil
 }
 
-func modifyGroups(c *action.Call, in *api.ModifyMountTargetSecurityGroupsRequest) (*api.ModifyMountTargetSecurityGroupsResult, error) {
+func (s *service) modifyGroups(c *action.Call, in *api.ModifyMountTargetSecurityGroupsRequest) (*api.ModifyMountTargetSecurityGroupsResult, error) {
 	n, err := findTarget(c, *in.MountTargetId)
 	if err != nil {
 		return nil, err
@@ -179,5 +199,10 @@ func modifyGroups(c *action.Call, in *api.ModifyMountTargetSecurityGroupsRequest
 	if eni.Groups, err = resolveGroups(c, n.VPC, in.SecurityGroups); err != nil {
 		return nil, err
 	}
+	change := &gen.ModifyNetworkInterfaceAttributeRequest{NetworkInterfaceId: &eni.ID, Groups: eni.Groups}
+	if err := s.env.Check(c, "ec2:ModifyNetworkInterfaceAttribute", change); err != nil {
+		return nil, err
+	}
+
 	return nil, store.Interfaces.Put(c.Tx, &eni)
 }
