@@ -127,7 +127,13 @@ func (a *API) newFastLaunch(c *action.Call, image *model.Image, from *gen.FastLa
 				"Specify a launch template with an %s instance type that has at most %d GiB of memory and no instance store.",
 			t.Name, image.Arch, maxFastLaunchMiB>>10)
 	}
-	if err := a.moreInstances(c, t.Name, t.size(), 1); err != nil { // the hosts boot the guest for the caller
+
+	// The hosts boot the guest for the caller, so the caller's policies and quotas must allow such a launch.
+	run.InstanceType = &t.Name
+	if err := a.env.Check(c, "ec2:RunInstances", run); err != nil {
+		return nil, err
+	}
+	if err := a.moreInstances(c, t.Name, t.size(), 1); err != nil {
 		return nil, err
 	}
 	if err := a.moreGiB(c, model.VolumeShape{}, volumes[0].shape); err != nil {
