@@ -53,7 +53,7 @@ func TestRollingUpdate(t *testing.T) {
 		// fewest is the lowest number of instances in service, and kept the number of first instances that remain.
 		fewest, kept int
 	}{
-		"one at a time":     {policy: "PauseTime: PT30S", signals: "---", fewest: 2},
+		"one at a time":     {policy: "PauseTime: PT30S, MinActiveInstancesPercent: 50", signals: "---", fewest: 2},
 		"batches":           {policy: signals + "MaxBatchSize: 2", signals: "SSS", fewest: 1},
 		"limited batches":   {policy: signals + "MaxBatchSize: 3, MinInstancesInService: 2", signals: "SSS", fewest: 2},
 		"temporary growth":  {policy: signals + "MaxBatchSize: 2, MinInstancesInService: 3", signals: "SSS", fewest: 3},

@@ -230,6 +230,12 @@ func pause(r *provider.Resource) {
 	}
 }
 
+// isEnoughActive reports whether MinActiveInstancesPercent lets an update go on although the group cannot launch the rest.
+func isEnoughActive(policy Map, has, desired int) bool {
+	percent, err := strconv.ParseFloat(policy.Text("MinActiveInstancesPercent"), 64)
+	return err == nil && float64(100*has) >= percent*float64(desired)
+}
+
 // awaitCapacity waits until the group's desired capacity is in service. Obsolete instances count even if they are pending.
 func awaitCapacity(r *provider.Resource, obsolete []string) {
 	found := r.Find()
@@ -245,6 +251,9 @@ func awaitCapacity(r *provider.Resource, obsolete []string) {
 		for _, a := range call(r, "DescribeScalingActivities", nil).Maps("Activities") {
 			began, _ := time.Parse(time.RFC3339, a.Text("StartTime"))
 			if a.Text("StatusCode") == "Failed" && r.As.Now().Sub(began) < elapsed {
+				if !r.Creating() && isEnoughActive(rollingPolicy(r), has, desired) {
+					return
+				}
 				r.Fail("The group has reached only %d of its desired capacity of %d. %s", has, desired, a.Text("StatusMessage"))
 			}
 		}
