@@ -76,6 +76,9 @@ func (s *Service) try(
 			a.Fail("%s must not refer to a secret, because it is shown as the resource's ID.", name)
 		}
 		a.Check(unresolved)
+		if len(a.revealer.References) > 0 {
+			a.Check(checkBooleans(a.Props, "", &a.Provider.Schema().Shape))
+		}
 		if a.Apply(); row.Status == model.StackCreating {
 			a.AwaitCreationPolicy()
 		}

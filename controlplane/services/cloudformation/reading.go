@@ -3,9 +3,13 @@ package cloudformation
 import (
 	"crypto/sha256"
 	"fmt"
+	"strconv"
+	"strings"
 
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/services/cloudformation/template"
+	"github.com/micacloud/mica/controlplane/services/kit/provider/spec"
+	"github.com/micacloud/mica/controlplane/services/kit/provider/value"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/schema"
 	"github.com/micacloud/mica/controlplane/state/store"
@@ -47,4 +51,33 @@ func (p *previewer) childVersion(as *action.Call, r *template.Resource) *model.S
 		}
 	}
 	return &model.StackVersion{YAML11: p.version.YAML11}
+}
+
+// checkBooleans refuses the properties below a path that must be booleans and are not, because providers would take them for
+// false. The check of a template cannot see the values of secrets.
+func checkBooleans(properties value.Map, path string, shape *spec.Shape) error {
+	below := func(step string) string { return strings.TrimPrefix(path+"."+step, ".") }
+
+	switch shape.Kind {
+	case "boolean":
+		_, err := properties.Flag(path)
+		return err
+	case spec.List:
+		for i := range properties.List(path) {
+			if err := checkBooleans(properties, below(strconv.Itoa(i)), shape.Item); err != nil {
+				return err
+			}
+		}
+	case spec.Object:
+		for _, name := range properties.Map(path).Names() {
+			member := shape.Members[name]
+			if member == nil {
+				continue
+			}
+			if err := checkBooleans(properties, below(name), member); err != nil {
+				return err
+			}
+		}
+	}
+	return nil
 }

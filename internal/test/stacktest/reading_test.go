@@ -42,3 +42,11 @@ Outputs: {Word: {Value: ` + yes + `}}
 		}
 	})
 }
+
+func TestASecretThatIsNoBooleanIsNotFalse(t *testing.T) {
+	Run(t, func(_ *testing.T, c *Cloud) {
+		c.Do("secretsmanager:CreateSecret", Map{"Name": "rotate", "SecretString": "enabled"})
+		c.Create("test", single("AWS::KMS::Key", Map{"EnableKeyRotation": "{{resolve:secretsmanager:rotate}}"})).
+			Want(model.StackRolledBack, "EnableKeyRotation must be true or false")
+	})
+}
