@@ -124,7 +124,7 @@ func (e *execution) step(id string) (document.Step, error) {
 	if err != nil {
 		return document.Step{}, err
 	}
-	steps, err := d.Steps(e.parameters(), e.parameter)
+	steps, err := d.Steps(document.Given{Values: e.parameters()}, e.parameter)
 	if err != nil {
 		return document.Step{}, err
 	}
