@@ -5,7 +5,7 @@ import (
 	"strings"
 	"sync"
 
-	"github.com/micacloud/mica/controlplane/objects/gateway"
+	"github.com/micacloud/mica/controlplane/objects"
 	"github.com/micacloud/mica/controlplane/services/iam/policy"
 	"github.com/micacloud/mica/controlplane/services/kit/authref"
 	"github.com/micacloud/mica/controlplane/services/kit/provider/value"
@@ -13,7 +13,7 @@ import (
 
 // s3Actions are all actions that Mica authorizes for buckets and objects, so the rules also cover those that are added later.
 var s3Actions = sync.OnceValue(func() []string {
-	all := append(authref.Actions("s3"), gateway.Permissions()...)
+	all := append(authref.Actions("s3"), objects.Permissions...)
 	slices.Sort(all)
 	return slices.Compact(all)
 })
