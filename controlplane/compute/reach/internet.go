@@ -192,7 +192,7 @@ func (x *exposure) openings(routed addrset.Set) (all []Opening) {
 		}
 
 		last := edges[n+1] - 1
-		if len(all) > 0 && all[len(all)-1].Rule == rule && all[len(all)-1].To == port-1 {
+		if len(all) > 0 && all[len(all)-1].Rule.ID == rule.ID && all[len(all)-1].To == port-1 {
 			all[len(all)-1].To = last
 			continue
 		}
