@@ -172,7 +172,7 @@ func (s *serverProcess) assemble(ctx context.Context) error {
 			Env: kit.Env{
 				Operator: cfg.AccountID, Keys: s.keys, Metrics: stores.samples, Mail: cfg.mailer != nil, Objects: s.objects,
 				CheckTarget: targets.Check, IssuerReach: cfg.issuerReach, LookupCalls: s.lookupCalls, Command: s.dispatch.Command,
-				Audit: func(c trail.Call) { s.journal.Add(c) },
+				Audit: s.auditServiceCall,
 			},
 			EC2: ec2.Deps{
 				Regions: s.regions(), Types: types, PublicPool: cfg.pool, IPv6Pool: cfg.pool6, Placement: cfg.policy(), Quotas: cfg.quotas,
@@ -324,4 +324,12 @@ func instanceTypes(path string) (*ec2.TypeTable, error) {
 		return types, nil
 	}
 	return types, types.AddFile(path)
+}
+
+// auditServiceCall records a call that a service has made. Services report a reading call only if a user has asked for it,
+// so it counts as a change.
+func (s *serverProcess) auditServiceCall(c trail.Call) {
+	if s.journal.Wants(false, c.Code != "") {
+		s.journal.Add(c)
+	}
 }

@@ -41,6 +41,9 @@ type Identity struct {
 	Endpoint string `json:",omitempty"`
 	// Via is the service that makes the call on the identity's behalf, such as "autoscaling.amazonaws.com".
 	Via string `json:",omitempty"`
+	// InvokedBy is the service that makes the call in the background, for the audit trail. Unlike Via, it is also set if the
+	// service uses a role or its own permissions.
+	InvokedBy string `json:"-"`
 	// Signature is set in requests to S3, whose policies can look at it.
 	Signature Signature `json:",omitzero"`
 }
@@ -128,6 +131,9 @@ type Call struct {
 	Actor     string // the ARN of who called
 	RequestID string
 	Identity  Identity
+
+	// Conceal removes the secrets that a service has put into its requests from a text for the audit trail. It may be nil.
+	Conceal func(string) string
 
 	// Prepared is the result of the action's Prepare.
 	Prepared any

@@ -31,11 +31,19 @@ func (c *exchange) audit(e *apierr.Error, answer []byte) {
 	if !to.Wants(reads, refused) {
 		return
 	}
-	call := trail.Call{Who: c.who, Signs: c.service.Signs, Action: c.action.Name, Reads: !c.action.Mutates, Request: c.request, ID: c.id, Sensitive: c.action.Sensitive}
+	call := c.trailCall()
 	if e != nil {
 		call.Code, call.Message = e.Code, e.Message
 	} else if c.action.Mutates {
 		call.Answer = bytes.Clone(answer[:min(len(answer), recordedAnswer)])
 	}
 	to.Add(call)
+}
+
+// trailCall describes the request, without its outcome.
+func (c *exchange) trailCall() trail.Call {
+	return trail.Call{
+		Who: c.who, Signs: c.service.Signs, Action: c.action.Name, Reads: !c.action.Mutates,
+		Request: c.request, ID: c.id, Sensitive: c.action.Sensitive,
+	}
 }

@@ -234,10 +234,16 @@ func (c *exchange) mutate(ctx context.Context, authorized store.View, in wire.In
 		call := c.call(ctx, tx, prepared)
 		defer func() { made = call.Made }()
 		before := tx.Savepoint()
-		if out, err = c.apply(call, in); err == nil && c.action.IsPoll() && len(tx.ChangesSince(before)) == 0 {
+		if out, err = c.apply(call, in); err != nil {
+			return err
+		}
+		if c.action.IsPoll() && len(tx.ChangesSince(before)) == 0 {
 			return errNothing
 		}
-		return err
+		if c.action.Data {
+			return nil
+		}
+		return trail.Announce(tx, c.trailCall(), out)
 	})
 	failpoint.Hit("server.committed." + c.name)
 	if err == nil {

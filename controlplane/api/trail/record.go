@@ -2,7 +2,9 @@ package trail
 
 import (
 	"bytes"
+	"cmp"
 	"crypto/rand"
+	"crypto/sha256"
 	"encoding/hex"
 	"encoding/json"
 	"iter"
@@ -59,13 +61,15 @@ type Record struct {
 
 // UserIdentity says who made a call.
 type UserIdentity struct {
-	Type      string          `json:"type"` // Root, IAMUser, AssumedRole or Unknown
+	Type      string          `json:"type"` // Root, IAMUser, AssumedRole, AWSService or Unknown
 	Principal string          `json:"principalId,omitempty"`
 	ARN       string          `json:"arn"`
 	Account   string          `json:"accountId"`
 	AccessKey string          `json:"accessKeyId,omitempty"`
 	Name      string          `json:"userName,omitempty"`
 	Session   *SessionContext `json:"sessionContext,omitempty"`
+	// InvokedBy is the service that has made the call for the user.
+	InvokedBy string `json:"invokedBy,omitempty"`
 }
 
 // SessionContext says what temporary credentials stand for.
@@ -104,19 +108,23 @@ func (r *Record) Username() string {
 	if r.Identity.Type == "Root" {
 		return "root"
 	}
+	if r.Identity.Type == "AWSService" {
+		return r.Identity.InvokedBy
+	}
 	return r.Identity.Name
 }
 
 // record makes a record of a call.
 func record(c *Call, at time.Time) *Record {
-	var id [16]byte
-	_, _ = rand.Read(id[:]) // crypto/rand.Read never fails: it ends the program instead
-	h := hex.EncodeToString(id[:])
 	out := &Record{
 		Version: "1.08", Identity: identityOf(&c.Who), Time: at.UTC().Format(timeForm), Source: c.Signs + ".amazonaws.com", Name: c.Action, Region: c.Who.Region,
 		From: c.Who.From, Agent: clip(c.Who.Agent), ErrorCode: c.Code, ErrorMessage: clip(stacksignal.Redact(c.Message)),
-		RequestID: c.ID, ID: h[:8] + "-" + h[8:12] + "-" + h[12:16] + "-" + h[16:20] + "-" + h[20:],
+		RequestID: c.ID, ID: eventID(c),
 		ReadOnly: c.Reads, Type: "AwsApiCall", Management: true, Recipient: c.Who.Account, Category: "Management", Endpoint: c.Who.Endpoint,
+	}
+	if service := c.Who.InvokedBy; service != "" {
+		out.From = service
+		out.Agent = service
 	}
 	if c.Code != "" && c.Signs == "ec2" {
 		out.ErrorCode = "Client." + c.Code
@@ -135,10 +143,21 @@ func record(c *Call, at time.Time) *Record {
 	return out
 }
 
+// eventID follows from the request's ID, so that a call has the same ID in the trail and in EventBridge.
+func eventID(c *Call) string {
+	sum := sha256.Sum256([]byte(cmp.Or(c.ID, rand.Text()) + c.Action))
+	h := hex.EncodeToString(sum[:16])
+	return h[:8] + "-" + h[8:12] + "-" + h[12:16] + "-" + h[16:20] + "-" + h[20:]
+}
+
 func identityOf(who *action.Identity) UserIdentity {
 	out := UserIdentity{Type: "IAMUser", Principal: who.AccessKey, ARN: who.ARN(), Account: who.Account, AccessKey: who.AccessKey, Name: who.User}
 	if who.IsRoot() {
 		out.Type, out.Principal, out.Name = "Root", who.Account, ""
+	}
+	out.InvokedBy = who.InvokedBy
+	if who.Cloud && who.InvokedBy != "" { // no user has asked for the call
+		out.Type = "AWSService"
 	}
 	if who.Stack != nil {
 		out.Type = "Unknown"

@@ -6,6 +6,8 @@ import (
 	"github.com/micacloud/mica/controlplane/state/model"
 )
 
+var alarmChange = Declare("aws.cloudwatch", "CloudWatch Alarm State Change")
+
 type alarmState struct {
 	Value      string `json:"value"`
 	Reason     string `json:"reason"`
@@ -53,6 +55,6 @@ func ofAlarm(at time.Time, before, after *model.Alarm) *model.Event {
 	} else {
 		configuration["metrics"] = metrics
 	}
-	return New(after.Owned, at, "aws.cloudwatch", "CloudWatch Alarm State Change", []string{after.ARN()},
+	return alarmChange.Event(after.Owned, at, []string{after.ARN()},
 		map[string]any{"alarmName": after.Name, "configuration": configuration, "previousState": state(before), "state": state(after)})
 }

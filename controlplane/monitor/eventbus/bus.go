@@ -13,6 +13,8 @@ import (
 	"github.com/micacloud/mica/internal/aws/cron"
 )
 
+var scheduled = Declare("aws.events", "Scheduled Event")
+
 // Bus brings events to targets, on the leader.
 type Bus struct {
 	DB      *DB
@@ -118,7 +120,7 @@ func (b *Bus) schedules(ctx context.Context, v store.View) (bool, error) {
 			all = append(all, r)
 		}
 		for _, r := range all {
-			e := New(r.Owned, r.Next, "aws.events", "Scheduled Event", []string{RuleARN(r)}, struct{}{})
+			e := scheduled.Event(r.Owned, r.Next, []string{RuleARN(r)}, struct{}{})
 			text := JSON(e) // it is small, so its messages are cheap
 			m := match{r, string(text), topicMessages(r, newSource(text), new(maxUnsentBytes))}
 			if err := m.send(tx, e); err != nil {

@@ -9,6 +9,18 @@ import (
 	"github.com/micacloud/mica/internal/aws/arn"
 )
 
+// The kinds of events.
+var (
+	instanceChange    = Declare("aws.ec2", "EC2 Instance State-change Notification")
+	volumeChange      = Declare("aws.ec2", "EBS Volume Notification")
+	replicationChange = Declare("mica.replication", "Replication State Change")
+	snapshotChange    = Declare("aws.ec2", "EBS Snapshot Notification")
+	spotRisk          = Declare("aws.ec2", "EC2 Instance Rebalance Recommendation")
+	spotInterruption  = Declare("aws.ec2", "EC2 Spot Instance Interruption Warning")
+	imageChange       = Declare("aws.ec2", "EC2 AMI State Change")
+	backupChange      = Declare("mica.backup", "Backup State Change")
+)
+
 // changeEvents returns the events of a transaction: what EC2 says of instances, volumes and snapshots
 // (EC2 user guide, "Automate Amazon EC2 using EventBridge"; EBS user guide, "EventBridge for EBS"), and CloudWatch of alarms.
 func changeEvents(tx *store.Tx) (out []*model.Event) {
@@ -34,6 +46,9 @@ func changeEvents(tx *store.Tx) (out []*model.Event) {
 		case *model.Snapshot:
 			before, _ := c.Before.(*model.Snapshot)
 			out = append(out, ofSnapshot(tx.Now(), before, after)...)
+		case *model.Image:
+			before, _ := c.Before.(*model.Image)
+			out = append(out, ofImage(tx.Now(), before, after)...)
 		case *model.BackupPlan:
 			before, _ := c.Before.(*model.BackupPlan)
 			out = append(out, ofBackups(tx.Now(), before, after)...)
@@ -72,7 +87,7 @@ func ofInstances(tx *store.Tx, was map[string]*model.Instance, boots map[string]
 				continue
 			}
 		}
-		out = append(out, New(i.Owned, tx.Now(), "aws.ec2", "EC2 Instance State-change Notification", []string{i.ARN()}, map[string]string{"instance-id": id, "state": now.Name}))
+		out = append(out, instanceChange.Event(i.Owned, tx.Now(), []string{i.ARN()}, map[string]string{"instance-id": id, "state": now.Name}))
 	}
 	return out
 }
@@ -92,7 +107,7 @@ func ofVolume(at time.Time, before, after *model.Volume) []*model.Event {
 }
 
 func volumeEvent(at time.Time, v *model.Volume, event, result string) *model.Event {
-	return New(v.Owned, at, "aws.ec2", "EBS Volume Notification", []string{v.ARNOf("ec2", "volume/"+v.ID)},
+	return volumeChange.Event(v.Owned, at, []string{v.ARNOf("ec2", "volume/"+v.ID)},
 		map[string]string{"event": event, "result": result, "cause": "", "request-id": ""})
 }
 
@@ -101,7 +116,7 @@ func ofReplication(at time.Time, before, after *model.Instance) []*model.Event {
 		return nil
 	}
 	detail := map[string]string{"instance-id": after.ID, "state": map[bool]string{true: "late", false: "ok"}[after.ReplicaLate]}
-	return []*model.Event{New(after.Owned, at, "mica.replication", "Replication State Change", []string{after.ARN()}, detail)}
+	return []*model.Event{replicationChange.Event(after.Owned, at, []string{after.ARN()}, detail)}
 }
 
 func ofFileReplication(at time.Time, before, after *model.FileSystem) []*model.Event {
@@ -110,7 +125,7 @@ func ofFileReplication(at time.Time, before, after *model.FileSystem) []*model.E
 	}
 	detail := map[string]string{"file-system-id": after.ID, "state": map[bool]string{true: "late", false: "ok"}[after.ReplicaLate]}
 	resource := after.ARNOf("elasticfilesystem", "file-system/"+after.ID)
-	return []*model.Event{New(after.Owned, at, "mica.replication", "Replication State Change", []string{resource}, detail)}
+	return []*model.Event{replicationChange.Event(after.Owned, at, []string{resource}, detail)}
 }
 
 func ofSnapshot(at time.Time, before, after *model.Snapshot) []*model.Event {
@@ -131,15 +146,25 @@ func ofSnapshot(at time.Time, before, after *model.Snapshot) []*model.Event {
 	if after.State == model.SnapshotError {
 		detail["result"], detail["cause"] = "failed", after.Message
 	}
-	return []*model.Event{New(after.Owned, at, "aws.ec2", "EBS Snapshot Notification", []string{snapshot}, detail)}
+	return []*model.Event{snapshotChange.Event(after.Owned, at, []string{snapshot}, detail)}
+}
+
+// ofImage follows the EC2 user guide, "Monitor AMI events". There is no event for the state pending.
+func ofImage(at time.Time, before, after *model.Image) []*model.Event {
+	if after.State == "pending" || (before != nil && before.State == after.State) {
+		return nil
+	}
+	detail := map[string]string{"RequestId": "", "ImageId": after.ID, "State": after.State, "ErrorMessage": ""}
+	resource := arn.Of("ec2", after.Region, "", "image/"+after.ID)
+	return []*model.Event{imageChange.Event(after.Owned, at, []string{resource}, detail)}
 }
 
 func ofSpot(now time.Time, before, i *model.Instance) (out []*model.Event) {
 	if before != nil && before.Spot.AtRisk.IsZero() && !i.Spot.AtRisk.IsZero() {
-		out = append(out, New(i.Owned, now, "aws.ec2", "EC2 Instance Rebalance Recommendation", []string{i.ARN()}, map[string]string{"instance-id": i.ID}))
+		out = append(out, spotRisk.Event(i.Owned, now, []string{i.ARN()}, map[string]string{"instance-id": i.ID}))
 	}
 	if before != nil && before.Spot.Ends.IsZero() && !i.Spot.Ends.IsZero() {
-		out = append(out, New(i.Owned, now, "aws.ec2", "EC2 Spot Instance Interruption Warning", []string{i.ARN()}, map[string]string{"instance-id": i.ID, "instance-action": i.Spot.Action}))
+		out = append(out, spotInterruption.Event(i.Owned, now, []string{i.ARN()}, map[string]string{"instance-id": i.ID, "instance-action": i.Spot.Action}))
 	}
 	return out
 }
@@ -153,5 +178,5 @@ func ofBackups(now time.Time, before, after *model.BackupPlan) []*model.Event {
 	if len(after.Problems) > 0 {
 		detail["state"], detail["problems"] = "failing", after.Problems
 	}
-	return []*model.Event{New(after.Owned, now, "mica.backup", "Backup State Change", nil, detail)}
+	return []*model.Event{backupChange.Event(after.Owned, now, nil, detail)}
 }

@@ -6,6 +6,8 @@ import (
 	"github.com/micacloud/mica/controlplane/state/model"
 )
 
+var experimentChange = Declare("aws.fis", "FIS Experiment State Change")
+
 // ofExperiment returns the event for a new status of a fault experiment. before is nil for a new experiment.
 func ofExperiment(now time.Time, before, after *model.Experiment) []*model.Event {
 	state := func(e *model.Experiment) map[string]string {
@@ -18,5 +20,5 @@ func ofExperiment(now time.Time, before, after *model.Experiment) []*model.Event
 		}
 		detail["old-state"] = state(before)
 	}
-	return []*model.Event{New(after.Owned, now, "aws.fis", "FIS Experiment State Change", []string{after.ARN()}, detail)}
+	return []*model.Event{experimentChange.Event(after.Owned, now, []string{after.ARN()}, detail)}
 }

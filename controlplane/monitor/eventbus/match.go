@@ -17,15 +17,10 @@ import (
 const (
 	turnTime    = 20 * time.Millisecond
 	pauseFactor = 10
-
-	// keptPatterns limits the bytes of the compiled patterns in memory.
-	keptPatterns = 16 << 20
 )
 
 type matcher struct {
-	patterns map[string]*pattern.Pattern // by their text
-	bytes    int                         // of the patterns
-	paused   map[string]time.Time        // until when, by account
+	paused map[string]time.Time // until when, by account
 }
 
 // match gives a turn to each account that has events.
@@ -160,18 +155,18 @@ func (m match) send(tx *store.Tx, e *model.Event) (err error) {
 	return nil
 }
 
+// compiled has the patterns of the rules that were used recently.
+var compiled = bounded.Memo[*pattern.Pattern]{Bytes: 16 << 20}
+
+func compile(text string) (*pattern.Pattern, error) {
+	return compiled.Get(func() (*pattern.Pattern, error) { return pattern.Compile(text) }, text)
+}
+
+// pattern returns nil for a text that is not a pattern.
 func (b *Bus) pattern(text string) *pattern.Pattern {
-	if p, ok := b.matcher.patterns[text]; ok {
-		return p
-	}
-	if b.matcher.bytes >= keptPatterns || b.matcher.patterns == nil {
-		b.matcher.patterns, b.matcher.bytes = map[string]*pattern.Pattern{}, 0
-	}
-	p, err := pattern.Compile(text)
+	p, err := compile(text)
 	if err != nil {
 		b.Log.Error("cannot parse the stored event pattern of a rule", "pattern", text, "err", err)
 	}
-	b.matcher.patterns[text] = p
-	b.matcher.bytes += len(text) + bounded.Footprint(p)
 	return p
 }

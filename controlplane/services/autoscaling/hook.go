@@ -151,7 +151,10 @@ func hold(tx *store.Tx, g *model.ScalingGroup, m *model.ScalingInstance) error {
 	for _, h := range rules.Hooks(g, m) {
 		w := model.HookWait{Hook: h.Name, Token: ids.UUID(), Until: rules.After(m.Since, h.Timeout)}
 		m.Waits = append(m.Waits, w)
-		kind := map[bool]string{true: "EC2 Instance-launch Lifecycle Action", false: "EC2 Instance-terminate Lifecycle Action"}[h.Launching]
+		kind := terminationHeld
+		if h.Launching {
+			kind = launchHeld
+		}
 		detail := map[string]string{"LifecycleActionToken": w.Token, "LifecycleHookName": h.Name, "LifecycleTransition": transitions[h.Launching], "NotificationMetadata": h.Metadata}
 		if err := announce(tx, g, m, kind, detail); err != nil {
 			return err

@@ -20,6 +20,14 @@ import (
 	"github.com/micacloud/mica/internal/base/ptr"
 )
 
+// The kinds of events.
+var (
+	launchSucceeded      = eventbus.Declare("aws.autoscaling", "EC2 Instance Launch Successful")
+	terminationSucceeded = eventbus.Declare("aws.autoscaling", "EC2 Instance Terminate Successful")
+	launchHeld           = eventbus.Declare("aws.autoscaling", "EC2 Instance-launch Lifecycle Action")
+	terminationHeld      = eventbus.Declare("aws.autoscaling", "EC2 Instance-terminate Lifecycle Action")
+)
+
 func (a *API) registerMembers(r *registry) {
 	wire.Handle(r, reads("DescribeAutoScalingInstances", groupResource), describeMembers)
 	wire.Handle(r, writes("TerminateInstanceInAutoScalingGroup", groupResource), terminateMembers)
@@ -99,7 +107,7 @@ func move(control memberControl, g *model.ScalingGroup, m *model.ScalingInstance
 	case to.Ending():
 		return store.ScalingInstances.Put(tx, m)
 	case to == model.MemberInService:
-		if err = announce(tx, g, m, "EC2 Instance Launch Successful", map[string]string{"ActivityId": m.Activity}); g.Does("AddToLoadBalancer") {
+		if err = announce(tx, g, m, launchSucceeded, map[string]string{"ActivityId": m.Activity}); g.Does("AddToLoadBalancer") {
 			err = errors.Join(err, control.register(g.TargetGroups, m.ID))
 		}
 	case to == model.WarmedStopped, to == model.WarmedHibernated:
@@ -135,7 +143,7 @@ func leave(tx *store.Tx, g *model.ScalingGroup, m *model.ScalingInstance, cause 
 }
 
 // announce makes an event about a group, and about one of its instances if m is not nil.
-func announce(tx *store.Tx, g *model.ScalingGroup, m *model.ScalingInstance, kind string, detail map[string]string) error {
+func announce(tx *store.Tx, g *model.ScalingGroup, m *model.ScalingInstance, kind eventbus.Kind, detail map[string]string) error {
 	if detail["AutoScalingGroupName"] = g.Name; m != nil {
 		detail["EC2InstanceId"], detail["Origin"], detail["Destination"] = m.ID, cmp.Or(m.Origin, model.PlaceEC2), model.PlaceGroup
 		if m.State.Ending() {
@@ -144,12 +152,12 @@ func announce(tx *store.Tx, g *model.ScalingGroup, m *model.ScalingInstance, kin
 			detail["Destination"] = model.PlacePool
 		}
 	}
-	if event := map[string]string{"EC2 Instance Launch Successful": launchedEvent, "EC2 Instance Terminate Successful": terminatedEvent}[kind]; event != "" {
+	if event := map[eventbus.Kind]string{launchSucceeded: launchedEvent, terminationSucceeded: terminatedEvent}[kind]; event != "" {
 		if err := notify(tx, g, event, store.ScalingActivities.Get(tx, m.Activity)); err != nil {
 			return err
 		}
 	}
-	return eventbus.Keep(tx, eventbus.New(g.Owned, tx.Now(), "aws.autoscaling", kind, []string{groupARN(g)}, detail))
+	return eventbus.Keep(tx, kind.Event(g.Owned, tx.Now(), []string{groupARN(g)}, detail))
 }
 
 // reason is what EC2 says about an instance's state.

@@ -11,6 +11,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/api/wire/gen/autoscaling"
 	"github.com/micacloud/mica/controlplane/monitor/alarm"
+	"github.com/micacloud/mica/controlplane/monitor/eventbus"
 	"github.com/micacloud/mica/controlplane/services/autoscaling/rules"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/schema"
@@ -80,7 +81,7 @@ func (a *API) startRefresh(c *action.Call, in *autoscaling.StartInstanceRefreshT
 		slices.Sort(r.Old)
 		r.ID, r.Total, r.Left = id, len(r.Old), len(r.Old)
 		g.Refreshes = append([]model.Refresh{r}, g.Refreshes[:min(len(g.Refreshes), keptRefreshes-1)]...)
-		return announce(c.Tx, g, nil, refreshEvent+"Started", map[string]string{"InstanceRefreshId": id})
+		return announce(c.Tx, g, nil, refreshStarted, map[string]string{"InstanceRefreshId": id})
 	})
 }
 
@@ -129,11 +130,20 @@ func reversible(g *model.ScalingGroup, r *model.Refresh) bool {
 	return r.Launch != (model.LaunchSource{}) && (numbered(g.Launch) || g.Launch.Configuration != "")
 }
 
-const refreshEvent = "EC2 Auto Scaling Instance Refresh "
+func declareRefresh(what string) eventbus.Kind {
+	return eventbus.Declare("aws.autoscaling", "EC2 Auto Scaling Instance Refresh "+what)
+}
 
-var refreshEvents = map[string]string{
-	model.RefreshInProgress: "Checkpoint Reached", model.RefreshSuccessful: "Succeeded", model.RefreshFailed: "Failed", model.RefreshCancelled: "Cancelled",
-	model.RollbackInProgress: "Rollback Started", model.RollbackSuccessful: "Rollback Succeeded", model.RollbackFailed: "Rollback Failed",
+var refreshStarted = declareRefresh("Started")
+
+var refreshEvents = map[string]eventbus.Kind{
+	model.RefreshInProgress:  declareRefresh("Checkpoint Reached"),
+	model.RefreshSuccessful:  declareRefresh("Succeeded"),
+	model.RefreshFailed:      declareRefresh("Failed"),
+	model.RefreshCancelled:   declareRefresh("Cancelled"),
+	model.RollbackInProgress: declareRefresh("Rollback Started"),
+	model.RollbackSuccessful: declareRefresh("Rollback Succeeded"),
+	model.RollbackFailed:     declareRefresh("Rollback Failed"),
 }
 
 // progress puts what a group's refresh has become into the group.
@@ -150,7 +160,7 @@ func progress(tx *store.Tx, g *model.ScalingGroup, r model.Refresh) error {
 		}
 		detail["CheckpointPercentage"], detail["CheckpointDelay"] = fmt.Sprint(was.Checkpoints[passed-1]), fmt.Sprint(r.Delay)
 	}
-	return announce(tx, g, nil, refreshEvent+refreshEvents[r.Status], detail)
+	return announce(tx, g, nil, refreshEvents[r.Status], detail)
 }
 
 // editRefresh changes the refresh that goes on, and returns its id.

@@ -177,7 +177,7 @@ func changeMember(control memberControl, g *rules.Group, s rules.Step, now time.
 		if m.State == model.MemberDetaching {
 			err = setGroupTags(tx, &row, m.ID, false)
 		} else {
-			err = announce(tx, &row, &m, "EC2 Instance Terminate Successful", map[string]string{"ActivityId": m.Activity})
+			err = announce(tx, &row, &m, terminationSucceeded, map[string]string{"ActivityId": m.Activity})
 		}
 		return errors.Join(err, finish(tx, m.Activity, ""), store.ScalingInstances.Delete(tx, m.ID))
 	}

@@ -20,6 +20,12 @@ import (
 	"github.com/micacloud/mica/internal/base/ptr"
 )
 
+// The kinds of events.
+var (
+	backupChange  = eventbus.Declare("aws.backup", "Backup Job State Change")
+	restoreChange = eventbus.Declare("aws.backup", "Restore Job State Change")
+)
+
 // The states of jobs.
 const (
 	created   = "CREATED"
@@ -138,13 +144,15 @@ var vaultEvents = map[string][]string{
 
 // announce tells EventBridge and the vault's topic about a job's new state.
 func announce(tx *store.Tx, j *model.VaultJob) error {
+	event := backupChange
 	kind, detail := "Backup", map[string]string{"backupJobId": j.ID, "state": j.State, "resourceArn": j.Source.Resource}
 	if j.Restore {
+		event = restoreChange
 		kind, detail = "Restore", map[string]string{"restoreJobId": j.ID, "status": j.State, "createdResourceArn": j.Result}
 	}
 	detail["resourceType"], detail["statusMessage"] = j.Source.Type, j.Message
 	detail["backupVaultArn"], detail["backupVaultName"] = j.Source.Vault, *vaultName(j.Source.Vault)
-	err := eventbus.Keep(tx, eventbus.New(j.Owned, tx.Now(), "aws.backup", kind+" Job State Change", strings.Fields(j.Point), detail))
+	err := eventbus.Keep(tx, event.Event(j.Owned, tx.Now(), strings.Fields(j.Point), detail))
 
 	v := ptr.Val(store.Vaults.Get(tx, j.Source.Vault))
 	wanted := func(ending string) bool { return slices.Contains(v.Events, strings.ToUpper(kind)+"_JOB_"+ending) }

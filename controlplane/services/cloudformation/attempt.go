@@ -54,9 +54,10 @@ func (s *Service) open(as *action.Call, stack *model.Stack, row *model.StackReso
 	return a, err
 }
 
-// try runs the operation that a resource's status names.
+// try runs the operation that a resource's status names. masked are the secrets among the stack's parameters.
 func (s *Service) try(
 	ctx context.Context, tx *store.Tx, stack *model.Stack, row *model.StackResource, fetched map[string]provider.Fetched,
+	masked template.Secrets,
 ) *attempt {
 	as, err := s.actFor(ctx, tx, stack)
 	if err != nil {
@@ -64,6 +65,7 @@ func (s *Service) try(
 	}
 	as.RequestID = fmt.Sprintf("%s-%d-%s", stack.Operation.Job, stack.Phase, row.Logical) // the same in each attempt
 	a, unresolved := s.open(as, stack, row)
+	as.Conceal = func(text string) string { return masked.Mask(a.secrets.Mask(text)) }
 	a.Fetched = fetched
 	steps := a.Steps
 

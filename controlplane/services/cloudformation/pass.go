@@ -11,7 +11,6 @@ import (
 	"github.com/micacloud/mica/controlplane/services/cloudformation/template"
 	"github.com/micacloud/mica/controlplane/services/kit/job"
 	"github.com/micacloud/mica/controlplane/services/kit/provider"
-	"github.com/micacloud/mica/controlplane/services/kit/provider/value"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/base/bounded"
@@ -59,7 +58,6 @@ type pass struct {
 	current map[string]*model.StackResource // by logical ID
 	began   time.Time
 	started int
-	audited []*attempt
 }
 
 // look runs before each transaction. It parses the template, and tries the waiting resources on a copy of the state, so that
@@ -121,7 +119,7 @@ func (s *Service) rehearse(ctx context.Context, v store.View, stack *model.Stack
 	for {
 		var a *attempt
 		_, err := store.Rehearse(v, func(tx *store.Tx) error {
-			a = s.try(ctx, tx, stack, row, fetched)
+			a = s.try(ctx, tx, stack, row, fetched, o.masked)
 			return nil
 		})
 		switch {
@@ -168,23 +166,7 @@ func (s *Service) work(d *jobData, run *job.Run) error {
 	if cause := p.stack.Operation.Cause; !run.Again && cause != "" && !resumed {
 		run.Job.State, run.Job.Error = model.JobFailed, cause
 	}
-	if s.env.Audit != nil {
-		run.Committed = p.audit
-	}
 	return nil
-}
-
-// audit adds the providers' calls to the audit trail, without secrets.
-func (p *pass) audit() {
-	for _, a := range p.audited {
-		mask := func(text string) string { return p.secrets.Mask(a.secrets.Mask(text)) }
-		for _, call := range a.Calls {
-			if len(p.secrets)+len(a.secrets) > 0 {
-				call.Request.Document = encode(value.Walk(decode[value.Map](call.Request.Document), mask))
-			}
-			p.env.Audit(call)
-		}
-	}
 }
 
 func (p *pass) advance() {
@@ -252,7 +234,7 @@ func (p *pass) failures() string {
 
 // proceed makes an attempt at a resource that is in progress, and records the outcome.
 func (p *pass) proceed(row *model.StackResource) {
-	a := p.try(p.ctx, p.tx, p.stack, row, p.due[row.ID])
+	a := p.try(p.ctx, p.tx, p.stack, row, p.due[row.ID], p.secrets)
 	delete(p.due, row.ID)
 	if a.waiting != "" && !a.progressed {
 		return
@@ -273,7 +255,6 @@ func (p *pass) proceed(row *model.StackResource) {
 	for _, text := range a.Events {
 		p.report(row, a.secrets.Mask(text))
 	}
-	p.audited = append(p.audited, a)
 
 	if a.waiting != "" {
 		row.Updated = p.tx.Now()

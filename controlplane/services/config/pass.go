@@ -21,6 +21,12 @@ import (
 	"github.com/micacloud/mica/internal/base/ptr"
 )
 
+// The kinds of events.
+var (
+	itemChange       = eventbus.Declare("aws.config", "Config Configuration Item Change")
+	complianceChange = eventbus.Declare("aws.config", "Config Rules Compliance Change")
+)
+
 const (
 	keptFiles = 100 // of each resource
 	// Deleted resources are kept up to an age, and up to a number for each type.
@@ -205,7 +211,7 @@ func (p *pass) apply(tx *store.Tx, c change) (err error) {
 	row := &c.row
 	was := ptr.Val(store.ConfigResources.Get(tx, store.ConfigResources.KeyOf(row)))
 	if c.item != nil {
-		err = p.announce(tx, "Config Configuration Item Change",
+		err = p.announce(tx, itemChange,
 			value.Map{"messageType": "ConfigurationItemChangeNotification", "configurationItem": c.item})
 	}
 
@@ -214,7 +220,7 @@ func (p *pass) apply(tx *store.Tx, c change) (err error) {
 	for _, rule := range p.rules {
 		old, fresh := resultOf(was.Results, rule.ID), resultOf(results, rule.ID)
 		if verdict(old) != verdict(fresh) {
-			err = cmp.Or(err, p.announce(tx, "Config Rules Compliance Change", complianceEvent(rule, row, old, fresh, tx.Now())))
+			err = cmp.Or(err, p.announce(tx, complianceChange, complianceEvent(rule, row, old, fresh, tx.Now())))
 		}
 		if fresh == nil {
 			continue
@@ -234,17 +240,17 @@ func (p *pass) apply(tx *store.Tx, c change) (err error) {
 }
 
 // announce tells EventBridge and the channel's topic.
-func (p *pass) announce(tx *store.Tx, kind string, detail value.Map) (err error) {
+func (p *pass) announce(tx *store.Tx, kind eventbus.Kind, detail value.Map) (err error) {
 	r := p.recorder
 	detail["notificationCreationTime"], detail["recordVersion"] = tx.Now(), "1.3"
 	if store.EventRulesByListens.Has(tx, under(r.Owned)) {
 		resources := strings.Fields(value.Text(detail.Get("configurationItem.ARN")))
-		err = eventbus.Keep(tx, eventbus.New(r.Owned, tx.Now(), "aws.config", kind, resources, detail))
+		err = eventbus.Keep(tx, kind.Event(r.Owned, tx.Now(), resources, detail))
 	}
 	if err != nil || r.Channel.Topic == "" {
 		return err
 	}
-	return eventbus.Notify(tx, r.Owned, eventbus.Sender{Service: "config", Source: r.ARN()}, r.Channel.Topic, kind, detail)
+	return eventbus.Notify(tx, r.Owned, eventbus.Sender{Service: "config", Source: r.ARN()}, r.Channel.Topic, kind.DetailType, detail)
 }
 
 // forget removes the oldest rows of deleted resources.

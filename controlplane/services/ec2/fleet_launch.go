@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/micacloud/mica/controlplane/api/action"
+	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
 	"github.com/micacloud/mica/controlplane/compute/lifecycle"
 	"github.com/micacloud/mica/controlplane/compute/scheduler"
@@ -155,7 +156,7 @@ func (a *API) fillFleet(c *action.Call, f *model.Fleet, in *gen.CreateFleetReque
 			}
 			l.tags["instance"] = l.tags["instance"].Clone() // it is nil for a launch without tags or a template
 			l.tags["instance"][fleetTags[isSpotFleet(f.ID)]] = f.ID
-			if _, err := a.launchAt(new(*c), l, place); err != nil { // what the call has made is the fleet
+			if err := a.launchForMarket(new(*c), l, place); err != nil { // what the call has made is the fleet
 				return nil, err
 			}
 			f.Members = append(slices.Clip(f.Members), model.FleetMember{
@@ -199,14 +200,14 @@ func (a *API) reconcileFleet(c *action.Call, f *model.Fleet) (again time.Duratio
 	case over:
 		for _, m := range living(c, f) {
 			if f.Ends {
-				err = errors.Join(err, lifecycle.Terminate(c.Tx, store.Instances.Get(c, m.Instance), false))
+				err = errors.Join(err, a.terminateMember(c, f, m.Instance))
 			}
 		}
 	case c.Now().Before(ptr.Val(in.ValidFrom)):
 		return in.ValidFrom.Sub(c.Now()), nil
 	default:
 		if again = marketEvery; *in.Type == "maintain" {
-			err = trimFleet(c, f, in)
+			err = a.trimFleet(c, f, in)
 		}
 		if err == nil {
 			err = a.fillAsAuthor(c, f, in)
@@ -233,7 +234,7 @@ func (a *API) fillAsAuthor(c *action.Call, f *model.Fleet, in *gen.CreateFleetRe
 
 // trimFleet drops instances that have ended, and ends those that are too many or unhealthy. One that did not last a
 // minute counts until that is over, so that a broken image is not launched without a pause.
-func trimFleet(c *action.Call, f *model.Fleet, in *gen.CreateFleetRequest) error {
+func (a *API) trimFleet(c *action.Call, f *model.Fleet, in *gen.CreateFleetRequest) error {
 	alive := living(c, f)
 	have := map[bool]float64{true: capacityOf(alive, true), false: capacityOf(alive, false)}
 	f.Members = slices.Clone(f.Members)
@@ -245,7 +246,7 @@ func trimFleet(c *action.Call, f *model.Fleet, in *gen.CreateFleetRequest) error
 			}
 		case *in.ExcessCapacityTerminationPolicy == "termination" && have[m.Spot]-m.Weight >= fleetTarget(in, m.Spot), ptr.Val(in.ReplaceUnhealthyInstances) && longImpaired(c, i):
 			have[m.Spot] -= m.Weight
-			if err := lifecycle.Terminate(c.Tx, i, false); err != nil {
+			if err := a.terminateMember(c, f, i.ID); err != nil {
 				return err
 			}
 		default:
@@ -254,6 +255,16 @@ func trimFleet(c *action.Call, f *model.Fleet, in *gen.CreateFleetRequest) error
 		f.Members = slices.Delete(f.Members, n, n+1)
 	}
 	return nil
+}
+
+// terminateMember terminates an instance in its fleet's name. It needs no permission, and ignores termination protection.
+func (a *API) terminateMember(c *action.Call, f *model.Fleet, id string) error {
+	fleet, err := a.env.ActFor(c.Context, c.Tx, f.Owned, model.Delegation{}, fleetARN(f))
+	if err != nil {
+		return err
+	}
+	return a.env.RunAs(fleet, "ec2:TerminateInstances", &gen.TerminateInstancesRequest{InstanceIds: []string{id}},
+		func() (wire.Output, error) { return nil, lifecycle.Terminate(c.Tx, store.Instances.Get(c, id), false) })
 }
 
 func longImpaired(c *action.Call, i *model.Instance) bool {

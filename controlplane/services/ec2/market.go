@@ -10,8 +10,10 @@ import (
 	"time"
 
 	"github.com/micacloud/mica/controlplane/api/action"
+	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
 	"github.com/micacloud/mica/controlplane/compute/lifecycle"
+	"github.com/micacloud/mica/controlplane/compute/scheduler"
 	"github.com/micacloud/mica/controlplane/services/ec2/internal/resource"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
@@ -190,8 +192,16 @@ func (a *API) launchRequest(c *action.Call, r *model.SpotRequest) error {
 	}
 	l.spot = r
 	place, err := a.placeLaunch(c, l)
-	if err == nil {
-		_, err = a.launchAt(c, l, place)
+	if err != nil {
+		return err
 	}
-	return err
+	return a.launchForMarket(c, l, place)
+}
+
+// launchForMarket launches an instance of a fleet or a Spot request. The audit trail shows it as a call of RunInstances.
+func (a *API) launchForMarket(c *action.Call, l *launch, place scheduler.Placement) error {
+	shown := &gen.RunInstancesRequest{
+		ImageId: &l.image.ID, InstanceType: &l.instanceType.Name, MinCount: new(int64(1)), MaxCount: new(int64(1)),
+	}
+	return a.env.RunAs(c, "ec2:RunInstances", shown, func() (wire.Output, error) { return a.launchAt(c, l, place) })
 }

@@ -9,6 +9,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/api/wire/gen/events"
+	"github.com/micacloud/mica/controlplane/monitor/eventbus/pattern"
 	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
@@ -17,12 +18,17 @@ import (
 )
 
 // API answers the actions.
-type API struct{ env *kit.Env }
+type API struct {
+	env       *kit.Env
+	ownEvents func() []pattern.Outline
+}
 
 // New returns the service.
 func New(env *kit.Env) kit.Service {
+	a := &API{env: env, ownEvents: ownEvents(env)}
 	return kit.Service{
-		API: events.Service, Register: (&API{env}).register, Tags: taggable.Of, TagIndex: tagIndex, UnsetKeys: unsetKeys,
+		API: events.Service, Register: a.register, Tags: taggable.Of, TagIndex: tagIndex, UnsetKeys: unsetKeys,
+		Findings:  a.findings,
 		Sensitive: map[string]string{"PutTargets": "Arn"},
 	}
 }

@@ -12,7 +12,6 @@ import (
 	"time"
 
 	"github.com/micacloud/mica/controlplane/api/action"
-	"github.com/micacloud/mica/controlplane/api/trail"
 	"github.com/micacloud/mica/controlplane/api/wire"
 	api "github.com/micacloud/mica/controlplane/api/wire/gen/imagebuilder"
 	"github.com/micacloud/mica/controlplane/monitor/eventbus"
@@ -25,6 +24,8 @@ import (
 	"github.com/micacloud/mica/internal/aws/apierr"
 	"github.com/micacloud/mica/internal/base/ptr"
 )
+
+var imageChange = eventbus.Declare("aws.imagebuilder", "EC2 Image Builder Image State Change")
 
 // The states of images and steps.
 const (
@@ -45,8 +46,6 @@ type build struct {
 	image *api.Image
 	// c reads and writes rows. Actions run through call.
 	c *action.Call
-	// calls go to the audit trail after the transaction.
-	calls []trail.Call
 }
 
 // gather returns a new build with its recipe and configurations. The pipeline's row is empty for a single build.
@@ -134,19 +133,16 @@ func (b *build) call(region, name string, request value.Map) (value.Map, error) 
 	if err = cmp.Or(err, denied); err != nil {
 		return nil, err
 	}
-	in, document, err := provider.Decode(a, request)
+	in, _, err := provider.Decode(a, request)
 	if err != nil {
 		return nil, err
 	}
 
-	before := b.c.Savepoint()
 	out, err := b.env.Run(user, name, in)
 	if err != nil {
-		return nil, cmp.Or(b.c.RollBack(before), err)
+		return nil, err
 	}
-	response := *kit.Alike[value.Map](out)
-	b.calls = append(b.calls, provider.AuditRecord(user.Identity, a, document, response))
-	return response, nil
+	return *kit.Alike[value.Map](out), nil
 }
 
 func (s *service) buildLoop() reconcile.Loop {
@@ -185,12 +181,6 @@ func (s *service) advance(ctx context.Context, db store.DB, id string, now time.
 		pause = min(max(now.Sub(step.Started)/10, 250*time.Millisecond), 10*time.Second)
 		return b.turn(step)
 	})
-
-	if err == nil && b != nil && s.env.Audit != nil {
-		for _, call := range b.calls {
-			s.env.Audit(call)
-		}
-	}
 	return pause, err
 }
 
@@ -206,7 +196,7 @@ func (b *build) try(step *model.BuildStep) error {
 		step.Status, step.Started, step.Attempts = running, now, step.Attempts+1
 		before, amis := b.c.Savepoint(), maps.Clone(b.AMIs)
 		if err := does.start(b, step); err != nil {
-			b.calls, b.AMIs = nil, amis
+			b.AMIs = amis
 			return cmp.Or(b.c.RollBack(before), err)
 		}
 	}
@@ -313,7 +303,7 @@ func (b *build) put() error {
 		return err
 	}
 	detail := b.summary().Pick("state").With(value.Map{"previous-state": value.Map{"status": before}})
-	return eventbus.Keep(b.c.Tx, eventbus.New(b.Owned, b.c.Now(), "aws.imagebuilder", "EC2 Image Builder Image State Change", []string{b.ID}, detail))
+	return eventbus.Keep(b.c.Tx, imageChange.Event(b.Owned, b.c.Now(), []string{b.ID}, detail))
 }
 
 // summary is the message to the topic. It leaves out the recipe, which may have secrets.

@@ -3,9 +3,7 @@ package kit
 import (
 	"cmp"
 	"context"
-	"fmt"
 	"net/http"
-	"net/url"
 	"reflect"
 	"strings"
 	"time"
@@ -40,6 +38,7 @@ func ofCaller(c *action.Call, service string) (model.Delegation, error) {
 	d := model.Delegation{Service: service, From: who.From, VPC: who.VPC, Secure: who.Secure}
 	if s := who.Session; s != nil {
 		d.Principal, d.Session, d.Issued = s.Role, s.Name, s.Issued
+		d.Person = s.Person
 		d.Federated, d.Provider, d.Instance = s.Federated, s.Provider, s.Instance
 		d.Policies, d.Tags, d.MFA = s.Policies, s.Tags, !s.MFA.IsZero()
 	}
@@ -83,12 +82,13 @@ func denied(format string, args ...any) error {
 // and so does the operator.
 func (e *Env) ActFor(ctx context.Context, tx *store.Tx, owner model.Owned, d model.Delegation, source string) (*action.Call, error) {
 	who := action.Identity{Account: owner.Account, Region: owner.Region, User: "root", Secure: true, Cloud: reflect.ValueOf(d).IsZero()}
+	who.InvokedBy = cmp.Or(d.Service, serviceOf(source))
 	if d.Service != "" && !d.Passed {
 		who.Via, who.From, who.VPC, who.Secure = d.Service, d.From, d.VPC, d.Secure
 	}
 	session := &action.Session{
 		Name: d.Session, Issued: cmp.Or(d.Issued, tx.Now()), Ends: tx.Now().Add(time.Hour),
-		Federated: d.Federated, Provider: d.Provider, Instance: d.Instance, Policies: d.Policies, Tags: d.Tags,
+		Federated: d.Federated, Provider: d.Provider, Instance: d.Instance, Policies: d.Policies, Tags: d.Tags, Person: d.Person,
 	}
 	if d.MFA {
 		session.MFA = tx.Now()
@@ -114,6 +114,18 @@ func (e *Env) ActFor(ctx context.Context, tx *store.Tx, owner model.Owned, d mod
 	return &action.Call{Tx: tx, Context: ctx, Account: owner.Account, Region: owner.Region, Actor: source, Identity: who}, nil
 }
 
+// serviceOf returns the principal of the service that has a resource. A source that is no ARN stands for Mica's own work.
+func serviceOf(source string) string {
+	resource, _ := arn.Parse(source)
+	switch resource.Service {
+	case "":
+		return "mica"
+	case "jobs":
+		return "jobs.mica"
+	}
+	return resource.Service + ".amazonaws.com"
+}
+
 // RequireOfEither returns an error unless the caller has some permissions, or a role that the caller passes has them.
 // role may be empty. It is for a resource that only delivers messages, and is checked once, when it is saved.
 func (e *Env) RequireOfEither(c *action.Call, service, role, source string, needs ...wire.Resource) error {
@@ -129,86 +141,6 @@ func (e *Env) RequireOfEither(c *action.Call, service, role, source string, need
 		return err
 	}
 	return e.Require(asRole, needs...)
-}
-
-// Check returns an error unless the caller may make a request, such as "ec2:StopInstances". It runs nothing.
-func (e *Env) Check(c *action.Call, name string, in wire.Input) error {
-	_, err := e.authorize(c, name, in)
-	return err
-}
-
-// Action returns a registered action, such as "ec2:RunInstances".
-func (e *Env) Action(name string) (*wire.Action[*action.Call], error) {
-	service, name, _ := strings.Cut(name, ":")
-	of := e.Registry.Service(service)
-	if of == nil {
-		return nil, fmt.Errorf("kit: the service %s is not installed", service)
-	}
-	return e.Registry.Find(of, name)
-}
-
-func (e *Env) authorize(c *action.Call, name string, in wire.Input) (*wire.Action[*action.Call], error) {
-	a, err := e.Action(name)
-	if err != nil {
-		return nil, err
-	}
-	return a, e.Access.Authorize(c, wire.Access{
-		Action: a.Of.Action(a.Name), ResourcePolicies: e.Registry.HasPolicies(a.Of),
-		Resources: func() []wire.Resource { return e.Registry.Resources(a, c, in) },
-	})
-}
-
-// Run authorizes and runs an action, such as "ec2:RunInstances", in the call's transaction. Services call each
-// other through it. c is the client's call, or one from ActFor. The request is not decoded, so it must be well-formed. For
-// a user's values, or an action that has a part outside the transaction, use Prepare.
-func (e *Env) Run(c *action.Call, name string, in wire.Input) (wire.Output, error) {
-	a, err := e.authorize(c, name, in)
-	if err != nil {
-		return nil, err
-	}
-	inner := *c // the inner action must not overwrite the outer one's Made
-	return a.Call(&inner, in)
-}
-
-// Prepared is a request that is ready for its transaction.
-type Prepared struct {
-	name   string
-	in     wire.Input
-	result any
-}
-
-// Prepare decodes a request as if a client had sent it, authorizes it, and runs the part of its action that comes before the
-// transaction. The call must be on a view.
-func (e *Env) Prepare(c *action.Call, name string, form url.Values) (*Prepared, error) {
-	a, err := e.Action(name)
-	if err != nil {
-		return nil, err
-	}
-	p := &Prepared{name: name}
-	if p.in, err = a.Decode(form); err != nil {
-		return nil, err
-	}
-	if err := e.Check(c, name, p.in); err != nil {
-		return nil, err
-	}
-	p.result, err = a.Prepare(c.Within(c.Context), p.in)
-	return p, err
-}
-
-// RunPrepared is Run for the result of Prepare.
-func (e *Env) RunPrepared(c *action.Call, p *Prepared) (wire.Output, error) {
-	prepared := *c
-	prepared.Prepared = p.result
-	return e.Run(&prepared, p.name, p.in)
-}
-
-// Do is Run for a caller that needs the typed answer.
-func Do[Out any](e *Env, c *action.Call, name string, in wire.Input) (*Out, error) {
-	out, err := e.Run(c, name, in)
-	if err != nil {
-		return nil, err
-	}
-	return out.(*Out), nil
 }
 
 // Finding is a stored resource that acts with more permissions than it would be given today, or that can no longer act.

@@ -137,11 +137,14 @@ type Env struct {
 	// Registry and Services are complete once Install has returned.
 	Registry *Registry
 	Services []Service
+
+	refusals *recentRefusals
 }
 
 // Install builds services in the given order, and then registers their actions. It returns the completed environment.
 func Install(env Env, constructors ...func(*Env) Service) *Env {
 	env.Registry, env.Alarms = wire.NewRegistry[*action.Call](), new(alarm.Actions)
+	env.refusals = new(recentRefusals)
 	if env.Log == nil {
 		env.Log = slog.New(slog.DiscardHandler)
 	}

@@ -53,6 +53,10 @@ type batch struct {
 
 // Update implements store.DB. It serves on the leader only.
 func (n *Node) Update(ctx context.Context, m store.Meta, fn func(*store.Tx) error) error {
+	return store.RunUpdate(fn, func(fn func(*store.Tx) error) error { return n.update(ctx, m, fn) })
+}
+
+func (n *Node) update(ctx context.Context, m store.Meta, fn func(*store.Tx) error) error {
 	for {
 		if err := ctx.Err(); err != nil { // otherwise the select could still queue the call
 			return errors.Join(store.ErrNotLeader, err)

@@ -15,6 +15,8 @@ type Delegation struct {
 	Passed bool
 
 	Session string // the name of a role's session
+	// Person has signed in with single sign-on. The audit trail names that person.
+	Person string `since:"24,optional"`
 
 	// Issued is when the user's temporary credentials were issued. It is zero if the user signed with an access key.
 	Issued    time.Time

@@ -64,6 +64,10 @@ func MemoryOf(r *Replica) *Memory { return &Memory{replica: r, index: uint64(r.V
 
 // Update implements DB. Each update becomes its own entry, without batching.
 func (m *Memory) Update(ctx context.Context, meta Meta, fn func(*Tx) error) error {
+	return RunUpdate(fn, func(fn func(*Tx) error) error { return m.update(ctx, meta, fn) })
+}
+
+func (m *Memory) update(ctx context.Context, meta Meta, fn func(*Tx) error) error {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	if err := ctx.Err(); err != nil {

@@ -3,14 +3,14 @@ package store
 import "slices"
 
 // A Savepoint is a position in a transaction's writes.
-type Savepoint struct{ wrote, resized int }
+type Savepoint struct{ wrote, resized, after int }
 
 // Savepoint returns the transaction's current position.
 func (tx *Tx) Savepoint() Savepoint {
 	if tx.work == nil {
 		return Savepoint{}
 	}
-	return Savepoint{len(tx.work.wrote), len(tx.work.resized)}
+	return Savepoint{len(tx.work.wrote), len(tx.work.resized), len(tx.after)}
 }
 
 // ChangesSince returns the rows that were written after a savepoint, each once, in the order of their first writes.
@@ -32,6 +32,9 @@ func (tx *Tx) ChangesSince(p Savepoint) (out []Change) {
 
 // RollBack undoes the writes after a savepoint. The transaction can continue.
 func (tx *Tx) RollBack(p Savepoint) error {
+	if p.after < len(tx.after) {
+		tx.after = tx.after[:p.after]
+	}
 	for _, c := range slices.Backward(tx.ChangesSince(p)) {
 		if c.Before == nil && c.After == nil {
 			continue

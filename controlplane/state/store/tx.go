@@ -98,6 +98,7 @@ func (v View) ReadOnly() *Tx {
 func Rehearse(v View, fn func(*Tx) error) ([]Change, error) {
 	w := newWorking(v.db)
 	tx := newTx(v.version, w, v.Now().UnixNano(), v.schema)
+	tx.rehearsal = true
 	if err := protect(fn, tx); err != nil {
 		return nil, err
 	}
@@ -112,11 +113,13 @@ func Rehearse(v View, fn func(*Tx) error) ([]Change, error) {
 // closure returns, and is not safe for concurrent use.
 type Tx struct {
 	View
-	now      int64
-	readOnly bool
-	changes  []change
-	at       map[rowKey]int // indexes into changes; nil while there are few
-	logged   int            // the approximate size of the changes in the log
+	now       int64
+	readOnly  bool
+	rehearsal bool
+	after     []func(error) // see AfterCommit
+	changes   []change
+	at        map[rowKey]int // indexes into changes; nil while there are few
+	logged    int            // the approximate size of the changes in the log
 }
 
 // newTx starts a transaction with the time at that writes to a batch's working state.

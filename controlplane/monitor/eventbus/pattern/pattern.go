@@ -23,6 +23,16 @@ type matcher func(v any) bool
 
 type absent struct{}
 
+// Outline describes a kind of event. It has the fields whose values are the same in all such events. Its other fields may have
+// any value, or be missing. A value is a string, another Outline, or Absent.
+type Outline map[string]any
+
+// Absent is the value in an Outline of a field that the events do not have.
+var Absent any = absent{}
+
+// MayMatch reports whether the pattern can match an event of some kind.
+func (p *Pattern) MayMatch(o Outline) bool { return p.root(o) }
+
 // maxDepth bounds how deep patterns go.
 const maxDepth = 32
 
@@ -128,6 +138,15 @@ func object(m map[string]any, path string, depth int) (matcher, error) {
 }
 
 func each(fields map[string]matcher, v any) bool {
+	if outline, ok := v.(Outline); ok {
+		for name, f := range fields {
+			if x, known := outline[name]; known && !f(x) {
+				return false
+			}
+		}
+		return true
+	}
+
 	o, _ := v.(map[string]any)
 	for name, f := range fields {
 		x, ok := o[name]

@@ -185,7 +185,6 @@ func acceptPeering(r *provider.Resource, _ Map) {
 	if r.Call("sts:AssumeRole", Map{"RoleArn": arn, "RoleSessionName": session}); r.Stopped() {
 		return
 	}
-	r.Calls[len(r.Calls)-1].Answer = nil // the credentials are not used
 
 	role := kit.Role(r.As, owner, arn)
 	if role == nil {

@@ -36,8 +36,6 @@ type Run struct {
 	Target string
 	// Again keeps the changes of Do, but runs the step once more. A step with much to do works in portions that way.
 	Again bool
-	// Committed is called after the step's transaction has been committed, if Do sets it.
-	Committed func()
 }
 
 // Place says for which job and target a step's Ask is called, and has a recent version of the state.

@@ -71,9 +71,6 @@ func (e *Engine) advance(ctx context.Context, db store.DB, id string, _ time.Tim
 		return outcome
 	})
 	if outcome == nil {
-		if err == nil && run.Committed != nil {
-			run.Committed()
-		}
 		e.waits.Delete(id)
 		failpoint.Hit("job.step")
 		return 0, err

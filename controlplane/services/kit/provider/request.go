@@ -7,12 +7,9 @@ import (
 	"time"
 
 	"github.com/micacloud/mica/controlplane/api/action"
-	"github.com/micacloud/mica/controlplane/api/trail"
 	"github.com/micacloud/mica/controlplane/api/wire"
-	"github.com/micacloud/mica/controlplane/api/wire/protocol"
 	"github.com/micacloud/mica/controlplane/api/wire/query"
 	"github.com/micacloud/mica/controlplane/services/kit/provider/value"
-	"github.com/micacloud/mica/internal/aws/ids"
 )
 
 // Call decodes, authorizes and runs an action, such as "ec2:CreateVpc", as if a client had sent it. The members of the
@@ -29,8 +26,7 @@ func (r *Resource) Call(name string, request Map) Map {
 	r.Check(err)
 
 	call := *r.As
-	if a.Prepares() && !r.Stopped() {
-		r.Check(r.Env.Check(&call, name, in))
+	if a.Prepares() && !r.Stopped() && r.Env.Check(&call, name, in) == nil { // otherwise Run refuses the call
 		call.Prepared = r.Outside(name+members, func(view *action.Call) (any, error) {
 			view.Context, view.Identity = call.Context, call.Identity
 			return a.Prepare(view.Within(view.Context), in)
@@ -40,17 +36,12 @@ func (r *Resource) Call(name string, request Map) Map {
 		return Map{}
 	}
 
-	before := call.Savepoint()
 	out, err := r.Env.Run(&call, name, in)
 	if err != nil {
-		r.Check(cmp.Or(call.RollBack(before), err))
+		r.Check(err)
 		return Map{}
 	}
-	response := Map{"out": value.Of(out)}.Map("out") // a handler may return nil
-	if a.Mutates {
-		r.Calls = append(r.Calls, AuditRecord(call.Identity, a, members, response))
-	}
-	return response
+	return Map{"out": value.Of(out)}.Map("out") // a handler may return nil
 }
 
 // Decode converts a request as Call does, and decodes it. It also returns the request as JSON.
@@ -58,14 +49,6 @@ func Decode(a *wire.Action[*action.Call], request Map) (in wire.Input, document 
 	members := toWire(value.Of(request), reflect.TypeOf(a.NewInput()))
 	in, err = a.ReadTree(query.FromValue(members))
 	return in, value.JSON(members), err
-}
-
-// AuditRecord describes a successful call for the audit trail. document is the result of Decode.
-func AuditRecord(who action.Identity, a *wire.Action[*action.Call], document string, response Map) trail.Call {
-	return trail.Call{
-		Who: who, Signs: a.Of.Signs, Action: a.Name, Sensitive: a.Sensitive, ID: ids.UUID(),
-		Request: &wire.Request{Protocol: protocol.JSON11, Document: []byte(document)}, Answer: []byte(value.JSON(response)),
-	}
 }
 
 // Try is Call within Tolerate.

@@ -9,7 +9,6 @@ import (
 	"strings"
 
 	"github.com/micacloud/mica/controlplane/api/action"
-	"github.com/micacloud/mica/controlplane/api/trail"
 	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
@@ -78,9 +77,8 @@ type Resource struct {
 	// Fetched has the results of Outside. Need is set if the attempt waits for another result.
 	Fetched map[string]Fetched
 	Need    *Need
-	// Events and Calls are the texts for the stack's events, and the calls for the audit trail.
+	// Events are the texts for the stack's events.
 	Events []string
-	Calls  []trail.Call
 
 	err         error
 	step        string
@@ -102,13 +100,13 @@ type Need struct {
 
 // checkpoint is a point of an attempt to which it can return.
 type checkpoint struct {
-	record        Record
-	rows          store.Savepoint
-	events, calls int
+	record Record
+	rows   store.Savepoint
+	events int
 }
 
 func (r *Resource) checkpoint() checkpoint {
-	c := checkpoint{r.Record, r.As.Savepoint(), len(r.Events), len(r.Calls)}
+	c := checkpoint{r.Record, r.As.Savepoint(), len(r.Events)}
 	c.record.Notes, c.record.Applied, c.record.Attributes = maps.Clone(r.Notes), maps.Clone(r.Applied), maps.Clone(r.Attributes)
 	return c
 }
@@ -142,7 +140,7 @@ func (r *Resource) Attempt(operation func()) error {
 	if _, waits := errors.AsType[Waiting](r.err); !waits {
 		r.kept = start
 	}
-	r.Record, r.Events, r.Calls = r.kept.record, r.Events[:r.kept.events], r.Calls[:r.kept.calls]
+	r.Record, r.Events = r.kept.record, r.Events[:r.kept.events]
 	return cmp.Or(r.As.RollBack(r.kept.rows), r.err)
 }
 
@@ -193,6 +191,8 @@ func (r *Resource) ActFor(owner model.Owned, d model.Delegation, source string, 
 		return
 	}
 
+	other.Identity.InvokedBy = stack.Identity.InvokedBy
+	other.Conceal = stack.Conceal
 	other.Identity.Agent, r.As = stack.Identity.Agent, other
 	defer func() { r.As = stack }()
 	calls()

@@ -14,6 +14,14 @@ import (
 	"github.com/micacloud/mica/controlplane/state/model"
 )
 
+// The kinds of events.
+var (
+	objectCreated = eventbus.Declare("aws.s3", "Object Created")
+	objectDeleted = eventbus.Declare("aws.s3", "Object Deleted")
+	tagsAdded     = eventbus.Declare("aws.s3", "Object Tags Added")
+	tagsDeleted   = eventbus.Declare("aws.s3", "Object Tags Deleted")
+)
+
 const (
 	timeLayout = "2006-01-02T15:04:05.000Z"
 	// service is the requester of a write that Mica makes itself.
@@ -77,17 +85,20 @@ const (
 )
 
 // inEventBridge has EventBridge's terms for each event.
-var inEventBridge = map[string]struct{ detailType, reason, deletion string }{
-	objects.EventPut:           {"Object Created", "PutObject", ""},
-	objects.EventPost:          {"Object Created", "POST Object", ""},
-	objects.EventCopy:          {"Object Created", "CopyObject", ""},
-	objects.EventComplete:      {"Object Created", "CompleteMultipartUpload", ""},
-	objects.EventDelete:        {"Object Deleted", "DeleteObject", deletedForGood},
-	objects.EventDeleteMarker:  {"Object Deleted", "DeleteObject", markerCreated},
-	objects.EventExpire:        {"Object Deleted", "Lifecycle Expiration", deletedForGood},
-	objects.EventExpireMarker:  {"Object Deleted", "Lifecycle Expiration", markerCreated},
-	objects.EventPutTagging:    {"Object Tags Added", "", ""},
-	objects.EventDeleteTagging: {"Object Tags Deleted", "", ""},
+var inEventBridge = map[string]struct {
+	kind             eventbus.Kind
+	reason, deletion string
+}{
+	objects.EventPut:           {objectCreated, "PutObject", ""},
+	objects.EventPost:          {objectCreated, "POST Object", ""},
+	objects.EventCopy:          {objectCreated, "CopyObject", ""},
+	objects.EventComplete:      {objectCreated, "CompleteMultipartUpload", ""},
+	objects.EventDelete:        {objectDeleted, "DeleteObject", deletedForGood},
+	objects.EventDeleteMarker:  {objectDeleted, "DeleteObject", markerCreated},
+	objects.EventExpire:        {objectDeleted, "Lifecycle Expiration", deletedForGood},
+	objects.EventExpireMarker:  {objectDeleted, "Lifecycle Expiration", markerCreated},
+	objects.EventPutTagging:    {tagsAdded, "", ""},
+	objects.EventDeleteTagging: {tagsDeleted, "", ""},
 }
 
 // busEvent returns what EventBridge gets for a change.
@@ -99,5 +110,5 @@ func busEvent(b *model.Bucket, c objects.Change, at time.Time) *model.Event {
 		"reason": terms.reason, "deletion-type": terms.deletion,
 	}
 	maps.DeleteFunc(detail, func(_ string, value any) bool { return value == "" })
-	return eventbus.New(b.Owned, at, "aws.s3", terms.detailType, []string{b.ARN()}, detail)
+	return terms.kind.Event(b.Owned, at, []string{b.ARN()}, detail)
 }

@@ -19,6 +19,8 @@ import (
 	"github.com/micacloud/mica/internal/base/ptr"
 )
 
+var automationChange = eventbus.Declare("aws.ssm", "EC2 Automation Execution Status-change Notification")
+
 // stepPause keeps a runbook that loops from writing as fast as the log allows.
 const stepPause = 100 * time.Millisecond
 
@@ -77,9 +79,6 @@ func (s *service) automate(ctx context.Context, db store.DB, id string, _ time.T
 		}
 		return applyTurn(as, turn)
 	})
-	if err == nil && turn.Audit != nil && s.env.Audit != nil {
-		s.env.Audit(*turn.Audit)
-	}
 	if turn.Spread != nil {
 		return slowestPoll, err
 	}
@@ -201,6 +200,6 @@ func saveAutomation(tx *store.Tx, a *model.Automation, state *runbook.State) err
 	if err := store.Automations.Put(tx, a); err != nil || before == a.Status {
 		return err
 	}
-	return eventbus.Keep(tx, eventbus.New(a.Owned, tx.Now(), "aws.ssm", "EC2 Automation Execution Status-change Notification", []string{a.ARN()},
+	return eventbus.Keep(tx, automationChange.Event(a.Owned, tx.Now(), []string{a.ARN()},
 		map[string]string{"ExecutionId": a.ID, "Definition": a.Document, "Status": a.Status, "ExecutedBy": a.Caller}))
 }

@@ -21,6 +21,8 @@ import (
 	"github.com/micacloud/mica/internal/base/ptr"
 )
 
+var openingChange = eventbus.Declare("aws.ssm", "Maintenance Window Execution State-change Notification")
+
 // The statuses of openings and their tasks.
 const (
 	windowPending    = "PENDING"
@@ -82,7 +84,7 @@ func saveOpening(tx *store.Tx, o *model.WindowOpening) error {
 	if err := store.WindowOpenings.Put(tx, o); err != nil || before == o.Status {
 		return err
 	}
-	return eventbus.Keep(tx, eventbus.New(o.Owned, tx.Now(), "aws.ssm", "Maintenance Window Execution State-change Notification",
+	return eventbus.Keep(tx, openingChange.Event(o.Owned, tx.Now(),
 		[]string{o.ARNOf("ssm", "maintenancewindow/"+o.Window)},
 		map[string]any{"window-id": o.Window, "window-execution-id": o.ID, "status": o.Status, "start-time": o.Started}))
 }

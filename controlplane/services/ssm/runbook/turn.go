@@ -9,7 +9,6 @@ import (
 	"time"
 
 	"github.com/micacloud/mica/controlplane/api/action"
-	"github.com/micacloud/mica/controlplane/api/trail"
 	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/services/kit/provider"
@@ -30,8 +29,6 @@ type Turn struct {
 	Execution string
 	// Lookup reads the Parameter Store during Look.
 	Lookup document.Lookup
-	// Audit has the call that Apply has made.
-	Audit *trail.Call
 
 	as      *action.Call
 	pending *request
@@ -91,11 +88,8 @@ func (t *Turn) begin(step *Step) error {
 func (t *Turn) Apply(as *action.Call) (status, failure string, err error) {
 	step := t.Current()
 	if r := t.pending; r != nil {
-		before := as.Savepoint()
-		if response, refusal := r.run(t.Env, as); refusal != nil {
-			t.outcome, err = refusal, as.RollBack(before)
-		} else {
-			t.Audit = new(provider.AuditRecord(as.Identity, r.action, r.document, response))
+		if _, refusal := r.run(t.Env, as); refusal != nil {
+			t.outcome = refusal
 		}
 	}
 	if len(kit.Pack(t.State)) > maxState {
@@ -120,17 +114,14 @@ func (t *Turn) Apply(as *action.Call) (status, failure string, err error) {
 
 // request is a call that has been decoded, authorized and prepared.
 type request struct {
-	name     string
 	action   *wire.Action[*action.Call]
-	in       wire.Input
-	document string
-	prepared any
+	prepared *kit.Prepared
 	// use receives the response. It may be nil.
 	use func(value.Map)
 }
 
 func (t *Turn) prepare(name string, members value.Map) (r *request, err error) {
-	r = &request{name: name}
+	r = new(request)
 	if r.action, err = t.Env.Action(name); err != nil {
 		return nil, fmt.Errorf("the call %.100s is not supported", name)
 	}
@@ -138,24 +129,20 @@ func (t *Turn) prepare(name string, members value.Map) (r *request, err error) {
 	if r.action.Name == "StartAutomationExecution" || r.action.Of.Name == "sts" && r.action.Name != "GetCallerIdentity" {
 		return nil, fmt.Errorf("a runbook cannot call %s", name)
 	}
-	if r.in, r.document, err = provider.Decode(r.action, members); err != nil {
+	in, _, err := provider.Decode(r.action, members)
+	if err != nil {
 		return nil, err
 	}
-	if dry, _ := r.in.AsksDryRun(); dry {
+	if dry, _ := in.AsksDryRun(); dry {
 		return nil, errors.New("a runbook cannot use DryRun")
 	}
 
-	if err := t.Env.Check(t.as, name, r.in); err != nil {
-		return nil, err
-	}
-	r.prepared, err = r.action.Prepare(t.as.Within(t.as.Context), r.in)
+	r.prepared, err = t.Env.PrepareDecoded(t.as, name, in)
 	return r, err
 }
 
 func (r *request) run(env *kit.Env, as *action.Call) (value.Map, error) {
-	call := *as
-	call.Prepared = r.prepared
-	out, err := env.Run(&call, r.name, r.in)
+	out, err := env.RunPrepared(as, r.prepared)
 	if err != nil {
 		return nil, err
 	}
@@ -178,8 +165,8 @@ func (t *Turn) call(name string, members value.Map, use func(value.Map)) error {
 		return nil
 	}
 
-	if _, err = r.run(t.Env, t.as); err == nil { // it may have read a secret
-		t.Audit = new(provider.AuditRecord(t.as.Identity, r.action, r.document, value.Map{}))
+	if _, err = r.run(t.Env, t.as); err == nil {
+		t.Env.AuditRead(t.as, r.prepared)
 	}
 	return err
 }
