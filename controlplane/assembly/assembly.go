@@ -81,7 +81,7 @@ func New(c Config) (*Server, error) {
 		metrics = reconcile.NewMetrics(c.Front.Metrics)
 		c.Front.Metrics.MustRegister(collector{c.Node})
 	}
-	s.runner = reconcile.Runner{DB: s.DB, Log: c.Log, Metrics: metrics}
+	s.runner = reconcile.Runner{DB: s.DB, Log: c.Log, Metrics: metrics, Shares: s.Front.BackgroundShares(), CheckGrowth: s.Services.CheckGrowth}
 	s.config = c
 	return s, nil
 }

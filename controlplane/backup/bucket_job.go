@@ -130,7 +130,7 @@ func addNote(j *model.BucketJob, note string) { j.Notes = append(slices.Clip(j.N
 
 func (s *Service) bucketJobLoop() reconcile.Loop {
 	return reconcile.Loop{
-		Name: "bucket-job", Do: s.runBucketJob, Interval: time.Minute, Workers: 4, Account: store.Buckets.Account,
+		Name: "bucket-job", Do: s.runBucketJob, Interval: time.Minute, Workers: 4, Account: store.Buckets.Account, Urgent: true,
 		Timeout: reconcile.NoTimeout, Backoff: backoff.Between(time.Second, 30*time.Second),
 		Keys: func(v store.View) iter.Seq[string] {
 			return reconcile.Where(store.BucketJobs, store.BucketJobs.List(v), func(*model.BucketJob) bool { return true })

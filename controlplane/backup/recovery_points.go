@@ -52,6 +52,7 @@ func needsReading(r store.Reader, x *model.Snapshot) bool {
 func (s *Service) recoveryPointLoop() reconcile.Loop {
 	return reconcile.Loop{
 		Name: "backup recovery points", Do: s.checkLine, Interval: time.Minute, Workers: checksAtOnce, Timeout: 24 * time.Hour,
+		Urgent: true,
 		Account: func(r store.Reader, line string) (account string) {
 			for x := range store.SnapshotsByLine.All(r, line) {
 				account = cmp.Or(account, x.Account)

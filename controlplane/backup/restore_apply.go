@@ -49,7 +49,6 @@ func (p *RestorePlan) Apply(ctx context.Context, o RestoreOptions) error {
 			whole++
 		}
 	}
-	steps = append(steps, cancelCommands(v)...)
 	steps = append(steps, StopOperations(v)...)
 	steps = append(steps, func(tx *store.Tx) error { return p.notePlan(tx, o, whole) })
 	steps = append(steps, func(tx *store.Tx) error { return p.noteBuckets(tx, o.Trial) })

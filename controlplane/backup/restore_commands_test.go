@@ -15,7 +15,7 @@ func TestARestoreCancelsUnfinishedCommands(t *testing.T) {
 		for status := range want {
 			err = errors.Join(err, store.Invocations.Put(tx, &model.Invocation{ID: string(status), Status: status}))
 		}
-		for _, step := range cancelCommands(tx) {
+		for _, step := range StopOperations(tx.View) {
 			err = errors.Join(err, step(tx))
 		}
 		return err

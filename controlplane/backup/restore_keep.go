@@ -10,8 +10,8 @@ import (
 
 const interrupted = "its outcome is unknown, because the servers were restored from a state that was saved while it ran"
 
-// keepHosts returns the steps that remove only the servers. Operations that were in progress fail without being continued or
-// undone: they have probably finished since, and the hosts will say how.
+// keepHosts returns the steps that remove only the servers. The operator's jobs and the snapshots that were in progress fail
+// without being undone: they have probably finished since, and the hosts will say how.
 func keepHosts(v store.View, o RestoreOptions) (steps []func(*store.Tx) error) {
 	for m := range store.Memberships.List(v) {
 		if store.Hosts.Get(v, m.ID) == nil {
@@ -19,16 +19,9 @@ func keepHosts(v store.View, o RestoreOptions) (steps []func(*store.Tx) error) {
 		}
 	}
 	for j := range store.Jobs.List(v) {
-		if j.Active() {
+		if j.Active() && j.OfOperator() {
 			steps = append(steps, func(tx *store.Tx) error {
 				return edit(tx, store.Jobs, j.ID, func(j *model.Job) { j.State, j.Error, j.Ended = model.JobFailed, interrupted, tx.Now() })
-			})
-		}
-	}
-	for t := range store.RootTasks.List(v) {
-		if t.Busy() {
-			steps = append(steps, func(tx *store.Tx) error {
-				return edit(tx, store.RootTasks, t.ID, func(t *model.RootTask) { t.State, t.Ended = model.RootTaskFailed, tx.Now() })
 			})
 		}
 	}

@@ -5,37 +5,23 @@ import (
 	"context"
 	"io"
 
-	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 )
 
-// StopOperations returns the steps that fail the unfinished operations of stacks, automations, maintenance windows and image builds.
-// Continuing one, or rolling it back, could delete what has just been restored, so the user decides.
+// restoredReason is what a user reads about an operation that a restore has stopped.
+const restoredReason = "The cloud was restored from a backup that was taken during this operation."
+
+// StopOperations returns the steps that interrupt all unfinished operations. Every kind of restore takes them. An operation may
+// have ended or been stopped after the state was saved, and continuing or undoing it could delete what has just been restored.
+// So the user decides.
 func StopOperations(v store.View) (steps []func(*store.Tx) error) {
-	const reason = "The cloud was restored from a backup that was taken during this operation."
-	for s := range store.Stacks.List(v) {
-		if s.Status.Busy() {
-			steps = append(steps, func(tx *store.Tx) error {
-				return edit(tx, store.Stacks, s.ID, func(s *model.Stack) {
-					s.Status, s.Reason, s.Operation.Cause = s.Status.Stopped(), reason, reason
-				})
-			})
+	for _, table := range store.OperationTables() {
+		for row := range table.List(v) {
+			if row.Unfinished() && !row.Ending() {
+				key := table.KeyOf(row)
+				steps = append(steps, func(tx *store.Tx) error { return store.Interrupt(tx, table.Name(), key, restoredReason) })
+			}
 		}
-	}
-	for a := range store.AutomationsByEnded.Prefix(v, "no") {
-		steps = append(steps, func(tx *store.Tx) error {
-			return edit(tx, store.Automations, a.ID, func(a *model.Automation) { a.Abandon = reason })
-		})
-	}
-	for o := range store.WindowOpeningsByEnded.Prefix(v, "no") {
-		steps = append(steps, func(tx *store.Tx) error {
-			return edit(tx, store.WindowOpenings, o.ID, func(o *model.WindowOpening) { o.Abandon = reason })
-		})
-	}
-	for b := range store.ImageBuildsByEnded.Prefix(v, "no") {
-		steps = append(steps, func(tx *store.Tx) error {
-			return edit(tx, store.ImageBuilds, b.ID, func(b *model.ImageBuild) { b.Abandon = reason })
-		})
 	}
 	return steps
 }

@@ -108,5 +108,6 @@ func New(c Config) *kit.Env {
 		guard.Region = regions[0]
 	}
 	env.Registry.Guard(guard.Run)
+	env.CheckGrowth = guard.CheckGrowth
 	return env
 }

@@ -47,6 +47,7 @@ type workAccount struct {
 	paidUntil time.Time // the account's share up to this time is used up
 	waiters   int
 	turn      chan struct{}
+	loops     map[string]*loopShare // by name
 }
 
 // saw notes an authenticated request.
@@ -72,7 +73,7 @@ func (w *workShares) limited(account string) *workAccount {
 		if w.accounts == nil {
 			w.accounts = map[string]*workAccount{}
 		}
-		w.accounts[account] = &workAccount{turn: make(chan struct{}, 1)}
+		w.accounts[account] = &workAccount{turn: make(chan struct{}, 1), loops: map[string]*loopShare{}}
 	}
 	return w.accounts[account]
 }
@@ -136,6 +137,10 @@ func (w *workShares) charge(account string, used time.Duration, share float64) {
 // measure charges the processor time that this goroutine uses until it calls stop. Waiting costs nothing. The goroutine
 // keeps a thread meanwhile, so only call it for a request that has its memory.
 func (w *workShares) measure(account string) (stop func()) {
+	return w.measureThread(account, func(used time.Duration) { w.charge(account, used, w.processors()) })
+}
+
+func (w *workShares) measureThread(account string, charge func(used time.Duration)) (stop func()) {
 	w.mu.Lock()
 	limited := w.limited(account) != nil
 	w.mu.Unlock()
@@ -148,7 +153,7 @@ func (w *workShares) measure(account string) (stop func()) {
 	return func() {
 		used := threadTime() - began
 		runtime.UnlockOSThread()
-		w.charge(account, used, w.processors())
+		charge(used)
 	}
 }
 

@@ -41,7 +41,7 @@ func (c *Control) Loops() []reconcile.Loop {
 	soon := backoff.Between(100*time.Millisecond, 5*time.Second)
 	return []reconcile.Loop{
 		{Name: "instance", Keys: c.instances, Do: c.instance, Hint: hintInstance, Interval: time.Minute, Workers: 4,
-			Account: store.Instances.Account},
+			Account: store.Instances.Account, Urgent: true},
 		{Name: "accounts", Keys: reconcile.One, Do: c.ensure, Interval: 10 * time.Second, Backoff: backoff.Between(50*time.Millisecond, 5*time.Second)},
 		{Name: "client tokens", Keys: reconcile.One, Do: forgetTokens, Interval: 10 * time.Minute, Timeout: time.Minute},
 		{Name: "recovery", Keys: c.lost, Do: c.recover, Backoff: soon},

@@ -43,7 +43,7 @@ type progress struct {
 func (c *Checker) Loop() reconcile.Loop {
 	return reconcile.Loop{
 		Name: "health check", Keys: keys, Do: c.reconcile, Hint: hint, Interval: time.Minute, Workers: 256,
-		Account: store.DNSHealthChecks.Account, Timeout: 30 * time.Second,
+		Account: store.DNSHealthChecks.Account, Urgent: true, Timeout: 30 * time.Second,
 		Backoff: backoff.Between(time.Second, 10*time.Second),
 	}
 }

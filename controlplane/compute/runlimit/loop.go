@@ -20,7 +20,7 @@ import (
 // memory, so a new leader continues where the old one stopped. If metrics is nil, no instance is idle.
 func Loop(metrics metric.Reader) reconcile.Loop {
 	return reconcile.Loop{Name: "run limit", Keys: limited, Hint: hint, Do: enforcer{metrics}.do, Interval: 10 * time.Minute, Workers: 4,
-		Account: store.Instances.Account}
+		Account: store.Instances.Account, Urgent: true}
 }
 
 func runningIn(r store.Reader, account string) iter.Seq[*model.Instance] {

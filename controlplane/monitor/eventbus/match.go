@@ -155,8 +155,9 @@ func (m match) send(tx *store.Tx, e *model.Event) (err error) {
 	return nil
 }
 
-// compiled has the patterns of the rules that were used recently.
-var compiled = bounded.Memo[*pattern.Pattern]{Bytes: 16 << 20}
+// compiled has the patterns of the rules that were used recently. It counts their texts, and a compiled pattern takes about
+// ten times as much.
+var compiled = bounded.Memo[*pattern.Pattern]{Bytes: 2 << 20}
 
 func compile(text string) (*pattern.Pattern, error) {
 	return compiled.Get(func() (*pattern.Pattern, error) { return pattern.Compile(text) }, text)

@@ -46,7 +46,7 @@ type issuer struct {
 func (s *issuer) loop() reconcile.Loop {
 	return reconcile.Loop{
 		Name: "certificate", Keys: requests, Do: s.reconcile, Hint: hintRequests, Interval: time.Minute, Workers: 4,
-		Account: store.CertificateRequests.Account, Timeout: orderTimeout + time.Minute,
+		Account: store.CertificateRequests.Account, Urgent: true, Timeout: orderTimeout + time.Minute,
 	}
 }
 

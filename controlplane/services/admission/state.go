@@ -56,6 +56,18 @@ func (g *Guard) checkState(c *action.Call, name string, grown []store.Growth) er
 	return nil
 }
 
+// CheckGrowth refuses what background work has added to an account that is over its quota. The work has half of the headroom,
+// because it was admitted earlier, and small changes always pass, because work must be able to record its progress.
+func (g *Guard) CheckGrowth(r store.Reader, growth store.Growth) error {
+	if growth.Bytes <= 0 || (growth.Rows <= 0 && growth.Bytes <= smallChange) {
+		return nil
+	}
+	if refusal := g.exceeded(r, growth.Account, headroom/2); refusal != nil {
+		return refusal()
+	}
+	return nil
+}
+
 // exceeded returns nil if an account's state, less slack, is within its quota and its share of the servers' memory.
 // Otherwise it returns a function that makes the error.
 func (g *Guard) exceeded(r store.Reader, account string, slack int64) func() error {

@@ -34,7 +34,8 @@ func New(env *kit.Env) kit.Service {
 		Loops: []reconcile.Loop{
 			{Name: "scaling group", Keys: groups.Keys, Do: groups.Do, Hint: groups.Hint, Interval: time.Minute, Timeout: time.Minute, Workers: 4,
 				Account: store.ScalingGroups.Account},
-			{Name: "scaling forecast", Keys: forecasts.Keys, Do: forecasts.Do, Hint: forecasts.Hint, Interval: 10 * time.Minute, Timeout: time.Minute},
+			{Name: "scaling forecast", Keys: forecasts.Keys, Do: forecasts.Do, Hint: forecasts.Hint, Interval: 10 * time.Minute, Timeout: time.Minute,
+				Account: store.ScalingGroups.Account},
 			{Name: "scaling activities", Keys: reconcile.One, Do: groups.Prune, Interval: 10 * time.Minute, Timeout: time.Minute},
 		},
 	}

@@ -40,7 +40,9 @@ func With(quotas map[string]int) func(*kit.Env) kit.Service {
 		return kit.Service{
 			API: api.Service, Register: s.register, Tags: tagsByARN, TagIndex: tagIndex, Findings: findings,
 			Quotas: []quota.Quota{quotaVaults, quotaPlans}, Policies: managedPolicies,
-			Loops: []reconcile.Loop{s.jobLoop(), kit.OnSchedule("backup-plans", store.VaultPlans, nextRun, runPlan), expiryLoop()},
+			Loops: []reconcile.Loop{
+				s.jobLoop(), history.Loop("backup-history"), kit.OnSchedule("backup-plans", store.VaultPlans, nextRun, runPlan), expiryLoop(),
+			},
 		}
 	}
 }

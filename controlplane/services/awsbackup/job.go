@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"context"
 	"fmt"
-	"iter"
 	"slices"
 	"strings"
 	"time"
@@ -13,6 +12,7 @@ import (
 	api "github.com/micacloud/mica/controlplane/api/wire/gen/backup"
 	"github.com/micacloud/mica/controlplane/monitor/eventbus"
 	"github.com/micacloud/mica/controlplane/services/kit"
+	"github.com/micacloud/mica/controlplane/services/kit/operation"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/reconcile"
 	"github.com/micacloud/mica/controlplane/state/store"
@@ -28,11 +28,11 @@ var (
 
 // The states of jobs.
 const (
-	created   = "CREATED"
+	created   = model.VaultJobCreated
 	running   = "RUNNING"
 	completed = "COMPLETED"
 	failed    = "FAILED"
-	aborted   = "ABORTED"
+	aborted   = model.VaultJobAborted
 	expired   = "EXPIRED" // it could not start in time
 )
 
@@ -51,17 +51,15 @@ func roomForJob(r store.Reader, o model.Owned) error {
 }
 
 func (s *service) jobLoop() reconcile.Loop {
-	return reconcile.Loop{
-		Name: "backup-jobs", Do: s.advance, Interval: time.Minute, Workers: 2, Account: store.VaultJobs.Account,
-		Keys: func(v store.View) iter.Seq[string] {
-			return reconcile.Where(store.VaultJobs, store.VaultJobsByEnded.Prefix(v, "no"), nil)
-		},
-		Hint: func(_ store.View, w store.Write, hint func(string)) {
-			if _, j, _ := store.VaultJobs.In(w); j != nil && j.Ended.IsZero() {
-				hint(j.ID)
-			}
-		},
-	}
+	return operation.Kind[*model.VaultJob]{
+		Name: "backup-jobs", Table: store.VaultJobs, Index: store.VaultJobsByEnded, Prefix: operation.Unfinished,
+		Turn: s.advance, Workers: 2, StopsWhenLocked: true,
+	}.Loop()
+}
+
+var history = &operation.History[*model.VaultJob]{
+	Table: store.VaultJobs, ByEnded: store.VaultJobsByEnded, For: keptFor, Count: keptJobs,
+	End: func(j *model.VaultJob) (model.Owned, time.Time) { return j.Owned, j.Ended },
 }
 
 // judge returns the state and the message that an unfinished job should have now.
@@ -75,13 +73,9 @@ func judge(r store.Reader, j *model.VaultJob, now time.Time) (state, message str
 	return judgeBackup(r, j, now)
 }
 
-func (s *service) advance(ctx context.Context, db store.DB, id string, now time.Time) (time.Duration, error) {
-	v := db.Stale()
-	seen := store.VaultJobs.Get(v, id)
-	if seen == nil || !seen.Ended.IsZero() {
-		return 0, nil
-	}
-	pause := min(max(now.Sub(seen.Created)/10, 250*time.Millisecond), 15*time.Second)
+func (s *service) advance(ctx context.Context, db store.DB, seen *model.VaultJob, now time.Time) (time.Duration, error) {
+	v, id := db.Stale(), seen.ID
+	pause := operation.Poll(seen.Created, now)
 	if state, message := judge(v, seen, now); state == seen.State && message == seen.Message {
 		return pause, nil
 	}
@@ -116,24 +110,18 @@ func saveJob(tx *store.Tx, j *model.VaultJob) (err error) {
 		default:
 			err = removePoint(tx, p)
 		}
-		err = cmp.Or(err, pruneJobs(tx, j.Owned))
 	}
 
 	if ptr.Val(store.VaultJobs.Get(tx, j.ID)).State != j.State && j.State != created {
 		err = cmp.Or(err, announce(tx, j))
 	}
-	return cmp.Or(err, store.VaultJobs.Put(tx, j))
-}
-
-func pruneJobs(tx *store.Tx, o model.Owned) (err error) {
-	ended := store.Key("yes", o.Account, o.Region, "")
-	for j := range store.VaultJobsByEnded.Prefix(tx, ended) {
-		if tx.Now().Sub(j.Ended) < keptFor && store.VaultJobsByEnded.Count(tx, ended) < keptJobs {
-			break
-		}
-		err = cmp.Or(err, store.VaultJobs.Delete(tx, j.ID))
+	if err != nil {
+		return err
 	}
-	return err
+	if err := store.VaultJobs.Put(tx, j); err != nil {
+		return err
+	}
+	return history.Prune(tx, j.Owned)
 }
 
 // vaultEvents has the endings of the vault events for each state. As at AWS, COMPLETED stands for any end.

@@ -67,9 +67,6 @@ func (s *Service) look(ctx context.Context, d *jobData, at job.Place) (any, erro
 	if stack == nil {
 		return &outlook{}, nil
 	}
-	if store.Accounts.Get(at.View, stack.Account).Locked() {
-		return nil, job.Wait("the account is suspended")
-	}
 
 	budget := bounded.BudgetOf(ctx)
 	ctx = budget.Within(ctx)
@@ -148,6 +145,10 @@ func (s *Service) work(d *jobData, run *job.Run) error {
 		return job.Wait("")
 	}
 
+	if stack.Status != model.StackCreating && stack.Status != model.StackUpdating {
+		run.MarkCleanup()
+	}
+
 	p := &pass{editor: s.edit(run.Tx, new(*stack)), outlook: o, ctx: o.budget.Within(run.Context)}
 	p.secrets = o.masked
 	p.advance()
@@ -167,6 +168,17 @@ func (s *Service) work(d *jobData, run *job.Run) error {
 		run.Job.State, run.Job.Error = model.JobFailed, cause
 	}
 	return nil
+}
+
+// failForRoom fails an operation whose account has reached its quota on stored records.
+func (s *Service) failForRoom(d *jobData, tx *store.Tx, reason string) error {
+	stack := store.Stacks.Get(tx, d.Stack)
+	if stack == nil || (stack.Status != model.StackCreating && stack.Status != model.StackUpdating) {
+		return nil
+	}
+	e := s.edit(tx, new(*stack))
+	e.fail(reason)
+	return e.save()
 }
 
 func (p *pass) advance() {

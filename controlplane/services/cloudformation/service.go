@@ -49,7 +49,7 @@ func New(providers []*provider.Provider, quotas map[string]int) *Service {
 	for _, p := range append(s.ownProviders(), providers...) {
 		s.Providers[p.Type] = p
 	}
-	s.kind = job.Define("stack", job.Step[jobData]{Name: jobStep, Title: "Changing the stack's resources", Ask: s.look, Do: s.work})
+	s.kind = job.Define("stack", job.Step[jobData]{Name: jobStep, Title: "Changing the stack's resources", Ask: s.look, Do: s.work, Refused: s.failForRoom})
 	return s
 }
 

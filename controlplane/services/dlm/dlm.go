@@ -27,7 +27,8 @@ func New(env *kit.Env) kit.Service {
 	policies := &Runner{Env: env}
 	return kit.Service{
 		API: dlm.Service, Register: api{env}.register, Tags: taggable.Of, TagIndex: tagIndex, Findings: policies.findings,
-		Loops: []reconcile.Loop{{Name: "lifecycle policy", Keys: policies.Keys, Do: policies.Do, Hint: policies.Hint, Interval: time.Minute, Timeout: time.Minute}},
+		Loops: []reconcile.Loop{{Name: "lifecycle policy", Keys: policies.Keys, Do: policies.Do, Hint: policies.Hint, Interval: time.Minute, Timeout: time.Minute,
+			Account: store.LifecyclePolicies.Account}},
 	}
 }
 

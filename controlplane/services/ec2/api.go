@@ -89,7 +89,7 @@ func With(deps Deps) func(*kit.Env) kit.Service {
 			Tags: resourceTags, TagIndex: tagIndex, TagKey: "ec2:ResourceTag",
 			Findings: a.findings, UnsetKeys: unsetKeys,
 			Loops: []reconcile.Loop{
-				{Name: "market", Keys: market.Keys, Do: market.Do, Hint: market.Hint, Interval: 10 * time.Minute, Timeout: time.Minute, Workers: 2, Account: marketAccount},
+				{Name: "market", Keys: market.Keys, Do: market.Do, Hint: market.Hint, Interval: 10 * time.Minute, Timeout: time.Minute, Workers: 2, Account: marketAccount, Urgent: true},
 				runlimit.Loop(env.Metrics),
 				resource.ForgetDeleted(),
 			},

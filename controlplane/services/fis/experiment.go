@@ -1,16 +1,14 @@
 package fis
 
 import (
-	"context"
-	"iter"
 	"slices"
 	"time"
 
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/wire/gen/fis"
 	"github.com/micacloud/mica/controlplane/services/kit"
+	"github.com/micacloud/mica/controlplane/services/kit/operation"
 	"github.com/micacloud/mica/controlplane/state/model"
-	"github.com/micacloud/mica/controlplane/state/reconcile"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/base/ptr"
 )
@@ -66,13 +64,11 @@ func (a *api) startExperiment(c *action.Call, in *fis.StartExperimentRequest) (*
 
 // makeRoom checks the quota of active experiments, and deletes the oldest experiment of a full history.
 func (a *api) makeRoom(c *action.Call) error {
-	all := ownExperiments(c)
-	ended := slices.DeleteFunc(slices.Clone(all), (*model.Experiment).Active)
-	if err := a.checkQuota(c, &quotaActive, len(all)-len(ended)); err != nil || len(ended) < maxHistory {
+	active := store.ExperimentsByEnded.Count(c, store.Key(operation.Unfinished, c.Account, c.Region, ""))
+	if err := a.checkQuota(c, &quotaActive, active); err != nil {
 		return err
 	}
-	oldest := slices.MinFunc(ended, func(x, y *model.Experiment) int { return x.Ended.Compare(y.Ended) })
-	return store.Experiments.Delete(c.Tx, oldest.ID)
+	return history.Prune(c.Tx, c.Owner())
 }
 
 func stopExperiment(c *action.Call, in *fis.StopExperimentRequest) (*fis.StopExperimentResponse, error) {
@@ -134,24 +130,8 @@ func resolvedARNs(e *model.Experiment, target string) []string {
 	return kit.Map(e.Resolved[target], func(id string) string { return prefix + id })
 }
 
-// expiryLoop deletes experiments after the retention period.
-var expiryLoop = reconcile.Loop{
-	Name: "experiment expiry", Interval: time.Minute,
-	Keys: func(v store.View) iter.Seq[string] {
-		return func(yield func(string) bool) {
-			for e := range store.ExperimentsByEnded.Prefix(v, "") {
-				if v.Time().Sub(e.Ended) < retention || !yield(e.ID) {
-					return
-				}
-			}
-		}
-	},
-	Do: func(ctx context.Context, db store.DB, id string, _ time.Time) (time.Duration, error) {
-		return 0, db.Update(ctx, store.Meta{Action: "ExpireExperiment", Actor: "control"}, func(tx *store.Tx) error {
-			if store.Experiments.Get(tx, id) == nil {
-				return nil
-			}
-			return store.Experiments.Delete(tx, id)
-		})
-	},
+var history = &operation.History[*model.Experiment]{
+	Table: store.Experiments, ByEnded: store.ExperimentsByEnded, For: retention,
+	Count: maxHistory - 1, // it is pruned before an experiment starts
+	End:   func(e *model.Experiment) (model.Owned, time.Time) { return e.Owned, e.Ended },
 }

@@ -5,12 +5,12 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"iter"
 	"maps"
 	"net/http"
 	"reflect"
 	"time"
 
+	"github.com/micacloud/mica/controlplane/services/kit/operation"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/reconcile"
 	"github.com/micacloud/mica/controlplane/state/store"
@@ -29,12 +29,9 @@ const pollInterval = time.Second
 
 // runLoop advances the active experiments. All progress is in the state, so a new leader continues them.
 func (a *api) runLoop() reconcile.Loop {
-	return reconcile.Loop{
-		Name: "experiment", Do: a.advance, Interval: 5 * time.Second, Workers: 4,
-		Account: store.Experiments.Account, Timeout: time.Minute,
-		Keys: func(v store.View) iter.Seq[string] {
-			return reconcile.Where(store.Experiments, store.ExperimentsByActive.Prefix(v, ""), nil)
-		},
+	return operation.Kind[*model.Experiment]{
+		Name: "experiment", Table: store.Experiments, Index: store.ExperimentsByActive, Turn: a.advance, StopsWhenLocked: true,
+		Interval: 5 * time.Second, Workers: 4, Timeout: time.Minute,
 		Hint: func(v store.View, w store.Write, hint func(string)) {
 			if _, e, _ := store.Experiments.In(w); e != nil && e.Active() {
 				hint(e.ID)
@@ -45,7 +42,7 @@ func (a *api) runLoop() reconcile.Loop {
 				}
 			}
 		},
-	}
+	}.Loop()
 }
 
 // failure is the error of a step. The step's transaction is rolled back, and a second transaction records the failure.
@@ -76,13 +73,9 @@ type run struct {
 }
 
 // advance takes all steps of an experiment that are due, each in its own transaction.
-func (a *api) advance(ctx context.Context, db store.DB, id string, _ time.Time) (time.Duration, error) {
+func (a *api) advance(ctx context.Context, db store.DB, e *model.Experiment, _ time.Time) (time.Duration, error) {
 	r := &run{api: a, ctx: ctx, postponed: map[string]string{}}
-	v := db.Stale()
-	e := store.Experiments.Get(v, id)
-	if e == nil || !e.Active() {
-		return 0, nil
-	}
+	v, id := db.Stale(), e.ID
 	if e.Status == model.ExperimentInitiating {
 		r.resolved, r.resolveErr = a.resolveTargets(ctx, v, e)
 	}
@@ -116,6 +109,9 @@ func (r *run) commit(db store.DB, id string, change func() error) (changed bool,
 		r.e = new(*before)
 		r.e.Progress = maps.Clone(before.Progress)
 		err := change()
+		if r.stopping() || r.e.Status == model.ExperimentStopped {
+			tx.MarkCleanup()
+		}
 		if err == nil && !reflect.DeepEqual(before, r.e) {
 			err = store.Experiments.Put(tx, r.e)
 		}

@@ -5,7 +5,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"iter"
 	"maps"
 	"net/http"
 	"slices"
@@ -16,6 +15,7 @@ import (
 	api "github.com/micacloud/mica/controlplane/api/wire/gen/imagebuilder"
 	"github.com/micacloud/mica/controlplane/monitor/eventbus"
 	"github.com/micacloud/mica/controlplane/services/kit"
+	"github.com/micacloud/mica/controlplane/services/kit/operation"
 	"github.com/micacloud/mica/controlplane/services/kit/provider"
 	"github.com/micacloud/mica/controlplane/services/kit/provider/value"
 	"github.com/micacloud/mica/controlplane/state/model"
@@ -146,31 +146,20 @@ func (b *build) call(region, name string, request value.Map) (value.Map, error) 
 }
 
 func (s *service) buildLoop() reconcile.Loop {
-	return reconcile.Loop{
-		Name: "image-builds", Do: s.advance, Interval: time.Minute, Account: store.ImageBuilds.Account,
-		Keys: func(v store.View) iter.Seq[string] {
-			return reconcile.Where(store.ImageBuilds, store.ImageBuildsByEnded.Prefix(v, "no"), nil)
-		},
-		Hint: func(_ store.View, w store.Write, hint func(string)) {
-			if _, b, _ := store.ImageBuilds.In(w); b != nil && b.Ended.IsZero() {
-				hint(b.ID)
-			}
-		},
-	}
+	return operation.Kind[*model.ImageBuild]{
+		Name: "image-builds", Table: store.ImageBuilds, Index: store.ImageBuildsByEnded, Prefix: operation.Unfinished, Turn: s.advance,
+	}.Loop()
 }
 
 // advance starts or checks a build's current step. The step's actions and its record are one transaction.
-func (s *service) advance(ctx context.Context, db store.DB, id string, now time.Time) (pause time.Duration, err error) {
-	var b *build
-	err = db.Update(ctx, store.Meta{Action: "imagebuilder:RunBuild", Actor: id}, func(tx *store.Tx) (err error) {
-		row := store.ImageBuilds.Get(tx, id)
-		if b = nil; row == nil || !row.Ended.IsZero() {
+func (s *service) advance(ctx context.Context, db store.DB, seen *model.ImageBuild, now time.Time) (pause time.Duration, err error) {
+	err = db.Update(ctx, store.Meta{Action: "imagebuilder:RunBuild", Actor: seen.ID}, func(tx *store.Tx) error {
+		row := store.ImageBuilds.Get(tx, seen.ID)
+		if row == nil || !row.Unfinished() || store.Accounts.Get(tx, row.Account).Locked() { // not even the cleanup could run
 			return nil
 		}
-		if store.Accounts.Get(tx, row.Account).Locked() { // not even the cleanup could run
-			return nil
-		}
-		if b, err = s.resume(ctx, tx, row); err != nil {
+		b, err := s.resume(ctx, tx, row)
+		if err != nil {
 			return err
 		}
 		if b.Abandon != "" {
@@ -178,7 +167,7 @@ func (s *service) advance(ctx context.Context, db store.DB, id string, now time.
 		}
 
 		step := &b.Steps[slices.IndexFunc(b.Steps, func(s model.BuildStep) bool { return s.Ended.IsZero() })]
-		pause = min(max(now.Sub(step.Started)/10, 250*time.Millisecond), 10*time.Second)
+		pause = operation.Poll(step.Started, now)
 		return b.turn(step)
 	})
 	return pause, err

@@ -15,7 +15,7 @@ func OnSchedule[R any](name string, table *store.Table[*R], due func(*R) time.Ti
 	run func(ctx context.Context, tx *store.Tx, row R, now time.Time) error) reconcile.Loop {
 	planned := func(row *R) bool { return row != nil && !due(row).IsZero() }
 	return reconcile.Loop{
-		Name: name, Interval: time.Minute,
+		Name: name, Interval: time.Minute, Account: table.Account,
 		Keys: func(v store.View) iter.Seq[string] {
 			soon := v.Now().Add(2 * time.Minute)
 			return reconcile.Where(table, table.List(v), func(row *R) bool { return planned(row) && due(row).Before(soon) })

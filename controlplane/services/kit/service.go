@@ -134,6 +134,8 @@ type Env struct {
 	Types InstanceTypes
 	// Alarms are the actions that alarms can take. Each service adds its own.
 	Alarms *alarm.Actions
+	// CheckGrowth is for reconcile.Runner. Package services sets it.
+	CheckGrowth func(store.Reader, store.Growth) error
 	// Registry and Services are complete once Install has returned.
 	Registry *Registry
 	Services []Service

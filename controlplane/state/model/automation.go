@@ -14,7 +14,7 @@ type Automation struct {
 	Tags              Tags
 	// Parent is the execution that has started this execution for one Target.
 	Parent, Target string
-	// State is a runbook.State as JSON.
+	// State is a runbook.State as JSON, without the execution's AutomationParts.
 	State string `sealed:"own"`
 
 	Status, Failure string
@@ -25,6 +25,13 @@ type Automation struct {
 
 // ARN returns the execution's ARN.
 func (a *Automation) ARN() string { return a.ARNOf("ssm", "automation-execution/"+a.ID) }
+
+// AutomationPart is a part of an unfinished execution's state that no longer changes: its runbook, or an earlier step.
+type AutomationPart struct {
+	ID string // begins with the account and the execution's ID
+	Owned
+	Text string `sealed:"own"` // JSON
+}
 
 // MaintenanceWindow runs its WindowTasks on a schedule.
 type MaintenanceWindow struct {

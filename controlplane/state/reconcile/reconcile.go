@@ -22,8 +22,11 @@ type Loop struct {
 	// Wake makes the loop scan at once.
 	Wake <-chan struct{}
 	// Account returns the account that a key belongs to, or "". Accounts take turns, so one account's slow keys do not hold up
-	// another's. A table's method Account fits. Every loop with several Workers needs it.
+	// another's. Each call of Do is charged to the account's shares of the server, and its quota is checked at each commit. A
+	// table's method Account fits. Every loop with several Workers needs it.
 	Account func(r store.Reader, key string) string
+	// Urgent work is charged, but neither waits for its account's share nor is refused by its quota.
+	Urgent bool
 
 	Interval time.Duration  // between scans of all keys; 0 is one second
 	Workers  int            // how many keys at once; 0 is 1

@@ -22,6 +22,10 @@ type Runner struct {
 	Metrics *Metrics // may be nil
 	// Interval replaces the default of Loop.Interval, for tests that let days pass.
 	Interval time.Duration
+	// Shares limits the time that an account's keys take. It may be nil.
+	Shares Shares
+	// CheckGrowth returns an error if an account may not store what a transaction has added. It may be nil.
+	CheckGrowth func(store.Reader, store.Growth) error
 }
 
 // Run runs loops until ctx ends, and then waits for their steps. Call it once for each term as the leader.
@@ -56,7 +60,7 @@ func (r Runner) prepare(l Loop) *loop.Loop[string] {
 		Resync: cmp.Or(l.Interval, r.Interval, time.Second), Timeout: cmp.Or(l.Timeout, 10*time.Second),
 		Keys: func() iter.Seq[string] { return l.Keys(r.DB.Stale()) },
 		Do: func(ctx context.Context, key string) (time.Duration, error) {
-			again, err := l.Do(ctx, r.DB, key, r.DB.Stale().Now())
+			again, err := r.do(ctx, l, key)
 			if errors.Is(err, store.ErrNotLeader) { // the term is ending, and the next leader continues
 				return pauses.First, nil
 			}
@@ -65,6 +69,9 @@ func (r Runner) prepare(l Loop) *loop.Loop[string] {
 	}
 	if l.Account != nil {
 		out.Share = func(key string) string { return l.Account(r.DB.Stale(), key) }
+	}
+	if l.Account != nil && r.Shares != nil && !l.Urgent {
+		out.Delay = func(account string) time.Duration { return r.Shares.Delay(account, l.Name) }
 	}
 	return out
 }

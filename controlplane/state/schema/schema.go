@@ -156,6 +156,6 @@ var (
 	MigrationBases   = Feature{23} // migrations that send only the changes since a replica
 	PlacedReplicas   = Feature{23} // replicas in pools, their interrupted copies, and the operator's choices for them
 
-	TemplateBooleans    = Feature{24} // new stacks read the booleans of YAML 1.1
-	AbandonedOperations = Feature{24} // every kind of operation can be told to end, as after a restore
+	TemplateBooleans = Feature{24} // new stacks read the booleans of YAML 1.1
+	AutomationParts  = Feature{24} // the runbook and the earlier steps of an execution have their own rows
 )

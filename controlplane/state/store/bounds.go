@@ -13,7 +13,7 @@ type Bound int
 
 // The rows of these tables count for their accounts' sizes, which the quota state-mib limits.
 const (
-	byQuota       Bound = iota + 1 // only admitted actions add rows
+	byQuota       Bound = iota + 1 // the quota is checked when an action or a loop adds to it
 	perResource                    // a few rows for each counted resource
 	byCountAndAge                  // the oldest rows of an account or resource are deleted beyond a number and an age
 	oldestDeleted                  // the oldest rows of an account are deleted at a size

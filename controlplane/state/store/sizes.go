@@ -211,3 +211,22 @@ func (tx *Tx) GrowthSince(p Savepoint) []Growth {
 	slices.SortFunc(grown, func(a, b Growth) int { return strings.Compare(a.Account, b.Account) })
 	return grown
 }
+
+// MarkCleanup says that the transaction stops or removes something, so the quota on an account's size must not refuse it.
+func (tx *Tx) MarkCleanup() { tx.cleanup = true }
+
+// LimitedGrowth returns what the transaction has added after a savepoint to those of an account's tables that only its quota
+// limits. It is zero after MarkCleanup.
+func (tx *Tx) LimitedGrowth(p Savepoint, account string) Growth {
+	g := Growth{Account: account}
+	if tx.work == nil || tx.cleanup {
+		return g
+	}
+	for _, r := range tx.work.resized[p.resized:] {
+		if r.account == account && tableNamed(r.table).bound == byQuota {
+			g.Bytes += r.bytes
+			g.Rows += r.rows
+		}
+	}
+	return g
+}

@@ -41,6 +41,7 @@ var (
 	// Only jobs that have not ended are in JobsByActive and JobsByLock.
 	Jobs          = Define("jobs", byQuota, func(r *model.Job) string { return r.ID }).Since(13)
 	JobsByAccount = byAccount(Jobs)
+	JobsByEnded   = by(Jobs, "ended", func(r *model.Job) string { return endedKey(r.Owned, r.Ended) })
 	JobsByActive  = by(Jobs, "active", func(r *model.Job) string {
 		if !r.Active() {
 			return ""

@@ -6,10 +6,11 @@ import (
 
 // The tables of Automation and maintenance windows.
 var (
-	Automations         = Define("automations", byCountAndAge, func(r *model.Automation) string { return r.ID }).Since(22)
+	Automations         = Define("automations", byQuota, func(r *model.Automation) string { return r.ID }).Since(22)
 	AutomationsByNewest = by(Automations, "newest",
 		func(r *model.Automation) string { return Key(r.Account, r.Region, NewestFirst(r.Started, r.ID)) })
 	AutomationsByEnded = by(Automations, "ended", func(r *model.Automation) string { return endedKey(r.Owned, r.Ended) })
+	AutomationParts    = Define("automation_parts", byQuota, func(r *model.AutomationPart) string { return r.ID }).Since(24).Uncached()
 
 	MaintenanceWindows        = Define("maintenance_windows", byQuota, func(r *model.MaintenanceWindow) string { return r.ID }).Since(22)
 	MaintenanceWindowsByOwner = byOwner(MaintenanceWindows)

@@ -74,12 +74,7 @@ var (
 		}
 		return r.Account
 	})
-	ExperimentsByEnded = by(Experiments, "ended", func(r *model.Experiment) string {
-		if r.Active() {
-			return ""
-		}
-		return Due(r.Ended)
-	})
+	ExperimentsByEnded = by(Experiments, "history", func(r *model.Experiment) string { return endedKey(r.Owned, r.Ended) })
 
 	Faults = Define("faults", perResource,
 		func(r *model.Fault) string { return Key(r.Experiment, r.Action, r.Resource) }).Since(12)

@@ -116,6 +116,7 @@ type Tx struct {
 	now       int64
 	readOnly  bool
 	rehearsal bool
+	cleanup   bool
 	after     []func(error) // see AfterCommit
 	changes   []change
 	at        map[rowKey]int // indexes into changes; nil while there are few

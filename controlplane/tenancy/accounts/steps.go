@@ -46,6 +46,7 @@ var automation = []step{
 	prefixed(store.WindowOpeningsByNewest, ""),
 	prefixed(store.MaintenanceWindowsByOwner, "Maintenance windows").after(childrenIn(store.WindowTasksByWindow)),
 	prefixed(store.AutomationsByNewest, ""),
+	keyed(store.AutomationParts, ""),
 	prefixed(store.VaultPlansByOwner, "Backup plans").after(childrenIn(store.VaultSelectionsByPlan)),
 	prefixed(store.VaultJobsByOwner, ""),
 	prefixed(store.RecoveryPointsByOwner, "Recovery points, also in locked vaults"),

@@ -34,6 +34,8 @@ type Loop[K comparable] struct {
 	// Share says whose a key is. Shares take turns, and a share that runs nothing need not wait for the others' workers.
 	// Nil puts all keys into one share.
 	Share func(K) string
+	// Delay says how long a share's next key must wait. If it returns zero, that key starts. It may be nil.
+	Delay func(share string) time.Duration
 	// Observe is called with each error of Do. It is called with nil after a success or a scan, unless some key is failing.
 	Observe func(error)
 
@@ -150,14 +152,25 @@ func (l *Loop[K]) next() (key K, wait time.Duration, ok bool) {
 		l.turns.add(share, key)
 	}
 
-	if key, ok = l.turns.start(max(l.Workers, 1)); ok {
+	wait = time.Hour
+	ready := func(share string) bool {
+		if l.Delay == nil {
+			return true
+		}
+		delay := l.Delay(share)
+		if delay > 0 {
+			wait = min(wait, delay)
+		}
+		return delay <= 0
+	}
+	if key, ok = l.turns.start(max(l.Workers, 1), ready); ok {
 		l.running[key] = nil
 		return key, 0, true
 	}
-	if len(l.due) == 0 {
-		return key, time.Hour, false
+	if len(l.due) > 0 {
+		wait = min(wait, time.Until(l.due[0].at))
 	}
-	return key, min(time.Until(l.due[0].at), time.Hour), false
+	return key, wait, false
 }
 
 // scan marks every key. A scan that finds no work is a success.

@@ -26,12 +26,16 @@ func (t *turns[K]) add(share string, key K) {
 	t.shareOf[key], t.queued[key] = share, true
 }
 
-// start returns the next key of the first share that may run one more.
-func (t *turns[K]) start(workers int) (key K, ok bool) {
+// start returns the next key of the first share that may run one more, and is ready. It calls ready only for a share that
+// it would otherwise choose.
+func (t *turns[K]) start(workers int, ready func(share string) bool) (key K, ok bool) {
 	if t.total >= 2*workers {
 		return key, false
 	}
-	i := slices.IndexFunc(t.order, func(share string) bool { return t.total < workers || t.running[share] < max(workers/4, 1) })
+	i := slices.IndexFunc(t.order, func(share string) bool {
+		hasWorker := t.total < workers || t.running[share] < max(workers/4, 1)
+		return hasWorker && ready(share)
+	})
 	if i < 0 {
 		return key, false
 	}

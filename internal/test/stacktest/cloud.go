@@ -148,7 +148,7 @@ func (c *Cloud) lead() {
 
 	loops := append(slices.Concat(core.Loops(), env.Loops()), services.Remover(c.config).Loop())
 	c.stop = background(func(ctx context.Context) {
-		reconcile.Runner{DB: db, Log: env.Log, Interval: 5 * time.Second}.Run(ctx, loops...)
+		reconcile.Runner{DB: db, Log: env.Log, Interval: 5 * time.Second, CheckGrowth: env.CheckGrowth}.Run(ctx, loops...)
 	})
 }
 

@@ -107,7 +107,7 @@ func (tr trial) run(t *testing.T) *trialRun {
 func (r *trialRun) record(call trail.Call) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	if r.armed.Load() {
+	if r.armed.Load() && call.Who.InvokedBy != "" && call.Code == "" {
 		r.calls[call.Signs+":"+call.Action] = true
 	}
 }

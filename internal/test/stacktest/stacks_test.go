@@ -337,7 +337,11 @@ func TestSecretsAreNotShown(t *testing.T) {
 			}
 		}
 	}, func(config *services.Config) {
-		config.Audit = func(call trail.Call) { audited.Store(string(call.Request.Document), true) }
+		config.Audit = func(call trail.Call) {
+			if call.Who.InvokedBy != "" { // the trail hides the test's own secrets by the names of their members
+				audited.Store(string(call.Request.Document)+call.Message, true)
+			}
+		}
 	})
 }
 

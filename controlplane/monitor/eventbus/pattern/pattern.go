@@ -16,7 +16,10 @@ import (
 )
 
 // Pattern is a compiled event pattern.
-type Pattern struct{ root matcher }
+type Pattern struct {
+	root matcher
+	text string // lets a cache estimate the size, because it cannot look into closures
+}
 
 // matcher judges a value of an event. Absent is what a field has that is not there.
 type matcher func(v any) bool
@@ -59,7 +62,7 @@ func Compile(text string) (*Pattern, error) {
 	if err != nil {
 		return nil, err
 	}
-	return &Pattern{root}, nil
+	return &Pattern{root, text}, nil
 }
 
 // Event is a decoded event.

@@ -58,6 +58,8 @@ type Step[D any] struct {
 	// Ask runs before Do's transaction, so it can call a host. It is repeated after a crash, and its changes to D are lost. Its error
 	// counts like Do's. It may be nil.
 	Ask func(context.Context, *D, Place) (found any, err error)
+	// Refused runs if the account had no room for what Do wrote. The step is then tried again. If Refused is nil, the step fails.
+	Refused func(d *D, tx *store.Tx, reason string) error
 	// Cancelable says that the user may give the job up while this step waits.
 	Cancelable bool
 	// Final says that the job has taken effect when this step is reached. If it fails, nothing is undone.
@@ -93,6 +95,15 @@ func Define[D any](name string, steps ...Step[D]) *Kind {
 				data := new(D)
 				_ = json.Unmarshal(*stored, data) // Do reports the error
 				return s.Request(data)
+			}
+		}
+		if s.Refused != nil {
+			step.Refused = func(stored *[]byte, tx *store.Tx, reason string) error {
+				data := new(D)
+				if err := json.Unmarshal(*stored, data); err != nil {
+					return err
+				}
+				return s.Refused(data, tx, reason)
 			}
 		}
 		if s.Ask != nil {
@@ -217,7 +228,7 @@ func (e *Engine) Begin(c *action.Call, p *Plan, token string) (*model.Job, error
 			return nil, err
 		}
 	}
-	return j, errors.Join(forgetOldest(c), store.Jobs.Put(c.Tx, j))
+	return j, errors.Join(history.Prune(c.Tx, j.Owned), store.Jobs.Put(c.Tx, j))
 }
 
 // Wake makes a waiting job try its step at once.
@@ -229,15 +240,6 @@ func Wake(tx *store.Tx, id string) error {
 }
 
 func arnOf(j *model.Job) string { return j.ARNOf("jobs", "job/"+j.ID) }
-
-// forgetOldest makes room for one more job in the caller's account.
-func forgetOldest(c *action.Call) error {
-	ended := slices.DeleteFunc(slices.Collect(store.JobsByAccount.All(c, c.Account)), (*model.Job).Active)
-	if len(ended) < maxKept {
-		return nil
-	}
-	return store.Jobs.Delete(c.Tx, slices.MinFunc(ended, func(a, b *model.Job) int { return a.Ended.Compare(b.Ended) }).ID)
-}
 
 // current returns the index of the step that is to be done or undone next, or -1.
 func current(j *model.Job) int {

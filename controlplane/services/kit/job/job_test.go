@@ -161,9 +161,13 @@ func TestEndedJobsAreForgotten(t *testing.T) {
 		b.want(b.start(), model.JobSucceeded, "a b c final", "")
 		active := b.start()
 		time.Sleep(8 * 24 * time.Hour)
-		_, err := b.engine.Loops()[1].Do(t.Context(), b.DB, "", time.Now())
-		if left := slices.Collect(store.Jobs.List(b.DB.Stale())); err != nil || len(left) != 1 || left[0].ID != active {
-			t.Errorf("left: %v, %v", left, err)
+		forget := b.engine.Loops()[1]
+		for key := range forget.Keys(b.DB.Stale()) {
+			_, err := forget.Do(t.Context(), b.DB, key, time.Now())
+			require.NoError(t, err)
+		}
+		if left := slices.Collect(store.Jobs.List(b.DB.Stale())); len(left) != 1 || left[0].ID != active {
+			t.Errorf("left: %v", left)
 		}
 	})
 }

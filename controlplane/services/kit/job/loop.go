@@ -4,10 +4,10 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"iter"
 	"time"
 
 	"github.com/micacloud/mica/controlplane/services/kit"
+	"github.com/micacloud/mica/controlplane/services/kit/operation"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/reconcile"
 	"github.com/micacloud/mica/controlplane/state/store"
@@ -18,14 +18,26 @@ import (
 
 // Loops returns the control loops that run the jobs and forget old ones.
 func (e *Engine) Loops() []reconcile.Loop {
-	if e.OfOperator { // the accounts' engine forgets these jobs too
-		return []reconcile.Loop{{Name: "operator job", Keys: e.active, Hint: e.hint, Do: e.advance, Interval: 10 * time.Second, Timeout: 2 * askLimit}}
+	jobs := operation.Kind[*model.Job]{
+		Name: "job", Table: store.Jobs, Index: store.JobsByEnded, Prefix: operation.Unfinished, Only: e.runs,
+		Turn: e.advance, Workers: 4, Interval: 10 * time.Second,
 	}
-	return []reconcile.Loop{
-		{Name: "job", Keys: e.active, Hint: e.hint, Do: e.advance, Workers: 4,
-			Account: store.Jobs.Account, Interval: 10 * time.Second},
-		{Name: "ended jobs", Keys: reconcile.One, Do: forget, Interval: time.Hour},
+	if !e.OfOperator {
+		return []reconcile.Loop{jobs.Loop(), history.Loop("ended jobs")} // the history includes the operator's jobs
 	}
+
+	jobs.Name = "operator job"
+	jobs.Workers = 1
+	jobs.Timeout = 2 * askLimit
+	loop := jobs.Loop()
+	loop.Account = nil // the work is the cloud's
+	return []reconcile.Loop{loop}
+}
+
+var history = &operation.History[*model.Job]{
+	Table: store.Jobs, ByEnded: store.JobsByEnded, For: kept,
+	Count: maxKept,
+	End:   func(j *model.Job) (model.Owned, time.Time) { return j.Owned, j.Ended },
 }
 
 // askLimit is how long a step's Ask may take.
@@ -33,31 +45,9 @@ const askLimit = 3 * time.Minute
 
 func (e *Engine) runs(j *model.Job) bool { return j.Active() && j.OfOperator() == e.OfOperator }
 
-func (e *Engine) active(v store.View) iter.Seq[string] {
-	return reconcile.Where(store.Jobs, store.Jobs.List(v), e.runs)
-}
-
-func (e *Engine) hint(_ store.View, w store.Write, hint func(string)) {
-	if _, j, ok := store.Jobs.In(w); ok && j != nil && e.runs(j) {
-		hint(j.ID)
-	}
-}
-
-func forget(ctx context.Context, db store.DB, _ string, now time.Time) (time.Duration, error) {
-	for j := range store.Jobs.List(db.Stale()) {
-		if j.Active() || now.Sub(j.Ended) < kept {
-			continue
-		}
-		err := db.Update(ctx, store.Meta{Action: "ForgetJob", Actor: "control"}, func(tx *store.Tx) error { return store.Jobs.Delete(tx, j.ID) })
-		if err != nil {
-			return 0, err
-		}
-	}
-	return 0, nil
-}
-
 // advance attempts a job's next step. An error discards the transaction, so a second one records why the attempt did not succeed.
-func (e *Engine) advance(ctx context.Context, db store.DB, id string, _ time.Time) (time.Duration, error) {
+func (e *Engine) advance(ctx context.Context, db store.DB, seen *model.Job, _ time.Time) (time.Duration, error) {
+	id := seen.ID
 	var tried *model.Job
 	var outcome error
 	var run Run
@@ -70,6 +60,10 @@ func (e *Engine) advance(ctx context.Context, db store.DB, id string, _ time.Tim
 		outcome = e.attempt(ctx, tx, clone(tried), ahead, &run)
 		return outcome
 	})
+	full, overQuota := errors.AsType[*reconcile.OverQuotaError](err)
+	if overQuota {
+		outcome = errors.New(operation.Reason(full))
+	}
 	if outcome == nil {
 		e.waits.Delete(id)
 		failpoint.Hit("job.step")
@@ -80,6 +74,11 @@ func (e *Engine) advance(ctx context.Context, db store.DB, id string, _ time.Tim
 		j := store.Jobs.Get(tx, id)
 		if j == nil || j.State != tried.State || current(j) != current(tried) { // it was canceled meanwhile
 			return nil
+		}
+
+		tx.MarkCleanup()
+		if refused := e.step(j, current(j)).Refused; overQuota && refused != nil {
+			return refused(&j.Data, tx, outcome.Error())
 		}
 		return e.record(tx, clone(j), outcome)
 	})
@@ -145,6 +144,7 @@ func (e *Engine) attempt(ctx context.Context, tx *store.Tx, j *model.Job, ahead 
 	do, who := e.step(j, n).Do, j.Delegation
 	if j.State == model.JobUndoing { // losing a permission must not leave a job half done
 		do, who = e.step(j, n).Undo, model.Delegation{}
+		tx.MarkCleanup()
 	}
 	call, err := e.Env.ActFor(ctx, tx, j.Owned, who, arnOf(j))
 	if err != nil {

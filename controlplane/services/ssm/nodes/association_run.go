@@ -21,7 +21,7 @@ const associationDelivery = 10 * time.Minute
 // associationLoop starts the executions of associations. An execution is a command.
 func (s *service) associationLoop() reconcile.Loop {
 	return reconcile.Loop{
-		Name: "ssm-associations", Do: s.associate, Interval: 15 * time.Second,
+		Name: "ssm-associations", Do: s.associate, Interval: 15 * time.Second, Account: store.SSMAssociations.Account,
 		Keys: func(v store.View) iter.Seq[string] {
 			return keysOf(store.SSMAssociations.List(v), func(a *model.SSMAssociation) string { return a.ID })
 		},

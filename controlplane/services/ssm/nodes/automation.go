@@ -48,8 +48,6 @@ func automations(c *action.Call) iter.Seq[*model.Automation] {
 	return store.AutomationsByNewest.Prefix(c, store.Key(c.Account, c.Region, ""))
 }
 
-func stateOf(a *model.Automation) *runbook.State { return kit.Unpack[runbook.State](a.State) }
-
 // automationRequest says what to run. With a spread, the runbook runs for each of the targets.
 type automationRequest struct {
 	document, version string
@@ -175,7 +173,7 @@ func (s *service) startAutomation(c *action.Call, r automationRequest) (id strin
 			return "", err
 		}
 	}
-	return a.ID, errors.Join(saveAutomation(c.Tx, a, state), pruneAutomations(c.Tx, a.Owned, c.Now()))
+	return a.ID, errors.Join(saveAutomation(c.Tx, a, state), automationHistory.Prune(c.Tx, a.Owned))
 }
 
 func stopAutomationExecution(c *action.Call, in *ssm.StopAutomationExecutionRequest) (*ssm.StopAutomationExecutionResult, error) {
@@ -210,7 +208,7 @@ func sendAutomationSignal(c *action.Call, in *ssm.SendAutomationSignalRequest) (
 		other = ""
 	}
 
-	state := stateOf(a)
+	state := headOf(a)
 	if err := state.Current().Decide(*in.SignalType, note("%s", strings.Join(in.Payload["Comment"], " ")), approver, other); err != nil {
 		return nil, apierr.New("InvalidAutomationSignalException", "The signal is not accepted: %v.", err)
 	}

@@ -34,8 +34,8 @@ func stepOf(s runbook.Step) *ssm.StepExecution {
 	}
 }
 
-func automationOf(a *model.Automation) *ssm.AutomationExecution {
-	state := stateOf(a)
+func automationOf(r store.Reader, a *model.Automation) *ssm.AutomationExecution {
+	state := stateOf(r, a)
 	out := &ssm.AutomationExecution{
 		AutomationExecutionId: &a.ID, DocumentName: &a.Document, DocumentVersion: &a.Version, ExecutedBy: &a.Caller, Mode: new("Auto"),
 		AutomationExecutionStatus: &a.Status, FailureMessage: optional(a.Failure), ExecutionStartTime: &a.Started, ExecutionEndTime: optional(a.Ended),
@@ -63,7 +63,7 @@ func getAutomationExecution(c *action.Call, in *ssm.GetAutomationExecutionReques
 	if err != nil {
 		return nil, err
 	}
-	return &ssm.GetAutomationExecutionResult{AutomationExecution: automationOf(a)}, nil
+	return &ssm.GetAutomationExecutionResult{AutomationExecution: automationOf(c, a)}, nil
 }
 
 func describeAutomationExecutions(c *action.Call, in *ssm.DescribeAutomationExecutionsRequest) (*ssm.DescribeAutomationExecutionsResult, error) {
@@ -88,7 +88,8 @@ func describeAutomationExecutions(c *action.Call, in *ssm.DescribeAutomationExec
 	rows, next, err := f.page(c, in.MaxResults, in.NextToken, kit.Listing[row]{
 		Name: "DescribeAutomationExecutions", Rows: automations(c), Key: func(a row) string { return store.NewestFirst(a.Started, a.ID) },
 	})
-	list := kit.Map(kit.Map(rows, automationOf), func(a *ssm.AutomationExecution) *ssm.AutomationExecutionMetadata {
+	list := kit.Map(rows, func(r row) *ssm.AutomationExecutionMetadata {
+		a := automationOf(c, r)
 		a.StepExecutions = nil
 		return kit.Alike[ssm.AutomationExecutionMetadata](a)
 	})
@@ -110,7 +111,7 @@ func describeAutomationStepExecutions(c *action.Call,
 		f.add(*x.Key, "", x.Values...)
 	}
 
-	steps, keys := stateOf(a).Steps, map[string]string{}
+	steps, keys := stateOf(c, a).Steps, map[string]string{}
 	for n, s := range steps {
 		if ptr.Val(in.ReverseOrder) {
 			n = runbook.MaxSteps - n

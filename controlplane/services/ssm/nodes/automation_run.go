@@ -5,13 +5,13 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"iter"
 	"slices"
 	"time"
 
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/monitor/eventbus"
 	"github.com/micacloud/mica/controlplane/services/kit"
+	"github.com/micacloud/mica/controlplane/services/kit/operation"
 	"github.com/micacloud/mica/controlplane/services/ssm/runbook"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/reconcile"
@@ -27,11 +27,9 @@ const stepPause = 100 * time.Millisecond
 var errSealed = errors.New("this server lacks the key that seals the parameters")
 
 func (s *service) automationLoop() reconcile.Loop {
-	return reconcile.Loop{
-		Name: "ssm-automations", Do: s.automate, Interval: time.Minute, Workers: 4, Account: store.Automations.Account, Timeout: time.Minute,
-		Keys: func(v store.View) iter.Seq[string] {
-			return keysOf(store.AutomationsByEnded.Prefix(v, "no"), func(a *model.Automation) string { return a.ID })
-		},
+	return operation.Kind[*model.Automation]{
+		Name: "ssm-automations", Table: store.Automations, Index: store.AutomationsByEnded, Prefix: operation.Unfinished,
+		Turn: s.automate, StopsWhenLocked: true, Workers: 4, Timeout: time.Minute,
 		Hint: func(_ store.View, w store.Write, hint func(string)) {
 			switch was, is, _ := store.Automations.In(w); {
 			case is == nil:
@@ -41,20 +39,16 @@ func (s *service) automationLoop() reconcile.Loop {
 				hint(is.Parent)
 			}
 		},
-	}
+	}.Loop()
 }
 
-func (s *service) automate(ctx context.Context, db store.DB, id string, _ time.Time) (time.Duration, error) {
-	v := db.Stale()
-	seen := store.Automations.Get(v, id)
-	if seen == nil || !seen.Ended.IsZero() {
-		return 0, nil
-	}
+func (s *service) automate(ctx context.Context, db store.DB, seen *model.Automation, _ time.Time) (time.Duration, error) {
+	v, id := db.Stale(), seen.ID
 	if store.Closed(seen.State) {
 		return 0, errSealed
 	}
 
-	turn := &runbook.Turn{State: stateOf(seen), Env: s.env, Execution: id}
+	turn := &runbook.Turn{State: workingState(v, seen), Env: s.env, Execution: id}
 	viewer, refusal := s.env.ActFor(ctx, v.ReadOnly(), seen.Owned, seen.ActsFor, seen.ARN())
 	if refusal == nil && seen.Abandon == "" && turn.Spread == nil {
 		turn.Lookup = s.lookup(viewer)
@@ -63,17 +57,20 @@ func (s *service) automate(ctx context.Context, db store.DB, id string, _ time.T
 		}
 	}
 
+	applied := false
 	err := db.Update(ctx, store.Meta{Action: "ssm:RunAutomation", Actor: id}, func(tx *store.Tx) error {
 		a := store.Automations.Get(tx, id)
-		if a == nil || a.State != seen.State || !a.Ended.IsZero() {
+		if a == nil || a.State != seen.State || !a.Ended.IsZero() || applied {
 			return nil
 		}
+		applied = true // a turn changes its state, so an update that the store repeats needs a new turn
+
 		as, err := s.env.ActFor(ctx, tx, a.Owned, a.ActsFor, a.ARN())
 		switch err = cmp.Or(refusal, err); {
 		case a.Abandon != "":
 			return cancelAutomation(tx, id, a.Abandon)
 		case err != nil:
-			return endAutomation(tx, *a, stateOf(a), runbook.Failed, reason(err))
+			return endAutomation(tx, *a, headOf(a), runbook.Failed, reason(err))
 		case turn.Spread != nil:
 			return s.spread(as, a, turn.State)
 		}
@@ -146,7 +143,7 @@ func followChild(as *action.Call, step *runbook.Step, othersWait bool) {
 	child := cmp.Or(store.Automations.Get(as, step.ID), &model.Automation{Status: runbook.Failed, Ended: as.Now()})
 	changesState := func(s runbook.Step) bool { return s.Action == "aws:changeInstanceState" }
 	recovers := othersWait && child.Status == runbook.Success && ownInstance(as, as.Owner(), step.Name) != nil &&
-		unhealthyIn(as, step.Name) != "" && slices.ContainsFunc(stateOf(child).Steps, changesState)
+		unhealthyIn(as, step.Name) != "" && slices.ContainsFunc(stateOf(as, child).Steps, changesState)
 
 	switch {
 	case child.Ended.IsZero():
@@ -177,7 +174,7 @@ func cancelAutomation(tx *store.Tx, id, why string) error {
 	case store.Closed(a.State):
 		return errSealed
 	default:
-		return endAutomation(tx, *a, stateOf(a), runbook.Cancelled, why)
+		return endAutomation(tx, *a, headOf(a), runbook.Cancelled, why)
 	}
 }
 
@@ -189,14 +186,26 @@ func endAutomation(tx *store.Tx, a model.Automation, state *runbook.State, statu
 			err = errors.Join(err, cancelInvocations(tx, store.Commands.Get(tx, step.Command()), nil), cancelAutomation(tx, step.ID, failure))
 		}
 	}
+	if err != nil {
+		return err
+	}
+
+	state = withParts(tx, &a, state)
 	a.Status, a.Failure, a.Ended, state.Runbook.MainSteps = status, failure, tx.Now(), nil
-	return errors.Join(err, saveAutomation(tx, &a, state))
+	if err := deleteParts(tx, &a); err != nil {
+		return err
+	}
+	return saveAutomation(tx, &a, state)
 }
 
 // saveAutomation stores an execution, and an event if its status has changed.
 func saveAutomation(tx *store.Tx, a *model.Automation, state *runbook.State) error {
 	before := ptr.Val(store.Automations.Get(tx, a.ID)).Status
-	a.State = kit.Pack(state)
+	head, err := storeParts(tx, a, state)
+	if err != nil {
+		return err
+	}
+	a.State = kit.Pack(head)
 	if err := store.Automations.Put(tx, a); err != nil || before == a.Status {
 		return err
 	}

@@ -141,7 +141,7 @@ func (s *service) createCommand(c *action.Call, cmd *model.Command, steps []docu
 			return err
 		}
 	}
-	return errors.Join(store.Commands.Put(c.Tx, cmd), pruneCommands(c.Tx, cmd.Owned, c.Now()))
+	return errors.Join(store.Commands.Put(c.Tx, cmd), commandHistory.Prune(c.Tx, cmd.Owned))
 }
 
 func findCommand(c *action.Call, id string) (*model.Command, error) {

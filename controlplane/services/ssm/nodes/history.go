@@ -1,16 +1,10 @@
 package nodes
 
 import (
-	"cmp"
-	"context"
-	"errors"
-	"iter"
-	"maps"
-	"strings"
 	"time"
 
+	"github.com/micacloud/mica/controlplane/services/kit/operation"
 	"github.com/micacloud/mica/controlplane/state/model"
-	"github.com/micacloud/mica/controlplane/state/reconcile"
 	"github.com/micacloud/mica/controlplane/state/store"
 )
 
@@ -25,71 +19,42 @@ const (
 	keptOpenings        = 100 // of each window
 )
 
-// unfinished and finished return an owner's prefixes in the indexes "ended".
-func unfinished(o model.Owned) string { return store.Key("no", o.Account, o.Region, "") }
-func finished(o model.Owned) string   { return store.Key("yes", o.Account, o.Region, "") }
-
-// historyLoop deletes old commands, sessions and automations. Its keys are ownerKeys.
-func historyLoop() reconcile.Loop {
-	return reconcile.Loop{
-		Name: "ssm-history", Interval: time.Hour,
-		Keys: func(v store.View) iter.Seq[string] {
-			owners := map[string]bool{}
-			for cmd := range store.Commands.List(v) {
-				owners[ownerKey(cmd.Owned)] = true
-			}
-			for row := range store.SSMSessions.List(v) {
-				owners[ownerKey(row.Owned)] = true
-			}
-			for row := range store.Automations.List(v) {
-				owners[ownerKey(row.Owned)] = true
-			}
-			return maps.Keys(owners)
-		},
-		Do: func(ctx context.Context, db store.DB, key string, now time.Time) (time.Duration, error) {
-			var o model.Owned
-			o.Account, o.Region, _ = strings.Cut(key, store.Key("", ""))
-			return 0, db.Update(ctx, store.Meta{Action: "ssm:ExpireHistory"}, func(tx *store.Tx) error {
-				return errors.Join(pruneCommands(tx, o, now), pruneSessions(tx, o, now), pruneAutomations(tx, o, now))
-			})
-		},
-	}
+// unfinished returns an owner's prefix in the indexes "ended".
+func unfinished(o model.Owned) string {
+	return store.Key(operation.Unfinished, o.Account, o.Region, "")
 }
 
-func pruneCommands(tx *store.Tx, o model.Owned, now time.Time) (err error) {
-	for cmd := range store.CommandsByEnded.Prefix(tx, finished(o)) {
-		if now.Sub(cmd.Ended) < keepFor && store.CommandsByEnded.Count(tx, finished(o)) <= keptCommands &&
-			store.InvocationsByOwner.Count(tx, ownerKey(o)) <= keptInvocations {
-			break
-		}
-		for inv := range invocations(tx, cmd.ID) {
-			for _, step := range inv.Steps {
-				err = cmp.Or(err, store.StepOutputs.Delete(tx, store.Key(inv.ID, step.Name)))
+var commandHistory = &operation.History[*model.Command]{
+	Table: store.Commands, ByEnded: store.CommandsByEnded, For: keepFor, Count: keptCommands, DeleteParts: deleteInvocations,
+	End: func(cmd *model.Command) (model.Owned, time.Time) { return cmd.Owned, cmd.Ended },
+	Full: func(r store.Reader, o model.Owned) bool {
+		return store.InvocationsByOwner.Count(r, ownerKey(o)) > keptInvocations
+	},
+}
+
+var sessionHistory = &operation.History[*model.SSMSession]{
+	Table: store.SSMSessions, ByEnded: store.SSMSessionsByEnded, For: keepFor, Count: keptSessions,
+	End: func(s *model.SSMSession) (model.Owned, time.Time) { return s.Owned, s.Ended },
+}
+
+var automationHistory = &operation.History[*model.Automation]{
+	Table: store.Automations, ByEnded: store.AutomationsByEnded, For: keepFor, Count: keptAutomations,
+	End: func(a *model.Automation) (model.Owned, time.Time) { return a.Owned, a.Ended },
+	Full: func(r store.Reader, o model.Owned) bool {
+		return store.Automations.Bytes(r, o.Account) > keptAutomationBytes
+	},
+}
+
+func deleteInvocations(tx *store.Tx, cmd *model.Command) error {
+	for inv := range invocations(tx, cmd.ID) {
+		for _, step := range inv.Steps {
+			if err := store.StepOutputs.Delete(tx, store.Key(inv.ID, step.Name)); err != nil {
+				return err
 			}
-			err = cmp.Or(err, store.Invocations.Delete(tx, inv.ID))
 		}
-		err = cmp.Or(err, store.Commands.Delete(tx, cmd.ID))
-	}
-	return err
-}
-
-func pruneSessions(tx *store.Tx, o model.Owned, now time.Time) (err error) {
-	for row := range store.SSMSessionsByEnded.Prefix(tx, finished(o)) {
-		if now.Sub(row.Ended) < keepFor && store.SSMSessionsByEnded.Count(tx, finished(o)) <= keptSessions {
-			break
+		if err := store.Invocations.Delete(tx, inv.ID); err != nil {
+			return err
 		}
-		err = cmp.Or(err, store.SSMSessions.Delete(tx, row.ID))
 	}
-	return err
-}
-
-func pruneAutomations(tx *store.Tx, o model.Owned, now time.Time) (err error) {
-	for row := range store.AutomationsByEnded.Prefix(tx, finished(o)) {
-		if now.Sub(row.Ended) < keepFor && store.AutomationsByEnded.Count(tx, finished(o)) <= keptAutomations &&
-			store.Automations.Bytes(tx, o.Account) <= keptAutomationBytes {
-			break
-		}
-		err = cmp.Or(err, store.Automations.Delete(tx, row.ID))
-	}
-	return err
+	return nil
 }

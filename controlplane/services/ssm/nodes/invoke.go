@@ -6,11 +6,11 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
-	"iter"
 	"strings"
 	"sync"
 	"time"
 
+	"github.com/micacloud/mica/controlplane/services/kit/operation"
 	"github.com/micacloud/mica/controlplane/services/ssm/document"
 	"github.com/micacloud/mica/controlplane/services/ssm/guest"
 	"github.com/micacloud/mica/controlplane/state/model"
@@ -65,19 +65,17 @@ func (t *turns) release(inv *model.Invocation) {
 
 // invocationLoop takes each invocation that is in progress through its steps.
 func (s *service) invocationLoop() reconcile.Loop {
-	return reconcile.Loop{
-		Name: "ssm-invocations", Do: s.invoke, Interval: 30 * time.Second, Workers: pollWorkers,
-		Account: store.Invocations.Account, Timeout: 2 * callTimeout,
-		Keys: func(v store.View) iter.Seq[string] {
-			return keysOf(store.InvocationsByStatus.Prefix(v, string(model.RunInProgress)), func(inv *model.Invocation) string { return inv.ID })
-		},
+	return operation.Kind[*model.Invocation]{
+		Name: "ssm-invocations", Table: store.Invocations, Index: store.InvocationsByStatus, Prefix: string(model.RunInProgress),
+		Only: func(inv *model.Invocation) bool { return inv.Status == model.RunInProgress },
+		Turn: s.invoke, StopsWhenLocked: true, Interval: 30 * time.Second, Workers: pollWorkers, Timeout: 2 * callTimeout,
 		Hint: func(_ store.View, w store.Write, hint func(string)) {
 			was, is, _ := store.Invocations.In(w)
 			if is != nil && is.Status == model.RunInProgress && (was == nil || was.Status != is.Status || was.Cancel != is.Cancel) {
 				hint(is.ID)
 			}
 		},
-	}
+	}.Loop()
 }
 
 // attempt is one call to a guest about the current step of an invocation.
@@ -106,11 +104,7 @@ func (a *attempt) mode() guest.Mode {
 	return guest.Check
 }
 
-func (s *service) invoke(ctx context.Context, db store.DB, id string, now time.Time) (time.Duration, error) {
-	inv := store.Invocations.Get(db.Stale(), id)
-	if inv == nil {
-		return 0, nil
-	}
+func (s *service) invoke(ctx context.Context, db store.DB, inv *model.Invocation, now time.Time) (time.Duration, error) {
 	if !s.polling.take(inv) {
 		return fastestPoll, nil
 	}
@@ -119,7 +113,7 @@ func (s *service) invoke(ctx context.Context, db store.DB, id string, now time.T
 	if err != nil {
 		return 0, err
 	}
-	a := &attempt{cmd: store.Commands.Get(v, inv.Command), inv: store.Invocations.Get(v, id), now: now}
+	a := &attempt{cmd: store.Commands.Get(v, inv.Command), inv: store.Invocations.Get(v, inv.ID), now: now}
 	if a.inv == nil || a.inv.Status != model.RunInProgress {
 		return 0, nil
 	}
@@ -145,7 +139,7 @@ func (s *service) invoke(ctx context.Context, db store.DB, id string, now time.T
 	case a.err != nil:
 		return retryAfter, err
 	}
-	return min(max(now.Sub(result.Started)/10, fastestPoll), slowestPoll), err
+	return operation.Poll(result.Started, now), err
 }
 
 func (s *service) ask(ctx context.Context, v store.View, a *attempt) (guest.Answer, error) {

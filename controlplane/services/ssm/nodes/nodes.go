@@ -50,7 +50,8 @@ func Extend(base kit.Service, env *kit.Env, quotas map[string]int, lines *logs.W
 		}
 		return base.Tags(c, a)
 	}
-	out.Loops = append(out.Loops, s.pingLoop(), s.invocationLoop(), s.associationLoop(), s.sessionLoop(), historyLoop(),
+	out.Loops = append(out.Loops, s.pingLoop(), s.invocationLoop(), s.associationLoop(), s.sessionLoop(),
+		commandHistory.Loop("ssm-history"), sessionHistory.Loop("ssm-session-history"), automationHistory.Loop("ssm-automation-history"),
 		s.automationLoop(), s.windowLoop(), s.openingLoop())
 	out.Quotas = append(out.Quotas, quotaDocuments, quotaAssociations, quotaCommands, quotaSessions, quotaAutomations, quotaWindows)
 	out.Findings, out.UnsetKeys = findings, unsetKeys

@@ -23,7 +23,7 @@ const pingEvery = 5 * time.Minute
 func (s *service) pingLoop() reconcile.Loop {
 	return reconcile.Loop{
 		Name: "ssm-ping", Do: s.ping, Interval: 10 * time.Second, Workers: 8,
-		Account: store.Instances.Account, Timeout: 4 * callTimeout,
+		Account: store.Instances.Account, Urgent: true, Timeout: 4 * callTimeout,
 		Keys: func(v store.View) iter.Seq[string] {
 			keys := map[string]bool{}
 			for i := range store.InstancesByProfile.Prefix(v, "") {

@@ -94,7 +94,7 @@ func (s *service) startSession(c *action.Call, in *ssm.StartSessionRequest) (*ss
 	}
 	stream := strings.Replace(c.Identity.Origin, "http", "ws", 1) + datachannel.Path + url.PathEscape(row.ID) + "?role=publish_subscribe"
 	return &ssm.StartSessionResponse{SessionId: &row.ID, TokenValue: &token, StreamUrl: &stream},
-		cmp.Or(store.SSMSessions.Put(c.Tx, row), pruneSessions(c.Tx, row.Owned, c.Now()))
+		cmp.Or(store.SSMSessions.Put(c.Tx, row), sessionHistory.Prune(c.Tx, row.Owned))
 }
 
 // endSession records the end of a session, unless it is nil or has ended. Its relay then closes the connection.

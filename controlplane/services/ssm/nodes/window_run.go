@@ -5,7 +5,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"iter"
 	"slices"
 	"strings"
 	"time"
@@ -14,6 +13,7 @@ import (
 	"github.com/micacloud/mica/controlplane/compute/lifecycle"
 	"github.com/micacloud/mica/controlplane/monitor/eventbus"
 	"github.com/micacloud/mica/controlplane/services/kit"
+	"github.com/micacloud/mica/controlplane/services/kit/operation"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/reconcile"
 	"github.com/micacloud/mica/controlplane/state/store"
@@ -90,28 +90,20 @@ func saveOpening(tx *store.Tx, o *model.WindowOpening) error {
 }
 
 func (s *service) openingLoop() reconcile.Loop {
-	return reconcile.Loop{
-		Name: "ssm-window-tasks", Interval: time.Minute,
-		Keys: func(v store.View) iter.Seq[string] {
-			return keysOf(store.WindowOpeningsByEnded.Prefix(v, "no"), func(o *model.WindowOpening) string { return o.ID })
-		},
-		Hint: func(_ store.View, w store.Write, hint func(string)) {
-			if _, o, _ := store.WindowOpenings.In(w); o != nil && o.Ended.IsZero() {
-				hint(o.ID)
-			}
-		},
-		Do: func(ctx context.Context, db store.DB, id string, now time.Time) (again time.Duration, err error) {
-			err = db.Update(ctx, store.Meta{Action: "ssm:RunWindowTasks", Actor: id}, func(tx *store.Tx) error {
-				o := store.WindowOpenings.Get(tx, id)
-				if o == nil || !o.Ended.IsZero() {
-					return nil
-				}
-				again = retryAfter
-				return s.runTasks(ctx, tx, *o, now)
-			})
-			return again, err
-		},
-	}
+	return operation.Kind[*model.WindowOpening]{
+		Name: "ssm-window-tasks", Table: store.WindowOpenings, Index: store.WindowOpeningsByEnded, Prefix: operation.Unfinished,
+		Turn: s.advanceOpening, StopsWhenLocked: true,
+	}.Loop()
+}
+
+func (s *service) advanceOpening(ctx context.Context, db store.DB, seen *model.WindowOpening, now time.Time) (time.Duration, error) {
+	return retryAfter, db.Update(ctx, store.Meta{Action: "ssm:RunWindowTasks", Actor: seen.ID}, func(tx *store.Tx) error {
+		o := store.WindowOpenings.Get(tx, seen.ID)
+		if o == nil || !o.Unfinished() {
+			return nil
+		}
+		return s.runTasks(ctx, tx, *o, now)
+	})
 }
 
 // runTasks starts each task when all tasks with a lower priority number have ended, as AWS does even if they failed.

@@ -12,6 +12,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/services/kit/provider/value"
 	"github.com/micacloud/mica/controlplane/services/ssm/document"
 	"github.com/micacloud/mica/controlplane/state/model"
@@ -35,13 +36,32 @@ const (
 
 // State is the progress of an execution. Later releases must be able to read its JSON.
 type State struct {
-	Runbook    document.Runbook
+	Runbook    document.Runbook `json:",omitzero"`
 	Parameters value.Map
 	// Steps are the attempts so far. Only the last can be unfinished, except in an execution with a Spread.
 	Steps []Step
 	// Critical is the failure of a critical step after which the execution has continued.
 	Critical string  `json:",omitempty"`
 	Spread   *Spread `json:",omitempty"`
+
+	// Stored describes what the state's owner has set aside: the runbook, the parameters, and the steps before those in Steps.
+	Stored Stored `json:",omitzero"`
+	// Earlier returns the newest attempt at a step among those that were set aside, or nil. It may be nil.
+	Earlier func(name string) *Step `json:"-"`
+}
+
+// Stored is the number of steps that were set aside, and the size of all that was.
+type Stored struct{ Steps, Bytes int }
+
+// Head returns the part of the state that changes, without the runbook and the parameters.
+func (s *State) Head() *State { return &State{Steps: s.Steps, Critical: s.Critical, Stored: s.Stored} }
+
+// size returns about how long the JSON of the whole state is.
+func (s *State) size() int {
+	if s.Stored.Bytes == 0 {
+		return len(kit.Pack(s))
+	}
+	return s.Stored.Bytes + len(kit.Pack(s.Head()))
 }
 
 // Spread runs a runbook once for each of several targets.
@@ -87,6 +107,12 @@ func (s *State) Output(reference string) any {
 			return step.Outputs[output]
 		}
 	}
+	if s.Earlier == nil {
+		return nil
+	}
+	if step := s.Earlier(name); step != nil {
+		return step.Outputs[output]
+	}
 	return nil
 }
 
@@ -124,7 +150,7 @@ func (s *State) proceed() (status, failure string) {
 		return Failed, s.Critical
 	case next == "":
 		return Success, ""
-	case len(s.Steps) >= MaxSteps:
+	case s.Stored.Steps+len(s.Steps) >= MaxSteps:
 		return Failed, fmt.Sprintf("The execution has reached the limit of %d steps.", MaxSteps)
 	}
 	s.add(indexOf(&s.Runbook, next), attempt)

@@ -11,6 +11,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/services/kit"
+	"github.com/micacloud/mica/controlplane/services/kit/operation"
 	"github.com/micacloud/mica/controlplane/services/kit/provider"
 	"github.com/micacloud/mica/controlplane/services/kit/provider/value"
 	"github.com/micacloud/mica/controlplane/services/ssm/document"
@@ -64,7 +65,7 @@ func (t *Turn) Look(as *action.Call) time.Duration {
 		step.Status, t.outcome = TimedOut, fmt.Errorf("after %v, %v", limit, t.outcome)
 		return 0
 	}
-	return min(max(age/10, 250*time.Millisecond), 10*time.Second)
+	return operation.Poll(step.Started, t.as.Now())
 }
 
 func (t *Turn) begin(step *Step) error {
@@ -92,7 +93,7 @@ func (t *Turn) Apply(as *action.Call) (status, failure string, err error) {
 			t.outcome = refusal
 		}
 	}
-	if len(kit.Pack(t.State)) > maxState {
+	if t.size() > maxState {
 		step.Inputs, step.Outputs = nil, nil
 		return Failed, fmt.Sprintf("The inputs and outputs of the steps are larger than %d KiB.", maxState>>10), err
 	}
