@@ -58,6 +58,7 @@ func TestParseProxmox(t *testing.T) {
 		{"a word for a boolean", "bios: ovmf\nefidisk0: a:b,pre-enrolled-keys=yes", `SecureBoot:true`},
 		{"no boolean", "net0: virtio,firewall=2", `error: line 2: firewall is "2"`},
 		{"repeated disk", "scsi0: tank:other", `Path:other .*scsi0 is repeated`},
+		{"comment after the name", "name: web # old", `error: line 2: a comment`},
 		{"bad number", "cores: four", `error: cores is "four"`},
 	} {
 		text := "scsi0: tank:vm-7-disk-0,size=8G\n" + c.config

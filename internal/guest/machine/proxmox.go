@@ -95,6 +95,9 @@ func checkProxmoxValue(key, value string) error {
 		if !utf8.ValidString(value) {
 			return errors.New("the name is not UTF-8; save the file in that encoding")
 		}
+		if strings.Contains(value, "#") {
+			return errors.New("a comment must be on its own line")
+		}
 	case "localtime":
 		flags[key] = value
 	case "efidisk":
