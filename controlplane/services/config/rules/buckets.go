@@ -1,6 +1,7 @@
 package rules
 
 import (
+	"regexp"
 	"slices"
 	"strings"
 	"sync"
@@ -18,8 +19,14 @@ var s3Actions = sync.OnceValue(func() []string {
 	return slices.Compact(all)
 })
 
+// objectSetting matches the actions for an object's settings, which show nothing of its content.
+var objectSetting = regexp.MustCompile(`(Acl|LegalHold|Retention|Tagging)$`)
+
 // revealsObjects reports whether an action reads or lists objects. Setting the policy counts, because it can grant that.
 func revealsObjects(action string) bool {
+	if objectSetting.MatchString(action) {
+		return false
+	}
 	return strings.HasPrefix(action, "s3:GetObject") || strings.HasPrefix(action, "s3:ListBucket") ||
 		strings.HasPrefix(action, "s3:ListMultipart") || action == "s3:PutBucketPolicy"
 }
