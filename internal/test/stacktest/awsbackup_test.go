@@ -11,7 +11,9 @@ import (
 	"github.com/micacloud/mica/controlplane/services/kit/provider/value"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/controlplane/tenancy/accounts"
 	"github.com/micacloud/mica/internal/aws/arn"
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 var vault = Map{"BackupVaultName": "main"}
@@ -113,7 +115,12 @@ func TestALockedVaultKeepsARecoveryPointUntilItExpires(t *testing.T) {
 		point := c.Do("backup:StartBackupJob", request.With(keep(30))).Pick("RecoveryPointArn").With(vault)
 		c.readBack("")
 
+		require.NoError(t, accounts.CheckNoLocks(c.DB.Stale(), Account))
 		editAll(c, store.Vaults, func(v *model.Vault) { v.LockFinal = v.LockFinal.AddDate(0, 0, -3) })
+		if err := accounts.CheckNoLocks(c.DB.Stale(), Account); !strings.Contains(fmt.Sprint(err), "the backup vault main") {
+			t.Errorf("a teacher's reset gets %v", err)
+		}
+
 		row := store.RecoveryPoints.Get(c.DB.Stale(), point.Text("RecoveryPointArn"))
 		c.Refused("InvalidRequestException: final", "backup:DeleteBackupVaultLockConfiguration", vault)
 		c.Refused("InvalidRequestException: locked", "backup:DeleteRecoveryPoint", point)

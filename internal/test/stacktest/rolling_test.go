@@ -53,7 +53,7 @@ func TestRollingUpdate(t *testing.T) {
 		// fewest is the lowest number of instances in service, and kept the number of first instances that remain.
 		fewest, kept int
 	}{
-		"one at a time":     {policy: "PauseTime: PT30S, MinActiveInstancesPercent: 50", signals: "---", fewest: 2},
+		"one at a time":     {policy: "PauseTime: PT30S", signals: "---", fewest: 2},
 		"batches":           {policy: signals + "MaxBatchSize: 2", signals: "SSS", fewest: 1},
 		"limited batches":   {policy: signals + "MaxBatchSize: 3, MinInstancesInService: 2", signals: "SSS", fewest: 2},
 		"temporary growth":  {policy: signals + "MaxBatchSize: 2, MinInstancesInService: 3", signals: "SSS", fewest: 3},
@@ -127,6 +127,15 @@ func TestGroupThatCannotLaunchRollsBack(t *testing.T) {
 		if _, types := servingIn(c); fmt.Sprint(types) != "[t3.micro t3.micro t3.micro]" {
 			t.Errorf("in service: %v", types)
 		}
+	})
+}
+
+func TestRollingUpdateGoesOnWhileEnoughInstancesAreActive(t *testing.T) {
+	Run(t, func(_ *testing.T, c *Cloud) {
+		const policy = "AutoScalingRollingUpdate: {MinActiveInstancesPercent: 60}"
+		s := c.Create("web", groupTemplate("t3.micro", policy)).Want(model.StackCreated)
+		failBoots(c, "t3.small")
+		s.Update(groupTemplate("t3.small", policy)).Want(model.StackReverted, "reached only 1 of its desired capacity of 3")
 	})
 }
 
