@@ -25,9 +25,10 @@ const (
 // machineClock lists the files and directories below controlplane/ that may call time.Now, time.Since or time.Until.
 // Everything else uses the Now of a view, a transaction or a loop.
 var machineClock = map[string]string{
-	"state/clock":       clockSource,
-	"state/store/db.go": clockSource,
-	"state/consensus":   stopwatch,
+	"state/clock":               clockSource,
+	"state/store/db.go":         clockSource,
+	"state/consensus":           stopwatch,
+	"state/reconcile/budget.go": stopwatch,
 
 	"adminapi/gauges.go":                    stopwatch,
 	"adminapi/sso_trial.go":                 stopwatch,

@@ -24,7 +24,7 @@ const (
 
 // fairnessRun has figures beside the greedy account, each with its baseline.
 type fairnessRun struct {
-	launch, describe, memory [2]float64
+	launch, describe, memory, kept [2]float64
 
 	once sync.Once
 	err  error
@@ -39,7 +39,7 @@ func fairness(which func(*fairnessRun) [2]float64) func(context.Context, bool) (
 			worst, err := worstRequests(ctx)
 			if fair.err = err; err == nil {
 				fair.err = withSimulatedCloud(ctx, func(c *cloud) error { return fair.measure(ctx, c, worst) },
-					"--throttle=true", "--server-memory", fmt.Sprint(fairMemory>>20, "M"))
+					"--throttle=true", "--pprof", "--server-memory", fmt.Sprint(fairMemory>>20, "M"))
 			}
 		})
 		r := which(&fair)
@@ -71,6 +71,11 @@ func (f *fairnessRun) measure(ctx context.Context, c *cloud, worst []costly) err
 		return err
 	}
 
+	heapBefore, err := c.liveHeap(ctx)
+	if err != nil {
+		return err
+	}
+
 	load, stop := context.WithCancel(ctx)
 	defer stop()
 	both, load := errgroup.WithContext(load)
@@ -88,6 +93,14 @@ func (f *fairnessRun) measure(ctx context.Context, c *cloud, worst []costly) err
 		return err
 	}
 	time.Sleep(2 * time.Second) // for the requests that the greedy account has abandoned
+	if _, err := c.mica(ctx, "account", "delete", "greedy", "--yes"); err != nil {
+		return fmt.Errorf("delete the greedy account: %w", err)
+	}
+	heapAfter, err := c.liveHeap(ctx)
+	if err != nil {
+		return err
+	}
+	f.kept = [2]float64{heapAfter - heapBefore, fairMemory / 16}
 	if err := measureIdle(); err != nil {
 		return err
 	}

@@ -11,7 +11,6 @@ import (
 	"os"
 	"regexp"
 	"slices"
-	"strings"
 	"sync"
 	"time"
 
@@ -114,6 +113,11 @@ func (c *cloud) send(ctx context.Context, r *oversized.Request) error {
 
 // overload sends the worst requests from many clients until ctx ends. Meanwhile it fills the account's quotas, and then calls full.
 func (c *cloud) overload(ctx context.Context, worst []costly, image string, full func()) error {
+	operations, err := c.operationFillers(ctx)
+	if err != nil {
+		return err
+	}
+
 	var clients sync.WaitGroup
 	defer clients.Wait()
 	ctx, cancel := context.WithCancel(ctx)
@@ -125,7 +129,12 @@ func (c *cloud) overload(ctx context.Context, worst []costly, image string, full
 		})
 	}
 
+	// The operations come first, because nothing can be created once the secrets have filled the quota on stored bytes.
 	began := time.Now()
+	if err := fill(operations); err != nil {
+		return err
+	}
+	fmt.Fprintf(os.Stderr, "  the quotas of operations are full after %v\n", time.Since(began).Round(time.Second))
 	if err := c.fillQuotas(ctx, image); err != nil {
 		return err
 	}
@@ -137,13 +146,15 @@ func (c *cloud) overload(ctx context.Context, worst []costly, image string, full
 
 var tryLater = regexp.MustCompile(`\b503: |RequestLimitExceeded|Throttling`)
 
+var atLimit = regexp.MustCompile(`Exceeded|OverLimit`)
+
 // fillQuotas creates resources until each kind is refused for a limit. The secrets fill the quota on stored bytes.
 func (c *cloud) fillQuotas(ctx context.Context, image string) error {
 	zone := c.signer.Region + "a"
 	ec2 := func(action string, params ...string) func(int) error {
 		return func(int) error { return c.call(ctx, nil, action, params...) }
 	}
-	fillers := []func(n int) error{
+	fillers := []filler{
 		ec2("RunInstances", "ImageId", image, "InstanceType", "t3.nano", "MinCount", "1", "MaxCount", "8"),
 		ec2("RequestSpotInstances", "LaunchSpecification.ImageId", image, "LaunchSpecification.InstanceType", "t3.nano", "InstanceCount", "4"),
 		ec2("CreateVolume", "AvailabilityZone", zone, "Size", "1000"),
@@ -153,7 +164,11 @@ func (c *cloud) fillQuotas(ctx context.Context, image string) error {
 	for client := range 8 * greedyClients {
 		fillers = append(fillers, func(n int) error { return c.putSecret(ctx, 1_000_000*client+n) })
 	}
+	return fill(fillers)
+}
 
+// fill runs each filler until it is refused for a limit.
+func fill(fillers []filler) error {
 	var all errgroup.Group
 	for _, create := range fillers {
 		all.Go(func() error {
@@ -163,7 +178,7 @@ func (c *cloud) fillQuotas(ctx context.Context, image string) error {
 					n++
 				case tryLater.MatchString(err.Error()):
 					time.Sleep(100 * time.Millisecond)
-				case strings.Contains(err.Error(), "Exceeded"):
+				case atLimit.MatchString(err.Error()):
 					return nil
 				default:
 					return err

@@ -44,6 +44,7 @@ var benches = []bench{
 	{"fairness: p99 of launches beside a greedy account / on an idle server (s)", 3, "lower", true, fairness(func(f *fairnessRun) [2]float64 { return f.launch })},
 	{"fairness: p99 of describes beside a greedy account / on an idle server (s)", 3, "lower", true, fairness(func(f *fairnessRun) [2]float64 { return f.describe })},
 	{"fairness: peak resident memory beside a greedy account / the server's limit (B)", 1, "lower", true, fairness(func(f *fairnessRun) [2]float64 { return f.memory })},
+	{"fairness: heap that stays after the greedy account is deleted / an account's share of memory (B)", 1, "lower", true, fairness(func(f *fairnessRun) [2]float64 { return f.kept })},
 	{"secrets: resident memory added by 150 MiB / their size (B)", 3, "lower", true, secretsMemory(150)},
 	{"secrets: resident memory added by 1,500 MiB / their size (B)", 3, "lower", true, secretsMemory(1500)},
 	{"peak resident memory of an instance (B)", 1536, "lower", true, value(instanceMemory)},
