@@ -29,6 +29,9 @@ var metricNames = strings.Fields(`GroupMinSize GroupMaxSize GroupDesiredCapacity
 	WarmPoolMinSize WarmPoolDesiredCapacity WarmPoolPendingCapacity WarmPoolTerminatingCapacity WarmPoolWarmedCapacity WarmPoolTotalCapacity
 	GroupAndWarmPoolDesiredCapacity GroupAndWarmPoolTotalCapacity`)
 
+// GroupMetrics returns the names of all metrics that a group can report.
+func GroupMetrics() []string { return slices.Clone(metricNames) }
+
 func registerSettings(r *registry) {
 	wire.Handle(r, writes("SuspendProcesses", groupResource), func(c *action.Call, in *autoscaling.ScalingProcessQuery) (*autoscaling.SuspendProcessesResult, error) {
 		return nil, suspend(c, in, "User suspended at "+stamp(c.Now()))

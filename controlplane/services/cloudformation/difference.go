@@ -2,24 +2,73 @@ package cloudformation
 
 import (
 	"cmp"
+	"encoding/json"
+	"math/big"
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
 
 	api "github.com/micacloud/mica/controlplane/api/wire/gen/cloudformation"
 	"github.com/micacloud/mica/controlplane/services/kit"
+	"github.com/micacloud/mica/controlplane/services/kit/provider"
+	"github.com/micacloud/mica/controlplane/services/kit/provider/spec"
 	"github.com/micacloud/mica/controlplane/services/kit/provider/value"
 	"github.com/micacloud/mica/internal/base/bounded"
 )
 
-// differences compares a property of a template with its actual value. It ignores what only the actual object has, because
-// services fill in defaults. It also ignores the order of lists.
-func differences(path string, expected, actual any) (all []*api.PropertyDifference) {
+// comparison compares properties of a template with their actual values.
+type comparison struct {
+	of *provider.Provider
+
+	differences []*api.PropertyDifference
+	// unstated has the members that only an actual object has, and that are not known defaults. Somebody may have added
+	// them, or the service may have filled them in.
+	unstated []string
+}
+
+// place is a position within a resource's properties.
+type place struct {
+	// path is for people, as in /Tags/0/Key. name is for providers, and has no indexes, as in Tags.Key.
+	path, name string
+	shape      *spec.Shape
+	ordered    bool
+	inDocument bool
+}
+
+// anyShape is the shape of all that is within a document, such as a policy.
+var anyShape = new(spec.Shape)
+
+func (c *comparison) member(of place, name string) place {
+	inner := place{path: of.path + "/" + name, name: strings.TrimPrefix(of.name+"."+name, ".")}
+	inner.shape = cmp.Or(of.shape.Members[name], anyShape)
+	inner.inDocument = of.shape.Kind != spec.Object
+	inner.ordered = of.ordered || slices.Contains(c.of.Ordered, inner.name)
+	return inner
+}
+
+func (p place) item(i int) place {
+	p.path += "/" + strconv.Itoa(i)
+	p.shape = cmp.Or(p.shape.Item, anyShape)
+	return p
+}
+
+// compareProperty compares one property of a type.
+func compareProperty(of *provider.Provider, name string, expected, actual any) *comparison {
+	c := &comparison{of: of}
+	c.compare(c.member(place{shape: &of.Schema().Shape}, name), expected, actual)
+	return c
+}
+
+func (c *comparison) compare(at place, expected, actual any) {
 	if value.Equal(expected, actual) {
-		return nil
+		return
 	}
-	_, isText := actual.(string)
-	expected, actual = parsed(expected), parsed(actual)
+
+	// A template and a service can each have a document as an object or as JSON. Any other text is compared as it is.
+	if at.shape.Kind != "string" && !at.inDocument {
+		expected, actual = parsed(expected), parsed(actual)
+	}
 	want, isObject := expected.(value.Map)
 	have, hasObject := actual.(value.Map)
 	_, isList := expected.([]any)
@@ -27,25 +76,59 @@ func differences(path string, expected, actual any) (all []*api.PropertyDifferen
 
 	switch {
 	case isObject && (hasObject || actual == nil):
-		for _, name := range want.Names() {
-			all = append(all, differences(path+"/"+name, want[name], have[name])...)
-		}
-		// A document, such as a policy, has no defaults, so an added member is a difference too.
-		if all == nil && isText && differences(path, actual, expected) != nil {
-			return difference(path, expected, actual)
-		}
-		return all
+		c.compareObjects(at, want, have)
 	case isList || hasList: // a policy can write a list of one item as that item
-		return listDifferences(path, asList(expected), asList(actual))
-	case sameScalar(value.Text(expected), value.Text(actual)):
-		return nil
+		c.compareLists(at, asList(expected), asList(actual))
+	case !sameScalar(at.shape, expected, actual):
+		c.add(at, expected, actual)
 	}
-	return difference(path, expected, actual)
 }
 
-func listDifferences(path string, expected, actual []any) (all []*api.PropertyDifference) {
-	if len(expected) == 1 && len(actual) == 1 {
-		return differences(path+"/0", expected[0], actual[0])
+func (c *comparison) compareObjects(at place, want, have value.Map) {
+	for _, name := range want.Names() {
+		c.compare(c.member(at, name), want[name], have[name])
+	}
+
+	for _, name := range have.Names() {
+		switch inner := c.member(at, name); {
+		case want[name] != nil:
+		case at.shape.Kind != spec.Object: // a document has no defaults
+			c.add(inner, nil, have[name])
+		default:
+			c.noteUnstated(inner, have[name])
+		}
+	}
+}
+
+// noteUnstated notes the parts of a value that are not empty, false, or one of the provider's Filled values.
+func (c *comparison) noteUnstated(at place, v any) {
+	filled, hasDefault := c.of.Filled[at.name]
+	if hasDefault && (filled == provider.AnyValue || slices.Contains(strings.Split(filled, "|"), value.Text(v))) {
+		return
+	}
+
+	switch v := v.(type) {
+	case value.Map:
+		for _, name := range v.Names() {
+			c.noteUnstated(c.member(at, name), v[name])
+		}
+	case []any:
+		for i, item := range v {
+			c.noteUnstated(at.item(i), item)
+		}
+	default:
+		if hasDefault || v != "" && v != false {
+			c.unstated = append(c.unstated, at.name)
+		}
+	}
+}
+
+func (c *comparison) compareLists(at place, expected, actual []any) {
+	if len(expected) == len(actual) && (at.ordered || len(expected) == 1) {
+		for i := range expected {
+			c.compare(at.item(i), expected[i], actual[i])
+		}
+		return
 	}
 
 	// The items with the most members choose first, because one with fewer could match several.
@@ -56,37 +139,56 @@ func listDifferences(path string, expected, actual []any) (all []*api.PropertyDi
 	sizes := kit.Map(expected, func(item any) int { return len(value.Text(item)) })
 	slices.SortStableFunc(order, func(a, b int) int { return sizes[b] - sizes[a] })
 
+	var missing []int
 	extra := slices.Clone(actual)
-	missing := slices.DeleteFunc(order, func(i int) bool {
-		at := slices.IndexFunc(extra, func(item any) bool { return differences("", expected[i], item) == nil })
-		if at >= 0 {
-			extra = slices.Delete(extra, at, at+1)
+	for _, i := range order {
+		if match := c.match(at.item(i), expected[i], extra); match >= 0 {
+			extra = slices.Delete(extra, match, match+1)
+		} else {
+			missing = append(missing, i)
 		}
-		return at >= 0
-	})
+	}
 
-	if slices.Sort(missing); len(missing) == 1 && len(extra) == 1 {
-		return difference(path+"/"+strconv.Itoa(missing[0]), expected[missing[0]], extra[0])
+	slices.Sort(missing)
+	if len(missing) == 1 && len(extra) == 1 {
+		c.add(at.item(missing[0]), expected[missing[0]], extra[0])
+		return
 	}
 	for _, i := range missing {
-		all = append(all, difference(path+"/"+strconv.Itoa(i), expected[i], nil)...)
+		c.add(at.item(i), expected[i], nil)
 	}
 	for i, item := range extra {
-		all = append(all, difference(path+"/"+strconv.Itoa(len(expected)+i), nil, item)...)
+		c.add(at.item(len(expected)+i), nil, item)
 	}
-	return all
 }
 
-func difference(path string, expected, actual any) []*api.PropertyDifference {
+// match returns the index of the first candidate that does not differ from an expected item, or -1.
+func (c *comparison) match(at place, expected any, candidates []any) int {
+	for i, candidate := range candidates {
+		trial := comparison{of: c.of}
+		trial.compare(at, expected, candidate)
+		if trial.differences == nil {
+			c.unstated = append(c.unstated, trial.unstated...)
+			return i
+		}
+	}
+	return -1
+}
+
+func (c *comparison) add(at place, expected, actual any) {
+	c.differences = append(c.differences, difference(at.path, expected, actual))
+}
+
+func difference(path string, expected, actual any) *api.PropertyDifference {
 	kind := "NOT_EQUAL"
 	if expected == nil {
 		kind, expected = "ADD", "null"
 	} else if actual == nil {
 		kind, actual = "REMOVE", "null"
 	}
-	return []*api.PropertyDifference{{
+	return &api.PropertyDifference{
 		PropertyPath: &path, DifferenceType: &kind, ExpectedValue: new(value.Text(expected)), ActualValue: new(value.Text(actual)),
-	}}
+	}
 }
 
 // parsed returns the object in a JSON text, and any other value as it is.
@@ -105,10 +207,33 @@ func asList(v any) []any {
 	return []any{v}
 }
 
-// sameScalar also takes a missing value for false and 0, which responses often leave out.
-func sameScalar(expected, actual string) bool {
-	a, errA := strconv.ParseFloat(expected, 64)
-	b, errB := strconv.ParseFloat(cmp.Or(actual, "0"), 64)
-	lower := strings.ToLower(expected)
-	return expected == actual || errA == nil && errB == nil && a == b || (lower == "true" || lower == "false") && lower == cmp.Or(actual, "false")
+// sameScalar compares texts exactly. It accepts another spelling only for what the schema or the service says is a number or
+// a boolean. Such a value can also be missing, because responses often leave out 0 and false.
+func sameScalar(shape *spec.Shape, expected, actual any) bool {
+	want, have := value.Text(expected), value.Text(actual)
+	_, hasBoolean := actual.(bool)
+	_, hasNumber := actual.(json.Number)
+
+	switch {
+	case want == have:
+		return true
+	case shape.Kind == "boolean" || hasBoolean:
+		return strings.EqualFold(want, cmp.Or(have, "false"))
+	case shape.Kind == "integer" || shape.Kind == "number" || hasNumber:
+		a, b := exactNumber(want), exactNumber(cmp.Or(have, "0"))
+		return a != nil && b != nil && a.Cmp(b) == 0
+	}
+	return false
+}
+
+// decimal limits the digits and the exponent, so that a number is cheap to compute.
+var decimal = regexp.MustCompile(`^[-+]?\d{0,400}(\.\d{0,400})?([eE][-+]?\d{1,3})?$`)
+
+// exactNumber returns the value of a decimal number, or nil. A float64 would lose the last digits of a long number.
+func exactNumber(text string) *big.Rat {
+	if !decimal.MatchString(text) {
+		return nil
+	}
+	number, _ := new(big.Rat).SetString(text)
+	return number
 }

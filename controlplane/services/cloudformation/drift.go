@@ -1,9 +1,10 @@
 package cloudformation
 
 import (
-	"cmp"
 	"context"
+	"errors"
 	"slices"
+	"strings"
 
 	"github.com/micacloud/mica/controlplane/api/action"
 	api "github.com/micacloud/mica/controlplane/api/wire/gen/cloudformation"
@@ -23,7 +24,12 @@ const (
 	notChecked   = "NOT_CHECKED"
 	inSync       = "IN_SYNC"
 	driftUnknown = "UNKNOWN"
+	modified     = "MODIFIED"
+	driftDeleted = "DELETED"
 )
+
+// maxObserved limits the resources that one request reads, including those of nested stacks.
+const maxObserved = 5 * template.MaxResources
 
 // observation is the result of drift detection, which runs before the transaction, with the caller's permissions.
 type observation struct {
@@ -32,90 +38,186 @@ type observation struct {
 }
 
 func (s *Service) observeStack(ctx context.Context, in *api.DetectStackDriftInput) (any, error) {
-	return s.observe(action.Of(ctx), *in.StackName, in.LogicalResourceIds)
+	return s.observer(action.Of(ctx)).observe(*in.StackName, in.LogicalResourceIds)
 }
 
 func (s *Service) observeResource(ctx context.Context, in *api.DetectStackResourceDriftInput) (any, error) {
-	return s.observe(action.Of(ctx), *in.StackName, []string{*in.LogicalResourceId})
+	return s.observer(action.Of(ctx)).observe(*in.StackName, []string{*in.LogicalResourceId})
 }
 
-func (s *Service) observe(c *action.Call, name string, only []string) (*observation, error) {
-	stack, err := findStack(c, name)
+// observer reads the resources of a stack and of its nested stacks for one request.
+type observer struct {
+	*Service
+	c     *action.Call
+	peers map[string][]provider.Record
+	count int // of the resources so far
+}
+
+func (s *Service) observer(c *action.Call) *observer {
+	return &observer{Service: s, c: c, peers: map[string][]provider.Record{}}
+}
+
+// isObservable reports whether drift detection has a result for a resource. A type without a Read, such as a wait condition,
+// has no state that could drift.
+func (s *Service) isObservable(row *model.StackResource) bool {
+	p := s.Providers[row.Type]
+	return row.Current() && !uncreated(row) && (p == nil || p.Readable())
+}
+
+func (o *observer) observe(name string, only []string) (*observation, error) {
+	stack, err := findStack(o.c, name)
 	if err != nil {
 		return nil, err
 	}
 	if stack.Status.Busy() {
-		return nil, checkStatus(c, stack, "checked for drift")
+		return nil, checkStatus(o.c, stack, "checked for drift")
 	}
-	if _, err := bodyOf(c, versionOf(c, stack.Version)); err != nil {
+	if _, err := bodyOf(o.c, versionOf(o.c, stack.Version)); err != nil {
 		return nil, err
 	}
 
 	var secrets template.Secrets
-	err = withBudget(c, func(c *action.Call) (err error) {
-		secrets, err = s.secretsOf(c, stack, bounded.BudgetOf(c))
+	err = withBudget(o.c, func(c *action.Call) (err error) {
+		secrets, err = o.secretsOf(c, stack, bounded.BudgetOf(c))
 		return err
 	})
 	if err != nil {
 		return nil, err
 	}
 
-	o := &observation{stack: stack}
-	for _, row := range resourcesIn(c, stack) {
-		p := s.Providers[row.Type]
-		if row.Current() && !uncreated(row) && p != nil && p.Readable() && (len(only) == 0 || slices.Contains(only, row.Logical)) {
-			o.drifts = append(o.drifts, s.driftOfResource(c, stack, row, secrets))
-		}
+	rows := slices.DeleteFunc(resourcesIn(o.c, stack), func(row *model.StackResource) bool {
+		return !o.isObservable(row) || len(only) > 0 && !slices.Contains(only, row.Logical)
+	})
+	o.count += len(rows)
+	if o.count > maxObserved {
+		return nil, invalid("One detection reads at most %d resources. Check this stack separately.", maxObserved)
 	}
-	return o, checkLogicalIDs(c, stack, only)
+
+	found := &observation{stack: stack}
+	for _, row := range rows {
+		found.drifts = append(found.drifts, o.driftOfResource(stack, row, secrets))
+	}
+	return found, checkLogicalIDs(o.c, stack, only)
 }
 
-// read returns a resource's expected and actual properties. The attempt has its secrets.
-func (s *Service) read(c *action.Call, stack *model.Stack, row *model.StackResource) (a *attempt, expected, actual value.Map, err error) {
+// read returns a resource's expected and actual properties. The attempt has its secrets, and what it could not compare.
+func (o *observer) read(stack *model.Stack, row *model.StackResource) (a *attempt, expected, actual value.Map, err error) {
 	fetched := map[string]provider.Fetched{}
 	for {
-		a, _ = s.open(c, stack, row) // properties with secrets are not compared
-		a.Fetched = fetched
-		if err = a.Attempt(func() { expected, actual = a.Observe() }); a.Need == nil {
+		var unresolved error
+		a, unresolved = o.open(o.c, stack, row)
+		a.Fetched, a.Peers = fetched, o.peers
+
+		err = a.Attempt(func() { expected, actual = a.Observe() })
+		if a.Need != nil {
+			result, err := a.Need.Run(new(*o.c))
+			fetched[a.Need.Key] = provider.Fetched{Result: result, Err: err}
+			continue
+		}
+		if unresolved == nil {
 			return a, expected, actual, err
 		}
-		result, err := a.Need.Run(new(*c))
-		fetched[a.Need.Key] = provider.Fetched{Result: result, Err: err}
+
+		// The failed reference may be what names the resource, so an error does not show that the resource is gone.
+		reason := "a secret cannot be read: " + reasonOf(unresolved)
+		if err != nil {
+			return a, nil, nil, errors.New(reason)
+		}
+		for _, name := range expected.Names() {
+			if template.HasReference(expected[name]) {
+				a.Uncompared[name], actual[name] = reason, expected[name]
+			}
+		}
+		return a, expected, actual, nil
 	}
 }
 
-func (s *Service) driftOfResource(c *action.Call, stack *model.Stack, row *model.StackResource, secrets template.Secrets) *api.StackResourceDrift {
+func (o *observer) driftOfResource(stack *model.Stack, row *model.StackResource, secrets template.Secrets) *api.StackResourceDrift {
 	drift := &api.StackResourceDrift{
 		StackId: &stack.ID, LogicalResourceId: &row.Logical, PhysicalResourceId: &row.Physical, ResourceType: &row.Type,
-		StackResourceDriftStatus: new(inSync), Timestamp: new(c.Now()), PropertyDifferences: []*api.PropertyDifference{},
+		StackResourceDriftStatus: new(driftUnknown), Timestamp: new(o.c.Now()), PropertyDifferences: []*api.PropertyDifference{},
 	}
-	a, expected, actual, err := s.read(c, stack, row)
-	if provider.IsMissing(err) {
-		drift.StackResourceDriftStatus = new("DELETED")
-		return drift
-	} else if err != nil {
-		drift.StackResourceDriftStatus, drift.DriftStatusReason = new(driftUnknown), new(clip(secrets.Mask(a.secrets.Mask(reasonOf(err)))))
+	if o.Providers[row.Type] == nil || store.Closed(row.Record) {
+		drift.DriftStatusReason = new("This server does not know the resource's type, or lacks the key of its record.")
 		return drift
 	}
 
-	for _, name := range expected.Names() {
-		path, defined := "/"+name, a.Definition.Properties[name]
-		found := differences(path, expected[name], actual[name])
-		switch {
-		case template.HasReference(defined):
-			expected[name], actual[name], found = template.Masked, template.Masked, nil
-		case secrets.In(defined):
-			if expected[name], actual[name] = template.Masked, template.Masked; found != nil {
-				found = difference(path, template.Masked, template.Masked)
-			}
-		}
-		drift.PropertyDifferences = append(drift.PropertyDifferences, found...)
+	a, expected, actual, err := o.read(stack, row)
+	var reasons []string
+	switch {
+	case provider.IsMissing(err):
+		drift.StackResourceDriftStatus = new(driftDeleted)
+		return drift
+	case err != nil:
+		reasons = []string{reasonOf(err)}
+	case row.Type == stackType:
+		a.secrets = secretArguments(versionOf(o.c, store.Stacks.Get(o.c, row.Physical).Version))
+		reasons = slices.Concat(compareAll(drift, a, expected, actual, secrets), o.compareChild(drift, row))
+	default:
+		reasons = compareAll(drift, a, expected, actual, secrets)
 	}
-	drift.ExpectedProperties, drift.ActualProperties = new(value.JSON(expected)), new(value.JSON(actual))
-	if len(drift.PropertyDifferences) > 0 {
-		drift.StackResourceDriftStatus = new("MODIFIED")
+
+	if len(reasons) > 0 {
+		drift.DriftStatusReason = new(clip(secrets.Mask(a.secrets.Mask(strings.Join(reasons, " ")))))
+	}
+	switch {
+	case len(drift.PropertyDifferences) > 0:
+		drift.StackResourceDriftStatus = new(modified)
+	case len(reasons) == 0:
+		drift.StackResourceDriftStatus = new(inSync)
 	}
 	return drift
+}
+
+// compareAll adds a resource's properties and their differences to its result. It returns a sentence for each thing that it
+// could not compare.
+func compareAll(drift *api.StackResourceDrift, a *attempt, expected, actual value.Map, secrets template.Secrets) (reasons []string) {
+	for _, name := range expected.Names() {
+		found := compareProperty(a.Provider, name, expected[name], actual[name])
+		if reason := a.Uncompared[name]; reason != "" {
+			reasons = append(reasons, name+" was not compared completely: "+strings.TrimSuffix(reason, ".")+".")
+		}
+		if unstated := slices.Compact(slices.Sorted(slices.Values(found.unstated))); len(unstated) > 0 {
+			reasons = append(reasons, "The template does not set "+strings.Join(unstated, ", ")+", which may have been added by hand.")
+		}
+
+		// The actual value is hidden too, because it may be an earlier or a later secret.
+		defined := a.Definition.Properties[name]
+		isSecret := template.HasReference(defined) || secrets.In(defined) || a.secrets.In(actual[name])
+		if isSecret || slices.Contains(a.Provider.Hidden, name) {
+			expected[name], actual[name] = template.Masked, template.Masked
+			if found.differences != nil {
+				found.differences = []*api.PropertyDifference{difference("/"+name, template.Masked, template.Masked)}
+			}
+		}
+		drift.PropertyDifferences = append(drift.PropertyDifferences, found.differences...)
+	}
+
+	drift.ExpectedProperties, drift.ActualProperties = new(value.JSON(expected)), new(value.JSON(actual))
+	return reasons
+}
+
+// compareChild adds a difference for each drifted resource of a nested stack. Like compareAll, it returns what it could not compare.
+func (o *observer) compareChild(drift *api.StackResourceDrift, row *model.StackResource) (reasons []string) {
+	var child *observation
+	err := o.env.Check(o.c, serviceName+":DetectStackDrift", &api.DetectStackDriftInput{StackName: &row.Physical})
+	if err == nil {
+		child, err = o.observe(row.Physical, nil)
+	}
+	if err != nil {
+		return []string{"The nested stack was not checked: " + reasonOf(err)}
+	}
+
+	for _, inner := range child.drifts {
+		switch logical, status := *inner.LogicalResourceId, *inner.StackResourceDriftStatus; status {
+		case inSync:
+		case driftUnknown:
+			reasons = append(reasons, logical+": "+*inner.DriftStatusReason)
+		default:
+			drift.PropertyDifferences = append(drift.PropertyDifferences, difference("/Resources/"+logical, inSync, status))
+		}
+	}
+	return reasons
 }
 
 // record stores an observation in the resources' rows, and returns their stack.
@@ -127,34 +229,59 @@ func (o *observation) record(c *action.Call) (*model.Stack, error) {
 	for _, drift := range o.drifts {
 		row := currentResource(c, stack, *drift.LogicalResourceId)
 		row.DriftStatus, row.DriftTime, row.Drift = *drift.StackResourceDriftStatus, *drift.Timestamp, encode(value.Of(drift))
-		err = cmp.Or(err, store.StackResources.Put(c.Tx, row))
+		if err := store.StackResources.Put(c.Tx, row); err != nil {
+			return nil, err
+		}
 	}
-	return stack, err
+	return stack, nil
 }
 
-func detectDrift(c *action.Call, _ *api.DetectStackDriftInput) (*api.DetectStackDriftOutput, error) {
-	o := c.Prepared.(*observation)
-	stack, err := o.record(c)
+// summarize sets a stack's drift from the latest results of all its resources, also those that this request has not checked.
+func (s *Service) summarize(c *action.Call, stack *model.Stack) error {
+	sum := model.StackDrift{ID: stack.Drift.ID, Time: stack.Drift.Time}
+	for _, row := range resourcesIn(c, stack) {
+		switch {
+		case !s.isObservable(row), row.DriftStatus == inSync:
+		case row.DriftStatus == "":
+			sum.Unchecked++
+		case row.DriftStatus == driftUnknown:
+			sum.Failure = "Cannot compare " + row.Logical + ": " + ptr.Val(decode[api.StackResourceDrift](row.Drift).DriftStatusReason)
+		default:
+			sum.Drifted++
+		}
+	}
+
+	stack.Drift = sum
+	return store.Stacks.Put(c.Tx, stack)
+}
+
+func (s *Service) detectDrift(c *action.Call, _ *api.DetectStackDriftInput) (*api.DetectStackDriftOutput, error) {
+	stack, err := c.Prepared.(*observation).record(c)
 	if err != nil {
 		return nil, err
 	}
+
 	stack.Drift = model.StackDrift{ID: ids.UUID(), Time: c.Now()}
-	for _, drift := range o.drifts {
-		if drift.DriftStatusReason != nil {
-			stack.Drift.Failure = "Cannot read " + *drift.LogicalResourceId + ": " + *drift.DriftStatusReason
-		} else if *drift.StackResourceDriftStatus != inSync {
-			stack.Drift.Drifted++
-		}
+	if err := s.summarize(c, stack); err != nil {
+		return nil, err
 	}
-	return &api.DetectStackDriftOutput{StackDriftDetectionId: &stack.Drift.ID}, store.Stacks.Put(c.Tx, stack)
+	return &api.DetectStackDriftOutput{StackDriftDetectionId: &stack.Drift.ID}, nil
 }
 
-func detectResourceDrift(c *action.Call, in *api.DetectStackResourceDriftInput) (*api.DetectStackResourceDriftOutput, error) {
+func (s *Service) detectResourceDrift(c *action.Call, in *api.DetectStackResourceDriftInput) (*api.DetectStackResourceDriftOutput, error) {
 	o := c.Prepared.(*observation)
 	if len(o.drifts) == 0 {
 		return nil, invalid("Drift detection is not supported for the resource %s.", *in.LogicalResourceId)
 	}
-	_, err := o.record(c)
+	stack, err := o.record(c)
+	if err != nil {
+		return nil, err
+	}
+
+	// The result of an earlier detection must not contradict this one.
+	if stack.Drift.ID != "" {
+		err = s.summarize(c, stack)
+	}
 	return &api.DetectStackResourceDriftOutput{StackResourceDrift: o.drifts[0]}, err
 }
 
@@ -166,6 +293,8 @@ func driftOf(stack *model.Stack) string {
 		return "DRIFTED"
 	case d.Failure != "":
 		return driftUnknown
+	case d.Unchecked > 0:
+		return notChecked
 	}
 	return inSync
 }

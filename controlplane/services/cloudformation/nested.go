@@ -3,6 +3,9 @@ package cloudformation
 import (
 	"cmp"
 	"context"
+	"crypto/sha256"
+	"fmt"
+	"maps"
 	"strings"
 
 	"github.com/micacloud/mica/controlplane/api/action"
@@ -36,11 +39,11 @@ func held(stack *model.Stack) bool { return stack.Operation.Held && cleansUp(sta
 func (s *Service) nestedStack() *provider.Provider {
 	properties := []string{"TemplateURL", "Parameters", "Tags", "NotificationARNs", "TimeoutInMinutes"}
 	return &provider.Provider{
-		Type: stackType, AlwaysUpdate: true, Unread: properties,
+		Type: stackType, AlwaysUpdate: true, Constant: []string{"TimeoutInMinutes"},
 		Create:   provider.Op{Uses: properties, Func: createChild},
 		Read:     provider.Op{Func: readChild},
-		Ready:    awaitChild,
-		Settings: []provider.Setting{{Properties: properties, Set: provider.Op{Func: s.updateChild}}},
+		Ready:    childReady,
+		Settings: []provider.Setting{{Properties: properties, Set: provider.Op{Func: s.updateChild}, Get: provider.Op{Func: readChildInput}}},
 		Delete:   provider.Op{Func: deleteChild},
 	}
 }
@@ -92,6 +95,55 @@ func readChild(r *provider.Resource, found value.Map) {
 	for _, o := range child.Outputs {
 		found.Set("Outputs."+o.Key, o.Value)
 	}
+}
+
+// readChildInput finds out whether somebody has updated a nested stack directly.
+func readChildInput(r *provider.Resource, found value.Map) {
+	child := store.Stacks.Get(r.As, r.ID)
+	v := versionOf(r.As, child.Version)
+	found["Tags"], found["NotificationARNs"] = provider.TagList(v.Tags), v.Topics
+
+	arguments := argumentsOf(v)
+	for _, stated := range childParameters(r.Props) {
+		name, text := stated.(value.Map).Text("ParameterKey"), stated.(value.Map).Text("ParameterValue")
+		if a, ok := arguments[name]; ok && a.Value == text {
+			found.Set("Parameters."+name, r.Props.Map("Parameters")[name]) // it can be a list
+		} else if ok {
+			found.Set("Parameters."+name, a.Value)
+		}
+	}
+
+	// The URL says nothing about the template that the nested stack has now, because the object can have changed.
+	found["TemplateURL"] = r.Props["TemplateURL"]
+	switch noted := r.Notes[r.Stack.Version]; {
+	case noted == "" && child.Updated.After(r.Row.Updated): // an earlier release has deployed it
+		r.CannotCompare("TemplateURL", "the nested stack has been updated directly")
+	case noted != "" && noted != childDigest(r):
+		found["TemplateURL"] = "(another template, or other values instead of its defaults)"
+	}
+}
+
+// childDigest identifies a nested stack's template, and the values of the parameters that its parent does not set.
+func childDigest(r *provider.Resource) string {
+	v := versionOf(r.As, store.Stacks.Get(r.As, r.ID).Version)
+	defaults := map[string]string{}
+	for name, a := range argumentsOf(v) {
+		if !r.Props.Has("Parameters." + name) {
+			defaults[name] = a.Value
+		}
+	}
+	return fmt.Sprintf("%x", sha256.Sum256(encode([]any{v.Template, defaults})))
+}
+
+// childReady waits for a nested stack. The notes then have its digest for each version of the parent.
+func childReady(r *provider.Resource, found value.Map) {
+	awaitChild(r, found)
+	if r.Stopped() || r.RollingBack() {
+		return
+	}
+
+	maps.DeleteFunc(r.Notes, func(version, _ string) bool { return version != r.Stack.Previous })
+	r.Notes[r.Stack.Version] = childDigest(r)
 }
 
 func awaitChild(r *provider.Resource, _ value.Map) {

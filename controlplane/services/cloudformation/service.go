@@ -109,8 +109,8 @@ func (s *Service) register(r *kit.Registry) {
 	wire.Handle(r, reads("DescribeChangeSet"), describeChangeSet)
 	wire.Handle(r, reads("ListChangeSets"), listChangeSets)
 
-	wire.HandlePrepared(r, writes("DetectStackDrift"), s.observeStack, detectDrift)
-	wire.HandlePrepared(r, writes("DetectStackResourceDrift"), s.observeResource, detectResourceDrift)
+	wire.HandlePrepared(r, writes("DetectStackDrift"), s.observeStack, s.detectDrift)
+	wire.HandlePrepared(r, writes("DetectStackResourceDrift"), s.observeResource, s.detectResourceDrift)
 	wire.Handle(r, reads("DescribeStackDriftDetectionStatus"), describeDetection)
 	wire.Handle(r, reads("DescribeStackResourceDrifts"), describeDrifts)
 

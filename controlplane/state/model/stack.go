@@ -66,6 +66,8 @@ type StackDrift struct {
 	Time    time.Time
 	Drifted int
 	Failure string
+	// Unchecked counts the resources that a detection for only some resources has left without a result.
+	Unchecked int `since:"24,optional"`
 }
 
 // StackStatus is the status of a stack or of one of its resources, as AWS names it.

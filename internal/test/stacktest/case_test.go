@@ -13,6 +13,7 @@ import (
 	"go.yaml.in/yaml/v3"
 
 	"github.com/micacloud/mica/controlplane/services"
+	"github.com/micacloud/mica/controlplane/services/cloudformation"
 	"github.com/micacloud/mica/controlplane/services/cloudformation/cdk"
 	"github.com/micacloud/mica/controlplane/services/kit/provider"
 	"github.com/micacloud/mica/controlplane/services/kit/provider/value"
@@ -30,6 +31,8 @@ type caseFile struct {
 type providerCase struct {
 	Type  string
 	Given Map
+	// Objects are put into the bucket "templates".
+	Objects map[string]string
 	// Create has the first properties. Each of Changes sets some properties, or removes them with null.
 	Create  Map
 	Changes []map[string]any
@@ -42,6 +45,9 @@ type providerCase struct {
 	// These have a reason for each property that is exempt from a check. Untested properties are in none of the Changes.
 	// A change of a OneWay property cannot be rolled back. A Kept property stays as it is when the template omits it.
 	Untested, OneWay, Kept map[string]string
+	// Unknown has the properties that drift detection cannot compare. NotDrift has the changes that it rightly ignores, by
+	// their names in sightings.
+	Unknown, NotDrift map[string]string
 	// Shared says why a second resource with the same properties takes this one over.
 	Shared string
 
@@ -49,7 +55,13 @@ type providerCase struct {
 	provider *provider.Provider
 }
 
+// allProviders also has CloudFormation's own types.
+func allProviders() map[string]*provider.Provider {
+	return cloudformation.New(services.Providers, nil).Providers
+}
+
 func readCases(t *testing.T) (all []providerCase) {
+	providers := allProviders()
 	paths, err := filepath.Glob("testdata/providers/*.yaml")
 	require.NoError(t, err)
 	for _, path := range paths {
@@ -59,13 +71,13 @@ func readCases(t *testing.T) (all []providerCase) {
 		}
 
 		for _, c := range file.Cases {
-			at := slices.IndexFunc(services.Providers, func(p *provider.Provider) bool { return p.Type == c.Type })
-			if at < 0 {
+			c.provider = providers[c.Type]
+			if c.provider == nil {
 				t.Errorf("%s: %s has no provider", path, c.Type)
 				continue
 			}
 			c.name = strings.ReplaceAll(strings.TrimPrefix(c.Type, "AWS::"), "::", "-")
-			c.provider, c.Given = services.Providers[at], merged(file.Given, c.Given)
+			c.Given = merged(file.Given, c.Given)
 			all = append(all, c)
 		}
 	}

@@ -39,17 +39,24 @@ type caseRun struct {
 	step  string // for messages
 }
 
-func (c *caseRun) run() {
+// prepare creates what the case needs besides its stack.
+func (c *caseRun) prepare() {
 	if strings.HasPrefix(c.Type, "AWS::Config::") { // rules need a recorder
 		c.cloud.Do("config:PutConfigurationRecorder", Map{"ConfigurationRecorder": Map{"RoleARN": c.cloud.serviceRole("config")}})
 	}
+	for key, body := range c.Objects {
+		c.cloud.PutObject("templates", key, body)
+	}
+	c.user = c.cloud.User("deployer", AllowAll) // the root user would skip most of the authorization
+}
 
+func (c *caseRun) run() {
 	defer func() {
 		if c.t.Failed() {
 			c.t.Log("the last step was:", c.step)
 		}
 	}()
-	c.user = c.cloud.User("deployer", AllowAll) // the root user would skip most of the authorization
+	c.prepare()
 	empty := c.cloud.Inventory()
 
 	c.create(c.Create)
@@ -160,7 +167,7 @@ func (c *caseRun) checkOmitted(before, reverted, after moment) {
 
 	for _, name := range readable.Names() {
 		switch {
-		case c.Kept[name] != "":
+		case c.Kept[name] != "", slices.Contains(c.provider.Hidden, name):
 		case !next.Has(name) && sameOrEmpty(is[name], was[name]):
 			c.errorf("%s is still %s", name, value.JSON(is[name]))
 		case !old.Has(name) && !sameOrEmpty(restored[name], was[name]):
@@ -183,6 +190,10 @@ func (c *caseRun) wantDrift(want string) {
 	}
 	if !c.provider.Readable() {
 		return
+	}
+
+	if want == "IN_SYNC" && slices.ContainsFunc(c.now().Definition.Properties.Names(), func(name string) bool { return c.Unknown[name] != "" }) {
+		want = "UNKNOWN"
 	}
 
 	drift := c.stack.Do("DetectStackResourceDrift", Map{"LogicalResourceId": "It"}).Map("StackResourceDrift")

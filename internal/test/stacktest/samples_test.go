@@ -95,6 +95,7 @@ func (r *sampleRun) run(path string) {
 	}
 	if r.sample.Refused == "" {
 		s.Want(model.StackCreated)
+		r.wantNoDrift(s)
 	} else {
 		s.Want(model.StackRolledBack, r.sample.Refused)
 	}
@@ -105,6 +106,15 @@ func (r *sampleRun) run(path string) {
 	slices.Sort(before)
 	s.Delete().Want(model.StackDeleted)
 	r.WantInventory(before)
+}
+
+// wantNoDrift checks that nothing counts as drift in a new stack, although real templates have many spellings and omissions.
+func (r *sampleRun) wantNoDrift(s Stack) {
+	s.Do("DetectStackDrift")
+	request := Map{"StackResourceDriftStatusFilters": []any{"MODIFIED", "DELETED", "UNKNOWN"}}
+	for _, drift := range s.Do("DescribeStackResourceDrifts", request).Maps("StackResourceDrifts") {
+		r.t.Errorf("%s", drift.Pick("LogicalResourceId", "StackResourceDriftStatus", "PropertyDifferences", "DriftStatusReason"))
+	}
 }
 
 var (

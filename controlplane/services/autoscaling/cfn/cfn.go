@@ -43,6 +43,10 @@ var scalingPolicy = &provider.Provider{
 	Rename: map[string]string{"Arn": "PolicyARN"},
 	Create: provider.Op{Action: "autoscaling:PutScalingPolicy", Edit: generateName},
 	Read:   provider.Op{Action: "autoscaling:DescribePolicies", Key: "PolicyNames", Result: "ScalingPolicies.0", Edit: inGroup},
+	Filled: map[string]string{
+		"PredictiveScalingConfiguration.MaxCapacityBreachBehavior": "HonorMaxCapacity",
+		"PredictiveScalingConfiguration.Mode":                      "ForecastOnly",
+	},
 	Delete: provider.Op{Action: "autoscaling:DeletePolicy", Edit: inGroup},
 	Settings: []provider.Setting{{
 		Properties: []string{
@@ -64,9 +68,9 @@ var scheduledAction = &provider.Provider{
 	Create: provider.Op{Action: "autoscaling:PutScheduledUpdateGroupAction", Edit: generateName},
 	Read: provider.Op{
 		Action: "autoscaling:DescribeScheduledActions", Key: "ScheduledActionNames", Result: "ScheduledUpdateGroupActions.0", Edit: inGroup,
+		Func: readStartTime,
 	},
 	Delete: provider.Op{Action: "autoscaling:DeleteScheduledAction", Edit: inGroup},
-	Unread: []string{"StartTime"}, // the service shows the next run
 	Settings: []provider.Setting{{
 		Properties: []string{"Recurrence", "TimeZone", "StartTime", "EndTime", "MinSize", "MaxSize", "DesiredCapacity"},
 		Set: provider.Op{Action: "autoscaling:PutScheduledUpdateGroupAction", Edit: func(r *provider.Resource, request Map) {
@@ -76,6 +80,23 @@ var scheduledAction = &provider.Provider{
 			}
 		}},
 	}},
+}
+
+// readStartTime gives the start time the template's spelling. Once that time has passed, the service shows only the next run.
+func readStartTime(r *provider.Resource, found Map) {
+	stated, err := time.Parse(time.RFC3339, r.Props.Text("StartTime"))
+	if err != nil {
+		return
+	}
+
+	next, _ := time.Parse(time.RFC3339, found.Text("StartTime"))
+	switch {
+	case next.Equal(stated):
+		found["StartTime"] = r.Props["StartTime"]
+	case stated.Before(r.As.Now()):
+		found["StartTime"] = r.Props["StartTime"]
+		r.CannotCompare("StartTime", "it has passed, and the service shows only the next run")
+	}
 }
 
 var lifecycleHook = &provider.Provider{

@@ -1,9 +1,11 @@
 package cfn
 
 import (
+	"maps"
 	"slices"
 	"strings"
 
+	"github.com/micacloud/mica/controlplane/services/autoscaling"
 	"github.com/micacloud/mica/controlplane/services/kit/provider"
 	"github.com/micacloud/mica/controlplane/services/kit/provider/value"
 	"github.com/micacloud/mica/controlplane/state/model"
@@ -47,15 +49,27 @@ var group = &provider.Provider{
 		found := r.Find()
 		request["ForceDelete"] = found.Has("Instances.0") || found.Has("WarmPoolSize")
 	}},
+	Filled: map[string]string{
+		"LaunchTemplate.LaunchTemplateId":                                                    provider.AnyValue,
+		"LaunchTemplate.LaunchTemplateName":                                                  provider.AnyValue,
+		"LifecycleHookSpecificationList.DefaultResult":                                       "ABANDON",
+		"LifecycleHookSpecificationList.HeartbeatTimeout":                                    "3600",
+		"MixedInstancesPolicy.InstancesDistribution.OnDemandAllocationStrategy":              "prioritized|lowest-price",
+		"MixedInstancesPolicy.InstancesDistribution.OnDemandBaseCapacity":                    "0",
+		"MixedInstancesPolicy.InstancesDistribution.OnDemandPercentageAboveBaseCapacity":     "100",
+		"MixedInstancesPolicy.InstancesDistribution.SpotAllocationStrategy":                  "lowest-price",
+		"MixedInstancesPolicy.InstancesDistribution.SpotInstancePools":                       "2",
+		"MixedInstancesPolicy.LaunchTemplate.LaunchTemplateSpecification.LaunchTemplateId":   provider.AnyValue,
+		"MixedInstancesPolicy.LaunchTemplate.LaunchTemplateSpecification.LaunchTemplateName": provider.AnyValue,
+	},
+	Ordered: []string{"TerminationPolicies", "MixedInstancesPolicy.LaunchTemplate.Overrides"},
 	Ignored: []string{"Context", "SkipZonalShiftValidation"},
 	Settings: []provider.Setting{
 		provider.SetBy(setTags, "Tags"),
 		provider.SetBy(setTargetGroups, "TargetGroupARNs", "TrafficSources"),
 		provider.SetBy(setMetrics, "MetricsCollection"),
 		provider.SetBy(setNotifications, notifications...).ReadBy(readNotifications),
-		provider.SetBy(setHooks, "LifecycleHookSpecificationList").ReadBy(func(r *provider.Resource) Map {
-			return Map{"LifecycleHookSpecificationList": hooksOf(r, r.Props)}
-		}),
+		provider.SetBy(setHooks, "LifecycleHookSpecificationList").ReadBy(readHooks),
 		// This comes last, so that new instances get all other changes.
 		provider.SetBy(update, slices.Concat(sizes, launchSettings, options.Names())...),
 	},
@@ -76,13 +90,27 @@ func readGroup(r *provider.Resource, found Map) {
 	found["VPCZoneIdentifier"] = strings.Split(found.Text("VPCZoneIdentifier"), ",")
 	found["Tags"] = slices.DeleteFunc(found.Maps("Tags"), func(tag Map) bool { return strings.HasPrefix(tag.Text("Key"), "aws:") })
 
-	enabled := found.List("EnabledMetrics.*.Metric")
-	found["MetricsCollection"] = value.Each(r.Props.Maps("MetricsCollection"), func(stated Map) any {
-		if len(enabled) == 0 || len(value.Without(stated.List("Metrics"), enabled)) > 0 {
-			return nil
+	found["MetricsCollection"] = metricsAsStated(r.Props.Maps("MetricsCollection"), found.List("EnabledMetrics.*.Metric"))
+}
+
+// metricsAsStated returns the template's collections if they enable the same metrics as the group has. A collection that names
+// no metrics enables all.
+func metricsAsStated(stated []Map, enabled []any) []Map {
+	var wanted []any
+	for _, collection := range stated {
+		if len(collection.List("Metrics")) == 0 {
+			wanted = append(wanted, value.Of(autoscaling.GroupMetrics()).([]any)...)
 		}
+		wanted = append(wanted, collection.List("Metrics")...)
+	}
+
+	switch {
+	case len(value.Without(wanted, enabled))+len(value.Without(enabled, wanted)) == 0:
 		return stated
-	})
+	case len(enabled) == 0:
+		return nil
+	}
+	return []Map{{"Granularity": "1Minute", "Metrics": enabled}}
 }
 
 // mark adds reserved tags, which the group passes on to its instances.
@@ -153,13 +181,18 @@ func readNotifications(r *provider.Resource) Map {
 	for _, n := range r.Call("autoscaling:DescribeNotificationConfigurations", Map{"AutoScalingGroupNames": r.ID}).Maps(notifications[0]) {
 		types[n.Text("TopicARN")] = append(types[n.Text("TopicARN")], n["NotificationType"])
 	}
-	actual := func(stated Map) any {
-		return Map{"TopicARN": stated["TopicARN"], "NotificationTypes": types[stated.Text("TopicARN")]}
+
+	// The list gets all topics but that of the older property, which has room for only one.
+	found, single := Map{}, r.Props.Text("NotificationConfiguration.TopicARN")
+	for _, topic := range slices.Sorted(maps.Keys(types)) {
+		actual := Map{"TopicARN": topic, "NotificationTypes": types[topic]}
+		if topic == single {
+			found["NotificationConfiguration"] = actual
+		} else {
+			found["NotificationConfigurations"] = append(found.List("NotificationConfigurations"), actual)
+		}
 	}
-	return Map{
-		"NotificationConfigurations": value.Each(r.Props.Maps("NotificationConfigurations"), actual),
-		"NotificationConfiguration":  actual(r.Props.Map("NotificationConfiguration")),
-	}
+	return found
 }
 
 const hookNames = "LifecycleHookSpecificationList.*.LifecycleHookName"
@@ -169,6 +202,17 @@ func hooksOf(r *provider.Resource, properties Map) []Map {
 	return slices.DeleteFunc(call(r, "DescribeLifecycleHooks", nil).Maps("LifecycleHooks"), func(hook Map) bool {
 		return !slices.Contains(properties.Texts(hookNames), hook.Text("LifecycleHookName"))
 	})
+}
+
+// readHooks leaves out the hooks that an AWS::AutoScaling::LifecycleHook has added.
+func readHooks(r *provider.Resource) Map {
+	isSeparate := func(hook Map) bool {
+		name := hook.Text("LifecycleHookName")
+		return slices.ContainsFunc(r.Managed("AWS::AutoScaling::LifecycleHook"), func(other provider.Record) bool {
+			return other.ID == name && other.Actual().Text("AutoScalingGroupName") == r.ID
+		})
+	}
+	return Map{"LifecycleHookSpecificationList": slices.DeleteFunc(call(r, "DescribeLifecycleHooks", nil).Maps("LifecycleHooks"), isSeparate)}
 }
 
 func setHooks(r *provider.Resource) {

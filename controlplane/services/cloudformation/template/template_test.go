@@ -208,8 +208,8 @@ func TestSecretsAreMaskedInEveryForm(t *testing.T) {
 
 // withData evaluates a property in which the parameters A and B, and the imports and attributes of those names, are data.
 func withData(resourceType, expression, a, b string) (string, error) {
-	t, err := Parse("Transform: " + LanguageExtensions + "\nParameters: {A: {Type: String}, B: {Type: String}}\n" +
-		"Resources: {Other: {Type: T}, It: {Type: " + resourceType + ", Properties: {P: " + expression + "}}}")
+	t, err := Parse("Transform: "+LanguageExtensions+"\nParameters: {A: {Type: String}, B: {Type: String}}\n"+
+		"Resources: {Other: {Type: T}, It: {Type: "+resourceType+", Properties: {P: "+expression+"}}}", Reading{})
 	if err != nil {
 		return "", err
 	}

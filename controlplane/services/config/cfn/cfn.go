@@ -26,7 +26,7 @@ var rule = putting(provider.Provider{
 }, "config:PutConfigRule", "ConfigRule", "Description", "InputParameters", "MaximumExecutionFrequency", "Scope", "Source")
 
 var remediation = putting(provider.Provider{
-	Type: "AWS::Config::RemediationConfiguration", Fixed: map[string]string{"TargetType": "SSM_DOCUMENT"},
+	Type: "AWS::Config::RemediationConfiguration", Fixed: map[string]string{"TargetType": "SSM_DOCUMENT"}, Ordered: []string{"Parameters"},
 	Existing: func(r *provider.Resource) string { return r.Props.Text("ConfigRuleName") },
 	Read:     provider.Op{Action: "config:DescribeRemediationConfigurations", Key: "ConfigRuleNames", Result: "RemediationConfigurations.0"},
 	Delete:   provider.Op{Action: "config:DeleteRemediationConfiguration"},

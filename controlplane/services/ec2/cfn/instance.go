@@ -35,10 +35,18 @@ var instance = &provider.Provider{
 		return property == "BlockDeviceMappings" && !value.Equal(disks(old), disks(next)) ||
 			property == "Tenancy" && isShared(old) != isShared(next)
 	},
-	Unread: []string{
-		"BlockDeviceMappings", "Ipv6AddressCount", "Ipv6Addresses", "LaunchTemplate", "NetworkInterfaces",
-		"PropagateTagsToVolumeOnCreation",
+	Constant: []string{"LaunchTemplate", "PropagateTagsToVolumeOnCreation"},
+	Filled: map[string]string{
+		"MetadataOptions.HttpEndpoint":            "enabled",
+		"MetadataOptions.HttpProtocolIpv6":        "disabled",
+		"MetadataOptions.InstanceMetadataTags":    "disabled",
+		"MetadataOptions.HttpTokens":              "optional|required",
+		"MetadataOptions.HttpPutResponseHopLimit": "1|2",
+		"CpuOptions.CoreCount":                    provider.AnyValue,
+		"CpuOptions.ThreadsPerCore":               provider.AnyValue,
+		"PrivateDnsNameOptions.HostnameType":      "ip-name",
 	},
+	Gets: []provider.Get{{Properties: []string{"NetworkInterfaces", "Ipv6AddressCount", "Ipv6Addresses"}, Read: readInterfaces}},
 	Settings: []provider.Setting{
 		provider.SetBy(func(*provider.Resource) {}, "PropagateTagsToVolumeOnCreation"), // it applies only to the launch
 		instanceAttribute("DisableApiTermination"),
@@ -48,16 +56,14 @@ var instance = &provider.Provider{
 		provider.SetBy(setProfile, "IamInstanceProfile"),
 		provider.SetBy(setMonitoring, "Monitoring"),
 		provider.SetBy(setMetadataOptions, "MetadataOptions"),
-		provider.SetBy(setDeleteOnTermination, "BlockDeviceMappings"),
+		provider.SetBy(setDeleteOnTermination, "BlockDeviceMappings").ReadBy(readMappings),
 		provider.SetBy(modifyStopped, needStop...).
 			ReadBy(func(r *provider.Resource) Map {
 				return r.Find().With(Map{"UserData": readAttribute(r, "Instance", "UserData")})
 			}),
 		provider.SetBy(setCredits, "CreditSpecification").
 			ReadBy(func(r *provider.Resource) Map { return Map{"CreditSpecification": readCredits(r)} }),
-		provider.SetBy(setVolumes, "Volumes").ReadBy(func(r *provider.Resource) Map {
-			return Map{"Volumes": value.Each(r.Props.Maps("Volumes"), func(v Map) any { return attachmentOf(r, v, r.ID).Clone() })}
-		}),
+		provider.SetBy(setVolumes, "Volumes").ReadBy(readVolumes),
 	},
 }
 

@@ -73,6 +73,11 @@ var networkInterface = &provider.Provider{
 			}
 		},
 	},
+	Filled: map[string]string{
+		"ConnectionTrackingSpecification.TcpEstablishedTimeout": "432000",
+		"ConnectionTrackingSpecification.UdpStreamTimeout":      "180",
+		"ConnectionTrackingSpecification.UdpTimeout":            "30",
+	},
 	Delete: provider.Op{Action: "ec2:DeleteNetworkInterface"},
 	Replaces: func(property string, old, next Map) bool {
 		return property == "PrivateIpAddresses" && primaryAddress(old) != primaryAddress(next) ||

@@ -101,7 +101,7 @@ var keyPair = &provider.Provider{
 			r.Try("ssm:DeleteParameter", Map{"Name": name})
 		}
 	}},
-	Unread: []string{"KeyFormat", "PublicKeyMaterial"},
+	Constant: []string{"KeyFormat", "PublicKeyMaterial"},
 }
 
 var placementGroup = &provider.Provider{

@@ -47,6 +47,7 @@ func (d direction) provider() *provider.Provider {
 
 	return &provider.Provider{
 		Type: "AWS::EC2::SecurityGroup" + d.name, Key: "SecurityGroupRuleIds", Tags: provider.Tags{Mark: tags("security-group-rule").Mark},
+		Constant: []string{"GroupName", "SourceSecurityGroupOwnerId"},
 		Create: provider.Op{Uses: properties, Func: func(r *provider.Resource, _ Map) {
 			if d == egress {
 				removeDefaultEgress(r, r.Props.Text("GroupId"))
@@ -162,9 +163,16 @@ func (d direction) asStated(r *provider.Resource, rule Map, stated []Map) Map {
 	}
 
 	for _, s := range stated {
-		if !slices.ContainsFunc(s.Names(), func(property string) bool { return !same(property, s.Text(property)) }) {
-			return s
+		if slices.ContainsFunc(s.Names(), func(property string) bool { return !same(property, s.Text(property)) }) {
+			continue
 		}
+
+		// The result also has what the template omits, unless the rule means the same without it.
+		if s.Has("SourceSecurityGroupName") {
+			delete(actual, "SourceSecurityGroupId")
+		}
+		maps.DeleteFunc(actual, func(_ string, v any) bool { return value.Text(v) == "-1" })
+		return actual.With(s)
 	}
 	return actual
 }

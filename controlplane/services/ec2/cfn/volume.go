@@ -19,7 +19,7 @@ var volume = &provider.Provider{
 	Snapshot: snapshotVolume,
 	Fixed:    map[string]string{"MultiAttachEnabled": "false"},
 	Ignored:  []string{"VolumeInitializationRate"},
-	Unread:   []string{"KmsKeyId"},
+	Constant: []string{"KmsKeyId"},
 	Settings: []provider.Setting{
 		hiddenAttribute("Volume", "AutoEnableIO", false),
 		provider.SetBy(modifyVolume, "Size", "VolumeType", "Iops", "Throughput"),

@@ -51,6 +51,9 @@ var subnet = &provider.Provider{
 			found["Ipv6CidrBlock"] = found.Get("Ipv6CidrBlocks.0")
 		},
 	},
+	Filled: map[string]string{
+		"PrivateDnsNameOptionsOnLaunch.HostnameType": "ip-name",
+	},
 	Delete: provider.Op{Action: "ec2:DeleteSubnet"},
 	Replaces: func(property string, old, next Map) bool {
 		return property == "Ipv6CidrBlock" && old.Has(property) && next.Bool("Ipv6Native")
@@ -108,17 +111,17 @@ var vpcBlock = &provider.Provider{
 	Create: provider.Op{Action: "ec2:AssociateVpcCidrBlock", Skips: ipam, Func: func(r *provider.Resource, response Map) {
 		r.ID = cmp.Or(response.Text("CidrBlockAssociation.AssociationId"), response.Text("Ipv6CidrBlockAssociation.AssociationId"))
 	}},
-	Read:   readBlock("Vpc"),
-	Delete: provider.Op{Action: "ec2:DisassociateVpcCidrBlock"},
-	Unread: []string{"VpcId", "AmazonProvidedIpv6CidrBlock", "Ipv6CidrBlockNetworkBorderGroup"},
+	Read:     readBlock("Vpc"),
+	Delete:   provider.Op{Action: "ec2:DisassociateVpcCidrBlock"},
+	Constant: []string{"VpcId", "AmazonProvidedIpv6CidrBlock", "Ipv6CidrBlockNetworkBorderGroup"},
 }
 
 var subnetBlock = &provider.Provider{
 	Type: "AWS::EC2::SubnetCidrBlock", Key: "AssociationId", DeleteFirst: true,
-	Create: provider.Op{Action: "ec2:AssociateSubnetCidrBlock", Result: "Ipv6CidrBlockAssociation.AssociationId"},
-	Read:   readBlock("Subnet"),
-	Delete: provider.Op{Action: "ec2:DisassociateSubnetCidrBlock"},
-	Unread: []string{"SubnetId"},
+	Create:   provider.Op{Action: "ec2:AssociateSubnetCidrBlock", Result: "Ipv6CidrBlockAssociation.AssociationId"},
+	Read:     readBlock("Subnet"),
+	Delete:   provider.Op{Action: "ec2:DisassociateSubnetCidrBlock"},
+	Constant: []string{"SubnetId"},
 }
 
 func readBlock(noun string) provider.Op {
@@ -164,8 +167,8 @@ var peering = &provider.Provider{
 			}
 		},
 	},
-	Delete: provider.Op{Action: "ec2:DeleteVpcPeeringConnection"},
-	Unread: []string{"PeerRoleArn"},
+	Delete:   provider.Op{Action: "ec2:DeleteVpcPeeringConnection"},
+	Constant: []string{"PeerRoleArn"},
 }
 
 // acceptPeering accepts a new connection. For another account, the stack must be allowed to assume one of that account's roles.
@@ -249,7 +252,7 @@ var flowLog = &provider.Provider{
 	Create: provider.Op{
 		Action: "ec2:CreateFlowLogs", Result: "FlowLogIds.0", Func: checkBatch, Skips: []string{"DeliverCrossAccountRole"},
 	},
-	Read:   provider.Op{Action: "ec2:DescribeFlowLogs", Result: "FlowLogs.0"},
-	Delete: provider.Op{Action: "ec2:DeleteFlowLogs", Func: checkBatch},
-	Unread: []string{"ResourceType"},
+	Read:     provider.Op{Action: "ec2:DescribeFlowLogs", Result: "FlowLogs.0"},
+	Delete:   provider.Op{Action: "ec2:DeleteFlowLogs", Func: checkBatch},
+	Constant: []string{"ResourceType"},
 }

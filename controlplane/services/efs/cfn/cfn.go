@@ -14,10 +14,10 @@ const efs = "elasticfilesystem:"
 
 var fileSystem = &provider.Provider{
 	Type: "AWS::EFS::FileSystem", Key: "FileSystemId", Ready: awaitAvailable, Lingers: true,
-	Tags:    provider.Tags{Property: "FileSystemTags", ARN: provider.ByAttribute("Arn").ARN},
-	Rename:  map[string]string{"FileSystemTags": "Tags", "FileSystemPolicy": "Policy", "Arn": "FileSystemArn"},
-	Ignored: []string{"BypassPolicyLockoutSafetyCheck"}, // the policy applies only to NFS clients
-	Unread:  []string{"KmsKeyId"},                       // it cannot change, and may be an alias
+	Tags:     provider.Tags{Property: "FileSystemTags", ARN: provider.ByAttribute("Arn").ARN},
+	Rename:   map[string]string{"FileSystemTags": "Tags", "FileSystemPolicy": "Policy", "Arn": "FileSystemArn"},
+	Ignored:  []string{"BypassPolicyLockoutSafetyCheck"}, // the policy applies only to NFS clients
+	Constant: []string{"KmsKeyId"},                       // it cannot change, and may be an alias
 	Create: provider.Op{Action: efs + "CreateFileSystem", Result: "FileSystemId", Edit: func(r *provider.Resource, request provider.Map) {
 		request["CreationToken"] = r.GeneratedName(provider.Name{Max: 64})
 	}},

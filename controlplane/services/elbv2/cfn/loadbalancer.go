@@ -68,6 +68,30 @@ func deleteLoadBalancer(r *provider.Resource, _ Map) {
 	}
 }
 
+// filledActions returns the Filled members of a property with actions. The service shows a single target group in two ways.
+func filledActions(property string) map[string]string {
+	return map[string]string{
+		property + ".TargetGroupArn":                    provider.AnyValue,
+		property + ".ForwardConfig.TargetGroups":        provider.AnyValue,
+		property + ".ForwardConfig.TargetGroups.Weight": "1",
+		property + ".Order":                             provider.AnyValue,
+		property + ".RedirectConfig.Protocol":           "#{protocol}",
+		property + ".RedirectConfig.Host":               "#{host}",
+		property + ".RedirectConfig.Port":               "#{port}",
+		property + ".RedirectConfig.Path":               "/#{path}",
+		property + ".RedirectConfig.Query":              "#{query}",
+	}
+}
+
+// filledInRule adds the conditions whose values the service also shows in two ways.
+func filledInRule() map[string]string {
+	filled := filledActions("Actions")
+	for _, member := range []string{"Values", "HostHeaderConfig", "PathPatternConfig"} {
+		filled["Conditions."+member] = provider.AnyValue
+	}
+	return filled
+}
+
 var listener = &provider.Provider{
 	Type: "AWS::ElasticLoadBalancingV2::Listener", Key: "ListenerArn",
 	Create: provider.Op{Action: elb + "CreateListener", Result: "Listeners.0.ListenerArn"},
@@ -81,6 +105,7 @@ var listener = &provider.Provider{
 	},
 	Read:   provider.Op{Action: elb + "DescribeListeners", Key: "ListenerArns", Result: "Listeners.0"},
 	Delete: provider.Op{Action: elb + "DeleteListener"},
+	Filled: filledActions("DefaultActions"),
 	Settings: []provider.Setting{
 		{
 			Properties: []string{"Port", "Protocol", "DefaultActions", "Certificates", "SslPolicy", "AlpnPolicy", "MutualAuthentication"},
@@ -99,10 +124,11 @@ var listener = &provider.Provider{
 
 var rule = &provider.Provider{
 	Type: "AWS::ElasticLoadBalancingV2::ListenerRule", Key: "RuleArn",
-	Create: provider.Op{Action: elb + "CreateRule", Result: "Rules.0.RuleArn"},
-	Read:   provider.Op{Action: elb + "DescribeRules", Key: "RuleArns", Result: "Rules.0"},
-	Delete: provider.Op{Action: elb + "DeleteRule"},
-	Unread: []string{"ListenerArn"},
+	Create:   provider.Op{Action: elb + "CreateRule", Result: "Rules.0.RuleArn"},
+	Read:     provider.Op{Action: elb + "DescribeRules", Key: "RuleArns", Result: "Rules.0"},
+	Delete:   provider.Op{Action: elb + "DeleteRule"},
+	Constant: []string{"ListenerArn"},
+	Filled:   filledInRule(),
 	Settings: []provider.Setting{
 		{
 			Properties: []string{"Actions", "Conditions", "Transforms"},

@@ -3,10 +3,13 @@ package cfn
 import (
 	"cmp"
 	"maps"
+	"slices"
 	"strings"
 
 	"github.com/micacloud/mica/controlplane/services/kit/provider"
 	"github.com/micacloud/mica/controlplane/services/kit/provider/value"
+	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/base/ptr"
 )
 
 var targetGroup = &provider.Provider{
@@ -74,16 +77,25 @@ func setTargets(r *provider.Resource) {
 	}
 }
 
-// readTargets leaves out the targets that the template does not name, such as those of an Auto Scaling group.
+// readTargets leaves out the targets that are draining, and those that an Auto Scaling group has registered.
 func readTargets(r *provider.Resource) Map {
-	all := r.Call(elb+"DescribeTargetHealth", Map{"TargetGroupArn": r.ID}).Maps("TargetHealthDescriptions")
-	return Map{"Targets": value.Each(r.Props.Maps("Targets"), func(stated Map) any {
-		key := r.Props.Pick("Port").With(stated.Pick("Id", "Port"))
-		for _, found := range all {
-			if value.Equal(found.Map("Target").Pick("Id", "Port"), key) && found.Text("TargetHealth.State") != "draining" {
-				return stated
-			}
+	key := func(target Map) Map { return r.Props.Pick("Port").With(target.Pick("Id", "Port")) }
+	all, stated := r.Call(elb+"DescribeTargetHealth", Map{"TargetGroupArn": r.ID}), r.Props.Maps("Targets")
+
+	return Map{"Targets": value.Each(all.Maps("TargetHealthDescriptions"), func(found Map) any {
+		target := found.Map("Target")
+		own := slices.IndexFunc(stated, func(s Map) bool { return value.Equal(key(s), key(target)) })
+		switch {
+		case found.Text("TargetHealth.State") == "draining":
+			return nil
+		case own >= 0:
+			return stated[own]
+		case ptr.Val(store.Instances.Get(r.As, target.Text("Id"))).Tags[scalingGroupTag] != "":
+			return nil
 		}
-		return nil
+		return target
 	})}
 }
+
+// scalingGroupTag is reserved, so only Auto Scaling can put it on an instance.
+const scalingGroupTag = "aws:autoscaling:groupName"

@@ -11,8 +11,12 @@ var Providers = []*provider.Provider{rule}
 
 var rule = &provider.Provider{
 	Type: "AWS::Events::Rule", Key: "Name", Name: provider.Name{Property: "Name", Max: 64}, Tags: provider.ByAttribute("Arn"),
-	Rename: map[string]string{"RuleName": "Name"},
-	Unread: []string{"EventBusName"}, // PutRule accepts only the name or ARN of the default bus
+	Rename:   map[string]string{"RuleName": "Name"},
+	Constant: []string{"EventBusName"}, // PutRule accepts only the name or ARN of the default bus
+	Filled: map[string]string{
+		"Targets.RetryPolicy.MaximumEventAgeInSeconds": "86400",
+		"Targets.RetryPolicy.MaximumRetryAttempts":     "185",
+	},
 	Create: provider.Op{Action: "events:PutRule"},
 	Read:   provider.Op{Action: "events:DescribeRule"},
 	Delete: provider.Op{Action: "events:DeleteRule", Edit: func(r *provider.Resource, _ provider.Map) {

@@ -41,6 +41,7 @@ var group = &provider.Provider{
 var user = &provider.Provider{
 	Type: "AWS::IAM::User", Key: "UserName", Name: provider.Name{Property: "UserName", Max: 64},
 	Tags:   provider.Tags{ARN: func(r *provider.Resource) string { return r.Find().Text("Arn") }}, // it changes with the path
+	Hidden: []string{"LoginProfile"},
 	Create: provider.Op{Action: "iam:CreateUser"},
 	Read:   provider.Op{Action: "iam:GetUser", Result: "User", Func: readIdentity},
 	Delete: provider.Op{Action: "iam:DeleteUser", Edit: func(r *provider.Resource, request provider.Map) {
@@ -60,9 +61,10 @@ var user = &provider.Provider{
 		Properties: []string{"LoginProfile"},
 		Set:        provider.Op{Func: setLogin},
 		Unset:      provider.Op{Func: deleteLogin},
-		// The user is expected to change the password, so only the profile's existence is compared.
 		Get: provider.Op{Action: "iam:GetLoginProfile", Func: func(r *provider.Resource, found provider.Map) {
+			// IAM clears PasswordResetRequired when the user chooses a password, so it is not compared either.
 			found["LoginProfile"] = r.Props["LoginProfile"]
+			r.CannotCompare("LoginProfile", "a password cannot be read")
 		}},
 	}},
 }

@@ -7,7 +7,6 @@ import (
 
 	"github.com/micacloud/mica/controlplane/services/kit/provider"
 	"github.com/micacloud/mica/controlplane/services/kit/provider/value"
-	"github.com/micacloud/mica/controlplane/state/store"
 )
 
 // kind is a kind of identity. IAM's actions and members for the kinds differ only in this word.
@@ -31,6 +30,23 @@ func (k kind) list() string { return string(k) + "s" }
 func (k kind) call(r *provider.Resource, pattern string, name any, request provider.Map) provider.Map {
 	request[string(k)+"Name"] = name
 	return r.Call(k.action(pattern), request)
+}
+
+// listAll returns the texts at a path in all pages of an action on an identity.
+func (k kind) listAll(r *provider.Resource, pattern, name, path string) []string {
+	return allPages(r, k.action(pattern), provider.Map{string(k) + "Name": name}, path)
+}
+
+// allPages returns the texts at a path in all pages of an action.
+func allPages(r *provider.Resource, action string, request provider.Map, path string) (all []string) {
+	for {
+		page := r.Call(action, request)
+		all = append(all, page.Texts(path)...)
+		if !page.Bool("IsTruncated") {
+			return all
+		}
+		request = request.With(page.Pick("Marker"))
+	}
 }
 
 // decoded returns the JSON of a document in a response.
@@ -77,7 +93,7 @@ func (k kind) removePolicies(r *provider.Resource, _ provider.Map) {
 	}
 }
 
-// inlinePolicies reads only the template's policies, because an AWS::IAM::Policy can add others.
+// inlinePolicies does not count the policies that an AWS::IAM::Policy or an AWS::IAM::RolePolicy has added as drift.
 func (k kind) inlinePolicies() provider.Setting {
 	set := func(r *provider.Resource, _ provider.Map) {
 		const names = "Policies.*.PolicyName"
@@ -90,8 +106,10 @@ func (k kind) inlinePolicies() provider.Setting {
 	}
 
 	get := func(r *provider.Resource, found provider.Map) {
-		for _, policy := range r.Props.Clone().Maps("Policies") {
-			if r.Tolerate(func() { policy["PolicyDocument"] = k.getInline(r, r.ID, policy.Text("PolicyName")) }) {
+		stated := r.Props.Texts("Policies.*.PolicyName")
+		for _, name := range k.listAll(r, "List*Policies", r.ID, "PolicyNames") {
+			if slices.Contains(stated, name) || !k.hasManagedInline(r, name) {
+				policy := provider.Map{"PolicyName": name, "PolicyDocument": k.getInline(r, r.ID, name)}
 				found["Policies"] = append(found.List("Policies"), policy)
 			}
 		}
@@ -99,7 +117,17 @@ func (k kind) inlinePolicies() provider.Setting {
 	return provider.Setting{Properties: []string{"Policies"}, Set: provider.Op{Func: set}, Get: provider.Op{Func: get}}
 }
 
-// managedPolicies does not count a stack's AWS::IAM::ManagedPolicy as drift, because such a policy can attach itself.
+// hasManagedInline reports whether another resource of a stack puts an inline policy on the identity.
+func (k kind) hasManagedInline(r *provider.Resource, name string) bool {
+	if k == roles && r.ManagedID("AWS::IAM::RolePolicy", name+"|"+r.ID) != nil {
+		return true
+	}
+	return r.IsManaged("AWS::IAM::Policy", func(policy provider.Map) bool {
+		return policy.Text("PolicyName") == name && slices.Contains(policy.Texts(k.list()), r.ID)
+	})
+}
+
+// managedPolicies does not count an AWS::IAM::ManagedPolicy that lists the identity as drift.
 func (k kind) managedPolicies() provider.Setting {
 	const property = "ManagedPolicyArns"
 	set := func(r *provider.Resource, _ provider.Map) {
@@ -115,7 +143,7 @@ func (k kind) managedPolicies() provider.Setting {
 	get := func(r *provider.Resource, found provider.Map) {
 		found[property] = slices.DeleteFunc(k.attachedTo(r, r.ID), func(policy string) bool {
 			return !slices.Contains(r.Props.Texts(property), policy) &&
-				store.StackResourcesByPhysical.Has(r.As, store.Key(r.As.Account, r.As.Region, policy))
+				slices.Contains(r.ManagedID("AWS::IAM::ManagedPolicy", policy).Texts(k.list()), r.ID)
 		})
 	}
 	return provider.Setting{Properties: []string{property}, Set: provider.Op{Func: set}, Get: provider.Op{Func: get}}

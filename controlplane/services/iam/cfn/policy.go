@@ -80,7 +80,7 @@ func pruneVersions(r *provider.Resource, keep int) {
 	}
 }
 
-// attachments reads only the template's identities, because others can have the policy in their ManagedPolicyArns.
+// attachments does not count an identity of a stack that has the policy in its ManagedPolicyArns as drift.
 func (k kind) attachments() provider.Setting {
 	set := func(r *provider.Resource, _ provider.Map) {
 		added, removed := r.Diff(k.list())
@@ -93,8 +93,12 @@ func (k kind) attachments() provider.Setting {
 	}
 
 	get := func(r *provider.Resource, found provider.Map) {
-		found[k.list()] = slices.DeleteFunc(r.Props.Texts(k.list()), func(identity string) bool {
-			return !slices.Contains(k.attachedTo(r, identity), r.ID)
+		path := "Policy" + k.list() + ".*." + string(k) + "Name"
+		all := allPages(r, "iam:ListEntitiesForPolicy", provider.Map{"PolicyArn": r.ID, "EntityFilter": string(k), "PolicyUsageFilter": "PermissionsPolicy"}, path)
+
+		found[k.list()] = slices.DeleteFunc(all, func(identity string) bool {
+			return !slices.Contains(r.Props.Texts(k.list()), identity) &&
+				slices.Contains(r.ManagedID("AWS::IAM::"+string(k), identity).Texts("ManagedPolicyArns"), r.ID)
 		})
 	}
 	return provider.Setting{Properties: []string{k.list()}, Set: provider.Op{Func: set}, Get: provider.Op{Func: get}}

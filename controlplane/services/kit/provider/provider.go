@@ -41,7 +41,9 @@ type Provider struct {
 	Read Op
 	// Settings change properties, in this order. After Create, they also apply the properties that Create does not take.
 	Settings []Setting
-	Delete   Op
+	// Gets read the properties that have no Setting for drift detection, if Read does not.
+	Gets   []Get
+	Delete Op
 
 	// Ready waits until the resource can be used. It runs after Create and after an update, with the result of Read.
 	Ready func(r *Resource, found Map)
@@ -66,11 +68,21 @@ type Provider struct {
 	Fixed map[string]string
 	// Ignored are the properties that only describe or hint.
 	Ignored []string
-	// Unread are the properties that cannot be read back, so that drift detection skips them.
-	Unread []string
+	// Constant are the properties that nobody can change outside the stack: they cannot change at all, or they only steer the
+	// stack's operations. Drift detection skips them. For any other property that cannot be read, call Resource.CannotCompare.
+	Constant []string
+	// Hidden are the properties that are secret, even if the template has them as plain text. Drift detection masks them.
+	Hidden []string
+	// Ordered are the properties in whose lists the order matters. Filled has the members that the service adds to an object
+	// if the template omits them, with their values between "|", or AnyValue. Both use names such as Rules.Filter.
+	Ordered []string
+	Filled  map[string]string
 	// Placeholder says, in the resource's event, why nothing is created. Such a type accepts all of its properties.
 	Placeholder string
 }
+
+// AnyValue is the value in Filled of a member that the service computes.
+const AnyValue = "*"
 
 // Name describes a generated name, which has the form STACK-LOGICALID-RANDOM.
 type Name struct {
@@ -107,6 +119,12 @@ type Setting struct {
 	Set, Unset Op
 	// Get reads the Properties for drift detection, if the provider's Read does not.
 	Get Op
+}
+
+// Get reads some properties. Read returns all of them.
+type Get struct {
+	Properties []string
+	Read       func(*Resource) Map
 }
 
 // SetBy returns a Setting that a function applies.

@@ -1,6 +1,7 @@
 package provider
 
 import (
+	"encoding/json"
 	"slices"
 	"strings"
 
@@ -49,12 +50,60 @@ func (r *Resource) LiveAttribute(name string) any {
 // Readable reports whether drift detection supports the type.
 func (p *Provider) Readable() bool { return p.Read.given() && p.Placeholder == "" }
 
-// Observe returns those of the Props that can be read back, and their actual values.
+// Compares reports whether drift detection looks at a property.
+func (p *Provider) Compares(property string) bool {
+	return !p.inert(property) && !slices.Contains(p.Constant, property)
+}
+
+// CannotCompare says why a property may have changed although its values are equal. It has an effect only during Observe.
+func (r *Resource) CannotCompare(property, reason string) {
+	if r.Uncompared != nil && r.Props.Has(property) {
+		r.Uncompared[property] = reason
+	}
+}
+
+// Managed returns the resources of a type in the account's stacks. An item that one of them has added to a list, such as a
+// role's policies, is not drift.
+func (r *Resource) Managed(typeName string) (all []Record) {
+	if known, ok := r.Peers[typeName]; ok {
+		return known
+	}
+
+	isGlobal := strings.HasPrefix(typeName, "AWS::IAM::")
+	for row := range store.StackResources.Prefix(r.As, store.Key(r.As.Account, "")) {
+		var record Record
+		if row.Type == typeName && (isGlobal || row.Region == r.As.Region) && json.Unmarshal(row.Record, &record) == nil {
+			all = append(all, record)
+		}
+	}
+
+	if r.Peers != nil {
+		r.Peers[typeName] = all
+	}
+	return all
+}
+
+// IsManaged reports whether one of the Managed resources of a type has properties that match.
+func (r *Resource) IsManaged(typeName string, match func(properties Map) bool) bool {
+	return slices.ContainsFunc(r.Managed(typeName), func(other Record) bool { return match(other.Actual()) })
+}
+
+// ManagedID returns the properties of the Managed resource of a type that has an ID, or nil.
+func (r *Resource) ManagedID(typeName, id string) Map {
+	for _, other := range r.Managed(typeName) {
+		if other.ID == id {
+			return other.Actual().Clone()
+		}
+	}
+	return nil
+}
+
+// Observe returns the Props that drift detection compares, and their actual values.
 func (r *Resource) Observe() (expected, actual Map) {
 	p := r.Provider
-	expected, actual = Map{}, Map{}
+	expected, actual, r.Uncompared = Map{}, Map{}, map[string]string{}
 	for name, v := range r.Props {
-		if !p.inert(name) && !slices.Contains(p.Unread, name) {
+		if p.Compares(name) {
 			expected[name] = v
 		}
 	}
@@ -68,7 +117,12 @@ func (r *Resource) Observe() (expected, actual Map) {
 
 	r.addName(r.Props)
 	take(r.Find(), expected.Names())
-	for _, s := range p.Settings {
+
+	readers := slices.Clone(p.Settings)
+	for _, get := range p.Gets {
+		readers = append(readers, Setting{Properties: get.Properties}.ReadBy(get.Read))
+	}
+	for _, s := range readers {
 		if s.Get.given() && slices.ContainsFunc(s.Properties, expected.Has) {
 			r.Tolerate(func() { take(value.Of(r.run(s.Get, Map{})).(Map), s.Properties) })
 		}

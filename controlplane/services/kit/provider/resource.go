@@ -79,6 +79,10 @@ type Resource struct {
 	Need    *Need
 	// Events are the texts for the stack's events.
 	Events []string
+	// Uncompared has the reason for each property that Observe cannot compare.
+	Uncompared map[string]string
+	// Peers keeps the results of Managed, if it is not nil. The resources of one drift detection share it.
+	Peers map[string][]Record
 
 	err         error
 	step        string

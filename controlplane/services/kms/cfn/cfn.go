@@ -15,9 +15,9 @@ var Providers = []*provider.Provider{key, alias}
 
 var key = &provider.Provider{
 	Type: "AWS::KMS::Key", Key: "KeyId", Tags: provider.ByPrefix("kms", "key/"),
-	Rename: map[string]string{"KeyPolicy": "Policy", "EnableKeyRotation": "KeyRotationEnabled"},
-	Fixed:  map[string]string{"KeySpec": "SYMMETRIC_DEFAULT", "KeyUsage": "ENCRYPT_DECRYPT", "MultiRegion": "false", "Origin": "AWS_KMS"},
-	Unread: []string{"BypassPolicyLockoutSafetyCheck"},
+	Rename:   map[string]string{"KeyPolicy": "Policy", "EnableKeyRotation": "KeyRotationEnabled"},
+	Fixed:    map[string]string{"KeySpec": "SYMMETRIC_DEFAULT", "KeyUsage": "ENCRYPT_DECRYPT", "MultiRegion": "false", "Origin": "AWS_KMS"},
+	Constant: []string{"BypassPolicyLockoutSafetyCheck"},
 	Create: provider.Op{Action: "kms:CreateKey", Result: "KeyMetadata.KeyId", Edit: func(r *provider.Resource, request provider.Map) {
 		if days := r.Props.Int("PendingWindowInDays", 30); days < 7 || days > 30 { // otherwise only the deletion would fail
 			r.Fail("PendingWindowInDays must be between 7 and 30.")

@@ -16,7 +16,13 @@ var bucket = &provider.Provider{
 	Type: "AWS::S3::Bucket", Key: "Bucket", Name: provider.Name{Property: "BucketName", Max: 63, Lower: true},
 	Tags:   provider.ByAttribute("Arn"),
 	Rename: map[string]string{"BucketName": "Bucket"},
-	Fixed:  map[string]string{"BucketNamespace": "global"},
+	Filled: map[string]string{
+		"LifecycleConfiguration.Rules.Id":                               provider.AnyValue,
+		"ReplicationConfiguration.Rules.Id":                             provider.AnyValue,
+		"ReplicationConfiguration.Rules.DeleteMarkerReplication.Status": "Disabled",
+	},
+	Ordered: []string{"CorsConfiguration.CorsRules"}, // the first rule that matches applies
+	Fixed:   map[string]string{"BucketNamespace": "global"},
 	Existing: func(r *provider.Resource) string { // CreateBucket explains a name that is taken elsewhere
 		if b := store.Buckets.Get(r.As, r.Props.Text("BucketName")); b != nil && b.Owned == r.As.Owner() {
 			return b.Name

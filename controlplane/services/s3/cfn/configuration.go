@@ -3,6 +3,7 @@ package cfn
 import (
 	"cmp"
 	"maps"
+	"slices"
 	"strings"
 
 	"github.com/micacloud/mica/controlplane/services/kit/provider"
@@ -21,6 +22,8 @@ type configuration struct {
 	names map[string]string
 	// edit changes the request after the names are applied, and show changes Get's result before. They may be nil.
 	edit, show func(provider.Map)
+	// restate removes from Get's result what only repeats the template in other words. It may be nil.
+	restate func(*provider.Resource, provider.Map)
 }
 
 func (c configuration) setting() provider.Setting {
@@ -58,6 +61,9 @@ func (c configuration) get(r *provider.Resource, found provider.Map) {
 			object.Set(name, object.Get(at))
 		}
 	})
+	if c.restate != nil {
+		c.restate(r, actual)
+	}
 	found[c.property] = actual
 }
 
@@ -109,6 +115,11 @@ var logging = configuration{
 	edit: func(request provider.Map) {
 		log := request.Map("BucketLoggingStatus.LoggingEnabled")
 		log["TargetBucket"], log["TargetPrefix"] = cmp.Or(log.Text("TargetBucket"), request.Text("Bucket")), log.Text("TargetPrefix")
+	},
+	restate: func(r *provider.Resource, log provider.Map) {
+		if !r.Props.Has("LoggingConfiguration.DestinationBucketName") && log.Text("DestinationBucketName") == r.ID {
+			delete(log, "DestinationBucketName")
+		}
 	},
 }
 
@@ -168,4 +179,24 @@ var lifecycle = configuration{
 			rule.Set("Filter", rule.Get("Filter.And"))
 		}
 	},
+	restate: restateNoncurrentDays,
+}
+
+// restateNoncurrentDays keeps only one of the two members in which a rule can have the same number: the one that the template's
+// rules use for that number.
+func restateNoncurrentDays(r *provider.Resource, all provider.Map) {
+	const older, newer = "NoncurrentVersionExpirationInDays", "NoncurrentVersionExpiration"
+	stated := r.Props.Maps("LifecycleConfiguration.Rules")
+
+	for _, rule := range all.Maps("Rules") {
+		uses := func(path string) bool {
+			return slices.ContainsFunc(stated, func(s provider.Map) bool { return s.Has(path) && s.Text(path) == rule.Text(older) })
+		}
+		switch {
+		case !uses(older):
+			delete(rule, older)
+		case !uses(newer + ".NoncurrentDays"):
+			delete(rule.Map(newer), "NoncurrentDays")
+		}
+	}
 }

@@ -15,17 +15,24 @@ var Providers = []*provider.Provider{secret}
 
 const current = "AWSCURRENT"
 
+// These notes have the version that the stack has written last, and the one before the current update.
+const (
+	written       = "written"
+	writtenBefore = "written before"
+)
+
 var valueProperties = []string{"SecretString", "GenerateSecretString"}
 
 var secret = &provider.Provider{
 	Type: "AWS::SecretsManager::Secret", Key: "SecretId", Name: provider.Name{Property: "Name", Max: 256}, Tags: provider.ByID,
-	Unread: valueProperties,
+	Hidden: []string{"SecretString"},
 	Existing: func(r *provider.Resource) string {
 		return r.Try("secretsmanager:DescribeSecret", provider.Map{"SecretId": r.Props["Name"]}).Text("ARN")
 	},
 	Create: provider.Op{
 		Action: "secretsmanager:CreateSecret", Result: "ARN", Uses: valueProperties,
 		Edit: func(r *provider.Resource, request provider.Map) { request["SecretString"] = newValue(r) },
+		Func: func(r *provider.Resource, response provider.Map) { r.Notes[written] = response.Text("VersionId") },
 	},
 	Read: provider.Op{Action: "secretsmanager:DescribeSecret", Func: func(r *provider.Resource, found provider.Map) {
 		if found.Has("DeletedDate") {
@@ -38,7 +45,7 @@ var secret = &provider.Provider{
 	Settings: []provider.Setting{
 		{Properties: []string{"Description"}, Defaults: provider.Map{"Description": ""}, Set: update},
 		{Properties: []string{"KmsKeyId"}, Defaults: provider.Map{"KmsKeyId": ""}, Set: update},
-		{Properties: valueProperties, Set: provider.Op{Func: setValue}},
+		{Properties: valueProperties, Set: provider.Op{Func: setValue}, Get: provider.Op{Func: readValue}},
 	},
 }
 
@@ -80,15 +87,34 @@ func setValue(r *provider.Resource, _ provider.Map) {
 			r.Call("secretsmanager:UpdateSecretVersionStage",
 				provider.Map{"SecretId": r.ID, "VersionStage": current, "MoveToVersionId": before, "RemoveFromVersionId": version})
 		}
+		if r.Notes["stack version"] != "" {
+			r.Notes[written] = r.Notes[writtenBefore]
+		}
 		delete(r.Notes, "stack version")
 		return
 	}
 
 	if r.Notes["stack version"] != r.Stack.Previous { // several failed updates can precede one rollback
 		r.Notes["stack version"], r.Notes["version"] = r.Stack.Previous, version
+		r.Notes[writtenBefore] = r.Notes[written]
 	}
 	if text := newValue(r); text != nil {
-		r.Call(update.Action, provider.Map{"SecretId": r.ID, "SecretString": text})
+		r.Notes[written] = r.Call(update.Action, provider.Map{"SecretId": r.ID, "SecretString": text}).Text("VersionId")
+	}
+}
+
+// readValue compares versions, because the value must not get into the result of drift detection.
+func readValue(r *provider.Resource, found provider.Map) {
+	isOwn := currentVersion(r) == r.Notes[written]
+	if r.Notes[written] == "" { // an earlier release has created the secret, or the stack has imported it
+		isOwn = !r.Adopted && len(r.Find().Map("VersionIdsToStages")) == 1
+	}
+
+	for _, name := range valueProperties {
+		found[name] = r.Props[name]
+		if !isOwn {
+			r.CannotCompare(name, "the stack may not have written the secret's current version")
+		}
 	}
 }
 

@@ -67,14 +67,22 @@ func setSubscriptions(r *provider.Resource, _ provider.Map) {
 	}
 }
 
-// readSubscriptions reads only the template's subscriptions, because an AWS::SNS::Subscription can add others.
+// readSubscriptions leaves out the subscriptions that an AWS::SNS::Subscription has added.
 func readSubscriptions(r *provider.Resource, found provider.Map) {
-	actual := subscriptionsOf(r, r.ID)
-	found["Subscription"] = slices.DeleteFunc(r.Props.Maps("Subscription"), func(s provider.Map) bool {
-		return !slices.ContainsFunc(actual, func(other provider.Map) bool {
-			return other.Text("SubscriptionArn") == r.Notes[noteOf(s)] || value.Equal(other.Pick("Protocol", "Endpoint"), s)
-		})
-	})
+	r.Call("sns:ListSubscriptionsByTopic", provider.Map{"TopicArn": r.ID}) // for the permission
+	stated := r.Props.Maps("Subscription")
+
+	// The list hides the ARN of a subscription that is not confirmed, so only the rows tell whose it is.
+	for row := range store.SubscriptionsByTopic.All(r.As, r.ID) {
+		own := slices.IndexFunc(stated, func(s provider.Map) bool { return r.Notes[noteOf(s)] == row.ID })
+		switch {
+		case own >= 0:
+			found["Subscription"] = append(found.List("Subscription"), stated[own])
+		case r.ManagedID("AWS::SNS::Subscription", row.ID) == nil:
+			shown := r.Call("sns:GetSubscriptionAttributes", provider.Map{"SubscriptionArn": row.ID}).Map("Attributes")
+			found["Subscription"] = append(found.List("Subscription"), shown.Pick("Protocol", "Endpoint"))
+		}
+	}
 }
 
 // subscriptionsOf relies on the limit of a topic's subscriptions, which is one page.
@@ -84,11 +92,11 @@ func subscriptionsOf(r *provider.Resource, topic any) []provider.Map {
 
 var subscription = &provider.Provider{
 	Type: "AWS::SNS::Subscription", Key: "SubscriptionArn", Rename: map[string]string{"Arn": "SubscriptionArn"},
-	Ignored: []string{"Region"},   // Subscribe finds only topics of the stack's region
-	Unread:  []string{"Endpoint"}, // it cannot change, and its password is hidden
-	Create:  provider.Op{Func: subscribe, Uses: []string{"TopicArn", "Protocol", "Endpoint"}},
-	Read:    provider.Op{Action: "sns:GetSubscriptionAttributes", Result: "Attributes"},
-	Delete:  provider.Op{Action: "sns:Unsubscribe"},
+	Ignored:  []string{"Region"},   // Subscribe finds only topics of the stack's region
+	Constant: []string{"Endpoint"}, // it cannot change, and its password is hidden
+	Create:   provider.Op{Func: subscribe, Uses: []string{"TopicArn", "Protocol", "Endpoint"}},
+	Read:     provider.Op{Action: "sns:GetSubscriptionAttributes", Result: "Attributes"},
+	Delete:   provider.Op{Action: "sns:Unsubscribe"},
 	Settings: []provider.Setting{{
 		Properties: []string{"RawMessageDelivery"}, Defaults: provider.Map{"RawMessageDelivery": false},
 		Set: provider.Op{Action: "sns:SetSubscriptionAttributes", Edit: func(_ *provider.Resource, request provider.Map) {

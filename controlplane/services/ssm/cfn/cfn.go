@@ -61,7 +61,7 @@ func describeParameter(r *provider.Resource, found provider.Map) {
 
 var association = &provider.Provider{
 	Type: "AWS::SSM::Association", Key: "AssociationId", Ready: awaitSuccess,
-	Fixed: map[string]string{"SyncCompliance": "AUTO"}, Unread: []string{successTimeout},
+	Fixed: map[string]string{"SyncCompliance": "AUTO"}, Constant: []string{successTimeout}, Ordered: []string{"Parameters"},
 	Replaces: func(property string, _, _ provider.Map) bool { return property == "InstanceId" },
 	Create:   provider.Op{Action: "ssm:CreateAssociation", Result: "AssociationDescription.AssociationId"},
 	Read:     provider.Op{Action: "ssm:DescribeAssociation", Result: "AssociationDescription"},

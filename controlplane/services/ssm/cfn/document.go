@@ -12,7 +12,7 @@ var versionProperties = []string{"Content", "DocumentFormat", "TargetType", "Ver
 
 var document = &provider.Provider{
 	Type: "AWS::SSM::Document", Key: "Name", Name: provider.Name{Property: "Name", Max: 124}, Tags: provider.ByPrefix("ssm", "document/"),
-	Unread: []string{"UpdateMethod"},
+	Constant: []string{"UpdateMethod"}, Ordered: []string{"Content"},
 	Replaces: func(property string, _, next provider.Map) bool {
 		return slices.Contains(versionProperties, property) && next.Text("UpdateMethod") != "NewVersion"
 	},

@@ -65,7 +65,7 @@ func (p policy) put(r *provider.Resource, _ provider.Map) {
 	}
 }
 
-// read lists the holders that have the policy. If their documents differ, it prefers one that has drifted.
+// read lists the holders that have the policy. If their documents differ, it prefers one that is not the template's text.
 func (p policy) read(r *provider.Resource, found provider.Map) {
 	for _, h := range p {
 		for _, id := range r.Props.Texts(h.Property) {
@@ -74,6 +74,9 @@ func (p policy) read(r *provider.Resource, found provider.Map) {
 				continue
 			}
 			found[h.Property] = append(found.List(h.Property), id)
+			if found.Has("PolicyDocument") && document != found.Text("PolicyDocument") {
+				r.CannotCompare("PolicyDocument", "the resources that have the policy have different documents")
+			}
 			if !found.Has("PolicyDocument") || document != r.Props.Text("PolicyDocument") {
 				found["PolicyDocument"] = document
 			}

@@ -2,6 +2,7 @@ Given:
   Configuration: {Type: AWS::AutoScaling::LaunchConfiguration, Properties: &launch {ImageId: ami-0123456789abcdef0, InstanceType: t3.micro}}
 Cases:
   - Type: AWS::AutoScaling::AutoScalingGroup
+    NotDrift: {MetricsCollection.Granularity: &one there is only one granularity, MetricsCollection.Granularity+: *one}
     Given:
       Vpc: {Type: AWS::EC2::VPC, Properties: {CidrBlock: 10.0.0.0/16}}
       A: {Type: AWS::EC2::Subnet, Properties: {VpcId: !Ref Vpc, CidrBlock: 10.0.0.0/24, AvailabilityZone: eu-central-1a}}

@@ -1,5 +1,12 @@
 Cases:
   - Type: AWS::EC2::Instance
+    NotDrift:
+      BlockDeviceMappings+: &image-disks the image can have mappings that the template omits
+      BlockDeviceMappings.Ebs+: *image-disks
+      BlockDeviceMappings.Ebs.DeleteOnTermination+: *image-disks
+      BlockDeviceMappings.Ebs.VolumeSize+: *image-disks
+      NetworkInterfaces.AssociatePublicIpAddress+: the default comes from the subnet
+      NetworkInterfaces.SubnetId+: an interface cannot move
     Given:
       Group: {Type: AWS::EC2::SecurityGroup, Properties: {GroupDescription: web}}
       Disk: &disk {Type: AWS::EC2::Volume, Properties: {AvailabilityZone: eu-central-1a, Size: 1}}

@@ -126,6 +126,7 @@ Cases:
     Changes: [{Tags: *tags}, {VpcId: !Ref Vpc2}]
 
   - Type: AWS::EC2::Route
+    NotDrift: {DestinationPrefixListId: it names the route and the case has another destination}
     Given:
       A: *a
       Block: *block

@@ -4,6 +4,7 @@ Given:
   B: {Type: AWS::EC2::Subnet, Properties: {VpcId: !Ref Vpc, CidrBlock: 10.0.1.0/24, AvailabilityZone: eu-central-1b}}
 Cases:
   - Type: AWS::ElasticLoadBalancingV2::LoadBalancer
+    NotDrift: {LoadBalancerAttributes+: an attribute that the template omits is like a property that it omits}
     Given:
       C: {Type: AWS::EC2::Subnet, Properties: {VpcId: !Ref Vpc, CidrBlock: 10.0.2.0/24, AvailabilityZone: eu-central-1c}}
       Empty: {Type: AWS::EC2::Subnet, Properties: {VpcId: !Ref Vpc, CidrBlock: 10.0.3.0/24, AvailabilityZone: eu-central-1b}}
@@ -28,6 +29,7 @@ Cases:
         EnforceSecurityGroupInboundRulesOnPrivateLinkTraffic: "off"
 
   - Type: AWS::ElasticLoadBalancingV2::TargetGroup
+    NotDrift: {TargetGroupAttributes+: an attribute that the template omits is like a property that it omits}
     Given:
       Vpc2: {Type: AWS::EC2::VPC, Properties: {CidrBlock: 10.1.0.0/16}}
     Create: {VpcId: !Ref Vpc2, Protocol: HTTP, Port: 80, ProtocolVersion: HTTP2}
@@ -46,6 +48,7 @@ Cases:
       - {Targets: [{Id: 10.0.0.9, Port: 81}]}
 
   - Type: AWS::ElasticLoadBalancingV2::Listener
+    NotDrift: {ListenerAttributes+: an attribute that the template omits is like a property that it omits}
     Given:
       Balancer: &balancer {Type: AWS::ElasticLoadBalancingV2::LoadBalancer, Properties: {Scheme: internal, Subnets: [!Ref A, !Ref B]}}
       Network: {Type: AWS::ElasticLoadBalancingV2::LoadBalancer, Properties: {Scheme: internal, Type: network, Subnets: [!Ref A]}}

@@ -30,6 +30,7 @@ Cases:
   - RoleName: named
   - {Description: null, MaxSessionDuration: null, ManagedPolicyArns: null, Policies: null, PermissionsBoundary: null, Tags: null}
 - Type: AWS::IAM::User
+  Unknown: {LoginProfile: a password cannot be read}
   Ref: test-It-\w+
   Changes:
   - *managed
@@ -64,6 +65,7 @@ Cases:
   - ManagedPolicyName: named
   - {Roles: null, Users: null, Groups: null}
 - Type: AWS::IAM::Policy
+  NotDrift: {Users+: a policy of that name on another identity is another policy}
   Ref: test-It-\w+
   Create: {PolicyName: a, PolicyDocument: *read, Roles: [!Ref Role]}
   Changes:
