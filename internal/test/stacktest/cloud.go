@@ -30,6 +30,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/reconcile"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/controlplane/tenancy/billing/ledger"
+	"github.com/micacloud/mica/internal/base/bounded"
 	"github.com/micacloud/mica/internal/crypto/seal"
 	"github.com/micacloud/mica/internal/test/require"
 )
@@ -56,6 +57,8 @@ type Cloud struct {
 	DB store.DB
 	// HostsPaused keeps the hosts from reporting, so that instances stay pending, for example.
 	HostsPaused atomic.Bool
+	// TurnMemory is what the account's share of memory has left for a turn of a loop, in bytes. Zero is no limit.
+	TurnMemory atomic.Int64
 
 	t      *testing.T
 	config services.Config
@@ -147,10 +150,26 @@ func (c *Cloud) lead() {
 	}
 
 	loops := append(slices.Concat(core.Loops(), env.Loops()), services.Remover(c.config).Loop())
+	for i, l := range loops {
+		loops[i].Do = func(ctx context.Context, db store.DB, key string, now time.Time) (time.Duration, error) {
+			return l.Do(bounded.WithReservation(ctx, turnMemory{c}), db, key, now)
+		}
+	}
+
 	c.stop = background(func(ctx context.Context) {
 		reconcile.Runner{DB: db, Log: env.Log, Interval: 5 * time.Second, CheckGrowth: env.CheckGrowth}.Run(ctx, loops...)
 	})
 }
+
+// turnMemory is a bounded.Reservation that is limited by TurnMemory.
+type turnMemory struct{ *Cloud }
+
+func (m turnMemory) Grow(bytes int) bool {
+	limit := m.TurnMemory.Load()
+	return limit == 0 || int64(bytes) <= limit
+}
+
+func (turnMemory) Renew(context.Context, int) error { return bounded.ErrNoMemory }
 
 // ReplaceLeader stops all loops, discards the services' memory, and starts new services on the same state. It waits for the loops,
 // so a Hook must not call it. A Hook can instead signal the test, and block until its context ends.

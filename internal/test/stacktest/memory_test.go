@@ -6,6 +6,7 @@ import (
 	"strconv"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/micacloud/mica/controlplane/services/kit/provider"
 	"github.com/micacloud/mica/controlplane/services/kit/provider/value"
@@ -106,6 +107,37 @@ func TestDeletedStacksKeepNoMemory(t *testing.T) {
 		}
 		if kept := liveHeap() - before; kept > 4<<20 {
 			t.Errorf("the server keeps %d MiB for deleted stacks", kept>>20)
+		}
+	})
+}
+
+func TestAnOperationWaitsForMemory(t *testing.T) {
+	Run(t, func(t *testing.T, c *Cloud) {
+		child := c.PutObject("templates", "child", expanding(2, Map{"Type": "AWS::IAM::Group"}))
+		doubled := `!Sub ["${a}${a}", {a: ` + strings.Repeat("x", 100<<10) + `}]`
+
+		// Each needs its memory at another point: the plan, a nested stack's request, and the evaluation of a resource.
+		templates := []string{
+			expanding(2, Map{"Type": "AWS::IAM::Group"}),
+			resources(`A: {Type: AWS::CloudFormation::Stack, Properties: {TemplateURL: "` + child + `"}}`),
+			resources(slowLine, "A: {Type: AWS::IAM::Group, DependsOn: Slow, Metadata: {Text: "+doubled+"}}"),
+		}
+		last := c.Create("last", templates[2])
+		c.Pass(time.Second) // its plan is cached now
+
+		c.TurnMemory.Store(150 << 10)
+		stacks := []Stack{c.Create("first", templates[0]), c.Create("second", templates[1]), last}
+		last.Do("SignalResource", Map{"LogicalResourceId": "Slow", "UniqueId": "a", "Status": "SUCCESS"})
+		c.Pass(10 * time.Minute)
+		for _, s := range stacks {
+			if row := s.Row(); row.Status != model.StackCreating {
+				t.Errorf("without memory, %s is %s: %s", row.Name, row.Status, row.Reason)
+			}
+		}
+
+		c.TurnMemory.Store(0)
+		for _, s := range stacks {
+			s.Want(model.StackCreated)
 		}
 	})
 }

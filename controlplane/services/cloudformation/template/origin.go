@@ -85,13 +85,19 @@ func (m mixed) replace(pattern *regexp.Regexp, with func(from, to int) mixed) mi
 	return out.result()
 }
 
+// mixedBuilder joins its pieces at the end. A growing buffer would allocate several times what the budget pays for.
 type mixedBuilder struct {
-	text strings.Builder
-	data []span
+	pieces []string
+	length int
+	data   []span
 }
 
 func (b *mixedBuilder) add(m mixed) {
-	offset := b.text.Len()
+	if m.text == "" {
+		return
+	}
+
+	offset := b.length
 	for _, s := range m.data {
 		if last := len(b.data) - 1; last >= 0 && b.data[last].to == offset+s.from {
 			b.data[last].to = offset + s.to
@@ -99,10 +105,11 @@ func (b *mixedBuilder) add(m mixed) {
 			b.data = append(b.data, span{offset + s.from, offset + s.to})
 		}
 	}
-	b.text.WriteString(m.text)
+	b.pieces = append(b.pieces, m.text)
+	b.length += len(m.text)
 }
 
-func (b *mixedBuilder) result() mixed { return mixed{b.text.String(), b.data} }
+func (b *mixedBuilder) result() mixed { return mixed{strings.Join(b.pieces, ""), b.data} }
 
 const referenceOpening = "{{resolve:"
 
