@@ -48,7 +48,7 @@ export const stackWords = {
   protect: "Protect the stack from deletion", delete: "Delete stack",
   goes: (name: string) => `${name} and its resources will be deleted with their data, unless a DeletionPolicy keeps them.`,
   retain: "Resources to retain", retainHelp: "They could not be deleted. Selected resources stay in your account.",
-  detect: "Detect drift", detects: "This compares the resources with the template, and changes nothing. Check nested stacks separately.",
+  detect: "Detect drift", detects: "This compares the resources and nested stacks with the template, and changes nothing.",
   drift: "Drift", drifted: "Drifted resources", noDrift: "No resource differs from the template.",
   checked: (at: Date) => `checked ${since(at)} ago`,
   differs: (path: string, expected: string, actual: string) => `${path}: expected ${expected}, found ${actual}`,
