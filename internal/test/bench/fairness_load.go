@@ -111,12 +111,20 @@ func (c *cloud) send(ctx context.Context, r *oversized.Request) error {
 	return nil
 }
 
-// overload sends the worst requests from many clients until ctx ends. Meanwhile it fills the account's quotas, and then calls full.
+// overload sends the worst requests from many clients until ctx ends. It fills the account's quotas, and then calls full.
 func (c *cloud) overload(ctx context.Context, worst []costly, image string, full func()) error {
 	operations, err := c.operationFillers(ctx)
 	if err != nil {
 		return err
 	}
+
+	// The operations come first. Nothing can be created once the secrets have filled the quota on stored bytes, and behind the
+	// worst requests, the account would need an hour for them.
+	began := time.Now()
+	if err := fill(operations); err != nil {
+		return err
+	}
+	fmt.Fprintf(os.Stderr, "  the quotas of operations are full after %v\n", time.Since(began).Round(time.Second))
 
 	var clients sync.WaitGroup
 	defer clients.Wait()
@@ -129,12 +137,6 @@ func (c *cloud) overload(ctx context.Context, worst []costly, image string, full
 		})
 	}
 
-	// The operations come first, because nothing can be created once the secrets have filled the quota on stored bytes.
-	began := time.Now()
-	if err := fill(operations); err != nil {
-		return err
-	}
-	fmt.Fprintf(os.Stderr, "  the quotas of operations are full after %v\n", time.Since(began).Round(time.Second))
 	if err := c.fillQuotas(ctx, image); err != nil {
 		return err
 	}

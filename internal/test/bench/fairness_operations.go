@@ -52,6 +52,12 @@ func ssmRequest(action, format string, args ...any) harness.Raw {
 	return harness.JSON("ssm", "AmazonSSM."+action, fmt.Sprintf(format, args...))
 }
 
+func sqsRequest(action, format string, args ...any) harness.Raw {
+	r := harness.JSON("sqs", "AmazonSQS."+action, fmt.Sprintf(format, args...))
+	r.Header.Set("Content-Type", "application/x-amz-json-1.0")
+	return r
+}
+
 func (c *cloud) startRunbook(ctx context.Context) error {
 	_, err := c.request(ctx, ssmRequest("StartAutomationExecution", `{"DocumentName":"busy"}`), "")
 	return err
@@ -67,7 +73,7 @@ func (c *cloud) operationFillers(ctx context.Context) ([]filler, error) {
 	if err != nil {
 		return nil, fmt.Errorf("create an experiment's template: %w", err)
 	}
-	queue, err := c.request(ctx, harness.JSON("sqs", "AmazonSQS.CreateQueue", `{"QueueName":"full"}`), "QueueUrl")
+	queue, err := c.request(ctx, sqsRequest("CreateQueue", `{"QueueName":"full"}`), "QueueUrl")
 	if err != nil {
 		return nil, fmt.Errorf("create a queue: %w", err)
 	}
@@ -81,11 +87,13 @@ func (c *cloud) operationFillers(ctx context.Context) ([]filler, error) {
 		func(n int) error { return c.createBusyWindow(ctx, n) },
 		experiments,
 		func(n int) error {
-			return c.callJSON(ctx, "sqs", "AmazonSQS.CreateQueue", fmt.Sprintf(`{"QueueName":"q%d"}`, n))
+			_, err := c.request(ctx, sqsRequest("CreateQueue", `{"QueueName":"q%d"}`, n), "")
+			return err
 		},
 		func(int) error {
 			message := strings.Repeat(rand.Text(), 4000)
-			return c.callJSON(ctx, "sqs", "AmazonSQS.SendMessage", fmt.Sprintf(`{"QueueUrl":%q,"MessageBody":%q}`, queue, message))
+			_, err := c.request(ctx, sqsRequest("SendMessage", `{"QueueUrl":%q,"MessageBody":%q}`, queue, message), "")
+			return err
 		},
 	}, nil
 }
