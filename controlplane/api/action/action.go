@@ -135,6 +135,9 @@ type Call struct {
 	// Conceal removes the secrets that a service has put into its requests from a text for the audit trail. It may be nil.
 	Conceal func(string) string
 
+	// Inputs is set if a service makes the call for a stored delegation. All copies of the call share it.
+	Inputs *Inputs
+
 	// Prepared is the result of the action's Prepare.
 	Prepared any
 	// Made is set by a handler to the id of what it made. It is kept with the client
@@ -142,6 +145,15 @@ type Call struct {
 	Made string
 	// OverQuota is set if the action was admitted although the account's state is larger than its quota.
 	OverQuota bool
+}
+
+// Inputs describes what a service has read for a delegation. See kit.Env.UseInput.
+type Inputs struct {
+	// Watched says that the editors of further inputs are to be added.
+	Watched bool
+	// Saved and Editors are as in model.Delegation.
+	Saved   time.Time
+	Editors []string
 }
 
 // Owner returns the owner of the rows that the call creates.

@@ -222,7 +222,7 @@ func (p *pass) remediate() (more bool, err error) {
 			due, _ := r.due(tx)
 			for _, j := range due {
 				err = cmp.Or(err, j.attempt(tx, func(in wire.Input) (*ssm.StartAutomationExecutionResult, error) {
-					c, err := p.env.ActFor(p.ctx, tx, r.Owned, r.ActsFor, r.ARN())
+					c, err := p.env.ActOnInputs(p.ctx, tx, r.Owned, r.ActsFor, r.ARN())
 					if err != nil {
 						return nil, err
 					}

@@ -79,6 +79,12 @@ func (b *build) plan() error {
 		return err
 	}
 	b.Components = kit.Map(all, func(x *bound) string { return x.arn })
+	for _, id := range b.Components {
+		if err := b.env.UseInput(user, store.BuilderResources.Get(b.c, id).Edit); err != nil {
+			return err
+		}
+	}
+	b.ActsFor = kit.WithEditors(b.ActsFor, user)
 	b.Steps = planSteps(all, *b.image.ImageTestsConfiguration.ImageTestsEnabled)
 
 	for _, request := range b.launchRequests(building) {
@@ -104,6 +110,7 @@ func (b *build) begin(tags []wire.Tag) error {
 		return cmp.Or(err, refusal)
 	}
 
+	r.Edit = kit.EditFor(b.ActsFor, b.c.Now())
 	if r.Uses = b.Components; b.Scheduled {
 		b.image.BuildType = new("SCHEDULED")
 	}
@@ -123,7 +130,7 @@ func (s *service) resume(ctx context.Context, tx *store.Tx, row *model.ImageBuil
 }
 
 func (b *build) actIn(region string) (*action.Call, error) {
-	return b.env.ActFor(b.c.Context, b.c.Tx, model.Owned{Account: b.Account, Region: region}, b.ActsFor, cmp.Or(b.Pipeline, b.ID))
+	return b.env.ActOnInputs(b.c.Context, b.c.Tx, model.Owned{Account: b.Account, Region: region}, b.ActsFor, cmp.Or(b.Pipeline, b.ID))
 }
 
 // call runs an action with the build's permissions, as if a client had sent it. A refused action changes nothing.
@@ -142,6 +149,7 @@ func (b *build) call(region, name string, request value.Map) (value.Map, error) 
 	if err != nil {
 		return nil, err
 	}
+	b.ActsFor = kit.WithEditors(b.ActsFor, user) // the call may have read a parameter
 	return *kit.Alike[value.Map](out), nil
 }
 

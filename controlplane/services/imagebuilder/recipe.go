@@ -63,6 +63,9 @@ func (s *service) parentOf(c *action.Call, recipe *api.ImageRecipe) (id string, 
 			return "", err
 		}
 	} else if b := store.ImageBuilds.Get(c, resolve(c, id)); b != nil && b.Owned == c.Owner() && b.Status == available {
+		if err := s.env.UseInput(c, store.BuilderResources.Get(c, b.ID).Edit); err != nil {
+			return "", err
+		}
 		id = b.AMIs[c.Region]
 	}
 

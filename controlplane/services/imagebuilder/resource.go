@@ -177,6 +177,9 @@ func (s *service) draft(c *action.Call, k kind, name string, version *string, ta
 		version = new(*version + "/" + path.Base(r.ID))
 	}
 	r.Spec = kit.Pack(value.Map{"Name": name, "Version": version, "DateCreated": date(c.Now())})
+	if r.Edit, err = kit.EditBy(c); err != nil {
+		return nil, err
+	}
 	r.Tags, err = taggable.Rule.Add(nil, tags)
 	return r, cmp.Or(err, kit.CheckQuota(c, s.limits, &quotaResources, store.BuilderResourcesByOwner.Count(c, store.Key(c.Account, c.Region))))
 }

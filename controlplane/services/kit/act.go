@@ -5,6 +5,7 @@ import (
 	"context"
 	"net/http"
 	"reflect"
+	"slices"
 	"strings"
 	"time"
 
@@ -21,7 +22,9 @@ import (
 // to pass the role, and the role must trust the service.
 func (e *Env) Delegate(c *action.Call, service, role, source string) (model.Delegation, error) {
 	if role == "" {
-		return ofCaller(c, service)
+		d, err := ofCaller(c, service)
+		d.Saved = savedAt(c)
+		return WithEditors(d, c), err
 	}
 	if err := e.Require(c, PassRole(role, service, source)); err != nil {
 		return model.Delegation{}, err
@@ -30,7 +33,7 @@ func (e *Env) Delegate(c *action.Call, service, role, source string) (model.Dele
 	if found == nil {
 		return model.Delegation{}, denied("The role %s does not exist in this account.", apierr.Clip(role))
 	}
-	return model.Delegation{Service: service, Principal: found.ID, Passed: true}, e.checkTrust(c, found, service, source)
+	return model.Delegation{Service: service, Principal: found.ID, Passed: true, Saved: savedAt(c)}, e.checkTrust(c, found, service, source)
 }
 
 func ofCaller(c *action.Call, service string) (model.Delegation, error) {
@@ -111,7 +114,9 @@ func (e *Env) ActFor(ctx context.Context, tx *store.Tx, owner model.Owned, d mod
 			}
 		}
 	}
-	return &action.Call{Tx: tx, Context: ctx, Account: owner.Account, Region: owner.Region, Actor: source, Identity: who}, nil
+
+	inputs := &action.Inputs{Saved: d.Saved, Editors: slices.Clip(d.Editors)}
+	return &action.Call{Tx: tx, Context: ctx, Account: owner.Account, Region: owner.Region, Actor: source, Identity: who, Inputs: inputs}, nil
 }
 
 // serviceOf returns the principal of the service that has a resource. A source that is no ARN stands for Mica's own work.

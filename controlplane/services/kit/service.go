@@ -153,6 +153,9 @@ func Install(env Env, constructors ...func(*Env) Service) *Env {
 	for _, build := range constructors {
 		env.Services = append(env.Services, build(&env))
 	}
+	if env.Access != nil {
+		env.Access = withEditors{env.Access, &env}
+	}
 	for _, s := range env.Services {
 		env.Registry.Add(s.API)
 		s.Register(env.Registry)

@@ -52,6 +52,9 @@ func (a *API) get(c *action.Call, reference string, decrypt bool) (*ssm.Paramete
 	if err != nil {
 		return nil, err
 	}
+	if err := a.env.UseInput(c, v.Edit, v.Labeled[selector]); err != nil {
+		return nil, err
+	}
 	out, err := a.toParameter(c, p, v, decrypt)
 	if err != nil {
 		return nil, err

@@ -7,6 +7,7 @@ import (
 
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/wire/gen/ssm"
+	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/aws/apierr"
@@ -37,8 +38,20 @@ func labelled(c *action.Call, p *model.Parameter, label string) *model.Parameter
 
 // relabel writes a version with other labels.
 func relabel(c *action.Call, v *model.ParameterVersion, labels []string) error {
+	edit, err := kit.EditBy(c)
+	if err != nil {
+		return err
+	}
+
 	next := *v
 	next.Labels = labels
+	next.Labeled = map[string]model.Edit{}
+	for _, label := range labels {
+		next.Labeled[label] = edit
+		if slices.Contains(v.Labels, label) {
+			next.Labeled[label] = v.Labeled[label]
+		}
+	}
 	return store.ParameterVersions.Put(c.Tx, &next)
 }
 

@@ -6,6 +6,7 @@ import (
 
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/wire/gen/ssm"
+	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/org"
 	"github.com/micacloud/mica/controlplane/state/schema"
@@ -66,6 +67,9 @@ func (a *API) putParameter(c *action.Call, in *ssm.PutParameterRequest) (*ssm.Pu
 	}
 	if v.DataType == dataIntegration && next.Type != ssm.ParameterTypeSecureString {
 		return nil, invalid("The data type %s requires the type SecureString.", dataIntegration)
+	}
+	if v.Edit, err = kit.EditBy(c); err != nil {
+		return nil, err
 	}
 	v.ID = versionID(p, v.Number)
 	if err := a.encrypt(c, p, v, ptr.Val(in.KeyId)); err != nil {

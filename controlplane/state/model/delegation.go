@@ -29,4 +29,16 @@ type Delegation struct {
 
 	From, VPC string // the client's address, and its VPC if it was a guest
 	Secure    bool   // the request came over TLS
+
+	// Saved is when the user has saved the resource. The delegation covers the resource's inputs as they were then.
+	Saved time.Time `since:"24,optional"`
+	// Editors have changed an input later. Each must have a permission too. They are delegations as JSON.
+	Editors []string `since:"24,optional"`
+}
+
+// Edit records who has changed an input that a service may read later with another user's permissions, such as a runbook. It is
+// zero for the account's root, who has all permissions, and for a change from before schema 24.
+type Edit struct {
+	At time.Time
+	By []string // as in Delegation.Editors
 }

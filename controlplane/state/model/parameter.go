@@ -34,6 +34,10 @@ type ParameterVersion struct {
 	KeyID string `since:"9"`
 	// Ciphertext replaces Value if the key is a customer managed key.
 	Ciphertext []byte `since:"9"`
+
+	Edit Edit `since:"24,optional"`
+	// Labeled says who has attached each of the Labels.
+	Labeled map[string]Edit `since:"24,optional"`
 }
 
 // TypeOf returns the type of one of the parameter's versions.

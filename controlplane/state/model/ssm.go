@@ -30,6 +30,9 @@ type SSMDocument struct {
 	Default, Latest        int64
 	Issued                 int64 // the highest version number so far, which may have been deleted
 	Tags                   Tags
+	// DefaultChosen is the last change of Default. LatestChosen is the last change of Latest by a deletion.
+	DefaultChosen Edit `since:"24,optional"`
+	LatestChosen  Edit `since:"24,optional"`
 }
 
 // SSMDocumentVersion is the text of a document as the user gave it.
@@ -39,6 +42,7 @@ type SSMDocumentVersion struct {
 	Name, DisplayName string
 	Format, Content   string
 	Created           time.Time
+	Edit              Edit `since:"24,optional"`
 }
 
 // NodeTarget selects instances by "InstanceIds", "tag:KEY" or "tag-key".

@@ -75,7 +75,7 @@ func TestNewDocumentsAreCheckedMoreThanStoredOnes(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if steps, err := d.Steps(nil, nil); err != nil || !steps[0].Finally || steps[0].Script != "yes\n" {
+		if steps, err := d.Steps(Given{}, nil); err != nil || !steps[0].Finally || steps[0].Script != "yes\n" {
 			t.Errorf("%q: got %+v and %v", c.content, steps, err)
 		}
 	}

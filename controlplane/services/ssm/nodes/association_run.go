@@ -80,15 +80,12 @@ func (s *service) execute(ctx context.Context, tx *store.Tx, id string, now time
 	if len(instances) == 0 && !scheduled {
 		return nil
 	}
-	c, err := s.env.ActFor(ctx, tx, a.Owned, a.ActsFor, associationARN(a))
+	c, err := s.env.ActOnInputs(ctx, tx, a.Owned, a.ActsFor, associationARN(a))
 	if err != nil {
-		return err
-	}
-	if err := s.require(c, a.Permission, documentResource(c, a.Document)); err != nil {
 		return err
 	}
 	steps, err := s.plan(c, a.RunRequest, "")
-	if err != nil {
+	if err = cmp.Or(s.require(c, a.Permission, documentResource(c, a.Document)), err); err != nil {
 		return err
 	}
 	next := *a

@@ -138,6 +138,9 @@ func (s *service) planAutomation(c *action.Call, r automationRequest) (*model.Au
 	case r.spread != nil:
 		r.parameters = forTarget(r.parameters, r.spread, r.targets[0])
 	}
+	if err := s.useDocument(c, d, r.version); err != nil {
+		return nil, nil, err
+	}
 
 	a := &model.Automation{
 		ID: ids.UUID(), Owned: c.Owner(), Document: d.Name, Version: *decimal(d.version.Number), Caller: c.Identity.ARN(), Tags: r.tags,

@@ -49,7 +49,7 @@ func (s *service) automate(ctx context.Context, db store.DB, seen *model.Automat
 	}
 
 	turn := &runbook.Turn{State: workingState(v, seen), Env: s.env, Execution: id}
-	viewer, refusal := s.env.ActFor(ctx, v.ReadOnly(), seen.Owned, seen.ActsFor, seen.ARN())
+	viewer, refusal := s.env.ActOnInputs(ctx, v.ReadOnly(), seen.Owned, seen.ActsFor, seen.ARN())
 	if refusal == nil && seen.Abandon == "" && turn.Spread == nil {
 		turn.Lookup = s.lookup(viewer)
 		if pause := turn.Look(viewer); pause > 0 {
@@ -65,7 +65,11 @@ func (s *service) automate(ctx context.Context, db store.DB, seen *model.Automat
 		}
 		applied = true // a turn changes its state, so an update that the store repeats needs a new turn
 
-		as, err := s.env.ActFor(ctx, tx, a.Owned, a.ActsFor, a.ARN())
+		who := a.ActsFor
+		if refusal == nil {
+			who = kit.WithEditors(who, viewer)
+		}
+		as, err := s.env.ActOnInputs(ctx, tx, a.Owned, who, a.ARN())
 		switch err = cmp.Or(refusal, err); {
 		case a.Abandon != "":
 			return cancelAutomation(tx, id, a.Abandon)
@@ -91,6 +95,7 @@ func applyTurn(as *action.Call, turn *runbook.Turn) error {
 
 	status, failure, err := turn.Apply(as)
 	a := *store.Automations.Get(as, turn.Execution) // the step may have tagged or stopped its own execution
+	a.ActsFor = kit.WithEditors(a.ActsFor, as)      // later steps can use what this step has read
 	switch a.Status = status; {
 	case err != nil || !a.Ended.IsZero():
 		return err

@@ -86,6 +86,9 @@ func (s *service) planWith(c *action.Call, run model.RunRequest, given document.
 	case store.Closed(run.Parameters):
 		return nil, errSealed
 	}
+	if err := s.useDocument(c, d, run.DocumentVersion); err != nil {
+		return nil, err
+	}
 	steps, err := d.parsed.Steps(given, s.lookup(c))
 	return steps, parameterError(err)
 }

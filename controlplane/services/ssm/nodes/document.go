@@ -116,6 +116,17 @@ func loadDocument(c *action.Call, reference, number, versionName string) (d load
 	return d, err
 }
 
+// useDocument tells a service's call who has written a version of a document, and who has made number select that version.
+func (s *service) useDocument(c *action.Call, d loaded, number string) error {
+	switch number {
+	case "", "$DEFAULT":
+		return s.env.UseInput(c, d.version.Edit, d.DefaultChosen)
+	case "$LATEST":
+		return s.env.UseInput(c, d.version.Edit, d.LatestChosen)
+	}
+	return s.env.UseInput(c, d.version.Edit)
+}
+
 func (s *service) createDocument(c *action.Call, in *ssm.CreateDocumentRequest) (*ssm.CreateDocumentResult, error) {
 	d := model.SSMDocument{
 		ID: store.Key(c.Account, c.Region, *in.Name), Owned: c.Owner(), Name: *in.Name,
@@ -184,6 +195,10 @@ func addVersion(c *action.Call, d model.SSMDocument, v *model.SSMDocumentVersion
 	if err != nil {
 		return nil, apierr.New("InvalidDocumentContent", "The document is not valid: %.500s.", err.Error())
 	}
+	if v.Edit, err = kit.EditBy(c); err != nil {
+		return nil, err
+	}
+
 	d.Issued++
 	d.Latest, v.Number, v.ID, v.Created = d.Issued, d.Issued, store.TemplateVersion(d.ID, d.Issued), c.Now()
 	return loaded{&d, v, parsed}.description(), cmp.Or(store.SSMDocuments.Put(c.Tx, &d), store.SSMDocumentVersions.Put(c.Tx, v))
@@ -200,6 +215,9 @@ func updateDocumentDefaultVersion(c *action.Call, in *ssm.UpdateDocumentDefaultV
 	}
 	next := *d
 	next.Default = v.Number
+	if next.DefaultChosen, err = kit.EditBy(c); err != nil {
+		return nil, err
+	}
 	return &ssm.UpdateDocumentDefaultVersionResult{Description: &ssm.DocumentDefaultVersionDescription{
 		Name: &d.Name, DefaultVersion: decimal(v.Number), DefaultVersionName: optional(v.Name),
 	}}, store.SSMDocuments.Put(c.Tx, &next)
@@ -231,6 +249,11 @@ func deleteVersion(c *action.Call, d model.SSMDocument, number, name string) err
 	}
 	if v.Number == d.Default {
 		return apierr.New("InvalidDocumentOperation", "The default version cannot be deleted. Change the default, or delete the whole document.")
+	}
+	if v.Number == d.Latest {
+		if d.LatestChosen, err = kit.EditBy(c); err != nil {
+			return err
+		}
 	}
 	for other := range versions(c, &d) {
 		if d.Latest = other.Number; other.ID != v.ID {

@@ -167,7 +167,7 @@ func (s *service) startTask(ctx context.Context, tx *store.Tx, o *model.WindowOp
 	if store.Closed(t.Invocation) || store.Closed(t.Parameters) {
 		return errSealed
 	}
-	c, refusal := s.env.ActFor(ctx, tx, t.Owned, t.ActsFor, w.ARN())
+	c, refusal := s.env.ActOnInputs(ctx, tx, t.Owned, t.ActsFor, w.ARN())
 	instances, err := taskInstances(tx, w, t)
 	if err = cmp.Or(refusal, err); err != nil {
 		return err

@@ -1,0 +1,148 @@
+package kit
+
+import (
+	"cmp"
+	"context"
+	"maps"
+	"slices"
+	"time"
+
+	"github.com/micacloud/mica/controlplane/api/action"
+	"github.com/micacloud/mica/controlplane/api/wire"
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
+)
+
+// A delegation covers the content that its user has seen, and not a name. If somebody else later changes an input, such as the
+// runbook of a maintenance window, the work has only the permissions that both have. See "Acting for a user" in DESIGN.md.
+
+// maxEditors limits the size of a delegation, and the time that an authorization takes.
+const maxEditors = 10
+
+// ActOnInputs is ActFor for work whose inputs say what it does. The call learns of their editors through UseInput.
+func (e *Env) ActOnInputs(ctx context.Context, tx *store.Tx, owner model.Owned, d model.Delegation, source string) (*action.Call, error) {
+	c, err := e.ActFor(ctx, tx, owner, d, source)
+	if err != nil {
+		return nil, err
+	}
+	c.Inputs.Watched = true
+	return c, nil
+}
+
+// EditBy returns the record to store with an input that the caller changes.
+func EditBy(c *action.Call) (model.Edit, error) {
+	d, err := ofCaller(c, "")
+	if err != nil {
+		return model.Edit{}, err
+	}
+	return EditFor(WithEditors(d, c), c.Now()), nil
+}
+
+// EditFor is EditBy for an input that a delegation's work produces.
+func EditFor(d model.Delegation, now time.Time) model.Edit {
+	by := slices.Clone(d.Editors)
+	if isRoot := d.Principal == "" && d.Federated == ""; !isRoot {
+		d.Saved = time.Time{}
+		d.Editors = nil
+		by = append(by, Pack(d))
+	}
+
+	if len(by) == 0 {
+		return model.Edit{}
+	}
+	return model.Edit{At: now, By: by}
+}
+
+// UseInput limits a call from ActOnInputs, and all its copies, to what the authors of some edits may do too. It ignores edits from
+// before the delegation was saved, and does nothing for any other call. Call it before you authorize what the input asks for.
+func (e *Env) UseInput(c *action.Call, edits ...model.Edit) error {
+	if c.Inputs == nil || !c.Inputs.Watched {
+		return nil
+	}
+
+	for _, edit := range edits {
+		if edit.At.Before(c.Inputs.Saved) {
+			continue
+		}
+		for _, editor := range edit.By {
+			if slices.Contains(c.Inputs.Editors, editor) || e.hasSameRights(c, editor) {
+				continue
+			}
+			if len(c.Inputs.Editors) == maxEditors {
+				return denied("More than %d users have changed the inputs of %s since it was saved. Save it again.", maxEditors, c.Actor)
+			}
+			c.Inputs.Editors = append(c.Inputs.Editors, editor)
+		}
+	}
+	return nil
+}
+
+// WithEditors returns a delegation that is limited by the editors of a call's inputs. Store it if later turns use those inputs.
+func WithEditors(d model.Delegation, c *action.Call) model.Delegation {
+	if c.Inputs != nil {
+		d.Editors = slices.Clone(c.Inputs.Editors)
+	}
+	return d
+}
+
+// savedAt returns when a person has approved a new delegation. Work that a window starts at night was approved with the window.
+func savedAt(c *action.Call) time.Time {
+	if c.Inputs != nil && c.Inputs.Watched {
+		return c.Inputs.Saved
+	}
+	return c.Now()
+}
+
+// hasSameRights reports whether an editor could act as a call's identity anyway: by being it, or by passing its role to the service.
+func (e *Env) hasSameRights(c *action.Call, editor string) bool {
+	own, err := ofCaller(c, "")
+	if err != nil {
+		return false
+	}
+	other := Unpack[model.Delegation](editor)
+	if other.Principal == own.Principal && other.Federated == "" && len(other.Policies) == 0 && maps.Equal(other.Tags, own.Tags) {
+		return true
+	}
+
+	role := store.Identities.Get(c, own.Principal)
+	if role == nil || role.Kind != model.IAMRole {
+		return false
+	}
+	asEditor, err := e.actAsEditor(c, editor)
+	if err != nil {
+		return false
+	}
+	_, err = e.Delegate(asEditor, c.Identity.InvokedBy, role.ARN(), c.Actor)
+	return err == nil
+}
+
+func (e *Env) actAsEditor(c *action.Call, editor string) (*action.Call, error) {
+	d := Unpack[model.Delegation](editor)
+	d.Service = cmp.Or(d.Service, c.Identity.InvokedBy)
+	return e.ActFor(c.Context, c.Tx, c.Owner(), *d, c.Actor)
+}
+
+// withEditors is an Access that also asks the editors of a call's inputs.
+type withEditors struct {
+	Access
+	env *Env
+}
+
+// Authorize implements Access.
+func (a withEditors) Authorize(c *action.Call, want wire.Access) error {
+	if err := a.Access.Authorize(c, want); err != nil || c.Inputs == nil {
+		return err
+	}
+
+	const remedy = "To approve the change, save the task, association, remediation or pipeline again."
+	for _, editor := range c.Inputs.Editors {
+		asEditor, err := a.env.actAsEditor(c, editor)
+		if err != nil {
+			return denied("An input of this work was changed by a user or role that can no longer act. %s", remedy)
+		}
+		if err := a.Access.Authorize(asEditor, want); err != nil {
+			return denied("%s has changed an input of this work, and is not authorized to perform %s. %s", asEditor.Identity.ARN(), want.Action, remedy)
+		}
+	}
+	return nil
+}
