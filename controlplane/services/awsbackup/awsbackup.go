@@ -41,7 +41,7 @@ func With(quotas map[string]int) func(*kit.Env) kit.Service {
 			API: api.Service, Register: s.register, Tags: tagsByARN, TagIndex: tagIndex, Findings: findings,
 			Quotas: []quota.Quota{quotaVaults, quotaPlans}, Policies: managedPolicies,
 			Loops: []reconcile.Loop{
-				s.jobLoop(), history.Loop("backup-history"), kit.OnSchedule("backup-plans", store.VaultPlans, nextRun, runPlan), expiryLoop(),
+				s.jobLoop(), history.Loop("backup-history"), kit.OnSchedule("backup-plans", store.VaultPlans, nextRun, runPlan), s.expiryLoop(),
 			},
 		}
 	}

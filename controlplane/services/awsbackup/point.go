@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/micacloud/mica/controlplane/api/action"
+	"github.com/micacloud/mica/controlplane/api/wire"
 	api "github.com/micacloud/mica/controlplane/api/wire/gen/backup"
 	"github.com/micacloud/mica/controlplane/compute/copies"
 	"github.com/micacloud/mica/controlplane/compute/envelope"
@@ -237,12 +238,18 @@ func isLastGood(r store.Reader, p *model.RecoveryPoint) (failing bool) {
 }
 
 // expiryLoop deletes expired recovery points. A suspended account gets no new backups, so it keeps its old ones.
-func expiryLoop() reconcile.Loop {
+func (s *service) expiryLoop() reconcile.Loop {
 	return kit.OnSchedule("backup-expiry", store.RecoveryPoints, (*model.RecoveryPoint).Expires,
-		func(_ context.Context, tx *store.Tx, p model.RecoveryPoint, _ time.Time) error {
+		func(ctx context.Context, tx *store.Tx, p model.RecoveryPoint, _ time.Time) error {
 			if store.Accounts.Get(tx, p.Account).Locked() || isLastGood(tx, &p) {
 				return nil
 			}
-			return removePoint(tx, &p)
+
+			c, err := s.env.ActFor(ctx, tx, p.Owned, model.Delegation{}, p.Source.Vault)
+			if err != nil {
+				return err
+			}
+			shown := &api.DeleteRecoveryPointInput{BackupVaultName: vaultName(p.Source.Vault), RecoveryPointArn: &p.ID}
+			return s.env.RunAs(c, "backup:DeleteRecoveryPoint", shown, func() (wire.Output, error) { return nil, removePoint(tx, &p) })
 		})
 }

@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"github.com/micacloud/mica/controlplane/api/action"
+	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
 	api "github.com/micacloud/mica/controlplane/api/wire/gen/jobs"
 	"github.com/micacloud/mica/controlplane/compute/lifecycle"
@@ -263,5 +264,6 @@ func terminateResult(r *job.Run) error {
 			return err
 		}
 	}
-	return lifecycle.Terminate(r.Tx, i, true)
+	shown := &gen.TerminateInstancesRequest{InstanceIds: []string{i.ID}}
+	return r.Env.RunAs(r.Call, "ec2:TerminateInstances", shown, func() (wire.Output, error) { return nil, lifecycle.Terminate(r.Tx, i, true) })
 }

@@ -190,3 +190,19 @@ func TestAPipelineHasOnlyTheRightsOfItsEditors(t *testing.T) {
 		c.wantImage(c.builder("StartImagePipelineExecution", pipeline), "AVAILABLE", "")
 	}, scriptedGuests)
 }
+
+func TestARemediationHasOnlyTheRightsOfItsEditors(t *testing.T) {
+	Run(t, func(_ *testing.T, c *Cloud) {
+		_, open := c.watchSSH()
+		w := newWindowTrial(c)
+		w.amy.Do("config:PutRemediationConfigurations", Map{"RemediationConfigurations": Map{
+			"ConfigRuleName": openSSH, "TargetType": "SSM_DOCUMENT", "TargetId": "nightly", "Automatic": true, "MaximumAutomaticAttempts": 1,
+		}})
+		publish(w.eve, fmt.Sprintf(promotion, administrator))
+
+		open(22, 22)
+		c.Pass(time.Minute)
+		started := c.Do("ssm:DescribeAutomationExecutions", nil).Text("AutomationExecutionMetadataList.0.AutomationExecutionId")
+		c.wantAutomation(Map{"AutomationExecutionId": started}, "Failed", changedByEve)
+	})
+}

@@ -2,6 +2,8 @@ package stacktest
 
 import (
 	"context"
+	"iter"
+	"maps"
 	"slices"
 	"strings"
 	"sync"
@@ -211,4 +213,39 @@ func (r *operationRun) revoke() {
 	r.finish()
 	r.wantNoEffect()
 	r.wantInTrail(true)
+}
+
+// These services are no operations, but call actions too.
+func TestTheTrailHasTheCallsOfGroupsFleetsAndWindows(t *testing.T) {
+	var calls sync.Map
+	Run(t, func(t *testing.T, c *Cloud) {
+		amy := c.User("amy", AllowAll)
+		template := Map{"LaunchTemplateName": "web", "Version": "1"}
+		amy.Do("ec2:CreateLaunchTemplate", Map{"LaunchTemplateName": "web", "LaunchTemplateData": Map{"ImageId": Image, "InstanceType": "t3.nano"}})
+		group := Map{"AutoScalingGroupName": "web"}
+		amy.Do("autoscaling:CreateAutoScalingGroup",
+			group.With(Map{"LaunchTemplate": template, "MinSize": 0, "MaxSize": 1, "DesiredCapacity": 1, "AvailabilityZones": Region + "a"}))
+		fleet := amy.Do("ec2:CreateFleet", Map{
+			"LaunchTemplateConfigs":       Map{"LaunchTemplateSpecification": template},
+			"TargetCapacitySpecification": Map{"TotalTargetCapacity": 1, "DefaultTargetCapacityType": "on-demand"},
+		})
+		prepareWindow(c, amy)()
+		c.Pass(5 * time.Minute)
+
+		amy.Do("autoscaling:SetDesiredCapacity", group.With(Map{"DesiredCapacity": 0}))
+		amy.Do("ec2:ModifyFleet", fleet.Pick("FleetId").With(Map{"TargetCapacitySpecification": Map{"TotalTargetCapacity": 0}}))
+		c.Pass(10 * time.Minute)
+
+		for _, want := range []string{
+			"RunInstances by autoscaling.amazonaws.com for amy", "TerminateInstances by autoscaling.amazonaws.com for root",
+			"RunInstances by ec2fleet.amazonaws.com for amy", "TerminateInstances by ec2.amazonaws.com for root",
+			"StartAutomationExecution by ssm.amazonaws.com for amy",
+		} {
+			if _, found := calls.Load(want); !found {
+				t.Errorf("the trail lacks %s; it has %q", want, slices.Collect(maps.Keys(maps.Collect(iter.Seq2[any, any](calls.Range)))))
+			}
+		}
+	}, func(config *services.Config) {
+		config.Audit = func(call trail.Call) { calls.Store(call.Action+" by "+call.Who.InvokedBy+" for "+call.Who.User, true) }
+	})
 }

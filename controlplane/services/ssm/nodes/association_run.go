@@ -8,6 +8,8 @@ import (
 	"slices"
 	"time"
 
+	"github.com/micacloud/mica/controlplane/api/wire"
+	"github.com/micacloud/mica/controlplane/api/wire/gen/ssm"
 	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/reconcile"
@@ -97,7 +99,9 @@ func (s *service) execute(ctx context.Context, tx *store.Tx, id string, now time
 		}
 	}
 	cmd := &model.Command{RunRequest: a.RunRequest, Comment: a.Name, Delivery: associationDelivery, Association: id, AssociationVersion: a.Version}
-	if err := s.createCommand(c, cmd, steps, instances); err != nil {
+	shown := &ssm.SendCommandRequest{DocumentName: &a.Document, InstanceIds: instances}
+	err = s.env.RunAs(c, "ssm:SendCommand", shown, func() (wire.Output, error) { return nil, s.createCommand(c, cmd, steps, instances) })
+	if err != nil {
 		return err
 	}
 	for inv := range invocations(tx, cmd.ID) {

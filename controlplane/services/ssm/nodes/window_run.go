@@ -10,6 +10,8 @@ import (
 	"time"
 
 	"github.com/micacloud/mica/controlplane/api/action"
+	"github.com/micacloud/mica/controlplane/api/wire"
+	"github.com/micacloud/mica/controlplane/api/wire/gen/ssm"
 	"github.com/micacloud/mica/controlplane/compute/lifecycle"
 	"github.com/micacloud/mica/controlplane/monitor/eventbus"
 	"github.com/micacloud/mica/controlplane/services/kit"
@@ -175,26 +177,32 @@ func (s *service) startTask(ctx context.Context, tx *store.Tx, o *model.WindowOp
 
 	known := taskValues(t, o.ID, run.ID)
 	if t.Type != commandTask {
-		r, err := s.taskAutomation(c, t, instances, known)
-		if err == nil {
-			run.Execution, err = s.startAutomation(c, r)
-		}
-		return err
+		shown := &ssm.StartAutomationExecutionRequest{DocumentName: &t.Document}
+		return s.env.RunAs(c, "ssm:StartAutomationExecution", shown, func() (wire.Output, error) {
+			r, err := s.taskAutomation(c, t, instances, known)
+			if err == nil {
+				run.Execution, err = s.startAutomation(c, r)
+			}
+			return nil, err
+		})
 	}
 
 	if instances = managedAmong(c, instances, run); len(instances) == 0 {
 		return fmt.Errorf("the targets select no running, managed instance. %s A managed instance has qemu-guest-agent, "+
 			"and a role with the policy AmazonSSMManagedInstanceCore", run.Details)
 	}
-	cmd, steps, err := s.taskCommand(c, t, instances, known)
-	if err = cmp.Or(err, s.require(c, "ssm:SendCommand", runResources(c, cmd.RunRequest)...)); err != nil {
-		return err
-	}
-	if err := s.createCommand(c, cmd, steps, instances); err != nil {
-		return err
-	}
-	run.Execution = cmd.ID
-	return advance(tx, cmd)
+	shown := &ssm.SendCommandRequest{DocumentName: &t.Document, InstanceIds: instances}
+	return s.env.RunAs(c, "ssm:SendCommand", shown, func() (wire.Output, error) {
+		cmd, steps, err := s.taskCommand(c, t, instances, known)
+		if err = cmp.Or(err, s.require(c, "ssm:SendCommand", runResources(c, cmd.RunRequest)...)); err != nil {
+			return nil, err
+		}
+		if err := s.createCommand(c, cmd, steps, instances); err != nil {
+			return nil, err
+		}
+		run.Execution = cmd.ID
+		return nil, advance(tx, cmd)
+	})
 }
 
 // managedAmong returns the instances that can receive a command, and notes the others in a task's details.
