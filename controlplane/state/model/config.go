@@ -74,6 +74,8 @@ type ConfigResult struct {
 	Rule      string // the ID
 	Violation string // empty if the resource is compliant
 	Since     time.Time
+	// Unknown says what could not be read. Without a Violation, the resource may or may not be compliant.
+	Unknown string `since:"24"`
 
 	Attempts           int // since the resource was last compliant
 	Attempted          time.Time

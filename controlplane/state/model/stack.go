@@ -1,6 +1,8 @@
 package model
 
 import (
+	"maps"
+	"slices"
 	"strings"
 	"time"
 )
@@ -55,6 +57,8 @@ type StackOperation struct {
 	Held bool
 	// Cause is the first failure.
 	Cause string
+	// Editors have changed a parameter that the operation reads. They are as in Delegation, but do not limit a rollback.
+	Editors []string `since:"24,optional"`
 }
 
 // StackOutput is an output of a stack.
@@ -131,6 +135,18 @@ type StackVersion struct {
 	Imports      []string
 	// YAML11 says that the unquoted words yes, no, on and off are booleans. All versions of a stack agree in it.
 	YAML11 bool `since:"24"`
+
+	// Nested has the StackTemplate that each URL named when the version was proposed, for the nested stacks of all levels.
+	Nested map[string]string `since:"24"`
+	// Imported has the SHA-256 of the values that the version and its nested stacks imported at that time, by export name.
+	Imported map[string]string `since:"24"`
+}
+
+// Templates returns the keys of the templates that a version uses, each once.
+func (v *StackVersion) Templates() []string {
+	all := append(slices.Collect(maps.Values(v.Nested)), v.Template)
+	slices.Sort(all)
+	return slices.Compact(all)
 }
 
 // StackResource is a physical resource of a stack. During a replacement, two rows have the same logical ID.

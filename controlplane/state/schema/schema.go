@@ -157,5 +157,7 @@ var (
 	PlacedReplicas   = Feature{23} // replicas in pools, their interrupted copies, and the operator's choices for them
 
 	TemplateBooleans = Feature{24} // new stacks read the booleans of YAML 1.1
+	PinnedInputs     = Feature{24} // a stack's version records its nested templates and its imported values
+	UnknownResults   = Feature{24} // a Config rule can lack the data for a single resource
 	AutomationParts  = Feature{24} // the runbook and the earlier steps of an execution have their own rows
 )

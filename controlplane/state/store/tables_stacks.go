@@ -32,7 +32,7 @@ var (
 	StackTemplates = Define("stack_templates", byQuota, func(r *model.StackTemplate) string { return r.ID }).Since(21)
 
 	StackVersions           = Define("stack_versions", byQuota, func(r *model.StackVersion) string { return r.ID }).Since(21)
-	StackVersionsByTemplate = by(StackVersions, "template", func(r *model.StackVersion) string { return r.Template })
+	StackVersionsByTemplate = byEach(StackVersions, "template", (*model.StackVersion).Templates)
 
 	StackResources           = Define("stack_resources", byQuota, func(r *model.StackResource) string { return r.ID }).Since(21)
 	StackResourcesByPhysical = by(StackResources, "physical",
