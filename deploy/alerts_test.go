@@ -18,6 +18,8 @@ import (
 )
 
 // TestAlertsFireAndStayQuiet gives promtool the two cases that testdata/alerts.yml must have for each rule.
+//
+//testrun:takes 1m
 func TestAlertsFireAndStayQuiet(t *testing.T) {
 	testkit.Long(t, testkit.GroupScaling)
 	testkit.NeedProgram(t, "promtool")

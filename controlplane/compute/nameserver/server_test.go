@@ -200,6 +200,8 @@ func TestAnswers(t *testing.T) {
 }
 
 // TestDig asks the same questions with BIND's client, whose parser is not ours.
+//
+//testrun:covers controlplane/compute/nameserver
 func TestDig(t *testing.T) {
 	testkit.Long(t, testkit.GroupNetwork)
 	testkit.NeedProgram(t, "dig")

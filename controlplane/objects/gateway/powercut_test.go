@@ -114,6 +114,7 @@ func (w *keyWriter) check(c client) {
 	w.acknowledged, w.attempted, w.ids = contents, contents, ids
 }
 
+//testrun:covers controlplane/objects
 func TestPowerCutsDuringUploads(t *testing.T) {
 	d, seed, rounds := newDisk(t, "128M"), testkit.Seed(t), 4
 	if testkit.InGroup(testkit.GroupStorage) {

@@ -145,6 +145,8 @@ func TestOrderWithoutDirectory(t *testing.T) {
 }
 
 // TestIssuedByPebble orders from a real ACME server, which asks the real DNS listener.
+//
+//testrun:covers internal/net/acmehttp
 func TestIssuedByPebble(t *testing.T) {
 	testkit.Long(t, testkit.GroupNetwork)
 	listener := &swappedDB{}

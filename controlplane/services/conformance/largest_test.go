@@ -27,6 +27,8 @@ import (
 // number of things. It is accepted, or refused in EC2's words; and after a restart all servers
 // have what was accepted, as it was. The group upgrade takes the full numbers with three
 // servers, too.
+//
+//testrun:covers controlplane/api controlplane/compute/quota controlplane/services
 func TestTheLargestOfEverything(t *testing.T) {
 	for servers, most := range map[int]int{1: 1000, 3: 50} {
 		t.Run(fmt.Sprint("servers=", servers), func(t *testing.T) {

@@ -15,6 +15,8 @@ import (
 )
 
 // TestDigInAVPC asks with BIND's client from a guest's namespace.
+//
+//testrun:covers hostagent/internal
 func TestDigInAVPC(t *testing.T) {
 	testkit.Long(t, testkit.GroupNetwork)
 	testkit.NeedProgram(t, "dig")

@@ -13,6 +13,8 @@ import (
 )
 
 // The new machine keeps its buckets in another directory than the lost one did.
+//
+//testrun:covers controlplane/objects
 func TestRestoreOfS3Objects(t *testing.T) {
 	testkit.Long(t, testkit.GroupBackup)
 	s := newSite(t)
@@ -51,6 +53,8 @@ func TestRestoreOfS3Objects(t *testing.T) {
 }
 
 // A release's backup of a bucket restores into today's store.
+//
+//testrun:covers controlplane/services/s3
 func TestBucketsInBackupsOfReleases(t *testing.T) {
 	testkit.Long(t, testkit.GroupUpgrade)
 	for _, release := range []string{"68648e0", "9240f03"} {

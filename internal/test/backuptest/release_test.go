@@ -146,6 +146,8 @@ func TestRestoreGoldenRepository(t *testing.T) {
 
 // Backups go on while the program is replaced and after the upgrade is finished. The old snapshots become backups that
 // expire, and the key of the old release restores the cloud.
+//
+//testrun:covers controlplane/backup controlplane/services/dlm
 func TestBackupsSurviveUpgrade(t *testing.T) {
 	testkit.Long(t, testkit.GroupUpgrade)
 	s := newSite(t)

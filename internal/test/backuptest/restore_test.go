@@ -109,6 +109,7 @@ func TestRestoreOnLocalDisks(t *testing.T) {
 	disaster{old: old, new: m, place: backupDisk, loseRepository: m.unmount}.run(t)
 }
 
+//testrun:covers controlplane/compute/envelope controlplane/services/s3 internal/cli/backup internal/crypto/seal
 func TestRestoreFromBucket(t *testing.T) {
 	testkit.Long(t, testkit.GroupBackup)
 	s, store := newSite(t), s3mem.New()
@@ -152,6 +153,8 @@ func TestRestoreOnSurvivingSharedStorage(t *testing.T) {
 }
 
 // The pool survives, so its images are set aside too.
+//
+//testrun:takes 6m
 func TestRestoreOnCeph(t *testing.T) {
 	testkit.Long(t, testkit.GroupBackup)
 	s := newSite(t)
@@ -231,6 +234,7 @@ func (m *machine) firmwareBoots(volume string) (boots uint32) {
 	return boots
 }
 
+//testrun:covers hostagent/host/firmware internal/guest/uefivars
 func TestRestoreFirmwareState(t *testing.T) {
 	testkit.Long(t, testkit.GroupBackup)
 	testkit.NeedProgram(t, "swtpm", "swtpm_setup")
@@ -266,6 +270,8 @@ func TestRestoreFirmwareState(t *testing.T) {
 }
 
 // An instance of a running cloud comes back as a copy and in place, from the backup that the operator chooses.
+//
+//testrun:covers controlplane/adminapi internal/cli/backup
 func TestRestoreInstance(t *testing.T) {
 	testkit.Long(t, testkit.GroupBackup)
 	m := newSite(t).newMachine()

@@ -57,6 +57,8 @@ type chaos struct {
 // with another. A restore never returns wrong data, and never terminates an instance.
 //
 // The seed chooses the faults, the data and the delays. Ids and the timing of processes differ between runs.
+//
+//testrun:takes 6m
 func TestFaultsInBackupAndRestore(t *testing.T) {
 	testkit.Long(t, testkit.GroupBackup)
 	c := newChaos(t)

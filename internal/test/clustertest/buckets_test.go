@@ -46,6 +46,7 @@ func TestServerWithTheBucketsStays(t *testing.T) {
 	follower.awaitS3(http.StatusOK, "PUT", "/data/new", "the bucket is empty, and works")
 }
 
+//testrun:covers controlplane/services/s3
 func TestBucketsOutliveTheLeader(t *testing.T) {
 	testkit.Long(t, testkit.GroupStorage)
 	for name, flags := range map[string][]string{"own directories": nil, "shared directory": {"--buckets", t.TempDir()}} {
@@ -72,6 +73,8 @@ func TestBucketsOutliveTheLeader(t *testing.T) {
 }
 
 // Old and new servers share a directory during the upgrade. Every write stays readable through every server.
+//
+//testrun:covers controlplane/services/s3
 func TestBucketsThroughAnUpgrade(t *testing.T) {
 	testkit.Long(t, testkit.GroupUpgrade)
 	old := released(t, "9240f03")

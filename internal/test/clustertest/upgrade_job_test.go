@@ -43,6 +43,9 @@ func (s *site) usePackage(file string) map[*Process]upkeeptest.Root {
 }
 
 // TestUpgradeSurvivesTheLeader installs packages with the real dpkg. TestMaintenanceUnderSystemd has the real systemd.
+//
+//testrun:takes 4m
+//testrun:covers controlplane/maintenance internal/upkeep
 func TestUpgradeSurvivesTheLeader(t *testing.T) {
 	testkit.Long(t, testkit.GroupUpgrade)
 	armed := killAtEachStep(t)

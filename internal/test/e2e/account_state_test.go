@@ -53,6 +53,7 @@ print(json.dumps(urls))`)), &urls)
 	return probes
 }
 
+//testrun:covers cmd/mica controlplane/adminapi internal/cli internal/client/operator
 func TestAccountCommands(t *testing.T) {
 	testkit.Long(t, testkit.GroupClients)
 	m := Start(t, Options{Sim: true})
@@ -173,6 +174,7 @@ func (m *Mica) onHost(texts ...string) []string {
 	})
 }
 
+//testrun:covers controlplane/tenancy/accounts
 func TestConsoleAccountStates(t *testing.T) {
 	testkit.Long(t, testkit.GroupConsole)
 	m := Start(t, Options{Sim: true})

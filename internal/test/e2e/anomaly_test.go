@@ -10,6 +10,8 @@ import (
 
 // TestAnomalyAlarmNotifies gives the guide's alarm two weeks of history, and then an unusual load.
 // A running Mica's costs cannot be backdated, so TestCostAnomalyByBoto in costexplorer covers spending.
+//
+//testrun:covers controlplane/monitor controlplane/services/cloudwatch
 func TestAnomalyAlarmNotifies(t *testing.T) {
 	testkit.Long(t, testkit.GroupClients)
 	team := Start(t, Options{Sim: true}).NewAccount("team")

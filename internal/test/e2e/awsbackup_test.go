@@ -24,6 +24,8 @@ type backupTeam struct {
 }
 
 // TestAWSBackup backs up an instance and a volume by tag. After the host has lost their files, an IAM user restores both.
+//
+//testrun:covers controlplane/services/awsbackup
 func TestAWSBackup(t *testing.T) {
 	testkit.Long(t, testkit.GroupBackup)
 	m := real(t)

@@ -43,6 +43,9 @@ sync && echo MICA-TEST: written > /dev/ttyS0
 `
 
 // TestFilesFromABackup reads a backup of a running Debian guest with three volumes, with the command and in the console.
+//
+//testrun:takes 8m
+//testrun:covers hostagent/storage/guestfiles
 func TestFilesFromABackup(t *testing.T) {
 	testkit.Long(t, testkit.GroupConsole)
 	env, m, out := guestimg.ApplianceEnv(t), real(t), t.TempDir()

@@ -16,6 +16,7 @@ import (
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
+//testrun:covers controlplane/services/s3
 func TestBucketClients(t *testing.T) {
 	testkit.Long(t, testkit.GroupClients)
 	m := Start(t, Options{Sim: true})
@@ -23,6 +24,7 @@ func TestBucketClients(t *testing.T) {
 	configureEventsWithTerraform(t, m, true)
 }
 
+//testrun:covers controlplane/services/s3
 func TestBucketClientsOnRGW(t *testing.T) {
 	testkit.Long(t, testkit.GroupClients)
 	endpoint := testkit.RGW(t)

@@ -20,6 +20,8 @@ def logged(prefix):
 `
 
 // TestDebianGuestUsesBuckets runs testdata/bucket_guest.py in a subnet whose only route is a gateway endpoint.
+//
+//testrun:covers controlplane/services/s3 hostagent/network/api
 func TestDebianGuestUsesBuckets(t *testing.T) {
 	testkit.Long(t, testkit.GroupDebian)
 	m := withSavedDebian(t, "--guest-resolvers", testkit.FreeAddress(t))
@@ -45,6 +47,8 @@ print(ec2.create_subnet(VpcId=vpc, CidrBlock="10.9.0.0/24", AvailabilityZone="` 
 }
 
 // TestHostsUseBuckets boots an image that went through a bucket, and finds its traffic in logs that waited for a restart.
+//
+//testrun:covers controlplane/services/s3
 func TestHostsUseBuckets(t *testing.T) {
 	testkit.Long(t, testkit.GroupGuests)
 	testkit.NeedProgram(t, "haproxy")

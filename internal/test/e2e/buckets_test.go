@@ -91,6 +91,8 @@ func writeTree(t *testing.T, dir string, files int) {
 	}
 }
 
+//testrun:takes 8m
+//testrun:covers controlplane/objects
 func TestSyncInBoundedMemory(t *testing.T) {
 	testkit.Long(t, testkit.GroupStorage)
 	m, dir := Start(t, Options{Sim: true}), t.TempDir()

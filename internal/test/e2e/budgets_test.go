@@ -11,6 +11,8 @@ import (
 )
 
 // TestBudgetSurvivesACrash uses up a budget while the mail server is away, and kills Mica. The block and the mail remain.
+//
+//testrun:covers controlplane/services/budgets controlplane/tenancy/billing
 func TestBudgetSurvivesACrash(t *testing.T) {
 	testkit.Long(t, testkit.GroupClients)
 	l, err := net.Listen("tcp", "127.0.0.1:0")

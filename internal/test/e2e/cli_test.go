@@ -301,6 +301,8 @@ func removeFromServer(t *testing.T, m *Mica, server *terminal) {
 }
 
 // TestLaunchAndLogIn uses the Debian guest, so that cloud-init installs the key. Nothing waits between the commands.
+//
+//testrun:covers cmd/mica internal/cli internal/client
 func TestLaunchAndLogIn(t *testing.T) {
 	testkit.Long(t, testkit.GroupDebian)
 	m := real(t)

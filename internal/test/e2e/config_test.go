@@ -17,6 +17,8 @@ import (
 const configGuide = "aws-config.md"
 
 // TestAWSConfigClosesPort22 sets Config up with the guide's commands. Each change is recorded and announced once, also across a crash.
+//
+//testrun:covers controlplane/services/config
 func TestAWSConfigClosesPort22(t *testing.T) {
 	testkit.Long(t, testkit.GroupClients)
 	m := Start(t, Options{Sim: true})

@@ -161,6 +161,8 @@ func (o *owner) setOwnPassword() {
 }
 
 // TestConsoleAccessRefusals covers forms that fail or are cancelled, deletion with dependents, and a user with few rights.
+//
+//testrun:covers controlplane/services/iam
 func TestConsoleAccessRefusals(t *testing.T) {
 	testkit.Long(t, testkit.GroupConsole)
 	o := newOwner(t, Start(t, Options{Sim: true}))

@@ -10,6 +10,8 @@ import (
 )
 
 // TestConsoleAWSBackup creates a plan, backs up a real guest and its volume, and restores them after the guest was terminated.
+//
+//testrun:covers controlplane/services/awsbackup
 func TestConsoleAWSBackup(t *testing.T) {
 	testkit.Long(t, testkit.GroupConsole)
 	m := real(t)

@@ -25,6 +25,8 @@ const (
 )
 
 // TestConsoleBuckets takes a bucket through its settings, transfers, versions and paging, and shares an object.
+//
+//testrun:covers controlplane/services/s3
 func TestConsoleBuckets(t *testing.T) {
 	testkit.Long(t, testkit.GroupConsole)
 	o := newOwner(t, Start(t, Options{Sim: true}))

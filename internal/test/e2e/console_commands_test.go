@@ -8,6 +8,8 @@ import (
 
 // TestConsoleCommands creates a document, runs it, associates it and deletes it, by clicking. Simulated guests are never
 // managed, so the command selects no instance.
+//
+//testrun:covers controlplane/services/ssm
 func TestConsoleCommands(t *testing.T) {
 	testkit.Long(t, testkit.GroupConsole)
 	o := newOwner(t, Start(t, Options{Sim: true}))

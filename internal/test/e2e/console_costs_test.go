@@ -12,6 +12,8 @@ import (
 )
 
 // TestConsoleCosts follows a launch into the report and its export, and lets the operator's budget stop the instance.
+//
+//testrun:covers controlplane/adminapi/safecsv controlplane/services/costexplorer controlplane/tenancy/billing
 func TestConsoleCosts(t *testing.T) {
 	testkit.Long(t, testkit.GroupConsole)
 	m := Start(t, Options{Sim: true})

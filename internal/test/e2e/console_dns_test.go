@@ -7,6 +7,8 @@ import (
 )
 
 // TestConsoleDNS creates a health check and a private zone by clicking, changes the zone's records, and deletes everything.
+//
+//testrun:covers controlplane/services/route53
 func TestConsoleDNS(t *testing.T) {
 	testkit.Long(t, testkit.GroupConsole)
 	o := newOwner(t, Start(t, Options{Sim: true}))

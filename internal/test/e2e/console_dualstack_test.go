@@ -8,6 +8,8 @@ import (
 )
 
 // TestConsoleDualStackBalancer creates a dual-stack load balancer by clicking, and turns its IPv6 off again.
+//
+//testrun:covers controlplane/services/elbv2
 func TestConsoleDualStackBalancer(t *testing.T) {
 	testkit.Long(t, testkit.GroupConsole)
 	o := newOwner(t, Start(t, Options{Sim: true}))

@@ -8,6 +8,8 @@ import (
 )
 
 // TestConsoleExperiments creates templates, previews one, and starts and stops an experiment.
+//
+//testrun:covers controlplane/services/fis
 func TestConsoleExperiments(t *testing.T) {
 	testkit.Long(t, testkit.GroupConsole)
 	m := Start(t, Options{Sim: true})

@@ -8,6 +8,7 @@ import (
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
+//testrun:covers controlplane/services/efs
 func TestConsoleFileSystems(t *testing.T) {
 	testkit.Long(t, testkit.GroupConsole)
 	o := newOwner(t, Start(t, Options{Sim: true}))

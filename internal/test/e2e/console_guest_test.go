@@ -18,6 +18,8 @@ import (
 
 // TestConsoleWithARealGuest launches a guest with the form, logs in as the page says, takes a snapshot, changes data on
 // two volumes, rolls back, clones, and backs up.
+//
+//testrun:covers hostagent/guest/console
 func TestConsoleWithARealGuest(t *testing.T) {
 	testkit.Long(t, testkit.GroupConsole)
 	m := real(t)

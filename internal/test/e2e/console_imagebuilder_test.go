@@ -7,6 +7,8 @@ import (
 )
 
 // TestConsoleImageBuilder creates, changes, runs and deletes a pipeline. On simulated hosts, a build waits in its first step.
+//
+//testrun:covers controlplane/services/imagebuilder
 func TestConsoleImageBuilder(t *testing.T) {
 	testkit.Long(t, testkit.GroupConsole)
 	m := Start(t, Options{Sim: true})

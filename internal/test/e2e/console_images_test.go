@@ -137,6 +137,8 @@ func (o *owner) getImage(site *imageSite) {
 }
 
 // An import that fails shows its reason, also after a reload, and leaves nothing behind.
+//
+//testrun:covers internal/net/upload
 func TestConsoleShowsFailedImports(t *testing.T) {
 	testkit.Long(t, testkit.GroupConsole)
 	testkit.NeedProgram(t, "qemu-img")

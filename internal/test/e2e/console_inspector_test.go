@@ -14,6 +14,8 @@ import (
 )
 
 // TestConsoleInspector reads the findings of simulated guests, which have open ports but no packages, and manages a feed.
+//
+//testrun:covers controlplane/services/inspector
 func TestConsoleInspector(t *testing.T) {
 	testkit.Long(t, testkit.GroupConsole)
 	m := Start(t, Options{Sim: true})

@@ -51,6 +51,8 @@ func issuer(t *testing.T) *httptest.Server {
 }
 
 // TestConsoleByIssuer: somebody signs in by the issuer that an account trusts, and may do what the role may.
+//
+//testrun:covers controlplane/services/sts
 func TestConsoleByIssuer(t *testing.T) {
 	testkit.Long(t, testkit.GroupConsole)
 	m, by := Start(t, Options{Sim: true, Flags: []string{"--issuer-reach", "127.0.0.1"}}), issuer(t)

@@ -8,6 +8,9 @@ import (
 
 // TestConsoleJobs does an owner's everyday jobs by clicking, starting from an empty cloud. Each job builds on the earlier
 // jobs. TestConsoleWithARealGuest repeats those that need a guest.
+//
+//testrun:takes 2m
+//testrun:covers controlplane/services/jobs internal/client internal/client/instancesnapshot
 func TestConsoleJobs(t *testing.T) {
 	testkit.Long(t, testkit.GroupConsole)
 	site := newImageSite(t)

@@ -249,6 +249,8 @@ func (o *owner) turnOnBackups() {
 }
 
 // TestConsoleOperatorRefusals checks what the operator's forms say when they cannot do all that was asked.
+//
+//testrun:covers controlplane/adminapi internal/client/operator
 func TestConsoleOperatorRefusals(t *testing.T) {
 	testkit.Long(t, testkit.GroupConsole)
 	m := Start(t, Options{Sim: true})

@@ -14,6 +14,8 @@ import (
 )
 
 // TestConsoleOrganization has the operator restrict a unit, and a teacher restrict a class and share an image with it.
+//
+//testrun:covers controlplane/services/organizations
 func TestConsoleOrganization(t *testing.T) {
 	testkit.Long(t, testkit.GroupConsole)
 	m := Start(t, Options{Sim: true})

@@ -40,6 +40,8 @@ var needRealGuests = map[string]string{"Backup": "TestConsoleWithARealGuest"}
 // TestConsoleIsAccessible visits every address of the registry. It checks each page with axe in both themes, and at the
 // widths of a laptop and a phone. A page about a resource must be linked from the search results or from another page.
 // `make console-shots` keeps a picture of each page.
+//
+//testrun:takes 5m
 func TestConsoleIsAccessible(t *testing.T) {
 	testkit.Long(t, testkit.GroupConsole)
 	m := Start(t, Options{Sim: true, Flags: []string{"--sim-hosts", "3"}})

@@ -16,6 +16,8 @@ import (
 )
 
 // TestConsolePoolsAndDrives fills a pool and unmounts it on a host with a failing drive, and follows doctor's advice.
+//
+//testrun:covers hostagent/host/smart
 func TestConsolePoolsAndDrives(t *testing.T) {
 	testkit.Long(t, testkit.GroupConsole)
 	report, err := filepath.Abs("../../../hostagent/host/smart/testdata/nvme-degraded.json")

@@ -7,6 +7,8 @@ import (
 )
 
 // TestConsolePrices sets a price, offers both purchase options, buys them, and ends a purchase.
+//
+//testrun:covers controlplane/services/savingsplans controlplane/tenancy/billing
 func TestConsolePrices(t *testing.T) {
 	testkit.Long(t, testkit.GroupConsole)
 	o := newOwner(t, Start(t, Options{Sim: true}))

@@ -9,6 +9,8 @@ import (
 )
 
 // TestConsoleSecrets creates a secret, rolls its value back, finds it in the tag editor, and deletes and restores it.
+//
+//testrun:covers controlplane/services/secretsmanager
 func TestConsoleSecrets(t *testing.T) {
 	testkit.Long(t, testkit.GroupConsole)
 	o := newOwner(t, Start(t, Options{Sim: true}))

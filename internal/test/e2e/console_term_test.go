@@ -39,6 +39,9 @@ type schoolTerm struct {
 }
 
 // TestConsoleTerm runs a class from its roster to its deletion, with a real guest.
+//
+//testrun:covers controlplane/compute/quota controlplane/tenancy/accounts controlplane/tenancy/billing
+//testrun:covers controlplane/tenancy/classes
 func TestConsoleTerm(t *testing.T) {
 	testkit.Long(t, testkit.GroupConsole)
 	m := real(t)

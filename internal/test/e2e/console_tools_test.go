@@ -34,6 +34,8 @@ func (b *Browser) did(action, tool string) (code string) {
 
 // TestConsoleTools: the search finds anything, lists behave like a spreadsheet, the launch form warns ahead, and the commands
 // that the console shows for a click do the same.
+//
+//testrun:covers controlplane/compute/reach
 func TestConsoleTools(t *testing.T) {
 	testkit.Long(t, testkit.GroupConsole)
 	m := Start(t, Options{Sim: true, Flags: []string{"--cluster-listen", testkit.FreeAddress(t)}})
@@ -126,6 +128,8 @@ cw.put_dashboard(DashboardName="jobs", DashboardBody=json.dumps({"widgets": [{"t
 }
 
 // TestConsoleScales: groups, targets, alarms and dashboards are shown, and a group is made larger.
+//
+//testrun:covers controlplane/services/autoscaling
 func TestConsoleScales(t *testing.T) {
 	testkit.Long(t, testkit.GroupConsole)
 	m := Start(t, Options{Sim: true})

@@ -146,6 +146,8 @@ func (m *Mica) weightOf(id string) int {
 }
 
 // TestDedicatedCores checks in /proc where real guests run, while Mica is killed and its setting changes.
+//
+//testrun:covers internal/aws/customtype
 func TestDedicatedCores(t *testing.T) {
 	testkit.Long(t, testkit.GroupHardware)
 	testkit.NeedRoot(t)

@@ -170,6 +170,7 @@ func (l *learner) readBill(bill string) {
 	l.answer = " " + strings.ToLower(strings.Fields(lines[len(lines)-1])[0])
 }
 
+//testrun:covers controlplane/services/course
 func TestCourseOnSimulatedHosts(t *testing.T) {
 	testkit.Long(t, testkit.GroupClients)
 	m := Start(t, Options{Sim: true})
@@ -200,6 +201,9 @@ func TestCourseOnSimulatedHosts(t *testing.T) {
 }
 
 // TestCourseWithDebian does the exercises that have commands for a guest, or that show the host's kernel.
+//
+//testrun:takes 14m
+//testrun:covers controlplane/services/course
 func TestCourseWithDebian(t *testing.T) {
 	testkit.Long(t, testkit.GroupDebian)
 	m := real(t, "--cpu-overcommit", "16")
@@ -223,6 +227,7 @@ func TestCourseWithDebian(t *testing.T) {
 	}
 }
 
+//testrun:covers controlplane/services/course controlplane/tenancy/classes
 func TestConsoleCourse(t *testing.T) {
 	testkit.Long(t, testkit.GroupConsole)
 	m := Start(t, Options{Sim: true})

@@ -24,6 +24,7 @@ func (m *Mica) awaitCPULimit(t *testing.T, id string, percent int) {
 	})
 }
 
+//testrun:covers hostagent/guest/credits
 func TestCPUWeightAndCredits(t *testing.T) {
 	testkit.Long(t, testkit.GroupScaling)
 	m := real(t)

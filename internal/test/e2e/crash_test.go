@@ -35,6 +35,9 @@ var (
 // TestKilledAtEveryPoint ends mica with SIGKILL at 28 points of launching and terminating.
 // Each time the next mica finishes the work: one reservation for one token, one guest
 // that ever ran, and in the end nothing left.
+//
+//testrun:takes 5m
+//testrun:covers hostagent/agent/assigned internal/base/failpoint internal/base/filelock
 func TestKilledAtEveryPoint(t *testing.T) {
 	m := real(t)
 	ami := m.ImportTiny()

@@ -14,6 +14,8 @@ import (
 )
 
 // TestDataTransferIsCharged downloads 100 MiB from a student's guest. A firewall change and a crash neither lose nor repeat a part.
+//
+//testrun:covers controlplane/compute/dispatch controlplane/tenancy/billing
 func TestDataTransferIsCharged(t *testing.T) {
 	testkit.Long(t, testkit.GroupGuests)
 	const partMiB, totalGiB, price = 25, 100.0 / 1024, 0.09

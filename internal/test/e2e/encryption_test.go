@@ -14,6 +14,8 @@ import (
 
 // What guests write to encrypted volumes is in no file of the host in clear, and is there after a detach, on another guest,
 // and in a volume that is made of a snapshot. A disabled key stops new attachments and nothing that runs.
+//
+//testrun:covers controlplane/compute/envelope controlplane/services/kms
 func TestEncryptedVolumes(t *testing.T) {
 	testkit.Long(t, testkit.GroupStorage)
 	m := real(t)

@@ -18,6 +18,8 @@ import (
 
 // TestExperimentOnBalancedGroup disconnects the subnets of a scaling group's real guests, and then terminates a guest.
 // It watches the requests that pass through the group's load balancer.
+//
+//testrun:covers controlplane/services/elbv2 controlplane/services/fis
 func TestExperimentOnBalancedGroup(t *testing.T) {
 	testkit.Long(t, testkit.GroupScaling)
 	testkit.NeedProgram(t, "haproxy")

@@ -26,6 +26,8 @@ const (
 )
 
 // An instance is exported by a user with few permissions, through kills and a full disk, and then boots in plain libvirt.
+//
+//testrun:takes 4m
 func TestExportBootsInPlainLibvirt(t *testing.T) {
 	testkit.Long(t, testkit.GroupHardware)
 	m := real(t)

@@ -31,6 +31,8 @@ type tenantGuest struct {
 
 // TestAFullHostLeaksNothing compares a host before and after many accounts' launches, snapshots and terminations. `make soak` sets
 // its variables to 100 guests and an hour.
+//
+//testrun:takes 3m
 func TestAFullHostLeaksNothing(t *testing.T) {
 	testkit.Long(t, testkit.GroupGuests)
 	guests, _ := strconv.Atoi(os.Getenv("MICA_FULL_GUESTS"))

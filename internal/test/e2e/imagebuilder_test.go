@@ -12,6 +12,9 @@ import (
 
 // TestImageBuilder runs two pipelines at once, with the guide's roles. One image passes its tests and is shared. The other
 // image fails, and must leave nothing behind.
+//
+//testrun:takes 12m
+//testrun:covers controlplane/services/imagebuilder
 func TestImageBuilder(t *testing.T) {
 	testkit.Long(t, testkit.GroupDebian)
 	m := withSavedDebian(t)

@@ -72,6 +72,8 @@ func (m *Mica) starts(ami string, d guestDisk) (guests []string) {
 // URL that breaks off once. What became of each is compared with the disk, bit for bit, and booted once by a
 // BIOS and once by UEFI. Each format and each packing is tried once, and with MICA_IMAGE_ALL=1 each format in
 // each packing.
+//
+//testrun:covers internal/cli/image internal/net/upload internal/test/diskfile
 func TestImageFormats(t *testing.T) {
 	testkit.Long(t, testkit.GroupGuests)
 	testkit.NeedProgram(t, "qemu-img", "xz", "bzip2")
@@ -213,6 +215,9 @@ func (s *breaking) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 }
 
 // TestImageGet takes an image from a site that is laid out as a distribution's.
+//
+//testrun:covers internal/cli/ami internal/cli/image internal/guest/catalog internal/net/download
+//testrun:covers internal/net/redirect
 func TestImageGet(t *testing.T) {
 	testkit.Long(t, testkit.GroupGuests)
 	m, _ := ownLibvirtd(t)

@@ -94,6 +94,7 @@ func TestImportKeepsTheIdentityOfDebian(t *testing.T) {
 	}
 }
 
+//testrun:covers controlplane/services/jobs
 func TestImportContinues(t *testing.T) {
 	testkit.Long(t, testkit.GroupImport)
 	m, p := startForImport(t), newPlainMachine(t, guestimg.Tiny(t))
@@ -235,6 +236,7 @@ ethernet0.addressType = "generated"
 ethernet0.generatedAddress = "00:0c:29:00:00:01"
 `
 
+//testrun:takes 15m
 func TestImportThroughVirtV2V(t *testing.T) {
 	testkit.Long(t, testkit.GroupImport)
 	testkit.NeedProgram(t, "virt-v2v")
@@ -263,6 +265,7 @@ func smallMachine(t *testing.T, settings string) string {
 	return dir + "/100.conf"
 }
 
+//testrun:covers controlplane/services/jobs
 func TestImportChecksBeforeUploading(t *testing.T) {
 	testkit.Long(t, testkit.GroupImport)
 	m := Start(t, Options{Sim: true})

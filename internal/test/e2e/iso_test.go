@@ -39,6 +39,7 @@ func readCD(drive string) string {
 	return "until mount -t iso9660 -o ro " + drive + " /cd; do sleep 1; done; cat /cd/hello"
 }
 
+//testrun:takes 5m
 func TestInstallFromISOByBIOS(t *testing.T) {
 	testkit.Long(t, testkit.GroupHardware)
 	iso, drivers := guestimg.InstallerISO(t), guestimg.DataISO(t, "second-cd")
@@ -91,6 +92,8 @@ func TestInstallFromISOByBIOS(t *testing.T) {
 }
 
 // The installed system has no fallback loader, so it boots only where the installer's boot entry is in the UEFI variables.
+//
+//testrun:takes 5m
 func TestInstallFromISOByUEFI(t *testing.T) {
 	testkit.Long(t, testkit.GroupHardware)
 	iso := guestimg.InstallerISO(t)

@@ -12,6 +12,8 @@ import (
 )
 
 // QEMU can crash when a volume finishes loading: see hostagent/hypervisor/libvirt/pull.go.
+//
+//testrun:takes 8m
 func TestLaunchesWithFourVolumesCrashNoQEMU(t *testing.T) {
 	testkit.Long(t, testkit.GroupStorage)
 	const launches, atOnce, volumes = 50, 10, 4

@@ -41,6 +41,7 @@ func TestAutoStopAndAdviceCommands(t *testing.T) {
 	fails("advice nobody", "does not exist")
 }
 
+//testrun:covers controlplane/compute/runlimit controlplane/services/costoptimizationhub controlplane/tenancy/billing
 func TestConsoleLimitsAndAdvice(t *testing.T) {
 	testkit.Long(t, testkit.GroupConsole)
 	m := Start(t, Options{Sim: true})

@@ -72,6 +72,8 @@ func TestHibernation(t *testing.T) {
 }
 
 // An instance store lasts over a reboot, is empty after a start, and takes no room while the instance is stopped.
+//
+//testrun:covers internal/aws/customtype
 func TestInstanceStore(t *testing.T) {
 	testkit.Long(t, testkit.GroupGuests)
 	types := filepath.Join(t.TempDir(), "types.yaml")
@@ -96,6 +98,8 @@ func TestInstanceStore(t *testing.T) {
 }
 
 // Two guests continue from one saved Debian, and each is itself. As they have qemu-guest-agent, what needs that is tried too.
+//
+//testrun:takes 11m
 func TestFastLaunch(t *testing.T) {
 	testkit.Long(t, testkit.GroupDebian)
 	m := real(t)

@@ -56,6 +56,8 @@ fails("ResourceNotFoundException", logs.get_log_events, **stream)`)
 }
 
 // TestGuestMetrics: a real guest's work shows in its metrics, and an alarm on its processor stops it.
+//
+//testrun:covers controlplane/compute/publisher controlplane/services/cloudwatch hostagent/agent/metrics
 func TestGuestMetrics(t *testing.T) {
 	testkit.Long(t, testkit.GroupScaling)
 	m := real(t)
@@ -73,6 +75,8 @@ cw.put_metric_alarm(AlarmName="busy", Namespace="AWS/EC2", MetricName="CPUUtiliz
 }
 
 // TestGuestsInLogGroups: a real guest's console and flows reach the groups that their account has made for them.
+//
+//testrun:covers controlplane/services/logs hostagent/network/flowlog hostagent/network/logspool
 func TestGuestsInLogGroups(t *testing.T) {
 	testkit.Long(t, testkit.GroupScaling)
 	m := real(t)

@@ -43,6 +43,9 @@ func nameFlags(t *testing.T) (flags []string, listener string, ca *testkit.Pebbl
 
 // TestHostedZonesAndCertificates: a real guest resolves private and public zones, a health check of it steers a failover
 // record, and a real HAProxy serves a certificate from Pebble and then its renewal.
+//
+//testrun:covers controlplane/compute/healthcheck controlplane/compute/nameserver controlplane/services/acm
+//testrun:covers controlplane/services/route53 hostagent/network/dns internal/net/zone
 func TestHostedZonesAndCertificates(t *testing.T) {
 	testkit.Long(t, testkit.GroupNetwork)
 	testkit.NeedProgram(t, "haproxy", "dig")
@@ -186,6 +189,8 @@ resource "aws_acm_certificate_validation" "site" {
 }
 `
 
+//testrun:takes 3m
+//testrun:covers controlplane/services/acm
 func TestTerraformRequestsCertificate(t *testing.T) {
 	testkit.Long(t, testkit.GroupClients)
 	flags, _, _ := nameFlags(t)
@@ -200,6 +205,8 @@ func TestTerraformRequestsCertificate(t *testing.T) {
 }
 
 // TestConsoleCertificates requests a certificate by clicking, sees why it waits, and creates its validation record.
+//
+//testrun:covers controlplane/services/acm
 func TestConsoleCertificates(t *testing.T) {
 	testkit.Long(t, testkit.GroupConsole)
 	flags, _, _ := nameFlags(t)

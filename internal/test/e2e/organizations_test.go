@@ -42,6 +42,8 @@ func (c *orgClass) call(who *Mica, function string, args ...string) string {
 }
 
 // TestOrganizationLimitsAClass attaches the guide's policy, and tries each way to a large instance as a student's root user.
+//
+//testrun:covers controlplane/services/organizations
 func TestOrganizationLimitsAClass(t *testing.T) {
 	testkit.Long(t, testkit.GroupClients)
 	guide, err := os.ReadFile("../../../docs/how-to/organizations.md")
@@ -78,6 +80,8 @@ func TestOrganizationLimitsAClass(t *testing.T) {
 }
 
 // TestOrganizationDeniesObjects covers S3's object calls, including those with URLs that were signed before the policy.
+//
+//testrun:covers controlplane/services/organizations
 func TestOrganizationDeniesObjects(t *testing.T) {
 	testkit.Long(t, testkit.GroupClients)
 	c := newOrgClass(t, Start(t, Options{Sim: true}))
@@ -93,6 +97,8 @@ func TestOrganizationDeniesObjects(t *testing.T) {
 }
 
 // TestOrganizationExemptsTheOperator stops and restores an instance of an account that may do nothing.
+//
+//testrun:covers controlplane/services/organizations
 func TestOrganizationExemptsTheOperator(t *testing.T) {
 	testkit.Long(t, testkit.GroupBackup)
 	m := real(t) // simulated hosts cannot store backups

@@ -10,6 +10,8 @@ import (
 
 // TestPrivateLinkAndClientAddress: a real guest is the target of a network load balancer. A guest in another VPC with the same
 // CIDR block reaches it through an endpoint. The target's group admits only the load balancer's group.
+//
+//testrun:covers controlplane/services/elbv2 hostagent/network/balancer
 func TestPrivateLinkAndClientAddress(t *testing.T) {
 	testkit.Long(t, testkit.GroupNetwork)
 	testkit.NeedProgram(t, "haproxy")

@@ -130,6 +130,7 @@ func serveLoopbackNames(t *testing.T) (address string) {
 	return conn.LocalAddr().String()
 }
 
+//testrun:covers controlplane/services/acm internal/daemon internal/net/acmehttp
 func TestCertificateByACME(t *testing.T) {
 	testkit.Long(t, testkit.GroupConsole)
 	testkit.NeedProgram(t, "pebble")
@@ -185,6 +186,7 @@ func (m *Mica) startNginx(t *testing.T, address, certificate string) {
 	m.startProgram(exec.Command("nginx", "-e", "stderr", "-p", dir, "-c", writePrivateFile(t, filepath.Join(dir, "nginx.conf"), []byte(config))))
 }
 
+//testrun:covers controlplane/api internal/daemon
 func TestBehindNginx(t *testing.T) {
 	testkit.Long(t, testkit.GroupConsole)
 	testkit.NeedProgram(t, "nginx")

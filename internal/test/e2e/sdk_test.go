@@ -11,6 +11,9 @@ import (
 )
 
 // TestSDKs: Amazon's SDKs for Go and JavaScript launch an instance with a role, and remove it all.
+//
+//testrun:takes 3m
+//testrun:covers controlplane/services/iam
 func TestSDKs(t *testing.T) {
 	testkit.Long(t, testkit.GroupClients)
 	testkit.NeedProgram(t, "node", "npm")

@@ -84,6 +84,8 @@ func (m *Mica) volumeFiles() []string {
 
 // TestSelfTest interrupts one self-test with Ctrl-C, and kills the server under another. A guest runs beside them,
 // and the cloud has every kind of secret.
+//
+//testrun:takes 3m
 func TestSelfTest(t *testing.T) {
 	testkit.Long(t, testkit.GroupGuests)
 	const hostName = "cellar"

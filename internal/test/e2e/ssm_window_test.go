@@ -35,6 +35,9 @@ mainSteps:
         commands: [dpkg-query -W leaky, cat /proc/sys/kernel/random/boot_id]`
 
 // TestPatchWindow patches and reboots two web servers in a maintenance window. One of them must always accept connections.
+//
+//testrun:takes 11m
+//testrun:covers controlplane/services/ssm
 func TestPatchWindow(t *testing.T) {
 	testkit.Long(t, testkit.GroupDebian)
 	debian := withSavedDebian(t)

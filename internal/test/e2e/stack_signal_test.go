@@ -9,6 +9,8 @@ import (
 )
 
 // TestGuestsSignalTheirStacks deploys two stacks with the AWS CLI. One guest signals success, and the other causes a rollback.
+//
+//testrun:covers internal/guest/stacksignal
 func TestGuestsSignalTheirStacks(t *testing.T) {
 	testkit.Long(t, testkit.GroupDebian)
 	m := withSavedDebian(t, "--guest-resolvers", testkit.FreeAddress(t)) // an unknown name must not resolve to AWS

@@ -42,6 +42,8 @@ func TestStatusOfASimulatedGuest(t *testing.T) {
 }
 
 // TestGroupsReplaceOnlyDeadGuests uses groups without a grace period.
+//
+//testrun:covers hostagent/guest/statuscheck
 func TestGroupsReplaceOnlyDeadGuests(t *testing.T) {
 	testkit.Long(t, testkit.GroupScaling)
 	m := real(t)

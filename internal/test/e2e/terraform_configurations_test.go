@@ -16,6 +16,8 @@ import (
 // A configuration checks its results with postconditions. It gets the variable image, and the files web.pem and ca.pem with a
 // certificate and its key. Each line of its optional file operator.txt is a mica command that runs first, with DISK standing for
 // the path of a disk image.
+//
+//testrun:takes 5m
 func TestTerraformConfigurations(t *testing.T) {
 	testkit.Long(t, testkit.GroupClients)
 	testkit.NotShort(t)

@@ -17,6 +17,9 @@ var changes = regexp.MustCompile(`(?m)^module\.((?:instance|volume|placement)\.\
 
 // TestTerraform applies what users write, changes and destroys it. What Terraform reads back is what it
 // asked for: each apply leaves nothing to do, and the end nothing at all.
+//
+//testrun:takes 7m
+//testrun:covers internal/aws/ids
 func TestTerraform(t *testing.T) {
 	testkit.Long(t, testkit.GroupClients)
 	testkit.NotShort(t)

@@ -102,6 +102,8 @@ func (m *Mica) userOutput(t *testing.T, args ...string) string {
 }
 
 // The guest is Linux, which plays Windows' part: it has the drivers for compatible hardware, and prints a password.
+//
+//testrun:covers internal/test/diskfile
 func TestAWindowsOVAWithTwoDisks(t *testing.T) {
 	testkit.Long(t, testkit.GroupHardware)
 	testkit.NeedRoot(t)

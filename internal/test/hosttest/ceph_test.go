@@ -20,6 +20,8 @@ const (
 )
 
 // TestCephUnderSystemd covers what `mica lab` lacks: Debian 13's Ceph, its units, ceph-volume and AppArmor.
+//
+//testrun:takes 58m
 func TestCephUnderSystemd(t *testing.T) {
 	testkit.Long(t, testkit.GroupHost)
 	h := openHost(t, cephHost)

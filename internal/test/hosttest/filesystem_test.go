@@ -9,6 +9,8 @@ import (
 )
 
 // TestFileSystemUnderSystemd covers what `mica lab` lacks: Debian 13's kernel, Ganesha and QEMU, and a server in its own unit.
+//
+//testrun:takes 12m
 func TestFileSystemUnderSystemd(t *testing.T) {
 	testkit.Long(t, testkit.GroupHost)
 	h := openHost(t, "efs-host")

@@ -175,6 +175,8 @@ func TestEveryRemedyIsRun(t *testing.T) {
 	}
 }
 
+//testrun:takes 5m
+//testrun:covers netplane/kernel/hostfirewall
 func TestFixes(t *testing.T) {
 	testkit.Long(t, testkit.GroupHost)
 	testkit.NeedRoot(t)
@@ -198,6 +200,7 @@ func TestFixes(t *testing.T) {
 	}
 }
 
+//testrun:takes 6m
 func TestFixesOnAMachine(t *testing.T) {
 	testkit.Long(t, testkit.GroupHost)
 	h := openHost(t, "used-host")

@@ -38,12 +38,15 @@ var ownPaths = map[path]bool{
 }
 
 // TestHostInUseWithUFW has no Docker, which would load br_netfilter before Mica does.
+//
+//testrun:takes 15m
 func TestHostInUseWithUFW(t *testing.T) {
 	testkit.Long(t, testkit.GroupHost)
 	h := &usedHost{host: openHost(t, "used-host"), firewall: "ufw", reload: "ufw reload", paths: ownPaths}
 	h.runSteps(t, h.steps(step{"upgrade", h.upgradeFromLoadingPackage}))
 }
 
+//testrun:takes 25m
 func TestHostInUseWithFirewalldAndDocker(t *testing.T) {
 	testkit.Long(t, testkit.GroupHost)
 	h := &usedHost{host: openHost(t, "used-host"), firewall: "firewalld", reload: "firewall-cmd --reload", paths: map[path]bool{

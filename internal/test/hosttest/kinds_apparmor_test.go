@@ -20,6 +20,8 @@ var missingRulesFault = fault{remedies: "add-apparmor-rules", cause: "true"}
 // other test notices that AppArmor denies a new feature.
 //
 // The host lacks Mica's package, and gets its rules from doctor. TestPackageHasDoctorsRules shows that they are the same.
+//
+//testrun:takes 6m
 func TestEveryKindOfDomainUnderAppArmor(t *testing.T) {
 	testkit.Long(t, testkit.GroupHost)
 	h := openHost(t, "cross-host")

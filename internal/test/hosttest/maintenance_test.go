@@ -65,6 +65,8 @@ func (h *host) maintain(t *testing.T) {
 }
 
 // TestMaintenanceUnderSystemd runs the operator's jobs with the real package, dpkg and systemd.
+//
+//testrun:takes 35m
 func TestMaintenanceUnderSystemd(t *testing.T) {
 	testkit.Long(t, testkit.GroupHost)
 	h := openHost(t, "host")

@@ -12,6 +12,8 @@ import (
 )
 
 // TestSelfTestUnderKVM runs mica self-test as an owner does: from the packages, under KVM and AppArmor, without a network.
+//
+//testrun:takes 21m (a third of that on a fast processor)
 func TestSelfTestUnderKVM(t *testing.T) {
 	testkit.Long(t, testkit.GroupHost)
 	h := openHost(t, "host")

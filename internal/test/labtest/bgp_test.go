@@ -23,6 +23,8 @@ type bgpLab struct {
 }
 
 // TestBGP follows a guest's public address at a router through a migration, a killed agent and the guest's end.
+//
+//testrun:covers hostagent/network/bgp internal/child
 func TestBGP(t *testing.T) {
 	testkit.Long(t, testkit.GroupNetwork)
 	l := newBGPLab(t)

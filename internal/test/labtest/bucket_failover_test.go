@@ -16,6 +16,8 @@ import (
 )
 
 // TestBucketFailsOverAndBack cuts off the machine with a bucket, and later loses the other machine.
+//
+//testrun:covers controlplane/services/s3
 func TestBucketFailsOverAndBack(t *testing.T) {
 	testkit.Long(t, testkit.GroupLab)
 	need(t)

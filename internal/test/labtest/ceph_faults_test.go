@@ -24,6 +24,8 @@ type countingInCeph struct {
 }
 
 // TestCephSurvivesAHost checks after each fault that no flushed value and no object is missing.
+//
+//testrun:takes 14m
 func TestCephSurvivesAHost(t *testing.T) {
 	testkit.Long(t, testkit.GroupStorage)
 	g := &countingInCeph{armed: filepath.Join(t.TempDir(), "failpoint")}

@@ -41,6 +41,8 @@ func TestCephOfDebianTestingIsSetUp(t *testing.T) {
 }
 
 // An earlier release of Mica sets up Debian 13's Ceph. The owner upgrades Mica, and later Ceph, and rotates the keys after each.
+//
+//testrun:takes 13m
 func TestCephKeysAreRotated(t *testing.T) {
 	testkit.Long(t, testkit.GroupVersions)
 	need(t)

@@ -140,6 +140,8 @@ func (w *cephLab) useBucket(t *testing.T) {
 }
 
 // TestManagedCephFromSetupToRemoval changes the disks and hosts of a Ceph that has data.
+//
+//testrun:takes 11m
 func TestManagedCephFromSetupToRemoval(t *testing.T) {
 	testkit.Long(t, testkit.GroupStorage)
 	armed := filepath.Join(t.TempDir(), "failpoint")
@@ -236,11 +238,14 @@ func TestManagedCephFromSetupToRemoval(t *testing.T) {
 }
 
 // TestLifetimeInCeph moves a cloud with local volumes into Ceph, and goes on there.
+//
+//testrun:takes 26m
 func TestLifetimeInCeph(t *testing.T) {
 	testkit.Long(t, testkit.GroupStorage)
 	playInCeph(t, "testdata/ceph.txt")
 }
 
+//testrun:takes 12m
 func TestVolumesAreReplacedInCeph(t *testing.T) {
 	testkit.Long(t, testkit.GroupStorage)
 	playInCeph(t, "testdata/ceph-replaced.txt")

@@ -14,6 +14,8 @@ import (
 )
 
 // Volumes in Ceph are saved, restored and grown, move with their guest, and outlive its host.
+//
+//testrun:takes 6m
 func TestVolumesInCeph(t *testing.T) {
 	testkit.Long(t, testkit.GroupStorage)
 	need(t)

@@ -27,6 +27,8 @@ import (
 )
 
 // TestClientVPN: real OpenVPN clients reach a guest in a VPC that has no internet gateway.
+//
+//testrun:covers hostagent/network/clientvpn
 func TestClientVPN(t *testing.T) {
 	testkit.Long(t, testkit.GroupNetwork)
 	need(t)

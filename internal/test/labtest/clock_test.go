@@ -15,6 +15,8 @@ import (
 // and it leads. What was acknowledged stays, hosts keep their leases and guests are not touched; new
 // ones start. Asked itself, it refuses signatures of the right time, as EC2 does: who asks the
 // others is served.
+//
+//testrun:takes 5m
 func TestWrongClock(t *testing.T) {
 	testkit.Long(t, testkit.GroupLab)
 	c := shared(t)

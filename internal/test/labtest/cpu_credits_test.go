@@ -11,6 +11,8 @@ import (
 )
 
 // A guest spends surplus credits, and then rests. It could not run up that debt again on its new host.
+//
+//testrun:covers hostagent/guest/credits
 func TestMigrationKeepsCreditsAndStatus(t *testing.T) {
 	testkit.Long(t, testkit.GroupMigration)
 	c := shared(t)

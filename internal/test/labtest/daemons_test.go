@@ -32,6 +32,8 @@ func (c *cluster) daemons(t *testing.T, host string) map[string][]int {
 }
 
 // The new agent must neither restart the daemons of an earlier release nor start a second set, and must be able to stop them.
+//
+//testrun:takes 6m (it may have to build the release)
 func TestDaemonsAreAdoptedAfterAnUpgrade(t *testing.T) {
 	testkit.Long(t, testkit.GroupNetwork)
 	need(t)

@@ -21,6 +21,8 @@ import (
 
 // TestKillItWhileItScales: a group behind a load balancer follows its load out and in without a failed request. In between a guest, a node,
 // a host and the leader are killed, and what that costs is counted.
+//
+//testrun:takes 13m
 func TestKillItWhileItScales(t *testing.T) {
 	testkit.Long(t, testkit.GroupScaling)
 	c := shared(t)

@@ -31,6 +31,8 @@ func (w *labWorld) awaitOutput(pattern string, args ...string) {
 }
 
 // The lifetime test calls the API. This test runs the operator's commands for the same things.
+//
+//testrun:takes 7m
 func TestCommandsForAHostsData(t *testing.T) {
 	testkit.Long(t, testkit.GroupStorage)
 	need(t)

@@ -108,6 +108,7 @@ func (c *cluster) giveRole(t *testing.T, g guest) (works func() error) {
 	}
 }
 
+//testrun:covers controlplane/compute/guestidentity internal/guest/identitydoc
 func TestTheMetadataSurvivesMigrations(t *testing.T) {
 	testkit.Long(t, testkit.GroupMigration)
 	need(t)

@@ -42,6 +42,8 @@ func (l ipv6Lab) launchIPv6Only(t *testing.T, image, userData string) (id, ipv6 
 }
 
 // TestServicesInIPv6OnlySubnet uses the tiny guest, whose kernel has no IPv6, so it tests only the link-local address.
+//
+//testrun:covers hostagent/internal hostagent/network/ntp
 func TestServicesInIPv6OnlySubnet(t *testing.T) {
 	testkit.Long(t, testkit.GroupNetwork)
 	id, ipv6, console := newIPv6Lab(t).launchIPv6Only(t, guestimg.Tiny(t), "#!/bin/sh\nnslookup -type=AAAA $(hostname)\n")

@@ -175,6 +175,8 @@ func (l ipv6Lab) awaitPage(t *testing.T, want string, addresses []netip.Addr) {
 }
 
 // TestDualStackBalancer has an IPv6 client outside reach a guest without IPv6, through every node of each type of load balancer.
+//
+//testrun:covers controlplane/compute/balancing controlplane/services/elbv2 hostagent/network/balancer internal/child
 func TestDualStackBalancer(t *testing.T) {
 	testkit.Long(t, testkit.GroupNetwork)
 	l := newIPv6Lab(t)

@@ -38,6 +38,8 @@ const isolatedLease = 10 * time.Second
 // TestHostIsolated: the host of a guest loses touch with all servers and nothing else. Its
 // guardian ends the guest, and only then it is started on another host, from its disk: by
 // the clocks of both, in every run. The lab is of its own, for its lease.
+//
+//testrun:covers controlplane/compute/lifecycle
 func TestHostIsolated(t *testing.T) {
 	testkit.Long(t, testkit.GroupLab)
 	need(t)

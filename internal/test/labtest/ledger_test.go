@@ -109,6 +109,8 @@ func (l *ledger) whileWriting(by guest, do func()) {
 }
 
 // TestVolumesLast on hosts that share no storage, whatever is killed, and when a host is lost.
+//
+//testrun:takes 4m
 func TestVolumesLast(t *testing.T) {
 	testkit.Long(t, testkit.GroupStorage)
 	need(t)

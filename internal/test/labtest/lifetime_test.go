@@ -29,6 +29,8 @@ var firstSteps = lifetime.Script{
 
 // TestLifetime plays the lifetime test with real guests. MICA_SCRIPTS is a pattern that chooses among its scripts. With
 // MICA_SEEDS, it plays that many seeds instead, and every third one has three servers.
+//
+//testrun:takes 7m
 func TestLifetime(t *testing.T) {
 	testkit.Long(t, testkit.GroupLab)
 	need(t)
@@ -84,6 +86,8 @@ func TestLifetimeAcrossAnUpgrade(t *testing.T) {
 }
 
 // TestLifetimeWithAWitness has hosts that are also servers, so a failed host can take the leader and the API address with it.
+//
+//testrun:takes 8m
 func TestLifetimeWithAWitness(t *testing.T) {
 	testkit.Long(t, testkit.GroupLab)
 	need(t)

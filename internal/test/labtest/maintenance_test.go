@@ -17,6 +17,8 @@ import (
 )
 
 // TestMaintenanceKeepsConnections reboots three hosts with local disks in turn. Each is also a server, so one of them is the leader.
+//
+//testrun:takes 5m
 func TestMaintenanceKeepsConnections(t *testing.T) {
 	testkit.Long(t, testkit.GroupMigration)
 	need(t)

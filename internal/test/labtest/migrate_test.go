@@ -134,6 +134,8 @@ func apart(t *testing.T) (c *cluster, point string) {
 // the host that it left keeps nothing. Whatever ends on the way, at whatever step, one
 // guest runs: the source's, as long as that has not written down that it let go, and from
 // then on the destination's.
+//
+//testrun:takes 8m
 func TestMigrateWithItsDisk(t *testing.T) {
 	testkit.Long(t, testkit.GroupMigration)
 	c, point := apart(t)

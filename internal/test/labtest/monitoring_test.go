@@ -183,6 +183,8 @@ func (p *prometheus) alertQueries() (all []string) {
 }
 
 // TestCephOutageIsReported pauses a majority of the monitors while all hosts stay up.
+//
+//testrun:takes 5m
 func TestCephOutageIsReported(t *testing.T) {
 	testkit.Long(t, testkit.GroupStorage)
 	w := newCephLab(t, 1, 3)

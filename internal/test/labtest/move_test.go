@@ -135,6 +135,9 @@ func (c *cluster) moveUnder(t *testing.T, g guest, f moveFault) guest {
 
 // TestDrainMovesGuests: a host is drained, and the leader goes meanwhile. All of its guests
 // are on the other then, none was started again, and their connections go on.
+//
+//testrun:covers controlplane/adminapi controlplane/compute/copies controlplane/compute/retire
+//testrun:covers controlplane/compute/scheduler internal/cli/host
 func TestDrainMovesGuests(t *testing.T) {
 	testkit.Long(t, testkit.GroupMigration)
 	c := shared(t)

@@ -9,6 +9,8 @@ import (
 )
 
 // TestPeerCopies loses a host and then the only server of a new cloud, which has neither backups nor shared storage.
+//
+//testrun:takes 4m
 func TestPeerCopies(t *testing.T) {
 	testkit.Long(t, testkit.GroupBackup)
 	need(t)

@@ -16,6 +16,8 @@ var countedBoots = regexp.MustCompile(`MICA-TINY: disk boots=(\d+) `)
 
 // TestPowerCuts: nodes lose power and get it back, and again while they come back. Everything
 // that ran runs, once, with its address and its disk, and nobody asks for that.
+//
+//testrun:covers hostagent/agent/assigned internal/base/atomicfile
 func TestPowerCuts(t *testing.T) {
 	c := shared(t)
 	hosts := []string{"h1", "h2"}

@@ -35,6 +35,9 @@ type count struct {
 const counterBlock = "100000"
 
 // TestReplicasSurviveAHost fails a guest over between two hosts that share nothing.
+//
+//testrun:takes 8m
+//testrun:covers controlplane/compute/replication
 func TestReplicasSurviveAHost(t *testing.T) {
 	testkit.Long(t, testkit.GroupStorage)
 	need(t)

@@ -16,6 +16,9 @@ import (
 )
 
 // TestSelfTestOfTwoHosts passes on a healthy lab, although the leader loses power. It then finds three faults of one host.
+//
+//testrun:takes 10m
+//testrun:covers hostagent/host/survey
 func TestSelfTestOfTwoHosts(t *testing.T) {
 	testkit.Long(t, testkit.GroupLab)
 	need(t)
@@ -65,6 +68,8 @@ func TestSelfTestOfTwoHosts(t *testing.T) {
 }
 
 // TestSelfTestLosesItsHost cuts the power of the host under test. Its volumes are shared, so an ordinary instance would be recovered.
+//
+//testrun:takes 4m
 func TestSelfTestLosesItsHost(t *testing.T) {
 	testkit.Long(t, testkit.GroupLab)
 	need(t)

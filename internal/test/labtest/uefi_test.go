@@ -10,6 +10,7 @@ import (
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
+//testrun:takes 5m
 func TestMigrateByUEFIOnSharedStorage(t *testing.T) {
 	testkit.Long(t, testkit.GroupMigration)
 	shared(t).movesByUEFI(t)

@@ -21,6 +21,7 @@ var backupMutants = []mutant{
 		"exists[name] && (shared || c.Quick)", "exists[name] && (shared || true)"},
 }
 
+//testrun:covers imagestore/repository controlplane/backup
 func TestMutantsOfBackups(t *testing.T) {
 	testkit.Long(t, testkit.GroupMutants)
 	buildMutants(t, "controlplane/backup").mustFind(t, backupMutants,

@@ -67,6 +67,11 @@ var clusterMutants = []mutant{
 
 // TestMutantsOfTheCluster makes each mistake in turn, and runs seeds and scenarios until one fails.
 // -run TestMutantsOfTheCluster/NAME selects one.
+//
+//testrun:takes 9m
+//testrun:covers controlplane/compute/dispatch controlplane/compute/lifecycle controlplane/compute/scheduler
+//testrun:covers controlplane/state hostagent/agent/assigned hostagent/storage/simdisk internal/test/nemesis
+//testrun:covers internal/test/simnet
 func TestMutantsOfTheCluster(t *testing.T) {
 	testkit.Long(t, testkit.GroupMutants)
 	s := buildMutants(t, "internal/test/nemesis")

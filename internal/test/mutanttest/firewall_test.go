@@ -24,6 +24,8 @@ var firewallMutants = []mutant{
 }
 
 // Real packets must find these. The plan's golden files would notice any change, right or wrong.
+//
+//testrun:covers netplane internal/test/ruleconformance
 func TestMutantsOfTheFirewall(t *testing.T) {
 	testkit.Long(t, testkit.GroupMutants)
 	testkit.NeedRoot(t)
@@ -54,6 +56,7 @@ var routingMutants = []mutant{
 		"if i.isRouter() && owns(i.PrivateIP) {", "if false {"},
 }
 
+//testrun:covers netplane internal/test/vpctest
 func TestMutantsOfRouting(t *testing.T) {
 	testkit.Long(t, testkit.GroupMutants)
 	testkit.NeedRoot(t)

@@ -28,6 +28,8 @@ var iamMutants = []mutant{
 }
 
 // The service's tests must find these, and not only the evaluator's own, so the policies also have to reach the evaluator.
+//
+//testrun:covers controlplane/services/iam
 func TestMutantsOfIAM(t *testing.T) {
 	testkit.Long(t, testkit.GroupMutants)
 	buildMutants(t, "controlplane/services/iam").mustFind(t, iamMutants, "Test.*")

@@ -25,6 +25,7 @@ var lifetimeMutants = []mutant{
 		"isNew := v.Detached.IsZero() && v.Filled.IsZero()", "isNew := false"},
 }
 
+//testrun:covers internal/test/lifetime internal/test/simqemu
 func TestMutantsOfStoredData(t *testing.T) {
 	testkit.Long(t, testkit.GroupMutants)
 	testkit.NeedRoot(t)

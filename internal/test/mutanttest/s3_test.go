@@ -21,6 +21,7 @@ var s3Mutants = []mutant{
 		"content, c.Versioning == model.VersioningEnabled)", "content, false)"},
 }
 
+//testrun:covers controlplane/objects controlplane/services/s3
 func TestMutantsOfS3(t *testing.T) {
 	testkit.Long(t, testkit.GroupMutants)
 	buildMutants(t, "controlplane/objects/gateway").mustFind(t, s3Mutants,

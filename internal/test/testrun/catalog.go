@@ -30,6 +30,7 @@ type longTest struct {
 	testID
 	group testkit.Group
 	file  string // that declares it, relative to the module
+	notes
 }
 
 // key names the test in the record and in the output.
@@ -51,16 +52,26 @@ func findLongTests(root string, packages []goPackage) (found catalog, _ error) {
 		}
 		for _, name := range slices.Concat(p.TestGoFiles, p.XTestGoFiles) {
 			name = path.Join(p.path(), name)
-			file, err := parser.ParseFile(token.NewFileSet(), filepath.Join(root, name), nil, parser.SkipObjectResolution)
+			file, err := parser.ParseFile(token.NewFileSet(), filepath.Join(root, name), nil, parser.SkipObjectResolution|parser.ParseComments)
 			if err != nil {
 				return nil, err
 			}
 
 			for _, decl := range file.Decls {
-				if fn, ok := decl.(*ast.FuncDecl); ok && fn.Recv == nil && strings.HasPrefix(fn.Name.Name, "Test") {
-					if g := groupOf(fn); g != "" {
-						found = append(found, longTest{testID{p.path(), fn.Name.Name}, g, name})
-					}
+				fn, ok := decl.(*ast.FuncDecl)
+				if !ok || fn.Recv != nil || !strings.HasPrefix(fn.Name.Name, "Test") {
+					continue
+				}
+
+				test := longTest{testID: testID{p.path(), fn.Name.Name}, group: groupOf(fn), file: name}
+				test.notes, err = notesOf(fn)
+				if err != nil {
+					return nil, fmt.Errorf("%s: %w", test.key(), err)
+				}
+				if test.group != "" {
+					found = append(found, test)
+				} else if test.notes != (notes{}) {
+					return nil, fmt.Errorf("%s has a //testrun: comment, but is in no group; call testkit.Long in it", test.key())
 				}
 			}
 		}

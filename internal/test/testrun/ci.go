@@ -31,7 +31,7 @@ func (r *runner) ci(ctx context.Context, packages []goPackage, limit time.Durati
 	}
 
 	changed := changedFiles()
-	affected := r.catalog.affectedBy(changed, parseRules(selectionText))
+	affected := r.catalog.affectedBy(changed, r.catalog.rules())
 	order := rec.longestWaiting(r.catalog, commitNumber())
 	required := r.catalog.required(changed)
 	q := rec.ciQueue(order, required, affected, limit)

@@ -14,7 +14,7 @@ type group struct {
 	name     testkit.Group
 	about    string
 	prepare  []string      // shell commands that install what it needs
-	typical  time.Duration // the estimate for a test that has not passed on this machine
+	typical  time.Duration // the estimate for a test that has not passed on this machine, and has no //testrun:takes
 	overhead time.Duration // of each test, in addition to its recorded time
 	serial   bool          // its batches run one at a time, because they would compile the same packages
 	// takesCore says that each batch runs a virtual machine at a high priority, which leaves nothing of one core to other tests.
@@ -127,65 +127,6 @@ var groups = []group{
 		typical: 6 * time.Minute, // most of it is the cross-compilation
 		prepare: []string{install + "long-windows"},
 	},
-}
-
-// slowTests has the estimates of tests that take much more or less time than is typical of their group, on two cores without KVM.
-var slowTests = map[string]time.Duration{
-	"TestAFullHostLeaksNothing":              3 * time.Minute,
-	"TestAlertsFireAndStayQuiet":             time.Minute,
-	"TestCephKeysAreRotated":                 13 * time.Minute,
-	"TestCephOutageIsReported":               5 * time.Minute,
-	"TestImageBuilder":                       12 * time.Minute,
-	"TestPatchWindow":                        11 * time.Minute,
-	"TestCephSurvivesAHost":                  14 * time.Minute,
-	"TestCephUnderSystemd":                   58 * time.Minute,
-	"TestCommandsForAHostsData":              7 * time.Minute,
-	"TestConsoleJobs":                        2 * time.Minute,
-	"TestConsoleIsAccessible":                5 * time.Minute,
-	"TestCourseWithDebian":                   14 * time.Minute,
-	"TestDaemonsAreAdoptedAfterAnUpgrade":    6 * time.Minute, // it may have to build the release
-	"TestEveryKindOfDomainUnderAppArmor":     6 * time.Minute,
-	"TestExportBootsInPlainLibvirt":          4 * time.Minute,
-	"TestFastLaunch":                         11 * time.Minute,
-	"TestFaultsInBackupAndRestore":           6 * time.Minute,
-	"TestFileSystemUnderSystemd":             12 * time.Minute,
-	"TestFilesFromABackup":                   8 * time.Minute,
-	"TestFixes":                              5 * time.Minute,
-	"TestFixesOnAMachine":                    6 * time.Minute,
-	"TestHostInUseWithFirewalldAndDocker":    25 * time.Minute,
-	"TestHostInUseWithUFW":                   15 * time.Minute,
-	"TestImportThroughVirtV2V":               15 * time.Minute,
-	"TestInstallFromISOByBIOS":               5 * time.Minute,
-	"TestInstallFromISOByUEFI":               5 * time.Minute,
-	"TestKillItWhileItScales":                13 * time.Minute,
-	"TestKilledAtEveryPoint":                 5 * time.Minute,
-	"TestLaunchesWithFourVolumesCrashNoQEMU": 8 * time.Minute,
-	"TestLifetime":                           7 * time.Minute,
-	"TestLifetimeInCeph":                     26 * time.Minute,
-	"TestLifetimeWithAWitness":               8 * time.Minute,
-	"TestMaintenanceUnderSystemd":            35 * time.Minute,
-	"TestMaintenanceKeepsConnections":        5 * time.Minute,
-	"TestManagedCephFromSetupToRemoval":      11 * time.Minute,
-	"TestMigrateByUEFIOnSharedStorage":       5 * time.Minute,
-	"TestMigrateWithItsDisk":                 8 * time.Minute,
-	"TestMutantsOfTheCluster":                9 * time.Minute,
-	"TestPeerCopies":                         4 * time.Minute,
-	"TestReplicasSurviveAHost":               8 * time.Minute,
-	"TestRestoreOnCeph":                      6 * time.Minute,
-	"TestSDKs":                               3 * time.Minute,
-	"TestSelfTest":                           3 * time.Minute,
-	"TestSelfTestLosesItsHost":               4 * time.Minute,
-	"TestSelfTestOfTwoHosts":                 10 * time.Minute,
-	"TestSelfTestUnderKVM":                   21 * time.Minute, // a third of that on a fast processor
-	"TestSyncInBoundedMemory":                8 * time.Minute,
-	"TestTerraform":                          7 * time.Minute,
-	"TestTerraformConfigurations":            5 * time.Minute,
-	"TestTerraformRequestsCertificate":       3 * time.Minute,
-	"TestUpgradeSurvivesTheLeader":           4 * time.Minute,
-	"TestVolumesAreReplacedInCeph":           12 * time.Minute,
-	"TestVolumesInCeph":                      6 * time.Minute,
-	"TestVolumesLast":                        4 * time.Minute,
-	"TestWrongClock":                         5 * time.Minute,
 }
 
 // groupNamed returns a group, or the zero value.

@@ -25,7 +25,7 @@ func (rec record) estimate(tests ...longTest) (sum time.Duration) {
 		if o := rec[t.key()]; o.passed() {
 			sum += o.took() + groupNamed(t.group).overhead
 		} else {
-			sum += cmp.Or(slowTests[t.name], groupNamed(t.group).typical)
+			sum += cmp.Or(t.takes, groupNamed(t.group).typical)
 		}
 	}
 	return sum

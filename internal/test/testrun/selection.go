@@ -10,7 +10,7 @@ import (
 //go:embed selection.txt
 var selectionText string
 
-// A rule is a line of selection.txt.
+// A rule is a line of selection.txt, or a path that one test covers.
 type rule struct {
 	path      string
 	selectors []string
@@ -25,6 +25,17 @@ func parseRules(text string) (rules []rule) {
 		}
 	}
 	return rules
+}
+
+// rules returns those of selection.txt and those that the tests declare.
+func (c catalog) rules() []rule {
+	all := parseRules(selectionText)
+	for _, t := range c {
+		for covered := range strings.FieldsSeq(t.covers) {
+			all = append(all, rule{path: covered, selectors: []string{t.name}})
+		}
+	}
+	return all
 }
 
 // covers reports whether a file or package is at or below the rule's path.
@@ -47,18 +58,39 @@ func (c catalog) affectedBy(changed []string, rules []rule) catalog {
 				selectors = append(selectors, path.Dir(file)) // it may have helpers of the package's long tests
 			}
 		default:
-			selectors = append(selectors, c.packageOf(file))
-			for _, r := range rules {
-				if r.covers(file) {
-					selectors = append(selectors, r.selectors...)
-				}
-			}
+			selectors = append(selectors, c.selectorsOf(file, rules)...)
 		}
 	}
 
 	return c.where(func(t longTest) bool {
 		return t.group != race && (slices.Contains(changed, t.file) || slices.ContainsFunc(selectors, t.matches))
 	})
+}
+
+// selectorsOf returns the selectors for a changed file that is not a test.
+func (c catalog) selectorsOf(file string, rules []rule) []string {
+	pkg := c.packageOf(file)
+	selectors := []string{pkg}
+	covered := slices.ContainsFunc(c, func(t longTest) bool { return t.pkg == pkg && t.group != race })
+	for _, r := range rules {
+		if r.covers(file) {
+			selectors = append(selectors, r.selectors...)
+			covered = true
+		}
+	}
+	if covered || !strings.HasSuffix(file, ".go") {
+		return selectors
+	}
+
+	// A new package is probably used like its neighbours.
+	for parent := path.Dir(path.Dir(file)); parent != "." && len(selectors) == 1; parent = path.Dir(parent) {
+		for _, r := range rules {
+			if strings.HasPrefix(r.path, parent+"/") {
+				selectors = append(selectors, r.selectors...)
+			}
+		}
+	}
+	return selectors
 }
 
 // packageOf returns the nearest package with tests that contains a file, or ".".

@@ -41,6 +41,8 @@ func TestSeedsWithRouters(t *testing.T) { runSeeds(t, 1, 6) }
 func TestACLInFrontOfANATGateway(t *testing.T) { runSeeds(t, 150, 1) }
 
 // TestFirstSeeds runs fixed seeds, so it can require that every kind of path was tried.
+//
+//testrun:covers controlplane/compute/reach internal/test/vpctest
 func TestFirstSeeds(t *testing.T) {
 	testkit.Long(t, testkit.GroupNetwork)
 

@@ -103,6 +103,8 @@ func TestRequestsCostInProportion(t *testing.T) {
 }
 
 // TestManyRequestsCostInProportion tries every text in every document. MICA_COST_SEED chooses other random requests.
+//
+//testrun:covers internal/base/bounded
 func TestManyRequestsCostInProportion(t *testing.T) {
 	testkit.Long(t, testkit.GroupClients)
 	seed, _ := strconv.ParseUint(os.Getenv("MICA_COST_SEED"), 10, 64)

@@ -73,6 +73,7 @@ func TestASessionTokenWorksOnce(t *testing.T) {
 	f.Do(`DescribeSessions {"State":"Active"}`).Want("Sessions.#", "1").Want("Sessions.0.Status", "Connected")
 }
 
+//testrun:covers controlplane/services/ssm internal/aws/datachannel
 func TestSessionsWithAmazonsPlugin(t *testing.T) {
 	testkit.Long(t, testkit.GroupDebian)
 	plugin, f := testkit.SessionPlugin(t), newFleet(t)
