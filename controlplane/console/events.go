@@ -104,7 +104,7 @@ func newsOf(v store.View, wrote []store.Write, known bool, account string) (n Ne
 			if row := either(before, after); row != nil && row.Account == account {
 				id, n.Rest = row.Instance, true
 			}
-		} else if slices.ContainsFunc(others, func(is func(store.Write) string) bool { of := is(w); return of == account || of == everybody }) {
+		} else if concerns(w, account) {
 			n.Rest = true
 		}
 		if id != "" && !seen[id] {
@@ -119,72 +119,9 @@ func newsOf(v store.View, wrote []store.Write, known bool, account string) (n Ne
 	return n
 }
 
-// everybody stands for no account: hosts are nobody's.
-const everybody = "*"
-
-// others say whose a write is, each for one table that pages list.
-var others = []func(store.Write) string{
-	accountOf(store.Volumes, func(r *model.Volume) string { return r.Account }),
-	accountOf(store.Snapshots, func(r *model.Snapshot) string { return r.Account }),
-	accountOf(store.Images, func(r *model.Image) string { return r.Account }),
-	accountOf(store.SecurityGroups, func(r *model.SecurityGroup) string { return r.Account }),
-	accountOf(store.SecurityRules, func(r *model.SecurityRule) string { return r.Account }),
-	accountOf(store.Subnets, func(r *model.Subnet) string { return r.Account }),
-	accountOf(store.RouteTables, func(r *model.RouteTable) string { return r.Account }),
-	accountOf(store.Identities, func(r *model.Identity) string { return r.Account }),
-	accountOf(store.KeyPairs, func(r *model.KeyPair) string { return r.Account }),
-	accountOf(store.ElasticIPs, func(r *model.ElasticIP) string { return r.Account }),
-	accountOf(store.ClientVPNEndpoints, func(r *model.ClientVPNEndpoint) string { return r.Account }),
-	accountOf(store.FileSystems, func(r *model.FileSystem) string { return r.Account }),
-	accountOf(store.MountTargets, func(r *model.NetworkNode) string { return r.Account }),
-	accountOf(store.ClientVPNNodes, func(r *model.NetworkNode) string { return r.Account }),
-	accountOf(store.LaunchTemplates, func(r *model.LaunchTemplate) string { return r.Account }),
-	accountOf(store.LoadBalancers, func(r *model.LoadBalancer) string { return r.Account }),
-	accountOf(store.HostedZones, func(r *model.HostedZone) string { return r.Account }),
-	accountOf(store.DNSHealthChecks, func(r *model.DNSHealthCheck) string { return r.Account }),
-	accountOf(store.ScalingGroups, func(r *model.ScalingGroup) string { return r.Account }),
-	accountOf(store.Buckets, func(r *model.Bucket) string { return r.Account }),
-	accountOf(store.ExperimentTemplates, func(r *model.ExperimentTemplate) string { return r.Account }),
-	accountOf(store.Experiments, func(r *model.Experiment) string { return r.Account }),
-	accountOf(store.Secrets, func(r *model.Secret) string { return r.Account }),
-	accountOf(store.Alarms, func(r *model.Alarm) string { return r.Account }),
-	accountOf(store.CostWatches, func(r *model.CostWatch) string { return r.Account }),
-	accountOf(store.CostAnomalies, func(r *model.CostAnomaly) string { return r.Account }),
-	accountOf(store.Dashboards, func(r *model.Dashboard) string { return r.Account }),
-	accountOf(store.SpotRequests, func(r *model.SpotRequest) string { return r.Account }),
-	accountOf(store.Commands, func(r *model.Command) string { return r.Account }),
-	accountOf(store.SSMDocuments, func(r *model.SSMDocument) string { return r.Account }),
-	accountOf(store.SSMAssociations, func(r *model.SSMAssociation) string { return r.Account }),
-	accountOf(store.SSMSessions, func(r *model.SSMSession) string { return r.Account }),
-	accountOf(store.Automations, func(r *model.Automation) string { return r.Account }),
-	accountOf(store.MaintenanceWindows, func(r *model.MaintenanceWindow) string { return r.Account }),
-	accountOf(store.WindowTasks, func(r *model.WindowTask) string { return r.Account }),
-	accountOf(store.WindowOpenings, func(r *model.WindowOpening) string { return r.Account }),
-	accountOf(store.Vaults, func(r *model.Vault) string { return r.Account }),
-	accountOf(store.VaultPlans, func(r *model.VaultPlan) string { return r.Account }),
-	accountOf(store.VaultSelections, func(r *model.VaultSelection) string { return r.Account }),
-	accountOf(store.VaultJobs, func(r *model.VaultJob) string { return r.Account }),
-	accountOf(store.RecoveryPoints, func(r *model.RecoveryPoint) string { return r.Account }),
-	accountOf(store.Recorders, func(r *model.Recorder) string { return r.Account }),
-	accountOf(store.ConfigRules, func(r *model.ConfigRule) string { return r.Account }),
-	accountOf(store.ConfigResources, func(r *model.ConfigResource) string { return r.Account }),
-	accountOf(store.BuilderResources, func(r *model.BuilderResource) string { return r.Account }),
-	accountOf(store.ImageBuilds, func(r *model.ImageBuild) string { return r.Account }),
-	accountOf(store.Inspectors, func(r *model.Inspector) string { return r.Account }),
-	accountOf(store.Stacks, func(r *model.Stack) string { return r.Account }),
-	accountOf(store.ChangeSets, func(r *model.ChangeSet) string { return r.Account }),
-	accountOf(store.Hosts, func(*model.Host) string { return everybody }),
-}
-
-func accountOf[R any](t *store.Table[*R], account func(*R) string) func(store.Write) string {
-	return func(w store.Write) string {
-		if before, after, ok := t.In(w); ok {
-			if row := either(before, after); row != nil {
-				return account(row)
-			}
-		}
-		return ""
-	}
+// concerns reports whether a write changes a list that an account's pages show. Hosts belong to no account.
+func concerns(w store.Write, account string) bool {
+	return w.ShownTo() == account || w.Table() == store.Hosts.Name()
 }
 
 func either[R any](before, after *R) *R {

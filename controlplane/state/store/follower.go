@@ -48,6 +48,18 @@ type Write struct {
 // Table returns the name of the row's table.
 func (w Write) Table() string { return w.t.name }
 
+// ShownTo returns the account whose console lists the row. It is "" unless the table is Shown.
+func (w Write) ShownTo() string {
+	row := w.after
+	if row == nil {
+		row = w.before
+	}
+	if !w.t.shown || row == nil {
+		return ""
+	}
+	return w.t.owner(row)
+}
+
 // Mark identifies something that can be read and written: a row, all rows with one key in an index, or a whole table or
 // index. A mark is a hash, so collisions are possible but rare. A collision can cause an unnecessary recomputation, but
 // never a missed one.

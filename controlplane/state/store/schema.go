@@ -24,7 +24,7 @@ type table struct {
 	clone    func(row any) any // a shallow copy
 	since    int               // the schema that added the table
 	bound    Bound
-	label    string // of a standalone table
+	shown    bool // the web console lists its rows
 	indexes  []*index
 	slot     int    // the position in db.trees of its tree of rows by key
 	codec    *codec // the codec of its rows

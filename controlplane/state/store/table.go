@@ -25,31 +25,25 @@ func (t *Table[R]) Uncached() *Table[R] {
 	return t
 }
 
-// Standalone declares that no other row refers to the table's rows, and that nothing but the row exists of its resource.
-// The removal of an account then deletes its rows, and lists them under a label such as "Customer gateways". The table's
-// first index must be by account.
+// Shown declares that the web console lists the table's rows, so a write refreshes the pages of the row's account. The
+// table must be counted (bounds.go).
 //
 //go:noinline
-func (t *Table[R]) Standalone(label string) *Table[R] {
-	t.table.label = label
+func (t *Table[R]) Shown() *Table[R] {
+	t.table.shown = true
 	return t
 }
 
-// StandaloneTables yields the label and the index by account of each standalone table, in the order of their names.
-func StandaloneTables(yield func(label string, byAccount *Index[any]) bool) {
-	for _, name := range Tables() {
-		t := tableNamed(name)
-		if t.label == "" {
-			continue
-		}
-		if len(t.indexes) == 0 || t.indexes[0].name != "account" {
-			panic("store: the first index of the standalone table " + name + " is not by account")
-		}
-		if !yield(t.label, &Index[any]{&Table[any]{t}, t.indexes[0]}) {
-			return
-		}
+// TableNamed returns a table without its type, or nil. It is for tests and tools that get the name as data.
+func TableNamed(name string) *Table[any] {
+	if t := tableNamed(name); t != nil {
+		return &Table[any]{t}
 	}
+	return nil
 }
+
+// NewRow returns a pointer to an empty row of a table from TableNamed.
+func NewRow(t *Table[any]) any { return t.table.new() }
 
 // Name returns the table's name, as Tables lists it.
 func (t *Table[R]) Name() string { return t.table.name }

@@ -33,7 +33,7 @@ var (
 	VPNGatewaysByVPC     = by(VPNGateways, "vpc", func(r *model.VPNGateway) string { return r.VPC })
 
 	CustomerGateways = Define("customer_gateways", byQuota,
-		func(r *model.CustomerGateway) string { return r.ID }).Since(9).Standalone("Customer gateways")
+		func(r *model.CustomerGateway) string { return r.ID }).Since(9)
 	CustomerGatewaysByAccount = byAccount(CustomerGateways)
 
 	// PublicAccessOptions are stored by Key(account, region).
@@ -75,7 +75,7 @@ var (
 	EndpointNodesByHost      = by(EndpointNodes, "host", func(r *model.NetworkNode) string { return r.Host })
 
 	ClientVPNEndpoints = Define("client_vpn_endpoints", byQuota,
-		func(r *model.ClientVPNEndpoint) string { return r.ID }).Since(11)
+		func(r *model.ClientVPNEndpoint) string { return r.ID }).Since(11).Shown()
 	ClientVPNEndpointsByAccount = byAccount(ClientVPNEndpoints)
 	ClientVPNEndpointsByVPC     = by(ClientVPNEndpoints, "vpc",
 		func(r *model.ClientVPNEndpoint) string { return r.VPC })
@@ -90,7 +90,7 @@ var (
 
 	// ClientVPNNodes are the target networks of Client VPN endpoints, by association ID.
 	ClientVPNNodes = Define("client_vpn_nodes", perResource,
-		func(r *model.NetworkNode) string { return r.ID }).Since(11)
+		func(r *model.NetworkNode) string { return r.ID }).Since(11).Shown()
 	ClientVPNNodesByEndpoint  = by(ClientVPNNodes, "endpoint", func(r *model.NetworkNode) string { return r.ClientVPN })
 	ClientVPNNodesByInterface = by(ClientVPNNodes, "interface", func(r *model.NetworkNode) string { return r.Interface })
 	ClientVPNNodesByHost      = by(ClientVPNNodes, "host", func(r *model.NetworkNode) string { return r.Host })
@@ -108,4 +108,8 @@ func BlockModeOf(r Reader, owner model.Owned, resources ...string) model.BlockMo
 		mode = mode.Except(PublicAccessExclusionsByResource.First(r, id))
 	}
 	return mode
+}
+
+func init() {
+	removeWithAccount(Unreferenced, inIndex(CustomerGatewaysByAccount).listedAs("Customer gateways"))
 }

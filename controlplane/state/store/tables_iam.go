@@ -9,7 +9,7 @@ import (
 // The tables of IAM, KMS and Secrets Manager.
 var (
 	// See IAMName for the keys of the indexes by name.
-	Identities       = Define("identities", byQuota, func(r *model.Identity) string { return r.ID }).Since(2)
+	Identities       = Define("identities", byQuota, func(r *model.Identity) string { return r.ID }).Since(2).Shown()
 	IdentitiesByName = unique(Identities, "name",
 		func(r *model.Identity) string { return IAMName(r.Account, r.Kind, r.Name) })
 	IdentitiesByPolicy   = byEach(Identities, "policy", func(r *model.Identity) []string { return r.Attached })
@@ -63,7 +63,7 @@ var (
 	KMSGrantsByKey = by(KMSGrants, "key", func(r *model.KMSGrant) string { return r.Key })
 
 	// SecretsByPurge is ordered by the end of the recovery window.
-	Secrets        = Define("secrets", byQuota, func(r *model.Secret) string { return r.ID }).Since(11)
+	Secrets        = Define("secrets", byQuota, func(r *model.Secret) string { return r.ID }).Since(11).Shown()
 	SecretsByName  = unique(Secrets, "name", func(r *model.Secret) string { return Key(r.Account, r.Region, r.Name) })
 	SecretsByPurge = by(Secrets, "purge", func(r *model.Secret) string {
 		if r.Purge.IsZero() {

@@ -68,13 +68,13 @@ var (
 	ConnectKeys           = Define("connect_keys", byQuota, func(r *model.ConnectKey) string { return r.ID }).Since(3)
 	ConnectKeysByInstance = by(ConnectKeys, "instance", func(r *model.ConnectKey) string { return r.Instance })
 
-	KeyPairs          = Define("key_pairs", byQuota, func(r *model.KeyPair) string { return r.ID })
+	KeyPairs          = Define("key_pairs", byQuota, func(r *model.KeyPair) string { return r.ID }).Shown()
 	KeyPairsByAccount = byAccount(KeyPairs)
 	KeyPairsByName    = unique(KeyPairs, "name",
 		func(r *model.KeyPair) string { return Key(r.Account, r.Region, r.Name) })
 
 	LaunchTemplates = Define("launch_templates", byQuota,
-		func(r *model.LaunchTemplate) string { return r.ID }).Since(2)
+		func(r *model.LaunchTemplate) string { return r.ID }).Since(2).Shown()
 	LaunchTemplatesByAccount = byAccount(LaunchTemplates)
 	LaunchTemplatesByName    = unique(LaunchTemplates, "name",
 		func(r *model.LaunchTemplate) string { return Key(r.Account, r.Region, r.Name) })
@@ -105,7 +105,7 @@ var (
 	CapacityReservationsBySlot = byEach(CapacityReservations, "slot",
 		func(r *model.CapacityReservation) []string { return slices.Sorted(maps.Keys(r.Slots)) })
 
-	SpotRequests          = Define("spot_requests", byQuota, func(r *model.SpotRequest) string { return r.ID }).Since(5)
+	SpotRequests          = Define("spot_requests", byQuota, func(r *model.SpotRequest) string { return r.ID }).Since(5).Shown()
 	SpotRequestsByAccount = byAccount(SpotRequests)
 	SpotRequestsByOpen    = by(SpotRequests, "open", func(r *model.SpotRequest) string {
 		if r.State != model.SpotOpen {

@@ -38,11 +38,11 @@ var (
 	// Trails are stored by Key(account, region, name).
 	Trails = Define("trails", byQuota, func(r *model.Trail) string { return r.ID }).Since(2)
 
-	Dashboards          = Define("dashboards", byQuota, func(r *model.Dashboard) string { return r.ID }).Since(2)
+	Dashboards          = Define("dashboards", byQuota, func(r *model.Dashboard) string { return r.ID }).Since(2).Shown()
 	DashboardsByAccount = by(Dashboards, "account", func(r *model.Dashboard) string { return r.Account })
 
 	// Alarms are stored by Key(account, region, name), and their history by account, region and time.
-	Alarms        = Define("alarms", byQuota, func(r *model.Alarm) string { return r.ID }).Since(4)
+	Alarms        = Define("alarms", byQuota, func(r *model.Alarm) string { return r.ID }).Since(4).Shown()
 	AlarmsByOwner = byOwner(Alarms)
 	AlarmsByChild = byEach(Alarms, "child", func(r *model.Alarm) []string { return r.Children })
 
@@ -63,10 +63,10 @@ var (
 	QueryDefinitionsByOwner = byOwner(QueryDefinitions)
 
 	ExperimentTemplates = Define("experiment_templates", byQuota,
-		func(r *model.ExperimentTemplate) string { return r.ID }).Since(12)
+		func(r *model.ExperimentTemplate) string { return r.ID }).Since(12).Shown()
 	ExperimentTemplatesByAccount = byAccount(ExperimentTemplates)
 
-	Experiments          = Define("experiments", byQuota, func(r *model.Experiment) string { return r.ID }).Since(12)
+	Experiments          = Define("experiments", byQuota, func(r *model.Experiment) string { return r.ID }).Since(12).Shown()
 	ExperimentsByAccount = byAccount(Experiments)
 	ExperimentsByActive  = by(Experiments, "active", func(r *model.Experiment) string {
 		if !r.Active() {
@@ -82,3 +82,19 @@ var (
 	FaultsByAction   = by(Faults, "action", func(r *model.Fault) string { return Key(r.Experiment, r.Action) })
 	FaultsByResource = by(Faults, "resource", func(r *model.Fault) string { return r.Resource })
 )
+
+func init() {
+	removeWithAccount(Orchestrators,
+		inIndex(FaultsByAccount),
+		inIndex(ExperimentsByAccount),
+		inIndex(ExperimentTemplatesByAccount).listedAs("Experiment templates"),
+	)
+	removeWithAccount(Automation, inTable(Trails).listedAs("Trails"))
+	removeWithAccount(Data,
+		inTable(AlarmHistory),
+		inIndex(DashboardsByAccount).listedAs("Dashboards"),
+		inIndex(QueryDefinitionsByOwner).listedAs("Saved log queries"),
+		inIndex(SubscriptionsByOwner),
+		inIndex(TopicsByOwner).listedAs("SNS topics"),
+	)
+}

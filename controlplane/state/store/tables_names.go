@@ -6,7 +6,7 @@ import "github.com/micacloud/mica/controlplane/state/model"
 var (
 	// A name has one public zone in the whole cloud. HostedZonesByName has the order of ListHostedZonesByName.
 	HostedZones = Define("hosted_zones", byQuota,
-		func(r *model.HostedZone) string { return r.ID }).Since(11)
+		func(r *model.HostedZone) string { return r.ID }).Since(11).Shown()
 	HostedZonesByAccount = by(HostedZones, "account", func(r *model.HostedZone) string { return r.Account })
 	HostedZonesByPublic  = unique(HostedZones, "public", func(r *model.HostedZone) string {
 		if r.Private {
@@ -40,7 +40,7 @@ var (
 	DelegationSetsByAccount = by(DelegationSets, "account", func(r *model.DelegationSet) string { return r.Account })
 
 	DNSHealthChecks = Define("dns_health_checks", byQuota,
-		func(r *model.DNSHealthCheck) string { return r.ID }).Since(11)
+		func(r *model.DNSHealthCheck) string { return r.ID }).Since(11).Shown()
 	DNSHealthChecksByAccount = by(DNSHealthChecks, "account",
 		func(r *model.DNSHealthCheck) string { return r.Account })
 	DNSHealthChecksByReference = unique(DNSHealthChecks, "reference",

@@ -18,3 +18,10 @@ var (
 
 	QueueBodies = Define("queue_bodies", newestDropped, func(r *model.QueueBody) string { return r.ID }).Since(16).Uncached()
 )
+
+func init() {
+	removeWithAccount(Data,
+		inIndex(QueuesByOwner).listedAs("SQS queues, with all messages"),
+		inIndex(QueueMessagesByAccount).after(inTable(QueueBodies)),
+	)
+}

@@ -8,7 +8,7 @@ import (
 
 // The tables of Auto Scaling and load balancers.
 var (
-	ScalingGroups       = Define("scaling_groups", byQuota, func(r *model.ScalingGroup) string { return r.ID }).Since(4)
+	ScalingGroups       = Define("scaling_groups", byQuota, func(r *model.ScalingGroup) string { return r.ID }).Since(4).Shown()
 	ScalingGroupsByName = unique(ScalingGroups, "name",
 		func(r *model.ScalingGroup) string { return Key(r.Account, r.Region, r.Name) })
 
@@ -28,7 +28,7 @@ var (
 		func(r *model.LaunchConfiguration) string { return Key(r.Account, r.Region, r.Name) })
 
 	LoadBalancers = Define("load_balancers", byQuota,
-		func(r *model.LoadBalancer) string { return r.ID }).Since(4)
+		func(r *model.LoadBalancer) string { return r.ID }).Since(4).Shown()
 	LoadBalancersByAccount = byAccount(LoadBalancers)
 	LoadBalancersByVPC     = by(LoadBalancers, "vpc", func(r *model.LoadBalancer) string { return r.VPC })
 	LoadBalancersByDNS     = by(LoadBalancers, "dns",

@@ -26,14 +26,14 @@ var (
 	PatchStates = Define("patch_states", onePerResource, func(r *model.PatchState) string { return r.ID }).Since(11)
 
 	// Documents and their versions are also indexed by their primary keys, because Count needs an index.
-	SSMDocuments      = Define("ssm_documents", byQuota, func(r *model.SSMDocument) string { return r.ID }).Since(11)
+	SSMDocuments      = Define("ssm_documents", byQuota, func(r *model.SSMDocument) string { return r.ID }).Since(11).Shown()
 	SSMDocumentsByKey = by(SSMDocuments, "key", func(r *model.SSMDocument) string { return r.ID })
 
 	SSMDocumentVersions = Define("ssm_document_versions", byQuota,
 		func(r *model.SSMDocumentVersion) string { return r.ID }).Since(11)
 	SSMDocumentVersionsByKey = by(SSMDocumentVersions, "key", func(r *model.SSMDocumentVersion) string { return r.ID })
 
-	Commands         = Define("commands", byCountAndAge, func(r *model.Command) string { return r.ID }).Since(11)
+	Commands         = Define("commands", byCountAndAge, func(r *model.Command) string { return r.ID }).Since(11).Shown()
 	CommandsByNewest = by(Commands, "newest",
 		func(r *model.Command) string { return Key(r.Account, r.Region, NewestFirst(r.Requested, r.ID)) })
 	CommandsByEnded = by(Commands, "ended", func(r *model.Command) string { return endedKey(r.Owned, r.Ended) })
@@ -56,7 +56,7 @@ var (
 	})
 
 	SSMAssociations = Define("ssm_associations", byQuota,
-		func(r *model.SSMAssociation) string { return r.ID }).Since(11)
+		func(r *model.SSMAssociation) string { return r.ID }).Since(11).Shown()
 	SSMAssociationsByOwner = byOwner(SSMAssociations)
 
 	AssociationResults = Define("association_results", onePerResource,
@@ -67,7 +67,7 @@ var (
 		func(r *model.AssociationResult) string { return r.Instance })
 
 	SSMSessions = Define("ssm_sessions", byCountAndAge,
-		func(r *model.SSMSession) string { return r.ID }).Since(11)
+		func(r *model.SSMSession) string { return r.ID }).Since(11).Shown()
 	SSMSessionsByNewest = by(SSMSessions, "newest",
 		func(r *model.SSMSession) string { return Key(r.Account, r.Region, NewestFirst(r.Started, r.ID)) })
 	SSMSessionsByEnded = by(SSMSessions, "ended",
@@ -85,4 +85,8 @@ func endedKey(o model.Owned, ended time.Time) string {
 		return Key("no", o.Account, o.Region, "")
 	}
 	return Key("yes", o.Account, o.Region, Due(ended))
+}
+
+func init() {
+	removeWithAccount(Automation, inIndex(SSMAssociationsByOwner).listedAs("State Manager associations").after(inIndex(AssociationResultsByAssociation)))
 }

@@ -4,7 +4,7 @@ import "github.com/micacloud/mica/controlplane/state/model"
 
 // The tables of CloudFormation.
 var (
-	Stacks        = Define("stacks", byQuota, func(r *model.Stack) string { return r.ID }).Since(21)
+	Stacks        = Define("stacks", byQuota, func(r *model.Stack) string { return r.ID }).Since(21).Shown()
 	StacksByOwner = byOwner(Stacks)
 	// StacksByName has the stacks that are not deleted. Like the next two, it is by Key(account, region, name).
 	StacksByName = unique(Stacks, "name", func(r *model.Stack) string {
@@ -40,7 +40,19 @@ var (
 
 	StackEvents = Define("stack_events", byCountAndAge, func(r *model.StackEvent) string { return r.ID }).Since(21)
 
-	ChangeSets        = Define("change_sets", byQuota, func(r *model.ChangeSet) string { return r.ID }).Since(21)
+	ChangeSets        = Define("change_sets", byQuota, func(r *model.ChangeSet) string { return r.ID }).Since(21).Shown()
 	ChangeSetsByOwner = byOwner(ChangeSets)
 	ChangeSetsByStack = by(ChangeSets, "stack", func(r *model.ChangeSet) string { return r.Stack })
 )
+
+func init() {
+	removeWithAccount(Orchestrators,
+		inIndex(ChangeSetsByOwner),
+		inIndex(StacksByName).listedAs("CloudFormation stacks"),
+		inIndex(StacksByOwner),
+		inTable(StackResources),
+		inTable(StackEvents),
+		inTable(StackVersions),
+		inTable(StackTemplates),
+	)
+}

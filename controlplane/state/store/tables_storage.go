@@ -4,7 +4,7 @@ import "github.com/micacloud/mica/controlplane/state/model"
 
 // The tables of images, volumes, snapshots and buckets.
 var (
-	Images          = Define("images", byQuota, func(r *model.Image) string { return r.ID })
+	Images          = Define("images", byQuota, func(r *model.Image) string { return r.ID }).Shown()
 	ImagesByAccount = byAccount(Images)
 	ImagesByName    = by(Images, "name", func(r *model.Image) string { return Key(r.Account, r.Region, r.Name) })
 	ImagesByDigest  = by(Images, "digest", func(r *model.Image) string { return r.Digest })
@@ -39,7 +39,7 @@ var (
 
 	// VolumesByHost has all hosts with files of a volume, and VolumesByLoading the snapshots that volumes still
 	// need. See VolumeGiB for VolumesByGiB.
-	Volumes          = Define("volumes", byQuota, func(r *model.Volume) string { return r.ID })
+	Volumes          = Define("volumes", byQuota, func(r *model.Volume) string { return r.ID }).Shown()
 	VolumesByAccount = by(Volumes, "account", func(r *model.Volume) string {
 		if r.FileSystem != "" { // the account has only the file system
 			return ""
@@ -71,7 +71,7 @@ var (
 
 	// SnapshotsByBusy has the hosts that create or remove snapshots, and SnapshotsByShared the other accounts that
 	// may use them.
-	Snapshots          = Define("snapshots", byQuota, func(r *model.Snapshot) string { return r.ID }).Since(2)
+	Snapshots          = Define("snapshots", byQuota, func(r *model.Snapshot) string { return r.ID }).Since(2).Shown()
 	SnapshotsByAccount = byAccount(Snapshots)
 	SnapshotsByVolume  = by(Snapshots, "volume", func(r *model.Snapshot) string { return r.Volume })
 	SnapshotsByLine    = by(Snapshots, "line", func(r *model.Snapshot) string { return r.Line })
@@ -110,7 +110,7 @@ var (
 		func(r *model.LifecyclePolicy) string { return r.ID }).Since(2)
 	LifecyclePoliciesByOwner = byOwner(LifecyclePolicies)
 
-	Buckets           = Define("buckets", byQuota, func(r *model.Bucket) string { return r.Name }).Since(11)
+	Buckets           = Define("buckets", byQuota, func(r *model.Bucket) string { return r.Name }).Since(11).Shown()
 	BucketsByStableID = by(Buckets, "stable_id", (*model.Bucket).StableID)
 	BucketsByAccount  = byAccount(Buckets)
 
@@ -132,4 +132,9 @@ func binned(b model.Bin) string {
 		return InBin
 	}
 	return ""
+}
+
+func init() {
+	removeWithAccount(Automation, inIndex(LifecyclePoliciesByOwner).listedAs("Snapshot lifecycle policies"))
+	removeWithAccount(Automation, inIndex(RetentionRulesByOwner).listedAs("Recycle Bin rules"))
 }

@@ -16,7 +16,7 @@ var (
 	VPCsByAccount = byAccount(VPCs)
 	VPCsByIPv6    = uniqueEach(VPCs, "ipv6", vpcIPv6Blocks)
 
-	Subnets          = Define("subnets", byQuota, func(r *model.Subnet) string { return r.ID })
+	Subnets          = Define("subnets", byQuota, func(r *model.Subnet) string { return r.ID }).Shown()
 	SubnetsByAccount = byAccount(Subnets)
 	SubnetsByVPC     = by(Subnets, "vpc", func(r *model.Subnet) string { return r.VPC })
 	SubnetsByVNI     = unique(Subnets, "vni", subnetVNI)
@@ -30,7 +30,7 @@ var (
 	CIDRReservationsBySubnet  = by(CIDRReservations, "subnet",
 		func(r *model.CIDRReservation) string { return r.Subnet })
 
-	RouteTables          = Define("route_tables", byQuota, func(r *model.RouteTable) string { return r.ID })
+	RouteTables          = Define("route_tables", byQuota, func(r *model.RouteTable) string { return r.ID }).Shown()
 	RouteTablesByAccount = byAccount(RouteTables)
 	RouteTablesByVPC     = by(RouteTables, "vpc", func(r *model.RouteTable) string { return r.VPC })
 
@@ -49,21 +49,21 @@ var (
 	InterfacesByIPv6LANID = uniqueEach(Interfaces, "ipv6_lan_id", interfaceLANIDs)
 	InterfacesByMAC       = unique(Interfaces, "mac", func(r *model.Interface) string { return Key(r.VPC, r.MAC) })
 
-	ElasticIPs              = Define("elastic_ips", byQuota, func(r *model.ElasticIP) string { return r.ID })
+	ElasticIPs              = Define("elastic_ips", byQuota, func(r *model.ElasticIP) string { return r.ID }).Shown()
 	ElasticIPsByAccount     = byAccount(ElasticIPs)
 	ElasticIPsByInterface   = by(ElasticIPs, "interface", func(r *model.ElasticIP) string { return r.Interface })
 	ElasticIPsByAssociation = by(ElasticIPs, "association", func(r *model.ElasticIP) string { return r.Association })
 	ElasticIPsByPublic      = unique(ElasticIPs, "public",
 		func(r *model.ElasticIP) string { return r.PublicIP.String() })
 
-	SecurityGroups          = Define("security_groups", byQuota, func(r *model.SecurityGroup) string { return r.ID })
+	SecurityGroups          = Define("security_groups", byQuota, func(r *model.SecurityGroup) string { return r.ID }).Shown()
 	SecurityGroupsByAccount = byAccount(SecurityGroups)
 	SecurityGroupsByVPC     = by(SecurityGroups, "vpc", func(r *model.SecurityGroup) string { return r.VPC })
 	SecurityGroupsByName    = unique(SecurityGroups, "name",
 		func(r *model.SecurityGroup) string { return Key(r.VPC, r.Name) })
 
 	// The source of a rule is the security group that it refers to.
-	SecurityRules             = Define("security_rules", byQuota, func(r *model.SecurityRule) string { return r.ID })
+	SecurityRules             = Define("security_rules", byQuota, func(r *model.SecurityRule) string { return r.ID }).Shown()
 	SecurityRulesByAccount    = byAccount(SecurityRules)
 	SecurityRulesByGroup      = by(SecurityRules, "group", func(r *model.SecurityRule) string { return r.Group })
 	SecurityRulesBySource     = by(SecurityRules, "source", func(r *model.SecurityRule) string { return r.Source })

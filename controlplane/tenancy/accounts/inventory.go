@@ -48,7 +48,7 @@ func inventory(r store.Reader, account string, reset bool) Contents {
 	counts := lockCounts(r, account)
 	for _, s := range steps {
 		if k, ok := s.(counter); ok {
-			counts = append(counts, k.count(r, &a))
+			counts = append(counts, k.count(r, &a)...)
 		}
 	}
 	if !reset {
@@ -65,9 +65,9 @@ func inventory(r store.Reader, account string, reset bool) Contents {
 	return Contents{counts, l.list}
 }
 
-// counter is a step that has a line in the inventory.
+// counter is a step that has lines in the inventory.
 type counter interface {
-	count(store.Reader, *model.Account) Count
+	count(store.Reader, *model.Account) []Count
 }
 
 func usageDays(r store.Reader, account string) Count {

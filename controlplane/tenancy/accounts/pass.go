@@ -83,12 +83,46 @@ func prefixed[R any](x *store.Index[R], label string) *kind[R] {
 //go:noinline
 func keyed[R any](t *store.Table[R], label string) *kind[R] { return found(t, label, t.Prefix) }
 
-// standalone returns the kinds of the tables that need no particular place in the order of a removal.
-func standalone() (out []step) {
-	for label, byAccount := range store.StandaloneTables {
-		out = append(out, indexed(byAccount, label))
+// phase is the step that removes the tables of one store.Phase.
+type phase []*kind[any]
+
+// declared returns the step for the tables that have declared a phase beside their definitions.
+func declared(of store.Phase) (all phase) {
+	for _, rows := range store.RemovedIn(of) {
+		k := keyed(rows.Table, rows.Label)
+		if rows.Index != nil {
+			k = prefixed(rows.Index, rows.Label)
+		}
+		all = append(all, k.after(declaredChildren(rows)...))
 	}
-	return out
+	return all
+}
+
+func declaredChildren(parent store.Removal) (all []child) {
+	for _, rows := range parent.Children {
+		if rows.Index == nil {
+			all = append(all, sameKeyIn(rows.Table))
+		} else {
+			all = append(all, childrenIn(rows.Index, declaredChildren(rows)...))
+		}
+	}
+	return all
+}
+
+func (kinds phase) run(p *pass) error {
+	for _, k := range kinds {
+		if err := k.run(p); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+func (kinds phase) count(r store.Reader, a *model.Account) (all []Count) {
+	for _, k := range kinds {
+		all = append(all, k.count(r, a)...)
+	}
+	return all
 }
 
 // inIAM is the kind of a table whose keys are ARNs of IAM.
@@ -198,17 +232,18 @@ func (k *kind[R]) run(p *pass) error {
 // count returns the kind's line of the inventory.
 //
 //go:noinline
-func (k *kind[R]) count(r store.Reader, a *model.Account) Count {
-	out := Count{Kind: k.label}
+func (k *kind[R]) count(r store.Reader, a *model.Account) []Count {
 	if k.label == "" {
-		return out
+		return nil
 	}
+
+	out := Count{Kind: k.label}
 	for row := range k.rows(r, a) {
 		if k.ended == nil || !k.ended(row) {
 			out.Count++
 		}
 	}
-	return out
+	return []Count{out}
 }
 
 func drop[R any](p *pass, t *store.Table[R], row R) error {

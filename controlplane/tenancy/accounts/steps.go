@@ -9,30 +9,18 @@ import (
 )
 
 // steps is the order of a removal. A row goes before the rows that it refers to, because other loops read the state
-// between two batches. TestDeletionCoversEveryTable fails for a table that is
-// missing here and is not Standalone.
-var steps = slices.Concat(automation, onHosts, storage, services, network, standalone(), access, records)
+// between two batches. TestDeletionCoversEveryTable fails for a table that is missing here and declares no phase.
+var steps = slices.Concat(automation, onHosts, storage, services, network, access, records)
 
 // automation could launch, replace or retain the resources of later steps, or report their end.
 var automation = []step{
-	keyed(store.Recorders, "Config recorders"),
-	keyed(store.ConfigRules, "Config rules"),
-	keyed(store.ConfigResources, ""),
+	declared(store.Observers),
 	scanned(store.Events, func(e *model.Event) string { return e.Account }),
 	indexed(store.DeliveriesByAccount, ""),
 	indexed(store.PendingReplicasByAccount, ""),
 	keyed(store.EventRules, "EventBridge rules"),
 	indexed(store.JobsByAccount, ""),
-	prefixed(store.ChangeSetsByOwner, ""),
-	prefixed(store.StacksByName, "CloudFormation stacks"),
-	prefixed(store.StacksByOwner, ""),
-	keyed(store.StackResources, ""),
-	keyed(store.StackEvents, ""),
-	keyed(store.StackVersions, ""),
-	keyed(store.StackTemplates, ""),
-	indexed(store.FaultsByAccount, ""),
-	indexed(store.ExperimentsByAccount, ""),
-	indexed(store.ExperimentTemplatesByAccount, "Experiment templates"),
+	declared(store.Orchestrators),
 	prefixed(store.AlarmsByOwner, "Alarms"),
 	prefixed(store.ScalingInstancesByOwner, ""),
 	prefixed(store.ScalingGroupsByName, "Auto Scaling groups"),
@@ -40,24 +28,7 @@ var automation = []step{
 	indexed(store.SpotFleetsByAccount, "Spot Fleets"),
 	indexed(store.SpotRequestsByAccount, "Spot requests"),
 	indexed(store.FastLaunchesByAccount, ""),
-	prefixed(store.LifecyclePoliciesByOwner, "Snapshot lifecycle policies"),
-	prefixed(store.RetentionRulesByOwner, "Recycle Bin rules"),
-	prefixed(store.SSMAssociationsByOwner, "State Manager associations").after(childrenIn(store.AssociationResultsByAssociation)),
-	prefixed(store.WindowOpeningsByNewest, ""),
-	prefixed(store.MaintenanceWindowsByOwner, "Maintenance windows").after(childrenIn(store.WindowTasksByWindow)),
-	prefixed(store.AutomationsByNewest, ""),
-	keyed(store.AutomationParts, ""),
-	prefixed(store.VaultPlansByOwner, "Backup plans").after(childrenIn(store.VaultSelectionsByPlan)),
-	prefixed(store.VaultJobsByOwner, ""),
-	prefixed(store.RecoveryPointsByOwner, "Recovery points, also in locked vaults"),
-	prefixed(store.VaultsByOwner, "Backup vaults"),
-	prefixed(store.ImageBuildsByOwner, ""),
-	prefixed(store.BuilderResourcesByOwner, "Image Builder resources"),
-	keyed(store.Inspectors, ""),
-	keyed(store.AnomalyDetectors, "Anomaly detectors"),
-	keyed(store.CostWatches, "Cost anomaly monitors and subscriptions"),
-	keyed(store.CostAnomalies, ""),
-	keyed(store.Trails, "Trails"),
+	declared(store.Automation),
 	indexed(store.FlowLogsByAccount, "Flow logs"),
 	indexed(store.MirrorSessionsByAccount, "Traffic mirror sessions"),
 	indexed(store.ImageTasksByAccount, ""),
@@ -115,15 +86,9 @@ var services = []step{
 	keyed(store.ParameterVersions, ""),
 	prefixed(store.SecretsByName, "Secrets").removedBy(endSecret),
 
-	keyed(store.AlarmHistory, ""),
-	indexed(store.DashboardsByAccount, "Dashboards"),
 	prefixed(store.LogGroupsByName, "Log groups, with all events").after(childrenUnder(store.LogStreamsByName)),
-	prefixed(store.QueryDefinitionsByOwner, "Saved log queries"),
 	indexed(store.BudgetsByAccount, "Budgets").resetKeeps(func(_ store.Reader, _ *model.Account, b *model.Budget) bool { return b.Operator }),
-	prefixed(store.SubscriptionsByOwner, ""),
-	prefixed(store.TopicsByOwner, "SNS topics"),
-	prefixed(store.QueuesByOwner, "SQS queues, with all messages"),
-	indexed(store.QueueMessagesByAccount, "").after(sameKeyIn(store.QueueBodies)),
+	declared(store.Data),
 
 	indexed(store.HostedZonesByAccount, "Hosted zones").removedBy(endZone),
 	prefixed(store.ZoneChangesByAge, ""),
@@ -164,6 +129,7 @@ var network = []step{
 	indexed(store.VPCsByAccount, "VPCs").after(leaveZones),
 	indexed(store.DHCPOptionsByAccount, ""),
 	indexed(store.DeletedResourcesByAccount, ""),
+	declared(store.Unreferenced),
 }
 
 // access has the account's keys and identities, and what others have granted to it.
