@@ -5,7 +5,6 @@ import (
 	"slices"
 
 	"github.com/micacloud/mica/controlplane/api/server"
-	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/internal/crypto/pki"
 	"github.com/micacloud/mica/internal/guest/stacksignal"
 )
@@ -14,7 +13,7 @@ import (
 // the certificate with names under amazonaws.com. The exception is the name of CloudFormation, for its helper scripts.
 func (s *serverProcess) guestCertificate(usual *pki.Source) func(*tls.ClientHelloInfo) (*tls.Certificate, error) {
 	var names []string
-	for _, service := range model.EndpointServices {
+	for _, service := range s.services.EndpointServices() {
 		for _, region := range s.cfg.regions {
 			if service.Interface {
 				names = append(names, service.PrivateDNSName(region.Name), "*."+service.BaseDNSName(region.Name))

@@ -44,6 +44,6 @@ func (c *exchange) audit(e *apierr.Error, answer []byte) {
 func (c *exchange) trailCall() trail.Call {
 	return trail.Call{
 		Who: c.who, Signs: c.service.Signs, Action: c.action.Name, Reads: !c.action.Mutates,
-		Request: c.request, ID: c.id, Sensitive: c.action.Sensitive,
+		Request: c.request, ID: c.id, Sensitive: c.action.Sensitive, ResourceMembers: c.action.ResourceMembers,
 	}
 }

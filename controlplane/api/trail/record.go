@@ -28,10 +28,12 @@ type Call struct {
 	Request *protocol.Request
 	// Sensitive are the action's members whose values are hidden. See protocol.IsSensitive.
 	Sensitive []string
-	ID        string // the request's
-	Code      string // of the error, empty if it succeeded
-	Message   string
-	Answer    []byte // its beginning, where the ids are of what was made; nil for calls that read
+	// ResourceMembers has the type of resource for each member that names one of the service's own resources.
+	ResourceMembers map[string]string
+	ID              string // the request's
+	Code            string // of the error, empty if it succeeded
+	Message         string
+	Answer          []byte // its beginning, where the ids are of what was made; nil for calls that read
 }
 
 // Record is an event in CloudTrail's format (CloudTrail user guide, "CloudTrail record contents").
@@ -129,7 +131,7 @@ func record(c *Call, at time.Time) *Record {
 	if c.Code != "" && c.Signs == "ec2" {
 		out.ErrorCode = "Client." + c.Code
 	}
-	found := resources{}
+	found := resources{members: c.ResourceMembers}
 	if tree, err := c.Request.Tree(); err == nil {
 		out.Parameters, out.ErrorMessage = found.parameters(tree, c.Sensitive), redact(out.ErrorMessage, tree, c.Sensitive)
 	}
@@ -247,18 +249,23 @@ var kinds = map[string]string{
 	"vpce": "AWS::EC2::VPCEndpoint",
 }
 
-// named are parameters that name a thing.
+// named are the parameters that name the same type of resource in several services.
 var named = map[string]string{
-	"KeyName": "AWS::EC2::KeyPair", "UserName": "AWS::IAM::User", "RoleName": "AWS::IAM::Role", "InstanceProfileName": "AWS::IAM::InstanceProfile", "PolicyArn": "AWS::IAM::Policy",
-	"AccessKeyId": "AWS::IAM::AccessKey", "RoleArn": "AWS::IAM::Role", "DashboardName": "AWS::CloudWatch::Dashboard", "TrailName": "AWS::CloudTrail::Trail",
-	"Bucket":   "AWS::S3::Bucket",
-	"SecretId": "AWS::SecretsManager::Secret", "imagePipelineArn": "AWS::ImageBuilder::ImagePipeline",
+	"AccessKeyId":         "AWS::IAM::AccessKey",
+	"Bucket":              "AWS::S3::Bucket",
+	"InstanceProfileName": "AWS::IAM::InstanceProfile",
+	"KeyName":             "AWS::EC2::KeyPair",
+	"PolicyArn":           "AWS::IAM::Policy",
+	"RoleArn":             "AWS::IAM::Role",
+	"RoleName":            "AWS::IAM::Role",
+	"UserName":            "AWS::IAM::User",
 }
 
 // resources are the things that a call is about, each once.
 type resources struct {
-	all  []Resource
-	size int // of the parameters so far, at least
+	members map[string]string // see Call.ResourceMembers
+	all     []Resource
+	size    int // of the parameters so far, at least
 }
 
 func (r *resources) add(kind, name string) {
@@ -303,7 +310,7 @@ func (r *resources) value(n *query.Node, sensitive []string) any {
 	}
 	kids := n.Kids()
 	if len(kids) == 0 && n.Kind != query.Map && n.Kind != query.List {
-		if kind := named[n.Name]; kind != "" && n.Value != "" {
+		if kind := cmp.Or(r.members[n.Name], named[n.Name]); kind != "" && n.Value != "" {
 			r.add(kind, clip(n.Value))
 		} else if len(n.Value) > 17 && len(n.Value) < 40 && ids.MatchString(n.Value) {
 			r.add("", n.Value)

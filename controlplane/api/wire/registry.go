@@ -57,6 +57,8 @@ type Action[C any] struct {
 	Of *Service
 	// Sensitive are the members that the model or the service marks as sensitive. See protocol.IsSensitive.
 	Sensitive []string
+	// ResourceMembers is set by Registry.ResourceMembers.
+	ResourceMembers map[string]string
 	// Rehearsed is set by Registry.Rehearse.
 	Rehearsed bool
 	// OutputType is the generated structure of the response.
@@ -203,6 +205,17 @@ func DryRun[C any, In Input](r *Registry[C], name string, try func(C, In) error)
 func (r *Registry[C]) Sensitive(s *Service, action, member string) {
 	a := r.must(key(s.Name, action))
 	a.Sensitive = append(a.Sensitive, member)
+}
+
+// ResourceMembers gives each registered action of a service the members that name a resource, with the resource's type.
+//
+//go:noinline
+func (r *Registry[C]) ResourceMembers(s *Service, types map[string]string) {
+	for _, a := range r.actions {
+		if a.Of == s {
+			a.ResourceMembers = types
+		}
+	}
 }
 
 // Rehearse has some registered actions tried on a copy of the state before their transaction, as large requests are. Use it

@@ -2,9 +2,7 @@ package acm
 
 import (
 	"github.com/micacloud/mica/controlplane/api/action"
-	"github.com/micacloud/mica/controlplane/api/wire/gen/acm"
 	"github.com/micacloud/mica/controlplane/services/kit"
-	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 )
 
@@ -15,12 +13,6 @@ var tagIndex = kit.TagIndex{
 			all[row.ID] = row.Tags
 		}
 	},
-	Tag: func(t kit.TagTarget, tags model.Tags) error {
-		list := kit.TagList(tags, func(key, value *string) *acm.Tag { return &acm.Tag{Key: key, Value: value} })
-		return t.Run("acm:AddTagsToCertificate", &acm.AddTagsToCertificateRequest{CertificateArn: &t.ARN, Tags: list})
-	},
-	Untag: func(t kit.TagTarget, keys []string) error {
-		list := kit.Map(keys, func(key string) *acm.Tag { return &acm.Tag{Key: &key} })
-		return t.Run("acm:RemoveTagsFromCertificate", &acm.RemoveTagsFromCertificateRequest{CertificateArn: &t.ARN, Tags: list})
-	},
+	Tag:   kit.TagWith("acm:AddTagsToCertificate"),
+	Untag: kit.UntagWith("acm:RemoveTagsFromCertificate"),
 }

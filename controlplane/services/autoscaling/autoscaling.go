@@ -38,6 +38,11 @@ func New(env *kit.Env) kit.Service {
 				Account: store.ScalingGroups.Account},
 			{Name: "scaling activities", Keys: reconcile.One, Do: groups.Prune, Interval: 10 * time.Minute, Timeout: time.Minute},
 		},
+		Reading: kit.Reading{
+			ReadOnly: []string{"Describe*", "Get*"},
+			Audit:    []string{"Describe*"},
+			ViewOnly: []string{"Describe*"},
+		},
 	}
 }
 

@@ -43,6 +43,13 @@ func With(quotas map[string]int) func(*kit.Env) kit.Service {
 			Loops: []reconcile.Loop{
 				s.jobLoop(), history.Loop("backup-history"), kit.OnSchedule("backup-plans", store.VaultPlans, nextRun, runPlan), s.expiryLoop(),
 			},
+			Title:    "AWS Backup",
+			Endpoint: true,
+			Reading: kit.Reading{
+				ReadOnly: []string{"Describe*", "Get*", "List*"},
+				Audit:    []string{"Describe*", "Get*", "List*"},
+				ViewOnly: []string{"Describe*", "Get*", "List*"},
+			},
 		}
 	}
 }

@@ -81,10 +81,4 @@ var tagIndex = kit.TagIndex{
 			}
 		}
 	},
-	Tag: func(t kit.TagTarget, tags model.Tags) error {
-		return t.Run("backup:TagResource", &api.TagResourceInput{ResourceArn: &t.ARN, Tags: tags})
-	},
-	Untag: func(t kit.TagTarget, keys []string) error {
-		return t.Run("backup:UntagResource", &api.UntagResourceInput{ResourceArn: &t.ARN, TagKeyList: keys})
-	},
 }

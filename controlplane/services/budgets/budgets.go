@@ -53,6 +53,10 @@ func With(regions []string, quotas map[string]int) func(*kit.Env) kit.Service {
 		return kit.Service{
 			API: budgets.Service, Register: a.register, Loops: []reconcile.Loop{budget.Loop(env.Operator)},
 			Quotas: a.limits.All, Policies: managedPolicies, Tags: taggable.Of, TagIndex: tagIndex, UnsetKeys: unsetKeys,
+			Title: "AWS Budgets",
+			Reading: kit.Reading{
+				ReadOnly: []string{"ViewBudget", "ListTagsForResource"},
+			},
 		}
 	}
 }

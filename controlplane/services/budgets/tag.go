@@ -29,12 +29,6 @@ var tagIndex = kit.TagIndex{
 			}
 		}
 	},
-	Tag: func(t kit.TagTarget, tags model.Tags) error {
-		return t.Run("budgets:TagResource", &budgets.TagResourceRequest{ResourceARN: &t.ARN, ResourceTags: tagList(tags)})
-	},
-	Untag: func(t kit.TagTarget, keys []string) error {
-		return t.Run("budgets:UntagResource", &budgets.UntagResourceRequest{ResourceARN: &t.ARN, ResourceTagKeys: keys})
-	},
 }
 
 func findByARN(c *action.Call, resource string) (*model.Budget, error) {

@@ -14,7 +14,14 @@ type API struct{ env *kit.Env }
 
 // New returns the service.
 func New(env *kit.Env) kit.Service {
-	return kit.Service{API: cloudtrail.Service, Register: (&API{env}).register, Tags: taggable.Of, TagIndex: tagIndex}
+	return kit.Service{
+		API: cloudtrail.Service, Register: (&API{env}).register, Tags: taggable.Of, TagIndex: tagIndex,
+		ResourceMembers: map[string]string{"TrailName": "AWS::CloudTrail::Trail"},
+		Reading: kit.Reading{
+			ReadOnly: []string{"Describe*", "Get*", "List*", "LookupEvents"},
+			Audit:    []string{"Describe*", "Get*", "List*", "LookupEvents"},
+		},
+	}
 }
 
 func (a *API) register(r *kit.Registry) {

@@ -2,9 +2,7 @@ package cloudtrail
 
 import (
 	"github.com/micacloud/mica/controlplane/api/action"
-	"github.com/micacloud/mica/controlplane/api/wire/gen/cloudtrail"
 	"github.com/micacloud/mica/controlplane/services/kit"
-	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 )
 
@@ -15,12 +13,6 @@ var tagIndex = kit.TagIndex{
 			all[trailARN(row)] = row.Tags
 		}
 	},
-	Tag: func(t kit.TagTarget, tags model.Tags) error {
-		list := kit.TagList(tags, func(key, value *string) *cloudtrail.Tag { return &cloudtrail.Tag{Key: key, Value: value} })
-		return t.Run("cloudtrail:AddTags", &cloudtrail.AddTagsRequest{ResourceId: &t.ARN, TagsList: list})
-	},
-	Untag: func(t kit.TagTarget, keys []string) error {
-		list := kit.Map(keys, func(key string) *cloudtrail.Tag { return &cloudtrail.Tag{Key: &key} })
-		return t.Run("cloudtrail:RemoveTags", &cloudtrail.RemoveTagsRequest{ResourceId: &t.ARN, TagsList: list})
-	},
+	Tag:   kit.TagWith("cloudtrail:AddTags"),
+	Untag: kit.UntagWith("cloudtrail:RemoveTags"),
 }

@@ -22,6 +22,12 @@ func New(env *kit.Env) kit.Service {
 		API: cloudwatch.Service, Register: a.register, Tags: tagsOf, TagIndex: tagIndex, UnsetKeys: unsetKeys, Findings: a.findings,
 		Loops: []reconcile.Loop{{Name: "alarm", Keys: alarms.Keys, Do: alarms.Do, Hint: alarms.Hint, Interval: time.Hour, Workers: 4,
 			Account: store.Alarms.Account}},
+		ResourceMembers: map[string]string{"DashboardName": "AWS::CloudWatch::Dashboard"},
+		Reading: kit.Reading{
+			ReadOnly: []string{"Describe*", "Get*", "List*"},
+			Audit:    []string{"Describe*"},
+			ViewOnly: []string{"Describe*", "List*"},
+		},
 	}
 }
 

@@ -49,6 +49,12 @@ func New(env *kit.Env) kit.Service {
 				Statements: []string{kit.AllowAll("config:Describe*", "config:Get*", "config:List*", "cloudtrail:LookupEvents")},
 			},
 		},
+		Endpoint: true,
+		Reading: kit.Reading{
+			ReadOnly: []string{"BatchGet*", "Describe*", "Get*", "List*"},
+			Audit:    []string{"BatchGet*", "Describe*", "Get*", "List*"},
+			ViewOnly: []string{"BatchGet*", "Describe*", "Get*", "List*"},
+		},
 	}
 }
 

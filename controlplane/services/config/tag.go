@@ -81,10 +81,4 @@ var tagIndex = kit.TagIndex{
 			all[r.ARN()] = r.Tags
 		}
 	},
-	Tag: func(t kit.TagTarget, tags model.Tags) error {
-		return t.Run("config:TagResource", &api.TagResourceRequest{ResourceArn: &t.ARN, Tags: tagList(tags)})
-	},
-	Untag: func(t kit.TagTarget, keys []string) error {
-		return t.Run("config:UntagResource", &api.UntagResourceRequest{ResourceArn: &t.ARN, TagKeys: keys})
-	},
 }

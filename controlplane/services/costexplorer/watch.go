@@ -170,10 +170,4 @@ var tagIndex = kit.TagIndex{
 			all[w.ID] = w.Tags
 		}
 	},
-	Tag: func(t kit.TagTarget, tags model.Tags) error {
-		return t.Run("ce:TagResource", &ce.TagResourceRequest{ResourceArn: &t.ARN, ResourceTags: tagList(tags)})
-	},
-	Untag: func(t kit.TagTarget, keys []string) error {
-		return t.Run("ce:UntagResource", &ce.UntagResourceRequest{ResourceArn: &t.ARN, ResourceTagKeys: keys})
-	},
 }

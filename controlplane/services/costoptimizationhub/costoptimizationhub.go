@@ -27,10 +27,15 @@ func With(types *ec2.TypeTable) func(*kit.Env) kit.Service {
 		types = ec2.StandardTypes()
 	}
 	return func(env *kit.Env) kit.Service {
-		return kit.Service{API: hub.Service, Register: api{NewAdvisor(env.Metrics, types)}.register, Policies: []kit.Policy{{
-			Name: "CostOptimizationHubReadOnlyAccess", Description: "Provides read-only access to Cost Optimization Hub.",
-			Statements: []string{kit.AllowAll("cost-optimization-hub:Get*", "cost-optimization-hub:List*")},
-		}}}
+		return kit.Service{
+			API: hub.Service, Register: api{NewAdvisor(env.Metrics, types)}.register, Policies: []kit.Policy{{
+				Name: "CostOptimizationHubReadOnlyAccess", Description: "Provides read-only access to Cost Optimization Hub.",
+				Statements: []string{kit.AllowAll("cost-optimization-hub:Get*", "cost-optimization-hub:List*")},
+			}},
+			Reading: kit.Reading{
+				ReadOnly: []string{"Get*", "List*"},
+			},
+		}
 	}
 }
 

@@ -29,6 +29,9 @@ func New(env *kit.Env) kit.Service {
 		API: dlm.Service, Register: api{env}.register, Tags: taggable.Of, TagIndex: tagIndex, Findings: policies.findings,
 		Loops: []reconcile.Loop{{Name: "lifecycle policy", Keys: policies.Keys, Do: policies.Do, Hint: policies.Hint, Interval: time.Minute, Timeout: time.Minute,
 			Account: store.LifecyclePolicies.Account}},
+		Reading: kit.Reading{
+			ReadOnly: []string{"Get*", "List*"},
+		},
 	}
 }
 

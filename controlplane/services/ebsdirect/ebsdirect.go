@@ -30,7 +30,10 @@ type api struct {
 // With returns the constructor of the service. quotas has the limits that the operator set for all accounts.
 func With(quotas map[string]int) func(*kit.Env) kit.Service {
 	return func(env *kit.Env) kit.Service {
-		return kit.Service{API: ebs.Service, Register: (&api{env, quotas}).register}
+		return kit.Service{
+			API: ebs.Service, Register: (&api{env, quotas}).register,
+			Title: "Amazon Elastic Block Store (Amazon EBS)",
+		}
 	}
 }
 

@@ -93,6 +93,12 @@ func With(deps Deps) func(*kit.Env) kit.Service {
 				runlimit.Loop(env.Metrics),
 				resource.ForgetDeleted(),
 			},
+			Title: "Amazon Elastic Compute Cloud (Amazon EC2)",
+			Reading: kit.Reading{
+				ReadOnly: []string{"Describe*", "Get*", "List*", "Search*"},
+				Audit:    []string{"Describe*", "GetEbs*", "GetManagedPrefixList*"},
+				ViewOnly: []string{"Describe*"},
+			},
 		}
 	}
 }

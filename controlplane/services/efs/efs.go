@@ -56,7 +56,15 @@ var managedPolicies = []kit.Policy{
 func With(cloud ec2.Deps) func(*kit.Env) kit.Service {
 	return func(env *kit.Env) kit.Service {
 		s := &service{env, cloud, quota.Limits{All: []quota.Quota{quotaCount, quotaSize}, Cloud: cloud.Quotas}}
-		return kit.Service{API: api.Service, Register: s.register, Quotas: s.limits.All, Policies: managedPolicies, Tags: taggable.Of, TagIndex: tagIndex}
+		return kit.Service{
+			API: api.Service, Register: s.register, Quotas: s.limits.All, Policies: managedPolicies, Tags: taggable.Of, TagIndex: tagIndex,
+			Title: "Amazon Elastic File System (EFS)",
+			Reading: kit.Reading{
+				ReadOnly: []string{"Describe*", "ListTagsForResource"},
+				Audit:    []string{"Describe*"},
+				ViewOnly: []string{"DescribeFileSystems"},
+			},
+		}
 	}
 }
 

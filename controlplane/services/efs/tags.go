@@ -29,12 +29,6 @@ var tagIndex = kit.TagIndex{
 			all[arnOf(c, f.ID)] = f.Tags
 		}
 	},
-	Tag: func(t kit.TagTarget, tags model.Tags) error {
-		return t.Run(name+":TagResource", &api.TagResourceRequest{ResourceId: &t.ARN, Tags: toTags(tags)})
-	},
-	Untag: func(t kit.TagTarget, keys []string) error {
-		return t.Run(name+":UntagResource", &api.UntagResourceRequest{ResourceId: &t.ARN, TagKeys: keys})
-	},
 }
 
 func toTags(tags model.Tags) []*api.Tag {

@@ -2,7 +2,6 @@ package elbv2
 
 import (
 	"github.com/micacloud/mica/controlplane/api/action"
-	elb "github.com/micacloud/mica/controlplane/api/wire/gen/elasticloadbalancing"
 	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
@@ -23,13 +22,8 @@ var tagIndex = kit.TagIndex{
 			all[row.ID] = row.Tags
 		}
 	},
-	Tag: func(t kit.TagTarget, tags model.Tags) error {
-		list := kit.TagList(tags, func(key, value *string) *elb.Tag { return &elb.Tag{Key: key, Value: value} })
-		return t.Run("elasticloadbalancing:AddTags", &elb.AddTagsInput{ResourceArns: []string{t.ARN}, Tags: list})
-	},
-	Untag: func(t kit.TagTarget, keys []string) error {
-		return t.Run("elasticloadbalancing:RemoveTags", &elb.RemoveTagsInput{ResourceArns: []string{t.ARN}, TagKeys: keys})
-	},
+	Tag:   kit.TagWith("elasticloadbalancing:AddTags"),
+	Untag: kit.UntagWith("elasticloadbalancing:RemoveTags"),
 }
 
 func listBalancerTags(c *action.Call, b *model.LoadBalancer, all kit.Tagged) {

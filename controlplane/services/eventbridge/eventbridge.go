@@ -30,6 +30,11 @@ func New(env *kit.Env) kit.Service {
 		API: events.Service, Register: a.register, Tags: taggable.Of, TagIndex: tagIndex, UnsetKeys: unsetKeys,
 		Findings:  a.findings,
 		Sensitive: map[string]string{"PutTargets": "Arn"},
+		Reading: kit.Reading{
+			ReadOnly: []string{"Describe*", "List*", "TestEventPattern"},
+			Audit:    []string{"Describe*", "List*"},
+			ViewOnly: []string{"List*"},
+		},
 	}
 }
 

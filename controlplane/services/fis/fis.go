@@ -52,6 +52,10 @@ func With(quotas map[string]int, writer *logs.Writer) func(*kit.Env) kit.Service
 		return kit.Service{
 			API: fis.Service, Register: a.register, Loops: []reconcile.Loop{a.runLoop(), history.Loop("experiment expiry")}, Findings: a.findings,
 			Quotas: a.limits.All, Policies: managedPolicies, Tags: tagsOf, TagIndex: tagIndex, UnsetKeys: unsetKeys,
+			Title: "AWS Fault Injection Service",
+			Reading: kit.Reading{
+				ReadOnly: []string{"Get*", "List*"},
+			},
 		}
 	}
 }

@@ -85,10 +85,4 @@ var tagIndex = kit.TagIndex{
 			all[e.ARN()] = e.Tags
 		}
 	},
-	Tag: func(t kit.TagTarget, tags model.Tags) error {
-		return t.Run("fis:TagResource", &fis.TagResourceRequest{ResourceArn: &t.ARN, Tags: tags})
-	},
-	Untag: func(t kit.TagTarget, keys []string) error {
-		return t.Run("fis:UntagResource", &fis.UntagResourceRequest{ResourceArn: &t.ARN, TagKeys: keys})
-	},
 }

@@ -24,16 +24,39 @@ const everyAccount = "aws"
 
 // catalog has AWS managed policies by ARN.
 type catalog struct {
-	mu    sync.RWMutex
-	byARN map[string]*model.ManagedPolicy
+	mu      sync.RWMutex
+	byARN   map[string]*model.ManagedPolicy
+	reading map[string]kit.Reading // by the prefix of actions
 }
 
 // awsPolicies has the policies of the installed services. They are constants of the program, so all environments in a
-// process share them: installing a service adds its policies, and nothing changes or removes one.
+// process share them: installing a service adds its policies and its part of readingPolicies, and nothing is removed.
 // It is built at its first use, because that takes longer than most commands.
 var awsPolicies = sync.OnceValue(func() *catalog {
-	return (&catalog{byARN: map[string]*model.ManagedPolicy{}}).add(managedPolicies).add(schema9Policies)
+	c := &catalog{byARN: map[string]*model.ManagedPolicy{}, reading: map[string]kit.Reading{"iam": reading}}
+	return c.add(managedPolicies).add(readingPolicies(c.reading)).add(schema9Policies)
 })
+
+// addReading extends the policies that cover all services.
+func (c *catalog) addReading(services []kit.Service) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+
+	known := len(c.reading)
+	for _, s := range services {
+		if !s.Reading.IsZero() {
+			c.reading[s.API.Policy] = s.Reading
+		}
+	}
+	if len(c.reading) == known {
+		return
+	}
+
+	for _, p := range readingPolicies(c.reading) {
+		extended := awsPolicy(p)
+		c.byARN[extended.ARN()] = extended
+	}
+}
 
 func (c *catalog) add(policies []kit.Policy) *catalog {
 	c.mu.Lock()

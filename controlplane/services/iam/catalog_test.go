@@ -30,6 +30,11 @@ func TestAWSManagedPoliciesStayAsReleased(t *testing.T) {
 			arn, _, _ := strings.Cut(released, "\t")
 			now = append(now, line(arn)...)
 		}
+		for _, arn := range c.awsPolicies() {
+			if !strings.Contains(string(golden), arn+"\t") {
+				now = append(now, line(arn)...)
+			}
+		}
 		golden = now
 		require.NoError(t, os.WriteFile("testdata/aws_managed.tsv", golden, 0o644))
 	}
@@ -40,7 +45,7 @@ func TestAWSManagedPoliciesStayAsReleased(t *testing.T) {
 	}
 	for _, arn := range c.awsPolicies() {
 		if got := line(arn); !strings.Contains(string(golden), got) {
-			t.Errorf("add this line to testdata/aws_managed.tsv:\n%s", got)
+			t.Errorf("testdata/aws_managed.tsv lacks this line, which MICA_UPDATE=1 adds:\n%s", got)
 		}
 	}
 }

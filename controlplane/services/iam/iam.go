@@ -33,8 +33,10 @@ func New(env *kit.Env) kit.Service {
 			for _, s := range env.Services {
 				awsPolicies().add(s.Policies)
 			}
+			awsPolicies().addReading(env.Services)
 			register(r)
 		},
+		Reading: reading,
 	}
 }
 

@@ -1,6 +1,9 @@
 package iam
 
 import (
+	"maps"
+	"slices"
+
 	"github.com/micacloud/mica/controlplane/services/kit"
 )
 
@@ -38,59 +41,43 @@ var managedPolicies = []kit.Policy{
 			),
 		},
 	},
-	{
-		Name: "ReadOnlyAccess", Description: "Provides read-only access to all services.",
-		Statements: []string{
-			kit.AllowAll(
-				"ec2:Describe*", "ec2:Get*", "ec2:List*", "ec2:Search*", "iam:Generate*", "iam:Get*", "iam:List*", "iam:Simulate*",
-				"sts:Get*", "ssm:Describe*", "ssm:Get*", "ssm:List*", "elasticloadbalancing:Describe*", "autoscaling:Describe*",
-				"elasticfilesystem:Describe*", "elasticfilesystem:ListTagsForResource",
-				"autoscaling:Get*", "cloudwatch:Describe*", "cloudwatch:Get*", "cloudwatch:List*", "logs:Describe*", "logs:Get*",
-				"logs:List*", "logs:FilterLogEvents", "events:Describe*", "events:List*", "events:TestEventPattern",
-				"cloudtrail:Describe*", "cloudtrail:Get*", "cloudtrail:List*", "cloudtrail:LookupEvents", "servicequotas:Get*",
-				"servicequotas:List*", "sns:Get*", "sns:List*", "sqs:Get*", "sqs:List*",
-				"dlm:Get*", "dlm:List*", "route53:Get*", "route53:List*",
-				"cost-optimization-hub:Get*", "cost-optimization-hub:List*",
-				"fis:Get*", "fis:List*", "organizations:Describe*", "organizations:List*",
-				"backup:Describe*", "backup:Get*", "backup:List*", "imagebuilder:Get*", "imagebuilder:List*",
-				"inspector2:BatchGet*", "inspector2:List*",
-				"config:BatchGet*", "config:Describe*", "config:Get*", "config:List*",
-				"cloudformation:Describe*", "cloudformation:Get*", "cloudformation:List*",
-				"s3:Get*", "s3:List*",
-				"budgets:ViewBudget", "budgets:ListTagsForResource", "ce:Get*", "ce:List*",
-				"route53:Test*", "secretsmanager:Describe*", "secretsmanager:GetResourcePolicy", "secretsmanager:List*", "tag:Get*",
-			),
+}
+
+// reading is IAM's own part of readingPolicies.
+var reading = kit.Reading{
+	ReadOnly: []string{"Generate*", "Get*", "List*", "Simulate*"},
+	Audit:    []string{"Generate*", "Get*", "List*", "Simulate*"},
+	ViewOnly: []string{"List*", "GetAccountSummary"},
+}
+
+// readingPolicies returns the policies that consist of each service's kit.Reading. parts is by the prefix of actions.
+func readingPolicies(parts map[string]kit.Reading) []kit.Policy {
+	allow := func(patterns func(kit.Reading) []string) []string {
+		var actions []string
+		for _, prefix := range slices.Sorted(maps.Keys(parts)) {
+			for _, pattern := range patterns(parts[prefix]) {
+				actions = append(actions, prefix+":"+pattern)
+			}
+		}
+		return []string{kit.AllowAll(actions...)}
+	}
+
+	return []kit.Policy{
+		{
+			Name:        "ReadOnlyAccess",
+			Description: "Provides read-only access to all services.",
+			Statements:  allow(func(r kit.Reading) []string { return r.ReadOnly }),
 		},
-	},
-	{
-		Name: "SecurityAudit", Description: "Provides read-only access to configuration, but not to data, for security audits.",
-		Statements: []string{
-			kit.AllowAll(
-				"ec2:Describe*", "ec2:GetEbs*", "ec2:GetManagedPrefixList*", "iam:Generate*", "iam:Get*", "iam:List*", "iam:Simulate*",
-				"elasticloadbalancing:Describe*", "autoscaling:Describe*", "cloudwatch:Describe*", "logs:Describe*",
-				"elasticfilesystem:Describe*",
-				"cloudtrail:Describe*", "cloudtrail:Get*", "cloudtrail:List*", "cloudtrail:LookupEvents", "events:Describe*",
-				"events:List*", "ssm:Describe*", "ssm:ListDocuments", "route53:Get*", "route53:List*",
-				"s3:GetBucket*", "s3:Get*Configuration", "s3:ListAllMyBuckets", "sqs:GetQueueAttributes", "sqs:List*",
-				"cloudformation:DescribeStack*", "cloudformation:GetStackPolicy", "cloudformation:GetTemplate", "cloudformation:ListStack*",
-				"organizations:Describe*", "organizations:List*", "backup:Describe*", "backup:Get*", "backup:List*",
-				"inspector2:BatchGet*", "inspector2:List*",
-				"config:BatchGet*", "config:Describe*", "config:Get*", "config:List*",
-				"secretsmanager:Describe*", "secretsmanager:GetResourcePolicy", "secretsmanager:List*", "tag:Get*",
-			),
+		{
+			Name:        "SecurityAudit",
+			Description: "Provides read-only access to configuration, but not to data, for security audits.",
+			Statements:  allow(func(r kit.Reading) []string { return r.Audit }),
 		},
-	},
-	{
-		Name: "ViewOnlyAccess", Path: "/job-function/", Description: "Allows listing the resources of all services, but not reading their contents.",
-		Statements: []string{
-			kit.AllowAll(
-				"ec2:Describe*", "iam:List*", "iam:GetAccountSummary", "elasticloadbalancing:Describe*", "autoscaling:Describe*",
-				"elasticfilesystem:DescribeFileSystems",
-				"cloudwatch:Describe*", "cloudwatch:List*", "logs:Describe*", "events:List*", "ssm:Describe*", "ssm:List*", "sns:List*",
-				"route53:Get*", "route53:List*", "sqs:Get*", "sqs:List*", "cloudformation:DescribeStacks", "cloudformation:List*",
-				"organizations:List*", "backup:Describe*", "backup:Get*", "backup:List*",
-				"config:BatchGet*", "config:Describe*", "config:Get*", "config:List*",
-			),
+		{
+			Name:        "ViewOnlyAccess",
+			Path:        "/job-function/",
+			Description: "Allows listing the resources of all services, but not reading their contents.",
+			Statements:  allow(func(r kit.Reading) []string { return r.ViewOnly }),
 		},
-	},
+	}
 }

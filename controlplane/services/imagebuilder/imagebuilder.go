@@ -43,8 +43,14 @@ func With(regions []string, quotas map[string]int) func(*kit.Env) kit.Service {
 		return kit.Service{
 			API: api.Service, Register: s.register, Tags: taggable.Of, TagIndex: tagIndex, Findings: findings,
 			Quotas: []quota.Quota{quotaResources, quotaBuilds}, Policies: managedPolicies,
-			Loops:     []reconcile.Loop{s.buildLoop(), kit.OnSchedule("image-pipelines", store.BuilderResources, due, s.runPipeline)},
-			Sensitive: map[string]string{"CreateComponent": "data", "CreateImageRecipe": "value"},
+			Loops:           []reconcile.Loop{s.buildLoop(), kit.OnSchedule("image-pipelines", store.BuilderResources, due, s.runPipeline)},
+			Sensitive:       map[string]string{"CreateComponent": "data", "CreateImageRecipe": "value"},
+			Title:           "EC2 Image Builder",
+			Endpoint:        true,
+			ResourceMembers: map[string]string{"imagePipelineArn": "AWS::ImageBuilder::ImagePipeline"},
+			Reading: kit.Reading{
+				ReadOnly: []string{"Get*", "List*"},
+			},
 		}
 	}
 }

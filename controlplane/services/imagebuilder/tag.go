@@ -56,10 +56,4 @@ var tagIndex = kit.TagIndex{
 			all[r.ID] = r.Tags
 		}
 	},
-	Tag: func(t kit.TagTarget, tags model.Tags) error {
-		return t.Run("imagebuilder:TagResource", &api.TagResourceRequest{ResourceArn: &t.ARN, Tags: tags})
-	},
-	Untag: func(t kit.TagTarget, keys []string) error {
-		return t.Run("imagebuilder:UntagResource", &api.UntagResourceRequest{ResourceArn: &t.ARN, TagKeys: keys})
-	},
 }

@@ -27,6 +27,11 @@ type service struct{ matches matchCache }
 func New(*kit.Env) kit.Service {
 	return kit.Service{
 		API: api.Service, Register: new(service).register, Findings: feedProblems, Policies: managedPolicies, Loops: []reconcile.Loop{osv.Loop()},
+		Endpoint: true,
+		Reading: kit.Reading{
+			ReadOnly: []string{"BatchGet*", "List*"},
+			Audit:    []string{"BatchGet*", "List*"},
+		},
 	}
 }
 

@@ -21,7 +21,7 @@ func isAudited(c *action.Call, a *wire.Action[*action.Call]) bool {
 func describe(c *action.Call, a *wire.Action[*action.Call], in wire.Input) trail.Call {
 	return trail.Call{
 		Who: c.Identity, Signs: a.Of.Signs, Action: a.Name, Reads: !a.Mutates, Sensitive: a.Sensitive,
-		ID: ids.UUID(), Request: trail.RequestOf(in, c.Conceal),
+		ID: ids.UUID(), Request: trail.RequestOf(in, c.Conceal), ResourceMembers: a.ResourceMembers,
 	}
 }
 

@@ -11,6 +11,17 @@ type Policy struct {
 	Statements  []string // JSON
 }
 
+// Reading has the patterns of the actions, such as "Get*", that each of three AWS managed policies allows in one service.
+// They have no prefix. They are not derived from the actions, because some reading actions return secrets.
+type Reading struct {
+	ReadOnly []string // ReadOnlyAccess: configuration and data
+	Audit    []string // SecurityAudit: configuration, but no data
+	ViewOnly []string // ViewOnlyAccess: lists of resources
+}
+
+// IsZero reports whether the service has no part in the policies.
+func (r Reading) IsZero() bool { return len(r.ReadOnly)+len(r.Audit)+len(r.ViewOnly) == 0 }
+
 // AllowAll returns a statement that allows actions on all resources.
 func AllowAll(actions ...string) string {
 	return `{"Effect":"Allow","Action":["` + strings.Join(actions, `","`) + `"],"Resource":"*"}`

@@ -40,6 +40,10 @@ func Spec(of *wire.Service, name, resource string) wire.Spec {
 type Service struct {
 	// API is the generated description of the service's protocol.
 	API *wire.Service
+	// Title is the service's name in Service Quotas, such as "AWS Backup". A service with quotas needs it.
+	Title string
+	// Endpoint offers interface VPC endpoints under the service's signing name.
+	Endpoint bool
 	// Register adds the actions, and says which resources their requests are about.
 	Register func(*Registry)
 	// Loops run on the leader.
@@ -52,6 +56,8 @@ type Service struct {
 	Quotas []quota.Quota
 	// Policies are the AWS managed policies that are named after this service.
 	Policies []Policy
+	// Reading is the service's part of the AWS managed policies that cover all services.
+	Reading Reading
 
 	// Tags returns the tags of one of the service's resources. It returns nil unless the resource exists and
 	// belongs to the call's account, or to any account if the service has ResourcePolicy. The front turns the tags
@@ -74,6 +80,9 @@ type Service struct {
 	// Sensitive names, by action, a member whose values the audit trail hides. Members that AWS's model marks, and those
 	// with a name like Password or UserData, are always hidden.
 	Sensitive map[string]string
+	// ResourceMembers has the request members that name the service's resources, with CloudFormation's name of their type.
+	// The audit trail lists their values as a call's resources. It finds EC2's IDs and IAM's names by itself.
+	ResourceMembers map[string]string
 }
 
 // Unset returns the entry of UnsetKeys that covers a condition key of an action, or "".
@@ -151,7 +160,9 @@ func Install(env Env, constructors ...func(*Env) Service) *Env {
 		env.Log = slog.New(slog.DiscardHandler)
 	}
 	for _, build := range constructors {
-		env.Services = append(env.Services, build(&env))
+		s := build(&env)
+		s.TagIndex = s.TagIndex.withDefaults(s.API.Name)
+		env.Services = append(env.Services, s)
 	}
 	if env.Access != nil {
 		env.Access = withEditors{env.Access, &env}
@@ -159,6 +170,7 @@ func Install(env Env, constructors ...func(*Env) Service) *Env {
 	for _, s := range env.Services {
 		env.Registry.Add(s.API)
 		s.Register(env.Registry)
+		env.Registry.ResourceMembers(s.API, s.ResourceMembers)
 		if s.Tags != nil {
 			env.Registry.TagsOf(s.API, s.TagKey, func(c *action.Call, a arn.ARN) map[string]string { return s.Tags(c, a) })
 		}
@@ -185,5 +197,18 @@ func (e *Env) Quotas() (all []quota.Quota) {
 	for _, s := range e.Services {
 		all = append(all, s.Quotas...)
 	}
+	return all
+}
+
+// EndpointServices returns all services for which a VPC endpoint can be created, sorted by name.
+func (e *Env) EndpointServices() []model.EndpointService {
+	all := slices.Clone(model.EndpointServices)
+	for _, s := range e.Services {
+		if s.Endpoint {
+			all = append(all, model.EndpointServiceNamed(s.API.Signs))
+		}
+	}
+
+	slices.SortFunc(all, func(a, b model.EndpointService) int { return strings.Compare(a.Name, b.Name) })
 	return all
 }

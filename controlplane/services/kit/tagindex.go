@@ -14,7 +14,7 @@ type TagIndex struct {
 	// List adds each taggable resource of the call's account that is in the call's region or is global, with or without tags.
 	List func(c *action.Call, all Tagged)
 	// Tag and Untag change one resource that List has added. They must check the service's own permission, which
-	// TagTarget.Run does.
+	// TagTarget.Run does. If they are nil, the service's actions TagResource and UntagResource get the ARN.
 	Tag   func(t TagTarget, tags model.Tags) error
 	Untag func(t TagTarget, keys []string) error
 }

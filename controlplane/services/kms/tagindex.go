@@ -2,9 +2,7 @@ package kms
 
 import (
 	"github.com/micacloud/mica/controlplane/api/action"
-	"github.com/micacloud/mica/controlplane/api/wire/gen/kms"
 	"github.com/micacloud/mica/controlplane/services/kit"
-	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 )
 
@@ -16,12 +14,5 @@ var tagIndex = kit.TagIndex{
 				all[row.ARN()] = row.Tags
 			}
 		}
-	},
-	Tag: func(t kit.TagTarget, tags model.Tags) error {
-		list := kit.TagList(tags, func(key, value *string) *kms.Tag { return &kms.Tag{TagKey: key, TagValue: value} })
-		return t.Run("kms:TagResource", &kms.TagResourceRequest{KeyId: &t.ARN, Tags: list})
-	},
-	Untag: func(t kit.TagTarget, keys []string) error {
-		return t.Run("kms:UntagResource", &kms.UntagResourceRequest{KeyId: &t.ARN, TagKeys: keys})
 	},
 }

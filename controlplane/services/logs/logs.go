@@ -60,6 +60,12 @@ func With(w *Writer, regions []string, quotas map[string]int) func(*kit.Env) kit
 			API: logs.Service, Register: (&api{env, w.Events, w}).register, Tags: tagsOf, TagIndex: tagIndex,
 			Quotas:    []quota.Quota{w.storageQuota()},
 			Sensitive: map[string]string{"PutSubscriptionFilter": "destinationArn"},
+			Title:     "Amazon CloudWatch Logs",
+			Reading: kit.Reading{
+				ReadOnly: []string{"Describe*", "Get*", "List*", "FilterLogEvents"},
+				Audit:    []string{"Describe*"},
+				ViewOnly: []string{"Describe*"},
+			},
 		}
 	}
 }

@@ -30,6 +30,11 @@ func With(prepare func(tx *store.Tx, account string) error) func(*kit.Env) kit.S
 				{Name: "AWSOrganizationsReadOnlyAccess", Description: "Read-only access to Organizations.",
 					Statements: []string{kit.AllowAll("organizations:Describe*", "organizations:List*")}},
 			},
+			Reading: kit.Reading{
+				ReadOnly: []string{"Describe*", "List*"},
+				Audit:    []string{"Describe*", "List*"},
+				ViewOnly: []string{"List*"},
+			},
 		}
 	}
 }

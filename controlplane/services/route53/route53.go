@@ -45,6 +45,12 @@ func With(cfg Config, regions []string, quotas map[string]int) func(*kit.Env) ki
 		a := &API{Config: cfg, env: env, regions: regions, limits: quota.Limits{Cloud: quotas}}
 		return kit.Service{
 			API: route53.Service, Register: a.register, Quotas: allQuotas, Policies: managedPolicies, Tags: tagsOf, TagIndex: tagIndex, Findings: findings,
+			Title: "Amazon Route 53",
+			Reading: kit.Reading{
+				ReadOnly: []string{"Get*", "List*", "Test*"},
+				Audit:    []string{"Get*", "List*"},
+				ViewOnly: []string{"Get*", "List*"},
+			},
 		}
 	}
 }

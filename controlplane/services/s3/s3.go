@@ -54,6 +54,11 @@ func With(regions []string, quotas map[string]int, checkLog CheckLog) func(*kit.
 			Findings: func(ctx context.Context, tx *store.Tx) []kit.Finding {
 				return append(a.findings(ctx, tx), replicationFindings(tx)...)
 			},
+			Title: "Amazon Simple Storage Service (Amazon S3)",
+			Reading: kit.Reading{
+				ReadOnly: []string{"Get*", "List*"},
+				Audit:    []string{"GetBucket*", "Get*Configuration", "ListAllMyBuckets"},
+			},
 		}
 	}
 }

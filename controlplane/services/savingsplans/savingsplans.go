@@ -96,10 +96,4 @@ var tagIndex = kit.TagIndex{
 			all[planARN(c, row.ID)] = row.Tags
 		}
 	},
-	Tag: func(t kit.TagTarget, tags model.Tags) error {
-		return t.Run("savingsplans:TagResource", &sp.TagResourceRequest{ResourceArn: &t.ARN, Tags: tags})
-	},
-	Untag: func(t kit.TagTarget, keys []string) error {
-		return t.Run("savingsplans:UntagResource", &sp.UntagResourceRequest{ResourceArn: &t.ARN, TagKeys: keys})
-	},
 }

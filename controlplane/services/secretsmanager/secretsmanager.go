@@ -35,6 +35,13 @@ func With(quotas map[string]int) func(*kit.Env) kit.Service {
 		return kit.Service{
 			API: sm.Service, Register: a.register, Loops: []reconcile.Loop{purgeLoop}, Quotas: a.limits.All, Policies: managedPolicies,
 			Tags: tagsOf, TagKey: service + ":ResourceTag", TagIndex: tagIndex, ResourcePolicy: policyOf, UnsetKeys: unsetKeys,
+			Title:           "AWS Secrets Manager",
+			Endpoint:        true,
+			ResourceMembers: map[string]string{"SecretId": "AWS::SecretsManager::Secret"},
+			Reading: kit.Reading{
+				ReadOnly: []string{"Describe*", "GetResourcePolicy", "List*"},
+				Audit:    []string{"Describe*", "GetResourcePolicy", "List*"},
+			},
 		}
 	}
 }

@@ -20,7 +20,7 @@ func (a *API) listServices(c *action.Call, in *servicequotas.ListServicesRequest
 	})
 	out := &servicequotas.ListServicesResponse{NextToken: next, Services: []*servicequotas.ServiceInfo{}}
 	for _, code := range rows {
-		out.Services = append(out.Services, &servicequotas.ServiceInfo{ServiceCode: &code, ServiceName: new(serviceNames[code])})
+		out.Services = append(out.Services, &servicequotas.ServiceInfo{ServiceCode: &code, ServiceName: new(a.title(code))})
 	}
 	return out, err
 }
@@ -42,7 +42,7 @@ func (a *API) list(c *action.Call, l listing) ([]*servicequotas.ServiceQuota, *s
 	rows, next, err := kit.Page(c, pager, l.size, l.token, kit.Listing[*quota.Quota]{
 		Name: l.name + " " + l.service, Rows: slices.Values(of), Key: (*quota.Quota).Code, Match: l.match,
 	})
-	return kit.Map(rows, func(q *quota.Quota) *servicequotas.ServiceQuota { return show(c, q, l.limit(q)) }), next, err
+	return kit.Map(rows, func(q *quota.Quota) *servicequotas.ServiceQuota { return a.show(c, q, l.limit(q)) }), next, err
 }
 
 // applied is what a quota is for the caller.
@@ -68,7 +68,7 @@ func (a *API) getServiceQuota(c *action.Call, in *servicequotas.GetServiceQuotaR
 	if err != nil {
 		return nil, err
 	}
-	return &servicequotas.GetServiceQuotaResponse{Quota: show(c, q, a.applied(c)(q))}, nil
+	return &servicequotas.GetServiceQuotaResponse{Quota: a.show(c, q, a.applied(c)(q))}, nil
 }
 
 func (a *API) getDefault(c *action.Call, in *servicequotas.GetAWSDefaultServiceQuotaRequest) (*servicequotas.GetAWSDefaultServiceQuotaResponse, error) {
@@ -76,5 +76,5 @@ func (a *API) getDefault(c *action.Call, in *servicequotas.GetAWSDefaultServiceQ
 	if err != nil {
 		return nil, err
 	}
-	return &servicequotas.GetAWSDefaultServiceQuotaResponse{Quota: show(c, q, a.limits.Default(q))}, nil
+	return &servicequotas.GetAWSDefaultServiceQuotaResponse{Quota: a.show(c, q, a.limits.Default(q))}, nil
 }

@@ -50,7 +50,7 @@ func TestEveryServiceHasAName(t *testing.T) {
 	n, _ := strconv.Atoi(list.Get("Services.#"))
 	for i := range max(n, 1) {
 		if at := "Services." + strconv.Itoa(i); list.Get(at+".ServiceName") == "" {
-			t.Errorf("serviceNames lacks %q", list.Get(at+".ServiceCode"))
+			t.Errorf("%s has quotas, so its kit.Service needs a Title", list.Get(at+".ServiceCode"))
 		}
 	}
 }

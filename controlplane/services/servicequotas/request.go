@@ -42,7 +42,7 @@ func (a *API) showRequest(c *action.Call, row *model.QuotaRequest) *servicequota
 		GlobalQuota: new(false), Unit: new("None"), QuotaRequestedAtLevel: new(servicequotas.AppliedLevelEnumACCOUNT),
 	}
 	if q := a.limits.Named(row.Name); q != nil {
-		out.ServiceCode, out.ServiceName, out.QuotaCode, out.QuotaName = new(q.Service()), new(serviceNames[q.Service()]), new(q.Code()), &q.Title
+		out.ServiceCode, out.ServiceName, out.QuotaCode, out.QuotaName = new(q.Service()), new(a.title(q.Service())), new(q.Code()), &q.Title
 		out.QuotaArn, out.DesiredValue = new(quotaARN(c, q)), new(q.Shown(row.Wanted))
 	}
 	return out

@@ -17,12 +17,15 @@ import (
 )
 
 // API answers the actions.
-type API struct{ limits *quota.Limits }
+type API struct {
+	env    *kit.Env
+	limits *quota.Limits
+}
 
 // With returns the constructor of the service.
 func With(regions []string, cloud map[string]int) func(*kit.Env) kit.Service {
 	return func(env *kit.Env) kit.Service {
-		a := &API{&quota.Limits{Cloud: cloud}}
+		a := &API{env, &quota.Limits{Cloud: cloud}}
 		register := func(r *kit.Registry) {
 			a.limits.All = env.Quotas() // complete only after all constructors have run
 			a.register(r)
@@ -30,6 +33,10 @@ func With(regions []string, cloud map[string]int) func(*kit.Env) kit.Service {
 		return kit.Service{
 			API: servicequotas.Service, Register: register, Tags: a.resourceTags, TagIndex: a.tagIndex(),
 			Quotas: []quota.Quota{admission.QuotaState}, Loops: []reconcile.Loop{quota.AdoptLoop(a.limits, regions)},
+			Title: "Service Quotas",
+			Reading: kit.Reading{
+				ReadOnly: []string{"Get*", "List*"},
+			},
 		}
 	}
 }
@@ -69,23 +76,17 @@ func (a *API) resources(c *action.Call, name string, in wire.Input) []wire.Resou
 	return []wire.Resource{wire.Resource{ARN: quotaARN(c, q)}.With("servicequotas:service", q.Service())}
 }
 
-// serviceNames are the services that have quotas, as Service Quotas names them.
-var serviceNames = map[string]string{
-	"elasticfilesystem": "Amazon Elastic File System (EFS)",
-	"budgets":           "AWS Budgets",
-	"cloudformation":    "AWS CloudFormation",
-	"ebs":               "Amazon Elastic Block Store (Amazon EBS)",
-	"ec2":               "Amazon Elastic Compute Cloud (Amazon EC2)",
-	"logs":              "Amazon CloudWatch Logs",
-	"servicequotas":     "Service Quotas",
-	"imagebuilder":      "EC2 Image Builder",
-	"backup":            "AWS Backup",
-	"route53":           "Amazon Route 53",
-	"s3":                "Amazon Simple Storage Service (Amazon S3)",
-	"fis":               "AWS Fault Injection Service",
-	"secretsmanager":    "AWS Secrets Manager",
-	"ssm":               "AWS Systems Manager",
-	"vpc":               "Amazon Virtual Private Cloud (Amazon VPC)",
+// title returns the name of the service with a code.
+func (a *API) title(code string) string {
+	if code == "vpc" { // its actions are EC2's
+		return "Amazon Virtual Private Cloud (Amazon VPC)"
+	}
+	for _, s := range a.env.Services {
+		if s.API.Policy == code && s.Title != "" {
+			return s.Title
+		}
+	}
+	return ""
 }
 
 func noSuch(format string, args ...any) error {
@@ -131,9 +132,9 @@ func quotaARN(c *action.Call, q *quota.Quota) string {
 }
 
 // show is a quota with a limit, as the service answers.
-func show(c *action.Call, q *quota.Quota, limit int) *servicequotas.ServiceQuota {
+func (a *API) show(c *action.Call, q *quota.Quota, limit int) *servicequotas.ServiceQuota {
 	return &servicequotas.ServiceQuota{
-		ServiceCode: new(q.Service()), ServiceName: new(serviceNames[q.Service()]), QuotaArn: new(quotaARN(c, q)), QuotaCode: new(q.Code()), QuotaName: &q.Title,
+		ServiceCode: new(q.Service()), ServiceName: new(a.title(q.Service())), QuotaArn: new(quotaARN(c, q)), QuotaCode: new(q.Code()), QuotaName: &q.Title,
 		Value: new(q.Shown(limit)), Unit: new("None"), Adjustable: new(true), GlobalQuota: new(false), QuotaAppliedAtLevel: new(servicequotas.AppliedLevelEnumACCOUNT),
 	}
 }

@@ -41,6 +41,10 @@ func New(env *kit.Env) kit.Service {
 	return kit.Service{
 		API: sns.Service, Register: api{env}.register, Tags: taggable.Of, TagIndex: tagIndex, ResourcePolicy: policyOf,
 		Sensitive: map[string]string{"Subscribe": "Endpoint", "ConfirmSubscription": "Token"},
+		Reading: kit.Reading{
+			ReadOnly: []string{"Get*", "List*"},
+			ViewOnly: []string{"List*"},
+		},
 	}
 }
 

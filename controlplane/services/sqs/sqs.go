@@ -27,6 +27,11 @@ func New(*kit.Env) kit.Service {
 	return kit.Service{
 		API: sqs.Service, Register: register, Loops: []reconcile.Loop{queue.Sweeper}, Gauges: gauges,
 		Tags: tagsOf, TagIndex: tagIndex, ResourcePolicy: policyOf,
+		Reading: kit.Reading{
+			ReadOnly: []string{"Get*", "List*"},
+			Audit:    []string{"GetQueueAttributes", "List*"},
+			ViewOnly: []string{"Get*", "List*"},
+		},
 	}
 }
 

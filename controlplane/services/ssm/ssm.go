@@ -19,6 +19,12 @@ func New(env *kit.Env) kit.Service {
 	return kit.Service{
 		API: ssm.Service, Register: a.register, Tags: tagsOf, TagIndex: tagIndex, TagKey: tagKey, Policies: managedPolicies,
 		Sensitive: map[string]string{"PutParameter": "Value"},
+		Title:     "AWS Systems Manager",
+		Reading: kit.Reading{
+			ReadOnly: []string{"Describe*", "Get*", "List*"},
+			Audit:    []string{"Describe*", "ListDocuments"},
+			ViewOnly: []string{"Describe*", "List*"},
+		},
 	}
 }
 

@@ -15,7 +15,12 @@ import (
 // New returns the service.
 func New(env *kit.Env) kit.Service {
 	issuers := &issuer.Verifier{Reach: env.IssuerReach, Log: env.Log}
-	return kit.Service{API: sts.Service, UnsetKeys: unsetKeys, Register: func(r *kit.Registry) { register(r, issuers) }}
+	return kit.Service{
+		API: sts.Service, UnsetKeys: unsetKeys, Register: func(r *kit.Registry) { register(r, issuers) },
+		Reading: kit.Reading{
+			ReadOnly: []string{"Get*"},
+		},
+	}
 }
 
 func register(r *kit.Registry, issuers *issuer.Verifier) {

@@ -28,7 +28,13 @@ var managedPolicies = []kit.Policy{
 
 // New returns the service.
 func New(env *kit.Env) kit.Service {
-	return kit.Service{API: tagging.Service, Register: api{env}.register, Policies: managedPolicies}
+	return kit.Service{
+		API: tagging.Service, Register: api{env}.register, Policies: managedPolicies,
+		Reading: kit.Reading{
+			ReadOnly: []string{"Get*"},
+			Audit:    []string{"Get*"},
+		},
+	}
 }
 
 func (a api) register(r *kit.Registry) {

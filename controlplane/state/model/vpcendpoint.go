@@ -51,14 +51,13 @@ type EndpointService struct {
 	Global             bool // its service name and its private DNS name have no region
 }
 
-// EndpointServices are sorted by name. Mica does not have DynamoDB, but most VPC modules create its gateway endpoint.
+// EndpointServices are the services whose endpoints differ from the default, which is an interface endpoint with the
+// service's signing name. Other services set kit.Service.Endpoint, and kit.Env.EndpointServices lists both kinds.
+// Mica does not have DynamoDB, but most VPC modules create its gateway endpoint.
 var EndpointServices = []EndpointService{
 	ownService("acm"),
 	ownService("autoscaling"),
-	{Name: "backup", Signs: "backup", Interface: true},
-	{Name: "cloudformation", Signs: "cloudformation", Interface: true},
 	ownService("cloudtrail"),
-	{Name: "config", Signs: "config", Interface: true},
 	ownService("dlm"),
 	{Name: "dynamodb", Signs: "dynamodb", Gateway: true},
 	ownService("ebs"),
@@ -68,15 +67,12 @@ var EndpointServices = []EndpointService{
 	ownService("elasticloadbalancing"),
 	ownService("events"),
 	{Name: "iam", Signs: "iam", Interface: true, Gateway: true, Global: true},
-	{Name: "imagebuilder", Signs: "imagebuilder", Interface: true},
-	{Name: "inspector2", Signs: "inspector2", Interface: true},
 	ownService("kms"),
 	ownService("logs"),
 	ownService("monitoring"),
 	ownService("rbin"),
 	ownService("elasticfilesystem"),
 	ownService("s3"),
-	{Name: "secretsmanager", Signs: "secretsmanager", Interface: true},
 	ownService("servicequotas"),
 	ownService("sns"),
 	ownService("sqs"),
@@ -89,8 +85,8 @@ func ownService(name string) EndpointService {
 	return EndpointService{Name: name, Signs: name, Interface: true, Gateway: true}
 }
 
-// EndpointServiceNamed returns the service with the given Name, or the zero value. The ID of a VPCEndpointService is a
-// Name too. Such a service signs nothing, so its endpoints admit no API request.
+// EndpointServiceNamed describes the service of an existing endpoint. The ID of a VPCEndpointService is a Name too.
+// Such a service signs nothing, so its endpoints admit no API request.
 func EndpointServiceNamed(name string) EndpointService {
 	if isServiceID(name) {
 		return EndpointService{Name: name, Interface: true}
@@ -98,7 +94,7 @@ func EndpointServiceNamed(name string) EndpointService {
 	if i := slices.IndexFunc(EndpointServices, func(s EndpointService) bool { return s.Name == name }); i >= 0 {
 		return EndpointServices[i]
 	}
-	return EndpointService{}
+	return EndpointService{Name: name, Signs: name, Interface: true}
 }
 
 // ServiceName returns the name in the API, such as com.amazonaws.eu-west-1.ssm.

@@ -143,9 +143,9 @@ func TestOwnFiles(t *testing.T) {
 	}
 	for want, text := range map[string]string{
 		`line 2: Mica does not support the field "urls"`: "images:\n- {name: a, urls: b}\n",
-		"SYSTEM/RELEASE":       "images:\n- {name: 'A B', url: 'https://a.example/b', checksums: c}\n",
-		"https or http":        "images:\n- {name: a, url: 'file:///etc/passwd', checksums: c}\n",
-		"checksums":            "images:\n- {name: a, url: 'https://a.example/b'}\n",
+		"SYSTEM/RELEASE": "images:\n- {name: 'A B', url: 'https://a.example/b', checksums: c}\n",
+		"https or http":  "images:\n- {name: a, url: 'file:///etc/passwd', checksums: c}\n",
+		"checksums":      "images:\n- {name: a, url: 'https://a.example/b'}\n",
 	} {
 		if _, err := Load(write("bad", text)); err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("got %v, want %q", err, want)

@@ -81,7 +81,7 @@ func (a *API) createVpcEndpoint(c *action.Call, in *gen.CreateVpcEndpointRequest
 	if err := checkServiceRegion(c, ptr.Or(in.ServiceRegion, c.Region)); err != nil {
 		return nil, err
 	}
-	service, err := findEndpointService(c, *in.ServiceName)
+	service, err := a.findEndpointService(c, *in.ServiceName)
 	if err != nil {
 		return nil, err
 	}

@@ -27,11 +27,11 @@ const (
 const EndpointServiceOwner = "amazon"
 
 // findEndpointService returns the service with a name such as com.amazonaws.eu-west-1.ssm.
-func findEndpointService(c *action.Call, name string) (model.EndpointService, error) {
+func (a *API) findEndpointService(c *action.Call, name string) (model.EndpointService, error) {
 	if s := OfferedService(c, name); s != nil {
 		return model.EndpointServiceNamed(s.ID), nil
 	}
-	for _, s := range model.EndpointServices {
+	for _, s := range a.deps.Env.EndpointServices() {
 		if s.ServiceName(c.Region) == name {
 			return s, nil
 		}
@@ -86,7 +86,7 @@ func (a *API) describeVpcEndpointServices(c *action.Call, in *gen.DescribeVpcEnd
 		}
 	}
 	for _, name := range in.ServiceNames {
-		if _, err := findEndpointService(c, name); err != nil {
+		if _, err := a.findEndpointService(c, name); err != nil {
 			if publisher.HidesNotFound(c.Identity.Agent) { // Terraform would not say which service is missing
 				return nil, apierr.New("UnsupportedOperation", "This cloud does not support the endpoint service %s.", apierr.Clip(name))
 			}
@@ -94,7 +94,7 @@ func (a *API) describeVpcEndpointServices(c *action.Call, in *gen.DescribeVpcEnd
 		}
 	}
 	var all []*gen.ServiceDetail
-	for _, s := range model.EndpointServices {
+	for _, s := range a.deps.Env.EndpointServices() {
 		if len(in.ServiceNames) == 0 || slices.Contains(in.ServiceNames, s.ServiceName(c.Region)) {
 			all = append(all, a.toServiceDetail(c.Region, s))
 		}
