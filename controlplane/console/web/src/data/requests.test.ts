@@ -21,6 +21,8 @@ test("requests of every protocol have a name, and either read or change", () => 
     [{ method: "POST", path: "api/r/ssm/", target: "AmazonSSM.SendCommand", body: "{}" }, "SendCommand", false],
     [{ method: "POST", path: "api/r/savingsplans/DescribeSavingsPlans" }, "DescribeSavingsPlans", true],
     [{ method: "DELETE", path: "api/r/fis/experiments/E1" }, "fis/experiments/E1", false],
+    [{ method: "POST", path: "api/r/inspector2/findings/list" }, "inspector2/findings/list", true],
+    [{ method: "DELETE", path: "api/r/backup/backup-vaults/list" }, "backup/backup-vaults/list", false],
     [{ method: "GET", path: "s3/r?Path=" }, "ListBuckets", true],
     [{ method: "POST", path: "operator/classes/a/import" }, "operator/classes/a/import", false],
   ];

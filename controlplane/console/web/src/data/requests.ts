@@ -4,13 +4,14 @@ import type { SentRequest } from "./types.gen.ts";
 /** Other routes, such as the sign-in, the previews and the polling of the fleet, have no command. */
 const hasCommand = /^(?!operator\/fleet)(api|s3|operator|instance-snapshots|rollback|clone|upload)\//;
 
-/** Returns the action of a request that names one. */
+/** Returns the action of a request that names one. Some REST services have it as the first segment of the path. */
 const actionOf = (r: SentRequest): string | undefined =>
-  r.target?.replace(/.*\./, "") ?? r.path.match(/^api\/[^/]+\/(?:savingsplans|imagebuilder)\/(\w+)/)?.[1] ?? r.body?.match(/^Action=(\w+)/)?.[1];
+  r.target?.replace(/.*\./, "") ?? r.path.match(/^api\/[^/]+\/[^/]+\/([A-Z]\w+)/)?.[1] ?? r.body?.match(/^Action=(\w+)/)?.[1];
 
 /** Reports whether a request only reads, so that it can be repeated. */
 export const onlyReads = (r: SentRequest): boolean =>
-  /^(Describe|List|Get|Lookup|ExportClientVpn|GET$|HEAD$)/.test(actionOf(r) ?? r.method) || /^api\/[^/]+\/inspector2\/.*\/(list|get)$/.test(r.path);
+  /^(Describe|List|Get|Lookup|ExportClientVpn|GET$|HEAD$)/.test(actionOf(r) ?? r.method)
+  || (r.method === "POST" && /^api\/[^/]+\/[^/]+\/.*\/(list|get)$/.test(r.path));
 
 /** Returns the name by which a page declares its command: an action, or else the path without the region. */
 export function nameOf(r: SentRequest): string {

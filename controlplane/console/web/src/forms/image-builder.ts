@@ -3,7 +3,7 @@ import { ec2Pages } from "../data/api.ts";
 import {
   create, listAll, pageOf, regionOf, remove, start, updatePipeline, type Kind, type Pipeline, type Recipe,
 } from "../data/image-builder.ts";
-import { documentOf, type Commands } from "../data/image-component.ts";
+import { documentOf, type Commands } from "../data/image-builder-component.ts";
 import { isoSnapshotOf, listImages } from "../data/images.ts";
 import { ensureProfile, type ServiceRole } from "../data/service-role.ts";
 import { choicesOf, type Choice, type Form, type FormField, type Values, type Work } from "../parts/form.ts";

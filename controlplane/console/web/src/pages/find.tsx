@@ -18,8 +18,8 @@ import { searchWords as w } from "../words/search.ts";
 /** Lists the resources of some pages. `failed` has the kinds that the user may list, but that could not be listed. */
 async function listResources(of: readonly Page[]): Promise<{ hits: Hit[]; failed: string[] }> {
   const failed: string[] = [];
-  const lists = of.flatMap((page) => (page.finds ?? []).map(async (name): Promise<Hit[]> => {
-    const { kind, list } = finders[name];
+  const lists = of.flatMap((page) => (page.finds ?? []).map(async (finder): Promise<Hit[]> => {
+    const { kind, list } = typeof finder === "string" ? finders[finder] : await finder();
     try {
       return (await list()).map((found) => ({ kind, more: "", to: `${page.addresses[0]}?find=${encodeURIComponent(found.id)}`, ...found }));
     } catch (e) {

@@ -5,7 +5,7 @@ import {
   arnOf, belongsTo, buildsOf, cancel, deletePipeline, get, isRunning, listAll, pageOf, pathOf, regionOf, remove, stepsOf, updatePipeline,
   type Build, type Distribution, type Pipeline, type Recipe,
 } from "../data/image-builder.ts";
-import { commandsOf } from "../data/image-component.ts";
+import { commandsOf } from "../data/image-builder-component.ts";
 import { editRecipe, editSchedule, newPipeline, runPipeline } from "../forms/image-builder.ts";
 import { scheduleText } from "../forms/schedule-fields.ts";
 import { useResource } from "../parts/answer.ts";

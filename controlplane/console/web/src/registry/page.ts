@@ -1,6 +1,7 @@
 /** What a page declares about itself. Routing, navigation, shortcuts, search and the browser tests derive from it. */
 import type { ComponentType } from "preact";
 import type { Session } from "../data/types.gen.ts";
+import type { Finder } from "../search/finder.ts";
 import type { finders } from "../search/finders.ts";
 
 /** The groups of the navigation. Their order is that of their first pages in pages.ts. */
@@ -45,8 +46,8 @@ export interface Page<Address extends string = string> {
 
   /** The words under which search finds the page, besides its title and group. Search does not find a page without them. */
   readonly keywords?: string;
-  /** The page's resources, which search finds too. */
-  readonly finds?: readonly (keyof typeof finders)[];
+  /** The page's resources, which search finds too. An entry names a finder of the core, or loads a service's own finder. */
+  readonly finds?: readonly (keyof typeof finders | (() => Promise<Finder>))[];
 
   /**
    * The request whose equivalent command the page shows, once the page has sent it. It is the name of an action, or else a

@@ -1,5 +1,15 @@
-/** Every page of the console, in the order of the navigation. */
+/** Every page of the console, in the order of the navigation. A service outside the core declares its pages in its own file. */
+import { automation } from "./automation.ts";
+import { awsBackup } from "./aws-backup.ts";
+import { config } from "./config.ts";
+import { experiments } from "./experiments.ts";
+import { fileSystems } from "./file-systems.ts";
+import { imageBuilder } from "./image-builder.ts";
+import { inspector } from "./inspector.ts";
+import { organization } from "./organization.ts";
 import { page, type Page } from "./page.ts";
+import { secrets } from "./secrets.ts";
+import { stacks } from "./stacks.ts";
 
 export const pages: readonly Page[] = [
   page({
@@ -41,26 +51,7 @@ export const pages: readonly Page[] = [
     keywords: "catalog import upload iso ova share", finds: ["images"], command: "DescribeImages",
     view: async () => (await import("../pages/images.tsx")).Images,
   }),
-  page({
-    title: "Image pipelines", addresses: ["/image-pipelines"], group: "Images",
-    keywords: "builder golden base recipe weekly", finds: ["imagePipelines"], command: "ListImagePipelines",
-    view: async () => (await import("../pages/image-builder.tsx")).ImagePipelines,
-  }),
-  page({
-    title: "Image pipeline", addresses: ["/image-pipelines/{region}/{name}"], parent: "/image-pipelines",
-    command: "GetImagePipeline",
-    view: async () => (await import("../pages/image-builder.tsx")).ImagePipelinePage,
-  }),
-  page({
-    title: "Image builds", addresses: ["/image-builds"], group: "Images",
-    keywords: "builder steps", finds: ["imageBuilds"], command: "ListImageBuildVersions",
-    view: async () => (await import("../pages/image-builder.tsx")).ImageBuilds,
-  }),
-  page({
-    title: "Image build", addresses: ["/image-builds/{region}/{name}/{version}/{build}"], parent: "/image-builds",
-    command: "GetImage",
-    view: async () => (await import("../pages/image-builder.tsx")).ImageBuildPage,
-  }),
+  ...imageBuilder,
 
   page({
     title: "Volumes", addresses: ["/storage"], group: "Elastic Block Store", keys: "gv",
@@ -231,33 +222,9 @@ export const pages: readonly Page[] = [
     command: "ListObjects",
     view: async () => (await import("../pages/buckets.tsx")).BucketPage,
   }),
-  page({
-    title: "File systems", addresses: ["/storage/file-systems"], aliases: ["/storage?file-systems"],
-    group: "Buckets & Files",
-    keywords: "efs nfs mount shared storage", finds: ["fileSystems"], command: "elasticfilesystem/*/file-systems",
-    view: async () => (await import("../pages/file-systems.tsx")).FileSystemList,
-  }),
-  page({
-    title: "File system", addresses: ["/storage/{region}/{id}"], parent: "/storage/file-systems",
-    command: "elasticfilesystem/*/file-systems",
-    view: async () => (await import("../pages/file-systems.tsx")).FileSystemPage,
-  }),
+  ...fileSystems,
 
-  page({
-    title: "Backup plans", addresses: ["/backup-plans"], group: "AWS Backup",
-    keywords: "back up schedule tag vaults retention", finds: ["backupPlans", "backupVaults"], command: "backup/backup/plans/",
-    view: async () => (await import("../pages/aws-backup.tsx")).BackupPlans,
-  }),
-  page({
-    title: "Recovery points", addresses: ["/recovery-points"], group: "AWS Backup",
-    keywords: "restore backups", finds: ["recoveryPoints"], command: "backup/*/recovery-points/",
-    view: async () => (await import("../pages/aws-backup.tsx")).RecoveryPoints,
-  }),
-  page({
-    title: "Backup jobs", addresses: ["/backup-jobs"], group: "AWS Backup",
-    keywords: "restore jobs", finds: ["backupJobs"], command: "backup/backup-jobs/",
-    view: async () => (await import("../pages/aws-backup.tsx")).BackupJobs,
-  }),
+  ...awsBackup,
 
   page({
     title: "Alarms", addresses: ["/monitoring"], group: "Monitoring",
@@ -281,16 +248,7 @@ export const pages: readonly Page[] = [
     view: async () => (await import("../pages/monitoring.tsx")).Dashboard,
   }),
 
-  page({
-    title: "Stacks", addresses: ["/stacks"], group: "Systems Management",
-    keywords: "cloudformation template change set drift deploy cdk", finds: ["stacks"], command: "DescribeStacks",
-    view: async () => (await import("../pages/stacks.tsx")).Stacks,
-  }),
-  page({
-    title: "Stack", addresses: ["/stacks/{region}?{id}", "/stacks/{region}/{tab:template}?{id}"], parent: "/stacks",
-    command: "DescribeStacks",
-    view: async () => (await import("../pages/stack.tsx")).StackPage,
-  }),
+  ...stacks,
   page({
     title: "Jobs", addresses: ["/jobs"], group: "Systems Management", keys: "gj",
     keywords: "tasks running background progress rollback clone import maintenance upgrade", finds: ["jobs"], command: "ListJobs",
@@ -312,76 +270,17 @@ export const pages: readonly Page[] = [
     command: "DescribeInstancePatches",
     view: async () => (await import("../pages/command.tsx")).ManagedInstancePage,
   }),
-  page({
-    title: "Maintenance windows", addresses: ["/maintenance-windows"], group: "Systems Management",
-    keywords: "schedule patching security updates weekly ssm", finds: ["maintenanceWindows"], command: "DescribeMaintenanceWindows",
-    view: async () => (await import("../pages/maintenance-windows.tsx")).MaintenanceWindows,
-  }),
-  page({
-    title: "Maintenance window", addresses: ["/maintenance-windows/{region}/{id}"], parent: "/maintenance-windows",
-    command: "GetMaintenanceWindow",
-    view: async () => (await import("../pages/maintenance-windows.tsx")).MaintenanceWindowPage,
-  }),
-  page({
-    title: "Automation", addresses: ["/automations"], group: "Systems Management",
-    keywords: "runbooks approve reject ssm", finds: ["automations"], command: "DescribeAutomationExecutions",
-    view: async () => (await import("../pages/automations.tsx")).Automations,
-  }),
-  page({
-    title: "Automation execution", addresses: ["/automations/{region}/{id}"], parent: "/automations",
-    command: "GetAutomationExecution",
-    view: async () => (await import("../pages/automations.tsx")).AutomationPage,
-  }),
-  page({
-    title: "Experiments", addresses: ["/experiments"], group: "Systems Management",
-    keywords: "fault injection chaos fis", finds: ["experimentTemplates", "experiments"], command: "fis/experiments",
-    view: async () => (await import("../pages/experiments.tsx")).Experiments,
-  }),
-  page({
-    title: "Experiment", addresses: ["/experiments/{region}?{id}"], parent: "/experiments",
-    command: "fis/experiments/*",
-    view: async () => (await import("../pages/experiments.tsx")).ExperimentPage,
-  }),
+  ...automation,
+  ...experiments,
   page({
     title: "Tags", addresses: ["/tags"], group: "Systems Management",
     keywords: "editor label clean up", command: "GetResources",
     view: async () => (await import("../pages/tags.tsx")).Tags,
   }),
 
-  page({
-    title: "Config rules", addresses: ["/config-rules"], group: "AWS Config",
-    keywords: "compliance remediation recorder recording", finds: ["configRules"], command: "DescribeComplianceByConfigRule",
-    view: async () => (await import("../pages/config.tsx")).ConfigRules,
-  }),
-  page({
-    title: "Config rule", addresses: ["/config-rules/{region}/{name}"], parent: "/config-rules", command: "GetComplianceDetailsByConfigRule",
-    view: async () => (await import("../pages/config.tsx")).ConfigRulePage,
-  }),
-  page({
-    title: "Resource history", addresses: ["/resource-history"], group: "AWS Config",
-    keywords: "changes timeline configuration items", finds: ["recordedResources"], command: "GetDiscoveredResourceCounts",
-    view: async () => (await import("../pages/config-history.tsx")).RecordedResources,
-  }),
-  page({
-    title: "Recorded resource", addresses: ["/resource-history/{region}/{type}/{id}"], parent: "/resource-history",
-    command: "GetResourceConfigHistory", view: async () => (await import("../pages/config-history.tsx")).ResourceHistory,
-  }),
+  ...config,
 
-  page({
-    title: "Vulnerabilities", addresses: ["/vulnerabilities"], group: "Inspector",
-    keywords: "cve findings scan packages open ports", finds: ["scans"], command: "inspector2/findings/aggregation/list",
-    view: async () => (await import("../pages/inspector.tsx")).Vulnerabilities,
-  }),
-  page({
-    title: "Instance findings", addresses: ["/vulnerabilities/{region}/{id}"], parent: "/vulnerabilities",
-    command: "inspector2/findings/list",
-    view: async () => (await import("../pages/inspector.tsx")).InstanceFindings,
-  }),
-  page({
-    title: "Advisory feeds", addresses: ["/advisory-feeds"], audience: "operator", group: "Inspector",
-    keywords: "osv cve advisories", finds: ["advisoryFeeds"], command: "operator/advisories",
-    view: async () => (await import("../pages/inspector.tsx")).AdvisoryFeeds,
-  }),
+  ...inspector,
 
   page({
     title: "Users", addresses: ["/access"], group: "IAM & Secrets",
@@ -403,16 +302,7 @@ export const pages: readonly Page[] = [
     command: "GetRole",
     view: async () => (await import("../pages/identity.tsx")).RolePage,
   }),
-  page({
-    title: "Secrets", addresses: ["/secrets"], group: "IAM & Secrets",
-    keywords: "manager token credentials", finds: ["secrets"], command: "ListSecrets",
-    view: async () => (await import("../pages/secrets.tsx")).Secrets,
-  }),
-  page({
-    title: "Secret", addresses: ["/secrets/{region}?{name}"], parent: "/secrets",
-    command: "DescribeSecret",
-    view: async () => (await import("../pages/secrets.tsx")).SecretPage,
-  }),
+  ...secrets,
 
   page({
     title: "Usage", addresses: ["/costs"], group: "Costs", keys: "gc",
@@ -487,22 +377,7 @@ export const pages: readonly Page[] = [
     command: "operator/classes/*/students",
     view: async () => (await import("../pages/classes.tsx")).ClassPage,
   }),
-  page({
-    title: "Organization", addresses: ["/organization"], audience: "teachers", group: "top",
-    keywords: "organizations units ou scp service control policies restrict instance types",
-    finds: ["units", "controlPolicies"], command: "ListPolicies",
-    view: async () => (await import("../pages/organization.tsx")).Organization,
-  }),
-  page({
-    title: "Service control policy", addresses: ["/organization/{id:p-}"], audience: "teachers", parent: "/organization",
-    command: "DescribePolicy",
-    view: async () => (await import("../pages/organization.tsx")).PolicyPage,
-  }),
-  page({
-    title: "Unit or member account", addresses: ["/organization/{id}"], audience: "teachers", parent: "/organization",
-    command: ["ListAccountsForParent", "DescribeAccount"],
-    view: async () => (await import("../pages/organization.tsx")).TargetPage,
-  }),
+  ...organization,
   page({
     title: "Learn", addresses: ["/learn"], group: "top", keys: "gl",
     keywords: "course lab tutorial", finds: ["exercises"], command: "ListExercises",

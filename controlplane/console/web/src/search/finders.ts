@@ -1,8 +1,6 @@
-/** How search lists each kind of resource. A page names its finders in the registry. */
+/** How search lists the resources of the core services. Each other service has its own file in this folder. */
 import { alarmsIn } from "../data/alarms.ts";
 import { cloudwatch, ec2Pages, json, pages, type Node, type Params } from "../data/api.ts";
-import { automationPage, listAutomations, listWindows, windowPage } from "../data/automation.ts";
-import * as backup from "../data/aws-backup.ts";
 import { listBalancers, listTargetGroups } from "../data/balancers.ts";
 import { listBudgets } from "../data/budgets.ts";
 import { listCertificates } from "../data/certificates.ts";
@@ -10,54 +8,23 @@ import { listClasses, listStudents } from "../data/classes.ts";
 import { cloud, searchTextOf } from "../data/cloud.ts";
 import { listMonitors } from "../data/cost-anomalies.ts";
 import { listed, type Command, type Document } from "../data/commands.ts";
-import * as config from "../data/config.ts";
 import { listExercises } from "../data/course.ts";
 import { listChecks, listZones, targetOf } from "../data/dns.ts";
-import * as fis from "../data/experiments.ts";
-import * as efs from "../data/file-systems.ts";
 import { accountName, fleetTextOf } from "../data/fleet-search.ts";
 import { fleetLink } from "../data/fleet.ts";
 import * as iam from "../data/iam.ts";
-import * as builder from "../data/image-builder.ts";
 import { listImages } from "../data/images.ts";
-import * as inspector from "../data/inspector.ts";
 import { instanceSnapshots } from "../data/instance-snapshots.ts";
 import { listJobs } from "../data/jobs.ts";
 import { lessons } from "../data/lab.ts";
 import { grantedLANs, operatedLANs } from "../data/lans.ts";
-import * as org from "../data/organization.ts";
 import { describe, type Kind } from "../data/resources.ts";
 import { listBuckets } from "../data/s3.ts";
 import { listScalingGroups } from "../data/scaling.ts";
-import * as secrets from "../data/secrets.ts";
-import { stackPage } from "../data/stack-values.ts";
-import { listStacks } from "../data/stacks.ts";
-import type { Tag } from "../data/tags.ts";
 import { topicName, topicsIn } from "../data/topics.ts";
 import type { BackupStatus } from "../data/types.gen.ts";
 import { classLink } from "../data/visit.ts";
-
-export interface Found {
-  readonly id: string;
-  readonly name: string;
-  /** This text is searched, but not shown. */
-  readonly more?: string;
-  /** The resource's own page. Without one, the link leads to the page that lists the resource, filtered by the ID. */
-  readonly to?: string;
-}
-
-export interface Finder {
-  readonly kind: string;
-  readonly list: () => Promise<readonly Found[]>;
-}
-
-const global = <T>(kind: string, list: () => Promise<readonly T[]>, found: (item: T) => Found): Finder =>
-  ({ kind, list: async () => (await list()).map(found) });
-
-const regional = <T>(kind: string, list: (region: string) => Promise<readonly T[]>, found: (item: T, region: string) => Found): Finder =>
-  ({ kind, list: () => cloud.inAllRegions(async (region) => (await list(region)).map((item) => found(item, region))) });
-
-const tagText = (tags: readonly Tag[] = []): string => tags.map((t) => `${t.Key}=${t.Value}`).join(" ");
+import { byName, global, regional, type Finder, type Found } from "./finder.ts";
 
 /** Describes an item of EC2. Unless a tag names the item, the first of `members` does. */
 function fromNode(n: Node, id: string, members: readonly string[]): Found {
@@ -80,8 +47,6 @@ const principals = (kind: iam.Principal["kind"]): Finder => global(kind.toLowerC
   return { id: n.text(`${kind}Id`), name, to: iam.pageOf({ kind, name }) };
 });
 
-const byName = (name: string): Found => ({ id: name, name });
-
 /** Returns something from the operator's current view of the hosts and accounts. */
 const ofOperator = <T>(list: () => readonly T[]) => (): Promise<readonly T[]> => cloud.operator().then(list);
 
@@ -99,28 +64,12 @@ export const finders = {
   launchTemplates: ec2Kind("launch template", ["DescribeLaunchTemplates", "launchTemplates", "launchTemplateId"], ["launchTemplateName"]),
   spotRequests: ec2Kind("Spot request", ["DescribeSpotInstanceRequests", "spotInstanceRequestSet", "spotInstanceRequestId"]),
   images: regional("image", listImages, (n) => fromNode(n, n.text("imageId"), ["name", "description"])),
-  imagePipelines: regional("image pipeline", (r) => builder.listAll(r, "ImagePipeline"), (p) => (
-    { id: builder.pathOf(p.arn), name: p.name, to: builder.pageOf(p.arn) })),
-  imageBuilds: regional("image build", (r) => builder.listAll(r, "Image"), (b) => (
-    { ...byName(builder.pathOf(b.arn)), to: builder.pageOf(b.arn) })),
   keyPairs: ec2Kind("key pair", ["DescribeKeyPairs", "keySet", "keyPairId"], ["keyName"]),
 
   volumes: ec2Kind("volume", ["DescribeVolumes", "volumeSet", "volumeId"]),
   snapshots: ec2Kind("snapshot", ["DescribeSnapshots", "snapshotSet", "snapshotId"], ["description", "volumeId"], { Owner: ["self"] }),
   instanceSnapshots: regional("instance snapshot", (r) => instanceSnapshots(r), (s) => ({ id: s.id, name: s.name, more: s.instance_name })),
   buckets: global("bucket", listBuckets, (b) => ({ ...byName(b.text("Name")), to: `/buckets/${b.text("Name")}` })),
-  fileSystems: regional("file system", (r) => efs.listFileSystems(r), (f) => (
-    { id: f.FileSystemId, name: f.Name || f.FileSystemId, more: tagText(f.Tags), to: efs.pageOf(f) })),
-  backupPlans: regional("backup plan", backup.listPlans, (p) => ({ id: p.BackupPlanId, name: p.BackupPlanName })),
-  backupVaults: regional("backup vault", backup.listVaults, (v) => byName(v.BackupVaultName)),
-  backupJobs: regional("backup job", backup.listBackupJobs, (j) => byName(j.BackupJobId)),
-  recoveryPoints: regional("recovery point", backup.listPoints, (p) => (
-    { id: backup.idOf(p.RecoveryPointArn), name: backup.nameOf(p), more: backup.idOf(p.ResourceArn) })),
-
-  configRules: regional("Config rule", config.listRules, (x, region) => (
-    { ...byName(x.ConfigRuleName), more: x.Source.SourceIdentifier, to: config.rulePage(region, x.ConfigRuleName) })),
-  recordedResources: regional("resource history", (r) => config.listRecorded(r), (x, region) => (
-    { id: x.resourceId, name: x.resourceName ?? x.resourceId, to: config.historyPage(region, x.resourceType, x.resourceId) })),
 
   vpcs: networkKind("VPC", "vpc", "cidrBlock"),
   subnets: networkKind("subnet", "subnet", "cidrBlock"),
@@ -154,29 +103,13 @@ export const finders = {
   topics: regional("topic", topicsIn, (arn) => ({ id: arn, name: topicName(arn) })),
   dashboards: global("dashboard", () => pages((more) => cloudwatch(cloud.firstRegion, "ListDashboards", more), "DashboardEntries"), (d) => (
     { ...byName(d.text("DashboardName")), to: `/monitoring/${encodeURIComponent(d.text("DashboardName"))}` })),
-  stacks: regional("stack", (r) => listStacks(r), (s) => {
-    const tags = s.node.list("Tags").map((t) => ({ Key: t.text("Key"), Value: t.text("Value") }));
-    return { ...byName(s.name), more: `${s.id} ${s.node.text("Description")} ${tagText(tags)}`, to: stackPage(s.id) };
-  }),
   jobs: regional("job", listJobs, (j) => ({ id: j.JobId, name: j.Name, more: j.Kind })),
   commands: regional("command", (r) => listed<Command>(r, "ListCommands", "Commands", { MaxResults: 50 }, 50), (c, region) => (
     { id: c.CommandId, name: c.Comment || c.DocumentName, to: `/commands/${region}/${c.CommandId}` })),
   documents: regional("document", (r) => listed<Document>(r, "ListDocuments", "DocumentIdentifiers"), (d) => byName(d.Name)),
-  maintenanceWindows: regional("maintenance window", listWindows, (m, region) => (
-    { id: m.WindowId, name: m.Name, to: windowPage(region, m.WindowId) })),
-  automations: regional("automation", listAutomations, (a, region) => (
-    { id: a.AutomationExecutionId, name: a.DocumentName, to: automationPage(region, a.AutomationExecutionId) })),
-  experimentTemplates: regional("experiment template", (r) => fis.listAll<fis.TemplateSummary>(r, "experimentTemplates"), (t) => (
-    { id: t.id, name: fis.nameOf(t), more: t.description })),
-  experiments: regional("experiment", (r) => fis.listAll<fis.ExperimentSummary>(r, "experiments"), (e, region) => (
-    { ...byName(e.id), to: fis.pageOf(region, e.id) })),
-  scans: regional("instance scan", (r) => inspector.listCoverage(r), ({ resourceId: id }, region) => (
-    { ...byName(`Findings of ${inspector.nameOf(id)}`), to: inspector.pageOf(region, id) })),
 
   users: principals("User"),
   roles: principals("Role"),
-  secrets: regional("secret", secrets.listSecrets, (s) => (
-    { ...byName(s.Name), more: `${s.Description ?? ""} ${tagText(s.Tags)}`, to: secrets.pageOf(s) })),
   costMonitors: global("cost monitor", listMonitors, (m) => byName(m.MonitorName)),
   budgets: global("budget", listBudgets, ([b]) => byName(b.BudgetName)),
   exercises: global("exercise", async () => [
@@ -192,10 +125,6 @@ export const finders = {
   accounts: global("account", ofOperator(() => Object.keys(cloud.fleet.Accounts)), (id) => ({ id, name: accountName(id), to: `/accounts/${id}` })),
   backups: global("backup", async () => (await json<BackupStatus>("operator/backups/summary")).records ?? [], (b) => (
     { ...byName(b.id), more: `backup ${b.begun}`, to: `/backups/${b.id}` })),
-  advisoryFeeds: global("advisory feed", inspector.listFeeds, (f) => byName(f.release)),
   classes: global("class", listClasses, (c) => ({ ...byName(c.name), to: classLink(c.name) })),
   students: { kind: "student", list: allStudents },
-  units: global("organizational unit", org.listUnits, (u) => ({ id: u.Id, name: org.pathOf(u), to: org.pageOf(u.Id) })),
-  controlPolicies: global("service control policy", org.listPolicies, (p) => (
-    { id: p.Id, name: p.Name, more: p.Description, to: org.pageOf(p.Id) })),
 } satisfies Record<string, Finder>;

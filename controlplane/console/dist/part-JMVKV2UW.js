@@ -1,1 +1,0 @@
-import{Y as e}from"/console/part-TNBYKMA4.js";var t=(r,n={})=>e(r,"cloudtrail","CloudTrail_20131101.LookupEvents",{MaxResults:50,...n});export{t as a};

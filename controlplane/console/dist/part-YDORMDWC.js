@@ -1,1 +1,0 @@
-import{g as a}from"/console/part-OPJNATLX.js";import{na as o}from"/console/part-TNBYKMA4.js";var t=({of:r})=>o("span",{class:"row share",children:[o(a,{share:Math.max(0,r)}),Math.floor(r*100),"%"]});export{t as a};
