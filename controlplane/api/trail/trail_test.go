@@ -246,3 +246,13 @@ func TestWaitConditionHandlesAreRedacted(t *testing.T) {
 		t.Error(text)
 	}
 }
+
+func TestAServiceNamesItsResources(t *testing.T) {
+	c := call("111111111111", "DeleteSecret", map[string][]string{"SecretId": {"db"}})
+	c.ResourceMembers = map[string]string{"SecretId": "AWS::SecretsManager::Secret"}
+
+	got := record(&c, time.Now()).Resources
+	if len(got) != 1 || got[0] != (Resource{"AWS::SecretsManager::Secret", "db"}) {
+		t.Errorf("the call has the resources %v", got)
+	}
+}

@@ -17,6 +17,7 @@ func New(env *kit.Env) kit.Service {
 	return kit.Service{
 		API: cloudtrail.Service, Register: (&API{env}).register, Tags: taggable.Of, TagIndex: tagIndex,
 		ResourceMembers: map[string]string{"TrailName": "AWS::CloudTrail::Trail"},
+		LinkedRole:      "CloudTrail",
 		Reading: kit.Reading{
 			ReadOnly: []string{"Describe*", "Get*", "List*", "LookupEvents"},
 			Audit:    []string{"Describe*", "Get*", "List*", "LookupEvents"},

@@ -27,23 +27,27 @@ type catalog struct {
 	mu      sync.RWMutex
 	byARN   map[string]*model.ManagedPolicy
 	reading map[string]kit.Reading // by the prefix of actions
+	linked  map[string]string      // the services' LinkedRole, by their signing name
 }
 
 // awsPolicies has the policies of the installed services. They are constants of the program, so all environments in a
 // process share them: installing a service adds its policies and its part of readingPolicies, and nothing is removed.
 // It is built at its first use, because that takes longer than most commands.
 var awsPolicies = sync.OnceValue(func() *catalog {
-	c := &catalog{byARN: map[string]*model.ManagedPolicy{}, reading: map[string]kit.Reading{"iam": reading}}
+	c := &catalog{byARN: map[string]*model.ManagedPolicy{}, reading: map[string]kit.Reading{"iam": reading}, linked: map[string]string{}}
 	return c.add(managedPolicies).add(readingPolicies(c.reading)).add(schema9Policies)
 })
 
-// addReading extends the policies that cover all services.
-func (c *catalog) addReading(services []kit.Service) {
+// addServices extends the policies that cover all services, and notes the names of service-linked roles.
+func (c *catalog) addServices(services []kit.Service) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 
 	known := len(c.reading)
 	for _, s := range services {
+		if s.LinkedRole != "" {
+			c.linked[s.API.Signs] = s.LinkedRole
+		}
 		if !s.Reading.IsZero() {
 			c.reading[s.API.Policy] = s.Reading
 		}
@@ -103,6 +107,13 @@ func (c *catalog) get(arn string) *model.ManagedPolicy {
 	c.mu.RLock()
 	defer c.mu.RUnlock()
 	return c.byARN[arn]
+}
+
+// linkedRole returns the LinkedRole of the service with a signing name, or "".
+func (c *catalog) linkedRole(service string) string {
+	c.mu.RLock()
+	defer c.mu.RUnlock()
+	return c.linked[service]
 }
 
 // list returns all policies, in no order.

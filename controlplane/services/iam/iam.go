@@ -33,7 +33,7 @@ func New(env *kit.Env) kit.Service {
 			for _, s := range env.Services {
 				awsPolicies().add(s.Policies)
 			}
-			awsPolicies().addReading(env.Services)
+			awsPolicies().addServices(env.Services)
 			register(r)
 		},
 		Reading: reading,

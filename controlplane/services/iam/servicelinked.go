@@ -1,6 +1,7 @@
 package iam
 
 import (
+	"cmp"
 	"reflect"
 	"regexp"
 	"strings"
@@ -20,11 +21,11 @@ import (
 // servicePath is where roles of services are. Nobody but their service changes what they may do.
 const servicePath = "/aws-service-role/"
 
-// serviceNames are what AWS calls roles after that are not called as their service signs.
+// serviceNames has the irregular names of the roles of EC2 and of absent services. Others set kit.Service.LinkedRole.
 var serviceNames = map[string]string{
 	"autoscaling": "AutoScaling", "elasticloadbalancing": "ElasticLoadBalancing", "spot": "EC2Spot", "spotfleet": "EC2SpotFleet", "ec2fleet": "EC2Fleet", "ecs": "ECS",
 	"eks": "AmazonEKS", "eks-nodegroup": "AmazonEKSNodegroup", "rds": "RDS", "elasticache": "ElastiCache", "es": "AmazonElasticsearchService", "opensearchservice": "AmazonOpenSearchService",
-	"transitgateway": "VPCTransitGateway", "ec2-instance-connect": "EC2InstanceConnect", "cloudtrail": "CloudTrail", "imagebuilder": "ImageBuilder", "ssm": "AmazonSSM", "backup": "Backup",
+	"transitgateway": "VPCTransitGateway", "ec2-instance-connect": "EC2InstanceConnect",
 }
 
 var serviceForm = regexp.MustCompile(`^[a-z0-9][a-z0-9.-]*\.amazonaws\.com$`)
@@ -40,7 +41,7 @@ func registerServiceLinked(r *registry) {
 // serviceRoleName is what the role of a service is called.
 func serviceRoleName(service, suffix string) string {
 	short, _, _ := strings.Cut(service, ".")
-	name := serviceNames[short]
+	name := cmp.Or(serviceNames[short], awsPolicies().linkedRole(short))
 	if name == "" {
 		for part := range strings.SplitSeq(short, "-") {
 			name += strings.ToUpper(part[:min(1, len(part))]) + part[min(1, len(part)):]

@@ -48,6 +48,7 @@ func With(regions []string, quotas map[string]int) func(*kit.Env) kit.Service {
 			Title:           "EC2 Image Builder",
 			Endpoint:        true,
 			ResourceMembers: map[string]string{"imagePipelineArn": "AWS::ImageBuilder::ImagePipeline"},
+			LinkedRole:      "ImageBuilder",
 			Reading: kit.Reading{
 				ReadOnly: []string{"Get*", "List*"},
 			},

@@ -56,6 +56,8 @@ type Service struct {
 	Quotas []quota.Quota
 	// Policies are the AWS managed policies that are named after this service.
 	Policies []Policy
+	// LinkedRole follows AWSServiceRoleFor in the name of the service-linked role. The default is the capitalized signing name.
+	LinkedRole string
 	// Reading is the service's part of the AWS managed policies that cover all services.
 	Reading Reading
 

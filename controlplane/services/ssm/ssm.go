@@ -18,8 +18,9 @@ func New(env *kit.Env) kit.Service {
 	env.Parameter = a.Value
 	return kit.Service{
 		API: ssm.Service, Register: a.register, Tags: tagsOf, TagIndex: tagIndex, TagKey: tagKey, Policies: managedPolicies,
-		Sensitive: map[string]string{"PutParameter": "Value"},
-		Title:     "AWS Systems Manager",
+		Sensitive:  map[string]string{"PutParameter": "Value"},
+		Title:      "AWS Systems Manager",
+		LinkedRole: "AmazonSSM",
 		Reading: kit.Reading{
 			ReadOnly: []string{"Describe*", "Get*", "List*"},
 			Audit:    []string{"Describe*", "ListDocuments"},
