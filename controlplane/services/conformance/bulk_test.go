@@ -25,7 +25,7 @@ func TestEveryBulkActionHasALargestRequest(t *testing.T) {
 			continue
 		}
 		if field := bulk(reflect.TypeOf(in).Elem()); field != "" {
-			t.Errorf("%s takes several things as %s: add its largest request", a.Name, field)
+			t.Errorf("%s takes several things as %s: add its largest request to the service's testdata/conformance.txt", a.Name, field)
 		}
 	}
 }

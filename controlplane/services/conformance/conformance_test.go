@@ -38,12 +38,8 @@ const (
 
 	planOffering   = "01234567-89ab-4def-8123-456789abcdef"
 	launchTemplate = "lt-0123456789abcdef0" // with two versions
-	ruleARN        = "arn:aws:events:" + region + ":" + account + ":rule/states"
-	trailARN       = "arn:aws:cloudtrail:" + region + ":" + account + ":trail/all"
 	balancerARN    = "arn:aws:elasticloadbalancing:" + region + ":" + account + ":loadbalancer/net/offered/0123456789abcdef"
-	quotaARN       = "arn:aws:servicequotas:" + region + ":" + account + ":vpc/L-F678F1CE"
 	image          = "ami-0123456789abcdef0"
-	sshKey         = "ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIJmZx0Zc9Q6mS0o0c9VJ0Uj7YyqQwKcT1R5yGJ6mZl0w"
 	caretaker      = "arn:aws:iam::" + account + ":role/caretaker" // a role that is there from the start
 )
 
@@ -130,107 +126,11 @@ func TestLaws(t *testing.T) {
 		},
 		PreparedEffects: preparedEffects,
 		Plausible:       plausible,
-		Things: map[string][]Request{
-			"s3":      {{"CreateBucket", `{"Bucket": "data"}`}},
-			"route53": zoneThings, "iam": accessThings, "sts": {{"GetSessionToken", ""}},
-			"cloudtrail": {
-				{"CreateTrail", `{"Name": "all", "S3BucketName": "calls", "TagsList": [{"Key": "team", "Value": "a"}]}`},
-				{"StartLogging", `{"Name": "all"}`},
-			},
-			"events": {
-				{"PutRule", `{"Name": "states", "EventPattern": "{\"source\": [\"aws.ec2\"]}", "Tags": [{"Key": "team", "Value": "a"}]}`},
-				{"PutTargets", `{"Rule": "states", "Targets": [{"Id": "web", "Arn": "https://events.example/in"}]}`},
-			},
-			"servicequotas": {
-				{"RequestServiceQuotaIncrease", `{"ServiceCode": "vpc", "QuotaCode": "L-F678F1CE", "DesiredValue": 50}`},
-				{"TagResource", `{"ResourceARN": "` + quotaARN + `", "Tags": [{"Key": "team", "Value": "a"}]}`},
-			},
-			"acm": {{"ImportCertificate", `{"Certificate": "` + pem + `", "PrivateKey": "` + pem + `", "Tags": [{"Key": "team", "Value": "a"}]}`}},
-			"logs": {
-				{"CreateLogGroup", `{"logGroupName": "web", "tags": {"team": "a"}}`},
-				{"CreateLogStream", `{"logGroupName": "web", "logStreamName": "one"}`},
-				{"PutMetricFilter", `{"logGroupName": "web", "filterName": "errors", "filterPattern": "ERROR", "metricTransformations": [{"metricName": "Errors", "metricNamespace": "App", "metricValue": "1"}]}`},
-				{"PutSubscriptionFilter", `{"logGroupName": "web", "filterName": "errors", "filterPattern": "ERROR", "destinationArn": "https://events.example/in"}`},
-			},
-			"budgets": {{"CreateBudget", `{"AccountId": "` + account + `", "ResourceTags": [{"Key": "team", "Value": "a"}],
-				"Budget": {"BudgetName": "team", "BudgetType": "COST", "TimeUnit": "MONTHLY", "BudgetLimit": {"Amount": "1", "Unit": "USD"}}}`}},
-			// Active tag keys are the same for all accounts. Package costexplorer tests that usage is private.
-			"ce": {
-				{"UpdateCostAllocationTagsStatus", `{"CostAllocationTagsStatus": [{"TagKey": "team", "Status": "Inactive"}]}`},
-				{"CreateAnomalyMonitor", `{"AnomalyMonitor": {"MonitorName": "all", "MonitorType": "DIMENSIONAL", "MonitorDimension": "SERVICE"}}`},
-			},
-			"secretsmanager": {{"CreateSecret", `{"Name": "db", "SecretString": "first", "Tags": [{"Key": "team", "Value": "a"}]}`}},
-			"tagging":        {{"TagResources", `{"ResourceARNList": ["` + caretaker + `"], "Tags": {"course": "a"}}`}},
-			"cloudformation": {{"CreateStack", "StackName=web&" + anyTemplate}, {"CreateChangeSet", newChangeSet}},
-			"organizations":  {{"CreateOrganizationalUnit", `{"ParentId": "r-root", "Name": "staff", "Tags": [{"Key": "team", "Value": "a"}]}`}},
-			"backup": {
-				{"CreateBackupVault", `{"backupVaultName": "main", "BackupVaultTags": {"team": "a"}}`},
-				{"CreateBackupPlan", `{"BackupPlan": {"BackupPlanName": "daily", "Rules": [{"RuleName": "all", "TargetBackupVaultName": "main"}]}}`},
-			},
-			"imagebuilder": {
-				{"CreateImageRecipe", `{"name": "base", "semanticVersion": "1.0.0", "parentImage": "` + image + `", "clientToken": "1", "tags": {"team": "a"}}`},
-			},
-			"inspector2": {{"Enable", `{"resourceTypes": ["EC2"]}`}},
-			"config": {
-				{"PutConfigurationRecorder", `{"ConfigurationRecorder": {"roleARN": "` + caretaker + `"}}`},
-				{"PutConfigRule", `{"ConfigRule": {"ConfigRuleName": "addresses", "Source": {"Owner": "AWS", "SourceIdentifier": "EIP_ATTACHED"}}}`},
-			},
-			"sqs": {
-				{"CreateQueue", "QueueName=jobs&Tag.1.Key=team&Tag.1.Value=a"},
-				{"SendMessage", "QueueUrl=jobs&MessageBody=hello"},
-			},
-			"sns": {
-				{"CreateTopic", "Name=pages&Tags.member.1.Key=team&Tags.member.1.Value=a"},
-				{"Subscribe", "TopicArn={sns.TopicArn}&Protocol=https&Endpoint=https://events.example/in"},
-			},
-			"cloudwatch": {
-				{"PutAnomalyDetector", "Namespace=App&MetricName=Load&Stat=Sum"},
-				{"PutDashboard", "DashboardName=web&DashboardBody={}"},
-				{"PutMetricAlarm", "AlarmName=hot&Namespace=AWS/EC2&MetricName=CPUUtilization&Statistic=Average&Period=60&EvaluationPeriods=2&Threshold=80&ComparisonOperator=GreaterThanThreshold&Tags.member.1.Key=team&Tags.member.1.Value=a"},
-				{"PutCompositeAlarm", "AlarmName=both&AlarmRule=ALARM(hot)"},
-			},
-			"autoscaling": {
-				{"CreateLaunchConfiguration", "LaunchConfigurationName=old&InstanceType=t3.nano&ImageId=" + image},
-				{"CreateAutoScalingGroup", "AutoScalingGroupName=fleet&LaunchConfigurationName=old&MinSize=1&MaxSize=3&AvailabilityZones.member.1=" + zone},
-				{"PutScalingPolicy", "AutoScalingGroupName=fleet&PolicyName=more&AdjustmentType=ChangeInCapacity&ScalingAdjustment=1"},
-				{"PutLifecycleHook", "AutoScalingGroupName=fleet&LifecycleHookName=wait&LifecycleTransition=autoscaling:EC2_INSTANCE_LAUNCHING"},
-			},
-			"fis": {
-				{"CreateExperimentTemplate", `{"clientToken": "first", "description": "wait", "roleArn": "` + caretaker + `", "tags": {"team": "a"},
-					"stopConditions": [{"source": "none"}], "actions": {"wait": {"actionId": "aws:fis:wait", "parameters": {"duration": "PT1M"}}}}`},
-				{"StartExperiment", `{"clientToken": "second", "experimentTemplateId": "{fis.experimentTemplateId}"}`},
-			},
-			"kms": {
-				{"CreateKey", `{"Tags": [{"TagKey": "team", "TagValue": "a"}]}`},
-				{"CreateAlias", `{"AliasName": "alias/app", "TargetKeyId": "` + KMSKey + `"}`},
-				{"CreateGrant", `{"KeyId": "` + KMSKey + `", "GranteePrincipal": "arn:aws:iam::` + account + `:root", "Operations": ["Encrypt"]}`},
-			},
-			"ssm": {
-				{"PutParameter", `{"Name": "/app/db", "Type": "String", "Value": "first", "Tags": [{"Key": "team", "Value": "a"}]}`},
-				{"PutParameter", `{"Name": "/app/db", "Value": "second", "Overwrite": true}`},
-				{"CreateMaintenanceWindow", `{"Name": "weekly", "Schedule": "rate(7 days)", "Duration": 1, "Cutoff": 0, "AllowUnassociatedTargets": true}`},
-				{"StartAutomationExecution", `{"DocumentName": "AWS-StartEC2Instance", "Parameters": {"InstanceId": ["{InstanceId}"]}}`},
-				{"LabelParameterVersion", `{"Name": "/app/db", "Labels": ["live"]}`},
-			},
-			"elasticloadbalancing": {
-				{"CreateLoadBalancer", "Name=web&Type=network&Subnets.member.1={SubnetId}&Tags.member.1.Key=team&Tags.member.1.Value=a"},
-				{"CreateTargetGroup", "Name=web&Protocol=TCP&Port=80&VpcId={VpcId}"},
-				{"CreateListener", "LoadBalancerArn={elasticloadbalancing.LoadBalancerArn}&Protocol=TCP&Port=80&DefaultActions.member.1.Type=forward&DefaultActions.member.1.TargetGroupArn={elasticloadbalancing.TargetGroupArn}"},
-				{"RegisterTargets", "TargetGroupArn={elasticloadbalancing.TargetGroupArn}&Targets.member.1.Id={InstanceId}"},
-			},
-			"elasticfilesystem": {
-				{"CreateFileSystem", `{"CreationToken": "shared", "Tags": [{"Key": "team", "Value": "a"}]}`},
-				{"CreateMountTarget", `{"FileSystemId": "{FileSystemId}", "SubnetId": "{SubnetId}"}`},
-			},
-			"jobs":            {{"StartClone", `{"InstanceId": "{InstanceId}", "Name": "copy"}`}},
-			"course":          {{"CheckStep", `{"StepId": "first-instance/launch"}`}},
-			"instanceconnect": {{"SendSSHPublicKey", `{"InstanceId": "{InstanceId}", "InstanceOSUser": "admin", "SSHPublicKey": "` + sshKey + `"}`}},
-			"ebs":             {{"StartSnapshot", `{"VolumeSize": 1, "Tags": [{"Key": "team", "Value": "a"}]}`}},
-			"savingsplans":    {{"CreateSavingsPlan", `{"savingsPlanOfferingId": "` + planOffering + `", "commitment": "1", "tags": {"team": "a"}}`}},
-			"rbin":            {{"CreateRule", `{"ResourceType": "EBS_SNAPSHOT", "RetentionPeriod": {"RetentionPeriodValue": 1, "RetentionPeriodUnit": "DAYS"}, "Tags": [{"Key": "team", "Value": "a"}]}`}},
-			"dlm": {{"CreateLifecyclePolicy", `{"ExecutionRoleArn": "` + caretaker + `", "Description": "nightly", "State": "ENABLED", "Tags": {"team": "a"}, "PolicyDetails": {"ResourceTypes": ["VOLUME"],
-				"TargetTags": [{"Key": "a", "Value": "b"}], "Schedules": [{"CreateRule": {"Interval": 24, "IntervalUnit": "HOURS"}, "RetainRule": {"Count": 3}}]}}`}},
-		},
+		Things: withFixtures(map[string][]Request{
+			"acm":     {{"ImportCertificate", `{"Certificate": "` + pem + `", "PrivateKey": "` + pem + `", "Tags": [{"Key": "team", "Value": "a"}]}`}},
+			"iam":     accessThings,
+			"route53": zoneThings,
+		}),
 		Foreign: foreign,
 	})
 }

@@ -1,7 +1,6 @@
 package conformance
 
 import (
-	_ "embed"
 	"errors"
 	"regexp"
 	"strconv"
@@ -13,21 +12,18 @@ import (
 	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/services/kit/provider"
 	"github.com/micacloud/mica/controlplane/services/kit/provider/value"
+	"github.com/micacloud/mica/controlplane/services/servicetest/fixtures"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/aws/apierr"
 	"github.com/micacloud/mica/internal/test/require"
 )
 
-//go:embed testdata/largest.txt
-var largestText string
-
 type documentLine struct{ service, action, request string }
 
 func largestDocuments() (all []documentLine) {
-	for line := range strings.Lines(strings.ReplaceAll(largestText, "\n  ", " ")) {
-		if f := strings.SplitN(line, " ", 3); len(f) == 3 && f[0] != "#" {
-			all = append(all, documentLine{f[0], f[1], f[2]})
-		}
+	for _, line := range fixtures.Lines("largest") {
+		service, action, request := splitRequest(line)
+		all = append(all, documentLine{service, action, request})
 	}
 	return all
 }
@@ -37,7 +33,7 @@ var (
 	variable = regexp.MustCompile(`\$\w+`)
 )
 
-// growDocuments is grow for the requests in testdata/largest.txt.
+// growDocuments is grow for the requests in the services' sections "largest".
 func (c *cluster) growDocuments(t *testing.T, most int) {
 	actions := registry()
 	known := value.Map{"long": strings.Repeat("x", 120), "role": caretaker, "image": image, "region": region}

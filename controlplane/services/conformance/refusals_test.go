@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/micacloud/mica/controlplane/api/auth"
+	"github.com/micacloud/mica/controlplane/services/servicetest/fixtures"
 	"github.com/micacloud/mica/internal/test/require"
 )
 
@@ -19,47 +20,14 @@ func plainBench(t *testing.T) (Subject, *bench) {
 // A request that violates the model gets the service's own error code.
 func TestViolationsHaveTheServicesCode(t *testing.T) {
 	s, b := plainBench(t)
-	long := strings.Repeat("x", 3000)
-	cases := map[string]struct{ action, violation, code string }{
-		"acm":                  {"ListCertificates", `{"MaxItems": 0}`, "ValidationException"},
-		"autoscaling":          {"DeleteAutoScalingGroup", "AutoScalingGroupName=" + long, "ValidationError"},
-		"imagebuilder":         {"ListImages", `{"maxResults": 26}`, "InvalidParameterValueException"},
-		"inspector2":           {"ListFindings", `{"maxResults": 101}`, "ValidationException"},
-		"backup":               {"ListBackupVaults", `{"maxResults": 1001}`, "InvalidParameterValueException"},
-		"budgets":              {"DescribeBudgets", `{"AccountId": "1"}`, "InvalidParameterException"},
-		"ce":                   {"ListCostAllocationTags", `{"MaxResults": 1001}`, "ValidationException"},
-		"cloudformation":       {"CreateStack", "StackName=a&OnFailure=PANIC", "ValidationError"},
-		"cloudtrail":           {"LookupEvents", `{"MaxResults": 51}`, "InvalidParameterException"},
-		"cloudwatch":           {"DescribeAlarms", "StateValue=WARM", "InvalidParameterValue"},
-		"config":               {"DescribeComplianceByResource", `{"Limit": 101}`, "InvalidParameterValueException"},
-		"course":               {"CheckStep", `{"StepId": "` + long + `"}`, "ValidationException"},
-		"costoptimizationhub":  {"ListRecommendations", `{"maxResults": 1001}`, "ValidationException"},
-		"dlm":                  {"CreateLifecyclePolicy", `{"State": "WARM"}`, "InvalidRequestException"},
-		"ebs":                  {"StartSnapshot", `{"VolumeSize": 0}`, "ValidationException"},
-		"ec2":                  {"CreateVolume", "VolumeType=tape", "InvalidParameterValue"},
-		"elasticloadbalancing": {"CreateTargetGroup", "Name=a&Port=70000", "ValidationError"},
-		"events":               {"ListRules", `{"Limit": 101}`, "ValidationException"},
-		"fis":                  {"ListExperiments", `{"maxResults": 101}`, "ValidationException"},
-		"iam":                  {"CreateUser", "UserName=" + long, "ValidationError"},
-		"instanceconnect":      {"SendSSHPublicKey", `{"InstanceId": "i"}`, "InvalidArgsException"},
-		"jobs":                 {"GetJob", `{"JobId": "` + long + `"}`, "ValidationException"},
-		"kms":                  {"ListKeys", `{"Limit": 0}`, "ValidationException"},
-		"logs":                 {"CreateLogGroup", `{"logGroupName": "` + long + `"}`, "InvalidParameterException"},
-		"elasticfilesystem":    {"CreateFileSystem", `{"CreationToken": "a", "PerformanceMode": "fast"}`, "BadRequest"},
-		"organizations":        {"ListRoots", `{"MaxResults": 21}`, "InvalidInputException"},
-		"rbin":                 {"ListRules", `{"ResourceType": "TAPE"}`, "ValidationException"},
-		"route53":              {"CreateHostedZone", `{"Name": "` + long + `"}`, "InvalidInput"},
-		"savingsplans":         {"DescribeSavingsPlans", `{"maxResults": 0}`, "ValidationException"},
-		"servicequotas":        {"ListServices", `{"MaxResults": 101}`, "IllegalArgumentException"},
-		"secretsmanager":       {"ListSecrets", `{"MaxResults": 101}`, "InvalidParameterException"},
-		"tagging":              {"GetTagValues", `{"Key": "` + long + `"}`, "InvalidParameterException"},
-		"s3":                   {"ListBuckets", `{"max-buckets": 0}`, "InvalidArgument"},
-		"s3control":            {"ListTagsForResource", `{"resourceArn": "` + long + `"}`, "InvalidRequest"},
-		"sns":                  {"ListTagsForResource", "ResourceArn=" + long, "InvalidParameter"},
-		"sqs":                  {"ListQueues", "MaxResults=many", "InvalidParameterValue"},
-		"ssm":                  {"DescribeParameters", `{"MaxResults": 51}`, "ValidationException"},
-		"sts":                  {"GetSessionToken", "DurationSeconds=1", "ValidationError"},
+	type example struct{ action, violation, code string }
+	cases := map[string]example{}
+	for _, line := range fixtures.Lines("violation") {
+		service, action, rest := splitRequest(variables.Replace(line))
+		code, violation, _ := strings.Cut(rest, " ")
+		cases[service] = example{action, violation, code}
 	}
+
 	for service := range s.Registry.Services() {
 		if service.Name == "elb" { // it has only empty lists
 			continue
@@ -67,7 +35,7 @@ func TestViolationsHaveTheServicesCode(t *testing.T) {
 		c := cases[service.Name]
 		a, err := s.Registry.Find(service, c.action)
 		if err != nil {
-			t.Errorf("%s needs a case here, and an invalid rule in api/wire/gen/members: %v", service.Name, err)
+			t.Errorf("%s needs a violation in its testdata/conformance.txt, and an invalid rule in api/wire/gen/members: %v", service.Name, err)
 			continue
 		}
 		if got := b.ask(a, b.signer(a), written(service, c.violation)); got.status != http.StatusBadRequest || got.code != c.code {

@@ -44,7 +44,7 @@ func (s Subject) unseen(t *testing.T) {
 			changes = changes || a.Of == service && a.Mutates
 		}
 		if changes && len(s.Things[service.Name]) == 0 {
-			t.Errorf("%s: give requests that make things, so that another account can be shown not to see them", service.Name)
+			t.Errorf("%s: add the section create to its testdata/conformance.txt, so that another account can be shown not to see them", service.Name)
 		}
 		client, r := wiretest.Start(t, service, "11"), rand.New(rand.NewPCG(11, 11))
 		full, empty := s.bench(t), s.bench(t)

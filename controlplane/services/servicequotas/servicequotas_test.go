@@ -1,9 +1,13 @@
 package servicequotas_test
 
 import (
+	"maps"
+	"slices"
+	"strings"
 	"testing"
 
 	"github.com/micacloud/mica/controlplane/compute/quota"
+	"github.com/micacloud/mica/controlplane/services"
 	"github.com/micacloud/mica/controlplane/services/ec2"
 	"github.com/micacloud/mica/controlplane/services/servicetest"
 	"github.com/micacloud/mica/controlplane/state/store"
@@ -26,7 +30,7 @@ def run(kind, least, most):
     return ec2.run_instances(ImageId="ami-0123456789abcdef0", InstanceType=kind, MinCount=least, MaxCount=most)["Instances"]
 
 if sys.argv[1] == "before":
-    assert [s["ServiceCode"] for p in q.get_paginator("list_services").paginate() for s in p["Services"]] == ["backup", "budgets", "cloudformation", "ebs", "ec2", "elasticfilesystem", "fis", "imagebuilder", "logs", "route53", "s3", "secretsmanager", "servicequotas", "ssm", "vpc"]
+    assert [s["ServiceCode"] for p in q.get_paginator("list_services").paginate() for s in p["Services"]] == sys.argv[2].split()
     pages = list(q.get_paginator("list_service_quotas").paginate(ServiceCode="vpc", PaginationConfig={"PageSize": 7}))
     named = {x["QuotaCode"]: x for p in pages for x in p["Quotas"]}
     assert len(pages) > 1 and named["L-F678F1CE"]["Value"] == 5 and named["L-F678F1CE"]["Adjustable"], named
@@ -77,7 +81,12 @@ else:
 // operator grants it.
 func TestQuotasByBoto(t *testing.T) {
 	c := servicetest.New(t, nil)
-	c.Boto(servicetest.Account, boto, "before")
+	codes := map[string]bool{}
+	for _, q := range services.New(services.Config{}).Quotas() {
+		codes[q.Service()] = true
+	}
+	c.Boto(servicetest.Account, boto, "before", strings.Join(slices.Sorted(maps.Keys(codes)), " "))
+
 	limits := quota.Limits{All: ec2.Quotas()}
 	err := c.DB.Update(t.Context(), store.Meta{}, func(tx *store.Tx) error {
 		for r := range store.QuotaRequests.List(tx) {

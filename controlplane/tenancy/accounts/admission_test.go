@@ -59,7 +59,7 @@ func (c *cloud) tryEach(code string, guard func(a tenant, on bool), allowed func
 	return refused
 }
 
-// fill.txt writes to every table of accounts, so no table escapes the quota.
+// cloud.filled writes to every table of accounts, so no table escapes the quota.
 func TestNoActionGrowsBeyondTheStateQuota(t *testing.T) {
 	c := newCloud(t)
 	full := func(a tenant, on bool) { c.setQuota(a, "state-mib", map[bool]int{false: 1}[on]) }

@@ -125,7 +125,11 @@ func (c *cloud) newTenant(n int) tenant {
 func (c *cloud) run(a tenant, file string) {
 	text, err := os.ReadFile("testdata/" + file)
 	c.must(err)
-	for line := range strings.SplitSeq(strings.ReplaceAll(string(text), "\n ", ""), "\n") {
+	c.runLines(a, strings.Split(strings.ReplaceAll(string(text), "\n ", ""), "\n"))
+}
+
+func (c *cloud) runLines(a tenant, lines []string) {
+	for _, line := range lines {
 		switch request, results, _ := strings.Cut(line, " -> "); {
 		case line == "" || line[0] == '#':
 		case line == "settle":

@@ -1,14 +1,18 @@
 package accounts_test
 
 import (
+	"encoding/json"
 	"errors"
+	"fmt"
 	"maps"
 	"net/http"
+	"os"
 	"strings"
 	"time"
 
 	"github.com/micacloud/mica/controlplane/objects"
 	"github.com/micacloud/mica/controlplane/services/servicetest"
+	"github.com/micacloud/mica/controlplane/services/servicetest/fixtures"
 	"github.com/micacloud/mica/controlplane/services/servicetest/resources"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
@@ -19,6 +23,8 @@ import (
 func (c *cloud) filled(n int) tenant {
 	a := c.newTenant(n)
 	c.run(a, "fill.txt")
+	c.runLines(a, fixtures.Lines("fill"))
+	c.putRows(a, fixtures.Lines("rows"))
 	for _, line := range resources.Section("create") {
 		request, _, _ := strings.Cut(line, " -> ")
 		c.do(a, "ec2:"+request)
@@ -32,6 +38,27 @@ func (c *cloud) filled(n int) tenant {
 	a.Do(`StopInstances {"InstanceId":["$plain"]}`) // leaves usage that is not closed
 	c.settle()
 	return a
+}
+
+// putRows stores rows that are written as "TABLE JSON". They can use the tenant's variables and $now.
+func (c *cloud) putRows(a tenant, lines []string) {
+	owner := fmt.Sprintf(`{"Account": %q, "Region": %q}`, a.id, servicetest.Region)
+	a.Vars["now"] = c.db.Stale().Now().Format(time.RFC3339Nano)
+
+	for _, line := range lines {
+		name, fields, _ := strings.Cut(os.Expand(line, func(name string) string { return a.Vars[name] }), " ")
+		table := store.TableNamed(name)
+		if table == nil {
+			c.t.Fatalf("the table %s does not exist", name)
+		}
+
+		row := store.NewRow(table)
+		c.must(json.Unmarshal([]byte(owner), row))
+		decoder := json.NewDecoder(strings.NewReader(fields))
+		decoder.DisallowUnknownFields()
+		c.must(decoder.Decode(row))
+		c.update(func(tx *store.Tx) error { return table.Put(tx, row) })
+	}
 }
 
 // background adds what no action's handler writes: objects, and the rows that come from guests, a CA, the front end and
@@ -55,20 +82,6 @@ func (c *cloud) background(a tenant) {
 			store.AssociationResults.Put(tx, &model.AssociationResult{
 				ID: store.Key(v["association"], instance), Association: v["association"], Instance: instance,
 			}),
-			store.WindowOpenings.Put(tx, &model.WindowOpening{ID: "opening-" + a.id, Owned: owner, Ended: tx.Now()}),
-			store.VaultPlans.Put(tx, &model.VaultPlan{ID: "backups-" + a.id, Owned: owner}),
-			store.VaultSelections.Put(tx, &model.VaultSelection{ID: "selection-" + a.id, Owned: owner, Plan: "backups-" + a.id}),
-			store.BuilderResources.Put(tx, &model.BuilderResource{ID: "recipe-" + a.id, Owned: owner}),
-			store.ImageBuilds.Put(tx, &model.ImageBuild{ID: "build-" + a.id, Owned: owner, Ended: tx.Now()}),
-			store.Inspectors.Put(tx, &model.Inspector{Owned: owner}),
-			store.AnomalyDetectors.Put(tx, &model.AnomalyDetector{Owned: owner}),
-			store.CostWatches.Put(tx, &model.CostWatch{ID: "watch", Account: a.id}),
-			store.CostAnomalies.Put(tx, &model.CostAnomaly{ID: "anomaly", Account: a.id}),
-			store.VaultJobs.Put(tx, &model.VaultJob{ID: "backup-" + a.id, Owned: owner, Ended: tx.Now()}),
-			store.RecoveryPoints.Put(tx, &model.RecoveryPoint{ID: "point-" + a.id, Owned: owner, Image: v["image"]}),
-			store.Recorders.Put(tx, &model.Recorder{Owned: owner, Name: "default"}),
-			store.ConfigRules.Put(tx, &model.ConfigRule{Owned: owner, Name: "ssh"}),
-			store.ConfigResources.Put(tx, &model.ConfigResource{Owned: owner, Type: "AWS::EC2::Instance", ID: instance}),
 			store.DNSHealth.Put(tx, &model.DNSHealth{ID: v["check"]}),
 			store.DNSChallenges.Put(tx, &model.DNSChallenge{ID: store.Key(v["requested"], "value"), Certificate: v["requested"]}),
 			store.ACMEAccounts.Put(tx, &model.ACMEAccount{ID: store.Key(a.id, c.config.ACM.Directory), Account: a.id}),

@@ -131,7 +131,8 @@ func TestDeletionCoversEveryTable(t *testing.T) {
 	declared := strings.Fields(strings.Join(slices.Collect(maps.Values(notOfAccounts)), " "))
 	for _, table := range store.Tables() {
 		if filled[table] == slices.Contains(declared, table) {
-			t.Errorf("table %s: either fill it in testdata/fill.txt and add it to steps.go, or list it in notOfAccounts", table)
+			t.Errorf("table %s: fill it in its service's testdata/conformance.txt and declare its removal, "+
+				"or list it in notOfAccounts", table)
 		}
 	}
 

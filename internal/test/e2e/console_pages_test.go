@@ -16,6 +16,7 @@ import (
 	"github.com/chromedp/cdproto/page"
 	"github.com/chromedp/chromedp"
 
+	"github.com/micacloud/mica/controlplane/services/servicetest/fixtures"
 	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
@@ -150,6 +151,7 @@ func (b *Browser) fitsLaptop(name string) {
 }
 
 // createOneOfEverything creates a resource for each page, mostly with "demo" in its name. It returns an instance's ID.
+// The services' own scripts can use of, instance, image and role.
 func (m *Mica) createOneOfEverything() string {
 	m.t.Helper()
 	image := m.ImportTiny()
@@ -181,42 +183,10 @@ ec2.allocate_address(TagSpecifications=named("elastic-ip"))
 of("s3").create_bucket(Bucket="demo", CreateBucketConfiguration={"LocationConstraint": ec2.meta.region_name})
 for key, size in (("small.txt", 900), ("large.bin", 3 << 20), ("photos/cat.jpg", 40 << 10)):
     of("s3").put_object(Bucket="demo", Key=key, Body=bytes(size))
-of("efs").create_file_system(CreationToken="demo", Tags=[{"Key": "Name", "Value": "demo"}])
-of("route53").create_hosted_zone(Name="demo.example", CallerReference="demo")
-of("secretsmanager").create_secret(Name="demo", SecretString="x")
-of("cloudformation").create_stack(StackName="demo", TemplateBody="Resources: {News: {Type: AWS::SNS::Topic}}")
-of("organizations").create_organization()
-of("organizations").create_policy(Name="demo", Description="", Type="SERVICE_CONTROL_POLICY",
-    Content=json.dumps({"Version": "2012-10-17", "Statement": [{"Effect": "Deny", "Action": "s3:*", "Resource": "*"}]}))
-of("backup").create_backup_vault(BackupVaultName="demo")
-of("backup").create_backup_plan(BackupPlan={"BackupPlanName": "demo", "Rules": [{"RuleName": "daily", "TargetBackupVaultName": "demo"}]})
-of("sns").create_topic(Name="demo")
-of("ssm").send_command(DocumentName="AWS-RunShellScript", Targets=[{"Key": "tag:team", "Values": ["a"]}], Parameters={"commands": ["uptime"]})
-of("ssm").create_maintenance_window(Name="demo", Schedule="cron(0 22 ? * SUN *)", Duration=4, Cutoff=0, AllowUnassociatedTargets=False)
-of("ssm").create_document(Name="demo", DocumentType="Automation", Content=json.dumps({"schemaVersion": "0.3",
-    "mainSteps": [{"name": "ask", "action": "aws:approve", "inputs": {"Approvers": ["demo"]}}]}))
-of("ssm").start_automation_execution(DocumentName="demo")
 of("iam").create_user(UserName="demo")
 trust = {"Version": "2012-10-17", "Statement": [{"Effect": "Allow", "Action": "sts:AssumeRole", "Principal": {"Service": "fis.amazonaws.com"}}]}
 role = of("iam").create_role(RoleName="demo", AssumeRolePolicyDocument=json.dumps(trust))["Role"]["Arn"]
-template = of("fis").create_experiment_template(description="demo", roleArn=role, stopConditions=[{"source": "none"}],
-    actions={"wait": {"actionId": "aws:fis:wait", "parameters": {"duration": "PT1M"}}})
-of("fis").start_experiment(experimentTemplateId=template["experimentTemplate"]["id"])
-config, linked = of("config"), role.replace("/demo", "/aws-service-role/config.amazonaws.com/AWSServiceRoleForConfig")
-config.put_configuration_recorder(ConfigurationRecorder={"roleARN": linked})
-of("s3").create_bucket(Bucket="history", CreateBucketConfiguration={"LocationConstraint": ec2.meta.region_name})
-config.put_delivery_channel(DeliveryChannel={"s3BucketName": "history"})
-config.put_config_rule(ConfigRule={"ConfigRuleName": "demo", "Source": {"Owner": "AWS", "SourceIdentifier": "INCOMING_SSH_DISABLED"}})
-config.start_configuration_recorder(ConfigurationRecorderName="default")
-of("inspector2").enable(resourceTypes=["EC2"])
-builder = of("imagebuilder")
-of("iam").create_instance_profile(InstanceProfileName="demo")
-recipe = builder.create_image_recipe(name="demo", semanticVersion="1.0.0", parentImage=image,
-    components=[{"componentArn": f"arn:aws:imagebuilder:{ec2.meta.region_name}:aws:component/update-linux/x.x.x"}])
-on = builder.create_infrastructure_configuration(name="demo", instanceProfileName="demo")["infrastructureConfigurationArn"]
-pipeline = builder.create_image_pipeline(name="demo", imageRecipeArn=recipe["imageRecipeArn"], infrastructureConfigurationArn=on)
-builder.start_image_pipeline_execution(imagePipelineArn=pipeline["imagePipelineArn"])
-`, instance, image))
+`, instance, image) + fixtures.Text("console"))
 	return instance
 }
 
@@ -236,11 +206,8 @@ func TestConsoleSearch(t *testing.T) {
 
 	o := newOwner(t, m)
 	found := kinds(o.Browser, "dem")
-	for _, kind := range []string{
-		"instance", "instance snapshot", "key pair", "Elastic IP", "bucket", "file system", "hosted zone", "secret", "topic", "user", "role",
-		"experiment template", "class", "student", "account", "stack", "organizational unit", "service control policy", "backup plan", "backup vault",
-		"Config rule", "image pipeline", "image build", "instance scan",
-	} {
+	core := []string{"instance", "instance snapshot", "key pair", "Elastic IP", "bucket", "user", "role", "class", "student", "account"}
+	for _, kind := range append(core, fixtures.Lines("search")...) {
 		if !slices.Contains(found, kind) {
 			t.Errorf("search finds no %s, only %q", kind, found)
 		}

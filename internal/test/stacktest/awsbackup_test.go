@@ -2,6 +2,7 @@ package stacktest
 
 import (
 	"cmp"
+	"context"
 	"fmt"
 	"slices"
 	"strings"
@@ -199,4 +200,33 @@ func TestABackupPlanSelectsByTags(t *testing.T) {
 		c.Pass(time.Minute)
 		c.want("backup:ListProtectedResources", Map{}, "Results.*.ResourceType", `["EC2"]`) // its last good backup does not expire
 	})
+}
+
+func init() {
+	samplesOfOperations[store.VaultJobs.Name()] = sample{
+		prepare: prepareBackupJob,
+		// The job would complete once package backup had read the snapshots back.
+		succeeded: func(row model.Operation) bool { return row.(*model.VaultJob).Message == "Reading the data back." },
+		call:      "ec2:CreateImage", service: "backup.amazonaws.com", principal: "assumed-role/backup/",
+	}
+}
+
+// prepareBackupJob prepares a job that cannot begin while the hosts are paused.
+func prepareBackupJob(c *Cloud, user *Caller) func() {
+	request := c.backupRequest()
+	c.Pass(time.Minute)
+	c.SetHook(func(ctx context.Context, m store.Meta, change func(*store.Tx) error) error {
+		if m.Action == "backup:RunJob" && c.HostsPaused.Load() {
+			return store.ErrNotLeader
+		}
+		return c.DB.Update(ctx, m, change)
+	})
+
+	return func() {
+		rule := Map{"RuleName": "all", "TargetBackupVaultName": "main", "ScheduleExpression": "cron(5 0 * * ? *)"}
+		plan := user.Do("backup:CreateBackupPlan", Map{"BackupPlan": Map{"BackupPlanName": "daily", "Rules": rule}}).Pick("BackupPlanId")
+		selection := Map{"SelectionName": "web", "IamRoleArn": request["IamRoleArn"], "Resources": request["ResourceArn"]}
+		user.Do("backup:CreateBackupSelection", plan.With(Map{"BackupSelection": selection}))
+		c.Await("the job", func() bool { return store.VaultJobs.Len(c.DB.Stale()) > 0 })
+	}
 }

@@ -227,3 +227,14 @@ func TestAPipelineFollowsItsSchedule(t *testing.T) {
 		}
 	}, scriptedGuests)
 }
+
+func init() {
+	samplesOfOperations[store.ImageBuilds.Name()] = sample{
+		prepare: func(c *Cloud, user *Caller) func() {
+			request := c.pipelineRequest(passes).Pick("ImageRecipeArn", "InfrastructureConfigurationArn")
+			return func() { user.builder("CreateImage", request) }
+		},
+		succeeded: func(row model.Operation) bool { return row.(*model.ImageBuild).Status == "AVAILABLE" },
+		call:      "ec2:CreateImage", service: "imagebuilder.amazonaws.com", principal: "user/amy",
+	}
+}

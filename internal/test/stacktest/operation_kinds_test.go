@@ -1,7 +1,6 @@
 package stacktest
 
 import (
-	"context"
 	"time"
 
 	"github.com/micacloud/mica/controlplane/state/model"
@@ -26,6 +25,7 @@ const (
 	createVPCStep = `{name: vpc, action: "aws:executeAwsApi", inputs: {Service: ec2, Api: CreateVpc, CidrBlock: 10.0.0.0/16}}`
 )
 
+// samplesOfOperations is by table. A service with its own test file adds its sample there, in an init function.
 var samplesOfOperations = map[string]sample{
 	store.Automations.Name(): {
 		prepare: func(_ *Cloud, user *Caller) func() {
@@ -71,20 +71,6 @@ var samplesOfOperations = map[string]sample{
 		},
 		succeeded: func(row model.Operation) bool { return row.(*model.Job).State == model.JobSucceeded },
 		call:      "ec2:ModifyInstanceAttribute", service: "jobs.mica", principal: "user/amy",
-	},
-	store.ImageBuilds.Name(): {
-		prepare: func(c *Cloud, user *Caller) func() {
-			request := c.pipelineRequest(passes).Pick("ImageRecipeArn", "InfrastructureConfigurationArn")
-			return func() { user.builder("CreateImage", request) }
-		},
-		succeeded: func(row model.Operation) bool { return row.(*model.ImageBuild).Status == "AVAILABLE" },
-		call:      "ec2:CreateImage", service: "imagebuilder.amazonaws.com", principal: "user/amy",
-	},
-	store.VaultJobs.Name(): {
-		prepare: prepareBackupJob,
-		// The job would complete once package backup had read the snapshots back.
-		succeeded: func(row model.Operation) bool { return row.(*model.VaultJob).Message == "Reading the data back." },
-		call:      "ec2:CreateImage", service: "backup.amazonaws.com", principal: "assumed-role/backup/",
 	},
 	store.RootTasks.Name(): {
 		prepare: func(c *Cloud, user *Caller) func() {
@@ -143,24 +129,4 @@ func prepareExperiment(c *Cloud, user *Caller) func() {
 	})).Text("ExperimentTemplate.Id")
 
 	return func() { user.Do("fis:StartExperiment", token.With(Map{"ExperimentTemplateId": template})) }
-}
-
-// prepareBackupJob prepares a job that cannot begin while the hosts are paused.
-func prepareBackupJob(c *Cloud, user *Caller) func() {
-	request := c.backupRequest()
-	c.Pass(time.Minute)
-	c.SetHook(func(ctx context.Context, m store.Meta, change func(*store.Tx) error) error {
-		if m.Action == "backup:RunJob" && c.HostsPaused.Load() {
-			return store.ErrNotLeader
-		}
-		return c.DB.Update(ctx, m, change)
-	})
-
-	return func() {
-		rule := Map{"RuleName": "all", "TargetBackupVaultName": "main", "ScheduleExpression": "cron(5 0 * * ? *)"}
-		plan := user.Do("backup:CreateBackupPlan", Map{"BackupPlan": Map{"BackupPlanName": "daily", "Rules": rule}}).Pick("BackupPlanId")
-		selection := Map{"SelectionName": "web", "IamRoleArn": request["IamRoleArn"], "Resources": request["ResourceArn"]}
-		user.Do("backup:CreateBackupSelection", plan.With(Map{"BackupSelection": selection}))
-		c.Await("the job", func() bool { return store.VaultJobs.Len(c.DB.Stale()) > 0 })
-	}
 }
