@@ -5,7 +5,6 @@ import (
 	"net/http"
 	"strings"
 
-	"github.com/micacloud/mica/controlplane/services/inspector/osv"
 	"github.com/micacloud/mica/controlplane/tenancy/classes/roster"
 	"github.com/micacloud/mica/internal/client/operator"
 )
@@ -13,13 +12,16 @@ import (
 // rosterRoute is the only operator route whose request contains a file.
 const rosterRoute = "POST classes/*/import"
 
+// maxAdvisoryBody admits the largest feed of advisories in base64. The operator's API applies the exact limit.
+const maxAdvisoryBody = 48 << 20
+
 // bodyLimit returns the size of the largest request that a route accepts.
 func bodyLimit(route operator.Route) int64 {
 	if route.Pattern == rosterRoute {
 		return 2 * roster.MaxBytes // the file is in base64
 	}
 	if route.Pattern == advisoryRoute {
-		return 2 * osv.MaxData
+		return maxAdvisoryBody
 	}
 	return maxOperatorBody
 }
