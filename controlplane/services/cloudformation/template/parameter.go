@@ -11,6 +11,7 @@ import (
 	"github.com/micacloud/mica/controlplane/services/kit/provider/value"
 	"github.com/micacloud/mica/internal/aws/apierr"
 	"github.com/micacloud/mica/internal/base/bounded"
+	"github.com/micacloud/mica/internal/base/userdoc"
 )
 
 // maxParameter is the length of a parameter's value.
@@ -155,7 +156,7 @@ func (p *Parameter) violation(item string) string {
 	case isNumber && err != nil:
 		return "must be a number"
 	case p.Allowed != nil && !slices.Contains(p.Allowed, item):
-		return "must be one of AllowedValues: " + strings.Join(p.Allowed, ", ")
+		return "must be one of AllowedValues: " + strings.Join(p.Allowed, ", ") + p.booleanHint(item)
 	case isNumber && beyond("MinValue", number, -1):
 		return "must be a number not less than " + p.node.get("MinValue").text()
 	case isNumber && beyond("MaxValue", number, 1):
@@ -166,6 +167,17 @@ func (p *Parameter) violation(item string) string {
 		return "must contain at most " + p.node.get("MaxLength").text() + " characters"
 	}
 	return ""
+}
+
+// booleanHint explains the refusal of a word such as Yes, which the user may have seen among the template's AllowedValues.
+func (p *Parameter) booleanHint(item string) string {
+	meant, isBoolean := userdoc.ParseBool(item)
+	isUnquoted := func(allowed *node) bool { return allowed.scalar == meant }
+	if !isBoolean || !slices.ContainsFunc(p.node.get("AllowedValues").list(), isUnquoted) {
+		return ""
+	}
+	return ". In a YAML template, the unquoted words yes, no, on and off mean true and false. " +
+		"Pass true or false, or put the words in quotes in the template"
 }
 
 // CheckArguments returns an error unless the arguments meet their parameters' constraints.

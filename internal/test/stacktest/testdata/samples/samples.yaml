@@ -61,7 +61,7 @@ samples:
     refused: AccessControlTranslation # no replication to another account
   Solutions/TaggingRootVolumesInEC2/Tagging_Root_volume.yaml: {}
   Solutions/VPCFlowLogs/templates/VPCFlowLogs-main.cfn.yaml: # by default it creates nothing
-    parameters: {CreateVPCFlowLogsToCloudWatch: "Yes", CreateVPCFlowLogsToS3: "Yes"}
+    parameters: {CreateVPCFlowLogsToCloudWatch: "true", CreateVPCFlowLogsToS3: "true"} # its unquoted Yes is a boolean, as at AWS
   Solutions/VPCFlowLogs/templates/VPCFlowLogsCloudWatch.cfn.yaml: {}
   Solutions/VPCFlowLogs/templates/VPCFlowLogsS3.cfn.yaml: {}
   Solutions/VPCPeering/templates/VPCPeering-Accepter-Role.cfn.yaml: {}
