@@ -3,6 +3,7 @@ package cloudformation
 import (
 	"cmp"
 	"context"
+	"slices"
 	"strings"
 
 	"github.com/micacloud/mica/controlplane/api/action"
@@ -82,7 +83,10 @@ func (s *Service) delegate(c *action.Call, stack *model.Stack, role string) (err
 
 // actFor returns the call in which a stack's providers act.
 func (s *Service) actFor(ctx context.Context, tx *store.Tx, stack *model.Stack) (*action.Call, error) {
-	as, err := s.env.ActFor(ctx, tx, stack.Owned, stack.Delegation, stack.ID)
+	d := stack.Delegation
+	d.Editors = slices.Compact(slices.Sorted(slices.Values(slices.Concat(d.Editors, stack.Operation.Editors))))
+
+	as, err := s.env.ActOnInputs(ctx, tx, stack.Owned, d, stack.ID)
 	if err == nil {
 		as.Identity.Agent, as.Identity.Origin = principal, stack.Origin
 	}

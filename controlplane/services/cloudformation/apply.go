@@ -102,12 +102,24 @@ func (p *pass) evaluator() (*template.Evaluator, error) {
 	if err != nil {
 		return nil, err
 	}
-	w := p.world(as).forTemplate()
+
+	cloud := p.world(as)
+	w := cloud.forTemplate()
+	w.Parameter = func(name string) (any, error) {
+		defer p.noteEditors(as)
+		return cloud.parameter(name)
+	}
 	w.Resource = func(r *template.Resource, attribute string) (any, error) {
-		if row := p.current[r.Name]; row != nil {
-			return p.attributeOf(as, row, attribute)
+		row := p.current[r.Name]
+		if row == nil {
+			return nil, fmt.Errorf("the stack has no resource %s", r.Name)
 		}
-		return nil, fmt.Errorf("the stack has no resource %s", r.Name)
+
+		defer p.noteEditors(as)
+		if err := p.useOutputs(as, row); err != nil {
+			return nil, err
+		}
+		return p.attributeOf(as, row, attribute)
 	}
 	w.Authored = func(r *template.Resource, reference string) bool { return hasWritten(p.current[r.Name], reference) }
 	return p.plan.Evaluator(w, p.budget), nil

@@ -114,6 +114,9 @@ func (p *previewer) connect(w *world) {
 		if !slices.Contains(p.version.Imports, name) {
 			p.version.Imports = append(p.version.Imports, name)
 		}
+		if err := p.in.nesting.pins.pinImport(w.as, name); err != nil {
+			return nil, err
+		}
 		return w.export(name)
 	}
 

@@ -28,6 +28,7 @@ const (
 type nesting struct {
 	spent   int
 	changes map[string]nestedChanges
+	pins    *pins
 }
 
 // nestedChanges is the change set of a nested stack. It is stored within its root's, and cannot be executed by itself.
@@ -42,7 +43,7 @@ type storedChanges struct {
 	Nested  map[string]nestedChanges // by their ARNs
 }
 
-// previewChild checks the template of a nested stack. For a change set, it also finds the nested stack's changes.
+// previewChild checks and pins the template of a nested stack. For a change set, it also finds the nested stack's changes.
 func (p *previewer) previewChild(as *action.Call, r *template.Resource, properties value.Map) error {
 	budget := bounded.BudgetOf(as)
 	n, address := p.in.nesting, properties.Text("TemplateURL")
@@ -51,7 +52,10 @@ func (p *previewer) previewChild(as *action.Call, r *template.Resource, properti
 	}
 
 	mark := budget.Held()
-	_, body, err := p.readTemplate(as, nil, &address, p.childVersion(as, r))
+	body, err := p.readNested(as, n.pins, address)
+	if err == nil {
+		_, _, err = p.readTemplate(as, &body, nil, p.childVersion(as, r))
+	}
 	budget.ReturnTo(mark)
 	n.spent += max(len(body), nestedMinimum)
 	switch {
@@ -59,9 +63,10 @@ func (p *previewer) previewChild(as *action.Call, r *template.Resource, properti
 		return nil // the operation has a new budget
 	case apierr.Is(err, "ValidationError"):
 		return invalid("In the nested stack %s: %s", r.Name, p.Secrets.Mask(reasonOf(err)))
-	case err != nil || p.in.changeSet == "":
+	case err != nil:
 		return err
 	}
+	n.pins.templates[address] = body
 
 	child, err := findStack(as, ptr.Val(p.rows[r.Name]).Physical)
 	if err != nil {
@@ -74,14 +79,22 @@ func (p *previewer) previewChild(as *action.Call, r *template.Resource, properti
 		tags:       decode[[]wire.Tag](encode(provider.TagList(provider.TagsIn(properties["Tags"])))),
 	}
 
-	// The child can depend on values that do not exist yet, or need more than the rest of the budget. Its changes then stay unknown.
-	if proposed, err := p.propose(asParent(as, p.stack), child, in); err == nil {
-		id := fmt.Sprint(p.in.changeSet, nestedSeparator, len(n.changes))
-		n.changes[id], p.planned[r.Name].ChangeSetId = nestedChanges{child.ID, child.Name, proposed.changes}, &id
-		for _, o := range proposed.outputs {
-			if child.Status != "" { // a new stack's name is not known yet
-				p.childOutputs[r.Name+".Outputs."+o.Key] = o.Value
-			}
+	// The child's preview pins its own inputs. It can depend on values that do not exist yet, or need more than the rest of the
+	// budget. Its changes then stay unknown.
+	proposed, err := p.propose(asParent(as, p.stack), child, in)
+	if err != nil {
+		return nil
+	}
+	if p.in.changeSet == "" {
+		budget.ReturnTo(mark)
+		return nil
+	}
+
+	id := fmt.Sprint(p.in.changeSet, nestedSeparator, len(n.changes))
+	n.changes[id], p.planned[r.Name].ChangeSetId = nestedChanges{child.ID, child.Name, proposed.changes}, &id
+	for _, o := range proposed.outputs {
+		if child.Status != "" { // a new stack's name is not known yet
+			p.childOutputs[r.Name+".Outputs."+o.Key] = o.Value
 		}
 	}
 	return nil

@@ -51,6 +51,8 @@ type proposal struct {
 	body    string
 	changes []*api.Change
 	outputs []model.StackOutput
+	// editors have changed a parameter that a nested stack reads, since the user's request.
+	editors []string
 	// unchanged says that it would have no effect.
 	unchanged bool
 	// policy and override are the request's stack policies.
@@ -82,7 +84,11 @@ func (s *Service) propose(c *action.Call, stack *model.Stack, in input) (p *prop
 		}
 
 		// The plan is garbage now, but the proposal stays until its transaction.
-		return template.Spend(budget, len(p.body)+bounded.Footprint([]any{p.changes, p.outputs, p.version}))
+		kept := []any{p.changes, p.outputs, p.version}
+		if in.depth == 0 {
+			kept = append(kept, p.in.nesting.pins.templates)
+		}
+		return template.Spend(budget, len(p.body)+bounded.Footprint(kept))
 	})
 	return p, err
 }
@@ -94,7 +100,14 @@ func (s *Service) buildProposal(c *action.Call, stack *model.Stack, in input) (*
 	if err := cmp.Or(checkName("StackName", stack.Name), s.delegate(c, stack, ptr.Val(in.role))); err != nil {
 		return nil, err
 	}
-	as, err := s.actFor(c.Context, c.Tx, stack)
+
+	// The editors of the stack's last operation do not concern this one.
+	next := *stack
+	next.Operation = model.StackOperation{}
+	if parent := parentOf(c); parent != nil && in.depth == 0 {
+		next.Operation.Editors = parent.Operation.Editors
+	}
+	as, err := s.actFor(c.Context, c.Tx, &next)
 	if err != nil {
 		return nil, err
 	}
@@ -121,13 +134,23 @@ func (s *Service) buildProposal(c *action.Call, stack *model.Stack, in input) (*
 			return nil, err
 		}
 	}
+
+	if in.nesting == nil {
+		in.nesting = &nesting{changes: map[string]nestedChanges{}, pins: newPins(c)}
+	}
+	if in.url != nil && parentOf(c) != nil {
+		text, err := s.readNested(c, in.nesting.pins, *in.url)
+		if err != nil {
+			return nil, err
+		}
+		in.body, in.url = &text, nil
+	}
+
 	like := precedent(c, stack)
 	t, body, err := s.readTemplate(c, in.body, in.url, like)
 	if err != nil {
 		return nil, err
 	}
-
-	in.nesting = cmp.Or(in.nesting, &nesting{changes: map[string]nestedChanges{}})
 
 	w := s.world(as)
 	p := &proposal{stack: stack, in: in, body: body, version: &model.StackVersion{
@@ -150,7 +173,15 @@ func (s *Service) buildProposal(c *action.Call, stack *model.Stack, in input) (*
 	if err := s.checkPlan(w, plan, in); err != nil {
 		return nil, err
 	}
-	return p, s.preview(w, plan, p, oldSecrets)
+	if err := s.preview(w, plan, p, oldSecrets); err != nil {
+		return nil, err
+	}
+
+	p.editors = as.Inputs.Editors
+	if in.depth == 0 && c.Knows(schema.PinnedInputs) {
+		in.nesting.pins.setOn(p.version)
+	}
+	return p, nil
 }
 
 // setOptions sets a version's tags, topics and capabilities.
@@ -305,10 +336,8 @@ func (s *Service) accept(c *action.Call, p *proposal) (*model.Stack, error) {
 		return nil, invalid("Another request has just changed the stack %s. Try again.", p.stack.Name)
 	}
 
-	if !store.StackVersionsByTemplate.Has(c, p.version.Template) {
-		if err := store.StackTemplates.Put(c.Tx, &model.StackTemplate{ID: p.version.Template, Owned: c.Owner(), Body: p.body}); err != nil {
-			return nil, err
-		}
+	if err := putTemplates(c, p); err != nil {
+		return nil, err
 	}
 	return stack, store.StackVersions.Put(c.Tx, p.version)
 }

@@ -1,8 +1,6 @@
 package cloudformation
 
 import (
-	"crypto/sha256"
-	"fmt"
 	"strconv"
 	"strings"
 
@@ -20,7 +18,7 @@ import (
 // compare them with true would become false, and an unrelated update would delete resources.
 
 func templateKey(account, body string) string {
-	return store.Key(account, fmt.Sprintf("%x", sha256.Sum256([]byte(body))))
+	return store.Key(account, digestOf(body))
 }
 
 // readingOf returns how to read the template of a stored version.

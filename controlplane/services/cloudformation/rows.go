@@ -128,8 +128,12 @@ func (s *Service) dropVersions(tx *store.Tx, stack *model.Stack) (err error) {
 			continue
 		}
 		s.plans.Forget(v.ID)
-		if err = errors.Join(err, store.StackVersions.Delete(tx, v.ID)); !store.StackVersionsByTemplate.Has(tx, v.Template) {
-			err = errors.Join(err, store.StackTemplates.Delete(tx, v.Template))
+		err = errors.Join(err, store.StackVersions.Delete(tx, v.ID))
+
+		for _, key := range v.Templates() {
+			if !store.StackVersionsByTemplate.Has(tx, key) {
+				err = errors.Join(err, store.StackTemplates.Delete(tx, key))
+			}
 		}
 	}
 	return err

@@ -7,6 +7,7 @@ import (
 	"net/url"
 	"regexp"
 	"strings"
+	"time"
 
 	"github.com/micacloud/mica/controlplane/api/action"
 	api "github.com/micacloud/mica/controlplane/api/wire/gen/cloudformation"
@@ -29,24 +30,48 @@ func (s *Service) readText(c *action.Call, member string, body, address *string)
 		return ptr.Val(body), nil
 	}
 
+	text, _, err := s.readObject(c, member, *address)
+	return text, err
+}
+
+// readObject returns the text at the URL in a member such as TemplateURL, and when it was written.
+func (s *Service) readObject(c *action.Call, member, address string) (text string, modified time.Time, err error) {
 	// The URL only names an object. Mica never fetches it.
-	u, err := url.Parse(*address)
+	u, err := url.Parse(address)
 	if err != nil || u.Host == "" {
-		return "", invalid("%sURL must be the URL of an S3 object. For a local file, run aws cloudformation package first.", member)
+		return "", modified, invalid("%sURL must be the URL of an S3 object. For a local file, run aws cloudformation package first.", member)
 	}
 	bucket, key := s.objectAt(c, u)
 	if bucket == nil {
-		return "", invalid("%sURL must name a bucket of this cloud, but %s does not.", member, apierr.Clip(u.Host+u.Path))
+		return "", modified, invalid("%sURL must name a bucket of this cloud, but %s does not.", member, apierr.Clip(u.Host+u.Path))
 	}
 	response, err := delivery.Read(s.env, c, bucket, key, u.Query().Get("versionId"))
 	if err != nil {
 		if e := apierr.From(err); e.Status < http.StatusInternalServerError {
 			err = invalid("Cannot read %s: %s", apierr.Clip(u.Host+u.Path), e.Message)
 		}
-		return "", err
+		return "", modified, err
 	}
 	defer response.Body.Close()
-	return readWithin(response.Body, bounded.BudgetOf(c))
+
+	text, err = readWithin(response.Body, bounded.BudgetOf(c))
+	return text, writtenAt(response.Header, c.Now()), err
+}
+
+// writtenAt returns the cloud's time at which an object was written, rounded down. Its store has another clock, so only the
+// object's age can be used. An object without a time counts as new.
+func writtenAt(h http.Header, now time.Time) time.Time {
+	modified, err := http.ParseTime(h.Get("Last-Modified"))
+	if err != nil {
+		return now
+	}
+	sent, err := http.ParseTime(h.Get("Date"))
+	if err != nil {
+		return modified
+	}
+
+	age := sent.Sub(modified) + time.Second // both times lack their fractions
+	return now.Add(-age)
 }
 
 // readWithin reads an object, and pays for its text. It stops soon after the size of the largest template, which Parse refuses.

@@ -49,13 +49,17 @@ func (s *Service) deploy(c *action.Call, stack *model.Stack, version, role strin
 	if err := s.delegate(c, stack, role); err != nil {
 		return err
 	}
-	imports := versionOf(c, version).Imports
-	for _, name := range imports {
-		if _, err := s.world(c).export(name); err != nil {
-			return err
-		}
+
+	// The user has reviewed what a change set read when it was created.
+	if set := store.ChangeSets.Get(c, op.ChangeSet); set != nil && set.Created.Before(stack.Delegation.Saved) {
+		stack.Delegation.Saved = set.Created
 	}
-	stack.Imports = slices.Compact(slices.Sorted(slices.Values(slices.Concat(stack.Imports, imports))))
+
+	v := versionOf(c, version)
+	if err := s.checkImports(c, v); err != nil {
+		return err
+	}
+	stack.Imports = slices.Compact(slices.Sorted(slices.Values(slices.Concat(stack.Imports, v.Imports))))
 
 	// A rollback would also delete what the earlier, failed operation has created, and that may have data by now.
 	if stack.Status.Failed() {
@@ -108,7 +112,7 @@ func (s *Service) createStack(c *action.Call, in *api.CreateStackInput) (*api.Cr
 	const year = 365 * 24 * 60
 	stack.Policy, stack.Protected = p.policy, ptr.Val(in.EnableTerminationProtection)
 	return &api.CreateStackOutput{StackId: &stack.ID}, s.deploy(c, stack, p.version.ID, p.stack.Role, model.StackOperation{
-		Action: "CreateStack", Token: ptr.Val(in.ClientRequestToken), OnFailure: failure,
+		Action: "CreateStack", Token: ptr.Val(in.ClientRequestToken), OnFailure: failure, Editors: p.editors,
 		Timeout: time.Duration(min(ptr.Val(in.TimeoutInMinutes), year)) * time.Minute, RetainExceptOnCreate: ptr.Val(in.RetainExceptOnCreate),
 	})
 }
@@ -154,7 +158,7 @@ func (s *Service) updateStack(c *action.Call, in *api.UpdateStackInput) (*api.Up
 	// A new stack policy applies from the next update on.
 	op := model.StackOperation{
 		Action: "UpdateStack", Token: ptr.Val(in.ClientRequestToken), Policy: cmp.Or(p.override, stack.Policy),
-		RetainExceptOnCreate: ptr.Val(in.RetainExceptOnCreate),
+		RetainExceptOnCreate: ptr.Val(in.RetainExceptOnCreate), Editors: p.editors,
 	}
 	op.OnFailure, _ = onFailure("", in.DisableRollback)
 	stack.Policy = cmp.Or(p.policy, stack.Policy)

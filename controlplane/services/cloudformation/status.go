@@ -144,6 +144,13 @@ func (e *editor) enter(status model.StackStatus, reason string) {
 			e.put(row)
 		}
 	}
+
+	// A rollback uses stored definitions, and so none of the values that the editors have written.
+	switch status {
+	case model.StackReverting, model.StackRevertCleanup, model.StackRollingBack, model.StackDeleting:
+		stack.Operation.Editors = nil
+	}
+
 	stack.Phase++
 	stack.Status, stack.Reason = status, clip(e.secrets.Mask(reason))
 	e.event(model.StackEvent{Logical: stack.Name, Type: stackType, Physical: stack.ID, Status: status, Reason: stack.Reason})
