@@ -147,6 +147,10 @@ func parseDescriptor(r io.Reader) (*descriptor, error) {
 
 	s := &systems[0]
 	s.choose(e.defaultOption())
+	if err := e.checkBooleans(s); err != nil {
+		return nil, err
+	}
+
 	items, err := s.disks()
 	if err != nil {
 		return nil, err
@@ -254,10 +258,38 @@ func (s *ovfSystem) appliance() Appliance {
 		a.BootMode = BootBIOS
 	case strings.HasPrefix(firmware, "efi"):
 		a.BootMode = BootUEFI
-		a.SecureBoot = isTrue(settings["bootoptions.efisecurebootenabled"]) || isTrue(settings["uefi.secureboot.enabled"])
+		a.SecureBoot = slices.ContainsFunc(secureBootKeys, func(key string) bool { return isTrue(settings[key]) })
 		a.TPM = s.Machine.TPM.Type == "v2_0" || slices.ContainsFunc(h.Items, func(i ovfItem) bool { return i.ResourceSubType == "vmware.vtpm" })
 	}
 	return a
+}
+
+// secureBootKeys are VMware's names for Secure Boot, in lower case.
+var secureBootKeys = []string{"bootoptions.efisecurebootenabled", "uefi.secureboot.enabled"}
+
+// checkBooleans refuses an unknown word in the booleans that an import uses, because isTrue would take it for false.
+func (e *ovfEnvelope) checkBooleans(s *ovfSystem) error {
+	var all []ovfSetting
+	for _, o := range e.Options {
+		all = append(all, ovfSetting{Key: "the attribute default of a Configuration", Value: o.Default})
+	}
+	for _, a := range s.Machine.Adapters {
+		all = append(all, ovfSetting{Key: "the attribute enabled of an Adapter", Value: a.Enabled})
+	}
+	for _, c := range slices.Concat(s.Hardware[0].ExtraConfig, s.Hardware[0].Config) {
+		if slices.Contains(secureBootKeys, strings.ToLower(c.Key)) {
+			all = append(all, c)
+		}
+	}
+
+	for _, setting := range all {
+		text := strings.TrimSpace(setting.Value)
+		_, isWord := userdoc.ParseBool(text)
+		if !isWord && text != "" && text != "0" && text != "1" {
+			return fmt.Errorf("%s is %.40q, but must be true or false", setting.Key, text)
+		}
+	}
+	return nil
 }
 
 // isTrue reads a boolean of XML Schema, or of VMware's settings.

@@ -134,7 +134,10 @@ func (s *v2vSource) uuid(ctx context.Context, name string) (string, error) {
 		return "", nil
 	}
 	text, err := host.script(ctx, "cat", `cat "$1"`, file)
-	return machine.UUIDOfVMX([]byte(text)), err
+	if err != nil {
+		return "", err
+	}
+	return machine.UUIDOfVMX([]byte(text))
 }
 
 func (s *v2vSource) convert(ctx context.Context, name, dir string) (*machine.Machine, error) {
