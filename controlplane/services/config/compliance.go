@@ -47,6 +47,8 @@ func verdict(r *model.ConfigResult) string {
 		return "NOT_APPLICABLE"
 	case r.Violation != "":
 		return nonCompliant
+	case r.Unknown != "":
+		return unknown
 	}
 	return compliant
 }
@@ -70,7 +72,7 @@ func judgments(recorder *model.Recorder, row *model.ConfigResource, among ...*ru
 		case why != "" && (result != nil || r.Evaluated.IsZero()):
 			all = append(all, judgment{ptr.Val(result), r, row, unknown, why})
 		case result != nil:
-			all = append(all, judgment{*result, r, row, verdict(result), result.Violation})
+			all = append(all, judgment{*result, r, row, verdict(result), cmp.Or(result.Violation, result.Unknown)})
 		}
 	}
 	return all

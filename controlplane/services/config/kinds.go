@@ -2,6 +2,7 @@ package config
 
 import (
 	"cmp"
+	"fmt"
 	"reflect"
 	"strings"
 	"sync"
@@ -13,6 +14,7 @@ import (
 	"github.com/micacloud/mica/controlplane/services/kit/provider"
 	"github.com/micacloud/mica/controlplane/services/kit/provider/value"
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/schema"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/aws/arn"
 )
@@ -166,20 +168,39 @@ func instances(r *reader) (all []item) {
 func securityGroups(r *reader) []item {
 	all := inEC2("SecurityGroups", "GroupId", "security-group")(r)
 	lists := map[string][]string{}
+	problems := map[string]string{}
 
 	for n, group := range all {
 		all[n].PrefixLists = lists
 		for _, rule := range group.Maps("IpPermissions") {
 			for _, id := range rule.Texts("PrefixListIds.*.PrefixListId") {
-				if _, isRead := lists[id]; isRead {
-					continue
+				if _, isRead := lists[id]; !isRead {
+					lists[id], problems[id] = r.prefixList(id)
 				}
-				entries := r.list("ec2:GetManagedPrefixListEntries", "Entries", value.Map{"PrefixListId": id}, "NextToken", "NextToken")
-				lists[id] = kit.Map(entries, func(entry value.Map) string { return entry.Text("Cidr") })
+				all[n].Unread = cmp.Or(all[n].Unread, problems[id])
 			}
 		}
 	}
 	return all
+}
+
+// prefixList returns the blocks of a prefix list, or why it cannot be read. That problem concerns only the groups that use the list.
+func (r *reader) prefixList(id string) (blocks []string, problem string) {
+	if r.err != nil {
+		return nil, ""
+	}
+
+	entries := r.list("ec2:GetManagedPrefixListEntries", "Entries", value.Map{"PrefixListId": id}, "NextToken", "NextToken")
+	if r.err != nil && r.Err() == nil && r.Knows(schema.UnknownResults) {
+		problem = cannotRead("the prefix list "+id, r.err)
+		r.err = nil
+	}
+	return kit.Map(entries, func(entry value.Map) string { return entry.Text("Cidr") }), problem
+}
+
+func cannotRead(what string, err error) string {
+	why, _, _ := strings.Cut(err.Error(), ". Encoded authorization") // that part differs each time
+	return fmt.Sprintf("Config cannot read %s: %.500s", what, why)
 }
 
 func vpcs(r *reader) []item {

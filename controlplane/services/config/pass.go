@@ -113,8 +113,7 @@ func (p *pass) readKind(name string) error {
 		items = kinds[name].read(r)
 	}
 	if p.recorder.Read[name] = ""; r.err != nil {
-		why, _, _ := strings.Cut(r.err.Error(), ". Encoded authorization") // that part differs each time
-		p.recorder.Read[name] = fmt.Sprintf("Config cannot read %s: %.500s", name, why)
+		p.recorder.Read[name] = cannotRead(name, r.err)
 		return nil
 	}
 
@@ -137,7 +136,9 @@ func (p *pass) readKind(name string) error {
 // compare returns the differences between the resources and their rows, and the rows that were already marked as deleted.
 func (p *pass) compare(kind string, items []item) (changes []change, deleted []*model.ConfigResource) {
 	o, recorded, exists := p.recorder.Owned, slices.Contains(p.recorder.Types, kind), map[string]bool{}
-	sameVerdict := func(a, b model.ConfigResult) bool { return a.Rule == b.Rule && a.Violation == b.Violation }
+	sameVerdict := func(a, b model.ConfigResult) bool {
+		return a.Rule == b.Rule && a.Violation == b.Violation && a.Unknown == b.Unknown
+	}
 	for _, x := range items {
 		was := ptr.Or(store.ConfigResources.Get(p.v, under(o, kind, x.id)), model.ConfigResource{Owned: o, Type: kind, ID: x.id})
 		c := change{row: was}
@@ -219,7 +220,7 @@ func (p *pass) apply(tx *store.Tx, c change) (err error) {
 	row.Results = nil
 	for _, rule := range p.rules {
 		old, fresh := resultOf(was.Results, rule.ID), resultOf(results, rule.ID)
-		if verdict(old) != verdict(fresh) {
+		if verdict(old) != verdict(fresh) && verdict(fresh) != unknown {
 			err = cmp.Or(err, p.announce(tx, complianceChange, complianceEvent(rule, row, old, fresh, tx.Now())))
 		}
 		if fresh == nil {
@@ -227,7 +228,8 @@ func (p *pass) apply(tx *store.Tx, c change) (err error) {
 		}
 
 		next := ptr.Or(old, *fresh)
-		if next.Violation = fresh.Violation; verdict(old) != verdict(fresh) {
+		next.Violation, next.Unknown = fresh.Violation, fresh.Unknown
+		if verdict(old) != verdict(fresh) {
 			next.Since, next.Attempts = tx.Now(), 0
 		}
 		row.Results = append(row.Results, next)

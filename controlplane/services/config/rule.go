@@ -85,9 +85,16 @@ func evaluate(all []*rule, kind string, x item) (results []model.ConfigResult) {
 		tag, tagged := x.Tags[ptr.Val(r.scope.TagKey)]
 		inScope := slices.Contains(r.types, kind) && ptr.Or(r.scope.ComplianceResourceId, x.id) == x.id &&
 			(r.scope.TagKey == nil || tagged && ptr.Or(r.scope.TagValue, tag) == tag)
-		if inScope && (r.managed.Applies == nil || r.managed.Applies(x.Item)) {
-			results = append(results, model.ConfigResult{Rule: r.ID, Violation: fmt.Sprintf("%.256s", r.managed.Violation(x.Item, r.parameters))})
+		if !inScope || r.managed.Applies != nil && !r.managed.Applies(x.Item) {
+			continue
 		}
+
+		// More sources can only open more ports, so a violation holds without the missing list.
+		result := model.ConfigResult{Rule: r.ID, Violation: fmt.Sprintf("%.256s", r.managed.Violation(x.Item, r.parameters))}
+		if result.Violation == "" && r.managed.UsesPrefixLists {
+			result.Unknown = fmt.Sprintf("%.256s", x.Unread)
+		}
+		results = append(results, result)
 	}
 	return results
 }

@@ -10,6 +10,7 @@ import (
 	"github.com/micacloud/mica/controlplane/services/iam/policy"
 	"github.com/micacloud/mica/controlplane/services/kit/authref"
 	"github.com/micacloud/mica/controlplane/services/kit/provider/value"
+	"github.com/micacloud/mica/controlplane/state/model"
 )
 
 // s3Actions are all actions that Mica authorizes for buckets and objects, so the rules also cover those that are added later.
@@ -36,6 +37,17 @@ func changesBucket(action string) bool {
 	return !strings.HasPrefix(action, "s3:Get") && !strings.HasPrefix(action, "s3:List")
 }
 
+// objectAction matches the actions that are authorized on an object's ARN, and those for a bucket's Object Lock.
+var objectAction = regexp.MustCompile(`Object|^s3:(AbortMultipart|Bypass|InitiateReplication|ListMultipart|Replicate)`)
+
+// isPublic reports whether the statements about an action allow it to everybody. s3:Put* on objects does not allow s3:PutBucketPolicy.
+func isPublic(statements *policy.Policy, action, bucket string) bool {
+	if objectAction.MatchString(action) && !strings.Contains(action, "ObjectLock") {
+		return statements.PublicOnObjects()
+	}
+	return statements.PublicOn(model.BucketARN(bucket))
+}
+
 // notPublic returns the rule that a bucket's policy allows none of some actions to everybody.
 func notPublic(prohibited func(action string) bool) Rule {
 	return Rule{Types: []string{Bucket}, Violation: func(x Item, _ value.Map) string {
@@ -51,7 +63,7 @@ func notPublic(prohibited func(action string) bool) Rule {
 		var public []string
 		all := &policy.Policies{Resource: &policy.Attached{Policy: parsed}}
 		for _, action := range s3Actions() {
-			if prohibited(action) && all.For(action).Resource.Public() {
+			if prohibited(action) && isPublic(all.For(action).Resource.Policy, action, x.Text("Name")) {
 				public = append(public, action)
 			}
 		}

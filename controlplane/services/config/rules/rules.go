@@ -35,6 +35,8 @@ type Item struct {
 	Now  time.Time
 	// PrefixLists has the blocks of the prefix lists that a security group's rules name.
 	PrefixLists map[string][]string
+	// Unread says why one of those prefix lists could not be read.
+	Unread string
 }
 
 // Rule is a managed rule.
@@ -46,6 +48,8 @@ type Rule struct {
 	Applies func(Item) bool
 	// Violation says why an item is not compliant, or returns "".
 	Violation func(item Item, parameters value.Map) string
+	// UsesPrefixLists says that the rule cannot call an item compliant if a list is Unread.
+	UsesPrefixLists bool
 }
 
 const required = "(required)"
@@ -124,15 +128,18 @@ func attached(x Item) bool { return x.Has("Attachments.0") }
 
 // Managed has the rules by their SourceIdentifier.
 var Managed = map[string]Rule{
-	"INCOMING_SSH_DISABLED": {Types: []string{SecurityGroup}, Violation: func(x Item, _ value.Map) string { return openTo(x, "tcp", only(22)) }},
+	"INCOMING_SSH_DISABLED": {
+		Types: []string{SecurityGroup}, UsesPrefixLists: true,
+		Violation: func(x Item, _ value.Map) string { return openTo(x, "tcp", only(22)) },
+	},
 	"RESTRICTED_INCOMING_TRAFFIC": {
-		Types: []string{SecurityGroup}, Violation: blockedPortOpen,
+		Types: []string{SecurityGroup}, UsesPrefixLists: true, Violation: blockedPortOpen,
 		Parameters: value.Of(value.Map{
 			"blockedPort1": 20, "blockedPort2": 21, "blockedPort3": 3389, "blockedPort4": 3306, "blockedPort5": 4333, "blockedPorts": "",
 		}).(value.Map),
 	},
 	"VPC_SG_OPEN_ONLY_TO_AUTHORIZED_PORTS": {
-		Types: []string{SecurityGroup}, Parameters: value.Map{"authorizedTcpPorts": "", "authorizedUdpPorts": ""}, Violation: otherPortOpen,
+		Types: []string{SecurityGroup}, Parameters: value.Map{"authorizedTcpPorts": "", "authorizedUdpPorts": ""}, UsesPrefixLists: true, Violation: otherPortOpen,
 	},
 	"VPC_DEFAULT_SECURITY_GROUP_CLOSED": {
 		Types: []string{SecurityGroup}, Applies: func(x Item) bool { return x.Text("GroupName") == "default" },

@@ -11,10 +11,36 @@ import (
 // Public reports whether a resource policy allows something to the principal "*", without a condition that limits the
 // callers to certain accounts, identities or networks. Deny statements are not considered.
 func (p *Policy) Public() bool {
-	return slices.ContainsFunc(p.Statements, func(s *Statement) bool {
-		return !s.deny && slices.Contains(s.principals, principal{}) &&
-			!slices.ContainsFunc(s.conditions, func(c condition) bool { return c.narrow })
+	return slices.ContainsFunc(p.Statements, (*Statement).public)
+}
+
+// PublicOn is Public for the statements that can apply to one resource.
+func (p *Policy) PublicOn(resource string) bool {
+	return p.publicWhere(func(compiled string) bool { return likeARN(compiled, resource) })
+}
+
+// PublicOnObjects is Public for the statements of a bucket's policy that can apply to an object.
+func (p *Policy) PublicOnObjects() bool {
+	return p.publicWhere(func(compiled string) bool {
+		return strings.Contains(compiled, "/") || strings.IndexByte(compiled, anyText) >= 0 || strings.IndexByte(compiled, anyChar) >= 0
 	})
+}
+
+// publicWhere considers the statements with a matching Resource. NotResource counts as a match, and so does a
+// variable in a bucket's name.
+func (p *Policy) publicWhere(matches func(compiled string) bool) bool {
+	mayMatch := func(r pattern) bool {
+		return len(r.variables) > 0 && !strings.Contains(r.parts[0], "/") || matches(r.parts[0])
+	}
+
+	return slices.ContainsFunc(p.Statements, func(s *Statement) bool {
+		return s.public() && (s.resources == nil || s.notResources || slices.ContainsFunc(s.resources, mayMatch))
+	})
+}
+
+func (s *Statement) public() bool {
+	return !s.deny && slices.Contains(s.principals, principal{}) &&
+		!slices.ContainsFunc(s.conditions, func(c condition) bool { return c.narrow })
 }
 
 // narrows reports whether a condition with these values requires a certain account, identity or network.
