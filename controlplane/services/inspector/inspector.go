@@ -21,12 +21,13 @@ import (
 	"github.com/micacloud/mica/internal/base/ptr"
 )
 
-type service struct{ matches matchCache }
+type service struct{ matches *matchCache }
 
 // New returns the service.
 func New(*kit.Env) kit.Service {
+	s := &service{matches: newMatchCache()}
 	return kit.Service{
-		API: api.Service, Register: new(service).register, Findings: feedProblems, Policies: managedPolicies, Loops: []reconcile.Loop{osv.Loop()},
+		API: api.Service, Register: s.register, Findings: feedProblems, Policies: managedPolicies, Loops: []reconcile.Loop{osv.Loop()},
 		Endpoint: true,
 		Reading: kit.Reading{
 			ReadOnly: []string{"BatchGet*", "List*"},

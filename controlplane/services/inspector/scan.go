@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"regexp"
+	"strconv"
 	"strings"
 	"sync"
 
@@ -11,6 +12,7 @@ import (
 	"github.com/micacloud/mica/controlplane/services/inspector/osv"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/base/bounded"
 )
 
 // match is an advisory that affects a version.
@@ -20,26 +22,26 @@ type match struct {
 	pro             bool // only Ubuntu Pro has the fixed version
 }
 
-// maxCached limits the versions and matches that a server remembers.
-const maxCached = 50_000
+// cachedMatches limits the bytes of the matches that a server remembers.
+const cachedMatches = 32 << 20
 
 // matchCache keeps the matches of each version of a source package, because most instances have the same versions.
 type matchCache struct {
+	// mu lets one request at a time unpack advisories, which needs much memory for a kernel.
 	mu    sync.Mutex
-	known map[matchKey][]*match
-	size  int
+	known bounded.Memo[[]*match]
 }
 
-type matchKey struct {
-	release, source, version string
-	loaded                   int64
+func newMatchCache() *matchCache {
+	return &matchCache{known: bounded.Memo[[]*match]{Bytes: cachedMatches}}
 }
 
 func (m *matchCache) of(r store.Reader, feed *model.AdvisoryFeed, source, version string) (found []*match, err error) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
-	key := matchKey{feed.Release, source, version, feed.Loaded.UnixNano()}
-	if found, ok := m.known[key]; ok {
+
+	key := []string{feed.Release, source, version, strconv.FormatInt(feed.Loaded.UnixNano(), 10)}
+	if found, ok := m.known.Find(key...); ok {
 		return found, nil
 	}
 
@@ -55,11 +57,7 @@ func (m *matchCache) of(r store.Reader, feed *model.AdvisoryFeed, source, versio
 		}
 	}
 
-	if m.known == nil || m.size > maxCached {
-		m.known, m.size = map[matchKey][]*match{}, 0
-	}
-	key.source, key.version = strings.Clone(source), strings.Clone(version)
-	m.known[key], m.size = found, m.size+1+len(found)
+	m.known.Keep(found, key...)
 	return found, nil
 }
 
