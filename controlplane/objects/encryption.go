@@ -133,7 +133,10 @@ func KeyMD5(key []byte) string {
 func (b Bucket) chooseEncryption(r *Request) (err error) {
 	want := model.BucketEncryption{Algorithm: r.Header.Get(HeaderEncryption), KeyID: r.Header.Get(HeaderKMSKey)}
 	given := r.Header.Get(HeaderKMSContext)
+	bucketKey := strings.ToLower(r.Header.Get(HeaderBucketKey))
 	switch {
+	case bucketKey != "" && bucketKey != "true" && bucketKey != "false":
+		return invalid("The header x-amz-server-side-encryption-bucket-key-enabled must be true or false.")
 	case want.Algorithm != sse.ModeKMS && want.KeyID+given != "":
 		return invalid("A KMS key or an encryption context needs the header x-amz-server-side-encryption: aws:kms.")
 	case r.Keys.Customer != nil && want.Algorithm != "":
@@ -162,8 +165,8 @@ func (b Bucket) chooseEncryption(r *Request) (err error) {
 	}
 
 	e := &sse.Encryption{Mode: sse.ModeKMS, BucketKey: b.Encryption.BucketKey}
-	if asked := r.Header.Get(HeaderBucketKey); asked != "" {
-		e.BucketKey = strings.EqualFold(asked, "true")
+	if bucketKey != "" {
+		e.BucketKey = bucketKey == "true"
 	}
 	if e.Context, err = parseContext(given); err != nil {
 		return err

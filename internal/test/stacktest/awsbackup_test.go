@@ -79,10 +79,17 @@ func TestARecoveryPointIsCompleteOnlyWhileItIsKnownToBeReadable(t *testing.T) {
 		c.readBack("")
 		c.Root(Operator).Refused("ResourceNotFoundException", "backup:StartRestoreJob", restore)
 		c.Refused("InvalidParameterValueException: colour", "backup:StartRestoreJob", restore.With(Map{"Metadata": Map{"Colour": "red"}}))
-		restoring := c.Do("backup:StartRestoreJob", restore)
+		withTokens := func(word string) Map {
+			return restore.With(Map{"Metadata": Map{"instanceType": "t3.micro", "RequireIMDSv2": word}})
+		}
+		c.Refused("InvalidParameterValueException: RequireIMDSv2 must be true or false", "backup:StartRestoreJob", withTokens("required"))
+
+		restoring := c.Do("backup:StartRestoreJob", withTokens("True"))
 		c.Pass(time.Minute)
 		c.want("backup:DescribeRestoreJob", restoring, "Status", "COMPLETED")
-		c.want("ec2:DescribeInstances", Map{"Filters": Map{"Name": "instance-type", "Values": "t3.micro"}}, "Reservations.0.Instances.0.Tags.0.Value", "web")
+		restored := Map{"Filters": Map{"Name": "instance-type", "Values": "t3.micro"}}
+		c.want("ec2:DescribeInstances", restored, "Reservations.0.Instances.0.Tags.0.Value", "web")
+		c.want("ec2:DescribeInstances", restored, "Reservations.0.Instances.0.MetadataOptions.HttpTokens", "required")
 
 		job = c.Do("backup:StartBackupJob", request).Pick("BackupJobId")
 		c.readBack("a block is missing")

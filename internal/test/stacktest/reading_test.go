@@ -1,10 +1,14 @@
 package stacktest
 
 import (
+	"net/http"
+	"strings"
 	"testing"
 
+	"github.com/micacloud/mica/controlplane/objects"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/test/require"
 )
 
 func TestAStackFromBeforeSchema24KeepsYesAsText(t *testing.T) {
@@ -48,5 +52,50 @@ func TestASecretThatIsNoBooleanIsNotFalse(t *testing.T) {
 		c.Do("secretsmanager:CreateSecret", Map{"Name": "rotate", "SecretString": "enabled"})
 		c.Create("test", single("AWS::KMS::Key", Map{"EnableKeyRotation": "{{resolve:secretsmanager:rotate}}"})).
 			Want(model.StackRolledBack, "EnableKeyRotation must be true or false")
+	})
+}
+
+func TestARefusedYesNamesTheCause(t *testing.T) {
+	template := func(allowed string) string {
+		return "Parameters: {Wanted: {Type: String, AllowedValues: " + allowed + "}}\n" + resources(queueLine("A", ""))
+	}
+	Run(t, func(_ *testing.T, c *Cloud) {
+		c.Refused("ValidationError: true, false. In a YAML template, the unquoted words yes", "CreateStack",
+			Request("test", template("[Yes, No]"), Parameters("Wanted", "Yes")))
+
+		c.Create("boolean", template("[Yes, No]"), Parameters("Wanted", "true")).Want(model.StackCreated)
+		c.Create("quoted", template("['Yes', 'No']"), Parameters("Wanted", "Yes")).Want(model.StackCreated)
+	})
+}
+
+func TestARunbookPassesYesAsABoolean(t *testing.T) {
+	put := func(text, overwrite string) string {
+		return `mainSteps:
+- name: put
+  action: aws:executeAwsApi
+  inputs: {Service: ssm, Api: PutParameter, Name: answer, Value: ` + text + `, Overwrite: ` + overwrite + "}\n"
+	}
+	Run(t, func(t *testing.T, c *Cloud) {
+		c.putParameter("answer", "first")
+		c.wantAutomation(c.automate(put("second", "no")), "Failed", "ParameterAlreadyExists")
+		c.wantAutomation(c.automate(put("second", "maybe")), "Failed", "true or false")
+
+		c.wantAutomation(c.automate(put("'yes'", "yes")), "Success", "")
+		wantText(t, c.parameter("answer"), "yes")
+	})
+}
+
+func TestAnUnknownBucketKeyHeaderIsRefused(t *testing.T) {
+	Run(t, func(t *testing.T, c *Cloud) {
+		c.PutObject("data", "first", "")
+		put := func(word string) error {
+			header := http.Header{objects.HeaderBucketKey: {word}}
+			return c.Env().Bucket(c.DB.Stale(), "data").Put(t.Context(), "second", header, strings.NewReader(""), 0)
+		}
+
+		require.NoError(t, put("False"))
+		if err := put("enabled"); err == nil || !strings.Contains(err.Error(), "must be true or false") {
+			t.Errorf("got %v", err)
+		}
 	})
 }

@@ -3,6 +3,7 @@ package provider
 import (
 	"cmp"
 	"reflect"
+	"strconv"
 	"strings"
 	"time"
 
@@ -10,6 +11,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/api/wire/query"
 	"github.com/micacloud/mica/controlplane/services/kit/provider/value"
+	"github.com/micacloud/mica/internal/base/userdoc"
 )
 
 // Call decodes, authorizes and runs an action, such as "ec2:CreateVpc", as if a client had sent it. The members of the
@@ -86,6 +88,11 @@ func toWire(v any, t reflect.Type) any {
 		return toWire(value.Of(TagsIn(v)), t)
 	case kind == reflect.Interface && isList:
 		return value.Each(list, func(item any) any { return toWire(item, t) })
+	case kind == reflect.Bool:
+		if on, isBoolean := userdoc.ParseBool(value.Text(v)); isBoolean { // YAML 1.1 also has words such as yes
+			return strconv.FormatBool(on)
+		}
+		return value.Text(v)
 	case !isObject || kind != reflect.Map && kind != reflect.Struct && kind != reflect.Interface:
 		return value.Text(v)
 	}
