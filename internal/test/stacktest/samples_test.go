@@ -29,8 +29,8 @@ import (
 
 var checkout = flag.String("samples", "", "absolute path of a checkout of aws-cloudformation/aws-cloudformation-templates")
 
-// sample is an entry of testdata/samples/samples.yaml.
-type sample struct {
+// sampleEntry is an entry of testdata/samples/samples.yaml.
+type sampleEntry struct {
 	// Parameters may refer to the outputs of the prerequisites, as in $Vpc.
 	Parameters map[string]string
 	// Peer is a sample that another account deploys first. Its outputs are parameters too.
@@ -48,7 +48,7 @@ func TestSamples(t *testing.T) {
 	}
 	var file struct {
 		Required map[string]string
-		Samples  map[string]sample
+		Samples  map[string]sampleEntry
 	}
 	require.NoError(t, yaml.Unmarshal([]byte(readText(t, "testdata/samples/samples.yaml")), &file))
 
@@ -56,7 +56,7 @@ func TestSamples(t *testing.T) {
 		t.Run(strings.ReplaceAll(path, "/", "-"), func(t *testing.T) {
 			Run(t, func(_ *testing.T, c *Cloud) {
 				defer regexp2.StopTimeoutClock() // AllowedPattern starts this global clock, so the samples cannot run in parallel
-				(&sampleRun{Cloud: c, sample: file.Samples[path], required: file.Required}).run(filepath.Join(*checkout, path))
+				(&sampleRun{Cloud: c, sampleEntry: file.Samples[path], required: file.Required}).run(filepath.Join(*checkout, path))
 			}, func(config *services.Config) { config.EC2.Regions[0] = newRegion("us-east-1") }) // some mappings have few regions
 		})
 	}
@@ -70,7 +70,7 @@ func readText(t *testing.T, path string) string {
 
 type sampleRun struct {
 	*Cloud
-	sample
+	sampleEntry
 	required, outputs map[string]string
 }
 
@@ -82,7 +82,7 @@ func (r *sampleRun) run(path string) {
 
 	response, err := user.Try("CreateStack", request)
 	if err != nil {
-		if r.sample.Refused == "" || !strings.Contains(err.Error(), r.sample.Refused) {
+		if r.sampleEntry.Refused == "" || !strings.Contains(err.Error(), r.sampleEntry.Refused) {
 			r.t.Fatal(err)
 		}
 		return
@@ -93,11 +93,11 @@ func (r *sampleRun) run(path string) {
 		r.Pass(10 * time.Second)
 		r.signal(fmt.Sprint("guest-", n))
 	}
-	if r.sample.Refused == "" {
+	if r.sampleEntry.Refused == "" {
 		s.Want(model.StackCreated)
 		r.wantNoDrift(s)
 	} else {
-		s.Want(model.StackRolledBack, r.sample.Refused)
+		s.Want(model.StackRolledBack, r.sampleEntry.Refused)
 	}
 
 	for _, name := range r.Retains {
