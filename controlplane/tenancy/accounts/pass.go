@@ -16,8 +16,9 @@ var errPause = errors.New("the removal continues later")
 type pass struct {
 	*store.Tx
 	account *model.Account
-	left    int  // the number of resources that the batch may still change
-	full    bool // the pass ended because left was used up
+	left    int   // the number of resources that the batch may still change
+	freed   int64 // the bytes that it has deleted
+	full    bool  // the pass ended because it had no room for another change
 	waits   map[wait]int
 }
 
@@ -35,12 +36,21 @@ func (p *pass) run() (done bool, err error) {
 
 // change makes one change if the batch has room for it, and otherwise returns errPause.
 func (p *pass) change(write func() error) error {
-	if p.full = p.left == 0; p.full {
+	p.full = p.left == 0 || p.freed >= batchBytes
+	if p.full {
 		return errPause
 	}
+
+	before := store.AccountBytes(p, p.account.ID)
+	err := write()
 	p.left--
-	return write()
+	p.freed += before - store.AccountBytes(p, p.account.ID)
+	return err
 }
+
+// batchBytes limits the size of the rows that a pass deletes. A deleted row stays in memory, decoded, until all loops have seen
+// the change, so deleting a full account at once would take several times its quota.
+const batchBytes = 2 << 20
 
 // step is a part of a removal. It must write nothing once its work is done.
 type step interface{ run(*pass) error }

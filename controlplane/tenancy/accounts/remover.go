@@ -53,6 +53,7 @@ func hintAccount(_ store.View, w store.Write, hint func(string)) {
 // Step does one batch of an account's removal. It returns when to call it again, or zero if the removal is complete.
 func (r *Remover) Step(ctx context.Context, db store.DB, account string, now time.Time) (time.Duration, error) {
 	var busy bool
+	size := store.AccountBytes(db.Stale(), account)
 	err := update(ctx, db, account, func(tx *store.Tx, a *model.Account) (err error) {
 		busy, err = r.removeRows(tx, a)
 		return err
@@ -72,11 +73,17 @@ func (r *Remover) Step(ctx context.Context, db store.DB, account string, now tim
 			return store.Accounts.Put(tx, a)
 		}))
 	}
+	if busy && size-store.AccountBytes(v, account) >= batchBytes {
+		return afterLargeBatch, err
+	}
 	if busy {
 		return time.Millisecond, err
 	}
 	return min(max(now.Sub(a.Removal.Began)/10, minPause), maxPause), err
 }
+
+// afterLargeBatch gives the other loops and the garbage collector time to release a batch's rows.
+const afterLargeBatch = 100 * time.Millisecond
 
 // update runs a transaction with a copy of an account's row, if the account is still being removed.
 func update(ctx context.Context, db store.DB, account string, fn func(*store.Tx, *model.Account) error) error {

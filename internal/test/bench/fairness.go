@@ -96,14 +96,14 @@ func (f *fairnessRun) measure(ctx context.Context, c *cloud, worst []costly) err
 	if _, err := c.mica(ctx, "account", "delete", "greedy", "--yes"); err != nil {
 		return fmt.Errorf("delete the greedy account: %w", err)
 	}
+	if err := measureIdle(); err != nil {
+		return err
+	}
 	heapAfter, err := c.liveHeap(ctx)
 	if err != nil {
 		return err
 	}
 	f.kept = [2]float64{heapAfter - heapBefore, fairMemory / 16}
-	if err := measureIdle(); err != nil {
-		return err
-	}
 
 	fmt.Fprintf(os.Stderr, "  idle: %v\n  while the quotas fill: %v\n  with full quotas: %v\n", idle, filling, full)
 	f.launch = [2]float64{max(percentile99(filling.launch), percentile99(full.launch)), percentile99(idle.launch)}
