@@ -44,6 +44,8 @@ type Config struct {
 	IssuerReach []netip.Prefix
 	// EventReach lists the networks that webhooks may be in besides the internet.
 	EventReach []netip.Prefix
+	// RuleWarning says why a rule with an event pattern never fires, or returns "".
+	RuleWarning func(eventPattern string) string
 	// CA returns Mica's own CA in PEM.
 	CA func() ([]byte, error)
 	// Until ends what lasts, such as streams, so that the server can go down.
@@ -115,6 +117,7 @@ func New(cfg Config) *Console {
 	mux.HandleFunc("DELETE "+prefix+"sessions/{id}", c.signed(c.endSession))
 	mux.HandleFunc("GET "+prefix+"quotas/{region}", c.signed(c.quotas))
 	mux.HandleFunc("GET "+prefix+"webhook/{region}", c.signed(c.checkWebhook))
+	mux.HandleFunc("GET "+prefix+"event-rule-warnings/{region}", c.signed(c.ruleWarnings))
 	mux.HandleFunc("GET "+prefix+"live", c.signed(c.live))
 	c.handleInstanceSnapshots(mux)
 	for name, run := range c.allRecipes() {

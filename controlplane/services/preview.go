@@ -10,6 +10,8 @@ import (
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/api/wire/protocol"
+	"github.com/micacloud/mica/controlplane/services/eventbridge"
+	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/aws/apierr"
 )
@@ -96,3 +98,6 @@ func (p Preview) Launch(ctx context.Context, v store.View, who action.Identity, 
 		return err
 	})
 }
+
+// RuleWarnings returns a function that says why an EventBridge rule with some pattern never fires, or returns "".
+func RuleWarnings(env *kit.Env) func(eventPattern string) string { return eventbridge.Warnings(env) }

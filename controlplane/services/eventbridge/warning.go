@@ -26,6 +26,12 @@ func ownEvents(env *kit.Env) func() []pattern.Outline {
 	})
 }
 
+// Warnings returns the function that gives the console the warning about an event pattern, or "".
+func Warnings(env *kit.Env) func(eventPattern string) string {
+	own := ownEvents(env)
+	return func(text string) string { return warningAbout(text, own()) }
+}
+
 // warningAbout returns a sentence about an event pattern that waits for an event which Mica never sends, or else "".
 func warningAbout(text string, own []pattern.Outline) string {
 	p, err := pattern.Compile(text)

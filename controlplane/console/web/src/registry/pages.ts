@@ -238,6 +238,12 @@ export const pages: readonly Page[] = [
     view: async () => (await import("../pages/topics.tsx")).Topics,
   }),
   page({
+    title: "Event rules", addresses: ["/event-rules"], group: "Monitoring",
+    keywords: "eventbridge events schedule pattern targets webhook",
+    finds: [async () => (await import("../search/event-rules.ts")).eventRules], command: "ListRules",
+    view: async () => (await import("../pages/event-rules.tsx")).EventRules,
+  }),
+  page({
     title: "Dashboards", addresses: ["/dashboards"], aliases: ["/monitoring?dashboards"], group: "Monitoring",
     keywords: "cloudwatch metrics graphs", finds: ["dashboards"], command: "ListDashboards",
     view: async () => (await import("../pages/monitoring.tsx")).Dashboards,
