@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"encoding/json"
 	"math/big"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -15,6 +14,7 @@ import (
 	"github.com/micacloud/mica/controlplane/services/kit/provider/spec"
 	"github.com/micacloud/mica/controlplane/services/kit/provider/value"
 	"github.com/micacloud/mica/internal/base/bounded"
+	"github.com/micacloud/mica/internal/base/lazy"
 )
 
 // comparison compares properties of a template with their actual values.
@@ -227,7 +227,7 @@ func sameScalar(shape *spec.Shape, expected, actual any) bool {
 }
 
 // decimal limits the digits and the exponent, so that a number is cheap to compute.
-var decimal = regexp.MustCompile(`^[-+]?\d{0,400}(\.\d{0,400})?([eE][-+]?\d{1,3})?$`)
+var decimal = lazy.Regexp(`^[-+]?\d{0,400}(\.\d{0,400})?([eE][-+]?\d{1,3})?$`)
 
 // exactNumber returns the value of a decimal number, or nil. A float64 would lose the last digits of a long number.
 func exactNumber(text string) *big.Rat {
