@@ -65,7 +65,7 @@ type Record struct {
 type UserIdentity struct {
 	Type      string          `json:"type"` // Root, IAMUser, AssumedRole, AWSService or Unknown
 	Principal string          `json:"principalId,omitempty"`
-	ARN       string          `json:"arn"`
+	ARN       string          `json:"arn,omitempty"`
 	Account   string          `json:"accountId"`
 	AccessKey string          `json:"accessKeyId,omitempty"`
 	Name      string          `json:"userName,omitempty"`
@@ -159,7 +159,7 @@ func identityOf(who *action.Identity) UserIdentity {
 	}
 	out.InvokedBy = who.InvokedBy
 	if who.Cloud && who.InvokedBy != "" { // no user has asked for the call
-		out.Type = "AWSService"
+		return UserIdentity{Type: "AWSService", Account: who.Account, InvokedBy: who.InvokedBy}
 	}
 	if who.Stack != nil {
 		out.Type = "Unknown"

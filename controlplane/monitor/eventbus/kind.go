@@ -45,6 +45,7 @@ func CallKind(service string) Kind { return Kind{"aws." + service, "AWS API Call
 func CallOutline(service, action string) pattern.Outline {
 	k := CallKind(service)
 	detail := pattern.Outline{"eventSource": service + ".amazonaws.com", "eventName": action, "errorCode": pattern.Absent}
+	detail["responseElements"] = nil
 	return pattern.Outline{"source": k.Source, "detail-type": k.DetailType, "detail": detail}
 }
 

@@ -70,6 +70,7 @@ func TestARuleThatNeverFiresIsReported(t *testing.T) {
 		`{"source": ["aws.iam"], ` + call + `, "detail": {"eventName": ["CreateUser"]}}`:            false,
 		`{"source": ["aws.iam"], ` + call + `, "detail": {"eventName": ["GetUser"]}}`:               true,
 		`{` + call + `, "detail": {"errorCode": ["AccessDenied"]}}`:                                 true,
+		`{` + call + `, "detail": {"responseElements": {"groupId": ["sg-1"]}}}`:                     true,
 		`{"source": ["aws.guardduty"]}`:                                                             true,
 		`{"source": ["aws.ec2"], "detail-type": ["EC2 Instance State-Change Notification"]}`:        true,
 		`{"detail-type": ["AWS Console Sign In via CloudTrail"]}`:                                   true,

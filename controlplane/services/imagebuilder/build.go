@@ -110,7 +110,7 @@ func (b *build) begin(tags []wire.Tag) error {
 		return cmp.Or(err, refusal)
 	}
 
-	r.Edit = kit.EditFor(b.ActsFor, b.c.Now())
+	r.Edit = kit.EditFor(b.ActsFor, b.c.Now(), cmp.Or(b.Pipeline, b.ID), r.ID)
 	if r.Uses = b.Components; b.Scheduled {
 		b.image.BuildType = new("SCHEDULED")
 	}

@@ -177,7 +177,7 @@ func (s *service) draft(c *action.Call, k kind, name string, version *string, ta
 		version = new(*version + "/" + path.Base(r.ID))
 	}
 	r.Spec = kit.Pack(value.Map{"Name": name, "Version": version, "DateCreated": date(c.Now())})
-	if r.Edit, err = kit.EditBy(c); err != nil {
+	if r.Edit, err = kit.EditBy(c, r.ID); err != nil {
 		return nil, err
 	}
 	r.Tags, err = taggable.Rule.Add(nil, tags)

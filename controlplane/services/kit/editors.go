@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"maps"
+	"reflect"
 	"slices"
 	"time"
 
@@ -29,22 +30,29 @@ func (e *Env) ActOnInputs(ctx context.Context, tx *store.Tx, owner model.Owned, 
 	return c, nil
 }
 
-// EditBy returns the record to store with an input that the caller changes.
-func EditBy(c *action.Call) (model.Edit, error) {
+// editor is an entry of Edit.By and Delegation.Editors, as JSON.
+type editor struct {
+	model.Delegation
+	// Name and Input are for messages. The name outlasts the user.
+	Name, Input string
+}
+
+// EditBy returns the record to store with an input that the caller changes. input describes it, as in "the parameter /a".
+func EditBy(c *action.Call, input string) (model.Edit, error) {
 	d, err := ofCaller(c, "")
 	if err != nil {
 		return model.Edit{}, err
 	}
-	return EditFor(WithEditors(d, c), c.Now()), nil
+	return EditFor(WithEditors(d, c), c.Now(), c.Identity.ARN(), input), nil
 }
 
-// EditFor is EditBy for an input that a delegation's work produces.
-func EditFor(d model.Delegation, now time.Time) model.Edit {
+// EditFor is EditBy for an input that a delegation's work produces. name says whose work that is.
+func EditFor(d model.Delegation, now time.Time, name, input string) model.Edit {
 	by := slices.Clone(d.Editors)
 	if isRoot := d.Principal == "" && d.Federated == ""; !isRoot {
 		d.Saved = time.Time{}
 		d.Editors = nil
-		by = append(by, Pack(d))
+		by = append(by, Pack(editor{d, name, input}))
 	}
 
 	if len(by) == 0 {
@@ -64,14 +72,16 @@ func (e *Env) UseInput(c *action.Call, edits ...model.Edit) error {
 		if edit.At.Before(c.Inputs.Saved) {
 			continue
 		}
-		for _, editor := range edit.By {
-			if slices.Contains(c.Inputs.Editors, editor) || e.hasSameRights(c, editor) {
+		for _, text := range edit.By {
+			who := Unpack[editor](text).Delegation
+			same := func(other string) bool { return reflect.DeepEqual(Unpack[editor](other).Delegation, who) }
+			if slices.ContainsFunc(c.Inputs.Editors, same) || e.hasSameRights(c, who) {
 				continue
 			}
 			if len(c.Inputs.Editors) == maxEditors {
 				return denied("More than %d users have changed the inputs of %s since it was saved. Save it again.", maxEditors, c.Actor)
 			}
-			c.Inputs.Editors = append(c.Inputs.Editors, editor)
+			c.Inputs.Editors = append(c.Inputs.Editors, text)
 		}
 	}
 	return nil
@@ -94,12 +104,11 @@ func savedAt(c *action.Call) time.Time {
 }
 
 // hasSameRights reports whether an editor could act as a call's identity anyway: by being it, or by passing its role to the service.
-func (e *Env) hasSameRights(c *action.Call, editor string) bool {
+func (e *Env) hasSameRights(c *action.Call, other model.Delegation) bool {
 	own, err := ofCaller(c, "")
 	if err != nil {
 		return false
 	}
-	other := Unpack[model.Delegation](editor)
 	if other.Principal == own.Principal && other.Federated == "" && len(other.Policies) == 0 && maps.Equal(other.Tags, own.Tags) {
 		return true
 	}
@@ -108,7 +117,7 @@ func (e *Env) hasSameRights(c *action.Call, editor string) bool {
 	if role == nil || role.Kind != model.IAMRole {
 		return false
 	}
-	asEditor, err := e.actAsEditor(c, editor)
+	asEditor, err := e.actAsEditor(c, other)
 	if err != nil {
 		return false
 	}
@@ -116,10 +125,9 @@ func (e *Env) hasSameRights(c *action.Call, editor string) bool {
 	return err == nil
 }
 
-func (e *Env) actAsEditor(c *action.Call, editor string) (*action.Call, error) {
-	d := Unpack[model.Delegation](editor)
+func (e *Env) actAsEditor(c *action.Call, d model.Delegation) (*action.Call, error) {
 	d.Service = cmp.Or(d.Service, c.Identity.InvokedBy)
-	return e.ActFor(c.Context, c.Tx, c.Owner(), *d, c.Actor)
+	return e.ActFor(c.Context, c.Tx, c.Owner(), d, c.Actor)
 }
 
 // withEditors is an Access that also asks the editors of a call's inputs.
@@ -134,14 +142,15 @@ func (a withEditors) Authorize(c *action.Call, want wire.Access) error {
 		return err
 	}
 
-	const remedy = "To approve the change, save the task, association, remediation or pipeline again."
-	for _, editor := range c.Inputs.Editors {
-		asEditor, err := a.env.actAsEditor(c, editor)
+	const remedy = "Review the change, and save the task, association, remediation or pipeline again."
+	for _, text := range c.Inputs.Editors {
+		who := Unpack[editor](text)
+		asEditor, err := a.env.actAsEditor(c, who.Delegation)
 		if err != nil {
-			return denied("An input of this work was changed by a user or role that can no longer act. %s", remedy)
+			return denied("%s has changed %s, and can no longer act. %s", who.Name, who.Input, remedy)
 		}
 		if err := a.Access.Authorize(asEditor, want); err != nil {
-			return denied("%s has changed an input of this work, and is not authorized to perform %s. %s", asEditor.Identity.ARN(), want.Action, remedy)
+			return denied("%s has changed %s, and is not authorized to perform %s. %s", who.Name, who.Input, want.Action, remedy)
 		}
 	}
 	return nil

@@ -37,8 +37,8 @@ func labelled(c *action.Call, p *model.Parameter, label string) *model.Parameter
 }
 
 // relabel writes a version with other labels.
-func relabel(c *action.Call, v *model.ParameterVersion, labels []string) error {
-	edit, err := kit.EditBy(c)
+func relabel(c *action.Call, p *model.Parameter, v *model.ParameterVersion, labels []string) error {
+	edit, err := kit.EditBy(c, "a label of the parameter "+p.Name)
 	if err != nil {
 		return err
 	}
@@ -69,7 +69,7 @@ func (a *API) labelParameterVersion(c *action.Call, in *ssm.LabelParameterVersio
 			out.InvalidLabels = append(out.InvalidLabels, l)
 		case !slices.Contains(labels, l):
 			if other := labelled(c, p, l); other != nil {
-				if err := relabel(c, other, slices.DeleteFunc(slices.Clone(other.Labels), func(have string) bool { return have == l })); err != nil {
+				if err := relabel(c, p, other, slices.DeleteFunc(slices.Clone(other.Labels), func(have string) bool { return have == l })); err != nil {
 					return nil, err
 				}
 			}
@@ -79,11 +79,11 @@ func (a *API) labelParameterVersion(c *action.Call, in *ssm.LabelParameterVersio
 	if len(labels) > maxLabels {
 		return nil, apierr.New("ParameterVersionLabelLimitExceeded", "A parameter version can have maximum %d labels. Move one or more labels to another version and try again.", maxLabels)
 	}
-	return out, relabel(c, v, labels)
+	return out, relabel(c, p, v, labels)
 }
 
 func (a *API) unlabelParameterVersion(c *action.Call, in *ssm.UnlabelParameterVersionRequest) (*ssm.UnlabelParameterVersionResult, error) {
-	_, v, err := versionOf(c, *in.Name, in.ParameterVersion)
+	p, v, err := versionOf(c, *in.Name, in.ParameterVersion)
 	if err != nil {
 		return nil, err
 	}
@@ -97,7 +97,7 @@ func (a *API) unlabelParameterVersion(c *action.Call, in *ssm.UnlabelParameterVe
 			out.InvalidLabels = append(out.InvalidLabels, l)
 		}
 	}
-	return out, relabel(c, v, labels)
+	return out, relabel(c, p, v, labels)
 }
 
 // versionOf returns the version of a parameter with a number, or the newest.

@@ -68,7 +68,7 @@ func (a *API) putParameter(c *action.Call, in *ssm.PutParameterRequest) (*ssm.Pu
 	if v.DataType == dataIntegration && next.Type != ssm.ParameterTypeSecureString {
 		return nil, invalid("The data type %s requires the type SecureString.", dataIntegration)
 	}
-	if v.Edit, err = kit.EditBy(c); err != nil {
+	if v.Edit, err = kit.EditBy(c, "the parameter "+p.Name); err != nil {
 		return nil, err
 	}
 	v.ID = versionID(p, v.Number)

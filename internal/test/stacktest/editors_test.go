@@ -16,7 +16,7 @@ const (
 	promotion = `{schemaVersion: '0.3', mainSteps: [{name: a, action: "aws:executeAwsApi",
   inputs: {Service: iam, Api: AttachUserPolicy, UserName: eve, PolicyArn: "%s"}}]}`
 	administrator = "arn:aws:iam::aws:policy/AdministratorAccess"
-	changedByEve  = "user/eve has changed an input"
+	changedByEve  = "user/eve has changed"
 )
 
 func allow(actions ...string) string {
@@ -204,5 +204,18 @@ func TestARemediationHasOnlyTheRightsOfItsEditors(t *testing.T) {
 		c.Pass(time.Minute)
 		started := c.Do("ssm:DescribeAutomationExecutions", nil).Text("AutomationExecutionMetadataList.0.AutomationExecutionId")
 		c.wantAutomation(Map{"AutomationExecutionId": started}, "Failed", changedByEve)
+	})
+}
+
+func TestARefusalNamesADeletedEditorAndTheInput(t *testing.T) {
+	Run(t, func(_ *testing.T, c *Cloud) {
+		w := newWindowTrial(c)
+		w.register(nil)
+		publish(c.User("bob", AllowAll), harmlessRunbook+"\n# reviewed")
+		w.want(false, "SUCCESS")
+
+		c.Do("iam:DeleteUserPolicy", Map{"UserName": "bob", "PolicyName": "test"})
+		c.Do("iam:DeleteUser", Map{"UserName": "bob"})
+		w.want(false, "user/bob has changed the document nightly (version 2), and can no longer act")
 	})
 }

@@ -131,7 +131,7 @@ func TestTheEditorOfAParameterLimitsAnOperation(t *testing.T) {
 				}
 
 				// The rollback deletes a queue, which the editor may not do.
-				execute().Want(model.StackRolledBack, "user/editor has changed an input")
+				execute().Want(model.StackRolledBack, "user/editor has changed")
 				c.Pass(time.Minute)
 				c.Create("approved", test.template).Want(model.StackCreated)
 			})

@@ -27,7 +27,7 @@ type matcher func(v any) bool
 type absent struct{}
 
 // Outline describes a kind of event. It has the fields whose values are the same in all such events. Its other fields may have
-// any value, or be missing. A value is a string, another Outline, or Absent.
+// any value, or be missing. A value is a string, nil, another Outline, or Absent.
 type Outline map[string]any
 
 // Absent is the value in an Outline of a field that the events do not have.

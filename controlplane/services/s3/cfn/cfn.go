@@ -18,6 +18,7 @@ var bucket = &provider.Provider{
 	Rename: map[string]string{"BucketName": "Bucket"},
 	Filled: map[string]string{
 		"LifecycleConfiguration.Rules.Id":                               provider.AnyValue,
+		"LifecycleConfiguration.TransitionDefaultMinimumObjectSize":     "all_storage_classes_128K",
 		"ReplicationConfiguration.Rules.Id":                             provider.AnyValue,
 		"ReplicationConfiguration.Rules.DeleteMarkerReplication.Status": "Disabled",
 	},

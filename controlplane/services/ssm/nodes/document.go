@@ -192,10 +192,13 @@ func addVersion(c *action.Call, d model.SSMDocument, v *model.SSMDocumentVersion
 	if err == nil && parsed.Runbook != nil {
 		err = runbook.Check(parsed)
 	}
+	if err != nil && v.Format == "JSON" && !strings.Contains(v.Content[:min(len(v.Content), 8)], "{") {
+		return nil, apierr.New("InvalidDocumentContent", "The document is not valid: %.500s. If it is YAML, set DocumentFormat to YAML.", err.Error())
+	}
 	if err != nil {
 		return nil, apierr.New("InvalidDocumentContent", "The document is not valid: %.500s.", err.Error())
 	}
-	if v.Edit, err = kit.EditBy(c); err != nil {
+	if v.Edit, err = kit.EditBy(c, fmt.Sprintf("the document %s (version %d)", d.Name, d.Issued+1)); err != nil {
 		return nil, err
 	}
 
@@ -215,7 +218,7 @@ func updateDocumentDefaultVersion(c *action.Call, in *ssm.UpdateDocumentDefaultV
 	}
 	next := *d
 	next.Default = v.Number
-	if next.DefaultChosen, err = kit.EditBy(c); err != nil {
+	if next.DefaultChosen, err = kit.EditBy(c, "the default version of the document "+d.Name); err != nil {
 		return nil, err
 	}
 	return &ssm.UpdateDocumentDefaultVersionResult{Description: &ssm.DocumentDefaultVersionDescription{
@@ -251,7 +254,7 @@ func deleteVersion(c *action.Call, d model.SSMDocument, number, name string) err
 		return apierr.New("InvalidDocumentOperation", "The default version cannot be deleted. Change the default, or delete the whole document.")
 	}
 	if v.Number == d.Latest {
-		if d.LatestChosen, err = kit.EditBy(c); err != nil {
+		if d.LatestChosen, err = kit.EditBy(c, "the latest version of the document "+d.Name); err != nil {
 			return err
 		}
 	}
