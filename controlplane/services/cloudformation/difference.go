@@ -91,8 +91,8 @@ func (c *comparison) compareObjects(at place, want, have value.Map) {
 
 	for _, name := range have.Names() {
 		switch inner := c.member(at, name); {
-		case want[name] != nil:
-		case at.shape.Kind != spec.Object: // a document has no defaults
+		case want[name] != nil, c.isFilled(inner, have[name]):
+		case at.shape.Kind != spec.Object: // a document has no other defaults
 			c.add(inner, nil, have[name])
 		default:
 			c.noteUnstated(inner, have[name])
@@ -100,10 +100,15 @@ func (c *comparison) compareObjects(at place, want, have value.Map) {
 	}
 }
 
+// isFilled reports whether a value is the one that the service adds if the template has none.
+func (c *comparison) isFilled(at place, v any) bool {
+	filled, hasDefault := c.of.Filled[at.name]
+	return hasDefault && (filled == provider.AnyValue || slices.Contains(strings.Split(filled, "|"), value.Text(v)))
+}
+
 // noteUnstated notes the parts of a value that are not empty, false, or one of the provider's Filled values.
 func (c *comparison) noteUnstated(at place, v any) {
-	filled, hasDefault := c.of.Filled[at.name]
-	if hasDefault && (filled == provider.AnyValue || slices.Contains(strings.Split(filled, "|"), value.Text(v))) {
+	if c.isFilled(at, v) {
 		return
 	}
 
@@ -117,7 +122,7 @@ func (c *comparison) noteUnstated(at place, v any) {
 			c.noteUnstated(at.item(i), item)
 		}
 	default:
-		if hasDefault || v != "" && v != false {
+		if _, hasDefault := c.of.Filled[at.name]; hasDefault || (v != "" && v != false) {
 			c.unstated = append(c.unstated, at.name)
 		}
 	}

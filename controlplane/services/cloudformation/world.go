@@ -115,6 +115,9 @@ func (w *world) secret(service, name string) (string, error) {
 	if err == nil && !response.Has("SecretString") {
 		err = invalid("The secret %s is binary, but a template needs text.", apierr.Clip(id))
 	}
+	if err == nil && parts[n+3] == "" {
+		err = w.useSecret(response.Text("ARN"))
+	}
 	if err != nil || key == "" {
 		return response.Text("SecretString"), err
 	}
@@ -124,6 +127,18 @@ func (w *world) secret(service, name string) (string, error) {
 		return "", invalid("The secret %s is not a JSON object with the key %s.", apierr.Clip(id), apierr.Clip(key))
 	}
 	return value.Text(members[key]), nil
+}
+
+// useSecret limits the operation to the permissions of whoever has changed a secret since the user's request.
+func (w *world) useSecret(id string) error {
+	s := store.Secrets.Get(w.as, id)
+	switch {
+	case s == nil:
+		return nil
+	case s.Account != w.as.Account:
+		return w.env.UseInput(w.as, kit.EditFromOutside(s.Changed, s.Account, "the secret "+s.Name))
+	}
+	return w.env.UseInput(w.as, s.Edit)
 }
 
 // parameterTypes say how to find the resources that a parameter can name: the action, its member for IDs, and the paths of the

@@ -80,7 +80,8 @@ func (b *build) plan() error {
 	}
 	b.Components = kit.Map(all, func(x *bound) string { return x.arn })
 	for _, id := range b.Components {
-		if err := b.env.UseInput(user, store.BuilderResources.Get(b.c, id).Edit); err != nil {
+		row := ptr.Val(store.BuilderResources.Get(b.c, id)) // a built-in component has none
+		if err := b.env.UseInput(user, row.Edit); err != nil {
 			return err
 		}
 	}

@@ -2,7 +2,9 @@ package kit
 
 import (
 	"cmp"
+	"context"
 	"crypto/sha256"
+	"errors"
 	"sync"
 	"time"
 
@@ -64,6 +66,10 @@ func (e *Env) AuditRead(c *action.Call, p *Prepared) {
 
 // auditRefusal records at once, because a refusal has happened even if its transaction is discarded.
 func (e *Env) auditRefusal(c *action.Call, record trail.Call, err error) {
+	if errors.Is(err, context.Canceled) { // the leader is stepping down, and the next one repeats the call
+		return
+	}
+
 	refusal := e.Registry.Signed(record.Signs)[0].Refusal(apierr.From(err))
 	record.Code = refusal.Code
 	record.Message = refusal.Message

@@ -61,6 +61,11 @@ func EditFor(d model.Delegation, now time.Time, name, input string) model.Edit {
 	return model.Edit{At: now, By: by}
 }
 
+// EditFromOutside is the record of a change by another account, which has no permissions in the account that reads the input.
+func EditFromOutside(at time.Time, account, input string) model.Edit {
+	return EditFor(model.Delegation{Principal: "outside"}, at, "The account "+account, input)
+}
+
 // UseInput limits a call from ActOnInputs, and all its copies, to what the authors of some edits may do too. It ignores edits from
 // before the delegation was saved, and does nothing for any other call. Call it before you authorize what the input asks for.
 func (e *Env) UseInput(c *action.Call, edits ...model.Edit) error {
@@ -142,12 +147,12 @@ func (a withEditors) Authorize(c *action.Call, want wire.Access) error {
 		return err
 	}
 
-	const remedy = "Review the change, and save the task, association, remediation or pipeline again."
+	const remedy = "Review the change, and save the task, association, remediation, pipeline or stack again."
 	for _, text := range c.Inputs.Editors {
 		who := Unpack[editor](text)
 		asEditor, err := a.env.actAsEditor(c, who.Delegation)
 		if err != nil {
-			return denied("%s has changed %s, and can no longer act. %s", who.Name, who.Input, remedy)
+			return denied("%s has changed %s, and cannot act in this account. %s", who.Name, who.Input, remedy)
 		}
 		if err := a.Access.Authorize(asEditor, want); err != nil {
 			return denied("%s has changed %s, and is not authorized to perform %s. %s", who.Name, who.Input, want.Action, remedy)

@@ -5,6 +5,7 @@ import (
 
 	"github.com/micacloud/mica/controlplane/api/action"
 	sm "github.com/micacloud/mica/controlplane/api/wire/gen/secretsmanager"
+	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/internal/aws/apierr"
 	"github.com/micacloud/mica/internal/base/ptr"
@@ -32,7 +33,14 @@ func stagesOf(s *model.Secret, version string) (stages []string) {
 }
 
 // moveStage gives a label to a version. The version that loses AWSCURRENT gets AWSPREVIOUS.
-func moveStage(s *model.Secret, stage, version string) error {
+func moveStage(c *action.Call, s *model.Secret, stage, version string) (err error) {
+	input := "the secret " + s.Name
+	if c.Account != s.Account {
+		s.Edit = kit.EditFromOutside(c.Now(), c.Account, input)
+	} else if s.Edit, err = kit.EditBy(c, input); err != nil {
+		return err
+	}
+
 	if was := s.Stages[stage]; stage == current && was != "" && was != version {
 		s.Stages[previous] = was
 	}
@@ -62,7 +70,7 @@ func updateStage(c *action.Call, in *sm.UpdateSecretVersionStageRequest) (*sm.Up
 	case versionOf(c, s, to) == nil:
 		err = noValue("VersionId", to)
 	default:
-		err = moveStage(s, stage, to)
+		err = moveStage(c, s, stage, to)
 	}
 	if err != nil {
 		return nil, err

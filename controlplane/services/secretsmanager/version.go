@@ -60,7 +60,7 @@ func (a *api) addVersion(c *action.Call, s *model.Secret, token *string, content
 		stages = append([]string{current}, stages...) // first, because it also moves AWSPREVIOUS
 	}
 	for _, stage := range stages {
-		if err := moveStage(s, stage, v.Version); err != nil {
+		if err := moveStage(c, s, stage, v.Version); err != nil {
 			return "", err
 		}
 	}

@@ -15,7 +15,9 @@ type Secret struct {
 	Policy string
 	// Stages maps each staging label, such as AWSCURRENT, to the Version that has it.
 	Stages map[string]string
-	Tags   Tags
+	// Edit is the last move of a staging label, which every new value causes too.
+	Edit Edit `since:"24,optional"`
+	Tags Tags
 
 	Created time.Time
 	Changed time.Time

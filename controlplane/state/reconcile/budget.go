@@ -60,6 +60,10 @@ func (db accountDB) Update(ctx context.Context, m store.Meta, fn func(*store.Tx)
 		if err := fn(tx); err != nil {
 			return err
 		}
+		// A turn that was cut short may have taken the context's error for a refusal, and recorded a failure.
+		if err := ctx.Err(); err != nil {
+			return err
+		}
 		if db.runner.CheckGrowth == nil || db.loop.Urgent {
 			return nil
 		}

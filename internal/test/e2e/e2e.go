@@ -281,8 +281,10 @@ import gc; gc.set_threshold(1000000)  # collections would slow the loading of th
 import boto3, botocore, os, json, sys, time
 from botocore.exceptions import ClientError, WaiterError
 from botocore.config import Config
-ec2 = boto3.client("ec2", endpoint_url=os.environ["MICA_ENDPOINT"], config=Config(retries={"max_attempts": 0}))
-sts = boto3.client("sts", endpoint_url=os.environ["MICA_ENDPOINT"])
+import functools
+boto3.client = functools.partial(boto3.client, endpoint_url=os.environ["MICA_ENDPOINT"])  # Debian's boto3 ignores AWS_ENDPOINT_URL
+ec2 = boto3.client("ec2", config=Config(retries={"max_attempts": 0}))
+sts = boto3.client("sts")
 def fails(code, fn, **kw):
     try:
         fn(**kw)

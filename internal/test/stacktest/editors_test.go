@@ -173,24 +173,6 @@ func TestAnAssociationHasOnlyTheRightsOfItsEditors(t *testing.T) {
 	}, scriptedGuests)
 }
 
-func TestAPipelineHasOnlyTheRightsOfItsEditors(t *testing.T) {
-	Run(t, func(_ *testing.T, c *Cloud) {
-		amy, eve := c.User("amy", AllowAll), c.User("eve", allow("imagebuilder:CreateComponent"))
-		request := c.pipelineRequest(passes)
-		pipeline := amy.builder("CreateImagePipeline", request)
-		c.Pass(time.Second)
-
-		eve.builder("CreateComponent", Map{"Name": "My_site", "SemanticVersion": "1.10.0", "Platform": "Linux",
-			"Data": "{schemaVersion: 1.0, phases: [{name: build, steps: [{name: Update, action: UpdateOS}]}]}"})
-		c.Refused("AccessDeniedException: "+changedByEve, "imagebuilder:StartImagePipelineExecution", pipeline.With(token))
-
-		c.Pass(time.Second)
-		delete(request, "Name")
-		amy.builder("UpdateImagePipeline", request.With(pipeline))
-		c.wantImage(c.builder("StartImagePipelineExecution", pipeline), "AVAILABLE", "")
-	}, scriptedGuests)
-}
-
 func TestARemediationHasOnlyTheRightsOfItsEditors(t *testing.T) {
 	Run(t, func(_ *testing.T, c *Cloud) {
 		_, open := c.watchSSH()
@@ -216,6 +198,6 @@ func TestARefusalNamesADeletedEditorAndTheInput(t *testing.T) {
 
 		c.Do("iam:DeleteUserPolicy", Map{"UserName": "bob", "PolicyName": "test"})
 		c.Do("iam:DeleteUser", Map{"UserName": "bob"})
-		w.want(false, "user/bob has changed the document nightly (version 2), and can no longer act")
+		w.want(false, "user/bob has changed the document nightly (version 2), and cannot act")
 	})
 }

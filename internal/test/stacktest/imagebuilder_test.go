@@ -238,3 +238,31 @@ func init() {
 		call:      "ec2:CreateImage", service: "imagebuilder.amazonaws.com", principal: "user/amy",
 	}
 }
+
+func TestAPipelineHasOnlyTheRightsOfItsEditors(t *testing.T) {
+	Run(t, func(_ *testing.T, c *Cloud) {
+		amy, eve := c.User("amy", AllowAll), c.User("eve", allow("imagebuilder:CreateComponent"))
+		request := c.pipelineRequest(passes)
+		pipeline := amy.builder("CreateImagePipeline", request)
+		c.Pass(time.Second)
+
+		eve.builder("CreateComponent", Map{"Name": "My_site", "SemanticVersion": "1.10.0", "Platform": "Linux",
+			"Data": "{schemaVersion: 1.0, phases: [{name: build, steps: [{name: Update, action: UpdateOS}]}]}"})
+		c.Refused("AccessDeniedException: "+changedByEve, "imagebuilder:StartImagePipelineExecution", pipeline.With(token))
+
+		c.Pass(time.Second)
+		delete(request, "Name")
+		amy.builder("UpdateImagePipeline", request.With(pipeline))
+		c.wantImage(c.builder("StartImagePipelineExecution", pipeline), "AVAILABLE", "")
+	}, scriptedGuests)
+}
+
+func TestAPipelineCanUseABuiltInComponent(t *testing.T) {
+	Run(t, func(_ *testing.T, c *Cloud) {
+		request := c.pipelineRequest(passes)
+		builtIn := Map{"ComponentArn": "arn:aws:imagebuilder:" + Region + ":aws:component/update-linux/x.x.x"}
+		recipe := c.builder("CreateImageRecipe", Map{"Name": "updated", "SemanticVersion": "1.0.0", "ParentImage": Image, "Components": builtIn})
+		pipeline := c.builder("CreateImagePipeline", merged(request, recipe))
+		c.wantImage(c.builder("StartImagePipelineExecution", pipeline), "AVAILABLE", "")
+	}, scriptedGuests)
+}

@@ -138,3 +138,17 @@ func TestTheEditorOfAParameterLimitsAnOperation(t *testing.T) {
 		})
 	}
 }
+
+func TestTheEditorOfASecretLimitsAnOperation(t *testing.T) {
+	template := resources("Q: {Type: AWS::SQS::Queue, Properties: {Tags: [{Key: a, Value: '{{resolve:secretsmanager:db}}'}]}}")
+	Run(t, func(_ *testing.T, c *Cloud) {
+		editor := c.User("editor", AllowAll, Deny("sqs:*"))
+		c.Do("secretsmanager:CreateSecret", Map{"Name": "db", "SecretString": "reviewed"})
+		execute := c.review("test", template)
+		editor.Do("secretsmanager:PutSecretValue", Map{"SecretId": "db", "SecretString": "edited"})
+		execute().Want(model.StackRolledBack, "user/editor has changed the secret db")
+
+		c.Pass(time.Minute)
+		c.Create("approved", template).Want(model.StackCreated)
+	})
+}

@@ -50,6 +50,7 @@ var group = &provider.Provider{
 		request["ForceDelete"] = found.Has("Instances.0") || found.Has("WarmPoolSize")
 	}},
 	Filled: map[string]string{
+		"AvailabilityZoneDistribution.CapacityDistributionStrategy":                          "balanced-best-effort",
 		"LaunchTemplate.LaunchTemplateId":                                                    provider.AnyValue,
 		"LaunchTemplate.LaunchTemplateName":                                                  provider.AnyValue,
 		"LifecycleHookSpecificationList.DefaultResult":                                       "ABANDON",

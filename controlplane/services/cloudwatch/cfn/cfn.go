@@ -10,7 +10,8 @@ var Providers = []*provider.Provider{alarm, dashboard}
 
 var alarm = &provider.Provider{
 	Type: "AWS::CloudWatch::Alarm", Key: "AlarmNames", Name: provider.Name{Property: "AlarmName", Max: 255},
-	Tags: provider.ByAttribute("Arn"), Rename: map[string]string{"Arn": "AlarmArn"},
+	Filled: map[string]string{"Metrics.ReturnData": "true"},
+	Tags:   provider.ByAttribute("Arn"), Rename: map[string]string{"Arn": "AlarmArn"},
 	Create: provider.Op{Action: "cloudwatch:PutMetricAlarm"},
 	Read:   provider.Op{Action: "cloudwatch:DescribeAlarms", Result: "MetricAlarms.0"},
 	Delete: provider.Op{Action: "cloudwatch:DeleteAlarms"},

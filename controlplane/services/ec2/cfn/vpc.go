@@ -199,6 +199,7 @@ func acceptPeering(r *provider.Resource, _ Map) {
 
 var endpoint = &provider.Provider{
 	Type: "AWS::EC2::VPCEndpoint", Key: "VpcEndpointIds", Tags: tags("vpc-endpoint"), Lingers: true,
+	Filled: map[string]string{"DnsOptions.DnsRecordIpType": "ipv4|service-defined"},
 	Create: provider.Op{
 		Action: "ec2:CreateVpcEndpoint", Result: "VpcEndpoint.VpcEndpointId",
 		Edit: func(r *provider.Resource, request Map) {

@@ -14,6 +14,7 @@ const efs = "elasticfilesystem:"
 
 var fileSystem = &provider.Provider{
 	Type: "AWS::EFS::FileSystem", Key: "FileSystemId", Ready: awaitAvailable, Lingers: true,
+	Filled:   map[string]string{"FileSystemProtection.ReplicationOverwriteProtection": "ENABLED"},
 	Tags:     provider.Tags{Property: "FileSystemTags", ARN: provider.ByAttribute("Arn").ARN},
 	Rename:   map[string]string{"FileSystemTags": "Tags", "FileSystemPolicy": "Policy", "Arn": "FileSystemArn"},
 	Ignored:  []string{"BypassPolicyLockoutSafetyCheck"}, // the policy applies only to NFS clients

@@ -28,7 +28,9 @@ type History[R any] struct {
 }
 
 // Prune deletes an owner's rows that exceed the limits. Call it in each transaction that adds a row.
-func (h *History[R]) Prune(tx *store.Tx, owner model.Owned) error { return h.pruneAt(tx, owner, tx.Now()) }
+func (h *History[R]) Prune(tx *store.Tx, owner model.Owned) error {
+	return h.pruneAt(tx, owner, tx.Now())
+}
 
 func (h *History[R]) pruneAt(tx *store.Tx, owner model.Owned, now time.Time) error {
 	ended := store.Key("yes", owner.Account, owner.Region, "")

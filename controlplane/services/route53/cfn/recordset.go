@@ -17,6 +17,7 @@ var recordProperties = []string{
 // A record set's ID is ZONE|NAME. Its type and set identifier can change, so they are in the Notes.
 var recordSet = &provider.Provider{
 	Type: "AWS::Route53::RecordSet", Ref: "Name", Ignored: []string{"Comment"}, Constant: []string{"HostedZoneId", "HostedZoneName", "Name"},
+	Filled: map[string]string{"GeoProximityLocation.Bias": "0"},
 	Create: provider.Op{
 		Uses: append([]string{"Name", "HostedZoneId", "HostedZoneName"}, recordProperties...),
 		Func: func(r *provider.Resource, _ provider.Map) {

@@ -21,6 +21,10 @@ var bucket = &provider.Provider{
 		"LifecycleConfiguration.TransitionDefaultMinimumObjectSize":     "all_storage_classes_128K",
 		"ReplicationConfiguration.Rules.Id":                             provider.AnyValue,
 		"ReplicationConfiguration.Rules.DeleteMarkerReplication.Status": "Disabled",
+		"ReplicationConfiguration.Rules.Priority":                       "0",
+		"ObjectLockConfiguration.ObjectLockEnabled":                     "Enabled",
+
+		"BucketEncryption.ServerSideEncryptionConfiguration.ServerSideEncryptionByDefault.SSEAlgorithm": "AES256",
 	},
 	Ordered: []string{"CorsConfiguration.CorsRules"}, // the first rule that matches applies
 	Fixed:   map[string]string{"BucketNamespace": "global"},

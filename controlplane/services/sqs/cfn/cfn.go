@@ -27,6 +27,7 @@ var defaults = provider.Map{
 
 var queue = &provider.Provider{
 	Type: "AWS::SQS::Queue", Key: "QueueUrl", Name: provider.Name{Property: "QueueName", Max: 80}, Tags: provider.ByAttribute("Arn"),
+	Filled: map[string]string{"RedrivePolicy.maxReceiveCount": "10"},
 	Fixed: map[string]string{
 		"FifoQueue": "false", "ContentBasedDeduplication": "false", "KmsDataKeyReusePeriodSeconds": "300",
 	},

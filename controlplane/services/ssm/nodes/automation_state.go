@@ -3,9 +3,9 @@ package nodes
 import (
 	"fmt"
 
-	"github.com/micacloud/mica/controlplane/services/ssm/document"
 	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/services/kit/provider/value"
+	"github.com/micacloud/mica/controlplane/services/ssm/document"
 	"github.com/micacloud/mica/controlplane/services/ssm/runbook"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/schema"
