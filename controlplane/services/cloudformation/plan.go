@@ -98,3 +98,10 @@ func secretArguments(v *model.StackVersion) (all template.Secrets) {
 	}
 	return all
 }
+
+// forgetPlan frees the plan of a version that has been deleted with its account. It has the form of a loop's Hint.
+func (s *Service) forgetPlan(_ store.View, w store.Write, _ func(string)) {
+	if was, is, _ := store.StackVersions.In(w); was != nil && is == nil {
+		s.plans.Forget(was.ID)
+	}
+}

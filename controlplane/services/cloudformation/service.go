@@ -70,7 +70,9 @@ func (s *Service) Install(env *kit.Env) kit.Service {
 	return kit.Service{
 		API: api.Service, Register: s.register, Quotas: s.limits.All, Policies: managedPolicies, Sensitive: sensitive,
 		Tags: tagsOf, TagIndex: tagIndex, UnsetKeys: unsetKeys,
-		Loops:    []reconcile.Loop{{Name: "deleted stacks", Keys: reconcile.Rows(store.Stacks, isDeleted), Do: expire, Interval: time.Hour}},
+		Loops: []reconcile.Loop{{
+			Name: "deleted stacks", Keys: reconcile.Rows(store.Stacks, isDeleted), Do: expire, Hint: s.forgetPlan, Interval: time.Hour,
+		}},
 		Title:    "AWS CloudFormation",
 		Endpoint: true,
 		Reading: kit.Reading{

@@ -41,17 +41,29 @@ type cached struct {
 
 var cacheSeed = maphash.MakeSeed()
 
+// slotOf returns the place of a row in the cache, and the tag by which it is recognized there.
+func (c *cache) slotOf(t *table, id string) (page *atomic.Pointer[cachePage], i uint64, tag uint32) {
+	h := maphash.String(cacheSeed, id) + uint64(t.slot)*0x9E3779B97F4A7C15
+	return &c.pages[h>>32%cachePages], h % pageRows, uint32(h>>9) | 1
+}
+
+// forget frees the memory of a deleted row.
+func (c *cache) forget(t *table, id string) {
+	page, i, tag := c.slotOf(t, id)
+	if p := page.Load(); p != nil && p.tags[i].Load() == tag {
+		c.replace(p, i, 0, nil)
+	}
+}
+
 // decode returns the row for an encoding. A row that was looked up by its key (asked) evicts another row. A row that is
 // read by a listing does not.
 func (c *cache) decode(t *table, id string, encoded []byte, asked bool) any {
-	h := maphash.String(cacheSeed, id) + uint64(t.slot)*0x9E3779B97F4A7C15
-	page := &c.pages[h>>32%cachePages]
+	page, i, tag := c.slotOf(t, id)
 	p := page.Load()
 	if p == nil {
 		page.CompareAndSwap(nil, new(cachePage))
 		p = page.Load()
 	}
-	i, tag := h%pageRows, uint32(h>>9)|1
 	had := p.tags[i].Load()
 	if had == tag {
 		if old := p.rows[i].Load(); old != nil && old.t == t && old.encoded == string(encoded) {

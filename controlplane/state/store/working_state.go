@@ -114,6 +114,7 @@ func (w *working) set(k rowKey, before, after any, encoded []byte) {
 		w.edit(k.t.slot).Put(k.id, string(encoded))
 	case before != nil:
 		w.edit(k.t.slot).Delete(k.id)
+		w.db.cache.forget(k.t, k.id)
 	}
 	for i := range k.t.indexes {
 		x := k.t.indexes[i]

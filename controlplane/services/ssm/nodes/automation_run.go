@@ -32,6 +32,8 @@ func (s *service) automationLoop() reconcile.Loop {
 		Turn: s.automate, StopsWhenLocked: true, Workers: 4, Timeout: time.Minute,
 		Hint: func(_ store.View, w store.Write, hint func(string)) {
 			switch was, is, _ := store.Automations.In(w); {
+			case is == nil && was != nil: // its account may have been deleted while it ran
+				plans.Forget(was.ID)
 			case is == nil:
 			case was == nil || is.Status == runbook.Waiting:
 				hint(is.ID)
