@@ -238,17 +238,23 @@ func TestDownLeavesNothing(t *testing.T) {
 			namespaces[ns] = true
 		}
 	}
-	if left := traces(t, l, namespaces); len(left) < 5 {
-		t.Fatalf("this test is blind: it sees only %v of a lab that is up", left)
+	before := traces(t, l, namespaces)
+	if len(before) < 5 {
+		t.Fatalf("this test is blind: it sees only %v of a lab that is up", before)
 	}
 	require.NoError(t, l.Down(t.Context()))
-	if left := traces(t, l, namespaces); len(left) > 0 {
+
+	// The kernel reuses the number of a namespace that has ended, so a new process of another test can seem to be in it.
+	isStranger := func(trace string) bool { return strings.HasPrefix(trace, inNamespace) && !slices.Contains(before, trace) }
+	if left := slices.DeleteFunc(traces(t, l, namespaces), isStranger); len(left) > 0 {
 		t.Errorf("left behind:\n%s", strings.Join(left, "\n"))
 	}
 	if err := l.Down(t.Context()); err != nil {
 		t.Errorf("down again: %v", err)
 	}
 }
+
+const inNamespace = "process in its namespaces: "
 
 // traces lists what is seen of a lab on this machine.
 func traces(t *testing.T, l *Lab, namespaces map[string]bool) (out []string) {
@@ -257,7 +263,7 @@ func traces(t *testing.T, l *Lab, namespaces map[string]bool) (out []string) {
 	require.NoError(t, err)
 	for _, link := range links {
 		if ns, _ := os.Readlink(link); namespaces[ns] {
-			out = append(out, "process in its namespaces: "+link)
+			out = append(out, inNamespace+link)
 		}
 	}
 	for _, file := range []string{"/proc/[0-9]*/mountinfo", "/proc/[0-9]*/cmdline", "/sys/block/loop*/loop/backing_file"} {
