@@ -59,7 +59,7 @@ def create_group():
     subscribe("violations")
     channel, = config.describe_delivery_channels()["DeliveryChannels"]
     config.put_delivery_channel(DeliveryChannel=channel | {"snsTopicARN": subscribe("channel")})
-    events.put_rule(Name="all", EventPattern='{"source": ["aws.config"]}')
+    events.put_rule(Name="all", EventPattern='{"source": ["aws.config"], "detail-type": [{"prefix": "Config "}]}')
     events.put_targets(Rule="all", Targets=[{"Id": "1", "Arn": create_queue("events", "events")}])
 
     ec2.create_security_group(GroupName="web", Description="web")
