@@ -62,8 +62,8 @@ func (e *Env) Run(c *action.Call, name string, in wire.Input) (out wire.Output, 
 	return out, nil
 }
 
-// RunAs is Run for a service that does the work of one of its own actions without the action's handler. The caller has
-// checked the permissions.
+// RunAs calls work instead of an action's handler, and audits it under the action's name. It undoes the work if that fails.
+// Unlike Run, it checks no permissions, budgets or quotas, so the caller must check those that apply.
 func (e *Env) RunAs(c *action.Call, name string, in wire.Input, work func() (wire.Output, error)) error {
 	a, err := e.Action(name)
 	if err != nil {

@@ -12,7 +12,7 @@ import (
 	"github.com/micacloud/mica/internal/test/require"
 )
 
-// notOperations are the tables whose rows have an end, but which a restore leaves alone.
+// notOperations lists the tables whose rows can end, but are not operations. Each has the reason why a restore need not stop them.
 var notOperations = map[string]string{
 	"backups":               "a restore reads them from the repository",
 	"capacity_reservations": "it is a resource",

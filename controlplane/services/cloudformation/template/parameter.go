@@ -98,7 +98,8 @@ func (p *Parameter) Items(a Argument) []string {
 	return items
 }
 
-// value returns an argument for the evaluator. Whoever accepts an argument checks that its complete references may be resolved.
+// value returns an argument for the evaluator. The code that accepts the argument must check that its
+// complete references may be resolved.
 func (p *Parameter) value(a Argument) any {
 	if !IsKnown(a.Value) {
 		return Unknown
