@@ -245,7 +245,9 @@ func TestDownLeavesNothing(t *testing.T) {
 	require.NoError(t, l.Down(t.Context()))
 
 	// The kernel reuses the number of a namespace that has ended, so a new process of another test can seem to be in it.
-	isStranger := func(trace string) bool { return strings.HasPrefix(trace, inNamespace) && !slices.Contains(before, trace) }
+	isStranger := func(trace string) bool {
+		return strings.HasPrefix(trace, inNamespace) && !slices.Contains(before, trace)
+	}
 	if left := slices.DeleteFunc(traces(t, l, namespaces), isStranger); len(left) > 0 {
 		t.Errorf("left behind:\n%s", strings.Join(left, "\n"))
 	}
