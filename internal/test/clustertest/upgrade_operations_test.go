@@ -43,8 +43,8 @@ type unfinished struct {
 	before, after string
 }
 
-// TestOperationsContinueAfterAnUpgrade upgrades a server in the middle of each kind of operation that simulated hosts can run,
-// which leaves out commands and backup jobs. The runbooks take steps both before and after the schema is raised.
+// TestOperationsContinueAfterAnUpgrade upgrades a server in the middle of each kind of operation that simulated hosts can run.
+// Package e2e has commands and backup jobs. The runbooks take steps both before and after the schema is raised.
 func TestOperationsContinueAfterAnUpgrade(t *testing.T) {
 	testkit.Long(t, testkit.GroupUpgrade)
 	today, err := harness.Shared()

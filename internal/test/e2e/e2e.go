@@ -4,6 +4,7 @@ package e2e
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"encoding/json"
 	"fmt"
@@ -41,6 +42,8 @@ type Options struct {
 	Sim    bool
 	Socket string   // of libvirtd; empty is the machine's own
 	Flags  []string // further ones
+	// Binary is the program that starts first. Empty means today's.
+	Binary string
 	// BeforeUp can create the data directory before the first start.
 	BeforeUp func(dataDir string)
 }
@@ -92,7 +95,7 @@ func Start(t testing.TB, opt Options) *Mica {
 	dir, err := os.MkdirTemp("", "me")
 	require.NoError(t, err)
 	require.NoError(t, os.Chmod(dir, 0o711))
-	m := &Mica{t: t, opt: opt, Dir: dir, Bin: bin, HTTP: testkit.FreeAddress(t), HTTPS: testkit.FreeAddress(t), Extra: map[string]string{}, Keys: Keys{Account, AccessKey, SecretKey}}
+	m := &Mica{t: t, opt: opt, Dir: dir, Bin: cmp.Or(opt.Binary, bin), HTTP: testkit.FreeAddress(t), HTTPS: testkit.FreeAddress(t), Extra: map[string]string{}, Keys: Keys{Account, AccessKey, SecretKey}}
 	m.claimHost()
 	t.Cleanup(func() {
 		m.Stop()
