@@ -16,7 +16,6 @@ import (
 	"github.com/micacloud/mica/controlplane/services/ec2/vpc"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
-	"github.com/micacloud/mica/controlplane/tenancy/billing/budget"
 	"github.com/micacloud/mica/internal/aws/apierr"
 	"github.com/micacloud/mica/internal/aws/ids"
 	"github.com/micacloud/mica/internal/base/ptr"
@@ -284,7 +283,7 @@ func (a *API) instanceType(c *action.Call, name *string) (*InstanceType, error) 
 // placeLaunch decides how many instances there are to be, in which zone, on which
 // hosts. The number is one decision: what hosts and subnet both have room for.
 func (a *API) placeLaunch(c *action.Call, l *launch) (scheduler.Placement, error) {
-	if err := budget.Check(c.Tx, c.Account); err != nil { // the loops of Spot and fleets launch without an action
+	if err := a.admitLaunch(c); err != nil {
 		return scheduler.Placement{}, err
 	}
 	if err := cmp.Or(l.resolveDevices(c), l.checkRequirements(c), checkRunLimitTags(c, l.tags["instance"])); err != nil { // a fleet may have added tags

@@ -17,6 +17,7 @@ import (
 	"github.com/micacloud/mica/controlplane/services/ec2/internal/resource"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/controlplane/tenancy/billing/budget"
 	"github.com/micacloud/mica/controlplane/tenancy/billing/price"
 	"github.com/micacloud/mica/internal/aws/apierr"
 	"github.com/micacloud/mica/internal/base/ptr"
@@ -196,6 +197,18 @@ func (a *API) launchRequest(c *action.Call, r *model.SpotRequest) error {
 		return err
 	}
 	return a.launchForMarket(c, l, place)
+}
+
+// admitLaunch checks the budgets and the quota on stored data. Admission does not see the launches of Spot requests and fleets,
+// because their loop calls no action. The runner does not check that loop either, because it must always be able to interrupt.
+func (a *API) admitLaunch(c *action.Call) error {
+	if err := budget.Check(c.Tx, c.Account); err != nil {
+		return err
+	}
+	if a.env.CheckGrowth == nil {
+		return nil
+	}
+	return a.env.CheckGrowth(c, store.Growth{Account: c.Account, Rows: 1, Bytes: 1})
 }
 
 // launchForMarket launches an instance of a fleet or a Spot request. The audit trail shows it as a call of RunInstances.

@@ -2,6 +2,7 @@ package stacktest
 
 import (
 	"context"
+	"encoding/base64"
 	"fmt"
 	"strings"
 	"sync/atomic"
@@ -70,6 +71,34 @@ func TestStacksStayWithinTheQuotaOnStoredRecords(t *testing.T) {
 			t.Errorf("%d of 4 stacks were rolled back for the quota, want 3; the account had up to %d KiB", refused, largest.Load()>>10)
 		}
 	}, withSmallQuota)
+}
+
+func TestFleetsStayWithinTheQuotaOnStoredRecords(t *testing.T) {
+	const target = 400
+	userData := base64.StdEncoding.EncodeToString([]byte(strings.Repeat("x", 16000)))
+
+	Run(t, func(t *testing.T, c *Cloud) {
+		c.limit()
+		largest := c.noteLargestSize()
+		c.Do("ec2:CreateLaunchTemplate", Map{
+			"LaunchTemplateName": "large",
+			"LaunchTemplateData": Map{"ImageId": Image, "InstanceType": "t3.nano", "UserData": userData},
+		})
+		fleet := c.Do("ec2:CreateFleet", Map{
+			"LaunchTemplateConfigs":       []any{Map{"LaunchTemplateSpecification": Map{"LaunchTemplateName": "large", "Version": "1"}}},
+			"TargetCapacitySpecification": Map{"TotalTargetCapacity": 1, "DefaultTargetCapacityType": "on-demand"},
+		}).Text("FleetId")
+		c.Do("ec2:ModifyFleet", Map{"FleetId": fleet, "TargetCapacitySpecification": Map{"TotalTargetCapacity": target}})
+		c.Pass(5 * time.Minute)
+
+		failure := store.Fleets.Get(c.DB.Stale(), fleet).Failure.Message
+		if !strings.Contains(failure, "state-mib") || largest.Load() > quotaWithHeadroom {
+			t.Errorf("the fleet's failure is %q, and the account had up to %d KiB", failure, largest.Load()>>10)
+		}
+		c.Do("ec2:DeleteFleets", Map{"FleetIds": []any{fleet}, "TerminateInstances": true})
+	}, func(config *services.Config) {
+		config.EC2.Quotas = map[string]int{"state-mib": 1, "vcpus-standard": 2 * target, "memory-gib": target}
+	})
 }
 
 // loopingRunbook repeats one step 200 times. Each attempt stores a text of some length as its input.
