@@ -61,6 +61,8 @@ type Action[C any] struct {
 	ResourceMembers map[string]string
 	// Rehearsed is set by Registry.Rehearse.
 	Rehearsed bool
+	// Derived says that the handler was derived from the action's types, and reads every member of the request.
+	Derived bool
 	// OutputType is the generated structure of the response.
 	OutputType reflect.Type
 
@@ -129,6 +131,22 @@ func Handle[C any, In Input, Out any](r *Registry[C], s Spec, handle func(C, In)
 //
 //go:noinline
 func HandlePrepared[C any, In Input, Out any](r *Registry[C], s Spec, prepare func(context.Context, In) (any, error), handle func(C, In) (Out, error)) {
+	a := r.Define(s, reflect.TypeFor[In](), reflect.TypeFor[Out](), func(c C, in Input) (Output, error) {
+		out, err := handle(c, in.(In))
+		if err != nil {
+			return nil, err
+		}
+		return out, nil
+	})
+	if prepare != nil {
+		a.prepare = func(ctx context.Context, in Input) (any, error) { return prepare(ctx, in.(In)) }
+	}
+}
+
+// Define is Handle for types that are known only at run time. Both are pointers to generated structures.
+//
+//go:noinline
+func (r *Registry[C]) Define(s Spec, request, response reflect.Type, handle func(C, Input) (Output, error)) *Action[C] {
 	if s.Service == "" {
 		s.Service = EC2.Name
 	}
@@ -136,30 +154,24 @@ func HandlePrepared[C any, In Input, Out any](r *Registry[C], s Spec, prepare fu
 	if of == nil || !of.Knows(s.Name) {
 		panic(fmt.Sprintf("wire: AWS has no action %s of %q, or the registry lacks the service", s.Name, s.Service))
 	}
-	if r.actions[key(s.Service, s.Name)] != nil {
+	if r.Has(of, s.Name) {
 		panic(fmt.Sprintf("wire: %s is registered twice", s.Name))
 	}
-
-	input, output := reflect.TypeFor[In]().Elem(), reflect.TypeFor[Out]().Elem()
-	if !of.Writes(reflect.New(output).Interface()) {
+	if !of.Writes(reflect.New(response.Elem()).Interface()) {
 		panic(fmt.Sprintf("wire: the response of %s cannot be written in the protocols of %s", s.Name, s.Service))
 	}
+
 	a := &Action[C]{
-		Spec: s, Of: of, OutputType: output, registry: r, Sensitive: slices.Clip(of.Sensitive[s.Name]),
-		newInput: func() Input { return reflect.New(input).Interface().(Input) },
-		handle: func(c C, in Input) (Output, error) {
-			out, err := handle(c, in.(In))
-			if err != nil {
-				return nil, err
-			}
-			return out, nil
-		},
-	}
-	if prepare != nil {
-		a.prepare = func(ctx context.Context, in Input) (any, error) { return prepare(ctx, in.(In)) }
+		Spec: s, Of: of, OutputType: response.Elem(), registry: r, Sensitive: slices.Clip(of.Sensitive[s.Name]),
+		newInput: func() Input { return reflect.New(request.Elem()).Interface().(Input) },
+		handle:   handle,
 	}
 	r.actions[key(s.Service, s.Name)] = a
+	return a
 }
+
+// Has reports whether an action is registered.
+func (r *Registry[C]) Has(s *Service, name string) bool { return r.actions[key(s.Name, name)] != nil }
 
 // Check adds to a registered action a check of values that looks at nothing but the
 // request. Here and below a name without its service, as in ssm:PutParameter, is EC2's. It runs before a dry run is answered, as EC2's does.

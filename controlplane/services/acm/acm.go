@@ -37,7 +37,7 @@ func With(cfg Config) func(*kit.Env) kit.Service {
 	return func(env *kit.Env) kit.Service {
 		s := &issuer{Config: cfg, log: env.Log}
 		return kit.Service{
-			API: acm.Service, Register: s.register, Tags: taggable.Of, TagIndex: tagIndex, Loops: []reconcile.Loop{s.loop()},
+			API: acm.Service, Register: s.register, Taggable: taggable, TagIndex: tagIndex, Loops: []reconcile.Loop{s.loop()},
 			UnsetKeys: map[string]string{"acm:CertificateAuthority": "private CAs are refused"},
 		}
 	}
@@ -55,9 +55,7 @@ func (s *issuer) register(r *kit.Registry) {
 	wire.Handle(r, spec("GetCertificate", false), get)
 	wire.Handle(r, spec("ListCertificates", false), list)
 	wire.Handle(r, spec("DeleteCertificate", true), remove)
-	wire.Handle(r, spec("AddTagsToCertificate", true), addTags)
 	wire.Handle(r, spec("RemoveTagsFromCertificate", true), removeTags)
-	wire.Handle(r, spec("ListTagsForCertificate", false), listTags)
 	r.ResourcesOf("acm", resources)
 }
 
@@ -210,10 +208,6 @@ func remove(c *action.Call, in *acm.DeleteCertificateRequest) (*acm.DeleteCertif
 	return nil, store.Certificates.Delete(c.Tx, x.ID)
 }
 
-func addTags(c *action.Call, in *acm.AddTagsToCertificateRequest) (*acm.AddTagsToCertificateResult, error) {
-	return nil, taggable.Change(c, *in.CertificateArn, in)
-}
-
 func removeTags(c *action.Call, in *acm.RemoveTagsFromCertificateRequest) (*acm.RemoveTagsFromCertificateResult, error) {
 	x, err := find(c, *in.CertificateArn)
 	if err != nil {
@@ -226,10 +220,4 @@ func removeTags(c *action.Call, in *acm.RemoveTagsFromCertificateRequest) (*acm.
 		}
 	}
 	return nil, store.Certificates.Put(c.Tx, x)
-}
-
-func listTags(c *action.Call, in *acm.ListTagsForCertificateRequest) (*acm.ListTagsForCertificateResponse, error) {
-	tags, err := taggable.Get(c, *in.CertificateArn)
-	list := kit.TagList(tags, func(key, value *string) *acm.Tag { return &acm.Tag{Key: key, Value: value} })
-	return &acm.ListTagsForCertificateResponse{Tags: list}, err
 }

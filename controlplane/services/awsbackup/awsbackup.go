@@ -38,7 +38,7 @@ func With(quotas map[string]int) func(*kit.Env) kit.Service {
 	return func(env *kit.Env) kit.Service {
 		s := &service{env, quota.Limits{Cloud: quotas}}
 		return kit.Service{
-			API: api.Service, Register: s.register, Tags: tagsByARN, TagIndex: tagIndex, Findings: findings,
+			API: api.Service, Register: s.register, Taggable: kit.TagsByKind(taggable), TagIndex: tagIndex, Findings: findings,
 			Quotas: []quota.Quota{quotaVaults, quotaPlans}, Policies: managedPolicies,
 			Loops: []reconcile.Loop{
 				s.jobLoop(), history.Loop("backup-history"), kit.OnSchedule("backup-plans", store.VaultPlans, nextRun, runPlan), s.expiryLoop(),
@@ -96,8 +96,6 @@ func (s *service) register(r *kit.Registry) {
 	wire.Handle(r, spec("GetSupportedResourceTypes"), supportedTypes)
 	wire.Handle(r, spec("DescribeRegionSettings"), regionSettings)
 
-	wire.Handle(r, spec("TagResource"), tagResource)
-	wire.Handle(r, spec("UntagResource"), untagResource)
 	wire.Handle(r, spec("ListTags"), listTags)
 	r.ResourcesOf(api.Service.Name, resources)
 }

@@ -10,7 +10,6 @@ import (
 	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
-	"github.com/micacloud/mica/internal/aws/arn"
 )
 
 var tagRule = kit.TagRule{Invalid: "InvalidParameterValueException"}
@@ -33,14 +32,6 @@ func taggable(resource string) kit.TagActions {
 	}
 }
 
-func tagResource(c *action.Call, in *api.TagResourceInput) (*api.TagResourceResult, error) {
-	return nil, taggable(*in.ResourceArn).Change(c, *in.ResourceArn, in)
-}
-
-func untagResource(c *action.Call, in *api.UntagResourceInput) (*api.UntagResourceResult, error) {
-	return nil, taggable(*in.ResourceArn).Change(c, *in.ResourceArn, in)
-}
-
 func listTags(c *action.Call, in *api.ListTagsInput) (*api.ListTagsOutput, error) {
 	tags, err := taggable(*in.ResourceArn).Get(c, *in.ResourceArn)
 	if err != nil {
@@ -60,11 +51,6 @@ func keepTags(tags model.Tags, keep func(key string) bool) model.Tags {
 // plainTags leaves out the tags that are settings of Mica. They mean something else, or nothing, on another kind of resource.
 func plainTags(tags model.Tags) model.Tags {
 	return keepTags(tags, func(key string) bool { return !strings.HasPrefix(key, "mica:") })
-}
-
-func tagsByARN(c *action.Call, resource arn.ARN) model.Tags {
-	tags, _ := taggable(resource.String()).Get(c, resource.String())
-	return tags
 }
 
 var tagIndex = kit.TagIndex{

@@ -52,7 +52,7 @@ func With(regions []string, quotas map[string]int) func(*kit.Env) kit.Service {
 		a := api{env, regions, &quota.Limits{All: []quota.Quota{quotaBudgets}, Cloud: quotas}}
 		return kit.Service{
 			API: budgets.Service, Register: a.register, Loops: []reconcile.Loop{budget.Loop(env.Operator)},
-			Quotas: a.limits.All, Policies: managedPolicies, Tags: taggable.Of, TagIndex: tagIndex, UnsetKeys: unsetKeys,
+			Quotas: a.limits.All, Policies: managedPolicies, Taggable: taggable, TagIndex: tagIndex, UnsetKeys: unsetKeys,
 			Title: "AWS Budgets",
 			Reading: kit.Reading{
 				ReadOnly: []string{"ViewBudget", "ListTagsForResource"},
@@ -81,8 +81,6 @@ func (a api) register(r *kit.Registry) {
 	wire.Handle(r, writes("UpdateSubscriber"), a.updateSubscriber)
 	wire.Handle(r, writes("DeleteSubscriber"), a.deleteSubscriber)
 	wire.Handle(r, reads("DescribeSubscribersForNotification"), describeSubscribers)
-	wire.Handle(r, writes("TagResource"), tag)
-	wire.Handle(r, writes("UntagResource"), untag)
 	wire.Handle(r, reads("ListTagsForResource"), listTags)
 	r.ResourcesOf(service, resources)
 }

@@ -43,14 +43,6 @@ func tagList(tags model.Tags) []*budgets.ResourceTag {
 	return kit.TagList(tags, func(key, value *string) *budgets.ResourceTag { return &budgets.ResourceTag{Key: key, Value: value} })
 }
 
-func tag(c *action.Call, in *budgets.TagResourceRequest) (*budgets.TagResourceResponse, error) {
-	return &budgets.TagResourceResponse{}, taggable.Change(c, *in.ResourceARN, in)
-}
-
-func untag(c *action.Call, in *budgets.UntagResourceRequest) (*budgets.UntagResourceResponse, error) {
-	return &budgets.UntagResourceResponse{}, taggable.Change(c, *in.ResourceARN, in)
-}
-
 func listTags(c *action.Call, in *budgets.ListTagsForResourceRequest) (*budgets.ListTagsForResourceResponse, error) {
 	b, err := findByARN(c, *in.ResourceARN)
 	return &budgets.ListTagsForResourceResponse{ResourceTags: tagList(ptr.Val(b).Tags)}, err

@@ -15,7 +15,7 @@ type API struct{ env *kit.Env }
 // New returns the service.
 func New(env *kit.Env) kit.Service {
 	return kit.Service{
-		API: cloudtrail.Service, Register: (&API{env}).register, Tags: taggable.Of, TagIndex: tagIndex,
+		API: cloudtrail.Service, Register: (&API{env}).register, Taggable: taggable, TagIndex: tagIndex,
 		ResourceMembers: map[string]string{"TrailName": "AWS::CloudTrail::Trail"},
 		LinkedRole:      "CloudTrail",
 		Reading: kit.Reading{
@@ -42,7 +42,6 @@ func (a *API) register(r *kit.Registry) {
 	wire.Handle(r, spec("GetTrailStatus", false, ""), a.getTrailStatus)
 	wire.Handle(r, spec("PutEventSelectors", true, "management events only; no advanced selectors"), a.putEventSelectors)
 	wire.Handle(r, spec("GetEventSelectors", false, ""), a.getEventSelectors)
-	wire.Handle(r, spec("AddTags", true, ""), a.addTags)
 	wire.Handle(r, spec("RemoveTags", true, ""), a.removeTags)
 	wire.Handle(r, spec("ListTags", false, ""), a.listTags)
 	r.ResourcesOf("cloudtrail", resources)

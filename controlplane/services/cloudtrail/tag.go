@@ -15,10 +15,6 @@ var taggable = kit.Taggable[model.Trail]{
 	Tags: func(row *model.Trail) *model.Tags { return &row.Tags },
 }
 
-func (a *API) addTags(c *action.Call, in *cloudtrail.AddTagsRequest) (*cloudtrail.AddTagsResponse, error) {
-	return nil, taggable.Change(c, *in.ResourceId, in)
-}
-
 func (a *API) removeTags(c *action.Call, in *cloudtrail.RemoveTagsRequest) (*cloudtrail.RemoveTagsResponse, error) {
 	next, err := find(c, *in.ResourceId)
 	if err != nil {

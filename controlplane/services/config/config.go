@@ -33,7 +33,7 @@ type service struct {
 func New(env *kit.Env) kit.Service {
 	s := &service{env: env, watches: map[string]*watch{}}
 	return kit.Service{
-		API: api.Service, Register: s.register, Loops: []reconcile.Loop{s.loop()}, Findings: findings, Tags: tagsByARN, TagIndex: tagIndex,
+		API: api.Service, Register: s.register, Loops: []reconcile.Loop{s.loop()}, Findings: findings, Taggable: kit.TagsByKind(taggable), TagIndex: tagIndex,
 		UnsetKeys: map[string]string{"config:ConfigurationRecorderServicePrincipal": "there are no service-linked recorders"},
 		Sensitive: map[string]string{"PutRemediationConfigurations": "Parameters"},
 		Policies: []kit.Policy{
@@ -94,8 +94,6 @@ func (s *service) register(r *kit.Registry) {
 	wire.Handle(r, spec("DescribeRemediationExecutionStatus"), describeRemediationStatus)
 	r.Rehearse("config:PutRemediationConfigurations", "config:StartRemediationExecution") // they parse runbooks
 
-	wire.Handle(r, spec("TagResource"), tagResource)
-	wire.Handle(r, spec("UntagResource"), untagResource)
 	wire.Handle(r, spec("ListTagsForResource"), listTags)
 	r.ResourcesOf(api.Service.Name, resources)
 }

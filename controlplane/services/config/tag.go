@@ -10,7 +10,6 @@ import (
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/aws/apierr"
-	"github.com/micacloud/mica/internal/aws/arn"
 )
 
 var tagRule = kit.TagRule{Invalid: "ValidationException", TooMany: "TooManyTagsException"}
@@ -49,14 +48,6 @@ func taggable(resource string) kit.TagActions {
 	return ruleTags
 }
 
-func tagResource(c *action.Call, in *api.TagResourceRequest) (*api.TagResourceResult, error) {
-	return nil, taggable(*in.ResourceArn).Change(c, *in.ResourceArn, in)
-}
-
-func untagResource(c *action.Call, in *api.UntagResourceRequest) (*api.UntagResourceResult, error) {
-	return nil, taggable(*in.ResourceArn).Change(c, *in.ResourceArn, in)
-}
-
 func tagList(tags model.Tags) []*api.Tag {
 	return kit.TagList(tags, func(key, value *string) *api.Tag { return &api.Tag{Key: key, Value: value} })
 }
@@ -65,11 +56,6 @@ func listTags(c *action.Call, in *api.ListTagsForResourceRequest) (*api.ListTags
 	tags, missing := taggable(*in.ResourceArn).Get(c, *in.ResourceArn)
 	rows, next, err := page(c, in.Limit, in.NextToken, kit.Sorted("ListTags", tagList(tags), func(t *api.Tag) string { return *t.Key }))
 	return &api.ListTagsForResourceResponse{Tags: append([]*api.Tag{}, rows...), NextToken: next}, cmp.Or(missing, err)
-}
-
-func tagsByARN(c *action.Call, resource arn.ARN) model.Tags {
-	tags, _ := taggable(resource.String()).Get(c, resource.String())
-	return tags
 }
 
 var tagIndex = kit.TagIndex{

@@ -6,6 +6,7 @@ import (
 	"go/types"
 	"maps"
 	"path"
+	"reflect"
 	"slices"
 	"strings"
 	"testing"
@@ -25,6 +26,13 @@ const (
 // So no member is silently ignored, including those that a newer model brings.
 func TestEveryMemberIsClassified(t *testing.T) {
 	read, generated := loadHandlers(t)
+	for a := range registry().Actions() {
+		if a.Derived {
+			request := generated[a.Of.Name].Scope().Lookup(reflect.TypeOf(a.NewInput()).Elem().Name())
+			markRead(read[a.Of.Name], structureIn(request.Type()))
+		}
+	}
+
 	for service := range registry().Services() {
 		list, err := members.Read(service.Name)
 		require.NoError(t, err)
@@ -33,6 +41,16 @@ func TestEveryMemberIsClassified(t *testing.T) {
 			list: list, classes: list.Classes(), visited: map[string]bool{}, whole: map[string]bool{},
 		}
 		c.run()
+	}
+}
+
+// markRead adds all members of a structure, and of the structures below it.
+func markRead(read map[string]bool, s *types.Named) {
+	for f := range s.Underlying().(*types.Struct).Fields() {
+		read[s.Obj().Name()+"."+f.Name()] = true
+		if below := structureIn(f.Type()); below != nil {
+			markRead(read, below)
+		}
 	}
 }
 

@@ -25,7 +25,7 @@ func New(env *kit.Env) kit.Service {
 	return kit.Service{
 		API: ce.Service, Register: api{env}.register, Policies: managedPolicies,
 		UnsetKeys: map[string]string{"Get* aws:ResourceTag/*": noViews},
-		Tags:      taggable.Of, TagIndex: tagIndex, Loops: []reconcile.Loop{api{env}.anomalyLoop()},
+		Taggable:  taggable, TagIndex: tagIndex, Loops: []reconcile.Loop{api{env}.anomalyLoop()},
 		Reading: kit.Reading{
 			ReadOnly: []string{"Get*", "List*"},
 		},

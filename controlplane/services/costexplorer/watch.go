@@ -59,9 +59,6 @@ func (a api) registerAnomalies(r *kit.Registry) {
 	wire.Handle(r, spec("DeleteAnomalySubscription"), deleteSubscription)
 	wire.Handle(r, spec("GetAnomalies"), getAnomalies)
 	wire.Handle(r, spec("ProvideAnomalyFeedback"), provideFeedback)
-	wire.Handle(r, spec("TagResource"), tagResource)
-	wire.Handle(r, spec("UntagResource"), untagResource)
-	wire.Handle(r, spec("ListTagsForResource"), listTags)
 }
 
 func resources(c *action.Call, name string, in wire.Input) []wire.Resource {
@@ -149,19 +146,6 @@ var taggable = kit.Taggable[model.CostWatch]{
 
 func tagList(tags model.Tags) []*ce.ResourceTag {
 	return kit.TagList(tags, func(key, value *string) *ce.ResourceTag { return &ce.ResourceTag{Key: key, Value: value} })
-}
-
-func tagResource(c *action.Call, in *ce.TagResourceRequest) (*ce.TagResourceResponse, error) {
-	return nil, taggable.Change(c, *in.ResourceArn, in)
-}
-
-func untagResource(c *action.Call, in *ce.UntagResourceRequest) (*ce.UntagResourceResponse, error) {
-	return nil, taggable.Change(c, *in.ResourceArn, in)
-}
-
-func listTags(c *action.Call, in *ce.ListTagsForResourceRequest) (*ce.ListTagsForResourceResponse, error) {
-	tags, err := taggable.Get(c, *in.ResourceArn)
-	return &ce.ListTagsForResourceResponse{ResourceTags: tagList(tags)}, err
 }
 
 var tagIndex = kit.TagIndex{

@@ -26,7 +26,7 @@ import (
 func New(env *kit.Env) kit.Service {
 	policies := &Runner{Env: env}
 	return kit.Service{
-		API: dlm.Service, Register: api{env}.register, Tags: taggable.Of, TagIndex: tagIndex, Findings: policies.findings,
+		API: dlm.Service, Register: api{env}.register, Taggable: taggable, TagIndex: tagIndex, Findings: policies.findings,
 		Loops: []reconcile.Loop{{Name: "lifecycle policy", Keys: policies.Keys, Do: policies.Do, Hint: policies.Hint, Interval: time.Minute, Timeout: time.Minute,
 			Account: store.LifecyclePolicies.Account}},
 		Reading: kit.Reading{
@@ -47,9 +47,6 @@ func (a api) register(r *kit.Registry) {
 	wire.Handle(r, spec("GetLifecyclePolicies", false, ""), getPolicies)
 	wire.Handle(r, spec("UpdateLifecyclePolicy", true, without), a.updatePolicy)
 	wire.Handle(r, spec("DeleteLifecyclePolicy", true, ""), deletePolicy)
-	wire.Handle(r, spec("TagResource", true, ""), tagResource)
-	wire.Handle(r, spec("UntagResource", true, ""), untagResource)
-	wire.Handle(r, spec("ListTagsForResource", false, ""), listTags)
 	r.ResourcesOf("dlm", resources)
 }
 

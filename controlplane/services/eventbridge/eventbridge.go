@@ -27,7 +27,7 @@ type API struct {
 func New(env *kit.Env) kit.Service {
 	a := &API{env: env, ownEvents: ownEvents(env)}
 	return kit.Service{
-		API: events.Service, Register: a.register, Tags: taggable.Of, TagIndex: tagIndex, UnsetKeys: unsetKeys,
+		API: events.Service, Register: a.register, Taggable: taggable, TagIndex: tagIndex, UnsetKeys: unsetKeys,
 		Findings:  a.findings,
 		Sensitive: map[string]string{"PutTargets": "Arn"},
 		Reading: kit.Reading{
@@ -55,9 +55,6 @@ func (a *API) register(r *kit.Registry) {
 	wire.Handle(r, spec("PutEvents", true, "default event bus only"), a.putEvents)
 	wire.Handle(r, spec("ListEventBuses", false, ""), listBuses)
 	wire.Handle(r, spec("TestEventPattern", false, ""), a.testEventPattern)
-	wire.Handle(r, spec("TagResource", true, ""), a.tagResource)
-	wire.Handle(r, spec("UntagResource", true, ""), a.untagResource)
-	wire.Handle(r, spec("ListTagsForResource", false, ""), a.listTags)
 	r.ResourcesOf("events", resources)
 }
 

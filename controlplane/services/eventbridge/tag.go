@@ -4,7 +4,6 @@ import (
 	"strings"
 
 	"github.com/micacloud/mica/controlplane/api/action"
-	"github.com/micacloud/mica/controlplane/api/wire/gen/events"
 	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
@@ -24,18 +23,4 @@ func ruleByARN(c *action.Call, reference string) (*model.EventRule, error) {
 		return nil, notFound(reference)
 	}
 	return rule(c, name, nil)
-}
-
-func (a *API) tagResource(c *action.Call, in *events.TagResourceRequest) (*events.TagResourceResponse, error) {
-	return nil, taggable.Change(c, *in.ResourceARN, in)
-}
-
-func (a *API) untagResource(c *action.Call, in *events.UntagResourceRequest) (*events.UntagResourceResponse, error) {
-	return nil, taggable.Change(c, *in.ResourceARN, in)
-}
-
-func (a *API) listTags(c *action.Call, in *events.ListTagsForResourceRequest) (*events.ListTagsForResourceResponse, error) {
-	tags, err := taggable.Get(c, *in.ResourceARN)
-	list := kit.TagList(tags, func(key, value *string) *events.Tag { return &events.Tag{Key: key, Value: value} })
-	return &events.ListTagsForResourceResponse{Tags: list}, err
 }

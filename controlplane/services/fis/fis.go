@@ -51,7 +51,7 @@ func With(quotas map[string]int, writer *logs.Writer) func(*kit.Env) kit.Service
 		a := &api{env, &quota.Limits{All: []quota.Quota{quotaTemplates, quotaActive}, Cloud: quotas}, writer}
 		return kit.Service{
 			API: fis.Service, Register: a.register, Loops: []reconcile.Loop{a.runLoop(), history.Loop("experiment expiry")}, Findings: a.findings,
-			Quotas: a.limits.All, Policies: managedPolicies, Tags: tagsOf, TagIndex: tagIndex, UnsetKeys: unsetKeys,
+			Quotas: a.limits.All, Policies: managedPolicies, Taggable: taggable{}, TagIndex: tagIndex, UnsetKeys: unsetKeys,
 			Title: "AWS Fault Injection Service",
 			Reading: kit.Reading{
 				ReadOnly: []string{"Get*", "List*"},
@@ -83,9 +83,6 @@ func (a *api) register(r *kit.Registry) {
 	wire.Handle(r, reads("GetAction", "action"), getAction)
 	wire.Handle(r, reads("ListTargetResourceTypes", "action"), listTargetTypes)
 	wire.Handle(r, reads("GetTargetResourceType", "action"), getTargetType)
-	wire.Handle(r, writes("TagResource", "experiment-template"), tagResource)
-	wire.Handle(r, writes("UntagResource", "experiment-template"), untagResource)
-	wire.Handle(r, reads("ListTagsForResource", "experiment-template"), listTags)
 	r.ResourcesOf(service, resources)
 }
 

@@ -5,20 +5,12 @@ import (
 
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/wire"
-	"github.com/micacloud/mica/controlplane/api/wire/gen/fis"
 	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
-	"github.com/micacloud/mica/internal/aws/arn"
 )
 
 var tagRule = kit.TagRule{Invalid: codeInvalid}
-
-// taggable is a kit.Taggable of any row type.
-type taggable interface {
-	Change(c *action.Call, id string, in wire.Input) error
-	Get(c *action.Call, id string) (model.Tags, error)
-}
 
 var (
 	templateTags = kit.Taggable[model.ExperimentTemplate]{
@@ -32,7 +24,7 @@ var (
 )
 
 // tagged returns the kind and the ID of the resource with an ARN. A bare ID is refused, because policies would not match it.
-func tagged(c *action.Call, resource string) (taggable, string, error) {
+func tagged(c *action.Call, resource string) (kit.TagActions, string, error) {
 	if id, ok := strings.CutPrefix(resource, c.ARN(service, "experiment/")); ok {
 		return experimentTags, id, nil
 	}
@@ -42,7 +34,10 @@ func tagged(c *action.Call, resource string) (taggable, string, error) {
 	return nil, "", notFound("experiment or template with the ARN", resource)
 }
 
-func changeTags(c *action.Call, resource string, in wire.Input) error {
+// taggable implements kit.TagActions for templates and experiments.
+type taggable struct{}
+
+func (taggable) Change(c *action.Call, resource string, in wire.Input) error {
 	kind, id, err := tagged(c, resource)
 	if err != nil {
 		return err
@@ -50,30 +45,12 @@ func changeTags(c *action.Call, resource string, in wire.Input) error {
 	return kind.Change(c, id, in)
 }
 
-func readTags(c *action.Call, resource string) (model.Tags, error) {
+func (taggable) Get(c *action.Call, resource string) (model.Tags, error) {
 	kind, id, err := tagged(c, resource)
 	if err != nil {
 		return nil, err
 	}
 	return kind.Get(c, id)
-}
-
-func tagResource(c *action.Call, in *fis.TagResourceRequest) (*fis.TagResourceResponse, error) {
-	return nil, changeTags(c, *in.ResourceArn, in)
-}
-
-func untagResource(c *action.Call, in *fis.UntagResourceRequest) (*fis.UntagResourceResponse, error) {
-	return nil, changeTags(c, *in.ResourceArn, in)
-}
-
-func listTags(c *action.Call, in *fis.ListTagsForResourceRequest) (*fis.ListTagsForResourceResponse, error) {
-	tags, err := readTags(c, *in.ResourceArn)
-	return &fis.ListTagsForResourceResponse{Tags: tags}, err
-}
-
-func tagsOf(c *action.Call, resource arn.ARN) model.Tags {
-	tags, _ := readTags(c, resource.String()) // the handler reports a missing resource
-	return tags
 }
 
 var tagIndex = kit.TagIndex{

@@ -41,7 +41,7 @@ func With(regions []string, quotas map[string]int) func(*kit.Env) kit.Service {
 		s := &service{env, regions, quota.Limits{Cloud: quotas}}
 		due := func(p *model.BuilderResource) time.Time { return p.Due }
 		return kit.Service{
-			API: api.Service, Register: s.register, Tags: taggable.Of, TagIndex: tagIndex, Findings: findings,
+			API: api.Service, Register: s.register, Taggable: taggable, TagIndex: tagIndex, Findings: findings,
 			Quotas: []quota.Quota{quotaResources, quotaBuilds}, Policies: managedPolicies,
 			Loops:           []reconcile.Loop{s.buildLoop(), kit.OnSchedule("image-pipelines", store.BuilderResources, due, s.runPipeline)},
 			Sensitive:       map[string]string{"CreateComponent": "data", "CreateImageRecipe": "value"},
@@ -97,9 +97,6 @@ func (s *service) register(r *kit.Registry) {
 	wire.Handle(r, spec("ListWorkflowExecutions"), listWorkflows)
 	wire.Handle(r, spec("ListWorkflowStepExecutions"), listSteps)
 
-	wire.Handle(r, spec("TagResource"), tagResource)
-	wire.Handle(r, spec("UntagResource"), untagResource)
-	wire.Handle(r, spec("ListTagsForResource"), listTags)
 	r.ResourcesOf(api.Service.Name, resources)
 }
 

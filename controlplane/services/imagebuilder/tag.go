@@ -5,7 +5,6 @@ import (
 
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/wire"
-	api "github.com/micacloud/mica/controlplane/api/wire/gen/imagebuilder"
 	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/services/kit/provider/value"
 	"github.com/micacloud/mica/controlplane/state/model"
@@ -15,19 +14,6 @@ import (
 var taggable = kit.Taggable[model.BuilderResource]{
 	Rule: kit.TagRule{Invalid: "InvalidParameterException"}, Table: store.BuilderResources, Find: findExact,
 	Tags: func(r *model.BuilderResource) *model.Tags { return &r.Tags },
-}
-
-func tagResource(c *action.Call, in *api.TagResourceRequest) (*api.TagResourceResponse, error) {
-	return nil, taggable.Change(c, *in.ResourceArn, in)
-}
-
-func untagResource(c *action.Call, in *api.UntagResourceRequest) (*api.UntagResourceResponse, error) {
-	return nil, taggable.Change(c, *in.ResourceArn, in)
-}
-
-func listTags(c *action.Call, in *api.ListTagsForResourceRequest) (*api.ListTagsForResourceResponse, error) {
-	tags, err := taggable.Get(c, *in.ResourceArn)
-	return &api.ListTagsForResourceResponse{Tags: tags.Clone()}, err
 }
 
 // tagList joins sets of tags. Later sets win.

@@ -61,6 +61,9 @@ type Service struct {
 	// Reading is the service's part of the AWS managed policies that cover all services.
 	Reading Reading
 
+	// Taggable reads and changes the tags of the service's resources. If it is set, the tag actions that Register leaves out
+	// are derived from it, and so is Tags.
+	Taggable TagActions
 	// Tags returns the tags of one of the service's resources. It returns nil unless the resource exists and
 	// belongs to the call's account, or to any account if the service has ResourcePolicy. The front turns the tags
 	// into aws:ResourceTag.
@@ -164,6 +167,9 @@ func Install(env Env, constructors ...func(*Env) Service) *Env {
 	for _, build := range constructors {
 		s := build(&env)
 		s.TagIndex = s.TagIndex.withDefaults(s.API.Name)
+		if s.Tags == nil && s.Taggable != nil {
+			s.Tags = tagsByARN(s.Taggable)
+		}
 		env.Services = append(env.Services, s)
 	}
 	if env.Access != nil {
@@ -172,6 +178,9 @@ func Install(env Env, constructors ...func(*Env) Service) *Env {
 	for _, s := range env.Services {
 		env.Registry.Add(s.API)
 		s.Register(env.Registry)
+		if s.Taggable != nil {
+			deriveTagHandlers(env.Registry, s)
+		}
 		env.Registry.ResourceMembers(s.API, s.ResourceMembers)
 		if s.Tags != nil {
 			env.Registry.TagsOf(s.API, s.TagKey, func(c *action.Call, a arn.ARN) map[string]string { return s.Tags(c, a) })

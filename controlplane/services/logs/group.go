@@ -136,33 +136,6 @@ var taggable = kit.Taggable[model.LogGroup]{
 	Tags: func(row *model.LogGroup) *model.Tags { return &row.Tags },
 }
 
-func tag(c *action.Call, in *logs.TagResourceRequest) (*logs.TagResourceResult, error) {
-	return nil, taggable.Change(c, *in.ResourceArn, in)
-}
-
-func untag(c *action.Call, in *logs.UntagResourceRequest) (*logs.UntagResourceResult, error) {
-	return nil, taggable.Change(c, *in.ResourceArn, in)
-}
-
-func listTags(c *action.Call, in *logs.ListTagsForResourceRequest) (*logs.ListTagsForResourceResponse, error) {
-	tags, err := taggable.Get(c, *in.ResourceArn)
-	return &logs.ListTagsForResourceResponse{Tags: tags.Clone()}, err
-}
-
-// tagGroup, untagGroup and listGroupTags are the older tag actions, which take a group's name.
-func tagGroup(c *action.Call, in *logs.TagLogGroupRequest) (*logs.TagLogGroupResult, error) {
-	return nil, taggable.Change(c, *in.LogGroupName, in)
-}
-
-func untagGroup(c *action.Call, in *logs.UntagLogGroupRequest) (*logs.UntagLogGroupResult, error) {
-	return nil, taggable.Change(c, *in.LogGroupName, in)
-}
-
-func listGroupTags(c *action.Call, in *logs.ListTagsLogGroupRequest) (*logs.ListTagsLogGroupResponse, error) {
-	tags, err := taggable.Get(c, *in.LogGroupName)
-	return &logs.ListTagsLogGroupResponse{Tags: tags.Clone()}, err
-}
-
 // streamsOf returns those of a group whose names begin with a text, by name.
 func streamsOf(c *action.Call, g *model.LogGroup, prefix string) []*model.LogStream {
 	return slices.Collect(store.LogStreamsByName.Prefix(c, store.Key(g.ID, prefix)))

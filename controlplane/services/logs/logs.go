@@ -57,7 +57,7 @@ func With(w *Writer, regions []string, quotas map[string]int) func(*kit.Env) kit
 			w.region = regions[0]
 		}
 		return kit.Service{
-			API: logs.Service, Register: (&api{env, w.Events, w}).register, Tags: tagsOf, TagIndex: tagIndex,
+			API: logs.Service, Register: (&api{env, w.Events, w}).register, Taggable: taggable, Tags: tagsOf, TagIndex: tagIndex,
 			Quotas:    []quota.Quota{w.storageQuota()},
 			Sensitive: map[string]string{"PutSubscriptionFilter": "destinationArn"},
 			Title:     "Amazon CloudWatch Logs",
@@ -78,12 +78,6 @@ func (a *api) register(r *kit.Registry) {
 	wire.Handle(r, writes("DeleteLogGroup"), deleteGroup)
 	wire.Handle(r, writes("PutRetentionPolicy"), putRetention)
 	wire.Handle(r, writes("DeleteRetentionPolicy"), deleteRetention)
-	wire.Handle(r, writes("TagResource"), tag)
-	wire.Handle(r, writes("UntagResource"), untag)
-	wire.Handle(r, reads("ListTagsForResource"), listTags)
-	wire.Handle(r, writes("TagLogGroup"), tagGroup)
-	wire.Handle(r, writes("UntagLogGroup"), untagGroup)
-	wire.Handle(r, reads("ListTagsLogGroup"), listGroupTags)
 	wire.Handle(r, writes("AssociateKmsKey"), a.associateKey)
 	wire.Handle(r, writes("DisassociateKmsKey"), disassociateKey)
 	wire.Handle(r, writes("PutLogGroupDeletionProtection"), putDeletionProtection)

@@ -23,7 +23,7 @@ import (
 
 // New returns the service.
 func New(*kit.Env) kit.Service {
-	return kit.Service{API: rbin.Service, Register: register, Tags: taggable.Of, TagIndex: tagIndex}
+	return kit.Service{API: rbin.Service, Register: register, Taggable: taggable, TagIndex: tagIndex}
 }
 
 func register(r *kit.Registry) {
@@ -37,9 +37,6 @@ func register(r *kit.Registry) {
 	wire.Handle(r, spec("DeleteRule", true), deleteRule)
 	wire.Handle(r, spec("LockRule", true), lockRule)
 	wire.Handle(r, spec("UnlockRule", true), unlockRule)
-	wire.Handle(r, spec("TagResource", true), tagResource)
-	wire.Handle(r, spec("UntagResource", true), untagResource)
-	wire.Handle(r, spec("ListTagsForResource", false), listTags)
 	r.ResourcesOf("rbin", resources)
 }
 
@@ -308,17 +305,4 @@ func unlockRule(c *action.Call, in *rbin.UnlockRuleRequest) (*rbin.UnlockRuleRes
 
 func toTags(tags model.Tags) []*rbin.Tag {
 	return kit.TagList(tags, func(key, value *string) *rbin.Tag { return &rbin.Tag{Key: key, Value: value} })
-}
-
-func tagResource(c *action.Call, in *rbin.TagResourceRequest) (*rbin.TagResourceResponse, error) {
-	return nil, taggable.Change(c, *in.ResourceArn, in)
-}
-
-func untagResource(c *action.Call, in *rbin.UntagResourceRequest) (*rbin.UntagResourceResponse, error) {
-	return nil, taggable.Change(c, *in.ResourceArn, in)
-}
-
-func listTags(c *action.Call, in *rbin.ListTagsForResourceRequest) (*rbin.ListTagsForResourceResponse, error) {
-	tags, err := taggable.Get(c, *in.ResourceArn)
-	return &rbin.ListTagsForResourceResponse{Tags: toTags(tags)}, err
 }

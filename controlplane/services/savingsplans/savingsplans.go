@@ -22,7 +22,7 @@ const service = "savingsplans"
 
 // New returns the service.
 func New(*kit.Env) kit.Service {
-	return kit.Service{API: sp.Service, Register: register, Tags: taggable.Of, TagIndex: tagIndex}
+	return kit.Service{API: sp.Service, Register: register, Taggable: taggable, TagIndex: tagIndex}
 }
 
 func register(r *kit.Registry) {
@@ -32,13 +32,6 @@ func register(r *kit.Registry) {
 	wire.Handle(r, spec("DescribeSavingsPlansOfferings", false), describeOfferings)
 	wire.Handle(r, spec("CreateSavingsPlan", true), createPlan)
 	wire.Handle(r, spec("DescribeSavingsPlans", false), describePlans)
-	wire.Handle(r, spec("TagResource", true), func(c *action.Call, in *sp.TagResourceRequest) (*sp.TagResourceResponse, error) {
-		return &sp.TagResourceResponse{}, taggable.Change(c, *in.ResourceArn, in)
-	})
-	wire.Handle(r, spec("UntagResource", true), func(c *action.Call, in *sp.UntagResourceRequest) (*sp.UntagResourceResponse, error) {
-		return &sp.UntagResourceResponse{}, taggable.Change(c, *in.ResourceArn, in)
-	})
-	wire.Handle(r, spec("ListTagsForResource", false), listTags)
 	r.ResourcesOf(service, resources)
 }
 
@@ -83,11 +76,6 @@ var taggable = kit.Taggable[model.Commitment]{
 		}
 		return nil, notFound("Savings Plan", reference)
 	},
-}
-
-func listTags(c *action.Call, in *sp.ListTagsForResourceRequest) (*sp.ListTagsForResourceResponse, error) {
-	tags, err := taggable.Get(c, *in.ResourceArn)
-	return &sp.ListTagsForResourceResponse{Tags: tags.Clone()}, err
 }
 
 var tagIndex = kit.TagIndex{

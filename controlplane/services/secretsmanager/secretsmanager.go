@@ -34,7 +34,7 @@ func With(quotas map[string]int) func(*kit.Env) kit.Service {
 		a := &api{env, &quota.Limits{All: []quota.Quota{quotaSecrets}, Cloud: quotas}}
 		return kit.Service{
 			API: sm.Service, Register: a.register, Loops: []reconcile.Loop{purgeLoop}, Quotas: a.limits.All, Policies: managedPolicies,
-			Tags: tagsOf, TagKey: service + ":ResourceTag", TagIndex: tagIndex, ResourcePolicy: policyOf, UnsetKeys: unsetKeys,
+			Taggable: taggable, Tags: tagsOf, TagKey: service + ":ResourceTag", TagIndex: tagIndex, ResourcePolicy: policyOf, UnsetKeys: unsetKeys,
 			Title:           "AWS Secrets Manager",
 			Endpoint:        true,
 			ResourceMembers: map[string]string{"SecretId": "AWS::SecretsManager::Secret"},
@@ -67,8 +67,6 @@ func (a *api) register(r *kit.Registry) {
 	wire.Handle(r, writes("DeleteResourcePolicy"), deletePolicy)
 	wire.Handle(r, reads("ValidateResourcePolicy"), validatePolicy)
 	wire.Handle(r, reads("GetRandomPassword"), randomPassword)
-	wire.Handle(r, writes("TagResource"), tag)
-	wire.Handle(r, writes("UntagResource"), untag)
 	r.ResourcesOf(service, resources)
 }
 

@@ -23,11 +23,3 @@ func tagsOf(c *action.Call, a arn.ARN) model.Tags {
 func tagList(tags model.Tags) []*sm.Tag {
 	return kit.TagList(tags, func(key, value *string) *sm.Tag { return &sm.Tag{Key: key, Value: value} })
 }
-
-func tag(c *action.Call, in *sm.TagResourceRequest) (*sm.TagResourceResult, error) {
-	return nil, taggable.Change(c, *in.SecretId, in)
-}
-
-func untag(c *action.Call, in *sm.UntagResourceRequest) (*sm.UntagResourceResult, error) {
-	return nil, taggable.Change(c, *in.SecretId, in)
-}

@@ -39,7 +39,7 @@ var (
 func New(env *kit.Env) kit.Service {
 	addAlarmActions(env.Alarms)
 	return kit.Service{
-		API: sns.Service, Register: api{env}.register, Tags: taggable.Of, TagIndex: tagIndex, ResourcePolicy: policyOf,
+		API: sns.Service, Register: api{env}.register, Taggable: taggable, TagIndex: tagIndex, ResourcePolicy: policyOf,
 		Sensitive: map[string]string{"Subscribe": "Endpoint", "ConfirmSubscription": "Token"},
 		Reading: kit.Reading{
 			ReadOnly: []string{"Get*", "List*"},
@@ -59,9 +59,6 @@ func (d api) register(r *kit.Registry) {
 	wire.Handle(r, spec("ListTopics", false), listTopics)
 	wire.Handle(r, spec("GetTopicAttributes", false), topicAttributes)
 	wire.Handle(r, spec("SetTopicAttributes", true), setTopicAttribute)
-	wire.Handle(r, spec("TagResource", true), tag)
-	wire.Handle(r, spec("UntagResource", true), untag)
-	wire.Handle(r, spec("ListTagsForResource", false), listTags)
 	wire.Handle(r, spec("Subscribe", true, "http, https, email, email-json and sqs only; no filter policies"), d.subscribe)
 	wire.Handle(r, spec("ConfirmSubscription", true), confirm)
 	wire.Handle(r, spec("Unsubscribe", true), unsubscribe)
@@ -238,18 +235,4 @@ func tagged(c *action.Call, id string) (*model.Topic, error) {
 var taggable = kit.Taggable[model.Topic]{
 	Rule: tagRule, Table: store.Topics, Find: tagged,
 	Tags: func(row *model.Topic) *model.Tags { return &row.Tags },
-}
-
-func tag(c *action.Call, in *sns.TagResourceRequest) (*sns.TagResourceResponse, error) {
-	return nil, taggable.Change(c, *in.ResourceArn, in)
-}
-
-func untag(c *action.Call, in *sns.UntagResourceRequest) (*sns.UntagResourceResponse, error) {
-	return nil, taggable.Change(c, *in.ResourceArn, in)
-}
-
-func listTags(c *action.Call, in *sns.ListTagsForResourceRequest) (*sns.ListTagsForResourceResponse, error) {
-	tags, err := taggable.Get(c, *in.ResourceArn)
-	list := kit.TagList(tags, func(key, value *string) *sns.Tag { return &sns.Tag{Key: key, Value: value} })
-	return &sns.ListTagsForResourceResponse{Tags: list}, err
 }

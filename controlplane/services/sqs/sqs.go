@@ -26,7 +26,7 @@ const codePrefix = "AWS.SimpleQueueService."
 func New(*kit.Env) kit.Service {
 	return kit.Service{
 		API: sqs.Service, Register: register, Loops: []reconcile.Loop{queue.Sweeper}, Gauges: gauges,
-		Tags: tagsOf, TagIndex: tagIndex, ResourcePolicy: policyOf,
+		Taggable: taggable, Tags: tagsOf, TagIndex: tagIndex, ResourcePolicy: policyOf,
 		Reading: kit.Reading{
 			ReadOnly: []string{"Get*", "List*"},
 			Audit:    []string{"GetQueueAttributes", "List*"},
@@ -57,8 +57,6 @@ func register(r *kit.Registry) {
 	wire.Handle(r, writes("SetQueueAttributes"), setAttributes)
 	wire.Handle(r, writes("AddPermission"), addPermission)
 	wire.Handle(r, writes("RemovePermission"), removePermission)
-	wire.Handle(r, writes("TagQueue"), tagQueue)
-	wire.Handle(r, writes("UntagQueue"), untagQueue)
 	wire.Handle(r, reads("ListQueueTags"), listQueueTags)
 
 	wire.Handle(r, data("SendMessage"), sendMessage)

@@ -20,14 +20,6 @@ func tagsOf(c *action.Call, a arn.ARN) model.Tags {
 	return ptr.Val(store.Queues.Get(c, a.String())).Tags
 }
 
-func tagQueue(c *action.Call, in *sqs.TagQueueRequest) (*sqs.TagQueueResult, error) {
-	return nil, taggable.Change(c, *in.QueueUrl, in)
-}
-
-func untagQueue(c *action.Call, in *sqs.UntagQueueRequest) (*sqs.UntagQueueResult, error) {
-	return nil, taggable.Change(c, *in.QueueUrl, in)
-}
-
 func listQueueTags(c *action.Call, in *sqs.ListQueueTagsRequest) (*sqs.ListQueueTagsResult, error) {
 	tags, err := taggable.Get(c, *in.QueueUrl)
 	if len(tags) == 0 {

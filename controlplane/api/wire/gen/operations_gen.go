@@ -119,6 +119,11 @@ var Service = &protocol.Service{
 		"ImportSnapshot":          {"Url"},
 		"CopySnapshot":            {"PresignedUrl"},
 	},
+	Tagging: []protocol.Exchange{
+		{Action: "CreateTags", Request: (*CreateTagsRequest)(nil), Response: (*CreateTagsResult)(nil)},
+		{Action: "DeleteTags", Request: (*DeleteTagsRequest)(nil), Response: (*DeleteTagsResult)(nil)},
+		{Action: "DescribeTags", Request: (*DescribeTagsRequest)(nil), Response: (*DescribeTagsResult)(nil)},
+	},
 }
 
 // The methods Operation implement client.Request.

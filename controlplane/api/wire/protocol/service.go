@@ -58,10 +58,18 @@ type Service struct {
 
 	Sensitive map[string][]string // by action, the members that the model marks as sensitive
 
+	Tagging []Exchange // the actions that are named after tags
+
 	Routes []Route // with REST, how each action is called
 
 	Operations []string          // all that AWS has, sorted
 	Minimal    map[string]string // by action, a smallest request that its type takes, a form or JSON
+}
+
+// Exchange has the generated types of an action, as nil pointers.
+type Exchange struct {
+	Action            string
+	Request, Response any
 }
 
 // Knows reports whether AWS has an action of that name.

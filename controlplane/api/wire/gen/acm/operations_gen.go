@@ -17,6 +17,11 @@ var Service = &protocol.Service{
 		"ListAcmeEndpoints": {Members: "NextToken MaxResults", Lists: "AcmeEndpoints"},
 	},
 	Sensitive: map[string][]string{},
+	Tagging: []protocol.Exchange{
+		{Action: "AddTagsToCertificate", Request: (*AddTagsToCertificateRequest)(nil), Response: (*AddTagsToCertificateResult)(nil)},
+		{Action: "RemoveTagsFromCertificate", Request: (*RemoveTagsFromCertificateRequest)(nil), Response: (*RemoveTagsFromCertificateResult)(nil)},
+		{Action: "ListTagsForCertificate", Request: (*ListTagsForCertificateRequest)(nil), Response: (*ListTagsForCertificateResponse)(nil)},
+	},
 }
 
 // The methods Operation implement client.Request.

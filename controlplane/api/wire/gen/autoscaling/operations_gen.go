@@ -11,6 +11,11 @@ var Service = &protocol.Service{
 	Operations: Operations, Minimal: Minimal,
 	Invalid:   "ValidationError",
 	Sensitive: map[string][]string{},
+	Tagging: []protocol.Exchange{
+		{Action: "CreateOrUpdateTags", Request: (*CreateOrUpdateTagsType)(nil), Response: (*CreateOrUpdateTagsResult)(nil)},
+		{Action: "DeleteTags", Request: (*DeleteTagsType)(nil), Response: (*DeleteTagsResult)(nil)},
+		{Action: "DescribeTags", Request: (*DescribeTagsType)(nil), Response: (*TagsType)(nil)},
+	},
 }
 
 // The methods Operation implement client.Request.

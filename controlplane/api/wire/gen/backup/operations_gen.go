@@ -33,6 +33,11 @@ var Service = &protocol.Service{
 		"TagResource":       {"Tags"},
 		"UntagResource":     {"TagKeyList"},
 	},
+	Tagging: []protocol.Exchange{
+		{Action: "TagResource", Request: (*TagResourceInput)(nil), Response: (*TagResourceResult)(nil)},
+		{Action: "UntagResource", Request: (*UntagResourceInput)(nil), Response: (*UntagResourceResult)(nil)},
+		{Action: "ListTags", Request: (*ListTagsInput)(nil), Response: (*ListTagsOutput)(nil)},
+	},
 	Routes: []protocol.Route{
 		{Action: "AssociateBackupVaultMpaApprovalTeam", Method: "PUT", Path: "/backup-vaults/{backupVaultName}/mpaApprovalTeam", Status: 204},
 		{Action: "CancelLegalHold", Method: "DELETE", Path: "/legal-holds/{legalHoldId}", Status: 201},

@@ -21,6 +21,11 @@ var Service = &protocol.Service{
 		"UpdateSubscriber":   {"Address"},
 		"DeleteSubscriber":   {"Address"},
 	},
+	Tagging: []protocol.Exchange{
+		{Action: "TagResource", Request: (*TagResourceRequest)(nil), Response: (*TagResourceResponse)(nil)},
+		{Action: "UntagResource", Request: (*UntagResourceRequest)(nil), Response: (*UntagResourceResponse)(nil)},
+		{Action: "ListTagsForResource", Request: (*ListTagsForResourceRequest)(nil), Response: (*ListTagsForResourceResponse)(nil)},
+	},
 }
 
 // The methods Operation implement client.Request.

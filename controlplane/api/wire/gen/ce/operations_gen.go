@@ -18,6 +18,14 @@ var Service = &protocol.Service{
 		"ListSavingsPlansPurchaseRecommendationGeneration": {Members: "GenerationStatus RecommendationIds PageSize NextPageToken", Lists: "GenerationSummaryList"},
 	},
 	Sensitive: map[string][]string{},
+	Tagging: []protocol.Exchange{
+		{Action: "GetTags", Request: (*GetTagsRequest)(nil), Response: (*GetTagsResponse)(nil)},
+		{Action: "ListCostAllocationTags", Request: (*ListCostAllocationTagsRequest)(nil), Response: (*ListCostAllocationTagsResponse)(nil)},
+		{Action: "UpdateCostAllocationTagsStatus", Request: (*UpdateCostAllocationTagsStatusRequest)(nil), Response: (*UpdateCostAllocationTagsStatusResponse)(nil)},
+		{Action: "TagResource", Request: (*TagResourceRequest)(nil), Response: (*TagResourceResponse)(nil)},
+		{Action: "UntagResource", Request: (*UntagResourceRequest)(nil), Response: (*UntagResourceResponse)(nil)},
+		{Action: "ListTagsForResource", Request: (*ListTagsForResourceRequest)(nil), Response: (*ListTagsForResourceResponse)(nil)},
+	},
 }
 
 // The methods Operation implement client.Request.

@@ -18,6 +18,11 @@ var Service = &protocol.Service{
 		"ListPublicKeys":      {Members: "StartTime EndTime NextToken", Lists: "PublicKeyList"},
 	},
 	Sensitive: map[string][]string{},
+	Tagging: []protocol.Exchange{
+		{Action: "AddTags", Request: (*AddTagsRequest)(nil), Response: (*AddTagsResponse)(nil)},
+		{Action: "RemoveTags", Request: (*RemoveTagsRequest)(nil), Response: (*RemoveTagsResponse)(nil)},
+		{Action: "ListTags", Request: (*ListTagsRequest)(nil), Response: (*ListTagsResponse)(nil)},
+	},
 }
 
 // The methods Operation implement client.Request.

@@ -17,6 +17,11 @@ var Service = &protocol.Service{
 		"ListMetricStreams":       {Members: "NextToken MaxResults", Lists: "Entries"},
 	},
 	Sensitive: map[string][]string{},
+	Tagging: []protocol.Exchange{
+		{Action: "TagResource", Request: (*TagResourceInput)(nil), Response: (*TagResourceOutput)(nil)},
+		{Action: "UntagResource", Request: (*UntagResourceInput)(nil), Response: (*UntagResourceOutput)(nil)},
+		{Action: "ListTagsForResource", Request: (*ListTagsForResourceInput)(nil), Response: (*ListTagsForResourceOutput)(nil)},
+	},
 	Classes: map[string]string{
 		"InternalServiceError":        "InternalServiceFault",
 		"InvalidFormat":               "InvalidFormatFault",

@@ -28,6 +28,11 @@ var Service = &protocol.Service{
 		"ListStoredQueries":                           {Members: "NextToken MaxResults", Lists: "StoredQueryMetadata"},
 	},
 	Sensitive: map[string][]string{},
+	Tagging: []protocol.Exchange{
+		{Action: "TagResource", Request: (*TagResourceRequest)(nil), Response: (*TagResourceResult)(nil)},
+		{Action: "UntagResource", Request: (*UntagResourceRequest)(nil), Response: (*UntagResourceResult)(nil)},
+		{Action: "ListTagsForResource", Request: (*ListTagsForResourceRequest)(nil), Response: (*ListTagsForResourceResponse)(nil)},
+	},
 }
 
 // The methods Operation implement client.Request.

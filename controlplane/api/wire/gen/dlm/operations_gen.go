@@ -11,6 +11,11 @@ var Service = &protocol.Service{
 	Operations: Operations, Minimal: Minimal,
 	Invalid:   "InvalidRequestException",
 	Sensitive: map[string][]string{},
+	Tagging: []protocol.Exchange{
+		{Action: "TagResource", Request: (*TagResourceRequest)(nil), Response: (*TagResourceResponse)(nil)},
+		{Action: "UntagResource", Request: (*UntagResourceRequest)(nil), Response: (*UntagResourceResponse)(nil)},
+		{Action: "ListTagsForResource", Request: (*ListTagsForResourceRequest)(nil), Response: (*ListTagsForResourceResponse)(nil)},
+	},
 	Routes: []protocol.Route{
 		{Action: "CreateLifecyclePolicy", Method: "POST", Path: "/policies", Status: 200},
 		{Action: "DeleteLifecyclePolicy", Method: "DELETE", Path: "/policies/{policyId}", Status: 200},

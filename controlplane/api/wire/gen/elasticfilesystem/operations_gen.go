@@ -22,6 +22,14 @@ var Service = &protocol.Service{
 		"DescribeReplicationConfigurations": {Members: "FileSystemId NextToken MaxResults", Names: "FileSystemId", NotFound: "ReplicationNotFound", Lists: "Replications"},
 	},
 	Sensitive: map[string][]string{},
+	Tagging: []protocol.Exchange{
+		{Action: "TagResource", Request: (*TagResourceRequest)(nil), Response: (*TagResourceResult)(nil)},
+		{Action: "UntagResource", Request: (*UntagResourceRequest)(nil), Response: (*UntagResourceResult)(nil)},
+		{Action: "ListTagsForResource", Request: (*ListTagsForResourceRequest)(nil), Response: (*ListTagsForResourceResponse)(nil)},
+		{Action: "CreateTags", Request: (*CreateTagsRequest)(nil), Response: (*CreateTagsResult)(nil)},
+		{Action: "DeleteTags", Request: (*DeleteTagsRequest)(nil), Response: (*DeleteTagsResult)(nil)},
+		{Action: "DescribeTags", Request: (*DescribeTagsRequest)(nil), Response: (*DescribeTagsResponse)(nil)},
+	},
 	Routes: []protocol.Route{
 		{Action: "CreateAccessPoint", Method: "POST", Path: "/2015-02-01/access-points", Status: 200},
 		{Action: "CreateFileSystem", Method: "POST", Path: "/2015-02-01/file-systems", Status: 201},

@@ -14,6 +14,11 @@ var Service = &protocol.Service{
 		"DescribeTrustStoreRevocations": {Members: "TrustStoreArn RevocationIds Marker PageSize", Required: "TrustStoreArn", Of: "DescribeTrustStoreAssociations", Lists: "TrustStoreRevocations"},
 	},
 	Sensitive: map[string][]string{},
+	Tagging: []protocol.Exchange{
+		{Action: "AddTags", Request: (*AddTagsInput)(nil), Response: (*AddTagsOutput)(nil)},
+		{Action: "RemoveTags", Request: (*RemoveTagsInput)(nil), Response: (*RemoveTagsOutput)(nil)},
+		{Action: "DescribeTags", Request: (*DescribeTagsInput)(nil), Response: (*DescribeTagsOutput)(nil)},
+	},
 }
 
 // The methods Operation implement client.Request.

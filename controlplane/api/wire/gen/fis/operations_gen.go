@@ -15,6 +15,11 @@ var Service = &protocol.Service{
 		"ListTargetAccountConfigurations":           {Members: "id maxResults nextToken", Required: "id", Lists: "targetAccountConfigurations"},
 	},
 	Sensitive: map[string][]string{},
+	Tagging: []protocol.Exchange{
+		{Action: "TagResource", Request: (*TagResourceRequest)(nil), Response: (*TagResourceResponse)(nil)},
+		{Action: "UntagResource", Request: (*UntagResourceRequest)(nil), Response: (*UntagResourceResponse)(nil)},
+		{Action: "ListTagsForResource", Request: (*ListTagsForResourceRequest)(nil), Response: (*ListTagsForResourceResponse)(nil)},
+	},
 	Routes: []protocol.Route{
 		{Action: "CreateExperimentTemplate", Method: "POST", Path: "/experimentTemplates", Status: 200},
 		{Action: "CreateTargetAccountConfiguration", Method: "POST", Path: "/experimentTemplates/{id}/targetAccountConfigurations/{accountId}", Status: 200},

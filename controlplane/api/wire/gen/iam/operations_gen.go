@@ -23,6 +23,26 @@ var Service = &protocol.Service{
 		"ListSigningCertificates":        {Members: "UserName Marker MaxItems", Of: "GetUser", Lists: "Certificates", False: "IsTruncated"},
 	},
 	Sensitive: map[string][]string{},
+	Tagging: []protocol.Exchange{
+		{Action: "TagUser", Request: (*TagUserRequest)(nil), Response: (*TagUserResult)(nil)},
+		{Action: "UntagUser", Request: (*UntagUserRequest)(nil), Response: (*UntagUserResult)(nil)},
+		{Action: "ListUserTags", Request: (*ListUserTagsRequest)(nil), Response: (*ListUserTagsResponse)(nil)},
+		{Action: "TagRole", Request: (*TagRoleRequest)(nil), Response: (*TagRoleResult)(nil)},
+		{Action: "UntagRole", Request: (*UntagRoleRequest)(nil), Response: (*UntagRoleResult)(nil)},
+		{Action: "ListRoleTags", Request: (*ListRoleTagsRequest)(nil), Response: (*ListRoleTagsResponse)(nil)},
+		{Action: "TagPolicy", Request: (*TagPolicyRequest)(nil), Response: (*TagPolicyResult)(nil)},
+		{Action: "UntagPolicy", Request: (*UntagPolicyRequest)(nil), Response: (*UntagPolicyResult)(nil)},
+		{Action: "ListPolicyTags", Request: (*ListPolicyTagsRequest)(nil), Response: (*ListPolicyTagsResponse)(nil)},
+		{Action: "TagInstanceProfile", Request: (*TagInstanceProfileRequest)(nil), Response: (*TagInstanceProfileResult)(nil)},
+		{Action: "UntagInstanceProfile", Request: (*UntagInstanceProfileRequest)(nil), Response: (*UntagInstanceProfileResult)(nil)},
+		{Action: "ListInstanceProfileTags", Request: (*ListInstanceProfileTagsRequest)(nil), Response: (*ListInstanceProfileTagsResponse)(nil)},
+		{Action: "TagMFADevice", Request: (*TagMFADeviceRequest)(nil), Response: (*TagMFADeviceResult)(nil)},
+		{Action: "UntagMFADevice", Request: (*UntagMFADeviceRequest)(nil), Response: (*UntagMFADeviceResult)(nil)},
+		{Action: "ListMFADeviceTags", Request: (*ListMFADeviceTagsRequest)(nil), Response: (*ListMFADeviceTagsResponse)(nil)},
+		{Action: "TagOpenIDConnectProvider", Request: (*TagOpenIDConnectProviderRequest)(nil), Response: (*TagOpenIDConnectProviderResult)(nil)},
+		{Action: "UntagOpenIDConnectProvider", Request: (*UntagOpenIDConnectProviderRequest)(nil), Response: (*UntagOpenIDConnectProviderResult)(nil)},
+		{Action: "ListOpenIDConnectProviderTags", Request: (*ListOpenIDConnectProviderTagsRequest)(nil), Response: (*ListOpenIDConnectProviderTagsResponse)(nil)},
+	},
 }
 
 // The methods Operation implement client.Request.

@@ -19,6 +19,11 @@ var Service = &protocol.Service{
 		"ListWorkflows":             {Members: "owner filters byName maxResults nextToken", Lists: "workflowVersionList"},
 	},
 	Sensitive: map[string][]string{},
+	Tagging: []protocol.Exchange{
+		{Action: "TagResource", Request: (*TagResourceRequest)(nil), Response: (*TagResourceResponse)(nil)},
+		{Action: "UntagResource", Request: (*UntagResourceRequest)(nil), Response: (*UntagResourceResponse)(nil)},
+		{Action: "ListTagsForResource", Request: (*ListTagsForResourceRequest)(nil), Response: (*ListTagsForResourceResponse)(nil)},
+	},
 	Routes: []protocol.Route{
 		{Action: "CancelImageCreation", Method: "PUT", Path: "/CancelImageCreation", Status: 200},
 		{Action: "CancelLifecycleExecution", Method: "PUT", Path: "/CancelLifecycleExecution", Status: 200},

@@ -14,6 +14,11 @@ var Service = &protocol.Service{
 		"DescribeCustomKeyStores": {Members: "CustomKeyStoreId CustomKeyStoreName Limit Marker", Names: "CustomKeyStoreId", NotFound: "CustomKeyStoreNotFoundException", Lists: "CustomKeyStores", False: "Truncated"},
 	},
 	Sensitive: map[string][]string{},
+	Tagging: []protocol.Exchange{
+		{Action: "TagResource", Request: (*TagResourceRequest)(nil), Response: (*TagResourceResult)(nil)},
+		{Action: "UntagResource", Request: (*UntagResourceRequest)(nil), Response: (*UntagResourceResult)(nil)},
+		{Action: "ListResourceTags", Request: (*ListResourceTagsRequest)(nil), Response: (*ListResourceTagsResponse)(nil)},
+	},
 }
 
 // The methods Operation implement client.Request.

@@ -34,6 +34,14 @@ var Service = &protocol.Service{
 		"ListSyslogConfigurations":       {Members: "logGroupIdentifier vpcEndpointId nextToken maxResults", Lists: "syslogConfigurations"},
 	},
 	Sensitive: map[string][]string{},
+	Tagging: []protocol.Exchange{
+		{Action: "TagResource", Request: (*TagResourceRequest)(nil), Response: (*TagResourceResult)(nil)},
+		{Action: "UntagResource", Request: (*UntagResourceRequest)(nil), Response: (*UntagResourceResult)(nil)},
+		{Action: "ListTagsForResource", Request: (*ListTagsForResourceRequest)(nil), Response: (*ListTagsForResourceResponse)(nil)},
+		{Action: "TagLogGroup", Request: (*TagLogGroupRequest)(nil), Response: (*TagLogGroupResult)(nil)},
+		{Action: "UntagLogGroup", Request: (*UntagLogGroupRequest)(nil), Response: (*UntagLogGroupResult)(nil)},
+		{Action: "ListTagsLogGroup", Request: (*ListTagsLogGroupRequest)(nil), Response: (*ListTagsLogGroupResponse)(nil)},
+	},
 }
 
 // The methods Operation implement client.Request.

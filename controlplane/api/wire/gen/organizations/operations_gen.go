@@ -20,6 +20,11 @@ var Service = &protocol.Service{
 	Sensitive: map[string][]string{
 		"CreateAccount": {"AccountName", "Email"},
 	},
+	Tagging: []protocol.Exchange{
+		{Action: "TagResource", Request: (*TagResourceRequest)(nil), Response: (*TagResourceResult)(nil)},
+		{Action: "UntagResource", Request: (*UntagResourceRequest)(nil), Response: (*UntagResourceResult)(nil)},
+		{Action: "ListTagsForResource", Request: (*ListTagsForResourceRequest)(nil), Response: (*ListTagsForResourceResponse)(nil)},
+	},
 }
 
 // The methods Operation implement client.Request.

@@ -11,6 +11,11 @@ var Service = &protocol.Service{
 	Operations: Operations, Minimal: Minimal,
 	Invalid:   "ValidationException",
 	Sensitive: map[string][]string{},
+	Tagging: []protocol.Exchange{
+		{Action: "TagResource", Request: (*TagResourceRequest)(nil), Response: (*TagResourceResponse)(nil)},
+		{Action: "UntagResource", Request: (*UntagResourceRequest)(nil), Response: (*UntagResourceResponse)(nil)},
+		{Action: "ListTagsForResource", Request: (*ListTagsForResourceRequest)(nil), Response: (*ListTagsForResourceResponse)(nil)},
+	},
 	Routes: []protocol.Route{
 		{Action: "CreateRule", Method: "POST", Path: "/rules", Status: 201},
 		{Action: "DeleteRule", Method: "DELETE", Path: "/rules/{identifier}", Status: 204},

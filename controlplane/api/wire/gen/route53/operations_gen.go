@@ -18,6 +18,11 @@ var Service = &protocol.Service{
 		"ListTrafficPolicyInstancesByHostedZone": {Members: "id trafficpolicyinstancename trafficpolicyinstancetype maxitems", Required: "id", Lists: "TrafficPolicyInstances", False: "IsTruncated"},
 	},
 	Sensitive: map[string][]string{},
+	Tagging: []protocol.Exchange{
+		{Action: "ChangeTagsForResource", Request: (*ChangeTagsForResourceRequest)(nil), Response: (*ChangeTagsForResourceResponse)(nil)},
+		{Action: "ListTagsForResource", Request: (*ListTagsForResourceRequest)(nil), Response: (*ListTagsForResourceResponse)(nil)},
+		{Action: "ListTagsForResources", Request: (*ListTagsForResourcesRequest)(nil), Response: (*ListTagsForResourcesResponse)(nil)},
+	},
 	Routes: []protocol.Route{
 		{Action: "ActivateKeySigningKey", Method: "POST", Path: "/2013-04-01/keysigningkey/{HostedZoneId}/{Name}/activate", Status: 200},
 		{Action: "AssociateVPCWithHostedZone", Method: "POST", Path: "/2013-04-01/hostedzone/{Id}/associatevpc", Status: 200, Root: "AssociateVPCWithHostedZoneRequest"},

@@ -22,6 +22,11 @@ var Service = &protocol.Service{
 	Sensitive: map[string][]string{
 		"PutBucketEncryption": {"KMSMasterKeyID"},
 	},
+	Tagging: []protocol.Exchange{
+		{Action: "GetBucketTagging", Request: (*GetBucketTaggingRequest)(nil), Response: (*GetBucketTaggingOutput)(nil)},
+		{Action: "PutBucketTagging", Request: (*PutBucketTaggingRequest)(nil), Response: (*PutBucketTaggingResult)(nil)},
+		{Action: "DeleteBucketTagging", Request: (*DeleteBucketTaggingRequest)(nil), Response: (*DeleteBucketTaggingResult)(nil)},
+	},
 	Routes: []protocol.Route{
 		{Action: "AbortMultipartUpload", Method: "DELETE", Path: "/{Bucket}/{Key+}", Status: 204, Selectors: []string{"uploadId"}},
 		{Action: "CompleteMultipartUpload", Method: "POST", Path: "/{Bucket}/{Key+}", Status: 200, Selectors: []string{"uploadId"}},

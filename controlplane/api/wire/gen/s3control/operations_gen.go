@@ -25,6 +25,11 @@ var Service = &protocol.Service{
 		"ListStorageLensGroups":               {Members: "x-amz-account-id nextToken", Required: "x-amz-account-id"},
 	},
 	Sensitive: map[string][]string{},
+	Tagging: []protocol.Exchange{
+		{Action: "ListTagsForResource", Request: (*ListTagsForResourceRequest)(nil), Response: (*ListTagsForResourceResult)(nil)},
+		{Action: "TagResource", Request: (*TagResourceRequest)(nil), Response: (*TagResourceResult)(nil)},
+		{Action: "UntagResource", Request: (*UntagResourceRequest)(nil), Response: (*UntagResourceResult)(nil)},
+	},
 	Routes: []protocol.Route{
 		{Action: "AssociateAccessGrantsIdentityCenter", Method: "POST", Path: "/v20180820/accessgrantsinstance/identitycenter", Status: 200, Root: "AssociateAccessGrantsIdentityCenterRequest", Headers: []string{"x-amz-account-id"}},
 		{Action: "CreateAccessGrant", Method: "POST", Path: "/v20180820/accessgrantsinstance/grant", Status: 200, Root: "CreateAccessGrantRequest", Headers: []string{"x-amz-account-id"}},

@@ -11,6 +11,11 @@ var Service = &protocol.Service{
 	Operations: Operations, Minimal: Minimal,
 	Invalid:   "ValidationException",
 	Sensitive: map[string][]string{},
+	Tagging: []protocol.Exchange{
+		{Action: "TagResource", Request: (*TagResourceRequest)(nil), Response: (*TagResourceResponse)(nil)},
+		{Action: "UntagResource", Request: (*UntagResourceRequest)(nil), Response: (*UntagResourceResponse)(nil)},
+		{Action: "ListTagsForResource", Request: (*ListTagsForResourceRequest)(nil), Response: (*ListTagsForResourceResponse)(nil)},
+	},
 	Routes: []protocol.Route{
 		{Action: "CreateSavingsPlan", Method: "POST", Path: "/CreateSavingsPlan", Status: 200},
 		{Action: "DeleteQueuedSavingsPlan", Method: "POST", Path: "/DeleteQueuedSavingsPlan", Status: 200},

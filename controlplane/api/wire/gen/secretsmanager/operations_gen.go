@@ -13,6 +13,10 @@ var Service = &protocol.Service{
 	Sensitive: map[string][]string{
 		"PutSecretValue": {"RotationToken"},
 	},
+	Tagging: []protocol.Exchange{
+		{Action: "TagResource", Request: (*TagResourceRequest)(nil), Response: (*TagResourceResult)(nil)},
+		{Action: "UntagResource", Request: (*UntagResourceRequest)(nil), Response: (*UntagResourceResult)(nil)},
+	},
 }
 
 // The methods Operation implement client.Request.

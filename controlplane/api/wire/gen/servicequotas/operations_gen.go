@@ -14,6 +14,11 @@ var Service = &protocol.Service{
 		"ListServiceQuotaIncreaseRequestsInTemplate": {Members: "ServiceCode AwsRegion NextToken MaxResults", Lists: "ServiceQuotaIncreaseRequestInTemplateList"},
 	},
 	Sensitive: map[string][]string{},
+	Tagging: []protocol.Exchange{
+		{Action: "TagResource", Request: (*TagResourceRequest)(nil), Response: (*TagResourceResponse)(nil)},
+		{Action: "UntagResource", Request: (*UntagResourceRequest)(nil), Response: (*UntagResourceResponse)(nil)},
+		{Action: "ListTagsForResource", Request: (*ListTagsForResourceRequest)(nil), Response: (*ListTagsForResourceResponse)(nil)},
+	},
 }
 
 // The methods Operation implement client.Request.

@@ -13,6 +13,11 @@ var Service = &protocol.Service{
 		"ListMessageMoveTasks": {Members: "SourceArn MaxResults", Required: "SourceArn"},
 	},
 	Sensitive: map[string][]string{},
+	Tagging: []protocol.Exchange{
+		{Action: "TagQueue", Request: (*TagQueueRequest)(nil), Response: (*TagQueueResult)(nil)},
+		{Action: "UntagQueue", Request: (*UntagQueueRequest)(nil), Response: (*UntagQueueResult)(nil)},
+		{Action: "ListQueueTags", Request: (*ListQueueTagsRequest)(nil), Response: (*ListQueueTagsResult)(nil)},
+	},
 	Classes: map[string]string{
 		"AWS.SimpleQueueService.BatchEntryIdsNotDistinct":     "BatchEntryIdsNotDistinct",
 		"AWS.SimpleQueueService.BatchRequestTooLong":          "BatchRequestTooLong",

@@ -35,6 +35,11 @@ var Service = &protocol.Service{
 		"UpdateMaintenanceWindowTarget":       {"Description", "OwnerInformation"},
 		"UpdateMaintenanceWindowTask":         {"Description", "Input", "Parameters", "Payload", "TaskParameters"},
 	},
+	Tagging: []protocol.Exchange{
+		{Action: "AddTagsToResource", Request: (*AddTagsToResourceRequest)(nil), Response: (*AddTagsToResourceResult)(nil)},
+		{Action: "RemoveTagsFromResource", Request: (*RemoveTagsFromResourceRequest)(nil), Response: (*RemoveTagsFromResourceResult)(nil)},
+		{Action: "ListTagsForResource", Request: (*ListTagsForResourceRequest)(nil), Response: (*ListTagsForResourceResult)(nil)},
+	},
 }
 
 // The methods Operation implement client.Request.

@@ -14,6 +14,12 @@ var Service = &protocol.Service{
 		"ListRequiredTags": {Members: "NextToken MaxResults", Lists: "RequiredTags"},
 	},
 	Sensitive: map[string][]string{},
+	Tagging: []protocol.Exchange{
+		{Action: "GetTagKeys", Request: (*GetTagKeysInput)(nil), Response: (*GetTagKeysOutput)(nil)},
+		{Action: "GetTagValues", Request: (*GetTagValuesInput)(nil), Response: (*GetTagValuesOutput)(nil)},
+		{Action: "TagResources", Request: (*TagResourcesInput)(nil), Response: (*TagResourcesOutput)(nil)},
+		{Action: "UntagResources", Request: (*UntagResourcesInput)(nil), Response: (*UntagResourcesOutput)(nil)},
+	},
 }
 
 // The methods Operation implement client.Request.

@@ -32,6 +32,7 @@ func (g *generator) operations() error {
 		return err
 	}
 	g.sensitive()
+	g.tagging()
 	if len(g.more()) > 0 {
 		g.classes()
 	}

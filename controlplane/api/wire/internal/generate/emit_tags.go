@@ -1,6 +1,7 @@
 package main
 
 import (
+	"fmt"
 	"slices"
 	"strings"
 )
@@ -49,4 +50,24 @@ func (g *generator) appendTag(item *shape) string {
 		return "out = append(out, query.Tag{Key: t.TagKey, Value: t.TagValue})\n"
 	}
 	return "out = append(out, query.Tag{Key: t.Key, Value: t.Value})\n"
+}
+
+// tagging emits the types of the actions that are named after tags, from which the kit derives their handlers.
+func (g *generator) tagging() {
+	var lines []string
+	for _, action := range g.actions {
+		if !strings.Contains(action, "Tag") && !strings.HasPrefix(action, "Untag") {
+			continue
+		}
+		op := g.Operations[action]
+		response := action + "Result"
+		if op.Output != nil {
+			response = op.Output.Shape
+		}
+		lines = append(lines, fmt.Sprintf("{Action: %q, Request: (*%s)(nil), Response: (*%s)(nil)},\n", action, op.Input.Shape, response))
+	}
+
+	if len(lines) > 0 {
+		g.printf("Tagging: []protocol.Exchange{\n%s},\n", strings.Join(lines, ""))
+	}
 }
