@@ -91,6 +91,7 @@ func (s *Service) createChangeSet(c *action.Call, in *api.CreateChangeSetInput) 
 		Description: ptr.Val(in.Description), Created: c.Now(), Version: p.version.ID, Role: p.stack.Role,
 		Changes:   encode(value.Of(storedChanges{p.changes, p.in.nesting.changes})),
 		OnFailure: ptr.Val(in.OnStackFailure), Adopt: ptr.Val(in.ImportExistingResources), IncludeNested: ptr.Val(in.IncludeNestedStacks),
+		Editors: p.editors,
 	}
 	if p.unchanged {
 		set.Failure = noChanges
@@ -163,7 +164,7 @@ func (s *Service) executeChangeSet(c *action.Call, in *api.ExecuteChangeSetInput
 	}
 	return &api.ExecuteChangeSetOutput{}, s.deploy(c, stack, set.Version, set.Role, model.StackOperation{
 		Action: "ExecuteChangeSet", Token: ptr.Val(in.ClientRequestToken), ChangeSet: set.ID, OnFailure: failure, Policy: stack.Policy,
-		Adopt: set.Adopt, RetainExceptOnCreate: ptr.Val(in.RetainExceptOnCreate),
+		Adopt: set.Adopt, RetainExceptOnCreate: ptr.Val(in.RetainExceptOnCreate), Editors: set.Editors,
 	})
 }
 

@@ -218,4 +218,6 @@ type ChangeSet struct {
 	Failure string
 	// Changes is JSON: its changes and those of nested stacks. Secrets are masked.
 	Changes []byte
+	// Editors have changed a parameter whose value its version has. They become the Editors of its operation.
+	Editors []string `since:"24,optional"`
 }

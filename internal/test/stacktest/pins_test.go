@@ -152,3 +152,26 @@ func TestTheEditorOfASecretLimitsAnOperation(t *testing.T) {
 		c.Create("approved", template).Want(model.StackCreated)
 	})
 }
+
+func TestAChangeSetKeepsTheEditorsOfItsParameters(t *testing.T) {
+	const typed = "Parameters: {P: {Type: 'AWS::SSM::Parameter::Value<String>', Default: name}}\n"
+	const runbook = `{schemaVersion: '0.3', mainSteps: [
+  {name: create, action: "aws:executeAwsApi", inputs: {Service: cloudformation, Api: CreateChangeSet,
+    StackName: test, ChangeSetName: nightly, ChangeSetType: CREATE, TemplateURL: "s3://templates/test"}},
+  {name: execute, action: "aws:executeAwsApi", inputs: {Service: cloudformation, Api: ExecuteChangeSet,
+    StackName: test, ChangeSetName: nightly}}]}`
+
+	Run(t, func(_ *testing.T, c *Cloud) {
+		c.putParameter("name", "reviewed")
+		c.PutObject("templates", "test", typed+resources(queueLine("Q", "QueueName: !Ref P")))
+		w := newWindowTrial(c)
+		publish(w.amy, runbook)
+		w.register(nil)
+
+		w.eve.Do("ssm:PutParameter", Map{"Name": "name", "Value": "edited", "Overwrite": true})
+		w.want(false, "SUCCESS")
+
+		id := c.Do("DescribeStacks", Map{"StackName": "test"}).Text("Stacks.0.StackId")
+		Stack{id, c.Caller}.Want(model.StackRolledBack, changedByEve)
+	})
+}
