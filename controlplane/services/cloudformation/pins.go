@@ -72,15 +72,30 @@ func hasChanged(r store.Reader, parent, exporter *model.Stack, name, digest stri
 	if rootOf(exporter) == rootOf(parent) {
 		return false // the operation itself changes the exports of its nested stacks
 	}
-	if seen, found := versionOf(r, parent.Version).Imported[name]; found {
+	if seen, found := pinnedImport(r, parent, name); found {
 		return seen != digest
 	}
 	if isImportedWithin(r, parent, name) {
 		return false // an export cannot change while it is in use
 	}
 
+	// Outputs change when an operation concludes, which can be long after its start. An event is written at the same time.
+	latest := store.StackEvents.Get(r, eventKey(exporter, exporter.Events))
 	requested := parent.Delegation.Saved
-	return !requested.IsZero() && (exporter.Created.After(requested) || exporter.Updated.After(requested))
+	return !requested.IsZero() && (latest == nil || latest.Time.After(requested))
+}
+
+// pinnedImport returns the digest of an export that a stack, or a stack above it in the same operation, has recorded.
+func pinnedImport(r store.Reader, stack *model.Stack, name string) (digest string, found bool) {
+	for ; stack != nil; stack = store.Stacks.Get(r, stack.Parent) {
+		if digest, found := versionOf(r, stack.Version).Imported[name]; found {
+			return digest, true
+		}
+		if !stack.Operation.Held {
+			break // a user has begun this operation, so the versions above it belong to earlier requests
+		}
+	}
+	return "", false
 }
 
 func rootOf(stack *model.Stack) string {

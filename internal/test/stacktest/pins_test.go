@@ -175,3 +175,46 @@ func TestAChangeSetKeepsTheEditorsOfItsParameters(t *testing.T) {
 		Stack{id, c.Caller}.Want(model.StackRolledBack, changedByEve)
 	})
 }
+
+// signalSlow ends the wait of the resource in slowLine.
+func signalSlow(s Stack, status string) Stack {
+	s.Do("SignalResource", Map{"LogicalResourceId": "Slow", "UniqueId": "test", "Status": status})
+	return s
+}
+
+func TestALateImportMustBeOlderThanTheRequest(t *testing.T) {
+	exporting := func(text string, more ...string) string {
+		return resources(append(more, parameterLine("Unused", "x"))...) + "Outputs: {O: {Value: " + text + ", Export: {Name: shared}}}"
+	}
+	importing := "Parameters: {Export: {Type: String, Default: shared}}\n" +
+		resources(queueLine("Q", "Tags: [{Key: a, Value: {'Fn::ImportValue': !Ref Export}}]"))
+
+	// The preview does not know the export's name yet.
+	late := resources(parameterLine("Key", "shared"), nestedLine("Child", "s3://templates/child, Parameters: {Export: !GetAtt Key.Value}"))
+
+	t.Run("an update that began before the request", func(t *testing.T) {
+		Run(t, func(_ *testing.T, c *Cloud) {
+			c.PutObject("templates", "child", importing)
+			exporter := c.Create("exporter", exporting("reviewed")).Want(model.StackCreated)
+			exporter.Update(exporting("changed", slowLine))
+			c.Pass(time.Minute)
+
+			execute := c.review("test", late)
+			signalSlow(exporter, "SUCCESS").Want(model.StackUpdated)
+			execute().Want(model.StackRolledBack, "export shared has changed")
+		})
+	})
+
+	t.Run("a value that the root has recorded", func(t *testing.T) {
+		Run(t, func(_ *testing.T, c *Cloud) {
+			c.PutObject("templates", "child", importing)
+			c.PutObject("templates", "middle", late)
+			exporter := c.Create("exporter", exporting("reviewed")).Want(model.StackCreated)
+
+			const last = "Last: {Type: AWS::CloudFormation::Stack, DependsOn: Middle, Properties: {TemplateURL: s3://templates/child}}"
+			execute := c.review("test", resources(nestedLine("Middle", "s3://templates/middle"), last))
+			exporter.Update(exporting("reviewed", queueLine("Unrelated", ""))).Want(model.StackUpdated)
+			execute().Want(model.StackCreated)
+		})
+	})
+}
