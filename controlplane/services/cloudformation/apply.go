@@ -284,7 +284,14 @@ func (p *pass) followLiveAttributes(r *template.Resource, properties value.Map) 
 		if of.AlwaysUpdate || !of.Updates(name) || !slices.ContainsFunc(r.Uses(name), isLive) {
 			continue
 		}
+
+		// A rollback is not limited by editors, so it must not use a value that they have written.
+		editors := p.stack.Operation.Editors
 		now, err := p.aimFor(r)
+		if edited := p.forgetEditors(editors); edited {
+			continue
+		}
+
 		next := properties.With(now.Definition.Properties.Pick(name))
 		if err == nil && !value.Equal(next, properties) && len(of.Replacing(properties, next)) == 0 {
 			properties[name], changed = next[name], true

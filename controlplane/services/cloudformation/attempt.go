@@ -41,7 +41,7 @@ type attempt struct {
 func (s *Service) open(as *action.Call, stack *model.Stack, row *model.StackResource) (a *attempt, err error) {
 	a = &attempt{
 		Resource: &provider.Resource{Record: recordOf(row), Provider: s.Providers[row.Type], Env: s.env, As: as, Stack: stack, Row: row},
-		revealer: template.Revealer{Fetch: s.world(as).secret},
+		revealer: template.Revealer{Fetch: s.world(ignoringEdits(as)).secret},
 	}
 	if row.Type == stackType { // a nested stack gets the references, because it stores its parameters
 		a.Props, a.Old = a.Definition.Properties.Clone(), a.From.Clone()
@@ -49,6 +49,11 @@ func (s *Service) open(as *action.Call, stack *model.Stack, row *model.StackReso
 	}
 
 	a.Old, _ = a.revealer.Reveal(a.From) // an old secret may have been deleted
+
+	// Only a secret that is about to be applied adds its editor. Otherwise an editor could block a rollback.
+	if row.Status != model.StackDeleting {
+		a.revealer.Fetch = s.world(as).secret
+	}
 	a.Props, err = a.revealer.Reveal(a.Definition.Properties)
 	a.secrets.Add(slices.Collect(maps.Keys(a.revealer.References))...)
 	return a, err

@@ -10,6 +10,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/aws/apierr"
+	"github.com/micacloud/mica/internal/base/ptr"
 )
 
 // A template names nested templates and exports, and other users may control what those names mean. A version therefore records
@@ -167,6 +168,24 @@ func putTemplates(c *action.Call, p *proposal) error {
 // noteEditors limits the rest of the operation to what the editors of the inputs that a call has read may do too.
 func (p *pass) noteEditors(as *action.Call) {
 	p.stack.Operation.Editors = slices.Clone(as.Inputs.Editors)
+}
+
+// ignoringEdits returns a copy of a call that can read inputs without being limited by their editors.
+func ignoringEdits(as *action.Call) *action.Call {
+	inputs := ptr.Val(as.Inputs)
+	inputs.Watched = false
+
+	as = new(*as)
+	as.Inputs = &inputs
+	return as
+}
+
+// forgetEditors returns the operation to an earlier list of editors. It reports whether an evaluation had found a new editor.
+func (p *pass) forgetEditors(earlier []string) (found bool) {
+	known := slices.Concat(earlier, p.stack.Delegation.Editors)
+	found = slices.ContainsFunc(p.stack.Operation.Editors, func(who string) bool { return !slices.Contains(known, who) })
+	p.stack.Operation.Editors = earlier
+	return found
 }
 
 // useOutputs adds the editors of a nested stack's inputs to a call, because its outputs can have their values.

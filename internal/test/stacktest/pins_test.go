@@ -218,3 +218,51 @@ func TestALateImportMustBeOlderThanTheRequest(t *testing.T) {
 		})
 	})
 }
+
+func TestTheEditorOfASecretDoesNotLimitItsRemoval(t *testing.T) {
+	for _, reference := range []string{"secretsmanager:db", "ssm-secure:db"} {
+		t.Run(reference, func(t *testing.T) {
+			Run(t, func(_ *testing.T, c *Cloud) {
+				editor := c.User("editor", AllowAll, Deny("sqs:*"))
+				c.Do("secretsmanager:CreateSecret", Map{"Name": "db", "SecretString": "reviewed"})
+				c.Do("ssm:PutParameter", Map{"Name": "db", "Type": "SecureString", "Value": "reviewed"})
+				rotate := func() {
+					c.Pass(time.Minute)
+					editor.Do("secretsmanager:PutSecretValue", Map{"SecretId": "db", "SecretString": "edited"})
+					editor.Do("ssm:PutParameter", Map{"Name": "db", "Type": "SecureString", "Value": "edited", "Overwrite": true})
+					c.Pass(time.Minute)
+				}
+				withSecret := queueLine("Q", "Tags: [{Key: a, Value: '{{resolve:"+reference+"}}'}]")
+
+				failing := c.Create("failing", resources(withSecret, slowLine))
+				rotate()
+				signalSlow(failing, "FAILURE").Want(model.StackRolledBack)
+
+				updated := c.Create("updated", resources(withSecret)).Want(model.StackCreated)
+				updated.Update(resources(queueLine("Q", "Tags: [{Key: a, Value: plain}]", "DependsOn: Slow"), slowLine))
+				rotate()
+				signalSlow(updated, "SUCCESS").Want(model.StackUpdated)
+			})
+		})
+	}
+}
+
+func TestALiveAttributeAddsNoEditorToARollback(t *testing.T) {
+	template := func(n string, more ...string) string {
+		vpc := "V: {Type: AWS::EC2::VPC, Properties: {CidrBlock: 10.0.0.0/16, Tags: [{Key: a, Value: v" + n + "}]}}"
+		queue := queueLine("Q", "VisibilityTimeout: "+n+", DelaySeconds: '{{resolve:ssm:delay}}', "+
+			"Tags: [{Key: a, Value: !Select [0, !GetAtt V.CidrBlockAssociations]}]")
+		return resources(append(more, vpc, queue)...)
+	}
+
+	Run(t, func(_ *testing.T, c *Cloud) {
+		editor := c.User("editor", AllowAll, Deny("sqs:*"))
+		c.putParameter("delay", "1")
+		s := c.Create("test", template("10")).Want(model.StackCreated)
+
+		s.Update(template("20", slowLine))
+		c.Pass(time.Minute)
+		editor.Do("ssm:PutParameter", Map{"Name": "delay", "Value": "2", "Overwrite": true})
+		signalSlow(s, "FAILURE").Want(model.StackReverted)
+	})
+}
