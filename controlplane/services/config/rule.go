@@ -2,6 +2,7 @@ package config
 
 import (
 	"cmp"
+	"encoding/json"
 	"fmt"
 	"maps"
 	"slices"
@@ -40,7 +41,7 @@ func parseRule(row *model.ConfigRule) (r *rule, err error) {
 		return r, invalid("Only managed rules are supported, with the Owner AWS and one of the identifiers %s.",
 			strings.Join(slices.Sorted(maps.Keys(rules.Managed)), ", "))
 	}
-	if r.parameters, err = r.managed.Parse(ptr.Val(in.InputParameters)); err != nil {
+	if r.parameters, err = r.managed.Parse(firstValue(ptr.Val(in.InputParameters))); err != nil {
 		return r, invalid("InputParameters are not valid: %v.", err)
 	}
 
@@ -56,12 +57,27 @@ func parseRule(row *model.ConfigRule) (r *rule, err error) {
 	return r, nil
 }
 
+// firstValue removes the text after a JSON value, which earlier releases stored and ignored.
+func firstValue(text string) string {
+	var first json.RawMessage
+	if err := json.NewDecoder(strings.NewReader(text)).Decode(&first); err != nil {
+		return text
+	}
+	return string(first)
+}
+
 // checkRule checks a rule before it is stored. It is stricter than parseRule, which must accept the rules of earlier releases.
 func checkRule(row *model.ConfigRule) error {
 	r, err := parseRule(row)
 	if err != nil {
 		return err
 	}
+
+	whole := ptr.Val(kit.Unpack[api.ConfigRule](row.Settings).InputParameters)
+	if _, err := r.managed.Parse(whole); err != nil {
+		return invalid("InputParameters are not valid: %v.", err)
+	}
+
 	for _, name := range r.parameters.Names() {
 		if tag, ok := strings.CutSuffix(name, "Value"); ok && r.parameters.Text(name) != "" && r.parameters.Text(tag+"Key") == "" {
 			return invalid("InputParameters are not valid: the parameter %s needs %sKey.", name, tag)

@@ -270,3 +270,17 @@ func (c *Cloud) secureAccount(defaultGroup, user string) {
 		})
 	}
 }
+
+func TestOnlyAStoredRuleMayHaveTextAfterItsParameters(t *testing.T) {
+	Run(t, func(_ *testing.T, c *Cloud) {
+		_, open := c.watchSSH()
+		rule := Map{"Source": Map{"Owner": "AWS", "SourceIdentifier": openSSH}, "InputParameters": "{}}"}
+		c.Refused("InvalidParameterValueException: InputParameters are not valid", "config:PutConfigRule",
+			Map{"ConfigRule": rule.With(Map{"ConfigRuleName": "new"})})
+
+		// An earlier release accepted it.
+		editAll(c, store.ConfigRules, func(row *model.ConfigRule) { row.Settings = kit.Pack(rule) })
+		open(22, 22)
+		c.wantCompliance(openSSH, "NON_COMPLIANT")
+	})
+}
