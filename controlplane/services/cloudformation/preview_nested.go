@@ -51,10 +51,11 @@ func (p *previewer) previewChild(as *action.Call, r *template.Resource, properti
 		return nil // the operation checks it
 	}
 
+	like := p.childVersion(as, r)
 	mark := budget.Held()
 	body, err := p.readNested(as, n.pins, address)
 	if err == nil {
-		_, _, err = p.readTemplate(as, &body, nil, p.childVersion(as, r))
+		_, _, err = p.readTemplate(as, &body, nil, like)
 	}
 	budget.ReturnTo(mark)
 	n.spent += max(len(body), nestedMinimum)
@@ -74,7 +75,7 @@ func (p *previewer) previewChild(as *action.Call, r *template.Resource, properti
 	}
 	in := input{
 		body: &body, capabilities: p.version.Capabilities, inherited: p.Secrets, setsTags: true, tentative: true,
-		changeSet: p.in.changeSet, nesting: n, depth: p.in.depth + 1,
+		changeSet: p.in.changeSet, nesting: n, depth: p.in.depth + 1, like: like,
 		parameters: decode[[]*api.Parameter](encode(childParameters(properties))),
 		tags:       decode[[]wire.Tag](encode(provider.TagList(provider.TagsIn(properties["Tags"])))),
 	}

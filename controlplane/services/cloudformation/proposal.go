@@ -37,6 +37,8 @@ type input struct {
 	// nesting is nil in the input of a request. depth is the number of previews above this one.
 	nesting *nesting
 	depth   int
+	// like is the precedent of a nested stack in a preview, where its parent may not have a stored version yet.
+	like *model.StackVersion
 	// tentative says that parameters can be unknown, because it is the preview of a nested stack.
 	tentative bool
 }
@@ -146,7 +148,10 @@ func (s *Service) buildProposal(c *action.Call, stack *model.Stack, in input) (*
 		in.body, in.url = &text, nil
 	}
 
-	like := precedent(c, stack)
+	like := in.like
+	if like == nil {
+		like = precedent(c, stack)
+	}
 	t, body, err := s.readTemplate(c, in.body, in.url, like)
 	if err != nil {
 		return nil, err

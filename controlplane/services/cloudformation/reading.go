@@ -32,7 +32,6 @@ func precedent(c *action.Call, stack *model.Stack) *model.StackVersion {
 		return current
 	}
 
-	// In the preview of a new parent, the parent has no version yet either.
 	if parent := parentOf(c); parent != nil {
 		if current := store.StackVersions.Get(c, parent.Version); current != nil {
 			return &model.StackVersion{YAML11: current.YAML11}

@@ -99,3 +99,22 @@ func TestAnUnknownBucketKeyHeaderIsRefused(t *testing.T) {
 		}
 	})
 }
+
+func TestThePreviewOfAnOldStackKeepsYesAsTextAtAllLevels(t *testing.T) {
+	Run(t, func(t *testing.T, c *Cloud) {
+		c.PutObject("templates", "inner", "Conditions: {IsText: !Equals [yes, 'yes']}\n"+
+			resources(queueLine("Always", ""), queueLine("Jobs", "", "Condition: IsText")))
+		c.PutObject("templates", "outer", resources(nestedLine("Inner", "s3://templates/inner")))
+		s := c.Create("old", resources(queueLine("A", ""))).Want(model.StackCreated)
+		editAll(c, store.StackVersions, func(v *model.StackVersion) { v.YAML11 = false })
+
+		template := resources(queueLine("A", ""), nestedLine("Outer", "s3://templates/outer"))
+		id := c.Do("CreateChangeSet", Request(s.ID, template, Map{"ChangeSetName": "nested", "IncludeNestedStacks": true})).Text("Id")
+		for range 2 {
+			id = c.Do("DescribeChangeSet", Map{"ChangeSetName": id}).Text("Changes.0.ResourceChange.ChangeSetId")
+		}
+
+		changes := c.Do("DescribeChangeSet", Map{"ChangeSetName": id})
+		wantText(t, changes.Text("Changes.*.ResourceChange.LogicalResourceId"), `["Always","Jobs"]`)
+	})
+}
