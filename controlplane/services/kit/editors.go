@@ -78,18 +78,47 @@ func (e *Env) UseInput(c *action.Call, edits ...model.Edit) error {
 			continue
 		}
 		for _, text := range edit.By {
-			who := Unpack[editor](text).Delegation
-			same := func(other string) bool { return reflect.DeepEqual(Unpack[editor](other).Delegation, who) }
-			if slices.ContainsFunc(c.Inputs.Editors, same) || e.hasSameRights(c, who) {
-				continue
+			if err := e.addEditor(c, Unpack[editor](text)); err != nil {
+				return err
 			}
-			if len(c.Inputs.Editors) == maxEditors {
-				return denied("More than %d users have changed the inputs of %s since it was saved. Save it again.", maxEditors, c.Actor)
-			}
-			c.Inputs.Editors = append(c.Inputs.Editors, text)
 		}
 	}
 	return nil
+}
+
+// addEditor limits a call by one more editor. Of several sessions of one user it keeps the oldest, because a policy that revokes
+// sessions denies those that were issued before some time.
+func (e *Env) addEditor(c *action.Call, who *editor) error {
+	for i, text := range c.Inputs.Editors {
+		known := Unpack[editor](text)
+		if !differOnlyInIssued(known.Delegation, who.Delegation) {
+			continue
+		}
+		if who.Issued.Before(known.Issued) {
+			c.Inputs.Editors = slices.Clone(c.Inputs.Editors) // a stored row shares the slice
+			c.Inputs.Editors[i] = Pack(who)
+		}
+		return nil
+	}
+
+	if e.hasSameRights(c, who.Delegation) {
+		return nil
+	}
+	if len(c.Inputs.Editors) == maxEditors {
+		return denied("More than %d users have changed the inputs of %s since it was saved. Save it again.", maxEditors, c.Actor)
+	}
+	c.Inputs.Editors = append(c.Inputs.Editors, Pack(who))
+	return nil
+}
+
+// differOnlyInIssued reports whether two delegations are equal but for the start of their sessions. The client's address and the
+// session's name must be equal too, because a policy can grant rights by aws:SourceIp or aws:userid.
+func differOnlyInIssued(a, b model.Delegation) bool {
+	if a.Issued.IsZero() != b.Issued.IsZero() {
+		return false
+	}
+	a.Issued = b.Issued
+	return reflect.DeepEqual(a, b)
 }
 
 // WithEditors returns a delegation that is limited by the editors of a call's inputs. Store it if later turns use those inputs.
