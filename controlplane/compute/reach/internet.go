@@ -142,11 +142,11 @@ func (x *exposure) clientPorts() []int {
 	return slices.Compact(slices.Sorted(slices.Values(append(ports, firstClientPort))))
 }
 
-// admission is a security group rule with the clients that it admits.
+// admission is a security group rule with the addresses that it names.
 type admission struct {
 	rule        *model.SecurityRule
 	first, last int
-	clients     addrset.Set
+	sources     addrset.Set
 }
 
 // admissions returns the rules that admit some of the clients.
@@ -159,8 +159,8 @@ func (x *exposure) admissions(clients addrset.Set) (all []admission) {
 			}
 
 			sources := addrset.Of(prefixesOf(x.r, cmp.Or(rule.CIDR, rule.IPv6CIDR), rule.PrefixList)...)
-			if admitted := clients.Intersect(sources); len(admitted) > 0 {
-				all = append(all, admission{rule, first, last, admitted})
+			if sources.ShareIn(clients) > 0 {
+				all = append(all, admission{rule, first, last, sources})
 			}
 		}
 	}
@@ -179,14 +179,21 @@ func (x *exposure) openings(routed addrset.Set) (all []Opening) {
 		answered = answered.Union(x.allowedByACL(routed, true, port))
 	}
 
-	edges := x.aclEdges(false)
+	aclEdges := x.aclEdges(false)
+	edges := slices.Clone(aclEdges)
 	for _, a := range rules {
 		edges = append(edges, a.first, a.last+1)
 	}
 	edges = slices.Compact(slices.Sorted(slices.Values(edges)))
 
+	// An ACL can cut IPv6 into thousands of blocks, so its verdict is computed only where it can change.
+	var passing passage
 	for n, port := range edges[:len(edges)-1] {
-		clients, rule := x.clientsOf(port, rules, answered)
+		if n == 0 || slices.Contains(aclEdges, port) {
+			passing = passage{x.allowedByACL(answered, false, port), map[*model.SecurityRule]float64{}}
+		}
+
+		clients, rule := passing.clientsOf(port, rules)
 		if clients.Share() <= x.organization {
 			continue
 		}
@@ -206,10 +213,15 @@ func (x *exposure) openings(routed addrset.Set) (all []Opening) {
 	return all
 }
 
-// clientsOf returns the clients that reach a port, and the rule that admits most of them.
-func (x *exposure) clientsOf(port int, rules []admission, answered addrset.Set) (addrset.Set, *model.SecurityRule) {
-	passing := x.allowedByACL(answered, false, port)
+// passage is what the ACL lets through to a range of ports.
+type passage struct {
+	clients addrset.Set
+	// shares caches how many of the clients each rule admits.
+	shares map[*model.SecurityRule]float64
+}
 
+// clientsOf returns the clients that reach a port, and the rule that admits most of them.
+func (p passage) clientsOf(port int, rules []admission) (addrset.Set, *model.SecurityRule) {
 	var (
 		blocks []netip.Prefix
 		widest *model.SecurityRule
@@ -219,13 +231,18 @@ func (x *exposure) clientsOf(port int, rules []admission, answered addrset.Set) 
 		if port < a.first || port > a.last {
 			continue
 		}
-		clients := a.clients.Intersect(passing)
-		blocks = append(blocks, clients...)
-		if share := clients.Share(); share > most {
+		blocks = append(blocks, a.sources...)
+
+		share, known := p.shares[a.rule]
+		if !known {
+			share = a.sources.ShareIn(p.clients)
+			p.shares[a.rule] = share
+		}
+		if share > most {
 			widest, most = a.rule, share
 		}
 	}
-	return addrset.Of(blocks...), widest
+	return addrset.Of(blocks...).Intersect(p.clients), widest
 }
 
 // arrives reports whether a client reaches a port. It covers the interface's public addresses, and Block Public Access.

@@ -40,20 +40,33 @@ func (s Set) Union(other Set) Set { return Of(slices.Concat(s, other)...) }
 
 // Intersect returns the addresses that are in both sets.
 func (s Set) Intersect(other Set) (both Set) {
+	s.eachCommon(other, func(p netip.Prefix) { both = append(both, p) })
+	return both
+}
+
+// ShareIn is the Share of an intersection. It does not build that set.
+func (s Set) ShareIn(other Set) (share float64) {
+	s.eachCommon(other, func(p netip.Prefix) { share += math.Ldexp(1, -p.Bits()) })
+	return share
+}
+
+// eachCommon visits the blocks of an intersection in order.
+func (s Set) eachCommon(other Set, visit func(netip.Prefix)) {
 	for len(s) > 0 && len(other) > 0 {
 		a, b := s[0], other[0]
 		switch {
 		case a.Overlaps(b) && a.Bits() >= b.Bits():
-			both, s = append(both, a), s[1:]
+			visit(a)
+			s = s[1:]
 		case a.Overlaps(b):
-			both, other = append(both, b), other[1:]
+			visit(b)
+			other = other[1:]
 		case a.Addr().Less(b.Addr()):
 			s = s[1:]
 		default:
 			other = other[1:]
 		}
 	}
-	return both
 }
 
 // Without returns the addresses that another set lacks.
