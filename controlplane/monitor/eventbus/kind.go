@@ -7,6 +7,7 @@ import (
 	"github.com/micacloud/mica/controlplane/monitor/eventbus/pattern"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/base/bounded"
 )
 
 // Kind is a kind of event that Mica sends.
@@ -53,10 +54,26 @@ func CallOutline(service, action string) pattern.Outline {
 // their events would double the work of the store's writer.
 func AwaitsCall(r store.Reader, owner model.Owned, service, action string) bool {
 	for rule := range store.EventRulesByListens.All(r, store.Key(owner.Account, owner.Region)) {
+		if !mayMatchCallsOf(rule.Pattern, service) {
+			continue
+		}
 		p, err := compile(rule.Pattern)
 		if err == nil && p.MayMatch(CallOutline(service, action)) {
 			return true
 		}
 	}
 	return false
+}
+
+// callPatterns has the results of mayMatchCallsOf. They are small, so they outlast the compiled patterns.
+var callPatterns = bounded.Memo[bool]{Bytes: 4 << 20}
+
+// mayMatchCallsOf reports whether a pattern can match the event of any call of a service.
+func mayMatchCallsOf(text, service string) bool {
+	may, _ := callPatterns.Get(func() (bool, error) {
+		k := CallKind(service)
+		p, err := compile(text)
+		return err == nil && p.MayMatch(pattern.Outline{"source": k.Source, "detail-type": k.DetailType}), nil
+	}, text, service)
+	return may
 }

@@ -155,9 +155,9 @@ func (m match) send(tx *store.Tx, e *model.Event) (err error) {
 	return nil
 }
 
-// compiled has the patterns of the rules that were used recently. It counts their texts, and a compiled pattern takes about
-// ten times as much.
-var compiled = bounded.Memo[*pattern.Pattern]{Bytes: 2 << 20}
+// compiled has the patterns of the rules that were used recently. Rules are read in order, so if they do not all fit, every
+// lookup misses. An account's 300 patterns of 4 kB count as 2.5 MiB, and take about five times as much memory.
+var compiled = bounded.Memo[*pattern.Pattern]{Bytes: 12 << 20}
 
 func compile(text string) (*pattern.Pattern, error) {
 	return compiled.Get(func() (*pattern.Pattern, error) { return pattern.Compile(text) }, text)
