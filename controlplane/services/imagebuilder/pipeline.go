@@ -143,12 +143,32 @@ func (s *service) runPipeline(ctx context.Context, tx *store.Tx, r model.Builder
 		if *p.Schedule.PipelineExecutionStartCondition != always && len(earlier) > 0 && b.plan() == nil && b.repeats(earlier[0]) {
 			return nil
 		}
-		refusal = b.begin(tagList(p.ImageTags))
+		refusal = b.beginWithinQuota(tagList(p.ImageTags))
 	}
 	if refusal != nil {
 		return noteOutcome(tx, r.ID, fmt.Sprintf("The scheduled build could not begin: %.600s", refusal))
 	}
 	return nil
+}
+
+// beginWithinQuota undoes a build that exceeds the quota on stored data. Otherwise the runner would discard the whole transaction
+// with the pipeline's next due time, and the build would begin whenever the account has room again.
+func (b *build) beginWithinQuota(tags []wire.Tag) error {
+	tx := b.c.Tx
+	before := tx.Savepoint()
+	err := b.begin(tags)
+	if err != nil || b.env.CheckGrowth == nil {
+		return err
+	}
+
+	refusal := b.env.CheckGrowth(tx, tx.LimitedGrowth(before, b.Account))
+	if refusal == nil {
+		return nil
+	}
+	if err := tx.RollBack(before); err != nil {
+		return err
+	}
+	return refusal
 }
 
 // repeats reports whether an earlier build has succeeded with the same recipe, parent and components.

@@ -228,6 +228,24 @@ func TestAPipelineFollowsItsSchedule(t *testing.T) {
 	}, scriptedGuests)
 }
 
+func TestAPipelineSkipsABuildThatExceedsTheQuotaOnStoredRecords(t *testing.T) {
+	Run(t, func(t *testing.T, c *Cloud) {
+		schedule := Map{"ScheduleExpression": "cron(5 * * * ?)"}
+		pipeline := c.builder("CreateImagePipeline", c.pipelineRequest(passes).With(Map{"Schedule": schedule}))
+		for n := range 60 {
+			c.Do("secretsmanager:CreateSecret", Map{"Name": fmt.Sprint("large", n), "SecretString": strings.Repeat("x", 64_000)})
+		}
+		c.limit()
+		c.Pass(10 * time.Minute)
+
+		c.want("imagebuilder:ListImagePipelineImages", pipeline, "ImageSummaryList", "[]")
+		row := store.BuilderResources.Get(c.DB.Stale(), pipeline.Text("ImagePipelineArn"))
+		if !strings.Contains(row.Problem, "state-mib") || !row.Due.After(c.DB.Stale().Now()) {
+			t.Errorf("the pipeline is due at %s, and has the problem %q", row.Due, row.Problem)
+		}
+	}, scriptedGuests, withSmallQuota)
+}
+
 func init() {
 	samplesOfOperations[store.ImageBuilds.Name()] = sample{
 		prepare: func(c *Cloud, user *Caller) func() {
