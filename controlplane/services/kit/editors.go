@@ -35,6 +35,10 @@ type editor struct {
 	model.Delegation
 	// Name and Input are for messages. The name outlasts the user.
 	Name, Input string
+
+	// Part and At are set only in a record from WithPart. They say what this editor has changed, and when.
+	Part string    `json:",omitempty"`
+	At   time.Time `json:",omitzero"`
 }
 
 // EditBy returns the record to store with an input that the caller changes. input describes it, as in "the parameter /a".
@@ -52,7 +56,7 @@ func EditFor(d model.Delegation, now time.Time, name, input string) model.Edit {
 	if isRoot := d.Principal == "" && d.Federated == ""; !isRoot {
 		d.Saved = time.Time{}
 		d.Editors = nil
-		by = append(by, Pack(editor{d, name, input}))
+		by = append(by, Pack(editor{Delegation: d, Name: name, Input: input}))
 	}
 
 	if len(by) == 0 {
@@ -66,6 +70,41 @@ func EditFromOutside(at time.Time, account, input string) model.Edit {
 	return EditFor(model.Delegation{Principal: "outside"}, at, "The account "+account, input)
 }
 
+// WithPart updates the record of an input whose parts change separately, such as the staging labels of a secret. The authors of
+// the edits replace the editors of one part. The other parts keep their editors and their times.
+func WithPart(record model.Edit, part string, edits ...model.Edit) (next model.Edit) {
+	add := func(who *editor, at time.Time) {
+		who.At = cmp.Or(who.At, at)
+		next.By = append(next.By, Pack(who))
+		if who.At.After(next.At) {
+			next.At = who.At
+		}
+	}
+
+	for _, text := range record.By {
+		if who := Unpack[editor](text); who.Part != part {
+			add(who, record.At)
+		}
+	}
+	for _, edit := range edits {
+		for _, text := range edit.By {
+			who := Unpack[editor](text)
+			who.Part = part
+			add(who, edit.At)
+		}
+	}
+	return next
+}
+
+// PartOf returns the record of one part of an input. An editor without a part counts for every part.
+func PartOf(record model.Edit, part string) model.Edit {
+	record.By = slices.DeleteFunc(slices.Clone(record.By), func(text string) bool {
+		changed := Unpack[editor](text).Part
+		return changed != "" && changed != part
+	})
+	return record
+}
+
 // UseInput limits a call from ActOnInputs, and all its copies, to what the authors of some edits may do too. It ignores edits from
 // before the delegation was saved, and does nothing for any other call. Call it before you authorize what the input asks for.
 func (e *Env) UseInput(c *action.Call, edits ...model.Edit) error {
@@ -74,11 +113,14 @@ func (e *Env) UseInput(c *action.Call, edits ...model.Edit) error {
 	}
 
 	for _, edit := range edits {
-		if edit.At.Before(c.Inputs.Saved) {
-			continue
-		}
 		for _, text := range edit.By {
-			if err := e.addEditor(c, Unpack[editor](text)); err != nil {
+			who := Unpack[editor](text)
+			if cmp.Or(who.At, edit.At).Before(c.Inputs.Saved) {
+				continue
+			}
+
+			who.Part, who.At = "", time.Time{}
+			if err := e.addEditor(c, who); err != nil {
 				return err
 			}
 		}

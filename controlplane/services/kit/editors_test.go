@@ -47,3 +47,20 @@ func TestTheSessionsOfAUserAreOneEditor(t *testing.T) {
 		}
 	}
 }
+
+func TestEachPartKeepsItsEditorAndItsTime(t *testing.T) {
+	by := func(user string, at time.Duration) model.Edit {
+		return EditFor(model.Delegation{Principal: user}, noon.Add(at), user, "a secret")
+	}
+	record := WithPart(model.Edit{}, "approved", by("amy", -time.Hour))
+	record = WithPart(record, "live", by("bob", time.Hour))
+	record = WithPart(record, "live", by("eve", 2*time.Hour))
+	record = WithPart(record, "other") // the root's change
+
+	if got := editorsAfter(t, record); len(got) != 1 || got[0] != by("eve", 0).By[0] {
+		t.Errorf("got %v, want only eve", got)
+	}
+	if got := editorsAfter(t, PartOf(record, "approved")); len(got) != 0 {
+		t.Errorf("the approved part has the editors %v", got)
+	}
+}

@@ -30,6 +30,14 @@ func (a *api) getValue(c *action.Call, in *sm.GetSecretValueRequest) (*sm.GetSec
 	case in.VersionStage != nil && s.Stages[stage] != v.Version:
 		return nil, apierr.New("InvalidRequestException", "The staging label %s is not attached to the version %s.", stage, v.Version)
 	}
+
+	// A version ID pins the value.
+	if in.VersionId == nil {
+		if err := a.useStage(c, s, stage); err != nil {
+			return nil, err
+		}
+	}
+
 	plain, err := a.decrypt(c, v)
 	if err != nil {
 		return nil, err
@@ -41,6 +49,14 @@ func (a *api) getValue(c *action.Call, in *sm.GetSecretValueRequest) (*sm.GetSec
 		out.SecretString = new(string(plain))
 	}
 	return out, nil
+}
+
+// useStage limits background work to the rights of the user who has chosen the value of a label.
+func (a *api) useStage(c *action.Call, s *model.Secret, stage string) error {
+	if s.Account != c.Account {
+		return a.env.UseInput(c, kit.EditFromOutside(s.Changed, s.Account, "the secret "+s.Name))
+	}
+	return a.env.UseInput(c, kit.PartOf(s.Edit, stage))
 }
 
 // batchGetValue authorizes GetSecretValue for each secret, and reports each failure in the response.

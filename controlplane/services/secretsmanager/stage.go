@@ -33,21 +33,32 @@ func stagesOf(s *model.Secret, version string) (stages []string) {
 }
 
 // moveStage gives a label to a version. The version that loses AWSCURRENT gets AWSPREVIOUS.
-func moveStage(c *action.Call, s *model.Secret, stage, version string) (err error) {
-	input := "the secret " + s.Name
-	if c.Account != s.Account {
-		s.Edit = kit.EditFromOutside(c.Now(), c.Account, input)
-	} else if s.Edit, err = kit.EditBy(c, input); err != nil {
+func moveStage(c *action.Call, s *model.Secret, stage, version string) error {
+	edit, err := editOf(c, s)
+	if err != nil {
 		return err
 	}
 
 	if was := s.Stages[stage]; stage == current && was != "" && was != version {
 		s.Stages[previous] = was
+		s.Edit = kit.WithPart(s.Edit, previous, kit.PartOf(s.Edit, current), edit)
 	}
-	if s.Stages[stage] = version; len(s.Stages) > maxStages {
+
+	s.Stages[stage] = version
+	s.Edit = kit.WithPart(s.Edit, stage, edit)
+	if len(s.Stages) > maxStages {
 		return apierr.New("LimitExceededException", "A secret can have at most %d staging labels. Remove a label first.", maxStages)
 	}
 	return nil
+}
+
+// editOf returns the record of the caller's change to a secret.
+func editOf(c *action.Call, s *model.Secret) (model.Edit, error) {
+	input := "the secret " + s.Name
+	if c.Account != s.Account {
+		return kit.EditFromOutside(c.Now(), c.Account, input), nil
+	}
+	return kit.EditBy(c, input)
 }
 
 func updateStage(c *action.Call, in *sm.UpdateSecretVersionStageRequest) (*sm.UpdateSecretVersionStageResponse, error) {
@@ -67,6 +78,7 @@ func updateStage(c *action.Call, in *sm.UpdateSecretVersionStageRequest) (*sm.Up
 		err = invalid("The staging label %s cannot be removed. You can only move it to another version.", current)
 	case to == "":
 		delete(s.Stages, stage)
+		s.Edit = kit.WithPart(s.Edit, stage)
 	case versionOf(c, s, to) == nil:
 		err = noValue("VersionId", to)
 	default:
