@@ -52,10 +52,7 @@ func (a *API) get(c *action.Call, reference string, decrypt bool) (*ssm.Paramete
 	if err != nil {
 		return nil, err
 	}
-	if err := a.env.UseInput(c, v.Edit, v.Labeled[selector]); err != nil {
-		return nil, err
-	}
-	out, err := a.toParameter(c, p, v, decrypt)
+	out, err := a.toParameter(c, p, v, decrypt, []string{selector})
 	if err != nil {
 		return nil, err
 	}
@@ -68,8 +65,22 @@ func (a *API) get(c *action.Call, reference string, decrypt bool) (*ssm.Paramete
 	return out, nil
 }
 
-func (a *API) toParameter(c *action.Call, p *model.Parameter, v *model.ParameterVersion, decrypt bool) (*ssm.Parameter, error) {
-	value, err := a.valueOf(c, p, v, decrypt)
+// read returns a version's value for a response. Background work is then limited to the rights of the version's author,
+// and of the users who attached the labels that may have selected it.
+func (a *API) read(c *action.Call, p *model.Parameter, v *model.ParameterVersion, decrypt bool, labels []string) (string, error) {
+	edits := []model.Edit{v.Edit}
+	for _, label := range labels {
+		edits = append(edits, v.Labeled[label])
+	}
+	if err := a.env.UseInput(c, edits...); err != nil {
+		return "", err
+	}
+
+	return a.valueOf(c, p, v, decrypt)
+}
+
+func (a *API) toParameter(c *action.Call, p *model.Parameter, v *model.ParameterVersion, decrypt bool, labels []string) (*ssm.Parameter, error) {
+	value, err := a.read(c, p, v, decrypt, labels)
 	return &ssm.Parameter{
 		Name: &p.Name, Type: new(p.TypeOf(v)), Value: &value, Version: new(int64(v.Number)), LastModifiedDate: &v.Written,
 		ARN: new(parameterARN(p.Account, p.Region, p.Name)), DataType: &v.DataType,
@@ -157,7 +168,7 @@ func (a *API) getParametersByPath(c *action.Call, in *ssm.GetParametersByPathReq
 		Match: func(p *model.Parameter) bool { return under(path, p.Name, recursive) && match(p) != nil },
 	})
 	for _, p := range found {
-		x, err := a.toParameter(c, p, match(p), ptr.Val(in.WithDecryption))
+		x, err := a.toParameter(c, p, match(p), ptr.Val(in.WithDecryption), labelsIn(in.ParameterFilters))
 		if err != nil {
 			return nil, err
 		}
@@ -165,6 +176,16 @@ func (a *API) getParametersByPath(c *action.Call, in *ssm.GetParametersByPathReq
 	}
 	out.NextToken = next
 	return out, err
+}
+
+// labelsIn returns the values of the Label filter.
+func labelsIn(filters []*ssm.ParameterStringFilter) []string {
+	for _, f := range filters {
+		if key, _, _ := strings.Cut(*f.Key, ":"); key == "Label" {
+			return f.Values
+		}
+	}
+	return nil
 }
 
 func (a *API) getParameterHistory(c *action.Call, in *ssm.GetParameterHistoryRequest) (*ssm.GetParameterHistoryResult, error) {
@@ -178,7 +199,7 @@ func (a *API) getParameterHistory(c *action.Call, in *ssm.GetParameterHistoryReq
 	})
 	out := &ssm.GetParameterHistoryResult{Parameters: []*ssm.ParameterHistory{}, NextToken: next}
 	for _, v := range found {
-		value, err := a.valueOf(c, p, v, ptr.Val(in.WithDecryption))
+		value, err := a.read(c, p, v, ptr.Val(in.WithDecryption), v.Labels)
 		if err != nil {
 			return nil, err
 		}

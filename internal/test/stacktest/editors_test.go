@@ -33,7 +33,7 @@ type windowTrial struct {
 }
 
 func newWindowTrial(c *Cloud) *windowTrial {
-	w := &windowTrial{Cloud: c, amy: c.User("amy", AllowAll), eve: c.User("eve", allow("ssm:*Document*", "ssm:*Parameter*"))}
+	w := &windowTrial{Cloud: c, amy: c.User("amy", AllowAll), eve: c.User("eve", allow("ssm:*Document*", "ssm:*Parameter*", "secretsmanager:*"))}
 	w.amy.Do("ssm:CreateDocument", nightly.With(Map{"DocumentType": "Automation", "Content": harmlessRunbook}))
 	w.window = w.amy.Do("ssm:CreateMaintenanceWindow",
 		Map{"Name": "nightly", "Schedule": "rate(30 days)", "Duration": 2, "Cutoff": 0, "AllowUnassociatedTargets": true})
@@ -73,6 +73,17 @@ func TestAWindowHasOnlyTheRightsOfItsEditors(t *testing.T) {
 	}
 	const readOnly = "arn:aws:iam::aws:policy/IAMReadOnlyAccess"
 
+	// afterReading registers a runbook that attaches the policy at a path of a call's response.
+	afterReading := func(w *windowTrial, call, path string) {
+		read := `mainSteps: [{name: read, action: "aws:executeAwsApi", inputs: {` + call + `},
+  outputs: [{Name: ARN, Selector: "` + path + `", Type: String}]}, `
+		publish(w.amy, strings.Replace(fmt.Sprintf(promotion, "{{ read.ARN }}"), "mainSteps: [", read, 1))
+		w.register(nil)
+	}
+	setSecret := func(by *Caller, policy, stage string) {
+		by.Do("secretsmanager:PutSecretValue", Map{"SecretId": "policy", "SecretString": policy, "VersionStages": stage})
+	}
+
 	for name, edit := range map[string]func(*windowTrial){
 		"a new version": func(w *windowTrial) {
 			w.register(nil)
@@ -110,11 +121,33 @@ func TestAWindowHasOnlyTheRightsOfItsEditors(t *testing.T) {
 		},
 		"a parameter that an earlier step has read": func(w *windowTrial) {
 			setPolicy(w.amy, readOnly)
-			read := `mainSteps: [{name: read, action: "aws:executeAwsApi", inputs: {Service: ssm, Api: GetParameter, Name: /policy},
-  outputs: [{Name: ARN, Selector: $.Parameter.Value, Type: String}]}, `
-			publish(w.amy, strings.Replace(fmt.Sprintf(promotion, "{{ read.ARN }}"), "mainSteps: [", read, 1))
-			w.register(nil)
+			afterReading(w, "Service: ssm, Api: GetParameter, Name: /policy", "$.Parameter.Value")
 			setPolicy(w.eve, administrator)
+		},
+		"a parameter below a path": func(w *windowTrial) {
+			setPolicy(w.amy, readOnly)
+			afterReading(w, "Service: ssm, Api: GetParametersByPath, Path: /", "$.Parameters[0].Value")
+			setPolicy(w.eve, administrator)
+		},
+		"a label below a path": func(w *windowTrial) {
+			setPolicy(w.amy, administrator)
+			afterReading(w, "Service: ssm, Api: GetParametersByPath, Path: /, ParameterFilters: [{Key: Label, Values: [live]}]", "$.Parameters[0].Value")
+			w.eve.Do("ssm:LabelParameterVersion", Map{"Name": "/policy", "Labels": "live"})
+		},
+		"a parameter's history": func(w *windowTrial) {
+			afterReading(w, "Service: ssm, Api: GetParameterHistory, Name: /policy", "$.Parameters[0].Value")
+			setPolicy(w.eve, administrator)
+		},
+		"a secret in a batch": func(w *windowTrial) {
+			w.amy.Do("secretsmanager:CreateSecret", Map{"Name": "policy", "SecretString": readOnly})
+			afterReading(w, "Service: secretsmanager, Api: BatchGetSecretValue, SecretIdList: [policy]", "$.SecretValues[0].SecretString")
+			setSecret(w.eve, administrator, "AWSCURRENT")
+		},
+		"a secret whose other label has moved": func(w *windowTrial) {
+			w.amy.Do("secretsmanager:CreateSecret", Map{"Name": "policy", "SecretString": readOnly})
+			afterReading(w, "Service: secretsmanager, Api: GetSecretValue, SecretId: policy", "$.SecretString")
+			setSecret(w.eve, administrator, "AWSCURRENT")
+			setSecret(w.amy, readOnly, "AWSPENDING")
 		},
 		"a task with a role": func(w *windowTrial) {
 			w.register(Map{"ServiceRoleArn": w.administratorRole("ssm")})
