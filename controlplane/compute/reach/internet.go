@@ -190,7 +190,7 @@ func (x *exposure) openings(routed addrset.Set) (all []Opening) {
 	var passing passage
 	for n, port := range edges[:len(edges)-1] {
 		if n == 0 || slices.Contains(aclEdges, port) {
-			passing = passage{x.allowedByACL(answered, false, port), map[*model.SecurityRule]float64{}}
+			passing = passage{x.allowedByACL(answered, false, port), map[string]float64{}}
 		}
 
 		clients, rule := passing.clientsOf(port, rules)
@@ -216,8 +216,8 @@ func (x *exposure) openings(routed addrset.Set) (all []Opening) {
 // passage is what the ACL lets through to a range of ports.
 type passage struct {
 	clients addrset.Set
-	// shares caches how many of the clients each rule admits.
-	shares map[*model.SecurityRule]float64
+	// shares caches how many of the clients each rule admits, by the rule's ID.
+	shares map[string]float64
 }
 
 // clientsOf returns the clients that reach a port, and the rule that admits most of them.
@@ -233,10 +233,10 @@ func (p passage) clientsOf(port int, rules []admission) (addrset.Set, *model.Sec
 		}
 		blocks = append(blocks, a.sources...)
 
-		share, known := p.shares[a.rule]
+		share, known := p.shares[a.rule.ID]
 		if !known {
 			share = a.sources.ShareIn(p.clients)
-			p.shares[a.rule] = share
+			p.shares[a.rule.ID] = share
 		}
 		if share > most {
 			widest, most = a.rule, share
