@@ -5,7 +5,7 @@ package main
 import (
 	"github.com/spf13/cobra"
 
-	"github.com/micacloud/mica/internal/cli/instance"
+	"github.com/micacloud/mica/cmd/mica/cli/instance"
 )
 
 var thisMachine instance.Machine

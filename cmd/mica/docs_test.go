@@ -22,8 +22,8 @@ import (
 	"github.com/prometheus/client_golang/prometheus"
 	"github.com/spf13/cobra"
 
+	"github.com/micacloud/mica/cmd/mica/cli/lab"
 	"github.com/micacloud/mica/hostagent/agent/metrics"
-	"github.com/micacloud/mica/internal/cli/lab"
 	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 )

@@ -8,8 +8,8 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/micacloud/mica/cmd/mica/cli"
 	"github.com/micacloud/mica/internal/base/units/unitflag"
-	"github.com/micacloud/mica/internal/cli"
 )
 
 // applyGrammar gives a command what all commands have in common.

@@ -9,7 +9,7 @@ import (
 
 	"github.com/spf13/pflag"
 
-	"github.com/micacloud/mica/internal/cli"
+	"github.com/micacloud/mica/cmd/mica/cli"
 )
 
 // exceptions has the reason for each command, verb or flag that breaks a rule.

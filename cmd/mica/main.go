@@ -1,5 +1,5 @@
 // Command mica is the whole of Mica: server, agent and the tools for both. This package assembles the commands, which
-// are in internal/cli. The settings and the long-running processes are in internal/daemon. For macOS and Windows, it
+// are in cmd/mica/cli. The settings and the long-running processes are in cmd/mica/daemon. For macOS and Windows, it
 // builds only the client.
 package main
 
@@ -15,26 +15,26 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/micacloud/mica/internal/cli"
-	"github.com/micacloud/mica/internal/cli/account"
-	"github.com/micacloud/mica/internal/cli/advisory"
-	"github.com/micacloud/mica/internal/cli/backup"
-	"github.com/micacloud/mica/internal/cli/bucket"
-	"github.com/micacloud/mica/internal/cli/cluster"
-	"github.com/micacloud/mica/internal/cli/cost"
-	"github.com/micacloud/mica/internal/cli/course"
-	"github.com/micacloud/mica/internal/cli/experiment"
-	"github.com/micacloud/mica/internal/cli/explain"
-	"github.com/micacloud/mica/internal/cli/host"
-	"github.com/micacloud/mica/internal/cli/image"
-	"github.com/micacloud/mica/internal/cli/instance"
-	"github.com/micacloud/mica/internal/cli/mail"
-	"github.com/micacloud/mica/internal/cli/network"
-	"github.com/micacloud/mica/internal/cli/profile"
-	"github.com/micacloud/mica/internal/cli/selftest"
-	"github.com/micacloud/mica/internal/cli/sso"
-	"github.com/micacloud/mica/internal/cli/volume"
-	"github.com/micacloud/mica/internal/cli/vpc"
+	"github.com/micacloud/mica/cmd/mica/cli"
+	"github.com/micacloud/mica/cmd/mica/cli/account"
+	"github.com/micacloud/mica/cmd/mica/cli/advisory"
+	"github.com/micacloud/mica/cmd/mica/cli/backup"
+	"github.com/micacloud/mica/cmd/mica/cli/bucket"
+	"github.com/micacloud/mica/cmd/mica/cli/cluster"
+	"github.com/micacloud/mica/cmd/mica/cli/cost"
+	"github.com/micacloud/mica/cmd/mica/cli/course"
+	"github.com/micacloud/mica/cmd/mica/cli/experiment"
+	"github.com/micacloud/mica/cmd/mica/cli/explain"
+	"github.com/micacloud/mica/cmd/mica/cli/host"
+	"github.com/micacloud/mica/cmd/mica/cli/image"
+	"github.com/micacloud/mica/cmd/mica/cli/instance"
+	"github.com/micacloud/mica/cmd/mica/cli/mail"
+	"github.com/micacloud/mica/cmd/mica/cli/network"
+	"github.com/micacloud/mica/cmd/mica/cli/profile"
+	"github.com/micacloud/mica/cmd/mica/cli/selftest"
+	"github.com/micacloud/mica/cmd/mica/cli/sso"
+	"github.com/micacloud/mica/cmd/mica/cli/volume"
+	"github.com/micacloud/mica/cmd/mica/cli/vpc"
 )
 
 // version is set by the Makefile from the repository's tags. In other builds, main sets it from Go's build information.

@@ -15,10 +15,10 @@ import (
 
 	"github.com/spf13/pflag"
 
+	"github.com/micacloud/mica/cmd/mica/cli"
+	"github.com/micacloud/mica/cmd/mica/daemon"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/hostagent/guest/boot"
-	"github.com/micacloud/mica/internal/cli"
-	"github.com/micacloud/mica/internal/daemon"
 )
 
 // TestToolsReadTheSameConfig: what `mica up` reads of sockets and names in a file or the

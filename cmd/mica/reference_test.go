@@ -12,7 +12,7 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
-	"github.com/micacloud/mica/internal/cli"
+	"github.com/micacloud/mica/cmd/mica/cli"
 	"github.com/micacloud/mica/internal/test/require"
 )
 

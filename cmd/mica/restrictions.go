@@ -7,8 +7,8 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/micacloud/mica/internal/cli"
-	"github.com/micacloud/mica/internal/client/operator"
+	"github.com/micacloud/mica/cmd/mica/cli"
+	"github.com/micacloud/mica/controlplane/client/operator"
 )
 
 const (

@@ -5,8 +5,8 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/micacloud/mica/internal/cli"
-	"github.com/micacloud/mica/internal/cli/instance"
+	"github.com/micacloud/mica/cmd/mica/cli"
+	"github.com/micacloud/mica/cmd/mica/cli/instance"
 )
 
 func TestRestrictionsNameCommands(t *testing.T) {

@@ -6,16 +6,16 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/micacloud/mica/cmd/mica/cli"
+	"github.com/micacloud/mica/cmd/mica/cli/account"
+	"github.com/micacloud/mica/cmd/mica/cli/ami"
+	"github.com/micacloud/mica/cmd/mica/cli/bucket"
+	"github.com/micacloud/mica/cmd/mica/cli/experiment"
+	"github.com/micacloud/mica/cmd/mica/cli/host"
+	"github.com/micacloud/mica/cmd/mica/cli/instance"
+	"github.com/micacloud/mica/cmd/mica/cli/volume"
+	"github.com/micacloud/mica/cmd/mica/cli/vpc"
 	"github.com/micacloud/mica/controlplane/services/course"
-	"github.com/micacloud/mica/internal/cli"
-	"github.com/micacloud/mica/internal/cli/account"
-	"github.com/micacloud/mica/internal/cli/ami"
-	"github.com/micacloud/mica/internal/cli/bucket"
-	"github.com/micacloud/mica/internal/cli/experiment"
-	"github.com/micacloud/mica/internal/cli/host"
-	"github.com/micacloud/mica/internal/cli/instance"
-	"github.com/micacloud/mica/internal/cli/volume"
-	"github.com/micacloud/mica/internal/cli/vpc"
 )
 
 // helpGroups are the headings of mica --help. Every top-level command that is not hidden belongs under one of them.

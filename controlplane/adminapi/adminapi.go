@@ -17,6 +17,7 @@ import (
 	"time"
 
 	"github.com/micacloud/mica/controlplane/backup"
+	"github.com/micacloud/mica/controlplane/client/operator"
 	"github.com/micacloud/mica/controlplane/compute/lifecycle"
 	"github.com/micacloud/mica/controlplane/compute/publisher"
 	"github.com/micacloud/mica/controlplane/compute/rebalance"
@@ -28,7 +29,6 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/controlplane/tenancy/billing/advice"
 	"github.com/micacloud/mica/internal/aws/apierr"
-	"github.com/micacloud/mica/internal/client/operator"
 	"github.com/micacloud/mica/proto/agentpb"
 )
 

@@ -4,7 +4,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/micacloud/mica/internal/client/operator"
+	"github.com/micacloud/mica/controlplane/client/operator"
 )
 
 func TestKeysOnTheConsole(t *testing.T) {

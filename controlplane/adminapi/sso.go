@@ -5,12 +5,12 @@ import (
 	"net/http"
 	"slices"
 
+	"github.com/micacloud/mica/controlplane/client/operator"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/controlplane/tenancy/sso"
 	"github.com/micacloud/mica/internal/aws/apierr"
 	"github.com/micacloud/mica/internal/base/ptr"
-	"github.com/micacloud/mica/internal/client/operator"
 )
 
 func (a *API) registerSSO(handle func(string, http.HandlerFunc)) {

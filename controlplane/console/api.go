@@ -11,9 +11,9 @@ import (
 	"strings"
 
 	"github.com/micacloud/mica/controlplane/api/auth"
+	"github.com/micacloud/mica/controlplane/client"
+	"github.com/micacloud/mica/controlplane/client/useragent"
 	"github.com/micacloud/mica/internal/aws/apierr"
-	"github.com/micacloud/mica/internal/client"
-	"github.com/micacloud/mica/internal/client/useragent"
 )
 
 // client returns a client that calls the API's handler with a key, from where a request came. It sends each request

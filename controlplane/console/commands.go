@@ -10,10 +10,10 @@ import (
 
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/auth"
+	"github.com/micacloud/mica/controlplane/client/operator"
+	"github.com/micacloud/mica/controlplane/client/useragent"
 	"github.com/micacloud/mica/controlplane/tenancy/accounts"
 	"github.com/micacloud/mica/internal/aws/apierr"
-	"github.com/micacloud/mica/internal/client/operator"
-	"github.com/micacloud/mica/internal/client/useragent"
 )
 
 // commandRoutes returns what `mica` calls from another machine. A signature takes the place of the cookie.

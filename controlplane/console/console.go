@@ -13,9 +13,9 @@ import (
 
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/auth"
+	"github.com/micacloud/mica/controlplane/client/operator"
 	"github.com/micacloud/mica/controlplane/services/sts/issuer"
 	"github.com/micacloud/mica/controlplane/state/store"
-	"github.com/micacloud/mica/internal/client/operator"
 	"github.com/micacloud/mica/internal/guest/catalog"
 	"github.com/micacloud/mica/internal/net/upload"
 )

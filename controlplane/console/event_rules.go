@@ -4,8 +4,8 @@ import (
 	"net/http"
 
 	"github.com/micacloud/mica/controlplane/api/wire/gen/events"
+	"github.com/micacloud/mica/controlplane/client"
 	"github.com/micacloud/mica/internal/base/ptr"
-	"github.com/micacloud/mica/internal/client"
 )
 
 // ruleWarnings answers with the warnings about EventBridge rules that never fire, by the rules' names. AWS's responses have no

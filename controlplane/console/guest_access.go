@@ -9,9 +9,9 @@ import (
 	"golang.org/x/crypto/ssh"
 
 	"github.com/micacloud/mica/controlplane/api/wire/gen/instanceconnect"
+	"github.com/micacloud/mica/controlplane/client"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/aws/apierr"
-	"github.com/micacloud/mica/internal/client"
 )
 
 // authorizeGuest returns the API's reason if the session's user may not open an instance's serial console or screen.

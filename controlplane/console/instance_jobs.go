@@ -5,7 +5,7 @@ import (
 	"net/http"
 	"time"
 
-	"github.com/micacloud/mica/internal/client/instancesnapshot"
+	"github.com/micacloud/mica/controlplane/client/instancesnapshot"
 )
 
 // jobShown is how long an instance's page shows the result of a job that the user does not dismiss.

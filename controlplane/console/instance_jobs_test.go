@@ -5,7 +5,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/micacloud/mica/internal/client/instancesnapshot"
+	"github.com/micacloud/mica/controlplane/client/instancesnapshot"
 )
 
 func TestShownJobs(t *testing.T) {

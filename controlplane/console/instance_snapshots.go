@@ -4,7 +4,7 @@ import (
 	"encoding/json"
 	"net/http"
 
-	"github.com/micacloud/mica/internal/client/instancesnapshot"
+	"github.com/micacloud/mica/controlplane/client/instancesnapshot"
 )
 
 // snapshotRequest is the input of the handlers in this file. A POST has it as JSON, and other requests in the query.

@@ -14,9 +14,9 @@ import (
 	"github.com/micacloud/mica/controlplane/api/accountname"
 	"github.com/micacloud/mica/controlplane/api/auth"
 	"github.com/micacloud/mica/controlplane/api/wire/gen/sts"
+	"github.com/micacloud/mica/controlplane/client"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
-	"github.com/micacloud/mica/internal/client"
 )
 
 // byIssuer is what somebody signs in with for whom an issuer of OpenID Connect vouches: a role, and the issuer's token.

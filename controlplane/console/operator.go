@@ -11,7 +11,7 @@ import (
 	"net/url"
 	"time"
 
-	"github.com/micacloud/mica/internal/client/operator"
+	"github.com/micacloud/mica/controlplane/client/operator"
 )
 
 // operate passes a request of a page or of a command on to the operator's API, if operator.Routes allows that. The code of an

@@ -10,7 +10,7 @@ import (
 	"strings"
 
 	"github.com/micacloud/mica/controlplane/api/action"
-	"github.com/micacloud/mica/internal/client/operator"
+	"github.com/micacloud/mica/controlplane/client/operator"
 )
 
 // OperatorCall is a change that the operator requested from the console or with a command, for the audit trail.

@@ -5,8 +5,8 @@ import (
 	"net/http"
 	"strings"
 
+	"github.com/micacloud/mica/controlplane/client/operator"
 	"github.com/micacloud/mica/controlplane/tenancy/classes/roster"
-	"github.com/micacloud/mica/internal/client/operator"
 )
 
 // rosterRoute is the only operator route whose request contains a file.

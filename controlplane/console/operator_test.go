@@ -12,8 +12,8 @@ import (
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/internal/test/require"
 
+	"github.com/micacloud/mica/controlplane/client/operator"
 	"github.com/micacloud/mica/controlplane/state/store"
-	"github.com/micacloud/mica/internal/client/operator"
 )
 
 // expectBoth sends a request such as "GET hosts" to the operator's API, as a page does and as a command does.

@@ -13,9 +13,9 @@ import (
 	"time"
 
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
+	"github.com/micacloud/mica/controlplane/client"
+	"github.com/micacloud/mica/controlplane/client/recipe"
 	"github.com/micacloud/mica/internal/aws/apierr"
-	"github.com/micacloud/mica/internal/client"
-	"github.com/micacloud/mica/internal/client/recipe"
 )
 
 const (

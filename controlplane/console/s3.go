@@ -11,9 +11,9 @@ import (
 	"time"
 
 	"github.com/micacloud/mica/controlplane/api/auth"
+	"github.com/micacloud/mica/controlplane/client/useragent"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/base/ptr"
-	"github.com/micacloud/mica/internal/client/useragent"
 )
 
 // s3URL returns the S3 URL that a page asks for. The parameter Path has BUCKET/KEY, because browsers and routers would

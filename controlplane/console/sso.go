@@ -15,11 +15,11 @@ import (
 
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/auth"
+	"github.com/micacloud/mica/controlplane/client/operator"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/controlplane/tenancy/sso"
 	"github.com/micacloud/mica/internal/base/lazy"
 	"github.com/micacloud/mica/internal/base/ptr"
-	"github.com/micacloud/mica/internal/client/operator"
 )
 
 const (

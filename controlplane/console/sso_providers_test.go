@@ -5,10 +5,10 @@ import (
 	"net/url"
 	"testing"
 
+	"github.com/micacloud/mica/controlplane/client/operator"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/controlplane/tenancy/sso"
-	"github.com/micacloud/mica/internal/client/operator"
 	"github.com/micacloud/mica/internal/test/require"
 )
 

@@ -22,11 +22,11 @@ import (
 
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/auth"
+	"github.com/micacloud/mica/controlplane/client/operator"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/controlplane/tenancy/classes"
 	"github.com/micacloud/mica/controlplane/tenancy/sso"
-	"github.com/micacloud/mica/internal/client/operator"
 	"github.com/micacloud/mica/internal/test/require"
 )
 

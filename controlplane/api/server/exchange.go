@@ -17,12 +17,12 @@ import (
 	"github.com/micacloud/mica/controlplane/api/trail"
 	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/api/wire/protocol"
+	"github.com/micacloud/mica/controlplane/client/useragent"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/aws/apierr"
 	"github.com/micacloud/mica/internal/base/backoff"
 	"github.com/micacloud/mica/internal/base/bounded"
 	"github.com/micacloud/mica/internal/base/failpoint"
-	"github.com/micacloud/mica/internal/client/useragent"
 )
 
 // exchange is one request and its answer.

@@ -9,8 +9,8 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/micacloud/mica/controlplane/client/operator"
 	"github.com/micacloud/mica/controlplane/services"
-	"github.com/micacloud/mica/internal/client/operator"
 	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 )

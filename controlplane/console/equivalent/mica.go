@@ -9,7 +9,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/micacloud/mica/internal/client/operator"
+	"github.com/micacloud/mica/controlplane/client/operator"
 )
 
 // input is a request as the tables in mica_table.go read it.

@@ -1,8 +1,11 @@
 package main
 
 import (
+	"github.com/micacloud/mica/cmd/mica/daemon"
 	"github.com/micacloud/mica/controlplane/adminapi"
 	"github.com/micacloud/mica/controlplane/backup"
+	"github.com/micacloud/mica/controlplane/client/instancesnapshot"
+	"github.com/micacloud/mica/controlplane/client/recipe"
 	"github.com/micacloud/mica/controlplane/cluster"
 	"github.com/micacloud/mica/controlplane/compute/cephcluster"
 	"github.com/micacloud/mica/controlplane/compute/cpumodel"
@@ -18,9 +21,6 @@ import (
 	"github.com/micacloud/mica/controlplane/tenancy/accounts"
 	"github.com/micacloud/mica/hostagent/agent"
 	"github.com/micacloud/mica/hostagent/host/doctor"
-	"github.com/micacloud/mica/internal/client/instancesnapshot"
-	"github.com/micacloud/mica/internal/client/recipe"
-	"github.com/micacloud/mica/internal/daemon"
 )
 
 // roots lists the types that the pages send or receive as JSON, each under its name in TypeScript.

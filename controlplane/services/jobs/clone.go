@@ -10,6 +10,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
 	api "github.com/micacloud/mica/controlplane/api/wire/gen/jobs"
+	"github.com/micacloud/mica/controlplane/client/instancesnapshot"
 	"github.com/micacloud/mica/controlplane/compute/lifecycle"
 	"github.com/micacloud/mica/controlplane/compute/publisher"
 	"github.com/micacloud/mica/controlplane/services/kit"
@@ -19,7 +20,6 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/aws/apierr"
 	"github.com/micacloud/mica/internal/base/ptr"
-	"github.com/micacloud/mica/internal/client/instancesnapshot"
 )
 
 // clone is the plan and the record of a clone. It is stored as JSON.

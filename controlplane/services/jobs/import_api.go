@@ -7,13 +7,13 @@ import (
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/wire/gen/ebs"
 	api "github.com/micacloud/mica/controlplane/api/wire/gen/jobs"
+	"github.com/micacloud/mica/controlplane/client/instancesnapshot"
 	"github.com/micacloud/mica/controlplane/services/kit/job"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/schema"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/aws/apierr"
 	"github.com/micacloud/mica/internal/base/ptr"
-	"github.com/micacloud/mica/internal/client/instancesnapshot"
 )
 
 func (s *service) planImport(c *action.Call, in *api.PlanImportRequest) (*api.PlanImportResponse, error) {

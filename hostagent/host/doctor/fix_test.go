@@ -20,7 +20,7 @@ var changesTheHost = regexp.MustCompile(`\b(apt-get|apt|dnf|yum|modprobe|sysctl|
 
 // allAdvice returns the texts of all fixes outside fix.go.
 func allAdvice(t *testing.T) (texts []string) {
-	for _, dir := range []string{".", "../topology", "../../../internal/daemon", "../../../internal/cli/doctor"} {
+	for _, dir := range []string{".", "../topology", "../../../cmd/mica/daemon", "../../../cmd/mica/cli/doctor"} {
 		files, err := filepath.Glob(dir + "/*.go")
 		require.NoError(t, err)
 

@@ -2,7 +2,7 @@
 // disks is sealed by a key that is in none of them: in a file of its own, the key file, of which the
 // operator keeps a copy.
 //
-// All servers of a cluster have the same keys. A server has one Keyring, which internal/daemon opens and gives
+// All servers of a cluster have the same keys. A server has one Keyring, which cmd/mica/daemon opens and gives
 // to what needs it (kit.Env.Keys, for actions). Its owner does this:
 //
 //	row.Secret, err = keys.Seal([]byte(secret), "access-key/"+row.ID) // within a transaction, too

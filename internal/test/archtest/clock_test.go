@@ -34,6 +34,7 @@ var machineClock = map[string]string{
 	"adminapi/sso_trial.go":                 stopwatch,
 	"api/server":                            stopwatch,
 	"backup/bucket_move.go":                 stopwatch,
+	"client":                                stopwatch,
 	"cluster":                               stopwatch,
 	"compute/cephcluster/loop.go":           stopwatch,
 	"compute/dispatch/consistency.go":       stopwatch,

@@ -30,10 +30,10 @@ var ownConnections = map[string]string{
 	"controlplane/services/inspector/osv/feed.go":      "the operator's advisory feeds",
 	"controlplane/objects/process.go":                  "the object engine's socket",
 	"controlplane/tenancy/sso/provider.go":             "the provider that root on a server has set",
-	"internal/daemon/agent_process.go":                 "the agent socket",
-	"internal/daemon/certificate_acme.go":              "the operator's --acme-directory",
-	"internal/daemon/instance_connect.go":              "the admin socket",
-	"internal/daemon/web_console.go":                   "the admin socket",
+	"cmd/mica/daemon/agent_process.go":                 "the agent socket",
+	"cmd/mica/daemon/certificate_acme.go":              "the operator's --acme-directory",
+	"cmd/mica/daemon/instance_connect.go":              "the admin socket",
+	"cmd/mica/daemon/web_console.go":                   "the admin socket",
 }
 
 // connectors matches, by import path, the names that open a connection or make a client or dialer.
@@ -77,7 +77,7 @@ func connections(file *ast.File) (found []*ast.SelectorExpr) {
 func TestOutboundConnections(t *testing.T) {
 	files, used := token.NewFileSet(), map[string]bool{}
 	for _, p := range packages(t) {
-		if !anyMatch([]string{"controlplane/...", "internal/daemon"}, Relative(p.ImportPath)) {
+		if !anyMatch([]string{"controlplane/...", "cmd/mica/daemon"}, Relative(p.ImportPath)) {
 			continue
 		}
 		for _, base := range p.GoFiles {

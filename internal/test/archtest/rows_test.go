@@ -38,7 +38,7 @@ func comparedType(info *types.Info, n ast.Node) types.Type {
 // Two reads of a row return the same pointer only while the row stays in the store's cache. In a small test it almost always does.
 func TestRowsAreNotComparedByAddress(t *testing.T) {
 	mode := gopackages.NeedName | gopackages.NeedTypes | gopackages.NeedSyntax | gopackages.NeedTypesInfo
-	loaded, err := gopackages.Load(&gopackages.Config{Mode: mode}, Module+"/controlplane/...", Module+"/internal/daemon", "./testdata/rows")
+	loaded, err := gopackages.Load(&gopackages.Config{Mode: mode}, Module+"/controlplane/...", Module+"/cmd/mica/daemon", "./testdata/rows")
 	if err != nil || gopackages.PrintErrors(loaded) > 0 {
 		t.Fatalf("load the packages: %v", err)
 	}

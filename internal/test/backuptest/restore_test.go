@@ -109,7 +109,7 @@ func TestRestoreOnLocalDisks(t *testing.T) {
 	disaster{old: old, new: m, place: backupDisk, loseRepository: m.unmount}.run(t)
 }
 
-//testrun:covers controlplane/compute/envelope controlplane/services/s3 internal/cli/backup internal/crypto/seal
+//testrun:covers controlplane/compute/envelope controlplane/services/s3 cmd/mica/cli/backup internal/crypto/seal
 func TestRestoreFromBucket(t *testing.T) {
 	testkit.Long(t, testkit.GroupBackup)
 	s, store := newSite(t), s3mem.New()
@@ -271,7 +271,7 @@ func TestRestoreFirmwareState(t *testing.T) {
 
 // An instance of a running cloud comes back as a copy and in place, from the backup that the operator chooses.
 //
-//testrun:covers controlplane/adminapi internal/cli/backup
+//testrun:covers controlplane/adminapi cmd/mica/cli/backup
 func TestRestoreInstance(t *testing.T) {
 	testkit.Long(t, testkit.GroupBackup)
 	m := newSite(t).newMachine()

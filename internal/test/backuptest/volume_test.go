@@ -14,7 +14,7 @@ import (
 	"strconv"
 
 	"github.com/micacloud/mica/controlplane/api/wire/gen/ebs"
-	"github.com/micacloud/mica/internal/client"
+	"github.com/micacloud/mica/controlplane/client"
 	"github.com/micacloud/mica/internal/test/harness"
 	"github.com/micacloud/mica/internal/test/require"
 )

@@ -14,8 +14,8 @@ import (
 	"github.com/micacloud/mica/controlplane/adminapi"
 	"github.com/micacloud/mica/controlplane/api/wire/gen/config"
 	"github.com/micacloud/mica/controlplane/api/wire/gen/organizations"
+	"github.com/micacloud/mica/controlplane/client"
 	"github.com/micacloud/mica/internal/aws/arn"
-	"github.com/micacloud/mica/internal/client"
 )
 
 // member is a cloud whose client is the root user of a new account.

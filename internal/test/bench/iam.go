@@ -10,7 +10,7 @@ import (
 	"time"
 
 	"github.com/micacloud/mica/controlplane/api/wire/gen/iam"
-	"github.com/micacloud/mica/internal/client"
+	"github.com/micacloud/mica/controlplane/client"
 )
 
 // A user of five groups has ten policies of each, and a policy 20 statements.

@@ -13,9 +13,9 @@ import (
 	"time"
 
 	api "github.com/micacloud/mica/controlplane/api/wire/gen/cloudformation"
+	"github.com/micacloud/mica/controlplane/client"
 	"github.com/micacloud/mica/internal/base/backoff"
 	"github.com/micacloud/mica/internal/base/ptr"
-	"github.com/micacloud/mica/internal/client"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 

@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
-	"github.com/micacloud/mica/internal/client"
+	"github.com/micacloud/mica/controlplane/client"
 	"github.com/micacloud/mica/internal/test/harness"
 	"github.com/micacloud/mica/internal/test/testkit"
 )

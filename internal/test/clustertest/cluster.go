@@ -18,8 +18,8 @@ import (
 	"testing"
 	"time"
 
+	"github.com/micacloud/mica/controlplane/client/operator"
 	"github.com/micacloud/mica/controlplane/cluster"
-	"github.com/micacloud/mica/internal/client/operator"
 	"github.com/micacloud/mica/internal/test/harness"
 	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"

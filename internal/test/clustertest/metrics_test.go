@@ -8,8 +8,8 @@ import (
 	"time"
 
 	"github.com/micacloud/mica/controlplane/api/wire/gen/cloudwatch"
+	"github.com/micacloud/mica/controlplane/client"
 	"github.com/micacloud/mica/internal/base/ptr"
-	"github.com/micacloud/mica/internal/client"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 

@@ -6,7 +6,7 @@ import (
 	"testing"
 
 	"github.com/micacloud/mica/controlplane/api/wire/gen/sqs"
-	"github.com/micacloud/mica/internal/client"
+	"github.com/micacloud/mica/controlplane/client"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 

@@ -9,7 +9,7 @@ import (
 
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
 	api "github.com/micacloud/mica/controlplane/api/wire/gen/cloudformation"
-	"github.com/micacloud/mica/internal/client"
+	"github.com/micacloud/mica/controlplane/client"
 	"github.com/micacloud/mica/internal/test/harness"
 	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"

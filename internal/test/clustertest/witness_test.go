@@ -10,8 +10,8 @@ import (
 	"time"
 
 	"github.com/micacloud/mica/controlplane/api/wire/gen/cloudwatch"
+	"github.com/micacloud/mica/controlplane/client"
 	"github.com/micacloud/mica/controlplane/cluster"
-	"github.com/micacloud/mica/internal/client"
 	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 )

@@ -53,7 +53,7 @@ print(json.dumps(urls))`)), &urls)
 	return probes
 }
 
-//testrun:covers cmd/mica controlplane/adminapi internal/cli internal/client/operator
+//testrun:covers cmd/mica controlplane/adminapi cmd/mica/cli controlplane/client/operator
 func TestAccountCommands(t *testing.T) {
 	testkit.Long(t, testkit.GroupClients)
 	m := Start(t, Options{Sim: true})

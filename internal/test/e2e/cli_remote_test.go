@@ -136,7 +136,7 @@ func TestCommandsFromAnotherMachine(t *testing.T) {
 
 // TestAStudentUsesARealGuest covers what a simulated guest cannot show: its serial console, and what it sees of a resize.
 //
-//testrun:covers internal/cli/instance internal/cli/volume
+//testrun:covers cmd/mica/cli/instance cmd/mica/cli/volume
 func TestAStudentUsesARealGuest(t *testing.T) {
 	testkit.Long(t, testkit.GroupGuests)
 	m := real(t)

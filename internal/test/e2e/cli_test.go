@@ -302,7 +302,7 @@ func removeFromServer(t *testing.T, m *Mica, server *terminal) {
 
 // TestLaunchAndLogIn uses the Debian guest, so that cloud-init installs the key. Nothing waits between the commands.
 //
-//testrun:covers cmd/mica internal/cli internal/client
+//testrun:covers cmd/mica cmd/mica/cli controlplane/client
 func TestLaunchAndLogIn(t *testing.T) {
 	testkit.Long(t, testkit.GroupDebian)
 	m := real(t)

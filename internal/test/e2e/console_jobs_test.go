@@ -10,7 +10,7 @@ import (
 // jobs. TestConsoleWithARealGuest repeats those that need a guest.
 //
 //testrun:takes 2m
-//testrun:covers controlplane/services/jobs internal/client internal/client/instancesnapshot
+//testrun:covers controlplane/services/jobs controlplane/client controlplane/client/instancesnapshot
 func TestConsoleJobs(t *testing.T) {
 	testkit.Long(t, testkit.GroupConsole)
 	site := newImageSite(t)

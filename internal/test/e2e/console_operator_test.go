@@ -250,7 +250,7 @@ func (o *owner) turnOnBackups() {
 
 // TestConsoleOperatorRefusals checks what the operator's forms say when they cannot do all that was asked.
 //
-//testrun:covers controlplane/adminapi internal/client/operator
+//testrun:covers controlplane/adminapi controlplane/client/operator
 func TestConsoleOperatorRefusals(t *testing.T) {
 	testkit.Long(t, testkit.GroupConsole)
 	m := Start(t, Options{Sim: true})

@@ -148,7 +148,7 @@ func (o *owner) jobEnds(want string) {
 // TestConsoleRollbackFailures checks that the page shows why a rollback failed or was refused, and that the snapshot of
 // a terminated instance can be deleted.
 //
-//testrun:covers controlplane/services/jobs internal/client/instancesnapshot
+//testrun:covers controlplane/services/jobs controlplane/client/instancesnapshot
 func TestConsoleRollbackFailures(t *testing.T) {
 	testkit.Long(t, testkit.GroupConsole)
 	m := Start(t, Options{Sim: true})

@@ -56,7 +56,7 @@ func (m *Mica) relayedClient(t *testing.T, id string, port int, target string) f
 
 // TestVPCEndpoints sends a real guest's requests through an interface endpoint and a gateway endpoint.
 //
-//testrun:covers hostagent/network/api hostagent/network/dns internal/client/operator
+//testrun:covers hostagent/network/api hostagent/network/dns controlplane/client/operator
 func TestVPCEndpoints(t *testing.T) {
 	testkit.Long(t, testkit.GroupGuests)
 	m := real(t, "--guest-resolvers", testkit.FreeAddress(t)) // an unknown name must not resolve to AWS

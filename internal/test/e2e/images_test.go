@@ -73,7 +73,7 @@ func (m *Mica) starts(ami string, d guestDisk) (guests []string) {
 // BIOS and once by UEFI. Each format and each packing is tried once, and with MICA_IMAGE_ALL=1 each format in
 // each packing.
 //
-//testrun:covers internal/cli/image internal/net/upload internal/test/diskfile
+//testrun:covers cmd/mica/cli/image internal/net/upload internal/test/diskfile
 func TestImageFormats(t *testing.T) {
 	testkit.Long(t, testkit.GroupGuests)
 	testkit.NeedProgram(t, "qemu-img", "xz", "bzip2")
@@ -216,7 +216,7 @@ func (s *breaking) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 
 // TestImageGet takes an image from a site that is laid out as a distribution's.
 //
-//testrun:covers internal/cli/ami internal/cli/image internal/guest/catalog internal/net/download
+//testrun:covers cmd/mica/cli/ami cmd/mica/cli/image internal/guest/catalog internal/net/download
 //testrun:covers internal/net/redirect
 func TestImageGet(t *testing.T) {
 	testkit.Long(t, testkit.GroupGuests)

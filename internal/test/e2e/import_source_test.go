@@ -14,7 +14,7 @@ import (
 	"github.com/google/uuid"
 
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
-	"github.com/micacloud/mica/internal/client"
+	"github.com/micacloud/mica/controlplane/client"
 	"github.com/micacloud/mica/internal/guest/machine"
 	"github.com/micacloud/mica/internal/test/guestimg"
 	"github.com/micacloud/mica/internal/test/harness"

@@ -61,7 +61,7 @@ func (m *Mica) awaitFindings(want ...string) {
 
 // TestInspectorScansDebian finds the vulnerable packages of a real guest, and patches one of them.
 //
-//testrun:covers controlplane/services/inspector controlplane/services/ssm internal/cli/advisory
+//testrun:covers controlplane/services/inspector controlplane/services/ssm cmd/mica/cli/advisory
 func TestInspectorScansDebian(t *testing.T) {
 	testkit.Long(t, testkit.GroupDebian)
 	debian := withSavedDebian(t)

@@ -23,7 +23,7 @@ import (
 
 	"github.com/micacloud/mica/controlplane/adminapi"
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
-	"github.com/micacloud/mica/internal/client"
+	"github.com/micacloud/mica/controlplane/client"
 	"github.com/micacloud/mica/internal/test/harness"
 	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
@@ -130,7 +130,7 @@ func serveLoopbackNames(t *testing.T) (address string) {
 	return conn.LocalAddr().String()
 }
 
-//testrun:covers controlplane/services/acm internal/daemon internal/net/acmehttp
+//testrun:covers controlplane/services/acm cmd/mica/daemon internal/net/acmehttp
 func TestCertificateByACME(t *testing.T) {
 	testkit.Long(t, testkit.GroupConsole)
 	testkit.NeedProgram(t, "pebble")
@@ -186,7 +186,7 @@ func (m *Mica) startNginx(t *testing.T, address, certificate string) {
 	m.startProgram(exec.Command("nginx", "-e", "stderr", "-p", dir, "-c", writePrivateFile(t, filepath.Join(dir, "nginx.conf"), []byte(config))))
 }
 
-//testrun:covers controlplane/api internal/daemon
+//testrun:covers controlplane/api cmd/mica/daemon
 func TestBehindNginx(t *testing.T) {
 	testkit.Long(t, testkit.GroupConsole)
 	testkit.NeedProgram(t, "nginx")

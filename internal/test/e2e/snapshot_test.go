@@ -12,9 +12,9 @@ import (
 	"testing"
 
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
+	"github.com/micacloud/mica/controlplane/client"
+	"github.com/micacloud/mica/controlplane/client/instancesnapshot"
 	"github.com/micacloud/mica/internal/base/ptr"
-	"github.com/micacloud/mica/internal/client"
-	"github.com/micacloud/mica/internal/client/instancesnapshot"
 	"github.com/micacloud/mica/internal/test/harness"
 	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"

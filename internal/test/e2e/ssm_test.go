@@ -50,7 +50,7 @@ func (m *Mica) managedProfile() string {
 
 // TestSystemsManager manages a Debian guest that has no key pair, no open port and no route out of its VPC.
 //
-//testrun:covers controlplane/services/ssm internal/aws/datachannel internal/cli/instance internal/guest/guestexec
+//testrun:covers controlplane/services/ssm internal/aws/datachannel cmd/mica/cli/instance internal/guest/guestexec
 func TestSystemsManager(t *testing.T) {
 	testkit.Long(t, testkit.GroupDebian)
 	plugin := testkit.SessionPlugin(t)

@@ -69,7 +69,7 @@ const campusUsers = `{
 	"tom": {"email": "tom@campus.example", "email_verified": true, "groups": ["networks-staff"]}
 }`
 
-//testrun:covers controlplane/tenancy/classes controlplane/tenancy/sso internal/cli/sso
+//testrun:covers controlplane/tenancy/classes controlplane/tenancy/sso cmd/mica/cli/sso
 func TestSingleSignOnOfAClass(t *testing.T) {
 	testkit.Long(t, testkit.GroupConsole)
 	m := Start(t, Options{Sim: true})

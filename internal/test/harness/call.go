@@ -11,8 +11,8 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/micacloud/mica/controlplane/client"
 	"github.com/micacloud/mica/internal/aws/apierr"
-	"github.com/micacloud/mica/internal/client"
 	"github.com/micacloud/mica/internal/test/require"
 )
 

@@ -4,8 +4,8 @@ import (
 	"context"
 
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
+	"github.com/micacloud/mica/controlplane/client"
 	"github.com/micacloud/mica/internal/base/ptr"
-	"github.com/micacloud/mica/internal/client"
 )
 
 // Reservation has the IDs in the response to a launch.

@@ -19,7 +19,7 @@ import (
 // TestAddHostToASingleMachine starts a plain `mica up` with a guest, and adds a second host. A guest there must exchange
 // full-size packets with the first guest, which still has the MTU from before the tunnels existed.
 //
-//testrun:covers internal/cli/cluster internal/cli/setup internal/crypto/join
+//testrun:covers cmd/mica/cli/cluster cmd/mica/cli/setup internal/crypto/join
 func TestAddHostToASingleMachine(t *testing.T) {
 	testkit.Long(t, testkit.GroupLab)
 	need(t)

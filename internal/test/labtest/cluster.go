@@ -17,8 +17,8 @@ import (
 	"testing"
 	"time"
 
+	"github.com/micacloud/mica/controlplane/client"
 	"github.com/micacloud/mica/deploy/lab"
-	"github.com/micacloud/mica/internal/client"
 	"github.com/micacloud/mica/internal/test/guestimg"
 	"github.com/micacloud/mica/internal/test/harness"
 	"github.com/micacloud/mica/internal/test/require"

@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"github.com/micacloud/mica/controlplane/api/wire/gen/cloudwatch"
-	"github.com/micacloud/mica/internal/client"
+	"github.com/micacloud/mica/controlplane/client"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 

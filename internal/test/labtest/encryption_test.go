@@ -17,7 +17,7 @@ import (
 // TestEncryptionAndMirroring captures the traffic between two hosts while the operator turns encryption on, replaces the keys
 // and turns it off. One connection between two guests lasts through all of it. It then mirrors one guest to the other.
 //
-//testrun:covers controlplane/compute/tunnels internal/cli/network
+//testrun:covers controlplane/compute/tunnels cmd/mica/cli/network
 func TestEncryptionAndMirroring(t *testing.T) {
 	testkit.Long(t, testkit.GroupNetwork)
 	testkit.NeedProgram(t, "tcpdump")

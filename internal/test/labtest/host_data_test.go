@@ -8,7 +8,7 @@ import (
 	"testing"
 
 	"github.com/micacloud/mica/controlplane/adminapi"
-	"github.com/micacloud/mica/internal/client"
+	"github.com/micacloud/mica/controlplane/client"
 	"github.com/micacloud/mica/internal/test/harness"
 	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"

@@ -137,7 +137,7 @@ func (c *cluster) moveUnder(t *testing.T, g guest, f moveFault) guest {
 // are on the other then, none was started again, and their connections go on.
 //
 //testrun:covers controlplane/adminapi controlplane/compute/copies controlplane/compute/retire
-//testrun:covers controlplane/compute/scheduler internal/cli/host
+//testrun:covers controlplane/compute/scheduler cmd/mica/cli/host
 func TestDrainMovesGuests(t *testing.T) {
 	testkit.Long(t, testkit.GroupMigration)
 	c := shared(t)

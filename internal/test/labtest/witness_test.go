@@ -14,10 +14,10 @@ import (
 	"testing"
 	"time"
 
+	"github.com/micacloud/mica/controlplane/client"
 	servers "github.com/micacloud/mica/controlplane/cluster"
 	"github.com/micacloud/mica/controlplane/state/consensus"
 	"github.com/micacloud/mica/deploy/lab"
-	"github.com/micacloud/mica/internal/client"
 	"github.com/micacloud/mica/internal/crypto/seal"
 	"github.com/micacloud/mica/internal/test/harness"
 	"github.com/micacloud/mica/internal/test/require"

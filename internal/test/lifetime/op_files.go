@@ -9,10 +9,10 @@ import (
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
 	efs "github.com/micacloud/mica/controlplane/api/wire/gen/elasticfilesystem"
 	"github.com/micacloud/mica/controlplane/backup"
+	"github.com/micacloud/mica/controlplane/client"
 	"github.com/micacloud/mica/controlplane/compute/replication"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/internal/base/ptr"
-	"github.com/micacloud/mica/internal/client"
 )
 
 // FileClients is a World with EFS. The model has at most one file system, as a disk whose volume is the file system's ID.

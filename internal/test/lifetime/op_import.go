@@ -10,7 +10,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
 	"github.com/micacloud/mica/controlplane/api/wire/gen/ebs"
 	"github.com/micacloud/mica/controlplane/api/wire/gen/jobs"
-	"github.com/micacloud/mica/internal/client"
+	"github.com/micacloud/mica/controlplane/client"
 )
 
 // importMachine does what mica export and mica import do with a snapshot's disks. The new instance has never run, so its data is

@@ -8,8 +8,8 @@ import (
 	"time"
 
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
+	"github.com/micacloud/mica/controlplane/client"
 	"github.com/micacloud/mica/controlplane/compute/replication"
-	"github.com/micacloud/mica/internal/client"
 	"github.com/micacloud/mica/internal/test/harness"
 )
 

@@ -8,8 +8,8 @@ import (
 
 	"github.com/micacloud/mica/controlplane/adminapi"
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
+	"github.com/micacloud/mica/controlplane/client"
 	"github.com/micacloud/mica/controlplane/state/model"
-	"github.com/micacloud/mica/internal/client"
 )
 
 // secondPool is the name of the pool on a host's second disk.

@@ -6,9 +6,9 @@ import (
 
 	api "github.com/micacloud/mica/controlplane/api/wire/gen/backup"
 	"github.com/micacloud/mica/controlplane/api/wire/gen/iam"
+	"github.com/micacloud/mica/controlplane/client"
 	"github.com/micacloud/mica/internal/aws/arn"
 	"github.com/micacloud/mica/internal/base/ptr"
-	"github.com/micacloud/mica/internal/client"
 )
 
 // This file has the operations of AWS Backup.

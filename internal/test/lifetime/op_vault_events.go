@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"github.com/micacloud/mica/controlplane/api/wire/gen/sqs"
-	"github.com/micacloud/mica/internal/client"
+	"github.com/micacloud/mica/controlplane/client"
 )
 
 func (o *Owner) setUpEvents() {

@@ -8,9 +8,9 @@ import (
 	"strings"
 	"time"
 
+	"github.com/micacloud/mica/controlplane/client"
+	"github.com/micacloud/mica/controlplane/client/instancesnapshot"
 	"github.com/micacloud/mica/internal/base/backoff"
-	"github.com/micacloud/mica/internal/client"
-	"github.com/micacloud/mica/internal/client/instancesnapshot"
 	"github.com/micacloud/mica/internal/test/harness"
 )
 

@@ -10,9 +10,9 @@ import (
 	"time"
 
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
+	apiclient "github.com/micacloud/mica/controlplane/client"
 	"github.com/micacloud/mica/internal/aws/apierr"
 	"github.com/micacloud/mica/internal/base/ptr"
-	apiclient "github.com/micacloud/mica/internal/client"
 )
 
 // client is a user's program, somewhere on the network.

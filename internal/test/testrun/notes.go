@@ -10,7 +10,7 @@ import (
 // notes are what a long test declares in its comment:
 //
 //	//testrun:takes 12m (an optional remark)
-//	//testrun:covers controlplane/backup internal/cli/backup
+//	//testrun:covers controlplane/backup cmd/mica/cli/backup
 type notes struct {
 	// takes is the estimate on two cores without KVM. Zero means the typical time of the test's group.
 	takes time.Duration

@@ -20,7 +20,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/wire/document"
 	"github.com/micacloud/mica/controlplane/api/wire/protocol"
 	"github.com/micacloud/mica/controlplane/api/wire/query"
-	"github.com/micacloud/mica/internal/client"
+	"github.com/micacloud/mica/controlplane/client"
 	"github.com/micacloud/mica/internal/test/require"
 )
 

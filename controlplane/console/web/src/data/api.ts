@@ -212,7 +212,7 @@ export async function json<T>(path: string, method = "GET", body?: unknown): Pro
 export const postBody = async <T>(path: string, body: URLSearchParams | string, headers: Readonly<Record<string, string>> = {}): Promise<T> =>
   (await send(path, { method: "POST", body, headers })).json();
 
-/** Runs a recipe of internal/client/recipe on the server, which finishes or undoes it even if the page is closed. */
+/** Runs a recipe of controlplane/client/recipe on the server, which finishes or undoes it even if the page is closed. */
 export async function recipe<Name extends keyof Recipes>(region: string, name: Name, options: Partial<Recipes[Name]>): Promise<unknown> {
   const { result, calls } = await json<{ result: unknown; calls: string[] }>(`recipes/${name}/${region}`, "POST", options);
   for (const body of calls) requests.begin({ method: "POST", path: `api/${region}/ec2/`, content_type: formType, body })();

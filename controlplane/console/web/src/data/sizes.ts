@@ -62,7 +62,7 @@ export const defaultSize: TypedSize = { type: "", vcpus: "2", memory: "1" };
 
 export const typedSize = (s: Size): TypedSize => ({ type: s.name, vcpus: String(s.vcpus), memory: memoryText(s.memory) });
 
-/** EC2's general families. This pattern and `preferred` repeat internal/cli/ami/ami.go, so that both choose the same type. */
+/** EC2's general families. This pattern and `preferred` repeat cmd/mica/cli/ami/ami.go, so that both choose the same type. */
 const plainType = /^[tmcr]\d[agi]?\.(nano|micro|small|medium|\d*x?large)$/;
 
 const compare = (a: string, b: string): number => Number(a > b) - Number(a < b);

@@ -1,0 +1,256 @@
+package daemon
+
+import (
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io/fs"
+	"log/slog"
+	"net"
+	"net/http"
+	"net/netip"
+	"os"
+	"path/filepath"
+	"strconv"
+	"strings"
+
+	"github.com/micacloud/mica/controlplane/client/operator"
+	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/hostagent/host/doctor"
+	"github.com/micacloud/mica/internal/base/atomicfile"
+	"github.com/micacloud/mica/internal/crypto/join"
+)
+
+// PathJoining is where the operator's socket describes how other machines join (GET), and opens the cluster port (POST).
+const PathJoining = "/v1/joining"
+
+// ErrRestart is the error with which Up or RunServer ends after a change that requires a new process.
+var ErrRestart = errors.New("mica must restart to apply a new setting")
+
+// AllowRestart tells Up that its caller starts a new process when Up returns ErrRestart.
+func (c *Config) AllowRestart() { c.mayRestart = true }
+
+// Joining describes how other machines join this server's cluster.
+type Joining struct {
+	// Address is the HOST:PORT for --join. It is empty while the cluster port is closed.
+	Address string
+	// Choices are the addresses on which the port can be opened.
+	Choices []LocalAddress
+	// Version is this server's version, which a new host should have too.
+	Version string
+	// UsedBy is the member that joined with the token that the parameter "token" names.
+	UsedBy string
+	// Failure says why the server could not start with the port that was last opened, and closed it again.
+	Failure string
+	// Firewall is doctor's finding about this machine's incoming ports. It is set only with the parameter "firewall".
+	Firewall *doctor.Check `json:",omitempty"`
+}
+
+// OpenPort asks a server to open its cluster port.
+type OpenPort struct {
+	// Address is an IPv4 address of the server's machine, with an optional port.
+	Address string
+}
+
+func (s *serverProcess) describeJoining(w http.ResponseWriter, r *http.Request) {
+	out := Joining{Version: Version}
+	if s.cluster == nil {
+		out.Choices = s.cfg.LocalAddresses()
+		failure, _ := os.ReadFile(s.cfg.portFailureFile()) // usually there is none
+		out.Failure = string(failure)
+	} else if self := store.Servers.Get(s.node.Stale(), s.id); self != nil {
+		out.Address = self.Address
+	} else {
+		operator.Refuse(w, http.StatusServiceUnavailable, errors.New("this server is still starting; try again"))
+		return
+	}
+	if token := store.JoinTokens.Get(s.node.Stale(), r.URL.Query().Get("token")); token != nil {
+		out.UsedBy = token.UsedBy
+	}
+	if r.URL.Query().Has("firewall") {
+		out.Firewall = new(doctor.IncomingPorts(r.Context(), doctorConfig(s.cfg)))
+	}
+	writeJSON(w, out)
+}
+
+func writeJSON(w http.ResponseWriter, v any) {
+	w.Header().Set("Content-Type", "application/json")
+	_ = json.NewEncoder(w).Encode(v) // the caller may have left
+}
+
+// openClusterPort stores the port's address and restarts the process, because Raft's transport and the host's tunnels
+// are chosen at startup. Repeating the request with the same address does nothing.
+func (s *serverProcess) openClusterPort(w http.ResponseWriter, r *http.Request) {
+	var in OpenPort
+	if err := json.NewDecoder(http.MaxBytesReader(w, r.Body, 4<<10)).Decode(&in); err != nil {
+		operator.Refuse(w, http.StatusBadRequest, fmt.Errorf("invalid request: %w", err))
+		return
+	}
+	address, err := parseClusterAddress(in.Address)
+	if err != nil {
+		operator.Refuse(w, http.StatusBadRequest, err)
+		return
+	}
+	s.stored.Lock()
+	defer s.stored.Unlock()
+	switch open := s.stored.clusterListen; open {
+	case address.String():
+	case "":
+		if err := s.cfg.storeClusterPort(address); err != nil {
+			operator.Refuse(w, http.StatusBadRequest, fmt.Errorf("cannot open the cluster port: %w", err))
+			return
+		}
+		s.stored.clusterListen = address.String()
+		s.log.Info("restarting to open the cluster port; guests keep running", "cluster", address)
+		defer s.fail(ErrRestart) // the listeners finish the responses that are under way
+	default:
+		operator.Refuse(w, http.StatusConflict,
+			errors.New("the cluster port is already open on "+open+"; to move it, run `mica cluster readdress`"))
+		return
+	}
+	writeJSON(w, OpenPort{address.String()})
+}
+
+func parseClusterAddress(text string) (netip.AddrPort, error) {
+	full := strings.TrimSpace(text)
+	if !strings.Contains(full, ":") {
+		full += ":" + join.DefaultPort
+	}
+	address, err := netip.ParseAddrPort(full)
+	if err != nil || !address.Addr().Is4() || address.Addr().IsUnspecified() || address.Port() == 0 {
+		return address, fmt.Errorf("%q must be one IPv4 address of this machine, with an optional port, such as 192.168.1.10:7443", text)
+	}
+	return address, nil
+}
+
+// storeClusterPort makes the next process listen on an address. It changes nothing if that process would fail to start.
+func (c *Config) storeClusterPort(address netip.AddrPort) error {
+	if err := c.checkRestart(address); err != nil {
+		return err
+	}
+	_, mtu, err := c.underlay()
+	if err != nil {
+		return err
+	}
+	err = errors.Join(atomicfile.Write(c.formerMTUFile(), []byte(strconv.Itoa(mtu)), 0o600),
+		os.RemoveAll(c.portFailureFile()), atomicfile.Write(c.portTrialFile(), nil, 0o600))
+	if err != nil {
+		return err
+	}
+	return c.storeClusterListen(address.String())
+}
+
+// storeClusterListen changes cluster-listen in the data directory. An empty address removes the setting.
+func (c *Config) storeClusterListen(address string) error {
+	if address == "" {
+		return c.storeSetting("cluster-listen", nil)
+	}
+	return c.storeSetting("cluster-listen", address)
+}
+
+// storeSetting changes a setting in the data directory. A nil value removes it.
+func (c *Config) storeSetting(name string, value any) error {
+	settings := map[string]json.RawMessage{}
+	text, err := readText(c.settingsFile())
+	if err == nil {
+		err = json.Unmarshal([]byte(text), &settings)
+	} else if errors.Is(err, fs.ErrNotExist) { // an installation from before this file keeps its pool
+		settings["public-pool"], err = json.Marshal(firstPool)
+	}
+	if err != nil {
+		return fmt.Errorf("%s: %w", c.settingsFile(), err)
+	}
+	if settings[name], err = json.Marshal(value); err != nil {
+		return err
+	} else if value == nil {
+		delete(settings, name)
+	}
+	b, err := json.Marshal(settings)
+	if err != nil {
+		return err
+	}
+	return atomicfile.Write(c.settingsFile(), b, 0o600)
+}
+
+// portTrialFile exists from the request to open the cluster port until the server has started with the port.
+func (c *Config) portTrialFile() string { return filepath.Join(c.RunDir, "cluster-port-trial") }
+
+// portFailureFile holds Joining.Failure.
+func (c *Config) portFailureFile() string { return filepath.Join(c.RunDir, "cluster-port-failure") }
+
+// KeepClusterPort records that the server has started, so that RecoverClusterPort no longer closes the port.
+func (c *Config) KeepClusterPort() {
+	if err := os.RemoveAll(c.portTrialFile()); err != nil {
+		slog.Warn("cannot record that the cluster port works", "err", err)
+	}
+}
+
+// RecoverClusterPort handles an error of Up. If the first start with a newly opened port has failed, it closes the port and
+// returns ErrRestart, so that the cloud comes back. After that start, hosts may depend on the port, so it stays open.
+func (c *Config) RecoverClusterPort(cause error) error {
+	if c.ClusterListen == "" || c.clusterListenGiven || !exists(c.portTrialFile()) {
+		return cause
+	}
+	failure := fmt.Sprintf("the server could not start with the cluster port on %s, and has closed the port again: %v", c.ClusterListen, cause)
+	if err := c.storeClusterListen(""); err != nil {
+		return errors.Join(cause, err)
+	}
+	err := errors.Join(atomicfile.Write(c.portFailureFile(), []byte(failure), 0o600), os.Remove(c.portTrialFile()))
+	slog.Error("cannot start with the new cluster port; restarting without it", "err", errors.Join(cause, err))
+	return ErrRestart
+}
+
+// checkRestart reads the settings as the next process will, and tries the ports that it will open.
+func (c *Config) checkRestart(address netip.AddrPort) error {
+	if !c.mayRestart {
+		return errors.New("this process cannot restart itself; start mica up with --cluster-listen")
+	}
+	next, err := Load(c.flags)
+	if err == nil {
+		err = next.Validate()
+	}
+	if err != nil {
+		return fmt.Errorf("the server would not restart with its current settings: %w", err)
+	}
+	if next.clusterListenGiven {
+		return next.blame("cluster-listen", errors.New("cluster-listen is set in the server's flags, environment or configuration file; "+
+			"change it there and restart the server"))
+	}
+	if next.DataDir != c.DataDir || next.RunDir != c.RunDir || next.Listen != c.Listen || next.ListenHTTP != c.ListenHTTP {
+		return errors.New("data-dir, run-dir, listen or listen-http has changed since the server started; restart the server first")
+	}
+	if _, err := linkWith(address.Addr()); err != nil && !address.Addr().IsLoopback() {
+		return fmt.Errorf("no network interface of this machine has the address %s", address.Addr())
+	}
+	next.ClusterListen = address.String()
+	if err := next.defaultUnderlay(); err != nil {
+		return err
+	}
+	underlay, _, err := next.underlay()
+	if err != nil {
+		return err
+	}
+	ports := []netip.AddrPort{address}
+	if underlay.IsValid() && next.MovePort != 0 && next.Hypervisor != "sim" {
+		ports = append(ports, netip.AddrPortFrom(underlay, uint16(next.MovePort)))
+	}
+	for _, port := range ports {
+		l, err := net.Listen("tcp", port.String())
+		if err != nil {
+			return err
+		}
+		defer l.Close()
+	}
+	return nil
+}
+
+// formerMTUFile holds the MTU that guests had before the cluster port was opened. Tunnels lower the MTU, but a running guest
+// keeps sending frames of the old size. The file is in the run directory, which is emptied when the machine reboots.
+func (c *Config) formerMTUFile() string { return filepath.Join(c.RunDir, "former-mtu") }
+
+// formerMTU returns the number in formerMTUFile, or 0.
+func (c *Config) formerMTU() int {
+	b, _ := os.ReadFile(c.formerMTUFile())
+	mtu, _ := strconv.Atoi(string(b))
+	return mtu
+}

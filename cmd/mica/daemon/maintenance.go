@@ -1,0 +1,117 @@
+package daemon
+
+import (
+	"bytes"
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"net/http"
+	"net/url"
+	"os"
+	"path/filepath"
+
+	"github.com/micacloud/mica/controlplane/adminapi"
+	"github.com/micacloud/mica/controlplane/client/operator"
+	"github.com/micacloud/mica/controlplane/cluster"
+	"github.com/micacloud/mica/controlplane/maintenance"
+	"github.com/micacloud/mica/controlplane/services/kit/job"
+	"github.com/micacloud/mica/internal/base/atomicfile"
+	"github.com/micacloud/mica/internal/child/systemd"
+	"github.com/micacloud/mica/internal/crypto/seal"
+	"github.com/micacloud/mica/internal/upkeep"
+)
+
+const pathUpkeep = "/v1/peer/upkeep"
+
+// upkeep returns this machine's part in the operator's jobs. Simulated hosts and the lab's nodes do not own the machine, so they have no defaults.
+func (c *Config) upkeep(dataDir string, fetch func(context.Context, string) (io.ReadCloser, error)) *upkeep.Machine {
+	m := &upkeep.Machine{Dir: filepath.Join(dataDir, "upkeep"), RunDir: c.RunDir, Hook: c.MaintenanceHook, RebootCommand: c.RebootCommand, Fetch: fetch}
+	if c.Hypervisor != "sim" && (systemd.Host{}).RunsMica() {
+		m.Hook, m.RebootCommand = cmp.Or(m.Hook, upkeep.DefaultHook), cmp.Or(m.RebootCommand, "systemctl reboot")
+	}
+	if m.Hook != "" {
+		m.Hook, _ = filepath.Abs(m.Hook) // Check has already resolved other paths
+	}
+	return m
+}
+
+// newMaintenance connects the operator's jobs to this server.
+func (s *serverProcess) newMaintenance(otherKinds ...*job.Kind) *maintenance.Service {
+	s.upkeep = s.cfg.upkeep(s.cfg.DataDir, s.fetcher())
+	s.admin.HandleFunc("PUT "+adminapi.PathPackage, func(w http.ResponseWriter, r *http.Request) {
+		if err := s.upkeep.Receive(r.URL.Query().Get("sha256"), r.Body); err != nil {
+			operator.Refuse(w, http.StatusBadRequest, err)
+		}
+	})
+	if s.cluster != nil {
+		s.cluster.HandleServers("POST "+pathUpkeep, s.serveUpkeep)
+	}
+
+	return maintenance.New(maintenance.Config{
+		DB: s.bus, Env: s.services, Placement: s.cfg.policy(), OtherKinds: otherKinds,
+		Command: s.dispatch.Command, Servers: s.maintainedServers, AskServer: s.askServer, SaveState: s.saveState,
+	})
+}
+
+func (s *serverProcess) serveUpkeep(w http.ResponseWriter, r *http.Request) {
+	text, err := io.ReadAll(http.MaxBytesReader(w, r.Body, 1<<16))
+	if err == nil {
+		text, err = s.upkeep.ServeJSON(r.Context(), text)
+	}
+	if err != nil {
+		http.Error(w, err.Error(), http.StatusInternalServerError)
+		return
+	}
+	_, _ = w.Write(text) // the leader asks again
+}
+
+func (s *serverProcess) maintainedServers() (all []maintenance.Server) {
+	if s.cluster == nil {
+		return []maintenance.Server{{ID: s.id, Leader: true, Voter: true, Healthy: true}}
+	}
+	for _, m := range s.cluster.Members() {
+		if !m.Removed {
+			all = append(all, maintenance.Server{ID: m.ID, Name: m.Name, Leader: m.Leader, Voter: m.Voter, Healthy: m.Healthy && m.CaughtUp})
+		}
+	}
+	return all
+}
+
+func (s *serverProcess) askServer(ctx context.Context, id string, in upkeep.Request) (out upkeep.Reply, err error) {
+	if id == s.id {
+		return s.upkeep.Serve(ctx, in)
+	}
+	ask := s.cluster.Others()[id]
+	if ask == nil {
+		return out, fmt.Errorf("%s is not a server of this cluster", id)
+	}
+	if err = ask(ctx, pathUpkeep, in, &out); errors.As(err, new(*url.Error)) {
+		err = errors.New("it is unreachable")
+	}
+	return out, err
+}
+
+// saveState writes the file that `mica cluster restore` takes.
+func (s *serverProcess) saveState(ctx context.Context) (string, error) {
+	info, err := s.backupInfo(ctx)
+	if err != nil {
+		return "", err
+	}
+	var state bytes.Buffer
+	path := filepath.Join(s.upkeep.Dir, "before-upgrade.backup")
+	if err := cmp.Or(cluster.WriteBackup(&state, info, s.node), os.MkdirAll(s.upkeep.Dir, 0o700)); err != nil {
+		return "", err
+	}
+	if err := atomicfile.Write(path, state.Bytes(), 0o600); err != nil {
+		return "", err
+	}
+
+	saved, err := os.ReadFile(path)
+	if err == nil {
+		_, _, err = cluster.ReadState(saved, func(cluster.BackupInfo) (*seal.Keyring, error) { return s.keys, nil })
+	}
+	name, _ := s.cfg.hostName()
+	return fmt.Sprintf("%s on %s", path, cmp.Or(name, s.id)), err
+}

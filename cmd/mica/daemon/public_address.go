@@ -1,0 +1,235 @@
+package daemon
+
+import (
+	"cmp"
+	"crypto/tls"
+	"crypto/x509"
+	"encoding/pem"
+	"net"
+	"net/http"
+	"net/netip"
+	"net/url"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/micacloud/mica/controlplane/adminapi"
+	"github.com/micacloud/mica/controlplane/client/operator"
+	"github.com/micacloud/mica/hostagent/network/dns"
+	"github.com/micacloud/mica/internal/base/atomicfile"
+)
+
+// serveRemoteAccess adds the operator's handlers for addresses and certificates, and puts the proxy's headers into effect.
+func (s *serverProcess) serveRemoteAccess() {
+	s.admin.HandleFunc("GET "+operator.PathConsoleAddress, func(w http.ResponseWriter, _ *http.Request) { writeJSON(w, s.consoleAddress()) })
+	s.admin.HandleFunc("GET "+PathCertificateChecks, func(w http.ResponseWriter, _ *http.Request) { writeJSON(w, s.certs.checks(time.Now())) })
+	currentAccess := adminapi.AccessHandler(s.bus, func(r *http.Request) adminapi.Access {
+		access := s.operator.Access
+		if r.URL.Query().Has("local") { // for commands on this machine, which should not depend on DNS or a proxy
+			access.Endpoint, access.CABundle = s.localProfile()
+		} else {
+			access.Endpoint, access.CABundle = s.clientProfile()
+		}
+		return access
+	})
+	s.admin.Through(func(others http.Handler) http.Handler {
+		mux := http.NewServeMux()
+		mux.Handle("GET /v1/access", currentAccess)
+		mux.Handle("/", others)
+		return mux
+	})
+	if len(s.cfg.proxies) > 0 {
+		s.front.Through(s.cfg.proxies.wrap)
+	}
+}
+
+// listenAddress splits the address of the HTTPS listener, or of the HTTP listener if HTTPS is off.
+func (c *Config) listenAddress() (host, port string) {
+	host, port, _ = net.SplitHostPort(cmp.Or(c.Listen, c.ListenHTTP)) // Check has accepted both
+	return host, port
+}
+
+// urlFor returns the URL of the API's listener under a name.
+func (c *Config) urlFor(host string) string {
+	_, port := c.listenAddress()
+	if c.Listen == "" {
+		return "http://" + net.JoinHostPort(host, port)
+	}
+	return "https://" + strings.TrimSuffix(net.JoinHostPort(host, port), ":443")
+}
+
+// localHost is the name at which this machine reaches the API's listener.
+func (c *Config) localHost() string {
+	if host, _ := c.listenAddress(); !isWildcard(host) {
+		return host
+	}
+	return "localhost"
+}
+
+// certNames are the names in the certificate that Mica's CA issues to this server.
+func (s *serverProcess) certNames() []string {
+	names := slices.Concat([]string{"localhost", "127.0.0.1", "::1", dns.API, s.cfg.localHost()}, s.cfg.ServerName)
+	if host, err := os.Hostname(); err == nil {
+		names = append(names, host)
+	}
+	if u, err := url.Parse(s.cfg.PublicURL); err == nil && u.Host != "" {
+		names = append(names, u.Hostname())
+	}
+	if s.mainAddress != "" {
+		names = append(names, s.mainAddress, s.clusterIP())
+	}
+	slices.Sort(names)
+	return slices.Compact(names)
+}
+
+// clusterIP returns the address of the cluster port, or else mainAddress.
+func (s *serverProcess) clusterIP() string {
+	if s.cluster == nil {
+		return s.mainAddress
+	}
+	return hostPart(s.cluster.Address())
+}
+
+// currentMainAddress is mainAddress while the machine has it. A server may start with both an old and a new address.
+func (s *serverProcess) currentMainAddress() string {
+	if ip, err := netip.ParseAddr(s.mainAddress); err == nil && !hasIP(ip) {
+		return s.clusterIP()
+	}
+	return s.mainAddress
+}
+
+// detectedAddress returns the machine's main address if the API listens on all addresses, and otherwise "".
+func (c *Config) detectedAddress() string {
+	host, _ := c.listenAddress()
+	if main, ok := c.MainAddress(); ok && isWildcard(host) {
+		return main.Address.String()
+	}
+	return ""
+}
+
+// publicName returns the name that the owner has given to this server, or "".
+func (s *serverProcess) publicName() string {
+	names := slices.Clone(s.cfg.ServerName)
+	if !IsLoopback(s.cfg.Listen) {
+		names = append(names, s.cfg.ACMEName...)
+		if s.certs.files != nil {
+			cert, _ := s.certs.files.current()
+			names = append(names, slices.DeleteFunc(slices.Clone(cert.Leaf.DNSNames), func(n string) bool { return strings.Contains(n, "*") })...)
+		}
+	}
+	// A name that the owner's certificate covers is preferred, because browsers accept it.
+	for _, name := range names {
+		if slices.Contains(s.cfg.ACMEName, name) || s.certs.forName(name) != nil {
+			return name
+		}
+	}
+	return cmp.Or(names...)
+}
+
+// endpoint is the URL that API clients use.
+func (s *serverProcess) endpoint() string {
+	return cmp.Or(s.cfg.PublicURL, s.cfg.urlFor(cmp.Or(s.publicName(), s.cfg.localHost())))
+}
+
+// hostPort is the endpoint without its scheme.
+func (s *serverProcess) hostPort() string {
+	_, hostPort, _ := strings.Cut(s.endpoint(), "://")
+	return hostPort
+}
+
+// usesOwnCA reports whether clients of a URL get the certificate from Mica's CA. A trusted proxy has its own certificate.
+func (s *serverProcess) usesOwnCA(address string) bool {
+	u, err := url.Parse(address)
+	return err == nil && u.Scheme == "https" && !s.isProxied(address) && s.certs.forName(u.Hostname()) == nil
+}
+
+func (s *serverProcess) isProxied(address string) bool {
+	return address == s.cfg.PublicURL && (len(s.cfg.proxies) > 0 || s.cfg.Listen == "")
+}
+
+func (s *serverProcess) consoleAddress() operator.ConsoleAddress {
+	cfg := s.cfg
+	out := operator.ConsoleAddress{URL: cmp.Or(cfg.PublicURL, s.apiURL())}
+	if listen := cmp.Or(cfg.Listen, cfg.ListenHTTP); out.URL == "" && IsLoopback(listen) {
+		out.URL, out.Loopback = cfg.urlFor(cfg.localHost()), listen
+	} else if out.URL == "" {
+		out.URL = cfg.urlFor(cmp.Or(s.publicName(), s.currentMainAddress(), cfg.localHost()))
+	}
+	if s.usesOwnCA(out.URL) {
+		out.CA = s.ca.File()
+	}
+	return out
+}
+
+// clientProfile returns an endpoint and the CA file that verifies it. An empty file name means the client's default CAs.
+// If the owner's certificate cannot be verified, or is not issued yet, it returns the local endpoint, which has Mica's certificate.
+func (s *serverProcess) clientProfile() (endpoint, caBundle string) {
+	// Terraform puts the account in front of the host for S3 Control, which only works with a name.
+	endpoint = cmp.Or(s.cfg.PublicURL, s.apiURL(), s.endpoint())
+	if s.cfg.PublicURL == "" && endpoint == s.cfg.urlFor("127.0.0.1") && s.certs.forName("127.0.0.1") == nil {
+		endpoint = s.cfg.urlFor("localhost")
+	}
+
+	u, err := url.Parse(endpoint)
+	switch {
+	case err != nil || u.Scheme == "http":
+		return endpoint, ""
+	case s.isProxied(endpoint):
+		return endpoint, s.cfg.TLSCA
+	}
+	cert := s.certs.forName(u.Hostname())
+	if cert == nil && !slices.Contains(s.cfg.ACMEName, u.Hostname()) {
+		return endpoint, s.ca.File()
+	}
+	if cert != nil {
+		if bundle, ok := s.bundleFor(cert); ok {
+			return endpoint, bundle
+		}
+		s.log.Warn("the CA of your certificate is unknown, so client profiles use the local endpoint; name the CA's file in tls-ca")
+	}
+	return s.localProfile()
+}
+
+// localProfile is clientProfile for a client on this machine.
+func (s *serverProcess) localProfile() (endpoint, caBundle string) {
+	endpoint = s.cfg.urlFor(s.cfg.localHost())
+	if s.cfg.Listen == "" {
+		return endpoint, ""
+	}
+	if cert := s.certs.forName(s.cfg.localHost()); cert != nil { // the server listens on one address, which the owner's certificate lists
+		caBundle, _ = s.bundleFor(cert)
+		return endpoint, caBundle
+	}
+	return endpoint, s.ca.File()
+}
+
+// bundleFor finds the root of a certificate in tls-ca, in acme-ca, at the end of its chain, or among the system's CAs.
+func (s *serverProcess) bundleFor(cert *tls.Certificate) (file string, ok bool) {
+	options := x509.VerifyOptions{Roots: x509.NewCertPool(), Intermediates: x509.NewCertPool(), CurrentTime: cert.Leaf.NotAfter}
+	if now := time.Now(); now.Before(cert.Leaf.NotAfter) {
+		options.CurrentTime = now
+	}
+	for _, path := range []string{s.cfg.TLSCA, s.cfg.ACMECA} {
+		if roots, err := readCertificates(path); err == nil {
+			options.Roots.AppendCertsFromPEM(roots)
+		}
+	}
+	for _, der := range cert.Certificate {
+		if c, err := x509.ParseCertificate(der); err == nil && slices.Equal(c.RawIssuer, c.RawSubject) {
+			options.Roots.AddCert(c)
+		} else if err == nil {
+			options.Intermediates.AddCert(c)
+		}
+	}
+	chains, err := cert.Leaf.Verify(options)
+	if err != nil {
+		options.Roots = nil
+		_, err = cert.Leaf.Verify(options)
+		return "", err == nil
+	}
+	file = filepath.Join(s.cfg.PKIDir(), "public-ca.pem")
+	root := chains[0][len(chains[0])-1]
+	return file, atomicfile.Write(file, pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: root.Raw}), 0o644) == nil
+}

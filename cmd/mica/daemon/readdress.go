@@ -1,0 +1,174 @@
+package daemon
+
+import (
+	"cmp"
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"net/http"
+	"net/url"
+	"time"
+
+	"github.com/micacloud/mica/controlplane/client/operator"
+	"github.com/micacloud/mica/controlplane/compute/dispatch"
+	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/base/backoff"
+	"github.com/micacloud/mica/internal/base/failpoint"
+	"github.com/micacloud/mica/internal/base/ptr"
+)
+
+// PathReaddress is where the operator's socket changes this server's address (POST), and reports the progress (GET).
+const PathReaddress = "/v1/readdress"
+
+const pathContactHosts = "/v1/peer/contact-hosts"
+
+// ReaddressStatus is the progress of a change of address.
+type ReaddressStatus struct {
+	// Address and Next are the server's current and next address, as the cluster has recorded them.
+	Address, Next string
+	// Problem says why the server does not move although the machine has the next address.
+	Problem string
+	// Hosts is the number of hosts. Silent names those that have not confirmed the addresses.
+	Hosts  int
+	Silent []string
+}
+
+// serveReaddress adds the handlers, and continues a pending move.
+func (s *serverProcess) serveReaddress(ctx context.Context) {
+	s.admin.HandleFunc("POST "+PathReaddress, s.readdress)
+	s.admin.HandleFunc("GET "+PathReaddress, s.readdressStatus)
+	s.cluster.HandleLeader("GET "+pathContactHosts, func(w http.ResponseWriter, r *http.Request) {
+		writeJSON(w, s.dispatch.ContactHosts(r.Context(), r.URL.Query().Get("try")))
+	})
+
+	record, _ := s.cfg.readAddress() // settleAddress has just read it
+	for _, r := range record.Replaced {
+		s.log.Info("`mica cluster readdress` has replaced a setting", "setting", r.Setting, "old", r.Old, "new", r.New)
+	}
+
+	s.setPendingMove(record.Pending)
+	s.bg.wg.Go(func() {
+		for backoff.Sleep(ctx, time.Second) {
+			s.continueMove(ctx)
+		}
+	})
+}
+
+func (s *serverProcess) setPendingMove(m addressMove) {
+	next := ""
+	if m.To.IsValid() {
+		next = m.To.String()
+	}
+	s.stored.move, s.stored.moveProblem = m, ""
+	s.cluster.SetNextAddress(next)
+}
+
+func (s *serverProcess) contactHosts(ctx context.Context, try string) (hosts []dispatch.HostContact, err error) {
+	ctx, cancel := context.WithTimeout(ctx, 15*time.Second)
+	defer cancel()
+	if s.cluster.Leads() {
+		return s.dispatch.ContactHosts(ctx, try), nil
+	}
+	err = s.cluster.Ask(ctx, pathContactHosts+"?try="+url.QueryEscape(try), &hosts)
+	return hosts, err
+}
+
+// readdress records a move, which replaces a pending one. The server carries it out even if the command is interrupted.
+func (s *serverProcess) readdress(w http.ResponseWriter, r *http.Request) {
+	var in Readdress
+	if err := json.NewDecoder(http.MaxBytesReader(w, r.Body, 4<<10)).Decode(&in); err != nil {
+		operator.Refuse(w, http.StatusBadRequest, fmt.Errorf("invalid request: %w", err))
+		return
+	}
+	plan, err := s.beginMove(r.Context(), in)
+	if err != nil {
+		operator.Refuse(w, http.StatusBadRequest, fmt.Errorf("the address stays %s: %w", s.cluster.Address(), err))
+		return
+	}
+	writeJSON(w, plan)
+}
+
+func (s *serverProcess) beginMove(ctx context.Context, in Readdress) (plan ReaddressPlan, err error) {
+	s.stored.Lock()
+	defer s.stored.Unlock()
+	if s.stored.moved {
+		return plan, errors.New("the server is restarting for an earlier change; try again")
+	}
+
+	m, err := s.cfg.parseMove(s.cluster.Address(), in)
+	if err == nil {
+		plan, err = s.planMove(ctx, m)
+	}
+	if err != nil || in.DryRun {
+		return plan, err
+	}
+
+	if plan.From == plan.To {
+		m = addressMove{}
+	}
+	if err := s.cfg.savePending(m); err != nil {
+		return plan, err
+	}
+	failpoint.Hit("readdress.requested")
+	s.setPendingMove(m)
+	return plan, nil
+}
+
+// continueMove restarts the server at its next address, once the machine has that address and the hosts know it.
+func (s *serverProcess) continueMove(ctx context.Context) {
+	s.stored.Lock()
+	defer s.stored.Unlock()
+	m := s.stored.move
+	if !m.To.IsValid() || s.stored.moved || !hasIP(m.To.Addr()) {
+		return
+	}
+	if row := ptr.Val(store.Servers.Get(s.node.Stale(), s.id)); row.NextAddress != m.To.String() && !s.cfg.renumbered(m) {
+		return
+	}
+
+	if err := s.storeMove(ctx, m); err != nil {
+		if err.Error() != s.stored.moveProblem && ctx.Err() == nil {
+			s.log.Warn("cannot move to the new address yet", "address", m.To, "err", err)
+		}
+		s.stored.moveProblem = err.Error()
+		return
+	}
+	failpoint.Hit("readdress.stored")
+	s.stored.moved, s.stored.moveProblem = true, ""
+	s.log.Info("restarting at the new address; guests keep running", "address", m.To)
+	s.fail(ErrRestart)
+}
+
+func (s *serverProcess) storeMove(ctx context.Context, m addressMove) error {
+	// The state now has the next address, so each host that answers this check has saved it.
+	if _, err := s.planMove(ctx, m); err != nil || ctx.Err() != nil {
+		return cmp.Or(err, ctx.Err())
+	}
+	failpoint.Hit("readdress.announced")
+
+	next, err := Load(s.cfg.flags)
+	if err != nil {
+		return err
+	}
+	return next.completeMove(m)
+}
+
+func (s *serverProcess) readdressStatus(w http.ResponseWriter, r *http.Request) {
+	ctx, cancel := context.WithTimeout(r.Context(), 20*time.Second)
+	defer cancel()
+	var hosts []dispatch.HostContact
+	v, err := s.node.Read(ctx)
+	if err == nil {
+		hosts, err = s.contactHosts(ctx, "")
+	}
+	if err != nil {
+		operator.Refuse(w, http.StatusServiceUnavailable, fmt.Errorf("this server reaches no leader: %w", err))
+		return
+	}
+
+	s.stored.Lock()
+	defer s.stored.Unlock()
+	row := ptr.Val(store.Servers.Get(v, s.id))
+	writeJSON(w, ReaddressStatus{row.Address, row.NextAddress, s.stored.moveProblem, len(hosts), silentHosts(hosts)})
+}

@@ -1,0 +1,302 @@
+package daemon
+
+import (
+	"cmp"
+	"context"
+	"encoding/json"
+	"encoding/pem"
+	"errors"
+	"fmt"
+	"io/fs"
+	"net"
+	"net/http"
+	"os"
+	"path/filepath"
+	"slices"
+	"time"
+
+	"google.golang.org/grpc"
+
+	"github.com/micacloud/mica/controlplane/adminapi"
+	"github.com/micacloud/mica/controlplane/client/operator"
+	"github.com/micacloud/mica/controlplane/cluster"
+	"github.com/micacloud/mica/controlplane/state/consensus"
+	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/aws/ids"
+	"github.com/micacloud/mica/internal/crypto/pki"
+	"github.com/micacloud/mica/internal/crypto/seal"
+)
+
+// aloneID is the id of the server of `mica up`, whose cluster began with it.
+const aloneID = "server-1"
+
+// openNode opens the log, and before it the way to the other servers, if there is one.
+func (s *serverProcess) openNode(ctx context.Context) error {
+	cfg := s.cfg
+	var err error
+	if s.keys, err = seal.Load(cfg.KeyPath()); err != nil {
+		return err
+	}
+	if cfg.ClusterListen != "" {
+		if err := cluster.KeepsAuthority(cfg.DataDir, cfg.raftDir(), cfg.PKIDir()); err != nil {
+			return err
+		}
+	}
+	if s.ca, err = pki.Open(cfg.PKIDir()); err != nil {
+		return err
+	}
+	if s.since, err = cluster.UsedSince(cfg.DataDir, cfg.now()); err != nil {
+		return err
+	}
+	if s.mark, err = s.findLog(ctx); err != nil {
+		return err
+	}
+	nc := consensus.Config{Keys: s.keys, ID: aloneID, Dir: cfg.raftDir(), Clock: cfg.newClock(), Bootstrap: cfg.Bootstrap && s.mark.MayBegin(), Heartbeat: cfg.Heartbeat, Logger: s.log, Fatal: func(err error) {
+		// What the disk did not take is not to be tried again; a restart replays the log.
+		s.log.Error("the server cannot continue", "err", err)
+		os.Exit(1)
+	}}
+	if cfg.ClusterListen != "" {
+		if err := s.openCluster(&nc); err != nil {
+			return err
+		}
+	}
+	s.id = nc.ID
+	if s.node, err = consensus.Open(nc); err != nil {
+		if s.cluster != nil {
+			err = errors.Join(err, s.cluster.Close())
+		}
+		return err
+	}
+	if err := s.mark.Begun(cfg.DataDir, cfg.raftDir(), s.id); err != nil {
+		if s.cluster != nil {
+			err = errors.Join(err, s.cluster.Close())
+		}
+		return errors.Join(err, s.node.Close())
+	}
+	if s.cluster != nil {
+		s.cluster.Attach(s.node)
+	}
+	return nil
+}
+
+func (s *serverProcess) openCluster(nc *consensus.Config) error {
+	cfg := s.cfg
+	member, err := pki.OpenMember(cfg.PKIDir())
+	if err != nil {
+		return err
+	}
+	if member == nil { // the first server of a cluster signs for itself, and so does one that lost its certificate
+		if member, err = firstMember(cfg, s.ca, s.mark.Server); err != nil {
+			return err
+		}
+		if s.mark.Server != "" && len(s.mark.Others) > 0 {
+			s.log.Warn("this server lost its certificate and created a new one, whose key the other servers do not recognize; "+
+				"on another server, run `mica cluster forget-key "+member.Identity().ID+"`", "server_id", member.Identity().ID)
+		}
+	}
+	if err := member.Drop(s.ca.Digest()); err != nil { // the authority was replaced, and then the machine lost power
+		return err
+	}
+	if member.Digest() != s.ca.Digest() {
+		return fmt.Errorf("the server certificate in %s was not issued by the CA in that directory (ca.pem, ca.key), so servers and hosts would "+
+			"reject it. Copy ca.pem and ca.key there from another server or a backup. "+
+			"If this is the only server and you want a new CA, delete member.pem there; "+
+			"hosts on other machines must then rejoin with new tokens", cfg.PKIDir())
+	}
+	address, err := advertise(cfg.ClusterListen, cfg.ClusterAdvertise)
+	if err != nil {
+		return err
+	}
+	name, err := os.Hostname()
+	if err != nil {
+		return err
+	}
+	s.apiNetwork = newAPINetwork(cfg)
+	s.cluster, err = cluster.New(cluster.Config{
+		Member: member, CA: s.ca, Listen: cfg.ClusterListen, Address: address, Name: name, DataDir: cfg.DataDir, Version: Version, Since: s.since, Log: s.log, Now: cfg.now, SealKeys: s.keys,
+		CertificateLife: cfg.CertificateLife, RemoveDeadAfter: cfg.RemoveDeadAfter, Settings: s.settings, Zone: cfg.zone,
+		InterfaceAddrs: net.InterfaceAddrs, Holdings: s.holdings, Witness: cfg.Witness,
+		Network: s.apiNetwork, APIPort: cfg.apiPort(), PublicPool: cfg.pool,
+	})
+	if err != nil {
+		return err
+	}
+	nc.ID, nc.Stream, nc.Resolve, nc.AskLeader = member.Identity().ID, s.cluster.Stream(), s.cluster.Resolve, s.cluster.AskLeader
+	return nil
+}
+
+// firstMember makes the certificate of a cluster's first server, or of the one that had an id
+// before.
+func firstMember(cfg *Config, ca *pki.Authority, had string) (*pki.Member, error) {
+	id := cmp.Or(had, aloneID)
+	if _, err := os.Stat(cfg.raftDir()); had == "" && errors.Is(err, fs.ErrNotExist) && cfg.serverOnly {
+		if id, err = keptID(filepath.Join(cfg.DataDir, "server-id"), ids.Server); err != nil {
+			return nil, err
+		}
+	}
+	return pki.Join(cfg.PKIDir(), func(csr []byte) (leaf, root []byte, err error) {
+		leaf, err = ca.Sign(csr, pki.Identity{Role: pki.RoleServer, ID: id}, cfg.CertificateLife)
+		block, _ := pem.Decode(ca.PEM())
+		return leaf, block.Bytes, err
+	})
+}
+
+// finishUpgrades puts new schemas in force when their time has come, on the leader.
+func (s *serverProcess) finishUpgrades(ctx context.Context) {
+	s.sealer = cluster.NewSealer(s.node, s.keys, s.log)
+	u := &cluster.Upgrader{Node: s.node, Programs: s.dispatch.Programs, Grace: s.cfg.UpgradeGrace}
+	if s.cluster != nil {
+		u.Servers, s.sealer.Servers, s.sealer.Find = s.cluster.Members, s.cluster.Members, s.cluster.Find
+	} else {
+		self := cluster.Seen{ID: s.id, Name: "this server", Version: Version, Leader: true, Healthy: true, Schema: store.Schema, Since: s.since}
+		u.Servers = func() []cluster.Seen { return []cluster.Seen{self} }
+		s.sealer.Servers = func() []cluster.Seen {
+			self := self
+			self.Voter, self.SealKeys = true, s.keys.Names()
+			return []cluster.Seen{self}
+		}
+	}
+	u.Register(s.admin.HandleFunc)
+	s.sealer.Register(s.admin.HandleFunc)
+	s.bg.wg.Go(func() { s.sealer.Run(ctx) })
+	s.leaderParts.Upgrader, s.leaderParts.Sealer, s.leaderParts.Cluster = u, s.sealer, s.cluster
+}
+
+// errNotInCluster answers the operator's requests about a cluster. The web console recognizes its code.
+var errNotInCluster = &operator.Error{
+	Code: operator.NotInCluster,
+	Message: "this server is not part of a cluster; start it with --cluster-listen, or add a host with " +
+		"`mica token create --role agent`",
+}
+
+// joinCluster starts what serves other servers and hosts.
+func (s *serverProcess) joinCluster(ctx context.Context) {
+	s.finishUpgrades(ctx)
+	s.admin.HandleFunc("GET "+PathJoining, s.describeJoining)
+	s.admin.HandleFunc("POST "+PathJoining, s.openClusterPort)
+	if s.cluster == nil {
+		for _, path := range []string{
+			"/v1/cluster", "/v1/members", "/v1/members/{id}", "/v1/members/{id}/forget-key", "/v1/tokens", "/v1/tokens/{id}", "/v1/backup",
+			"/v1/authority", "/v1/authority/drop", cluster.PathAPIAddress, PathRecover,
+		} {
+			s.admin.HandleFunc(path, func(w http.ResponseWriter, _ *http.Request) {
+				operator.Refuse(w, http.StatusBadRequest, errNotInCluster)
+			})
+		}
+		s.admin.HandleFunc(PathReaddress, func(w http.ResponseWriter, _ *http.Request) {
+			operator.Refuse(w, http.StatusBadRequest, errNoClusterPort)
+		})
+		return
+	}
+	s.cluster.ServeCalls(s.front.Run)
+	s.cluster.ServeRelease(s.dispatch.ReleaseAll)
+	s.cluster.Register(s.admin.HandleFunc)
+	s.admin.HandleFunc("POST "+PathRecover, s.requestRecovery)
+	s.serveReaddress(ctx)
+	s.cluster.HandleLeader("GET "+pathConsole, s.serveConsole)
+	s.cluster.HandleMembers("GET "+pathImages+"{digest}", s.serveImage)
+	s.admin.Through(func(h http.Handler) http.Handler { return s.importHere(s.cluster.Operator(h, answeredHere)) })
+	s.dispatch.Leader, s.dispatch.HostOf = s.leader, cluster.HostOf
+	s.network = s.dispatch.NewServer(grpc.Creds(cluster.Credentials()))
+	s.bg.wg.Go(func() { s.end(s.network.Serve(s.cluster.Agents())) })
+	s.bg.wg.Go(func() { s.cluster.Run(ctx) })
+}
+
+// leader says which server serves agents: the leader.
+func (s *serverProcess) leader() (here bool, leader string, changed <-chan struct{}) {
+	both := s.leadership()
+	if s.node.Leader() {
+		return true, "", both
+	}
+	if l := s.node.LeaderServer(); l.ID != "" && l.ID != s.id {
+		leader = l.Address
+	}
+	return false, leader, both
+}
+
+// leadership returns a channel that is closed when leadership moves from what it is now,
+// here or elsewhere. All that ask before it moves share one.
+func (s *serverProcess) leadership() <-chan struct{} {
+	s.leading.Lock()
+	defer s.leading.Unlock()
+	moved, turned := s.node.LeaderMoved(), s.node.LeaderChanged()
+	if s.leading.both != nil && s.leading.moved == moved && s.leading.turned == turned {
+		return s.leading.both
+	}
+	both := make(chan struct{})
+	s.leading.both, s.leading.moved, s.leading.turned = both, moved, turned
+	go func() {
+		defer close(both)
+		select {
+		case <-moved:
+		case <-turned:
+		}
+	}()
+	return both
+}
+
+// answeredHere names what each server says for itself.
+func answeredHere(r *http.Request) bool {
+	return slices.Contains([]string{
+		"/healthz", "/v1/status", "/v1/access", adminapi.PathImageFile, adminapi.PathPackage, adminapi.PathBucketStore, PathLogin, operator.PathTestMail,
+		PathJoining, operator.PathConsoleAddress, PathCertificateChecks, PathNameChecks, PathRecover, PathReaddress,
+	}, r.URL.Path)
+}
+
+const (
+	pathConsole = "/v1/console/"
+	pathImages  = "/v1/images/"
+)
+
+// console asks the host of a guest, by way of the leader: hosts are connected to it.
+func (s *serverProcess) console(ctx context.Context, host, instance string, latest bool) ([]byte, time.Time, error) {
+	if s.cluster == nil || s.cluster.Leads() {
+		return s.dispatch.Console(ctx, host, instance, latest)
+	}
+	var out consoleOutput
+	err := s.cluster.Ask(ctx, fmt.Sprintf("%s?host=%s&instance=%s&latest=%t", pathConsole, host, instance, latest), &out)
+	return out.Data, out.At, err
+}
+
+type consoleOutput struct {
+	Data []byte
+	At   time.Time
+}
+
+func (s *serverProcess) serveConsole(w http.ResponseWriter, r *http.Request) {
+	q := r.URL.Query()
+	data, at, err := s.dispatch.Console(r.Context(), q.Get("host"), q.Get("instance"), q.Get("latest") == "true")
+	if err != nil {
+		http.Error(w, err.Error(), http.StatusBadGateway)
+		return
+	}
+	_ = json.NewEncoder(w).Encode(consoleOutput{data, at})
+}
+
+// holdings reads which buckets and images this server has.
+func (s *serverProcess) holdings() (has cluster.Holdings, err error) {
+	if s.cfg.Witness {
+		return has, nil
+	}
+
+	all, err := s.cfg.BucketLocations()
+	if err == nil {
+		has.BucketStore, err = all[0].StoreID()
+		for _, at := range all[1:] {
+			if id, _ := at.StoreID(); id != "" { // the row keeps a store that cannot be read
+				has.OtherStores = append(has.OtherStores, id)
+			}
+		}
+	}
+	images := s.imagesReady.Load()
+	if err != nil || images == nil {
+		return has, cmp.Or(err, errors.New("the image store is not open yet"))
+	}
+
+	files, err := images.List()
+	for _, i := range files {
+		has.Images = append(has.Images, i.Digest)
+	}
+	return has, err
+}
