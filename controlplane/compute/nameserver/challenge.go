@@ -8,7 +8,7 @@ import (
 	"github.com/miekg/dns"
 
 	"github.com/micacloud/mica/controlplane/state/store"
-	"github.com/micacloud/mica/internal/net/zone"
+	"github.com/micacloud/mica/proto/zone"
 )
 
 // ValidationRecord returns the CNAME record with which a zone lets an account get certificates for a domain name. As in ACM,

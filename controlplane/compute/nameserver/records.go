@@ -16,8 +16,8 @@ import (
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/base/ptr"
-	"github.com/micacloud/mica/internal/net/zone"
 	"github.com/micacloud/mica/proto/agentpb"
+	"github.com/micacloud/mica/proto/zone"
 )
 
 // addressTTL is the TTL of the addresses of load balancers and instances, in seconds, as on AWS.

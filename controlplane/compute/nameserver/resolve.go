@@ -7,7 +7,7 @@ import (
 
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
-	"github.com/micacloud/mica/internal/net/zone"
+	"github.com/micacloud/mica/proto/zone"
 )
 
 // Addresses resolves a name for a VPC, from the zones of ZonesOf and from the names of instances and load balancers. A VPC

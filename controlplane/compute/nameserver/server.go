@@ -14,7 +14,7 @@ import (
 
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
-	"github.com/micacloud/mica/internal/net/zone"
+	"github.com/micacloud/mica/proto/zone"
 )
 
 const (

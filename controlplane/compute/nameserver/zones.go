@@ -8,7 +8,7 @@ import (
 
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
-	"github.com/micacloud/mica/internal/net/zone"
+	"github.com/micacloud/mica/proto/zone"
 )
 
 // Open returns a hosted zone for lookups. It reads the state as the lookups proceed.

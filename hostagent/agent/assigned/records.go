@@ -3,8 +3,8 @@ package assigned
 import (
 	"strings"
 
-	"github.com/micacloud/mica/internal/net/zone"
 	"github.com/micacloud/mica/proto/agentpb"
+	"github.com/micacloud/mica/proto/zone"
 )
 
 // records are the record sets of hosted zones. There may be many thousands, so they are changed in place.

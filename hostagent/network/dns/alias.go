@@ -5,7 +5,7 @@ import (
 
 	"github.com/miekg/dns"
 
-	"github.com/micacloud/mica/internal/net/zone"
+	"github.com/micacloud/mica/proto/zone"
 )
 
 // askUpstream resolves the target of an alias from the cache or the host's resolvers.

@@ -5,8 +5,8 @@ import (
 
 	"github.com/miekg/dns"
 
-	"github.com/micacloud/mica/internal/net/zone"
 	"github.com/micacloud/mica/proto/agentpb"
+	"github.com/micacloud/mica/proto/zone"
 )
 
 // TestAliasLeavesTheZone: the VPC's region selects an alias, whose target the host's resolver is asked for once.

@@ -8,10 +8,10 @@ import (
 
 	"github.com/miekg/dns"
 
-	"github.com/micacloud/mica/internal/net/zone"
 	"github.com/micacloud/mica/internal/test/require"
 	"github.com/micacloud/mica/internal/test/testkit"
 	"github.com/micacloud/mica/proto/agentpb"
+	"github.com/micacloud/mica/proto/zone"
 )
 
 // TestDigInAVPC asks with BIND's client from a guest's namespace.

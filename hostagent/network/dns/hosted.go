@@ -7,8 +7,8 @@ import (
 
 	"github.com/miekg/dns"
 
-	"github.com/micacloud/mica/internal/net/zone"
 	"github.com/micacloud/mica/proto/agentpb"
+	"github.com/micacloud/mica/proto/zone"
 )
 
 // Records returns the record sets of a name in a hosted zone. See zone.Zone.Node.

@@ -30,6 +30,9 @@ const typeGenerator = "controlplane/console/generate"
 
 // Rules is the import law.
 var Rules = []Rule{
+	{From: []string{"internal/..."}, Except: []string{"internal/test/..."},
+		Deny:   []string{"cmd/...", "controlplane/...", "deploy/...", "hostagent/...", "imagestore/...", "netplane/...", "proto/..."},
+		Reason: "internal is the lowest layer, which every other folder may import"},
 	{From: []string{"hostagent/...", "netplane/...", "imagestore/..."}, Deny: []string{"controlplane/..."},
 		Reason: "hosts depend only on the protocol, so hosts and servers can be upgraded or simulated separately"},
 	{From: []string{"controlplane/..."}, Except: []string{typeGenerator}, Deny: []string{"hostagent/...", "netplane/...", "imagestore/..."},

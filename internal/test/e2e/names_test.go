@@ -45,7 +45,7 @@ func nameFlags(t *testing.T) (flags []string, listener string, ca *testkit.Pebbl
 // record, and a real HAProxy serves a certificate from Pebble and then its renewal.
 //
 //testrun:covers controlplane/compute/healthcheck controlplane/compute/nameserver controlplane/services/acm
-//testrun:covers controlplane/services/route53 hostagent/network/dns internal/net/zone
+//testrun:covers controlplane/services/route53 hostagent/network/dns proto/zone
 func TestHostedZonesAndCertificates(t *testing.T) {
 	testkit.Long(t, testkit.GroupNetwork)
 	testkit.NeedProgram(t, "haproxy", "dig")
