@@ -7,13 +7,13 @@ PACKAGES    ?= ./...
 TEST_P      ?= 3
 TEST_FLAGS  ?=
 TESTRUN      = $(GO) run ./internal/test/testrun -mica bin/mica -p $(TEST_P) -minutes $(or $(MINUTES),0) -flags "$$TEST_FLAGS"
-VERSION     ?= $(shell deploy/version.sh)
+VERSION     ?= $(shell deploy/packaging/version.sh)
 LDFLAGS      = -s -w -X main.version=$(VERSION)
 GUEST_ARCH  ?= $(or $(DIST_ARCH),$(shell $(GO) env GOHOSTARCH))
 
 export TEST_FLAGS
 export CGO_ENABLED = 0
-export GOFLAGS := $(shell GO=$(GO) deploy/go-flags.sh)
+export GOFLAGS := $(shell GO=$(GO) deploy/dev/go-flags.sh)
 # Go's tools take less CPU time if they collect garbage only near a memory limit. The tests do not get this setting.
 TOOL = env GOGC=off GOMEMLIMIT=1500MiB $(GO)
 # On a small machine, one thread for each compiler is cheaper, and there are enough packages to keep the cores busy.
@@ -30,33 +30,33 @@ build: bin/mica ## build the static binary, bin/mica
 
 .PHONY: bin/mica
 bin/mica:
-	deploy/timed.sh build $(BUILD) $(BUILD_FLAGS) -ldflags '$(LDFLAGS)' -o $@ ./cmd/mica
+	deploy/dev/timed.sh build $(BUILD) $(BUILD_FLAGS) -ldflags '$(LDFLAGS)' -o $@ ./cmd/mica
 
 check: node ## run gofmt, go vet and staticcheck; check the import rules and the console's types and bundle
 	@out=$$(gofmt -l $$(git ls-files -co --exclude-standard '*.go')); if [ -n "$$out" ]; then echo "gofmt -w these:"; echo "$$out"; exit 1; fi
-	deploy/timed.sh vet $(TOOL) vet -tags samples $(PACKAGES)
-	deploy/timed.sh staticcheck $(GO) run $(STATICCHECK) -tags samples $(PACKAGES)
+	deploy/dev/timed.sh vet $(TOOL) vet -tags samples $(PACKAGES)
+	deploy/dev/timed.sh staticcheck $(GO) run $(STATICCHECK) -tags samples $(PACKAGES)
 	$(GO) test -count=1 ./internal/test/archtest
 	cd controlplane/console && $(GO) run ./generate -check
 
 node:
-	@command -v npm > /dev/null || deploy/install-packages.sh node
+	@command -v npm > /dev/null || deploy/dev/install-packages.sh node
 
 host: ## (root) install missing packages, start libvirtd and prepare this host
-	deploy/install-packages.sh run demo
-	deploy/host-up.sh
+	deploy/dev/install-packages.sh run demo
+	deploy/dev/host-up.sh
 
 test-host:
-	deploy/install-packages.sh run demo test
-	deploy/host-up.sh
-	deploy/cached-guest.sh tiny
+	deploy/dev/install-packages.sh run demo test
+	deploy/dev/host-up.sh
+	deploy/guests/cached-guest.sh tiny
 
 test-guest: ## (root) build the guest of mica self-test into ~/.cache/mica
-	deploy/install-packages.sh demo test
-	deploy/cached-guest.sh $(if $(filter arm64,$(GUEST_ARCH)),tiny-arm64,tiny)
+	deploy/dev/install-packages.sh demo test
+	deploy/guests/cached-guest.sh $(if $(filter arm64,$(GUEST_ARCH)),tiny-arm64,tiny)
 
 guests: test-host ## (root) build the test guests into ~/.cache/mica
-	deploy/cached-guest.sh debian
+	deploy/guests/cached-guest.sh debian
 
 # Installing packages mostly waits for the network and the disk, so the compiler runs meanwhile.
 test-ready:
@@ -78,11 +78,11 @@ test-short: ## run the tests that need neither root nor guests
 	$(GO) test -short $(TEST_FLAGS) $(PACKAGES)
 
 bench: guests build ## (root) run the benchmarks against their baselines, and print one JSON line each; ONLY=REGEXP, AGAINST=COMMIT
-	@deploy/install-packages.sh bench >&2
+	@deploy/dev/install-packages.sh bench >&2
 	@$(GO) run ./internal/test/bench -only "$$ONLY" -against "$$AGAINST"
 
 bench-publish: guests build ## (root) measure the figures of the manual and the README in one run, and rewrite their tables
-	@deploy/install-packages.sh bench >&2
+	@deploy/dev/install-packages.sh bench >&2
 	@MICA_TEST_BINARY=$(abspath bin/mica) $(GO) run ./internal/test/bench -publish
 
 # A seed is a cluster of its own under faults and calls that follow from the seed; MICA_SEED=n runs one alone.
@@ -92,7 +92,7 @@ RUNS    ?= 100
 GUESTS  ?= 20
 soak soak-all: export MICA_TEST_GROUP = all
 soak-host: guests node
-	deploy/install-packages.sh $(basename $(notdir $(wildcard deploy/packages/long-*.txt)))
+	deploy/dev/install-packages.sh $(basename $(notdir $(wildcard deploy/dev/packages/long-*.txt)))
 
 soak: soak-host ## (root) run the fault tests: up to SEEDS clusters within MINUTES, RUNS host failures, GUESTS guests
 	MICA_SEEDS=$(SEEDS) MICA_MINUTES=$(or $(MINUTES),60) $(GO) test -count=1 -timeout 0 -run 'TestSeeds|TestScenarios' -v ./internal/test/nemesis
@@ -124,15 +124,15 @@ soak-all: soak-host build ## (root) repeat the tests with the race detector unti
 
 SHOTS ?= shots
 console-shots: test-ready ## (root) save screenshots of the web console in the directory SHOTS
-	deploy/install-packages.sh long-console
+	deploy/dev/install-packages.sh long-console
 	mkdir -p $(SHOTS)
 	MICA_TEST_GROUP=console MICA_SHOTS=$(abspath $(SHOTS)) $(GO) test -count=1 -timeout 30m -v -run 'TestConsoleIsAccessible|TestConsoleShots|TestConsoleTypes' ./internal/test/e2e
 
 demo: ## (root) install the required packages, start Mica and launch a Debian instance
-	deploy/demo.sh
+	deploy/dev/demo.sh
 
 demo-down: ## (root) remove the demo's instances, networks and data; installed packages and cached images stay
-	deploy/demo-down.sh
+	deploy/dev/demo-down.sh
 
 generate: ## regenerate code; the result must match the committed files
 	$(GO) generate $(PACKAGES)
@@ -152,18 +152,18 @@ docs: generate ## regenerate the generated documentation
 		./internal/test/bench ./internal/test/archtest ./controlplane/services/conformance ./cmd/mica
 
 dist-guest: test-guest ## (root) build the Debian package with the guest of mica self-test in dist/; takes DIST_ARCH
-	deploy/build-guest-deb.sh $(GUEST_ARCH) dist $(VERSION)
+	deploy/packaging/build-guest-deb.sh $(GUEST_ARCH) dist $(VERSION)
 
 DIST_CLIENTS ?= darwin/arm64 darwin/amd64 windows/amd64
 dist: build ## build a Debian package and the clients for macOS and Windows in dist/; DIST_ARCH=arm64 or amd64 cross-compiles the package
 ifeq ($(DIST_ARCH),)
-	deploy/build-deb.sh bin/mica dist $(VERSION)
+	deploy/packaging/build-deb.sh bin/mica dist $(VERSION)
 else
 	GOARCH=$(DIST_ARCH) $(GO) build $(BUILD_FLAGS) -ldflags '$(LDFLAGS)' -o bin/mica-$(DIST_ARCH) ./cmd/mica
-	deploy/build-deb.sh bin/mica-$(DIST_ARCH) dist $(VERSION) bin/mica
+	deploy/packaging/build-deb.sh bin/mica-$(DIST_ARCH) dist $(VERSION) bin/mica
 endif
 ifneq ($(DIST_CLIENTS),)
-	GO=$(GO) deploy/build-clients.sh dist $(VERSION) $(DIST_CLIENTS)
+	GO=$(GO) deploy/packaging/build-clients.sh dist $(VERSION) $(DIST_CLIENTS)
 endif
 
 clean: ## remove bin/ and dist/

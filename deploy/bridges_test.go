@@ -14,7 +14,7 @@ import (
 
 // Loading br_netfilter cuts the owner's bridges off under a FORWARD policy of DROP. TestHostInUse shows that with packets.
 func TestPackageDoesNotLoadBridgeNetfilter(t *testing.T) {
-	modules, err := os.ReadFile("debian/modules.conf")
+	modules, err := os.ReadFile("packaging/debian/modules.conf")
 	require.NoError(t, err)
 	if slices.Contains(strings.Split(string(modules), "\n"), "br_netfilter") {
 		t.Error("the package loads br_netfilter with its default settings")
@@ -98,7 +98,7 @@ func TestHostUpLeavesTheHostsBridges(t *testing.T) {
 
 // The modular daemons' sockets conflict with libvirtd's, so a unit that pulls in either kind stops the other kind.
 func TestServiceLeavesTheChoiceOfLibvirtDaemons(t *testing.T) {
-	unit, err := os.ReadFile("systemd/mica.service")
+	unit, err := os.ReadFile("packaging/systemd/mica.service")
 	require.NoError(t, err)
 
 	settings := map[string]string{}

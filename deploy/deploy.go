@@ -1,7 +1,9 @@
 //go:build unix
 
-// Package deploy carries the scripts that the mica command needs where no source tree
-// is: a static binary alone can build an image.
+// Package deploy embeds the scripts that the mica command needs without a source tree, for example to build an image.
+//
+// The folder packaging builds the Debian packages and the clients. guests builds the images of guests and test machines.
+// monitoring has dashboards and alerts. dev has the scripts of the Makefile, and lab runs a cluster on one machine.
 package deploy
 
 import (
@@ -19,7 +21,8 @@ import (
 	"github.com/micacloud/mica/internal/guest/cpuarch"
 )
 
-//go:embed build-debian-image.sh debian-guest build-tiny-guest.sh build-tiny-arm64-guest.sh tiny-guest
+//go:embed guests/build-debian-image.sh guests/debian-guest
+//go:embed guests/build-tiny-guest.sh guests/build-tiny-arm64-guest.sh guests/tiny-guest
 var scripts embed.FS
 
 // builders are the scripts by the name of what they build.
@@ -52,8 +55,8 @@ func (i Image) script() (string, error) {
 }
 
 // BuildImage builds an image from the machine's own package
-// sources into the qcow2 file out, and tells progress what it does. It needs the image tools of packages/demo.txt
-// and packages/test.txt, and for debian what mmdebstrap needs, which is root at best. out appears only
+// sources into the qcow2 file out, and tells progress what it does. It needs the image tools of dev/packages/demo.txt
+// and test.txt, and for debian what mmdebstrap needs, which is root at best. out appears only
 // when it is whole; cancelling ctx lets the script clean up after itself.
 func BuildImage(ctx context.Context, image Image, out string, progress io.Writer) error {
 	script, err := image.script()
@@ -71,7 +74,7 @@ func BuildImage(ctx context.Context, image Image, out string, progress io.Writer
 	if out, err = filepath.Abs(out); err != nil {
 		return err
 	}
-	args := []string{filepath.Join(dir, script), out}
+	args := []string{filepath.Join(dir, "guests", script), out}
 	if image.Suite != "" {
 		args = append(args, image.Suite)
 	}

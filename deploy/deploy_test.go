@@ -30,7 +30,7 @@ func run(t *testing.T, name string, args ...string) string {
 // TestScriptsParse reads every script with its own shell, and with shellcheck where it is.
 func TestScriptsParse(t *testing.T) {
 	var scripts []string
-	for _, pattern := range []string{"*.sh", "tiny-guest/*", "debian-guest/hotplugged-interface", "debian/p*", "../.ci/run"} {
+	for _, pattern := range []string{"*/*.sh", "guests/tiny-guest/*", "guests/debian-guest/hotplugged-interface", "packaging/debian/p*", "../.ci/run"} {
 		found, err := filepath.Glob(pattern)
 		require.NoError(t, err)
 		scripts = append(scripts, found...)
@@ -43,12 +43,12 @@ func TestScriptsParse(t *testing.T) {
 		require.NoError(t, err)
 		line, _, _ := bytes.Cut(b, []byte("\n"))
 		shell := "sh"
-		if bytes.Contains(line, []byte("bash")) || s == "demo-env.sh" {
+		if bytes.Contains(line, []byte("bash")) || s == "dev/demo-env.sh" {
 			shell = "bash"
 		}
 		run(t, shell, "-n", s)
 		info, err := os.Stat(s)
-		if err != nil || s != "demo-env.sh" && info.Mode()&0o111 == 0 {
+		if err != nil || s != "dev/demo-env.sh" && info.Mode()&0o111 == 0 {
 			t.Errorf("%s: mode %v, %v", s, info.Mode(), err)
 		}
 		if _, err := exec.LookPath("shellcheck"); err == nil && shell == "bash" {
@@ -61,7 +61,7 @@ func TestScriptsParse(t *testing.T) {
 // prepared for the tests, that it has what they need.
 func TestNothingIsMissing(t *testing.T) {
 	testkit.NeedRoot(t)
-	if out := run(t, "./install-packages.sh", "-n"); out != "" {
+	if out := run(t, "./dev/install-packages.sh", "-n"); out != "" {
 		t.Errorf("missing packages: %q", out)
 	}
 }
@@ -71,7 +71,7 @@ func TestAFreshMachineMissesEverything(t *testing.T) {
 	dir := t.TempDir()
 	stub := "#!/bin/sh\nexit 0\n"
 	require.NoError(t, os.WriteFile(filepath.Join(dir, "dpkg-query"), []byte(stub), 0o700))
-	cmd := exec.Command("./install-packages.sh", "-n")
+	cmd := exec.Command("./dev/install-packages.sh", "-n")
 	cmd.Env = append(os.Environ(), "PATH="+dir+":"+os.Getenv("PATH"))
 	out, err := cmd.Output()
 	names := strings.Fields(string(out))
@@ -85,13 +85,13 @@ func TestPackageLists(t *testing.T) {
 	dir := t.TempDir()
 	require.NoError(t, os.WriteFile(filepath.Join(dir, "dpkg-query"), []byte("#!/bin/sh\n"), 0o700))
 	t.Setenv("PATH", dir+":"+os.Getenv("PATH"))
-	demo := strings.Fields(run(t, "./install-packages.sh", "-n", "run", "demo"))
+	demo := strings.Fields(run(t, "./dev/install-packages.sh", "-n", "run", "demo"))
 	for name, want := range map[string]bool{"libvirt-daemon": true, "awscli": true, "chromium": false, "ceph-common": false, "strace": false} {
 		if slices.Contains(demo, name) != want {
 			t.Errorf("the demo installs %s: %v, want %v", name, !want, want)
 		}
 	}
-	if out, err := exec.Command("./install-packages.sh", "-n", "run", "tests").CombinedOutput(); err == nil {
+	if out, err := exec.Command("./dev/install-packages.sh", "-n", "run", "tests").CombinedOutput(); err == nil {
 		t.Errorf("a list that does not exist was accepted: %s", out)
 	}
 }
@@ -102,7 +102,7 @@ func TestPackagesOfAnARM64Machine(t *testing.T) {
 		require.NoError(t, os.WriteFile(filepath.Join(dir, name), []byte("#!/bin/sh\n"+script+"\n"), 0o700))
 	}
 	t.Setenv("PATH", dir+":"+os.Getenv("PATH"))
-	names := strings.Fields(run(t, "./install-packages.sh", "-n", "run"))
+	names := strings.Fields(run(t, "./dev/install-packages.sh", "-n", "run"))
 	for name, want := range map[string]bool{"qemu-system-arm": true, "qemu-efi-aarch64": true, "qemu-utils": true, "qemu-system-x86": false, "ovmf": false} {
 		if slices.Contains(names, name) != want {
 			t.Errorf("an arm64 machine gets %s: %v, want %v", name, !want, want)
@@ -122,7 +122,7 @@ func TestPackageForARM64(t *testing.T) {
 	copy(elf[18:], "\xb7\x00")
 	require.NoError(t, os.WriteFile(binary, elf, 0o755))
 
-	run(t, "./build-deb.sh", binary, dir, "1.0", "/bin/true")
+	run(t, "./packaging/build-deb.sh", binary, dir, "1.0", "/bin/true")
 	fields := run(t, "dpkg-deb", "-f", filepath.Join(dir, "mica_1.0_arm64.deb"), "Architecture", "Depends", "Recommends")
 	if !strings.Contains(fields, "Architecture: arm64\nDepends: qemu-system-arm, qemu-efi-aarch64,") ||
 		strings.Contains(fields, "x86") || strings.Contains(fields, "ovmf") {
@@ -138,7 +138,7 @@ func TestPackage(t *testing.T) {
 	t.Setenv("MICA_DEB_COMPRESSION", "none")
 	for version, want := range map[string]string{"v1.2-3-gabc": "1.2+3+gabc", "0.0.20261218.7-gabc-dirty": "0.0.20261218.7+gabc+dirty", "0123abc": "0.0+0123abc"} {
 		out := filepath.Join(dir, want)
-		run(t, "./build-deb.sh", binary, out, version)
+		run(t, "./packaging/build-deb.sh", binary, out, version)
 		debs, err := filepath.Glob(filepath.Join(out, "*.deb"))
 		if err != nil || len(debs) != 1 {
 			t.Fatalf("%v, %v", debs, err)
@@ -149,7 +149,7 @@ func TestPackage(t *testing.T) {
 		run(t, "dpkg", "--validate-version", want)
 		first, err := os.ReadFile(debs[0])
 		require.NoError(t, err)
-		run(t, "./build-deb.sh", binary, out, version)
+		run(t, "./packaging/build-deb.sh", binary, out, version)
 		if second, err := os.ReadFile(debs[0]); err != nil || !bytes.Equal(first, second) {
 			t.Errorf("the same source gives another package, %v", err)
 		}
@@ -168,7 +168,7 @@ func TestVersionsGrow(t *testing.T) {
 	dir := t.TempDir()
 	source := filepath.Join(dir, "source")
 	require.NoError(t, os.MkdirAll(filepath.Join(source, "deploy"), 0o755))
-	run(t, "cp", "version.sh", filepath.Join(source, "deploy"))
+	run(t, "cp", "packaging/version.sh", filepath.Join(source, "deploy"))
 	git := func(date string, args ...string) {
 		t.Setenv("GIT_COMMITTER_DATE", date+" +0000")
 		run(t, "git", append([]string{"-C", source, "-c", "user.name=t", "-c", "user.email=t@localhost"}, args...)...)
@@ -275,7 +275,7 @@ func checkContents(t *testing.T, deb string) {
 // TestUnits has systemd read the units; it only warns of what it does not know.
 func TestUnits(t *testing.T) {
 	testkit.NeedProgram(t, "systemd-analyze")
-	sources, err := filepath.Glob("systemd/*.service")
+	sources, err := filepath.Glob("packaging/systemd/*.service")
 	if err != nil || len(sources) < 2 {
 		t.Fatalf("found only %v, %v", sources, err)
 	}

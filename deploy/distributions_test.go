@@ -36,7 +36,7 @@ func TestNeedrestartLeavesMicasUnits(t *testing.T) {
 		printf '[Unit]\nDescription=/usr/bin/sleep 1\n' > /run/systemd/transient/run-u12.service
 		touch /etc/systemd/system/ceph-osd@3.service.d/mica.conf
 		perl -e 'use strict; my %nrconf = (override_rc => {qr(^dbus) => 0});
-			eval do { local(@ARGV, $/) = "debian/needrestart.conf"; <> }; die $@ if $@;
+			eval do { local(@ARGV, $/) = "packaging/debian/needrestart.conf"; <> }; die $@ if $@;
 			for my $unit (@ARGV) { print "$unit " if grep { $unit =~ /$_/ && !$nrconf{override_rc}{$_} } keys %{$nrconf{override_rc}} }' \
 			dbus.service mica.service mica-cephfs.service run-u1.service run-u12.service ceph-osd@3.service ceph-mon@own.service`)
 
@@ -50,17 +50,17 @@ func TestScriptsFindSystemPrograms(t *testing.T) {
 	usesSbin := regexp.MustCompile(`(?m)^[^#\n]*(\b(modprobe|modinfo|mke2fs|sfdisk|chroot|losetup|sysctl|iptables|mmdebstrap) +[-"$a-z]|apt-get install -)`)
 
 	// An owner does not run these, and any change to them makes every machine build their output again.
-	onlyForLongTests := []string{"build-host-image.sh", "build-root.sh"}
+	onlyForLongTests := []string{"guests/build-host-image.sh", "guests/build-root.sh"}
 
-	scripts, err := filepath.Glob("*.sh")
+	scripts, err := filepath.Glob("*/*.sh")
 	require.NoError(t, err)
 	for _, name := range scripts {
 		text, err := os.ReadFile(name)
 		require.NoError(t, err)
 
 		setsPath := strings.Contains(string(text), "PATH=$PATH:/usr/sbin:/sbin")
-		if name == "cached-guest.sh" && !setsPath {
-			t.Error("cached-guest.sh does not set PATH for build-host-image.sh")
+		if name == "guests/cached-guest.sh" && !setsPath {
+			t.Error("guests/cached-guest.sh does not set PATH for build-host-image.sh")
 		}
 		if use := usesSbin.Find(text); use != nil && !setsPath && !slices.Contains(onlyForLongTests, name) {
 			t.Errorf("%s does not add /usr/sbin and /sbin to PATH for: %s", name, use)

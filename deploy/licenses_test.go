@@ -72,7 +72,7 @@ func standIn(t *testing.T, files map[string]string) string {
 }
 
 func TestLicensesAreCollected(t *testing.T) {
-	out := run(t, "./collect-licenses.sh", standIn(t, licensed))
+	out := run(t, "./packaging/collect-licenses.sh", standIn(t, licensed))
 
 	for _, want := range []string{
 		"Apache License", "The Mica Authors", "The Go Authors", "preact",
@@ -91,7 +91,7 @@ func TestNoPackageWithoutAllLicenses(t *testing.T) {
 	refused := func(binary, want string) {
 		t.Helper()
 		dist := t.TempDir()
-		out, err := exec.Command("./build-deb.sh", binary, dist, "1.0").CombinedOutput()
+		out, err := exec.Command("./packaging/build-deb.sh", binary, dist, "1.0").CombinedOutput()
 		if err == nil || !strings.Contains(string(out), want) {
 			t.Errorf("want an error with %q, got %v:\n%s", want, err, out)
 		}

@@ -62,9 +62,9 @@ func runPasswordScript(t *testing.T, program, publicKey string) (string, error) 
 
 func TestThePasswordScriptEncryptsToTheKeyPair(t *testing.T) {
 	testkit.Long(t, testkit.GroupClients)
-	path, err := exec.CommandContext(t.Context(), "./install-powershell.sh", "-n").Output()
+	path, err := exec.CommandContext(t.Context(), "./dev/install-powershell.sh", "-n").Output()
 	if err != nil {
-		testkit.Skip(t, "needs PowerShell: deploy/install-powershell.sh")
+		testkit.Skip(t, "needs PowerShell: deploy/dev/install-powershell.sh")
 	}
 	pwsh := strings.TrimSpace(string(path))
 	key, err := rsa.GenerateKey(rand.Reader, 2048)

@@ -308,8 +308,8 @@ func TestDocumentedMetrics(t *testing.T) {
 		t.Errorf("a request was not counted; there are %v", slices.Sorted(maps.Keys(exist)))
 	}
 	_, text := userDocs(t)
-	dashboards, _ := filepath.Glob("../../deploy/grafana*.json")
-	for _, file := range append(dashboards, "../../deploy/prometheus-alerts.yml") {
+	dashboards, _ := filepath.Glob("../../deploy/monitoring/grafana*.json")
+	for _, file := range append(dashboards, "../../deploy/monitoring/prometheus-alerts.yml") {
 		body, err := os.ReadFile(file)
 		if text[file] = string(body); err != nil || strings.HasSuffix(file, ".json") && !json.Valid(body) {
 			t.Errorf("%s is unreadable or invalid: %v", file, err)

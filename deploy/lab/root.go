@@ -21,7 +21,7 @@ func (s Spec) checkRoots(dir string) error {
 			return fmt.Errorf("root %s: the lab has no host %q", root, name)
 		}
 		if _, err := os.Stat(filepath.Join(root, "usr/sbin/libvirtd")); err != nil || !filepath.IsAbs(root) {
-			return fmt.Errorf("root %s: must be the absolute path of a root file system with libvirt; deploy/cached-root.sh builds one", root)
+			return fmt.Errorf("root %s: must be the absolute path of a root file system with libvirt; deploy/guests/cached-root.sh builds one", root)
 		}
 
 		for _, path := range []string{s.Binary, dir} {

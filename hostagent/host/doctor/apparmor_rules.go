@@ -13,7 +13,7 @@ type guestRule struct {
 	feature string // that needs it
 }
 
-// guestRules are the rules of deploy/debian/apparmor, which gives their reasons.
+// guestRules are the rules of deploy/packaging/debian/apparmor, which gives their reasons.
 var guestRules = []guestRule{
 	{"/sys/devices/**/queue/{max_segments,zoned} r,", "whole disks"},
 	hugePagesRule,

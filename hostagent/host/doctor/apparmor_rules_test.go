@@ -11,7 +11,7 @@ import (
 
 func packagedRules(t *testing.T) string {
 	t.Helper()
-	text, err := os.ReadFile("../../../deploy/debian/apparmor")
+	text, err := os.ReadFile("../../../deploy/packaging/debian/apparmor")
 	require.NoError(t, err)
 	return string(text)
 }

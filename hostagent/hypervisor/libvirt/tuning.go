@@ -31,7 +31,7 @@ func dedicate(d *libvirtxml.Domain, p *hypervisor.Pinning, t hypervisor.Tuning) 
 		d.CPUTune.IOThreadPin = append(d.CPUTune.IOThreadPin, libvirtxml.DomainCPUTuneIOThreadPin{IOThread: n + 1, CPUSet: t.SharedCPUs})
 	}
 
-	// A memfd needs no hugetlbfs mount for the page size, but it needs a rule in deploy/debian/apparmor. The source cannot
+	// A memfd needs no hugetlbfs mount for the page size, but it needs a rule in deploy/packaging/debian/apparmor. The source cannot
 	// change, because libvirt refuses a migration between a memfd and a file.
 	//
 	// Immediate allocation makes a lack of pages fail the start instead of killing the guest later.

@@ -17,12 +17,12 @@ const (
 	installerAt = "mica/device-names.sh"
 )
 
-// installer sets up the links in a guest. deploy/debian-guest has a copy, which the image builder runs.
+// installer sets up the links in a guest. deploy/guests/debian-guest has a copy, which the image builder runs.
 //
 //go:embed device-names.sh
 var installer []byte
 
-//go:generate cp device-names.sh ../../../deploy/debian-guest/
+//go:generate cp device-names.sh ../../../deploy/guests/debian-guest/
 
 func rootDevice(b *agentpb.Boot) string {
 	return cmp.Or(b.GetMetadata().GetRootDevice(), b.GetRootDevice(), "/dev/xvda")

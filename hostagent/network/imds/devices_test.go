@@ -65,7 +65,7 @@ func TestTheServersListTheBlockDevices(t *testing.T) {
 }
 
 func TestMicasImageHasTheInstaller(t *testing.T) {
-	const inImage = "../../../deploy/debian-guest/device-names.sh"
+	const inImage = "../../../deploy/guests/debian-guest/device-names.sh"
 	copied, err := os.ReadFile(inImage)
 	require.NoError(t, err)
 	if !bytes.Equal(copied, installer) {

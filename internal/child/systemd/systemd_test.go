@@ -32,7 +32,7 @@ func TestUnitsStopAfterTheGuestsAndMica(t *testing.T) {
 	host, _ := systemdtest.New(t, "running", "")
 	command, err := host.Command(t.Context(), systemd.Unit{}, "/bin/true")
 	require.NoError(t, err)
-	mica, err := os.ReadFile("../../../deploy/systemd/mica.service")
+	mica, err := os.ReadFile("../../../deploy/packaging/systemd/mica.service")
 	require.NoError(t, err)
 	settings := "[Unit]\nWants=mica.service libvirt-guests.service libvirtd.service network.target remote-fs.target\n"
 	for _, arg := range command {

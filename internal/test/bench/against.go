@@ -25,7 +25,7 @@ type version func(ctx context.Context, only string) ([]result, error)
 // buildOld builds a commit's benchmark program as that commit's Makefile would. It prints the GOFLAGS for the program's own builds.
 const buildOld = `git archive -o "$2/source.tar" "$1"
 cd "$2" && tar -xf source.tar
-if [ -x deploy/go-flags.sh ]; then GOFLAGS=$(deploy/go-flags.sh); export GOFLAGS; fi
+for flags in deploy/go-flags.sh deploy/dev/go-flags.sh; do if [ -x $flags ]; then GOFLAGS=$($flags); export GOFLAGS; fi; done
 if [ -d internal/bench ]; then go build -o bench ./internal/bench; else go build -o bench ./internal/test/bench; fi
 printf %s "${GOFLAGS:-}"`
 

@@ -134,7 +134,7 @@ func withQuadGuests(ctx context.Context, count int, fn func(mica, tuned []loadGu
 }
 
 // quadImage writes a copy of the tiny guest's image that contains guestload and uses all of its vCPUs.
-// The offsets of the partitions are those of deploy/build-tiny-guest.sh.
+// The offsets of the partitions are those of deploy/guests/build-tiny-guest.sh.
 func quadImage(ctx context.Context, dir string) (string, error) {
 	tiny, err := guestImage(ctx, "tiny")
 	if err != nil {

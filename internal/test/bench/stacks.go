@@ -115,7 +115,7 @@ func stackAgainstOpenTofu(ctx context.Context, _ bool) (ours, theirs float64, er
 
 // openTofu returns a function that applies or destroys a configuration, with the provider of this machine.
 func (c *cloud) openTofu(ctx context.Context, configuration string) (func(verb string) error, error) {
-	script, err := testkit.RepositoryFile("deploy/install-terraform.sh")
+	script, err := testkit.RepositoryFile("deploy/dev/install-terraform.sh")
 	if err != nil {
 		return nil, err
 	}

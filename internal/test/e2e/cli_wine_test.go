@@ -24,7 +24,7 @@ const (
 // rerunWithoutNetwork builds the Windows client as make dist does, and repeats the test in a network namespace that has only loopback.
 func rerunWithoutNetwork(t *testing.T) {
 	dist := t.TempDir()
-	if out, err := exec.CommandContext(t.Context(), "../../../deploy/build-clients.sh", dist, "1.2.3", "windows/amd64").CombinedOutput(); err != nil {
+	if out, err := exec.CommandContext(t.Context(), "../../../deploy/packaging/build-clients.sh", dist, "1.2.3", "windows/amd64").CombinedOutput(); err != nil {
 		t.Fatalf("build the client: %v\n%s", err, out)
 	}
 	rerunInNamespace(t, clientVariable+"="+filepath.Join(dist, "mica-windows-amd64.exe"))

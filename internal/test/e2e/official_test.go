@@ -63,7 +63,7 @@ func readmeCommands(t *testing.T) (launch, login []string) {
 // TestOfficialImage uses a guest that knows nothing of Mica, as the images of the catalog do. Nothing waits between the
 // commands, and no command has a flag that a new user would not type, except for the time that emulation needs.
 //
-//testrun:covers deploy/build-debian-official.sh cmd/mica/cli/instance internal/guest/catalog
+//testrun:covers deploy/guests/build-debian-official.sh cmd/mica/cli/instance internal/guest/catalog
 //testrun:covers internal/guest/requirements
 func TestOfficialImage(t *testing.T) {
 	testkit.Long(t, testkit.GroupDebian)

@@ -25,7 +25,7 @@ func ApplianceEnv(t testing.TB) map[string]string {
 		return env
 	}
 
-	file, err := testkit.RepositoryFile("deploy/cached-kernel.sh")
+	file, err := testkit.RepositoryFile("deploy/guests/cached-kernel.sh")
 	require.NoError(t, err)
 	script := exec.Command(file)
 	script.Stderr = t.Output()

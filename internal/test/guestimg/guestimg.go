@@ -1,5 +1,5 @@
 // Package guestimg gives tests the guests that they boot: a tiny one that is up in
-// seconds, and Debian with its own unmodified cloud-init. deploy/cached-guest.sh
+// seconds, and Debian with its own unmodified cloud-init. deploy/guests/cached-guest.sh
 // builds them once into a cache outside the tree.
 package guestimg
 
@@ -46,7 +46,7 @@ func TinyARM64(t testing.TB) string {
 }
 
 // Debian returns the path of a Debian qcow2 image, 2 GiB, with cloud-init and an SSH
-// server. It is tuned for emulation (deploy/build-debian-no-aslr.sh).
+// server. It is tuned for emulation (deploy/guests/build-debian-no-aslr.sh).
 // The image is shared: boot an overlay of it, never itself.
 func Debian(t testing.TB) string {
 	t.Helper()
@@ -71,7 +71,7 @@ func need(t testing.TB, build func() (string, error)) string {
 }
 
 func cached(name string) (string, error) {
-	script, err := testkit.RepositoryFile("deploy/cached-guest.sh")
+	script, err := testkit.RepositoryFile("deploy/guests/cached-guest.sh")
 	if err != nil {
 		return "", err
 	}

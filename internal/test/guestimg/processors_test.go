@@ -31,7 +31,7 @@ var processors = []processor{
 // Under KVM, the test guests get whatever processor the machine has. Debian 12's QEMU cannot emulate FSRM, so this test uses
 // Debian 13's.
 //
-//testrun:covers deploy/build-debian-no-aslr.sh deploy/build-tiny-guest.sh
+//testrun:covers deploy/guests/build-debian-no-aslr.sh deploy/guests/build-tiny-guest.sh
 func TestGuestsBootOnEveryProcessor(t *testing.T) {
 	testkit.Long(t, testkit.GroupVersions)
 

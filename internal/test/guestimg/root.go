@@ -13,7 +13,7 @@ import (
 // Release is a release of Debian whose programs a test can run on any machine.
 type Release string
 
-// The releases of deploy/cached-root.sh.
+// The releases of deploy/guests/cached-root.sh.
 const (
 	Debian12      Release = "debian-12"
 	Debian13      Release = "debian-13"
@@ -34,7 +34,7 @@ func (r Release) Root(t testing.TB) string {
 	testkit.NeedProgram(t, "mmdebstrap")
 
 	return need(t, func() (string, error) {
-		script, err := testkit.RepositoryFile("deploy/cached-root.sh")
+		script, err := testkit.RepositoryFile("deploy/guests/cached-root.sh")
 		if err != nil {
 			return "", err
 		}

@@ -99,7 +99,7 @@ func (h *host) runSteps(t *testing.T, steps []step) {
 const stateFile = "state.json"
 
 // openHost returns a new host, or the host that an earlier run kept in the directory MICA_HOST_DIR. disk is a name
-// that deploy/cached-guest.sh knows.
+// that deploy/guests/cached-guest.sh knows.
 func openHost(t *testing.T, disk string) *host {
 	t.Helper()
 	testkit.NeedRoot(t)

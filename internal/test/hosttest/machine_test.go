@@ -62,7 +62,7 @@ func (m *machine) path(name ...string) string { return filepath.Join(m.dir, file
 // create prepares the disks and the login of a new machine.
 func (m *machine) create(t *testing.T) {
 	t.Helper()
-	m.Image = local(t, exec.Command("../../../deploy/cached-guest.sh", m.disk))
+	m.Image = local(t, exec.Command("../../../deploy/guests/cached-guest.sh", m.disk))
 	local(t, exec.Command("qemu-img", "create", "-q", "-f", "qcow2", "-F", "qcow2", "-b", m.Image, m.path(rootDisk)))
 	local(t, exec.Command("mke2fs", "-q", "-F", "-t", "ext4", "-E", "lazy_itable_init=0", m.path(snapshotDisk), "4G"))
 	m.createSpareDisks(t)

@@ -35,7 +35,7 @@ func (h *host) boot(t *testing.T) {
 	h.create(t)
 	h.start(t)
 	t.Logf("the host runs under hardware KVM: %t", h.Nested)
-	local(t, exec.Command("cp", local(t, exec.Command("../../../deploy/cached-guest.sh", "tiny")), h.path(sharedDir, "tiny.qcow2")))
+	local(t, exec.Command("cp", local(t, exec.Command("../../../deploy/guests/cached-guest.sh", "tiny")), h.path(sharedDir, "tiny.qcow2")))
 	h.awaitBoot(t)
 	if !h.seLinux {
 		h.provokeDenial(t)
@@ -56,7 +56,7 @@ func (h *host) installPackage(t *testing.T, version string) {
 
 func (h *host) buildPackage(t *testing.T, version string) {
 	check(t, harness.Install(t.Context(), h.path("mica")))
-	pack := exec.Command("../../../deploy/build-deb.sh", h.path("mica"), h.path(sharedDir), version)
+	pack := exec.Command("../../../deploy/packaging/build-deb.sh", h.path("mica"), h.path(sharedDir), version)
 	pack.Env = append(os.Environ(), "MICA_DEB_COMPRESSION=none")
 	local(t, pack)
 }

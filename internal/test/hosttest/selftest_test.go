@@ -43,7 +43,7 @@ func (h *host) installTestGuest(t *testing.T) {
 		t.Errorf("without the guest's package: %v: %s", err, out)
 	}
 
-	pack := exec.Command("../../../deploy/build-guest-deb.sh", "amd64", h.path(sharedDir), firstVersion)
+	pack := exec.Command("../../../deploy/packaging/build-guest-deb.sh", "amd64", h.path(sharedDir), firstVersion)
 	pack.Env = append(os.Environ(), "MICA_DEB_COMPRESSION=none")
 	local(t, pack)
 	h.run(t, "%s; dpkg -i /mnt/mica-test-guest-amd64_*.deb", mountShared)

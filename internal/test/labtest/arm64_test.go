@@ -14,7 +14,7 @@ import (
 
 // TestARM64Guest runs an emulated arm64 guest beside an x86-64 guest. h1 is the x86-64 host, and h2 and h3 are arm64 hosts.
 //
-//testrun:covers deploy/build-tiny-arm64-guest.sh
+//testrun:covers deploy/guests/build-tiny-arm64-guest.sh
 func TestARM64Guest(t *testing.T) {
 	testkit.Long(t, testkit.GroupHardware)
 	need(t)

@@ -68,7 +68,7 @@ func TestDashboardsAndAlertsHaveData(t *testing.T) {
 
 // dashboardQueries returns the queries of all panels and variables, with "All" selected.
 func dashboardQueries(t *testing.T) (all []string) {
-	files, _ := filepath.Glob("../../../deploy/grafana*.json")
+	files, _ := filepath.Glob("../../../deploy/monitoring/grafana*.json")
 	if len(files) == 0 {
 		t.Fatal("there are no dashboards")
 	}
@@ -114,7 +114,7 @@ func (p *prometheus) start(s lab.Spec) {
 	for _, n := range s.Nodes() {
 		targets = append(targets, fmt.Sprintf(`"%s:9180"`, n.Address))
 	}
-	rules, err := filepath.Abs("../../../deploy/prometheus-alerts.yml")
+	rules, err := filepath.Abs("../../../deploy/monitoring/prometheus-alerts.yml")
 	require.NoError(p.t, err)
 	dir := p.t.TempDir()
 	config := fmt.Sprintf("global: {scrape_interval: 5s, evaluation_interval: 5s}\nrule_files: [%q]\n"+

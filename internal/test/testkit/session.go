@@ -17,11 +17,11 @@ import (
 // SessionPlugin returns the path of Amazon's session-manager-plugin, or skips the test.
 func SessionPlugin(t testing.TB) string {
 	t.Helper()
-	install, err := RepositoryFile("deploy/install-session-plugin.sh")
+	install, err := RepositoryFile("deploy/dev/install-session-plugin.sh")
 	require.NoError(t, err)
 	path, err := exec.CommandContext(t.Context(), install, "-n").Output()
 	if err != nil {
-		Skip(t, "needs session-manager-plugin: deploy/install-session-plugin.sh")
+		Skip(t, "needs session-manager-plugin: deploy/dev/install-session-plugin.sh")
 	}
 	return strings.TrimSpace(string(path))
 }

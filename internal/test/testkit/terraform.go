@@ -22,11 +22,11 @@ type Terraform struct {
 // TerraformPrograms returns the paths of Terraform or OpenTofu, and of the AWS provider. It skips the test if they are missing.
 func TerraformPrograms(t testing.TB) (terraform, provider string) {
 	t.Helper()
-	script, err := RepositoryFile("deploy/install-terraform.sh")
+	script, err := RepositoryFile("deploy/dev/install-terraform.sh")
 	require.NoError(t, err)
 	found, err := exec.Command(script, "-n").Output()
 	if err != nil {
-		Skip(t, "needs Terraform or OpenTofu, and the AWS provider: deploy/install-terraform.sh")
+		Skip(t, "needs Terraform or OpenTofu, and the AWS provider: deploy/dev/install-terraform.sh")
 	}
 	terraform, provider, _ = strings.Cut(strings.TrimSpace(string(found)), "\n")
 	return terraform, provider

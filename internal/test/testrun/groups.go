@@ -24,7 +24,7 @@ type group struct {
 // race repeats the tests that need no root with the race detector. Each package counts as one long test.
 const race testkit.Group = "race"
 
-const install = "deploy/install-packages.sh "
+const install = "deploy/dev/install-packages.sh "
 
 var groups = []group{
 	{
@@ -35,7 +35,7 @@ var groups = []group{
 	{
 		name: testkit.GroupClients, about: "Terraform, Ansible, Packer, fog, Libcloud, PowerShell, restic, and the SDKs for Go and JavaScript",
 		typical: 90 * time.Second,
-		prepare: []string{install + "long-clients", "make -s node", "deploy/install-terraform.sh", "deploy/install-powershell.sh"},
+		prepare: []string{install + "long-clients", "make -s node", "deploy/dev/install-terraform.sh", "deploy/dev/install-powershell.sh"},
 	},
 	{
 		name: testkit.GroupConsole, about: "the web console in a browser",
@@ -45,12 +45,12 @@ var groups = []group{
 	{
 		name: testkit.GroupDebian, about: "Debian guests: cloud-init, fast launch, kernel upgrades, IPv6, Run Command, the course",
 		typical: 6 * time.Minute,
-		prepare: []string{install + "long-network", "deploy/cached-guest.sh debian-no-aslr", "deploy/cached-guest.sh debian-official", "deploy/install-session-plugin.sh"},
+		prepare: []string{install + "long-network", "deploy/guests/cached-guest.sh debian-no-aslr", "deploy/guests/cached-guest.sh debian-official", "deploy/dev/install-session-plugin.sh"},
 	},
 	{
 		name: testkit.GroupEFS, about: "EFS with Terraform and Debian clients, on local disks and in Ceph",
 		typical: 15 * time.Minute,
-		prepare: []string{install + "long-storage", install + "long-efs", "deploy/install-terraform.sh", "deploy/cached-guest.sh debian"},
+		prepare: []string{install + "long-storage", install + "long-efs", "deploy/dev/install-terraform.sh", "deploy/guests/cached-guest.sh debian"},
 	},
 	{
 		name: testkit.GroupGuests, about: "one host: all kill points, libvirtd's failures, image formats, routed networks",
@@ -69,7 +69,7 @@ var groups = []group{
 	{
 		name: testkit.GroupImport, about: "machines from libvirt, over SSH, from OVAs and through virt-v2v",
 		typical: 2 * time.Minute,
-		prepare: []string{install + "long-import", "deploy/cached-guest.sh debian-no-aslr"},
+		prepare: []string{install + "long-import", "deploy/guests/cached-guest.sh debian-no-aslr"},
 	},
 	{
 		name: testkit.GroupLab, about: "a cluster that loses servers, power, disks and its network",
@@ -91,7 +91,7 @@ var groups = []group{
 	{
 		name: testkit.GroupPacker, about: "Packer builds an image from a real Debian guest",
 		typical: 10 * time.Minute,
-		prepare: []string{install + "long-packer", "deploy/cached-guest.sh debian-no-aslr"},
+		prepare: []string{install + "long-packer", "deploy/guests/cached-guest.sh debian-no-aslr"},
 	},
 	{
 		name: race, about: "the tests that need no root, with the race detector",
@@ -120,7 +120,7 @@ var groups = []group{
 	{
 		name: testkit.GroupVersions, about: "libvirt, QEMU and Ceph of Debian 13 and Debian testing, also beside this machine's",
 		typical: 3 * time.Minute,
-		prepare: []string{"deploy/cached-root.sh debian-13", "deploy/cached-root.sh debian-testing", "deploy/cached-guest.sh debian-no-aslr"},
+		prepare: []string{"deploy/guests/cached-root.sh debian-13", "deploy/guests/cached-root.sh debian-testing", "deploy/guests/cached-guest.sh debian-no-aslr"},
 	},
 	{
 		name: testkit.GroupWindows, about: "the Windows client under Wine",

@@ -21,7 +21,7 @@ type stages struct {
 	compile, link stage // the sums over the compiler's and the linker's processes in the current stage
 }
 
-// readStages returns the stages that deploy/timed.sh wrote to a file before the runner started.
+// readStages returns the stages that deploy/dev/timed.sh wrote to a file before the runner started.
 func readStages(file string) (s stages) {
 	text, _ := os.ReadFile(file) // only CI has the file
 	for line := range strings.Lines(string(text)) {

@@ -28,7 +28,7 @@ import (
 type guestKind struct {
 	arch   string // as EC2 names it
 	debian string // as Debian and Go name it
-	cached string // the file of deploy/cached-guest.sh
+	cached string // the file of deploy/guests/cached-guest.sh
 }
 
 var guestKinds = []guestKind{

@@ -205,7 +205,7 @@ func TestLANRange(t *testing.T) {
 
 // TestOnlyAnUnusedServiceIsStarted: mica launch must not start a unit that the operator has changed or enabled.
 func TestOnlyAnUnusedServiceIsStarted(t *testing.T) {
-	unit, err := os.ReadFile("../../../../deploy/systemd/mica.service")
+	unit, err := os.ReadFile("../../../../deploy/packaging/systemd/mica.service")
 	require.NoError(t, err)
 	fresh := string(unit) + "ActiveState=inactive\nUnitFileState=disabled\n"
 	if !isUnusedService(fresh) {
@@ -221,7 +221,7 @@ func TestOnlyAnUnusedServiceIsStarted(t *testing.T) {
 }
 
 func TestNoCloudIsStartedOnAClientOrAgent(t *testing.T) {
-	fresh, err := os.ReadFile("../../../../deploy/debian/mica.yaml")
+	fresh, err := os.ReadFile("../../../../deploy/packaging/debian/mica.yaml")
 	require.NoError(t, err)
 	for settings, want := range map[string]bool{
 		string(fresh): true, string(fresh) + "join: [server:8444]\n": false, "data-dir: /srv/mica": false,

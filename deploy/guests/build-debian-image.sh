@@ -2,7 +2,7 @@
 # Builds a bootable Debian cloud image (qcow2, about 250 MB) with unmodified cloud-init. It boots by UEFI (Secure Boot too),
 # and on amd64 also by BIOS. It takes new kernels and new versions of GRUB by apt, as Debian's own cloud images do.
 #
-#   deploy/build-debian-image.sh OUT.qcow2 [SUITE]      on Debian; needs what deploy/packages/demo.txt lists
+#   deploy/guests/build-debian-image.sh OUT.qcow2 [SUITE]      on Debian; needs what deploy/dev/packages/demo.txt lists
 #
 # SUITE (bookworm, trixie, sid and so on) defaults to the machine's own release. The mirror is the machine's own: what apt
 # already uses for Debian, other sources left aside. The result appears under its name only when it is complete.

@@ -1,7 +1,7 @@
 #!/bin/bash
 # Copies a Debian image, by default the cached one, and adds norandmaps to its kernel's command line. The copy is only for tests.
 #
-#   deploy/build-debian-no-aslr.sh OUT.qcow2 [SOURCE.qcow2]
+#   deploy/guests/build-debian-no-aslr.sh OUT.qcow2 [SOURCE.qcow2]
 #
 # QEMU's emulator translates a shared library again for each address at which a process maps it. Without address space
 # randomization, the guest therefore boots much faster, but it is also easier to attack. It saves more time by doing without

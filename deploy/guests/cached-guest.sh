@@ -1,7 +1,7 @@
 #!/bin/bash
 # Prints the path of a test guest's image, building it first unless the cache holds the one that these scripts make.
 #
-#   deploy/cached-guest.sh tiny|tiny-ssh|tiny-arm64|installer|debian|debian-no-aslr|debian-official|host|used-host|ceph-host|efs-host|cross-host
+#   deploy/guests/cached-guest.sh tiny|tiny-ssh|tiny-arm64|installer|debian|debian-no-aslr|debian-official|host|used-host|ceph-host|efs-host|cross-host
 #
 # The cache is $MICA_CACHE or ~/.cache/mica: NAME.qcow2 with NAME.key beside it, the hash of what the image is made from.
 # The images host, used-host, ceph-host, efs-host and cross-host are the machines of internal/test/hosttest.
@@ -21,7 +21,7 @@ case $name in
     debian) sources=("$here/build-debian-image.sh" "$here"/debian-guest/*) ;;
     debian-no-aslr) sources=("$here"/build-debian-{image,no-aslr}.sh "$here"/debian-guest/*) ;;
     debian-official) sources=("$here"/build-debian-{image,no-aslr,official}.sh) ;;
-    host | used-host | ceph-host | efs-host | cross-host) sources=("$here/build-host-image.sh") packages=$(grep -E '^(Depends|Recommends): ' "$here/build-deb.sh") ;;
+    host | used-host | ceph-host | efs-host | cross-host) sources=("$here/build-host-image.sh") packages=$(grep -E '^(Depends|Recommends): ' "$here/../packaging/build-deb.sh") ;;
     *) echo "cached-guest: unknown guest $name; expected tiny, tiny-ssh, tiny-arm64, installer, debian, debian-no-aslr, debian-official, host, used-host, ceph-host, efs-host or cross-host" >&2; exit 2 ;;
 esac
 mkdir -p "$cache"

@@ -5,7 +5,7 @@ set -euo pipefail
 . "$(dirname "$(readlink -f "$0")")/demo-env.sh"
 if [ "$(id -u)" -ne 0 ]; then echo "demo-down: must be run as root" >&2; exit 1; fi
 if ! [ -e "$state" ] && ! [ -e "$run" ]; then
-    "$root/deploy/host-down.sh"
+    "$root/deploy/dev/host-down.sh"
     report_packages
     exit 0
 fi
@@ -20,12 +20,12 @@ if running "$state/mica.pid"; then
 fi
 if ! [ -x "$mica" ]; then make -s -C "$root" build; fi
 # Without libvirtd its guests could not be found.
-"$root/deploy/host-up.sh"
+"$root/deploy/dev/host-up.sh"
 # A demo that never started has nothing on the host, and what has its name prefix belongs to another cloud.
 if [ -e "$state/data/agent/host-id" ]; then "$mica" down "${dirs[@]}"; fi
 # libvirt keeps the logs of guests that are gone.
 for dir in "$state"/data/instances/i-*; do rm -f "/var/log/libvirt/qemu/$prefix-${dir##*/}.log"; done
 rm -rf --one-file-system "$state" "$run"
 rm -f "$state.key"
-"$root/deploy/host-down.sh"
+"$root/deploy/dev/host-down.sh"
 report_packages

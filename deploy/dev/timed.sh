@@ -1,7 +1,7 @@
 #!/bin/bash
 # Runs a command. If MICA_TIMES names a file, it appends "NAME WALL USER SYSTEM" in seconds, for the report that ends a CI run.
 #
-#   deploy/timed.sh NAME COMMAND...
+#   deploy/dev/timed.sh NAME COMMAND...
 set -euo pipefail
 TIMEFORMAT="${1:?usage: timed.sh NAME COMMAND...} %R %U %S"
 LC_NUMERIC=C

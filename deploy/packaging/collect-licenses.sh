@@ -1,7 +1,7 @@
 #!/bin/bash
 # Prints the licences and notices of everything in a built mica: Mica, Go, the web console's npm packages and each linked module.
 #
-#   deploy/collect-licenses.sh BINARY
+#   deploy/packaging/collect-licenses.sh BINARY
 #
 # The modules must be in the module cache, as they are after a build. The script fails if a module has no licence file.
 # It needs neither the network nor npm, because make generate keeps the console's licences in a committed file.
@@ -10,7 +10,7 @@ export LC_ALL=C # the same order on every machine
 binary=$(readlink -f "${1:?usage: collect-licenses.sh BINARY}")
 go=${GO:-go}
 # In the repository, go uses the toolchain that go.mod asks for.
-cd "$(dirname "$(readlink -f "$0")")/.."
+cd "$(dirname "$(readlink -f "$0")")/../.."
 
 fail() { echo "collect-licenses: $*" >&2; exit 1; }
 

@@ -1,7 +1,7 @@
 #!/bin/bash
 # Installs OpenTofu and the AWS provider for the tests, unless this machine has Terraform or OpenTofu and the provider.
 #
-#   deploy/install-terraform.sh [-n]      -n: install nothing
+#   deploy/dev/install-terraform.sh [-n]      -n: install nothing
 #
 # It prints two lines: the program and the provider. Debian packages neither, so they come from conda-forge and go into
 # $MICA_CACHE or ~/.cache/mica. MICA_TERRAFORM_MIRROR names another folder in which to look for the provider.

@@ -1,7 +1,7 @@
 #!/bin/bash
 # Packs a built mica into a Debian package, and puts the bare binary and its licences beside the package.
 #
-#   deploy/build-deb.sh BINARY OUTDIR VERSION [NATIVE]          VERSION as deploy/version.sh prints it
+#   deploy/packaging/build-deb.sh BINARY OUTDIR VERSION [NATIVE]          VERSION as deploy/packaging/version.sh prints it
 #
 # The package has the binary's architecture, amd64 or arm64. If this machine cannot run the binary, NATIVE is a mica that it
 # can run, which writes the shell completions. The licences come from Go's module cache, so run this where BINARY was built.
@@ -37,12 +37,12 @@ install -D -m 644 "$here/debian/apparmor" "$tree$apparmor"
 needrestart=/etc/needrestart/conf.d/mica.conf
 install -D -m 644 "$here/debian/needrestart.conf" "$tree$needrestart"
 install -D -m 644 "$here/debian/mica.yaml" "$tree/etc/mica/mica.yaml"
-install -D -m 644 "$here/../LICENSE" "$tree/usr/share/doc/mica/copyright"
-install -D -m 644 "$here/../NOTICE" "$tree/usr/share/doc/mica/NOTICE"
+install -D -m 644 "$here/../../LICENSE" "$tree/usr/share/doc/mica/copyright"
+install -D -m 644 "$here/../../NOTICE" "$tree/usr/share/doc/mica/NOTICE"
 licenses=$tree/usr/share/doc/mica/licenses.txt
 "$here/collect-licenses.sh" "$binary" > "$licenses"
-install -D -m 644 -t "$tree/usr/share/mica" "$here"/grafana*.json "$here/prometheus-alerts.yml"
-install -D -m 644 "$here/../README.md" "$tree/usr/share/doc/mica/README.md"
+install -D -m 644 -t "$tree/usr/share/mica" "$here"/../monitoring/grafana*.json "$here/../monitoring/prometheus-alerts.yml"
+install -D -m 644 "$here/../../README.md" "$tree/usr/share/doc/mica/README.md"
 for shell in bash zsh fish; do
     case $shell in
         bash) to=usr/share/bash-completion/completions/mica ;;

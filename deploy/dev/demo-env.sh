@@ -1,6 +1,6 @@
 # Settings and functions of demo.sh and demo-down.sh; sourced by both.
 # shellcheck shell=bash
-root=$(dirname "$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")")
+root=$(readlink -f "$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")/../..")
 state=${MICA_DEMO_DIR:-/var/lib/mica-demo}
 run=${MICA_DEMO_RUN:-/run/mica-demo}
 region=${MICA_DEMO_REGION:-eu-central-1}

@@ -1,5 +1,5 @@
 #!/bin/bash
-# Prints the version of a Debian package for a version that deploy/version.sh has printed.
+# Prints the version of a Debian package for a version that deploy/packaging/version.sh has printed.
 set -euo pipefail
 version=${1:?usage: deb-version.sh VERSION}
 

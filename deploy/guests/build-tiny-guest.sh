@@ -3,7 +3,7 @@
 # busybox initramfs, in seconds even under TCG. For tests: it speaks DHCP and IMDSv2, runs `#!` user data, answers on
 # TCP, powers off on ACPI, and says what it does on ttyS0 in lines that start with "MICA-TINY: ".
 #
-#   deploy/build-tiny-guest.sh OUT.qcow2 [ssh]    needs what deploy/packages/demo.txt and test.txt list, and no root
+#   deploy/guests/build-tiny-guest.sh OUT.qcow2 [ssh]    needs what deploy/dev/packages/demo.txt and test.txt list, and no root
 #
 # With "ssh" the guest also has an SSH server, which lets root log in with the instance's key pair.
 # The kernel is the machine's own when linux-image-cloud-amd64 is installed, else the package is downloaded (not

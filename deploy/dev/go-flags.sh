@@ -1,14 +1,14 @@
 #!/bin/bash
 # Prints the GOFLAGS that make gives to every go command. With the same flags, your own commands share make's build cache:
 #
-#   export CGO_ENABLED=0 GOFLAGS="$(deploy/go-flags.sh)"
+#   export CGO_ENABLED=0 GOFLAGS="$(deploy/dev/go-flags.sh)"
 set -euo pipefail
 go=${GO:-go}
 
 # The patterns below name directories. For a pattern of import paths, go compiles a regular expression each time it looks at a
 # package, which adds minutes to make test. A directory's pattern must be relative, and this prefix leads from anywhere to /.
 root=..$(printf '/..%.0s' {1..23})
-mica=$root$(cd "$(dirname "$0")/.." && pwd)
+mica=$root$(cd "$(dirname "$0")/../.." && pwd)
 modules=$root$("$go" env GOMODCACHE)
 
 # Without inlining, a package compiles in a quarter less time and runs slightly slower. These packages do little of the work

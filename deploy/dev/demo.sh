@@ -29,10 +29,10 @@ trap 'if [ $? -ne 0 ] && [ -e "$state/mica.log" ]; then echo "demo: failed while
 step "installing missing packages and building mica (several minutes the first time)"
 (trap - INT; make -s build BUILD_FLAGS=-v 2>&1 | build_progress >&2) &
 build=$!
-record_packages deploy/install-packages.sh run demo || { wait; fail "cannot install the packages; see apt's messages above"; }
+record_packages deploy/dev/install-packages.sh run demo || { wait; fail "cannot install the packages; see apt's messages above"; }
 wait "$build"
 step "preparing the host"
-deploy/host-up.sh
+deploy/dev/host-up.sh
 
 listen=(--region "$region" --zones a --listen "$https" --listen-http "$http" ${pool:+--public-pool "$pool"})
 install -d -m 711 "$state" "$state/data"
@@ -62,7 +62,7 @@ if ! grep -q '"debian-12"' <<< "$images"; then
             fail "cannot download the image, and only a Debian machine can build one; check the connection, and run make demo again"
 
         step "building an image from this machine's package sources instead (cached for the next run)"
-        image=$(deploy/cached-guest.sh debian)
+        image=$(deploy/guests/cached-guest.sh debian)
         step "importing the image"
         cloud image import "$image" --name debian-12 >&2
     fi

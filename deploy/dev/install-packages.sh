@@ -1,7 +1,7 @@
 #!/bin/bash
-# Installs the missing packages of lists in deploy/packages, without asking. It uses the network only if something is missing.
+# Installs the missing packages of lists in deploy/dev/packages, without asking. It uses the network only if something is missing.
 #
-#   deploy/install-packages.sh [-n] [LIST...]      -n: only print what is missing. The default lists are run, demo and test.
+#   deploy/dev/install-packages.sh [-n] [LIST...]      -n: only print what is missing. The default lists are run, demo and test.
 #
 # A list has one Debian package on each line. Recommended packages are not installed, so a list names everything that is used.
 # A package with [amd64] or [arm64] after its name is installed only on machines of that architecture.

@@ -2,7 +2,7 @@
 # Runs a command beside a Mica that has the demo's settings and a running guest, and fails if the command has disturbed them.
 # CI runs the tests this way, because an owner runs them beside their own cloud.
 #
-#   deploy/beside-demo.sh COMMAND...
+#   deploy/dev/beside-demo.sh COMMAND...
 #
 # If the demo is running, the script watches it. Otherwise it starts a cloud with the tiny guest, and removes it at the end.
 set -euo pipefail
@@ -42,7 +42,7 @@ start_cloud() {
     await "mica to start" eval 'grep -q "mica is up" "$state/mica.log" || ! kill -0 "$pid"'
     running "$state/mica.pid" || fail "mica did not start: $(tail -n 15 "$state/mica.log")"
 
-    "$mica" image import "$("$here/cached-guest.sh" tiny)" --name tiny --root-size 1 --public=false "${dirs[@]}" > /dev/null
+    "$mica" image import "$("$here/../guests/cached-guest.sh" tiny)" --name tiny --root-size 1 --public=false "${dirs[@]}" > /dev/null
     # The launch creates an SSH key in the home directory.
     HOME=$state "$mica" launch tiny demo --type t2.nano --open "$port" "${dirs[@]}" > /dev/null
 }

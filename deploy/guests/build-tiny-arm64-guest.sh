@@ -2,7 +2,7 @@
 # Builds the tiny guest for arm64, on a machine of any architecture. It has the same init as build-tiny-guest.sh's guest, boots
 # only with UEFI, and has its console on ttyAMA0. It also has the drivers for CDs.
 #
-#   deploy/build-tiny-arm64-guest.sh OUT.qcow2    needs what deploy/packages/demo.txt and test.txt list, and no root
+#   deploy/guests/build-tiny-arm64-guest.sh OUT.qcow2    needs what deploy/dev/packages/demo.txt and test.txt list, and no root
 #
 # The kernel, busybox and GRUB's modules are downloaded from the machine's own apt sources. Nothing is installed, and the
 # machine's package lists stay as they are.

@@ -4,7 +4,7 @@
 #   OUT.qcow2   a disk that boots by BIOS and by UEFI
 #   OUT.iso     a CD that boots by BIOS and by UEFI, installs the guest on the first disk, and reboots
 #
-#   deploy/build-installer-guest.sh OUT.qcow2    needs what deploy/packages/test.txt and long-hardware.txt list, and no root
+#   deploy/guests/build-installer-guest.sh OUT.qcow2    needs what deploy/dev/packages/test.txt and long-hardware.txt list, and no root
 #
 # By UEFI, the CD waits for a key as Windows' does, and the installed system has no fallback loader (\EFI\BOOT): it boots
 # only through the entry that the installer adds to the UEFI variables.

@@ -1,7 +1,7 @@
 #!/bin/bash
 # Cross-compiles the client for macOS and Windows, with its licences, and adds the files to OUTDIR/SHA256SUMS.
 #
-#   deploy/build-clients.sh OUTDIR VERSION SYSTEM/ARCH...
+#   deploy/packaging/build-clients.sh OUTDIR VERSION SYSTEM/ARCH...
 set -euo pipefail
 out=${1:?usage: build-clients.sh OUTDIR VERSION}
 version=${2:?usage: build-clients.sh OUTDIR VERSION}
@@ -15,7 +15,7 @@ for target in "$@"; do
     binary=$name
     if [[ $target == windows/* ]]; then binary+=.exe; fi
 
-    CGO_ENABLED=0 GOOS=${target%/*} GOARCH=${target#*/} "${GO:-go}" build -C "$here/.." -ldflags "-s -w -X main.version=$version" \
+    CGO_ENABLED=0 GOOS=${target%/*} GOARCH=${target#*/} "${GO:-go}" build -C "$here/../.." -ldflags "-s -w -X main.version=$version" \
         -o "$out/$binary" ./cmd/mica
     "$here/collect-licenses.sh" "$out/$binary" > "$out/$name.licenses.txt"
 

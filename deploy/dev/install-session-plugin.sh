@@ -1,7 +1,7 @@
 #!/bin/bash
 # Installs the Session Manager plugin of the AWS CLI for the tests of sessions, unless this machine has it.
 #
-#   deploy/install-session-plugin.sh [-n]      -n: install nothing
+#   deploy/dev/install-session-plugin.sh [-n]      -n: install nothing
 #
 # It prints the program's path. Debian does not package it, so it comes from conda-forge and goes into $MICA_CACHE or
 # ~/.cache/mica.

@@ -1,7 +1,7 @@
 #!/bin/bash
 # Installs PowerShell for the test of the Windows password script, unless this machine has it.
 #
-#   deploy/install-powershell.sh [-n]      -n: install nothing
+#   deploy/dev/install-powershell.sh [-n]      -n: install nothing
 #
 # It prints the program's path. Debian does not package it, so it comes from conda-forge and goes into $MICA_CACHE or
 # ~/.cache/mica.

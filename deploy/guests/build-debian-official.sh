@@ -2,7 +2,7 @@
 # Builds a test guest from the packages of Debian's official "generic" cloud image. Unlike Mica's own image, it configures its
 # network with netplan and systemd-resolved, has the kernel with all drivers, and has no guest agent and no files of Mica's.
 #
-#   deploy/build-debian-official.sh OUT.qcow2      as root on Debian; needs what deploy/packages/demo.txt lists
+#   deploy/guests/build-debian-official.sh OUT.qcow2      as root on Debian; needs what deploy/dev/packages/demo.txt lists
 set -euo pipefail
 out=$(readlink -f "${1:?usage: build-debian-official.sh OUT.qcow2}")
 here=$(dirname "$(readlink -f "$0")")

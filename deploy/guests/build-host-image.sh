@@ -2,7 +2,7 @@
 # Builds the disk of a Debian 13 host for internal/test/hosttest: systemd, AppArmor, the distribution's kernel, sshd, and the
 # packages that Mica's package depends on and recommends. Mica itself is not installed.
 #
-#   deploy/build-host-image.sh OUT.qcow2 [used|ceph|efs|cross]      as root on Debian; needs mmdebstrap, e2fsprogs and qemu-utils
+#   deploy/guests/build-host-image.sh OUT.qcow2 [used|ceph|efs|cross]      as root on Debian; needs mmdebstrap, e2fsprogs and qemu-utils
 #
 # With "used", the disk also has what an owner may already run: ufw, firewalld, Docker, NetworkManager and SELinux's policy.
 # Their services are disabled, so that the test can configure them first. With "ceph", it has the packages of docs/how-to/ceph.md.
@@ -43,7 +43,7 @@ mapfile -t options < <(apt-config dump --no-empty --format '%F "%v";%n' Acquire 
     grep -Ei '^Acquire::(https?::|Check-Valid-Until |Check-Date |Retries |ForceIPv)' | sed 's/^/--aptopt=/')
 
 # The list comes from Mica's package, so the tests fail if the package omits a program that Mica needs.
-packages=$(sed -n 's/^\(Depends\|Recommends\): //p' "$here/build-deb.sh" | tr -d ' ' | paste -sd,)
+packages=$(sed -n 's/^\(Depends\|Recommends\): //p' "$here/../packaging/build-deb.sh" | tr -d ' ' | paste -sd,)
 packages+=,linux-image-amd64,systemd-sysv,udev,dbus,apparmor,openssh-server,procps,netbase
 if [ "$variant" = used ]; then
     packages+=,ufw,firewalld,nftables,docker.io,docker-cli,network-manager,busybox-static,openvpn

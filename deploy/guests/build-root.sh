@@ -2,7 +2,7 @@
 # Builds a root file system with the programs of another Debian release: what Mica's package depends on and recommends, and
 # Ceph. A host of the lab can run them in place of this machine's programs (docs/lab.md).
 #
-#   deploy/build-root.sh DIRECTORY SUITE      as root on Debian; needs mmdebstrap. SUITE is, for example, trixie or testing.
+#   deploy/guests/build-root.sh DIRECTORY SUITE      as root on Debian; needs mmdebstrap. SUITE is, for example, trixie or testing.
 #
 # The root has no kernel and no init. The packages come from the Debian mirror that this machine uses.
 set -euo pipefail
@@ -37,8 +37,8 @@ mapfile -t options < <(apt-config dump --no-empty --format '%F "%v";%n' Acquire 
     grep -Ei '^Acquire::(https?::|Check-Valid-Until |Check-Date |Retries |ForceIPv)' | sed 's/^/--aptopt=/')
 
 # Most of the list comes from Mica's package, so a package that a new release renames or drops fails this build.
-packages=$(sed -n 's/^\(Depends\|Recommends\): //p' "$here/build-deb.sh" | tr -d ' ' | paste -sd,)
-packages+=,$(sed -e 's/#.*//' -e '/^$/d' "$here/packages/root.txt" | paste -sd,)
+packages=$(sed -n 's/^\(Depends\|Recommends\): //p' "$here/../packaging/build-deb.sh" | tr -d ' ' | paste -sd,)
+packages+=,$(sed -e 's/#.*//' -e '/^$/d' "$here/../dev/packages/root.txt" | paste -sd,)
 
 mmdebstrap --variant=minbase "${options[@]}" --aptopt='Acquire::Languages "none"' --dpkgopt=force-unsafe-io \
     --dpkgopt='path-exclude=/usr/share/man/*' --dpkgopt='path-exclude=/usr/share/locale/*' \

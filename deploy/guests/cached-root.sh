@@ -1,7 +1,7 @@
 #!/bin/bash
 # Prints the path of a root file system with the programs of a Debian release, building it first unless the cache has it.
 #
-#   deploy/cached-root.sh debian-12|debian-13|debian-testing
+#   deploy/guests/cached-root.sh debian-12|debian-13|debian-testing
 #
 # The cache is as in cached-guest.sh: the directory root-NAME, with root-NAME.key beside it. Debian testing changes every
 # day, and its root does not follow. To get today's programs, remove the key.
@@ -19,7 +19,7 @@ esac
 
 mkdir -p "$cache"
 root=$cache/root-$name
-key=$({ cat "$here/build-root.sh" "$here/packages/root.txt"; grep -E '^(Depends|Recommends): ' "$here/build-deb.sh"; } | sha256sum | cut -d' ' -f1)
+key=$({ cat "$here/build-root.sh" "$here/../dev/packages/root.txt"; grep -E '^(Depends|Recommends): ' "$here/../packaging/build-deb.sh"; } | sha256sum | cut -d' ' -f1)
 current() { [ -d "$root" ] && [ "$(cat "$root.key" 2>/dev/null)" = "$key" ]; }
 
 if ! current; then

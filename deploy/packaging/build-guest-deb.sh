@@ -1,7 +1,7 @@
 #!/bin/bash
 # Packs the tiny guest into the Debian package in which `mica self-test` finds it.
 #
-#   deploy/build-guest-deb.sh amd64|arm64 OUTDIR VERSION          VERSION as deploy/version.sh prints it
+#   deploy/packaging/build-guest-deb.sh amd64|arm64 OUTDIR VERSION          VERSION as deploy/packaging/version.sh prints it
 #
 # The guest is not part of Mica's own package, because it consists of Debian's programs, which have other licences.
 # The package installs on a server of any architecture. MICA_DEB_COMPRESSION is as in build-deb.sh.
@@ -17,7 +17,7 @@ case $arch in
     arm64) guest=tiny-arm64 sources='linux busybox grub2' ;;
     *) echo "$usage" >&2; exit 2 ;;
 esac
-image=$("$here/cached-guest.sh" "$guest")
+image=$("$here/../guests/cached-guest.sh" "$guest")
 version=$("$here/deb-version.sh" "$version")
 package=mica-test-guest-$arch
 
